@@ -29,6 +29,7 @@ import {
   killIdleProcesses,
   stage,
   stageStarter,
+  type StagingCache,
 } from "./stage.ts";
 import { truthOf } from "./truth.ts";
 
@@ -64,6 +65,8 @@ const SCHEDULES_PER_STEP = 20;
 export interface Prepared {
   readonly start: World;
   readonly truth: Truth;
+  /** @internal Only the page has one. */
+  readonly cache?: StagingCache;
 }
 
 /** Boots the cluster, and observes the true answers to the lab's questions. */
@@ -104,7 +107,7 @@ export function beginWithoutDigest(
   lab: Lab,
   rawSubmission: Submission,
   requested: SeedRange,
-  { start, truth }: Prepared,
+  { start, truth, cache }: Prepared,
 ): Grading {
   // The checks of a bad day that was left out would pass.
   const seeds = { ...requested, count: Math.max(requested.count, countDays(lab)) };
@@ -112,7 +115,7 @@ export function beginWithoutDigest(
   const { files } = selected ?? rawSubmission;
   const submission = { ...rawSubmission, files, answers: normalizedAnswers(lab.predictions, rawSubmission.answers) };
   const startWorld = needsWholeCluster(lab, submission) ? wholeStartOf(lab, start) : start;
-  const applied = stage(lab, submission, startWorld);
+  const applied = stage(lab, submission, startWorld, cache);
   const staged = {
     ...applied,
     world: killIdleProcesses(lab, applied.world),

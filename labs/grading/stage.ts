@@ -128,13 +128,24 @@ export function starterOf(lab: Lab): Submission {
   return { files: lab.stage?.checkpoint ?? Object.fromEntries(editable), answers: {}, commands: [] };
 }
 
+/** By world, the last change that was made to it. With it, an answer that continues the previous one runs only its new lines. */
+export type StagingCache = WeakMap<World, { readonly change: string; readonly result: unknown }>;
+
+function recall<Result>(cache: StagingCache | undefined, world: World, change: string, make: () => Result): Result {
+  const known = cache?.get(world);
+  if (known?.change === change) return known.result as Result;
+  const result = make();
+  cache?.set(world, { change, result });
+  return result;
+}
+
 /** Applies the submission as the learner would, and waits for the warm-up to end. */
-export function stage(lab: Lab, submission: Submission, start: World): Staged {
+export function stage(lab: Lab, submission: Submission, start: World, cache?: StagingCache): Staged {
   const { files } = lab.stage === undefined ? submission : answerAmong(lab, submission.files);
-  const withFiles = Object.keys(files)
-    .toSorted()
-    .reduce((world, path) => writeFile(world, HOME + path, files[path] ?? ""), start);
-  const applied = applySubmission(lab, submission, withFiles);
+  const paths = Object.keys(files).toSorted();
+  const write = (): World => paths.reduce((world, path) => writeFile(world, HOME + path, files[path] ?? ""), start);
+  const withFiles = paths.length === 0 ? start : recall(cache, start, `write ${JSON.stringify(files)}`, write);
+  const applied = applySubmission(lab, submission, withFiles, cache);
   // Checks and moves use the lab's read-only files, so they get the originals, whatever the commands did to them.
   const restored = lab.files.reduce(
     (world, { path, text, isEditable }) => (isEditable ? world : writeFile(world, HOME + path, text)),
@@ -157,12 +168,12 @@ interface ApplyResult {
 }
 
 /** Typed commands may fail, because people mistype. The lab's own apply commands must succeed. */
-function applySubmission(lab: Lab, submission: Submission, withFiles: World): ApplyResult {
+function applySubmission(lab: Lab, submission: Submission, withFiles: World, cache?: StagingCache): ApplyResult {
   const isTyped = lab.takesCommands === true || submission.commands.length > 0;
   let world = withFiles;
   const ran: ExecutedCommand[] = [];
   for (const line of isTyped ? submission.commands : handInFor(lab, submission.files)) {
-    const { world: next, ...outcome } = runLine(world, line);
+    const { world: next, ...outcome } = recall(cache, world, `run ${line}`, () => runLine(world, line));
     ran.push({ line, ...outcome, requests: requestsSince(world, next) });
     world = next;
   }

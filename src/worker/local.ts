@@ -41,9 +41,11 @@ export function startLocal(
     command: (line, edited, terminal) => host.receive({ kind: "command", line, edited, terminal }),
     interrupt: (terminal) => host.receive({ kind: "interrupt", terminal }),
     follow: (steps, block) => host.receive({ kind: "follow", steps, block }),
-    met: () => {
-      host.receive({ kind: "met", id: 0 });
-      return Promise.resolve(response?.kind === "met" ? response.checks : []);
+    settle: (checks) => host.receive({ kind: "settle", checks }),
+    undo: (line, note) => host.receive({ kind: "undo", line, note }),
+    seen: () => {
+      host.receive({ kind: "seen", id: 0 });
+      return Promise.resolve(response?.kind === "seen" ? response.seen : []);
     },
     expect: (lines) => (expected = lines),
     typed: () => {
@@ -63,9 +65,14 @@ export function startLocal(
     catchUp: (at) => host.receive({ kind: "catch-up", at }),
     act: (fault) => host.receive({ kind: "act", fault }),
     demonstrate: (how) => host.receive({ kind: "demonstrate", how }),
-    check: (submission) =>
-      Promise.resolve({ kind: "report", report: gradeLab(lab, submission), observed: observedIn(lab), millis: 0 }),
-    drawCheck: (submission, report) => Promise.resolve(drawCheck(submission, report)),
+    check: (submission, onProgress) =>
+      Promise.resolve({
+        kind: "report",
+        report: gradeLab(lab, submission, onProgress),
+        observed: observedIn(lab),
+        millis: 0,
+      }),
+    drawCheck: (submission, report, seen) => Promise.resolve(drawCheck(submission, report, seen)),
     cancelCheck: () => {},
     lendChecker: () => {},
     reset: () => host.receive({ kind: "reset" }),
@@ -74,7 +81,7 @@ export function startLocal(
       return Promise.resolve(response?.kind === "recorded" ? response.recording : "");
     },
     look: (request) => look({ kind: "look", id: 0, request }),
-    picture: () => look({ kind: "picture", id: 0 }),
+    picture: (hints) => look({ kind: "picture", id: 0, hints }),
     explain: (about) => {
       host.receive({ kind: "explain", id: 0, about });
       return Promise.resolve(explanationOf(response?.kind === "explained" ? response.explanation : { events: [] }));

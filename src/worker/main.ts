@@ -5,14 +5,7 @@ import { serve } from "../pictures/worker/explorable/serve.ts";
 import { createHost } from "../workbench/worker/host.ts";
 import { serveIncident } from "../features/incident/worker/incidents.ts";
 import { drawCheck } from "../pictures/worker/lab-picture/serve.ts";
-import {
-  beginCheck,
-  findLab,
-  finishCheck,
-  observedIn,
-  warmUpGrader,
-  runBelief,
-} from "../runtime/simulation/labs/labs.ts";
+import { beginCheck, findLab, observedIn, warmUpGrader, runBelief, runCheck } from "../runtime/simulation/labs/labs.ts";
 import { planCheck, playBatch, resumeCheck } from "../runtime/simulation/labs/stage-check.ts";
 import { serveYear } from "../features/project/worker/year.ts";
 import { setLoadNotices } from "../runtime/simulation/load-recovery.ts";
@@ -64,7 +57,11 @@ function receive(message: ToWorker): void {
   if (message.kind === "play")
     return post({ kind: "played", played: playBatch(message.lab, message.submission, message.schedules) });
   if (message.kind === "draw")
-    return post({ kind: "drawn", id: message.id, drawing: drawCheck(message.submission, message.report) });
+    return post({
+      kind: "drawn",
+      id: message.id,
+      drawing: drawCheck(message.submission, message.report, message.seen),
+    });
   if (message.kind === "judge") return post({ kind: "judged", judged: serveJudge(message.run, message.answer) });
   if (message.kind === "believe") return serveMisconception(message);
   if (message.kind === "read") return serveReadAlong(message);
@@ -104,7 +101,7 @@ function prepareForCheck(lab: string): void {
   const warmUpSteps = warmUpGrader(lab);
   const until = performance.now() + GRADER_WARM_UP_MILLIS;
   const nextStep = (): void => {
-    if (hasChecked || performance.now() > until) return;
+    if (newestCheck !== undefined || performance.now() > until) return;
     attempt(() => {
       if (warmUpSteps.next().done !== true) setTimeout(nextStep);
     });
@@ -112,16 +109,31 @@ function prepareForCheck(lab: string): void {
   nextStep();
 }
 
-let hasChecked = false;
+let newestCheck: CheckRequest | undefined;
 
-function serveCheck({ id, lab, submission, cores, played }: CheckRequest): void {
+/** A check reads the page's messages this often, so that a newer one ends it, and a drawing need not wait for it. */
+const CHECK_SLICE_MILLIS = 60;
+
+function serveCheck(request: CheckRequest): void {
+  newestCheck = request;
+  const steps = checkInSteps(request);
+  const nextSlice = (): void => {
+    if (newestCheck !== request) return;
+    const until = performance.now() + CHECK_SLICE_MILLIS;
+    while (performance.now() < until) if (steps.next().done === true) return;
+    setTimeout(attempt, 0, nextSlice);
+  };
+  // A newer request may already be waiting.
+  setTimeout(attempt, 0, nextSlice);
+}
+
+function* checkInSteps({ id, lab, submission, cores, played }: CheckRequest): Generator<void, void> {
   const before = performance.now();
-  hasChecked = true;
   try {
     if (cores !== undefined && findLab(lab).stage !== undefined)
-      return post({ kind: "plan", plan: planCheck(lab, cores) });
+      return post({ kind: "plan", id, plan: planCheck(lab, cores) });
     const begun = played === undefined ? beginCheck(lab, submission) : resumeCheck(lab, submission, played);
-    const report = finishCheck(begun, (share, runs) => post({ kind: "share", id, share, runs }));
+    const report = yield* runCheck(begun, (share, runs, interim) => post({ kind: "share", id, share, runs, interim }));
     const observed = observedIn(lab);
     post({ kind: "checked", id, checked: { kind: "report", report, observed, millis: performance.now() - before } });
   } catch (error) {

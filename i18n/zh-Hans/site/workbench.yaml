@@ -174,6 +174,10 @@ apply:
   source: cg037b
   linted: cs6slx
   text: 提交配置
+applyKeys:
+  source: 8bq3s7
+  linted: e6g8e4
+  text: 应用（Ctrl+Enter）
 undoFile:
   source: 0yfnxo
   linted: x5tvca

@@ -6,9 +6,7 @@ import { Prose } from "../../ui/prose.tsx";
 import type { IncidentAttempt } from "../../runtime/storage/work/incident-attempt.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { incidentsText } from "./text/incidents.ts";
-import { CheckBar } from "../lab/result/check-bar.tsx";
-import { CheckList } from "../lab/result/check-panel.tsx";
-import { FirstFailure } from "../lab/result/first-failure.tsx";
+import { CheckBar, CheckResult, useCheck } from "./check.tsx";
 import type { Pane } from "../../workbench/panes/panes.tsx";
 import { type Attempt, useAttempt } from "../lab/use-attempt.ts";
 import { useSavedWork } from "../../workbench/session/use-saved-work.ts";
@@ -30,12 +28,9 @@ interface Props {
 
 /** The ticket, its checks and the hints. */
 export function Ticket({ card, ticket, stored, session, onShow, onViews, onEnd }: Props): ReactNode {
-  const work = useSavedWork(card);
-  // An earlier pass says nothing about a cluster that has been rewound since.
-  const saved = work && { ...work, passed: false };
-  const attempt = useAttempt({ card, saved, session, isGuest: false, onShow, isJudgedOnRequest: true });
-  const { report } = attempt;
-  const shown = { ...attempt, met: report === undefined ? attempt.met : [], report: report && shownPartOf(report) };
+  const attempt = useAttempt({ card, saved: useSavedWork(card), session, isGuest: false });
+  const check = useCheck(session, attempt, () => onShow("task"));
+  const { report } = check;
   const list = useRef<HTMLDivElement>(null);
   const onReport = useEffectEvent(({ passed }: Report) => {
     if (passed) onEnd("solved");
@@ -46,11 +41,10 @@ export function Ticket({ card, ticket, stored, session, onShow, onViews, onEnd }
     <section className="wb-panel wb-guide" aria-label={incidentsText.ticket()}>
       <div ref={list} className="wb-scroll" tabIndex={0} role="group" aria-label={incidentsText.ticket()}>
         <LiveTicketText ticket={ticket} session={session} />
-        <FirstFailure card={card} attempt={shown} />
-        <CheckList card={card} attempt={shown} />
+        <CheckResult card={card} report={report && shownPartOf(report)} />
         <LabNotes card={card} />
       </div>
-      <CheckBar card={card} session={session} attempt={attempt}>
+      <CheckBar card={card} session={session} check={check}>
         <Hints hints={card.words.hints} attempt={attempt} onViews={stored.hasViews ? undefined : onViews} />
         <button
           type="button"

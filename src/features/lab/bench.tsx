@@ -1,33 +1,32 @@
-import { handInFor } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { type BenchCard, mainActivityOf } from "../../runtime/protocol/card.ts";
-import type { OpenLab } from "../../ui/use-open-lab.ts";
-import type { LabWork } from "../../runtime/storage/progress.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
-import { watchText } from "../../workbench/text/watch.ts";
-import { workbenchText } from "../../workbench/text/workbench.ts";
+import type { LabWork } from "../../runtime/storage/progress.ts";
+import { lazyComponent } from "../../ui/loading/lazy-component.tsx";
+import type { OpenLab } from "../../ui/use-open-lab.ts";
+import { usePreference } from "../../ui/use-preference.ts";
+import { Clock, Stepper } from "../../workbench/cluster/time-control.tsx";
+import { useLabViewChoice } from "../../workbench/cluster/view-choice.tsx";
 import { EditDialog } from "../../workbench/editor/edit-dialog.tsx";
 import { Files } from "../../workbench/editor/files.tsx";
-import { handoverOf } from "../../workbench/terminal/handover.ts";
-import { Guide } from "./task/guide.tsx";
 import { filesInTask } from "../../workbench/files/lab-files.ts";
-import { Ending } from "./loop/ending.tsx";
-import { Picture } from "./loop/picture.tsx";
-import { useLoop } from "./loop/use-loop.ts";
 import { Menu } from "../../workbench/menu.tsx";
 import { Notices } from "../../workbench/notices.tsx";
-import { needsCluster, Panes } from "../../workbench/panes/panes.tsx";
-import { LazyManageFiles, LazyStageNotice } from "../project/stage/lazy-project.tsx";
-import { StepProvider } from "./step-into/step-provider.tsx";
-import { StudioFrame, Title } from "../../workbench/studio-frame.tsx";
-import { useTerminal } from "../../workbench/terminal/use-terminal.tsx";
-import { Clock, Stepper } from "../../workbench/cluster/time-control.tsx";
-import { type Attempt, useAttempt } from "./use-attempt.ts";
 import type { ManagedSession } from "../../workbench/session/use-managed-session.ts";
-import { useSession } from "../../workbench/session/use-session.ts";
+import { StudioFrame, Title } from "../../workbench/studio-frame.tsx";
+import { handoverOf } from "../../workbench/terminal/handover.ts";
+import { useTerminal } from "../../workbench/terminal/use-terminal.tsx";
+import { LazyManageFiles, LazyStageNotice } from "../project/stage/lazy-project.tsx";
+import { Layout, needsCluster } from "./layout.tsx";
+import type { Action } from "./loop/state.ts";
+import { type RunningLab, useLoop } from "./loop/use-loop.ts";
+import { Outcome } from "./result/outcome.tsx";
+import { Guide } from "./task/guide.tsx";
+import { loopText } from "./text/loop.ts";
+import { useAttempt } from "./use-attempt.ts";
 import { useStartOver } from "./use-start-over.ts";
-import { ReplayContext } from "../../workbench/watch/replay-request.ts";
-import { useLabViewChoice } from "../../workbench/cluster/view-choice.tsx";
+
+const LazyRunTerminal = lazyComponent(async () => (await import("./step-into/run-terminal.tsx")).RunTerminal);
 
 export interface BenchProps {
   readonly card: BenchCard;
@@ -40,130 +39,109 @@ export interface BenchProps {
 /** A lab whose cluster is ready. */
 export function Bench({ card, open, saved, managed, session }: BenchProps): ReactNode {
   const [handover] = useState(() => handoverOf(card.id));
-  const [front, setFront] = useState(handover.front);
-  const [isClusterRequested, setClusterRequested] = useState(false);
-  const hasCluster = isClusterRequested || managed.isGuest || needsCluster(card);
-  const openCluster = (): void => setClusterRequested(true);
+  const [tools, setTools] = usePreference("lab.tools");
+  const hasTools = tools === "shown";
   const { isGuest, moment } = managed.startState;
-  const attempt = useAttempt({ card, saved, session, isGuest, moment, onShow: setFront });
+  const hasCluster = hasTools || isGuest || needsCluster(card);
+  const hasPicture = hasTools || (hasCluster && card.picture !== "none");
+  const attempt = useAttempt({ card, saved, session, isGuest, moment });
   const [resetCount, startOver] = useStartOver(managed, attempt);
-  const [terminal, type] = useTerminal({
+  const [isTerminalUsed, setTerminalUsed] = useState(false);
+  const [terminal, type, offer] = useTerminal({
     id: card.id,
     resetCount,
     session,
     transcript: managed.transcript,
-    canSplit: useSession(session, ({ frame }) => frame !== undefined && (frame.latest > 0 || frame.ended > 0)),
-    takesFocus: !handover.isEditing && mainActivityOf(card) !== "answers",
+    canSplit: hasTools,
+    takesFocus: !handover.isEditing && mainActivityOf(card) === "commands",
+    onFocus: () => setTerminalUsed(true),
   });
-  const handIn = (): void => handInFor(card, attempt.files).forEach((line) => type(line));
-  const loop = useLoop({ card, session, attempt, handIn, isEnabled: hasCluster && open.isShown });
+  const lab = useLoop({ card, session, attempt, type, resetCount });
   const choice = useLabViewChoice(card, session);
-  const { shown } = loop;
-  const isPlayingRun = shown.kind === "run";
-  const ending = shown.kind === "ending" ? <Ending card={card} {...shown} onClose={loop.hide} /> : null;
-  const hasPicture = card.picture !== "none" || isClusterRequested || isPlayingRun;
-  const run = (commands: string): void => {
-    commands.split("\n").forEach((line) => type(line));
-    setFront("terminal");
+  const [enteredRun, enterRun] = useState<Action>();
+  const runTerminal = findRunTerminal(lab, enteredRun, () => enterRun(undefined));
+  const inOwnTerminal = (enter: (line: string) => void) => (commands: string) => {
+    enterRun(undefined);
+    setTerminalUsed(true);
+    for (const line of commands.split("\n")) enter(line);
   };
-  const apply = (): void => run(handInFor(card, attempt.files).join("\n"));
-  const hasFiles = hasEditor(card, attempt);
-  const picture = (
-    <Picture
-      card={card}
-      session={session}
-      attempt={attempt}
-      loop={loop}
+  const terminals = (
+    <div className="wb-stack" data-covered={runTerminal !== null}>
+      {terminal}
+      {runTerminal}
+    </div>
+  );
+  const outcome = (
+    <Outcome
+      lab={lab}
       choice={choice}
+      hasPicture={hasPicture}
+      hasTools={hasTools}
       hasFirstFrame={!managed.isRestored}
+      onLook={inOwnTerminal(offer)}
+      onOpenTerminal={() => enterRun(lab.state.result?.action)}
     />
   );
-  const panes = {
-    task: (
-      <StepProvider card={card} submission={attempt.checkedSubmission} isShown={open.isShown}>
-        <Guide
-          card={card}
-          attempt={attempt}
-          session={session}
-          hasEnding={ending !== null}
-          onRun={hasCluster ? run : undefined}
-          onStartOver={startOver}
-        />
-      </StepProvider>
-    ),
-    files: hasFiles ? <LabFiles card={card} attempt={attempt} first={handover.path} onApply={apply} /> : null,
-    terminal: hasCluster ? terminal : null,
-    cluster: hasCluster && hasPicture ? picture : null,
-  };
   return (
     <StudioFrame id={card.id} open={open}>
-      <ReplayContext value={loop}>
-        <header className="studio-bar" data-ready>
-          <Title card={card} onBack={open.hide} />
-          <LabClock session={session} hasCluster={hasCluster} onOpenCluster={openCluster} />
-          <Menu card={card} session={session} work={attempt.work} view={choice.view} onReset={startOver} isFolded>
-            {hasPicture ? null : (
-              <button type="button" onClick={openCluster}>
-                {watchText.showCluster()}
-              </button>
-            )}
-          </Menu>
-        </header>
-        <Notices card={card} managed={managed} session={session} />
-        <ProjectNotice attempt={attempt} />
-        <Panes
-          card={card}
-          panes={panes}
-          // A strip has no room for the controls of a run.
-          front={isPlayingRun ? "cluster" : front}
-          onFront={(pane) => {
-            if (shown.kind !== "failure") loop.hide();
-            setFront(pane);
-          }}
-          ending={ending}
-        />
-      </ReplayContext>
+      <header className="studio-bar lab-bar" data-ready>
+        <Title card={card} onBack={open.hide} />
+        {hasTools ? (
+          <>
+            <Stepper session={session} />
+            <Clock session={session} />
+          </>
+        ) : null}
+        <Menu card={card} session={session} work={attempt.work} view={choice.view} onReset={startOver} isFolded>
+          <button type="button" onClick={() => setTools(hasTools ? "hidden" : "shown")}>
+            {hasTools ? loopText.hideTools() : loopText.showTools()}
+          </button>
+        </Menu>
+      </header>
+      <Notices card={card} managed={managed} session={session} />
+      <ProjectNotice lab={lab} />
+      <Layout
+        card={card}
+        guide={<Guide lab={lab} onRun={hasCluster ? inOwnTerminal(type) : undefined} />}
+        files={hasEditor(lab) ? <LabFiles lab={lab} first={handover.path} /> : null}
+        terminal={hasCluster ? terminals : null}
+        outcome={outcome}
+        hasPicture={hasPicture}
+        hasTools={hasTools}
+        isTerminalUsed={isTerminalUsed || runTerminal !== null}
+      />
       {open.isShown ? <EditDialog session={session} drafts={managed.drafts} /> : null}
     </StudioFrame>
   );
 }
 
-function ProjectNotice({ attempt }: { readonly attempt: Attempt }): ReactNode {
-  return attempt.stageWork?.isGuest === false ? <LazyStageNotice work={attempt.stageWork} attempt={attempt} /> : null;
+/** A terminal in a failed run lasts until the learner's next action. */
+function findRunTerminal(
+  { card, state, position }: RunningLab,
+  entered: Action | undefined,
+  onClose: () => void,
+): ReactNode {
+  const { result, grading } = state;
+  if (result === undefined || position.failure === undefined || (grading ?? result).action !== entered) return null;
+  return <LazyRunTerminal card={card} submission={result.submission} finding={position.failure} onClose={onClose} />;
 }
 
-function hasEditor(card: BenchCard, { files }: Attempt): boolean {
+interface PartProps {
+  readonly lab: RunningLab;
+}
+
+function ProjectNotice({ lab: { attempt, checked } }: PartProps): ReactNode {
+  return attempt.stageWork?.isGuest === false ? <LazyStageNotice work={attempt.stageWork} attempt={checked} /> : null;
+}
+
+function hasEditor({ card, attempt: { files } }: RunningLab): boolean {
   return Object.keys(files).length > filesInTask(card).length || card.stage !== undefined || card.clonesFiles === true;
 }
 
-interface FilesProps extends Pick<BenchProps, "card"> {
-  readonly attempt: Attempt;
-  readonly first: string | undefined;
-  readonly onApply: () => void;
-}
-
-function LabFiles({ card, attempt, first, onApply }: FilesProps): ReactNode {
-  const apply = card.handIn.length > 0 ? onApply : undefined;
+function LabFiles({ lab, first }: PartProps & { readonly first: string | undefined }): ReactNode {
+  const { card, attempt, checked, loop } = lab;
+  const apply = mainActivityOf(card) === "files" || card.handIn.length > 0 ? loop.apply : undefined;
   const tools = (open: (path: string) => void): ReactNode =>
-    attempt.stageWork && <LazyManageFiles work={attempt.stageWork} attempt={attempt} onOpen={open} />;
+    attempt.stageWork && <LazyManageFiles work={attempt.stageWork} attempt={checked} onOpen={open} />;
   return <Files card={card} first={first} files={attempt.files} onEdit={attempt.edit} onApply={apply} tools={tools} />;
-}
-
-interface ClockProps {
-  readonly session: Session;
-  readonly hasCluster: boolean;
-  readonly onOpenCluster: () => void;
-}
-
-function LabClock({ session, hasCluster, onOpenCluster }: ClockProps): ReactNode {
-  return hasCluster ? (
-    <>
-      <Stepper session={session} />
-      <Clock session={session} />
-    </>
-  ) : (
-    <button type="button" className="wb-open-cluster" onClick={onOpenCluster}>
-      {workbenchText.openCluster()}
-    </button>
-  );
 }

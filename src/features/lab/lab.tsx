@@ -4,13 +4,12 @@ import { type ReactNode, type RefObject, useEffect, useRef } from "react";
 import { resultOf, workOn } from "../../runtime/storage/lab-versions.ts";
 import { labText } from "../../text/lab.ts";
 import { anchorOf } from "../../runtime/protocol/card.ts";
-import { LabHead, LabNotes } from "./lab-head.tsx";
+import { LabHead } from "./lab-head.tsx";
 import { warmLab } from "./lazy-studio.tsx";
 import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
 import { Island } from "../../ui/loading/island.tsx";
-import { PredictionForm } from "./predictions/prediction-form.tsx";
+import { useIsHydrated } from "../../ui/loading/use-is-hydrated.ts";
 import { Prose } from "../../ui/prose.tsx";
-import { saveLab } from "../../workbench/session/save-lab.ts";
 import { loadFirstFrame, StartedLab } from "./started-lab.tsx";
 import { useLabCard } from "../../ui/loading/use-card.ts";
 import { useOpenLab } from "../../ui/use-open-lab.ts";
@@ -34,6 +33,7 @@ function LabBox({ id }: { readonly id: string }): ReactNode {
   const saved = workOn(progress, card);
   const result = resultOf(progress, card);
   const open = useOpenLab(card.id);
+  const isLive = useIsHydrated();
   const heading = anchorOf(card.id);
   useBrokenLinks().collectAnchor(heading);
   const frame = useRef<HTMLElement>(null);
@@ -53,16 +53,9 @@ function LabBox({ id }: { readonly id: string }): ReactNode {
       <div className="lab-task">
         <Prose text={card.words.task} />
       </div>
-      <LabNotes card={card} />
-      <PredictionForm
-        card={card}
-        stored={saved?.answers ?? {}}
-        action={saved === undefined && !open.isStarted ? labText.start() : labText.goOn()}
-        onStart={(answers) => {
-          if (Object.keys(answers).length > 0) saveLab(card, { answers: { ...saved?.answers, ...answers } });
-          open.show();
-        }}
-      />
+      <button type="button" className="button-main lab-open" disabled={!isLive} onClick={() => open.show()}>
+        {saved === undefined && !open.isStarted ? labText.start() : labText.goOn()}
+      </button>
       {open.isStarted ? (
         <LoadBoundary isRequested>
           <StartedLab card={card} open={open} />

@@ -28,6 +28,8 @@ const WARM_UP_DELAY_MILLIS = 20_000;
 export function createChecker(lab: string, shouldWarmUp = true): Checker {
   let worker: Worker | undefined;
   let cancelRunning: (() => void) | undefined;
+  let replaceRunning: (() => void) | undefined;
+  let checkCount = 0;
   let lastRuns: RunResults = [];
   let lastDrawingId = 0;
   const pendingDrawings = new Set<() => void>();
@@ -41,7 +43,6 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
         if (data.kind === "failed" && worker === created) discardWorker();
       });
       worker = created;
-      worker.postMessage({ kind: "prepare", lab } satisfies ToWorker);
     }
     return worker;
   };
@@ -50,16 +51,20 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
     worker = undefined;
     for (const finish of pendingDrawings) finish();
   };
-  const warmUpTimer = shouldWarmUp ? setTimeout(ensureWorker, WARM_UP_DELAY_MILLIS) : undefined;
+  const warmUp = (): void => {
+    if (worker === undefined) ensureWorker().postMessage({ kind: "prepare", lab } satisfies ToWorker);
+  };
+  const warmUpTimer = shouldWarmUp ? setTimeout(warmUp, WARM_UP_DELAY_MILLIS) : undefined;
 
   const check = (submission: Submission, onProgress?: CheckProgress): Promise<CheckOutcome> =>
     new Promise((resolve) => {
-      cancelRunning?.();
+      replaceRunning?.();
       const listeners = new AbortController();
       const finish = (result: CheckOutcome): void => {
         clearTimeout(timer);
         listeners.abort();
         cancelRunning = undefined;
+        replaceRunning = undefined;
         resolve(result);
       };
       const abort = (result: CheckOutcome): void => {
@@ -72,21 +77,28 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
         setTimeout(() => abort({ kind: "failed", message: tooLong }), CHECK_MILLIS_MAX);
       let timer = startTimer();
       cancelRunning = () => abort({ kind: "cancelled" });
+      // The worker drops a check when the next one arrives, and so stays warm.
+      replaceRunning = () => finish({ kind: "cancelled" });
       const checker = ensureWorker();
-      const request = { kind: "check", id: 0, lab, submission } as const;
-      const report: CheckProgress = (share, runs) => {
+      const request = { kind: "check", id: checkCount++, lab, submission } as const;
+      const report: CheckProgress = (share, runs, interim) => {
         // A late stage of the book's project plays so many bad days that the limit applies to each.
         if (lab.startsWith("project/")) {
           clearTimeout(timer);
           timer = startTimer();
         }
         lastRuns = runs;
-        onProgress?.(share, runs);
+        onProgress?.(share, runs, interim);
       };
       const options = { first: checker, previous: lastRuns, onProgress: report, signal: listeners.signal };
       const onMessage = ({ data }: MessageEvent<FromWorker>): void => {
-        if (data.kind === "plan") void checkStage(request, data.plan, options);
-        if (data.kind === "share") report(data.share, data.runs ?? []);
+        if ("id" in data && data.id !== request.id) return;
+        if (data.kind === "plan") {
+          // A day that is being played would be taken for one of the next check.
+          replaceRunning = cancelRunning;
+          void checkStage(request, data.plan, options);
+        }
+        if (data.kind === "share") report(data.share, data.runs ?? [], data.interim);
         if (data.kind === "checked") finish(data.checked);
         if (data.kind === "failed") abort(data);
       };
@@ -95,7 +107,7 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       checker.postMessage({ ...request, cores: usableCores() } satisfies ToWorker);
     });
 
-  const draw: Session["drawCheck"] = (submission, report) =>
+  const draw: Session["drawCheck"] = (submission, report, seen) =>
     new Promise((resolve) => {
       const listeners = new AbortController();
       lastDrawingId += 1;
@@ -111,7 +123,7 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
         if (data.kind === "drawn" && data.id === id) finish(data.drawing);
       };
       checker.addEventListener("message", onMessage, listeners);
-      checker.postMessage({ kind: "draw", id, submission, report } satisfies ToWorker);
+      checker.postMessage({ kind: "draw", id, submission, report, seen } satisfies ToWorker);
     });
 
   return {

@@ -83,7 +83,9 @@ export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSess
     command: (line, edited, terminal) => send({ kind: "command", line, edited, terminal }),
     interrupt: (terminal) => send({ kind: "interrupt", terminal }),
     follow: (steps, block) => send({ kind: "follow", steps, block }),
-    met: () => call((id) => ({ kind: "met", id })).then((message) => (message.kind === "met" ? message.checks : [])),
+    settle: (checks) => send({ kind: "settle", checks }),
+    undo: (line, note) => send({ kind: "undo", line, note }),
+    seen: () => call((id) => ({ kind: "seen", id })).then((message) => (message.kind === "seen" ? message.seen : [])),
     expect: (lines) => (expected = lines),
     typed: () => {
       // Read before the request, because a buffered line that is sent before the response would be in neither list.
@@ -106,7 +108,7 @@ export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSess
     reset: () => send({ kind: "reset" }),
     recording: () => call((id) => ({ kind: "record", id })).then(recordingIn),
     look: (request) => call((id) => ({ kind: "look", id, request })).then(viewResultIn),
-    picture: () => call((id) => ({ kind: "picture", id })).then(viewResultIn),
+    picture: (hints) => call((id) => ({ kind: "picture", id, hints })).then(viewResultIn),
     explain: (about) => call((id) => ({ kind: "explain", id, about })).then(explanationIn),
     moment: (how) =>
       call((id) => ({ kind: "keep", id, ...how })).then((message) =>

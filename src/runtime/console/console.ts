@@ -8,6 +8,9 @@ import { PASTE_MAX } from "./paste-limit.ts";
 const PROMPT = "$ ";
 const CONTINUATION_PROMPT = "> ";
 
+/** Ctrl-E and Ctrl-U. */
+export const CLEAR_LINE = "\x05\x15";
+
 /** Connects a terminal to a session: shows the prompt, edits the line, and submits one command at a time. */
 export interface Console {
   /** Types a line and enters it, as the learner could. */
@@ -117,8 +120,7 @@ export function createConsole(screen: Screen, options: ConsoleOptions): Console 
   if (isBusy(state)) onBusy(true);
   else draw(state);
   return {
-    // Ctrl-E and Ctrl-U clear the current line first.
-    type: (line) => press(`\x05\x15${line}\r`),
+    type: (line) => press(`${CLEAR_LINE}${line}\r`),
     press,
     close: () => {
       for (const stop of disposers) stop();

@@ -53,6 +53,11 @@ export function commandLines(log: CommandLog, origin: number): readonly string[]
   return lines;
 }
 
+/** The commands that precede a line of `commandLines`, which counts from 0. */
+export function commandsBeforeLine(log: CommandLog, origin: number, line: number): CommandLog {
+  return log.filter((_, index) => commandLines(log.slice(0, index + 1), origin).length <= line);
+}
+
 function secondsOf(millis: number): string {
   return (millis / 1000).toFixed(3).replace(/0{1,2}$/, "");
 }

@@ -6,7 +6,7 @@ import type { DrillAnswer, DrillRequest } from "./drill.ts";
 import type { ExamResponse, ExamRequest, TaskWork } from "./exam.ts";
 import type { ExplorableRequest, Snapshot } from "./explorable.ts";
 import type { IncidentResponse, IncidentRequest } from "./incident.ts";
-import type { CheckedDrawing } from "./lab-picture.ts";
+import type { CheckedDrawing, Sighting } from "./lab-picture.ts";
 import type { Moment } from "./moment.ts";
 import type {
   ExplanationSubject,
@@ -67,8 +67,9 @@ export type ToWorker =
       readonly terminal?: number | undefined;
     }
   | { readonly kind: "follow"; readonly steps: readonly ChapterStep[]; readonly block: number | undefined }
-  /** Asks which checks already pass. */
-  | { readonly kind: "met"; readonly id: number }
+  | { readonly kind: "settle"; readonly checks: readonly string[] }
+  | { readonly kind: "undo"; readonly line: number; readonly note: string }
+  | { readonly kind: "seen"; readonly id: number }
   /** Long texts for the commands that follow. */
   | { readonly kind: "manuals"; readonly manuals: Manuals }
   | { readonly kind: "interrupt"; readonly terminal?: number | undefined }
@@ -88,9 +89,15 @@ export type ToWorker =
   /** Requests a view's data. The response is `looked`. */
   | { readonly kind: "look"; readonly id: number; readonly request: ViewRequest }
   /** Requests the lab's picture. The response is `looked`. */
-  | { readonly kind: "picture"; readonly id: number }
+  | { readonly kind: "picture"; readonly id: number; readonly hints: readonly string[] }
   /** Requests the picture of a report. The response is `drawn`. */
-  | { readonly kind: "draw"; readonly id: number; readonly submission: Submission; readonly report: Report }
+  | {
+      readonly kind: "draw";
+      readonly id: number;
+      readonly submission: Submission;
+      readonly report: Report;
+      readonly seen: readonly Sighting[];
+    }
   /** Requests the lab's history, to save or share it. The response is `kept`. */
   | ({ readonly kind: "keep"; readonly id: number } & MomentOptions)
   /** Runs a typed answer to a quiz question. The response is `judged`. */
@@ -149,7 +156,7 @@ export type FromWorker =
       readonly output: string;
       readonly sideOutput: Readonly<Record<number, string>>;
     }
-  | { readonly kind: "met"; readonly id: number; readonly checks: readonly string[] }
+  | { readonly kind: "seen"; readonly id: number; readonly seen: readonly Sighting[] }
   | { readonly kind: "completed"; readonly id: number; readonly completion: Completion }
   | { readonly kind: "recorded"; readonly id: number; readonly recording: string }
   | { readonly kind: "typed"; readonly id: number; readonly lines: readonly string[] }
@@ -162,9 +169,10 @@ export type FromWorker =
       readonly id: number;
       readonly share: number;
       readonly runs?: RunResults;
+      readonly interim?: Report | undefined;
     }
   | { readonly kind: "judged"; readonly judged: JudgedAnswer }
-  | { readonly kind: "plan"; readonly plan: SpreadPlan }
+  | { readonly kind: "plan"; readonly id: number; readonly plan: SpreadPlan }
   | { readonly kind: "played"; readonly played: readonly PlayedSchedule[] }
   | { readonly kind: "believed"; readonly id: number; readonly believed: MisconceptionOutcome }
   | { readonly kind: "read"; readonly id: number; readonly read: ReadAlong }

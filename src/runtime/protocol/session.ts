@@ -14,7 +14,7 @@ import type {
   TranscriptLine,
 } from "@workbook/labs";
 import type { Picture, Snapshot } from "./explorable.ts";
-import type { CheckedDrawing } from "./lab-picture.ts";
+import type { CheckedDrawing, Sighting } from "./lab-picture.ts";
 import type { Moment } from "./moment.ts";
 import type { ViewRequest } from "./view-request.ts";
 
@@ -31,8 +31,12 @@ export interface Session {
   interrupt(terminal?: number): void;
   /** Runs a chapter up to and including step number `block`. Without a block, undoes the reader's own changes. */
   follow(steps: readonly ChapterStep[], block?: number): void;
-  /** The checks that already hold in this cluster, among those that are cheap to judge. */
-  met(): Promise<readonly string[]>;
+  /** Lets time pass until these checks, which a grade has found to hold, hold in this cluster too. */
+  settle(checks: readonly string[]): void;
+  /** Returns to just before this line of the frame's `typed`, and prints the note. The files stay as they are. */
+  undo(line: number, note: string): void;
+  /** What the learner's commands have printed. */
+  seen(): Promise<readonly Sighting[]>;
   /** Declares the lines that were typed ahead during a command, and will be sent when it ends. */
   expect(lines: readonly string[]): void;
   /** Every command that was entered up to now, as `commands.sh` has them, whether it has run, runs, or waits for its turn. */
@@ -53,10 +57,10 @@ export interface Session {
   catchUp(at: number): void;
   /** Plays one of the lab's demonstrations. It replaces the cluster, so it needs a session of its own. */
   demonstrate(how: DemonstrationCommand): void;
-  /** Grades a submission. */
+  /** Grades a submission, and cancels the check before it. */
   check(submission: Submission, onProgress?: CheckProgress): Promise<CheckOutcome>;
   /** Draws the test run behind a report. Undefined if the lab has no picture, or if its picture would contradict the report. */
-  drawCheck(submission: Submission, report: Report): Promise<CheckedDrawing | undefined>;
+  drawCheck(submission: Submission, report: Report, seen: readonly Sighting[]): Promise<CheckedDrawing | undefined>;
   cancelCheck(): void;
   /** Lets the next request for a worker have the idle checker's, which has already simulated the lab's set-up. */
   lendChecker(): void;
@@ -67,7 +71,7 @@ export interface Session {
   /** The data of a view at the moment shown. */
   look(request: ViewRequest): Promise<ViewResult>;
   /** The lab's picture at the moment shown, as the JSON of a `LabDrawing`, or of `null` while there is nothing to draw. */
-  picture(): Promise<ViewResult>;
+  picture(hints: readonly string[]): Promise<ViewResult>;
   /** Returns the history since the lab began, for saving or sharing. */
   moment(options?: MomentOptions): Promise<Moment | undefined>;
   /** Topology, seed and inputs: enough to have the same world again. */
@@ -75,8 +79,8 @@ export interface Session {
   close(): void;
 }
 
-/** Receives the completed fraction, from 0 to 1, and whether each test run so far has passed. */
-export type CheckProgress = (share: number, runs: RunResults) => void;
+/** Receives the completed fraction, from 0 to 1, whether each test run so far has passed, and their report if that has changed. */
+export type CheckProgress = (share: number, runs: RunResults, interim?: Report) => void;
 
 /** By the run's number. Undefined for one that has not been judged yet. */
 export type RunResults = readonly (boolean | undefined)[];
@@ -165,6 +169,8 @@ export interface Frame {
   readonly unsavedFiles?: Readonly<Record<string, string>> | undefined;
   /** The commands that have begun, as `commands.sh` has them. A check asks for `Session.typed`: a frame may be late. */
   readonly typed: readonly string[];
+  /** The state of the last of them, in any terminal. */
+  readonly lastCommand?: "running" | "ended" | "failed" | undefined;
   /** Only in the frame in which a command has ended, so that it is stored before the prompt is back. */
   readonly moment?: Moment;
   /** Whether the cluster was restored from a moment and differs from the one that was recorded. */

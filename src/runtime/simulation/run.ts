@@ -8,8 +8,16 @@ import { printLoadNotice, undoOnLoadFailure } from "./load-recovery.ts";
 import { manualsOf } from "./manuals.ts";
 import { writesAfterRewind } from "./project-files.ts";
 import { isOver, nextMoveAt, storyAt, withNextMove } from "../protocol/story.ts";
+import type { Frame } from "../protocol/session.ts";
 import { cutAfter, withMark, worldAt } from "./timeline.ts";
-import { commandsUntil, withEnd, withInterrupt, withStart, withFileWrite } from "../protocol/command-log.ts";
+import {
+  commandsBeforeLine,
+  commandsUntil,
+  withEnd,
+  withInterrupt,
+  withStart,
+  withFileWrite,
+} from "../protocol/command-log.ts";
 import { findMissingDownload } from "./missing-download.ts";
 import { reopenIfRejected, rebaseEdit, withoutEditor } from "../console/without-editor.ts";
 import { pendingWriteCommands } from "../console/write-commands.ts";
@@ -21,19 +29,44 @@ const COMMAND_AT_ONCE_MILLIS = 1_000;
 export function fork(state: LabState): void {
   if (state.past === undefined) return;
   const { past } = state;
-  // An incident has no editor, so its files, such as a report or a clone, are the work of the discarded commands.
-  const files = state.lab.id.startsWith("incident/") ? {} : homeFilesOf(state.head);
   state.timeline = cutAfter(state.timeline, past);
+  continueFrom(state, worldAt(state.timeline, past));
+  state.typed = commandsUntil(state.typed, past);
+}
+
+/** Discards the history from a line of `commands.sh` on. It goes by the command's number, because several can begin at one time. */
+export function undo(state: LabState, line: number, note: string): void {
+  const kept = commandsBeforeLine(state.typed, state.origin, line);
+  const undone = state.typed.slice(kept.length).find(({ command }) => command > 0);
+  if (undone === undefined) return;
+  state.timeline = { marks: state.timeline.marks.filter(({ visitors }) => visitors < undone.command) };
+  continueFrom(state, worldAt(state.timeline, undone.from));
+  state.typed = kept;
+  state.output += `# ${note}\n`;
+}
+
+/** `earlier` is the end of the timeline. */
+function continueFrom(state: LabState, earlier: World): void {
+  // An incident has no editor, so its files, such as a report or a clone, are the work of the discarded commands.
+  const kept = state.lab.id.startsWith("incident/") ? {} : homeFilesOf(state.head);
+  const earlierFiles = homeFilesOf(earlier);
+  const files = Object.fromEntries(Object.entries(kept).filter(([path, text]) => earlierFiles[path] !== text));
   // The cluster goes back in time; what the learner has written does not.
-  const earlier = worldAt(state.timeline, past);
   state.head = withHomeFiles(earlier, state.lab.stage === undefined ? files : writesAfterRewind(state, earlier));
   state.timeline = withMark(state.timeline, state.head);
   state.logKept = Math.min(state.logKept, lastTraceId(state.head));
   state.lastSentLogId = Math.min(state.lastSentLogId, lastTraceId(state.head));
   state.past = undefined;
   dropCommands(state);
-  state.story = storyAt(state.story, past);
-  state.typed = commandsUntil(state.typed, past);
+  state.story = storyAt(state.story, earlier.simulation.now);
+}
+
+export function readLastCommand({ head, typed, running, sides }: LabState): Frame["lastCommand"] {
+  const last = typed.at(-1);
+  if (last === undefined || last.command === 0) return undefined;
+  const active = [running, ...Object.values(sides).map((side) => side.running)];
+  if (active.some((one) => one?.command === last.command)) return "running";
+  return last.isInterrupted === true || outcomeOf(head, last.command).exitCode === 0 ? "ended" : "failed";
 }
 
 /** Abandons all running and queued commands, and counts them as ended. */

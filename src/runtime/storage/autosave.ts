@@ -37,10 +37,13 @@ export function startAutosave({
   let files: unknown;
   let fileChanges = 0;
   let latest: Pick<SavedMoment, "moment" | "commands"> | undefined;
+  /** Once there has been a history, an empty one is stored too, because Undo can take back the only command. */
+  let hasHistory = false;
   const storeLatest = (): void => {
     const draft = drafts?.current();
-    if (latest !== undefined && (latest.moment.inputs.length > 0 || draft !== undefined))
-      store({ ...latest, transcript: transcript.text, draft });
+    if (latest === undefined) return;
+    hasHistory ||= latest.moment.inputs.length > 0;
+    if (hasHistory || draft !== undefined) store({ ...latest, transcript: transcript.text, draft });
   };
   // A draft is stored with the last known moment, because a page that is closing cannot wait for the worker.
   const stopDrafts = drafts?.subscribe(storeLatest);
@@ -69,6 +72,7 @@ export function startAutosave({
     forget: () => {
       generation += 1;
       latest = undefined;
+      hasHistory = false;
     },
     stop: () => {
       generation += 1;

@@ -1,16 +1,14 @@
 // A tab keeps its last failed check, so that the advice is still there after a reload. A check can be repeated, so this
 // is no part of an export.
-import type { Submission } from "@workbook/labs";
-import type { CheckOutcome, RunResults } from "../protocol/session.ts";
+import type { Report, Submission } from "@workbook/labs";
 
-const KEY = "workbook.last-failure";
+const KEY = "workbook.last-report";
 
 export interface LastFailure {
   /** Identifies the lab's version and the attempt. */
   readonly key: string;
   readonly submission: Submission;
-  readonly checked: CheckOutcome;
-  readonly runs: RunResults;
+  readonly report: Report;
 }
 
 export function storeLastFailure(failure: LastFailure | undefined): void {
@@ -25,8 +23,7 @@ export function storeLastFailure(failure: LastFailure | undefined): void {
 export function readLastFailure(key: string): LastFailure | undefined {
   try {
     const stored = JSON.parse(sessionStorage.getItem(KEY) ?? "null") as LastFailure | null;
-    // JSON has turned the runs that were not judged into null.
-    return stored?.key === key ? { ...stored, runs: stored.runs.map((run) => run ?? undefined) } : undefined;
+    return stored?.key === key ? stored : undefined;
   } catch {
     return undefined;
   }

@@ -6,7 +6,6 @@ import type { ViewName } from "../../runtime/protocol/view-request.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { formatClock } from "./clock.ts";
 import { EventLog } from "./event-log.tsx";
-import { LivePicture } from "./live-picture.tsx";
 import { LiveView } from "./live-view.tsx";
 import { lazyComponent } from "../../ui/loading/lazy-component.tsx";
 import { useRegionLabel } from "../../ui/region-label.ts";
@@ -29,8 +28,8 @@ interface StageProps extends Props {
   readonly isReplay?: boolean;
   /** Whether the cluster starts as the card's first frame shows it. */
   readonly hasFirstFrame?: boolean;
-  /** Whether a replay or the ending lies over it. */
-  readonly isCovered?: boolean;
+  /** What the view `picture` shows. Without it, that is the lab's first view. */
+  readonly picture?: ReactNode;
 }
 
 /** The cluster pane: shows the chosen view, the latest event, and on request the causes of an event. */
@@ -39,14 +38,13 @@ export function Stage({
   session,
   choice,
   head,
-  isCovered = false,
+  picture,
   isReplay = false,
   hasFirstFrame = false,
 }: StageProps): ReactNode {
   const { view, choose: setView } = choice;
   const [subject, setSubject] = useState<ExplanationSubject | undefined>();
   const [isLarge, setLarge] = useState(false);
-  if (isLarge && isCovered) setLarge(false);
   const explainObject = useCallback((object: ObjectReference) => setSubject({ kind: "object", object }), [setSubject]);
   const liveView = (name: ViewName): ReactNode => (
     <LiveView
@@ -70,7 +68,7 @@ export function Stage({
           <Enlarge isLarge={isLarge} onToggle={() => setLarge(!isLarge)} />
         </header>
       )}
-      {isCovered ? null : <Shop card={card} session={session} choice={choice} />}
+      <Shop card={card} session={session} choice={choice} />
       <div className="wb-stage-body">
         {view === "events" ? (
           <Events session={session} onAsk={setSubject} />
@@ -82,13 +80,7 @@ export function Stage({
             role="group"
             aria-label={workbenchText[`face.${view}`]()}
           >
-            {view === "picture" ? (
-              <LivePicture session={session} first={hasFirstFrame ? card.firstPicture : undefined}>
-                {liveView(card.view ?? "cluster")}
-              </LivePicture>
-            ) : (
-              liveView(view)
-            )}
+            {view === "picture" ? (picture ?? liveView(card.view ?? "cluster")) : liveView(view)}
           </div>
         )}
         {subject === undefined ? null : (

@@ -24,6 +24,8 @@ const ALL_VIEWS: readonly ViewTab[] = [
 
 export interface ViewChoice {
   readonly view: ViewTab;
+  /** Whether the learner or a link has named it. */
+  readonly isChosen: boolean;
   /** The views that fit the lab. */
   readonly tabs: readonly ViewTab[];
   readonly others: readonly ViewTab[];
@@ -45,7 +47,7 @@ export function useViewChoice(card: BenchCard, session: Session, first?: ViewTab
     return [...tabs, ...others].find((name) => name === linked);
   });
   const [suggested, suggest] = useState(first ?? tabs[0]);
-  return { view: chosen ?? suggested ?? "cluster", tabs, others, choose, suggest };
+  return { view: chosen ?? suggested ?? "cluster", isChosen: chosen !== undefined, tabs, others, choose, suggest };
 }
 
 /** A lab opens with its own picture. A network lab that has none turns to the Network view once that has something to show. */

@@ -1,5 +1,5 @@
 import { handInFor, isBelow } from "@workbook/labs";
-import { type ReactNode, useState } from "react";
+import { type KeyboardEvent, type ReactNode, useState } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { useRegionLabel } from "../../ui/region-label.ts";
@@ -36,19 +36,36 @@ export function Files(props: Props): ReactNode {
     setChosen(name);
     onOpen?.();
   };
+  const applyByKey = (event: KeyboardEvent): void => {
+    if (onApply === undefined || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    onApply();
+  };
   const label = useRegionLabel(workbenchText.files());
   if (awaitsClone(card, paths)) return <NotCloned label={label} />;
   if (path === "" && tools === undefined) return null;
   const isEditable = !card.files.some((file) => file.path === path && !file.isEditable);
   return (
-    <section className="wb-panel wb-files" aria-label={label} data-collapsed={isCollapsed}>
+    <section
+      className="wb-panel wb-files"
+      aria-label={label}
+      data-collapsed={isCollapsed}
+      onKeyDownCapture={applyByKey}
+    >
       <header className="wb-panel-head">
         <h3 className="visually-hidden">{workbenchText.files()}</h3>
         <FileChoice paths={paths} shown={isCollapsed ? "" : path} isList={card.stage !== undefined} onChoose={choose} />
         {tools?.(choose)}
         <FileState {...props} path={path} />
         {onApply === undefined ? null : (
-          <button type="button" className="wb-apply" onClick={onApply} title={handInFor(card, files).join("\n")}>
+          <button
+            type="button"
+            className="wb-apply"
+            aria-keyshortcuts="Control+Enter Meta+Enter"
+            onClick={onApply}
+            title={[workbenchText.applyKeys(), ...handInFor(card, files)].join("\n")}
+          >
             {workbenchText.apply()}
           </button>
         )}

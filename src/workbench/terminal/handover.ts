@@ -1,8 +1,6 @@
 // What the workbench takes over from the first frame, which is still on the page when the workbench is first rendered.
-import type { Pane } from "../panes/panes.tsx";
 
 export interface Handover {
-  readonly front: Pane;
   /** The file that is open. */
   readonly path: string | undefined;
   /** Whether its editor has the focus. */
@@ -12,9 +10,7 @@ export interface Handover {
 export function handoverOf(id: string): Handover {
   const frame = document.querySelector(`[data-first-frame="${id}"]`);
   const area = frame?.querySelector(".wb-text");
-  const front = frame?.querySelector<HTMLElement>("[data-front]")?.dataset["front"] ?? "task";
   return {
-    front: front as Pane,
     path: area?.getAttribute("aria-label") ?? undefined,
     isEditing: document.activeElement === area,
   };

@@ -1,6 +1,6 @@
 import { type ComponentProps, type ReactNode, useRef } from "react";
 import { takeEarlyKeys } from "./early-prompt.tsx";
-import type { Console } from "../../runtime/console/console.ts";
+import { CLEAR_LINE, type Console } from "../../runtime/console/console.ts";
 import { Terminal } from "./terminal.tsx";
 
 interface Options extends Omit<ComponentProps<typeof Terminal>, "onReady"> {
@@ -10,14 +10,28 @@ interface Options extends Omit<ComponentProps<typeof Terminal>, "onReady"> {
   readonly resetCount: number;
 }
 
-/** The terminal, and a way to type in it. */
-export function useTerminal({ id, resetCount, ...props }: Options): readonly [ReactNode, (line: string) => void] {
-  const terminal = useRef<Console>(undefined);
+type Typist = (line: string) => void;
+
+/** The terminal, a way to enter a line in it, and a way to leave one at its prompt. */
+export function useTerminal({
+  id,
+  resetCount,
+  ...props
+}: Options): readonly [terminal: ReactNode, type: Typist, offer: Typist] {
+  const terminal = useRef<{ readonly console: Console; readonly focus: () => void }>(undefined);
   const attach = (console: Console, focus: () => void): void => {
-    terminal.current = console;
+    terminal.current = { console, focus };
     const early = takeEarlyKeys(id);
     console.press(early.keys);
     if (early.hasFocus) focus();
   };
-  return [<Terminal key={resetCount} {...props} onReady={attach} />, (line) => terminal.current?.type(line)];
+  const offer = (line: string): void => {
+    terminal.current?.console.press(CLEAR_LINE + line);
+    terminal.current?.focus();
+  };
+  return [
+    <Terminal key={resetCount} {...props} onReady={attach} />,
+    (line) => terminal.current?.console.type(line),
+    offer,
+  ];
 }

@@ -17,12 +17,12 @@ import {
   lastTraceId,
   mapSides,
 } from "../../runtime/simulation/lab-state.ts";
-import { servePicture } from "../../pictures/worker/lab-picture/serve.ts";
+import { listSightings, servePicture } from "../../pictures/worker/lab-picture/serve.ts";
 import { findLab } from "../../runtime/simulation/labs/labs.ts";
 import { loadNotice, printLoadNotice, undoOnLoadFailure } from "../../runtime/simulation/load-recovery.ts";
 import { logLine } from "../../pictures/worker/views/log-line.ts";
 import { serveView } from "../../pictures/worker/views/serve-view.ts";
-import { metChecks } from "../../runtime/simulation/met-checks.ts";
+import { settle } from "../../runtime/simulation/settle.ts";
 import { momentOf, restoreFromCommands, restoreFromMoment, transcriptOf } from "../../runtime/simulation/moment.ts";
 import { hasLoadFailed } from "../../runtime/simulation/parts.ts";
 import type { FromWorker, ToWorker } from "../../runtime/protocol/protocol.ts";
@@ -31,6 +31,7 @@ import {
   addFiles,
   dropCommands,
   fork,
+  readLastCommand,
   interruptSideTerminal,
   interruptCommand,
   saveEdited,
@@ -38,6 +39,7 @@ import {
   startInSideTerminal,
   startNext,
   step,
+  undo,
   write,
 } from "../../runtime/simulation/run.ts";
 import { advanceClock, fastForwardOf } from "../../runtime/simulation/speed.ts";
@@ -65,9 +67,9 @@ export function createHost(post: (message: FromWorker) => void, translation?: ()
     if (message.kind === "look" && state !== undefined)
       return post({ kind: "looked", id: message.id, looked: serveView(state, shownWorld(state), message.request) });
     if (message.kind === "picture" && state !== undefined)
-      return post({ kind: "looked", id: message.id, looked: servePicture(state, shownWorld(state)) });
-    if (message.kind === "met" && state !== undefined)
-      return post({ kind: "met", id: message.id, checks: metChecks(state) });
+      return post({ kind: "looked", id: message.id, looked: servePicture(state, shownWorld(state), message.hints) });
+    if (message.kind === "seen" && state !== undefined)
+      return post({ kind: "seen", id: message.id, seen: listSightings(state) });
     if (message.kind === "start") state = start(message);
     else if (state !== undefined && message.kind === "demonstrate")
       state = controlDemonstration(state, message.how, translation?.());
@@ -201,6 +203,12 @@ function handle(
       return state;
     case "catch-up":
       catchUp(state, state.origin + message.at);
+      return state;
+    case "settle":
+      settle(state, message.checks);
+      return state;
+    case "undo":
+      undo(state, message.line, message.note);
       return state;
     case "reset":
       dropCommands(state);
@@ -338,6 +346,7 @@ function frameOf(state: LabState, shown: World): Frame {
     files: savedFilesOf(state),
     unsavedFiles: state.unsavedFiles === state.publishedUnsavedFiles ? undefined : state.unsavedFiles,
     typed: commandLines(state.typed, state.origin),
+    lastCommand: readLastCommand(state),
     isReplayDifferent: state.isReplayDifferent,
     prompt: promptOf(state.head),
     customers: customersOf(state, shown),

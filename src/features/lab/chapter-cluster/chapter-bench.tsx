@@ -5,7 +5,7 @@ import { EditDialog } from "../../../workbench/editor/edit-dialog.tsx";
 import { Files } from "../../../workbench/editor/files.tsx";
 import { Menu } from "../../../workbench/menu.tsx";
 import { Notices } from "../../../workbench/notices.tsx";
-import { type Pane, Panes } from "../../../workbench/panes/panes.tsx";
+import type { Pane } from "../../../workbench/panes/panes.tsx";
 import { Stage } from "../../../workbench/cluster/stage.tsx";
 import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
 import { useTerminal } from "../../../workbench/terminal/use-terminal.tsx";
@@ -13,6 +13,7 @@ import { Clock, Stepper } from "../../../workbench/cluster/time-control.tsx";
 import { useAttempt } from "../use-attempt.ts";
 import { useStartOver } from "../use-start-over.ts";
 import { useViewChoice, ViewSelect } from "../../../workbench/cluster/view-choice.tsx";
+import { ChapterPanes } from "./chapter-panes.tsx";
 import { Dock } from "./dock.tsx";
 import { useFollowedText } from "./use-followed-text.ts";
 
@@ -20,7 +21,7 @@ import { useFollowedText } from "./use-followed-text.ts";
 export function ChapterBench({ card, open, saved, managed, session }: BenchProps): ReactNode {
   const isDocked = open.isDocked === true;
   const [front, setFront] = useState<Pane>("task");
-  const attempt = useAttempt({ card, saved, session, isGuest: managed.isGuest, onShow: setFront });
+  const attempt = useAttempt({ card, saved, session, isGuest: managed.isGuest });
   // The dock continues its first frame.
   const choice = useViewChoice(card, session, isDocked ? "cluster" : undefined);
   useFollowedText(card, session, { onRun: setFront, suggest: choice.suggest, startOver: managed.startOver });
@@ -73,7 +74,7 @@ export function ChapterBench({ card, open, saved, managed, session }: BenchProps
             {menu}
           </header>
           {notices}
-          <Panes card={card} panes={panes} front={front} onFront={setFront} />
+          <ChapterPanes panes={panes} front={front} onFront={setFront} />
         </>
       )}
       {open.isShown ? <EditDialog session={session} drafts={managed.drafts} /> : null}

@@ -3,7 +3,6 @@
 import { createElement, type ReactNode, Suspense } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { EarlyPrompt } from "../../../workbench/terminal/early-prompt.tsx";
-import { Inline } from "../../../ui/prose.tsx";
 import { useLoaded } from "../../../ui/loading/use-loaded.ts";
 import { initialOptionsOf } from "../../../pictures/views/initial-options.ts";
 import { LabPicture } from "../../../pictures/drawings/picture.tsx";
@@ -11,7 +10,9 @@ import { componentOf } from "../../../pictures/views/load.ts";
 import type { LiveControls } from "../../../pictures/views/view-props.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { Brief } from "../task/brief.tsx";
-import { listedChecksOf } from "../../../workbench/findings/listed-checks.ts";
+import { GuideFrame, StepText } from "../task/guide-frame.tsx";
+import { StepList } from "../task/step-list.tsx";
+import { listSteps } from "../loop/steps.ts";
 import { loadStartState } from "../../../workbench/session/load-start-state.ts";
 
 interface Props {
@@ -19,39 +20,30 @@ interface Props {
 }
 
 export function EarlyGuide({ card }: Props): ReactNode {
-  // Questions come before the checks, and their height is not known yet. Neither is that of a scorecard.
-  const work =
-    card.predictions.length > 0 || card.stage !== undefined ? (
-      <div className="first-questions" />
-    ) : (
-      <section className="wb-checks">
-        <h3>{workbenchText.checks()}</h3>
-        <ul className="wb-findings">
-          {listedChecksOf(card).map((id) => (
-            <li key={id} className="wb-finding">
-              <p>
-                <span aria-hidden="true">○</span>{" "}
-                <strong>
-                  <Inline text={card.words.checks[id]?.title ?? id} />
-                </strong>
-              </p>
-            </li>
-          ))}
-        </ul>
-      </section>
-    );
+  const steps = listSteps(card).map((step) => ({ ...step, isDone: false }));
+  const [current] = steps;
   return (
-    <section className="wb-panel wb-guide" aria-label={workbenchText.task()}>
-      <div className="wb-scroll" tabIndex={0} role="group" aria-label={workbenchText.task()}>
+    <GuideFrame card={card} head={card.stage === undefined ? <StepList steps={steps} current={current} /> : null}>
+      {card.stage === undefined && current !== undefined ? (
+        <StepText card={card} step={current} />
+      ) : (
         <Brief card={card} />
-        {work}
+      )}
+    </GuideFrame>
+  );
+}
+
+/** The picture's pane, which says what the learner is waiting for. */
+export function EarlyOutcome({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    <div className="wb-panel lab-outcome" data-drawn={children !== null}>
+      {children}
+      <div className="lab-caption" data-tone="plain">
+        <p className="lab-caption-text" role="status">
+          {workbenchText.starting()}
+        </p>
       </div>
-      <footer className="wb-check-bar is-open">
-        <button type="button" className="button-main" disabled>
-          {workbenchText.check()}
-        </button>
-      </footer>
-    </section>
+    </div>
   );
 }
 
@@ -68,18 +60,12 @@ export function EarlyStage({ card, link }: Props & { readonly link: string | und
   const isKnown = startState !== undefined && !isRestored && !isLinkedView;
   return (
     <section className="wb-panel wb-stage" aria-label={workbenchText.cluster()}>
-      <header className="wb-panel-head">
-        <span className="first-head" />
-      </header>
       <div className="wb-stage-body">
         <div className="wb-scroll wb-view" inert={isKnown}>
           {isKnown ? <UntouchedPicture card={card} /> : null}
           {isRestored ? <p className="first-restoring">{workbenchText.restoring()}</p> : null}
         </div>
       </div>
-      <footer className="wb-latest">
-        <p role="status">{workbenchText.starting()}</p>
-      </footer>
     </section>
   );
 }

@@ -1,16 +1,16 @@
 import "../../../workbench/studio.lazy.css";
 import "./first-frame.lazy.css";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { saveLab } from "../../../workbench/session/save-lab.ts";
 import type { OpenLab } from "../../../ui/use-open-lab.ts";
 import { Files } from "../../../workbench/editor/files.tsx";
 import { editedFiles, filesInTask, givenFilesOf, isStageBench } from "../../../workbench/files/lab-files.ts";
 import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
-import { needsCluster, type Pane, Panes } from "../../../workbench/panes/panes.tsx";
+import { type LabPanes, Layout, needsCluster } from "../layout.tsx";
 import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
-import { EarlyGuide, EarlyStage, EarlyTerminal } from "./early-panes.tsx";
+import { EarlyGuide, EarlyOutcome, EarlyStage, EarlyTerminal } from "./early-panes.tsx";
 
 const StageFiles = lazyComponent(async () => (await import("../../project/stage/early-files.tsx")).EarlyFiles);
 
@@ -21,25 +21,25 @@ interface Props {
 
 /** A lab before its engine and terminal have loaded. It has the layout of `Bench`, which replaces it. */
 export function FirstFrame({ card, open }: Props): ReactNode {
-  const [front, setFront] = useState<Pane>("task");
   const panes = usePanes({ card, open });
   return (
     <StudioFrame id={card.id} open={open} isFirst>
       <header className="studio-bar">
         <Title card={card} onBack={open.hide} />
       </header>
-      <Panes card={card} panes={panes} front={front} onFront={setFront} />
+      <Layout card={card} {...panes} />
     </StudioFrame>
   );
 }
 
-function usePanes({ card, open }: Props): Readonly<Record<Pane, ReactNode>> {
+function usePanes({ card, open }: Props): LabPanes {
   const isGuest = open.link !== undefined;
   const saved = useSavedWork(card);
   const files = { ...givenFilesOf(card), ...saved?.files };
   const edit = (path: string, text: string): void =>
     saveLab(card, { files: { ...editedFiles(card, files), [path]: text } });
   const hasCluster = isGuest || needsCluster(card);
+  const hasPicture = hasCluster && card.picture !== "none";
   // Only the engine knows the files of a cluster that came with a link.
   const hasFiles = (card.files.length > filesInTask(card).length && !isGuest) || card.clonesFiles === true;
   const editor = isStageBench(card) ? (
@@ -48,9 +48,10 @@ function usePanes({ card, open }: Props): Readonly<Record<Pane, ReactNode>> {
     <Files card={card} files={files} onEdit={edit} onApply={undefined} isEarly />
   );
   return {
-    task: <EarlyGuide card={card} />,
+    hasPicture,
+    guide: <EarlyGuide card={card} />,
     files: hasFiles ? editor : null,
     terminal: hasCluster ? <EarlyTerminal id={card.id} takesFocus={mainActivityOf(card) !== "answers"} /> : null,
-    cluster: hasCluster && card.picture !== "none" ? <EarlyStage card={card} link={open.link} /> : null,
+    outcome: <EarlyOutcome>{hasPicture ? <EarlyStage card={card} link={open.link} /> : null}</EarlyOutcome>,
   };
 }

@@ -1,63 +1,108 @@
-import { type ReactNode, useEffect, useRef } from "react";
-import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { Session } from "../../../runtime/protocol/session.ts";
+import type { ReactNode } from "react";
+import type { StageCard } from "../../../runtime/protocol/card.ts";
+import { Inline } from "../../../ui/prose.tsx";
+import { CheckRows } from "../../../workbench/findings/check-rows.tsx";
+import { findingsOf } from "../../../workbench/findings/findings.ts";
+import { listedChecksOf } from "../../../workbench/findings/listed-checks.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
+import { LazyScorecard } from "../../project/stage/lazy-project.tsx";
+import { listGoals } from "../loop/is-solved.ts";
+import type { RunningLab } from "../loop/use-loop.ts";
+import { QuestionStep } from "../predictions/question-step.tsx";
+import { loopText } from "../text/loop.ts";
 import { Brief } from "./brief.tsx";
-import { CheckBar } from "../result/check-bar.tsx";
-import { CheckList, Explanation } from "../result/check-panel.tsx";
-import { firstFailureOf } from "../../../workbench/findings/findings.ts";
-import { Hints } from "./hints.tsx";
+import { GuideFrame, StepText } from "./guide-frame.tsx";
+import { Help } from "./help.tsx";
 import { NextStep } from "./next-step.tsx";
-import { Questions } from "../predictions/questions.tsx";
-import { FirstFailure } from "../result/first-failure.tsx";
-import { RunGrid } from "../result/run-grid.tsx";
-import type { Attempt } from "../use-attempt.ts";
-import { Watch } from "../../../workbench/watch/watch.tsx";
+import { StepList } from "./step-list.tsx";
 
 interface Props {
-  readonly card: BenchCard;
-  readonly attempt: Attempt;
-  readonly session: Session;
-  /** Whether the ending is shown, which has the next step. */
-  readonly hasEnding: boolean;
+  readonly lab: RunningLab;
   readonly onRun: ((commands: string) => void) | undefined;
-  readonly onStartOver: () => void;
 }
 
-/** What needs attention after a check of work that has no failure, the most urgent first. */
-const ATTENTION = ["differs", "unanswered"].map((state) => `[data-state="${state}"]`);
-
-/** The task, its questions, its checks and the hints. After a check, it scrolls to the first thing that needs attention. */
-export function Guide({ card, attempt, session, hasEnding, onRun, onStartOver }: Props): ReactNode {
-  const list = useRef<HTMLDivElement>(null);
-  const { checking } = attempt;
-  const failure = firstFailureOf(card, attempt.report);
-  // Elsewhere, the learner carries out the experiment with Apply or in the terminal.
-  const isOnlyQuestions = !card.takesCommands && !card.files.some((file) => file.isEditable);
-  useEffect(() => {
-    if (checking.state === "running") list.current?.querySelector(".wb-runs")?.scrollIntoView({ block: "nearest" });
-    if (checking.state !== "done") return;
-    const first = [...ATTENTION, ".wb-checks"].map((selector) => list.current?.querySelector(selector)).find(Boolean);
-    if (list.current?.querySelector(".wb-failure")) list.current.scrollTo({ top: 0, behavior: "instant" });
-    else first?.scrollIntoView({ block: "nearest" });
-  }, [checking.state]);
+/** What to do now: a lab's current step, or all requirements of a project's stage. */
+export function Guide({ lab, onRun }: Props): ReactNode {
+  const { card, position, checked } = lab;
+  const { stage } = card;
+  const isSolved = stage === undefined ? position.current === undefined : checked.isSolved;
+  const head = stage === undefined ? <StepList {...position} onChoose={lab.choose} /> : null;
   return (
-    <section className="wb-panel wb-guide" aria-label={workbenchText.task()} data-checked={checking.state}>
-      <div ref={list} className="wb-scroll" tabIndex={0} role="group" aria-label={workbenchText.task()}>
-        <FirstFailure card={card} attempt={attempt} onStartOver={onStartOver}>
-          {failure === undefined ? null : <Explanation card={card} attempt={attempt} finding={failure} />}
-        </FirstFailure>
-        <Brief card={card} onRun={onRun} />
-        <Questions card={card} attempt={attempt} session={session} />
-        {isOnlyQuestions ? <Watch card={card} /> : null}
-        <CheckList card={card} attempt={attempt}>
-          <RunGrid card={card} attempt={attempt} />
-        </CheckList>
+    <GuideFrame card={card} head={head} help={<Help lab={lab} />} onRun={onRun} isSolved={isSolved}>
+      {isSolved ? <Solved lab={lab} /> : null}
+      {stage === undefined ? (
+        <CurrentStep lab={lab} onRun={onRun} />
+      ) : (
+        <Requirements lab={lab} stage={stage} onRun={onRun} />
+      )}
+    </GuideFrame>
+  );
+}
+
+function CurrentStep({ lab, onRun }: Props): ReactNode {
+  const { current, steps } = lab.position;
+  if (current === undefined) return null;
+  const isRevisited = current.question === undefined && steps.some((step) => step === current && step.isDone);
+  return (
+    <>
+      <div aria-live="polite" data-step={current.id}>
+        <div key={current.text} className="lab-step-text">
+          <StepText card={lab.card} step={current} onRun={onRun} />
+        </div>
       </div>
-      <CheckBar card={card} session={session} attempt={attempt}>
-        <Hints card={card} attempt={attempt} />
-        {attempt.isSolved && !hasEnding ? <NextStep lab={card.id} stage={card.stage} /> : null}
-      </CheckBar>
-    </section>
+      {current.question && <QuestionStep key={current.id} lab={lab} question={current.question} />}
+      {isRevisited && lab.checked.isSolved ? (
+        <button type="button" onClick={lab.goOn}>
+          {loopText.continue()}
+        </button>
+      ) : null}
+    </>
+  );
+}
+
+/** What the lab has shown, and where to go from here. */
+function Solved({ lab: { card, state } }: Pick<Props, "lab">): ReactNode {
+  const lessons = card.stage === undefined ? listGoals(card).flatMap((id) => card.words.checks[id]?.proves || []) : [];
+  return (
+    <div className="lab-ending" data-outdated={state.isEdited}>
+      <h3>
+        <svg viewBox="0 0 80 80" aria-hidden="true">
+          <circle cx="40" cy="40" r="36" pathLength="1" />
+          <path d="m24 41 11 11 21-23" pathLength="1" />
+        </svg>
+        {loopText.solved()}
+      </h3>
+      <NextStep lab={card.id} stage={card.stage} />
+      <ul>
+        {lessons.map((lesson) => (
+          <li key={lesson}>
+            <Inline text={lesson} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function Requirements({ lab, stage, onRun }: Props & { readonly stage: StageCard }): ReactNode {
+  const { card, checked, state, position } = lab;
+  const { report } = checked;
+  const rowsOf = (checks: readonly string[], met: readonly string[]): ReactNode => (
+    <CheckRows card={card} checks={checks} report={report} met={met} told={position.failure?.id} onTell={lab.choose} />
+  );
+  const isChecked = report !== undefined || checked.runs !== undefined;
+  return (
+    <div className="lab-requirements" data-checked={isChecked}>
+      <Brief card={card} onRun={onRun} />
+      <section className="wb-checks" aria-label={workbenchText.checks()} data-outdated={state.isEdited}>
+        <h3>{workbenchText.checks()}</h3>
+        <LazyScorecard
+          stage={stage}
+          attempt={checked}
+          listed={listedChecksOf(card, findingsOf(card, report))}
+          rowsOf={rowsOf}
+        />
+      </section>
+    </div>
   );
 }

@@ -15,14 +15,12 @@ export interface ScorecardProps {
   readonly listed: readonly string[];
   /** Draws the rows of these checks. Those in `met` are known to pass without a report. */
   readonly rowsOf: (checks: readonly string[], met: readonly string[]) => ReactNode;
-  /** What the report says beyond its rows. */
-  readonly notes: ReactNode;
 }
 
 /** The checks of the stages so far. An earlier stage is folded unless it fails. */
-export function Scorecard({ stage, attempt, listed, rowsOf, notes }: ScorecardProps): ReactNode {
-  const { report, checking } = attempt;
-  const met = checking.state === "running" ? passedSoFar(stage, checking.runs) : attempt.met;
+export function Scorecard({ stage, attempt, listed, rowsOf }: ScorecardProps): ReactNode {
+  const { report, runs = [], isSolved } = attempt;
+  const met = isSolved ? listed : passedSoFar(stage, runs);
   const passed = report?.findings.filter((finding) => finding.passed).map(({ id }) => id) ?? met;
   const isChecked = report !== undefined && refusalIn(report) === undefined;
   const page = useProjectPage(stage.scorecard[0]?.id ?? "");
@@ -49,7 +47,6 @@ export function Scorecard({ stage, attempt, listed, rowsOf, notes }: ScorecardPr
                 {rowsOf(checks, met)}
                 {isCurrent ? null : <StageLink stage={entry}>{projectText.openStage({ number })}</StageLink>}
               </details>
-              {isCurrent ? notes : null}
             </li>
           );
         })}

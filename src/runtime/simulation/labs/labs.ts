@@ -42,7 +42,7 @@ let prepared: { readonly id: string; readonly lab: Prepared } | undefined;
 
 /** Returns the starting point of the lab's checks. Only one is cached, because a worker checks a single lab. */
 export function prepareLab(id: string): Prepared {
-  if (prepared?.id !== id) prepared = { id, lab: prepare(findLab(id)) };
+  if (prepared?.id !== id) prepared = { id, lab: { ...prepare(findLab(id)), cache: new WeakMap() } };
   return prepared.lab;
 }
 
@@ -50,7 +50,10 @@ export function prepareLab(id: string): Prepared {
 const PROGRESS_REPORTS_MAX = 50;
 
 export function gradeLab(id: string, submission: Submission, onProgress?: CheckProgress): Report {
-  return finishCheck(beginCheck(id, submission), onProgress);
+  const check = runCheck(beginCheck(id, submission), onProgress);
+  let next = check.next();
+  while (next.done !== true) next = check.next();
+  return next.value;
 }
 
 export function beginCheck(id: string, submission: Submission): Grading {
@@ -58,21 +61,33 @@ export function beginCheck(id: string, submission: Submission): Grading {
   return begin(lab, submission, { seed: lab.seed, count: lab.play.schedules }, prepareLab(id));
 }
 
-export function finishCheck(begun: Grading, onProgress?: CheckProgress): Report {
+/** Finishes a grade, and pauses after each run, so that a newer check can take its place. */
+export function* runCheck(begun: Grading, onProgress?: CheckProgress): Generator<void, Report> {
   const { count } = begun.seeds;
   const batch = Math.ceil(count / PROGRESS_REPORTS_MAX);
   const runs: boolean[] = [];
-  let grading: Grading = { ...begun, prefersClearFailure: true };
+  // The labs' own tests show that a run is repeatable.
+  let grading: Grading = { ...begun, prefersClearFailure: true, isRunAgain: true };
   while (!isFinished(grading)) {
     const before = grading;
     grading = step(before, 1);
     if (grading.run > before.run) runs.push(grading.passed > before.passed);
     // The page already shows the runs that were played in advance.
     if (grading.played?.has(before.run) === true && !isFinished(grading)) continue;
-    if (runs.length % batch === 0 || runs.at(-1) === false || isFinished(grading))
-      onProgress?.(runs.length / count, [...runs]);
+    const interim = interimReport(before, grading);
+    if (interim !== undefined || runs.length % batch === 0 || runs.at(-1) === false || isFinished(grading))
+      onProgress?.(runs.length / count, [...runs], interim);
+    yield;
   }
   return reportOf(grading);
+}
+
+/** The report of the runs so far, after the first one and whenever another check fails. A stage's run decides only some checks. */
+function interimReport(before: Grading, grading: Grading): Report | undefined {
+  const countFailures = ({ failures }: Grading): number => failures.filter((one) => one !== undefined).length;
+  const isNews = before.run === 0 || countFailures(grading) > countFailures(before);
+  if (!isNews || grading.seeds.count === 1 || grading.lab.stage !== undefined) return undefined;
+  return reportOf({ ...grading, seeds: { ...grading.seeds, count: grading.run } });
 }
 
 /** What the lab's runs showed. A truth that is only calculated was not observed, so it is left out. */

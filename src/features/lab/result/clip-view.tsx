@@ -1,4 +1,3 @@
-import "./loop.lazy.css";
 import { createElement, type ReactNode, Suspense } from "react";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { LabPicture } from "../../../pictures/drawings/picture.tsx";
@@ -9,6 +8,7 @@ interface Props {
   readonly clip: Clip;
   /** How much of it has played, from 0 to 1. */
   readonly share: number;
+  readonly onLook: (command: string) => void;
 }
 
 /** Draws a clip into the room that its parent leaves. */
@@ -26,14 +26,10 @@ export function ClipView(props: Props): ReactNode {
 
 const CLUSTER_OPTIONS = {};
 
-function Content({ clip, share }: Props): ReactNode {
-  if (clip.kind === "picture") return <LabPicture drawing={clip.drawing} share={share * clip.drawing.hold} />;
+function Content({ clip, share, onLook }: Props): ReactNode {
+  if (clip.kind === "picture")
+    return <LabPicture drawing={clip.drawing} share={share * clip.drawing.hold} onLook={onLook} />;
   const data = clip.frames[Math.floor(share * (clip.frames.length - 1))];
   const props = { data, options: CLUSTER_OPTIONS, clock: share === 1 ? "paused" : "running" };
   return createElement(componentOf("cluster"), props);
-}
-
-/** Whether playing it changes the picture. */
-export function hasMotion(clip: Clip | undefined): boolean {
-  return clip !== undefined && (clip.kind !== "cluster" || clip.frames.length > 1);
 }

@@ -2,9 +2,11 @@
 import type { ClusterView } from "@workbook/engine";
 import type { Finding, Submission } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
+import type { LabDrawing, Sighting } from "../../../runtime/protocol/lab-picture.ts";
 import type { DemonstrationTarget, Session } from "../../../runtime/protocol/session.ts";
-import { failedRequestsIn, hasSettled, showsTrouble } from "./cluster-facts.ts";
+import type { Result } from "../loop/state.ts";
+import { failedRequestsIn, showsTrouble } from "./cluster-facts.ts";
+import { onOneScale } from "./one-scale.ts";
 
 export type Clip =
   /** The lab's own picture, or one of its `replayPictures`. */
@@ -18,13 +20,29 @@ export interface Recorder {
   readonly signal: AbortSignal;
 }
 
-export function drawsChecks({ picture }: BenchCard): boolean {
-  return picture === "drawn" || picture === "checks";
+export interface DrawnRun {
+  readonly clip: Clip;
+  /** For a run that passed: the same run of the untouched lab. */
+  readonly before?: LabDrawing;
 }
 
-/** A lab about graphs or addresses has no subject in a recorded run's picture. */
-export function isWorthRecording({ picture, view }: BenchCard): boolean {
-  return picture !== "none" && view !== "metrics" && view !== "address";
+/** The run of this failure in the lab's own picture, or without a failure the repaired lab. */
+export async function drawRun(
+  session: Session,
+  { submission, report }: Pick<Result, "submission" | "report">,
+  failure: Finding | undefined,
+  seen: readonly Sighting[],
+): Promise<DrawnRun | undefined> {
+  const findings = failure === undefined ? [] : [failure];
+  const drawn = await session.drawCheck(submission, { ...report, findings, passed: failure === undefined }, seen);
+  if (drawn?.kind !== "passed") return drawn && { clip: { kind: "picture", drawing: drawn.drawing } };
+  const [before = drawn.before, after = drawn.after] = onOneScale([drawn.before, drawn.after]);
+  return { clip: { kind: "picture", drawing: after }, before };
+}
+
+/** Whether a lab has faults that only the Cluster view can show. One about graphs or addresses has no subject there. */
+export function isWorthRecording({ picture, view, hasStory }: BenchCard): boolean {
+  return hasStory && picture === undefined && view !== "metrics" && view !== "address";
 }
 
 const BEFORE_FAILURE_MILLIS = 4_000;
@@ -57,23 +75,22 @@ interface PlayedRun {
   readonly drawing: LabDrawing | undefined;
   readonly length: number;
   readonly failedAt: number | undefined;
-  readonly end: ClusterView;
 }
 
-export async function playToEnd(recorder: Recorder, target: DemonstrationTarget): Promise<PlayedRun> {
+async function playToEnd(recorder: Recorder, target: DemonstrationTarget): Promise<PlayedRun> {
   const { session } = recorder;
   session.demonstrate(target);
   session.demonstrate("finish");
   // The worker answers in order, so the run's last frame has arrived after this.
-  const end = await clusterIn(recorder);
+  await clusterIn(recorder);
   const { latest = 0, demonstration } = session.state().frame ?? {};
   const marks = demonstration?.transcript.filter((line) => line.kind === "mark");
   const failedAt = marks?.find(({ mark }) => mark.kind === "failed")?.atMillis;
   const drawing = demonstration?.drawing && { ...demonstration.drawing, hold: 1, showsTrouble: failedAt !== undefined };
-  return { drawing, length: latest, failedAt, end };
+  return { drawing, length: latest, failedAt };
 }
 
-export async function framesBetween(recorder: Recorder, from: number, to: number): Promise<readonly ClusterView[]> {
+async function framesBetween(recorder: Recorder, from: number, to: number): Promise<readonly ClusterView[]> {
   const count = to > from ? FRAME_COUNT : 1;
   const frames: ClusterView[] = [];
   for (let left = count - 1; left >= 0; left--) {
@@ -81,27 +98,6 @@ export async function framesBetween(recorder: Recorder, from: number, to: number
     frames.push(await clusterIn(recorder));
   }
   return frames;
-}
-
-const RUN_ON_STEP_MILLIS = 5_000;
-/** A Pod in CrashLoopBackOff waits up to five minutes for its next start. */
-const RUN_ON_MILLIS_MAX = 330_000;
-/** A graph averages over the last minutes, so it shows a repair only after them. */
-const GRAPH_LAG_MILLIS = 150_000;
-
-/** Lets time pass until the repair shows. Returns the cluster then, which may still be in trouble. */
-export async function runOn(recorder: Recorder): Promise<ClusterView> {
-  const { latest = 0, isMonitored = false } = recorder.session.state().frame ?? {};
-  let passed = isMonitored ? GRAPH_LAG_MILLIS : 0;
-  recorder.session.catchUp(latest + passed);
-  let view = await clusterIn(recorder);
-  while (!hasSettled(view) && passed < RUN_ON_MILLIS_MAX) {
-    // Each step is longer, so that a cluster that never settles costs few looks.
-    passed += Math.max(RUN_ON_STEP_MILLIS, Math.round(passed / 4));
-    recorder.session.catchUp(latest + passed);
-    view = await clusterIn(recorder);
-  }
-  return view;
 }
 
 /** Throws if the cluster has failed, or is needed for something else. */

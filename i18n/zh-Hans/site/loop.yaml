@@ -1,0 +1,164 @@
+steps:
+  source: rgnsvo
+  linted: rsfnfb
+  text: 步骤
+step:
+  source: l88uut
+  linted: l8foig
+  text: 第 {number} 步，共 {all} 步
+stepDone:
+  source: 0ez9l8
+  linted: rwf6je
+  text: 第 {number} 步：已完成
+goal:
+  source: nvxww7
+  linted: 87gc9e
+  text: '**目标**：{title}'
+wholeTask:
+  source: zxf0da
+  linted: 8nwid5
+  text: 完整任务
+help:
+  source: 0m2xvv
+  linted: i89tar
+  text: 帮助
+showHint:
+  source: g441es
+  linted: 4oah0o
+  text: 显示第 {number} 条提示（共 {all} 条）
+aboutFailure:
+  source: ydkg17
+  linted: 0mva1y
+  text: 进一步了解这个结果
+result:
+  source: 7n1tmv
+  linted: 8x4iw1
+  text: 结果
+inviteFiles:
+  source: 9ozwzy
+  linted: 55vl8g
+  text: 修改文件后点击**应用**，看看会发生什么。
+inviteCommands:
+  source: hn2pi5
+  linted: hlyfn6
+  text: 输入一条命令，看看会发生什么。
+inviteLooking:
+  source: 61qgkg
+  linted: uzd50o
+  text: 每个**？**都是你还没查看过的内容。用命令把它查出来，或者点击它获得建议。
+trying:
+  source: l1eycl
+  linted: 5bkse3
+  text: 正在尝试……
+tryingDays:
+  source: 3so2zh
+  linted: c6q69t
+  text: 正在演练各个故障日……
+heldSoFar:
+  source: xvgy95
+  linted: zvl263
+  text: 目前一切正常。正在换用其他时序，共运行 {count} 次……
+heldBefore:
+  source: cr26ps
+  linted: ru5l55
+  text: 前 {count} 次都没问题，但这一次失败了。
+notYet:
+  source: tdxatr
+  linted: ub1pmc
+  text: 还没完成。
+ruleBroken:
+  source: 1fu311
+  linted: 6wctv9
+  text: 这违反了一条规则。
+solved:
+  source: 1d93l0
+  linted: e9pstj
+  text: 已完成
+solvedLead:
+  source: q73dxi
+  linted: ab5isa
+  text: 完成了。
+allHold:
+  source: kfj2md
+  linted: u67voe
+  text: 任务的各项要求都已满足。
+heldAlways:
+  source: 160msr
+  linted: ih3u6u
+  text: 你的答案通过了全部 {count} 次运行。
+edited:
+  source: b614ib
+  linted: d74dzh
+  text: 点击**应用**，试试你的修改。
+editedForCommand:
+  source: 6cch24
+  linted: 097uor
+  text: 你修改了文件，修改从下一条命令起生效。
+ownCluster:
+  source: gsgm0o
+  linted: mi9fin
+  text: 这是执行该命令之后你的集群。只有文件才算答案，请点击**应用**来试一试。
+couldNotRun:
+  source: k9r16a
+  linted: 9q5hyu
+  text: 无法运行你的答案：{why}。
+tryAgain:
+  source: yk5vtg
+  linted: sjkxkm
+  text: 重试
+whatNext:
+  source: ggx4y4
+  linted: vf39d8
+  text: 我该看哪里？
+undo:
+  source: msql51
+  linted: lqi6p6
+  text: 撤销
+undoLine:
+  source: 49mt8i
+  linted: el3zpl
+  text: 撤销 {line}
+undone:
+  source: 6owvp2
+  linted: bijo5m
+  text: 已撤销：{line}
+reapplied:
+  source: b9xv1u
+  linted: rozcy0
+  text: 之前的修改妨碍了这次应用，所以集群已恢复到那些修改之前。
+testRun:
+  source: psvjg3
+  linted: bbgiql
+  text: 测试运行
+openTerminal:
+  source: 09gpkd
+  linted: 1pwfps
+  text: 在这次运行中打开终端
+showBefore:
+  source: nq9i7s
+  linted: rl33na
+  text: 与初始状态比较
+was:
+  source: z99h84
+  linted: 7ichkp
+  text: 原为 {value}
+showTools:
+  source: qkzj42
+  linted: u77i59
+  text: 显示集群工具
+hideTools:
+  source: joyrg1
+  linted: 22wiww
+  text: 隐藏集群工具
+answer:
+  source: 9nra76
+  linted: 1tged2
+  text: 回答
+skip:
+  source: 5s3m1a
+  linted: 5l6r3e
+  text: 跳过
+continue:
+  source: esc4gk
+  linted: bsm6y2
+  text: 继续

@@ -1,0 +1,137 @@
+// An incident is graded only on request, because a response to each command would help with the diagnosis.
+import { describeFailure, gapSentence, type Report } from "@workbook/labs";
+import { type ReactNode, useState } from "react";
+import { warmWorker } from "../../runtime/client/new-worker.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import type { CheckOutcome, Session } from "../../runtime/protocol/session.ts";
+import { Inline } from "../../ui/prose.tsx";
+import { CheckRows } from "../../workbench/findings/check-rows.tsx";
+import {
+  findingsOf,
+  firstFailureOf,
+  gapsIn,
+  isForfeited,
+  listedFindingsOf,
+  messageOf,
+} from "../../workbench/findings/findings.ts";
+import { listedChecksOf } from "../../workbench/findings/listed-checks.ts";
+import { workbenchText } from "../../workbench/text/workbench.ts";
+import { listNotes } from "../lab/result/reaction.ts";
+import type { Attempt } from "../lab/use-attempt.ts";
+
+type Outcome = Exclude<CheckOutcome, { kind: "report" }> | { readonly kind: "report"; readonly report: Report };
+
+export interface Check {
+  readonly outcome: Outcome | { readonly kind: "running" } | undefined;
+  readonly report: Report | undefined;
+  readonly start: () => void;
+}
+
+export function useCheck(session: Session, { work, record, lastFailure }: Attempt, onStart: () => void): Check {
+  const [outcome, setOutcome] = useState<Check["outcome"]>(
+    lastFailure && { kind: "report", report: lastFailure.report },
+  );
+  const start = async (): Promise<void> => {
+    onStart();
+    setOutcome({ kind: "running" });
+    const submission = await work();
+    const checked = await session.check(submission);
+    if (checked.kind === "report") record(submission, checked.report, JSON.stringify(submission));
+    setOutcome(checked);
+  };
+  return { outcome, report: outcome?.kind === "report" ? outcome.report : undefined, start: () => void start() };
+}
+
+interface ResultProps {
+  readonly card: BenchCard;
+  readonly report: Report | undefined;
+}
+
+/** One failure with its next step, above the list of checks. */
+export function CheckResult({ card, report }: ResultProps): ReactNode {
+  const [chosen, choose] = useState<string>();
+  const findings = findingsOf(card, report);
+  const failure = findings.find(({ id, passed }) => id === chosen && !passed) ?? firstFailureOf(card, report);
+  const gaps = gapsIn(card, report).map((gap) => gapSentence(gap, card.phrases));
+  const warnings = [
+    ...(gaps.length > 0 ? [card.phrases.notSimulated.head] : []),
+    ...gaps,
+    ...(report ? listNotes(card, report) : []),
+  ];
+  return (
+    <>
+      {failure === undefined ? null : (
+        <div className="wb-failure">
+          <p>
+            <Inline text={describeFailure(card.words, failure, card.phrases)} />
+          </p>
+          <p>
+            <Inline text={messageOf(card, failure).message} />
+          </p>
+          {warnings.map((text) => (
+            <p key={text} className="wb-warning">
+              <Inline text={text} />
+            </p>
+          ))}
+        </div>
+      )}
+      <section className="wb-checks" aria-label={workbenchText.checks()}>
+        <h3>{workbenchText.checks()}</h3>
+        <CheckRows
+          card={card}
+          checks={listedChecksOf(card, findings)}
+          report={report}
+          told={failure?.id}
+          onTell={choose}
+        />
+      </section>
+    </>
+  );
+}
+
+interface BarProps {
+  readonly card: BenchCard;
+  readonly session: Session;
+  readonly check: Check;
+  /** The hints, and what else is at hand. */
+  readonly children: ReactNode;
+}
+
+/** The check button and its verdict. */
+export function CheckBar({ card, session, check: { outcome, report, start }, children }: BarProps): ReactNode {
+  const failed = gapsIn(card, report).length > 0 ? "is-close" : "is-failed";
+  return (
+    <footer className={`wb-check-bar ${report?.passed === false ? failed : "is-open"}`}>
+      {outcome?.kind === "running" ? (
+        <button type="button" onClick={() => session.cancelCheck()}>
+          {workbenchText.cancel()}
+        </button>
+      ) : (
+        <button
+          type="button"
+          className="button-main"
+          onPointerEnter={outcome === undefined ? warmWorker : undefined}
+          onClick={start}
+        >
+          {workbenchText.check()}
+        </button>
+      )}
+      <p role="status" className="wb-verdict" data-digest={report?.digest}>
+        {outcome && describeOutcome(card, outcome)}
+      </p>
+      {children}
+    </footer>
+  );
+}
+
+function describeOutcome(card: BenchCard, outcome: NonNullable<Check["outcome"]>): string {
+  if (outcome.kind === "running") return workbenchText.checking({ count: card.schedules });
+  if (outcome.kind === "cancelled") return workbenchText.cancelled();
+  if (outcome.kind === "failed") return workbenchText.checkFailed({ why: outcome.message });
+  const { report } = outcome;
+  if (report.passed) return workbenchText.allPassed();
+  if (gapsIn(card, report).length > 0) return workbenchText.notJudged();
+  if (report.findings.some(isForfeited)) return workbenchText.ruleBroken();
+  const work = listedFindingsOf(card, report);
+  return workbenchText.someFailed({ passed: work.filter(({ passed }) => passed).length, all: work.length });
+}

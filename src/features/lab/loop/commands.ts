@@ -1,0 +1,24 @@
+// What a command line seems to do. This decides only how the page responds, and never a grade.
+
+const CHANGES = [
+  /\b(?:kubectl|k)\b[^|;&]*\s(?:annotate|apply|approve|autoscale|cordon|cp|create|delete|drain|edit|expose|label|patch|pause|replace|restart|resume|run|scale|set|set-\w+|taint|uncordon|undo|use-context)\s/,
+  /\b(?:helm|flux|docker|git|kubeadm|crictl|etcdctl|etcdutl|systemctl|ip|bridge|apt|apt-get)\b[^|;&]*\s(?:add|apply|build|commit|compact|create|defrag|del|delete|disable|disarm|enable|flush|init|install|join|promote|push|put|reconcile|remove|renew|replace|reset|restart|restore|resume|revert|rm|rollback|run|save|set|start|stop|suspend|uninstall|upgrade)(?:[\s'"]|$)/,
+  /\b(?:iptables|ipvsadm|conntrack)\b[^|;&]*\s-[AaDdEeFINPRX]\b/,
+  /(?:^|[\s;&|'"])(?:chmod|chown|cp|kill|ln|mkdir|mount|mv|pkill|rm|scp|tee|touch|sed -i\S*|sysctl -w)\s/,
+  /\s>>? ?(?!\/dev\/null|&)[\w./~]/,
+];
+
+const ONLY_ASKS = /\s(?:--help|-h$|--dry-run\S*[^|]*$|auth can-i\s)/;
+
+/** Whether a line seems to change the cluster or a machine. A line that changes the grade counts as a change in any case. */
+export function seemsToChange(line: string): boolean {
+  return !ONLY_ASKS.test(line) && CHANGES.some((pattern) => pattern.test(line));
+}
+
+const APPLIES =
+  /\b(?:(?:kubectl|k)\b[^|;&]*\s(?:apply|create|replace)\b[^|;&]*\s(?:-[fk]|--filename)[\s=]*[\w./~]|helm (?:install|upgrade)\s|docker build\s|git push\b)/;
+
+/** Whether a line hands files to the cluster, as the Apply button does. */
+export function appliesFiles(line: string): boolean {
+  return !ONLY_ASKS.test(line) && APPLIES.test(line);
+}

@@ -1,0 +1,216 @@
+// Decides which of the learner's actions are graded, and whether a result still belongs to their work.
+import { handInFor, type Report, type Submission } from "@workbook/labs";
+import type { FileSync } from "../../../runtime/client/file-sync.ts";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import type { Session } from "../../../runtime/protocol/session.ts";
+import { refusalIn } from "../../../workbench/findings/findings.ts";
+import { loopText } from "../text/loop.ts";
+import { appliesFiles, seemsToChange } from "./commands.ts";
+import { createGrader, type Grader } from "./grader.ts";
+import type { Action, LoopState, Result } from "./state.ts";
+import { listGainedGoals } from "./steps.ts";
+import { isSame, selectSubmission } from "./submission.ts";
+import { type EndedCommands, watchCommands } from "./watch-commands.ts";
+
+export interface LoopOptions {
+  readonly card: BenchCard;
+  readonly session: Pick<Session, "state" | "subscribe" | "check" | "settle" | "undo">;
+  readonly sync: Pick<FileSync, "files" | "subscribe">;
+  readonly answers: Submission["answers"];
+  /** Enters a line in the terminal. */
+  readonly type: (line: string) => void;
+}
+
+/** Gets each whole grade once, and only while it is that of the learner's present work. */
+export type OnGraded = (result: Result, final: Report) => void;
+
+export class Loop {
+  readonly #options: LoopOptions;
+  readonly #grader: Grader;
+  readonly #listeners = new Set<() => void>();
+  #state: LoopState;
+  /** What was last sent to be graded. */
+  #sent: Submission;
+  /** The lines that Apply has typed, and that have not ended yet. */
+  #applying: readonly string[] = [];
+  /** Set if the learner's cluster has refused the files after earlier changes: the first line of those. */
+  #refusedSince: number | undefined;
+  #hasOwnChanges = false;
+  /** The lines that changed the grade, although they did not seem to change anything. */
+  readonly #effective = new Set<string>();
+  #followed: Result | undefined;
+  #onGraded: OnGraded | undefined;
+
+  constructor(options: LoopOptions) {
+    this.#options = options;
+    this.#grader = createGrader(options.card, options.session.check, this.#publish);
+    this.#sent = selectSubmission(options.card, {
+      files: options.sync.files(),
+      answers: options.answers,
+      commands: [],
+    });
+    this.#state = this.#read();
+  }
+
+  readonly state = (): LoopState => this.#state;
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+
+  /** Grades the work as it is found, and follows it until the result is called. A stage takes too long for that, and shows `known`. */
+  connect(onGraded: OnGraded, known?: Pick<Result, "submission" | "report">): () => void {
+    const { card, session, sync } = this.#options;
+    this.#onGraded = onGraded;
+    const stops = [
+      watchCommands(session, this.#onEnded),
+      session.subscribe(this.#publish),
+      sync.subscribe(this.#publish),
+    ];
+    if (card.stage === undefined) this.#send("opening", { files: sync.files(), commands: this.#lines() });
+    else {
+      this.#sent = known?.submission ?? this.#present();
+      this.#grader.restore(known);
+    }
+    return () => {
+      for (const stop of stops) stop();
+      this.#grader.restore();
+    };
+  }
+
+  /** Hands the files to the learner's cluster, and tries them. */
+  readonly apply = (): void => {
+    this.#tryFiles();
+    this.#handIn();
+  };
+
+  /** Grades these answers with the files that were applied last. */
+  readonly answer = (answers: Submission["answers"]): void => this.#send("answer", { answers });
+
+  readonly retry = (): void => this.#send("look", {});
+
+  readonly undo = (): void => {
+    const { lastChange } = this.#state;
+    if (lastChange === undefined) return;
+    const note = loopText.undone({ line: lastChange.replace(/\n.*/s, " …") });
+    this.#options.session.undo(this.#lines().lastIndexOf(lastChange), note);
+  };
+
+  /** Follows a reset of the cluster and the files. */
+  readonly restart = (): void => {
+    this.#applying = [];
+    this.#refusedSince = undefined;
+    this.#hasOwnChanges = false;
+    this.#grader.restore();
+    this.#send("opening", { files: this.#options.sync.files(), commands: [] });
+  };
+
+  #lines(): readonly string[] {
+    return this.#options.session.state().frame?.typed ?? [];
+  }
+
+  /** A command that is still running counts only if it changes something, so that a watch outdates nothing. */
+  #present(): Submission {
+    const { answers, commands } = this.#sent;
+    const isChanging = this.#lines().slice(commands.length).some(seemsToChange);
+    const work = { files: this.#options.sync.files(), answers, commands: isChanging ? this.#lines() : commands };
+    return selectSubmission(this.#options.card, work);
+  }
+
+  #send(kind: Action["kind"] | "look", change: Partial<Submission>): void {
+    this.#sent = selectSubmission(this.#options.card, { ...this.#sent, ...change });
+    this.#grader.grade(this.#sent, kind);
+  }
+
+  #tryFiles(): void {
+    this.#hasOwnChanges = false;
+    this.#refusedSince = undefined;
+    this.#send("change", { files: this.#options.sync.files() });
+  }
+
+  #handIn(): void {
+    const { card, sync, type } = this.#options;
+    const lines = handInFor(card, sync.files());
+    this.#applying = [...this.#applying, ...lines];
+    for (const line of lines) type(line);
+  }
+
+  readonly #onEnded = (ended: EndedCommands): void => {
+    const { card, sync } = this.#options;
+    if (!card.takesCommands) return this.#onEndedBesideFiles(ended);
+    const kind = !ended.hasFailed && ended.added.some(seemsToChange) ? "change" : "look";
+    this.#send(ended.isRewound ? "undo" : kind, { files: sync.files(), commands: ended.lines });
+  };
+
+  #onEndedBesideFiles({ lines, added, hasFailed }: EndedCommands): void {
+    const { card, sync } = this.#options;
+    const line = added.at(-1);
+    if (line === undefined || Object.keys(this.#present().files).length === 0) return;
+    const handIn = handInFor(card, sync.files());
+    const isOwn = this.#applying.includes(line);
+    const isHandIn = isOwn || line === handIn.at(-1);
+    this.#applying = isOwn ? this.#applying.slice(this.#applying.indexOf(line) + 1) : this.#applying;
+    if (!isOwn && (isHandIn || (!hasFailed && appliesFiles(line)))) this.#tryFiles();
+    else if (!isOwn && !hasFailed && !this.#state.isEdited && seemsToChange(line)) this.#hasOwnChanges = true;
+    if (isHandIn && hasFailed) this.#refusedSince = findEarlierChange(lines, handIn);
+  }
+
+  #read(): LoopState {
+    const grades = this.#grader.state();
+    const present = this.#present();
+    return {
+      ...grades,
+      isOutdated: grades.result !== undefined && !isSame(grades.result.submission, present),
+      isEdited: !isSame(this.#sent.files, present.files),
+      hasOwnChanges: this.#hasOwnChanges,
+      lastChange: this.#sent.commands.findLast((line) => seemsToChange(line) || this.#effective.has(line)),
+    };
+  }
+
+  readonly #publish = (): void => {
+    this.#noteEffect();
+    const before: Readonly<Record<string, unknown>> = { ...this.#state };
+    const state = this.#read();
+    if (Object.entries(state).some(([key, value]) => value !== before[key])) {
+      this.#state = state;
+      for (const listener of this.#listeners) listener();
+    }
+    if (state.result !== undefined && !state.isOutdated) this.#follow(state.result);
+  };
+
+  /** The grader begins an action of its own when a look has changed the outcome. */
+  #noteEffect(): void {
+    const { result } = this.#grader.state();
+    const line = result?.submission.commands.at(-1);
+    const isNew = result?.action !== this.#state.result?.action && result?.action !== this.#state.grading?.action;
+    if (isNew && line !== undefined && result?.action.kind === "change") this.#effective.add(line);
+  }
+
+  /** Stores a current result, and makes the learner's cluster agree with it. */
+  #follow(result: Result): void {
+    const { card, session } = this.#options;
+    const since = this.#refusedSince;
+    if (since !== undefined && this.#applying.length === 0) {
+      this.#refusedSince = undefined;
+      // The grade starts from the untouched lab, where no earlier attempt has set a field that cannot be changed.
+      if (card.stage === undefined && refusalIn(result.report) === undefined) {
+        session.undo(since, loopText.reapplied());
+        this.#handIn();
+      }
+    }
+    if (result === this.#followed) return;
+    const isNewAction = result.action !== this.#followed?.action;
+    this.#followed = result;
+    const isBegun = result.isTouched || result.isSolved || Object.keys(result.submission.answers).length > 0;
+    if (result.final !== undefined && isBegun) this.#onGraded?.(result, result.final);
+    const gained = isNewAction && card.takesCommands ? listGainedGoals(card, result) : [];
+    if (gained.length > 0) session.settle(gained);
+  }
+}
+
+/** The first line that changed the cluster, if that was before the last hand-in. */
+function findEarlierChange(lines: readonly string[], handIn: readonly string[]): number | undefined {
+  const first = lines.findIndex((line) => handIn.includes(line) || seemsToChange(line));
+  return first < lines.findLastIndex((line) => line === handIn[0]) ? first : undefined;
+}

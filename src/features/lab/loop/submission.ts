@@ -1,0 +1,21 @@
+import type { Submission } from "@workbook/labs";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { editedFiles } from "../../../workbench/files/lab-files.ts";
+
+/** The part of the work that the lab asks for. An earlier version of it may have asked other questions. */
+export function selectSubmission(card: BenchCard, { files, answers, commands }: Submission): Submission {
+  const asked = card.predictions.filter(({ id }) => Object.hasOwn(answers, id));
+  return {
+    files: editedFiles(card, files),
+    answers: Object.fromEntries(asked.map(({ id }) => [id, answers[id]])),
+    commands: card.takesCommands ? commands : [],
+  };
+}
+
+export function hasStarterFiles(card: BenchCard, { files }: Pick<Submission, "files">): boolean {
+  return card.files.every(({ path, text, isEditable }) => !isEditable || files[path] === text);
+}
+
+export function isSame(one: unknown, other: unknown): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
+}

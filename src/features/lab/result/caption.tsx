@@ -1,0 +1,122 @@
+import { type ReactNode, useRef, useState } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { gap } from "../../../text/join.ts";
+import { Inline } from "../../../ui/prose.tsx";
+import type { Loop } from "../loop/loop.ts";
+import type { LoopState } from "../loop/state.ts";
+import { loopText } from "../text/loop.ts";
+import type { Reaction } from "./reaction.ts";
+
+interface Props {
+  readonly card: BenchCard;
+  readonly loop: Loop;
+  readonly state: LoopState;
+  readonly reaction: Reaction;
+  /** The id of the check whose failure it tells. */
+  readonly failure: string | undefined;
+  /** The number that a repair has changed. */
+  readonly children?: ReactNode;
+}
+
+/** The sentence below the picture, which is the lab's only live region for results. */
+export function Caption({ card, loop, state, reaction, failure, children }: Props): ReactNode {
+  const { result, grading, isOutdated } = state;
+  const frame = useRef<HTMLDivElement>(null);
+  const [askedAbout, setAskedAbout] = useState<string>();
+  const subject = `${result?.action.number} ${failure}`;
+  const isAsked = askedAbout === subject && reaction.advice !== undefined;
+  const shown: Reaction = isAsked ? { tone: "plain", ...reaction.advice } : reaction;
+  const isInterim = shown.isInterim === true;
+  // The pressed button goes away, and would take the focus with it.
+  const press = (action: () => void): void => {
+    frame.current?.focus();
+    action();
+  };
+  return (
+    <div
+      ref={frame}
+      className="lab-caption"
+      tabIndex={0}
+      role="group"
+      aria-label={loopText.result()}
+      data-tone={shown.tone}
+      data-outdated={isOutdated && !isInterim && state.error === undefined}
+      data-grading={grading !== undefined}
+      data-failure={failure}
+      data-action={result?.action.number}
+      data-digest={result?.final?.digest}
+    >
+      <div className="lab-caption-text">
+        <div role="status">{isInterim ? null : <Sentences reaction={shown} />}</div>
+        {isInterim ? <Sentences reaction={shown} /> : null}
+        <EditedNote card={card} state={state} />
+      </div>
+      <div className="lab-caption-side">
+        {children}
+        <Remedy loop={loop} state={state} reaction={shown} onPress={press} />
+        {shown.advice === undefined ? null : (
+          <button type="button" className="button-text" onClick={() => press(() => setAskedAbout(subject))}>
+            {loopText.whatNext()}
+          </button>
+        )}
+      </div>
+      {isInterim && grading !== undefined ? <progress value={grading.share} aria-label={loopText.trying()} /> : null}
+    </div>
+  );
+}
+
+function Sentences({ reaction: { praise, lead, text, next, notes = [] } }: Pick<Props, "reaction">): ReactNode {
+  return (
+    <>
+      {praise === undefined ? null : (
+        <p className="lab-praise">
+          <span aria-hidden="true">✓ </span>
+          <Inline text={praise} />
+        </p>
+      )}
+      <p>
+        {lead === undefined ? null : <b>{lead + gap()}</b>}
+        {text === undefined ? null : <Inline text={text} />}
+      </p>
+      {[...(next === undefined ? [] : [next]), ...notes].map((line) => (
+        <p key={line} className="lab-next">
+          <Inline text={line} />
+        </p>
+      ))}
+    </>
+  );
+}
+
+function EditedNote({ card, state }: Pick<Props, "card" | "state">): ReactNode {
+  if (!state.isEdited || state.result === undefined) return null;
+  return (
+    <p className="lab-edited">
+      <Inline text={card.takesCommands ? loopText.editedForCommand() : loopText.edited()} />
+    </p>
+  );
+}
+
+interface RemedyProps extends Pick<Props, "loop" | "state" | "reaction"> {
+  readonly onPress: (action: () => void) => void;
+}
+
+function Remedy({ loop, state: { error, lastChange, result }, reaction, onPress }: RemedyProps): ReactNode {
+  if (error !== undefined)
+    return (
+      <button type="button" onClick={() => onPress(loop.retry)}>
+        {loopText.tryAgain()}
+      </button>
+    );
+  if (lastChange === undefined || result?.isSolved === true || reaction.isInterim === true) return null;
+  return (
+    <button
+      type="button"
+      className={reaction.tone === "bad" ? "button-main" : undefined}
+      title={loopText.undoLine({ line: lastChange })}
+      onClick={() => onPress(loop.undo)}
+    >
+      <span aria-hidden="true">↶ </span>
+      {loopText.undo()}
+    </button>
+  );
+}

@@ -1,0 +1,80 @@
+// The parts of the guide that a lab's first frame shows too.
+import "./guide.lazy.css";
+import { type ReactNode, useState } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { Inline } from "../../../ui/prose.tsx";
+import { workbenchText } from "../../../workbench/text/workbench.ts";
+import type { Step } from "../loop/steps.ts";
+import { loopText } from "../text/loop.ts";
+import { Brief, TaskText } from "./brief.tsx";
+
+interface Props {
+  readonly card: BenchCard;
+  readonly head: ReactNode;
+  /** Absent until the lab runs. */
+  readonly help?: ReactNode;
+  readonly onRun?: ((commands: string) => void) | undefined;
+  readonly isSolved?: boolean;
+  readonly children: ReactNode;
+}
+
+type Drawer = "wholeTask" | "help";
+
+/** The current step, with the whole task and the help one click away. */
+export function GuideFrame({ card, head, help, onRun, isSolved = false, children }: Props): ReactNode {
+  const [opened, setOpened] = useState<{ readonly drawer: Drawer; readonly isSolved: boolean }>();
+  const drawer = opened?.isSolved === isSolved ? opened.drawer : undefined;
+  const drawers: readonly Drawer[] = card.stage === undefined ? ["wholeTask", "help"] : ["help"];
+  return (
+    <section className="wb-panel lab-guide" aria-label={workbenchText.task()} data-solved={isSolved}>
+      <div className="lab-guide-head">
+        {head}
+        {drawers.map((name) => (
+          <button
+            key={name}
+            type="button"
+            aria-expanded={drawer === name}
+            disabled={help === undefined}
+            onClick={() => setOpened(drawer === name ? undefined : { drawer: name, isSolved })}
+          >
+            {loopText[name]()}
+          </button>
+        ))}
+      </div>
+      <div
+        className="lab-step"
+        tabIndex={0}
+        role="group"
+        aria-label={workbenchText.task()}
+        hidden={drawer === "wholeTask"}
+      >
+        {children}
+      </div>
+      {drawer === undefined ? null : (
+        <div className="lab-drawer" tabIndex={0} role="group" aria-label={loopText[drawer]()}>
+          {drawer === "help" ? help : <Brief card={card} onRun={onRun} />}
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** A goal without a written step has only its title, which needs the task below it. */
+export function StepText({ card, step, onRun }: Pick<Props, "card" | "onRun"> & { readonly step: Step }): ReactNode {
+  if (step.text !== undefined) return <TaskText text={step.text} onRun={onRun} />;
+  const title = step.question === undefined ? (card.words.checks[step.id]?.title ?? step.id) : undefined;
+  return (
+    <>
+      {title === undefined ? null : (
+        <p>
+          <Inline text={loopText.goal({ title })} />
+        </p>
+      )}
+      {card.words.steps === undefined ? (
+        <div aria-live="off">
+          <Brief card={card} onRun={onRun} />
+        </div>
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+import { Fragment, type ReactNode } from "react";
+import type { GivenFile } from "../../../runtime/protocol/card.ts";
+import { Prose } from "../../../ui/prose.tsx";
+import { filesInTask } from "../../../workbench/files/lab-files.ts";
+import { workbenchText } from "../../../workbench/text/workbench.ts";
+import { FailureStory } from "../../../workbench/watch/test-run.tsx";
+import { FoldedList, LabNotes } from "../lab-head.tsx";
+import type { RunningLab } from "../loop/use-loop.ts";
+import { FailureGraphs } from "../result/failure-graphs.tsx";
+import { Misconception } from "../result/misconception.tsx";
+import { loopText } from "../text/loop.ts";
+import { ReferenceAnswer } from "./reference.tsx";
+
+interface Props {
+  readonly lab: RunningLab;
+}
+
+/** The hints, then the reference answer, and whatever else the learner may want to look up. */
+export function Help({ lab }: Props): ReactNode {
+  const { card, attempt } = lab;
+  const { reference, example = [], mayChange = [] } = card;
+  const all = card.words.hints.length;
+  return (
+    <>
+      <ol className="lab-hints" aria-live="polite">
+        {card.words.hints.slice(0, attempt.hints).map((hint) => (
+          <li key={hint}>
+            <Prose text={hint} />
+          </li>
+        ))}
+      </ol>
+      {attempt.hints < all ? (
+        <button type="button" onClick={attempt.openHint}>
+          {loopText.showHint({ number: attempt.hints + 1, all })}
+        </button>
+      ) : (
+        reference && <ReferenceAnswer card={card} reference={reference} attempt={attempt} />
+      )}
+      <LabNotes card={card}>
+        <AboutResult lab={lab} />
+        <Listings title={workbenchText.example()} files={example} />
+        <Listings title={workbenchText.givenFiles()} files={filesInTask(card)} />
+        <FoldedList title={workbenchText.mayChange()} lines={mayChange} />
+      </LabNotes>
+    </>
+  );
+}
+
+/** The graphs, the misconception and the events behind the sentence. */
+function AboutResult({ lab: { card, state, position } }: Props): ReactNode {
+  if (state.result?.final === undefined) return null;
+  const { final, submission } = state.result;
+  const { current, failure } = position;
+  const isTold = (id: string): boolean => (current?.question ? current.checks.includes(id) : id === failure?.id);
+  const findings = final.findings.filter(({ id }) => current === undefined || isTold(id));
+  const [graphs] = findings.flatMap((finding) => finding.graphs ?? []);
+  const [misconception] = findings.flatMap((finding) => finding.misconception ?? []);
+  const run = final.failingSchedule;
+  const hasStory = run !== undefined && run.story.length > 0 && isTold(run.check);
+  if (!hasStory && (graphs ?? misconception) === undefined) return null;
+  return (
+    <details>
+      <summary>{loopText.aboutFailure()}</summary>
+      {graphs && <FailureGraphs graphs={graphs} />}
+      <Misconception lab={card.id} submission={submission} id={misconception} />
+      {hasStory ? <FailureStory card={card} report={final} /> : null}
+    </details>
+  );
+}
+
+interface ListingsProps {
+  readonly title: string;
+  readonly files: readonly GivenFile[];
+}
+
+function Listings({ title, files }: ListingsProps): ReactNode {
+  return files.length === 0 ? null : (
+    <details className="wb-listings">
+      <summary>{title}</summary>
+      {files.map(({ path, text }, index) =>
+        path === "" ? (
+          <Prose key={index} text={`\`\`\`sh\n${text}\`\`\``} />
+        ) : (
+          <Fragment key={index}>
+            <code>{path}</code>
+            <pre tabIndex={0}>{text}</pre>
+          </Fragment>
+        ),
+      )}
+    </details>
+  );
+}
