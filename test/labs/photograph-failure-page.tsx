@@ -1,72 +1,61 @@
-// The second page of `npm run pictures`: the workspace with only its task pane filled, after a failed check.
+// The second page of `npm run pictures`: a lab's layout with only its sentence, after a wrong answer.
 import "../../src/workbench/studio.lazy.css";
 import type { Report, Submission } from "@workbook/labs";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
+import { Layout } from "../../src/features/lab/layout.tsx";
+import type { Loop } from "../../src/features/lab/loop/loop.ts";
+import { findPosition } from "../../src/features/lab/loop/position.ts";
+import type { LoopState } from "../../src/features/lab/loop/state.ts";
+import { reactToAnswer } from "../../src/features/lab/predictions/react-to-answer.ts";
+import { Caption } from "../../src/features/lab/result/caption.tsx";
+import { chooseReaction } from "../../src/features/lab/result/reaction.ts";
 import type { BenchCard } from "../../src/runtime/protocol/card.ts";
-import type { Session } from "../../src/runtime/protocol/session.ts";
-import { Guide } from "../../src/features/lab/task/guide.tsx";
-import { needsCluster, Panes } from "../../src/workbench/panes/panes.tsx";
-import type { Attempt } from "../../src/features/lab/use-attempt.ts";
-
-/** A failure of the work comes before a wrong answer to a question. */
-const FAILURES = [".wb-failure", '[data-state="differs"]', '[data-state="unanswered"]'];
-const PARTS = { "the first failure": "h3, h4", "the next step": ".wb-advice:has(p), .wb-accept, .wb-question > p" };
 
 const root = createRoot(document.body.appendChild(document.createElement("main")));
-const ignore = (): void => undefined;
 
 async function partsOutOfView(card: BenchCard, submission: Submission, report: Report): Promise<readonly string[]> {
   await Promise.allSettled([...document.fonts].map((font) => font.load()));
-  const task = (
-    <Guide
-      card={card}
-      attempt={attemptOf(submission, report)}
-      session={{} as Session}
-      hasEnding={false}
-      onRun={ignore}
-      onStartOver={ignore}
-    />
+  const state = stateAfter(submission, report);
+  const position = findPosition(card, state.result, { chosen: undefined, skipped: [] });
+  const scene = { card, state, position, showsRun: true, isCovered: false };
+  const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
+  const outcome = (
+    <div className="wb-panel lab-outcome">
+      <div className="wb-stage" />
+      <Caption
+        card={card}
+        loop={{} as Loop}
+        state={state}
+        reaction={{ ...reaction, ...reaction.advice }}
+        failure={undefined}
+      />
+    </div>
   );
-  const panes = { task, files: null, cluster: null, terminal: needsCluster(card) ? <div /> : null };
   flushSync(() => root.render(null));
   flushSync(() =>
     root.render(
       <div className="studio">
         <header className="studio-bar" />
-        <Panes card={card} panes={panes} front="task" onFront={ignore} />
+        <Layout card={card} guide={<div />} files={null} terminal={null} outcome={outcome} hasPicture />
       </div>,
     ),
   );
-  const failure = FAILURES.map((selector) => document.querySelector(selector)).find(Boolean);
-  return Object.entries(PARTS).flatMap(([name, selector]) => {
-    const part = failure?.querySelector(selector);
-    if (!part) return `${name} is missing`;
-    return isInView(part) ? [] : `${name} is out of view`;
-  });
+  const sentence = document.querySelector('[role="status"]')!;
+  if (sentence.textContent === "") return ["the sentence is missing"];
+  return isInView(sentence) ? [] : ["the sentence or its next step is out of view"];
 }
 
-function attemptOf(submission: Submission, report: Report): Attempt {
+function stateAfter(submission: Submission, report: Report): LoopState {
+  const action = { number: 1, kind: "change", before: report } as const;
   return {
-    checkedSubmission: submission,
-    files: submission.files,
-    answers: submission.answers as Attempt["answers"],
-    checking: { state: "done", share: 1, runs: [], checked: { kind: "report", report, observed: {}, millis: 0 } },
-    report,
-    observed: {},
-    met: [],
-    isSolved: false,
-    hints: 0,
-    attempts: 1,
-    stageWork: undefined,
-    edit: ignore,
-    answer: ignore,
-    accept: ignore,
-    check: ignore,
-    openHint: ignore,
-    isChanged: () => false,
-    work: () => Promise.resolve(submission),
-    reset: () => Promise.resolve(false),
+    result: { action, submission, report, final: report, isSolved: false, isTouched: true, observed: {} },
+    grading: undefined,
+    isOutdated: false,
+    isEdited: false,
+    hasOwnChanges: false,
+    lastChange: submission.commands.at(-1),
+    error: undefined,
   };
 }
 
