@@ -16,9 +16,9 @@ export interface Photograph {
 
 /** Beside the editor, before and after a repair, and on a phone. */
 const BOXES = [
-  { width: 500, height: 340, theme: "light" },
+  { width: 680, height: 470, theme: "light" },
   { width: 440, height: 270, theme: "dark" },
-  { width: 358, height: 130, theme: "light" },
+  { width: 390, height: 220, theme: "light" },
 ];
 
 const root = createRoot(document.body.appendChild(document.createElement("main")));
@@ -38,7 +38,7 @@ async function show(photographs: readonly Photograph[], boxCount: number, share:
               data-theme={theme}
               style={{ ...size, background: "var(--surface)" }}
             >
-              {drawing && <LabPicture drawing={drawing} share={share} />}
+              {drawing && <LabPicture drawing={drawing} share={share} onLook={() => undefined} />}
             </div>
           ))}
         </div>

@@ -42,6 +42,10 @@ shouldBe:
   source: sh6mlm
   linted: or2ydj
   text: 应为 {value}
+lookWith:
+  source: fgamdg
+  linted: 932qil
+  text: 用 {command} 查看
 toFind:
   source: sz2ynh
   linted: fyru0w
@@ -142,6 +146,10 @@ selector:
   source: 9tdli3
   linted: pjlotq
   text: 选择器
+labels:
+  source: 40o6wy
+  linted: 2rnker
+  text: 标签
 anyHost:
   source: 4ugt92
   linted: nok7rv

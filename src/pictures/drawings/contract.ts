@@ -5,6 +5,7 @@ import type { Execution, Lab, PictureOptions } from "@workbook/labs";
 import type { Explorable, Moment, Picture, Snapshot, Values } from "../../runtime/protocol/explorable.ts";
 import type { Measure } from "../../runtime/protocol/lab-picture.ts";
 import type { Size } from "../views/geometry.ts";
+import type { Sight } from "./reading/sight.ts";
 
 export interface Reader<View extends string, Content> {
   readonly read: (run: Run, options: OptionsOf<View>) => PictureResult<Content>;
@@ -36,11 +37,10 @@ export interface PictureRun {
   readonly world: World;
   /** The worlds from `start` to `world`, both included. In a check, the second one has the answer applied. */
   readonly worlds: readonly World[];
-  /**
-   * `live` is the learner's cluster, whose picture must not give a diagnosis away.
-   * `failed` is a run until a check failed, whose picture marks the cause. `passed` is any other run.
-   */
+  /** `live` is the learner's cluster, `failed` a run until a check failed, whose picture has a ring, and `passed` any other run. */
   readonly moment: "live" | "failed" | "passed";
+  /** Decides whether a fact that the learner must find is drawn. The moment never does. */
+  readonly hasSeen: Sight;
 }
 
 /** A run as its steps, with their commands and requests. */

@@ -1,9 +1,10 @@
 import "../views/views.css";
 import "./picture.css";
-import { createElement, type ReactNode, Suspense } from "react";
+import { createElement, type ReactNode, Suspense, useState } from "react";
 import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
 import { clamp, type Size } from "../views/geometry.ts";
 import { useSize } from "../views/use-size.ts";
+import { LookingContext } from "./kit/looking.ts";
 import { loadComponent, pictureComponentOf } from "./load.ts";
 
 interface Props {
@@ -14,7 +15,7 @@ interface Props {
   readonly onLook?: ((command: string) => void) | undefined;
 }
 
-const SIZE_MAX = { width: 720, height: 400 };
+const SIZE_MAX = { width: 720, height: 440 };
 
 const ignore = (): void => undefined;
 
@@ -23,8 +24,9 @@ export async function loadDrawing({ options }: LabDrawing): Promise<void> {
 }
 
 /** Draws a picture without the engine. It fills its parent, which must have a height. */
-export function LabPicture({ drawing, share = drawing.hold }: Props): ReactNode {
+export function LabPicture({ drawing, share = drawing.hold, onLook }: Props): ReactNode {
   const [element, size] = useSize();
+  const [layer, setLayer] = useState<HTMLElement | null>(null);
   const { options, snapshot } = drawing;
   const [data] = snapshot.pictures;
   const zoom = zoomOf(size);
@@ -40,25 +42,28 @@ export function LabPicture({ drawing, share = drawing.hold }: Props): ReactNode 
       style={{ "--zoom": zoom } as object}
       data-trouble={drawing.showsTrouble}
     >
-      <Suspense>
-        {box &&
-          createElement(pictureComponentOf(options.view), {
-            data,
-            options,
-            snapshot,
-            share,
-            size: box,
-            speed: 0,
-            onClick: ignore,
-          })}
-      </Suspense>
+      <LookingContext value={layer && onLook ? { layer, onLook } : undefined}>
+        <Suspense>
+          {box &&
+            createElement(pictureComponentOf(options.view), {
+              data,
+              options,
+              snapshot,
+              share,
+              size: box,
+              speed: 0,
+              onClick: ignore,
+            })}
+        </Suspense>
+      </LookingContext>
+      {onLook && <div ref={setLayer} className="lab-picture-looks" />}
     </div>
   );
 }
 
-/** A pane that is wider than any layout magnifies the drawing, as far as the layout keeps this height. */
-const ZOOM = { height: 320, max: 1.75 };
+/** A larger pane magnifies the drawing and its labels, as far as the layout keeps this size. */
+const ZOOM = { width: 540, height: 320, max: 1.8 };
 
-function zoomOf({ width, height }: Size = SIZE_MAX): number {
-  return clamp(Math.min(width / SIZE_MAX.width, height / ZOOM.height), 1, ZOOM.max);
+function zoomOf({ width, height }: Size = ZOOM): number {
+  return clamp(Math.min(width / ZOOM.width, height / ZOOM.height), 1, ZOOM.max);
 }

@@ -4,6 +4,7 @@ import type { LabDrawing, Measure } from "../../runtime/protocol/lab-picture.ts"
 import type { PictureResult, PictureRun, Reader, RecordedRun, Replay, Run } from "./contract.ts";
 import { READERS } from "./readers.ts";
 import { executionOf } from "./reading/execution.ts";
+import { createSight, SEES_ALL, type Sight } from "./reading/sight.ts";
 
 type AnyReader = Reader<string, unknown>;
 
@@ -61,6 +62,18 @@ export function readerOf(picture: LabPicture, testDays?: PictureRun["testDays"])
   };
 }
 
+/** Draws what the learner has seen of a run. */
+export function drawRun(reader: LabReader, run: PictureRun): LabDrawing {
+  let isCovered = false;
+  const hasSeen: Sight = (clues) => {
+    const isSeen = run.hasSeen(clues);
+    isCovered ||= !isSeen;
+    return isSeen;
+  };
+  const drawing = reader.drawingOf(reader.read({ ...run, hasSeen }));
+  return { ...drawing, isCovered };
+}
+
 function findReader({ view }: LabPicture): AnyReader {
   if (!Object.hasOwn(READERS, view)) throw new Error(`there is no drawing "${view}"`);
   // The options have been validated, and a content only ever returns to the reader that made it.
@@ -71,7 +84,8 @@ function findReader({ view }: LabPicture): AnyReader {
 function runOf(recorded: RecordedRun, moment: PictureRun["moment"]): Run {
   const { start, execution } = recorded;
   const { world } = execution;
-  return { ...recorded, moment, world, worlds: [start, ...new Set([...keyframesOf(execution), world])] };
+  const hasSeen = moment === "live" ? createSight([]) : SEES_ALL;
+  return { ...recorded, moment, hasSeen, world, worlds: [start, ...new Set([...keyframesOf(execution), world])] };
 }
 
 function drawingOf(options: LabPicture, content: unknown, length: number): LabDrawing {

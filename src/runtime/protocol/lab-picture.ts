@@ -11,7 +11,7 @@ export interface LabDrawing {
   /** Whether it shows something that is not as the task wants it. */
   readonly showsTrouble: boolean;
   readonly measure?: Measure | undefined;
-  /** Whether it still shows a "?", which a sighting can uncover. */
+  /** Whether it still hides something that a sighting can uncover, usually behind a "?". */
   readonly isCovered?: boolean;
 }
 
@@ -34,7 +34,7 @@ export interface Measure {
 
 /** The picture of a graded submission. */
 export type CheckedDrawing =
-  /** The test run up to its first failure, with the cause marked. */
+  /** The test run up to its first failure, with a ring around the first fault that is uncovered. */
   | { readonly kind: "failed"; readonly drawing: LabDrawing }
   /** The untouched lab and the repaired one, with the same layout and the same kind of measure. */
   | { readonly kind: "passed"; readonly before: LabDrawing; readonly after: LabDrawing };

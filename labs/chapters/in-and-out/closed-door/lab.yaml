@@ -34,7 +34,7 @@ picture:
   diagnosis: true
   apps: [{ name: shop }]
   requests:
-    - { to: shop, command: "curl -sSi -m 8 --resolve shop.example:80:203.0.113.10 http://shop.example" }
+    - { to: shop, command: "curl -sSi -m 40 --resolve shop.example:80:203.0.113.10 http://shop.example" }
     - { to: shop, command: "kubectl exec client -- wget -qO- -T 2 http://shop" }
     - after:
         - kubectl create namespace elsewhere; sleep 1

@@ -5,6 +5,7 @@ import type { Box } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
 import { describePart } from "../kit/app-part.tsx";
 import { Chip } from "../kit/chip.tsx";
+import { CoverBadge, Covered } from "../kit/covered.tsx";
 import { curveOf, Flow, FlowHead } from "../kit/flow.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
 import { Ring, Tint } from "../kit/marks.tsx";
@@ -53,6 +54,9 @@ export function Drawing({ data, share, size }: DrawingProps<AppsContent>): React
       ))}
       {stripHeight > 0 && uptime !== undefined ? <Uptime {...strip} uptime={uptime} share={phases.travel} /> : null}
       {stripHeight > 0 && uptime === undefined ? <History {...strip} revisions={history ?? []} /> : null}
+      {columns.map(({ frame }, index) => (
+        <CoverBadge key={index} x={frame.x + frame.width} y={frame.y + frame.height / 2} cover={apps[index]?.cover} />
+      ))}
     </LabSheet>
   );
 }
@@ -155,7 +159,15 @@ function Call({ call, columns, phases }: CallProps): ReactNode {
       <Flow points={curveOf({ x: box.x, y }, end)} share={call.hasPassed ? phases.travel : phases.travel / 2} />
       <FlowHead {...end} ink={INK.act} scale={call.hasPassed ? phases.result : 0} />
       <ResultBadge x={middle} y={y} isGood={call.hasPassed} scale={phases.result * CALL.badgeScale} />
-      <Chip x={middle} y={y - CALL.chipOffset} text={call.address || "?"} tone="act" widthMax={box.width} />
+      <Covered cover={call.cover}>
+        <Chip
+          x={middle}
+          y={y - CALL.chipOffset}
+          text={call.address || "?"}
+          tone={call.cover ? "quiet" : "act"}
+          widthMax={box.width}
+        />
+      </Covered>
       <g opacity={phases.result}>
         <Chip
           x={middle}

@@ -1,4 +1,5 @@
 import type { GroupMark, PartMark, Period, PodMark, Reply } from "../reading/marks.ts";
+import type { Cover } from "../reading/sight.ts";
 
 export interface AppsContent {
   readonly apps: readonly AppMark[];
@@ -15,18 +16,22 @@ export interface AppMark extends GroupMark {
   /** The last two were created in a namespace, or under a name, that the task does not ask for. */
   readonly role: "wanted" | "absent" | "misplaced" | "misnamed";
   readonly parts: readonly PartMark[];
-  /** After a failed check: why its Pods are not created or do not run, in the cluster's own words. */
+  /** Why its Pods are not created or do not run, in the cluster's own words. */
   readonly complaint?: string | undefined;
+  /** Covers the complaint. */
+  readonly cover?: Cover | undefined;
 }
 
 export interface CallMark extends Reply {
   /** Empty while it is for the learner to find. */
   readonly address: string;
+  readonly cover?: Cover | undefined;
 }
 
 export interface Revision {
   readonly number: number;
   readonly version: string;
+  readonly cover?: Cover | undefined;
   /** The revision that it rolls back to. */
   readonly restores?: number | undefined;
 }

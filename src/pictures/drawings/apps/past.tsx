@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { Box } from "../../views/geometry.ts";
+import { Covered } from "../kit/covered.tsx";
 import { fit, widthOf } from "../kit/fit.ts";
 import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
@@ -41,7 +42,7 @@ export function History({ revisions, ...box }: Box & { readonly revisions: reado
           </g>
         ),
       )}
-      {revisions.map(({ number, version }) => (
+      {revisions.map(({ number, version, cover }) => (
         <g key={number} color={number === current ? INK.act : INK.quiet}>
           <circle
             cx={xOf(number)}
@@ -54,12 +55,14 @@ export function History({ revisions, ...box }: Box & { readonly revisions: reado
           <Label x={xOf(number)} y={lineY} font="bold" ink={number === current ? INK.paper : INK.plain}>
             {number}
           </Label>
-          <Text
-            x={xOf(number)}
-            y={lineY + DOT.versionDrop}
-            text={[version || "?", version.replace(/^.*-(?=\d)/, "")]}
-            room={step}
-          />
+          <Covered cover={cover}>
+            <Text
+              x={xOf(number)}
+              y={lineY + DOT.versionDrop}
+              text={[version || "?", version.replace(/^.*-(?=\d)/, "")]}
+              room={step}
+            />
+          </Covered>
         </g>
       ))}
     </>

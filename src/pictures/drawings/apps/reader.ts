@@ -2,7 +2,8 @@ import { objectAt, type World } from "@workbook/engine";
 import type { AppOptions, PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../../runtime/protocol/lab-picture.ts";
 import type { PictureRun, Reader } from "../contract.ts";
-import { hiddenPart, isTroubled, liveParts, partsOf } from "../reading/app-parts.ts";
+import { isTroubled, partsOf, seenParts } from "../reading/app-parts.ts";
+import { ANY_COMMAND } from "../reading/clues.ts";
 import { outputLinesOf, replyTo, worldAfter } from "../reading/commands.ts";
 import {
   allPodsOf,
@@ -22,7 +23,9 @@ import { listObjects } from "../reading/lookup.ts";
 import type { PartMark } from "../reading/marks.ts";
 import { countWhere } from "../reading/measures.ts";
 import { statesOf, untilChanged } from "../reading/sampling.ts";
-import { complaintOf } from "./complaint.ts";
+import { SEES_ALL } from "../reading/sight.ts";
+import { readComplaint } from "./complaint.ts";
+import { coverApps } from "./covers.ts";
 import { historyOf, uptimeOf } from "./history.ts";
 import type { AppMark, AppsContent, CallMark, Culprit } from "./model.ts";
 
@@ -40,18 +43,32 @@ function read(run: PictureRun, options: Options): AppsContent {
   const { start, moment } = run;
   const [first] = options.apps;
   const uptime = options.staysUp === true && first !== undefined ? uptimeOf(run, first) : undefined;
-  if (moment === "live") {
-    const apps = options.apps.filter(({ diagnosis }) => diagnosis !== true);
-    const content = untilChanged(run, options.apps, () => contentIn(run.world, start, { ...options, apps }));
-    const shown = { ...content, apps: content.apps.map((app) => ({ ...app, parts: liveParts(app.parts) })), uptime };
-    return options.diagnosis === true ? withoutDiagnosis(shown) : shown;
-  }
-  const world = worldAfter(run.world, options.after);
+  const isLive = moment === "live";
+  const world = isLive ? run.world : worldAfter(run.world, options.after);
+  const found = untilChanged(run, options.apps, () => contentIn(world, start, options));
   const earlier = statesOf(run, (state) => options.apps.map((app) => groupOf(state, app).pods)).slice(0, -1);
-  const content = { ...contentIn(world, start, options), earlier, uptime };
-  if (moment === "passed") return content;
-  const apps = content.apps.map((app) => ({ ...app, complaint: app.isGood ? undefined : complaintOf(world, app) }));
-  return { ...content, apps, culprit: culpritOf(content) };
+  if (moment === "passed") return { ...found, earlier, uptime };
+  const apps = untilChanged(run, found, (current) => seenApps({ ...current, world }, found.apps, options));
+  const seen = { ...found, apps, earlier: apps.length < found.apps.length ? [] : earlier, uptime };
+  const content = options.diagnosis === true ? coverApps(run.hasSeen, seen) : seen;
+  return isLive ? content : { ...content, culprit: culpritOf(content) };
+}
+
+/** Without the apps and parts that the learner has yet to find, and with the complaints that they have read. */
+function seenApps(
+  { world, moment, hasSeen }: PictureRun,
+  apps: readonly AppMark[],
+  options: Options,
+): readonly AppMark[] {
+  const isFound = ({ name }: AppMark, index: number): boolean =>
+    options.apps[index]?.diagnosis !== true || hasSeen([{ command: ANY_COMMAND, shows: [name] }]);
+  // Where there is nothing to diagnose, a complaint is about the learner's own settings.
+  const complaintSight = moment === "failed" && options.diagnosis !== true ? SEES_ALL : hasSeen;
+  return apps.filter(isFound).map((app) => ({
+    ...app,
+    ...(!app.isGood && readComplaint(world, app, complaintSight)),
+    parts: seenParts(hasSeen, app.parts, app),
+  }));
 }
 
 function contentIn(world: World, start: World, { apps, call, history }: Options): AppsContent {
@@ -108,29 +125,6 @@ function callOf(world: World, { label, command, matches }: NonNullable<Options["
 
 function isHidden({ state }: PartMark): boolean {
   return state === "hidden";
-}
-
-/** The parts whose mere presence gives no cause away. */
-const UNSUSPICIOUS: ReadonlySet<string> = new Set(["image", "page", "file", "database"]);
-
-/** Leaves the symptoms of each app that is in trouble. */
-function withoutDiagnosis(content: AppsContent): AppsContent {
-  const { call, history } = content;
-  const isWell = ({ isGood, parts }: AppMark): boolean => isGood && !parts.some(isTroubled);
-  const apps = content.apps.map((app, index) => {
-    // The namespace of the app that is called may be why the call fails.
-    const isCalled = index === 1;
-    if (isCalled && call?.hasPassed === false) return { ...app, namespace: content.apps[0]?.namespace ?? "" };
-    if (isWell(app) || app.role !== "wanted") return app;
-    const pods = app.pods.map((pod) => ({ ...pod, version: undefined, isUnwanted: false }));
-    return { ...app, pods, parts: app.parts.filter(({ kind }) => UNSUSPICIOUS.has(kind)).map(hiddenPart) };
-  });
-  return {
-    ...content,
-    apps,
-    call: call === undefined || call.hasPassed ? call : { ...call, address: "", text: "" },
-    history: content.apps.every(isWell) ? history : history?.map((revision) => ({ ...revision, version: "" })),
-  };
 }
 
 /** A wrong setting comes before the Pods that it breaks. */

@@ -14,7 +14,7 @@ import { Text } from "../kit/text.tsx";
 import type { Film } from "../reading/film.ts";
 import { type Layout, layOut, ringAround } from "./layout.ts";
 import type { ComponentMark, Components as State } from "./reader.ts";
-import { CauseSign, Station } from "./station.tsx";
+import { CauseCover, CauseSign, Station } from "./station.tsx";
 
 export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
   return <Stage {...props} describe={describe} Scene={Scene} />;
@@ -94,8 +94,10 @@ function TravelingPods({ state: { pods, components }, road, width, travel }: Pla
 }
 
 /** The API server above the trays, and the names of the stops below the road. */
-function Captions({ state, road, width }: Placed): ReactNode {
+function Captions({ state, road, width, hasRoomForSign }: Placed): ReactNode {
   const { deployment, pods, components } = state;
+  const hasSign = components.some((component) => component.state === "down");
+  const stops = hasSign && !hasRoomForSign ? [] : STOPS;
   const note = (
     <>
       {`Deployment ${deployment} `}
@@ -107,7 +109,7 @@ function Captions({ state, road, width }: Placed): ReactNode {
   return (
     <>
       <ApiServerBar width={width} note={note} />
-      {STOPS.map(({ passed, share }) => (
+      {stops.map(({ passed, share }) => (
         <Text
           key={passed}
           x={width * share}
@@ -125,7 +127,7 @@ function Captions({ state, road, width }: Placed): ReactNode {
 /** A component and its barrier. */
 function Step({ component, ...placed }: Placed & { readonly component: ComponentMark }): ReactNode {
   const { state, station, barrier, road, width, isFlat, travel, ring } = placed;
-  const { name, cause } = component;
+  const { name, cause, cover } = component;
   const index = state.components.indexOf(component);
   const isDown = component.state === "down";
   const isCulprit = component === state.components.find((one) => one.state === "down");
@@ -149,6 +151,7 @@ function Step({ component, ...placed }: Placed & { readonly component: Component
           />
           <Text {...caption} y={caption.y + LINE} text={note} ink={isDown ? INK.bad : INK.quiet} />
           {isCulprit && cause && <CauseSign cause={cause} x={x} y={road.y + road.height / 2} tray={tray} />}
+          {isCulprit && cover && <CauseCover cover={cover} x={x} y={road.y + road.height / 2} tray={tray} />}
         </>
       )}
       <Barrier

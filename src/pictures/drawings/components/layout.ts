@@ -10,6 +10,8 @@ import type { Components } from "./reader.ts";
 export interface Layout {
   readonly controlPlane: Box;
   readonly worker: Box;
+  /** Whether the sign of a cause fits below the names of the stops. */
+  readonly hasRoomForSign: boolean;
   /** Its `y` is the center line. */
   readonly road: Box;
   /** A component's circle, and the number of lines below it. */
@@ -18,14 +20,17 @@ export interface Layout {
 }
 
 const TRAYS = { controlPlaneShare: 0.6, margin: 4, top: API_SERVER_HEIGHT + 12 };
+const SIGN_ROOM = 55;
 const ROAD_INSET = 8;
+/** Keeps the hinge of a barrier below the captions. */
+const ROAD_CLEARANCE = 14;
 /** The shares are of a tray's inner height. */
 const TALL = { padding: 11, lines: 2, roadShare: 0.58 };
 const FLAT = { padding: 5, lines: 1, roadShare: 0.79 };
 const RADIUS = { flat: 13, max: 23, share: 1 / 11 };
 const ROAD_HEIGHT = { flat: 24, max: 52, share: 0.2 };
 const BARRIER_OVERHANG = 3;
-const OPEN_BARRIER = { lengthMax: 34, lengthShare: 0.7, riseMax: 20, clearance: 12 };
+const OPEN_BARRIER = { lengthMax: 34, lengthShare: 0.7, riseMax: 20, clearance: 16 };
 const RING = { widthPerLine: 42, paddingX: 6, paddingY: 11, drop: 1 };
 
 export function layOut({ width, height, isFlat }: Frame<Components>): Layout {
@@ -35,9 +40,10 @@ export function layOut({ width, height, isFlat }: Frame<Components>): Layout {
   const sizeOf = ({ flat, max, share }: typeof RADIUS): number => (isFlat ? flat : Math.min(max, innerHeight * share));
   const radius = sizeOf(RADIUS);
   const station = { y: top + padding + radius, radius, lines };
+  const captionsBottom = station.y + radius + lines * LINE;
   const road = {
     x: ROAD_INSET,
-    y: top + innerHeight * roadShare,
+    y: Math.max(top + innerHeight * roadShare, isFlat ? 0 : captionsBottom + ROAD_CLEARANCE + sizeOf(ROAD_HEIGHT) / 2),
     width: width - 2 * ROAD_INSET,
     height: sizeOf(ROAD_HEIGHT),
   };
@@ -46,8 +52,9 @@ export function layOut({ width, height, isFlat }: Frame<Components>): Layout {
     controlPlane: { x: 0, y: top, width: split - TRAYS.margin, height: height - top },
     worker: { x: split + TRAYS.margin, y: top, width: width - split - TRAYS.margin, height: height - top },
     road,
+    hasRoomForSign: height - NAMEPLATE - road.y - road.height / 2 >= SIGN_ROOM,
     station,
-    barrier: barrierOn(road, station.y + radius + lines * LINE),
+    barrier: barrierOn(road, captionsBottom),
   };
 }
 

@@ -6,6 +6,8 @@ import { outputOf } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
 import { countWhere } from "../reading/measures.ts";
 import { desiredPods, type DrawnNode, nodesIn, podsIn } from "../reading/objects.ts";
+import type { Cover } from "../reading/sight.ts";
+import { type Cause, causeCover, MANIFESTS, stateCover } from "./covers.ts";
 
 export interface Components extends Judged {
   readonly deployment: string;
@@ -17,19 +19,14 @@ export interface Components extends Judged {
 
 export interface ComponentMark {
   readonly name: "kube-controller-manager" | "kube-scheduler" | "kubelet";
-  /** Before a check, only its work shows that a component runs. */
+  /** It is `unknown` until its work or a command shows whether it runs. */
   readonly state: "up" | "down" | "unknown";
   readonly cause: Cause | undefined;
-}
-
-/** `text` is the path of a missing file, or a program's error. */
-export interface Cause {
-  readonly kind: "noManifest" | "noFile" | "stopped" | "error";
-  readonly text: string;
+  /** Covers its state, and then its cause. */
+  readonly cover?: Cover | undefined;
 }
 
 const NAMES = ["kube-controller-manager", "kube-scheduler", "kubelet"] as const;
-const MANIFESTS = "/etc/kubernetes/manifests";
 
 export const componentsReader: Reader<"components", Film<Components>> = filmReader<"components", Components>({
   stateOf: componentsOf,
@@ -37,7 +34,7 @@ export const componentsReader: Reader<"components", Film<Components>> = filmRead
   measures: ({ pods }) => [countWhere("pods", pods, (passed) => passed === NAMES.length)],
 });
 
-function componentsOf({ world, isChecked }: Look, { deployment, node }: PictureOptions["components"]): Components {
+function componentsOf({ world, hasSeen }: Look, { deployment, node }: PictureOptions["components"]): Components {
   const cluster = viewFacts.cluster(world);
   const passed = podsIn(world, "default")
     .filter(({ pod, kind }) => pod.app === deployment && kind === "Deployment" && pod.state !== "stopping")
@@ -50,8 +47,14 @@ function componentsOf({ world, isChecked }: Look, { deployment, node }: PictureO
       name === "kubelet"
         ? cluster.nodes.some((one) => one.name === node && one.isKubeletUp)
         : cluster.components.some((one) => one.name === name && one.isUp);
-    if (!isChecked) return { name, state: isUp && (pods[0] ?? 0) > index ? "up" : "unknown", cause: undefined };
-    return isUp ? { name, state: "up", cause: undefined } : { name, state: "down", cause: causeOf(world, name, node) };
+    const furthest = pods[0] ?? 0;
+    if (isUp && furthest > index) return { name, state: "up", cause: undefined };
+    const cause = isUp ? undefined : causeOf(world, name, node);
+    const suspect = { name, deployment, node, cause, isNext: furthest === index };
+    const unknown = stateCover(hasSeen, suspect);
+    if (unknown !== undefined) return { name, state: "unknown", cause: undefined, cover: unknown };
+    const cover = cause && causeCover(hasSeen, suspect, cause);
+    return { name, state: isUp ? "up" : "down", cause: cover === undefined ? cause : undefined, cover };
   });
   return {
     deployment,

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { type Box, clamp, type Point } from "../../views/geometry.ts";
+import { CoverBadge } from "../kit/covered.tsx";
 import { LINE, widthOf } from "../kit/fit.ts";
 import { Glyph } from "../kit/glyph.tsx";
 import { Icon } from "../kit/icons.tsx";
@@ -8,9 +9,10 @@ import { vertical } from "../kit/lines.ts";
 import { NAMEPLATE } from "../kit/node-tray.tsx";
 import { inkOf } from "../kit/parts.tsx";
 import { Badge } from "../kit/shapes.tsx";
-import { INK, Label, Wire } from "../kit/strokes.tsx";
+import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import type { Cause, ComponentMark } from "./reader.ts";
+import type { Cause } from "./covers.ts";
+import type { ComponentMark } from "./reader.ts";
 
 /** In radii from the middle. */
 const BADGE = { x: 0.8, y: -0.6 };
@@ -39,12 +41,7 @@ export function Station({
       />
       <Glyph name={name} {...point} scale={radius / GLYPH_RADIUS} />
       {state === "unknown" ? (
-        <>
-          <circle cx={corner.x} cy={corner.y} r={8.5} fill={INK.quiet} />
-          <Label {...corner} font="bold" ink={INK.paper}>
-            ?
-          </Label>
-        </>
+        <CoverBadge {...corner} cover={component.cover} />
       ) : (
         <Badge kind={state === "up" ? "check" : "power"} {...corner} scale={0.9} color={inkOf(state === "up")} />
       )}
@@ -59,13 +56,28 @@ interface SignProps extends Point {
 
 const SIGN = { height: 38, iconRoom: 34, padding: 6, paddingMin: 2, drop: 24, marginX: 8, marginY: 1 };
 
+function signTop(roadBottom: number, { y, height }: Box): number {
+  return clamp(y + height - NAMEPLATE - SIGN.marginY - SIGN.height, roadBottom, roadBottom + SIGN.drop);
+}
+
+/** Hangs where the cause will. */
+export function CauseCover({ cover, x, y, tray }: Omit<SignProps, "cause"> & Pick<ComponentMark, "cover">): ReactNode {
+  const middle = signTop(y, tray) + SIGN.height / 2;
+  return (
+    <>
+      <Wire points={vertical(x, y, middle)} width={1.5} ink={INK.bad} />
+      <CoverBadge x={x} y={middle} cover={cover} />
+    </>
+  );
+}
+
 /** Hangs below the barrier, with the file that is missing. */
 export function CauseSign({ cause: { kind, text }, x, y, tray }: SignProps): ReactNode {
   const title = labClusterText[`cause.${kind}`]();
   const textWidth = Math.max(widthOf(title, "bold"), widthOf(text));
   const width = Math.min(tray.width - 2 * SIGN.marginX, textWidth + SIGN.iconRoom + SIGN.padding);
   const left = clamp(x - width / 2, tray.x + SIGN.marginX, tray.x + tray.width - SIGN.marginX - width);
-  const top = Math.min(y + SIGN.drop, tray.y + tray.height - NAMEPLATE - SIGN.marginY - SIGN.height);
+  const top = signTop(y, tray);
   const middle = top + SIGN.height / 2;
   const line = { x: left + SIGN.iconRoom, room: width - SIGN.iconRoom - SIGN.paddingMin, anchor: "start" } as const;
   const isFile = kind === "noFile" || kind === "noManifest";

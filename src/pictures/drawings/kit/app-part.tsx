@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { Point } from "../../views/geometry.ts";
 import type { PartMark } from "../reading/marks.ts";
+import { Covered } from "./covered.tsx";
 import { fit, LINE, widthOf, wrap } from "./fit.ts";
 import { placeAt, ResultBadge } from "./shapes.tsx";
 import { INK } from "./strokes.tsx";
@@ -118,7 +119,7 @@ export function PartText({ part, x, y, width, linesMax, anchor }: TextProps): Re
   const all = linesOf(part);
   const kept = linesMax < 2 ? asOneLine(all, width) : all.slice(0, linesMax);
   const lines = wrapLines(kept, width, linesMax);
-  return lines.map(({ text, ink, font }, index) => (
+  const texts = lines.map(({ text, ink, font }, index) => (
     <Text
       key={index}
       x={x}
@@ -130,6 +131,7 @@ export function PartText({ part, x, y, width, linesMax, anchor }: TextProps): Re
       room={width}
     />
   ));
+  return <Covered cover={part.cover}>{texts}</Covered>;
 }
 
 /** The value, after its caption if both fit. */

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { type Box, centerOf } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
+import { Covered } from "../kit/covered.tsx";
 import { LINE } from "../kit/fit.ts";
 import { Icon, Wall } from "../kit/icons.tsx";
 import { horizontal } from "../kit/lines.ts";
@@ -163,7 +164,9 @@ function TunnelPipe({ layout: { tunnel: pipe, headers, wall }, frame: { state, i
           />
         </>
       )}
-      <Text {...label} y={pipe.y + LABEL_OFFSET.pipe} text={pipeTexts(labClusterText.tunnel(), tunnel)} font="bold" />
+      <Covered cover={state.cover}>
+        <Text {...label} y={pipe.y + LABEL_OFFSET.pipe} text={pipeTexts(labClusterText.tunnel(), tunnel)} font="bold" />
+      </Covered>
     </g>
   );
 }
@@ -205,7 +208,7 @@ function Configuration({ side: { configured }, placed, frame: { state, ring } }:
     <g color={isWrong ? INK.bad : INK.quiet}>
       <Icon kind="file" x={box.x + FILE.iconX} y={y} scale={0.9} look="outline" />
       <Text {...text} y={y - LINE / 2} text="/etc/cni/net.d" />
-      <Text {...text} y={y + LINE / 2} text={labClusterText.forNewPods({ mtu: configured })} />
+      <Text {...text} y={y + LINE / 2} text={[labClusterText.forNewPods({ mtu: configured }), mtuText(configured)]} />
       <Ring {...grown(box, -FILE.ringInset, 0)} share={isWrong && !isMisfit(state) ? ring : 0} />
     </g>
   );

@@ -7,7 +7,7 @@ import { type History, isWronglyKilled, readySpans } from "./model.ts";
 import { otherPodRow, podRow } from "./pod-row.ts";
 import { missingProbeRow, probeRow } from "./probe-row.ts";
 
-const AXIS_MILLIS_MIN = 45_000;
+const AXIS_MILLIS_MIN = { usual: 45_000, failed: 25_000 };
 const WEIGHTS = { dependency: 0.9, dashboards: 0.9 };
 /** A loss that begins this soon before a hang belongs to the hang. */
 const HANG_LEAD_MILLIS = 1000;
@@ -31,7 +31,7 @@ export function historyChart(history: History, { app, dependency, dashboard }: P
   });
   // The axis includes the moment at which the first unfinished start would have ended.
   const firstGoal = focusRow.bars?.find(({ goal }) => goal !== undefined)?.goal ?? window.to;
-  const to = Math.max(window.to, window.from + AXIS_MILLIS_MIN, firstGoal);
+  const to = Math.max(window.to, window.from + AXIS_MILLIS_MIN[history.isFailed ? "failed" : "usual"], firstGoal);
   return { unit: "time", from: window.from, to, rows, arrows, marks: limitMarks(history) };
 }
 

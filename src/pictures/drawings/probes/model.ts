@@ -24,6 +24,8 @@ export interface History {
   /** The task's limits, in seconds. */
   readonly within: NonNullable<PictureOptions["probes"]["within"]>;
   readonly isChecked: boolean;
+  /** A failed run is over, so its axis keeps no room for what comes next. */
+  readonly isFailed: boolean;
   /** How long a start needs may be what the learner must find out. */
   readonly showsNeed: boolean;
 }

@@ -2,6 +2,7 @@
 import { type Api, trace } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { allOf, hinted, reading } from "../reading/clues.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { firstLineOf, matches, tryLines } from "../sketch/commands.ts";
@@ -51,7 +52,7 @@ function withAftermath(run: PictureRun, { app, dashboard }: Options): PictureRun
 
 /** Undefined if no container has run lately. */
 function historyOf(run: PictureRun, options: Options, candidates: readonly Life[]): History | undefined {
-  const { app, within = {}, dependency, dashboard } = options;
+  const { app, within = {}, dependency } = options;
   const { now } = run.world.simulation;
   const earliest = now - WINDOW_MILLIS_MAX;
   const lives = candidates.filter(({ to }) => to > earliest);
@@ -75,7 +76,8 @@ function historyOf(run: PictureRun, options: Options, candidates: readonly Life[
     requests: requestsOf(run.world, window),
     within,
     isChecked,
-    showsNeed: isChecked || dashboard === undefined,
+    isFailed: run.moment === "failed",
+    showsNeed: knowsStartTime(run, options),
   };
 }
 
@@ -83,12 +85,25 @@ function containerOf(run: PictureRun, { app, manifest }: Options): Api.Container
   return (lastingPodsOf(run.world, app)[0]?.spec ?? plannedSpec(run, manifest))?.containers[0];
 }
 
-/** The learner must find out which probe is missing, and why the dashboards are blank, so only a check draws either. */
+/** The learner must find out which probe is missing, and whether a probe is why the dashboards are blank. */
 function shownProbes(run: PictureRun, options: Options): Options["probes"] {
-  if (run.moment !== "live") return options.probes;
-  if (options.dashboard !== undefined) return [];
+  const { app, dashboard, probes } = options;
   const container = containerOf(run, options);
-  return options.probes.filter((type) => container?.[`${type}Probe`] !== undefined);
+  const original = containerOf({ ...run, world: run.start }, options);
+  const described = { command: reading("pods", "deployments", "statefulsets"), shows: [app, /liveness/i] };
+  return probes.filter((type) => {
+    const field = `${type}Probe` as const;
+    const exists = (container?.[field] ?? original?.[field]) !== undefined;
+    const isAdded = exists && original?.[field] === undefined;
+    if (isAdded || (exists && dashboard === undefined)) return true;
+    const event = { command: reading("events"), shows: [new RegExp(`${type} probe`, "i")] };
+    return run.hasSeen([described, event, hinted(field)]);
+  });
+}
+
+/** The log says how far the replay has come. */
+function knowsStartTime({ hasSeen }: PictureRun, { app, dashboard }: Options): boolean {
+  return dashboard === undefined || hasSeen([{ command: allOf("logs", app) }]);
 }
 
 /** Without the probe, nothing goes wrong until a hang, which the run may not show. So a failed check says it, unless the probe has a row anyway. */
@@ -122,12 +137,12 @@ function outageOf(run: PictureRun, options: Options): History["outage"] {
   return { from, to: recovery?.at ?? run.world.simulation.now, isOver: recovery !== undefined };
 }
 
-/** Only a failed check blames a lost log or a slow start. */
+/** Only a failed check blames a lost log. */
 function storeOf(
   run: PictureRun,
   pod: Api.Pod | undefined,
   dashboard: NonNullable<Options["dashboard"]>,
-  { focus, within }: History,
+  { focus, within, showsNeed }: History,
 ): Store {
   const hasFailed = run.moment === "failed";
   const logSize = untilChanged(run, dashboard, () => firstLineOf(tryLines(run.world, dashboard.size).stdout));
@@ -139,6 +154,7 @@ function storeOf(
     isLogMounted: claims?.includes(dashboard.claim) ?? true,
     isLogLost: hasFailed && !matches(dashboard.matches, logSize),
     cpuLimit: pod?.spec.containers[0]?.resources?.limits?.["cpu"],
-    isSlow: hasFailed && focus.some(({ needs = 0 }) => needs > (within.back ?? Infinity) * 1000),
+    isSlow:
+      run.moment !== "passed" && showsNeed && focus.some(({ needs = 0 }) => needs > (within.back ?? Infinity) * 1000),
   };
 }

@@ -1,9 +1,11 @@
 // Reads the settings of an application, and the things that it needs or produces.
 import type { World } from "@workbook/engine";
 import { type AppOptions, type PartOptions, patternOf } from "@workbook/labs";
+import { about, allOf, ANY_COMMAND, namespaceFlag, pairPattern, reading } from "./clues.ts";
 import { outputLinesOf } from "./commands.ts";
 import { allPodsOf, isReadyAndLasting, socketsOf } from "./groups.ts";
-import type { PartMark } from "./marks.ts";
+import type { GroupMark, PartMark } from "./marks.ts";
+import { type Clue, coverOf, type Sight } from "./sight.ts";
 
 export function partsOf(world: World, app: AppOptions): readonly PartMark[] {
   return (app.parts ?? []).map((part) => partOf(world, app, part));
@@ -14,7 +16,7 @@ function partOf(world: World, app: AppOptions, part: PartOptions): PartMark {
   const lines = command === undefined ? pageOf(world, app) : outputLinesOf(world, command);
   const isWanted = (line: string): boolean => (matches === undefined ? line === wanted : patternOf(matches).test(line));
   const value = lines.find((line) => isWanted(line)) ?? lines[0] ?? "";
-  const mark = { kind, name, value, wanted, isDiagnosis };
+  const mark = { kind, name, value, wanted, isDiagnosis, look: part.look ?? command };
   if ((wanted ?? matches) === undefined) return { ...mark, state: "plain" };
   if (isWanted(value)) return { ...mark, state: "right" };
   const needsPod = command === undefined || /\bexec\b/.test(command);
@@ -33,11 +35,34 @@ export function isTroubled({ state }: PartMark): boolean {
   return state === "wrong" || state === "waiting";
 }
 
-/** The parts that a live picture draws. */
-export function liveParts(parts: readonly PartMark[]): readonly PartMark[] {
-  return parts.filter((part) => part.isDiagnosis !== true || !isTroubled(part));
+/** Leaves out the parts whose mere presence would give the cause away, until the learner has seen them. */
+export function seenParts(hasSeen: Sight, parts: readonly PartMark[], app: GroupMark): readonly PartMark[] {
+  return parts.filter((part) => part.isDiagnosis !== true || !isTroubled(part) || hasSeen(partClues(part, app)));
 }
 
-export function hiddenPart({ kind, name }: PartMark): PartMark {
-  return { kind, name, value: "", state: "hidden" };
+/** A part that has no Pod to be read from has no value to cover. */
+export function coverPart(hasSeen: Sight, part: PartMark, app: GroupMark): PartMark {
+  const { kind, name, state, look } = part;
+  if (state === "waiting" || (kind === "page" && look === undefined)) return part;
+  const cover = coverOf(hasSeen, look ?? describeCommand(app), partClues(part, app));
+  return cover === undefined ? part : { kind, name, value: "", state: "hidden", cover };
+}
+
+function describeCommand({ kind, name, namespace }: GroupMark): string {
+  const command = kind === undefined ? "get all" : `describe ${kind.toLowerCase()} ${name}`;
+  return `kubectl ${command}${namespaceFlag(namespace)}`;
+}
+
+/** A shorter value, such as a number, is in many outputs by chance. */
+const DISTINCT_LENGTH_MIN = 6;
+
+export function partClues({ kind, name, value, look }: PartMark, app: GroupMark): readonly Clue[] {
+  const own = look === undefined ? [] : [{ command: allOf(look) }];
+  if (app.kind === undefined) return [...own, { command: reading("pods", "deployments") }];
+  if (value === "") {
+    const whole = { command: reading("pods", "deployments"), shows: [app.name, /containers"?:/i] };
+    return [...own, kind === "file" ? { command: /\bls\b/ } : whole];
+  }
+  const printed = { command: ANY_COMMAND, shows: [kind === "label" ? pairPattern(value) : value] };
+  return [...own, ...(value.length >= DISTINCT_LENGTH_MIN ? [printed] : about(name ?? app.name, printed))];
 }

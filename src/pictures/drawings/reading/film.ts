@@ -20,10 +20,8 @@ export interface Film<State> {
 }
 
 /** One moment of a lab. */
-export interface Look {
-  readonly start: World;
-  readonly world: World;
-  /** After a check, a picture may show what the learner would otherwise have to diagnose. */
+export interface Look extends Pick<PictureRun, "start" | "world" | "hasSeen"> {
+  /** Whether it is of a test run, whose picture also judges the learner's own settings. */
   readonly isChecked: boolean;
 }
 
@@ -57,11 +55,11 @@ function filmOf<Options extends object, State extends Judged>(
   options: Options,
 ): Film<State> {
   const { start, moment } = run;
-  const stateOf = (world: World): State => reader.stateOf({ start, world, isChecked: moment !== "live" }, options);
+  const stateIn = ({ world, hasSeen }: PictureRun): State =>
+    reader.stateOf({ start, world, hasSeen, isChecked: moment !== "live" }, options);
+  const stateOf = (world: World): State => stateIn({ ...run, world });
   const states =
-    reader.isCostly === true
-      ? [untilChanged(run, options, () => stateOf(run.world))]
-      : (reader.statesOf ?? statesOf)(run, stateOf);
+    reader.isCostly === true ? [untilChanged(run, options, stateIn)] : (reader.statesOf ?? statesOf)(run, stateOf);
   const marksCause = moment === "failed";
   if (!marksCause || states.at(-1)?.isGood === false) return { states, marksCause };
   for (const commands of reader.rehearsalsOf?.(options) ?? []) {

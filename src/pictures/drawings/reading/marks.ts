@@ -1,5 +1,6 @@
 // What the drawings about applications share. Every state is read from a world, and `isGood` compares it with the task.
 import type { PartOptions } from "@workbook/labs";
+import type { Cover } from "./sight.ts";
 
 export interface PodMark {
   readonly state: "ready" | "starting" | "failing" | "stopping" | "missing";
@@ -33,7 +34,10 @@ export interface PartMark {
   readonly wanted?: string | undefined;
   /** A `hidden` part is for the learner to find. A `waiting` one has no Pod to be read from. */
   readonly state: "right" | "wrong" | "waiting" | "hidden" | "plain";
-  /** Whether the live picture leaves it out while it is wrong. */
+  readonly cover?: Cover | undefined;
+  /** A command with which the learner can see its value. */
+  readonly look?: string | undefined;
+  /** Whether it is left out while it is wrong and the learner has not seen it. */
   readonly isDiagnosis?: boolean | undefined;
 }
 

@@ -8,6 +8,7 @@ import type { RequestsContent } from "../requests/model.ts";
 import type { TrialsContent } from "../trials/model.ts";
 import type { WebhooksContent } from "../webhooks/model.ts";
 import { worldAfter } from "./commands.ts";
+import { createSight, SEES_ALL } from "./sight.ts";
 
 interface PathsContents {
   readonly apps: AppsContent;
@@ -24,7 +25,8 @@ function read<View extends keyof PathsContents>(id: string, moment: PictureRun["
   starts.set(id, start);
   const world = worldAfter(start, commands);
   const reader = typeof lab.picture === "object" ? readerOf(lab.picture) : undefined;
-  return reader?.read({ start, world, worlds: [start, world], moment }) as PathsContents[View];
+  const hasSeen = moment === "live" ? createSight([]) : SEES_ALL;
+  return reader?.read({ start, world, worlds: [start, world], moment, hasSeen }) as PathsContents[View];
 }
 
 describe("requests", () => {
@@ -53,12 +55,12 @@ describe("requests", () => {
       "503 selector news",
       "502 target pay",
     ]);
-    expect(read<"requests">("ingress-l7/which-error", "live").hidesDetails).toBe(true);
+    expect(read<"requests">("ingress-l7/which-error", "live").lanes.flatMap(({ fault }) => fault ?? [])).toEqual([]);
   });
 });
 
 describe("apps", () => {
-  test("leaves a wrong image to the learner until a check has failed", () => {
+  test("leaves a wrong image to the learner until they have seen it", () => {
     const [live, failed] = (["live", "failed"] as const).map((moment) =>
       read<"apps">("first-steps/fix-two-pods", moment),
     );

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import { Chip } from "../kit/chip.tsx";
+import { CoverBadge, Covered } from "../kit/covered.tsx";
 import { Wall } from "../kit/icons.tsx";
 import { horizontal } from "../kit/lines.ts";
 import { Barrier, colorOf, Tint } from "../kit/marks.tsx";
@@ -38,7 +39,7 @@ export function Backends(scene: SceneProps): ReactNode {
 }
 
 function PodsWithSockets(props: Props): ReactNode {
-  const { data, layout, backend } = props;
+  const { layout, backend } = props;
   const { item, x, y, grid } = backend;
   const { sockets, pods, hasSockets } = layout.columns;
   const shown = hasSockets ? backend.sockets : [];
@@ -52,7 +53,9 @@ function PodsWithSockets(props: Props): ReactNode {
       <Pods pods={item.pods} grid={grid} x={x} y={y} />
       {isDeleted(item) && <Deleted {...props} />}
       {shown.map(({ port, offset }) => (
-        <Chip key={port} x={sockets.x} y={y + offset} text={data.hidesDetails ? ":?" : `:${port}`} anchor="start" />
+        <Covered key={port} cover={item.socketsCover}>
+          <Chip x={sockets.x} y={y + offset} text={item.socketsCover ? ":?" : `:${port}`} anchor="start" />
+        </Covered>
       ))}
     </>
   );
@@ -100,7 +103,9 @@ function Captions(props: Props): ReactNode {
         <Text {...caption} y={tagY(bottom, 0)} ink={INK.bad} text={stateText(item)} />
       )}
       {labels.map((tag, row) => (
-        <Chip key={row} {...tag} x={caption.x} y={tagY(bottom, firstLabel + row)} widthMax={caption.room} isTag />
+        <Covered key={row} cover={item.labelsCover}>
+          <Chip {...tag} x={caption.x} y={tagY(bottom, firstLabel + row)} widthMax={caption.room} isTag />
+        </Covered>
       ))}
     </>
   );
@@ -120,6 +125,7 @@ function Policy({ layout, backend: { item, y } }: Props): ReactNode {
     <>
       <Wall {...WALL} x={x} y={y - GATE.opening / 2 - WALL.height} />
       <Wall {...WALL} x={x} y={y + GATE.opening / 2} />
+      <CoverBadge x={hinge.x} y={y - GATE.opening / 2 - WALL.height / 2} cover={item.policyCover} />
       {isClosed && <Barrier {...hinge} length={GATE.armLength} degrees={0} ink={INK.bad} />}
     </>
   );

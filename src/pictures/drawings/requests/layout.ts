@@ -40,7 +40,7 @@ export function layOut(data: RequestsContent, columns: Columns, area: Box): Layo
     backends: placeBackends(paths, rows, services, columns),
     bottom: area.y + area.height,
     tagsMax: rows.tagsMax,
-    culprit: data.hidesDetails ? undefined : culprit,
+    culprit,
   };
 }
 
@@ -195,7 +195,9 @@ function placeLanes(
     if (routers.length === 0) return heightsWhere(services, ({ name }) => name === lane.services[0]);
     const ofRule = heightsWhere(rules, ({ id }) => id === lane.rule);
     // A request that uses no router passes below them.
-    return ofRule.length > 0 ? ofRule : routers.map(({ y, height }) => y + height + HEIGHTS.lane);
+    return ofRule.length > 0
+      ? ofRule
+      : routers.map(({ y, height }) => y + height + Math.max(HEIGHTS.lane, area.height / 3));
   };
   return stack(lanes, preferredOf, {
     top: area.y + HEIGHTS.lane / 2,

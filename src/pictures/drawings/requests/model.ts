@@ -1,4 +1,5 @@
 import type { GroupMark, PartMark, Reply, StreamMark } from "../reading/marks.ts";
+import type { Cover } from "../reading/sight.ts";
 
 /** The things on the paths of requests. They refer to each other by `id`, or by name if they have none. */
 export interface Paths {
@@ -10,8 +11,8 @@ export interface Paths {
 
 export interface RequestsContent extends Paths {
   readonly stream?: StreamMark | undefined;
-  /** Whether selectors, ports and rules are left for the learner to find. */
-  readonly hidesDetails: boolean;
+  /** Whether selectors, ports and rules are for the learner to find. */
+  readonly isDiagnosis: boolean;
   /** Whether the first fault gets a ring. */
   readonly isFailed: boolean;
   /** The command that the picture has tried, if only that shows the fault. */
@@ -40,6 +41,7 @@ export interface Lane {
   /** The percentage of it that each backend must get, and does get. */
   readonly wanted: Readonly<Record<string, number>>;
   readonly shares: Readonly<Record<string, number>>;
+  /** Undefined while it is covered. */
   readonly fault?: Fault | undefined;
   readonly isGood: boolean;
 }
@@ -70,6 +72,9 @@ export interface Router {
   /** The Secret with its certificate. */
   readonly secret?: string | undefined;
   readonly rules: readonly Rule[];
+  readonly rulesCover?: Cover | undefined;
+  /** Set while the learner has not seen why no controller serves it. */
+  readonly hidesParent?: boolean;
 }
 
 export interface Rule {
@@ -99,6 +104,9 @@ export interface ServiceMark {
   /** The port that a request asks for, if the Service lacks it. */
   readonly lackedPort?: string | undefined;
   readonly links: readonly Link[];
+  readonly portsCover?: Cover | undefined;
+  readonly selectorCover?: Cover | undefined;
+  readonly hidesLinks?: boolean;
 }
 
 /** The ready endpoints of a Service in one backend. */
@@ -117,6 +125,9 @@ export interface Backend extends GroupMark {
   readonly wasStoppedInUse?: boolean;
   /** The peers that its NetworkPolicies admit, if any isolates it. */
   readonly admits?: readonly string[] | undefined;
+  readonly labelsCover?: Cover | undefined;
+  readonly socketsCover?: Cover | undefined;
+  readonly policyCover?: Cover | undefined;
 }
 
 /** Whether it is gone, as the task wants. */

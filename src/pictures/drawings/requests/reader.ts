@@ -3,12 +3,13 @@ import type { AppOptions, PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../../runtime/protocol/lab-picture.ts";
 import type { PictureRun, Reader } from "../contract.ts";
 import { checkOf } from "../gates/connection.ts";
-import { hiddenPart, isTroubled, liveParts, partsOf } from "../reading/app-parts.ts";
+import { isTroubled, partsOf, seenParts } from "../reading/app-parts.ts";
 import { forksOf, withSpare, worldAfter } from "../reading/commands.ts";
 import { allPodsOf, groupOf, isLasting, isOfApp, isSettled, labelsOf, socketsOf } from "../reading/groups.ts";
 import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { lostRequests, stoppedInUse, streamOf } from "../reading/stream.ts";
+import { coverPaths } from "./covers.ts";
 import { follow } from "./lanes.ts";
 import type { Backend, Lane, Paths, RequestsContent, Target } from "./model.ts";
 import { serviceOf } from "./read-services.ts";
@@ -17,7 +18,7 @@ type Options = PictureOptions["requests"];
 
 export const requestsReader: Reader<"requests", RequestsContent> = {
   read: (run, options) => ({ data: read(run, options) }),
-  showsTrouble: (content) => content.hidesDetails || isInTrouble(content) || content.stream?.isGood === false,
+  showsTrouble: (content) => content.isDiagnosis || isInTrouble(content) || content.stream?.isGood === false,
   measures,
   isAtRest: ({ backends }) => backends.every((backend) => isSettled(backend)),
 };
@@ -39,20 +40,18 @@ function failsRequests({ lanes, stream }: RequestsContent): boolean {
 }
 
 function contentOf(run: PictureRun, options: Options): RequestsContent {
-  const paths = untilChanged(run, options.requests, () => pathsIn(run.world, options));
-  const hidesDetails = run.moment === "live" && options.diagnosis === true && isInTrouble(paths);
+  const found = untilChanged(run, options.requests, () => pathsIn(run.world, options));
+  const isDiagnosis = run.moment !== "passed" && options.diagnosis === true && isInTrouble(found);
+  const paths = isDiagnosis ? untilChanged(run, found, (current) => coverPaths(current, found)) : found;
   const stream = streamOf(run.world, options);
   const stopped = run.moment === "failed" && stream?.isGood === false ? stoppedInUse(run.world, options) : undefined;
   const blamed = paths.backends.find(({ name, parts }) => isOfApp(stopped, name) && !parts.some(isTroubled));
-  const backends = paths.backends.map((backend) => {
-    const parts = run.moment === "live" ? liveParts(backend.parts) : backend.parts;
-    return {
-      ...backend,
-      parts: hidesDetails ? parts.map(hiddenPart) : parts,
-      ...(backend === blamed && { wasStoppedInUse: true }),
-    };
-  });
-  return { ...paths, backends, stream, hidesDetails, isFailed: run.moment === "failed" };
+  const backends = paths.backends.map((backend) => ({
+    ...backend,
+    parts: seenParts(run.hasSeen, backend.parts, backend),
+    ...(backend === blamed && { wasStoppedInUse: true }),
+  }));
+  return { ...paths, backends, stream, isDiagnosis, isFailed: run.moment === "failed" };
 }
 
 function pathsIn(world: World, { apps, requests }: Options): Paths {

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import { centerOf, type Point } from "../../views/geometry.ts";
 import { Chip } from "../kit/chip.tsx";
+import { Covered } from "../kit/covered.tsx";
 import { LINE, wrap } from "../kit/fit.ts";
 import { curveOf, Flow } from "../kit/flow.tsx";
 import { around } from "../kit/seats.ts";
@@ -27,7 +28,7 @@ export function Routers({ data, layout }: SceneProps): ReactNode {
   return layout.routers.map(({ item: router, y, height }) => {
     const { id, kind, name, isTaken, secret } = router;
     const titles = [`${kind} ${name}`, `${kind.replace("HTTP", "")} ${name}`, name];
-    const isIgnored = !isTaken && !data.hidesDetails;
+    const isIgnored = !isTaken && router.hidesParent !== true;
     const wrongSetting = isIgnored ? parentText(router) : wrongSettingOf(router, layout);
     const lacksCertificate = isFault(layout, id, "certificate");
     return (
@@ -99,11 +100,11 @@ export function Rules({ data, layout, phases }: SceneProps): ReactNode {
   const { columns, culprit } = layout;
   const x = columns.routers.x + columns.routers.width / 2;
   const width = columns.routers.width - 2 * BOARD.padding;
-  // The rule that a failing request takes would give the diagnosis away.
-  const traced = data.lanes.filter(({ isMatched, isGood }) => isMatched && (isGood || !data.hidesDetails));
   return layout.rules.map((placed) => {
     const { item: rule, y } = placed;
-    const isUsed = traced.some((lane) => lane.rule === rule.id);
+    const cover = data.routers.find(({ rules }) => rules.some(({ id }) => id === rule.id))?.rulesCover;
+    // The rule that a failing request takes would give the diagnosis away.
+    const isUsed = data.lanes.some((lane) => lane.rule === rule.id && lane.isMatched && (lane.isGood || !cover));
     const isWrong = rule.id === wrongRuleOf(layout);
     const leadsAstray = culprit?.rule === rule.id && culprit.fault.at === culprit.router;
     const usualEdge = isUsed ? INK.act : INK.edge;
@@ -126,13 +127,9 @@ export function Rules({ data, layout, phases }: SceneProps): ReactNode {
           stroke={isWrong ? INK.bad : usualEdge}
           strokeWidth={1.5}
         />
-        <Text
-          x={x}
-          y={y}
-          ink={isWrong ? INK.bad : INK.plain}
-          text={data.hidesDetails ? "?" : wordingsOf(rule)}
-          room={width}
-        />
+        <Covered cover={cover}>
+          <Text x={x} y={y} ink={isWrong ? INK.bad : INK.plain} text={cover ? "?" : wordingsOf(rule)} room={width} />
+        </Covered>
       </g>
     );
   });

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import { interpolate, type Point } from "../../views/geometry.ts";
 import { Chip } from "../kit/chip.tsx";
+import { Covered } from "../kit/covered.tsx";
 import { fit } from "../kit/fit.ts";
 import { curveOf, Flow } from "../kit/flow.tsx";
 import { around } from "../kit/seats.ts";
@@ -14,6 +15,7 @@ import {
   CLOSED_PORT_RISE,
   HEIGHTS,
   isFault,
+  type PlacedBackend,
   type SceneProps,
   SELECTOR_OVERHANG,
   tagY,
@@ -34,7 +36,7 @@ export function Services(scene: SceneProps): ReactNode {
   const { x: left, width } = scene.layout.columns.services;
   const x = left + width / 2;
   return scene.layout.services.map(({ item: service, y }) => {
-    const isMissing = service.type === undefined;
+    const isMissing = service.type === undefined && service.portsCover === undefined;
     const bottom = y + HEIGHTS.service / 2;
     return (
       <g key={service.name}>
@@ -47,9 +49,13 @@ export function Services(scene: SceneProps): ReactNode {
           strokeDasharray={isMissing ? "4 4" : undefined}
         />
         <Text x={x} y={y - TEXT.offset} font="bold" ink={INK.plain} text={service.name} room={width - TEXT.padding} />
-        <Ports {...scene} service={service} x={x} y={y + TEXT.offset} />
+        <Covered cover={service.portsCover}>
+          <Ports {...scene} service={service} x={x} y={y + TEXT.offset} />
+        </Covered>
         {selectorTags(service, scene).map((tag, row) => (
-          <Chip key={row} {...tag} x={x} y={tagY(bottom, row)} widthMax={width + SELECTOR_OVERHANG} isTag />
+          <Covered key={row} cover={service.selectorCover}>
+            <Chip {...tag} x={x} y={tagY(bottom, row)} widthMax={width + SELECTOR_OVERHANG} isTag />
+          </Covered>
         ))}
       </g>
     );
@@ -63,7 +69,7 @@ function Ports(props: ServiceProps & Point): ReactNode {
   const lastWordAt = text.lastIndexOf(" ") + 1;
   const isWrong = service.type === undefined || isFault(layout, service.name, "port", "target", "protocol", "exposed");
   return (
-    <Label x={x} y={y} ink={isWrong ? INK.bad : INK.quiet}>
+    <Label x={x} y={y} ink={isWrong && !service.portsCover ? INK.bad : INK.quiet}>
       {isFault(layout, service.name, "target") ? (
         <>
           <tspan fill={INK.quiet}>{text.slice(0, lastWordAt)}</tspan>
@@ -76,9 +82,9 @@ function Ports(props: ServiceProps & Point): ReactNode {
   );
 }
 
-function portWordings({ data, layout, service }: ServiceProps): readonly string[] {
+function portWordings({ layout, service }: ServiceProps): readonly string[] {
   const { name, type, port, targetPort, protocol } = service;
-  if (data.hidesDetails) return ["? → ?"];
+  if (service.portsCover) return ["? → ?"];
   if (type === undefined) return [pathsPictureText.notCreated()];
   const mapping = `${port} → ${protocol === "https" ? protocol : targetPort}`;
   return [isFault(layout, name, "exposed") ? type : mapping, `→ ${targetPort}`];
@@ -91,7 +97,7 @@ export function Links(scene: SceneProps): ReactNode {
   return layout.services.map(({ item: service, y }) => {
     const from = { x: services.x + services.width, y };
     const lanes = data.lanes.filter((lane) => lane.services.includes(service.name));
-    const isHidden = data.hidesDetails && lanes.some(({ isGood }) => !isGood);
+    const isHidden = service.hidesLinks === true && lanes.some(({ isGood }) => !isGood);
     const isBroken = isFault(layout, service.name, "selector", "strays", "noService");
     const links = isHidden ? [] : service.links;
     const unlinked = layout.backends
@@ -122,10 +128,10 @@ interface RoadProps extends ServiceProps {
 }
 
 function LinkRoad({ data, layout, phases, service, link, from }: RoadProps): ReactNode {
-  const { backend, percent, isListening, port } = link;
+  const { backend, percent, port } = link;
   const placed = layout.backends.find(({ item }) => item.name === backend);
   if (placed === undefined) return null;
-  const offset = placed.sockets.find((socket) => socket.port === port)?.offset ?? -CLOSED_PORT_RISE;
+  const { isListening, offset } = endOf(link, service, placed);
   const to = { x: layout.columns.sockets.x, y: placed.y + offset };
   const lanes = data.lanes.filter(({ services, shares }) => services.includes(service.name) && backend in shares);
   const isStray = lanes.some(
@@ -148,4 +154,14 @@ function LinkRoad({ data, layout, phases, service, link, from }: RoadProps): Rea
       )}
     </>
   );
+}
+
+/** A closed port shows only once the ports at both ends are uncovered. */
+function endOf(
+  { isListening, port }: Link,
+  service: ServiceMark,
+  { item, sockets }: PlacedBackend,
+): { readonly isListening: boolean; readonly offset: number } {
+  if (!isListening && (service.portsCover ?? item.socketsCover) !== undefined) return { isListening: true, offset: 0 };
+  return { isListening, offset: sockets.find((socket) => socket.port === port)?.offset ?? -CLOSED_PORT_RISE };
 }

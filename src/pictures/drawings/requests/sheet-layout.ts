@@ -44,11 +44,12 @@ export function layOutSheet(data: RequestsContent, size: Size): SheetLayout {
   const partsTop = streamTop - (parts.length > 0 ? PARTS_HEIGHT : 0);
   const area = band(MARGIN + captionHeight + headingHeight, partsTop);
 
-  const layout = data.isFailed && isRoomy ? withRoomForCause(data, columns, area) : layOut(data, columns, area);
+  const marksCause = data.isFailed || (data.isDiagnosis && data.lanes.some(({ fault }) => fault !== undefined));
+  const layout = marksCause && isRoomy ? withRoomForCause(data, columns, area) : layOut(data, columns, area);
   const boxes = boxesOf(layout);
   const sceneTop = Math.min(...boxes.map(({ y }) => y));
   const sceneBottom = Math.max(...boxes.map(({ y, height }) => y + height));
-  const hasCauseRow = data.isFailed && layout.routers.length > 1;
+  const hasCauseRow = marksCause && layout.routers.length > 1;
   const shift = hasCauseRow ? 0 : centerOf(area).y - (sceneTop + sceneBottom) / 2;
 
   const headingY = Math.max(captionHeight + HEADING.topMin, sceneTop + shift - HEADING.aboveScene);
@@ -58,7 +59,7 @@ export function layOutSheet(data: RequestsContent, size: Size): SheetLayout {
     isRoomy,
     headingY,
     layout,
-    cause: data.isFailed ? placeCause(data, layout, [...boxes, heading], causeArea) : undefined,
+    cause: marksCause ? placeCause(data, layout, [...boxes, heading], causeArea) : undefined,
     shift,
     partsRow: { ...band(partsTop, streamTop), parts },
     streamBox: band(streamTop, size.height - MARGIN),

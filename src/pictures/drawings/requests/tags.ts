@@ -14,7 +14,7 @@ interface Tag {
 /** A wrong selector is shown even where tags have no room. */
 export function selectorTags(service: ServiceMark, { data, layout }: SceneProps): readonly Tag[] {
   const hasRoom = layout.tagsMax > 0 && layout.columns.hasSockets;
-  if (data.hidesDetails) return hasRoom ? [{ text: `${pathsPictureText.selector()} ?`, tone: "quiet" }] : [];
+  if (service.selectorCover) return hasRoom ? [{ text: `${pathsPictureText.selector()} ?`, tone: "quiet" }] : [];
   const wrong = wrongPairsOf(service, data.backends, layout);
   if (!hasRoom && wrong.length === 0) return [];
   const shown = keep(service.selector, layout.tagsMax, (pair) => Number(wrong.includes(pair)));
@@ -32,7 +32,8 @@ function wrongPairsOf(service: ServiceMark, backends: readonly Backend[], layout
 /** A label is dark if a Service selects the Pods by it. Those with a key of a selector are preferred. */
 export function labelTags(backend: Backend, { data, layout }: SceneProps): readonly Tag[] {
   const { name, labels } = backend;
-  if (data.hidesDetails || !layout.columns.hasSockets) return [];
+  if (!layout.columns.hasSockets) return [];
+  if (backend.labelsCover) return layout.tagsMax > 0 ? [{ text: `${pathsPictureText.labels()} ?`, tone: "quiet" }] : [];
   const faulty = data.services.find((service) => selectsWrongly(service, layout));
   const mustMatch = faulty !== undefined && isWanted(backend, layout);
   // A low picture can spare a line for the mismatch only if no other backend is close below.
@@ -42,7 +43,7 @@ export function labelTags(backend: Backend, { data, layout }: SceneProps): reado
   const lacked = mustMatch ? faulty.selector.filter((pair) => !labels.map(keyOf).includes(keyOf(pair))) : [];
   const keys = (faulty?.selector ?? data.services.flatMap(({ selector }) => selector)).map(keyOf);
   const selectedBy = data.services
-    .filter(({ links }) => links.some((link) => link.backend === name))
+    .filter(({ links, selectorCover }) => !selectorCover && links.some((link) => link.backend === name))
     .flatMap(({ selector }) => selector);
   const shown = keep([...lacked, ...labels], layout.tagsMax, (pair) => Number(keys.includes(keyOf(pair))));
   return shown.map((pair) => {

@@ -63,9 +63,8 @@ export function stateText(backend: Backend): string {
 }
 
 export function describe(data: RequestsContent): string {
-  const { lanes, backends, stream, hidesDetails } = data;
-  const stateOf = (lane: Lane): string =>
-    [replyText(lane), hidesDetails ? "" : faultText(lane, data)].filter(Boolean).join(", ");
+  const { lanes, backends, stream } = data;
+  const stateOf = (lane: Lane): string => [replyText(lane), faultText(lane, data)].filter(Boolean).join(", ");
   return [
     ...lanes.map((lane) => pathsPictureText.describe({ name: lane.label, state: stateOf(lane) })),
     ...backends.flatMap((backend) => [

@@ -1,6 +1,7 @@
 import { labOf, prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { readerOf } from "../read.ts";
+import { SEES_ALL } from "../reading/sight.ts";
 import { tryLines } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
 
@@ -14,7 +15,7 @@ function sketchOf(command: string, spec: object): Sketch {
     "sleep 270",
   );
   const reader = readerOf({ view: "schedule", cronJob: "report" })!;
-  return reader.read({ start, world, worlds: [start, world], moment: "live" }) as Sketch;
+  return reader.read({ start, world, worlds: [start, world], moment: "live", hasSeen: SEES_ALL }) as Sketch;
 }
 
 test("every Job that runs at once is counted, with or without a row", () => {

@@ -35,7 +35,7 @@ const RIGHT_MARGIN = 14;
 const ROW = { min: 11, lowMin: 15, max: 52, gapShare: 0.22, gapMax: 10 };
 /** The titles of lower rows would overlap. */
 const TITLE_HEIGHT = 11.5;
-const TITLES = { shareMax: 0.35, gap: 8 };
+const TITLES = { shareMax: 0.37, gap: 8 };
 const LOW_UNTIL = 140;
 
 export function hasFault({ notes = [] }: Row): boolean {

@@ -35,9 +35,10 @@ export function ChartFigure({ chart, size, share, ring }: Props): ReactNode {
   const layout = layOutChart(chart, size);
   const { rows, marks, xOf } = layout;
   const now = share === 1 ? Infinity : mix(chart.from, chart.to, share);
-  const cutsOf = ({ row }: PlacedRow): readonly number[] => [
+  const cutsOf = (placed: PlacedRow): readonly number[] => [
     ...marks.map(({ x }) => x),
-    ...(row.badges ?? []).flatMap(({ at }) => [xOf(at) - BADGE.radius, xOf(at) + BADGE.radius]),
+    ...(placed.row.badges ?? []).flatMap(({ at }) => [xOf(at) - BADGE.radius, xOf(at) + BADGE.radius]),
+    ...(ring > 0 ? faultBoxesOf(placed, layout) : []).flatMap(({ x, width }) => [x, x + width]),
   ];
   const [firstFault] = rows.flatMap((row) => faultBoxesOf(row, layout));
   return (

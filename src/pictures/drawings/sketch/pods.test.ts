@@ -1,6 +1,7 @@
 import { labOf, prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { uptimeOf } from "../apps/history.ts";
+import { SEES_ALL } from "../reading/sight.ts";
 import { tryLines } from "./commands.ts";
 import { lastingPodsOf, pageServedBy } from "./pods.ts";
 
@@ -13,7 +14,10 @@ test("the name in a sketch's options is a prefix, as the schema says", () => {
 });
 
 test("an app's uptime counts only its own Pods", () => {
-  const { counts } = uptimeOf({ start, world, worlds: [start, world], moment: "live" }, { name: "web" });
+  const { counts } = uptimeOf(
+    { start, world, worlds: [start, world], moment: "live", hasSeen: SEES_ALL },
+    { name: "web" },
+  );
   expect(counts.map(({ running }) => running)).toEqual([0, 1]);
 });
 

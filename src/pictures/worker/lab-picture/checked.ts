@@ -21,18 +21,29 @@ import {
   type Submission,
 } from "@workbook/labs";
 import type { CheckedDrawing, Measure } from "../../../runtime/protocol/lab-picture.ts";
-import { isUntouched } from "./untouched.ts";
 import { figureDrawing } from "./figure-drawing.ts";
 import type { PictureRun } from "../../drawings/contract.ts";
-import { type LabReader, readerOf } from "../../drawings/read.ts";
+import { drawRun, type LabReader, readerOf } from "../../drawings/read.ts";
+import { SEES_ALL, type Sight } from "../../drawings/reading/sight.ts";
 
 /** Applies an answer to the lab's cluster, as a grade does. */
 export type Begin = (submission: Submission) => Grading;
 
-/** A grade stops the processes that its checks do not need, but a trial may need them. */
+/** A grade stops the processes that its checks do not need, but a trial may need them. It keeps the last answer. */
 export function beginForPicture(lab: Lab, start: World): Begin {
   const awake = { ...lab, play: { ...lab.play, idle: [] } };
-  return (submission) => begin(awake, submission, { seed: lab.seed, count: 1 }, { start, truth: {} });
+  let last: { readonly key: string; readonly grading: Grading } | undefined;
+  return (submission) => {
+    const key = JSON.stringify(submission);
+    if (last?.key !== key)
+      last = { key, grading: begin(awake, submission, { seed: lab.seed, count: 1 }, { start, truth: {} }) };
+    return last.grading;
+  };
+}
+
+interface Verdict extends Pick<Report, "passed" | "findings"> {
+  /** What the picture of a failure may show. By default, everything. */
+  readonly hasSeen?: Sight;
 }
 
 /** Undefined if the picture would contradict the report: it has no mark for the failure, or the repair does not show. */
@@ -40,7 +51,7 @@ export function checkedDrawing(
   lab: Lab,
   apply: Begin,
   submission: Submission,
-  report: Report,
+  { hasSeen = SEES_ALL, ...report }: Verdict,
 ): CheckedDrawing | undefined {
   const failures = report.findings.filter(
     ({ id, passed }) => !passed && !isPrediction(lab.checks.find((check) => check.id === id)),
@@ -49,7 +60,7 @@ export function checkedDrawing(
   if (lab.picture === "none" || (failure === undefined && !report.passed)) return undefined;
   if (failure === undefined) return repairedDrawing(lab, apply, submission);
   const reader = lab.picture && readerOf(lab.picture, lab.testDays);
-  if (reader !== undefined) return failedRun(lab, { reader, apply, submission }, failure);
+  if (reader !== undefined) return failedRun(lab, { reader, apply, submission }, failure, hasSeen);
   for (const { id, drawn } of failures) {
     const picture = figureFor(lab, id);
     if (picture === undefined || drawn === undefined) continue;
@@ -114,26 +125,41 @@ function runOf(worlds: readonly World[], moment: PictureRun["moment"]): PictureR
   const [start] = worlds;
   const world = worlds.at(-1);
   if (start === undefined || world === undefined) throw new Error("a test run has a start and an end");
-  return { start, world, worlds, moment };
+  return { start, world, worlds, moment, hasSeen: SEES_ALL };
 }
 
-function failedRun(lab: Lab, { reader, apply, submission }: Answer, failure: Finding): CheckedDrawing | undefined {
+function failedRun(
+  lab: Lab,
+  { reader, apply, submission }: Answer,
+  failure: Finding,
+  sight: Sight,
+): CheckedDrawing | undefined {
   const grading = apply(submission);
   // The cluster of an answer that could not be applied says nothing about that answer.
   if (grading.staged.refusal !== undefined) return undefined;
   const readers = readersFor(lab, reader, grading);
-  const stillOf = (world: World): unknown => reader.read(runOf([grading.start, world], "passed"));
-  // Before an attempt, a check shows only the symptom. A project's stage has nothing to diagnose, and only a check draws its bad day.
-  const moment = lab.stage === undefined && isUntouched(lab, submission, grading, stillOf) ? "live" : "failed";
+  // A project's stage has nothing to diagnose, because all of its files are the learner's own.
+  const hasSeen = lab.stage === undefined ? sight : SEES_ALL;
   // A check that reads the manifest decides at once, and its harm shows only later in the run.
   for (const until of [failure.id, undefined]) {
-    const run = runOf(worldsOf(grading, failure.drawn ?? simplestOf(lab), until), moment);
+    const run = { ...runOf(recallWorlds(grading, failure.drawn ?? simplestOf(lab), until), "failed"), hasSeen };
     for (const candidate of readers) {
-      const content = candidate.read(run);
-      if (candidate.showsTrouble(content)) return { kind: "failed", drawing: candidate.drawingOf(content) };
+      const drawing = drawRun(candidate, run);
+      if (drawing.showsTrouble) return { kind: "failed", drawing };
     }
   }
   return undefined;
+}
+
+const played = new WeakMap<Grading, Map<string, readonly World[]>>();
+
+/** The same run is drawn again after each look. */
+function recallWorlds(grading: Grading, drawn: Drawn, check: string | undefined): readonly World[] {
+  const runs = played.get(grading) ?? new Map<string, readonly World[]>();
+  const key = JSON.stringify([drawn, check]);
+  const worlds = runs.get(key) ?? worldsOf(grading, drawn, check);
+  played.set(grading, runs.set(key, worlds));
+  return worlds;
 }
 
 /** A fault that shows before the bad day begins is the stage's own subject. Any other may be that of an earlier stage's picture. */

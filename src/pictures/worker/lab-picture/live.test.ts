@@ -2,6 +2,7 @@ import { labOf, prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
 import type { PictureRun } from "../../drawings/contract.ts";
 import { readerOf } from "../../drawings/read.ts";
+import { createSight, SEES_ALL } from "../../drawings/reading/sight.ts";
 
 test.each([
   ["probes/slow-starter", '"key":"startup"'],
@@ -19,7 +20,15 @@ test.each([
   const { start } = prepare(lab);
   const reader = typeof lab.picture === "object" ? readerOf(lab.picture) : undefined;
   const contentAt = (moment: PictureRun["moment"]): string =>
-    JSON.stringify(reader?.read({ start, world: start, worlds: [start], moment }));
+    JSON.stringify(
+      reader?.read({
+        start,
+        world: start,
+        worlds: [start],
+        moment,
+        hasSeen: moment === "live" ? createSight([]) : SEES_ALL,
+      }),
+    );
   expect(contentAt("live")).not.toContain(cause);
   expect(contentAt("failed")).toContain(cause);
 });
