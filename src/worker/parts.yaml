@@ -237,7 +237,7 @@ quiz:
 quiz-pictures:
   modules: [src/features/quiz/worker/draw-run.ts]
 failed-run:
-  modules: [src/runtime/simulation/failed-run.ts, labs/grading/replay/step-into.ts]
+  modules: [src/runtime/simulation/failed-run.ts, labs/grading/replay/step-into.ts, labs/grading/replay/harm.ts]
 custom-labs:
   modules: [src/runtime/simulation/labs/custom-lab.ts]
 

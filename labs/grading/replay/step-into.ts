@@ -1,4 +1,4 @@
-// Stepping into a failure plays the test run of one check again, and stops at the moment when the check failed. The
+// Stepping into a failure plays the test run of one check again, and stops while its harm can be seen. The
 // learner gets a terminal in that world. It is a fork, so nothing that they do there reaches their answer.
 import { advance, type Millis, type World } from "@workbook/engine";
 import type { Drawn, Lab, Move, Submission } from "../../model/lab.ts";
@@ -10,6 +10,7 @@ import { drawParameters } from "../draw.ts";
 import { beginWithoutDigest, givenBy, type Grading, prepare, wholeStartOf } from "../grade.ts";
 import { shortenToLine } from "../findings/notes.ts";
 import { runSchedule, type ScheduleRun } from "../schedule.ts";
+import { earlierHarmOf, reasonIn } from "./harm.ts";
 
 export interface FailureTarget {
   readonly submission: Submission;
@@ -102,7 +103,7 @@ function pause(grading: Grading, run: ScheduleRun, target: FailureTarget, caveat
   const keyframes = keyframesOf({ start, frames: [...run.frames, ...steps] });
   const lengthMillis = (keyframes.at(-1) ?? start).simulation.now - forkedAt;
   const failedAtMillis = failureTimeOf(grading, run);
-  const atMillis = Math.min(target.atMillis ?? (failedAtMillis ?? lengthMillis) + EVENT_DELAY_MILLIS, lengthMillis);
+  const atMillis = Math.min(target.atMillis ?? pauseTimeOf(run, failedAtMillis), lengthMillis);
   const until = forkedAt + atMillis;
   const earlier = keyframes.filter(({ simulation }) => simulation.now <= until);
   const latest = earlier.at(-1) ?? start;
@@ -129,6 +130,13 @@ function pause(grading: Grading, run: ScheduleRun, target: FailureTarget, caveat
   };
 }
 
+function pauseTimeOf(run: ScheduleRun, failedAtMillis: Millis | undefined): Millis {
+  if (failedAtMillis === undefined) return Infinity;
+  const { forkedAt } = run.evidence;
+  const failedAt = forkedAt + failedAtMillis;
+  return (earlierHarmOf(run, failedAt) ?? failedAt) - forkedAt + EVENT_DELAY_MILLIS;
+}
+
 function failureTimeOf({ outOfScope }: Grading, run: ScheduleRun): Millis | undefined {
   const decision = decisionOf(run, 0);
   // An answer that goes out of scope has failed before the run begins.
@@ -140,19 +148,15 @@ function failureTimeOf({ outOfScope }: Grading, run: ScheduleRun): Millis | unde
 const ONSET_PRECISION_MILLIS = 100;
 
 /** A grade polls its checks, so it notices a failure up to 20 seconds late. This bisects the run's last wait. */
-function onsetOf({ evidence, frames }: ScheduleRun): Millis {
-  const reasonIn = (world: World): string | undefined => {
-    const lines = evidence.lines.filter(({ at }) => at <= world.simulation.now);
-    const judgement = evidence.lab.checks[0]?.judge({ ...evidence, world, lines, isOver: false });
-    return judgement?.kind === "failed" ? judgement.reason : undefined;
-  };
-  const reason = reasonIn(evidence.world);
+function onsetOf(run: ScheduleRun): Millis {
+  const { evidence, frames } = run;
+  const reason = reasonIn(run, { world: evidence.world, isOver: false });
   let sound = frames.at(-2)?.world ?? evidence.before;
   let failedAt = evidence.world.simulation.now;
   if (reason === undefined) return failedAt;
   while (failedAt - sound.simulation.now > ONSET_PRECISION_MILLIS) {
     const middle = advance(sound, { for: Math.floor((failedAt - sound.simulation.now) / 2) });
-    if (reasonIn(middle) === reason) failedAt = middle.simulation.now;
+    if (reasonIn(run, { world: middle, isOver: false }) === reason) failedAt = middle.simulation.now;
     else sound = middle;
   }
   return failedAt;

@@ -6,6 +6,7 @@ import { startOf } from "../../../../labs/grading/grade.ts";
 import { printedBy } from "../../../../labs/authoring/small-world.ts";
 import { startLocal } from "../../../worker/local.ts";
 import type { DemonstrationTarget } from "../../../runtime/protocol/session.ts";
+import { type RecordedRun, recordRun, stepAt } from "../../../workbench/watch/recorded-run.ts";
 import { revealsSolution } from "../../../workbench/watch/reveals-solution.ts";
 import { viewsOfCard } from "../../../workbench/cluster/lab-views.ts";
 import { observedIn } from "../../../runtime/simulation/labs/labs.ts";
@@ -26,6 +27,21 @@ test("a session plays a run step by step or at once, to the same end, whatever t
   expect(session.state().log).toEqual([]);
   session.demonstrate("finish");
   expect(shown()).toEqual(stepped);
+});
+
+test("the track reaches every step of an experiment, and a session records one run after another", async () => {
+  const session = startLocal("etcd/leader-lost");
+  for (const [run, output] of ["configmap/note created", "not found"].entries()) {
+    const recorded = await new Promise<RecordedRun>((resolve) => {
+      recordRun(session, run, resolve);
+    });
+    const { transcript, length } = recorded.shown;
+    expect(JSON.stringify(transcript)).toContain(output);
+    expect(stepAt(recorded, 0)).toMatchObject({ now: 0, lineCount: 0 });
+    expect(stepAt(recorded, 1)).toMatchObject({ now: length, lineCount: transcript.length });
+    const reached = Array.from({ length: 1001 }, (_, index) => stepAt(recorded, index / 1000));
+    expect([...new Set(reached)]).toEqual(recorded.steps);
+  }
 });
 
 test("the replay of a failed check runs the graded files, and its chart counts the message's lost requests", async () => {
