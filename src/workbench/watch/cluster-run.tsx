@@ -33,11 +33,7 @@ export function ClusterRun({ card, request, session, recorded }: Props): ReactNo
   return (
     <RegionSuffix value={aside(watchText.experiment())}>
       <Stage card={card} session={session} choice={choice} head={null} isReplay />
-      <Transcript
-        card={card}
-        request={request}
-        shown={{ transcript, state: playback.share === 1 ? "over" : "acting" }}
-      />
+      <Transcript card={card} request={request} transcript={transcript} isOver={playback.share === 1} />
       <Player playback={playback}>
         <Time session={session} />
       </Player>

@@ -1,14 +1,11 @@
-import type { ReactNode } from "react";
+import { type ReactNode, Suspense } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
-import { Inline } from "../../ui/prose.tsx";
 import type { ReplayDrawing } from "../../runtime/protocol/session.ts";
 import { watchText } from "../text/watch.ts";
-import { formatClock } from "../cluster/clock.ts";
-import { storyLine } from "../findings/findings.ts";
 import { Drawing } from "./drawing.tsx";
 import { Player } from "../../ui/player/player.tsx";
 import { usePlayback } from "../../ui/player/use-playback.ts";
-import { isPassingRun, type ReplayRequest } from "./replay-request.ts";
+import type { ReplayRequest } from "./replay-request.ts";
 import { Moment } from "./transcript.tsx";
 
 interface Props {
@@ -17,33 +14,22 @@ interface Props {
   readonly drawing: ReplayDrawing;
 }
 
-/** A run in the chapter's own drawing. The picture, the faults and the result all follow one share of the run. */
+/** A run in the chapter's own drawing. The picture and the results follow one share of the run. */
 export function DrawnRun({ card, request, drawing }: Props): ReactNode {
-  const { faults, marks } = drawing;
   const playback = usePlayback();
   const { share } = playback;
   const hasHappened = ({ atMillis }: { readonly atMillis: number }): boolean => atMillis <= timeAt(drawing, share);
   return (
-    <>
+    <Suspense>
       <Drawing drawing={drawing} share={share} />
-      <Player playback={playback} />
-      <div className="wb-drawn-log" role="log" aria-label={watchText.transcript()}>
+      <div className="wb-drawn-log" role="log" aria-live="off" aria-label={watchText.transcript()}>
         {drawing.isSample ? <small>{watchText.sample()}</small> : null}
-        {faults.filter(hasHappened).map((event, index) => (
-          <p key={index}>
-            <span className="wb-story-at">{formatClock(event.atMillis)}</span> <Inline text={storyLine(card, event)} />
-          </p>
+        {drawing.marks.filter(hasHappened).map((mark, index) => (
+          <Moment key={index} card={card} request={request} {...mark} />
         ))}
-        {marks.filter(hasHappened).map((mark, index) => (
-          <Moment key={index} card={card} request={request} {...mark} onSeek={undefined} />
-        ))}
-        {share === 1 && isPassingRun(request) ? (
-          <div data-mark="passed">
-            <strong>{watchText.passedHere()}</strong>
-          </div>
-        ) : null}
       </div>
-    </>
+      <Player playback={playback} />
+    </Suspense>
   );
 }
 

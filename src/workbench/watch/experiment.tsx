@@ -28,7 +28,7 @@ export function Experiment(props: Props): ReactNode {
   return (
     <div className="wb-experiment">
       {isReady ? (
-        <Cases key={`${request.about} ${Number(request.first)}`} {...props} session={session} />
+        <Cases key={`${request.about} ${request.first}`} {...props} session={session} />
       ) : (
         <div className="studio-wait">
           <Starting session={session} isRestored={false} onStartOver={restart} />
@@ -44,7 +44,7 @@ interface CasesProps extends Props {
 
 function Cases(props: CasesProps): ReactNode {
   const { card, request } = props;
-  const [run, setRun] = useState(Number(request.first));
+  const [run, setRun] = useState(request.first);
   return (
     <>
       {request.offered.length < 2 ? null : (

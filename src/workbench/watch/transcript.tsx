@@ -1,41 +1,33 @@
-import { areRelated, followed, type Mark } from "@workbook/labs";
+import { areRelated, followed, type Mark, type TranscriptLine } from "@workbook/labs";
 import { type ReactNode, useEffect, useRef } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { Inline } from "../../ui/prose.tsx";
-import type { DemonstrationFrame } from "../../runtime/protocol/session.ts";
 import { watchText } from "../text/watch.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { formatClock } from "../cluster/clock.ts";
-import { messageOf } from "../findings/findings.ts";
 import { resultsOf } from "./results.ts";
 import type { ReplayRequest } from "./replay-request.ts";
 
 interface Props {
   readonly card: BenchCard;
   readonly request: ReplayRequest;
-  readonly shown: Pick<DemonstrationFrame, "transcript" | "state">;
-  readonly onSeek?: (atMillis: number) => void;
+  readonly transcript: readonly TranscriptLine[];
+  readonly isOver: boolean;
 }
 
 /** The commands, output and faults of a run, and the moments that decide the answer. */
-export function Transcript({ card, request, shown: { transcript, state }, onSeek }: Props): ReactNode {
+export function Transcript({ card, request, transcript, isOver }: Props): ReactNode {
   const log = useRef<HTMLDivElement>(null);
   const count = transcript.length;
   useEffect(() => {
     if (count > 0) log.current?.scrollTo({ top: log.current.scrollHeight });
-    if (state === "over") log.current?.querySelector('[data-decides="true"]')?.scrollIntoView({ block: "nearest" });
-  }, [count, state]);
+    if (isOver) log.current?.querySelector('[data-decides="true"]')?.scrollIntoView({ block: "nearest" });
+  }, [count, isOver]);
   return (
-    <div ref={log} className="wb-watch-log" role="log" tabIndex={0} aria-label={watchText.transcript()}>
+    <div ref={log} className="wb-watch-log" role="log" aria-live="off" tabIndex={0} aria-label={watchText.transcript()}>
       {transcript.map((line, at) =>
         line.kind === "mark" ? (
-          <Moment
-            key={`${at} mark`}
-            card={card}
-            request={request}
-            {...line}
-            onSeek={state === "over" ? onSeek : undefined}
-          />
+          <Moment key={`${at} mark`} card={card} request={request} {...line} />
         ) : (
           <div key={`${at} ${line.kind}`} data-kind={line.kind}>
             {line.kind === "command" ? `$ ${line.text}` : line.text}
@@ -49,23 +41,15 @@ export function Transcript({ card, request, shown: { transcript, state }, onSeek
 interface MomentProps extends Pick<Props, "card" | "request"> {
   readonly mark: Mark;
   readonly atMillis: number;
-  readonly onSeek: Props["onSeek"] | undefined;
 }
 
-export function Moment({ card, request, mark, atMillis, onSeek }: MomentProps): ReactNode {
+export function Moment({ card, request, mark, atMillis }: MomentProps): ReactNode {
   const lines = linesOf(card, request, mark);
   if (lines.length === 0) return null;
   const decides = (request.wrong ?? []).length === 0 || lines.some(({ isWrong }) => isWrong);
   return (
-    <div data-kind="mark" data-mark={mark.kind} data-decides={decides}>
-      <strong>
-        {(mark.kind === "failed" ? watchText.failedAt : watchText.observedAt)({ time: formatClock(atMillis) })}
-      </strong>{" "}
-      {onSeek === undefined ? null : (
-        <button type="button" className="button-text" onClick={() => onSeek(atMillis)}>
-          {watchText.showMoment()}
-        </button>
-      )}
+    <div data-kind="mark" data-decides={decides}>
+      <strong>{watchText.observedAt({ time: formatClock(atMillis) })}</strong>
       {lines.map(({ text, isWrong }) => (
         <p key={text}>
           <Inline text={text} /> {isWrong ? <strong>{watchText.differs()}</strong> : null}
@@ -76,16 +60,8 @@ export function Moment({ card, request, mark, atMillis, onSeek }: MomentProps): 
 }
 
 function linesOf(card: BenchCard, request: ReplayRequest, mark: Mark): readonly { text: string; isWrong: boolean }[] {
-  const { about, wrong = [], finding } = request;
-  if (mark.kind === "failed") {
-    if (finding === undefined) return [];
-    const { expected, observed } = messageOf(card, finding);
-    const texts = [
-      followed(workbenchText.expected(), expected, card.phrases),
-      followed(workbenchText.observed(), observed, card.phrases),
-    ];
-    return texts.map((text) => ({ text, isWrong: false }));
-  }
+  const { about, wrong = [] } = request;
+  if (mark.kind === "failed") return [];
   return resultsOf(card, mark.path, mark.value)
     .filter(({ path }) => about !== undefined && areRelated(path, about))
     .map(({ path, label, text }) => ({

@@ -27,11 +27,16 @@ export function RunTerminal({ card, submission, finding: { id: check, drawn }, o
   const failure = useMemo(() => ({ submission, check, drawn }), [submission, check, drawn]);
   const { session, restart } = useScratchSession(card.id, failure);
   const isReady = useStatus(session) === "ready" && session !== undefined;
+  const [opener] = useState(() => document.activeElement);
+  const close = (): void => {
+    if (opener instanceof HTMLElement) opener.focus();
+    onClose();
+  };
   return (
     <section className="wb-panel wb-terminal wb-run-terminal" aria-label={watchText.insideRun()}>
       <header className="wb-panel-head">
         <p>{isReady ? <RunNote session={session} /> : null}</p>
-        <button type="button" onClick={onClose}>
+        <button type="button" onClick={close}>
           {watchText.backToWork()}
         </button>
       </header>
