@@ -397,9 +397,9 @@ lost-update/messages.nothing-lost.observed:
   linted: rpzsxp
   text: 只有 {count} 个，比如缺少 {missing}
 lost-update/messages.nothing-lost.next:
-  source: x99ram
-  linted: 1igksj
-  text: 回放失败的那轮测试。两个脚本读到的是同一份 board。后一次写入包含什么？又替换掉了什么？
+  source: k1cf91
+  linted: s725yb
+  text: 两个脚本读到的是同一份 board。后一次写入包含什么？又替换掉了什么？
 lost-update/messages.nothing-lost/given-up.expected:
   source: pdzfyk
   linted: op9ssp

@@ -1,6 +1,6 @@
 grow-the-pool/task:
-  source: 8jv9tz
-  linted: yrq214
+  source: d9flnm
+  linted: m79c11
   text: |-
     # 让集群自动扩容
 
@@ -10,7 +10,7 @@ grow-the-pool/task:
 
     MachineSet 带有 `cluster.x-k8s.io/cluster-api-autoscaler-node-group-min-size` 和 `…-max-size` 这两个注解，Cluster Autoscaler 才会管理它。
 
-    调快时钟，观察 `kubectl get nodes`。然后给 `render` 扩容、缩容，测试上限和下限。
+    用 `sleep 60` 让时间过去，并反复执行 `kubectl get nodes`。然后给 `render` 扩容、缩容，测试上限和下限。
 grow-the-pool/predictions.waiting.ask:
   source: 4kufpo
   linted: tam87y
@@ -335,8 +335,8 @@ hpa-by-hand/simplified.1:
   linted: 1fhf3j
   text: 模拟的测量值没有抖动。
 ready-for-noon/task:
-  source: ganimn
-  linted: 15em5g
+  source: w4mxk2
+  linted: xbzigc
   text: |-
     # 迎接午间高峰
 
@@ -344,7 +344,7 @@ ready-for-noon/task:
 
     编辑 `shop.yaml`，把这件事交给名为 `shop` 的 HPA：副本数在 2 到 5 之间，目标 CPU 利用率为 50%。团队每次发布都会重新提交这个文件，这个操作不能覆盖 HPA 的调整。
 
-    点击“**提交配置**”，调快时钟，观察 `kubectl get hpa`，直到副本数变成五个。
+    点击“**提交配置**”，然后反复执行 `sleep 60; kubectl get hpa`，直到副本数变成五个。
 ready-for-noon/checks.autoscaler.title:
   source: kplhx2
   linted: xiy1sb
@@ -657,9 +657,9 @@ to-zero-and-back/messages.sleeps-again/cooldown.observed:
   linted: 52ee8d
   text: '{replicas}：冷却时间还没结束'
 to-zero-and-back/messages.sleeps-again/cooldown.next:
-  source: m70adx
-  linted: 54bgs6
-  text: 回放这轮测试，从队列变空的那一刻开始计时。KEDA 等待的时间由 ScaledObject 的哪项设置决定？
+  source: rpwmhs
+  linted: y9mmq4
+  text: 在这轮测试中，从队列变空的那一刻开始计时。KEDA 等待的时间由 ScaledObject 的哪项设置决定？
 to-zero-and-back/story.message:
   source: lc9en9
   linted: zwfwpq
@@ -1087,8 +1087,8 @@ will-a-node-come/simplified.1:
   linted: ar5ae6
   text: 这里只有一个节点组。真实集群往往有多个，由 Cluster Autoscaler 从中选择。
 write-the-hpa/task:
-  source: fw9gdk
-  linted: 6kuf6g
+  source: 9x5pjw
+  linted: q8yta6
   text: |-
     # 按队列长度伸缩 worker
 
@@ -1099,7 +1099,7 @@ write-the-hpa/task:
     - **目标值**：一波高峰需要五个副本。副本启动很慢，所以待发邮件达到 25 封时，就得一次扩到五个。
     - **窗口**：副本要保留一整波高峰再加上间歇的时间，但不要超出太多。
 
-    点击“**检查答案**”就会发起这两波高峰。
+    测试会发起这两波高峰。
 write-the-hpa/predictions.cpu.ask:
   source: xq325n
   linted: ehu88k
@@ -1197,9 +1197,9 @@ write-the-hpa/messages.first.observed:
   linted: fd1ykh
   text: 有 {waiting} 封，可用的 worker 有 {workers} 个
 write-the-hpa/messages.first.next:
-  source: rafib2
-  linted: 5dcm7a
-  text: 回放这轮测试。HPA 要求第五个 worker 时，队列有多长？这是由 HPA 中的哪个数字决定的？
+  source: 5q6urk
+  linted: lnnkwn
+  text: HPA 要求第五个 worker 时，队列有多长？这是由 HPA 中的哪个数字决定的？
 write-the-hpa/messages.first/cpu.expected:
   source: m2wjux
   linted: embcpv
@@ -1221,9 +1221,9 @@ write-the-hpa/messages.second.observed:
   linted: fd1ykh
   text: 有 {waiting} 封，可用的 worker 有 {workers} 个
 write-the-hpa/messages.second.next:
-  source: 1k0x8s
-  linted: 79agg5
-  text: 回放这轮测试，数一数第二波高峰开始时有几个就绪的 worker。它们是移除得太早，还是根本没启动过？
+  source: 2426x2
+  linted: rtrw8k
+  text: 在这轮测试中，数一数第二波高峰开始时有几个就绪的 worker。它们是移除得太早，还是根本没启动过？
 write-the-hpa/messages.second/cpu.expected:
   source: m2wjux
   linted: embcpv
@@ -1245,17 +1245,17 @@ write-the-hpa/messages.second/hasty.observed:
   linted: fd1ykh
   text: 有 {waiting} 封，可用的 worker 有 {workers} 个
 write-the-hpa/messages.second/hasty.next:
-  source: 6k14cx
-  linted: juor9b
-  text: 回放这轮测试，记下副本数下降的时刻，与第二波高峰开始的时刻对比。
+  source: 6f4lq8
+  linted: 74nxnu
+  text: 在这轮测试中，记下副本数下降的时刻，与第二波高峰开始的时刻对比。
 write-the-hpa/messages.let-go.expected:
   source: b1jyu4
   linted: 34srnn
   text: 最多 2 个 worker
 write-the-hpa/messages.let-go.next:
-  source: t2jotz
-  linted: w2vqfq
-  text: 回放这轮测试，记下副本数下降的时刻。`behavior` 下的哪些设置会推迟缩容？
+  source: k6amx7
+  linted: tjac9l
+  text: 在这轮测试中，记下副本数下降的时刻。`behavior` 下的哪些设置会推迟缩容？
 write-the-hpa/messages.let-go/default.expected:
   source: b1jyu4
   linted: 34srnn
@@ -1265,9 +1265,9 @@ write-the-hpa/messages.let-go/default.observed:
   linted: d8g79s
   text: '{workers}：稳定窗口还没过去'
 write-the-hpa/messages.let-go/default.next:
-  source: juv073
-  linted: qf94zq
-  text: 回放这轮测试，看看队列清空后副本又保留了多久，再与窗口对比。
+  source: k4eozl
+  linted: juukbr
+  text: 在这轮测试中，看看队列清空后副本又保留了多久，再与窗口对比。
 write-the-hpa/messages.let-go/minimum.expected:
   source: b1jyu4
   linted: 34srnn
@@ -1285,9 +1285,9 @@ write-the-hpa/messages.bill.expected:
   linted: vy0tdz
   text: 最多 {most} worker 分钟
 write-the-hpa/messages.bill.next:
-  source: ch5lx4
-  linted: vkmebb
-  text: 回放这轮测试。是副本数超出了高峰所需，还是副本保留得太久？
+  source: fbp9ql
+  linted: ahnjh1
+  text: 是副本数超出了高峰所需，还是副本保留得太久？
 write-the-hpa/messages.bill/value.expected:
   source: 0skopu
   linted: vy0tdz

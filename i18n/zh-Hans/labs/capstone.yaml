@@ -502,9 +502,9 @@ release-it/messages.release.expected:
   linted: o6doxc
   text: 没有请求失败
 release-it/messages.release.next:
-  source: gt1x8k
-  linted: siirkw
-  text: 回放这轮测试。请求是一直失败，还是在 Pod 启动时失败，或是在 Pod 停止时失败？
+  source: muecxf
+  linted: bew30o
+  text: 请求是一直失败，还是在 Pod 启动时失败，或是在 Pod 停止时失败？
 release-it/messages.release/probe.expected:
   source: 0o71gu
   linted: v534yl
@@ -518,9 +518,9 @@ release-it/messages.release/probe.next:
   linted: 54kjwe
   text: 在 `kubectl describe deployment ferry` 中找一找名为 Readiness 的那一行。
 release-it/hints.0:
-  source: 27clo8
-  linted: 6thzja
-  text: 按顺序来：先让 Pod 运行起来，再通过 Service 和 Gateway 取到页面，最后才检查答案。
+  source: qnf0vb
+  linted: 3bd8wy
+  text: 按顺序来：先让 Pod 运行起来，再通过 Service 和 Gateway 取到页面，最后才处理失败的请求。
 release-it/hints.1:
   source: rc0ja0
   linted: yf6d7p

@@ -411,9 +411,9 @@ install-flannel/messages.pods.expected:
   linted: buifpa
   text: 不同节点上的 Pod 能互相 ping 通
 install-flannel/messages.pods.next:
-  source: kucyca
-  linted: x9qfmz
-  text: 从另一个节点上的 Pod 去 ping 某个 `web` Pod，在“网络”视图中看看数据包停在了哪里。除了那两处错误，你是不是还改了别的地方？
+  source: 023kbr
+  linted: nlt773
+  text: 从另一个节点上的 Pod 去 ping 某个 `web` Pod，在“网络”视图中（见 ⋯ 菜单）看看数据包停在了哪里。除了那两处错误，你是不是还改了别的地方？
 install-flannel/hints.0:
   source: uvuvp4
   linted: yybkhu
@@ -1060,9 +1060,9 @@ write-the-conflist/messages.internet/no-masquerade.observed:
   linted: l5m9us
   text: 数据包发出时，源地址仍是 Pod 的地址
 write-the-conflist/messages.internet/no-masquerade.next:
-  source: ujpwqx
-  linted: 8qt9fj
-  text: 发出 ping，在“网络”视图中跟踪它。互联网上的主机按这个源地址回包，能回得来吗？
+  source: xpwvqm
+  linted: poo7dm
+  text: 发出 ping，在“网络”视图中（见 ⋯ 菜单）跟踪它。互联网上的主机按这个源地址回包，能回得来吗？
 write-the-conflist/messages.shaping.expected:
   source: sl49se
   linted: dn2zie

@@ -51,9 +51,9 @@ withdraw-a-route/messages.withdrawn/connects.observed:
   linted: afisyv
   text: 成功了 {found} 个
 withdraw-a-route/messages.withdrawn/connects.next:
-  source: njw3he
-  linted: 5t82ry
-  text: 从 `client` 发起连接，在“网络”视图中跟踪一个失败的连接，看它止于哪台主机。
+  source: m6esqo
+  linted: ijckgs
+  text: 从 `client` 发起连接，在“网络”视图中（见 ⋯ 菜单）跟踪一个失败的连接，看它止于哪台主机。
 withdraw-a-route/messages.failover.expected:
   source: 3ian9f
   linted: d7nz45
@@ -79,9 +79,9 @@ withdraw-a-route/messages.failover/returns.next:
   linted: h10x9b
   text: 恢复这台调度器，用 `birdc -s router.ctl show protocols` 查看它的会话状态。
 withdraw-a-route/hints.0:
-  source: 2rhyg8
-  linted: wjb7dg
-  text: 在“网络”视图中可以看到哪台调度器拒绝了连接。对比三台调度器上 `ip netns exec NAME ipvsadm -Ln` 的输出。
+  source: 3fe6d4
+  linted: 5sdeh4
+  text: 在“网络”视图中（见 ⋯ 菜单）可以看到哪台调度器拒绝了连接。对比三台调度器上 `ip netns exec NAME ipvsadm -Ln` 的输出。
 withdraw-a-route/hints.1:
   source: vr78gj
   linted: mr13xi

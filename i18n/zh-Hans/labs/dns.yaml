@@ -212,8 +212,8 @@ dns-down/simplified.0:
   linted: bnvohl
   text: 模拟器会显示 CoreDNS 的启动错误，但不会显示它运行期间的全部日志。
 how-many-queries/task:
-  source: 37k4qo
-  linted: acccxy
+  source: 7iat8v
+  linted: orqbdx
   text: |-
     # 用 ndots 减少 DNS 查询
 
@@ -221,7 +221,7 @@ how-many-queries/task:
 
     然后在 `client.yaml` 中**修改 Pod 的 DNS 配置**，让 `api.example.com` 只需查询一次，同时不能让 `db.ops` 的解析变慢。
 
-    要查看发出了哪些查询，点击“**提交配置**”，等 Pod 启动后执行下面的命令，再打开“**事件**”视图：
+    要查看发出了哪些查询，点击“**提交配置**”，等 Pod 启动后执行下面的命令，再打开“**事件**”视图（在页面的 ⋯ 菜单中显示集群工具）：
 
     `kubectl exec client -n shop -- curl -m 1 http://api.example.com`
 how-many-queries/predictions.queries.ask:

@@ -42,9 +42,9 @@ masquerade-by-hand/messages.translated.expected:
   linted: imm2kh
   text: 互联网上的所有服务器都看到 203.0.113.11
 masquerade-by-hand/messages.translated.next:
-  source: vexq8h
-  linted: cgotvb
-  text: 访问这台服务器，在“网络”视图中查看数据包离开 `worker-1` 时的源地址，再把你的链与 `worker-2` 的对比。
+  source: c4luih
+  linted: s97lps
+  text: 访问这台服务器，在“网络”视图中（见 ⋯ 菜单）查看数据包离开 `worker-1` 时的源地址，再把你的链与 `worker-2` 的对比。
 masquerade-by-hand/messages.translated/private.expected:
   source: f51v5g
   linted: lba421
@@ -287,9 +287,9 @@ no-answer/messages.worker-3.observed:
   linted: 5xdg0y
   text: 没有响应
 no-answer/messages.worker-3.next:
-  source: w66e2k
-  linted: xfic5s
-  text: 发起一次访问，在“网络”视图中找出数据包在哪里被丢弃，再把那条链与其他节点的对比。
+  source: jzghod
+  linted: 6mbxuq
+  text: 发起一次访问，在“网络”视图中（见 ⋯ 菜单）找出数据包在哪里被丢弃，再把那条链与其他节点的对比。
 no-answer/messages.worker-5.expected:
   source: u1y9t4
   linted: 50rtlz
@@ -376,9 +376,9 @@ own-address/messages.reserved/reply.expected:
   linted: byk8zv
   text: '`payments` 能收到银行的回包'
 own-address/messages.reserved/reply.next:
-  source: 4j3n2n
-  linted: x7x9qu
-  text: 在“网络”视图中跟踪回包。网关会用 ARP 查询回包的目的地址，哪台机器会应答呢？
+  source: ex4epk
+  linted: xdb1wq
+  text: 在“网络”视图中（见 ⋯ 菜单）跟踪回包。网关会用 ARP 查询回包的目的地址，哪台机器会应答呢？
 own-address/messages.reserved.expected:
   source: fjccu4
   linted: js9sz4
@@ -542,9 +542,9 @@ selective-egress/messages.names.observed:
   linted: sm4tuz
   text: 连不上任何域名服务器
 selective-egress/messages.names.next:
-  source: hcv30p
-  linted: kp6dbo
-  text: 执行任务中的 `nslookup` 命令，在“网络”视图中查看查询发往哪里，又被什么丢弃了。
+  source: 8eq0hv
+  linted: gkz3vo
+  text: 执行任务中的 `nslookup` 命令，在“网络”视图中（见 ⋯ 菜单）查看查询发往哪里，又被什么丢弃了。
 selective-egress/messages.others.expected:
   source: jrpej1
   linted: 8x2xno

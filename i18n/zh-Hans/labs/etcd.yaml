@@ -475,8 +475,8 @@ leader-lost/simplified.0:
   linted: 22sgkq
   text: 各成员和 API 服务器分别运行在不同的机器上，彼此间的延迟为一毫秒，写一次磁盘需要几毫秒。
 no-failure-to-spare/task:
-  source: nnusy0
-  linted: qp1bkw
+  source: v34rd5
+  linted: d2wl4x
   text: |-
     # 一台都不能再坏的集群
 
@@ -484,7 +484,7 @@ no-failure-to-spare/task:
 
     查看成员列表，预测 etcd 目前能容忍几个故障。然后用 `etcdctl` 排除隐患，让集群在 `etcd-2` 关机期间仍能接受写入。
 
-    测试时，在“**etcd**”视图中让 `etcd-2` 崩溃，再执行 `etcdctl endpoint health`。动手修改成员列表前，记得先把这个成员重启。
+    测试时，在“**etcd**”视图中（在页面的 ⋯ 菜单中显示集群工具）让 `etcd-2` 崩溃，再执行 `etcdctl endpoint health`。动手修改成员列表前，记得先把这个成员重启。
 no-failure-to-spare/predictions.spare.ask:
   source: 59dphx
   linted: 0s3cxn

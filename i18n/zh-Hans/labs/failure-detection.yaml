@@ -514,9 +514,9 @@ node-dies/messages.patient.observed:
   linted: fnpl94
   text: 节点还没恢复，Pod 就被驱逐了
 node-dies/messages.patient.next:
-  source: ajixm8
-  linted: 4lbiqu
-  text: 回放这轮测试。节点是什么时候被打上污点的？之后又过了多久才恢复？
+  source: cgxqv3
+  linted: ky04x7
+  text: 节点是什么时候被打上污点的？之后又过了多久才恢复？
 node-dies/messages.sooner/fields.expected:
   source: 0k536t
   linted: 7cc6w8
@@ -538,9 +538,9 @@ node-dies/messages.patient/fields.observed:
   linted: 32jyu2
   text: Pod 只容忍 {seconds} 秒
 node-dies/messages.patient/fields.next:
-  source: ajixm8
-  linted: 4lbiqu
-  text: 回放这轮测试。节点是什么时候被打上污点的？之后又过了多久才恢复？
+  source: cgxqv3
+  linted: ky04x7
+  text: 节点是什么时候被打上污点的？之后又过了多久才恢复？
 node-dies/messages.sooner/spare.expected:
   source: 3veioa
   linted: 6dydus

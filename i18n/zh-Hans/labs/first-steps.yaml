@@ -1,12 +1,12 @@
 fix-two-pods/task:
-  source: 1ejf0z
-  linted: emlcku
+  source: fpudkb
+  linted: yvwov6
   text: |-
     # 修复两个无法启动的 Pod
 
     同事部署了 `pods.yaml`，结果里面的两个 Pod 都不能工作。`frontend` 本应运行 nginx 1.27；`database` 本应运行 PostgreSQL 17，密码为 `correct-horse`。
 
-    用 `kubectl get`、`describe` 和 `logs` 查明问题，然后改正文件。点击“**提交配置**”会重建这两个 Pod。等它们稳定在 `Running` 状态，再点击“**检查答案**”。
+    用 `kubectl get`、`describe` 和 `logs` 查明问题，然后改正文件。点击“**提交配置**”会重建这两个 Pod。等它们稳定在 `Running` 状态，就完成了。
 fix-two-pods/checks.frontend.title:
   source: 5125o8
   linted: f4it6o
@@ -84,8 +84,8 @@ fix-two-pods/hints.2:
   linted: pzxb29
   text: 把镜像标签 `1.72` 改成 `1.27`，再把变量名 `DB_PASSWORD` 改成 `POSTGRES_PASSWORD`。
 run-a-pod/task:
-  source: a5h17s
-  linted: 97a8ur
+  source: wnfpbs
+  linted: e5ds7f
   text: |-
     # 运行第一个 Pod
 
@@ -94,7 +94,7 @@ run-a-pod/task:
     1. 用镜像 `httpd:2.4` 启动一个名为 `greeter` 的 Pod。
     2. 删除 Pod `leftover`。
 
-    等 `kubectl get pods` 显示 `greeter` 处于 `Running` 状态，点击“**检查答案**”。
+    等 `kubectl get pods` 显示 `greeter` 处于 `Running` 状态，且不再有 `leftover`，就完成了。
 run-a-pod/steps.running:
   source: njbu4k
   linted: r5if06
@@ -171,8 +171,8 @@ run-a-pod/hints.2:
   linted: znqpn4
   text: 先输入 `kubectl run greeter --image=httpd:2.4`，再输入 `kubectl delete pod leftover`。
 write-a-manifest/task:
-  source: xhijt2
-  linted: d8619p
+  source: afpir9
+  linted: 6hohxr
   text: |-
     # 编写 Pod 清单
 
@@ -182,7 +182,7 @@ write-a-manifest/task:
     - 只有一个容器，运行镜像 `redis:7.4`。
     - 容器有一个环境变量 `TEAM`，值为 `checkout`。
 
-    点击“**提交配置**”试试这个文件。在本实验中，如果 Pod 已经存在，“提交配置”会先删除再创建。用 `kubectl get pods -n shop` 观察它启动，然后点击“**检查答案**”。
+    点击“**提交配置**”试试这个文件。在本实验中，如果 Pod 已经存在，“提交配置”会先删除再创建。用 `kubectl get pods -n shop` 观察它启动。
 write-a-manifest/checks.running.title:
   source: jlgr8o
   linted: yuyj13

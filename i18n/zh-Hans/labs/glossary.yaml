@@ -46,17 +46,17 @@ broken-path/messages.name.expected:
   linted: xh7kcn
   text: 在 `worker-1` 上，名称 `orders` 解析为 10.96.0.44
 broken-path/messages.name.next:
-  source: jdqu0h
-  linted: ajybfi
-  text: 在 `web-1` 中执行 `nslookup orders`，再到“网络”视图中跟踪这次查询。它走到了哪里？
+  source: avj3e8
+  linted: joo6vt
+  text: 在 `web-1` 中执行 `nslookup orders`，再到“网络”视图中（见 ⋯ 菜单）跟踪这次查询。它走到了哪里？
 broken-path/messages.pod.expected:
   source: xmobul
   linted: nggghq
   text: '`worker-1` 上的 web Pod 能访问服务端的 Pod IP'
 broken-path/messages.pod.next:
-  source: pd8qle
-  linted: zb5dp2
-  text: 从 `web-1` 访问服务端的 Pod IP，在“网络”视图中跟踪请求和应答。丢的是哪一个？丢在哪里？
+  source: 4ebapg
+  linted: zjdjo2
+  text: 从 `web-1` 访问服务端的 Pod IP，在“网络”视图中（见 ⋯ 菜单）跟踪请求和应答。丢的是哪一个？丢在哪里？
 broken-path/messages.pod/range.expected:
   source: ihy0z9
   linted: 5il4c0
@@ -70,9 +70,9 @@ broken-path/messages.service.expected:
   linted: h0z35v
   text: '`worker-1` 上的 web Pod 能访问 ClusterIP'
 broken-path/messages.service.next:
-  source: vflqjq
-  linted: 3fcliq
-  text: 先访问服务端的 Pod IP，再访问 ClusterIP。如果只有后者失败，就在“网络”视图中查看 DNAT 之后的目的地址，与成功的那次对比。
+  source: lrtl9g
+  linted: czkmwo
+  text: 先访问服务端的 Pod IP，再访问 ClusterIP。如果只有后者失败，就在“网络”视图中（见 ⋯ 菜单）查看 DNAT 之后的目的地址，与成功的那次对比。
 broken-path/messages.service/same-node.expected:
   source: 3mvrh7
   linted: 1mwkew
@@ -114,9 +114,9 @@ broken-path/phrases.other-route:
   linted: kfkl4v
   text: '{ip} 走的是另一条路由'
 broken-path/hints.0:
-  source: uzcnzr
-  linted: hjj38p
-  text: 在 `web-1` 中按顺序排查：域名、服务端的 Pod IP、ClusterIP。最后再测试 `web-2`。每次失败，都到“网络”视图中跟踪。
+  source: 61qed2
+  linted: il3vex
+  text: 在 `web-1` 中按顺序排查：域名、服务端的 Pod IP、ClusterIP。最后再测试 `web-2`。每次失败，都到“网络”视图中（见 ⋯ 菜单）跟踪。
 broken-path/hints.1:
   source: c4hvog
   linted: suuaqd
@@ -346,8 +346,8 @@ find-the-false-ones/simplified.0:
   linted: 9u12ds
   text: 这些说法都写得很简略，判断时以这个集群的默认行为为准。
 grand-trace/task:
-  source: wqxzf7
-  linted: m9zy9f
+  source: l2o9k5
+  linted: t4d46y
   text: |-
     # 跟踪从浏览器到数据库的请求
 
@@ -360,7 +360,7 @@ grand-trace/task:
 
     **预测各处的源地址和目的地址**，并数一数有几个 TCP 连接。
 
-    要验证答案，可以一边在 `worker-1` 上抓包，一边发出请求。“**事件**”视图会列出每一步。
+    要验证答案，可以一边在 `worker-1` 上抓包，一边发出请求。“**事件**”视图（在页面的 ⋯ 菜单中显示集群工具）会列出每一步。
 
     [[1]]
 grand-trace/predictions.name.ask:
@@ -720,14 +720,14 @@ grand-trace/simplified.1:
   linted: ivl614
   text: 每个连接只显示最初的几个数据包。
 large-responses/task:
-  source: x19q76
-  linted: mdwmzf
+  source: vql8ld
+  linted: inohv6
   text: |-
     # 小响应能收到，大响应却卡住
 
     `worker-1` 和 `worker-2` 迁到了 MTU 为 1400 的网络，还新加了一条防火墙规则，不让它们响应 ping。Pod `client` 仍能获取 Pod `web` 的首页，但请求 `/report` 会超时。
 
-    用 `kubectl get pods -o wide` 查出 `web` 的地址，执行 `kubectl exec client -- curl -m 2 -o /dev/null ADDRESS/report`，在“网络”视图中找到丢失的数据包。然后通过 `ssh` 修复节点，做到**任意两个 Pod 之间，大响应在两个方向上都能送达**。
+    用 `kubectl get pods -o wide` 查出 `web` 的地址，执行 `kubectl exec client -- curl -m 2 -o /dev/null ADDRESS/report`，在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）找到丢失的数据包。然后通过 `ssh` 修复节点，做到**任意两个 Pod 之间，大响应在两个方向上都能送达**。
 large-responses/checks.downloads.title:
   source: f7mo2z
   linted: 72u57b
@@ -753,9 +753,9 @@ large-responses/messages.downloads.observed:
   linted: c6unk9
   text: client 无法从 web 下载报告
 large-responses/messages.downloads.next:
-  source: xzex6j
-  linted: nhkt7g
-  text: 在“网络”视图中找到服务端所在节点丢弃大包之后发出的那个包。它送到了吗？
+  source: yopofk
+  linted: 6vcwvt
+  text: 在“网络”视图中（见 ⋯ 菜单）找到服务端所在节点丢弃大包之后发出的那个包。它送到了吗？
 large-responses/messages.downloads/all.expected:
   source: zj2phw
   linted: 35lza7
@@ -956,8 +956,8 @@ nat-tables/simplified.0:
   linted: zsgp14
   text: 这个家庭网络是用节点上的网络命名空间搭建的。
 place-the-term/task:
-  source: 6dsq9u
-  linted: bkwhxb
+  source: fbrdra
+  linted: 4o0gin
   text: |-
     # 找出各种网络机制起作用的位置
 
@@ -968,7 +968,7 @@ place-the-term/task:
 
     **标出每种机制起作用的所有位置**，只要作用于其中一个连接就算。“连接跟踪”一行问的是回包，其余各行问的都是每个请求的第一个数据包。
 
-    要验证答案，可以执行下面的命令，在“网络”视图中单步查看数据包：
+    要验证答案，可以执行下面的命令，在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）单步查看数据包：
 
     [[1]]
 place-the-term/predictions.places.ask:

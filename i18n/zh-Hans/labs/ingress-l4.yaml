@@ -509,9 +509,9 @@ nlb-pod-targets/messages.direct.expected:
   linted: 5z2xlf
   text: 负载均衡器把连接发往 10.244.0.2
 nlb-pod-targets/messages.direct.next:
-  source: 2ogc3k
-  linted: p4lzha
-  text: 发一个请求，在“网络”视图中看负载均衡器把它发到了哪里。如果有控制器无法使用的注解，`kubectl describe service game` 会报告出来。
+  source: mrsb1b
+  linted: rvkebe
+  text: 发一个请求，在“网络”视图中（见 ⋯ 菜单）看负载均衡器把它发到了哪里。如果有控制器无法使用的注解，`kubectl describe service game` 会报告出来。
 nlb-pod-targets/messages.client/source.expected:
   source: oe94q6
   linted: gxo1h6
@@ -525,9 +525,9 @@ nlb-pod-targets/messages.client.expected:
   linted: hyby9u
   text: 三个请求都成功
 nlb-pod-targets/messages.client.next:
-  source: a28qio
-  linted: lzirro
-  text: 发一个请求，在“网络”视图中找出是什么丢弃了它，再把它的源地址与 `kubectl describe networkpolicy game` 对比。
+  source: 4rj6sj
+  linted: 119i1m
+  text: 发一个请求，在“网络”视图中（见 ⋯ 菜单）找出是什么丢弃了它，再把它的源地址与 `kubectl describe networkpolicy game` 对比。
 nlb-pod-targets/messages.client/anyone.expected:
   source: nh0y2g
   linted: 0yo5j9
@@ -565,9 +565,9 @@ nlb-pod-targets/phrases.neighbor:
   linted: 9ipa1j
   text: neighbor 能访问 80 端口
 nlb-pod-targets/hints.0:
-  source: dnnoq0
-  linted: 0im0d9
-  text: 每次只改一处，改完就看看 Pod 日志里的源地址。连接超时的话，“网络”视图会显示是什么丢弃了它。
+  source: occw1d
+  linted: ag9ifo
+  text: 每次只改一处，改完就看看 Pod 日志里的源地址。连接超时的话，“网络”视图（见 ⋯ 菜单）会显示是什么丢弃了它。
 nlb-pod-targets/hints.1:
   source: x7l4w0
   linted: wbgcie
@@ -803,8 +803,8 @@ still-pending/simplified.0:
   linted: tj209b
   text: 真实的云有更多地址，拒绝的理由也更多，比如缺少权限、配额或子网设置。
 wrong-node/task:
-  source: blegaj
-  linted: snw30f
+  source: u9zqy6
+  linted: pqc7n2
   text: |-
     # 跟踪途经无 Pod 节点的连接
 
@@ -812,7 +812,7 @@ wrong-node/task:
 
     **预测请求和回包在各处的源地址和目的地址**，第一行已经填好。然后回答表格下方的问题。
 
-    要验证答案，可以发一个请求，在“**事件**”中跟踪它：
+    要验证答案，可以发一个请求，在“**事件**”中（在页面的 ⋯ 菜单中显示集群工具）跟踪它：
 
     `ssh balancer curl -s 192.168.64.4:30080`
 

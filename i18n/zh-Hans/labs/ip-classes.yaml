@@ -64,9 +64,9 @@ all-hosts/messages.unicast.expected:
   linted: exqew1
   text: 普通的 ping 能收到应答
 all-hosts/messages.unicast.next:
-  source: 8czyfz
-  linted: 7n8zdk
-  text: 从 `monitor` 分别 ping `vault` 和 `web`，在“网络”视图中跟踪失败的那个数据包。
+  source: 3f7p3c
+  linted: phh490
+  text: 从 `monitor` 分别 ping `vault` 和 `web`，在“网络”视图中（见 ⋯ 菜单）跟踪失败的那个数据包。
 all-hosts/messages.unicast/default.expected:
   source: 7kaekf
   linted: mip5wr
@@ -88,9 +88,9 @@ all-hosts/phrases.replies:
   linted: akcmaj
   text: 收到了 {hosts} 的应答
 all-hosts/hints.0:
-  source: u5jysa
-  linted: 49ip9q
-  text: 发出 ping 后查看“网络”视图，或者在 `monitor` 上执行 `ip route get 224.0.0.1`。数据包走的是哪条链路？
+  source: 434uga
+  linted: qwq233
+  text: 发出 ping 后查看“网络”视图（见 ⋯ 菜单），或者在 `monitor` 上执行 `ip route get 224.0.0.1`。数据包走的是哪条链路？
 all-hosts/hints.1:
   source: tv1ma3
   linted: p8d3mp

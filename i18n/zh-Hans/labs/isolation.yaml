@@ -683,9 +683,9 @@ two-teams/messages.alive.observed:
   linted: 5xdg0y
   text: 没有响应
 two-teams/messages.alive.next:
-  source: ux7lot
-  linted: s8vgm8
-  text: 发送这个请求，并在“网络”视图中跟踪。它是在离开客户端时被丢弃的，还是在到达服务端时？
+  source: 72aw7u
+  linted: t8tkf0
+  text: 发送这个请求，并在“网络”视图中（见 ⋯ 菜单）跟踪。它是在离开客户端时被丢弃的，还是在到达服务端时？
 two-teams/messages.alive/names.expected:
   source: 6i71bn
   linted: 6doxws
@@ -695,9 +695,9 @@ two-teams/messages.alive/names.observed:
   linted: g30kb4
   text: 用 IP 地址能通，但域名解析失败
 two-teams/messages.alive/names.next:
-  source: sxhbvn
-  linted: rsqco9
-  text: 发送这个请求，并在“网络”视图中选中它的 DNS 查询。查询发往哪里？是哪个策略丢弃了它？
+  source: nd4qhc
+  linted: 68etat
+  text: 发送这个请求，并在“网络”视图中（见 ⋯ 菜单）选中它的 DNS 查询。查询发往哪里？是哪个策略丢弃了它？
 two-teams/story.PacketDropped:
   source: 6iso65
   linted: a0aqln

@@ -513,9 +513,9 @@ rule-that-lasts/messages.blocked.expected:
   linted: l8f67n
   text: 经过同步、换了端点之后，`crawler` 仍被拦截
 rule-that-lasts/messages.blocked.next:
-  source: hr5gs3
-  linted: 2xstzm
-  text: 执行 `sleep 40` 之后，在 `ssh worker-1 iptables-save` 的输出中找你的规则。如果规则还在，就到“网络”视图中看看，数据包走到这条规则时目的地址是什么。
+  source: xs7oyz
+  linted: xlsge9
+  text: 执行 `sleep 40` 之后，在 `ssh worker-1 iptables-save` 的输出中找你的规则。如果规则还在，就到“网络”视图中（见 ⋯ 菜单）看看，数据包走到这条规则时目的地址是什么。
 rule-that-lasts/messages.open/clients.expected:
   source: l30q3s
   linted: hdqzv0
@@ -529,9 +529,9 @@ rule-that-lasts/messages.open/services.expected:
   linted: wyyq0x
   text: '`crawler` 能访问其他 Service'
 rule-that-lasts/messages.open/services.next:
-  source: epagtt
-  linted: 075hxu
-  text: 从 `crawler` 访问 10.96.0.82，在“网络”视图中看看你的规则能否区分这两个 Service。
+  source: kwic7s
+  linted: 975uu5
+  text: 从 `crawler` 访问 10.96.0.82，在“网络”视图中（见 ⋯ 菜单）看看你的规则能否区分这两个 Service。
 rule-that-lasts/phrases.reaches:
   source: isay3f
   linted: h5sjup

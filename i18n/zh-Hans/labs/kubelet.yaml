@@ -1,6 +1,6 @@
 closed-port/task:
-  source: uiyjxc
-  linted: 8gla0g
+  source: maxiel
+  linted: w7ucu6
   text: |-
     # kubelet 的端口被封之后
 
@@ -8,7 +8,7 @@ closed-port/task:
 
     预测这个节点和它上面的 Pod `web` 还有哪些功能正常，以及加哪条防火墙规则能让其余功能恢复。
 
-    要验证答案，请点击“**观看演示**”。演示会开启防火墙，执行这些命令，并提交定义了一个新 Pod 的 `late.yaml`。
+    你的答案将与一次演示的结果对照。演示会开启防火墙，执行这些命令，并提交定义了一个新 Pod 的 `late.yaml`。
 closed-port/predictions.commands.ask:
   source: 746l5f
   linted: bra3ye
@@ -431,14 +431,12 @@ heartbeats/simplified.0:
   linted: rgga7g
   text: 这个节点上没有任何变化。真实节点在拉取了镜像或内存不足时，也会写入状态。
 who-does-it/task:
-  source: 2tk4mv
-  linted: zldfbz
+  source: sj5s54
+  linted: 5eougg
   text: |-
     # 哪个组件做哪件事？
 
     Deployment `shop` 的 Pod 先后经历了启动、卡死、重启，最后被删除。为每个步骤选出**实际执行**它的组件，而不是提出请求的组件。如果这一步是写入 API，就选发出写请求的组件。
-
-    要观察这些步骤，先点击“**观看演示**”，然后打开“**事件**”视图。每一行都标出了执行操作的组件。
 who-does-it/predictions.begin.ask:
   source: ii90t8
   linted: 6m14ni
@@ -596,9 +594,9 @@ who-does-it/messages.begin/kubelet-addresses.next:
   linted: tqhx0u
   text: kubelet 只是请求创建沙箱。顺着本章的第一张图，看看地址从哪里来。
 who-does-it/messages.live.next:
-  source: ga6e4a
-  linted: byu9jt
-  text: 这一步由另一个组件执行。点击“观看演示”，在“事件”视图中找到这一步。
+  source: 5hxc6y
+  linted: zptqce
+  text: 这一步由另一个组件执行。哪个组件真正动手，哪个只是发出请求？
 who-does-it/messages.live/others-ask.next:
   source: u0fw6u
   linted: wei0nz
@@ -608,9 +606,9 @@ who-does-it/messages.live/others-decide.next:
   linted: d453j7
   text: 即使控制平面宕机，容器也照样能重启。选择执行探针的组件。
 who-does-it/messages.around.next:
-  source: ga6e4a
-  linted: byu9jt
-  text: 这一步由另一个组件执行。点击“观看演示”，在“事件”视图中找到这一步。
+  source: 5hxc6y
+  linted: zptqce
+  text: 这一步由另一个组件执行。哪个组件真正动手，哪个只是发出请求？
 who-does-it/messages.around/kubelet-rules.next:
   source: 9daab3
   linted: xwgkmg

@@ -187,9 +187,9 @@ build-lvs-nat/messages.connects/forward.expected:
   linted: a2iqn9
   text: LVS 调度器转发回包
 build-lvs-nat/messages.connects/forward.next:
-  source: ldspin
-  linted: 9450nk
-  text: 在“网络”视图中跟踪一条连接。回包到达了 `director`，最后一步会说明它为什么停在那里。
+  source: aenpuc
+  linted: hw2vbz
+  text: 在“网络”视图中（见 ⋯ 菜单）跟踪一条连接。回包到达了 `director`，最后一步会说明它为什么停在那里。
 build-lvs-nat/messages.connects.expected:
   source: dmb1u1
   linted: 1u0sm4
@@ -223,9 +223,9 @@ build-lvs-nat/phrases.no-route:
   linted: g43ah6
   text: '{host} 没有通往客户端的路由'
 build-lvs-nat/hints.0:
-  source: ai7s1a
-  linted: t6fwuu
-  text: 跟踪一条连接：请求必须到达 LVS 调度器，IPVS 必须选出一台服务器，回包必须经调度器返回。在“网络”视图中可以看到数据包停在了哪里。
+  source: 7wgw8c
+  linted: f42yfm
+  text: 跟踪一条连接：请求必须到达 LVS 调度器，IPVS 必须选出一台服务器，回包必须经调度器返回。在“网络”视图中（见 ⋯ 菜单）可以看到数据包停在了哪里。
 build-lvs-nat/hints.1:
   source: bn7od6
   linted: rnc6ka
@@ -1090,8 +1090,8 @@ racks-and-hops/simplified.0:
   linted: 8t0zgo
   text: 现代数据中心通常用多台脊（spine）交换机代替单台核心交换机，并通过 ECMP 在它们之间分担流量。
 repair-data-center/task:
-  source: un15td
-  linted: pb9tm9
+  source: ndkuhu
+  linted: 4lseu4
   text: |-
     # 把新机架接入数据中心
 
@@ -1099,7 +1099,7 @@ repair-data-center/task:
 
     利用现有的链路完成配置。两台服务器要能用各自的地址访问对方的 22 端口，并以 NAT 网关的地址 **203.0.113.2** 访问 `internet`。
 
-    先输入 `ssh worker-1`。用 `ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443` 测试，并在“网络”视图中跟踪数据包。
+    先输入 `ssh worker-1`。用 `ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）跟踪数据包。
 repair-data-center/checks.racks.title:
   source: c4b39o
   linted: q85k67
@@ -1248,9 +1248,9 @@ repair-lvs-dr/messages.arp/request.expected:
   linted: e9otkj
   text: 服务器不发出以 VIP 为发送方地址的 ARP 请求
 repair-lvs-dr/messages.arp/request.next:
-  source: 52yp7y
-  linted: at66ec
-  text: 清空 ARP 缓存，让“网络”视图显示 ARP，再发起连接。那台服务器填写的发送方地址是什么？对比两台服务器的 `arp_` 参数。
+  source: ps7wom
+  linted: q8e8bw
+  text: 清空 ARP 缓存，让“网络”视图（见 ⋯ 菜单）显示 ARP，再发起连接。那台服务器填写的发送方地址是什么？对比两台服务器的 `arp_` 参数。
 repair-lvs-dr/messages.balanced/direct.expected:
   source: uh1i7g
   linted: 5mqerg
@@ -1312,8 +1312,8 @@ repair-lvs-dr/simplified.1:
   linted: v5kity
   text: 这里总是 `web-1` 最先应答 ARP。在真实网络中，谁抢先并不固定，所以故障会时有时无。
 spread-with-ecmp/task:
-  source: 0v8mm9
-  linted: av0mwb
+  source: ouknrh
+  linted: 5t4his
   text: |-
     # 用 ECMP 把一个地址的流量分给三台机器
 
@@ -1321,7 +1321,7 @@ spread-with-ecmp/task:
 
     在 `router` 上为 203.0.113.80/32 配置一条多路径路由，让 `office` 的连接**能到达全部三台机器**，且地址保持不变。`lb-3` 的**权重应为另外两台各自的两倍**。
 
-    先输入 `ssh worker-1`。用 `ip netns exec office nc -zv -w 1 203.0.113.80 443` 多测几次，在“网络”视图中看看是哪台机器在响应。
+    先输入 `ssh worker-1`。用 `ip netns exec office nc -zv -w 1 203.0.113.80 443` 多测几次，在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）看看是哪台机器在响应。
 spread-with-ecmp/checks.spread.title:
   source: db8hs0
   linted: oayi5i
@@ -1343,9 +1343,9 @@ spread-with-ecmp/messages.spread/connects.expected:
   linted: z9ciln
   text: 30 条连接都成功
 spread-with-ecmp/messages.spread/connects.next:
-  source: uqbafz
-  linted: xbrz4g
-  text: 在“网络”视图中跟踪一条失败的连接，然后对比三台机器中 `ip addr` 的输出。
+  source: bvej79
+  linted: 8bunji
+  text: 在“网络”视图中（见 ⋯ 菜单）跟踪一条失败的连接，然后对比三台机器中 `ip addr` 的输出。
 spread-with-ecmp/messages.spread/unchanged.expected:
   source: 4uwltt
   linted: 1fsnk0

@@ -248,14 +248,14 @@ stuck-drain/hints.2:
   linted: dwrlrb
   text: '给 `worker-2` 解除封锁，把 `ledger` 扩容到两个副本，并在名为 `mailer` 的 PDB 中设置 `unhealthyPodEvictionPolicy: AlwaysAllow`。然后再次排空。'
 write-a-budget/task:
-  source: c1fl51
-  linted: zz7bnt
+  source: v89djn
+  linted: t7qqvj
   text: |-
     # 在排空期间保护应用
 
     `api` 的三个副本都运行在 `worker-1` 上，而这个节点今晚要排空。`api` **同一时间只能少一个副本**，不能再多。下个月扩容之后，这一点也必须成立。
 
-    补全 `budget.yaml` 中的 PodDisruptionBudget，让排空能够完成，而且任何时候都不会同时少两个副本。点击“**提交配置**”，检查 `kubectl get pdb`。随后“**检查答案**”会排空节点。
+    补全 `budget.yaml` 中的 PodDisruptionBudget，让排空能够完成，而且任何时候都不会同时少两个副本。点击“**提交配置**”，检查 `kubectl get pdb`。随后测试会排空节点。
 write-a-budget/checks.selector.title:
   source: ih2mf5
   linted: gies1u

@@ -286,9 +286,9 @@ break-a-rule/messages.cem.observed:
   linted: zkeb7g
   text: 日志中的记录：{visitor}
 break-a-rule/messages.cem.next:
-  source: e74ch3
-  linted: yv69uv
-  text: 从 cem 访问 shop，在“网络”视图中找到数据包停在了哪里，再把那个节点的设置与 worker-4 对比。
+  source: nn0zrd
+  linted: 48owo7
+  text: 从 cem 访问 shop，在“网络”视图中（见 ⋯ 菜单）找到数据包停在了哪里，再把那个节点的设置与 worker-4 对比。
 break-a-rule/messages.dan.expected:
   source: wrko8e
   linted: nzqwdq
@@ -354,8 +354,8 @@ break-a-rule/simplified.1:
   linted: 4fl5da
   text: 在真实节点上，修改子网后还必须删除网桥 `cni0`。这里的网桥会自动获得新地址。
 default-drop/task:
-  source: i536pg
-  linted: 0luzy4
+  source: ptuhaj
+  linted: l3am9k
   text: |-
     # 在默认丢弃的防火墙上放行 Pod 网络
 
@@ -363,7 +363,7 @@ default-drop/task:
 
     通过 `ssh` 添加防火墙规则，让 **`10.244.0.0/16` 中的任意两个 Pod 都能互访**，协议不限，而且不经过地址转换。
 
-    用 `kubectl get pods -o wide` 查出 `web` 的地址，再用 `kubectl exec client -- curl -m 2 ADDRESS` 测试。“网络”视图会显示数据包在哪里被丢弃。
+    用 `kubectl get pods -o wide` 查出 `web` 的地址，再用 `kubectl exec client -- curl -m 2 ADDRESS` 测试。“网络”视图（在页面的 ⋯ 菜单中显示集群工具）会显示数据包在哪里被丢弃。
 default-drop/checks.pods.title:
   source: 439jm7
   linted: wmidul
@@ -385,9 +385,9 @@ default-drop/messages.pods.expected:
   linted: sxctgy
   text: '`client` 能访问 `web`'
 default-drop/messages.pods.next:
-  source: lmml5y
-  linted: ylw9j4
-  text: 数据包要经过两个节点的 `FORWARD` 链。在“网络”视图中跟踪它，看看是哪个节点丢弃了它。
+  source: ovrv2r
+  linted: j9z35s
+  text: 数据包要经过两个节点的 `FORWARD` 链。在“网络”视图中（见 ⋯ 菜单）跟踪它，看看是哪个节点丢弃了它。
 default-drop/messages.pods/all.expected:
   source: uama3i
   linted: ihzf3s
@@ -409,9 +409,9 @@ default-drop/messages.closed/out.expected:
   linted: c5bxtd
   text: Pod 不能访问外部服务器
 default-drop/messages.closed/out.next:
-  source: ew69ok
-  linted: dv9obk
-  text: 执行 `kubectl exec client -- curl -m 2 198.51.100.7`，在“网络”视图中找出是什么放行了它。
+  source: ra8j4c
+  linted: n0bml4
+  text: 执行 `kubectl exec client -- curl -m 2 198.51.100.7`，在“网络”视图中（见 ⋯ 菜单）找出是什么放行了它。
 default-drop/messages.closed/in.expected:
   source: t9j0hl
   linted: dtda6p

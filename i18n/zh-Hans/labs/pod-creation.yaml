@@ -456,8 +456,8 @@ from-nothing/simplified.0:
   linted: 7bf5g5
   text: 无论限制值是多少，示例应用的内存用量都一样。
 sequence/task:
-  source: 8nrhm0
-  linted: 12iec0
+  source: v33amo
+  linted: 2f46ir
   text: |-
     # 排出 Pod 的创建顺序
 
@@ -467,7 +467,7 @@ sequence/task:
     2. 指出其中七个步骤分别由哪个组件执行。
     3. 同事为这个过程写了一篇 wiki 草稿，标出其中错误的说法。
 
-    点击“**提交配置**”并打开“**事件**”视图，把你的答案与实际过程对照一下。
+    点击“**提交配置**”并打开“**事件**”视图（在页面的 ⋯ 菜单中显示集群工具），把你的答案与实际过程对照一下。
 sequence/predictions.order.ask:
   source: woehv9
   linted: 1vpm93

@@ -1,6 +1,6 @@
 build-a-tunnel/task:
-  source: b992zm
-  linted: wv2gtz
+  source: ssi7k3
+  linted: b4v9sv
   text: |-
     # 跨路由器搭建 VXLAN 隧道
 
@@ -11,7 +11,7 @@ build-a-tunnel/task:
 
     通过 `ssh` 搭建一条 VXLAN 隧道，使用 **ID 42** 和 **UDP 4789 端口**。接口名称和 MAC 地址由你自己决定。
 
-    两个节点上的 Pod 必须能通过隧道、以真实地址互相访问，之后创建的 Pod 也不例外。用 `kubectl exec near -- ping -c 1 10.244.1.2` 测试，并在“网络”视图中查看内外两层头部。
+    两个节点上的 Pod 必须能通过隧道、以真实地址互相访问，之后创建的 Pod 也不例外。用 `kubectl exec near -- ping -c 1 10.244.1.2` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）查看内外两层头部。
 build-a-tunnel/checks.reach.title:
   source: yovacw
   linted: qfuyg3
@@ -33,9 +33,9 @@ build-a-tunnel/messages.reach.expected:
   linted: xhfb84
   text: 新建的 Pod 之间能收到应答
 build-a-tunnel/messages.reach.next:
-  source: 02tzv6
-  linted: sx7hlj
-  text: 在每个节点上确认接口已启用，并且路由、邻居表项和转发表项描述的都是对方节点，能覆盖它的整个 Pod CIDR。“网络”视图会显示数据包停在了哪里。
+  source: 6i1h6n
+  linted: sucm7e
+  text: 在每个节点上确认接口已启用，并且路由、邻居表项和转发表项描述的都是对方节点，能覆盖它的整个 Pod CIDR。“网络”视图（见 ⋯ 菜单）会显示数据包停在了哪里。
 build-a-tunnel/messages.reach/nat.expected:
   source: mupo88
   linted: o760i2
@@ -256,8 +256,8 @@ cards-in-aws/simplified.0:
   linted: y65h1q
   text: 这个插件还有一种前缀模式，以 16 个地址为一块分配给 ENI，可以容纳更多 Pod。
 choose-a-backend/task:
-  source: 4gbqsg
-  linted: 6owlgs
+  source: cpu5ft
+  linted: ivglmx
   text: |-
     # 为两个子网选择 Flannel 后端
 
@@ -265,7 +265,7 @@ choose-a-backend/task:
 
     通过 `kubectl get nodes -o wide` 和 flanneld 的日志找出原因。然后只修改 `net-conf.json` 中的 `Backend`，让**三个节点上的 Pod 都能互相访问**，并且只在必要的地方使用隧道。
 
-    点击“**提交配置**”还会重启 Flannel。从 `pod-1` 分别 ping `pod-2` 和 `pod-3`，在“网络”视图中对比两条路径。
+    点击“**提交配置**”还会重启 Flannel。从 `pod-1` 分别 ping `pod-2` 和 `pod-3`，在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）对比两条路径。
 choose-a-backend/checks.reach.title:
   source: 20kex8
   linted: pm57i4
@@ -315,9 +315,9 @@ choose-a-backend/messages.direct.expected:
   linted: klbnuj
   text: 同一条链路上的节点之间走普通路由
 choose-a-backend/messages.direct.next:
-  source: fjr6lu
-  linted: nzc5dj
-  text: 从 `pod-1` ping 一次 `pod-2`，在“网络”视图中可以看到它走了隧道。正文的后端对照表列出了每种后端使用的路径。
+  source: 6gg8vk
+  linted: tr084n
+  text: 从 `pod-1` ping 一次 `pod-2`，在“网络”视图中（见 ⋯ 菜单）可以看到它走了隧道。正文的后端对照表列出了每种后端使用的路径。
 choose-a-backend/hints.0:
   source: 1s0ktp
   linted: j7wtj6
@@ -549,9 +549,9 @@ large-responses-hang/phrases.other-rules:
   linted: wsv1px
   text: '{node} 的规则变了'
 large-responses-hang/hints.0:
-  source: gtuw1g
-  linted: e1w5fx
-  text: 把 Pod 里 `eth0` 的 MTU 与节点上 `eth0`、`vxlan0` 的 MTU 比较一下。下载失败后，“网络”视图会显示大数据包是在哪里被丢弃的。
+  source: is6sgl
+  linted: uu8dbv
+  text: 把 Pod 里 `eth0` 的 MTU 与节点上 `eth0`、`vxlan0` 的 MTU 比较一下。下载失败后，“网络”视图（见 ⋯ 菜单）会显示大数据包是在哪里被丢弃的。
 large-responses-hang/hints.1:
   source: chy9gb
   linted: 3jt29d
@@ -561,8 +561,8 @@ large-responses-hang/hints.2:
   linted: ieroob
   text: 在两个节点上执行 `sed -i s/1500/1350/ /etc/cni/net.d/05-overlay.conflist`，然后执行 `kubectl rollout restart deployment/client deployment/files`。
 one-way/task:
-  source: 0m7461
-  linted: fczak6
+  source: 3aisc1
+  linted: ox91if
   text: |-
     # 修复节点之间的路由
 
@@ -570,7 +570,7 @@ one-way/task:
 
     分别**查明丢的是哪个数据包**：请求还是应答。然后通过 `ssh` **修复这两个节点**，让这些节点上的任意 Pod 都能互相访问。
 
-    地址可以用 `kubectl get pods,nodes -o wide` 查看。用 `kubectl exec a -- ping -c 1 ADDRESS` 测试，并在“网络”视图中追踪数据包。
+    地址可以用 `kubectl get pods,nodes -o wide` 查看。用 `kubectl exec a -- ping -c 1 ADDRESS` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）追踪数据包。
 one-way/predictions.lost.ask:
   source: kuyg6e
   linted: g0s2zb
@@ -656,9 +656,9 @@ one-way/messages.to-b.observed:
   linted: js5dgl
   text: 没有应答
 one-way/messages.to-b.next:
-  source: sctcf3
-  linted: m412mw
-  text: ping 一次 b，在“网络”视图中追踪应答。然后用 `ssh worker-2 ip route get` 查询 a 的地址。
+  source: 58hgrg
+  linted: xarlem
+  text: ping 一次 b，在“网络”视图中（见 ⋯ 菜单）追踪应答。然后用 `ssh worker-2 ip route get` 查询 a 的地址。
 one-way/messages.to-c.expected:
   source: jakcm0
   linted: v9v4va
@@ -668,9 +668,9 @@ one-way/messages.to-c.observed:
   linted: js5dgl
   text: 没有应答
 one-way/messages.to-c.next:
-  source: grq6uw
-  linted: xq69vg
-  text: ping 一次 c，在“网络”视图中查看数据包被丢弃的原因。然后把那个节点的内核设置与 worker-1 的对比一下。
+  source: oatuqv
+  linted: phphev
+  text: ping 一次 c，在“网络”视图中（见 ⋯ 菜单）查看数据包被丢弃的原因。然后把那个节点的内核设置与 worker-1 的对比一下。
 one-way/messages.real.expected:
   source: nj8ia7
   linted: vkfpnk
@@ -956,9 +956,9 @@ routes-by-hand/messages.reach/nat.expected:
   linted: o760i2
   text: Pod 的地址保持不变
 routes-by-hand/messages.reach/nat.next:
-  source: ts9o73
-  linted: dtqeu6
-  text: 你添加的 NAT 规则掩盖了缺少路由的问题。删掉它，再 ping 一次，并在“网络”视图中追踪回包。
+  source: inxuuw
+  linted: 5e3z0u
+  text: 你添加的 NAT 规则掩盖了缺少路由的问题。删掉它，再 ping 一次，并在“网络”视图中（见 ⋯ 菜单）追踪回包。
 routes-by-hand/messages.direct.expected:
   source: eyfigp
   linted: cpof1c
@@ -1350,14 +1350,14 @@ six-hops/simplified.0:
   linted: gopcce
   text: 这里的节点在同一条链路上。真实的节点之间往往隔着路由器。
 wrong-eni/task:
-  source: yh1y1w
-  linted: i9ofum
+  source: 51dp5t
+  linted: ma5uwx
   text: |-
     # 让 Pod 的数据包从正确的 ENI 发出
 
     这个集群位于 VPC **192.168.0.0/16** 中，使用 Amazon VPC CNI 插件。自从 `worker-1` 上运行了一个清理脚本，Pod `reports` 就 ping 不通 `worker-2` 上的 `db` 了，而 `worker-1` 上的其他 Pod 仍然能通。
 
-    在“网络”视图中找出这个 ping 是在哪里被丢弃的，再查看 `ssh worker-1 ip rule` 的输出。然后补回缺失的规则，让 **`reports` 能用自己的地址访问整个 VPC**，包括它所在节点上的 Pod。
+    在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）找出这个 ping 是在哪里被丢弃的，再查看 `ssh worker-1 ip rule` 的输出。然后补回缺失的规则，让 **`reports` 能用自己的地址访问整个 VPC**，包括它所在节点上的 Pod。
 
     节点有三个 ENI，每个有三个地址供 Pod 使用。这些地址是按顺序分配的，`reports` 是最新创建的 Pod。
 wrong-eni/checks.reach.title:

@@ -541,8 +541,8 @@ no-bridge/simplified.0:
   linted: chwpvc
   text: 真实的 Calico 还会安装 NetworkPolicy 规则，并向其他节点通告这些路由。
 repair-the-bridge/task:
-  source: y96aoq
-  linted: aa460v
+  source: hz6xxr
+  linted: pnptn1
   text: |-
     # 找出网桥上的三处故障
 
@@ -550,7 +550,7 @@ repair-the-bridge/task:
 
     **修复全部三处故障**，让它发出的 ping 经过 `br0` 并收到应答。地址都没有配错，所有 MAC 地址都应当由 ARP 解析。
 
-    先执行 `ssh worker-1`。用 `ip netns exec api ping -c 1 10.6.0.3` 测试，并在“网络”视图中追踪数据包。
+    先执行 `ssh worker-1`。用 `ip netns exec api ping -c 1 10.6.0.3` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）追踪数据包。
 repair-the-bridge/checks.cache.title:
   source: v3zs92
   linted: cugas8

@@ -438,25 +438,25 @@ service-by-hand/messages.pods.expected:
   linted: cbtm3a
   text: '`worker-1` 上的所有 Pod 都能连接 10.200.0.10:8080'
 service-by-hand/messages.pods.next:
-  source: r7b27d
-  linted: 7xj1zr
-  text: 从 `client` 发起访问，在“网络”视图中查看 `worker-1` 有没有改写目的地址，改成了哪个地址和端口。
+  source: 91yphc
+  linted: 9uo5ki
+  text: 从 `client` 发起访问，在“网络”视图中（见 ⋯ 菜单）查看 `worker-1` 有没有改写目的地址，改成了哪个地址和端口。
 service-by-hand/messages.pods/server.expected:
   source: sikcu8
   linted: w2varv
   text: '`web` 返回响应，并在日志中记下客户端自己的地址'
 service-by-hand/messages.pods/server.next:
-  source: oh09iq
-  linted: dkgkpc
-  text: 把 `kubectl logs web` 的最后一行与客户端的地址对比，再到“网络”视图中看看哪些地址变了。
+  source: sfpjxx
+  linted: ghzk9m
+  text: 把 `kubectl logs web` 的最后一行与客户端的地址对比，再到“网络”视图中（见 ⋯ 菜单）看看哪些地址变了。
 service-by-hand/messages.node.expected:
   source: ab6cum
   linted: ez1z7m
   text: 从 `worker-1` 发出的请求能得到 `web` 的页面
 service-by-hand/messages.node.next:
-  source: 0doq3h
-  linted: 7v9omg
-  text: 从节点发起访问，在“网络”视图中查看经过的钩子，再与 Pod 的数据包经过的钩子对比。
+  source: 3ld0a5
+  linted: pri06y
+  text: 从节点发起访问，在“网络”视图中（见 ⋯ 菜单）查看经过的钩子，再与 Pod 的数据包经过的钩子对比。
 service-by-hand/messages.only.expected:
   source: kwu8nh
   linted: 3rh5ze
@@ -662,8 +662,8 @@ stale-entry/hints.2:
   linted: hmxabo
   text: 用 `-I` 插入一条 DNAT 规则，指向 `collector-new` 的地址。然后执行 `ssh worker-1 conntrack -D -p udp -s ADDRESS`，地址填 `shop` 的。
 there-and-back/task:
-  source: 9ulbjp
-  linted: 1kbjw5
+  source: tu2jyy
+  linted: 7czmbi
   text: |-
     # 追踪经过 Service 的连接
 
@@ -671,7 +671,7 @@ there-and-back/task:
 
     预测第一个数据包及其回包在六个位置上的地址、地址在哪里改写，以及每个节点的 conntrack 表会记录什么。“离开 worker-1”和“到达 worker-1”指的都是该节点的 `eth0`。
 
-    要验证预测，可以**从 Pod 中**发出请求，在“网络”视图中单步查看，再读一读两个节点的表：
+    要验证预测，可以**从 Pod 中**发出请求，在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）单步查看，再读一读两个节点的表：
 
     [[1]]
 
@@ -813,9 +813,9 @@ there-and-back/messages.there.observed:
   linted: xza9q5
   text: 答对 {right} 项；“{row}”的“{column}”你选的是：{answered}
 there-and-back/messages.there.next:
-  source: eh22aq
-  linted: mpfia4
-  text: 请求中只有一个地址会变。执行任务中的 `curl` 命令，在“网络”视图中找到这一步。
+  source: akyd5i
+  linted: hvytgy
+  text: 请求中只有一个地址会变。执行任务中的 `curl` 命令，在“网络”视图中（见 ⋯ 菜单）找到这一步。
 there-and-back/messages.there/client-chooses.expected:
   source: bgtkz0
   linted: dp2g0p

@@ -1,6 +1,6 @@
 database-down/task:
-  source: ggmj9r
-  linted: 8ovzk6
+  source: ct7bbn
+  linted: t0y9d5
   text: |-
     # 扛过数据库故障
 
@@ -13,7 +13,7 @@ database-down/task:
     - 数据库恢复后，请求在 10 秒内恢复正常；
     - 卡死的容器仍会在 60 秒内被杀死。
 
-    “**检查答案**”会触发这些故障，并显示结果。
+    测试会触发这些故障，并显示结果。
 database-down/steps.restarted:
   source: eleqm0
   linted: kt27hr
@@ -756,8 +756,8 @@ detection-time/simplified.0:
   linted: lqfu8o
   text: 模拟的 kubelet 严格按时探测。在真实节点上，第一次探测可能发生在第一个周期内的任何时刻，所以答案才允许这样的误差。
 four-mechanisms/task:
-  source: dlk40j
-  linted: zvvld5
+  source: gqdvwf
+  linted: zhm3gw
   text: |-
     # 选择合适的探测机制
 
@@ -770,7 +770,7 @@ four-mechanisms/task:
     | `rpc` | 在 50051 端口提供 gRPC 服务，包括健康检查服务 |
     | `batch` | 没有端口，工作期间每 5 秒更新一次 `/tmp/heartbeat` |
 
-    给每个应用配置存活探针：应用出故障后，要在 60 秒内杀死它；应用健康时则绝不能误杀，哪怕 `web` 的响应延迟短暂增加 600 毫秒。“**检查答案**”会触发这些故障。
+    给每个应用配置存活探针：应用出故障后，要在 60 秒内杀死它；应用健康时则绝不能误杀，哪怕 `web` 的响应延迟短暂增加 600 毫秒。测试会触发这些故障。
 
     文件达到指定时长没有更新，shell 命令 `test $(( $(date +%s) - $(stat -c %Y FILE) )) -lt SECONDS` 就会失败。探针不经过 shell，除非你运行 `sh -c`。
 four-mechanisms/predictions.redirect.ask:
@@ -870,9 +870,9 @@ four-mechanisms/messages.web/port-only.observed:
   linted: ugqsu1
   text: tcpSocket 探针一直成功
 four-mechanisms/messages.web/port-only.next:
-  source: 6a2y5r
-  linted: f98p67
-  text: 回放这轮测试：故障发生后，端口仍然开着。哪种机制要求这类服务进程真正给出响应？
+  source: 7phz21
+  linted: 2296ax
+  text: 故障发生后，端口仍然开着。哪种机制要求这类服务进程真正给出响应？
 four-mechanisms/messages.rpc/port-only.expected:
   source: wn0h5b
   linted: 1xjn1o
@@ -882,9 +882,9 @@ four-mechanisms/messages.rpc/port-only.observed:
   linted: ugqsu1
   text: tcpSocket 探针一直成功
 four-mechanisms/messages.rpc/port-only.next:
-  source: 6a2y5r
-  linted: f98p67
-  text: 回放这轮测试：故障发生后，端口仍然开着。哪种机制要求这类服务进程真正给出响应？
+  source: 7phz21
+  linted: 2296ax
+  text: 故障发生后，端口仍然开着。哪种机制要求这类服务进程真正给出响应？
 four-mechanisms/messages.queue/port-only.expected:
   source: 44q83k
   linted: fb2kw4
@@ -894,9 +894,9 @@ four-mechanisms/messages.queue/port-only.observed:
   linted: 7mtewi
   text: 探针一直成功
 four-mechanisms/messages.queue/port-only.next:
-  source: xn958b
-  linted: 9olylq
-  text: 回放这轮测试，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
+  source: z9ht27
+  linted: a4nys1
+  text: 在这轮测试中，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
 four-mechanisms/messages.batch/port-only.expected:
   source: k9o40r
   linted: fou4uj
@@ -954,9 +954,9 @@ four-mechanisms/messages.web/blind.observed:
   linted: 7mtewi
   text: 探针一直成功
 four-mechanisms/messages.web/blind.next:
-  source: xn958b
-  linted: 9olylq
-  text: 回放这轮测试，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
+  source: z9ht27
+  linted: a4nys1
+  text: 在这轮测试中，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
 four-mechanisms/messages.web/false-alarm.expected:
   source: nm87dx
   linted: wjqkke
@@ -1014,9 +1014,9 @@ four-mechanisms/messages.queue/blind.observed:
   linted: 7mtewi
   text: 探针一直成功
 four-mechanisms/messages.queue/blind.next:
-  source: xn958b
-  linted: 9olylq
-  text: 回放这轮测试，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
+  source: z9ht27
+  linted: a4nys1
+  text: 在这轮测试中，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
 four-mechanisms/messages.queue/false-alarm.expected:
   source: qlxtfe
   linted: yq1qtf
@@ -1074,9 +1074,9 @@ four-mechanisms/messages.rpc/blind.observed:
   linted: 7mtewi
   text: 探针一直成功
 four-mechanisms/messages.rpc/blind.next:
-  source: xn958b
-  linted: 9olylq
-  text: 回放这轮测试，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
+  source: z9ht27
+  linted: a4nys1
+  text: 在这轮测试中，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
 four-mechanisms/messages.rpc/false-alarm.expected:
   source: pks8pg
   linted: h8rw6j
@@ -1682,9 +1682,9 @@ slow-starter/messages.port-only.observed:
   linted: ugqsu1
   text: tcpSocket 探针一直成功
 slow-starter/messages.port-only.next:
-  source: 1brj4a
-  linted: jqylom
-  text: 回放这轮测试。卡死的应用仍然接受连接，那么探针要检查什么才能发现问题？
+  source: 90wk38
+  linted: 3el4iq
+  text: 卡死的应用仍然接受连接，那么探针要检查什么才能发现问题？
 slow-starter/messages.no-liveness.expected:
   source: ptjupl
   linted: tcrc6e

@@ -1073,8 +1073,8 @@ intruder/simplified.2:
   linted: 2ysxg5
   text: 这里允许对任何地址开放 53 端口。实际应只对集群的 DNS 开放，因为入侵者通过任何端口都能传出数据。
 open/task:
-  source: jkq4n5
-  linted: zg3auj
+  source: r25p18
+  linted: h7qff9
   text: |-
     # 开张
 
@@ -1088,7 +1088,7 @@ open/task:
     2. 删除一个 Pod 时，页面仍然可用。
     3. Pod 保留 `app: web` 标签，其他名称随你定。
 
-    在书中点击“**提交配置**”，再到“**浏览器**”视图里逛逛你的店。
+    在书中点击“**提交配置**”，再到“**浏览器**”视图里（在页面的 ⋯ 菜单中显示集群工具）逛逛你的店。
 open/checks.open.title:
   source: 9r7v9k
   linted: kmxcy9
@@ -1285,9 +1285,9 @@ orders/messages.orders.expected:
   linted: cdioud
   text: 每个订单都下单成功
 orders/messages.orders.next:
-  source: n3kcqq
-  linted: esxtzw
-  text: 沿着订单的路径排查：从 web 经 Service 到 api，再到数据库。“浏览器”视图中的页面会显示它能走到哪一步。
+  source: 20cuiw
+  linted: rjd2rk
+  text: 沿着订单的路径排查：从 web 经 Service 到 api，再到数据库。“浏览器”视图中（见 ⋯ 菜单）的页面会显示它能走到哪一步。
 orders/messages.orders/elsewhere.expected:
   source: hjvja3
   linted: wxjaex
@@ -1520,9 +1520,9 @@ release/messages.slow-start.expected:
   linted: 29kshr
   text: 没有失败的访问或订单
 release/messages.slow-start.next:
-  source: lkc57x
-  linted: so9no0
-  text: 观看这次测试运行。每个程序是否始终都有就绪的 Pod？检查各 Deployment 的 `strategy`，以及是否有探针重启了容器。
+  source: ki0spj
+  linted: wgjvxu
+  text: 每个程序是否始终都有就绪的 Pod？检查各 Deployment 的 `strategy`，以及是否有探针重启了容器。
 release/messages.slow-start/early.expected:
   source: ol6uio
   linted: hm02t3

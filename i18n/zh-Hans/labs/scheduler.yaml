@@ -1097,8 +1097,8 @@ filter-table/hints.2:
   linted: eao67y
   text: 'node-a 和 node-g 已封锁；node-b 卡在污点，node-c 卡在资源请求，node-d 卡在标签，node-f 卡在端口。两个数字都是 2。容忍度写成 { key: team, operator: Equal, value: web, effect: NoSchedule }。'
 score-table/task:
-  source: rg3moc
-  linted: 4jn4s0
+  source: e71sh5
+  linted: s6jhr6
   text: |-
     # 给四个节点打分
 
@@ -1106,7 +1106,7 @@ score-table/task:
 
     `web` 在固态硬盘上跑得更快。修改文件，让它调度到带有 `disk=ssd` 的节点上，不论那是哪个节点，也不论其他节点是否更空；而该节点封锁时，它仍能使用 `node-a` 或 `node-b`。
 
-    点击“提交配置”，在“**调度器**”视图中查看得分。
+    点击“提交配置”，在“**调度器**”视图中（在页面的 ⋯ 菜单中显示集群工具）查看得分。
 score-table/predictions.fit-a.ask:
   source: utfni8
   linted: rte719
@@ -1356,9 +1356,9 @@ score-table/messages.not-chained.expected:
   linted: hm7i8s
   text: node-a 或 node-b
 score-table/messages.not-chained.next:
-  source: pms5v7
-  linted: epm8m1
-  text: 封锁 node-c，重建 Pod，在“调度器”视图中看看哪些节点通过了过滤。
+  source: ny03d3
+  linted: rkd53p
+  text: 封锁 node-c，重建 Pod，在“调度器”视图中（见 ⋯ 菜单）看看哪些节点通过了过滤。
 score-table/messages.not-chained/required.expected:
   source: qh5al4
   linted: hm7i8s
@@ -1388,17 +1388,17 @@ score-table/messages.prefers-c/no-toleration.expected:
   linted: 1qnr63
   text: node-c
 score-table/messages.prefers-c/no-toleration.next:
-  source: tnl8bk
-  linted: 8rarw4
-  text: 在“调度器”视图中比较总分。哪个插件让 node-c 丢的分比偏好加的分还多？
+  source: c343n0
+  linted: 1n6dio
+  text: 在“调度器”视图中（见 ⋯ 菜单）比较总分。哪个插件让 node-c 丢的分比偏好加的分还多？
 score-table/messages.prefers-c/no-preference.expected:
   source: z2qicb
   linted: n7l8ng
   text: 即使其他节点更空，也选择 node-c
 score-table/messages.prefers-c/no-preference.next:
-  source: slmd5f
-  linted: 17ntka
-  text: 在“调度器”视图中比较得分。哪个插件会因为磁盘给 node-c 加分？
+  source: 7lyuow
+  linted: cdn4vz
+  text: 在“调度器”视图中（见 ⋯ 菜单）比较得分。哪个插件会因为磁盘给 node-c 加分？
 score-table/messages.same-web.expected:
   source: ddjcnr
   linted: dxaj54
@@ -1440,9 +1440,9 @@ score-table/messages.web/no-preference.observed:
   linted: 1ei4zp
   text: 没有设置
 score-table/messages.web/no-preference.next:
-  source: slmd5f
-  linted: 17ntka
-  text: 在“调度器”视图中比较得分。哪个插件会因为磁盘给 node-c 加分？
+  source: 7lyuow
+  linted: cdn4vz
+  text: 在“调度器”视图中（见 ⋯ 菜单）比较得分。哪个插件会因为磁盘给 node-c 加分？
 score-table/messages.web/no-toleration.expected:
   source: ty5n1m
   linted: iivz2p
@@ -1452,9 +1452,9 @@ score-table/messages.web/no-toleration.observed:
   linted: 95gr6m
   text: 没有容忍 spot
 score-table/messages.web/no-toleration.next:
-  source: tnl8bk
-  linted: 8rarw4
-  text: 在“调度器”视图中比较总分。哪个插件让 node-c 丢的分比偏好加的分还多？
+  source: c343n0
+  linted: 1n6dio
+  text: 在“调度器”视图中（见 ⋯ 菜单）比较总分。哪个插件让 node-c 丢的分比偏好加的分还多？
 score-table/messages.prefers-c/label.expected:
   source: 3nsqy4
   linted: 7bkocd

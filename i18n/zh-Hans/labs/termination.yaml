@@ -322,8 +322,8 @@ deaf-pid-one/simplified.0:
   linted: uuqhf4
   text: 模拟的 shell 以 BusyBox ash 为准。有些 shell 会用 `-c` 的最后一条命令取代自己，但这个脚本在应用之后还有一条命令，所以哪种 shell 都做不到。
 kept-connections/task:
-  source: flvals
-  linted: l6acsj
+  source: 7dgi6g
+  linted: achry0
   text: |-
     # 不肯断开的客户端
 
@@ -331,7 +331,7 @@ kept-connections/task:
 
     `quotes.yaml` 中的注释说明了应用停止时的各项设置。修改 Pod 的停止方式，使 `kubectl rollout restart deployment/quotes` 不丢任何请求，并且旧 Pod 在 90 秒内消失，不会收到 SIGKILL。
 
-    点击“**检查答案**”会在有流量的情况下执行一次滚动更新。
+    测试会在有流量的情况下执行一次滚动更新。
 kept-connections/checks.billing.title:
   source: 9hclgz
   linted: auihkl
@@ -369,9 +369,9 @@ kept-connections/messages.billing.expected:
   linted: 8j5jus
   text: 没有请求丢失
 kept-connections/messages.billing.next:
-  source: xhm2qc
-  linted: 9fyoo4
-  text: 回放这轮测试。旧 Pod 收到最后一个请求时，离结束还有多久？这个请求又需要多久？
+  source: e0wilc
+  linted: sgek50
+  text: 旧 Pod 收到最后一个请求时，离结束还有多久？这个请求又需要多久？
 kept-connections/messages.stays-connected.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -393,9 +393,9 @@ kept-connections/messages.visitors.expected:
   linted: 8j5jus
   text: 没有请求丢失
 kept-connections/messages.visitors.next:
-  source: 2y2hln
-  linted: fzf1iq
-  text: 有新连接没找到正在监听的 Pod。回放这轮测试，看看当时 Pod 是在启动还是在停止。
+  source: jbdwxr
+  linted: 95i4vl
+  text: 有新连接没找到正在监听的 Pod。在这轮测试中，看看当时 Pod 是在启动还是在停止。
 kept-connections/messages.clean-exit.expected:
   source: ybhh3d
   linted: 646pzx
@@ -417,9 +417,9 @@ kept-connections/messages.clean-exit/late.observed:
   linted: ho4ean
   text: 还有旧 Pod
 kept-connections/messages.clean-exit/late.next:
-  source: dkkf45
-  linted: zbkout
-  text: 回放这轮测试，看看是新 Pod 未就绪，还是旧 Pod 仍在终止。
+  source: bdiel3
+  linted: n6oc5a
+  text: 在这轮测试中，看看是新 Pod 未就绪，还是旧 Pod 仍在终止。
 kept-connections/messages.same-app.expected:
   source: qrhnzu
   linted: ox2d3y
@@ -453,9 +453,9 @@ kept-connections/story.ContainerExited:
   linted: llucx6
   text: 一个容器退出，退出码为 {exitCode}
 kept-connections/hints.0:
-  source: 5g5wbf
-  linted: 02511b
-  text: 检查一次答案，看看 kube-proxy 摘除旧 Pod 之后，它还会收到多久的请求。延长休眠能解决吗？
+  source: s73qru
+  linted: j8rdc8
+  text: 在测试中看看 kube-proxy 摘除旧 Pod 之后，它还会收到多久的请求。延长休眠能解决吗？
 kept-connections/hints.1:
   source: dxbdy0
   linted: p6rcq4
@@ -1286,8 +1286,8 @@ when-does-it-die/simplified.0:
   linted: ca2iz3
   text: 模拟的 kubelet 在几毫秒内就能得知删除操作。
 zero-lost-requests/task:
-  source: 2du2g9
-  linted: 7tly2t
+  source: abbwvi
+  linted: 0yxrq6
   text: |-
     # 滚动更新时不丢请求
 
@@ -1295,7 +1295,7 @@ zero-lost-requests/task:
 
     预测请求丢在哪个环节。然后修改 `web.yaml`，使 `kubectl rollout restart deployment/web` 不丢任何请求，并且始终有四个端点就绪。
 
-    点击“**提交配置**”启动 Pod。“**检查答案**”会在有负载时执行一次滚动更新。
+    点击“**提交配置**”启动 Pod。测试会在有负载时执行一次滚动更新。
 zero-lost-requests/predictions.first.ask:
   source: r9eydy
   linted: diamxv
@@ -1429,9 +1429,9 @@ zero-lost-requests/messages.grace-only.observed:
   linted: y5gp4b
   text: 丢失了 {lost} 个请求，宽限期为 {graceSeconds} 秒
 zero-lost-requests/messages.grace-only.next:
-  source: 4h1lv4
-  linted: ttq58i
-  text: 回放这轮测试，看看从 SIGTERM 到退出用了多久。这个应用究竟用得上宽限期吗？
+  source: cqaj1o
+  linted: my8z9q
+  text: 在这轮测试中，看看从 SIGTERM 到退出用了多久。这个应用究竟用得上宽限期吗？
 zero-lost-requests/messages.capacity-only.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1441,9 +1441,9 @@ zero-lost-requests/messages.capacity-only.observed:
   linted: kjz2ao
   text: 丢失了 {lost} 个请求，maxUnavailable 为 0
 zero-lost-requests/messages.capacity-only.next:
-  source: i0ultt
-  linted: 9081z5
-  text: 回放这轮测试。就绪的 Pod 是够的，所以要看失败的请求发给了哪些 Pod，又是在什么时候。
+  source: a4y62p
+  linted: bf8dez
+  text: 就绪的 Pod 是够的，所以要看失败的请求发给了哪些 Pod，又是在什么时候。
 zero-lost-requests/messages.no-readiness.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1489,9 +1489,9 @@ zero-lost-requests/messages.no-grace.observed:
   linted: y5gp4b
   text: 丢失了 {lost} 个请求，宽限期为 {graceSeconds} 秒
 zero-lost-requests/messages.no-grace.next:
-  source: g0gl05
-  linted: rt7u7z
-  text: 回放这轮测试，留意 SIGTERM 何时到来。钩子休眠够设定的时长了吗？
+  source: dsgfto
+  linted: 6ey500
+  text: 在这轮测试中，留意 SIGTERM 何时到来。钩子休眠够设定的时长了吗？
 zero-lost-requests/messages.recreate.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1501,9 +1501,9 @@ zero-lost-requests/messages.recreate.observed:
   linted: c2vbqa
   text: 丢失了 {lost} 个请求，策略为 Recreate
 zero-lost-requests/messages.recreate.next:
-  source: h7nv4a
-  linted: 4evcxo
-  text: 回放这轮测试，数一数新旧版本交替时有几个 Pod。这种先后顺序是哪项设置决定的？
+  source: 1n1bc1
+  linted: 7rqp45
+  text: 在这轮测试中，数一数新旧版本交替时有几个 Pod。这种先后顺序是哪项设置决定的？
 zero-lost-requests/messages.in-time.expected:
   source: mi58hj
   linted: x418xc

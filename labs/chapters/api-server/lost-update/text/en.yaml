@@ -40,7 +40,7 @@ messages:
   nothing-lost:
     expected: "{wanted} entries"
     observed: "{count}; for example, {missing} is missing"
-    next: Watch the failing run. Both scripts read the same board. What does the later write contain, and what does it replace?
+    next: Both scripts read the same board. What does the later write contain, and what does it replace?
   nothing-lost/given-up:
     expected: "{wanted} entries"
     observed: "{count}; for example, {missing} is missing"

@@ -68,7 +68,7 @@ messages:
   sleeps-again/cooldown:
     expected: 0 replicas two minutes after the message was processed
     observed: "{replicas}: the cooldown period has not ended"
-    next: Watch this test run, and count from the moment when the queue is empty. Which setting of the ScaledObject is KEDA waiting for?
+    next: In the test run, count from the moment when the queue is empty. Which setting of the ScaledObject is KEDA waiting for?
 story:
   message: a message arrives
   done: the message is processed, if a worker is running

@@ -39,7 +39,7 @@ messages:
   first:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
-    next: Watch this test run. How long was the queue when the fifth worker was requested, and which number in your HPA decides that?
+    next: How long was the queue when the fifth worker was requested, and which number in your HPA decides that?
   first/cpu:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
@@ -47,7 +47,7 @@ messages:
   second:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
-    next: Watch this test run, and count the ready workers when the second burst begins. Were they removed too early, or never started?
+    next: In the test run, count the ready workers when the second burst begins. Were they removed too early, or never started?
   second/cpu:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
@@ -55,15 +55,15 @@ messages:
   second/hasty:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
-    next: Watch this test run, and note when the replica count falls. Compare that with the start of the second burst.
+    next: In the test run, note when the replica count falls. Compare that with the start of the second burst.
   let-go:
     expected: at most 2 workers
     observed: "{workers}"
-    next: Watch this test run, and note when the replica count falls. Which settings under `behavior` delay that?
+    next: In the test run, note when the replica count falls. Which settings under `behavior` delay that?
   let-go/default:
     expected: at most 2 workers
     observed: "{workers}: the stabilization window has not passed"
-    next: Watch this test run, and measure how long the replicas stay after the queue is empty. Compare that with the window.
+    next: In the test run, measure how long the replicas stay after the queue is empty. Compare that with the window.
   let-go/minimum:
     expected: at most 2 workers
     observed: "{workers}: that is minReplicas"
@@ -71,7 +71,7 @@ messages:
   bill:
     expected: at most {most} worker-minutes
     observed: "{minutes}"
-    next: Watch this test run. Were there more replicas than a burst takes, or did they stay too long?
+    next: Were there more replicas than a burst takes, or did they stay too long?
   bill/value:
     expected: at most {most} worker-minutes
     observed: "{minutes}, using the target type Value"

@@ -27,7 +27,7 @@ messages:
     next: Read the events of a `web` Pod. The init containers must install both the plugin and the conflist on the node.
   pods:
     expected: a reply between Pods on different nodes
-    next: Ping one `web` Pod from a Pod on the other node, and see in the Network view where the packet stops. Did you change more than the two mistakes?
+    next: Ping one `web` Pod from a Pod on the other node, and see in the Network view (under ⋯) where the packet stops. Did you change more than the two mistakes?
 hints:
   - Run `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`. Once flanneld stays up, run `kubectl describe pods -l app=web`.
   - The log names a Pod CIDR that `Network` does not contain. The event names a file that is missing on the node, although flanneld says that it wrote it.

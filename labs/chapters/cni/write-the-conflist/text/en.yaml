@@ -65,7 +65,7 @@ messages:
   internet/no-masquerade:
     expected: a reply from 203.0.113.10 to a
     observed: packets leave with the Pod's source address
-    next: Send the ping and follow it in the Network view. Could a host on the internet reply to the source address that it sees?
+    next: Send the ping and follow it in the Network view (under ⋯). Could a host on the internet reply to the source address that it sees?
   shaping:
     expected: one limit of 10 Mbit/s for each Pod
     observed: "`tc qdisc show` on the node lists something else"

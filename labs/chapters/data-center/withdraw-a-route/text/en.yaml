@@ -17,7 +17,7 @@ messages:
   withdrawn/connects:
     expected: "6 successful connections"
     observed: "{found} of them succeeded"
-    next: Connect from `client`, and follow a failed connection in the Network view to the host at which it ends.
+    next: Connect from `client`, and follow a failed connection in the Network view (under ⋯) to the host at which it ends.
   failover:
     expected: only the other healthy director in the route, ten seconds after one loses power
     observed: "the next hops: {found}"
@@ -27,7 +27,7 @@ messages:
     observed: "the next hops: {found}"
     next: Bring the director back, and read the state of its session in `birdc -s router.ctl show protocols`.
 hints:
-  - The Network view shows which director refuses a connection. Compare `ip netns exec NAME ipvsadm -Ln` in the three.
+  - The Network view (under ⋯) shows which director refuses a connection. Compare `ip netns exec NAME ipvsadm -Ln` in the three.
   - A director withdraws its route when its BGP session ends. A silent one keeps its route for the hold time, which is in `router.conf`.
   - Run `birdc -s lb-2.ctl disable uplink`. Then run `sed -i 's/hold time 240/hold time 9/' router.conf` and `birdc -s router.ctl configure`.
 simplified:

@@ -14,7 +14,7 @@ messages:
     next: Run `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT`, and look for an address, protocol or port that gets through without being masqueraded.
   translated:
     expected: every internet server to see 203.0.113.11
-    next: Call the server, and check in the Network view which source the packet has when it leaves `worker-1`. Compare your chain with that of `worker-2`.
+    next: Call the server, and check in the Network view (under ⋯) which source the packet has when it leaves `worker-1`. Compare your chain with that of `worker-2`.
   translated/private:
     expected: private servers outside the office to see 192.168.64.3
     next: Call 172.20.0.9, then find the first rule that matches it in `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT`.

@@ -69,7 +69,7 @@ messages:
   worker-3:
     expected: a response from 198.51.100.7
     observed: no response
-    next: Make a call, and find in the Network view where the packet is dropped. Then compare that chain with another node's.
+    next: Make a call, and find in the Network view (under ⋯) where the packet is dropped. Then compare that chain with another node's.
   worker-5:
     expected: a response from 198.51.100.7
     observed: no response

@@ -14,7 +14,7 @@ messages:
     next: Read your rule in `ssh worker-1 iptables -t nat -S POSTROUTING`, and check which protocols and ports it leaves out.
   reserved/reply:
     expected: "`payments` to get a reply from the bank"
-    next: Follow the reply in the Network view. The gateway asks for its destination with ARP, so which machine would answer?
+    next: Follow the reply in the Network view (under ⋯). The gateway asks for its destination with ARP, so which machine would answer?
   reserved:
     expected: the bank to see 192.168.64.50
     next: Run `ssh worker-1 iptables -t nat -S POSTROUTING`, and find the first rule that translates this connection.

@@ -42,7 +42,7 @@ messages:
   names:
     expected: app resolves web.default.svc.cluster.local
     observed: no name server could be reached
-    next: Run the `nslookup` from the task, and find in the Network view where the query goes and what drops it.
+    next: Run the `nslookup` from the task, and find in the Network view (under ⋯) where the query goes and what drops it.
   others:
     expected: 203.0.113.20 is unreachable
     observed: it responds

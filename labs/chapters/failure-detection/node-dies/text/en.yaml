@@ -69,7 +69,7 @@ messages:
   patient:
     expected: the same Pod when the node is back after 100 s
     observed: it was evicted before the node returned
-    next: Watch the test run. When is the node tainted, and how long after that does it return?
+    next: When is the node tainted, and how long after that does it return?
   sooner/fields:
     expected: a new Pod 200 s after the loss
     observed: the Pods tolerate an unreachable node for {seconds} s, after 50 s of detection
@@ -77,7 +77,7 @@ messages:
   patient/fields:
     expected: a node that is back after 100 s keeps its Pod
     observed: the Pods tolerate it for only {seconds} s
-    next: Watch the test run. When is the node tainted, and how long after that does it return?
+    next: When is the node tainted, and how long after that does it return?
   sooner/spare:
     expected: only the Pod of web
     observed: your file adds another Pod

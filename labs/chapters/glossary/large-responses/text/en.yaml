@@ -11,7 +11,7 @@ messages:
   downloads:
     expected: "`client` to download the report"
     observed: client cannot download it from web
-    next: In the Network view, find the packet that the server's node sends after it drops the large one. Does it arrive?
+    next: In the Network view (under ⋯), find the packet that the server's node sends after it drops the large one. Does it arrive?
   downloads/all:
     expected: the download to work between new Pods, in the other direction
     observed: new-client cannot download it from new-web

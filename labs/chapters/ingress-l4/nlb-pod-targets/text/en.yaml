@@ -16,13 +16,13 @@ messages:
     next: Without its selector, the Service keeps its present endpoint but never finds a new Pod. Restore the selector.
   direct:
     expected: the load balancer to send connections to 10.244.0.2
-    next: Send a request, and see in the Network view where the load balancer sends it. `kubectl describe service game` reports annotations that the controller cannot use.
+    next: Send a request, and see in the Network view (under ⋯) where the load balancer sends it. `kubectl describe service game` reports annotations that the controller cannot use.
   client/source:
     expected: packets from 198.51.100.23 on the Pod's node
     next: Read the source in `kubectl logs game --tail=1`. 192.168.64.254 is the load balancer's own address, which it uses for IP targets unless a target group attribute preserves the client's.
   client:
     expected: three successful requests
-    next: Send a request, and find in the Network view what drops it. Compare its source with `kubectl describe networkpolicy game`.
+    next: Send a request, and find in the Network view (under ⋯) what drops it. Compare its source with `kubectl describe networkpolicy game`.
   client/anyone:
     expected: a player at another address to be allowed too
     next: Your own address gets in, but a player elsewhere does not. Check which addresses the policy's `ipBlock` and any source ranges of the Service cover.
@@ -36,7 +36,7 @@ phrases:
   connection: a connection to {address}
   neighbor: neighbor reaches port 80
 hints:
-  - Change one thing at a time, and read the source address in the Pod's log after each. When connections time out, the Network view shows what drops them.
+  - Change one thing at a time, and read the source address in the Pod's log after each. When connections time out, the Network view (under ⋯) shows what drops them.
   - Two annotations configure the load balancer. After the second, the policy's `ipBlock` no longer matches the source.
   - "Add the annotations `…-nlb-target-type: ip` and `…-target-group-attributes: preserve_client_ip.enabled=true`, with the same prefix as the existing one. In the policy, use `cidr: 0.0.0.0/0` with `except: [10.244.0.0/16]`."
 simplified:

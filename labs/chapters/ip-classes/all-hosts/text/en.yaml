@@ -24,7 +24,7 @@ messages:
     next: Run `sysctl -a | grep icmp_echo` on `vault`, and compare it with the same command on `monitor`.
   unicast:
     expected: replies to ordinary pings
-    next: Ping `vault` and `web` from `monitor`, and follow the packet that fails in the Network view.
+    next: Ping `vault` and `web` from `monitor`, and follow the packet that fails in the Network view (under ⋯).
   unicast/default:
     expected: the monitor's default route through 10.41.0.1
     next: Run `ip route` on `monitor`. Where would a packet for the internet go now?
@@ -33,6 +33,6 @@ phrases:
   no-replies: replies from no host
   replies: replies from {hosts}
 hints:
-  - Send the ping and look at the Network view, or run `ip route get 224.0.0.1` on `monitor`. Which link does the packet take?
+  - Send the ping and look at the Network view (under ⋯), or run `ip route get 224.0.0.1` on `monitor`. Which link does the packet take?
   - The monitor needs a route for multicast through the interface on the cameras' link. Then check one kernel setting on all three other hosts of that link.
   - On `monitor`, run `ip route add 224.0.0.0/4 dev eth0`. Set `net.ipv4.icmp_echo_ignore_broadcasts` to 0 on both cameras and to 1 on `vault`.

@@ -70,11 +70,11 @@ messages:
   alive:
     expected: client reaches http://web in {team}
     observed: no response
-    next: Send that request and follow it in the Network view. Is it dropped as it leaves the client, or as it reaches the server?
+    next: Send that request and follow it in the Network view (under ⋯). Is it dropped as it leaves the client, or as it reaches the server?
   alive/names:
     expected: client reaches http://web in {team}
     observed: the IP address works, but the name does not resolve
-    next: Send that request and select its DNS query in the Network view. Where is it going, and which policy drops it?
+    next: Send that request and select its DNS query in the Network view (under ⋯). Where is it going, and which policy drops it?
 story:
   PacketDropped: a packet from {from} to {to} is dropped because of {policies}
 hints:

@@ -11,13 +11,13 @@ checks:
 messages:
   blocked:
     expected: "`crawler` to stay blocked after a sync and a new endpoint"
-    next: After `sleep 40`, look for your rule in `ssh worker-1 iptables-save`. If it is still there, check in the Network view which destination the packet has when it gets that far.
+    next: After `sleep 40`, look for your rule in `ssh worker-1 iptables-save`. If it is still there, check in the Network view (under ⋯) which destination the packet has when it gets that far.
   open/clients:
     expected: the other Pods to reach `search`
     next: Read your rule in `ssh worker-1 iptables-save`, and check which sources it matches.
   open/services:
     expected: "`crawler` to reach the other Services"
-    next: Call 10.96.0.82 from `crawler`, and check in the Network view whether your rule can tell the two Services apart.
+    next: Call 10.96.0.82 from `crawler`, and check in the Network view (under ⋯) whether your rule can tell the two Services apart.
 phrases:
   reaches: "{flow} reaches an endpoint at {address}"
 hints:

@@ -71,7 +71,7 @@ messages:
   live:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"
-    next: Another component performs this step. Choose “Watch the experiment”, and find the step under Events.
+    next: Another component performs this step. Which one does the work, and which only requests it?
   live/others-ask:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"
@@ -83,7 +83,7 @@ messages:
   around:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"
-    next: Another component performs this step. Choose “Watch the experiment”, and find the step under Events.
+    next: Another component performs this step. Which one does the work, and which only requests it?
   around/kubelet-rules:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"

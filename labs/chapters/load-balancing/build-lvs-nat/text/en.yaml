@@ -20,7 +20,7 @@ messages:
     next: The request still has the client's source address. Run `ip route get 198.51.100.2` in that server to see where its reply goes.
   connects/forward:
     expected: the director to forward the replies
-    next: Follow a connection in the Network view. The reply reaches `director`, and the last step says why it stops there.
+    next: Follow a connection in the Network view (under ⋯). The reply reaches `director`, and the last step says why it stops there.
   connects:
     expected: eight successful connections
     next: Compare the addresses and ports in `ipvsadm -Ln` with the task. The servers listen on port 8080.
@@ -34,7 +34,7 @@ phrases:
   no-packet: no packet reaches the director
   no-route: "{host} has no route to the client"
 hints:
-  - Follow one connection. The request must reach the director, IPVS must choose a server, and the reply must return through the director. The Network view shows where a packet stops.
+  - Follow one connection. The request must reach the director, IPVS must choose a server, and the reply must return through the director. The Network view (under ⋯) shows where a packet stops.
   - The director needs the VIP on `eth0`, a virtual server with the scheduler `wrr`, two real servers, and IP forwarding. Each server needs a default route.
   - In `director`, run `ipvsadm -A -t 198.51.100.80:80 -s wrr` and `ipvsadm -a -t 198.51.100.80:80 -r 10.20.0.11:8080 -m -w 3`, then add `web-2` with `-w 1`. In each server, run `ip route add default via 10.20.0.1`.
 simplified:

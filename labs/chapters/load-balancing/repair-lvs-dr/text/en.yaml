@@ -14,7 +14,7 @@ messages:
     next: Run `ip netns exec client arping -c 1 172.30.5.100` and count the replies. Why do the two servers behave differently?
   arp/request:
     expected: no ARP request from a server with the VIP as its sender
-    next: Empty the ARP caches and connect, with ARP shown in the Network view. Which sender does that server name? Compare the two servers' `arp_` settings.
+    next: Empty the ARP caches and connect, with ARP shown in the Network view (under ⋯). Which sender does that server name? Compare the two servers' `arp_` settings.
   balanced/direct:
     expected: the director to forward every connection by direct routing
     next: Read the Forward column of `ipvsadm -Ln`, and check whose MAC address `ip -n client neigh` has for the VIP.

@@ -10,7 +10,7 @@ checks:
 messages:
   spread/connects:
     expected: 30 successful connections
-    next: Follow a failed connection in the Network view. Then compare `ip addr` in the three machines.
+    next: Follow a failed connection in the Network view (under ⋯). Then compare `ip addr` in the three machines.
   spread/unchanged:
     expected: packets from 198.51.100.2 to 203.0.113.80
     next: ECMP chooses only a next hop. Remove any NAT rule or address that you added to `office` or `router`.

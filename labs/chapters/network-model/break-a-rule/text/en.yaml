@@ -76,7 +76,7 @@ messages:
   cem:
     expected: shop logs the address of cem
     observed: it logged {visitor}
-    next: Call shop from cem, and find in the Network view where the packet stops. Then compare that node's settings with those of worker-4.
+    next: Call shop from cem, and find in the Network view (under ⋯) where the packet stops. Then compare that node's settings with those of worker-4.
   dan:
     expected: shop logs the address of dan
     observed: it logged {visitor}

@@ -11,7 +11,7 @@ checks:
 messages:
   pods:
     expected: "`client` to reach `web`"
-    next: The packet passes the `FORWARD` chain of both nodes. Follow it in the Network view to see which node drops it.
+    next: The packet passes the `FORWARD` chain of both nodes. Follow it in the Network view (under ⋯) to see which node drops it.
   pods/all:
     expected: all traffic between any two Pods to pass
     next: One connection works, but not all of them. Run `iptables -S FORWARD` on both nodes, and check which directions, addresses and protocols your rules leave out.
@@ -20,7 +20,7 @@ messages:
     next: The model forbids NAT between Pods. Remove the rule that you added to the `nat` table.
   closed/out:
     expected: Pods to have no access to outside servers
-    next: Run `kubectl exec client -- curl -m 2 198.51.100.7`, and find in the Network view what lets it through.
+    next: Run `kubectl exec client -- curl -m 2 198.51.100.7`, and find in the Network view (under ⋯) what lets it through.
   closed/in:
     expected: only Pods to be accepted as sources
     next: Call `web` from `worker-1` itself, and check in `iptables -S FORWARD` on `worker-2` which sources your rule matches.

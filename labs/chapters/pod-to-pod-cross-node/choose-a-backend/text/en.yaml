@@ -22,7 +22,7 @@ messages:
     next: Restore it, and edit only `Backend` in `net-conf.json`.
   direct:
     expected: plain routing between the nodes that share a link
-    next: Ping `pod-2` from `pod-1`, and see in the Network view that it takes the tunnel. The chapter's table of backends shows which path each one uses.
+    next: Ping `pod-2` from `pod-1`, and see in the Network view (under ⋯) that it takes the tunnel. The chapter's table of backends shows which path each one uses.
 hints:
   - Compare the nodes' addresses. Which of them share a link? `ssh worker-1 ip route` shows which routes flanneld could add.
   - Only a tunnel can reach `worker-3`. One backend can use a tunnel for some nodes and plain routes for the others.

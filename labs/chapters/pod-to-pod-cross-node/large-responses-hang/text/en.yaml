@@ -37,6 +37,6 @@ phrases:
   other-addresses: "{device} on {node} has other addresses"
   other-rules: the rules of {node} have changed
 hints:
-  - Compare the MTU of a Pod's `eth0` with those of the node's `eth0` and `vxlan0`. After the failed download, the Network view shows where the large packet was dropped.
+  - Compare the MTU of a Pod's `eth0` with those of the node's `eth0` and `vxlan0`. After the failed download, the Network view (under ⋯) shows where the large packet was dropped.
   - The link between these nodes has an MTU below 1500, so the usual 1450 is too large. The Pods get their MTU from `05-overlay.conflist`.
   - On both nodes, run `sed -i s/1500/1350/ /etc/cni/net.d/05-overlay.conflist`. Then run `kubectl rollout restart deployment/client deployment/files`.

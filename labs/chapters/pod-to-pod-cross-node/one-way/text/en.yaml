@@ -35,11 +35,11 @@ messages:
   to-b:
     expected: a reply from b
     observed: no reply
-    next: Ping b and follow the reply in the Network view. Then run `ssh worker-2 ip route get` with the address of a.
+    next: Ping b and follow the reply in the Network view (under ⋯). Then run `ssh worker-2 ip route get` with the address of a.
   to-c:
     expected: a reply from c
     observed: no reply
-    next: Ping c and read in the Network view why the packet is dropped. Then compare that node's kernel settings with those of worker-1.
+    next: Ping c and read in the Network view (under ⋯) why the packet is dropped. Then compare that node's kernel settings with those of worker-1.
   real:
     expected: "{pod} sees the address of a"
     observed: "{seen}"

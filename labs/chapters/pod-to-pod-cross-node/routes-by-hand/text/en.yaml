@@ -15,7 +15,7 @@ messages:
     next: Run `ip route get ADDRESS` on both nodes of a failing pair, each with the address of the other's Pod. The reply needs a route too.
   reach/nat:
     expected: unchanged Pod addresses
-    next: Your NAT rule hides a missing route. Remove it, ping again, and follow the reply in the Network view.
+    next: Your NAT rule hides a missing route. Remove it, ping again, and follow the reply in the Network view (under ⋯).
   direct:
     expected: a route to each whole Pod CIDR through the node that has it
     next: Compare `ip route` with the nodes' `spec.podCIDR`, including the prefix lengths.

@@ -14,13 +14,13 @@ checks:
 messages:
   pods:
     expected: every Pod on `worker-1` to connect to 10.200.0.10:8080
-    next: Call from `client`, and check in the Network view whether `worker-1` changes the destination, and to which address and port.
+    next: Call from `client`, and check in the Network view (under ⋯) whether `worker-1` changes the destination, and to which address and port.
   pods/server:
     expected: "`web` to respond and to log the client's own address"
-    next: Compare the last line of `kubectl logs web` with the client's address, and see in the Network view which addresses change.
+    next: Compare the last line of `kubectl logs web` with the client's address, and see in the Network view (under ⋯) which addresses change.
   node:
     expected: the page of `web` for a request from `worker-1`
-    next: Call from the node, and compare the hooks in the Network view with those that a Pod's packet passes.
+    next: Call from the node, and compare the hooks in the Network view (under ⋯) with those that a Pod's packet passes.
   only:
     expected: only 10.200.0.10:8080 to be redirected
     next: Run `ssh worker-1 iptables -t nat -S`, and check whether each of your rules names an address, a protocol and a port.

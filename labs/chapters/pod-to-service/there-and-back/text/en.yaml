@@ -54,7 +54,7 @@ messages:
   there:
     expected: all {total} right
     observed: "{right} right; {answered} for {row}, {column}"
-    next: Only one address changes in the request. Run the `curl` command from the task and find that step in the Network view.
+    next: Only one address changes in the request. Run the `curl` command from the task and find that step in the Network view (under ⋯).
   there/client-chooses:
     expected: all {total} right
     observed: "{right} right; {answered} for {row}, {column}"

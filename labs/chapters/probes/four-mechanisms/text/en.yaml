@@ -39,15 +39,15 @@ messages:
   web/port-only:
     expected: web is killed within 60 s of its fault
     observed: the tcpSocket probe kept succeeding
-    next: "Watch this test run: the port stays open after the fault. Which mechanism needs a real response from this kind of server?"
+    next: "The port stays open after the fault. Which mechanism needs a real response from this kind of server?"
   rpc/port-only:
     expected: rpc is killed within 60 s of its fault
     observed: the tcpSocket probe kept succeeding
-    next: "Watch this test run: the port stays open after the fault. Which mechanism needs a real response from this kind of server?"
+    next: "The port stays open after the fault. Which mechanism needs a real response from this kind of server?"
   queue/port-only:
     expected: queue is killed within 60 s of its fault
     observed: the probe kept succeeding
-    next: Watch this test run, and see how the application fails. Then compare what your probe tests with its row in the task's table.
+    next: In the test run, see how the application fails. Then compare what your probe tests with its row in the task's table.
   batch/port-only:
     expected: batch is killed within 60 s of its fault
     observed: the probe tests a port
@@ -67,7 +67,7 @@ messages:
   web/blind:
     expected: web is killed within 60 s of its fault
     observed: the probe kept succeeding
-    next: Watch this test run, and see how the application fails. Then compare what your probe tests with its row in the task's table.
+    next: In the test run, see how the application fails. Then compare what your probe tests with its row in the task's table.
   web/false-alarm:
     expected: web keeps running while it is healthy
     observed: its {probe} probe killed it after {afterSeconds} s
@@ -87,7 +87,7 @@ messages:
   queue/blind:
     expected: queue is killed within 60 s of its fault
     observed: the probe kept succeeding
-    next: Watch this test run, and see how the application fails. Then compare what your probe tests with its row in the task's table.
+    next: In the test run, see how the application fails. Then compare what your probe tests with its row in the task's table.
   queue/false-alarm:
     expected: queue keeps running while it is healthy
     observed: its {probe} probe killed it after {afterSeconds} s
@@ -107,7 +107,7 @@ messages:
   rpc/blind:
     expected: rpc is killed within 60 s of its fault
     observed: the probe kept succeeding
-    next: Watch this test run, and see how the application fails. Then compare what your probe tests with its row in the task's table.
+    next: In the test run, see how the application fails. Then compare what your probe tests with its row in the task's table.
   rpc/false-alarm:
     expected: rpc keeps running while it is healthy
     observed: its {probe} probe killed it after {afterSeconds} s

@@ -68,7 +68,7 @@ messages:
   port-only:
     expected: a hung container is replaced within 30 s
     observed: the tcpSocket probe kept succeeding
-    next: Watch this test run. The hung application still accepts connections, so what would a probe have to ask for to notice?
+    next: The hung application still accepts connections, so what would a probe have to ask for to notice?
   no-liveness:
     expected: a hung container is replaced within 30 s
     observed: there is no liveness probe

@@ -11,7 +11,7 @@ messages:
   orders:
     expected: every order is accepted
     observed: "{found}. {cause}"
-    next: Follow an order from web, through a Service, to api and the database. The page in the Browser view shows how far it gets.
+    next: Follow an order from web, through a Service, to api and the database. The page in the Browser view (under ⋯) shows how far it gets.
   orders/elsewhere:
     expected: the orders are in the provider's database
     observed: it has {stored} of the {accepted} orders that the shop accepted

@@ -11,7 +11,7 @@ checks:
 messages:
   slow-start:
     expected: no failed visit or order
-    next: Watch the test run. Does each program have a ready Pod at all times? Check the Deployments' `strategy`, and whether a probe restarts a container.
+    next: Does each program have a ready Pod at all times? Check the Deployments' `strategy`, and whether a probe restarts a container.
   slow-start/early:
     expected: a new Pod gets orders only once it listens
     observed: "{pod} counts as ready while its program is still starting"

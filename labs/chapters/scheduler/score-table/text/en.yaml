@@ -117,7 +117,7 @@ messages:
   not-chained:
     expected: node-a or node-b
     observed: "{nodes}"
-    next: Cordon node-c, recreate the Pod, and see which nodes pass the filters in the Scheduler view.
+    next: Cordon node-c, recreate the Pod, and see which nodes pass the filters in the Scheduler view (under ⋯).
   not-chained/required:
     expected: node-a or node-b
     observed: "{nodes}"
@@ -133,11 +133,11 @@ messages:
   prefers-c/no-toleration:
     expected: node-c
     observed: "{nodes}"
-    next: Compare the totals in the Scheduler view. Which plugin costs node-c more than your preference gives it?
+    next: Compare the totals in the Scheduler view (under ⋯). Which plugin costs node-c more than your preference gives it?
   prefers-c/no-preference:
     expected: node-c, although others are emptier
     observed: "{nodes}"
-    next: Compare the scores in the Scheduler view. Which plugin gives node-c points for its disk?
+    next: Compare the scores in the Scheduler view (under ⋯). Which plugin gives node-c points for its disk?
   same-web:
     expected: "Deployment web: 1 replica, its image, cpu 1, memory 2Gi"
     observed: "{what}"
@@ -153,11 +153,11 @@ messages:
   web/no-preference:
     expected: a preference for disk=ssd
     observed: none
-    next: Compare the scores in the Scheduler view. Which plugin gives node-c points for its disk?
+    next: Compare the scores in the Scheduler view (under ⋯). Which plugin gives node-c points for its disk?
   web/no-toleration:
     expected: a toleration for the taint spot
     observed: spot is not tolerated
-    next: Compare the totals in the Scheduler view. Which plugin costs node-c more than your preference gives it?
+    next: Compare the totals in the Scheduler view (under ⋯). Which plugin costs node-c more than your preference gives it?
   prefers-c/label:
     expected: the Pod follows the label disk=ssd when it moves to node-b
     observed: it went to {nodes}

@@ -17,7 +17,7 @@ checks:
 messages:
   billing:
     expected: 0 lost requests
-    next: Watch this test run. How long before its end does an old Pod get its last request, and how long does that request need?
+    next: How long before its end does an old Pod get its last request, and how long does that request need?
   stays-connected:
     expected: 0 lost requests
     next: The old Pods get requests until they exit, although kube-proxy has removed them. What would make the client open a new connection?
@@ -26,7 +26,7 @@ messages:
     next: The old Pods refuse new connections, but `billing` needs none. What would make it give up those that it has?
   visitors:
     expected: 0 lost requests
-    next: A new connection found no Pod that was listening. Watch this test run to see whether the Pods were starting or stopping.
+    next: A new connection found no Pod that was listening. See in the test run whether the Pods were starting or stopping.
   clean-exit:
     expected: each old container exits by itself
     observed: a container was killed, with exit code 137
@@ -34,7 +34,7 @@ messages:
   clean-exit/late:
     expected: only new Pods after 90 s
     observed: an old Pod remains
-    next: Watch this test run to see whether new Pods are unready or old ones are still terminating.
+    next: See in the test run whether new Pods are unready or old ones are still terminating.
   same-app:
     expected: Deployment quotes with 2 replicas
     next: Restore the Deployment's name and replicas, and change only how its Pods stop.
@@ -47,7 +47,7 @@ story:
   SignalSent: "SIG{signal} is sent to a container (× {count})"
   ContainerExited: a container exits with code {exitCode}
 hints:
-  - Check your answer, and see for how long an old Pod gets requests after kube-proxy has removed it. Would a longer pause end that?
+  - See in the test run for how long an old Pod gets requests after kube-proxy has removed it. Would a longer pause end that?
   - The application must tell the client to reconnect, and then live long enough to finish its last request. The grace period includes the pause.
   - Set `DRAIN_MODE` to `close-connections`, `DRAIN_SECONDS` to 5, and `terminationGracePeriodSeconds` to 15.
 simplified:

@@ -53,11 +53,11 @@ messages:
   grace-only:
     expected: 0 lost requests
     observed: "{lost} lost, with a grace period of {graceSeconds} s"
-    next: Watch this test run, and measure the time from SIGTERM to the exit. Does this application use its grace period at all?
+    next: In the test run, measure the time from SIGTERM to the exit. Does this application use its grace period at all?
   capacity-only:
     expected: 0 lost requests
     observed: "{lost} lost, with maxUnavailable 0"
-    next: Watch this test run. Enough Pods are ready, so look at which Pods the failed requests go to, and when.
+    next: Enough Pods are ready, so look at which Pods the failed requests go to, and when.
   no-readiness:
     expected: 0 lost requests
     observed: "{lost} lost while new Pods started"
@@ -73,11 +73,11 @@ messages:
   no-grace:
     expected: 0 lost requests
     observed: "{lost} lost, with a grace period of {graceSeconds} s"
-    next: Watch this test run, and note when SIGTERM comes. Did the hook get all the time that it asked for?
+    next: In the test run, note when SIGTERM comes. Did the hook get all the time that it asked for?
   recreate:
     expected: 0 lost requests
     observed: "{lost} lost, with the strategy Recreate"
-    next: Watch this test run, and count the Pods between the old version and the new one. Which setting chooses that order?
+    next: In the test run, count the Pods between the old version and the new one. Which setting chooses that order?
   in-time:
     expected: the old Pods are gone within 180 s
     observed: "{left} of them remain"
