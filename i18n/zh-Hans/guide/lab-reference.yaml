@@ -256,19 +256,22 @@ wrong-answers:
 
     对于排序题，不写 `answer`，而是用 `pair` 给出顺序颠倒的一对。消息中可以使用 `{row}`、`{column}`、`{answered}`、`{expected}`、`{right}` 和 `{total}`，排序题则使用 `{first}` 和 `{second}`。正确答案只能写在 `expected` 字段中，页面要到第二次尝试时才显示它。
 texts:
-  source: iz43u9
-  linted: xx2628
+  source: rnzs78
+  linted: gzd27j
   text: |-
     ## 文本
 
     | `text/en.yaml` 中的键 | 内容 |
     | --- | --- |
+    | `steps` | 在页面中[逐步显示](write-a-lab.md#divide-the-task-into-steps)的任务 |
     | `checks` | 每个检查项的标题 `title`，以及可选的 `proves`，即通过该项能证明什么 |
     | `messages` | 每条消息的预期结果 `expected`，以及可选的下一步 `next`。`observed` 默认为 `{found}`，即条件实际发现的情况。 |
     | `predictions` | 每道题的题干 `ask`，以及 `options`，即选项、步骤、行和列的显示文字 |
     | `story`、`phrases` | 描述[故障](#traffic-and-faults)的句子，以及描述条件和[代码](#code)所得事实的句子 |
     | `hints`、`simplified` | 两个列表：由笼统到具体的提示，以及实验省略的内容 |
     | `terms` | 用于本书的实验：`{ term, chinese }`，必须与 `docs/glossary.json` 一致 |
+
+    消息还可以用 `happened` 写一个完整的句子，在页面中说明发生了什么。条件的消息可以引用 `{found}`，题目的消息可以引用 `{answered}` 和 `{expected}`。包含多个部分的题目还有 `{row}`、`{column}`、`{right}` 和 `{total}`，而 `order` 只有 `{first}` 和 `{second}`。
 cases:
   source: q1ju6l
   linted: r1yau2

@@ -6,8 +6,8 @@
 
     一个实验就是一个目录，里面是 YAML、Markdown 和清单文件。本书的实验和你自己的实验格式相同，评分器也相同，区别是只有本书的实验可以包含代码。本指南先为课程编写一个实验，再介绍如何[向本书添加实验](#add-a-lab-to-the-book)。各字段的说明见[实验格式参考](lab-reference.md)。开始之前，需要安装 [`workbook` 命令](install.md)。
 start-from-an-example:
-  source: 1qw6a2
-  linted: xhrnfw
+  source: n1krb3
+  linted: ht2iui
   text: |-
     ## 从示例开始
 
@@ -19,7 +19,7 @@ start-from-an-example:
     | --- | --- |
     | `task.md` | 先用 `#` 写标题，再用 Markdown 写任务 |
     | `lab.yaml` | 集群及其初始化、故障、预测和检查项 |
-    | `text/en.yaml` | 检查项的标题、失败消息、题目和提示 |
+    | `text/en.yaml` | 步骤、检查项的标题、失败消息、题目和提示 |
     | `start/` | 学员主目录中的文件，不能有子目录 |
     | `solution/` | 一份正确答案：修改后的文件或 `commands.sh`，有题目时还包括 `answers.yaml` |
     | `cases.yaml` | 其他正确答案和错误答案，用来测试检查项（可选） |
@@ -69,14 +69,30 @@ ask-for-a-prediction:
 
     [[1]]
 write-the-texts:
-  source: 2f3895
-  linted: w9l8nz
+  source: ro32kd
+  linted: ztu0uv
   text: |-
     ## 编写文本
 
-    每条消息要说明预期结果，并给出一条下一步建议。`observed` 由条件自动填入，但预测错误的消息必须自己写明。条件没有指定 `message` 时，使用所属检查项的 ID。
+    每条消息要说明预期结果，并给出一条下一步建议。`observed` 由条件自动填入，但预测错误的消息必须自己写明。条件没有指定 `message` 时，使用所属检查项的 ID。页面用一句话说明失败：写了 `happened` 就用它，否则根据 `expected` 和 `observed` 生成。
 
     [[1]]
+divide-the-task-into-steps:
+  source: k8hbn8
+  linted: t7tuon
+  text: |-
+    ## 把任务分成步骤
+
+    每次提交配置，或执行了有改动的命令，页面都会评分，并显示第一个还有检查项未通过的步骤。没有 `steps` 时，页面先提问，再依次显示各项目标的标题。
+
+    [[1]]
+
+    - 键可以是检查项、题目，或写成 `QUESTION/ROW` 的题目中的一行。多个名称用逗号分隔，每个名称只能用一次。没有列出的题目排在最前，没有列出的目标排在最后。
+    - 每步写一两句话，给出这一步需要的所有名称和数字，因为 `task.md` 要点击才能看到。最后一段如果只有一条命令，就会带上“**运行**”按钮。
+    - 步骤完成后，会显示其中最后一个检查项的 `proves`，所以它不能泄露后续步骤的答案。
+    - 一旦违反防护检查项，页面会立即提示，并提供“**撤销**”。如果修复途中必须暂时违反它，就把它写进那一步的键里。
+
+    步骤不影响评分，也不影响命令行的报告。项目的阶段没有步骤。
 test-the-checks:
   source: 2oloio
   linted: 8kgrng
@@ -109,8 +125,8 @@ change-a-lab-that-is-assigned:
 
     这条命令还会更新作业中该实验的拷贝，它位于 `week-1/.labs`。
 add-a-lab-to-the-book:
-  source: 003e0n
-  linted: mk47mf
+  source: rj2lbl
+  linted: xg5jkg
   text: |-
     ## 向本书添加实验
 
@@ -139,6 +155,7 @@ add-a-lab-to-the-book:
 
     - 至少有三个检查项，提示恰好三条，依次是该看哪里、原理是什么、接近完整的解法。
     - 每个选项都有显示文字；每个错误用例（包括错误的预测）都有一条消息，长度不超过 60 个单词。
+    - 每个步骤最多两句话、40 个单词；`happened` 和 `next` 合计不超过 40 个单词。
     - 至少有三个正确用例和六个错误用例。动手实验还需要盲测答案，但 `verify` 不检查这一项。
     - 带有可编辑文件的实验，要么有针对对象 `field` 的条件，以便[在真实集群上评分](lab-reference.md#grading-on-a-real-cluster)，要么在 `simulatedOnly` 中说明不能这样做的原因。真实集群不会执行 `setUp`，所以依赖它的实验应填 `whole-cluster`。
 change-a-lab-in-the-book:

@@ -72,6 +72,23 @@ test("the guide's files make a lab, which can be assigned and graded", async () 
   expect(await typed(GRADE)).toMatchObject({ code: 1, out: expect.stringContaining("you answered The Deployment") });
 });
 
+test("steps and failure sentences reach the page, and change neither a lock nor a report", async () => {
+  await typed("new own/greeter --example run-a-pod");
+  const file = "own/greeter/text/en.yaml";
+  const withSteps = read(file);
+  write(file, withSteps.replace(/^steps:[^]*?(?=^checks:)/m, "").replaceAll(/^ +happened:.*\n/gm, ""));
+  await typed("start custom --labs own --assignment week-1");
+  await typed("start custom/greeter ada --labs own");
+  const before = await typed(`${GRADE} --labs own`);
+  expect(before).toMatchObject({ code: 1, out: expect.stringContaining("no Pod named leftover") });
+  const served = (): string => JSON.stringify(servedLabsIn("own", { environment: {}, workingDirectory: home }));
+  expect(served()).not.toContain('"steps":{"running"');
+  write(file, withSteps);
+  expect(await typed(`${GRADE} --labs own`)).toEqual(before);
+  expect(served()).toContain('"steps":{"running"');
+  expect(served()).toContain('"happened":"The Pod `leftover` still exists."');
+});
+
 test("a built-in lab is copied with its cases, and the reference's cluster starts", async () => {
   await typed("new mine/pod --example run-a-pod");
   expect(await typed("verify --labs mine")).toMatchObject({ code: 0, out: expect.stringContaining("keeps-leftover") });

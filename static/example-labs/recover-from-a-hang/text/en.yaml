@@ -1,3 +1,6 @@
+steps:
+  replicas: The Deployment `shop` runs a single Pod, so every failure is an outage. Edit `shop.yaml` to run three replicas.
+  recovers: One Pod hangs, and stops responding on `/livez` at port 8080. Have only its container restarted within 60 seconds, so that fewer than a third of the requests fail.
 checks:
   replicas:
     title: Three replicas are running
@@ -15,6 +18,7 @@ messages:
     next: A hung process does not exit, so the kubelet needs a probe in order to notice it.
   recovers/requests:
     expected: fewer than a third of the requests fail
+    happened: At least a third of the requests failed.
   same-image:
     expected: the image workbook.example/web-app:1.0
 story:
