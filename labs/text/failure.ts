@@ -27,12 +27,17 @@ function contrast({ expected, observed }: Message, { checks, phrases }: LabWords
 }
 
 const SUBORDINATE = /(?:[,;:(]| (?:that|which|whose|who|where|when|while|after|before|until|because|if|as) )[^]*/;
-const FINITE_VERB =
-  /^(?:it|they|you|there) |(?<!\bto) (?:is|are|was|were|has|have|had|does|did|can|cannot|could|may|exists|printed|responds|reaches|succeeds|fails|gets|got|keeps|stays|uses|contains)(?: |$)/;
+const VERBS = `is are was were has have had does did can cannot could may exists responds reaches succeeds fails gets got
+  keeps kept stays uses contains runs returns receives selects connects includes survives counts ends went fell`;
+const FINITE_VERB = new RegExp(`(?<!\\b(?:to|an?|the|no)) (?:${VERBS.split(/\s+/).join("|")})(?: |$)`);
+const PAST_TENSE = /\w (?!named|labeled)[a-z]{3,}ed (?:an?|the|to|one|no|nothing|port|code|\d+)\b/;
+const CLAUSE_OPENING = /^(?:(?:it|they|you|there) |(?:with|after|on|in|for|from) [^,]+, )/;
 
 /** Recognizes the commonest English clauses. One that it misses, in any language, still fits the other wording. */
 function isClause(text: string): boolean {
-  return FINITE_VERB.test(text.replaceAll(/`[^`]*`/g, "code").replace(SUBORDINATE, ""));
+  const prose = text.replaceAll(/`[^`]*`/g, "code");
+  const main = prose.replace(SUBORDINATE, "");
+  return CLAUSE_OPENING.test(prose) || FINITE_VERB.test(main) || PAST_TENSE.test(main);
 }
 
 /** Any other first word may be a name, such as `web`, whose case matters. */

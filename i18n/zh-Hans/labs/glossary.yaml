@@ -70,8 +70,8 @@ broken-path/messages.service.expected:
   linted: h0z35v
   text: '`worker-1` 上的 web Pod 能访问 ClusterIP'
 broken-path/messages.service.next:
-  source: lrtl9g
-  linted: czkmwo
+  source: lvjr6f
+  linted: g148ap
   text: 先访问服务端的 Pod IP，再访问 ClusterIP。如果只有后者失败，就在“网络”视图中（见 ⋯ 菜单）查看 DNAT 之后的目的地址，与成功的那次对比。
 broken-path/messages.service/same-node.expected:
   source: 3mvrh7

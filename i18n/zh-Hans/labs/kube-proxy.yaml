@@ -513,8 +513,8 @@ rule-that-lasts/messages.blocked.expected:
   linted: l8f67n
   text: 经过同步、换了端点之后，`crawler` 仍被拦截
 rule-that-lasts/messages.blocked.next:
-  source: xs7oyz
-  linted: xlsge9
+  source: cqk2wf
+  linted: crusl6
   text: 执行 `sleep 40` 之后，在 `ssh worker-1 iptables-save` 的输出中找你的规则。如果规则还在，就到“网络”视图中（见 ⋯ 菜单）看看，数据包走到这条规则时目的地址是什么。
 rule-that-lasts/messages.open/clients.expected:
   source: l30q3s

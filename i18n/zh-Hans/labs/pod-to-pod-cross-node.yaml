@@ -33,8 +33,8 @@ build-a-tunnel/messages.reach.expected:
   linted: xhfb84
   text: 新建的 Pod 之间能收到应答
 build-a-tunnel/messages.reach.next:
-  source: 6i1h6n
-  linted: sucm7e
+  source: oy5pp2
+  linted: e8rizm
   text: 在每个节点上确认接口已启用，并且路由、邻居表项和转发表项描述的都是对方节点，能覆盖它的整个 Pod CIDR。“网络”视图（见 ⋯ 菜单）会显示数据包停在了哪里。
 build-a-tunnel/messages.reach/nat.expected:
   source: mupo88

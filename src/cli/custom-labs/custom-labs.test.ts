@@ -79,12 +79,13 @@ test("steps and failure sentences reach the page, and change neither a lock nor 
   write(file, withSteps.replace(/^steps:[^]*?(?=^checks:)/m, "").replaceAll(/^ +happened:.*\n/gm, ""));
   await typed("start custom --labs own --assignment week-1");
   await typed("start custom/greeter ada --labs own");
-  const before = await typed(`${GRADE} --labs own`);
-  expect(before).toMatchObject({ code: 1, out: expect.stringContaining("no Pod named leftover") });
+  const report = async (): Promise<string> => (await typed(`${GRADE} --labs own`)).out.replace(/ · [\d.,]+ m?s\n/, "");
+  const before = await report();
+  expect(before).toContain("no Pod named leftover");
   const served = (): string => JSON.stringify(servedLabsIn("own", { environment: {}, workingDirectory: home }));
   expect(served()).not.toContain('"steps":{"running"');
   write(file, withSteps);
-  expect(await typed(`${GRADE} --labs own`)).toEqual(before);
+  expect(await report()).toBe(before);
   expect(served()).toContain('"steps":{"running"');
   expect(served()).toContain('"happened":"The Pod `leftover` still exists."');
 });

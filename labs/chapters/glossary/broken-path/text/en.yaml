@@ -28,7 +28,7 @@ messages:
     next: A later Pod can get any address of that Pod CIDR. Run `ssh worker-2 ip route get 10.244.0.200`, and check the next hop.
   service:
     expected: a web Pod on `worker-1` to reach the cluster IP
-    next: Call the server's Pod IP and then the cluster IP. If only the second fails, compare the destination after DNAT in the Network view (under ⋯) with the one that worked.
+    next: Call the server's Pod IP, then the cluster IP. If only the second fails, compare its DNAT destination in the Network view (under ⋯) with the one that worked.
   service/same-node:
     expected: a web Pod on `worker-2` to reach the cluster IP
     next: Call from `web-2`, then read the entry in `ssh worker-2 conntrack -L`. Client and server share a bridge, so does conntrack see the reply?

@@ -11,7 +11,7 @@ checks:
 messages:
   blocked:
     expected: "`crawler` to stay blocked after a sync and a new endpoint"
-    next: After `sleep 40`, look for your rule in `ssh worker-1 iptables-save`. If it is still there, check in the Network view (under ⋯) which destination the packet has when it gets that far.
+    next: After `sleep 40`, look for your rule in `ssh worker-1 iptables-save`. If it is still there, check in the Network view (under ⋯) which destination the packet has by then.
   open/clients:
     expected: the other Pods to reach `search`
     next: Read your rule in `ssh worker-1 iptables-save`, and check which sources it matches.

@@ -12,7 +12,7 @@ checks:
 messages:
   reach:
     expected: a reply between new Pods
-    next: On each node, check that the interface is up, and that the route, the neighbor entry and the forwarding entry describe the other node and cover its whole Pod CIDR. The Network view (under ⋯) shows where the packet stops.
+    next: On each node, check that the interface is up, and that the route, neighbor entry and forwarding entry describe the other node and cover its whole Pod CIDR. The Network view (under ⋯) shows where the packet stops.
   reach/nat:
     expected: unchanged Pod addresses
     next: Remove the rule. The tunnel carries the Pods' addresses as they are.
