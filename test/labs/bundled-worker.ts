@@ -40,6 +40,7 @@ export function startWorker({ loader, scripts }: WorkerBundle, language = "en"):
     importScripts,
     performance: { now: () => now },
     setInterval: (callback: typeof tick) => (tick = callback),
+    setTimeout: (callback: (argument: unknown) => void, _: number, argument: unknown) => callback(argument),
     addEventListener: (_: string, listener: typeof receive) => (receive = listener),
     postMessage: (message: FromWorker) => posted.push(structuredClone(message)),
   });

@@ -6,6 +6,7 @@
 // In a stage, most answers play only some of the bad days: see `daysToTest`. Of its right cases only the first is graded,
 // and only its starter is replayed. `npm run verdicts` and `workbook verify` grade them all.
 // They run in the background at the lowest priority, so they must not depend on real time.
+import { globSync, readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { digest, exec, trace } from "@workbook/engine";
 import type { Report, Trial } from "@workbook/labs";
@@ -118,11 +119,23 @@ export function testLab(id: string) {
       if (simulatedOnlyReason(lab) === undefined)
         test("a real cluster accepts the right answers, and refuses the wrong ones", () =>
           expectRulesOnApi(grader, cases));
+      if (isInChapter(id))
+        test("acting alone leads from a wrong answer to the reference's score", async () =>
+          (await import("./walk-lab.ts")).expectWalk(id, cases));
       if (lab.takesCommands === true)
         test("the reference passes at any speed of typing", async () =>
           (await import("./typing.ts")).expectAnySpeed(grader));
     }
   });
+}
+
+let book: string | undefined;
+
+function isInChapter(id: string) {
+  book ??= globSync("docs/book/*.mdx")
+    .map((path) => readFileSync(path, "utf8"))
+    .join("");
+  return book.includes(`<Lab id="${id}"`);
 }
 
 function failedTrials(trials: readonly (() => Trial)[]) {

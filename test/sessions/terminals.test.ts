@@ -142,14 +142,6 @@ test("a file that is saved while a command runs outlasts the command", () => {
   expect(session.state().frame?.files["mine.yaml"]).toBe("kept");
 });
 
-test("checks of a state tick as the learner works", async () => {
-  const { session } = start("first-steps/run-a-pod");
-  expect(await session.met()).toEqual([]);
-  session.command("kubectl run greeter --image=httpd:2.4");
-  session.pass(10_000);
-  expect(await session.met()).toEqual(["running"]);
-});
-
 test.each([
   [{ kind: "crash-host", host: "worker-1" }, { node: "worker-1" }, "kubelet on worker-1 was killed"],
   [{ kind: "partition", id: "cut", between: ["control-plane", "worker-1"] }, { peer: "control-plane" }, "no heartbeat"],

@@ -1,12 +1,4 @@
-import {
-  fill,
-  type Finding,
-  type Report,
-  saysTheSame,
-  type Sentence,
-  sentenceIn,
-  type StoryEvent,
-} from "@workbook/labs";
+import { fill, type Finding, type Report, type Sentence, sentenceIn, type StoryEvent } from "@workbook/labs";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { listedChecksOf } from "./listed-checks.ts";
@@ -68,13 +60,4 @@ export function advisesStartingOver(card: BenchCard, finding: Finding): boolean 
 export function gapsIn(card: BenchCard, report: Report | undefined): NonNullable<Report["notSimulated"]> {
   const hasFailed = refusalIn(report) !== undefined || findingsOf(card, report).some(({ passed }) => !passed);
   return hasFailed ? (report?.notSimulated ?? []) : [];
-}
-
-/** What is wrong with the learner's work, each cause once. A check that another one blocks has no cause of its own. */
-export function causesIn(card: BenchCard, report: Report | undefined): readonly Sentence[] {
-  const refusal = refusalIn(report);
-  return (refusal === undefined ? findingsOf(card, report) : [refusal])
-    .filter(({ passed, blockedBy }) => !passed && blockedBy === undefined)
-    .map((finding) => messageOf(card, finding))
-    .filter((cause, index, all) => all.findIndex((other) => saysTheSame(cause, other)) === index);
 }

@@ -6,7 +6,6 @@ import type { LabDrawing, Sighting } from "../../../runtime/protocol/lab-picture
 import type { DemonstrationTarget, Session } from "../../../runtime/protocol/session.ts";
 import type { Result } from "../loop/state.ts";
 import { failedRequestsIn, showsTrouble } from "./cluster-facts.ts";
-import { onOneScale } from "./one-scale.ts";
 
 export type Clip =
   /** The lab's own picture, or one of its `replayPictures`. */
@@ -36,8 +35,7 @@ export async function drawRun(
   const findings = failure === undefined ? [] : [failure];
   const drawn = await session.drawCheck(submission, { ...report, findings, passed: failure === undefined }, seen);
   if (drawn?.kind !== "passed") return drawn && { clip: { kind: "picture", drawing: drawn.drawing } };
-  const [before = drawn.before, after = drawn.after] = onOneScale([drawn.before, drawn.after]);
-  return { clip: { kind: "picture", drawing: after }, before };
+  return { clip: { kind: "picture", drawing: drawn.after }, before: drawn.before };
 }
 
 /** Whether a lab has faults that only the Cluster view can show. One about graphs or addresses has no subject there. */

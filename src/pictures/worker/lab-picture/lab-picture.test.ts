@@ -129,7 +129,7 @@ test("each connection has the outcome that nc has in the same cluster", () => {
 test("the live picture follows the time control, works from inside a container, and leaves no trace", async () => {
   const session = startLocal("isolation/repair-a-policy");
   const outcomes = async () => {
-    const result = await session.picture();
+    const result = await session.picture([]);
     return dataOf(JSON.parse(result.kind === "data" ? result.json : "null")).trials.map(({ outcome }) => outcome);
   };
   const first = await outcomes();

@@ -40,7 +40,7 @@ export const NOT_IN_MAIN: readonly string[] = [
   "src/cli/grade/{handed-in,real-cluster}.test.ts",
   "src/runtime/{protocol/free-cluster,simulation/customers,storage/progress}.test.ts",
   "src/tools/{install/chromium,package/prepare,worker/bundle}.test.ts",
-  "src/features/lab/{result/failure-graphs,loop/loop}.test.ts",
+  "src/features/lab/result/{failure-graphs,clips}.test.ts",
   "src/pictures/worker/views/demonstration.test.ts",
   "test/**/*.test.{ts,tsx}",
 ];
@@ -50,7 +50,7 @@ export const IN_MAIN: readonly string[] = [
   "test/book/{book,claims,competencies,glossary,not-simulated,run-chapter}.test.ts",
   "test/cli/addresses.test.ts",
   "test/labs/{constants,git-answers,lab-reference,lab-timelines}.test.ts",
-  "test/sessions/{attempts,reload,restore,storage,terminals,typing}.test.ts",
+  "test/sessions/{attempts,lab-loop,reload,restore,storage,terminals,typing}.test.ts",
   "test/{site,structure}/*.test.ts",
   "test/translations/{catalogs,translations}.test.ts",
 ];

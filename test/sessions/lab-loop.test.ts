@@ -1,0 +1,96 @@
+import { labOf, starterOf } from "@workbook/labs";
+import { expect, onTestFinished, test } from "vitest";
+import { type LiveLab, openLiveLab, type Stored } from "../labs/live-lab.ts";
+
+async function open(id: string, stored?: Stored) {
+  const live = openLiveLab(labOf(id)!, stored);
+  onTestFinished(live.close);
+  await live.finish();
+  return live;
+}
+
+async function run(live: LiveLab, line: string) {
+  live.transcript.text = "";
+  live.type(line);
+  await live.finish();
+  return live.transcript.text;
+}
+
+test("commands complete the steps in any order, and the cluster shows what the step says", async () => {
+  const live = await open("first-steps/run-a-pod");
+  await run(live, "kubectl get pods");
+  expect([live.reaction().tone, live.stored.grades]).toEqual(["plain", []]);
+  await run(live, "kubectl delete pod leftover");
+  expect(live.position().steps.map(({ isDone }) => isDone)).toEqual([false, true]);
+  await run(live, "kubectl run greeter --image=httpd:2.4");
+  expect(live.stored.grades.at(-1)?.report.passed).toBe(true);
+  expect(await run(live, "kubectl get pod greeter")).toContain("Running");
+});
+
+test("Undo takes back the command that broke a rule, also across a reload", async () => {
+  const live = await open("first-steps/run-a-pod");
+  await run(live, "kubectl delete pod shop");
+  await run(live, "kubectl get pods");
+  expect([live.position().isRuleBroken, live.loop.state().lastChange]).toEqual([true, "kubectl delete pod shop"]);
+  live.loop.undo();
+  await live.finish();
+  expect([live.position().isRuleBroken, live.work().commands]).toEqual([false, []]);
+  live.close();
+  expect(await run(await open("first-steps/run-a-pod", live.stored), "kubectl get pods")).toContain("shop");
+});
+
+test("a change that does not look like one is told and can be undone", async () => {
+  const live = await open("first-steps/run-a-pod");
+  await run(live, "verb=delete; kubectl $verb pod shop");
+  expect([live.reaction().tone, live.loop.state().lastChange]).toEqual(["bad", "verb=delete; kubectl $verb pod shop"]);
+});
+
+test("a command that is still watching does not keep the lab from being solved", async () => {
+  const live = await open("first-steps/run-a-pod");
+  for (const line of labOf("first-steps/run-a-pod")!.solution.commands) live.type(line);
+  await live.deliver();
+  live.session.command("kubectl get pods -w");
+  live.grades.at(-1)!();
+  await new Promise(setImmediate);
+  expect(live.stored.grades.at(-1)?.report.passed).toBe(true);
+});
+
+test("files are tried when a command applies them, and an edit or another change says that they are not", async () => {
+  const lab = labOf("in-and-out/closed-door")!;
+  const live = await open(lab.id);
+  await run(live, "kubectl delete networkpolicy only-us");
+  expect(live.reaction().text).toContain("Only the files count");
+  live.sync.write("doors.yaml", lab.solution.files["doors.yaml"]!);
+  await run(live, "kubectl get pods");
+  expect(live.loop.state()).toMatchObject({ isOutdated: true, result: { isSolved: false } });
+  await run(live, "k apply -f ./doors.yaml");
+  expect(live.loop.state()).toMatchObject({ isOutdated: false, hasOwnChanges: false, result: { isSolved: true } });
+});
+
+test("the first run gives a reaction, and only the last one solves the lab", async () => {
+  const lab = labOf("probes/slow-starter")!;
+  const live = await open(lab.id);
+  const shown: unknown[] = [];
+  live.sync.replace({ ...live.sync.files(), ...lab.solution.files });
+  live.loop.apply();
+  live.loop.subscribe(() => {
+    const { result, isOutdated } = live.loop.state();
+    if (!isOutdated) shown.push([result?.report.schedules.run, result?.isSolved, live.stored.grades.length]);
+  });
+  await live.finish();
+  expect(shown[0]).toEqual([1, false, 0]);
+  expect(live.stored.grades.map(({ report }) => report.schedules.passed)).toEqual([lab.play.schedules]);
+});
+
+test("an earlier attempt that the cluster cannot update is taken back, so that no success follows an error", async () => {
+  const lab = labOf("in-and-out/closed-door")!;
+  const live = await open(lab.id);
+  const withPod = (command: string) =>
+    `${starterOf(lab).files["doors.yaml"]}\n---\n{ apiVersion: v1, kind: Pod, metadata: { name: extra }, spec: { containers: [{ name: a, image: nginx:1.27, command: [${command}] }] } }\n`;
+  for (const command of ["sh", "nginx"]) {
+    live.sync.write("doors.yaml", withPod(command));
+    live.loop.apply();
+    await live.finish();
+  }
+  expect(live.transcript.text).toMatch(/is invalid[^]*earlier changes[^]*pod\/extra created\n$/);
+});
