@@ -126,6 +126,8 @@ export {
   quantityIn,
   saysTheSame,
   type Sentence,
+  factsOf,
+  filledMessage,
   sentenceIn,
 } from "./text/sentence.ts";
 export { drawParameters, simplestOf } from "./grading/draw.ts";
@@ -164,6 +166,7 @@ export {
   type PredictionWords,
   type Term,
   type Words,
+  formatFact,
 } from "./text/words.ts";
 export { isComplete } from "./grading/complete-line.ts";
 export { compileLab, type CustomLab } from "./format/compile.ts";

@@ -32,7 +32,6 @@ export async function makeCards(
       example: exampleFor(lab.id, pageOf(lab.id)),
       definitions: recordOf(defined),
       termNames: recordOf(named),
-      questionOf: questionsByCheck(lab),
     };
   };
   return [
@@ -64,15 +63,23 @@ function recordOf(entries: readonly (readonly [string, string | undefined])[]): 
   return Object.fromEntries(entries.flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])));
 }
 
-export function questionsByCheck(lab: Lab): Readonly<Record<string, string>> {
-  return recordOf(lab.checks.filter(isPrediction).map((check) => [check.id, questionOf(lab, check)]));
+function questionsByCheck(lab: Lab): Readonly<Record<string, string>> {
+  return recordOf(
+    lab.checks.filter(isPrediction).map((check) => {
+      const read = listAnswersRead(lab, check);
+      return [check.id, read.length === 1 ? read[0] : undefined];
+    }),
+  );
 }
 
-/**
- * Finds the question that a check grades, by running it with getters that record which answers it reads. Returns
- * undefined if it reads several, or throws because it needs a cluster.
- */
-function questionOf(lab: Lab, check: Check): string | undefined {
+function answersByGoal(lab: Lab): Readonly<Record<string, readonly string[]>> {
+  const goals = lab.predictions.length === 0 ? [] : lab.checks.filter((check) => !isPrediction(check));
+  const entries = goals.map((check) => [check.id, listAnswersRead(lab, check)] as const);
+  return Object.fromEntries(entries.filter(([, read]) => read.length > 0));
+}
+
+/** Runs a check with getters that record which answers it reads. */
+function listAnswersRead(lab: Lab, check: Check): readonly string[] {
   const read = new Set<string>();
   const answers = {};
   for (const { id } of lab.predictions) Object.defineProperty(answers, id, { get: () => void read.add(id) });
@@ -80,9 +87,9 @@ function questionOf(lab: Lab, check: Check): string | undefined {
   try {
     check.judge(evidence as unknown as Parameters<Check["judge"]>[0]);
   } catch {
-    return undefined;
+    // It needs a cluster from here on.
   }
-  return read.size === 1 ? [...read][0] : undefined;
+  return [...read];
 }
 
 /** The page stores every number as text. */
@@ -154,6 +161,8 @@ export function benchCard(lab: Lab, words: Words, points: number, others: readon
       .filter(({ isInvariant, isScope }) => isInvariant === true || isScope === true)
       .map((check) => check.id),
     scopeChecks: checks.filter(({ isScope }) => isScope === true).map((check) => check.id),
+    questionOf: questionsByCheck(lab),
+    answersOf: answersByGoal(lab),
     reference: { ...lab.solution, answers: answersOf(lab.solution.answers) },
     ...stageCardOf(lab, others, words),
     schedules: play.schedules,

@@ -11,7 +11,7 @@ import { parseArgs } from "node:util";
 import { translationOf } from "../../src/lab-files/translation.ts";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
 import { main, PlainError } from "../../src/tools/run.mjs";
-import { answersOf, benchCard, questionsByCheck } from "../../src/cards/lab-cards.ts";
+import { answersOf, benchCard } from "../../src/cards/lab-cards.ts";
 import { languages } from "../../src/translations/languages.ts";
 import { DIRECTORY, writePage } from "./photograph-bundle.ts";
 import { faultsOn, loadChecks, shortenedTextsOn } from "./photograph-faults.ts";
@@ -130,7 +130,7 @@ async function openWorkspace(browser: Browser, language: string): Promise<Worksp
 async function hidesFailure(workspaces: readonly Workspace[], { lab, file, photographs }: Simulated): Promise<boolean> {
   const faults: string[] = [];
   for (const { page, words } of workspaces) {
-    const card = { ...benchCard(lab, words, 0, labs), questionOf: questionsByCheck(lab) };
+    const card = benchCard(lab, words, 0, labs);
     for (const { title, submission, report } of photographs) {
       if (submission === undefined) continue;
       const given = JSON.stringify([card, { ...submission, answers: answersOf(submission.answers) }, report]);

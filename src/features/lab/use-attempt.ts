@@ -42,7 +42,7 @@ export interface Attempt {
   readonly lastFailure: LastFailure | undefined;
   readonly edit: (path: string, text: string) => void;
   /** Returns all answers. */
-  readonly answer: (question: string, answer: Answer) => Answers;
+  readonly answer: (changed: Answers) => Answers;
   readonly openHint: () => void;
   /** What the learner would hand in now. */
   readonly work: () => Promise<Submission>;
@@ -79,8 +79,8 @@ export function useAttempt(options: AttemptOptions): Attempt {
     lastFailure,
     wasSolved: !isGuest && saved?.passed === true,
     edit: sync.write,
-    answer: (question, answer) => {
-      const next = { ...answers, [question]: answer };
+    answer: (changed) => {
+      const next = { ...answers, ...changed };
       setLocalAnswers(next);
       save({ answers: next });
       return next;

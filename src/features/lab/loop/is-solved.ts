@@ -6,10 +6,14 @@ export function listGoals({ checks, questionOf, guards }: BenchCard): readonly s
   return checks.filter((id) => questionOf?.[id] === undefined && guards?.includes(id) !== true);
 }
 
+/** Whether files or commands are part of the answer. */
+export function hasWork({ takesCommands, files }: BenchCard): boolean {
+  return takesCommands || files.some((file) => file.isEditable);
+}
+
 /** Whether a lab is about files or commands, so that its questions can be skipped. */
 export function isRepair(card: BenchCard): boolean {
-  const hasWork = card.takesCommands || card.files.some((file) => file.isEditable);
-  return hasWork && card.kind !== "calculation" && listGoals(card).length > 0;
+  return hasWork(card) && card.kind !== "calculation" && listGoals(card).length > 0;
 }
 
 /** Whether a report solves the lab on the page. A repair that works is not held back by a question, which only costs its points. */

@@ -27,8 +27,11 @@ export interface RunningLab extends Pick<Options, "card" | "session" | "attempt"
   readonly checked: CheckedWork;
   /** Shows this step until the learner next changes something. */
   readonly choose: (step: string) => void;
-  /** Stores and grades an answer. Its step stays in view. */
-  readonly answer: (question: string, answer: Answer) => void;
+  /** By step, what the learner has entered, whether or not it was sent. */
+  readonly drafts: Attempt["answers"];
+  readonly draft: (step: string, value: Answer) => void;
+  /** Stores and grades these answers. The step stays in view. */
+  readonly answer: (answers: Attempt["answers"]) => void;
   /** Leaves the current step for the first open one. */
   readonly goOn: () => void;
 }
@@ -48,6 +51,7 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
   const state = useSyncExternalStore(loop.subscribe, loop.state);
   const { result, grading } = state;
   const [choices, setChoices] = useState<Choices>({ chosen: undefined, skipped: [] });
+  const [drafts, setDrafts] = useState<Attempt["answers"]>({});
   const [followed, setFollowed] = useState(result?.action);
   if (followed !== result?.action) {
     setFollowed(result?.action);
@@ -70,9 +74,11 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
       isSolved: grading === undefined && (result?.isSolved ?? attempt.wasSolved),
     },
     choose: (chosen) => setChoices({ ...choices, chosen }),
-    answer: (question, answer) => {
+    drafts,
+    draft: (step, value) => setDrafts({ ...drafts, [step]: value }),
+    answer: (changed) => {
       setChoices({ ...choices, chosen: current });
-      loop.answer(attempt.answer(question, answer));
+      loop.answer(attempt.answer(changed));
     },
     goOn: () => setChoices({ chosen: undefined, skipped: choices.skipped.concat(current ?? []) }),
   };

@@ -1,6 +1,7 @@
-import { type Answer, givenIn, isMatrix, type Prediction, type Unit } from "@workbook/labs";
-import { listIn, partIn, recordIn, textIn } from "../../../ui/answers/answer.ts";
+import { type Answer, isMatrix, type Prediction, type Unit } from "@workbook/labs";
+import { listIn, partIn, textIn } from "../../../ui/answers/answer.ts";
 import { separator } from "../../../text/join.ts";
+import { openColumnsOf, type Table } from "./parts.ts";
 
 /** One line of an answer in words: the whole of a simple answer, a position in an order, or a cell of a table. */
 export interface Entry {
@@ -41,10 +42,8 @@ export function entriesOf(question: Prediction, answer: Answer | undefined, labe
   }
 }
 
-type Table = Extract<Prediction, { readonly kind: "table" }>;
-
 function rowEntries(table: Table, row: string, answer: Answer | undefined, labelOf: LabelOf): readonly Entry[] {
-  const openColumns = table.columns.filter(({ id }) => givenIn(table, row, id) === undefined);
+  const openColumns = openColumnsOf(table, row);
   if (isMatrix(table)) {
     const ids = openColumns.map(({ id }) => id);
     return [{ id: row, row, label: labelOf(row), text: marksText(ids, answer, labelOf) }];
@@ -75,9 +74,4 @@ function cellText(
   if (text === "" || cell.kind === "text") return text;
   if (cell.unit === undefined) return labelOf(text);
   return /^[\d.]+$/.test(text) ? text + (SUFFIXES[cell.unit] ?? "") : text;
-}
-
-/** The answer to a table with one row replaced. */
-export function withRow(answer: Answer | undefined, row: string, value: Answer): Answer {
-  return { ...recordIn(answer), [row]: value };
 }

@@ -1,15 +1,101 @@
-import { describeFailure } from "@workbook/labs";
-import { messageOf } from "../../../workbench/findings/findings.ts";
+import { describeFailure, factsOf, filledMessage, type Finding, formatFact, isMatrix } from "@workbook/labs";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { refusalIn } from "../../../workbench/findings/findings.ts";
+import { isRepair } from "../loop/is-solved.ts";
+import type { LoopState, Result } from "../loop/state.ts";
+import { isGuess, isQuestion, type QuestionStep } from "../loop/steps.ts";
 import type { Reaction, Scene } from "../result/reaction.ts";
+import { loopText } from "../text/loop.ts";
+import { questionText } from "../text/questions.ts";
+import { judgeStep } from "./verdict.ts";
 
 /** The sentence while a question is the current step. Undefined where something else matters more. */
-export function reactToAnswer({ card, state, position: { current, isRuleBroken } }: Scene): Reaction | undefined {
-  const { result, error, grading } = state;
-  if (current?.question === undefined || isRuleBroken || error !== undefined) return undefined;
-  if (result?.submission.answers[current.question.id] === undefined) return { tone: "plain" };
-  if (grading !== undefined && grading.action !== result.action) return undefined;
-  const findings = result.report.findings.filter(({ id }) => current.checks.includes(id));
-  const wrong = findings.find(({ passed }) => !passed);
-  if (wrong === undefined) return { tone: "good", praise: findings.map((one) => messageOf(card, one).message).at(-1) };
-  return { tone: "wait", text: describeFailure(card.words, wrong, card.phrases), next: messageOf(card, wrong).message };
+export function reactToAnswer({ card, state, position }: Scene): Reaction | undefined {
+  const { current: step, isRuleBroken } = position;
+  const { result } = state;
+  if (!isQuestion(step) || isRuleBroken || !canJudge(state)) return undefined;
+  if (result === undefined) return invite(card, step);
+  const verdict = judgeStep(card, step, result);
+  if (result.action.kind === "change" && !position.isChosen) return undefined;
+  switch (verdict.kind) {
+    case "open":
+      return invite(card, step);
+    case "noted":
+      return { tone: "plain", text: questionText.noted() };
+    case "right":
+      return confirm(card, step, result);
+    case "wrong":
+      return correct(card, step, result, verdict.findings[0]);
+  }
+}
+
+/** Whether the result is that of the latest answer, and has judged it. */
+export function canJudge({ result, grading, error }: LoopState): boolean {
+  const isWaiting = grading !== undefined && grading.action !== result?.action && grading.action.kind !== "opening";
+  return !isWaiting && error === undefined && refusalIn(result?.report) === undefined;
+}
+
+function invite(card: BenchCard, step: QuestionStep): Reaction {
+  if (isGuess(card, step)) return { tone: "plain", text: questionText.invitePrediction() };
+  const isInCluster = card.observations?.includes(step.question.id) === true;
+  return { tone: "plain", text: isInCluster ? questionText.inviteLooking() : questionText.inviteAnswer() };
+}
+
+/** What a check proves could give its other rows away, so it waits for the last one. */
+function confirm(card: BenchCard, step: QuestionStep, { report, action, isSolved }: Result): Reaction {
+  const held = report.findings.filter(({ id, passed }) => passed && step.checks.includes(id));
+  const gained = held.find(({ id }) => action.before?.findings.some((old) => old.id === id && !old.passed));
+  const proven = gained ?? (held.length === step.checks.length ? held[0] : undefined);
+  const lead = isGuess(card, step) ? questionText.asPredicted() : questionText.right();
+  return {
+    tone: "good",
+    lead: isSolved && !isRepair(card) ? loopText.solvedLead() : lead,
+    text: proven && card.words.checks[proven.id]?.proves,
+  };
+}
+
+/** A guess is told the truth. Any other answer gets another try, unless Help has no reference answer to fall back on. */
+function correct(card: BenchCard, step: QuestionStep, { observed }: Result, finding: Finding): Reaction {
+  const lead = isGuess(card, step) ? questionText.surprise() : questionText.notQuite();
+  if (finding.reason === "unanswered") return { tone: "wait", lead, text: questionText.missingOption() };
+  const tellsTruth = isGuess(card, step) || (card.reference === undefined && step.question.id in observed);
+  const { happened, next } = filledMessage(card.words, finding, card.phrases);
+  const describe = tellsTruth ? tellTruth : pointAtMistake;
+  const isPlain = happened === undefined && "question" in finding.facts && "expected" in finding.facts;
+  const text = isPlain
+    ? describe(readMistake(card, step, finding))
+    : describeFailure(card.words, finding, card.phrases);
+  return { tone: "wait", lead, text, next };
+}
+
+interface Mistake {
+  /** The option or column, where the step has several. */
+  readonly part: string | undefined;
+  readonly expected: string;
+  /** Set where options are marked. */
+  readonly mark: "extra" | "missing" | undefined;
+}
+
+function readMistake(card: BenchCard, { question }: QuestionStep, finding: Finding): Mistake {
+  const facts = factsOf(card.words, finding, card.phrases);
+  const [row, column, expected = ""] = ["row", "column", "expected"].map((name) =>
+    formatFact(facts[name] ?? "", card.words.phrases),
+  );
+  const mark = finding.facts["answered"] === "yes" ? "extra" : "missing";
+  if (question.kind === "many") return { part: row, expected, mark };
+  if (question.kind === "table" && isMatrix(question)) return { part: column, expected, mark };
+  const hasColumns = question.kind === "table" && question.columns.length > 1;
+  return { part: hasColumns ? column : undefined, expected, mark: undefined };
+}
+
+function tellTruth({ part, expected, mark }: Mistake): string {
+  if (part === undefined) return questionText.truth({ expected });
+  if (mark === undefined) return questionText.truthOf({ part, expected });
+  return mark === "extra" ? questionText.extraOption({ part }) : questionText.missedOption({ part });
+}
+
+function pointAtMistake({ part, mark }: Mistake): string | undefined {
+  if (part === undefined) return undefined;
+  if (mark === undefined) return questionText.wrongCell({ part });
+  return mark === "extra" ? questionText.extraOption({ part }) : questionText.missingOption();
 }

@@ -7,7 +7,10 @@ import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Stage } from "../../../workbench/cluster/stage.tsx";
 import { type ViewChoice, ViewSelect } from "../../../workbench/cluster/view-choice.tsx";
 import { gapsIn, refusalIn } from "../../../workbench/findings/findings.ts";
+import { isQuestion } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
+import { answerIn } from "../predictions/parts.ts";
+import { findQuestionPicture } from "../predictions/question-picture.tsx";
 import { reactToAnswer } from "../predictions/react-to-answer.ts";
 import { Caption } from "./caption.tsx";
 import { chooseReaction } from "./reaction.ts";
@@ -36,7 +39,7 @@ export function Outcome(props: Props): ReactNode {
   const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
   return (
     <div className="wb-panel lab-outcome" data-drawn={hasPicture}>
-      {hasPicture ? <Picture {...props} live={live} run={run} /> : null}
+      {hasPicture ? (findQuestionPicture(lab) ?? <Picture {...props} live={live} run={run} />) : null}
       <Caption card={card} loop={loop} state={state} reaction={reaction} failure={position.failure?.id}>
         {run !== undefined && reaction.tone === "good" ? <RepairedMeasure run={run} /> : null}
       </Caption>
@@ -64,9 +67,9 @@ function needsRun({ card, state, position }: RunningLab, live: Pictures["live"])
   if (result === undefined || hasOwnChanges || mainActivityOf(card) === "answers") return false;
   if (refusalIn(result.report) !== undefined || gapsIn(card, result.report).length > 0) return false;
   if (position.failure === undefined) return result.isTouched;
-  const { question } = position.current ?? {};
+  const { current } = position;
   // The run would answer the prediction.
-  if (question !== undefined && result.submission.answers[question.id] === undefined) return false;
+  if (isQuestion(current) && answerIn(result.submission.answers, current) === undefined) return false;
   if (!card.takesCommands && (result.isTouched || card.hasStory)) return true;
   return live?.showsTrouble === false;
 }

@@ -62,7 +62,8 @@ export function GuideFrame({ card, head, help, onRun, isSolved = false, children
 /** A goal without a written step has only its title, which needs the task below it. */
 export function StepText({ card, step, onRun }: Pick<Props, "card" | "onRun"> & { readonly step: Step }): ReactNode {
   if (step.text !== undefined) return <TaskText text={step.text} onRun={onRun} />;
-  const title = step.question === undefined ? (card.words.checks[step.id]?.title ?? step.id) : undefined;
+  const [check = step.id] = step.checks;
+  const title = step.question === undefined ? (card.words.checks[check]?.title ?? check) : undefined;
   return (
     <>
       {title === undefined ? null : (

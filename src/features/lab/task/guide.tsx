@@ -7,8 +7,10 @@ import { listedChecksOf } from "../../../workbench/findings/listed-checks.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { LazyScorecard } from "../../project/stage/lazy-project.tsx";
 import { listGoals } from "../loop/is-solved.ts";
+import { isQuestion } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
-import { QuestionStep } from "../predictions/question-step.tsx";
+import { GoalForm } from "../predictions/goal-form.tsx";
+import { QuestionForm } from "../predictions/question-form.tsx";
 import { loopText } from "../text/loop.ts";
 import { Brief } from "./brief.tsx";
 import { GuideFrame, StepText } from "./guide-frame.tsx";
@@ -50,7 +52,11 @@ function CurrentStep({ lab, onRun }: Props): ReactNode {
           <StepText card={lab.card} step={current} onRun={onRun} />
         </div>
       </div>
-      {current.question && <QuestionStep key={current.id} lab={lab} question={current.question} />}
+      {isQuestion(current) ? (
+        <QuestionForm key={current.id} lab={lab} step={current} />
+      ) : (
+        <GoalForm lab={lab} step={current} />
+      )}
       {isRevisited && lab.checked.isSolved ? (
         <button type="button" onClick={lab.goOn}>
           {loopText.continue()}

@@ -1,0 +1,79 @@
+import type { Answer } from "@workbook/labs";
+import type { ReactNode, SubmitEvent } from "react";
+import { isEmptyAnswer } from "../../../ui/answers/answer.ts";
+import { isOptional, type QuestionStep } from "../loop/steps.ts";
+import { isSame } from "../loop/submission.ts";
+import type { RunningLab } from "../loop/use-loop.ts";
+import { loopText } from "../text/loop.ts";
+import { questionText } from "../text/questions.ts";
+import { answerIn, draftIn, isComplete, isOneChoice, withPart } from "./parts.ts";
+import { keepFocus } from "./keep-focus.ts";
+import { Question } from "./question.tsx";
+import { canJudge } from "./react-to-answer.ts";
+import { isSettled, judgeStep, type Verdict } from "./verdict.ts";
+
+interface Props {
+  readonly lab: RunningLab;
+  readonly step: QuestionStep;
+}
+
+/** The current step's question. Its main button answers, and then continues, so that it keeps the focus. */
+export function QuestionForm({ lab, step }: Props): ReactNode {
+  const { card, attempt, goOn } = lab;
+  const { question, row } = step;
+  const draft = lab.drafts[step.id] ?? draftIn(attempt.answers, step);
+  const verdict = judgeDraft(lab, step, draft);
+  const canSkip = isOptional(card, step);
+  const canGoOn = isSettled(verdict) || (canSkip && verdict.kind === "wrong");
+  const send = (value: Answer): void =>
+    lab.answer({ [question.id]: row === undefined ? value : withPart(attempt.answers[question.id], row, value) });
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (canGoOn) return goOn();
+    if (!isComplete(step, draft)) return;
+    send(draft);
+    if (step.checks.length === 0) goOn();
+  };
+  const edit = isOneChoice(step) ? send : (value: Answer): void => lab.draft(step.id, value);
+  const answerLabel = isComplete(step, draft) && isEmptyAnswer(draft) ? questionText.noneOfThese() : loopText.answer();
+  return (
+    <form
+      ref={keepFocus}
+      className="lab-question"
+      data-question={step.id}
+      data-verdict={verdict.kind}
+      onSubmit={submit}
+    >
+      <Question card={card} step={step} value={draft} wrong={listWrongCells(verdict)} onAnswer={edit} />
+      <div className="lab-question-buttons">
+        {isOneChoice(step) && !canGoOn ? null : (
+          <button
+            type="submit"
+            className="button-main"
+            data-action={canGoOn ? "continue" : "answer"}
+            disabled={!isComplete(step, draft)}
+          >
+            {canGoOn ? loopText.continue() : answerLabel}
+          </button>
+        )}
+        {canSkip && answerIn(attempt.answers, step) === undefined ? (
+          <button type="button" className="button-text" onClick={goOn}>
+            {loopText.skip()}
+          </button>
+        ) : null}
+      </div>
+    </form>
+  );
+}
+
+/** A verdict belongs to the answer that produced it. */
+function judgeDraft({ card, state }: RunningLab, step: QuestionStep, draft: Answer): Verdict {
+  const { result } = state;
+  const isGraded = result !== undefined && canJudge(state) && isSame(answerIn(result.submission.answers, step), draft);
+  return isGraded ? judgeStep(card, step, result) : { kind: "open" };
+}
+
+function listWrongCells(verdict: Verdict): readonly string[] {
+  const cells = verdict.kind === "wrong" ? verdict.findings.flatMap((finding) => finding.cells ?? []) : [];
+  return cells.filter(({ isRight }) => !isRight).map(({ id }) => id);
+}

@@ -1,0 +1,5 @@
+import { type TextCatalog, textCatalog } from "@workbook/engine/text-catalog";
+import english from "./en/lab-questions.json" with { type: "json" };
+
+/** The texts of a lab's question steps. */
+export const questionText: TextCatalog<typeof english> = textCatalog(english);
