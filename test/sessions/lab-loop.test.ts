@@ -68,7 +68,7 @@ test("files are tried when a command applies them, and an edit or another change
 });
 
 test("the first run gives a reaction, and only the last one solves the lab", async () => {
-  const lab = labOf("probes/slow-starter")!;
+  const lab = labOf("api-server/only-from-registry")!;
   const live = await open(lab.id);
   const shown: unknown[] = [];
   live.sync.replace({ ...live.sync.files(), ...lab.solution.files });

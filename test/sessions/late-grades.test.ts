@@ -72,10 +72,10 @@ test.each(Object.entries(LABS))(
       await live.finish();
       late.at(-1)?.();
       await live.deliver();
-      live.close();
       const { points, digest } = grade(lab, live.work(), { prepared });
       expect(live.loop.state()).toMatchObject({ isOutdated: false, result: { final: { points, digest } } });
       for (const { graded, present } of live.stored.grades) expect(graded).toEqual(present);
+      live.close();
       storedCount += live.stored.grades.length;
     });
     await fc.assert(property, { seed: 1, numRuns: 8, endOnFailure: true });
