@@ -33,7 +33,7 @@ export function RunTerminal({ card, submission, finding: { id: check, drawn }, o
     onClose();
   };
   return (
-    <section className="wb-panel wb-terminal wb-run-terminal" aria-label={watchText.insideRun()}>
+    <section ref={bringIntoView} className="wb-panel wb-terminal wb-run-terminal" aria-label={watchText.insideRun()}>
       <header className="wb-panel-head">
         <p>{isReady ? <RunNote session={session} /> : null}</p>
         <button type="button" onClick={close}>
@@ -49,6 +49,11 @@ export function RunTerminal({ card, submission, finding: { id: check, drawn }, o
       )}
     </section>
   );
+}
+
+/** On a phone, the terminal is below the window. */
+function bringIntoView(panel: HTMLElement | null): void {
+  panel?.scrollIntoView({ block: "nearest" });
 }
 
 function RunNote({ session }: { readonly session: Session }): ReactNode {
