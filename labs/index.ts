@@ -3,6 +3,7 @@
  */
 export { chapters, experiments, labs, misconceptions, quizzes } from "./catalog/contents.ts";
 export { chapterOf, quizOfChapter } from "./chapters/index.ts";
+export { CIDR_PLAN } from "./chapters/ip-classes/cidr-plan/requirements.ts";
 export type { Chapter } from "./model/chapter.ts";
 export {
   beginPlaying,

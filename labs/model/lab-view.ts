@@ -25,6 +25,7 @@ export const REPLAY_VIEWS = [
   "relay",
   "rooms",
   "scaling",
+  "wiring",
 ] as const;
 
 /** A drawing for a lab's replays. Its other fields are the drawing's options. */

@@ -41,6 +41,7 @@ const CAUSES: readonly (readonly [lab: string, subject: string, cause: object, m
   ["pod-to-pod-cross-node/choose-a-backend", "reach", { outcome: "notForwarded" }],
   ["pod-to-pod-cross-node/overlay", "heads", { kind: "wrap" }],
   ["pod-to-pod-cross-node/routes-by-hand", "reach", { outcome: "notForwarded" }],
+  ["pod-to-pod-cross-node/six-hops", "frames/first", { at: "routing", node: "worker-2" }],
   ["pod-to-pod-same-node/repair-the-bridge", "queue", { outcome: "wrongMac" }],
   ["pod-to-service/service-by-hand", "pods", { outcome: "notForwarded" }],
   ["pod-to-service/there-and-back", "hops", { kind: "rewrite", side: "destination" }],

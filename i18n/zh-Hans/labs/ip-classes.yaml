@@ -108,6 +108,26 @@ cidr-plan/task:
     一个新集群需要容纳 **200 个节点、每个节点 110 个 Pod，以及 2000 个 Service**。它将与办公网 `10.0.0.0/16` 和供远程员工使用的 VPN `172.16.0.0/16` 连通。
 
     从私有或共享地址段中为它选出三个网段，保证各方都能互相访问，再定下每个节点 Pod CIDR 的前缀长度。可行的方案有很多，不需要执行任何命令。
+cidr-plan/steps.nodes:
+  source: lmgb1r
+  linted: yhkxr1
+  text: 新集群要与办公网 `10.0.0.0/16` 和 VPN `172.16.0.0/16` 互通。找一个空闲的私有网段，要能容纳 **200 个节点**。
+cidr-plan/steps.pods:
+  source: 7b5a8w
+  linted: n1377a
+  text: 200 个节点都要从一个更大的网段中各分到一个 Pod CIDR，用来容纳 **110 个 Pod**。这个大网段不能与其他网段重叠。
+cidr-plan/steps.mask:
+  source: ddyg1e
+  linted: n9cwkg
+  text: 现在把这个网段划分成至少 **200 个 Pod CIDR**，每个都要能容纳 **110 个 Pod**。
+cidr-plan/steps.services:
+  source: bx1zhd
+  linted: nwqub3
+  text: 最后，**2,000 个 Service** 也需要一个单独的空闲网段。
+cidr-plan/steps.no-overlap, private, enough-nodes, enough-pods, enough-services:
+  source: luwcq7
+  linted: uhvwf3
+  text: 调整规划，让各网段都属于私有或共享地址，互不重叠，而且足够大。
 cidr-plan/predictions.nodes.ask:
   source: 8u21c7
   linted: fef9fc
@@ -172,6 +192,10 @@ cidr-plan/messages.no-overlap.observed:
   source: neo0hy
   linted: jsb0z1
   text: '{range} 与另一个网段重叠：{other}'
+cidr-plan/messages.no-overlap.happened:
+  source: nuwkt4
+  linted: jljm4g
+  text: '{range}与{other}重叠。'
 cidr-plan/messages.no-overlap.next:
   source: xx1f0q
   linted: 1fx1iz
@@ -184,6 +208,10 @@ cidr-plan/messages.in-the-office.observed:
   source: neo0hy
   linted: jsb0z1
   text: '{range} 与另一个网段重叠：{other}'
+cidr-plan/messages.in-the-office.happened:
+  source: 6rs9hp
+  linted: uqgei2
+  text: '{range}与办公网重叠。'
 cidr-plan/messages.in-the-office.next:
   source: c39je5
   linted: qrql8m
@@ -196,6 +224,10 @@ cidr-plan/messages.in-the-vpn.observed:
   source: neo0hy
   linted: jsb0z1
   text: '{range} 与另一个网段重叠：{other}'
+cidr-plan/messages.in-the-vpn.happened:
+  source: xgmhtr
+  linted: tp7007
+  text: '{range}与 VPN 重叠。'
 cidr-plan/messages.in-the-vpn.next:
   source: 10ut7u
   linted: 8oa050
@@ -204,6 +236,10 @@ cidr-plan/messages.private.expected:
   source: admtjn
   linted: znm535
   text: 网段位于 10.0.0.0/8、172.16.0.0/12、192.168.0.0/16 或 100.64.0.0/10 之内
+cidr-plan/messages.private.happened:
+  source: mnoqal
+  linted: t4o8x0
+  text: '{range}超出了四个私有和共享网段的范围。'
 cidr-plan/messages.private.next:
   source: sed6o9
   linted: ucley5
@@ -212,6 +248,10 @@ cidr-plan/messages.enough-nodes.expected:
   source: 4jzcdi
   linted: tri9gr
   text: 能容纳 200 个节点
+cidr-plan/messages.enough-nodes.happened:
+  source: kqtqkd
+  linted: 9nfgdq
+  text: 这份规划只有 {room} {what}。
 cidr-plan/messages.enough-nodes.next:
   source: gxms4a
   linted: v6cmrr
@@ -220,6 +260,10 @@ cidr-plan/messages.enough-pods.expected:
   source: 77brom
   linted: dspqj1
   text: 每个节点能容纳 110 个 Pod
+cidr-plan/messages.enough-pods.happened:
+  source: ll061w
+  linted: ldcvp2
+  text: 每个节点需要容纳 110 个 Pod，现在只能容纳 {room} 个。
 cidr-plan/messages.enough-pods.next:
   source: vqjajq
   linted: gvgj32
@@ -228,6 +272,10 @@ cidr-plan/messages.all-addresses.expected:
   source: 77brom
   linted: dspqj1
   text: 每个节点能容纳 110 个 Pod
+cidr-plan/messages.all-addresses.happened:
+  source: ll061w
+  linted: ldcvp2
+  text: 每个节点需要容纳 110 个 Pod，现在只能容纳 {room} 个。
 cidr-plan/messages.all-addresses.next:
   source: pwjuty
   linted: dsn15m
@@ -236,6 +284,10 @@ cidr-plan/messages.enough-services.expected:
   source: 0xby4z
   linted: 6coymh
   text: 能容纳 2000 个 Service
+cidr-plan/messages.enough-services.happened:
+  source: 0dzczd
+  linted: 9f1cwc
+  text: 需要容纳 2,000 个 Service，现在只能容纳 {room} 个。
 cidr-plan/messages.enough-services.next:
   source: 50hc7z
   linted: hb1tq4

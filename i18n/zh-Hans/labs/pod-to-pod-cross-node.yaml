@@ -1073,6 +1073,26 @@ six-hops/task:
     **预测** `a` 会用 ARP 解析哪个地址，请求依次经过哪些接口，以及承载它的三个帧的头部内容。
 
     作答后，用 `kubectl exec a -- ip route` 和 `ssh worker-1 ip route` 的输出核对答案。
+six-hops/steps.asks:
+  source: rbbll3
+  linted: i56e79
+  text: Pod `a` 第一次 ping 另一个节点上的 Pod `b`。要发出第一个帧，它需要一个 MAC 地址。
+six-hops/steps.places:
+  source: 43pnps
+  linted: ckfvjj
+  text: 每个节点都有一个网桥 `cni0`，还有一条通往对方节点上 Pod 的路由。
+six-hops/steps.frames/first:
+  source: q0e7pq
+  linted: 1u23tm
+  text: Pod `a` 发出请求，TTL 为 64。
+six-hops/steps.frames/second:
+  source: 3flu35
+  linted: owiglv
+  text: '`worker-1` 按路由把数据包转发给 `worker-2`。'
+six-hops/steps.frames/third:
+  source: irozd2
+  linted: 228ig5
+  text: '`worker-2` 按路由把数据包转发给 Pod `b`。'
 six-hops/predictions.asks.ask:
   source: udwlov
   linted: n5w2l6
@@ -1114,9 +1134,9 @@ six-hops/predictions.places.options.eth0-b:
   linted: rum9cb
   text: Pod b 的 eth0
 six-hops/predictions.frames.ask:
-  source: itkewv
-  linted: dreom3
-  text: 每个帧里的值分别是什么？
+  source: bu5bo7
+  linted: yvnpz2
+  text: 帧里的值分别是什么？
 six-hops/predictions.frames.options.first:
   source: 6smnim
   linted: agrn81
@@ -1209,6 +1229,10 @@ six-hops/messages.asks/b.expected:
   source: dru48m
   linted: e66qrd
   text: a 自己链路上的下一跳
+six-hops/messages.asks/b.happened:
+  source: lkct3p
+  linted: v4ny5h
+  text: 没有任何 ARP 请求询问 Pod b 的地址。
 six-hops/messages.asks/b.next:
   source: 2dvftp
   linted: zf476u
@@ -1221,6 +1245,10 @@ six-hops/messages.asks/nobody.observed:
   source: 8wp007
   linted: 1zpxw0
   text: 不发送 ARP 请求
+six-hops/messages.asks/nobody.happened:
+  source: 5c0bir
+  linted: ek0wu1
+  text: Pod a 确实会发送 ARP 请求。
 six-hops/messages.asks/nobody.next:
   source: ik4l71
   linted: fv1v2t
@@ -1233,6 +1261,10 @@ six-hops/messages.places.observed:
   source: fw9c8k
   linted: 1wys81
   text: “{first}”排在了“{second}”之前
+six-hops/messages.places.happened:
+  source: 9e5q8t
+  linted: 7zhz00
+  text: 你把{first}和{second}的顺序排反了。
 six-hops/messages.places.next:
   source: bibgzp
   linted: ysu4z4
@@ -1245,6 +1277,10 @@ six-hops/messages.from.observed:
   source: icg67k
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
+six-hops/messages.from.happened:
+  source: 9vw4cn
+  linted: 6v705c
+  text: 这个帧不是由{answered}发出的。
 six-hops/messages.from.next:
   source: n0ia5a
   linted: fome2y
@@ -1257,6 +1293,10 @@ six-hops/messages.from/kept.observed:
   source: icg67k
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
+six-hops/messages.from/kept.happened:
+  source: 9vw4cn
+  linted: 6v705c
+  text: 这个帧不是由{answered}发出的。
 six-hops/messages.from/kept.next:
   source: 1bubk6
   linted: yqhufg
@@ -1269,6 +1309,10 @@ six-hops/messages.to.observed:
   source: icg67k
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
+six-hops/messages.to.happened:
+  source: 4q7bnk
+  linted: zwbeaf
+  text: 这个帧不是发给{answered}的。
 six-hops/messages.to.next:
   source: 65tzj3
   linted: den0j2
@@ -1281,6 +1325,10 @@ six-hops/messages.to/straight-to-b.observed:
   source: icg67k
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
+six-hops/messages.to/straight-to-b.happened:
+  source: 4q7bnk
+  linted: zwbeaf
+  text: 这个帧不是发给{answered}的。
 six-hops/messages.to/straight-to-b.next:
   source: lpfsgr
   linted: kl26lw
@@ -1293,6 +1341,10 @@ six-hops/messages.source.observed:
   source: icg67k
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
+six-hops/messages.source.happened:
+  source: trjt2t
+  linted: 05rujq
+  text: 源 IP 不是{answered}的地址。
 six-hops/messages.source.next:
   source: 4jnoli
   linted: yxoi7h
@@ -1305,6 +1357,10 @@ six-hops/messages.source/translated.observed:
   source: icg67k
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
+six-hops/messages.source/translated.happened:
+  source: trjt2t
+  linted: 05rujq
+  text: 源 IP 不是{answered}的地址。
 six-hops/messages.source/translated.next:
   source: kb21l3
   linted: 2kiytm
@@ -1317,6 +1373,10 @@ six-hops/messages.ttl.observed:
   source: icg67k
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
+six-hops/messages.ttl.happened:
+  source: bxbesf
+  linted: w71es7
+  text: 这段链路上的 TTL 不是 {answered}。
 six-hops/messages.ttl.next:
   source: kd7mhh
   linted: 8r33k0
@@ -1329,6 +1389,10 @@ six-hops/messages.ttl/bridge-counts.observed:
   source: icg67k
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
+six-hops/messages.ttl/bridge-counts.happened:
+  source: bxbesf
+  linted: w71es7
+  text: 这段链路上的 TTL 不是 {answered}。
 six-hops/messages.ttl/bridge-counts.next:
   source: 2poeja
   linted: fddwoj

@@ -20,9 +20,11 @@ import { LazyManageFiles, LazyStageNotice } from "../project/stage/lazy-project.
 import { Layout, needsCluster } from "./layout.tsx";
 import type { Action } from "./loop/state.ts";
 import { type RunningLab, useLoop } from "./loop/use-loop.ts";
+import { findQuestionPicture } from "./predictions/question-picture.tsx";
 import { Outcome } from "./result/outcome.tsx";
 import { Guide } from "./task/guide.tsx";
 import { loopText } from "./text/loop.ts";
+import { TerminalStack } from "./terminal-stack.tsx";
 import { useAttempt } from "./use-attempt.ts";
 import { useStartOver } from "./use-start-over.ts";
 
@@ -43,7 +45,6 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
   const hasTools = tools === "shown";
   const { isGuest, moment } = managed.startState;
   const hasCluster = hasTools || isGuest || needsCluster(card);
-  const hasPicture = hasTools || (hasCluster && card.picture !== "none");
   const attempt = useAttempt({ card, saved, session, isGuest, moment });
   const [resetCount, startOver] = useStartOver(managed, attempt);
   const [isTerminalUsed, setTerminalUsed] = useState(false);
@@ -57,6 +58,8 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
     onFocus: () => setTerminalUsed(true),
   });
   const lab = useLoop({ card, session, attempt, type, resetCount });
+  const questionPicture = findQuestionPicture(lab, { hasTools });
+  const hasPicture = hasTools || questionPicture !== null || (hasCluster && card.picture !== "none");
   const choice = useLabViewChoice(card, session);
   const [enteredRun, enterRun] = useState<Action>();
   const runTerminal = findRunTerminal(lab, enteredRun, () => enterRun(undefined));
@@ -66,15 +69,15 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
     for (const line of commands.split("\n")) enter(line);
   };
   const terminals = (
-    <div className="wb-stack" data-covered={runTerminal !== null}>
+    <TerminalStack card={card} cover={runTerminal} isWanted={isTerminalUsed || hasTools} onOpen={() => offer("")}>
       {terminal}
-      {runTerminal}
-    </div>
+    </TerminalStack>
   );
   const outcome = (
     <Outcome
       lab={lab}
       choice={choice}
+      questionPicture={questionPicture}
       hasPicture={hasPicture}
       hasTools={hasTools}
       hasFirstFrame={!managed.isRestored}

@@ -1,6 +1,6 @@
 // Which of the files in a lab's editor come from the lab, and which are the learner's work.
 import { filesBelow, type FileTexts } from "@workbook/labs";
-import type { BenchCard, StageCard } from "../../runtime/protocol/card.ts";
+import { type BenchCard, mainActivityOf, type StageCard } from "../../runtime/protocol/card.ts";
 
 export type StageBench = BenchCard & { readonly stage: StageCard };
 
@@ -21,8 +21,10 @@ export function editedFiles(card: BenchCard, files: FileTexts): FileTexts {
   return Object.fromEntries(editable.map((path) => [path, files[path] ?? ""]));
 }
 
-/** A lab that is solved with commands alone lists its files below the task, so that the picture keeps its room. */
-export function filesInTask({ files, takesCommands, picture, stage, clonesFiles }: BenchCard): BenchCard["files"] {
+/** A lab that is solved with commands or answers alone lists its files in Help, so that the picture keeps its room. */
+export function filesInTask(card: BenchCard): BenchCard["files"] {
+  const { files, takesCommands, picture, stage, clonesFiles } = card;
+  if (mainActivityOf(card) === "answers") return files;
   const needsEditor = files.some((file) => file.isEditable) || stage !== undefined || clonesFiles === true;
   return takesCommands && !needsEditor && picture !== "none" ? files : [];
 }

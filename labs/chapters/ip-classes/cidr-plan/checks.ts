@@ -3,8 +3,8 @@ import { fromTheStart } from "../../../checks/temporal.ts";
 import type { Evaluator, Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { type Facts, phrase } from "../../../model/phrase.ts";
+import { CIDR_PLAN } from "./requirements.ts";
 
-const EXISTING_NETWORKS = { office: "10.0.0.0/16", vpn: "172.16.0.0/16" } as const;
 /** How a message names a range. */
 const RANGE_LABELS = {
   nodes: (cidr: string) => phrase("nodes", { cidr }),
@@ -13,10 +13,6 @@ const RANGE_LABELS = {
   office: (cidr: string) => phrase("office", { cidr }),
   vpn: (cidr: string) => phrase("vpn", { cidr }),
 };
-
-const NODES_MIN = 200;
-const PODS_MIN = 110;
-const SERVICES_MIN = 2000;
 
 export const code: LabCode = {
   checks: {
@@ -28,13 +24,13 @@ export const code: LabCode = {
     "enough-nodes": planCheck("enough-nodes", ({ counts }) => {
       const room = Math.min(counts.nodeBlocks, counts.nodeAddresses);
       const what = counts.nodeBlocks <= counts.nodeAddresses ? phrase("blocks") : phrase("addresses");
-      return room >= NODES_MIN ? undefined : { room, what };
+      return room >= CIDR_PLAN.nodes ? undefined : { room, what };
     }),
     "enough-pods": planCheck("enough-pods", ({ counts }) =>
-      counts.podsPerNode >= PODS_MIN ? undefined : { room: counts.podsPerNode },
+      counts.podsPerNode >= CIDR_PLAN.pods ? undefined : { room: counts.podsPerNode },
     ),
     "enough-services": planCheck("enough-services", ({ counts }) =>
-      counts.services >= SERVICES_MIN ? undefined : { room: counts.services },
+      counts.services >= CIDR_PLAN.services ? undefined : { room: counts.services },
     ),
   },
   diagnoses: [
@@ -54,7 +50,7 @@ export const code: LabCode = {
       reason: "all-addresses",
       checks: ["enough-pods"],
       misconception: "ip-classes/every-address-is-a-host",
-      fits: (_, { facts }) => Number(facts["room"]) >= PODS_MIN / 2,
+      fits: (_, { facts }) => Number(facts["room"]) >= CIDR_PLAN.pods / 2,
     },
   ],
 };
@@ -95,7 +91,7 @@ function planIn({ submission }: Evidence): Plan | Failure {
 
 /** Finds a planned range that overlaps another one or an existing network. */
 function findOverlap({ answers }: Plan): Facts | undefined {
-  const ranges = Object.entries({ ...answers, ...EXISTING_NETWORKS }).map(([id, cidr]) => ({
+  const ranges = Object.entries({ ...answers, ...CIDR_PLAN.networks }).map(([id, cidr]) => ({
     id,
     name: RANGE_LABELS[id as keyof typeof RANGE_LABELS](cidr),
     cidr: parseCidr(cidr) as Cidr,

@@ -19,6 +19,9 @@ predictions:
       - { id: source, kind: choice, options: [a, worker-1] }
       - { id: ttl, kind: choice, options: ["64", "63", "62", "61"] }
 
+replayPictures:
+  - { view: wiring, for: [asks, frames] }
+
 runs:
   - steps:
       - kubectl exec a -- ip link show eth0

@@ -12,7 +12,10 @@ import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { Brief } from "../task/brief.tsx";
 import { GuideFrame, StepText } from "../task/guide-frame.tsx";
 import { StepList } from "../task/step-list.tsx";
-import { listSteps } from "../loop/steps.ts";
+import { isQuestion, listSteps } from "../loop/steps.ts";
+import { draftIn } from "../predictions/parts.ts";
+import { Question } from "../predictions/question.tsx";
+import { ANSWER_PICTURES, findSubjectFile, SubjectFile } from "../predictions/subject.tsx";
 import { loadStartState } from "../../../workbench/session/load-start-state.ts";
 
 interface Props {
@@ -29,6 +32,12 @@ export function EarlyGuide({ card }: Props): ReactNode {
       ) : (
         <Brief card={card} />
       )}
+      {isQuestion(current) ? (
+        <div className="lab-question">
+          <Question card={card} step={current} value={draftIn({}, current)} />
+          <div className="lab-question-buttons" />
+        </div>
+      ) : null}
     </GuideFrame>
   );
 }
@@ -43,6 +52,17 @@ export function EarlyOutcome({ children }: { readonly children: ReactNode }): Re
           {workbenchText.starting()}
         </p>
       </div>
+    </div>
+  );
+}
+
+/** Null if the lab opens with its cluster. */
+export function findEarlySubject(card: BenchCard): ReactNode {
+  if (ANSWER_PICTURES.has(card.id)) return <div className="lab-question-picture" />;
+  const path = findSubjectFile(card, listSteps(card)[0]);
+  return path === undefined ? null : (
+    <div className="lab-question-picture">
+      <SubjectFile card={card} path={path} isEarly />
     </div>
   );
 }
@@ -80,14 +100,14 @@ function UntouchedPicture({ card: { id, view, firstFrame: data, firstPicture } }
   );
 }
 
-export function EarlyTerminal({ id, takesFocus }: { readonly id: string; readonly takesFocus: boolean }): ReactNode {
+export function EarlyTerminal({ id }: { readonly id: string }): ReactNode {
   return (
     <section className="wb-panel wb-terminal" aria-label={workbenchText.terminal()}>
       <header className="wb-panel-head">
         <h3>{workbenchText.terminal()}</h3>
       </header>
       <div className="wb-screens">
-        <EarlyPrompt id={id} takesFocus={takesFocus} />
+        <EarlyPrompt id={id} takesFocus />
       </div>
     </section>
   );

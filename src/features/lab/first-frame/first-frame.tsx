@@ -10,7 +10,7 @@ import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
 import { type LabPanes, Layout, needsCluster } from "../layout.tsx";
 import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
-import { EarlyGuide, EarlyOutcome, EarlyStage, EarlyTerminal } from "./early-panes.tsx";
+import { EarlyGuide, EarlyOutcome, EarlyStage, EarlyTerminal, findEarlySubject } from "./early-panes.tsx";
 
 const StageFiles = lazyComponent(async () => (await import("../../project/stage/early-files.tsx")).EarlyFiles);
 
@@ -39,7 +39,8 @@ function usePanes({ card, open }: Props): LabPanes {
   const edit = (path: string, text: string): void =>
     saveLab(card, { files: { ...editedFiles(card, files), [path]: text } });
   const hasCluster = isGuest || needsCluster(card);
-  const hasPicture = hasCluster && card.picture !== "none";
+  const subject = findEarlySubject(card);
+  const hasPicture = subject !== null || (hasCluster && card.picture !== "none");
   // Only the engine knows the files of a cluster that came with a link.
   const hasFiles = (card.files.length > filesInTask(card).length && !isGuest) || card.clonesFiles === true;
   const editor = isStageBench(card) ? (
@@ -51,7 +52,9 @@ function usePanes({ card, open }: Props): LabPanes {
     hasPicture,
     guide: <EarlyGuide card={card} />,
     files: hasFiles ? editor : null,
-    terminal: hasCluster ? <EarlyTerminal id={card.id} takesFocus={mainActivityOf(card) !== "answers"} /> : null,
-    outcome: <EarlyOutcome>{hasPicture ? <EarlyStage card={card} link={open.link} /> : null}</EarlyOutcome>,
+    terminal: hasCluster && mainActivityOf(card) !== "answers" ? <EarlyTerminal id={card.id} /> : null,
+    outcome: (
+      <EarlyOutcome>{hasPicture ? (subject ?? <EarlyStage card={card} link={open.link} />) : null}</EarlyOutcome>
+    ),
   };
 }

@@ -126,3 +126,11 @@ test("a calculation keeps its result back, unless Help has no reference", () => 
   expect(tell(cardOf(card.id))).not.toContain("The answer is");
   expect(tell(card)).toContain("The answer is");
 });
+
+test("a plan is asked range by range, and then judged as a whole", () => {
+  const show = open("ip-classes/cidr-plan");
+  const plan = { nodes: "10.0.4.0/24", pods: "10.64.0.0/12", services: "10.32.0.0/16", mask: "24" };
+  expect(show({ nodes: plan.nodes }).current).toBe("pods");
+  expect(show(plan).reaction?.text).toBe("The block for nodes 10.0.4.0/24 overlaps the office.");
+  expect(show({ ...plan, nodes: "192.168.0.0/24" }).current).toBeUndefined();
+});

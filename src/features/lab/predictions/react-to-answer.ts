@@ -1,7 +1,7 @@
 import { describeFailure, factsOf, filledMessage, type Finding, formatFact, isMatrix } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
-import { isRepair } from "../loop/is-solved.ts";
+import { hasWork, isRepair } from "../loop/is-solved.ts";
 import type { LoopState, Result } from "../loop/state.ts";
 import { isGuess, isQuestion, type QuestionStep } from "../loop/steps.ts";
 import type { Reaction, Scene } from "../result/reaction.ts";
@@ -11,9 +11,10 @@ import { judgeStep } from "./verdict.ts";
 
 /** The sentence while a question is the current step. Undefined where something else matters more. */
 export function reactToAnswer({ card, state, position }: Scene): Reaction | undefined {
-  const { current: step, isRuleBroken } = position;
+  const { current: step, failure, isRuleBroken } = position;
   const { result } = state;
-  if (!isQuestion(step) || isRuleBroken || !canJudge(state)) return undefined;
+  if (isRuleBroken || !canJudge(state)) return undefined;
+  if (!isQuestion(step)) return hasWork(card) ? undefined : failure && describeGoal(card, failure);
   if (result === undefined) return invite(card, step);
   const verdict = judgeStep(card, step, result);
   if (result.action.kind === "change" && !position.isChosen) return undefined;
@@ -33,6 +34,11 @@ export function reactToAnswer({ card, state, position }: Scene): Reaction | unde
 export function canJudge({ result, grading, error }: LoopState): boolean {
   const isWaiting = grading !== undefined && grading.action !== result?.action && grading.action.kind !== "opening";
   return !isWaiting && error === undefined && refusalIn(result?.report) === undefined;
+}
+
+function describeGoal({ words, phrases }: BenchCard, failure: Finding): Reaction {
+  const { next } = filledMessage(words, failure, phrases);
+  return { tone: "wait", lead: loopText.notYet(), text: describeFailure(words, failure, phrases), next };
 }
 
 function invite(card: BenchCard, step: QuestionStep): Reaction {

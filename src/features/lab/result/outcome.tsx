@@ -10,7 +10,6 @@ import { gapsIn, refusalIn } from "../../../workbench/findings/findings.ts";
 import { isQuestion } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { answerIn } from "../predictions/parts.ts";
-import { findQuestionPicture } from "../predictions/question-picture.tsx";
 import { reactToAnswer } from "../predictions/react-to-answer.ts";
 import { Caption } from "./caption.tsx";
 import { chooseReaction } from "./reaction.ts";
@@ -22,6 +21,8 @@ interface Props {
   readonly lab: RunningLab;
   readonly choice: ViewChoice;
   readonly hasPicture: boolean;
+  /** It replaces the picture, unless it is null. */
+  readonly questionPicture: ReactNode;
   readonly hasTools: boolean;
   readonly hasFirstFrame: boolean;
   /** Leaves a command at the prompt. */
@@ -39,7 +40,7 @@ export function Outcome(props: Props): ReactNode {
   const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
   return (
     <div className="wb-panel lab-outcome" data-drawn={hasPicture}>
-      {hasPicture ? (findQuestionPicture(lab) ?? <Picture {...props} live={live} run={run} />) : null}
+      {hasPicture ? (props.questionPicture ?? <Picture {...props} live={live} run={run} />) : null}
       <Caption card={card} loop={loop} state={state} reaction={reaction} failure={position.failure?.id}>
         {run !== undefined && reaction.tone === "good" ? <RepairedMeasure run={run} /> : null}
       </Caption>

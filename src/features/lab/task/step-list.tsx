@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import type { KeyboardEvent, ReactNode } from "react";
 import type { Position } from "../loop/position.ts";
 import { loopText } from "../text/loop.ts";
 
@@ -10,14 +10,17 @@ interface Props extends Pick<Position, "steps" | "current"> {
 export function StepList({ steps, current, onChoose }: Props): ReactNode {
   const open = steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
   return steps.length < 2 ? null : (
-    <div className="lab-steps" role="group" aria-label={loopText.steps()}>
+    <div className="lab-steps" role="toolbar" aria-label={loopText.steps()}>
       {steps.map(({ id, isDone }, index) => {
         const number = index + 1;
         const isAhead = open >= 0 && index > open;
         return (
           <button
             key={id}
+            ref={id === current?.id ? reveal : undefined}
             type="button"
+            tabIndex={id === (current ?? steps[0])?.id ? 0 : -1}
+            onKeyDown={moveFocus}
             data-step={id}
             data-done={isDone}
             aria-current={id === current?.id ? "step" : undefined}
@@ -31,4 +34,16 @@ export function StepList({ steps, current, onChoose }: Props): ReactNode {
       })}
     </div>
   );
+}
+
+/** A long list scrolls sideways, and has the current step in its middle. */
+function reveal(dot: HTMLElement | null): void {
+  const list = dot?.parentElement;
+  if (dot && list) list.scrollLeft = dot.offsetLeft - list.clientWidth / 2;
+}
+
+/** The list is one stop for Tab, however many rows a table has. */
+function moveFocus({ key, currentTarget: dot }: KeyboardEvent): void {
+  const neighbor = { ArrowLeft: dot.previousElementSibling, ArrowRight: dot.nextElementSibling }[key];
+  if (neighbor instanceof HTMLElement) neighbor.focus();
 }

@@ -6,7 +6,7 @@ import type { DrawingProps } from "../contract.ts";
 import { Icon } from "../kit/icons.tsx";
 import { Ring, Tint } from "../kit/marks.tsx";
 import { progress } from "../kit/motion.ts";
-import { Hatch, inkOf, Pill } from "../kit/parts.tsx";
+import { inkOf, Pill } from "../kit/parts.tsx";
 import { around, columnsOf, grown } from "../kit/seats.ts";
 import { Laptop } from "../kit/shapes.tsx";
 import { type Frame, Stage } from "../kit/stage.tsx";
@@ -15,6 +15,7 @@ import { Text, type TextProps } from "../kit/text.tsx";
 import { Trail } from "../kit/trail.tsx";
 import type { Film } from "../reading/film.ts";
 import type { Link, Subnets } from "./reader.ts";
+import { Gauge, GAUGE_HEIGHT, Ruler } from "./ruler.tsx";
 import { describe, pingText, shortSizeText, sizeText } from "./words.ts";
 
 export function Drawing(props: DrawingProps<Film<Subnets>>): ReactNode {
@@ -25,7 +26,7 @@ export function Drawing(props: DrawingProps<Film<Subnets>>): ReactNode {
 const FLAT = { ruler: { y: 0, height: 20 }, cableShare: 0.26, routerScale: 0.9, routerNameDrop: 24 };
 const ROOMY = { ruler: { y: 22, height: 36 }, cableShare: 0.27, routerScale: 1.3, routerNameDrop: 32 };
 const LINKS = { flatTop: 30, topShare: 0.34, routerRoom: 56 };
-const RULER = { titleY: 8, divisions: 16, shortTick: 5 };
+const TITLE_Y = 8;
 /** The request arrives after a share of the travel time. */
 const PING = { inset: 72, arrival: 0.5 };
 const RESULT = { rise: 10, height: 26, widthShare: 0.4 };
@@ -45,9 +46,8 @@ function Scene({ state, width, height, isFlat, travel, ring }: Frame<Subnets>): 
   const blamesPing = culprit === undefined && !hasReply;
   return (
     <>
-      {!isFlat && <Text x={0} y={RULER.titleY} text={state.block} room={width} anchor="start" font="bold" />}
-      <rect {...ruler} rx={4} fill={INK.paper} stroke={INK.edge} />
-      <path d={ticksOf(ruler)} stroke="var(--line)" />
+      {!isFlat && <Text x={0} y={TITLE_Y} text={state.block} room={width} anchor="start" font="bold" />}
+      <Ruler {...ruler} />
       {links.map((link, index) => (
         <Tint key={link.host} color={index}>
           <Subnet
@@ -70,13 +70,6 @@ function Scene({ state, width, height, isFlat, travel, ring }: Frame<Subnets>): 
   );
 }
 
-function ticksOf({ y, width, height }: Box): string {
-  return Array.from({ length: RULER.divisions - 1 }, (_, index) => {
-    const length = index % 2 === 0 ? RULER.shortTick : height;
-    return `M${(width * (index + 1)) / RULER.divisions} ${y}v${length}`;
-  }).join("");
-}
-
 interface SubnetProps {
   readonly link: Link;
   readonly ruler: Box;
@@ -93,7 +86,6 @@ const SMALL_HOST = { scale: 0.65, nameDrop: 20, addressDrop: 33 };
 const INSETS = { host: 44, address: 10, gauge: 12, ring: 4, beam: 6 };
 const ABOVE_BOTTOM = { size: 14, gauge: 45, ring: 24, ringWithGauge: 53 };
 const TEXT = { hostRoom: 84, routerAddressRise: 26, rangeOverhang: 2 };
-const GAUGE_HEIGHT = 16;
 
 function Subnet(props: SubnetProps): ReactNode {
   const { link, box, ring } = props;
@@ -113,7 +105,7 @@ function Subnet(props: SubnetProps): ReactNode {
         strokeDasharray={isAssigned ? undefined : "4 5"}
       />
       <Host {...props} />
-      {hasGauge && <Gauge link={link} box={gauge} />}
+      {hasGauge && <Gauge needed={link.needed} room={link.subnet?.hosts} box={gauge} />}
       <Text
         x={centerOf(box).x}
         y={bottom - ABOVE_BOTTOM.size}
@@ -171,24 +163,6 @@ function Slice({ link: { subnet }, ruler, box }: SubnetProps): ReactNode {
         font="bold"
         ink={INK.paper}
       />
-    </>
-  );
-}
-
-/** The hosts that the link needs, against those that its subnet has room for. */
-function Gauge({ link: { subnet, needed }, box }: { readonly link: Link; readonly box: Box }): ReactNode {
-  const room = subnet?.hosts ?? 0;
-  const unit = box.width / Math.max(needed, room);
-  const fitting = Math.min(needed, room) * unit;
-  const excess = { ...box, x: box.x + fitting, width: needed * unit - fitting };
-  return (
-    <>
-      <rect {...box} width={room * unit} fill={INK.paper} stroke="currentColor" />
-      <rect {...box} width={fitting} fill="currentColor" />
-      <g color={subnet === undefined ? INK.edge : INK.bad}>
-        <rect {...excess} fill="none" stroke="currentColor" strokeDasharray="3 3" />
-        <Hatch {...excess} />
-      </g>
     </>
   );
 }
