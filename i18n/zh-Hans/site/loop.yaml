@@ -37,7 +37,7 @@ result:
 inviteFiles:
   source: 9ozwzy
   linted: 55vl8g
-  text: 修改文件后点击**应用**，看看会发生什么。
+  text: 修改文件后点击“**提交配置**”，看看会发生什么。
 inviteCommands:
   source: hn2pi5
   linted: hlyfn6
@@ -45,7 +45,7 @@ inviteCommands:
 inviteLooking:
   source: 61qgkg
   linted: uzd50o
-  text: 每个**？**都是你还没查看过的内容。用命令把它查出来，或者点击它获得建议。
+  text: 每个“**?**”都是你还没查看过的内容。用命令把它查出来，或者点击它获得建议。
 trying:
   source: l1eycl
   linted: 5bkse3
@@ -89,7 +89,7 @@ heldAlways:
 edited:
   source: b614ib
   linted: d74dzh
-  text: 点击**应用**，试试你的修改。
+  text: 点击“**提交配置**”，试试你的修改。
 editedForCommand:
   source: 6cch24
   linted: 097uor
@@ -97,7 +97,7 @@ editedForCommand:
 ownCluster:
   source: gsgm0o
   linted: mi9fin
-  text: 这是执行该命令之后你的集群。只有文件才算答案，请点击**应用**来试一试。
+  text: 这是执行该命令之后你的集群。只有文件才算答案，请点击“**提交配置**”来试一试。
 couldNotRun:
   source: k9r16a
   linted: 9q5hyu
@@ -125,7 +125,7 @@ undone:
 reapplied:
   source: b9xv1u
   linted: rozcy0
-  text: 之前的修改妨碍了这次应用，所以集群已恢复到那些修改之前。
+  text: 之前的修改妨碍了这次提交，所以集群已恢复到那些修改之前。
 testRun:
   source: psvjg3
   linted: bbgiql

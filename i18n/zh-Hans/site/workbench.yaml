@@ -177,7 +177,7 @@ apply:
 applyKeys:
   source: 8bq3s7
   linted: e6g8e4
-  text: 应用（Ctrl+Enter）
+  text: 提交配置（Ctrl+Enter）
 undoFile:
   source: 0yfnxo
   linted: x5tvca

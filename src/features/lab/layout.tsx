@@ -27,7 +27,7 @@ export function needsCluster({ kind, files, takesCommands, demonstrations = [] }
 }
 
 /** In percent: the editor's share of its column, the share of that column, and that of a stage's requirements. */
-const SHARES = { editor: 76, editorBesideTerminal: 48, work: 46, requirements: 25 };
+const SHARES = { editor: 76, editorBesideTerminal: 48, work: 49, requirements: 25 };
 
 /** The step and the work on the left, and what they cause on the right. A small screen stacks them. */
 export function Layout(props: Props): ReactNode {

@@ -80,6 +80,11 @@ export function EarlyStage({ card, link }: Props & { readonly link: string | und
   const isKnown = startState !== undefined && !isRestored && !isLinkedView;
   return (
     <section className="wb-panel wb-stage" aria-label={workbenchText.cluster()}>
+      {card.picture === "drawn" ? null : (
+        <header className="wb-panel-head">
+          <span className="first-head" />
+        </header>
+      )}
       <div className="wb-stage-body">
         <div className="wb-scroll wb-view" inert={isKnown}>
           {isKnown ? <UntouchedPicture card={card} /> : null}

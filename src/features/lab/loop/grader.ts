@@ -1,6 +1,7 @@
 import type { Report, Submission } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
+import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { seemsToChange } from "./commands.ts";
 import { isSolvedBy } from "./is-solved.ts";
 import type { Action, LoopState, Result } from "./state.ts";
@@ -27,7 +28,10 @@ export function createGrader(card: BenchCard, check: Session["check"], onChange:
     onChange();
   };
   const begin = (kind: Action["kind"]): void => {
-    action = { number: action.number + 1, kind, before: state.result?.report };
+    // Files that could not be applied have shown nothing.
+    const last = state.result;
+    const before = refusalIn(last?.report) === undefined ? last?.report : last?.action.before;
+    action = { number: action.number + 1, kind, before };
   };
   const toResult = (submission: Submission, report: Report, final?: Report): Result => {
     const { isSolved = false, isTouched = false, observed = {} } = state.result ?? {};

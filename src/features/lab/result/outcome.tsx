@@ -34,12 +34,18 @@ interface Props {
 export function Outcome(props: Props): ReactNode {
   const { lab, hasPicture } = props;
   const { card, loop, state, position } = lab;
-  const { live, run } = usePictures(props);
+  const { live, run, isDrawing } = usePictures(props);
   const drawing = run?.clip.kind === "picture" ? run.clip.drawing : live;
-  const scene = { card, state, position, showsRun: run !== undefined, isCovered: drawing?.isCovered === true };
+  const scene = {
+    card,
+    state,
+    position,
+    showsRun: run !== undefined || isDrawing,
+    isCovered: drawing?.isCovered === true,
+  };
   const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
   return (
-    <div className="wb-panel lab-outcome" data-drawn={hasPicture}>
+    <div className="wb-panel lab-outcome" data-drawn={hasPicture} data-drawing={isDrawing}>
       {hasPicture ? (props.questionPicture ?? <Picture {...props} live={live} run={run} />) : null}
       <Caption card={card} loop={loop} state={state} reaction={reaction} failure={position.failure?.id}>
         {run !== undefined && reaction.tone === "good" ? <RepairedMeasure run={run} /> : null}
@@ -53,13 +59,13 @@ interface Pictures {
   readonly run: ShownRun | undefined;
 }
 
-function usePictures({ lab, hasPicture, hasFirstFrame }: Props): Pictures {
+function usePictures({ lab, hasPicture, hasFirstFrame }: Props): Pictures & { readonly isDrawing: boolean } {
   const { card, session, attempt, state, position } = lab;
   const hints = useMemo(() => card.words.hints.slice(0, attempt.hints), [card, attempt.hints]);
   const first = hasFirstFrame ? card.firstPicture : undefined;
   const live = useLiveDrawing({ session, hints, first, isNeeded: card.picture === "drawn" });
   const result = hasPicture && needsRun(lab, live) ? state.result : undefined;
-  return { live, run: useDrawnRun({ card, session, hints, result, failure: position.failure }) };
+  return { live, ...useDrawnRun({ card, session, hints, result, failure: position.failure }) };
 }
 
 /** Applied files are shown in their test run. Otherwise the run is needed only for what the learner's cluster does not show. */
@@ -110,7 +116,7 @@ function Picture({
       session={session}
       choice={showsRun ? { ...choice, view: "picture" } : choice}
       hasFirstFrame={hasFirstFrame}
-      head={hasTools || choice.view !== ownView ? <ViewSelect choice={choice} /> : null}
+      head={hasTools || choice.view !== "picture" ? <ViewSelect choice={choice} /> : null}
       isReplay={!hasTools || showsRun}
       picture={showsRun || live !== null ? picture : undefined}
     />

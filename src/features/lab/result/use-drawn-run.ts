@@ -24,19 +24,22 @@ export interface ShownRun extends DrawnRun {
 }
 
 /** The test run that the sentence is about. It is drawn again when a command or a hint may have uncovered a part of it. */
-export function useDrawnRun({ card, session, hints, result, failure }: Options): ShownRun | undefined {
-  const [drawn, setDrawn] = useState<DrawnRun & { readonly key: string }>();
+export function useDrawnRun({ card, session, hints, result, failure }: Options): {
+  readonly run: ShownRun | undefined;
+  readonly isDrawing: boolean;
+} {
+  const [drawn, setDrawn] = useState<{ readonly key: string; readonly run: DrawnRun | undefined }>();
   const key = result && `${result.action.number} ${failure?.id}`;
   if (key === undefined && drawn !== undefined) setDrawn(undefined);
   const looks = useSession(session, ({ frame }) => `${frame?.typed.length} ${frame?.lastCommand}`);
   const draw = useEffectEvent(async (signal: AbortSignal): Promise<void> => {
     if (result === undefined || key === undefined) return;
-    const isCovered = drawn?.clip.kind === "picture" && drawn.clip.drawing.isCovered === true;
+    const isCovered = drawn?.run?.clip.kind === "picture" && drawn.run.clip.drawing.isCovered === true;
     if (drawn?.key === key && !isCovered) return;
     const seen = [...(await session.seen()), ...hints.map((output) => ({ command: "", output }))];
     if (signal.aborted) return;
     const run = (await drawRun(session, result, failure, seen)) ?? (await record(card, result, failure, signal));
-    if (!signal.aborted) setDrawn(run && { ...run, key });
+    if (!signal.aborted) setDrawn({ run, key });
   });
   // A look must not hold up the first drawing of a run.
   const uncovered = drawn?.key === key ? `${looks} ${hints.length}` : "";
@@ -46,7 +49,8 @@ export function useDrawnRun({ card, session, hints, result, failure }: Options):
     void draw(request.signal);
     return () => request.abort();
   }, [key, uncovered]);
-  return drawn && { ...drawn, isOutdated: drawn.key !== key };
+  const isDrawing = drawn?.key !== key;
+  return { isDrawing, run: drawn?.run && { ...drawn.run, key: drawn.key, isOutdated: isDrawing } };
 }
 
 /** A lab without a picture of its own plays its faults in the Cluster view, which takes another cluster. */
