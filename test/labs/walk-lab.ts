@@ -1,5 +1,5 @@
 // Takes a lab from a wrong answer to its reference by acting alone, as a learner does in the page.
-import { grade, isPrediction, type Lab, labOf, starterOf, type Submission } from "@workbook/labs";
+import { grade, type Lab, labOf, starterOf, type Submission } from "@workbook/labs";
 import { strFromU8, unzipSync } from "fflate";
 import { expect, onTestFinished } from "vitest";
 import type { Cases } from "../../labs/format/mistake.ts";
@@ -10,6 +10,7 @@ import { prepareLab } from "../../src/runtime/simulation/labs/labs.ts";
 import { givenFilesOf } from "../../src/workbench/files/lab-files.ts";
 import { workArchive } from "../../src/workbench/files/work-archive.ts";
 import { type LiveLab, openLiveLab } from "./live-lab.ts";
+import { chooseWrongAnswer } from "./wrong-answer.ts";
 
 export async function expectWalk(id: string, cases: Cases) {
   const lab = labOf(id)!;
@@ -42,17 +43,6 @@ export async function expectWalk(id: string, cases: Cases) {
   const { start, truth } = prepareLab(id);
   const { points, maxPoints } = grade(lab, readDownload(lab, live.work()), { prepared: { start, truth } });
   expect([live.stored.grades.at(-1)?.report.points, points]).toEqual([maxPoints, maxPoints]);
-}
-
-/** The first mistake in the work, or else in a prediction. A stage's own mistakes would each play all bad days. */
-function chooseWrongAnswer(lab: Lab, { mistakes }: Cases): Submission {
-  if (lab.stage !== undefined)
-    return {
-      ...lab.solution,
-      files: Object.fromEntries(Object.keys(lab.solution.files).map((path) => [path, "a: ["])),
-    };
-  const inWork = mistakes.find(({ refusedBy }) => !isPrediction(lab.checks.find(({ id }) => id === refusedBy)));
-  return (inWork ?? mistakes[0]!).submission;
 }
 
 async function act(
