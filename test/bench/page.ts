@@ -72,15 +72,15 @@ async function openLab(page: Page): Promise<Readonly<Record<string, number>>> {
     "loading the chapter, renderer CPU ms": cpu,
   };
   await page.waitForTimeout(1000);
-  const [worker] = page.workers();
-  if (worker === undefined) throw new Error("the lab has no worker");
+  const workers = page.workers();
+  if (workers.length === 0) throw new Error("the lab has no worker");
+  const engine = await Promise.all(
+    workers.map(async (worker) => [worker.url(), ...(await worker.evaluate(loadedResourceUrls))]),
+  );
   return {
     ...times,
     "JavaScript before interaction, gzip KB": await gzipKilobytes(pageScripts),
-    "engine loaded for a first lab, gzip KB": await gzipKilobytes([
-      worker.url(),
-      ...(await worker.evaluate(loadedResourceUrls)),
-    ]),
+    "engine loaded for a first lab, gzip KB": await gzipKilobytes(engine.flat()),
   };
 }
 
@@ -127,6 +127,7 @@ function jump(slider: Locator, share: number): Promise<number> {
 }
 
 async function measureJumps(page: Page): Promise<Readonly<Record<string, number>>> {
+  await page.addInitScript(() => localStorage.setItem("workbook.preference.lab.tools", "shown"));
   await openLab(page);
   await speedUp(page);
   await run(page, "kubectl apply -f app.yaml; sleep 300");

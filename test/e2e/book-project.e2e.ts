@@ -4,7 +4,7 @@ import { labs } from "@workbook/labs";
 import type { Locator, Page } from "@playwright/test";
 import { unzipSync } from "fflate";
 import { addInitScript } from "./init-script.ts";
-import { AXE, axe, expect, screenOf, showPane, test, type, waitForPrompt } from "./page.ts";
+import { AXE, axe, expect, screenOf, test, type, waitForPrompt, showTools, apply } from "./page.ts";
 import { exhaustStorage } from "./stored-work.ts";
 
 const FILE = "deploy/web.yaml";
@@ -31,9 +31,8 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
   expect(page.workers()).toEqual([]);
   await page.getByRole("link", { name: "Start stage 1" }).click();
   const first = await benchOf(page, "open");
-  await showPane(first, "files");
   await first.getByLabel(FILE, { exact: true }).fill(OWN);
-  await first.getByRole("button", { name: "Check my answer" }).click();
+  await apply(first);
   await expect(first.locator('[data-stage="1"] [data-result]')).toHaveAttribute("data-result", "passed");
   await expect(first.locator(".wb-next")).toBeVisible();
   await expect(first.locator(".studio-notice")).toContainText(/Keep a copy of this stage.*Download my work/);
@@ -58,7 +57,6 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
   await second.getByRole("button", { name: "Visit the shop" }).click();
   await expect(second.frameLocator("iframe").getByRole("heading", { name: "The Tea Shop" })).toBeVisible();
 
-  await showPane(second, "files");
   await second.getByRole("button", { name: "Files…" }).click();
   const download = page.waitForEvent("download");
   await page.getByRole("dialog", { name: "Your files" }).getByRole("button", { name: "Download my work" }).click();
@@ -71,6 +69,7 @@ test("files outlast a rewind and a second tab, and a skipped stage offers its ch
   page,
   context,
 }) => {
+  await showTools(page);
   await page.goto("/embed/?lab=project/open");
   const first = await benchOf(page, "open");
   await type(first, `sleep 1; mv ${FILE} deploy/front.yaml; echo mine > notes.md; git init -q -b trunk .`);
@@ -110,7 +109,7 @@ test("a long check uses a second worker, which ends with it", async ({ page }) =
   const bench = await benchOf(page, "release");
   let ended = 0;
   page.on("worker", (worker) => worker.on("close", () => (ended += 1)));
-  await bench.getByRole("button", { name: "Check my answer" }).click();
+  await apply(bench);
   await expect(bench.locator('.wb-runs [aria-busy="true"] [data-passed]').first()).toBeVisible();
   await expect(bench.locator('[data-stage="3"] [data-result]')).toHaveAttribute("data-result", "passed");
   await expect(bench.locator('.wb-runs [aria-busy="false"]')).toHaveAttribute("data-has-failures", "true");

@@ -1,28 +1,13 @@
 // Every chapter opens without errors, and the reference answer of each lab passes in the page. `npm test` opens the main chapters and
 // solves their first labs; `npm run walk` does the rest.
-import { labs, quizzes } from "@workbook/labs";
+import { labs, pointsOf, quizzes } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab, labsIn, pageOfLab, questionsIn } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
-import type { Locator, Page } from "@playwright/test";
-import { workArchive } from "../../src/workbench/files/work-archive.ts";
+import type { Page } from "@playwright/test";
 import { addInitScript } from "./init-script.ts";
-import {
-  AXE,
-  axe,
-  closeLab,
-  EVERY_FRAME,
-  expect,
-  hydrateAll,
-  labOf,
-  overflowOf,
-  showPane,
-  startLab,
-  test,
-  type,
-  waitForPrompt,
-  write,
-} from "./page.ts";
+import { AXE, axe, closeLab, EVERY_FRAME, expect, hydrateAll, labOf, overflowOf, startLab, test } from "./page.ts";
+import { solveLab } from "./solve-lab.ts";
 
 const chapters = readPages(top);
 
@@ -72,36 +57,15 @@ for (const lab of labs.filter(({ id }) => pageOfLab(chapters, id) === undefined)
 }
 
 async function solve(page: Page, lab: (typeof labs)[number]): Promise<void> {
-  const bench = await startLab(labOf(page, lab.id), lab.solution.answers);
-  if (lab.stage !== undefined) await uploadSolution(bench, lab);
-  else for (const [file, text] of Object.entries(lab.solution.files)) await write(bench, file, text);
-  if (lab.takesCommands === true) await typeAll(bench, lab.solution.commands);
-  await bench.getByRole("button", { name: "Check my answer" }).click();
-  await expect(bench.locator(".wb-verdict")).toContainText("All checks passed");
+  const bench = await startLab(labOf(page, lab.id));
+  await solveLab(bench, lab);
+  const storedPoints = (id: string): unknown =>
+    JSON.parse(String(localStorage.getItem("workbook.progress"))).labs[id].points;
+  await expect.poll(() => page.evaluate(storedPoints, lab.id)).toBe(pointsOf(lab));
   // The last stage leads on to the year instead.
   if (lab.stage !== undefined) await closeLab(bench);
   else await bench.getByRole("link", { name: /Continue reading|Back to all labs/ }).click();
   await expect(bench).toBeHidden();
-}
-
-/** A stage's solution adds and deletes files. */
-async function uploadSolution(bench: Locator, lab: (typeof labs)[number]): Promise<void> {
-  const buffer = Buffer.from(workArchive(lab, lab.solution));
-  await showPane(bench, "files");
-  await bench.getByRole("button", { name: "Files…" }).click();
-  await bench.getByLabel("From a zip file").setInputFiles({ name: "work.zip", mimeType: "application/zip", buffer });
-  await bench.getByRole("button", { name: "Save mine and use these" }).click();
-  await bench.getByRole("dialog").getByRole("button", { name: "Close" }).click();
-}
-
-/** Types lines one after another, each when the one before has ended: some wait for a minute of the cluster's time. */
-async function typeAll(bench: Locator, lines: readonly string[]): Promise<void> {
-  await bench.getByRole("button", { name: "Start the clock" }).click();
-  await bench.getByRole("button", { name: "20×" }).click();
-  for (const line of lines) {
-    await type(bench, line);
-    await waitForPrompt(bench);
-  }
 }
 
 test.describe("the pages beside the chapters", () => {
@@ -146,13 +110,13 @@ test.describe("the pages beside the chapters", () => {
       await route.continue();
     });
     await page.goto("/life-of-a-pod/probes/", { waitUntil: "commit" });
-    const form = page.locator(".predictions", { has: page.locator(".given-file") }).first();
-    await form.locator("summary").first().click();
-    await expect(form.locator("details").first()).toHaveAttribute("open");
+    const folded = page.locator("details.folded").first();
+    await folded.locator("summary").click();
+    await expect(folded).toHaveAttribute("open");
     goOn();
-    await expect(form.locator("input").first()).toBeEnabled();
-    await expect(form.locator("details").first()).toHaveAttribute("open");
-    await expect(form.locator("summary").first()).toBeFocused();
+    await expect(page.getByRole("button", { name: "Run", exact: true }).first()).toBeEnabled();
+    await expect(folded).toHaveAttribute("open");
+    await expect(folded.locator("summary")).toBeFocused();
   });
 
   test("a lab or a quiz is hydrated when it comes near, and all of them for the keyboard", async ({ page }) => {

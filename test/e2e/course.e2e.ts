@@ -4,7 +4,7 @@ import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { readChapters, readPages } from "../../src/tools/site-data/book.ts";
 import { labsIn, makeForwards, pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
-import { axe, AXE, chapter, expect, hydrateAll, labOf, startLab, test } from "./page.ts";
+import { axe, AXE, chapter, expect, hydrateAll, labOf, startLab, test, captionOf, openHelp } from "./page.ts";
 import { questionsOn } from "./quiz.ts";
 
 const pages = readPages(top);
@@ -63,7 +63,7 @@ test("old links follow a heading and a lab to another chapter", async ({ page })
   expect(new URL(page.url()).pathname).toBe(pageOfLab(pages, id)!.path);
 });
 
-test("old links lead to the index of labs, which has filters and shows a lab's files", AXE, async ({ page }) => {
+test("old links lead to the index of labs, which has filters and shows a lab's task", AXE, async ({ page }) => {
   const id = "probes/detection-time";
   await page.goto(`${chapter}?lab=${id}#at=damaged`);
   await expect(page).toHaveURL(`/labs/?lab=${id}#at=damaged`);
@@ -73,8 +73,7 @@ test("old links lead to the index of labs, which has filters and shows a lab's f
   await page.getByLabel("Subject").selectOption("probes");
   await expect(page.locator(".lab-subject > h3")).toHaveText([/^Probes/]);
   await rows.locator('a[href$="detection-time"]').click();
-  await labOf(page, id).locator("summary", { hasText: "probes.yaml" }).click();
-  await expect(labOf(page, id).locator("pre:visible")).toContainText("periodSeconds");
+  await expect(labOf(page, id).locator(".lab-task")).toBeVisible();
   expect(await axe(page)).toEqual([]);
   await page.getByLabel("Progress").selectOption("solved");
   await expect(rows).toHaveCount(0);
@@ -103,16 +102,16 @@ test("the index leads with the labs in lessons, and a link shows its lab's title
   }
 });
 
-test("a lab lists its rules, and its hints start from the first check that fails", async ({ page }) => {
+test("a lab lists its rules, and says on request what to look at first", async ({ page }) => {
   await page.goto(pageOfLab(pages, "services/fix-a-service")!.path);
   const lab = labOf(page, "services/fix-a-service");
   await expect(lab.locator(".lab-kind")).toContainText(/\d+ min/);
   const bench = await startLab(lab);
-  await expect(bench.locator(".wb-task")).toContainText("stay unreachable from outside the cluster");
+  await bench.getByRole("button", { name: "Whole task" }).click();
+  await expect(bench.locator(".lab-drawer .wb-task")).toContainText("stay unreachable from outside the cluster");
+  await openHelp(bench);
   await bench.getByText("What you may change", { exact: true }).click();
   await expect(bench.locator(".lab-notes [open]")).toContainText("the Service payments");
-  await bench.getByRole("button", { name: "Check my answer" }).click();
-  const failed = await bench.locator('[data-check][data-state="failed"] strong').first().innerText();
-  await bench.getByText("Hints", { exact: true }).click();
-  await expect(bench.locator(".wb-first-step strong")).toHaveText(failed);
+  await bench.getByRole("button", { name: "What should I look at?" }).click();
+  await expect(captionOf(bench).locator(".lab-next")).toBeVisible();
 });

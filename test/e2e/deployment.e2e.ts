@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
 import { test as base, type Locator, type Page } from "@playwright/test";
 import { top } from "../structure/tree.ts";
-import { expect, screenOf, showView, type } from "./page.ts";
+import { expect, screenOf, showView, type, showTools, waitForGrade, expectSolved } from "./page.ts";
 
 interface Host {
   url: string;
@@ -86,11 +86,6 @@ async function run(lab: Locator, line: string, output: string): Promise<void> {
   await expect(screenOf(lab)).toContainText(output);
 }
 
-async function check(lab: Locator, verdict: string): Promise<void> {
-  await lab.getByRole("button", { name: "Check my answer" }).click();
-  await expect(lab.locator(".wb-verdict")).toContainText(verdict);
-}
-
 /** The deployments that have scripts in the cache. */
 function cachedDeployments(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {
@@ -160,6 +155,7 @@ test("a download that is cut off resumes, and its pages open while the connectio
 });
 
 test("a terminal outlives a failed fetch and a deployment", async ({ page, context, host }) => {
+  await showTools(page);
   await openProgress(page, host);
   const lab = await openFirstLab(page, host);
   await run(lab, "kubectl run greeter --image=httpd:2.4", "pod/greeter created");
@@ -168,7 +164,9 @@ test("a terminal outlives a failed fetch and a deployment", async ({ page, conte
   await run(lab, "helm version", "Nothing was run");
   host.isDown = false;
   await run(lab, "helm version", "BuildInfo");
-  await check(lab, "All checks passed");
+  await expectSolved(lab);
+  await waitForGrade(lab);
+  await expect(lab.locator(".lab-run svg").first()).toBeVisible();
 
   host.deployment = 2;
   const other = await context.newPage();

@@ -2,18 +2,7 @@
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "@playwright/test";
 import { assertWithinBudget } from "../site/size-budgets.ts";
-import {
-  embedPath,
-  axe,
-  AXE,
-  expect,
-  labOf,
-  waitForPrompt,
-  scrollToHydrated,
-  screenOf,
-  showPane,
-  test,
-} from "./page.ts";
+import { embedPath, axe, AXE, expect, labOf, waitForPrompt, scrollToHydrated, screenOf, test } from "./page.ts";
 import { scriptsWith } from "./scripts.ts";
 
 const id = "first-steps/run-a-pod";
@@ -60,9 +49,8 @@ for (const viewport of [
     const box = await scrollToHydrated(labOf(page, id));
     await box.getByRole("button", { name: "Start the lab" }).click();
     const lab = page.getByRole("dialog");
-    await expect(lab.locator(".wb-task")).toBeInViewport();
+    await expect(lab.locator(".lab-step")).toBeInViewport();
     await expect(lab.locator(".wb-view svg text", { hasText: "leftover" })).toBeInViewport();
-    await showPane(lab, "terminal");
     if (viewport.width < 1000) await lab.getByLabel("Command", { exact: true }).click();
     await expect(lab.getByLabel("Command", { exact: true })).toBeFocused();
     const bodies = await Promise.all([...loaded].map(async (url) => (await page.request.get(url)).body()));
@@ -79,7 +67,7 @@ for (const viewport of [
     await page.keyboard.press("Tab");
     await page.keyboard.type("wo\necho the");
     await page.keyboard.press("ArrowLeft");
-    const parts = [".wb-task", ".wb-checks", ".wb-view", PICTURE, ".wb-screens"];
+    const parts = [".lab-guide", ".lab-outcome", ".wb-view", PICTURE, ".wb-screens"];
     const before = await boxesOf(lab, parts);
     release();
     await expect(screenOf(lab)).toContainText(/pod\/shop\s*\$ echo one\s*one\s*\$ echo two\s*two\s*\$ echo the/);
@@ -94,27 +82,27 @@ test(
   AXE,
   async ({ page }) => {
     const { release } = await holdBack(page);
-    await page.goto(`${embedPath}?lab=probes/slow-starter`, { waitUntil: "domcontentloaded" });
+    await page.goto(`${embedPath}?lab=first-steps/fix-two-pods`, { waitUntil: "domcontentloaded" });
     const first = page.locator("[data-first-frame]");
     const bench = page.locator("[data-bench]");
     await expect(first.locator(PICTURE).first()).toBeVisible();
     expect(await axe(page)).toEqual([]);
     await first.getByLabel("Command", { exact: true }).pressSequentially("kubectl create namespace early\n");
-    await first.getByLabel("app.yaml", { exact: true }).fill("# end\n");
+    await first.getByLabel("pods.yaml", { exact: true }).fill("# end\n");
     await page.keyboard.press("Control+Home");
     await page.keyboard.type("# be");
-    const parts = [".wb-task", ".wb-code", PICTURE, ".wb-screens"];
+    const parts = [".lab-guide", ".wb-code", ".lab-outcome", ".wb-screens"];
     const before = await boxesOf(first, parts);
     release();
     await expect(screenOf(bench)).toContainText("namespace/early created");
     await waitForPrompt(bench);
     await expect.poll(() => boxesOf(bench, parts)).toEqual(before);
     await page.keyboard.type("fore\n");
-    await expect(bench.getByLabel("app.yaml", { exact: true })).toHaveValue("# before\n# end\n");
+    await expect(bench.getByLabel("pods.yaml", { exact: true })).toHaveValue("# before\n# end\n");
     await expect(page.locator("#__docusaurus")).toHaveAttribute("inert");
 
     await expect
-      .poll(() => page.evaluate(() => sessionStorage.getItem("workbook.moment.probes/slow-starter")))
+      .poll(() => page.evaluate(() => sessionStorage.getItem("workbook.moment.first-steps/fix-two-pods")))
       .toContain("early");
     await holdBack(page);
     await page.reload({ waitUntil: "domcontentloaded" });
@@ -128,11 +116,11 @@ test("a queued command reads the edits that were made while the cluster started"
   await page.context().route(/\/engine-.*\.js$/, (route) => promise.then(() => route.continue()));
   const scripts = scriptsWith("wb-latest-line");
   const workbench = page.waitForResponse((response) => scripts.some((name) => response.url().endsWith(name)));
-  await page.goto(`${embedPath}?lab=probes/slow-starter`, { waitUntil: "domcontentloaded" });
+  await page.goto(`${embedPath}?lab=first-steps/fix-two-pods`, { waitUntil: "domcontentloaded" });
   await (await workbench).finished();
   const first = page.locator("[data-first-frame]");
-  await first.getByLabel("Command", { exact: true }).pressSequentially("cat app.yaml\n");
-  await first.getByLabel("app.yaml", { exact: true }).fill("# edited\n");
+  await first.getByLabel("Command", { exact: true }).pressSequentially("cat pods.yaml\n");
+  await first.getByLabel("pods.yaml", { exact: true }).fill("# edited\n");
   release();
   await expect(screenOf(page.locator("[data-bench]"))).toContainText("# edited");
 });

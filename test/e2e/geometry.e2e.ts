@@ -1,11 +1,11 @@
 // No text in a figure or a running lab overflows its box, overlaps other text or is smaller than 12 px, and no cluster is cut off. `npm test` checks one chapter's
 // figures and one lab in each language. `npm run walk -- geometry` checks all, or the chapters and labs that ONLY lists, and writes its findings to test-results/geometry.txt.
-// All labs share one page and one engine, and the solved state is made by storing a passing result, so this does not
-// show that a solution passes. The editor and the terminal are not checked. Without a Chinese font, such as
+// All labs share one page and one engine, and a stage's solved state is made by storing a passing result, so this does not
+// show that its solution passes. The editor and the terminal are not checked. Without a Chinese font, such as
 // fonts-wqy-microhei, it only warns.
 import { appendFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Locator, Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { type Lab, labOf, labs } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab, labsIn, pageOfLab } from "../../src/tools/site-data/placement.ts";
@@ -15,15 +15,27 @@ import { languages } from "../../src/translations/languages.ts";
 import { top } from "../structure/tree.ts";
 import { geometryProblems } from "./geometry.ts";
 import { addInitScript } from "./init-script.ts";
-import { axe, AXE, axeInDark, expect, test, hydrateAll, overflowOf, showPane } from "./page.ts";
-import { reuseWorkers, showSolved } from "./solved-state.ts";
+import {
+  axe,
+  AXE,
+  axeInDark,
+  expect,
+  test,
+  hydrateAll,
+  overflowOf,
+  goToLab,
+  waitForGrade,
+  expectSolved,
+} from "./page.ts";
+import { reuseWorkers, showSolvedStage } from "./solved-state.ts";
+import { solveLab } from "./solve-lab.ts";
+import { waitForPicture } from "./workspace.ts";
 
 const WIDE = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 844 };
 
 /** The parts of a running lab, except its editor and terminal. They are checked one by one, because some scroll below others. */
-const PARTS =
-  ".studio-bar, .wb-task, .wb-questions, .wb-checks, .wb-check-bar, .wb-view .view, .wb-latest, .wb-panel-head";
+const PARTS = ".studio-bar, .lab-guide-head, .lab-step, .lab-caption, .lab-outcome .view, .wb-panel-head";
 
 const pages = readPages(top);
 const SOURCES = findSources(top);
@@ -122,58 +134,29 @@ async function inspectLabs(page: Page, language: string, wanted: readonly Lab[])
   await page.addStyleTag({
     content: ".markdown { display: none }",
   });
-  const openCluster = [labelOf(language, "workbench", "openCluster"), labelOf(language, "watch", "showCluster")];
-  for (const lab of wanted) await test.step(lab.id, () => inspectLab(page, lab, { language, openCluster }));
+  for (const lab of wanted) await test.step(lab.id, () => inspectLab(page, lab, language));
 }
 
-async function inspectLab(
-  page: Page,
-  lab: Lab,
-  { language, openCluster }: { language: string; openCluster: readonly string[] },
-): Promise<void> {
-  const path = pageOfLab(pages, lab.id)?.path;
-  await page.evaluate(
-    (address) => {
-      history.replaceState({}, "", address);
-      dispatchEvent(new PopStateEvent("popstate", { state: {} }));
-    },
-    `${baseOf(language)}${path ?? "/labs/"}?lab=${lab.id}`,
-  );
-  const frame = page.locator(`[data-bench="${lab.id}"]`);
-  await frame.locator("[data-ready]").waitFor();
+async function inspectLab(page: Page, lab: Lab, language: string): Promise<void> {
+  const frame = await goToLab(page, baseOf(language) + (pageOfLab(pages, lab.id)?.path ?? "/labs/"), lab.id);
+  if (lab.stage === undefined) await waitForGrade(frame);
+  await waitForPicture(frame);
   const find = () => geometryProblems(frame.locator(PARTS));
   await inspect(page, `${lab.id}, started`, () => frame.evaluate(hiddenWorkIn));
-  await showView(frame, openCluster);
   await inspect(page, `${lab.id}, opened`, find);
   await page.setViewportSize(PHONE);
-  await showPane(frame, "cluster");
-  await showView(frame, openCluster);
   await inspect(page, `${lab.id}, opened`, find);
-  await showSolved(page, lab);
-  await showPane(frame, "task");
-  await frame.locator(".wb-check-bar.is-passed").waitFor();
+  await (lab.stage === undefined ? solveLab(frame, lab) : showSolvedStage(page, lab));
+  await expectSolved(frame);
+  await waitForPicture(frame);
   await inspect(page, `${lab.id}, solved`, find);
   await page.setViewportSize(WIDE);
   await inspect(page, `${lab.id}, solved`, find);
 }
 
-/** A calculation starts without a cluster, a lab without a picture has it in its menu, and a phone has it in a tab. */
-async function showView(frame: Locator, openCluster: readonly string[]): Promise<void> {
-  await frame.page().waitForFunction(
-    ([lab, labels]) => {
-      if (lab?.querySelector(".wb-view .view")?.checkVisibility() === true) return true;
-      const buttons = [...(lab?.querySelectorAll("button") ?? [])];
-      buttons.find(({ textContent }) => labels.includes(textContent))?.click();
-      lab?.querySelector<HTMLElement>('button[data-pane="cluster"]')?.click();
-      return false;
-    },
-    [await frame.elementHandle(), openCluster] as const,
-  );
-}
-
-/** Runs in the page. The first question and the hints must be in view without scrolling. */
+/** Runs in the page. The first question and Help must be in view without scrolling. */
 function hiddenWorkIn(frame: Element): readonly string[] {
-  return [".wb-question h4", ".wb-hints summary"].flatMap((selector) => {
+  return [".lab-question", ".lab-guide-head > button:last-child"].flatMap((selector) => {
     const element = frame.querySelector(selector);
     if (element === null) return [];
     const { left, top: y } = element.getBoundingClientRect();
@@ -238,7 +221,7 @@ for (const language of ["en", ...languages()])
     });
 
     test("one lab is tidy, opened and solved", ({ page }) =>
-      inspectLabs(page, language, [labOf("probes/slow-starter")!]));
+      inspectLabs(page, language, [labOf("first-steps/fix-two-pods")!]));
 
     if (wanted.length > 0)
       test("the labs are tidy, opened and solved", { tag: "@walk" }, async ({ page }) => {

@@ -44,8 +44,8 @@ test(
     await expect(bench.locator("[data-ready]")).toBeVisible();
     await type(bench, "kubectl explain pod.spec.nodeName");
     await expect(bench.locator("[data-terminal]")).toContainText("FIELD:");
-    await bench.getByRole("button", { name: "Check my answer" }).click();
-    await expect(bench).toContainText("greeter does not exist");
+    await bench.getByRole("button", { name: "What should I look at?" }).click();
+    await expect(bench).toContainText("No Pod named greeter");
 
     await page.goto(`${BASE}life-of-a-pod/probes/`);
     await page.getByRole("link", { name: "中文" }).click();

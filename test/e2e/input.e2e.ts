@@ -1,19 +1,20 @@
 // Typing: Monaco, which the other tests turn off to save time, and the terminal with input methods and phone keyboards.
 import type { Page } from "@playwright/test";
 import { addInitScript } from "./init-script.ts";
-import { embedPath, axe, AXE, expect, openLab, screenOf, test, type } from "./page.ts";
+import { embedPath, axe, AXE, expect, openLab, screenOf, test, type, showTools, apply, captionOf } from "./page.ts";
 import { scriptsWith } from "./scripts.ts";
 
-const id = "probes/slow-starter";
+const id = "first-steps/fix-two-pods";
 
 test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1280, height: 800 } });
 
 async function savedText(page: Page): Promise<string | undefined> {
   const text = await page.evaluate(() => localStorage.getItem("workbook.progress") ?? "");
-  return (JSON.parse(text) as { labs: Record<string, { files: Record<string, string> }> }).labs[id]?.files["app.yaml"];
+  return (JSON.parse(text) as { labs: Record<string, { files: Record<string, string> }> }).labs[id]?.files["pods.yaml"];
 }
 
 test("Monaco takes over by itself in the middle of typing, and no text is lost or reordered", async ({ page }) => {
+  await showTools(page);
   const { promise: held, resolve: release } = Promise.withResolvers<void>();
   const monaco = scriptsWith("workbook-light");
   await page.route(
@@ -53,7 +54,7 @@ test("Monaco takes over by itself in the middle of typing, and no text is lost o
   await page.keyboard.press("Tab");
   await expect(lab.locator(".monaco-editor.focused")).toHaveCount(0);
 
-  await type(lab, "echo 'kind: Written' > app.yaml");
+  await type(lab, "echo 'kind: Written' > pods.yaml");
   await expect(lab.locator(".view-lines")).toHaveText(/^kind:\sWritten$/);
   await lab.getByRole("button", { name: "Use the plain editor" }).click();
   await page.reload();
@@ -63,16 +64,16 @@ test("Monaco takes over by itself in the middle of typing, and no text is lost o
 
 for (const colorScheme of ["light", "dark"] as const) {
   test(
-    `after a failed check, the failure is in view, and Monaco loads on a click and shows 20 lines, ${colorScheme}`,
+    `after Apply, the failure is in view, and Monaco loads on a click and shows 20 lines, ${colorScheme}`,
     { tag: colorScheme === "dark" ? [AXE.tag, "@walk"] : AXE.tag },
     async ({ page }) => {
-      await page.emulateMedia({ colorScheme });
+      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
       const monaco = scriptsWith("workbook-light");
       const fetched: string[] = [];
       page.on("request", (request) => fetched.push(request.url()));
       const lab = await openLab(page, embedPath, id);
-      await lab.getByRole("button", { name: "Check my answer" }).click();
-      await expect(lab.locator('[data-state="failed"]').first()).toBeInViewport({ ratio: 0.9 });
+      await apply(lab);
+      await expect(lab.locator('.lab-caption[data-tone="bad"]')).toBeInViewport({ ratio: 0.9 });
       expect(fetched.filter((url) => monaco.some((name) => url.endsWith(name)))).toEqual([]);
       await lab.locator("textarea.wb-text").click();
       const lines = (editor: HTMLElement): number =>
@@ -107,7 +108,7 @@ test("a key that ends a composition does nothing else in the prompts, the search
   const { promise: held, resolve: release } = Promise.withResolvers<void>();
   await page.context().route(/engine-core/, (route) => held.then(() => route.continue()));
   await page.goto(`${embedPath}?lab=${id}`, { waitUntil: "domcontentloaded" });
-  await expectKept(page.getByLabel("app.yaml", { exact: true }), "spec: {");
+  await expectKept(page.getByLabel("pods.yaml", { exact: true }), "spec: {");
   await expectKept(page.getByLabel("Command", { exact: true }), "echo ");
   await page.keyboard.type("\nnano notes\n");
   release();
@@ -138,14 +139,14 @@ test("the terminal accepts compositions, inserted text and a phone's keys, each 
   await expect(screenOf(lab)).toContainText(/\$ echo Start\s*Start\s*\$ echo 你好-abc \| tr a-c A-C\s*你好-ABC/);
 });
 
-test("both editors and the check name the line that is indented wrongly", async ({ page }) => {
+test("both editors and the result name the line that is indented wrongly", async ({ page }) => {
   const sentence = "namespace on line 5 is indented 2 spaces less than name";
   const lab = await openLab(page, embedPath, id);
   await lab.locator("textarea.wb-text").fill("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\nnamespace: b\n");
   await expect(lab.locator(".wb-slip-line")).toBeVisible();
   await expect(lab.locator(".wb-problems")).toContainText(sentence);
-  await lab.getByRole("button", { name: "Check my answer" }).click();
-  await expect(lab.getByText(`app.yaml: ${sentence}`).first()).toBeInViewport();
+  await apply(lab);
+  await expect(captionOf(lab).getByText(`pods.yaml: ${sentence}`).first()).toBeInViewport();
   await page.evaluate(() => localStorage.setItem("workbook.preference.editor", "plain"));
   await page.reload();
   await expect(lab.locator(".wb-code + .wb-problems")).toContainText(sentence);

@@ -2,7 +2,8 @@ import { grade, labs } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
-import { embedPath, expect, labOf, openLab, waitForPrompt, screenOf, startLab, test, type, write } from "./page.ts";
+import { embedPath, expect, labOf, openLab, startLab, test, apply, captionOf, openHelp } from "./page.ts";
+import { solveLab } from "./solve-lab.ts";
 
 const pages = readPages(top);
 
@@ -10,20 +11,10 @@ test.describe("a learner solves every lab of the chapter", () => {
   for (const lab of labs.filter(({ id }) => id.startsWith("probes/"))) {
     test(lab.id, { tag: lab.id === "probes/slow-starter" ? "@main" : "@walk" }, async ({ page }) => {
       await page.goto(addressOfLab(pages, lab.id));
-      const bench = await startLab(labOf(page, lab.id), lab.solution.answers);
-      for (const [path, text] of Object.entries(lab.solution.files)) await write(bench, path, text);
-      for (const line of lab.handIn) {
-        await type(bench, line);
-        await waitForPrompt(bench);
-      }
-      await type(bench, "kubectl get pods");
-      await expect(screenOf(bench)).toContainText(/NAME|No resources/);
-      await bench.getByRole("button", { name: "Pause" }).click();
-      await bench.getByRole("button", { name: "Next event" }).click();
-      await bench.getByRole("button", { name: "Check my answer" }).click();
-      await expect(bench.locator(".wb-verdict")).toContainText("All checks passed");
+      const bench = await startLab(labOf(page, lab.id));
+      await solveLab(bench, lab);
       // The same digest in Chromium and in Node: the same world, to the last draw of chance.
-      await expect(bench.locator(".wb-verdict")).toHaveAttribute("data-digest", grade(lab, lab.solution).digest);
+      await expect(captionOf(bench)).toHaveAttribute("data-digest", grade(lab, lab.solution).digest);
       await page.goto("/custom-labs.json");
       await page.goto(addressOfLab(pages, lab.id));
       await expect(labOf(page, lab.id).locator(".lab-solved")).toBeVisible();
@@ -31,11 +22,13 @@ test.describe("a learner solves every lab of the chapter", () => {
   }
 });
 
-test("an untouched answer fails, check by check, with what to do next", async ({ page }) => {
+test("an untouched answer fails, with what to do next and the events behind it", async ({ page }) => {
   const bench = await openLab(page, embedPath, "probes/slow-starter");
-  await bench.getByRole("button", { name: "Check my answer" }).click();
-  const failed = bench.locator('[data-state="failed"]').filter({ hasText: "Expected" }).first();
-  await expect(failed).toBeVisible();
-  await expect(failed).toContainText("Next");
+  await apply(bench);
+  await expect(captionOf(bench).locator(".lab-next").first()).toBeVisible();
+  await expect(captionOf(bench)).toHaveAttribute("data-tone", "bad");
+  await expect(captionOf(bench)).toHaveAttribute("data-failure", "survives-start");
+  await openHelp(bench);
+  await bench.getByText("More about this result").click();
   await expect(bench.locator(".wb-story li").first()).toBeVisible();
 });

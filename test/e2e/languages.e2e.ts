@@ -3,7 +3,7 @@ import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { top } from "../structure/tree.ts";
-import { chapter, expect, labOf, openLab, screenOf, test, type } from "./page.ts";
+import { chapter, expect, labOf, openLab, screenOf, test, type, captionOf, expectSolved } from "./page.ts";
 
 const CHINESE = "/zh-Hans";
 
@@ -77,13 +77,12 @@ test("a lab that is solved in Chinese is solved in English", async ({ page }) =>
   const id = "first-steps/run-a-pod";
   const path = "/foundations/first-steps/";
   const bench = await openLab(page, CHINESE + path, id);
-  const check = bench.getByRole("button", { name: "检查答案" });
-  await check.click();
-  await expect(bench.locator('[data-state="failed"]').first()).toContainText(/greeter.{0,3}不存在/);
+  await captionOf(bench).locator(".button-text").click();
+  await expect(captionOf(bench)).toContainText("还没有名为 greeter");
   for (const line of ["kubectl run greeter --image=httpd:2.4", "kubectl delete pod leftover"]) await type(bench, line);
   await expect(screenOf(bench)).toContainText('pod "leftover" deleted');
-  await check.click();
-  await expect(bench.locator(".wb-verdict")).toContainText("所有检查项均已通过");
+  await expectSolved(bench);
+  await expect(captionOf(bench).getByRole("status")).toHaveText(/^[^a-z]+$/i);
   await bench.getByText("返回本章").click();
   await page.getByRole("link", { name: "English" }).click();
   await hydrated(page, "en");

@@ -29,10 +29,7 @@ async function solveLab(browser: Browser): Promise<void> {
   await click('[data-lab="first-steps/run-a-pod"] .lab-open:enabled');
   await click('[data-bench="first-steps/run-a-pod"] .xterm-screen');
   for (const line of labOf("first-steps/run-a-pod")?.solution.commands ?? []) await type(line + ENTER);
-  await waitFor('[data-check="running"][data-state="passed"]');
-  await waitFor('[data-check="deleted"][data-state="passed"]');
-  await click(".wb-check-bar > button");
-  await waitFor(".wb-check-bar.is-passed");
+  await waitFor('.lab-guide[data-solved="true"]');
   expect(await browser.evaluate(`getComputedStyle(${find("strong .term, .term")}).textDecorationLine`)).toBe(
     "underline",
   );
@@ -41,7 +38,8 @@ async function solveLab(browser: Browser): Promise<void> {
   await click("[data-bench] .wb-text");
   await waitFor(".monaco-editor .view-line");
   await click(".wb-apply");
-  await waitFor('[data-bench] .lab-picture [aria-label*="app: starting"]');
+  await waitFor('.lab-caption[data-tone="bad"] .lab-next');
+  await waitFor(".lab-run .lab-picture svg");
   expect(await browser.errors()).toEqual([]);
 
   // This proves that a violation of the Content Security Policy would have been noticed.

@@ -8,7 +8,7 @@ import { createInterface } from "node:readline";
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { unzipSync, zipSync } from "fflate";
 import { packageSize } from "../bench/package-size.ts";
-import { openMenu, waitForPrompt, type, write } from "./page.ts";
+import { openMenu, waitForPrompt, type, write, apply, captionOf } from "./page.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const GIVEN = process.env["WORKBOOK_PACKAGE"];
@@ -110,9 +110,8 @@ async function addressOfBook(): Promise<string> {
   throw new Error("workbook read printed no address");
 }
 
-/** Checks the answer in the page, then unpacks its download into `work/`. */
-async function checkAndDownload(page: Page, bench: Locator): Promise<void> {
-  await bench.getByRole("button", { name: "Check my answer" }).click();
+/** Waits until the lab is solved, then unpacks its download into `work/`. */
+async function downloadSolved(page: Page, bench: Locator): Promise<void> {
   await expect(bench.getByRole("link", { name: /Continue reading/ })).toBeVisible();
   await openMenu(bench);
   const download = page.waitForEvent("download");
@@ -137,15 +136,16 @@ test("a built-in and a custom lab are solved in the served book, and their downl
   await type(builtIn, "kubectl run greeter --image=httpd:2.4; kubectl delete pod leftover --wait=false");
   await expect(builtIn.locator("[data-terminal]")).toContainText("deleted");
   await waitForPrompt(builtIn);
-  await checkAndDownload(page, builtIn);
+  await downloadSolved(page, builtIn);
 
   await page.goto(`${book}custom-labs/`);
   await page.getByRole("button", { name: "Start the lab" }).click();
   const custom = page.locator('[data-bench="custom/shop"]');
-  await custom.getByRole("button", { name: "Check my answer" }).click();
-  await expect(custom).toContainText("3 ready replicas");
+  await apply(custom);
+  await expect(captionOf(custom)).toContainText("Set spec.replicas");
   await write(custom, "shop.yaml", readFileSync(join(home, "labs/shop/solution/shop.yaml"), "utf8"));
-  await checkAndDownload(page, custom);
+  await apply(custom);
+  await downloadSolved(page, custom);
 
   await page.goto(`${book}progress/`);
   await expect(page.locator('[data-lab="custom/shop"]')).toContainText("solved");

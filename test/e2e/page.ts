@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { AxeBuilder } from "@axe-core/playwright";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { labs, NOT_SURE } from "@workbook/labs";
-import { isAskedInSteps } from "../../src/ui/answers/answer.ts";
 import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { answerOf } from "../../src/cards/lab-cards.ts";
 import { addInitScript } from "./init-script.ts";
@@ -12,6 +11,8 @@ import { slowFrames } from "./slow-frames.ts";
 import { test as base } from "./warm-profile.ts";
 
 export const chapter = "/life-of-a-pod/probes/";
+/** Its labs are graded in one run. Opening one of `chapter` starts a grade of up to 1,000. */
+export const firstChapter = "/foundations/first-steps/";
 /** Opens a lab without its chapter, which saves over a second of CPU for each load and each axe run. */
 export const embedPath = "/embed/";
 /** For every test that calls `axe`, so that `--grep @axe` selects them. */
@@ -67,31 +68,21 @@ export async function scrollToHydrated(box: Locator): Promise<Locator> {
   return box;
 }
 
-/** Answers the questions that the chapter asks, starts the lab, and waits for its cluster. Returns the running lab. */
-export async function startLab(lab: Locator, answers: Readonly<Record<string, unknown>> = {}): Promise<Locator> {
-  const id = (await lab.getAttribute("data-lab")) ?? "";
-  const questions = labs.find((candidate) => candidate.id === id)?.predictions ?? [];
-  const inSteps = new Set(questions.filter(isAskedInSteps).map((question) => question.id));
-  const form = lab.locator(".predictions");
-  const open = lab.getByRole("button", { name: /Start the lab|Continue the lab/ });
-  await scrollToHydrated(lab);
-  const fieldNames = await form
-    .locator("[name]")
-    .evaluateAll((fields) => fields.map((field) => field.getAttribute("name") ?? ""));
-  const isAsked = (name: string): boolean => fieldNames.includes(`${id}-${name}`);
-  for (const [name, answer] of Object.entries(answers)) if (isAsked(name)) await predict(form, `${id}-${name}`, answer);
-  await open.click();
-  const bench = await waitForLab(lab.page(), id);
-  for (const [name, answer] of Object.entries(answers))
-    if (!isAsked(name) && !inSteps.has(name)) await predict(bench, `bench-${name}`, answer);
-  for (const name of inSteps) {
-    const steps = bench.locator(`[data-question="${name}"]`);
-    for (const [row, value] of Object.entries(answers[name] ?? {})) {
-      await steps.locator(`button[data-row="${row}"]`).click();
-      await answerPart(steps, `${id}-${name}-${row}`, value);
-    }
-  }
-  return bench;
+/** Starts a lab from its box, and waits for its cluster. Returns the running lab. */
+export async function startLab(box: Locator): Promise<Locator> {
+  const id = String(await box.getAttribute("data-lab"));
+  await scrollToHydrated(box);
+  await box.getByRole("button", { name: /Start the lab|Continue the lab/ }).click();
+  return waitForLab(box.page(), id);
+}
+
+/** Opens a lab without loading the page again. */
+export async function goToLab(page: Page, path: string, id: string): Promise<Locator> {
+  await page.evaluate((address) => {
+    history.replaceState({}, "", address);
+    dispatchEvent(new PopStateEvent("popstate", { state: {} }));
+  }, `${path}?lab=${id}`);
+  return waitForLab(page, id);
 }
 
 async function waitForLab(page: Page, id: string): Promise<Locator> {
@@ -132,44 +123,36 @@ export async function openLab(
   return waitForLab(page, id);
 }
 
-/** Answers one question by whatever its form has: fields, options, boxes, lists to choose from, buttons that move a step. */
-export async function predict(form: Locator, name: string, answer: unknown): Promise<void> {
-  if (Array.isArray(answer)) await answerList(form, name, answer.map(String));
-  else if (typeof answer === "object" && answer !== null) {
-    for (const [part, value] of Object.entries(answer)) await answerPart(form, `${name}-${part}`, value);
-  } else await answerPart(form, name, answer);
+/** From the next load on, labs have the clock, the views, the latest event, Split and the choice of editor. */
+export async function showTools(page: Page): Promise<void> {
+  await addInitScript(page, () => localStorage.setItem("workbook.preference.lab.tools", "shown"));
 }
 
-async function answerPart(form: Locator, name: string, value: unknown): Promise<void> {
-  if (Array.isArray(value)) {
-    for (const id of value.map(String))
-      await form.locator(`[name="${name}-${id}"], [name="${name}"][value="${id}"]`).check();
-    return;
-  }
-  if (typeof value === "object" && value !== null) return predict(form, name, value);
-  const text = String(value);
-  const field = form.locator(`[name="${name}"], [name="${name}-number"], [name="${name}-text"]`).first();
-  const kind = await field.evaluate((element) => (element instanceof HTMLInputElement ? element.type : "select"));
-  if (kind === "radio") await form.locator(`input[name="${name}"][value="${text}"]`).check();
-  else if (kind === "select") await field.selectOption(text);
-  else await field.fill(text);
+export async function apply(lab: Locator): Promise<void> {
+  await lab.locator(".wb-apply").click();
 }
 
-/** Answers a multiple-choice or ordering question. To order steps, it moves each one up to its position. */
-async function answerList(form: Locator, name: string, ids: readonly string[]): Promise<void> {
-  const boxes = form.locator(`input[type="checkbox"][name="${name}"]:not([value="not-sure"])`);
-  if (await boxes.count()) {
-    for (const id of ids) await form.locator(`input[name="${name}"][value="${id}"]`).check();
-    return;
-  }
-  const list = form.locator("fieldset", { has: form.page().locator(`input[name="${name}"]`) }).locator("ol");
-  for (const [position, id] of ids.entries()) {
-    const steps = await list
-      .locator('button[data-side="up"]')
-      .evaluateAll((buttons) => buttons.map((button) => button.dataset["step"]));
-    for (let at = steps.indexOf(id); at > position; at--)
-      await list.locator(`button[data-step="${id}"][data-side="up"]`).click();
-  }
+/** The sentence below the picture. */
+export function captionOf(lab: Locator): Locator {
+  return lab.locator(".lab-caption");
+}
+
+/** Waits for the whole grade of the present work. */
+export async function waitForGrade(lab: Locator): Promise<void> {
+  await expect(lab.locator('.lab-caption[data-digest][data-grading="false"][data-outdated="false"]')).toBeVisible();
+}
+
+export async function expectSolved(lab: Locator): Promise<void> {
+  await expect(lab.locator(".lab-guide")).toHaveAttribute("data-solved", "true");
+}
+
+export async function openHelp(lab: Locator): Promise<void> {
+  await lab.getByRole("button", { name: "Help", exact: true }).click();
+}
+
+/** Below an editor, the terminal has only a few lines until it is used. */
+export async function enlargeTerminal(lab: Locator): Promise<void> {
+  await lab.locator(".xterm-helper-textarea").focus();
 }
 
 export async function closeLab(bench: Locator): Promise<void> {
@@ -177,13 +160,13 @@ export async function closeLab(bench: Locator): Promise<void> {
   await expect(bench).toBeHidden();
 }
 
-/** Brings a pane to the front on a screen so small that the panes are tabs. */
+/** Brings a pane to the front on a screen so small that the panes are tabs. A lab has no tabs. */
 export async function showPane(lab: Locator, pane: "task" | "files" | "terminal" | "cluster"): Promise<void> {
   const tab = lab.locator(`[data-pane="${pane}"]`);
   if (await tab.isVisible()) await tab.click();
 }
 
-/** Sets the clock of a lab. It offers speed and steps only once it has started. */
+/** Sets the clock, which a lab has after `showTools`. It offers speed and steps only once it has started. */
 export async function setPace(lab: Locator, pace: 0 | 1 | 20): Promise<void> {
   const clock = lab.locator(".wb-clock");
   const press = async (name: string, result: number): Promise<void> => {

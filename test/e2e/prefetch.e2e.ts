@@ -1,5 +1,5 @@
 // What a page prepares while the reader reads.
-import { expect, labOf, PREFETCH, screenOf, showPane, startLab, test, type } from "./page.ts";
+import { expect, labOf, PREFETCH, screenOf, startLab, test, type } from "./page.ts";
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
@@ -24,7 +24,6 @@ test(
     await page.waitForLoadState("networkidle");
     const fetched = requested.splice(0);
     const lab = await startLab(box);
-    await showPane(lab, "terminal");
     await type(lab, "kubectl get pods");
     await expect(screenOf(lab)).toContainText("RESTARTS");
     expect(requested.filter((url) => !fetched.includes(url))).toEqual([]);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { addInitScript } from "./init-script.ts";
-import { AXE, axe, confirmQuestion, expect, openMenu, screenOf, showPane, test as base, type } from "./page.ts";
+import { AXE, axe, confirmQuestion, expect, openMenu, screenOf, test as base, type, apply } from "./page.ts";
 import { freePort } from "./serve.ts";
 import { workspaceProblems } from "./workspace.ts";
 
@@ -38,7 +38,6 @@ async function benchOf(page: Page, name: string): Promise<Locator> {
 }
 
 async function openDialog(bench: Locator): Promise<Locator> {
-  await showPane(bench, "files");
   await bench.getByRole("button", { name: "Files…" }).click();
   return bench.getByRole("dialog", { name: "Your files" });
 }
@@ -54,7 +53,7 @@ test(
     await page.goto(`${baseURL}/custom-labs/?lab=custom/cafe-open`);
     const first = await benchOf(page, "cafe-open");
     await expect(first.locator(".project-scorecard > li")).toHaveCount(1);
-    expect(await workspaceProblems(first, { hasFiles: true, hasPicture: true })).toEqual([]);
+    expect(await workspaceProblems(first, { hasFiles: true, hasPicture: true, activity: "files" })).toEqual([]);
 
     let dialog = await openDialog(first);
     await dialog.locator('[data-path="deploy/service.yaml"]').getByRole("button", { name: "Rename" }).click();
@@ -67,13 +66,13 @@ test(
     await dialog.getByLabel("New file").fill("deploy/mine.yaml");
     await dialog.getByRole("button", { name: "Add" }).click();
     await first.getByLabel("deploy/mine.yaml", { exact: true }).fill(DEPLOYMENT);
-    await first.getByRole("button", { name: "Check my answer" }).click();
+    await apply(first);
     await first.getByRole("link", { name: /Next stage: Recover from a hang/ }).click();
 
     const second = await benchOf(page, "cafe-hang");
     const own = ["deploy/mine.yaml", "deploy/net/front.yaml"];
     await expect(filesOf(second)).toHaveText(own);
-    await second.getByRole("button", { name: "Check my answer" }).click();
+    await apply(second);
     await expect(second.locator('[data-check="restarted"]')).toHaveAttribute("data-state", "failed");
     await expect(second.locator('[data-stage="1"] summary')).toContainText("1 of 1");
 
@@ -116,7 +115,6 @@ test(
     await benchOf(page, "cafe-hang");
     await expect(filesOf(second)).toHaveText(own);
 
-    await showPane(second, "task");
     await second.getByRole("link", { name: "The whole project on one page" }).click();
     await page.getByRole("button", { name: "Play the year" }).click();
     const saving = page.waitForEvent("download");
@@ -135,7 +133,6 @@ test("a full storage costs automatic versions, and no edit", async ({ page, base
   await addInitScript(page, () => localStorage.setItem("workbook.preference.editor", "plain"));
   await page.goto(`${baseURL}/custom-labs/?lab=custom/cafe-open`);
   const bench = await benchOf(page, "cafe-open");
-  await showPane(bench, "files");
   const editor = bench.getByLabel("deploy/service.yaml", { exact: true });
   const draft = (number: number): string => `# draft ${number}\n`.repeat(150);
   for (const number of [1, 2, 3, 4, 5]) await editor.fill(draft(number));
@@ -152,7 +149,7 @@ test("a full storage costs automatic versions, and no edit", async ({ page, base
   const notice = bench.getByRole("status").filter({ hasText: "automatic versions were removed" });
   await expect(notice).toBeVisible();
   await page.reload();
-  await showPane(await benchOf(page, "cafe-open"), "files");
+  await benchOf(page, "cafe-open");
   await expect(editor).toHaveValue(draft(6));
   await notice.getByRole("button", { name: "Dismiss" }).click();
   await expect(notice).toBeHidden();

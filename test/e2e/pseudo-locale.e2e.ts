@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { type Page, test } from "@playwright/test";
 import { words } from "@workbook/labs";
 import labText from "../../src/text/en/lab.json" with { type: "json" };
-import benchText from "../../src/workbench/text/en/workbench.json" with { type: "json" };
+import loopText from "../../src/features/lab/text/en/loop.json" with { type: "json" };
 import { top } from "../structure/tree.ts";
 import { englishIn, pseudo } from "../translations/pseudo-locale.ts";
-import { chapter, expect, labOf, waitForPrompt, type } from "./page.ts";
+import { chapter, expect, labOf, waitForPrompt, type, showTools, captionOf, waitForGrade } from "./page.ts";
 
 /** The names of objects, probes, plugins, commands and keys in the chapter and its lab. */
 const NAMES = "web liveness readiness startup stuck app bridge apply Tab Ctrl";
@@ -85,6 +85,7 @@ async function translatePage(page: Page): Promise<void> {
 }
 
 test("a chapter and a checked lab show no English from outside the catalogs", async ({ page }) => {
+  await showTools(page);
   await translatePage(page);
   // The HTML of the first page is in English, so the chapter is opened from another one.
   await page.goto("/map/");
@@ -115,8 +116,9 @@ test("a chapter and a checked lab show no English from outside the catalogs", as
   await waitForPrompt(bench);
   await expect(bench.locator(".wb-view svg text", { hasText: /^app/ }).first()).toBeVisible();
   const opened = await textsOf(page, "[data-bench]");
-  await bench.getByRole("button", { name: pseudo(benchText.check) }).click();
-  await expect(bench.locator('[data-state="failed"]').first()).toBeVisible();
+  await waitForGrade(bench);
+  await expect(captionOf(bench)).toHaveAttribute("data-tone", "bad");
+  await bench.getByRole("button", { name: pseudo(loopText.help), exact: true }).click();
   await expect(bench.locator(".wb-clip svg").first()).toBeVisible();
   expect(leaksIn([...opened, ...(await textsOf(page, "[data-bench]"))])).toEqual([]);
 });

@@ -14,12 +14,15 @@ import {
   test,
   type,
   scrollToHydrated,
+  firstChapter,
+  showTools,
+  openHelp,
 } from "./page.ts";
 
-const id = "probes/slow-starter";
+const id = "first-steps/run-a-pod";
 
 test("Back leads to the chapter, and Forward to the cluster as it was left", async ({ page }) => {
-  await page.goto(chapter);
+  await page.goto(firstChapter);
   const bench = await startLab(labOf(page, id));
   await type(bench, "kubectl create namespace left-behind");
   await waitForPrompt(bench);
@@ -47,7 +50,8 @@ test("a reload in the middle loses nothing", async ({ page }) => {
 });
 
 test("a link shows somebody else the same cluster, and leaves their own answer alone", async ({ page, browser }) => {
-  const bench = await openLab(page, chapter, id);
+  await showTools(page);
+  const bench = await openLab(page, firstChapter, id);
   await type(bench, "kubectl create configmap seen --from-literal=by=you");
   await waitForPrompt(bench);
   await showView(bench, "Events");
@@ -70,7 +74,7 @@ test("a link shows somebody else the same cluster, and leaves their own answer a
 });
 
 test("a damaged link says so, and opens the learner's own lab", async ({ page }) => {
-  await page.goto(`${chapter}?lab=${id}#at=damaged`);
+  await page.goto(`${firstChapter}?lab=${id}#at=damaged`);
   const bench = page.locator(`[data-bench="${id}"]`);
   await expect(bench.getByRole("alert").filter({ hasText: "This link could not be read" })).toBeVisible();
   await expect(bench.locator("[data-ready]")).toBeVisible();
@@ -87,18 +91,16 @@ test("what one tab deletes, another does not bring back", async ({ page, context
   await expect(line).toContainText("not started");
   const stored = (): Promise<string | null> => page.evaluate(() => localStorage.getItem("workbook.progress"));
   await expect.poll(stored).toBeNull();
-  await page.locator("[data-bench]").getByText("Hints").click();
+  await openHelp(page.locator("[data-bench]"));
   await page.getByRole("button", { name: "Show hint 1 of 3" }).click();
   await expect.poll(stored).toContain(id);
   await expect(line).toContainText("started");
 });
 
-test("a lab is worked through with nothing but the keyboard", async ({ page }) => {
-  await page.goto(chapter);
+test("the keyboard starts a lab, leaves its terminal, and stays in the lab", async ({ page }) => {
+  await page.goto(firstChapter);
   const card = await scrollToHydrated(labOf(page, id));
-  await card.locator('input[type="radio"]').first().focus();
-  await page.keyboard.press("Space");
-  await page.keyboard.press("Tab");
+  await card.getByRole("button", { name: "Start the lab" }).focus();
   await page.keyboard.press("Enter");
   const bench = page.locator(`[data-bench="${id}"]`);
   await expect(bench.locator("[data-ready]")).toBeVisible();

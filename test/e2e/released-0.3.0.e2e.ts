@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import type { SavedMoment } from "../../src/runtime/storage/moment-store.ts";
 import { packMoment } from "../../src/runtime/protocol/moment.ts";
-import { confirmQuestion, expect, labOf, screenOf, test, type } from "./page.ts";
+import { confirmQuestion, expect, labOf, screenOf, test, type, showTools, enlargeTerminal } from "./page.ts";
 import {
   benchAt,
   downloadText,
@@ -39,6 +39,7 @@ async function expectIncidents(page: Page, shown: string): Promise<void> {
 async function expectSlowStarter(page: Page, address = "/embed/?lab=probes/slow-starter"): Promise<void> {
   const bench = await benchAt(page, address);
   await expectClock(bench, 4497);
+  await enlargeTerminal(bench);
   await expect(bench.getByLabel("app.yaml", { exact: true })).toHaveValue(/failureThreshold: 21/);
   await expect(screenOf(bench)).toContainText(APP_POD);
   await type(bench, "kubectl get pods -o name");
@@ -65,6 +66,9 @@ async function expectPaper(page: Page): Promise<void> {
   );
   await expect(screenOf(bench)).toContainText("unsaved 6Gi");
 }
+
+// These tests read the clocks of labs.
+test.beforeEach(({ page }) => showTools(page));
 
 test("scores, labs and a dock open again", async ({ page }) => {
   await restore(page, STORED, "indexed-db");

@@ -1,6 +1,6 @@
 // What version 0.4.0 stored in browsers. stored-0.4.0/README.md says what these files must show.
 import type { Locator, Page } from "@playwright/test";
-import { confirmQuestion, expect, labOf, screenOf, test, type, waitForPrompt } from "./page.ts";
+import { confirmQuestion, expect, labOf, screenOf, test, type, waitForPrompt, showTools } from "./page.ts";
 import { benchAt, downloadText, expectClock, importText, openProgress, readReleased, restore } from "./stored-work.ts";
 
 const STORED = "stored-0.4.0";
@@ -47,6 +47,9 @@ async function expectUnfinishedIncident(page: Page): Promise<void> {
     "unsaved in nano configmap/seen",
   );
 }
+
+// These tests read the clocks of labs.
+test.beforeEach(({ page }) => showTools(page));
 
 test("scores, labs, a dock, the playground and an outage open again", async ({ page }) => {
   await restore(page, STORED, "indexed-db");

@@ -1,6 +1,6 @@
 // What version 0.5.0 stored in browsers. stored-0.5.0/README.md lists it. The stages' copies are now versions of one project.
 import type { Locator, Page } from "@playwright/test";
-import { expect, screenOf, showPane, test, type } from "./page.ts";
+import { expect, screenOf, test, type } from "./page.ts";
 import { benchAt, importText, readReleased, restore } from "./stored-work.ts";
 
 const STORED = "stored-0.5.0";
@@ -8,7 +8,6 @@ const read = (file: string): string => readReleased(`${STORED}/${file}`).trim();
 const SAVED_SET = "Stage 2, before you took other files";
 
 async function expectProject(bench: Locator, versions: readonly string[]): Promise<void> {
-  await showPane(bench, "files");
   await bench.getByRole("button", { name: "Files…" }).click();
   const dialog = bench.getByRole("dialog", { name: "Your files" });
   await expect(dialog.locator("[data-path] code")).toHaveText([

@@ -1,7 +1,7 @@
 // What version 0.6.0 stored in browsers. stored-0.6.0/README.md says what these files must show.
 import type { Locator, Page } from "@playwright/test";
 import { addInitScript } from "./init-script.ts";
-import { expect, screenOf, showPane, test, type } from "./page.ts";
+import { expect, screenOf, test, type } from "./page.ts";
 import { benchAt, fill, importText, readReleased, restore } from "./stored-work.ts";
 
 const STORED = "stored-0.6.0";
@@ -14,7 +14,6 @@ async function expectProject(bench: Locator): Promise<Locator> {
   await type(bench, "head -1 deploy/web.yaml; cat notes.md; git log --oneline");
   for (const line of ["# Ada wrote this at stage 2.", "茶馆 opens at nine", "d35f10f Take orders"])
     await expect(screenOf(bench)).toContainText(line);
-  await showPane(bench, "files");
   await bench.getByRole("button", { name: "Files…" }).click();
   const dialog = bench.getByRole("dialog", { name: "Your files" });
   await expect(dialog.locator("[data-path] code")).toHaveText([

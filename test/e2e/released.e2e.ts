@@ -1,7 +1,18 @@
 // The released routes, and what versions 0.1.0 and 0.2.0 stored in browsers.
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
-import { chapter, closeLab, expect, labOf, screenOf, startLab, test, type } from "./page.ts";
+import {
+  chapter,
+  closeLab,
+  expect,
+  labOf,
+  screenOf,
+  startLab,
+  test,
+  type,
+  showTools,
+  enlargeTerminal,
+} from "./page.ts";
 import { benchAt, expectClock, fill, readReleased as read, restore } from "./stored-work.ts";
 
 const released = join(import.meta.dirname, "../released");
@@ -12,6 +23,9 @@ async function expectScores(page: Page): Promise<void> {
   await expect(labOf(page, "probes/database-down")).toContainText("started, 1 of 12 points");
   await expect(page.locator('[data-quiz="probes"]')).toContainText(/\b1 of \d+/);
 }
+
+// These tests read the clocks of labs.
+test.beforeEach(({ page }) => showTools(page));
 
 test("every released route is served", async ({ request }) => {
   const missing: string[] = [];
@@ -30,6 +44,7 @@ test("stored progress, files and clusters open again", async ({ page }) => {
   await expect(labOf(page, "probes/slow-starter").locator(".lab-result")).toContainText("solved");
   const solved = await startLab(labOf(page, "probes/slow-starter"));
   await expect(solved.getByLabel("app.yaml", { exact: true })).toHaveValue(/startupProbe:.*failureThreshold: 21/s);
+  await enlargeTerminal(solved);
   await expect(screenOf(solved)).toContainText(/kubectl apply -f app\.yaml.*sleep 3; kubectl get pods/s);
   await expectClock(solved, 6774);
   await type(solved, "kubectl get pods -o name");
@@ -92,6 +107,7 @@ test.describe("stored by 0.2.0", () => {
   async function expectSlowStarter(page: Page): Promise<void> {
     const bench = await benchAt(page, `/embed/?lab=${SLOW}`);
     await expectClock(bench, 7475);
+    await enlargeTerminal(bench);
     await expect(bench.getByLabel("app.yaml", { exact: true })).toHaveValue(/startupProbe:.*failureThreshold: 21/s);
     await expect(screenOf(bench)).toContainText(
       new RegExp(`apply -f app.yaml.*sleep 3; kubectl get pods.*${APP_POD}`, "s"),
@@ -147,6 +163,7 @@ test.describe("stored by 0.2.0", () => {
     const lab = await benchAt(page, read("stored-0.2.0/share-link.txt").trim());
     await expect(lab.getByText("This cluster came with a link.")).toBeVisible();
     await expectClock(lab, 7475);
+    await enlargeTerminal(lab);
     await expect(screenOf(lab)).toContainText("kubectl apply -f app.yaml");
     await type(lab, "kubectl get pods -o name");
     await expect(screenOf(lab)).toContainText(APP_POD);

@@ -23,6 +23,11 @@ import {
   type,
   hydrateAll,
   write,
+  showTools,
+  captionOf,
+  waitForGrade,
+  expectSolved,
+  waitForPrompt,
 } from "./page.ts";
 import { answer, openQuestion, questionsOn } from "./quiz.ts";
 import { FIRST_VISIT } from "./warm-profile.ts";
@@ -42,18 +47,19 @@ for (const path of PAGES) {
 }
 
 test("axe finds nothing in a lab in use", AXE, async ({ page }) => {
+  await showTools(page);
   const expectAccessible = async (): Promise<void> => {
     expect(await axe(page)).toEqual([]);
     expect(await axeInDark(page)).toEqual([]);
   };
   const lab = await openLab(page, embedPath, "probes/slow-starter");
   await type(lab, "kubectl apply -f app.yaml");
-  await lab.getByRole("button", { name: "Check my answer" }).click();
-  await expect(lab.locator('[data-state="failed"]').first()).toBeVisible();
+  await waitForPrompt(lab);
+  await waitForGrade(lab);
+  await expect(captionOf(lab)).toHaveAttribute("data-tone", "bad");
   // The failure plays first, and axe would measure its labels halfway.
-  await expect(lab.getByRole("button", { name: "Replay", exact: true })).toBeVisible();
+  await expect(lab.locator('.lab-run[data-outdated="false"] .wb-clip')).toHaveAttribute("data-held", "true");
   await expectAccessible();
-  await lab.getByRole("button", { name: "Back to your cluster" }).click();
   await showView(lab, "Cluster");
   await lab.locator(".map-pod .map-name").first().click();
   await expect(lab.locator(".wb-chain li").first()).toBeVisible();
@@ -68,6 +74,7 @@ test("with reduced motion, nothing moves until the reader asks", async ({ page }
   await page.goto("/", { waitUntil: "networkidle" });
   expect(await animations()).toBe(0);
   await expect(page.locator(".demo")).toHaveAttribute("data-now", "0");
+  await showTools(page);
   const lab = await openLab(page, embedPath, "probes/slow-starter");
   await showView(lab, "Cluster");
   await expect(lab.locator(".map")).toBeVisible();
@@ -225,9 +232,9 @@ test("probes/slow-starter and its replay keep the engine's size budget", FIRST_V
   for (const [path, text] of Object.entries(solution.files)) await write(lab, path, text);
   for (const line of [...handIn, "kubectl get pods"]) await type(lab, line);
   await expect(screenOf(lab)).toContainText("RESTARTS");
-  await lab.getByRole("button", { name: "Check my answer" }).click();
-  await expect(lab.locator(".wb-verdict")).toContainText("All checks passed");
-  await expect(lab.locator(".wb-ending .wb-clip svg").first()).toBeAttached();
+  await expectSolved(lab);
+  await expect(lab.getByRole("button", { name: "Compare with the start" })).toBeVisible();
+  await expect(lab.locator(".lab-run .wb-clip svg").first()).toBeAttached();
   expect([...urls].join(" ")).not.toContain("engine-explorables");
   const engine = await gzippedBytes(page, urls);
   expect(engine).toBeGreaterThan(300 * 1024);

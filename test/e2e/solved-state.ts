@@ -1,4 +1,4 @@
-// Shortcuts for a test that opens many labs in one page: they share one warm engine, and are solved without typing, waiting or grading the solution.
+// Shortcuts for a test that opens many labs in one page: they share one warm engine, and a stage is solved without playing its bad days.
 import type { Page } from "@playwright/test";
 import { type Lab, pointsOf } from "@workbook/labs";
 import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
@@ -12,8 +12,12 @@ declare global {
 /** An init script. Loading and compiling the engine takes longer than most labs, so the page gets one lasting worker for each kind of job. */
 export function reuseWorkers(): void {
   const RealWorker = Worker;
-  const jobs = new Map<string, { worker: Worker; owner: EventTarget; isStale: boolean }>();
+  const jobs = new Map<string, { worker: Worker; owner: ReusedWorker; isStale: boolean }>();
+  let count = 0;
+  let runningLab: string | undefined;
   class ReusedWorker extends EventTarget {
+    /** Each lab counts its requests from zero, and must not get a late answer to those of the lab before it. */
+    firstId = ++count * 1_000_000;
     job: ReturnType<typeof jobs.get>;
     create: () => Worker;
     constructor(url: string, options: WorkerOptions) {
@@ -22,31 +26,42 @@ export function reuseWorkers(): void {
     }
     postMessage(message: ToWorker): void {
       if (message.kind === "boot") return;
-      const job = (this.job ??= this.take(message.kind));
-      if (job.owner === this) job.worker.postMessage(message);
+      if (message.kind === "check" && message.lab.startsWith("project/"))
+        return this.receive({ kind: "checked", id: this.firstId + message.id, checked: { kind: "cancelled" } });
+      const isExperiment = message.kind === "start" && message.lab === runningLab;
+      if (message.kind === "start") runningLab = message.lab;
+      const job = (this.job ??= this.take(isExperiment ? "experiment" : message.kind));
+      if (job.owner === this)
+        job.worker.postMessage("id" in message ? { ...message, id: this.firstId + message.id } : message);
+    }
+    receive(message: FromWorker): void {
+      const data = "id" in message ? { ...message, id: message.id - this.firstId } : message;
+      this.dispatchEvent(new MessageEvent("message", { data }));
     }
     take(kind: string) {
       const job = jobs.get(kind) ?? { worker: this.create(), owner: this, isStale: false };
       if (kind === "start") globalThis.labWorker = this as unknown as Worker;
       // Until it has replied to this, the worker's messages are about the previous lab.
-      job.isStale = kind === "start" && jobs.has(kind);
-      if (job.isStale) job.worker.postMessage({ kind: "met", id: -1 } satisfies ToWorker);
+      job.isStale = ["start", "experiment"].includes(kind) && jobs.has(kind);
+      if (job.isStale) job.worker.postMessage({ kind: "typed", id: -1 } satisfies ToWorker);
       if (!jobs.has(kind))
         job.worker.addEventListener("message", ({ data }: MessageEvent<FromWorker>) => {
-          if (job.isStale) job.isStale = data.kind !== "met" || data.id !== -1;
-          else job.owner.dispatchEvent(new MessageEvent("message", { data }));
+          if (job.isStale) job.isStale = data.kind !== "typed" || data.id !== -1;
+          else job.owner.receive(data);
         });
       job.owner = this;
       jobs.set(kind, job);
       return job;
     }
-    terminate(): void {}
+    terminate(): void {
+      if (jobs.get("start")?.owner === this) runningLab = undefined;
+    }
   }
   Object.assign(globalThis, { Worker: ReusedWorker });
 }
 
 /** It needs `reuseWorkers`, and the lab's view must be open. */
-export async function showSolved(page: Page, lab: Lab): Promise<void> {
+export async function showSolvedStage(page: Page, lab: Lab): Promise<void> {
   const { files, commands, answers } = lab.solution;
   const lines = [...(lab.takesCommands === true ? commands : []), ...lab.handIn];
   const messages: ToWorker[] = [

@@ -3,7 +3,6 @@ import { type Page, test as testWithErrors } from "@playwright/test";
 import { packMoment, unpackMoment } from "../../src/runtime/protocol/moment.ts";
 import {
   embedPath,
-  chapter,
   expect,
   labOf,
   openLab,
@@ -15,10 +14,11 @@ import {
   type,
   write,
   scrollToHydrated,
+  firstChapter,
 } from "./page.ts";
 import { downloadText, exhaustStorage, importText } from "./stored-work.ts";
 
-const id = "probes/slow-starter";
+const id = "first-steps/fix-two-pods";
 const commandLab = "controllers-tour/relabel-a-pod";
 
 test("typed commands outlive their tab, and travel with the export", async ({ page, context, browser }) => {
@@ -47,23 +47,23 @@ test("typed commands outlive their tab, and travel with the export", async ({ pa
 
 test("a second tab takes the lab over with its files and cluster, and can hand it back", async ({ page, context }) => {
   const first = await openLab(page, embedPath, id);
-  await write(first, "app.yaml", "# first tab\n");
+  await write(first, "pods.yaml", "# first tab\n");
   await type(first, "kubectl create configmap shared");
   await waitForPrompt(first);
-  const second = await openLab(await context.newPage(), chapter, id);
+  const second = await openLab(await context.newPage(), firstChapter, id);
   await expect(first.getByText("This lab is open in another tab")).toBeVisible();
-  await expect(second.getByLabel("app.yaml", { exact: true })).toHaveValue("# first tab\n");
+  await expect(second.getByLabel("pods.yaml", { exact: true })).toHaveValue("# first tab\n");
   await expect(screenOf(second)).toContainText("configmap/shared created");
-  await write(second, "app.yaml", "# second tab\n");
+  await write(second, "pods.yaml", "# second tab\n");
   await first.getByRole("button", { name: "Continue in this tab" }).click();
-  await expect(first.getByLabel("app.yaml", { exact: true })).toHaveValue("# second tab\n");
+  await expect(first.getByLabel("pods.yaml", { exact: true })).toHaveValue("# second tab\n");
   await expect(second.getByText("This lab is open in another tab")).toBeVisible();
 });
 
 test("full storage is reported in the lab, which offers the work as a file", async ({ page }) => {
-  const bench = await openLab(page, chapter, id);
+  const bench = await openLab(page, firstChapter, id);
   await exhaustStorage(page);
-  await write(bench, "app.yaml", `# not stored\n${"#\n".repeat(100)}`);
+  await write(bench, "pods.yaml", `# not stored\n${"#\n".repeat(100)}`);
   await expect(bench.getByRole("alert").filter({ hasText: "storage is full" })).toBeInViewport();
   expect(await downloadText(page, "Download my work")).toContain("# not stored");
 });
@@ -78,22 +78,22 @@ test("a lab works without any storage, and says that nothing is saved", async ({
       });
     }
   });
-  await page.goto(chapter);
+  await page.goto(firstChapter);
   const bench = await startLab(labOf(page, id));
   await expect(bench.getByRole("alert").filter({ hasText: "blocks storage" })).toBeInViewport();
 });
 
 test("an updated lab keeps the earlier files and result", async ({ page }) => {
   const work = { version: 0, passed: true, points: 7, maxPoints: 7, attempts: 1, hints: 0, savedAt: 1, answers: {} };
-  const labs = { [id]: { ...work, files: { "app.yaml": "# earlier\n", "gone.yaml": "" } } };
+  const labs = { [id]: { ...work, files: { "pods.yaml": "# earlier\n", "gone.yaml": "" } } };
   await page.goto("/start/");
   const stored = JSON.stringify({ schema: "workbook.progress/v1", items: {}, labs });
   await page.evaluate((text) => localStorage.setItem("workbook.progress", text), stored);
-  await page.goto(chapter);
+  await page.goto(firstChapter);
   const bench = await startLab(labOf(page, id));
   await expect(bench.getByText("This lab has been updated")).toBeVisible();
-  await expect(bench.getByLabel("app.yaml", { exact: true })).toHaveValue("# earlier\n");
-  await write(bench, "app.yaml", "# later\n");
+  await expect(bench.getByLabel("pods.yaml", { exact: true })).toHaveValue("# earlier\n");
+  await write(bench, "pods.yaml", "# later\n");
   await expect(labOf(page, id)).toContainText("solved (earlier version)");
   await page.goto("/progress/");
   await expect(labOf(page, id)).toContainText("solved, 7 of 7 points (earlier version)");
@@ -120,7 +120,7 @@ test("a link with another digest says so, and leaving it keeps the learner's own
 
 test("an enormous paste is refused by the editor and the terminal", async ({ page }) => {
   const bench = await openLab(page, embedPath, id);
-  const editor = bench.getByLabel("app.yaml", { exact: true });
+  const editor = bench.getByLabel("pods.yaml", { exact: true });
   const before = await editor.inputValue();
   await page.evaluate(() => navigator.clipboard.writeText("a: b\n".repeat(400_000)));
   await editor.press("ControlOrMeta+v");
@@ -133,7 +133,7 @@ test("an enormous paste is refused by the editor and the terminal", async ({ pag
 
 /** Opens the chapter and waits until the lab's button works. Returns a function that starts the lab. */
 async function readyToStart(page: Page): Promise<() => Promise<void>> {
-  await page.goto(chapter);
+  await page.goto(firstChapter);
   const start = (await scrollToHydrated(labOf(page, id))).getByRole("button", { name: "Start the lab" });
   return () => start.click();
 }

@@ -14,6 +14,7 @@ import {
   showView,
   test,
   type,
+  showTools,
 } from "./page.ts";
 
 async function openPlayground(page: Page, path: string, chapter: string): Promise<Locator> {
@@ -93,6 +94,7 @@ test("Network: the DNAT on the way to a Service, and the drop at a deleted route
 });
 
 test("Network: what is built with ip appears, and goes with the time control", async ({ page }) => {
+  await showTools(page);
   const bench = await openLab(page, embedPath, "pod-to-pod-same-node/wire-two-pods");
   await showView(bench, "Network");
   const picture = bench.locator(".net-topology");
@@ -165,6 +167,7 @@ test("Cluster, Timeline, Charts, Scheduler, Object and Pod follow one Deployment
 });
 
 test("etcd: a crashed leader is replaced, a link is cut, a message is delayed and dropped", AXE, async ({ page }) => {
+  await showTools(page);
   const bench = await openLab(page, embedPath, "etcd/leader-lost");
   const view = bench.locator(".raft");
   const leader = view.locator('.raft-member[data-tone="act"]');

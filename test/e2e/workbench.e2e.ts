@@ -12,9 +12,13 @@ import {
   test,
   type,
   write,
+  showTools,
+  waitForGrade,
 } from "./page.ts";
 
-const id = "probes/slow-starter";
+const id = "first-steps/run-a-pod";
+const fileLab = "first-steps/fix-two-pods";
+const deploymentLab = "probes/slow-starter";
 
 async function now(lab: Locator): Promise<number> {
   return Number(await lab.locator(".wb-clock").getAttribute("data-now"));
@@ -22,14 +26,15 @@ async function now(lab: Locator): Promise<number> {
 
 test("everything is in sight at once on a small laptop, and only panels scroll", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 640 });
-  const lab = await openLab(page, embedPath, id);
-  for (const name of [".wb-guide", ".wb-files", ".wb-terminal", ".wb-stage", ".wb-check-bar"]) {
+  const lab = await openLab(page, embedPath, fileLab);
+  for (const name of [".lab-guide", ".wb-files", ".wb-terminal", ".wb-stage", ".lab-caption"]) {
     await expect(lab.locator(name)).toBeInViewport({ ratio: 1 });
   }
 });
 
 test("time waits for the first command, steps, runs, and goes back", async ({ page }) => {
-  const lab = await openLab(page, embedPath, id);
+  await showTools(page);
+  const lab = await openLab(page, embedPath, deploymentLab);
   expect(await now(lab)).toBe(0);
   await type(lab, "kubectl apply -f app.yaml");
   await expect.poll(() => now(lab)).toBeGreaterThan(1000);
@@ -49,7 +54,8 @@ test("time waits for the first command, steps, runs, and goes back", async ({ pa
 });
 
 test("the Cluster view and the log speak of the same Pods, and say why", async ({ page }) => {
-  const lab = await openLab(page, embedPath, id);
+  await showTools(page);
+  const lab = await openLab(page, embedPath, deploymentLab);
   await showView(lab, "Cluster");
   await type(lab, "kubectl apply -f app.yaml");
   await expect(lab.locator(".map-pod .map-name").first()).toBeVisible();
@@ -73,8 +79,9 @@ test("kubectl has its long texts", async ({ page }) => {
 });
 
 test("long lines wrap, and a watch runs beside a change", async ({ page }) => {
+  await showTools(page);
   const lab = await openLab(page, embedPath, id);
-  await type(lab, "kubectl get pods -o wide -w");
+  await type(lab, "kubectl get pods -l run=some-web-app -o wide -w");
   await lab.getByRole("button", { name: "Split" }).click();
   await type(lab, "kubectl run some-web-app --image=nginx");
   await expect(screenOf(lab).last()).toContainText("pod/some-web-app created");
@@ -139,68 +146,66 @@ test("vi has Vim's keys, nano saves and exits, and both give the terminal back",
 });
 
 test("what a command writes stands in the editor, and is what is handed in", async ({ page }) => {
-  const lab = await openLab(page, embedPath, id);
-  const text = lab.getByLabel("app.yaml", { exact: true });
-  await write(lab, "app.yaml", "kind: One\n");
-  await type(lab, "sed -i s/One/Two/ app.yaml");
+  const lab = await openLab(page, embedPath, fileLab);
+  const text = lab.getByLabel("pods.yaml", { exact: true });
+  await write(lab, "pods.yaml", "kind: One\n");
+  await type(lab, "sed -i s/One/Two/ pods.yaml");
   await expect(text).toHaveValue("kind: Two\n");
   // A command can bring back a text that the editor once sent, as `git reset` does.
-  await type(lab, "sed -i s/Two/One/ app.yaml");
+  await type(lab, "sed -i s/Two/One/ pods.yaml");
   await expect(text).toHaveValue("kind: One\n", { timeout: 30_000 });
-  await type(lab, "sed -i s/One/Two/ app.yaml");
+  await type(lab, "sed -i s/One/Two/ pods.yaml");
   await expect(text).toHaveValue("kind: Two\n");
   await type(lab, "echo hello > notes.txt");
   await lab.getByRole("button", { name: "notes.txt", exact: true }).click();
   await expect(lab.getByLabel("notes.txt", { exact: true })).toHaveValue("hello\n");
   await type(lab, "mv notes.txt moved.txt");
-  await expect(lab.locator(".wb-files .wb-tabs button")).toHaveText(["app.yaml", "service.yaml", "moved.txt"]);
+  await expect(lab.locator(".wb-files .wb-tabs button")).toHaveText(["pods.yaml", "moved.txt"]);
   await page.reload();
   await expect(text).toHaveValue("kind: Two\n");
 });
 
 test("panes are resized by pointer and keyboard, and keep their size", async ({ page }) => {
   const lab = await openLab(page, embedPath, id);
-  const width = async (): Promise<number> => (await lab.locator(".wb-guide").boundingBox())?.width ?? 0;
+  const width = async (): Promise<number> => (await lab.locator(".lab-guide").boundingBox())?.width ?? 0;
   const initial = await width();
-  const divider = lab.getByRole("separator", { name: "Resize the task pane" });
+  const divider = lab.getByRole("separator", { name: "Resize the files pane" });
   await divider.hover();
   await page.mouse.down();
-  await page.mouse.move(640, 400);
+  await page.mouse.move(892, 400);
   await page.mouse.up();
-  await expect(divider).toHaveAttribute("aria-valuenow", "50");
+  await expect(divider).toHaveAttribute("aria-valuenow", "70");
   await divider.press("ArrowLeft");
   await page.reload();
-  await expect(divider).toHaveAttribute("aria-valuenow", "48");
+  await expect(divider).toHaveAttribute("aria-valuenow", "68");
   await expect.poll(width).toBeGreaterThan(initial + 200);
   await divider.dblclick();
   await expect.poll(width).toBe(initial);
 });
 
-test("on a phone the panes are tabs, and the clock and the check button stay in view", async ({ page }) => {
+test("on a phone the panes are stacked, and each has room", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  const lab = await openLab(page, embedPath, id);
-  const panes = { cluster: ".wb-stage", task: ".wb-task", terminal: ".wb-terminal", files: ".wb-files" };
-  for (const [pane, selector] of Object.entries(panes)) {
-    await lab.locator(`[data-pane="${pane}"]`).click();
-    // A strip of the picture stays above the others.
-    const shown = lab.locator(Object.values(panes).join(", ")).filter({ visible: true });
-    await expect(shown).toHaveCount(pane === "cluster" ? 1 : 2);
-    await expect(lab.locator(selector)).toBeVisible();
-    for (const part of [".wb-clock", ".wb-check-bar"]) await expect(lab.locator(part)).toBeInViewport({ ratio: 1 });
-    await expect.poll(() => overflowOf(lab)).toBe(0);
+  const lab = await openLab(page, embedPath, fileLab);
+  const heights = { ".lab-step": 20, ".wb-view": 130, ".lab-caption": 40, ".wb-code": 14 * 18, ".wb-terminal": 200 };
+  let bottom = 0;
+  await waitForGrade(lab);
+  await lab.locator(".studio-back").scrollIntoViewIfNeeded();
+  for (const [part, least] of Object.entries(heights)) {
+    const { y, height } = (await lab.locator(part).boundingBox())!;
+    expect(y, part).toBeGreaterThan(bottom - 1);
+    expect(height, part).toBeGreaterThan(least);
+    bottom = y + height;
   }
+  await expect.poll(() => overflowOf(lab)).toBe(0);
   await expect(lab.locator(".wb-editor-foot")).toHaveCount(0);
-  await lab.getByRole("button", { name: "Apply", exact: true }).click();
-  await expect(lab.locator(".wb-terminal")).toBeVisible();
-  // Tall enough to read what a command says.
   await type(lab, "kubectl get nodes");
   await expect(lab.locator(".xterm-rows")).toContainText("worker-1");
-  await expect.poll(async () => (await lab.locator("[data-terminal]").boundingBox())?.height).toBeGreaterThan(200);
 });
 
 test("starting over brings the files and the clock back", async ({ page }) => {
-  const lab = await openLab(page, embedPath, id);
-  const text = lab.getByLabel("app.yaml", { exact: true });
+  await showTools(page);
+  const lab = await openLab(page, embedPath, fileLab);
+  const text = lab.getByLabel("pods.yaml", { exact: true });
   const before = await text.inputValue();
   await text.fill("# nothing\n");
   await type(lab, "echo once");
@@ -218,22 +223,15 @@ test("a recording can be downloaded", async ({ page }) => {
   await openMenu(lab);
   const download = page.waitForEvent("download");
   await lab.getByRole("button", { name: "Download recording" }).click();
-  expect((await download).suggestedFilename()).toBe("probes.slow-starter.recording.json");
+  expect((await download).suggestedFilename()).toBe("first-steps.run-a-pod.recording.json");
 });
 
 test("whoever leaves the page right after a command finds it again", async ({ page }) => {
-  const bench = await openLab(page, embedPath, "probes/slow-starter");
+  const bench = await openLab(page, embedPath, id);
   await type(bench, "kubectl create configmap last");
   await waitForPrompt(bench);
   await page.reload();
   await expect(bench.locator("[data-ready]")).toBeVisible();
   await type(bench, "kubectl get configmap last -o jsonpath='{.metadata.name} is here'");
   await expect(screenOf(bench)).toContainText("last is here");
-});
-
-test("a question about the cluster is asked after the terminal has opened", async ({ page }) => {
-  await page.goto(`${embedPath}?lab=container-to-container/ip-netns`);
-  const lab = page.locator("[data-bench]");
-  await expect(lab.locator("[data-ready]")).toBeVisible();
-  await expect(lab.locator('[data-question="hidden"]').getByRole("textbox")).toBeEditable();
 });

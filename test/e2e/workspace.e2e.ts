@@ -1,10 +1,14 @@
-// A started lab: its layout, the way there and back, and what follows a check.
-import type { Locator } from "@playwright/test";
+// A started lab: its layout, the way there and back, and what follows an action.
+import type { Locator, Page } from "@playwright/test";
 import { type Lab, labOf as findLab, labs, words } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { filesInTask } from "../../src/workbench/files/lab-files.ts";
+import { mainActivityOf } from "../../src/runtime/protocol/card.ts";
+import { listCoreLabs } from "../labs/core-labs.ts";
+import { loadLab } from "../labs/load.ts";
+import { chooseWrongAnswer } from "../labs/wrong-answer.ts";
 import { top } from "../structure/tree.ts";
 import { addInitScript } from "./init-script.ts";
 import {
@@ -24,13 +28,24 @@ import {
   type,
   waitForPrompt,
   write,
+  firstChapter,
+  goToLab,
+  showTools,
+  apply,
+  captionOf,
+  waitForGrade,
+  expectSolved,
+  openHelp,
+  setPace,
+  openMenu,
 } from "./page.ts";
+import { failLab, solveLab } from "./solve-lab.ts";
 import { reuseWorkers } from "./solved-state.ts";
-import { placesIn, workspaceProblems } from "./workspace.ts";
+import { listProse, measureLabels, measurePicture, placesIn, waitForPicture, workspaceProblems } from "./workspace.ts";
 
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 844 };
-const chapter = "/foundations/first-steps/";
+const MONITOR = { width: 1920, height: 1080 };
 
 test.use({ viewport: LAPTOP, reducedMotion: "reduce" });
 
@@ -40,12 +55,24 @@ function labWith(id: string): Lab {
   return lab;
 }
 
-async function check(bench: Locator): Promise<void> {
-  await bench.getByRole("button", { name: "Check my answer" }).click();
-  await expect(bench.locator(".wb-guide")).toHaveAttribute("data-checked", "done");
+const pages = readPages(top);
+const softly = expect.configure({ soft: true, timeout: 20_000 });
+
+async function visitLabs(
+  page: Page,
+  wanted: readonly Lab[],
+  visit: (bench: Locator, lab: Lab) => Promise<void>,
+): Promise<void> {
+  test.setTimeout(60_000 * (wanted.length + 1));
+  await addInitScript(page, reuseWorkers);
+  await page.goto(firstChapter);
+  await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
+  for (const lab of wanted)
+    await test.step(lab.id, async () =>
+      visit(await goToLab(page, pageOfLab(pages, lab.id)?.path ?? "/labs/", lab.id), lab),
+    );
 }
 
-const pages = readPages(top);
 /** One lab with files, one with commands, one with files that are only read, and one with only questions. */
 const SAMPLE = ["first-steps/fix-two-pods", "maintenance/stuck-drain", "probes/detection-time", "etcd/leader-lost"];
 
@@ -54,130 +81,197 @@ for (const [name, wanted, tag] of [
   ["every lab in a chapter", labs.filter(({ id }) => pageOfLab(pages, id) !== undefined), ["@walk"]],
 ] as const)
   test(`${name} shows its task, picture, editor and terminal together`, { tag: [...tag] }, async ({ page }) => {
-    test.setTimeout(60_000 * (wanted.length + 1));
-    await addInitScript(page, reuseWorkers);
-    await page.goto(chapter);
-    await expect(page.locator("html")).toHaveAttribute("data-has-hydrated", "true");
-    for (const lab of wanted) {
-      await page.evaluate(
-        (address) => {
-          history.replaceState({}, "", address);
-          dispatchEvent(new PopStateEvent("popstate", { state: {} }));
-        },
-        `${pageOfLab(pages, lab.id)?.path ?? "/labs/"}?lab=${lab.id}`,
-      );
-      const bench = page.locator(`[data-bench="${lab.id}"]`);
-      await bench.locator("[data-ready]").waitFor();
-      // A calculation needs no cluster, and opens one on request.
-      if (await bench.locator(".wb-open-cluster").isVisible()) await bench.locator(".wb-open-cluster").click();
+    await visitLabs(page, wanted, async (bench, lab) => {
+      // A calculation needs no cluster.
+      if (lab.kind === "calculation" && !(await bench.locator(".wb-terminal").isVisible())) return;
+      const card = benchCard(lab, words, 0, labs);
       const expected = {
-        hasFiles: lab.files.length > filesInTask(benchCard(lab, words, 0, labs)).length,
+        hasFiles: lab.files.length > filesInTask(card).length,
         hasPicture: lab.picture !== "none",
+        activity: mainActivityOf(card),
       };
-      await expect
-        .configure({ soft: true })
-        .poll(() => workspaceProblems(bench, expected), { message: lab.id, timeout: 20_000 })
-        .toEqual([]);
-    }
+      await softly.poll(() => workspaceProblems(bench, expected), { message: lab.id }).toEqual([]);
+    });
   });
+
+async function expectPictureFirst(bench: Locator, moment: string): Promise<void> {
+  await waitForPicture(bench);
+  const prose = await bench.evaluate(listProse);
+  const share = await bench.evaluate(measurePicture);
+  console.log(`${moment}: ${prose.length} words, picture ${share?.toFixed(2) ?? "none"}`);
+  softly(prose.length, moment).toBeGreaterThan(10);
+  softly(prose.length, `${moment}: ${prose.join(" ")}`).toBeLessThanOrEqual(100);
+  if (share !== undefined) softly(share, moment).toBeGreaterThanOrEqual(1 / 3);
+}
+
+for (const [name, wanted, tag] of [
+  [
+    "a sample of labs",
+    ["first-steps/run-a-pod", "first-steps/fix-two-pods", "in-and-out/closed-door"].map(labWith),
+    [],
+  ],
+  ["every core lab", listCoreLabs(), ["@walk"]],
+] as const)
+  test(
+    `${name} shows at most 100 words, and a large picture whose labels grow`,
+    { tag: [...tag] },
+    async ({ page }) => {
+      await visitLabs(page, wanted, async (bench, lab) => {
+        await waitForGrade(bench);
+        await expectPictureFirst(bench, `${lab.id} at the start`);
+        await failLab(bench, lab, chooseWrongAnswer(lab, loadLab(lab.id).cases));
+        await expectPictureFirst(bench, `${lab.id} after a failure`);
+        const small = await bench.evaluate(measureLabels);
+        if (small === undefined) return;
+        await page.setViewportSize(MONITOR);
+        await softly.poll(() => bench.evaluate(measureLabels), { message: lab.id }).toBeGreaterThan(small * 1.2);
+        await page.setViewportSize(LAPTOP);
+      });
+    },
+  );
 
 test("a clone fills the editor's place, and moves nothing", { tag: "@walk" }, async ({ page }) => {
   const bench = await openLab(page, embedPath, "delivery/resume-safely");
   await expect(bench.locator(".wb-files")).toContainText("when you clone a repository");
   const places = await placesIn(bench);
   await type(bench, "git clone https://git.workbook.example/library.git");
-  await expect.poll(() => workspaceProblems(bench, { hasFiles: true, hasPicture: true })).toEqual([]);
+  await expect
+    .poll(() => workspaceProblems(bench, { hasFiles: true, hasPicture: true, activity: "commands" }))
+    .toEqual([]);
   expect(await placesIn(bench)).toEqual(places);
 });
 
 test("closing a lab returns to the same place in the text, and a released link to the lab's box", async ({ page }) => {
   const id = "first-steps/fix-two-pods";
-  await page.goto(chapter);
+  await page.goto(firstChapter);
   const box = await scrollToHydrated(labOf(page, id));
   const placeOf = async (): Promise<number> => Math.round((await box.boundingBox())?.y ?? NaN);
   const before = await placeOf();
   await closeLab(await startLab(box));
   await expect.poll(placeOf).toBe(before);
-  await page.goto(`${chapter}?dock=${id}`);
+  await page.goto(`${firstChapter}?dock=${id}`);
   const bench = page.getByRole("dialog", { name: "Fix two Pods that do not start" }).and(page.locator("[data-bench]"));
   await closeLab(bench);
   await expect(box.locator("h3")).toBeInViewport();
 });
 
+test("a failure moves nothing, an edit dims it, and Ctrl+Enter leads to before and after", AXE, async ({ page }) => {
+  const lab = labWith("first-steps/fix-two-pods");
+  const bench = await openLab(page, embedPath, lab.id);
+  const run = bench.locator(".lab-run");
+  const picture = run.locator(".lab-picture");
+  const places = await placesIn(bench);
+  await apply(bench);
+  await expect(captionOf(bench)).toHaveAttribute("data-tone", "bad");
+  await expect(captionOf(bench)).toHaveAttribute("data-failure", "frontend");
+  await expect(picture).toHaveAttribute("data-trouble", "true");
+  await expect(screenOf(bench)).toContainText("pod/database created");
+  await expect(bench.locator(".lab-guide")).not.toContainText(/Nothing else was changed|points/);
+  expect(await placesIn(bench)).toEqual(places);
+  expect(await axe(page)).toEqual([]);
+
+  await write(bench, "pods.yaml", lab.solution.files["pods.yaml"]);
+  for (const part of [captionOf(bench), run]) await expect(part).toHaveCSS("filter", "grayscale(1)");
+  await expect(captionOf(bench)).toContainText("Press Apply to try your change.");
+  await page.keyboard.press("Control+Enter");
+  await expectSolved(bench);
+  for (const part of [captionOf(bench), run]) await expect(part).toHaveCSS("filter", "none");
+  await expect(picture).toHaveAttribute("data-trouble", "false");
+  await expect(bench.locator(".lab-measure > :is(b, small)")).toHaveText([/^(\d) of \1$/, /^was (\d) of (?!\1)\d$/]);
+  await expect(bench.getByRole("link", { name: /Continue reading/ })).toBeInViewport({ ratio: 1 });
+  expect(await axe(page)).toEqual([]);
+  await run.getByRole("button", { name: "Compare with the start" }).click();
+  await expect(picture).toHaveAttribute("data-trouble", "true");
+});
+
+test("a question mark offers a command, which uncovers it", async ({ page }) => {
+  const bench = await openLab(page, embedPath, "first-steps/fix-two-pods");
+  await waitForGrade(bench);
+  const marks = bench.locator(".lab-picture-looks");
+  const name = String(await marks.getByRole("button").first().getAttribute("aria-label"));
+  const mark = marks.getByRole("button", { name, exact: true });
+  await mark.first().click();
+  await expect(screenOf(bench)).toContainText("$ kubectl");
+  await expect(mark.first()).toBeVisible();
+  await page.keyboard.press("Enter");
+  await expect(mark).toHaveCount(0);
+  await expect(bench.locator(".lab-picture")).toContainText("frontend");
+});
+
+/** Collects what enters the live region from now on. */
+async function listenTo(bench: Locator): Promise<() => Promise<readonly string[]>> {
+  await waitForGrade(bench);
+  const heard = await captionOf(bench)
+    .getByRole("status")
+    .evaluateHandle((region) => {
+      const texts: string[] = [];
+      const observer = new MutationObserver(() => region.textContent && texts.push(region.textContent));
+      observer.observe(region, { subtree: true, childList: true, characterData: true });
+      return texts;
+    });
+  return () => heard.jsonValue();
+}
+
+async function moveFocus(target: Locator, key: "Tab" | "Shift+Tab"): Promise<void> {
+  for (let count = 0; count < 15 && !(await target.evaluate((element) => element.matches(":focus"))); count++)
+    await target.page().keyboard.press(key);
+  await expect(target).toBeFocused();
+}
+
 test(
-  "a failure plays beside the editor and moves nothing, and success ends with before and after",
+  "the keyboard alone breaks a rule, undoes it and solves a lab, and each result is announced once",
   AXE,
   async ({ page }) => {
-    const lab = labWith("first-steps/fix-two-pods");
-    const bench = await openLab(page, embedPath, lab.id);
-    const places = await placesIn(bench);
-    const apply = bench.getByRole("button", { name: "Apply", exact: true });
-    const failure = bench.getByRole("region", { name: "What the check saw" });
-    await check(bench);
-    await expect(failure.locator(".wb-clip")).toContainText(/no image|ImagePull/);
-    await expect(bench.locator(".wb-verdict")).toHaveText("0 of 2 checks passed.");
-    await expect(bench.locator(".wb-guide")).not.toContainText(/Nothing else was changed|points|\d\/\d/);
-    await expect(bench.getByLabel("pods.yaml", { exact: true })).toBeEditable();
-    expect(await placesIn(bench)).toEqual(places);
+    const bench = await openLab(page, embedPath, "first-steps/run-a-pod");
+    const prompt = bench.locator(".xterm-helper-textarea");
+    const enter = async (line: string, result: string): Promise<void> => {
+      await expect(prompt).toBeFocused();
+      await page.keyboard.type(`${line}\n`);
+      await expect(captionOf(bench)).toContainText(result);
+      await waitForGrade(bench);
+    };
+    const heard = await listenTo(bench);
+    await enter("kubectl delete pod shop", "That breaks a rule.");
     expect(await axe(page)).toEqual([]);
-    await expect(bench.getByRole("button", { name: "Watch this test run" })).toHaveCount(0);
-    await failure.getByRole("button", { name: "Back to your cluster" }).click();
-    await expect(bench.locator(".wb-stage")).toBeVisible();
-    await bench.getByRole("button", { name: "Watch this test run" }).click();
-    await expect(failure).toBeVisible();
-    await apply.click();
-    await expect(failure).toHaveCount(0);
-    await expect(screenOf(bench)).toContainText("pod/database created");
-    await expect(bench.locator(".wb-latest")).not.toContainText("exit code");
-    expect(await placesIn(bench)).toEqual(places);
+    await page.keyboard.press("Escape");
+    await moveFocus(bench.getByRole("button", { name: "Undo", exact: true }), "Tab");
+    await page.keyboard.press("Enter");
+    await expect(screenOf(bench)).toContainText("Undone: kubectl delete pod shop");
+    await expect(captionOf(bench)).toContainText("Type a command");
+    await moveFocus(prompt, "Shift+Tab");
+    await enter("kubectl run greeter --image=httpd:2.4", "started your container");
+    const results = ["That breaks a rule.", "Type a command", "started your container"];
+    expect(await heard()).toEqual(results.map((text) => expect.stringContaining(text)));
 
-    // The answer is checked without being applied, and the learner's cluster shows the repair all the same.
-    for (const [path, text] of Object.entries(lab.solution.files)) await write(bench, path, text);
-    await check(bench);
-    const ending = bench.getByRole("region", { name: "Solved" });
-    await expect(ending.locator("figcaption b")).toHaveText([/^(\d) of (?!\1)\d$/, /^(\d) of \1$/]);
-    await expect(ending.locator('[data-side="before"] .wb-clip')).toContainText(/no image|ImagePull/);
-    await expect(ending.locator('[data-side="after"] .wb-clip')).toContainText("frontend");
-    await expect(ending.locator('[data-side="after"] .wb-clip')).not.toContainText(
-      /no image|ImagePull|failing|Error|CrashLoop/,
-    );
-    await expect(ending.getByRole("link", { name: /Continue reading/ })).toBeInViewport({ ratio: 1 });
-    expect(await placesIn(bench)).toEqual(places);
-    expect(await axe(page)).toEqual([]);
-    await ending.getByRole("button", { name: "Back to your work" }).click();
-    await showView(bench, "Cluster");
-    await expect(bench.locator('.map-pod[data-tone="good"]')).toHaveCount(3);
+    await page.reload();
+    const heardLater = await listenTo(bench);
+    await expect(bench.locator('[aria-current="step"]')).toHaveAttribute("data-step", "deleted");
+    await enter("kubectl delete pod leftover", "Solved.");
+    await expect(bench.locator(".lab-run")).toBeVisible();
+    expect(await heardLater()).toEqual([expect.stringContaining("Solved.")]);
   },
 );
 
-test("a change out of scope gets its row, and no praise stands beside it", async ({ page }) => {
-  const bench = await openLab(page, embedPath, "first-steps/run-a-pod");
-  for (const line of [...labWith("first-steps/run-a-pod").solution.commands, "kubectl delete pod shop"])
-    await type(bench, line);
-  await check(bench);
-  await expect(bench.locator('[data-check][data-state="failed"]')).toHaveCount(1);
-  await expect(bench.locator('[data-state="passed"]').first()).toBeVisible();
-  await expect(bench.locator('[data-state="passed"] .wb-proves')).toHaveCount(0);
-});
-
-test("a task's command runs, and a mistake that cannot be undone comes first, with Start over", async ({ page }) => {
+test("a task's command runs, and a broken rule comes without praise and goes with Start over", async ({ page }) => {
   const bench = await openLab(page, embedPath, "ip-classes/no-pod-cidr");
-  await bench.locator(".wb-task").getByRole("button", { name: "Run" }).click();
+  await bench.getByRole("button", { name: "Whole task" }).click();
+  await bench.locator(".lab-drawer").getByRole("button", { name: "Run" }).click();
   await expect(screenOf(bench)).toContainText("<none>");
+  await openHelp(bench);
   await bench.getByText("The chapter's example").click();
   await expect(bench.locator(".wb-listings[open]")).toContainText("kubectl");
   await type(bench, "kubectl delete node worker-3");
-  await check(bench);
-  const startOver = bench.locator(".wb-failure").getByRole("button", { name: "Start over" });
-  await expect(startOver).toBeInViewport({ ratio: 1 });
-  await expect(bench.locator(".wb-guide")).not.toContainText("this does not count");
-  await startOver.click();
+  await expect(captionOf(bench)).toContainText("That breaks a rule.");
+  await expect(bench.locator(".lab-praise")).toHaveCount(0);
+  await openMenu(bench);
+  await bench.getByRole("button", { name: "Start over", exact: true }).click();
   await confirmQuestion(page);
-  await expect(bench.locator(".wb-failure")).toHaveCount(0);
+  await expect(captionOf(bench)).not.toContainText("That breaks a rule.");
   await expect(screenOf(bench)).not.toContainText("delete node");
 });
 
-test("the learner's own cluster runs on until a slow repair shows", async ({ page }) => {
+test("a slow repair shows in its test run, and later in the learner's own cluster", async ({ page }) => {
+  await showTools(page);
   const lab = labWith("outages/dashboards-empty");
   const bench = await openLab(page, embedPath, lab.id);
   const patch = {
@@ -185,80 +279,57 @@ test("the learner's own cluster runs on until a slow repair shows", async ({ pag
   };
   await type(bench, `kubectl patch deployment metrics -p '${JSON.stringify(patch)}'`);
   await waitForPrompt(bench);
-  await bench.getByRole("button", { name: "Pause" }).click();
-  await check(bench);
-  const ending = bench.getByRole("region", { name: "Solved" });
-  await expect(ending.locator('[data-side="after"] figcaption b')).toHaveText("0");
-  await expect(ending.locator('[data-side="after"] .lab-picture')).toHaveAttribute("data-trouble", "false");
-  await ending.getByRole("button", { name: "Back to your work" }).click();
+  await expectSolved(bench);
+  await expect(bench.locator(".lab-measure > b")).toHaveText("0");
+  await expect(bench.locator(".lab-run .lab-picture")).toHaveAttribute("data-trouble", "false");
+  await setPace(bench, 20);
   await showView(bench, "Cluster");
   await expect(bench.locator(".map-pod")).toHaveAttribute("data-tone", "good");
 });
 
-test("a check ticks as soon as it holds, a wait says that it runs fast, and a failure names what is not simulated", async ({
+test("a step ticks as soon as it holds, a wait says that it runs fast, and a failure names what is not simulated", async ({
   page,
 }) => {
   const bench = await openLab(page, embedPath, "first-steps/run-a-pod");
   await type(bench, "kubectl run greeter --image=httpd:2.4");
-  await expect(bench.locator('[data-check="running"]')).toHaveAttribute("data-state", "passed");
-  await expect(bench.locator('[data-check="deleted"]')).toHaveAttribute("data-state", "not-yet");
+  await expect(bench.locator('button[data-step="running"]')).toHaveAttribute("data-done", "true");
+  await expect(bench.locator('button[data-step="deleted"]')).toHaveAttribute("data-done", "false");
   await type(bench, "kubectl wait --for=delete pod/leftover --timeout=1h");
   await expect(bench.getByText("Fast-forwarding while this command waits")).toBeVisible();
   await page.keyboard.press("Control+c");
   await waitForPrompt(bench);
   await expect(bench.locator(".wb-fast-forward")).toBeEmpty();
   await type(bench, "strace ls");
-  await check(bench);
-  await expect(bench.locator('[data-state="not-simulated"]')).toBeInViewport({ ratio: 0.99 });
-  await expect(bench.locator(".wb-verdict")).toContainText("not simulated");
-});
-
-test("Check reveals no untouched prediction", async ({ page }) => {
-  const id = "probes/slow-starter";
-  await page.goto(`${embedPath}?lab=${id}`);
-  const bench = page.locator(`[data-bench="${id}"]`);
-  await check(bench);
-  const question = bench.locator(".wb-question");
-  await expect(question).toHaveAttribute("data-state", "unanswered");
-  await expect(question.locator(".wb-comparison")).toHaveCount(0);
-  await question.getByLabel("Not sure").check();
-  await check(bench);
-  await expect(question.locator("[data-observed]")).toContainText("restarted");
+  await expect(captionOf(bench)).toContainText(words.phrases.notSimulated.head);
+  await expect(captionOf(bench)).toContainText("strace");
 });
 
 test.describe("on a phone", () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
-  test("a strip of the picture stays above the editor, and a check shows its first failure", async ({ page }) => {
-    const bench = await openLab(page, embedPath, "probes/slow-starter");
-    await write(bench, "app.yaml", "kind: Nothing\n");
-    const [picture, editor] = await Promise.all(
-      [".wb-view", ".wb-code"].map((part) => bench.locator(part).boundingBox()),
-    );
-    await expect(bench.locator(".wb-view")).toBeVisible();
-    expect(picture?.height).toBeGreaterThan(130);
-    expect(editor?.y).toBeGreaterThan((picture?.y ?? 0) + (picture?.height ?? 0));
-    expect(editor?.height).toBeGreaterThan(14 * 18);
-    await check(bench);
-    await expect(bench.locator('[data-state="failed"]').first()).toBeInViewport();
+  test("Apply brings its failure into view, and then its success", async ({ page }) => {
+    const lab = labWith("first-steps/fix-two-pods");
+    const bench = await openLab(page, embedPath, lab.id);
+    for (const [tone, text] of Object.entries({ bad: "kind: Nothing\n", good: lab.solution.files["pods.yaml"] })) {
+      await write(bench, "pods.yaml", text);
+      await bench.getByRole("button", { name: "Apply", exact: true }).tap();
+      await expect(captionOf(bench)).toHaveAttribute("data-tone", tone);
+      await expect(captionOf(bench)).toBeInViewport({ ratio: 0.99 });
+    }
+    await expectSolved(bench);
   });
 
   test("a lab is solved from its chapter, and stays solved", AXE, async ({ page }) => {
     const lab = labWith("first-steps/run-a-pod");
-    await page.goto(chapter);
+    await page.goto(firstChapter);
     const bench = await startLab(labOf(page, lab.id));
-    await expect(bench.locator(".wb-task")).toBeInViewport();
-    await expect(bench.getByText("Hints", { exact: true })).toBeInViewport();
-    for (const line of lab.solution.commands) {
-      await type(bench, line);
-      await waitForPrompt(bench);
-    }
-    await check(bench);
-    await expect(bench.locator(".wb-verdict")).toContainText("All checks passed");
-    for (const part of ['[data-side="before"]', '[data-side="after"]', ".wb-next"])
+    await expect(bench.locator(".lab-step")).toBeInViewport();
+    await expect(bench.getByRole("button", { name: "Help", exact: true })).toBeInViewport();
+    await solveLab(bench, lab);
+    for (const part of [".lab-run", ".lab-caption", ".wb-next"])
       await expect(bench.locator(part)).toBeInViewport({ ratio: 0.99 });
     expect(await axe(page)).toEqual([]);
     await page.reload();
-    await expect(bench.locator(".wb-verdict")).toHaveText("You have solved this lab.");
+    await expectSolved(bench);
   });
 });

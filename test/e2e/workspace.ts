@@ -1,31 +1,43 @@
 // What a started lab must show together, measured in the page.
-import type { Locator } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
+import type { LabActivity } from "../../src/runtime/protocol/card.ts";
 
-const EDITOR_LINES_MIN = 14;
-const TERMINAL_LINES_MIN = 8;
+/** The pane that a lab is about gets the room. */
+const LINES_MIN = {
+  files: { editor: 14, terminal: 3 },
+  commands: { editor: 8, terminal: 8 },
+  answers: { editor: 8, terminal: 3 },
+};
 const EDITOR_LINE_HEIGHT = 18;
 
 export interface Expected {
   readonly hasFiles: boolean;
   readonly hasPicture: boolean;
+  readonly activity: LabActivity;
 }
 
 /** What is missing from the workspace of a lab with a cluster, on a laptop. */
 export async function workspaceProblems(
   bench: Locator,
-  { hasFiles, hasPicture }: Expected,
+  { hasFiles, hasPicture, activity }: Expected,
 ): Promise<readonly string[]> {
-  const heights = await bench.evaluate(visibleHeights, [".wb-task", ".wb-check-bar", ".wb-view", ".wb-code"]);
-  const [task = 0, checkBar = 0, picture = 0, editor = 0] = heights;
+  const heights = await bench.evaluate(visibleHeights, [
+    ".lab-step",
+    ".lab-caption",
+    ".lab-outcome > :not(.lab-caption)",
+    ".wb-code",
+  ]);
+  const [task = 0, caption = 0, picture = 0, editor = 0] = heights;
   const editorLines = Math.floor(editor / EDITOR_LINE_HEIGHT);
   const terminalLines = await bench.locator(".xterm-rows > div").count();
+  const least = LINES_MIN[hasFiles ? activity : "commands"];
   return [
     task < 20 ? "the task is out of view" : "",
-    checkBar < 40 ? "the check button is out of view" : "",
+    caption < 40 ? "the sentence is out of view" : "",
     hasPicture && picture < 240 ? `the picture is ${picture} px tall` : "",
     !hasPicture && picture > 0 ? "there is a picture" : "",
-    hasFiles && editorLines < EDITOR_LINES_MIN ? `the editor has ${editorLines} lines` : "",
-    terminalLines < TERMINAL_LINES_MIN ? `the terminal has ${terminalLines} lines` : "",
+    hasFiles && editorLines < least.editor ? `the editor has ${editorLines} lines` : "",
+    terminalLines < least.terminal ? `the terminal has ${terminalLines} lines` : "",
   ].filter((problem) => problem !== "");
 }
 
@@ -39,12 +51,61 @@ function visibleHeights(bench: Element, selectors: readonly string[]): readonly 
   });
 }
 
-/** Where the panes and the check button are. */
+/** Where the panes are. */
 export function placesIn(bench: Locator): Promise<readonly string[]> {
-  return bench.locator(".wb-files, .wb-stage, .wb-terminal, .wb-check-bar > button").evaluateAll((parts) =>
+  return bench.locator(".wb-files, .lab-outcome, .wb-terminal").evaluateAll((parts) =>
     parts.map((part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
-      return [x, y, part.matches("button") ? 0 : width, height].map(Math.round).join(" ");
+      return [x, y, width, height].map(Math.round).join(" ");
     }),
   );
+}
+
+/** Waits while the picture's pane is empty or shows an earlier run. */
+export async function waitForPicture(bench: Locator): Promise<void> {
+  await expect(bench.locator('.wb-view:not(:has(.view *)), .lab-run[data-outdated="true"]')).toHaveCount(0);
+}
+
+/** Runs in the page. The words in view outside the editor, the terminal, code blocks and the drawing. */
+export function listProse(bench: Element): readonly string[] {
+  const skipped = ".wb-code, .wb-screens, [role=log], pre, svg, .view";
+  const isUncut = (element: Element, x: number, y: number): boolean => {
+    const { left, right, top, bottom } = element.getBoundingClientRect();
+    const { overflow, display } = getComputedStyle(element);
+    const isInside = x >= left && x <= right && y >= top && y <= bottom;
+    if (element === bench) return isInside;
+    return (isInside || overflow === "visible" || display === "contents") && isUncut(element.parentElement!, x, y);
+  };
+  const words: string[] = [];
+  const texts = document.createTreeWalker(bench, NodeFilter.SHOW_TEXT);
+  const range = new Range();
+  for (let text = texts.nextNode(); text instanceof Text; text = texts.nextNode()) {
+    const parent = text.parentElement!;
+    if (parent.closest(skipped) !== null || !parent.checkVisibility({ visibilityProperty: true })) continue;
+    for (const { 0: word, index } of text.data.matchAll(/[\p{L}\d]\S*/gu)) {
+      range.setStart(text, index);
+      range.setEnd(text, index + word.length);
+      const { x, y, width, height } = range.getBoundingClientRect();
+      if (isUncut(parent, x + width / 2, y + height / 2)) words.push(word);
+    }
+  }
+  return words;
+}
+
+/** Runs in the page. The picture's share of the window, without its player. Undefined if the lab has no picture. */
+export function measurePicture(bench: Element): number | undefined {
+  const pane = bench.querySelector(".lab-outcome > :not(.lab-caption)");
+  if (pane === null) return undefined;
+  const { width, height } = (
+    pane.querySelector(".wb-clip") ??
+    pane.querySelector(".wb-view") ??
+    pane
+  ).getBoundingClientRect();
+  return (width * height) / (innerWidth * innerHeight);
+}
+
+/** Runs in the page. The median height of the drawing's labels. Undefined if the lab shows a general view instead. */
+export function measureLabels(bench: Element): number | undefined {
+  const heights = [...bench.querySelectorAll(".lab-picture text")].map((label) => label.getBoundingClientRect().height);
+  return heights.toSorted((one, other) => one - other)[Math.floor(heights.length / 2)];
 }

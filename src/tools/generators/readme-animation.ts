@@ -66,10 +66,8 @@ async function solveTheLab(page: Page): Promise<void> {
   await page.keyboard.press("ControlOrMeta+V");
   await page.waitForTimeout(1500);
 
-  for (const name of ["Apply", "Check my answer"]) {
-    await page.getByRole("button", { name }).first().click();
-    await page.waitForTimeout(6000);
-  }
-  await page.getByText("All checks passed").first().waitFor();
+  await page.getByRole("button", { name: "Apply", exact: true }).click();
+  await page.locator('.lab-guide[data-solved="true"]').waitFor();
+  await page.locator('.wb-clip[data-held="true"]').waitFor();
   await page.waitForTimeout(3000);
 }

@@ -62,13 +62,14 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
 /** The browser tests whose subject has another name in `src`. Any other is close to the paths that contain its own name. */
 const BROWSER_SUBJECTS: Readonly<Record<string, RegExp>> = {
   "book-project": /project/,
+  "lab-questions": /predict/,
   "quiz-runs": /quiz/,
   backup: /backup|export/,
   course: /home|progress/,
   deployment: /service-worker|offline/,
   explore: /explore|explorable|figure/,
   geometry: /drawings/,
-  guide: /predict|hint/,
+  guide: /lab\/task|hint/,
   input: /editor|terminal/,
   practice: /incident|exam/,
   storage: /stor(?:e|age)/,

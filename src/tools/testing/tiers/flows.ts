@@ -13,7 +13,7 @@ export const FLOWS: Readonly<Record<string, readonly string[]>> = {
   explore: ["the gallery leads to an explorable", "the home page plays"],
   "first-frame": ["a queued command reads the edits"],
   geometry: ["one lab is tidy"],
-  guide: ["a calculation keeps its result back"],
+  guide: ["the reference answer appears"],
   hosting: ["the service worker serves a stopped site"],
   input: ["Monaco takes over"],
   languages: ["every page exists in Chinese", "a lab that is solved in Chinese"],
@@ -36,5 +36,5 @@ export const FLOWS: Readonly<Record<string, readonly string[]>> = {
   views: ["follow one Deployment"],
   watch: ["a failure survives a reload"],
   workbench: ["the terminal edits"],
-  workspace: ["a lab is solved from its chapter"],
+  workspace: ["a lab is solved from its chapter", "a sample of labs shows at most 100 words", "the keyboard alone"],
 };
