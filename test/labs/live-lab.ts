@@ -1,6 +1,6 @@
 // A lab's loop with the worker's real host, in the test's thread. Messages and grades arrive only when the test delivers them.
 import { type Lab, labs, pointsOf, type Report, type Submission, words } from "@workbook/labs";
-import { benchCard, questionsByCheck } from "../../src/cards/lab-cards.ts";
+import { benchCard } from "../../src/cards/lab-cards.ts";
 import { Loop } from "../../src/features/lab/loop/loop.ts";
 import { findPosition } from "../../src/features/lab/loop/position.ts";
 import { selectSubmission } from "../../src/features/lab/loop/submission.ts";
@@ -25,7 +25,7 @@ export interface Stored {
 export type LiveLab = ReturnType<typeof openLiveLab>;
 
 export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {}, grades: [] }) {
-  const card: BenchCard = { ...benchCard(lab, words, pointsOf(lab), labs), questionOf: questionsByCheck(lab) };
+  const card: BenchCard = benchCard(lab, words, pointsOf(lab), labs);
   const local = startLocal(lab.id, stored.files, stored.cluster?.moment);
   const messages: (() => void)[] = [];
   /** Each finishes one grade, oldest first. None is ever cancelled. */
