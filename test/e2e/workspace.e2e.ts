@@ -82,6 +82,9 @@ for (const [name, wanted, tag] of [
 ] as const)
   test(`${name} shows its task, picture, editor and terminal together`, { tag: [...tag] }, async ({ page }) => {
     await visitLabs(page, wanted, async (bench, lab) => {
+      // A lab of questions keeps its terminal folded.
+      const unfold = bench.getByRole("button", { name: "Open a terminal", exact: true });
+      if (await unfold.isVisible()) await unfold.click();
       // A calculation needs no cluster.
       if (lab.kind === "calculation" && !(await bench.locator(".wb-terminal").isVisible())) return;
       const card = benchCard(lab, words, 0, labs);

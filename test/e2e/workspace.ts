@@ -35,7 +35,7 @@ export async function workspaceProblems(
     task < 20 ? "the task is out of view" : "",
     caption < 40 ? "the sentence is out of view" : "",
     hasPicture && picture < 240 ? `the picture is ${picture} px tall` : "",
-    !hasPicture && picture > 0 ? "there is a picture" : "",
+    !hasPicture && (await bench.locator(".wb-stage").isVisible()) ? "the cluster is shown" : "",
     hasFiles && editorLines < least.editor ? `the editor has ${editorLines} lines` : "",
     terminalLines < least.terminal ? `the terminal has ${terminalLines} lines` : "",
   ].filter((problem) => problem !== "");
@@ -63,7 +63,7 @@ export function placesIn(bench: Locator): Promise<readonly string[]> {
 
 /** Waits while the picture's pane is empty or shows an earlier run. */
 export async function waitForPicture(bench: Locator): Promise<void> {
-  await expect(bench.locator('.wb-view:not(:has(.view *)), .lab-run[data-outdated="true"]')).toHaveCount(0);
+  await expect(bench.locator('.wb-view:not(:has(.view *)), .lab-outcome[data-drawing="true"]')).toHaveCount(0);
 }
 
 /** Runs in the page. The words in view outside the editor, the terminal, code blocks and the drawing. */
