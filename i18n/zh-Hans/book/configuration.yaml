@@ -3,12 +3,12 @@ meta.description:
   linted: 0f1v5b
   text: 用 ConfigMap 和 Secret 以环境变量或文件的形式向 Pod 传入配置和密码，并了解修改何时对应用生效。
 (top):
-  source: f42bbx
-  linted: 1vgn65
+  source: ykm6s0
+  linted: kelk15
   text: |-
-    茶叶店要接单，就得知道数据库的地址和密码，而这两项在测试环境和生产环境里各不相同。如果把它们打进镜像，每改一次都得重新构建，发布的镜像也就不是测试过的那个了。
+    茶叶店要接单，就得知道数据库的地址和密码。这两项在测试环境和生产环境里各不相同，所以都不该打进镜像。更麻烦的是，数据库的服务商会不打招呼就换密码，而你睡觉的时候，店也得照常营业。
 
-    Kubernetes 用一种专门的对象保存配置，这就是 ConfigMap。图中的 Pod 通过两种方式获取同一项配置：环境变量和文件。看看配置修改后，哪一个会跟着变。
+    Kubernetes 用专门的对象保存配置，再以环境变量或文件的形式交给容器。看看配置修改后，哪一种会跟着变。
 
     [[1]]
 (top)/explorable1.title:
@@ -44,44 +44,38 @@ meta.description:
   linted: 157wcp
   text: '**两者都与 ConfigMap 一致**。容器只在启动时获取一次变量。'
 keep-settings-in-a-configmap:
-  source: txabrf
-  linted: 59fx21
+  source: qz2wbb
+  linted: 8szmck
   text: |-
     ## 用 ConfigMap 保存配置
 
-    茶叶店的页面 `web` 把订单交给第二个程序 `api`，再由它存入 PostgreSQL。正式接入之前，先用测试数据库试一试 `api`。
-
-    `api` 从环境变量读取配置。环境变量可以直接写在 Deployment 里，但这样每个环境都得维护一份自己的清单。**ConfigMap** 是独立的对象，以键值对的形式保存配置：
+    茶叶店的页面 `web` 把订单交给第二个程序 `api`，再由它存入 PostgreSQL。如果把数据库地址直接写进这个程序的 Deployment，每个环境就都得维护一份自己的清单。**ConfigMap** 以键值对的形式单独保存这类配置：
 
     [[1]]
 
-    ConfigMap 没有 `spec`，取而代之的是 `data`。其中的值必须是字符串，所以 `8080` 这样的数字、`true` 这样的单词都要加引号。
+    值必须是字符串，所以 `8080` 和 `true` 都要加引号。
 keep-passwords-in-a-secret:
-  source: nh49zq
-  linted: foqo2n
+  source: tkpi1r
+  linted: xys80x
   text: |-
     ## 用 Secret 保存密码
 
-    **Secret** 的用法几乎一样，只是专门用来存放密码、密钥等敏感数据。由于两者是不同的资源类型，权限可以分开控制：允许别人读配置，但不允许读密码。值写在 `stringData` 下：
+    **Secret** 的作用相同，只是专门存放敏感数据。两者是不同的资源类型，所以可以只允许别人读配置，不允许读密码。把明文写在 `stringData` 下，API 服务器会将它编码，存到 `data` 下：
 
     [[1]]
 
-    API 服务器把值编码后存放在 `data` 下。不过，省略的那几行里仍有明文密码，因为 `kubectl apply` 保存了一份清单的副本。
-
     :::note[常见误区：Secret 是加密的]
 
-    `data` 下的值看起来像乱码，其实只是 **base64** 编码。这种编码能把任意字节表示成文本，解码不需要密钥。下面用 `-o jsonpath` 输出对象的单个字段，花括号里的路径从顶层开始逐级列出字段名，所以 `.data.password` 就是 `data` 下的 `password`：
+    这个值看起来像乱码，其实只是 **base64**，一种把任意字节表示成文本的编码。用 `-o jsonpath` 单独输出这个字段，不需要密钥就能解码：
 
     [[2]]
 
-    因此，无论哪种写法，都不要把 Secret 的清单提交到版本控制系统。`kubectl create secret generic NAME --from-literal=KEY=VALUE` 不用清单就能创建 Secret。真实的密码要用 `--from-file=KEY=FILE` 传入，免得留在 shell 的历史记录里。文件末尾的换行符也会成为密码的一部分。
-
-    真正保护 Secret 的是[访问控制](./access.mdx)，以及对集群自身存储的加密，后者需要管理员开启。
+    真正保护 Secret 的是[访问控制](./access.mdx)，以及需要管理员开启的[存储加密](./secrets.mdx)。所以不要把它的清单纳入版本控制，真实的 Secret 要用 `kubectl create secret generic NAME --from-file=KEY=FILE` 创建。文件末尾不要留换行符，否则它也会成为密码的一部分。
 
     :::
 use-them-as-environment-variables:
-  source: 5qmmuf
-  linted: o1g2qr
+  source: ohr2cw
+  linted: ca1x3d
   text: |-
     ## 用作环境变量
 
@@ -89,31 +83,26 @@ use-them-as-environment-variables:
 
     [[1]]
 
-    接下来是 `api`。Pod 可以引用同一命名空间里的 ConfigMap 和 Secret。给环境变量赋值的两种方法见下面的 Deployment：
+    Pod 可以引用同一命名空间里的 ConfigMap 和 Secret：
 
     [[2]]
 
-    - `envFrom` 把对象里的**所有键**导入为同名变量。ConfigMap 用 `configMapRef`，Secret 用 `secretRef`。
-    - `valueFrom` 写在原本 `value` 的位置，只取**一个键**，变量名由你指定。对应的字段是 `configMapKeyRef` 或 `secretKeyRef`。
-
-    `valueFrom` 也能取 Pod 自身的字段，比如 `fieldRef: { fieldPath: status.podIP }`，这叫作 **Downward API**。（在 YAML 中，用花括号可以把嵌套的字段写在一行里。）
-
-    如果 `env` 和 `envFrom` 定义了同一个变量，以 `env` 为准。和 `logs` 一样，`exec` 也可以直接指定 Deployment，它会从中选一个 Pod：
+    `envFrom` 把**所有键**变成同名变量，正适合我们的 ConfigMap。但 Secret 里的键叫 `password`，`api` 要的却是 `DATABASE_PASSWORD`。`valueFrom` 只取**一个键**，变量名由你指定。
 
     [[3]]
 
     应用看到的就是普通的环境变量，密码也已经解码。如果引用的对象或键不存在，容器就不会启动，Pod 会一直显示 `CreateContainerConfigError`，直到你把缺的补上。
 
-    `api` 也得有 Service，其他 Pod 才能按名称访问它。创建之后，用一个 Pod 代替 `web` 下单：
+    给 `api` 创建 Service，再从另一个 Pod 下单：
 
     [[4]]
 the-password-changes:
-  source: u8m62n
-  linted: bbe8cj
+  source: drv2i1
+  linted: vklt0b
   text: |-
-    ### 密码变了
+    ## 密码变了
 
-    密码总要更换，这叫作**轮换**（rotation）。先在数据库里设置新密码，再改 Secret。`kubectl patch` 会把一段 YAML 或 JSON 合并进已存储的对象：
+    现在你来扮演服务商，更换密码，也就是**轮换**（rotation）：先改数据库，再改 Secret。`kubectl patch` 会把一个片段合并进已存储的对象，其中的花括号是 YAML 把嵌套字段写在一行的方式：
 
     [[1]]
 
@@ -121,57 +110,58 @@ the-password-changes:
 
     [[2]]
 
-    下单失败了。`api` 用的还是旧密码，因为进程只在启动时获取一次环境变量。Deployment 的模板没有变化，所以也没有触发滚动更新。`kubectl rollout restart` 可以替换这些 Pod，办法是把当前时间作为**注解**（annotation）写进模板。注解类似标签，但不参与选择器的匹配。
+    下单失败了。Secret 里已经是 `second`，`api` 用的却还是 `s3cr3t`。环境变量只是一份拷贝：kubelet 在启动容器时读取 Secret，进程运行起来之后，就改不了它的环境了。Deployment 也没有替换 Pod，因为它只关心模板有没有变，而模板里只有 Secret 的**名称**。
+
+    `kubectl rollout restart` 就是来改动模板的。它把当前时间作为**注解**（annotation）写进去。注解类似标签，但不参与选择器的匹配：
 
     [[3]]
 use-them-as-files:
-  source: 04c04g
-  linted: tov9kg
+  source: be5cd9
+  linted: uvggjr
   text: |-
     ## 用作文件
 
-    这样修复，得有人醒着才行。文件则不同于环境变量，在容器运行期间也能更新。要把文件放进容器，就得用**卷**（volume）。卷是一个目录，其内容来自镜像之外。使用卷分两步，两步之间靠你起的卷名关联：
+    可你总不能半夜爬起来重启。文件和环境变量不同，在容器运行期间也能更新，而 `api` 正好可以从文件取密码：每次连接时，它都会读取 `DATABASE_PASSWORD_FILE` 指定的文件。
 
-    1. Pod 在 `volumes` 下声明卷及其来源。
-    2. 容器在 `volumeMounts` 下**挂载**（mount）这个卷，并指定挂载路径。
-
-    店主喜欢随季节更换页面标题。每次有人访问，`web` 都会从 `SHOP_NAME_FILE` 指定的文件读取标题，我们就用 ConfigMap 挂载这个文件：
+    要把文件放进容器，就得用**卷**（volume）。卷是一个目录，内容来自镜像之外。清单里要写两处，靠你起的卷名关联：Pod 在 `volumes` 下说明文件从哪里来；容器在 `volumeMounts` 下**挂载**（mount）这个卷，让它出现在某个路径上：
 
     [[1]]
 
-    `volumes` 属于 Pod，与 `containers` 对齐；`volumeMounts` 则属于某个容器。在 Deployment 中，两者都写在 Pod 模板里。
+    每个键都会变成一个只读文件，所以键 `password` 就成了 `/etc/shop/password`：
 
     [[2]]
 
-    每个键都会变成一个只读文件，文件内容就是对应的值：
+    再轮换一次密码，这次什么都不修：
 
     [[3]]
 
-    kubelet 会刷新挂载的文件，一般不超过一两分钟，所以换标题不用重启。通过 `localhost` 获取页面，在 Pod 里，这个名称指的就是 Pod 自己：
+    下单成功，而且 `RESTARTS` 是 0。这靠的是两件事：kubelet 刷新了文件，`api` 又重新读取了它。如果应用只在启动时读文件，就仍然需要重启。
+
+    kubelet 是定期刷新文件的，所以还可能有一两分钟下不了单。要消除这段空档，数据库得在一段时间内同时接受新旧两套凭据。
+
+    挂载 ConfigMap 的方法相同，把 `secret` 换成 `configMap: { name: NAME }` 即可：
 
     [[4]]
-
-    要以文件名为键保存整个文件，用 `kubectl create configmap NAME --from-file=FILE`。要挂载 Secret，把卷的 `configMap` 字段换成 `secret: { secretName: NAME }`。
 use-them-as-files/figure1.caption:
   source: elhy0g
   linted: 9fj025
   text: 卷名把数据来源与容器里的路径关联起来。
 use-them-as-files/figure1.alt:
-  source: 6wzi7v
-  linted: ehlkvt
-  text: Pod 中名为 config 的卷以 ConfigMap sign 为来源。容器把这个卷挂载到 /etc/shop，每个键对应其中的一个文件。
+  source: vogcbc
+  linted: wnvh6t
+  text: Pod 中名为 credentials 的卷以 Secret database 为来源。容器把这个卷挂载到 /etc/shop，每个键对应其中的一个文件。
 use-them-as-files/figure1.boxes.source.label:
-  source: xw3om3
-  linted: a7lttd
-  text: ConfigMap sign
+  source: ec5h93
+  linted: g6a6mi
+  text: Secret database
 use-them-as-files/figure1.boxes.source.note:
-  source: dv39z6
-  linted: m75so4
-  text: 键：title
+  source: 4nevtc
+  linted: guz9u5
+  text: 键：password
 use-them-as-files/figure1.boxes.volume.label:
-  source: ephay4
-  linted: elrqct
-  text: 卷 config
+  source: c20kue
+  linted: 3m3jqx
+  text: 卷 credentials
 use-them-as-files/figure1.boxes.volume.note:
   source: utw19n
   linted: 4pke2c
@@ -185,41 +175,49 @@ use-them-as-files/figure1.boxes.mount.note:
   linted: xpnpoe
   text: 每个键一个文件
 use-them-as-files/figure1.arrows.0.step:
-  source: x8qtwt
-  linted: k4zv4l
-  text: 卷用 configMap.name 指定来源。
+  source: mzuq42
+  linted: h22pfb
+  text: 卷用 secret.secretName 指定来源。
 use-them-as-files/figure1.arrows.1.step:
   source: mxtegi
   linted: qbf010
   text: 容器在 volumeMounts 下写明卷名。
 subpath:
-  source: 0hw8rr
-  linted: qpb5wr
+  source: f9hkyx
+  linted: m45wwd
   text: |-
     ### 往目录里添加单个文件
 
-    挂载会遮住镜像在该路径下原有的内容。假如挂载到 `/app`，就会遮住茶叶店自己的代码，导致 `web` 无法启动。
-
-    要在保留原有文件的同时添加一个文件，就用 **`subPath`** 指定它的键，并把 `mountPath` 写成文件的完整路径：
+    假设 `api` 非要到代码所在的 `/app` 里找密码。挂载会遮住镜像在该路径下原有的内容，把卷挂到 `/app`，程序本身就不见了。这时要用 **`subPath`** 选出一个键，并把 `mountPath` 写成文件的完整路径：
 
     [[1]]
 
-    镜像的文件和我们的文件都在。不过，再改一次标题，对比一下两处挂载。`grep .` 会输出每个文件的名称和内容：
+    两个文件都在。不过，再轮换一次，对比一下两处挂载。`grep .` 会输出每个文件的名称和内容：
 
     [[2]]
 
-    kubelet 刷新卷时，会先写好一套新文件，再把目录切换过去。`subPath` 挂载的却始终是旧文件，所以运行中的容器永远看不到变化。
+    kubelet 不会原地覆盖文件，否则应用可能只读到半个密码。它先写好一套新文件，再把目录切换过去。`subPath` 挂载的却始终是旧文件，所以需要保持最新的内容，要单独给它一个目录。
 make-a-change-take-effect:
-  source: mrbe54
-  linted: 3gn8wy
+  source: 2cxslc
+  linted: oglxir
   text: |-
-    ## 让修改生效
+    ## 安全地修改配置
 
-    只有挂载的目录会跟着 ConfigMap 或 Secret 变。即使文件刷新了，也得应用重新读取才有用，而很多应用只读一次配置。所以，除非确定应用会重新加载，否则每次改完都应该滚动更新一次。不然 ConfigMap 写错了也没人发现，直到某个 Pod 碰巧重建才暴露，那可能已是几周后的半夜。
-
-    更稳妥的做法是不动原来的 ConfigMap，另建一个 `settings-v2`，再让 Deployment 引用它。Pod 模板变了，滚动更新就会自动开始。而且修订版本只记录 ConfigMap 的名称，所以只有换了名称，`kubectl rollout undo` 才能恢复旧配置。
+    密码应该跟着 Secret 变，而你自己改的配置，更要紧的是能退回去。故意写错数据库地址，发布出去，再试着撤销：
 
     [[1]]
+
+    错误还在，因为两个修订版本都只写着“使用 `settings`”。要是没有重启，这个错误还会一直藏着，直到某个 Pod 重建才暴露，那可能已是几周之后。所以不要修改正在使用的 ConfigMap，而是每个版本换一个名称：
+
+    [[2]]
+
+    名称一换，模板就变了，滚动更新会自动开始，每个修订版本也都有自己的配置可供回退。用哪种方式，取决于值怎么变：
+
+    | 值的特点 | 传入方式 |
+    | --- | --- |
+    | 何时修改由你决定 | 环境变量或文件，每次使用新名称的 ConfigMap |
+    | 不经过你就会变，比如密码 | 挂载目录中的文件，由应用重新读取 |
+    | 每个 Pod 都不同，比如 IP 地址 | 取自 Pod 自身字段的环境变量（**Downward API**）：`valueFrom: { fieldRef: { fieldPath: status.podIP } }` |
 your-shop:
   source: oqp32d
   linted: 99smpb

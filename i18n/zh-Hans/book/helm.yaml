@@ -3,53 +3,41 @@ meta.description:
   linted: qztteq
   text: 用 Helm Chart 和自己的 values 安装别人的软件，升级时不丢配置，出了问题还能回滚。
 (top):
-  source: p8z6qh
-  linted: 1x71pv
+  source: w3hmb1
+  linted: 93nzb4
   text: |-
-    店主想让你从外包公司手里接管博客。合适的 Web 服务已经有人写好了清单，只是你需要更多副本，还要换上自己的页面。你可以把清单复制过来修改。可作者一发布新版本，你就得找出每处改动，重做一遍。
+    茶叶店的收据队列和博客都是花钱请别人运行的，店主问你能不能接手。Redis 和 nginx 都有现成的清单，你可以复制过来修改。可作者每发布一个新版本，你就得把所有改动重做一遍。
 
-    解决办法是不动原清单，只记录你的差异。**Helm** 用模板来实现。从 Prometheus 到 Gateway 控制器，安装别人的软件通常都用它。本章使用 Helm 4。
+    用 **Helm** 就只需保存你的差异，安装别人的软件通常都用它。代价是运行的清单并非出自你手，所以得有办法看清它们会做什么。本章使用 Helm 4。
 install-a-chart:
-  source: kp26dk
-  linted: 5ivakd
+  source: u6e8hl
+  linted: p4klug
   text: |-
     ## 安装 Chart
 
     Helm 的软件包叫作 **Chart**，也就是一组清单模板，其中留有待填的空位，如 `replicas: {{ .Values.replicaCount }}`。填入模板的配置叫作 **values**（配置值），Chart 自带它们的默认值。指定一个名称来安装 Chart，就得到一个 **Release**（发布实例）。
 
-    Chart 来自**仓库**（repository），它是提供 Chart 的 Web 服务器。用一个简短的名字添加仓库，然后就可以搜索了：
+    提供 Chart 的 Web 服务器叫作**仓库**（repository）。添加一个仓库，搜索 Redis：
 
     [[1]]
 
-    Chart 有两个版本号：`CHART VERSION` 是包本身的版本，`APP VERSION` 是包里软件的版本，这里指 nginx。values 就是 Chart 的对外接口，安装之前应该先看一遍：
+    `APP VERSION` 是 Redis 的版本，`CHART VERSION` 是清单的版本。安装时一定要指定后者，否则明天装出来的可能就和今天不一样。把 Release 命名为 `queue`：
 
     [[2]]
 
-    你自己的 values 文件结构与它相同，但只需要列出想改的项：
+    一条命令就建好了 StatefulSet 和 Service，和你之前[手写的](./stateful.mdx)类似。Helm 在你的机器上填好清单，这叫作**渲染**（render），然后提交清单，把发送的内容记在 Secret 里，随即退出。它不是控制器，就算你删掉 StatefulSet，它也不会察觉。
 
     [[3]]
 
-    不加 `--version`，装的就是最新的 Chart，而明天的最新版可能又是另一个。不加 `--wait`，只要 API 服务器接受了对象，Helm 就报告成功，哪怕 Pod 一个也没起来。每个 Release 属于一个命名空间，和 kubectl 一样用 `-n` 指定；加上 `--create-namespace`，还会在需要时创建这个命名空间。
-
-    也可以在命令行上设置值，用点号表示嵌套，例如 `--set service.port=8080`。如果多处都设置了同一个值，`--set` 优先于文件，后面的文件优先于前面的，而它们都优先于 Chart 的默认值。
-
-    [[4]]
-
-    记录保存在集群里，所以同事执行 `helm list`，看到的 Release 和你一样。记录中包含你的 values，因此凡是有权读取该命名空间 Secret 的人，都能看到你传给 Helm 的密码。命令结束后，Helm 不会留下任何常驻组件：如果删掉这个 Deployment，下次升级之前它都不会恢复。`helm uninstall site` 会把对象连同记录一起删除。其中的 PVC 也不例外，[数据可能随之丢失](./storage.mdx)。
-
-    [[5]]
-
-    Release 迟早是要修改的。图中这个起初有四个副本，因为安装时传了 `-f mine.yaml`，文件里写着 `replicaCount: 4`。现在你只想改一下页面上的文字。
-
-    [[6]]
+    `--wait` 让 Helm 一直等到 Pod 就绪。不加的话，只要 API 服务器接受了对象，Helm 就报告 `deployed`，哪怕 Pod 一个也没起来。要装到别的命名空间，加上 `-n NAME --create-namespace`。
 install-a-chart/figure1.caption:
   source: 5jeq09
   linted: 9btfzl
   text: Helm 在你的机器上渲染清单。集群收到的是普通对象，外加一个 Secret，Helm 在其中记录自己发送了什么。
 install-a-chart/figure1.alt:
-  source: dg7qjp
-  linted: zvonaj
-  text: Helm 把 Chart 和你的 values 合在一起，将生成的 Deployment、Service 和 ConfigMap 发给集群，并把 Release 的记录存入 Secret。
+  source: wk0wo7
+  linted: h7938o
+  text: Helm 把 Chart 和你的 values 合在一起，将生成的 StatefulSet 和 Service 发给集群，并把 Release 的记录存入 Secret。
 install-a-chart/figure1.boxes.chart.label:
   source: ei5utb
   linted: o2b50l
@@ -79,9 +67,9 @@ install-a-chart/figure1.boxes.objects.label:
   linted: voub18
   text: 对象
 install-a-chart/figure1.boxes.objects.note:
-  source: rdy2dv
-  linted: b6hk9i
-  text: Deployment、Service、ConfigMap
+  source: 5kb406
+  linted: 8cbbkv
+  text: StatefulSet、Service
 install-a-chart/figure1.boxes.record.label:
   source: mujdia
   linted: bcn2gz
@@ -102,83 +90,125 @@ install-a-chart/figure1.arrows.3.label:
   source: 7wk3ql
   linted: 243hde
   text: 记录
-install-a-chart/explorable1.title:
+values:
+  source: eaduvn
+  linted: rxhw79
+  text: |-
+    ### 不要轻信默认值
+
+    趁顾客还没用上这个队列，先放一张收据进去，替换 Pod，再数数还剩几张：
+
+    [[1]]
+
+    收据没了。看看 Chart 的 values 就知道原因：
+
+    [[2]]
+
+    默认值通常只求 Chart 在任何集群上都能启动，哪怕集群没有存储。写一个文件来覆盖它们，嵌套结构保持一致，只列出想改的项：
+
+    [[3]]
+
+    也可以传入 `--set persistence.enabled=true`，它优先于所有文件。点号只有在命令行上才表示嵌套。
+
+    这个值到底起什么作用？values 都是各个 Chart 自己定的，所以要用 `helm template` 来看，它只打印清单，不会安装：
+
+    [[4]]
+
+    它添加了 PVC 模板。Kubernetes 不允许给已有的 StatefulSet 添加这种模板，而 Helm 和 kubectl 受同样的规则约束。反正队列是空的，重装即可。（有真实数据时要当心：`helm uninstall` 会删除 Chart 直接创建的 PVC。）折叠的命令会准备一块磁盘：
+
+    [[5]]
+
+    收据保住了，茶叶店的 `worker` 可以把它发出去：
+
+    [[6]]
+
+    Release 只装一次，之后却要改上好几年。图中的博客有四个副本，因为安装时传了 `-f mine.yaml`。试着只改它的页面。
+
+    [[7]]
+values/explorable1.title:
   source: 9fo9mg
   linted: iwo2qd
   text: 只改一个值，不丢其他值
-install-a-chart/explorable1.caption:
+values/explorable1.caption:
   source: 42f8tm
   linted: pw16te
   text: Helm 每次升级都根据 Chart 和你传入的 values 重新生成。找出能保住四个副本的命令，再换成新版 Chart 试试。
-install-a-chart/explorable1.alt:
+values/explorable1.alt:
   source: uii1vb
   linted: r3emn8
   text: 图中列出 Release 升级前后的 values。Deployment 要么保持四个副本，要么因副本数退回 Chart 的默认值而只剩一个。
-install-a-chart/explorable1.controls.pass.label:
+values/explorable1.controls.pass.label:
   source: bh5b38
   linted: 8qm40l
   text: 同时传入
-install-a-chart/explorable1.controls.pass.options.0.label:
+values/explorable1.controls.pass.options.0.label:
   source: l8gb6j
   linted: u5orcf
   text: 无
-install-a-chart/explorable1.controls.chart.label:
+values/explorable1.controls.chart.label:
   source: ovz5mm
   linted: sn1qmt
   text: Chart 版本
-install-a-chart/explorable1.pictures.1.rows.0.label:
+values/explorable1.pictures.1.rows.0.label:
   source: 0df6ad
   linted: wsv7ct
   text: 升级前的 values
-install-a-chart/explorable1.pictures.1.rows.1.label:
+values/explorable1.pictures.1.rows.1.label:
   source: dfkq0w
   linted: jpic43
   text: 升级后的 values
-install-a-chart/explorable1.pictures.1.rows.2.label:
+values/explorable1.pictures.1.rows.2.label:
   source: ie301g
   linted: tcwml0
   text: Deployment
-install-a-chart/explorable1.results.0.text:
+values/explorable1.results.0.text:
   source: d5qsj5
   linted: t61fb5
   text: '**四个副本都换上了新页面**。文件再次提供了副本数，`--set` 则设置了页面。'
-install-a-chart/explorable1.results.1.text:
+values/explorable1.results.1.text:
   source: n6snak
   linted: 1flsgz
   text: '**只剩一个副本**。Chart 2.0.0 给 `replicaCount` 改了名，没有模板再读取旧名字。'
-install-a-chart/explorable1.results.2.text:
+values/explorable1.results.2.text:
   source: 3an0ri
   linted: 4u83zq
   text: '**只剩一个副本**。你只传了页面，其他值就都退回了 Chart 的默认值。'
 upgrade-and-roll-back:
-  source: fg5q26
-  linted: a108v1
+  source: 913gny
+  linted: 2nnp2j
   text: |-
     ## 升级与回滚
 
-    不论是换新版 Chart、改 values，还是两者都要，都用 `helm upgrade` 来修改 Release。它会重新渲染 Chart，提交结果，并删除不再包含的对象。每次变更都是 Release 的一个带编号的**修订版本**（revision）。
-
-    :::note[常见误区：升级时没提到的 values 会保留]
-
-    只要传入任何一个值，Helm 就会丢掉上一个修订版本的 values，重新从 Chart 的默认值开始：
+    安装你自己的博客，用三个副本：
 
     [[1]]
 
-    :::
-
-    `helm get values` 显示传给 Release 的值，其中已经没有 `replicaCount` 了。所以要把 values 写进文件，纳入版本控制，每次都传入这个文件。不要把密码写进去：大多数 Chart 都可以改为指定一个已有 Secret 的名称。`helm upgrade --install` 会在 Release 不存在时创建它，这样每次部署都能用同一条命令。
-
-    更换 Chart 版本时，不要图省事用 `--reuse-values`，因为它连**旧 Chart 的默认值**也一并保留。
-
-    新版 Chart 还可能给某个值改名，而 Helm 通常会悄悄忽略旧名字。所以升级大版本之前，先读 `helm show readme`，并对比 `helm show values`。然后检查结果：`helm template site workbook/web --version 2.0.0 -f site.yaml` 只打印清单，不会安装。
-
-    现在先撤销刚才的失误：
+    `helm upgrade` 给 Release 换上新的 values 或新版 Chart，每次变更都是一个带编号的**修订版本**（revision）。店主想发一则促销公告：
 
     [[2]]
 
-    回滚恢复了修订版本 1 的 Chart 和 values，它本身也是一个新的修订版本。`kubectl rollout undo` 只恢复一个 Deployment 的 Pod 模板，Helm 的回滚则涵盖 Release 的所有对象，包括存放页面的 ConfigMap。它不会恢复数据：如果新版本改过数据库，改动仍然存在。
+    促销刚开始，副本就只剩一个了。`--set` 看着像打补丁，其实**升级会重新渲染整个 Chart**。只要传入任何一个值，Helm 就从 Chart 的默认值重新开始，丢掉你上次传的值。找到正确的修订版本，退回去：
 
-    要找到合适的修订版本，可以用 `helm get values site --revision 2`。加上 `--rollback-on-failure`，Helm 会等待升级完成，Pod 无法就绪时自动回滚。这个参数在 Helm 3 中叫 `--atomic`。
+    [[3]]
+
+    回滚本身也是一个新的修订版本。与 `kubectl rollout undo` 不同，它涵盖 Release 的所有对象，包括存放页面的 ConfigMap。但它恢复不了数据，因为 Helm 的记录里只有 Chart、values 和清单。
+
+    所以要把 values 写进文件，纳入版本控制，每次都传入。别图省事用 `--reuse-values` 代替，它会把旧 Chart 的默认值也带进新版。密码不要写进 values，免得留在那份记录里：大多数 Chart 都可以改为指定已有 Secret 的名称。
+preview:
+  source: k73jqz
+  linted: u3nl3w
+  text: |-
+    ### 预览新版本
+
+    即使文件没错，换了新版 Chart 也可能出问题。升级到 2.0.0 之前，先对比两个版本用它渲染出的结果：
+
+    [[1]]
+
+    你要的是新版 nginx，却差点又丢掉两个副本。即使没有模板读取某个值，Helm 通常也照收不误，所以改了名或拼错的值都不会报错。改好文件再升级：
+
+    [[2]]
+
+    以后就用这条命令。有了 `--install`，首次安装也能用它。`--rollback-on-failure`（Helm 3 中叫 `--atomic`）会等待 Pod，如果它们无法就绪，就撤销这次升级。
 
     [[3]]
 troubleshooting:
@@ -198,12 +228,13 @@ troubleshooting:
     | `exists and cannot be imported into the current release`：`invalid ownership metadata` | 这个对象是 kubectl 或别的 release 创建的 | `kubectl get KIND NAME -o yaml` |
     | `INSTALLATION FAILED` 或 `UPGRADE FAILED`，并带有 `context deadline exceeded` 或 `timed out waiting for the condition` | Helm 等待的 Pod 或钩子迟迟没有就绪 | `kubectl get pods,jobs` |
 summary:
-  source: z4kkz2
-  linted: 7exoql
+  source: txrymk
+  linted: ti5a9v
   text: |-
     ## 小结
 
     - Helm 用你的 values 渲染 Chart，把结果作为 Release 部署到集群，并把每个修订版本记录在 Secret 中。
+    - 先读 Chart 的默认值，并用 `helm template` 预览改动。
     - 固定 Chart 的版本，把 values 写进文件，每次升级都传入这个文件。
     - `helm rollback` 能恢复先前修订版本的对象，但不能恢复数据。
 

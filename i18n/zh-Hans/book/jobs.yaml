@@ -3,12 +3,12 @@ meta.description:
   linted: 0ftwf1
   text: 用 Job 和 CronJob 运行会结束的任务，限制重试次数和总时长，并避免定时任务重叠运行。
 (top):
-  source: 71gvhz
-  linted: p5etqh
+  source: kdq1e1
+  linted: xbm4yh
   text: |-
-    有个备份任务按时运行了一年。后来数据库越来越大，上一次备份还没结束，下一次就开始了。两者互相拖慢，直到第三次也挤了进来。
+    茶叶店卖出的货由仓库打包，所以仓库想定期收到订单报表。报表运行时无人值守，你得事先想好：失败了怎么办，卡死了怎么办，下一次到点时还没跑完又怎么办。
 
-    备份这类执行完就结束的任务，在 Kubernetes 中用 **Job** 来运行。**CronJob**（定时任务）则按时间表启动新的 Job，图中是每分钟一次。如果上一次备份还在运行，它该怎么办？由你来决定。
+    执行完就结束的任务，在 Kubernetes 中用 **Job** 来运行，**CronJob**（定时任务）则按时间表启动 Job。图中的报表任务互相重叠了，CronJob 该怎么做，由你来决定。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,17 +16,17 @@ meta.description:
   linted: x574ct
   text: 运行时间超过间隔会怎样？
 (top)/explorable1.caption:
-  source: pps5i1
-  linted: 9m82ve
-  text: 每分钟该备份一次。让各次备份互不重叠，又都能完成。
+  source: t3ycrt
+  linted: t8fkmo
+  text: 每分钟该出一份报表。让各次运行互不重叠，又都能完成。
 (top)/explorable1.alt:
-  source: q155r3
-  linted: ufsr75
-  text: 四次备份的时间线，每隔一分钟到点一次。根据策略的不同，耗时长的备份会互相重叠、依次运行，或者被中途终止。
+  source: 5t6f13
+  linted: fqu5yd
+  text: 四份报表的时间线，每隔一分钟到点一次。根据策略的不同，耗时长的任务会互相重叠、依次运行，或者被中途终止。
 (top)/explorable1.controls.duration.label:
-  source: 8g9gtp
-  linted: 5uvmlh
-  text: 备份耗时
+  source: vijsvb
+  linted: 9d8rgy
+  text: 报表耗时
 (top)/explorable1.controls.duration.format:
   source: odhkaj
   linted: btnxlv
@@ -48,57 +48,55 @@ meta.description:
   linted: scq5w7
   text: 替换它
 (top)/explorable1.results.0.text:
-  source: h7ywg2
-  linted: yekfxy
-  text: '**有 <<mostAtOnce>> 个备份同时运行**。每个都准时启动，不管其他备份进展如何。'
+  source: 7f9xh0
+  linted: xtimn5
+  text: '**有 <<mostAtOnce>> 个报表任务同时运行**。每个都准时启动，不管其他任务进展如何。'
 (top)/explorable1.results.1.text:
-  source: 4igoxp
-  linted: kodcgd
-  text: '**没有一次备份能完成**。每个都在一分钟后被删除，给下一个让路。'
+  source: 5v6uvt
+  linted: m5duxy
+  text: '**没有一份报表能完成**。每个任务都在一分钟后被删除，给下一个让路。'
 (top)/explorable1.results.2.text:
   source: amylgm
-  linted: d9ospr
-  text: '**一次只运行一个，但会延迟**。到点的备份要等上一次结束才能开始。'
+  linted: d8lrqt
+  text: '**一次只运行一个，但会延迟**。到点的任务要等上一次结束才能开始。'
 (top)/explorable1.results.3.text:
-  source: 6h1xki
-  linted: 92b2nn
-  text: '**每次备份都在下一次到点之前结束**，所以暂时用哪种策略都一样。'
+  source: kgq0cf
+  linted: ungrkw
+  text: '**每份报表都在下一次到点之前完成**，所以暂时用哪种策略都一样。'
 a-job-runs-a-pod-to-completion:
-  source: bodn5x
-  linted: tclhh7
+  source: wrkqo4
+  linted: ub6pyp
   text: |-
     ## Job：运行 Pod 直到完成
 
-    店主打算推出礼品包装，数据库得先加一列。2.0 版镜像里的 `migrate` 程序就负责这件事，加完便退出。
+    茶叶店的 `report` 程序汇总完订单就退出。放进 Deployment，即使成功了，kubelet 也会没完没了地重启它。用作 Init 容器，每个新副本都会运行一遍。直接创建的**裸 Pod**（bare Pod）倒是可以只运行一次，但节点一旦发生故障，它就不会重建。
 
-    这样的迁移不适合用 Deployment。它的 Pod 设置了 `restartPolicy: Always`，即使程序已经成功，kubelet 也会重启它。直接创建的**裸 Pod**（bare Pod）倒是可以只运行一次，但节点一旦发生故障，这个 Pod 就不会重建。如果用 Init 容器，则每个新副本都会运行一遍，所以只适合耗时短、重复甚至并发执行都安全的迁移。
-
-    Job 会不断创建 Pod，直到有一个成功为止。所谓成功，是指 Pod 的容器都以退出码 0 退出。先搭一个练习用的数据库（`--expose` 会顺带创建它的 Service），把地址和密码存入 Secret `practice`，再迁移它：
+    Job 会按模板不断创建 Pod，直到有一个成功为止，正适合报表、备份和数据库迁移。折叠的命令会启动一个空数据库，并把地址和密码存入 Secret `practice`：
 
     [[1]]
 
-    `template` 描述的是 Pod，它的标签由 Job 生成，其中就有 `job-name=migrate`。对于分批处理的任务，在 `template` 的同级写上 `completions: 6` 和 `parallelism: 2`，就会每次运行两个 Pod，直到六个成功为止。
+    这里的 `READY 0/1` 不是故障：Pod 已经结束，`status.phase` 中概括的**阶段**（phase）是 `Succeeded`。在你删除 Job，或者可选的 `ttlSecondsAfterFinished` 到期之前，日志一直可以查看。再次提交清单不会重新执行任务，因为“成功一次”这个期望状态已经达到。要再运行一次，就得新建 Job。
+
+    Kubernetes 根据容器的**退出码**（exit code）判断成败，0 才算成功。shell 脚本的退出码取自最后一条命令，所以 `false; echo done` 也算成功。Job 的脚本要以 `set -e` 开头，这样命令一失败，脚本就会停下。
+when-it-fails:
+  source: ab3blh
+  linted: q3y4ke
+  text: |-
+    ## 失败之后
+
+    复制这个 Job，换上过期的密码，并用 `backoffLimit` 把重试次数从默认的六次改成两次：
+
+    [[1]]
+
+    重启策略明明是 `Never`，怎么会有三个 Pod？因为能重试的组件有两个。`restartPolicy` 只对 kubelet 有效，kubelet 的确没有再管失败的容器。随后 Job 控制器发现 Pod 失败，就再建一个，而且等待时间逐次翻倍，好让数据库有时间恢复。
+
+    如果用 `OnFailure`，就由 kubelet 在同一个 Pod 里重试。但 Job 放弃时会删除这个 Pod，日志也就跟着没了。建议用 `Never`，它能留下现场：
 
     [[2]]
 
-    Pod 的状态是 `Completed`。它之所以保留下来，是为了方便你查看日志，直到你删除 Job，或者它的 `ttlSecondsAfterFinished` 到期。`status.phase` 用一个词概括 Pod 所处的**阶段**（phase），现在已从 `Running` 变为 `Succeeded`，如果出错则是 `Failed`。再次提交这份清单并不会重新执行任务，而且 Job 的模板大部分不能修改，所以要再运行一次，就得删除 Job 再新建。
-when-it-fails:
-  source: upp69m
-  linted: v96oax
-  text: |-
-    ### 失败之后
-
-    复制这个 Job，换上过期的密码，并用 `backoffLimit` 允许它重试两次：
-
-    [[1]]
-
-    重启策略明明是 `Never`，却出现了三个 Pod。这是因为该策略只对 kubelet 有效，kubelet 的确没有再管失败的容器。但 Job 控制器会新建 Pod 来重试，等待时间依次是 10 秒、20 秒、40 秒，以此类推。除此之外，Job 只允许使用 `OnFailure` 策略，这时改由 kubelet 在同一个 Pod 中重启容器。Job 放弃重试时会删除这个 Pod，日志也就跟着没了，所以用 `Never` 更便于调试。
-
-    `backoffLimit` 统计整个 Job 的重试次数，默认是 6。`activeDeadlineSeconds` 限制 Job 的总时长（包括重试），超时后它的 Pod 都会被终止。两项都要设置：卡死的程序永远不会失败，也就不消耗重试次数，只能靠时限来结束。这个字段如果写在 Pod 的 `spec` 里，就只会结束单次尝试。
-
     :::note[常见误区：Job 中的程序只会运行一次]
 
-    即使看不到任何失败，程序也可能启动两次，比如任务已经做完，还没来得及上报，节点就失联了。所以要让任务**幂等**（idempotent），也就是重复执行不会产生副作用。`migrate` 只在缺少这一列时才添加，所以是幂等的；“向每位顾客扣款”则不是。
+    如果报表刚发出去节点就失联了，Kubernetes 无从得知任务已经成功，就会再运行一次。所以要让任务**幂等**（idempotent），也就是重复执行也无害。“总共 12 包”是幂等的，“再装 12 包”则不是。
 
     :::
 when-it-fails/figure1.caption:
@@ -129,20 +127,35 @@ when-it-fails/figure1.rows.1.spans.1.label:
   source: nkqpqn
   linted: 75mv65
   text: 20 秒
+when-it-hangs:
+  source: ivf2qg
+  linted: c7syn4
+  text: |-
+    ## 卡死之后
+
+    到目前为止，报表只写进了日志。现在把它发给仓库，而这一天，仓库的服务端只接受连接，却从不响应：
+
+    [[1]]
+
+    它可以这样 `Running` 好几周。`backoffLimit` 统计的是失败次数，而一直等待的程序并没有失败。多久算太久，只有你知道，所以要用 `activeDeadlineSeconds` 写明：
+
+    [[2]]
+
+    时限从 Job 启动时算起，所以早就过了。控制器已经删除了 Pod，也不会再重试。
+
+    注意缩进，因为 Pod 的 `spec` 里有个同名字段。写在那里，限制的只是单次尝试：kubelet 停止 Pod，Job 记一次失败，下一个 Pod 又有 100 秒。重试六次，就得等十多分钟。像这里一样写在 Job 的 `spec` 里，限制的才是所有尝试的总时长。每个 Job 都应该设置这样的时限，并且比正常情况下最慢的一次宽裕得多。
 before-and-beside-the-application:
-  source: o5a636
-  linted: 6ia92p
+  source: paqule
+  linted: jf1f2q
   text: |-
     ### 辅助容器可能让 Job 无法完成
 
-    即使程序已经成功，Job 也可能卡住。假设 `migrate` 通过同一 Pod 内的代理访问数据库。Kubernetes 不知道 `containers` 下哪个才是主要的容器，只好等它们全部结束。代理永远不会退出，Pod 就一直停在 `READY 1/2`。
-
-    这类辅助程序要声明为[边车容器](./pods.mdx#before-and-beside-the-application)。判断是否完成时不计边车容器：普通容器一结束，kubelet 就会停止它们，Job 随之完成。
+    即使程序已经成功，Job 也可能卡住。假设 `report` 通过同一 Pod 内的代理访问数据库。Kubernetes 要等 `containers` 下的容器全部结束，代理却永远不会退出。把它改成[边车容器](./pods.mdx#before-and-beside-the-application)，普通容器一结束，kubelet 就会停止它。动手试试：
 
     [[1]]
 a-cronjob-creates-jobs-on-a-schedule:
-  source: me5zew
-  linted: tt8j54
+  source: kgc8ux
+  linted: vt70r0
   text: |-
     ## CronJob：按时间表创建 Job
 
@@ -150,19 +163,11 @@ a-cronjob-creates-jobs-on-a-schedule:
 
     [[1]]
 
-    下面的 CronJob 每两分钟运行一次 PostgreSQL 客户端 `psql`，删除店主的测试订单：
+    仓库希望每两分钟收到一份报表：
 
     [[2]]
 
-    这里有三层 `spec`。最外层决定何时运行，`jobTemplate` 下的那层限制单次运行，最内层描述 Pod。不设置 `timeZone` 时，时间表以控制平面的时区为准。
-
-    测试时不必等到点，用 `kubectl create job --from` 就能立即运行一次：
-
-    [[3]]
-
-    CronJob 会自动删除[较早的 Job](https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#jobs-history-limits)。
-
-    如果又到了运行时间，而上一个 Job 还没结束，`concurrencyPolicy` 就会起作用：
+    `concurrencyPolicy` 就是你在第一张图里做的选择：
 
     | 策略 | 效果 | 适用场景 |
     | --- | --- | --- |
@@ -170,9 +175,15 @@ a-cronjob-creates-jobs-on-a-schedule:
     | `Forbid` | 暂不启动新的 Job。 | 必须做完的任务，比如备份 |
     | `Replace` | 删除旧的 Job，运行新的。 | 只关心最新结果的任务 |
 
-    使用 `Forbid` 时，只要有一个 Job 卡死，后续的任务就全被挡住，而且没有任何报错，所以 `cleanup.yaml` 给每个 Job 都设置了时限。这项策略不管 `trial` 这种手动创建的 Job，因此手动备份之前，要先在最外层的 `spec` 中写上 `suspend: true` 暂停 CronJob，并等当前的 Job 结束。
+    有了 `Forbid`，慢报表就不会一起压到数据库上。但这个模板没有设置时限，而仓库那边还卡着：
 
-    一旦取消暂停，或者挡在前面的 Job 结束，最近错过的那一次就会立即启动。如果晚运行还不如不运行，就用 `startingDeadlineSeconds` 限制延迟。恢复数据这类绝不能自动开始的任务，应该写成普通的 Job，单独放在一个文件里，需要时才提交。
+    [[3]]
+
+    本该出五份报表，却只有一个 Job。**使用 `Forbid` 时，一次运行卡死，后面的就全被挡住**，而且没有哪个 Job 显示失败。加上一个比间隔短的时限。修改模板只影响以后的 Job，所以还要删掉卡住的那个：
+
+    [[4]]
+
+    CronJob 立即补上了最近错过的一次，其余的不再补。这个 Job 在 100 秒后失败（不过 `DURATION` 还会继续计时），给下一个让了路。现在卡死一次，只损失一份报表。
 a-cronjob-creates-jobs-on-a-schedule/figure1.caption:
   source: pwtfzq
   linted: ocg5wl
@@ -201,13 +212,24 @@ a-cronjob-creates-jobs-on-a-schedule/figure1.rows.0.fields.4.note:
   source: 37btuq
   linted: ts40m4
   text: 星期
+run-it-now:
+  source: 67yhe7
+  linted: lnjqaw
+  text: |-
+    ### 立即运行一次
+
+    仓库修好了服务端，想马上要一份报表。`kubectl create job --from` 可以按 CronJob 的模板创建 Job。`Forbid` 不管这种 Job，所以先用 `suspend` 暂停时间表，并等当前的任务结束：
+
+    [[1]]
+
+    每个新的 CronJob 都该这样测一遍，别等到 02:30 才发现写错了字。
 your-shop:
-  source: my23yc
-  linted: 3s2v4s
+  source: nlujy3
+  linted: aaad0l
   text: |-
     ## 你的茶叶店：收据和报表
 
-    你的茶叶店能接单了，接单之后却没有下文：顾客收不到收据，仓库也收不到报表。这两件事各该用哪种对象来运行？
+    你自己的茶叶店也需要这份报表，顾客还想要收据。发收据该用哪种对象？
 
     [[1]]
 troubleshooting:
@@ -243,10 +265,10 @@ quiz:
 
     [[1]]
 further-reading:
-  source: n7zedq
-  linted: 24fwow
+  source: qqq0p2
+  linted: py7kkd
   text: |-
     ## 延伸阅读
 
-    - [Job](https://kubernetes.io/docs/concepts/workloads/controllers/job/)
-    - [CronJob](https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/)
+    - [Job](https://kubernetes.io/docs/concepts/workloads/controllers/job/)，包括用于分批处理的 `completions` 和 `parallelism`
+    - [CronJob](https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/)，包括用于跳过迟到任务的 `startingDeadlineSeconds`

@@ -3,28 +3,32 @@ meta.description:
   linted: zfktyg
   text: 用安全上下文去掉容器用不着的特权，再用 Pod 安全准入让整个命名空间都遵守这个要求。
 (top):
-  source: vz3zlw
-  linted: 0mvpu9
+  source: 80k8cp
+  linted: a5tmaf
   text: |-
-    顾客在订单表单里填什么，茶叶店的 `worker` 就拿什么来生成收据。假设它有个 bug，让某位顾客能在里面执行命令。那么进程有什么权限，入侵者就有什么权限，而这些权限发收据时几乎都用不上。
+    茶叶店的博客跑在 nginx 上，对公网开放，又和订单共用同一批节点。假设有个 bug，让访客能在里面执行命令。容器能做什么，入侵者就能做什么。用 `kubectl exec` 看看到底有多少：
 
     [[1]]
+
+    提供网页根本用不着这些权限。我们来一步步收回，同时保证博客照常工作。
+
+    [[2]]
 (top)/figure1.caption:
   source: ft1y6f
   linted: cq7a0v
   text: 加固之后，程序照常工作，入侵者却没什么可用的了。
 (top)/figure1.alt:
-  source: xn4n17
-  linted: nhgk06
-  text: 默认情况下，worker 还能保存程序、使用 API 令牌。加固之后，它只能发送收据。
+  source: 7ebahx
+  linted: 8l5el6
+  text: 默认情况下，容器以 root 运行，能修改文件，还持有 API 令牌。加固之后，它以普通用户运行，文件只读，也没有令牌。
 (top)/figure1.rows.0.label:
   source: v2zpjx
   linted: 0j5n0n
   text: 默认
 (top)/figure1.rows.0.fields.0.label:
-  source: ubhx3u
-  linted: haxqeu
-  text: 发送收据
+  source: xebld2
+  linted: ujmoy3
+  text: root 用户
 (top)/figure1.rows.0.fields.1.label:
   source: px8073
   linted: p4v3qo
@@ -38,9 +42,9 @@ meta.description:
   linted: f8gbr8
   text: 加固后
 (top)/figure1.rows.1.fields.0.label:
-  source: ubhx3u
-  linted: haxqeu
-  text: 发送收据
+  source: xvfscm
+  linted: noyu1p
+  text: 普通用户
 (top)/figure1.rows.1.fields.1.label:
   source: pldz5k
   linted: zklx4k
@@ -50,35 +54,59 @@ meta.description:
   linted: fgdhto
   text: 没有令牌
 restrict-the-container-security-contexts:
-  source: uhlinr
-  linted: 7hltd5
+  source: mjl3nk
+  linted: 7sqgmb
   text: |-
-    ## 去掉程序用不着的权限
+    ## 放弃 root
 
-    启动 `worker` 和它的队列，再以入侵者的眼光四处看看：
+    用户 0 就是 root。只要镜像的 Dockerfile 里没写 `USER`，默认就是它。**安全上下文**（security context）用来设置容器的用户和特权。先试试最容易想到的字段：
 
     [[1]]
 
-    进程以用户 1000 运行，只是因为茶叶店的 Dockerfile 里写了 `USER 1000`。没有这一行，容器就会以 root 身份运行。而即便是这个用户，也能保存程序，还持有访问 API 服务器的令牌。
-
-    **安全上下文**（security context）用来设置容器的用户和特权。把它加上；`worker` 从不访问 API 服务器，所以令牌也一并关掉：
+    `runAsNonRoot` 并不选择用户。它只是一项检查，让 kubelet 拒绝以 root 身份启动容器。选择用户要靠 `runAsUser`，这个镜像里正好有个 `nginx` 用户，ID 是 101：
 
     [[2]]
 
-    - `runAsUser` 覆盖镜像指定的用户。`runAsNonRoot` 只是一项检查：kubelet 会拒绝以 root 身份启动容器。
-    - `allowPrivilegeEscalation: false` 禁止 `sudo` 之类的程序提权。
-    - Linux 把 root 的特权拆分成一项项独立的 **capability**（Linux 能力），比如修改文件的属主。茶叶店一项也不需要。
-    - **seccomp** 配置会拦截危险的系统调用，也就是进程向内核发出的请求。同一节点上的 Pod 都共用这个内核。
-    - `readOnlyRootFilesystem` 禁止写入镜像中的目录，root 也不例外。
+    这回 nginx 启动了，却随即崩溃，因为它的工作目录属于 root。你可能想干脆改回 root，但日志已经说明，缺的只是一个能写的地方。在那里挂载任何用户都可写的 [`emptyDir`](./pods.mdx)。下一次崩溃会报 `/run/nginx.pid`，所以一并处理：
 
     [[3]]
+read-only:
+  source: 994mmq
+  linted: mlxj98
+  text: |-
+    ### 收回写权限和令牌
 
-    茶叶店不写文件，但大多数应用都要写。卷仍然可写，所以哪个目录需要，就只在那里挂载一个 [`emptyDir`](./pods.mdx)。
+    页面保住了，但靠的只是文件权限，而 `/tmp` 人人可写。`readOnlyRootFilesystem` 能保护镜像中的所有目录，连 root 也写不了。另外，nginx 从不访问 API 服务器，也就不需要令牌：
 
-    [[4]]
+    [[1]]
+
+    三项尝试现在都失败了。不过那两个卷仍然可写，对入侵者也一样，所以能少挂就少挂。
+ways-back-to-root:
+  source: c52w4j
+  linted: ycl880
+  text: |-
+    ### 堵住重获 root 的途径
+
+    入侵者下一步会设法重获 root，或者攻击节点上所有 Pod 共用的内核。问问内核，现在有哪些防护：
+
+    [[1]]
+
+    每一行都是一个缺口：
+
+    - Linux 把 root 的特权拆分成一项项 **capability**（Linux 能力），比如修改文件的属主、伪造数据包。进程还有可能获得哪一项，`CapBnd` 中就有对应的一位。
+    - `su` 这类程序无论由谁启动，都以 root 运行，一旦有 bug，就会把这些 capability 拱手送出。`NoNewPrivs: 0` 表示允许这样提权。
+    - **seccomp** 过滤系统调用，也就是进程向内核发出的请求。`0` 表示没有过滤器。容器运行时的默认过滤器会拦截几十种应用很少用、攻击却常用的调用。
+
+    按同样的顺序把它们堵上：
+
+    [[2]]
+
+    没有 capability，不能提权，有了过滤器（模式 2），而 nginx 照常提供页面。应用只要已经不靠 root 运行，就很少会因为这三行出问题，所以建议默认都写上。（有些运行时只允许 root 使用 1024 以下的端口，这时改为监听 8080。）
+
+    [[3]]
 limit-privileges-pod-security:
-  source: b3txqd
-  linted: akleez
+  source: dnlxwt
+  linted: fqnivg
   text: |-
     ## 定成规矩：Pod 安全准入
 
@@ -92,19 +120,27 @@ limit-privileges-pod-security:
     | `baseline` | 普通 Pod，但不能有特权容器，也不能使用节点的网络、进程或目录 |
     | `restricted` | 满足 `baseline` 且带有上述安全上下文的 Pod，其中 `runAsUser` 和只读文件系统可以不写。卷只能用 PVC、ConfigMap、Secret 和 `emptyDir` 等几种类型 |
 
-    级别通过 Namespace 上的标签设置。先加上 `--dry-run=server` 试一下，它不做任何改动，只列出正在运行却不达标的 Pod：
+    茶叶店达得到 `restricted` 吗？折叠的命令会启动它的 `worker`，其 Dockerfile 里写着 `USER 1000`：
 
     [[1]]
 
-    Redis 还达不到 `restricted`。这样的命名空间可以设置 `enforce=baseline`，再加上只警告、不拒绝的 `pod-security.kubernetes.io/warn=restricted`。`default` 里只有加固过的 `worker`，可以直接强制执行。然后模拟一次粗心的发布，退回旧的 Pod 模板：
+    级别通过 Namespace 上的标签设置。`--dry-run=server` 不做任何改动，只列出不达标的 Pod：
 
     [[2]]
 
-    滚动更新卡住了，却找不到出错的 Pod。**级别拦的是 Pod，而不是它所属的 Deployment**。Deployment 能提交成功，只是带一条警告；运行中的 Pod 不受影响；错误记录在 ReplicaSet 的事件里。
+    `blog` 通过了。`worker` 却连 `runAsNonRoot` 这一项都不合格，因为准入只看清单，从不查看镜像内部。先不理会警告，看看下一次发布会怎样：
 
     [[3]]
 
-    命名空间的[资源配额](./tenancy.mdx)也在准入阶段执行，现象相同。
+    旧 Pod 还在运行，因为准入只检查请求，不会驱逐 Pod。但 `UP-TO-DATE` 一直是 0，又找不到出错的 Pod。**级别拦的是 Pod，而不是它所属的 Deployment**。请求创建 Pod 的是 ReplicaSet，所以拒绝的原因记录在它的事件里：
+
+    [[4]]
+
+    假如旧 Pod 所在的节点出了故障，替补的 Pod 同样起不来。给 `worker` 加上安全上下文：
+
+    [[5]]
+
+    新的命名空间，一开始就强制执行 `restricted`。已经在用的，先设置 `enforce=baseline`，加上只发警告的 `pod-security.kubernetes.io/warn=restricted`，等试运行不再报警告了再收紧。
 limit-privileges-pod-security/figure1.caption:
   source: 4fgctx
   linted: 1mw70c
@@ -130,32 +166,32 @@ limit-privileges-pod-security/figure1.messages.3.label:
   linted: khwp0r
   text: Forbidden
 debug:
-  source: 2my7be
-  linted: 2xuf45
+  source: 8zwtu2
+  linted: zdi57k
   text: |-
     ### 调试受限的 Pod
 
-    向运行中的 Pod 添加临时容器，同样要满足级别，所以 `restricted` 会拒绝[普通的 `kubectl debug`](./debugging.mdx)。`--profile=restricted` 会给这个容器加上所需的安全上下文。其中包括 `runAsNonRoot`，所以 `busybox` 这类以 root 运行的镜像还得换个用户。趁没出故障，先试一遍：
+    这个级别也会拒绝[普通的 `kubectl debug`](./debugging.mdx) 添加的临时容器。`--profile=restricted` 会加上所需的安全上下文，以 root 运行的镜像还得换个用户。趁没出故障，先试一遍：
 
     [[1]]
 troubleshooting:
-  source: snn5x8
-  linted: wlk8vw
+  source: nz3xub
+  linted: nixyj1
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
     | `violates PodSecurity` | Pod 不符合命名空间的安全级别 | `kubectl get ns NS --show-labels` |
-    | `exceeded quota`，或 Deployment 的 Pod 不够数 | 配额已用完 | `kubectl describe quota -n NS` |
+    | `exceeded quota`，或 Deployment 的 Pod 不够数 | 命名空间的[配额](./tenancy.mdx)已用完 | `kubectl describe quota -n NS` |
     | `Read-only file system` | 应用往卷以外的地方写文件 | `kubectl logs POD` |
 summary:
-  source: 221xdy
-  linted: yzyi5t
+  source: 8i5xb8
+  linted: ekihmn
   text: |-
     ## 小结
 
-    - 安全上下文可以去掉 root 身份、capability 和写权限。
+    - 安全上下文可以去掉 root 身份和写权限，并堵住重获 root 的途径。如果应用因此出错，日志说缺什么，就只补什么。
     - 给命名空间加上标签，API 服务器就会拒绝不达标的 Pod。拒绝的原因要到 ReplicaSet 的事件里找。
 
     现在入侵者在容器里已经找不到什么了，但仍能从这里连接集群中的任何 Pod。[下一章](./isolation.mdx)来堵住这些通路。

@@ -5,7 +5,7 @@ variable-after-change:
   options: [new, old, restart]
   right: old
   misconceptions: { new: variables-follow-the-configmap }
-  section: use-them-as-environment-variables
+  section: the-password-changes
   run:
     setup:
       - kubectl create configmap settings --from-literal=COLOR=blue
@@ -275,7 +275,7 @@ own-address:
   source: https://kubernetes.io/docs/concepts/workloads/pods/downward-api/
   options: [map, literal, field]
   right: field
-  section: use-them-as-environment-variables
+  section: make-a-change-take-effect
   run:
     files:
       web.yaml: |
@@ -353,7 +353,7 @@ decode-a-password:
 pick-up-a-change:
   kind: command
   vary: { app: [web, api], variable: [LEVEL, THEME], old: [info, light], new: [debug, dark] }
-  section: use-them-as-environment-variables
+  section: the-password-changes
   run:
     setup:
       - kubectl create configmap settings --from-literal=<<variable>>=<<old>>

@@ -49,7 +49,7 @@ typo:
   options: [ignored, refused, works]
   right: ignored
   misconceptions: { refused: unknown-values-fail }
-  section: upgrade-and-roll-back
+  section: preview
   run:
     setup: [*repository]
     steps:
@@ -157,7 +157,7 @@ renamed-value:
   asksConfidence: true
   options: [lost, default, renamed]
   right: renamed
-  section: upgrade-and-roll-back
+  section: preview
   run:
     setup: [*repository, helm install site workbook/web --version 2.0.0 --set replicaCount=5]
     steps:
@@ -260,7 +260,7 @@ back-to-good:
 nest-the-value:
   kind: fix
   vary: { port: [8080, 9000] }
-  section: install-a-chart
+  section: values
   run:
     files:
       site.yaml: |

@@ -214,7 +214,7 @@ complete-without-backup:
 run-it-now:
   kind: command
   vary: { name: [report, backup], hour: [6, 2] }
-  section: a-cronjob-creates-jobs-on-a-schedule
+  section: run-it-now
   run:
     setup:
       - kubectl create cronjob <<name>> --image=busybox:1.37 --schedule='0 <<hour>> * * *' -- echo <<name>> written
@@ -240,7 +240,7 @@ run-it-now:
 pause-the-schedule:
   kind: command
   vary: { name: [sync, mail] }
-  section: a-cronjob-creates-jobs-on-a-schedule
+  section: run-it-now
   run:
     setup: [kubectl create cronjob <<name>> --image=busybox:1.37 --schedule='* * * * *' -- date]
     given: [kubectl get cronjobs]
@@ -295,7 +295,7 @@ once-a-day:
 never-gives-up:
   kind: fix
   vary: { name: [import, export], seconds: [60, 45] }
-  section: when-it-fails
+  section: when-it-hangs
   run:
     files:
       job.yaml: |

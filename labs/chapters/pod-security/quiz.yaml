@@ -119,7 +119,7 @@ one-violation:
     dropped: [NET_RAW, ALL]
     fault: [NET_RAW, "Escalation: true"]
     repair: [ALL, "Escalation: false"]
-  section: restrict-the-container-security-contexts
+  section: ways-back-to-root
   run:
     files:
       app.yaml: |

@@ -7,7 +7,9 @@ set_up_chapter() {
     dns) quietly kubeadm init phase addon coredns --config ~/cp/kubeadm.yaml --kubeconfig "$KUBECONFIG" ;;
     first-steps) fake_pods image-error "'true'" "object.spec.containers[0].image == 'httpd:24'" ;;
     jobs)
-      fake_pods run-seconds "'5'" "has(object.metadata.generateName)"
+      # A report that is sent to the warehouse hangs.
+      local hangs="object.spec.containers.exists(c, has(c.env) && c.env.exists(e, e.name == 'REPORT_URL'))"
+      fake_pods run-seconds "$hangs ? '3600' : '5'" "has(object.metadata.generateName)"
       fake_pods exit-code "'1'" "has(object.metadata.generateName) && object.metadata.generateName == 'broken-'" ;;
     kubelet) fake_pods image-error "'true'" "object.spec.containers[0].image.endsWith(':nope')" ;;
     stateful)
