@@ -1,6 +1,5 @@
 import { isPrediction, labs, words } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { upfrontQuestionsOf, isAskedInSteps } from "../ui/answers/answer.ts";
 import type { BenchCard } from "../runtime/protocol/card.ts";
 import { withCommonText } from "../ui/loading/common-text.ts";
 import { entriesOf } from "../features/lab/predictions/entries.ts";
@@ -35,13 +34,15 @@ test("every check of a prediction is shown with its question", () => {
   expect(cards.find(({ id }) => id === "one-goal/delete-and-watch")?.questionOf?.["predict-who"]).toBe("who");
 });
 
-test("every question has an observed result to show, and every table in steps has a check", () => {
+test("every question has an observed result to show, and a check that reads it", () => {
   const lacking = cards.flatMap((card) =>
     card.predictions
       .filter((question) => {
         const entries = entriesOf(question, card.reference?.answers[question.id], String);
-        const isChecked = Object.values(card.questionOf ?? {}).includes(question.id);
-        return entries.every(({ text }) => text === "") || (isAskedInSteps(question) && !isChecked);
+        const isChecked = Object.values({ ...card.questionOf, ...card.answersOf })
+          .flat()
+          .includes(question.id);
+        return entries.every(({ text }) => text === "") || !isChecked;
       })
       .map(({ id }) => `${card.id} ${id}`),
   );
@@ -49,11 +50,11 @@ test("every question has an observed result to show, and every table in steps ha
 });
 
 test.each(labs.flatMap(({ id, foundInCluster }) => (foundInCluster ? [[id, foundInCluster] as const] : [])))(
-  "%s has its observations, and its chapter does not ask them",
+  "%s has its observations",
   (id, observed) => {
     const own = cards.filter((card) => card.id === id);
     expect(own.flatMap((card) => card.predictions.map((one) => one.id))).toEqual(expect.arrayContaining([...observed]));
-    expect(own.flatMap(upfrontQuestionsOf).filter((question) => observed.includes(question.id))).toEqual([]);
+    expect(own.flatMap((card) => card.observations)).toEqual(observed);
   },
 );
 

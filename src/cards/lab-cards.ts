@@ -110,27 +110,8 @@ function labFiles(bench: BenchCard): readonly DataFile[] {
   ];
 }
 
-function labCard({ id, kind, version, points, predictions, definitions = {}, ...bench }: BenchCard): LabCard {
-  const { title, task, terms, predictions: predictionWords, simplified } = bench.words;
-  const { notSure, yes, no } = bench.phrases;
-  const words = { title, task, terms, predictions: predictionWords, simplified };
-  const files = predictions.length === 0 ? [] : bench.files.map(({ path, text }) => ({ path, text }));
-  const { observations = [], minutes = 0, termNames = {} } = bench;
-  const phrases = { notSure, yes, no };
-  return {
-    id,
-    kind,
-    version,
-    points,
-    minutes,
-    predictions,
-    observations,
-    files,
-    words,
-    definitions,
-    termNames,
-    phrases,
-  };
+function labCard({ id, kind, version, points, minutes = 0, words: { title, task } }: BenchCard): LabCard {
+  return { id, kind, version, points, minutes, words: { title, task } };
 }
 
 /** The stages of a project must be among `others`, and their texts in `words`. */

@@ -6,8 +6,8 @@
 
     [编写实验](write-a-lab.md)介绍操作步骤，本页说明文件格式。为了方便编辑器自动补全，软件包的 `static/schema` 中带有 JSON Schema，网站的 `schema/` 路径下也有：`workbook.lab.v2.json`、`workbook.lab.v2.text.json` 和 `workbook.lab.v2.cases.json`。实验文件由 kubectl 的 YAML 解析器读取，所以 `{ }` 或 `[ ]` 中的文本如果含有 `?`，就要加引号。
 how-a-lab-is-graded:
-  source: q67jfq
-  linted: wv7p7x
+  source: wk66w4
+  linted: 31xhwb
   text: |-
     ## 实验的评分过程
 
@@ -41,7 +41,7 @@ how-a-lab-is-graded:
 
     - `views` 列出工作台优先提供的视图，可选 `address`、`browser`、`charts`、`cluster`、`metrics`、`network`、`object`、`pod`、`scheduler` 和 `timeline`。打开实验时显示它的[图示](lab-pictures.md)，没有图示则显示其中第一个视图。默认使用所在章 `chapter.yaml` 中的 `views`，没有则为 `[cluster, timeline, object]`。
     - `replayPictures` 列出回放所用的图示，例如 `{ view: journey, for: [reach] }`。`for` 指定检查和题目。
-    - `foundInCluster` 列出需要在集群中查找答案的题目 ID。这些题目在实验开始后才会出现。
+    - `foundInCluster` 列出需要在集群中查找答案的题目 ID。页面不会为这些题目播放演示。
 checks:
   source: 8zmd6w
   linted: d65gzc

@@ -62,14 +62,6 @@ pasteTooLong:
   source: ejbros
   linted: 3zc2s1
   text: 一次最多只能粘贴 {limit} 个字符，因此没有粘贴任何内容。
-predictFirst:
-  source: mkugz0
-  linted: h8vsmj
-  text: 你预计会怎样？
-predictWhy:
-  source: dh65cm
-  linted: o92l6t
-  text: 可以现在作答，也可以开始实验后再答。运行之后还能修改答案。
 expected:
   source: 4oo8vi
   linted: myrfqs
@@ -78,10 +70,6 @@ movedTo:
   source: 17olcc
   linted: ueoojo
   text: '{step}：已移到第 {place} 位，共 {of} 位'
-row:
-  source: u5omgw
-  linted: ib1rxg
-  text: 项目
 terms:
   source: 5drukj
   linted: sx3bll

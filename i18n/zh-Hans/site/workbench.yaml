@@ -363,10 +363,6 @@ notJudged:
   source: kbm4l4
   linted: mrzcx9
   text: 你用到了未模拟的功能，所以无法完整判定。
-answerFirst:
-  source: u0v1ww
-  linted: g8bjbh
-  text: 要查看结果，先作答或选择“{notSure}”，然后再检查一次。
 someFailed:
   source: vyd47c
   linted: nwzcsv
@@ -407,22 +403,10 @@ withSentence:
   source: 7z3wbc
   linted: 6wa4a5
   text: '{text}。{sentence}'
-noAnswer:
-  source: j6qz7f
-  linted: 5ujo5f
-  text: 未作答
 expected:
   source: 9070b2
   linted: lzwstf
   text: 预期
-tellAnswers:
-  source: hh3kly
-  linted: 580s2g
-  text: 显示正确答案
-observed:
-  source: 78vdan
-  linted: qfmqzg
-  text: 实际
 next:
   source: pqq4ll
   linted: ssxkji
@@ -463,46 +447,10 @@ plainEditor:
   source: ws0oa2
   linted: m95hc2
   text: 使用简易编辑器
-predictions:
-  source: mgl6z7
-  linted: 2ce8pn
-  text: 你的预测
-answers:
-  source: 8ir4n9
-  linted: q3txco
-  text: 你的答案
-predicted:
-  source: je1kbt
-  linted: gl6pef
-  text: 你的预测
-yourAnswer:
-  source: 67pi92
-  linted: 5aq1io
-  text: 你的答案
-correctAnswer:
-  source: gkueyr
-  linted: 8eia19
-  text: 正确答案
 none:
   source: wfa5gm
   linted: cm03qz
   text: 无
-acceptObserved:
-  source: ctc3l4
-  linted: l00t4v
-  text: 采用实际结果
-acceptCorrect:
-  source: y4em6b
-  linted: 8ya7b1
-  text: 采用这个答案
-changeAnswer:
-  source: mou2m7
-  linted: zlrmwc
-  text: 修改
-doneEditing:
-  source: aig1o4
-  linted: zw726u
-  text: 完成
 misconception:
   source: r7gi5c
   linted: 7fm3d0
@@ -511,42 +459,6 @@ inFact:
   source: pl2q2o
   linted: cieg8y
   text: 实际情况：
-onlyAnswersLeft:
-  source: 6cmcci
-  linted: 4xm6xi
-  text: 你的解法已通过检查。再核对一下标出的题目，就能完成实验。
-reviewAnswers:
-  source: 1vzgbn
-  linted: 3fmywr
-  text: 再核对一下高亮的题目，就能完成实验。
-finishRows:
-  source: 6ac4qh
-  linted: rshyrz
-  text: 完成还没有打勾的行。
-rows:
-  source: 9utwyq
-  linted: mov383
-  text: 各行
-checkRow:
-  source: wotoy4
-  linted: 4x3qyp
-  text: 检查本行
-nextRow:
-  source: 5lc4tl
-  linted: 3mfw6u
-  text: 下一行
-checkAll:
-  source: wm1yeq
-  linted: s2m0pa
-  text: 检查全部答案
-rowCorrect:
-  source: 332p6j
-  linted: 5rg11o
-  text: 回答正确。
-rowDiffers:
-  source: sgc4cb
-  linted: d74pit
-  text: 不太对。
 continueReading:
   source: w50lsf
   linted: l1n6tn
@@ -567,14 +479,6 @@ referenceHelp:
   source: v6qjfd
   linted: br0eo8
   text: 带 + 的行来自参考答案，带 - 的行只在你的答案中出现。其他答案也可能通过。
-row:
-  source: oyq42j
-  linted: onaxl3
-  text: 第 {row} 行，共 {all} 行
-rowDone:
-  source: hmolde
-  linted: qfi2in
-  text: 第 {row} 行：正确
 nextLab:
   source: yyirz9
   linted: 1zfila

@@ -3,7 +3,7 @@ import type { LabResult } from "../../runtime/storage/lab-versions.ts";
 import { separator } from "../../text/join.ts";
 import { labText } from "../../text/lab.ts";
 import { storageText } from "../../text/storage.ts";
-import type { LabCard } from "../../runtime/protocol/card.ts";
+import type { BenchCard, LabCard } from "../../runtime/protocol/card.ts";
 import { Inline } from "../../ui/prose.tsx";
 import { Term } from "../../ui/term.tsx";
 
@@ -33,7 +33,7 @@ export function LabHead({ card, heading, result }: HeadProps): ReactNode {
 }
 
 /** The terms that the lab teaches. */
-function LabTerms({ card }: { readonly card: LabCard }): ReactNode {
+function LabTerms({ card }: { readonly card: BenchCard }): ReactNode {
   if (card.words.terms.length === 0) return null;
   return (
     <p className="lab-terms">
@@ -58,7 +58,7 @@ function LabTerms({ card }: { readonly card: LabCard }): ReactNode {
 }
 
 interface NotesProps {
-  readonly card: LabCard;
+  readonly card: BenchCard;
   /** Further folded notes. */
   readonly children?: ReactNode;
 }

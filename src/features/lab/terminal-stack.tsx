@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from "react";
 import { flushSync } from "react-dom";
 import { type BenchCard, mainActivityOf } from "../../runtime/protocol/card.ts";
-import { questionText } from "./text/questions.ts";
+import { labQuestionsText } from "./text/lab-questions.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -27,7 +27,7 @@ export function TerminalStack({ card, cover, isWanted, onOpen, children }: Props
       {cover}
       {isFolded ? (
         <button type="button" className="button-text" onClick={open}>
-          {questionText.openTerminal()}
+          {labQuestionsText.openTerminal()}
         </button>
       ) : null}
     </div>

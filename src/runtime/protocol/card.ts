@@ -27,17 +27,7 @@ export interface LabCard {
   readonly view?: ViewName;
   /** The parts of the engine that it will probably need. */
   readonly parts?: readonly string[];
-  readonly predictions: readonly Prediction[];
-  /** The ids of the questions whose answer has to be found in the running cluster. */
-  readonly observations?: readonly string[];
-  /** The files that the predictions are about. Empty if the lab asks nothing before it starts. */
-  readonly files: readonly GivenFile[];
-  readonly words: Pick<LabWords, "title" | "task" | "terms" | "predictions" | "simplified">;
-  readonly phrases: Pick<Phrases, "notSure" | "yes" | "no">;
-  /** The glossary's definitions of the lab's terms. */
-  readonly definitions?: Readonly<Record<string, string>>;
-  /** In a translation, the glossary's names for them. */
-  readonly termNames?: Readonly<Record<string, string>>;
+  readonly words: Pick<LabWords, "title" | "task">;
 }
 
 export interface GivenFile {
@@ -47,6 +37,13 @@ export interface GivenFile {
 
 /** The card of a started lab. It adds hints and messages that the chapter does not need to load. */
 export interface BenchCard extends LabCard {
+  readonly predictions: readonly Prediction[];
+  /** The ids of the questions whose answer has to be found in the running cluster. */
+  readonly observations?: readonly string[];
+  /** The glossary's definitions of the lab's terms. */
+  readonly definitions?: Readonly<Record<string, string>>;
+  /** In a translation, the glossary's names for them. */
+  readonly termNames?: Readonly<Record<string, string>>;
   readonly files: readonly (GivenFile & { readonly isEditable: boolean })[];
   /** By path, a line that is in view when the editor opens. */
   readonly openingLines?: Readonly<Record<string, number>>;

@@ -1,5 +1,5 @@
 import { type Answer, NOT_SURE, type Prediction } from "@workbook/labs";
-import type { LabCard } from "../../runtime/protocol/card.ts";
+import type { BenchCard } from "../../runtime/protocol/card.ts";
 
 /** The props of every answer control. */
 export interface AnswerProps {
@@ -46,7 +46,7 @@ export function isEmptyAnswer(answer: Answer | undefined): boolean {
 }
 
 /** The words for the ids that a question names. */
-export function labelsOf(card: LabCard, question: string): (id: string) => string {
+export function labelsOf(card: BenchCard, question: string): (id: string) => string {
   const options = card.words.predictions[question]?.options;
   return (id) => options?.[id] ?? (id === "yes" || id === "no" ? card.phrases[id] : id);
 }
@@ -58,11 +58,4 @@ export function isAskedInSteps(question: Prediction): boolean {
   if (question.kind === "classes") return question.items.length >= LARGE_TABLE_CELLS_MIN;
   if (question.kind !== "table") return false;
   return question.rows.length > 1 && question.rows.length * question.columns.length >= LARGE_TABLE_CELLS_MIN;
-}
-
-/** The questions that are answered before the lab starts. */
-export function upfrontQuestionsOf(card: LabCard): readonly Prediction[] {
-  return card.predictions.filter(
-    (question) => !isAskedInSteps(question) && card.observations?.includes(question.id) !== true,
-  );
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
+import { labText } from "../../text/lab.ts";
 import { Inline } from "../prose.tsx";
-import { type AnswerProps, partIn, recordIn, textIn } from "./answer.ts";
-import { IdSelect } from "./id-select.tsx";
+import { type AnswerProps, partIn, recordIn, stripMarkdown, textIn } from "./answer.ts";
 
 interface Props extends AnswerProps {
   readonly items: readonly string[];
@@ -18,14 +18,19 @@ export function ClassList({ name, labelledBy, value, isLocked, labelOf, onAnswer
             <span>
               <Inline text={labelOf(id)} />
             </span>{" "}
-            <IdSelect
+            <select
               name={`${name}-${id}`}
               value={textIn(partIn(value, id))}
-              ids={classes}
-              labelOf={labelOf}
-              isLocked={isLocked}
-              onChange={(chosen) => onAnswer({ ...recordIn(value), [id]: chosen })}
-            />
+              disabled={isLocked}
+              onChange={({ target }) => onAnswer({ ...recordIn(value), [id]: target.value })}
+            >
+              <option value="">{labText.choose()}</option>
+              {classes.map((option) => (
+                <option key={option} value={option}>
+                  {stripMarkdown(labelOf(option))}
+                </option>
+              ))}
+            </select>
           </label>
         </li>
       ))}

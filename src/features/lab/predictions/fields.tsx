@@ -5,7 +5,7 @@ import { ManyOptions } from "../../../ui/answers/option-list.tsx";
 import { OrderList } from "../../../ui/answers/order-list.tsx";
 import { TextField } from "../../../ui/answers/text-field.tsx";
 import { Inline } from "../../../ui/prose.tsx";
-import { questionText } from "../text/questions.ts";
+import { labQuestionsText } from "../text/lab-questions.ts";
 import { openColumnsOf, type Part, rowsOf, withPart } from "./parts.ts";
 
 interface Props extends AnswerProps, Part {
@@ -103,7 +103,7 @@ function Choices({ options, value, labelOf, onAnswer }: OptionsProps): ReactNode
 function Marks(props: OptionsProps): ReactNode {
   return (
     <>
-      <small>{questionText.selectAll()}</small>
+      <small>{labQuestionsText.selectAll()}</small>
       <div className="lab-options" data-long={hasLongLabel(props.options.map(props.labelOf))}>
         <ManyOptions {...props} />
       </div>

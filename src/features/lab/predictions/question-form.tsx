@@ -5,7 +5,7 @@ import { isOptional, type QuestionStep } from "../loop/steps.ts";
 import { isSame } from "../loop/submission.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { loopText } from "../text/loop.ts";
-import { questionText } from "../text/questions.ts";
+import { labQuestionsText } from "../text/lab-questions.ts";
 import { answerIn, draftIn, isComplete, isOneChoice, withPart } from "./parts.ts";
 import { keepFocus } from "./keep-focus.ts";
 import { Question } from "./question.tsx";
@@ -35,7 +35,8 @@ export function QuestionForm({ lab, step }: Props): ReactNode {
     if (step.checks.length === 0) goOn();
   };
   const edit = isOneChoice(step) ? send : (value: Answer): void => lab.draft(step.id, value);
-  const answerLabel = isComplete(step, draft) && isEmptyAnswer(draft) ? questionText.noneOfThese() : loopText.answer();
+  const answerLabel =
+    isComplete(step, draft) && isEmptyAnswer(draft) ? labQuestionsText.noneOfThese() : loopText.answer();
   return (
     <form
       ref={keepFocus}
@@ -56,7 +57,7 @@ export function QuestionForm({ lab, step }: Props): ReactNode {
             {canGoOn ? loopText.continue() : answerLabel}
           </button>
         )}
-        {canSkip && answerIn(attempt.answers, step) === undefined ? (
+        {canSkip && !canGoOn ? (
           <button type="button" className="button-text" onClick={goOn}>
             {loopText.skip()}
           </button>

@@ -6,7 +6,7 @@ import type { LoopState, Result } from "../loop/state.ts";
 import { isGuess, isQuestion, type QuestionStep } from "../loop/steps.ts";
 import type { Reaction, Scene } from "../result/reaction.ts";
 import { loopText } from "../text/loop.ts";
-import { questionText } from "../text/questions.ts";
+import { labQuestionsText } from "../text/lab-questions.ts";
 import { judgeStep } from "./verdict.ts";
 
 /** The sentence while a question is the current step. Undefined where something else matters more. */
@@ -22,7 +22,7 @@ export function reactToAnswer({ card, state, position }: Scene): Reaction | unde
     case "open":
       return invite(card, step);
     case "noted":
-      return { tone: "plain", text: questionText.noted() };
+      return { tone: "plain", text: labQuestionsText.noted() };
     case "right":
       return confirm(card, step, result);
     case "wrong":
@@ -42,9 +42,9 @@ function describeGoal({ words, phrases }: BenchCard, failure: Finding): Reaction
 }
 
 function invite(card: BenchCard, step: QuestionStep): Reaction {
-  if (isGuess(card, step)) return { tone: "plain", text: questionText.invitePrediction() };
+  if (isGuess(card, step)) return { tone: "plain", text: labQuestionsText.invitePrediction() };
   const isInCluster = card.observations?.includes(step.question.id) === true;
-  return { tone: "plain", text: isInCluster ? questionText.inviteLooking() : questionText.inviteAnswer() };
+  return { tone: "plain", text: isInCluster ? labQuestionsText.inviteLooking() : labQuestionsText.inviteAnswer() };
 }
 
 /** What a check proves could give its other rows away, so it waits for the last one. */
@@ -52,7 +52,7 @@ function confirm(card: BenchCard, step: QuestionStep, { report, action, isSolved
   const held = report.findings.filter(({ id, passed }) => passed && step.checks.includes(id));
   const gained = held.find(({ id }) => action.before?.findings.some((old) => old.id === id && !old.passed));
   const proven = gained ?? (held.length === step.checks.length ? held[0] : undefined);
-  const lead = isGuess(card, step) ? questionText.asPredicted() : questionText.right();
+  const lead = isGuess(card, step) ? labQuestionsText.asPredicted() : labQuestionsText.right();
   return {
     tone: "good",
     lead: isSolved && !isRepair(card) ? loopText.solvedLead() : lead,
@@ -62,8 +62,8 @@ function confirm(card: BenchCard, step: QuestionStep, { report, action, isSolved
 
 /** A guess is told the truth. Any other answer gets another try, unless Help has no reference answer to fall back on. */
 function correct(card: BenchCard, step: QuestionStep, { observed }: Result, finding: Finding): Reaction {
-  const lead = isGuess(card, step) ? questionText.surprise() : questionText.notQuite();
-  if (finding.reason === "unanswered") return { tone: "wait", lead, text: questionText.missingOption() };
+  const lead = isGuess(card, step) ? labQuestionsText.surprise() : labQuestionsText.notQuite();
+  if (finding.reason === "unanswered") return { tone: "wait", lead, text: labQuestionsText.missingOption() };
   const tellsTruth = isGuess(card, step) || (card.reference === undefined && step.question.id in observed);
   const { happened, next } = filledMessage(card.words, finding, card.phrases);
   const describe = tellsTruth ? tellTruth : pointAtMistake;
@@ -95,13 +95,13 @@ function readMistake(card: BenchCard, { question }: QuestionStep, finding: Findi
 }
 
 function tellTruth({ part, expected, mark }: Mistake): string {
-  if (part === undefined) return questionText.truth({ expected });
-  if (mark === undefined) return questionText.truthOf({ part, expected });
-  return mark === "extra" ? questionText.extraOption({ part }) : questionText.missedOption({ part });
+  if (part === undefined) return labQuestionsText.truth({ expected });
+  if (mark === undefined) return labQuestionsText.truthOf({ part, expected });
+  return mark === "extra" ? labQuestionsText.extraOption({ part }) : labQuestionsText.missedOption({ part });
 }
 
 function pointAtMistake({ part, mark }: Mistake): string | undefined {
   if (part === undefined) return undefined;
-  if (mark === undefined) return questionText.wrongCell({ part });
-  return mark === "extra" ? questionText.extraOption({ part }) : questionText.missingOption();
+  if (mark === undefined) return labQuestionsText.wrongCell({ part });
+  return mark === "extra" ? labQuestionsText.extraOption({ part }) : labQuestionsText.missingOption();
 }

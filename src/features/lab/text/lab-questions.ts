@@ -2,4 +2,4 @@ import { type TextCatalog, textCatalog } from "@workbook/engine/text-catalog";
 import english from "./en/lab-questions.json" with { type: "json" };
 
 /** The texts of a lab's question steps. */
-export const questionText: TextCatalog<typeof english> = textCatalog(english);
+export const labQuestionsText: TextCatalog<typeof english> = textCatalog(english);
