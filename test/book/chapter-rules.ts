@@ -4,7 +4,7 @@ import type { Page } from "../../src/tools/site-data/book.ts";
 import { blocksOf, HEADING_ID, proseOf } from "../../src/tools/site-data/chapter-blocks.ts";
 import type { StoredClaim } from "../../src/tools/site-data/claims.ts";
 import { readFigure } from "../../src/tools/site/figure-blocks.ts";
-import { isLocal } from "./run-chapter.ts";
+import { isLocal, isRecorded } from "./run-chapter.ts";
 
 const FIGURES_MIN = 2;
 const MISCONCEPTIONS_MAX = 2;
@@ -69,13 +69,15 @@ function chapterProblems({ text, runsLocally = false }: Page): readonly string[]
   ];
 }
 
-/** No test runs a `local` block, so only a chapter that uses no simulation may have one, and it shows no output. */
+/** No test runs a `local` block, so only a chapter that uses no simulation may have one, and its output is recorded. */
 function localProblems({ text, runsLocally = false }: Page): readonly string[] {
   const blocks = blocksOf(text).filter(({ language }) => language !== "figure");
-  if (!runsLocally) return unless(!blocks.some(isLocal), "a `bash local` block needs `runsLocally` in docs/book.json");
+  const real = blocks.filter((block) => isLocal(block) || isRecorded(block));
+  if (!runsLocally)
+    return unless(real.length === 0, "a `bash local` or `text recorded` block needs `runsLocally` in docs/book.json");
   return unless(
-    blocks.every(isLocal) && !/<(?:Lab|Quiz|View)\s/.test(text),
-    "a chapter with `runsLocally` may have only figures and `bash local` blocks",
+    blocks.every((block) => real.includes(block) || block.title !== undefined) && !/<(?:Lab|Quiz|View)\s/.test(text),
+    "a chapter with `runsLocally` may have only figures, files, `bash local` and `text recorded` blocks",
   );
 }
 
@@ -118,7 +120,9 @@ function fileProblems({ text }: Page): readonly string[] {
   const blocks = blocksOf(text);
   return blocks.flatMap(({ title, line, changed }, index) => {
     if (title === undefined) return [];
-    const isUsed = blocks.slice(index + 1).some((later) => later.language === "sh" && uses(later.text, title));
+    const isUsed = blocks
+      .slice(index + 1)
+      .some((later) => (later.language === "sh" || isLocal(later)) && uses(later.text, title));
     const isFirst = blocks.findIndex((block) => block.title === title) === index;
     return [
       ...unless(isUsed, `line ${line}: no later command uses ${title}`),
@@ -132,12 +136,15 @@ function uses(commands: string, file: string): boolean {
   const [directory = ""] = file.split("/");
   const readsBase = directory === "base" && commands.includes(" -k ");
   const isOverlay = commands.includes(` -k ${dirname(file)}\n`);
+  const isApplied = commands.includes(` -f ${dirname(file)}/\n`);
   const isAdded =
     /^git add (.*)/m
       .exec(commands)?.[1]
       ?.split(" ")
       .includes(file.slice(directory.length + 1)) === true;
-  return commands.includes(file) || commands.includes(`./${directory} `) || readsBase || isOverlay || isAdded;
+  return (
+    commands.includes(file) || commands.includes(`./${directory} `) || readsBase || isOverlay || isApplied || isAdded
+  );
 }
 
 function figureProblems({ text }: Page): readonly string[] {

@@ -26,7 +26,7 @@ export function runChapter(id: string, text: string): Run {
         printed: stand.printed.map(({ line, terminal }) => `$ ${line}\n${terminal}`).join(""),
       });
       problems.push(...failuresOf(block, stand).map((failure) => `line ${block.line}: ${failure}`));
-    } else if (step === undefined && !isLocal(block)) {
+    } else if (step === undefined && !isLocal(block) && !isRecorded(block)) {
       const printed = outputFor(block, stand);
       if (matches(tidied(block.text), printed)) continue;
       problems.push(`line ${block.line}: the book shows\n${tidied(block.text)}\nbut the cluster printed\n${printed}`);
@@ -45,6 +45,11 @@ export function isLocal({ language, meta }: Block): boolean {
   return language === "bash" && meta.trim() === "local";
 }
 
+/** Whether a block shows what such commands printed on real nodes. */
+export function isRecorded({ language, meta }: Block): boolean {
+  return language === "text" && meta.trim() === "recorded";
+}
+
 function failuresOf({ meta }: Block, { printed }: ChapterState): readonly string[] {
   const failed = printed.filter(({ exitCode }) => exitCode !== 0);
   if (/\bfails\b/.test(meta))
@@ -58,7 +63,7 @@ function outputFor({ meta }: Block, { printed }: ChapterState): string {
   return tidied(shown.map(({ terminal }) => terminal.replace(/(?<=.)$/, "\n")).join(""));
 }
 
-function tidied(text: string): string {
+export function tidied(text: string): string {
   return text.replace(/[ \t\r]+$/gm, "").replace(/^\n+|\n+$/g, "");
 }
 

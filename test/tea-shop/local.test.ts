@@ -218,6 +218,7 @@ describe.skipIf(process.platform === "win32")("on the reader's computer", () => 
     const [, minor] = /kindest\/node:(v1\.\d+\.)\d+@sha256:\w{64}$/m.exec(script)!;
     const world = boot({ nodes: [{ name: "worker-1" }] }, { seed: 1 });
     expect(exec(world, "kubectl version").stdout).toContain(`Server Version: ${minor}`);
+    expect(chapter).toContain(`--image ${/^node_image=(.*)@/m.exec(script)![1]} `);
     const [, version] = /^kind_version=(.*)/m.exec(script)!;
     expect(workflow).toContain(`kind@v${version}.`);
     for (const page of [chapter, readme]) expect(page).toContain(`) ${version} or later`);

@@ -18,14 +18,14 @@ meta.description:
 
     创建集群之前，脚本会检查 Linux 的 inotify 限制、kind 的版本、cgroup v2 和代理地址。加上 `--no-checks` 可以跳过。
 behind-a-mirror-or-a-proxy:
-  source: s1le58
-  linted: fx8jz7
+  source: tl8bp4
+  linted: qkmzx7
   text: |-
     ## 使用镜像加速器或代理
 
     除了茶叶店的镜像，其余镜像都由节点自己拉取，所以光是 `docker pull` 能用还不够。
 
-    - **镜像加速器**。`local/up.sh` 每次运行，都会把 Docker 的 `registry-mirrors` 复制到工作节点。它们只对 Docker Hub 有效。`local/up.sh --no-metrics` 会略过来自 `registry.k8s.io` 的两个镜像，代价是没有自动伸缩和 `kube_*` 时间序列。从第 7 阶段起，kubectl 还要从 GitHub 下载文件。
+    - **镜像加速器**。`local/up.sh` 每次运行，都会把 Docker 的 `registry-mirrors` 复制到工作节点。手动创建的集群没有这些设置，如果它拉取不到 PostgreSQL，就直接改用脚本。加速器只对 Docker Hub 有效。`local/up.sh --no-metrics` 会略过来自 `registry.k8s.io` 的两个镜像，代价是没有自动伸缩和 `kube_*` 时间序列。从第 7 阶段起，kubectl 还要从 GitHub 下载文件。
     - **代理**。kind 会把 `HTTPS_PROXY` 传给节点，而在节点里，`127.0.0.1` 指的是节点自己，所以要用容器能访问的地址。节点会一直沿用创建时的值，修改之后要先运行 `local/down.sh`，订单也会随之删除。
 what-the-cluster-provides:
   source: tk9syo
@@ -79,14 +79,14 @@ use-another-cluster:
 
     选一个可以随时丢弃、命名空间 `default` 为空的集群。脚本会开放没有密码保护的节点端口，并给每个节点加上仓库的地址。从第 10 阶段起，还会给节点加污点并排空节点，这些节点必须命名为 `worker-1` 到 `worker-3`。
 what-has-been-tested:
-  source: m94bx2
-  linted: tgi0ya
+  source: 0ubxs5
+  linted: mhxe4w
   text: |-
     ## 测试过什么
 
     这些脚本在 Linux 的三个真实节点上运行过，使用 Kubernetes 1.34.3、containerd 和 kube-proxy。茶叶店由 Buildah 构建，基础镜像用 Node.js 24、PostgreSQL 17、Redis 8、Traefik 3.7.1 和 Prometheus 2.34 的软件包组装而成。
 
-    试验涵盖第 2 和第 10 阶段的下单、HTTPS、收据、恢复被删除的表、一份名称和文件都不同的答案，以及除两个之外的所有故障场景。
+    试验涵盖第 2 和第 10 阶段的下单、HTTPS、收据、恢复被删除的表、一份名称和文件都不同的答案，以及除两个之外的所有故障场景。那一章的命令，除了 kind 和 Docker 的，也都在这些节点上运行过。
 
     以下内容**没有**运行过：
 

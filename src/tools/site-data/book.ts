@@ -3,7 +3,7 @@ import { join } from "node:path";
 // Only types: the site's configuration imports this file, and its loader cannot run the labs.
 import type { Lab, Quiz } from "@workbook/labs";
 import type { Book, BookChapter, BookPage, BookPart } from "../../ui/contents/book.ts";
-import { countWords, stepsOf } from "./chapter-blocks.ts";
+import { blocksOf, countWords } from "./chapter-blocks.ts";
 import { minutesForChapter } from "../../cards/estimates.ts";
 import { labsIn, questionsIn } from "./placement.ts";
 
@@ -136,7 +136,9 @@ function describeChapter(page: ChapterPage, pages: readonly Page[], exercises: B
     placed.some((placement) => placement.id === lab.id && !placement.isExtra),
   );
   const questions = questionsIn(page, pages, exercises.quizzes).filter(({ isNotes }) => !isNotes).length;
-  const commands = stepsOf(text).flatMap((step) => (step.kind === "commands" ? step.lines : [])).length;
+  const commands = blocksOf(text)
+    .filter((block) => block.title === undefined && ["sh", "bash"].includes(block.language))
+    .flatMap((block) => block.text.trim().split("\n")).length;
   const minutes = minutesForChapter({ words: countWords(text), commands, questions, labs });
   return { number, order, id, title, chinese, needs, path, labs: labs.length, questions, minutes };
 }
