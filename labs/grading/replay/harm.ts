@@ -1,6 +1,7 @@
 // A check that counts failed requests often decides long after they failed, when the cluster has recovered and shows
-// nothing. This finds the outage that it is about: a period in which requests failed.
-import { advance, type Millis, shopHistoryOf, view, type World } from "@workbook/engine";
+// nothing. This finds the outage that it is about: a period in which requests failed or receipts were lost.
+import { advance, type Millis, shopHistoryOf, view } from "@workbook/engine";
+import type { Evidence } from "../../model/lab.ts";
 import { keyframesOf } from "../../scenario/recording.ts";
 import { decisionOf } from "../decision.ts";
 import type { ScheduleRun } from "../schedule.ts";
@@ -8,6 +9,8 @@ import type { ScheduleRun } from "../schedule.ts";
 /** An outage is over once no request has failed for this long. */
 const CALM_MILLIS = 2000;
 const SAMPLE_MILLIS = 100;
+/** A receipt is lost with its Pod, which can be inspected only before that. */
+const BEFORE_LOSS_MILLIS = 1000;
 
 interface Outage {
   readonly from: Millis;
@@ -17,7 +20,7 @@ interface Outage {
 /** A time in the outage that made the run's first check fail. Undefined unless that outage is over at `failedAt`. */
 export function earlierHarmOf(run: ScheduleRun, failedAt: Millis): Millis | undefined {
   const { evidence, frames } = run;
-  const outages = outagesIn(evidence.world, evidence.forkedAt);
+  const outages = outagesIn(evidence);
   const at = decisionOf(run, 0)?.failure.at;
   if (at !== undefined && at < evidence.world.simulation.now) {
     // A check about a slow recovery names the last failed request.
@@ -41,27 +44,36 @@ export function earlierHarmOf(run: ScheduleRun, failedAt: Millis): Millis | unde
 /** Why the run's first check would fail in one of the run's worlds. */
 export function reasonIn(
   { evidence }: ScheduleRun,
-  { world, isOver }: { readonly world: World; readonly isOver: boolean },
+  { world, isOver }: Pick<Evidence, "world" | "isOver">,
 ): string | undefined {
   const lines = evidence.lines.filter(({ at }) => at <= world.simulation.now);
   const judgement = evidence.lab.checks[0]?.judge({ ...evidence, world, lines, isOver });
   return judgement?.kind === "failed" ? judgement.reason : undefined;
 }
 
-function outagesIn(world: World, since: Millis): readonly Outage[] {
-  const visits = view(world).traffic.flatMap(({ spans, firstFailureAt = 0, lastFailureAt = 0 }) =>
+function outagesIn(evidence: Evidence): readonly Outage[] {
+  const visits = view(evidence.world).traffic.flatMap(({ spans, firstFailureAt = 0, lastFailureAt = 0 }) =>
     spans
       .filter(({ failed }) => failed > 0)
       .map(({ from, to }) => ({ from: Math.max(from, firstFailureAt), to: Math.min(to, lastFailureAt) })),
   );
-  const orders = shopHistoryOf(world, { since, stepMillis: SAMPLE_MILLIS })
-    .filter(({ requests }) => requests.failed > 0)
-    .map(({ at }) => ({ from: at, to: at }));
   const outages: Outage[] = [];
-  for (const next of [...visits, ...orders].toSorted((one, other) => one.from - other.from)) {
+  for (const next of [...visits, ...shopOutagesIn(evidence)].toSorted((one, other) => one.from - other.from)) {
     const last = outages.at(-1);
     if (last === undefined || next.from > last.to + CALM_MILLIS) outages.push(next);
     else outages[outages.length - 1] = { from: last.from, to: Math.max(last.to, next.to) };
   }
-  return outages.filter(({ from }) => from >= since);
+  return outages.filter(({ from }) => from >= evidence.forkedAt);
+}
+
+function shopOutagesIn({ world, forkedAt, lines }: Evidence): readonly Outage[] {
+  const samples = shopHistoryOf(world, { since: forkedAt, stepMillis: SAMPLE_MILLIS });
+  const deletions = lines.filter(({ reason, object }) => reason === "ObjectDeleted" && object?.kind === "Pod");
+  return samples.flatMap(({ at, requests, receipts }, index) => {
+    const before = samples[index - 1]?.receipts ?? receipts;
+    if (receipts.lost <= before.lost) return requests.failed > 0 ? [{ from: at, to: at }] : [];
+    // The loss is counted only when the receipt was due.
+    const lostAt = deletions.findLast((line) => line.at <= at)?.at ?? at;
+    return [{ from: lostAt - BEFORE_LOSS_MILLIS, to: at }];
+  });
 }

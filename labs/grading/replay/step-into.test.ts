@@ -12,6 +12,7 @@ function pausedAfter(id: string, mistake: string): PausedRun {
 
 test.each([
   ["project/open", "one-replica", "kubectl describe service web", /Endpoints: *\n/],
+  ["project/release", "default-grace-period", "kubectl get pods", /worker-\S+ +1\/1 +Terminating/],
   ["probes/database-down", "cautious-return", "kubectl get deployment api", /0\/4/],
   ["probes/database-down", "added-readiness", "kubectl events", /failed liveness probe/],
   ["probes/database-down", "readiness-without-database", "kubectl get deployment api", /4\/4/],
