@@ -154,7 +154,7 @@ test("a name has the same color in the text and in a small figure, which needs n
   await page.setViewportSize(PHONE);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("/life-of-a-pod/probes/#liveness-should-this-container-be-restarted");
-  const name = page.locator(".markdown > h2 ~ p > code", { hasText: /^api$/ }).first();
+  const name = page.locator(".markdown > h2 ~ p > code", { hasText: /^wiki$/ }).first();
   await expect(name).toHaveAttribute("data-color", "blue");
   const figure = page.locator("[data-explorable=probe-a-hang]");
   await expect(figure.locator("[data-status=ready]")).toBeVisible();

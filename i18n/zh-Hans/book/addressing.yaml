@@ -191,6 +191,49 @@ multicast-one-packet-for-a-group:
     应答来自笔记本自己的地址。Kubernetes 的 Pod 分布在许多条链路上，所以不适合用这种发现方式。
 
     [[2]]
+size-the-cluster-cidr:
+  source: y3ba59
+  linted: lyhfa3
+  text: |-
+    ## 确定集群 CIDR 的大小
+
+    kube-controller-manager 把[集群 CIDR](./ip-classes.mdx#networks-masks-and-cidr)（即它的 `--cluster-cidr` 参数）切开，每个节点一段。网段的起点是其大小的整数倍：/26 有 64 个地址，从 `.0`、`.64`、`.128` 或 `.192` 开始。
+
+    每段越小，能容纳的节点越多，但一个节点默认最多运行 110 个 Pod，每个都需要地址。每段中有三个地址不能给 Pod：第一个、最后一个，以及节点自己的那个。
+
+    [[1]]
+size-the-cluster-cidr/explorable1.title:
+  source: 36jlrv
+  linted: 8vsrfi
+  text: 把集群网段分给六个节点
+size-the-cluster-cidr/explorable1.caption:
+  source: yodmhb
+  linted: 3j2f3t
+  text: 拖动两条分隔线，让六个节点都容得下 110 个 Pod。
+size-the-cluster-cidr/explorable1.alt:
+  source: thbjfa
+  linted: knl5r1
+  text: 两条分隔线把 Pod 地址的各个位分给集群、节点和 Pod。六个节点依次从集群网段中取走一段，直到取完为止，并各自统计 110 个 Pod 中有多少分到了地址。
+size-the-cluster-cidr/explorable1.controls.prefix.label:
+  source: ib5y5b
+  linted: w9fslb
+  text: 集群 CIDR 前缀
+size-the-cluster-cidr/explorable1.controls.mask.label:
+  source: de2jjb
+  linted: l3on8v
+  text: Pod CIDR 前缀
+size-the-cluster-cidr/explorable1.results.0.text:
+  source: pw8qyp
+  linted: p93szv
+  text: '**6 个节点中有 <<unassigned>> 个没有 Pod CIDR**，上面的 Pod 拿不到地址。'
+size-the-cluster-cidr/explorable1.results.1.text:
+  source: e3l63z
+  linted: aqqmrk
+  text: '**每个节点只放得下 110 个 Pod 中的 <<podsPerNode>> 个**，因为它的 Pod CIDR 太小。'
+size-the-cluster-cidr/explorable1.results.2.text:
+  source: yrgil6
+  linted: xuw3aj
+  text: '**每个节点都有 Pod CIDR**，集群可以扩大到 <<blocks>> 个节点。'
 special-addresses:
   source: 30sg31
   linted: sfxru5

@@ -3,12 +3,10 @@ meta.description:
   linted: hn8h1a
   text: 手工搭建 Pod 网络，看清 Pod 如何获得网卡和地址、如何访问其他节点，再把这些工作交给网络插件。
 (top):
-  source: 9lk8yg
-  linted: piwc45
+  source: 34eb25
+  linted: xd2d3f
   text: |-
-    你为茶叶店装好新集群，Pod 却全是 `Pending`，节点全是 `NotReady`，还提示 `cni plugin not initialized`。这不是故障。Kubernetes 要求所有 Pod 都能互通，自己却并不实现 Pod 网络（001-18），而是把这件事交给了插件。节点没有就绪，只是因为插件还没装（004-10）。
-
-    本章就来手工完成这件事，每个节点只需要一个文件和一条路由。做完之后，你就会明白 Flannel、Calico 这类产品替你做了什么，出了故障又该从哪里查起。
+    同事手工添加了一个节点，茶叶店的 `web` 在上面却跑不起来。Pod 先是 `Pending`；修好之后，又卡在 `ContainerCreating`；终于运行了，却连不上 `api`。清单自始至终都没错：每种现象都对应节点网络里缺的一块。我们来手工逐一补上，以后在任何集群里，你都能分清它们。
 
     新建的 [Pod 沙箱](./pods.mdx)就像一台刚拆箱的电脑。要发送数据包，它需要三样东西：接好线的网卡、空闲的 IP 地址和默认路由。
 
@@ -80,62 +78,60 @@ meta.description:
   linted: r7y1ow
   text: '**Pod 已经联网**。ping 包经 veth pair 进来，应答沿默认路由返回。'
 what-has-to-happen-for-each-pod:
-  source: 2f6xg7
-  linted: hmjwsg
+  source: 775kva
+  linted: qw843l
   text: |-
     ## 接线由插件完成
 
-    这种接法并不适合所有网络，所以容器运行时不自己搭建，而是运行一个叫作**插件**（plugin）的小程序，告诉它要接入哪个沙箱。**CNI**（容器网络接口）就是这种调用的规范，有了它，任何运行时都能搭配任何网络（000-53、000-56、003-59、003-189）。
+    Kubernetes 要求所有 Pod 都能互通，却不负责接线，因为没有哪种接法适合所有网络（001-18、004-10）。容器运行时会运行一个叫作**插件**（plugin）的小程序，告诉它要接入哪个沙箱。**CNI**（容器网络接口）就是这次调用的规范（000-53、000-56、003-59、003-189）。
 read-the-configuration:
-  source: wdj3x3
-  linted: oj9t2r
+  source: c8zrsr
+  linted: cm24pg
   text: |-
-    ## 打通同一节点上的 Pod
+    ## Pending：节点没有配置
 
-    先删掉两个节点的网络配置和跨节点的 Pod 路由，让集群回到刚装好时的状态。这会切断所有应用的网络，所以只能在练习用的集群里做：
+    折叠的命令会把 `worker-1` 变成同事添加的那个节点，所以只能在练习用的集群里运行。清单把 `web` 放到这个节点，把 `api` 放到正常的 `worker-2`：
 
     [[1]]
 
-    插件本身还在 `/opt/cni/bin` 下，这里用的是 CNI 项目提供的现成插件（000-54）。现在还缺一份 **conflist**（网络配置列表），用来告诉运行时该调用哪些插件：
+    `web` 在等，是因为它的节点处于 `NotReady`。查一下原因：
 
     [[2]]
 
-    每个 `type` 都对应一个可执行文件，它们共同备齐了 Pod 需要的三样东西：
+    别被措辞误导，并没有插件出错，只是运行时不知道该调用哪一个。它到 `/etc/cni/net.d` 里找 **conflist**（网络配置列表），而这个目录是空的。写一份：
+
+    [[3]]
+
+    每个 `type` 都对应 CNI 项目提供的一个现成插件（000-54），它们共同备齐了 Pod 需要的三样东西：
 
     - **网卡**。`bridge` 插件创建 veth pair，并把它接到网桥 `cni0` 上（003-39）。
     - **地址**。`host-local` 插件从节点的 Pod CIDR 中挑出一个空闲地址，这项工作叫作 **IPAM**（IP 地址管理）。
     - **路由**。`routes` 要求添加默认路由，`isGateway` 则给网桥配上地址，让这条路由能指向节点。
 
-    第二个节点也需要一份，填上它自己的 Pod CIDR：
-
-    [[3]]
-
-    把两个文件分别装到节点上。运行时会自动发现 `/etc/cni/net.d` 中的变化，无需重启任何组件：
+    运行时会自动发现目录的变化，无需重启。文件名以数字开头，是因为 containerd 默认**按文件名排序，只加载排在最前的文件**：
 
     [[4]]
-
-    默认情况下，containerd **按文件名排序，只加载排在最前的文件**。只要它有错，即使其他文件都正确，节点也会变为 `NotReady`。
 who-calls-whom:
-  source: ctjj84
-  linted: w2fktq
+  source: pe2tmg
+  linted: q99fjg
   text: |-
-    ### 启动 Pod
+    ## ContainerCreating：插件失败
 
-    下方的“准备命令”定义了 shell 函数 `start`，用来在指定节点上创建 Pod：
+    节点已经 `Ready`，但这只能说明它有一份有效的 conflist。等 Pod 来了才见真章：kubelet 让运行时创建沙箱，运行时以 `ADD` 命令调用插件（003-11）。调用成功之前，容器不会启动（002-14）。既然没有日志，就看事件：
 
     [[1]]
 
-    每个 Pod 的地址都来自所在节点的网段。看看 `a` 的内部：
+    这类消息要从末尾读起，因为每一层调用方都会在收到的错误前面加上自己的话。这里的原因是，可执行文件 `bridge` 不在 `/opt/cni/bin` 里。
 
     [[2]]
 
-    三样东西都齐了：网卡 `eth0`，即 veth pair 在 Pod 里的那一头；地址 `10.244.0.2`；还有指向网桥 `10.244.0.1` 的默认路由。kubelet 请求运行时创建沙箱，运行时再以 `ADD` 命令调用插件，它们就是这时配好的（003-11）：
+    同事把它落在了 `/tmp`。挪过去，kubelet 下一次重试就成功了：
 
     [[3]]
 
-    所有插件都执行成功后，容器才会启动（002-14）。所以插件一旦失败，Pod 就会卡在 `ContainerCreating`，没有日志，原因要到事件里找。
+    三样东西都齐了：网卡 `eth0`，即 veth pair 在 Pod 里的那一头；地址 `10.244.0.2`；还有指向网桥 `10.244.0.1` 的默认路由。
 
-    插件随后就退出了，Pod 的数据包由内核转发，不需要插件参与。因此，修改 conflist 只影响新建的 Pod。删除 Pod 时，运行时再以 `DEL` 命令调用插件，撤销上述配置。
+    这时插件已经退出，Pod 的数据包由内核转发，不需要它们参与。所以插件坏了，可能要到下次发布才会发现：运行中的 Pod 网络照旧，容器重启也不受影响，只有新 Pod 会失败。
 who-calls-whom/explorable1.title:
   source: mbn8yg
   linted: okf2dh
@@ -161,26 +157,30 @@ who-calls-whom/explorable1.results.1.text:
   linted: yofzug
   text: '**地址是在节点上选定的**。控制平面通过 kubelet 才得知。'
 between-nodes-routes-or-tunnels:
-  source: k8jj2n
-  linted: b2e05o
+  source: 7g48a6
+  linted: hg9dee
   text: |-
-    ## 打通各个节点
+    ## Running 却不通：缺少路由
 
-    在 `a` 中先 ping 同节点的 `b`，再 ping 另一个节点上的 `c`：
+    现在从 `web` 访问 `api`。直接用 Pod 的地址，排除 DNS 和 Service 的干扰：
 
     [[1]]
 
-    第一个包只需经过网桥。第二个包沿着 Pod 的默认路由到了 `worker-1`，在该节点上查一下它接着去了哪里：
+    数据包沿着 Pod 的默认路由到了 `worker-1`。在该节点上查一下它接着去了哪里：
 
     [[2]]
 
-    它发给了路由器 `192.168.64.1`，而路由器对 Pod 一无所知。插件只配置本节点的网络，所以 `worker-1` 并不知道 `10.244.1.0/24` 在 `worker-2` 上。补上这条路由，再给 `worker-2` 加一条回程路由：
+    它发给了路由器 `192.168.64.1`，而路由器对 Pod 一无所知。插件只把 `web` 接到了本节点，节点并不知道 `10.244.1.0/24` 在 `worker-2`（`192.168.64.4`）上。告诉它：
 
     [[3]]
 
-    Pod 网络这就搭好了：
+    数据包这次到了，报错却没变。**回包不会自动原路返回**。它是一个新的包，`worker-2` 要查自己的路由，而其中没有新节点的 Pod。在客户端看来，丢了回包和丢了请求毫无区别，所以两端都要查：
 
     [[4]]
+
+    一份配置、一个可执行文件、两条路由，Pod 网络就搭好了。
+
+    [[5]]
 
     两条路由就够用，是因为节点都在同一条链路上；如果中间隔着路由器，路由器也得配上这些路由。做不到这一点时，节点之间就改走[**隧道**](./pod-to-pod-cross-node.mdx)（tunnel）：把 Pod 的数据包装进另一个数据包，发给对端节点。
 between-nodes-routes-or-tunnels/explorable1.title:
@@ -192,9 +192,9 @@ between-nodes-routes-or-tunnels/explorable1.caption:
   linted: c6shyc
   text: 只在 `worker-1` 上加路由够吗？
 between-nodes-routes-or-tunnels/explorable1.alt:
-  source: 24tzjp
-  linted: qpbihu
-  text: Pod a 向另一个节点上的 Pod c 发送 ping。没有路由的节点会把 ping 或应答发给路由器，路由器将其丢弃。
+  source: v1fruu
+  linted: 7wkjen
+  text: Pod web 向另一个节点上的 Pod api 发送 ping。缺少路由的节点会把 ping 或回包发给路由器，路由器将其丢弃。
 between-nodes-routes-or-tunnels/explorable1.controls.routes.label:
   source: egq8ib
   linted: 9w3vpx
@@ -220,18 +220,24 @@ between-nodes-routes-or-tunnels/explorable1.results.2.text:
   linted: l3keux
   text: '**收到应答**。插件把 Pod 连到节点，你加的路由把节点连在一起。'
 when-addresses-run-out:
-  source: hvl495
-  linted: u6d6nk
+  source: cxj3fe
+  linted: fck0qm
   text: |-
-    ## 地址记在哪里？
+    ## 地址用完了
 
-    `host-local` 每次调用完就退出，它怎么知道不能把 `a` 的地址再分给 `b`？原来，它每分配一个地址就写一个文件，所在目录以 conflist 中的网络名命名（000-87）。文件里记着沙箱 ID，在运行时的列表里也能查到：
+    正常运行了几个月的节点上，也可能再次出现 `ContainerCreating`，消息换成了 `no IP addresses available`。一个 /24 去掉首尾两个地址和网桥的地址，还有 253 个可以给 Pod。只有十来个 Pod 的节点怎么会用完？
+
+    `host-local` 每次调用完就退出，所以它把每个地址记成一个文件，所在目录以 conflist 中的网络名命名（000-87）。文件里是沙箱的 ID，运行时也会列出这个 ID：
 
     [[1]]
 
-    `host-local` 只认这些文件，既不查询 API 服务器，也不检查网络。所以地址是否被占用，完全取决于文件在不在，而文件要靠 `DEL` 来删除。只有 `crictl pods` 里已经没有对应的沙箱，才可以手动删除文件，否则两个 Pod 会拿到同一个地址。
+    删除 Pod 时，运行时再以 `DEL` 调用插件，地址对应的文件随之删除：
 
     [[2]]
+
+    `host-local` 只认这些文件，从不询问 API 服务器或其他节点。如果运行时因崩溃而忘了某个沙箱，就不会再有 `DEL`，地址便一直被占着。这样的文件要自己删，但必须先确认 `crictl pods` 里没有对应的沙箱，否则两个 Pod 会拿到同一个地址。
+
+    [[3]]
 when-addresses-run-out/explorable1.title:
   source: bbxaq9
   linted: jpmfpm
@@ -257,49 +263,39 @@ when-addresses-run-out/explorable1.results.1.text:
   linted: lr7d9s
   text: '**地址得到复用**。`DEL` 删除了它的文件，`ADD` 又写入了新文件。'
 install-a-network-add-on-flannel:
-  source: nj9qdd
-  linted: vajd2i
+  source: n6a70k
+  linted: 1d3yjh
   text: |-
     ## 交给网络插件：Flannel
 
-    集群一有变动，手工搭的网络就不够用了：加入第三个节点，就得给它写 conflist，还得给其他每个节点加路由。**网络插件**（network add-on）自动完成的正是这两件事，它在每个节点上运行一个 **Agent**（守护进程），监听集群中的 Node。Flannel 是最简单的网络插件之一，清单很长，先看其中两行：
+    手工加的路由一重启就没了，下一个节点还得照样再修一遍。**网络插件**（network add-on）在每个节点上运行一个 **Agent**，替你完成这些工作，Flannel 是最简单的之一。它的 DaemonSet 通过 `hostPath: { path: /run/flannel }` 这样的卷访问节点上的目录，做的事和你刚才一样：
+
+    1. 安装 conflist 和一个插件，该插件会调用 `bridge` 和 `host-local`。
+    2. 把节点的 Pod CIDR 写入 `/run/flannel/subnet.env`，供该插件读取。
+    3. 监听 Node，添加通往其他各节点的路由。
 
     [[1]]
 
-    `Network` 必须是集群 CIDR，本章的集群用的是很宽裕的 /16。`Backend` 对应刚才的两种做法：`host-gw` 像我们一样走路由，`vxlan` 则走隧道。
+    `Network` 必须是集群 CIDR，这里是一个 /16。`Backend` 为 `host-gw` 时像你刚才那样使用路由，为 `vxlan` 时使用隧道。
 
-    有了 `hostNetwork: true`，Agent（即 `flanneld`）在 Pod 网络建好之前就能启动。它的 Pod 直接使用节点的网络，不需要调用 CNI 插件。
+    节点还没有 Pod 网络，Agent 的 Pod 怎么启动？它容忍 `NotReady` 节点的污点，又通过 `hostNetwork: true` 直接使用节点的网络，不需要调用插件。
 
-    这个 Pod 在每个节点上做的事和你刚才一样。它通过 `hostPath: { path: /run/flannel }` 这样的卷访问节点上的目录：
-
-    1. 把 conflist 复制到 `/etc/cni/net.d`，其中的插件会调用 `bridge` 和 `host-local`。
-    2. 把节点的 Pod CIDR 写入 `/run/flannel/subnet.env`，供该插件读取。
-    3. 添加通往其他各节点的路由。
-
-    删掉我们的 Pod、conflist 和路由，让 Flannel 接手：
+    删掉 conflist 和路由，让 Flannel 接手：
 
     [[2]]
 
-    重新创建 `a` 和 `c`，再测试一次跨节点的 ping：
+    `api` 有响应了，而这次路由是 Agent 加的，走的是它的隧道接口 `flannel.1`。所以，装有网络插件的集群不要手工修节点，而要找到该节点上 Agent 的 Pod，看它的日志。
 
     [[3]]
-
-    ping 通了，而这次你并没有添加路由。路由是 Agent 加的，走的是它的隧道接口 `flannel.1`：
-
-    [[4]]
-
-    节点只要有了 conflist 就会变为 `Ready`，**哪怕 Agent 随后就崩溃了**。所以，如果节点已经就绪，Pod 却卡在 `ContainerCreating`，应该先用 `kubectl logs` 查看 Agent 的日志。
-
-    [[5]]
 calico-and-cilium:
-  source: ku6wu0
-  linted: 12lv1k
+  source: vu5cob
+  linted: 4ylzjp
   text: |-
     ### 你的集群可能用的是其他网络插件
 
-    Flannel 只解决 Pod 互通的问题，本身并不支持 [NetworkPolicy](./isolation.mdx)，很多团队因此改用 **Calico** 或 **Cilium**。托管集群通常预装了云厂商自己的网络插件（003-58）。
+    托管集群就用云厂商自带的网络插件（003-58）。自建集群跑茶叶店，要选 **Calico** 或 **Cilium**，因为 Flannel 本身并不执行 [NetworkPolicy](./isolation.mdx)。
 
-    它们接入 Pod 的方式各不相同，但组成部分你都见过了：conflist、CNI 插件，以及以 DaemonSet 方式运行的 Agent。在节点上执行 `ls /etc/cni/net.d`，就能看出集群用的是哪一种。无论哪一种，定位故障都靠这三个问题：节点就绪了吗？Pod 分到地址了吗？它能访问其他节点上的 Pod 吗？
+    它们接入 Pod 的方式各不相同，但都有 conflist、CNI 插件和 Agent，定位故障也是同样三个问题：节点就绪了吗？Pod 拿到地址了吗？它能访问其他节点上的 Pod 吗？
 
     :::source
 
@@ -322,8 +318,8 @@ troubleshooting:
     | `Failed to create pod sandbox`，并带有 `failed to setup network for sandbox` | 某个 CNI 插件出错或不存在，消息末尾会指出是哪一个 | `kubectl describe pod POD` |
     | `already has an IP address different from` | 网桥 `cni0` 还留着旧 Pod 网段的地址 | 在节点上执行 `ip addr show cni0` |
 summary:
-  source: vqz2kk
-  linted: i7i939
+  source: 0v23un
+  linted: 8p3q7q
   text: |-
     ## 小结
 
@@ -332,7 +328,7 @@ summary:
     - 数据包跨节点传输，需要路由或隧道。
     - Flannel、Calico、Cilium 等网络插件会安装 CNI 插件，并通过 Agent 打通各个节点。
 
-    现在你能手工搭建 Pod 网络，也能判断故障出在 conflist、插件还是路由。从 `kubectl apply` 到 Pod 响应请求，这是最后一环。不过这条命令仍然是在你的笔记本上敲的，同事既无法审查，也无法重做。[下一章](./delivery.mdx)改为通过 Git 发布茶叶店。
+    现在看到 Pod 的现象，你就知道该查 conflist、插件还是路由。从 `kubectl apply` 到 Pod 响应请求，这是最后一环。不过这条命令仍然是在你的笔记本上敲的，同事既无法审查，也无法重做。[下一章](./delivery.mdx)改为通过 Git 发布茶叶店。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -3,10 +3,10 @@ meta.description:
   linted: nihbay
   text: 外部网络与集群的网段重叠时，Pod 为什么访问不了它；如何从 CIDR 和路由中找出重叠，以及如何选择网段来避免。
 (top):
-  source: a6jm9e
-  linted: ifki5b
+  source: wwljto
+  linted: 1vl923
   text: |-
-    店主想让茶叶店到办公网的数据库里查库存，地址是 `10.244.0.80`。在你的笔记本上连得通，在集群的测试 Pod 里却连不上。没有 NetworkPolicy 选中这个 Pod，防火墙日志里没有任何记录，同一个 Pod 访问办公网的其他机器也都正常。
+    店主想让茶叶店到办公网的数据库里查库存，地址是 `10.244.0.80`。办公网已经通过 VPN 连上了节点网络，Pod 能访问那里的其他服务器，唯独这一台不行。数据库运行正常，没有 NetworkPolicy 阻拦，办公网的防火墙连一次连接尝试都没记录到。
 
     问题就出在这个地址上。集群会把成段的地址留给自己用，而办公网恰好也用了其中一段。看看节点把数据包发到了哪里，再给数据库换一个能用的地址。
 
@@ -40,27 +40,27 @@ meta.description:
   linted: 73u4fj
   text: '**<<route>> 优先于默认路由**，所以数据包到不了数据库。'
 nodes-pods-and-services:
-  source: w0js9i
-  linted: knot08
+  source: 3eqmyv
+  linted: j59zcr
   text: |-
-    ## 找出并消除重叠
+    ## 找出重叠
 
-    先复现故障。`nc -z` 只建立连接，可以排除密码和驱动的问题。先试办公网里的另一个数据库 `10.245.0.80`，再试我们要用的这个：
+    先在茶叶店的一个 Pod 里复现故障。`nc -z` 只建立连接，可以排除密码和驱动的问题：
 
     [[1]]
 
-    通往办公网的路径没问题，那第二个地址有什么特别？拿它和集群里节点、Pod、Service 的地址比一比：
+    数据库停了，连接会被拒绝；策略阻拦，连接会超时。`No route to host` 则说明，很可能连机器都没找到。拿它的地址和集群自己的地址比一比：
 
     [[2]]
 
-    `worker-1` 上那个 Pod 的地址和数据库的几乎一样。要判断这算不算冲突，得先看懂 `POD-CIDR` 这一列。
+    `web` 的地址，竟和另一栋楼里的数据库几乎一样。原因就在 `POD-CIDR` 这一列。
 networks-masks-and-cidr:
-  source: 4teuz7
-  linted: g5p61m
+  source: b5ze9y
+  linted: opa02o
   text: |-
     ### 看懂网段
 
-    地址共 32 位，四段数字各占 8 位。`10.244.0.0/24` 是 **CIDR**（无类别域间路由）写法，表示前 24 位固定不变，这部分叫作**前缀**（prefix），其余 8 位可变。所以它代表一个网段，包含从 `10.244.0.0` 到 `10.244.0.255` 的 2⁸ = 256 个地址。/26 有 64 个地址，起点必须是这个大小的整数倍：`.0`、`.64`、`.128` 或 `.192`（003-185、003-186、003-187、003-188）。
+    IPv4 地址共 32 位，四段数字各占 8 位。`10.244.0.0/24` 是网段的 **CIDR**（无类别域间路由）写法：前 24 位固定，称为**前缀**（prefix），其余各位任意（003-185、003-186、003-187、003-188）。24 位正好是三段，所以可以读作“`10.244.0.` 加任意数”，共 256 个地址。同理，/16 固定两段，/8 固定一段。早期的[地址分类](./addressing.mdx#the-five-classes)只有这几种大小，而前缀可以是任意长度。
 
     [[1]]
 
@@ -72,7 +72,7 @@ networks-masks-and-cidr:
     | **集群 CIDR**，供 Pod 使用 | `10.244.0.0/22` | Pod 所在的节点 |
     | **Service CIDR**（Service 网段） | `10.96.0.0/12` | API 服务器 |
 
-    集群 CIDR 可以从 kube-controller-manager 的 `--cluster-cidr` 参数或云平台的控制台查到。有些网络插件不看节点的 Pod CIDR，而是从自己的地址池分配地址，比如 Calico 和 AWS 上的默认插件。用这类插件时，要查的是地址池。
+    有些网络插件不使用节点的 Pod CIDR，比如 Calico 和 AWS 的默认插件。这时要检查插件自己的地址池。
 
     [[2]]
 networks-masks-and-cidr/explorable1.title:
@@ -112,8 +112,8 @@ networks-masks-and-cidr/explorable2.results.0.text:
   linted: r255vm
   text: '**Pod 的地址来自所在节点的网段**。Service 的地址不属于任何节点。'
 routes-where-a-packet-goes-next:
-  source: vorg7v
-  linted: qbe0ln
+  source: 2wpt5i
+  linted: kemavk
   text: |-
     ### 跟着数据包走
 
@@ -132,18 +132,45 @@ routes-where-a-packet-goes-next:
 
     [[2]]
 
-    第一个包经由（`via`）网关发出。第二个包去了 `cni0`，节点在自己的 Pod 里找它的目的地。它根本没离开集群，防火墙自然看不到。回包也走同样的路由，所以地址落在这个网段里的笔记本，同样用不了你的应用。
+    发往办公网另一个地址 `10.245.0.80` 的包经由（`via`）网关发出。发往数据库的包却去了 `cni0`，那里没有 Pod 应答，而 Linux 不会再试次优的路由。这个包根本没离开节点，防火墙自然看不到。
+
+    回包也按这些路由走。如果 VPN 给你的笔记本分配了 Pod CIDR 里的地址，请求也许能到达集群，响应却出不来。
+plan-a-clusters-addresses:
+  source: 6vif5r
+  linted: 9m8y2j
+  text: |-
+    ## 消除重叠
+
+    既然前缀最长的优先，加一条更长的不就行了？/32 只有一个地址，比任何网段都优先。先从节点试，再从 Pod 试：
+
+    [[1]]
+
+    节点连通了，说明 VPN 没问题。Pod 仍然不通，因为它有自己的路由：
+
+    [[2]]
+
+    按第二行，数据库是同一条链路上的邻居，Pod 根本不会请节点转发。这里也可以再打个补丁，但总有一天，节点会把 `10.244.0.80` 分给某个新 Pod。改用域名也没用，解析出来还是那个地址。**总得有一方挪走**。
+
+    挪数据库比较快。向办公网申请一个集群网段之外的地址，或者在这样的地址上放一个代理。你拿到了 `10.245.0.80`，它不需要特殊的路由：
+
+    [[3]]
+
+    茶叶店可以查库存了。要是挪集群，通常得替换每一个节点，因为 Node 的 Pod CIDR 一经设置就不能修改。
 where-does-a-block-end:
-  source: bxmsvn
-  linted: lxcqa4
+  source: 38mhua
+  linted: clof6t
   text: |-
     ### 别漏了 Service 网段
 
-    与 Service CIDR 重叠，问题会来得晚一些。在 kube-proxy 的默认设置下，可能几个月都相安无事，直到某个新 Service 恰好分到外部某台机器的地址，把发给它的流量截走。
-
-    所以要提前检查。分公司的 `10.100.0.0/16` 会与我们的 `10.96.0.0/12` 冲突吗？/12 比 /16 短 4 位，所以包含 2⁴ = 16 个 /16，从 `10.96` 到 `10.111`。分公司正好落在其中。
+    接下来，仓库也要接入 VPN，那里有一台服务器 `10.100.4.7`。它在 Service CIDR `10.96.0.0/12` 之内吗？这个前缀结束在一段数字的中间：12 位中有 8 位固定了 `10`，另外 4 位固定了第二段的一半。第二段还剩 4 位可变，即 2⁴ = 16 个值，从 96 到 111。仓库就在其中。
 
     [[1]]
+
+    这种重叠更难发现，因为默认没有专门针对 Service CIDR 的路由。可能几个月都相安无事，直到某个新 Service 恰好分到那个地址。现在就让它发生，再访问仓库：
+
+    [[2]]
+
+    没有报错，响应却来自你自己的茶叶店。节点还没查路由，kube-proxy 的规则就把连接转走了，所以 `ip route get` 也发现不了。
 where-does-a-block-end/View1.caption:
   source: h6rwmc
   linted: svzqvo
@@ -152,76 +179,30 @@ where-does-a-block-end/View1.alt:
   source: lhiewu
   linted: 85vrxg
   text: 10.96.0.0/12 的二进制位、掩码和地址范围，并与不在该网段内的 10.112.0.1 对比。
-plan-a-clusters-addresses:
-  source: ulup14
-  linted: h4ic12
-  text: |-
-    ### 让一方挪走
-
-    网段重叠靠改清单是解决不了的，改用域名也没用，因为解析出来还是那个地址。总得有一方挪走：
-
-    - **应急：挪数据库**。申请给它再配一个集群网段之外的地址，或者在这样的地址上放一个代理来转发。
-    - **根治：挪集群**。Node 的 Pod CIDR 一经设置就不能修改，所以除非网络插件支持更换地址池，否则就得替换每一个节点，往往还要重建集群。
-
-    所以创建集群之前，即使安装工具给了默认值，也值得花十分钟规划网段。**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**。多数集群都从同样的三个**私有**地址段中选取，这些地址不在互联网上路由：`10.0.0.0/8`、`172.16.0.0/12`（最后一个地址是 `172.31.255.255`）和 `192.168.0.0/16`（000-110、000-111、000-112）。因此要先问清楚，办公网、VPN 和云上网络已经用了哪些（000-113）。
 the-node-that-gets-no-pod-cidr:
-  source: zs7d5q
-  linted: i7g1wt
+  source: x1tmi4
+  linted: g6vnaz
   text: |-
-    ### 为扩容留出余量
+    ## 下次把网段选好
 
-    网段越小越不容易冲突，但每个节点都要从集群 CIDR 中取走一整段，所以它也限制了节点数。我们的集群 CIDR 是 /22，每个节点取一个 /24，只剩两位用来区分节点。因此不管 Pod 有多少，最多只能有 2² = 4 个节点。把每个节点的网段划小，就能容纳更多节点，但一个节点默认可以运行 110 个 Pod，每个都需要地址。每个网段有三个地址不能给 Pod：第一个、最后一个，以及节点自己用的那个。
+    这类冲突很常见，因为办公网、VPN 和集群都从同样三个不在互联网上路由的**私有**（private）网段里取地址：`10.0.0.0/8`、`172.16.0.0/12`（到 `172.31` 为止）和 `192.168.0.0/16`（000-110、000-111、000-112）。接受安装工具的默认值之前，先问清哪些已经在用。**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。
+
+    也别为了躲冲突把集群 CIDR 设得很小，因为不管 Pod 多么少，每个节点都要取走一整段。我们的 /22 比节点的 /24 短 2 位，只容得下 2² = 4 段。第五个节点只会得到 `CIDRNotAvailable` 事件，直到 `kubectl delete node` 释放出一段。[每段小一些](./addressing.mdx#size-the-cluster-cidr)，节点就能多些，每个节点的 Pod 则少些；但只要有条件，就选一个没人用的 /16，可以容纳 256 个节点。
 
     [[1]]
-
-    分不到网段的节点会出现 `CIDRNotAvailable` 事件，也没法给 Pod 分配地址。只要不运行 `kubectl delete node NAME`，节点就会一直占着网段，哪怕机器早已不在了。所以要划得宽裕些：一个 /16 能分给 256 个节点各一个 /24。
-
-    [[2]]
 
     :::source
 
     课程笔记列出了“十类 IP 地址”，即五种地址分类，加上五种特殊地址，而后者其实只是这些分类中的网段。路由器早已不看这些分类了（000-93）。笔记的私有地址列表漏掉了 172.16 与 172.31 之间的连接号（000-111），也没有提到共享地址段 `100.64.0.0/10` 和文档地址段（000-114）。每个节点一个 /24 只是惯例，就像每个机架一个 /24 一样（000-62）。AWS 上的默认插件就直接从节点所在的网络给 Pod 分配地址（003-65）。笔记中的“无类别域间路由”即 CIDR，“子网掩码”即 subnet mask，“缺省路由”即默认路由。
 
     :::
-the-node-that-gets-no-pod-cidr/explorable1.title:
-  source: 36jlrv
-  linted: 8vsrfi
-  text: 把集群网段分给六个节点
-the-node-that-gets-no-pod-cidr/explorable1.caption:
-  source: yodmhb
-  linted: 3j2f3t
-  text: 拖动两条分隔线，让六个节点都容得下 110 个 Pod。
-the-node-that-gets-no-pod-cidr/explorable1.alt:
-  source: thbjfa
-  linted: knl5r1
-  text: 两条分隔线把 Pod 地址的各个位分给集群、节点和 Pod。六个节点依次从集群网段中取走一段，直到取完为止，并各自统计 110 个 Pod 中有多少分到了地址。
-the-node-that-gets-no-pod-cidr/explorable1.controls.prefix.label:
-  source: ib5y5b
-  linted: w9fslb
-  text: 集群 CIDR 前缀
-the-node-that-gets-no-pod-cidr/explorable1.controls.mask.label:
-  source: de2jjb
-  linted: l3on8v
-  text: Pod CIDR 前缀
-the-node-that-gets-no-pod-cidr/explorable1.results.0.text:
-  source: pw8qyp
-  linted: p93szv
-  text: '**6 个节点中有 <<unassigned>> 个没有 Pod CIDR**，上面的 Pod 拿不到地址。'
-the-node-that-gets-no-pod-cidr/explorable1.results.1.text:
-  source: e3l63z
-  linted: aqqmrk
-  text: '**每个节点只放得下 110 个 Pod 中的 <<podsPerNode>> 个**，因为它的 Pod CIDR 太小。'
-the-node-that-gets-no-pod-cidr/explorable1.results.2.text:
-  source: yrgil6
-  linted: xuw3aj
-  text: '**每个节点都有 Pod CIDR**，集群可以扩大到 <<blocks>> 个节点。'
 more-practice:
-  source: 4s4r8t
-  linted: 8h7vqt
+  source: pfik8s
+  linted: 2lv81x
   text: |-
     ## 更多练习
 
-    本实验提到的共享地址段是 `100.64.0.0/10`，它同样不在互联网上路由。
+    本实验要你[确定各网段的大小](./addressing.mdx#size-the-cluster-cidr)，也允许使用共享地址段 `100.64.0.0/10`。
 
     [[1]]
 troubleshooting:
@@ -236,8 +217,8 @@ troubleshooting:
     | 访问外部机器，响应的却是 Pod | 某个 Service 或 Pod 占用了那台机器的地址 | `kubectl get services,pods -A -o wide` |
     | 新节点没有 Pod CIDR：`CIDRNotAvailable`，或 `pod cidr not assigned` | 集群 CIDR 中没有空闲的网段，或者没有设置集群 CIDR | `kubectl describe node NAME` |
 summary:
-  source: lqukdl
-  linted: f81rwa
+  source: ntpk7h
+  linted: hthbwg
   text: |-
     ## 小结
 
@@ -246,7 +227,7 @@ summary:
     - 多条路由同时匹配时，前缀最长的优先，所以落在 Pod CIDR 里的外部地址都会被遮住。
     - 每个节点都要占用一整个 Pod CIDR，所以集群 CIDR 与 Pod CIDR 的前缀长度共同决定了节点数和每节点 Pod 数的上限。
 
-    现在你能看懂网段和路由表，用一条命令就能证实网段重叠。不过，`cni0` 和刚才那些路由都不是 Kubernetes 自己创建的。[下一章](./cni.mdx)从一个没有这些东西的集群开始，亲手把它们搭起来。
+    现在你用一条命令就能证实网段重叠。不过，`cni0` 和刚才那些路由都不是 Kubernetes 自己创建的，而是出自[网络插件](./cni.mdx)。节点缺了它们，就跑不了茶叶店。
 quiz:
   source: blfc9b
   linted: u92yi1

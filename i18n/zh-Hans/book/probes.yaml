@@ -3,14 +3,12 @@ meta.description:
   linted: dhsph0
   text: 就绪探针、存活探针和启动探针如何工作，多久才能发现故障，以及如何避免探针本身造成服务中断。
 (top):
-  source: okef8f
-  linted: 3ew0nk
+  source: 2odyzv
+  linted: o99358
   text: |-
-    默认情况下，Kubernetes 只知道进程还在不在，所以服务进程即使已经卡死，也仍然算是健康的。要发现这种情况，就得加上**探针**（probe）。探针是一种健康检查，由 kubelet 定期对容器执行（002-47、004-72）。
+    茶叶店的员工把笔记记在一个 wiki 里，它由你运维，却不是你写的。它时不时卡死，一直要卡到有人来找你。Kubernetes 毫无反应，因为默认情况下，它只知道进程还在不在。
 
-    假设茶叶店的 `api` 卡死过一次，于是你给它配置了一个**存活探针**（liveness probe）。kubelet 每 10 秒（`periodSeconds`）发送一次请求，连续失败三次（`failureThreshold`）后，就会杀死容器，然后重启。
-
-    后来发布了一个新版本，启动需要 40 秒。它在你的电脑上运行正常，到了集群里却连一个订单也接不了。
+    解决办法是**探针**（probe），即 kubelet 定期对容器执行的健康检查（002-47、004-72）。不过探针也可能引发故障。图中的探针每 10 秒（`periodSeconds`）检查一次，连续失败三次（`failureThreshold`）就杀死容器，可应用启动要 40 秒。
 
     [[1]]
 (top)/explorable1.title:
@@ -70,24 +68,30 @@ meta.description:
   linted: x7anbf
   text: '**反复重启**。应用启动需要 <<start>> 秒，容器却在第 <<firstSigterm>> 秒就被杀死了。'
 liveness-should-this-container-be-restarted:
-  source: zxk9xv
-  linted: md35hx
+  source: p2p4zl
+  linted: 5o3f91
   text: |-
     ## 存活探针：该不该重启这个容器？
 
-    先看看探针正常发挥作用的样子：这个 `api` 启动很快，但随后会卡死。
+    先不加任何探针。这个 `wiki` 5 秒就能启动，再过一分钟就会卡死：
 
     [[1]]
 
-    存活探针要发现的正是这种卡死（002-50）。再来看启动慢的版本。这里用 `START_SECONDS` 让 `api` 花 40 秒才启动完：
+    它已经卡死四分钟了，每一列看起来却都正常。自己测一测：先用只建立连接的 `nc -z`，再发一个请求：
 
     [[2]]
 
-    使用 `httpGet` 时，kubelet 向 Pod 的 IP 地址发送 GET 请求，状态码在 200 到 399 之间就算成功。这个路径必须由应用自己提供，`/healthz` 只是约定俗成的名字。
+    连端口都是通的，因为进程卡住时，内核仍会替它接受连接。只有请求才能暴露问题。**存活探针**（liveness probe）让 kubelet 替你发这个请求，持续失败就杀死容器（002-50）：
 
     [[3]]
 
-    容器已经重启了两次。`Unhealthy` 事件给出了探测的报错 `connection refused`，因为 `api` 还没打开端口。`Killing` 记录了第三次失败后 kubelet 的决定。接下来和崩溃时一样，按 Pod 的 [`restartPolicy`](./pods.mdx#the-sandbox-holds-the-pod-together) 处理（002-51）。默认是在同一个 Pod 中重启容器，如果一再失败，等待时间会越来越长（002-16）。启动需要 40 秒，每次却只给了大约 30 秒。
+    kubelet 访问 Pod 的 IP 地址，状态码在 200 到 399 之间就算成功。这个路径要由应用自己提供，`/healthz` 只是惯用的名字。
+
+    [[4]]
+
+    这次不用别人来找你了。`context deadline exceeded` 表示在 `timeoutSeconds`（默认为 1）内没有收到响应。第三次失败（`x3`）后，kubelet 杀死了容器。接下来和崩溃时一样，按 Pod 的 [`restartPolicy`](./pods.mdx#the-sandbox-holds-the-pod-together) 处理：默认在同一个 Pod 里重启，反复失败则间隔越来越长（002-51、002-16）。
+
+    [[5]]
 liveness-should-this-container-be-restarted/explorable1.title:
   source: ufb2uw
   linted: en6e69
@@ -112,29 +116,46 @@ liveness-should-this-container-be-restarted/explorable1.results.1.text:
   source: dssf5z
   linted: dem1bh
   text: '**一直卡死**。进程还在，所以 kubelet 看不出问题。'
+how-long-detection-takes:
+  source: ywzwlc
+  linted: 837t26
+  text: |-
+    ### 多久才能发现故障
+
+    最坏的情况是，探测刚成功，wiki 就卡死了。接下来的三次探测分别在 10、20、30 秒后开始，最后一次还要 1 秒才超时，一共 31 秒：
+
+    > 故障发现耗时（最长）= `periodSeconds` × `failureThreshold` + `timeoutSeconds`
+
+    之后容器还有一段用于退出的[宽限期](./termination.mdx#the-grace-period)，我们的清单把它从 30 秒缩短到了 2 秒。别把探针调得太严，否则它会把一时繁忙当成卡死，偏偏在最缺副本的时候杀掉一个。
 startup-has-it-finished-starting:
-  source: 4cvc4i
-  linted: kiiimb
+  source: 8dtezz
+  linted: gfdr7i
   text: |-
     ## 启动探针：启动完成了吗？
 
-    存活探针分不清“还在启动”和“已经卡死”。你可以用 `initialDelaySeconds` 推迟探测，但这样一来，即使容器很快就启动好了，也要等延迟结束才开始检查。调高 `failureThreshold` 也好不到哪里去，因为以后每次出故障，都要更久才能发现。
-
-    **启动探针**（startup probe）把“等待启动”和“发现卡死”分开处理（002-56）。容器每次启动时，它都会反复探测，第一次成功后就停止，这时其他探针才开始工作。如果还没成功就已失败了 `failureThreshold` 次，kubelet 会杀死容器（002-57）。所以，`failureThreshold` × `periodSeconds` 就是**启动时限**（startup budget），这里是 90 秒：
+    几个月后，wiki 的内容多了，加载页面需要 40 秒。探针没人动过：
 
     [[1]]
 
-    `api` 在启动期间没有被打断，现在已经起来了，一次也没重启。没用完的时限不会造成任何延迟，所以不妨在最长的启动耗时之上多留些余量。
+    这就是开头图中的循环。wiki 还没打开端口，所以报错变成了 `connection refused`，但 kubelet 对各种失败一视同仁。每次启动只有大约 30 秒，而它需要 40 秒。
+
+    可以调大 `failureThreshold`，但每次卡死都会拖得更久。也可以用 `initialDelaySeconds` 推迟探测，但即使容器很快启动，整段延迟里也没有任何检查。你想要的是：第一次响应之前耐心等，之后严格查。
+
+    负责耐心等的是**启动探针**（startup probe）（002-56）。容器每次启动，它都反复探测，第一次成功后就停止，其他探针这才开始。如果它先失败了 `failureThreshold` 次，kubelet 就杀死容器（002-57）。因此 `failureThreshold` × `periodSeconds` 就是**启动时限**，这里是 90 秒：
 
     [[2]]
+
+    wiki 起来了，一次也没重启，从 `AGE` 还能看出，它并没有等满 90 秒。没用完的时限没有代价，不妨按最长启动耗时的两倍来设。
+
+    [[3]]
 startup-has-it-finished-starting/explorable1.title:
   source: p6vi6a
   linted: 2l4jxv
   text: 留出 90 秒的两种办法
 startup-has-it-finished-starting/explorable1.caption:
-  source: oh3eih
-  linted: xhxdnd
-  text: 这次 `api` 很快启动，随后卡死。哪种办法发现得更早？
+  source: tyjwvs
+  linted: hnkqmh
+  text: 这一次 `wiki` 很早就启动完成，随后卡死。哪种方式发现得更早？
 startup-has-it-finished-starting/explorable1.alt:
   source: t413k0
   linted: zf2gvm
@@ -159,48 +180,35 @@ startup-has-it-finished-starting/explorable1.results.1.text:
   source: rxgx5h
   linted: xa1zpi
   text: '**卡死了 <<hungFor>> 秒**。不管应用启动得多早，延迟期间都不会探测。'
-how-long-detection-takes:
-  source: tql93k
-  linted: lqs8fb
-  text: |-
-    ### 多久才能发现故障
-
-    现在用同样的探针来发现卡死。茶叶店没法说卡就卡，所以换上一个测试程序，它会在启动完成一分钟后卡死：
-
-    [[1]]
-
-    这一次的重启正是你想要的。`context deadline exceeded` 表示探测在 `timeoutSeconds`（默认为 1）内没有得到响应。
-
-    不过，这花了好一会儿。卡死可能恰好发生在一次探测成功之后，这时 kubelet 还要再探测 `failureThreshold` 次，并且等最后一次超时：
-
-    > 故障发现耗时（最长）= `periodSeconds` × `failureThreshold` + `timeoutSeconds`
-
-    我们用的都是默认值，算下来是 10 × 3 + 1 = 31 秒。之后容器还有一段用于退出的[宽限期](./termination.mdx#the-grace-period)（`terminationGracePeriodSeconds`），默认最长 30 秒。发现故障并非越快越好：探针太严格，应用只是短暂变慢也会被判为故障，而重启繁忙的容器又会加重其他容器的负担。
-
-    [[2]]
 readiness-should-this-pod-get-traffic:
-  source: du79gz
-  linted: axvm7k
+  source: afrwc0
+  linted: otm3m6
   text: |-
     ## 就绪探针：该不该给这个 Pod 发流量？
 
-    `api` 卡死期间仍然显示 `READY 1/1`，Service 会把订单转给它（003-75）。是否就绪由专门的探针判断，而没有定义的探针一律视为成功（002-53）。
-
-    **就绪探针**（readiness probe）失败时，kubelet 只是把容器标记为未就绪。这个标记很快就能撤销，所以可以放心地让它在几秒内就有反应。下图中 `api` 卡死了，旁边还有一个健康的副本 `spare`：
+    每次卡死，员工仍要等到重启完成才能用。加一个健康的副本 `spare`，在两者前面放一个 Service，趁 `wiki` 卡死时发六个请求：
 
     [[1]]
 
-    kubelet 通过 `Ready` 上报探测结果，它是 Pod 的**状态条件**（condition）之一。状态条件记录在 `status` 中，各有名称，取值为 `True`、`False` 或 `Unknown`。它一变成 `False`，EndpointSlice 控制器就把端点标记为未就绪，kube-proxy 再把端点从转发规则中移除。
+    Service 还在使用卡死的 Pod，因为它只看 Pod 是否就绪（003-75）。是否就绪由专门的探针判断，而没有定义的探针一律视为成功（002-53）。
 
-    受影响的只有发往 **Service** 地址的新连接（002-54）。已建立的连接照常工作，你也仍然可以通过 Pod 自己的 IP 地址调试它。如果 Service 的所有 Pod 都通不过就绪探针，kube-proxy 会立即拒绝新连接。探针会继续运行，所以一旦探测再次成功，Pod 就会重新接收流量。
+    **就绪探针**（readiness probe）失败时，kubelet 只是把容器标记为未就绪，直到探测再次成功。误判的代价很小，所以可以让它在几秒内就作出反应：
+
+    [[2]]
+
+    六个请求都成功了。`READY` 已降为 `0/1`，`RESTARTS` 却还是 0，因为两种探针各自独立运行：就绪探针已经把流量切走，存活探针还在累计失败次数。
+
+    [[3]]
+
+    kubelet 通过 `Ready` 上报结果，它是 Pod 的**状态条件**（condition）之一。状态条件记录在 `status` 中，各有名称，取值为 `True`、`False` 或 `Unknown`。它变成 `False` 后，控制器把端点标记为未就绪，kube-proxy 再把它从转发规则中摘除。受影响的只有发往 Service 的新连接（002-54）。已建立的连接照常工作，你也仍能通过 Pod 自己的 IP 地址调试它。
 readiness-should-this-pod-get-traffic/explorable1.title:
   source: u7xsk5
   linted: 0j0g62
   text: 就绪探针让流量转移
 readiness-should-this-pod-get-traffic/explorable1.caption:
-  source: iiip8g
-  linted: n7snsu
-  text: 去掉探针，观察发往 `api` 的请求。
+  source: 88cjo7
+  linted: 8zuqri
+  text: 去掉探针，观察发往 `wiki` 的请求。
 readiness-should-this-pod-get-traffic/explorable1.alt:
   source: kmtzxx
   linted: 3a2czz
@@ -218,12 +226,12 @@ readiness-should-this-pod-get-traffic/explorable1.results.1.text:
   linted: 0ppocx
   text: '**一半的请求持续失败**，因为卡死的 Pod 仍被视为就绪。'
 stop-a-broken-release:
-  source: 0nr2k0
-  linted: l2gezo
+  source: dfg3t6
+  linted: ej96b8
   text: |-
     ### 拦住有问题的版本
 
-    新 Pod 要等第一次探测成功才就绪，滚动更新也会等这一刻。茶叶店的 1.2 版正好说明这有多重要：它能启动，但顾客的请求全都会失败，它自己的 `/ready` 检查也通不过。把它发布到还没有探针的 `web`：
+    从不卡死的应用也需要这种探针，因为滚动更新会等它成功。茶叶店的 1.2 版能启动，但顾客的请求全都失败，它自己的 `/ready` 检查也通不过。把它发布到还没有探针的 `web`：
 
     [[1]]
 
@@ -231,10 +239,10 @@ stop-a-broken-release:
 
     [[2]]
 
-    新 Pod 停在 `READY 0/1`，没有重启。它收不到流量，顾客用的仍是 1.1 版。
+    新 Pod 始终不就绪。它收不到流量，Deployment 保留着两个旧 Pod，顾客用的仍是 1.1 版。
 what-probes-cannot-repair:
-  source: m6v9qy
-  linted: 4tjeov
+  source: uwdjpp
+  linted: y97weo
   text: |-
     ## 每种探针该检查什么
 
@@ -246,14 +254,16 @@ what-probes-cannot-repair:
     | 启动探针 | 杀死容器。 | 通常同上，按最长的启动耗时留足时间 |
     | 就绪探针 | Pod 不再收到新的 Service 流量。 | 这个副本现在能否提供服务 |
 
-    你可能想让 `/healthz` 检查得全面些，顺便查一下数据库。可是 `api` 再怎么重启也修不好数据库，而且所有副本的探测会同时失败。正因如此，应用往往为每种探针分别提供一个路径。
+    每个服务进程都应该配就绪探针。只有重启能治好的故障，才值得加存活探针；如果启动可能很慢，再配上启动探针。
+
+    你可能想让 `/healthz` 检查得全面些，顺便查一下数据库。可这样一来，数据库一出故障，所有副本就会同时被杀死，一遍又一遍，而重启是修不好数据库的。
 
     把共同的依赖放进就绪探针，同样要三思。虽然不会重启，但**所有副本会同时从 Service 中摘除**，客户端连错误页面都看不到，连接直接被拒绝，用不到数据库的请求也不例外。只有像下面的实验这样，缺了依赖就没有请求能成功，才把它纳入检查。否则就保持就绪，只让用到它的请求失败。
 
     [[1]]
 four-ways-to-check:
-  source: mpg3y8
-  linted: 4k8xvo
+  source: z1mft6
+  linted: tvtxjt
   text: |-
     ### 应用不支持 HTTP 怎么办
 
@@ -265,7 +275,7 @@ four-ways-to-check:
     | `grpc` | `port`，可选 `service` | 调用 gRPC（一种远程过程调用协议）的标准健康检查服务 | 响应为 `SERVING` |
     | `exec` | `command` | 在容器中执行命令 | 退出码为 0 |
 
-    要选能真正走到应用处理逻辑的机制，比如用 `exec` 执行数据库自带的客户端。`tcpSocket` 就发现不了前面的故障，因为即使进程已经卡死，内核也会替它接受连接。
+    要选必须由应用来响应的机制，比如用 `exec` 执行数据库自带的客户端。`tcpSocket` 和 `nc` 一样，发现不了 wiki 卡死。
 troubleshooting:
   source: kemyx4
   linted: gkjsto

@@ -302,6 +302,17 @@ when-the-cluster-is-full:
     课程笔记所说的“动态调度”，即 Kubernetes 按用量迁移 Pod，默认并不存在（002-69）。笔记还说把“调度器插件”添加到集群中，其实插件是编译进调度器的（002-75）。
 
     :::
+pod-affinity:
+  source: jtaq2f
+  linted: l82h6a
+  text: |-
+    ## 跟随另一个 Pod：Pod 亲和性
+
+    过滤时也可以参考已经安排好的 Pod。**Pod 亲和性**（Pod affinity）让 Pod 与另一些 Pod 待在同一个[拓扑域](./scheduling-methods.mdx#topology-spread)。这个缓存必须和使用它的 Pod 在同一个节点上，不论是哪个节点：
+
+    [[1]]
+
+    `podAntiAffinity` 的字段与此相同，只是改为排除这些域。
 troubleshooting:
   source: dq801b
   linted: fftjxx

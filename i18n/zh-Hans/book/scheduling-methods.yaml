@@ -3,12 +3,12 @@ meta.description:
   linted: a13i5w
   text: 用选择器和亲和性把 Pod 放到合适的节点，用污点预留节点，用 DaemonSet 在每个节点上运行 Agent，并把副本分散到各个可用区。
 (top):
-  source: ogpwim
-  linted: xiu1fb
+  source: lyohts
+  linted: iqih4i
   text: |-
-    到目前为止，只要节点放得下，用哪个都行。生产环境中的节点却各不相同。有一个带着昂贵的 GPU，茶叶店新的推荐模型需要它，网站则不需要。节点还分布在不同的可用区，所以网站的副本放在哪里，决定了一次停电会不会让它们全部停止。
+    大促将至，店主花钱添了一个带高速磁盘的节点。茶叶店的数据库应该跑在上面，不受打扰。节点又分布在两个可用区，无论哪个断电，网站都应该照常可用。
 
-    你在乎什么，调度器只能从你给的规则得知，而规则之间可能互相抵消。图中南区的节点要尽量留给模型。找出一条规则，让网站在北区故障时仍然可用。
+    不给规则，调度器对这些一无所知，而规则之间可能互相抵消。图中南区的节点要尽量留给数据库，结果 `web` 的副本全挤到了北区。找出一条规则，让网站在北区断电时仍然可用。
 
     [[1]]
 (top)/explorable1.title:
@@ -80,46 +80,31 @@ meta.description:
   linted: 2tadmy
   text: '**应用能挺过去**。即使失去北区，<<replicas>> 个副本中仍有 <<south>> 个在运行。'
 node-selectors:
-  source: diuajn
-  linted: mim19k
+  source: lnfsug
+  linted: 4vnio0
   text: |-
-    ## 把 Pod 放到合适的节点
+    ## 把数据库放到它的节点上
 
-    我们逐条添加规则，搭出上面的集群。节点随时会增减，所以规则引用的是节点的标签，而不是名称。可用区之类的标签通常由云厂商设置。这里我们自己来设，并假设 `worker-2` 有 GPU：
+    节点随时会增减，所以规则引用的是节点的标签，而不是名称。可用区的标签通常由云厂商设置。这里自己来设，并标明 `worker-2` 有高速磁盘：
 
     [[1]]
 
-    **节点选择器**（node selector）列出 Pod 所在节点必须具备的标签（002-70）。它和 Pod 的其他规则一样，写在 Pod 的 `spec` 中；对 Deployment 来说，就是在 `template` 下面：
+    **节点选择器**（node selector）列出 Pod 所在节点必须具备的标签（002-70），写在 `template` 下 Pod 的 `spec` 里。先拿还没有卷的数据库来试，因为[本地卷](./storage.mdx)会把 Pod 固定在它首次运行的节点上：
 
     [[2]]
 
-    启动模型，再启动茶叶店的网站 `web`，后者不带任何规则：
+    启动它，同时启动四个不带任何规则的 `web` 副本：
 
     [[3]]
 
-    从 `NODE` 列可见，模型在 `worker-2` 上。但网站也有一半副本在那里，因为选择器只约束带有它的 Pod，并不会预留节点（002-71）。它也不会把真实的 GPU 分给 Pod，那要由容器通过 `nvidia.com/gpu: 1` 这样的资源限制来申请。
-node-affinity:
-  source: 1qcfnu
-  linted: nopsjr
-  text: |-
-    ### 不止一种选择：节点亲和性
-
-    选择器只能要求一个确切的值。假设你打算添加配有小型 GPU 的节点，它们也能运行模型。**节点亲和性**（node affinity）可以接受一组值（002-72、002-73）。下面的补丁用它替换选择器：
-
-    [[1]]
-
-    这个很长的字段名说明了规则的强度。它是**硬性**（required）的，没有节点满足时，Pod 就一直处于 `Pending`。**软性**（preferred）规则写在 `preferredDuringSchedulingIgnoredDuringExecution` 下，只用于在可用节点中择优。两者都是 `IgnoredDuringExecution`：即使标签后来变了，运行中的 Pod 也留在原处。
-
-    节点至少要匹配 `nodeSelectorTerms` 中的一项，并满足该项的全部 `matchExpressions`。要避开某些节点，可以用操作符 `NotIn`，完全没有该标签的节点也算符合（002-74）。
+    从 `NODE` 列可见，数据库在 `worker-2` 上。但网站也有一半副本在那里，因为选择器只约束带有它的 Pod，并不会预留节点（002-71）。
 dedicate-nodes:
-  source: 2avqd6
-  linted: 8d05j7
+  source: 1hxyv7
+  linted: 62fiij
   text: |-
     ## 挡住其他 Pod：污点
 
-    用 `NotIn` 可以让网站避开 GPU 节点，但其他每个团队也都得记得这样写。**污点**（taint）把默认行为反了过来：它是节点上的标记，会排斥所有 Pod，除非 Pod 有匹配的**容忍度**（toleration）。
-
-    用 `kubectl taint` 添加污点，格式是 `KEY=VALUE:EFFECT`，然后在 Node 的 `spec` 里找到它：
+    可以给 `web` 加一个指向另一个节点的选择器，但以后每个工作负载都得加。**污点**（taint）把默认行为反了过来：它是节点上的标记，排斥所有 Pod，除非 Pod 有匹配的**容忍度**（toleration）。格式是 `KEY=VALUE:EFFECT`：
 
     [[1]]
 
@@ -131,37 +116,35 @@ dedicate-nodes:
     | `NoSchedule` | 不会调度上去 | 保留 |
     | `NoExecute` | 不会调度上去 | 被删除 |
 
-    所以现在还没有任何变化，要等 Pod 重建才看得出来：
+    用的是 `NoSchedule`，暂时不会有任何变化，因为**调度器对每个 Pod 只安排一次，之后不会再挪动**。所以规则里的错误可能潜伏几个星期，直到 Pod 重建才暴露。现在就试出来：
 
     [[2]]
 
-    网站如愿离开了 `worker-2`。可模型的新 Pod 处于 `Pending`，事件给出了原因：
+    网站离开了 `worker-2`，可数据库也被挡在了自己的节点之外。事件给出了原因：
 
     [[3]]
 
-    消息为每个节点列出一个原因。`worker-1` 没有 GPU，这在意料之中，所以真正的障碍是另一条：Pod 指定了节点，并不代表能越过它的污点。加上容忍度：
+    看着像两个故障，其实是一份统计，每个节点各有一个原因。先划掉本来就想排除的节点：`worker-1` 不匹配选择器，正合本意。剩下的才是故障。Pod 指定了节点，并不代表能越过它的污点，所以要加一条键、值、效果都相同的容忍度：
 
     [[4]]
 
-    模型又运行起来了。如果写 `operator: Exists` 且不写 `value`，就能匹配该键的任意值。不论哪种写法，容忍度都只是允许使用这个节点，而不是要求使用，所以模型仍然需要亲和性：
+    选择器要留着，因为容忍度只是允许使用某个节点，并不要求去那里：
 
     [[5]]
 
     任何用户都能写容忍度，所以污点防得了误用，防不了滥用。
-
-    [[6]]
 dedicate-nodes/figure1.caption:
-  source: t9ujfy
-  linted: d23qwq
-  text: 专用节点需要两者配合：污点挡住别的 Pod，亲和性留住你的 Pod。
+  source: za483j
+  linted: 4mpyat
+  text: 专用节点两者都要：污点挡住其他 Pod，选择器留住你的 Pod。
 dedicate-nodes/figure1.alt:
-  source: dle066
-  linted: s0pzv1
-  text: 只有亲和性的 Pod 两个节点都用不了；只有容忍度的 Pod 两个节点都能用；两者兼有的 Pod 只能用 GPU 节点。
+  source: rxpza9
+  linted: dc8kl7
+  text: 只有选择器的 Pod 两个节点都用不了。只有容忍度时，两个都能用。两条规则都有时，只能用 SSD 节点。
 dedicate-nodes/figure1.rows.0.label:
-  source: oqet5n
-  linted: 473at3
-  text: 只有亲和性
+  source: fvv7kc
+  linted: v8mrk0
+  text: 只有选择器
 dedicate-nodes/figure1.rows.0.fields.0.label:
   source: 1sojx8
   linted: 2ds997
@@ -171,9 +154,9 @@ dedicate-nodes/figure1.rows.0.fields.0.note:
   linted: hesp87
   text: 缺少标签
 dedicate-nodes/figure1.rows.0.fields.1.label:
-  source: 2fiv6v
-  linted: n6gctu
-  text: GPU 节点：不行
+  source: 6cggep
+  linted: wnc0jc
+  text: SSD 节点：不行
 dedicate-nodes/figure1.rows.0.fields.1.note:
   source: n6rhc9
   linted: raviab
@@ -187,9 +170,9 @@ dedicate-nodes/figure1.rows.1.fields.0.label:
   linted: 64zrdw
   text: 普通节点：可以
 dedicate-nodes/figure1.rows.1.fields.1.label:
-  source: d0ygux
-  linted: 7ctrfc
-  text: GPU 节点：可以
+  source: 45b7j3
+  linted: kpf6zk
+  text: SSD 节点：可以
 dedicate-nodes/figure1.rows.2.label:
   source: 902eif
   linted: 6didhl
@@ -203,32 +186,70 @@ dedicate-nodes/figure1.rows.2.fields.0.note:
   linted: hesp87
   text: 缺少标签
 dedicate-nodes/figure1.rows.2.fields.1.label:
-  source: d0ygux
-  linted: 7ctrfc
-  text: GPU 节点：可以
-topology-spread:
-  source: gkvtd5
-  linted: i6yyko
+  source: 45b7j3
+  linted: kpf6zk
+  text: SSD 节点：可以
+node-affinity:
+  source: lczawf
+  linted: jwp1yz
   text: |-
-    ## 分散副本
+    ### 接受多种节点：节点亲和性
 
-    预留 GPU 节点带来了副作用：整个网站都跑到了北区。在南区添置新节点之前，模型只能和别人共用。把污点换成最弱的一种。在键后面加一个短横线，就能删除污点：
+    选择器只能要求一个确切的值，连带有 `disk=nvme` 的新节点也会拒绝。**节点亲和性**（node affinity）写起来更长，但可以用 `In` 接受一组值，或用 `NotIn` 排除一组值（002-72、002-73、002-74）：
 
     [[1]]
 
-    这就是本章开头的集群。调度器确实倾向于把同一个 Deployment 的 Pod 分开，但在这里，避开污点的倾向更强。节点亲和性也帮不上忙，因为它对每个副本一视同仁。我们需要一种能参考**其他**副本位置的规则，即**拓扑分布约束**（002-76）：
+    留意短横线。在这个列表里再加一个表达式，是多一项要求；再加一个 `- matchExpressions`，则是多一种备选，节点匹配其中之一即可。
+
+    这个很长的字段名要分两半读。`requiredDuringScheduling` 表示 Pod 会一直等到有节点匹配，而 `preferred` 形式会退而求其次。想知道 `IgnoredDuringExecution` 的含义，就在 Pod 运行时破坏这条规则：
 
     [[2]]
 
-    `topologyKey` 指定一个标签，该标签取值相同的节点构成一个**拓扑域**（topology domain）。这里的拓扑域是可用区；换成 `kubernetes.io/hostname`，就是单个节点。调度器统计每个域中匹配 `labelSelector` 的 Pod 数。一个域比最少的域多出几个，就是它的**偏差**（skew），放入新 Pod 后，偏差不能超过 `maxSkew`。比如北区有两个副本，南区有一个，再往北区放一个，偏差就是 3 − 1 = 2：
+    数据库留在原地，但它一旦重建，就找不到节点了。把标签改回去：
+
+    [[3]]
+daemonsets:
+  source: j9wqyp
+  linted: 3krqwy
+  text: |-
+    ## 放日志 Agent 进来：DaemonSet
+
+    污点有两个副作用，而且都不报错。第一个涉及收集各节点日志的 Agent。这类 Agent 以 **DaemonSet** 方式运行，它没有 `replicas`，而是在每个节点上保持一个 Pod，包括以后加入的节点：
+
+    [[1]]
+
+    看起来很正常，但 `DESIRED` 是 1，而节点有两个。对规则排除的节点，DaemonSet 根本不创建 Pod，所以数据库的日志漏了，却连一个 `Pending` 的 Pod 都看不到。不管节点留给谁，都应该放 Agent 进来。`operator: Exists` 可以匹配任意值：
+
+    [[2]]
+topology-spread:
+  source: 3ftkcv
+  linted: 9d36c3
+  text: |-
+    ## 分散副本
+
+    第二个副作用更严重：`web` 的四个副本全在北区。节点亲和性对所有副本一视同仁，没法把它们分开。你需要一条会看**其他**副本在哪里的规则，即**拓扑分布约束**（topology spread constraint）（002-76）：
+
+    [[1]]
+
+    每来一个新 Pod，调度器都分三步处理：
+
+    1. **给节点分组**，依据是 `topologyKey` 指定的标签。每组是一个**拓扑域**（topology domain）：这里是可用区，换成 `kubernetes.io/hostname` 就是单个节点。
+    2. **统计 Pod**，即每个域里有多少个匹配 `labelSelector`。`matchLabelKeys` 把范围限定为与新 Pod 同一版本的那些，Deployment 把版本记在标签 `pod-template-hash` 里。否则，北区的四个旧 Pod 会把新 Pod 挤到南区，随后自己又消失了。
+    3. **排除某些域**：放入这个 Pod 后，比最空的域多出的数量不能超过 `maxSkew`。多出的数量就是**偏差**（skew）。
+
+    [[2]]
+
+    南区的污点还在。你觉得能启动几个新 Pod？
 
     [[3]]
 
-    `matchLabelKeys` 在滚动更新时起作用。没有它，北区的四个旧 Pod 也会算在内，把新 Pod 挤到南区。有了它，调度器只统计 `pod-template-hash` 相同的 Pod，这是 Deployment 给同一修订版本的 Pod 加的标签。
+    只有一个。两个较老的 Pod 是上一版留下的，滚动更新卡住了。`web` 虽然进不了南区，南区却仍算作一个有零个 Pod 的域。第一个新 Pod 让比分成了 1 比 0，再来一个就是 2 比 0。这就是 `DoNotSchedule` 的代价：一个可用区进不去或者满了，其他可用区再空也会受拖累。
+
+    总得有一条规则让步。改用 `whenUnsatisfiable: ScheduleAnyway`，Pod 能启动，但全在北区。数据库忙一点，总好过整个网站一起宕掉，所以在南区添置新节点之前，先把污点放宽。末尾加短横线就能删除旧污点：
 
     [[4]]
 
-    现在任何一个可用区故障，网站都不会中断。这个保证也有代价：南区满了之后，北区最多只能多出一个副本，其余的都会处于 `Pending`。改用 `whenUnsatisfiable: ScheduleAnyway`，约束就成了偏好，不会让 Pod 等待，但也不再有保证。
+    每个可用区各有两个副本，因为硬性要求优先于偏好。
 topology-spread/figure1.caption:
   source: ks7ns0
   linted: 0jwpfj
@@ -266,33 +287,12 @@ topology-spread/figure1.arrows.1.step:
   linted: mj24b8
   text: 放到 south，两边的副本数将是 2 和 2，允许。
 pod-affinity-and-anti-affinity:
-  source: 50p38p
-  linted: d10g5a
+  source: kmu0m4
+  linted: gjau6x
   text: |-
-    ### 靠近还是远离：Pod 亲和性
+    ### 为什么不用反亲和性？
 
-    有时要紧的不是域里有多少 Pod，而是有没有某个 Pod。**Pod 亲和性**（Pod affinity）让 Pod 与另一些 Pod 待在同一个域，比如让缓存挨着模型；**反亲和性**（anti-affinity）则让它避开。不管模型在哪个节点，下面这个缓存都必须跟过去：
-
-    [[1]]
-
-    `podAntiAffinity` 的字段与此相同。对应用自己的标签设置硬性反亲和性，每个域就只能有一个副本。这适合分布在三个可用区的三个数据库成员，但不适合需要扩容的网站。
-daemonsets:
-  source: k48xch
-  linted: u1j20g
-  text: |-
-    ## 每个节点一个 Pod：DaemonSet
-
-    最后，你需要一个收集各节点日志的 Agent。两个副本的 Deployment 做不到：它们可能落在同一个节点上，新增第三个节点时也分不到。**DaemonSet** 在每个符合条件的节点上运行一个 Pod，后加入的节点也不例外。它的清单和 Deployment 很像，只是不能写 `replicas`：
-
-    [[1]]
-
-    为了观察污点对它的影响，暂时把严格的污点加回去：
-
-    [[2]]
-
-    看起来很正常，但 `DESIRED` 是 1，而我们有两个节点。哪些节点符合条件，由选择器、亲和性和污点决定；对其余节点，DaemonSet 根本不创建 Pod。所以不会有 `Pending` 的 Pod 提醒你漏掉了模型的日志。Agent 也需要同样的容忍度：
-
-    [[3]]
+    很多清单用 **Pod 反亲和性**（Pod anti-affinity）来分散副本：域里已有匹配的 Pod，新 Pod 就不进去。设为硬性规则时，每个可用区只能有一个副本，其余的都处于 `Pending`，正如开头的图所示。这适合分布在三个可用区的三个数据库成员，却不适合需要扩容的网站。与之相反，[**Pod 亲和性**](./scheduler.mdx#pod-affinity)让 Pod 待在一起。
 choose-the-right-rule:
   source: 266uwo
   linted: uafkzz
@@ -331,8 +331,8 @@ troubleshooting:
     | `didn't match pod anti-affinity rules` | 每个可用的拓扑域里都已有匹配的 Pod | `kubectl get pods -l SELECTOR -o wide` |
     | 所有副本都调度到了同一个节点 | 默认只是尽量打散，已经运行的 Pod 也不会重新均衡 | `kubectl get pods -o wide` |
 summary:
-  source: w89dmm
-  linted: 1p6u59
+  source: 1d0rtj
+  linted: 2zhy8q
   text: |-
     ## 小结
 
@@ -341,7 +341,7 @@ summary:
     - DaemonSet 在选择器和容忍度允许的每个节点上运行一个 Pod。
     - 只有硬性规则才是保证，但它可能让 Pod 一直处于 `Pending`。
 
-    网站分散在两个可用区，失去哪一个都不会中断。但不管流量怎么变，副本数仍是你当初估的那个值。[下一章](./autoscaling.mdx)让它跟着负载变化。
+    数据库用上了高速磁盘，失去任何一个可用区，网站的页面都还能访问，只是下单仍离不开南区。四个副本只是对大促流量的估计，[自动扩缩容](./autoscaling.mdx)能让副本数跟着负载走。
 quiz:
   source: blfc9b
   linted: u92yi1

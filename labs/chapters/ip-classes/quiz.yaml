@@ -110,7 +110,7 @@ overlap:
   options: [apart, half, clash]
   right: clash
   misconceptions: { apart: private-never-clashes, half: private-never-clashes }
-  section: plan-a-clusters-addresses
+  section: routes-where-a-packet-goes-next
   run:
     cluster:
       outside: [{ name: one, ip: 10.245.0.80, ports: [5432] }, { name: other, ip: 10.244.0.80, ports: [5432] }]
@@ -194,7 +194,7 @@ smaller-blocks:
   source: https://www.rfc-editor.org/rfc/rfc4632
   options: [both, fewer, more]
   right: more
-  section: plan-a-clusters-addresses
+  section: the-node-that-gets-no-pod-cidr
   run:
     cluster:
       workers: 2
@@ -242,7 +242,7 @@ borrowed-address:
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/
   options: [pods, service, public]
   right: service
-  section: nodes-pods-and-services
+  section: where-does-a-block-end
   run:
     setup:
       - kubectl run reports --image=gcr.io/google-samples/hello-app:1.0
