@@ -23,9 +23,17 @@ function taskScript(item: number): string {
   return script.replaceAll(" -h HOST", "").replaceAll("/backups/", "").replaceAll("FILE", '"$1"');
 }
 
+/** The script of a Job in the stage's reference. It restores the file that it is given, instead of the newest. */
+function referenceScript(path: string): string {
+  const manifest = readFileSync(`${top}/labs/chapters/project/database/solution/${path}`, "utf8");
+  const script = /- \|\n([^]*?)\n +env:/.exec(manifest)![1]!;
+  return `set -e\n${script.replace(/file=.*/, () => "file=$1").replaceAll("/backups", ".")}`;
+}
+
 const LESSONS = {
   chapter: { backup: chapterFile("backup.sh"), restore: chapterFile("restore.sh") },
   task: { backup: taskScript(0), restore: taskScript(1) },
+  reference: { backup: referenceScript("deploy/backup.yaml"), restore: referenceScript("restore/job.yaml") },
 };
 
 /** Runs the Pod's commands here. The connection delivers only UPLOAD and DOWNLOAD bytes, and reports no error. */

@@ -25,6 +25,16 @@ right:
       deploy/web.yaml: |
         -              memory: 128Mi
         +              memory: 256Mi
+  limit-of-the-pod:
+    edits:
+      deploy/api.yaml: |
+        -      containers:
+        +      resources:
+        +        limits: { memory: 128Mi }
+        +      containers:
+        @@
+        -            limits:
+        -              memory: 128Mi
 wrong:
   all-requests:
     edits:

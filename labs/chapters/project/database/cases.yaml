@@ -52,6 +52,8 @@ right:
         -                  pg_dump --clean --if-exists -f /backups/partial
         +                  pg_dump --clean --if-exists | gzip > /backups/partial
       restore/job.yaml: |
+        -              grep '^-- PostgreSQL database dump complete' "$file" || { echo 'That backup is incomplete.'; exit 1; }
+        @@
         -              psql -v ON_ERROR_STOP=1 --single-transaction -f "$file"
         +              gunzip -c "$file" | psql --set=ON_ERROR_STOP=on
   custom-format:
@@ -60,6 +62,8 @@ right:
         -                  pg_dump --clean --if-exists -f /backups/partial
         +                  pg_dump -Fc -f /backups/partial
       restore/job.yaml: |
+        -              grep '^-- PostgreSQL database dump complete' "$file" || { echo 'That backup is incomplete.'; exit 1; }
+        @@
         -              psql -v ON_ERROR_STOP=1 --single-transaction -f "$file"
         +              pg_restore --clean --if-exists -d shop "$file"
 wrong:
