@@ -2,10 +2,16 @@ import type { World } from "@workbook/engine";
 import { familyOf } from "@workbook/labs";
 import type * as LabWorld from "../../src/cli/lab-world.ts";
 
+interface StartingWorld {
+  readonly id: string;
+  readonly seed: number | undefined;
+  readonly world: World;
+}
+
 /** Replaces lab-world.ts, so that consecutive shells of one incident share its starting world. */
 export async function setUpOnce(importOriginal: () => Promise<typeof LabWorld>): Promise<typeof LabWorld> {
   const original = await importOriginal();
-  let latest: { readonly id: string; readonly seed: number | undefined; readonly world: World } | undefined;
+  let latest: StartingWorld | undefined;
   return {
     ...original,
     worldFor(id, seed) {

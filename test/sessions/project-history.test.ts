@@ -160,13 +160,15 @@ test("in a storage that fills up, the latest files, the solved ones and other wo
 
 /** For each browser, `latest` is what the last edit left, and `owed` has every set that anything but an edit replaced. */
 async function play(steps, quota = Infinity): Promise<void> {
-  let [here, there] = [0, 1].map(() => ({
+  const unusedBrowser = () => ({
     storage: newBrowser(quota),
     latest: undefined,
     editedIn: -1,
     owed: [],
     solved: [],
-  }));
+  });
+  let here = unusedBrowser();
+  let there = unusedBrowser();
   const exports = [];
   switchTo(here.storage);
   let page = await open(ONE);
@@ -311,7 +313,8 @@ test("binary files keep every byte in a download, an upload, an export and a lin
   expect(unzipSync(zipOf("a", files))["a/mark.bin"]).toEqual(Uint8Array.of(0xff, 0xfe, 0, 1));
   const { set, versions } = readUpload(ONE.stage, (await readSources([new File([zip], "work.zip")])).files);
   expect([set.files, versions[0].files["deploy/backup.tgz"]]).toEqual([files, files["backup.tgz"]]);
-  const [text, link] = [await exported(), await packMoment(await page.session.moment({ isShared: true }))];
+  const text = await exported();
+  const link = await packMoment(await page.session.moment({ isShared: true }));
   switchTo(newBrowser());
   expect((await open(ONE, link)).files()).toEqual(files);
   await importText(await new Blob([text]).text());
@@ -446,7 +449,8 @@ describe("a history that has filled the storage", () => {
 
   test("is imported into a smaller storage, which keeps the files that it had", async () => {
     page.write("notes.md", "mine");
-    const [latest, text] = [page.files(), await exported()];
+    const latest = page.files();
+    const text = await exported();
     switchTo(newBrowser(20_000));
     const own = { [FILE]: dumpOf("own", 6000) };
     projectStore.put({ ...readProject(ONE), current: { ...startOf(ONE), files: own, editedAt: 1 } });

@@ -83,13 +83,14 @@ test("in every quiz, damage to one answer leaves the others as they were", () =>
   const questions = quizzes.flatMap((quiz) => quiz.items.map((item) => ({ quiz, item })));
   const property = fc.property(fc.nat(questions.length - 1), damageToAnswer, (index, damage) => {
     const { quiz, item } = questions[index]!;
-    const [intact, damaged] = [(field: string) => field, damage].map((change) => {
+    const othersAfter = (change: (field: string) => string): object => {
       const fields = quiz.items.map((one) => (one === item ? change : String)(answerField(quiz, one, true)));
       const { written } = read(fields.map((field) => `# A question.\n${field}\n`).join("\n"), quiz);
       return { ...written, [item.id]: "" };
-    });
-    expect(Object.keys(intact!)).toHaveLength(quiz.items.length);
-    expect(damaged).toEqual(intact);
+    };
+    const intact = othersAfter((field) => field);
+    expect(Object.keys(intact)).toHaveLength(quiz.items.length);
+    expect(othersAfter(damage)).toEqual(intact);
   });
   fc.assert(property, { seed: 1, numRuns: 200 });
 });
