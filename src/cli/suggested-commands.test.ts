@@ -1,10 +1,11 @@
 // Follows the commands that the product prints or writes, exactly as they are given.
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { runWorkbook, type WorkbookResult } from "../../test/cli/run-workbook.ts";
+import { HARDENED } from "../../test/drill/applications.ts";
 
 // Several suggestions grade the same answer, which is simulated only once.
 vi.mock(import("./threads/start-thread.ts"), () => ({ startEarly: () => {} }));
@@ -96,6 +97,32 @@ test.each([
   await follow(read(`work/${task}`), "grade", 1, "work");
   expect(await follow(out, "shell", 0)).toContain("opened");
   expect(await follow(read(`work/${task}`), "shell", 0, "work")).toContain("opened");
+});
+
+test("a learner's own paper is opened, and then needs no name", async () => {
+  await typed("start paper/ckad --assignment week --seed-per-learner");
+  const directory = `week/paper/${readdirSync(join(home, "week/paper"))[0]}`;
+  const task = read(`${directory}/task.md`).replace("--learner NAME", "--learner 'Ada L'");
+  expect(await follow(task, "shell --learner", 0, directory)).toContain("opened");
+  expect(await typed("shell", directory)).toMatchObject({ code: 0, out: expect.stringContaining("opened") });
+  await follow(read("week/README.md"), "grade", 1, "week");
+});
+
+test("a report for one learner suggests commands that repeat that learner's failure", async () => {
+  await typed(`start ${LAB} --assignment week --seed-per-learner`);
+  const { out } = await typed("grade week --locked week/workbook.lock.json --learner 'Ada L'");
+  const entry = /workbook shell.*/.exec(out)![0];
+  expect(await follow(out, "grade", 1)).toContain(entry);
+  expect(await follow(out, "shell", 0)).toContain("opened");
+});
+
+test("the options that a drill suggests lead to a pass, with the patch beside the input", async () => {
+  writeFileSync(join(home, "web.yaml"), HARDENED.replace(/.*startupProbe.*\n/, ""));
+  const drill = "drill . --drill slow-start";
+  const { out } = await typed(drill);
+  const [save, apply] = out.replaceAll("FILE", "fixes.yaml").match(/--\S+\s+fixes\.yaml/g)!;
+  expect(await typed(`${drill} ${save}`)).toMatchObject({ code: 1 });
+  expect(await typed(`${drill} ${apply}`)).toMatchObject({ code: 0, out: expect.stringContaining("1 passed") });
 });
 
 test("a teacher's new lab is verified, handed out and graded", async () => {
