@@ -1,3 +1,5 @@
+import { bytesOf } from "./raw-bytes.ts";
+
 /** A command's output streams and environment. Tests pass their own. */
 export interface Terminal {
   readonly out: (text: string) => void;
@@ -32,7 +34,7 @@ export const EXIT = {
 
 export function processTerminal(): Terminal {
   return {
-    out: (text) => void process.stdout.write(text),
+    out: (text) => void process.stdout.write(bytesOf(text)),
     error: (text) => void process.stderr.write(text),
     environment: process.env,
     workingDirectory: process.cwd(),

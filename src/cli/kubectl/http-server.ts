@@ -5,6 +5,7 @@ import { ClusterClient } from "../cluster-client/client.ts";
 import { goErrorMessage } from "../cluster-client/go-errors.ts";
 import { headersOf, responseOf } from "../cluster-client/response.ts";
 import type { Target } from "../cluster-client/target.ts";
+import { bytesOf, textOf } from "../raw-bytes.ts";
 import type { Terminal } from "../terminal.ts";
 import { StreamEventQueue, type ClusterServer, type ProxyRequest } from "./cluster-server.ts";
 
@@ -96,7 +97,7 @@ export class HttpServer implements ClusterServer {
     socket.on("message", (data: Buffer) => {
       // The connections of a port-forward have sockets of their own.
       if (data.length > 1 && !request.path.endsWith("/portforward"))
-        events.push({ kind: "data", channel: data[0] ?? 0, text: data.subarray(1).toString("utf8") });
+        events.push({ kind: "data", channel: data[0] ?? 0, text: textOf(data.subarray(1)) });
     });
     socket.on("close", () => events.push({ kind: "closed" }));
     return await new Promise((resolve, reject) => {
@@ -117,7 +118,7 @@ export class HttpServer implements ClusterServer {
   }
 
   feed(stream: number, channel: number, text: string): void {
-    this.sockets.get(stream)?.send(Buffer.concat([Buffer.from([channel]), Buffer.from(text, "utf8")]));
+    this.sockets.get(stream)?.send(Buffer.concat([Buffer.from([channel]), bytesOf(text)]));
   }
 
   beginTyping(): boolean {

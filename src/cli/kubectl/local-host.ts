@@ -1,4 +1,3 @@
-import { isUtf8 } from "node:buffer";
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { CommandAnswer, CommandAsk } from "@workbook/engine";
@@ -6,17 +5,12 @@ import { edit } from "./editor.ts";
 import { launch } from "./launch.ts";
 import { manualAt } from "./manuals.ts";
 import { readUrl } from "./read-url.ts";
+import { bytesOf, textOf } from "../raw-bytes.ts";
 import { ROOT } from "../root.ts";
 import { systemErrorMessage } from "../system-error.ts";
 import type { Terminal } from "../terminal.ts";
 import { forwardInput, readInput } from "./standard-input.ts";
 import type { ClusterServer } from "./cluster-server.ts";
-
-/** Bytes that are not valid UTF-8 become lone surrogates, which engine/foundations/formats/encoding/utf8.ts turns back into bytes. */
-function textOf(bytes: Buffer): string {
-  if (isUtf8(bytes)) return bytes.toString("utf8");
-  return Array.from(bytes, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)).join("");
-}
 
 /** Handles a command's requests, with this machine's files and standard input and a cluster's API. */
 export class LocalCommandHost {
@@ -123,7 +117,7 @@ export class LocalCommandHost {
     const missing = firstMissing(dirname(fullPath));
     try {
       if (missing !== undefined) mkdirSync(dirname(fullPath), { recursive: true });
-      writeFileSync(fullPath, text);
+      writeFileSync(fullPath, bytesOf(text));
       return { kind: "done" };
     } catch (error) {
       const operation = missing === undefined ? `open ${fullPath}` : `mkdir ${missing}`;

@@ -1,11 +1,12 @@
 import { readFileSync, readSync } from "node:fs";
+import { textOf } from "../raw-bytes.ts";
 
 const INPUT = 0;
 const LINE_BREAK = 10;
 
 /** Reads all of standard input, or only its next line, as for the reply to a prompt. */
 export function readInput(isLine: boolean): string {
-  if (!isLine) return readFileSync(INPUT, "utf8");
+  if (!isLine) return textOf(readFileSync(INPUT));
   const bytes: number[] = [];
   const next = Buffer.alloc(1);
   while (readSync(INPUT, next) > 0 && next[0] !== LINE_BREAK) bytes.push(next[0] ?? 0);
@@ -23,7 +24,7 @@ export function forwardInput(feed: (channel: number, text: string) => void, isRa
   // Accessing `process.stdin` earlier, even by importing from node:process, would break the blocking read of a pipe in
   // `readInput`.
   const { stdin, stdout } = process;
-  const sendText = (text: string): void => feed(CHANNELS.stdin, text);
+  const sendInput = (bytes: Buffer): void => feed(CHANNELS.stdin, textOf(bytes));
   const sendEnd = (): void => feed(CHANNELS.close, String.fromCharCode(CHANNELS.stdin));
   const sendSize = (): void =>
     feed(CHANNELS.resize, JSON.stringify({ Width: stdout.columns ?? 0, Height: stdout.rows ?? 0 }));
@@ -32,9 +33,9 @@ export function forwardInput(feed: (channel: number, text: string) => void, isRa
     stdout.on("resize", sendSize);
     sendSize();
   }
-  stdin.setEncoding("utf8").on("data", sendText).on("end", sendEnd);
+  stdin.on("data", sendInput).on("end", sendEnd);
   return () => {
-    stdin.off("data", sendText).off("end", sendEnd).pause();
+    stdin.off("data", sendInput).off("end", sendEnd).pause();
     stdout.off("resize", sendSize);
     if (isRawMode) stdin.setRawMode(false);
     // An open pipe would keep the process alive.

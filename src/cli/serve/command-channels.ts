@@ -1,6 +1,7 @@
 import type { Duplex } from "node:stream";
 import type { ApiRequest, FromServer } from "@workbook/engine";
 import type { WebSocket } from "ws";
+import { bytesOf, textOf } from "../raw-bytes.ts";
 import { closeChannels, decodeChannelMessage, sendOn } from "./channels.ts";
 import { CHANNELS, CommandIo, SUCCESS } from "./command-io.ts";
 import type { PacedWorld } from "./paced-world.ts";
@@ -23,7 +24,7 @@ export class CommandChannels {
   constructor(paced: PacedWorld, exchange: number, { client, connection, query }: WebSocketSession) {
     this.#client = client;
     this.#connection = connection;
-    const show = (channel: number, text: string): void => sendOn(client, channel, Buffer.from(text, "utf8"));
+    const show = (channel: number, text: string): void => sendOn(client, channel, bytesOf(text));
     const io = new CommandIo({ paced, exchange, query, show });
     this.#io = io;
     // An empty message signals that the connection is established. Source: k8s.io/kubelet
@@ -34,7 +35,7 @@ export class CommandChannels {
       if (received === undefined) return;
       const { channel, bytes } = received;
       if (channel === CLOSE_SIGNAL) io.close(bytes[0] ?? CHANNELS.stdin);
-      else io.feed(channel, bytes.toString("utf8"));
+      else io.feed(channel, textOf(bytes));
     });
   }
 

@@ -1,5 +1,6 @@
 import type { Duplex } from "node:stream";
 import { constants, createDeflate, createInflate } from "node:zlib";
+import { bytesOf, textOf } from "../raw-bytes.ts";
 import dictionary from "./spdy-dictionary.json" with { type: "json" };
 
 const DICTIONARY = Buffer.from(dictionary.base64, "base64");
@@ -56,7 +57,7 @@ export class Spdy {
     const isControl = (frame.readUInt8(0) & 0x80) !== 0;
     if (!isControl) {
       const stream = frame.readUInt32BE(0);
-      if (frame.length > HEAD_BYTES) this.#listener.data(stream, frame.subarray(HEAD_BYTES).toString("utf8"));
+      if (frame.length > HEAD_BYTES) this.#listener.data(stream, textOf(frame.subarray(HEAD_BYTES)));
       if ((flags & FIN) !== 0) this.#listener.ended(stream);
       return;
     }
@@ -102,7 +103,7 @@ export class Spdy {
 
   /** Sends data on a stream, and closes the stream if `isLast` is set. */
   send(stream: number, text: string, isLast: boolean): void {
-    const body = Buffer.from(text, "utf8");
+    const body = bytesOf(text);
     const head = Buffer.alloc(HEAD_BYTES);
     head.writeUInt32BE(stream, 0);
     head.writeUInt32BE(((isLast ? FIN : 0) << 24) | body.length, 4);
