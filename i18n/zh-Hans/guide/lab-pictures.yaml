@@ -18,8 +18,8 @@
 
     选项说明要看什么，以及任务在那里要求什么。每个标记都从集群中读取，每条命令都在集群的副本上运行。名称和标签不会被翻译。
 applications-and-requests:
-  source: utcr8x
-  linted: vv91w2
+  source: 27ib21
+  linted: jo3j0j
   text: |-
     ## 应用与请求
 
@@ -29,9 +29,9 @@ applications-and-requests:
     | `requests` | 每个请求经过 Ingress 或路由、再经过 Service 到达 Pod 的路径 | `apps`、`requests`、`traffic`、`maxFailed`、`diagnosis`、`rehearsals` |
     | `trials` | 每次尝试一条道路，穿过名为 `gate` 的墙，以及起决定作用的规则 | `trials`、`gate`、`after`、`hiddenUntil`、`diagnosis` |
 
-    设置 `diagnosis: true` 后，实时图示只显示现象，学习者做出改动之后，检查才显示细节。`traffic` 指定实验的一个客户端，它的请求最多允许失败 `maxFailed` 个。`rehearsals` 是若干组命令，例如一次滚动更新；如果未通过的检查看不出问题，图示就会试着运行它们。
+    设置 `diagnosis: true` 后，图示显示现象，每个细节在被命令输出之前都显示为问号。点击问号会给出一条这样的命令，第三条提示则会揭示全部细节。`traffic` 指定实验的一个客户端，它的请求最多允许失败 `maxFailed` 个。`rehearsals` 是若干组命令，例如一次滚动更新；如果未通过的检查看不出问题，图示就会试着运行它们。
 
-    **应用**用 `name` 指定一个工作负载或 Pod，其 Pod 必须就绪。它可以有 `namespace`，任务要求的 `replicas`、`image` 和 `labels`，或者 `absent: true`。设置 `diagnosis: true` 后，图示 `apps` 在检查之前不画出它。它的 `parts` 是各项设置，或者它需要或产生的东西：
+    **应用**用 `name` 指定一个工作负载或 Pod，其 Pod 必须就绪。它可以有 `namespace`，任务要求的 `replicas`、`image` 和 `labels`，或者 `absent: true`。设置 `diagnosis: true` 后，图示 `apps` 在命令显示它之前不画出它。它的 `parts` 是各项设置，或者它需要或产生的东西：
 
     | 字段 | 含义 |
     | --- | --- |
@@ -39,7 +39,8 @@ applications-and-requests:
     | `name` | 标题 |
     | `command` | 输出它的值。没有命令的 `page` 会向 Pod 请求页面。 |
     | `wanted`、`matches` | 任务要求的值，或者该值的模式。两者都没有时，不判断对错。 |
-    | `diagnosis` | 只要它不正确，就只在检查时画出 |
+    | `diagnosis` | 只要它不正确，在命令显示它之前就不画出 |
+    | `look` | 它的问号给出的命令。默认为 `command`。 |
 
     [[1]]
 
@@ -57,6 +58,7 @@ applications-and-requests:
     | `after` | 在它之前运行的命令 |
     | `spare` | 只有它出错而其他尝试都正确时才画出 |
     | `why` | 一条命令，检查失败且这次尝试出错时，用它的输出说明原因 |
+    | `look` | 与 `command` 一起使用：它的问号给出的命令 |
     | `from`、`to`、`label`、`gate`、`portName` | 图中的名称 |
 
     下例要求前端能访问 API，但不能访问它的指标：

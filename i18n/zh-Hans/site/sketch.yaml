@@ -299,10 +299,10 @@ port:
   source: wkyeao
   linted: i2x9pr
   text: 端口 {port}
-portOfUnreadyPod:
-  source: xml5e5
-  linted: cbav0c
-  text: 端口 {port}：Pod 未就绪
+unreadyPod:
+  source: b9ni67
+  linted: a1yh36
+  text: Pod 未就绪
 nothingListens:
   source: w011f4
   linted: t8is4x
@@ -1127,6 +1127,10 @@ ownsOtherCount:
   source: w5xjxb
   linted: klt6qr
   text: 拥有 {count} 个，应为 {wanted} 个
+unknownProcess:
+  source: gvh0vq
+  linted: fgosgk
+  text: 这里在运行什么？
 whichPod:
   source: agbnwk
   linted: v3wvsy

@@ -11,7 +11,7 @@ export interface TrialOptions {
   readonly trials?: readonly PictureTrial[];
   /** Commands that run on the copy of the cluster before the trials. */
   readonly after?: readonly string[];
-  /** A command. Until it succeeds, the live picture does not show how the trials end. */
+  /** A command. Until it succeeds, the picture does not show how the trials end. */
   readonly hiddenUntil?: string;
 }
 
@@ -49,6 +49,7 @@ export interface PictureTrial extends Partial<Ends> {
   readonly portName?: string;
   /** A command whose output explains a failed check in which this trial goes wrong. */
   readonly why?: string;
+  readonly look?: string;
 }
 
 const TRIAL_CONDITIONS = ["connection", "ping", "policies", "permissions", "serves"];
@@ -66,6 +67,7 @@ const trial = mapping("Something to try on a copy of the cluster.", [], {
   label: text("What is sent, such as a path or an image. It is not translated."),
   gate: text("What must let it through or stop it. It is not translated."),
   portName: text("With connection: the name of the port on the destination Pod."),
+  look: text("With command: the command with which a learner can see its reply, while that is covered."),
   why: text("A command whose output explains a failed check in which this trial goes wrong."),
 });
 

@@ -54,9 +54,9 @@ export function LabPicture({ drawing, share = drawing.hold, onLook }: Props): Re
               speed: 0,
               onClick: ignore,
             })}
+          {box && onLook && <div ref={setLayer} className="lab-picture-looks" />}
         </Suspense>
       </LookingContext>
-      {onLook && <div ref={setLayer} className="lab-picture-looks" />}
     </div>
   );
 }

@@ -26,11 +26,18 @@ picture:
   gate: TLS
   diagnosis: true
   trials:
-    - { from: kubectl, to: API server, label: get nodes, command: kubectl get nodes > /dev/null }
+    - {
+        from: kubectl,
+        to: API server,
+        label: get nodes,
+        command: kubectl get nodes > /dev/null,
+        look: kubectl get nodes,
+      }
     - from: kubectl
       to: kubelet
       label: logs
       command: kubectl logs -n kube-system etcd-control-plane --tail=1 > /dev/null
+      look: kubectl logs -n kube-system etcd-control-plane --tail=1
     - from: kubectl
       to: scheduler
       label: run

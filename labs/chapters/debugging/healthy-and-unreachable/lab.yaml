@@ -34,6 +34,7 @@ picture:
             kind: file,
             name: sockets.txt,
             command: "grep LISTEN sockets.txt | grep -oE ':[0-9]+' | sed 's/^/LISTEN /'",
+            look: cat sockets.txt,
             matches: ":9311",
           }
   requests:

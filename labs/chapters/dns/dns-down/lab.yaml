@@ -50,16 +50,19 @@ picture:
       to: www
       label: nslookup
       command: kubectl exec deploy/web -- nslookup www.example.com | grep -oE '^Name|NXDOMAIN|SERVFAIL|timed out|refused' | sed s,Name,resolves,
+      look: kubectl exec deploy/web -- nslookup www.example.com
       matches: ^resolves
     - from: default/web
       to: shop
       label: nslookup
       command: kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local | grep -oE '^Name|NXDOMAIN|SERVFAIL|timed out|refused' | sed s,Name,resolves,
+      look: kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local
       matches: ^resolves
     - from: default/agent
       to: shop
       label: nslookup
       command: kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local | grep -oE '^Name|NXDOMAIN|SERVFAIL|timed out|refused' | sed s,Name,resolves,
+      look: kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local
       matches: ^resolves
 
 checks:

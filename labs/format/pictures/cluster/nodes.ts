@@ -42,7 +42,9 @@ const app = mapping("A workload or a single Pod in the namespace default.", ["na
   dedicated: names("It must run only on these nodes, and nothing else may."),
   staysUp: flag("It must have a running Pod at all times."),
   maxUnavailable: integer("How many of its Pods a disruption budget must let go at once.", 0, 12),
-  diagnosis: flag("The learner must find out where it runs, so only a check draws the Pods that it had at the start."),
+  diagnosis: flag(
+    "The learner must find out where it runs, so its first Pods are left out until a command has shown them.",
+  ),
 });
 
 const call = mapping("A call whose response must come from the caller's own node.", ["from", "command"], {
@@ -64,7 +66,7 @@ export const nodesFormat: PictureFormat<NodesOptions> = {
     traffic: name("The client under traffic whose requests must succeed in the end."),
     service: name("The Service that the calls go to."),
     localCalls: few("Calls between Pods.", call, 4),
-    diagnosis: flag("The learner must find the nodes' taints, so only a check draws one that no Pod tolerates."),
+    diagnosis: flag("The learner must find the nodes' taints, so each is covered until it is seen or tolerated."),
     rehearsals: REHEARSALS,
   },
   validate: ({ traffic }, lab) => requireOneOf(["traffic"], traffic, lab.traffic),

@@ -35,7 +35,7 @@ function complaintOf(world: World, { name, namespace }: GroupMark): Complaint | 
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
   const [waiting] = [...initContainerStatuses, ...containerStatuses].flatMap(({ state }) => state?.waiting ?? []);
   if (/Config|Image/.test(waiting?.reason ?? ""))
-    return { text: waiting?.message?.replace(KUBELET_NOISE, ""), look: `kubectl describe pods ${name}` };
+    return { text: waiting?.message?.replace(KUBELET_NOISE, ""), look: "kubectl get events" };
   const log = outputLinesOf(world, `kubectl logs ${pod.metadata.name} -n ${namespace}`);
   return {
     text: log.find((line) => /error|fatal/i.test(line)) ?? log.at(-1),

@@ -1,6 +1,6 @@
 // Leaves the symptoms of each app that is in trouble, and the details that the learner has seen.
-import { coverPart, isTroubled, partClues } from "../reading/app-parts.ts";
-import { ANY_COMMAND, namespaceFlag } from "../reading/clues.ts";
+import { coverPart, isPageWithoutLook, isTroubled, partClues } from "../reading/app-parts.ts";
+import { printed, namespaceFlag } from "../reading/clues.ts";
 import { coverOf, type Sight } from "../reading/sight.ts";
 import type { AppMark, AppsContent, CallMark, Revision } from "./model.ts";
 
@@ -15,7 +15,7 @@ export function coverApps(hasSeen: Sight, content: AppsContent): AppsContent {
     if (app !== called || call?.hasPassed !== false) return coverApp(hasSeen, app);
     // The namespace of the app that is called may be why the call fails.
     const isFound = hasSeen([
-      { command: ANY_COMMAND, shows: [app.name, app.namespace] },
+      printed(app.name, app.namespace),
       { command: new RegExp(app.namespace), shows: [app.name] },
     ]);
     return isFound ? app : { ...app, namespace: first.namespace };
@@ -36,25 +36,23 @@ function isWell({ isGood, parts }: AppMark): boolean {
 function coverApp(hasSeen: Sight, app: AppMark): AppMark {
   if (isWell(app) || app.role !== "wanted") return app;
   const pods = app.pods.map((pod) =>
-    pod.image === undefined || hasSeen([{ command: ANY_COMMAND, shows: [pod.image] }])
-      ? pod
-      : { ...pod, version: undefined, isUnwanted: false },
+    pod.image === undefined || hasSeen([printed(pod.image)]) ? pod : { ...pod, version: undefined, isUnwanted: false },
   );
   const parts = app.parts
-    .filter((part) => UNSUSPICIOUS.has(part.kind) || hasSeen(partClues(part, app)))
+    .filter((part) => (UNSUSPICIOUS.has(part.kind) && !isPageWithoutLook(part)) || hasSeen(partClues(part, app)))
     .map((part) => coverPart(hasSeen, part, app));
   return { ...app, pods, parts };
 }
 
 function coverCall(hasSeen: Sight, call: CallMark, { name, namespace }: AppMark): CallMark {
   if (call.hasPassed || call.address === "") return call;
-  const clue = { command: ANY_COMMAND, shows: [call.address] };
+  const clue = printed(call.address);
   const cover = coverOf(hasSeen, `kubectl describe pods ${name}${namespaceFlag(namespace)}`, [clue]);
   return cover === undefined ? call : { ...call, address: "", text: "", cover };
 }
 
 function coverRevision(hasSeen: Sight, revision: Revision, { name, namespace }: AppMark): Revision {
   const command = `kubectl rollout history deployment/${name} --revision=${revision.number}${namespaceFlag(namespace)}`;
-  const cover = coverOf(hasSeen, command, [{ command: ANY_COMMAND, shows: [name, revision.version] }]);
+  const cover = coverOf(hasSeen, command, [printed(name, revision.version)]);
   return cover === undefined ? revision : { ...revision, version: "", cover };
 }

@@ -55,7 +55,12 @@ export function Drawing({ data, share, size }: DrawingProps<AppsContent>): React
       {stripHeight > 0 && uptime !== undefined ? <Uptime {...strip} uptime={uptime} share={phases.travel} /> : null}
       {stripHeight > 0 && uptime === undefined ? <History {...strip} revisions={history ?? []} /> : null}
       {columns.map(({ frame }, index) => (
-        <CoverBadge key={index} x={frame.x + frame.width} y={frame.y + frame.height / 2} cover={apps[index]?.cover} />
+        <CoverBadge
+          key={index}
+          x={frame.x + frame.width}
+          y={frame.y + frame.height - MARGIN}
+          cover={apps[index]?.cover}
+        />
       ))}
     </LabSheet>
   );

@@ -3,7 +3,7 @@ import type { AppOptions, PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../../runtime/protocol/lab-picture.ts";
 import type { PictureRun, Reader } from "../contract.ts";
 import { isTroubled, partsOf, seenParts } from "../reading/app-parts.ts";
-import { ANY_COMMAND } from "../reading/clues.ts";
+import { printed } from "../reading/clues.ts";
 import { outputLinesOf, replyTo, worldAfter } from "../reading/commands.ts";
 import {
   allPodsOf,
@@ -61,7 +61,7 @@ function seenApps(
   options: Options,
 ): readonly AppMark[] {
   const isFound = ({ name }: AppMark, index: number): boolean =>
-    options.apps[index]?.diagnosis !== true || hasSeen([{ command: ANY_COMMAND, shows: [name] }]);
+    options.apps[index]?.diagnosis !== true || hasSeen([printed(name)]);
   // Where there is nothing to diagnose, a complaint is about the learner's own settings.
   const complaintSight = moment === "failed" && options.diagnosis !== true ? SEES_ALL : hasSeen;
   return apps.filter(isFound).map((app) => ({

@@ -1,5 +1,6 @@
 import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
+import type { Cover } from "../reading/sight.ts";
 import type { Sample, Span } from "../sketch/model.ts";
 
 export type Options = PictureOptions["autoscaler"];
@@ -9,6 +10,8 @@ export type Queue = NonNullable<Options["queue"]>;
 export interface Loop {
   /** A live picture leaves the causes for the learner to find. */
   readonly isLive: boolean;
+  /** Set while the learner has not seen that the Pods request no CPU. */
+  readonly requestCover: Cover | undefined;
   readonly hpa: Api.HorizontalPodAutoscaler | undefined;
   /** It has the CPU request that the VPA sets, if it sets one. */
   readonly vpa: { readonly cpuRequest: string | undefined } | undefined;

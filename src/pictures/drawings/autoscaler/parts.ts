@@ -21,12 +21,12 @@ export function cpuRequestOf([newest]: readonly Api.Pod[]): string | undefined {
   return newest?.spec.resources?.requests?.["cpu"] ?? newest?.spec.containers[0]?.resources?.requests?.["cpu"];
 }
 
-/** Why there is no percentage is for the learner to find out, so the live picture says what kubectl does. */
-export function cpuGauge({ isLive, pods, hpa, load }: Loop): Unplaced {
+/** Why there is no percentage is for the learner to find out, so a covered picture says what kubectl does. */
+export function cpuGauge({ requestCover: cover, pods, hpa, load }: Loop): Unplaced {
   const part = { id: "metric", shape: "gauge", name: "CPU", color: "orange" } as const;
   if (pods.length === 0) return { ...part, note: say("notApplied") };
   const request = cpuRequestOf(pods);
-  if (request === undefined && isLive) return hpa ? { ...part, note: "<unknown>", tone: "bad" } : part;
+  if (cover) return hpa ? { ...part, note: "<unknown>", tone: "bad", cover } : { ...part, cover };
   if (request === undefined) return { ...part, note: say("noRequest"), tone: "bad" };
   const percent = utilizationTarget(hpa);
   const target = percent === undefined ? undefined : percent / 100 / GAUGE_MAX;
@@ -36,11 +36,11 @@ export function cpuGauge({ isLive, pods, hpa, load }: Loop): Unplaced {
   return { ...part, level: { value: share / GAUGE_MAX, target }, note };
 }
 
-export function requestPart({ isLive, pods }: Loop, { request: wanted }: Options): Unplaced | undefined {
+export function requestPart({ requestCover, pods }: Loop, { request: wanted }: Options): Unplaced | undefined {
   if (wanted === undefined) return undefined;
   const part = { id: "request", shape: "claim", name: say("cpuRequest"), color: "orange" } as const;
   const found = cpuRequestOf(pods);
-  if (found === undefined && isLive) return undefined;
+  if (requestCover) return undefined;
   if (found === undefined) return { ...part, look: "dashed", note: say("none"), tone: pods[0] && "bad" };
   return milliValue(found) === milliValue(wanted)
     ? { ...part, note: found, tone: "good" }

@@ -1,9 +1,11 @@
 // An autoscaler's loop: the metric that it reads, its settings, and the Pods that it asks for.
 import { milliValue, objectAt, type World } from "@workbook/engine";
 import type { PictureRun, Reader } from "../contract.ts";
+import { printed, specOf } from "../reading/clues.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { coverOf } from "../reading/sight.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
 import { beginsWithName, isReady, lastingPodsOf, manifestsIn } from "../sketch/pods.ts";
@@ -25,7 +27,7 @@ function read(given: PictureRun, options: Options): Reading {
   const run = vpa && hasFailed ? continued(given, WATCHED.millis, WATCHED.steps) : given;
   const history = queue !== undefined || vpa ? historyOf(run, options) : undefined;
   const drawn = history && historyChart(history, options);
-  const loop = untilChanged(run, options, () => loopOf(run, options));
+  const loop = untilChanged(run, options, (current) => loopOf(current, options));
   const diagram = loopDiagram(loop, options, hasFailed ? drawn?.suspect : undefined);
   const judged = diagram.parts.filter(({ tone }) => tone !== undefined);
   return {
@@ -56,7 +58,7 @@ function historyOf(run: PictureRun, { app, queue }: Options): History {
   return { from: from ?? now, to: now, isLive, replicas, input };
 }
 
-function loopOf({ world, moment }: PictureRun, options: Options): Loop {
+function loopOf({ world, moment, hasSeen }: PictureRun, options: Options): Loop {
   const { app, queue, manifest, storm } = options;
   const isLive = moment === "live";
   const hpas = listObjects(world, "horizontalpodautoscalers", "default");
@@ -70,6 +72,10 @@ function loopOf({ world, moment }: PictureRun, options: Options): Loop {
   };
   return {
     isLive,
+    requestCover:
+      queue === undefined && cpuRequestOf(pods) === undefined
+        ? coverOf(hasSeen, `kubectl describe deployment ${app}`, [specOf(app), printed("missing request")])
+        : undefined,
     hpa,
     vpa: options.vpa === true ? vpaOf(world, app) : undefined,
     pods,

@@ -34,7 +34,7 @@ function Scene(frame: Frame<Capacity>): ReactNode {
     <>
       {trays.map(({ node, box, shelves }) => (
         <g key={node.name}>
-          <Machine {...box} name={node.name} state={node.state} />
+          <Machine {...box} name={node.name} state={node.state} cover={state.cover} />
           <PodRow box={{ ...box, height: podsHeight }} pods={podsOn(node, state)} />
           {shelves.map(({ item, place }) => (
             <Shelf key={item} box={place} node={node} resource={item} frame={frame} />

@@ -2,6 +2,7 @@
 import { type Api, podActivities, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
+import { printed } from "../reading/clues.ts";
 import { outputOf } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
@@ -19,6 +20,7 @@ import {
   sum,
 } from "../reading/objects.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { type Cover, coverOf } from "../reading/sight.ts";
 
 type Options = PictureOptions["capacity"];
 type Amounts = Readonly<Record<Resource, number>>;
@@ -33,8 +35,9 @@ export interface Capacity extends Judged {
   readonly preempted: readonly { readonly app: string; readonly priority: number }[];
   readonly ready: number;
   readonly wanted: number;
-  /** The learner must measure the use, so its number appears only after a check. */
+  /** The learner must measure the use, so its number appears only once uncovered. */
   readonly showsUse: boolean;
+  readonly cover?: Cover | undefined;
   /** The millicores that all Pods use, once the metrics server knows. */
   readonly usedCpu?: number;
 }
@@ -82,8 +85,11 @@ export const capacityReader: Reader<"capacity", Film<Capacity>> = {
   },
 };
 
+const PRIORITY_CLUES = [{ command: /priority|\bpc\b/i }, printed(/priority ?class ?name/i)];
+const USE_CLUES = [{ command: /\btop\b/, shows: [/\dMi/] }];
+
 function capacityOf(look: Look, options: Options): Capacity {
-  const { world, isChecked } = look;
+  const { world, hasSeen } = look;
   const { apps, resources } = options;
   const found = podsIn(world).filter(({ object }) => !/Failed|Succeeded/.test(object.status?.phase ?? ""));
   const podsOf = (app: string): readonly FoundPod[] => found.filter(({ pod }) => pod.app === app);
@@ -93,15 +99,21 @@ function capacityOf(look: Look, options: Options): Capacity {
     const app = { name, color, wanted, pods: podsOf(name) };
     return [...presentPods(world, app, options), ...missingPods(app)];
   });
+  const classes = classesOf(look, found);
+  const hidesClasses = classes.length > 0 && options.priorities !== true;
+  const classCover = hidesClasses ? coverOf(hasSeen, "kubectl describe pods -A", PRIORITY_CLUES) : undefined;
+  const useCover =
+    options.honest === true && found.length > 0 ? coverOf(hasSeen, "kubectl top pods", USE_CLUES) : undefined;
   return {
     resources,
     nodes: sizedNodesIn(world).slice(0, NODES_MAX),
     pods,
-    classes: isChecked || options.priorities === true ? classesOf(look, found) : [],
+    classes: classCover === undefined ? classes : [],
     preempted: preemptedIn(look),
     ready: sum(apps.map(({ name, ready }) => Math.min(ready, countReady(podsOf(name))))),
     wanted: sum(apps.map(({ ready }) => ready)),
-    showsUse: isChecked,
+    showsUse: useCover === undefined,
+    cover: classCover ?? useCover,
     isGood: pods.every(({ isGood }) => isGood),
   };
 }

@@ -44,7 +44,7 @@ function undoneWorkClues({ name, deployment }: Suspect): readonly Clue[] {
   const inDefault = /^(?!.*(?:-n|--namespace)[ =]?kube-)/;
   return [
     { command: allOf(reading("replicasets"), inDefault) },
-    { command: reading("deployments"), shows: [deployment, /NewReplicaSet:\s+<none>/] },
+    { command: reading("deployments"), shows: [deployment, "0 total"] },
   ];
 }
 

@@ -1,6 +1,6 @@
 // Each flow has a row: its sender, then the entry or the rule that translates it. The backends are on the right.
 import type { Phrase } from "../../text/sketch.ts";
-import type { PictureRun } from "../contract.ts";
+import type { Sight } from "../reading/sight.ts";
 import { gridOf } from "../sketch/grid.ts";
 import type { Diagram, Link, Unplaced } from "../sketch/model.ts";
 import { goodOf, MISSING, type Reading, say, toneOf } from "../sketch/reading.ts";
@@ -33,10 +33,10 @@ export function isAsWanted({ destination, wanted }: Flow): boolean {
   return destination !== undefined && destination === wanted.address;
 }
 
-export function layOut({ node, flows, backends }: NodeFlows, moment: PictureRun["moment"]): Reading {
+export function layOut({ node, flows, backends }: NodeFlows, hasSeen: Sight): Reading {
   const grid = gridOf(WIDTHS, flows.length);
   const senders = flows.map(senderPart);
-  const translations = flows.map((flow, row) => translationPart(flow, row, moment));
+  const translations = flows.map((flow, row) => translationPart(flow, row, hasSeen));
   const parts = [
     ...grid.stack("senders", senders),
     ...grid.stack("node", translations),
@@ -85,7 +85,7 @@ function senderPart(flow: Flow, row: number): Unplaced {
   };
 }
 
-function translationPart(flow: Flow, row: number, moment: PictureRun["moment"]): Unplaced {
+function translationPart(flow: Flow, row: number, hasSeen: Sight): Unplaced {
   const { hasEntry, destination } = flow;
   return {
     id: `translation ${row}`,
@@ -94,7 +94,10 @@ function translationPart(flow: Flow, row: number, moment: PictureRun["moment"]):
     note: destination === undefined ? say("none") : `→ ${destination}`,
     color: hasEntry ? "gray" : "violet",
     look: destination === undefined ? "dashed" : "solid",
-    tone: moment === "live" || isAsWanted(flow) ? undefined : "bad",
+    tone:
+      isAsWanted(flow) || !hasSeen([{ command: hasEntry ? /conntrack/ : /iptables/, shows: [/dport|dpt/] }])
+        ? undefined
+        : "bad",
   };
 }
 

@@ -1,4 +1,5 @@
 // Keys on the left, and Secrets on the right in the color of their key.
+import type { Cover } from "../reading/sight.ts";
 import { gridOf } from "../sketch/grid.ts";
 import type { Color, Link, Unplaced } from "../sketch/model.ts";
 import { goodOf, MISSING, type Reading, say, toneOf } from "../sketch/reading.ts";
@@ -8,7 +9,8 @@ interface Facts {
   readonly loadedKeys: readonly string[];
   readonly leakedKey: string | undefined;
   readonly secrets: readonly Secret[];
-  readonly hidesOrder: boolean;
+  /** Covers the order of the keys. */
+  readonly cover: Cover | undefined;
 }
 
 interface Secret {
@@ -40,14 +42,14 @@ export function layOut(facts: Facts): Reading {
 }
 
 /** `identity` matters only where it writes. */
-function shownKeys({ loadedKeys, leakedKey, secrets, hidesOrder }: Facts): readonly string[] {
-  const listed = loadedKeys.filter((key, index) => key !== "identity" || (index === 0 && !hidesOrder));
+function shownKeys({ loadedKeys, leakedKey, secrets, cover }: Facts): readonly string[] {
+  const listed = loadedKeys.filter((key, index) => key !== "identity" || (index === 0 && !cover));
   const needed = secrets.map(({ stored }) => stored?.key);
   return [...new Set([...listed, ...needed, leakedKey])].filter((key) => key !== undefined).slice(0, COLORS.length);
 }
 
 function keyPart(key: string, color: Color | undefined, facts: Facts): Unplaced {
-  const { loadedKeys, leakedKey, secrets, hidesOrder } = facts;
+  const { loadedKeys, leakedKey, secrets, cover } = facts;
   const part = { id: `key ${key}`, shape: "key", name: key, color } as const;
   if (!loadedKeys.includes(key))
     return secrets.some(({ stored }) => stored?.key === key)
@@ -55,7 +57,7 @@ function keyPart(key: string, color: Color | undefined, facts: Facts): Unplaced 
       : { ...part, look: "dashed", note: say("retired"), tone: "good" };
   if (key === leakedKey) return { ...part, note: say("leakedInUse"), tone: "bad" };
   if (key === "identity") return { ...part, shape: "file", note: say("writesPlain"), tone: "bad" };
-  if (hidesOrder) return part;
+  if (cover) return { ...part, cover };
   return { ...part, note: say(key === loadedKeys[0] ? "writesAndReads" : "onlyReads") };
 }
 

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { type Box, centerOf, type Point } from "../../views/geometry.ts";
 import type { DrawingProps } from "../contract.ts";
+import { CoverBadge } from "../kit/covered.tsx";
 import { Glyph } from "../kit/glyph.tsx";
 import { Icon } from "../kit/icons.tsx";
 import { Ring } from "../kit/marks.tsx";
@@ -26,7 +27,7 @@ export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
   );
 }
 
-interface Line extends Pick<Holder, "holds" | "isGood"> {
+interface Line extends Pick<Holder, "holds" | "isGood" | "cover"> {
   readonly icon: Holder["name"] | "file";
   readonly name: string;
   readonly text: string;
@@ -100,7 +101,7 @@ interface RowProps extends Pick<Frame<State>, "travel" | "ring"> {
   readonly row: Box;
 }
 
-function Row({ line: { icon, name, holds, text, isGood }, row, travel, ring }: RowProps): ReactNode {
+function Row({ line: { icon, name, holds, text, isGood, cover }, row, travel, ring }: RowProps): ReactNode {
   const { y } = centerOf(row);
   const height = Math.min(BAR.heightMax, row.height - 2 * BAR.margin);
   const half = height / 2;
@@ -123,6 +124,7 @@ function Row({ line: { icon, name, holds, text, isGood }, row, travel, ring }: R
       />
       {isNew ? <path d={arrow} fill={INK.good} /> : null}
       {holds === "unknown" ? <path d={arrow} fill="none" stroke={INK.edge} strokeDasharray="4 5" /> : null}
+      <CoverBadge x={(nowX + expiryX) / 2} y={y} cover={cover} />
       {isGood ? null : (
         <>
           <rect x={nowX} y={y - half} width={Math.min(endX, expiryX) - nowX} height={height} fill="var(--wait-line)" />

@@ -43,7 +43,7 @@ export function NodeChain({ node, pods, frame: { isFlat, travel }, ring }: Props
   ];
   return (
     <>
-      <Machine {...tray} name={node.name} state={node.state} />
+      <Machine {...tray} name={node.name} state={node.state} cover={node.cover} />
       {links.map(({ from, to, isWhole }, index) => (
         <Wire
           key={index}

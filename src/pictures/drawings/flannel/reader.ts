@@ -2,13 +2,15 @@
 import { type Api, contains, exec, objectAt, parseCidr, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
+import { printed, reading } from "../reading/clues.ts";
 import { outputOf, worldAfter } from "../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
 import { countWhere } from "../reading/measures.ts";
 import { type DrawnNode, type DrawnPod, nodeObjectsIn, nodesIn, podsIn } from "../reading/objects.ts";
+import { type Cover, coverOf } from "../reading/sight.ts";
 
 export interface Flannel extends Judged {
-  /** `Network` in its ConfigMap, and after a check the cluster CIDR that it must equal. */
+  /** `Network` in its ConfigMap, and once uncovered the cluster CIDR that it must equal. */
   readonly network: string | undefined;
   readonly clusterCidr: string | undefined;
   readonly nodes: readonly FlannelNode[];
@@ -20,13 +22,14 @@ export interface Flannel extends Judged {
 
 export interface FlannelNode extends DrawnNode {
   readonly podCidr: string;
-  /** Whether the network contains its Pod CIDR. Undefined before a check. */
+  /** Whether the network contains its Pod CIDR. Undefined while it is covered. */
   readonly isInside: boolean | undefined;
   readonly agent: DrawnPod | undefined;
-  /** Where the agent has written subnet.env. `pod` appears only after a check. */
+  /** Where the agent has written subnet.env. `pod` appears only once uncovered. */
   readonly file: "node" | "pod" | "nowhere";
   /** The type of the volume at /run/flannel. */
   readonly volume: string;
+  readonly cover?: Cover | undefined;
 }
 
 const FILE = "/run/flannel/subnet.env";
@@ -42,7 +45,6 @@ function flannelOf(look: Look, { app }: PictureOptions["flannel"]): Flannel {
   const reference = { plural: "configmaps", namespace: "kube-system", name: "kube-flannel-cfg" };
   const settings = (objectAt(world, reference) as Api.ConfigMap | undefined)?.data?.["net-conf.json"] ?? "";
   const network = /"Network"\s*:\s*"([^"]*)"/.exec(settings)?.[1];
-  const clusterCidr = isChecked ? world.topology.proxy?.clusterCIDR : undefined;
   const nodes = nodesIn(world)
     .slice(0, 2)
     .map((node) => nodeOf(node, network, look));
@@ -52,25 +54,36 @@ function flannelOf(look: Look, { app }: PictureOptions["flannel"]): Flannel {
   const isInstalled = nodes.some(({ agent }) => agent !== undefined);
   const { ping, testIps } = isInstalled ? pingBetween(world, nodes) : { ping: "unsent" as const, testIps: [] };
   const isRunning = pods.length > 0 && pods.every(({ state }) => state === "ready");
+  const wanted = world.topology.proxy?.clusterCIDR;
+  // A network that is too large has no symptom, so a test run compares it.
+  const clusterCidr = (isChecked && isRunning) || (wanted && look.hasSeen([printed(wanted)])) ? wanted : undefined;
   const isGood = isRunning && ping === "replied" && (clusterCidr === undefined || network === clusterCidr);
   return { network, clusterCidr, nodes, pods, ping, testIps, isGood };
 }
 
-function nodeOf(node: DrawnNode, network: string | undefined, { world, isChecked }: Look): FlannelNode {
+function nodeOf(node: DrawnNode, network: string | undefined, { world, hasSeen }: Look): FlannelNode {
   const podCidr = nodeObjectsIn(world).find(({ metadata }) => metadata.name === node.name)?.spec?.podCIDR ?? "";
   const agent = podsIn(world, "kube-system").findLast(
     ({ pod }) => pod.node === node.name && pod.app.includes("flannel"),
   );
   const isOnNode = agent !== undefined && outputOf(world, `ssh ${node.name} cat ${FILE}`) !== "";
-  const elsewhere = isChecked && agent?.pod.state === "ready" ? "pod" : "nowhere";
+  const cover = agent === undefined || isOnNode ? undefined : agentCover(hasSeen, agent.pod);
+  const elsewhere = cover === undefined && agent?.pod.state === "ready" ? "pod" : "nowhere";
   return {
     ...node,
     podCidr,
-    isInside: isChecked && network !== undefined ? isWithin(podCidr, network) : undefined,
+    cover,
+    isInside: cover === undefined && network !== undefined ? isWithin(podCidr, network) : undefined,
     agent: agent?.pod,
     file: isOnNode ? "node" : elsewhere,
     volume: volumeOf(agent?.object),
   };
+}
+
+function agentCover(hasSeen: Look["hasSeen"], { app, state }: DrawnPod): Cover | undefined {
+  if (state === "ready")
+    return coverOf(hasSeen, "kubectl describe pods", [{ command: reading("pods", "events"), shows: [FILE] }]);
+  return coverOf(hasSeen, `kubectl logs -n kube-system daemonset/${app}`, [{ command: /\blogs\b.*flannel/ }]);
 }
 
 function isWithin(part: string, whole: string): boolean {

@@ -14,6 +14,7 @@ type Options = PictureOptions["gitops"];
 
 export interface Facts extends History {
   readonly isLive: boolean;
+  readonly hidesCause: boolean;
   readonly origin: number;
   readonly now: number;
   readonly page: { readonly text: string; readonly isGood: boolean } | undefined;
@@ -66,9 +67,9 @@ function otherRows({ states, isLive, now, peakAt = now }: Facts, options: Option
 }
 
 /** Where a page shows the symptom, its cause in Git is for the learner to find. */
-function gitNotes({ git, page, isLive }: Facts, { wanted = "", notInGit }: Options): readonly Note[] {
+function gitNotes({ git, hidesCause }: Facts, { wanted = "", notInGit }: Options): readonly Note[] {
   const last = git.at(-1);
-  if (last === undefined || (page !== undefined && isLive)) return [];
+  if (last === undefined || hidesCause) return [];
   if (notInGit === true) return last.value === "" ? [] : [faultIn(last, say("setInGit"))];
   return last.value !== undefined && patternOf(wanted).test(last.value) ? [] : [wrongValue(last, "stillValue")];
 }

@@ -40,6 +40,7 @@ function read(run: PictureRun, options: Options): Facts {
   return {
     ...readHistory([...lead, ...states], trace(world, start.simulation.trace?.line.id), options),
     isLive: moment === "live",
+    hidesCause: options.page !== undefined && !run.hasSeen([{ command: /\b(?:git|cat|grep|yq)\b/, shows: [/image:/] }]),
     origin,
     now: world.simulation.now,
     page: options.page && readPage(run, options.page),

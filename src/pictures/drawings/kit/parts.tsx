@@ -3,6 +3,8 @@ import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import type { Box, Point } from "../../views/geometry.ts";
 import type { DrawnNode, DrawnPod, NodeState, PodState } from "../reading/objects.ts";
+import type { Cover } from "../reading/sight.ts";
+import { CoverBadge } from "./covered.tsx";
 import { fit, widthOf } from "./fit.ts";
 import { HEXAGON_RADIUS } from "./hexagon.ts";
 import { Warning } from "./marks.tsx";
@@ -62,12 +64,15 @@ const NAME = { padding: 8, stateGap: 7 };
 /** The badge of a node that is off takes room on the nameplate, and pushes the name aside. */
 const POWER = { x: 13, room: 30, nameShift: 8 };
 
+type MachineProps = Box & Pick<DrawnNode, "name"> & Partial<DrawnNode> & { readonly cover?: Cover | undefined };
+
 /** A node's tray. Without a state, its nameplate has only the name. */
-export function Machine({ name, state, ...box }: Box & Pick<DrawnNode, "name"> & Partial<DrawnNode>): ReactNode {
+export function Machine({ name, state, cover, ...box }: MachineProps): ReactNode {
   const { x, y, width, height } = box;
   const plate = y + height - NAMEPLATE;
   const word = state === undefined || state === "ready" ? "" : nodeText(state);
   const ink = NODE_INKS[state ?? "ready"];
+  const hasRoomForCover = widthOf(name, "bold") + widthOf(word) + 2 * NAMEPLATE < width;
   const hasRoom = widthOf(name, "bold") + widthOf(word) + (state === "off" ? POWER.room : NAME.padding) < width;
   return (
     <>
@@ -83,6 +88,11 @@ export function Machine({ name, state, ...box }: Box & Pick<DrawnNode, "name"> &
       {state === "off" ? (
         <Badge kind="power" x={x + POWER.x} y={plate + NAMEPLATE / 2} scale={0.85} color={INK.plain} />
       ) : null}
+      <CoverBadge
+        x={x + width - NAMEPLATE / 2}
+        y={hasRoomForCover ? plate + NAMEPLATE / 2 : plate - NAMEPLATE / 4}
+        cover={cover}
+      />
       <Label x={x + width / 2 + (state === "off" ? POWER.nameShift : 0)} y={plate + NAMEPLATE / 2}>
         <tspan className="drawing-bold" fill={word === "" || hasRoom ? INK.plain : ink}>
           {fit([name], width, "bold")}

@@ -1,5 +1,6 @@
 // An image as a stack of slabs, with its files on the left and the results of its tests on the right.
 import { amountOf } from "../reading/measures.ts";
+import type { Cover } from "../reading/sight.ts";
 import { atMost, gridOf } from "../sketch/grid.ts";
 import { baseName, shortImage } from "../sketch/images.ts";
 import type { Link, Unplaced } from "../sketch/model.ts";
@@ -10,7 +11,7 @@ export interface Facts {
   /** Undefined if the build fails. */
   readonly base: string | undefined;
   readonly lacksBaseVersion: boolean;
-  readonly isUntouched: boolean;
+  readonly cover: Cover | undefined;
   readonly files: readonly SourceFile[];
   readonly layers: readonly Layer[];
   /** The files that the earlier stages use. Undefined if the Dockerfile has only one stage. */
@@ -86,11 +87,11 @@ export function layOut(facts: Facts): Reading {
 }
 
 /** Which layer keeps a private file is for the learner to work out, so the untouched image is one block. */
-function slabsOf({ layers, isUntouched, stageInputs }: Facts, included: readonly SourceFile[]): readonly Slab[] {
+function slabsOf({ layers, cover, stageInputs }: Facts, included: readonly SourceFile[]): readonly Slab[] {
   const leak = leakOf(included);
-  if (isUntouched && leak !== undefined) {
+  if (cover && leak !== undefined) {
     const name = say("layerCount", { count: layers.length });
-    return [{ part: { id: "sealed", shape: "slab", name, ...leak }, sources: included, isFromStage: false }];
+    return [{ part: { id: "sealed", shape: "slab", name, cover, ...leak }, sources: included, isFromStage: false }];
   }
   const shown = atMost(LAYERS_MAX, layers, ({ sources }) => leakOf(sources) !== undefined);
   return shown.map(({ id, instruction, addedPaths, removedCount, sources }): Slab => {

@@ -2,6 +2,7 @@
 import { type Api, podActivities, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
+import { printed, specOf } from "../reading/clues.ts";
 import { type Film, filmReader, type Judged, type Look } from "../reading/film.ts";
 import {
   type DrawnNode,
@@ -15,6 +16,7 @@ import {
   requestOf,
   resourceAmountOf,
 } from "../reading/objects.ts";
+import type { Cover, Sight } from "../reading/sight.ts";
 
 type Options = PictureOptions["limits"];
 
@@ -27,8 +29,9 @@ export interface Limits extends Judged {
 export interface Tank extends DrawnPod, Judged {
   /** Whether the task is about this Pod, and not about its neighbor. */
   readonly isOwn: boolean;
-  /** Whether its request is for the learner to find, because it was evicted before the lab began. */
+  /** Whether its request is for the learner to find, because it was evicted with the request that it had at the start. */
   readonly isSealed: boolean;
+  readonly cover?: Cover | undefined;
   readonly request: number;
   readonly limit?: number | undefined;
   /** Who set the limit. `hidden` is a LimitRange that the learner has yet to find. */
@@ -103,9 +106,11 @@ function useOf(world: World, object: Api.Pod): number {
   return Math.round((podActivities(world).find(({ pod }) => pod === object)?.container?.memoryBytes ?? 0) / MEBIBYTE);
 }
 
-function limitSourceOf({ metadata }: Api.Pod, isChecked: boolean): Tank["limitedBy"] {
+function limitSourceOf({ metadata }: Api.Pod, hasSeen: Sight): Tank["limitedBy"] {
   if (!/memory limit/.test(metadata.annotations?.["kubernetes.io/limit-ranger"] ?? "")) return "manifest";
-  return isChecked ? "LimitRange" : "hidden";
+  return hasSeen([printed("LimitRanger"), { command: /\blimit(?:s|ranges?)\b/i, shows: ["memory"] }])
+    ? "LimitRange"
+    : "hidden";
 }
 
 function qosOf(
@@ -121,7 +126,8 @@ function qosOf(
   return { qosClass: { name, isGood }, unequal: isChecked && !isGood && wanted === "Guaranteed" ? unequal : undefined };
 }
 
-function tankOf({ start, world, isChecked }: Look, { pod, object }: FoundPod, options: Options): Tank {
+function tankOf(look: Look, { pod, object }: FoundPod, options: Options): Tank {
+  const { world, isChecked, hasSeen } = look;
   const { app, covered = false, headroomPercent } = options;
   const isOwn = pod.app === app;
   const request = requestOf(object, "memory");
@@ -131,7 +137,7 @@ function tankOf({ start, world, isChecked }: Look, { pod, object }: FoundPod, op
   const state = end === undefined ? pod.state : "failing";
   const hasBound = isOwn && isChecked && state === "ready" && headroomPercent !== undefined;
   const limitMax = hasBound ? Math.floor(used * (1 + headroomPercent / 100)) : undefined;
-  const limitedBy = limitSourceOf(object, isChecked);
+  const limitedBy = limitSourceOf(object, hasSeen);
   // The class of a Pod that was killed would tell that it has a limit after all.
   const hidesClass = limitedBy === "hidden" && end !== undefined;
   const qos = qosOf(object, isOwn && !hidesClass ? options.qosClass : undefined, isChecked);
@@ -141,13 +147,12 @@ function tankOf({ start, world, isChecked }: Look, { pod, object }: FoundPod, op
     (limit ?? Infinity) <= (limitMax ?? Infinity),
     qos.qosClass?.isGood !== false,
   ];
-  const wasEvicted = podsIn(start).some((found) => found.pod.name === pod.name && endOf(found.object) === "Evicted");
   return {
     ...pod,
     ...qos,
     state,
     isOwn,
-    isSealed: !isChecked && wasEvicted,
+    ...coverTank(look, { app: pod.app, request, end, limitedBy }),
     request,
     limit,
     limitedBy,
@@ -155,5 +160,19 @@ function tankOf({ start, world, isChecked }: Look, { pod, object }: FoundPod, op
     end,
     limitMax,
     isGood: isOwn ? demands.every(Boolean) : state !== "pending",
+  };
+}
+
+function coverTank(
+  { start, hasSeen }: Look,
+  { app, request, end, limitedBy }: Pick<Tank, "app" | "request" | "end" | "limitedBy">,
+): Pick<Tank, "isSealed" | "cover"> {
+  const wasEvicted = podsIn(start).some(
+    ({ pod, object }) => pod.app === app && endOf(object) === "Evicted" && requestOf(object, "memory") === request,
+  );
+  const isSealed = wasEvicted && end === "Evicted" && !hasSeen([specOf(app), printed(app, "request is")]);
+  return {
+    isSealed,
+    cover: isSealed || limitedBy === "hidden" ? { uncoveredBy: `kubectl describe pods ${app}` } : undefined,
   };
 }

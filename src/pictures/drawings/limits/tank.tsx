@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { type Box, centerOf } from "../../views/geometry.ts";
+import { CoverBadge, Covered } from "../kit/covered.tsx";
 import { LINE } from "../kit/fit.ts";
 import { mix } from "../kit/motion.ts";
 import { Hatch, Pill } from "../kit/parts.tsx";
@@ -40,14 +41,20 @@ export function PodTank({ layout, frame }: { readonly layout: TankLayout; readon
         strokeWidth={2.5}
         strokeDasharray={tank.state === "ready" ? undefined : "5 6"}
       />
-      {limitedBy !== "hidden" && <UseLabels tank={tank} excess={excess} covered={covered} />}
+      {limitedBy === "hidden" ? (
+        <CoverBadge {...centerOf(whole)} cover={tank.cover} />
+      ) : (
+        <UseLabels tank={tank} excess={excess} covered={covered} />
+      )}
       {isSealed && (
-        <Text
-          {...layout.right}
-          y={centerOf(covered).y}
-          text={labClusterText.request({ amount: "?" })}
-          ink={INK.quiet}
-        />
+        <Covered cover={tank.cover}>
+          <Text
+            {...layout.right}
+            y={centerOf(covered).y}
+            text={labClusterText.request({ amount: "?" })}
+            ink={INK.quiet}
+          />
+        </Covered>
       )}
       {showsRequest && <RequestLine {...layout} isFlat={frame.isFlat} ring={ringOf("request")} />}
       <Lid {...layout} isFlat={frame.isFlat} ring={ringOf("limit")} />

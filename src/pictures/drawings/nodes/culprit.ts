@@ -24,8 +24,8 @@ function badAmong<Mark extends Judged>(marks: readonly (Mark | undefined)[]): re
 }
 
 /** A taint would keep other Pods off a dedicated node, or release the disk of a dead one. */
-export function lacksTaint({ name, role, state, taints }: NodeMark, { pods, disk, isChecked }: Placement): boolean {
+export function lacksTaint({ name, role, state, taints }: NodeMark, { pods, disk, knowsTaints }: Placement): boolean {
   const hasIntruder = role === "dedicated" && pods.some((pod) => pod.node === name && pod.isMisplaced);
   const holdsDisk = state === "off" && disk?.attachedTo?.includes(name) === true;
-  return isChecked && taints.length === 0 && (hasIntruder || holdsDisk);
+  return taints.length === 0 && ((hasIntruder && knowsTaints) || holdsDisk);
 }

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { centerOf, type Point } from "../../views/geometry.ts";
+import { CoverBadge } from "../kit/covered.tsx";
 import { Icon } from "../kit/icons.tsx";
 import { Ring } from "../kit/marks.tsx";
-import { Pill } from "../kit/parts.tsx";
 import { around } from "../kit/seats.ts";
 import { Badge } from "../kit/shapes.tsx";
 import { INK, Wire } from "../kit/strokes.tsx";
@@ -55,7 +55,7 @@ function Attachment({ disk, tray, center, frame: { isFlat }, layout, ringOf }: A
     return (
       <>
         <Wire points={points} ink={INK.edge} isDashed />
-        {disk.attachedTo === undefined && <Pill {...sign} text="?" room={SIGN.size} font="bold" ink={INK.quiet} />}
+        <CoverBadge {...sign} cover={disk.cover} />
       </>
     );
   const isStuck = tray.node.state === "off";

@@ -1,20 +1,22 @@
 // The data of the drawing `nodes`.
 import type { Judged } from "../reading/film.ts";
 import type { DrawnNode, DrawnPod } from "../reading/objects.ts";
+import type { Cover } from "../reading/sight.ts";
 
 export interface Placement extends Judged {
   readonly nodes: readonly NodeMark[];
   readonly pods: readonly PodMark[];
   readonly owners: readonly OwnerMark[];
   readonly calls: readonly CallMark[];
-  /** The Service that the calls go to, and after a check its traffic policy. */
+  /** The Service that the calls go to, and once uncovered its traffic policy. */
   readonly service: string | undefined;
   readonly spread: SpreadMark | undefined;
   readonly disk: DiskMark | undefined;
   readonly budget: BudgetMark | undefined;
   readonly steps: readonly StepMark[];
   readonly timelines: readonly Timeline[];
-  readonly isChecked: boolean;
+  /** Whether the learner has seen or set the taints of a dedicated node. */
+  readonly knowsTaints: boolean;
 }
 
 export interface NodeMark extends DrawnNode, Judged {
@@ -23,9 +25,10 @@ export interface NodeMark extends DrawnNode, Judged {
   readonly dedicatedTo: string | undefined;
   /** Its taints, apart from those that only repeat its state. */
   readonly taints: readonly string[];
-  /** The labels that the learner has added, and after a check the key of one that it needs. */
+  /** The labels that the learner has added, and once uncovered the key of one that it needs. */
   readonly labels: readonly string[];
   readonly lackedLabel: string | undefined;
+  readonly cover?: Cover | undefined;
 }
 
 export interface PodMark extends DrawnPod, Judged {
@@ -43,7 +46,7 @@ export interface PodMark extends DrawnPod, Judged {
   /** On a node that is to be rebooted: what a drain objects to, and how a Pod that is gone has left. */
   readonly trait?: "DaemonSet" | "emptyDir" | "noController" | undefined;
   readonly left?: "evicted" | "deleted" | "rebooted" | undefined;
-  /** Whether its eviction is refused, and after a check the numbers of the budget that refuses it. */
+  /** Whether its eviction is refused, and once uncovered the numbers of the budget that refuses it. */
   readonly isHeld: boolean;
   readonly budget: { readonly ready: number; readonly needed: number } | undefined;
 }
@@ -63,12 +66,12 @@ export interface SpreadMark extends Judged {
   readonly app: string;
   /** For each node, the Pods that the rule counts. */
   readonly counts: readonly number[];
-  /** After a check: whether nothing keeps the Pods apart, or else the field that defeats the constraint. */
+  /** Once uncovered: whether nothing keeps the Pods apart, or else the field that defeats the constraint. */
   readonly lacksRule: boolean;
   readonly flaw: string | undefined;
   /** The labels of the Pods, if the constraint's selector misses them. */
   readonly missedLabels: string | undefined;
-  /** After a check: the labels that it counts, if it has no flaw. */
+  /** Once uncovered: the labels that it counts, if it has no flaw. */
   readonly counted: string;
 }
 
@@ -76,6 +79,7 @@ export interface DiskMark extends Judged {
   readonly name: string;
   /** Undefined while the learner must find out why its Pods do not run. */
   readonly attachedTo: readonly string[] | undefined;
+  readonly cover?: Cover | undefined;
   /** The Pods that mount it. */
   readonly users: readonly string[];
 }

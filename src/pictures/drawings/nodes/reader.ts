@@ -7,6 +7,7 @@ import { type Film, filmReader, type Look } from "../reading/film.ts";
 import { findObject } from "../reading/lookup.ts";
 import { type DrawnNode, type FoundPod, nodesIn, pairsOrKeysOf, podsIn } from "../reading/objects.ts";
 import { statesOf, untilChanged } from "../reading/sampling.ts";
+import { coverPlacement, taintClues } from "./covers.ts";
 import { linesSince, maintenanceOf, requestsOf, uptimeOf } from "./history.ts";
 import { measuresOf } from "./measures.ts";
 import type { CallMark, NodeMark, OwnerMark, Placement, PodMark } from "./model.ts";
@@ -58,7 +59,7 @@ function placementOf(look: Look, options: Options): Placement {
   const guarded = apps.find(({ maxUnavailable }) => maxUnavailable !== undefined);
   const pods = podMarksOf(look, options, found, nodes);
   const parts = {
-    ...(look.isChecked ? { nodes, pods } : withoutDiagnosis(look.start, options, { nodes, pods })),
+    ...coverPlacement(look, options, { nodes, pods }),
     owners: options.owners === true ? apps.flatMap((app) => ownerOf(app, podsOf(app.name))) : [],
     calls: [],
     spread: spreadApp && spreadOf(look, spreadApp.name, podsOf(spreadApp.name), nodes),
@@ -72,45 +73,31 @@ function placementOf(look: Look, options: Options): Placement {
   };
   const judged = Object.values(parts).flat();
   const service = options.service && serviceOf(look, options.service);
-  return { ...parts, service, isChecked: look.isChecked, isGood: judged.every((part) => part?.isGood !== false) };
-}
-
-type NodesAndPods = Pick<Placement, "nodes" | "pods">;
-
-/** Hides the Pods and the taints that the learner is to find. A taint shows once a Pod tolerates it. */
-function withoutDiagnosis(start: World, { apps, diagnosis }: Options, { nodes, pods }: NodesAndPods): NodesAndPods {
-  const isHidden = ({ name, app }: PodMark): boolean =>
-    apps.some((one) => one.name === app && one.diagnosis === true) &&
-    podsIn(start, "default").some(({ pod }) => pod.name === name);
-  const isTolerated = ({ name }: NodeMark): boolean =>
-    pods.some(({ node, tolerated }) => node === name && tolerated !== undefined);
-  return {
-    nodes: nodes.map((node) => (diagnosis === true && !isTolerated(node) ? { ...node, taints: [] } : node)),
-    pods: pods.filter((pod) => !isHidden(pod)),
-  };
+  const knowsTaints = nodes.some(
+    ({ name, role, taints }) => role === "dedicated" && (taints.length > 0 || look.hasSeen(taintClues(name))),
+  );
+  return { ...parts, service, knowsTaints, isGood: judged.every((part) => part?.isGood !== false) };
 }
 
 const STATE_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable)$/;
 
-function nodeMarkOf({ start, world, isChecked }: Look, node: DrawnNode, options: Options): NodeMark {
-  const { apps, drained, labels: needed = [] } = options;
+function nodeMarkOf({ start, world }: Look, node: DrawnNode, options: Options): NodeMark {
+  const { apps, labels: needed = [] } = options;
   const before = findObject(start, "nodes", node.name);
   const object = findObject(world, "nodes", node.name);
   const labels = object?.metadata.labels ?? {};
   const dedicatedTo = apps.find(({ dedicated }) => dedicated?.includes(node.name))?.name;
   const role = roleOf(node.name, options);
-  // During a drain, a cordon on another node is a cause for the learner to find.
-  const hidesCordon = !isChecked && drained !== undefined && role !== "drained" && node.state === "cordoned";
   return {
     name: node.name,
-    state: hidesCordon ? "ready" : reportedState(node, isChecked, role),
+    state: node.state,
     role,
     dedicatedTo,
     taints: (object?.spec?.taints ?? [])
       .filter(({ key }) => !STATE_TAINT.test(key))
       .map(({ key, effect }) => `${key.replace(/^node\.kubernetes\.io\//, "")}:${effect}`),
     labels: pairsOrKeysOf(labels).filter((pair) => !pairsOrKeysOf(before?.metadata.labels).includes(pair)),
-    lackedLabel: isChecked ? needed.find((key) => labels[key] === undefined) : undefined,
+    lackedLabel: needed.find((key) => labels[key] === undefined),
     isGood: role !== "drained" || node.state === "cordoned",
   };
 }
@@ -120,11 +107,6 @@ function roleOf(node: string, { apps, drained, rebooted, losesPower }: Options):
   if (node === rebooted) return "rebooted";
   if (apps.some(({ dedicated }) => dedicated?.includes(node))) return "dedicated";
   return node === losesPower ? "losesPower" : undefined;
-}
-
-/** The cluster cannot tell that a node has lost its power. */
-function reportedState({ state }: DrawnNode, isChecked: boolean, role: NodeMark["role"]): DrawnNode["state"] {
-  return state === "off" && !isChecked && role !== "losesPower" ? "notReady" : state;
 }
 
 const WANTED_KINDS = { "on-every-node": "DaemonSet", once: "Job", spread: undefined } as const;

@@ -34,7 +34,7 @@ export function MarkedNode(props: Props): ReactNode {
   return (
     <>
       <g opacity={isLater ? LATER_OPACITY : 1}>
-        <Machine {...box} name={node.name} state={node.state} />
+        <Machine {...box} name={node.name} state={node.state} cover={node.cover} />
       </g>
       {isLater ? <rect {...box} rx={10} fill="none" stroke={INK.edge} strokeDasharray="4 5" /> : null}
       <TaintWall {...props} ring={ringed === "wall" ? ring : 0} />

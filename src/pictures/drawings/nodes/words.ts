@@ -19,14 +19,14 @@ export function noteOf(pod: PodMark, state: Placement): readonly string[] {
 }
 
 /** Why a Pod does not run, if its state does not say so. */
-function reasonOf(pod: PodMark, { nodes, disk, spread, isChecked }: Placement): string | undefined {
+function reasonOf(pod: PodMark, { nodes, disk, spread }: Placement): string | undefined {
   if (pod.state === "failing" && pod.restarts > 0) return labClusterText.restarts({ count: pod.restarts });
   const lacksDisk = disk?.users.includes(pod.name) === true && disk.attachedTo?.includes(pod.node ?? "") === false;
   if (pod.state === "starting" && lacksDisk) return labClusterText.waitsForDisk();
   if (pod.state !== "missing") return undefined;
   if (spread?.app === pod.app) return labClusterText.noneHere();
   const isWalled = nodes.some(({ name, role, taints }) => name === pod.node && !role && taints.length > 0);
-  return isWalled && isChecked ? labClusterText.untolerated() : undefined;
+  return isWalled ? labClusterText.untolerated() : undefined;
 }
 
 /** What the task wants of a node, or will do to it. */

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { DrawingProps } from "../contract.ts";
 import { describePart, PartIcon, PartText } from "../kit/app-part.tsx";
+import { Covered } from "../kit/covered.tsx";
 import { LINE } from "../kit/fit.ts";
 import { Flow, FlowHead, Person } from "../kit/flow.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
@@ -53,7 +54,9 @@ export function Drawing({ data, share, size }: DrawingProps<OverloadContent>): R
       <App {...scene} />
       {layout.isRoomy && isOverloaded(data) && <Retries {...scene} />}
       <Tint color={COLORS.server}>
-        <Server server={data.server} box={layout.server} phases={phases} />
+        <Covered cover={data.cover}>
+          <Server server={data.server} box={layout.server} phases={phases} />
+        </Covered>
       </Tint>
       {data.isFailed && <Ring {...layout.server} share={phases.ring} />}
       {data.stream && <Stream {...layout.stream} stream={data.stream} share={phases.travel} />}

@@ -1,4 +1,5 @@
 import type { GroupMark, PartMark, StreamMark } from "../reading/marks.ts";
+import type { Cover } from "../reading/sight.ts";
 
 export interface OverloadContent {
   readonly app: GroupMark;
@@ -8,6 +9,7 @@ export interface OverloadContent {
   readonly optional?: GroupMark | undefined;
   /** Undefined while it is for the learner to find. */
   readonly server?: ServerMark | undefined;
+  readonly cover?: Cover | undefined;
   readonly stream?: StreamMark | undefined;
   readonly isGood: boolean;
   readonly isFailed: boolean;

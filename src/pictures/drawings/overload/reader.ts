@@ -2,10 +2,12 @@ import { podActivities, type PodActivity } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { partsOf } from "../reading/app-parts.ts";
+import { allOf, printed } from "../reading/clues.ts";
 import { outputLinesOf } from "../reading/commands.ts";
 import { appNameOf, groupOf, isLasting, isReadyAndLasting } from "../reading/groups.ts";
 import { MEBIBYTE, resourceAmountOf } from "../reading/objects.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { coverOf } from "../reading/sight.ts";
 import { lostRequests, streamOf } from "../reading/stream.ts";
 import type { OverloadContent, Tank } from "./model.ts";
 
@@ -16,7 +18,7 @@ export const overloadReader: Reader<"overload", OverloadContent> = {
 };
 
 function read(run: PictureRun, options: PictureOptions["overload"]): OverloadContent {
-  const { world, moment } = run;
+  const { world, moment, hasSeen } = run;
   const { name, namespace = "default" } = options.server;
   const app = { name: options.app, parts: options.parts ?? [] };
   const { parts, log } = untilChanged(run, options, () => ({
@@ -28,16 +30,19 @@ function read(run: PictureRun, options: PictureOptions["overload"]): OverloadCon
     .map((activity) => tankOf(activity));
   const stream = streamOf(world, options);
   const isGood = stream?.isGood !== false && tanks.length > 0 && tanks.every((tank) => tank.isReady);
-  const isHidden = moment === "live" && options.diagnosis === true && !isGood;
+  const isDiagnosis = options.diagnosis === true && !isGood;
+  const hidesLog = isDiagnosis && !hasSeen([{ command: allOf("logs", app.name) }]);
+  const cover = isDiagnosis ? coverOf(hasSeen, "kubectl get pods -A", [printed(name)]) : undefined;
   return {
     app: groupOf(world, app),
     parts,
-    log: isHidden ? "" : log,
+    log: hidesLog ? "" : log,
     optional: options.optional === undefined ? undefined : groupOf(world, { name: options.optional }),
-    server: isHidden ? undefined : { name, tanks },
+    cover,
+    server: cover ? undefined : { name, tanks },
     stream,
     isGood,
-    isFailed: moment === "failed",
+    isFailed: moment === "failed" && cover === undefined,
   };
 }
 

@@ -1,6 +1,7 @@
 // The data of the drawing `packets`.
 import type { Addresses, Outcome } from "../journey/journey.ts";
 import type { Judged } from "../reading/film.ts";
+import type { Cover } from "../reading/sight.ts";
 
 export interface Packets extends Judged {
   readonly lanes: readonly Lane[];
@@ -56,6 +57,8 @@ export interface Lane extends Judged {
   readonly portion?: Portion | undefined;
   /** What went wrong on the way. It is `hidden` while the learner must find it. */
   readonly fault: Fault | "hidden" | undefined;
+  /** While the fault is hidden: the places that the learner has not inspected. */
+  readonly covers?: readonly { readonly at: Station; readonly cover: Cover }[];
 }
 
 export type Station = "sender" | "senderNode" | "router" | "receiverNode" | "receiver";

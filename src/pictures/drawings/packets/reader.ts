@@ -2,9 +2,11 @@
 import { exec, nodeNetwork, type World } from "@workbook/engine";
 import { commandAt, type PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
-import { withSpare, worldAfter } from "../reading/commands.ts";
+import { outputLinesOf, withSpare, worldAfter } from "../reading/commands.ts";
 import { countOf, type Film, filmReader } from "../reading/film.ts";
 import { nodeObjectsIn, podsIn } from "../reading/objects.ts";
+import { SEES_ALL } from "../reading/sight.ts";
+import { coverLane, type Hosts } from "./covers.ts";
 import { type Call, follow } from "./follow.ts";
 import type { End, Fault, Lane, Packets, Vtep } from "./model.ts";
 
@@ -12,12 +14,14 @@ type Options = PictureOptions["packets"];
 type Observation = Omit<Lane, "isGood" | "fault"> & { readonly fault: Fault | undefined };
 
 export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packets", Packets>({
-  stateOf: ({ world, isChecked }, options) => {
+  stateOf: ({ world, isChecked, hasSeen }, options) => {
     const calls = options.calls.filter(({ spare }) => isChecked || spare !== true);
     const found = withSpare(calls, (call) => laneOf(worldAfter(world, call.after), call, options));
+    const isGood = found.every((lane) => lane.isGood);
     // A tunnel is built, not diagnosed, so its picture hides nothing.
-    const lanes = options.tunnel === undefined ? found.map(isChecked ? withFaultyRouter : withoutCause) : found;
-    return { lanes, isGood: lanes.every(({ isGood }) => isGood) };
+    const sight = isGood || options.tunnel !== undefined ? SEES_ALL : hasSeen;
+    const hosts = hostsOf(world, options);
+    return { lanes: found.map((lane) => coverLane(sight, lane, hosts)), isGood };
   },
   isCostly: true,
   measures: ({ lanes }) => [countOf("connections", lanes)],
@@ -46,17 +50,12 @@ function isDelivered({ from, to, hasReply, fault, outer, portion }: Observation,
   return tunnel === undefined || (outer !== undefined && [from, to].every(({ vtep }) => vtep?.isGood));
 }
 
-/** A lane has room for one of the routers on its way. After a check, that is the one that lost the packet. */
-function withFaultyRouter(lane: Lane): Lane {
-  const { via, fault } = lane;
-  return via === undefined || fault === "hidden" ? lane : { ...lane, via: fault?.place ?? via };
-}
-
-/** Before a check, the learner must find the cause. Which server responds is only a symptom. */
-function withoutCause(lane: Lane): Lane {
-  const { fault, enis } = lane;
-  if (fault === undefined || fault === "hidden" || fault.kind === "elsewhere") return lane;
-  return { ...lane, fault: "hidden", enis: enis?.map(({ name }) => ({ name })) };
+function hostsOf(world: World, { calls }: Options): Hosts | undefined {
+  const ends = calls.flatMap(({ from, to }) => [from, to]);
+  const [node] = ends.find((end) => end.includes(":"))?.split(":") ?? [];
+  if (node === undefined) return undefined;
+  const names = outputLinesOf(world, `ssh ${node} ip netns list`).map((line) => line.replace(/ .*/, ""));
+  return { node, routers: names.filter((name) => !ends.includes(`${node}:${name}`) && !name.startsWith("cni-")) };
 }
 
 function enisOf(world: World, { node, address }: End, exit: string | undefined): Lane["enis"] {

@@ -1,8 +1,8 @@
 // How far a lane's request and reply get.
 import type { ReactNode } from "react";
 import { centerOf, type Point } from "../../views/geometry.ts";
-import { progress } from "../kit/motion.ts";
-import { Pill } from "../kit/parts.tsx";
+import { CoverBadge } from "../kit/covered.tsx";
+import { mix, progress } from "../kit/motion.ts";
 import { INK, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import { Trail } from "../kit/trail.tsx";
@@ -47,17 +47,25 @@ function endsOf({ xs, y, radius }: LaneLayout): Readonly<Record<"start" | "end",
 }
 
 function UnknownWay({ layout }: Pick<Props, "layout">): ReactNode {
-  const { y, gap, enis } = layout;
   const { start, end } = endsOf(layout);
-  const x = enis.length === 0 ? centerOf(gap).x : gap.x;
-  return (
-    <>
-      {waysOf(layout, start.x, end.x).map((points, index) => (
-        <Wire key={index} points={points} ink={INK.edge} isDashed />
-      ))}
-      <Pill x={x} y={y} text="?" room={gap.width} font="bold" ink={INK.quiet} />
-    </>
-  );
+  return waysOf(layout, start.x, end.x).map((points, index) => (
+    <Wire key={index} points={points} ink={INK.edge} isDashed />
+  ));
+}
+
+/** As shares of the way. */
+const COVER_PLACES = { sender: 0.05, senderNode: 0.17, router: 0.5, receiverNode: 0.82, receiver: 0.97 };
+
+export function Covers({ lane: { covers = [] }, layout }: Props): ReactNode {
+  const { start, end } = endsOf(layout);
+  return covers.map(({ at, cover }) => (
+    <CoverBadge
+      key={at}
+      x={mix(start.x, end.x, COVER_PLACES[at]) + (at === "router" ? layout.radius : 0)}
+      y={start.y}
+      cover={cover}
+    />
+  ));
 }
 
 /** The lane's label, unless ENIs or the word "router" take the room above the road. */

@@ -38,12 +38,12 @@ export function Backends({ box, backends, holders, ring }: Props): ReactNode {
   return (
     <>
       <path d={line + branches} stroke={balancers.length > 0 ? INK.act : INK.edge} strokeWidth={3} />
-      {backends.map(({ name, excludedBy, apps }, index) => {
+      {backends.map(({ name, excludedBy, apps, cover }, index) => {
         const tray = trays[index] ?? row;
         const isExcluded = excludedBy !== undefined;
         return (
           <g key={name}>
-            <Machine {...tray} name={name} />
+            <Machine {...tray} name={name} cover={cover} />
             <WayIn {...tray} isExcluded={isExcluded} isServing={isServing} />
             <AppPods {...tray} y={isExcluded ? tray.y + EXCLUSION.podDrop : tray.y} apps={apps} />
             {isExcluded && <Exclusion {...tray} label={excludedBy} ring={ring} />}

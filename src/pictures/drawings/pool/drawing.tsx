@@ -37,10 +37,13 @@ function Scene(frame: Frame<Pool>): ReactNode {
   const title = labClusterText[`pool.${state.of}`]({ range: state.range });
   const titleWithoutNode = title.replace(/ · .*/, "");
   const titleRoom = faulty.length === 0 ? width : width - FAULT_LABEL.width - 2 * FAULT_LABEL.margin;
+  const titleAt = isOnLeft(faulty, width)
+    ? ({ x: width - TITLE_AT.x, anchor: "end" } as const)
+    : ({ x: TITLE_AT.x, anchor: "start" } as const);
   return (
     <>
       <rect width={width} height={poolHeight} rx={10} fill="var(--sunken)" stroke={INK.edge} />
-      {!isFlat && <Text {...TITLE_AT} text={[title, titleWithoutNode]} room={titleRoom} anchor="start" font="bold" />}
+      {!isFlat && <Text {...titleAt} y={TITLE_AT.y} text={[title, titleWithoutNode]} room={titleRoom} font="bold" />}
       {holders.map((placed, index) => (
         <Tint key={index} color={placed.holder.isSpare ? COLORS.spare : COLORS.usual}>
           <HolderFigure
@@ -73,6 +76,11 @@ function culpritOf({ slots, holders }: Pool): Holder | undefined {
   return holders.find(({ isSpare, address }) => isSpare && address !== undefined) ?? victim;
 }
 
+/** The label of the faulty slots takes their side, and the title the other. */
+function isOnLeft(faulty: readonly PlacedSlot[], width: number): boolean {
+  return faulty.filter(({ box }) => box.x < width / 2).length > faulty.length / 2;
+}
+
 function FaultySlots({
   faulty,
   width,
@@ -82,7 +90,8 @@ function FaultySlots({
   const [first] = faulty;
   if (first === undefined) return null;
   const box = grown(boxOver(first, faulty.at(-1) ?? first), RING_MARGIN.x, RING_MARGIN.y);
-  const x = width - FAULT_LABEL.width / 2 - FAULT_LABEL.margin;
+  const inset = FAULT_LABEL.width / 2 + FAULT_LABEL.margin;
+  const x = isOnLeft(faulty, width) ? inset : width - inset;
   const y = isFlat ? box.y + box.height + FAULT_LABEL.belowRing : FAULT_LABEL.y;
   return (
     <>

@@ -1,6 +1,7 @@
 // A node, a Pod or a load balancer, with a band to the slot that it holds.
 import type { ReactNode } from "react";
 import { centerOf, clamp, type Point, pointAlong, sCurve } from "../../views/geometry.ts";
+import { CoverBadge } from "../kit/covered.tsx";
 import { LINE, wrap } from "../kit/fit.ts";
 import { Glyph } from "../kit/glyph.tsx";
 import { Icon } from "../kit/icons.tsx";
@@ -47,6 +48,7 @@ export function HolderFigure(props: Props): ReactNode {
       {holder.state === "waits" && !frame.isFlat && <LoosePlug {...props} />}
       <HolderShape {...props} />
       <HolderBadge {...props} />
+      <CoverBadge x={x - radius * IN_RADII.checkRight} y={y - radius * IN_RADII.checkUp} cover={holder.cover} />
       <Text x={x} y={bottom + BELOW.name} text={holder.name} room={nameRoom} font="bold" />
       <Text x={x} y={bottom + BELOW.state} text={wordings} room={width} ink={stateInk} />
       {isCulprit && <Ring {...ringBox} y={top - ABOVE.ring} share={ring} />}

@@ -36,8 +36,11 @@ export interface PlacedHolder extends Point {
   readonly hasNoteRoom: boolean;
 }
 
+/** A lower picture has no room for the Pods on the nodes. */
+const BACKENDS_FROM_HEIGHT = 240;
+
 export function layOut({ state, width, height, isFlat }: Frame<Pool>): Layout {
-  const hasBackends = state.backends.length > 0 && !isFlat;
+  const hasBackends = state.backends.length > 0 && height >= BACKENDS_FROM_HEIGHT;
   const holdersBottom = hasBackends ? height * (1 - BACKENDS_SHARE) : height;
   const { share, gap } = state.slots.length < MANY_SLOTS.from ? FEW_SLOTS : MANY_SLOTS;
   const row = {

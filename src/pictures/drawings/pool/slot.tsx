@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { centerOf } from "../../views/geometry.ts";
+import { Covered } from "../kit/covered.tsx";
 import { LINE } from "../kit/fit.ts";
 import { Icon } from "../kit/icons.tsx";
 import { Pod } from "../kit/shapes.tsx";
@@ -37,7 +38,7 @@ export function SlotShape(slot: PlacedSlot): ReactNode {
       <Text
         x={x}
         y={isTall ? box.y + ADDRESS.y : y}
-        text={[address, address.replace(/^\d+\.\d+\./, "…"), address.replace(/.*\./, ".")]}
+        text={[address, address.replace(/^\d+\.\d+\.(?=.*\/)/, "…"), address.replace(/.*\./, ".")]}
         room={box.width + ADDRESS.overhang}
         font="bold"
         ink={isFilled ? INK.paper : undefined}
@@ -48,11 +49,16 @@ export function SlotShape(slot: PlacedSlot): ReactNode {
 }
 
 /** A reservation is a file. A stale one is above the outline of the Pod that it names. */
-function Contents({ state, purpose, box }: PlacedSlot): ReactNode {
+function Contents({ state, purpose, cover, box }: PlacedSlot): ReactNode {
   const { x, y } = centerOf(box);
   const word = { x, y: y + WORD.drop, room: box.width - WORD.margin };
   if (purpose !== undefined) return <Text {...word} text={[labClusterText[`fixed.${purpose}`](), ""]} />;
-  if (state === "unknown") return <Text {...word} text="?" />;
+  if (state === "unknown")
+    return (
+      <Covered cover={cover}>
+        <Text {...word} text="?" font="bold" />
+      </Covered>
+    );
   if (state === "free" || state === "unreserved") return null;
   const scale = Math.min(box.width / FULL_SIZE.width, box.height / FULL_SIZE.height);
   const podY = box.y + box.height * GONE_POD.heightShare;

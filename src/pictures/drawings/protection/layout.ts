@@ -7,7 +7,8 @@ import { goodOf, type Reading, say, toneOf } from "../sketch/reading.ts";
 type Options = PictureOptions["protection"];
 
 export interface Facts {
-  readonly isLive: boolean;
+  /** Admission is the answer, so the picture has it only once the learner has thought of it. */
+  readonly showsAdmission: boolean;
   readonly canDelete: boolean;
   readonly canRelease: boolean;
   /** Another namespace, which the user should be able to create and delete, but is not. */
@@ -24,7 +25,7 @@ const WIDTHS = { user: 0.6, admission: 1.1, commands: 1.3 };
 const WIDTHS_WITHOUT_ADMISSION = { ...WIDTHS, admission: 0.4 };
 
 export function layOut(facts: Facts, options: Options): Reading {
-  const { isLive, policy, canRelease, refusedOther } = facts;
+  const { showsAdmission, canRelease, refusedOther } = facts;
   const other = refusedOther ?? options.others[0] ?? "";
   const commands = [
     deletion(facts, options),
@@ -32,8 +33,6 @@ export function layOut(facts: Facts, options: Options): Reading {
     harmless({ id: "other", shape: "folder", name: say("deleteNamed", { name: other }) }, refusedOther === undefined),
   ];
   const targets = commands.map(({ part }) => part);
-  // Admission is the answer, so the live picture has it only once the learner has used it.
-  const showsAdmission = !isLive || policy !== undefined;
   const grid = gridOf(showsAdmission ? WIDTHS : WIDTHS_WITHOUT_ADMISSION, commands.length);
   const parts = [
     grid.place("user", { id: "user", shape: "user", name: options.user }),

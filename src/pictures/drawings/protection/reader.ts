@@ -2,6 +2,7 @@
 import { type Api, objectsIn } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { hinted } from "../reading/clues.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { tryLines } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
@@ -9,7 +10,7 @@ import { answeredWorld, sketchReader } from "../sketch/reading.ts";
 import { type Facts, layOut } from "./layout.ts";
 
 export const protectionReader: Reader<"protection", Sketch> = sketchReader((run, options) =>
-  untilChanged(run, options, () => layOut(read(run, options), options)),
+  untilChanged(run, options, (current) => layOut(read(current, options), options)),
 );
 
 const BINDINGS = { group: "admissionregistration.k8s.io", plural: "validatingadmissionpolicybindings" };
@@ -21,7 +22,8 @@ function read(run: PictureRun, { user, namespace, release, others }: PictureOpti
   const deletion = (name: string): string => `kubectl delete namespace ${name} --as=${user} --wait=false`;
   const [binding] = objectsIn(world, BINDINGS) as readonly Api.ValidatingAdmissionPolicyBinding[];
   return {
-    isLive: run.moment === "live",
+    showsAdmission:
+      binding !== undefined || run.hasSeen([{ command: /validatingadmission/i }, hinted("ValidatingAdmissionPolicy")]),
     canDelete: passes(deletion(namespace)),
     canRelease: passes(`${release} --as=${user}`),
     refusedOther: others.find((name) => !passes(`kubectl create namespace ${name} --as=${user} && ${deletion(name)}`)),

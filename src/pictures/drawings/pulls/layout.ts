@@ -1,5 +1,6 @@
 // The way of a registry's credentials: from a Secret, through the ServiceAccount, to each Pod that must pull.
 import type { PictureOptions } from "@workbook/labs";
+import type { Cover } from "../reading/sight.ts";
 import { gridOf } from "../sketch/grid.ts";
 import { shortImage } from "../sketch/images.ts";
 import type { Link, Unplaced } from "../sketch/model.ts";
@@ -7,7 +8,8 @@ import type { PodAppearance } from "../sketch/pods.ts";
 import { goodOf, linkIf, linkOf, type Reading, say } from "../sketch/reading.ts";
 
 export interface Facts {
-  readonly isLive: boolean;
+  /** Covers the reason for the failed pulls. */
+  readonly cover: Cover | undefined;
   readonly secret: PullSecret | undefined;
   /** The ServiceAccount's `imagePullSecrets`. */
   readonly listed: readonly string[];
@@ -31,10 +33,10 @@ export interface PullingPod {
 const WIDTHS = { secret: 0.9, account: 1.1, pods: 1.2, registry: 0.95 };
 
 export function layOut(facts: Facts, { app, namespace, image }: PictureOptions["pulls"]): Reading {
-  const { isLive, secret, listed, isSecretListed } = facts;
-  // The way of the credentials is the answer, so the live picture has only the parts that the learner has made.
-  const showsSecret = !isLive || secret !== undefined;
-  const showsAccount = !isLive || listed.length > 0;
+  const { cover, secret, listed, isSecretListed } = facts;
+  // The way of the credentials is the answer, so a covered picture has only the parts that the learner has made.
+  const showsSecret = !cover || secret !== undefined;
+  const showsAccount = !cover || listed.length > 0;
   const widths = { ...WIDTHS, secret: showsSecret ? WIDTHS.secret : 0, account: showsAccount ? WIDTHS.account : 0 };
   const pods = facts.pods.map((pod) => podPart(pod, app, facts));
   const grid = gridOf(widths, pods.length);
@@ -54,10 +56,10 @@ export function layOut(facts: Facts, { app, namespace, image }: PictureOptions["
   return { diagram: { ...grid.size, parts, links, frames }, measures: [goodOf("pulls", pods)] };
 }
 
-function podPart({ id, state, isReady, hasSecret }: PullingPod, app: string, { isLive, listed }: Facts): Unplaced {
+function podPart({ id, state, isReady, hasSecret }: PullingPod, app: string, { cover, listed }: Facts): Unplaced {
   const part = { id, name: id === "app" ? app : say("anyNewPod"), ...state };
   if (isReady) return { ...part, tone: "good" };
-  if (hasSecret || isLive) return part;
+  if (hasSecret || cover) return { ...part, cover: id === "app" ? cover : undefined };
   return { ...part, note: say(listed.length > 0 ? "olderThanAccount" : "noCredentials") };
 }
 

@@ -1,6 +1,7 @@
 // A column of Pods, with lines from their ReplicaSet on the left and arrows from their Service on the right.
 import type { PictureOptions } from "@workbook/labs";
 import { countWhere } from "../reading/measures.ts";
+import type { Cover } from "../reading/sight.ts";
 import { atMost, gridOf } from "../sketch/grid.ts";
 import type { Link, Look, Unplaced } from "../sketch/model.ts";
 import { MISSING, type Reading, say, toneOf } from "../sketch/reading.ts";
@@ -19,6 +20,7 @@ export interface Facts {
 export interface PodFacts {
   readonly name: string;
   readonly labels: Labels;
+  readonly cover?: Cover | undefined;
   readonly look: Look;
   readonly isOwned: boolean;
   readonly isServed: boolean;
@@ -48,9 +50,12 @@ export function layOut(facts: Facts, { replicas, file }: PictureOptions["quarant
   };
 }
 
-function podPart({ name, labels, look, isOwned, isServed, isFaulty }: PodFacts, { ownerSelector }: Facts): Unplaced {
+function podPart(
+  { name, labels, look, isOwned, isServed, isFaulty, cover }: PodFacts,
+  { ownerSelector }: Facts,
+): Unplaced {
   const note = textOf(labels, ownerSelector) || say("noLabels");
-  const part = { id: name, shape: "pod", name, look, note } as const;
+  const part = { id: name, shape: "pod", name, look, note, cover } as const;
   if (isFaulty) return { ...part, ...FAULTY, tone: toneOf(!isOwned && !isServed) };
   if (!isOwned || look === "failing") return { ...part, tone: "bad" };
   return look === "solid" ? part : { ...part, tone: "wait" };

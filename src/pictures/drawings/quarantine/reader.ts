@@ -2,8 +2,10 @@
 import type { World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { about, allOf } from "../reading/clues.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { coverOf } from "../reading/sight.ts";
 import { tryLines } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
 import { lastingPodsOf, lookOf } from "../sketch/pods.ts";
@@ -11,10 +13,10 @@ import { sketchReader } from "../sketch/reading.ts";
 import { type Facts, layOut, type PodFacts } from "./layout.ts";
 
 export const quarantineReader: Reader<"quarantine", Sketch> = sketchReader((run, options) =>
-  untilChanged(run, options, () => layOut(read(run, options), options)),
+  untilChanged(run, options, (current) => layOut(read(current, options), options)),
 );
 
-function read({ world, moment }: PictureRun, { app, file }: PictureOptions["quarantine"]): Facts {
+function read({ world, hasSeen }: PictureRun, { app, file }: PictureOptions["quarantine"]): Facts {
   const served = servedBy(world, app);
   const pods = lastingPodsOf(world, app).map((pod): PodFacts => {
     const { name = "", labels = {}, ownerReferences = [] } = pod.metadata;
@@ -30,9 +32,12 @@ function read({ world, moment }: PictureRun, { app, file }: PictureOptions["quar
   });
   const owner = findObject(world, "replicasets", app, "default");
   const service = findObject(world, "services", app, "default");
-  const isHidden = moment === "live" && pods.some(({ isFaulty, isOwned, isServed }) => isFaulty && isOwned && isServed);
+  const directory = file.slice(0, file.lastIndexOf("/"));
+  const coverFor = ({ name }: PodFacts): PodFacts["cover"] =>
+    coverOf(hasSeen, `kubectl exec ${name} -- ls ${directory}`, about(name, { command: allOf("exec", directory) }));
+  const isHidden = pods.some((pod) => pod.isFaulty && pod.isOwned && pod.isServed && coverFor(pod) !== undefined);
   return {
-    pods: isHidden ? pods.map((pod) => ({ ...pod, isFaulty: false })) : pods,
+    pods: isHidden ? pods.map((pod) => ({ ...pod, isFaulty: false, cover: coverFor(pod) })) : pods,
     isHidden,
     ownerSelector: owner && (owner.spec.selector?.matchLabels ?? {}),
     serviceSelector: service && (service.spec.selector ?? {}),

@@ -33,7 +33,7 @@ export const quorumReader: Reader<"quorum", Film<Quorum>> = filmReader<"quorum",
   measures: ({ voters }) => [{ kind: "quorum", count: majorityOf(voters), total: voters }],
 });
 
-function quorumOf({ world, isChecked }: Look, { switchedOff, joining }: PictureOptions["quorum"]): Quorum {
+function quorumOf({ world, hasSeen }: Look, { switchedOff, joining }: PictureOptions["quorum"]): Quorum {
   const running = viewFacts.etcd(world).members;
   const rows = rosterOf(world);
   const listed = rows.map(([, status, name = "", peer = "", , isLearner]): Member => {
@@ -62,7 +62,7 @@ function quorumOf({ world, isChecked }: Look, { switchedOff, joining }: PictureO
     members,
     votes: voters.filter(({ state }) => state === "up").length,
     voters: voters.length,
-    needed: isChecked || !isWritten ? majorityOf(voters.length) : undefined,
+    needed: !isWritten || hasSeen([{ command: /\bmember list\b/ }]) ? majorityOf(voters.length) : undefined,
     isWritten,
     isGood: isWritten && missing.length === 0 && voters.every(({ state }) => state !== "unstarted"),
   };

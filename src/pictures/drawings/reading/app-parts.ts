@@ -1,7 +1,7 @@
 // Reads the settings of an application, and the things that it needs or produces.
 import type { World } from "@workbook/engine";
 import { type AppOptions, type PartOptions, patternOf } from "@workbook/labs";
-import { about, allOf, ANY_COMMAND, namespaceFlag, pairPattern, reading } from "./clues.ts";
+import { about, allOf, namespaceFlag, pairPattern, printed, reading, specOf } from "./clues.ts";
 import { outputLinesOf } from "./commands.ts";
 import { allPodsOf, isReadyAndLasting, socketsOf } from "./groups.ts";
 import type { GroupMark, PartMark } from "./marks.ts";
@@ -43,9 +43,14 @@ export function seenParts(hasSeen: Sight, parts: readonly PartMark[], app: Group
 /** A part that has no Pod to be read from has no value to cover. */
 export function coverPart(hasSeen: Sight, part: PartMark, app: GroupMark): PartMark {
   const { kind, name, state, look } = part;
-  if (state === "waiting" || (kind === "page" && look === undefined)) return part;
+  if (state === "waiting" || isPageWithoutLook(part)) return part;
   const cover = coverOf(hasSeen, look ?? describeCommand(app), partClues(part, app));
   return cover === undefined ? part : { kind, name, value: "", state: "hidden", cover };
+}
+
+/** The picture requests such a page itself, so a "?" would have no command to offer. */
+export function isPageWithoutLook({ kind, look, state }: PartMark): boolean {
+  return kind === "page" && look === undefined && state !== "waiting";
 }
 
 function describeCommand({ kind, name, namespace }: GroupMark): string {
@@ -57,12 +62,10 @@ function describeCommand({ kind, name, namespace }: GroupMark): string {
 const DISTINCT_LENGTH_MIN = 6;
 
 export function partClues({ kind, name, value, look }: PartMark, app: GroupMark): readonly Clue[] {
-  const own = look === undefined ? [] : [{ command: allOf(look) }];
+  // Its own command tells its absence too, even with an error.
+  const own = look === undefined ? [] : [{ command: allOf(look), shows: [/^/] }];
   if (app.kind === undefined) return [...own, { command: reading("pods", "deployments") }];
-  if (value === "") {
-    const whole = { command: reading("pods", "deployments"), shows: [app.name, /containers"?:/i] };
-    return [...own, kind === "file" ? { command: /\bls\b/ } : whole];
-  }
-  const printed = { command: ANY_COMMAND, shows: [kind === "label" ? pairPattern(value) : value] };
-  return [...own, ...(value.length >= DISTINCT_LENGTH_MIN ? [printed] : about(name ?? app.name, printed))];
+  if (value === "") return [...own, kind === "file" ? { command: /\bls\b/ } : specOf(app.name)];
+  const clue = printed(kind === "label" ? pairPattern(value) : value);
+  return [...own, ...(value.length >= DISTINCT_LENGTH_MIN ? [clue] : about(name ?? app.name, clue))];
 }

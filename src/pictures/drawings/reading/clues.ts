@@ -3,7 +3,8 @@ import { type Clue, wordPattern } from "./sight.ts";
 
 /** The names by which kubectl knows each resource. */
 const RESOURCES = {
-  configmaps: "configmaps?|cm",
+  budgets: "poddisruptionbudgets?|pdb",
+  claims: "persistentvolumeclaims?|pvc",
   deployments: "deployments?|deploy|all",
   endpoints: "endpoints|endpointslices?|ep",
   events: "events?|ev",
@@ -11,12 +12,14 @@ const RESOURCES = {
   nodes: "nodes?|no",
   pods: "pods?|po|all",
   replicasets: "replicasets?|rs|all",
+  roles: "(?:cluster)?role(?:binding)?s?",
   routers: "ingress|ingresses|ing|httproutes?",
   services: "services?|svc|all",
   statefulsets: "statefulsets?|sts|all",
+  volumes: "persistentvolumes?|pv",
 } as const;
 
-export const ANY_COMMAND: RegExp = /\S/;
+const ANY_COMMAND = /\S/;
 
 /** `kubectl get` or `kubectl describe` of one of the resources, in any format. */
 export function reading(...resources: readonly (keyof typeof RESOURCES)[]): RegExp {
@@ -44,6 +47,18 @@ const QUOTED_WORDS_MAX = 12;
 export function quoting(message: string): Clue {
   return { command: ANY_COMMAND, shows: message.match(/\b[a-z_]+\b/gi)?.slice(0, QUOTED_WORDS_MAX) ?? [message] };
 }
+
+/** An output with all of these, whatever the command. */
+export function printed(...shows: readonly (string | RegExp)[]): Clue {
+  return { command: ANY_COMMAND, shows };
+}
+
+/** The whole spec of a workload or its Pods, which also shows what they lack. */
+export function specOf(app: string): Clue {
+  return { command: reading("pods", "deployments", "statefulsets"), shows: [app, /containers"?:/i] };
+}
+
+export const POLICY_RULES: Clue = { command: reading("networkpolicies"), shows: [/ingress|egress|No resources/i] };
 
 /** A hint that has these words, which are the same in every language. */
 export function hinted(...shows: readonly string[]): Clue {

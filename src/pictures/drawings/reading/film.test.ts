@@ -12,6 +12,7 @@ import { blameOf } from "../quorum/blame.ts";
 import type { Quorum } from "../quorum/reader.ts";
 import type { SharesContent } from "../shares/model.ts";
 import type { Film } from "./film.ts";
+import { createSight, SEES_ALL } from "./sight.ts";
 
 interface ClusterContents {
   readonly nodes: Film<Placement>;
@@ -24,11 +25,11 @@ interface ClusterContents {
 const typed = (...commands: string[]): Submission => ({ files: {}, answers: {}, commands });
 
 /** The films of an untouched lab, and of an answer that fails. */
-function filmsOf<View extends keyof ClusterContents>(view: View, id: string, answer: Submission) {
+function filmsOf<View extends keyof ClusterContents>(view: View, id: string, answer: Submission, hasSeen = SEES_ALL) {
   const lab = labOf(id)!;
   const prepared = prepare(lab);
   const report = grade(lab, answer, { prepared, count: 1 });
-  const result = checkedDrawing(lab, beginForPicture(lab, prepared.start), answer, report);
+  const result = checkedDrawing(lab, beginForPicture(lab, prepared.start), answer, { ...report, hasSeen });
   const filmOf = (drawing: LabDrawing | undefined) => {
     expect(drawing?.options.view).toBe(view);
     return drawing?.snapshot.pictures[0] as ClusterContents[View];
@@ -50,7 +51,7 @@ describe("a drain", () => {
     expect([...new Set(left)]).toEqual([3, 2, 1, 0]);
   });
 
-  test("shows the numbers of budgets and a cordon only after an attempt", () => {
+  test("shows the numbers of budgets and a cordon only once they are seen", () => {
     const { live, failed } = filmsOf("nodes", "maintenance/stuck-drain", typed("kubectl label node worker-1 old=yes"));
     const factsOf = ({ states }: typeof live) => {
       const { pods, nodes } = states.at(-1)!;
@@ -61,7 +62,7 @@ describe("a drain", () => {
   });
 });
 
-test("a check shows where each packet is lost, which the live picture hides", () => {
+test("where each packet is lost is hidden until it is seen", () => {
   const { live, failed } = filmsOf(
     "packets",
     "pod-to-pod-cross-node/one-way",
@@ -74,10 +75,10 @@ test("a check shows where each packet is lost, which the live picture hides", ()
   ]);
 });
 
-test.each([[[]], [["kubectl exec web-1 -- curl -m 1 10.96.0.44", "ssh worker-1 iptables -S"]]])(
+test.each([[[]], [["kubectl exec web-1 -- curl -m 1 10.96.0.44", "ssh worker-1 ip route add 10.9.0.0/24 dev eth0"]]])(
   "a check after %j shows no cause",
   (lines) => {
-    const { failed } = filmsOf("packets", "glossary/broken-path", typed(...lines));
+    const { failed } = filmsOf("packets", "glossary/broken-path", typed(...lines), createSight([]));
     expect(new Set(failed.states[0].lanes.map(({ fault }) => fault))).toEqual(new Set(["hidden"]));
   },
 );
@@ -111,7 +112,7 @@ test("a load balancer that ignores its weights is drawn with each server's porti
   ]);
 });
 
-test("only an attempt shows which ENI a lost packet takes, and which one has its address", () => {
+test("only a look shows which ENI a lost packet takes, and which one has its address", () => {
   const answer = typed("ssh worker-1 ip rule add from 192.168.64.58 lookup 2 pref 1536");
   const { live, failed } = filmsOf("packets", "pod-to-pod-cross-node/wrong-eni", answer);
   expect(live.states[0].lanes[0].enis).toEqual([{ name: "eth0" }, { name: "eth1" }, { name: "eth2" }]);
@@ -139,7 +140,7 @@ test("a proxy that calls its own Service is drawn as a loop", () => {
 });
 
 test("an untouched pool does not tell what its Pods wait for, even after a check", () => {
-  for (const { states } of Object.values(filmsOf("pool", "cni/pool-empty", typed()))) {
+  for (const { states } of Object.values(filmsOf("pool", "cni/pool-empty", typed(), createSight([])))) {
     const words = describePool(states[0]).join(" ");
     expect(words).toContain("starting");
     expect(words).not.toMatch(/no IP|reserved/);

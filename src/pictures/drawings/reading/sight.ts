@@ -27,7 +27,7 @@ const ANSWER_HINT = 3;
 
 export function createSight(seen: readonly Sighting[]): Sight {
   if (seen.filter(({ command }) => command === "").length >= ANSWER_HINT) return SEES_ALL;
-  const looks = seen.flatMap(withoutOwnWords);
+  const looks = seen.filter(isAboutCluster);
   return (clues) => clues.some((clue) => looks.some((sighting) => isMatch(clue, sighting)));
 }
 
@@ -40,9 +40,10 @@ const ECHO = /\b(?:echo|printf)\b(?:"[^"$]*"|'[^'$]*'|[^;|&\n$"'])*/g;
 const MANUAL = /\s--help\b|^man\s|\bexplain\s|^history\b|--dry-run=client/;
 
 /** What the learner has only echoed, or read in a manual, says nothing about the cluster. */
-function withoutOwnWords({ command, output }: Sighting): readonly Sighting[] {
-  const rest = command.replaceAll(ECHO, "").trim();
-  return MANUAL.test(command) || (rest === "" && command !== "") ? [] : [{ command: rest, output }];
+function isAboutCluster({ command, output }: Sighting): boolean {
+  const echoed = command.match(ECHO)?.join(" ") ?? "";
+  const isOnlyEcho = echoed !== "" && output.split(/\s+/).every((word) => echoed.includes(word));
+  return !isOnlyEcho && !MANUAL.test(command);
 }
 
 const REFUSAL =

@@ -2,7 +2,7 @@
 import type { World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
 import { coverPart } from "../reading/app-parts.ts";
-import { about, allOf, namespaceFlag, pairPattern, reading } from "../reading/clues.ts";
+import { about, allOf, namespaceFlag, pairPattern, POLICY_RULES, reading } from "../reading/clues.ts";
 import { outputOf } from "../reading/commands.ts";
 import { type Cover, coverOf, SEES_ALL, type Sight, wordPattern } from "../reading/sight.ts";
 import type { Backend, Lane, Paths, Router, ServiceMark } from "./model.ts";
@@ -83,14 +83,13 @@ function coverBackend(run: PictureRun, backend: Backend): Backend {
     command: reading("pods", "deployments", "replicasets"),
     shows: labels.map(pairPattern),
   });
-  const policies = { command: reading("networkpolicies"), shows: [/ingress|podSelector/i] };
   return {
     ...backend,
     parts: parts.map((part) => coverPart(run.hasSeen, part, backend)),
     labelsCover:
       labels.length === 0 ? undefined : coverOf(run.hasSeen, `kubectl get pods --show-labels${flag}`, labeled),
     socketsCover: socketsCover(run, backend),
-    policyCover: admits && coverOf(run.hasSeen, `kubectl describe networkpolicies${flag}`, [policies]),
+    policyCover: admits && coverOf(run.hasSeen, `kubectl describe networkpolicies${flag}`, [POLICY_RULES]),
   };
 }
 

@@ -37,6 +37,8 @@ export function Services(scene: SceneProps): ReactNode {
   const x = left + width / 2;
   return scene.layout.services.map(({ item: service, y }) => {
     const isMissing = service.type === undefined && service.portsCover === undefined;
+    // The two are too close for a button each, and offer the same command.
+    const sharedCover = service.portsCover && service.selectorCover;
     const bottom = y + HEIGHTS.service / 2;
     return (
       <g key={service.name}>
@@ -49,14 +51,16 @@ export function Services(scene: SceneProps): ReactNode {
           strokeDasharray={isMissing ? "4 4" : undefined}
         />
         <Text x={x} y={y - TEXT.offset} font="bold" ink={INK.plain} text={service.name} room={width - TEXT.padding} />
-        <Covered cover={service.portsCover}>
-          <Ports {...scene} service={service} x={x} y={y + TEXT.offset} />
-        </Covered>
-        {selectorTags(service, scene).map((tag, row) => (
-          <Covered key={row} cover={service.selectorCover}>
-            <Chip {...tag} x={x} y={tagY(bottom, row)} widthMax={width + SELECTOR_OVERHANG} isTag />
+        <Covered cover={sharedCover}>
+          <Covered cover={sharedCover ? undefined : service.portsCover}>
+            <Ports {...scene} service={service} x={x} y={y + TEXT.offset} />
           </Covered>
-        ))}
+          {selectorTags(service, scene).map((tag, row) => (
+            <Covered key={row} cover={sharedCover ? undefined : service.selectorCover}>
+              <Chip {...tag} x={x} y={tagY(bottom, row)} widthMax={width + SELECTOR_OVERHANG} isTag />
+            </Covered>
+          ))}
+        </Covered>
       </g>
     );
   });

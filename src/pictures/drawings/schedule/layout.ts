@@ -8,7 +8,7 @@ export interface Schedule {
   readonly runs: readonly JobRun[];
   readonly hung: HungRun | undefined;
   readonly spec: Api.CronJob["spec"] | undefined;
-  /** The names of the fields are for the learner to find, so only a check shows them. */
+  /** The names of the fields are for the learner to find. */
   readonly showsFields: boolean;
 }
 

@@ -2,6 +2,7 @@
 import { type Api, trace, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { hinted, printed } from "../reading/clues.ts";
 import { isOfApp } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { amountOf } from "../reading/measures.ts";
@@ -33,7 +34,7 @@ interface TracedJob {
 
 function read(given: PictureRun, options: Options): Reading {
   const watched = continued(given, WATCHED_MILLIS);
-  const { world, moment } = watched;
+  const { world } = watched;
   const { now } = world.simulation;
   const { cronJob, hang } = options;
   const spec = findObject(world, "cronjobs", cronJob, "default")?.spec;
@@ -42,7 +43,7 @@ function read(given: PictureRun, options: Options): Reading {
   const shownRuns = allRuns.slice(-RUNS_MAX).map((run, index, shown) => withOverlap(run, shown[index - 1]));
   const hung = hang && spec && whileSame(hang, spec.jobTemplate, () => hungRun(world, cronJob, hang));
   return {
-    charts: [scheduleChart({ now, runs: shownRuns, hung, spec, showsFields: moment !== "live" })],
+    charts: [scheduleChart({ now, runs: shownRuns, hung, spec, showsFields: knowsFields(watched, spec) })],
     measures: [amountOf("jobsAtOnce", mostAtOnce(allRuns))],
   };
 }
@@ -110,4 +111,9 @@ function hungRun(world: World, name: string, { after, withinSeconds }: NonNullab
   const ending = endingOf(later, findObject(later, "jobs", HUNG, "default"));
   const millis = ending === undefined ? watchedSeconds * 1000 : ending.to - began.simulation.now;
   return { millis, state: ending?.state ?? "running", limitSeconds: withinSeconds };
+}
+
+function knowsFields({ hasSeen }: PictureRun, spec: Api.CronJob["spec"] | undefined): boolean {
+  const isSet = spec?.jobTemplate.spec?.activeDeadlineSeconds !== undefined && spec.concurrencyPolicy !== "Allow";
+  return isSet || hasSeen([printed(/concurrency ?policy/i), hinted("concurrencyPolicy")]);
 }

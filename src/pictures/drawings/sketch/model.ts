@@ -1,6 +1,7 @@
 // A sketch is what the drawings about workloads have in common: a diagram of parts and links, and charts below it.
 import type { Measure } from "../../../runtime/protocol/lab-picture.ts";
 import type { Phrase } from "../../text/sketch.ts";
+import type { Cover } from "../reading/sight.ts";
 
 export interface Sketch {
   readonly diagram?: Diagram | undefined;
@@ -76,6 +77,8 @@ export interface Part {
   readonly color?: Color | undefined;
   readonly look?: Look | undefined;
   readonly looks?: readonly Look[];
+  /** A "?" for something about it that the learner has not seen. */
+  readonly cover?: Cover | undefined;
   /** A low picture leaves it out, unless it is bad. */
   readonly isMinor?: boolean;
   /** Both are shares of the gauge's height. An unknown level is absent. */

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { phraseText, sketchText } from "../../text/sketch.ts";
 import { type Box, centerOf, clamp } from "../../views/geometry.ts";
+import { CoverBadge, Covered } from "../kit/covered.tsx";
 import { wrap } from "../kit/fit.ts";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
@@ -31,6 +32,7 @@ export function PartFigure({ placed, verdict }: { readonly placed: PlacedPart; r
         <Body placed={placed} />
       </Painted>
       <Caption placed={placed} />
+      {part.shape !== "gauge" && <CoverBadge x={body.x + BADGE.insetX} y={corner.y} cover={part.cover} />}
       {tone === "good" || tone === "bad" ? (
         <ResultBadge {...corner} isGood={tone === "good"} scale={scale * verdict} />
       ) : null}
@@ -118,7 +120,7 @@ function Page({ part, box }: { readonly part: Part; readonly box: Box }): ReactN
 const DIAL = { radius: 0.56, pivot: 0.8, needle: 0.75, tickFrom: 0.78, tickTo: 1.25 };
 
 /** A dial, whose needle is the level and whose tick is the target. */
-function Gauge({ part: { level = {} }, box }: { readonly part: Part; readonly box: Box }): ReactNode {
+function Gauge({ part: { level = {}, cover }, box }: { readonly part: Part; readonly box: Box }): ReactNode {
   const radius = box.height * DIAL.radius;
   const x = box.x + box.width / 2;
   const y = box.y + box.height * DIAL.pivot;
@@ -132,9 +134,11 @@ function Gauge({ part: { level = {} }, box }: { readonly part: Part; readonly bo
     <g fill="none" strokeWidth={radius / 3.5} strokeLinecap="butt">
       <path d={arcTo(1)} stroke="var(--line)" />
       {value === undefined ? (
-        <Label x={x} y={y - radius / 4} font="bold" ink={INK.plain}>
-          ?
-        </Label>
+        <Covered cover={cover}>
+          <Label x={x} y={y - radius / 4} font="bold" ink={INK.plain}>
+            ?
+          </Label>
+        </Covered>
       ) : (
         <>
           <path d={arcTo(value)} stroke="currentColor" />

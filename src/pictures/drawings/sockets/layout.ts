@@ -70,7 +70,7 @@ function serviceCaller({ port, targetPort }: ServicePort, facts: Facts): Caller 
   const isHeld = holderOf(targetPort, facts) !== undefined;
   // One crashing container makes the Pod unready, so the Service sends nothing even to a port that works.
   if (isHeld && !facts.isReady && facts.binds.some(({ isRefused }) => isRefused))
-    return { ...caller, note: say("portOfUnreadyPod", { port }), tone: "wait" };
+    return { ...caller, name: `Service :${port}`, note: say("unreadyPod"), tone: "wait" };
   return { ...caller, note: say("port", { port }), tone: facts.hasPod ? toneOf(isHeld) : undefined };
 }
 

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { DrawingProps } from "../contract.ts";
 import { Chip } from "../kit/chip.tsx";
+import { CoverBadge } from "../kit/covered.tsx";
 import { widthOf } from "../kit/fit.ts";
 import { Wall } from "../kit/icons.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
@@ -112,11 +113,18 @@ function TrialRoad(props: RoadProps): ReactNode {
       {outcome === "stopped" ? (
         <Barrier x={wallX} y={y - ROAD_WIDTH / 2} length={ROAD_WIDTH + BARRIER_OVERHANG} degrees={0} ink={INK.plain} />
       ) : null}
-      <Label x={wallX} y={y} font="bold" ink={INK.plain} opacity={Number(outcome === "hidden")}>
+      <Label
+        x={wallX}
+        y={y}
+        font="bold"
+        ink={INK.plain}
+        opacity={Number(outcome === "hidden" && road.cover === undefined)}
+      >
         ?
       </Label>
       <Ending outcome={outcome} {...stop} ink={ink} scale={result} />
       <Chip x={labelX} y={y} text={label} anchor="start" widthMax={wallX - labelX - WALL.width} mayWrap />
+      <CoverBadge x={wallX} y={y} cover={road.cover} />
       <g opacity={result}>
         <Verdict {...props} />
       </g>

@@ -1,9 +1,10 @@
+import type { Cover } from "../reading/sight.ts";
 import type { TrialMark } from "./outcomes.ts";
 
 export interface TrialsContent {
   readonly gate: string | undefined;
   readonly trials: readonly Road[];
-  /** The index of the trial that a failed check explains. */
+  /** The index of the trial that is explained. */
   readonly culprit?: number | undefined;
 }
 
@@ -12,6 +13,7 @@ export interface Road extends TrialMark {
   readonly decider: string;
   /** For the culprit: the rules that decided. */
   readonly sign?: Sign | undefined;
+  readonly cover?: Cover | undefined;
 }
 
 export interface Decision extends Pick<Road, "decider"> {

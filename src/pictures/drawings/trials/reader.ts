@@ -5,13 +5,15 @@ import type { PictureRun, Reader } from "../contract.ts";
 import { outputLinesOf } from "../reading/commands.ts";
 import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { SEES_ALL } from "../reading/sight.ts";
+import { type Evidence, POLICY_EVIDENCE, replyEvidence, roleEvidence } from "./covers.ts";
 import type { Decision, Road, TrialsContent } from "./model.ts";
 import { policyDecision } from "./policies.ts";
 import { type Question, roleDecision } from "./roles.ts";
 import { type Tried, triedIn } from "./run-trials.ts";
 
 export const trialsReader: Reader<"trials", TrialsContent> = {
-  read: (run, options) => ({ data: untilChanged(run, options, () => read(run, options)) }),
+  read: (run, options) => ({ data: untilChanged(run, options, (current) => read(current, options)) }),
   showsTrouble: ({ trials }) => trials.some(({ isGood }) => !isGood),
   measures,
   pair: (before, after) => {
@@ -25,31 +27,54 @@ export const trialsReader: Reader<"trials", TrialsContent> = {
 
 function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent {
   const tried = triedIn(run, options);
-  const wrong = tried.findIndex(({ mark }) => !mark.isGood);
-  const culprit = run.moment === "failed" && wrong >= 0 ? wrong : undefined;
-  const hidesRules = run.moment === "live" && options.diagnosis === true && wrong >= 0;
-  const trials = tried.map((one, index): Road => {
+  const isDiagnosis = options.diagnosis === true && tried.some(({ mark }) => !mark.isGood);
+  // Where there is nothing to diagnose, a failed run explains the learner's own rules.
+  const hasSeen = run.moment === "failed" && !isDiagnosis ? SEES_ALL : run.hasSeen;
+  const roads = tried.map((one): Road => {
     const { mark } = one;
     // A command that fails was refused, whatever the reason.
     const outcome = mark.kind === "command" && mark.outcome === "failed" ? "stopped" : mark.outcome;
-    if (hidesRules || outcome === "hidden") return { ...mark, outcome, decider: "" };
-    const { sign, ...decision } = decisionOf(one);
-    const gate = one.trial.gate ?? options.gate;
-    const decider = outcome === "stopped" && gate !== undefined ? gate : decision.decider;
-    if (index !== culprit) return { ...mark, outcome, decider };
-    const why = one.trial.why === undefined ? "" : outputLinesOf(one.world, one.trial.why).join("\n");
-    return { ...mark, outcome, decider, sign: why === "" ? sign : { title: gate ?? "", rules: [], text: why } };
+    if (outcome === "hidden") return { ...mark, outcome, decider: "", cover: offer(one.trial.look) };
+    const { sign, evidence, ...decision } = decisionOf(one);
+    const isKnown = (!isDiagnosis && mark.isGood) || hasSeen(evidence.clues);
+    if (isDiagnosis && !isKnown)
+      return { ...mark, outcome, decider: "", cover: mark.isGood ? undefined : offer(evidence.look) };
+    const decider = outcome === "stopped" ? (one.trial.gate ?? options.gate ?? decision.decider) : decision.decider;
+    return { ...mark, outcome, decider, sign: isKnown ? sign : undefined };
   });
-  return { gate: options.gate, trials, culprit };
+  const explained = roads.findIndex(({ isGood, sign }) => !isGood && sign !== undefined);
+  const culprit = run.moment === "passed" ? undefined : tried[explained];
+  const trials = roads.map(({ sign, ...road }, index) =>
+    culprit && index === explained ? { ...road, sign: whyOf(culprit, options) ?? sign } : road,
+  );
+  return { gate: options.gate, trials, culprit: culprit && explained };
 }
 
-function decisionOf(tried: Tried): Decision {
+function offer(command: string | undefined): Road["cover"] {
+  return command === undefined ? undefined : { uncoveredBy: command };
+}
+
+function whyOf({ world, trial }: Tried, { gate = "" }: PictureOptions["trials"]): Road["sign"] {
+  const text = trial.why === undefined ? "" : outputLinesOf(world, trial.why).join("\n");
+  return text === "" ? undefined : { title: trial.gate ?? gate, rules: [], text };
+}
+
+function decisionOf(tried: Tried): Decision & { readonly evidence: Evidence } {
   const { world, mark, trial } = tried;
   // A command can stand for a connection whose Pods' names are not known.
   const isConnection = mark.kind === "connection" || (mark.from.kind === "pod" && /^:\d+$/.test(mark.label));
-  if (isConnection || mark.kind === "ping") return policyDecision(world, mark);
+  if (isConnection || mark.kind === "ping") return { ...policyDecision(world, mark), evidence: POLICY_EVIDENCE };
   const question = questionOf(tried);
-  if (question !== undefined) return roleDecision(world, question, mark.outcome === "passed");
+  if (question !== undefined)
+    return {
+      ...roleDecision(world, question, mark.outcome === "passed"),
+      evidence: roleEvidence(question.user, question.namespace),
+    };
+  const decision = replyDecision(tried);
+  return { ...decision, evidence: replyEvidence(decision.sign.text, trial.look) };
+}
+
+function replyDecision({ world, mark, trial }: Tried): Decision {
   const plain = { title: "", rules: [] };
   if (trial.request === undefined) return { decider: mark.reply ?? "", sign: { ...plain, text: mark.reply } };
   if (mark.outcome === "passed") return { decider: "", sign: { ...plain, remark: "open" } };

@@ -2,7 +2,9 @@
 import { exec, type World } from "@workbook/engine";
 import type { PictureTrial, TrialOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
+import { allOf } from "../reading/clues.ts";
 import { worldAfter } from "../reading/commands.ts";
+import type { Clue } from "../reading/sight.ts";
 import type { TrialMark } from "./outcomes.ts";
 import { kindOf, markOf } from "./trial.ts";
 
@@ -14,7 +16,7 @@ export interface Tried {
 }
 
 /** The trials in the last world of a run. */
-export function triedIn({ world, moment }: PictureRun, options: TrialOptions): readonly Tried[] {
+export function triedIn({ world, moment, hasSeen }: PictureRun, options: TrialOptions): readonly Tried[] {
   const { trials = [], after = [], hiddenUntil } = options;
   const forkAfter = sharedForksOf(world);
   const attempt = (trial: PictureTrial): Tried => {
@@ -22,8 +24,10 @@ export function triedIn({ world, moment }: PictureRun, options: TrialOptions): r
     return { trial, world: fork, mark: markOf(fork, trial) };
   };
   const listed = trials.filter(({ spare }) => spare !== true).map(attempt);
-  if (moment === "live" && hiddenUntil !== undefined && exec(worldAfter(world), hiddenUntil).exitCode !== 0)
-    return listed.map((one) => ({ ...one, mark: { ...one.mark, outcome: "hidden", reply: undefined, isGood: true } }));
+  if (hiddenUntil !== undefined && exec(worldAfter(world), hiddenUntil).exitCode !== 0) {
+    const shown = listed.map((one) => (hasSeen([attemptLike(one)]) ? one : withoutOutcome(one)));
+    if (shown.some(({ mark }) => mark.outcome === "hidden")) return shown;
+  }
   // A spare trial is made once all others go right. After a failed check, it is also made while those of another kind go wrong.
   const wrongKinds = new Set(listed.filter(({ mark }) => !mark.isGood).map(({ mark }) => mark.kind));
   if (wrongKinds.size > 0 && moment !== "failed") return listed;
@@ -33,6 +37,17 @@ export function triedIn({ world, moment }: PictureRun, options: TrialOptions): r
     if (!spare.mark.isGood) return [...listed, spare];
   }
   return listed;
+}
+
+/** The learner has made the trial themselves. */
+function attemptLike({ trial, mark }: Tried): Clue {
+  return {
+    command: trial.request === undefined ? allOf(mark.from.name, /\b(?:curl|wget|nc)\b/) : allOf(trial.request),
+  };
+}
+
+function withoutOutcome(tried: Tried): Tried {
+  return { ...tried, mark: { ...tried.mark, outcome: "hidden", reply: undefined, isGood: true } };
 }
 
 /** Gives the world after a list of commands. Lists that begin alike run their common commands only once. */

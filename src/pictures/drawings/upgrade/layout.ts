@@ -1,12 +1,15 @@
 // Three columns: the API server now, what kubeadm knows, and the API server after the next upgrade. Each setting has a row.
+import type { Cover } from "../reading/sight.ts";
 import type { Frame, Part } from "../sketch/model.ts";
 import { goodOf, linkOf, MISSING, type Reading, say, toneOf } from "../sketch/reading.ts";
 
 export interface Upgrade {
   readonly version: Readonly<Record<"found" | "wanted", string>>;
   readonly settings: readonly Setting[];
-  /** Where kubeadm takes its settings from is for the learner to find out, so only a check shows it. */
+  /** Where kubeadm takes its settings from is for the learner to find out. */
   readonly showsRecords: boolean;
+  /** Set while the API server has a setting that the learner has not seen. */
+  readonly cover?: Cover | undefined;
 }
 
 export interface Setting {
@@ -56,13 +59,13 @@ export function layOut(upgrade: Upgrade): Reading {
   };
 }
 
-function topRowOf({ version, showsRecords }: Upgrade): readonly Part[] {
+function topRowOf({ version, showsRecords, cover }: Upgrade): readonly Part[] {
   const server = { shape: "process", name: "kube-apiserver" } as const;
   const isUpgraded = version.found === version.wanted;
   const note = isUpgraded ? version.found : say("insteadOf", version);
   const source = showsRecords ? "kubeadm-config" : "kubeadm upgrade";
   return [
-    { id: "version", at: [COLUMN.now, 0], ...server, note, tone: toneOf(isUpgraded) },
+    { id: "version", at: [COLUMN.now, 0], ...server, note, cover, tone: toneOf(isUpgraded) },
     { id: "kubeadm", at: [COLUMN.kubeadm, 0], shape: "settings", name: source, color: "teal" },
     { id: "later", at: [COLUMN.next, 0], ...server, look: "outline" },
   ];

@@ -2,6 +2,7 @@
 import { parseYaml, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { hinted, printed } from "../reading/clues.ts";
 import { outputOf } from "../reading/commands.ts";
 import { findObject } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
@@ -10,14 +11,15 @@ import { sketchReader } from "../sketch/reading.ts";
 import { layOut, type Setting, type Upgrade } from "./layout.ts";
 
 export const upgradeReader: Reader<"upgrade", Sketch> = sketchReader((run, options) =>
-  untilChanged(run, options, () => layOut(upgradeOf(run, options))),
+  untilChanged(run, options, (current) => layOut(upgradeOf(current, options))),
 );
 
-function upgradeOf({ world, moment }: PictureRun, { version, settings }: PictureOptions["upgrade"]): Upgrade {
-  const manifest = outputOf(world, "ssh control-plane cat /etc/kubernetes/manifests/kube-apiserver.yaml");
+const READ_MANIFEST = "ssh control-plane cat /etc/kubernetes/manifests/kube-apiserver.yaml";
+
+function upgradeOf({ world, hasSeen }: PictureRun, { version, settings }: PictureOptions["upgrade"]): Upgrade {
+  const manifest = outputOf(world, READ_MANIFEST);
   const configuration = configurationIn(world);
-  const isChecked = moment !== "live";
-  const shown = settings.filter(({ isHidden }) => isChecked || isHidden !== true);
+  const shown = settings.filter(({ flag, isHidden }) => isHidden !== true || hasSeen([printed(flag)]));
   return {
     version: { found: /kube-apiserver:(\S+)/.exec(manifest)?.[1] ?? "?", wanted: version },
     settings: shown.map(({ flag, shows }) => ({
@@ -26,7 +28,10 @@ function upgradeOf({ world, moment }: PictureRun, { version, settings }: Picture
       isOn: manifest.includes(`--${flag}=`),
       record: recordOf(configuration, flag),
     })),
-    showsRecords: isChecked,
+    showsRecords: hasSeen([printed("ClusterConfiguration"), { command: /kubeadm-config/ }, hinted("kubeadm-config")]),
+    cover: settings.some((one) => !shown.includes(one) && manifest.includes(one.flag))
+      ? { uncoveredBy: READ_MANIFEST }
+      : undefined,
   };
 }
 

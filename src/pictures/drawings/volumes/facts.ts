@@ -1,11 +1,11 @@
 import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
+import type { Cover } from "../reading/sight.ts";
 import type { PodAppearance } from "../sketch/pods.ts";
 
 export type Mount = PictureOptions["volumes"]["mounts"][number];
 
 export interface Facts {
-  readonly isLive: boolean;
   readonly chains: readonly Chain[];
   readonly spares: readonly Spare[];
   readonly namespace: Namespace | undefined;
@@ -34,6 +34,7 @@ export interface Spare {
   readonly volume: Api.PersistentVolume;
   /** Whether a claim is waiting for it. */
   readonly isNeeded: boolean;
+  readonly cover?: Cover | undefined;
 }
 
 export interface Namespace {
@@ -42,4 +43,5 @@ export interface Namespace {
   readonly isTerminating: boolean;
   /** A deleted Pod that a finalizer keeps. */
   readonly heldPod: string | undefined;
+  readonly cover?: Cover | undefined;
 }

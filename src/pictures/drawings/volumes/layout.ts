@@ -11,12 +11,17 @@ import type { Chain, Facts, Namespace, Spare } from "./facts.ts";
 const WIDTHS = { file: 1, pod: 1, claim: 1, volume: 1 };
 const SPARES_MAX = 2;
 const DATA = { color: "teal" } as const;
-const HIDDEN_CLAIM = { shape: "claim", name: "?", look: "dashed" } as const;
+const HIDDEN_CLAIM = {
+  shape: "claim",
+  name: "PVC",
+  look: "dashed",
+  cover: { uncoveredBy: "kubectl get pvc" },
+} as const;
 
 export function layOut(facts: Facts, path: string): Reading {
   const { chains, namespace } = facts;
   const bound = chains.map(boundPart);
-  const spares = facts.spares.slice(0, SPARES_MAX).map((spare) => sparePart(spare, facts));
+  const spares = facts.spares.slice(0, SPARES_MAX).map(sparePart);
   const volumes = [...bound, ...spares].filter((part) => part !== undefined).toSorted((a, b) => (a.id < b.id ? -1 : 1));
   const heldPods = heldPodParts(facts);
   const podCount = chains.length + heldPods.length;
@@ -55,21 +60,22 @@ function boundPart({ mount, file, usesClaim, hidesClaim, bound, boundAtStart }: 
   return { ...part, ...DATA, note: former === mount.claim ? say("oldVolume") : say("wasOf", { name: former }) };
 }
 
-/** Whose volume it was is for the learner to find out, so only a check says it. */
-function sparePart({ volume, isNeeded }: Spare, { isLive }: Facts): Unplaced {
+/** Whose volume it was is for the learner to find out. */
+function sparePart({ volume, isNeeded, cover }: Spare): Unplaced {
   const part = { ...diskOf(volume), ...DATA };
   const phase = volume.status?.phase ?? "";
   const former = volume.spec.claimRef?.name;
-  if (isLive || former === undefined) return { ...part, note: phase };
+  if (cover || former === undefined) return { ...part, note: phase, cover };
   if (isNeeded) return { ...part, note: say("stillReserved", { phase }), tone: "bad" };
   return { ...part, note: say("phaseAndFormer", { phase, name: former }) };
 }
 
-/** What keeps a namespace from ending is shown only by a check. */
-function heldPodParts({ namespace, isLive }: Facts): readonly Unplaced[] {
+/** What keeps a namespace from ending is for the learner to find out. */
+function heldPodParts({ namespace }: Facts): readonly Unplaced[] {
   if (namespace?.heldPod === undefined) return [];
   const part = { id: "held", shape: "pod", name: namespace.heldPod, color: "gray" } as const;
-  return [isLive ? { ...part, note: "Terminating" } : { ...part, note: say("heldByFinalizer"), tone: "bad" }];
+  const { cover } = namespace;
+  return [cover ? { ...part, note: "Terminating", cover } : { ...part, note: say("heldByFinalizer"), tone: "bad" }];
 }
 
 function shownClaim({ mount, claim, hidesClaim }: Chain): Unplaced {

@@ -2,8 +2,10 @@
 import type { Api, World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { printed, reading } from "../reading/clues.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { coverOf } from "../reading/sight.ts";
 import { firstLineOf, matches, tryLines } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
 import { isReady, lastingPodsOf, podState } from "../sketch/pods.ts";
@@ -17,37 +19,44 @@ import { readReplacement } from "./replacement.ts";
 type Options = PictureOptions["volumes"];
 
 export const volumesReader: Reader<"volumes", Sketch> = sketchReader((run, options) =>
-  untilChanged(run, options, () => {
+  untilChanged(run, options, (current) => {
     const [mount] = options.mounts;
-    if (options.replacesPod !== true || mount === undefined) return layOut(read(run, options), options.file);
+    if (options.replacesPod !== true || mount === undefined) return layOut(read(current, options), options.file);
     return layOutReplacement(readReplacement(run, mount, options.file), mount, options.file);
   }),
 );
 
 function read(run: PictureRun, options: Options): Facts {
-  const { world, moment } = run;
+  const { world, hasSeen } = run;
   const chains = options.mounts.map((mount) => chainOf(run, mount, options));
   const waiting = chains.flatMap(({ claim }) => claim ?? []).filter(({ status }) => status?.phase !== "Bound");
   const spares = volumesIn(world)
     .filter(({ status }) => status?.phase !== "Bound")
-    .map((volume) => ({ volume, isNeeded: waiting.some((claim) => isAskedFor(volume, claim)) }));
-  const namespace = options.namespace === undefined ? undefined : namespaceOf(world, options.namespace);
-  return { isLive: moment === "live", chains, spares, namespace };
+    .map((volume) => ({
+      volume,
+      isNeeded: waiting.some((claim) => isAskedFor(volume, claim)),
+      cover: coverOf(hasSeen, "kubectl get pv", [{ command: reading("volumes") }]),
+    }));
+  const namespace = options.namespace === undefined ? undefined : namespaceOf(run, options.namespace);
+  return { chains, spares, namespace };
 }
 
 function chainOf(run: PictureRun, mount: Mount, { namespace, file, hiddenAtFirst }: Options): Chain {
-  const { world, start, moment } = run;
+  const { world, start, hasSeen } = run;
   const [pod] = lastingPodsOf(world, mount.pod, namespace);
   const claim = claimIn(world, mount.claim, namespace);
   const bound = boundVolume(world, claim);
-  const isUntouched = moment === "live" && world.visitors === start.visitors;
   return {
     mount,
     pod: podState(run, pod),
     file: pod && isReady(pod) ? readFile(world, pod, file, mount) : undefined,
     usesClaim: pod && (pod.spec.volumes ?? []).some((one) => one.persistentVolumeClaim?.claimName === mount.claim),
     claim,
-    hidesClaim: hiddenAtFirst === true && isUntouched && pod === undefined,
+    hidesClaim:
+      hiddenAtFirst === true &&
+      pod === undefined &&
+      claim !== undefined &&
+      !hasSeen([{ command: reading("claims", "volumes") }]),
     bound,
     boundAtStart: bound && volumesIn(start).find(({ metadata }) => metadata.uid === bound.metadata.uid),
     askedFor: claim && volumesIn(world).find((volume) => isAskedFor(volume, claim)),
@@ -67,11 +76,13 @@ function isAskedFor({ metadata, spec }: Api.PersistentVolume, claim: Api.Persist
     : claim.spec.volumeName === metadata.name;
 }
 
-function namespaceOf(world: World, name: string): Namespace {
+function namespaceOf({ world, hasSeen }: PictureRun, name: string): Namespace {
   const object = findObject(world, "namespaces", name);
   const held = listObjects(world, "pods", name).find(
     ({ metadata }) => metadata.deletionTimestamp !== undefined && metadata.finalizers?.length,
   );
   const isTerminating = object?.metadata.deletionTimestamp !== undefined;
-  return { name, isMissing: object === undefined, isTerminating, heldPod: held?.metadata.name };
+  const clues = (held?.metadata.finalizers ?? []).map((finalizer) => printed(finalizer));
+  const cover = held && coverOf(hasSeen, `kubectl get pods -n ${name} -o yaml`, clues);
+  return { name, cover, isMissing: object === undefined, isTerminating, heldPod: held?.metadata.name };
 }

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { DrawingProps } from "../contract.ts";
+import { CoverBadge } from "../kit/covered.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
 import { vertical } from "../kit/lines.ts";
 import { colorOf, Ring, Tint } from "../kit/marks.tsx";
@@ -16,8 +17,8 @@ export function Drawing({ data, share, size }: DrawingProps<WebhooksContent>): R
   const phases = phasesOf(share);
   const layout = layOut(data, size);
   const { gates, roadY, isRoomy } = layout;
-  const webhooks = data.hidesWebhooks ? [] : data.webhooks;
-  const requests = data.hidesWebhooks ? layout.requests.map(withOneGate) : layout.requests;
+  const webhooks = data.cover ? [] : data.webhooks;
+  const requests = data.cover ? layout.requests.map(withOneGate) : layout.requests;
   const culprit = data.isFailed ? culpritOf(requests, webhooks) : undefined;
   const culpritX = culprit && gates[culprit.column];
   const namespaces = [...new Set([...requests, ...webhooks].map(({ namespace }) => namespace))];
@@ -31,6 +32,7 @@ export function Drawing({ data, share, size }: DrawingProps<WebhooksContent>): R
         {gates.map((x, index) => (
           <Tint key={x} color={colorOf(webhooks[index]?.namespace ?? "", namespaces)}>
             <Wire points={vertical(x, layout.headHeight, lastRoadY)} ink={INK.edge} width={1.5} isDashed />
+            <CoverBadge x={x} y={(layout.headHeight + roadY(0)) / 2 - TARGET_HEIGHT / 4} cover={data.cover} />
             <Head
               webhook={webhooks[index]}
               x={x}
@@ -74,13 +76,11 @@ function withOneGate(request: RequestMark): RequestMark {
   return { ...request, crossings: [request.hasPassed ? "absent" : "failed"] };
 }
 
-function describe({ requests, webhooks, hidesWebhooks }: WebhooksContent): string {
+function describe({ requests, webhooks, cover }: WebhooksContent): string {
   const stateOf = ({ hasPassed, crossings }: RequestMark): string =>
     [
       hasPassed ? pathsPictureText.created() : pathsPictureText.rejected(),
-      ...(hidesWebhooks ? [] : crossings).map(
-        (crossing, index) => `${webhooks[index]?.name} ${pathsPictureText[crossing]()}`,
-      ),
+      ...(cover ? [] : crossings).map((crossing, index) => `${webhooks[index]?.name} ${pathsPictureText[crossing]()}`),
     ].join(", ");
   return requests
     .map((request) =>

@@ -34,7 +34,7 @@ export function layOut(content: WebhooksContent, { width, height }: Size): Layou
   const rowHeight = Math.min(ROW.max, room / requests.length);
   const left = width * WIDTH_SHARES.sender;
   const roadEnd = width * (1 - (content.webhooks.length > 1 ? WIDTH_SHARES.target : WIDTH_SHARES.targetOfOneGate));
-  const gateCount = content.hidesWebhooks ? 1 : content.webhooks.length;
+  const gateCount = content.cover ? 1 : content.webhooks.length;
   const gateWidth = (roadEnd - left) / Math.max(1, gateCount);
   return {
     requests,

@@ -1,8 +1,9 @@
+import type { Cover } from "../reading/sight.ts";
 export interface WebhooksContent {
   readonly webhooks: readonly WebhookMark[];
   readonly requests: readonly RequestMark[];
-  /** Whether the webhooks are left for the learner to find. */
-  readonly hidesWebhooks: boolean;
+  /** Set while the webhooks are for the learner to find. */
+  readonly cover: Cover | undefined;
   readonly isFailed: boolean;
 }
 

@@ -6,18 +6,19 @@ import { isReadyAndLasting, pairsOf } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { coverOf } from "../reading/sight.ts";
 import type { Crossing, Outage, RequestMark, WebhookMark, WebhooksContent } from "./model.ts";
 
 type Options = PictureOptions["webhooks"];
 type Request = Options["requests"][number];
 
 export const webhooksReader: Reader<"webhooks", WebhooksContent> = {
-  read: (run, options) => ({ data: untilChanged(run, options, () => read(run, options)) }),
+  read: (run, options) => ({ data: untilChanged(run, options, (current) => read(current, options)) }),
   showsTrouble: ({ requests }) => requests.some(({ isGood }) => !isGood),
   measures: ({ requests }) => [countWhere("requests", requests, ({ isGood }) => isGood)],
 };
 
-function read({ world, moment }: PictureRun, options: Options): WebhooksContent {
+function read({ world, moment, hasSeen }: PictureRun, options: Options): WebhooksContent {
   const forkAfter = forksOf(world);
   const tried = withSpare(options.requests, (request) => send(forkAfter(request.after), request));
   // A request's own commands may register further webhooks.
@@ -34,8 +35,10 @@ function read({ world, moment }: PictureRun, options: Options): WebhooksContent 
     ...request,
     crossings: names.map(crossingAt),
   }));
-  const hidesWebhooks = moment === "live" && options.diagnosis === true && tried.some(({ isGood }) => !isGood);
-  return { webhooks, requests, hidesWebhooks, isFailed: moment === "failed" };
+  const isDiagnosis = options.diagnosis === true && tried.some(({ isGood }) => !isGood);
+  const clue = { command: /\b(?:get|describe)\b.*validatingwebhook/i };
+  const cover = isDiagnosis ? coverOf(hasSeen, "kubectl describe validatingwebhookconfigurations", [clue]) : undefined;
+  return { webhooks, requests, cover, isFailed: moment === "failed" };
 }
 
 /** The first webhook of each configuration. */

@@ -1,4 +1,5 @@
 // Two nodes with the StatefulSet and its volume between them. The API's objects are above, and what really runs is below.
+import type { Cover } from "../reading/sight.ts";
 import { gridOf } from "../sketch/grid.ts";
 import type { Frame, Link, Unplaced } from "../sketch/model.ts";
 import type { PodAppearance } from "../sketch/pods.ts";
@@ -20,7 +21,8 @@ export interface NodeFacts {
   readonly isTerminating: boolean;
   /** The latest one on this node. */
   readonly process: Process | undefined;
-  readonly hidesProcess: boolean;
+  /** Covers the process. */
+  readonly cover: Cover | undefined;
 }
 
 interface Process {
@@ -60,8 +62,9 @@ function hasReadyPod({ pod, isTerminating }: NodeFacts): boolean {
   return pod?.look === "solid" && !isTerminating;
 }
 
-function processParts({ name, process, hidesProcess, pod, isTerminating }: NodeFacts): readonly Unplaced[] {
-  if (process === undefined || hidesProcess) return [];
+function processParts({ name, process, cover, pod, isTerminating }: NodeFacts): readonly Unplaced[] {
+  if (process === undefined) return [];
+  if (cover) return [{ id: `unknown ${name}`, shape: "process", name: say("unknownProcess"), look: "dashed", cover }];
   const part = { id: `process ${name}`, shape: "process", name: process.name, color: "orange" } as const;
   const tone = process.isLate ? "bad" : undefined;
   if (!process.isRunning)
@@ -89,12 +92,12 @@ function volumePart({ nodes, hasOverlap }: Facts): Unplaced {
   return nodes.some(hasReadyPod) ? { ...part, note: say("oneWriter"), tone: "good" } : part;
 }
 
-function linksOf({ name, pod, process, hidesProcess }: NodeFacts, { hasOverlap }: Facts): readonly Link[] {
+function linksOf({ name, pod, process, cover }: NodeFacts, { hasOverlap }: Facts): readonly Link[] {
   const kind = process?.isRunning === true ? "arrow" : "absent";
   const writes: Link = { from: `process ${name}`, to: "volume", kind, tone: hasOverlap ? "bad" : undefined };
   if (pod === undefined) return [writes];
   const from = `pod ${name}`;
   const owns: Link = { from: "owner", to: from, kind: "line" };
-  if (hidesProcess) return [owns, { from, to: "volume", kind: "absent" }];
+  if (cover) return [owns, { from, to: "volume", kind: "absent" }];
   return [owns, { from, to: writes.from, kind: "line" }, writes];
 }

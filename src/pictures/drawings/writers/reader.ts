@@ -1,8 +1,10 @@
 // Where the API server has a StatefulSet's only Pod, and where its container really runs.
 import type { Api } from "@workbook/engine";
 import type { Reader } from "../contract.ts";
+import { allOf } from "../reading/clues.ts";
 import { hasCondition } from "../reading/groups.ts";
 import { findObject } from "../reading/lookup.ts";
+import { coverOf } from "../reading/sight.ts";
 import { type ContainerRun, containerRunsOf } from "../sketch/container-runs.ts";
 import type { Sketch } from "../sketch/model.ts";
 import { podState } from "../sketch/pods.ts";
@@ -18,13 +20,14 @@ export const writersReader: Reader<"writers", Sketch> = sketchReader((run, optio
     const status = statusOf(findObject(run.world, "nodes", name));
     const life = lives.findLast(({ node }) => node === name);
     const hasPod = pod?.spec.nodeName === name;
+    const listing = { command: allOf(name, /\b(?:ps|pgrep|crictl pods)\b/) };
     return {
       name,
       status,
       pod: hasPod ? podState(run, pod) : undefined,
       isTerminating: hasPod && pod?.metadata.deletionTimestamp !== undefined,
       process: life && { name: life.container, isRunning: !life.exit, isLate: overlapsNext(life, lives) },
-      hidesProcess: run.moment === "live" && status !== "Ready" && !hasOverlap,
+      cover: status === "Ready" || hasOverlap ? undefined : coverOf(run.hasSeen, `ssh ${name} crictl ps`, [listing]),
     };
   });
   return layOut({ app: options.app, podName, nodes, hasOverlap });

@@ -42,6 +42,8 @@ export function podPart(shown: ShownPod): Part {
   const { pod, owner } = shown;
   const { namespace, name, node, restarts } = pod;
   const isGenerated = owner.look !== undefined && /-[\da-z]{5}$/.test(name);
+  // System Pods differ in their program, and an application's Pods only in their suffix.
+  const shortName = namespace === "kube-system" ? name.replace(/^(?:kube-)?([^-]+).*/, "$1") : name.slice(-5);
   return {
     key: pod.uid,
     title: `Pod ${shortKeyOf(pod)}`,
@@ -50,7 +52,7 @@ export function podPart(shown: ShownPod): Part {
     notes: podNotes(shown),
     names: [
       withoutHash(name),
-      ...(isGenerated ? [name.slice(-5)] : nonEmptyTexts([/-\d+$/.test(name) && name.slice(name.lastIndexOf("-"))])),
+      ...(isGenerated ? [shortName] : nonEmptyTexts([/-\d+$/.test(name) && name.slice(name.lastIndexOf("-"))])),
     ],
     facts: nonEmptyTexts([
       nonEmptyTexts([`${pod.status} ${pod.ready}`, restarts > 0 && clusterViewText.restarts({ count: restarts })]).join(

@@ -15,20 +15,21 @@ test.each([
   ["outages/campus-day-before", "admission"],
   ["resources/killed-without-a-limit", "Burstable"],
   ["compromised-pod/enforce-without-an-outage", "debug"],
-])("in %s, only a check shows %s", (id, cause) => {
+])("in %s, a failed run shows %s only once the learner has seen it", (id, cause) => {
   const lab = labOf(id)!;
   const { start } = prepare(lab);
   const reader = typeof lab.picture === "object" ? readerOf(lab.picture) : undefined;
-  const contentAt = (moment: PictureRun["moment"]): string =>
+  const contentAt = (moment: PictureRun["moment"], hasSeen = createSight([])): string =>
     JSON.stringify(
       reader?.read({
         start,
         world: start,
         worlds: [start],
         moment,
-        hasSeen: moment === "live" ? createSight([]) : SEES_ALL,
+        hasSeen,
       }),
     );
   expect(contentAt("live")).not.toContain(cause);
-  expect(contentAt("failed")).toContain(cause);
+  expect(contentAt("failed")).not.toContain(cause);
+  expect(contentAt("failed", SEES_ALL)).toContain(cause);
 });

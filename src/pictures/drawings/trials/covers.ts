@@ -1,0 +1,30 @@
+// What tells the learner why a trial ends as it does.
+import { allOf, POLICY_RULES, quoting, reading } from "../reading/clues.ts";
+import type { Clue } from "../reading/sight.ts";
+
+export interface Evidence {
+  readonly clues: readonly Clue[];
+  /** The command that a "?" offers. */
+  readonly look: string | undefined;
+}
+
+export const POLICY_EVIDENCE: Evidence = {
+  clues: [POLICY_RULES],
+  look: "kubectl describe networkpolicies -A",
+};
+
+/** A binding names the user or one of their groups. */
+export function roleEvidence(user: string, namespace: string): Evidence {
+  const name = user.replace(/.*:/, "");
+  return {
+    clues: [
+      { command: reading("roles"), shows: [/SERVICEACCOUNTS|subjects|verbs|No resources/i] },
+      { command: allOf("can-i", "--list", name) },
+    ],
+    look: `kubectl get rolebindings,clusterrolebindings -o wide ${namespace === "*" ? "-A" : `-n ${namespace}`}`,
+  };
+}
+
+export function replyEvidence(reply: string | undefined, look: string | undefined): Evidence {
+  return reply ? { clues: [quoting(reply)], look } : { clues: [], look: undefined };
+}
