@@ -1,4 +1,4 @@
-import { type Answer, NOT_SURE, type Prediction } from "@workbook/labs";
+import { type Answer, NOT_SURE } from "@workbook/labs";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 
 /** The props of every answer control. */
@@ -49,13 +49,4 @@ export function isEmptyAnswer(answer: Answer | undefined): boolean {
 export function labelsOf(card: BenchCard, question: string): (id: string) => string {
   const options = card.words.predictions[question]?.options;
   return (id) => options?.[id] ?? (id === "yes" || id === "no" ? card.phrases[id] : id);
-}
-
-const LARGE_TABLE_CELLS_MIN = 8;
-
-/** Whether a question is a large table. It is asked row by row in the running lab, and not in the chapter. */
-export function isAskedInSteps(question: Prediction): boolean {
-  if (question.kind === "classes") return question.items.length >= LARGE_TABLE_CELLS_MIN;
-  if (question.kind !== "table") return false;
-  return question.rows.length > 1 && question.rows.length * question.columns.length >= LARGE_TABLE_CELLS_MIN;
 }

@@ -1,13 +1,26 @@
 // Which run answers the current question in the lab's picture.
-import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
+import type { Finding } from "@workbook/labs";
 import { isOnlyAbout, type ReplayRequest, replayRequestFor } from "../../../workbench/watch/replay-request.ts";
-import { isGuess, isQuestion, type QuestionStep } from "../loop/steps.ts";
+import { isQuestion } from "../loop/steps.ts";
 import type { Scene } from "../result/reaction.ts";
 import { answerIn, rowsOf } from "./parts.ts";
 import { judgeStep } from "./verdict.ts";
 
+type Shown = Pick<Scene, "card" | "state" | "position">;
+
+/**
+ * The labs whose questions are answered by their own picture of the starter's test run. That run ends at its first
+ * failure, unless a question names a later check here.
+ */
+const STARTER_RUNS = new Map<string, Readonly<Record<string, string>>>([
+  ["autoscaling/write-the-hpa", {}],
+  ["probes/database-down", { recovery: "errors-end" }],
+  ["probes/slow-starter", {}],
+  ["termination/zero-lost-requests", {}],
+]);
+
 /** The experiment to play. Undefined before the answer, and where the lab's own picture shows it. */
-export function findExperiment(scene: Pick<Scene, "card" | "state" | "position">): ReplayRequest | undefined {
+export function findExperiment(scene: Shown): ReplayRequest | undefined {
   const { card, position } = scene;
   const { result } = scene.state;
   const step = position.current;
@@ -17,15 +30,15 @@ export function findExperiment(scene: Pick<Scene, "card" | "state" | "position">
   if (verdict.kind === "open" || card.observations?.includes(question.id) === true) return undefined;
   // The run would do the calculation for the learner.
   if (verdict.kind !== "right" && card.kind === "calculation") return undefined;
-  if (!result.isTouched && isAboutStarter(card, step)) return undefined;
+  if (!result.isTouched && STARTER_RUNS.has(card.id)) return undefined;
   const request = replayRequestFor(card, step.id, verdict.kind === "wrong" ? verdict.findings : []);
   const isComplete = rowsOf(question).every((row) => answerIn(result.submission.answers, { question, row }));
   return request !== undefined && (isComplete || isOnlyAbout(card, request)) ? request : undefined;
 }
 
-/** Whether the lab's only experiment is the bad day of its starter files, which its picture draws. */
-function isAboutStarter(card: BenchCard, step: QuestionStep): boolean {
-  const { picture, hasStory, demonstrations = [] } = card;
-  const drawsBadDay = picture === "drawn" && hasStory && mainActivityOf(card) === "files";
-  return drawsBadDay && isGuess(card, step) && demonstrations.length === 1;
+/** The failure whose test run the lab's own picture plays. */
+export function findDrawnFailure({ card, state: { result }, position }: Shown): Finding | undefined {
+  const check = isQuestion(position.current) ? STARTER_RUNS.get(card.id)?.[position.current.id] : undefined;
+  const findings = result?.isTouched === false ? result.report.findings : [];
+  return findings.find(({ id, passed }) => id === check && !passed) ?? position.failure;
 }

@@ -6,7 +6,7 @@ import { hasWork, isSolvedBy } from "../loop/is-solved.ts";
 import { findPosition } from "../loop/position.ts";
 import type { LoopState, Result } from "../loop/state.ts";
 import { isOptional, isQuestion, listInputs, listSteps } from "../loop/steps.ts";
-import { findExperiment } from "./answering-run.ts";
+import { findDrawnFailure, findExperiment } from "./answering-run.ts";
 import { answerIn } from "./parts.ts";
 import { reactToAnswer } from "./react-to-answer.ts";
 
@@ -35,6 +35,7 @@ function open(id: string, card = cardOf(id)) {
       current: position.current?.id,
       done: position.steps.filter(({ isDone }) => isDone).map((step) => step.id),
       reaction: reactToAnswer(scene),
+      drawn: findDrawnFailure(scene)?.id,
       experiment: findExperiment(scene),
     };
   };
@@ -89,6 +90,7 @@ test("a prediction can be skipped, and a wrong one is a surprise in the lab's ow
     reaction: { tone: "wait", lead: "Surprise!", text: expect.stringContaining("4 of the 4") },
     experiment: undefined,
   });
+  expect(show({ recovery: "soon" }, "recovery").drawn).toBe("errors-end");
   expect(show({ restarted: "1", recovery: "late" }).current).toBe("no-restarts");
 });
 

@@ -9,6 +9,7 @@ import { type ViewChoice, ViewSelect } from "../../../workbench/cluster/view-cho
 import { gapsIn, refusalIn } from "../../../workbench/findings/findings.ts";
 import { isQuestion } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
+import { findDrawnFailure } from "../predictions/answering-run.ts";
 import { answerIn } from "../predictions/parts.ts";
 import { reactToAnswer } from "../predictions/react-to-answer.ts";
 import { Caption } from "./caption.tsx";
@@ -60,12 +61,12 @@ interface Pictures {
 }
 
 function usePictures({ lab, hasPicture, hasFirstFrame }: Props): Pictures & { readonly isDrawing: boolean } {
-  const { card, session, attempt, state, position } = lab;
+  const { card, session, attempt, state } = lab;
   const hints = useMemo(() => card.words.hints.slice(0, attempt.hints), [card, attempt.hints]);
   const first = hasFirstFrame ? card.firstPicture : undefined;
   const live = useLiveDrawing({ session, hints, first, isNeeded: card.picture === "drawn" });
   const result = hasPicture && needsRun(lab, live) ? state.result : undefined;
-  return { live, ...useDrawnRun({ card, session, hints, result, failure: position.failure }) };
+  return { live, ...useDrawnRun({ card, session, hints, result, failure: findDrawnFailure(lab) }) };
 }
 
 /** Applied files are shown in their test run. Otherwise the run is needed only for what the learner's cluster does not show. */
