@@ -28,7 +28,11 @@ export function ClusterRun({ card, request, session, recorded }: Props): ReactNo
   const choice = useViewChoice(card, session, card.views?.[0] === "object" ? "cluster" : undefined);
   const playback = usePlayback(Math.min(recorded.last.endMillis, PLAY_MILLIS_MAX));
   const { now, lineCount } = stepAt(recorded, playback.share);
-  useEffect(() => session.seek(now), [session, now]);
+  useEffect(() => {
+    // A fault that the learner injects in a view replaces the rest of the run.
+    if (session.state().frame?.latest !== recorded.last.now) session.demonstrate("finish");
+    session.seek(now);
+  }, [session, recorded, now]);
   const transcript = recorded.shown.transcript.slice(0, lineCount);
   return (
     <RegionSuffix value={aside(watchText.experiment())}>

@@ -64,8 +64,12 @@ function linesOf(card: BenchCard, request: ReplayRequest, mark: Mark): readonly 
   if (mark.kind === "failed") return [];
   return resultsOf(card, mark.path, mark.value)
     .filter(({ path }) => about !== undefined && areRelated(path, about))
-    .map(({ path, label, text }) => ({
-      text: followed(label, text === "" ? workbenchText.none() : text, card.phrases),
-      isWrong: wrong.some((cell) => areRelated(cell, path)),
-    }));
+    .map(({ path, label, text }) => {
+      const value = text === "" ? workbenchText.none() : text;
+      return {
+        // The step already shows the question.
+        text: path === about ? value : followed(label, value, card.phrases),
+        isWrong: wrong.some((cell) => areRelated(cell, path)),
+      };
+    });
 }

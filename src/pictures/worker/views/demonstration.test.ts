@@ -27,6 +27,12 @@ test("a session plays a run step by step or at once, to the same end, whatever t
   expect(session.state().log).toEqual([]);
   session.demonstrate("finish");
   expect(shown()).toEqual(stepped);
+  const { log } = session.state();
+  session.seek(1000);
+  session.act({ kind: "kill", process: "etcd-2/etcd" });
+  session.demonstrate("finish");
+  expect(shown()).toEqual(stepped);
+  expect(session.state().log).toEqual(log);
 });
 
 test("the track reaches every step of an experiment, and a session records one run after another", async () => {

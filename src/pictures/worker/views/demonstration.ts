@@ -83,8 +83,10 @@ export function withIdleComponents({ lab, demonstration }: LabState, shown: Clus
 /** Continues the recorded run. Whatever the learner has done in a view since the last step is dropped. */
 function stepDemonstration(state: LabState, translation: Translation | undefined): LabState {
   const { demonstration } = state;
-  if (demonstration === undefined || hasPlayed(demonstration.playing)) return state;
-  const shown = lastTraceId(demonstration.playing.world);
+  if (demonstration === undefined) return state;
+  // A finished run may have been changed at any moment, so its whole log is sent again.
+  const { start, world } = demonstration.playing;
+  const shown = lastTraceId(hasPlayed(demonstration.playing) ? start : world);
   const playing = playStep(state.lab, demonstration.playing, translation);
   const timeline = playing.passed.reduce(withMark, demonstration.timeline);
   return {
