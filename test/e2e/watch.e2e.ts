@@ -55,7 +55,7 @@ for (const viewport of [
   test(`a failed run and its repair play in the one picture at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport);
     const { id, solution } = labs.find((one) => one.id === "termination/deaf-pid-one")!;
-    const lab = await openLab(page, embedPath, id);
+    const lab = await openLab(page, embedPath, id, { answers: solution.answers });
     await expect(lab.getByRole("button", OPEN_TERMINAL)).toBeVisible();
     expect(await overflowOf(lab.locator(".player"))).toBe(0);
     for (const [path, text] of Object.entries(solution.files)) await write(lab, path, text);
@@ -67,7 +67,8 @@ for (const viewport of [
 
 test("a failure survives a reload, and opens a terminal in a copy of its run", AXE, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  const lab = await openLab(page, embedPath, "probes/slow-starter");
+  const { id, solution } = labs.find((one) => one.id === "probes/slow-starter")!;
+  const lab = await openLab(page, embedPath, id, { answers: solution.answers });
   await lab.getByRole("button", { name: "Apply", exact: true }).click();
   const open = lab.getByRole("button", OPEN_TERMINAL);
   await expect(open).toBeInViewport({ ratio: 1 });
