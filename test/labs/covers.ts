@@ -25,7 +25,10 @@ export function coverProblems(lab: Lab, start: World): readonly string[] {
   const lostBy = (cause: string, left: readonly string[]): readonly string[] =>
     first.filter((look) => !left.includes(look)).map((look) => `${cause} uncovers "${look}"`);
   const run = { start, world: start, worlds: [start, start], moment: "failed", hasSeen: createSight([]) } as const;
-  const irrelevant = ["kubectl version", "date"].map((command) => ({ command, output: exec(start, command).terminal }));
+  const irrelevant = ["kubectl version --client", "date"].map((command) => ({
+    command,
+    output: exec(start, command).terminal,
+  }));
   const problems = [
     ...lostBy("a failed run", looksIn(drawRun(reader, run))),
     ...lostBy("an irrelevant command", looksAfter(irrelevant)),

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
 import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
-import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
+import { coverProblems } from "./covers.ts";
 
 /** A pass is drawn only if the starter's run shows trouble and the answer's run shows none. */
 export function expectPictures({ lab, prepared, begin, grade, wholeStart }: TrialGrader) {
@@ -14,5 +14,5 @@ export function expectPictures({ lab, prepared, begin, grade, wholeStart }: Tria
   });
   if (repair?.kind === "passed" && repair.after.measure !== undefined)
     expect(repair.after.measure.count, "The repair must change the number.").not.toBe(repair.before.measure?.count);
-  expect(() => liveDrawing(lab, [wholeStart()]), advice).not.toThrow();
+  expect(coverProblems(lab, wholeStart()), advice).toEqual([]);
 }

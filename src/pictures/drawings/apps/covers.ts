@@ -24,7 +24,7 @@ export function coverApps(hasSeen: Sight, content: AppsContent): AppsContent {
     ...content,
     apps,
     earlier: apps.some(({ parts }) => parts.some(({ cover }) => cover !== undefined)) ? [] : content.earlier,
-    call: call && coverCall(hasSeen, call, first),
+    call: call && coverCall(hasSeen, call),
     history: content.apps.every(isWell) ? history : history?.map((revision) => coverRevision(hasSeen, revision, first)),
   };
 }
@@ -44,10 +44,9 @@ function coverApp(hasSeen: Sight, app: AppMark): AppMark {
   return { ...app, pods, parts };
 }
 
-function coverCall(hasSeen: Sight, call: CallMark, { name, namespace }: AppMark): CallMark {
+function coverCall(hasSeen: Sight, call: CallMark): CallMark {
   if (call.hasPassed || call.address === "") return call;
-  const clue = printed(call.address);
-  const cover = coverOf(hasSeen, `kubectl describe pods ${name}${namespaceFlag(namespace)}`, [clue]);
+  const cover = coverOf(hasSeen, call.look, [printed(call.address)]);
   return cover === undefined ? call : { ...call, address: "", text: "", cover };
 }
 

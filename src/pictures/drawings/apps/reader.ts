@@ -120,7 +120,7 @@ function strayIn(world: World, start: World, apps: readonly AppOptions[]): reado
 }
 
 function callOf(world: World, { label, command, matches }: NonNullable<Options["call"]>): CallMark {
-  return { ...replyTo(world, command, matches), address: outputLinesOf(world, label)[0] ?? "" };
+  return { ...replyTo(world, command, matches), look: label, address: outputLinesOf(world, label)[0] ?? "" };
 }
 
 function isHidden({ state }: PartMark): boolean {

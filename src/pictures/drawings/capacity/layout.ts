@@ -27,11 +27,12 @@ const SHARES = { trayWidth: 0.68, stairsHeight: 0.29, podsHeight: 0.36 };
 const GAP = 8;
 const PADDING = { side: 10, top: 4 };
 const SPACING = { trays: 8, shelves: 10, bottom: 8 };
+const STAIRS_FROM_HEIGHT = 240;
 const FLAT_SPACING = { trays: 4, shelves: 3, bottom: 4 };
 
 export function layOutCapacity({ state, last, width, height, isFlat }: Frame<Capacity>): CapacityLayout {
   const spacing = isFlat ? FLAT_SPACING : SPACING;
-  const hasStairs = last.classes.length > 0 && !isFlat;
+  const hasStairs = last.classes.length > 0 && height >= STAIRS_FROM_HEIGHT;
   const stairsHeight = hasStairs ? height * SHARES.stairsHeight : 0;
   const floor = { x: 0, y: 0, width: width * SHARES.trayWidth, height: height - stairsHeight };
   const podsHeight = state.nodes.length === 1 && !isFlat ? floor.height * SHARES.podsHeight : 0;

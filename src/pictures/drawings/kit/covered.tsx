@@ -5,6 +5,7 @@ import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { Point } from "../../views/geometry.ts";
 import type { Cover } from "../reading/sight.ts";
 import { type Looking, LookingContext } from "./looking.ts";
+import { around } from "./seats.ts";
 import { INK, Label } from "./strokes.tsx";
 
 interface Props {
@@ -54,12 +55,18 @@ function LookButton({ layer, onLook, command, children }: ButtonProps): ReactNod
   );
 }
 
-const BADGE_RADIUS = 8.5;
+const BADGE_SIZE = 18;
 
 export function CoverBadge({ cover, x, y }: Point & Pick<Props, "cover">): ReactNode {
   return cover === undefined ? null : (
     <Covered cover={cover}>
-      <circle cx={x} cy={y} r={BADGE_RADIUS} fill={INK.paper} stroke={INK.act} strokeWidth={1.5} />
+      <rect
+        {...around({ x, y }, BADGE_SIZE, BADGE_SIZE)}
+        rx={BADGE_SIZE / 2}
+        fill={INK.paper}
+        stroke={INK.act}
+        strokeWidth={1.5}
+      />
       <Label x={x} y={y} font="bold" ink={INK.act}>
         ?
       </Label>

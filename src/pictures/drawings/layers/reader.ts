@@ -24,7 +24,7 @@ function sketchOf({ start, world, moment, hasSeen }: PictureRun, options: Option
   const isUntouched =
     moment === "live" ? id === imageIn(start, options)?.id : dockerfile === tryLines(start, "cat Dockerfile").stdout;
   const history = `docker history ${options.image}`;
-  const look = imageIn(start, options) === undefined ? `${options.build} && ${history}` : history;
+  const look = imageIn(start, options) === undefined ? `docker build -t ${options.image} . && ${history}` : history;
   const cover = isUntouched ? coverOf(hasSeen, look, [{ command: /\bdocker\b.*\b(?:history|save)\b/ }]) : undefined;
   return whileSame(options, [id, dockerfile, cover?.uncoveredBy], () => {
     const built = id === undefined ? tryLines(world, options.build).world : world;

@@ -67,6 +67,7 @@ type Suspect = "limit" | "request" | "pod";
 
 function culpritOf(tank: Tank): Suspect | undefined {
   if (tank.isGood) return undefined;
+  if (tank.cover !== undefined) return "pod";
   if (tank.end === "OOMKilled" || isLimitTooHigh(tank)) return "limit";
   return tank.used > tank.request && tank.qosClass === undefined ? "request" : "pod";
 }

@@ -17,7 +17,7 @@ interface Place {
 }
 
 const TOPICS = {
-  links: /\bip\b.* (?:a|addr|address|l|link|n|neigh|neighbou?r)\b|\b(?:bridge|brctl|arp|arping|ifconfig)\b/,
+  links: /\bip\b.* (?:a|addr|address|l|link|n|neigh\w*)\b|\b(?:bridge|arp|arping|ifconfig)\b/,
   routes: /\bip\b.* (?:r|ro)\b|\broute\b|\bnetstat -\w*r/,
   rules: /\bip\b.* rule\b/,
   filters: /\b(?:iptables|nft|ipvsadm|conntrack)\b/,

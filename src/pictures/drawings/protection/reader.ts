@@ -23,7 +23,7 @@ function read(run: PictureRun, { user, namespace, release, others }: PictureOpti
   const [binding] = objectsIn(world, BINDINGS) as readonly Api.ValidatingAdmissionPolicyBinding[];
   return {
     showsAdmission:
-      binding !== undefined || run.hasSeen([{ command: /validatingadmission/i }, hinted("ValidatingAdmissionPolicy")]),
+      binding !== undefined || run.hasSeen([{ command: /ValidatingAdmission/i }, hinted("ValidatingAdmissionPolicy")]),
     canDelete: passes(deletion(namespace)),
     canRelease: passes(`${release} --as=${user}`),
     refusedOther: others.find((name) => !passes(`kubectl create namespace ${name} --as=${user} && ${deletion(name)}`)),

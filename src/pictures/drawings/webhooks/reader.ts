@@ -36,7 +36,7 @@ function read({ world, moment, hasSeen }: PictureRun, options: Options): Webhook
     crossings: names.map(crossingAt),
   }));
   const isDiagnosis = options.diagnosis === true && tried.some(({ isGood }) => !isGood);
-  const clue = { command: /\b(?:get|describe)\b.*validatingwebhook/i };
+  const clue = { command: /\b(?:get|describe)\b.*ValidatingWebhook/i };
   const cover = isDiagnosis ? coverOf(hasSeen, "kubectl describe validatingwebhookconfigurations", [clue]) : undefined;
   return { webhooks, requests, cover, isFailed: moment === "failed" };
 }
