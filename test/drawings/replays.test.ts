@@ -1,5 +1,7 @@
 import { areRelated, grade, labs, pathsOf, starterOf, startOf } from "@workbook/labs";
 import { expect, test } from "vitest";
+import { splitIntoLinks } from "../../src/pictures/drawings/wiring/hops.tsx";
+import type { WiringPicture } from "../../src/pictures/drawings/wiring/wiring.ts";
 import { isPrediction } from "../../labs/grading/grade.ts";
 import { drawingOf, replayedRun } from "../../src/pictures/worker/views/replayed-run.ts";
 import { loadLab } from "../labs/load.ts";
@@ -57,6 +59,15 @@ const CAUSES: readonly (readonly [lab: string, subject: string, cause: object, m
 
 test.for(CAUSES)("the replay of %s, %s, draws the cause", ([id, subject, cause, mistake]) => {
   expect(partsOf(drawnData(id, subject, mistake))).toContainEqual(expect.objectContaining(cause));
+});
+
+test("the request of six-hops crosses one link for each row of its table", () => {
+  const links = splitIntoLinks(drawnData("pod-to-pod-cross-node/six-hops", "frames/first") as WiringPicture);
+  expect(links.map(({ stops }) => stops.map(({ at, node }) => `${node} ${at}`))).toEqual([
+    ["worker-1 pod", "worker-1 routing"],
+    ["worker-1 routing", "worker-2 routing"],
+    ["worker-2 routing", "worker-2 pod"],
+  ]);
 });
 
 test("every lab with a drawing is listed", () => {
