@@ -58,6 +58,10 @@ overlaps:
   source: 35wjyz
   linted: nrmt7q
   text: '{name} {cidr} 与{other}重叠'
+zoomed:
+  source: zp3y74
+  linted: 2uhsr0
+  text: 已放大到 {cidr}
 notPrivate:
   source: qaga4m
   linted: qtzsra

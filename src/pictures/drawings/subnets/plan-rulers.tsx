@@ -56,18 +56,17 @@ function heightOf({ ranges }: PlanBlock): number {
   return Math.max(BLOCK.empty, ranges.length * LANE.height);
 }
 
-function spanOf(cidr: Cidr): string {
-  return `${formatIpv4(cidr.first)} – ${formatIpv4(cidr.first + sizeOf(cidr) - 1)}`;
-}
-
 function Block({ block, y, width }: Place & { readonly block: PlanBlock }): ReactNode {
   const { name, shown, ranges } = block;
+  const cidr = `${formatIpv4(shown.first)}/${shown.prefixLength}`;
   const title = { y: y + TITLE_Y, room: width };
   const ink = name === undefined ? INK.bad : INK.plain;
   return (
     <>
       <Text {...title} x={0} text={name ?? blocksText.notPrivate()} anchor="start" font="bold" ink={ink} />
-      <Text {...title} x={width} text={spanOf(shown)} anchor="end" ink={INK.quiet} />
+      {(name ?? cidr) === cidr ? null : (
+        <Text {...title} x={width} text={blocksText.zoomed({ cidr })} anchor="end" ink={INK.quiet} />
+      )}
       <Ruler x={0} y={y + BLOCK.title} width={width} height={heightOf(block)} />
       {ranges.map((range, lane) => (
         <Lane key={range.name} range={range} shown={shown} y={y + BLOCK.title + lane * LANE.height} width={width} />

@@ -5,7 +5,7 @@ import { progress } from "../kit/motion.ts";
 import { Sheet } from "../kit/sheet.tsx";
 import { Cable, INK, Label, Wire } from "../kit/strokes.tsx";
 import { Trail } from "../kit/trail.tsx";
-import { FULL, layOut } from "./layout.ts";
+import { FULL, layOut, splitIntoLinks } from "./layout.ts";
 import { AddressedPod, Devices, RoutingLabel } from "./node.tsx";
 import type { WiringPicture } from "./wiring.ts";
 
@@ -18,6 +18,7 @@ interface Props {
 }
 
 const MARK = { width: 26, opacity: 0.18 };
+const PACKET = { beside: 20, drop: 18, radius: 8 };
 const BRIDGE_NAME = { beside: 30, drop: 17 };
 
 export function Hops(props: Props): ReactNode {
@@ -27,6 +28,8 @@ export function Hops(props: Props): ReactNode {
 function Scene({ data, crossed, marked, width }: Props & { readonly width: number }): ReactNode {
   const { nodes, paths } = layOut({ ...data, packets: splitIntoLinks(data) }, width, FULL);
   const markedPath = paths[marked];
+  // On the way, the trail draws the packet.
+  const restsAt = paths[crossed]?.[0] ?? paths[crossed - 1]?.at(-1);
   return (
     <>
       <Cable points={nodes.map(({ outlet }) => outlet)} />
@@ -50,14 +53,15 @@ function Scene({ data, crossed, marked, width }: Props & { readonly width: numbe
           ))}
         </g>
       ))}
+      {restsAt && (
+        <circle
+          cx={restsAt.x - PACKET.beside}
+          cy={restsAt.y + PACKET.drop}
+          r={PACKET.radius}
+          fill={INK.act}
+          stroke={INK.paper}
+        />
+      )}
     </>
   );
-}
-
-/** A frame goes from one Pod or router to the next. */
-export function splitIntoLinks({ packets: [request] }: WiringPicture): WiringPicture["packets"] {
-  const ends = (request?.stops ?? [])
-    .filter(({ at }) => at !== "uplink")
-    .filter(({ at, node }, index, all) => at !== all[index - 1]?.at || node !== all[index - 1]?.node);
-  return ends.slice(1).map((_, index) => ({ stops: ends.slice(index, index + 2), isDelivered: true }));
 }
