@@ -21,7 +21,7 @@ test("commands complete the steps in any order, and the cluster shows what the s
   await run(live, "kubectl get pods");
   expect([live.reaction().tone, live.stored.grades]).toEqual(["plain", []]);
   await run(live, "kubectl delete pod leftover");
-  expect(live.position().steps.map(({ isDone }) => isDone)).toEqual([false, true]);
+  expect([live.reaction().tone, live.position().current?.id]).toEqual(["good", "running"]);
   await run(live, "kubectl run greeter --image=httpd:2.4");
   expect(live.stored.grades.at(-1)?.report.passed).toBe(true);
   expect(await run(live, "kubectl get pod greeter")).toContain("Running");
@@ -65,6 +65,21 @@ test("files are tried when a command applies them, and an edit or another change
   expect(live.loop.state()).toMatchObject({ isOutdated: true, result: { isSolved: false } });
   await run(live, "k apply -f ./doors.yaml");
   expect(live.loop.state()).toMatchObject({ isOutdated: false, hasOwnChanges: false, result: { isSolved: true } });
+});
+
+test("a broken rule keeps the learner at their step, and steps are done only in order", async () => {
+  const lab = labOf("in-and-out/closed-door")!;
+  const live = await open(lab.id);
+  const ticksAfter = async (pattern: RegExp, text: string) => {
+    live.sync.write("doors.yaml", lab.solution.files["doors.yaml"]!.replace(pattern, text));
+    live.loop.apply();
+    await live.finish();
+    return live.position().steps.map(({ isDone }) => isDone);
+  };
+  expect(await ticksAfter(/ingressClassName: .*/, "ingressClassName: none")).toEqual([false, false, false]);
+  expect(live.reaction().praise).toBeUndefined();
+  expect(await ticksAfter(/ {2}ingress:[^]*/, "  ingress: [{}]\n")).toEqual([true, true, false]);
+  expect(live.position()).toMatchObject({ isRuleBroken: true, current: { id: "open" } });
 });
 
 test("the first run gives a reaction, and only the last one solves the lab", async () => {

@@ -1,7 +1,7 @@
 // Splits the command of a hook or a probe into its statements, without running it.
 import type { Api } from "@workbook/engine";
 
-export const SHELL = /^(?:\S*\/)?(?:ba|a|da|z|k)?sh$/;
+export const SHELL: RegExp = /^(?:\S*\/)?(?:ba|a|da|z|k)?sh$/;
 const WRAPPER = /^(?:\S*\/)?(?:busybox|env|exec|command)$/;
 
 export function unwrapped(words: readonly string[]): readonly string[] {

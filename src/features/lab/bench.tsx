@@ -17,7 +17,7 @@ import { StudioFrame, Title } from "../../workbench/studio-frame.tsx";
 import { handoverOf } from "../../workbench/terminal/handover.ts";
 import { useTerminal } from "../../workbench/terminal/use-terminal.tsx";
 import { LazyManageFiles, LazyStageNotice } from "../project/stage/lazy-project.tsx";
-import { Layout, needsCluster } from "./layout.tsx";
+import { Layout, needsCluster, type TerminalUse } from "./layout.tsx";
 import type { Action } from "./loop/state.ts";
 import { type RunningLab, useLoop } from "./loop/use-loop.ts";
 import { findQuestionPicture } from "./predictions/question-picture.tsx";
@@ -47,7 +47,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
   const hasCluster = hasTools || isGuest || needsCluster(card);
   const attempt = useAttempt({ card, saved, session, isGuest, moment });
   const [resetCount, startOver] = useStartOver(managed, attempt);
-  const [isTerminalUsed, setTerminalUsed] = useState(false);
+  const [terminalUse, setTerminalUse] = useState<TerminalUse>("unused");
   const [terminal, type, offer] = useTerminal({
     id: card.id,
     resetCount,
@@ -55,7 +55,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
     transcript: managed.transcript,
     canSplit: hasTools,
     takesFocus: !handover.isEditing && mainActivityOf(card) === "commands",
-    onFocus: () => setTerminalUsed(true),
+    onFocus: () => setTerminalUse("active"),
   });
   const lab = useLoop({ card, session, attempt, type, resetCount });
   const questionPicture = findQuestionPicture(lab, { hasTools });
@@ -65,11 +65,17 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
   const runTerminal = findRunTerminal(lab, enteredRun, () => enterRun(undefined));
   const inOwnTerminal = (enter: (line: string) => void) => (commands: string) => {
     enterRun(undefined);
-    setTerminalUsed(true);
+    setTerminalUse("active");
     for (const line of commands.split("\n")) enter(line);
   };
+  const leaveTerminal = (): void => setTerminalUse((use) => (use === "active" ? "left" : use));
   const terminals = (
-    <TerminalStack card={card} cover={runTerminal} isWanted={isTerminalUsed || hasTools} onOpen={() => offer("")}>
+    <TerminalStack
+      card={card}
+      cover={runTerminal}
+      isWanted={terminalUse !== "unused" || hasTools}
+      onOpen={() => offer("")}
+    >
       {terminal}
     </TerminalStack>
   );
@@ -106,12 +112,12 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
       <Layout
         card={card}
         guide={<Guide lab={lab} onRun={hasCluster ? inOwnTerminal(type) : undefined} />}
-        files={hasEditor(lab) ? <LabFiles lab={lab} first={handover.path} /> : null}
+        files={hasEditor(lab) ? <LabFiles lab={lab} first={handover.path} onFocus={leaveTerminal} /> : null}
         terminal={hasCluster ? terminals : null}
         outcome={outcome}
         hasPicture={hasPicture}
         hasTools={hasTools}
-        isTerminalUsed={isTerminalUsed || runTerminal !== null}
+        terminalUse={runTerminal === null ? terminalUse : "active"}
       />
       {open.isShown ? <EditDialog session={session} drafts={managed.drafts} /> : null}
     </StudioFrame>
@@ -141,10 +147,25 @@ function hasEditor({ card, attempt: { files } }: RunningLab): boolean {
   return Object.keys(files).length > filesInTask(card).length || card.stage !== undefined || card.clonesFiles === true;
 }
 
-function LabFiles({ lab, first }: PartProps & { readonly first: string | undefined }): ReactNode {
+interface FilesProps extends PartProps {
+  readonly first: string | undefined;
+  readonly onFocus: () => void;
+}
+
+function LabFiles({ lab, first, onFocus }: FilesProps): ReactNode {
   const { card, attempt, checked, loop } = lab;
   const apply = mainActivityOf(card) === "files" || card.handIn.length > 0 ? loop.apply : undefined;
   const tools = (open: (path: string) => void): ReactNode =>
     attempt.stageWork && <LazyManageFiles work={attempt.stageWork} attempt={checked} onOpen={open} />;
-  return <Files card={card} first={first} files={attempt.files} onEdit={attempt.edit} onApply={apply} tools={tools} />;
+  return (
+    <Files
+      card={card}
+      first={first}
+      files={attempt.files}
+      onEdit={attempt.edit}
+      onApply={apply}
+      onFocus={onFocus}
+      tools={tools}
+    />
+  );
 }

@@ -14,10 +14,11 @@ export interface LabPanes {
   readonly hasPicture: boolean;
 }
 
+export type TerminalUse = "unused" | "active" | "left";
+
 interface Props extends LabPanes {
   readonly card: BenchCard;
-  /** Below an editor, the terminal has only a few lines until it is used. */
-  readonly isTerminalUsed?: boolean;
+  readonly terminalUse?: TerminalUse;
   readonly hasTools?: boolean;
 }
 
@@ -26,14 +27,18 @@ export function needsCluster({ kind, files, takesCommands, demonstrations = [] }
   return kind !== "calculation" || files.length > 0 || takesCommands || demonstrations.length > 0;
 }
 
-/** In percent: the editor's share of its column, the share of that column, and that of a stage's requirements. */
-const SHARES = { editor: 76, editorBesideTerminal: 48, work: 49, requirements: 25 };
+/** In percent: the width of the learner's column, and that of a stage's requirements. */
+const SHARES = { work: 49, requirements: 25 };
+
+/** The editor's share of the height. The terminal has a few lines until it is used, and gives some back when it is left. */
+const EDITOR_SHARES: Readonly<Record<TerminalUse, number>> = { unused: 77, active: 42, left: 64 };
+const EDITOR_SHARE_BESIDE_COMMANDS = 50;
 
 /** The step and the work on the left, and what they cause on the right. A small screen stacks them. */
 export function Layout(props: Props): ReactNode {
-  const { card, guide, files, terminal, outcome, hasPicture, isTerminalUsed = false, hasTools = false } = props;
+  const { card, guide, files, terminal, outcome, hasPicture, terminalUse = "unused", hasTools = false } = props;
   const isStage = card.stage !== undefined;
-  const isTyping = isTerminalUsed || card.takesCommands;
+  const editorShare = card.takesCommands ? EDITOR_SHARE_BESIDE_COMMANDS : EDITOR_SHARES[terminalUse];
   const work = (
     <div className="lab-work">
       {isStage ? null : guide}
@@ -41,7 +46,7 @@ export function Layout(props: Props): ReactNode {
         name="lab.editor"
         label={workbenchText.resizeTerminal()}
         direction="rows"
-        initial={isTyping ? SHARES.editorBesideTerminal : SHARES.editor}
+        initial={editorShare}
         first={files}
         second={terminal}
       />

@@ -17,6 +17,7 @@ interface Props {
   /** Whether only the names are shown. Choosing one calls `onOpen`. */
   readonly isCollapsed?: boolean;
   readonly onOpen?: () => void;
+  readonly onFocus?: () => void;
   /** Whether it is part of a first frame, which never loads Monaco. */
   readonly isEarly?: boolean;
   /** Further buttons. They get the function that shows a file. */
@@ -52,6 +53,7 @@ export function Files(props: Props): ReactNode {
       aria-label={label}
       data-collapsed={isCollapsed}
       onKeyDownCapture={applyByKey}
+      onFocusCapture={props.onFocus}
     >
       <header className="wb-panel-head">
         <h3 className="visually-hidden">{workbenchText.files()}</h3>

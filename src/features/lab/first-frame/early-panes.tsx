@@ -12,6 +12,7 @@ import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { Brief } from "../task/brief.tsx";
 import { GuideFrame, StepText } from "../task/guide-frame.tsx";
 import { StepList } from "../task/step-list.tsx";
+import { markSteps } from "../loop/position.ts";
 import { isQuestion, listSteps } from "../loop/steps.ts";
 import { draftIn } from "../predictions/parts.ts";
 import { Question } from "../predictions/question.tsx";
@@ -23,7 +24,7 @@ interface Props {
 }
 
 export function EarlyGuide({ card }: Props): ReactNode {
-  const steps = listSteps(card).map((step) => ({ ...step, isDone: false }));
+  const steps = markSteps(card, undefined);
   const [current] = steps;
   return (
     <GuideFrame card={card} head={card.stage === undefined ? <StepList steps={steps} current={current} /> : null}>

@@ -8,7 +8,7 @@ import { loopText } from "../text/loop.ts";
 import { appliesFiles, seemsToChange } from "./commands.ts";
 import { createGrader, type Grader } from "./grader.ts";
 import type { Action, LoopState, Result } from "./state.ts";
-import { listGainedGoals } from "./steps.ts";
+import { listGainedSteps } from "./steps.ts";
 import { isSame, selectSubmission } from "./submission.ts";
 import { type EndedCommands, watchCommands } from "./watch-commands.ts";
 
@@ -204,8 +204,8 @@ export class Loop {
     this.#followed = result;
     const isBegun = result.isTouched || result.isSolved || Object.keys(result.submission.answers).length > 0;
     if (result.final !== undefined && isBegun) this.#onGraded?.(result, result.final);
-    const gained = isNewAction && card.takesCommands ? listGainedGoals(card, result) : [];
-    if (gained.length > 0) session.settle(gained);
+    const gained = isNewAction && card.takesCommands ? listGainedSteps(card, result) : [];
+    if (gained.length > 0) session.settle(gained.flatMap(({ checks }) => checks));
   }
 }
 

@@ -5,7 +5,7 @@ import { findingsOf, firstFailureOf, isForfeited, refusalIn } from "../../../wor
 import { answerIn } from "../predictions/parts.ts";
 import { isSettled, judgeStep } from "../predictions/verdict.ts";
 import type { Result } from "./state.ts";
-import { holdsIn, isOptional, isQuestion, listSteps, type QuestionStep, type Step } from "./steps.ts";
+import { holdsIn, isOptional, isQuestion, listSteps, type Step } from "./steps.ts";
 
 /** How the learner has moved among the steps by hand. */
 export interface Choices {
@@ -14,8 +14,14 @@ export interface Choices {
   readonly skipped: readonly string[];
 }
 
+interface MarkedStep extends Step {
+  readonly isDone: boolean;
+  /** Whether it is a question that has an answer, right or wrong. */
+  readonly isAnswered: boolean;
+}
+
 export interface Position {
-  readonly steps: readonly (Step & { readonly isDone: boolean })[];
+  readonly steps: readonly MarkedStep[];
   /** Undefined once the lab is solved. */
   readonly current: Step | undefined;
   /** Whether the learner has gone to that step, or has just answered it. */
@@ -26,27 +32,39 @@ export interface Position {
 }
 
 export function findPosition(card: BenchCard, result: Result | undefined, { chosen, skipped }: Choices): Position {
-  const steps = listSteps(card).map((step) => ({
-    ...step,
-    isDone: result !== undefined && isDone(card, step, result),
-  }));
+  const steps = markSteps(card, result);
   const firstGoal = steps.findIndex(({ question }) => question === undefined);
   const lastDone = steps.findLastIndex((step) => step.isDone && step.question === undefined);
   // Getting to work skips the questions before it.
   const reached = result?.isTouched === true ? Math.max(firstGoal, lastDone) : 0;
-  const isAnswered = (step: QuestionStep): boolean => answerIn(result?.submission.answers ?? {}, step) !== undefined;
   // Skipping a row skips the rest of its table.
-  const left = steps.filter((step) => isQuestion(step) && skipped.includes(step.id) && !isAnswered(step));
-  const isPassedOver = (step: Step, index: number): boolean =>
+  const left = steps.filter((step) => isQuestion(step) && skipped.includes(step.id) && !step.isAnswered);
+  const isPassedOver = (step: MarkedStep, index: number): boolean =>
     isQuestion(step) &&
     isOptional(card, step) &&
-    (index < reached || isAnswered(step) || left.some(({ question }) => question === step.question));
+    (index < reached || step.isAnswered || left.some(({ question }) => question === step.question));
   const open = steps.find((step, index) => !step.isDone && !isPassedOver(step, index)) ?? steps.at(-1);
   const current = steps.find(({ id }) => id === chosen) ?? (result?.isSolved === true ? undefined : open);
   const rule = result && findBrokenRule(card, result, steps);
   const ordered = [chosen, ...(current?.checks ?? []), ...steps.flatMap(({ checks }) => checks)];
   const failure = result && (refusalIn(result.report) ?? rule ?? findFailure(card, result, ordered));
   return { steps, current, failure, isChosen: chosen !== undefined, isRuleBroken: rule !== undefined };
+}
+
+/** Goals add up: one is done only with those before it, and the last one only when the rules hold too. */
+export function markSteps(card: BenchCard, result: Result | undefined): readonly MarkedStep[] {
+  const steps = listSteps(card);
+  if (result === undefined) return steps.map((step) => ({ ...step, isDone: false, isAnswered: false }));
+  const last = steps.findLast((step) => !isQuestion(step));
+  const isRuleBroken = findBrokenRule(card, result, steps) !== undefined;
+  const open = steps.findIndex(
+    (step) => !isQuestion(step) && (!isDone(card, step, result) || (step === last && isRuleBroken)),
+  );
+  return steps.map((step, index) => ({
+    ...step,
+    isDone: isQuestion(step) ? isDone(card, step, result) : open < 0 || index < open,
+    isAnswered: isQuestion(step) && answerIn(result.submission.answers, step) !== undefined,
+  }));
 }
 
 /** Files that cannot be applied say nothing about the steps, so the learner keeps their place. */

@@ -1,6 +1,7 @@
 // A lab's checks and questions as ordered steps.
 import type { Prediction, Report } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { isForfeited } from "../../../workbench/findings/findings.ts";
 import { type Part, rowsOf } from "../predictions/parts.ts";
 import { hasWork, isRepair, listGoals } from "./is-solved.ts";
 import type { Result } from "./state.ts";
@@ -76,16 +77,20 @@ export function listInputs(card: BenchCard, { checks }: Step): readonly Predicti
   return read.length > 0 || hasWork(card) ? read : card.predictions;
 }
 
+/** A check that has only lost its points to a broken rule still holds. */
 export function holdsIn(report: Report | undefined, checks: readonly string[]): boolean {
-  return report?.findings.every(({ id, passed }) => passed || !checks.includes(id)) === true;
+  return report?.findings.every((one) => one.passed || isForfeited(one) || !checks.includes(one.id)) === true;
 }
 
-/** The checks of the steps that the result's action has completed. */
-export function listGainedGoals(card: BenchCard, { action, report }: Result): readonly string[] {
-  if (action.kind !== "change") return [];
-  return listSteps(card)
-    .filter(
-      ({ question, checks }) => question === undefined && holdsIn(report, checks) && !holdsIn(action.before, checks),
-    )
-    .flatMap(({ checks }) => checks);
+/**
+ * The steps that the result's action has completed. Commands can take them in any order, whereas a later step of a file
+ * often holds only because an earlier one is missing.
+ */
+export function listGainedSteps(card: BenchCard, { action, report }: Result): readonly Step[] {
+  if (action.kind !== "change" || (action.before === undefined && !card.takesCommands)) return [];
+  const goals = listSteps(card).filter((step) => !isQuestion(step));
+  const open = goals.findIndex(({ checks }) => !holdsIn(report, checks));
+  return (card.takesCommands || open < 0 ? goals : goals.slice(0, open)).filter(
+    ({ checks }) => holdsIn(report, checks) && !holdsIn(action.before, checks),
+  );
 }

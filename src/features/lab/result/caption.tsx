@@ -1,9 +1,10 @@
-import { type ReactNode, useRef, useState } from "react";
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { gap } from "../../../text/join.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import type { Loop } from "../loop/loop.ts";
 import type { LoopState } from "../loop/state.ts";
+import { reveal } from "../reveal.ts";
 import { loopText } from "../text/loop.ts";
 import type { Reaction } from "./reaction.ts";
 
@@ -14,12 +15,14 @@ interface Props {
   readonly reaction: Reaction;
   /** The id of the check whose failure it tells. */
   readonly failure: string | undefined;
+  /** Offered after the advice. */
+  readonly hint?: ReactNode;
   /** The number that a repair has changed. */
   readonly children?: ReactNode;
 }
 
 /** The sentence below the picture, which is the lab's only live region for results. */
-export function Caption({ card, loop, state, reaction, failure, children }: Props): ReactNode {
+export function Caption({ card, loop, state, reaction, failure, hint, children }: Props): ReactNode {
   const { result, grading, isOutdated } = state;
   const frame = useRef<HTMLDivElement>(null);
   const [askedAbout, setAskedAbout] = useState<string>();
@@ -27,6 +30,7 @@ export function Caption({ card, loop, state, reaction, failure, children }: Prop
   const isAsked = askedAbout === subject && reaction.advice !== undefined;
   const shown: Reaction = isAsked ? { tone: "plain", ...reaction.advice } : reaction;
   const isInterim = shown.isInterim === true;
+  useRevealed(frame, state);
   // The pressed button goes away, and would take the focus with it.
   const press = (action: () => void): void => {
     frame.current?.focus();
@@ -53,6 +57,7 @@ export function Caption({ card, loop, state, reaction, failure, children }: Prop
       </div>
       <div className="lab-caption-side">
         {children}
+        {isAsked && hint}
         <Remedy loop={loop} state={state} reaction={shown} onPress={press} />
         {shown.advice === undefined ? null : (
           <button type="button" className="button-text" onClick={() => press(() => setAskedAbout(subject))}>
@@ -63,6 +68,12 @@ export function Caption({ card, loop, state, reaction, failure, children }: Prop
       {isInterim && grading !== undefined ? <progress value={grading.share} aria-label={loopText.trying()} /> : null}
     </div>
   );
+}
+
+/** A solved lab shows its ending instead. */
+function useRevealed(frame: RefObject<HTMLElement | null>, { result }: LoopState): void {
+  const action = result?.action.kind === "change" && !result.isSolved ? result.action : undefined;
+  useEffect(() => (action === undefined ? undefined : reveal(frame.current)), [frame, action]);
 }
 
 function Sentences({ reaction: { praise, lead, text, next, notes = [] } }: Pick<Props, "reaction">): ReactNode {

@@ -12,6 +12,7 @@ import type { RunningLab } from "../loop/use-loop.ts";
 import { findDrawnFailure } from "../predictions/answering-run.ts";
 import { answerIn } from "../predictions/parts.ts";
 import { reactToAnswer } from "../predictions/react-to-answer.ts";
+import { HintButton } from "../hint-button.tsx";
 import { Caption } from "./caption.tsx";
 import { chooseReaction } from "./reaction.ts";
 import { RepairedMeasure, RunPicture } from "./run-picture.tsx";
@@ -48,7 +49,14 @@ export function Outcome(props: Props): ReactNode {
   return (
     <div className="wb-panel lab-outcome" data-drawn={hasPicture} data-drawing={isDrawing}>
       {hasPicture ? (props.questionPicture ?? <Picture {...props} live={live} run={run} />) : null}
-      <Caption card={card} loop={loop} state={state} reaction={reaction} failure={position.failure?.id}>
+      <Caption
+        card={card}
+        loop={loop}
+        state={state}
+        reaction={reaction}
+        failure={position.failure?.id}
+        hint={<HintButton lab={lab} />}
+      >
         {run !== undefined && reaction.tone === "good" ? <RepairedMeasure run={run} /> : null}
       </Caption>
     </div>

@@ -4,7 +4,8 @@ import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.t
 import { gapsIn, messageOf } from "../../../workbench/findings/findings.ts";
 import type { Position } from "../loop/position.ts";
 import type { LoopState, Result } from "../loop/state.ts";
-import { listGainedGoals } from "../loop/steps.ts";
+import { listGainedSteps } from "../loop/steps.ts";
+import { isSame } from "../loop/submission.ts";
 import { loopText } from "../text/loop.ts";
 
 /** All texts are Markdown. */
@@ -83,11 +84,11 @@ function reactToFailure(scene: Scene, result: Result, failure: Finding): Reactio
     : { tone: "bad", lead: describeLateness(card, failure), ...advice };
 }
 
-/** A command may be one of several that a step needs, so advice comes by itself only for a new kind of failure. */
+/** A command may be one of several that a step needs, so advice comes by itself only if the failure has changed. */
 function reactToCommand({ action }: Result, failure: Finding, advice: Pick<Reaction, "text" | "next">): Reaction {
   if (action.kind !== "change") return { tone: "plain", text: advice.text, advice };
   const isKnown = action.before?.findings.some(
-    ({ id, passed, reason }) => id === failure.id && !passed && reason === failure.reason,
+    ({ id, reason, facts }) => id === failure.id && reason === failure.reason && isSame(facts, failure.facts),
   );
   return { tone: "wait", lead: loopText.notYet(), ...(isKnown === true ? { text: advice.text, advice } : advice) };
 }
@@ -96,12 +97,15 @@ function describeLateness({ stage }: BenchCard, { schedule = 0 }: Finding): stri
   return schedule === 0 || stage !== undefined ? undefined : loopText.heldBefore({ count: schedule });
 }
 
-/** A goal that was reached by breaking a rule gets no praise, and a stage's list shows its own progress. */
+/**
+ * What a check `proves` is written for a right answer, which a file that meets one step need not be, and may name a later
+ * cause unless the lab has written steps. Its title is always true. A stage's list shows its own progress.
+ */
 function describeGain(card: BenchCard, result: Result): string | undefined {
-  const last = card.stage === undefined ? listGainedGoals(card, result).at(-1) : undefined;
-  const finding = result.report.findings.find(({ id, despite }) => id === last && despite === undefined);
-  const words = finding && card.words.checks[finding.id];
-  return words && (words.proves || words.title);
+  const [step] = card.stage === undefined ? listGainedSteps(card, result) : [];
+  const goal = step?.checks.findLast((id) => card.guards?.includes(id) !== true);
+  const words = goal === undefined ? undefined : card.words.checks[goal];
+  return (card.takesCommands && step?.text !== undefined && words?.proves) || words?.title;
 }
 
 /** The terminal has already shown the errors of failed commands. */

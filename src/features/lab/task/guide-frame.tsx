@@ -15,14 +15,21 @@ interface Props {
   readonly help?: ReactNode;
   readonly onRun?: ((commands: string) => void) | undefined;
   readonly isSolved?: boolean;
+  /** How many hints are open. A new one opens the help. */
+  readonly hints?: number;
   readonly children: ReactNode;
 }
 
 type Drawer = "wholeTask" | "help";
 
 /** The current step, with the whole task and the help one click away. */
-export function GuideFrame({ card, head, help, onRun, isSolved = false, children }: Props): ReactNode {
+export function GuideFrame({ card, head, help, onRun, isSolved = false, hints = 0, children }: Props): ReactNode {
   const [opened, setOpened] = useState<{ readonly drawer: Drawer; readonly isSolved: boolean }>();
+  const [knownHints, setKnownHints] = useState(hints);
+  if (hints !== knownHints) {
+    setKnownHints(hints);
+    setOpened({ drawer: "help", isSolved });
+  }
   const drawer = opened?.isSolved === isSolved ? opened.drawer : undefined;
   const drawers: readonly Drawer[] = card.stage === undefined ? ["wholeTask", "help"] : ["help"];
   return (
@@ -72,7 +79,7 @@ export function StepText({ card, step, onRun }: Pick<Props, "card" | "onRun"> & 
         </p>
       )}
       {card.words.steps === undefined ? (
-        <div aria-live="off">
+        <div className="lab-context" tabIndex={0} role="group" aria-label={loopText.wholeTask()} aria-live="off">
           <Brief card={card} onRun={onRun} />
         </div>
       ) : null}

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
+import { reveal } from "../reveal.ts";
 import { CheckRows } from "../../../workbench/findings/check-rows.tsx";
 import { findingsOf } from "../../../workbench/findings/findings.ts";
 import { listedChecksOf } from "../../../workbench/findings/listed-checks.ts";
@@ -30,7 +31,14 @@ export function Guide({ lab, onRun }: Props): ReactNode {
   const isSolved = stage === undefined ? position.current === undefined : checked.isSolved;
   const head = stage === undefined ? <StepList {...position} onChoose={lab.choose} /> : null;
   return (
-    <GuideFrame card={card} head={head} help={<Help lab={lab} />} onRun={onRun} isSolved={isSolved}>
+    <GuideFrame
+      card={card}
+      head={head}
+      help={<Help lab={lab} />}
+      onRun={onRun}
+      isSolved={isSolved}
+      hints={lab.attempt.hints}
+    >
       {isSolved ? <Solved lab={lab} /> : null}
       {stage === undefined ? (
         <CurrentStep lab={lab} onRun={onRun} />
@@ -70,7 +78,7 @@ function CurrentStep({ lab, onRun }: Props): ReactNode {
 function Solved({ lab: { card, state } }: Pick<Props, "lab">): ReactNode {
   const lessons = card.stage === undefined ? listGoals(card).flatMap((id) => card.words.checks[id]?.proves || []) : [];
   return (
-    <div className="lab-ending" data-outdated={state.isEdited}>
+    <div ref={reveal} className="lab-ending" data-outdated={state.isEdited}>
       <h3>
         <svg viewBox="0 0 80 80" aria-hidden="true">
           <circle cx="40" cy="40" r="36" pathLength="1" />

@@ -8,7 +8,9 @@ import { FoldedList, LabNotes } from "../lab-head.tsx";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { FailureGraphs } from "../result/failure-graphs.tsx";
 import { Misconception } from "../result/misconception.tsx";
+import { reveal } from "../reveal.ts";
 import { loopText } from "../text/loop.ts";
+import { HintButton } from "../hint-button.tsx";
 import { ReferenceAnswer } from "./reference.tsx";
 
 interface Props {
@@ -19,23 +21,19 @@ interface Props {
 export function Help({ lab }: Props): ReactNode {
   const { card, attempt } = lab;
   const { reference, example = [], mayChange = [] } = card;
-  const all = card.words.hints.length;
   return (
     <>
       <ol className="lab-hints" aria-live="polite">
         {card.words.hints.slice(0, attempt.hints).map((hint) => (
-          <li key={hint}>
+          <li key={hint} ref={reveal}>
             <Prose text={hint} />
           </li>
         ))}
       </ol>
-      {attempt.hints < all ? (
-        <button type="button" onClick={attempt.openHint}>
-          {loopText.showHint({ number: attempt.hints + 1, all })}
-        </button>
-      ) : (
-        reference && <ReferenceAnswer card={card} reference={reference} attempt={attempt} />
-      )}
+      <HintButton lab={lab} />
+      {reference && attempt.hints >= card.words.hints.length ? (
+        <ReferenceAnswer card={card} reference={reference} attempt={attempt} />
+      ) : null}
       <LabNotes card={card}>
         <AboutResult lab={lab} />
         <Listings title={workbenchText.example()} files={example} />

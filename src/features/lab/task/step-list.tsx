@@ -11,7 +11,7 @@ export function StepList({ steps, current, onChoose }: Props): ReactNode {
   const open = steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
   return steps.length < 2 ? null : (
     <div className="lab-steps" role="toolbar" aria-label={loopText.steps()}>
-      {steps.map(({ id, isDone }, index) => {
+      {steps.map(({ id, isDone, isAnswered }, index) => {
         const number = index + 1;
         const isAhead = open >= 0 && index > open;
         return (
@@ -23,6 +23,7 @@ export function StepList({ steps, current, onChoose }: Props): ReactNode {
             onKeyDown={moveFocus}
             data-step={id}
             data-done={isDone}
+            data-answered={isAnswered}
             aria-current={id === current?.id ? "step" : undefined}
             aria-label={isDone ? loopText.stepDone({ number }) : loopText.step({ number, all: steps.length })}
             disabled={onChoose === undefined || isAhead}
