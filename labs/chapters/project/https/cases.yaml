@@ -62,3 +62,11 @@ wrong:
         -        - path: { type: Exact, value: / }
         +        - path: { type: PathPrefix, value: / }
     fails: internal
+  external-address:
+    edits:
+      deploy/web.yaml: |
+        -  ports:
+        +  externalIPs: [203.0.113.20]
+        +  ports:
+    fails: plain-http
+    message: plain-http/address

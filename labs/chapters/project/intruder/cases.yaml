@@ -114,3 +114,25 @@ wrong:
         +      containers:
     fails: intruder-node
     message: intruder-node/level
+  token-in-a-secret:
+    edits:
+      deploy/web.yaml: |
+        -      containers:
+        +      volumes:
+        +        - { name: access, secret: { secretName: access } }
+        +      containers:
+        @@
+        -          args: [web]
+        +          args: [web]
+        +          volumeMounts:
+        +            - { name: access, mountPath: /access }
+        @@
+        +---
+        +apiVersion: v1
+        +kind: Secret
+        +metadata:
+        +  name: access
+        +  annotations: { kubernetes.io/service-account.name: default }
+        +type: kubernetes.io/service-account-token
+    fails: intruder-credentials
+    message: intruder-credentials/token-secret
