@@ -1,7 +1,7 @@
 // The panes that a lab shows while its engine loads. They use the markup of the real panes, so that the layout does not
 // shift.
 import { createElement, type ReactNode, Suspense } from "react";
-import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { EarlyPrompt } from "../../../workbench/terminal/early-prompt.tsx";
 import { useLoaded } from "../../../ui/loading/use-loaded.ts";
 import { initialOptionsOf } from "../../../pictures/views/initial-options.ts";
@@ -106,14 +106,14 @@ function UntouchedPicture({ card: { id, view, firstFrame: data, firstPicture } }
   );
 }
 
-export function EarlyTerminal({ id }: { readonly id: string }): ReactNode {
+export function EarlyTerminal({ card }: Props): ReactNode {
   return (
     <section className="wb-panel wb-terminal" aria-label={workbenchText.terminal()}>
       <header className="wb-panel-head">
         <h3>{workbenchText.terminal()}</h3>
       </header>
       <div className="wb-screens">
-        <EarlyPrompt id={id} takesFocus />
+        <EarlyPrompt id={card.id} takesFocus={mainActivityOf(card) === "commands"} />
       </div>
     </section>
   );

@@ -52,7 +52,7 @@ function usePanes({ card, open }: Props): LabPanes {
     hasPicture,
     guide: <EarlyGuide card={card} />,
     files: hasFiles ? editor : null,
-    terminal: hasCluster && mainActivityOf(card) !== "answers" ? <EarlyTerminal id={card.id} /> : null,
+    terminal: hasCluster && mainActivityOf(card) !== "answers" ? <EarlyTerminal card={card} /> : null,
     outcome: (
       <EarlyOutcome>{hasPicture ? (subject ?? <EarlyStage card={card} link={open.link} />) : null}</EarlyOutcome>
     ),

@@ -8,11 +8,14 @@ const CHANGES = [
   /\s>>? ?(?!\/dev\/null|&)[\w./~]/,
 ];
 
+/** How the history records an edit in the editor, which Undo leaves alone. */
+const RECORDED_EDIT = /^cat > \/home\/learner\/.* <<'END OF FILE'\n/;
+
 const ONLY_ASKS = /\s(?:--help|-h$|--dry-run\S*[^|]*$|auth can-i\s)/;
 
 /** Whether a line seems to change the cluster or a machine. A line that changes the grade counts as a change in any case. */
 export function seemsToChange(line: string): boolean {
-  return !ONLY_ASKS.test(line) && CHANGES.some((pattern) => pattern.test(line));
+  return !RECORDED_EDIT.test(line) && !ONLY_ASKS.test(line) && CHANGES.some((pattern) => pattern.test(line));
 }
 
 const APPLIES =
