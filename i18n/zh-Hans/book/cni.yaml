@@ -3,12 +3,12 @@ meta.description:
   linted: hn8h1a
   text: 手工搭建 Pod 网络，看清 Pod 如何获得网卡和地址、如何访问其他节点，再把这些工作交给网络插件。
 (top):
-  source: 34eb25
-  linted: xd2d3f
+  source: zrda2p
+  linted: 2g29dm
   text: |-
-    同事手工添加了一个节点，茶叶店的 `web` 在上面却跑不起来。Pod 先是 `Pending`；修好之后，又卡在 `ContainerCreating`；终于运行了，却连不上 `api`。清单自始至终都没错：每种现象都对应节点网络里缺的一块。我们来手工逐一补上，以后在任何集群里，你都能分清它们。
+    同事手工添加了一个节点，茶叶店的 `web` 在上面却跑不起来。Pod 先是 `Pending`；修好之后，又卡在 `ContainerCreating`；终于运行了，却连不上 `api`。清单自始至终都没错：每种现象都对应节点网络里缺的一块。
 
-    新建的 [Pod 沙箱](./pods.mdx)就像一台刚拆箱的电脑。要发送数据包，它需要三样东西：接好线的网卡、空闲的 IP 地址和默认路由。
+    新建的 [Pod 沙箱](./pods.mdx)要发送数据包，需要三样东西：接好线的网卡、空闲的 IP 地址和默认路由。
 
     这些设备 Linux 都能用软件提供。**veth pair** 是一根虚拟网线，一头在 Pod 里，另一头在节点上。节点这一头都插在**网桥**（bridge）上，由网桥在各根网线之间转发数据包。图中最新的 Pod 还缺这三样东西。把它们逐个装上，看看 **ping**（一种要求对方应答的数据包）能走多远。
 
@@ -112,12 +112,12 @@ read-the-configuration:
 
     [[4]]
 who-calls-whom:
-  source: pe2tmg
-  linted: q99fjg
+  source: qgy0uv
+  linted: 18nye7
   text: |-
     ## ContainerCreating：插件失败
 
-    节点已经 `Ready`，但这只能说明它有一份有效的 conflist。等 Pod 来了才见真章：kubelet 让运行时创建沙箱，运行时以 `ADD` 命令调用插件（003-11）。调用成功之前，容器不会启动（002-14）。既然没有日志，就看事件：
+    节点已经 `Ready`，但这只能说明它有一份有效的 conflist。每来一个 Pod，kubelet 让运行时创建沙箱，运行时以 `ADD` 命令调用插件（003-11）。调用成功之前，容器不会启动（002-14）。既然没有日志，就看事件：
 
     [[1]]
 
@@ -125,13 +125,13 @@ who-calls-whom:
 
     [[2]]
 
-    同事把它落在了 `/tmp`。挪过去，kubelet 下一次重试就成功了：
+    它来自 CNI 项目的插件压缩包，前面的准备命令把它挪到了 `/tmp`。放回原处，kubelet 下一次重试就成功了：
 
     [[3]]
 
     三样东西都齐了：网卡 `eth0`，即 veth pair 在 Pod 里的那一头；地址 `10.244.0.2`；还有指向网桥 `10.244.0.1` 的默认路由。
 
-    这时插件已经退出，Pod 的数据包由内核转发，不需要它们参与。所以插件坏了，可能要到下次发布才会发现：运行中的 Pod 网络照旧，容器重启也不受影响，只有新 Pod 会失败。
+    这时插件已经退出，Pod 的数据包由内核转发，不需要它们参与。所以插件坏了，可能要到下次发布才会发现：运行中的 Pod 网络照旧，容器重启也不受影响。
 who-calls-whom/explorable1.title:
   source: mbn8yg
   linted: okf2dh
@@ -157,8 +157,8 @@ who-calls-whom/explorable1.results.1.text:
   linted: yofzug
   text: '**地址是在节点上选定的**。控制平面通过 kubelet 才得知。'
 between-nodes-routes-or-tunnels:
-  source: 7g48a6
-  linted: hg9dee
+  source: 2z1bbk
+  linted: 26d5ju
   text: |-
     ## Running 却不通：缺少路由
 
@@ -174,13 +174,9 @@ between-nodes-routes-or-tunnels:
 
     [[3]]
 
-    数据包这次到了，报错却没变。**回包不会自动原路返回**。它是一个新的包，`worker-2` 要查自己的路由，而其中没有新节点的 Pod。在客户端看来，丢了回包和丢了请求毫无区别，所以两端都要查：
+    数据包这次到了，报错却没变。**回包需要自己的路由**。它是一个新的包，`worker-2` 要查自己的路由，而其中没有新节点的 Pod。在客户端看来，丢了回包和丢了请求毫无区别，所以两端都要查：
 
     [[4]]
-
-    一份配置、一个可执行文件、两条路由，Pod 网络就搭好了。
-
-    [[5]]
 
     两条路由就够用，是因为节点都在同一条链路上；如果中间隔着路由器，路由器也得配上这些路由。做不到这一点时，节点之间就改走[**隧道**](./pod-to-pod-cross-node.mdx)（tunnel）：把 Pod 的数据包装进另一个数据包，发给对端节点。
 between-nodes-routes-or-tunnels/explorable1.title:
@@ -219,25 +215,61 @@ between-nodes-routes-or-tunnels/explorable1.results.2.text:
   source: 08n9v2
   linted: l3keux
   text: '**收到应答**。插件把 Pod 连到节点，你加的路由把节点连在一起。'
+install-a-network-add-on-flannel:
+  source: 9bl4t0
+  linted: lf0c1j
+  text: |-
+    ## 交给网络插件：Flannel
+
+    手工加的路由一重启就没了，下一个节点还得照样再修一遍。**网络插件**（network add-on）在每个节点上运行一个 **Agent**，替你完成这些工作，Flannel 是最简单的之一。它的 DaemonSet 通过 `hostPath: { path: /run/flannel }` 这样的卷访问节点上的目录，完成你刚才的大部分工作：
+
+    1. 安装 conflist 和一个插件，该插件会调用 `bridge` 和 `host-local`。这两个必须事先装在节点上。
+    2. 把节点的 Pod CIDR 写入 `/run/flannel/subnet.env`，供该插件读取。
+    3. 监听 Node，添加通往其他各节点的路由。
+
+    [[1]]
+
+    在它的 ConfigMap 中，`Network` 必须是集群 CIDR，本章的集群用的是 `10.244.0.0/16`。`Backend` 为 `host-gw` 时像你刚才那样使用路由，为 `vxlan` 时使用隧道。
+
+    节点还没有 Pod 网络，Agent 的 Pod 怎么启动？它容忍 `NotReady` 节点的污点，又通过 `hostNetwork: true` 直接使用节点的网络，不需要调用插件。
+
+    删掉 Pod、conflist 和路由，让 Flannel 接手：
+
+    [[2]]
+
+    `api` 有响应了，而这次路由是 Agent 加的，走的是它的隧道接口 `flannel.1`。所以，手工修节点之前，先看看该节点上 Agent 的日志。
+
+    [[3]]
+calico-and-cilium:
+  source: rhj07i
+  linted: c2ljlo
+  text: |-
+    ### 你的集群可能用的是其他网络插件
+
+    托管集群就用云厂商自带的网络插件，并确认它已启用网络策略（003-58）。自建集群跑茶叶店，要选 **Calico** 或 **Cilium**，因为 Flannel 本身并不执行 [NetworkPolicy](./isolation.mdx)。
+
+    它们接入 Pod 的方式各不相同，但都有 conflist、CNI 插件和 Agent，定位故障也是同样三个问题：节点就绪了吗？Pod 拿到地址了吗？它能访问其他节点上的 Pod 吗？
+
+    :::source
+
+    课程笔记中的“容器网络接口”即 CNI，“网络插件”即 network plugin。笔记说用户必须自己开发插件（“用户需要……开发”，000-54），但这份规范其实是写给插件和运行时的作者的。笔记还说网络由 kubelet 配置（003-11）、地址由 `docker0` 分配（000-87），这充其量只符合 Docker 时代的集群。
+
+    :::
 when-addresses-run-out:
-  source: cxj3fe
-  linted: fck0qm
+  source: i6tkht
+  linted: b0pdlw
   text: |-
     ## 地址用完了
 
-    正常运行了几个月的节点上，也可能再次出现 `ContainerCreating`，消息换成了 `no IP addresses available`。一个 /24 去掉首尾两个地址和网桥的地址，还有 253 个可以给 Pod。只有十来个 Pod 的节点怎么会用完？
+    即使装了网络插件，也可能再次出现 `ContainerCreating`，消息换成了 `no IP addresses available`。一个 /24 去掉首尾两个地址和网桥的地址，还有 253 个可以给 Pod，但地址可能泄漏。
 
     `host-local` 每次调用完就退出，所以它把每个地址记成一个文件，所在目录以 conflist 中的网络名命名（000-87）。文件里是沙箱的 ID，运行时也会列出这个 ID：
 
     [[1]]
 
-    删除 Pod 时，运行时再以 `DEL` 调用插件，地址对应的文件随之删除：
+    删除 Pod 时，运行时再以 `DEL` 调用插件，地址对应的文件随之删除。`host-local` 只认这些地址文件，从不询问 API 服务器或其他节点。如果运行时因崩溃而忘了某个沙箱，就不会再有 `DEL`，地址便一直被占着。这样的文件要自己删，但必须先确认 `crictl pods` 里没有对应的沙箱，否则两个 Pod 会拿到同一个地址。
 
     [[2]]
-
-    `host-local` 只认这些文件，从不询问 API 服务器或其他节点。如果运行时因崩溃而忘了某个沙箱，就不会再有 `DEL`，地址便一直被占着。这样的文件要自己删，但必须先确认 `crictl pods` 里没有对应的沙箱，否则两个 Pod 会拿到同一个地址。
-
-    [[3]]
 when-addresses-run-out/explorable1.title:
   source: bbxaq9
   linted: jpmfpm
@@ -262,46 +294,6 @@ when-addresses-run-out/explorable1.results.1.text:
   source: p70ky3
   linted: lr7d9s
   text: '**地址得到复用**。`DEL` 删除了它的文件，`ADD` 又写入了新文件。'
-install-a-network-add-on-flannel:
-  source: n6a70k
-  linted: 1d3yjh
-  text: |-
-    ## 交给网络插件：Flannel
-
-    手工加的路由一重启就没了，下一个节点还得照样再修一遍。**网络插件**（network add-on）在每个节点上运行一个 **Agent**，替你完成这些工作，Flannel 是最简单的之一。它的 DaemonSet 通过 `hostPath: { path: /run/flannel }` 这样的卷访问节点上的目录，做的事和你刚才一样：
-
-    1. 安装 conflist 和一个插件，该插件会调用 `bridge` 和 `host-local`。
-    2. 把节点的 Pod CIDR 写入 `/run/flannel/subnet.env`，供该插件读取。
-    3. 监听 Node，添加通往其他各节点的路由。
-
-    [[1]]
-
-    `Network` 必须是集群 CIDR，这里是一个 /16。`Backend` 为 `host-gw` 时像你刚才那样使用路由，为 `vxlan` 时使用隧道。
-
-    节点还没有 Pod 网络，Agent 的 Pod 怎么启动？它容忍 `NotReady` 节点的污点，又通过 `hostNetwork: true` 直接使用节点的网络，不需要调用插件。
-
-    删掉 conflist 和路由，让 Flannel 接手：
-
-    [[2]]
-
-    `api` 有响应了，而这次路由是 Agent 加的，走的是它的隧道接口 `flannel.1`。所以，装有网络插件的集群不要手工修节点，而要找到该节点上 Agent 的 Pod，看它的日志。
-
-    [[3]]
-calico-and-cilium:
-  source: vu5cob
-  linted: 4ylzjp
-  text: |-
-    ### 你的集群可能用的是其他网络插件
-
-    托管集群就用云厂商自带的网络插件（003-58）。自建集群跑茶叶店，要选 **Calico** 或 **Cilium**，因为 Flannel 本身并不执行 [NetworkPolicy](./isolation.mdx)。
-
-    它们接入 Pod 的方式各不相同，但都有 conflist、CNI 插件和 Agent，定位故障也是同样三个问题：节点就绪了吗？Pod 拿到地址了吗？它能访问其他节点上的 Pod 吗？
-
-    :::source
-
-    课程笔记中的“容器网络接口”即 CNI，“网络插件”即 network plugin。笔记说用户必须自己开发插件（“用户需要……开发”，000-54），但这份规范其实是写给插件和运行时的作者的。笔记还说网络由 kubelet 配置（003-11）、地址由 `docker0` 分配（000-87），这充其量只符合 Docker 时代的集群。
-
-    :::
 troubleshooting:
   source: ertro5
   linted: 10h1hi
@@ -318,8 +310,8 @@ troubleshooting:
     | `Failed to create pod sandbox`，并带有 `failed to setup network for sandbox` | 某个 CNI 插件出错或不存在，消息末尾会指出是哪一个 | `kubectl describe pod POD` |
     | `already has an IP address different from` | 网桥 `cni0` 还留着旧 Pod 网段的地址 | 在节点上执行 `ip addr show cni0` |
 summary:
-  source: 0v23un
-  linted: 8p3q7q
+  source: pgjdf0
+  linted: 8gz7rp
   text: |-
     ## 小结
 
@@ -328,7 +320,7 @@ summary:
     - 数据包跨节点传输，需要路由或隧道。
     - Flannel、Calico、Cilium 等网络插件会安装 CNI 插件，并通过 Agent 打通各个节点。
 
-    现在看到 Pod 的现象，你就知道该查 conflist、插件还是路由。从 `kubectl apply` 到 Pod 响应请求，这是最后一环。不过这条命令仍然是在你的笔记本上敲的，同事既无法审查，也无法重做。[下一章](./delivery.mdx)改为通过 Git 发布茶叶店。
+    现在看到 Pod 的现象，你就知道该查 conflist、插件还是路由。不过 `kubectl apply` 仍然是在你的笔记本上敲的，同事既无法审查，也无法重做。[下一章](./delivery.mdx)改为通过 Git 发布茶叶店。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -44,12 +44,12 @@ meta.description:
   linted: 157wcp
   text: '**两者都与 ConfigMap 一致**。容器只在启动时获取一次变量。'
 keep-settings-in-a-configmap:
-  source: qz2wbb
-  linted: 8szmck
+  source: wj5bk2
+  linted: w5yzka
   text: |-
     ## 用 ConfigMap 保存配置
 
-    茶叶店的页面 `web` 把订单交给第二个程序 `api`，再由它存入 PostgreSQL。如果把数据库地址直接写进这个程序的 Deployment，每个环境就都得维护一份自己的清单。**ConfigMap** 以键值对的形式单独保存这类配置：
+    茶叶店的页面 `web` 把订单交给第二个程序 `api`，再由它存入 PostgreSQL。**ConfigMap** 以键值对的形式保存数据库地址这类配置：
 
     [[1]]
 
@@ -74,8 +74,8 @@ keep-passwords-in-a-secret:
 
     :::
 use-them-as-environment-variables:
-  source: ohr2cw
-  linted: ca1x3d
+  source: 7o4gzo
+  linted: 1c68x1
   text: |-
     ## 用作环境变量
 
@@ -87,11 +87,11 @@ use-them-as-environment-variables:
 
     [[2]]
 
-    `envFrom` 把**所有键**变成同名变量，正适合我们的 ConfigMap。但 Secret 里的键叫 `password`，`api` 要的却是 `DATABASE_PASSWORD`。`valueFrom` 只取**一个键**，变量名由你指定。
+    `envFrom` 把**所有键**变成同名变量，正适合我们的 ConfigMap。但 Secret 里的键叫 `password`，`api` 要的却是 `DATABASE_PASSWORD`。`valueFrom` 只取**一个键**，变量名由你指定。它也能取 Pod 自身的字段，如 `fieldRef: { fieldPath: status.podIP }`（即 **Downward API**）。
 
     [[3]]
 
-    应用看到的就是普通的环境变量，密码也已经解码。如果引用的对象或键不存在，容器就不会启动，Pod 会一直显示 `CreateContainerConfigError`，直到你把缺的补上。
+    传入的密码已经解码。如果引用的对象或键不存在，容器就不会启动，Pod 会一直显示 `CreateContainerConfigError`，直到你把缺的补上。
 
     给 `api` 创建 Service，再从另一个 Pod 下单：
 
@@ -198,8 +198,8 @@ subpath:
 
     kubelet 不会原地覆盖文件，否则应用可能只读到半个密码。它先写好一套新文件，再把目录切换过去。`subPath` 挂载的却始终是旧文件，所以需要保持最新的内容，要单独给它一个目录。
 make-a-change-take-effect:
-  source: 2cxslc
-  linted: oglxir
+  source: recnhw
+  linted: qwpj4y
   text: |-
     ## 安全地修改配置
 
@@ -211,13 +211,7 @@ make-a-change-take-effect:
 
     [[2]]
 
-    名称一换，模板就变了，滚动更新会自动开始，每个修订版本也都有自己的配置可供回退。用哪种方式，取决于值怎么变：
-
-    | 值的特点 | 传入方式 |
-    | --- | --- |
-    | 何时修改由你决定 | 环境变量或文件，每次使用新名称的 ConfigMap |
-    | 不经过你就会变，比如密码 | 挂载目录中的文件，由应用重新读取 |
-    | 每个 Pod 都不同，比如 IP 地址 | 取自 Pod 自身字段的环境变量（**Downward API**）：`valueFrom: { fieldRef: { fieldPath: status.podIP } }` |
+    名称一换，模板就变了，滚动更新会自动开始。从现在起，只要保留旧的 ConfigMap，每个修订版本就都有自己的配置可供回退。
 your-shop:
   source: oqp32d
   linted: 99smpb

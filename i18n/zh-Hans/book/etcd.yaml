@@ -3,12 +3,12 @@ meta.description:
   linted: 7g85ct
   text: etcd 如何存储集群状态，多数派和 Raft 如何保证数据安全，resourceVersion 如何防止更新丢失，以及为什么仍然需要快照。
 (top):
-  source: '190420'
-  linted: 4242xl
+  source: yl81s6
+  linted: hqbs7d
   text: |-
     大促正忙，你在 ConfigMap 里记下茶壶还剩五把。kubectl 输出了 `created`，下一条命令却报错 `etcdserver: leader changed`。控制平面刚少了一台机器。你的修改也跟着没了吗？
 
-    这要看 **etcd**。它是一个分布式键值存储，保存着集群的状态（004-15、004-16）。其他组件丢了本地状态都能重新启动，可一旦没了 etcd 的数据，集群就不知道自己该运行什么了。所以 etcd 由多个**成员**（member）组成，分别运行在不同的机器上。图中五个成员各有一份完整的数据，其中的领导者负责把每次写入转发给其他成员。你觉得最多能坏几个？
+    这要看 **etcd**。它是一个分布式键值存储，保存着集群的状态（004-15、004-16）。etcd 由多个**成员**（member）组成，分别运行在不同的机器上。图中五个成员各有一份完整的数据，其中的领导者负责把每次写入转发给其他成员。你觉得最多能坏几个？
 
     [[1]]
 (top)/explorable1.title:
@@ -121,8 +121,8 @@ look-inside-etcd:
 
     :::
 members-and-quorum:
-  source: ev0lgx
-  linted: 17j8wm
+  source: r1ftv2
+  linted: w7nqc6
   text: |-
     ## 机器故障：多数派
 
@@ -130,15 +130,17 @@ members-and-quorum:
 
     [[1]]
 
-    把领导者拿掉，紧接着查询 `stock`。成员移除后会永久停止，所以只能在练习用的集群里试：
+    在这个终端里没法让成员崩溃，不过移除领导者同样会引发选举。成员移除后会永久停止，所以只能在练习用的集群里试：
 
     [[2]]
 
-    开头的报错出现了：成员更换领导者期间，请求就可能遇到它。什么都不用修，再看一次：
+    选举期间，请求可能遇到这个报错。在真实集群里，你也可能只感到一下停顿。再看一次：
 
     [[3]]
 
-    领导者换成了另一个成员，茶壶也还在。遇到这个报错，重试即可。那么，三个成员坏掉两个，etcd 还撑得住吗？
+    领导者换成了另一个成员，茶壶也还在。遇到这个报错，重试即可。
+
+    **崩溃和移除不是一回事**。刚才的移除经过了成员的同意，集群从此只有两个成员；崩溃的成员却仍会计入总数。三个成员崩溃两个，集群还撑得住吗？
 
     [[4]]
 
@@ -154,7 +156,7 @@ members-and-quorum:
 
     成员数为偶数也能工作，但与少一个成员时相比，容错能力并没有提高。集群之所以采用三个或五个成员，原因就在这里。
 
-    崩溃的成员即使再也回不来，也仍会计入总数。用 `etcdctl member list` 查出它的 ID，赶在下一次故障之前移除它，因为移除本身也需要多数派。
+    如果崩溃的成员再也回不来，就用 `etcdctl member list` 查出它的 ID，赶在下一次故障之前移除它，因为移除本身也需要多数派。
 
     [[5]]
 members-and-quorum/explorable1.title:
@@ -191,12 +193,12 @@ when-quorum-is-lost:
 
     茶叶店照常营业，就像[没有 API 服务器时](./components.mdx#what-keeps-working)一样。数据不会丢失，只要过半数成员恢复，etcd 就会自行恢复工作。
 how-members-agree-raft:
-  source: g3a33g
-  linted: pa0odc
+  source: rfs4cu
+  linted: eul5gh
   text: |-
     ## 已确认的写入为什么不会丢：Raft
 
-    新领导者恰好有 `stock`，是运气好吗？多数派只是三个中的两个，完全可能有一个成员没收到。共识算法 **Raft** 保证这样的成员绝不会当选（000-25、004-24）。
+    多数派只是三个中的两个，完全可能有一个成员没收到 `stock`。共识算法 **Raft** 保证这样的成员绝不会当选（000-25、004-24）。
 
     每个成员都在磁盘上保存一份**日志**（log），即带编号的写入列表。**领导者**（leader）把写入加进自己的日志，再发给其他成员，即**跟随者**（follower）。多数派（含领导者）存下之后，写入就算**已提交**（committed），kubectl 到这时才输出 `created`。
 
@@ -373,8 +375,8 @@ troubleshooting:
     | 法定人数比预想的大 | 故障成员仍在列表中 | `etcdctl member list -w table` |
     | `Operation cannot be fulfilled … the object has been modified` | 其他客户端抢先写入了，重新读取后再试 | `kubectl get KIND NAME -o yaml` |
 summary:
-  source: gi7da7
-  linted: tvv4cm
+  source: lrdyae
+  linted: tbdpi9
   text: |-
     ## 小结
 
@@ -383,7 +385,7 @@ summary:
     - 写入时带的 `resourceVersion` 如果已经过时，客户端就会收到 409 Conflict，这时应重新读取再重试。
     - 复制不等于备份。恢复快照会让所有对象都回到保存快照的那一刻。
 
-    kubectl 输出 `created` 之后，更可能弄丢这次修改的是人，而不是机器。下一个故障出在集群的网络里：只因为[一个地址](./ip-classes.mdx)，所有 Pod 都找不到数据库。
+    写入一经确认，坏一台机器也不会丢。下一个故障出在集群的网络里：只因为[一个地址](./ip-classes.mdx)，所有 Pod 都找不到数据库。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -3,12 +3,12 @@ meta.description:
   linted: qztteq
   text: 用 Helm Chart 和自己的 values 安装别人的软件，升级时不丢配置，出了问题还能回滚。
 (top):
-  source: w3hmb1
-  linted: 93nzb4
+  source: qqfzgc
+  linted: v7xiqt
   text: |-
     茶叶店的收据队列和博客都是花钱请别人运行的，店主问你能不能接手。Redis 和 nginx 都有现成的清单，你可以复制过来修改。可作者每发布一个新版本，你就得把所有改动重做一遍。
 
-    用 **Helm** 就只需保存你的差异，安装别人的软件通常都用它。代价是运行的清单并非出自你手，所以得有办法看清它们会做什么。本章使用 Helm 4。
+    用 **Helm** 就只需保存你的差异，安装别人的软件通常都用它。本章使用 Helm 4。
 install-a-chart:
   source: u6e8hl
   linted: p4klug
@@ -31,9 +31,9 @@ install-a-chart:
 
     `--wait` 让 Helm 一直等到 Pod 就绪。不加的话，只要 API 服务器接受了对象，Helm 就报告 `deployed`，哪怕 Pod 一个也没起来。要装到别的命名空间，加上 `-n NAME --create-namespace`。
 install-a-chart/figure1.caption:
-  source: 5jeq09
-  linted: 9btfzl
-  text: Helm 在你的机器上渲染清单。集群收到的是普通对象，外加一个 Secret，Helm 在其中记录自己发送了什么。
+  source: 43ce8y
+  linted: 4ejy3p
+  text: 集群收到的是普通对象，外加一个 Secret，Helm 在其中记录自己发送了什么。
 install-a-chart/figure1.alt:
   source: wk0wo7
   linted: h7938o
@@ -91,8 +91,8 @@ install-a-chart/figure1.arrows.3.label:
   linted: 243hde
   text: 记录
 values:
-  source: eaduvn
-  linted: rxhw79
+  source: ehekhl
+  linted: 3qogmo
   text: |-
     ### 不要轻信默认值
 
@@ -110,11 +110,11 @@ values:
 
     也可以传入 `--set persistence.enabled=true`，它优先于所有文件。点号只有在命令行上才表示嵌套。
 
-    这个值到底起什么作用？values 都是各个 Chart 自己定的，所以要用 `helm template` 来看，它只打印清单，不会安装：
+    想知道某个值起什么作用，可以用 `helm template`，它只打印清单，不会安装：
 
     [[4]]
 
-    它添加了 PVC 模板。Kubernetes 不允许给已有的 StatefulSet 添加这种模板，而 Helm 和 kubectl 受同样的规则约束。反正队列是空的，重装即可。（有真实数据时要当心：`helm uninstall` 会删除 Chart 直接创建的 PVC。）折叠的命令会准备一块磁盘：
+    它添加了 PVC 模板，而已有的 StatefulSet 不能添加这种模板。反正队列是空的，卸载重装即可。这个集群没有 StorageClass，所以由折叠的命令提供一个卷：
 
     [[5]]
 
@@ -122,64 +122,73 @@ values:
 
     [[6]]
 
-    Release 只装一次，之后却要改上好几年。图中的博客有四个副本，因为安装时传了 `-f mine.yaml`。试着只改它的页面。
+    现在再执行 `helm uninstall`，这个 PVC 会保留，因为它是 StatefulSet 创建的。直接写在 Chart 清单里的 PVC 则通常会被删除。
 
     [[7]]
-values/explorable1.title:
+change-a-value:
+  source: iwwwbh
+  linted: mv20ig
+  text: |-
+    ### 安装后修改配置值
+
+    接下来是博客，它的页面经常要改。图中的博客有三个副本，因为安装时传了 `-f site.yaml`。试着只改它的页面。
+
+    [[1]]
+change-a-value/explorable1.title:
   source: 9fo9mg
   linted: iwo2qd
   text: 只改一个值，不丢其他值
-values/explorable1.caption:
-  source: 42f8tm
-  linted: pw16te
-  text: Helm 每次升级都根据 Chart 和你传入的 values 重新生成。找出能保住四个副本的命令，再换成新版 Chart 试试。
-values/explorable1.alt:
-  source: uii1vb
-  linted: r3emn8
-  text: 图中列出 Release 升级前后的 values。Deployment 要么保持四个副本，要么因副本数退回 Chart 的默认值而只剩一个。
-values/explorable1.controls.pass.label:
+change-a-value/explorable1.caption:
+  source: 4twxj0
+  linted: o3wfuw
+  text: Helm 每次升级都根据 Chart 和你传入的 values 重新生成。找出能保住三个副本的命令，再换成新版 Chart 试试。
+change-a-value/explorable1.alt:
+  source: kxb9z0
+  linted: lbmnsp
+  text: 图中列出 Release 升级前后的 values。Deployment 要么保持三个副本，要么因副本数退回 Chart 的默认值而只剩一个。
+change-a-value/explorable1.controls.pass.label:
   source: bh5b38
   linted: 8qm40l
   text: 同时传入
-values/explorable1.controls.pass.options.0.label:
+change-a-value/explorable1.controls.pass.options.0.label:
   source: l8gb6j
   linted: u5orcf
   text: 无
-values/explorable1.controls.chart.label:
+change-a-value/explorable1.controls.chart.label:
   source: ovz5mm
   linted: sn1qmt
   text: Chart 版本
-values/explorable1.pictures.1.rows.0.label:
+change-a-value/explorable1.pictures.1.rows.0.label:
   source: 0df6ad
   linted: wsv7ct
   text: 升级前的 values
-values/explorable1.pictures.1.rows.1.label:
+change-a-value/explorable1.pictures.1.rows.1.label:
   source: dfkq0w
   linted: jpic43
   text: 升级后的 values
-values/explorable1.pictures.1.rows.2.label:
+change-a-value/explorable1.pictures.1.rows.2.label:
   source: ie301g
   linted: tcwml0
   text: Deployment
-values/explorable1.results.0.text:
-  source: d5qsj5
-  linted: t61fb5
-  text: '**四个副本都换上了新页面**。文件再次提供了副本数，`--set` 则设置了页面。'
-values/explorable1.results.1.text:
+change-a-value/explorable1.results.0.text:
+  source: odywdf
+  linted: 3vaise
+  text: '**三个副本都换上了新页面**。文件再次提供了副本数，`--set` 则设置了页面。'
+change-a-value/explorable1.results.1.text:
   source: n6snak
   linted: 1flsgz
   text: '**只剩一个副本**。Chart 2.0.0 给 `replicaCount` 改了名，没有模板再读取旧名字。'
-values/explorable1.results.2.text:
+change-a-value/explorable1.results.2.text:
   source: 3an0ri
   linted: 4u83zq
   text: '**只剩一个副本**。你只传了页面，其他值就都退回了 Chart 的默认值。'
 upgrade-and-roll-back:
-  source: 913gny
-  linted: 2nnp2j
+  source: bns8lj
+  linted: msyc02
   text: |-
     ## 升级与回滚
 
-    安装你自己的博客，用三个副本：
+    自己动手安装这个博客：
 
     [[1]]
 
@@ -228,8 +237,8 @@ troubleshooting:
     | `exists and cannot be imported into the current release`：`invalid ownership metadata` | 这个对象是 kubectl 或别的 release 创建的 | `kubectl get KIND NAME -o yaml` |
     | `INSTALLATION FAILED` 或 `UPGRADE FAILED`，并带有 `context deadline exceeded` 或 `timed out waiting for the condition` | Helm 等待的 Pod 或钩子迟迟没有就绪 | `kubectl get pods,jobs` |
 summary:
-  source: txrymk
-  linted: ti5a9v
+  source: 74whvh
+  linted: 7rkl60
   text: |-
     ## 小结
 
@@ -238,7 +247,7 @@ summary:
     - 固定 Chart 的版本，把 values 写进文件，每次升级都传入这个文件。
     - `helm rollback` 能恢复先前修订版本的对象，但不能恢复数据。
 
-    运行别人的软件，会这些就够了；想自己写 Chart，可以看[附录](./helm-charts.mdx)。茶叶店需要第二个环境，不过用不着模板。[下一章](./kustomize.mdx)直接用现有的清单来搭建。
+    想自己写 Chart，可以看[附录](./helm-charts.mdx)。茶叶店需要第二个环境，不过用不着模板。[下一章](./kustomize.mdx)直接用现有的清单来搭建。
 quiz:
   source: blfc9b
   linted: u92yi1

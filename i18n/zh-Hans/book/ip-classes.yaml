@@ -3,12 +3,12 @@ meta.description:
   linted: nihbay
   text: 外部网络与集群的网段重叠时，Pod 为什么访问不了它；如何从 CIDR 和路由中找出重叠，以及如何选择网段来避免。
 (top):
-  source: wwljto
-  linted: 1vl923
+  source: e096rs
+  linted: sb5tj1
   text: |-
     店主想让茶叶店到办公网的数据库里查库存，地址是 `10.244.0.80`。办公网已经通过 VPN 连上了节点网络，Pod 能访问那里的其他服务器，唯独这一台不行。数据库运行正常，没有 NetworkPolicy 阻拦，办公网的防火墙连一次连接尝试都没记录到。
 
-    问题就出在这个地址上。集群会把成段的地址留给自己用，而办公网恰好也用了其中一段。看看节点把数据包发到了哪里，再给数据库换一个能用的地址。
+    集群会把成段的地址留给自己用，而办公网恰好也用了其中一段。看看节点把数据包发到了哪里，再给数据库换一个能用的地址。
 
     [[1]]
 (top)/explorable1.title:
@@ -40,8 +40,8 @@ meta.description:
   linted: 73u4fj
   text: '**<<route>> 优先于默认路由**，所以数据包到不了数据库。'
 nodes-pods-and-services:
-  source: 3eqmyv
-  linted: j59zcr
+  source: m3we17
+  linted: 35geak
   text: |-
     ## 找出重叠
 
@@ -53,7 +53,7 @@ nodes-pods-and-services:
 
     [[2]]
 
-    `web` 的地址，竟和另一栋楼里的数据库几乎一样。原因就在 `POD-CIDR` 这一列。
+    `web` 的地址和数据库几乎一样。原因就在 `POD-CIDR` 这一列。
 networks-masks-and-cidr:
   source: b5ze9y
   linted: opa02o
@@ -112,12 +112,12 @@ networks-masks-and-cidr/explorable2.results.0.text:
   linted: r255vm
   text: '**Pod 的地址来自所在节点的网段**。Service 的地址不属于任何节点。'
 routes-where-a-packet-goes-next:
-  source: 2wpt5i
-  linted: kemavk
+  source: 7lw9iq
+  linted: 1r14le
   text: |-
     ### 跟着数据包走
 
-    并没有哪个 Pod 在用 `10.244.0.80`，数据包为什么不去办公网？因为节点只看网段，不管地址有没有人用。每处理一个包，它都按目的地址查找**路由**（route）：
+    并没有哪个 Pod 在用 `10.244.0.80`，数据包为什么不去办公网？因为 Linux 只看网段，不管地址有没有人用。Pod 和节点各自按目的地址查找自己的**路由**（route），而这里两张路由表都是障碍。先看节点的：
 
     [[1]]
 
@@ -132,12 +132,12 @@ routes-where-a-packet-goes-next:
 
     [[2]]
 
-    发往办公网另一个地址 `10.245.0.80` 的包经由（`via`）网关发出。发往数据库的包却去了 `cni0`，那里没有 Pod 应答，而 Linux 不会再试次优的路由。这个包根本没离开节点，防火墙自然看不到。
+    发往办公网另一个地址 `10.245.0.80` 的包经由（`via`）网关发出。发往数据库的包却去了 `cni0`，那里没有 Pod 应答，而 Linux 不会再试次优的路由。所以连节点也访问不了数据库。
 
     回包也按这些路由走。如果 VPN 给你的笔记本分配了 Pod CIDR 里的地址，请求也许能到达集群，响应却出不来。
 plan-a-clusters-addresses:
-  source: 6vif5r
-  linted: 9m8y2j
+  source: 3zqrfd
+  linted: s3dz6i
   text: |-
     ## 消除重叠
 
@@ -145,11 +145,11 @@ plan-a-clusters-addresses:
 
     [[1]]
 
-    节点连通了，说明 VPN 没问题。Pod 仍然不通，因为它有自己的路由：
+    节点连通了，说明 VPN 没问题。Pod 仍然不通，因为还有另一道障碍：
 
     [[2]]
 
-    按第二行，数据库是同一条链路上的邻居，Pod 根本不会请节点转发。这里也可以再打个补丁，但总有一天，节点会把 `10.244.0.80` 分给某个新 Pod。改用域名也没用，解析出来还是那个地址。**总得有一方挪走**。
+    按第二行，数据库是同一条链路上的邻居，Pod 根本不会请节点转发，防火墙自然什么也看不到。这里也可以再打个补丁，但总有一天，节点会把 `10.244.0.80` 分给某个新 Pod。改用域名也没用，解析出来还是那个地址。**总得有一方挪走**。
 
     挪数据库比较快。向办公网申请一个集群网段之外的地址，或者在这样的地址上放一个代理。你拿到了 `10.245.0.80`，它不需要特殊的路由：
 
@@ -180,14 +180,14 @@ where-does-a-block-end/View1.alt:
   linted: 85vrxg
   text: 10.96.0.0/12 的二进制位、掩码和地址范围，并与不在该网段内的 10.112.0.1 对比。
 the-node-that-gets-no-pod-cidr:
-  source: x1tmi4
-  linted: g6vnaz
+  source: qmr66c
+  linted: d8wuk7
   text: |-
     ## 下次把网段选好
 
     这类冲突很常见，因为办公网、VPN 和集群都从同样三个不在互联网上路由的**私有**（private）网段里取地址：`10.0.0.0/8`、`172.16.0.0/12`（到 `172.31` 为止）和 `192.168.0.0/16`（000-110、000-111、000-112）。接受安装工具的默认值之前，先问清哪些已经在用。**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。
 
-    也别为了躲冲突把集群 CIDR 设得很小，因为不管 Pod 多么少，每个节点都要取走一整段。我们的 /22 比节点的 /24 短 2 位，只容得下 2² = 4 段。第五个节点只会得到 `CIDRNotAvailable` 事件，直到 `kubectl delete node` 释放出一段。[每段小一些](./addressing.mdx#size-the-cluster-cidr)，节点就能多些，每个节点的 Pod 则少些；但只要有条件，就选一个没人用的 /16，可以容纳 256 个节点。
+    也别为了躲冲突把集群 CIDR 设得很小，因为不管 Pod 多么少，每个节点都要取走一整段。前缀每短一位，网段就大一倍，所以 /23 容得下两个节点的 /24，我们的 /22 容得下四个。第五个节点只会得到 `CIDRNotAvailable` 事件，直到 `kubectl delete node` 释放出一段。[每段小一些](./addressing.mdx#size-the-cluster-cidr)，节点就能多些，每个节点的 Pod 则少些；但只要有条件，就选一个没人用的 /16，可以容纳 256 个节点。
 
     [[1]]
 
@@ -217,8 +217,8 @@ troubleshooting:
     | 访问外部机器，响应的却是 Pod | 某个 Service 或 Pod 占用了那台机器的地址 | `kubectl get services,pods -A -o wide` |
     | 新节点没有 Pod CIDR：`CIDRNotAvailable`，或 `pod cidr not assigned` | 集群 CIDR 中没有空闲的网段，或者没有设置集群 CIDR | `kubectl describe node NAME` |
 summary:
-  source: ntpk7h
-  linted: hthbwg
+  source: y2hjwp
+  linted: jqduqw
   text: |-
     ## 小结
 
@@ -227,7 +227,7 @@ summary:
     - 多条路由同时匹配时，前缀最长的优先，所以落在 Pod CIDR 里的外部地址都会被遮住。
     - 每个节点都要占用一整个 Pod CIDR，所以集群 CIDR 与 Pod CIDR 的前缀长度共同决定了节点数和每节点 Pod 数的上限。
 
-    现在你用一条命令就能证实网段重叠。不过，`cni0` 和刚才那些路由都不是 Kubernetes 自己创建的，而是出自[网络插件](./cni.mdx)。节点缺了它们，就跑不了茶叶店。
+    查看节点的路由，就能发现与 Pod CIDR 的重叠。不过，`cni0` 和刚才那些路由都不是 Kubernetes 自己创建的，而是出自[网络插件](./cni.mdx)。节点缺了它们，就跑不了茶叶店。
 quiz:
   source: blfc9b
   linted: u92yi1

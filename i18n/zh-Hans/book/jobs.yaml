@@ -3,10 +3,10 @@ meta.description:
   linted: 0ftwf1
   text: 用 Job 和 CronJob 运行会结束的任务，限制重试次数和总时长，并避免定时任务重叠运行。
 (top):
-  source: kdq1e1
-  linted: xbm4yh
+  source: 11efgf
+  linted: clt7dt
   text: |-
-    茶叶店卖出的货由仓库打包，所以仓库想定期收到订单报表。报表运行时无人值守，你得事先想好：失败了怎么办，卡死了怎么办，下一次到点时还没跑完又怎么办。
+    茶叶店卖出的货由仓库打包，所以仓库想定期收到订单报表。报表运行时无人值守，你得想好：失败了怎么办，卡死了怎么办，下一次到点时还没跑完又怎么办。
 
     执行完就结束的任务，在 Kubernetes 中用 **Job** 来运行，**CronJob**（定时任务）则按时间表启动 Job。图中的报表任务互相重叠了，CronJob 该怎么做，由你来决定。
 
@@ -64,8 +64,8 @@ meta.description:
   linted: ungrkw
   text: '**每份报表都在下一次到点之前完成**，所以暂时用哪种策略都一样。'
 a-job-runs-a-pod-to-completion:
-  source: wrkqo4
-  linted: ub6pyp
+  source: krigdh
+  linted: h1uh8q
   text: |-
     ## Job：运行 Pod 直到完成
 
@@ -75,9 +75,7 @@ a-job-runs-a-pod-to-completion:
 
     [[1]]
 
-    这里的 `READY 0/1` 不是故障：Pod 已经结束，`status.phase` 中概括的**阶段**（phase）是 `Succeeded`。在你删除 Job，或者可选的 `ttlSecondsAfterFinished` 到期之前，日志一直可以查看。再次提交清单不会重新执行任务，因为“成功一次”这个期望状态已经达到。要再运行一次，就得新建 Job。
-
-    Kubernetes 根据容器的**退出码**（exit code）判断成败，0 才算成功。shell 脚本的退出码取自最后一条命令，所以 `false; echo done` 也算成功。Job 的脚本要以 `set -e` 开头，这样命令一失败，脚本就会停下。
+    这里的 `READY 0/1` 不是故障：程序以**退出码**（exit code）0 结束，所以 Pod 在 `status.phase` 中概括的**阶段**（phase）是 `Succeeded`。在你删除 Job，或者可选的 `ttlSecondsAfterFinished` 到期之前，日志一直可以查看。再次提交清单不会重新执行任务，因为“成功一次”这个期望状态已经达到。要再运行一次，就得新建 Job。
 when-it-fails:
   source: ab3blh
   linted: q3y4ke
@@ -128,8 +126,8 @@ when-it-fails/figure1.rows.1.spans.1.label:
   linted: 75mv65
   text: 20 秒
 when-it-hangs:
-  source: ivf2qg
-  linted: c7syn4
+  source: t39286
+  linted: iexi0s
   text: |-
     ## 卡死之后
 
@@ -137,13 +135,13 @@ when-it-hangs:
 
     [[1]]
 
-    它可以这样 `Running` 好几周。`backoffLimit` 统计的是失败次数，而一直等待的程序并没有失败。多久算太久，只有你知道，所以要用 `activeDeadlineSeconds` 写明：
+    它可以这样 `Running` 好几周。`backoffLimit` 统计的是失败次数，而一直等待的程序并没有失败。用 `activeDeadlineSeconds` 设一个时限：
 
     [[2]]
 
     时限从 Job 启动时算起，所以早就过了。控制器已经删除了 Pod，也不会再重试。
 
-    注意缩进，因为 Pod 的 `spec` 里有个同名字段。写在那里，限制的只是单次尝试：kubelet 停止 Pod，Job 记一次失败，下一个 Pod 又有 100 秒。重试六次，就得等十多分钟。像这里一样写在 Job 的 `spec` 里，限制的才是所有尝试的总时长。每个 Job 都应该设置这样的时限，并且比正常情况下最慢的一次宽裕得多。
+    每个 Job 都应该设置这样的时限，并且比正常情况下最慢的一次宽裕得多。同一个字段如果写在 Pod 的 `spec` 里，就只限制单次尝试，Job 还会重试。
 before-and-beside-the-application:
   source: paqule
   linted: jf1f2q
@@ -213,16 +211,16 @@ a-cronjob-creates-jobs-on-a-schedule/figure1.rows.0.fields.4.note:
   linted: ts40m4
   text: 星期
 run-it-now:
-  source: 67yhe7
-  linted: lnjqaw
+  source: iogdg7
+  linted: uyb6fr
   text: |-
     ### 立即运行一次
 
-    仓库修好了服务端，想马上要一份报表。`kubectl create job --from` 可以按 CronJob 的模板创建 Job。`Forbid` 不管这种 Job，所以先用 `suspend` 暂停时间表，并等当前的任务结束：
+    仓库修好了服务端。要测试报表，可以用 `kubectl create job --from`，它会按 CronJob 的模板创建 Job。`Forbid` 不管这种 Job，所以任务不能重叠时，要先用 `suspend` 暂停时间表，并等当前的任务结束：
 
     [[1]]
 
-    每个新的 CronJob 都该这样测一遍，别等到 02:30 才发现写错了字。
+    每个新的 CronJob 都该用 `--from` 测一遍，别等到 02:30 才发现写错了字。
 your-shop:
   source: nlujy3
   linted: aaad0l
@@ -233,8 +231,8 @@ your-shop:
 
     [[1]]
 troubleshooting:
-  source: dvpwqp
-  linted: jx59zt
+  source: wqo7jq
+  linted: v61hur
   text: |-
     ## 故障排查
 
@@ -243,6 +241,7 @@ troubleshooting:
     | 退出码为 0，Pod 却反复重启 | 把会结束的任务放进了 Deployment | `kubectl describe pod POD` |
     | `BackoffLimitExceeded`：`Job has reached the specified backoff limit` | 程序一直失败 | `kubectl logs -l job-name=JOB` |
     | 提交 Job 清单时报 `field is immutable` | Job 的模板变了 | 换一个名称。删除 Job 会停掉它的 Pod，日志也会一并删除。 |
+    | 脚本里有命令失败，Job 却是 `Complete` | 脚本的退出码取自最后一条命令 | 以 `set -e` 开头，命令一失败就停下 |
     | Job 始终完不成，Pod 显示 `1/2` | 辅助容器写在了 `containers` 下 | `kubectl describe pod POD` |
     | CronJob 不再启动 Job | 设置了 `suspend: true`，或者 `Forbid` 在等一个卡死的 Job | `kubectl get cronjobs,jobs` |
     | `DeadlineExceeded`：`Job was active longer than specified deadline` | 运行时间超过了 `activeDeadlineSeconds` | `kubectl describe job JOB` |

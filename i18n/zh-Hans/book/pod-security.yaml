@@ -3,10 +3,10 @@ meta.description:
   linted: zfktyg
   text: 用安全上下文去掉容器用不着的特权，再用 Pod 安全准入让整个命名空间都遵守这个要求。
 (top):
-  source: 80k8cp
-  linted: a5tmaf
+  source: z379i0
+  linted: li52qv
   text: |-
-    茶叶店的博客跑在 nginx 上，对公网开放，又和订单共用同一批节点。假设有个 bug，让访客能在里面执行命令。容器能做什么，入侵者就能做什么。用 `kubectl exec` 看看到底有多少：
+    茶叶店的博客跑在 nginx 上，对公网开放，又和订单共用同一批节点。假设有个 bug，让访客能在里面执行命令。nginx 以普通用户处理请求，主进程却以 root 运行。这里的 `kubectl exec` 也是 root，所以看到的是最坏的情况：
 
     [[1]]
 
@@ -54,8 +54,8 @@ meta.description:
   linted: fgdhto
   text: 没有令牌
 restrict-the-container-security-contexts:
-  source: mjl3nk
-  linted: 7sqgmb
+  source: dok6i6
+  linted: tl7o48
   text: |-
     ## 放弃 root
 
@@ -67,7 +67,7 @@ restrict-the-container-security-contexts:
 
     [[2]]
 
-    这回 nginx 启动了，却随即崩溃，因为它的工作目录属于 root。你可能想干脆改回 root，但日志已经说明，缺的只是一个能写的地方。在那里挂载任何用户都可写的 [`emptyDir`](./pods.mdx)。下一次崩溃会报 `/run/nginx.pid`，所以一并处理：
+    这回 nginx 启动了，却随即崩溃，因为它的工作目录属于 root。它缺的只是一个能写的地方。在那里挂载任何用户都可写的 [`emptyDir`](./pods.mdx)。下一次崩溃会报 `/run/nginx.pid`，所以一并处理：
 
     [[3]]
 read-only:
@@ -82,31 +82,27 @@ read-only:
 
     三项尝试现在都失败了。不过那两个卷仍然可写，对入侵者也一样，所以能少挂就少挂。
 ways-back-to-root:
-  source: c52w4j
-  linted: ycl880
+  source: k59nbr
+  linted: seh5fp
   text: |-
     ### 堵住重获 root 的途径
 
-    入侵者下一步会设法重获 root，或者攻击节点上所有 Pod 共用的内核。问问内核，现在有哪些防护：
+    入侵者下一步会设法重获 root，或者攻击节点上所有 Pod 共用的内核。再加三个字段，这两条路就都难走了：
 
     [[1]]
 
-    每一行都是一个缺口：
-
-    - Linux 把 root 的特权拆分成一项项 **capability**（Linux 能力），比如修改文件的属主、伪造数据包。进程还有可能获得哪一项，`CapBnd` 中就有对应的一位。
-    - `su` 这类程序无论由谁启动，都以 root 运行，一旦有 bug，就会把这些 capability 拱手送出。`NoNewPrivs: 0` 表示允许这样提权。
-    - **seccomp** 过滤系统调用，也就是进程向内核发出的请求。`0` 表示没有过滤器。容器运行时的默认过滤器会拦截几十种应用很少用、攻击却常用的调用。
-
-    按同样的顺序把它们堵上：
+    - Linux 把 root 的特权拆分成一项项 **capability**（Linux 能力），比如修改文件的属主、伪造数据包。第一行把它们全部放弃。
+    - `su` 这类程序无论由谁启动，都以 root 运行。第二行禁止这样提权。
+    - 第三行启用运行时的 **seccomp** 过滤器，拦截那些应用很少用、攻击却常用的系统调用（即向内核发出的请求）。
 
     [[2]]
 
-    没有 capability，不能提权，有了过滤器（模式 2），而 nginx 照常提供页面。应用只要已经不靠 root 运行，就很少会因为这三行出问题，所以建议默认都写上。（有些运行时只允许 root 使用 1024 以下的端口，这时改为监听 8080。）
+    nginx 照常提供页面。应用只要已经不靠 root 运行，就很少会因为这三行出问题，所以建议默认都写上。（有些运行时只允许 root 使用 1024 以下的端口，这时改为监听 8080。）
 
     [[3]]
 limit-privileges-pod-security:
-  source: dnlxwt
-  linted: fqnivg
+  source: qoid2y
+  linted: mso17z
   text: |-
     ## 定成规矩：Pod 安全准入
 
@@ -118,7 +114,7 @@ limit-privileges-pod-security:
     | --- | --- |
     | `privileged` | 全部允许，这是默认级别 |
     | `baseline` | 普通 Pod，但不能有特权容器，也不能使用节点的网络、进程或目录 |
-    | `restricted` | 满足 `baseline` 且带有上述安全上下文的 Pod，其中 `runAsUser` 和只读文件系统可以不写。卷只能用 PVC、ConfigMap、Secret 和 `emptyDir` 等几种类型 |
+    | `restricted` | 满足 `baseline`，且像上面那样设置了 `runAsNonRoot`、`capabilities`、`allowPrivilegeEscalation` 和 `seccompProfile` 的 Pod。卷只能用 PVC、ConfigMap、Secret 和 `emptyDir` 等几种类型 |
 
     茶叶店达得到 `restricted` 吗？折叠的命令会启动它的 `worker`，其 Dockerfile 里写着 `USER 1000`：
 

@@ -3,12 +3,12 @@ meta.description:
   linted: dhsph0
   text: 就绪探针、存活探针和启动探针如何工作，多久才能发现故障，以及如何避免探针本身造成服务中断。
 (top):
-  source: 2odyzv
-  linted: o99358
+  source: ekpc17
+  linted: 3051yc
   text: |-
-    茶叶店的员工把笔记记在一个 wiki 里，它由你运维，却不是你写的。它时不时卡死，一直要卡到有人来找你。Kubernetes 毫无反应，因为默认情况下，它只知道进程还在不在。
+    茶叶店的员工把笔记记在一个 wiki 里，它由你运维，却不是你写的。它以前时不时卡死，而 Kubernetes 毫无反应，因为默认情况下，它只知道进程还在不在。于是同事加了一个**探针**（probe），即 kubelet 定期对容器执行的健康检查（002-47、004-72）。今天，wiki 却根本起不来了。
 
-    解决办法是**探针**（probe），即 kubelet 定期对容器执行的健康检查（002-47、004-72）。不过探针也可能引发故障。图中的探针每 10 秒（`periodSeconds`）检查一次，连续失败三次（`failureThreshold`）就杀死容器，可应用启动要 40 秒。
+    这个**存活探针**（liveness probe）每 10 秒（`periodSeconds`）检查一次，连续失败三次（`failureThreshold`）就杀死容器，可 wiki 现在启动要 40 秒。
 
     [[1]]
 (top)/explorable1.title:
@@ -68,12 +68,12 @@ meta.description:
   linted: x7anbf
   text: '**反复重启**。应用启动需要 <<start>> 秒，容器却在第 <<firstSigterm>> 秒就被杀死了。'
 liveness-should-this-container-be-restarted:
-  source: p2p4zl
-  linted: 5o3f91
+  source: j0dhee
+  linted: 8gkbou
   text: |-
     ## 存活探针：该不该重启这个容器？
 
-    先不加任何探针。这个 `wiki` 5 秒就能启动，再过一分钟就会卡死：
+    为什么不干脆去掉探针？回到还没有它的时候看看。这个 `wiki` 5 秒就能启动，再过一分钟就会卡死：
 
     [[1]]
 
@@ -81,7 +81,7 @@ liveness-should-this-container-be-restarted:
 
     [[2]]
 
-    连端口都是通的，因为进程卡住时，内核仍会替它接受连接。只有请求才能暴露问题。**存活探针**（liveness probe）让 kubelet 替你发这个请求，持续失败就杀死容器（002-50）：
+    连端口都是通的，因为进程卡住时，内核仍会替它接受连接。只有请求才能暴露问题。存活探针让 kubelet 替你发这个请求，持续失败就杀死容器（002-50）：
 
     [[3]]
 
@@ -89,7 +89,7 @@ liveness-should-this-container-be-restarted:
 
     [[4]]
 
-    这次不用别人来找你了。`context deadline exceeded` 表示在 `timeoutSeconds`（默认为 1）内没有收到响应。第三次失败（`x3`）后，kubelet 杀死了容器。接下来和崩溃时一样，按 Pod 的 [`restartPolicy`](./pods.mdx#the-sandbox-holds-the-pod-together) 处理：默认在同一个 Pod 里重启，反复失败则间隔越来越长（002-51、002-16）。
+    `context deadline exceeded` 表示在 `timeoutSeconds`（默认为 1）内没有收到响应。第三次失败（`x3`）后，kubelet 杀死了容器。接下来和崩溃时一样，按 Pod 的 [`restartPolicy`](./pods.mdx#the-sandbox-holds-the-pod-together) 处理：默认在同一个 Pod 里重启，反复失败则间隔越来越长（002-51、002-16）。
 
     [[5]]
 liveness-should-this-container-be-restarted/explorable1.title:
@@ -128,8 +128,8 @@ how-long-detection-takes:
 
     之后容器还有一段用于退出的[宽限期](./termination.mdx#the-grace-period)，我们的清单把它从 30 秒缩短到了 2 秒。别把探针调得太严，否则它会把一时繁忙当成卡死，偏偏在最缺副本的时候杀掉一个。
 startup-has-it-finished-starting:
-  source: 8dtezz
-  linted: gfdr7i
+  source: uiicpv
+  linted: 7clin3
   text: |-
     ## 启动探针：启动完成了吗？
 
@@ -139,13 +139,13 @@ startup-has-it-finished-starting:
 
     这就是开头图中的循环。wiki 还没打开端口，所以报错变成了 `connection refused`，但 kubelet 对各种失败一视同仁。每次启动只有大约 30 秒，而它需要 40 秒。
 
-    可以调大 `failureThreshold`，但每次卡死都会拖得更久。也可以用 `initialDelaySeconds` 推迟探测，但即使容器很快启动，整段延迟里也没有任何检查。你想要的是：第一次响应之前耐心等，之后严格查。
+    可以调大 `failureThreshold`，但每次卡死都会拖得更久。也可以用 `initialDelaySeconds` 推迟探测，但即使容器很快启动，整段延迟里也没有任何检查。
 
-    负责耐心等的是**启动探针**（startup probe）（002-56）。容器每次启动，它都反复探测，第一次成功后就停止，其他探针这才开始。如果它先失败了 `failureThreshold` 次，kubelet 就杀死容器（002-57）。因此 `failureThreshold` × `periodSeconds` 就是**启动时限**，这里是 90 秒：
+    **启动探针**（startup probe）给启动过程单独设一个时限（002-56）。容器每次启动，它都反复探测，第一次成功后就停止，其他探针这才开始。如果它先失败了 `failureThreshold` 次，kubelet 就杀死容器（002-57）。因此 `failureThreshold` × `periodSeconds` 就是**启动时限**，这里是 90 秒：
 
     [[2]]
 
-    wiki 起来了，一次也没重启，从 `AGE` 还能看出，它并没有等满 90 秒。没用完的时限没有代价，不妨按最长启动耗时的两倍来设。
+    wiki 用 42 秒就起来了，一次也没重启。只有启动不成功才会耗尽时限，不妨按最长启动耗时的两倍来设。
 
     [[3]]
 startup-has-it-finished-starting/explorable1.title:
@@ -292,8 +292,8 @@ troubleshooting:
     | 事件中出现 `context deadline exceeded`：`Client.Timeout exceeded while awaiting headers` | 应用卡死，或响应时间超过 `timeoutSeconds` | `kubectl logs POD` |
     | 卡死的 Pod 仍然就绪 | 没有探针，或只用了 `tcpSocket` | `kubectl describe pod POD` |
 summary:
-  source: me02fk
-  linted: 24kq4u
+  source: fbd3ma
+  linted: 71t2if
   text: |-
     ## 小结
 
@@ -303,7 +303,7 @@ summary:
     - 故障发现耗时最长为 `periodSeconds` × `failureThreshold`，如果是卡死，还要加上超时时间。
     - 启动慢的应用要用启动探针保护，存活探针不要检查依赖。
 
-    有了探针，顾客的请求不会落到无法服务的 Pod 上，卡死的容器也会重启。这样 Pod 的启动安全了，结束却还不安全：每次发布，仍有几个请求丢在被删除的 Pod 上。[优雅退出](./termination.mdx)能保住它们。
+    有了探针，Pod 的启动安全了，结束却还不安全：每次发布，仍有几个请求丢在被删除的 Pod 上。[优雅退出](./termination.mdx)能保住它们。
 
     :::source
 

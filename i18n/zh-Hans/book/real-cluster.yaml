@@ -14,8 +14,8 @@ meta.description:
 
     :::
 cluster:
-  source: 5f9eyq
-  linted: rcf301
+  source: 2f8kpd
+  linted: xvxqh0
   text: |-
     ## 创建集群
 
@@ -27,10 +27,10 @@ cluster:
 
     [[1]]
 
-    你的列表里还会有 kind 的控制平面节点。
+    应该有四个 `Ready` 的节点，包括控制平面节点。
 open:
-  source: 4wvrgn
-  linted: 0naf0v
+  source: arg8kv
+  linted: c2lmqc
   text: |-
     ## 亲手开张
 
@@ -38,11 +38,11 @@ open:
 
     [[1]]
 
-    从第 2 阶段的店开始，那时只有 `web` 和 `api`。在 `saved/` 里找到以 `stage-2` 结尾、编号最大的目录，把其中的 `deploy/` 复制为 `first/`，与 `app/` 并列。也可以直接保存我们这一份，后面的命令用的就是其中的名称：
+    从第 2 阶段的店开始，那时只有 `web` 和 `api`。把它保存为 `first/shop.yaml`，`first/` 与 `app/` 并列：
 
     [[2]]
 
-    `web` 跑起来了，它就是你电脑上的进程。`api` 却卡住了，而这份清单明明通过了那个阶段的检查。容器还没启动，没有日志可看，那就看事件：
+    `web` 跑起来了，它就是你电脑上的进程。`api` 却卡住了，还没有日志可看，那就看事件：
 
     [[3]]
 
@@ -138,8 +138,8 @@ whole-shop:
 
     `local/run.sh` 用新集群的 kubeconfig 执行命令。**不加它，kubectl 和 `provided/` 中的脚本就会使用当前上下文**。
 bad-day:
-  source: ydkj5o
-  linted: q607r1
+  source: qfkfll
+  linted: 1rd089
   text: |-
     ## 制造一次故障
 
@@ -147,7 +147,7 @@ bad-day:
 
     [[1]]
 
-    见过一项测试失败，它的通过才更可信。撤掉第二个副本，把这个场景再运行两次：
+    要看到测试失败，就撤掉第二个副本，把这个场景再运行两次：
 
     [[2]]
 

@@ -3,12 +3,12 @@ meta.description:
   linted: a13i5w
   text: 用选择器和亲和性把 Pod 放到合适的节点，用污点预留节点，用 DaemonSet 在每个节点上运行 Agent，并把副本分散到各个可用区。
 (top):
-  source: lyohts
-  linted: iqih4i
+  source: tpafr2
+  linted: b7oteh
   text: |-
     大促将至，店主花钱添了一个带高速磁盘的节点。茶叶店的数据库应该跑在上面，不受打扰。节点又分布在两个可用区，无论哪个断电，网站都应该照常可用。
 
-    不给规则，调度器对这些一无所知，而规则之间可能互相抵消。图中南区的节点要尽量留给数据库，结果 `web` 的副本全挤到了北区。找出一条规则，让网站在北区断电时仍然可用。
+    这两件事都要靠调度规则，而规则之间可能互相抵消。图中南区的节点要尽量留给数据库，结果 `web` 的副本全挤到了北区。找出一条规则，让网站在北区断电时仍然可用。
 
     [[1]]
 (top)/explorable1.title:
@@ -99,8 +99,8 @@ node-selectors:
 
     从 `NODE` 列可见，数据库在 `worker-2` 上。但网站也有一半副本在那里，因为选择器只约束带有它的 Pod，并不会预留节点（002-71）。
 dedicate-nodes:
-  source: 1hxyv7
-  linted: 62fiij
+  source: gme2p9
+  linted: hhygu2
   text: |-
     ## 挡住其他 Pod：污点
 
@@ -124,7 +124,7 @@ dedicate-nodes:
 
     [[3]]
 
-    看着像两个故障，其实是一份统计，每个节点各有一个原因。先划掉本来就想排除的节点：`worker-1` 不匹配选择器，正合本意。剩下的才是故障。Pod 指定了节点，并不代表能越过它的污点，所以要加一条键、值、效果都相同的容忍度：
+    这条消息为每个节点给出一个原因。`worker-1` 不匹配选择器，正合本意，所以问题出在污点上。Pod 指定了节点，并不代表能越过它的污点，所以要加一条键、值、效果都相同的容忍度：
 
     [[4]]
 
@@ -190,31 +190,29 @@ dedicate-nodes/figure1.rows.2.fields.1.label:
   linted: kpf6zk
   text: SSD 节点：可以
 node-affinity:
-  source: lczawf
-  linted: jwp1yz
+  source: hd8enz
+  linted: 9flgky
   text: |-
     ### 接受多种节点：节点亲和性
 
-    选择器只能要求一个确切的值，连带有 `disk=nvme` 的新节点也会拒绝。**节点亲和性**（node affinity）写起来更长，但可以用 `In` 接受一组值，或用 `NotIn` 排除一组值（002-72、002-73、002-74）：
+    选择器只接受一个值，以后换成带有 `disk=nvme` 的节点，数据库就搬不过去了。**节点亲和性**（node affinity）写起来更长，但可以用 `In` 接受一组值，或用 `NotIn` 排除一组值（002-72、002-73、002-74）：
 
     [[1]]
 
-    留意短横线。在这个列表里再加一个表达式，是多一项要求；再加一个 `- matchExpressions`，则是多一种备选，节点匹配其中之一即可。
-
-    这个很长的字段名要分两半读。`requiredDuringScheduling` 表示 Pod 会一直等到有节点匹配，而 `preferred` 形式会退而求其次。想知道 `IgnoredDuringExecution` 的含义，就在 Pod 运行时破坏这条规则：
+    `matchExpressions` 下的表达式，节点必须全部满足；`nodeSelectorTerms` 下的条目，满足一项即可。`required` 让 Pod 一直等到有这样的节点，而 `preferred` 形式会退而求其次。`IgnoredDuringExecution` 则表示，即使标签变了，运行中的 Pod 也留在原地：
 
     [[2]]
 
-    数据库留在原地，但它一旦重建，就找不到节点了。把标签改回去：
+    把标签改回去：
 
     [[3]]
 daemonsets:
-  source: j9wqyp
-  linted: 3krqwy
+  source: togrss
+  linted: 8tr5v0
   text: |-
     ## 放日志 Agent 进来：DaemonSet
 
-    污点有两个副作用，而且都不报错。第一个涉及收集各节点日志的 Agent。这类 Agent 以 **DaemonSet** 方式运行，它没有 `replicas`，而是在每个节点上保持一个 Pod，包括以后加入的节点：
+    污点有两个不易察觉的副作用。第一个涉及收集各节点日志的 Agent。这类 Agent 以 **DaemonSet** 方式运行，它没有 `replicas`，而是在每个节点上保持一个 Pod，包括以后加入的节点：
 
     [[1]]
 
@@ -222,8 +220,8 @@ daemonsets:
 
     [[2]]
 topology-spread:
-  source: 3ftkcv
-  linted: 9d36c3
+  source: bh33t2
+  linted: 6t4qlo
   text: |-
     ## 分散副本
 
@@ -234,16 +232,18 @@ topology-spread:
     每来一个新 Pod，调度器都分三步处理：
 
     1. **给节点分组**，依据是 `topologyKey` 指定的标签。每组是一个**拓扑域**（topology domain）：这里是可用区，换成 `kubernetes.io/hostname` 就是单个节点。
-    2. **统计 Pod**，即每个域里有多少个匹配 `labelSelector`。`matchLabelKeys` 把范围限定为与新 Pod 同一版本的那些，Deployment 把版本记在标签 `pod-template-hash` 里。否则，北区的四个旧 Pod 会把新 Pod 挤到南区，随后自己又消失了。
+    2. **统计 Pod**，即每个域里有多少个匹配 `labelSelector`。
     3. **排除某些域**：放入这个 Pod 后，比最空的域多出的数量不能超过 `maxSkew`。多出的数量就是**偏差**（skew）。
 
     [[2]]
+
+    `matchLabelKeys` 把统计范围限定为与新 Pod 同一版本的那些，Deployment 把版本记在标签 `pod-template-hash` 里。否则，北区的四个旧 Pod 会把新 Pod 挤到南区，随后自己又消失了。
 
     南区的污点还在。你觉得能启动几个新 Pod？
 
     [[3]]
 
-    只有一个。两个较老的 Pod 是上一版留下的，滚动更新卡住了。`web` 虽然进不了南区，南区却仍算作一个有零个 Pod 的域。第一个新 Pod 让比分成了 1 比 0，再来一个就是 2 比 0。这就是 `DoNotSchedule` 的代价：一个可用区进不去或者满了，其他可用区再空也会受拖累。
+    只有一个。两个较老的 Pod 是上一版留下的，滚动更新卡住了。`web` 虽然进不了南区，南区却仍算作一个有零个 Pod 的域。北区再放一个新 Pod，偏差就成了 2。这就是 `DoNotSchedule` 的代价：一个可用区进不去或者满了，其他可用区再空也会受拖累。
 
     总得有一条规则让步。改用 `whenUnsatisfiable: ScheduleAnyway`，Pod 能启动，但全在北区。数据库忙一点，总好过整个网站一起宕掉，所以在南区添置新节点之前，先把污点放宽。末尾加短横线就能删除旧污点：
 
@@ -294,12 +294,12 @@ pod-affinity-and-anti-affinity:
 
     很多清单用 **Pod 反亲和性**（Pod anti-affinity）来分散副本：域里已有匹配的 Pod，新 Pod 就不进去。设为硬性规则时，每个可用区只能有一个副本，其余的都处于 `Pending`，正如开头的图所示。这适合分布在三个可用区的三个数据库成员，却不适合需要扩容的网站。与之相反，[**Pod 亲和性**](./scheduler.mdx#pod-affinity)让 Pod 待在一起。
 choose-the-right-rule:
-  source: 266uwo
-  linted: uafkzz
+  source: uigrhi
+  linted: to8amy
   text: |-
     ## 选择合适的规则
 
-    面对一项需求，先问两个问题：它针对的是节点，还是其他 Pod？满足不了时，是否宁可没有 Pod，也不能放错位置？只有宁缺毋滥时，才用硬性规则。
+    只有宁可没有 Pod 也不能放错位置时，才用硬性规则。
 
     | 目的 | 硬性 | 软性 |
     | --- | --- | --- |

@@ -275,7 +275,7 @@ own-address:
   source: https://kubernetes.io/docs/concepts/workloads/pods/downward-api/
   options: [map, literal, field]
   right: field
-  section: make-a-change-take-effect
+  section: use-them-as-environment-variables
   run:
     files:
       web.yaml: |

@@ -187,7 +187,7 @@ complete-without-backup:
   asksConfidence: true
   options: [policy, code, level]
   right: code
-  section: a-job-runs-a-pod-to-completion
+  section: troubleshooting
   run:
     files:
       job.yaml: |
