@@ -55,6 +55,7 @@ function stateAfter(submission: Submission, report: Report): LoopState {
     isEdited: false,
     hasOwnChanges: false,
     lastChange: submission.commands.at(-1),
+    hasChangeFailed: false,
     error: undefined,
   };
 }

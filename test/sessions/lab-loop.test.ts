@@ -39,6 +39,17 @@ test("Undo takes back the command that broke a rule, also across a reload", asyn
   expect(await run(await open("first-steps/run-a-pod", live.stored), "kubectl get pods")).toContain("shop");
 });
 
+test("a wrong change and a refused one each get their own response, with the way out", async () => {
+  const live = await open("first-steps/run-a-pod");
+  await run(live, "kubectl run greeter --image=http:2.4");
+  expect(live.reaction()).toMatchObject({ lead: "Not yet.", next: expect.stringContaining("delete") });
+  await run(live, "kubectl run greeter --image=httpd:2.4");
+  expect(live.reaction()).toMatchObject({
+    lead: expect.stringContaining("failed"),
+    next: expect.stringContaining("delete"),
+  });
+});
+
 test("a change that does not look like one is told and can be undone", async () => {
   const live = await open("first-steps/run-a-pod");
   await run(live, "verb=delete; kubectl $verb pod shop");

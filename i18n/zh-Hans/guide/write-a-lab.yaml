@@ -41,8 +41,8 @@ describe-the-situation:
 
     最后一条准备命令给 Pod 留出启动时间，`durationSeconds` 则给答案留出生效时间。只有模拟器镜像目录中的镜像才能拉取，详见[未模拟的功能](not-simulated.md)。
 write-the-checks:
-  source: 22sg9c
-  linted: ncj5sy
+  source: soji8b
+  linted: sepmy0
   text: |-
     ## 编写检查项
 
@@ -58,7 +58,7 @@ write-the-checks:
     - 带有 `quiet: true` 的防护检查项，被违反之后才会列出。
     - `mayChange` 的列表会暗示故障所在，所以默认折叠。
 
-    任务中的每个 `sh` 代码块都带有“**运行**”按钮；消息的下一步如果写了“重新开始”，就会带上这个按钮。
+    任务中的每个 `sh` 代码块都带有“**运行**”按钮。
 ask-for-a-prediction:
   source: 3zvkf8
   linted: xlmqhe
@@ -78,8 +78,8 @@ write-the-texts:
 
     [[1]]
 divide-the-task-into-steps:
-  source: k8hbn8
-  linted: t7tuon
+  source: ny8x8x
+  linted: jacy3j
   text: |-
     ## 把任务分成步骤
 
@@ -89,7 +89,7 @@ divide-the-task-into-steps:
 
     - 键可以是检查项、题目，或写成 `QUESTION/ROW` 的题目中的一行。多个名称用逗号分隔，每个名称只能用一次。没有列出的题目排在最前，没有列出的目标排在最后。
     - 每步写一两句话，给出这一步需要的所有名称和数字，因为 `task.md` 要点击才能看到。最后一段如果只有一条命令，就会带上“**运行**”按钮。
-    - 步骤完成后，会显示其中最后一个检查项的 `proves`，所以它不能泄露后续步骤的答案。
+    - 步骤完成后，会显示其中最后一个检查项的标题；如果是由命令完成的，则显示它的 `proves`。两者都不能泄露后续步骤的答案。
     - 一旦违反防护检查项，页面会立即提示，并提供“**撤销**”。如果修复途中必须暂时违反它，就把它写进那一步的键里。
 
     步骤不影响评分，也不影响命令行的报告。项目的阶段没有步骤。

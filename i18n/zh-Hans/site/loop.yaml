@@ -66,6 +66,10 @@ notYet:
   source: tdxatr
   linted: ub1pmc
   text: 还没完成。
+commandFailed:
+  source: izsn0v
+  linted: kon22l
+  text: 这条命令失败了，请阅读错误信息。
 ruleBroken:
   source: 1fu311
   linted: 6wctv9

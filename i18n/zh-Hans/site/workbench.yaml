@@ -58,22 +58,6 @@ play:
   source: qlqark
   linted: 8ddmic
   text: 开始计时
-before:
-  source: 7akor9
-  linted: 9be6fs
-  text: 之前
-after:
-  source: yr393m
-  linted: 6ybgog
-  text: 现在
-wasSolved:
-  source: ido9ax
-  linted: ishtt7
-  text: 你已完成本实验。
-solvedAnyway:
-  source: fhonxn
-  linted: 5852c1
-  text: 你的解法已通过检查，实验完成。请再看看标出的预测题。
 task:
   source: degm0s
   linted: s8e8yr
@@ -176,7 +160,7 @@ apply:
   text: 提交配置
 applyKeys:
   source: 8bq3s7
-  linted: e6g8e4
+  linted: q5qb4l
   text: 提交配置（Ctrl+Enter）
 undoFile:
   source: 0yfnxo
@@ -351,14 +335,6 @@ allPassed:
   source: qvosp5
   linted: pnugel
   text: 所有检查项均已通过。
-refused:
-  source: lai48h
-  linted: 8xlkuy
-  text: 你的答案未能生效
-nothingJudged:
-  source: a7m6u7
-  linted: 37yoo3
-  text: 你的答案无法部署，所以没有运行任何检查。
 notJudged:
   source: kbm4l4
   linted: mrzcx9
@@ -395,22 +371,6 @@ partAt:
   source: zc8a6h
   linted: frew8j
   text: 两次运行在 {seconds} 秒后出现差异：
-withDetail:
-  source: 3xppjz
-  linted: 8m4qi6
-  text: '{text}（{detail}）'
-withSentence:
-  source: 7z3wbc
-  linted: 6wa4a5
-  text: '{text}。{sentence}'
-expected:
-  source: 9070b2
-  linted: lzwstf
-  text: 预期
-next:
-  source: pqq4ll
-  linted: ssxkji
-  text: 下一步
 passed:
   source: ic6yoo
   linted: cuol4f
@@ -439,10 +399,6 @@ resizeTerminal:
   source: ig5w53
   linted: fmjcyd
   text: 调整终端的大小
-openCluster:
-  source: ekalln
-  linted: fadyyd
-  text: 打开集群
 plainEditor:
   source: ws0oa2
   linted: m95hc2
@@ -483,18 +439,6 @@ nextLab:
   source: yyirz9
   linted: 1zfila
   text: 下一个实验：{title}
-hints:
-  source: 5osz6m
-  linted: zqryro
-  text: 提示
-openHint:
-  source: ak6jvu
-  linted: j056w2
-  text: 显示提示 {level}/3
-hintLocked:
-  source: ilib7r
-  linted: 23h0o0
-  text: 换一个答案再检查，即可解锁提示 {level}。
 reset:
   source: t6yo6r
   linted: pvxe0d
@@ -563,10 +507,6 @@ face.events:
   source: oq6inc
   linted: fy1qb8
   text: 事件
-startWith:
-  source: ptoa9k
-  linted: lg6142
-  text: 先从未通过的检查项“**{check}**”入手。{next}
 face.picture:
   source: mwb9to
   linted: x31frs

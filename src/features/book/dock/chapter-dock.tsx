@@ -41,16 +41,16 @@ export function ChapterDock({ chapter }: { readonly chapter: string }): ReactNod
     document.documentElement.toggleAttribute("data-sheet", isSheetOpen);
     return () => document.documentElement.removeAttribute("data-sheet");
   }, [isSheetOpen]);
-  // Beside a ticket, the reader would take this cluster for the one that has failed.
-  const isOutage = book.outages.some((outage) => outage.id === chapter);
-  const isAway = isAtQuiz || (isOutage && !isAwake);
+  // The reader would take this cluster for the one that has failed, or for the real one.
+  const isAboutAnother = chapter === "real-cluster" || book.outages.some((outage) => outage.id === chapter);
+  const isAway = isAtQuiz || (isAboutAnother && !isAwake);
   useLayoutEffect(() => {
     document.documentElement.toggleAttribute(DOCK_AWAY, isAway);
     return () => document.documentElement.removeAttribute(DOCK_AWAY);
   }, [isAway]);
   const reopen = (): void => {
     showDock(true);
-    if (isOutage) wake();
+    if (isAboutAnother) wake();
   };
   const hide = isFocused ? open.hide : () => showDock(false);
   const place = isFocused ? open : { ...open, hide, isShown: isDocked && !isCovered, isDocked: true };

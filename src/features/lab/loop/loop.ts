@@ -36,6 +36,7 @@ export class Loop {
   /** Set if the learner's cluster has refused the files after earlier changes: the first line of those. */
   #refusedSince: number | undefined;
   #hasOwnChanges = false;
+  #hasChangeFailed = false;
   /** The lines that changed the grade, although they did not seem to change anything. */
   readonly #effective = new Set<string>();
   #followed: Result | undefined;
@@ -139,7 +140,8 @@ export class Loop {
   readonly #onEnded = (ended: EndedCommands): void => {
     const { card, sync } = this.#options;
     if (!card.takesCommands) return this.#onEndedBesideFiles(ended);
-    const kind = !ended.hasFailed && ended.added.some(seemsToChange) ? "change" : "look";
+    const kind = ended.added.some(seemsToChange) ? "change" : "look";
+    if (kind === "change") this.#hasChangeFailed = ended.hasFailed;
     this.#send(ended.isRewound ? "undo" : kind, { files: sync.files(), commands: ended.lines });
   };
 
@@ -164,6 +166,7 @@ export class Loop {
       isOutdated: grades.result !== undefined && !isSame(grades.result.submission, present),
       isEdited: !isSame(this.#sent.files, present.files),
       hasOwnChanges: this.#hasOwnChanges,
+      hasChangeFailed: this.#hasChangeFailed,
       lastChange: this.#sent.commands.findLast((line) => seemsToChange(line) || this.#effective.has(line)),
     };
   }

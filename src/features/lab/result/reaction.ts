@@ -80,13 +80,19 @@ function reactToFailure(scene: Scene, result: Result, failure: Finding): Reactio
   if (praise !== undefined)
     return { tone: showsRun ? "wait" : "good", praise, text: showsRun ? text : undefined, advice };
   return card.takesCommands
-    ? reactToCommand(result, failure, advice)
+    ? reactToCommand(scene.state, result, failure, advice)
     : { tone: "bad", lead: describeLateness(card, failure), ...advice };
 }
 
 /** A command may be one of several that a step needs, so advice comes by itself only if the failure has changed. */
-function reactToCommand({ action }: Result, failure: Finding, advice: Pick<Reaction, "text" | "next">): Reaction {
+function reactToCommand(
+  state: LoopState,
+  { action }: Result,
+  failure: Finding,
+  advice: Pick<Reaction, "text" | "next">,
+): Reaction {
   if (action.kind !== "change") return { tone: "plain", text: advice.text, advice };
+  if (state.hasChangeFailed) return { tone: "wait", lead: loopText.commandFailed(), ...advice };
   const isKnown = action.before?.findings.some(
     ({ id, reason, facts }) => id === failure.id && reason === failure.reason && isSame(facts, failure.facts),
   );
