@@ -350,6 +350,17 @@ install-flannel/task:
     点击“**提交配置**”，然后借助 `kubectl get pods -A`、`flanneld` 容器的日志和某个 `web` Pod 的事件来排查。完成标准：`web` 正常运行，不同节点上的 Pod 能互相 ping 通。
 
     flanneld 只在启动时读取配置，所以修改配置后，要执行 `kubectl -n kube-system rollout restart daemonset/kube-flannel`。
+install-flannel/steps.agent:
+  source: fkqn56
+  linted: 6j0hp5
+  text: 两个节点都是 `NotReady`，`flannel.yaml` 本应为它们装好 Pod 网络，集群 CIDR 是一个 /16。点击“**提交配置**”后排查并修复文件，让 `flanneld` 在两个节点上持续运行。
+install-flannel/steps.subnet, pods:
+  source: lasrif
+  linted: d3hv7s
+  text: |-
+    `flanneld` 不再退出，但网络还有问题。让 `web` 的 Pod 运行起来，并让不同节点上的 Pod 不经 NAT 就能互相 ping 通。
+
+    `kubectl describe pods -l app=web`
 install-flannel/checks.agent.title:
   source: 1pw1hy
   linted: fi8na8
@@ -378,6 +389,10 @@ install-flannel/messages.agent.expected:
   source: j88bsp
   linted: iz2vmr
   text: 每个节点上的 flanneld 都启动了后端
+install-flannel/messages.agent.happened:
+  source: ytw92t
+  linted: ekh8bi
+  text: 有节点上的 `flanneld` 没能启动后端。
 install-flannel/messages.agent.next:
   source: 357svj
   linted: ewy3op
@@ -386,14 +401,22 @@ install-flannel/messages.subnet.expected:
   source: uxj8vq
   linted: 7p1zwo
   text: 每个节点上都有 /run/flannel/subnet.env
+install-flannel/messages.subnet.happened:
+  source: u3fimo
+  linted: 4ml6h4
+  text: 有节点无法从 `/run/flannel/subnet.env` 读到子网。
 install-flannel/messages.subnet.next:
-  source: 879lc2
-  linted: ohi3us
-  text: flanneld 的日志说文件已经写入，`ssh worker-1 ls /run/flannel` 却看不到它。容器里的这个目录实际指向哪里？
+  source: 8a5aei
+  linted: acgwal
+  text: flanneld 的日志却说文件已经写入。容器里的 `/run/flannel` 实际指向哪里？
 install-flannel/messages.subnet/network.expected:
   source: vsuubq
   linted: kofyea
   text: Flannel 的网段就是集群 CIDR
+install-flannel/messages.subnet/network.happened:
+  source: yils2s
+  linted: 9qa9l4
+  text: Flannel 的网段与集群 CIDR 不一致。
 install-flannel/messages.subnet/network.next:
   source: 6tyf9b
   linted: 1x2q4o
@@ -402,6 +425,10 @@ install-flannel/messages.pods/web.expected:
   source: 7bzq31
   linted: 8flgm9
   text: web 的两个 Pod 都在运行
+install-flannel/messages.pods/web.happened:
+  source: f5qlkb
+  linted: gbynsj
+  text: '`web` 的两个 Pod 没有全部就绪。'
 install-flannel/messages.pods/web.next:
   source: ci3xu0
   linted: 6odsec
@@ -410,10 +437,14 @@ install-flannel/messages.pods.expected:
   source: 3acsm1
   linted: buifpa
   text: 不同节点上的 Pod 能互相 ping 通
+install-flannel/messages.pods.happened:
+  source: 1ch93j
+  linted: ukc1ri
+  text: 跨节点的 Pod 之间 ping 不通，或者经过了 NAT。
 install-flannel/messages.pods.next:
-  source: 023kbr
-  linted: nlt773
-  text: 从另一个节点上的 Pod 去 ping 某个 `web` Pod，在“网络”视图中（见 ⋯ 菜单）看看数据包停在了哪里。除了那两处错误，你是不是还改了别的地方？
+  source: jq4gn6
+  linted: qrnnmj
+  text: 文件原本只有两处错误。你是不是还改了别的地方？
 install-flannel/hints.0:
   source: uvuvp4
   linted: yybkhu
@@ -439,6 +470,24 @@ pool-empty/task:
     `worker-1` 昨晚宕机，容器运行时保存的状态丢失了。今天 `web` 从六个副本扩容到八个，两个新 Pod 却无法启动，可节点的 Pod CIDR `10.22.0.0/28` 明明容得下更多。
 
     用 `kubectl get events` **找出失败的环节**，然后执行 `ssh worker-1`，**把宕机造成的残留全部清理干净**。完成标准：八个 Pod 全部就绪，并且每个已分配的地址都有 Pod 在使用。kubelet 会自动重试，稍等一会儿即可。
+pool-empty/steps.step:
+  source: x3m3s9
+  linted: yyhov9
+  text: |-
+    `worker-1` 昨晚宕机了。今天 `web` 从六个副本扩到八个，新 Pod 却卡住了。
+
+    `kubectl get events --field-selector type=Warning`
+pool-empty/steps.runs:
+  source: 61r6md
+  linted: 69kwlb
+  text: |-
+    `worker-1` 宕机后，运行时丢失了状态，新 Pod 再也启动不了。用 `ssh worker-1` 排查，让 `web` 的八个 Pod 全部就绪，不要影响正在运行的六个。
+
+    `kubectl get pods -o wide`
+pool-empty/steps.clean:
+  source: 399d8l
+  linted: k213iu
+  text: 八个 Pod 都能启动了。把清理做完，让 `worker-1` 预留的地址恰好是它们在用的那些。
 pool-empty/predictions.step.ask:
   source: 11iaer
   linted: 3p7eg5
@@ -539,6 +588,10 @@ pool-empty/messages.runs.expected:
   source: 95otg4
   linted: wfsk0i
   text: 8 个就绪的 Pod
+pool-empty/messages.runs.happened:
+  source: ow2sje
+  linted: e1omkp
+  text: 就绪的 Pod 有 {ready} 个，而不是八个。
 pool-empty/messages.runs.next:
   source: oc58wq
   linted: 160rud
@@ -551,10 +604,14 @@ pool-empty/messages.runs/scaled.observed:
   source: rgxm9y
   linted: 2eickt
   text: web 被缩容了
+pool-empty/messages.runs/scaled.happened:
+  source: 09anzk
+  linted: 56leg4
+  text: '`web` 的 Pod 已经不足八个。'
 pool-empty/messages.runs/scaled.next:
-  source: eix3jk
-  linted: sxnld0
-  text: 这只是掩盖了故障。把副本数改回 8。网段中有 13 个可用地址，查一查另外七个被什么占用了。
+  source: syke3i
+  linted: vo675m
+  text: 这只是掩盖了故障，把副本数改回 8。
 pool-empty/messages.runs/still-reserved.expected:
   source: 95otg4
   linted: wfsk0i
@@ -563,6 +620,10 @@ pool-empty/messages.runs/still-reserved.observed:
   source: 57wx4y
   linted: 9q3e3g
   text: 仍有 Pod 无法启动
+pool-empty/messages.runs/still-reserved.happened:
+  source: 2zbtu8
+  linted: x59bhq
+  text: '`web` 仍有 Pod 启动不了。'
 pool-empty/messages.runs/still-reserved.next:
   source: 9gb045
   linted: 7x5ka8
@@ -575,10 +636,14 @@ pool-empty/messages.clean.observed:
   source: 4jyg03
   linted: 2c2e08
   text: '{address} 已分配，却没有 Pod 在使用'
+pool-empty/messages.clean.happened:
+  source: 9tq7qa
+  linted: 2hbadm
+  text: '{address} 已被预留，却没有 Pod 在用。'
 pool-empty/messages.clean.next:
-  source: kjn5tc
-  linted: qpmgwk
-  text: 在 /var/lib/cni/networks/containerd-net 中查看这个地址对应的文件，再到 `crictl pods -q` 的输出中找它的 ID。其他文件也检查一遍。
+  source: vi0bet
+  linted: kt2sxj
+  text: '`/var/lib/cni/networks/containerd-net` 里哪些文件的 ID 不在 `crictl pods -q` 的输出中？'
 pool-empty/messages.clean/too-much.expected:
   source: f7gz4b
   linted: p3e6pk
@@ -587,10 +652,14 @@ pool-empty/messages.clean/too-much.observed:
   source: h49z9o
   linted: lknec2
   text: '{address} 正在使用，却没有对应沙箱的分配记录'
+pool-empty/messages.clean/too-much.happened:
+  source: t78h4d
+  linted: 19utwp
+  text: 有 Pod 在用 {address}，但这个地址已不再为它预留。
 pool-empty/messages.clean/too-much.next:
-  source: ptlz0k
-  linted: f9m0sp
-  text: host-local 可能会再次分配这个地址。重新开始实验，只删除沙箱已不存在的那些文件。
+  source: yw2ex7
+  linted: 2unenc
+  text: 撤销那条命令或重新开始，只删除沙箱已不存在的那些文件。
 pool-empty/messages.untouched.expected:
   source: 5j76jm
   linted: csyzio
@@ -599,10 +668,14 @@ pool-empty/messages.untouched.observed:
   source: 3tmt4h
   linted: o1yhjn
   text: '{pod} 不见了'
+pool-empty/messages.untouched.happened:
+  source: l8u0xv
+  linted: ubfpv9
+  text: 原本健康的 Pod {pod} 不见了。
 pool-empty/messages.untouched.next:
-  source: k4onup
-  linted: ogxc7g
-  text: 正在运行的 Pod 本来没有问题。重新开始实验，只删除残留的分配记录。
+  source: ti8nvw
+  linted: 5x37xr
+  text: 撤销那条命令或重新开始，保留正在运行的六个 Pod。
 pool-empty/messages.single.expected:
   source: oa7kii
   linted: r8gwcp
@@ -611,10 +684,14 @@ pool-empty/messages.single.observed:
   source: ltrnef
   linted: kvuz68
   text: 有两个 Pod 的地址都是 {address}
+pool-empty/messages.single.happened:
+  source: 0t2kvg
+  linted: vslqp4
+  text: '{address} 还在使用就被再次分配，两个 Pod 的地址冲突了。'
 pool-empty/messages.single.next:
-  source: dg4dh0
-  linted: 2m4kfz
-  text: 这个地址还在使用，分配记录就被删了，于是又分配了一次。重新开始实验，只删除残留的分配记录。
+  source: 601l26
+  linted: oa4bsw
+  text: 撤销那条命令或重新开始，只删除失效的预留记录。
 pool-empty/hints.0:
   source: 61xrl9
   linted: 38e0ij

@@ -485,6 +485,20 @@ no-failure-to-spare/task:
     查看成员列表，预测 etcd 目前能容忍几个故障。然后用 `etcdctl` 排除隐患，让集群在 `etcd-2` 关机期间仍能接受写入。
 
     测试时，在“**etcd**”视图中（在页面的 ⋯ 菜单中显示集群工具）让 `etcd-2` 崩溃，再执行 `etcdctl endpoint health`。动手修改成员列表前，记得先把这个成员重启。
+no-failure-to-spare/steps.spare:
+  source: xwnmro
+  linted: sfxkkj
+  text: |-
+    etcd 运行在三台机器上。同事曾着手添加第四台，但那台机器已经不存在了。
+
+    `etcdctl member list -w table`
+no-failure-to-spare/steps.writes:
+  source: 4907os
+  linted: 9u47f1
+  text: |-
+    `etcd-2` 今晚要关机。用 `etcdctl` 确保集群届时仍能写入，同时保留 `etcd-1`、`etcd-2` 和 `etcd-3` 这三个成员。
+
+    `etcdctl member list -w table`
 no-failure-to-spare/predictions.spare.ask:
   source: 59dphx
   linted: 0s3cxn
@@ -537,6 +551,10 @@ no-failure-to-spare/messages.writes.observed:
   source: xjzb2t
   linted: 8b1j6n
   text: 写入失败
+no-failure-to-spare/messages.writes.happened:
+  source: mylzw9
+  linted: 7t1iya
+  text: 测试中关掉 `etcd-2` 后，写入失败了。
 no-failure-to-spare/messages.writes.next:
   source: wxlg4m
   linted: clj6kk
@@ -549,10 +567,14 @@ no-failure-to-spare/messages.members.observed:
   source: 4jesrx
   linted: 5iwrhh
   text: 其中一个被移除了
+no-failure-to-spare/messages.members.happened:
+  source: th22kr
+  linted: wwztg4
+  text: 三个正常成员中有一个被移除了。
 no-failure-to-spare/messages.members.next:
-  source: 5i1zjg
-  linted: gg8foj
-  text: 重新开始，然后对照 STATUS 列核对你要用的 ID。
+  source: resqcu
+  linted: 8wdioq
+  text: 撤销那条命令或重新开始，核对所用 ID 的 STATUS 列。
 no-failure-to-spare/story.switched-off:
   source: lkpdx5
   linted: 9fhya7

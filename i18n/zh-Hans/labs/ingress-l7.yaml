@@ -11,6 +11,18 @@ canary-route/task:
     - 以上两条有一个例外：**`/checkout`** 及其子路径必须发给 `stable`，测试人员的请求也一样。
 
     用 `curl -H 'Host: shop.example' http://203.0.113.10/` 多测几次，加与不加 `-H 'X-Tester: yes'` 都要试。
+canary-route/steps.split:
+  source: n49jsl
+  linted: sbgzkb
+  text: 书店的新版本运行在 Service `canary` 后面，端口是 5678。修改 `route.yaml` 并点击“**提交配置**”，把四分之一的请求分给它，其余留给 `stable`。
+canary-route/steps.testers:
+  source: xzowtt
+  linted: tawn0k
+  text: '测试人员希望每次都访问新版本。把带有请求头 `X-Tester: yes` 的请求发给 `canary`；`"yes"` 要加引号，YAML 才会把它当作字符串。'
+canary-route/steps.checkout:
+  source: xyoz7c
+  linted: 03tiiu
+  text: 支付太重要，不能拿来试验。把 `/checkout` 及其下所有路径都发给 `stable`，测试人员也不例外。
 canary-route/checks.split.title:
   source: i7cjch
   linted: n1ibfj
@@ -39,6 +51,10 @@ canary-route/messages.split/weights.expected:
   source: oyn9vo
   linted: 9l81hu
   text: 有一条规则把 25% 的请求分给 canary
+canary-route/messages.split/weights.happened:
+  source: wbjxd2
+  linted: us49fd
+  text: 路由没有把请求按四分之一的比例分给 `canary`。
 canary-route/messages.split/weights.next:
   source: jjtbam
   linted: advu10
@@ -47,22 +63,34 @@ canary-route/messages.split.expected:
   source: 6ei31t
   linted: 05xyrc
   text: 两个版本都收到普通请求
+canary-route/messages.split.happened:
+  source: qp6qlp
+  linted: f5tuph
+  text: 有些普通请求没有在两个版本之间分流。
 canary-route/messages.split.next:
-  source: mgixyi
-  linted: pfqjhs
-  text: 带权重的规则必须匹配所有普通请求。检查端口，再看看 `kubectl describe httproute shop` 中的 Conditions。
+  source: bctwz8
+  linted: lj7n6f
+  text: 查看 `kubectl describe httproute shop`。普通请求是否都命中带权重的规则？端口对吗？
 canary-route/messages.testers.expected:
   source: s6n4y6
   linted: eeegny
   text: '除结账路径外，带 X-Tester: yes 的请求都到达 canary'
+canary-route/messages.testers.happened:
+  source: hucgjr
+  linted: m2qv0y
+  text: 测试人员的请求走错了：{found}。
 canary-route/messages.testers.next:
-  source: 2ft3gb
-  linted: gbm42c
-  text: 添加一条匹配该请求头的规则，后端只写 `canary`。值要加引号，因为 YAML 会把不带引号的 `yes` 解析为布尔值。
+  source: g2jaah
+  linted: eelrqk
+  text: 添加一条匹配该请求头的规则，后端只写 `canary`。
 canary-route/messages.checkout/release.expected:
   source: kexsbp
   linted: hep0cf
   text: 发布已经开始，canary 分到 25%
+canary-route/messages.checkout/release.happened:
+  source: zplj20
+  linted: cdrxco
+  text: '`canary` 分到的普通请求不是四分之一。'
 canary-route/messages.checkout/release.next:
   source: 00if18
   linted: h4kj9m
@@ -71,6 +99,10 @@ canary-route/messages.checkout.expected:
   source: am6nyh
   linted: z17t5p
   text: 所有结账请求都到达 stable
+canary-route/messages.checkout.happened:
+  source: d59xct
+  linted: ohc9je
+  text: 结账请求走错了：{found}。
 canary-route/messages.checkout.next:
   source: wq0hfp
   linted: l4s7nc
@@ -870,6 +902,34 @@ which-error/task:
     [[1]]
 
     当前生效的配置见 `sites.yaml`。用 `kubectl edit` 修复 Ingress 和 Service，例如 `kubectl edit ingress menu`。
+which-error/steps.menu:
+  source: oh0g0p
+  linted: zv2o63
+  text: |-
+    四个站点都在报错，但它们的 Pod 都在 5678 端口正常提供明文 HTTP。先让 `menu.example/today` 返回 200 和“menu”，只能用 `kubectl edit` 修改 Ingress 或 Service。
+
+    `curl -i -H 'Host: menu.example' http://203.0.113.10/today`
+which-error/steps.pay:
+  source: u09c9a
+  linted: 1hgkkx
+  text: |-
+    `pay.example` 的 Pod 同样在 5678 端口提供明文 HTTP，报的错却不一样。让它返回 200 和“pay”。
+
+    `curl -i -H 'Host: pay.example' http://203.0.113.10/`
+which-error/steps.news:
+  source: 0bpcgl
+  linted: lw382n
+  text: |-
+    `news.example` 返回的是第三种状态码。让它返回 200 和“news”，而且 Pod 更换后修复仍要有效。
+
+    `curl -i -H 'Host: news.example' http://203.0.113.10/`
+which-error/steps.bank:
+  source: jb2yv1
+  linted: vupkcq
+  text: |-
+    `bank.example` 的错误你已经见过，原因却不同。它的 Pod 在 5678 端口提供明文 HTTP，让站点返回 200 和“bank”。
+
+    `curl -i -H 'Host: bank.example' http://203.0.113.10/`
 which-error/checks.menu.proves:
   source: eo895d
   linted: i5jmp8
@@ -894,6 +954,10 @@ which-error/messages.other-pod.observed:
   source: 3gluxq
   linted: srierm
   text: 响应来自别的 Pod
+which-error/messages.other-pod.happened:
+  source: zd23cw
+  linted: nvfbr9
+  text: 响应来自 Deployment `{site}` 之外的 Pod。
 which-error/messages.other-pod.next:
   source: tbz2d4
   linted: i4itsj
@@ -906,6 +970,10 @@ which-error/messages.this-pod-only.observed:
   source: 0ys9qj
   linted: 7nr5er
   text: 只能访问到当前这个 Pod
+which-error/messages.this-pod-only.happened:
+  source: 1yi9xv
+  linted: uxcyph
+  text: '`{site}` 起初有响应，Pod 一更换就不行了。'
 which-error/messages.this-pod-only.next:
   source: pn4z2m
   linted: z5nz8e
@@ -918,6 +986,10 @@ which-error/messages.menu.observed:
   source: 2ssuiz
   linted: e4ucc0
   text: 状态码 {status}：{text}
+which-error/messages.menu.happened:
+  source: as4hxc
+  linted: w3a6me
+  text: '`menu.example/today` 没有返回自己的页面（状态码 {status}）。'
 which-error/messages.menu.next:
   source: jk5eyn
   linted: 87xtke
@@ -930,6 +1002,10 @@ which-error/messages.pay.observed:
   source: 2ssuiz
   linted: e4ucc0
   text: 状态码 {status}：{text}
+which-error/messages.pay.happened:
+  source: o2q2bk
+  linted: w93ire
+  text: '`pay.example` 没有返回自己的页面（状态码 {status}）。'
 which-error/messages.pay.next:
   source: v2p800
   linted: y9itnf
@@ -942,6 +1018,10 @@ which-error/messages.news.observed:
   source: 2ssuiz
   linted: e4ucc0
   text: 状态码 {status}：{text}
+which-error/messages.news.happened:
+  source: vid4vq
+  linted: be266e
+  text: '`news.example` 没有返回自己的页面（状态码 {status}）。'
 which-error/messages.news.next:
   source: q7knl5
   linted: vrl1qn
@@ -954,6 +1034,10 @@ which-error/messages.bank.observed:
   source: 2ssuiz
   linted: e4ucc0
   text: 状态码 {status}：{text}
+which-error/messages.bank.happened:
+  source: du07wd
+  linted: 677jk8
+  text: '`bank.example` 没有返回自己的页面（状态码 {status}）。'
 which-error/messages.bank.next:
   source: 4d6idi
   linted: qpp7au
@@ -966,10 +1050,14 @@ which-error/messages.restarted.observed:
   source: 2ssuiz
   linted: e4ucc0
   text: 状态码 {status}：{text}
+which-error/messages.restarted.happened:
+  source: qq9nrb
+  linted: mojuvn
+  text: 重启了 `kube-system` 里的组件，站点仍然不正常。
 which-error/messages.restarted.next:
-  source: 52zqd7
-  linted: h2hf07
-  text: 重启之后，控制器读到的还是同样的对象，返回的也还是同样的错误。到 Ingress 或 Service 里找故障。
+  source: qfhvv1
+  linted: riwdsa
+  text: 控制器重启后读到的还是同样的对象，所以要到 Ingress 或 Service 里找故障。
 which-error/hints.0:
   source: 8xpmf0
   linted: oi0alu

@@ -635,6 +635,17 @@ no-pod-cidr/task:
     备注是英文的，共有三种：“Waiting for a new disk. Back on Monday”（等新硬盘，周一恢复）、“Returned to the vendor in March”（三月已退还厂商）和“New”（新机器，分到 Pod CIDR 后再开机）。
 
     最后算一算，集群 CIDR 当初应该设多大。
+no-pod-cidr/steps.block:
+  source: zxkrng
+  linted: lb7eoq
+  text: |-
+    让新节点 `worker-5` 从 `10.244.0.0/22` 中分到自己的 Pod CIDR，这个网段今天不能扩大。在用的和还会回来的机器都要保留原有网段；同事的备注可以用 `kubectl describe nodes` 查看。
+
+    `kubectl get nodes -o custom-columns=NODE:.metadata.name,POD-CIDR:.spec.podCIDR`
+no-pod-cidr/steps.prefix:
+  source: c847rk
+  linted: c25owt
+  text: /22 对这个集群来说太小了，规划下一个集群时要留出余量。
 no-pod-cidr/predictions.prefix.ask:
   source: iq903o
   linted: w2fxij
@@ -667,26 +678,38 @@ no-pod-cidr/messages.block.expected:
   source: unc4cd
   linted: wkldev
   text: worker-5 有 Pod CIDR
+no-pod-cidr/messages.block.happened:
+  source: 8pscuj
+  linted: 5umv31
+  text: '`worker-5` 没有 Pod CIDR。'
 no-pod-cidr/messages.block.next:
-  source: z1kv3w
-  linted: 8c9xxy
-  text: 查看 worker-5 的事件。然后数一数集群 CIDR 中有几个 /24 网段，看看它们分别由哪个节点占用。
+  source: n06adc
+  linted: i6j26j
+  text: 数一数集群 CIDR 里有几个 /24。它们分别被哪个 Node 占用？
 no-pod-cidr/messages.block/free.expected:
   source: x643gy
   linted: 2ozeqh
   text: 分到集群 CIDR 中未被其他节点占用的 /24 网段
+no-pod-cidr/messages.block/free.happened:
+  source: 7ofro6
+  linted: cod9dd
+  text: '`worker-5` 分到了 {found}，但它不是集群 CIDR 中空闲的 /24。'
 no-pod-cidr/messages.block/free.next:
-  source: 3kxzdf
-  linted: 83ci33
-  text: 把这个网段与集群 CIDR 以及其他节点的网段对比一下。Pod CIDR 不能修改，所以要重新开始。
+  source: u85oxu
+  linted: dbcfcl
+  text: Pod CIDR 设置后不能修改，只能撤销那条命令或重新开始。
 no-pod-cidr/messages.kept.expected:
   source: znnyug
   linted: bu9uiv
   text: 仍要使用的机器，Node 对象和网段都还在
+no-pod-cidr/messages.kept.happened:
+  source: df8yf2
+  linted: ufzrf9
+  text: 一台仍然需要的机器失去了 Node 或 Pod CIDR。
 no-pod-cidr/messages.kept.next:
-  source: a8xe5c
-  linted: o7gllu
-  text: 重新开始。动手删除之前，先读一读 `kubectl describe nodes` 输出中的注解。
+  source: b7g1ej
+  linted: h7xpg9
+  text: 撤销那条命令或重新开始，读一读 `kubectl describe nodes` 里的注解。
 no-pod-cidr/messages.prefix.observed:
   source: rthmqv
   linted: uufuw9

@@ -774,6 +774,10 @@ one-busy-pod/task:
     [[1]]
 
     有一个带 `app: proxy` 标签的 nginx 代理正在运行，但还没有用上。编辑 `prices.yaml`，然后点击“**提交配置**”，代理会自动重启。完成标准：上面的命令能显示**全部三个 Pod**，即使执行过 `kubectl rollout restart deployment prices` 也是如此。
+one-busy-pod/steps.spread, rollout:
+  source: yl6xxz
+  linted: nnm46c
+  text: '`checkout` 与 `http://prices` 只保持一条连接，请求全压在一个 Pod 上。修改 `prices.yaml` 并点击“**提交配置**”，借助标签为 `app: proxy` 的闲置 nginx，把请求分给三个 Pod，滚动更新后也要有效。'
 one-busy-pod/checks.spread.title:
   source: 85u4wk
   linted: 9scp3c
@@ -794,10 +798,14 @@ one-busy-pod/messages.spread/responds.expected:
   source: wsa82s
   linted: neutei
   text: 收到 prices 某个 Pod 的响应
+one-busy-pod/messages.spread/responds.happened:
+  source: r5kxq6
+  linted: jnhrqv
+  text: '`checkout` 没有收到 `prices` Pod 的响应。'
 one-busy-pod/messages.spread/responds.next:
-  source: wceee2
-  linted: zsozof
-  text: 用 `kubectl logs deployment/proxy` 确认 nginx 已经启动。然后对照 `kubectl describe services` 理一遍请求的路径：`prices` 指向哪里？代理接着又把请求发往哪里？
+  source: n2rzyg
+  linted: h8ooez
+  text: 查看 `kubectl logs deployment/proxy`。nginx 启动了吗？它接着把请求发往哪里？
 one-busy-pod/messages.spread.expected:
   source: tmam7u
   linted: b9jr0f
@@ -806,6 +814,10 @@ one-busy-pod/messages.spread.observed:
   source: 0dzcq8
   linted: buvqfn
   text: 各个 Pod 的响应数：{found}
+one-busy-pod/messages.spread.happened:
+  source: 4swd3w
+  linted: 59g9cf
+  text: 21 个请求中，各 Pod 处理的数量是：{found}。
 one-busy-pod/messages.spread.next:
   source: 2vzmqh
   linted: vai0x0
@@ -818,6 +830,10 @@ one-busy-pod/messages.spread/keepalive.observed:
   source: rvpfci
   linted: r6064h
   text: 它的 upstream 中有 `keepalive`，模拟器不支持这条指令
+one-busy-pod/messages.spread/keepalive.happened:
+  source: b3itzi
+  linted: hlp8xm
+  text: 代理的上游用了 `keepalive`，这条指令未模拟。
 one-busy-pod/messages.spread/keepalive.next:
   source: 7oam5y
   linted: 4z7sih
@@ -830,10 +846,14 @@ one-busy-pod/messages.rollout.observed:
   source: oa40dr
   linted: 2q0qj2
   text: 新 Pod 返回了 {found} 个响应
+one-busy-pod/messages.rollout.happened:
+  source: f1rmm8
+  linted: askxca
+  text: 滚动更新替换了 `prices` 的 Pod 之后，请求失败了。
 one-busy-pod/messages.rollout.next:
-  source: e7zu3n
-  linted: k3zg7p
-  text: 重启 `prices`，再发送一个请求。然后把 `kubectl logs deployment/proxy` 中的地址与 `kubectl get pods -o wide` 的输出对比。
+  source: 3p9rz9
+  linted: urxb0v
+  text: 代理用的是哪些地址？Pod 更换后它们还有效吗？
 one-busy-pod/messages.spread/later.expected:
   source: ihbb87
   linted: 2yghut
@@ -842,10 +862,14 @@ one-busy-pod/messages.spread/later.observed:
   source: tqoiyw
   linted: uypvf9
   text: 只有 {found} 个新 Pod 有响应
+one-busy-pod/messages.spread/later.happened:
+  source: 8rbhkp
+  linted: d03elv
+  text: 滚动更新之后，请求不再分散到三个 Pod。
 one-busy-pod/messages.spread/later.next:
-  source: cbwozr
-  linted: 2jmdx5
-  text: 重启 `prices`，再运行一次任务中的命令。代理靠什么找到新 Pod？
+  source: 7ztv9z
+  linted: iaa3o2
+  text: 代理靠什么找到新的 Pod？
 one-busy-pod/hints.0:
   source: 9r884e
   linted: 8mqqwk

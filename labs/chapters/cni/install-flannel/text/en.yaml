@@ -2,6 +2,12 @@ terms:
   - { term: CNI, chinese: 容器网络接口 }
   - { term: network plugin, chinese: 网络插件 }
   - { term: DaemonSet, chinese: 守护进程集 }
+steps:
+  agent: "`flannel.yaml` should give two `NotReady` nodes a Pod network, within a /16 cluster CIDR. Press **Apply**, investigate, and repair the file so that `flanneld` keeps running on both."
+  subnet, pods: |-
+    `flanneld` stays up, but the network is not right. Get the Pods of `web` running, and let Pods on different nodes ping each other without NAT.
+
+    `kubectl describe pods -l app=web`
 checks:
   agent:
     title: flanneld is running
@@ -15,19 +21,24 @@ checks:
 messages:
   agent:
     expected: flanneld to start its backend on each node
+    happened: "`flanneld` did not start its backend on every node."
     next: Read `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`, and compare it with the Pod CIDRs of the nodes.
   subnet:
     expected: /run/flannel/subnet.env on each node
-    next: flanneld's log says that it wrote the file, but `ssh worker-1 ls /run/flannel` does not show it. Where does that directory of the container lead?
+    happened: A node has no subnet in `/run/flannel/subnet.env`.
+    next: flanneld's log says that it wrote that file. Where does the container's `/run/flannel` lead?
   subnet/network:
     expected: the cluster CIDR as Flannel's network
+    happened: Flannel's network differs from the cluster CIDR.
     next: Compare `ssh worker-1 cat /run/flannel/subnet.env` with the Pod CIDRs in `kubectl describe nodes`. Which /16 contains them?
   pods/web:
     expected: both Pods of web to run
+    happened: The Pods of `web` did not both become ready.
     next: Read the events of a `web` Pod. The init containers must install both the plugin and the conflist on the node.
   pods:
     expected: a reply between Pods on different nodes
-    next: Ping one `web` Pod from a Pod on the other node, and see in the Network view (under ⋯) where the packet stops. Did you change more than the two mistakes?
+    happened: A ping between Pods on different nodes was lost, or went through NAT.
+    next: The file had only two mistakes. Did you change anything else?
 hints:
   - Run `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`. Once flanneld stays up, run `kubectl describe pods -l app=web`.
   - The log names a Pod CIDR that `Network` does not contain. The event names a file that is missing on the node, although flanneld says that it wrote it.

@@ -1,6 +1,16 @@
 terms:
   - { term: CNI, chinese: 容器网络接口 }
   - { term: sandbox, chinese: 沙箱 }
+steps:
+  step: |-
+    `worker-1` crashed last night. Today `web` grew from six replicas to eight, but the new Pods are stuck.
+
+    `kubectl get events --field-selector type=Warning`
+  runs: |-
+    Since `worker-1` crashed and its runtime lost its state, new Pods do not start. Use `ssh worker-1` to get all eight `web` Pods ready, without disturbing the six that run.
+
+    `kubectl get pods -o wide`
+  clean: All eight Pods can start now. Finish the cleanup, so that `worker-1` reserves exactly the addresses that they use.
 predictions:
   step:
     ask: Why do the two Pods not start?
@@ -41,31 +51,38 @@ messages:
   runs:
     expected: 8 ready Pods
     observed: "{ready}"
+    happened: The number of ready Pods is {ready}, instead of eight.
     next: Run `kubectl get events` and check whether sandbox creation is still failing.
   runs/scaled:
     expected: 8 ready Pods
     observed: web has been scaled down
-    next: That hides the fault. Scale back to 8. The range has 13 usable addresses, so find out what holds the other seven.
+    happened: "`web` now has fewer than eight Pods."
+    next: That only hides the fault, so scale back to 8.
   runs/still-reserved:
     expected: 8 ready Pods
     observed: some Pods still do not start
+    happened: Some Pods of `web` still do not start.
     next: Read the error in `kubectl get events`. Which plugin reports it, and where on the node does that plugin keep its state?
   clean:
     expected: reservations only for existing Pods
     observed: "{address} is reserved, but no Pod has it"
-    next: Read the file for that address in /var/lib/cni/networks/containerd-net, and look for its ID in `crictl pods -q`. Check the other files too.
+    happened: "{address} is reserved, but no Pod has it."
+    next: Which files in `/var/lib/cni/networks/containerd-net` hold an ID that `crictl pods -q` does not list?
   clean/too-much:
     expected: a reservation for every Pod
     observed: "{address} is in use but not reserved for its sandbox"
-    next: host-local could assign it again. Start over, and remove only the files whose sandboxes no longer exist.
+    happened: A Pod uses {address}, which is no longer reserved for it.
+    next: Undo that command, or start over, and remove only the files whose sandboxes no longer exist.
   untouched:
     expected: the six original Pods
     observed: "{pod} is gone"
-    next: The running Pods were healthy. Start over and remove only the stale reservations.
+    happened: The healthy Pod {pod} is gone.
+    next: Undo that command, or start over, and leave the six running Pods in place.
   single:
     expected: a different address for each Pod
     observed: two Pods have {address}
-    next: Its reservation was removed while in use, so it was assigned again. Start over and remove only stale reservations.
+    happened: "{address} was assigned again while in use, so two Pods have it."
+    next: Undo that command, or start over, and remove only stale reservations.
 hints:
   - The events quote the plugin's error. A /28 has 13 addresses for Pods, so compare that with the number of reservation files.
   - Each reservation file contains a sandbox ID. If the runtime has forgotten that sandbox, it never calls DEL, and the file remains.

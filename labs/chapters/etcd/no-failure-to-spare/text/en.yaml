@@ -1,6 +1,15 @@
 terms:
   - { term: member, chinese: 成员 }
   - { term: majority (quorum), chinese: 多数派 }
+steps:
+  spare: |-
+    etcd runs on three machines. A colleague began to add a fourth, which no longer exists.
+
+    `etcdctl member list -w table`
+  writes: |-
+    `etcd-2` will be switched off tonight. Use `etcdctl` so that the cluster will still accept writes, keeping `etcd-1`, `etcd-2` and `etcd-3` as members.
+
+    `etcdctl member list -w table`
 predictions:
   spare:
     ask: Before you change anything, how many of the running members can fail while writes continue?
@@ -26,11 +35,13 @@ messages:
   writes:
     expected: kubectl creates a ConfigMap while etcd-2 is off
     observed: the write failed
+    happened: In a test with `etcd-2` switched off, a write failed.
     next: Run `etcdctl member list -w table`. How many members does a write need, and how many will be running?
   members:
     expected: etcd-1, etcd-2 and etcd-3 in the list of members
     observed: one of them was removed
-    next: Start over, and compare the ID that you use with the STATUS column.
+    happened: One of the three working members was removed.
+    next: Undo that command, or start over, and check the STATUS of the ID that you use.
 story:
   switched-off: etcd-2 is switched off
 hints:

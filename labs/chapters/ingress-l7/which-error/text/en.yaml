@@ -1,6 +1,23 @@
 terms:
   - { term: status code, chinese: 状态码 }
   - { term: backend, chinese: 后端 }
+steps:
+  menu: |-
+    Four sites fail, although their Pods serve plain HTTP on port 5678. Start with `menu.example/today`: make it return 200 and “menu”, using `kubectl edit` on Ingresses or Services only.
+
+    `curl -i -H 'Host: menu.example' http://203.0.113.10/today`
+  pay: |-
+    `pay.example` fails differently, although its Pod also serves plain HTTP on port 5678. Make it return 200 and “pay”.
+
+    `curl -i -H 'Host: pay.example' http://203.0.113.10/`
+  news: |-
+    `news.example` shows a third status code. Make it return 200 and “news”, with a repair that outlasts its current Pod.
+
+    `curl -i -H 'Host: news.example' http://203.0.113.10/`
+  bank: |-
+    `bank.example` shows a familiar error, for a new reason. Make it return 200 and “bank” from its Pod, which serves plain HTTP on port 5678.
+
+    `curl -i -H 'Host: bank.example' http://203.0.113.10/`
 checks:
   menu:
     title: menu.example/today
@@ -18,31 +35,38 @@ messages:
   other-pod:
     expected: a response from the Deployment {site}
     observed: a response from another Pod
+    happened: The response came from a Pod outside the Deployment `{site}`.
     next: Run `kubectl get pods -o wide` and `kubectl get endpointslices`. Which Pod does the Service lead to?
   this-pod-only:
     expected: "{site} to respond after its Pod is replaced"
     observed: only the present Pod is reached
+    happened: "`{site}` responded, but stopped once its Pod was replaced."
     next: A new Pod has another address, and only the labels of its template. Compare the Service's selector with that template.
   menu:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
+    happened: "`menu.example/today` did not return its page (status {status})."
     next: A 404 means that no rule matches. Compare `/today` with the path and its type in `kubectl get ingress menu -o yaml`.
   pay:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
+    happened: "`pay.example` did not return its page (status {status})."
     next: A 502 means that the connection to the Pod failed. Call the Service's endpoint yourself, and compare it with the Pod.
   news:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
+    happened: "`news.example` did not return its page (status {status})."
     next: A 503 means that the Service has no ready endpoint. Run `kubectl get endpointslices`, then compare the selector with the Pod's labels.
   bank:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
+    happened: "`bank.example` did not return its page (status {status})."
     next: A 502 with the correct port suggests the wrong protocol. Check what `kubectl get service bank -o yaml` declares.
   restarted:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
-    next: After a restart, the controller reads the same objects and returns the same errors. Look for the fault in the Ingress or the Service.
+    happened: The site still fails, even after a restart in `kube-system`.
+    next: A restarted controller reads the same objects, so look for the fault in the Ingress or the Service.
 hints:
   - 404 means no matching rule, 503 means no endpoint, and 502 means that the connection to the Pod failed.
   - Check the path for menu, `targetPort` for pay, the selector for news and `appProtocol` for bank.

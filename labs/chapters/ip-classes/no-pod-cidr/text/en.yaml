@@ -1,5 +1,11 @@
 terms:
   - { term: CIDR, chinese: 无类别域间路由 }
+steps:
+  block: |-
+    Get the new `worker-5` its own Pod CIDR from `10.244.0.0/22`, which cannot grow today. Machines that are in use or will return must keep theirs; your colleagues leave notes in `kubectl describe nodes`.
+
+    `kubectl get nodes -o custom-columns=NODE:.metadata.name,POD-CIDR:.spec.podCIDR`
+  prefix: A /22 was too small for this cluster, so plan the next one with room to grow.
 predictions:
   prefix:
     ask: What is the longest prefix for a cluster CIDR that gives 30 nodes a /24 each?
@@ -16,13 +22,16 @@ checks:
 messages:
   block:
     expected: a Pod CIDR for worker-5
-    next: Read the events of worker-5. Then count the /24 blocks in the cluster CIDR, and see which Node holds each one.
+    happened: "`worker-5` has no Pod CIDR."
+    next: Count the /24 blocks in the cluster CIDR. Which Node holds each one?
   block/free:
     expected: a /24 of the cluster CIDR that no other Node has
-    next: Compare that block with the cluster CIDR and with those of the other Nodes. A Pod CIDR cannot be changed, so start over.
+    happened: "`worker-5` got {found}, which is not a free /24 of the cluster CIDR."
+    next: A Pod CIDR cannot be changed, so undo that command, or start over.
   kept:
     expected: the Nodes of machines that are still needed, with their blocks
-    next: Start over, and read the annotations in `kubectl describe nodes` before you remove anything.
+    happened: A machine that is still needed lost its Node or its Pod CIDR.
+    next: Undo that command, or start over, and read the annotations in `kubectl describe nodes`.
   prefix:
     expected: "{expected}"
     observed: you answered {answered}
