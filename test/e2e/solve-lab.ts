@@ -3,7 +3,7 @@ import type { Locator } from "@playwright/test";
 import type { Lab, Submission } from "@workbook/labs";
 import { workArchive } from "../../src/workbench/files/work-archive.ts";
 import { answerQuestions } from "./lab-questions.ts";
-import { apply, waitForGrade, expectSolved, waitForPrompt, write, expect } from "./page.ts";
+import { apply, waitForGrade, expectSolved, waitForPrompt, write, expect, type } from "./page.ts";
 
 export async function solveLab(bench: Locator, lab: Lab): Promise<void> {
   const hasQuestions = lab.predictions.length > 0;
