@@ -56,10 +56,14 @@ alerts/messages.paged.observed:
   source: yye42i
   linted: 6y3o0d
   text: '{total} 个订单中有 {failed} 个失败，而到结束时，带 `severity: page` 的告警连等待状态都没有进入'
+alerts/messages.paged.happened:
+  source: xw76tn
+  linted: h54ugd
+  text: '{total} 笔订单失败了 {failed} 笔，店主却还在睡觉，连等待中的紧急告警都没有。'
 alerts/messages.paged.next:
-  source: jg24xv
-  linted: dcmqpk
-  text: 发布 1.4 版，去掉阈值再试试你的表达式。如果没有结果，检查一下标签。订单只占请求的不到 1%，而且这些订单根本到不了 api。
+  source: p1ekdd
+  linted: ug2md3
+  text: 发布 1.4，去掉阈值试试你的表达式。订单不到请求总数的 1%，而且这些订单到不了 `api`。
 alerts/messages.paged/pending.expected:
   source: 5vtwsu
   linted: 4veqoo
@@ -68,6 +72,10 @@ alerts/messages.paged/pending.observed:
   source: su2k3r
   linted: tewo3o
   text: 告警 {alert} 仍处于等待状态
+alerts/messages.paged/pending.happened:
+  source: new2p4
+  linted: 74e78d
+  text: 有问题的版本发布七分钟后，店主还在睡觉，因为 `{alert}` 仍在等待。
 alerts/messages.paged/pending.next:
   source: 65ndry
   linted: m48s9u
@@ -76,6 +84,10 @@ alerts/messages.paged/invalid.expected:
   source: okn4d7
   linted: wnzpyy
   text: Prometheus 能正常加载并评估规则
+alerts/messages.paged/invalid.happened:
+  source: jrrldf
+  linted: rgc6qa
+  text: Prometheus 无法用你的规则监控茶叶店：{found}。
 alerts/messages.paged/invalid.next:
   source: a09cn4
   linted: 5iabif
@@ -88,6 +100,10 @@ alerts/messages.paged/no-rule.observed:
   source: 2uakkd
   linted: ojxgj9
   text: Prometheus 中没有这样的规则
+alerts/messages.paged/no-rule.happened:
+  source: pxutze
+  linted: shxbd7
+  text: 'Prometheus 没有带 `severity: page` 的规则，店主永远收不到紧急告警。'
 alerts/messages.paged/no-rule.next:
   source: z5h6vh
   linted: 9u6y3a
@@ -100,10 +116,14 @@ alerts/messages.quiet.observed:
   source: g5jjg3
   linted: vm7fz2
   text: 告警 {alert} 在场景开始后 {seconds} 秒触发
+alerts/messages.quiet.happened:
+  source: nhqr26
+  linted: j3hsjy
+  text: 只是一次崩溃和 45 秒的错误，`{alert}` 却在第 {seconds} 秒叫醒了店主。
 alerts/messages.quiet.next:
-  source: s9eb3o
-  linted: qhp17d
-  text: 只对顾客可感知的问题发紧急告警。错误移出窗口之前会一直计入速率，所以 `for` 要长于尖峰与窗口之和。
+  source: nd8i6j
+  linted: swdr19
+  text: 只为顾客能察觉的问题发紧急告警，并让 `for` 长于尖峰与速率窗口之和。
 alerts/messages.stalled.expected:
   source: q0o8gl
   linted: xogema
@@ -112,10 +132,14 @@ alerts/messages.stalled.observed:
   source: e0kx9v
   linted: 3ed7vs
   text: 7 分钟后仍没有紧急告警。等待中的收据有 {waiting} 张，已发送 {sent} 张
+alerts/messages.stalled.happened:
+  source: 59s3b3
+  linted: p1mk96
+  text: worker 卡死七分钟后，顾客还在等收据，店主也没收到紧急告警。
 alerts/messages.stalled.next:
-  source: 68k6w2
-  linted: rmze3k
-  text: 卡死的进程不会退出，没有探针报告，kubelet 就不会处理它。也可以针对 `shop_receipts_waiting` 设置告警，它是某个副本处理最近一个订单时的队列长度。
+  source: nrobh6
+  linted: hysi96
+  text: 卡死的进程不会退出。用探针发现它，或者针对队列长度 `shop_receipts_waiting` 告警。
 alerts/messages.stalled/probe.expected:
   source: q0o8gl
   linted: xogema
@@ -124,10 +148,14 @@ alerts/messages.stalled/probe.observed:
   source: e0kx9v
   linted: 3ed7vs
   text: 7 分钟后仍没有紧急告警。等待中的收据有 {waiting} 张，已发送 {sent} 张
+alerts/messages.stalled/probe.happened:
+  source: mlina2
+  linted: qsexq7
+  text: 虽然有存活探针，worker 卡死七分钟后，顾客还在等收据。
 alerts/messages.stalled/probe.next:
-  source: s0gjle
-  linted: upj450
-  text: worker 的存活探针没能及时起作用。它是否要求程序作出响应？算一算探测周期乘以失败阈值，再加上宽限期，一共要多久。
+  source: dtjkey
+  linted: iz3v7y
+  text: 这个探针需要程序响应吗？算一算周期乘以阈值，再加上宽限期是多久。
 alerts/messages.leak.expected:
   source: v8coz0
   linted: 3s4fob
@@ -136,6 +164,10 @@ alerts/messages.leak.observed:
   source: u6kkk0
   linted: 2jk6in
   text: '{pod} 使用了 {memory} MiB，而且还在增长'
+alerts/messages.leak.happened:
+  source: ddjpu6
+  linted: ye7fq8
+  text: 1.3 版在 `{pod}` 里占用了 {memory} MiB，超过了店主规定的 256 MiB。
 alerts/messages.leak.next:
   source: re47rs
   linted: 85q1oi
@@ -148,6 +180,10 @@ alerts/messages.leak/untested.observed:
   source: u0qqmc
   linted: lamjsc
   text: 4 分钟内，{program} 没有容器出现 OOMKilled
+alerts/messages.leak/untested.happened:
+  source: gp7qj5
+  linted: va95nf
+  text: 泄漏内存的版本发布四分钟后，`{program}` 还没有容器被 `OOMKilled`。
 alerts/messages.leak/untested.next:
   source: 8xvsed
   linted: no68p1
@@ -160,6 +196,10 @@ alerts/messages.unreleased.observed:
   source: w6qwml
   linted: sb065t
   text: 发布没有生效。{cause}
+alerts/messages.unreleased.happened:
+  source: 1eatcw
+  linted: 1igj7d
+  text: 店主发布了 `{program}` {version}，但它一直没有生效（{cause}）。
 alerts/messages.unreleased.next:
   source: qg3dyr
   linted: hhffqo
@@ -262,6 +302,10 @@ database/messages.database/pods.expected:
   source: c20ce1
   linted: xeo3k6
   text: 有带 app=database 标签的就绪 Pod
+database/messages.database/pods.happened:
+  source: z1s4uy
+  linted: ilklrs
+  text: 茶叶店没有可以保存订单的数据库：{found}。
 database/messages.database/pods.next:
   source: a9i36n
   linted: 9xa1xj
@@ -274,14 +318,22 @@ database/messages.database/several.observed:
   source: ss7u0l
   linted: sigrsn
   text: 有 {count} 个
+database/messages.database/several.happened:
+  source: iu5wnk
+  linted: n8i5du
+  text: 茶叶店的订单可能散落在 {count} 个互不相干的数据库里。
 database/messages.database/several.next:
-  source: jldoqf
-  linted: 4n4anc
-  text: Kubernetes 不会在它们之间复制数据，所以这些数据库互不相干，各有一部分订单。只运行一个。
+  source: qkzkkk
+  linted: rk19xd
+  text: 只运行一个，因为 Kubernetes 不会在它们之间复制数据。
 database/messages.database/orders.expected:
   source: z5jnq0
   linted: umewts
   text: 删除之前和删除 30 秒之后，下单都能成功
+database/messages.database/orders.happened:
+  source: gr2ozc
+  linted: aan5xd
+  text: 在数据库 Pod 删除之前或删除 30 秒之后，顾客无法下单：{found}（{cause}）。
 database/messages.database/orders.next:
   source: ton29e
   linted: c2vady
@@ -290,10 +342,14 @@ database/messages.database.expected:
   source: t7pesk
   linted: 1yor18
   text: 新 Pod 里有全部订单
+database/messages.database.happened:
+  source: 134elv
+  linted: 0mghml
+  text: 数据库恢复了，顾客的订单却少了（{found}）。
 database/messages.database.next:
-  source: 3niu9g
-  linted: c23xzh
-  text: Pod 删除后，容器里的文件就没了，`emptyDir` 也一样。PostgreSQL 把数据写在 `/var/lib/postgresql/data`，所以要把 PVC 挂载到那里，并把 `PGDATA` 设为它的子目录。
+  source: wk8048
+  linted: zdme0t
+  text: 容器里的文件和 `emptyDir` 都会随 Pod 消失。把 PVC 挂载到 `/var/lib/postgresql/data`，并让 `PGDATA` 指向其子目录。
 database/messages.database/parent.expected:
   source: by0lhj
   linted: sn8bqv
@@ -302,10 +358,14 @@ database/messages.database/parent.observed:
   source: q9qeg6
   linted: tc6mg2
   text: 卷挂载在该目录的上层：{path}
+database/messages.database/parent.happened:
+  source: skpkne
+  linted: yyvrqx
+  text: 卷挂载在 `{path}`，在真实集群里，订单会随 Pod 一起丢失。
 database/messages.database/parent.next:
-  source: 5kix4m
-  linted: ug4acg
-  text: 17 及更早版本的镜像把数据目录声明为 `VOLUME`。真实的容器运行时会在那里挂上一个临时卷，遮住你的 PVC，而临时卷会随 Pod 一起消失。
+  source: 8jue9o
+  linted: 5qwrm5
+  text: 把 PVC 挂载到 `/var/lib/postgresql/data`。否则在 17 及更早的版本中，镜像的 `VOLUME` 会在那里挂上临时卷。
 database/messages.backup/none.expected:
   source: zggdfh
   linted: h66lhq
@@ -314,6 +374,10 @@ database/messages.backup/none.observed:
   source: l5qea5
   linted: tuu9ms
   text: 没有哪个 CronJob 的 Pod 模板带有这个标签
+database/messages.backup/none.happened:
+  source: 23p4vz
+  linted: sbb1w4
+  text: '订单没有备份，因为没有哪个 CronJob 的 Pod 带有标签 `app: {program}`。'
 database/messages.backup/none.next:
   source: ymf2tk
   linted: n3qmgc
@@ -326,6 +390,10 @@ database/messages.backup/schedule.observed:
   source: kp87ng
   linted: kj4jxf
   text: 它的 CronJob 设置了 `{found}`
+database/messages.backup/schedule.happened:
+  source: 9q1yco
+  linted: wpiq5p
+  text: 设置了 `{found}`，订单就不能每晚都得到备份。
 database/messages.backup/schedule.next:
   source: js7mi6
   linted: b9btvc
@@ -334,6 +402,10 @@ database/messages.backup.expected:
   source: hxb5zt
   linted: hy0ly2
   text: 备份的 Job 在 20 秒内完成
+database/messages.backup.happened:
+  source: yeh8f2
+  linted: 4o8no9
+  text: 过了 20 秒，订单的备份仍未完成：{found}。
 database/messages.backup.next:
   source: vou03s
   linted: 7dlns3
@@ -346,6 +418,10 @@ database/messages.backup-apart.observed:
   source: sy4j75
   linted: 2rulu7
   text: 备份使用了存放数据库的 {claim}
+database/messages.backup-apart.happened:
+  source: 69pw0i
+  linted: 9nsruc
+  text: 订单和备份共用 PVC `{claim}`。
 database/messages.backup-apart.next:
   source: thbkvq
   linted: k1z8ix
@@ -358,6 +434,10 @@ database/messages.restore/none.observed:
   source: n1r07j
   linted: yvig3x
   text: 执行恢复之后没有这样的 Pod
+database/messages.restore/none.happened:
+  source: 9npplf
+  linted: qr8uaf
+  text: '店主想恢复订单，却找不到带标签 `app: restore` 的 Pod。'
 database/messages.restore/none.next:
   source: nucqyy
   linted: cjkbs1
@@ -370,6 +450,10 @@ database/messages.restore/applied.observed:
   source: wr2a06
   linted: 7qicxt
   text: 提交你的文件就会创建它的 Job
+database/messages.restore/applied.happened:
+  source: rybycq
+  linted: jwsk9c
+  text: 店主并没有要求恢复，提交你的文件却创建了恢复任务。
 database/messages.restore/applied.next:
   source: 31ckbl
   linted: jbusg5
@@ -382,6 +466,10 @@ database/messages.restore/scheduled.observed:
   source: dyvg5n
   linted: 1r3omr
   text: 它的 CronJob 会按 `{schedule}` 自动运行
+database/messages.restore/scheduled.happened:
+  source: 1hkpuf
+  linted: vrd6a7
+  text: 恢复任务会按 `{schedule}` 自行运行，覆盖顾客的订单。
 database/messages.restore/scheduled.next:
   source: j95fxb
   linted: 5nj5qf
@@ -394,10 +482,14 @@ database/messages.restore.observed:
   source: 8qpuly
   linted: 7rfqk1
   text: '{accepted} 个订单中缺少 {lost} 个。{found}'
+database/messages.restore.happened:
+  source: l04wkt
+  linted: t8ml46
+  text: 恢复开始 20 秒后，{accepted} 笔订单仍缺 {lost} 笔（{found}）。
 database/messages.restore.next:
-  source: kzwc0a
-  linted: v11jgt
-  text: 恢复和备份在不同的 Pod 中运行。它能连上数据库吗？文件是否放在两个 Pod 都挂载的卷上？
+  source: 47w2vs
+  linted: 3k02ux
+  text: 恢复任务连得上数据库吗？它挂载了备份文件所在的卷吗？
 database/story.database-pod:
   source: xf58br
   linted: l70pyy
@@ -515,14 +607,22 @@ git/messages.no-shop.observed:
   source: 10b3e7
   linted: paljcj
   text: Flux 还没有部署它，所以无从测试。{cause}
+git/messages.no-shop.happened:
+  source: rydd5t
+  linted: rrn0ca
+  text: 顾客在新集群里找不到茶叶店（{cause}）。
 git/messages.no-shop.next:
-  source: hoolo0
-  linted: tve69j
-  text: 点击“提交配置”，再查看 `flux get kustomizations`，或者本阶段的第一个检查项。Flux 部署了 `production` 之后，之前的检查项才能重新通过。
+  source: nb3jb1
+  linted: i1q21w
+  text: 先让 Flux 部署 `production`。`flux get kustomizations` 会显示它的状态。
 git/messages.flux-stalled.expected:
   source: 5rptqm
   linted: q2bx5s
   text: Flux 及时部署这个场景中的变更
+git/messages.flux-stalled.happened:
+  source: nye8fn
+  linted: ny6p2j
+  text: 这次的变更没能及时在茶叶店生效：{cause}。
 git/messages.flux-stalled.next:
   source: jdc6px
   linted: ma9kbe
@@ -535,6 +635,10 @@ git/messages.git/waits.observed:
   source: cwjlnb
   linted: bgg8qb
   text: 一次提交可能要等 {seconds} 秒，上一轮才会结束。{cause}
+git/messages.git/waits.happened:
+  source: cckzsf
+  linted: ytgufp
+  text: 同事的提交可能要等 {seconds} 秒才在茶叶店生效：{cause}。
 git/messages.git/waits.next:
   source: 9kkk86
   linted: 3vhwf0
@@ -547,6 +651,10 @@ git/messages.git/flux.observed:
   source: zoqcqm
   linted: nv7loj
   text: 该命名空间中没有 Flux 部署的 Service web。{cause}
+git/messages.git/flux.happened:
+  source: 33j9mo
+  linted: yyhxe4
+  text: Flux 没有把茶叶店部署到命名空间 `{namespace}`（{cause}）。
 git/messages.git/flux.next:
   source: j2aj0l
   linted: vla1ux
@@ -559,6 +667,10 @@ git/messages.git.observed:
   source: 9c9jqi
   linted: 8ne60c
   text: 它在命名空间 {namespace} 中还没有生效。{cause}
+git/messages.git.happened:
+  source: lfr405
+  linted: 9slzkd
+  text: 两分钟过去了，同事的提交还没在 `{namespace}` 的店里生效（{cause}）。
 git/messages.git.next:
   source: p6ikrx
   linted: y4taz0
@@ -571,6 +683,10 @@ git/messages.drift.observed:
   source: 1w29tu
   linted: rkc5v3
   text: 它仍然指向 9090 端口。{cause}
+git/messages.drift.happened:
+  source: a6zk5k
+  linted: 43465x
+  text: 手动修改两分钟后，`web` 仍把顾客的请求发往错误的端口（{cause}）。
 git/messages.drift.next:
   source: x1a9bf
   linted: qf3rz0
@@ -583,6 +699,10 @@ git/messages.drift/exempt.observed:
   source: 62m2sx
   linted: i6wdj6
   text: 命名空间 {namespace} 中的 {object} 带有 `{mark}`
+git/messages.drift/exempt.happened:
+  source: g6kfbi
+  linted: 97j92l
+  text: '`{namespace}` 里的 {object} 带有 `{mark}`，对它的手动修改不会被撤销。'
 git/messages.drift/exempt.next:
   source: 7zorug
   linted: 7scy57
@@ -595,10 +715,14 @@ git/messages.git-replicas.observed:
   source: dp2l71
   linted: s6buf2
   text: '在 Git 中，Deployment {name} 设置了 `replicas: {replicas}`'
+git/messages.git-replicas.happened:
+  source: q4899c
+  linted: jlgn5e
+  text: '哪怕正在大促，Flux 也会把 `{name}` 改回 `replicas: {replicas}`。'
 git/messages.git-replicas.next:
-  source: 4u24x3
-  linted: hj0cma
-  text: Flux 每运行一次，就会改回这个数量，哪怕正在大促。删掉这个字段。
+  source: cb5zae
+  linted: gjyjld
+  text: 删掉这个字段，把副本数交给 HPA。
 git/messages.bad-commit/prune.expected:
   source: yu8ovo
   linted: bm3zdn
@@ -607,6 +731,10 @@ git/messages.bad-commit/prune.observed:
   source: xvazyo
   linted: jvu96e
   text: '{object} 设置了 `prune: false`'
+git/messages.bad-commit/prune.happened:
+  source: cg4h34
+  linted: 1j86zg
+  text: '{object} 设置了 `prune: false`，店主从 Git 删掉的东西会继续运行。'
 git/messages.bad-commit/prune.next:
   source: 75gjfc
   linted: rgpnmx
@@ -619,6 +747,10 @@ git/messages.bad-commit/exempt.observed:
   source: 62m2sx
   linted: i6wdj6
   text: 命名空间 {namespace} 中的 {object} 带有 `{mark}`
+git/messages.bad-commit/exempt.happened:
+  source: 1ni5ys
+  linted: iw19o6
+  text: '`{namespace}` 里的 {object} 带有 `{mark}`，从 Git 删除后仍会留在集群里。'
 git/messages.bad-commit/exempt.next:
   source: 7zorug
   linted: 7scy57
@@ -631,6 +763,10 @@ git/messages.bad-commit/stayed.observed:
   source: q87frs
   linted: zobu0g
   text: 数据库和 CronJob 都还在。{cause}
+git/messages.bad-commit/stayed.happened:
+  source: 54qnsw
+  linted: k7dtn9
+  text: 数据库和 CronJob 已从 Git 删除，却还留在店里（{cause}）。
 git/messages.bad-commit/stayed.next:
   source: kuudi0
   linted: re1xrp
@@ -643,6 +779,10 @@ git/messages.bad-commit.observed:
   source: 5ytk60
   linted: wf2v22
   text: PVC {claim} 被删除了
+git/messages.bad-commit.happened:
+  source: 3gan2f
+  linted: c5l5s8
+  text: 一次错误的合并，就让茶叶店丢了 PVC `{claim}` 和里面的全部数据。
 git/messages.bad-commit.next:
   source: zc9uac
   linted: slfcmd
@@ -651,6 +791,10 @@ git/messages.bad-commit/orders.expected:
   source: 7dar8f
   linted: 5tg33w
   text: 撤销一分钟后，茶叶店恢复营业，订单也都在
+git/messages.bad-commit/orders.happened:
+  source: ijpbwg
+  linted: 5aa2c7
+  text: 撤销提交一分钟后，茶叶店仍未恢复：{found}（{cause}）。
 git/messages.bad-commit/orders.next:
   source: 11fbnm
   linted: zt2z04
@@ -757,6 +901,10 @@ https/messages.https.expected:
   source: 7evjlq
   linted: 341v3w
   text: https://tea.example/ 返回茶叶店页面，并使用店主的证书
+https/messages.https.happened:
+  source: djcpou
+  linted: skcgmo
+  text: 顾客在 `https://tea.example` 没有看到茶叶店：{found}（{cause}）。
 https/messages.https.next:
   source: o51whl
   linted: 6jj7e7
@@ -765,10 +913,14 @@ https/messages.https/orders.expected:
   source: jkuccx
   linted: pzyqtk
   text: 发到 https://tea.example/orders 的订单下单成功
+https/messages.https/orders.happened:
+  source: qyd957
+  linted: z36bla
+  text: 顾客看到了页面，却无法下单：{found}。
 https/messages.https/orders.next:
-  source: nxxrc4
-  linted: iruhfz
-  text: 页面正常，但表单要提交到 `/orders`。有规则把这个路径发给 `web` 吗？
+  source: i8d0k2
+  linted: 1pc3gl
+  text: 表单会提交到 `/orders`。有规则把这个路径转发给 `web` 吗？
 https/messages.plain-http/service.expected:
   source: 982e0s
   linted: 20x33q
@@ -777,6 +929,10 @@ https/messages.plain-http/service.observed:
   source: 8thor9
   linted: pvapd0
   text: Service {service} 的类型是 {type}
+https/messages.plain-http/service.happened:
+  source: qkjors
+  linted: d96x4o
+  text: 陌生人可以通过 {type} Service `{service}` 绕过 Gateway。
 https/messages.plain-http/service.next:
   source: idtoh1
   linted: syqi37
@@ -789,6 +945,10 @@ https/messages.plain-http/address.observed:
   source: nhvp4s
   linted: slsbwh
   text: Service {service} 带有外部 IP 地址 {address}
+https/messages.plain-http/address.happened:
+  source: uw5fnf
+  linted: hg7e1v
+  text: 陌生人可以通过 Service `{service}` 的地址 `{address}` 绕过 Gateway。
 https/messages.plain-http/address.next:
   source: ko23pi
   linted: jzugbs
@@ -797,6 +957,10 @@ https/messages.plain-http.expected:
   source: n5uubk
   linted: mzpyr1
   text: '{url} 重定向到 HTTPS 下的同一路径'
+https/messages.plain-http.happened:
+  source: aas6d1
+  linted: 6itp1v
+  text: 顾客访问 `{url}`，没有被重定向到 HTTPS 的同一路径：{found}。
 https/messages.plain-http.next:
   source: i0xpvd
   linted: hqv6j8
@@ -809,6 +973,10 @@ https/messages.internal.observed:
   source: en1ims
   linted: myicp6
   text: '{url} 返回状态码 200'
+https/messages.internal.happened:
+  source: q2sygw
+  linted: 68h5ke
+  text: 陌生人读到了 `{url}`。
 https/messages.internal.next:
   source: 9k50ab
   linted: xitdto
@@ -892,6 +1060,10 @@ intruder/messages.intruder/pod.expected:
   source: 2k9mnp
   linted: nqocqn
   text: 有一个带 app=web 标签的就绪 Pod
+intruder/messages.intruder/pod.happened:
+  source: k8au3o
+  linted: vcdw7z
+  text: 茶叶店的页面连顾客也打不开了：{found}。
 intruder/messages.intruder/pod.next:
   source: 6by1bb
   linted: 9rc6g4
@@ -904,18 +1076,26 @@ intruder/messages.intruder-network.observed:
   source: 1fcckc
   linted: nrdzlj
   text: 入侵者从 {pod} 连上了 {address}:{port}，也就是：{name}
+intruder/messages.intruder-network.happened:
+  source: ygpe4i
+  linted: flncu7
+  text: 入侵者从 `web` 连上了 `{address}:{port}`：{name}。
 intruder/messages.intruder-network.next:
-  source: l7v0um
-  linted: 9bypom
-  text: 隔离 `web` 的出站方向，只放行这两个目标。只有 `ports` 而没有 `to` 的规则会放行所有目标。
+  source: ilmf10
+  linted: m4b1ay
+  text: 把 `web` 的出站流量限制为 `api` 和 DNS。只有 `ports` 而没有 `to` 的规则会放行所有目的地。
 intruder/messages.intruder-network/policy.expected:
   source: hhjrr3
   linted: 5o97eu
   text: web 只能连接 api 和 DNS
+intruder/messages.intruder-network/policy.happened:
+  source: fwdiuv
+  linted: 9l2hbr
+  text: 入侵者仍有办法从 `web` 向外连接：{found}。
 intruder/messages.intruder-network/policy.next:
-  source: f8hed8
-  linted: c58r5i
-  text: 即使那里现在没有程序监听，入侵者也可能利用这条通路。策略是叠加的，所以适用于 `web` 的每条出站规则都要收紧。
+  source: wvp9jv
+  linted: fosuhr
+  text: 策略是叠加的，所以要收紧作用于 `web` 的每条出站规则，即使目的地目前没有程序监听。
 intruder/messages.api-locked-out.expected:
   source: q75swc
   linted: 7wc4ns
@@ -924,10 +1104,14 @@ intruder/messages.api-locked-out.observed:
   source: mo0558
   linted: gwy4mm
   text: api 正在监听，但 NetworkPolicy 不让 web 连接它
+intruder/messages.api-locked-out.happened:
+  source: 36nasg
+  linted: 29dct8
+  text: 顾客无法下单，因为 NetworkPolicy 不让 `web` 连接 `api`。
 intruder/messages.api-locked-out.next:
-  source: esgvay
-  linted: ui3jyx
-  text: 策略看到的是经过 Service 转换之后的连接。所以它必须选中 `api` 的 Pod，并且写 Pod 的端口，而不是 Service 的端口。
+  source: etm8qz
+  linted: gc1i8k
+  text: 策略看到的是经 Service 转换后的连接，所以要指定 `api` 的 Pod 和它们的端口。
 intruder/messages.intruder-database.expected:
   source: vivejp
   linted: 6olo2y
@@ -936,6 +1120,10 @@ intruder/messages.intruder-database.observed:
   source: yg8u0a
   linted: d2oiia
   text: 命名空间 {namespace} 中的 Pod {pod} 连上了它
+intruder/messages.intruder-database.happened:
+  source: nxsttd
+  linted: pvl8v2
+  text: '`{namespace}` 里的 `{pod}` 用不着顾客的数据库，却连上了它。'
 intruder/messages.intruder-database.next:
   source: 4i5w1f
   linted: s833uv
@@ -948,6 +1136,10 @@ intruder/messages.intruder-database/policy.observed:
   source: 5pjfpw
   linted: tk2k4q
   text: 它接受这个来源的连接：{found}
+intruder/messages.intruder-database/policy.happened:
+  source: gu8aby
+  linted: 9km3y3
+  text: 顾客的数据库仍然接受这个来源的连接：{found}。
 intruder/messages.intruder-database/policy.next:
   source: 8i2dur
   linted: rmacb1
@@ -960,6 +1152,10 @@ intruder/messages.intruder-credentials.observed:
   source: fwm01t
   linted: 7dozjv
   text: 入侵者读到了 {path}
+intruder/messages.intruder-credentials.happened:
+  source: h5mrxc
+  linted: 50i6j0
+  text: 入侵者从 `{path}` 读到了访问 API 服务器的令牌。
 intruder/messages.intruder-credentials.next:
   source: gd6tq6
   linted: 0wxofb
@@ -972,6 +1168,10 @@ intruder/messages.intruder-credentials/volume.observed:
   source: hefhpz
   linted: 74c7im
   text: 它的卷 {volume} 里有 ServiceAccount 的令牌
+intruder/messages.intruder-credentials/volume.happened:
+  source: ooxi0j
+  linted: pldt4l
+  text: 入侵者可以从卷 `{volume}` 里拿到访问 API 服务器的令牌。
 intruder/messages.intruder-credentials/volume.next:
   source: zkzbqx
   linted: 8ijx4r
@@ -980,6 +1180,10 @@ intruder/messages.intruder-credentials/token-secret.expected:
   source: 7cqing
   linted: 4pp9b4
   text: web 没有访问 API 服务器的令牌
+intruder/messages.intruder-credentials/token-secret.happened:
+  source: 5oq7iy
+  linted: 7jfy76
+  text: 入侵者可以从 `web` 拿到凭据：{found}。
 intruder/messages.intruder-credentials/token-secret.next:
   source: rb3zuf
   linted: rzf6h3
@@ -992,6 +1196,10 @@ intruder/messages.intruder-credentials/secret.observed:
   source: pdtqnc
   linted: zerc94
   text: 它的 Pod 使用了 Secret {secret}
+intruder/messages.intruder-credentials/secret.happened:
+  source: dbtax9
+  linted: 8yyjpa
+  text: 入侵者可以从 `web` 拿到茶叶店的 Secret `{secret}`。
 intruder/messages.intruder-credentials/secret.next:
   source: rb3zuf
   linted: rzf6h3
@@ -1004,6 +1212,10 @@ intruder/messages.intruder-node.observed:
   source: q7rovr
   linted: j5f6wx
   text: 它的 /proc/self/status 显示 `{found}`
+intruder/messages.intruder-node.happened:
+  source: gyvts9
+  linted: vgsvwz
+  text: 入侵者的权限超出了 `restricted` 允许的范围：`/proc/self/status` 显示 `{found}`。
 intruder/messages.intruder-node.next:
   source: 3m7f7h
   linted: z9ezot
@@ -1016,6 +1228,10 @@ intruder/messages.intruder-node/level.observed:
   source: x7ug1z
   linted: wkwhs0
   text: Pod 安全准入会拒绝它：{found}
+intruder/messages.intruder-node/level.happened:
+  source: zvrvg8
+  linted: y3ne5k
+  text: '`restricted` 级别会拒绝 `web` 的 Pod：{found}。'
 intruder/messages.intruder-node/level.next:
   source: kx0x4m
   linted: 53k8zf
@@ -1028,6 +1244,10 @@ intruder/messages.intruder-node/files.observed:
   source: bn5wv4
   linted: 5zkky6
   text: web 的根文件系统以可写方式挂载
+intruder/messages.intruder-node/files.happened:
+  source: oei6eu
+  linted: 0mx93m
+  text: 入侵者发现 `web` 的根文件系统是以可写方式挂载的。
 intruder/messages.intruder-node/files.next:
   source: yniv4j
   linted: 7mvm72
@@ -1117,14 +1337,22 @@ open/messages.open.expected:
   source: njb67q
   linted: yrf4vz
   text: http://{address}/ 显示茶叶店的页面
+open/messages.open.happened:
+  source: s82w4u
+  linted: ofji15
+  text: 顾客访问 `{address}`，没有看到茶叶店的页面：{found}。
 open/messages.open.next:
-  source: 98vh0s
-  linted: 5av6i1
-  text: 运行 `kubectl describe service web`。它有端点吗？80 端口是否转发到了程序监听的端口？
+  source: 78ph7v
+  linted: 2xvsyx
+  text: 运行 `kubectl describe service web`。它有端点吗？80 端口是否转发到了程序的端口？
 open/messages.open/pods.expected:
   source: 2k9mnp
   linted: nqocqn
   text: 有一个带 app=web 标签的就绪 Pod
+open/messages.open/pods.happened:
+  source: 50qj1z
+  linted: fzbcl6
+  text: 茶叶店没能开张：{found}。
 open/messages.open/pods.next:
   source: vkvmyo
   linted: kd0goa
@@ -1137,6 +1365,10 @@ open/messages.open/service.observed:
   source: w2h4by
   linted: ahde3r
   text: default 命名空间中没有这个 Service
+open/messages.open/service.happened:
+  source: sy89ko
+  linted: hml1d8
+  text: 顾客找不到茶叶店：命名空间 `default` 里没有 Service `web`。
 open/messages.open/service.next:
   source: q2hgl1
   linted: pj7b3c
@@ -1149,6 +1381,10 @@ open/messages.open/address.observed:
   source: uvo8gf
   linted: h4mkei
   text: 它的类型是 {type}，没有外部地址
+open/messages.open/address.happened:
+  source: s1cmfo
+  linted: i6km5d
+  text: 顾客访问不了茶叶店：它的 {type} Service 没有外部地址。
 open/messages.open/address.next:
   source: gb8m5l
   linted: 8qz7a7
@@ -1161,6 +1397,10 @@ open/messages.pod-deleted.observed:
   source: lo9lu2
   linted: vfdxnr
   text: '{found}。删除前 web 有 {earlier} 个 Pod'
+open/messages.pod-deleted.happened:
+  source: lhwjmu
+  linted: 2exyfu
+  text: 一个 Pod 被删除后，失败的访问超过了允许的 5 次：{found}。
 open/messages.pod-deleted.next:
   source: 62u8ze
   linted: svv1uw
@@ -1173,10 +1413,14 @@ open/messages.pod-deleted/gone.observed:
   source: jw3ac2
   linted: vhvf8l
   text: 带 app=web 标签的 Pod 从 {earlier} 个减少到 {now} 个
+open/messages.pod-deleted/gone.happened:
+  source: kcwkya
+  linted: xt4e8q
+  text: 被删除的 Pod 没有重建，接待顾客的 Pod 只剩 {now} 个。
 open/messages.pod-deleted/gone.next:
-  source: 54ebkf
-  linted: 42duxk
-  text: Kubernetes 不会重建单独声明的 Pod。让 Deployment 创建所有这些 Pod，并从文件中删掉那个单独的 Pod。
+  source: y9mtsp
+  linted: g0jl03
+  text: 把文件里单独的 Pod 换成 Deployment，它会重建丢失的 Pod。
 open/messages.released.expected:
   source: 4ix6ry
   linted: d987n4
@@ -1185,10 +1429,14 @@ open/messages.released.observed:
   source: pwc2rx
   linted: grlsye
   text: 容器 {container} 设置了 {setting}
+open/messages.released.happened:
+  source: au6kaq
+  linted: uvk8ko
+  text: 容器 `{container}` 设置了 `{setting}`，真正开店时可用不了它。
 open/messages.released.next:
-  source: ncgu1k
-  linted: e2t6o5
-  text: 这项设置只是模拟更快的程序或另一个版本。删掉它，让清单去适应程序本来的行为。
+  source: v0m6v4
+  linted: 2n7t75
+  text: 去掉这项设置，它只是在模仿更快的程序或别的版本。
 open/messages.budget.expected:
   source: jtnncs
   linted: 0hmvc2
@@ -1197,10 +1445,14 @@ open/messages.budget.observed:
   source: fs5eq8
   linted: prpj9r
   text: '{program} 有 {count} 个 Pod'
+open/messages.budget.happened:
+  source: tvzzq2
+  linted: cfx2c9
+  text: 店主收到了 {count} 个 `{program}` Pod 的账单。
 open/messages.budget.next:
-  source: adgy48
-  linted: ko9wo7
-  text: 每个 Pod 都要店主花钱。任何故障场景在开始时都不需要超过 3 个。
+  source: lzwkoa
+  linted: v9pndg
+  text: 一开始最多运行 3 个，就足以应对所有故障场景。
 open/story.deletion:
   source: 1kmrtg
   linted: xdxcyx
@@ -1284,10 +1536,14 @@ orders/messages.orders.expected:
   source: jxe699
   linted: cdioud
   text: 每个订单都下单成功
+orders/messages.orders.happened:
+  source: dox82w
+  linted: 9cws87
+  text: 顾客没买到茶：{found}（{cause}）。
 orders/messages.orders.next:
-  source: 20cuiw
-  linted: rjd2rk
-  text: 沿着订单的路径排查：从 web 经 Service 到 api，再到数据库。“浏览器”视图中（见 ⋯ 菜单）的页面会显示它能走到哪一步。
+  source: ar2ssj
+  linted: 2c6umb
+  text: 在 `web` 和 `api` 的日志里追踪一笔订单。它走到了哪一步？
 orders/messages.orders/elsewhere.expected:
   source: hjvja3
   linted: wxjaex
@@ -1296,6 +1552,10 @@ orders/messages.orders/elsewhere.observed:
   source: ihwwaa
   linted: gjpb06
   text: 茶叶店接受了 {accepted} 个订单，这个数据库里只有 {stored} 个
+orders/messages.orders/elsewhere.happened:
+  source: xysnvy
+  linted: klsjmm
+  text: 茶叶店接了 {accepted} 笔订单，店主在租来的数据库里却只找到 {stored} 笔。
 orders/messages.orders/elsewhere.next:
   source: 5sifwx
   linted: fcd01j
@@ -1308,6 +1568,10 @@ orders/messages.password.observed:
   source: vge86t
   linted: r2aidu
   text: 2 分钟过后：{found}。{cause}
+orders/messages.password.happened:
+  source: 9ccp8b
+  linted: lm78if
+  text: 密码更换两分钟后，顾客仍然无法下单：{cause}。
 orders/messages.password.next:
   source: zbq8ct
   linted: nbywh8
@@ -1320,6 +1584,10 @@ orders/messages.password/sub-path.observed:
   source: vge86t
   linted: r2aidu
   text: 2 分钟过后：{found}。{cause}
+orders/messages.password/sub-path.happened:
+  source: 9ccp8b
+  linted: lm78if
+  text: 密码更换两分钟后，顾客仍然无法下单：{cause}。
 orders/messages.password/sub-path.next:
   source: ww05od
   linted: k3r9b7
@@ -1332,10 +1600,14 @@ orders/messages.secret.observed:
   source: je8hju
   linted: 30a7pa
   text: '{file} 含有明文或 base64 形式的密码'
+orders/messages.secret.happened:
+  source: xz9s68
+  linted: 5zdu9n
+  text: 读到 `{file}` 的人都能拿到数据库密码（明文或 base64）。
 orders/messages.secret.next:
-  source: 33cpin
-  linted: uv1wqm
-  text: 集群中已经有 Secret `database`。按名称引用它，并从文件中删掉密码。
+  source: ogxk73
+  linted: t0k1wv
+  text: 删掉密码，改为按名称引用现有的 Secret `database`。
 orders/story.first-orders:
   source: 7w5xpr
   linted: iokn8q
@@ -1400,6 +1672,10 @@ receipts/messages.receipts.expected:
   source: w6girs
   linted: 7pznvb
   text: 每个订单在 30 秒内都有收据
+receipts/messages.receipts.happened:
+  source: qd8t9v
+  linted: dau2f0
+  text: 并非每位顾客都按时收到了一张收据：{found}（{cause}）。
 receipts/messages.receipts.next:
   source: 2rp5n9
   linted: q3cshl
@@ -1408,6 +1684,10 @@ receipts/messages.receipts/lost.expected:
   source: w6girs
   linted: 7pznvb
   text: 每个订单在 30 秒内都有收据
+receipts/messages.receipts/lost.happened:
+  source: ppxuz8
+  linted: uwu4bz
+  text: 顾客下单成功，收据却丢了（{cause}）。
 receipts/messages.receipts/lost.next:
   source: dmfyyq
   linted: ztj1be
@@ -1420,10 +1700,14 @@ receipts/messages.report-hangs.observed:
   source: p44xfj
   linted: 65e8p4
   text: Pod {pod} 在 {seconds} 秒后仍在运行
+receipts/messages.report-hangs.happened:
+  source: yeiq6y
+  linted: op9bkc
+  text: 过了 {seconds} 秒，报表 `{pod}` 仍然卡着。
 receipts/messages.report-hangs.next:
-  source: n57do6
-  linted: spt692
-  text: 卡死的 Pod 不算失败，所以 Job 会一直等下去。哪个字段能限制 Job 的运行时间？如果已经设置了，就把它缩短。
+  source: pitd90
+  linted: 2iapy9
+  text: Pod 卡住不算失败。哪个字段能限制 Job 的运行时长？你设得够短吗？
 receipts/messages.report-hangs/none.expected:
   source: q7up37
   linted: 3a64lc
@@ -1432,6 +1716,10 @@ receipts/messages.report-hangs/none.observed:
   source: jtz98f
   linted: mjws2s
   text: 4 分多钟里没有创建任何 Job
+receipts/messages.report-hangs/none.happened:
+  source: d0mz5t
+  linted: 8swgj0
+  text: 仓库等了四分多钟，也没有 Job 来生成报表。
 receipts/messages.report-hangs/none.next:
   source: arbaur
   linted: wdjn9u
@@ -1440,6 +1728,10 @@ receipts/messages.report.expected:
   source: 048v06
   linted: upg9yv
   text: 仓库在最近 2 分钟内收到过报表
+receipts/messages.report.happened:
+  source: q69fmt
+  linted: 2gzosv
+  text: 仓库没有拿到最新的报表：{found}（{cause}）。
 receipts/messages.report.next:
   source: 436ibs
   linted: wlvtev
@@ -1452,6 +1744,10 @@ receipts/messages.report/schedule.observed:
   source: 2ok9gy
   linted: 67vcmb
   text: 4 分多钟里创建了 {count} 个 Job
+receipts/messages.report/schedule.happened:
+  source: sefzgp
+  linted: o75x4h
+  text: 四分多钟里，茶叶店开始生成的报表还不到两份。
 receipts/messages.report/schedule.next:
   source: 9gxucj
   linted: fb3z0p
@@ -1519,6 +1815,10 @@ release/messages.slow-start.expected:
   source: 8xsa8i
   linted: 29kshr
   text: 没有失败的访问或订单
+release/messages.slow-start.happened:
+  source: 3rd3lv
+  linted: 71v7vz
+  text: 发布 1.1 影响到了顾客：{found}。
 release/messages.slow-start.next:
   source: ki0spj
   linted: wgjvxu
@@ -1531,6 +1831,10 @@ release/messages.slow-start/early.observed:
   source: jeacbl
   linted: yxekwv
   text: '{pod} 的程序还在启动，却已算作就绪'
+release/messages.slow-start/early.happened:
+  source: 8irczr
+  linted: olkdi6
+  text: '`{pod}` 的程序还在启动，订单就可能发给它了。'
 release/messages.slow-start/early.next:
   source: tgqpak
   linted: z3ni3g
@@ -1543,10 +1847,14 @@ release/messages.slow-start/exit.observed:
   source: pqqopx
   linted: n91ump
   text: '{pod} 在删除后 {millis} 毫秒就退出了，而 kube-proxy 可能需要 3 秒'
+release/messages.slow-start/exit.happened:
+  source: 9skbym
+  linted: skuarj
+  text: '`{pod}` 删除后 {millis} 毫秒就退出了，而顾客的请求仍可能发给它。'
 release/messages.slow-start/exit.next:
-  source: 4y5git
-  linted: fd4l8i
-  text: kubelet 不会等待 kube-proxy。怎样把 SIGTERM 推迟这么久？
+  source: 0ti5nr
+  linted: ka3pj2
+  text: kube-proxy 可能需要 3 秒，而 kubelet 不会等它。怎样推迟 SIGTERM？
 release/messages.slow-start/unfinished.expected:
   source: ov0uvc
   linted: sx8e2z
@@ -1555,14 +1863,22 @@ release/messages.slow-start/unfinished.observed:
   source: kpdhl1
   linted: 7kvx97
   text: '{program} 的 Pod 没有全部换成就绪的新 Pod。{cause}'
+release/messages.slow-start/unfinished.happened:
+  source: g9celc
+  linted: 7cbb2l
+  text: 四分钟过去了，店主还在等 `{program}` 1.1 发布完成（{cause}）。
 release/messages.slow-start/unfinished.next:
-  source: sqo0t0
-  linted: 50153d
-  text: 运行 `sh provided/release.sh 1.1` 和 `kubectl get pods --watch`。每个程序都需要 Deployment，探针也要给启动留出足够的时间。
+  source: dzcix9
+  linted: cjvi09
+  text: 运行 `sh provided/release.sh 1.1` 并观察 Pod。每个程序都有 Deployment 吗？探针留够启动时间了吗？
 release/messages.broken-release.expected:
   source: gttsqs
   linted: ndeeft
   text: 顾客察觉不到 1.2 版
+release/messages.broken-release.happened:
+  source: 2w33cx
+  linted: 5koq3o
+  text: 有问题的 1.2 版影响到了顾客：{found}。
 release/messages.broken-release.next:
   source: teqdv2
   linted: d13pn0
@@ -1575,6 +1891,10 @@ release/messages.broken-release/ready.observed:
   source: cnwm47
   linted: iwa403
   text: '{pod} 运行 1.2 版却算作就绪，于是滚动更新会删除一个正常的 Pod'
+release/messages.broken-release/ready.happened:
+  source: cio7f1
+  linted: 073yra
+  text: '`{pod}` 运行着有问题的 1.2，却被判为就绪，茶叶店会因此少一个正常的 Pod。'
 release/messages.broken-release/ready.next:
   source: ltrkcu
   linted: 1fmts9
@@ -1587,6 +1907,10 @@ release/messages.half-sent.observed:
   source: a6ska2
   linted: kb9iq2
   text: '{found}。worker 的宽限期是 {grace} 秒'
+release/messages.half-sent.happened:
+  source: 3hes5i
+  linted: zk48rq
+  text: worker 只有 {grace} 秒的退出时间，一笔大订单没能按时收到收据。
 release/messages.half-sent.next:
   source: ystp29
   linted: qp7bpa
@@ -1595,6 +1919,10 @@ release/messages.half-sent/other.expected:
   source: hjea0g
   linted: 2ajlc3
   text: 大额订单的收据发送成功
+release/messages.half-sent/other.happened:
+  source: x8s0q3
+  linted: 8t3n9w
+  text: 替换 worker 影响了一笔大订单（{found}）。
 release/messages.half-sent/other.next:
   source: d5wj3p
   linted: l04y5v
@@ -1676,6 +2004,10 @@ sale/messages.sale.observed:
   source: b8oa3a
   linted: 2yqfpj
   text: '{found}。就绪的 worker 有 {count} 个。{cause}'
+sale/messages.sale.happened:
+  source: d2y2s9
+  linted: n070y3
+  text: 茶叶店有 {count} 个就绪的 worker，没能扛住大促：{found}（{cause}）。
 sale/messages.sale.next:
   source: ickkwo
   linted: j7x3s4
@@ -1688,10 +2020,14 @@ sale/messages.unscheduled.observed:
   source: gtszie
   linted: plqoaa
   text: 有 Pod 一直处于 Pending，因为它的分布规则排除了所有节点
+sale/messages.unscheduled.happened:
+  source: nt2gp3
+  linted: iyyp9v
+  text: 茶叶店需要再加一个 Pod，它的分布规则却排除了所有节点。
 sale/messages.unscheduled.next:
-  source: q544im
-  linted: 2s531l
-  text: 发布和大促都会增加 Pod，所以总有 Pod 要共用节点。反亲和性不允许这样；拓扑分布约束则会把空着的 `worker-1` 也算进去，除非用 `nodeTaintsPolicy` 另行规定。
+  source: 9qqiml
+  linted: ucff9t
+  text: 要允许 Pod 共用节点。反亲和性禁止共用；分布约束则会把空着的 `worker-1` 也算进去，除非用 `nodeTaintsPolicy` 排除它。
 sale/messages.sale/stays.expected:
   source: ldw9b9
   linted: bqwzna
@@ -1700,6 +2036,10 @@ sale/messages.sale/stays.observed:
   source: f73r6t
   linted: gjywgg
   text: HPA {name} 从不缩容
+sale/messages.sale/stays.happened:
+  source: wu4obx
+  linted: qdzka7
+  text: HPA `{name}` 从不缩容，大促过后店主还得一直为这些 worker 付钱。
 sale/messages.sale/stays.next:
   source: ivn0xi
   linted: n6nd06
@@ -1712,6 +2052,10 @@ sale/messages.sale/cost.observed:
   source: ss7u0l
   linted: sigrsn
   text: 有 {count} 个
+sale/messages.sale/cost.happened:
+  source: jaaoq1
+  linted: kgy7uy
+  text: 说好最多 8 个 worker，店主却付了 {count} 个的钱。
 sale/messages.sale/cost.next:
   source: 3rwgzi
   linted: vsbeu3
@@ -1720,10 +2064,14 @@ sale/messages.drain.expected:
   source: 31klat
   linted: mha0ni
   text: 排空期间没有访问或订单失败
+sale/messages.drain.happened:
+  source: 06lhky
+  linted: f7kdhz
+  text: 排空节点影响到了顾客：{found}（{cause}）。
 sale/messages.drain.next:
-  source: w1gssb
-  linted: 3ln4cc
-  text: 第二次排空必须等到第一次排空产生的新 Pod 能提供服务。什么能让驱逐等一等？它是否给每个程序都留下了真正就绪的 Pod？
+  source: 3nbt0u
+  linted: alhhne
+  text: 怎样让驱逐先等一等，直到每个程序都另有一个真正就绪的 Pod？
 sale/messages.drain/database.expected:
   source: jilpzr
   linted: b2wys0
@@ -1732,10 +2080,14 @@ sale/messages.drain/database.observed:
   source: 2ahinn
   linted: ng3wvb
   text: '{found}。数据库被从 {node} 上驱逐'
+sale/messages.drain/database.happened:
+  source: 20k040
+  linted: rdc1qr
+  text: 数据库从 `{node}` 上被驱逐，影响到了顾客：{found}。
 sale/messages.drain/database.next:
-  source: 3566wk
-  linted: eo9qo1
-  text: 它的卷离不开所在节点，所以它应该放在 `worker-1` 上。容忍度只是允许这样做，节点选择器才是强制要求。在你自己的集群里，需要重新开始才能得到新卷。
+  source: x890vo
+  linted: enn2f3
+  text: 用容忍度和节点选择器把它固定在 `worker-1` 上。卷无法迁移，所以你自己的集群需要重新开始。
 sale/messages.drain/stuck.expected:
   source: 83zd6x
   linted: 5ilsc8
@@ -1744,6 +2096,10 @@ sale/messages.drain/stuck.observed:
   source: ico362
   linted: jrja4z
   text: '{node} 的排空还没有结束。{cause}'
+sale/messages.drain/stuck.happened:
+  source: eec30t
+  linted: u7xmv6
+  text: 四分钟过去了，托管商还在等着给 `{node}` 打补丁（{cause}）。
 sale/messages.drain/stuck.next:
   source: kknejj
   linted: 0npmye
@@ -1756,6 +2112,10 @@ sale/messages.lost-node.observed:
   source: ffeia2
   linted: 0vzneo
   text: '{found}。这些程序的 Pod 全在 {node} 上：{programs}'
+sale/messages.lost-node.happened:
+  source: 0pom0f
+  linted: kfr5qo
+  text: '`{node}` 宕机 70 秒后，顾客仍受影响，因为 {programs} 的 Pod 全在这个节点上。'
 sale/messages.lost-node.next:
   source: lfbeiu
   linted: boyys8
@@ -1764,6 +2124,10 @@ sale/messages.lost-node/spread.expected:
   source: 5lkwle
   linted: yngp81
   text: 节点失联 70 秒后，下单成功并能收到收据
+sale/messages.lost-node/spread.happened:
+  source: yopkrh
+  linted: tj4gx0
+  text: 节点宕机 70 秒后，茶叶店仍未恢复：{found}。
 sale/messages.lost-node/spread.next:
   source: ryvy5b
   linted: wb81gk
@@ -1776,6 +2140,10 @@ sale/messages.lost-node/other.observed:
   source: 674ivp
   linted: m2lu1s
   text: 这些程序的 Pod 全在 {node} 上：{programs}
+sale/messages.lost-node/other.happened:
+  source: 40vack
+  linted: rs4vvu
+  text: '`{node}` 一旦断电，茶叶店就会失去 {programs} 的全部 Pod。'
 sale/messages.lost-node/other.next:
   source: bq70vo
   linted: 16pdwk
@@ -1788,6 +2156,10 @@ sale/messages.reserved.observed:
   source: wl6sze
   linted: 4ux45t
   text: Pod {pod} 在那里运行
+sale/messages.reserved.happened:
+  source: 26hi1p
+  linted: 6vhzaw
+  text: '`{pod}` 占用了留给数据库的 `worker-1`。'
 sale/messages.reserved.next:
   source: 3rs9nm
   linted: x1mp06
@@ -1899,6 +2271,10 @@ staging/messages.staging/pods.observed:
   source: ss7u0l
   linted: sigrsn
   text: 有 {count} 个
+staging/messages.staging/pods.happened:
+  source: jl8wqp
+  linted: z54v93
+  text: 店主在预发布环境里看到 {count} 个 `{program}` Pod，而不是一个。
 staging/messages.staging/pods.next:
   source: s47tt6
   linted: xthvme
@@ -1911,6 +2287,10 @@ staging/messages.staging/version.observed:
   source: dkconc
   linted: dgpbeo
   text: 它的 {program} 运行的是 {image}
+staging/messages.staging/version.happened:
+  source: b4cicz
+  linted: quboql
+  text: 店主没法试用 2.0，因为预发布环境的 `{program}` 运行的是 `{image}`。
 staging/messages.staging/version.next:
   source: bdv44t
   linted: yxjpq8
@@ -1919,6 +2299,10 @@ staging/messages.staging/ready.expected:
   source: n69ka6
   linted: 6shm4q
   text: 预发布环境的 Pod 都已就绪
+staging/messages.staging/ready.happened:
+  source: 2t7a6u
+  linted: wrx7e4
+  text: 第二家店还没就绪，店主没法试用：{found}。
 staging/messages.staging/ready.next:
   source: ozx743
   linted: 3a5e0j
@@ -1927,6 +2311,10 @@ staging/messages.staging.expected:
   source: yydl0k
   linted: ejkfb4
   text: https://staging.tea.example/ 返回预发布环境自己的页面
+staging/messages.staging.happened:
+  source: yc4q5i
+  linted: z7jsj7
+  text: 店主在 `https://staging.tea.example` 没有看到第二家店：{found}（{cause}）。
 staging/messages.staging.next:
   source: z2ke9l
   linted: 5kcjxk
@@ -1935,6 +2323,10 @@ staging/messages.staging/orders.expected:
   source: lnlas3
   linted: 3i9yx1
   text: 预发布环境能接受订单
+staging/messages.staging/orders.happened:
+  source: ikynyy
+  linted: fizkvx
+  text: 店主在预发布环境下的测试订单失败了：{found}（{cause}）。
 staging/messages.staging/orders.next:
   source: r5vhan
   linted: hvahwc
@@ -1947,6 +2339,10 @@ staging/messages.staging-apart/database.observed:
   source: kexowg
   linted: gomn3e
   text: 生产环境的表里有这个订单
+staging/messages.staging-apart/database.happened:
+  source: 33ds9z
+  linted: c2uwf8
+  text: 店主的测试订单混进了真实顾客的订单里。
 staging/messages.staging-apart/database.next:
   source: 5lmny9
   linted: fk785c
@@ -1955,6 +2351,10 @@ staging/messages.staging-apart/queue.expected:
   source: cd3gp6
   linted: b6yudv
   text: 即使生产环境的队列停了，预发布环境也能发送收据
+staging/messages.staging-apart/queue.happened:
+  source: x2kxlo
+  linted: jsx80r
+  text: 生产环境的队列停止后，预发布环境的测试订单没有收到收据（{found}）。
 staging/messages.staging-apart/queue.next:
   source: zlsarc
   linted: 8t9dg4
@@ -1967,6 +2367,10 @@ staging/messages.staging-apart/report.observed:
   source: 64ygop
   linted: mizufy
   text: 预发布环境的 CronJob {name} 发送了一份
+staging/messages.staging-apart/report.happened:
+  source: 7p066g
+  linted: z4e5ki
+  text: 真正的仓库收到了预发布环境的 CronJob `{name}` 发来的报表。
 staging/messages.staging-apart/report.next:
   source: asck1c
   linted: lcpxi9
@@ -1979,6 +2383,10 @@ staging/messages.migration/early.observed:
   source: yrc67b
   linted: 4fkn2r
   text: 命名空间 default 中的 api 已经在运行 2.0
+staging/messages.migration/early.happened:
+  source: pyspir
+  linted: rocw8f
+  text: 店主还没发布，真实顾客就用上了 `api` 2.0。
 staging/messages.migration/early.next:
   source: cqh4xt
   linted: 68auf2
@@ -1987,6 +2395,10 @@ staging/messages.migration.expected:
   source: 39u3uv
   linted: i4sbhd
   text: 发布期间每个订单都成功
+staging/messages.migration.happened:
+  source: 3j2bt6
+  linted: wflg3s
+  text: 发布 2.0 让茶叶店损失了订单：{found}（{cause}）。
 staging/messages.migration.next:
   source: kj38i8
   linted: 290hyg
@@ -1999,6 +2411,10 @@ staging/messages.migration/unfinished.observed:
   source: c0ra4x
   linted: 14bdat
   text: '{program} 还没有全部升级到 2.0。{cause}'
+staging/messages.migration/unfinished.happened:
+  source: 4p62h5
+  linted: ejo2br
+  text: 四分钟过去了，店主还在等 `{program}` 2.0 正常工作（{cause}）。
 staging/messages.migration/unfinished.next:
   source: 9x04u6
   linted: d13gl4

@@ -16,53 +16,66 @@ checks:
 messages:
   database/pods:
     expected: a ready Pod with the label app=database
+    happened: "The shop had no database for its orders: {found}."
     next: Check `kubectl get pods,pvc`. Compare your container's variables with those in `provided/postgres.yaml`.
   database/several:
     expected: one Pod with the label app=database
     observed: there are {count}
-    next: These are unrelated databases, each with some of the orders, because Kubernetes copies no data between them. Run one.
+    happened: The shop's orders could end up in {count} separate databases.
+    next: Run one, because Kubernetes copies no data between them.
   database/orders:
     expected: orders succeed before the deletion, and again 30 seconds after it
     observed: "{found}. {cause}"
+    happened: "Customers could not order before the database's Pod was deleted, or 30 seconds afterwards: {found} ({cause})."
     next: Does `DATABASE_HOST` name a Service that leads to your database, and does a controller replace the Pod?
   database:
     expected: the new Pod has all the orders
-    next: A container's files vanish with its Pod, as does an `emptyDir`. PostgreSQL writes to `/var/lib/postgresql/data`, so mount a claim there, and set `PGDATA` to a directory below it.
+    happened: The database came back without some customers' orders ({found}).
+    next: A container's files and an `emptyDir` vanish with the Pod. Mount a claim at `/var/lib/postgresql/data`, with `PGDATA` below it.
   database/parent:
     expected: a claim at /var/lib/postgresql/data
     observed: the volume is mounted above that directory, at {path}
-    next: Up to version 17, the image declares the data directory as a `VOLUME`. A real runtime hides your claim there behind a temporary one, which is lost with the Pod.
+    happened: With its volume at `{path}`, a real shop would lose its orders with the Pod.
+    next: Mount the claim at `/var/lib/postgresql/data`. Up to version 17, the image's `VOLUME` otherwise puts a temporary volume there.
   backup/none:
     expected: a CronJob whose Pods have the label app={program}
     observed: no CronJob has that label in its Pod template
+    happened: "The orders were not backed up, because no CronJob has Pods labeled `app: {program}`."
     next: The label belongs under `spec.jobTemplate.spec.template.metadata`.
   backup/schedule:
     expected: a backup on every day
     observed: its CronJob has `{found}`
+    happened: With `{found}`, nights would pass without a backup of the orders.
     next: Let it run by itself, with `*` in the last three fields of its schedule.
   backup:
     expected: the backup's Job completes within 20 seconds
+    happened: "After 20 seconds, the orders still had no finished backup: {found}."
     next: Run `sh provided/run-now.sh backup`, and read the Pod's log. Can it reach the database, log in, and write its file?
   backup-apart:
     expected: backups on a claim of their own
     observed: the backup uses {claim}, which holds the database
+    happened: The orders and their backup share the claim `{claim}`.
     next: Whatever destroys or fills that volume would affect both. Add a second claim.
   restore/none:
     expected: a Job in restore/ whose Pod has the label app=restore
     observed: there was no such Pod after the restore
+    happened: "The owner tried to restore the orders, but found no Pod labeled `app: restore`."
     next: Run `sh provided/restore.sh`, and read its output. It creates what is in `restore/job.yaml`.
   restore/applied:
     expected: a restore that runs only when the owner starts it
     observed: applying your files creates its Job
+    happened: Applying your files created a restore that the owner had not asked for.
     next: A deployment could then replace the current orders. Move that Job to `restore/job.yaml`.
   restore/scheduled:
     expected: a restore that runs only when the owner starts it
     observed: its CronJob would run by itself, at `{schedule}`
+    happened: The restore would overwrite the customers' orders by itself, at `{schedule}`.
     next: Make it a Job, and keep it in `restore/job.yaml`.
   restore:
     expected: all orders are back 20 seconds after the restore begins
     observed: "{lost} of {accepted} orders are missing. {found}"
-    next: The restore runs in another Pod than the backup. Does it reach the database, and is the file on a volume that both Pods mount?
+    happened: After the restore's 20 seconds, {lost} of {accepted} orders were still missing ({found}).
+    next: Does the restore reach the database, and does it mount the volume with the backup's file?
 story:
   database-pod: the database's Pod is deleted
   dropped-table: someone drops the table of orders

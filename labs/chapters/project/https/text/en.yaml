@@ -12,24 +12,30 @@ messages:
   https:
     expected: the shop's page at https://tea.example/, with the owner's certificate
     observed: "{found}. {cause}"
+    happened: "Customers did not see the shop at `https://tea.example`: {found} ({cause})."
     next: You need a Gateway with an HTTPS listener, and an HTTPRoute from it to `web`. Read their conditions with `kubectl describe gateway,httproute`.
   https/orders:
     expected: an order at https://tea.example/orders is accepted
-    next: The page works, but its form posts to `/orders`. Does a rule send that path to `web`?
+    happened: "Customers saw the page, but could not order: {found}."
+    next: The form posts to `/orders`. Does a rule send that path to `web`?
   plain-http/service:
     expected: the Gateway is the only way in from outside
     observed: the Service {service} has the type {type}
+    happened: Strangers can bypass the Gateway through the {type} Service `{service}`.
     next: It serves every path over plain HTTP, whatever your routes say. A route needs only a ClusterIP Service.
   plain-http/address:
     expected: the Gateway is the only way in from outside
     observed: the Service {service} has the external IP address {address}
+    happened: Strangers can bypass the Gateway through the Service `{service}`, at `{address}`.
     next: At that address, it serves every path over plain HTTP, whatever your routes say. Remove `externalIPs`.
   plain-http:
     expected: "{url} redirects to the same path with HTTPS"
+    happened: "A customer at `{url}` was not redirected to the same path with HTTPS: {found}."
     next: Give the HTTP listener a route that only redirects. A route without `sectionName` attaches to both listeners.
   internal:
     expected: only the page and /orders are public
     observed: "{url} responds with the status 200"
+    happened: A stranger read `{url}`.
     next: The prefix `/` matches every path. Which type of match fits one path alone?
 phrases:
   routing-refused: The {object} does not have the condition {type}, for the reason {reason}

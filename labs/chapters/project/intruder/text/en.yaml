@@ -14,52 +14,65 @@ checks:
 messages:
   intruder/pod:
     expected: a ready Pod with the label app=web
+    happened: "The shop's page was down, even for customers: {found}."
     next: Check `kubectl get pods`, and describe a Pod that does not start.
   intruder-network:
     expected: web connects only to api and DNS
     observed: from {pod}, the intruder connected to {name}, at {address}:{port}
-    next: Isolate `web` for egress, and allow only those two. A rule with `ports` but without `to` allows every destination.
+    happened: From `web`, the intruder connected to {name}, at `{address}:{port}`.
+    next: Limit the egress of `web` to `api` and DNS. A rule with `ports` but without `to` allows every destination.
   intruder-network/policy:
     expected: web connects only to api and DNS
-    next: An intruder could use that path, even if nothing listens there today. Policies add up, so narrow each egress rule that applies to `web`.
+    happened: "The intruder still has a path out of `web`: {found}."
+    next: Policies add up, so narrow each egress rule that applies to `web`, even if nothing listens there today.
   api-locked-out:
     expected: web can still connect to api
     observed: api is listening, but a NetworkPolicy keeps web from it
-    next: A policy sees the connection after the Service has translated it. So it must select the Pods of `api`, and name their port, not the Service's.
+    happened: Customers could not order, because a NetworkPolicy keeps `web` from `api`.
+    next: A policy sees connections after the Service has translated them, so name the Pods of `api` and their port.
   intruder-database:
     expected: the database refuses Pods that do not need it
     observed: the Pod {pod} in the namespace {namespace} connected to it
+    happened: "`{pod}` in `{namespace}` connected to the customers' database, which it does not need."
     next: Isolate the database for ingress, and list its clients by label. Remember those that run only now and then.
   intruder-database/policy:
     expected: the database refuses Pods that do not need it
     observed: it accepts connections from {found}
+    happened: The customers' database is still open to {found}.
     next: Its ingress rules should list only its clients, by label. A `podSelector` alone stays within the namespace, whereas a `namespaceSelector` or an `ipBlock` reaches beyond it.
   intruder-credentials:
     expected: web has no token for the API server
     observed: the intruder read {path}
+    happened: The intruder read a token for the API server from `{path}`.
     next: Every Pod gets its ServiceAccount's token unless its `spec` turns that off.
   intruder-credentials/volume:
     expected: web has no token for the API server
     observed: its volume {volume} holds a ServiceAccount's token
+    happened: The intruder could take a token for the API server from the volume `{volume}`.
     next: "`web` only calls `api`, so remove that volume from its Pod."
   intruder-credentials/token-secret:
     expected: web has no token for the API server
+    happened: "The intruder could take credentials from `web`: {found}."
     next: "`web` only calls `api`, so remove that Secret from its Pod."
   intruder-credentials/secret:
     expected: web has no password or private key
     observed: its Pod uses the Secret {secret}
+    happened: The intruder could take the shop's Secret `{secret}` from `web`.
     next: "`web` only calls `api`, so remove that Secret from its Pod."
   intruder-node:
     expected: web runs as the level restricted requires
     observed: its /proc/self/status says `{found}`
+    happened: "The intruder had more privileges than `restricted` allows: `/proc/self/status` says `{found}`."
     next: Set `{setting}` in the container's `securityContext`.
   intruder-node/level:
     expected: web runs as the level restricted requires
     observed: "Pod Security admission would refuse it: {found}"
+    happened: "The level `restricted` would refuse the Pod of `web`: {found}."
     next: The level applies to the whole Pod, including its init containers and volumes.
   intruder-node/files:
     expected: a read-only root file system
     observed: the root file system of web is mounted for writing
+    happened: The intruder found the root file system of `web` mounted for writing.
     next: Set `readOnlyRootFilesystem`. The shop writes no files, so it needs no `emptyDir`.
 phrases:
   pod-in: the Pod {pod} in the namespace {namespace}

@@ -12,34 +12,42 @@ checks:
 messages:
   open:
     expected: the shop's page at http://{address}/
-    next: Run `kubectl describe service web`. Does it have endpoints, and do its ports lead from 80 to the one on which the program listens?
+    happened: "Customers did not get the shop's page at `{address}`: {found}."
+    next: Run `kubectl describe service web`. Does it have endpoints, and does port 80 lead to the program's port?
   open/pods:
     expected: a ready Pod with the label app=web
+    happened: "The shop never opened: {found}."
     next: Check `kubectl get pods --show-labels`, and then `kubectl logs` or `kubectl describe` for a Pod that is not ready.
   open/service:
     expected: a Service named web
     observed: the namespace default has no such Service
+    happened: Customers could not find the shop, which has no Service `web` in the namespace `default`.
     next: A Pod's address is private, and changes with each replacement. Add a Service to your files.
   open/address:
     expected: an external address for the Service web
     observed: it has the type {type}, and no external address
+    happened: Customers could not reach the shop, whose {type} Service has no external address.
     next: Which type of Service can customers on the internet reach?
   pod-deleted:
     expected: at most 5 failed visits
     observed: "{found}. Pods of web before the deletion: {earlier}"
+    happened: When a Pod was deleted, {found}, and at most 5 may.
     next: A replacement takes a moment to start. Which Pod serves the customers in that time?
   pod-deleted/gone:
     expected: a replacement for the deleted Pod
     observed: the number of Pods with the label app=web fell from {earlier} to {now}
-    next: Kubernetes does not replace a Pod that you declared by itself. Let a Deployment create all of these Pods, and remove the single Pod from your files.
+    happened: The deleted Pod was never replaced, which left {now} to serve the customers.
+    next: Replace the single Pod in your files with a Deployment, which recreates lost Pods.
   released:
     expected: the programs as they were released
     observed: the container {container} sets {setting}
-    next: That setting only imitates a faster program or another release. Remove it, and let your manifests cope with the program as it is.
+    happened: The container `{container}` sets `{setting}`, which the real shop could not use.
+    next: Remove that setting, which only imitates a faster program or another release.
   budget:
     expected: at most 3 Pods of each program
     observed: "{program} has {count} Pods"
-    next: The owner pays for each Pod. No bad day needs more than 3 to begin with.
+    happened: The owner got a bill for {count} Pods of `{program}`.
+    next: Start with at most 3, which is enough for every bad day.
 story:
   deletion: a Pod of web is deleted
 phrases:

@@ -11,23 +11,28 @@ messages:
   orders:
     expected: every order is accepted
     observed: "{found}. {cause}"
-    next: Follow an order from web, through a Service, to api and the database. The page in the Browser view (under ⋯) shows how far it gets.
+    happened: "Customers did not get their tea: {found} ({cause})."
+    next: Follow an order through the logs of `web` and `api`. How far does it get?
   orders/elsewhere:
     expected: the orders are in the provider's database
     observed: it has {stored} of the {accepted} orders that the shop accepted
+    happened: The shop accepted {accepted} orders, but the owner found {stored} in the provider's database.
     next: Set `DATABASE_HOST` to the database that the owner has rented.
   password:
     expected: an order succeeds 2 minutes after the change
     observed: "after those 2 minutes, {found}. {cause}"
+    happened: "Two minutes after the password changed, customers still could not order: {cause}."
     next: No Pod is restarted. Which way of passing a Secret follows a change? Try `sh provided/change-password.sh NEW`.
   password/sub-path:
     expected: an order succeeds 2 minutes after the change
     observed: "after those 2 minutes, {found}. {cause}"
+    happened: "Two minutes after the password changed, customers still could not order: {cause}."
     next: The kubelet never refreshes a file that is mounted with `subPath`. Mount the Secret as a directory.
   secret:
     expected: files that are safe to commit
     observed: "{file} contains the password, as text or in base64"
-    next: The Secret `database` already exists in the cluster. Refer to it by name, and remove the password from your file.
+    happened: Anyone who reads `{file}` gets the database's password, as text or in base64.
+    next: Remove the password, and refer to the existing Secret `database` by name.
 story:
   first-orders: the first customers order tea
   new-password: the provider changes the database's password

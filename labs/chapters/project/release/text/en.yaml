@@ -11,32 +11,40 @@ checks:
 messages:
   slow-start:
     expected: no failed visit or order
+    happened: "Customers noticed the release of 1.1: {found}."
     next: Does each program have a ready Pod at all times? Check the Deployments' `strategy`, and whether a probe restarts a container.
   slow-start/early:
     expected: a new Pod gets orders only once it listens
     observed: "{pod} counts as ready while its program is still starting"
+    happened: Orders could go to `{pod}` while its program was still starting.
     next: Kubernetes considers a running container ready, unless you tell it how to ask the program.
   slow-start/exit:
     expected: an old Pod serves until no kube-proxy sends it requests
     observed: "{pod} exited {millis} ms after its deletion, but kube-proxy can need 3 seconds"
-    next: The kubelet does not wait for kube-proxy. How can you delay SIGTERM for that long?
+    happened: "`{pod}` exited {millis} ms after its deletion, while customers could still be sent to it."
+    next: kube-proxy can need 3 seconds, and the kubelet does not wait. How can you delay SIGTERM?
   slow-start/unfinished:
     expected: the release is complete within 4 minutes
     observed: not all Pods of {program} were replaced by ready ones. {cause}
-    next: Run `sh provided/release.sh 1.1` and `kubectl get pods --watch`. Each program needs a Deployment, and its probes must allow for the time that it takes to start.
+    happened: After four minutes, the owner was still waiting for `{program}` 1.1 ({cause}).
+    next: Run `sh provided/release.sh 1.1`, and watch the Pods. Does each program have a Deployment whose probes give it time to start?
   broken-release:
     expected: customers do not notice version 1.2
+    happened: "Customers noticed the broken version 1.2: {found}."
     next: No new Pod became ready, but old ones were removed all the same. Check how many Pods each Deployment's `strategy` allows to be unavailable.
   broken-release/ready:
     expected: no Pod of version 1.2 counts as ready
     observed: "{pod} runs 1.2 and counts as ready, so the rollout removes a working Pod"
+    happened: "`{pod}` counted as ready with the broken 1.2, so the shop loses a working Pod."
     next: This version is alive, but cannot work. Does that Pod have a probe that asks the right question?
   half-sent:
     expected: the receipt for a large order is sent
     observed: "{found}. The worker's grace period is {grace} seconds"
+    happened: A large order got no receipt in time from a worker that had {grace} seconds to stop.
     next: The worker needs up to 40 seconds after SIGTERM. What does the kubelet do when the grace period runs out first?
   half-sent/other:
     expected: the receipt for a large order is sent
+    happened: Replacing a worker disrupted a large order ({found}).
     next: A grace period of {grace} seconds is enough at full speed. Does a CPU limit below `100m` slow the worker down, or does a hook or a wrapper end it early?
 story:
   good-release: version 1.1 is released

@@ -14,45 +14,56 @@ messages:
   sale:
     expected: every order succeeds, and gets its receipt within 75 seconds
     observed: "{found}. Ready workers: {count}. {cause}"
+    happened: "The sale overwhelmed the shop, with {count} of its workers ready: {found} ({cause})."
     next: An HPA compares the workers' CPU usage with their request. Check that request, its target and its maximum.
   unscheduled:
     expected: a node for each new Pod
     observed: a Pod stays Pending, because its rule for spreading allows no node
-    next: A release or the sale adds Pods, so some must share a node. Anti-affinity forbids that, and a spread constraint counts the empty `worker-1` too, unless its `nodeTaintsPolicy` says otherwise.
+    happened: The shop needed another Pod, but its rule for spreading allowed no node.
+    next: Let Pods share a node. Anti-affinity forbids that, and a spread constraint counts the empty `worker-1` unless its `nodeTaintsPolicy` says otherwise.
   sale/stays:
     expected: the extra workers leave after the sale
     observed: the HPA {name} never scales down
+    happened: The owner would keep paying for the sale's workers, because the HPA `{name}` never scales down.
     next: "Remove `selectPolicy: Disabled`. The stabilization window already keeps the workers for a while."
   sale/cost:
     expected: at most 8 workers
     observed: there are {count}
+    happened: The owner paid for {count} workers, having agreed to 8.
     next: Lower the HPA's `maxReplicas`.
   drain:
     expected: no visit or order fails during the drains
     observed: "{found}. {cause}"
-    next: The second drain must wait until the replacements from the first can serve. What makes an eviction wait, and does it leave each program a Pod that is really ready?
+    happened: "Customers noticed the drains: {found} ({cause})."
+    next: What makes an eviction wait until each program has another Pod that is really ready?
   drain/database:
     expected: the database keeps running during the drains
     observed: "{found}. The database was evicted from {node}"
-    next: Its volume cannot leave its node, so it belongs on `worker-1`. A toleration only allows that, and a node selector requires it. In your own cluster, start over to get a new volume.
+    happened: "Customers noticed when the database was evicted from `{node}`: {found}."
+    next: Keep it on `worker-1`, with a toleration and a node selector. Its volume cannot move, so start over in your own cluster.
   drain/stuck:
     expected: both drains end within four minutes
     observed: the drain of {node} has not ended. {cause}
+    happened: After four minutes, the host was still waiting to patch `{node}` ({cause}).
     next: Check `kubectl get pdb -A`, and look for Pending Pods. A single replica with `minAvailable` can never be evicted, and staging has single replicas.
   lost-node:
     expected: orders succeed and get their receipts 70 seconds after the loss
     observed: "{found}. These had all their Pods on {node}: {programs}"
+    happened: Customers still suffered 70 seconds after `{node}` went down with every Pod of {programs}.
     next: Each program needs a replica on both nodes, although the scheduler prefers one of them. The database belongs on `worker-1`.
   lost-node/spread:
     expected: orders succeed and get their receipts 70 seconds after the loss
+    happened: "The shop had not recovered 70 seconds after losing a node: {found}."
     next: Each program had a Pod on another node. Can those Pods reach each other, and do the work alone?
   lost-node/other:
     expected: the shop survives the loss of either node
     observed: "These have all their Pods on {node}: {programs}"
+    happened: If `{node}` lost power, the shop would lose every Pod of {programs}.
     next: Each program needs a replica on both nodes, and the database belongs on `worker-1`.
   reserved:
     expected: worker-1 is left to the databases
     observed: the Pod {pod} runs there
+    happened: "`{pod}` took room on `worker-1`, which is reserved for databases."
     next: Only the database should tolerate that node's taint.
 story:
   rush: the sale begins
