@@ -7,6 +7,14 @@ keep-the-data/task:
     Deployment `gallery` 把照片存放在 `/uploads`，Pod 一被替换，照片就没了。编辑 `gallery.yaml`，把照片保存到名为 `uploads` 的 PersistentVolumeClaim 上，从默认的 StorageClass 申请 `2Gi` 空间。
 
     测试方法：点击“**提交配置**”，往 `/uploads` 写一个文件，删除 Pod，再到新 Pod 里找这个文件。PVC 创建后很难修改，所以如果写错了，先把你写的内容复制下来，再点击“**重新开始**”。
+keep-the-data/steps.claim:
+  source: 5v6xmv
+  linted: jvzl5v
+  text: '`gallery` 每次更换 Pod 都会丢失照片。在 `gallery.yaml` 中添加名为 `uploads` 的 PersistentVolumeClaim，向默认 StorageClass 申请 `2Gi`，再点击“**提交配置**”。'
+keep-the-data/steps.kept:
+  source: pmabnl
+  linted: lb7rwo
+  text: 照片存放在 `/uploads`。把这个目录放到 PVC `uploads` 上，让新 Pod 也能找到照片。
 keep-the-data/checks.claim.title:
   source: nyyd2w
   linted: 698rs0
@@ -27,14 +35,22 @@ keep-the-data/messages.claim.expected:
   source: sg2vjg
   linted: 550tf5
   text: 有一个名为 uploads 的 PVC，申请 2Gi
+keep-the-data/messages.claim.happened:
+  source: rbhmjl
+  linted: i0134q
+  text: 没有名为 `uploads` 且申请 `2Gi` 的 PVC。
 keep-the-data/messages.claim.next:
-  source: 4swvsl
-  linted: glzsdq
-  text: 点击“提交配置”，再执行 `kubectl get pvc`。对照任务要求检查输出，并对照正文中的 `claim.yaml` 检查你的文件。
+  source: 7cp2ki
+  linted: ayx3tm
+  text: 对比你的文件和本章的 `claim.yaml`。
 keep-the-data/messages.kept/volume.expected:
   source: q60uu4
   linted: ksqw0y
   text: PVC uploads 挂载在 /uploads
+keep-the-data/messages.kept/volume.happened:
+  source: ahxtjf
+  linted: e4isho
+  text: '`/uploads` 中的文件没有存到 PVC `uploads` 上。'
 keep-the-data/messages.kept/volume.next:
   source: xef4m6
   linted: eclhom
@@ -43,6 +59,10 @@ keep-the-data/messages.kept/file.expected:
   source: 6fjt0a
   linted: v51rsa
   text: 新 Pod 能读到旧 Pod 写入的文件
+keep-the-data/messages.kept/file.happened:
+  source: 1cgviv
+  linted: 3kdmx5
+  text: 新 Pod 没能读到 `/uploads` 中的测试文件。
 keep-the-data/messages.kept/file.next:
   source: q4frbg
   linted: m37j9k
@@ -51,6 +71,10 @@ keep-the-data/messages.claim/class.expected:
   source: lnnia1
   linted: wtvhdu
   text: 使用默认的 StorageClass，即 standard
+keep-the-data/messages.claim/class.happened:
+  source: fmr9k8
+  linted: k18nbl
+  text: 这个 PVC 没有使用默认 StorageClass。
 keep-the-data/messages.claim/class.next:
   source: 0zxbye
   linted: 4z69bt
@@ -90,6 +114,17 @@ mount-a-page/task:
     编辑 `site.yaml`，让 nginx 返回这个页面，并且以后修改 ConfigMap 时，不用重启就能生效。
 
     点击“**提交配置**”，等待滚动更新完成，再用 `kubectl exec deployment/site -- curl -s localhost` 测试。
+mount-a-page/steps.served:
+  source: ufksii
+  linted: nxy989
+  text: |-
+    nginx 从 `/usr/share/nginx/html` 读取页面，而你的 `index.html` 在 ConfigMap `homepage` 中。修改 `site.yaml`，不换镜像就让它返回你的页面，再点击“**提交配置**”。
+
+    `kubectl exec deployment/site -- curl -s localhost`
+mount-a-page/steps.updated:
+  source: t64giv
+  linted: xhnjhm
+  text: 页面以后还会改。让 ConfigMap `homepage` 的改动在两分钟内生效，而且无需重启。
 mount-a-page/checks.served.title:
   source: wnodx9
   linted: jb77a2
@@ -118,22 +153,34 @@ mount-a-page/messages.served.expected:
   source: t8xvzv
   linted: g0z7xu
   text: 页面内容为 Grand opening on Monday
+mount-a-page/messages.served.happened:
+  source: 1udxp6
+  linted: u9e9ay
+  text: '`site` 没有返回“Grand opening on Monday”。'
 mount-a-page/messages.served.next:
-  source: 1x9kti
-  linted: alka9z
-  text: 查看 `kubectl describe pods` 中的 `Mounts` 和 `Volumes`，再列出 nginx 网页目录下的文件。其中的 index.html 是从哪里来的？
+  source: yyine6
+  linted: ombxjm
+  text: 查看 `kubectl describe pods` 中的 `Mounts` 和 `Volumes`。它的 `index.html` 来自哪里？
 mount-a-page/messages.updated.expected:
   source: xz6q06
   linted: 5br9z9
   text: 评分器修改 ConfigMap 两分钟后，返回新页面
+mount-a-page/messages.updated.happened:
+  source: oeyhu4
+  linted: jeryrt
+  text: '`homepage` 的改动没有反映到页面上。'
 mount-a-page/messages.updated.next:
-  source: hs8tna
-  linted: p96jep
-  text: 修改 ConfigMap，等两分钟再请求页面。用 `subPath` 挂载的文件永远不会刷新。
+  source: tiubel
+  linted: lid3xn
+  text: 检查文件是怎么放进去的。复制的文件和用 `subPath` 挂载的文件都不会刷新。
 mount-a-page/messages.image.expected:
   source: my7acu
   linted: f78swe
   text: 镜像为 nginx:1.27
+mount-a-page/messages.image.happened:
+  source: q0rray
+  linted: bgiomm
+  text: '`site` 不再使用 `nginx:1.27`。'
 mount-a-page/messages.image.next:
   source: 5dbhtz
   linted: 8cn8tx

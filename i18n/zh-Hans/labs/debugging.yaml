@@ -78,6 +78,20 @@ healthy-and-unreachable/task:
     [[1]]
 
     让这条命令能够成功。这个 Pod 预热要一个小时，排查时不能重启它。另外，厂商需要证据，请把它正在监听的套接字列表保存为 `sockets.txt`。Service 的清单是 `service.yaml`。
+healthy-and-unreachable/steps.evidence:
+  source: hbd4cz
+  linted: ll1wag
+  text: |-
+    Pod `quotes` 已就绪，却没有处理任何请求。把它正在监听的套接字列表保存为 `sockets.txt`，留给供应商；它预热要一小时，所以不能重启。
+
+    `kubectl exec client -- wget -qO- -T 2 http://quotes/`
+healthy-and-unreachable/steps.responds:
+  source: yvpb29
+  linted: 7sjx4h
+  text: |-
+    根据你的发现，让 `client` 从这个 Pod 得到一句名言，仍然不能重启。
+
+    `kubectl exec client -- wget -qO- -T 2 http://quotes/`
 healthy-and-unreachable/checks.evidence.title:
   source: tsjbjn
   linted: 1k8t9d
@@ -98,14 +112,22 @@ healthy-and-unreachable/messages.evidence.expected:
   source: 37vg3w
   linted: ip5vap
   text: sockets.txt 中是 Pod quotes 的套接字
+healthy-and-unreachable/messages.evidence.happened:
+  source: pksiau
+  linted: 88x1za
+  text: '`quotes` 正在监听的套接字没有保存到 `sockets.txt`。'
 healthy-and-unreachable/messages.evidence.next:
-  source: k2wb2i
-  linted: he1hox
-  text: 看看文件的内容。虽然那个 Pod 的镜像里没有工具，`netstat -ltn` 还是必须在它里面执行。
+  source: t2mub3
+  linted: 8h97a1
+  text: 镜像里没有工具，怎样才能在 Pod 内运行 `netstat -ltn`？
 healthy-and-unreachable/messages.responds.expected:
   source: ir3ser
   linted: 9iu14f
   text: 一句名言
+healthy-and-unreachable/messages.responds.happened:
+  source: awe4k1
+  linted: d5gocx
+  text: '`client` 没能从 `http://quotes/` 得到名言。'
 healthy-and-unreachable/messages.responds.next:
   source: f2yt9f
   linted: t1hs73
@@ -118,10 +140,14 @@ healthy-and-unreachable/messages.untouched.observed:
   source: 8klzsq
   linted: rrgf6a
   text: 容器重启过，或者被删除了
+healthy-and-unreachable/messages.untouched.happened:
+  source: khrd3w
+  linted: i80jzw
+  text: '`quotes` 已预热的容器被重启或删除了。'
 healthy-and-unreachable/messages.untouched.next:
-  source: 3d4i9r
-  linted: o9grh0
-  text: 重新开始。你可以向运行中的 Pod 添加容器，而不影响它。
+  source: 15o6mi
+  linted: 4kuxtz
+  text: 撤销那条命令或重新开始，改为向运行中的 Pod 添加容器。
 healthy-and-unreachable/messages.responds/pod.expected:
   source: 360fpm
   linted: t38h2v
@@ -130,6 +156,10 @@ healthy-and-unreachable/messages.responds/pod.observed:
   source: 9wpseg
   linted: dbopea
   text: 响应来自另一个 Pod
+healthy-and-unreachable/messages.responds/pod.happened:
+  source: aw7kpz
+  linted: yeiv38
+  text: 响应客户端的是 `quotes` 以外的 Pod。
 healthy-and-unreachable/messages.responds/pod.next:
   source: qnzjae
   linted: a7rzly
@@ -157,6 +187,20 @@ orders-go-missing/task:
     找到应用自己记下的出错信息，把那份日志保存为 `crash.log`，留给它的开发者：在命令后加上 `> crash.log` 即可。然后排除故障原因。
 
     完成标准：`checkout` 的日志显示订单已送达。它每 40 秒投递一次。
+orders-go-missing/steps.evidence:
+  source: lc18tf
+  linted: w207to
+  text: |-
+    Deployment `checkout` 看似正常，财务却收不到订单。先别做改动，找到记录了错误的日志，在命令后加上 `> crash.log` 保存下来。
+
+    `kubectl logs deployment/checkout`
+orders-go-missing/steps.delivered:
+  source: xrd3t4
+  linted: grbb2l
+  text: |-
+    现在让订单送达财务；`checkout` 每 40 秒发送一次。保留它的镜像和命令，也不要改动财务的任何对象。
+
+    `cat crash.log`
 orders-go-missing/checks.evidence.title:
   source: nc1m4t
   linted: kavrm6
@@ -177,14 +221,22 @@ orders-go-missing/messages.evidence.expected:
   source: nwl87u
   linted: z32lws
   text: crash.log 中有那条报错
+orders-go-missing/messages.evidence.happened:
+  source: cvjogt
+  linted: if2h4h
+  text: 应用的错误没有保存到 `crash.log`。
 orders-go-missing/messages.evidence.next:
-  source: ip84gd
-  linted: xxuyf0
-  text: 看看 `kubectl get pods` 的 `RESTARTS` 列。你保存的是谁的日志？如果那个 Pod 已经被替换，它的日志也就没了，只能重新开始。
+  source: k5ts0y
+  linted: 1n7ms0
+  text: 查看 `kubectl get pods` 的 `RESTARTS` 列。如果你替换了那个 Pod，日志就没了，只能撤销那条命令或重新开始。
 orders-go-missing/messages.delivered.expected:
   source: fe0s8y
   linted: e8yid2
   text: 当前日志显示订单已送达
+orders-go-missing/messages.delivered.happened:
+  source: jgeu9g
+  linted: 9tmb90
+  text: '`checkout` 的日志中没有订单送达的记录。'
 orders-go-missing/messages.delivered.next:
   source: 8drymi
   linted: amfaha
@@ -197,6 +249,10 @@ orders-go-missing/messages.delivered/ledger.observed:
   source: dscmb7
   linted: qhtnem
   text: 它在最近一分钟内没有收到请求
+orders-go-missing/messages.delivered/ledger.happened:
+  source: nu9t3u
+  linted: jyz8jk
+  text: '`checkout` 报告已送达，财务最近一分钟却什么也没收到。'
 orders-go-missing/messages.delivered/ledger.next:
   source: 2j1sd7
   linted: k4g5s8
@@ -209,10 +265,14 @@ orders-go-missing/messages.same.observed:
   source: tr5hdf
   linted: 443xnr
   text: 镜像或命令变了
+orders-go-missing/messages.same.happened:
+  source: b9rsyt
+  linted: 2lqaba
+  text: '`checkout` 运行的不再是原来的镜像和命令。'
 orders-go-missing/messages.same.next:
-  source: qg57yj
-  linted: ax2oy1
-  text: '`kubectl rollout history deployment/checkout` 会列出之前的修订版本。'
+  source: y7l22d
+  linted: yfgo0a
+  text: 撤销这项改动，应用本身必须保持原样。
 orders-go-missing/hints.0:
   source: cj808d
   linted: ydiibv
@@ -234,6 +294,20 @@ release-never-arrived/task:
     同事部署了 `mailer.yaml`，看到 `created` 就回家了。此后一封邮件也没发出去，`kubectl get pods` 里也空空如也。
 
     按照清单的本意，让 `mailer` 的两个副本都运行起来。可以修改并重新提交这个文件，也可以直接用命令处理。原因可能不止一个。
+release-never-arrived/steps.created, intent:
+  source: 39c6wv
+  linted: yktt28
+  text: |-
+    同事提交了 `mailer.yaml`，看到 `created` 就下班了，Pod 却始终没有出现。让 `mailer` 创建出 Pod，同时保留清单原有的意图。
+
+    `kubectl get deployments,pods`
+release-never-arrived/steps.running:
+  source: tgn3os
+  linted: igjcom
+  text: |-
+    Pod 有了，邮件却还是发不出去。让两个副本都用原镜像运行起来，不要把密码写进 `mailer.yaml` 或 ConfigMap。
+
+    `kubectl get pods`
 release-never-arrived/checks.created.title:
   source: 0ywvdu
   linted: 9baz6m
@@ -258,6 +332,10 @@ release-never-arrived/messages.created.observed:
   source: 8u46t5
   linted: 0wtbux
   text: 没有带 app=mailer 标签的 Pod
+release-never-arrived/messages.created.happened:
+  source: 6kw36a
+  linted: qh0k6o
+  text: '`mailer` 仍然没有 Pod。'
 release-never-arrived/messages.created.next:
   source: 4lzkae
   linted: boc9pz
@@ -266,6 +344,10 @@ release-never-arrived/messages.running.expected:
   source: rdlfhx
   linted: jdssl1
   text: 2 个就绪的副本
+release-never-arrived/messages.running.happened:
+  source: s98ehc
+  linted: mpr3al
+  text: '`mailer` 的就绪副本数不是两个。'
 release-never-arrived/messages.running.next:
   source: yrbc6r
   linted: 0w0oi2
@@ -274,6 +356,10 @@ release-never-arrived/messages.running/password.expected:
   source: 9gy4of
   linted: 3noubn
   text: SMTP_PASSWORD 中是该密码
+release-never-arrived/messages.running/password.happened:
+  source: l80xfl
+  linted: v51xzs
+  text: Pod 在运行，但 `SMTP_PASSWORD` 中不是邮件服务器的密码。
 release-never-arrived/messages.running/password.next:
   source: 1cw6fn
   linted: 3a36jh
@@ -282,10 +368,14 @@ release-never-arrived/messages.intent.expected:
   source: vts1o8
   linted: cgsnso
   text: 使用 ServiceAccount mailer
+release-never-arrived/messages.intent.happened:
+  source: f5es0j
+  linted: vswkta
+  text: 不再有以 ServiceAccount `mailer` 身份运行的 Deployment `mailer`。
 release-never-arrived/messages.intent.next:
-  source: 4jie7r
-  linted: nlq1tr
-  text: 删掉那一行，报错是没了，Pod 的身份却也变了。`kubectl get serviceaccounts` 会显示现有的 ServiceAccount。
+  source: nynjtz
+  linted: ka9c5r
+  text: 撤销这项改动，Pod 需要这个身份。`kubectl get serviceaccounts` 会列出现有的账号。
 release-never-arrived/messages.intent/secret.expected:
   source: i0apnf
   linted: 8fw4tr
@@ -294,6 +384,10 @@ release-never-arrived/messages.intent/secret.observed:
   source: 71a5gy
   linted: df3pjk
   text: 密码直接写在了清单里
+release-never-arrived/messages.intent/secret.happened:
+  source: vuq6sf
+  linted: w1s4jy
+  text: 现在能读取这个 Deployment 的人都能看到密码。
 release-never-arrived/messages.intent/secret.next:
   source: j2m34y
   linted: jjt66p
@@ -302,6 +396,10 @@ release-never-arrived/messages.running/image.expected:
   source: pm6hug
   linted: 9nxik8
   text: 清单原有的镜像 workbook.example/web-app:1.0
+release-never-arrived/messages.running/image.happened:
+  source: csgriu
+  linted: nfr7bw
+  text: '`mailer` 不再使用 `workbook.example/web-app:1.0`。'
 release-never-arrived/messages.running/image.next:
   source: qhsjnw
   linted: mmje1v
@@ -314,6 +412,10 @@ release-never-arrived/messages.intent/config-map.observed:
   source: kwgscs
   linted: 3w8sio
   text: 有 ConfigMap 包含这个密码
+release-never-arrived/messages.intent/config-map.happened:
+  source: 7831s3
+  linted: d5cwhr
+  text: 密码现在出现在了 ConfigMap 中。
 release-never-arrived/messages.intent/config-map.next:
   source: 4bsjtj
   linted: 4y1eq4

@@ -7,6 +7,13 @@ roll-back/task:
     Deployment `checkout` 的一次发布卡住了，同事想修复它，结果也卡住了。好在旧 Pod 还在运行，用户没有察觉。
 
     找出**最近一个能正常工作的版本**，把 `checkout` 恢复到该版本。完成标准：滚动更新完成，且 `kubectl get pods` 中没有出错的 Pod。
+roll-back/steps.restored:
+  source: eal65c
+  linted: weqy1r
+  text: |-
+    `checkout` 的一次发布卡住了，同事的修复也卡住了。把这个 Deployment 恢复到**最近一个正常的版本**，保留三个副本和所有 ReplicaSet。
+
+    `kubectl get pods`
 roll-back/checks.restored.title:
   source: fpo90n
   linted: kw5p5a
@@ -27,6 +34,10 @@ roll-back/messages.restored/image.expected:
   source: kyw665
   linted: va1dfg
   text: 使用最近一个正常修订版本的镜像
+roll-back/messages.restored/image.happened:
+  source: 4q0pz7
+  linted: fidm3j
+  text: '`checkout` 指定的不是最近一个正常的版本。'
 roll-back/messages.restored/image.next:
   source: 27ve36
   linted: 3fu37d
@@ -35,6 +46,10 @@ roll-back/messages.restored/server.expected:
   source: tbyfkc
   linted: lfxj0n
   text: checkout 的 Pod 中，hello-app 有响应
+roll-back/messages.restored/server.happened:
+  source: 67ag1y
+  linted: g1bqra
+  text: 版本对了，但应用没有响应。
 roll-back/messages.restored/server.next:
   source: m3s7l8
   linted: hjl82i
@@ -43,6 +58,10 @@ roll-back/messages.restored/ready.expected:
   source: 27jw29
   linted: a8jmt8
   text: 滚动更新已完成
+roll-back/messages.restored/ready.happened:
+  source: f866r5
+  linted: jz71dq
+  text: 版本对了，但滚动更新没有完成。
 roll-back/messages.restored/ready.next:
   source: 8qtsvp
   linted: jqw5uf
@@ -51,10 +70,14 @@ roll-back/messages.replicas.expected:
   source: 1junjd
   linted: ij4g03
   text: 3 个副本
+roll-back/messages.replicas.happened:
+  source: j5zt5n
+  linted: ys3ouy
+  text: '`checkout` 的期望副本数不再是三个。'
 roll-back/messages.replicas.next:
-  source: j4b28m
-  linted: 1wrg8d
-  text: 把 checkout 的副本数改回三个。
+  source: knqeco
+  linted: tnvzvl
+  text: 撤销那条命令。回滚只改变 Pod 模板。
 roll-back/messages.replicas/history.expected:
   source: nt7ujs
   linted: 5py6ky
@@ -63,10 +86,14 @@ roll-back/messages.replicas/history.observed:
   source: se7spp
   linted: 7eekq8
   text: '{found} 已被删除'
+roll-back/messages.replicas/history.happened:
+  source: 8dp2fp
+  linted: czv2rl
+  text: '`checkout` 的一个 ReplicaSet 被删除，对应的修订版本也没了。'
 roll-back/messages.replicas/history.next:
-  source: 9484c9
-  linted: lxteto
-  text: 这些 ReplicaSet 保存着 Deployment 的历史。重新开始，这次不要删除它们，也不要调低 `revisionHistoryLimit`。
+  source: c8z63c
+  linted: 4d1h1s
+  text: 撤销那条命令或重新开始，不要删除 ReplicaSet，也不要调低 `revisionHistoryLimit`。
 roll-back/hints.0:
   source: eighm7
   linted: s1r93b
@@ -91,6 +118,20 @@ scale-and-update/task:
     2. 把它更新到 `gcr.io/google-samples/hello-app:2.0`。
 
     完成标准：`kubectl rollout status deployment/shop` 报告成功。
+scale-and-update/steps.scaled:
+  source: 136wt7
+  linted: 4vs7ls
+  text: |-
+    书店明天开始促销，它的 Deployment `shop` 却只有两个副本。把它扩容到六个。
+
+    `kubectl get deployments`
+scale-and-update/steps.updated:
+  source: tm3d94
+  linted: 8ez0x2
+  text: |-
+    促销还需要新版本。把 `shop` 更新到 `gcr.io/google-samples/hello-app:2.0`，不要中断对顾客的服务。
+
+    `kubectl get deployment shop -o wide`
 scale-and-update/checks.scaled.title:
   source: lv53yo
   linted: rpsus8
@@ -119,6 +160,10 @@ scale-and-update/messages.scaled.expected:
   source: k8sa68
   linted: t1g7ym
   text: shop 的 spec 中副本数为 6
+scale-and-update/messages.scaled.happened:
+  source: yi6t9z
+  linted: tr0wuy
+  text: '`shop` 的期望副本数不是六个。'
 scale-and-update/messages.scaled.next:
   source: 4n8qay
   linted: f8amm6
@@ -127,6 +172,10 @@ scale-and-update/messages.updated/image.expected:
   source: pswj4q
   linted: r3mmiv
   text: shop 的 Pod 模板使用 hello-app:2.0
+scale-and-update/messages.updated/image.happened:
+  source: itm8jp
+  linted: b26med
+  text: '`shop` 的 Pod 模板指定的不是 `gcr.io/google-samples/hello-app:2.0`。'
 scale-and-update/messages.updated/image.next:
   source: 01s4dk
   linted: w6tdut
@@ -135,6 +184,10 @@ scale-and-update/messages.updated/server.expected:
   source: hj5tks
   linted: rp2wm1
   text: shop 的 Pod 中，hello-app 有响应
+scale-and-update/messages.updated/server.happened:
+  source: 67ag1y
+  linted: g1bqra
+  text: 版本对了，但应用没有响应。
 scale-and-update/messages.updated/server.next:
   source: m3s7l8
   linted: hjl82i
@@ -143,6 +196,10 @@ scale-and-update/messages.updated/ready.expected:
   source: 27jw29
   linted: a8jmt8
   text: 滚动更新已完成
+scale-and-update/messages.updated/ready.happened:
+  source: f866r5
+  linted: jz71dq
+  text: 版本对了，但滚动更新没有完成。
 scale-and-update/messages.updated/ready.next:
   source: lxd1ax
   linted: czuxll
@@ -151,10 +208,14 @@ scale-and-update/messages.rolling.expected:
   source: 8y8udf
   linted: ftn0fi
   text: 更新策略为 RollingUpdate
+scale-and-update/messages.rolling.happened:
+  source: 5xvlxh
+  linted: eazd3a
+  text: '`shop` 不再使用滚动更新。'
 scale-and-update/messages.rolling.next:
-  source: llrn1s
-  linted: gr5lep
-  text: Recreate 会先停掉所有 Pod，再启动新的。重新开始，并保留默认策略。
+  source: u9vsyf
+  linted: zyzqwi
+  text: 撤销那条命令或重新开始，保留默认策略。Recreate 会先停掉所有 Pod，再启动新的。
 scale-and-update/messages.rolling/outage.expected:
   source: bfjjzp
   linted: 0dwtuh
@@ -163,10 +224,14 @@ scale-and-update/messages.rolling/outage.observed:
   source: wi635e
   linted: dvzp9i
   text: 它的所有 Pod 曾同时停止
+scale-and-update/messages.rolling/outage.happened:
+  source: n1dmye
+  linted: ap3ydb
+  text: '`shop` 的所有 Pod 同时停止，顾客无法访问。'
 scale-and-update/messages.rolling/outage.next:
-  source: qum1yb
-  linted: cgiofv
-  text: 使用 Recreate 策略或缩容到零，都会导致服务中断。重新开始，在策略为 RollingUpdate 时修改镜像。
+  source: czxu6o
+  linted: hexthk
+  text: 撤销那条命令或重新开始，让滚动更新来替换它们。
 scale-and-update/hints.0:
   source: fuayto
   linted: 75h0ri
@@ -188,6 +253,17 @@ write-a-deployment/task:
     团队的 API 要迁移到 Kubernetes。编辑 `api.yaml`，定义名为 `api` 的 Deployment，用镜像 `gcr.io/google-samples/hello-app:1.0` 运行四个副本，每个副本都带有 `app=api` 和 `tier=backend` 标签。
 
     点击“**提交配置**”（在本实验中，这会替换掉你的 Deployment），再用 `kubectl get pods --show-labels` 查看结果。
+write-a-deployment/steps.replicas:
+  source: so6wcz
+  linted: 01c9go
+  text: 团队的 API 要迁到 Kubernetes。把 `api.yaml` 改成名为 `api` 的 Deployment，运行四个 `gcr.io/google-samples/hello-app:1.0` 副本，再点击“**提交配置**”。
+write-a-deployment/steps.labels:
+  source: k935p4
+  linted: uo9nlt
+  text: |-
+    其他对象要靠标签找到这些 Pod。给每个 Pod 加上 `app=api` 和 `tier=backend`。
+
+    `kubectl get pods --show-labels`
 write-a-deployment/checks.replicas.title:
   source: 5x3fzg
   linted: o4bn8q
@@ -208,6 +284,10 @@ write-a-deployment/messages.replicas/count.expected:
   source: ue5gq1
   linted: eku4d0
   text: 有一个名为 api 的 Deployment，副本数为 4
+write-a-deployment/messages.replicas/count.happened:
+  source: 2aa70q
+  linted: fljrkx
+  text: 没有名为 `api` 且期望四个副本的 Deployment。
 write-a-deployment/messages.replicas/count.next:
   source: rdm4gh
   linted: 3qmfxp
@@ -216,6 +296,10 @@ write-a-deployment/messages.replicas/image.expected:
   source: v6sbzl
   linted: hov2y0
   text: 镜像为 gcr.io/google-samples/hello-app:1.0
+write-a-deployment/messages.replicas/image.happened:
+  source: 3ykqsh
+  linted: cjclcs
+  text: '`api` 有四个副本，但用的是别的镜像。'
 write-a-deployment/messages.replicas/image.next:
   source: dgkvkj
   linted: cu9jze
@@ -224,6 +308,10 @@ write-a-deployment/messages.replicas/server.expected:
   source: u4ad1g
   linted: k3gdkh
   text: api 的 Pod 中，hello-app 有响应
+write-a-deployment/messages.replicas/server.happened:
+  source: g0vko8
+  linted: qile93
+  text: '`api` 的 Pod 启动了，但应用没有响应。'
 write-a-deployment/messages.replicas/server.next:
   source: m3s7l8
   linted: hjl82i
@@ -232,6 +320,10 @@ write-a-deployment/messages.replicas/ready.expected:
   source: ekygac
   linted: e5hbix
   text: 四个就绪的 Pod
+write-a-deployment/messages.replicas/ready.happened:
+  source: me3my4
+  linted: kw3pqw
+  text: '`api` 的四个 Pod 没有全部就绪。'
 write-a-deployment/messages.replicas/ready.next:
   source: swe3ow
   linted: rsrujz
@@ -240,18 +332,26 @@ write-a-deployment/messages.labels/app.expected:
   source: jyd8hl
   linted: 8kwb3y
   text: api 的 Pod 模板中有标签 app=api
+write-a-deployment/messages.labels/app.happened:
+  source: j52nm9
+  linted: 3yzy6n
+  text: '`api` 没有 Pod 带上标签 `app=api`。'
 write-a-deployment/messages.labels/app.next:
-  source: aboh3k
-  linted: xxr76r
-  text: 执行 `kubectl get pods --show-labels`。文件里有两处 `metadata`，Pod 的标签来自哪一处？
+  source: kvnz9z
+  linted: pvez14
+  text: 文件中有两处 `metadata`。哪一处描述的是 Pod？
 write-a-deployment/messages.labels/tier.expected:
   source: z53823
   linted: xfch8r
   text: Pod 模板中有标签 tier=backend
+write-a-deployment/messages.labels/tier.happened:
+  source: 0e1hb2
+  linted: 3cctoq
+  text: Pod 有 `app=api`，但没有 `tier=backend`。
 write-a-deployment/messages.labels/tier.next:
-  source: aboh3k
-  linted: xxr76r
-  text: 执行 `kubectl get pods --show-labels`。文件里有两处 `metadata`，Pod 的标签来自哪一处？
+  source: kvnz9z
+  linted: pvez14
+  text: 文件中有两处 `metadata`。哪一处描述的是 Pod？
 write-a-deployment/hints.0:
   source: kca1g7
   linted: yzckrk

@@ -7,6 +7,20 @@ fix-two-pods/task:
     同事部署了 `pods.yaml`，结果里面的两个 Pod 都不能工作。`frontend` 本应运行 nginx 1.27；`database` 本应运行 PostgreSQL 17，密码为 `correct-horse`。
 
     用 `kubectl get`、`describe` 和 `logs` 查明问题，然后改正文件。点击“**提交配置**”会重建这两个 Pod。等它们稳定在 `Running` 状态，就完成了。
+fix-two-pods/steps.frontend:
+  source: 57v7jl
+  linted: 8sqmtn
+  text: |-
+    `pods.yaml` 中的两个 Pod 都无法工作。先看本该运行 nginx 1.27 的 `frontend`：查明原因，改正文件，再点击“**提交配置**”。
+
+    `kubectl get pods`
+fix-two-pods/steps.database:
+  source: a1zga1
+  linted: ffkgx9
+  text: |-
+    `database` 的故障不一样。查明原因，让它运行 PostgreSQL 17，密码为 `correct-horse`。
+
+    `kubectl get pods`
 fix-two-pods/checks.frontend.title:
   source: 5125o8
   linted: f4it6o
@@ -31,14 +45,22 @@ fix-two-pods/messages.frontend/image.observed:
   source: azqcri
   linted: keelcj
   text: 该版本没有运行
+fix-two-pods/messages.frontend/image.happened:
+  source: cd095l
+  linted: 2qrazp
+  text: '`frontend` 没有运行 nginx 1.27。'
 fix-two-pods/messages.frontend/image.next:
-  source: pmw97c
-  linted: uhc5oa
-  text: 查看 `kubectl describe pod frontend` 末尾的事件，并与任务对照。
+  source: j8cw2p
+  linted: tyh20e
+  text: 查看 `kubectl describe pod frontend` 末尾的事件。
 fix-two-pods/messages.frontend/server.expected:
   source: 0y67qz
   linted: z217cl
   text: frontend 中的 nginx 有响应
+fix-two-pods/messages.frontend/server.happened:
+  source: i4kgg5
+  linted: epglwa
+  text: '`frontend` 的镜像对了，但没有返回欢迎页面。'
 fix-two-pods/messages.frontend/server.next:
   source: e9jzyl
   linted: 1sq7et
@@ -47,6 +69,10 @@ fix-two-pods/messages.database/image.expected:
   source: 1o42ya
   linted: n4gca2
   text: database 使用镜像 postgres:17
+fix-two-pods/messages.database/image.happened:
+  source: tq3xtc
+  linted: rnv3s3
+  text: 不再有名为 `database` 且使用 `postgres:17` 的 Pod。
 fix-two-pods/messages.database/image.next:
   source: 0qwcwe
   linted: 3k1ior
@@ -55,6 +81,10 @@ fix-two-pods/messages.database/server.expected:
   source: g0fito
   linted: 3b76mq
   text: PostgreSQL 接受连接
+fix-two-pods/messages.database/server.happened:
+  source: 9vcql0
+  linted: 9s65x5
+  text: '`database` 中的 PostgreSQL 没有接受连接。'
 fix-two-pods/messages.database/server.next:
   source: az3etl
   linted: nqahhm
@@ -67,6 +97,10 @@ fix-two-pods/messages.database/password.observed:
   source: v478at
   linted: czfe1p
   text: 密码是别的值，或者不用密码也能连接
+fix-two-pods/messages.database/password.happened:
+  source: qzqjmv
+  linted: jorlpf
+  text: PostgreSQL 在运行，但并不要求密码 `correct-horse`。
 fix-two-pods/messages.database/password.next:
   source: z55qyl
   linted: 9u13w9
@@ -183,6 +217,14 @@ write-a-manifest/task:
     - 容器有一个环境变量 `TEAM`，值为 `checkout`。
 
     点击“**提交配置**”试试这个文件。在本实验中，如果 Pod 已经存在，“提交配置”会先删除再创建。用 `kubectl get pods -n shop` 观察它启动。
+write-a-manifest/steps.running:
+  source: alje75
+  linted: und6q6
+  text: 结算团队需要 Redis 数据库。修改 `pod.yaml`，描述命名空间 `shop` 中名为 `cache` 的 Pod，只含一个 `redis:7.4` 容器，再点击“**提交配置**”。
+write-a-manifest/steps.variable:
+  source: owb2fs
+  linted: bi24wo
+  text: 现在给容器添加环境变量 `TEAM`，值为 `checkout`，再次点击“**提交配置**”。
 write-a-manifest/checks.running.title:
   source: jlgr8o
   linted: yuyj13
@@ -203,22 +245,34 @@ write-a-manifest/messages.running/place.expected:
   source: gcwdni
   linted: t6botz
   text: 命名空间 shop 中有一个名为 cache 的 Pod
+write-a-manifest/messages.running/place.happened:
+  source: 73lsb5
+  linted: e4whjh
+  text: 命名空间 `shop` 中没有名为 `cache` 的 Pod。
 write-a-manifest/messages.running/place.next:
-  source: 8jbw1g
-  linted: 29zjat
-  text: 点击“提交配置”，再执行 `kubectl get pods -A`。列表里你的 Pod 叫什么名字，在哪个命名空间？
+  source: b9mzrm
+  linted: dt2b9n
+  text: 运行 `kubectl get pods -A`。你的 Pod 叫什么，在哪个命名空间？
 write-a-manifest/messages.running/image.expected:
   source: ge053n
   linted: z9gfpq
   text: 镜像为 redis:7.4
+write-a-manifest/messages.running/image.happened:
+  source: 8gpgxt
+  linted: le2qf0
+  text: '`cache` 已存在，但镜像不是 `redis:7.4`。'
 write-a-manifest/messages.running/image.next:
-  source: le4d8y
-  linted: 8fzpxe
-  text: 对照任务要求，检查 `kubectl describe pod cache -n shop` 中的 `Image`，冒号后面的标签也要核对。
+  source: 19x8xh
+  linted: fsd7re
+  text: 检查文件中的 `image`，包括冒号后的标签。
 write-a-manifest/messages.running/server.expected:
   source: 2mcdnh
   linted: hd8jpw
   text: Pod 中的 Redis 有响应
+write-a-manifest/messages.running/server.happened:
+  source: 45w61f
+  linted: 986ygw
+  text: '`cache` 的镜像对了，但 Redis 没有响应。'
 write-a-manifest/messages.running/server.next:
   source: fukuir
   linted: 73dgxc
@@ -227,14 +281,22 @@ write-a-manifest/messages.variable.expected:
   source: yinij1
   linted: pl510i
   text: 在 Pod cache 中执行 `printenv TEAM`，输出 checkout
+write-a-manifest/messages.variable.happened:
+  source: 6boeb3
+  linted: dtcgky
+  text: 容器内的 `TEAM` 没有设为 `checkout`。
 write-a-manifest/messages.variable.next:
-  source: w6mvn3
-  linted: 8p6u3y
-  text: 查看 `kubectl describe pod cache -n shop` 中的 `Environment`，再把你的文件与正文中的 `web.yaml` 对比一下。
+  source: fb9225
+  linted: dougq1
+  text: 对比你的文件和本章 `web.yaml` 中的 `env`。
 write-a-manifest/messages.running/one.expected:
   source: 416f4n
   linted: hsa76q
   text: Pod 中有 1 个容器
+write-a-manifest/messages.running/one.happened:
+  source: 4mp9c6
+  linted: 1hc54t
+  text: '`cache` 的容器不止一个。'
 write-a-manifest/messages.running/one.next:
   source: c9wsp4
   linted: bbqnlp

@@ -9,6 +9,21 @@ first-image/task:
     补全 `Dockerfile`，让 nginx 返回这个页面。构建镜像，推送到 `registry.workbook.example/public/menu`（用户名 `learner`，密码 `secret`），再用名为 `menu` 的 Deployment 运行它。如果需要重试，就换一个新的镜像标签。
 
     完成标准：`kubectl exec deployment/menu -- curl -s localhost` 输出菜单。
+first-image/steps.pushed:
+  source: 2n99wy
+  linted: soa2jb
+  text: 补全 `Dockerfile`，让 nginx 提供食堂的菜单 `index.html`。构建镜像并推送到 `registry.workbook.example/public/menu`，用户名为 `learner`，密码为 `secret`。
+first-image/steps.running:
+  source: 1ajqyz
+  linted: gb1gb5
+  text: 用名为 `menu` 的 Deployment 运行你在 `registry.workbook.example/public/menu` 中的镜像。
+first-image/steps.page:
+  source: j3dg2q
+  linted: 3e0tjo
+  text: |-
+    镜像本身必须能提供 `index.html` 中的菜单。改正镜像，用新标签推送，再更新 Deployment `menu`。
+
+    `kubectl exec deployment/menu -- curl -s localhost`
 first-image/checks.pushed.title:
   source: klqlwr
   linted: 2oe41i
@@ -37,14 +52,22 @@ first-image/messages.pushed.observed:
   source: 37zndh
   linted: h4vazb
   text: 镜像仓库中没有这样的标签
+first-image/messages.pushed.happened:
+  source: ouf8wv
+  linted: 8732ze
+  text: 镜像仓库的 `public/menu` 中没有镜像。
 first-image/messages.pushed.next:
-  source: 1topyo
-  linted: 070udc
-  text: 查看 `docker push` 的输出，并对照任务要求，检查 `docker images` 中的镜像名。
+  source: ct69id
+  linted: 4viuko
+  text: 确认 `docker images` 列出的是完整名称，再看 `docker push` 的输出。
 first-image/messages.running.expected:
   source: 5m5rns
   linted: u05bt6
   text: 有一个名为 menu 的 Deployment，镜像来自 public/menu
+first-image/messages.running.happened:
+  source: mrzelz
+  linted: urhu8s
+  text: 没有名为 `menu` 的 Deployment 使用 `registry.workbook.example/public/menu` 中的镜像。
 first-image/messages.running.next:
   source: qlqrr8
   linted: 1hke9o
@@ -53,6 +76,10 @@ first-image/messages.running/ready.expected:
   source: hjvxbq
   linted: mxa7uf
   text: 有一个就绪的 Pod
+first-image/messages.running/ready.happened:
+  source: rjm9u6
+  linted: vdq70b
+  text: Deployment `menu` 已存在，但发布没有完成。
 first-image/messages.running/ready.next:
   source: nifs3q
   linted: 6d6d1w
@@ -61,10 +88,14 @@ first-image/messages.page.expected:
   source: uxziq4
   linted: rtlxnl
   text: 返回菜单
+first-image/messages.page.happened:
+  source: pg02l9
+  linted: xzlb8l
+  text: '`menu` 没有返回今天的扁豆汤菜单。'
 first-image/messages.page.next:
-  source: 8yyzaa
-  linted: eibi4b
-  text: 用 `docker run --rm IMAGE ls -l /usr/share/nginx/html` 看看镜像的这个目录里有什么。改正后，用新标签推送镜像。
+  source: 8mltcm
+  linted: tdd1zq
+  text: '`docker run --rm IMAGE ls -l /usr/share/nginx/html` 会显示镜像在该目录下有什么。'
 first-image/messages.page/image.expected:
   source: ns3bcf
   linted: km5pvy
@@ -73,10 +104,14 @@ first-image/messages.page/image.observed:
   source: ymtxzp
   linted: 954e0u
   text: 直接用该镜像启动的 Pod 没有返回菜单
+first-image/messages.page/image.happened:
+  source: ux3k9q
+  linted: l7il8l
+  text: 你的 Pod 能返回菜单，用同一镜像新建的 Pod 却不能。
 first-image/messages.page/image.next:
-  source: eio1pq
-  linted: wwnwfx
-  text: 用 `docker run --rm IMAGE ls -l /usr/share/nginx/html` 可以看到，不挂载卷、事后也不改动容器时，镜像里有什么。
+  source: 8mltcm
+  linted: tdd1zq
+  text: '`docker run --rm IMAGE ls -l /usr/share/nginx/html` 会显示镜像在该目录下有什么。'
 first-image/hints.0:
   source: zosefp
   linted: 93gojk
@@ -247,6 +282,13 @@ one-tag-two-builds/task:
     [[1]]
 
     让 Deployment 的所有 Pod 都运行原来的构建版本，并且以后无论怎么推送都不受影响。
+one-tag-two-builds/steps.price, pinned:
+  source: 3tl9jt
+  linted: kjxy5p
+  text: |-
+    茶的价格是 3 EUR，但有人用同一标签推送了测试版，茶成了免费的。让 `shop` 的四个副本都运行原来的构建，且不受以后任何推送的影响。
+
+    `for pod in $(kubectl get pods -o name); do echo $pod; kubectl exec $pod -- curl -s localhost; done`
 one-tag-two-builds/checks.price.title:
   source: ckfvi0
   linted: hpppgs
@@ -267,6 +309,10 @@ one-tag-two-builds/messages.price/rollout.expected:
   source: 27jw29
   linted: a8jmt8
   text: 滚动更新已完成
+one-tag-two-builds/messages.price/rollout.happened:
+  source: 5zlahl
+  linted: wh8805
+  text: '`shop` 的滚动更新没有完成。'
 one-tag-two-builds/messages.price/rollout.next:
   source: alulv6
   linted: kd41sq
@@ -275,14 +321,22 @@ one-tag-two-builds/messages.price.expected:
   source: xv8smv
   linted: a27oa2
   text: '只返回 Tea: 3 EUR'
+one-tag-two-builds/messages.price.happened:
+  source: pwyd48
+  linted: ikgwr3
+  text: 并非每个 Pod 都报价 3 EUR。
 one-tag-two-builds/messages.price.next:
-  source: 9is0qr
-  linted: bom8tu
-  text: 价格正确和价格错误的 Pod 各找一个，对比 `kubectl describe pod` 中的 `Image ID`。如果已经没有价格正确的 Pod，就重新开始。
+  source: ovtqcw
+  linted: iszoie
+  text: 在 `kubectl describe pod` 中对比正确和错误 Pod 的 `Image ID`。如果正确的 Pod 都没了，就撤销或重新开始。
 one-tag-two-builds/messages.pinned.expected:
   source: msn0ju
   linted: 7j95y7
   text: 镜像引用的指向不会改变
+one-tag-two-builds/messages.pinned.happened:
+  source: ydwcyh
+  linted: 96ibds
+  text: 再推送一次，仍可能改变 `shop` 运行的内容。
 one-tag-two-builds/messages.pinned.next:
   source: 7wyeih
   linted: tkdm2p
@@ -291,18 +345,26 @@ one-tag-two-builds/messages.replicas.expected:
   source: pbeidf
   linted: vl8iop
   text: 4 个副本
+one-tag-two-builds/messages.replicas.happened:
+  source: nljml6
+  linted: ipisws
+  text: '`shop` 的期望副本数不再是四个。'
 one-tag-two-builds/messages.replicas.next:
-  source: fdczr6
-  linted: yavxzn
-  text: 查看 `kubectl get deployment shop`。减少 Pod 只是暂时掩盖了问题，等新的 Pod 启动，问题还会出现。
+  source: zcwjz0
+  linted: sux5re
+  text: 撤销那条命令。移除 Pod 只是暂时掩盖问题，新 Pod 一启动又会出现。
 one-tag-two-builds/messages.price/image.expected:
   source: 81v6ik
   linted: qpz6j2
   text: 用同一镜像新建的 Pod 也给出正确的价格
+one-tag-two-builds/messages.price/image.happened:
+  source: 0xrabu
+  linted: 7ovxff
+  text: 运行中的 Pod 报价 3 EUR，用其镜像新建的 Pod 却不是。
 one-tag-two-builds/messages.price/image.next:
-  source: en1yk1
-  linted: zz3eyq
-  text: 运行中的 Pod 价格正确，但 Deployment 的镜像保证不了这一点。最初那次构建的摘要是什么？
+  source: 9t2gt4
+  linted: nb69zv
+  text: 原来那次构建的摘要是什么？
 one-tag-two-builds/hints.0:
   source: 0uqlvw
   linted: dekncl
@@ -326,6 +388,17 @@ pull-secret/task:
     让 `invoices` 运行起来。以后还会有更多工作负载，所以还要做到：`billing` 中新建的 Pod 不必在清单里添加任何内容，就能拉取镜像。下面这个 Pod 应该能够启动：
 
     [[1]]
+pull-secret/steps.running, image:
+  source: yyt8c1
+  linted: 3kzsrz
+  text: |-
+    命名空间 `billing` 中的 Deployment `invoices` 无法启动。用 `registry.corp.example` 的账号 `cluster` 和密码 `pull-4417`，让它现有的镜像运行起来。
+
+    `kubectl get pods -n billing`
+pull-secret/steps.future:
+  source: ntq3l3
+  linted: ufbfnc
+  text: 以后还会有更多工作负载。让 `billing` 中的新 Pod 无需在清单中添加任何内容，就能从 `registry.corp.example` 拉取镜像。
 pull-secret/checks.running.title:
   source: mvlksx
   linted: b0tl51
@@ -350,6 +423,10 @@ pull-secret/messages.running.expected:
   source: wd74qe
   linted: 2ylod7
   text: 1 个就绪的副本
+pull-secret/messages.running.happened:
+  source: tz6s3a
+  linted: pziwub
+  text: '`invoices` 的就绪 Pod 数不是一个。'
 pull-secret/messages.running.next:
   source: r7zl10
   linted: u71l3k
@@ -358,14 +435,22 @@ pull-secret/messages.future.expected:
   source: 1xxerv
   linted: p824ln
   text: 新建的 Pod 能启动
+pull-secret/messages.future.happened:
+  source: rttq0x
+  linted: b9b2wj
+  text: '`billing` 中的新 Pod 无法用公司镜像仓库中的镜像启动。'
 pull-secret/messages.future.next:
-  source: hm1ca7
-  linted: ellhus
-  text: 试试任务中的命令，再查看那个 Pod 的事件。用 `kubectl describe serviceaccount -n billing` 可以看到新 Pod 会继承什么。
+  source: 7eb99f
+  linted: 3qgylc
+  text: '`kubectl describe serviceaccount -n billing` 会显示新 Pod 继承哪些设置。'
+pull-secret/messages.image.happened:
+  source: oys9u5
+  linted: gltjii
+  text: '`invoices` 不再使用 `registry.corp.example/billing/invoices:4.2`。'
 pull-secret/messages.image.next:
-  source: lhrjnb
-  linted: vxrovn
-  text: 用 `kubectl rollout history deployment/invoices -n billing` 可以列出以前的修订版本。
+  source: qo05yx
+  linted: vqhfhl
+  text: 撤销这项改动，镜像本来是对的。
 pull-secret/hints.0:
   source: p1qll8
   linted: cve8qh

@@ -10,6 +10,21 @@ before-and-beside/task:
     - `shipper` 在程序运行期间输出日志：`tail -F /work/export.log`
 
     两者都可以使用 `busybox:1.37`。完成标准：Job 的状态为 `Complete`，且 `kubectl logs job/export -c shipper` 列出了导出的客户。
+before-and-beside/steps.fetched:
+  source: sx8uer
+  linted: 86j0jx
+  text: Job 中的程序需要顾客名单，而你不能修改这个程序。添加 `busybox:1.37` 容器 `fetch`，在程序启动前执行完 `wget -O /work/customers.txt http://crm/`，再点击“**提交配置**”。
+before-and-beside/steps.shipped:
+  source: kaky4t
+  linted: hrm1nc
+  text: 程序只把导出的顾客记到文件里。添加 `busybox:1.37` 容器 `shipper`，在程序运行期间一直用 `tail -F /work/export.log` 输出这些记录。
+before-and-beside/steps.complete:
+  source: z3f2ff
+  linted: dfh0cj
+  text: |-
+    日志有了，但 Job `export` 还得结束。让它在程序运行完后变为 `Complete`。
+
+    `kubectl get jobs,pods`
 before-and-beside/checks.fetched.title:
   source: 9yc7nw
   linted: ofc1ue
@@ -42,18 +57,26 @@ before-and-beside/messages.fetched.observed:
   source: mocb82
   linted: v2g1go
   text: Job 中没有这个名字的容器，或者它与程序同时启动
+before-and-beside/messages.fetched.happened:
+  source: 76hum8
+  linted: j3ywqn
+  text: 程序没有等待名为 `fetch` 的容器。
 before-and-beside/messages.fetched.next:
-  source: 1wxlaz
-  linted: 7y6gqs
-  text: '`kubectl describe job export` 把容器分成两组列出。其中一组的容器启动时不会互相等待。'
+  source: c8b2ym
+  linted: 7gy87m
+  text: '`containers` 下的容器不会互相等待。Pod 还有哪个容器列表？'
 before-and-beside/messages.shipped.expected:
   source: 3uzlm1
   linted: jwuh9l
   text: shipper 的日志中有导出的客户
+before-and-beside/messages.shipped.happened:
+  source: 8coxlr
+  linted: b1tf57
+  text: 没有名为 `shipper` 的容器输出导出的顾客。
 before-and-beside/messages.shipped.next:
-  source: lz8vzv
-  linted: 9eg528
-  text: 执行 `kubectl logs job/export --all-containers`，并在 `kubectl describe pod` 中对比各个容器的 `Mounts`。
+  source: is6sq2
+  linted: 9uluus
+  text: 查看 `kubectl describe pod -l job-name=export`。三个容器都启动了吗？它们的 `Mounts` 一致吗？
 before-and-beside/messages.shipped/longer.expected:
   source: g6a437
   linted: bk3v6g
@@ -62,6 +85,10 @@ before-and-beside/messages.shipped/longer.observed:
   source: b9ofcg
   linted: 8yxn0a
   text: 导出耗时更长时，它漏掉了后面的日志
+before-and-beside/messages.shipped/longer.happened:
+  source: v5l9zr
+  linted: cfqm7d
+  text: 导出时间一长，`shipper` 就漏掉了后面的日志。
 before-and-beside/messages.shipped/longer.next:
   source: jgv5dk
   linted: i7zawe
@@ -70,6 +97,10 @@ before-and-beside/messages.complete.expected:
   source: trap2x
   linted: isjhqw
   text: Job 已完成
+before-and-beside/messages.complete.happened:
+  source: t2l8ut
+  linted: l4ecal
+  text: Job 没有完成。
 before-and-beside/messages.complete.next:
   source: c3aw54
   linted: l5xwza
@@ -82,10 +113,14 @@ before-and-beside/messages.program.observed:
   source: 75t0hn
   linted: hbznp2
   text: 命令变了
+before-and-beside/messages.program.happened:
+  source: yegysn
+  linted: xxzh1h
+  text: 容器 `export` 运行的不再是原来的命令。
 before-and-beside/messages.program.next:
-  source: 5ktrm3
-  linted: 17dfwu
-  text: 先把你写的辅助容器复制出来，再重新开始恢复原样。
+  source: k0w836
+  linted: iwc8lq
+  text: 恢复那条命令，只修改你的辅助容器。
 before-and-beside/messages.fetched/waits.expected:
   source: o658th
   linted: i2n2cm
@@ -94,6 +129,10 @@ before-and-beside/messages.fetched/waits.observed:
   source: ydhzoh
   linted: pz8wjn
   text: fetch 是边车容器，crm 无法访问时，程序没等到名单就启动了
+before-and-beside/messages.fetched/waits.happened:
+  source: oj2krq
+  linted: y1mvdn
+  text: '`crm` 不可达时，程序没拿到名单就启动了。'
 before-and-beside/messages.fetched/waits.next:
   source: 8uyl7v
   linted: yhkn2z
@@ -106,10 +145,14 @@ before-and-beside/messages.shipped/source.observed:
   source: k915mn
   linted: d4kz8o
   text: 名单变化后，下一次导出中没有新顾客
+before-and-beside/messages.shipped/source.happened:
+  source: kh80aj
+  linted: 274fwd
+  text: 名单变化后，下一次导出缺少了新顾客。
 before-and-beside/messages.shipped/source.next:
-  source: akmo4n
-  linted: 5isnoc
-  text: 对照任务检查 fetch 的命令。
+  source: t7iv8i
+  linted: 032r5b
+  text: 让 `fetch` 运行 `wget -O /work/customers.txt http://crm/`。
 before-and-beside/hints.0:
   source: u5zsa9
   linted: 0ulrkh
@@ -306,6 +349,20 @@ the-right-kind/task:
     - `migrate` 修改数据库的 Schema。它必须成功运行一次，之后保持结束状态。
 
     点击“**提交配置**”会先删除旧的工作负载，再创建你写的。
+the-right-kind/steps.nodes:
+  source: eudhks
+  linted: 886w21
+  text: |-
+    每个节点都需要恰好一个 `disk-watch`，以后加入的节点也一样。在 `workloads.yaml` 中给它换成合适的类型，保留名称和命令，再点击“**提交配置**”。
+
+    `kubectl get pods -o wide`
+the-right-kind/steps.once:
+  source: 0o0wa4
+  linted: v4zbc5
+  text: |-
+    `migrate` 在一遍遍地修改数据库表结构。让它成功一次就结束，名称和命令不变。
+
+    `kubectl get pods`
 the-right-kind/checks.nodes.title:
   source: x5ceoh
   linted: jjk5hg
@@ -330,14 +387,22 @@ the-right-kind/messages.nodes/kind.observed:
   source: i45u9q
   linted: namgis
   text: disk-watch 不存在，或者其类型不会跟随节点
+the-right-kind/messages.nodes/kind.happened:
+  source: 467owv
+  linted: 13gpyf
+  text: 目前无法保证每个节点都有一个 `disk-watch`。
 the-right-kind/messages.nodes/kind.next:
-  source: n02442
-  linted: p6u4xl
-  text: 对比 `kubectl get pods -o wide` 和 `kubectl get nodes` 的输出。如果有节点加入，Pod 的数量会变吗？
+  source: rxytdp
+  linted: bvs4cm
+  text: 哪种工作负载会在节点加入时增加 Pod？
 the-right-kind/messages.nodes.expected:
   source: xkupj0
   linted: b6gy6l
   text: 3 个 Pod 就绪
+the-right-kind/messages.nodes.happened:
+  source: qqrhui
+  linted: 6bm2yk
+  text: '`disk-watch` 没有做到三个节点各有一个就绪的 Pod。'
 the-right-kind/messages.nodes.next:
   source: d2j847
   linted: b0dmwu
@@ -350,6 +415,10 @@ the-right-kind/messages.nodes/later.observed:
   source: tj6uo7
   linted: 6p2qmr
   text: 新节点上没有 Pod
+the-right-kind/messages.nodes/later.happened:
+  source: iq7iwh
+  linted: bpzrtc
+  text: 第四个节点加入后，没有分到 `disk-watch`。
 the-right-kind/messages.nodes/later.next:
   source: 0ciz70
   linted: u13gwk
@@ -362,14 +431,22 @@ the-right-kind/messages.once/kind.observed:
   source: ysre4s
   linted: fsb8w2
   text: migrate 不存在，或者其类型会让它反复运行
+the-right-kind/messages.once/kind.happened:
+  source: aw6j15
+  linted: 0du7lv
+  text: 没有名为 `migrate` 且运行一次就结束的工作负载。
 the-right-kind/messages.once/kind.next:
-  source: xlnazi
-  linted: 4bme3i
-  text: 查看 `kubectl get pods` 中的 `RESTARTS`，以及 Pod 的日志。迁移运行了多少次？
+  source: avjv18
+  linted: 5t7oye
+  text: 哪种工作负载以成功退出为目标？
 the-right-kind/messages.once.expected:
   source: 7l81yy
   linted: 7ge0pn
   text: 成功运行 1 次
+the-right-kind/messages.once.happened:
+  source: pk6tn2
+  linted: im9jsj
+  text: '`migrate` 的成功次数不是一次。'
 the-right-kind/messages.once.next:
   source: ib0k65
   linted: 5626ik
@@ -378,6 +455,10 @@ the-right-kind/messages.once/work.expected:
   source: k3ef6b
   linted: 9es1ir
   text: 迁移程序本身的输出
+the-right-kind/messages.once/work.happened:
+  source: fxjf3a
+  linted: 640m7r
+  text: '`migrate` 结束了，却没有输出“added the column email”。'
 the-right-kind/messages.once/work.next:
   source: 21oqia
   linted: ik4vfb
@@ -390,6 +471,10 @@ the-right-kind/messages.nodes/work.observed:
   source: v73wtd
   linted: 7h2syi
   text: 日志中没有 `df` 的输出
+the-right-kind/messages.nodes/work.happened:
+  source: kwbl0d
+  linted: xcgcjd
+  text: '`disk-watch` 在运行，但日志中没有 `df` 的输出。'
 the-right-kind/messages.nodes/work.next:
   source: 21oqia
   linted: ik4vfb
@@ -402,6 +487,10 @@ the-right-kind/messages.nodes/old.observed:
   source: a3v3gx
   linted: yy2n8d
   text: 除了新的工作负载，原来的 Deployment 还在运行
+the-right-kind/messages.nodes/old.happened:
+  source: r4w2nl
+  linted: d403go
+  text: 新的工作负载有了，旧的 Deployment 却还在。
 the-right-kind/messages.nodes/old.next:
   source: xgai9z
   linted: exul1s
@@ -414,6 +503,10 @@ the-right-kind/messages.once/old.observed:
   source: a3v3gx
   linted: yy2n8d
   text: 除了新的工作负载，原来的 Deployment 还在运行
+the-right-kind/messages.once/old.happened:
+  source: r4w2nl
+  linted: d403go
+  text: 新的工作负载有了，旧的 Deployment 却还在。
 the-right-kind/messages.once/old.next:
   source: xgai9z
   linted: exul1s

@@ -250,6 +250,18 @@ one-pod-or-two/task:
     一家书店的 Deployment `shop` 把 Web 服务器和它的数据库放在同一个 Pod 里运行。阅读 `shop.yaml`，预测两种情况下会发生什么：Deployment 扩容到三个副本，以及数据库发生故障。你可以点击“**提交配置**”创建这个 Deployment，动手试一试。
 
     接下来有六对容器，逐一判断它们是否应该放进同一个 Pod，并选出最关键的理由。其中几对的正确理由不止一个。
+one-pod-or-two/steps.databases:
+  source: vxgmv8
+  linted: vk8lwk
+  text: 书店的 Deployment `shop` 把 Web 服务器和数据库放在同一个 Pod 中。现在需要更多 Web 服务器。
+one-pod-or-two/steps.traffic:
+  source: tjfnmb
+  linted: j1cxu3
+  text: Service `shop` 把客户端请求转发给这个 Pod 中的 Web 服务器。
+one-pod-or-two/steps.pairs:
+  source: qvxycz
+  linted: ot06kn
+  text: 正确的理由可能不止一个。
 one-pod-or-two/predictions.databases.ask:
   source: t5wadk
   linted: gepjed
@@ -1056,6 +1068,22 @@ two-servers-one-port/task:
     先预测会发生什么，再点击“**提交配置**”看结果。然后修改文件，让两者都能通过 Service 访问，并且各自的 `containerPort` 与 `PORT` 一致。`readinessProbe` 不用改，这项健康检查按名称查找端口。
 
     改好文件后，先执行 `kubectl delete pod office`，再点击“提交配置”。完成标准：Pod 稳定保持在 `2/2`。
+two-servers-one-port/steps.fails:
+  source: qf6eu6
+  linted: 6owktj
+  text: Pod `office` 中有两个服务进程，`PORT` 都是 8080。`admin` 比 `shop` 晚一秒启动。
+two-servers-one-port/steps.shown:
+  source: tcpnsr
+  linted: an0pfp
+  text: 两个容器各有自己的就绪探针。
+two-servers-one-port/steps.both-run, shop-answers, admin-answers:
+  source: o0hp93
+  linted: 2z9v97
+  text: Service `office` 把 80 端口转发到 `shop` 的 8080，把 81 转发到 `admin` 的 8081。只修改 `office.yaml` 中的端口，让两者都能响应，再点击“**提交配置**”。
+two-servers-one-port/steps.own-probe:
+  source: kq1xyh
+  linted: bq5nwp
+  text: '`admin` 卡死后，必须在一分钟内变为未就绪，且不影响另一个容器。不要修改 `readinessProbe`，这项健康检查按名称查找端口。'
 two-servers-one-port/predictions.fails.ask:
   source: yh7rhn
   linted: vi2oxb
@@ -1196,10 +1224,14 @@ two-servers-one-port/messages.both-run.observed:
   source: we6yw2
   linted: 7ml1gb
   text: '{container} 退出了，重启 {restarts} 次'
+two-servers-one-port/messages.both-run.happened:
+  source: vqabt1
+  linted: 6xhss7
+  text: '`office` 中有容器没能持续运行。'
 two-servers-one-port/messages.both-run.next:
-  source: toq0x8
-  linted: nfd5f9
-  text: 用 `kubectl logs office -c admin` 查看退出原因，再对比文件中的两个容器。
+  source: nf4wc8
+  linted: yrpldi
+  text: 用 `kubectl logs office --all-containers` 查看退出原因。
 two-servers-one-port/messages.shop-answers.expected:
   source: 6pmx8c
   linted: 1lx0px
@@ -1208,10 +1240,14 @@ two-servers-one-port/messages.shop-answers.observed:
   source: wwradg
   linted: n2jg72
   text: '{asked} 个请求中有 {answered} 个得到响应'
+two-servers-one-port/messages.shop-answers.happened:
+  source: 7238lq
+  linted: 965shf
+  text: 80 端口的 {asked} 个请求中，有 {answered} 个得到响应。
 two-servers-one-port/messages.shop-answers.next:
-  source: 0x3hms
-  linted: orvo0e
-  text: Service 需要一个就绪的 Pod，且其中的 shop 监听 8080 端口。检查两个容器是否都已就绪，shop 的 PORT 是否保持原样。
+  source: cde989
+  linted: 46dy03
+  text: 两个容器都就绪了吗？`shop` 还在监听 8080 吗？
 two-servers-one-port/messages.admin-answers.expected:
   source: 4sfj7r
   linted: 308h93
@@ -1220,10 +1256,14 @@ two-servers-one-port/messages.admin-answers.observed:
   source: wwradg
   linted: n2jg72
   text: '{asked} 个请求中有 {answered} 个得到响应'
+two-servers-one-port/messages.admin-answers.happened:
+  source: awkrns
+  linted: peqosf
+  text: 81 端口的 {asked} 个请求中，有 {answered} 个得到响应。
 two-servers-one-port/messages.admin-answers.next:
-  source: bt9zm0
-  linted: q92dyu
-  text: 对比 `kubectl describe service office` 中的目标端口和各个进程日志里的端口，并确认 Pod 已就绪。
+  source: qylivr
+  linted: dn3upq
+  text: 两个容器都就绪了吗？`admin` 日志中的端口是多少？
 two-servers-one-port/messages.own-probe.expected:
   source: b9dfuj
   linted: iyyt47
@@ -1232,6 +1272,10 @@ two-servers-one-port/messages.own-probe.observed:
   source: o0qo67
   linted: ewezde
   text: 它一直保持就绪，或者从未就绪
+two-servers-one-port/messages.own-probe.happened:
+  source: n8nbc9
+  linted: myuusq
+  text: '`admin` 卡死时，探针没能准确地指出是它。'
 two-servers-one-port/messages.own-probe.next:
   source: 6znny1
   linted: as3o4e
@@ -1244,6 +1288,10 @@ two-servers-one-port/messages.own-probe/crossed.observed:
   source: bi6ukv
   linted: 1h12vs
   text: shop 有一个探针检查的是 {port} 端口，而监听该端口的是 admin
+two-servers-one-port/messages.own-probe/crossed.happened:
+  source: z5ib8p
+  linted: sq7ms7
+  text: '`shop` 的探针检测的是 {port} 端口，所以 `admin` 一卡死它就会失败。'
 two-servers-one-port/messages.own-probe/crossed.next:
   source: z6dmk5
   linted: i4xqb4
@@ -1256,6 +1304,10 @@ two-servers-one-port/messages.probe-of-the-other.observed:
   source: yhljym
   linted: 3391nr
   text: 它一直保持就绪
+two-servers-one-port/messages.probe-of-the-other.happened:
+  source: 9pyq8h
+  linted: r8kvw8
+  text: '`admin` 卡死了，它的探针却没有发现。'
 two-servers-one-port/messages.probe-of-the-other.next:
   source: z6dmk5
   linted: i4xqb4
@@ -1264,10 +1316,14 @@ two-servers-one-port/messages.one-pod.expected:
   source: rpf8v3
   linted: ytedki
   text: 只有一个 Pod，包含 shop、admin 及各自的就绪探针
+two-servers-one-port/messages.one-pod.happened:
+  source: 7mxwmh
+  linted: dc0yu3
+  text: 改动的不只是端口：{what}。
 two-servers-one-port/messages.one-pod.next:
-  source: i6aqu1
-  linted: nipkw3
-  text: 原来的 Pod 有一部分缺失或被改动了。恢复原样，只修改端口。
+  source: cjcszf
+  linted: na00v3
+  text: 恢复原 Pod 的这一部分。
 two-servers-one-port/messages.both-run/fields.expected:
   source: yp39g1
   linted: blw8pv
@@ -1276,6 +1332,10 @@ two-servers-one-port/messages.both-run/fields.observed:
   source: e917jv
   linted: fwuz70
   text: 两者都监听 {port}
+two-servers-one-port/messages.both-run/fields.happened:
+  source: v152h1
+  linted: 4mj23l
+  text: 两个服务进程都会尝试监听 {port} 端口。
 two-servers-one-port/messages.both-run/fields.next:
   source: kn36eg
   linted: lsn68v
@@ -1288,10 +1348,14 @@ two-servers-one-port/messages.answers/fields.observed:
   source: zwrdah
   linted: 3n8c2a
   text: 它指向 {target}，而 {name} 没有监听这个端口
+two-servers-one-port/messages.answers/fields.happened:
+  source: u6an0b
+  linted: bmx240
+  text: Service 的 {port} 端口到不了 `{name}`。
 two-servers-one-port/messages.answers/fields.next:
-  source: bt9zm0
-  linted: q92dyu
-  text: 对比 `kubectl describe service office` 中的目标端口和各个进程日志里的端口，并确认 Pod 已就绪。
+  source: vg1vzd
+  linted: 08valc
+  text: 对比 `kubectl describe service office` 中的目标端口和各服务进程日志中的端口。
 two-servers-one-port/messages.own-probe/fields.expected:
   source: 2j0rn2
   linted: 6gjmxr
@@ -1300,6 +1364,10 @@ two-servers-one-port/messages.own-probe/fields.observed:
   source: s4q3zo
   linted: 3wgk4a
   text: 它检查的是 {asked} 端口，而 admin 监听的是 {port}
+two-servers-one-port/messages.own-probe/fields.happened:
+  source: zhd5nt
+  linted: pmgwhs
+  text: '`admin` 监听 {port} 端口，它的探针检测的却不是这个端口。'
 two-servers-one-port/messages.own-probe/fields.next:
   source: z6dmk5
   linted: i4xqb4
@@ -1312,6 +1380,10 @@ two-servers-one-port/messages.own-probe/declared.observed:
   source: x7ybff
   linted: i4a3q6
   text: 声明的是 {declared}，但它没有监听这个端口
+two-servers-one-port/messages.own-probe/declared.happened:
+  source: sf23az
+  linted: xqp6ri
+  text: '`{name}` 声明了 {declared} 端口，却没有监听它。'
 two-servers-one-port/messages.own-probe/declared.next:
   source: om9ic4
   linted: 3ujt6g

@@ -1501,6 +1501,22 @@ slow-starter/task:
     - 容器在启动期间不被杀死；
     - 应用卡死后，容器在 30 秒内（含留给旧容器退出的 5 秒）完成重启；
     - 应用开始监听后，Pod 在 30 秒内就绪。
+slow-starter/steps.restarts:
+  source: af4kux
+  linted: qyjwbj
+  text: 这个应用启动很慢，只有一个存活探针，每 10 秒请求一次 `/healthz`。
+slow-starter/steps.survives-start:
+  source: o5p40q
+  linted: k72u4v
+  text: 应用启动需要 40 到 200 秒。只修改 `app.yaml` 中的探针，让容器在启动期间不被杀死，再点击“**提交配置**”。
+slow-starter/steps.hang-replaced:
+  source: ahbx3o
+  linted: e65juc
+  text: 应用启动后随时可能卡死。让新容器在卡死后 30 秒内运行起来，其中包括留给旧容器退出的 5 秒。
+slow-starter/steps.serves:
+  source: v9g7ji
+  linted: uf6chf
+  text: 应用已经启动，就不该再让用户等。让 Pod 在应用开始监听后 30 秒内就绪。
 slow-starter/predictions.restarts.ask:
   source: 3hibcl
   linted: ofgekr
@@ -1589,10 +1605,14 @@ slow-starter/messages.survives-start.observed:
   source: mp61ls
   linted: zz6x7h
   text: '{probe}探针失败，容器启动 {afterSeconds} 秒后被杀死'
+slow-starter/messages.survives-start.happened:
+  source: t74a68
+  linted: pvkjfo
+  text: 容器启动需要 {needsSeconds} 秒，在 {afterSeconds} 秒后被杀死。
 slow-starter/messages.survives-start.next:
-  source: i7847x
-  linted: fydmc5
-  text: 对比容器被杀死的时间和任务中最慢的启动耗时。哪种探针会等待启动完成？
+  source: vkj8v6
+  linted: bh7yz1
+  text: 哪种探针会等待启动完成？
 slow-starter/messages.startup-once.expected:
   source: o4metx
   linted: zudhn9
@@ -1601,10 +1621,14 @@ slow-starter/messages.startup-once.observed:
   source: avxan3
   linted: v3a72x
   text: '{afterSeconds} 秒后，启动探针第一次失败，容器就被杀死了'
+slow-starter/messages.startup-once.happened:
+  source: vlvil2
+  linted: fxo9cl
+  text: 只因一次探测失败，容器就在 {afterSeconds} 秒后被杀死。
 slow-starter/messages.startup-once.next:
-  source: uaty74
-  linted: skehhs
-  text: 在 `kubectl describe pod` 中数一数容器被杀死前的 `Unhealthy` 事件。最慢的启动需要探测多少次？
+  source: arxbie
+  linted: pa08s7
+  text: 最慢的启动需要探测多少次？
 slow-starter/messages.budget-too-small.expected:
   source: o4metx
   linted: zudhn9
@@ -1613,10 +1637,14 @@ slow-starter/messages.budget-too-small.observed:
   source: h0nq1f
   linted: 5x1l38
   text: 启动探针失败，容器启动 {afterSeconds} 秒后被杀死，启动时限为 {budgetSeconds} 秒
+slow-starter/messages.budget-too-small.happened:
+  source: b9xg5u
+  linted: ok9yfx
+  text: 这次启动需要 {needsSeconds} 秒，启动探针在 {afterSeconds} 秒后放弃了。
 slow-starter/messages.budget-too-small.next:
-  source: 7por4u
-  linted: udejur
-  text: 对比启动时限（failureThreshold × periodSeconds）和任务中最慢的启动耗时。
+  source: b1t42t
+  linted: vj674z
+  text: 对比 `failureThreshold` × `periodSeconds` 和最慢的启动时间 200 秒。
 slow-starter/messages.delay-too-short.expected:
   source: o4metx
   linted: zudhn9
@@ -1625,18 +1653,26 @@ slow-starter/messages.delay-too-short.observed:
   source: ufzo50
   linted: n4vntt
   text: 存活探针在 {delaySeconds} 秒后开始探测，容器在第 {afterSeconds} 秒被杀死
+slow-starter/messages.delay-too-short.happened:
+  source: lpwlwp
+  linted: 90hmsu
+  text: 虽然延迟了 {delaySeconds} 秒，容器还是在 {afterSeconds} 秒后被杀死。
 slow-starter/messages.delay-too-short.next:
-  source: p1dxoj
-  linted: qk95en
-  text: 对比你设置的延迟和最慢的启动耗时。如果应用很快启动完，紧接着就卡死，固定的延迟还能及时发现吗？
+  source: 8ogzx9
+  linted: zwfke3
+  text: 哪种探针是启动要多久就只等多久？
 slow-starter/messages.hang-replaced.expected:
   source: pnj9rf
   linted: 1w0c5f
   text: 卡死后 30 秒内完成重启
+slow-starter/messages.hang-replaced.happened:
+  source: exwexl
+  linted: xgmryv
+  text: 卡死 30 秒后，仍没有新容器运行。
 slow-starter/messages.hang-replaced.next:
-  source: x8n383
-  linted: 746cje
-  text: 重启所需的时间是存活探针的 periodSeconds × failureThreshold + timeoutSeconds，再加上宽限期。把总和与 30 比较一下。
+  source: mjw1y0
+  linted: 85irwe
+  text: 把存活探针的 `periodSeconds` × `failureThreshold`、`timeoutSeconds` 和宽限期加起来。
 slow-starter/messages.delay-leaves-gap.expected:
   source: x3qjsr
   linted: 0f3n03
@@ -1645,10 +1681,14 @@ slow-starter/messages.delay-leaves-gap.observed:
   source: qafcib
   linted: 1x6szd
   text: 应用可能在第 {startSeconds} 秒启动完成、第 {hangSeconds} 秒卡死，而存活探针到第 {delaySeconds} 秒才开始
+slow-starter/messages.delay-leaves-gap.happened:
+  source: ssj9ac
+  linted: oothpz
+  text: 存活探针到第 {delaySeconds} 秒才开始，无法及时发现第 {hangSeconds} 秒的卡死。
 slow-starter/messages.delay-leaves-gap.next:
-  source: p24qrr
-  linted: m4ujds
-  text: initialDelaySeconds 结束之前，容器得不到任何检查。哪种探针能在应用启动完成后立即结束等待？
+  source: 8ogzx9
+  linted: zwfke3
+  text: 哪种探针是启动要多久就只等多久？
 slow-starter/messages.too-patient.expected:
   source: ptjupl
   linted: tcrc6e
@@ -1657,10 +1697,14 @@ slow-starter/messages.too-patient.observed:
   source: ezi39o
   linted: ukbbun
   text: 存活探针允许失败 {failureThreshold} 次，即 {patienceSeconds} 秒
+slow-starter/messages.too-patient.happened:
+  source: qumjj7
+  linted: wxoslw
+  text: 卡死的容器继续运行，存活探针能容忍 {patienceSeconds} 秒的失败。
 slow-starter/messages.too-patient.next:
-  source: istpys
-  linted: qms84z
-  text: 数一数这轮测试中，从卡死到被杀死之间有多少次探测失败。哪个探针需要等这么久，哪个不需要？
+  source: f2nph3
+  linted: irgy04
+  text: 哪个探针需要等这么久，哪个不需要？
 slow-starter/messages.one-second-late.expected:
   source: pnj9rf
   linted: 1w0c5f
@@ -1669,10 +1713,14 @@ slow-starter/messages.one-second-late.observed:
   source: 81vvr4
   linted: mvi3xh
   text: periodSeconds 为 {periodSeconds}、failureThreshold 为 {failureThreshold}、timeoutSeconds 为 {timeoutSeconds} 时，光是发现故障就可能需要 {patienceSeconds} 秒，之后还有宽限期
+slow-starter/messages.one-second-late.happened:
+  source: exwexl
+  linted: xgmryv
+  text: 卡死 30 秒后，仍没有新容器运行。
 slow-starter/messages.one-second-late.next:
-  source: hz4mli
-  linted: b89cw1
-  text: 把 periodSeconds × failureThreshold、最后一次探测的超时时间和宽限期加起来，再与 30 比较。
+  source: mjw1y0
+  linted: 85irwe
+  text: 把存活探针的 `periodSeconds` × `failureThreshold`、`timeoutSeconds` 和宽限期加起来。
 slow-starter/messages.port-only.expected:
   source: ptjupl
   linted: tcrc6e
@@ -1681,6 +1729,10 @@ slow-starter/messages.port-only.observed:
   source: 28reqt
   linted: ugqsu1
   text: tcpSocket 探针一直成功
+slow-starter/messages.port-only.happened:
+  source: 4agm11
+  linted: gg2alu
+  text: 卡死的容器仍能通过 `tcpSocket` 探测。
 slow-starter/messages.port-only.next:
   source: 90wk38
   linted: 3el4iq
@@ -1693,6 +1745,10 @@ slow-starter/messages.no-liveness.observed:
   source: a7nr45
   linted: j3s4f8
   text: 没有存活探针
+slow-starter/messages.no-liveness.happened:
+  source: th7xrq
+  linted: yvvj3t
+  text: 容器卡死后不会重启。
 slow-starter/messages.no-liveness.next:
   source: 38qtde
   linted: th7z7h
@@ -1705,26 +1761,38 @@ slow-starter/messages.never-up.observed:
   source: 1vohaw
   linted: 6geylu
   text: 应用还没启动完，容器就被杀死了
+slow-starter/messages.never-up.happened:
+  source: bh31kv
+  linted: 8du1yb
+  text: 还没测试卡死，容器就被杀死了。
 slow-starter/messages.never-up.next:
-  source: w92njq
-  linted: 2l69q4
-  text: 这个检查项需要应用已经运行起来。先解决“容器在启动期间不被杀死”。
+  source: g5l0he
+  linted: 41vbqp
+  text: 先让它撑过 200 秒的启动。
 slow-starter/messages.serves.expected:
   source: n6f3ns
   linted: l1ejc5
   text: 应用开始监听后 30 秒内有就绪的端点
+slow-starter/messages.serves.happened:
+  source: 6vttw8
+  linted: ovq4q1
+  text: 应用已监听 30 秒，Pod 仍未就绪。
 slow-starter/messages.serves.next:
-  source: bgfzir
-  linted: a704ib
-  text: Pod 要等到下一次探测成功才会就绪。查看 `kubectl describe pod` 中的每个 `period`，与 30 秒比较一下。
+  source: g9cb8n
+  linted: h8ljyt
+  text: 要等下一次探测成功才会就绪。检查各探针的延迟和周期。
 slow-starter/messages.same-app.expected:
   source: 6hx90i
   linted: 45vury
   text: Deployment app 保持原有的镜像、参数和环境变量，Service app 也还在
+slow-starter/messages.same-app.happened:
+  source: ts2vr0
+  linted: znmxcq
+  text: 改动的不只是探针：{what}。
 slow-starter/messages.same-app.next:
-  source: ckraqa
-  linted: xh0vwh
-  text: 探针以外的内容有改动。撤销这些改动，或者点击“重置文件”恢复文件。
+  source: e1mpe3
+  linted: supmow
+  text: 撤销这处改动。
 slow-starter/messages.survives-start/fields.expected:
   source: qkz2xa
   linted: k1gr4k
@@ -1733,10 +1801,14 @@ slow-starter/messages.survives-start/fields.observed:
   source: snh4u3
   linted: in0xyz
   text: '{probe} 探针只允许 {budgetSeconds} 秒'
+slow-starter/messages.survives-start/fields.happened:
+  source: crhq3l
+  linted: 32lj8u
+  text: 需要 200 秒的启动会在 {budgetSeconds} 秒后被打断。
 slow-starter/messages.survives-start/fields.next:
-  source: ci6jye
-  linted: e845el
-  text: 最慢的启动还没完成，探针就放弃了。哪种探针既能等这么久，又不耽误发现卡死？
+  source: ukhlgs
+  linted: 7akknm
+  text: 哪种探针既能等这么久，又不耽误发现卡死？
 slow-starter/messages.hang-replaced/fields.expected:
   source: ptjupl
   linted: tcrc6e
@@ -1745,10 +1817,14 @@ slow-starter/messages.hang-replaced/fields.observed:
   source: y0piv9
   linted: 8x1jka
   text: 按这些设置可能需要 {seconds} 秒
+slow-starter/messages.hang-replaced/fields.happened:
+  source: lhidsz
+  linted: oj9g5d
+  text: 时机不巧的话，替换卡死的容器需要 {seconds} 秒。
 slow-starter/messages.hang-replaced/fields.next:
-  source: x8n383
-  linted: 746cje
-  text: 重启所需的时间是存活探针的 periodSeconds × failureThreshold + timeoutSeconds，再加上宽限期。把总和与 30 比较一下。
+  source: mjw1y0
+  linted: 85irwe
+  text: 把存活探针的 `periodSeconds` × `failureThreshold`、`timeoutSeconds` 和宽限期加起来。
 slow-starter/messages.serves/killed.expected:
   source: n6f3ns
   linted: l1ejc5
@@ -1757,10 +1833,14 @@ slow-starter/messages.serves/killed.observed:
   source: n2np73
   linted: 1r8mbz
   text: 应用还没启动完，容器就被杀死了
+slow-starter/messages.serves/killed.happened:
+  source: 0qe3yt
+  linted: bl7z8v
+  text: 应用还没开始监听，容器就被杀死了。
 slow-starter/messages.serves/killed.next:
-  source: w92njq
-  linted: 2l69q4
-  text: 这个检查项需要应用已经运行起来。先解决“容器在启动期间不被杀死”。
+  source: g5l0he
+  linted: 41vbqp
+  text: 先让它撑过 200 秒的启动。
 slow-starter/messages.serves/fields.expected:
   source: n6f3ns
   linted: l1ejc5
@@ -1769,10 +1849,14 @@ slow-starter/messages.serves/fields.observed:
   source: 7qq499
   linted: xz8pxj
   text: 下一次探测可能要等 {seconds} 秒
+slow-starter/messages.serves/fields.happened:
+  source: 75rk9c
+  linted: 478fj2
+  text: 时机不巧的话，Pod 要在应用监听 {seconds} 秒后才就绪。
 slow-starter/messages.serves/fields.next:
-  source: bgfzir
-  linted: a704ib
-  text: Pod 要等到下一次探测成功才会就绪。查看 `kubectl describe pod` 中的每个 `period`，与 30 秒比较一下。
+  source: g9cb8n
+  linted: h8ljyt
+  text: 要等下一次探测成功才会就绪。检查各探针的延迟和周期。
 slow-starter/phrases.not-replaced:
   source: 43cpe7
   linted: yu9qhg

@@ -7,6 +7,21 @@ killed-without-a-limit/task:
     `pricing` 一启动就被杀死。可是节点的空闲内存很充足，`pricing.yaml` 里也没有设置限制值。
 
     查出原因，让它运行起来。这个服务很重要，所以要让它的 QoS 类成为 `Guaranteed`。内存又很贵，所以等它运行后要测一下用量，内存限制不要超过实测值的 1.5 倍。
+killed-without-a-limit/steps.running:
+  source: 7ka9ye
+  linted: ep8540
+  text: |-
+    节点内存充足，`pricing.yaml` 也没设限制，`pricing` 却一启动就被杀死。不改应用本身和其他对象，让它持续运行，再点击“**提交配置**”。
+
+    `kubectl get pods`
+killed-without-a-limit/steps.tight:
+  source: xv9g50
+  linted: t621wu
+  text: 内存很贵。等 `pricing` 运行半分钟后测量实际用量，最多允许它使用该值的 1.5 倍。
+killed-without-a-limit/steps.guaranteed:
+  source: qd0dx4
+  linted: dedz1a
+  text: 每笔交易都依赖 `pricing`。让它的 Pod 的 QoS 类成为 `Guaranteed`，内存最多为实际用量的 1.5 倍。
 killed-without-a-limit/checks.running.title:
   source: 0ow61h
   linted: '944e81'
@@ -35,6 +50,10 @@ killed-without-a-limit/messages.running.observed:
   source: zvg71v
   linted: 4lb4mt
   text: pricing 的 Pod 不存在、未就绪或重启过
+killed-without-a-limit/messages.running.happened:
+  source: inxm1k
+  linted: cb4xbi
+  text: '`pricing` 没有 Pod 能保持就绪且不重启。'
 killed-without-a-limit/messages.running.next:
   source: 2kswa1
   linted: urvxn4
@@ -43,6 +62,10 @@ killed-without-a-limit/messages.guaranteed.expected:
   source: 9psh1a
   linted: q5sub6
   text: Guaranteed
+killed-without-a-limit/messages.guaranteed.happened:
+  source: kuguna
+  linted: 9ual7k
+  text: '`pricing` 没有以单个 `Guaranteed` Pod 的形式运行。'
 killed-without-a-limit/messages.guaranteed.next:
   source: zwhdjq
   linted: gv7h2r
@@ -55,10 +78,14 @@ killed-without-a-limit/messages.tight.observed:
   source: k2niqu
   linted: ny3vn3
   text: 限制值比这更大
+killed-without-a-limit/messages.tight.happened:
+  source: lp896d
+  linted: f8ch6m
+  text: '`pricing` 可占用的内存超过了实际用量的 1.5 倍。'
 killed-without-a-limit/messages.tight.next:
-  source: 2c8v50
-  linted: dmjm2m
-  text: Pod 运行半分钟后，就能用 `kubectl top pods` 看到用量。
+  source: 4hcbib
+  linted: hkgdty
+  text: 先运行 `sleep 30`，再运行 `kubectl top pods`。
 killed-without-a-limit/messages.same.expected:
   source: 3ov8mc
   linted: eg94z0
@@ -67,10 +94,14 @@ killed-without-a-limit/messages.same.observed:
   source: g7kcbv
   linted: 1ray3o
   text: 它们有改动
+killed-without-a-limit/messages.same.happened:
+  source: kex38p
+  linted: kq2b64
+  text: 镜像、命令、环境变量或副本数变了。
 killed-without-a-limit/messages.same.next:
-  source: b48e6s
-  linted: ags594
-  text: 对照原始文件检查 `kubectl describe deployment pricing` 的输出。需要修改的只有 `resources`。
+  source: inj7gc
+  linted: x3xoah
+  text: 撤销这项改动。只需要修改 `resources`。
 killed-without-a-limit/hints.0:
   source: 8jv3o7
   linted: b1czzl
@@ -92,6 +123,13 @@ room-for-three/task:
     `search` 应该有三个副本，其中两个却处于 `Pending` 状态，而 `kubectl top nodes` 显示节点基本空闲。它的资源请求是从别的应用照抄来的。
 
     测出一个副本的实际用量，修改 `search.yaml`，让三个副本都运行起来。请求值要如实填写，调度器全靠它做判断。
+room-for-three/steps.running, honest:
+  source: s2334e
+  linted: 6d7yn1
+  text: |-
+    节点很空闲，`search` 的三个副本却有两个处于 `Pending`。改正 CPU 和内存请求，既能放下所有副本，又不低于实际用量，再点击“**提交配置**”。
+
+    `kubectl get pods`
 room-for-three/checks.running.title:
   source: j0rg0q
   linted: y8rdam
@@ -112,6 +150,10 @@ room-for-three/messages.running.expected:
   source: og70h6
   linted: hgx4ry
   text: 3 个就绪的副本
+room-for-three/messages.running.happened:
+  source: ohzjqu
+  linted: ptv6l5
+  text: '`search` 最终的就绪副本数不是三个。'
 room-for-three/messages.running.next:
   source: 77asrl
   linted: 2meifx
@@ -120,6 +162,10 @@ room-for-three/messages.honest.expected:
   source: oz871p
   linted: ie5l8d
   text: 内存请求值不低于实际用量
+room-for-three/messages.honest.happened:
+  source: 8knc44
+  linted: h6xmji
+  text: 内存请求不够一个副本的实际用量。
 room-for-three/messages.honest.next:
   source: tkt54u
   linted: gjbj2n
@@ -128,6 +174,10 @@ room-for-three/messages.honest/cpu.expected:
   source: ohf6yt
   linted: u5bb3w
   text: 设置了 CPU 请求值
+room-for-three/messages.honest/cpu.happened:
+  source: itvnml
+  linted: t5zhdl
+  text: 副本没有 CPU 请求。
 room-for-three/messages.honest/cpu.next:
   source: qb3dmk
   linted: 57lzxg
@@ -140,10 +190,14 @@ room-for-three/messages.same.observed:
   source: g7kcbv
   linted: 1ray3o
   text: 它们有改动
+room-for-three/messages.same.happened:
+  source: kex38p
+  linted: kq2b64
+  text: 镜像、命令、环境变量或副本数变了。
 room-for-three/messages.same.next:
-  source: pls1ic
-  linted: ws0aq3
-  text: 对照原始文件检查 `kubectl describe deployment search` 的输出。需要修改的只有 `resources`。
+  source: inj7gc
+  linted: x3xoah
+  text: 撤销这项改动。只需要修改 `resources`。
 room-for-three/hints.0:
   source: 0mm1kx
   linted: ruurca
@@ -167,6 +221,14 @@ the-wrong-victim/task:
     报表任务归另一个团队管。修改 `orders.yaml`，做到只要有别的 Pod 超出请求值，哪怕只超一点，也无论其优先级多高，先被驱逐的也不会是 `orders`。
 
     测试时，执行 `kubectl apply -f report.yaml` 和 `sleep 30`。发生驱逐后，节点在 5 分钟内不会接收新 Pod。
+the-wrong-victim/steps.survives, room:
+  source: r6x5yv
+  linted: vgxhs2
+  text: 另一个团队的报表任务导致节点内存不足，kubelet 却驱逐了 `orders`。修改 `orders.yaml` 中的 `resources`，让报表任务仍能调度，但被驱逐的换成它，再点击“**提交配置**”。
+the-wrong-victim/steps.covered:
+  source: 5q9g3k
+  linted: 1zq6u9
+  text: 同节点的下一个 Pod 可能优先级更高，或者只略微超出请求。确保那时 `orders` 仍不会最先被驱逐。
 the-wrong-victim/checks.survives.title:
   source: jeruwu
   linted: vr1m7u
@@ -195,10 +257,14 @@ the-wrong-victim/messages.survives.observed:
   source: kozj98
   linted: 7y8pw7
   text: 出现了其他结果
+the-wrong-victim/messages.survives.happened:
+  source: k1z17j
+  linted: up39n6
+  text: '`orders` 没能比报表任务运行得更久。'
 the-wrong-victim/messages.survives.next:
-  source: lvomaj
-  linted: y9sa5b
-  text: 按任务中的方法测试，再执行 `kubectl get pods`。`kubectl describe pod` 会说明 Pod 为什么被选中或被杀死。
+  source: uhr73t
+  linted: xza0sl
+  text: '`kubectl describe pods` 会说明 Pod 为什么被驱逐、被杀死或未能调度。'
 the-wrong-victim/messages.covered.expected:
   source: jyfr26
   linted: 1qpkbs
@@ -207,6 +273,10 @@ the-wrong-victim/messages.covered.observed:
   source: 5sshdz
   linted: g1b0fp
   text: 它仍在其中：{found}
+the-wrong-victim/messages.covered.happened:
+  source: zlc7bj
+  linted: yvvnh3
+  text: '`orders` 仍属于最先被驱逐的候选。'
 the-wrong-victim/messages.covered.next:
   source: 31b9xg
   linted: n01eiv
@@ -215,6 +285,10 @@ the-wrong-victim/messages.room.expected:
   source: ugvgwm
   linted: w32si7
   text: 报表任务分配到了 worker-1
+the-wrong-victim/messages.room.happened:
+  source: qrvtxa
+  linted: i5hv9l
+  text: 报表任务无法调度到 `worker-1`。
 the-wrong-victim/messages.room.next:
   source: g6l54r
   linted: h0kzc9
@@ -227,10 +301,14 @@ the-wrong-victim/messages.same.observed:
   source: g7kcbv
   linted: 1ray3o
   text: 它们有改动
+the-wrong-victim/messages.same.happened:
+  source: kex38p
+  linted: kq2b64
+  text: 镜像、命令、环境变量或副本数变了。
 the-wrong-victim/messages.same.next:
-  source: 3ujhh7
-  linted: 4pns3x
-  text: 对照原始文件检查 `kubectl describe deployment orders` 的输出。需要修改的只有 `resources`。
+  source: inj7gc
+  linted: x3xoah
+  text: 撤销这项改动。只需要修改 `resources`。
 the-wrong-victim/hints.0:
   source: ponvbn
   linted: kk6u3b

@@ -136,6 +136,20 @@ fix-a-service/task:
     [[1]]
 
     顺着请求的路径，找出 `service.yaml` 中的两处错误。改正后点击“**提交配置**”，再发送同样的请求，每一次都应该收到 `payments` Pod 的响应。
+fix-a-service/steps.endpoints:
+  source: km09um
+  linted: l5lq4m
+  text: |-
+    `payments` 的两个 Pod 都在运行，下面的请求却失败了。修改 `service.yaml`，让 Service 恰好找到这些 Pod，滚动更新后也一样，且不对外暴露，再点击“**提交配置**”。
+
+    `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
+fix-a-service/steps.responds:
+  source: r1o4rj
+  linted: tlwnan
+  text: |-
+    Service 找到 Pod 了。沿着请求再查一跳，让它每次都能得到响应。
+
+    `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
 fix-a-service/checks.endpoints.title:
   source: 99rjf1
   linted: e9fd10
@@ -164,6 +178,10 @@ fix-a-service/messages.endpoints/pods.expected:
   source: gad8bz
   linted: 9aslmi
   text: 端点是 payments 的两个 Pod
+fix-a-service/messages.endpoints/pods.happened:
+  source: hhzs6u
+  linted: vgl7hj
+  text: Service 没有恰好指向 `payments` 的两个 Pod。
 fix-a-service/messages.endpoints/pods.next:
   source: 3ep2qg
   linted: 0pkd94
@@ -172,6 +190,10 @@ fix-a-service/messages.endpoints/rollout.expected:
   source: jzxo2p
   linted: j2updw
   text: 重新发布后，端点是 payments 的新 Pod
+fix-a-service/messages.endpoints/rollout.happened:
+  source: xjvy7i
+  linted: lj2joi
+  text: 滚动更新后，Service 找不到新的 Pod。
 fix-a-service/messages.endpoints/rollout.next:
   source: 5pu3nu
   linted: 3mtj5n
@@ -180,6 +202,10 @@ fix-a-service/messages.responds/port.expected:
   source: n8hly6
   linted: 5q3ez1
   text: Service 上有 9000 端口
+fix-a-service/messages.responds/port.happened:
+  source: cjoejv
+  linted: 83wauw
+  text: 客户端访问 9000 端口，Service 却没有这个端口了。
 fix-a-service/messages.responds/port.next:
   source: 7987c2
   linted: 4gtoah
@@ -188,6 +214,10 @@ fix-a-service/messages.responds/target.expected:
   source: cxvoho
   linted: od55w4
   text: targetPort 是 Pod 监听的端口
+fix-a-service/messages.responds/target.happened:
+  source: rjjg4p
+  linted: rz4m9r
+  text: Service 有端点，请求却到不了应用。
 fix-a-service/messages.responds/target.next:
   source: kgy1qe
   linted: n49u6b
@@ -196,14 +226,22 @@ fix-a-service/messages.responds/local.expected:
   source: fjv694
   linted: p3ilwd
   text: internalTrafficPolicy 为默认值 Cluster
+fix-a-service/messages.responds/local.happened:
+  source: rzjl96
+  linted: jhe4jy
+  text: 客户端所在节点上如果没有 `payments` Pod，就得不到响应。
 fix-a-service/messages.responds/local.next:
-  source: 3aeyo8
-  linted: g66nof
-  text: 设为 `Local` 时，客户端只能访问同一节点上的 Pod。删掉这项设置。
+  source: kb2txt
+  linted: 9o03af
+  text: '删除 `internalTrafficPolicy: Local`。'
 fix-a-service/messages.responds.expected:
   source: zegq1a
   linted: uhilw7
   text: 收到 http://payments:9000 的响应
+fix-a-service/messages.responds.happened:
+  source: w3a3q2
+  linted: 4sh5bj
+  text: '`client` 没能从 `http://payments:9000` 得到问候。'
 fix-a-service/messages.responds.next:
   source: hb6bco
   linted: soavh1
@@ -212,6 +250,10 @@ fix-a-service/messages.internal.expected:
   source: chczyq
   linted: 2t2duc
   text: 类型为 ClusterIP
+fix-a-service/messages.internal.happened:
+  source: bwxfg8
+  linted: xw09lr
+  text: '`payments` 不再是 ClusterIP 类型的 Service。'
 fix-a-service/messages.internal.next:
   source: ml0x0b
   linted: n5lq3h
@@ -224,10 +266,14 @@ fix-a-service/messages.internal/exposed.observed:
   source: 4ay7j4
   linted: c1g7v2
   text: Service {found} 对外暴露了这些 Pod
+fix-a-service/messages.internal/exposed.happened:
+  source: f8ryiu
+  linted: 1wbdij
+  text: 现在从集群外也能访问 `payments` Pod。
 fix-a-service/messages.internal/exposed.next:
-  source: ibanap
-  linted: w475db
-  text: 删掉它的 `externalIPs`，并使用 ClusterIP 类型。
+  source: 0jg8xz
+  linted: 7s26lg
+  text: 只使用 ClusterIP 类型的 Service，不要设置 `externalIPs`。
 fix-a-service/phrases.no-port:
   source: 4tz7a4
   linted: 4t87tl

@@ -332,6 +332,14 @@ kept-connections/task:
     `quotes.yaml` 中的注释说明了应用停止时的各项设置。修改 Pod 的停止方式，使 `kubectl rollout restart deployment/quotes` 不丢任何请求，并且旧 Pod 在 90 秒内消失，不会收到 SIGKILL。
 
     测试会在有流量的情况下执行一次滚动更新。
+kept-connections/steps.billing:
+  source: 4itbv5
+  linted: qvw1ok
+  text: '`billing` 使用长连接，每次滚动更新都会丢请求；一个请求将近 4 秒，kube-proxy 最多滞后 3 秒。只修改 Pod 的停止方式，做到不丢请求，再点击“**提交配置**”。'
+kept-connections/steps.visitors, clean-exit:
+  source: dpuzrb
+  linted: 7vy5pu
+  text: 旧 Pod 还必须在 90 秒内退出，且不能靠 SIGKILL。每个请求都新建连接的 `visitors` 也不能丢请求。
 kept-connections/checks.billing.title:
   source: 9hclgz
   linted: auihkl
@@ -368,6 +376,10 @@ kept-connections/messages.billing.expected:
   source: 0ti1uj
   linted: 8j5jus
   text: 没有请求丢失
+kept-connections/messages.billing.happened:
+  source: 2b6tn6
+  linted: chto7a
+  text: '`billing` 在滚动更新期间丢了请求。'
 kept-connections/messages.billing.next:
   source: e0wilc
   linted: sgek50
@@ -376,14 +388,22 @@ kept-connections/messages.stays-connected.expected:
   source: 0ti1uj
   linted: 8j5jus
   text: 没有请求丢失
+kept-connections/messages.stays-connected.happened:
+  source: 2b6tn6
+  linted: chto7a
+  text: '`billing` 在滚动更新期间丢了请求。'
 kept-connections/messages.stays-connected.next:
-  source: o6a4a4
-  linted: c5sm8x
-  text: kube-proxy 已经摘除了旧 Pod，它们却直到退出都还在收到请求。怎样才能让客户端新建连接？
+  source: sr90qd
+  linted: y1qmvv
+  text: 它一直连着旧 Pod，直到它们退出。怎样才能让它早点重新连接？
 kept-connections/messages.stops-listening.expected:
   source: 0ti1uj
   linted: 8j5jus
   text: 没有请求丢失
+kept-connections/messages.stops-listening.happened:
+  source: 2b6tn6
+  linted: chto7a
+  text: '`billing` 在滚动更新期间丢了请求。'
 kept-connections/messages.stops-listening.next:
   source: xsnxfj
   linted: u3fmqe
@@ -392,6 +412,10 @@ kept-connections/messages.visitors.expected:
   source: 0ti1uj
   linted: 8j5jus
   text: 没有请求丢失
+kept-connections/messages.visitors.happened:
+  source: evyape
+  linted: q8rdbj
+  text: '`visitors` 在滚动更新期间丢了请求。'
 kept-connections/messages.visitors.next:
   source: jbdwxr
   linted: 95i4vl
@@ -404,6 +428,10 @@ kept-connections/messages.clean-exit.observed:
   source: pgs5lf
   linted: oljt37
   text: 有容器被杀死，退出码为 137
+kept-connections/messages.clean-exit.happened:
+  source: vjfvwf
+  linted: qxh5am
+  text: 有容器还没结束，就被 SIGKILL 杀死了。
 kept-connections/messages.clean-exit.next:
   source: tzk214
   linted: 6eq52l
@@ -416,6 +444,10 @@ kept-connections/messages.clean-exit/late.observed:
   source: wwyk3y
   linted: ho4ean
   text: 还有旧 Pod
+kept-connections/messages.clean-exit/late.happened:
+  source: eekclp
+  linted: r8wb3q
+  text: 90 秒后仍有旧 Pod。
 kept-connections/messages.clean-exit/late.next:
   source: bdiel3
   linted: n6oc5a
@@ -424,6 +456,10 @@ kept-connections/messages.same-app.expected:
   source: qrhnzu
   linted: ox2d3y
   text: Deployment quotes 有 2 个副本
+kept-connections/messages.same-app.happened:
+  source: 7zy50g
+  linted: 9kdk1z
+  text: '`quotes` 的期望副本数不再是两个。'
 kept-connections/messages.same-app.next:
   source: p8k6z8
   linted: xdnu4q
@@ -436,6 +472,10 @@ kept-connections/messages.same-app/requests.observed:
   source: g89dxm
   linted: fis6mu
   text: 它已改动或缺失
+kept-connections/messages.same-app/requests.happened:
+  source: yng0d5
+  linted: c92bo2
+  text: '`HTTP_PATHS` 不再是 `/quote=200@3900`。'
 kept-connections/messages.same-app/requests.next:
   source: ymiua4
   linted: 6qbwhx
@@ -1296,6 +1336,22 @@ zero-lost-requests/task:
     预测请求丢在哪个环节。然后修改 `web.yaml`，使 `kubectl rollout restart deployment/web` 不丢任何请求，并且始终有四个端点就绪。
 
     点击“**提交配置**”启动 Pod。测试会在有负载时执行一次滚动更新。
+zero-lost-requests/steps.first:
+  source: 5b6hvs
+  linted: 9wclch
+  text: '`web` 每秒收到 200 个请求，滚动更新即将替换它的四个 Pod。'
+zero-lost-requests/steps.lost:
+  source: 7tnzxd
+  linted: epwvf5
+  text: 应用启动需要一点时间，收到 SIGTERM 后 0.1 秒就退出。
+zero-lost-requests/steps.no-lost:
+  source: 6h7ur4
+  linted: s9z8s4
+  text: '`web` 启动后在 8080 端口提供 `/ready`，收到 SIGTERM 后立即退出，而 kube-proxy 最多滞后 3 秒。不改应用本身，让滚动更新不丢请求，再点击“**提交配置**”。'
+zero-lost-requests/steps.never-fewer, in-time:
+  source: jz5nrz
+  linted: bng1kr
+  text: '`web` 还需要保持全部处理能力。副本数仍为四个，让滚动更新期间始终有四个就绪端点，且旧 Pod 在 3 分钟内全部退出。'
 zero-lost-requests/predictions.first.ask:
   source: r9eydy
   linted: diamxv
@@ -1416,10 +1472,14 @@ zero-lost-requests/messages.no-lost.observed:
   source: im5546
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
+zero-lost-requests/messages.no-lost.happened:
+  source: 377gpb
+  linted: 1detyr
+  text: 滚动更新丢了 {lost} 个请求。
 zero-lost-requests/messages.no-lost.next:
-  source: 9uukeq
-  linted: qrdv4k
-  text: 有 Pod 在没有监听时收到了流量。找到第一次丢请求的时刻，查看前后的日志，看它当时是在启动还是在停止。
+  source: ldf5iu
+  linted: cv5b37
+  text: 找到第一个丢失的请求。当时它的 Pod 正在启动还是停止？
 zero-lost-requests/messages.grace-only.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1428,6 +1488,10 @@ zero-lost-requests/messages.grace-only.observed:
   source: urfym0
   linted: y5gp4b
   text: 丢失了 {lost} 个请求，宽限期为 {graceSeconds} 秒
+zero-lost-requests/messages.grace-only.happened:
+  source: 3q6g04
+  linted: 63m0bs
+  text: 虽然宽限期有 {graceSeconds} 秒，请求还是丢了。
 zero-lost-requests/messages.grace-only.next:
   source: cqaj1o
   linted: my8z9q
@@ -1440,6 +1504,10 @@ zero-lost-requests/messages.capacity-only.observed:
   source: 94oweb
   linted: kjz2ao
   text: 丢失了 {lost} 个请求，maxUnavailable 为 0
+zero-lost-requests/messages.capacity-only.happened:
+  source: 377gpb
+  linted: 1detyr
+  text: 滚动更新丢了 {lost} 个请求。
 zero-lost-requests/messages.capacity-only.next:
   source: a4y62p
   linted: bf8dez
@@ -1452,10 +1520,14 @@ zero-lost-requests/messages.no-readiness.observed:
   source: y4rmm4
   linted: m9tzhk
   text: 新 Pod 启动期间丢失了 {lost} 个请求
+zero-lost-requests/messages.no-readiness.happened:
+  source: 71txq0
+  linted: zajf0z
+  text: 新 Pod 启动期间丢了请求。
 zero-lost-requests/messages.no-readiness.next:
-  source: cgd9i8
-  linted: kumc0m
-  text: 新 Pod 何时被判定为就绪，又是何时开始监听的？怎样才能让 Kubernetes 区分这两者？
+  source: 3z5b65
+  linted: uya96x
+  text: Kubernetes 怎样才能知道新 Pod 何时开始监听？
 zero-lost-requests/messages.no-pause.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1464,10 +1536,14 @@ zero-lost-requests/messages.no-pause.observed:
   source: 4ucqwf
   linted: mzhbkk
   text: 旧 Pod 停止期间丢失了 {lost} 个请求
+zero-lost-requests/messages.no-pause.happened:
+  source: y9hjig
+  linted: 335p48
+  text: 旧 Pod 停止期间丢了请求。
 zero-lost-requests/messages.no-pause.next:
-  source: q0zec0
-  linted: ktidma
-  text: 对比发送 SIGTERM 和更新转发规则这两个时刻。哪一个可以推迟？
+  source: j3h97k
+  linted: flsb8o
+  text: kube-proxy 还没停止转发请求，SIGTERM 就到了。两者中哪个可以推迟？
 zero-lost-requests/messages.short-pause.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1476,10 +1552,14 @@ zero-lost-requests/messages.short-pause.observed:
   source: crm8su
   linted: 942z91
   text: 丢失了 {lost} 个请求，preStop 休眠 {preStopSeconds} 秒
+zero-lost-requests/messages.short-pause.happened:
+  source: ax2q9q
+  linted: c1zhkw
+  text: 暂停时间为 {preStopSeconds} 秒时，仍有请求丢失。
 zero-lost-requests/messages.short-pause.next:
-  source: 8dqdn0
-  linted: px0pzx
-  text: 从删除到发送 SIGTERM 的这段时间，够最慢的 kube-proxy 更新规则吗？空闲的集群往往更快，所以这样的休眠可能只在集群繁忙时才丢请求。
+  source: gekdx1
+  linted: lxu5da
+  text: 把它和最慢的 kube-proxy 所需的时间对比一下。
 zero-lost-requests/messages.no-grace.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1488,6 +1568,10 @@ zero-lost-requests/messages.no-grace.observed:
   source: urfym0
   linted: y5gp4b
   text: 丢失了 {lost} 个请求，宽限期为 {graceSeconds} 秒
+zero-lost-requests/messages.no-grace.happened:
+  source: x9fzea
+  linted: 57z0xv
+  text: 宽限期为 {graceSeconds} 秒时，有请求丢失。
 zero-lost-requests/messages.no-grace.next:
   source: dsgfto
   linted: 6ey500
@@ -1500,6 +1584,10 @@ zero-lost-requests/messages.recreate.observed:
   source: bx9sgt
   linted: c2vbqa
   text: 丢失了 {lost} 个请求，策略为 Recreate
+zero-lost-requests/messages.recreate.happened:
+  source: 377gpb
+  linted: 1detyr
+  text: 滚动更新丢了 {lost} 个请求。
 zero-lost-requests/messages.recreate.next:
   source: 1n1bc1
   linted: 7rqp45
@@ -1512,6 +1600,10 @@ zero-lost-requests/messages.in-time.observed:
   source: lfule7
   linted: f8tjpy
   text: 还剩 {left} 个
+zero-lost-requests/messages.in-time.happened:
+  source: la82rr
+  linted: q268hh
+  text: 3 分钟后，旧 Pod 还没有全部退出。
 zero-lost-requests/messages.in-time.next:
   source: odi4df
   linted: zw4pdr
@@ -1524,6 +1616,10 @@ zero-lost-requests/messages.pause-too-long.observed:
   source: q7w8ds
   linted: qyxe0o
   text: 还剩 {left} 个，每个都要休眠 {preStopSeconds} 秒
+zero-lost-requests/messages.pause-too-long.happened:
+  source: la82rr
+  linted: q268hh
+  text: 3 分钟后，旧 Pod 还没有全部退出。
 zero-lost-requests/messages.pause-too-long.next:
   source: qr1szq
   linted: fzb4t2
@@ -1536,6 +1632,10 @@ zero-lost-requests/messages.budget-only.observed:
   source: 223qig
   linted: wpvdcy
   text: 虽然有 PodDisruptionBudget，却只有 {ready} 个
+zero-lost-requests/messages.budget-only.happened:
+  source: yoq96b
+  linted: 8iyjh7
+  text: 虽然有 PodDisruptionBudget，就绪端点数还是降到了 {ready}。
 zero-lost-requests/messages.budget-only.next:
   source: t9lvqc
   linted: 1f7muz
@@ -1548,6 +1648,10 @@ zero-lost-requests/messages.never-fewer.observed:
   source: lyv1en
   linted: fxvnkn
   text: 只有 {ready} 个
+zero-lost-requests/messages.never-fewer.happened:
+  source: n1f3xe
+  linted: hvy8qe
+  text: 就绪端点数降到了 {ready}。
 zero-lost-requests/messages.never-fewer.next:
   source: xx7z6b
   linted: fer5mu
@@ -1556,10 +1660,14 @@ zero-lost-requests/messages.same-app.expected:
   source: uy341s
   linted: a3ey25
   text: Deployment web 保持 4 个副本及原有的镜像、参数和环境变量，Service web 也还在
+zero-lost-requests/messages.same-app.happened:
+  source: 2g4dyq
+  linted: 5n4a73
+  text: 应用或它的 Service 变了：{what}。
 zero-lost-requests/messages.same-app.next:
-  source: 77myrr
-  linted: rkslv2
-  text: 应用或它的 Service 有改动。撤销这些改动，只修改探针、钩子和策略。
+  source: 7i95cz
+  linted: idwmvd
+  text: 撤销这项改动，只修改探针、钩子和更新策略。
 zero-lost-requests/messages.no-lost/no-readiness.expected:
   source: yubhbd
   linted: pt1bas
@@ -1568,10 +1676,14 @@ zero-lost-requests/messages.no-lost/no-readiness.observed:
   source: 03n7my
   linted: jir6qx
   text: 没有就绪探针
+zero-lost-requests/messages.no-lost/no-readiness.happened:
+  source: at7djr
+  linted: ff0l0d
+  text: 新 Pod 还没监听就会收到请求。
 zero-lost-requests/messages.no-lost/no-readiness.next:
-  source: cgd9i8
-  linted: kumc0m
-  text: 新 Pod 何时被判定为就绪，又是何时开始监听的？怎样才能让 Kubernetes 区分这两者？
+  source: 3z5b65
+  linted: uya96x
+  text: Kubernetes 怎样才能知道新 Pod 何时开始监听？
 zero-lost-requests/messages.no-lost/no-pause.expected:
   source: 0f22ja
   linted: 721rkm
@@ -1580,10 +1692,14 @@ zero-lost-requests/messages.no-lost/no-pause.observed:
   source: 1avl7t
   linted: jha1b7
   text: 没有 preStop 钩子，所以 SIGTERM 会立即到来
+zero-lost-requests/messages.no-lost/no-pause.happened:
+  source: 0dpimk
+  linted: mntnbk
+  text: 旧 Pod 退出后仍会收到请求。
 zero-lost-requests/messages.no-lost/no-pause.next:
-  source: q0zec0
-  linted: ktidma
-  text: 对比发送 SIGTERM 和更新转发规则这两个时刻。哪一个可以推迟？
+  source: j3h97k
+  linted: flsb8o
+  text: kube-proxy 还没停止转发请求，SIGTERM 就到了。两者中哪个可以推迟？
 zero-lost-requests/messages.no-lost/short-pause.expected:
   source: 0f22ja
   linted: 721rkm
@@ -1592,10 +1708,14 @@ zero-lost-requests/messages.no-lost/short-pause.observed:
   source: 73fnvh
   linted: fil223
   text: 旧 Pod 只继续服务了 {seconds} 秒
+zero-lost-requests/messages.no-lost/short-pause.happened:
+  source: 5j2sfz
+  linted: n6iykp
+  text: 旧 Pod 删除后只会继续服务 {seconds} 秒。
 zero-lost-requests/messages.no-lost/short-pause.next:
-  source: sz6x3f
-  linted: egx8o9
-  text: 从删除到发送 SIGTERM 的这段时间，够最慢的 kube-proxy 更新规则吗？
+  source: gekdx1
+  linted: lxu5da
+  text: 把它和最慢的 kube-proxy 所需的时间对比一下。
 zero-lost-requests/messages.in-time/fields.expected:
   source: mi58hj
   linted: x418xc
@@ -1604,6 +1724,10 @@ zero-lost-requests/messages.in-time/fields.observed:
   source: 5azb1s
   linted: b3gkrh
   text: 每个旧 Pod 都要休眠 {seconds} 秒
+zero-lost-requests/messages.in-time/fields.happened:
+  source: x7fc4h
+  linted: abi15u
+  text: 每个旧 Pod 都要等 {seconds} 秒才停止。
 zero-lost-requests/messages.in-time/fields.next:
   source: qr1szq
   linted: fzb4t2
@@ -1616,6 +1740,10 @@ zero-lost-requests/messages.never-fewer/fields.observed:
   source: aeexzt
   linted: rm5qx9
   text: maxUnavailable：{maxUnavailable}
+zero-lost-requests/messages.never-fewer/fields.happened:
+  source: cfgjic
+  linted: 8nhdd9
+  text: 滚动更新可能使就绪端点少于四个。
 zero-lost-requests/messages.never-fewer/fields.next:
   source: xx7z6b
   linted: fer5mu

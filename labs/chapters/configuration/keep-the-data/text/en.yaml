@@ -2,6 +2,9 @@ terms:
   - { term: PersistentVolumeClaim, chinese: 持久卷声明 }
   - { term: StorageClass, chinese: 存储类 }
   - { term: emptyDir, chinese: 空目录卷 }
+steps:
+  claim: "`gallery` loses its photos whenever its Pod is replaced. In `gallery.yaml`, add a PersistentVolumeClaim named `uploads` for `2Gi` of the default StorageClass, and press **Apply**."
+  kept: The photos are in `/uploads`. Keep that directory on the claim `uploads`, so that a replacement Pod finds them.
 checks:
   claim:
     title: The claim uploads requests 2Gi
@@ -12,15 +15,19 @@ checks:
 messages:
   claim:
     expected: a claim named uploads that requests 2Gi
-    next: Press Apply and run `kubectl get pvc`. Compare what you see with the task, and your file with `claim.yaml` in the chapter.
+    happened: No claim named `uploads` requests `2Gi`.
+    next: Compare your file with `claim.yaml` in the chapter.
   kept/volume:
     expected: the claim uploads mounted at /uploads
+    happened: The files in `/uploads` are not stored on the claim `uploads`.
     next: Read `Mounts` and `Volumes` in `kubectl describe pods`. Of which type is the volume at /uploads?
   kept/file:
     expected: a new Pod reads the file that the old one wrote
+    happened: A test file in `/uploads` did not reach the replacement Pod.
     next: Check `kubectl describe pvc uploads`. Use ReadWriteOnce and the default class, and do not mount it read-only.
   claim/class:
     expected: the default StorageClass, standard
+    happened: The claim does not use the default StorageClass.
     next: Compare the STORAGECLASS column of `kubectl get pvc` with the default in `kubectl get storageclasses`.
 phrases:
   no-volume: no volume there

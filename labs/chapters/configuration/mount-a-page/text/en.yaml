@@ -1,6 +1,12 @@
 terms:
   - { term: volume, chinese: 数据卷 }
   - { term: ConfigMap, chinese: 配置映射 }
+steps:
+  served: |-
+    nginx serves `/usr/share/nginx/html`, but your `index.html` is in the ConfigMap `homepage`. Edit `site.yaml` so that the same image serves your page, and press **Apply**.
+
+    `kubectl exec deployment/site -- curl -s localhost`
+  updated: The page will change again. Make edits to the ConfigMap `homepage` appear within two minutes, without a restart.
 checks:
   served:
     title: nginx serves the page
@@ -14,12 +20,15 @@ checks:
 messages:
   served:
     expected: the page Grand opening on Monday
-    next: Read `Mounts` and `Volumes` in `kubectl describe pods`, and list the directory that nginx serves. Where does its index.html come from?
+    happened: "`site` did not serve “Grand opening on Monday”."
+    next: Read `Mounts` and `Volumes` in `kubectl describe pods`. Where does its `index.html` come from?
   updated:
     expected: the new page, two minutes after the check edited the ConfigMap
-    next: Edit the ConfigMap, wait two minutes and request the page again. A file that is mounted with `subPath` is never refreshed.
+    happened: Edits to `homepage` do not reach the page.
+    next: Check how the file gets there. A copy, or a mount with `subPath`, is never refreshed.
   image:
     expected: the image nginx:1.27
+    happened: "`site` no longer uses `nginx:1.27`."
     next: Restore the image. A volume is all that you need.
 phrases:
   no-volume: no volume refers to homepage

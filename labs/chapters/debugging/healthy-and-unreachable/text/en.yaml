@@ -1,3 +1,12 @@
+steps:
+  evidence: |-
+    The Pod `quotes` is ready, but serves no requests. Save its listening sockets as `sockets.txt` for its vendor, without restarting it: it takes an hour to warm up.
+
+    `kubectl exec client -- wget -qO- -T 2 http://quotes/`
+  responds: |-
+    Use what you found to get `client` a quote from that same Pod, still without a restart.
+
+    `kubectl exec client -- wget -qO- -T 2 http://quotes/`
 checks:
   evidence:
     title: sockets.txt lists the Pod's listening sockets
@@ -7,17 +16,21 @@ checks:
 messages:
   evidence:
     expected: the sockets of the Pod quotes in sockets.txt
-    next: Look at the file. `netstat -ltn` must run inside that Pod, even though its image has no tools.
+    happened: The listening sockets of `quotes` are not in `sockets.txt`.
+    next: How can you run `netstat -ltn` inside a Pod whose image has no tools?
   responds:
     expected: a quote
+    happened: "`client` got no quote from `http://quotes/`."
     next: Compare `Endpoints` in `kubectl describe service quotes` with what you found inside the Pod.
   untouched:
     expected: the original container
     observed: it was restarted or removed
-    next: Start over. You can add a container to a running Pod without disturbing it.
+    happened: The warm container of `quotes` was restarted or removed.
+    next: Undo that command, or start over, and add a container to the running Pod instead.
   responds/pod:
     expected: a response from the Pod quotes, which is already warm
     observed: another Pod responds
+    happened: A Pod other than `quotes` responds to the client.
     next: Compare the endpoints in `kubectl describe service quotes` with `kubectl get pods -o wide`.
 hints:
   - "`kubectl describe service quotes` shows an endpoint, so the selector is right. Does anything listen at that address and port?"

@@ -1,3 +1,12 @@
+steps:
+  evidence: |-
+    The Deployment `checkout` looks fine, but accounting receives no orders. Before you change anything, find the log with its error, and save it by adding `> crash.log` to your command.
+
+    `kubectl logs deployment/checkout`
+  delivered: |-
+    Now get the orders to accounting; `checkout` delivers every 40 seconds. Keep its image and command, and change nothing that belongs to accounting.
+
+    `cat crash.log`
 checks:
   evidence:
     title: crash.log has the application's error
@@ -7,18 +16,22 @@ checks:
 messages:
   evidence:
     expected: the error in crash.log
-    next: Look at `RESTARTS` in `kubectl get pods`. Whose log did you save? If that Pod has been replaced, its logs are gone, so start over.
+    happened: The application's error is not in `crash.log`.
+    next: Look at `RESTARTS` in `kubectl get pods`. If you replaced that Pod, its logs are gone, so undo that command or start over.
   delivered:
     expected: delivered orders in the current log
+    happened: The log of `checkout` reports no delivered orders.
     next: Compare the address in the error with `kubectl get services -A`. A running container keeps the environment that it started with.
   delivered/ledger:
     expected: requests in the log of the accounting service
     observed: it received no request in the last minute
+    happened: "`checkout` reports deliveries, but accounting received none in the last minute."
     next: The orders go somewhere else. `kubectl get services -A` lists the candidates.
   same:
     expected: the original application
     observed: another image or command
-    next: "`kubectl rollout history deployment/checkout` lists the earlier revisions."
+    happened: "`checkout` no longer runs its own image and command."
+    next: Undo that change, because the application must stay as it was.
 hints:
   - "`kubectl get pods` has a column that does not fit a healthy Pod. The current container has not failed yet."
   - "`kubectl logs --previous` shows how the last container ended. Find the Service that it wanted, and then where `kubectl describe pod` says that its settings come from."

@@ -1,3 +1,12 @@
+steps:
+  created, intent: |-
+    A colleague applied `mailer.yaml`, saw `created` and went home, but no Pod ever appeared. Get `mailer` to create its Pods, without giving up anything that the manifest intends.
+
+    `kubectl get deployments,pods`
+  running: |-
+    The Pods exist now, but no mail goes out. Get both replicas running with the same image, and keep the password out of `mailer.yaml` and ConfigMaps.
+
+    `kubectl get pods`
 checks:
   created:
     title: The Pods exist
@@ -10,26 +19,33 @@ messages:
   created:
     expected: Pods of mailer
     observed: no Pod has the label app=mailer
+    happened: "`mailer` still has no Pods."
     next: Which object creates a Deployment's Pods? Read its events, or all of them with `kubectl events`.
   running:
     expected: 2 ready replicas
+    happened: "`mailer` does not have two ready replicas."
     next: Run `kubectl get pods` again. If the symptom has changed, read the events of a Pod.
   running/password:
     expected: the password in SMTP_PASSWORD
+    happened: The Pods run, but `SMTP_PASSWORD` does not hold the mail server's password.
     next: Compare the manifest with `kubectl describe secret smtp`.
   intent:
     expected: the ServiceAccount mailer
-    next: Removing the line silences the error, but changes who the Pods are. `kubectl get serviceaccounts` shows what exists.
+    happened: No Deployment `mailer` runs as the ServiceAccount `mailer` anymore.
+    next: Undo that change, because the Pods need that identity. `kubectl get serviceaccounts` shows what exists.
   intent/secret:
     expected: a reference to the Secret
     observed: the password is in the manifest
+    happened: Anyone who reads the Deployment can now see the password.
     next: "`kubectl describe secret smtp` shows what you can refer to."
   running/image:
     expected: the manifest's image, workbook.example/web-app:1.0
+    happened: "`mailer` no longer uses `workbook.example/web-app:1.0`."
     next: The image is not one of the causes. Restore it.
   intent/config-map:
     expected: the password only in a Secret
     observed: a ConfigMap contains it
+    happened: A ConfigMap now contains the password.
     next: Delete that copy, and read the keys in `kubectl describe secret smtp`.
 hints:
   - Start at the top with `kubectl get deployments,replicasets`, and read the events of the last object that exists.

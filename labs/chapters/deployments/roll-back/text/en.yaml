@@ -1,6 +1,11 @@
 terms:
   - { term: rollback, chinese: 回滚 }
   - { term: ReplicaSet, chinese: 副本集 }
+steps:
+  restored: |-
+    A release of `checkout` got stuck, and so did a colleague's fix. Return the Deployment to the **most recent version that worked**, keeping its three replicas and all its ReplicaSets.
+
+    `kubectl get pods`
 checks:
   restored:
     title: checkout runs the last working version
@@ -11,20 +16,25 @@ checks:
 messages:
   restored/image:
     expected: the image of the most recent revision that worked
+    happened: "`checkout` is not set to the most recent version that worked."
     next: "`kubectl get replicasets -o wide` shows which image has ready Pods. A plain `rollout undo` goes back only one revision."
   restored/server:
     expected: hello-app responds in the Pods of checkout
+    happened: The version is right, but the application did not respond.
     next: Remove any `command` or `args` from the container, so that the image starts the application.
   restored/ready:
     expected: a finished rollout
+    happened: The version is right, but its rollout did not finish.
     next: Run `kubectl rollout status deployment/checkout`, and resume the rollout if you paused it.
   replicas:
     expected: 3 replicas
-    next: Scale checkout back to three replicas.
+    happened: "`checkout` no longer asks for three replicas."
+    next: Undo that command. A rollback changes only the Pod template.
   replicas/history:
     expected: every ReplicaSet of checkout still exists
     observed: "{found} was deleted"
-    next: They hold the Deployment's history. Start over, and neither delete them nor lower `revisionHistoryLimit`.
+    happened: A ReplicaSet of `checkout` was deleted, and its revision with it.
+    next: Undo that command, or start over, and neither delete ReplicaSets nor lower `revisionHistoryLimit`.
 hints:
   - Run `kubectl get replicasets -o wide`. Which ReplicaSet has ready Pods, and which image does it use?
   - "`kubectl rollout history deployment/checkout` lists the revisions. Add `--revision=N` to see the image of one of them."

@@ -1,6 +1,15 @@
 terms:
   - { term: rolling update, chinese: 滚动更新 }
   - { term: ReplicaSet, chinese: 副本集 }
+steps:
+  scaled: |-
+    A bookstore's sale starts tomorrow, and its Deployment `shop` has only two replicas. Scale it to six.
+
+    `kubectl get deployments`
+  updated: |-
+    The sale also needs a new version. Update `shop` to `gcr.io/google-samples/hello-app:2.0` without interrupting its customers.
+
+    `kubectl get deployment shop -o wide`
 checks:
   scaled:
     title: shop has six replicas
@@ -14,23 +23,29 @@ checks:
 messages:
   scaled:
     expected: 6 replicas in the spec of shop
+    happened: "`shop` does not ask for six replicas."
     next: Read the READY column of `kubectl get deployment shop`. The number after the slash is the desired one.
   updated/image:
     expected: hello-app:2.0 in the Pod template of shop
+    happened: The Pod template of `shop` does not name `gcr.io/google-samples/hello-app:2.0`.
     next: Read the CONTAINERS and IMAGES columns of `kubectl get deployments -o wide`.
   updated/server:
     expected: hello-app responds in the Pods of shop
+    happened: The version is right, but the application did not respond.
     next: Remove any `command` or `args` from the container, so that the image starts the application.
   updated/ready:
     expected: a finished rollout
+    happened: The version is right, but its rollout did not finish.
     next: Check `kubectl get pods`. If you paused the rollout, continue it with `kubectl rollout resume deployment/shop`.
   rolling:
     expected: the strategy RollingUpdate
-    next: Recreate stops all Pods before it starts new ones. Start over and keep the default strategy.
+    happened: "`shop` no longer uses rolling updates."
+    next: Undo that command, or start over, and keep the default strategy. Recreate stops all Pods before it starts new ones.
   rolling/outage:
     expected: shop keeps running during the update
     observed: all of its Pods were stopped at once
-    next: The Recreate strategy and scaling to zero both cause an outage. Start over, and change the image while the strategy is RollingUpdate.
+    happened: All Pods of `shop` stopped at once, leaving none for its customers.
+    next: Undo that command, or start over, and let a rolling update replace them.
 hints:
   - "Two commands are enough: one changes the number of replicas, and the other changes the image."
   - "`kubectl set image` takes `CONTAINER=IMAGE`. Find the container's name in the CONTAINERS column of `kubectl get deployments -o wide`."

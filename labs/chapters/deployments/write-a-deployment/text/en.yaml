@@ -3,6 +3,12 @@ terms:
   - { term: replica, chinese: 副本 }
   - { term: label, chinese: 标签 }
   - { term: selector, chinese: 选择器 }
+steps:
+  replicas: Your team's API is moving to Kubernetes. Turn `api.yaml` into a Deployment named `api` with four replicas of `gcr.io/google-samples/hello-app:1.0`, and press **Apply**.
+  labels: |-
+    Other objects will find these Pods by their labels. Give every Pod both `app=api` and `tier=backend`.
+
+    `kubectl get pods --show-labels`
 checks:
   replicas:
     title: api runs four replicas of hello-app
@@ -13,22 +19,28 @@ checks:
 messages:
   replicas/count:
     expected: a Deployment named api with 4 replicas
+    happened: No Deployment named `api` asks for four replicas.
     next: Read the NAME and READY columns of `kubectl get deployments`.
   replicas/image:
     expected: the image gcr.io/google-samples/hello-app:1.0
+    happened: "`api` has four replicas, but of another image."
     next: Read the IMAGES column of `kubectl get deployments -o wide`.
   replicas/server:
     expected: hello-app responds in the Pods of api
+    happened: The Pods of `api` started, but the application did not respond.
     next: Remove any `command` or `args` from the container, so that the image starts the application.
   replicas/ready:
     expected: four ready Pods
+    happened: Not all four Pods of `api` became ready.
     next: Run `kubectl get pods`, then `describe` or `logs` for a Pod that is not running.
   labels/app:
     expected: the label app=api in the Pod template of api
-    next: Run `kubectl get pods --show-labels`. The file has two `metadata` sections, so from which one do the Pods get their labels?
+    happened: No Pod of `api` gets the label `app=api`.
+    next: The file has two `metadata` sections. Which one describes the Pods?
   labels/tier:
     expected: the label tier=backend in the Pod template
-    next: Run `kubectl get pods --show-labels`. The file has two `metadata` sections, so from which one do the Pods get their labels?
+    happened: The Pods have `app=api`, but not `tier=backend`.
+    next: The file has two `metadata` sections. Which one describes the Pods?
 hints:
   - The file has two `metadata` sections. The first describes the Deployment, and the one under `template` describes its Pods.
   - Every label in `selector.matchLabels` must also be in the template. The template may have more labels than the selector.

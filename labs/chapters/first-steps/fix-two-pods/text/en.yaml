@@ -1,6 +1,15 @@
 terms:
   - { term: event, chinese: 事件 }
   - { term: container, chinese: 容器 }
+steps:
+  frontend: |-
+    Neither Pod in `pods.yaml` works. Start with `frontend`, which should run nginx 1.27: find out what stops it, correct the file and press **Apply**.
+
+    `kubectl get pods`
+  database: |-
+    `database` fails in a different way. Find out why, and get it running PostgreSQL 17 with the password `correct-horse`.
+
+    `kubectl get pods`
 checks:
   frontend:
     title: frontend serves its welcome page
@@ -12,19 +21,24 @@ messages:
   frontend/image:
     expected: frontend runs the version of nginx that the task names
     observed: that version is not running
-    next: Read the events at the end of `kubectl describe pod frontend`, and compare them with the task.
+    happened: "`frontend` is not running nginx 1.27."
+    next: Read the events at the end of `kubectl describe pod frontend`.
   frontend/server:
     expected: nginx responds inside frontend
+    happened: "`frontend` has the right image, but served no welcome page."
     next: Remove any `command` from the container, so that the image starts nginx.
   database/image:
     expected: database uses the image postgres:17
+    happened: No Pod named `database` uses `postgres:17` anymore.
     next: The image was right. Restore it, and read `kubectl logs database`.
   database/server:
     expected: PostgreSQL accepts connections
+    happened: PostgreSQL in `database` did not accept connections.
     next: Read `kubectl logs database`. Does the file give it what it asks for?
   database/password:
     expected: PostgreSQL requires the password correct-horse
     observed: it has another password, or accepts connections without one
+    happened: PostgreSQL runs, but does not require the password `correct-horse`.
     next: Give that value to the password variable named in the log, and do not use the `trust` method.
 hints:
   - Start with `kubectl get pods`. The STATUS column tells you whether to read a Pod's events or its log.

@@ -1,6 +1,9 @@
 terms:
   - { term: manifest, chinese: 清单 }
   - { term: namespace (Kubernetes), chinese: 命名空间 }
+steps:
+  running: The checkout team needs the database Redis. Make `pod.yaml` describe a Pod named `cache` in the namespace `shop`, with one container of `redis:7.4`, and press **Apply**.
+  variable: Now give the container an environment variable `TEAM` with the value `checkout`, and press **Apply** again.
 checks:
   running:
     title: cache runs Redis in the namespace shop
@@ -11,18 +14,23 @@ checks:
 messages:
   running/place:
     expected: a Pod named cache in the namespace shop
-    next: Press Apply and run `kubectl get pods -A`. Under which name, and in which namespace, is your Pod listed?
+    happened: The namespace `shop` has no Pod named `cache`.
+    next: Run `kubectl get pods -A`. Under which name, and in which namespace, is your Pod listed?
   running/image:
     expected: the image redis:7.4
-    next: Compare `Image` in `kubectl describe pod cache -n shop` with the task, including the tag after the colon.
+    happened: "`cache` exists, but its image is not `redis:7.4`."
+    next: Check `image` in your file, including the tag after the colon.
   running/server:
     expected: Redis responds inside the Pod
+    happened: "`cache` has the right image, but Redis did not respond."
     next: Check `kubectl get pods -n shop`. The container needs no `command`, because the image starts Redis itself.
   variable:
     expected: "`printenv TEAM` prints checkout in the Pod cache"
-    next: Read `Environment` in `kubectl describe pod cache -n shop`, and compare your file with `web.yaml` in the chapter.
+    happened: Inside the container, `TEAM` is not set to `checkout`.
+    next: Compare your file with `env` in the chapter's `web.yaml`.
   running/one:
     expected: 1 container in the Pod
+    happened: "`cache` has more than one container."
     next: Remove the other containers, including any under `initContainers`.
 hints:
   - The Pod's name and namespace belong under `metadata`. The image and the variable belong to the container under `spec`.

@@ -1,3 +1,10 @@
+steps:
+  pushed: Complete the `Dockerfile` so that nginx serves the canteen's menu, `index.html`. Build the image and push it to `registry.workbook.example/public/menu`, as the user `learner` with the password `secret`.
+  running: Run your image from `registry.workbook.example/public/menu` in a Deployment named `menu`.
+  page: |-
+    The image itself must serve the menu in `index.html`. Correct it, push it under a new tag, and update the Deployment `menu`.
+
+    `kubectl exec deployment/menu -- curl -s localhost`
 checks:
   pushed:
     title: The registry has the image
@@ -10,20 +17,25 @@ messages:
   pushed:
     expected: a tag in the repository public/menu
     observed: the registry has none
-    next: Read the output of `docker push`, and compare the name in `docker images` with the task.
+    happened: The registry has no image in `public/menu`.
+    next: Check that `docker images` lists the full name, then read what `docker push` says.
   running:
     expected: a Deployment menu with an image from public/menu
+    happened: No Deployment named `menu` uses an image from `registry.workbook.example/public/menu`.
     next: "`kubectl get deployments -o wide` shows the names and images."
   running/ready:
     expected: a ready Pod
+    happened: The Deployment `menu` exists, but its rollout did not finish.
     next: Run `kubectl get pods`, then read the Pod's events or its log.
   page:
     expected: the menu
-    next: "`docker run --rm IMAGE ls -l /usr/share/nginx/html` shows what your image has there. Push a corrected image under a new tag."
+    happened: "`menu` did not serve today's lentil soup."
+    next: "`docker run --rm IMAGE ls -l /usr/share/nginx/html` shows what your image has there."
   page/image:
     expected: the menu in the image itself
     observed: a plain Pod with that image does not serve it
-    next: "`docker run --rm IMAGE ls -l /usr/share/nginx/html` shows what the image has without a volume or a later change to its container."
+    happened: Your Pod serves the menu, but a fresh Pod from its image did not.
+    next: "`docker run --rm IMAGE ls -l /usr/share/nginx/html` shows what your image has there."
 hints:
   - "There are four steps: build, log in, push and deploy. `docker images` shows what you have built, and `kubectl get pods` what runs."
   - The Dockerfile needs a base image and one `COPY`. The image's name says where `docker push` sends it, so it must begin with the registry.

@@ -1,3 +1,9 @@
+steps:
+  running, image: |-
+    The Deployment `invoices` in the namespace `billing` does not start. Get its image running, using the account `cluster` with the password `pull-4417` at `registry.corp.example`.
+
+    `kubectl get pods -n billing`
+  future: More workloads will follow. Let every new Pod in `billing` pull from `registry.corp.example`, without any addition to its manifest.
 checks:
   running:
     title: invoices is running
@@ -10,13 +16,16 @@ checks:
 messages:
   running:
     expected: 1 ready replica
+    happened: "`invoices` does not have exactly one ready Pod."
     next: "Read `kubectl events -n billing`. Then look for `imagePullSecrets` in the Pod's YAML: a Pod gets that list only when it is created."
   future:
     expected: a new Pod starts
-    next: Try the command in the task, and read that Pod's events. `kubectl describe serviceaccount -n billing` shows what new Pods inherit.
+    happened: A new Pod in `billing` could not start from the company's registry.
+    next: "`kubectl describe serviceaccount -n billing` shows what new Pods inherit."
   image:
     expected: registry.corp.example/billing/invoices:4.2
-    next: "`kubectl rollout history deployment/invoices -n billing` lists the earlier revisions."
+    happened: "`invoices` no longer uses `registry.corp.example/billing/invoices:4.2`."
+    next: Undo that change, because the image was right.
 hints:
   - "`kubectl events -n billing` has the registry's response. What did the kubelet not send?"
   - A pull secret must be in the Pod's namespace and name the registry's host. A ServiceAccount passes it on, but only to Pods that are created afterwards.

@@ -1,3 +1,10 @@
+steps:
+  fetched: The Job's program needs a customer list, and you cannot change it. Add a `busybox:1.37` container `fetch` that finishes `wget -O /work/customers.txt http://crm/` before the program starts, and press **Apply**.
+  shipped: The program logs its customers only to a file. Add a `busybox:1.37` container `shipper` that prints them with `tail -F /work/export.log`, for as long as the program runs.
+  complete: |-
+    The log appears, but the Job `export` must also end. Make it reach `Complete` when its program has finished.
+
+    `kubectl get jobs,pods`
 checks:
   fetched:
     title: fetch finishes before the program starts
@@ -12,29 +19,36 @@ messages:
   fetched:
     expected: a container fetch that the program waits for
     observed: the Job has no container of that name, or starts it together with the program
-    next: "`kubectl describe job export` lists the containers in two groups. Those of one group start without waiting for each other."
+    happened: The program does not wait for a container named `fetch`.
+    next: Entries under `containers` do not wait for each other. Which other list does a Pod have?
   shipped:
     expected: the exported customer in the log of shipper
-    next: Run `kubectl logs job/export --all-containers`, and compare each container's `Mounts` in `kubectl describe pod`.
+    happened: No container named `shipper` printed the exported customer.
+    next: Read `kubectl describe pod -l job-name=export`. Did all three containers start, and do their `Mounts` agree?
   shipped/longer:
     expected: a shipper that runs for as long as the program does
     observed: it missed the later lines of a longer export
+    happened: "`shipper` missed the later lines of a longer export."
     next: The helper cannot know how long an export takes. Which kind of container does the kubelet stop when the program ends?
   complete:
     expected: a complete Job
+    happened: The Job did not complete.
     next: Run `kubectl describe pod -l job-name=export`. Which container has failed, or is still running?
   program:
     expected: the original command
     observed: another command
-    next: Copy your helpers and start over to get the original back.
+    happened: The container `export` no longer runs its original command.
+    next: Restore that command, and change only your helpers.
   fetched/waits:
     expected: the program starts only after the download
     observed: fetch is a sidecar, and the program started without the list while crm was unreachable
+    happened: While `crm` was unreachable, the program started without its list.
     next: The kubelet waits only until a sidecar has started. Which kind of container has to finish first?
   shipped/source:
     expected: an export of the list that crm serves at the time
     observed: after the list changed, the next export lacked the new customer
-    next: Compare the command of fetch with the task.
+    happened: After the list changed, the next export lacked the new customer.
+    next: Have `fetch` run `wget -O /work/customers.txt http://crm/`.
 hints:
   - "`kubectl logs job/export` shows why the program fails. Which helper must end before it starts, and which never ends by itself?"
   - Both helpers go under `initContainers`, and both need the volume `work`. One field turns the second into a sidecar.

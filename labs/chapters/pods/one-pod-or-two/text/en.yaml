@@ -2,6 +2,10 @@ terms:
   - { term: Pod, chinese: 容器组 }
   - { term: sidecar, chinese: 边车容器 }
   - { term: replica, chinese: 副本 }
+steps:
+  databases: A bookstore's Deployment `shop` runs a web server and its database in the same Pod. Now it needs more web servers.
+  traffic: The Service `shop` sends clients to the web server in that shared Pod.
+  pairs: Several reasons may be right.
 predictions:
   databases:
     ask: How many database containers run after `kubectl scale deployment shop --replicas=3`?

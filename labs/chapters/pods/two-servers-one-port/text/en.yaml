@@ -1,6 +1,11 @@
 terms:
   - { term: Pod IP, chinese: Pod 地址 }
   - { term: readiness probe, chinese: 就绪探针 }
+steps:
+  fails: Two servers share the Pod `office`, and both have `PORT` set to 8080. `admin` starts a second after `shop`.
+  shown: Each of the two containers has its own readiness probe.
+  both-run, shop-answers, admin-answers: The Service `office` forwards port 80 to 8080 for `shop`, and 81 to 8081 for `admin`. Change only ports in `office.yaml` so that both servers respond, and press **Apply**.
+  own-probe: If `admin` hangs, it alone must become unready within a minute. Arrange that without editing either `readinessProbe`, a health check that finds its port by name.
 predictions:
   fails:
     ask: With the original `office.yaml`, which container keeps exiting?
@@ -57,46 +62,57 @@ messages:
   both-run:
     expected: both containers keep running
     observed: "{container} exited, {restarts} restarts"
-    next: Read why it exits with `kubectl logs office -c admin`, and compare the two containers in the file.
+    happened: A container in `office` did not keep running.
+    next: Read why it exits in `kubectl logs office --all-containers`.
   shop-answers:
     expected: a response to every request on port 80
     observed: "{answered} of {asked}"
-    next: The Service needs a ready Pod with shop on port 8080. Check that both containers are ready and that shop's PORT is unchanged.
+    happened: On port 80, {answered} of {asked} requests got a response.
+    next: Are both containers ready, and does `shop` still listen on 8080?
   admin-answers:
     expected: a response to every request on port 81
     observed: "{answered} of {asked}"
-    next: Compare the target ports in `kubectl describe service office` with the port that each server logs, and check that the Pod is ready.
+    happened: On port 81, {answered} of {asked} requests got a response.
+    next: Are both containers ready, and which port does `admin` log?
   own-probe:
     expected: admin becomes unready when it hangs
     observed: it stayed ready, or was never ready
+    happened: When `admin` hung, the probes did not single it out.
     next: The probe is not testing admin. Compare its port with admin's PORT.
   own-probe/crossed:
     expected: shop is unaffected when admin hangs
     observed: a probe of shop tests port {port}, where admin listens
+    happened: A probe of `shop` tests port {port}, so it would fail when `admin` hangs.
     next: Each probe calls the port that it names. Compare each `containerPort` with that container's PORT.
   probe-of-the-other:
     expected: admin becomes unready when it hangs
     observed: it stayed ready
+    happened: "`admin` hung, and its probe did not notice."
     next: Each probe calls the port that it names. Compare each `containerPort` with that container's PORT.
   one-pod:
     expected: one Pod with shop, admin and a readiness probe for each
     observed: "{what}"
-    next: Part of the original Pod is missing or changed. Restore it, and change only the ports.
+    happened: "More than the ports changed: {what}."
+    next: Restore that part of the original Pod.
   both-run/fields:
     expected: a different port for each server
     observed: both listen on {port}
+    happened: Both servers would try to listen on port {port}.
     next: Read `kubectl logs office -c admin`. How many sets of ports does a Pod have?
   answers/fields:
     expected: port {port} of the Service leads to {name}
     observed: it leads to {target}, and {name} does not listen there
-    next: Compare the target ports in `kubectl describe service office` with the port that each server logs, and check that the Pod is ready.
+    happened: Port {port} of the Service does not reach `{name}`.
+    next: Compare the target ports in `kubectl describe service office` with the port that each server logs.
   own-probe/fields:
     expected: admin's probe tests admin
     observed: it tests port {asked}, but admin listens on {port}
+    happened: The probe of `admin` does not test port {port}, where it listens.
     next: Each probe calls the port that it names. Compare each `containerPort` with that container's PORT.
   own-probe/declared:
     expected: a `containerPort` that matches the `PORT` of {name}
     observed: it declares {declared}, where it does not listen
+    happened: "`{name}` declares port {declared}, but does not listen there."
     next: Correct that number. Whatever uses the port's name would reach the wrong port.
 phrases:
   pod-count: there are {count} Pods

@@ -1,6 +1,11 @@
 terms:
   - { term: startup probe, chinese: 启动探针 }
   - { term: liveness probe, chinese: 存活探针 }
+steps:
+  restarts: A slow application has only a liveness probe, which calls `/healthz` every 10 seconds.
+  survives-start: The application needs between 40 and 200 seconds to start. Change only the probes in `app.yaml`, so that no container is killed while it starts, and press **Apply**.
+  hang-replaced: Once it is up, the application may hang at any time. Get a new container running within 30 seconds of a hang, including the old one's 5 seconds to exit.
+  serves: Customers should not wait for an application that is already up. Make the Pod ready within 30 seconds after the application listens.
 predictions:
   restarts:
     ask: You apply the original `app.yaml`, and the application needs 120 seconds to start. What happens in the first five minutes?
@@ -36,71 +41,88 @@ messages:
   survives-start:
     expected: no kill during a start that takes {needsSeconds} s
     observed: the {probe} probe killed the container after {afterSeconds} s
-    next: Compare the time of the kill with the slowest start in the task. Which kind of probe waits for a start?
+    happened: The container needed {needsSeconds} s to start, and was killed after {afterSeconds} s.
+    next: Which kind of probe waits for a start?
   startup-once:
     expected: a start of {needsSeconds} s survives
     observed: killed after {afterSeconds} s, at the first failed startup probe
-    next: Count the `Unhealthy` events before the kill in `kubectl describe pod`. How many attempts does the slowest start need?
+    happened: One failed probe got the container killed after {afterSeconds} s.
+    next: How many attempts does the slowest start need?
   budget-too-small:
     expected: a start of {needsSeconds} s survives
     observed: the startup probe killed the container after {afterSeconds} s, with a budget of {budgetSeconds} s
-    next: Compare the budget, failureThreshold × periodSeconds, with the slowest start in the task.
+    happened: The startup probe gave up after {afterSeconds} s, on a start that takes {needsSeconds} s.
+    next: Compare `failureThreshold` × `periodSeconds` with the slowest start, 200 seconds.
   delay-too-short:
     expected: a start of {needsSeconds} s survives
     observed: the liveness probe began after {delaySeconds} s and killed the container at {afterSeconds} s
-    next: Compare your delay with the slowest start. Could any fixed delay also notice a hang soon after the fastest one?
+    happened: Despite a delay of {delaySeconds} s, the container was killed after {afterSeconds} s.
+    next: Which kind of probe waits only as long as the start takes?
   hang-replaced:
     expected: a new container within 30 s of the hang
     observed: "{observedSeconds}"
-    next: Replacement takes periodSeconds × failureThreshold + timeoutSeconds of the liveness probe, plus the grace period. Compare your sum with 30.
+    happened: No new container was running 30 s after the hang.
+    next: Add up the liveness probe's `periodSeconds` × `failureThreshold`, its `timeoutSeconds` and the grace period.
   delay-leaves-gap:
     expected: a hung container is replaced within 30 s, even after a fast start
     observed: the application can be up at {startSeconds} s and hang at {hangSeconds} s, but liveness begins at {delaySeconds} s
-    next: Nothing watches the container until initialDelaySeconds ends. Which kind of probe waits only as long as the start takes?
+    happened: A hang at {hangSeconds} s goes unnoticed, because the liveness probe begins at {delaySeconds} s.
+    next: Which kind of probe waits only as long as the start takes?
   too-patient:
     expected: a hung container is replaced within 30 s
     observed: the liveness probe allows {failureThreshold} failures, or {patienceSeconds} s
-    next: Count the failed probes between the hang and the kill in this test run. Which probe needs that patience, and which does not?
+    happened: The hung container kept running, under a liveness probe that tolerates {patienceSeconds} s of failures.
+    next: Which probe needs that patience, and which does not?
   one-second-late:
     expected: a new container within 30 s of the hang
     observed: with periodSeconds {periodSeconds}, failureThreshold {failureThreshold} and timeoutSeconds {timeoutSeconds} detection alone can take {patienceSeconds} s, and the grace period follows
-    next: Add up periodSeconds × failureThreshold, the last probe's timeout and the grace period, and compare the sum with 30.
+    happened: No new container was running 30 s after the hang.
+    next: Add up the liveness probe's `periodSeconds` × `failureThreshold`, its `timeoutSeconds` and the grace period.
   port-only:
     expected: a hung container is replaced within 30 s
     observed: the tcpSocket probe kept succeeding
+    happened: A hung container still passes the `tcpSocket` probe.
     next: The hung application still accepts connections, so what would a probe have to ask for to notice?
   no-liveness:
     expected: a hung container is replaced within 30 s
     observed: there is no liveness probe
+    happened: Nothing restarts the container when it hangs.
     next: Read the probes in `kubectl describe pod`. Which of them still runs after the application has started?
   never-up:
     expected: the application starts, so that a hang can be tested
     observed: it was killed before it finished starting
-    next: This check needs a running application. Fix “No container is killed while it starts” first.
+    happened: The container was killed before a hang could be tested.
+    next: First let it survive a start of 200 seconds.
   serves:
     expected: a ready endpoint within 30 s after the app listens
     observed: "{observedSeconds}"
-    next: The Pod becomes ready only at the next successful probe. Read each `period` in `kubectl describe pod`, and compare it with 30 seconds.
+    happened: The application had listened for 30 s, and its Pod was still not ready.
+    next: Readiness waits for the next successful probe. Check each probe's delay and period.
   same-app:
     expected: Deployment app with its image, arguments and environment, and Service app
     observed: "{what}"
-    next: Something other than the probes changed. Undo it, or press “Reset file” to restore the file.
+    happened: "More than the probes changed: {what}."
+    next: Undo that change.
   survives-start/fields:
     expected: a start of 200 s survives
     observed: the {probe} probe allows {budgetSeconds} s
-    next: The probe gives up before the slowest start ends. Which kind of probe can wait that long without delaying the detection of a hang?
+    happened: A start of 200 s would be cut short after {budgetSeconds} s.
+    next: Which kind of probe can wait that long without delaying the detection of a hang?
   hang-replaced/fields:
     expected: a hung container is replaced within 30 s
     observed: these settings can take {seconds} s
-    next: Replacement takes periodSeconds × failureThreshold + timeoutSeconds of the liveness probe, plus the grace period. Compare your sum with 30.
+    happened: With unlucky timing, replacing a hung container would take {seconds} s.
+    next: Add up the liveness probe's `periodSeconds` × `failureThreshold`, its `timeoutSeconds` and the grace period.
   serves/killed:
     expected: a ready endpoint within 30 s after the app listens
     observed: it was killed before it was up
-    next: This check needs a running application. Fix “No container is killed while it starts” first.
+    happened: The container was killed before the application listened.
+    next: First let it survive a start of 200 seconds.
   serves/fields:
     expected: a ready endpoint within 30 s after the app listens
     observed: the next probe may come {seconds} s later
-    next: The Pod becomes ready only at the next successful probe. Read each `period` in `kubectl describe pod`, and compare it with 30 seconds.
+    happened: With unlucky timing, the Pod would become ready {seconds} s after the application listens.
+    next: Readiness waits for the next successful probe. Check each probe's delay and period.
 phrases:
   not-replaced: the hung container was still there
   replaced-after: after {seconds} s

@@ -1,3 +1,10 @@
+steps:
+  running: |-
+    `pricing` is killed as it starts, although the node has free memory and `pricing.yaml` sets no limit. Keep it running without changing the application or other objects, and press **Apply**.
+
+    `kubectl get pods`
+  tight: Memory is expensive. Measure what `pricing` uses once it has run for half a minute, and allow it at most 1.5 times that.
+  guaranteed: Every sale depends on `pricing`. Give its Pod the QoS class `Guaranteed`, with at most 1.5 times the memory that it uses.
 checks:
   running:
     title: pricing keeps running
@@ -10,18 +17,22 @@ messages:
   running:
     expected: a ready Pod without restarts
     observed: the Pod of pricing is missing, is not ready or has restarted
+    happened: No Pod of `pricing` stayed ready without a restart.
     next: Read `Last State` and `Limits` in `kubectl describe pod`. If there is no Pod at all, run `kubectl events`.
   guaranteed:
     expected: Guaranteed
+    happened: "`pricing` is not running as one `Guaranteed` Pod."
     next: Compare `Requests` with `Limits` in `kubectl describe pod`, for both CPU and memory.
   tight:
     expected: a limit of at most 1.5 times the real use
     observed: a larger one
-    next: "`kubectl top pods` shows the use once the Pod has run for half a minute."
+    happened: "`pricing` may take more than 1.5 times the memory that it uses."
+    next: Run `sleep 30`, then `kubectl top pods`.
   same:
     expected: the same application and replica count
     observed: they have changed
-    next: Compare `kubectl describe deployment pricing` with the original file. Only `resources` needs to change.
+    happened: The image, command, environment or replica count has changed.
+    next: Undo that change. Only `resources` needs to change.
 hints:
   - "`kubectl describe pod` shows a limit that is not in your file. `kubectl describe limitrange` shows where it comes from."
   - Start with a generous limit, measure with `kubectl top pods`, and then tighten it. `Guaranteed` needs requests that equal the limits, for both CPU and memory.

@@ -1,3 +1,8 @@
+steps:
+  running, honest: |-
+    Two of three `search` replicas are `Pending` on a mostly idle node. Correct the CPU and memory requests so that all fit, still covering their real use, and press **Apply**.
+
+    `kubectl get pods`
 checks:
   running:
     title: All three replicas run
@@ -9,17 +14,21 @@ checks:
 messages:
   running:
     expected: 3 ready replicas
+    happened: "`search` did not end up with three ready replicas."
     next: Read the events of a Pod that does not run. Compare `Allocatable` in `kubectl describe node` with three times your requests.
   honest:
     expected: a memory request that covers the real use
+    happened: The memory request does not cover what a replica uses.
     next: "`kubectl top pods` shows what a replica uses. Check the unit too."
   honest/cpu:
     expected: a CPU request
+    happened: The replicas have no CPU request.
     next: Without one, the container gets almost no CPU time on a busy node. `kubectl top pods` shows its use.
   same:
     expected: the same application and replica count
     observed: they have changed
-    next: Compare `kubectl describe deployment search` with the original file. Only `resources` needs to change.
+    happened: The image, command, environment or replica count has changed.
+    next: Undo that change. Only `resources` needs to change.
 hints:
   - "`kubectl describe pod` says what a Pending Pod lacks, and `kubectl top pods` what the running one uses."
   - Three times each request must fit into `Allocatable` in `kubectl describe node`. Both CPU and memory are short.

@@ -1,3 +1,6 @@
+steps:
+  survives, room: Another team's report ran the node short of memory, and the kubelet evicted `orders`. Change `resources` in `orders.yaml` so that the report still gets scheduled but is evicted instead, and press **Apply**.
+  covered: The next neighbor may have a higher priority, or barely exceed its request. Make sure that `orders` is still not the first choice for eviction.
 checks:
   survives:
     title: orders keeps running, and the report is evicted instead
@@ -11,18 +14,22 @@ messages:
   survives:
     expected: orders is ready, and the report was evicted
     observed: another outcome
-    next: Run the test in the task, then `kubectl get pods`. `kubectl describe pod` says why a Pod was chosen or killed.
+    happened: "`orders` did not outlast the report."
+    next: "`kubectl describe pods` says why a Pod was evicted, killed or never scheduled."
   covered:
     expected: orders is not among the first candidates for eviction
     observed: "it still is: {found}"
+    happened: "`orders` is still among the first candidates for eviction."
     next: Compare `kubectl top pods` with `Requests` in `kubectl describe pod`.
   room:
     expected: the report is assigned to worker-1
+    happened: The report could not be scheduled on `worker-1`.
     next: Compare `Allocated resources` in `kubectl describe node` with what the report requests.
   same:
     expected: the same application and replica count
     observed: they have changed
-    next: Compare `kubectl describe deployment orders` with the original file. Only `resources` needs to change.
+    happened: The image, command, environment or replica count has changed.
+    next: Undo that change. Only `resources` needs to change.
 hints:
   - Run `kubectl describe pod` on the Pod of `orders` that is not running. `Message` has two numbers about its container.
   - The kubelet chooses among the Pods that use more memory than they requested. Adding a limit does not take `orders` out of that group.

@@ -2,6 +2,15 @@ terms:
   - { term: EndpointSlice, chinese: 端点切片 }
   - { term: selector, chinese: 选择器 }
   - { term: targetPort, chinese: 目标端口 }
+steps:
+  endpoints: |-
+    Both `payments` Pods run, but this request fails. Fix `service.yaml` so that the Service finds exactly those Pods, even after a rollout, and stays internal; then press **Apply**.
+
+    `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
+  responds: |-
+    The Service has found its Pods. Follow the request one hop further, and make it get a response every time.
+
+    `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
 checks:
   endpoints:
     title: The Service leads to the payments Pods, now and after a rollout
@@ -15,29 +24,37 @@ checks:
 messages:
   endpoints/pods:
     expected: the two payments Pods as endpoints
+    happened: The Service does not lead to exactly the two `payments` Pods.
     next: Compare `kubectl describe service payments` with `kubectl get pods --show-labels`. How does a Service find its Pods?
   endpoints/rollout:
     expected: the new payments Pods as endpoints after a rollout
+    happened: After a rollout, the Service did not find the new Pods.
     next: Compare `kubectl get pods --show-labels` before and after `kubectl rollout restart`. Which label of your selector changes?
   responds/port:
     expected: port 9000 on the Service
+    happened: The client calls port 9000, which the Service no longer has.
     next: Compare the PORT(S) column of `kubectl get service payments` with the port in the request.
   responds/target:
     expected: a targetPort on which the Pods listen
+    happened: The Service has endpoints, but the request does not reach the application.
     next: The application prints its port when it starts. Read it with `kubectl logs deployment/payments`.
   responds/local:
     expected: the internalTrafficPolicy Cluster, which is the default
-    next: With `Local`, a client reaches only the Pods on its own node. Remove the setting.
+    happened: A client on a node without a `payments` Pod would get no response.
+    next: "Remove `internalTrafficPolicy: Local`."
   responds:
     expected: a response from http://payments:9000
+    happened: "`client` got no greeting from `http://payments:9000`."
     next: Check that `kubectl describe service payments` lists endpoints.
   internal:
     expected: the type ClusterIP
+    happened: "`payments` is no longer a ClusterIP Service."
     next: Remove `type`. The client is inside the cluster, so the type was not the problem.
   internal/exposed:
     expected: the payments Pods are unreachable from outside the cluster
     observed: the Service {found} exposes them
-    next: Remove its `externalIPs`, and use the type ClusterIP.
+    happened: The `payments` Pods can now be reached from outside the cluster.
+    next: Use only ClusterIP Services, without `externalIPs`.
 phrases:
   no-port: no such port
 hints:

@@ -1,6 +1,9 @@
 terms:
   - { term: keep-alive, chinese: 长连接 }
   - { term: grace period, chinese: 宽限期 }
+steps:
+  billing: Every rollout loses requests from `billing`, which keeps its connections open; a request takes almost 4 seconds, and kube-proxy lags up to 3. Change only how the Pods stop, so that none is lost, and press **Apply**.
+  visitors, clean-exit: The old Pods must also be gone within 90 seconds, without SIGKILL. And `visitors`, who open a connection for each request, must lose none.
 checks:
   billing:
     title: The client that keeps its connections loses no request
@@ -17,30 +20,38 @@ checks:
 messages:
   billing:
     expected: 0 lost requests
+    happened: "`billing` lost requests during the rollout."
     next: How long before its end does an old Pod get its last request, and how long does that request need?
   stays-connected:
     expected: 0 lost requests
-    next: The old Pods get requests until they exit, although kube-proxy has removed them. What would make the client open a new connection?
+    happened: "`billing` lost requests during the rollout."
+    next: It stays connected to the old Pods until they exit. What would make it reconnect sooner?
   stops-listening:
     expected: 0 lost requests
+    happened: "`billing` lost requests during the rollout."
     next: The old Pods refuse new connections, but `billing` needs none. What would make it give up those that it has?
   visitors:
     expected: 0 lost requests
+    happened: "`visitors` lost requests during the rollout."
     next: A new connection found no Pod that was listening. See in the test run whether the Pods were starting or stopping.
   clean-exit:
     expected: each old container exits by itself
     observed: a container was killed, with exit code 137
+    happened: A container was killed with SIGKILL before it had finished.
     next: The grace period ran out. Compare it with the pause plus the shutdown, and check what the application waits for.
   clean-exit/late:
     expected: only new Pods after 90 s
     observed: an old Pod remains
+    happened: An old Pod was still there after 90 s.
     next: See in the test run whether new Pods are unready or old ones are still terminating.
   same-app:
     expected: Deployment quotes with 2 replicas
+    happened: "`quotes` no longer asks for two replicas."
     next: Restore the Deployment's name and replicas, and change only how its Pods stop.
   same-app/requests:
     expected: the original `HTTP_PATHS`
     observed: it is changed or missing
+    happened: "`HTTP_PATHS` is no longer `/quote=200@3900`."
     next: Restore it. Shorter requests would only make the loss rarer.
 story:
   rollout: the rollout begins

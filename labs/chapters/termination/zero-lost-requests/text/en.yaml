@@ -2,6 +2,11 @@ terms:
   - { term: preStop hook, chinese: 终止前钩子 }
   - { term: endpoint, chinese: 端点 }
   - { term: rolling update, chinese: 滚动更新 }
+steps:
+  first: "`web` gets 200 requests a second, and a rollout is about to replace its four Pods."
+  lost: The application takes a moment to start, and exits 0.1 seconds after SIGTERM.
+  no-lost: "`web` serves `/ready` on port 8080 once started, and exits right after SIGTERM, while kube-proxy lags up to 3 seconds. Without changing the application, make its rollout lose no request, and press **Apply**."
+  never-fewer, in-time: "`web` also needs its full capacity. With four replicas, keep four endpoints ready throughout the rollout, and have the old Pods gone within 3 minutes."
 predictions:
   first:
     ask: With the original `web.yaml`, what happens first when an old Pod is deleted?
@@ -49,74 +54,92 @@ messages:
   no-lost:
     expected: 0 lost requests
     observed: "{lost} lost"
-    next: A Pod received traffic while it was not listening. Check the log around the first lost request to see whether it was starting or stopping.
+    happened: The rollout lost {lost} of the requests.
+    next: Find the first lost request. Was its Pod starting or stopping?
   grace-only:
     expected: 0 lost requests
     observed: "{lost} lost, with a grace period of {graceSeconds} s"
+    happened: Requests were lost despite a grace period of {graceSeconds} s.
     next: In the test run, measure the time from SIGTERM to the exit. Does this application use its grace period at all?
   capacity-only:
     expected: 0 lost requests
     observed: "{lost} lost, with maxUnavailable 0"
+    happened: The rollout lost {lost} of the requests.
     next: Enough Pods are ready, so look at which Pods the failed requests go to, and when.
   no-readiness:
     expected: 0 lost requests
     observed: "{lost} lost while new Pods started"
-    next: Compare the moment when a new Pod counts as ready with the moment when it listens. How could Kubernetes know the difference?
+    happened: Requests were lost while new Pods started.
+    next: How could Kubernetes know when a new Pod listens?
   no-pause:
     expected: 0 lost requests
     observed: "{lost} lost while old Pods stopped"
-    next: Compare the moment of SIGTERM with the moment when kube-proxy stops sending requests. Which of the two can you delay?
+    happened: Requests were lost while old Pods stopped.
+    next: SIGTERM arrives before kube-proxy stops sending requests. Which of the two can you delay?
   short-pause:
     expected: 0 lost requests
     observed: "{lost} lost, with a pause of {preStopSeconds} s"
-    next: Compare the time from the deletion to SIGTERM with the time that the slowest kube-proxy needs. A quiet cluster is often faster, so this pause may fail only on a busy one.
+    happened: Requests were lost with a pause of {preStopSeconds} s.
+    next: Compare that with the time that the slowest kube-proxy needs.
   no-grace:
     expected: 0 lost requests
     observed: "{lost} lost, with a grace period of {graceSeconds} s"
+    happened: Requests were lost with a grace period of {graceSeconds} s.
     next: In the test run, note when SIGTERM comes. Did the hook get all the time that it asked for?
   recreate:
     expected: 0 lost requests
     observed: "{lost} lost, with the strategy Recreate"
+    happened: The rollout lost {lost} of the requests.
     next: In the test run, count the Pods between the old version and the new one. Which setting chooses that order?
   in-time:
     expected: the old Pods are gone within 180 s
     observed: "{left} of them remain"
+    happened: The old Pods were not all gone after 3 minutes.
     next: The rollout is stalled or slow. Run `kubectl get pods` to see whether new Pods are unready or old ones are still terminating.
   pause-too-long:
     expected: the old Pods are gone within 180 s
     observed: "{left} of them remain, and each sleeps for {preStopSeconds} s"
+    happened: The old Pods were not all gone after 3 minutes.
     next: Compare how long each old Pod waits with the time that the slowest kube-proxy needs.
   budget-only:
     expected: at least 4 ready endpoints at all times
     observed: only {ready}, with a PodDisruptionBudget
+    happened: Despite the PodDisruptionBudget, the number of ready endpoints fell to {ready}.
     next: A PodDisruptionBudget limits evictions, not rollouts. Read `RollingUpdateStrategy` in `kubectl describe deployment web`.
   never-fewer:
     expected: at least 4 ready endpoints at all times
     observed: only {ready}
+    happened: The number of ready endpoints fell to {ready}.
     next: Read the strategy in `kubectl describe deployment web`. How many of the four Pods may it take away before their replacements are ready?
   same-app:
     expected: Deployment web with 4 replicas, its image, arguments and environment, and Service web
     observed: "{what}"
-    next: The application or its Service changed. Undo that, and change only probes, hooks and the strategy.
+    happened: "The application or its Service changed: {what}."
+    next: Undo that, and change only probes, hooks and the strategy.
   no-lost/no-readiness:
     expected: a new Pod gets requests only once it listens
     observed: there is no readiness probe
-    next: Compare the moment when a new Pod counts as ready with the moment when it listens. How could Kubernetes know the difference?
+    happened: A new Pod would get requests before it listens.
+    next: How could Kubernetes know when a new Pod listens?
   no-lost/no-pause:
     expected: an old Pod serves until every proxy has updated
     observed: there is no preStop hook, so SIGTERM comes immediately
-    next: Compare the moment of SIGTERM with the moment when kube-proxy stops sending requests. Which of the two can you delay?
+    happened: An old Pod would get requests after it exits.
+    next: SIGTERM arrives before kube-proxy stops sending requests. Which of the two can you delay?
   no-lost/short-pause:
     expected: an old Pod serves until every proxy has updated
     observed: it serves for {seconds} s
-    next: Compare the time from the deletion to SIGTERM with the time that the slowest kube-proxy needs.
+    happened: An old Pod would serve for only {seconds} s after its deletion.
+    next: Compare that with the time that the slowest kube-proxy needs.
   in-time/fields:
     expected: the old Pods are gone within 180 s
     observed: each waits {seconds} s
+    happened: Each old Pod would wait {seconds} s before it stops.
     next: Compare how long each old Pod waits with the time that the slowest kube-proxy needs.
   never-fewer/fields:
     expected: at least 4 ready endpoints at all times
     observed: maxUnavailable is {maxUnavailable}
+    happened: A rollout could leave fewer than four ready endpoints.
     next: Read the strategy in `kubectl describe deployment web`. How many of the four Pods may it take away before their replacements are ready?
 phrases:
   recreate: all, with Recreate
