@@ -11,6 +11,18 @@ harden-a-pod/task:
     - 根文件系统只读，但**仍能写入心跳**。
 
     点击“**提交配置**”会替换 Pod。即使应用出错，Pod 也可能处于 `Running` 状态，所以还要查看 `kubectl logs worker`。
+harden-a-pod/steps.user:
+  source: oltby5
+  linted: dsnam1
+  text: Pod `worker` 只是把时间写进文件，却以 root 身份运行。修改 `worker.yaml` 并点击“**提交配置**”，让它以用户 10001 运行同一条命令。
+harden-a-pod/steps.privileges:
+  source: dnks9g
+  linted: sg0tqm
+  text: 普通用户仍有可能提权。禁止提权，并去掉容器的全部 Linux capabilities。
+harden-a-pod/steps.files:
+  source: 9af4kn
+  linted: fl8py5
+  text: 把根文件系统设为只读。容器必须仍能写入 `/work/heartbeat`，而且不能访问所在节点。
 harden-a-pod/checks.user.title:
   source: zuf06o
   linted: m242en
@@ -47,14 +59,22 @@ harden-a-pod/messages.user.expected:
   source: 7pzvlz
   linted: ihvi14
   text: '`id -u` 输出 10001'
+harden-a-pod/messages.user.happened:
+  source: z8apbm
+  linted: 8rfcie
+  text: '`worker` 没有以用户 10001 运行。'
 harden-a-pod/messages.user.next:
-  source: '015605'
-  linted: 8x9vk4
-  text: 确认 Pod 正在运行，再执行 `kubectl exec worker -- id`。用哪个字段指定用户，见正文。
+  source: w1u3i8
+  linted: t8wm9f
+  text: 运行 `kubectl exec worker -- id`。`securityContext` 的哪个字段决定用户？
 harden-a-pod/messages.privileges/escalation.expected:
   source: ioa2lq
   linted: eqk3e9
   text: 'allowPrivilegeEscalation: false'
+harden-a-pod/messages.privileges/escalation.happened:
+  source: w73om6
+  linted: my6o45
+  text: '容器没有设置 `allowPrivilegeEscalation: false`。'
 harden-a-pod/messages.privileges/escalation.next:
   source: szni8p
   linted: 8b2bhw
@@ -63,6 +83,10 @@ harden-a-pod/messages.privileges/capabilities.expected:
   source: zmgkug
   linted: go5rbc
   text: capability 集合为空
+harden-a-pod/messages.privileges/capabilities.happened:
+  source: 5jlv4z
+  linted: adu0c6
+  text: 没能确认容器的 capabilities 已清空。
 harden-a-pod/messages.privileges/capabilities.next:
   source: y3nhcy
   linted: hpoo6v
@@ -71,6 +95,10 @@ harden-a-pod/messages.files/read-only.expected:
   source: ykllgg
   linted: fmuiz3
   text: 'readOnlyRootFilesystem: true'
+harden-a-pod/messages.files/read-only.happened:
+  source: 49w8ab
+  linted: c2jtuv
+  text: '容器没有设置 `readOnlyRootFilesystem: true`。'
 harden-a-pod/messages.files/read-only.next:
   source: szni8p
   linted: 8b2bhw
@@ -79,6 +107,10 @@ harden-a-pod/messages.files/heartbeat.expected:
   source: mf5lgx
   linted: ct7k08
   text: /work/heartbeat 中是刚写入的时间
+harden-a-pod/messages.files/heartbeat.happened:
+  source: uldtw2
+  linted: h23v1f
+  text: 10 秒内，`/work/heartbeat` 里没有写入新的时间。
 harden-a-pod/messages.files/heartbeat.next:
   source: wugfab
   linted: 6vqotl
@@ -87,6 +119,10 @@ harden-a-pod/messages.contained/node.expected:
   source: d7b95n
   linted: tdbb4d
   text: 无法访问节点
+harden-a-pod/messages.contained/node.happened:
+  source: fj8r2k
+  linted: jyf1ou
+  text: Pod 没有通过与节点隔离的检查：{found}。
 harden-a-pod/messages.contained/node.next:
   source: 4mh8yj
   linted: fmsmts
@@ -95,6 +131,10 @@ harden-a-pod/messages.contained/command.expected:
   source: sy6s4q
   linted: 1nazfd
   text: 命令保持原样
+harden-a-pod/messages.contained/command.happened:
+  source: u66jjm
+  linted: a5ewml
+  text: '`worker` 不再运行原来的命令。'
 harden-a-pod/messages.contained/command.next:
   source: g3pj1s
   linted: kiz6v7
@@ -120,6 +160,17 @@ least-privilege/task:
     某个报表工具需要对一家书店的命名空间 `shop` 中的 Deployment 执行 `get` 和 `list`。在该命名空间里为它创建名为 `reporter` 的 ServiceAccount，只授予这项权限，别的一概不给。
 
     可以用 `kubectl create`，也可以在 `access.yaml` 中写好清单再提交。然后用 `kubectl auth can-i` 加上 `--as=system:serviceaccount:shop:reporter`，分别测试一个应当允许的请求和一个应当拒绝的请求。
+least-privilege/steps.account:
+  source: azacs2
+  linted: c7fm2g
+  text: 一个报表工具需要自己的身份。在命名空间 `shop` 中创建名为 `reporter` 的 ServiceAccount。
+least-privilege/steps.reads:
+  source: bmozvm
+  linted: z92lpx
+  text: |-
+    允许 `reporter` 对 `shop` 中的 Deployment 执行 `get` 和 `list`。不要多给权限，也不要授权给其他人。
+
+    `kubectl auth can-i list deployments -n shop --as=system:serviceaccount:shop:reporter`
 least-privilege/checks.account.title:
   source: xsr4nj
   linted: sfef37
@@ -148,6 +199,10 @@ least-privilege/messages.account.expected:
   source: rddil1
   linted: rnhiwp
   text: shop 中有 ServiceAccount reporter
+least-privilege/messages.account.happened:
+  source: fgpd5u
+  linted: 7y36xj
+  text: '`shop` 中没有名为 `reporter` 的 ServiceAccount。'
 least-privilege/messages.account.next:
   source: ck1tco
   linted: dsfwu3
@@ -160,10 +215,14 @@ least-privilege/messages.reads/list.observed:
   source: dgadfb
   linted: 7qmmr4
   text: reporter 没有 `list` 权限
+least-privilege/messages.reads/list.happened:
+  source: 5eo5xt
+  linted: stxqr7
+  text: '`reporter` 对 `shop` 中的 Deployment 没有 `list` 权限。'
 least-privilege/messages.reads/list.next:
-  source: 0cii20
-  linted: 1uas8i
-  text: 查看 `kubectl describe role,rolebinding -n shop`，核对资源及其 API 组、绑定的角色和主体。
+  source: fnfe8i
+  linted: 19l4wf
+  text: 查看 `kubectl describe role,rolebinding -n shop`。有没有绑定把正确的主体与正确的资源和 API 组连起来？
 least-privilege/messages.reads/get.expected:
   source: jnl8d4
   linted: iuwqua
@@ -172,14 +231,22 @@ least-privilege/messages.reads/get.observed:
   source: tap1jp
   linted: rk3wii
   text: reporter 没有 `get` 权限
+least-privilege/messages.reads/get.happened:
+  source: 03bgvb
+  linted: pfi2ha
+  text: '`reporter` 对 Deployment 有 `list` 权限，却没有 `get` 权限。'
 least-privilege/messages.reads/get.next:
-  source: 18ohpu
-  linted: nc0zv3
-  text: 对照任务要求，检查 `kubectl describe role -n shop` 的 `Verbs` 列。
+  source: d1589v
+  linted: b7rylx
+  text: 查看 `kubectl describe role -n shop` 的 `Verbs` 列。
 least-privilege/messages.minimal.expected:
   source: 30h7k7
   linted: 2but0r
   text: 只给 reporter 授权，且只能对 shop 中的 Deployment 执行 get 和 list
+least-privilege/messages.minimal.happened:
+  source: 1bnuf7
+  linted: 90p0b1
+  text: 授予的权限过多：{found}。
 least-privilege/messages.minimal.next:
   source: u8imvm
   linted: e6s7yh

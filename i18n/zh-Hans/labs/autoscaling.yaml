@@ -345,6 +345,18 @@ ready-for-noon/task:
     编辑 `shop.yaml`，把这件事交给名为 `shop` 的 HPA：副本数在 2 到 5 之间，目标 CPU 利用率为 50%。团队每次发布都会重新提交这个文件，这个操作不能覆盖 HPA 的调整。
 
     点击“**提交配置**”，然后反复执行 `sleep 60; kubectl get hpa`，直到副本数变成五个。
+ready-for-noon/steps.autoscaler:
+  source: 6h00hm
+  linted: eeca3j
+  text: 每天中午，同事都要手动给 Deployment `shop` 扩容。在 `shop.yaml` 中添加名为 `shop` 的 HPA：2 到 5 个副本，目标 CPU 利用率 50%，然后点击“**提交配置**”。
+ready-for-noon/steps.grows:
+  source: al4dx9
+  linted: 53txqg
+  text: 现在是中午，每个 Pod 使用 200m CPU，正是它应该预留的量。让 HPA 扩容到五个副本，镜像和参数不变。
+ready-for-noon/steps.release:
+  source: 3z44do
+  linted: 3glnck
+  text: 团队每次发布都会提交 `shop.yaml`。确保这不会抵消 HPA 的调整。
 ready-for-noon/checks.autoscaler.title:
   source: kplhx2
   linted: xiy1sb
@@ -381,6 +393,10 @@ ready-for-noon/messages.autoscaler.expected:
   source: srhlpi
   linted: pgb86w
   text: 有名为 shop 的 HPA，且指向 Deployment shop
+ready-for-noon/messages.autoscaler.happened:
+  source: tewqiv
+  linted: q4nxn1
+  text: 没有名为 `shop` 的 HPA 在管理 Deployment `shop`。
 ready-for-noon/messages.autoscaler.next:
   source: simujd
   linted: 3q8cpr
@@ -389,14 +405,22 @@ ready-for-noon/messages.autoscaler/range.expected:
   source: etrgy6
   linted: 7bc77r
   text: 副本数在 2 到 5 之间
+ready-for-noon/messages.autoscaler/range.happened:
+  source: nw4y1p
+  linted: 48a1rq
+  text: HPA 的副本数范围不是 2 到 5。
 ready-for-noon/messages.autoscaler/range.next:
-  source: kvl5qi
-  linted: zmki3c
-  text: 对照任务，检查 `kubectl get hpa` 的 MINPODS 和 MAXPODS 两列。
+  source: bxbijo
+  linted: dv0vbz
+  text: 查看 `kubectl get hpa` 的 MINPODS 和 MAXPODS 列。
 ready-for-noon/messages.autoscaler/target.expected:
   source: xc3hc8
   linted: tspwxd
   text: 目标 CPU 利用率为 50%
+ready-for-noon/messages.autoscaler/target.happened:
+  source: l9jp0j
+  linted: 7ti2o7
+  text: HPA 有一个目标不是 50% 的 CPU 利用率。
 ready-for-noon/messages.autoscaler/target.next:
   source: 8ploi2
   linted: 90sn5k
@@ -405,14 +429,22 @@ ready-for-noon/messages.grows.expected:
   source: wordlc
   linted: gz6scr
   text: 5 个就绪的副本
+ready-for-noon/messages.grows.happened:
+  source: y8p9rk
+  linted: vk4d67
+  text: '`shop` 没有稳定在五个就绪副本。'
 ready-for-noon/messages.grows.next:
-  source: x3grhl
-  linted: 7ea3vb
-  text: 先看 `kubectl get hpa` 的 TARGETS 列，再看 `kubectl describe hpa shop` 中的 Conditions 和事件。
+  source: z831uj
+  linted: 6chpr5
+  text: 查看 `kubectl describe hpa shop` 中的状态条件。
 ready-for-noon/messages.grows/request.expected:
   source: z7jkix
   linted: c7yaue
   text: 每个 Pod 的 CPU 请求值都是 200m
+ready-for-noon/messages.grows/request.happened:
+  source: sail6r
+  linted: 9fgblu
+  text: '`shop` 扩容了，但每个 Pod 预留的不是正好 200m。'
 ready-for-noon/messages.grows/request.next:
   source: r5md4m
   linted: opyhto
@@ -425,18 +457,26 @@ ready-for-noon/messages.release.observed:
   source: 3otonk
   linted: 90xklb
   text: 提交文件后，副本数变成了 {found}
+ready-for-noon/messages.release.happened:
+  source: msgcbg
+  linted: rbdczl
+  text: 再次提交文件覆盖了副本数：{found}。
 ready-for-noon/messages.release.next:
-  source: phxm3h
-  linted: edx0fg
-  text: 等副本数变成五个，再点击一次“提交配置”，然后马上执行 `kubectl get deployment shop`。这个数字是从哪里来的？
+  source: 5rzwks
+  linted: du8eam
+  text: 查看 `shop.yaml` 中的 Deployment。这个数字从哪里来？
 ready-for-noon/messages.same-app.expected:
   source: e3t15t
   linted: fjo8nt
   text: 镜像为 vish/stress，参数保持原样
+ready-for-noon/messages.same-app.happened:
+  source: 61ttoq
+  linted: z00qz3
+  text: '`shop` 不再以原来的参数运行 `vish/stress`。'
 ready-for-noon/messages.same-app.next:
-  source: pln67b
-  linted: jrov9u
-  text: 对照原始文件检查容器，或者点击“重置文件”。
+  source: epm2bm
+  linted: v2n41z
+  text: '恢复镜像和 `args: [-cpus, "0.2"]`。'
 ready-for-noon/messages.autoscaler/down.expected:
   source: hicbp9
   linted: lfg26i
@@ -445,6 +485,10 @@ ready-for-noon/messages.autoscaler/down.observed:
   source: m8p3mg
   linted: ea77yn
   text: 缩容已禁用
+ready-for-noon/messages.autoscaler/down.happened:
+  source: 3dcz4r
+  linted: muykz3
+  text: 中午过后，HPA 永远不会移除多余的副本。
 ready-for-noon/messages.autoscaler/down.next:
   source: dm6zpo
   linted: 8bzfd3
@@ -910,6 +954,22 @@ will-a-node-come/task:
     针对每种情形，**预测 Cluster Autoscaler 最终会怎么做，以及为什么**。
 
     作答后，可以用 `kubectl apply -f base.yaml -f hot.yaml` 验证某种情形。先用 `sleep 200` 等待，再执行 `kubectl get nodes` 和 `kubectl get events`。
+will-a-node-come/steps.nodes/hot, nodes/waiting:
+  source: esttmo
+  linted: k049kx
+  text: 节点组有四个 2 CPU 的节点，允许 1 到 5 个。其中三个各有一个请求 1200m 的 Pod。
+will-a-node-come/steps.nodes/huge:
+  source: agkead
+  linted: h9qnrh
+  text: 四个 2 CPU 的节点各有一个请求 1200m 的 Pod，还允许添加第五个节点。
+will-a-node-come/steps.nodes/modest, nodes/lone:
+  source: f7rn6z
+  linted: idovjw
+  text: 没有 Pending 的 Pod。四个 2 CPU 的节点中，三个各有一个请求 1200m 的 Pod。
+will-a-node-come/steps.nodes/limit:
+  source: spfwkv
+  linted: mol4wr
+  text: 四个 2 CPU 的节点各有一个请求 1200m 的 Pod，另有一个请求 1 CPU 的 Pod 处于 Pending。
 will-a-node-come/predictions.nodes.ask:
   source: 2wihvw
   linted: o9rjtj
@@ -1100,6 +1160,26 @@ write-the-hpa/task:
     - **窗口**：副本要保留一整波高峰再加上间歇的时间，但不要超出太多。
 
     测试会发起这两波高峰。
+write-the-hpa/steps.cpu:
+  source: t9u20g
+  linted: pnwb33
+  text: Deployment `worker` 发送队列里的邮件，大部分时间都在等邮件服务器。
+write-the-hpa/steps.first:
+  source: knran7
+  linted: 32uty7
+  text: 只修改 HPA 并点击“**提交配置**”，让突发流量下排队的邮件不超过 50 封。这需要五个副本，而它们启动很慢，所以外部指标 `queue_length` 达到 25 时就要全部请求。
+write-the-hpa/steps.second:
+  source: mhvmbf
+  linted: tr7ljf
+  text: 间歇最多 75 秒后，又有一波持续一分钟的突发流量。在第一波和间歇期间留住副本，让这次排队的邮件不超过 25 封。
+write-the-hpa/steps.let-go:
+  source: grc7ev
+  linted: 09fpep
+  text: 副本要撑过一分钟的突发流量和 75 秒的间歇，但不要多留太久。第二波结束 150 秒后，最多只能剩两个。
+write-the-hpa/steps.bill:
+  source: 6415wl
+  linted: xk1hfo
+  text: 五个副本足以应付一波突发流量。处理完两波的总用量（副本数 × 分钟）不能超过 32。
 write-the-hpa/predictions.cpu.ask:
   source: xq325n
   linted: ehu88k
@@ -1196,6 +1276,10 @@ write-the-hpa/messages.first.observed:
   source: tgk349
   linted: fd1ykh
   text: 有 {waiting} 封，可用的 worker 有 {workers} 个
+write-the-hpa/messages.first.happened:
+  source: eo4y8o
+  linted: 01ahhc
+  text: 第一波突发流量中，排队的邮件达到了 {waiting} 封。
 write-the-hpa/messages.first.next:
   source: 5q6urk
   linted: lnnkwn
@@ -1208,6 +1292,10 @@ write-the-hpa/messages.first/cpu.observed:
   source: tgk349
   linted: fd1ykh
   text: 有 {waiting} 封，可用的 worker 有 {workers} 个
+write-the-hpa/messages.first/cpu.happened:
+  source: eo4y8o
+  linted: 01ahhc
+  text: 第一波突发流量中，排队的邮件达到了 {waiting} 封。
 write-the-hpa/messages.first/cpu.next:
   source: h95272
   linted: yibuzf
@@ -1220,6 +1308,10 @@ write-the-hpa/messages.second.observed:
   source: tgk349
   linted: fd1ykh
   text: 有 {waiting} 封，可用的 worker 有 {workers} 个
+write-the-hpa/messages.second.happened:
+  source: tyn4am
+  linted: 1qxk04
+  text: 第二波突发流量中，排队的邮件达到了 {waiting} 封。
 write-the-hpa/messages.second.next:
   source: 2426x2
   linted: rtrw8k
@@ -1232,6 +1324,10 @@ write-the-hpa/messages.second/cpu.observed:
   source: tgk349
   linted: fd1ykh
   text: 有 {waiting} 封，可用的 worker 有 {workers} 个
+write-the-hpa/messages.second/cpu.happened:
+  source: tyn4am
+  linted: 1qxk04
+  text: 第二波突发流量中，排队的邮件达到了 {waiting} 封。
 write-the-hpa/messages.second/cpu.next:
   source: h95272
   linted: yibuzf
@@ -1244,6 +1340,10 @@ write-the-hpa/messages.second/hasty.observed:
   source: tgk349
   linted: fd1ykh
   text: 有 {waiting} 封，可用的 worker 有 {workers} 个
+write-the-hpa/messages.second/hasty.happened:
+  source: tyn4am
+  linted: 1qxk04
+  text: 第二波突发流量中，排队的邮件达到了 {waiting} 封。
 write-the-hpa/messages.second/hasty.next:
   source: 6f4lq8
   linted: 74nxnu
@@ -1252,6 +1352,10 @@ write-the-hpa/messages.let-go.expected:
   source: b1jyu4
   linted: 34srnn
   text: 最多 2 个 worker
+write-the-hpa/messages.let-go.happened:
+  source: esf7wa
+  linted: l46enn
+  text: 第二波结束 150 秒后，还剩 {workers} 个副本。
 write-the-hpa/messages.let-go.next:
   source: k6amx7
   linted: tjac9l
@@ -1264,6 +1368,10 @@ write-the-hpa/messages.let-go/default.observed:
   source: pxaw38
   linted: d8g79s
   text: '{workers}：稳定窗口还没过去'
+write-the-hpa/messages.let-go/default.happened:
+  source: esf7wa
+  linted: l46enn
+  text: 第二波结束 150 秒后，还剩 {workers} 个副本。
 write-the-hpa/messages.let-go/default.next:
   source: k4eozl
   linted: juukbr
@@ -1276,6 +1384,10 @@ write-the-hpa/messages.let-go/minimum.observed:
   source: bw9r98
   linted: wscu13
   text: '{workers}：这正是 minReplicas 的值'
+write-the-hpa/messages.let-go/minimum.happened:
+  source: qpifft
+  linted: y98jgp
+  text: 即使队列为空，HPA 也保留 {workers} 个副本。
 write-the-hpa/messages.let-go/minimum.next:
   source: mpypp1
   linted: 11v8qt
@@ -1284,6 +1396,10 @@ write-the-hpa/messages.bill.expected:
   source: 0skopu
   linted: vy0tdz
   text: 最多 {most} worker 分钟
+write-the-hpa/messages.bill.happened:
+  source: mkwz8d
+  linted: 8g9pym
+  text: 这次运行的用量（副本数 × 分钟）是 {minutes}，预算只有 {most}。
 write-the-hpa/messages.bill.next:
   source: fbp9ql
   linted: ahnjh1
@@ -1296,6 +1412,10 @@ write-the-hpa/messages.bill/value.observed:
   source: x3kr1d
   linted: wpkjjx
   text: '{minutes}，目标类型用的是 Value'
+write-the-hpa/messages.bill/value.happened:
+  source: mkwz8d
+  linted: 8g9pym
+  text: 这次运行的用量（副本数 × 分钟）是 {minutes}，预算只有 {most}。
 write-the-hpa/messages.bill/value.next:
   source: ggexdk
   linted: lfbsok
@@ -1304,6 +1424,10 @@ write-the-hpa/messages.same-worker.expected:
   source: 6i48q3
   linted: wfpzno
   text: Deployment worker 保持原样，{field} 为 {expected}
+write-the-hpa/messages.same-worker.happened:
+  source: yi9jei
+  linted: xxm37i
+  text: Deployment `worker` 的 `{field}` 与原来不同。
 write-the-hpa/messages.same-worker.next:
   source: zorckb
   linted: ffky81
@@ -1316,6 +1440,10 @@ write-the-hpa/messages.hpa/no-queue.observed:
   source: t64g1r
   linted: ajkwt8
   text: 没有 queue_length 指标
+write-the-hpa/messages.hpa/no-queue.happened:
+  source: los7s5
+  linted: xzafhp
+  text: 队列变长时，HPA 不会察觉。
 write-the-hpa/messages.hpa/no-queue.next:
   source: h95272
   linted: yibuzf
@@ -1328,6 +1456,10 @@ write-the-hpa/messages.hpa/hasty.observed:
   source: y2ujqz
   linted: hd5e4h
   text: 稳定窗口为 {seconds} 秒
+write-the-hpa/messages.hpa/hasty.happened:
+  source: oq0fm5
+  linted: yi5wld
+  text: 窗口为 {seconds} 秒，副本可能在第二波到来前就被移除。
 write-the-hpa/messages.hpa/hasty.next:
   source: 094n9n
   linted: g2mu4v
@@ -1340,6 +1472,10 @@ write-the-hpa/messages.hpa/window.observed:
   source: y2ujqz
   linted: hd5e4h
   text: 稳定窗口为 {seconds} 秒
+write-the-hpa/messages.hpa/window.happened:
+  source: coi4a6
+  linted: gi37iy
+  text: 空闲的副本会保留 {seconds} 秒。
 write-the-hpa/messages.hpa/window.next:
   source: hevdkl
   linted: o0rke7

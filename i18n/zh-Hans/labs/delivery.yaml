@@ -9,6 +9,17 @@ blocked-by-a-job/task:
     查出是什么挡住了它们，并**让 Flux 运行三个 1.5 版的 `web` Pod**。图书馆的会员已经交过今年的年费，不能再次扣费。先运行：
 
     [[1]]
+blocked-by-a-job/steps.unblocked:
+  source: qv0rbl
+  linted: 1y1ddw
+  text: |-
+    Bo 发布的 1.5 和 Chidi 添加的第三个副本一直没进入集群。让 Flux 部署这两项改动，但不能再向图书馆会员收一次年费。
+
+    `git clone https://git.workbook.example/library.git && cd library`
+blocked-by-a-job/steps.released:
+  source: fql3jt
+  linted: g2zo2l
+  text: Flux 恢复部署了。让它按照 Git 运行三个 1.5 版本的 `web` Pod，仍然不能重复收费。
 blocked-by-a-job/checks.unblocked.title:
   source: pgcg3w
   linted: 7uasg7
@@ -29,6 +40,10 @@ blocked-by-a-job/messages.unblocked.expected:
   source: bbtg48
   linted: 6t3s0d
   text: Kustomization library 已就绪，且没有挂起
+blocked-by-a-job/messages.unblocked.happened:
+  source: 4ud00x
+  linted: j49sbn
+  text: Kustomization `library` 没有在部署新的提交。
 blocked-by-a-job/messages.unblocked.next:
   source: hljeoh
   linted: qsley9
@@ -37,6 +52,10 @@ blocked-by-a-job/messages.released.expected:
   source: eviv0v
   linted: t0t1x3
   text: 1.5 版的页面，其中提到了电影
+blocked-by-a-job/messages.released.happened:
+  source: k3t3va
+  linted: cnozfp
+  text: '`web` 没有返回 1.5 版本的页面。'
 blocked-by-a-job/messages.released.next:
   source: v9xlnf
   linted: bb193w
@@ -45,6 +64,10 @@ blocked-by-a-job/messages.released/replicas.expected:
   source: og70h6
   linted: hgx4ry
   text: 3 个就绪的副本
+blocked-by-a-job/messages.released/replicas.happened:
+  source: avtyf6
+  linted: 68vcns
+  text: 1.5 版本在运行，但就绪副本不是三个。
 blocked-by-a-job/messages.released/replicas.next:
   source: 1oqyk8
   linted: w6kvxd
@@ -53,6 +76,10 @@ blocked-by-a-job/messages.released/restored.expected:
   source: td97z1
   linted: rznh52
   text: Flux 能从 Git 恢复 1.5 版
+blocked-by-a-job/messages.released/restored.happened:
+  source: zbu7yp
+  linted: 8cuplz
+  text: 测试删除 `web` 后，Flux 没有恢复 1.5 版本。
 blocked-by-a-job/messages.released/restored.next:
   source: dzw7to
   linted: gmv933
@@ -65,10 +92,14 @@ blocked-by-a-job/messages.once.observed:
   source: 5lfg9r
   linted: cy5lbz
   text: Job 再次创建，向每位会员都扣了费
+blocked-by-a-job/messages.once.happened:
+  source: j4y9bn
+  linted: u6nufw
+  text: Job 再次运行，向每位会员重复收费。
 blocked-by-a-job/messages.once.next:
-  source: rvtwup
-  linted: qv3rto
-  text: 重新开始。Git 里有而集群里没有的 Job，Flux 都会创建，所以强制替换、删除或改名都会让它再运行一次。
+  source: 7gjwwc
+  linted: ieiy4h
+  text: 撤销这条命令或重新开始，记住：Git 里有而集群里没有的 Job，Flux 都会创建。
 blocked-by-a-job/messages.once/expires.expected:
   source: 82yzd9
   linted: wudn2p
@@ -77,6 +108,10 @@ blocked-by-a-job/messages.once/expires.observed:
   source: 7s017x
   linted: 5a73ur
   text: '`ttlSecondsAfterFinished` 会删除它，随后 Flux 又会重新创建'
+blocked-by-a-job/messages.once/expires.happened:
+  source: xbcqbs
+  linted: z9r51m
+  text: '`ttlSecondsAfterFinished` 会删除 Job，随后 Flux 会让它再运行一次。'
 blocked-by-a-job/messages.once/expires.next:
   source: ru6mwo
   linted: a16tyb
@@ -104,6 +139,17 @@ fix-that-never-arrived/task:
     查出原因，并**发布 Bo 的页面**，让 Git 准确写明运行的是哪次构建。你已经登录了镜像仓库。先运行：
 
     [[1]]
+fix-that-never-arrived/steps.served:
+  source: 0yndkj
+  linted: 3g3s4h
+  text: |-
+    Bo 提交了新的周日开放时间，也推送了镜像，`web` 却仍显示 `Closed on Sundays`。通过 Flux 发布 Bo 的页面；你已登录镜像仓库。
+
+    `git clone https://git.workbook.example/library.git && cd library`
+fix-that-never-arrived/steps.recorded, flux:
+  source: jh1ald
+  linted: ayc2ew
+  text: 新页面已经生效。让 Git 准确记录正在运行哪次构建，并让 Flux 保持调谐。
 fix-that-never-arrived/checks.served.title:
   source: fsmg0i
   linted: qiecqm
@@ -124,14 +170,22 @@ fix-that-never-arrived/messages.served.expected:
   source: pldhzd
   linted: q34i5d
   text: 你的最后一条命令执行一分钟后，页面显示周日开放时间
+fix-that-never-arrived/messages.served.happened:
+  source: yh00a1
+  linted: 97lp07
+  text: 一分钟后，`web` 仍没有返回周日的开放时间。
 fix-that-never-arrived/messages.served.next:
-  source: 9q645r
-  linted: 5ce95b
-  text: 对比已推送的 `deploy/web.yaml` 里的镜像和包含新页面的镜像。`git status` 有没有显示尚未提交或推送的内容？
+  source: ddo988
+  linted: kh6hbw
+  text: 对比已推送的 `deploy/web.yaml` 中的镜像和包含新页面的镜像。
 fix-that-never-arrived/messages.served/rollout.expected:
   source: 27jw29
   linted: a8jmt8
   text: 滚动更新已完成
+fix-that-never-arrived/messages.served/rollout.happened:
+  source: zsq6hd
+  linted: 2h783w
+  text: 已有 Pod 返回新页面，但滚动更新还没完成。
 fix-that-never-arrived/messages.served/rollout.next:
   source: g5gzz7
   linted: 3ukz24
@@ -140,6 +194,10 @@ fix-that-never-arrived/messages.recorded.expected:
   source: iwcuqr
   linted: vvli7w
   text: 只代表这次构建的新镜像标签或摘要
+fix-that-never-arrived/messages.recorded.happened:
+  source: 19m62a
+  linted: keahho
+  text: 镜像名称不能唯一确定一次构建。
 fix-that-never-arrived/messages.recorded.next:
   source: dytbbc
   linted: r96h35
@@ -148,6 +206,10 @@ fix-that-never-arrived/messages.recorded/restored.expected:
   source: xor10o
   linted: g8uayo
   text: Flux 能从 Git 恢复 Deployment，且带有新页面
+fix-that-never-arrived/messages.recorded/restored.happened:
+  source: 0l8shw
+  linted: g7jeph
+  text: 测试删除 `web` 后，Flux 没有恢复新页面。
 fix-that-never-arrived/messages.recorded/restored.next:
   source: dzw7to
   linted: gmv933
@@ -156,6 +218,10 @@ fix-that-never-arrived/messages.flux.expected:
   source: bbtg48
   linted: 6t3s0d
   text: Kustomization library 已就绪，且没有挂起
+fix-that-never-arrived/messages.flux.happened:
+  source: 4ud00x
+  linted: j49sbn
+  text: Kustomization `library` 没有在部署新的提交。
 fix-that-never-arrived/messages.flux.next:
   source: hljeoh
   linted: qsley9
@@ -266,6 +332,17 @@ rename-a-kustomization/task:
     在 Git 里**把它改名为 `library`**。完成后它必须仍然开启清理。`loans` 的 Pod 必须全程保持运行，卷里的 `/loans/open.txt` 没有备份。先运行：
 
     [[1]]
+rename-a-kustomization/steps.renamed:
+  source: fghb22
+  linted: prsiku
+  text: |-
+    在 Git 中把 Kustomization `test` 改名为 `library`，它的清单 `cluster/library.yaml` 由 Kustomization `cluster` 部署。`loans` 的 Pod 必须一直运行，它的卷没有备份。
+
+    `git clone https://git.workbook.example/library.git && cd library`
+rename-a-kustomization/steps.prunes:
+  source: bl92x8
+  linted: f8ribg
+  text: '`library` 已经接管。让它像最初的 `test` 一样，清理从 Git 中移除的对象。'
 rename-a-kustomization/checks.renamed.title:
   source: bqlsr3
   linted: 39ex87
@@ -290,6 +367,10 @@ rename-a-kustomization/messages.renamed.expected:
   source: bbtg48
   linted: 6t3s0d
   text: Kustomization library 已就绪，且没有挂起
+rename-a-kustomization/messages.renamed.happened:
+  source: ez6dbg
+  linted: ie50c5
+  text: 没有名为 `library`、已就绪且未暂停的 Kustomization。
 rename-a-kustomization/messages.renamed.next:
   source: hljeoh
   linted: qsley9
@@ -298,6 +379,10 @@ rename-a-kustomization/messages.renamed/old.expected:
   source: 6hglbc
   linted: b1f98o
   text: 没有名为 test 的 Kustomization
+rename-a-kustomization/messages.renamed/old.happened:
+  source: n734gh
+  linted: ggmcf9
+  text: '`library` 已存在，但 `test` 也还在。'
 rename-a-kustomization/messages.renamed/old.next:
   source: tgnc8p
   linted: r6urky
@@ -310,6 +395,10 @@ rename-a-kustomization/messages.renamed/restored.observed:
   source: vo8pff
   linted: o19y13
   text: 它只存在于集群中
+rename-a-kustomization/messages.renamed/restored.happened:
+  source: dwjtsd
+  linted: gx1vwd
+  text: 测试手动修改 `library` 后，Flux 没有恢复它。
 rename-a-kustomization/messages.renamed/restored.next:
   source: e3eb3u
   linted: iqhdzg
@@ -322,6 +411,10 @@ rename-a-kustomization/messages.renamed/owner.observed:
   source: tpuwf4
   linted: v1p7p1
   text: 它没有部署这个对象
+rename-a-kustomization/messages.renamed/owner.happened:
+  source: fh9utc
+  linted: 1de159
+  text: '`library` 没有部署 Deployment `loans`。'
 rename-a-kustomization/messages.renamed/owner.next:
   source: rnbrdm
   linted: kyi635
@@ -330,6 +423,10 @@ rename-a-kustomization/messages.prunes.expected:
   source: qju0lc
   linted: m78tko
   text: 'Kustomization library 设置了 `prune: true`'
+rename-a-kustomization/messages.prunes.happened:
+  source: fy2rh7
+  linted: 482dse
+  text: '`library` 没有开启清理。'
 rename-a-kustomization/messages.prunes.next:
   source: e2viqu
   linted: 6orqgn
@@ -338,10 +435,14 @@ rename-a-kustomization/messages.data.expected:
   source: a59srm
   linted: 2c07kd
   text: /loans/open.txt 里仍有 Bo 的借阅记录
+rename-a-kustomization/messages.data.happened:
+  source: 3amaj4
+  linted: w7km5w
+  text: '`/loans/open.txt` 里读不到 Bo 的借阅记录了。'
 rename-a-kustomization/messages.data.next:
-  source: 6ru4wo
-  linted: ravb37
-  text: 重新开始。改名生效之前，集群里旧的 Kustomization 必须已经关闭清理。
+  source: 4gsr2p
+  linted: thkbma
+  text: 撤销这条命令或重新开始，在改名生效前，先让集群里的 `test` 关闭清理。
 rename-a-kustomization/messages.data/deleted.expected:
   source: pzlmxg
   linted: iauj4r
@@ -350,10 +451,14 @@ rename-a-kustomization/messages.data/deleted.observed:
   source: kbfx78
   linted: wjcpzi
   text: 它正在删除，只等 Pod 结束
+rename-a-kustomization/messages.data/deleted.happened:
+  source: qk5sa8
+  linted: 2p8nxl
+  text: PVC `loans` 正在被删除。
 rename-a-kustomization/messages.data/deleted.next:
-  source: 9xpcgm
-  linted: swm0ze
-  text: 重新开始，别让旧的 Kustomization 清理这个 PVC。
+  source: 8yoa91
+  linted: fd3kmt
+  text: 撤销这条命令或重新开始，别让旧的 Kustomization 清理这个 PVC。
 rename-a-kustomization/messages.running.expected:
   source: htv2yt
   linted: nyz2bl
@@ -362,10 +467,14 @@ rename-a-kustomization/messages.running.observed:
   source: a8zbln
   linted: m73nm1
   text: Pod 停止过
+rename-a-kustomization/messages.running.happened:
+  source: u2cmuu
+  linted: 0lz45b
+  text: '`loans` 的 Pod 被停止了。'
 rename-a-kustomization/messages.running.next:
-  source: zkdldo
-  linted: 2ttbpe
-  text: 重新开始。删除 Kustomization 会清理它部署的所有对象，包括 Deployment。
+  source: 50edqr
+  linted: 6pjr9e
+  text: 撤销这条命令或重新开始，想想删除 Kustomization 会怎样影响它部署的对象。
 rename-a-kustomization/hints.0:
   source: uei0wh
   linted: kjugzo
@@ -389,6 +498,17 @@ resume-safely/task:
     **把集群交还给 Flux**，并带上 Chidi 的两处修改。1.5 版不能再次启动，哪怕只是片刻。先运行：
 
     [[1]]
+resume-safely/steps.resumed:
+  source: b1zbne
+  linted: sqjt1t
+  text: |-
+    Bo 暂停了 Flux，手动把 `web` 从有故障的 1.5 回滚了。把它交还给 Flux，保留 Chidi 之后的两次提交，且绝不能再启动 1.5。
+
+    `git clone https://git.workbook.example/library.git && cd library`
+resume-safely/steps.later:
+  source: 4g8xcb
+  linted: 9mwjvs
+  text: Chidi 提交了第三个副本和 ConfigMap `hours`。让 Flux 从 Git 部署这两项改动，仍然不能启动 1.5。
 resume-safely/checks.resumed.title:
   source: rrsp9n
   linted: 7era29
@@ -409,6 +529,10 @@ resume-safely/messages.resumed.expected:
   source: bbtg48
   linted: 6t3s0d
   text: Kustomization library 已就绪，且没有挂起
+resume-safely/messages.resumed.happened:
+  source: 4ud00x
+  linted: j49sbn
+  text: Kustomization `library` 没有在部署新的提交。
 resume-safely/messages.resumed.next:
   source: hljeoh
   linted: qsley9
@@ -417,6 +541,10 @@ resume-safely/messages.resumed/restored.expected:
   source: wsg5q4
   linted: dm5jtp
   text: Flux 能从 Git 恢复正常的书目网站
+resume-safely/messages.resumed/restored.happened:
+  source: 62kp7f
+  linted: dkyjvi
+  text: 测试删除 `web` 后，Flux 没有恢复出可用的书目服务。
 resume-safely/messages.resumed/restored.next:
   source: h1184d
   linted: i7k9yy
@@ -425,6 +553,10 @@ resume-safely/messages.later.expected:
   source: og70h6
   linted: hgx4ry
   text: 3 个就绪的副本
+resume-safely/messages.later.happened:
+  source: z3xgjm
+  linted: zh9lwj
+  text: '`web` 的就绪副本不是 Chidi 要的三个。'
 resume-safely/messages.later.next:
   source: clqgn3
   linted: 2qa3kp
@@ -433,6 +565,10 @@ resume-safely/messages.later/hours.expected:
   source: fa74ox
   linted: x4i8on
   text: ConfigMap hours 与 Chidi 提交的一致
+resume-safely/messages.later/hours.happened:
+  source: 8iub21
+  linted: vmdzxq
+  text: 集群里没有 Chidi 提交的周日开放时间。
 resume-safely/messages.later/hours.next:
   source: offwsa
   linted: is6fs5
@@ -445,10 +581,14 @@ resume-safely/messages.spared.observed:
   source: jhitqg
   linted: 2u01ov
   text: 1.5 版又发布了一次
+resume-safely/messages.spared.happened:
+  source: et293g
+  linted: 66rmbs
+  text: 有故障的 1.5 版本又启动了。
 resume-safely/messages.spared.next:
-  source: arkny0
-  linted: inegdn
-  text: 重新开始。恢复之前，`flux get sources git` 显示的必须是已经撤销那次发布的修订版本。
+  source: j1k4lv
+  linted: wvj9ub
+  text: 撤销这条命令或重新开始，等 `flux get sources git` 显示已撤销那次发布的修订版本后再恢复。
 resume-safely/messages.later/restored.expected:
   source: hmb4mm
   linted: o4hbxn
@@ -457,6 +597,10 @@ resume-safely/messages.later/restored.observed:
   source: h37fjv
   linted: wzbpno
   text: 集群中有这两处修改，但 Flux 没能全部恢复
+resume-safely/messages.later/restored.happened:
+  source: 1tgomh
+  linted: w28hb7
+  text: 测试移除 Chidi 的两项改动后，Flux 没有全部恢复。
 resume-safely/messages.later/restored.next:
   source: 7st8wy
   linted: qe3lgg

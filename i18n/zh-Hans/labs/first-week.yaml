@@ -9,6 +9,18 @@ find-the-owner/task:
     去年有同事试过 `kubectl scale`，三个应用的副本数都没保住。请查明每个应用的副本数从哪里来，并在那里修改。
 
     你以 `sam` 的身份登录，命名空间是 `visits`，团队的 Chart 仓库已经添加好。克隆仓库后，其中的文件会出现在编辑器里。你可以推送到 `main`。
+find-the-owner/steps.map:
+  source: laxpwv
+  linted: 45b4rw
+  text: '`map` 需要三个副本，仅限这个集群，但 `kubectl scale` 的效果总是留不住。从源头修改它的副本数，其他不要动；你可以推送到 `main`。'
+find-the-owner/steps.tours:
+  source: 3bmyt2
+  linted: 462j55
+  text: '`tours` 也要长期保持三个副本，但管理它的是另一个工具。它的版本和页面要保持不变。'
+find-the-owner/steps.cloakroom:
+  source: icd5mm
+  linted: fm9wup
+  text: 让 `cloakroom` 昼夜都有三个副本。早高峰时，它仍要扩容到四个。
 find-the-owner/checks.map.title:
   source: sziw2l
   linted: hp6d49
@@ -45,14 +57,22 @@ find-the-owner/messages.map.expected:
   source: cqgcuo
   linted: eguyhy
   text: map 有 3 个就绪副本
+find-the-owner/messages.map.happened:
+  source: qa3909
+  linted: 7svpe0
+  text: '`map` 没有稳定在三个就绪副本。'
 find-the-owner/messages.map.next:
-  source: neisqv
-  linted: xf9ol5
-  text: 看看 Deployment 的所有标签，哪些能得到证实？如果你改过文件，确认改的是真正起作用的那个，并且已经推送。
+  source: nkg1h7
+  linted: o6h1pk
+  text: 查看 Deployment 的全部标签。你能证实哪个管理者？改动到达它读取的位置了吗？
 find-the-owner/messages.map/source.expected:
   source: 6iehaf
   linted: t6v0y3
   text: 有人缩容 map、其属主再调谐之后，仍是 3 个副本
+find-the-owner/messages.map/source.happened:
+  source: d24d4d
+  linted: f292iy
+  text: 测试给 `map` 缩容后，它没有恢复到三个副本。
 find-the-owner/messages.map/source.next:
   source: 1xgyz6
   linted: 1qu5ky
@@ -61,6 +81,10 @@ find-the-owner/messages.tours.expected:
   source: 2v7uaz
   linted: lv74wa
   text: tours 有 3 个就绪副本
+find-the-owner/messages.tours.happened:
+  source: n69uh9
+  linted: mfttmk
+  text: '`tours` 没有稳定在三个就绪副本。'
 find-the-owner/messages.tours.next:
   source: s0i51w
   linted: buv1t7
@@ -69,6 +93,10 @@ find-the-owner/messages.tours/source.expected:
   source: ep60dc
   linted: srh390
   text: Release 记录的清单里是 3 个副本
+find-the-owner/messages.tours/source.happened:
+  source: x8telz
+  linted: xuukia
+  text: '`tours` 有三个副本，但 release 记录的不是这个数。'
 find-the-owner/messages.tours/source.next:
   source: ebiasw
   linted: nviseg
@@ -77,6 +105,10 @@ find-the-owner/messages.cloakroom.expected:
   source: l3wthd
   linted: 8xyqwm
   text: cloakroom 有 3 个就绪副本
+find-the-owner/messages.cloakroom.happened:
+  source: 7x4a2c
+  linted: 0k41gk
+  text: '`cloakroom` 没有稳定在三个就绪副本。'
 find-the-owner/messages.cloakroom.next:
   source: 5bei25
   linted: g7mrvv
@@ -85,6 +117,10 @@ find-the-owner/messages.cloakroom/source.expected:
   source: 75nwwm
   linted: nqrcs0
   text: cloakroom 的 ScaledObject 最小副本数为 3
+find-the-owner/messages.cloakroom/source.happened:
+  source: tcqulm
+  linted: xd6zfv
+  text: '`cloakroom` 现在有三个副本，但它的管理者并不保证这个数量。'
 find-the-owner/messages.cloakroom/source.next:
   source: a183zt
   linted: 378gym
@@ -93,6 +129,10 @@ find-the-owner/messages.same/page.expected:
   source: v8n67y
   linted: wohc4o
   text: 页面内容是“Tours start at ten”
+find-the-owner/messages.same/page.happened:
+  source: p3r7uj
+  linted: x882v5
+  text: '`tours` 的页面不再显示“Tours start at ten”。'
 find-the-owner/messages.same/page.next:
   source: lsvdgy
   linted: leqkhg
@@ -101,6 +141,10 @@ find-the-owner/messages.same/chart.expected:
   source: m0ugzz
   linted: dxd1q6
   text: 只有一个 Release，Chart 为 web-1.0.0
+find-the-owner/messages.same/chart.happened:
+  source: nhj6xf
+  linted: h4fdk6
+  text: '`visits` 中不再是只有一个 `web-1.0.0` 的 release。'
 find-the-owner/messages.same/chart.next:
   source: lkmo7u
   linted: s6g3s7
@@ -113,14 +157,22 @@ find-the-owner/messages.same/rush.observed:
   source: 07to1d
   linted: nbwuqj
   text: ScaledObject morning-rush 不再提供这个副本
+find-the-owner/messages.same/rush.happened:
+  source: 2qryg8
+  linted: 80tk3p
+  text: 早高峰时，`cloakroom` 不会再扩容到四个副本。
 find-the-owner/messages.same/rush.next:
-  source: h3kxr3
-  linted: l98su1
-  text: 让这个对象继续生效，保留它的触发器和最大值，只修改最小值。
+  source: dkxchx
+  linted: iqvmup
+  text: 让 `morning-rush` 保持生效，保留触发器和最大值，只改最小值。
 find-the-owner/messages.same/tickets.expected:
   source: v59ena
   linted: lv3s93
   text: tickets 有 2 个就绪副本
+find-the-owner/messages.same/tickets.happened:
+  source: rbis6b
+  linted: u6c8jj
+  text: '`tickets` 的就绪副本不再是两个。'
 find-the-owner/messages.same/tickets.next:
   source: v33mis
   linted: njwt75
@@ -129,10 +181,14 @@ find-the-owner/messages.elsewhere.expected:
   source: xswemh
   linted: b0zbdj
   text: clusters/north 中 map 有 1 个副本
+find-the-owner/messages.elsewhere.happened:
+  source: vpgly8
+  linted: n6x54s
+  text: 你的改动也影响了 `clusters/north` 中的 `map`，那是另一个集群使用的目录。
 find-the-owner/messages.elsewhere.next:
-  source: wil8ca
-  linted: qwa8c4
-  text: 另一个集群使用那个目录，并继承 base 的内容。`flux trace deployment map -n visits` 会告诉你本集群使用哪个目录。
+  source: lb00fk
+  linted: 1b5mqn
+  text: '`flux trace deployment map -n visits` 会显示这个集群使用哪个目录。'
 find-the-owner/hints.0:
   source: 0mze9d
   linted: cbd9la
@@ -160,6 +216,18 @@ read-before-you-ship/task:
     请通过 Git 发布新版本，并让 `tickets` 由 Flux 管理。凡是 Git 和集群不一致的地方，都要查明原因，保留同事们打算长期保留的内容。
 
     你操作期间，访客一直在买票。请求丢了就无法挽回，所以先看清再动手，否则只能重新开始。你可以推送到 `main`。
+read-before-you-ship/steps.released:
+  source: pxyupz
+  linted: e6ye4v
+  text: 通过 Git 的 `main` 分支发布 `tickets` 2.0，不能丢失任何访客请求。上次事故之后还没发布过，所以先看清再动手。
+read-before-you-ship/steps.flux:
+  source: doqpq8
+  linted: 4r39fe
+  text: 2.0 版本已在运行。把它交给 Flux 管理，仍然不能丢失请求。
+read-before-you-ship/steps.intended:
+  source: k591ro
+  linted: ndh88e
+  text: '`tickets` 的一些设置在 Git 和集群中曾经不一致。查明原因，保留同事打算长期使用的值。'
 read-before-you-ship/checks.released.title:
   source: 86843q
   linted: k17bfa
@@ -188,14 +256,22 @@ read-before-you-ship/messages.released.expected:
   source: ryjulq
   linted: u7up39
   text: 镜像为 workbook.example/api-with-database:2.0
+read-before-you-ship/messages.released.happened:
+  source: u4t2w2
+  linted: 6aprmz
+  text: '`tickets` 不是 2.0 版本。'
 read-before-you-ship/messages.released.next:
-  source: 76g8fq
-  linted: ggt0fw
-  text: 提交并推送新的镜像标签。如果没有动静，看看 `flux get kustomizations -n visits`。
+  source: ycxzln
+  linted: er7prd
+  text: 运行 `flux trace deployment tickets -n visits`。新标签该推送到哪个仓库？Flux 在部署它吗？
 read-before-you-ship/messages.released/ready.expected:
   source: enywry
   linted: ov003q
   text: 新版本的副本 2/2 就绪
+read-before-you-ship/messages.released/ready.happened:
+  source: k21eb3
+  linted: m41y6h
+  text: '`tickets` 没有稳定在两个 2.0 版本的就绪副本。'
 read-before-you-ship/messages.released/ready.next:
   source: 9zsaku
   linted: 14f0oy
@@ -208,6 +284,10 @@ read-before-you-ship/messages.flux.observed:
   source: pnrelc
   linted: 9085bw
   text: 它已挂起或不存在
+read-before-you-ship/messages.flux.happened:
+  source: qfr1tj
+  linted: jl5nji
+  text: Kustomization `tickets` 已暂停或不存在。
 read-before-you-ship/messages.flux.next:
   source: wzh9wm
   linted: xlxn11
@@ -216,6 +296,10 @@ read-before-you-ship/messages.flux/source.expected:
   source: 7uujml
   linted: ybkrsj
   text: 有人修改镜像、Flux 再调谐之后，仍是 2.0 版
+read-before-you-ship/messages.flux/source.happened:
+  source: a9tx0g
+  linted: b5yii7
+  text: 测试修改镜像后，Flux 没有恢复 2.0 版本。
 read-before-you-ship/messages.flux/source.next:
   source: 8gq114
   linted: aulllg
@@ -224,6 +308,10 @@ read-before-you-ship/messages.intended/price.expected:
   source: mnnepa
   linted: cvbta3
   text: 为这次发布定下的价格
+read-before-you-ship/messages.intended/price.happened:
+  source: xtfmmm
+  linted: 5yform
+  text: '`tickets` 没有使用商定的 `PRICE`。'
 read-before-you-ship/messages.intended/price.next:
   source: y2b74b
   linted: jgoxyn
@@ -232,6 +320,10 @@ read-before-you-ship/messages.intended/log.expected:
   source: ip6vxe
   linted: r5qwnc
   text: 打算长期使用的日志级别
+read-before-you-ship/messages.intended/log.happened:
+  source: yjxgua
+  linted: y0gqq0
+  text: '`tickets` 没有使用本应长期保留的 `LOG_LEVEL`。'
 read-before-you-ship/messages.intended/log.next:
   source: egedbd
   linted: q99cds
@@ -240,14 +332,22 @@ read-before-you-ship/messages.visitors.expected:
   source: apdbp8
   linted: fobpko
   text: 没有失败的请求
+read-before-you-ship/messages.visitors.happened:
+  source: qc4i5u
+  linted: ge3exy
+  text: 访客的请求失败了。
 read-before-you-ship/messages.visitors.next:
-  source: f0qgwg
-  linted: dpnkrs
-  text: 重新开始。恢复之前，先比较 Git 和集群，提交必须保留的修复，再用 `flux reconcile source git tickets -n visits` 让 Flux 拉取这次提交。
+  source: 2pws17
+  linted: j9aoli
+  text: 撤销这条命令或重新开始，对比 Git 和集群。恢复之前，先用 `flux reconcile source git tickets -n visits` 让 Flux 拉取你的修复。
 read-before-you-ship/messages.visitors/database.expected:
   source: apbkvx
   linted: t4lnly
   text: 正在使用的那个数据库
+read-before-you-ship/messages.visitors/database.happened:
+  source: fd1sg0
+  linted: ae1ztp
+  text: '`tickets` 不再使用当前在用的数据库。'
 read-before-you-ship/messages.visitors/database.next:
   source: ua1ayg
   linted: bejy39

@@ -11,6 +11,22 @@ install-a-chart/task:
     这个密码只供练习。真实的密码绝不要作为 values 传入，因为它会留在 shell 历史或 values 文件里，也会留在 Release 的记录中。大多数 Chart 都可以改为指定一个已有 Secret 的名称。
 
     完成标准：`kubectl get pods -n store` 显示这个 Release 有三个 Pod 在运行，并且没有 Redis。
+install-a-chart/steps.release:
+  source: 6rtdaw
+  linted: tryx1c
+  text: 仓库 `https://charts.workbook.example` 提供了现成的书店 chart `shop`。把它安装到新的命名空间 `store`，release 也叫 `store`。
+install-a-chart/steps.replicas:
+  source: mydkqd
+  linted: 1h8fpv
+  text: 让 release `store` 运行三个副本。这项设置的名称可以在 chart 的 values 中找到。
+install-a-chart/steps.password:
+  source: 9pe1dt
+  linted: wg0083
+  text: 保留这些副本，并通过 values 让 Pod 使用管理员密码 `swordfish`。Helm 会记录 values，所以真正的密码应该放在 Secret 里。
+install-a-chart/steps.redis:
+  source: e5qlew
+  linted: iu855g
+  text: chart 还安装了你用不到的 Redis。把它从 release 中去掉，保留其他设置。
 install-a-chart/checks.release.title:
   source: wzrtb5
   linted: k5frmk
@@ -43,6 +59,10 @@ install-a-chart/messages.release.observed:
   source: ws1qi3
   linted: whdmbx
   text: '`helm list -n store` 中没有这样的 Release'
+install-a-chart/messages.release.happened:
+  source: t34nwp
+  linted: jvj3yr
+  text: 命名空间 `store` 中没有用 chart `shop` 部署成功的 release `store`。
 install-a-chart/messages.release.next:
   source: 0p68w1
   linted: ss8kai
@@ -51,6 +71,10 @@ install-a-chart/messages.replicas.expected:
   source: t0amtl
   linted: 7356sb
   text: Release 的清单中副本数为 3
+install-a-chart/messages.replicas.happened:
+  source: jsicy0
+  linted: hn7eey
+  text: release 要求的副本数不是三个。
 install-a-chart/messages.replicas.next:
   source: udkpzf
   linted: z9xrm0
@@ -59,6 +83,10 @@ install-a-chart/messages.replicas/ready.expected:
   source: xkupj0
   linted: ivbyyr
   text: 3 个就绪的 Pod
+install-a-chart/messages.replicas/ready.happened:
+  source: szkvpv
+  linted: 1no9zo
+  text: release 要求三个副本，就绪的却不是三个。
 install-a-chart/messages.replicas/ready.next:
   source: ds5vkx
   linted: xezohu
@@ -67,6 +95,10 @@ install-a-chart/messages.password.expected:
   source: vpgkct
   linted: 63f3jx
   text: 运行中的容器使用密码 swordfish
+install-a-chart/messages.password.happened:
+  source: xbax8h
+  linted: kswwk9
+  text: 运行中的 Pod 没有拿到密码 `swordfish`。
 install-a-chart/messages.password.next:
   source: r2bgct
   linted: 8quwhu
@@ -79,6 +111,10 @@ install-a-chart/messages.redis.observed:
   source: hxaof3
   linted: 7qqisd
   text: Release 中包含 {found}
+install-a-chart/messages.redis.happened:
+  source: nwggce
+  linted: rjjt0u
+  text: release 仍包含 Redis。
 install-a-chart/messages.redis.next:
   source: 77almz
   linted: 4bb9tp
@@ -91,6 +127,10 @@ install-a-chart/messages.password/release.observed:
   source: e29r6u
   linted: y0vvu0
   text: 只有集群中现有的对象使用这个密码
+install-a-chart/messages.password/release.happened:
+  source: evmfrc
+  linted: s8ve2y
+  text: 按 release 的清单重建 Pod 后，密码就丢了。
 install-a-chart/messages.password/release.next:
   source: aby1zt
   linted: zr9sfm
@@ -198,6 +238,17 @@ rescue-a-release/task:
     2. 然后把 Chart `workbook/web` **升级**到 **2.0.0** 版本，同时保留那个修订版本的页面和三个副本。
 
     仓库已经添加好了。用 `helm history site` 和 `kubectl get deployment site` 检查结果。
+rescue-a-release/steps.rollback:
+  source: 1gkzdq
+  linted: yr8vhv
+  text: |-
+    release `site` 原本用三个副本展示春季促销，后来被同事试验坏了。回滚到最近一个正确的修订版本。
+
+    `helm history site`
+rescue-a-release/steps.chart, settings:
+  source: 10f5gx
+  linted: reekjd
+  text: 现在把 `site` 升级到 chart `workbook/web` 的 2.0.0 版本。保留春季促销页面和三个副本。
 rescue-a-release/checks.rollback.title:
   source: iuwlsr
   linted: cqk8wv
@@ -222,6 +273,10 @@ rescue-a-release/messages.rollback.expected:
   source: 0ncnx5
   linted: oj0yfz
   text: 回滚到页面和副本数都正确的最近一个修订版本
+rescue-a-release/messages.rollback.happened:
+  source: ew2n69
+  linted: l1s642
+  text: 历史中没有回滚到最近一个正确修订版本的记录。
 rescue-a-release/messages.rollback.next:
   source: k062o2
   linted: ti5oyr
@@ -230,6 +285,10 @@ rescue-a-release/messages.chart.expected:
   source: pd628j
   linted: 3rjeof
   text: site web-2.0.0 deployed
+rescue-a-release/messages.chart.happened:
+  source: h4msiy
+  linted: 2tmyq2
+  text: '`site` 没有用 2.0.0 版本的 chart 部署成功。'
 rescue-a-release/messages.chart.next:
   source: gqom7n
   linted: qx7q86
@@ -238,6 +297,10 @@ rescue-a-release/messages.settings/replicas.expected:
   source: t0amtl
   linted: 7356sb
   text: Release 的清单中副本数为 3
+rescue-a-release/messages.settings/replicas.happened:
+  source: jsicy0
+  linted: hn7eey
+  text: release 要求的副本数不是三个。
 rescue-a-release/messages.settings/replicas.next:
   source: bplijh
   linted: 0j3rhb
@@ -246,6 +309,10 @@ rescue-a-release/messages.settings/page.expected:
   source: sn832k
   linted: 1b06eo
   text: 页面与最近一个正常的修订版本相同
+rescue-a-release/messages.settings/page.happened:
+  source: 2j3eym
+  linted: 188j39
+  text: release 的页面内容不是 `Spring-sale`。
 rescue-a-release/messages.settings/page.next:
   source: 204wo0
   linted: crfrpf
@@ -254,6 +321,10 @@ rescue-a-release/messages.settings/ready.expected:
   source: 22r9vw
   linted: 9ky2p6
   text: 三个 Pod 都已更新并就绪
+rescue-a-release/messages.settings/ready.happened:
+  source: u2yl35
+  linted: xdn29c
+  text: '`site` 已更新且就绪的 Pod 不是三个。'
 rescue-a-release/messages.settings/ready.next:
   source: ayjbwq
   linted: frrp1o
@@ -284,6 +355,22 @@ write-an-overlay/task:
     - **内存限制为 128Mi**。
 
     用 `kubectl kustomize overlays/production` 预览结果，然后点击“**提交配置**”。
+write-an-overlay/steps.replicas:
+  source: 0lycao
+  linted: 0ewe2m
+  text: '`api` 已用 `base` 中的清单运行在预发布环境。补全生产环境的 overlay 并点击“**提交配置**”，在已有的命名空间 `production` 中运行两个副本。'
+write-an-overlay/steps.image:
+  source: 2tikj6
+  linted: fj22bz
+  text: base 使用 `workbook.example/web-app:1.0`。让生产环境运行标签 `2.0`。
+write-an-overlay/steps.settings:
+  source: 5fornz
+  linted: lma9h3
+  text: 调试日志对生产环境来说太多了。设置 `LOG_LEVEL=warn`，保留 base 的其他设置。
+write-an-overlay/steps.limit:
+  source: 4ppkbb
+  linted: xi3v8e
+  text: 最后，给容器 `server` 设置 128Mi 的内存限制。
 write-an-overlay/checks.replicas.title:
   source: wa57gz
   linted: camsy7
@@ -312,14 +399,26 @@ write-an-overlay/messages.replicas.expected:
   source: 3k6ybn
   linted: l9qlc3
   text: 命名空间 production 中有 2 个就绪的 api Pod
+write-an-overlay/messages.replicas.happened:
+  source: grgq2w
+  linted: e3o28s
+  text: '`api` 在 `production` 中的就绪副本不是两个。'
 write-an-overlay/messages.replicas.next:
   source: dvicy2
   linted: 3y76d5
   text: 执行 `kubectl get deployments -A`，查看 NAMESPACE 和 READY。
+write-an-overlay/messages.image.happened:
+  source: sq11iz
+  linted: 7x30b4
+  text: 生产环境没有运行 `workbook.example/web-app:2.0`。
 write-an-overlay/messages.image.next:
   source: urx9hr
   linted: uq3u7i
   text: 在 `kubectl kustomize overlays/production` 的输出中找到镜像。`images` 下的条目如果匹配不到任何镜像，就会被忽略。
+write-an-overlay/messages.settings.happened:
+  source: oz30o1
+  linted: c2ym7w
+  text: 读取容器设置的结果：{found}。
 write-an-overlay/messages.settings.next:
   source: kbw3id
   linted: wrrqkb
@@ -328,6 +427,10 @@ write-an-overlay/messages.limit.expected:
   source: b2d9sh
   linted: pj4nkl
   text: 内存限制为 128Mi
+write-an-overlay/messages.limit.happened:
+  source: nlxs4b
+  linted: 390g3z
+  text: 生产环境中，`api` 的内存限制不是 128Mi。
 write-an-overlay/messages.limit.next:
   source: 4n7xow
   linted: mktqcg

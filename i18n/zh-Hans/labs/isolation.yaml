@@ -206,6 +206,18 @@ own-nodes/task:
     - `shop` 的 Pod 离开 GPU 节点，也不会有新的调度上去。
 
     点击“**提交配置**”，再用 `kubectl get pods -o wide` 检查。删掉这些 Pod，看看重建的 Pod 去了哪里。在真实集群上要改用 `kubectl taint`，因为提交 Node 清单会替换它的全部污点。
+own-nodes/steps.trainer:
+  source: ek363o
+  linted: 6wfer9
+  text: '`trainer` 必须在 `gpu-1` 和 `gpu-2` 上都能运行，且不能去其他节点，包括将来新增的。在 `places.yaml` 中只改调度相关的设置，然后点击“**提交配置**”。'
+own-nodes/steps.alone:
+  source: 8j61lm
+  linted: z2actm
+  text: 另一个团队的 Deployment `shop` 不需要 GPU。让它的新 Pod 进不了这两个 GPU 节点，但不能修改 `shop`，也不能挡住 `trainer`。
+own-nodes/steps.moved-out:
+  source: 7wk7bc
+  linted: qwpcft
+  text: 有些 `shop` Pod 早就在 GPU 节点上了。让它们离开，同时让 `trainer` 留下。
 own-nodes/checks.trainer.title:
   source: cckh05
   linted: 9i9sem
@@ -246,6 +258,10 @@ own-nodes/messages.trainer/new-node.observed:
   source: t0qqg4
   linted: 55k8ei
   text: 它也可能运行在新增的无 GPU 节点上
+own-nodes/messages.trainer/new-node.happened:
+  source: 7lpe1x
+  linted: rtx5iq
+  text: '`trainer` 可能被调度到没有 GPU 的新节点上。'
 own-nodes/messages.trainer/new-node.next:
   source: fr3zvw
   linted: hj5ewo
@@ -258,6 +274,10 @@ own-nodes/messages.trainer/evicted.observed:
   source: hsc6ez
   linted: uvnjop
   text: 它的容忍度有时间限制
+own-nodes/messages.trainer/evicted.happened:
+  source: ub71qn
+  linted: xazxbc
+  text: '`trainer` 对 GPU 节点的容忍有时间限制。'
 own-nodes/messages.trainer/evicted.next:
   source: e950g4
   linted: v08ul3
@@ -270,10 +290,14 @@ own-nodes/messages.trainer.observed:
   source: 7gi88m
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
+own-nodes/messages.trainer.happened:
+  source: delb7r
+  linted: xhtld4
+  text: '{open} 可调度时，`trainer` Pod 的去向是：{nodes}。'
 own-nodes/messages.trainer.next:
-  source: uvazfg
-  linted: wpt7x2
-  text: 把 `kubectl describe node gpu-1 gpu-2` 中的标签和污点，与 trainer Pod 的 Node-Selectors、Tolerations 和事件对比一下。
+  source: ox90s3
+  linted: mivyz3
+  text: 把 GPU 节点的标签和污点，与 `trainer` 的选择器和容忍度对比一下。
 own-nodes/messages.alone.expected:
   source: mtmwhp
   linted: q1uwi2
@@ -282,6 +306,10 @@ own-nodes/messages.alone.observed:
   source: 7gi88m
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
+own-nodes/messages.alone.happened:
+  source: kovll2
+  linted: ow0pea
+  text: '`shop` Pod 的去向是：{nodes}。'
 own-nodes/messages.alone.next:
   source: yh8inb
   linted: 5w9r7d
@@ -294,6 +322,10 @@ own-nodes/messages.moved-out.observed:
   source: 7gi88m
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
+own-nodes/messages.moved-out.happened:
+  source: ttjihl
+  linted: ow50ga
+  text: 原有的 `shop` Pod 没有全部离开 GPU 节点。
 own-nodes/messages.moved-out.next:
   source: khxn2w
   linted: 49d3at
@@ -306,6 +338,10 @@ own-nodes/messages.label-only.observed:
   source: 7gi88m
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
+own-nodes/messages.label-only.happened:
+  source: kovll2
+  linted: ow0pea
+  text: '`shop` Pod 的去向是：{nodes}。'
 own-nodes/messages.label-only.next:
   source: jdcoqz
   linted: k5up7u
@@ -318,10 +354,14 @@ own-nodes/messages.taint-only.observed:
   source: 7gi88m
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
+own-nodes/messages.taint-only.happened:
+  source: delb7r
+  linted: xhtld4
+  text: '{open} 可调度时，`trainer` Pod 的去向是：{nodes}。'
 own-nodes/messages.taint-only.next:
-  source: 8yjufa
-  linted: bw2oiz
-  text: 用 `kubectl describe pods` 查看 trainer Pod 的 Node-Selectors 一行。靠什么才能让它不去普通节点？
+  source: 8l7u12
+  linted: 5e7jo0
+  text: 容忍度只是允许 Pod 使用某个节点。怎样才能让 `trainer` 不去普通节点？
 own-nodes/messages.stays.expected:
   source: 14xara
   linted: s4eftm
@@ -330,6 +370,10 @@ own-nodes/messages.stays.observed:
   source: 7gi88m
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
+own-nodes/messages.stays.happened:
+  source: ttjihl
+  linted: ow50ga
+  text: 原有的 `shop` Pod 没有全部离开 GPU 节点。
 own-nodes/messages.stays.next:
   source: c3quzp
   linted: j9issy
@@ -338,6 +382,10 @@ own-nodes/messages.same-trainer.expected:
   source: zcsxtz
   linted: b1ontc
   text: Deployment trainer 保持原来的 2 个副本和镜像
+own-nodes/messages.same-trainer.happened:
+  source: vnt61j
+  linted: y0y61f
+  text: 改动超出了调度设置：{what}。
 own-nodes/messages.same-trainer.next:
   source: h9s29j
   linted: 7m0zhc
@@ -392,6 +440,14 @@ repair-a-policy/task:
     - `monitoring` 中的 `app: prometheus` 访问指标。
 
     点击“**提交配置**”，然后用 `kubectl exec -n NAMESPACE POD -- nc -zv -w 1 ADDRESS PORT` 测试。
+repair-a-policy/steps.frontend:
+  source: cd1zdr
+  linted: akkayb
+  text: '在 `shop` 中，`app: frontend` 访问 Service `api` 会超时。修改 `policy.yaml` 并点击“**提交配置**”来放行，不要限制其他 Pod 或出站连接。'
+repair-a-policy/steps.nothing-else, still-open:
+  source: 5n4nsp
+  linted: 8f242d
+  text: '让 `api` 恰好接受两类客户端：`shop` 中的 `app: frontend` 访问 8080 端口，`monitoring` 中的 `app: prometheus` 访问 9090 端口。不要限制其他 Pod 或出站连接。'
 repair-a-policy/checks.frontend.title:
   source: jt5a1l
   linted: vdumzq
@@ -420,6 +476,10 @@ repair-a-policy/messages.still-open/egress.expected:
   source: 2ognop
   linted: 9zh4b4
   text: 出站连接仍不受限制
+repair-a-policy/messages.still-open/egress.happened:
+  source: kihetn
+  linted: qu2tsu
+  text: 策略把出站连接也拦住了。
 repair-a-policy/messages.still-open/egress.next:
   source: 93jow2
   linted: 9nc008
@@ -428,6 +488,10 @@ repair-a-policy/messages.frontend.expected:
   source: c5o12g
   linted: w0oiud
   text: 前端 Pod 能连接 Service `api`
+repair-a-policy/messages.frontend.happened:
+  source: og8tzn
+  linted: 4rts7g
+  text: 有前端 Pod 连不上应用。
 repair-a-policy/messages.frontend.next:
   source: bqzc17
   linted: zo8emh
@@ -452,6 +516,10 @@ repair-a-policy/messages.still-open/metrics.expected:
   source: qffzcy
   linted: fxdk0m
   text: Prometheus 能读取指标
+repair-a-policy/messages.still-open/metrics.happened:
+  source: 0ptshp
+  linted: o2fh08
+  text: 有 Prometheus Pod 读不到 9090 端口的指标。
 repair-a-policy/messages.still-open/metrics.next:
   source: zfmhkr
   linted: clc43f
@@ -460,6 +528,10 @@ repair-a-policy/messages.still-open/neighbors.expected:
   source: 32uysc
   linted: 46pqkg
   text: '`shop` 中的其他 Pod 仍不受限制'
+repair-a-policy/messages.still-open/neighbors.happened:
+  source: snghsh
+  linted: qvetqt
+  text: 策略还拦住了发往 `shop` 中其他 Pod 的连接。
 repair-a-policy/messages.still-open/neighbors.next:
   source: jek8jc
   linted: jw1y1k

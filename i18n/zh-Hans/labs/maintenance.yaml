@@ -9,6 +9,25 @@ patch-a-node/task:
     kubectl 拒绝执行时，先看清理由，再决定是否强行继续。缓存的文件可以丢弃，但 Pod `report` 最后必须重新运行起来，它的清单是 `report.yaml`。
 
     完成标准：两个节点都能接收 Pod，并且 `kubectl get pods` 列出的 Pod 都在运行。
+patch-a-node/steps.drained:
+  source: 42u4yz
+  linted: skrswy
+  text: '`worker-1` 需要重启，先排空它。缓存文件可以丢弃，Pod `report` 的清单在 `report.yaml` 中。'
+patch-a-node/steps.rebooted:
+  source: kv5hgl
+  linted: b45u7w
+  text: |-
+    等封锁的节点上只剩 agent，再用 `ssh worker-1 reboot` 重启它。
+
+    `kubectl get pods -o wide`
+patch-a-node/steps.service:
+  source: ezt8uv
+  linted: jex4nn
+  text: '`worker-1` 已换上新内核。让它恢复服务，使两个节点都能接收 Pod。'
+patch-a-node/steps.running:
+  source: 6y5mf7
+  linted: cdprfm
+  text: 排空之后，所有应用都还在吗？让 `web`、`cache` 和 `report` 都运行起来。
 patch-a-node/checks.drained.title:
   source: 87yee4
   linted: dezpbi
@@ -37,6 +56,10 @@ patch-a-node/messages.drained.observed:
   source: v1ohsi
   linted: jb53r7
   text: '{found} 的 Pod 没有被驱逐'
+patch-a-node/messages.drained.happened:
+  source: cqavu7
+  linted: 25hh7p
+  text: '`{found}` 的 Pod 没有被驱逐。'
 patch-a-node/messages.drained.next:
   source: 54qr8t
   linted: wo6wdj
@@ -49,6 +72,10 @@ patch-a-node/messages.rebooted.observed:
   source: byz1ur
   linted: 4426bc
   text: 它还没有重启过
+patch-a-node/messages.rebooted.happened:
+  source: 0r3kwz
+  linted: 895gb2
+  text: '`worker-1` 还没有重启。'
 patch-a-node/messages.rebooted.next:
   source: ary6xz
   linted: 12vf4j
@@ -61,10 +88,14 @@ patch-a-node/messages.rebooted/early.observed:
   source: k2gtnd
   linted: 4jc3n6
   text: '{found} 当时还在上面运行'
+patch-a-node/messages.rebooted/early.happened:
+  source: ytvcvu
+  linted: f1fbff
+  text: '`worker-1` 重启时，`{found}` 还在上面。'
 patch-a-node/messages.rebooted/early.next:
-  source: 6susqj
-  linted: uekcf2
-  text: 重新开始。这次先检查 `kubectl get pods -o wide`，再重启。
+  source: 4xfq0k
+  linted: sok61k
+  text: 撤销重启或重新开始，先查看 `kubectl get pods -o wide`。
 patch-a-node/messages.service.expected:
   source: mubdhc
   linted: 73qv2e
@@ -73,6 +104,10 @@ patch-a-node/messages.service.observed:
   source: jsb59h
   linted: qmspp5
   text: '{found} 处于封锁状态或带有污点'
+patch-a-node/messages.service.happened:
+  source: yhxa93
+  linted: gmd3s4
+  text: 仍有节点被封锁或带有污点：{found}。
 patch-a-node/messages.service.next:
   source: 82qqox
   linted: a8js2c
@@ -85,6 +120,10 @@ patch-a-node/messages.running.observed:
   source: a94lur
   linted: sq4ge3
   text: '{found} 没有就绪的 Pod'
+patch-a-node/messages.running.happened:
+  source: s8zc5u
+  linted: 0yu272
+  text: '`{found}` 没有就绪的 Pod。'
 patch-a-node/messages.running.next:
   source: k91rug
   linted: x4hfaq
@@ -97,6 +136,10 @@ patch-a-node/messages.rebooted/uncordoned.observed:
   source: tucycg
   linted: k9nmk6
   text: 它当时已经重新开始接收 Pod
+patch-a-node/messages.rebooted/uncordoned.happened:
+  source: bgwveb
+  linted: gyxfdq
+  text: '`worker-1` 重启时仍可接收 Pod。'
 patch-a-node/messages.rebooted/uncordoned.next:
   source: qcopj9
   linted: vdzzzp
@@ -124,6 +167,18 @@ spread-the-replicas/task:
     修好它，使得点击“**提交配置**”后，**三个节点上各有一个副本**。这条约束还得兼顾维护：排空某个节点时，上面的副本必须能在其他节点上重新启动。
 
     用 `kubectl get pods -o wide` 检查。
+spread-the-replicas/steps.rule:
+  source: fe4ecg
+  linted: de1k70
+  text: '`web` 的三个副本全挤在 `worker-1` 上。只修复 `web.yaml` 中的分布约束，让副本均匀分布到各节点，然后点击“**提交配置**”。'
+spread-the-replicas/steps.even:
+  source: wsctyn
+  linted: 6ubidh
+  text: 滚动更新开始时，`worker-1` 上有三个旧 Pod。让更新结束后三个节点各有一个副本。
+spread-the-replicas/steps.drain:
+  source: k22752
+  linted: e6a6lb
+  text: 约束还要给维护留出余地。排空一个节点后，它的副本要能在其他节点上重新启动。
 spread-the-replicas/checks.rule.title:
   source: l9f44c
   linted: kl6st4
@@ -152,6 +207,10 @@ spread-the-replicas/messages.rule.observed:
   source: 3pbh7l
   linted: ss0z7x
   text: 模板中没有这样的约束
+spread-the-replicas/messages.rule.happened:
+  source: 6wncvi
+  linted: jl8q9o
+  text: 没有约束能保证各节点的 `web` Pod 数最多相差一个。
 spread-the-replicas/messages.rule.next:
   source: 8uizsl
   linted: agqicl
@@ -160,6 +219,10 @@ spread-the-replicas/messages.even.expected:
   source: m0htxq
   linted: i9ykuh
   text: 每个节点上有一个 Pod
+spread-the-replicas/messages.even.happened:
+  source: wr4nxk
+  linted: i8v2q7
+  text: 副本的去向是：{found}。
 spread-the-replicas/messages.even.next:
   source: j4rewo
   linted: umy2gu
@@ -168,6 +231,10 @@ spread-the-replicas/messages.drain.expected:
   source: bxh0sx
   linted: 87cu9l
   text: 排空之后副本数为 3/3
+spread-the-replicas/messages.drain.happened:
+  source: 11b9t6
+  linted: ibu8s1
+  text: 排空 `worker-2` 后，`web` 没有恢复到三个就绪副本。
 spread-the-replicas/messages.drain.next:
   source: ae59vb
   linted: iu8rrx
@@ -195,6 +262,13 @@ stuck-drain/task:
     `kubectl drain worker-1 --timeout=20s`
 
     找出原因，**完成排空**。`search` 和 `ledger` 都有用户在使用，必须全程保持运行，两者也都可以增加副本。`mailer` 已经坏了好几周，不需要你修复。
+stuck-drain/steps.empty:
+  source: lcq2p5
+  linted: 5mwqrd
+  text: |-
+    完成 `worker-1` 卡住的排空。`search` 和 `ledger` 可以增加副本，但必须一直运行，预算也不能改；坏掉的 `mailer` 不需要你修复。
+
+    `kubectl drain worker-1 --timeout=20s`
 stuck-drain/checks.empty.title:
   source: o8rdmr
   linted: m2u41x
@@ -211,6 +285,10 @@ stuck-drain/messages.empty.expected:
   source: bgoy8k
   linted: cifwek
   text: worker-1 上没有 Pod
+stuck-drain/messages.empty.happened:
+  source: t8f68q
+  linted: rf9hh0
+  text: '`worker-1` 上还有 {found}。'
 stuck-drain/messages.empty.next:
   source: 9liyil
   linted: dkjqyv
@@ -219,6 +297,10 @@ stuck-drain/messages.empty/cordoned.expected:
   source: iuy3ep
   linted: ipw7gh
   text: worker-1 不可调度
+stuck-drain/messages.empty/cordoned.happened:
+  source: l2x2qp
+  linted: y2uhs0
+  text: '`worker-1` 已经空了，但没有封锁。'
 stuck-drain/messages.empty/cordoned.next:
   source: 1ge94r
   linted: ctorcb
@@ -231,10 +313,14 @@ stuck-drain/messages.serving.observed:
   source: 4tcv8b
   linted: 693fly
   text: '{found} 的最后一个 Pod 被停掉了'
+stuck-drain/messages.serving.happened:
+  source: bxkj3v
+  linted: 5mp0md
+  text: '`{found}` 最后一个运行中的 Pod 被停止了。'
 stuck-drain/messages.serving.next:
-  source: qfv6i5
-  linted: qktbad
-  text: 重新开始。这次要给 PDB 腾出余量，而不是绕过它。
+  source: jqumgb
+  linted: n06vnx
+  text: 撤销这条命令或重新开始，给预算腾出余量，不要绕过它。
 stuck-drain/hints.0:
   source: 5vp0l0
   linted: 7bflqi

@@ -10,6 +10,18 @@ first-queries/task:
     - `missing.promql` 要返回一个数：`catalog` 每秒返回多少个 404 响应。
 
     容器重启时，查询结果必须仍然正确；流量变化后，结果必须在五分钟内跟上。点击“**提交配置**”会执行这两条查询。
+first-queries/steps.traffic:
+  source: o4znl3
+  linted: 0a4xqm
+  text: '`catalog`、`cart` 和 `search` 哪个最忙？让 `traffic.promql` 返回各自的每秒请求数，即三条带 `job` 标签的序列，然后点击“**提交配置**”。'
+first-queries/steps.missing:
+  source: atl74q
+  linted: wfhv13
+  text: 有些商品目录的链接失效了。让 `missing.promql` 返回一个数：`catalog` 每秒有多少请求返回 404。
+first-queries/steps.later:
+  source: 9zayzx
+  linted: fw7f8i
+  text: 接下来流量上涨，随后一个容器重启。两条查询都要在五分钟内跟上变化，重启时也要保持正确。
 first-queries/checks.traffic.title:
   source: xquj2x
   linted: s4w8s3
@@ -38,14 +50,22 @@ first-queries/messages.traffic/series.observed:
   source: l1pq7c
   linted: lxm9pf
   text: '{count} 条序列'
+first-queries/messages.traffic/series.happened:
+  source: yy1dbr
+  linted: i2q2g2
+  text: '`traffic.promql` 返回了 {count} 条序列，而不是三条。'
 first-queries/messages.traffic/series.next:
-  source: hcfukm
-  linted: uuj8kc
-  text: 把各个 Pod、各种状态码汇总起来，只保留标签 `job`。如果结果为空，检查标签是否写对，窗口至少要取一分钟。
+  source: xxxwc3
+  linted: phi37k
+  text: 按 `job` 对序列求和。如果没有结果，检查标签，并使用至少一分钟的窗口。
 first-queries/messages.traffic.expected:
   source: dkwtxl
   linted: yef2gg
   text: 每个 `job` 的每秒请求数
+first-queries/messages.traffic.happened:
+  source: suvtjh
+  linted: e8soif
+  text: 这些不是各应用的请求速率：{found}。
 first-queries/messages.traffic.next:
   source: z2phoz
   linted: 5hzany
@@ -58,6 +78,10 @@ first-queries/messages.missing/series.observed:
   source: l1pq7c
   linted: lxm9pf
   text: '{count} 条序列'
+first-queries/messages.missing/series.happened:
+  source: grpwsy
+  linted: 11borx
+  text: '`missing.promql` 返回了 {count} 条序列，而不是一条。'
 first-queries/messages.missing/series.next:
   source: o14l94
   linted: w42uj2
@@ -66,6 +90,10 @@ first-queries/messages.missing.expected:
   source: kmkpqp
   linted: mdqxmf
   text: 每秒的 404 响应数，只统计 `catalog`
+first-queries/messages.missing.happened:
+  source: 68natl
+  linted: awi8zj
+  text: 这不是 catalog 返回 404 的速率：{found}。
 first-queries/messages.missing.next:
   source: 3lxh4k
   linted: y57lpg
@@ -78,6 +106,10 @@ first-queries/messages.later.observed:
   source: cr6pyi
   linted: rzud8g
   text: '`{file}` 返回：{found}'
+first-queries/messages.later.happened:
+  source: ixk2f8
+  linted: 5hbf59
+  text: '`{file}` 的结果与当前流量不符：{found}。'
 first-queries/messages.later.next:
   source: y7g1ts
   linted: hqdpjw
@@ -90,6 +122,10 @@ first-queries/messages.later/restart.observed:
   source: cr6pyi
   linted: rzud8g
   text: '`{file}` 返回：{found}'
+first-queries/messages.later/restart.happened:
+  source: cqpxgd
+  linted: s9b2cy
+  text: 容器重启后，`{file}` 的结果出错了：{found}。
 first-queries/messages.later/restart.next:
   source: elbpwv
   linted: gno8n4
@@ -121,6 +157,10 @@ the-slow-tier/task:
     每个页面要经过五个服务：`storefront` 调用 `catalog` 和 `checkout`，`checkout` 又调用 `stock` 和 `pricing`。找出是哪个服务拖慢了页面。图中是各服务的延迟，其他查询可以在图的上方执行，也可以在终端里用 `q` 执行。
 
     把 `curl http://203.0.113.10` 的耗时降到半秒以内，其余四个服务不要动。
+the-slow-tier/steps.fast:
+  source: la5za7
+  linted: o3kjxb
+  text: 打开页面要一秒：`storefront` 调用 `catalog` 和 `checkout`，后者再调用 `stock` 和 `pricing`。只改一个服务，不动它的镜像、命令和环境变量，让 `curl http://203.0.113.10` 的耗时低于半秒。
 the-slow-tier/checks.fast.title:
   source: z9uyv2
   linted: r3mlhw
@@ -141,6 +181,10 @@ the-slow-tier/messages.fast/failing.expected:
   source: 7gizkr
   linted: 1ewqgu
   text: 请求成功
+the-slow-tier/messages.fast/failing.happened:
+  source: wce91m
+  linted: e9btft
+  text: 页面打不开了。
 the-slow-tier/messages.fast/failing.next:
   source: 4vf2t2
   linted: z76nxt
@@ -149,22 +193,30 @@ the-slow-tier/messages.fast.expected:
   source: 3tgchl
   linted: 05e6j9
   text: 不到 0.5 秒
+the-slow-tier/messages.fast.happened:
+  source: z98xai
+  linted: t0osp9
+  text: 打开页面仍需要 {found}。
 the-slow-tier/messages.fast.next:
-  source: v9iwza
-  linted: c22qr1
-  text: 调用方的延迟包含它下游服务的延迟。找出调用链上最后一个慢的服务。它在等什么？增加副本不会让单个请求变快。
+  source: 0x7wv9
+  linted: dkumg5
+  text: 调用方的延迟包含下游服务的延迟，所以用 `q` 查询链路上最后一个慢服务的指标。它在等什么？
 the-slow-tier/messages.innocent.expected:
   source: 48od92
   linted: w69av1
   text: 只修改一个服务
 the-slow-tier/messages.innocent.next:
-  source: 6kefe7
-  linted: q2385b
-  text: 这个服务虽然可能被限流，或者在等别的服务，但自身耗时很少。撤销对它的修改，再对比它和下游服务的延迟。
+  source: pq8t8j
+  linted: w1uhon
+  text: 这个服务对页面耗时影响很小。撤销改动，对比各服务与其下游的延迟。
 the-slow-tier/messages.same-code.expected:
   source: a6xtod
   linted: zxdzfe
   text: 镜像和环境变量不变
+the-slow-tier/messages.same-code.happened:
+  source: 8z7yp2
+  linted: hnnzkb
+  text: '`pricing` 的镜像、命令或环境变量与原来不同了。'
 the-slow-tier/messages.same-code.next:
   source: 0a23j5
   linted: 5k1y0w

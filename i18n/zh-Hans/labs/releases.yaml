@@ -11,6 +11,17 @@ blue-green/task:
     `kubectl exec client -- wget -qO- preview`
 
     如果有问题，先**修好绿环境**，**然后再切换** `shop`，让它指向绿环境。蓝环境要保持运行，以便需要时切回去。
+blue-green/steps.green:
+  source: 8qzn94
+  linted: yhnwjk
+  text: |-
+    同事说 2.0 版本的 `shop-green` 可以发布了。让它的两个副本能通过 Service `preview` 正常响应，顾客暂时留在蓝色版本。
+
+    `kubectl exec client -- wget -qO- preview`
+blue-green/steps.switched:
+  source: 1nsbu9
+  linted: bs6jyp
+  text: 等绿色版本的滚动更新完成，再把 Service `shop` 切换过去。让蓝色版本继续运行，以便回退。
 blue-green/checks.green.title:
   source: j4901e
   linted: 5f9m5a
@@ -39,6 +50,10 @@ blue-green/messages.green.expected:
   source: dsbxxj
   linted: abgraz
   text: preview 返回成功的响应
+blue-green/messages.green.happened:
+  source: 1yxi0w
+  linted: 8bx7rq
+  text: 绿色版本的 Pod 已就绪，访问 `preview` 却失败了。
 blue-green/messages.green.next:
   source: cqbi3b
   linted: grui3k
@@ -47,6 +62,10 @@ blue-green/messages.green/version.expected:
   source: 1gdc0e
   linted: 3k2xe9
   text: shop-green 运行 2.0 版本
+blue-green/messages.green/version.happened:
+  source: k6w31q
+  linted: d2t7fi
+  text: '`shop-green` 不再运行 2.0 版本。'
 blue-green/messages.green/version.next:
   source: 7tv8o0
   linted: mxz5es
@@ -55,6 +74,10 @@ blue-green/messages.green/ready.expected:
   source: r1mjsg
   linted: fd7u2n
   text: 绿环境的两个 Pod 都已更新并就绪
+blue-green/messages.green/ready.happened:
+  source: 9fytp7
+  linted: xx63l3
+  text: '`shop-green` 已更新且就绪的 Pod 不是两个。'
 blue-green/messages.green/ready.next:
   source: wp0sxn
   linted: 9mx5bv
@@ -63,6 +86,10 @@ blue-green/messages.switched.expected:
   source: tyzg1w
   linted: rhpps1
   text: Service shop 后面只有绿环境的 Pod
+blue-green/messages.switched.happened:
+  source: on2o56
+  linted: spqact
+  text: Service `shop` 没有把所有顾客都转到绿色版本。
 blue-green/messages.switched.next:
   source: dz7a8a
   linted: 7g31vi
@@ -75,14 +102,22 @@ blue-green/messages.order.observed:
   source: gewap7
   linted: gn634n
   text: 有问题的 Pod 还没全部替换，Service 就改了
+blue-green/messages.order.happened:
+  source: ftq85j
+  linted: bwkpe5
+  text: 切换 `shop` 时，有故障的绿色 Pod 还在运行。
 blue-green/messages.order.next:
-  source: 8k2zhu
-  linted: jastvy
-  text: 重新开始。这次先修复绿环境，等它发布完成，测试之后再切换。
+  source: n5b8sc
+  linted: aub5qa
+  text: 撤销这条命令或重新开始，等绿色版本修好并完成滚动更新后再切换。
 blue-green/messages.blue.expected:
   source: bd9qkr
   linted: 2mpfcf
   text: shop-blue 有两个就绪的 1.0 版本副本
+blue-green/messages.blue.happened:
+  source: wu3b94
+  linted: kc41zj
+  text: '`shop-blue` 不再有两个 1.0 版本的就绪副本。'
 blue-green/messages.blue.next:
   source: nqex2r
   linted: f5h63i
@@ -108,6 +143,14 @@ canary-by-replicas/task:
     一家书店目前由五个 1.0 版本的 Pod 提供服务。你想把 Service `shop` 上 **20%** 的连接分给 **2.0** 版本试运行，但资源**总共只够运行五个 Pod**。
 
     `canary.yaml` 是金丝雀 Deployment 的初稿。修改这两个文件，然后点击“**提交配置**”。对比 `kubectl get endpointslices` 和 `kubectl get pods -o wide`，就能看到结果。
+canary-by-replicas/steps.canary:
+  source: z8dj2z
+  linted: i572sm
+  text: 五个 Pod 运行着书店的 1.0 版本，你想同时试用 2.0。让 `canary.yaml` 中的草稿运行这个版本，然后点击“**提交配置**”。
+canary-by-replicas/steps.share, room:
+  source: cpnnkb
+  linted: k4cu71
+  text: 让金丝雀分到 Service `shop` 20% 的连接，Pod 总共五个。两个文件都要改，但不要动稳定版的 Pod 模板。
 canary-by-replicas/checks.canary.title:
   source: wl0rvw
   linted: 8yz6mc
@@ -128,6 +171,10 @@ canary-by-replicas/messages.canary/version.expected:
   source: vtje4m
   linted: epsu02
   text: shop-canary 使用镜像 workbook.example/web-app:2.0
+canary-by-replicas/messages.canary/version.happened:
+  source: wa882x
+  linted: gog9oz
+  text: '`shop-canary` 没有运行 `workbook.example/web-app:2.0`。'
 canary-by-replicas/messages.canary/version.next:
   source: 7tv8o0
   linted: mxz5es
@@ -136,6 +183,10 @@ canary-by-replicas/messages.share.expected:
   source: upz61y
   linted: xqob7d
   text: Service 后面有四个稳定版 Pod 和一个金丝雀 Pod
+canary-by-replicas/messages.share.happened:
+  source: xhjq0u
+  linted: m3rc9r
+  text: Service 后面不是恰好五个就绪 Pod、其中一个是金丝雀。
 canary-by-replicas/messages.share.next:
   source: jn6s8v
   linted: x1u46h
@@ -144,6 +195,10 @@ canary-by-replicas/messages.room.expected:
   source: 4cl62d
   linted: irvjl9
   text: 最多 5 个 Pod
+canary-by-replicas/messages.room.happened:
+  source: cvz5eq
+  linted: dtrxog
+  text: 现在有 {found} 个 Pod，但只容得下五个。
 canary-by-replicas/messages.room.next:
   source: in5xfh
   linted: 29n1ic
@@ -152,6 +207,10 @@ canary-by-replicas/messages.share/responds.expected:
   source: zqw2pr
   linted: 53rpew
   text: 每个 Pod 都在 Service 的 8080 端口上响应
+canary-by-replicas/messages.share/responds.happened:
+  source: 1kkdyh
+  linted: yt13ff
+  text: 访问其中一个 Pod 的 8080 端口失败了。
 canary-by-replicas/messages.share/responds.next:
   source: 94279j
   linted: gen1gi

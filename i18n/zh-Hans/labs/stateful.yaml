@@ -775,6 +775,14 @@ start-one-empty/task:
     先**预测**：如果只是重新扩容，`ledger-2` 会在 `/data` 中看到什么？
 
     然后恢复到三个就绪的副本，并让 `ledger-2` 使用全新的空卷启动。可以用 `kubectl exec POD -- ls /data` 逐个检查 Pod。
+start-one-empty/steps.finds:
+  source: sfsd7n
+  linted: izhfkg
+  text: StatefulSet `ledger` 从三个副本缩到了一个。每个副本都写过 `/data/entries`，但 `ledger-2` 的文件已损坏。
+start-one-empty/steps.replicas, empty:
+  source: 9l2xps
+  linted: d5oe8h
+  text: 把 StatefulSet `ledger` 恢复到三个就绪副本，并让 `ledger-2` 使用全新的空卷。`ledger-0` 要保持运行，它和 `ledger-1` 的数据都要保留。
 start-one-empty/predictions.finds.ask:
   source: vk5rqc
   linted: lcbtod
@@ -839,6 +847,10 @@ start-one-empty/messages.replicas.expected:
   source: og70h6
   linted: hgx4ry
   text: 3 个就绪的副本
+start-one-empty/messages.replicas.happened:
+  source: mnl0r2
+  linted: hmrg9j
+  text: '`ledger` 的就绪副本不是三个。'
 start-one-empty/messages.replicas.next:
   source: 8yrtke
   linted: lypy22
@@ -847,6 +859,10 @@ start-one-empty/messages.empty.expected:
   source: 1mb661
   linted: zrx9j0
   text: '`ledger-2` 的 `/data` 中没有文件'
+start-one-empty/messages.empty.happened:
+  source: 4nhqp9
+  linted: i2y6jm
+  text: '`ledger-2` 的 `/data` 不是空目录。'
 start-one-empty/messages.empty.next:
   source: ee1yin
   linted: dvt0lv
@@ -859,6 +875,10 @@ start-one-empty/messages.empty/new-claim.observed:
   source: b5fmki
   linted: lfu105
   text: 仍是旧的 PVC
+start-one-empty/messages.empty/new-claim.happened:
+  source: qx8af2
+  linted: 5jzubo
+  text: '`ledger-2` 仍在使用旧卷。'
 start-one-empty/messages.empty/new-claim.next:
   source: magwcn
   linted: 054f4s
@@ -871,6 +891,10 @@ start-one-empty/messages.empty/terminating.observed:
   source: ks1teo
   linted: e3hnf9
   text: 仍是旧的 PVC，且处于 `Terminating` 状态
+start-one-empty/messages.empty/terminating.happened:
+  source: tymxws
+  linted: 2rtoi9
+  text: '`ledger-2` 的旧 PVC 卡在 `Terminating`。'
 start-one-empty/messages.empty/terminating.next:
   source: k93qqs
   linted: cg4lim
@@ -879,10 +903,14 @@ start-one-empty/messages.kept.expected:
   source: q8xsfn
   linted: ns4vtm
   text: '`ledger-0` 和 `ledger-1` 中保留着原来的 `/data/entries`'
+start-one-empty/messages.kept.happened:
+  source: xz76ro
+  linted: j0ikb7
+  text: '`ledger-0` 或 `ledger-1` 原来的记录读不到了。'
 start-one-empty/messages.kept.next:
-  source: 0rpowp
-  linted: r8ii5u
-  text: 重新开始，不要动这两个副本的 PVC 和文件。
+  source: l5fukz
+  linted: q4uabc
+  text: 撤销这条命令或重新开始，不要动这两个副本和它们的 PVC。
 start-one-empty/hints.0:
   source: dk0t1m
   linted: a03nm0

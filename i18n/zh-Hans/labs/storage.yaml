@@ -96,6 +96,20 @@ rescue-the-data/task:
     `claim.yaml` 是原来的 PVC 清单，直接提交只会得到一个新的空卷。把 PVC 连同原有的数据一起找回来。完成标准：下面的命令能输出一条真实的订单。
 
     [[1]]
+rescue-the-data/steps.bound:
+  source: guq7rk
+  linted: 68ph0m
+  text: |-
+    脚本删除了 PVC `orders` 和 `orders-test`。恢复 `orders` 及其原有数据，留下的两个卷都不能删；直接提交 `claim.yaml` 只会得到空卷。
+
+    `kubectl get pods,pvc,pv`
+rescue-the-data/steps.data:
+  source: mtg1f3
+  linted: 5w5xro
+  text: |-
+    PVC 找回了原来的卷。让 Deployment `orders` 读到以前的订单。
+
+    `kubectl exec deployment/orders -- cat /data/orders.txt`
 rescue-the-data/checks.bound.title:
   source: d13f0d
   linted: kbsr16
@@ -116,22 +130,34 @@ rescue-the-data/messages.bound/phase.expected:
   source: q4qbcv
   linted: a2xaf9
   text: PVC orders 已绑定
+rescue-the-data/messages.bound/phase.happened:
+  source: mx3i3o
+  linted: q5oqty
+  text: 没有名为 `orders` 且已绑定卷的 PVC。
 rescue-the-data/messages.bound/phase.next:
-  source: 1tmesb
-  linted: 3g0sbv
-  text: 查看 `kubectl describe pvc orders`，以及 `kubectl get pv` 的 `STATUS` 和 `CLAIM` 两列。
+  source: cdgryr
+  linted: c5cdqw
+  text: 查看 `kubectl get pv` 的 `STATUS` 和 `CLAIM` 列。旧卷能绑定新的 PVC 吗？
 rescue-the-data/messages.bound.expected:
   source: rlyp4w
   linted: xrav6z
   text: 原先存放订单的那个卷
+rescue-the-data/messages.bound.happened:
+  source: zxg8ah
+  linted: h9p6c1
+  text: PVC 绑定的卷从未存放过真正的订单。
 rescue-the-data/messages.bound.next:
-  source: eoamtj
-  linted: xh0o6i
-  text: '`kubectl get pv` 会显示每个卷原先属于谁。绑定关系无法更改，所以要重新开始。'
+  source: a628b1
+  linted: juuhmd
+  text: 绑定无法更改。撤销这条命令或重新开始，再查看 `kubectl get pv`。
 rescue-the-data/messages.data.expected:
   source: 83vrol
   linted: 4tkxob
   text: 真实的订单
+rescue-the-data/messages.data.happened:
+  source: japj0b
+  linted: 2dnf3i
+  text: 应用读不到以前的订单。
 rescue-the-data/messages.data.next:
   source: b11ahs
   linted: h1tw7v
@@ -144,10 +170,14 @@ rescue-the-data/messages.other.observed:
   source: 0vkg26
   linted: 192s6l
   text: 其中一个被删除了
+rescue-the-data/messages.other.happened:
+  source: jhf7my
+  linted: 24bl8v
+  text: '`orders-test` 的卷没有了。'
 rescue-the-data/messages.other.next:
-  source: 8373wa
-  linted: k8hy49
-  text: 那些数据也许还有人要用。重新开始。
+  source: digj2f
+  linted: 1xtquh
+  text: 撤销这条命令或重新开始，可能还有人需要这些数据。
 rescue-the-data/hints.0:
   source: r265kh
   linted: zze5cd
@@ -241,6 +271,18 @@ write-a-class/task:
     - 删除 PVC 不会销毁数据。
 
     StorageClass 的大部分字段都不能修改，所以点击“**提交配置**”会重建 StorageClass、PVC 和 Pod。用 `kubectl get pods,pvc,pv` 检查结果。
+write-a-class/steps.runs:
+  source: fmpt3j
+  linted: negwdl
+  text: StorageClass `durable` 是从别的集群复制来的。修改 `class.yaml` 并点击“**提交配置**”，让 Pod `ledger` 带着卷在 `worker-2` 上运行。
+write-a-class/steps.grows:
+  source: zwmwl9
+  linted: juhyga
+  text: 账本迟早会超过 1Gi。让这个 StorageClass 的 PVC 以后可以扩容。
+write-a-class/steps.kept:
+  source: bk0li8
+  linted: vc089i
+  text: 总有一天，同事会误删这个 PVC。确保数据仍能保留。
 write-a-class/checks.runs.title:
   source: 5a7f97
   linted: w6nxip
@@ -265,6 +307,10 @@ write-a-class/messages.runs/bound.expected:
   source: phm9jq
   linted: 7lfh76
   text: PVC 已绑定
+write-a-class/messages.runs/bound.happened:
+  source: 97xvn9
+  linted: aamt0n
+  text: PVC `ledger` 没有得到卷。
 write-a-class/messages.runs/bound.next:
   source: r34dgf
   linted: 2cmthk
@@ -273,6 +319,10 @@ write-a-class/messages.runs.expected:
   source: hphc5t
   linted: 0wz7gr
   text: Pod 正在运行
+write-a-class/messages.runs.happened:
+  source: 5wcv34
+  linted: moseyu
+  text: PVC 有卷了，但 Pod 没有运行。
 write-a-class/messages.runs.next:
   source: rem9pn
   linted: hnhisi
@@ -281,10 +331,14 @@ write-a-class/messages.grows.expected:
   source: 7s782g
   linted: u89dqi
   text: 调高请求值后，容量为 2Gi
+write-a-class/messages.grows.happened:
+  source: pkv5zz
+  linted: t1umpg
+  text: 测试请求了 2Gi，但 PVC 没有扩容。
 write-a-class/messages.grows.next:
-  source: redt4q
-  linted: 9b6b9o
-  text: 自己试着调高 PVC 的请求值，看看响应。`kubectl get storageclass` 会显示 StorageClass 允许哪些操作。
+  source: elf7s1
+  linted: qh62vu
+  text: 用 `kubectl get storageclass` 查看它允许哪些操作。
 write-a-class/messages.kept.expected:
   source: gcv0d9
   linted: 39ausm
@@ -293,6 +347,10 @@ write-a-class/messages.kept.observed:
   source: 0w41bv
   linted: 2dkp3c
   text: 没有卷保留下来
+write-a-class/messages.kept.happened:
+  source: k3rrzy
+  linted: mdme1e
+  text: 测试删除 PVC 后，没有卷保留下来。
 write-a-class/messages.kept.next:
   source: p62ok5
   linted: 1a91iv

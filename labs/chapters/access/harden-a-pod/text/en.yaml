@@ -1,6 +1,10 @@
 terms:
   - { term: security context, chinese: 安全上下文 }
   - { term: emptyDir, chinese: 空目录卷 }
+steps:
+  user: "The Pod `worker` runs as root, just to write the time to a file. Make it run the same command as user 10001: edit `worker.yaml` and press **Apply**."
+  privileges: An ordinary user can still gain privileges. Forbid privilege escalation, and leave the container no Linux capabilities.
+  files: Make the root file system read-only. The container must still write `/work/heartbeat`, without any access to its node.
 checks:
   user:
     title: The container runs as user 10001
@@ -17,24 +21,31 @@ checks:
 messages:
   user:
     expected: "`id -u` prints 10001"
-    next: Check that the Pod is running, and run `kubectl exec worker -- id`. The chapter says which field chooses the user.
+    happened: "`worker` is not running as user 10001."
+    next: Run `kubectl exec worker -- id`. Which field of a `securityContext` chooses the user?
   privileges/escalation:
     expected: "allowPrivilegeEscalation: false"
+    happened: "The container does not have `allowPrivilegeEscalation: false`."
     next: Look for this field in `kubectl get pod worker -o yaml`. It exists only in a container's `securityContext`.
   privileges/capabilities:
     expected: an empty set of capabilities
+    happened: The container did not report an empty set of capabilities.
     next: Run `kubectl exec worker -- grep CapBnd /proc/1/status`. Any digit other than 0 is a capability that is left.
   files/read-only:
     expected: "readOnlyRootFilesystem: true"
+    happened: "The container does not have `readOnlyRootFilesystem: true`."
     next: Look for this field in `kubectl get pod worker -o yaml`. It exists only in a container's `securityContext`.
   files/heartbeat:
     expected: a fresh time in /work/heartbeat
+    happened: No new time appeared in `/work/heartbeat` within 10 s.
     next: Read `kubectl logs worker`. What stays writable when the root file system is not?
   contained/node:
     expected: no access to the node
+    happened: "The Pod fails the test for isolation from its node: {found}."
     next: Remove that setting. An emptyDir volume provides a writable directory.
   contained/command:
     expected: the original command
+    happened: "`worker` no longer runs its original command."
     next: Restore the `command` line. Change the container's surroundings instead.
 hints:
   - Start with a `securityContext` on the container, like the one in the chapter. Apply it, then read the Pod's log.

@@ -2,6 +2,12 @@ terms:
   - { term: RBAC, chinese: 基于角色的访问控制 }
   - { term: ServiceAccount, chinese: 服务账号 }
   - { term: RoleBinding, chinese: 角色绑定 }
+steps:
+  account: A reporting tool needs an identity of its own. Create a ServiceAccount named `reporter` in the namespace `shop`.
+  reads: |-
+    Let `reporter` `get` and `list` the Deployments in `shop`. Grant nothing more, and nothing to anyone else.
+
+    `kubectl auth can-i list deployments -n shop --as=system:serviceaccount:shop:reporter`
 checks:
   account:
     title: The ServiceAccount reporter exists in shop
@@ -15,17 +21,21 @@ checks:
 messages:
   account:
     expected: a ServiceAccount reporter in shop
+    happened: "`shop` has no ServiceAccount named `reporter`."
     next: Run `kubectl get serviceaccounts -A`. Is reporter listed, and in which namespace?
   reads/list:
     expected: "`auth can-i list deployments` says yes for reporter in shop"
     observed: reporter may not `list` them
-    next: Read `kubectl describe role,rolebinding -n shop`. Check the resource with its API group, the role that is bound, and the subject.
+    happened: "`reporter` may not `list` the Deployments in `shop`."
+    next: Read `kubectl describe role,rolebinding -n shop`. Does a binding connect the right subject to the right resource and API group?
   reads/get:
     expected: "`auth can-i get deployments` says yes for reporter in shop"
     observed: reporter may not `get` them
-    next: Read the `Verbs` column of `kubectl describe role -n shop`, and compare it with the task.
+    happened: "`reporter` may `list` the Deployments, but not `get` one."
+    next: Read the `Verbs` column of `kubectl describe role -n shop`.
   minimal:
     expected: only get and list on Deployments in shop, for reporter only
+    happened: "Too much is granted: {found}."
     next: Delete that binding or narrow its role. Adding a stricter role does not take permissions away.
 hints:
   - "You need three objects, all in the namespace `shop`: a ServiceAccount, a Role and a RoleBinding."

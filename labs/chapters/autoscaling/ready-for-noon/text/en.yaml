@@ -1,6 +1,10 @@
 terms:
   - { term: HorizontalPodAutoscaler, chinese: 水平自动伸缩 }
   - { term: requests, chinese: 资源请求 }
+steps:
+  autoscaler: Every noon, a colleague scales the Deployment `shop` by hand. Add an HPA named `shop` to `shop.yaml`, for 2 to 5 replicas at 50% CPU utilization, and press **Apply**.
+  grows: It is noon, and each Pod uses the 200m of CPU that it is meant to reserve. Get the HPA to run five replicas, with the same image and arguments.
+  release: The team applies `shop.yaml` with every release. Make sure that this does not undo the HPA's work.
 checks:
   autoscaler:
     title: An HPA keeps shop between 2 and 5 replicas, at 50% CPU
@@ -17,29 +21,37 @@ checks:
 messages:
   autoscaler:
     expected: an HPA named shop that targets the Deployment shop
+    happened: No HPA named `shop` scales the Deployment `shop`.
     next: Run `kubectl get hpa`, and read the NAME and REFERENCE columns.
   autoscaler/range:
     expected: between 2 and 5 replicas
-    next: Compare the MINPODS and MAXPODS columns of `kubectl get hpa` with the task.
+    happened: The HPA's range is not 2 to 5 replicas.
+    next: Read the MINPODS and MAXPODS columns of `kubectl get hpa`.
   autoscaler/target:
     expected: a target of 50% CPU utilization
+    happened: The HPA has a target other than 50% CPU utilization.
     next: Read the number after the slash in the TARGETS column of `kubectl get hpa`.
   grows:
     expected: 5 ready replicas
-    next: Read TARGETS in `kubectl get hpa`, then the conditions and events in `kubectl describe hpa shop`.
+    happened: "`shop` did not settle at five ready replicas."
+    next: Read the conditions in `kubectl describe hpa shop`.
   grows/request:
     expected: a CPU request of 200m in every Pod
+    happened: "`shop` grew, but its Pods do not reserve exactly 200m each."
     next: Compare `Requests` in `kubectl describe pods` with what a Pod is meant to reserve.
   release:
     expected: the replica count that the check set before it applied your file again
     observed: applying the file set it to {found}
-    next: Wait for five replicas, press Apply again, and run `kubectl get deployment shop` at once. Where does that number come from?
+    happened: "Applying the file again overwrote the replica count: {found}."
+    next: Read the Deployment in `shop.yaml`. Where does that number come from?
   same-app:
     expected: the image vish/stress with its original arguments
-    next: Compare the container with the original file, or press “Reset file”.
+    happened: "`shop` no longer runs `vish/stress` with its original arguments."
+    next: 'Restore the image and `args: [-cpus, "0.2"]`.'
   autoscaler/down:
     expected: an HPA that also removes replicas after noon
     observed: scaling down is disabled
+    happened: The HPA would never remove the extra replicas after noon.
     next: Read `Behavior` in `kubectl describe hpa shop`.
 phrases:
   other-target: another metric or another target

@@ -2,6 +2,11 @@ terms:
   - { term: Cluster Autoscaler, chinese: 集群自动伸缩器 }
   - { term: node group, chinese: 节点组 }
   - { term: Pending, chinese: 等待中 }
+steps:
+  nodes/hot, nodes/waiting: A group has four 2-CPU nodes, and allows one to five. Three each hold a 1200m Pod.
+  nodes/huge: All four 2-CPU nodes hold a 1200m Pod, and a fifth node is allowed.
+  nodes/modest, nodes/lone: Nothing is Pending. Three of the four 2-CPU nodes each hold a 1200m Pod.
+  nodes/limit: All four 2-CPU nodes hold a 1200m Pod, and a 1-CPU Pod is Pending.
 predictions:
   nodes:
     ask: What does the Cluster Autoscaler do in each case, and why?

@@ -1,6 +1,12 @@
 terms:
   - { term: external metric, chinese: 外部指标 }
   - { term: stabilization window, chinese: 稳定窗口 }
+steps:
+  cpu: The Deployment `worker` sends emails from a queue, and spends most of its time waiting for a mail server.
+  first: Change only the HPA and press **Apply**, so that a burst queues at most 50 emails. It takes five slow-starting workers, so request all five when the external metric `queue_length` reaches 25.
+  second: A second one-minute burst follows after a lull of up to 75 seconds. Keep your workers through the first burst and the lull, so that at most 25 emails wait this time.
+  let-go: Keep the workers through a one-minute burst and a 75-second lull, but not much longer. At most two may remain 150 seconds after the second burst.
+  bill: Five workers are enough for a burst. Handle both bursts with at most 32 worker-minutes (replicas × minutes).
 predictions:
   cpu:
     ask: The original HPA scales on CPU. The queue grows to over 100 emails. How many replicas does it request?
@@ -39,58 +45,72 @@ messages:
   first:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
+    happened: The queue reached {waiting} emails in the first burst.
     next: How long was the queue when the fifth worker was requested, and which number in your HPA decides that?
   first/cpu:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
+    happened: The queue reached {waiting} emails in the first burst.
     next: Read `kubectl top pods` and the TARGETS column of `kubectl get hpa`. Would that number rise with the queue?
   second:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
+    happened: The queue reached {waiting} emails in the second burst.
     next: In the test run, count the ready workers when the second burst begins. Were they removed too early, or never started?
   second/cpu:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
+    happened: The queue reached {waiting} emails in the second burst.
     next: Read `kubectl top pods` and the TARGETS column of `kubectl get hpa`. Would that number rise with the queue?
   second/hasty:
     expected: at most {most} emails in the queue
     observed: "{waiting}, with {workers} workers available"
+    happened: The queue reached {waiting} emails in the second burst.
     next: In the test run, note when the replica count falls. Compare that with the start of the second burst.
   let-go:
     expected: at most 2 workers
     observed: "{workers}"
+    happened: "{workers} workers remained 150 s after the second burst."
     next: In the test run, note when the replica count falls. Which settings under `behavior` delay that?
   let-go/default:
     expected: at most 2 workers
     observed: "{workers}: the stabilization window has not passed"
+    happened: "{workers} workers remained 150 s after the second burst."
     next: In the test run, measure how long the replicas stay after the queue is empty. Compare that with the window.
   let-go/minimum:
     expected: at most 2 workers
     observed: "{workers}: that is minReplicas"
+    happened: The HPA keeps {workers} workers even when the queue is empty.
     next: Compare the MINPODS column of `kubectl get hpa` with the number of workers that an empty queue needs.
   bill:
     expected: at most {most} worker-minutes
     observed: "{minutes}"
+    happened: The run cost {minutes} worker-minutes, and the budget is {most}.
     next: Were there more replicas than a burst takes, or did they stay too long?
   bill/value:
     expected: at most {most} worker-minutes
     observed: "{minutes}, using the target type Value"
+    happened: The run cost {minutes} worker-minutes, and the budget is {most}.
     next: Watch how the replica count grows on every pass. Compare your target's `type` with the chapter's, which is an amount per Pod.
   same-worker:
     expected: "the original Deployment worker, with {field}: {expected}"
     observed: "{observed}"
+    happened: The Deployment `worker` differs from the original in `{field}`.
     next: Undo that change to the Deployment, and edit only hpa.yaml.
   hpa/no-queue:
     expected: an HPA that follows the queue
     observed: no metric queue_length
+    happened: The HPA would not notice a growing queue.
     next: Read `kubectl top pods` and the TARGETS column of `kubectl get hpa`. Would that number rise with the queue?
   hpa/hasty:
     expected: replicas that remain until the second burst
     observed: the stabilization window is {seconds} s
+    happened: With a window of {seconds} s, the workers could be gone before the second burst.
     next: Compare the window with the time from the first burst's longest queue until the second burst has built one up.
   hpa/window:
     expected: replicas that are removed within 150 seconds
     observed: the stabilization window is {seconds} s
+    happened: Idle workers would remain for {seconds} s.
     next: Compare the window with the time that idle workers may remain after the second burst.
 story:
   first: "the first burst starts: {mails} emails every 15 s for a minute"

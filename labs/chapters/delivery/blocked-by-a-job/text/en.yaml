@@ -1,3 +1,9 @@
+steps:
+  unblocked: |-
+    Bo's release 1.5 and Chidi's third replica never reached the cluster. Get Flux to apply both, without charging the library's members their fee again.
+
+    `git clone https://git.workbook.example/library.git && cd library`
+  released: Flux is applying commits again. Have it run three Pods of `web` with version 1.5 from Git, still without charging anyone twice.
 checks:
   unblocked:
     title: Flux applies the latest commit
@@ -7,23 +13,29 @@ checks:
 messages:
   unblocked:
     expected: the Kustomization library is ready and not suspended
+    happened: The Kustomization `library` is not applying commits.
     next: Run `flux get kustomizations`, and read its last three columns.
   released:
     expected: the page of version 1.5, which mentions films
+    happened: "`web` does not serve the page of version 1.5."
     next: Only a part of Bo's commit is refused. Keep the rest of it.
   released/replicas:
     expected: 3 ready replicas
+    happened: Version 1.5 runs, but not on three ready replicas.
     next: Keep Chidi's commit, and let Flux apply it.
   released/restored:
     expected: Flux can restore version 1.5 from Git
+    happened: When a test deleted `web`, Flux did not bring version 1.5 back.
     next: Commit and push the change, and let Flux apply it.
   once:
     expected: the Job runs only once
     observed: a Job was created again, and charged every member
-    next: Start over. Flux creates any Job that is in Git but not in the cluster, so forcing, deleting or renaming it runs it again.
+    happened: A Job runs again, and charges every member twice.
+    next: Undo that command, or start over, and remember that Flux creates any Job that is in Git but not in the cluster.
   once/expires:
     expected: a Job that will not run again later
     observed: "`ttlSecondsAfterFinished` will delete it, and Flux will then create it again"
+    happened: "`ttlSecondsAfterFinished` will delete the Job, and Flux will then run it again."
     next: Flux restores whatever Git contains. Does the finished Job still belong there?
 hints:
   - Run `flux get kustomizations`, and then `git log -p`. Which object is refused, and which commit changed it?

@@ -1,3 +1,9 @@
+steps:
+  served: |-
+    Bo committed new Sunday hours and pushed the image, yet `web` still says `Closed on Sundays`. Ship Bo's page through Flux; you are logged in to the registry.
+
+    `git clone https://git.workbook.example/library.git && cd library`
+  recorded, flux: The new page is up. Make Git say exactly which build is running, and leave Flux reconciling.
 checks:
   served:
     title: The new page is served after Flux's next run
@@ -8,18 +14,23 @@ checks:
 messages:
   served:
     expected: the Sunday hours, a minute after your last command
-    next: Compare the image in the pushed `deploy/web.yaml` with the one that has the new page. Does `git status` show anything left to commit or push?
+    happened: A minute later, `web` still does not serve the Sunday hours.
+    next: Compare the image in the pushed `deploy/web.yaml` with the one that has the new page.
   served/rollout:
     expected: a finished rollout
+    happened: One Pod serves the new page, but the rollout has not finished.
     next: Run `kubectl get pods`, and find out why the new Pods are not ready.
   recorded:
     expected: a new tag or a digest, which stands for this build alone
+    happened: The image's name does not identify a single build.
     next: Compare the `Image ID` of a running Pod with what the registry has now. Can the name in Git stand for more than one build?
   recorded/restored:
     expected: Flux can restore the Deployment from Git, with the new page
+    happened: When a test deleted `web`, Flux did not bring the new page back.
     next: Commit and push the change, and let Flux apply it.
   flux:
     expected: the Kustomization library is ready and not suspended
+    happened: The Kustomization `library` is not applying commits.
     next: Run `flux get kustomizations`, and read its last three columns.
 hints:
   - Run `git log --stat`. Which file did Bo's commit change, and which files does Flux apply?

@@ -1,3 +1,9 @@
+steps:
+  renamed: |-
+    Rename the Kustomization `test` to `library` in Git, in `cluster/library.yaml`, which the Kustomization `cluster` applies. The Pod of `loans` must keep running, and its volume has no backup.
+
+    `git clone https://git.workbook.example/library.git && cd library`
+  prunes: "`library` has taken over. Make it prune whatever leaves Git, as `test` did at first."
 checks:
   renamed:
     title: The Kustomization library has replaced test
@@ -8,32 +14,40 @@ checks:
 messages:
   renamed:
     expected: the Kustomization library is ready and not suspended
+    happened: No Kustomization named `library` is ready and active.
     next: Run `flux get kustomizations`, and read its last three columns.
   renamed/old:
     expected: no Kustomization named test
+    happened: "`library` exists, but so does `test`."
     next: Two Kustomizations would compete for the same objects. Take the old one out of Git, once that is safe.
   renamed/restored:
     expected: Flux restores the Kustomization library from Git after a manual change
     observed: it exists only in the cluster
+    happened: When a test changed `library` by hand, Flux did not restore it.
     next: Put its manifest into the directory `cluster`, then commit and push.
   renamed/owner:
     expected: library applies the Deployment loans
     observed: it has not applied it
+    happened: "`library` has not applied the Deployment `loans`."
     next: Give it the path and the target namespace that the old Kustomization had.
   prunes:
     expected: "`prune: true` in the Kustomization library"
+    happened: "`library` does not prune."
     next: Only the old Kustomization needs to stop pruning.
   data:
     expected: /loans/open.txt still lists Bo's loan
-    next: Start over. The old Kustomization must have stopped pruning in the cluster before the rename arrives.
+    happened: Bo's loan can no longer be read from `/loans/open.txt`.
+    next: Undo that command, or start over, and have `test` stop pruning in the cluster before the rename arrives.
   data/deleted:
     expected: the claim loans is kept
     observed: it is being deleted, and waits only for its Pod to end
-    next: Start over, and keep the old Kustomization from pruning the claim.
+    happened: The claim `loans` is being deleted.
+    next: Undo that command, or start over, and keep the old Kustomization from pruning the claim.
   running:
     expected: the same Pod runs from start to finish
     observed: the Pod was stopped
-    next: Start over. Deleting a Kustomization prunes everything that it applied, including the Deployment.
+    happened: The Pod of `loans` gets stopped.
+    next: Undo that command, or start over, and consider what deleting a Kustomization does to everything that it applied.
 hints:
   - Run `flux get kustomizations`. To `cluster`, a rename is one new object and one to prune. What does `test` do when it is deleted?
   - What counts is the `prune` setting that `test` has in the cluster when it is deleted. Flux applies only the latest commit, so two commits that arrive together act as one.

@@ -1,3 +1,9 @@
+steps:
+  resumed: |-
+    Bo suspended Flux and rolled `web` back from the broken 1.5 by hand. Hand it back to Flux, keeping Chidi's two later commits, without ever starting 1.5 again.
+
+    `git clone https://git.workbook.example/library.git && cd library`
+  later: Chidi committed a third replica and the ConfigMap `hours`. Have Flux deliver both from Git, still without starting 1.5.
 checks:
   resumed:
     title: Flux is running again, and Git names a working version
@@ -7,23 +13,29 @@ checks:
 messages:
   resumed:
     expected: the Kustomization library is ready and not suspended
+    happened: The Kustomization `library` is not applying commits.
     next: Run `flux get kustomizations`, and read its last three columns.
   resumed/restored:
     expected: Flux can restore a working catalog from Git
+    happened: When a test deleted `web`, Flux did not bring a working catalog back.
     next: Read `git log -p origin/main`. Which image does the pushed manifest name?
   later:
     expected: 3 ready replicas
+    happened: "`web` does not have Chidi's three ready replicas."
     next: Undo only the release, keep the commits after it, and let Flux apply them.
   later/hours:
     expected: the ConfigMap hours, as Chidi committed it
+    happened: Chidi's Sunday hours are not in the cluster.
     next: The broken release is not the latest commit. Find its id with `git log --oneline`.
   spared:
     expected: no new Pod with version 1.5
     observed: version 1.5 was rolled out again
-    next: Start over. Before you resume, `flux get sources git` must show a revision in which the release is undone.
+    happened: The broken version 1.5 starts again.
+    next: Undo that command, or start over, and resume only when `flux get sources git` shows a revision without that release.
   later/restored:
     expected: Flux can restore both of Chidi's changes from Git
     observed: the cluster has them, but Flux did not bring both back
+    happened: When a test removed Chidi's changes, Flux did not bring both back.
     next: Check that `main` has both changes, and that Flux is not suspended.
 hints:
   - Run `git log --oneline` and `flux get all`. What would Flux apply if you resumed it now?

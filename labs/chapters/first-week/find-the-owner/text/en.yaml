@@ -1,3 +1,7 @@
+steps:
+  map: "`map` needs three replicas, in this cluster only, but `kubectl scale` never lasts. Change its count at the source, and nothing else; you may push to `main`."
+  tours: "`tours` needs three lasting replicas too, and has a different owner. Keep its version and its page as they are."
+  cloakroom: Give `cloakroom` three replicas, day and night. It must still grow to four for the morning rush.
 checks:
   map:
     title: map keeps three replicas
@@ -13,38 +17,49 @@ checks:
 messages:
   map:
     expected: 3 ready replicas of map
-    next: Read all labels of the Deployment. Which of them can you confirm? If you have edited a file, check that it is the one that counts, and that you have pushed it.
+    happened: "`map` does not settle at three ready replicas."
+    next: Read all labels of the Deployment. Which owner can you confirm, and has your change reached what it reads?
   map/source:
     expected: 3 replicas again after someone scales map down and its owner reconciles
+    happened: When a test scaled `map` down, it did not return to three replicas.
     next: The count has to come from Git, and Flux has to apply it. `flux trace deployment map -n visits` names the directory.
   tours:
     expected: 3 ready replicas of tours
+    happened: "`tours` does not settle at three ready replicas."
     next: "`kubectl describe deployment tours` names its owner in an annotation. Check which value this version of the chart reads."
   tours/source:
     expected: 3 replicas in the manifest that the release has recorded
+    happened: "`tours` has three replicas, but its release records another count."
     next: Helm does not know about your change, so a later upgrade can undo it or fail on it. Set the value with `helm upgrade`.
   cloakroom:
     expected: 3 ready replicas of cloakroom
+    happened: "`cloakroom` does not settle at three ready replicas."
     next: The events of the Deployment and `kubectl get hpa` show what scales it. Does that object have an owner too?
   cloakroom/source:
     expected: a ScaledObject for cloakroom with a minimum of 3
+    happened: "`cloakroom` has three replicas now, but its owner does not guarantee them."
     next: A trigger applies only at certain times, and KEDA overwrites its HPA. Look at `minReplicaCount`.
   same/page:
     expected: the page "Tours start at ten"
+    happened: The page of `tours` no longer says “Tours start at ten”.
     next: An upgrade that passes some values drops the others. `helm get values tours --revision 1` shows what the release had.
   same/chart:
     expected: one release, with the chart web-1.0.0
+    happened: "`visits` no longer has just one release, of `web-1.0.0`."
     next: Without `--version`, `helm upgrade` installs the newest chart. `helm history tours` lists the earlier revisions.
   same/rush:
     expected: a fourth replica of cloakroom in the morning
     observed: the ScaledObject morning-rush no longer provides it
-    next: Keep that object active, with its trigger and its maximum, and change only its minimum.
+    happened: "`cloakroom` would no longer grow to four for the morning rush."
+    next: Keep `morning-rush` active, with its trigger and its maximum, and change only its minimum.
   same/tickets:
     expected: 2 ready replicas of tickets
+    happened: "`tickets` no longer has its two ready replicas."
     next: The task does not mention this application. `git show` displays what your last commit changed.
   elsewhere:
     expected: 1 replica of map in clusters/north
-    next: Another cluster follows that directory, and inherits from the base. `flux trace deployment map -n visits` says which directory this cluster follows.
+    happened: Your change also affects `map` in `clusters/north`, which another cluster follows.
+    next: "`flux trace deployment map -n visits` says which directory this cluster follows."
 hints:
   - For each application, read the labels and annotations in `kubectl describe deployment NAME`. Then run `helm list` and `kubectl get hpa`.
   - The label `managed-by` can be wrong, so confirm it with `helm list` or `flux trace deployment map -n visits`. An HPA has owner references too.

@@ -1,3 +1,7 @@
+steps:
+  released: Ship version 2.0 of `tickets` through Git's `main` branch, without losing a visitor's request. Nothing has been released since an incident, so look before you act.
+  flux: Version 2.0 is running. Put Flux in charge of it, still without losing a request.
+  intended: Git and the cluster disagreed about some settings of `tickets`. Find out why, and keep the values that your colleagues meant to last.
 checks:
   released: { title: Version 2.0 runs on both replicas }
   flux:
@@ -10,28 +14,36 @@ checks:
 messages:
   released:
     expected: the image workbook.example/api-with-database:2.0
-    next: Commit and push the new tag. If nothing happens, look at `flux get kustomizations -n visits`.
+    happened: "`tickets` is not on version 2.0."
+    next: Run `flux trace deployment tickets -n visits`. Which repository needs the new tag, and is Flux applying it?
   released/ready:
     expected: 2/2 ready replicas of the new version
+    happened: "`tickets` has not settled at two ready replicas of 2.0."
     next: "`kubectl get pods` shows how far the rollout has got."
   flux:
     expected: an active Kustomization named tickets
     observed: it is suspended or missing
+    happened: The Kustomization `tickets` is suspended or missing.
     next: Resume it, but first find out with `flux diff kustomization` what Flux would then apply.
   flux/source:
     expected: version 2.0 again after someone changes the image and Flux reconciles
+    happened: When a test changed the image, Flux did not restore version 2.0.
     next: The version has to come from the branch main, and Flux must be allowed to reconcile this Deployment.
   intended/price:
     expected: the price that was decided for this release
+    happened: "`tickets` is not running with the agreed `PRICE`."
     next: The cluster is not always the side that is right. `git log` says who changed this line, and why.
   intended/log:
     expected: the log level that is meant to last
+    happened: "`tickets` is not running with the `LOG_LEVEL` that was meant to last."
     next: Not every manual change deserves a commit. `kubectl rollout history deployment/tickets` says why this one was made.
   visitors:
     expected: no failed request
-    next: Start over. Before you resume, compare Git with the cluster, commit the fix that must last, and have Flux fetch that commit with `flux reconcile source git tickets -n visits`.
+    happened: Visitors' requests fail.
+    next: Undo that command, or start over, and compare Git with the cluster. Before resuming, have Flux fetch your fix with `flux reconcile source git tickets -n visits`.
   visitors/database:
     expected: the database that is in service
+    happened: "`tickets` no longer uses the database that is in service."
     next: "`kubectl rollout history deployment/tickets` says what happened to the other one."
 hints:
   - "`flux trace deployment tickets -n visits` names the repository, and `flux get kustomizations -n visits` shows why nothing is released. Clone it, and run `flux diff kustomization tickets -n visits --path production` before you edit anything."

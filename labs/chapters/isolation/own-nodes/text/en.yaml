@@ -2,6 +2,10 @@ terms:
   - { term: taint, chinese: 污点 }
   - { term: toleration, chinese: 容忍度 }
   - { term: node selector, chinese: 节点选择器 }
+steps:
+  trainer: "`trainer` must be able to run on both `gpu-1` and `gpu-2`, and on no other node, present or future. Change only placement in `places.yaml`, and press **Apply**."
+  alone: Another team's Deployment, `shop`, needs no GPU. Keep its new Pods off both GPU nodes, without changing `shop` or locking `trainer` out.
+  moved-out: Some `shop` Pods were on the GPU nodes before your change. Make them leave, while `trainer` stays.
 checks:
   trainer:
     title: trainer runs only on GPU nodes
@@ -19,38 +23,47 @@ messages:
   trainer/new-node:
     expected: trainer to run only on the GPU nodes
     observed: it could also run on a new node without a GPU
+    happened: "`trainer` could land on a new node without a GPU."
     next: Read the placement rules in `kubectl get deployment trainer -o yaml`. Would they exclude a node that is added tomorrow?
   trainer/evicted:
     expected: trainer to stay on the GPU nodes
     observed: its toleration has a time limit
+    happened: "`trainer` tolerates the GPU nodes only for a limited time."
     next: Read the Tolerations in `kubectl describe pods` for a trainer Pod. For how long do they hold?
   trainer:
     expected: both trainer Pods on GPU nodes, or Pending if those are cordoned
     observed: "{nodes}. Schedulable nodes: {open}"
-    next: Compare the labels and taints in `kubectl describe node gpu-1 gpu-2` with the Node-Selectors, Tolerations and events of a trainer Pod.
+    happened: "With {open} schedulable, the `trainer` Pods ended up here: {nodes}."
+    next: Compare the GPU nodes' labels and taints with what `trainer` selects and tolerates.
   alone:
     expected: no shop Pod on gpu-1 or gpu-2
     observed: "{nodes}. Schedulable nodes: {open}"
+    happened: "The `shop` Pods ended up here: {nodes}."
     next: Check that both GPU nodes have a taint with an effect that blocks scheduling.
   moved-out:
     expected: no shop Pod on a GPU node shortly after Apply
     observed: "{nodes}. Schedulable nodes: {open}"
+    happened: The old `shop` Pods have not all left the GPU nodes.
     next: Your taint must also affect running Pods. See `kubectl explain node.spec.taints.effect`.
   label-only:
     expected: no shop Pod on gpu-1 or gpu-2
     observed: "{nodes}. Schedulable nodes: {open}"
+    happened: "The `shop` Pods ended up here: {nodes}."
     next: Read the Taints line in `kubectl describe node gpu-1 gpu-2`. What would keep a shop Pod away?
   taint-only:
     expected: both trainer Pods on GPU nodes, or Pending if those are cordoned
     observed: "{nodes}. Schedulable nodes: {open}"
-    next: Read the Node-Selectors line in `kubectl describe pods` for a trainer Pod. What would keep it off the ordinary nodes?
+    happened: "With {open} schedulable, the `trainer` Pods ended up here: {nodes}."
+    next: A toleration only allows a node. What would keep `trainer` off the ordinary ones?
   stays:
     expected: no shop Pod on a GPU node shortly after Apply
     observed: "{nodes}. Schedulable nodes: {open}"
+    happened: The old `shop` Pods have not all left the GPU nodes.
     next: Compare the effect in `kubectl describe node gpu-1` with `kubectl explain node.spec.taints.effect`. What does it do to running Pods?
   same-trainer:
     expected: the Deployment trainer with its original 2 replicas and image
     observed: "{what}"
+    happened: "More than the placement changed: {what}."
     next: Undo that change, and edit only the fields that control placement.
 story:
   round-0: all Pods are recreated

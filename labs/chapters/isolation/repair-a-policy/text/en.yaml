@@ -1,5 +1,8 @@
 terms:
   - { term: NetworkPolicy, chinese: 网络策略 }
+steps:
+  frontend: "In `shop`, requests from `app: frontend` to the Service `api` time out. Let them through: edit `policy.yaml` and press **Apply**, without restricting other Pods or outgoing connections."
+  nothing-else, still-open: "Make `api` accept exactly two clients: `app: frontend` in `shop` on port 8080, and `app: prometheus` in `monitoring` on 9090. Restrict no other Pods or outgoing connections."
 checks:
   frontend:
     title: The frontend reaches the application through the Service
@@ -13,21 +16,27 @@ checks:
 messages:
   still-open/egress:
     expected: outgoing connections to stay unrestricted
+    happened: The policy blocks outgoing connections too.
     next: Read the last lines of `kubectl describe networkpolicy api -n shop`. Which directions does the policy affect?
   frontend:
     expected: a frontend Pod to connect to the Service `api`
+    happened: A frontend Pod cannot reach the application.
     next: Compare the ports in `kubectl describe networkpolicy,service api -n shop`. Which one does a packet have when it reaches the Pod?
   nothing-else/peers:
     expected: only the two kinds of client to be admitted
+    happened: "{found}."
     next: Count the `From:` lines in `kubectl describe networkpolicy api -n shop`. Each is a separate peer. Which one admits this client?
   nothing-else/ports:
     expected: each client to reach only its own port
+    happened: "{found}."
     next: Read each `To Port` line in `kubectl describe networkpolicy api -n shop`. Which rule admits this port?
   still-open/metrics:
     expected: Prometheus to read the metrics
+    happened: A Prometheus Pod cannot read the metrics on port 9090.
     next: Compare the peers and ports in `kubectl describe networkpolicy api -n shop` with `kubectl get pods -n monitoring --show-labels`.
   still-open/neighbors:
     expected: the other Pods in `shop` to stay unrestricted
+    happened: The policy also blocks connections to other Pods in `shop`.
     next: Compare the first `PodSelector` in `kubectl describe networkpolicy api -n shop` with `kubectl get pods -n shop --show-labels`.
 hints:
   - "`kubectl describe networkpolicy api -n shop` shows how Kubernetes reads the file. Compare each rule's ports and peers with the task."

@@ -1,3 +1,7 @@
+steps:
+  rule: All three replicas of `web` sit on `worker-1`. Repair only the spread constraint in `web.yaml`, so that it keeps them level across nodes, and press **Apply**.
+  even: The rollout begins with three old Pods on `worker-1`. Make it end with one replica on each of the three nodes.
+  drain: The constraint must also allow for maintenance. When a node is drained, have its replica start again on another.
 checks:
   rule:
     title: The constraint keeps the Pods of web level across nodes
@@ -10,12 +14,15 @@ messages:
   rule:
     expected: a constraint by hostname, with a maximum skew of 1, that counts the Pods of web
     observed: the template has no such constraint
+    happened: No constraint keeps the nodes within one `web` Pod of each other.
     next: Read the constraint beside `kubectl get pods --show-labels`. Which Pods does it count, and across what?
   even:
     expected: one Pod on each node
+    happened: "The replicas ended up here: {found}."
     next: Follow the rollout with `kubectl get pods -o wide -w`. Which Pods did the scheduler count when it placed the new ones?
   drain:
     expected: 3/3 replicas after a drain
+    happened: After `worker-2` was drained, `web` did not return to three ready replicas.
     next: Drain `worker-2` and describe the Pod that stays `Pending`. Then uncordon the node.
 hints:
   - Start with the constraint's selector. Then apply the file, and see where the new Pods go while the old ones are still on `worker-1`.

@@ -1,3 +1,8 @@
+steps:
+  empty: |-
+    Finish the stuck drain of `worker-1`. `search` and `ledger` may have more replicas, but must keep running and keep their budgets; the broken `mailer` is not yours to repair.
+
+    `kubectl drain worker-1 --timeout=20s`
 checks:
   empty:
     title: worker-1 is empty and cordoned
@@ -6,14 +11,17 @@ checks:
 messages:
   empty:
     expected: no Pod on worker-1
+    happened: "`worker-1` still holds {found}."
     next: For each Pod that is left, compare its row in `kubectl get pdb` with its application's Pods in `kubectl get pods -o wide`.
   empty/cordoned:
     expected: worker-1 is unschedulable
+    happened: "`worker-1` is empty, but not cordoned."
     next: Read the STATUS column of `kubectl get nodes`. The maintenance has not begun yet.
   serving:
     expected: a running Pod of search and of ledger at all times
     observed: the last Pod of {found} was stopped
-    next: Start over. This time, make room in the budget instead of bypassing it.
+    happened: The last running Pod of `{found}` was stopped.
+    next: Undo that command, or start over, and make room in the budget instead of bypassing it.
 hints:
   - Run `kubectl get pdb` and `kubectl get pods -o wide`, and describe the Pod that is `Pending`.
   - One application's replacement has nowhere to go, one has no replica to spare, and one is protected although it is not ready.

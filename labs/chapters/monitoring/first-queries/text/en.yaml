@@ -1,3 +1,7 @@
+steps:
+  traffic: "Which is busiest: `catalog`, `cart` or `search`? Make `traffic.promql` return each one's requests per second, as three series with the label `job`, and press **Apply**."
+  missing: "Some links to the catalog are broken. Make `missing.promql` return one number: the requests per second that `catalog` answers with 404."
+  later: Now traffic rises, and then a container restarts. Both queries must catch up within five minutes, and stay right through the restart.
 checks:
   traffic:
     title: One query gives each application's requests per second
@@ -10,24 +14,30 @@ messages:
   traffic/series:
     expected: three series, one for each application
     observed: "{count} series"
-    next: Add up the Pods and status codes, and keep only the label `job`. If nothing is left, check your labels, and make the window at least a minute.
+    happened: "`traffic.promql` returns {count} series instead of three."
+    next: Add up the series of each `job`. If there are none, check your labels, and use a window of at least a minute.
   traffic:
     expected: the requests per second of each `job`
+    happened: "These are not the applications' request rates: {found}."
     next: Take the `sum` of each counter's growth per second, over all status codes, with a window of one to five minutes.
   missing/series:
     expected: one series
     observed: "{count} series"
+    happened: "`missing.promql` returns {count} series instead of one."
     next: Select by `job` and `code`, and add up the Pods. If nothing is left, compare your labels with those of the raw counters.
   missing:
     expected: the 404 responses per second of `catalog` alone
+    happened: "This is not the catalog's rate of 404 responses: {found}."
     next: Count no other application and no other status code, and check that the result is a rate per second.
   later:
     expected: the new rates, five minutes after traffic rose
     observed: "`{file}` returns {found}"
+    happened: "`{file}` did not match the current traffic: {found}."
     next: A rate is an average over its window, so a window of more than five minutes still includes the old traffic.
   later/restart:
     expected: the same rates just after a container restarted
     observed: "`{file}` returns {found}"
+    happened: "After a container restarted, `{file}` went wrong: {found}."
     next: Use `rate` on each counter before you add them up, so that it can recognize the reset.
 phrases:
   nothing: no series

@@ -1,3 +1,5 @@
+steps:
+  fast: "Pages take a second: `storefront` calls `catalog` and `checkout`, which calls `stock` and `pricing`. Bring `curl http://203.0.113.10` below half a second by changing one service, but not its image, command or environment."
 checks:
   fast:
     title: A page takes less than half a second
@@ -7,15 +9,19 @@ checks:
 messages:
   fast/failing:
     expected: a successful response
+    happened: The page no longer loads.
     next: A page needs all five services. Look for one that has no running Pod.
   fast:
     expected: less than 0.5 s
-    next: A caller's latency includes that of the services behind it. Find the last slow one in the chain. What does it wait for? More replicas do not speed up a single request.
+    happened: A page still takes {found}.
+    next: A caller's latency includes the services behind it, so query the last slow one's metrics with `q`. What does it wait for?
   innocent:
     expected: a change to one service
-    next: That service adds little to a page, even if it is throttled or waits for another. Undo your change to it, and compare its latency with that of the services that it calls.
+    happened: "{found}."
+    next: That service adds little to a page. Undo your change, and compare each service's latency with those that it calls.
   same-code:
     expected: the same image and environment
+    happened: "`pricing` no longer runs its original image, command and environment."
     next: The code was fast enough before the limit came. Change the resources instead.
 phrases:
   changed: "`{found}` has been changed"

@@ -1,3 +1,9 @@
+steps:
+  green: |-
+    A colleague says that version 2.0, `shop-green`, is good to go. Get its two replicas responding through the Service `preview`, while customers stay on blue.
+
+    `kubectl exec client -- wget -qO- preview`
+  switched: Wait until green's rollout has finished, then switch the Service `shop` to green. Leave blue running, in case you have to go back.
 checks:
   green:
     title: Version 2.0 responds through the preview Service
@@ -10,22 +16,28 @@ checks:
 messages:
   green:
     expected: a successful response from preview
+    happened: Green's Pods are ready, but a request to `preview` fails.
     next: Compare the two Deployments with `kubectl describe deployments`. What differs, apart from the version?
   green/version:
     expected: version 2.0 in shop-green
+    happened: "`shop-green` no longer runs version 2.0."
     next: Check the IMAGES column of `kubectl get deployments -o wide`.
   green/ready:
     expected: two ready, up-to-date green Pods
+    happened: "`shop-green` does not have two ready, up-to-date Pods."
     next: Run `kubectl rollout status deployment/shop-green`.
   switched:
     expected: only green Pods behind the Service shop
+    happened: The Service `shop` does not send all customers to green.
     next: Compare the selector in `kubectl get service shop -o wide` with `kubectl get pods --show-labels`.
   order:
     expected: no customer reaches a faulty green Pod
     observed: the Service changed before all faulty Pods had been replaced
-    next: Start over. This time, repair green, wait for its rollout to finish, and test it before you switch.
+    happened: "`shop` was switched while faulty green Pods were still running."
+    next: Undo that command, or start over, and switch only after the repaired green has finished its rollout.
   blue:
     expected: two ready replicas of version 1.0 in shop-blue
+    happened: "`shop-blue` no longer has two ready replicas of version 1.0."
     next: Run `kubectl get deployments -o wide`. Without blue, there is no quick way back.
 hints:
   - The preview responds with status 503. Read both Deployments in `shop.yaml`, and look for a setting that differs.

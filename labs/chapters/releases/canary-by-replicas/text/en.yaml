@@ -1,3 +1,6 @@
+steps:
+  canary: Five Pods serve version 1.0 of a bookstore, and you want to try 2.0 beside them. Make the draft in `canary.yaml` run that version, and press **Apply**.
+  share, room: Give the canary 20% of the connections to the Service `shop`, with five Pods in all. Edit both files, but leave the stable Pods' template alone.
 checks:
   canary: { title: The canary runs version 2.0 }
   share:
@@ -7,15 +10,19 @@ checks:
 messages:
   canary/version:
     expected: the image workbook.example/web-app:2.0 in shop-canary
+    happened: "`shop-canary` does not run `workbook.example/web-app:2.0`."
     next: Check the IMAGES column of `kubectl get deployments -o wide`.
   share:
     expected: four stable Pods and one canary behind the Service
+    happened: The canary is not one of exactly five ready Pods behind the Service.
     next: Compare the selector in `kubectl get service shop -o wide` with `kubectl get pods --show-labels`, and count the Pods that match.
   room:
     expected: at most 5 Pods
+    happened: There are {found} Pods, and room for only five.
     next: Add up the replicas in `kubectl get deployments`.
   share/responds:
     expected: a response from each Pod on the Service's port, 8080
+    happened: A request to one of the Pods failed on port 8080.
     next: Without a probe, a Pod is ready even if it does not listen. Compare the canary's container with the stable one.
 hints:
   - Run `kubectl get pods --show-labels`. Which label do the Pods of both versions have in common?

@@ -1,3 +1,6 @@
+steps:
+  finds: The StatefulSet `ledger` was scaled from three replicas to one. Each had written `/data/entries`, but the file of `ledger-2` was corrupt.
+  replicas, empty: Bring the StatefulSet `ledger` back to three ready replicas, with a new, empty volume for `ledger-2`. Keep `ledger-0` running, and keep its data and that of `ledger-1`.
 predictions:
   finds:
     ask: If you only scaled up again, what would `ledger-2` find in `/data`?
@@ -23,21 +26,26 @@ messages:
     next: A StatefulSet does not copy data between replicas. Which claim does `ledger-2` mount?
   replicas:
     expected: 3 ready replicas
+    happened: "`ledger` does not have three ready replicas."
     next: Scale the StatefulSet, then check `kubectl get pods`.
   empty:
     expected: no files in `/data` of `ledger-2`
+    happened: "`ledger-2` does not have an empty `/data`."
     next: Compare the ages in `kubectl get pods,pvc`. Which claim does the new `ledger-2` mount?
   empty/new-claim:
     expected: a new claim for `ledger-2`
     observed: the old claim
+    happened: "`ledger-2` still uses its old volume."
     next: The file is gone, but look at the age of the claim in `kubectl get pvc`.
   empty/terminating:
     expected: a new claim for `ledger-2`
     observed: the old claim, which is `Terminating`
+    happened: The old claim of `ledger-2` is stuck in `Terminating`.
     next: Run `kubectl describe pvc data-ledger-2`, and look at `Used By`. What is the deletion waiting for?
   kept:
     expected: the original `/data/entries` in `ledger-0` and `ledger-1`
-    next: Start over, and leave the claims and files of those two replicas alone.
+    happened: The original entries of `ledger-0` or `ledger-1` can no longer be read.
+    next: Undo that command, or start over, and leave those two replicas and their claims alone.
 hints:
   - Compare `kubectl get pods` with `kubectl get pvc`.
   - A claim outlasts its Pod, and the next Pod with that ordinal mounts it. The controller creates a claim only if it is missing.

@@ -1,3 +1,12 @@
+steps:
+  bound: |-
+    A script deleted the claims `orders` and `orders-test`. Bring `orders` back with its old data, keeping both retained volumes; just applying `claim.yaml` would get an empty one.
+
+    `kubectl get pods,pvc,pv`
+  data: |-
+    The claim has its volume back. Get the Deployment `orders` to read its old orders.
+
+    `kubectl exec deployment/orders -- cat /data/orders.txt`
 checks:
   bound:
     title: The claim orders is bound to its old volume
@@ -7,17 +16,21 @@ checks:
 messages:
   bound/phase:
     expected: a bound claim orders
-    next: Read `kubectl describe pvc orders`, and the columns `STATUS` and `CLAIM` of `kubectl get pv`.
+    happened: No claim named `orders` is bound to a volume.
+    next: Read the `STATUS` and `CLAIM` columns of `kubectl get pv`. Is the old volume free for a new claim?
   bound:
     expected: the volume that held the orders
-    next: "`kubectl get pv` shows whose each volume was. A binding cannot be changed, so start over."
+    happened: The claim is bound to a volume that never held the real orders.
+    next: A binding cannot be changed. Undo that command, or start over, and read `kubectl get pv`.
   data:
     expected: the real orders
+    happened: The application cannot read its old orders.
     next: Check that the Pod runs, and which volume `kubectl get pvc` shows for its claim.
   other:
     expected: both old volumes
     observed: one was deleted
-    next: Someone may still need that data. Start over.
+    happened: The volume of `orders-test` is gone.
+    next: Undo that command, or start over, because someone may still need that data.
 hints:
   - "`kubectl get pv` shows two volumes. Which claim did each belong to, and what is their status?"
   - A `Released` volume still refers to the deleted claim, so nothing can bind to it. Remove that reference, and let the new claim name the volume.

@@ -1,3 +1,7 @@
+steps:
+  runs: The class `durable` was copied from another cluster. Adapt `class.yaml` and press **Apply**, so that the Pod `ledger` runs on `worker-2` with a volume.
+  grows: The ledger will outgrow its 1Gi. Let claims of this class be enlarged later.
+  kept: One day, a colleague will delete the claim by mistake. Make sure that its data survives.
 checks:
   runs:
     title: ledger runs with a volume from the CSI driver
@@ -9,16 +13,20 @@ checks:
 messages:
   runs/bound:
     expected: a bound claim
+    happened: The claim `ledger` got no volume.
     next: "`kubectl describe pvc ledger` says whom the claim is waiting for. Is that driver installed?"
   runs:
     expected: a running Pod
+    happened: The claim has a volume, but the Pod is not running.
     next: Read the Pod's events, and `Node Affinity` in `kubectl describe pv`. When was the volume's node chosen?
   grows:
     expected: a capacity of 2Gi after the request was raised
-    next: Try raising the claim's request yourself, and read the response. `kubectl get storageclass` shows what the class permits.
+    happened: A test asked for 2Gi, but the claim did not grow.
+    next: Read what the class permits in `kubectl get storageclass`.
   kept:
     expected: a volume that remains after its claim is deleted
     observed: no volume remained
+    happened: When a test deleted the claim, no volume remained.
     next: "`kubectl get pv` has a column that says what will happen to each volume."
 hints:
   - "`kubectl describe pvc ledger` shows what the claim waits for, and `kubectl get csidrivers` what is installed."
