@@ -9,6 +9,13 @@ campus-day-before/task:
     你可以做任何修改，让网站经得住这条命令。Robin 必须仍然能发布网站，也能创建和删除任意名称的其他命名空间。
 
     可以这样演练，不会造成损害：`kubectl delete namespace prod --as=robin --dry-run=server`。
+campus-day-before/steps.survives, releases, previews:
+  source: vmr9jc
+  linted: 1xrkqe
+  text: |-
+    明天，Robin 会误删命名空间 `prod`。让其中的网站躲过这一劫，同时 Robin 仍要能发布网站，并能创建和删除其他任何命名空间。
+
+    `kubectl delete namespace prod --as=robin --dry-run=server`
 campus-day-before/checks.survives.title:
   source: cr2oqd
   linted: tu8q26
@@ -29,6 +36,10 @@ campus-day-before/messages.survives.expected:
   source: rp1nx6
   linted: 5cueb3
   text: 命名空间 `prod` 处于活动状态，网站就绪
+campus-day-before/messages.survives.happened:
+  source: qd8f2p
+  linted: b5p1qo
+  text: Robin 执行命令后，`prod` 或其中的网站没能保住。
 campus-day-before/messages.survives.next:
   source: u6lqi6
   linted: desi8h
@@ -37,6 +48,10 @@ campus-day-before/messages.releases.expected:
   source: gllo0p
   linted: oveouq
   text: Robin 能修改网站的镜像
+campus-day-before/messages.releases.happened:
+  source: ojyymc
+  linted: 848tra
+  text: Robin 无法发布网站的新镜像。
 campus-day-before/messages.releases.next:
   source: brtgep
   linted: vyumde
@@ -45,10 +60,14 @@ campus-day-before/messages.previews.expected:
   source: opwi3d
   linted: qvl4xu
   text: Robin 能创建命名空间，并再把它删除
+campus-day-before/messages.previews.happened:
+  source: w0u2bw
+  linted: 7xznha
+  text: Robin 无法创建并删除其他命名空间：{found}。
 campus-day-before/messages.previews.next:
-  source: rcjdnm
-  linted: 958nbj
-  text: 看看错误信息。策略必须放行其他所有名称，而只靠 RBAC 表达不了“除了这一个”。
+  source: j3e6mc
+  linted: ucwrmq
+  text: 其他名称都要放行。单靠 RBAC 无法表达“除了这一个”。
 campus-day-before/story.slip:
   source: qwfywq
   linted: quejui
@@ -76,6 +95,20 @@ campus-gone/task:
     网站用 `kubectl apply -f prod.yaml` 部署。把它连同学生的文件一起恢复，文件要放在不随 Pod 消失的存储上。下面的命令输出一篇论文的标题，就算完成：
 
     [[1]]
+campus-gone/steps.serves:
+  source: 5wk17y
+  linted: lj4bo3
+  text: |-
+    用 `prod.yaml` 部署的课程网站 `campus` 在上课时突然消失了。让它在 `prod` 里重新运行，并且不能毁掉学生的作业。
+
+    `kubectl get all -n prod`
+campus-gone/steps.files:
+  source: x974v4
+  linted: g1xl7p
+  text: |-
+    网站恢复了，而作业今晚就要交。把学生的文件还给它，所用的存储在 Pod 删除后也要保留。
+
+    `kubectl exec -n prod deployment/campus -- cat /coursework/thesis.txt`
 campus-gone/checks.serves.title:
   source: 2evxef
   linted: xt93b9
@@ -100,10 +133,14 @@ campus-gone/messages.serves.expected:
   source: 0pz38t
   linted: udsuyd
   text: Deployment `campus` 就绪，它的 Service 也在
+campus-gone/messages.serves.happened:
+  source: 7zg9q2
+  linted: uizqye
+  text: 网站没有恢复原样：{found}。
 campus-gone/messages.serves.next:
-  source: 392yy1
-  linted: e83yvq
-  text: 提交 `prod.yaml`，看看警告。命名空间还在等什么？
+  source: gxgbdo
+  linted: zj6v7w
+  text: 运行 `kubectl apply -f prod.yaml`。如果出现警告，命名空间在等什么？
 campus-gone/messages.serves/forced.expected:
   source: 0pz38t
   linted: udsuyd
@@ -112,10 +149,14 @@ campus-gone/messages.serves/forced.observed:
   source: yeez0w
   linted: m92z76
   text: 命名空间是新的，但网站没有 Pod
+campus-gone/messages.serves/forced.happened:
+  source: hlazdi
+  linted: nw7wg0
+  text: 命名空间是新的，网站却没有 Pod。
 campus-gone/messages.serves/forced.next:
-  source: bl0uwz
-  linted: pxc965
-  text: 强行移除命名空间后，里面的对象都留了下来。旧的 ReplicaSet 多次遭到拒绝，现在隔很久才重试一次。重启这个 Deployment。
+  source: sfo4rm
+  linted: qqpsxw
+  text: 重启 Deployment。强制删除命名空间留下了旧的 ReplicaSet，它现在很久才重试一次。
 campus-gone/messages.serves/unbound.expected:
   source: 0pz38t
   linted: udsuyd
@@ -124,6 +165,10 @@ campus-gone/messages.serves/unbound.observed:
   source: z3yei7
   linted: ug5u3p
   text: 它的 PVC 没有绑定到卷
+campus-gone/messages.serves/unbound.happened:
+  source: kwaqzo
+  linted: u1qkge
+  text: 网站无法访问，有一个 PVC 在等待卷。
 campus-gone/messages.serves/unbound.next:
   source: 7f3a4k
   linted: mfbb1d
@@ -132,6 +177,10 @@ campus-gone/messages.files.expected:
   source: nj8d74
   linted: 933lfi
   text: 论文在 `/coursework` 中
+campus-gone/messages.files.happened:
+  source: b004hs
+  linted: mpko77
+  text: 网站在运行，但 `/coursework` 里没有那篇论文。
 campus-gone/messages.files.next:
   source: p4xa57
   linted: o7r9zf
@@ -144,10 +193,14 @@ campus-gone/messages.files/lasting.observed:
   source: 7mchnv
   linted: xi5bdg
   text: 它不见了
+campus-gone/messages.files/lasting.happened:
+  source: m51kkm
+  linted: 07acgo
+  text: 网站的 Pod 一替换，论文就不见了。
 campus-gone/messages.files/lasting.next:
-  source: sntvik
-  linted: xwg584
-  text: 网站只有一份副本，它会随 Pod 一起消失，学生保存的所有内容也一样。给它一个持久卷。
+  source: ejxill
+  linted: 10moyu
+  text: Pod 里的副本会随 Pod 一起消失。给网站一个持久卷。
 campus-gone/messages.kept.expected:
   source: krvjrh
   linted: 2ircgu
@@ -156,10 +209,14 @@ campus-gone/messages.kept.observed:
   source: mtcl1h
   linted: n7p01h
   text: 文件不见了
+campus-gone/messages.kept.happened:
+  source: 25awxb
+  linted: 4q1g2s
+  text: 学生的原始文件没了。
 campus-gone/messages.kept.next:
-  source: w6bq1u
-  linted: ocv56z
-  text: 没有备份。重新开始。
+  source: p8lfaa
+  linted: cp6l16
+  text: 没有备份。撤销这条命令，或者重新开始。
 campus-gone/hints.0:
   source: w8mgsu
   linted: 1hgymu
@@ -183,6 +240,17 @@ dashboards-day-before/task:
     你可以做任何修改，让它在这次重启后两分半钟内重新就绪，因为这期间任何告警都无法触发。如果日志再大一倍，可以用五分钟。
 
     从存储的日志和 Pod 的状态条件，可以看出它上次重放了多少数据、用了多久。
+dashboards-day-before/steps.ready:
+  source: hpwtei
+  linted: 8xws7e
+  text: |-
+    明天，Deployment `metrics` 会带着 2560 MiB 的预写日志重启。让它在 150 秒内就绪，保留镜像和测量数据；以后如果卡死，仍须在两分钟内重启。
+
+    `kubectl logs deployment/metrics`
+dashboards-day-before/steps.reserve:
+  source: gx4wn1
+  linted: fdse3v
+  text: 总有一天，日志会再大一倍。确保 `metrics` 带着 5120 MiB 的日志也能在五分钟内启动。
 dashboards-day-before/checks.ready.title:
   source: 32rg7m
   linted: 549gtx
@@ -211,14 +279,22 @@ dashboards-day-before/messages.ready.expected:
   source: 6p80td
   linted: dym2e0
   text: 1 个就绪的 Pod
+dashboards-day-before/messages.ready.happened:
+  source: u3qdyh
+  linted: bp75h1
+  text: 重启 150 秒后，存储仍未恢复。
 dashboards-day-before/messages.ready.next:
-  source: sch7v2
-  linted: vs02c7
-  text: 明天的日志是今天的五倍。等得再久，重放也不会变快。是什么拖慢了它？
+  source: mbj6v8
+  linted: j0h0z8
+  text: 等得再久，日志重放也不会变快。是什么拖慢了它？
 dashboards-day-before/messages.reserve.expected:
   source: 6p80td
   linted: dym2e0
   text: 1 个就绪的 Pod
+dashboards-day-before/messages.reserve.happened:
+  source: ii4hkn
+  linted: qlsck5
+  text: 日志达到 5120 MiB 时，存储过了五分钟仍未就绪。
 dashboards-day-before/messages.reserve.next:
   source: b4kwih
   linted: 2e6tl6
@@ -231,6 +307,10 @@ dashboards-day-before/messages.ready/changed.observed:
   source: 2l5ccz
   linted: eqries
   text: 变更没有到达它的 Pod
+dashboards-day-before/messages.ready/changed.happened:
+  source: 90ygsz
+  linted: 1za26h
+  text: 明天要改的设置没有在存储的 Pod 里生效。
 dashboards-day-before/messages.ready/changed.next:
   source: cy39cu
   linted: z7xsrc
@@ -243,6 +323,10 @@ dashboards-day-before/messages.ready/responds.observed:
   source: 2lfswr
   linted: dl2j3j
   text: 它的 Pod 算作就绪，但存储没有响应
+dashboards-day-before/messages.ready/responds.happened:
+  source: p02agw
+  linted: bboz7q
+  text: Pod 被判为就绪，存储却没有响应。
 dashboards-day-before/messages.ready/responds.next:
   source: kccs68
   linted: nib1be
@@ -255,10 +339,14 @@ dashboards-day-before/messages.data.observed:
   source: 9200gw
   linted: f70fwo
   text: 有文件不见了
+dashboards-day-before/messages.data.happened:
+  source: g1wffv
+  linted: 5tdk7s
+  text: 存储的预写日志不再完好。
 dashboards-day-before/messages.data.next:
-  source: 72xjle
-  linted: rtuady
-  text: 这些文件里是最新的测量数据，别处没有。重新开始。
+  source: a7cwp1
+  linted: 59wmq9
+  text: 撤销这条命令，或者重新开始，因为最新的测量数据只有这一份。
 dashboards-day-before/messages.data/mount.expected:
   source: xnu59y
   linted: zd4g7m
@@ -267,10 +355,14 @@ dashboards-day-before/messages.data/mount.observed:
   source: 5itcbq
   linted: fe6cid
   text: 镜像或挂载改动了
+dashboards-day-before/messages.data/mount.happened:
+  source: 76q7vr
+  linted: 6elp01
+  text: 存储的镜像变了，或者 `/data` 挂载的不再是整个 PVC `metrics`。
 dashboards-day-before/messages.data/mount.next:
-  source: scul7m
-  linted: ju7gtu
-  text: 没有文件的存储启动很快，但什么也显示不了。
+  source: xcajxt
+  linted: 96phbo
+  text: 撤销这处改动。没有这些文件，存储就没有数据可显示。
 dashboards-day-before/messages.watched.expected:
   source: fm08w8
   linted: cca3u9
@@ -279,6 +371,10 @@ dashboards-day-before/messages.watched.observed:
   source: nqu5h8
   linted: y7xnzu
   text: 它仍然卡着
+dashboards-day-before/messages.watched.happened:
+  source: vb7a0z
+  linted: 9oui10
+  text: 存储卡死后，过了两分钟也没有重启。
 dashboards-day-before/messages.watched.next:
   source: p1tcvo
   linted: 70xigt
@@ -316,6 +412,13 @@ dashboards-empty/task:
     > **值班工程师的工单**：所有仪表板都显示“No data”，告警也无法触发。问题是从我们把指标存储的保留期由 15 天改成 30 天开始的。只改了一个环境变量，在预发环境里也没问题。
 
     让 Deployment `metrics` 重新就绪。检查最多会等它五分钟。
+dashboards-empty/steps.ready:
+  source: nxta64
+  linted: qy5xz7
+  text: |-
+    Deployment `metrics` 改了一个变量后，所有仪表盘都显示“No data”。让它在五分钟内就绪，保留镜像和测量数据；以后如果卡死，仍须在两分钟内重启。
+
+    `kubectl get pods`
 dashboards-empty/checks.ready.title:
   source: 56docd
   linted: 8xb6dk
@@ -336,6 +439,10 @@ dashboards-empty/messages.ready.expected:
   source: 6p80td
   linted: dym2e0
   text: 1 个就绪的 Pod
+dashboards-empty/messages.ready.happened:
+  source: xkemm8
+  linted: r71hpb
+  text: 五分钟后，存储仍未恢复。
 dashboards-empty/messages.ready.next:
   source: niao9x
   linted: q03z0n
@@ -348,6 +455,10 @@ dashboards-empty/messages.ready/responds.observed:
   source: 2lfswr
   linted: dl2j3j
   text: 它的 Pod 算作就绪，但存储没有响应
+dashboards-empty/messages.ready/responds.happened:
+  source: p02agw
+  linted: bboz7q
+  text: Pod 被判为就绪，存储却没有响应。
 dashboards-empty/messages.ready/responds.next:
   source: kccs68
   linted: nib1be
@@ -360,10 +471,14 @@ dashboards-empty/messages.data.observed:
   source: 9200gw
   linted: f70fwo
   text: 有文件不见了
+dashboards-empty/messages.data.happened:
+  source: g1wffv
+  linted: 5tdk7s
+  text: 存储的预写日志不再完好。
 dashboards-empty/messages.data.next:
-  source: 72xjle
-  linted: rtuady
-  text: 这些文件里是最新的测量数据，别处没有。重新开始。
+  source: a7cwp1
+  linted: 59wmq9
+  text: 撤销这条命令，或者重新开始，因为最新的测量数据只有这一份。
 dashboards-empty/messages.data/mount.expected:
   source: xnu59y
   linted: zd4g7m
@@ -372,10 +487,14 @@ dashboards-empty/messages.data/mount.observed:
   source: 5itcbq
   linted: fe6cid
   text: 镜像或挂载改动了
+dashboards-empty/messages.data/mount.happened:
+  source: 76q7vr
+  linted: 6elp01
+  text: 存储的镜像变了，或者 `/data` 挂载的不再是整个 PVC `metrics`。
 dashboards-empty/messages.data/mount.next:
-  source: scul7m
-  linted: ju7gtu
-  text: 没有文件的存储启动很快，但什么也显示不了。
+  source: xcajxt
+  linted: 96phbo
+  text: 撤销这处改动。没有这些文件，存储就没有数据可显示。
 dashboards-empty/messages.watched.expected:
   source: fm08w8
   linted: cca3u9
@@ -384,6 +503,10 @@ dashboards-empty/messages.watched.observed:
   source: nqu5h8
   linted: y7xnzu
   text: 它仍然卡着
+dashboards-empty/messages.watched.happened:
+  source: vb7a0z
+  linted: 9oui10
+  text: 存储卡死后，过了两分钟也没有重启。
 dashboards-empty/messages.watched.next:
   source: p1tcvo
   linted: 70xigt
@@ -409,6 +532,14 @@ publishing-day-before/task:
     `install.sh TEAM` 根据 `controller.yaml` 和 `webhook.yaml` 为团队安装 Ingress 控制器，并替换两个文件中的 `TEAM`。目前 `billing` 和 `search` 各有一个。每个团队都用自己的名称作为命名空间和 Ingress 类。
 
     明天，一个新团队的安装会中途失败，`search` 的控制器也会中断一阵。只编辑 `webhook.yaml`，让一个团队的故障不会挡住其他团队。即使一个团队的控制器中断，它的没有主机名的 Ingress 也必须被拒绝。“提交配置”会为这两个团队安装你的版本。
+publishing-day-before/steps.halfway:
+  source: 3hswj7
+  linted: m2rfwu
+  text: 每个团队都会安装 `webhook.yaml`，其中的 `TEAM` 会换成它的命名空间名，也就是它的 Ingress 类名。修改文件并点击“**提交配置**”，让中途失败的安装不再妨碍其他团队，同时始终拒绝没有主机名的 Ingress。
+publishing-day-before/steps.neighbor:
+  source: 9zgugx
+  linted: d0s3d8
+  text: 接下来，`search` 或 `billing` 的控制器会宕机。让另一个团队照常发布，同时仍然拒绝所有没有主机名的 Ingress。
 publishing-day-before/checks.halfway.title:
   source: zfxa47
   linted: orvj6m
@@ -429,14 +560,22 @@ publishing-day-before/messages.halfway.expected:
   source: 8gfv3k
   linted: q7vixe
   text: Ingress 创建成功
+publishing-day-before/messages.halfway.happened:
+  source: xqenrs
+  linted: 0aqbbv
+  text: 新团队安装失败后，`billing` 无法创建 Ingress。
 publishing-day-before/messages.halfway.next:
-  source: 57a0rd
-  linted: lxukcc
-  text: 新团队的 Webhook 已经注册，却没有服务响应。别的团队的 Ingress 为什么要问它？
+  source: 8j5rxx
+  linted: zca7ql
+  text: 别的团队的 Ingress，为什么要问新团队的 Webhook？
 publishing-day-before/messages.neighbor.expected:
   source: 8gfv3k
   linted: q7vixe
   text: Ingress 创建成功
+publishing-day-before/messages.neighbor.happened:
+  source: vizm96
+  linted: gz4n13
+  text: 一个团队的控制器宕机时，另一个团队无法创建 Ingress。
 publishing-day-before/messages.neighbor.next:
   source: h3k505
   linted: 16ew0u
@@ -449,10 +588,14 @@ publishing-day-before/messages.validated.observed:
   source: ki353n
   linted: 8f18fx
   text: 它通过了
+publishing-day-before/messages.validated.happened:
+  source: q38fj0
+  linted: mx81rw
+  text: 没有主机名的 Ingress 通过了校验，它会截走所有网站的请求。
 publishing-day-before/messages.validated.next:
-  source: 066pfu
-  linted: gkob7r
-  text: 这样的 Ingress 会截走所有站点的请求。对控制器正常的团队，要保留这项检查。
+  source: zrzkv6
+  linted: 8imjng
+  text: 每个团队自己的 Ingress 都要校验，新团队也不例外。
 publishing-day-before/messages.validated/open.expected:
   source: paelkn
   linted: 7pajp0
@@ -461,6 +604,10 @@ publishing-day-before/messages.validated/open.observed:
   source: ki353n
   linted: 8f18fx
   text: 它通过了
+publishing-day-before/messages.validated/open.happened:
+  source: a5a21x
+  linted: 48hv0s
+  text: 控制器宕机期间，没有主机名的 Ingress 创建成功了。
 publishing-day-before/messages.validated/open.next:
   source: 269gf7
   linted: 2c26i7
@@ -496,6 +643,13 @@ publishing-fails/task:
     [[1]]
 
     你负责运维这个平台，每个团队在上面都有自己的命名空间和 Ingress 控制器。让 `billing` 和 `search` 恢复发布。
+publishing-fails/steps.billing, search:
+  source: wr7ouw
+  linted: o4wi23
+  text: |-
+    `billing` 和 `search` 两个团队都无法发布新网站。让它们重新能创建 Ingress，同时保留所有命名空间和已发布的网站；没有主机名的 Ingress 仍须拒绝。
+
+    `kubectl create ingress invoices -n billing --class=billing --rule='invoices.example.com/*=invoices:80'`
 publishing-fails/checks.billing.title:
   source: rpkjby
   linted: 6n5wf4
@@ -520,10 +674,14 @@ publishing-fails/messages.publish.expected:
   source: 8gfv3k
   linted: q7vixe
   text: Ingress 创建成功
+publishing-fails/messages.publish.happened:
+  source: vazpin
+  linted: nwarsl
+  text: 两个团队中，至少还有一个无法创建 Ingress。
 publishing-fails/messages.publish.next:
-  source: vxqkcp
-  linted: fv4ke5
-  text: 把错误读完整。里面是谁的 Service？API 服务器每次只报告一个失败。
+  source: csi1o7
+  linted: w26wdt
+  text: 试着创建一个，读一读错误，它每次只报告一处故障。里面提到的是谁的 Service？
 publishing-fails/messages.validated.expected:
   source: fa090i
   linted: rffblk
@@ -532,10 +690,14 @@ publishing-fails/messages.validated.observed:
   source: ki353n
   linted: 8f18fx
   text: 它通过了
+publishing-fails/messages.validated.happened:
+  source: q38fj0
+  linted: mx81rw
+  text: 没有主机名的 Ingress 通过了校验，它会截走所有网站的请求。
 publishing-fails/messages.validated.next:
-  source: 066pfu
-  linted: gkob7r
-  text: 这样的 Ingress 会截走所有站点的请求。对控制器正常的团队，要保留这项检查。
+  source: b7r978
+  linted: l71ndc
+  text: 撤销这条命令，为控制器正常的团队保留校验。
 publishing-fails/hints.0:
   source: o0cg4r
   linted: j64vje
@@ -559,6 +721,10 @@ readings-day-before/task:
     recorder 的团队下周之前不能重启它们。不要动它们，同时让四个 recorder 始终保持就绪。试点项目仍应得到空闲的位置。
 
     检查会在你的集群的副本中提交 `pilot.yaml`。你也可以自己试，之后再重新开始。
+readings-day-before/steps.undisturbed:
+  source: fxjz89
+  linted: ia15x6
+  text: 明天，另一个团队会提交 `pilot.yaml`。让四个 `recorder` Pod 始终就绪，同时让试点项目运行两个 Pod；可以新建对象、修改 PriorityClass，但不能动这两个团队的工作负载。
 readings-day-before/checks.undisturbed.title:
   source: 6i2xqa
   linted: 60nmn3
@@ -579,6 +745,10 @@ readings-day-before/messages.undisturbed.expected:
   source: ug1v9g
   linted: 7bqmn3
   text: 始终有 4 个就绪的 recorder
+readings-day-before/messages.undisturbed.happened:
+  source: 6av89p
+  linted: 55lzs2
+  text: 试点项目部署后，保持就绪的 recorder 不足四个。
 readings-day-before/messages.undisturbed.next:
   source: hoqwl9
   linted: r5u9e6
@@ -587,6 +757,10 @@ readings-day-before/messages.pilot.expected:
   source: 2zw7lt
   linted: 1kit25
   text: 试点项目至少有 2 个就绪的 Pod
+readings-day-before/messages.pilot.happened:
+  source: x9htm5
+  linted: xx4koy
+  text: 试点项目就绪的 Pod 不足两个。
 readings-day-before/messages.pilot.next:
   source: r9p5e9
   linted: j1zf4z
@@ -618,6 +792,17 @@ readings-refused/task:
     Deployment `recorder` 负责接收观测数据，需要四个就绪的 Pod 才能承受负载。让它恢复到四个，并且 Pod 替换后也能保持。
 
     今天没有更多节点可用。集群里还有其他团队，他们的工作都没有这件事紧急。
+readings-refused/steps.ready:
+  source: 0pfjhz
+  linted: jx0tkx
+  text: |-
+    气象站的上传有一半失败。让 `recorder` 恢复到四个就绪的 Pod，镜像和 CPU 请求不变；其他团队的工作没这么紧急，但不要改动它们的 Deployment。
+
+    `kubectl get pods`
+readings-refused/steps.lasting:
+  source: ykwj9h
+  linted: jw3wsr
+  text: 四个 recorder 暂时都就绪了。确保删除它们之后，25 秒内又有四个新 Pod 就绪。
 readings-refused/checks.ready.title:
   source: 3cpgu3
   linted: 1djvk4
@@ -642,14 +827,22 @@ readings-refused/messages.ready.expected:
   source: fbiq5s
   linted: 1s3hwo
   text: 4 个就绪的 Pod
+readings-refused/messages.ready.happened:
+  source: gu60i1
+  linted: a7yja9
+  text: 就绪的 recorder 不足四个，上传仍在失败。
 readings-refused/messages.ready.next:
-  source: hwj3gl
-  linted: bscpn2
-  text: 查看未就绪的 Pod 在等什么，再从事件中看看之前的 Pod 怎么了。
+  source: qjbj5i
+  linted: gcp4bp
+  text: 看看 `kubectl get events`。新 Pod 在等什么？旧 Pod 又去了哪里？
 readings-refused/messages.lasting.expected:
   source: d8zqzm
   linted: 2xbbfm
   text: 删除 recorder 后，重新有 4 个就绪的 Pod
+readings-refused/messages.lasting.happened:
+  source: ngpecc
+  linted: d7kapv
+  text: 删除 recorder 后，按时恢复的不足四个。
 readings-refused/messages.lasting.next:
   source: f95cd9
   linted: 9khelv
@@ -658,10 +851,14 @@ readings-refused/messages.same.expected:
   source: 3wf6r0
   linted: 9qenjs
   text: 原来的镜像，请求值为 1200m
+readings-refused/messages.same.happened:
+  source: n9ci1y
+  linted: 3ag8tx
+  text: '`recorder` 的镜像变了，或者 CPU 请求不再是 `1200m`。'
 readings-refused/messages.same.next:
-  source: 2mycdi
-  linted: bbq66d
-  text: recorder 确实需要这么多 CPU。调低请求值只是对调度器隐瞒了资源不足。
+  source: mgiw8u
+  linted: ddtgve
+  text: 撤销这处改动。调低请求只会让调度器看不到资源不足。
 readings-refused/messages.neighbors.expected:
   source: kzicv5
   linted: 8grdi2
@@ -670,10 +867,14 @@ readings-refused/messages.neighbors.observed:
   source: oqte3o
   linted: kpipkh
   text: 有一个被修改或删除了
+readings-refused/messages.neighbors.happened:
+  source: cosj6p
+  linted: 8w207f
+  text: 其他团队的 Deployment 被修改或删除了。
 readings-refused/messages.neighbors.next:
-  source: czr3ut
-  linted: ijviqq
-  text: 他们的流水线会撤销你的修改。重新开始，改为让调度器优先选择你的 Pod。
+  source: 6axtgq
+  linted: wjxv9o
+  text: 撤销这条命令或重新开始，改为让调度器优先照顾你的 Pod。
 readings-refused/hints.0:
   source: aaxfsl
   linted: pab51d
@@ -697,6 +898,10 @@ shop-day-before/task:
     这一次你在网店团队。给 CoreDNS 加内存，遇到更大的峰值还是不够，所以请修改 Deployment `storefront`。网店在这期间必须正常返回每个页面，集群的 DNS 也不能中断。
 
     `kubectl top pods -n kube-system` 能看到 CoreDNS 今天的用量，storefront 启动时会把设置写入日志。要演练，就把 `reviews` 缩容到零，之后再重新开始。
+shop-day-before/steps.pages, dns:
+  source: jquwno
+  linted: 6caot9
+  text: 明天，`reviews` 会失去所有 Pod。只修改 Deployment `storefront`，让页面全部正常、CoreDNS 保持就绪；它的镜像、副本数、DNS 服务器和调用的域名都不能变。
 shop-day-before/checks.pages.title:
   source: raplhp
   linted: fn2mhz
@@ -721,10 +926,14 @@ shop-day-before/messages.pages.expected:
   source: apdbp8
   linted: fobpko
   text: 没有失败的请求
+shop-day-before/messages.pages.happened:
+  source: wv6mlx
+  linted: gb0fw3
+  text: '`reviews` 中断期间，顾客遇到了错误：{found}。'
 shop-day-before/messages.pages.next:
-  source: npbm90
-  linted: vz885r
-  text: 每个请求引发一次解析，每次解析引发多个查询，重试又让两者成倍增加。减小其中一个因数。
+  source: i40biz
+  linted: dhvjww
+  text: 重试让解析次数成倍增加，每次解析又有多次查询。`kubectl logs deployment/storefront` 里的哪项设置能减少它们？
 shop-day-before/messages.dns.expected:
   source: fl2hcn
   linted: avm5bu
@@ -733,6 +942,10 @@ shop-day-before/messages.dns.observed:
   source: u6g2mo
   linted: 9zl6r0
   text: 就绪的有 {found} 个
+shop-day-before/messages.dns.happened:
+  source: 2h0tyj
+  linted: k6mof3
+  text: CoreDNS 的 Pod 没能全部保持就绪。
 shop-day-before/messages.dns.next:
   source: ec9p7d
   linted: j15fvf
@@ -745,14 +958,22 @@ shop-day-before/messages.same.observed:
   source: robo5k
   linted: vlgerb
   text: storefront 在其中某一点上改动了
+shop-day-before/messages.same.happened:
+  source: pmr6gy
+  linted: qtcvmp
+  text: '`storefront` 的镜像或副本数变了，或者不再解析 `catalog.example.com` 并调用 `reviews`。'
 shop-day-before/messages.same.next:
-  source: od67cb
-  linted: t7kcxn
-  text: 商品目录的地址经常变化，所以网店离不开它的域名。
+  source: rp88w5
+  linted: 2sqcef
+  text: 撤销这处改动，域名保持不变，让网店少发一些查询。
 shop-day-before/messages.same/resolver.expected:
   source: 4j3f7e
   linted: 5uczuz
   text: storefront 把查询发给集群 DNS
+shop-day-before/messages.same/resolver.happened:
+  source: cbp7z8
+  linted: 34rzae
+  text: storefront 不再向集群的 DNS 查询。
 shop-day-before/messages.same/resolver.next:
   source: dzh56k
   linted: 7jorfs
@@ -765,6 +986,10 @@ shop-day-before/messages.same/reviews.observed:
   source: n0r92s
   linted: n3tqlg
   text: 没有设置 `REVIEWS_SERVICE_HOST`
+shop-day-before/messages.same/reviews.happened:
+  source: m1d2nk
+  linted: 5lvp4o
+  text: storefront 丢失了 `REVIEWS_SERVICE_HOST` 里的地址。
 shop-day-before/messages.same/reviews.next:
   source: jis27t
   linted: 63l9ac
@@ -806,6 +1031,13 @@ shop-down/task:
     下面的命令请求一个页面，失败时会输出错误：
 
     [[1]]
+shop-down/steps.pages, platform, same:
+  source: mwp5fu
+  linted: 4s33uk
+  text: |-
+    `reviews` 短暂中断后已经恢复，`storefront` 的大多数页面却仍在报错。让网店和集群都恢复稳定，最终网店的设置、副本数和评价服务要保持原样。
+
+    `kubectl get --raw /api/v1/namespaces/default/services/storefront:8080/proxy/`
 shop-down/checks.pages.title:
   source: c0pv0v
   linted: zdsemo
@@ -826,10 +1058,14 @@ shop-down/messages.pages.expected:
   source: w57gh1
   linted: 82vc4q
   text: 40 秒内最多 8 个请求失败
+shop-down/messages.pages.happened:
+  source: 3kbjx5
+  linted: 4ctnuq
+  text: 顾客仍会遇到错误：{found}。
 shop-down/messages.pages.next:
-  source: ag31cr
-  linted: xhbyo4
-  text: 查看 storefront 的日志，顺着错误找到它依赖的组件。那个组件为什么每次启动后又会失败？
+  source: 1ej75l
+  linted: jzeew9
+  text: 顺着 storefront 日志里的错误查下去。那个组件为什么每次启动后又会出故障？
 shop-down/messages.platform.expected:
   source: y1v5b8
   linted: 885ybi
@@ -838,6 +1074,10 @@ shop-down/messages.platform.observed:
   source: as1dzn
   linted: 74kil0
   text: 有些不存在或未就绪
+shop-down/messages.platform.happened:
+  source: cvjb9t
+  linted: 4ag20d
+  text: '`kube-system` 里有 Pod 缺失或未就绪。'
 shop-down/messages.platform.next:
   source: 6dzmyz
   linted: pl9bze
@@ -850,10 +1090,14 @@ shop-down/messages.same.observed:
   source: g1zz5h
   linted: 9uqrrf
   text: 其中一项改动了
+shop-down/messages.same.happened:
+  source: akih6f
+  linted: jct3hd
+  text: '`storefront` 不足两个副本，或者镜像、变量、DNS 设置变了。'
 shop-down/messages.same.next:
-  source: wyw5pb
-  linted: ek3eml
-  text: 这要留给网店团队明天去试。撤销这项修改，去修复集群中出故障的部分。
+  source: dpviwe
+  linted: 4i8on9
+  text: 把它们恢复原样，去修复集群里出故障的部分。
 shop-down/messages.same/reviews.expected:
   source: runyr2
   linted: jxrxp6
@@ -862,14 +1106,22 @@ shop-down/messages.same/reviews.observed:
   source: tdazb2
   linted: 8etx9a
   text: 它没有响应
+shop-down/messages.same/reviews.happened:
+  source: c0q4tq
+  linted: cm1aay
+  text: Service `reviews` 没有响应。
 shop-down/messages.same/reviews.next:
-  source: saya02
-  linted: tqf01c
-  text: 页面要靠它显示评分。
+  source: pa64fn
+  linted: akqxhy
+  text: 把它恢复，页面需要它提供星级评分。
 shop-down/messages.same/selector.expected:
   source: ogwx7e
   linted: 5o01s1
   text: Service `storefront` 选中 storefront 的 Pod
+shop-down/messages.same/selector.happened:
+  source: 58ah5z
+  linted: 4bdu9p
+  text: 'Service `storefront` 不再选择 `app: storefront`。'
 shop-down/messages.same/selector.next:
   source: 2vbew5
   linted: ik4vw6
@@ -897,6 +1149,10 @@ sign-in-day-before/task:
     你可以做任何修改，让服务无需人工干预，在三分钟内带着磁盘恢复。
 
     以前有人为此安装了 Deployment `fencer`，但从未测试过。要演练，就执行 `ssh NODE sudo poweroff -f`，之后再重新开始。
+sign-in-day-before/steps.serves, one-writer:
+  source: co0ora
+  linted: brd7fc
+  text: 今晚，`accounts` 所在的节点会断电，而为此安装的 Deployment `fencer` 从没测试过。让 `accounts` 在三分钟内自行恢复，仍用原来的磁盘，且只能有一个写入者。
 sign-in-day-before/checks.serves.title:
   source: cesy75
   linted: m9cm8e
@@ -917,10 +1173,14 @@ sign-in-day-before/messages.serves.expected:
   source: 8ubdee
   linted: p635t2
   text: '`accounts` 有 1 个就绪的 Pod'
+sign-in-day-before/messages.serves.happened:
+  source: xf29go
+  linted: 6cwyvz
+  text: 断电三分钟后，仍然没有人能登录。
 sign-in-day-before/messages.serves.next:
-  source: 0q2av0
-  linted: x8pr6t
-  text: 只要节点没有被声明为停止服务，磁盘就一直挂接在上面。`fencer` 关注哪些节点？需要它的时候，它运行在哪里？
+  source: fizl1a
+  linted: 7wkk8a
+  text: '`fencer` 监听哪些节点？需要它的时候，它又运行在哪里？'
 sign-in-day-before/messages.serves/unschedulable.expected:
   source: 8ubdee
   linted: p635t2
@@ -929,10 +1189,14 @@ sign-in-day-before/messages.serves/unschedulable.observed:
   source: 7e7e9u
   linted: prwn9e
   text: 故障节点已声明为停止服务，但新 Pod 没有分到节点
+sign-in-day-before/messages.serves/unschedulable.happened:
+  source: 0xwt60
+  linted: 0c8izh
+  text: 故障节点已标记为停止服务，新 Pod 却找不到节点。
 sign-in-day-before/messages.serves/unschedulable.next:
-  source: h4excl
-  linted: fii7ah
-  text: 只剩一个节点，所以 `accounts` 和 `fencer` 必须能共用它。硬性的反亲和性对双方都起作用。
+  source: 9wjaf0
+  linted: mkm2u7
+  text: 让 `accounts` 和 `fencer` 能共用最后一个节点。强制反亲和性是双向生效的。
 sign-in-day-before/messages.data.expected:
   source: inx0yp
   linted: 6fg9wk
@@ -941,6 +1205,10 @@ sign-in-day-before/messages.data.observed:
   source: 5222k1
   linted: h3nrxj
   text: 它没有挂载在那里
+sign-in-day-before/messages.data.happened:
+  source: cx1mx0
+  linted: k1a2t2
+  text: PVC `accounts` 不再挂载在 `/data`。
 sign-in-day-before/messages.data.next:
   source: q77pe7
   linted: c5ipuc
@@ -953,10 +1221,14 @@ sign-in-day-before/messages.one-writer.observed:
   source: g1zz5h
   linted: 9uqrrf
   text: 其中一项改动了
+sign-in-day-before/messages.one-writer.happened:
+  source: zbwyhv
+  linted: 3y51f1
+  text: '`accounts` 不再是恰好一个副本加一个 `ReadWriteOnce` 卷。'
 sign-in-day-before/messages.one-writer.next:
-  source: 53h30s
-  linted: wgsj9k
-  text: 两个写入者会损坏数据库。声明别的访问模式，并不能改变磁盘的能力。
+  source: ibd925
+  linted: 0kgv8o
+  text: 把它恢复原样，两个写入者会损坏数据库。
 sign-in-day-before/story.power:
   source: 2dek9o
   linted: iha1oc
@@ -992,6 +1264,13 @@ sign-in-down/task:
     登录依赖 Deployment `accounts`，它的数据库在 `/data` 中。让它带着这个数据库恢复服务。检查会在你的最后一条命令之后等一分钟。
 
     你碰不到机器的电源开关，不过 `provider.txt` 里有托管商的状态页。
+sign-in-down/steps.serves, one-writer:
+  source: udul7n
+  linted: dd2wun
+  text: |-
+    所有人都无法登录。让 Deployment `accounts` 在一分钟内恢复服务，`/data` 仍用原来的磁盘，且只能有一个写入者；`provider.txt` 是托管商的状态页。
+
+    `kubectl get pods -o wide`
 sign-in-down/checks.serves.title:
   source: wzyple
   linted: 4kucso
@@ -1012,10 +1291,14 @@ sign-in-down/messages.serves.expected:
   source: 8ubdee
   linted: p635t2
   text: '`accounts` 有 1 个就绪的 Pod'
+sign-in-down/messages.serves.happened:
+  source: j55ui7
+  linted: lk5rnk
+  text: 一分钟后，`accounts` 仍没有就绪的 Pod。
 sign-in-down/messages.serves.next:
-  source: vzdivz
-  linted: vgcexp
-  text: 查看新 Pod 的事件。即使强制删除了旧 Pod，Kubernetes 仍会等它的节点六分钟。关于那个节点，你知道一件 Kubernetes 不知道的事。
+  source: xjgx2c
+  linted: 7j251z
+  text: 看看新 Pod 的事件。即使强制删除了旧 Pod，Kubernetes 也要等六分钟：有什么是你知道而它不知道的？
 sign-in-down/messages.data.expected:
   source: inx0yp
   linted: 6fg9wk
@@ -1024,6 +1307,10 @@ sign-in-down/messages.data.observed:
   source: 5222k1
   linted: h3nrxj
   text: 它没有挂载在那里
+sign-in-down/messages.data.happened:
+  source: cx1mx0
+  linted: k1a2t2
+  text: PVC `accounts` 不再挂载在 `/data`。
 sign-in-down/messages.data.next:
   source: q77pe7
   linted: c5ipuc
@@ -1036,10 +1323,14 @@ sign-in-down/messages.one-writer.observed:
   source: g1zz5h
   linted: 9uqrrf
   text: 其中一项改动了
+sign-in-down/messages.one-writer.happened:
+  source: zbwyhv
+  linted: 3y51f1
+  text: '`accounts` 不再是恰好一个副本加一个 `ReadWriteOnce` 卷。'
 sign-in-down/messages.one-writer.next:
-  source: 53h30s
-  linted: wgsj9k
-  text: 两个写入者会损坏数据库。声明别的访问模式，并不能改变磁盘的能力。
+  source: ibd925
+  linted: 0kgv8o
+  text: 把它恢复原样，两个写入者会损坏数据库。
 sign-in-down/hints.0:
   source: 02w4mp
   linted: qk45xc

@@ -12,6 +12,13 @@ build-a-tunnel/task:
     通过 `ssh` 搭建一条 VXLAN 隧道，使用 **ID 42** 和 **UDP 4789 端口**。接口名称和 MAC 地址由你自己决定。
 
     两个节点上的 Pod 必须能通过隧道、以真实地址互相访问，之后创建的 Pod 也不例外。用 `kubectl exec near -- ping -c 1 10.244.1.2` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）查看内外两层头部。
+build-a-tunnel/steps.reach, vxlan:
+  source: qhkauc
+  linted: mmxuyl
+  text: |-
+    路由器会丢弃 `worker-1`（192.168.64.3，Pod 网段 10.244.0.0/24）和 `worker-2`（192.168.70.3，Pod 网段 10.244.1.0/24）之间的 Pod 流量。通过 `ssh` 用 VXLAN 连通这两个网段：ID 为 42，UDP 端口为 4789，不做 NAT。
+
+    `kubectl exec near -- ping -c 1 10.244.1.2`
 build-a-tunnel/checks.reach.title:
   source: yovacw
   linted: qfuyg3
@@ -32,14 +39,22 @@ build-a-tunnel/messages.reach.expected:
   source: grxk8m
   linted: xhfb84
   text: 新建的 Pod 之间能收到应答
+build-a-tunnel/messages.reach.happened:
+  source: xfi0yl
+  linted: zbowqk
+  text: 用新 Pod 测试的结果：{found}。
 build-a-tunnel/messages.reach.next:
-  source: oy5pp2
-  linted: e8rizm
-  text: 在每个节点上确认接口已启用，并且路由、邻居表项和转发表项描述的都是对方节点，能覆盖它的整个 Pod CIDR。“网络”视图（见 ⋯ 菜单）会显示数据包停在了哪里。
+  source: t2kwyp
+  linted: hqbsc2
+  text: 每个节点的接口都启用了吗？有通往对方 Pod 网段的路由、邻居表项和转发表项吗？
 build-a-tunnel/messages.reach/nat.expected:
   source: mupo88
   linted: o760i2
   text: Pod 的地址保持不变
+build-a-tunnel/messages.reach/nat.happened:
+  source: tppy3f
+  linted: llp1v3
+  text: Pod 的地址在途中被改写了：{found}。
 build-a-tunnel/messages.reach/nat.next:
   source: 3lllbg
   linted: 8n5w54
@@ -48,10 +63,14 @@ build-a-tunnel/messages.vxlan.expected:
   source: 1axkb0
   linted: fwctua
   text: 使用 VXLAN，端口为 4789，VNI 为 42
+build-a-tunnel/messages.vxlan.happened:
+  source: 5z7wyh
+  linted: 2bj5qs
+  text: 并非所有数据包都走 4789 端口上的 VXLAN 42：{found}。
 build-a-tunnel/messages.vxlan.next:
-  source: d9ck4t
-  linted: nnj997
-  text: 在两个节点上执行 `ip -d link show type vxlan`，对照任务核对 `id` 和 `dstport`。
+  source: bwig5h
+  linted: vqgvmr
+  text: 在两个节点上查看 `ip -d link show type vxlan` 里的 `id` 和 `dstport`。
 build-a-tunnel/phrases.bypasses:
   source: r85mu4
   linted: gs3ljf
@@ -460,6 +479,20 @@ large-responses-hang/task:
     [[1]]
 
     给这些 Pod 以及今后在两个节点上创建的所有 Pod，设置**隧道能容纳的最大 MTU**，让下载成功。问题不在应用及其 Deployment，所以不要改动它们的设置。在节点上，可以用 `sed -i s/OLD/NEW/ FILE` 编辑 `/etc/cni/net.d` 下的文件。
+large-responses-hang/steps.new-pods:
+  source: yqj5ft
+  linted: 9780im
+  text: |-
+    大文件下载会卡在 `worker-1` 和 `worker-2` 之间的隧道 `vxlan0` 里。通过 `ssh` 让今后所有 Pod 都使用隧道容得下的最大 MTU，不要改节点的接口和防火墙（可用 `sed -i` 编辑文件）。
+
+    `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
+large-responses-hang/steps.download:
+  source: 2y6pan
+  linted: z5j7fu
+  text: |-
+    现在让下载成功，`client` 和 `files` 都要用上这个 MTU。两个 Deployment 的设置保持不变。
+
+    `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
 large-responses-hang/checks.new-pods.title:
   source: r0rkc6
   linted: 7qlbjf
@@ -488,6 +521,10 @@ large-responses-hang/messages.new-pods.expected:
   source: 1rico9
   linted: dbdttx
   text: 两个节点上新建的 Pod 都使用隧道的 MTU
+large-responses-hang/messages.new-pods.happened:
+  source: flee8m
+  linted: xtclyd
+  text: 新 Pod 与隧道不匹配：{found}。
 large-responses-hang/messages.new-pods.next:
   source: wq7dli
   linted: kbzvu0
@@ -496,6 +533,10 @@ large-responses-hang/messages.download/old.expected:
   source: 4itwum
   linted: upmth7
   text: 运行中的 Pod 使用隧道的 MTU
+large-responses-hang/messages.download/old.happened:
+  source: b1rb97
+  linted: 720drx
+  text: 有一个应用与隧道不匹配：{found}。
 large-responses-hang/messages.download/old.next:
   source: s8xaph
   linted: pg1ust
@@ -504,6 +545,10 @@ large-responses-hang/messages.download/changed.expected:
   source: wf7736
   linted: dg3x0q
   text: 两个 Deployment 各有一个副本，节点和命令都保持原样
+large-responses-hang/messages.download/changed.happened:
+  source: in2fzv
+  linted: f1hvdf
+  text: '`client` 或 `files` 的副本数、节点或命令变了。'
 large-responses-hang/messages.download/changed.next:
   source: at69ko
   linted: 8blh7q
@@ -512,6 +557,10 @@ large-responses-hang/messages.download.expected:
   source: 09elvq
   linted: od9697
   text: 收到完整的文件
+large-responses-hang/messages.download.happened:
+  source: iah9mk
+  linted: 2fe8p5
+  text: 大文件仍然无法完整下载。
 large-responses-hang/messages.download.next:
   source: 4lnu22
   linted: v1zi9q
@@ -520,6 +569,10 @@ large-responses-hang/messages.network.expected:
   source: xnye70
   linted: 696c2j
   text: eth0 和 vxlan0 的 MTU 与地址保持原样
+large-responses-hang/messages.network.happened:
+  source: np9xvs
+  linted: 9fqqe4
+  text: 某个节点的 `eth0` 或 `vxlan0` 的 MTU 或地址变了。
 large-responses-hang/messages.network.next:
   source: vxiufz
   linted: giiou8
@@ -528,10 +581,14 @@ large-responses-hang/messages.network/firewall.expected:
   source: w30dha
   linted: 0dmrh9
   text: 防火墙规则保持原样
+large-responses-hang/messages.network/firewall.happened:
+  source: a2zzcj
+  linted: cxw508
+  text: 防火墙归另一个团队管理：{found}。
 large-responses-hang/messages.network/firewall.next:
-  source: 63c8hz
-  linted: m9bqvw
-  text: 重新开始。那条 ICMP 规则确实掩盖了故障，但你不能删除它，也不能添加别的规则。
+  source: i23l8t
+  linted: dj0atd
+  text: 撤销这条命令或重新开始，改为让 Pod 的数据包能装进隧道。
 large-responses-hang/phrases.no-interface:
   source: gqupix
   linted: jsarro
@@ -571,6 +628,34 @@ one-way/task:
     分别**查明丢的是哪个数据包**：请求还是应答。然后通过 `ssh` **修复这两个节点**，让这些节点上的任意 Pod 都能互相访问。
 
     地址可以用 `kubectl get pods,nodes -o wide` 查看。用 `kubectl exec a -- ping -c 1 ADDRESS` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）追踪数据包。
+one-way/steps.lost/b:
+  source: 95u8v7
+  linted: hrm2oj
+  text: |-
+    `worker-1` 上的 Pod `a` ping `worker-2` 上的 `b`，没有回音。你可以 `ssh` 到节点上排查。
+
+    `kubectl exec a -- ping -c 1 $(kubectl get pod b -o jsonpath='{.status.podIP}')`
+one-way/steps.lost/c:
+  source: cduco8
+  linted: hxrjwu
+  text: |-
+    ping `worker-3` 上的 `c` 也不通，但原因不同。
+
+    `kubectl exec a -- ping -c 1 $(kubectl get pod c -o jsonpath='{.status.podIP}')`
+one-way/steps.to-b:
+  source: yafmlk
+  linted: jgozg6
+  text: |-
+    `worker-1` 上的 Pod `a` ping 不通 `worker-2` 上的 `b`。通过 `ssh` 修复 `worker-2`，让这两个节点上的任意 Pod 不经 NAT 就能互通。
+
+    `kubectl exec a -- ping -c 1 $(kubectl get pod b -o jsonpath='{.status.podIP}')`
+one-way/steps.to-c:
+  source: qh47cs
+  linted: 0sw4gr
+  text: |-
+    `worker-3` 的故障不一样。修好它，让 `a` 能访问 `c` 和那里的其他任何 Pod，同样不做 NAT。
+
+    `kubectl exec a -- ping -c 1 $(kubectl get pod c -o jsonpath='{.status.podIP}')`
 one-way/predictions.lost.ask:
   source: kuyg6e
   linted: g0s2zb
@@ -631,10 +716,14 @@ one-way/messages.other-pods.expected:
   source: 12har9
   linted: fsao4i
   text: 任意 Pod 都能不经 NAT 访问其他节点上的任意 Pod
+one-way/messages.other-pods.happened:
+  source: xyklbf
+  linted: 8c9a8p
+  text: 这次 ping 通了，但其他 Pod 流量还有问题：{found}。
 one-way/messages.other-pods.next:
-  source: ra483e
-  linted: w8molj
-  text: 修复必须覆盖每个节点的整个 Pod CIDR。要排除故障本身，而不是为个别地址添加路由或规则。
+  source: 0wqh6p
+  linted: k3onoe
+  text: 消除故障本身，要覆盖整个 Pod 网段，而不只是个别地址。
 one-way/messages.lost.expected:
   source: ecb23a
   linted: vv0cg9
@@ -655,10 +744,14 @@ one-way/messages.to-b.observed:
   source: nye0kp
   linted: js5dgl
   text: 没有应答
+one-way/messages.to-b.happened:
+  source: mrwkm9
+  linted: 97jr5s
+  text: '`a` 收不到 `b` 的应答。'
 one-way/messages.to-b.next:
-  source: 58hgrg
-  linted: xarlem
-  text: ping 一次 b，在“网络”视图中（见 ⋯ 菜单）追踪应答。然后用 `ssh worker-2 ip route get` 查询 a 的地址。
+  source: 1zi8hg
+  linted: 1wptvc
+  text: 用 `a` 的地址运行 `ssh worker-2 ip route get`。数据包会发往哪里？
 one-way/messages.to-c.expected:
   source: jakcm0
   linted: v9v4va
@@ -667,14 +760,22 @@ one-way/messages.to-c.observed:
   source: nye0kp
   linted: js5dgl
   text: 没有应答
+one-way/messages.to-c.happened:
+  source: dqw8g8
+  linted: iffg88
+  text: '`a` 收不到 `c` 的应答。'
 one-way/messages.to-c.next:
-  source: oatuqv
-  linted: phphev
-  text: ping 一次 c，在“网络”视图中（见 ⋯ 菜单）查看数据包被丢弃的原因。然后把那个节点的内核设置与 worker-1 的对比一下。
+  source: ebsqv4
+  linted: ey2lfq
+  text: ping 一下 `c`，看数据包停在哪里。那个节点的内核设置与 `worker-1` 有什么不同？
 one-way/messages.real.expected:
   source: nj8ia7
   linted: vkfpnk
   text: '{pod} 看到的是 a 的地址'
+one-way/messages.real.happened:
+  source: fa13y8
+  linted: v0ccow
+  text: '`{pod}` 看到 ping 来自 {seen}，而不是 `a`。'
 one-way/messages.real.next:
   source: 776juq
   linted: ou07ta
@@ -994,6 +1095,20 @@ shrink-the-warm-pool/task:
     [[1]]
 
     配置 `kube-system` 中的 DaemonSet `aws-node`，例如使用 `kubectl set env`。无论节点运行多少个 Pod，都应当保留 **2 个空闲地址**，总共持有**至少 6 个**地址，除此之外不多占。地址池需要几秒钟才能调整到位。
+shrink-the-warm-pool/steps.spare:
+  source: zp6ceg
+  linted: yq65wi
+  text: |-
+    两个节点只运行 11 个 Pod，却占着 45 个 VPC 地址。配置 `kube-system` 里的 DaemonSet `aws-node`，让繁忙的 `worker-1` 恰好保留 2 个空闲地址。
+
+    `ssh worker-1 curl -s localhost:61678/metrics`
+shrink-the-warm-pool/steps.minimum:
+  source: r1a6ho
+  linted: 51qrh8
+  text: |-
+    `worker-2` 只运行一个 Pod。让 `aws-node` 在那里总共持有 6 个地址，只在空闲地址不足 2 个时才增加。
+
+    `ssh worker-2 curl -s localhost:61678/metrics`
 shrink-the-warm-pool/checks.spare.title:
   source: it8lht
   linted: p1tl53
@@ -1018,6 +1133,10 @@ shrink-the-warm-pool/messages.spare.observed:
   source: qg6vrk
   linted: viyfn8
   text: worker-1 上的 aws-node 报告：{found}
+shrink-the-warm-pool/messages.spare.happened:
+  source: ou0dm8
+  linted: pimk2c
+  text: '`worker-1` 的空闲地址不是恰好 2 个：{found}。'
 shrink-the-warm-pool/messages.spare.next:
   source: kkv8ld
   linted: 3yl4sz
@@ -1030,10 +1149,14 @@ shrink-the-warm-pool/messages.minimum.observed:
   source: gtfcki
   linted: xhkklb
   text: worker-2 上的 aws-node 报告：{found}
+shrink-the-warm-pool/messages.minimum.happened:
+  source: u65s8g
+  linted: cd4wfh
+  text: '`worker-2` 的地址池大小不对：{found}。'
 shrink-the-warm-pool/messages.minimum.next:
-  source: wfwljx
-  linted: 2xzafg
-  text: '`worker-2` 上的 Pod 很少，查看它的指标。正文的表格里，哪个变量把已用地址也算在内？'
+  source: zhk5el
+  linted: xzlkep
+  text: 本章表格里的哪个变量把已用地址也算在内？
 shrink-the-warm-pool/messages.minimum/growth.expected:
   source: ao0ipp
   linted: 6s9hl3
@@ -1042,10 +1165,14 @@ shrink-the-warm-pool/messages.minimum/growth.observed:
   source: gtfcki
   linted: xhkklb
   text: worker-2 上的 aws-node 报告：{found}
+shrink-the-warm-pool/messages.minimum/growth.happened:
+  source: suhkhl
+  linted: wg8xgo
+  text: 启动更多 Pod 后，`worker-2` 的空闲地址不是恰好 2 个：{found}。
 shrink-the-warm-pool/messages.minimum/growth.next:
-  source: eo1cn2
-  linted: psky33
-  text: 启动更多 Pod 之后，对比指标里的地址总数和已分配的地址数。你设置的变量里，哪一个负责保留空闲地址？
+  source: bi71f7
+  linted: gwt7bj
+  text: 你设置的哪个变量负责保留空闲地址？
 shrink-the-warm-pool/hints.0:
   source: 61e51p
   linted: wqem67
@@ -1424,6 +1551,13 @@ wrong-eni/task:
     在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）找出这个 ping 是在哪里被丢弃的，再查看 `ssh worker-1 ip rule` 的输出。然后补回缺失的规则，让 **`reports` 能用自己的地址访问整个 VPC**，包括它所在节点上的 Pod。
 
     节点有三个 ENI，每个有三个地址供 Pod 使用。这些地址是按顺序分配的，`reports` 是最新创建的 Pod。
+wrong-eni/steps.reach:
+  source: 8eis1u
+  linted: orte3n
+  text: |-
+    `worker-1` 做过一次清理后，它最新的 Pod `reports` 就 ping 不通 `db` 了。通过 `ssh` 让它能用自己的地址访问整个 192.168.0.0/16，不要替换 Pod，也不要影响其他流量。
+
+    `kubectl exec reports -- ping -c 1 $(kubectl get pod db -o jsonpath='{.status.podIP}')`
 wrong-eni/checks.reach.title:
   source: hj2nof
   linted: zxc77v
@@ -1444,14 +1578,22 @@ wrong-eni/messages.reach.expected:
   source: oinvme
   linted: n82dtc
   text: 收到 db 的应答
+wrong-eni/messages.reach.happened:
+  source: tsamri
+  linted: ljye8r
+  text: '`reports` 收不到 `db` 的应答。'
 wrong-eni/messages.reach.next:
-  source: r24md2
-  linted: ec7ild
-  text: 把 `ip rule` 与各 Pod 的地址对照。`reports` 发出的包从哪个 ENI 离开？
+  source: 41vewq
+  linted: oq48zl
+  text: 看看 `ssh worker-1 ip rule`。三个 ENI 各有三个 Pod 地址，按顺序分配，那么 `reports` 该走哪一个？
 wrong-eni/messages.reach/nat.expected:
   source: 0mo7wm
   linted: arvchk
   text: db 看到的是 reports 的地址
+wrong-eni/messages.reach/nat.happened:
+  source: lidb4y
+  linted: kihp5n
+  text: '`db` 应答了，但地址在途中被改写了。'
 wrong-eni/messages.reach/nat.next:
   source: mqr1o9
   linted: w6k4x5
@@ -1460,6 +1602,10 @@ wrong-eni/messages.reach/vpc.expected:
   source: skywg4
   linted: nd3nzt
   text: reports 能用自己的地址访问 VPC 内的所有地址
+wrong-eni/messages.reach/vpc.happened:
+  source: zminu6
+  linted: zubsn3
+  text: '`reports` 能访问 `db`，但还不是整个 VPC：{found}。'
 wrong-eni/messages.reach/vpc.next:
   source: jxsn89
   linted: 7n8860
@@ -1468,6 +1614,10 @@ wrong-eni/messages.reach/local.expected:
   source: ed0j7r
   linted: d2u6lx
   text: reports 能访问它所在节点上的 Pod
+wrong-eni/messages.reach/local.happened:
+  source: 0wemcw
+  linted: hah9ty
+  text: '`reports` ping 不通同一节点上的 Pod。'
 wrong-eni/messages.reach/local.next:
   source: ac5byq
   linted: kpgeoo
@@ -1476,6 +1626,10 @@ wrong-eni/messages.rest.expected:
   source: k6r1gh
   linted: 6bh2er
   text: 其他 Pod 和以前一样，能访问 VPC 和外部服务器
+wrong-eni/messages.rest.happened:
+  source: cadjhk
+  linted: b7latc
+  text: 其他 Pod 的流量受到了影响：{found}。
 wrong-eni/messages.rest.next:
   source: gn9fmg
   linted: 9518n7
@@ -1484,6 +1638,10 @@ wrong-eni/messages.rest/outside.expected:
   source: rq1z6d
   linted: 9b6799
   text: reports 以节点的地址访问外部服务器
+wrong-eni/messages.rest/outside.happened:
+  source: hahbiv
+  linted: m3ozwa
+  text: '`reports` 无法再用节点的地址访问 VPC 之外的 198.51.100.7。'
 wrong-eni/messages.rest/outside.next:
   source: e6217m
   linted: bh7imz

@@ -551,6 +551,27 @@ repair-the-bridge/task:
     **修复全部三处故障**，让它发出的 ping 经过 `br0` 并收到应答。地址都没有配错，所有 MAC 地址都应当由 ARP 解析。
 
     先执行 `ssh worker-1`。用 `ip netns exec api ping -c 1 10.6.0.3` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）追踪数据包。
+repair-the-bridge/steps.cache:
+  source: jyuqe4
+  linted: rnwp8e
+  text: |-
+    `worker-1` 上的四个网络命名空间本应共用网桥 `br0`，它们的地址都没错。通过 `ssh` 修复，让 `api` 经这个网桥 ping 通 `cache`。
+
+    `ssh worker-1 ip netns exec api ping -c 1 10.6.0.3`
+repair-the-bridge/steps.db:
+  source: fquva0
+  linted: kqbhmf
+  text: |-
+    `db` 也没有应答，但原因不同。让 `api` 经 `br0` ping 通它。
+
+    `ssh worker-1 ip netns exec api ping -c 1 10.6.0.4`
+repair-the-bridge/steps.queue:
+  source: n4an1x
+  linted: ty56y0
+  text: |-
+    只剩 `queue` 了。让 `api` 收到它的应答，IP 地址都不能变，MAC 地址都要由 ARP 解析。
+
+    `ssh worker-1 ip netns exec api ping -c 1 10.6.0.5`
 repair-the-bridge/checks.cache.title:
   source: v3zs92
   linted: cugas8
@@ -603,6 +624,10 @@ repair-the-bridge/messages.queue/addresses.expected:
   source: 0xjujc
   linted: i73c6d
   text: 每个命名空间都只有原来的地址
+repair-the-bridge/messages.queue/addresses.happened:
+  source: eb1qop
+  linted: p1f9vw
+  text: 有一个命名空间的地址和原来不一样了：{found}。
 repair-the-bridge/messages.queue/addresses.next:
   source: 205xhs
   linted: 273y2e
@@ -611,6 +636,10 @@ repair-the-bridge/messages.queue/static.expected:
   source: 6ukzli
   linted: in625h
   text: 邻居表里没有永久表项
+repair-the-bridge/messages.queue/static.happened:
+  source: rnqqpf
+  linted: dkn4iv
+  text: ping 通了，但还有问题：{found}。
 repair-the-bridge/messages.queue/static.next:
   source: an29kb
   linted: j7gh8g

@@ -409,6 +409,20 @@ service-by-hand/task:
     用 `kubectl get pods -o wide` 可以查到 `web` 的地址。完成标准：下面两条命令都能输出它的页面。
 
     [[1]]
+service-by-hand/steps.pods:
+  source: lhdayw
+  linted: 6qyytk
+  text: |-
+    通过 `ssh` 在 `worker-1` 上配置 iptables，让该节点的所有 Pod 都能经 10.200.0.10:8080（TCP）访问 Pod `web` 的 80 端口。保留源地址，不要重定向其他流量。
+
+    `kubectl exec client -- curl -m 2 10.200.0.10:8080`
+service-by-hand/steps.node:
+  source: l3lhuy
+  linted: qr065r
+  text: |-
+    Pod 能拿到页面了，`worker-1` 自己却不行。让节点也能通过 10.200.0.10:8080 访问 `web`。
+
+    `ssh worker-1 curl -m 2 10.200.0.10:8080`
 service-by-hand/checks.pods.title:
   source: 2afbpl
   linted: jh2hws
@@ -437,38 +451,58 @@ service-by-hand/messages.pods.expected:
   source: em8quk
   linted: cbtm3a
   text: '`worker-1` 上的所有 Pod 都能连接 10.200.0.10:8080'
+service-by-hand/messages.pods.happened:
+  source: 1ewuga
+  linted: e6g56s
+  text: 并非每个 Pod 都能访问 `web`：{found}。
 service-by-hand/messages.pods.next:
-  source: 91yphc
-  linted: 9uo5ki
-  text: 从 `client` 发起访问，在“网络”视图中（见 ⋯ 菜单）查看 `worker-1` 有没有改写目的地址，改成了哪个地址和端口。
+  source: m7vr2f
+  linted: 1grin5
+  text: '`worker-1` 是否在路由之前，把目的地改成了 `kubectl get pod web -o wide` 里的地址和 80 端口？'
 service-by-hand/messages.pods/server.expected:
   source: sikcu8
   linted: w2varv
   text: '`web` 返回响应，并在日志中记下客户端自己的地址'
+service-by-hand/messages.pods/server.happened:
+  source: uukonp
+  linted: 749tzs
+  text: '`web` 没能看到每个客户端自己的地址：{found}。'
 service-by-hand/messages.pods/server.next:
-  source: sfpjxx
-  linted: ghzk9m
-  text: 把 `kubectl logs web` 的最后一行与客户端的地址对比，再到“网络”视图中（见 ⋯ 菜单）看看哪些地址变了。
+  source: 5v85xr
+  linted: vltly3
+  text: 对比 `kubectl logs web` 的最后一行和客户端的地址。
 service-by-hand/messages.node.expected:
   source: ab6cum
   linted: ez1z7m
   text: 从 `worker-1` 发出的请求能得到 `web` 的页面
+service-by-hand/messages.node.happened:
+  source: ppcwx9
+  linted: ngs8nk
+  text: '`worker-1` 从 10.200.0.10:8080 拿不到页面。'
 service-by-hand/messages.node.next:
-  source: 3ld0a5
-  linted: pri06y
-  text: 从节点发起访问，在“网络”视图中（见 ⋯ 菜单）查看经过的钩子，再与 Pod 的数据包经过的钩子对比。
+  source: 61sw73
+  linted: ivbnja
+  text: 节点自己发出的数据包不经过入站的钩子，那它经过哪一个？
 service-by-hand/messages.only.expected:
   source: kwu8nh
   linted: 3rh5ze
   text: 只重定向 10.200.0.10:8080
+service-by-hand/messages.only.happened:
+  source: luzsj1
+  linted: pr0v10
+  text: 其他流量也被重定向了：{found}。
 service-by-hand/messages.only.next:
-  source: 7pnzk6
-  linted: ts65fx
-  text: 执行 `ssh worker-1 iptables -t nat -S`，检查你写的每条规则是否都指定了地址、协议和端口。
+  source: 3fw0tk
+  linted: ccommq
+  text: 撤销这条命令，让每条规则都匹配地址、协议和端口。
 service-by-hand/messages.only/by-hand.expected:
   source: 1c51g9
   linted: j0vbl2
   text: 10.200.0.10 只出现在你写的规则中
+service-by-hand/messages.only/by-hand.happened:
+  source: t0361m
+  linted: eavfyd
+  text: 10.200.0.10 现在成了某个 Service 或接口的地址。
 service-by-hand/messages.only/by-hand.next:
   source: 96v0my
   linted: 47yuav
@@ -514,6 +548,14 @@ split-by-hand/task:
     下面的命令做的是抽样统计，结果只会接近上述比例：
 
     [[1]]
+split-by-hand/steps.responds:
+  source: c4m7xa
+  linted: j9qez1
+  text: 在 `worker-1` 上，发往 10.200.0.20:80 的连接会进入 `nat` 表的空链 `SHOP`。通过 `ssh` 把 50% 发给 Pod `large`，30% 发给 `medium`，其余发给 `small`，端口都是 9376。
+split-by-hand/steps.shares:
+  source: gwb0wl
+  linted: dfkzyf
+  text: 连接全都成功了。现在让 `large` 分到 50%、`medium` 分到 30%、`small` 分到 20%，误差不超过一个百分点；`iptables -t nat -F SHOP` 可以清空这条链再试。
 split-by-hand/checks.responds.title:
   source: dyd0yh
   linted: hb5mlk
@@ -534,14 +576,22 @@ split-by-hand/messages.responds.expected:
   source: 48ljm8
   linted: s7fyag
   text: 所有连接都成功，且三个 Pod 都能分到连接
+split-by-hand/messages.responds.happened:
+  source: cjyt05
+  linted: 67ntt9
+  text: 连接没有全部分给这三个 Pod：{found}。
 split-by-hand/messages.responds.next:
-  source: fbbwfu
-  linted: fszu1j
-  text: 执行 `ssh worker-1 iptables -t nat -S SHOP`，对照 `kubectl get pods -o wide` 的输出和 9376 端口，检查各条规则的转发目标。再想一想：一条规则都没匹配上的连接会怎样？
+  source: hkr73n
+  linted: 295j9g
+  text: 对照 `kubectl get pods -o wide` 检查你的规则。没有匹配任何规则的连接会怎样？
 split-by-hand/messages.shares.expected:
   source: g4m478
   linted: nv4unu
   text: large 占 50%，medium 占 30%，small 占 20%
+split-by-hand/messages.shares.happened:
+  source: lk883f
+  linted: uk3wuj
+  text: 按你的规则算出的比例是：{found}。
 split-by-hand/messages.shares.next:
   source: t73i54
   linted: xz2ryy
@@ -593,6 +643,14 @@ stale-entry/task:
     把**所有新的流**，以及 **`shop`** 已有的流，都切换到 `collector-new`。`batch` 的任务正执行到一半，它的流必须保持不动。
 
     用 `kubectl get pods -o wide` 查看地址，用 `kubectl logs collector-new` 查看收到了谁的数据报。
+stale-entry/steps.new-flows:
+  source: wtced1
+  linted: aqkmr3
+  text: '`worker-1` 上的一条 DNAT 规则把发往 10.200.0.30:8125 的 UDP 流量转给 Pod `collector-old`。通过 `ssh` 让所有新的流改发 `collector-new`，不要替换 Pod，也不要迁移 `batch` 正在使用的流。'
+stale-entry/steps.shop:
+  source: ojijok
+  linted: yhyuut
+  text: '`shop` 总是从同一个端口发送，数据仍然到达 `collector-old`。把它的流迁到 `collector-new`，`batch` 的流保持不动，所有 Pod 继续运行。'
 stale-entry/checks.new-flows.title:
   source: q43ab7
   linted: 18r768
@@ -621,6 +679,10 @@ stale-entry/messages.new-flows.expected:
   source: 8ecb8o
   linted: 41ly6p
   text: 所有新的流都到达 `collector-new`
+stale-entry/messages.new-flows.happened:
+  source: omkqk4
+  linted: fkf3ue
+  text: 有一条新的流没到 `collector-new`：{found}。
 stale-entry/messages.new-flows.next:
   source: rjs0f9
   linted: 349lq2
@@ -629,6 +691,10 @@ stale-entry/messages.shop.expected:
   source: f47a7s
   linted: i2cybd
   text: '`shop` 的数据报到达 `collector-new`'
+stale-entry/messages.shop.happened:
+  source: wwgl2i
+  linted: 405xxz
+  text: '`shop` 的下一个数据报没有到达 `collector-new`。'
 stale-entry/messages.shop.next:
   source: b645mj
   linted: yrkchi
@@ -637,10 +703,14 @@ stale-entry/messages.batch.expected:
   source: 4vrvks
   linted: kpwljj
   text: '`batch` 的数据报仍然到达 `collector-old`'
+stale-entry/messages.batch.happened:
+  source: l2lw34
+  linted: esgcpx
+  text: '`batch` 的任务做到一半，数据就到不了 `collector-old` 了。'
 stale-entry/messages.batch.next:
-  source: jxxl95
-  linted: crkyrc
-  text: 它的 conntrack 表项也被删掉了。重新开始，这次按源地址筛选，只删除 `shop` 的表项。
+  source: 4uevua
+  linted: rsui3a
+  text: 撤销这条命令或重新开始，按源地址只选中 `shop` 的流。
 stale-entry/phrases.lost:
   source: 5mz3k1
   linted: xfjla5
@@ -676,6 +746,46 @@ there-and-back/task:
     [[1]]
 
     不要直接在节点上执行 `curl`，那是另一个连接，源地址是节点的地址。
+there-and-back/steps.hops/client-out:
+  source: ry6c41
+  linted: 9yaadr
+  text: '`worker-1` 上的 Pod `client` 访问 Service 10.96.0.50，它唯一的端点是 `worker-2` 上的 `shop`。跟着第一个数据包走一遍。'
+there-and-back/steps.hops/node-out:
+  source: 35ryz9
+  linted: fq1in1
+  text: 数据包穿过 `worker-1`，从节点的 `eth0` 发出。
+there-and-back/steps.hops/shop-in:
+  source: z9v0o8
+  linted: fm1cx8
+  text: '`worker-2` 收到数据包，把它交给 `shop`。'
+there-and-back/steps.hops/shop-out:
+  source: d1d9jb
+  linted: ddgt25
+  text: 现在 `shop` 发出应答。
+there-and-back/steps.hops/node-in:
+  source: 3h2ozm
+  linted: 7apaq6
+  text: 应答到达 `worker-1` 的 `eth0`，节点还没有处理它。
+there-and-back/steps.hops/client-in:
+  source: srg85m
+  linted: u3ocze
+  text: 最后，`worker-1` 把应答交给 `client`。
+there-and-back/steps.changes/there:
+  source: 5ru3mh
+  linted: zrzoym
+  text: 回到第一个数据包，它正从 `client` 出发穿过 `worker-1`。
+there-and-back/steps.changes/back:
+  source: zmvsy6
+  linted: tozp78
+  text: 再看应答穿过同一个节点的时候。
+there-and-back/steps.known/worker-1:
+  source: ojcczt
+  linted: evbeff
+  text: 这条连接经过了两个节点。先看 `client` 所在的 `worker-1`。
+there-and-back/steps.known/worker-2:
+  source: j2h590
+  linted: tefhu7
+  text: 再看 `shop` 所在的 `worker-2`。
 there-and-back/predictions.hops.ask:
   source: wi9lwi
   linted: rqy0vq
@@ -813,9 +923,9 @@ there-and-back/messages.there.observed:
   linted: xza9q5
   text: 答对 {right} 项；“{row}”的“{column}”你选的是：{answered}
 there-and-back/messages.there.next:
-  source: akyd5i
-  linted: hvytgy
-  text: 请求中只有一个地址会变。执行任务中的 `curl` 命令，在“网络”视图中（见 ⋯ 菜单）找到这一步。
+  source: mwtai9
+  linted: ls5wnp
+  text: 请求中只有一个地址会变。是哪个节点改的？数据包经过那个节点了吗？
 there-and-back/messages.there/client-chooses.expected:
   source: bgtkz0
   linted: dp2g0p
@@ -945,9 +1055,9 @@ there-and-back/messages.known.observed:
   linted: xza9q5
   text: 答对 {right} 项；“{row}”的“{column}”你选的是：{answered}
 there-and-back/messages.known.next:
-  source: kfey2e
-  linted: 7bzb1p
-  text: 发出请求，然后对比 worker-1 和 worker-2 上 `conntrack -L -p tcp` 的输出。
+  source: 4xzk3j
+  linted: c8uea3
+  text: 节点会记录它见到的地址。数据包进出这个节点时，分别带着哪些地址？
 there-and-back/messages.known/everywhere.expected:
   source: bgtkz0
   linted: dp2g0p

@@ -1,3 +1,8 @@
+steps:
+  survives, releases, previews: |-
+    Tomorrow, Robin will delete the namespace `prod` by mistake. Make its site survive, while Robin can still release it, and create and delete any other namespace.
+
+    `kubectl delete namespace prod --as=robin --dry-run=server`
 checks:
   survives:
     title: The site survives the command
@@ -7,13 +12,16 @@ checks:
 messages:
   survives:
     expected: an active namespace `prod` with a ready site
+    happened: After Robin's command, `prod` was no longer an active namespace with a ready site.
     next: The request itself must be refused. After a warning it goes ahead, and a finalizer keeps only the empty Namespace object.
   releases:
     expected: Robin can change the site's image
+    happened: Robin could not release a new image of the site.
     next: Robin's work needs that permission. Refuse only the one request.
   previews:
     expected: Robin can create a namespace and delete it again
-    next: Read the error. A policy must let every other name pass, and RBAC alone cannot say "all but this one".
+    happened: "Robin could not create and delete another namespace: {found}."
+    next: Let every other name pass. RBAC alone cannot say “all but this one”.
 story:
   slip: Robin deletes the namespace prod.
 hints:

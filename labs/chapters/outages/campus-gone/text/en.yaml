@@ -1,3 +1,12 @@
+steps:
+  serves: |-
+    The course site `campus`, deployed from `prod.yaml`, vanished in the middle of a class. Get it running in `prod` again, without destroying the students' coursework.
+
+    `kubectl get all -n prod`
+  files: |-
+    The site is back, and coursework is due tonight. Give it the students' files, on storage that outlives its Pod.
+
+    `kubectl exec -n prod deployment/campus -- cat /coursework/thesis.txt`
 checks:
   serves:
     title: The site runs in `prod`
@@ -9,26 +18,32 @@ checks:
 messages:
   serves:
     expected: a ready Deployment `campus` and its Service
-    next: Apply `prod.yaml`, and read the warning. What is the namespace still waiting for?
+    happened: "The site is not back as it was: {found}."
+    next: Run `kubectl apply -f prod.yaml`. If it warns you, what is the namespace waiting for?
   serves/forced:
     expected: a ready Deployment `campus` and its Service
     observed: the namespace is new, but the site has no Pod
-    next: Forcing the namespace away left its objects behind. The old ReplicaSet was refused so often that it now retries only rarely. Restart the Deployment.
+    happened: The namespace is new, but the site has no Pod.
+    next: Restart the Deployment. Forcing the namespace away left its old ReplicaSet behind, which now retries only rarely.
   serves/unbound:
     expected: a ready Deployment `campus` and its Service
     observed: its claim has no volume
+    happened: The site is down, and a claim is waiting for a volume.
     next: Look at `kubectl get pv`. Why does the new claim not get the old volume?
   files:
     expected: the thesis in `/coursework`
+    happened: The site runs, but the thesis is not in `/coursework`.
     next: The site has another volume than before. Look at `kubectl get pv`.
   files/lasting:
     expected: the thesis in `/coursework` after the site's Pod is replaced
     observed: it is gone
-    next: The site has only a copy, which ends with its Pod, and so would everything that students save. Give it a persistent volume.
+    happened: The thesis vanished when the site's Pod was replaced.
+    next: A copy inside the Pod ends with it. Give the site a persistent volume.
   kept:
     expected: the original files on their storage
     observed: they are gone
-    next: There is no backup. Start over.
+    happened: The students' original files are gone.
+    next: There is no backup. Undo that command, or start over.
 hints:
   - "`kubectl get namespaces` shows the state of `prod`, and `kubectl get pods -n prod -o yaml` what it is waiting for."
   - A namespace that is terminating accepts nothing new, and cannot be revived. A `Released` volume has its files, but still names the claim that was deleted.

@@ -1,3 +1,9 @@
+steps:
+  ready: |-
+    Tomorrow, the Deployment `metrics` restarts with 2560 MiB of write-ahead log. Have it ready within 150 seconds, keeping its image and measurements; a later hang must still restart it within two minutes.
+
+    `kubectl logs deployment/metrics`
+  reserve: One day the log will be twice as large. Make sure that `metrics` also starts with 5120 MiB, within five minutes.
 checks:
   ready:
     title: The store is back in time with tomorrow's log and the new setting
@@ -10,29 +16,36 @@ checks:
 messages:
   ready:
     expected: 1 ready Pod
-    next: Tomorrow's log is five times as large as today's. More patience would not make its replay any shorter. What holds it back?
+    happened: The store was not back 150 seconds after its restart.
+    next: More patience would not shorten the log's replay. What holds it back?
   reserve:
     expected: 1 ready Pod
+    happened: With 5120 MiB of log, the store was not ready after five minutes.
     next: Compare the replay of 5120 MiB with what the startup probe allows.
   ready/changed:
     expected: the store runs with the colleague's setting
     observed: the change never reached its Pod
+    happened: Tomorrow's change of a setting never reached the store's Pod.
     next: Holding back every restart only postpones this one. Let the Deployment roll out.
   ready/responds:
     expected: the store responds to requests
     observed: its Pod counts as ready, but the store does not respond
+    happened: The Pod counts as ready, but the store does not respond.
     next: Without probes, a Pod is ready as soon as its container runs. Keep them, and give the start more time.
   data:
     expected: every file of the store is still there
     observed: files are missing
-    next: Those files hold the latest measurements, which exist nowhere else. Start over.
+    happened: The store's write-ahead log is no longer intact.
+    next: Undo that command, or start over, because the latest measurements exist nowhere else.
   data/mount:
     expected: the same image, with the whole claim `metrics` at `/data`
     observed: the image or the mount was changed
-    next: A store without its files starts quickly, but has nothing to show.
+    happened: The store no longer runs its image with the whole claim `metrics` at `/data`.
+    next: Undo that change. Without its files, the store has nothing to show.
   watched:
     expected: a restart within two minutes after the store stops responding
     observed: it still hangs
+    happened: When the store hung, two minutes passed without a restart.
     next: Only the start needs more time. Which probe is in charge of it?
 story:
   grows: The write-ahead log grows to 2560 MiB.

@@ -1,3 +1,8 @@
+steps:
+  ready: |-
+    Every dashboard has said “No data” since one variable of the Deployment `metrics` changed. Get it ready within five minutes, keeping its image and measurements; a later hang must still restart it within two.
+
+    `kubectl get pods`
 checks:
   ready:
     title: The metrics store is ready
@@ -7,22 +12,27 @@ checks:
 messages:
   ready:
     expected: 1 ready Pod
+    happened: Five minutes later, the store is still not back.
     next: Find out who ends the container, and what it is doing at that moment. Is the new setting really involved?
   ready/responds:
     expected: the store responds to requests
     observed: its Pod counts as ready, but the store does not respond
+    happened: The Pod counts as ready, but the store does not respond.
     next: Without probes, a Pod is ready as soon as its container runs. Keep them, and give the start more time.
   data:
     expected: every file of the store is still there
     observed: files are missing
-    next: Those files hold the latest measurements, which exist nowhere else. Start over.
+    happened: The store's write-ahead log is no longer intact.
+    next: Undo that command, or start over, because the latest measurements exist nowhere else.
   data/mount:
     expected: the same image, with the whole claim `metrics` at `/data`
     observed: the image or the mount was changed
-    next: A store without its files starts quickly, but has nothing to show.
+    happened: The store no longer runs its image with the whole claim `metrics` at `/data`.
+    next: Undo that change. Without its files, the store has nothing to show.
   watched:
     expected: a restart within two minutes after the store stops responding
     observed: it still hangs
+    happened: When the store hung, two minutes passed without a restart.
     next: Only the start needs more time. Which probe is in charge of it?
 hints:
   - "`kubectl describe pod -l app=metrics` says why the container restarts, and its log says what it was busy with."

@@ -1,3 +1,6 @@
+steps:
+  halfway: Every team installs `webhook.yaml`, with its namespace and Ingress class as `TEAM`. Edit it and press **Apply**, so that a half-finished installation blocks no other team, while Ingresses without a host are always rejected.
+  neighbor: Next, the controller of `search` or `billing` goes down. Let the other team keep publishing, and still reject every Ingress without a host.
 checks:
   halfway:
     title: A failed installation does not block `billing`
@@ -7,17 +10,21 @@ checks:
 messages:
   halfway:
     expected: the Ingress is created
-    next: The new team's webhook is registered, but nothing answers it. Why is it asked about another team's Ingress at all?
+    happened: After a new team's installation failed, `billing` could not create an Ingress.
+    next: Why is the new team's webhook asked about another team's Ingress at all?
   neighbor:
     expected: the Ingress is created
+    happened: While one team's controller was down, the other could not create an Ingress.
     next: The other team's controller is still asked about it. Apply changes only the objects that your file names.
   validated:
     expected: an Ingress without a host is still rejected
     observed: it is accepted
-    next: Such an Ingress would catch the requests for every site. Keep the check for the teams whose controller works.
+    happened: An Ingress without a host was accepted, and would catch every site's requests.
+    next: Keep the validation for each team's own Ingresses, including a new team's.
   validated/open:
     expected: an Ingress without a host is rejected while the controllers are down
     observed: it is accepted
+    happened: While the controllers were down, an Ingress without a host was accepted.
     next: A webhook that ignores failures lets everything through meanwhile. Let it fail, but only for its own team.
 story:
   halfway: The installation for a new team registers its webhook, and fails before its controller exists.

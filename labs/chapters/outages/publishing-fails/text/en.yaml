@@ -1,3 +1,8 @@
+steps:
+  billing, search: |-
+    The teams `billing` and `search` cannot publish new sites. Let both create Ingresses again, keeping every namespace and published site; an Ingress without a host must still be rejected.
+
+    `kubectl create ingress invoices -n billing --class=billing --rule='invoices.example.com/*=invoices:80'`
 checks:
   billing:
     title: The billing team can publish a site
@@ -8,11 +13,13 @@ checks:
 messages:
   publish:
     expected: the Ingress is created
-    next: Read the whole error. Whose Service does it name? The API server reports only one failure at a time.
+    happened: At least one of the two teams still cannot create an Ingress.
+    next: Try it, and read the error, which reports one failure at a time. Whose Service does it name?
   validated:
     expected: an Ingress without a host is still rejected
     observed: it is accepted
-    next: Such an Ingress would catch the requests for every site. Keep the check for the teams whose controller works.
+    happened: An Ingress without a host was accepted, and would catch every site's requests.
+    next: Undo that command, and keep the validation for the teams whose controller works.
 hints:
   - The error has a URL, and the URL has a namespace. Is it the billing team's?
   - "`kubectl get validatingwebhookconfigurations` lists objects of the whole cluster. Without a selector, each of them is called for every team's Ingress."

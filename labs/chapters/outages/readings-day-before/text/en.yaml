@@ -1,3 +1,5 @@
+steps:
+  undisturbed: Tomorrow, another team applies `pilot.yaml`. Keep all four `recorder` Pods ready, and let two of the pilot's run; you may add objects and change PriorityClasses, but not touch either team's workload.
 checks:
   undisturbed:
     title: Four recorders stay ready when the pilot arrives
@@ -7,9 +9,11 @@ checks:
 messages:
   undisturbed:
     expected: 4 ready recorders at all times
+    happened: When the pilot arrived, fewer than four recorders stayed ready.
     next: Compare `.spec.priority` of the running recorders with what a new Pod gets. A disruption budget does not stop a preemption that has no other victim.
   pilot:
     expected: at least 2 ready Pods of the pilot
+    happened: The pilot got fewer than two ready Pods.
     next: The cluster has room for two. Keep the pilot from taking more, without locking it out.
 story:
   pilot: The other team applies pilot.yaml.

@@ -1,3 +1,9 @@
+steps:
+  ready: |-
+    Half of the weather stations' uploads fail. Get `recorder` back to four ready Pods, with its image and CPU request; other teams' work is less urgent, but leave their Deployments unchanged.
+
+    `kubectl get pods`
+  lasting: Four recorders are ready, for now. Make sure that when they are deleted, four new ones are ready within 25 seconds.
 checks:
   ready: { title: Four recorders are ready }
   lasting:
@@ -8,17 +14,21 @@ checks:
 messages:
   ready:
     expected: 4 ready Pods
-    next: Ask a Pod that is not ready what it is waiting for, and read the Events for what became of its predecessors.
+    happened: Fewer than four recorders are ready, so uploads keep failing.
+    next: Read `kubectl get events`. What are the new Pods waiting for, and what became of the old ones?
   lasting:
     expected: 4 ready Pods again after the recorders are deleted
+    happened: When the recorders were deleted, fewer than four came back in time.
     next: Other Pods are waiting for the same places. What decides which of them the scheduler serves first?
   same:
     expected: the original image, and a request of 1200m
-    next: The recorders really need that CPU. A smaller request would only hide the shortage from the scheduler.
+    happened: "`recorder` no longer has its image with a CPU request of `1200m`."
+    next: Undo that change. A smaller request would only hide a shortage from the scheduler.
   neighbors:
     expected: every Deployment of another team as it was
     observed: one was changed or deleted
-    next: Their pipeline would undo your change. Start over, and let the scheduler decide in your favor instead.
+    happened: Another team's Deployment was changed or deleted.
+    next: Undo that command, or start over, and let the scheduler decide in your favor instead.
 hints:
   - "`kubectl get events --sort-by=.lastTimestamp` shows why the original Pods ended. `kubectl get pods -A` shows who has their places."
   - A Pod displaces only Pods of a lower priority. Compare `.spec.priority` of all Pods, and look at `kubectl get priorityclasses`.

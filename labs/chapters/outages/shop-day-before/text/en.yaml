@@ -1,3 +1,5 @@
+steps:
+  pages, dns: Tomorrow, `reviews` loses its Pods. Change only the Deployment `storefront`, so that no page fails and CoreDNS stays ready; keep its image, replicas, DNS server and the names that it calls.
 checks:
   pages:
     title: Every page is served while `reviews` is away
@@ -8,21 +10,26 @@ checks:
 messages:
   pages:
     expected: no failed request
-    next: Each request causes a lookup, and each lookup several queries. Retries multiply both. Reduce one of these factors.
+    happened: "While `reviews` was away, customers got errors: {found}."
+    next: Retries multiply lookups, and each lookup makes several queries. Which setting in `kubectl logs deployment/storefront` could reduce them?
   dns:
     expected: all CoreDNS replicas ready throughout
     observed: "{found} were ready"
+    happened: CoreDNS did not keep all its Pods ready.
     next: Retries make four times as many queries as today, and CoreDNS has no memory for those. How many of today's queries are needed at all?
   same:
     expected: at least two replicas of the same image, which look up `catalog.example.com` in DNS and call `reviews`
     observed: the storefront was changed in one of these points
-    next: The catalog's address changes often, so the shop cannot do without its name.
+    happened: "`storefront` no longer has two replicas of its image that look up `catalog.example.com` and call `reviews`."
+    next: Undo that change, and make the shop send fewer queries for the same names.
   same/resolver:
     expected: a storefront that sends its queries to the cluster's DNS
+    happened: The storefront no longer asks the cluster's DNS.
     next: Another resolver does not know the names of Services, such as `reviews`. Keep the cluster's DNS, and send it fewer queries.
   same/reviews:
     expected: the address of `reviews` in the storefront's environment
     observed: "`REVIEWS_SERVICE_HOST` is not set"
+    happened: The storefront has lost the address in `REVIEWS_SERVICE_HOST`.
     next: Without it, the shop has no reviews even when they are back. Keep the service links.
 story:
   reviews: The reviews service loses its Pods.

@@ -1,3 +1,8 @@
+steps:
+  pages, platform, same: |-
+    `reviews` is back after a short outage, but most pages of `storefront` still fail. Get the shop and the cluster steadily healthy, ending with the shop's settings, replicas and reviews as they are.
+
+    `kubectl get --raw /api/v1/namespaces/default/services/storefront:8080/proxy/`
 checks:
   pages:
     title: The shop serves its pages steadily
@@ -7,21 +12,26 @@ checks:
 messages:
   pages:
     expected: at most 8 failed requests in 40 seconds
-    next: Read the storefront's log, and follow its error to the component that it depends on. Why does that one fail again after every start?
+    happened: "Customers still get errors: {found}."
+    next: Follow the error in the storefront's log. Why does that component fail again after every start?
   platform:
     expected: all Pods in `kube-system` are ready
     observed: some are missing or not ready
+    happened: Some Pods in `kube-system` are missing or not ready.
     next: "`kubectl describe pod` shows how a container's last run ended."
   same:
     expected: at least two replicas of the storefront, with its image, variables and DNS settings as they were
     observed: one of these was changed
-    next: That is for the shop's team to try tomorrow. Undo it, and repair the part of the cluster that fails.
+    happened: "`storefront` no longer has two replicas with its original image, variables and DNS settings."
+    next: Restore them, and repair the part of the cluster that fails.
   same/reviews:
     expected: the Service `reviews` responds
     observed: it does not
-    next: The pages need it for their star ratings.
+    happened: The Service `reviews` does not respond.
+    next: Bring it back, because the pages need its star ratings.
   same/selector:
     expected: the Service `storefront` selects the storefront's Pods
+    happened: "The Service `storefront` no longer selects `app: storefront`."
     next: Restore its selector.
 hints:
   - "`kubectl logs deployment/storefront` shows the error and the request rate. Then look at `kubectl get pods -n kube-system`."

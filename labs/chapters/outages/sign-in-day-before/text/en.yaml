@@ -1,3 +1,5 @@
+steps:
+  serves, one-writer: Tonight, the node of `accounts` loses power, and the Deployment `fencer`, installed for this, has never been tested. Make `accounts` recover unaided within three minutes, with its disk and only one possible writer.
 checks:
   serves:
     title: Sign-in is back three minutes after its node fails
@@ -7,19 +9,23 @@ checks:
 messages:
   serves:
     expected: 1 ready Pod of `accounts`
-    next: The disk stays attached until something declares its node out of service. Which nodes does `fencer` watch, and where does it run when it is needed?
+    happened: Three minutes after the power failed, still nobody could sign in.
+    next: Which nodes does `fencer` watch, and where does it run when it is needed?
   serves/unschedulable:
     expected: 1 ready Pod of `accounts`
     observed: the failed node is out of service, but the new Pod has no node
-    next: Only one node is left, so `accounts` and `fencer` must be able to share it. A required anti-affinity works in both directions.
+    happened: The failed node was declared out of service, but the new Pod found no node.
+    next: Let `accounts` and `fencer` share the last node. A required anti-affinity works in both directions.
   data:
     expected: the claim `accounts` mounted at `/data`
     observed: it is not mounted there
+    happened: The claim `accounts` is no longer mounted at `/data`.
     next: Without that volume, the service starts with no accounts.
   one-writer:
     expected: one replica, and a volume with the access mode `ReadWriteOnce`
     observed: one of these was changed
-    next: Two writers would corrupt the database. Declaring another access mode does not change what a disk can do.
+    happened: "`accounts` no longer has exactly one replica on a `ReadWriteOnce` volume."
+    next: Restore that, because two writers would corrupt the database.
 story:
   power: The node that runs accounts loses power.
 hints:

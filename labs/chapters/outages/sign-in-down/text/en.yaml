@@ -1,3 +1,8 @@
+steps:
+  serves, one-writer: |-
+    Nobody can sign in. Get the Deployment `accounts` serving within a minute, with its existing disk at `/data` and only one possible writer; `provider.txt` has the hosting provider's status page.
+
+    `kubectl get pods -o wide`
 checks:
   serves:
     title: Sign-in works again
@@ -7,15 +12,18 @@ checks:
 messages:
   serves:
     expected: 1 ready Pod of `accounts`
-    next: Read the new Pod's Events. If you have deleted the old Pod by force, Kubernetes still waits six minutes for its node. You know something about that node which Kubernetes does not.
+    happened: A minute later, `accounts` still has no ready Pod.
+    next: "Read the new Pod's Events. Even after a forced deletion, Kubernetes waits six minutes: what do you know that it does not?"
   data:
     expected: the claim `accounts` mounted at `/data`
     observed: it is not mounted there
+    happened: The claim `accounts` is no longer mounted at `/data`.
     next: Without that volume, the service starts with no accounts.
   one-writer:
     expected: one replica, and a volume with the access mode `ReadWriteOnce`
     observed: one of these was changed
-    next: Two writers would corrupt the database. Declaring another access mode does not change what a disk can do.
+    happened: "`accounts` no longer has exactly one replica on a `ReadWriteOnce` volume."
+    next: Restore that, because two writers would corrupt the database.
 hints:
   - Run `kubectl get pods -o wide`, describe the newer Pod, and look at `kubectl get volumeattachments`.
   - Kubernetes cannot tell a dead node from one that is cut off and still writing, so it leaves the disk there. The provider's page tells you which it is.

@@ -2,6 +2,11 @@ terms:
   - { term: VXLAN, chinese: 虚拟扩展局域网 }
   - { term: overlay network, chinese: 覆盖网络 }
   - { term: encapsulation, chinese: 封装 }
+steps:
+  reach, vxlan: |-
+    A router drops Pod traffic between `worker-1` (192.168.64.3, Pods 10.244.0.0/24) and `worker-2` (192.168.70.3, Pods 10.244.1.0/24). Over `ssh`, connect both Pod CIDRs through VXLAN, with ID 42, UDP port 4789 and no NAT.
+
+    `kubectl exec near -- ping -c 1 10.244.1.2`
 checks:
   reach:
     title: New Pods on the two nodes reach each other
@@ -12,13 +17,16 @@ checks:
 messages:
   reach:
     expected: a reply between new Pods
-    next: On each node, check that the interface is up, and that the route, neighbor entry and forwarding entry describe the other node and cover its whole Pod CIDR. The Network view (under ⋯) shows where the packet stops.
+    happened: Between new Pods, {found}.
+    next: Does each node have an interface that is up, plus a route, neighbor entry and forwarding entry for the other's Pod CIDR?
   reach/nat:
     expected: unchanged Pod addresses
+    happened: "A Pod's address is rewritten on the way: {found}."
     next: Remove the rule. The tunnel carries the Pods' addresses as they are.
   vxlan:
     expected: VXLAN with port 4789 and VNI 42
-    next: Run `ip -d link show type vxlan` on both nodes, and compare `id` and `dstport` with the task.
+    happened: "Not all packets use VXLAN 42 on port 4789: {found}."
+    next: Read `id` and `dstport` in `ip -d link show type vxlan` on both nodes.
 phrases:
   bypasses: "{node} bypasses that tunnel with {packet}"
   no-vxlan: no VXLAN packet

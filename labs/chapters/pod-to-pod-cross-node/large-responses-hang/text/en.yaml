@@ -2,6 +2,15 @@ terms:
   - { term: MTU, chinese: 最大传输单元 }
   - { term: VXLAN, chinese: 虚拟扩展局域网 }
   - { term: conflist, chinese: 网络配置列表 }
+steps:
+  new-pods: |-
+    Large downloads hang in the tunnel `vxlan0` between `worker-1` and `worker-2`. Over `ssh`, give all future Pods the largest MTU that fits, leaving the nodes' interfaces and firewalls alone (`sed -i` edits files).
+
+    `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
+  download: |-
+    Now get the download working, with that MTU in both `client` and `files`. Keep the settings of their Deployments.
+
+    `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
 checks:
   new-pods:
     title: New Pods on both nodes get the right MTU
@@ -15,22 +24,28 @@ checks:
 messages:
   new-pods:
     expected: the tunnel's MTU in new Pods on both nodes
+    happened: "A new Pod does not match the tunnel: {found}."
     next: On each node, compare `ip link show vxlan0` with the first file in `/etc/cni/net.d`.
   download/old:
     expected: the tunnel's MTU in the running Pods
+    happened: "An application does not match the tunnel: {found}."
     next: Run `kubectl exec deployment/client -- ip link show eth0`, and the same for `files`. When does a Pod get its MTU?
   download/changed:
     expected: both Deployments with one replica, their node and their command
+    happened: "`client` or `files` no longer has one replica with its original node and command."
     next: Undo the change with `kubectl rollout undo` or `kubectl scale`. The applications are not at fault, and only need new Pods.
   download:
     expected: the whole file
+    happened: The large file still does not arrive in full.
     next: Check that the Pod of `files` is running, and that the routes and the tunnel are as they were.
   network:
     expected: the original MTUs and addresses of eth0 and vxlan0
+    happened: A node's `eth0` or `vxlan0` no longer has its original MTU and address.
     next: Restore them, and lower the Pods' MTU instead.
   network/firewall:
     expected: the original firewall rules
-    next: Start over. The ICMP rule hides the fault, but you may not remove it or add others.
+    happened: The firewall belongs to another team, and {found}.
+    next: Undo that command, or start over, and make the Pods' packets fit instead.
 phrases:
   no-interface: "{pod} has no eth0"
   mtu: "{pod} has the MTU {mtu}"

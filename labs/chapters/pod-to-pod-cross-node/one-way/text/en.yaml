@@ -2,6 +2,23 @@ terms:
   - { term: route, chinese: 路由 }
   - { term: IP forwarding, chinese: IP 转发 }
   - { term: Pod IP, chinese: Pod 地址 }
+steps:
+  lost/b: |-
+    Pod `a` on `worker-1` pings `b` on `worker-2`, and hears nothing. You can `ssh` to the nodes to investigate.
+
+    `kubectl exec a -- ping -c 1 $(kubectl get pod b -o jsonpath='{.status.podIP}')`
+  lost/c: |-
+    A ping to `c` on `worker-3` fails too, for another reason.
+
+    `kubectl exec a -- ping -c 1 $(kubectl get pod c -o jsonpath='{.status.podIP}')`
+  to-b: |-
+    Pod `a` on `worker-1` cannot ping `b` on `worker-2`. Repair `worker-2` over `ssh`, so that any Pods on these nodes reach each other without NAT.
+
+    `kubectl exec a -- ping -c 1 $(kubectl get pod b -o jsonpath='{.status.podIP}')`
+  to-c: |-
+    `worker-3` has a different fault. Repair it, so that `a` reaches `c` and any other Pod there, again without NAT.
+
+    `kubectl exec a -- ping -c 1 $(kubectl get pod c -o jsonpath='{.status.podIP}')`
 predictions:
   lost:
     ask: Before your repair, which packet is lost?
@@ -27,7 +44,8 @@ checks:
 messages:
   other-pods:
     expected: any Pod to reach any Pod on the other nodes, without NAT
-    next: The repair must cover the whole Pod CIDR of each node. Remove the fault itself instead of adding a route or rule for single addresses.
+    happened: "That ping works, but other Pod traffic does not: {found}."
+    next: Remove the fault itself, for the whole Pod CIDR and not just single addresses.
   lost:
     expected: all {total} correct
     observed: "{right} correct; you chose {answered} for {row}"
@@ -35,14 +53,17 @@ messages:
   to-b:
     expected: a reply from b
     observed: no reply
-    next: Ping b and follow the reply in the Network view (under ⋯). Then run `ssh worker-2 ip route get` with the address of a.
+    happened: "`a` gets no reply from `b`."
+    next: Run `ssh worker-2 ip route get` with the address of `a`. Where does that lead?
   to-c:
     expected: a reply from c
     observed: no reply
-    next: Ping c and read in the Network view (under ⋯) why the packet is dropped. Then compare that node's kernel settings with those of worker-1.
+    happened: "`a` gets no reply from `c`."
+    next: Ping `c`, and see where the packet stops. How do that node's kernel settings differ from those of `worker-1`?
   real:
     expected: "{pod} sees the address of a"
     observed: "{seen}"
+    happened: "`{pod}` sees the ping come from {seen}, instead of from `a`."
     next: A rule is rewriting the source address, which hides the routing fault. Remove the rule and repair the route.
 hints:
   - Follow the request from a to the other Pod, then follow the reply all the way back.

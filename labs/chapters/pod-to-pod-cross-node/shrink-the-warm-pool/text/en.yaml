@@ -2,6 +2,15 @@ terms:
   - { term: ENI, chinese: 弹性网络接口 }
   - { term: DaemonSet, chinese: 守护进程集 }
   - { term: IPAM, chinese: IP 地址管理 }
+steps:
+  spare: |-
+    Two nodes hold 45 VPC addresses for only 11 Pods. Configure the DaemonSet `aws-node` in `kube-system`, so that the busy `worker-1` keeps exactly 2 addresses free.
+
+    `ssh worker-1 curl -s localhost:61678/metrics`
+  minimum: |-
+    `worker-2` runs just one Pod. Have `aws-node` hold 6 addresses there in total, and take more only to keep 2 free.
+
+    `ssh worker-2 curl -s localhost:61678/metrics`
 checks:
   spare:
     title: The busy node keeps two free addresses
@@ -13,15 +22,18 @@ messages:
   spare:
     expected: two more addresses than Pods
     observed: "aws-node on worker-1 reports {found}"
+    happened: "`worker-1` does not have exactly 2 free addresses: {found}."
     next: Run `kubectl -n kube-system set env daemonset/aws-node --list`, and check in the chapter's table what each variable counts.
   minimum:
     expected: six addresses on the quiet node
     observed: "aws-node on worker-2 reports {found}"
-    next: Read the metrics on `worker-2`, which runs few Pods. Which variable in the chapter's table counts used addresses too?
+    happened: "The pool of `worker-2` has the wrong size: {found}."
+    next: Which variable in the chapter's table counts used addresses too?
   minimum/growth:
     expected: two free addresses after more Pods start
     observed: "aws-node on worker-2 reports {found}"
-    next: Compare the total and the assigned addresses in the metrics after more Pods have started. Which of your variables keeps addresses free?
+    happened: "After more Pods started, `worker-2` did not have exactly 2 free addresses: {found}."
+    next: Which of your variables keeps addresses free?
 hints:
   - The agent reads its targets from environment variables. List them with `kubectl -n kube-system set env daemonset/aws-node --list`.
   - One variable sets the number of free addresses, and another the smallest total. You need both.

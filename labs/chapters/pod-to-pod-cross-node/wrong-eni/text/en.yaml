@@ -2,6 +2,11 @@ terms:
   - { term: ENI, chinese: 弹性网络接口 }
   - { term: route, chinese: 路由 }
   - { term: source NAT, chinese: 源地址转换 }
+steps:
+  reach: |-
+    Since a cleanup on `worker-1`, its newest Pod, `reports`, cannot ping `db`. Over `ssh`, let it reach all of 192.168.0.0/16 with its own address, without replacing Pods or breaking other traffic.
+
+    `kubectl exec reports -- ping -c 1 $(kubectl get pod db -o jsonpath='{.status.podIP}')`
 checks:
   reach:
     title: reports reaches db with its own address
@@ -12,21 +17,27 @@ checks:
 messages:
   reach:
     expected: a reply from db
-    next: Compare `ip rule` with the Pods' addresses. Through which ENI do packets from `reports` leave?
+    happened: "`reports` gets no reply from `db`."
+    next: Read `ssh worker-1 ip rule`. Three ENIs each give out three Pod addresses, in order, so which must `reports` use?
   reach/nat:
     expected: db to see the address of reports
+    happened: "`db` replies, but an address is rewritten on the way."
     next: Remove the masquerading rule, and select the right ENI with `ip rule` instead.
   reach/vpc:
     expected: reports to reach every address of the VPC with its own address
+    happened: "`reports` reaches `db`, but not the whole VPC: {found}."
     next: Compare your rule with the other Pods' rules in `ip rule`, which match every destination.
   reach/local:
     expected: reports to reach the Pods of its own node
+    happened: "`reports` cannot ping a Pod on its own node."
     next: Run `ip rule` on `worker-1`. The rules are tried from the top, so compare the priority of yours with those of the other Pods.
   rest:
     expected: the other Pods to reach the VPC and the outside server as before
+    happened: "Another Pod's traffic no longer flows as before: {found}."
     next: Their addresses belong to other ENIs. Limit your rule to the address of `reports`.
   rest/outside:
     expected: reports to reach the outside server with the node's address
+    happened: "`reports` no longer reaches 198.51.100.7, outside the VPC, with the node's address."
     next: Such packets must use the main table. Your rule must come after the one with `fwmark`, which sends them there.
 phrases:
   cannot-deliver: "{node} cannot deliver {packet}"

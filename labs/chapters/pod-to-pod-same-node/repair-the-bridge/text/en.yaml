@@ -2,6 +2,19 @@ terms:
   - { term: bridge, chinese: 网桥 }
   - { term: veth pair, chinese: 虚拟以太网对 }
   - { term: ARP, chinese: 地址解析协议 }
+steps:
+  cache: |-
+    Four network namespaces on `worker-1` should share the bridge `br0`, and their addresses are correct. Over `ssh`, get `api` to ping `cache` across it.
+
+    `ssh worker-1 ip netns exec api ping -c 1 10.6.0.3`
+  db: |-
+    `db` does not reply either, for a different reason. Get `api` to ping it across `br0`.
+
+    `ssh worker-1 ip netns exec api ping -c 1 10.6.0.4`
+  queue: |-
+    That leaves `queue`. Get its replies to `api`, with every IP address unchanged and every MAC address found by ARP.
+
+    `ssh worker-1 ip netns exec api ping -c 1 10.6.0.5`
 checks:
   cache:
     title: api reaches cache
@@ -15,18 +28,23 @@ checks:
 messages:
   cache:
     expected: a reply from cache across br0
+    happened: "{found}."
     next: Compare the states in `ip -br link`. Both ends of a veth pair must be up, and the node's end must be a port of `br0`.
   db:
     expected: a reply from db across br0
+    happened: "{found}."
     next: Run `bridge link`, and compare the `master` of each port.
   queue:
     expected: a reply from queue across br0
+    happened: "{found}."
     next: "If the request arrives, look at where the reply is sent: run `ip -n queue neigh`."
   queue/addresses:
     expected: each namespace with only its original address
+    happened: "A namespace no longer has just its original address: {found}."
     next: The addresses are not at fault. Restore them with `ip addr del` and `ip addr add`.
   queue/static:
     expected: no permanent neighbor entries
+    happened: The ping works, but {found}.
     next: Look for `PERMANENT` in `ip -n NAME neigh`. Such an entry bypasses ARP, and breaks again when the MAC address changes.
 phrases:
   not-bridged: the ping to {to} does not cross br0

@@ -1,6 +1,15 @@
 terms:
   - { term: destination NAT, chinese: 目标地址转换 }
   - { term: hook, chinese: 钩子 }
+steps:
+  pods: |-
+    Over `ssh`, use iptables on `worker-1` to publish port 80 of the Pod `web` at 10.200.0.10:8080 (TCP), for all that node's Pods. Keep their source addresses, and redirect nothing else.
+
+    `kubectl exec client -- curl -m 2 10.200.0.10:8080`
+  node: |-
+    The Pods get the page, but `worker-1` itself does not. Make 10.200.0.10:8080 lead to `web` for the node too.
+
+    `ssh worker-1 curl -m 2 10.200.0.10:8080`
 checks:
   pods:
     title: Pods on worker-1 reach web at the virtual IP
@@ -14,18 +23,23 @@ checks:
 messages:
   pods:
     expected: every Pod on `worker-1` to connect to 10.200.0.10:8080
-    next: Call from `client`, and check in the Network view (under ⋯) whether `worker-1` changes the destination, and to which address and port.
+    happened: "Not every Pod reaches `web`: {found}."
+    next: Does `worker-1` rewrite the destination before routing, to the address in `kubectl get pod web -o wide` and port 80?
   pods/server:
     expected: "`web` to respond and to log the client's own address"
-    next: Compare the last line of `kubectl logs web` with the client's address, and see in the Network view (under ⋯) which addresses change.
+    happened: "`web` does not see every client's own address: {found}."
+    next: Compare the last line of `kubectl logs web` with the client's address.
   node:
     expected: the page of `web` for a request from `worker-1`
-    next: Call from the node, and compare the hooks in the Network view (under ⋯) with those that a Pod's packet passes.
+    happened: "`worker-1` gets no page from 10.200.0.10:8080."
+    next: Which hook do a node's own packets pass, instead of the one for arriving packets?
   only:
     expected: only 10.200.0.10:8080 to be redirected
-    next: Run `ssh worker-1 iptables -t nat -S`, and check whether each of your rules names an address, a protocol and a port.
+    happened: "Other traffic is redirected too: {found}."
+    next: Undo that command, and make each rule match an address, a protocol and a port.
   only/by-hand:
     expected: 10.200.0.10 to exist only in your rules
+    happened: 10.200.0.10 now belongs to a Service or an interface.
     next: Remove it from there, and redirect the packets with DNAT.
 phrases:
   redirected: "{flow} is redirected to {destination}"

@@ -1,6 +1,9 @@
 terms:
   - { term: destination NAT, chinese: 目标地址转换 }
   - { term: chain, chinese: 链 }
+steps:
+  responds: On `worker-1`, connections to 10.200.0.20:80 enter the empty `nat` chain `SHOP`. Over `ssh`, send 50% to the Pod `large`, 30% to `medium` and the rest to `small`, all on port 9376.
+  shares: Every connection succeeds. Now give `large` 50%, `medium` 30% and `small` 20%, to within one point; `iptables -t nat -F SHOP` empties the chain for another try.
 checks:
   responds:
     title: Every connection reaches one of the three Pods
@@ -11,9 +14,11 @@ checks:
 messages:
   responds:
     expected: every connection to succeed, and all three Pods to get some
-    next: Run `ssh worker-1 iptables -t nat -S SHOP`. Compare the targets with `kubectl get pods -o wide` and port 9376, and ask what happens to a connection that no rule takes.
+    happened: "The three Pods do not share all connections: {found}."
+    next: Compare your rules with `kubectl get pods -o wide`. What happens to a connection that no rule takes?
   shares:
     expected: 50% for large, 30% for medium and 20% for small
+    happened: Your rules work out to {found}.
     next: Work through 100 connections. Divide the number that a Pod should get by the number that the earlier rules have left.
 phrases:
   failed: a connection that failed

@@ -1,6 +1,9 @@
 terms:
   - { term: connection tracking, chinese: 连接跟踪 }
   - { term: destination NAT, chinese: 目标地址转换 }
+steps:
+  new-flows: A DNAT rule on `worker-1` sends UDP for 10.200.0.30:8125 to the Pod `collector-old`. Over `ssh`, send every new flow to `collector-new`, without replacing Pods or moving the running flow of `batch`.
+  shop: "`shop` always sends from the same port, and still reaches `collector-old`. Move its flow to `collector-new`, while that of `batch` stays and every Pod keeps running."
 checks:
   new-flows:
     title: New flows go to collector-new
@@ -14,13 +17,16 @@ checks:
 messages:
   new-flows:
     expected: every new flow to reach `collector-new`
+    happened: "A new flow missed `collector-new`: {found}."
     next: Run `ssh worker-1 iptables -t nat -S PREROUTING`, and find the first rule that a new flow matches.
   shop:
     expected: the datagrams of `shop` to reach `collector-new`
+    happened: The next datagram of `shop` did not reach `collector-new`.
     next: Run `ssh worker-1 conntrack -L -p udp`, and read the second `src` in the entry of `shop`.
   batch:
     expected: the datagrams of `batch` to keep reaching `collector-old`
-    next: Its conntrack entry was deleted too. Start over, and select only the entry of `shop`, by its source address.
+    happened: "`batch` lost `collector-old` in the middle of its job."
+    next: Undo that command, or start over, and select only the flow of `shop`, by its source address.
 phrases:
   lost: a datagram that reached no collector
   arrived: a datagram at collector-{found}

@@ -2,6 +2,17 @@ terms:
   - { term: destination NAT, chinese: 目标地址转换 }
   - { term: connection tracking, chinese: 连接跟踪 }
   - { term: hook, chinese: 钩子 }
+steps:
+  hops/client-out: The Pod `client` on `worker-1` calls the Service 10.96.0.50, whose only endpoint is `shop` on `worker-2`. Follow its first packet.
+  hops/node-out: The packet has crossed `worker-1`, and leaves through the node's `eth0`.
+  hops/shop-in: "`worker-2` receives the packet, and passes it to `shop`."
+  hops/shop-out: Now `shop` replies.
+  hops/node-in: The reply arrives at the `eth0` of `worker-1`, which has not processed it so far.
+  hops/client-in: Finally, `worker-1` hands the reply to `client`.
+  changes/there: Go back to the first packet, on its way from `client` through `worker-1`.
+  changes/back: Now take the reply, as it crosses the same node.
+  known/worker-1: The connection has crossed two nodes. Start with `worker-1`, where `client` runs.
+  known/worker-2: Now consider `worker-2`, where `shop` runs.
 predictions:
   hops:
     ask: Which addresses does the packet have at each point?
@@ -54,7 +65,7 @@ messages:
   there:
     expected: all {total} right
     observed: "{right} right; {answered} for {row}, {column}"
-    next: Only one address changes in the request. Run the `curl` command from the task and find that step in the Network view (under ⋯).
+    next: Only one address changes in the request. Which node changes it, and has the packet passed that node?
   there/client-chooses:
     expected: all {total} right
     observed: "{right} right; {answered} for {row}, {column}"
@@ -98,7 +109,7 @@ messages:
   known:
     expected: all {total} right
     observed: "{right} right; {answered} for {row}, {column}"
-    next: Send the request, then compare `conntrack -L -p tcp` on worker-1 and worker-2.
+    next: A node records the addresses that it sees. Which did the packet have as it entered and left this node?
   known/everywhere:
     expected: all {total} right
     observed: "{right} right; {answered} for {row}, {column}"
