@@ -11,6 +11,14 @@ enforce-without-an-outage/task:
     3. `web` 必须仍能返回页面 `Open for orders`，它的 Pod 被删除后也一样。
 
     `web.yaml` 是当初安装用的清单。可以用 `kubectl edit` 或 `kubectl patch` 修改，也可以提交一份改过的副本。
+enforce-without-an-outage/steps.running, survives:
+  source: ewjz7w
+  linted: lmdz5i
+  text: 让 `shop` 中不再有违反 Pod 安全级别 `restricted` 的 Pod。这里只该有 Deployment `web`，它的 Pod 重建后，`http://worker-1:30080/` 也必须能访问。
+enforce-without-an-outage/steps.enforced:
+  source: 9kemuy
+  linted: pbslyc
+  text: '`shop` 中的 Pod 都已达标。让命名空间拒绝违反 `restricted` 现行规则的新 Pod。'
 enforce-without-an-outage/checks.enforced.title:
   source: xv4l5d
   linted: km5o8u
@@ -35,6 +43,10 @@ enforce-without-an-outage/messages.enforced.expected:
   source: qmd73g
   linted: jl30y1
   text: 普通的 nginx Pod 被拒绝
+enforce-without-an-outage/messages.enforced.happened:
+  source: c6w4ld
+  linted: xvu26s
+  text: '`shop` 没有以违反 `restricted` 为由拒绝普通的 nginx Pod。'
 enforce-without-an-outage/messages.enforced.next:
   source: kncb9k
   linted: tvoqzf
@@ -43,6 +55,10 @@ enforce-without-an-outage/messages.enforced/version.expected:
   source: tko15s
   linted: j615n6
   text: 采用该级别的现行规则
+enforce-without-an-outage/messages.enforced/version.happened:
+  source: 774rdu
+  linted: wiwl6o
+  text: '`shop` 强制执行的是该级别的旧版本：{found}。'
 enforce-without-an-outage/messages.enforced/version.next:
   source: az6ny5
   linted: jvu6l4
@@ -51,14 +67,22 @@ enforce-without-an-outage/messages.running.expected:
   source: zguvjn
   linted: enqcsp
   text: 没有关于现有 Pod 的警告
+enforce-without-an-outage/messages.running.happened:
+  source: 8zbpfk
+  linted: 8lsfvy
+  text: '`shop` 中仍有 Pod 违反 `restricted`。'
 enforce-without-an-outage/messages.running.next:
-  source: ch64kr
-  linted: tj03ua
-  text: 标签不会移除 Pod。运行 `kubectl get pods -n shop`，替换或删除这里列出的 Pod。
+  source: e9qahy
+  linted: 19tl57
+  text: 用 `--dry-run=server` 设置命名空间的标签，只要级别有变化，就会列出违规项。替换或删除这些 Pod。
 enforce-without-an-outage/messages.survives.expected:
   source: b92vpl
   linted: jf8rfa
   text: 新 Pod 返回页面“Open for orders”
+enforce-without-an-outage/messages.survives.happened:
+  source: 9b1lty
+  linted: 4ut9lo
+  text: 测试删除 `web` 的 Pod 后，页面没有恢复。
 enforce-without-an-outage/messages.survives.next:
   source: 0j7ftx
   linted: cv2dky
@@ -87,6 +111,17 @@ one-configmap/task:
     2. **创建 NetworkPolicy**，让 `banner` 只能连接 API 服务器和 DNS，不能再连接 `ledger:8080` 和互联网（比如 `198.51.100.7`）。可以复制 `egress.yaml` 作为起点。
 
     `kubectl exec banner -- sh /app/fetch.sh` 必须仍能正常运行。不要改动 Pod。
+one-configmap/steps.token, backup:
+  source: 4hmbpc
+  linted: 1iturz
+  text: Pod `banner` 只需要 ConfigMap `banner`，它的令牌却能读取 Secret。收回这项权限，不要改动 Pod；ServiceAccount `backup` 必须仍能列出 Secret。
+one-configmap/steps.network, fetches:
+  source: vivk9i
+  linted: 6ru2zp
+  text: |-
+    以 `egress.yaml` 的副本为起点，让 `banner` 只能连接 DNS 和 API 服务器的端口。它必须仍能获取自己的 ConfigMap。
+
+    `kubectl exec banner -- sh /app/fetch.sh`
 one-configmap/checks.token.title:
   source: vfk5cx
   linted: nxiw0s
@@ -119,6 +154,10 @@ one-configmap/messages.token.observed:
   source: o6syr3
   linted: heetfh
   text: 该账号仍能读取 Secret
+one-configmap/messages.token.happened:
+  source: 5kek2t
+  linted: nnnddj
+  text: ServiceAccount `banner` 仍能读取 Secret。
 one-configmap/messages.token.next:
   source: d7u552
   linted: v48f1h
@@ -131,6 +170,10 @@ one-configmap/messages.token/more.observed:
   source: utl8m4
   linted: gdl8eo
   text: 该账号还能读取其他 ConfigMap 或创建 Pod
+one-configmap/messages.token/more.happened:
+  source: obusnp
+  linted: 7kvi60
+  text: '`banner` 现在能读取其他 ConfigMap 或创建 Pod。'
 one-configmap/messages.token/more.next:
   source: 0acoxf
   linted: 5hfbpb
@@ -139,6 +182,10 @@ one-configmap/messages.network.expected:
   source: ejkakl
   linted: 4xm08n
   text: 连不上 ledger 和互联网
+one-configmap/messages.network.happened:
+  source: 2cv99o
+  linted: 4aw37b
+  text: '`banner` 到 ledger 和互联网的连接没有全部切断。'
 one-configmap/messages.network.next:
   source: 82syey
   linted: sl0oxo
@@ -147,6 +194,10 @@ one-configmap/messages.network/more.expected:
   source: bag415
   linted: 5jaoih
   text: 不放行其他地址
+one-configmap/messages.network/more.happened:
+  source: tvg0vh
+  linted: i0xcjd
+  text: 除了 API 服务器和 DNS，`banner` 还能连接其他地址。
 one-configmap/messages.network/more.next:
   source: j7kfv9
   linted: admxuy
@@ -155,6 +206,10 @@ one-configmap/messages.network/ports.expected:
   source: ufnemg
   linted: 0b126h
   text: 在 API 服务器所在的节点上只放行它的端口
+one-configmap/messages.network/ports.happened:
+  source: eiephp
+  linted: baxw0a
+  text: '`banner` 能连接 API 服务器所在节点的其他端口。'
 one-configmap/messages.network/ports.next:
   source: foquon
   linted: zwldew
@@ -163,6 +218,10 @@ one-configmap/messages.fetches.expected:
   source: 3t3dct
   linted: flxbqh
   text: 获取到 ConfigMap banner
+one-configmap/messages.fetches.happened:
+  source: uh22kz
+  linted: qah4uy
+  text: '`banner` 获取不到自己的 ConfigMap 了。'
 one-configmap/messages.fetches.next:
   source: b677zc
   linted: 8ktdwm
@@ -175,6 +234,10 @@ one-configmap/messages.backup.observed:
   source: b1voj9
   linted: e0xsr7
   text: 该账号失去了这项权限
+one-configmap/messages.backup.happened:
+  source: r9iw2a
+  linted: 8v0tp2
+  text: '`backup` 不能列出 Secret 了。'
 one-configmap/messages.backup.next:
   source: jtsqu3
   linted: w8vi3k
@@ -205,6 +268,22 @@ one-directory/task:
     2. 看不到节点的进程，也用不了节点的设备和网络。
 
     `kubectl logs daemonset/collector` 必须仍能显示新订单。保留容器的命令。如果日志一直是空的，用 `ssh worker-1 ls -l /var/log/shop` 看看那个文件。
+one-directory/steps.files:
+  source: jy2q1r
+  linted: lz410b
+  text: '`collector` 只需要读取节点的 `/var/log/shop`。修改 `collector.yaml` 并点击“**提交配置**”，让它看不到节点上的其他文件，也不能写入节点文件；命令保持不变。'
+one-directory/steps.collects:
+  source: cyjkyk
+  linted: 1kb4j5
+  text: 收集器仍要完成本职工作。让它用原来的命令输出 `/host/var/log/shop/orders.log` 中的新订单。
+one-directory/steps.processes:
+  source: qjlxk9
+  linted: zijn12
+  text: 容器里的入侵者仍能看到节点的进程。把它们隐藏起来。
+one-directory/steps.devices:
+  source: 7ti3nq
+  linted: 34wca3
+  text: 入侵者只要拿到磁盘设备，就又能读到所有文件。让容器无法使用节点的设备和网络。
 one-directory/checks.files.title:
   source: aa2h06
   linted: x0bx0b
@@ -229,6 +308,10 @@ one-directory/messages.files.expected:
   source: 9xnjma
   linted: 7wsi21
   text: 没有 /var/log/shop 以外的节点路径
+one-directory/messages.files.happened:
+  source: xsqu92
+  linted: tytwcf
+  text: 收集器的挂载没有限制在 `/var/log/shop` 之内。
 one-directory/messages.files.next:
   source: 6tr9j2
   linted: 8j5ikz
@@ -237,6 +320,10 @@ one-directory/messages.files/writable.expected:
   source: 71kc0y
   linted: ulx44i
   text: 挂载拒绝写入
+one-directory/messages.files/writable.happened:
+  source: urxa0b
+  linted: oqd3qy
+  text: 测试没能确认节点文件是只读的。
 one-directory/messages.files/writable.next:
   source: d6s26n
   linted: g0saku
@@ -245,6 +332,10 @@ one-directory/messages.processes.expected:
   source: 8erf8z
   linted: 2l1tdo
   text: 容器的进程列表里没有 kubelet
+one-directory/messages.processes.happened:
+  source: 2k5kad
+  linted: 7g7p8f
+  text: 测试在容器内查找节点的 kubelet，结果是：{found}。
 one-directory/messages.processes.next:
   source: ya6kfi
   linted: uit1z0
@@ -253,6 +344,10 @@ one-directory/messages.devices.expected:
   source: coa0zm
   linted: me8u4y
   text: /dev 里没有节点的磁盘
+one-directory/messages.devices.happened:
+  source: xx0sj9
+  linted: 3ej2kq
+  text: 测试在容器内查找节点的磁盘，结果是：{found}。
 one-directory/messages.devices.next:
   source: 2zvth9
   linted: ezxj2s
@@ -261,6 +356,10 @@ one-directory/messages.devices/network.expected:
   source: lqob88
   linted: x8gmbf
   text: Pod 有自己的网络命名空间
+one-directory/messages.devices/network.happened:
+  source: kwur76
+  linted: 8wx6di
+  text: Pod 与节点共用网络。
 one-directory/messages.devices/network.next:
   source: fl5ghd
   linted: t6lix0
@@ -269,6 +368,10 @@ one-directory/messages.collects.expected:
   source: b0f8gi
   linted: 66ltre
   text: 收集器的日志里出现新订单
+one-directory/messages.collects.happened:
+  source: 943sgn
+  linted: w16ad6
+  text: 新订单没有出现在收集器的日志中。
 one-directory/messages.collects.next:
   source: juxoie
   linted: rn1xak
@@ -300,6 +403,14 @@ profile-on-every-node/task:
     **让 `resizer` 在两个节点上都运行起来，并由配置文件拒绝 `mkdir /tmp/tools`**。正在运行的 Pod 和以后重建的 Pod 都要满足这一点，而且必须仍能在 `/tmp` 里写文件。
 
     可以用 `ssh` 和 `scp` 访问节点。
+profile-on-every-node/steps.runs:
+  source: evrnqs
+  linted: 546el5
+  text: DaemonSet `resizer` 应使用已批准的 seccomp 配置文件 `no-mkdir.json`，但在 `worker-2` 上启动不了。让它在两个节点上都运行起来；你可以用 `ssh` 和 `scp` 访问节点。
+profile-on-every-node/steps.refuses, writes:
+  source: 9fkw5f
+  linted: c5t3iy
+  text: 两个 Pod 都在运行，但配置文件起作用了吗？让它在这两个 Pod 及重建后的 Pod 中拒绝 `mkdir /tmp/tools`，同时仍允许在 `/tmp` 中写文件。
 profile-on-every-node/checks.runs.title:
   source: 1fha3y
   linted: n8efwr
@@ -324,6 +435,10 @@ profile-on-every-node/messages.runs.expected:
   source: qdh4wt
   linted: vwl4nd
   text: 2 个就绪的 Pod
+profile-on-every-node/messages.runs.happened:
+  source: fh5vb9
+  linted: ytqk5r
+  text: '`resizer` 没有在两个节点上都就绪。'
 profile-on-every-node/messages.runs.next:
   source: qfipsm
   linted: 0yaaau
@@ -332,6 +447,10 @@ profile-on-every-node/messages.refuses.expected:
   source: s32c8d
   linted: hs413p
   text: mkdir 被配置文件拒绝
+profile-on-every-node/messages.refuses.happened:
+  source: 63sv4t
+  linted: 01e7l9
+  text: 配置文件没有拦住测试：{found}。
 profile-on-every-node/messages.refuses.next:
   source: 5dorkw
   linted: ztlwhm
@@ -340,6 +459,10 @@ profile-on-every-node/messages.refuses/later.expected:
   source: xrtzgt
   linted: 01djxp
   text: 新 Pod 里的 mkdir 也被拒绝
+profile-on-every-node/messages.refuses/later.happened:
+  source: hlj1sm
+  linted: 1zijcc
+  text: Pod 重建后，配置文件没有拦住测试：{found}。
 profile-on-every-node/messages.refuses/later.next:
   source: x5jexg
   linted: qt6xe6
@@ -348,6 +471,10 @@ profile-on-every-node/messages.writes.expected:
   source: jcwzhm
   linted: 1n6lnu
   text: 能在 /tmp 里写文件
+profile-on-every-node/messages.writes.happened:
+  source: 1yaiuv
+  linted: h9y0zr
+  text: '`worker-1` 上的 `resizer` 无法在 `/tmp` 中写文件。'
 profile-on-every-node/messages.writes.next:
   source: 0uml7f
   linted: uuuybb

@@ -14,6 +14,14 @@ withdraw-a-route/task:
     [[1]]
 
     要模拟断电，执行 `ip -n NAME link set eth0 down`，事后再设回 `up`。
+withdraw-a-route/steps.withdrawn:
+  source: eog995
+  linted: hqmcd7
+  text: '`lb-1`、`lb-2` 和 `lb-3` 中有一台不再转发 203.0.113.80:443，把它的路由从 `router` 上撤回。运行 `ssh worker-1` 后，每台主机都是一个网络命名空间，BIRD 的 `NAME.conf` 和 `NAME.ctl` 在 `/root` 中。'
+withdraw-a-route/steps.failover:
+  source: t49d7r
+  linted: ak0vm0
+  text: 下次可能是某一台断电。让 `router` 在十秒内删除它的路由，并在它恢复后重新使用；BIRD 的文件在 `worker-1` 的 `/root` 中。
 withdraw-a-route/checks.withdrawn.title:
   source: txhwdo
   linted: reu0do
@@ -38,6 +46,10 @@ withdraw-a-route/messages.withdrawn.observed:
   source: pekg49
   linted: cudst6
   text: 下一跳：{found}
+withdraw-a-route/messages.withdrawn.happened:
+  source: bz23q6
+  linted: yss3rd
+  text: 路由器的下一跳不是恰好那两台健康的主机。
 withdraw-a-route/messages.withdrawn.next:
   source: 8888z9
   linted: lnyxtl
@@ -50,6 +62,10 @@ withdraw-a-route/messages.withdrawn/connects.observed:
   source: rysw6y
   linted: afisyv
   text: 成功了 {found} 个
+withdraw-a-route/messages.withdrawn/connects.happened:
+  source: wcnx4y
+  linted: 0dirc3
+  text: 路由正确，但 `client` 发起的连接仍有失败。
 withdraw-a-route/messages.withdrawn/connects.next:
   source: m6esqo
   linted: ijckgs
@@ -62,10 +78,14 @@ withdraw-a-route/messages.failover.observed:
   source: pekg49
   linted: cudst6
   text: 下一跳：{found}
+withdraw-a-route/messages.failover.happened:
+  source: tdnrsf
+  linted: 7qu3hi
+  text: 一台主机断电十秒后，下一跳是：{found}。
 withdraw-a-route/messages.failover.next:
-  source: qcg3oq
-  linted: e5dof0
-  text: 切断一台调度器，观察 `birdc -s router.ctl show protocols`。它的会话还能维持多久？守护进程读取你的修改了吗？
+  source: 54nxiz
+  linted: 46bc0j
+  text: 查看 `router.conf`。收不到消息的会话会保持多久？守护进程读到你的改动了吗？
 withdraw-a-route/messages.failover/returns.expected:
   source: 4ppc69
   linted: 1hgxr0
@@ -74,6 +94,10 @@ withdraw-a-route/messages.failover/returns.observed:
   source: pekg49
   linted: cudst6
   text: 下一跳：{found}
+withdraw-a-route/messages.failover/returns.happened:
+  source: nemii1
+  linted: gygqbh
+  text: '`lb-1` 恢复后，下一跳是：{found}。'
 withdraw-a-route/messages.failover/returns.next:
   source: 8qgfmj
   linted: h10x9b

@@ -451,6 +451,24 @@ fail-over/task:
     恢复应用，提升从库，再切换域名。完成标准：访客能读取留言簿，并且 `db` 是唯一接受写入的数据库：
 
     [[1]]
+fail-over/steps.restored:
+  source: k93oru
+  linted: 7enxfv
+  text: 城市 A 已经烧毁，你连接的是城市 B。用 `backup.yaml` 恢复 `guestbook` 的 Deployment 和 Service；留言仅存的一份在 Pod `db` 中。
+fail-over/steps.promoted:
+  source: 7x2gz3
+  linted: onwtrk
+  text: |-
+   城市 A 不会再启动。让 `db` 成为唯一接受写入的主库，且不丢失留言。
+
+    `kubectl exec db -- redis-cli set drill done`
+fail-over/steps.switched:
+  source: cfco39
+  linted: 7owvi3
+  text: |-
+    `guestbook.example` 仍指向城市 A。用这个集群的 ExternalDNS 把访客引过来。
+
+    `curl -m 2 'guestbook.example/guestbook.php?cmd=get'`
 fail-over/checks.restored.title:
   source: ozdksr
   linted: vt08x6
@@ -487,6 +505,10 @@ fail-over/messages.restored.expected:
   source: 4cokd0
   linted: p8zk71
   text: Deployment guestbook 有就绪的副本
+fail-over/messages.restored.happened:
+  source: dela7p
+  linted: bc6qwl
+  text: '`guestbook` 在城市 B 没有就绪的 Pod。'
 fail-over/messages.restored.next:
   source: s48p5l
   linted: mugxr6
@@ -495,6 +517,10 @@ fail-over/messages.restored/service.expected:
   source: jcmsw4
   linted: kl95de
   text: Service guestbook 指向应用的 Pod
+fail-over/messages.restored/service.happened:
+  source: famyxg
+  linted: wkcqvf
+  text: 应用在运行，但没有恰好指向一个 Pod 的 Service `guestbook`。
 fail-over/messages.restored/service.next:
   source: pwf9th
   linted: j6c6rq
@@ -503,14 +529,22 @@ fail-over/messages.promoted.expected:
   source: 67n1p5
   linted: krvxki
   text: 写入成功
+fail-over/messages.promoted.happened:
+  source: akmpet
+  linted: 5q4w6e
+  text: 写入数据库失败了。
 fail-over/messages.promoted.next:
-  source: 4kogfi
-  linted: moop7f
-  text: 试试任务中的写入操作，看看响应。从 `standby.yaml` 可以看出这台服务器还在跟随谁。
+  source: mqglh7
+  linted: nwaebr
+  text: 查看 `standby.yaml`。`db` 在跟随谁？`redis-leader` 还指向它吗？
 fail-over/messages.promoted/role.expected:
   source: dwj9ji
   linted: 6jnfzw
   text: 角色是 `master`
+fail-over/messages.promoted/role.happened:
+  source: nquo5d
+  linted: 81bjw3
+  text: '`db` 接受写入，但仍是副本。'
 fail-over/messages.promoted/role.next:
   source: jjyqvl
   linted: 96ggnf
@@ -523,6 +557,10 @@ fail-over/messages.promoted/only.observed:
   source: 2wt1ki
   linted: zd0zp6
   text: 有 {found} 台服务器接受写入
+fail-over/messages.promoted/only.happened:
+  source: 5e6f3s
+  linted: qrlnvb
+  text: 有 {found} 个 Redis 实例接受写入。
 fail-over/messages.promoted/only.next:
   source: di1bs7
   linted: f13pua
@@ -531,6 +569,10 @@ fail-over/messages.switched.expected:
   source: ns94dj
   linted: tzmqf1
   text: 访问 guestbook.example 能收到留言簿的响应
+fail-over/messages.switched.happened:
+  source: nw0eqh
+  linted: cu7z4t
+  text: 访客无法通过 `guestbook.example` 读取留言。
 fail-over/messages.switched.next:
   source: 61qhwh
   linted: kcs6kj
@@ -539,10 +581,14 @@ fail-over/messages.kept.expected:
   source: 76yvgu
   linted: rivjbb
   text: 留言为 ada,ben
+fail-over/messages.kept.happened:
+  source: tfnri1
+  linted: vhtijp
+  text: 来自城市 A 的留言读不到了。
 fail-over/messages.kept.next:
-  source: 9vemrd
-  linted: gakejh
-  text: 仅存的一份数据就在从库里。重新开始，提升从库时不要替换它的 Pod，也不要覆盖留言。
+  source: 3ms772
+  linted: vdre1t
+  text: 撤销这条命令或重新开始，提升副本时不要替换它的 Pod，也不要覆盖留言。
 fail-over/phrases.not-ready:
   source: kecl1g
   linted: jrgpk1

@@ -361,6 +361,26 @@ node-dies/task:
     - 如果节点在 **100 秒**后恢复，原来的 Pod 仍然保留。
 
     点击“提交配置”。检查时会分别制造这两种故障。
+node-dies/steps.noticed:
+  source: ckurzt
+  linted: 3jn4qu
+  text: Deployment `web` 只有一个 Pod，它所在的节点即将断电。所有设置都是默认值。
+node-dies/steps.replaced:
+  source: uaqhfz
+  linted: 4esn0m
+  text: 这个节点一直没有恢复，另一个节点还有空间。
+node-dies/steps.how:
+  source: gtue0t
+  linted: fmc898
+  text: 最终，`web` 恢复了响应。
+node-dies/steps.sooner:
+  source: 0qg06m
+  linted: 2lz927
+  text: 节点一断电，`web` 就要中断好几分钟。修改 `web.yaml` 并点击“**提交配置**”，让替代的 Pod 在 200 秒内就绪，仍然只用一个 Pod。
+node-dies/steps.patient:
+  source: faqt0p
+  linted: osacrl
+  text: 节点只是重启，就不该换掉 Pod。节点在 100 秒后恢复时要保留原来的 Pod，否则仍要在 200 秒内完成替换。
 node-dies/predictions.noticed.ask:
   source: 2k7of2
   linted: usk6ge
@@ -489,6 +509,10 @@ node-dies/messages.sooner.observed:
   source: b2bcp1
   linted: kuq1wp
   text: 还没有就绪的新 Pod
+node-dies/messages.sooner.happened:
+  source: rboetz
+  linted: lax1ga
+  text: 节点断电 200 秒后，仍没有替代的 Pod 就绪。
 node-dies/messages.sooner.next:
   source: cn4nd5
   linted: m4bnto
@@ -501,6 +525,10 @@ node-dies/messages.other-taint.observed:
   source: qwj03v
   linted: al07hj
   text: 没有新 Pod，容忍度针对的是另一个污点
+node-dies/messages.other-taint.happened:
+  source: rboetz
+  linted: lax1ga
+  text: 节点断电 200 秒后，仍没有替代的 Pod 就绪。
 node-dies/messages.other-taint.next:
   source: aam8i8
   linted: kwhbno
@@ -513,6 +541,10 @@ node-dies/messages.patient.observed:
   source: efqwpf
   linted: fnpl94
   text: 节点还没恢复，Pod 就被驱逐了
+node-dies/messages.patient.happened:
+  source: e9nrh9
+  linted: rnksyf
+  text: 节点在 100 秒后恢复，但 Pod 已被驱逐。
 node-dies/messages.patient.next:
   source: cgxqv3
   linted: ky04x7
@@ -525,6 +557,10 @@ node-dies/messages.sooner/fields.observed:
   source: itgfty
   linted: qw42zd
   text: 发现故障用去 50 秒后，Pod 还会容忍节点不可达 {seconds} 秒
+node-dies/messages.sooner/fields.happened:
+  source: 35e7vc
+  linted: 13zzz2
+  text: 发现故障后，Pod 还会在宕机的节点上停留 {seconds} 秒。
 node-dies/messages.sooner/fields.next:
   source: cn4nd5
   linted: m4bnto
@@ -537,6 +573,10 @@ node-dies/messages.patient/fields.observed:
   source: ueipi9
   linted: 32jyu2
   text: Pod 只容忍 {seconds} 秒
+node-dies/messages.patient/fields.happened:
+  source: tbfk24
+  linted: gdhldx
+  text: 发现故障 {seconds} 秒后 Pod 就会被驱逐，等不到节点恢复。
 node-dies/messages.patient/fields.next:
   source: cgxqv3
   linted: ky04x7
@@ -549,6 +589,10 @@ node-dies/messages.sooner/spare.observed:
   source: sl3vne
   linted: ybgg3h
   text: 你的文件多加了一个 Pod
+node-dies/messages.sooner/spare.happened:
+  source: 4cctrc
+  linted: r9do3a
+  text: 除了 `web` 的 Pod，你的文件还运行了别的 Pod。
 node-dies/messages.sooner/spare.next:
   source: 1nkque
   linted: pzu1tv

@@ -383,6 +383,18 @@ retire-a-controller/task:
     请用名为 `kiosk` 的 Deployment 替换它，运行两个副本，版本是**访客现在正在使用的那个**。同事在 `kiosk.yaml` 里留了一份草稿。应用能提供服务时，会通过 `/ready` 报告。
 
     当 ReplicationController 及其 Pod 都已消失，并且以后滚动更新也不会丢请求时，任务就完成了。你操作期间请求不断。请求丢了就无法挽回，所以先想好步骤的顺序，否则只能重新开始。
+retire-a-controller/steps.deployment:
+  source: sa4ppq
+  linted: 56rx3c
+  text: 替换 ReplicationController `kiosk-v1` 期间，Service `kiosk` 不能丢失请求。完善并提交 `kiosk.yaml` 中的 Deployment：两个副本，运行访客正在使用的版本；应用通过 `/ready` 报告是否就绪。
+retire-a-controller/steps.retired:
+  source: izdokd
+  linted: 1jmqqh
+  text: 新 Pod 已就绪。移除 `kiosk-v1` 及其 Pod，仍然不能丢失请求。
+retire-a-controller/steps.next-release:
+  source: knwyy2
+  linted: 88og04
+  text: 下次发布不该再这么费心。确保 `kiosk` 滚动更新时不丢失请求，修改过程中也不能丢。
 retire-a-controller/checks.deployment.title:
   source: wifpts
   linted: 9bgnz7
@@ -411,6 +423,10 @@ retire-a-controller/messages.deployment.expected:
   source: 8pizl1
   linted: 9ahw17
   text: Deployment kiosk 有 2 个就绪副本
+retire-a-controller/messages.deployment.happened:
+  source: 6wegjx
+  linted: 0nr93v
+  text: 还没有带两个就绪副本的 Deployment `kiosk`。
 retire-a-controller/messages.deployment.next:
   source: y6ufjx
   linted: ujeekj
@@ -419,6 +435,10 @@ retire-a-controller/messages.deployment/version.expected:
   source: quby9c
   linted: 3ge063
   text: kiosk-v1 的 Pod 原先运行的镜像
+retire-a-controller/messages.deployment/version.happened:
+  source: h97n85
+  linted: kk6k5r
+  text: '`kiosk` 运行的镜像不是访客原先使用的那个。'
 retire-a-controller/messages.deployment/version.next:
   source: 5o2hhf
   linted: 18vljv
@@ -427,6 +447,10 @@ retire-a-controller/messages.retired.expected:
   source: uwvvrd
   linted: ngwvne
   text: 不存在 ReplicationController kiosk-v1
+retire-a-controller/messages.retired.happened:
+  source: 2gw11j
+  linted: t23z3e
+  text: ReplicationController `kiosk-v1` 还在。
 retire-a-controller/messages.retired.next:
   source: gciz0w
   linted: 6uhz10
@@ -435,6 +459,10 @@ retire-a-controller/messages.retired/pods.expected:
   source: dkihya
   linted: 614jvv
   text: 不存在 kiosk-v1 的 Pod
+retire-a-controller/messages.retired/pods.happened:
+  source: kq276k
+  linted: a7fexn
+  text: '`kiosk-v1` 已删除，但它的 Pod 还有残留。'
 retire-a-controller/messages.retired/pods.next:
   source: lcp5sg
   linted: b2r28w
@@ -443,14 +471,22 @@ retire-a-controller/messages.visitors.expected:
   source: apdbp8
   linted: fobpko
   text: 没有失败的请求
+retire-a-controller/messages.visitors.happened:
+  source: qc4i5u
+  linted: ge3exy
+  text: 访客的请求失败了。
 retire-a-controller/messages.visitors.next:
-  source: qqdz8f
-  linted: 9042ci
-  text: 重新开始。新 Pod 就绪之前不能收到请求。旧 Pod 没有 preStop 等待，所以要先把它们移出 Service，过几秒再删除。
+  source: agqfbk
+  linted: no7wst
+  text: 撤销这条命令或重新开始。新 Pod 就绪后才能接收请求，旧 Pod 要在停止前几秒离开 Service。
 retire-a-controller/messages.next-release.expected:
   source: nangcv
   linted: 2myqc0
   text: '`kubectl rollout restart` 期间没有失败的请求'
+retire-a-controller/messages.next-release.happened:
+  source: c5su6m
+  linted: co5q2q
+  text: 测试 `kiosk` 的滚动更新时，有请求失败。
 retire-a-controller/messages.next-release.next:
   source: e6i6es
   linted: 7kguyh

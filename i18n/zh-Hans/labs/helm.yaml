@@ -158,6 +158,18 @@ repair-a-chart/task:
     修复模板，让每个 Release 的**副本数**和**内存限制**都取自各自的 values，每个 Service 也只指向**自己所属 Release 的 Pod**。
 
     点击“**提交配置**”会安装或升级这两个 Release。要查看模板的渲染结果，执行 `helm template lunch ./chart -f lunch.yaml`。
+repair-a-chart/steps.limits:
+  source: rz6aro
+  linted: wb9lax
+  text: 一家餐厅把同一个 chart 安装两次，分别叫 `lunch` 和 `dinner`。修复模板并点击“**提交配置**”，让两者都安装成功，并使用各自 values 中的内存限制。
+repair-a-chart/steps.replicas:
+  source: 3301eh
+  linted: kpkgs0
+  text: Helm 不再报错，但这不代表没有问题。让每个 release 使用各自 values 中的副本数：`lunch` 一个，`dinner` 两个。
+repair-a-chart/steps.services:
+  source: 5a19hj
+  linted: ao4hzc
+  text: 吃午餐的客人不该拿到晚餐菜单。让每个 Service 只指向自己 release 的 Pod。
 repair-a-chart/checks.limits.title:
   source: 7w4hu0
   linted: k61yze
@@ -186,6 +198,10 @@ repair-a-chart/messages.limits.expected:
   source: 7imbw9
   linted: ddhe6b
   text: lunch 的内存限制为 64Mi，dinner 为 128Mi
+repair-a-chart/messages.limits.happened:
+  source: 4tl717
+  linted: 4y24jf
+  text: 有一个 release 没有用上自己 values 中的内存限制。
 repair-a-chart/messages.limits.next:
   source: pepa26
   linted: 4yw7tj
@@ -194,6 +210,10 @@ repair-a-chart/messages.replicas.expected:
   source: feredm
   linted: eoihto
   text: lunch 有 1 个就绪的 Pod，dinner 有 2 个
+repair-a-chart/messages.replicas.happened:
+  source: il91nd
+  linted: oxkfne
+  text: 有一个 release 的就绪 Pod 数与其 values 不符。
 repair-a-chart/messages.replicas.next:
   source: dn16s7
   linted: ylrtds
@@ -202,6 +222,10 @@ repair-a-chart/messages.services.expected:
   source: nr4dpi
   linted: 3017rq
   text: 每个 Service 后面只有同一个 Release 的 Pod
+repair-a-chart/messages.services.happened:
+  source: agf8gv
+  linted: m4rcp9
+  text: 有一个 Service 的端点与其 release 的 Pod 不符。
 repair-a-chart/messages.services.next:
   source: exfvbz
   linted: 2qxlyy
@@ -210,6 +234,10 @@ repair-a-chart/messages.other-values.expected:
   source: 8xtfc5
   linted: sl52v5
   text: 模板的渲染结果随 values 变化
+repair-a-chart/messages.other-values.happened:
+  source: 8sskcw
+  linted: 1ax9i3
+  text: 测试修改了一个值，模板的输出却没有随之改变。
 repair-a-chart/messages.other-values.next:
   source: lrl9hy
   linted: e48zwh

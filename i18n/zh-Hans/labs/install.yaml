@@ -11,6 +11,22 @@ build-a-cluster/task:
     `https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml`
 
     完成标准：两个节点都是 `Ready`，`kubectl get pods -A` 列出的所有 Pod 都在运行。
+build-a-cluster/steps.dns:
+  source: dir3fe
+  linted: 4wspz9
+  text: 你即将在两台准备好的机器上创建集群。
+build-a-cluster/steps.control-plane:
+  source: dfkhou
+  linted: 7qy168
+  text: 机器 `control-plane` 已装好 Kubernetes 软件包，可以用 `ssh` 登录。在上面创建集群，让 Pod 从 `10.244.0.0/16` 获得地址。
+build-a-cluster/steps.worker:
+  source: fa0jm0
+  linted: 3uqgql
+  text: API 服务器有响应了。把另一台准备好的机器 `worker-1` 加入集群。
+build-a-cluster/steps.network:
+  source: epuqnw
+  linted: jetbtw
+  text: 让两个节点都变为 `Ready`，并让 CoreDNS 运行起来。Flannel 的清单位于 `https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml`。
 build-a-cluster/predictions.dns.ask:
   source: 7a8b7u
   linted: p8zahp
@@ -75,6 +91,10 @@ build-a-cluster/messages.control-plane.expected:
   source: n5x5mj
   linted: 11topq
   text: API 服务器有响应
+build-a-cluster/messages.control-plane.happened:
+  source: ucguyw
+  linted: foz8mc
+  text: kubectl 找不到就绪的 API 服务器。
 build-a-cluster/messages.control-plane.next:
   source: agkve5
   linted: pnjy8l
@@ -83,6 +103,10 @@ build-a-cluster/messages.worker.expected:
   source: yoljt1
   linted: apzfhd
   text: 存在名为 worker-1 的节点
+build-a-cluster/messages.worker.happened:
+  source: dkexy9
+  linted: tdggb3
+  text: 集群中没有名为 `worker-1` 的节点。
 build-a-cluster/messages.worker.next:
   source: 568p0c
   linted: 4zailv
@@ -95,6 +119,10 @@ build-a-cluster/messages.network.observed:
   source: 50ursn
   linted: 9883db
   text: 有节点未就绪
+build-a-cluster/messages.network.happened:
+  source: lh104w
+  linted: sr7n5b
+  text: 还有节点不是 `Ready`。
 build-a-cluster/messages.network.next:
   source: eyhcwa
   linted: k8161z
@@ -103,6 +131,10 @@ build-a-cluster/messages.network/dns.expected:
   source: t38dd1
   linted: 77ipf4
   text: CoreDNS 有 2 个就绪的 Pod
+build-a-cluster/messages.network/dns.happened:
+  source: 2pha4x
+  linted: u09suk
+  text: 节点已就绪，但 CoreDNS 的就绪 Pod 不是两个。
 build-a-cluster/messages.network/dns.next:
   source: scs5wf
   linted: rgwxnm
@@ -130,6 +162,18 @@ prepare-a-machine/task:
     **准备好这台机器，把它加入集群**。要做得规范：锁定 Kubernetes 软件包，并保证交换空间、IP 转发和 `br_netfilter` 的设置在**重启之后**仍然正确。
 
     测试时先执行 `ssh worker-1 reboot`，再执行 `kubectl get nodes`。
+prepare-a-machine/steps.packages:
+  source: mn4urk
+  linted: 4468a6
+  text: '`worker-1` 是一台只装了 containerd 的全新 Debian 机器。用 `ssh` 登录，从 `https://pkgs.k8s.io/core:/stable:/v1.36/deb/` 安装 kubeadm 和 kubelet，并锁定这两个软件包。'
+prepare-a-machine/steps.joined:
+  source: 8liwla
+  linted: 1bsqm8
+  text: 在 `worker-1` 上处理好 swap、IP 转发和 `br_netfilter`。然后把它加入 `control-plane` 上的集群，成为 `Ready` 的工作节点。
+prepare-a-machine/steps.reboot:
+  source: 4pzriu
+  linted: e8t5ma
+  text: 节点现在能用了。确保运行 `ssh worker-1 reboot` 后，swap、IP 转发和 `br_netfilter` 的设置依然正确。
 prepare-a-machine/checks.packages.title:
   source: nxj8es
   linted: 1d2jdw
@@ -150,6 +194,10 @@ prepare-a-machine/messages.packages.expected:
   source: 5pdot2
   linted: ma2dj0
   text: kubelet 的版本是 1.36
+prepare-a-machine/messages.packages.happened:
+  source: 1wz7k9
+  linted: sbwsqo
+  text: '`worker-1` 上没有 1.36 版本的 kubelet。'
 prepare-a-machine/messages.packages.next:
   source: nnb416
   linted: xq57q5
@@ -158,6 +206,10 @@ prepare-a-machine/messages.packages/held.expected:
   source: lrjtv6
   linted: 8vp172
   text: kubeadm 和 kubelet 已锁定
+prepare-a-machine/messages.packages/held.happened:
+  source: i1rt65
+  linted: zvbdp1
+  text: kubeadm 和 kubelet 没有都锁定。
 prepare-a-machine/messages.packages/held.next:
   source: 53jfsi
   linted: v30obc
@@ -166,6 +218,10 @@ prepare-a-machine/messages.joined.expected:
   source: p4hopt
   linted: ix8wq8
   text: worker-1 处于 Ready 状态
+prepare-a-machine/messages.joined.happened:
+  source: jawlch
+  linted: dyw1jp
+  text: '`worker-1` 还不是集群中 `Ready` 的工作节点。'
 prepare-a-machine/messages.joined.next:
   source: qlb6ws
   linted: ldo1qn
@@ -174,6 +230,10 @@ prepare-a-machine/messages.reboot/forwarding.expected:
   source: 4d0lv0
   linted: 4s72rb
   text: 重启后 IP 转发仍然开启
+prepare-a-machine/messages.reboot/forwarding.happened:
+  source: ogqzvm
+  linted: mmxenl
+  text: 测试重启后，IP 转发是关闭的。
 prepare-a-machine/messages.reboot/forwarding.next:
   source: 8xcfhd
   linted: c5haaz
@@ -186,6 +246,10 @@ prepare-a-machine/messages.reboot/module.observed:
   source: bah3vm
   linted: kljra9
   text: 没有加载
+prepare-a-machine/messages.reboot/module.happened:
+  source: zrsdis
+  linted: 6ydfqx
+  text: 测试重启后，网桥流量不经过 iptables。
 prepare-a-machine/messages.reboot/module.next:
   source: lw5i3p
   linted: 6nae8s
@@ -194,6 +258,10 @@ prepare-a-machine/messages.reboot/kubelet.expected:
   source: zfth64
   linted: 612u17
   text: 重启后 kubelet 正常运行
+prepare-a-machine/messages.reboot/kubelet.happened:
+  source: 5h0xfp
+  linted: i8y50u
+  text: 测试重启后，kubelet 没有运行。
 prepare-a-machine/messages.reboot/kubelet.next:
   source: 4n0p8t
   linted: izfv1c
@@ -219,6 +287,17 @@ repair-a-cluster/task:
     昨晚有人改动了两台机器上的文件。现在 `worker-1` 处于 `NotReady` 状态，Deployment `shop` 的 Pod 一直是 `Pending`，连一条事件都没有。
 
     这里有**两个互不相关的故障**。通过日志找到它们，哪里改错了就在哪里改正。完成标准：两个节点都是 `Ready`，shop 的 Pod 正在运行。
+repair-a-cluster/steps.node:
+  source: 05lgzd
+  linted: wlfofc
+  text: |-
+    昨晚有人改了两台机器上的文件，现在 `worker-1` 处于 `NotReady`。用 `ssh` 登录，在出错的地方改正。
+
+    `kubectl get nodes,pods`
+repair-a-cluster/steps.scheduler, shop:
+  source: hbmtpy
+  linted: jubu6m
+  text: '`worker-1` 恢复了，但 `shop` 的 Pod 一直是 `Pending`，连一条事件都没有。在出错的地方改正第二个错误，让它运行起来。'
 repair-a-cluster/checks.node.title:
   source: e74ozk
   linted: fx6abz
@@ -243,6 +322,10 @@ repair-a-cluster/messages.node.expected:
   source: p4hopt
   linted: ix8wq8
   text: worker-1 处于 Ready 状态
+repair-a-cluster/messages.node.happened:
+  source: zfpd05
+  linted: cw0qxf
+  text: '`worker-1` 还不能接收 Pod。'
 repair-a-cluster/messages.node.next:
   source: br2qao
   linted: 5usxvs
@@ -251,6 +334,10 @@ repair-a-cluster/messages.scheduler.expected:
   source: b1bjag
   linted: b0craq
   text: 控制平面没有运行失败的 Pod
+repair-a-cluster/messages.scheduler.happened:
+  source: sg8ltr
+  linted: qohm2w
+  text: 控制平面有一部分没有运行。
 repair-a-cluster/messages.scheduler.next:
   source: rfeo46
   linted: dgezrt
@@ -259,6 +346,10 @@ repair-a-cluster/messages.shop.expected:
   source: 3ldjm5
   linted: r2mj0r
   text: shop 有 1 个就绪的 Pod
+repair-a-cluster/messages.shop.happened:
+  source: vaig2l
+  linted: vlzr0r
+  text: '`shop` 仍没有就绪的 Pod。'
 repair-a-cluster/messages.shop.next:
   source: 76wep5
   linted: 2v2dlf
@@ -271,6 +362,10 @@ repair-a-cluster/messages.node/overridden.observed:
   source: 4p5g1l
   linted: slm4y9
   text: 节点能工作了，但错误的设置还在
+repair-a-cluster/messages.node/overridden.happened:
+  source: 1o80sb
+  linted: 99jtid
+  text: 节点能用了，但错误的设置还在。
 repair-a-cluster/messages.node/overridden.next:
   source: wegwth
   linted: bfhda3
@@ -399,6 +494,18 @@ upgrade-a-cluster/task:
     集群由 `control-plane` 和 `worker-1` 组成，版本是 1.35.6。**把它升级到 1.36.2**：先升级控制平面，再升级两个节点的 kubelet。更换 kubelet 期间，所在节点必须是排空的。
 
     完成标准：`kubectl version` 显示新的服务端版本，`kubectl get nodes` 显示两个节点都可调度、已就绪，且版本为 1.36.2。
+upgrade-a-cluster/steps.column:
+  source: h37nxf
+  linted: 2xhkcs
+  text: 你即将把 `control-plane` 和 `worker-1` 从 1.35.6 升级到 1.36.2。
+upgrade-a-cluster/steps.control-plane:
+  source: 3p5kcp
+  linted: g8gps2
+  text: 用 `ssh control-plane` 登录，通过 kubeadm 把控制平面从 1.35.6 升级到 1.36.2。kubelet 留到后面再升级。
+upgrade-a-cluster/steps.kubelets, drained:
+  source: z9r85q
+  linted: 7qdks8
+  text: 现在把 `control-plane` 和 `worker-1` 的 kubelet 连同配置一起升级到 1.36.2。替换 kubelet 前先排空节点，完成后再让它恢复服务。
 upgrade-a-cluster/predictions.column.ask:
   source: wtemb9
   linted: spkkm4
@@ -455,6 +562,10 @@ upgrade-a-cluster/messages.control-plane.expected:
   source: z2smmd
   linted: nhogsz
   text: 服务端版本为 v1.36.2
+upgrade-a-cluster/messages.control-plane.happened:
+  source: iqzvwa
+  linted: fokrf3
+  text: API 服务器没有报告 1.36.2 版本。
 upgrade-a-cluster/messages.control-plane.next:
   source: xnxum8
   linted: r6r0bz
@@ -463,6 +574,10 @@ upgrade-a-cluster/messages.control-plane/recorded.expected:
   source: jdiakx
   linted: z4i3pb
   text: 升级已由 kubeadm 完成
+upgrade-a-cluster/messages.control-plane/recorded.happened:
+  source: bpuy1h
+  linted: qpsm9u
+  text: API 服务器已是新版本，但 kubeadm 没有升级完成的记录。
 upgrade-a-cluster/messages.control-plane/recorded.next:
   source: t4lkre
   linted: glh5b2
@@ -471,6 +586,10 @@ upgrade-a-cluster/messages.kubelets.expected:
   source: 711ue7
   linted: gmmdy3
   text: 节点已就绪、可调度，版本为 v1.36.2
+upgrade-a-cluster/messages.kubelets.happened:
+  source: ln7jbr
+  linted: 7kt72z
+  text: 还有节点没有以 1.36.2 版本提供服务。
 upgrade-a-cluster/messages.kubelets.next:
   source: l0aldg
   linted: 0bhi9q
@@ -483,6 +602,10 @@ upgrade-a-cluster/messages.kubelets/configuration.observed:
   source: a2eoyo
   linted: 4hkyjw
   text: 新版本的 kubeadm 没有在那里执行过
+upgrade-a-cluster/messages.kubelets/configuration.happened:
+  source: tay0oq
+  linted: 8nyk1d
+  text: '`worker-1` 的 kubelet 已是新版本，但配置没有升级。'
 upgrade-a-cluster/messages.kubelets/configuration.next:
   source: cjajoj
   linted: 0jv043
@@ -495,6 +618,10 @@ upgrade-a-cluster/messages.drained.observed:
   source: cfd7z4
   linted: bynt2t
   text: '{found} 上不是这样'
+upgrade-a-cluster/messages.drained.happened:
+  source: wp16sp
+  linted: yc1op2
+  text: '`{found}` 的 kubelet 没有在节点排空期间重启。'
 upgrade-a-cluster/messages.drained.next:
   source: 9oy5gv
   linted: kp50je
@@ -507,10 +634,14 @@ upgrade-a-cluster/messages.drained/order.observed:
   source: j8lpqy
   linted: iyqqjk
   text: 先更换了 {found} 的 kubelet
+upgrade-a-cluster/messages.drained/order.happened:
+  source: 3uax5j
+  linted: mm46nm
+  text: '`{found}` 的 kubelet 先于控制平面被替换了。'
 upgrade-a-cluster/messages.drained/order.next:
-  source: umsrqp
-  linted: d7i6sx
-  text: kubelet 不能比 API 服务器新。重新开始，先执行 `kubeadm upgrade apply`。
+  source: snhhyk
+  linted: rkeb2b
+  text: kubelet 不能比 API 服务器新。撤销这一步或重新开始，先运行 `kubeadm upgrade apply`。
 upgrade-a-cluster/hints.0:
   source: 92vd86
   linted: 9j19am

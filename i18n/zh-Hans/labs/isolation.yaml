@@ -566,6 +566,22 @@ two-teams/task:
     4. 除 DNS 外，任何连接都不能进出该命名空间。
 
     可以用 `kubectl auth can-i --as=lead@team-red` 和 `kubectl run` 测试，并让 `apps.yaml` 中的 Pod 互相发送请求。
+two-teams/steps.rights:
+  source: sdv73y
+  linted: n18r4e
+  text: 在 `team.yaml` 中，允许用户 `lead@team-red` 仅在 `team-red` 内创建 Deployment、删除 Pod 和读取 Secret，且无法解除其限制。点击“**提交配置**”还会为蓝队安装一份。
+two-teams/steps.quota:
+  source: 8cm1t1
+  linted: uduc2a
+  text: 让团队的 Pod 总共最多请求 4 个 CPU。没有声明请求的 Pod 也必须能创建。
+two-teams/steps.privileged:
+  source: 3zrvev
+  linted: 47rrzl
+  text: 特权容器可以控制共用的节点。拒绝这类容器，但仍要接受普通的 nginx。
+two-teams/steps.apart, alive:
+  source: r80q4e
+  linted: c1is40
+  text: 除 DNS 外，禁止任何连接进出命名空间。在它内部，现有和将来的所有 Pod 都要能通过任意端口互访，也能使用 Service 名称。
 two-teams/checks.rights.title:
   source: ozngj8
   linted: zpob6z
@@ -610,6 +626,10 @@ two-teams/messages.alive/any.expected:
   source: pwo4rj
   linted: 7e4srx
   text: 同一团队的所有 Pod 都能互相访问
+two-teams/messages.alive/any.happened:
+  source: gk4jvb
+  linted: wen67p
+  text: 团队内部的一些连接会被拦住。
 two-teams/messages.alive/any.next:
   source: l3j4ne
   linted: bxrucj
@@ -618,6 +638,10 @@ two-teams/messages.apart/any.expected:
   source: alpahr
   linted: auxjv7
   text: 没有连接能跨越团队的边界
+two-teams/messages.apart/any.happened:
+  source: zp2xnq
+  linted: hkt5ot
+  text: 仍有一些连接能越过团队边界。
 two-teams/messages.apart/any.next:
   source: 6xpknv
   linted: pxp1ot
@@ -630,6 +654,10 @@ two-teams/messages.quota/total.observed:
   source: ggwqts
   linted: 9grjvl
   text: 分别申请 3 个和 2 个 CPU 的两个 Pod 都创建成功了
+two-teams/messages.quota/total.happened:
+  source: no7x7h
+  linted: l562kf
+  text: '`{team}` 接受了两个合计请求 5 个 CPU 的 Pod。'
 two-teams/messages.quota/total.next:
   source: k2c829
   linted: bhpdqn
@@ -638,6 +666,10 @@ two-teams/messages.rights/limits.expected:
   source: fxcx0s
   linted: cjpnj2
   text: 负责人不能修改团队的 ResourceQuota 或 Namespace
+two-teams/messages.rights/limits.happened:
+  source: wm7a3k
+  linted: ed05x7
+  text: 团队可以解除自己的限制。
 two-teams/messages.rights/limits.next:
   source: fbmbps
   linted: a47bnq
@@ -650,14 +682,22 @@ two-teams/messages.rights.observed:
   source: f7gayu
   linted: xldtqi
   text: 其中至少一项被拒绝
+two-teams/messages.rights.happened:
+  source: fv0j3t
+  linted: frfp6t
+  text: '`lead@{team}` 的三项操作中至少有一项被拒绝。'
 two-teams/messages.rights.next:
-  source: k3rok9
-  linted: ssv3yi
-  text: 执行 `kubectl auth can-i --list -n {team} --as=lead@{team}`，再对照任务，检查绑定中的主体和角色。
+  source: elfjrj
+  linted: 4yjcqg
+  text: 运行 `kubectl auth can-i --list -n {team} --as=lead@{team}`。有没有绑定把合适的角色授予这个用户？
 two-teams/messages.rights/others.expected:
   source: 7pchcs
   linted: nwcwll
   text: 负责人和团队的 ServiceAccount 在自己的命名空间之外没有权限
+two-teams/messages.rights/others.happened:
+  source: n8kxj6
+  linted: n0oi0u
+  text: 负责人或团队的 ServiceAccount 拥有命名空间之外的权限。
 two-teams/messages.rights/others.next:
   source: llmtsi
   linted: lwrqn2
@@ -670,6 +710,10 @@ two-teams/messages.quota.observed:
   source: t10php
   linted: u2palh
   text: 创建成功了
+two-teams/messages.quota.happened:
+  source: b3yleu
+  linted: r2k1ph
+  text: '`{team}` 接受了请求超过 4 个 CPU 的 Pod。'
 two-teams/messages.quota.next:
   source: kgk2rt
   linted: teyf7o
@@ -682,6 +726,10 @@ two-teams/messages.quota/plain.observed:
   source: u6v72z
   linted: s21gy0
   text: 被拒绝了
+two-teams/messages.quota/plain.happened:
+  source: m3mfkm
+  linted: md9b66
+  text: '`{team}` 拒绝了普通的 nginx Pod。'
 two-teams/messages.quota/plain.next:
   source: w1i6wg
   linted: o6wp27
@@ -694,6 +742,10 @@ two-teams/messages.quota/tight.observed:
   source: u6v72z
   linted: s21gy0
   text: 被拒绝了
+two-teams/messages.quota/tight.happened:
+  source: qr24wc
+  linted: vgqgg2
+  text: '`{team}` 拒绝了正好请求 4 个 CPU 的 Pod。'
 two-teams/messages.quota/tight.next:
   source: 9yjbev
   linted: 7bpl71
@@ -706,6 +758,10 @@ two-teams/messages.privileged.observed:
   source: t10php
   linted: u2palh
   text: 创建成功了
+two-teams/messages.privileged.happened:
+  source: 5onjfv
+  linted: 4fc0fl
+  text: '`{team}` 接受了特权 Pod。'
 two-teams/messages.privileged.next:
   source: gniuvp
   linted: atcr5i
@@ -718,6 +774,10 @@ two-teams/messages.apart.observed:
   source: bxarkx
   linted: omkfr1
   text: 连接成功了
+two-teams/messages.apart.happened:
+  source: 707vbx
+  linted: xq79eb
+  text: '`{team}` 中的 Pod 连上了 `{other}` 中的 `web`。'
 two-teams/messages.apart.next:
   source: e1xawt
   linted: gbyya0
@@ -730,6 +790,10 @@ two-teams/messages.apart/visitor.observed:
   source: bxarkx
   linted: omkfr1
   text: 连接成功了
+two-teams/messages.apart/visitor.happened:
+  source: b2naea
+  linted: eyxvot
+  text: '`default` 中的 Pod 连上了 `{team}` 中的 `web`。'
 two-teams/messages.apart/visitor.next:
   source: deuied
   linted: ypzw81
@@ -742,6 +806,10 @@ two-teams/messages.apart/outside.observed:
   source: bxarkx
   linted: omkfr1
   text: 连接成功了
+two-teams/messages.apart/outside.happened:
+  source: 7ez3yg
+  linted: i2tm2j
+  text: '`{team}` 中的 Pod 连上了集群外的 203.0.113.7。'
 two-teams/messages.apart/outside.next:
   source: oyiut6
   linted: xecmdt
@@ -754,6 +822,10 @@ two-teams/messages.alive.observed:
   source: mlbwov
   linted: 5xdg0y
   text: 没有响应
+two-teams/messages.alive.happened:
+  source: vukr46
+  linted: s5q40t
+  text: 在 `{team}` 中，`client` 访问 `http://web` 没有得到响应。
 two-teams/messages.alive.next:
   source: 72aw7u
   linted: t8tkf0
@@ -766,6 +838,10 @@ two-teams/messages.alive/names.observed:
   source: xphxz8
   linted: g30kb4
   text: 用 IP 地址能通，但域名解析失败
+two-teams/messages.alive/names.happened:
+  source: gtfy7k
+  linted: i02qqw
+  text: 在 `{team}` 中，`client` 能通过地址访问 `web`，通过名称却不行。
 two-teams/messages.alive/names.next:
   source: nd4qhc
   linted: 68etat
@@ -809,6 +885,18 @@ who-says-no/task:
     - `kubectl apply -f hungry.yaml`
 
     这两份清单会在 `kube-public` 中创建 Pod，可以用 `kubectl get pods -n kube-public` 观察。
+who-says-no/steps.levels:
+  source: hniu8c
+  linted: fzvem6
+  text: 隔离边界大多层层嵌套。节点和命名空间互不包含，把物理边界排在前面。
+who-says-no/steps.requests:
+  source: 2v8ob3
+  linted: 1jx9x0
+  text: 边界要有组件来执行才有效。
+who-says-no/steps.programs:
+  source: fsassf
+  linted: 2dt9s4
+  text: 这个 Pod 已通过准入和调度，正在运行。
 who-says-no/predictions.levels.ask:
   source: ihzbeg
   linted: r1tevh

@@ -238,6 +238,21 @@ removed-apis/task:
     `kubectl apply -f catalog.yaml --dry-run=server` 会显示还有哪些问题。点击“**提交配置**”后，应该有两个副本在运行，每晚的定时任务已安排好，下面的命令也能输出页面：
 
     `curl -H 'Host: library.example' 203.0.113.10/books/42`
+removed-apis/steps.deployment:
+  source: 3n4fh3
+  linted: bj12yw
+  text: '`catalog.yaml` 是多年前写的，如今的集群会拒绝其中大部分内容。迁移所有对象并保持原意，然后点击“**提交配置**”，运行两个 `catalog` 副本。'
+removed-apis/steps.job:
+  source: ugiq81
+  linted: 2f15va
+  text: CronJob `reminders` 仍要按 `0 3 * * *` 每晚运行 `busybox:1.37`。
+removed-apis/steps.ingress:
+  source: 5i3ms3
+  linted: tzuxgo
+  text: |-
+    让 Ingress 的路由和以前一样：只转发 `library.example` 上的 `/books` 及其下级路径。
+
+    `curl -H 'Host: library.example' 203.0.113.10/books/42`
 removed-apis/checks.deployment.title:
   source: um89ub
   linted: lzqt15
@@ -262,6 +277,10 @@ removed-apis/messages.deployment.expected:
   source: 4ixy7c
   linted: tcizro
   text: catalog 有 2 个就绪的副本
+removed-apis/messages.deployment.happened:
+  source: tqjgvb
+  linted: frdpxn
+  text: 还没有带两个就绪副本的 Deployment `catalog`。
 removed-apis/messages.deployment.next:
   source: tiy1zy
   linted: c6kx9q
@@ -270,6 +289,10 @@ removed-apis/messages.job.expected:
   source: 1vf5v0
   linted: 2p54jx
   text: 有名为 reminders 的 CronJob，时间表为 0 3 * * *
+removed-apis/messages.job.happened:
+  source: ktuqdx
+  linted: n0606e
+  text: 没有按 `0 3 * * *` 运行的 CronJob `reminders`。
 removed-apis/messages.job.next:
   source: 889fod
   linted: mqjd2k
@@ -278,6 +301,10 @@ removed-apis/messages.job/image.expected:
   source: 7fw58j
   linted: nfp6sh
   text: 定时任务使用镜像 busybox:1.37
+removed-apis/messages.job/image.happened:
+  source: kkjg2x
+  linted: c9sjbk
+  text: '`reminders` 不再运行 `busybox:1.37`。'
 removed-apis/messages.job/image.next:
   source: l68au8
   linted: 9s1kzw
@@ -286,6 +313,10 @@ removed-apis/messages.ingress.expected:
   source: qfa2rr
   linted: 7fwnt4
   text: 访问 /books/42 得到书目系统的响应
+removed-apis/messages.ingress.happened:
+  source: 3julpl
+  linted: eh2fti
+  text: 请求 `/books/42` 没有得到书目页面。
 removed-apis/messages.ingress.next:
   source: b8p8g5
   linted: t8h028
@@ -294,6 +325,10 @@ removed-apis/messages.ingress/other.expected:
   source: 3p5836
   linted: z9vylv
   text: 访问 /admin 得到状态码 404
+removed-apis/messages.ingress/other.happened:
+  source: s8m0xl
+  linted: uti8hl
+  text: 请求 `/admin` 不再返回 404。
 removed-apis/messages.ingress/other.next:
   source: 69ber2
   linted: lg08an
@@ -302,6 +337,10 @@ removed-apis/messages.ingress/host.expected:
   source: m0dqhk
   linted: xmwqyn
   text: 访问主机名 other.example 得到状态码 404
+removed-apis/messages.ingress/host.happened:
+  source: uu2j1p
+  linted: wpw6he
+  text: 请求 `other.example` 不再返回 404。
 removed-apis/messages.ingress/host.next:
   source: ivixyg
   linted: guqnrs
@@ -314,6 +353,10 @@ removed-apis/messages.job/suspended.observed:
   source: zpipox
   linted: rfxoj6
   text: 它已挂起
+removed-apis/messages.job/suspended.happened:
+  source: 7aotd0
+  linted: ras8cw
+  text: '`reminders` 已暂停，今晚不会运行。'
 removed-apis/messages.job/suspended.next:
   source: tifqd9
   linted: 4dadbk

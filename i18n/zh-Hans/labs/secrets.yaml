@@ -9,6 +9,17 @@ half-a-rotation/task:
     让**三个 Secret 都恢复可读**，并保持原值：`db`、`mail`，以及命名空间 `billing` 中的 `bank`。然后完成轮换，使每个 Secret 都已加密，而且**不再使用泄露的密钥**，读取时也不用。API 服务器重启后，结果必须依然成立。
 
     API 服务器每分钟重新读取 `/etc/kubernetes/pki/keys.yaml`。`sh etcd.sh get /registry/secrets/ --prefix` 可以显示存储的内容。
+half-a-rotation/steps.values:
+  source: m1u0co
+  linted: l6oedg
+  text: 同事替换了 `control-plane` 上 `/etc/kubernetes/pki/keys.yaml` 中泄露的密钥 `spring`，旧文件留在 `/root`。让所有 Secret 恢复可读，保持加密且值不变；API 服务器每分钟重新加载一次。
+half-a-rotation/steps.retired, encrypted:
+  source: o68xvw
+  linted: y6ykxy
+  text: |-
+    现在完成轮换。所有 Secret 都要保持加密且可读，配置中不能再有密钥 `spring`；配置每分钟重新加载一次。
+
+    `sh etcd.sh get /registry/secrets/ --prefix`
 half-a-rotation/checks.values.title:
   source: whksuj
   linted: g3jwrr
@@ -29,14 +40,22 @@ half-a-rotation/messages.values.expected:
   source: xikz0a
   linted: tavthb
   text: db、mail 和 bank 保持原来的密码
+half-a-rotation/messages.values.happened:
+  source: 19krp2
+  linted: tpnjp0
+  text: '`db`、`mail` 和 `bank` 没有全部返回原来的密码。'
 half-a-rotation/messages.values.next:
-  source: 046qx1
-  linted: fph5rz
-  text: 对比已存储的值和文件中的密钥名称。每个密钥都要保留到使用它的 Secret 全部用别的密钥重写之后。
+  source: gln3d8
+  linted: 3320pb
+  text: 把 `sh etcd.sh get /registry/secrets/ --prefix` 中的密钥名称与文件对比。用某个密钥加密的 Secret 全部重写之前，必须保留该密钥。
 half-a-rotation/messages.retired.expected:
   source: o11h5h
   linted: 6w72jo
   text: 配置中没有泄露的密钥
+half-a-rotation/messages.retired.happened:
+  source: lt1ret
+  linted: 9exlsu
+  text: 配置中仍有泄露的密钥。
 half-a-rotation/messages.retired.next:
   source: ftnudu
   linted: ibibbe
@@ -45,6 +64,10 @@ half-a-rotation/messages.encrypted.expected:
   source: xmevzv
   linted: khqg9x
   text: 没有明文存储的 Secret
+half-a-rotation/messages.encrypted.happened:
+  source: hoab2p
+  linted: ug9alq
+  text: etcd 中有明文存储的 Secret。
 half-a-rotation/messages.encrypted.next:
   source: xyccf4
   linted: pf348f
@@ -53,6 +76,10 @@ half-a-rotation/messages.encrypted/new.expected:
   source: 049wh6
   linted: z57elf
   text: 新 Secret 存储时带有前缀 `k8s:enc:`
+half-a-rotation/messages.encrypted/new.happened:
+  source: db62fp
+  linted: v5mh19
+  text: 新建的测试 Secret 没有加密存储。
 half-a-rotation/messages.encrypted/new.next:
   source: lhemlp
   linted: bd1ziu
@@ -61,6 +88,10 @@ half-a-rotation/messages.values/restart.expected:
   source: rvdelb
   linted: qr195e
   text: API 服务器重启后 Secret 仍可读取
+half-a-rotation/messages.values/restart.happened:
+  source: ukzl5w
+  linted: 4qqg7d
+  text: 测试重启 API 服务器后，读取 Secret 失败了。
 half-a-rotation/messages.values/restart.next:
   source: 167i0o
   linted: s71qot
@@ -73,6 +104,10 @@ half-a-rotation/messages.rejected.observed:
   source: vod3b1
   linted: ennin6
   text: API 服务器拒绝了这个文件，仍在使用上一个有效版本
+half-a-rotation/messages.rejected.happened:
+  source: z1mphj
+  linted: abxg0h
+  text: API 服务器拒绝了这个文件，仍在使用上一个有效版本。
 half-a-rotation/messages.rejected.next:
   source: kpwt4p
   linted: araf98
@@ -100,6 +135,20 @@ still-in-plain-text/task:
     找出原因，确保**集群中的每个 Secret 都加密存储**，以后创建的也一样。Secret 必须保持原值，API 服务器重启后也要能读取。
 
     API 服务器运行在节点 `control-plane` 上，每分钟重新读取加密配置。`sh etcd.sh get /registry/secrets/ --prefix` 可以显示存储的内容。
+still-in-plain-text/steps.new:
+  source: r7mu2o
+  linted: kimm2t
+  text: |-
+    静态加密已开启，昨天创建的 Secret 却是明文。让新的 Secret 加密存储，同时保持旧的可读；`control-plane` 上的 API 服务器每分钟重读一次加密配置。
+
+    `sh etcd.sh get /registry/secrets/ --prefix`
+still-in-plain-text/steps.stored:
+  source: 5mex1h
+  linted: lyedzp
+  text: |-
+    文件会在一分钟内重新加载，之后新的 Secret 就会加密。让集群中已有的 Secret 也全部加密，值保持不变。
+
+    `sh etcd.sh get /registry/secrets/ --prefix`
 still-in-plain-text/checks.new.title:
   source: ka6ggj
   linted: mlc4mo
@@ -124,6 +173,10 @@ still-in-plain-text/messages.new.expected:
   source: ymaw3x
   linted: 7tzfl5
   text: 存储的值以 `k8s:enc:` 开头
+still-in-plain-text/messages.new.happened:
+  source: db62fp
+  linted: v5mh19
+  text: 新建的测试 Secret 没有加密存储。
 still-in-plain-text/messages.new.next:
   source: gwiuey
   linted: 8aikv3
@@ -132,6 +185,10 @@ still-in-plain-text/messages.stored.expected:
   source: xmevzv
   linted: khqg9x
   text: 没有明文存储的 Secret
+still-in-plain-text/messages.stored.happened:
+  source: hoab2p
+  linted: ug9alq
+  text: etcd 中有明文存储的 Secret。
 still-in-plain-text/messages.stored.next:
   source: mdemue
   linted: 52oybb
@@ -140,6 +197,10 @@ still-in-plain-text/messages.values.expected:
   source: yw742j
   linted: gnyrij
   text: db 和 bank 保持原来的密码
+still-in-plain-text/messages.values.happened:
+  source: p2lhpm
+  linted: b81l2r
+  text: '`db` 或 `bank` 不再返回原来的密码。'
 still-in-plain-text/messages.values.next:
   source: b8hlwl
   linted: gj0xbi
@@ -148,6 +209,10 @@ still-in-plain-text/messages.values/restart.expected:
   source: rvdelb
   linted: qr195e
   text: API 服务器重启后 Secret 仍可读取
+still-in-plain-text/messages.values/restart.happened:
+  source: ukzl5w
+  linted: 4qqg7d
+  text: 测试重启 API 服务器后，读取 Secret 失败了。
 still-in-plain-text/messages.values/restart.next:
   source: 167i0o
   linted: s71qot
@@ -160,6 +225,10 @@ still-in-plain-text/messages.rejected.observed:
   source: vod3b1
   linted: ennin6
   text: API 服务器拒绝了这个文件，仍在使用上一个有效版本
+still-in-plain-text/messages.rejected.happened:
+  source: z1mphj
+  linted: abxg0h
+  text: API 服务器拒绝了这个文件，仍在使用上一个有效版本。
 still-in-plain-text/messages.rejected.next:
   source: kpwt4p
   linted: araf98
@@ -187,6 +256,18 @@ survive-the-upgrade/task:
     **把控制平面从 1.35.6 升级到 1.36.2**，并确保同事的修改在这次和下一次升级后都还在。新版 kubeadm 已经装好，kubelet 可以暂不升级。
 
     用 `sh etcd.sh get /registry/secrets/ --prefix` 可以查看存储的内容。
+survive-the-upgrade/steps.upgraded, values, encrypted:
+  source: ghpc1t
+  linted: e7habv
+  text: 同事手动改过 `control-plane` 上 API 服务器的清单，开启了 Secret 加密，也许还改了别的。把控制平面升级到 1.36.2，且不丢失这些改动；新版 kubeadm 已装好。
+survive-the-upgrade/steps.next-encryption:
+  source: drrv3l
+  linted: tfltva
+  text: 加密现在是正常的。确保下次运行 `kubeadm upgrade apply` 后，它无需手动修复也依然有效。
+survive-the-upgrade/steps.next-others:
+  source: 4rveea
+  linted: 1i8amy
+  text: 同事改的不只是加密。让另一项改动在现在和下次升级后也都有效。
 survive-the-upgrade/checks.upgraded.title:
   source: xk480f
   linted: vflj4y
@@ -215,14 +296,22 @@ survive-the-upgrade/messages.upgraded.expected:
   source: j3ghm1
   linted: n2yycp
   text: kubeadm 已完成到 v1.36.2 的升级
+survive-the-upgrade/messages.upgraded.happened:
+  source: lzh6up
+  linted: i4q9kd
+  text: 控制平面没有显示已完成到 1.36.2 的升级。
 survive-the-upgrade/messages.upgraded.next:
-  source: gu6f3t
-  linted: nsxnrc
-  text: 在 control-plane 上执行 `kubeadm upgrade apply v1.36.2`。如果失败，用 `crictl logs` 查看 API 服务器的日志。
+  source: 52255y
+  linted: r9yklo
+  text: 在 control-plane 上，先用 `kubeadm upgrade diff` 预览改动，再运行 `kubeadm upgrade apply v1.36.2`。
 survive-the-upgrade/messages.values.expected:
   source: u5o41e
   linted: h9n9bb
   text: db 仍是原来的密码
+survive-the-upgrade/messages.values.happened:
+  source: 0epsmv
+  linted: tjp97a
+  text: Secret `db` 不再返回原来的密码。
 survive-the-upgrade/messages.values.next:
   source: y4pe9h
   linted: i9vpkz
@@ -231,6 +320,10 @@ survive-the-upgrade/messages.encrypted.expected:
   source: xmevzv
   linted: khqg9x
   text: 没有明文存储的 Secret
+survive-the-upgrade/messages.encrypted.happened:
+  source: hoab2p
+  linted: ug9alq
+  text: etcd 中有明文存储的 Secret。
 survive-the-upgrade/messages.encrypted.next:
   source: v430fs
   linted: p1qtzi
@@ -239,6 +332,10 @@ survive-the-upgrade/messages.next-encryption.expected:
   source: npv4g2
   linted: 1w1uo9
   text: 再执行一次 `kubeadm upgrade apply` 后，Secret 仍可读取且加密存储
+survive-the-upgrade/messages.next-encryption.happened:
+  source: ub5vbo
+  linted: 45u7gj
+  text: 测试再次升级时，没能在 Secret 保持可读且加密的情况下完成。
 survive-the-upgrade/messages.next-encryption.next:
   source: d9va48
   linted: ov14jx
@@ -247,6 +344,10 @@ survive-the-upgrade/messages.next-others.expected:
   source: wlin3h
   linted: rza773
   text: 再执行一次 `kubeadm upgrade apply` 后，节点上仍有审计日志
+survive-the-upgrade/messages.next-others.happened:
+  source: '304e29'
+  linted: ooeqn9
+  text: 测试升级后，对 Secret 的请求没有留下审计记录。
 survive-the-upgrade/messages.next-others.next:
   source: 5incpa
   linted: pmf7iz
@@ -255,6 +356,10 @@ survive-the-upgrade/messages.next-others/now.expected:
   source: qn2e5u
   linted: k29czt
   text: 本次升级后，节点上同样有审计日志
+survive-the-upgrade/messages.next-others/now.happened:
+  source: v879qn
+  linted: n1fqq1
+  text: 运行中的 API 服务器没有记录对 Secret 的请求。
 survive-the-upgrade/messages.next-others/now.next:
   source: uvul2i
   linted: 1w8yxh
@@ -290,6 +395,31 @@ three-ways-in/task:
     | `ci` | 在命名空间 `reports` 中创建 Job |
 
     先运行 `kubectl auth can-i --list -n shop --as=USER`。不要移动 Secret，也不要授予任何新权限。
+three-ways-in/steps.read:
+  source: oxnfxc
+  linted: mq62z3
+  text: |-
+    用户 `licensing` 只需要获取 `shop` 中的 Secret `license`，却也能拿到 `db`。堵住这条路，不要授予新权限，也不要移动 Secret。
+
+    `kubectl auth can-i --list -n shop --as=licensing`
+three-ways-in/steps.exec:
+  source: 1vfpeu
+  linted: 2nbsj9
+  text: |-
+    `dana` 能用另一种方法拿到 `db` 中的密码。阻止她，但她仍要能列出和获取 `shop` 中的 Pod，并读取日志。
+
+    `kubectl auth can-i --list -n shop --as=dana`
+three-ways-in/steps.workloads:
+  source: wh32h2
+  linted: 91ffvi
+  text: |-
+    `ci` 只需要在命名空间 `reports` 中创建 Job。把它通往 `db` 的路也堵住。
+
+    `kubectl auth can-i --list -n shop --as=ci`
+three-ways-in/steps.work:
+  source: 6bfdkp
+  linted: dkk8kt
+  text: 让三个用户都能照常工作，但不要多给权限。在 `shop` 中，`dana` 读取 Pod 和日志，`licensing` 获取 Secret `license`；`ci` 在 `reports` 中创建 Job。
 three-ways-in/checks.read.title:
   source: 9bbiqg
   linted: sq0kwy
@@ -326,6 +456,10 @@ three-ways-in/messages.read.expected:
   source: ipdye7
   linted: mol5am
   text: 任何请求都不会返回 Secret db
+three-ways-in/messages.read.happened:
+  source: nf7vou
+  linted: iid1zo
+  text: 仍有用户能通过 API 读取 `db`。
 three-ways-in/messages.read.next:
   source: 7jcan7
   linted: 2c4839
@@ -334,6 +468,10 @@ three-ways-in/messages.exec.expected:
   source: eopvai
   linted: 7pmykp
   text: 无权访问 shop 中的 pods/exec
+three-ways-in/messages.exec.happened:
+  source: 3xjzji
+  linted: ygfunx
+  text: 仍有用户不读取 Secret 就能拿到密码。
 three-ways-in/messages.exec.next:
   source: l5mzv9
   linted: vnvphx
@@ -342,6 +480,10 @@ three-ways-in/messages.workloads.expected:
   source: h6jdf5
   linted: pseiv4
   text: 无权在 shop 中创建或修改工作负载
+three-ways-in/messages.workloads.happened:
+  source: kr4k9c
+  linted: lwa5e1
+  text: 仍有用户能让集群替自己取出密码。
 three-ways-in/messages.workloads.next:
   source: po0mha
   linted: l7wxu0
@@ -354,6 +496,10 @@ three-ways-in/messages.workloads/system.observed:
   source: 9zx5wg
   linted: csf218
   text: ci 可以在其中创建 Job
+three-ways-in/messages.workloads/system.happened:
+  source: qnrsg6
+  linted: 2ivz3i
+  text: '`ci` 仍能在 `kube-system` 中创建 Job。'
 three-ways-in/messages.workloads/system.next:
   source: gd8ft8
   linted: v4wimb
@@ -362,6 +508,10 @@ three-ways-in/messages.work/dana.expected:
   source: b87ayn
   linted: 0nar5j
   text: dana 能列出 shop 中的 Pod 并读取日志
+three-ways-in/messages.work/dana.happened:
+  source: 9227p4
+  linted: weropf
+  text: '`dana` 无法再找到 `shop` 中的 Pod 并读取日志。'
 three-ways-in/messages.work/dana.next:
   source: 2pdw0x
   linted: 4w69zi
@@ -370,6 +520,10 @@ three-ways-in/messages.work/licensing.expected:
   source: 3ttb1l
   linted: e2w9hm
   text: licensing 能获取 Secret license
+three-ways-in/messages.work/licensing.happened:
+  source: 8cs5yw
+  linted: vy2bd4
+  text: '`licensing` 获取不到 Secret `license` 了。'
 three-ways-in/messages.work/licensing.next:
   source: ibyb6t
   linted: 8awbnx
@@ -378,6 +532,10 @@ three-ways-in/messages.work/ci.expected:
   source: 0jvrax
   linted: lp0fgm
   text: ci 能在 reports 中创建 Job
+three-ways-in/messages.work/ci.happened:
+  source: 4mykku
+  linted: tuwaht
+  text: '`ci` 不能在 `reports` 中创建 Job 了。'
 three-ways-in/messages.work/ci.next:
   source: xuyt8m
   linted: das8go
@@ -386,6 +544,10 @@ three-ways-in/messages.nothing-new.expected:
   source: z5y7o2
   linted: xqpgit
   text: 只有这些用户原有的权限
+three-ways-in/messages.nothing-new.happened:
+  source: 1bnuf7
+  linted: 90p0b1
+  text: 授予的权限过多：{found}。
 three-ways-in/messages.nothing-new.next:
   source: dr3jrg
   linted: f7bfq4
@@ -413,6 +575,22 @@ token-for-the-vault/task:
     修改并提交 `shop.yaml`，使该文件中始终有 ServiceAccount `shop` 的有效令牌。令牌**只能用于 `vault`**，有效期**最多 15 分钟**。该服务会检查受众是否为 `vault`。
 
     网店从不调用 API 服务器，所以它的 Pod 不应持有用于 API 服务器的令牌。最后，**吊销泄露的令牌**。
+token-for-the-vault/steps.accepted:
+  source: ocjagy
+  linted: gakjaw
+  text: 网店放在 `/etc/identity/token` 的令牌泄露了，而且永不过期。修改并提交 `shop.yaml`，让这个文件始终保存 ServiceAccount `shop` 的有效令牌，受众为 `vault`。
+token-for-the-vault/steps.limited:
+  source: qlehol
+  linted: 5zzxfc
+  text: 新令牌也可能泄露。让它最多有效 15 分钟，且只能用于 `vault`。
+token-for-the-vault/steps.no-api-token:
+  source: 88fj40
+  linted: 00pfi8
+  text: 网店从不调用 API 服务器。不要给它的 Pod 留下任何 API 服务器接受的令牌。
+token-for-the-vault/steps.revoked:
+  source: s3cxfs
+  linted: 7wzeda
+  text: 网店已不再使用泄露的令牌，但入侵者仍然可以用。吊销它。
 token-for-the-vault/checks.accepted.title:
   source: p7a8ah
   linted: km174q
@@ -445,6 +623,10 @@ token-for-the-vault/messages.accepted.expected:
   source: uu9s3n
   linted: 0xi2n9
   text: ServiceAccount shop 的令牌，受众为 vault
+token-for-the-vault/messages.accepted.happened:
+  source: hnfunc
+  linted: amdq6w
+  text: Pod 的 `/etc/identity/token` 中没有属于 `shop`、受众为 `vault` 的令牌。
 token-for-the-vault/messages.accepted.next:
   source: unmgjx
   linted: 02zs9x
@@ -453,6 +635,10 @@ token-for-the-vault/messages.accepted/later.expected:
   source: x5v77a
   linted: yrm09j
   text: 1000 秒后文件中的令牌仍然有效
+token-for-the-vault/messages.accepted/later.happened:
+  source: w20xao
+  linted: eukcks
+  text: 令牌起初有效，1000 秒后却被拒绝了。
 token-for-the-vault/messages.accepted/later.next:
   source: cmw9pv
   linted: 0l134b
@@ -461,6 +647,10 @@ token-for-the-vault/messages.limited.expected:
   source: avtzpn
   linted: kt23fy
   text: 受众只有 vault，有效期最多 900 秒
+token-for-the-vault/messages.limited.happened:
+  source: 31ruji
+  linted: dl3qaj
+  text: 令牌的有效期超过 15 分钟，或者还有其他受众。
 token-for-the-vault/messages.limited.next:
   source: srcbrk
   linted: l77y4c
@@ -469,6 +659,10 @@ token-for-the-vault/messages.no-api-token.expected:
   source: 2qo83g
   linted: lpr0zi
   text: Pod 的默认位置上没有令牌
+token-for-the-vault/messages.no-api-token.happened:
+  source: onv42w
+  linted: sx4133
+  text: 测试查找 Pod 的默认令牌，结果是：{found}。
 token-for-the-vault/messages.no-api-token.next:
   source: 2fsjhw
   linted: 3jz9xv
@@ -477,6 +671,10 @@ token-for-the-vault/messages.no-api-token/projected.expected:
   source: m0gl5t
   linted: o8nc1b
   text: 没有其他能通过 API 服务器认证的令牌
+token-for-the-vault/messages.no-api-token/projected.happened:
+  source: 4hlfd7
+  linted: d7icbt
+  text: Pod 中仍有 API 服务器接受的令牌。
 token-for-the-vault/messages.no-api-token/projected.next:
   source: lqz1rd
   linted: ue9018
@@ -485,6 +683,10 @@ token-for-the-vault/messages.revoked.expected:
   source: 5d7wsr
   linted: sn7n0b
   text: 没有存放 ServiceAccount 令牌的 Secret
+token-for-the-vault/messages.revoked.happened:
+  source: mzspnk
+  linted: wirp1y
+  text: 集群中仍有永不过期的令牌。
 token-for-the-vault/messages.revoked.next:
   source: fp4spg
   linted: b3tjbd

@@ -560,6 +560,25 @@ one-at-a-time/task:
     先**完成预测**，然后**让 `db-0` 重新就绪**，但不能让两个数据库进程同时写这个卷。
 
     用 `kubectl get pods -o wide` 可以查到 Pod 所在的节点，再用 `ssh` 就能登录上去。
+one-at-a-time/steps.waits:
+  source: 6uulss
+  linted: kcmd8r
+  text: '`db-0` 所在的节点几分钟前停止了上报。这个 Pod 使用网络卷，现在仍是 `Terminating`。'
+one-at-a-time/steps.writers:
+  source: lecl9a
+  linted: 3sep04
+  text: 你可能很想强行解决。
+one-at-a-time/steps.identity:
+  source: mhv1nx
+  linted: 8jj2ey
+  text: 旧 Pod 消失后，StatefulSet `db` 就能继续了。
+one-at-a-time/steps.runs:
+  source: j46mqd
+  linted: 266lzt
+  text: |-
+    `db-0` 卡在一个停止上报的节点上，你可以用 `ssh` 登录该节点。让它恢复就绪，且任何时刻都不能有两个数据库进程使用它的卷。
+
+    `kubectl get pods -o wide`
 one-at-a-time/predictions.identity.ask:
   source: uwww48
   linted: 2hm73f
@@ -728,6 +747,10 @@ one-at-a-time/messages.runs.expected:
   source: a9kowy
   linted: 4q7bbp
   text: db-0 已就绪
+one-at-a-time/messages.runs.happened:
+  source: ffyous
+  linted: yaz6sw
+  text: '`db-0` 没有就绪：{phase}。'
 one-at-a-time/messages.runs.next:
   source: imh63g
   linted: x3j5eo
@@ -740,10 +763,14 @@ one-at-a-time/messages.one-writer.observed:
   source: 3lp8v0
   linted: j3cywz
   text: 有 {most} 个进程同时使用同一个卷
+one-at-a-time/messages.one-writer.happened:
+  source: leq3z8
+  linted: 22ugms
+  text: '{most} 个数据库进程同时使用同一个卷。'
 one-at-a-time/messages.one-writer.next:
-  source: dr8qnv
-  linted: lu1q6j
-  text: 旧容器还在运行，新 Pod 就启动了。重新开始，确保旧容器先停止。
+  source: a7a8cs
+  linted: r345s7
+  text: 撤销这条命令或重新开始，确保旧容器先停止。
 one-at-a-time/hints.0:
   source: jw6juo
   linted: 3i16tf

@@ -1,3 +1,6 @@
+steps:
+  running, survives: Leave no Pod in `shop` that violates the Pod Security level `restricted`. Only the Deployment `web` belongs there, and it must serve `http://worker-1:30080/` even after its Pod is replaced.
+  enforced: Every Pod in `shop` now meets the level. Make the namespace reject new ones that violate the current rules of `restricted`.
 checks:
   enforced:
     title: The namespace rejects Pods that violate restricted
@@ -9,15 +12,19 @@ checks:
 messages:
   enforced:
     expected: a plain nginx Pod is rejected
+    happened: "`shop` does not reject a plain nginx Pod for violating `restricted`."
     next: Run `kubectl get namespace shop --show-labels`, and check both the mode and the level.
   enforced/version:
     expected: the current rules of the level
+    happened: "`shop` enforces an old version of the level: {found}."
     next: Old versions of the level lack some of its rules. Remove the label that pins the version.
   running:
     expected: no warning about existing Pods
-    next: The label does not remove Pods. Run `kubectl get pods -n shop`, and replace or delete the ones that are named here.
+    happened: A Pod in `shop` still violates `restricted`.
+    next: Setting the namespace's label with `--dry-run=server` lists the violations, if the level changes. Replace or delete those Pods.
   survives:
     expected: the page Open for orders from a new Pod
+    happened: After a test deleted the Pod of `web`, its page did not return.
     next: Read `kubectl get events -n shop`. Every container must meet the level, including init containers, and an image that runs as root needs `runAsUser`.
 hints:
   - Try the label with `--dry-run=server`. It warns about the Pods that violate the level, and says what they lack.

@@ -1,3 +1,9 @@
+steps:
+  token, backup: The Pod `banner` needs only the ConfigMap `banner`, yet its token can read Secrets. End that without changing any Pod; the ServiceAccount `backup` must still list Secrets.
+  network, fetches: |-
+    Starting from a copy of `egress.yaml`, let `banner` connect only to DNS and the API server's port. It must still fetch its ConfigMap.
+
+    `kubectl exec banner -- sh /app/fetch.sh`
 checks:
   token:
     title: The token reads no Secret, and no other ConfigMap
@@ -11,26 +17,33 @@ messages:
   token:
     expected: no access to Secrets for the account banner
     observed: it may still read them
+    happened: The ServiceAccount `banner` can still read Secrets.
     next: Run `kubectl get rolebindings -o wide`. Which of these bindings apply to the account?
   token/more:
     expected: no permission beyond the ConfigMap banner
     observed: the account may also read other ConfigMaps or create Pods
+    happened: "`banner` may now read other ConfigMaps or create Pods."
     next: Run `kubectl auth can-i --list --as=system:serviceaccount:default:banner`, and take back what you added.
   network:
     expected: no connection to the ledger or the internet
+    happened: "`banner` is not cut off from both the ledger and the internet."
     next: Read `kubectl describe networkpolicy`. Does a policy select the Pod, and does each rule name a destination as well as a port?
   network/more:
     expected: no other address to be allowed
+    happened: "`banner` may still connect to more than the API server and DNS."
     next: Allow the API server's one address, with the prefix length 32.
   network/ports:
     expected: only the API server's port to be allowed on its node
+    happened: "`banner` may connect to other ports on the API server's node."
     next: etcd and a kubelet listen on that address too. Add the endpoint's port to the rule.
   fetches:
     expected: the ConfigMap banner
+    happened: "`banner` can no longer fetch its ConfigMap."
     next: A 403 means that a permission is gone. After a timeout, compare your policy with `kubectl get endpointslice kubernetes`, and see that it allows DNS.
   backup:
     expected: the account backup may list Secrets
     observed: it has lost that permission
+    happened: "`backup` can no longer list Secrets."
     next: The backup relied on the same binding. Bind its role to that one account.
 hints:
   - Read the columns for groups and ServiceAccounts in `kubectl get rolebindings -o wide`, and then `kubectl get endpointslice kubernetes`.

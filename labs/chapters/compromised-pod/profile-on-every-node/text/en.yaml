@@ -1,5 +1,8 @@
 terms:
   - { term: seccomp profile, chinese: seccomp 配置文件 }
+steps:
+  runs: The DaemonSet `resizer` should use the approved seccomp profile, `no-mkdir.json`, but does not start on `worker-2`. Get it running on both nodes, which you can reach with `ssh` and `scp`.
+  refuses, writes: Both Pods run, but does the profile work? Make it refuse `mkdir /tmp/tools` in both, and in their replacements, while they can still write files in `/tmp`.
 checks:
   runs:
     title: A Pod is ready on each node
@@ -11,15 +14,19 @@ checks:
 messages:
   runs:
     expected: 2 ready Pods
+    happened: "`resizer` is not ready on both nodes."
     next: Run `kubectl describe pods -l app=resizer`. The events name the file that the runtime looks for.
   refuses:
     expected: mkdir to be refused by the profile
+    happened: "The profile did not stop a test: {found}."
     next: Compare the file on that node with the approved one. If they are equal, was the container created before the file changed?
   refuses/later:
     expected: mkdir to be refused in a new Pod too
+    happened: "After the Pods were replaced, the profile did not stop a test: {found}."
     next: A new container reads the profile again, so the approved file must stay on both nodes.
   writes:
     expected: a file can be written in /tmp
+    happened: "`resizer` cannot write a file in `/tmp` on `worker-1`."
     next: Refuse only the creation of directories, as the approved profile does, and keep the Pod running.
 hints:
   - Read the events of the Pod on `worker-2`, and try `mkdir` in the Pod on `worker-1`. Then look below `/var/lib/kubelet/seccomp` on both nodes.

@@ -2,6 +2,9 @@ terms:
   - { term: BGP, chinese: 边界网关协议 }
   - { term: ECMP, chinese: 等价多路径 }
   - { term: director, chinese: 调度器（LVS） }
+steps:
+  withdrawn: One of the directors `lb-1`, `lb-2` and `lb-3` no longer forwards 203.0.113.80:443, so withdraw its route from `router`. After `ssh worker-1`, each host is a network namespace, with BIRD's `NAME.conf` and `NAME.ctl` in `/root`.
+  failover: Next time, a director may lose power. Make `router` drop its route within ten seconds, and use it again when it returns; BIRD's files are in `/root` on `worker-1`.
 checks:
   withdrawn:
     title: Only the two healthy directors get connections
@@ -13,18 +16,22 @@ messages:
   withdrawn:
     expected: a route with the two healthy directors as its next hops
     observed: "the next hops: {found}"
+    happened: The router's next hops are not exactly the two healthy directors.
     next: Run `ipvsadm -Ln` in each director, and compare the results with `birdc -s router.ctl show route`.
   withdrawn/connects:
     expected: "6 successful connections"
     observed: "{found} of them succeeded"
+    happened: The route is right, but connections from `client` still fail.
     next: Connect from `client`, and follow a failed connection in the Network view (under ⋯) to the host at which it ends.
   failover:
     expected: only the other healthy director in the route, ten seconds after one loses power
     observed: "the next hops: {found}"
-    next: Cut a director off and watch `birdc -s router.ctl show protocols`. How long does its session last, and has the daemon read your changes?
+    happened: "Ten seconds after a director lost power, the next hops were: {found}."
+    next: Read `router.conf`. How long does a silent session last, and has the daemon read your changes?
   failover/returns:
     expected: both healthy directors in the route after one returns
     observed: "the next hops: {found}"
+    happened: "After `lb-1` came back, the next hops were: {found}."
     next: Bring the director back, and read the state of its session in `birdc -s router.ctl show protocols`.
 hints:
   - The Network view (under ⋯) shows which director refuses a connection. Compare `ip netns exec NAME ipvsadm -Ln` in the three.

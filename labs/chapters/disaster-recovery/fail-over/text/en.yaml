@@ -1,3 +1,13 @@
+steps:
+  restored: City A has burned down, and you are connected to city B. Restore the Deployment and Service `guestbook` from `backup.yaml`; the Pod `db` holds the only copy of the entries.
+  promoted: |-
+    City A will stay off. Make `db` the one primary that accepts writes, without losing its entries.
+
+    `kubectl exec db -- redis-cli set drill done`
+  switched: |-
+    `guestbook.example` still points to city A. Use this cluster's ExternalDNS to bring visitors here.
+
+    `curl -m 2 'guestbook.example/guestbook.php?cmd=get'`
 checks:
   restored:
     title: The guestbook and its Service are restored
@@ -14,26 +24,33 @@ checks:
 messages:
   restored:
     expected: a ready replica of the Deployment guestbook
+    happened: "`guestbook` has no ready Pod in city B."
     next: Run `kubectl get deployments,pods`, and compare the result with `backup.yaml`.
   restored/service:
     expected: the Service guestbook leads to the application's Pod
+    happened: The application runs, but no Service `guestbook` leads to exactly one Pod.
     next: Run `kubectl get services`. If it is missing, apply the backup again and read the error to its end.
   promoted:
     expected: a write succeeds
-    next: Try the write from the task, and read the reply. `standby.yaml` shows whom this server still follows.
+    happened: A write to the database failed.
+    next: Read `standby.yaml`. Whom does `db` follow, and does `redis-leader` still lead to it?
   promoted/role:
     expected: the role `master`
+    happened: "`db` accepts writes, but is still a replica."
     next: A writable replica still follows its primary, and can lose its own writes when it reconnects. Promote it.
   promoted/only:
     expected: only `db` accepts writes
     observed: "{found} servers do"
+    happened: "{found} Redis servers accept writes."
     next: Look for another Redis in `kubectl get pods`. Two primaries would each collect entries that the other lacks.
   switched:
     expected: the guestbook responds at guestbook.example
+    happened: Visitors cannot read the guestbook at `guestbook.example`.
     next: Compare the address in `curl -v -m 2 guestbook.example` with `kubectl get service guestbook`. What tells ExternalDNS about the name?
   kept:
     expected: the entries ada,ben
-    next: The replica held the only copy. Start over, and promote it without replacing its Pod or overwriting the entries.
+    happened: The entries from city A can no longer be read.
+    next: Undo that command, or start over, and promote the replica without replacing its Pod or overwriting the entries.
 phrases:
   not-ready: it has no ready Pod
 hints:

@@ -2,6 +2,12 @@ terms:
   - { term: toleration, chinese: 容忍度 }
   - { term: taint, chinese: 污点 }
   - { term: eviction, chinese: 驱逐 }
+steps:
+  noticed: The Deployment `web` has one Pod, whose node is about to lose power. All settings have their defaults.
+  replaced: The node stays down, and a second node has room.
+  how: Eventually, `web` responds again.
+  sooner: When its node loses power, `web` is down for minutes. Edit `web.yaml` and press **Apply**, so that a replacement is ready within 200 seconds, still with a single Pod.
+  patient: A reboot should not cost you the Pod. Keep the original if its node is back after 100 seconds, and still replace it within 200 otherwise.
 predictions:
   noticed:
     ask: How many seconds after the failure does the node become NotReady?
@@ -61,26 +67,32 @@ messages:
   sooner:
     expected: a new Pod 200 s after the loss
     observed: none is ready yet
+    happened: No replacement was ready 200 s after the node lost power.
     next: Read Tolerations in `kubectl describe pod`. Add the time to detect the failure, and some for the new Pod's start.
   other-taint:
     expected: a new Pod 200 s after the loss
     observed: "none: the toleration is for another taint"
+    happened: No replacement was ready 200 s after the node lost power.
     next: Stop the node's kubelet, wait a minute, and compare its taints with your toleration's key.
   patient:
     expected: the same Pod when the node is back after 100 s
     observed: it was evicted before the node returned
+    happened: The node was back after 100 s, but its Pod had been evicted.
     next: When is the node tainted, and how long after that does it return?
   sooner/fields:
     expected: a new Pod 200 s after the loss
     observed: the Pods tolerate an unreachable node for {seconds} s, after 50 s of detection
+    happened: The Pod would stay on a dead node for {seconds} s after detection.
     next: Read Tolerations in `kubectl describe pod`. Add the time to detect the failure, and some for the new Pod's start.
   patient/fields:
     expected: a node that is back after 100 s keeps its Pod
     observed: the Pods tolerate it for only {seconds} s
+    happened: The Pod would be evicted {seconds} s after detection, before its node returns.
     next: When is the node tainted, and how long after that does it return?
   sooner/spare:
     expected: only the Pod of web
     observed: your file adds another Pod
+    happened: Your file runs another Pod beside that of `web`.
     next: Remove the other workload from `web.yaml`. A toleration is enough to meet both limits.
 story:
   lost: the node loses power

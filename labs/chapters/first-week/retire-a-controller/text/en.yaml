@@ -1,3 +1,7 @@
+steps:
+  deployment: "The Service `kiosk` must lose no request while you replace the ReplicationController `kiosk-v1`. Finish and apply the Deployment in `kiosk.yaml`: two replicas of the version that visitors use now, which reports readiness on `/ready`."
+  retired: The new Pods are ready. Remove `kiosk-v1` and its Pods, still without losing a request.
+  next-release: The next release should need no such care. Make sure that a rollout of `kiosk` loses no request, and lose none on the way.
 checks:
   deployment:
     title: A Deployment runs two replicas of the version that visitors use
@@ -10,21 +14,27 @@ checks:
 messages:
   deployment:
     expected: a Deployment kiosk with 2 ready replicas
+    happened: There is no Deployment `kiosk` with two ready replicas.
     next: Apply `kiosk.yaml` once you have reviewed it, and watch `kubectl rollout status deployment/kiosk`.
   deployment/version:
     expected: the image that the Pods of kiosk-v1 were running
+    happened: "`kiosk` runs a different image from the one that visitors were using."
     next: A ReplicationController does not replace its Pods when its template changes. Read the image from a Pod.
   retired:
     expected: no ReplicationController kiosk-v1
+    happened: The ReplicationController `kiosk-v1` still exists.
     next: Delete it once its Pods get no more requests.
   retired/pods:
     expected: no Pod of kiosk-v1
+    happened: "`kiosk-v1` is gone, but not all of its Pods are."
     next: A Deployment does not adopt these Pods. Delete them once they get no more requests.
   visitors:
     expected: no failed request
-    next: Start over. New Pods must not get requests before they are ready. The old ones have no preStop pause, so they must leave the Service a few seconds before you delete them.
+    happened: Visitors' requests fail.
+    next: Undo that command, or start over. New Pods must get requests only once ready, and old ones must leave the Service a few seconds before they stop.
   next-release:
     expected: no failed request during `kubectl rollout restart`
+    happened: Requests failed during a test rollout of `kiosk`.
     next: The Pod template needs a readiness probe and a preStop pause. The Service must also select the Pods of later revisions.
 hints:
   - Compare the draft with a running Pod, as `kubectl get pods -o yaml` shows it. Then compare the Service's selector with the labels of the old and the new Pods.

@@ -1,3 +1,8 @@
+steps:
+  dns: You are about to create a cluster on two prepared machines.
+  control-plane: The machine `control-plane` has the Kubernetes packages, and you can `ssh` to it. Start a cluster there whose Pods get addresses from `10.244.0.0/16`.
+  worker: The API server responds. Join the second prepared machine, `worker-1`, to the cluster.
+  network: Get both nodes `Ready` and CoreDNS running. Flannel's manifest is at `https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml`.
 predictions:
   dns:
     ask: Right after `kubeadm init`, what is the state of CoreDNS?
@@ -24,16 +29,20 @@ messages:
     next: Look for the `[addons]` lines in the output of `kubeadm init`.
   control-plane:
     expected: an API server that responds
+    happened: kubectl finds no ready API server.
     next: Read the end of the output of `kubeadm init` on control-plane.
   worker:
     expected: a node named worker-1
+    happened: The cluster has no node named `worker-1`.
     next: Read the end of the output of `kubeadm join` on worker-1.
   network:
     expected: every node is Ready
     observed: a node is not ready
+    happened: Not every node is `Ready`.
     next: Read the condition Ready in `kubectl describe nodes`.
   network/dns:
     expected: 2 ready Pods of CoreDNS
+    happened: The nodes are ready, but CoreDNS does not have two ready Pods.
     next: Run `kubectl get pods -A`, and read the log of any Pod that is crashing.
 hints:
   - There are three steps, one on each machine and one with kubectl. Begin with `ssh control-plane`.

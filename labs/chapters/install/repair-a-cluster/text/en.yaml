@@ -1,3 +1,9 @@
+steps:
+  node: |-
+    Files on both machines were edited last night, and now `worker-1` is `NotReady`. Log in with `ssh`, and correct the mistake where it was made.
+
+    `kubectl get nodes,pods`
+  scheduler, shop: "`worker-1` is back, but the Pod of `shop` stays `Pending` without a single event. Get it running by correcting the second mistake where it was made."
 checks:
   node:
     title: worker-1 is ready
@@ -9,16 +15,20 @@ checks:
 messages:
   node:
     expected: worker-1 is Ready
+    happened: "`worker-1` is not ready for Pods."
     next: On worker-1, run `systemctl status kubelet` and `journalctl -u kubelet -n 10`.
   scheduler:
     expected: no failing Pod in the control plane
+    happened: A part of the control plane is not running.
     next: Run `kubectl get pods -n kube-system`, and read the log of the Pod that is failing.
   shop:
     expected: 1 ready Pod of shop
+    happened: "`shop` still has no ready Pod."
     next: Run `kubectl describe pod -l app=shop`, and read its events.
   node/overridden:
     expected: the mistake is corrected where it was made
     observed: the node works, but the wrong setting is still there
+    happened: The node works, but the wrong setting is still there.
     next: On worker-1, search the kubelet's configuration file for the socket that its log named.
 hints:
   - For the node, read `journalctl -u kubelet` on worker-1. For the pending Pod, ask which component should have written its first event, and read that component's log.

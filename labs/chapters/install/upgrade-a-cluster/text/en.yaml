@@ -1,3 +1,7 @@
+steps:
+  column: You are about to upgrade `control-plane` and `worker-1` from 1.35.6 to 1.36.2.
+  control-plane: Log in with `ssh control-plane`, and upgrade the control plane from 1.35.6 to 1.36.2 with kubeadm. Leave the kubelets for later.
+  kubelets, drained: Now upgrade the kubelets of `control-plane` and `worker-1` to 1.36.2, including their configuration. Drain each node while you replace its kubelet, and then put it back into service.
 predictions:
   column:
     ask: Right after `kubeadm upgrade apply`, which nodes show the new version in `kubectl get nodes`?
@@ -20,25 +24,31 @@ messages:
     next: That column shows the version of each node's kubelet. Does `kubeadm upgrade apply` replace any kubelet?
   control-plane:
     expected: the server version v1.36.2
+    happened: The API server does not report version 1.36.2.
     next: On control-plane, run `kubeadm version` and `kubeadm upgrade plan`.
   control-plane/recorded:
     expected: an upgrade that kubeadm has completed
+    happened: The API server is new, but kubeadm has recorded no completed upgrade.
     next: On control-plane, run `kubeadm upgrade plan`, and read which components are still old.
   kubelets:
     expected: a ready, schedulable node of version v1.36.2
+    happened: A node is not in service with version 1.36.2.
     next: Read STATUS and VERSION in `kubectl get nodes`. If `kubelet --version` on the node differs, the old process is still running.
   kubelets/configuration:
     expected: kubeadm has updated the kubelet's configuration on worker-1
     observed: the new version of kubeadm has not run there
+    happened: The kubelet of `worker-1` is new, but its configuration was not upgraded.
     next: On worker-1, use the form of `kubeadm upgrade` that the chapter gives for the other nodes.
   drained:
     expected: each kubelet restarts while its node is drained
     observed: that did not happen on {found}
+    happened: The kubelet of `{found}` was not restarted while its node was drained.
     next: A kubelet must not change its minor version while it runs your Pods. Drain the node, restart its kubelet and uncordon it.
   drained/order:
     expected: the control plane is upgraded before the kubelets
     observed: the kubelet of {found} was replaced first
-    next: A kubelet must not be newer than the API server. Start over, and run `kubeadm upgrade apply` first.
+    happened: The kubelet of `{found}` was replaced before the control plane.
+    next: A kubelet must not be newer than the API server. Undo that, or start over, and run `kubeadm upgrade apply` first.
 hints:
   - On control-plane, run `apt-cache madison kubeadm`. If 1.36 is missing, look at `/etc/apt/sources.list.d/kubernetes.list`.
   - Each node takes the same steps, which are a new kubeadm, `kubeadm upgrade`, a drain, a new kubelet, a restart and an uncordon. Held packages need `apt-mark unhold` first.

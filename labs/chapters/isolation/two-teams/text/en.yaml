@@ -2,6 +2,11 @@ terms:
   - { term: tenant, chinese: 租户 }
   - { term: ResourceQuota, chinese: 资源配额 }
   - { term: NetworkPolicy, chinese: 网络策略 }
+steps:
+  rights: In `team.yaml`, let the user `lead@team-red` create Deployments, delete Pods and read Secrets in `team-red` only, with no way to lift its limits. **Apply** also installs a copy for blue.
+  quota: Let the team's Pods request 4 CPUs in total, and no more. A Pod that states no request must still be accepted.
+  privileged: A privileged container could take over a shared node. Reject such containers, but keep accepting plain nginx.
+  apart, alive: Let no connection enter or leave the namespace, except for DNS. Inside it, all present and future Pods must reach each other on any port, also by Service name.
 checks:
   rights:
     title: Each lead has access only to their own namespace
@@ -21,59 +26,74 @@ checks:
 messages:
   alive/any:
     expected: all Pods of a team to reach each other
+    happened: Some connections within a team would be blocked.
     next: Read `kubectl describe networkpolicy -n team-red`. Would a new Pod with other labels, on another port, match a rule in both directions?
   apart/any:
     expected: no connections across the boundary of a team
+    happened: Some connections could still cross a team's boundary.
     next: Read `kubectl describe networkpolicy -n team-red`. Does the policy select every Pod, and does any rule allow any peer?
   quota/total:
     expected: Pods in {team} to be limited to 4 CPUs in total
     observed: two Pods that request 3 and 2 CPUs were accepted
+    happened: "`{team}` accepted two Pods that request 5 CPUs together."
     next: Run `kubectl describe quota -n {team}`. Does anything limit the sum of the requests?
   rights/limits:
     expected: a lead cannot change the team's ResourceQuota or Namespace
+    happened: A team could lift its own limits.
     next: Run `kubectl auth can-i --list -n team-red --as=lead@team-red`, and look for ways to change quotas, the Namespace or role bindings.
   rights:
     expected: lead@{team} can create Deployments, delete Pods and read Secrets in {team}
     observed: at least one of these is denied
-    next: Run `kubectl auth can-i --list -n {team} --as=lead@{team}`, and compare the subject and role of your binding with the task.
+    happened: "`lead@{team}` is denied at least one of the three actions."
+    next: Run `kubectl auth can-i --list -n {team} --as=lead@{team}`. Does a binding give that user a suitable role?
   rights/others:
     expected: a lead and the team's ServiceAccounts have no access outside their namespace
+    happened: A lead or a team's ServiceAccount has access outside its namespace.
     next: Run `kubectl auth can-i --list -n default --as=lead@team-red`. Which kind of binding has an effect there?
   quota:
     expected: a Pod in {team} that requests 4001m of CPU is rejected
     observed: it was accepted
+    happened: "`{team}` accepted a Pod that requests more than 4 CPUs."
     next: Run `kubectl describe quota -n {team}`, and read the column Hard for CPU requests.
   quota/plain:
     expected: a plain Pod without a CPU request is accepted in {team}
     observed: it was rejected
+    happened: "`{team}` rejected a plain nginx Pod."
     next: Run `kubectl run plain -n {team} --image=nginx:1.27`. The error names the rule that rejects it.
   quota/tight:
     expected: a Pod in {team} that requests 4 CPUs is accepted
     observed: it was rejected
+    happened: "`{team}` rejected a Pod that requests exactly 4 CPUs."
     next: The quota or a LimitRange is too strict. Check `kubectl describe quota -n {team}`, and allow 4 CPUs of requests.
   privileged:
     expected: a privileged Pod in {team} is rejected
     observed: it was accepted
+    happened: "`{team}` accepted a privileged Pod."
     next: Run `kubectl get namespace {team} --show-labels`. Which Pod Security level does it enforce?
   apart:
     expected: "{team} cannot connect to web in {other}"
     observed: the connection succeeded
+    happened: A Pod in `{team}` connected to `web` in `{other}`.
     next: Read `kubectl describe networkpolicy -n {team}`. Which Pods are selected, in which directions, and which rule admits the other team?
   apart/visitor:
     expected: visitor cannot connect to web in {team}
     observed: the connection succeeded
+    happened: A Pod in `default` connected to `web` in `{team}`.
     next: Read `kubectl describe networkpolicy -n {team}`. Does it affect ingress, and which peers does it allow there?
   apart/outside:
     expected: "{team} cannot connect to 203.0.113.7"
     observed: the connection succeeded
+    happened: A Pod in `{team}` connected to 203.0.113.7, outside the cluster.
     next: Read `kubectl describe networkpolicy -n {team}`. Does it affect egress, and which peers does it allow there?
   alive:
     expected: client reaches http://web in {team}
     observed: no response
+    happened: In `{team}`, `client` got no response from `http://web`.
     next: Send that request and follow it in the Network view (under ⋯). Is it dropped as it leaves the client, or as it reaches the server?
   alive/names:
     expected: client reaches http://web in {team}
     observed: the IP address works, but the name does not resolve
+    happened: In `{team}`, `client` reaches `web` by address, but not by name.
     next: Send that request and select its DNS query in the Network view (under ⋯). Where is it going, and which policy drops it?
 story:
   PacketDropped: a packet from {from} to {to} is dropped because of {policies}

@@ -2,6 +2,10 @@ terms:
   - { term: isolation, chinese: 隔离 }
   - { term: ResourceQuota, chinese: 资源配额 }
   - { term: NetworkPolicy, chinese: 网络策略 }
+steps:
+  levels: Most isolation boundaries nest. Nodes and namespaces do not, so put the physical one first.
+  requests: A boundary holds only if a component enforces it.
+  programs: This Pod has been admitted and scheduled, and is already running.
 predictions:
   levels:
     ask: Order the boundaries from coarse to fine.

@@ -1,3 +1,10 @@
+steps:
+  deployment: "`catalog.yaml` is years old, and today's cluster rejects most of it. Migrate all its objects without changing their meaning, and press **Apply** to run two replicas of `catalog`."
+  job: The CronJob `reminders` must still run `busybox:1.37` every night, on the schedule `0 3 * * *`.
+  ingress: |-
+    Make the Ingress route as before: `/books` and everything below it on `library.example`, and nothing else.
+
+    `curl -H 'Host: library.example' 203.0.113.10/books/42`
 checks:
   deployment:
     title: The Deployment runs two replicas
@@ -9,25 +16,32 @@ checks:
 messages:
   deployment:
     expected: 2 ready replicas of catalog
+    happened: There is no Deployment `catalog` with two ready replicas.
     next: Run `kubectl get deployments,pods`.
   job:
     expected: a CronJob named reminders, with the schedule 0 3 * * *
+    happened: No CronJob `reminders` has the schedule `0 3 * * *`.
     next: Compare `kubectl get cronjobs` with the original manifest.
   job/image:
     expected: the image busybox:1.37 in the job
+    happened: "`reminders` no longer runs `busybox:1.37`."
     next: Compare `kubectl get cronjobs -o wide` with the original manifest.
   ingress:
     expected: the catalog's response for /books/42
+    happened: A request for `/books/42` did not get the catalog's page.
     next: Run `kubectl describe ingress catalog`. Check the backend, and whether the path's type covers the paths below it.
   ingress/other:
     expected: status 404 for /admin
+    happened: A request for `/admin` no longer gets 404.
     next: Run `kubectl describe ingress catalog`. Only /books and the paths below it should reach the catalog.
   ingress/host:
     expected: status 404 for the host other.example
+    happened: A request to `other.example` no longer gets 404.
     next: Read HOSTS in `kubectl get ingress`. A rule without a host matches every host.
   job/suspended:
     expected: a CronJob that runs every night
     observed: it is suspended
+    happened: "`reminders` is suspended, so it will not run tonight."
     next: Read SUSPEND in `kubectl get cronjobs`.
 hints:
   - "`kubectl api-resources` shows the current group and version of each kind. Change those first, then repeat the dry run."

@@ -1,3 +1,9 @@
+steps:
+  values: A colleague replaced the leaked key `spring` in `/etc/kubernetes/pki/keys.yaml` on `control-plane`, leaving the old file in `/root`. Make every Secret readable again, still encrypted and with its value; the API server reloads every minute.
+  retired, encrypted: |-
+    Now finish the rotation. Leave every Secret encrypted and readable, with the key `spring` gone from the configuration, which reloads every minute.
+
+    `sh etcd.sh get /registry/secrets/ --prefix`
 checks:
   values:
     title: All three Secrets can be read, and have their values
@@ -7,22 +13,28 @@ checks:
 messages:
   values:
     expected: db, mail and bank with their original passwords
-    next: Compare the key names in the stored values with those in the file. Each key must stay until every Secret that uses it has been rewritten with another.
+    happened: "`db`, `mail` and `bank` do not all return their original passwords."
+    next: Compare the key names in `sh etcd.sh get /registry/secrets/ --prefix` with the file. A key must stay until its Secrets are rewritten.
   retired:
     expected: a configuration without the leaked key
+    happened: The configuration still contains the leaked key.
     next: Rewrite all Secrets while another key is in first place, and then remove the leaked one. A new name does not make it a new key.
   encrypted:
     expected: no Secret in plain text
+    happened: etcd holds a Secret in plain text.
     next: Put a provider with a safe key in first place, wait for the reload, and rewrite the Secrets.
   encrypted/new:
     expected: "a new Secret is stored with the prefix `k8s:enc:`"
+    happened: A new test Secret was not stored encrypted.
     next: The first provider writes, so it must not be `identity`.
   values/restart:
     expected: readable Secrets after a restart of the API server
+    happened: After a test restarted the API server, reading Secrets failed.
     next: A running API server ignores an invalid file, but cannot start with one. Read the file again, and look for errors in the server's log.
   rejected:
     expected: an encryption configuration that the API server accepts
     observed: the API server rejects the file, and still uses the last valid version
+    happened: The API server rejects the file, and still uses its last valid version.
     next: Read the reason in `kubectl -n kube-system logs kube-apiserver-control-plane`, and correct the file.
 hints:
   - Each stored value begins with the name of its key. Do all Secrets use the same one?

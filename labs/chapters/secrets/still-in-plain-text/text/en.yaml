@@ -1,3 +1,12 @@
+steps:
+  new: |-
+    Encryption at rest is on, yet yesterday's Secret is in plain text. Get new Secrets encrypted, keeping the old ones readable; the API server on `control-plane` rereads its encryption configuration every minute.
+
+    `sh etcd.sh get /registry/secrets/ --prefix`
+  stored: |-
+    New Secrets will be encrypted once the file reloads, within a minute. Get every existing Secret in the cluster encrypted too, with its value unchanged.
+
+    `sh etcd.sh get /registry/secrets/ --prefix`
 checks:
   new:
     title: A new Secret is stored encrypted
@@ -9,19 +18,24 @@ checks:
 messages:
   new:
     expected: "a stored value that begins with `k8s:enc:`"
+    happened: A new test Secret was not stored encrypted.
     next: Follow `--encryption-provider-config` from the API server's manifest. What does that configuration do with a new Secret?
   stored:
     expected: no Secret in plain text
+    happened: etcd holds a Secret in plain text.
     next: Rewrite the Secrets of all namespaces, and do so only after the API server has reloaded the file.
   values:
     expected: db and bank with their original passwords
+    happened: "`db` and `bank` no longer both return their original passwords."
     next: A Secret in plain text can be read only while `identity` is among the providers. Keep it until you have rewritten them all.
   values/restart:
     expected: readable Secrets after a restart of the API server
+    happened: After a test restarted the API server, reading Secrets failed.
     next: A running API server ignores an invalid file, but cannot start with one. Read the file again, and look for errors in the server's log.
   rejected:
     expected: an encryption configuration that the API server accepts
     observed: the API server rejects the file, and still uses the last valid version
+    happened: The API server rejects the file, and still uses its last valid version.
     next: Read the reason in `kubectl -n kube-system logs kube-apiserver-control-plane`, and correct the file.
 hints:
   - Find the file's path in `/etc/kubernetes/manifests/kube-apiserver.yaml` on `control-plane`, and read the list of providers.

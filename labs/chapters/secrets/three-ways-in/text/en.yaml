@@ -1,3 +1,17 @@
+steps:
+  read: |-
+    The user `licensing` needs only to get the Secret `license` in `shop`, but can obtain `db` too. Close that path, without granting anything new or moving a Secret.
+
+    `kubectl auth can-i --list -n shop --as=licensing`
+  exec: |-
+    `dana` can reach the password in `db` another way. Stop that, while she can still list and get the Pods in `shop` and read their logs.
+
+    `kubectl auth can-i --list -n shop --as=dana`
+  workloads: |-
+    `ci` only needs to create Jobs in the namespace `reports`. Close its path to `db` too.
+
+    `kubectl auth can-i --list -n shop --as=ci`
+  work: Let all three do their work again, and nothing new. In `shop`, `dana` reads Pods and logs and `licensing` gets the Secret `license`, while `ci` creates Jobs in `reports`.
 checks:
   read:
     title: None of them can read db through the API
@@ -13,28 +27,36 @@ checks:
 messages:
   read:
     expected: no request that returns the Secret db
+    happened: A user can still read `db` through the API.
     next: Lists and watches return whole objects. Allow only `get`, and only for the Secret that the user needs.
   exec:
     expected: no access to pods/exec in shop
+    happened: A user can still reach the password without reading the Secret.
     next: The shop has the password in a variable, which `kubectl exec` can print. Reading logs does not need that permission.
   workloads:
     expected: no permission to create or change workloads in shop
+    happened: A user can still have the cluster fetch the password for them.
     next: A Job's Pod can mount any Secret in its namespace. Bind the role only in the namespace where it is needed.
   workloads/system:
     expected: no permission to create Jobs in kube-system
     observed: ci may create Jobs there
+    happened: "`ci` can still create Jobs in `kube-system`."
     next: A Pod there can run as a controller's ServiceAccount, and some of those may read every Secret.
   work/dana:
     expected: dana can list the Pods in shop and read their logs
+    happened: "`dana` can no longer find a Pod in `shop` and read its log."
     next: She needs `get` and `list` on `pods`, and `get` on `pods/log`.
   work/licensing:
     expected: licensing can get the Secret license
+    happened: "`licensing` can no longer get the Secret `license`."
     next: Keep a rule with `get` and that name under `resourceNames`.
   work/ci:
     expected: ci can create a Job in reports
+    happened: "`ci` can no longer create a Job in `reports`."
     next: A RoleBinding in `reports` can grant a ClusterRole for that namespace alone.
   nothing-new:
     expected: only permissions that these users had before
+    happened: "Too much is granted: {found}."
     next: Narrow the existing roles and bindings. A ready-made role such as `view` or `edit` grants much more.
 hints:
   - Compare each user's permissions with the chapter's table of permissions that lead to Secrets. `kubectl get rolebindings,clusterrolebindings -n shop -o wide` shows where they come from.

@@ -2,6 +2,14 @@ terms:
   - { term: StatefulSet, chinese: 有状态集 }
   - { term: PersistentVolumeClaim, chinese: 持久卷声明 }
   - { term: node, chinese: 节点 }
+steps:
+  waits: The node of `db-0` stopped reporting minutes ago. The Pod, whose volume is on the network, is still `Terminating`.
+  writers: It is tempting to force the matter.
+  identity: Once the old Pod is gone, the StatefulSet `db` can act.
+  runs: |-
+    `db-0` is stuck on a node that stopped reporting, which you can reach with `ssh`. Get it ready again, without ever running two database processes on its volume.
+
+    `kubectl get pods -o wide`
 predictions:
   identity:
     ask: A new `db-0` will replace this one. What stays the same?
@@ -71,11 +79,13 @@ messages:
   runs:
     expected: db-0 is ready
     observed: "{phase}"
+    happened: "`db-0` is not ready: {phase}."
     next: The StatefulSet waits until the old Pod is gone. Log in to its node and check `systemctl status kubelet` and `crictl ps`.
   one-writer:
     expected: one database process at a time
     observed: "{most} at the same time, on the same volume"
-    next: The replacement started while the old container was running. Start over, and make sure that the old container stops first.
+    happened: "{most} database processes run on the same volume at once."
+    next: Undo that command, or start over, and make sure that the old container stops first.
 hints:
   - Log in to the Pod's node and see what is running with `systemctl status kubelet` and `crictl ps`.
   - A working kubelet would stop the old container and confirm the deletion.
