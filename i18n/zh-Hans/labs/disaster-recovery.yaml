@@ -459,7 +459,7 @@ fail-over/steps.promoted:
   source: 7x2gz3
   linted: onwtrk
   text: |-
-   城市 A 不会再启动。让 `db` 成为唯一接受写入的主库，且不丢失留言。
+    城市 A 不会再启动。让 `db` 成为唯一接受写入的主库，且不丢失留言。
 
     `kubectl exec db -- redis-cli set drill done`
 fail-over/steps.switched:
