@@ -207,6 +207,17 @@ be-the-runtime/task:
     2. **接入 `api`**，容器 ID 用 **e52a**，网卡名用 `eth0`。
 
     先输入 `ssh worker-1`。完成标准：`api` 拿到 job 原来的地址，并且能 ping 通 `db`。
+be-the-runtime/steps.removed:
+  source: vg9sqq
+  linted: qk9x0t
+  text: |-
+    在 `worker-1` 上，插件 `/opt/cni/bin/bridge` 按 `/root/apps.json` 给命名空间 `db` 和 `job` 各配了一个 `eth0`。像运行时那样调用它，把 `job` 清理干净，`db` 要保持连接。
+
+    `ssh worker-1 ip -n job addr`
+be-the-runtime/steps.added:
+  source: 5jm5f2
+  linted: 79hg2n
+  text: 用同一个文件调用插件，接入命名空间 `api`，容器 ID 为 `e52a`，接口为 `eth0`。它应当拿到 job 原来的地址，并能访问 `db`。
 be-the-runtime/checks.removed.title:
   source: va1a9r
   linted: 8v9lr7
@@ -239,6 +250,10 @@ be-the-runtime/messages.removed/interface.observed:
   source: gyd2gh
   linted: qazdjw
   text: job 中仍有：{found}
+be-the-runtime/messages.removed/interface.happened:
+  source: adxfpv
+  linted: e2tdho
+  text: '`job` 里还有接口：{found}。'
 be-the-runtime/messages.removed/interface.next:
   source: xvs0pb
   linted: 7l8kf6
@@ -247,22 +262,34 @@ be-the-runtime/messages.removed.expected:
   source: r8ujxb
   linted: lwkmj2
   text: 分配记录和规则中都不再有 job 的容器 ID
+be-the-runtime/messages.removed.happened:
+  source: prq9y1
+  linted: sgz65e
+  text: 仍有预留记录或 NAT 规则带着 job 的容器 ID `b94f`。
 be-the-runtime/messages.removed.next:
-  source: e00v7w
-  linted: 3v508x
-  text: DEL 按容器 ID 查找分配记录和规则，即使没找到也会返回成功。请用正确的 ID 调用 DEL；光删文件，规则还会留着。
+  source: wxq6an
+  linted: tzfwrp
+  text: 即使什么都没匹配到，DEL 也会成功，所以要用这个 ID 调用。
 be-the-runtime/messages.added/address.expected:
   source: tnuey6
   linted: nw10oa
   text: job 原来的地址
+be-the-runtime/messages.added/address.happened:
+  source: tzyjns
+  linted: lyuvcy
+  text: '`api` 的 `eth0` 没有拿到 job 原来的地址。'
 be-the-runtime/messages.added/address.next:
-  source: 7t6xu4
-  linted: wdikcv
-  text: 如果 ADD 报告没有可用地址，就先释放 job 的地址。ADD 失败后会留下一个 `eth0`，用 DEL 删掉它再重试。
+  source: q90y9i
+  linted: buo947
+  text: 等该地址释放后再调用 ADD。如果失败的 ADD 留下了 `eth0`，先用 DEL 删掉它。
 be-the-runtime/messages.added/reserved.expected:
   source: 90c532
   linted: uko6ly
   text: e52a 有分配记录和地址伪装规则
+be-the-runtime/messages.added/reserved.happened:
+  source: prifph
+  linted: dvnury
+  text: '`api` 的地址没有预留在 `e52a` 和 `eth0` 名下。'
 be-the-runtime/messages.added/reserved.next:
   source: hnmi41
   linted: 5kb6gn
@@ -275,26 +302,38 @@ be-the-runtime/messages.added/rules.observed:
   source: y5qxge
   linted: 4hj6d6
   text: 带有该 ID 的规则有 {found} 条
+be-the-runtime/messages.added/rules.happened:
+  source: pcuf5n
+  linted: mqxm2z
+  text: '`e52a` 的 NAT 规则不是 ADD 会创建的那三条。'
 be-the-runtime/messages.added/rules.next:
-  source: ai5nnu
-  linted: demfeg
-  text: 重新开始，两项改动都只通过调用插件来完成。
+  source: akc1in
+  linted: wt1s9r
+  text: 撤销那条命令或重新开始，只通过调用插件来修改。
 be-the-runtime/messages.added.expected:
   source: n6d97c
   linted: 9t6zjd
   text: api 能通过网桥访问 db
+be-the-runtime/messages.added.happened:
+  source: 4zu20p
+  linted: 460coq
+  text: '`api` 无法通过网桥直接 ping 通 `db`。'
 be-the-runtime/messages.added.next:
-  source: ai5nnu
-  linted: demfeg
-  text: 重新开始，两项改动都只通过调用插件来完成。
+  source: akc1in
+  linted: wt1s9r
+  text: 撤销那条命令或重新开始，只通过调用插件来修改。
 be-the-runtime/messages.kept.expected:
   source: grl5zw
   linted: h5a0we
   text: db 的地址、分配记录和规则都还在
+be-the-runtime/messages.kept.happened:
+  source: c1k6hj
+  linted: 50tfza
+  text: '`db` 的地址或预留记录丢了。'
 be-the-runtime/messages.kept.next:
-  source: bsub7c
-  linted: rh34gk
-  text: 重新开始。调用 DEL 之前，先根据地址弄清每个记录文件对应哪个网络命名空间。
+  source: 3fosht
+  linted: 02yqfy
+  text: 撤销那条命令或重新开始，按地址弄清每个预留文件属于哪个命名空间。
 be-the-runtime/messages.kept/rules.expected:
   source: l0fzov
   linted: 2sav40
@@ -303,10 +342,14 @@ be-the-runtime/messages.kept/rules.observed:
   source: y5qxge
   linted: 4hj6d6
   text: 带有该 ID 的规则有 {found} 条
+be-the-runtime/messages.kept/rules.happened:
+  source: bzokgu
+  linted: u04elj
+  text: '`db` 的 NAT 规则被改动了。'
 be-the-runtime/messages.kept/rules.next:
-  source: ai5nnu
-  linted: demfeg
-  text: 重新开始，两项改动都只通过调用插件来完成。
+  source: akc1in
+  linted: wt1s9r
+  text: 撤销那条命令或重新开始，只通过调用插件来修改。
 be-the-runtime/messages.removed/port.expected:
   source: 0ue0uv
   linted: tpsqeo
@@ -315,10 +358,14 @@ be-the-runtime/messages.removed/port.observed:
   source: i725m4
   linted: a88u54
   text: apps0 上有第三个端口
+be-the-runtime/messages.removed/port.happened:
+  source: azzstq
+  linted: nerjop
+  text: 网桥 `apps0` 上的端口超过了两个。
 be-the-runtime/messages.removed/port.next:
-  source: xvs0pb
-  linted: 7l8kf6
-  text: 用 `CNI_COMMAND=DEL` 和该网络命名空间的路径调用插件。
+  source: pzpigb
+  linted: 5gdzdi
+  text: 用 `CNI_COMMAND=DEL` 和 job 的命名空间路径调用插件。
 be-the-runtime/phrases.unaddressed:
   source: 2qtyle
   linted: rawiu2
@@ -960,6 +1007,18 @@ write-the-conflist/task:
     把 Pod 接到名为 `cni0` 的网桥上，地址从 `10.22.0.0/24` 中分配，并把每个 Pod 的**入站**带宽限制为 10 Mbit/s。完成标准：两个 Pod 能互相 ping 通，也能 ping 通互联网上的一台主机：
 
     [[1]]
+write-the-conflist/steps.ready, addresses, each-other:
+  source: ax3jli
+  linted: z8l70u
+  text: Pod `a` 和 `b` 正在等待网络。补全 `pods.conflist` 并点击“**提交配置**”，让它们从 `10.22.0.0/24` 获得地址，并通过名为 `cni0` 的网桥互通。
+write-the-conflist/steps.internet:
+  source: t3e3jb
+  linted: whxapa
+  text: 接着让 Pod 能访问互联网，ping 203.0.113.10 要能收到回复。
+write-the-conflist/steps.shaping:
+  source: iu4e2j
+  linted: 49xqph
+  text: 一次下载就可能占满节点的链路。把**进入**每个 Pod 的流量限制在 10 Mbit/s。
 write-the-conflist/checks.ready.title:
   source: 09x2vm
   linted: n5roo5
@@ -1004,10 +1063,14 @@ write-the-conflist/messages.addresses/prefix.expected:
   source: 55n6v7
   linted: 50u49w
   text: 地址的前缀长度为 /24
+write-the-conflist/messages.addresses/prefix.happened:
+  source: zxro9z
+  linted: 8cm2gq
+  text: '`a` 的地址前缀长度不是 /24。'
 write-the-conflist/messages.addresses/prefix.next:
-  source: zkb5y1
-  linted: fb365s
-  text: 执行 `kubectl exec a -- ip addr`。Pod 的前缀长度取自 conflist 中的网段，对照任务要求检查一下。
+  source: s9i7fq
+  linted: 5e7azw
+  text: 把文件里的子网与 `10.22.0.0/24` 对比一下。
 write-the-conflist/messages.each-other/bridge.expected:
   source: xeohei
   linted: pdkgbj
@@ -1016,6 +1079,10 @@ write-the-conflist/messages.each-other/bridge.observed:
   source: 5ae9yo
   linted: z2n2f2
   text: 它们能互通，但 cni0 上没有接任何网卡
+write-the-conflist/messages.each-other/bridge.happened:
+  source: inbi3g
+  linted: fbgln1
+  text: Pod 之间能互通，但 `cni0` 上没有接任何接口。
 write-the-conflist/messages.each-other/bridge.next:
   source: 69jolb
   linted: cjknlt
@@ -1028,6 +1095,10 @@ write-the-conflist/messages.ready.observed:
   source: oo3ore
   linted: 8b9aym
   text: 节点处于 NotReady 状态
+write-the-conflist/messages.ready.happened:
+  source: y85jzf
+  linted: s36xrx
+  text: '`worker-1` 一直是 `NotReady`。'
 write-the-conflist/messages.ready.next:
   source: 2vdc1n
   linted: 1uwdhi
@@ -1040,6 +1111,10 @@ write-the-conflist/messages.addresses.observed:
   source: zemtg0
   linted: mz9uzr
   text: 至少有一个 Pod 没有这个网段中的地址
+write-the-conflist/messages.addresses.happened:
+  source: ono1ah
+  linted: xln9mw
+  text: 有 Pod 没拿到 `10.22.0.0/24` 中的地址。
 write-the-conflist/messages.addresses.next:
   source: 466t1k
   linted: by7czu
@@ -1052,10 +1127,14 @@ write-the-conflist/messages.addresses/chained-first.observed:
   source: 62l7t3
   linted: lzx365
   text: bandwidth 报错：must be called as chained plugin
+write-the-conflist/messages.addresses/chained-first.happened:
+  source: o9vs4l
+  linted: ef4s5y
+  text: 有插件报错：“must be called as chained plugin”。
 write-the-conflist/messages.addresses/chained-first.next:
-  source: zejewn
-  linted: gd580b
-  text: 查看 `kubectl get events` 中的报错，再检查插件的顺序。轮到这个插件执行时，网卡已经创建了吗？
+  source: miheyn
+  linted: jpuvlm
+  text: 从头读一遍插件列表。轮到这个插件时，接口已经存在了吗？
 write-the-conflist/messages.addresses/no-range.expected:
   source: bqpwma
   linted: gqaif8
@@ -1064,10 +1143,14 @@ write-the-conflist/messages.addresses/no-range.observed:
   source: jg0wby
   linted: isstg5
   text: host-local 报错：no IP ranges specified
+write-the-conflist/messages.addresses/no-range.happened:
+  source: cfuz1x
+  linted: 56t1ud
+  text: '`host-local` 报错：“no IP ranges specified”。'
 write-the-conflist/messages.addresses/no-range.next:
-  source: 1wgyla
-  linted: d3ewbq
-  text: 查看 `kubectl get events` 中的报错。host-local 可分配的地址范围应该写在哪里？
+  source: 8vcfwt
+  linted: tdm35r
+  text: 它该从文件的哪个位置得知可用的地址？
 write-the-conflist/messages.addresses/no-ipam.expected:
   source: bqpwma
   linted: gqaif8
@@ -1076,10 +1159,14 @@ write-the-conflist/messages.addresses/no-ipam.observed:
   source: j2gnwl
   linted: gacu2l
   text: 网卡没有 IP 地址
+write-the-conflist/messages.addresses/no-ipam.happened:
+  source: ez3k7r
+  linted: whx7de
+  text: 插件执行完了，Pod 却没有 IP 地址。
 write-the-conflist/messages.addresses/no-ipam.next:
-  source: 6eb26h
-  linted: ilc0d0
-  text: 执行 `kubectl exec a -- ip addr`。conflist 中哪个插件负责分配地址？
+  source: s8moru
+  linted: h4b67a
+  text: 文件里哪个插件负责分配地址？
 write-the-conflist/messages.each-other.expected:
   source: myzuy0
   linted: 1tflln
@@ -1088,6 +1175,10 @@ write-the-conflist/messages.each-other.observed:
   source: nye0kp
   linted: js5dgl
   text: 没有应答
+write-the-conflist/messages.each-other.happened:
+  source: oe6rnf
+  linted: 505aav
+  text: '`a` ping `b` 没有收到回复。'
 write-the-conflist/messages.each-other.next:
   source: m6bhfy
   linted: va69zy
@@ -1100,6 +1191,10 @@ write-the-conflist/messages.internet.observed:
   source: nye0kp
   linted: js5dgl
   text: 没有应答
+write-the-conflist/messages.internet.happened:
+  source: bttj2u
+  linted: dt1x79
+  text: '`a` 没有收到 203.0.113.10 的回复。'
 write-the-conflist/messages.internet.next:
   source: i6co4k
   linted: i4zw6q
@@ -1112,6 +1207,10 @@ write-the-conflist/messages.internet/no-route.observed:
   source: o05xr9
   linted: 186i71
   text: a 没有默认路由
+write-the-conflist/messages.internet/no-route.happened:
+  source: 9pwtby
+  linted: 5cnqvd
+  text: '`a` 没有通往互联网的默认路由。'
 write-the-conflist/messages.internet/no-route.next:
   source: tbiie5
   linted: tv1km0
@@ -1124,6 +1223,10 @@ write-the-conflist/messages.internet/no-gateway.observed:
   source: atvpde
   linted: 9l2b3r
   text: 网关地址没有配在任何网卡上
+write-the-conflist/messages.internet/no-gateway.happened:
+  source: 1c33kn
+  linted: worzx4
+  text: '`a` 有默认路由，但网关没有响应。'
 write-the-conflist/messages.internet/no-gateway.next:
   source: 13go4h
   linted: 1chu12
@@ -1136,10 +1239,14 @@ write-the-conflist/messages.internet/no-masquerade.observed:
   source: j8su2o
   linted: l5m9us
   text: 数据包发出时，源地址仍是 Pod 的地址
+write-the-conflist/messages.internet/no-masquerade.happened:
+  source: sop7lk
+  linted: 1hr270
+  text: ping 的源地址仍是 Pod 自己的地址，没有收到回复。
 write-the-conflist/messages.internet/no-masquerade.next:
-  source: xpwvqm
-  linted: poo7dm
-  text: 发出 ping，在“网络”视图中（见 ⋯ 菜单）跟踪它。互联网上的主机按这个源地址回包，能回得来吗？
+  source: 5ln23o
+  linted: n29pjl
+  text: 互联网上的主机能回复这个地址吗？
 write-the-conflist/messages.shaping.expected:
   source: sl49se
   linted: dn2zie
@@ -1148,10 +1255,14 @@ write-the-conflist/messages.shaping.observed:
   source: vgce78
   linted: l62zdc
   text: 节点上 `tc qdisc show` 列出的内容与此不符
+write-the-conflist/messages.shaping.happened:
+  source: 15kxei
+  linted: ctz7o1
+  text: 节点上并不是每个 Pod 恰好有一条 10 Mbit/s 的限速。
 write-the-conflist/messages.shaping.next:
-  source: zes0gh
-  linted: 8u5urz
-  text: 执行 `ssh worker-1 tc qdisc show`，对照任务要求检查 veth 网卡上的速率。留意限速的单位和方向。
+  source: dlaf7y
+  linted: fm2i0p
+  text: 对照 `ssh worker-1 tc qdisc show`，检查限速的速率和方向。
 write-the-conflist/hints.0:
   source: tidx1b
   linted: wnfczi

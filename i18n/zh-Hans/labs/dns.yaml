@@ -15,6 +15,31 @@ dns-down/task:
     - `agent` 必须使用 `hostNetwork`，它也能解析 `shop` 的域名。
 
     CoreDNS 重新加载 Corefile 最多需要两分钟。
+dns-down/steps.inside:
+  source: 0qb85a
+  linted: m0h48t
+  text: |-
+    所有 Pod 都解析不了域名，而且故障一个套着一个。用 `kubectl edit` 修复，直到 `web` 能解析 `shop`；除 DNS 外，不要放开它对外部服务器的访问。
+
+    `kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local`
+dns-down/steps.outside:
+  source: kaq0d4
+  linted: qcdre7
+  text: |-
+    让 `web` 能解析 `www.example.com`，它的域名服务器已从 10.9.9.1 迁到 10.9.9.9。修改最多要两分钟才能在终端里看到效果。
+
+    `kubectl exec deploy/web -- nslookup www.example.com`
+dns-down/steps.agent:
+  source: pvjbv4
+  linted: nej91k
+  text: |-
+    `agent` 仍然找不到 `shop`。让这个查询成功，Pod 更换后也要有效，同时保留它需要的 `hostNetwork`。
+
+    `kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local`
+dns-down/steps.new-name:
+  source: fqg4hw
+  linted: c58usc
+  text: 如果 `web` 在 Service 创建之前查过它，创建之后这个名称仍会解析失败。让它在 30 秒内就能解析。
 dns-down/checks.inside.title:
   source: e3f8yn
   linted: berssv
@@ -59,6 +84,10 @@ dns-down/messages.still-closed/any.expected:
   source: eg7hz2
   linted: o0klvq
   text: web 访问外部服务器至多限于 DNS
+dns-down/messages.still-closed/any.happened:
+  source: l99gk8
+  linted: 3ojgau
+  text: '`web` 现在能向外部服务器发送 DNS 以外的流量。'
 dns-down/messages.still-closed/any.next:
   source: qcows4
   linted: ec22oi
@@ -71,6 +100,10 @@ dns-down/messages.agent/network.observed:
   source: pqe7tu
   linted: 6khz95
   text: hostNetwork 设置被去掉了
+dns-down/messages.agent/network.happened:
+  source: zri050
+  linted: o0w8a5
+  text: '`agent` 能解析了，却不再使用 `hostNetwork`。'
 dns-down/messages.agent/network.next:
   source: ohxxwy
   linted: 4fqi3z
@@ -83,10 +116,14 @@ dns-down/messages.closed.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+dns-down/messages.closed.happened:
+  source: vqxwi1
+  linted: 2yni3x
+  text: CoreDNS 已就绪，但 `web` 的查询被丢弃了。
 dns-down/messages.closed.next:
-  source: muv1pl
-  linted: 5uwp0l
-  text: CoreDNS 在运行，但 `web` 发出的查询被丢弃了。DNS 也是出站流量，用 `kubectl describe networkpolicy web` 检查一下。
+  source: yn2pp5
+  linted: 905a7l
+  text: DNS 也是出站流量，查看 `kubectl describe networkpolicy web`。
 dns-down/messages.still-closed.expected:
   source: u87vk8
   linted: jpjhiu
@@ -95,6 +132,10 @@ dns-down/messages.still-closed.observed:
   source: 1634jq
   linted: iijud9
   text: 服务器返回了响应
+dns-down/messages.still-closed.happened:
+  source: psy66o
+  linted: g9odcr
+  text: '`web` 连上了外部的 Web 服务器 203.0.113.81。'
 dns-down/messages.still-closed.next:
   source: myvto0
   linted: ueqgh0
@@ -107,6 +148,10 @@ dns-down/messages.looping.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+dns-down/messages.looping.happened:
+  source: 89931k
+  linted: hs9gwb
+  text: CoreDNS 有 Pod 了，但一启动就退出。
 dns-down/messages.looping.next:
   source: duujpm
   linted: 7si3hk
@@ -119,10 +164,14 @@ dns-down/messages.new-name.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+dns-down/messages.new-name.happened:
+  source: l3v6vz
+  linted: a6nfzj
+  text: Service 创建 30 秒后，`web` 仍然解析不了它。
 dns-down/messages.new-name.next:
-  source: 0f3gj9
-  linted: 2ahpq5
-  text: '`web` 在 Service 创建之前就查询过这个域名，CoreDNS 可能缓存了 NXDOMAIN。检查 `cache` 下面的 `denial` 这一行。'
+  source: 8rn8e0
+  linted: b3ald5
+  text: 读一读 Corefile。“名称不存在”这个结果会被 CoreDNS 记住多久？
 dns-down/messages.inside.expected:
   source: q1e1ji
   linted: ntn8xt
@@ -131,6 +180,10 @@ dns-down/messages.inside.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+dns-down/messages.inside.happened:
+  source: fsj91h
+  linted: 7jbcos
+  text: '`web` 没有解析出 {name} 的地址。'
 dns-down/messages.inside.next:
   source: jnk7nw
   linted: 6za4bk
@@ -143,10 +196,14 @@ dns-down/messages.outside.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+dns-down/messages.outside.happened:
+  source: fsj91h
+  linted: 7jbcos
+  text: '`web` 没有解析出 {name} 的地址。'
 dns-down/messages.outside.next:
-  source: yknxtn
-  linted: 4ka7df
-  text: 先让集群内的域名能够解析，再按照 Corefile 跟踪对这个域名的查询。它被发往哪里？
+  source: 0wqy77
+  linted: wr4iw5
+  text: 对照 Corefile 跟踪这个名称的查询。它被发往哪里？
 dns-down/messages.agent.expected:
   source: q1e1ji
   linted: ntn8xt
@@ -155,6 +212,10 @@ dns-down/messages.agent.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+dns-down/messages.agent.happened:
+  source: v1798u
+  linted: nnurgl
+  text: '`agent` 没有解析出 {name} 的地址。'
 dns-down/messages.agent.next:
   source: 64e05i
   linted: pk9kbz
@@ -167,10 +228,14 @@ dns-down/messages.by-hand.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+dns-down/messages.by-hand.happened:
+  source: xrqp71
+  linted: kl34rt
+  text: Pod 更换后，你对 `/etc/resolv.conf` 的修改丢失了。
 dns-down/messages.by-hand.next:
-  source: 6we86c
-  linted: b9p0oh
-  text: Pod 替换后，你对 /etc/resolv.conf 的修改就丢失了。kubelet 往这个文件里写什么，由 Pod 的哪个字段决定？
+  source: qnzaw3
+  linted: iv915z
+  text: Pod 的哪个字段决定 kubelet 往里面写什么？
 dns-down/messages.restarted.expected:
   source: q1e1ji
   linted: ntn8xt
@@ -179,6 +244,10 @@ dns-down/messages.restarted.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+dns-down/messages.restarted.happened:
+  source: 390u4e
+  linted: gwcr0y
+  text: 重启之后，{name} 仍然解析不了。
 dns-down/messages.restarted.next:
   source: 5a0km0
   linted: xrnbaf
@@ -224,6 +293,18 @@ how-many-queries/task:
     要查看发出了哪些查询，点击“**提交配置**”，等 Pod 启动后执行下面的命令，再打开“**事件**”视图（在页面的 ⋯ 菜单中显示集群工具）：
 
     `kubectl exec client -n shop -- curl -m 1 http://api.example.com`
+how-many-queries/steps.order:
+  source: hwnxcw
+  linted: mezzdw
+  text: 命名空间 `shop` 中的 Pod `client` 使用常规的搜索列表和 `ndots:5`。
+how-many-queries/steps.queries:
+  source: nekpgt
+  linted: 1yt2jl
+  text: '`client` 运行在 `shop` 中。命名空间 `shop` 和 `ops` 各有一个名为 `db` 的 Service。'
+how-many-queries/steps.once:
+  source: g8ztz4
+  linted: aq3694
+  text: 修改 `client.yaml` 的 DNS 设置并点击“**提交配置**”，让 `api.example.com` 只需一次查询。`db.ops` 仍然最多查询两次，而且都不出集群。
 how-many-queries/predictions.queries.ask:
   source: 7i8k51
   linted: 43gg6t
@@ -325,6 +406,10 @@ how-many-queries/messages.once.observed:
   source: d16xw3
   linted: m6wzkj
   text: 查询了 {asked} 次，第一次查的是：{first}
+how-many-queries/messages.once.happened:
+  source: sjpzdw
+  linted: j9q8kn
+  text: '`client` 没能只向 CoreDNS 查询一次就解析出 `api.example.com`。'
 how-many-queries/messages.once.next:
   source: enp65z
   linted: khkel6
@@ -337,6 +422,10 @@ how-many-queries/messages.inside.observed:
   source: d16xw3
   linted: m6wzkj
   text: 查询了 {asked} 次，第一次查的是：{first}
+how-many-queries/messages.inside.happened:
+  source: o8w7w3
+  linted: 7ua4lr
+  text: '`db.ops` 已无法只靠两次以内的集群内查询完成解析。'
 how-many-queries/messages.inside.next:
   source: pthf02
   linted: 4vngr0
@@ -575,6 +664,13 @@ reach-the-upstream/task:
     同事用 `policy.yaml` 限制了 CoreDNS Pod 的出站流量，还把常用的那条 DNS 规则照搬了进去。Service 的域名仍能解析，但执行 `kubectl exec client -- dig api.example.com` 会报 `SERVFAIL`。
 
     从 `kube-system` 中名为 `coredns` 的 ConfigMap 入手，查出 CoreDNS 使用哪台上游服务器。然后改正策略并点击“**提交配置**”，让 **CoreDNS 通过 UDP 和 TCP 都能查询这台服务器**，并且 `dig` 能返回地址。
+reach-the-upstream/steps.resolves:
+  source: 6tvapn
+  linted: j7srs1
+  text: |-
+    自从 `policy.yaml` 限制了 CoreDNS，外部域名就解析不了。修改它并点击“**提交配置**”，让 CoreDNS 能通过 UDP 和 TCP 查询上游服务器；不要多放行别的流量，并保留它对 API 的访问。
+
+    `kubectl exec client -- dig api.example.com`
 reach-the-upstream/checks.resolves.title:
   source: sszjqf
   linted: dhbvm6
@@ -595,6 +691,10 @@ reach-the-upstream/messages.narrow/clients.expected:
   source: 3uce0a
   linted: ews9h8
   text: 其他 Pod 通过 TCP 也能访问 CoreDNS
+reach-the-upstream/messages.narrow/clients.happened:
+  source: qvu6pw
+  linted: 85z3a6
+  text: 策略现在挡住了 Pod 发给 CoreDNS 的部分查询。
 reach-the-upstream/messages.narrow/clients.next:
   source: 77tmgb
   linted: 7r7uys
@@ -603,22 +703,34 @@ reach-the-upstream/messages.resolves.expected:
   source: 3rheiv
   linted: n7levw
   text: 解析出 `api.example.com` 的地址
+reach-the-upstream/messages.resolves.happened:
+  source: 483b1t
+  linted: rnabgx
+  text: '`client` 没有解析出 `api.example.com` 的地址。'
 reach-the-upstream/messages.resolves.next:
-  source: qt24zv
-  linted: fuftcj
-  text: 顺着 Corefile 的 `forward` 行找到上游的地址，再用 `kubectl describe networkpolicy coredns -n kube-system` 查看有没有规则匹配这个地址。
+  source: b1xcuf
+  linted: 2olw0p
+  text: 顺着 `kube-system` 中 ConfigMap `coredns` 的 `forward` 行找到上游地址。有规则匹配它吗？
 reach-the-upstream/messages.resolves/tcp.expected:
   source: 1j6k5o
   linted: 9q852y
   text: CoreDNS 通过 TCP 也能访问上游
+reach-the-upstream/messages.resolves/tcp.happened:
+  source: kjg6tj
+  linted: 72jhsn
+  text: CoreDNS 无法通过 TCP 连接上游。
 reach-the-upstream/messages.resolves/tcp.next:
-  source: ub1z9l
-  linted: ivt5xq
-  text: 响应太大、UDP 装不下时，会改用 TCP 重新查询。用 `kubectl describe networkpolicy coredns -n kube-system` 检查端口。
+  source: 8tikle
+  linted: z30j90
+  text: UDP 装不下的响应要靠 TCP 传输，检查规则里的 `ports`。
 reach-the-upstream/messages.narrow.expected:
   source: g0g7se
   linted: s3o68s
   text: 其他外部地址和端口仍然无法访问
+reach-the-upstream/messages.narrow.happened:
+  source: fdttvh
+  linted: rpdtlg
+  text: 除了上游的 53 端口，CoreDNS 还能访问集群外的其他目标。
 reach-the-upstream/messages.narrow.next:
   source: 0v8sxk
   linted: 1chw2n
@@ -627,6 +739,10 @@ reach-the-upstream/messages.narrow/neighbors.expected:
   source: 64vqon
   linted: fg9687
   text: '`kube-system` 中的其他 Pod 仍然不受限制'
+reach-the-upstream/messages.narrow/neighbors.happened:
+  source: wib6r7
+  linted: nm4hkn
+  text: '`kube-system` 里的其他 Pod 也被限制了。'
 reach-the-upstream/messages.narrow/neighbors.next:
   source: vpygda
   linted: 86yl5u
@@ -635,6 +751,10 @@ reach-the-upstream/messages.narrow/api.expected:
   source: tsyhnf
   linted: 9u5zxl
   text: CoreDNS 能访问 API 服务器
+reach-the-upstream/messages.narrow/api.happened:
+  source: hov8jq
+  linted: cn9nfg
+  text: CoreDNS 连不上 API 服务器了。
 reach-the-upstream/messages.narrow/api.next:
   source: 880f60
   linted: akgogn

@@ -13,6 +13,13 @@ masquerade-by-hand/task:
     - `10.9.0.5` 位于办公网，应该看到 Pod 的地址。
     - `172.20.0.9` 位于另一个私有网络，应该看到 `192.168.64.3`。
     - `198.51.100.7` 位于互联网，应该看到 `203.0.113.11`。
+masquerade-by-hand/steps.translated, unchanged:
+  source: zx5yv8
+  linted: 0nkl5g
+  text: |-
+    `worker-1` 上的 Pod 访问不了互联网。通过 `ssh` 填写它 `nat` 表里的空链 `IP-MASQ-AGENT`：发往 Pod（`10.244.0.0/16`）和办公室（`10.9.0.0/16`）的流量保留源地址，其余一律换成节点地址。
+
+    `kubectl exec client -- curl -sS -m 2 198.51.100.7`
 masquerade-by-hand/checks.translated.title:
   source: 34w4s8
   linted: w3f3e0
@@ -33,6 +40,10 @@ masquerade-by-hand/messages.translated/all.expected:
   source: 3dmkx2
   linted: dn04xo
   text: 每个 Pod 的其余所有流量都以 192.168.64.3 发出
+masquerade-by-hand/messages.translated/all.happened:
+  source: 1g660w
+  linted: g9ixjn
+  text: 其余流量中，有一部分没有以 192.168.64.3 发出。
 masquerade-by-hand/messages.translated/all.next:
   source: khut70
   linted: s9ka0o
@@ -41,30 +52,46 @@ masquerade-by-hand/messages.translated.expected:
   source: 0tfhpz
   linted: imm2kh
   text: 互联网上的所有服务器都看到 203.0.113.11
+masquerade-by-hand/messages.translated.happened:
+  source: pqreh8
+  linted: osf35q
+  text: 访问互联网时出了问题：{found}。
 masquerade-by-hand/messages.translated.next:
-  source: c4luih
-  linted: s97lps
-  text: 访问这台服务器，在“网络”视图中（见 ⋯ 菜单）查看数据包离开 `worker-1` 时的源地址，再把你的链与 `worker-2` 的对比。
+  source: 18w8fs
+  linted: 4wc6lv
+  text: 把你的链与 `ssh worker-2 iptables -t nat -S IP-MASQ-AGENT` 的输出对比一下。
 masquerade-by-hand/messages.translated/private.expected:
   source: f51v5g
   linted: lba421
   text: 办公网之外的私网服务器看到 192.168.64.3
+masquerade-by-hand/messages.translated/private.happened:
+  source: hoas5o
+  linted: ll0wht
+  text: 办公室之外的一台私网服务器没有看到节点地址：{found}。
 masquerade-by-hand/messages.translated/private.next:
-  source: oqxs2e
-  linted: 6y1a08
-  text: 访问 172.20.0.9，再到 `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT` 的输出中找出最先匹配这个地址的规则。
+  source: 3rtsid
+  linted: owrxzg
+  text: 链里哪条规则最先匹配这台服务器？
 masquerade-by-hand/messages.unchanged/office.expected:
   source: vocy7z
   linted: ny1z2p
   text: 办公网的所有服务器都看到 Pod 的地址
+masquerade-by-hand/messages.unchanged/office.happened:
+  source: up36cv
+  linted: zaev9u
+  text: 发往办公室的流量没有带着 Pod 的地址到达。
 masquerade-by-hand/messages.unchanged/office.next:
-  source: 19kei6
-  linted: g2a9p5
-  text: 在 `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT` 的输出中找出最先匹配办公网地址的规则。想重来时，可以用 `-F IP-MASQ-AGENT` 清空这条链。
+  source: i1tnzr
+  linted: je0qc5
+  text: 哪条规则最先匹配办公室的地址？`-A` 把规则加到末尾，`-I` 则插到最前面。
 masquerade-by-hand/messages.unchanged/pods.expected:
   source: ls1mfr
   linted: 2j90n6
   text: Pod 之间能看到彼此的地址
+masquerade-by-hand/messages.unchanged/pods.happened:
+  source: zmvlu0
+  linted: 42occ3
+  text: Pod 之间的流量没有带着原来的源地址到达。
 masquerade-by-hand/messages.unchanged/pods.next:
   source: om1gwa
   linted: fc8mrm
@@ -875,6 +902,34 @@ who-is-calling/task:
     **预测两台服务器分别看到哪个地址，并为合作方选定白名单**。两台服务器都会返回访问方的地址，所以可以这样验证：
 
     `kubectl exec red -- curl -s 198.51.100.7`
+who-is-calling/steps.seen/red:
+  source: ff1nm2
+  linted: 7wx2wg
+  text: 互联网上的合作方问你该放行哪些地址。你的 Pod `red` 运行在 `worker-1` 上，该节点有公网地址 203.0.113.11。
+who-is-calling/steps.seen/green:
+  source: llweqb
+  linted: jdav4c
+  text: '`green` 运行在 `worker-2` 上，该节点有公网地址 203.0.113.12。'
+who-is-calling/steps.seen/blue, seen/white:
+  source: qsc1ji
+  linted: 49gf1d
+  text: '`blue` 和 `white` 分别运行在私有子网的两个节点上，该子网的 NAT 网关地址是 203.0.113.100。'
+who-is-calling/steps.seen/agent:
+  source: 61a76o
+  linted: qhn94v
+  text: '`agent` 在 `worker-1` 上使用 `hostNetwork`，该节点有公网地址 203.0.113.11。'
+who-is-calling/steps.list:
+  source: glwg30
+  linted: s1pgpa
+  text: 你的 Pod 分布在两个公网节点（203.0.113.11 和 203.0.113.12）以及 203.0.113.100 后面的两个私网节点上。
+who-is-calling/steps.grows:
+  source: fc5c6j
+  linted: e57bdy
+  text: 合作方已经按你的名单放行，但集群还在扩大。
+who-is-calling/steps.office:
+  source: wflq8o
+  linted: anrbmh
+  text: 办公室的服务器 10.9.0.7 通过专线接入，有到节点和 Pod 的路由。只有 `agent` 使用 `hostNetwork`。
 who-is-calling/predictions.seen.ask:
   source: 5kqlmc
   linted: 4uw9eb

@@ -841,6 +841,17 @@ restore-a-snapshot/task:
     用 `ssh control-plane` 登录。在仍包含这两个对象的快照中找出最新的一份，用它恢复，同时把修订号调高十亿。
 
     控制平面大约需要半分钟才能恢复。完成标准：`kubectl get deployment shop` 显示有一个就绪的副本。
+restore-a-snapshot/steps.later:
+  source: 9dsnny
+  linted: ucbvko
+  text: 脚本误删了应用 `shop`。你准备用删除之前的 etcd 快照来恢复。
+restore-a-snapshot/steps.serving, restored, revision:
+  source: bwcej7
+  linted: 05v0rs
+  text: |-
+    脚本误删了 Deployment `shop` 和 ConfigMap `prices`。etcd 以静态 Pod 运行在 `control-plane` 上：恢复同时包含两者的最新快照，把修订版本号调高十亿，让 `shop` 重新就绪。
+
+    `ssh control-plane ls /backups`
 restore-a-snapshot/predictions.later.ask:
   source: 479l4q
   linted: yb0moe
@@ -901,6 +912,10 @@ restore-a-snapshot/messages.restored.expected:
   source: bsdepn
   linted: hbe315
   text: shop 和 prices 与快照中保存的一致
+restore-a-snapshot/messages.restored.happened:
+  source: yf5tnu
+  linted: m6sjz1
+  text: 原来的 `shop` 和 `prices` 没有全部恢复。
 restore-a-snapshot/messages.restored.next:
   source: o6nbta
   linted: mchky4
@@ -913,6 +928,10 @@ restore-a-snapshot/messages.restored/newest.observed:
   source: jrvkey
   linted: w7gepi
   text: 茶壶的价格是 {found}，这是更早的价格
+restore-a-snapshot/messages.restored/newest.happened:
+  source: keey6m
+  linted: zklzcu
+  text: '`prices` 恢复了，但茶壶的价格不是最新的。'
 restore-a-snapshot/messages.restored/newest.next:
   source: zx9gg5
   linted: 392fnf
@@ -921,6 +940,10 @@ restore-a-snapshot/messages.restored/ready.expected:
   source: wtoy91
   linted: jo3a8y
   text: shop 有一个就绪的副本
+restore-a-snapshot/messages.restored/ready.happened:
+  source: uv8h5y
+  linted: tcnmm4
+  text: '`shop` 恢复了，但副本没有就绪。'
 restore-a-snapshot/messages.restored/ready.next:
   source: rzpbtl
   linted: sljzub
@@ -929,6 +952,10 @@ restore-a-snapshot/messages.revision.expected:
   source: ezag1p
   linted: kujnb6
   text: 新对象的 resourceVersion 大于十亿
+restore-a-snapshot/messages.revision.happened:
+  source: 43yti5
+  linted: 39heey
+  text: 新对象的修订版本号没有超过十亿。
 restore-a-snapshot/messages.revision.next:
   source: aumz5v
   linted: c2et5v
@@ -937,10 +964,14 @@ restore-a-snapshot/messages.serving.expected:
   source: u8kgkn
   linted: ayz2cc
   text: API 服务器报告自己已就绪
+restore-a-snapshot/messages.serving.happened:
+  source: 54kq8z
+  linted: qh8mdt
+  text: API 服务器停着，这在恢复过程中是正常的。
 restore-a-snapshot/messages.serving.next:
-  source: ex3l5m
-  linted: 5r7cem
-  text: 在节点上对比 `crictl ps -a` 和 `ls /etc/kubernetes/manifests` 的输出。如果有容器已经退出，就查看 `crictl logs ID`。
+  source: 4vpldp
+  linted: fcbt36
+  text: 如果恢复完它仍没起来，就在节点上对比 `crictl ps -a` 和 `ls /etc/kubernetes/manifests`。
 restore-a-snapshot/phrases.recreated:
   source: b3e5b3
   linted: rqfl64

@@ -9,6 +9,27 @@ broken-path/task:
     [[1]]
 
     节点上和集群对象中一共有**五处故障**。修复它们，做到**所有带 `app: web` 标签的 Pod，而且只有这些 Pod**，能按名称调用 `orders`，并且对方看到的是它们自己的地址。Service 的地址 10.96.0.44 和端口都要保持不变。
+broken-path/steps.name:
+  source: m1dmyz
+  linted: x6tghg
+  text: |-
+    维护之后，`worker-1` 上的 `web-1` 连 Service `orders` 的名称都解析不了。让解析恢复，同时继续封禁 198.51.100.7，并保留所有 Pod；你可以 `ssh` 到节点上。
+
+    `kubectl exec web-1 -- curl -m 2 orders`
+broken-path/steps.pod:
+  source: 305n4q
+  linted: 2jzztb
+  text: |-
+    先不管 Service。让 `worker-1` 上任何带 `app: web` 标签的 Pod 都能通过 Pod `orders` 自己的 IP 地址访问它的 80 端口。
+
+    `kubectl get pods -o wide`
+broken-path/steps.service:
+  source: ldte61
+  linted: pj3zt5
+  text: |-
+    现在让两个节点都能访问 Service `orders`，地址仍是 10.96.0.44:80。只有带 `app: web` 标签的 Pod 可以访问，而且要保留它们自己的源地址。
+
+    `kubectl exec web-2 -- curl -m 2 orders`
 broken-path/checks.name.title:
   source: uw3366
   linted: qz7w2l
@@ -45,22 +66,34 @@ broken-path/messages.name.expected:
   source: pleg1v
   linted: xh7kcn
   text: 在 `worker-1` 上，名称 `orders` 解析为 10.96.0.44
+broken-path/messages.name.happened:
+  source: 0ksr9t
+  linted: f0a5j4
+  text: '`worker-1` 上的 Pod 没能把 `orders` 解析为 10.96.0.44。'
 broken-path/messages.name.next:
-  source: avj3e8
-  linted: joo6vt
-  text: 在 `web-1` 中执行 `nslookup orders`，再到“网络”视图中（见 ⋯ 菜单）跟踪这次查询。它走到了哪里？
+  source: e3hztq
+  linted: y6zga4
+  text: 分别在 `web-1` 和 `web-2` 里试试 `nslookup orders`。查询离开各自的节点时要经过什么？
 broken-path/messages.pod.expected:
   source: xmobul
   linted: nggghq
   text: '`worker-1` 上的 web Pod 能访问服务端的 Pod IP'
+broken-path/messages.pod.happened:
+  source: xhap3w
+  linted: a4lf5r
+  text: '`worker-1` 上的 web Pod 连不上 Pod `orders`。'
 broken-path/messages.pod.next:
-  source: 4ebapg
-  linted: zjdjo2
-  text: 从 `web-1` 访问服务端的 Pod IP，在“网络”视图中（见 ⋯ 菜单）跟踪请求和应答。丢的是哪一个？丢在哪里？
+  source: jvef16
+  linted: 13bw1r
+  text: 从 `web-1` 访问它的 IP 地址。请求被放行了吗？回包回得来吗？
 broken-path/messages.pod/range.expected:
   source: ihy0z9
   linted: 5il4c0
   text: '`worker-2` 把 `worker-1` 的整个 Pod CIDR 都路由到该节点'
+broken-path/messages.pod/range.happened:
+  source: t3i93x
+  linted: fpx2th
+  text: '`worker-2` 只把 `worker-1` 的部分 Pod CIDR 路由到了该节点。'
 broken-path/messages.pod/range.next:
   source: wmkoe5
   linted: 9sg4ku
@@ -69,14 +102,22 @@ broken-path/messages.service.expected:
   source: l0kisy
   linted: h0z35v
   text: '`worker-1` 上的 web Pod 能访问 ClusterIP'
+broken-path/messages.service.happened:
+  source: vcb025
+  linted: ivvcqk
+  text: '`worker-1` 上的 web Pod 连不上 10.96.0.44:80。'
 broken-path/messages.service.next:
-  source: lvjr6f
-  linted: g148ap
-  text: 先访问服务端的 Pod IP，再访问 ClusterIP。如果只有后者失败，就在“网络”视图中（见 ⋯ 菜单）查看 DNAT 之后的目的地址，与成功的那次对比。
+  source: j28ci3
+  linted: lz0cvi
+  text: 把 `kubectl describe service orders` 里的端点与能直接访问通的目标对比一下。
 broken-path/messages.service/same-node.expected:
   source: 3mvrh7
   linted: 1mwkew
   text: '`worker-2` 上的 web Pod 能访问 ClusterIP'
+broken-path/messages.service/same-node.happened:
+  source: libvxu
+  linted: ie7on3
+  text: 从 `worker-1` 能访问 Service，从 `worker-2` 却不行。
 broken-path/messages.service/same-node.next:
   source: 5luvb3
   linted: dfd9ge
@@ -85,6 +126,10 @@ broken-path/messages.service/source.expected:
   source: ehfz1v
   linted: s9wenu
   text: 按名称发起的调用到达时，源地址仍是客户端自己的地址
+broken-path/messages.service/source.happened:
+  source: djno8x
+  linted: ffxg7e
+  text: 发给 `orders` 的请求没有带着客户端自己的地址到达。
 broken-path/messages.service/source.next:
   source: cel80y
   linted: 5wlfun
@@ -93,6 +138,10 @@ broken-path/messages.service/only-web.expected:
   source: dxsj7g
   linted: 63sknl
   text: '只放行带有 `app: web` 标签的 Pod'
+broken-path/messages.service/only-web.happened:
+  source: 6szime
+  linted: 9pq7on
+  text: '不带 `app: web` 标签的 Pod 也能访问 `orders`。'
 broken-path/messages.service/only-web.next:
   source: oq9212
   linted: y8ziui
@@ -101,10 +150,14 @@ broken-path/messages.tracker.expected:
   source: y0cven
   linted: 76s96i
   text: 从 `worker-1` 仍然访问不了 198.51.100.7
+broken-path/messages.tracker.happened:
+  source: ynfx10
+  linted: 2aw1rb
+  text: '`worker-1` 上的 Pod 现在能向 198.51.100.7 发包了，而它是特意封禁的。'
 broken-path/messages.tracker.next:
-  source: rz8enq
-  linted: ywv6t6
-  text: 用 `iptables -A FORWARD -d 198.51.100.7 -j DROP` 恢复这条规则，只删除错误的那一条。如果屏蔽规则前面有 `ACCEPT` 规则，流量同样会放行。
+  source: f6wnks
+  linted: lrvcna
+  text: 撤销那条命令或重新开始，只删除有错的那条规则。
 broken-path/phrases.leaves:
   source: ganv62
   linted: 7bmjke
@@ -363,6 +416,34 @@ grand-trace/task:
     要验证答案，可以一边在 `worker-1` 上抓包，一边发出请求。“**事件**”视图（在页面的 ⋯ 菜单中显示集群工具）会列出每一步。
 
     [[1]]
+grand-trace/steps.name:
+  source: dh7266
+  linted: 6aanxx
+  text: 你在家里打开 `http://shop.example/`。跟着请求走一遍：经过云负载均衡器和 Ingress 控制器，到达 Pod `shop`。
+grand-trace/steps.in/reaches-first:
+  source: dgnuhc
+  linted: 5cytxp
+  text: 浏览器向 `shop.example` 发出数据包。这个负载均衡器会把数据包原样转给节点。
+grand-trace/steps.in/reaches-controller:
+  source: t2oexh
+  linted: 9agvus
+  text: Ingress 控制器运行在 `worker-1` 上，它的 Service 会保留客户端地址。
+grand-trace/steps.in/back-at-browser:
+  source: kf4ylv
+  linted: zc1gyh
+  text: 控制器在同一条连接上回复，回包经 `worker-1` 返回。
+grand-trace/steps.on:
+  source: 8v0rhl
+  linted: zlll7r
+  text: '`worker-1` 上的控制器直接连接后端 Pod，`shop` 运行在 `worker-2` 上。'
+grand-trace/steps.out:
+  source: zis7ln
+  linted: dpoxs9
+  text: '`shop` 从 `worker-2` 出发，经云网关查询互联网上的数据库。'
+grand-trace/steps.connections:
+  source: 81ed8i
+  linted: qyyx72
+  text: 打开这个页面，用到了浏览器、负载均衡器、Ingress 控制器、`shop` 和数据库。
 grand-trace/predictions.name.ask:
   source: 4c8zvv
   linted: uln46c

@@ -472,6 +472,14 @@ nlb-pod-targets/task:
     修改 `game.yaml` 并点击“**提交配置**”，让负载均衡器**以 Pod 为目标**，并让 Pod 看到**每个玩家自己的地址**。你的地址是 198.51.100.23，但玩家可能来自任何地方。
 
     用 `curl -m 3 http://203.0.113.130/` 和 `kubectl logs game --tail=1` 测试。NetworkPolicy 也需要修改：`kubectl explain networkpolicy.spec.ingress.from.ipBlock` 说明了如何排除一个网段。
+nlb-pod-targets/steps.direct:
+  source: no1695
+  linted: iroi7t
+  text: 玩家通过 AWS 网络负载均衡器访问游戏，连接却要绕道节点端口。修改 `game.yaml` 并点击“**提交配置**”，让它直接以 Pod 为目标。
+nlb-pod-targets/steps.client, isolated:
+  source: bplt76
+  linted: 1bztp9
+  text: 不论玩家从哪里连接，都要让 Pod 看到他们自己的地址。其他 Pod（`10.244.0.0/16`）和 TCP 80 以外的端口仍须挡住。
 nlb-pod-targets/checks.direct.title:
   source: vev6v9
   linted: 4ee09r
@@ -500,6 +508,10 @@ nlb-pod-targets/messages.direct/selector.expected:
   source: 6y8cxl
   linted: k4me57
   text: 'Service 仍然选择 `app: game`'
+nlb-pod-targets/messages.direct/selector.happened:
+  source: 7duhxw
+  linted: bhwxav
+  text: 'Service 不再选择 `app: game`。'
 nlb-pod-targets/messages.direct/selector.next:
   source: 5zel9f
   linted: wyvzto
@@ -508,42 +520,62 @@ nlb-pod-targets/messages.direct.expected:
   source: 9njh2d
   linted: 5z2xlf
   text: 负载均衡器把连接发往 10.244.0.2
+nlb-pod-targets/messages.direct.happened:
+  source: 5kuwsk
+  linted: n83bid
+  text: 负载均衡器没有把连接直接发给 Pod。
 nlb-pod-targets/messages.direct.next:
-  source: mrsb1b
-  linted: rvkebe
-  text: 发一个请求，在“网络”视图中（见 ⋯ 菜单）看负载均衡器把它发到了哪里。如果有控制器无法使用的注解，`kubectl describe service game` 会报告出来。
+  source: yvl2ww
+  linted: ww718p
+  text: 哪个注解决定目标类型？`kubectl describe service game` 会报告控制器无法使用的值。
 nlb-pod-targets/messages.client/source.expected:
   source: oe94q6
   linted: gxo1h6
   text: Pod 所在节点收到来自 198.51.100.23 的数据包
+nlb-pod-targets/messages.client/source.happened:
+  source: q9559i
+  linted: mnglq9
+  text: 数据包没有带着你的地址 198.51.100.23 到达。
 nlb-pod-targets/messages.client/source.next:
-  source: c7mj8s
-  linted: jg6c3o
-  text: 用 `kubectl logs game --tail=1` 查看源地址。192.168.64.254 是负载均衡器自己的地址。对于 IP 目标，除非用目标组属性保留客户端地址，否则它就以这个地址为源地址。
+  source: pa0hg0
+  linted: z6v39z
+  text: 对于 IP 目标，负载均衡器默认使用自己的地址。哪个目标组属性能保留客户端地址？
 nlb-pod-targets/messages.client.expected:
   source: lghl13
   linted: hyby9u
   text: 三个请求都成功
+nlb-pod-targets/messages.client.happened:
+  source: 84k8cy
+  linted: irwqwv
+  text: 数据包保留了源地址 198.51.100.23，请求却失败了。
 nlb-pod-targets/messages.client.next:
-  source: 4rj6sj
-  linted: 119i1m
-  text: 发一个请求，在“网络”视图中（见 ⋯ 菜单）找出是什么丢弃了它，再把它的源地址与 `kubectl describe networkpolicy game` 对比。
+  source: 3apt51
+  linted: plxk2w
+  text: 把这个地址与 `kubectl describe networkpolicy game` 的输出对比一下。
 nlb-pod-targets/messages.client/anyone.expected:
   source: nh0y2g
   linted: 0yo5j9
   text: 其他地址的玩家也能连接
+nlb-pod-targets/messages.client/anyone.happened:
+  source: y3whu4
+  linted: zwsd4r
+  text: 你能连上，但其他地址的玩家连不上。
 nlb-pod-targets/messages.client/anyone.next:
-  source: hu4ld9
-  linted: 24t2cz
-  text: 你自己的地址能连上，别处的玩家却不行。检查策略的 `ipBlock` 覆盖了哪些地址；如果 Service 设置了源地址范围，也一并检查。
+  source: bhwmv7
+  linted: iaypb2
+  text: 策略的 `ipBlock` 和 Service 的源地址范围（如果有）覆盖了哪些地址？
 nlb-pod-targets/messages.isolated.expected:
   source: 1grnl6
   linted: szg7io
   text: 策略拦截其他 Pod 和其他端口
+nlb-pod-targets/messages.isolated.happened:
+  source: lhj39i
+  linted: gd0yts
+  text: 游戏现在对其他 Pod 或在其他端口上开放了。
 nlb-pod-targets/messages.isolated.next:
-  source: uf7k4x
-  linted: kvhp22
-  text: 从 `neighbor` 访问游戏的 Pod，并用 `kubectl describe networkpolicy game` 查看放行了哪些地址和端口。
+  source: qklaz6
+  linted: xa2pi6
+  text: 收紧策略。`kubectl explain networkpolicy.spec.ingress.from.ipBlock` 说明了如何排除一个网段。
 nlb-pod-targets/phrases.no-packets:
   source: u33ilj
   linted: xzw1bf
@@ -591,6 +623,14 @@ own-load-balancer/task:
     在 `proxy.yaml` 中补全配置并点击“**提交配置**”。它应当把连接平分到该 Service 在 `worker-1` 和 `worker-2` 上的**节点端口**，但**只使用有就绪 Pod 的节点**，并且在 Pod 换节点后 10 秒内察觉。
 
     地址和端口可以用 `kubectl get nodes -o wide` 和 `kubectl describe service shop` 查看。用 `curl -m 3 http://edge:8080/` 多测试几次。
+own-load-balancer/steps.serves:
+  source: 8xhgld
+  linted: zc97zm
+  text: 没有云平台，只能由 `edge:8080` 上的 HAProxy 充当 Service `shop` 的负载均衡器。补全 `proxy.yaml` 并点击“**提交配置**”，让它只把连接发往有就绪 Pod 的工作节点的节点端口。
+own-load-balancer/steps.follows:
+  source: gbotui
+  linted: wulh8s
+  text: Pod 会在 `worker-1` 和 `worker-2` 之间迁移。让 HAProxy 在十秒内察觉变化；两个节点都有 Pod 时，平分连接。
 own-load-balancer/checks.serves.title:
   source: ddub8t
   linted: 99jllb
@@ -611,6 +651,10 @@ own-load-balancer/messages.serves/starts.expected:
   source: ibopxv
   linted: 6mmubm
   text: 代理正常运行
+own-load-balancer/messages.serves/starts.happened:
+  source: bgv6y1
+  linted: i7bnzi
+  text: HAProxy 没有启动。
 own-load-balancer/messages.serves/starts.next:
   source: o9u0p5
   linted: 9wpeyd
@@ -619,14 +663,22 @@ own-load-balancer/messages.serves.expected:
   source: ia5q3k
   linted: erq7i2
   text: 四个请求都经 worker-1 的节点端口成功完成
+own-load-balancer/messages.serves.happened:
+  source: v2gjis
+  linted: xlmfxc
+  text: 唯一的 Pod 在 `worker-1` 上，但并非所有请求都经它成功完成。
 own-load-balancer/messages.serves.next:
-  source: slxpmx
-  linted: i076o9
-  text: 把你写的 `server` 行与 `kubectl describe service shop` 对比。再到 `kubectl logs deployment/proxy` 中找找，有没有一行把没有 Pod 的节点标为 `DOWN`。
+  source: yas7uz
+  linted: wkh780
+  text: 对照 `kubectl get nodes -o wide` 和 `kubectl describe service shop` 里的两个节点端口，检查 `server` 行。
 own-load-balancer/messages.follows/both.expected:
   source: 67y8f1
   linted: jw7jtg
   text: 两个节点都有 Pod 时，各分到一半连接
+own-load-balancer/messages.follows/both.happened:
+  source: tdzl4a
+  linted: gw11jf
+  text: 两个工作节点都有 Pod 时，连接没有各分一半。
 own-load-balancer/messages.follows/both.next:
   source: 2fcihh
   linted: om17rp
@@ -635,6 +687,10 @@ own-load-balancer/messages.follows/slow.expected:
   source: 4unfwv
   linted: 0uakqj
   text: 故障和恢复都能在 10 秒内发现
+own-load-balancer/messages.follows/slow.happened:
+  source: 3wo2mx
+  linted: jngfyo
+  text: HAProxy 可能超过十秒还没发现故障或恢复。
 own-load-balancer/messages.follows/slow.next:
   source: kbxfb5
   linted: 3e4a9p
@@ -643,6 +699,10 @@ own-load-balancer/messages.follows.expected:
   source: r4j5xo
   linted: 2emjc4
   text: Pod 换到 worker-2 后，只有该节点收到连接
+own-load-balancer/messages.follows.happened:
+  source: roai67
+  linted: vaa0w2
+  text: Pod 迁到了 `worker-2`，连接却没有全部跟过去。
 own-load-balancer/messages.follows.next:
   source: rq23dm
   linted: wykyav
@@ -678,6 +738,27 @@ still-pending/task:
     **让这三个应用都能在各自 `EXTERNAL-IP` 的 80 端口上响应任何客户端**。先从 `kubectl get services` 和 `kubectl describe service news` 查起。控制器重试得比较慢，所以用 `curl` 测试之前，先执行 `sleep 60`。
 
     清单文件是只读的，不过可以用 `grep -v WORD shop.yaml > new.yaml` 复制一份并去掉某一行。
+still-pending/steps.menu:
+  source: 92q48l
+  linted: c3v7hn
+  text: |-
+    三个 LoadBalancer Service 都访问不了。先看已有 `EXTERNAL-IP` 的 `menu`：让它在该地址的 80 端口响应任何客户端。
+
+    `kubectl get services`
+still-pending/steps.news:
+  source: fqcc6m
+  linted: k4dpp3
+  text: |-
+    让 `news` 在自己的外部地址的 80 端口上响应。仍在使用的应用只有 `menu`、`news` 和 `shop`；控制器重试较慢，测试前先 `sleep 60`。
+
+    `kubectl describe service news`
+still-pending/steps.shop:
+  source: o2uves
+  linted: yzm33q
+  text: |-
+    让 `shop` 也在自己的外部地址的 80 端口上响应。它的清单 `shop.yaml` 是只读的，但你可以复制一份，改好后提交。
+
+    `kubectl describe service shop`
 still-pending/checks.menu.title:
   source: 4hf3hu
   linted: nxzqb8
@@ -710,10 +791,14 @@ still-pending/messages.menu.observed:
   source: a0x2hy
   linted: 0m5thm
   text: '{text}（地址：{address}）'
+still-pending/messages.menu.happened:
+  source: p3ggvj
+  linted: vb3trv
+  text: 外部客户端没有收到 `{app}` 的响应。
 still-pending/messages.menu.next:
-  source: 77pdi4
-  linted: kftdb0
-  text: Service 有地址，但负载均衡器没有可用的目标。先看 `kubectl describe service {app}` 中的警告，再检查 `kubectl get nodes --show-labels`。
+  source: ses2dk
+  linted: u924e2
+  text: 读一读 `kubectl describe service {app}` 里的警告，再检查 `kubectl get nodes --show-labels`。
 still-pending/messages.news.expected:
   source: 64y07g
   linted: ahyr8x
@@ -722,10 +807,14 @@ still-pending/messages.news.observed:
   source: a0x2hy
   linted: 0m5thm
   text: '{text}（地址：{address}）'
+still-pending/messages.news.happened:
+  source: bnls2q
+  linted: z0w846
+  text: '`news` 没有可用的外部地址。'
 still-pending/messages.news.next:
-  source: 9j55u4
-  linted: to6upo
-  text: 这个 Service 没有可用的外部地址。先看它的事件，再用 `kubectl get services` 查看地址被哪些 Service 占着。
+  source: 7dq1g9
+  linted: 7qkuuo
+  text: 查看它的事件。云平台的三个地址被哪些 Service 占着？
 still-pending/messages.shop.expected:
   source: 64y07g
   linted: ahyr8x
@@ -734,10 +823,14 @@ still-pending/messages.shop.observed:
   source: a0x2hy
   linted: 0m5thm
   text: '{text}（地址：{address}）'
+still-pending/messages.shop.happened:
+  source: tb7r7h
+  linted: u23jva
+  text: '`shop` 没有可用的外部地址。'
 still-pending/messages.shop.next:
-  source: f9o1fe
-  linted: 4rk8ae
-  text: 如果 Service 没有事件，说明没有控制器在处理它。把 `kubectl get service shop -o yaml` 与其他 Service 对比，找出多出来的字段。
+  source: f6e2op
+  linted: tbmq6n
+  text: 查看它的事件。如果没有事件，就把 `kubectl get service shop -o yaml` 与其他 Service 对比一下。
 still-pending/messages.borrowed.expected:
   source: yr03dn
   linted: 85o36k
@@ -746,6 +839,10 @@ still-pending/messages.borrowed.observed:
   source: t92bfi
   linted: ytmbob
   text: 用的是 Service {found} 的地址
+still-pending/messages.borrowed.happened:
+  source: yrfpiu
+  linted: yak7et
+  text: 应用有响应，但用的地址与 Service {found} 相同。
 still-pending/messages.borrowed.next:
   source: niyfkr
   linted: xyaevb
@@ -754,6 +851,10 @@ still-pending/messages.restricted.expected:
   source: b4xjzl
   linted: zy1aua
   text: 任何客户端都能连接
+still-pending/messages.restricted.happened:
+  source: om5mrk
+  linted: lyadjy
+  text: 应用能响应你，但有些客户端被挡住了。
 still-pending/messages.restricted.next:
   source: 9w9k0l
   linted: ked7s2
@@ -766,10 +867,14 @@ still-pending/messages.by-hand.observed:
   source: a0x2hy
   linted: 0m5thm
   text: '{text}（地址：{address}）'
+still-pending/messages.by-hand.happened:
+  source: imfn4i
+  linted: rbini6
+  text: 你改了状态字段，应用却仍没有可用的负载均衡器。
 still-pending/messages.by-hand.next:
-  source: b4oax5
-  linted: 5rym0v
-  text: 状态只是控制器的报告，往里面写地址并不会创建负载均衡器。查看 Service 的事件，找出原因。
+  source: anf1lu
+  linted: x8sdnx
+  text: 状态只是控制器的汇报，原因要到 Service 的事件里找。
 still-pending/messages.made-again.expected:
   source: 64y07g
   linted: ahyr8x
@@ -778,10 +883,14 @@ still-pending/messages.made-again.observed:
   source: a0x2hy
   linted: 0m5thm
   text: '{text}（地址：{address}）'
+still-pending/messages.made-again.happened:
+  source: eesbhr
+  linted: jbios6
+  text: 删除过 Service 之后，这个应用仍没有可用的负载均衡器。
 still-pending/messages.made-again.next:
-  source: 8tiesp
-  linted: 77vwr5
-  text: 只有同时消除了原因，重建 Service 才有用。查看新 Service 的事件，并检查它的 spec。
+  source: xel61v
+  linted: 30b2k9
+  text: 只有同时消除原因，重建才有用。Service 建好后，查看它的事件和 spec。
 still-pending/phrases.other-service:
   source: e3qj8e
   linted: d1feo2
@@ -817,6 +926,22 @@ wrong-node/task:
     `ssh balancer curl -s 192.168.64.4:30080`
 
     用 `ssh worker-2 conntrack -L` 可以查看节点记录的地址转换。
+wrong-node/steps.packets/goes-on:
+  source: 9ink6b
+  linted: b8gonm
+  text: 负载均衡器连接的是 `worker-2` 的节点端口，唯一的 Pod 却在 `worker-1` 上。流量策略是 `Cluster`。
+wrong-node/steps.packets/reply-leaves:
+  source: rf6saw
+  linted: jd7erc
+  text: '`worker-1` 上的 Pod 回复 `worker-2` 转来的请求。'
+wrong-node/steps.packets/reply-arrives:
+  source: vib26t
+  linted: m1qanm
+  text: 负载均衡器还在自己发起的那条连接上等待。
+wrong-node/steps.right-node:
+  source: zpzpa0
+  linted: 3rhhtu
+  text: 流量策略仍是 `Cluster`。
 wrong-node/predictions.packets.ask:
   source: 9rgdcf
   linted: kw0ll4

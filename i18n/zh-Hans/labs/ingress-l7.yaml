@@ -325,6 +325,17 @@ forward-the-request/task:
     - 两个后端收到的 `X-Forwarded-For` 中**只有真实客户端的地址**，即使客户端伪造了这个请求头。
 
     修改 `proxy.yaml` 后点击“**提交配置**”，代理会随之重启。用 `curl -H 'Host: shop.example' http://worker-1:30080/api/users` 测试。
+forward-the-request/steps.paths:
+  source: cv8tx8
+  linted: o1o67c
+  text: |-
+    `api` 要的是 `/users`，nginx 发去的却是 `/api/users`。修改 `proxy.yaml` 并点击“**提交配置**”，让 `/api/` 下的路径去掉这个前缀，其他路径原样到达 `web`。
+
+    `curl -H 'Host: shop.example' http://worker-1:30080/api/users`
+forward-the-request/steps.headers:
+  source: v5l5kb
+  linted: n45kqn
+  text: '让两个后端都收到客户端请求的主机名，`X-Forwarded-For` 里只留客户端的真实地址，即使它伪造了这个请求头。`api` 仍须收到 `X-Api-Version: 2`。'
 forward-the-request/checks.paths.title:
   source: k7xbkl
   linted: ic7ifu
@@ -345,6 +356,10 @@ forward-the-request/messages.paths/starts.expected:
   source: ibopxv
   linted: 6mmubm
   text: 代理正常运行
+forward-the-request/messages.paths/starts.happened:
+  source: h4yevk
+  linted: 80hxod
+  text: nginx 没有启动。
 forward-the-request/messages.paths/starts.next:
   source: o9u0p5
   linted: 96cn42
@@ -353,14 +368,22 @@ forward-the-request/messages.paths/simulated.expected:
   source: bmu7ic
   linted: ugzvna
   text: 只使用模拟器支持的指令
+forward-the-request/messages.paths/simulated.happened:
+  source: tp5f6r
+  linted: msddqy
+  text: 这条指令未模拟：{found}。
 forward-the-request/messages.paths/simulated.next:
-  source: mkna3b
-  linted: xy3htb
-  text: 模拟器不支持这条指令或它的这种写法，所以无法对其效果评分。完成任务只需要本章讲过的指令。
+  source: 4baebs
+  linted: 8a8z1p
+  text: 它的效果无法评分，改用本章介绍的指令。
 forward-the-request/messages.paths/backend.expected:
   source: rlvx0w
   linted: 4t9md4
   text: /api/ 下的路径到达 api，其余都到达 web
+forward-the-request/messages.paths/backend.happened:
+  source: 0ft3v0
+  linted: 43x68m
+  text: 有请求没到达对应的后端：{found}。
 forward-the-request/messages.paths/backend.next:
   source: 5oq9y8
   linted: bzxwtn
@@ -369,22 +392,34 @@ forward-the-request/messages.paths.expected:
   source: vwdvuf
   linted: 7ktanq
   text: 只有发给 api 的请求去掉前缀
+forward-the-request/messages.paths.happened:
+  source: z4vteb
+  linted: pkwqfy
+  text: 后端收到的路径不对：{found}。
 forward-the-request/messages.paths.next:
-  source: ucv5e0
-  linted: iyfq2d
-  text: 分别请求 `/api/users` 和 `/users`，看看响应中的路径。再对比两行 `proxy_pass` 的结尾。
+  source: h3p5v5
+  linted: dij4er
+  text: '`proxy_pass` 行的结尾对路径有什么影响？'
 forward-the-request/messages.headers/host.expected:
   source: h5az3m
   linted: n9qgqi
   text: 两个后端都收到客户端请求的主机名
+forward-the-request/messages.headers/host.happened:
+  source: qvtabe
+  linted: edy7lf
+  text: 后端收到的主机名不对：{found}。
 forward-the-request/messages.headers/host.next:
-  source: kt2j9z
-  linted: 7cncj1
-  text: 看看两个后端响应中的主机名。每个 location 中生效的是哪几行 `proxy_set_header`？
+  source: bq2nfs
+  linted: yofwm6
+  text: 在这个后端的 location 里，哪些 `proxy_set_header` 行会生效？
 forward-the-request/messages.headers.expected:
   source: hy4u6t
   linted: 46cxoi
   text: 只有发起连接的客户端的地址
+forward-the-request/messages.headers.happened:
+  source: hqg9s8
+  linted: pth45u
+  text: '`X-Forwarded-For` 的内容与客户端的真实地址不一致。'
 forward-the-request/messages.headers.next:
   source: mqrfzx
   linted: 44glso
@@ -393,6 +428,10 @@ forward-the-request/messages.headers/version.expected:
   source: gnduwc
   linted: 34oo7s
   text: 'api 收到 X-Api-Version: 2'
+forward-the-request/messages.headers/version.happened:
+  source: v8kc30
+  linted: kk6dnj
+  text: '`api` 收不到 `X-Api-Version: 2` 了。'
 forward-the-request/messages.headers/version.next:
   source: waargg
   linted: axh4rr
@@ -425,6 +464,17 @@ repair-an-alb/task:
     - 其他主机名都发给 `landing`。
 
     从 `kubectl describe ingress shop` 入手。有了地址之后，用 `curl -H 'Host: shop.example' http://ADDRESS/images/cat.png` 测试。每个 Service 都会返回自己的名字。
+repair-an-alb/steps.targets:
+  source: x3t7wo
+  linted: sv3f90
+  text: |-
+    Ingress `shop` 的类改成 `alb` 之后就没有地址了。修复 `ingress.yaml` 并点击“**提交配置**”，让它得到一个直接连接 Pod 的 ALB。
+
+    `kubectl describe ingress shop`
+repair-an-alb/steps.routes:
+  source: vxz63l
+  linted: 14bzlg
+  text: 恢复原来的路由：`shop.example` 的 `/images` 及其下的路径发给 `images`，其余发给 `shop`。其他主机名一律发给 `landing`。
 repair-an-alb/checks.targets.title:
   source: 2dsjsr
   linted: nlxw5u
@@ -449,6 +499,10 @@ repair-an-alb/messages.targets/address.observed:
   source: ymk6o2
   linted: zxrhif
   text: 没有这样的地址
+repair-an-alb/messages.targets/address.happened:
+  source: kfdwnu
+  linted: 7195b7
+  text: Ingress `shop` 没有得到 ALB 的地址。
 repair-an-alb/messages.targets/address.next:
   source: vdimn0
   linted: 1r52w9
@@ -457,6 +511,10 @@ repair-an-alb/messages.targets.expected:
   source: 1vsqsz
   linted: f6r13j
   text: Pod 收到来自 ALB（192.168.64.254）的连接
+repair-an-alb/messages.targets.happened:
+  source: i136tg
+  linted: 3mheao
+  text: 请求没有从 ALB 直接到达 Pod。
 repair-an-alb/messages.targets.next:
   source: bav4d9
   linted: 6herjc
@@ -465,10 +523,14 @@ repair-an-alb/messages.routes.expected:
   source: 5ssg76
   linted: vvkect
   text: 每个请求都到达任务指定的 Service
+repair-an-alb/messages.routes.happened:
+  source: s480u6
+  linted: n850in
+  text: 有请求没到达对应的 Service（{found}）。
 repair-an-alb/messages.routes.next:
-  source: kbbc3p
-  linted: 525q1u
-  text: 发送这个请求，看看响应的是哪个 Service。然后像 ALB 那样从上往下读规则，找出第一条匹配的。
+  source: an7sk9
+  linted: yxfhzy
+  text: 像 ALB 那样从上往下读规则。最先匹配的是哪一条？
 repair-an-alb/phrases.gave:
   source: fx7x3k
   linted: wfyhdz
@@ -514,6 +576,21 @@ two-kinds-of-targets/task:
     `curl -H 'Host: shop.example' http://203.0.113.10/`
 
     每次请求后，查看 `kubectl logs deployment/shop --tail=1`。行首是源地址，行尾是 `X-Forwarded-For`。
+two-kinds-of-targets/steps.ways/nodes:
+  source: ppj7wp
+  linted: pp2qiq
+  text: HTTP 负载均衡器选中了 `worker-2`，Pod 却在 `worker-1` 上。
+two-kinds-of-targets/steps.ways/pods:
+  source: x6f70s
+  linted: npos78
+  text: 现在由 Ingress 控制器充当负载均衡器。
+two-kinds-of-targets/steps.forged:
+  source: ev5vha
+  linted: vg7x23
+  text: |-
+    各种代理在这一点上做法不同，试一试，再查看 `kubectl logs deployment/shop --tail=1`。
+
+    `curl -I -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' http://203.0.113.10/`
 two-kinds-of-targets/predictions.ways.ask:
   source: dy772a
   linted: zwb4j5
@@ -655,9 +732,9 @@ two-kinds-of-targets/messages.sender.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 two-kinds-of-targets/messages.sender.next:
-  source: dwgq4z
-  linted: aawl6e
-  text: 按任务中的说明发送请求，然后查看 `kubectl logs deployment/shop --tail=1` 中的第一个地址。
+  source: 6rzzjt
+  linted: sj9365
+  text: 在通往 Pod 的路径上，找出最后一台发起连接或做地址伪装的机器。
 two-kinds-of-targets/messages.sender/visitor.observed:
   source: rthmqv
   linted: uufuw9

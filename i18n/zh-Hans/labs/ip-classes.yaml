@@ -11,6 +11,17 @@ all-hosts/task:
     想办法让这条命令收到**两个摄像头**的应答，而且不能有其他主机应答。
 
     用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。
+all-hosts/steps.cameras:
+  source: uh4jrz
+  linted: 2lndqs
+  text: |-
+    `monitor` 用下面的 ping 寻找 10.40.0.0/24 上的摄像头。让 `camera-1` 和 `camera-2` 回复，同时不影响它的默认路由和普通 ping；在其他主机上执行命令也用同样的写法。
+
+    `ssh worker-1 ip netns exec monitor ping -c 2 224.0.0.1`
+all-hosts/steps.vault:
+  source: qux5hv
+  linted: tyx733
+  text: 主机 `vault` 不是摄像头，却也回复了。让它忽略发往 224.0.0.1 的 ping，但 ping 它自己的地址 10.40.0.50 时仍要回复。
 all-hosts/checks.cameras.title:
   source: hzcwfl
   linted: ksrrvp
@@ -39,6 +50,10 @@ all-hosts/messages.cameras/route.expected:
   source: dieomd
   linted: p2h1j6
   text: ping 包从摄像头所在的链路发出
+all-hosts/messages.cameras/route.happened:
+  source: jlqsks
+  linted: ongh29
+  text: '`monitor` 的 ping 没有从摄像头所在的链路发出。'
 all-hosts/messages.cameras/route.next:
   source: u2ktjt
   linted: u4u5ki
@@ -47,14 +62,22 @@ all-hosts/messages.cameras.expected:
   source: liqmb8
   linted: xmu2v2
   text: 两个摄像头都有应答
+all-hosts/messages.cameras.happened:
+  source: 4p4ckm
+  linted: 31dw8k
+  text: ping 走对了链路，但至少有一个摄像头没回复。
 all-hosts/messages.cameras.next:
-  source: v4pcbv
-  linted: idwfbd
-  text: ping 包已经到达正确的链路。在每个摄像头和 `vault` 上执行 `sysctl -a | grep icmp_echo`，对比输出。
+  source: erdjqq
+  linted: m2827h
+  text: 在每个摄像头和 `vault` 上对比 `sysctl -a | grep icmp_echo` 的输出。
 all-hosts/messages.vault.expected:
   source: gcf0qf
   linted: zh5wah
   text: vault 没有应答
+all-hosts/messages.vault.happened:
+  source: oq92fj
+  linted: fepm1j
+  text: '`vault` 回复了发往 224.0.0.1 的 ping。'
 all-hosts/messages.vault.next:
   source: ei0as1
   linted: 4v20hc
@@ -63,14 +86,22 @@ all-hosts/messages.unicast.expected:
   source: p9d7di
   linted: exqew1
   text: 普通的 ping 能收到应答
+all-hosts/messages.unicast.happened:
+  source: w1hczb
+  linted: og821z
+  text: 从 `monitor` 到 `vault` 或 `web` 的普通 ping 不通了。
 all-hosts/messages.unicast.next:
-  source: 3f7p3c
-  linted: phh490
-  text: 从 `monitor` 分别 ping `vault` 和 `web`，在“网络”视图中（见 ⋯ 菜单）跟踪失败的那个数据包。
+  source: 7e8yag
+  linted: r8sgh6
+  text: 撤销那条命令，只做影响 224.0.0.1 的修改。
 all-hosts/messages.unicast/default.expected:
   source: 7kaekf
   linted: mip5wr
   text: monitor 有经由 10.41.0.1 的默认路由
+all-hosts/messages.unicast/default.happened:
+  source: rxdllw
+  linted: 0zjq8j
+  text: '`monitor` 默认不再经 10.41.0.1 访问互联网。'
 all-hosts/messages.unicast/default.next:
   source: o2psba
   linted: m62r2f
@@ -532,6 +563,17 @@ dhcp-pool/task:
     找出原因，让它拿到租约并能 ping 通。稍后还有**五台访客主机**也有同样的需求。DHCP 服务器可以使用的地址是 **10.30.0.100 到 10.30.0.199**。
 
     先输入 `ssh worker-1`，再用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。用 `ps -ef | grep dnsmasq` 可以查看 DHCP 服务器的启动命令，用 `dhcpcd -1 eth0` 可以申请租约。
+dhcp-pool/steps.leased:
+  source: uox0lb
+  linted: k7bq0b
+  text: |-
+    `pc-3` 无法经网关 10.30.0.1 ping 通 198.51.100.10。让它从主机 `dhcp` 上的 `dnsmasq` 拿到可用的租约（`dhcpcd -1 eth0`），可分配的地址是 10.30.0.100 到 10.30.0.199；其他 PC 也要有租约。
+
+    `ssh worker-1 ip netns exec pc-3 ip addr`
+dhcp-pool/steps.guests:
+  source: s88lzf
+  linted: l13hmi
+  text: 稍后还有五位访客。确保每位都能拿到 10.30.0.100 到 10.30.0.199 之间的地址，网关为 10.30.0.1。
 dhcp-pool/checks.leased.title:
   source: wwjnr1
   linted: itzbbm
@@ -552,14 +594,22 @@ dhcp-pool/messages.leased.expected:
   source: 7erixr
   linted: pzsq9r
   text: 每台 PC 都租到一个允许范围内的地址
+dhcp-pool/messages.leased.happened:
+  source: gwlbz9
+  linted: u23cro
+  text: 有 PC 并非恰好持有一个允许范围内的租约：{found}。
 dhcp-pool/messages.leased.next:
-  source: 5kzjsy
-  linted: vhbd2i
-  text: 在那台 PC 上执行 `ip addr`。它是否恰好只有一个地址？这个地址是否记录在 `/var/lib/misc/dnsmasq.leases` 中？把租约与服务器的地址范围对比一下。
+  source: go8tz2
+  linted: 3nx363
+  text: 在 `worker-1` 上，把 `/var/lib/misc/dnsmasq.leases` 与 `ps -ef | grep dnsmasq` 里的地址范围对比一下。
 dhcp-pool/messages.leased/gateway.expected:
   source: jbc3by
   linted: 16cp3u
   text: pc-3 能访问 web
+dhcp-pool/messages.leased/gateway.happened:
+  source: w4pqfw
+  linted: 97ujf2
+  text: '`pc-3` 有租约了，却没收到 198.51.100.10 的回复。'
 dhcp-pool/messages.leased/gateway.next:
   source: 46dmq0
   linted: 3n2pec
@@ -568,14 +618,22 @@ dhcp-pool/messages.guests/range.expected:
   source: 7igiae
   linted: g6fpr1
   text: 地址范围在 10.30.0.100 到 10.30.0.199 之内
+dhcp-pool/messages.guests/range.happened:
+  source: 8kgs7i
+  linted: ru07oe
+  text: 地址池超出了允许的范围：{found}。
 dhcp-pool/messages.guests/range.next:
-  source: 67a581
-  linted: nzcgeb
-  text: 从 `ps -ef | grep dnsmasq` 的输出中找到地址范围，对照任务要求检查首尾两端。
+  source: k27ah3
+  linted: a550w7
+  text: 检查 `ps -ef | grep dnsmasq` 里地址范围的两端。
 dhcp-pool/messages.guests.expected:
   source: q6lpke
   linted: djiup3
   text: 八台主机都能拿到 10.30.0.0/24 中的租约
+dhcp-pool/messages.guests.happened:
+  source: yk1sti
+  linted: fubqbv
+  text: 第五位访客没拿到 10.30.0.0/24 中的租约。
 dhcp-pool/messages.guests.next:
   source: vyfn5o
   linted: elt9hs
@@ -584,6 +642,10 @@ dhcp-pool/messages.guests/gateway.expected:
   source: 4jebg5
   linted: 2i8bao
   text: 访客主机能经由路由器访问 web
+dhcp-pool/messages.guests/gateway.happened:
+  source: rr4f1q
+  linted: w1wwe8
+  text: 访客拿到了租约，却没能直接经路由器到达 198.51.100.10。
 dhcp-pool/messages.guests/gateway.next:
   source: 1ueb5b
   linted: anwbk3
@@ -1065,6 +1127,17 @@ split-a-block/task:
     目前每条链路上各有一台主机，分别叫 `office` 和 `workshop`，接口都是 `eth0`。给每个接口配上地址，再添加路由，让这两台主机能互相 ping 通。
 
     先输入 `ssh worker-1`，再用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。
+split-a-block/steps.subnets:
+  source: sq76rd
+  linted: h29gg6
+  text: |-
+    从 192.168.40.0/24 中给 `router` 的每条链路划出够用的最小子网：算上路由器，`eth1` 有 100 台主机，`eth2` 有 15 台。给链路两端都配上地址；对端分别是 `office` 和 `workshop` 的 `eth0`。
+
+    `ssh worker-1 ip netns exec router ip -br addr`
+split-a-block/steps.reach:
+  source: gerimc
+  linted: lyzm5h
+  text: 两条链路都有地址了。接着让 `office` 和 `workshop` 经路由器互相 ping 通，不要用 NAT。
 split-a-block/checks.subnets.title:
   source: u6o1zb
   linted: xd8sov
@@ -1085,22 +1158,34 @@ split-a-block/messages.subnets.expected:
   source: p630ud
   linted: kesvyo
   text: 每条链路上有同一子网中的两个不同地址
+split-a-block/messages.subnets.happened:
+  source: cyd2w3
+  linted: 6v9onb
+  text: 有条链路的两端没有构成子网：{found}。
 split-a-block/messages.subnets.next:
-  source: 3rbf1d
-  linted: zw2dv7
-  text: 每个接口配且只配一个地址，主机和路由器的网络部分必须相同。配错了可以用 `ip addr flush dev NAME` 清除。
+  source: y8a1pj
+  linted: qicizr
+  text: 给两端各配一个该子网的地址。配错了可以用 `ip addr flush dev NAME` 清除。
 split-a-block/messages.subnets/size.expected:
   source: 7v4pjx
   linted: qpgkaa
   text: 能容纳这些主机的最小子网
+split-a-block/messages.subnets/size.happened:
+  source: g461fs
+  linted: bg8hp4
+  text: 有子网的大小不对：{found}。
 split-a-block/messages.subnets/size.next:
-  source: 64akpc
-  linted: j15r68
-  text: 子网能容纳的主机数比地址数少两个。链路两端要使用相同的前缀长度。
+  source: 0vopu5
+  linted: cmh395
+  text: 子网能容纳的主机数比地址数少两个。两端都要检查。
 split-a-block/messages.subnets/usable.expected:
   source: i1zgzt
   linted: bn2aum
   text: 192.168.40.0/24 中的主机地址
+split-a-block/messages.subnets/usable.happened:
+  source: tmfk3n
+  linted: fwhsim
+  text: 有地址不能用在这里：{found}。
 split-a-block/messages.subnets/usable.next:
   source: kam97v
   linted: wbs1pz
@@ -1109,6 +1194,10 @@ split-a-block/messages.subnets/overlap.expected:
   source: agio1k
   linted: p76mif
   text: 两个互不重叠的子网
+split-a-block/messages.subnets/overlap.happened:
+  source: 6yhbbd
+  linted: 9jz4bd
+  text: 两个子网有共同的地址：{found}。
 split-a-block/messages.subnets/overlap.next:
   source: f7vtoo
   linted: 8iyaqj
@@ -1117,6 +1206,10 @@ split-a-block/messages.reach.expected:
   source: bu2iut
   linted: ejbjsb
   text: 收到经路由器转发的应答
+split-a-block/messages.reach.happened:
+  source: zyfqoe
+  linted: 32qcfx
+  text: '`office` 和 `workshop` 之间的 ping 没能经路由器原样往返。'
 split-a-block/messages.reach.next:
   source: rk79pd
   linted: i3uyu9
@@ -1158,6 +1251,22 @@ three-ways-of-zero/task:
     - `10.1.0.0/16` 经由 north
 
     **Pod**：在 `pods.yaml` 中，名为 `server` 的 Pod 运行着监听 80 端口的 nginx，以及另一个容器 `side`；名为 `other` 的 Pod 只有一个 `side` 容器。预测哪些请求能到达 nginx。想验证预测，可以点击“提交配置”，再执行 `kubectl exec other -c side -- wget -qO- localhost:80` 之类的命令。
+three-ways-of-zero/steps.meanings:
+  source: r63br5
+  linted: 44zeap
+  text: 同样是四个零，在路由、数据包和服务配置里都会出现。
+three-ways-of-zero/steps.packets:
+  source: 52szur
+  linted: 2yn6mu
+  text: 刚接入链路的主机既不知道自己的地址，也不知道别人的。
+three-ways-of-zero/steps.hops:
+  source: 4x2huo
+  linted: 1b9ti8
+  text: 路由器有三条路由：`0.0.0.0/0` 经 gateway，`10.0.0.0/8` 经 east，`10.1.0.0/16` 经 north。
+three-ways-of-zero/steps.reach:
+  source: y6u15z
+  linted: wcw8qc
+  text: Pod `server` 在 80 端口运行 nginx，另有一个容器 `side`。Pod `other` 只有一个 `side` 容器。
 three-ways-of-zero/predictions.meanings.ask:
   source: dr0bzh
   linted: un3q0f
@@ -1393,6 +1502,20 @@ wrong-mask/task:
     先输入 `ssh worker-1`。改正它们的掩码和默认路由，IP 地址保持不变。完成标准：各台 PC 能直接互相 ping 通，并且下面的命令在每台 PC 上都能成功：
 
     [[1]]
+wrong-mask/steps.masks:
+  source: 838kqd
+  linted: ogbvma
+  text: |-
+    办公室链路的地址从 172.20.4.0 到 172.20.7.255，但有两台 PC 访问不了链路之外的服务器。给 `pc-1`、`pc-2` 和 `pc-3` 配上正确的掩码，地址保持不变，也不要改动其他主机。
+
+    `ssh worker-1 ip netns exec pc-2 ip addr`
+wrong-mask/steps.reach:
+  source: dpnq2l
+  linted: lie89v
+  text: |-
+    接着让每台 PC 都能直接访问另外两台，并经网关 172.20.4.1 访问所有其他网络。
+
+    `ssh worker-1 ip netns exec pc-2 ping -c 1 172.20.9.10`
 wrong-mask/checks.masks.title:
   source: xwb4af
   linted: sznp7a
@@ -1421,34 +1544,50 @@ wrong-mask/messages.masks.expected:
   source: d4nspq
   linted: 6t7flg
   text: 每台 PC 有一个地址，前缀长度与办公室网段一致
+wrong-mask/messages.masks.happened:
+  source: z56gsu
+  linted: w46run
+  text: 有 PC 的地址配置不对：{found}。
 wrong-mask/messages.masks.next:
-  source: q33u3o
-  linted: 5l4chd
-  text: 在那台 PC 上执行 `ip addr`。数一数它有几个地址，再把每个地址所在的网段与办公室的地址范围对比。
+  source: q416sm
+  linted: bopvfn
+  text: 它只需要原来的那个地址。多长的前缀恰好覆盖办公室的地址范围？
 wrong-mask/messages.reach.expected:
   source: bxrjyi
   linted: lg0rts
   text: 所有 ping 都有应答，且只有访问服务器时才经过路由器
+wrong-mask/messages.reach.happened:
+  source: 12mk79
+  linted: dijlyf
+  text: 有 PC 的 ping 不通、绕了路，或者经过了 NAT。
 wrong-mask/messages.reach.next:
-  source: 0cq195
-  linted: bpni8a
-  text: 在那台 PC 上执行 `ip route`。删除地址时，依赖它的路由也会一并删除，包括默认路由。
+  source: 3zjoav
+  linted: rpjpxc
+  text: 在每台 PC 上运行 `ip route`。删除地址时，依赖它的路由也会一起删除。
 wrong-mask/messages.reach/default.expected:
   source: dz7ut0
   linted: hlsqxg
   text: 每台 PC 都有经由 172.20.4.1 的默认路由
+wrong-mask/messages.reach/default.happened:
+  source: xy4w5w
+  linted: 59tr95
+  text: 有 PC 能访问服务器，但访问其他网络时并不都走 172.20.4.1。
 wrong-mask/messages.reach/default.next:
-  source: 6hxhtf
-  linted: epr7eo
-  text: 在那台 PC 上执行 `ip route`。发往其他网络的数据包会去哪里？
+  source: ot3a2s
+  linted: tvx027
+  text: 在每台 PC 的 `ip route` 输出里找默认路由。
 wrong-mask/messages.router.expected:
   source: nva62d
   linted: bzpynv
   text: 路由器和服务器保持原有配置
+wrong-mask/messages.router.happened:
+  source: riv9gz
+  linted: zl8quh
+  text: 路由器或服务器被改动了：{found}。
 wrong-mask/messages.router.next:
-  source: wgvy5k
-  linted: kbep4k
-  text: 重新开始，只修改 PC。
+  source: qgwwfj
+  linted: 4q8lwl
+  text: 撤销那条命令或重新开始，只修改 PC。
 wrong-mask/phrases.other-routes:
   source: q3ws1g
   linted: h6tt2k

@@ -240,6 +240,17 @@ node-local/task:
     编辑 `agent.yaml` 并点击“**提交配置**”，让三个节点上的 Pod 都**只访问本节点的 Agent，绝不访问其他节点的**，即使本节点的 Agent 出了故障也是如此。
 
     Agent 会返回自己的 Pod 名称。对比 `kubectl exec client-3 -- curl -s -m 2 log-agent` 和 `kubectl get pods -o wide` 的输出，再用 `client-1` 和 `client-2` 也试一试。
+node-local/steps.never-leaves:
+  source: n31bgg
+  linted: nymda7
+  text: 发给 Service `log-agent` 的日志一旦跨节点，就会归错档。修改 `agent.yaml` 并点击“**提交配置**”，让日志绝不跨节点，即使本节点的 agent 已经停了。
+node-local/steps.own-agent:
+  source: 1h7l5a
+  linted: ep94de
+  text: |-
+    日志不再跨节点了，但有些根本没送到。让 `client-1`、`client-2` 和 `client-3` 都能访问各自节点上的 agent。
+
+    `kubectl exec client-3 -- curl -sS -m 2 log-agent`
 node-local/checks.own-agent.title:
   source: egej8v
   linted: qvpa6h
@@ -264,6 +275,10 @@ node-local/messages.own-agent.observed:
   source: 9d3zoe
   linted: u89er8
   text: '{found} 没有收到响应'
+node-local/messages.own-agent.happened:
+  source: q9a1q4
+  linted: 45fcp4
+  text: '{found} 没有收到 `log-agent` 的响应。'
 node-local/messages.own-agent.next:
   source: xw7in3
   linted: lngqu4
@@ -272,10 +287,14 @@ node-local/messages.never-leaves.expected:
   source: i38232
   linted: jrqmrl
   text: 只有所在节点有 Agent 的客户端才能连上
+node-local/messages.never-leaves.happened:
+  source: 35knxg
+  linted: 82v1de
+  text: 只有 `worker-1` 上有 agent 时，要么别的节点的客户端连上了它，要么本节点的客户端连不上。
 node-local/messages.never-leaves.next:
-  source: dwya9r
-  linted: uhd9nk
-  text: 查看 `kubectl get service log-agent -o yaml` 的输出。你的设置是保证使用本地端点，还是只是优先使用？另外再检查一下选择器和端口。
+  source: 84soki
+  linted: ui8dpd
+  text: 你的 Service 能保证只用本节点的端点吗？也检查一下选择器和端口。
 node-local/messages.own-agent/remote.expected:
   source: fqgkpw
   linted: omn8jf
@@ -284,6 +303,10 @@ node-local/messages.own-agent/remote.observed:
   source: t1mvt1
   linted: n4pi6y
   text: '{found} 收到的响应来自其他节点'
+node-local/messages.own-agent/remote.happened:
+  source: g5g8gm
+  linted: 3zht0o
+  text: '{found} 收到了其他节点上 agent 的响应。'
 node-local/messages.own-agent/remote.next:
   source: vcfe6s
   linted: 914yt8
@@ -565,6 +588,21 @@ stale-node/task:
     **然后在终端中修复集群**，让两个节点发起的所有连接都能成功，即使以后 Pod 和 Service 再有变化也不例外。从这条命令入手：
 
     `kubectl get pods -n kube-system -o wide`
+stale-node/steps.fails:
+  source: 3y6wt9
+  linted: ppqgtn
+  text: '`worker-1` 上的 kube-proxy 停了，`worker-2` 上的还在运行。此后，Service `shop` 的四个 Pod 中有两个被替换了。'
+stale-node/steps.still:
+  source: un4727
+  linted: zafkrd
+  text: 除了 kube-proxy，`worker-1` 上一切正常。
+stale-node/steps.repaired, neighbour:
+  source: ruqrk7
+  linted: wp9dnv
+  text: |-
+    一次清理之后，从 `worker-1` 到 Service `shop`（10.96.0.80）的连接时有失败。让两个节点发起的连接全部成功，Pod 和 Service 以后再变化也不受影响。
+
+    `kubectl get pods -n kube-system -o wide`
 stale-node/predictions.fails.ask:
   source: u5oo77
   linted: dkmgux
@@ -625,6 +663,10 @@ stale-node/messages.neighbour/stale.expected:
   source: dxc9yv
   linted: fdquaq
   text: worker-2 能访问新创建的 Service
+stale-node/messages.neighbour/stale.happened:
+  source: teu18h
+  linted: 4nv7wr
+  text: '`worker-2` 访问不了新建的 Service。'
 stale-node/messages.neighbour/stale.next:
   source: xq606i
   linted: bi2j43
@@ -633,6 +675,10 @@ stale-node/messages.repaired/stale.expected:
   source: p3lzhy
   linted: dyhi7y
   text: worker-1 能访问新创建的 Service
+stale-node/messages.repaired/stale.happened:
+  source: uvimtn
+  linted: 3nw63z
+  text: '`worker-1` 能访问 `shop`，却访问不了新建的 Service。'
 stale-node/messages.repaired/stale.next:
   source: xq606i
   linted: bi2j43
@@ -717,6 +763,10 @@ stale-node/messages.repaired.observed:
   source: 2otzxp
   linted: 7ljhd1
   text: 12 个连接中有 {found} 个失败
+stale-node/messages.repaired.happened:
+  source: d0vcnq
+  linted: t1of4a
+  text: '`worker-1` 发起的 12 条连接中有 {found} 条失败。'
 stale-node/messages.repaired.next:
   source: ec3g7h
   linted: lc5bx0
@@ -729,6 +779,10 @@ stale-node/messages.repaired/all.observed:
   source: u6lguj
   linted: nb1357
   text: 12 个连接全部失败
+stale-node/messages.repaired/all.happened:
+  source: fibr8g
+  linted: wc7tci
+  text: '`worker-1` 发起的 12 条连接全部失败。'
 stale-node/messages.repaired/all.next:
   source: 5osfbg
   linted: 9pswlg
@@ -741,6 +795,10 @@ stale-node/messages.neighbour.observed:
   source: bjorpr
   linted: rh5vcy
   text: 从 worker-2 发起的连接失败
+stale-node/messages.neighbour.happened:
+  source: jg0fpx
+  linted: 5w9x4q
+  text: 从 `worker-2` 到 `shop` 的连接开始失败了。
 stale-node/messages.neighbour.next:
   source: vigcf3
   linted: y9l90v

@@ -9,6 +9,13 @@ bond-two-links/task:
     在 `server` 中把 `eth0` 和 `eth1` 聚合成 **`bond0`**，并把地址移过去。连接要**分散到两条链路上**，每条连接固定走其中一条；链路出故障时，bond 要在一秒内发现。
 
     先输入 `ssh worker-1`。用 `ip netns exec server nc -zv -w 1 10.30.0.1 873` 多测几次，再对比 `ip -n server -s link` 中的计数器。
+bond-two-links/steps.spread, failover:
+  source: rqwvkb
+  linted: fcg5tk
+  text: |-
+    在 `server` 里把 `eth0` 和 `eth1` 绑定为 `bond0`，并把 10.30.0.10/24 移过去。不改动 `storage`（10.30.0.1:873），让发往它的连接分散到两条链路上，每条连接只走一条，并在一秒内发现链路故障。
+
+    `ssh worker-1 ip netns exec server ip -br addr`
 bond-two-links/checks.spread.title:
   source: evao5i
   linted: bofycz
@@ -37,6 +44,10 @@ bond-two-links/messages.spread/bond.expected:
   source: w2slzl
   linted: u65duq
   text: server 中有包含 eth0 和 eth1 的 bond0
+bond-two-links/messages.spread/bond.happened:
+  source: rztdob
+  linted: go8or3
+  text: '`server` 里没有包含两条链路的 `bond0`。'
 bond-two-links/messages.spread/bond.next:
   source: z3q9g4
   linted: n2680m
@@ -45,14 +56,22 @@ bond-two-links/messages.spread/address.expected:
   source: a3gh91
   linted: pzaqof
   text: 连接从 10.30.0.10 经 bond0 发出
+bond-two-links/messages.spread/address.happened:
+  source: 3jnhm6
+  linted: dkwgcn
+  text: '`server` 并非只通过 `bond0` 使用 10.30.0.10。'
 bond-two-links/messages.spread/address.next:
-  source: b3db43
-  linted: blnt0l
-  text: 执行 `ip -n server addr`。这个地址配在哪些接口上？
+  source: xis22y
+  linted: 9iuh9z
+  text: 运行 `ip -n server addr`。哪些接口有这个地址？它们启用了吗？
 bond-two-links/messages.spread/connects.expected:
   source: hc8a4g
   linted: hgf44d
   text: 16 条连接都成功
+bond-two-links/messages.spread/connects.happened:
+  source: 60kgde
+  linted: xujegp
+  text: 有到 `storage` 的连接失败了。
 bond-two-links/messages.spread/connects.next:
   source: t1q9h3
   linted: 4tszdy
@@ -61,6 +80,10 @@ bond-two-links/messages.spread/together.expected:
   source: 3e50uq
   linted: rvocq0
   text: 每条连接固定走一条链路
+bond-two-links/messages.spread/together.happened:
+  source: 1l3602
+  linted: vo9l7s
+  text: 同一条连接的数据包走了两条链路。
 bond-two-links/messages.spread/together.next:
   source: kox3wq
   linted: lfgsus
@@ -69,6 +92,10 @@ bond-two-links/messages.spread.expected:
   source: dlrpw4
   linted: 4790en
   text: 两条链路上都有连接
+bond-two-links/messages.spread.happened:
+  source: 8rk4eu
+  linted: zc5pd3
+  text: 16 条连接全走了同一条链路。
 bond-two-links/messages.spread.next:
   source: qis47u
   linted: kbpp9t
@@ -77,6 +104,10 @@ bond-two-links/messages.failover/monitor.expected:
   source: 5h2i4j
   linted: p81vkv
   text: bond 每秒至少检查一次链路
+bond-two-links/messages.failover/monitor.happened:
+  source: r8tmgu
+  linted: 4xi31n
+  text: 链路故障可能超过一秒还没被发现。
 bond-two-links/messages.failover/monitor.next:
   source: b437go
   linted: x5uuf8
@@ -85,6 +116,10 @@ bond-two-links/messages.failover.expected:
   source: tfplz3
   linted: ufxb0e
   text: 一条链路断开时，四条连接都成功
+bond-two-links/messages.failover.happened:
+  source: yv06ue
+  linted: qr5mb3
+  text: 断开一条链路后，有连接失败了。
 bond-two-links/messages.failover.next:
   source: 5zjfu8
   linted: lqd1g6
@@ -93,6 +128,10 @@ bond-two-links/messages.storage.expected:
   source: msfod3
   linted: gsc04k
   text: storage 的 bond 保持原样，两个端口都处于启用状态
+bond-two-links/messages.storage.happened:
+  source: gw71h4
+  linted: dtyc5c
+  text: '`storage` 一端的绑定配置被改动了。'
 bond-two-links/messages.storage.next:
   source: 0szvev
   linted: j0bpll
@@ -142,6 +181,17 @@ build-lvs-nat/task:
     先输入 `ssh worker-1`，再用 `ip netns exec NAME COMMAND` 在指定主机中执行命令。完成标准：下面的命令每次都能成功。
 
     [[1]]
+build-lvs-nat/steps.connects:
+  source: 4gp55x
+  linted: 4r7ddb
+  text: |-
+    `web-1`（10.20.0.11）和 `web-2`（10.20.0.12）位于 `director`（10.20.0.1）后面，监听 8080 端口。用 IPVS 的 NAT 模式把它们发布到 198.51.100.80:80；这几台主机都可以配置，直到 `client` 每次都能连上。
+
+    `ssh worker-1 ip netns exec client nc -zv -w 1 198.51.100.80 80`
+build-lvs-nat/steps.weights:
+  source: pl97a0
+  linted: gcz070
+  text: '`web-1`（10.20.0.11）的配置更高。让它与 `web-2`（10.20.0.12）按三比一分配连接。'
 build-lvs-nat/checks.connects.title:
   source: pcntty
   linted: h34uv4
@@ -162,6 +212,10 @@ build-lvs-nat/messages.connects/vip.expected:
   source: egdjjz
   linted: 61l28n
   text: 发往 198.51.100.80 的数据包到达 LVS 调度器
+build-lvs-nat/messages.connects/vip.happened:
+  source: 9zqdz2
+  linted: vlhk7x
+  text: 发往 198.51.100.80 的数据包都没到达 `director`。
 build-lvs-nat/messages.connects/vip.next:
   source: dqfg6g
   linted: ab0gq3
@@ -170,6 +224,10 @@ build-lvs-nat/messages.connects/nat.expected:
   source: w43os7
   linted: mjzhut
   text: IPVS 以 NAT 模式转发 VIP 的 80 端口
+build-lvs-nat/messages.connects/nat.happened:
+  source: 39103f
+  linted: gptycs
+  text: 数据包到了 `director`，但 IPVS 没有全部按 NAT 模式转发。
 build-lvs-nat/messages.connects/nat.next:
   source: 6tusfc
   linted: 3r5iyx
@@ -178,30 +236,46 @@ build-lvs-nat/messages.connects/route.expected:
   source: lvs7mg
   linted: z5jwzv
   text: 服务器把回包发给 LVS 调度器
+build-lvs-nat/messages.connects/route.happened:
+  source: q5z3uv
+  linted: z9jzcr
+  text: 请求到了，回包却丢了：{found}。
 build-lvs-nat/messages.connects/route.next:
-  source: jrwffz
-  linted: dp31s0
-  text: 请求的源地址仍然是客户端的地址。在那台服务器中执行 `ip route get 198.51.100.2`，看看回包会去哪里。
+  source: twwffk
+  linted: bj235n
+  text: 在那台主机上运行 `ip route get 198.51.100.2`。回包应该发往哪里？
 build-lvs-nat/messages.connects/forward.expected:
   source: iw8zvj
   linted: a2iqn9
   text: LVS 调度器转发回包
+build-lvs-nat/messages.connects/forward.happened:
+  source: 1q2pik
+  linted: ln69ju
+  text: 有主机丢弃了数据包，没有继续转发。
 build-lvs-nat/messages.connects/forward.next:
-  source: aenpuc
-  linted: hw2vbz
-  text: 在“网络”视图中（见 ⋯ 菜单）跟踪一条连接。回包到达了 `director`，最后一步会说明它为什么停在那里。
+  source: ncijsx
+  linted: 73c02k
+  text: 回包必须经过 `director`。哪个内核参数能让它充当路由器？
 build-lvs-nat/messages.connects.expected:
   source: dmb1u1
   linted: 1u0sm4
   text: 八条连接都成功
+build-lvs-nat/messages.connects.happened:
+  source: r5tn8a
+  linted: u6mec7
+  text: 客户端的八条连接没有全部成功。
 build-lvs-nat/messages.connects.next:
-  source: qxz169
-  linted: ywlhw8
-  text: 对照任务要求，检查 `ipvsadm -Ln` 中的地址和端口。服务器监听的是 8080 端口。
+  source: zd3nvg
+  linted: 19t2ri
+  text: 检查 `ipvsadm -Ln` 里的地址和端口。服务器监听的是 8080 端口。
 build-lvs-nat/messages.weights/exact.expected:
   source: 7wmfjx
   linted: tsthne
   text: 权重之比为 3:1
+build-lvs-nat/messages.weights/exact.happened:
+  source: mrcedy
+  linted: s2pvi9
+  text: 两台服务器的份额不是恰好 3 比 1。
 build-lvs-nat/messages.weights/exact.next:
   source: wcri4r
   linted: e6muho
@@ -210,6 +284,10 @@ build-lvs-nat/messages.weights.expected:
   source: ig9ldl
   linted: hso3or
   text: 8 条连接中，web-1 分到 6 条，web-2 分到 2 条
+build-lvs-nat/messages.weights.happened:
+  source: 1e1ae2
+  linted: ymwwez
+  text: 八条连接没有按 `web-1` 六条、`web-2` 两条分配。
 build-lvs-nat/messages.weights.next:
   source: zaab9b
   linted: 5xadad
@@ -250,6 +328,14 @@ haproxy-checks/task:
     - 把以 **`/api/`** 开头的路径转发到 Service `api` 的 **5678** 端口。其他路径（如 `/apiary`）仍由 Web 服务器处理。
 
     编辑 `proxy.yaml`，然后点击“**提交配置**”，代理会自动重启。用 `curl -i http://worker-1:30080/` 测试。
+haproxy-checks/steps.health:
+  source: l8wy7c
+  linted: hamexd
+  text: '`web-2` 返回 500，导致每两个请求就有一个失败。修改 `proxy.yaml` 并点击“**提交配置**”，让 HAProxy 把请求平分给 `/ready` 正常的服务器，并在十秒内发现故障和恢复。'
+haproxy-checks/steps.routes:
+  source: j639oz
+  linted: sqjac2
+  text: 把以 `/api/` 开头的路径发给 Service `api` 的 5678 端口。`/apiary` 等其他路径仍由 Web 服务器处理。
 haproxy-checks/checks.health.title:
   source: j68c6h
   linted: edkd9e
@@ -270,6 +356,10 @@ haproxy-checks/messages.health/starts.expected:
   source: ibopxv
   linted: 6mmubm
   text: 代理正常运行
+haproxy-checks/messages.health/starts.happened:
+  source: bgv6y1
+  linted: i7bnzi
+  text: HAProxy 没有启动。
 haproxy-checks/messages.health/starts.next:
   source: o9u0p5
   linted: 9wpeyd
@@ -278,30 +368,46 @@ haproxy-checks/messages.health.expected:
   source: xh9oj6
   linted: tyt990
   text: 四个请求都成功，且都到达 web-1
+haproxy-checks/messages.health.happened:
+  source: qnmrum
+  linted: wvuft9
+  text: 并非所有请求都由健康的 `web-1` 处理。
 haproxy-checks/messages.health.next:
-  source: ota30b
-  linted: o1s9fq
-  text: 查看 `kubectl logs deployment/proxy`。HAProxy 把 `web-2` 标记为 DOWN 了吗？如果没有，想一想：对于仍能接受连接的服务器，它的检查到底检查了什么？
+  source: n8o9tt
+  linted: 0urmfv
+  text: '`kubectl logs deployment/proxy` 里有没有把 `web-2` 标为 DOWN？它仍能接受连接，那么该检查什么？'
 haproxy-checks/messages.health/swapped.expected:
   source: nuwbqz
   linted: w2c55p
   text: web-2 恢复且 web-1 的 /ready 失败后，只有 web-2 收到请求
+haproxy-checks/messages.health/swapped.happened:
+  source: 2vm4yh
+  linted: oan6he
+  text: '`web-2` 恢复、`web-1` 只有 `/ready` 失败时，请求没有全部切换过去。'
 haproxy-checks/messages.health/swapped.next:
-  source: 4w4oap
-  linted: 8xnor1
-  text: 在这轮测试中，`web-1` 仍能正常返回页面，只有 `/ready` 失败。看看你的 backend：检查了哪些服务器？检查的是哪个路径？
+  source: pyl42n
+  linted: ndx5n4
+  text: 检查了哪些服务器？用的是哪个路径？
 haproxy-checks/messages.health/both.expected:
   source: t2227v
   linted: mgm2tv
   text: 两台服务器都健康时，各收到两个请求
+haproxy-checks/messages.health/both.happened:
+  source: vmwjij
+  linted: ykn0tm
+  text: 两台服务器都健康时，请求没有平分。
 haproxy-checks/messages.health/both.next:
-  source: r0zrky
-  linted: qwf9ir
-  text: 在这轮测试中，两台服务器都是健康的。看看它们的 `server` 行以及 `balance` 行，有没有偏向其中一台的设置。
+  source: pvdwz9
+  linted: 4ovf40
+  text: 看看 `server` 行和 `balance` 行里有没有偏向某一台的设置。
 haproxy-checks/messages.health/shares.expected:
   source: 7zdnhj
   linted: fanwuo
   text: 凡是包含 Web 服务器的 backend，都同时包含这两台，且权重相同
+haproxy-checks/messages.health/shares.happened:
+  source: 36aozi
+  linted: 693xf3
+  text: 有后端没让两台 Web 服务器恰好各占一半。
 haproxy-checks/messages.health/shares.next:
   source: cuiq7b
   linted: 9jwcfl
@@ -310,6 +416,10 @@ haproxy-checks/messages.health/slow.expected:
   source: 4unfwv
   linted: 0uakqj
   text: 故障和恢复都能在 10 秒内发现
+haproxy-checks/messages.health/slow.happened:
+  source: 3wo2mx
+  linted: jngfyo
+  text: HAProxy 可能超过十秒还没发现故障或恢复。
 haproxy-checks/messages.health/slow.next:
   source: kbxfb5
   linted: a4eqco
@@ -318,10 +428,14 @@ haproxy-checks/messages.routes.expected:
   source: ts9p7l
   linted: 1jzqmx
   text: /api/ 下的路径到达 api，其他路径都到达 Web 服务器
+haproxy-checks/messages.routes.happened:
+  source: 0ft3v0
+  linted: 43x68m
+  text: 有请求没到达对应的后端：{found}。
 haproxy-checks/messages.routes.next:
-  source: msmz0j
-  linted: yx1034
-  text: 用 `curl -i` 请求这个路径，看看是哪个 Service 在响应。把路径与你写的条件逐个字符对比。
+  source: 1t38zf
+  linted: yy76i6
+  text: 把这个路径与前端的条件对比一下，再检查它选中的后端。
 haproxy-checks/phrases.ended-at:
   source: 2z5i0w
   linted: o70dt6
@@ -355,6 +469,30 @@ lvs-modes/task:
     针对每种模式（NAT、DR 和 TUN），描述两个数据包：离开调度器时的请求，以及离开服务器时的回包。填写源 IP 地址和目的 IP 地址，以及帧的目的 MAC 地址属于哪台机器。
 
     TUN 模式的请求要按**外层** IP 头部填写。最后回答关于 ARP 的问题。不需要执行任何命令。
+lvs-modes/steps.packets/nat-request:
+  source: 7rk326
+  linted: 7r0zfa
+  text: 客户端访问 VIP。调度器、服务器和路由器在同一条链路上。
+lvs-modes/steps.packets/nat-reply:
+  source: m60928
+  linted: 2mb39w
+  text: 服务器发出回包，而客户端等的是来自 VIP 的回复。
+lvs-modes/steps.packets/dr-request, packets/dr-reply:
+  source: dglxx1
+  linted: zc1ak0
+  text: 在直接路由（DR）模式下，服务器上也有 VIP。
+lvs-modes/steps.packets/tun-request:
+  source: e07vdk
+  linted: ddqchk
+  text: 对于隧道（TUN）模式，填写**外层** IP 头。
+lvs-modes/steps.packets/tun-reply:
+  source: 1hdn3j
+  linted: qip9aw
+  text: 服务器解开封装，取出客户端的数据包并回复。
+lvs-modes/steps.answers:
+  source: clc5k6
+  linted: vcuymb
+  text: 路由器要先知道 MAC 地址，才能送出请求。
 lvs-modes/predictions.packets.ask:
   source: 7ls6ng
   linted: 6gzgc8
@@ -528,6 +666,14 @@ nginx-upstream/task:
     - **只有 large 和 small 都出故障时**，`sorry` 才会收到请求。
 
     编辑 `proxy.yaml`，然后点击“**提交配置**”，代理会自动重启。用 `for i in 1 2 3 4 5; do curl -s http://worker-1:30080/; done` 测试。
+nginx-upstream/steps.weights:
+  source: mfkemf
+  linted: x24127
+  text: nginx 把请求全发给了 Service `large`，同样使用 5678 端口的 `small` 却闲着。修改 `proxy.yaml` 并点击“**提交配置**”，让 `large` 和 `small` 按四比一分配请求。
+nginx-upstream/steps.failover:
+  source: c1ktoc
+  linted: 28o0m1
+  text: '`large` 故障时，`small` 要接手，不能出现错误。只有两者都故障时，才返回 Service `sorry`（5678 端口）的致歉页面。'
 nginx-upstream/checks.weights.title:
   source: 6x5z3g
   linted: ahg3cx
@@ -548,6 +694,10 @@ nginx-upstream/messages.weights/starts.expected:
   source: ibopxv
   linted: 6mmubm
   text: 代理正常运行
+nginx-upstream/messages.weights/starts.happened:
+  source: h4yevk
+  linted: 80hxod
+  text: nginx 没有启动。
 nginx-upstream/messages.weights/starts.next:
   source: o9u0p5
   linted: 9wpeyd
@@ -556,22 +706,34 @@ nginx-upstream/messages.weights/simulated.expected:
   source: bmu7ic
   linted: ugzvna
   text: 只使用模拟器支持的指令
+nginx-upstream/messages.weights/simulated.happened:
+  source: tp5f6r
+  linted: msddqy
+  text: 这条指令未模拟：{found}。
 nginx-upstream/messages.weights/simulated.next:
-  source: mkna3b
-  linted: o6j93g
-  text: 模拟器不支持这条指令或它的这种写法，因此无法为它的效果评分。完成任务只需要本章介绍过的指令。
+  source: 4baebs
+  linted: 8a8z1p
+  text: 它的效果无法评分，改用本章介绍的指令。
 nginx-upstream/messages.weights/exact.expected:
   source: byeq2j
   linted: wkzbpy
   text: 只有 large 和 small 参与轮询，比例为 4:1
+nginx-upstream/messages.weights/exact.happened:
+  source: c8593l
+  linted: yp7znb
+  text: 十个请求看起来没问题，但请求一多，比例就会偏离 4 比 1。
 nginx-upstream/messages.weights/exact.next:
-  source: gsukzv
-  linted: oilsfl
-  text: 只要参与轮询，服务器迟早会收到请求。发送 20 个请求，用 `sort | uniq -c` 统计，再把结果与各个 `server` 行对比。
+  source: 9tuagh
+  linted: psyhhp
+  text: 哪些服务器参与轮询？权重各是多少？
 nginx-upstream/messages.weights/paths.expected:
   source: jy9ukh
   linted: 5zfhb6
   text: 任何路径的请求都由 large 或 small 处理
+nginx-upstream/messages.weights/paths.happened:
+  source: vdqn8m
+  linted: qta2in
+  text: 有路径既没到 `large` 也没到 `small`：{found}。
 nginx-upstream/messages.weights/paths.next:
   source: vpljaw
   linted: uc07wu
@@ -580,14 +742,22 @@ nginx-upstream/messages.weights.expected:
   source: u0ljta
   linted: rphk39
   text: 10 个请求中，large 收到 8 个，small 收到 2 个
+nginx-upstream/messages.weights.happened:
+  source: 7z1o8f
+  linted: 34hj56
+  text: 十个请求没有按 `large` 八个、`small` 两个分配。
 nginx-upstream/messages.weights.next:
-  source: bhpdgw
-  linted: jmkmk2
-  text: 发送 10 个请求，统计各个名称出现的次数。`proxy_pass` 指向哪些服务器？权重各是多少？
+  source: xwe72z
+  linted: 7zvyn2
+  text: '`proxy_pass` 指向哪些服务器？权重各是多少？'
 nginx-upstream/messages.failover/one.expected:
   source: aysufq
   linted: a6jb52
   text: large 停止服务期间，所有请求都由 small 响应
+nginx-upstream/messages.failover/one.happened:
+  source: 5se2fv
+  linted: gb6124
+  text: '`large` 停掉后，`small` 没有接下所有请求。'
 nginx-upstream/messages.failover/one.next:
   source: j1ywdv
   linted: 9ic1vw
@@ -596,6 +766,10 @@ nginx-upstream/messages.failover.expected:
   source: uh76o7
   linted: xj0lpg
   text: large 和 small 都停止服务期间，由 sorry 响应
+nginx-upstream/messages.failover.happened:
+  source: ck01nu
+  linted: m6qasv
+  text: 两台服务器都停掉后，客户端没有收到致歉页面。
 nginx-upstream/messages.failover.next:
   source: 4f6ngf
   linted: 689bed
@@ -897,6 +1071,30 @@ racks-and-hops/task:
     [[1]]
 
     按照每种设备必须读到的最高层给它们分类，然后回答关于路径和子网的问题。只计算两台服务器**之间**的设备。不需要执行任何命令。
+racks-and-hops/steps.devices:
+  source: a3fzzm
+  linted: gavlac
+  text: 数据中心里的设备各司其职，只解析数据包中自己用得到的那几层。
+racks-and-hops/steps.same-rack:
+  source: g0j1lj
+  linted: 0h0nax
+  text: 机架里的每台服务器都接在本机架的 ToR 交换机上。
+racks-and-hops/steps.other-rack:
+  source: jx3470
+  linted: w1xshj
+  text: 各机架的 ToR 交换机都连到本站点的核心交换机。只数两台服务器之间的设备。
+racks-and-hops/steps.other-site:
+  source: rvfl6w
+  linted: dbhjb9
+  text: 另一个站点有自己的 ToR 交换机和核心交换机，两台核心交换机直接相连。再数一数数据包途经的设备。
+racks-and-hops/steps.usable, smallest:
+  source: mmle6f
+  linted: yhazk1
+  text: 每个机架有 48 台服务器和一个 `/24` 子网。
+racks-and-hops/steps.left:
+  source: m06hpc
+  linted: eznead
+  text: border 1 用静态路由连接运营商 1。border 2 用 BGP 连接运营商 2 和 3。
 racks-and-hops/predictions.devices.ask:
   source: c0msdt
   linted: fo0s89
@@ -1058,17 +1256,17 @@ racks-and-hops/messages.same-rack/core.next:
   linted: 5huqg7
   text: 接入交换机知道这两台服务器的 MAC 地址，所以帧不会上行到核心交换机。再数一遍。
 racks-and-hops/messages.other-rack.next:
-  source: ly27yn
-  linted: ry6xhv
-  text: 机架之间没有直连的链路。在图上从一台服务器走到另一台，数一数沿途的交换机。
+  source: o2cm3h
+  linted: qpz33o
+  text: 机架之间没有直连链路。上行到核心交换机再下行，把沿途的交换机都数上。
 racks-and-hops/messages.other-rack/cables.next:
   source: uy539p
   linted: ka50yi
   text: 这是链路的数量。要数的是这些链路连接的设备，两台服务器不算。
 racks-and-hops/messages.other-site.next:
-  source: 13dha6
-  linted: cwm19n
-  text: 每个站点都有自己的核心交换机。沿着图走一遍，两台都要算上。
+  source: 68ktsn
+  linted: 4ibdn4
+  text: 每个站点都有自己的核心交换机，两台都要算上。
 racks-and-hops/messages.usable.next:
   source: 4v4dr9
   linted: f62ysf
@@ -1124,6 +1322,20 @@ repair-data-center/task:
     利用现有的链路完成配置。两台服务器要能用各自的地址访问对方的 22 端口，并以 NAT 网关的地址 **203.0.113.2** 访问 `internet`。
 
     先输入 `ssh worker-1`。用 `ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）跟踪数据包。
+repair-data-center/steps.racks:
+  source: 1tlt7m
+  linted: u5aamz
+  text: |-
+    新服务器 `srv-2`（10.1.2.10）哪里都访问不了。利用经过 `tor-2`、`core` 和 `tor-1` 的现有链路，让它与 `srv-1`（10.1.1.10）能互相访问 22 端口，不要用 NAT。
+
+    `ssh worker-1 ip netns exec srv-2 nc -zv -w 1 10.1.1.10 22`
+repair-data-center/steps.internet:
+  source: mlq7yx
+  linted: 4c07ka
+  text: |-
+    从 `core` 出发，经 `nat` 和 `border` 可到达 `internet`。让两台服务器都以 203.0.113.2 访问它，同时外部仍然访问不到它们的私有地址。
+
+    `ssh worker-1 ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443`
 repair-data-center/checks.racks.title:
   source: c4b39o
   linted: q85k67
@@ -1152,6 +1364,10 @@ repair-data-center/messages.racks.expected:
   source: him57z
   linted: 6mlh6o
   text: 两台服务器之间双向都能建立连接
+repair-data-center/messages.racks.happened:
+  source: svgpbq
+  linted: xtzzh9
+  text: '`srv-1` 和 `srv-2` 之间的连接失败了。'
 repair-data-center/messages.racks.next:
   source: 17shpy
   linted: uyjtgx
@@ -1160,6 +1376,10 @@ repair-data-center/messages.racks/path.expected:
   source: kgmf2k
   linted: 5gxr48
   text: 路径经过两台交换机和 core，并使用服务器自己的地址
+repair-data-center/messages.racks/path.happened:
+  source: scfc6q
+  linted: jyfqdr
+  text: 两台服务器连通了，但路径或源地址不对。
 repair-data-center/messages.racks/path.next:
   source: l88yfm
   linted: v3xmh9
@@ -1168,6 +1388,10 @@ repair-data-center/messages.internet/arrives.expected:
   source: xusvnf
   linted: m9kteg
   text: 每台服务器的数据包都能到达 internet
+repair-data-center/messages.internet/arrives.happened:
+  source: k8dbpy
+  linted: pz553u
+  text: 有请求没到达 `internet`：{found}。
 repair-data-center/messages.internet/arrives.next:
   source: pptstb
   linted: l1eu5e
@@ -1176,6 +1400,10 @@ repair-data-center/messages.internet/source.expected:
   source: 24rkkq
   linted: e0vks7
   text: 沿现有链路经过 core、nat 和 border 后，源地址为 203.0.113.2
+repair-data-center/messages.internet/source.happened:
+  source: tgxa7t
+  linted: npri34
+  text: 请求到了 `internet`，但源地址或路径不对：{found}。
 repair-data-center/messages.internet/source.next:
   source: szvdok
   linted: kceuwn
@@ -1184,6 +1412,10 @@ repair-data-center/messages.internet.expected:
   source: 9bm1o3
   linted: o0uezw
   text: 回包能到达两台服务器
+repair-data-center/messages.internet.happened:
+  source: ealk6d
+  linted: m4pm4c
+  text: 请求以 203.0.113.2 到达了 `internet`，却没收到回包。
 repair-data-center/messages.internet.next:
   source: urxml5
   linted: yn8y59
@@ -1192,6 +1424,10 @@ repair-data-center/messages.private.expected:
   source: 4pke5j
   linted: zugxka
   text: 从 internet 无法连接私有地址
+repair-data-center/messages.private.happened:
+  source: adsmw1
+  linted: xbom2r
+  text: '`internet` 通过私有地址访问到了服务器。'
 repair-data-center/messages.private.next:
   source: lmfnnc
   linted: xzn1mz
@@ -1243,6 +1479,20 @@ repair-lvs-dr/task:
     [[1]]
 
     找出所有故障，注意其中一处会掩盖其他故障。完成标准：两台服务器各分到一半连接，而且都不会在 ARP 应答或 ARP 请求中声明自己拥有 VIP。用 `ip -n client neigh flush all` 可以清空客户端的 ARP 缓存。
+repair-lvs-dr/steps.arp:
+  source: 1qo83z
+  linted: brmfpb
+  text: |-
+    `director` 本应把 VIP 172.30.5.100:80 的连接分给 `web-1` 和 `web-2`，连接却绕过了它。确保其他主机为 VIP 学到的只能是它的 MAC 地址。
+
+    `ssh worker-1 ip netns exec client nc -zv -w 1 172.30.5.100 80`
+repair-lvs-dr/steps.balanced:
+  source: 7prcia
+  linted: 18ihiz
+  text: |-
+    让发往 VIP 的连接全部通过直接路由成功建立，两台服务器各占一半。测试前，先用 `ip -n client neigh flush all` 清空客户端的 ARP 缓存。
+
+    `ssh worker-1 ip netns exec director ipvsadm -Ln`
 repair-lvs-dr/checks.arp.title:
   source: bah110
   linted: 79qjum
@@ -1263,6 +1513,10 @@ repair-lvs-dr/messages.arp/reply.expected:
   source: jmbm17
   linted: ld3kfh
   text: 只有 LVS 调度器应答针对 VIP 的 ARP 请求
+repair-lvs-dr/messages.arp/reply.happened:
+  source: n2cupg
+  linted: 3zh65i
+  text: 有真实服务器在 ARP 应答中声称自己拥有 VIP。
 repair-lvs-dr/messages.arp/reply.next:
   source: vjrkxh
   linted: nyakgq
@@ -1271,14 +1525,22 @@ repair-lvs-dr/messages.arp/request.expected:
   source: dqwj4z
   linted: e9otkj
   text: 服务器不发出以 VIP 为发送方地址的 ARP 请求
+repair-lvs-dr/messages.arp/request.happened:
+  source: o7vd9j
+  linted: arpmg4
+  text: 有真实服务器在自己的 ARP 请求中把 VIP 填成了发送方。
 repair-lvs-dr/messages.arp/request.next:
-  source: ps7wom
-  linted: q8e8bw
-  text: 清空 ARP 缓存，让“网络”视图（见 ⋯ 菜单）显示 ARP，再发起连接。那台服务器填写的发送方地址是什么？对比两台服务器的 `arp_` 参数。
+  source: tjzao2
+  linted: wfwjh4
+  text: 在两台服务器上对比 `sysctl -a | grep arp_` 的输出。
 repair-lvs-dr/messages.balanced/direct.expected:
   source: uh1i7g
   linted: 5mqerg
   text: LVS 调度器以直接路由的方式转发每条连接
+repair-lvs-dr/messages.balanced/direct.happened:
+  source: a6mg4w
+  linted: 3aqry2
+  text: '`director` 没有把所有连接都按直接路由转发。'
 repair-lvs-dr/messages.balanced/direct.next:
   source: 0yw1aw
   linted: 033jw8
@@ -1287,6 +1549,10 @@ repair-lvs-dr/messages.balanced/open.expected:
   source: dmb1u1
   linted: 1u0sm4
   text: 八条连接都成功
+repair-lvs-dr/messages.balanced/open.happened:
+  source: ypeo46
+  linted: dr41zf
+  text: '`director` 用的是直接路由，但仍有连接失败。'
 repair-lvs-dr/messages.balanced/open.next:
   source: mh6u6z
   linted: n3o1ov
@@ -1295,6 +1561,10 @@ repair-lvs-dr/messages.balanced/exact.expected:
   source: z1mx3x
   linted: wvbfix
   text: 两台服务器的权重相同
+repair-lvs-dr/messages.balanced/exact.happened:
+  source: ndl5qg
+  linted: flftab
+  text: 两台服务器的份额不完全相等。
 repair-lvs-dr/messages.balanced/exact.next:
   source: wcri4r
   linted: e6muho
@@ -1303,6 +1573,10 @@ repair-lvs-dr/messages.balanced.expected:
   source: ov45ux
   linted: t6bgei
   text: 每台服务器各有四条连接
+repair-lvs-dr/messages.balanced.happened:
+  source: g36c1c
+  linted: fz9pki
+  text: 八条连接都成功了，但不是每台服务器各四条。
 repair-lvs-dr/messages.balanced.next:
   source: guqt9k
   linted: c2jhmw
@@ -1434,6 +1708,18 @@ who-decides/task:
     互联网上的一个客户端已经建立连接并请求了 `/cart`，每台设备都做出了选择。下面每一行描述的是紧接着到来的流量。
 
     与第一个请求相比，哪些层**有可能做出不同的选择**？把它们**全部勾选出来**。各层要分开考虑。不需要执行任何命令。
+who-decides/steps.anew/request:
+  source: 5wca5j
+  linted: fbwo5q
+  text: 互联网上的客户端请求了 `/cart`，途经按 MAC 地址哈希的绑定链路（第 2 层）、按 IP 地址哈希的路由器（第 3 层）、依据地址和端口的负载均衡器（第 4 层）和反向代理（第 7 层）。
+who-decides/steps.anew/url, anew/connection:
+  source: 686dde
+  linted: 27x50q
+  text: 第 2 层依据 MAC 地址，第 3 层依据 IP 地址，第 4 层依据地址和端口。第 7 层会读取每个请求。
+who-decides/steps.anew/client, anew/neighbour:
+  source: 99y957
+  linted: 9v1j2i
+  text: 第 2 层的绑定链路位于边界路由器后面，互联网流量都经这台路由器进来。
 who-decides/predictions.anew.ask:
   source: u6gk8t
   linted: iqsqri

@@ -7,6 +7,13 @@ blocked-probes/task:
     一个安全加固脚本禁止了 `worker-1` 上的进程连接公司内网 `10.0.0.0/8`。从那以后，Pod `web` 就一直无法就绪，可是 Pod `client` 却能获取它的页面。
 
     先从 `kubectl describe pod web` 查起。然后通过 `ssh worker-1` 修改防火墙，让节点能用任意协议和端口访问**运行在它上面的每个 Pod**，现有的和以后创建的都包括在内。完成标准：`web` 就绪。
+blocked-probes/steps.ready, private:
+  source: iw8q02
+  linted: wd4ivh
+  text: |-
+    节点防火墙加固之后，`web` 一直没有就绪。通过 `ssh worker-1`，让节点能用任何协议访问它上面现有和将来的所有 Pod，同时继续封禁 `10.0.0.0/8` 中 `10.244.0.0/16` 以外的地址。
+
+    `kubectl describe pod web`
 blocked-probes/checks.ready.title:
   source: rcq641
   linted: psjepm
@@ -27,6 +34,10 @@ blocked-probes/messages.ready.expected:
   source: tuvkii
   linted: 5k56l7
   text: '`web` 已就绪'
+blocked-probes/messages.ready.happened:
+  source: j54cm3
+  linted: dftwji
+  text: '`web` 没有就绪。'
 blocked-probes/messages.ready.next:
   source: gp146g
   linted: m5tl2c
@@ -35,14 +46,22 @@ blocked-probes/messages.ready/later.expected:
   source: dh22lw
   linted: xltwem
   text: 节点能访问自己 Pod CIDR 中的任何地址
+blocked-probes/messages.ready/later.happened:
+  source: gzgorg
+  linted: wyvuru
+  text: '`web` 就绪了，但节点发往自己 Pod CIDR 的部分流量仍被挡住。'
 blocked-probes/messages.ready/later.next:
-  source: dhtp3u
-  linted: 0t87h4
-  text: 新 Pod 可能分到节点 Pod CIDR 中的任何地址。把 `kubectl describe node worker-1` 的输出与你的规则匹配的地址和协议对照一下。
+  source: fyfs2s
+  linted: b9jd55
+  text: 你的规则覆盖了所有协议，以及 `kubectl describe node worker-1` 里的整个网段吗？
 blocked-probes/messages.private.expected:
   source: fzp1fp
   linted: p4nlka
   text: 10.0.0.0/8 的其余地址仍被阻断
+blocked-probes/messages.private.happened:
+  source: ocvua7
+  linted: uq5jac
+  text: '`worker-1` 现在能向 `10.0.0.0/8` 中 Pod 网络以外的地址发包了。'
 blocked-probes/messages.private.next:
   source: 2c68qq
   linted: bxmr6x
@@ -77,6 +96,56 @@ break-a-rule/task:
     先测试一个客户端，再把它所在的节点与正常的节点对比：
 
     [[1]]
+break-a-rule/steps.troubles/ann:
+  source: wvc666
+  linted: 71j0f2
+  text: 四个配置有误的节点上，各有一个 Pod 访问 `shop`。`ann` 收到了响应，但 `shop` 日志里记的是节点地址。
+break-a-rule/steps.troubles/ben, troubles/cem:
+  source: 4pc0r1
+  linted: 7zr4ho
+  text: '`ben` 和 `cem` 访问另一个节点上的 `shop`，都超时了。'
+break-a-rule/steps.troubles/dan:
+  source: ew7uql
+  linted: 44gznu
+  text: |-
+    `dan` 收到了响应，`shop` 的日志里却没有记录。
+
+    `kubectl get pods -o wide`
+break-a-rule/steps.troubles/vault:
+  source: d4dxyj
+  linted: 5x9o9s
+  text: |-
+    `shop` 自己访问 `vault` 时也超时了。
+
+    `kubectl get pods,networkpolicies`
+break-a-rule/steps.ann:
+  source: 5t4u5y
+  linted: gj2bx8
+  text: |-
+    `shop` 在正常的 `worker-4` 上，`ann` 访问它时，日志里记的却是节点地址。用 `ssh worker-1` 修复，让该节点的所有 Pod 都以自己的地址访问其他 Pod；`vault` 仍须保持隔离。
+
+    `kubectl exec ann -- curl -sI -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP}); kubectl logs shop --tail=1`
+break-a-rule/steps.ben:
+  source: nv6dwq
+  linted: c7jh2h
+  text: |-
+    `ben` 访问 `shop` 会超时。修复 `worker-2`，让它上面的任何 Pod 都能不经 NAT 访问其他节点的 Pod。
+
+    `kubectl exec ben -- curl -sS -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP})`
+break-a-rule/steps.cem:
+  source: hvcbk5
+  linted: xne872
+  text: |-
+    `cem` 也会超时，原因却不同。修复 `worker-3`，让它上面的所有 Pod 都恢复正常。
+
+    `kubectl exec cem -- curl -sS -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP})`
+break-a-rule/steps.dan:
+  source: ro31lx
+  linted: 20862o
+  text: |-
+    `dan` 收到了响应，`shop` 却从没收到请求。修复 `worker-5`，让 `dan` 和以后的 Pod 都能正常通信；你可以用 `pods.yaml` 在原节点上重建 Pod。
+
+    `kubectl get pods -o wide`
 break-a-rule/predictions.troubles.ask:
   source: pzlyy4
   linted: 48rlh1
@@ -173,6 +242,10 @@ break-a-rule/messages.vault/others.expected:
   source: re4bf8
   linted: yzq2zw
   text: 任何 Pod 都无法访问 vault
+break-a-rule/messages.vault/others.happened:
+  source: 5zlf4b
+  linted: ygsmtn
+  text: 现在有 Pod 能访问 `vault` 了。
 break-a-rule/messages.vault/others.next:
   source: 16ihz1
   linted: st4vpw
@@ -181,6 +254,10 @@ break-a-rule/messages.dan/range.expected:
   source: nu7e80
   linted: 1vkauw
   text: 地址来自 worker-5 的 Pod CIDR 10.244.4.0/24
+break-a-rule/messages.dan/range.happened:
+  source: b3hy94
+  linted: i9zjog
+  text: '`worker-5` 上有 Pod 没从该节点的 Pod CIDR 10.244.4.0/24 中拿到地址。'
 break-a-rule/messages.dan/range.next:
   source: ydgnjw
   linted: pofcp1
@@ -193,6 +270,10 @@ break-a-rule/messages.moved.observed:
   source: 5v17ku
   linted: qum649
   text: 有 Pod 被移到了 {found}
+break-a-rule/messages.moved.happened:
+  source: x6x3wv
+  linted: aikzxo
+  text: 有 Pod 不在原来的节点上了。
 break-a-rule/messages.moved.next:
   source: qs7a60
   linted: pxmuaj
@@ -201,10 +282,14 @@ break-a-rule/messages.other-pods.expected:
   source: 2i8vex
   linted: jakk3q
   text: 这个节点上的任何 Pod 都能访问其他任何 Pod，且不经过 NAT
+break-a-rule/messages.other-pods.happened:
+  source: xmqdo8
+  linted: n20uwq
+  text: 这个客户端能访问 `shop` 了，但其他 Pod 流量仍会丢失或被转换地址。
 break-a-rule/messages.other-pods.next:
-  source: ra483e
-  linted: 13on4r
-  text: 修复必须覆盖每个节点的整个 Pod CIDR。要消除故障本身，而不是为个别地址添加路由或规则。
+  source: 5xrexi
+  linted: vwwnhc
+  text: 要消除故障本身，不要只为个别地址添加路由或规则。
 break-a-rule/messages.troubles.expected:
   source: rjfljl
   linted: yvdelb
@@ -261,6 +346,10 @@ break-a-rule/messages.ann.observed:
   source: xm924f
   linted: zkeb7g
   text: 日志中的记录：{visitor}
+break-a-rule/messages.ann.happened:
+  source: 1anrbh
+  linted: jrkwvj
+  text: '`shop` 的日志里没有来自 `ann` 地址的请求。'
 break-a-rule/messages.ann.next:
   source: crvl9g
   linted: fyaevb
@@ -273,6 +362,10 @@ break-a-rule/messages.ben.observed:
   source: xm924f
   linted: zkeb7g
   text: 日志中的记录：{visitor}
+break-a-rule/messages.ben.happened:
+  source: 6t936o
+  linted: ngounv
+  text: '`shop` 的日志里没有来自 `ben` 地址的请求。'
 break-a-rule/messages.ben.next:
   source: mjypzf
   linted: dn67cl
@@ -285,10 +378,14 @@ break-a-rule/messages.cem.observed:
   source: xm924f
   linted: zkeb7g
   text: 日志中的记录：{visitor}
+break-a-rule/messages.cem.happened:
+  source: sh6f4z
+  linted: 9ytfag
+  text: '`shop` 的日志里没有来自 `cem` 地址的请求。'
 break-a-rule/messages.cem.next:
-  source: nn0zrd
-  linted: 48owo7
-  text: 从 cem 访问 shop，在“网络”视图中（见 ⋯ 菜单）找到数据包停在了哪里，再把那个节点的设置与 worker-4 对比。
+  source: m77snq
+  linted: kvwvoy
+  text: 数据包到底有没有离开 `worker-3`？把它的 `sysctl` 设置与 `worker-4` 对比一下。
 break-a-rule/messages.dan.expected:
   source: wrko8e
   linted: nzqwdq
@@ -297,6 +394,10 @@ break-a-rule/messages.dan.observed:
   source: xm924f
   linted: zkeb7g
   text: 日志中的记录：{visitor}
+break-a-rule/messages.dan.happened:
+  source: v1bz9w
+  linted: jjqbjr
+  text: '`shop` 的日志里没有来自 `dan` 的请求。'
 break-a-rule/messages.dan.next:
   source: zvtyqw
   linted: kdy0ry
@@ -309,6 +410,10 @@ break-a-rule/messages.vault.observed:
   source: nn1w10
   linted: 0avx4t
   text: shop 能访问它
+break-a-rule/messages.vault.happened:
+  source: 6vz4q4
+  linted: su3o3y
+  text: '`shop` 访问到了必须保持隔离的 `vault`。'
 break-a-rule/messages.vault.next:
   source: xa8m0y
   linted: bgpg9d

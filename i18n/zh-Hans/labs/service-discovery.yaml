@@ -714,6 +714,17 @@ use-names/task:
     Deployment `worker` 一启动就崩溃。它依赖本命名空间里的 Service `cache` 和命名空间 `messaging` 里的 Service `queue`，并从环境变量读取三项配置：`CACHE_HOST`、`QUEUE_HOST`，以及可选的 `CACHE_PORT`（默认为 6379）。
 
     查看 `kubectl logs deployment/worker`，然后编辑 `worker.yaml`，点击“**提交配置**”。应用应当每 20 秒输出一行日志 `cache: ok, queue: ok`，而且**即使 Service 重建**、换了 ClusterIP，**也要照常输出**。
+use-names/steps.connects:
+  source: lo1rvo
+  linted: biaatn
+  text: |-
+    `worker` 需要访问 Service `cache`（6379 端口）和 `queue`（在命名空间 `messaging` 中），却一启动就崩溃。修改 `worker.yaml` 里的环境变量并点击“**提交配置**”，让它在日志中输出 `cache: ok, queue: ok`。
+
+    `kubectl logs deployment/worker`
+use-names/steps.follows:
+  source: 798z36
+  linted: s7cjyg
+  text: 两个 Service 即将重建，集群 IP 都会变。让 `worker` 不用重启也能继续访问它们。
 use-names/checks.connects.title:
   source: x8mwyn
   linted: rcs0yi
@@ -746,6 +757,10 @@ use-names/messages.follows/cache.observed:
   source: j4jd2l
   linted: cnn06p
   text: 响应的是另一个服务器
+use-names/messages.follows/cache.happened:
+  source: y76lyx
+  linted: wd151m
+  text: '缓存已经删除，`worker` 却仍输出 `cache: ok`。'
 use-names/messages.follows/cache.next:
   source: rpwwkq
   linted: js1hzw
@@ -754,6 +769,10 @@ use-names/messages.connects/starts.expected:
   source: rmx63y
   linted: c6m3go
   text: '`worker` 发布完成'
+use-names/messages.connects/starts.happened:
+  source: 0ummdi
+  linted: ivm79x
+  text: '`worker` 的 Pod 没有就绪。'
 use-names/messages.connects/starts.next:
   source: p5pc7p
   linted: cj0v4f
@@ -762,6 +781,10 @@ use-names/messages.connects.expected:
   source: z6v5z1
   linted: 1yui4t
   text: '日志里有一行 `cache: ok, queue: ok`'
+use-names/messages.connects.happened:
+  source: drukwd
+  linted: acgh62
+  text: '`worker` 启动了，但没有报告两个连接都是 `ok`。'
 use-names/messages.connects.next:
   source: 5qnhor
   linted: 2ob1r7
@@ -770,6 +793,10 @@ use-names/messages.follows.expected:
   source: qrdxa0
   linted: iiyrnb
   text: Service 重建之后，两个连接都正常
+use-names/messages.follows.happened:
+  source: 7iv6rg
+  linted: ge15kl
+  text: Service 换了集群 IP 之后，`worker` 至少有一个连不上了。
 use-names/messages.follows.next:
   source: buhqb7
   linted: 6sxrdd
@@ -778,6 +805,10 @@ use-names/messages.follows/services.expected:
   source: u0d4xi
   linted: p7vyvg
   text: '`CACHE_HOST` 和 `QUEUE_HOST` 的值是 Service 的域名'
+use-names/messages.follows/services.happened:
+  source: zawr9f
+  linted: fsolbj
+  text: '`worker` 仍依赖固定的地址：{found}。'
 use-names/messages.follows/services.next:
   source: s1av40
   linted: 6al3mq
@@ -786,6 +817,10 @@ use-names/messages.same-app.expected:
   source: u85g2n
   linted: ul3fa6
   text: 命令和脚本保持原样
+use-names/messages.same-app.happened:
+  source: sg6pur
+  linted: hd00b6
+  text: '`worker` 运行的不再是原来的脚本。'
 use-names/messages.same-app.next:
   source: 5vcck3
   linted: uvcnbk

@@ -2,6 +2,12 @@ terms:
   - { term: CNI, chinese: 容器网络接口 }
   - { term: IPAM, chinese: IP 地址管理 }
   - { term: network namespace, chinese: 网络命名空间 }
+steps:
+  removed: |-
+    On `worker-1`, the plugin `/opt/cni/bin/bridge` gave the namespaces `db` and `job` an `eth0` each, using `/root/apps.json`. Call it as a runtime would to remove every trace of `job`, leaving `db` connected.
+
+    `ssh worker-1 ip -n job addr`
+  added: Call the plugin with the same file to connect the namespace `api`, with container ID `e52a` and interface `eth0`. It should get the job's old address and reach `db`.
 checks:
   removed:
     title: Nothing of job remains
@@ -16,34 +22,43 @@ messages:
   removed/interface:
     expected: the veth pair of job to be gone
     observed: job still has {found}
+    happened: "`job` still has an interface: {found}."
     next: Call the plugin with `CNI_COMMAND=DEL` and the path of that namespace.
   removed:
     expected: no reservation or rule with the job's container ID
-    next: DEL finds both by the container ID and succeeds even if nothing matches. Call it with this ID. Deleting a file leaves the rule behind.
+    happened: A reservation or NAT rule still carries the job's container ID, `b94f`.
+    next: DEL succeeds even if nothing matches, so call it with this ID.
   added/address:
     expected: the address that job had
-    next: If ADD reports that no addresses are available, release the job's address first. Remove the `eth0` that a failed ADD left behind with DEL, then try again.
+    happened: "`api` does not have the job's old address on `eth0`."
+    next: Call ADD once that address is free. If a failed ADD left an `eth0` behind, remove it with DEL first.
   added/reserved:
     expected: a reservation and a masquerading rule for e52a
+    happened: The address of `api` is not reserved for `e52a` and `eth0`.
     next: Let the plugin configure the namespace. Call ADD with `CNI_CONTAINERID=e52a`, `CNI_IFNAME=eth0` and the unchanged file.
   added/rules:
     expected: the three NAT rules that ADD creates for e52a
     observed: the number of rules with that ID is {found}
-    next: Start over, and make both changes only by calling the plugin.
+    happened: "`e52a` does not have the three NAT rules that ADD creates."
+    next: Undo that command, or start over, and make changes only by calling the plugin.
   added:
     expected: api to reach db across the bridge
-    next: Start over, and make both changes only by calling the plugin.
+    happened: "`api` could not ping `db` directly across the bridge."
+    next: Undo that command, or start over, and make changes only by calling the plugin.
   kept:
     expected: the address, reservation and rule of db
-    next: Start over. Match each reservation file to a namespace by its address before you call DEL.
+    happened: "`db` lost its address or its reservation."
+    next: Undo that command, or start over, and match each reservation file to a namespace by its address.
   kept/rules:
     expected: the three NAT rules of db, whose container ID is 7c1e
     observed: the number of rules with that ID is {found}
-    next: Start over, and make both changes only by calling the plugin.
+    happened: The NAT rules of `db` have changed.
+    next: Undo that command, or start over, and make changes only by calling the plugin.
   removed/port:
     expected: the veth pair of job to be gone
     observed: apps0 has a third port
-    next: Call the plugin with `CNI_COMMAND=DEL` and the path of that namespace.
+    happened: The bridge `apps0` has more than two ports.
+    next: Call the plugin with `CNI_COMMAND=DEL` and the path of the job's namespace.
 phrases:
   unaddressed: api has no address
   address: api has {found}

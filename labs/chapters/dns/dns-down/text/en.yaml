@@ -1,6 +1,20 @@
 terms:
   - { term: name server, chinese: 域名服务器 }
   - { term: hostNetwork, chinese: 主机网络 }
+steps:
+  inside: |-
+    No Pod can resolve any name, and one fault hides the next. Use `kubectl edit` until `web` resolves `shop`, without opening its access to outside servers beyond DNS.
+
+    `kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local`
+  outside: |-
+    Make `web` resolve `www.example.com`, whose name server has moved from 10.9.9.1 to 10.9.9.9. A change can take two minutes to show in your terminal.
+
+    `kubectl exec deploy/web -- nslookup www.example.com`
+  agent: |-
+    `agent` still cannot find `shop`. Make that lookup work even after its Pod is replaced, keeping the `hostNetwork` that it needs.
+
+    `kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local`
+  new-name: If `web` looks up a Service just before it is created, the name keeps failing afterward. Make it resolve within 30 seconds.
 checks:
   inside:
     title: web resolves the Service shop
@@ -20,46 +34,57 @@ checks:
 messages:
   still-closed/any:
     expected: web to reach outside servers for DNS at most
+    happened: "`web` could now send more than DNS to outside servers."
     next: Limit the rule that you added to port 53, or to the Pods of CoreDNS.
   agent/network:
     expected: agent resolves shop while it uses hostNetwork
     observed: hostNetwork is no longer set
+    happened: "`agent` resolves the name, but no longer uses `hostNetwork`."
     next: The agent monitors the node, so restore hostNetwork. Then compare `/etc/resolv.conf` in `agent` and `web`.
   closed:
     expected: an address for {name}
     observed: the lookup returns no address
-    next: CoreDNS is running, but the queries from `web` are dropped. DNS is egress traffic too, so check `kubectl describe networkpolicy web`.
+    happened: CoreDNS is ready, but the query from `web` was dropped.
+    next: DNS is egress traffic too, so read `kubectl describe networkpolicy web`.
   still-closed:
     expected: no connection from web to 203.0.113.81
     observed: the server responds
+    happened: "`web` reached the outside web server 203.0.113.81."
     next: The policy is missing or allows too much. Keep it, and add only a rule for port 53.
   looping:
     expected: an address for {name}
     observed: the lookup returns no address
+    happened: CoreDNS now has Pods, but they exit at startup.
     next: Read `kubectl logs -n kube-system -l k8s-app=kube-dns`, then check where the Corefile's `.:53` block sends its queries.
   new-name:
     expected: an address for {name}
     observed: the lookup returns no address
-    next: "`web` asked for this name before the Service existed, and CoreDNS may have cached the NXDOMAIN. Check the `denial` line under `cache`."
+    happened: "`web` still could not resolve a Service 30 seconds after its creation."
+    next: Read the Corefile. How long does CoreDNS remember that a name does not exist?
   inside:
     expected: an address for {name}
     observed: the lookup returns no address
+    happened: "`web` got no address for {name}."
     next: "Check that the DNS Service has ready Pods: `kubectl get deployments,pods -n kube-system`."
   outside:
     expected: an address for {name}
     observed: the lookup returns no address
-    next: Get cluster names to work first. Then follow a query for this name through the Corefile. Where does it go?
+    happened: "`web` got no address for {name}."
+    next: Follow a query for this name through the Corefile. Where does it go?
   agent:
     expected: an address for {name}
     observed: the lookup returns no address
+    happened: "`agent` got no address for {name}."
     next: Compare `/etc/resolv.conf` in `agent` and `web`. Which field of a Pod decides what the kubelet writes there?
   by-hand:
     expected: an address for {name}
     observed: the lookup returns no address
-    next: Your edit to /etc/resolv.conf was lost when the Pod was replaced. Which field of a Pod decides what the kubelet writes there?
+    happened: Your edit to `/etc/resolv.conf` was lost when the Pod was replaced.
+    next: Which field of a Pod decides what the kubelet writes there?
   restarted:
     expected: an address for {name}
     observed: the lookup returns no address
+    happened: Even after the restart, {name} did not resolve.
     next: Restarted applications send the same queries to the same server. Check CoreDNS and the Pods' DNS settings instead.
 story:
   replaced: all application Pods are replaced

@@ -2,6 +2,11 @@ terms:
   - { term: Corefile, chinese: CoreDNS 配置文件 }
   - { term: NetworkPolicy, chinese: 网络策略 }
   - { term: egress, chinese: 出口流量 }
+steps:
+  resolves: |-
+    Outside names have failed since `policy.yaml` restricted CoreDNS. Edit it and press **Apply**, so that CoreDNS can query its upstream server over UDP and TCP, opening nothing else and keeping its API access.
+
+    `kubectl exec client -- dig api.example.com`
 checks:
   resolves:
     title: Outside names resolve again
@@ -12,21 +17,27 @@ checks:
 messages:
   narrow/clients:
     expected: other Pods to reach CoreDNS over TCP too
+    happened: The policy now blocks some queries from Pods to CoreDNS.
     next: List only `Egress` in `policyTypes`, and remove the ingress rules.
   resolves:
     expected: an address for `api.example.com`
-    next: Follow the Corefile's `forward` line to the upstream's address. Then check in `kubectl describe networkpolicy coredns -n kube-system` whether any rule matches that address.
+    happened: "`client` got no address for `api.example.com`."
+    next: Follow the `forward` line of the ConfigMap `coredns` in `kube-system` to the upstream's address. Does any rule match it?
   resolves/tcp:
     expected: CoreDNS to reach its upstream over TCP too
-    next: A response that is too large for UDP is fetched again over TCP. Check the ports in `kubectl describe networkpolicy coredns -n kube-system`.
+    happened: CoreDNS could not reach its upstream over TCP.
+    next: Responses that are too large for UDP need TCP, so check your rule's `ports`.
   narrow:
     expected: all other outside addresses and ports to stay blocked
+    happened: CoreDNS could reach more outside the cluster than port 53 of its upstream.
     next: Name the upstream's single address, with `/32`, and keep the list of ports.
   narrow/neighbors:
     expected: the other Pods in `kube-system` to stay unrestricted
+    happened: Other Pods in `kube-system` are now restricted too.
     next: "Keep `spec.podSelector` limited to `k8s-app: kube-dns`."
   narrow/api:
     expected: CoreDNS to reach the API server
+    happened: CoreDNS could no longer reach the API server.
     next: It needs that connection to learn about Services. Restore the first rule of the policy.
 hints:
   - The usual DNS rule lets a client reach CoreDNS. Where do the queries of CoreDNS itself go?

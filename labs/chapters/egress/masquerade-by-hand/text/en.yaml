@@ -1,6 +1,11 @@
 terms:
   - { term: masquerade, chinese: 地址伪装 }
   - { term: source NAT, chinese: 源地址转换 }
+steps:
+  translated, unchanged: |-
+    Pods on `worker-1` cannot reach the internet. Over `ssh`, fill its empty `nat` chain `IP-MASQ-AGENT`: traffic to Pods (`10.244.0.0/16`) and the office (`10.9.0.0/16`) keeps its source, and everything else gets the node's.
+
+    `kubectl exec client -- curl -sS -m 2 198.51.100.7`
 checks:
   translated:
     title: Traffic to other networks leaves with the node's address
@@ -11,18 +16,23 @@ checks:
 messages:
   translated/all:
     expected: all other traffic of every Pod to leave as 192.168.64.3
+    happened: Some other traffic did not leave as 192.168.64.3.
     next: Run `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT`, and look for an address, protocol or port that gets through without being masqueraded.
   translated:
     expected: every internet server to see 203.0.113.11
-    next: Call the server, and check in the Network view (under ⋯) which source the packet has when it leaves `worker-1`. Compare your chain with that of `worker-2`.
+    happened: "A call to the internet went wrong: {found}."
+    next: Compare your chain with `ssh worker-2 iptables -t nat -S IP-MASQ-AGENT`.
   translated/private:
     expected: private servers outside the office to see 192.168.64.3
-    next: Call 172.20.0.9, then find the first rule that matches it in `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT`.
+    happened: "A private server outside the office did not see the node's address: {found}."
+    next: Which rule of your chain matches that server first?
   unchanged/office:
     expected: every office server to see the Pod's address
-    next: Find the first rule that matches an office address in `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT`. `-F IP-MASQ-AGENT` empties the chain for another try.
+    happened: Traffic to the office did not arrive with the Pod's address.
+    next: Which rule matches an office address first? `-A` appends a rule, and `-I` inserts one at the top.
   unchanged/pods:
     expected: Pods to see each other's addresses
+    happened: Traffic between Pods did not arrive with its original source.
     next: Find the first rule that matches the address of a Pod on another node in `ssh worker-1 iptables -t nat -S IP-MASQ-AGENT`.
 phrases:
   no-response-from: no response from {server}

@@ -1,6 +1,14 @@
 terms:
   - { term: NAT gateway, chinese: NAT 网关 }
   - { term: allow list, chinese: 白名单 }
+steps:
+  seen/red: A partner on the internet asks which addresses to allow. Your Pod `red` runs on `worker-1`, which has the public address 203.0.113.11.
+  seen/green: "`green` runs on `worker-2`, which has the public address 203.0.113.12."
+  seen/blue, seen/white: "`blue` and `white` run on two nodes in a private subnet, whose NAT gateway has the address 203.0.113.100."
+  seen/agent: "`agent` uses `hostNetwork` on `worker-1`, the node with the public address 203.0.113.11."
+  list: Your Pods run on two public nodes, 203.0.113.11 and 203.0.113.12, and on two private nodes behind 203.0.113.100.
+  grows: The partner has installed your allow list, but your cluster keeps growing.
+  office: Your office's server, 10.9.0.7, has a private link with routes to the nodes and Pods. Only `agent` uses `hostNetwork`.
 predictions:
   seen:
     ask: Which source address does the partner see?

@@ -2,6 +2,12 @@ terms:
   - { term: snapshot, chinese: 快照 }
   - { term: revision, chinese: 修订号 }
   - { term: static Pod, chinese: 静态 Pod }
+steps:
+  later: A script deleted the application `shop`. You are about to restore an etcd snapshot from before that.
+  serving, restored, revision: |-
+    A script deleted the Deployment `shop` and ConfigMap `prices`. On `control-plane`, where etcd is a static Pod, restore the newest snapshot with both, bumping the revision by a billion, and get `shop` ready again.
+
+    `ssh control-plane ls /backups`
 predictions:
   later:
     ask: The ConfigMap `holidays` was created after the deletion. What does your restore do to it?
@@ -28,20 +34,25 @@ messages:
     next: etcd starts from the snapshot alone. Run `kubectl get configmaps` before and after your restore.
   restored:
     expected: shop and prices, as a snapshot holds them
+    happened: The original `shop` and `prices` are not both back.
     next: On the node, search the snapshots with `grep -l` for an object's key. Then check which directory the volume `etcd-data` in `etcd.yaml` names.
   restored/newest:
     expected: the prices from just before the deletion
     observed: a teapot costs {found}, which is an older price
+    happened: "`prices` is back, but without the teapot's latest price."
     next: More than one snapshot has these objects. Compare their revisions with `etcdutl snapshot status FILE -w table`.
   restored/ready:
     expected: a ready replica of shop
+    happened: "`shop` is back, but its replica is not ready."
     next: Run `kubectl get pods -A`, and look for a component that is missing.
   revision:
     expected: a resourceVersion above a billion for a new object
+    happened: A new object did not get a revision above a billion.
     next: Read `etcdutl snapshot restore --help` for the two options that concern the revision, and check which data directory etcd uses.
   serving:
     expected: the API server reports that it is ready
-    next: On the node, compare `crictl ps -a` with `ls /etc/kubernetes/manifests`. If a container has exited, read `crictl logs ID`.
+    happened: The API server is down, which is normal during a restore.
+    next: If it stays down afterward, compare `crictl ps -a` with `ls /etc/kubernetes/manifests` on the node.
 phrases:
   recreated: an object that was created again by hand
 hints:

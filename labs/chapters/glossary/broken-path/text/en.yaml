@@ -3,6 +3,19 @@ terms:
   - { term: route, chinese: 路由 }
   - { term: NetworkPolicy, chinese: 网络策略 }
   - { term: connection tracking, chinese: 连接跟踪 }
+steps:
+  name: |-
+    After maintenance, `web-1` on `worker-1` cannot even resolve the Service `orders`. Make that lookup work, keeping 198.51.100.7 blocked and every Pod in place; you can `ssh` to the nodes.
+
+    `kubectl exec web-1 -- curl -m 2 orders`
+  pod: |-
+    Leave the Service aside for now. Let any Pod labeled `app: web` on `worker-1` reach the Pod `orders` at its own IP address, on port 80.
+
+    `kubectl get pods -o wide`
+  service: |-
+    Now make the Service `orders` work from both nodes, still at 10.96.0.44:80. Only Pods labeled `app: web` may get through, and they must appear under their own addresses.
+
+    `kubectl exec web-2 -- curl -m 2 orders`
 checks:
   name:
     title: Pods on worker-1 resolve the Service's name
@@ -19,28 +32,36 @@ checks:
 messages:
   name:
     expected: the name `orders` to resolve to 10.96.0.44 on `worker-1`
-    next: Run `nslookup orders` in `web-1`, and follow the query in the Network view (under ⋯). How far does it get?
+    happened: A Pod on `worker-1` could not resolve `orders` to 10.96.0.44.
+    next: Try `nslookup orders` in `web-1` and `web-2`. What does a query pass on its way out of each node?
   pod:
     expected: a web Pod on `worker-1` to reach the server's Pod IP
-    next: Call the server's Pod IP from `web-1`, and follow the request and its reply in the Network view (under ⋯). Which one is lost, and where?
+    happened: A web Pod on `worker-1` could not connect to the Pod `orders`.
+    next: Call its IP address from `web-1`. Is the request admitted, and can the reply get back?
   pod/range:
     expected: "`worker-2` to route the whole Pod CIDR of `worker-1` to that node"
+    happened: "`worker-2` routes only part of `worker-1`'s Pod CIDR to that node."
     next: A later Pod can get any address of that Pod CIDR. Run `ssh worker-2 ip route get 10.244.0.200`, and check the next hop.
   service:
     expected: a web Pod on `worker-1` to reach the cluster IP
-    next: Call the server's Pod IP, then the cluster IP. If only the second fails, compare its DNAT destination in the Network view (under ⋯) with the one that worked.
+    happened: A web Pod on `worker-1` could not connect to 10.96.0.44:80.
+    next: Compare the endpoint in `kubectl describe service orders` with the direct call that works.
   service/same-node:
     expected: a web Pod on `worker-2` to reach the cluster IP
+    happened: The Service works from `worker-1`, but not from `worker-2`.
     next: Call from `web-2`, then read the entry in `ssh worker-2 conntrack -L`. Client and server share a bridge, so does conntrack see the reply?
   service/source:
     expected: a call by name to arrive with the client's own address
+    happened: A call to `orders` did not arrive with the client's own address.
     next: Remove the NAT rule that you added, and repair the fault that it hides.
   service/only-web:
     expected: "only Pods labeled `app: web` to be admitted"
+    happened: "A Pod without the label `app: web` could reach `orders`."
     next: Run `kubectl describe networkpolicy orders`, and check which Pods each `From` admits.
   tracker:
     expected: 198.51.100.7 to stay unreachable from `worker-1`
-    next: Restore the rule with `iptables -A FORWARD -d 198.51.100.7 -j DROP`, and remove only the rule that is wrong. An `ACCEPT` rule before the block also lets traffic through.
+    happened: Pods on `worker-1` can now send to 198.51.100.7, which was blocked on purpose.
+    next: Undo that command, or start over, and remove only the rule that is wrong.
 phrases:
   leaves: web-1 can send it packets over {protocol}
   other-route: another route for {ip}

@@ -2,6 +2,14 @@ terms:
   - { term: destination NAT, chinese: 目标地址转换 }
   - { term: source NAT, chinese: 源地址转换 }
   - { term: reverse proxy, chinese: 反向代理 }
+steps:
+  name: From home, you open `http://shop.example/`. Follow the request through a cloud load balancer and an Ingress controller to the Pod `shop`.
+  in/reaches-first: The browser sends a packet to `shop.example`. This load balancer passes packets to a node unchanged.
+  in/reaches-controller: The Ingress controller runs on `worker-1`, and its Service preserves the client's address.
+  in/back-at-browser: The controller replies on the same connection, back through `worker-1`.
+  on: The controller on `worker-1` connects directly to backend Pods, and `shop` runs on `worker-2`.
+  out: From `worker-2`, `shop` queries a database on the internet, through the cloud's gateway.
+  connections: The page involved the browser, the load balancer, the Ingress controller, `shop` and the database.
 predictions:
   name:
     ask: The browser looks up shop.example in public DNS. Whose address does it get?

@@ -1,5 +1,8 @@
 terms:
   - { term: target, chinese: 目标 }
+steps:
+  direct: Players reach a game through an AWS Network Load Balancer, with a detour through node ports. Edit `game.yaml` and press **Apply**, so that it targets the Pod directly.
+  client, isolated: Let the Pod see each player's own address, wherever they connect from. Other Pods (`10.244.0.0/16`) and every port except TCP 80 must stay blocked.
 checks:
   direct:
     title: The load balancer's target is the Pod
@@ -13,22 +16,28 @@ checks:
 messages:
   direct/selector:
     expected: "the Service to keep selecting `app: game`"
+    happened: "The Service no longer selects `app: game`."
     next: Without its selector, the Service keeps its present endpoint but never finds a new Pod. Restore the selector.
   direct:
     expected: the load balancer to send connections to 10.244.0.2
-    next: Send a request, and see in the Network view (under ⋯) where the load balancer sends it. `kubectl describe service game` reports annotations that the controller cannot use.
+    happened: The load balancer did not send connections straight to the Pod.
+    next: Which annotation sets the target type? `kubectl describe service game` reports values that the controller cannot use.
   client/source:
     expected: packets from 198.51.100.23 on the Pod's node
-    next: Read the source in `kubectl logs game --tail=1`. 192.168.64.254 is the load balancer's own address, which it uses for IP targets unless a target group attribute preserves the client's.
+    happened: Your packets did not arrive with your address, 198.51.100.23.
+    next: For IP targets, the load balancer uses its own address by default. Which target group attribute preserves the client's?
   client:
     expected: three successful requests
-    next: Send a request, and find in the Network view (under ⋯) what drops it. Compare its source with `kubectl describe networkpolicy game`.
+    happened: Your packets kept the source 198.51.100.23, but the requests failed.
+    next: Compare that address with `kubectl describe networkpolicy game`.
   client/anyone:
     expected: a player at another address to be allowed too
-    next: Your own address gets in, but a player elsewhere does not. Check which addresses the policy's `ipBlock` and any source ranges of the Service cover.
+    happened: You got in, but a player at another address would not.
+    next: Which addresses do the policy's `ipBlock` and any source ranges of the Service cover?
   isolated:
     expected: the policy to block other Pods and other ports
-    next: Call the game's Pod from `neighbor`, and check in `kubectl describe networkpolicy game` which addresses and ports are admitted.
+    happened: The game is now open to other Pods, or on other ports.
+    next: Narrow the policy. `kubectl explain networkpolicy.spec.ingress.from.ipBlock` shows how to leave out a range.
 phrases:
   no-packets: no packets
   source: the source {address}

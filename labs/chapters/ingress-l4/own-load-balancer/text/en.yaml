@@ -1,6 +1,9 @@
 terms:
   - { term: health check, chinese: 健康检查 }
   - { term: external traffic policy, chinese: 外部流量策略 }
+steps:
+  serves: Without a cloud, HAProxy at `edge:8080` must be the load balancer for the Service `shop`. Complete `proxy.yaml` and press **Apply**, so that it uses the node port of only those workers with a ready Pod.
+  follows: Pods move between `worker-1` and `worker-2`. Make HAProxy notice within ten seconds, and divide connections equally when both nodes have one.
 checks:
   serves:
     title: Connections go only to the node that has a Pod
@@ -11,18 +14,23 @@ checks:
 messages:
   serves/starts:
     expected: the proxy to run
+    happened: HAProxy did not start.
     next: It refuses its configuration. `kubectl logs deployment/proxy` names the line and the reason.
   serves:
     expected: four successful requests through the node port of worker-1
-    next: Compare your `server` lines with `kubectl describe service shop`. Then look in `kubectl logs deployment/proxy` for a line that marks the node without a Pod as `DOWN`.
+    happened: Not every request succeeded through `worker-1`, which has the only Pod.
+    next: Compare your `server` lines with `kubectl get nodes -o wide` and both node ports in `kubectl describe service shop`.
   follows/both:
     expected: equal shares for both nodes when each has a Pod
+    happened: With a Pod on each worker, the two did not get half of the connections each.
     next: List both workers, and no other node, as ordinary servers with the same weight, although one of them has no Pod now.
   follows/slow:
     expected: a failure and a recovery to be noticed within ten seconds
+    happened: HAProxy could miss a failure or a recovery for more than ten seconds.
     next: A failure takes up to `inter` times `fall`, and a recovery up to `inter` times `rise`. The defaults are fast enough.
   follows:
     expected: only worker-2 to get connections after the Pod moves there
+    happened: The Pod moved to `worker-2`, but not every connection followed it.
     next: Read each `server` line, and ask how HAProxy would notice that this node has lost its Pod.
 phrases:
   connection: a connection to {destination}

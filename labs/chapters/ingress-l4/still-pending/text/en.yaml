@@ -1,6 +1,19 @@
 terms:
   - { term: load balancer, chinese: 负载均衡器 }
   - { term: cloud controller, chinese: 云控制器 }
+steps:
+  menu: |-
+    Three LoadBalancer Services are unreachable. Start with `menu`, which has an `EXTERNAL-IP`: make it respond there to any client, on port 80.
+
+    `kubectl get services`
+  news: |-
+    Make `news` respond on port 80 of its own external address. Only `menu`, `news` and `shop` are still in use; the controller retries slowly, so `sleep 60` before you test.
+
+    `kubectl describe service news`
+  shop: |-
+    Make `shop` respond on port 80 of its own external address too. Its manifest, `shop.yaml`, is read-only, but you can apply a changed copy.
+
+    `kubectl describe service shop`
 checks:
   menu:
     title: menu responds
@@ -15,30 +28,37 @@ messages:
   menu:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
-    next: The Service has an address, but the load balancer has no working target. Read the warning in `kubectl describe service {app}`, then check `kubectl get nodes --show-labels`.
+    happened: An outside client got no response from `{app}`.
+    next: Read the warning in `kubectl describe service {app}`, then check `kubectl get nodes --show-labels`.
   news:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
-    next: The Service has no working external address. Read its events, then use `kubectl get services` to see which Services hold the addresses.
+    happened: "`news` has no working external address."
+    next: Read its events. Which Services hold the cloud's three addresses?
   shop:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
-    next: If the Service has no events, no controller is handling it. Compare `kubectl get service shop -o yaml` with the other Services and look for an extra field.
+    happened: "`shop` has no working external address."
+    next: Read its events. If it has none, compare `kubectl get service shop -o yaml` with the other Services.
   borrowed:
     expected: a load balancer of its own for each application
     observed: the address of the Service {found}
+    happened: The application responds at an address that the Service {found} also has.
     next: Copying an address into the status creates no load balancer. Delete the old Service, and repair the application's own.
   restricted:
     expected: any client to be able to connect
+    happened: The application responds to you, but some clients are blocked.
     next: Remove `loadBalancerSourceRanges` from the Service, and delete any NetworkPolicy that you added.
   by-hand:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
-    next: The status is only the controller's report, so writing an address there creates no load balancer. Read the Service's events to find the cause.
+    happened: You edited a status, but the application still lacks a working load balancer.
+    next: The status is only the controller's report, so read the Service's events for the cause.
   made-again:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
-    next: Recreating a Service helps only if you also remove the cause. Read the new Service's events and check its spec.
+    happened: A Service was deleted, and this application still lacks a working load balancer.
+    next: Recreating helps only if you also remove the cause. Once the Service exists, read its events and spec.
 phrases:
   other-service: a response through another Service
 hints:

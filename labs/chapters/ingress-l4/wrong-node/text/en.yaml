@@ -1,6 +1,11 @@
 terms:
   - { term: masquerade, chinese: 地址伪装 }
   - { term: connection tracking, chinese: 连接跟踪 }
+steps:
+  packets/goes-on: A load balancer connects to a node port on `worker-2`, but the only Pod runs on `worker-1`. The traffic policy is `Cluster`.
+  packets/reply-leaves: The Pod on `worker-1` replies to the request that `worker-2` forwarded.
+  packets/reply-arrives: The load balancer is still waiting on the connection that it opened.
+  right-node: The traffic policy is still `Cluster`.
 predictions:
   packets:
     ask: Whose addresses are in the packet at each point?

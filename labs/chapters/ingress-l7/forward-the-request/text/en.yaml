@@ -1,5 +1,11 @@
 terms:
   - { term: reverse proxy, chinese: 反向代理 }
+steps:
+  paths: |-
+    `api` expects `/users`, but nginx sends it `/api/users`. Edit `proxy.yaml` and press **Apply**, so that paths under `/api/` lose that prefix, and all others reach `web` unchanged.
+
+    `curl -H 'Host: shop.example' http://worker-1:30080/api/users`
+  headers: "Give both backends the host name that the client asked for, and only the client's real address in `X-Forwarded-For`, even if it forges that header. `api` must keep getting `X-Api-Version: 2`."
 checks:
   paths:
     title: Each backend gets the path that it expects
@@ -10,24 +16,31 @@ checks:
 messages:
   paths/starts:
     expected: the proxy to run
+    happened: nginx did not start.
     next: It refuses its configuration. `kubectl logs deployment/proxy` names the line and the reason.
   paths/simulated:
     expected: only directives that the simulation follows
-    next: This directive, or this form of it, is not simulated, so its effect cannot be graded. The task needs only the directives in the chapter.
+    happened: "This directive is not simulated: {found}."
+    next: Its effect cannot be graded, so use the directives in the chapter.
   paths/backend:
     expected: paths under /api/ at api, and all others at web
+    happened: "A request missed its backend: {found}."
     next: Request that path, and find the `location` that matches it. Compare them character by character.
   paths:
     expected: the prefix to be removed for api alone
-    next: Request `/api/users` and `/users`, and read the path in each response. Compare how the two `proxy_pass` lines end.
+    happened: "The wrong path arrived: {found}."
+    next: How does the end of a `proxy_pass` line affect the path?
   headers/host:
     expected: the client's host name at both backends
-    next: Read the host in the responses of both backends. Which `proxy_set_header` lines apply in each location?
+    happened: "The wrong host name arrived: {found}."
+    next: Which `proxy_set_header` lines apply in that backend's location?
   headers:
     expected: only the connecting client's address
+    happened: "`X-Forwarded-For` did not hold exactly the client's real address."
     next: "Send `-H 'X-Forwarded-For: 10.0.0.1'` to both locations, and read what arrives. Where does each address come from?"
   headers/version:
     expected: "api to get X-Api-Version: 2"
+    happened: "`api` no longer gets `X-Api-Version: 2`."
     next: Request `/api/users` and read the headers in the response. Which `proxy_set_header` lines apply in that location?
 phrases:
   other-value: "{field}={value} at {backend} instead of {wanted}"

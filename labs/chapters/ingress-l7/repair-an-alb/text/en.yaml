@@ -1,5 +1,11 @@
 terms:
   - { term: target group, chinese: 目标组 }
+steps:
+  targets: |-
+    The Ingress `shop` has had no address since its class became `alb`. Repair `ingress.yaml` and press **Apply**, so that it gets an ALB that connects directly to the Pods.
+
+    `kubectl describe ingress shop`
+  routes: "Restore the routing: on `shop.example`, `/images` and the paths below it go to `images`, and the rest to `shop`. All other hosts go to `landing`."
 checks:
   targets:
     title: The ALB has an address and connects to the Pods
@@ -11,13 +17,16 @@ messages:
   targets/address:
     expected: the Ingress to have an address of the ALB
     observed: no such address
+    happened: The Ingress `shop` got no ALB address.
     next: Read the events in `kubectl describe ingress shop`. Which kind of target is the controller trying to use?
   targets:
     expected: connections from the ALB, 192.168.64.254, at the Pods
+    happened: Requests did not reach the Pods directly from the ALB.
     next: Read the annotations, backends and events in `kubectl describe ingress shop`. Which kind of target does the ALB use, and on which port?
   routes:
     expected: each request at the Service that the task names
-    next: Send that request and see which Service responds. Then read the rules from the top, as an ALB does, and find the first that matches.
+    happened: A request missed its Service ({found}).
+    next: Read the rules from the top, as an ALB does. Which is the first to match?
 phrases:
   gave: "{host}{path} gave: {text}"
   no-connection: no connection to any Pod

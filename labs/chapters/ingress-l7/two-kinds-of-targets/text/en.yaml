@@ -1,6 +1,13 @@
 terms:
   - { term: reverse proxy, chinese: 反向代理 }
   - { term: target, chinese: 目标 }
+steps:
+  ways/nodes: An HTTP load balancer picks `worker-2`, but the Pod is on `worker-1`.
+  ways/pods: Now the Ingress controller is the load balancer.
+  forged: |-
+    Proxies differ here, so try it and read `kubectl logs deployment/shop --tail=1`.
+
+    `curl -I -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' http://203.0.113.10/`
 predictions:
   ways:
     ask: How does the request reach the Pod in each setup?
@@ -58,7 +65,7 @@ messages:
   sender:
     expected: "{row}: {expected}"
     observed: you answered {answered}
-    next: Send a request as the task describes, then read the first address in `kubectl logs deployment/shop --tail=1`.
+    next: Find the last machine that opens a connection or masquerades packets on the way to the Pod.
   sender/visitor:
     expected: "{row}: {expected}"
     observed: you answered {answered}

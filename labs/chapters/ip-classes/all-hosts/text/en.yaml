@@ -2,6 +2,12 @@ terms:
   - { term: multicast, chinese: 组播 }
   - { term: route, chinese: 路由 }
   - { term: longest prefix match, chinese: 最长前缀匹配 }
+steps:
+  cameras: |-
+    `monitor` looks for cameras on 10.40.0.0/24 with this ping. Make `camera-1` and `camera-2` reply, keeping its default route and ordinary pings working; the same command prefix works for each host.
+
+    `ssh worker-1 ip netns exec monitor ping -c 2 224.0.0.1`
+  vault: The host `vault` replies too, although it is no camera. Make it ignore pings to 224.0.0.1, but still reply at its own address, 10.40.0.50.
 checks:
   cameras:
     title: Both cameras reply to a ping to 224.0.0.1
@@ -15,18 +21,23 @@ checks:
 messages:
   cameras/route:
     expected: the ping to leave on the cameras' link
+    happened: The ping did not leave `monitor` on the cameras' link.
     next: Run `ip route get 224.0.0.1` on `monitor`. Which interface does it name, and which route chose it?
   cameras:
     expected: replies from both cameras
-    next: The ping arrives on the right link. Compare the output of `sysctl -a | grep icmp_echo` on each camera and on `vault`.
+    happened: The ping takes the right link, but at least one camera did not reply.
+    next: Compare `sysctl -a | grep icmp_echo` on each camera and on `vault`.
   vault:
     expected: no reply from the vault
+    happened: "`vault` replied to the multicast ping."
     next: Run `sysctl -a | grep icmp_echo` on `vault`, and compare it with the same command on `monitor`.
   unicast:
     expected: replies to ordinary pings
-    next: Ping `vault` and `web` from `monitor`, and follow the packet that fails in the Network view (under ⋯).
+    happened: An ordinary ping from `monitor` to `vault` or `web` now fails.
+    next: Undo that command, and change only what affects 224.0.0.1.
   unicast/default:
     expected: the monitor's default route through 10.41.0.1
+    happened: "`monitor` no longer sends internet traffic through 10.41.0.1 by default."
     next: Run `ip route` on `monitor`. Where would a packet for the internet go now?
 phrases:
   vault-replies: a reply from vault

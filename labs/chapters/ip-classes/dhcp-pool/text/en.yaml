@@ -2,6 +2,12 @@ terms:
   - { term: DHCP, chinese: 动态主机配置协议 }
   - { term: link-local address, chinese: 链路本地地址 }
   - { term: default route, chinese: 默认路由 }
+steps:
+  leased: |-
+    `pc-3` cannot ping 198.51.100.10 through the gateway 10.30.0.1. Get it a working lease (`dhcpcd -1 eth0`) from `dnsmasq` on the host `dhcp`, which may use 10.30.0.100 to 10.30.0.199; the other PCs need theirs too.
+
+    `ssh worker-1 ip netns exec pc-3 ip addr`
+  guests: Five guests arrive later. Make sure that each will get an address between 10.30.0.100 and 10.30.0.199, with the gateway 10.30.0.1.
 checks:
   leased:
     title: All three PCs have a lease, and pc-3 reaches web
@@ -12,18 +18,23 @@ checks:
 messages:
   leased:
     expected: one leased address from the permitted range on each PC
-    next: Run `ip addr` on that PC. Does it have exactly one address, and is that listed in `/var/lib/misc/dnsmasq.leases`? Compare the leases with the server's range.
+    happened: "A PC does not have exactly one permitted lease: {found}."
+    next: On `worker-1`, compare `/var/lib/misc/dnsmasq.leases` with the range in `ps -ef | grep dnsmasq`.
   leased/gateway:
     expected: pc-3 to reach web
+    happened: "`pc-3` has a lease, but got no reply from 198.51.100.10."
     next: Run `ip route` on `pc-3`. Which gateway came with its lease?
   guests/range:
     expected: a range within 10.30.0.100 to 10.30.0.199
-    next: Read the range in `ps -ef | grep dnsmasq`, and compare both ends with the task.
+    happened: "The pool goes beyond the permitted range: {found}."
+    next: Check both ends of the range in `ps -ef | grep dnsmasq`.
   guests:
     expected: leases in 10.30.0.0/24 for eight hosts
+    happened: The fifth guest got no lease in 10.30.0.0/24.
     next: Check in `ps -ef | grep dnsmasq` that the server runs, and count the addresses in its range.
   guests/gateway:
     expected: a guest to reach web through the router
+    happened: A guest got a lease, but did not reach 198.51.100.10 directly through the router.
     next: Ask for a new lease on a PC and run `ip route` there. Which gateway does the server announce now?
 phrases:
   outside-pool: the server may give out {address}

@@ -2,6 +2,12 @@ terms:
   - { term: CIDR, chinese: 无类别域间路由 }
   - { term: subnet mask, chinese: 子网掩码 }
   - { term: route, chinese: 路由 }
+steps:
+  subnets: |-
+    From 192.168.40.0/24, give each link of `router` the smallest subnet that fits, counting the router: 100 hosts on `eth1`, 15 on `eth2`. Address both ends; the other is `eth0` in `office` and `workshop`, respectively.
+
+    `ssh worker-1 ip netns exec router ip -br addr`
+  reach: Both links have their addresses. Now let `office` and `workshop` ping each other through the router, without NAT.
 checks:
   subnets:
     title: Each link has its own subnet of the smallest size
@@ -12,18 +18,23 @@ checks:
 messages:
   subnets:
     expected: two different addresses of one subnet on each link
-    next: Give each interface exactly one address. The host and the router need the same network part. `ip addr flush dev NAME` removes mistakes.
+    happened: "A link's two ends do not form a subnet: {found}."
+    next: Give each exactly one address of that subnet. `ip addr flush dev NAME` removes mistakes.
   subnets/size:
     expected: the smallest subnet that holds the hosts
-    next: A subnet holds two fewer hosts than it has addresses. Use the same prefix length on both ends of the link.
+    happened: "A subnet has the wrong size: {found}."
+    next: A subnet holds two fewer hosts than it has addresses. Check both ends.
   subnets/usable:
     expected: host addresses from 192.168.40.0/24
+    happened: "An address is not usable here: {found}."
     next: Stay inside the block, and avoid the first and last address of each subnet.
   subnets/overlap:
     expected: two separate subnets
+    happened: "The subnets share addresses: {found}."
     next: Work out where the larger subnet ends, and place the smaller one outside it.
   reach:
     expected: a reply through the router
+    happened: A ping between `office` and `workshop` did not cross the router and return unchanged.
     next: Run `ip route` on both hosts. Each needs a route through the router's address on its own link.
 phrases:
   link-addresses: "{host} has {own} and the router {router}"

@@ -2,6 +2,11 @@ terms:
   - { term: loopback address, chinese: 回环地址 }
   - { term: broadcast address, chinese: 广播地址 }
   - { term: CIDR, chinese: 无类别域间路由 }
+steps:
+  meanings: The same four zeros appear in routes, packets and server settings.
+  packets: A host that has just joined a link knows neither its own address nor any other.
+  hops: "A router has three routes: `0.0.0.0/0` via gateway, `10.0.0.0/8` via east, and `10.1.0.0/16` via north."
+  reach: The Pod `server` runs nginx on port 80 and a second container, `side`. The Pod `other` has only a `side` container.
 predictions:
   meanings:
     ask: What does 0.0.0.0 mean in each place?

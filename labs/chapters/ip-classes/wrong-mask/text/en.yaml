@@ -2,6 +2,15 @@ terms:
   - { term: subnet mask, chinese: 子网掩码 }
   - { term: default route, chinese: 默认路由 }
   - { term: CIDR, chinese: 无类别域间路由 }
+steps:
+  masks: |-
+    An office link spans 172.20.4.0 to 172.20.7.255, but two PCs cannot reach the server beyond it. Give `pc-1`, `pc-2` and `pc-3` the right mask, keeping their addresses and changing no other host.
+
+    `ssh worker-1 ip netns exec pc-2 ip addr`
+  reach: |-
+    Now let every PC reach the other two directly, and all other networks through the gateway 172.20.4.1.
+
+    `ssh worker-1 ip netns exec pc-2 ping -c 1 172.20.9.10`
 checks:
   masks:
     title: Every PC has its address with the office's prefix length
@@ -15,16 +24,20 @@ checks:
 messages:
   masks:
     expected: one address on each PC, with the prefix length of the office
-    next: Run `ip addr` on that PC. Count its addresses, and compare the block of each with the range of the office.
+    happened: "A PC's addressing is wrong: {found}."
+    next: It needs only its original address. Which prefix length covers exactly the office's range?
   reach:
     expected: replies to all pings, with a router only on the way to the server
-    next: Run `ip route` on that PC. Removing an address also removes the routes that used it, including the default route.
+    happened: A PC's ping failed, took a detour or went through NAT.
+    next: Run `ip route` on each PC. Removing an address also removes the routes that used it.
   reach/default:
     expected: a default route through 172.20.4.1 on each PC
-    next: Run `ip route` on that PC. Where would a packet for any other network go?
+    happened: A PC reaches the server, but does not use 172.20.4.1 for all other networks.
+    next: Look for the default route in `ip route` on each PC.
   router:
     expected: the original configuration of the router and the server
-    next: Start over, and change only the PCs.
+    happened: "The router or the server was changed: {found}."
+    next: Undo that command, or start over, and change only the PCs.
 phrases:
   other-routes: the routes of {host} have changed
   new-rule: "{host} has a new firewall rule"

@@ -1,5 +1,11 @@
 terms:
   - { term: toleration, chinese: 容忍度 }
+steps:
+  never-leaves: Logs sent to the Service `log-agent` are misfiled if they cross to another node. Edit `agent.yaml` and press **Apply**, so that they never do, even when the local agent is down.
+  own-agent: |-
+    Logs stay on their node now, but some never arrive. Make `client-1`, `client-2` and `client-3` each reach an agent on their own node.
+
+    `kubectl exec client-3 -- curl -sS -m 2 log-agent`
 checks:
   own-agent:
     title: Each client reaches the agent on its own node
@@ -11,13 +17,16 @@ messages:
   own-agent:
     expected: every client to get a response from its own node's agent
     observed: "{found} gets no response"
+    happened: "{found} got no response from `log-agent`."
     next: Check in `kubectl get pods -o wide` whether that client's node has an agent. If it has none, read `kubectl describe node` for it.
   never-leaves:
     expected: only the clients of a node with an agent to connect
-    next: Read `kubectl get service log-agent -o yaml`. Does your setting guarantee a local endpoint, or only prefer one? Check the selector and the port too.
+    happened: With an agent only on `worker-1`, either a remote client reached it or the local one could not.
+    next: Does your Service guarantee a local endpoint? Check its selector and port too.
   own-agent/remote:
     expected: every client to get a response from its own node's agent
     observed: "{found} gets a response from another node"
+    happened: "{found} got a response from another node's agent."
     next: Read the traffic policy in `kubectl describe service log-agent`, and check in `kubectl get pods -o wide` that every node has an agent.
 hints:
   - One field of the Service restricts each node to its own endpoints. After you set it, test all three clients.

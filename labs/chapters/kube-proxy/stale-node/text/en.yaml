@@ -1,6 +1,13 @@
 terms:
   - { term: stale rules, chinese: 过期规则 }
   - { term: node selector, chinese: 节点选择器 }
+steps:
+  fails: kube-proxy stopped on `worker-1`, but still runs on `worker-2`. Since then, two of the four Pods of the Service `shop` have been replaced.
+  still: Apart from kube-proxy, everything on `worker-1` is healthy.
+  repaired, neighbour: |-
+    Since a cleanup, some connections from `worker-1` to the Service `shop` (10.96.0.80) fail. Make every connection from both nodes succeed, even after Pods and Services change again.
+
+    `kubectl get pods -n kube-system -o wide`
 predictions:
   fails:
     ask: What percentage of new connections to the Service fail?
@@ -28,9 +35,11 @@ checks:
 messages:
   neighbour/stale:
     expected: worker-2 to reach a newly created Service
+    happened: "`worker-2` could not reach a newly created Service."
     next: Nothing keeps this node's rules up to date. kube-proxy must keep running there, so compare the node's labels with the DaemonSet's node selector.
   repaired/stale:
     expected: worker-1 to reach a newly created Service
+    happened: "`worker-1` reached `shop`, but not a newly created Service."
     next: Nothing keeps this node's rules up to date. kube-proxy must keep running there, so compare the node's labels with the DaemonSet's node selector.
   fails:
     expected: "{expected} for {row}"
@@ -59,14 +68,17 @@ messages:
   repaired:
     expected: every connection from worker-1 succeeds
     observed: "{found} of 12 failed"
+    happened: "{found} of 12 connections from `worker-1` failed."
     next: The rules on worker-1 are still stale. Read `kubectl get daemonset -n kube-system`. Why does that node get no Pod?
   repaired/all:
     expected: every connection from worker-1 succeeds
     observed: all 12 failed
+    happened: All 12 connections from `worker-1` failed.
     next: None of the Pods in the old rules exists anymore. Replacing Pods makes this worse, so restore kube-proxy on the node instead.
   neighbour:
     expected: worker-2 works as before
     observed: connections from worker-2 fail
+    happened: Connections from `worker-2` to `shop` now fail.
     next: worker-2 needs its own kube-proxy too. Check `kubectl get nodes --show-labels` against the DaemonSet's selector.
 hints:
   - A DaemonSet creates a Pod only on nodes that match its node selector.

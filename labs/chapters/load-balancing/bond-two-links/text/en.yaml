@@ -1,5 +1,10 @@
 terms:
   - { term: load balancing, chinese: 负载均衡 }
+steps:
+  spread, failover: |-
+    In `server`, combine `eth0` and `eth1` into `bond0`, and move 10.30.0.10/24 there. Without changing `storage` (10.30.0.1:873), spread connections to it over both links, each staying on one, and detect link failures within a second.
+
+    `ssh worker-1 ip netns exec server ip -br addr`
 checks:
   spread:
     title: The bond spreads connections over both links
@@ -13,27 +18,35 @@ checks:
 messages:
   spread/bond:
     expected: a bond0 in server with eth0 and eth1
+    happened: "`server` has no `bond0` that contains both links."
     next: Run `ip -n server link`. Does each link name `bond0` as its master? If not, read the errors.
   spread/address:
     expected: connections from 10.30.0.10 through bond0
-    next: Run `ip -n server addr`. Which interfaces have the address?
+    happened: "`server` does not use 10.30.0.10 through `bond0` alone."
+    next: Run `ip -n server addr`. Which interfaces have the address, and are they up?
   spread/connects:
     expected: 16 successful connections
+    happened: Connections to `storage` failed.
     next: Check the state of `bond0` in `ip -n server addr`, and its mode in `ip netns exec server cat /proc/net/bonding/bond0`. Does that mode receive on both links?
   spread/together:
     expected: each connection to stay on one link
+    happened: One connection's packets used both links.
     next: Read the mode in `ip netns exec server cat /proc/net/bonding/bond0`. Does it choose a link for each packet or for each connection?
   spread:
     expected: connections on both links
+    happened: All 16 connections used the same link.
     next: Read the hash policy in `ip netns exec server cat /proc/net/bonding/bond0`. Which of those fields differ between these connections?
   failover/monitor:
     expected: the bond to check its links at least once a second
+    happened: The bond could miss a failed link for more than a second.
     next: Read the polling interval in `ip netns exec server cat /proc/net/bonding/bond0`. With 0, the bond never checks its links.
   failover:
     expected: four successful connections while one link is down
+    happened: With one link down, connections failed.
     next: Set one link down and try again. Then read the status of each link in `ip netns exec server cat /proc/net/bonding/bond0`.
   storage:
     expected: the bond of storage as it was, with both ports enabled
+    happened: The bond in `storage` was changed.
     next: Undo your change in `storage`, or start over.
 phrases:
   connection: a connection from {source} through {device}

@@ -1,6 +1,12 @@
 terms:
   - { term: LVS, chinese: Linux 虚拟服务器 }
   - { term: director, chinese: 调度器（LVS） }
+steps:
+  connects: |-
+    `web-1` (10.20.0.11) and `web-2` (10.20.0.12) listen on port 8080, behind `director` (10.20.0.1). Publish them at 198.51.100.80:80 with IPVS in NAT mode, configuring any of these hosts until `client` always connects.
+
+    `ssh worker-1 ip netns exec client nc -zv -w 1 198.51.100.80 80`
+  weights: "`web-1` (10.20.0.11) is the larger server. Give it three connections for each one that `web-2` (10.20.0.12) gets."
 checks:
   connects:
     title: The client connects to the VIP through IPVS in NAT mode
@@ -11,24 +17,31 @@ checks:
 messages:
   connects/vip:
     expected: packets for 198.51.100.80 to reach the director
+    happened: No packet for 198.51.100.80 reached `director`.
     next: Run `ip netns exec client arping -c 1 198.51.100.80`. Does any host claim the VIP?
   connects/nat:
     expected: IPVS to forward port 80 of the VIP in NAT mode
+    happened: Packets reached `director`, but IPVS did not forward them all in NAT mode.
     next: Run `ipvsadm -Ln` in `director`. Are both real servers listed, and what does the Forward column say?
   connects/route:
     expected: the servers to send their replies to the director
-    next: The request still has the client's source address. Run `ip route get 198.51.100.2` in that server to see where its reply goes.
+    happened: "A request arrived, but its reply was lost: {found}."
+    next: Run `ip route get 198.51.100.2` in that host. Where should the reply go?
   connects/forward:
     expected: the director to forward the replies
-    next: Follow a connection in the Network view (under ⋯). The reply reaches `director`, and the last step says why it stops there.
+    happened: A host dropped a packet instead of passing it on.
+    next: Replies must cross `director`. Which kernel setting lets it act as a router?
   connects:
     expected: eight successful connections
-    next: Compare the addresses and ports in `ipvsadm -Ln` with the task. The servers listen on port 8080.
+    happened: Not all of the client's eight connections succeeded.
+    next: Check the addresses and ports in `ipvsadm -Ln`. The servers listen on port 8080.
   weights/exact:
     expected: weights in the ratio 3 to 1
+    happened: The servers' shares are not exactly 3 to 1.
     next: The first few connections look right, but the shares drift over many. Check the Weight column of `ipvsadm -Ln`.
   weights:
     expected: six of eight connections at web-1 and two at web-2
+    happened: Eight connections did not split into six for `web-1` and two for `web-2`.
     next: "Only connections that succeed count. Check the Weight column of `ipvsadm -Ln`, and the scheduler: `rr` gives every server an equal share."
 phrases:
   no-packet: no packet reaches the director

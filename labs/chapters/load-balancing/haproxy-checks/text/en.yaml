@@ -1,6 +1,9 @@
 terms:
   - { term: health check, chinese: 健康检查 }
   - { term: reverse proxy, chinese: 反向代理 }
+steps:
+  health: Every second request fails, because `web-2` returns 500. Edit `proxy.yaml` and press **Apply**, so that HAProxy shares requests equally among servers whose `/ready` succeeds, noticing failures and recoveries within ten seconds.
+  routes: Send paths that begin with `/api/` to the Service `api`, on port 5678. Others, such as `/apiary`, stay with the web servers.
 checks:
   health:
     title: Only healthy servers get requests
@@ -11,25 +14,32 @@ checks:
 messages:
   health/starts:
     expected: the proxy to run
+    happened: HAProxy did not start.
     next: It refuses its configuration. `kubectl logs deployment/proxy` names the line and the reason.
   health:
     expected: four successful requests, all at web-1
-    next: Read `kubectl logs deployment/proxy`. Has HAProxy marked `web-2` as DOWN? If not, what does its check ask of a server that still accepts connections?
+    happened: Not every request was served by the healthy `web-1`.
+    next: Does `kubectl logs deployment/proxy` mark `web-2` as DOWN? It still accepts connections, so what must a check ask?
   health/swapped:
     expected: only web-2 to get requests after it recovers and /ready fails on web-1
-    next: "In this test, `web-1` still serves its pages and fails only `/ready`. Read your backend: which servers are checked, and at which path?"
+    happened: When `web-2` recovered and `web-1` failed only `/ready`, requests did not all move over.
+    next: Which servers are checked, and at which path?
   health/both:
     expected: two requests at each server when both are healthy
-    next: Both servers are healthy in this test. Read their `server` lines and the `balance` line for anything that prefers one.
+    happened: With both servers healthy, requests were not shared equally.
+    next: Read the `server` and `balance` lines for anything that prefers one.
   health/shares:
     expected: both web servers, with the same weight, in every backend that has one of them
+    happened: A backend does not give each web server exactly half.
     next: The first few requests look right, but the shares drift over many. Compare the servers and weights of each backend.
   health/slow:
     expected: a failure and a recovery to be noticed within ten seconds
+    happened: HAProxy could miss a failure or a recovery for more than ten seconds.
     next: A failure takes up to `inter` times `fall`, and a recovery up to `inter` times `rise`. The defaults are fast enough.
   routes:
     expected: paths under /api/ at api, and all others at a web server
-    next: Request that path with `curl -i`, and see which Service responds. Compare the path with your condition, character by character.
+    happened: "A request missed its backend: {found}."
+    next: Compare that path with your frontend's condition, and check the backend that it selects.
 phrases:
   ended-at: "{request} ended at {backend}"
 hints:

@@ -1,6 +1,13 @@
 terms:
   - { term: director, chinese: 调度器（LVS） }
   - { term: virtual IP, chinese: 虚拟 IP }
+steps:
+  packets/nat-request: A client calls the VIP. The director, the server and the router share one link.
+  packets/nat-reply: The server replies, and the client expects to hear from the VIP.
+  packets/dr-request, packets/dr-reply: With direct routing (DR), the server has the VIP too.
+  packets/tun-request: In tunnel mode (TUN), describe the **outer** IP header.
+  packets/tun-reply: The server unwraps the client's packet, and replies.
+  answers: Before the router can deliver any request, it needs a MAC address.
 predictions:
   packets:
     ask: What are the packet's IP addresses, and which machine is its frame addressed to?

@@ -1,5 +1,8 @@
 terms:
   - { term: reverse proxy, chinese: 反向代理 }
+steps:
+  weights: nginx sends everything to the Service `large`, while `small`, also on port 5678, is idle. Edit `proxy.yaml` and press **Apply**, so that `large` gets four requests for each one that `small` gets.
+  failover: If `large` fails, `small` must take over without errors. Only when both have failed, serve the apology page from the Service `sorry`, on port 5678.
 checks:
   weights:
     title: large gets four requests for each one that small gets
@@ -10,24 +13,31 @@ checks:
 messages:
   weights/starts:
     expected: the proxy to run
+    happened: nginx did not start.
     next: It refuses its configuration. `kubectl logs deployment/proxy` names the line and the reason.
   weights/simulated:
     expected: only directives that the simulation follows
-    next: This directive, or this form of it, is not simulated, so its effect cannot be graded. The task needs only the directives in the chapter.
+    happened: "This directive is not simulated: {found}."
+    next: Its effect cannot be graded, so use the directives in the chapter.
   weights/exact:
     expected: large and small alone in the rotation, in the ratio 4 to 1
-    next: Any server in the rotation gets requests sooner or later. Send twenty, count them with `sort | uniq -c`, and compare the result with each `server` line.
+    happened: Ten requests looked right, but over many the shares would drift from 4 to 1.
+    next: Which servers are in the rotation, and with which weights?
   weights/paths:
     expected: every path to reach large or small
+    happened: "A path reached neither `large` nor `small`: {found}."
     next: Request that path with `curl -i`, and find the `location` that matches it.
   weights:
     expected: eight of ten requests at large and two at small
-    next: Send ten requests and count the names. Which servers does `proxy_pass` lead to, and with which weights?
+    happened: Ten requests did not split into eight for `large` and two for `small`.
+    next: Which servers does `proxy_pass` lead to, and with which weights?
   failover/one:
     expected: small to respond to every request while large is down
+    happened: With `large` down, `small` did not serve every request.
     next: Read your upstream as if `large` were gone. Which server would nginx try next, and is it allowed to?
   failover:
     expected: sorry to respond while large and small are down
+    happened: With both servers down, clients did not get the apology page.
     next: Read your upstream as if `large` and `small` were gone. Which server is left?
 phrases:
   other-response: another response for {path}

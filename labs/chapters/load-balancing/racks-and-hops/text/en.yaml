@@ -1,6 +1,13 @@
 terms:
   - { term: TOR switch, chinese: 接入交换机 }
   - { term: core switch, chinese: 核心交换机 }
+steps:
+  devices: In a data center, each device reads only as far into a packet as its job requires.
+  same-rack: Every server in a rack is plugged into its top-of-rack (ToR) switch.
+  other-rack: Each rack's ToR switch connects to the site's core switch. Count only the devices between the two servers.
+  other-site: A second site has its own ToR and core switches, and the two cores are linked. Count the devices on a packet's path again.
+  usable, smallest: Each rack has 48 servers and a `/24` subnet.
+  left: Border 1 has a static route to carrier 1. Border 2 uses BGP with carriers 2 and 3.
 predictions:
   devices:
     ask: What is the highest-layer information that each device needs?
@@ -76,7 +83,7 @@ messages:
   other-rack:
     expected: "{expected}"
     observed: "{answered}"
-    next: The racks have no direct link. Follow the diagram from one server to the other, counting each switch.
+    next: The racks have no direct link. Count each switch on the way up to the core and down again.
   other-rack/cables:
     expected: "{expected}"
     observed: "{answered}"
@@ -84,7 +91,7 @@ messages:
   other-site:
     expected: "{expected}"
     observed: "{answered}"
-    next: Each site has its own core switch. Follow the diagram and include both.
+    next: Each site has its own core switch, so include both.
   usable:
     expected: "{expected}"
     observed: "{answered}"

@@ -1,5 +1,14 @@
 terms:
   - { term: NAT gateway, chinese: NAT 网关 }
+steps:
+  racks: |-
+    The new server `srv-2` (10.1.2.10) reaches nothing. Connect it with `srv-1` (10.1.1.10) on port 22, in both directions and without NAT, over the existing links through `tor-2`, `core` and `tor-1`.
+
+    `ssh worker-1 ip netns exec srv-2 nc -zv -w 1 10.1.1.10 22`
+  internet: |-
+    From `core`, the path leads through `nat` and `border` to `internet`. Let both servers connect there as 203.0.113.2, while their private addresses stay unreachable from outside.
+
+    `ssh worker-1 ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443`
 checks:
   racks:
     title: The racks reach each other through the core
@@ -13,21 +22,27 @@ checks:
 messages:
   racks:
     expected: connections between the servers in both directions
+    happened: A connection between `srv-1` and `srv-2` failed.
     next: Start at layer 2. A switch forwards only between the ports of its bridge, so compare `ip link` in `tor-1` and `tor-2`.
   racks/path:
     expected: a path through both switches and core, with the server's own address
+    happened: The servers connected, but by another path or with another source address.
     next: Traffic between racks needs no NAT and no new link. Remove what you added for it.
   internet/arrives:
     expected: each server's packets to reach internet
+    happened: "A request never reached `internet`: {found}."
     next: Look at the interfaces and routes of that host, and compare them with those that serve rack 1.
   internet/source:
     expected: the source 203.0.113.2, after the existing links through core, nat and border
+    happened: "A request reached `internet` with the wrong source or path: {found}."
     next: List the rules with `ip netns exec nat iptables -t nat -S`, and check which sources they match.
   internet:
     expected: the replies to reach both servers
+    happened: A request reached `internet` as 203.0.113.2, but no reply came back.
     next: The gateway restores the server's private address in a reply, and then has to route it. Check `ip -n nat route`.
   private:
     expected: no connection from internet to a private address
+    happened: "`internet` reached a server at its private address."
     next: Run `ip -n border route`. Why would the border router need to know private addresses, when replies are addressed to 203.0.113.2?
 phrases:
   new-link: the new link {device} of {host}

@@ -1,6 +1,15 @@
 terms:
   - { term: ARP, chinese: 地址解析协议 }
   - { term: director, chinese: 调度器（LVS） }
+steps:
+  arp: |-
+    `director` should balance the VIP 172.30.5.100:80 over `web-1` and `web-2`, but connections bypass it. Make sure that other hosts can learn only the director's MAC address for the VIP.
+
+    `ssh worker-1 ip netns exec client nc -zv -w 1 172.30.5.100 80`
+  balanced: |-
+    Make every connection to the VIP succeed by direct routing, with half for each server. Before you test, empty the client's ARP cache with `ip -n client neigh flush all`.
+
+    `ssh worker-1 ip netns exec director ipvsadm -Ln`
 checks:
   arp:
     title: The real servers do not claim the VIP in ARP
@@ -11,21 +20,27 @@ checks:
 messages:
   arp/reply:
     expected: only the director to reply to ARP for the VIP
+    happened: A real server claimed the VIP in an ARP reply.
     next: Run `ip netns exec client arping -c 1 172.30.5.100` and count the replies. Why do the two servers behave differently?
   arp/request:
     expected: no ARP request from a server with the VIP as its sender
-    next: Empty the ARP caches and connect, with ARP shown in the Network view (under ⋯). Which sender does that server name? Compare the two servers' `arp_` settings.
+    happened: A real server named the VIP as the sender of its own ARP request.
+    next: Compare `sysctl -a | grep arp_` in the two servers.
   balanced/direct:
     expected: the director to forward every connection by direct routing
+    happened: "`director` did not forward every connection by direct routing."
     next: Read the Forward column of `ipvsadm -Ln`, and check whose MAC address `ip -n client neigh` has for the VIP.
   balanced/open:
     expected: eight successful connections
+    happened: "`director` used direct routing, but connections still failed."
     next: A server accepts only packets for its own addresses. Compare `ip addr` in the two servers.
   balanced/exact:
     expected: the same weight for both servers
+    happened: The servers' shares are not exactly equal.
     next: The first few connections look right, but the shares drift over many. Check the Weight column of `ipvsadm -Ln`.
   balanced:
     expected: four connections at each server
+    happened: All eight connections succeeded, but not four at each server.
     next: Check that `ipvsadm -Ln` lists both servers with the same weight, and that no server claims the VIP in ARP.
 phrases:
   reply: a reply from {name}

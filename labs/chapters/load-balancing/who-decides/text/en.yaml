@@ -1,6 +1,10 @@
 terms:
   - { term: layer, chinese: 层 }
   - { term: load balancing, chinese: 负载均衡 }
+steps:
+  anew/request: An internet client requested `/cart` through a bond hashing MAC addresses (layer 2), a router hashing IP addresses (3), a load balancer using addresses and ports (4) and a reverse proxy (7).
+  anew/url, anew/connection: Layer 2 uses MAC addresses, layer 3 IP addresses, and layer 4 addresses and ports. Layer 7 reads each request.
+  anew/client, anew/neighbour: The layer 2 bond is on the link behind the border router, through which all internet traffic arrives.
 predictions:
   anew:
     ask: Which layers could choose differently than for the first request?

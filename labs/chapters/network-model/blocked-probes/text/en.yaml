@@ -1,6 +1,11 @@
 terms:
   - { term: network model, chinese: 网络模型 }
   - { term: chain, chinese: 链 }
+steps:
+  ready, private: |-
+    `web` has not been ready since its node's firewall was hardened. Over `ssh worker-1`, let the node reach all its present and future Pods, on any protocol, keeping `10.0.0.0/8` blocked outside `10.244.0.0/16`.
+
+    `kubectl describe pod web`
 checks:
   ready:
     title: worker-1 reaches all its Pods, and web is ready
@@ -11,12 +16,15 @@ checks:
 messages:
   ready:
     expected: "`web` to be ready"
+    happened: "`web` did not become ready."
     next: The kubelet's probes start on the node. Run `ssh worker-1 iptables -S OUTPUT`, and find the first rule that matches the address of `web`.
   ready/later:
     expected: the node to reach any address of its Pod CIDR
-    next: A new Pod can get any address of the node's Pod CIDR. Compare `kubectl describe node worker-1` with the addresses and protocols that your rule matches.
+    happened: "`web` is ready, but some traffic from the node to its Pod CIDR is still blocked."
+    next: Does your rule cover every protocol, and the whole range in `kubectl describe node worker-1`?
   private:
     expected: the rest of 10.0.0.0/8 to stay blocked
+    happened: "`worker-1` can now send to addresses of `10.0.0.0/8` outside the Pod network."
     next: Keep the `DROP` rule, and make an exception only for Pod addresses.
 hints:
   - Pod addresses are part of 10.0.0.0/8. Which chain does a packet pass when a process on the node sends it?

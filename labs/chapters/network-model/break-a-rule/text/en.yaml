@@ -2,6 +2,33 @@ terms:
   - { term: NAT, chinese: 网络地址转换 }
   - { term: route, chinese: 路由 }
   - { term: NetworkPolicy, chinese: 网络策略 }
+steps:
+  troubles/ann: Pods on four misconfigured nodes call `shop`. `ann` gets a response, but `shop` logs a node's address.
+  troubles/ben, troubles/cem: "`ben` and `cem` both time out when they call `shop`, which runs on another node."
+  troubles/dan: |-
+    `dan` gets a response, but `shop` logs nothing.
+
+    `kubectl get pods -o wide`
+  troubles/vault: |-
+    `shop` itself times out when it calls `vault`.
+
+    `kubectl get pods,networkpolicies`
+  ann: |-
+    `shop`, on the healthy `worker-4`, logs a node's address when `ann` calls. Use `ssh worker-1` to let all Pods there reach others under their own addresses; `vault` must stay isolated.
+
+    `kubectl exec ann -- curl -sI -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP}); kubectl logs shop --tail=1`
+  ben: |-
+    `ben` times out when it calls `shop`. Repair `worker-2`, so that any Pod there reaches the Pods of other nodes, without NAT.
+
+    `kubectl exec ben -- curl -sS -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP})`
+  cem: |-
+    `cem` times out too, for a different reason. Repair `worker-3` for all of its Pods.
+
+    `kubectl exec cem -- curl -sS -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP})`
+  dan: |-
+    `dan` gets a response, but `shop` never sees the request. Repair `worker-5` for `dan` and future Pods; you may recreate a Pod on its node from `pods.yaml`.
+
+    `kubectl get pods -o wide`
 predictions:
   troubles:
     ask: Which rule does each result violate?
@@ -38,17 +65,21 @@ checks:
 messages:
   vault/others:
     expected: vault to be unreachable for every Pod
+    happened: Some Pods could now reach `vault`.
     next: The isolation of vault is intentional. Delete any NetworkPolicy that you added.
   dan/range:
     expected: an address from 10.244.4.0/24, the Pod CIDR of worker-5
+    happened: A Pod on `worker-5` got no address from that node's Pod CIDR, 10.244.4.0/24.
     next: Run `ssh worker-5 'head -n 20 /etc/cni/net.d/*'`. The runtime uses the first file, so compare its subnet with the node's Pod CIDR.
   moved:
     expected: every Pod on its original node
     observed: a Pod was moved to {found}
+    happened: A Pod is no longer on its original node.
     next: Moving a Pod leaves the node broken. Recreate the Pod from `pods.yaml`, and repair its node.
   other-pods:
     expected: any Pod on this node to reach any other Pod, without NAT
-    next: The repair must cover the whole Pod CIDR of each node. Remove the fault itself instead of adding a route or rule for single addresses.
+    happened: This client reaches `shop`, but other Pod traffic is still lost or translated.
+    next: Remove the fault itself, instead of adding a route or rule for single addresses.
   troubles:
     expected: "{expected} for {row}"
     observed: you answered {answered}
@@ -68,22 +99,27 @@ messages:
   ann:
     expected: shop logs the address of ann
     observed: it logged {visitor}
+    happened: "`shop` logged no request from the address of `ann`."
     next: Something rewrites the source. Compare `iptables -t nat -S POSTROUTING` on worker-1 and worker-4.
   ben:
     expected: shop logs the address of ben
     observed: it logged {visitor}
+    happened: "`shop` logged no request from the address of `ben`."
     next: Run `ssh worker-2 ip route get` with the address of shop, and see where that node sends the packet.
   cem:
     expected: shop logs the address of cem
     observed: it logged {visitor}
-    next: Call shop from cem, and find in the Network view (under ⋯) where the packet stops. Then compare that node's settings with those of worker-4.
+    happened: "`shop` logged no request from the address of `cem`."
+    next: Does the packet leave `worker-3` at all? Compare that node's `sysctl` settings with those of `worker-4`.
   dan:
     expected: shop logs the address of dan
     observed: it logged {visitor}
+    happened: "`shop` logged no request from `dan`."
     next: Compare the addresses of dan and shop in `kubectl get pods -o wide`, and find out where dan's came from. A Pod keeps its address until it is recreated.
   vault:
     expected: vault is unreachable
     observed: shop can reach it
+    happened: "`shop` reached `vault`, which must stay isolated."
     next: The NetworkPolicy is intentional. Restore it with `kubectl apply -f policy.yaml`.
 phrases:
   unaddressed: a new Pod on worker-5 gets no address

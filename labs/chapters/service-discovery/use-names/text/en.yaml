@@ -1,6 +1,12 @@
 terms:
   - { term: environment variable, chinese: 环境变量 }
   - { term: DNS, chinese: 域名系统 }
+steps:
+  connects: |-
+    `worker` crashes instead of reaching the Services `cache` (port 6379) and `queue` (in the namespace `messaging`). Change its environment in `worker.yaml` and press **Apply**, so that it logs `cache: ok, queue: ok`.
+
+    `kubectl logs deployment/worker`
+  follows: Both Services are about to be recreated with other cluster IPs. Keep `worker` reaching them, without a restart.
 checks:
   connects:
     title: The worker starts and reaches both Services
@@ -15,21 +21,27 @@ messages:
   follows/cache:
     expected: "`CACHE_HOST` to lead to the cache"
     observed: another server responds
+    happened: "`worker` logged `cache: ok` even after the cache was deleted."
     next: Compare `kubectl exec deployment/worker -- printenv CACHE_HOST` with `kubectl get services -A`.
   connects/starts:
     expected: "`worker` to be rolled out"
+    happened: The Pod of `worker` did not become ready.
     next: Read `kubectl logs deployment/worker`. It complains about a value that `worker.yaml` does not set, so where does that value come from?
   connects:
     expected: "the log line `cache: ok, queue: ok`"
+    happened: "`worker` started, but did not report both connections as `ok`."
     next: Read `kubectl logs deployment/worker` to see which connection fails, and check that Service's namespace with `kubectl get services -A`.
   follows:
     expected: both connections to work after the Services are recreated
+    happened: After the Services got new cluster IPs, `worker` no longer reached both.
     next: Run `kubectl exec deployment/worker -- printenv CACHE_HOST QUEUE_HOST`. Will those values still be right when a Service has another address?
   follows/services:
     expected: the names of the Services in `CACHE_HOST` and `QUEUE_HOST`
+    happened: "`worker` still depends on a fixed address: {found}."
     next: A Pod's address changes when the Pod is replaced. Use the name of its Service.
   same-app:
     expected: the original command and script
+    happened: "`worker` no longer runs its original script."
     next: Restore `command` and `volumes`, and change only the environment.
 hints:
   - The manifest does not set `CACHE_PORT`. Which component does, and to what?
