@@ -146,6 +146,10 @@ was:
   source: z99h84
   linted: 7ichkp
   text: 原为 {value}
+discardAnswers:
+  source: abe6rh
+  linted: 8t0nfc
+  text: 要重新开始并清除你的答案吗？
 showTools:
   source: qkzj42
   linted: u77i59

@@ -22,6 +22,7 @@ import type { Action } from "./loop/state.ts";
 import { type RunningLab, useLoop } from "./loop/use-loop.ts";
 import { findQuestionPicture } from "./predictions/question-picture.tsx";
 import { Outcome } from "./result/outcome.tsx";
+import { reveal } from "./reveal.ts";
 import { Guide } from "./task/guide.tsx";
 import { loopText } from "./text/loop.ts";
 import { TerminalStack } from "./terminal-stack.tsx";
@@ -66,6 +67,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
   const inOwnTerminal = (enter: (line: string) => void) => (commands: string) => {
     enterRun(undefined);
     setTerminalUse("active");
+    reveal(document.querySelector(`[data-bench="${card.id}"] .wb-terminal`));
     for (const line of commands.split("\n")) enter(line);
   };
   const leaveTerminal = (): void => setTerminalUse((use) => (use === "active" ? "left" : use));

@@ -1,7 +1,7 @@
 import type { Answer, Report, Submission } from "@workbook/labs";
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import type { FileSync } from "../../runtime/client/file-sync.ts";
-import type { BenchCard } from "../../runtime/protocol/card.ts";
+import { type BenchCard, mainActivityOf } from "../../runtime/protocol/card.ts";
 import type { Moment } from "../../runtime/protocol/moment.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { type LastFailure, readLastFailure, storeLastFailure } from "../../runtime/storage/last-failure.ts";
@@ -16,6 +16,7 @@ import { downloadedFiles } from "../project/stage/downloaded-files.ts";
 import { openStageWork, type StageWork } from "../project/stage/stage-work.ts";
 import { isSolvedBy } from "./loop/is-solved.ts";
 import { hasStarterFiles, selectSubmission } from "./loop/submission.ts";
+import { loopText } from "./text/loop.ts";
 
 type Answers = Readonly<Record<string, Answer>>;
 
@@ -108,6 +109,12 @@ export function useAttempt(options: AttemptOptions): Attempt {
     reset: async () => {
       const hasWork = !hasStarterFiles(card, { files }) || hasSavedCommands(card);
       if (hasWork && !(await askToConfirm(workbenchText.resetSure(), workbenchText.reset()))) return false;
+      // A repair keeps its predictions, whose results the learner has seen.
+      if (mainActivityOf(card) === "answers" && Object.keys(answers).length > 0) {
+        if (!(await askToConfirm(loopText.discardAnswers(), workbenchText.reset()))) return false;
+        setLocalAnswers({});
+        save({ answers: {} });
+      }
       session.reset();
       sync.restore(starterFiles);
       return true;

@@ -99,12 +99,12 @@ export class Loop {
   };
 
   /** Follows a reset of the cluster and the files. */
-  readonly restart = (): void => {
+  readonly restart = (answers: Submission["answers"]): void => {
     this.#applying = [];
     this.#refusedSince = undefined;
     this.#hasOwnChanges = false;
     this.#grader.restore();
-    this.#send("opening", { files: this.#options.sync.files(), commands: [] });
+    this.#send("opening", { files: this.#options.sync.files(), answers, commands: [] });
   };
 
   #lines(): readonly string[] {

@@ -47,7 +47,8 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
     ),
   );
   useEffect(() => loop.connect((result, final) => record(result, final), lastFailure), [loop, lastFailure]);
-  useEffect(() => (resetCount > 0 ? loop.restart() : undefined), [loop, resetCount]);
+  const restart = useEffectEvent(() => loop.restart(answers));
+  useEffect(() => (resetCount > 0 ? restart() : undefined), [resetCount]);
   const state = useSyncExternalStore(loop.subscribe, loop.state);
   const { result, grading } = state;
   const [choices, setChoices] = useState<Choices>({ chosen: undefined, skipped: [] });
