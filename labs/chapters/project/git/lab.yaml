@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 continues: sale
 answer: files
 editable: [deploy/, monitoring/, restore/, staging/, flux/]
