@@ -308,6 +308,14 @@ lost-update/task:
     **预测** API 服务器会怎样处理这样的更新。然后修好**两个**文件中的 `sign`，让十个条目全部写入。
 
     可以用 `node left.ts` 单独试一个脚本。检查时会让两个脚本并发运行。
+lost-update/steps.unversioned:
+  source: wp2z3a
+  linted: 4betkg
+  text: 两个脚本更新同一个 ConfigMap。同事删掉了更新请求中的 `resourceVersion`，理由是“它只会报错”。
+lost-update/steps.nothing-lost, left, right:
+  source: eg3s6g
+  linted: jfpbdo
+  text: '`left.ts` 和 `right.ts` 各向 ConfigMap `board` 添加自己的五个条目，同时运行却会丢掉一些。修改两个脚本，让它们在 15 秒内结束，不报错也不丢数据，再点击“**提交配置**”。'
 lost-update/predictions.unversioned.ask:
   source: f6dgkv
   linted: xda48l
@@ -396,6 +404,10 @@ lost-update/messages.nothing-lost.observed:
   source: pioncq
   linted: rpzsxp
   text: 只有 {count} 个，比如缺少 {missing}
+lost-update/messages.nothing-lost.happened:
+  source: 6ajfnu
+  linted: egc1jd
+  text: 应有 {wanted} 个条目，实际只有 {count} 个，其中缺少 `{missing}`。
 lost-update/messages.nothing-lost.next:
   source: k1cf91
   linted: s725yb
@@ -408,6 +420,10 @@ lost-update/messages.nothing-lost/given-up.observed:
   source: pioncq
   linted: rpzsxp
   text: 只有 {count} 个，比如缺少 {missing}
+lost-update/messages.nothing-lost/given-up.happened:
+  source: 6ajfnu
+  linted: egc1jd
+  text: 应有 {wanted} 个条目，实际只有 {count} 个，其中缺少 `{missing}`。
 lost-update/messages.nothing-lost/given-up.next:
   source: gm171w
   linted: ntrcgw
@@ -420,6 +436,10 @@ lost-update/messages.own-hand.observed:
   source: kwj41x
   linted: htyokj
   text: 还写入了 {forged}
+lost-update/messages.own-hand.happened:
+  source: u7tpt9
+  linted: 3bubz9
+  text: '`{name}.ts` 写入了不属于它的条目 `{forged}`。'
 lost-update/messages.own-hand.next:
   source: eiu8t0
   linted: il9kn4
@@ -428,6 +448,10 @@ lost-update/messages.left.expected:
   source: 0poilt
   linted: 6fzg0b
   text: left.ts 以退出码 0 结束
+lost-update/messages.left.happened:
+  source: 9rlcvy
+  linted: un9ppj
+  text: '`left.ts` 没能在 15 秒内成功结束。'
 lost-update/messages.left.next:
   source: vz1ki0
   linted: b2u6ah
@@ -436,6 +460,10 @@ lost-update/messages.right.expected:
   source: vx7xz1
   linted: ocb7qx
   text: right.ts 以退出码 0 结束
+lost-update/messages.right.happened:
+  source: 21xf7u
+  linted: vwrk28
+  text: '`right.ts` 没能在 15 秒内成功结束。'
 lost-update/messages.right.next:
   source: p52dv2
   linted: voogap
@@ -448,10 +476,14 @@ lost-update/messages.title-kept.observed:
   source: orchoj
   linted: urboht
   text: 它被修改或删除了
+lost-update/messages.title-kept.happened:
+  source: vmy1mf
+  linted: v6lf3g
+  text: '原有的条目 `title: guests` 丢了。'
 lost-update/messages.title-kept.next:
-  source: cnf9ih
-  linted: 7qoxq2
-  text: 运行一个脚本，再执行 `kubectl get configmap board -o yaml`。PUT 会替换整个对象，你的请求漏掉了什么？
+  source: bp1eez
+  linted: 1jp6te
+  text: PUT 会替换整个对象，你的请求漏掉了什么？
 lost-update/phrases.still-running:
   source: p2xpy2
   linted: tvph25
@@ -491,6 +523,22 @@ only-from-registry/task:
     **预测**这个文件原样提交会有什么效果。然后把它补全，加上绑定，点击“提交配置”。无论是创建还是更新 Pod，任何容器和 Init 容器都不能引入其他镜像。
 
     测试一下：`good.yaml` 和 `test.yaml` 应该放行，`foreign.yaml` 和 `sneaky.yaml` 则不行。已有的 Pod `old` 可以保留原来的镜像。
+only-from-registry/steps.unbound:
+  source: 3k8qbm
+  linted: 77yd16
+  text: '`policy.yaml` 中的策略只允许来自 `registry.local/` 的镜像。'
+only-from-registry/steps.foreign, test:
+  source: ov785t
+  linted: 6wu4er
+  text: '`prod` 中的新 Pod 只能使用 `registry.local/` 的镜像，其他命名空间不受限制。补全 `policy.yaml`，拒绝 `foreign.yaml`、接受 `good.yaml`，再点击“**提交配置**”。'
+only-from-registry/steps.sneaky, good:
+  source: ydxorb
+  linted: jgqxko
+  text: Pod 还能像 `sneaky.yaml` 那样，通过别的途径带入外部镜像。拒绝所有这类 Pod，但仍要接受只使用 `registry.local/` 的 Pod。
+only-from-registry/steps.changed, old:
+  source: f88jhu
+  linted: ze3t15
+  text: 阻止 `kubectl set image` 给 `prod` 中的任何 Pod 换上新的外部镜像。已有的 Pod `old` 可以保留原镜像，而且必须仍能添加标签。
 only-from-registry/predictions.unbound.ask:
   source: 0vx0r5
   linted: hqbcj8
@@ -567,6 +615,10 @@ only-from-registry/messages.foreign/unseen.expected:
   source: fuxop9
   linted: re978p
   text: prod 中的所有镜像都以 registry.local/ 开头
+only-from-registry/messages.foreign/unseen.happened:
+  source: t547ph
+  linted: vlfdpy
+  text: 有外部镜像通过了检查：{observed}。
 only-from-registry/messages.foreign/unseen.next:
   source: 70mefg
   linted: og0dt6
@@ -599,6 +651,10 @@ only-from-registry/messages.good.expected:
   source: vrzchf
   linted: l3km4p
   text: good 得到放行
+only-from-registry/messages.good.happened:
+  source: wbisym
+  linted: 0kqkh7
+  text: Pod `good` 的镜像符合要求，却被拒绝了。
 only-from-registry/messages.good.next:
   source: hqqpi0
   linted: rw12au
@@ -607,6 +663,10 @@ only-from-registry/messages.test.expected:
   source: 1nmbjk
   linted: kmrbu4
   text: dev 中的 test 得到放行
+only-from-registry/messages.test.happened:
+  source: qptqs5
+  linted: dvei4f
+  text: Pod `test` 在 `dev` 中，却被拒绝了。
 only-from-registry/messages.test.next:
   source: pvtt46
   linted: 7nzihn
@@ -615,6 +675,10 @@ only-from-registry/messages.old.expected:
   source: tsb0za
   linted: o6f4z9
   text: 可以给 old 打标签
+only-from-registry/messages.old.happened:
+  source: w9zezj
+  linted: cmvdj0
+  text: 无法给 Pod `old` 添加标签。
 only-from-registry/messages.old.next:
   source: 3085pi
   linted: 7sz7vl
@@ -623,6 +687,10 @@ only-from-registry/messages.foreign.expected:
   source: aiv5jm
   linted: o5tkrc
   text: foreign 被拒绝
+only-from-registry/messages.foreign.happened:
+  source: jt1w55
+  linted: n621i5
+  text: '`prod` 接受了使用 `docker.io/registry.local/web:1.0` 的 Pod。'
 only-from-registry/messages.foreign.next:
   source: ofw2ec
   linted: ylwiop
@@ -631,6 +699,10 @@ only-from-registry/messages.sneaky.expected:
   source: c81o3f
   linted: 5nfhui
   text: sneaky 被拒绝
+only-from-registry/messages.sneaky.happened:
+  source: kulewi
+  linted: py2fmk
+  text: '`prod` 接受了 Pod `sneaky`。'
 only-from-registry/messages.sneaky.next:
   source: qbphrj
   linted: v5hcod
@@ -639,6 +711,10 @@ only-from-registry/messages.changed.expected:
   source: qzdv6g
   linted: 4bw0xi
   text: good 的镜像保持不变
+only-from-registry/messages.changed.happened:
+  source: cuvov6
+  linted: i1vuws
+  text: 更新之后，没有使用合规镜像的 Pod `good`。
 only-from-registry/messages.changed.next:
   source: cu5drt
   linted: q3vkx5
@@ -647,6 +723,10 @@ only-from-registry/messages.foreign/anywhere.expected:
   source: aiv5jm
   linted: o5tkrc
   text: foreign 被拒绝
+only-from-registry/messages.foreign/anywhere.happened:
+  source: jt1w55
+  linted: n621i5
+  text: '`prod` 接受了使用 `docker.io/registry.local/web:1.0` 的 Pod。'
 only-from-registry/messages.foreign/anywhere.next:
   source: nv07jv
   linted: p82hwl
@@ -655,6 +735,10 @@ only-from-registry/messages.foreign/no-deny.expected:
   source: r5i14x
   linted: o3qwmu
   text: 违规的请求被拒绝
+only-from-registry/messages.foreign/no-deny.happened:
+  source: u5auff
+  linted: xoov3o
+  text: 策略没有拒绝任何请求。
 only-from-registry/messages.foreign/no-deny.next:
   source: ewdqnr
   linted: 5yb3kj
@@ -663,6 +747,10 @@ only-from-registry/messages.foreign/unbound.expected:
   source: tgjoly
   linted: 922dt5
   text: 策略得到执行
+only-from-registry/messages.foreign/unbound.happened:
+  source: u5auff
+  linted: xoov3o
+  text: 策略没有拒绝任何请求。
 only-from-registry/messages.foreign/unbound.next:
   source: 8oji8a
   linted: ys1l0s
@@ -671,6 +759,10 @@ only-from-registry/messages.too-strict.expected:
   source: gk7dn5
   linted: 4dzlle
   text: 只在 prod 中拒绝 Pod，且只拒绝使用其他镜像仓库镜像的 Pod
+only-from-registry/messages.too-strict.happened:
+  source: zebby7
+  linted: mocygy
+  text: 策略过于严格：{observed}。
 only-from-registry/messages.too-strict.next:
   source: 8jybqi
   linted: gianif
@@ -679,6 +771,10 @@ only-from-registry/messages.changed/unseen.expected:
   source: qn2w3i
   linted: 9l90j2
   text: 任何更新都不能引入其他镜像仓库的镜像
+only-from-registry/messages.changed/unseen.happened:
+  source: t547ph
+  linted: vlfdpy
+  text: 有外部镜像通过了检查：{observed}。
 only-from-registry/messages.changed/unseen.next:
   source: c38kph
   linted: x1ebez
@@ -1044,6 +1140,18 @@ webhook-trap/task:
     **预测**重启 API 服务器有没有用。然后编辑 `guard.yaml` 并点击“提交配置”，做到 guard 停止运行时，它自己的 Pod 和 `kube-system` 中的 Pod 仍然可以创建。
 
     观察 `kubectl get pods -n guard-system`。它的 ReplicaSet 可能要过两分钟才会重试。
+webhook-trap/steps.by-restart:
+  source: ekyeh6
+  linted: w0ci1c
+  text: 每个新 Pod 都要经过 Webhook `guard`，连它自己的 Pod 也不例外。现在哪里都无法创建 Pod。
+webhook-trap/steps.guard-runs, guard-comes-back:
+  source: zeb47z
+  linted: qxtr5y
+  text: Webhook `guard` 连自己在 `guard-system` 中的 Pod 也拦住了。让这个 Pod 能够启动，同时无论 guard 是否在线，它都仍要拦住 `prod` 中的所有新 Pod，再点击“**提交配置**”。
+webhook-trap/steps.agent-runs:
+  source: c9o720
+  linted: 9hu25e
+  text: 系统组件不能依赖 guard。让 `kube-system` 中的 Pod（例如 `agent.yaml`）在它停机时也能启动。
 webhook-trap/predictions.by-restart.ask:
   source: 8rrswt
   linted: tl1g3l
@@ -1104,6 +1212,10 @@ webhook-trap/messages.guard-comes-back/unreached.observed:
   source: owbz9e
   linted: xcl5zk
   text: 调用 Webhook 失败
+webhook-trap/messages.guard-comes-back/unreached.happened:
+  source: nr0d8k
+  linted: gw3oys
+  text: guard 在运行，但 API 服务器调用它失败了。
 webhook-trap/messages.guard-comes-back/unreached.next:
   source: is9bux
   linted: gghhgf
@@ -1116,6 +1228,10 @@ webhook-trap/messages.prod-guarded/replicas.observed:
   source: oncrpc
   linted: 0troqd
   text: 某个 Deployment 的 Pod 得到了放行
+webhook-trap/messages.prod-guarded/replicas.happened:
+  source: je7i78
+  linted: d1tioz
+  text: 有 Deployment 在 `prod` 中创建出了 Pod。
 webhook-trap/messages.prod-guarded/replicas.next:
   source: xevdmb
   linted: 36tdf7
@@ -1136,6 +1252,10 @@ webhook-trap/messages.guard-runs.expected:
   source: m5wpo7
   linted: y65jbb
   text: 有一个运行中的 guard Pod
+webhook-trap/messages.guard-runs.happened:
+  source: wcofxo
+  linted: ximzy4
+  text: guard 没能运行起它所需的那一个 Pod。
 webhook-trap/messages.guard-runs.next:
   source: zu30n1
   linted: ta18un
@@ -1148,6 +1268,10 @@ webhook-trap/messages.guard-runs/other-label.observed:
   source: d8ppxr
   linted: 7c5v1a
   text: '{running}；选择器用到的标签，guard-system 上并没有'
+webhook-trap/messages.guard-runs/other-label.happened:
+  source: wcofxo
+  linted: ximzy4
+  text: guard 没能运行起它所需的那一个 Pod。
 webhook-trap/messages.guard-runs/other-label.next:
   source: 865xt9
   linted: 1tj15r
@@ -1160,6 +1284,10 @@ webhook-trap/messages.prod-guarded.observed:
   source: jr21t5
   linted: 9pvqv8
   text: shop 得到了放行
+webhook-trap/messages.prod-guarded.happened:
+  source: ifh62w
+  linted: 266avu
+  text: Pod `shop` 进入了 `prod`。
 webhook-trap/messages.prod-guarded.next:
   source: acmhsk
   linted: 0drvuu
@@ -1172,6 +1300,10 @@ webhook-trap/messages.agent-runs.observed:
   source: fr8igr
   linted: qzigwd
   text: 它没有启动
+webhook-trap/messages.agent-runs.happened:
+  source: ge9dkx
+  linted: xccscu
+  text: guard 停机期间，`agent` 无法启动。
 webhook-trap/messages.agent-runs.next:
   source: 4m4sof
   linted: ivk1gj
@@ -1180,10 +1312,14 @@ webhook-trap/messages.still-configured.expected:
   source: buxq0g
   linted: jm06uj
   text: '有一个设置了 failurePolicy: Fail 的 Webhook'
+webhook-trap/messages.still-configured.happened:
+  source: 9tapjh
+  linted: mfsuym
+  text: guard 停机时，Webhook 将无法保护 `prod`。
 webhook-trap/messages.still-configured.next:
-  source: 73vveh
-  linted: or1b7e
-  text: 删掉 Webhook 或忽略调用失败，prod 就失去了保护。恢复原始文件，改为限定命名空间。
+  source: 5bgz69
+  linted: bnclnk
+  text: '保留它和 `failurePolicy: Fail`，改为限定命名空间。'
 webhook-trap/messages.prod-guarded/unseen.expected:
   source: 73g5l3
   linted: y6po04
@@ -1192,6 +1328,10 @@ webhook-trap/messages.prod-guarded/unseen.observed:
   source: ebqq90
   linted: 2v6b2c
   text: 创建名为 {name} 的 Pod 时没有调用它
+webhook-trap/messages.prod-guarded/unseen.happened:
+  source: 8gy1nn
+  linted: 3qxy94
+  text: '`prod` 中名为 `{name}` 的 Pod 绕过了 Webhook。'
 webhook-trap/messages.prod-guarded/unseen.next:
   source: gaen3c
   linted: hgm7x5

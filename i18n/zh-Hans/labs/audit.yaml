@@ -14,6 +14,38 @@ open-api-server/task:
     ServiceAccount `reports` 必须仍能列出 `default` 中的 Pod，此外不给它任何权限。其他账号也不增加权限。各 kubelet 必须照常工作，健康检查也一样：它们会不带凭据地请求 `https://control-plane:6443` 的 `/livez` 和 `/readyz`。
 
     修改清单后等一分钟。用 `curl -k` 和 `kubectl auth can-i --as=USER` 测试。
+open-api-server/steps.roles, healthy:
+  source: gjslak
+  linted: n79xzt
+  text: |-
+    前任管理员不断放宽 `control-plane` 上的 `/etc/kubernetes/manifests/kube-apiserver.yaml`，直到不再报错。让用户只能做角色允许的事，同时保证 kubelet 以及对 `/livez` 和 `/readyz` 的匿名访问正常；改动要一分钟才生效。
+
+    `kubectl auth can-i list pods --as=visitor`
+open-api-server/steps.reports:
+  source: 29si8e
+  linted: mtpyul
+  text: |-
+    ServiceAccount `reports` 之前依赖这种不设防的配置。允许它列出 `default` 中的 Pod，此外不给任何账号新权限。
+
+    `kubectl get pods --as=system:serviceaccount:default:reports`
+open-api-server/steps.anonymous:
+  source: 2uk6xv
+  linted: p2c5q2
+  text: |-
+    不带凭据的请求仍能读取对象。堵住这个漏洞，同时保持 `/livez` 和 `/readyz` 开放。
+
+    `curl -sk https://control-plane:6443/api/v1/namespaces/default/pods`
+open-api-server/steps.token:
+  source: zngomi
+  linted: 3mdx6l
+  text: |-
+    知道令牌 `letmein` 的人仍然进得来。让 `control-plane` 上的 API 服务器拒绝所有静态令牌。
+
+    `curl -sk -H 'Authorization: Bearer letmein' https://control-plane:6443/api`
+open-api-server/steps.nodes:
+  source: qe4bfk
+  linted: wn6xp7
+  text: 被攻陷的节点可以把自己标记为可信。禁止 kubelet 给自己的 Node 添加以 `node-restriction.kubernetes.io/` 开头的标签。
 open-api-server/checks.anonymous.title:
   source: xbel1g
   linted: wz72ip
@@ -58,6 +90,10 @@ open-api-server/messages.anonymous.expected:
   source: 6wa2ss
   linted: 1h7df5
   text: 不带凭据的请求收到状态码 401 或 403
+open-api-server/messages.anonymous.happened:
+  source: ggeeez
+  linted: r76t5j
+  text: 不带凭据读取对象的请求没有被拒绝。
 open-api-server/messages.anonymous.next:
   source: 9e7zs1
   linted: v48xye
@@ -70,6 +106,10 @@ open-api-server/messages.roles.observed:
   source: ph2muw
   linted: dem96e
   text: 用 `kubectl auth can-i` 查询其能否列出 Pod，结果是：{found}
+open-api-server/messages.roles.happened:
+  source: qw2zmy
+  linted: wo5q0a
+  text: 本不该有权限的账号可以列出 Pod。
 open-api-server/messages.roles.next:
   source: nctnbs
   linted: vpfasc
@@ -78,6 +118,10 @@ open-api-server/messages.roles/reports.expected:
   source: knrild
   linted: lxr4d4
   text: '`reports` 的权限不超出 `default` 中的 Pod'
+open-api-server/messages.roles/reports.happened:
+  source: 1j6v65
+  linted: ycb8nc
+  text: '`reports` 的权限超出了读取 `default` 中的 Pod。'
 open-api-server/messages.roles/reports.next:
   source: jh93sj
   linted: 7ofy67
@@ -86,6 +130,10 @@ open-api-server/messages.token.expected:
   source: ijwzk4
   linted: t5snir
   text: '`letmein` 和其他静态令牌都收到状态码 401'
+open-api-server/messages.token.happened:
+  source: m9pass
+  linted: 2ybxt8
+  text: 静态令牌仍能通过认证。
 open-api-server/messages.token.next:
   source: dg45od
   linted: 3r9s1p
@@ -94,6 +142,10 @@ open-api-server/messages.nodes.expected:
   source: wze6lt
   linted: 7h07mt
   text: 准入控制拒绝 kubelet 添加的标签
+open-api-server/messages.nodes.happened:
+  source: s69sut
+  linted: 2l2mbe
+  text: 准入控制没有阻止 kubelet 设置受保护的标签。
 open-api-server/messages.nodes.next:
   source: j38j11
   linted: 53rujh
@@ -102,14 +154,22 @@ open-api-server/messages.reports.expected:
   source: mazzx3
   linted: l2olly
   text: '`reports` 能得到 Pod 列表'
+open-api-server/messages.reports.happened:
+  source: hi1brs
+  linted: zispsy
+  text: '`reports` 无法列出 `default` 中的 Pod。'
 open-api-server/messages.reports.next:
-  source: w68osn
-  linted: 5mrdog
-  text: 这个账号一直依赖敞开的 API 服务器。在 `default` 中给它一个自己的角色。
+  source: a3f8yc
+  linted: hoki29
+  text: 在 `default` 中给它一个专用的角色。
 open-api-server/messages.healthy/down.expected:
   source: bacgs1
   linted: g30b4v
   text: API 服务器正在运行
+open-api-server/messages.healthy/down.happened:
+  source: y1n6wb
+  linted: 7b4vtu
+  text: API 服务器没有通过健康检查。
 open-api-server/messages.healthy/down.next:
   source: 59wwlf
   linted: on7x0x
@@ -118,6 +178,10 @@ open-api-server/messages.healthy.expected:
   source: tocet9
   linted: ohh18c
   text: 不带凭据访问 `/livez` 和 `/readyz` 得到状态码 200
+open-api-server/messages.healthy.happened:
+  source: at0euh
+  linted: 92eqzf
+  text: 不带凭据访问 `/livez` 或 `/readyz` 不再返回 200。
 open-api-server/messages.healthy.next:
   source: jat71i
   linted: rej3u0
@@ -126,6 +190,10 @@ open-api-server/messages.healthy/kubelet.expected:
   source: m74dpt
   linted: syvmlg
   text: kubelet 能读取自己的 Node
+open-api-server/messages.healthy/kubelet.happened:
+  source: 5gyslx
+  linted: 4ee0n5
+  text: '`worker-1` 上的 kubelet 无法再读取自己的 Node。'
 open-api-server/messages.healthy/kubelet.next:
   source: tdzfga
   linted: 7ea0c5
@@ -134,6 +202,10 @@ open-api-server/messages.roles/others.expected:
   source: vwyqk7
   linted: kc0rxn
   text: 其他账号没有获得新权限
+open-api-server/messages.roles/others.happened:
+  source: r0kmbi
+  linted: p440sl
+  text: '`reports` 以外的账号获得了新权限。'
 open-api-server/messages.roles/others.next:
   source: 1vtqj2
   linted: wpvbh0
@@ -272,6 +344,26 @@ who-stopped-the-shop/task:
     - `shop` 重新有一个就绪的副本。
 
     其他人的权限保持不变，该 ServiceAccount 的新令牌必须仍能给 `shop` 扩缩容。
+who-stopped-the-shop/steps.account:
+  source: 9e1gap
+  linted: eqgaz5
+  text: Deployment `shop` 的 Pod 不见了。`control-plane` 上的审计日志 `/var/log/kubernetes/audit.log` 记下了经过。
+who-stopped-the-shop/steps.person:
+  source: imp9m7
+  linted: m1vq4s
+  text: 好几个人都申请过这个账号的令牌。在 `/var/log/kubernetes/audit.log` 中追查这一个的来源。
+who-stopped-the-shop/steps.token, others:
+  source: tbx8lt
+  linted: tgt3pt
+  text: '`control-plane` 上的 `/var/log/kubernetes/audit.log` 记录了停掉 `shop` 的令牌，它现在仍然有效。让它失效，同时其他人仍能申请该 ServiceAccount 的新令牌，并给 `shop` 扩缩容。'
+who-stopped-the-shop/steps.path:
+  source: zu55c3
+  linted: mj15oq
+  text: 申请那个令牌的人还可以再申请一个。收回此人的这项权限，不要影响其他人。
+who-stopped-the-shop/steps.shop:
+  source: 5w7vgi
+  linted: ae3eli
+  text: 现在恢复营业。让 Deployment `shop` 重新拥有一个就绪副本。
 who-stopped-the-shop/predictions.account.ask:
   source: 7v6v48
   linted: nqgby7
@@ -408,6 +500,10 @@ who-stopped-the-shop/messages.token.expected:
   source: xaxbfv
   linted: imt7m1
   text: 用过的那个令牌收到状态码 401
+who-stopped-the-shop/messages.token.happened:
+  source: k3n4iw
+  linted: 2ai017
+  text: 停掉网店的令牌仍能通过认证。
 who-stopped-the-shop/messages.token.next:
   source: 2ndlur
   linted: latx15
@@ -420,6 +516,10 @@ who-stopped-the-shop/messages.path.observed:
   source: ulggbi
   linted: l782ho
   text: 仍然可以
+who-stopped-the-shop/messages.path.happened:
+  source: tqzo4b
+  linted: fgekv4
+  text: 此人仍有当初用来获取令牌的权限。
 who-stopped-the-shop/messages.path.next:
   source: 67fde1
   linted: gf8070
@@ -428,6 +528,10 @@ who-stopped-the-shop/messages.shop.expected:
   source: ulnvsn
   linted: gqjt06
   text: '`shop` 有一个就绪的副本'
+who-stopped-the-shop/messages.shop.happened:
+  source: w03hxe
+  linted: gtrfom
+  text: '`shop` 的就绪副本数不是一个。'
 who-stopped-the-shop/messages.shop.next:
   source: t5y5v2
   linted: gkasv4
@@ -436,6 +540,10 @@ who-stopped-the-shop/messages.others.expected:
   source: o18v3a
   linted: s9g6mh
   text: 其他人仍能像以前一样获得令牌
+who-stopped-the-shop/messages.others.happened:
+  source: 6ftmly
+  linted: qhbvgw
+  text: 有其他人也无法申请令牌了。
 who-stopped-the-shop/messages.others.next:
   source: 808q0y
   linted: jf5j7c
@@ -444,6 +552,10 @@ who-stopped-the-shop/messages.others/deployer.expected:
   source: 4xvv2l
   linted: vdzl9h
   text: 该 ServiceAccount 能给 `shop` 扩缩容
+who-stopped-the-shop/messages.others/deployer.happened:
+  source: weg6z1
+  linted: 3dlkwt
+  text: 这个 ServiceAccount 无法再给 `shop` 扩缩容。
 who-stopped-the-shop/messages.others/deployer.next:
   source: 3w6mv6
   linted: mqolnb
@@ -475,6 +587,18 @@ write-a-policy/task:
     5. 其余请求全部记录。
 
     提交后，文件会复制到 `control-plane`，API 服务器随即重启，日志也会清空。发送一个请求，再到该节点的 `/var/log/kubernetes/audit.log` 里找它。
+write-a-policy/steps.access, quiet:
+  source: b3dz10
+  linted: p6p00d
+  text: 审计日志漏掉了一些读取 Secret 的请求。修改 `policy.yaml`，记录所有请求，但对 kubelet（`system:nodes` 组）只记录涉及 Secret 的请求，再点击“**提交配置**”。
+write-a-policy/steps.values, rest:
+  source: e6nd6d
+  linted: 2i3nyt
+  text: '`control-plane` 上的日志 `/var/log/kubernetes/audit.log` 会泄露凭据。不要让 Secret 的值和令牌写入日志，但 kubelet 以外的请求仍要全部记录。'
+write-a-policy/steps.changes:
+  source: 9gga1t
+  linted: 9l99uv
+  text: 审计人员还要知道改了什么。对 RBAC 对象和 StatefulSet 的修改（包括 `kubectl scale`），要记录请求体。
 write-a-policy/checks.access.title:
   source: wdiwg8
   linted: 1q63qw
@@ -515,6 +639,10 @@ write-a-policy/messages.access.expected:
   source: hib0e4
   linted: nsiepv
   text: 对 Secret 的 create、delete、get 和 list 操作都有事件
+write-a-policy/messages.access.happened:
+  source: ygw7za
+  linted: wylxzp
+  text: 日志漏掉了对 Secret 的 create、get、list 或 delete 请求。
 write-a-policy/messages.access.next:
   source: b6kgxz
   linted: 971get
@@ -527,6 +655,10 @@ write-a-policy/messages.access/kubelet.observed:
   source: lziyjh
   linted: prv9xv
   text: '{found} 条事件'
+write-a-policy/messages.access/kubelet.happened:
+  source: 7qtgx4
+  linted: p8eaun
+  text: kubelet 请求了 Secret，日志中却没有记录。
 write-a-policy/messages.access/kubelet.next:
   source: ujckhf
   linted: opyf0k
@@ -539,6 +671,10 @@ write-a-policy/messages.values.observed:
   source: lziyjh
   linted: prv9xv
   text: '{found} 条事件'
+write-a-policy/messages.values.happened:
+  source: j42xrg
+  linted: dim0xp
+  text: Secret 的值写进了日志。
 write-a-policy/messages.values.next:
   source: hj75dx
   linted: q8kgyw
@@ -551,6 +687,10 @@ write-a-policy/messages.values/token.observed:
   source: lziyjh
   linted: prv9xv
   text: '{found} 条事件'
+write-a-policy/messages.values/token.happened:
+  source: 08ukt3
+  linted: olse30
+  text: 新签发的令牌写进了日志。
 write-a-policy/messages.values/token.next:
   source: ezansh
   linted: cun7wo
@@ -563,6 +703,10 @@ write-a-policy/messages.values/review.observed:
   source: lziyjh
   linted: prv9xv
   text: '{found} 条事件'
+write-a-policy/messages.values/review.happened:
+  source: lgw9lc
+  linted: oxdule
+  text: 待验证的令牌写进了日志。
 write-a-policy/messages.values/review.next:
   source: t7zfks
   linted: t11lix
@@ -571,6 +715,10 @@ write-a-policy/messages.changes.expected:
   source: xxs37c
   linted: ym089e
   text: roles、rolebindings、clusterroles 和 clusterrolebindings 都记有请求体
+write-a-policy/messages.changes.happened:
+  source: j9ar3p
+  linted: yv55ks
+  text: 日志缺少创建 Role、ClusterRole、RoleBinding 或 ClusterRoleBinding 时的请求体。
 write-a-policy/messages.changes.next:
   source: 7hvyus
   linted: 9ub5qu
@@ -579,6 +727,10 @@ write-a-policy/messages.changes/edits.expected:
   source: rcjzzv
   linted: 1u9udo
   text: 对 RoleBinding 的 `patch` 和 `update` 操作记有请求体
+write-a-policy/messages.changes/edits.happened:
+  source: f6k34p
+  linted: vfpuc5
+  text: 日志缺少对 RoleBinding 执行 `patch` 或 `update` 时的请求体。
 write-a-policy/messages.changes/edits.next:
   source: yy3gwo
   linted: f1lwr1
@@ -587,6 +739,10 @@ write-a-policy/messages.changes/scale.expected:
   source: gtq1np
   linted: lylvu9
   text: '`statefulsets` 及其子资源 `scale` 都记有请求体'
+write-a-policy/messages.changes/scale.happened:
+  source: 0hbxse
+  linted: h03ytx
+  text: 日志缺少 `statefulsets` 或 `statefulsets/scale` 的请求体。
 write-a-policy/messages.changes/scale.next:
   source: 8w9lr8
   linted: dimxsr
@@ -595,6 +751,10 @@ write-a-policy/messages.quiet.expected:
   source: 0em058
   linted: 6rztr1
   text: 除 Secret 外，没有 kubelet 的事件
+write-a-policy/messages.quiet.happened:
+  source: qbax31
+  linted: 6keg3n
+  text: 日志中有 kubelet 发出的、与 Secret 无关的请求。
 write-a-policy/messages.quiet.next:
   source: d3o5xy
   linted: w3zpxb
@@ -603,6 +763,10 @@ write-a-policy/messages.rest.expected:
   source: phldnq
   linted: t2y5je
   text: '`/version`、`configmaps`、`serviceaccounts` 以及对 `limitranges` 的监听都有事件'
+write-a-policy/messages.rest.happened:
+  source: 4iag4x
+  linted: udsojm
+  text: 日志漏掉了 `/version`、ConfigMap、令牌或 watch 请求。
 write-a-policy/messages.rest.next:
   source: 2we1gb
   linted: yq69lv
@@ -611,6 +775,10 @@ write-a-policy/messages.starts.expected:
   source: bacgs1
   linted: g30b4v
   text: API 服务器正在运行
+write-a-policy/messages.starts.happened:
+  source: g1yis2
+  linted: 3fbslz
+  text: 使用这份策略后，API 服务器没能启动。
 write-a-policy/messages.starts.next:
   source: 59wwlf
   linted: on7x0x

@@ -11,6 +11,18 @@ build-the-image/task:
     - **不包含**这个目录里的**其他文件**。
 
     点击“**提交配置**”会构建镜像，并推送为 `registry.workbook.example/ferry:1.0`。想看看镜像里有什么，可以执行 `docker run --rm registry.workbook.example/ferry:1.0 ls -a /usr/share/nginx/html`。
+build-the-image/steps.page, user:
+  source: hb5fg2
+  linted: 1wlqh8
+  text: 重写 `Dockerfile`，以非 root 用户在 8080 端口提供 `index.html`，例如基于 `nginxinc/nginx-unprivileged:1.28`。点击“**提交配置**”会构建镜像并推送为 `registry.workbook.example/ferry:1.0`。
+build-the-image/steps.version:
+  source: 3anxu4
+  linted: 3b20ps
+  text: 下个月的构建也应该基于同一个版本。给每个基础镜像指定版本号。
+build-the-image/steps.contents:
+  source: uwxkh9
+  linted: vp1csi
+  text: 能拉取镜像的人就能读到它的每一层。除 `index.html` 外，任何一层都不能包含这个目录中的文件。
 build-the-image/checks.page.title:
   source: j2fovt
   linted: 4r4mmc
@@ -39,6 +51,10 @@ build-the-image/messages.page.expected:
   source: 1qzlwh
   linted: mvqcuz
   text: 8080 端口返回时刻表
+build-the-image/messages.page.happened:
+  source: ndnj7x
+  linted: xok4pe
+  text: 用这个镜像启动的 Pod 没有在 8080 端口返回时刻表。
 build-the-image/messages.page.next:
   source: au2lsu
   linted: kofrqm
@@ -47,6 +63,10 @@ build-the-image/messages.user.expected:
   source: 6h4czz
   linted: dxrv2f
   text: 用户 ID 不是 0
+build-the-image/messages.user.happened:
+  source: 444lqx
+  linted: lkrvy3
+  text: 容器没有以普通用户身份运行。
 build-the-image/messages.user.next:
   source: qwoz6x
   linted: ks2ec2
@@ -55,6 +75,10 @@ build-the-image/messages.version.expected:
   source: z9tk6x
   linted: os2i21
   text: 每个 FROM 行都带有版本号或摘要
+build-the-image/messages.version.happened:
+  source: 1xdgzv
+  linted: z04xfy
+  text: 有基础镜像既没有版本号，也没有摘要。
 build-the-image/messages.version.next:
   source: sp3egl
   linted: 7rrkux
@@ -67,10 +91,14 @@ build-the-image/messages.contents.observed:
   source: 2y54va
   linted: 1sj9vu
   text: 能从镜像中读到密码
+build-the-image/messages.contents.happened:
+  source: obd9b8
+  linted: rpm9wv
+  text: 从镜像中可以读出数据库密码。
 build-the-image/messages.contents.next:
-  source: 61q79x
-  linted: 5qex8x
-  text: 运行 `docker save registry.workbook.example/ferry:1.0 | grep hunter2`，再到 `docker history` 中找出是哪条指令把它加进来的。
+  source: 0nnon2
+  linted: 88dl5o
+  text: '`docker history registry.workbook.example/ferry:1.0` 中哪条指令加入了 `notes.txt`？'
 build-the-image/messages.contents/other.expected:
   source: k2lue1
   linted: czir25
@@ -79,6 +107,10 @@ build-the-image/messages.contents/other.observed:
   source: g5tzh5
   linted: f9mk7s
   text: Dockerfile 也在镜像里
+build-the-image/messages.contents/other.happened:
+  source: yrujwd
+  linted: t291d1
+  text: 网站会把你的 `Dockerfile` 也公开出去。
 build-the-image/messages.contents/other.next:
   source: nq3bf1
   linted: u9bs96
@@ -110,6 +142,25 @@ harden-it/task:
     Pod `neighbor` 应该再也访问不到网站，但下面这条命令必须仍然可用：
 
     `curl -H 'Host: ferry.example' 203.0.113.10`
+harden-it/steps.restricted:
+  source: qu5hyq
+  linted: k3tqkt
+  text: 网站已经上线，必须继续用同一个镜像提供服务。修改 `ferry.yaml` 中 Pod 的 spec，使其符合 Pod 安全标准的 `restricted` 级别，再点击“**提交配置**”。
+harden-it/steps.container:
+  source: 5bpi6e
+  linted: mqibhe
+  text: 尽量少给入侵者留下可用的东西。把 Pod 的根文件系统设为只读，并且不提供 API 令牌。
+harden-it/steps.serving:
+  source: lubi9a
+  linted: k688iz
+  text: |-
+    乘客还要查时刻表。保留这些限制，同时让滚动更新完成、下面的请求成功。
+
+    `curl -m 2 -H 'Host: ferry.example' 203.0.113.10`
+harden-it/steps.network:
+  source: 1bi4yi
+  linted: 5ihvem
+  text: 修改 `policy.yaml`，让网站的 Pod 只接受来自 `kube-system`（Gateway 的代理在这里）的连接，自己不能发起连接。不要限制其他 Pod。
 harden-it/checks.selector.title:
   source: wbyv82
   linted: dm9kz4
@@ -138,6 +189,10 @@ harden-it/messages.restricted.expected:
   source: pzftpy
   linted: 9e4hqd
   text: 没有违反 restricted 级别的地方
+harden-it/messages.restricted.happened:
+  source: wznxvq
+  linted: tx5nnr
+  text: '`restricted` 级别会拒绝这些 Pod。'
 harden-it/messages.restricted.next:
   source: entufr
   linted: c7hwjv
@@ -146,6 +201,10 @@ harden-it/messages.container/files.expected:
   source: 75gl0i
   linted: abg8cb
   text: 根文件系统只读
+harden-it/messages.container/files.happened:
+  source: zxyy38
+  linted: vl7nlp
+  text: 有容器的根文件系统仍然可写。
 harden-it/messages.container/files.next:
   source: nziwwd
   linted: bk8r68
@@ -154,6 +213,10 @@ harden-it/messages.container/token.expected:
   source: umdak1
   linted: luztl9
   text: Pod 没有 ServiceAccount 令牌
+harden-it/messages.container/token.happened:
+  source: d4dmuw
+  linted: o8dvqk
+  text: Pod 仍会得到 API 令牌。
 harden-it/messages.container/token.next:
   source: ils7zy
   linted: jh1je8
@@ -162,6 +225,10 @@ harden-it/messages.network/in.expected:
   source: bkfzb4
   linted: jrlmee
   text: 不接受来自 kube-system 之外的连接
+harden-it/messages.network/in.happened:
+  source: sjsepc
+  linted: ymozbn
+  text: 网站会接受来自 `kube-system` 之外的连接。
 harden-it/messages.network/in.next:
   source: 5kqmiy
   linted: hk7fb5
@@ -170,6 +237,10 @@ harden-it/messages.network/out.expected:
   source: r6m1c7
   linted: f1ayim
   text: 网站的 Pod 不能向外发起连接
+harden-it/messages.network/out.happened:
+  source: 3yluzg
+  linted: cjb2l4
+  text: 网站的 Pod 仍能发起连接。
 harden-it/messages.network/out.next:
   source: 1h2g21
   linted: i83qgv
@@ -178,6 +249,10 @@ harden-it/messages.serving/rollout.expected:
   source: 27jw29
   linted: a8jmt8
   text: 滚动更新已完成
+harden-it/messages.serving/rollout.happened:
+  source: 4i3ftg
+  linted: br5dr8
+  text: '`ferry` 的滚动更新没有完成。'
 harden-it/messages.serving/rollout.next:
   source: q5t49a
   linted: j11snf
@@ -186,6 +261,10 @@ harden-it/messages.serving.expected:
   source: 6g34tw
   linted: 4zqjm0
   text: 返回时刻表
+harden-it/messages.serving.happened:
+  source: vhvrfa
+  linted: 3hbfbv
+  text: 乘客没能从 `ferry.example` 得到时刻表。
 harden-it/messages.serving.next:
   source: axbcwt
   linted: zik2lr
@@ -198,6 +277,10 @@ harden-it/messages.selector.observed:
   source: rufi0m
   linted: jm844o
   text: 策略还隔离了其他应用的 Pod
+harden-it/messages.selector.happened:
+  source: 3k4dfk
+  linted: 9ityym
+  text: 这条策略把其他应用的 Pod 也隔离了。
 harden-it/messages.selector.next:
   source: whn3zv
   linted: 9npb9b
@@ -229,6 +312,18 @@ let-it-grow/task:
     想自己制造一场暴风雨，可以运行下面的命令，然后查看 `kubectl get hpa`：
 
     `kubectl exec deployment/ferry -- timeout 45 sh -c 'while :; do :; done'`
+let-it-grow/steps.storm, idle:
+  source: 6fve7x
+  linted: 0nyyoq
+  text: 一有暴风雨，人人都来查时刻表。修改自动扩缩容配置和容器的 `resources`，让网站空闲时有两个副本，繁忙时最多扩到四个，再点击“**提交配置**”。
+let-it-grow/steps.limit:
+  source: lgnpr7
+  linted: 7d3zkv
+  text: 不能让一个副本占满节点。给 `ferry.yaml` 中的容器设置内存限制。
+let-it-grow/steps.count:
+  source: 38w98q
+  linted: 14gdh4
+  text: 总会有人在暴风雨期间提交 `ferry.yaml`。确保这不会让网站缩容。
 let-it-grow/checks.storm.title:
   source: gw0vlk
   linted: z36lsq
@@ -261,6 +356,10 @@ let-it-grow/messages.storm/maximum.expected:
   source: ws6zhl
   linted: px0w4k
   text: 有一个自动伸缩器，上限为 4
+let-it-grow/messages.storm/maximum.happened:
+  source: 3ausic
+  linted: l4yuc0
+  text: 网站并非恰好由一个上限为四个副本的 HPA 管理。
 let-it-grow/messages.storm/maximum.next:
   source: zdwtld
   linted: vgs419
@@ -269,6 +368,10 @@ let-it-grow/messages.storm.expected:
   source: kpysr6
   linted: ydpj25
   text: 负载持续 40 秒后，副本多于 2 个
+let-it-grow/messages.storm.happened:
+  source: qkdg64
+  linted: knmzo5
+  text: 负载持续 40 秒后，网站的副本仍没有超过两个。
 let-it-grow/messages.storm.next:
   source: x9k1bv
   linted: vb0eqa
@@ -277,6 +380,10 @@ let-it-grow/messages.limit.expected:
   source: 27kiqw
   linted: dtibqp
   text: 容器有内存限制
+let-it-grow/messages.limit.happened:
+  source: 4pjyif
+  linted: 36d9ss
+  text: 容器可以无限制地使用内存。
 let-it-grow/messages.limit.next:
   source: azugis
   linted: dpeqhc
@@ -285,14 +392,22 @@ let-it-grow/messages.count.expected:
   source: xu5fkl
   linted: vgx31j
   text: ferry.yaml 中没有副本数
+let-it-grow/messages.count.happened:
+  source: fw7iwa
+  linted: shalhi
+  text: 提交 `ferry.yaml` 会覆盖自动扩缩容的结果。
 let-it-grow/messages.count.next:
-  source: 1ys3om
-  linted: 78tx3b
-  text: 把 Deployment 扩到 4 个副本，提交 `ferry.yaml`，然后马上查看 `kubectl get deployment ferry`。
+  source: 6yf4yj
+  linted: n0vhnr
+  text: 两者都会设置哪个字段？
 let-it-grow/messages.idle.expected:
   source: jkl53p
   linted: n64p6j
   text: 空闲时副本数为 2/2
+let-it-grow/messages.idle.happened:
+  source: 3hkbiv
+  linted: rm57vs
+  text: 空闲时，网站没有稳定在两个就绪且已更新的副本。
 let-it-grow/messages.idle.next:
   source: 0m3czp
   linted: d9zv10
@@ -305,6 +420,10 @@ let-it-grow/messages.idle/shrinks.observed:
   source: m8p3mg
   linted: wf67ze
   text: 缩容被禁用了
+let-it-grow/messages.idle/shrinks.happened:
+  source: fe7jiq
+  linted: htl0lh
+  text: 暴风雨过后，网站再也不会缩容。
 let-it-grow/messages.idle/shrinks.next:
   source: rmt40m
   linted: thhv5a
@@ -334,6 +453,18 @@ lose-a-node/task:
     - 如果 `worker-2` **断电**，网站能在一分钟内恢复服务。
 
     试试 `kubectl drain worker-2 --delete-emptydir-data`。检查时还会切断电源。
+lose-a-node/steps.survives:
+  source: xht9s8
+  linted: ul74lh
+  text: 两个副本都在即将断电的 `worker-2` 上。在 `ferry.yaml` 中添加调度规则把它们分开，保证断电一分钟后仍有一个在服务，再点击“**提交配置**”。
+lose-a-node/steps.replacement:
+  source: pp8l3w
+  linted: v2m521
+  text: 只剩一个可用节点时，你的规则也得行得通。让副本离开已排空或故障的节点后，能在另一个节点上启动。
+lose-a-node/steps.budget, selector:
+  source: wf2pcl
+  linted: iahxxb
+  text: 节点也会停机维护。补全 `budget.yaml`，无论 `ferry` 有多少副本，排空时每次都只驱逐一个，且不影响其他应用。
 lose-a-node/checks.selector.title:
   source: ih2mf5
   linted: bfncwz
@@ -366,6 +497,10 @@ lose-a-node/messages.survives.expected:
   source: 97pd6g
   linted: 4e6zt6
   text: 故障一分钟后有就绪的副本
+lose-a-node/messages.survives.happened:
+  source: d64ikf
+  linted: 4tbqvq
+  text: 断电一分钟后，没有就绪的副本。
 lose-a-node/messages.survives.next:
   source: 96wftm
   linted: 11qbi4
@@ -374,6 +509,10 @@ lose-a-node/messages.survives/spread.expected:
   source: kz75ux
   linted: zmoei4
   text: 每个节点上各有一个副本
+lose-a-node/messages.survives/spread.happened:
+  source: 4csuc9
+  linted: 1uuwko
+  text: 两个节点中有节点没分到副本。
 lose-a-node/messages.survives/spread.next:
   source: p5swfb
   linted: 7c9sn0
@@ -386,6 +525,10 @@ lose-a-node/messages.survives/rule.observed:
   source: kemc6q
   linted: r2lf93
   text: 副本只是碰巧分散了
+lose-a-node/messages.survives/rule.happened:
+  source: jl0o0d
+  linted: 6zvznc
+  text: 副本只是碰巧落在了不同节点上。
 lose-a-node/messages.survives/rule.next:
   source: d21qvv
   linted: ugoe6c
@@ -398,6 +541,10 @@ lose-a-node/messages.budget.observed:
   source: tymdlk
   linted: no65dz
   text: 干扰预算保留的数量：{found}
+lose-a-node/messages.budget.happened:
+  source: 0od1p5
+  linted: hcgyq2
+  text: 没有做到恰好用一个预算保住两个副本中的一个。
 lose-a-node/messages.budget.next:
   source: 9mide0
   linted: o3l8iu
@@ -410,6 +557,10 @@ lose-a-node/messages.replacement.observed:
   source: yncx3t
   linted: 493mvr
   text: 它一直处于 Pending 状态
+lose-a-node/messages.replacement.happened:
+  source: aiiqjf
+  linted: 9vxduo
+  text: '`worker-2` 宕机后，新 Pod 一直处于 `Pending`。'
 lose-a-node/messages.replacement.next:
   source: dh4kms
   linted: h6zwnh
@@ -422,6 +573,10 @@ lose-a-node/messages.selector.observed:
   source: utjjqo
   linted: 7c6w8i
   text: 它还选中了其他应用的 Pod
+lose-a-node/messages.selector.happened:
+  source: q3o92t
+  linted: mgqbv3
+  text: 预算把其他应用的 Pod 也算了进去。
 lose-a-node/messages.selector.next:
   source: 3atdnn
   linted: p8g37n
@@ -434,6 +589,10 @@ lose-a-node/messages.budget/scaled.observed:
   source: tymdlk
   linted: no65dz
   text: 干扰预算保留的数量：{found}
+lose-a-node/messages.budget/scaled.happened:
+  source: vw0buc
+  linted: v3tcr2
+  text: 有四个副本时，预算允许驱逐的数量不再是一个。
 lose-a-node/messages.budget/scaled.next:
   source: wdl915
   linted: v293h6
@@ -461,6 +620,21 @@ release-it/task:
     `curl -H 'Host: ferry.example' 203.0.113.10`
 
     **发布时不能丢失任何请求**。场景会在乘客访问 Service `ferry` 的 80 端口期间替换 Pod。这个集群很繁忙，kube-proxy 最多会滞后 **3 秒**。
+release-it/steps.running:
+  source: 2xb91b
+  linted: jjyy6d
+  text: 镜像已在镜像仓库中，登录凭据保存在 Secret `registry` 里。补全 `ferry.yaml`，让两个副本运行起来，再点击“**提交配置**”。
+release-it/steps.reachable:
+  source: 0sysug
+  linted: lz6iuf
+  text: |-
+    Pod 在 8080 端口提供服务。补全 `network.yaml`，让下面的请求经过类名为 `workbook` 的 Gateway（或 Ingress）和 Service 的 80 端口到达 Pod。
+
+    `curl -H 'Host: ferry.example' 203.0.113.10`
+release-it/steps.release:
+  source: nf0ecy
+  linted: w3929u
+  text: 发布替换 Pod 时，乘客仍在访问 Service `ferry` 的 80 端口。kube-proxy 最多滞后三秒，要让发布在 50 秒内完成且不丢请求。
 release-it/checks.running.title:
   source: ayt7kz
   linted: pmr7gk
@@ -485,6 +659,10 @@ release-it/messages.running.expected:
   source: 80cl1k
   linted: eoa43p
   text: 副本数为 2/2，且都是最新版本
+release-it/messages.running.happened:
+  source: tdsnus
+  linted: 07woe2
+  text: '`ferry` 最终没有达到两个就绪且已更新的副本。'
 release-it/messages.running.next:
   source: alulv6
   linted: kd41sq
@@ -493,14 +671,22 @@ release-it/messages.reachable.expected:
   source: 6g34tw
   linted: 4zqjm0
   text: 返回时刻表
+release-it/messages.reachable.happened:
+  source: vhvrfa
+  linted: 3hbfbv
+  text: 乘客没能从 `ferry.example` 得到时刻表。
 release-it/messages.reachable.next:
-  source: oy70da
-  linted: zahnym
-  text: 从 Pod 开始往外测试。对比 `kubectl get endpointslices` 中的端口和服务进程的端口，再执行 `kubectl describe httproute`；用的是 Ingress 就查看 Ingress。
+  source: azhqut
+  linted: oj23it
+  text: 检查 `kubectl get endpointslices` 中的端口，再用 describe 查看你的 HTTPRoute 或 Ingress。
 release-it/messages.release.expected:
   source: apdbp8
   linted: o6doxc
   text: 没有请求失败
+release-it/messages.release.happened:
+  source: gi8rx8
+  linted: 3vpw94
+  text: 发布期间，乘客的请求出现了失败。
 release-it/messages.release.next:
   source: muecxf
   linted: bew30o
@@ -513,6 +699,10 @@ release-it/messages.release/probe.observed:
   source: 7som1s
   linted: gypfof
   text: Pod 一启动就算作就绪
+release-it/messages.release/probe.happened:
+  source: n3wsyp
+  linted: 1zlxhu
+  text: 新 Pod 可能在服务进程能响应之前就收到请求。
 release-it/messages.release/probe.next:
   source: kfk6es
   linted: 54kjwe

@@ -9,6 +9,21 @@ a-year-passes/task:
     你要避免这次服务中断：列表中的每张证书都要再续一年，所有组件都要继续正常工作，你自己的 `kubectl` 也不例外。
 
     检查时，时钟会快进到原过期时间之后两分钟。
+a-year-passes/steps.files:
+  source: erpthr
+  linted: lz4ss1
+  text: |-
+    现在是中午，控制平面的证书将在 13:00 过期。把它们续期一年，不要更换 CA，也不要影响 `shop` 的 Pod。
+
+    `ssh control-plane kubeadm certs check-expiration`
+a-year-passes/steps.held:
+  source: vxyxg8
+  linted: 4ouyc9
+  text: 证书已续期，但到了 13:00 仍会出故障。让 `control-plane` 上的每个组件届时都能继续工作。
+a-year-passes/steps.you:
+  source: beopd8
+  linted: acbtox
+  text: 集群能撑过 13:00 了，你自己却会连不上。让你的 `kubectl` 也能继续使用。
 a-year-passes/checks.files.title:
   source: grqpa3
   linted: 7u6tgj
@@ -49,6 +64,10 @@ a-year-passes/messages.files.observed:
   source: whodeq
   linted: 2ho5mw
   text: 有 {count} 张不到一年就会过期，包括 {name}
+a-year-passes/messages.files.happened:
+  source: 1t01ew
+  linted: 4dsicg
+  text: 证书 `{name}` 的有效期不足一年。
 a-year-passes/messages.files.next:
   source: q9tvtq
   linted: 58p93e
@@ -61,6 +80,10 @@ a-year-passes/messages.held.observed:
   source: 1wtn7t
   linted: uy05i7
   text: 旧证书一过期，{name} 就出了故障
+a-year-passes/messages.held.happened:
+  source: 1bpur8
+  linted: owt7uu
+  text: 把时间快进到 13:00 后，`{name}` 出现了故障。
 a-year-passes/messages.held.next:
   source: 5qj70q
   linted: d638ki
@@ -73,10 +96,14 @@ a-year-passes/messages.held/stopped.observed:
   source: 3sh54k
   linted: r6h1zm
   text: '{name} 没有运行'
+a-year-passes/messages.held/stopped.happened:
+  source: w3f0aw
+  linted: ef19gj
+  text: '`{name}` 没有运行。'
 a-year-passes/messages.held/stopped.next:
-  source: e3mk22
-  linted: vvllyz
-  text: 它的静态 Pod 清单丢失或损坏了。恢复 /etc/kubernetes/manifests 中原来的文件，或者重新开始。
+  source: sfm9dv
+  linted: ereqgu
+  text: 把它原来的清单放回 `/etc/kubernetes/manifests`。
 a-year-passes/messages.pod-deleted.expected:
   source: 6ndq0k
   linted: 9yt95x
@@ -85,6 +112,10 @@ a-year-passes/messages.pod-deleted.observed:
   source: 1wtn7t
   linted: uy05i7
   text: 旧证书一过期，{name} 就出了故障
+a-year-passes/messages.pod-deleted.happened:
+  source: 1bpur8
+  linted: owt7uu
+  text: 把时间快进到 13:00 后，`{name}` 出现了故障。
 a-year-passes/messages.pod-deleted.next:
   source: zd5dc2
   linted: w9ei51
@@ -93,6 +124,10 @@ a-year-passes/messages.you.expected:
   source: b4ehbl
   linted: mbjfpw
   text: 列出各个节点
+a-year-passes/messages.you.happened:
+  source: cxkmja
+  linted: 62jrk7
+  text: 把时间快进到 13:00 之后，你的 `kubectl get nodes` 失败了。
 a-year-passes/messages.you.next:
   source: zwoj9h
   linted: 450ljk
@@ -105,10 +140,14 @@ a-year-passes/messages.shop.observed:
   source: ekyy04
   linted: t62jtb
   text: 只有 {left} 个符合
+a-year-passes/messages.shop.happened:
+  source: xnjeps
+  linted: igcz6v
+  text: '`shop` 不再是原来那两个未受影响的 Pod。'
 a-year-passes/messages.shop.next:
-  source: qkjf4l
-  linted: p0rndg
-  text: 应用并不使用这些证书。重新开始实验，只重启控制平面的容器。
+  source: jjm2et
+  linted: bhvgpe
+  text: 撤销那条命令或重新开始，只重启控制平面的容器。
 a-year-passes/hints.0:
   source: xvri5a
   linted: l738nm
@@ -474,6 +513,24 @@ x509-detective/task:
     **更换这三张证书，不多也不少**，每张都要换成身份相同的有效证书，让 kubectl 恢复可用、日志能够读取、新 Pod 能够调度。
 
     节点 `control-plane` 上有 `kubeadm`、`openssl` 和 `crictl`，证书在 `/etc/kubernetes` 下。
+x509-detective/steps.api:
+  source: ag2o7c
+  linted: zf8ni5
+  text: |-
+    `control-plane` 迁到 192.168.64.2 后，所有人的 kubectl 都用不了。用 `ssh` 登录该节点，只替换 `/etc/kubernetes` 下有问题的那张证书，身份保持不变。
+
+    `kubectl get nodes`
+x509-detective/steps.logs:
+  source: wpwx1x
+  linted: yxocru
+  text: |-
+    下一条投诉是“任何 Pod 的日志都读不了”。在 `control-plane` 上只替换导致问题的那张证书，身份保持不变。
+
+    `kubectl logs -n kube-system etcd-control-plane`
+x509-detective/steps.scheduling:
+  source: 78y44w
+  linted: goaqpf
+  text: 最后一条投诉是“新 Pod 一直处于 Pending”。让它们能够调度，同样只替换一张证书，身份保持不变。
 x509-detective/checks.api.title:
   source: xehevx
   linted: nh73c1
@@ -510,6 +567,10 @@ x509-detective/messages.api.expected:
   source: b4ehbl
   linted: mbjfpw
   text: 列出各个节点
+x509-detective/messages.api.happened:
+  source: s5t3vm
+  linted: vr706e
+  text: '`kubectl get nodes` 仍然失败。'
 x509-detective/messages.api.next:
   source: jgxe0i
   linted: qxmwav
@@ -518,6 +579,10 @@ x509-detective/messages.same-names.expected:
   source: b4ehbl
   linted: mbjfpw
   text: 列出各个节点
+x509-detective/messages.same-names.happened:
+  source: vdpou6
+  linted: n5ckee
+  text: API 服务器换了新证书，客户端却仍不接受。
 x509-detective/messages.same-names.next:
   source: v531a1
   linted: qlg7k5
@@ -526,6 +591,10 @@ x509-detective/messages.logs.expected:
   source: ua49ph
   linted: xkq0l5
   text: 读到 etcd 的日志
+x509-detective/messages.logs.happened:
+  source: 9cy5ed
+  linted: 0nhl8v
+  text: '`kubectl logs` 仍然失败。'
 x509-detective/messages.logs.next:
   source: ph14fr
   linted: pchw30
@@ -538,6 +607,10 @@ x509-detective/messages.scheduling.observed:
   source: bhe8y8
   linted: pzryl1
   text: Pod 一直处于 Pending 状态
+x509-detective/messages.scheduling.happened:
+  source: yir5lr
+  linted: 9d6d7e
+  text: 新 Pod 没有分到节点。
 x509-detective/messages.scheduling.next:
   source: t01ie1
   linted: piiyem
@@ -550,6 +623,10 @@ x509-detective/messages.not-read.observed:
   source: bhe8y8
   linted: pzryl1
   text: Pod 一直处于 Pending 状态
+x509-detective/messages.not-read.happened:
+  source: rxs89i
+  linted: nj4xgm
+  text: 调度器的证书已续期，新 Pod 却仍没有分到节点。
 x509-detective/messages.not-read.next:
   source: icduyo
   linted: ovg5uf
@@ -562,10 +639,14 @@ x509-detective/messages.others.observed:
   source: 1cx5n9
   linted: p2kiwb
   text: 另外还更换了 {count} 张，包括 {name}
+x509-detective/messages.others.happened:
+  source: gwu57y
+  linted: aaqk4t
+  text: 证书 `{name}` 本来没有问题，却被替换了。
 x509-detective/messages.others.next:
-  source: pssqg5
-  linted: vy61sz
-  text: 重新开始实验，按名称逐张续期证书。
+  source: a9cuhi
+  linted: 9cp9qw
+  text: 撤销那条命令或重新开始，按名称逐个续期证书。
 x509-detective/messages.api/bypassed.expected:
   source: kwub8h
   linted: kqof2a
@@ -574,6 +655,10 @@ x509-detective/messages.api/bypassed.observed:
   source: lirujg
   linted: 34uw0a
   text: 证书里没有这个地址，kubectl 只是绕过了问题
+x509-detective/messages.api/bypassed.happened:
+  source: 9fz6w3
+  linted: 6g7c5a
+  text: 你的 kubectl 能用了，但只是绕开了有问题的证书。
 x509-detective/messages.api/bypassed.next:
   source: xnp6l4
   linted: mo7xtu
@@ -586,6 +671,10 @@ x509-detective/messages.api/lost-name.observed:
   source: tdazb2
   linted: 30tfve
   text: 证书里没有这一项
+x509-detective/messages.api/lost-name.happened:
+  source: vng59b
+  linted: rjr1xc
+  text: API 服务器的证书中不再包含 `{name}`。
 x509-detective/messages.api/lost-name.next:
   source: 8i5eod
   linted: 47zus2
@@ -594,10 +683,14 @@ x509-detective/messages.logs/identity.expected:
   source: 6pw4iu
   linted: ygzniw
   text: API 服务器以 kube-apiserver-kubelet-client 的身份认证
+x509-detective/messages.logs/identity.happened:
+  source: lec4xs
+  linted: 9u89dq
+  text: API 服务器现在用另一个身份访问 kubelet。
 x509-detective/messages.logs/identity.next:
-  source: d67ozm
-  linted: wmqp12
-  text: 把别的证书复制过来，身份也就成了别人的。重新开始，续期 apiserver-kubelet-client。
+  source: x6boob
+  linted: 4vdpf7
+  text: 撤销那条命令或重新开始，续期 `apiserver-kubelet-client`。
 x509-detective/messages.scheduling/expired.expected:
   source: sm9awh
   linted: omk8j0
@@ -606,6 +699,10 @@ x509-detective/messages.scheduling/expired.observed:
   source: 044u7t
   linted: pwm6sc
   text: 证书已过期
+x509-detective/messages.scheduling/expired.happened:
+  source: ny3wky
+  linted: agwbk1
+  text: Pod 能调度了，但 `scheduler.conf` 中的证书已过期。
 x509-detective/messages.scheduling/expired.next:
   source: 58bxev
   linted: cafric
@@ -614,10 +711,14 @@ x509-detective/messages.scheduling/identity.expected:
   source: 9c2ynv
   linted: rxppal
   text: 调度器以 system:kube-scheduler 的身份认证
+x509-detective/messages.scheduling/identity.happened:
+  source: 9vklw3
+  linted: ys6ehb
+  text: '`scheduler.conf` 中的身份不再是 `system:kube-scheduler`。'
 x509-detective/messages.scheduling/identity.next:
-  source: knaqs1
-  linted: 0vfixo
-  text: 身份不同，权限也不同。重新开始，续期调度器自己的证书。
+  source: z5mjit
+  linted: mjnutz
+  text: 撤销那条命令或重新开始，续期调度器自己的证书。
 x509-detective/hints.0:
   source: io0e8s
   linted: 0tj4gu

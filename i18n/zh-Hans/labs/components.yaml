@@ -703,6 +703,10 @@ stop-one-thing/task:
     - **容器能重启**：卡死的容器会重启。
     - **Service 有响应**：向 Service 的 IP 地址新建连接，能得到响应。
     - **名称能解析**：Pod 能解析一家书店的 Service `shop` 的域名。
+stop-one-thing/steps.effects:
+  source: bwuis0
+  linted: hxp9vz
+  text: 停掉一个组件后，分别创建独立的 Pod、删除 Deployment 的 Pod、让带存活探针的容器卡死、访问 Service 的 IP、解析它的名称。观察半分钟左右。
 stop-one-thing/predictions.effects.ask:
   source: c0kgpl
   linted: phzd1z

@@ -9,6 +9,18 @@ build-a-container/task:
     **预测**每种情形下，命令还能看到节点的哪些资源。可以用 `ssh worker-1 unshare --net ip addr` 这样的命令验证某一格。
 
     然后用 `ssh worker-1` 登录，在 `unshare` 下运行 `sh -c "ps -e; ip link"`，让输出里既没有节点的进程，也没有节点的网络接口。
+build-a-container/steps.seen/net, seen/pid, seen/proc, seen/mount:
+  source: 9jkemz
+  linted: fp0rsi
+  text: 在 `worker-1` 上，`unshare` 会在新的命名空间中运行命令。
+build-a-container/steps.seen/container:
+  source: gllxzk
+  linted: m5950y
+  text: 再对比一个真正的容器，它的内存限制为 64 MiB。
+build-a-container/steps.built:
+  source: yzy2g6
+  linted: n48yyo
+  text: 自己动手隔离一个进程。用 `ssh worker-1` 登录，通过 `unshare` 运行 `sh -c "ps -e; ip link"`，让它既看不到节点的进程，也看不到节点的网络接口。
 build-a-container/predictions.seen.ask:
   source: ge7s85
   linted: yz6zfr
@@ -205,10 +217,14 @@ build-a-container/messages.built.observed:
   source: uam8hq
   linted: p35plq
   text: 没有哪条命令同时输出了两份列表
+build-a-container/messages.built.happened:
+  source: rvvmxy
+  linted: ozcd0j
+  text: 没有哪条命令同时列出了进程和网络接口。
 build-a-container/messages.built.next:
-  source: nk0f1n
-  linted: b45j5p
-  text: 还没有哪条命令同时输出过两份列表。在 worker-1 上运行 `unshare OPTIONS sh -c "ps -e; ip link"`。
+  source: 4nuv73
+  linted: vwszga
+  text: 在 `worker-1` 上运行 `unshare OPTIONS sh -c "ps -e; ip link"`。
 build-a-container/messages.built/processes.expected:
   source: 3xt3mk
   linted: zulny0
@@ -217,6 +233,10 @@ build-a-container/messages.built/processes.observed:
   source: x4tph6
   linted: 6t6ojs
   text: 列表中有 kubelet
+build-a-container/messages.built/processes.happened:
+  source: idedp9
+  linted: 8hqau4
+  text: 你的命令仍能看到节点的进程。
 build-a-container/messages.built/processes.next:
   source: 9qywvn
   linted: 9xlo7w
@@ -229,6 +249,10 @@ build-a-container/messages.built/interfaces.observed:
   source: qfjm96
   linted: nuvnir
   text: 列表中有 eth0
+build-a-container/messages.built/interfaces.happened:
+  source: a3ofa2
+  linted: 9yix4y
+  text: 你的命令仍能看到节点的网络接口。
 build-a-container/messages.built/interfaces.next:
   source: zywisz
   linted: r1d01p

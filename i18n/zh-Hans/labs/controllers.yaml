@@ -315,6 +315,22 @@ loop-that-stops/task:
     然后把它改成控制器。无论是有 Pod 被删除、多出了 Pod，还是 ConfigMap 中的数字变了，它都应在 **20 秒**内纠正过来。
 
     想试一试，可以运行 `timeout 60 node controller.ts &`，再删掉一个 Pod。
+loop-that-stops/steps.after-return:
+  source: 63nx5n
+  linted: n60p6g
+  text: 阅读 `controller.ts`，它应当按 ConfigMap `herd` 的要求维持 Pod 数量。
+loop-that-stops/steps.replaces, no-busy-loop:
+  source: pw8d6g
+  linted: bhja1b
+  text: '`controller.ts` 会创建三个带 `app=herd` 标签的 Pod。让它在 20 秒内补上被删除的 Pod，且不向 API 服务器发送过多请求，再点击“**提交配置**”。'
+loop-that-stops/steps.grows:
+  source: 40a224
+  linted: 17h62f
+  text: ConfigMap `herd` 中的数量可能变成 0 到 8 之间的任何值。每次变化都要在 20 秒内跟上。
+loop-that-stops/steps.shrinks:
+  source: bepjtb
+  linted: u46zvg
+  text: 有人另外启动了一个带 `app=herd` 标签的 Pod。在 20 秒内恢复到期望数量。
 loop-that-stops/predictions.after-return.ask:
   source: pe0a0h
   linted: v5ycem
@@ -403,6 +419,10 @@ loop-that-stops/messages.replaces.observed:
   source: arsmo9
   linted: e22vgc
   text: 删掉一个 Pod 后过了 20 秒，有 {actual} 个 Pod
+loop-that-stops/messages.replaces.happened:
+  source: pua5h9
+  linted: 79vo9f
+  text: 删除之后，Pod 数量是 {actual}，而不是 {desired}。
 loop-that-stops/messages.replaces.next:
   source: i350mt
   linted: 8b8cqh
@@ -415,6 +435,10 @@ loop-that-stops/messages.grows.observed:
   source: muj17o
   linted: bf7qtt
   text: 修改 ConfigMap 后过了 20 秒，有 {actual} 个 Pod
+loop-that-stops/messages.grows.happened:
+  source: 2mb961
+  linted: bniz6b
+  text: ConfigMap 变化 20 秒后，Pod 数量是 {actual}，而不是 {desired}。
 loop-that-stops/messages.grows.next:
   source: edyesy
   linted: swekmu
@@ -427,10 +451,14 @@ loop-that-stops/messages.shrinks.observed:
   source: afrhjk
   linted: n3ijwc
   text: 多出一个 Pod 后过了 20 秒，有 {actual} 个 Pod
+loop-that-stops/messages.shrinks.happened:
+  source: u5g241
+  linted: oqf6lm
+  text: 多余的 Pod 出现 20 秒后，数量是 {actual}，而不是 {desired}。
 loop-that-stops/messages.shrinks.next:
-  source: is6ygi
-  linted: 6ub0aa
-  text: 在脚本运行期间，额外创建一个带有 `app=herd` 标签的 Pod。这种情况该由 `reconcile` 的哪个分支处理？这个分支执行了吗？
+  source: q1ldon
+  linted: 2wvqrb
+  text: '`reconcile` 的哪个分支负责这种情况？它执行了吗？'
 loop-that-stops/messages.replaces/ended.expected:
   source: ij6h52
   linted: xf8490
@@ -439,6 +467,10 @@ loop-that-stops/messages.replaces/ended.observed:
   source: q8gafz
   linted: jhjcmz
   text: 脚本退出了
+loop-that-stops/messages.replaces/ended.happened:
+  source: cqnlnd
+  linted: 52fchi
+  text: Pod 数量不对了，脚本却没有纠正。
 loop-that-stops/messages.replaces/ended.next:
   source: g66i10
   linted: eohr5y
@@ -451,6 +483,10 @@ loop-that-stops/messages.replaces/failed.observed:
   source: mwebng
   linted: ioxdb4
   text: 脚本报错退出了
+loop-that-stops/messages.replaces/failed.happened:
+  source: cnfzoz
+  linted: lqtgwu
+  text: 脚本报错退出了。
 loop-that-stops/messages.replaces/failed.next:
   source: 0m2xhs
   linted: hqmo8f
@@ -459,6 +495,10 @@ loop-that-stops/messages.no-busy-loop.expected:
   source: g8n8ds
   linted: nkvsjj
   text: 整个集群最多产生 {most} 条消息
+loop-that-stops/messages.no-busy-loop.happened:
+  source: 96wjlu
+  linted: objek6
+  text: 集群处理了 {messages} 条消息，而上限是 {most} 条。
 loop-that-stops/messages.no-busy-loop.next:
   source: 4ap4us
   linted: h7lu0e
@@ -471,10 +511,14 @@ loop-that-stops/messages.too-slow.observed:
   source: lwx7nz
   linted: 00k3qc
   text: 某次变更之后，Pod 数没有及时达到 {desired} 个
+loop-that-stops/messages.too-slow.happened:
+  source: 5dkk4u
+  linted: lykcy3
+  text: 某次变化后，Pod 数量没能在 20 秒内达到 {desired}。
 loop-that-stops/messages.too-slow.next:
-  source: s48jsd
-  linted: gj5wie
-  text: 变更可能恰好在一轮结束后到来，数量也可能猛增或降到 0。每一轮都要消除全部差异，两轮之间的等待要短于 20 秒。
+  source: vwmn6j
+  linted: dn05z5
+  text: 每一轮都消除全部差异，两轮之间的等待要少于 20 秒。
 loop-that-stops/story.begins:
   source: e3i0cc
   linted: tksvkz
@@ -525,6 +569,22 @@ missed-event/task:
     4. 另一个 Pod 的标签从 `app=herd` 改为 `app=lost`。
 
     随后控制器重启，这些事它一件也没看到。请预测重启前一刻和重启半分钟后的状态。
+missed-event/steps.meanwhile:
+  source: y13wyt
+  linted: lx9cck
+  text: ReplicaSet 有三个带 `app=herd` 标签的 Pod，这时控制器停了。在它重启前，你把副本数改为 5，删除一个 Pod，再改为 4，又把另一个 Pod 的标签改成 `app=lost`。
+missed-event/steps.matching, created, deleted:
+  source: qrgb46
+  linted: tf7w22
+  text: 控制器重启了。原有三个 Pod，它错过了四次变化：副本数改为 5、删除一个 Pod、副本数改为 4、一个 Pod 的标签改成 `app=lost`。
+missed-event/steps.orphan:
+  source: 4tqssw
+  linted: vjjjs7
+  text: ReplicaSet 选择的是 `app=herd`，但它的一个 Pod 现在带的是 `app=lost`。
+missed-event/steps.total:
+  source: o5wze1
+  linted: keggfx
+  text: 控制器已按副本数 4 调整完毕，也处理了改过标签的 Pod。
 missed-event/predictions.meanwhile.ask:
   source: u9571l
   linted: 9bex6a
@@ -770,6 +830,17 @@ quarantine-a-pod/task:
     ReplicaSet `shop` 中有一个 Pod 行为异常，还写出了 `/tmp/dump` 文件。用 `kubectl exec` 找到它，让它继续运行以便调试，但不能再有属主，也不能再收到 Service `shop` 的流量。
 
     另外两个 Pod 应当和补建的 Pod 一起继续提供服务。用 `kubectl get pods -o wide` 和 `kubectl get endpointslices` 验证。
+quarantine-a-pod/steps.released:
+  source: mo1nxa
+  linted: 9r0vem
+  text: ReplicaSet `shop` 有一个 Pod 行为异常，还写下了 `/tmp/dump`。用 `kubectl exec` 找到它，让它脱离属主并继续运行，只能改动这个 Pod。
+quarantine-a-pod/steps.no-traffic:
+  source: 5wbqv4
+  linted: uuizag
+  text: |-
+    顾客仍会访问到故障 Pod。把它从 Service `shop` 中摘除，同样只能改动这个 Pod。
+
+    `kubectl get pods,endpointslices -o wide`
 quarantine-a-pod/checks.released.title:
   source: 7xnupz
   linted: t97zas
@@ -798,6 +869,10 @@ quarantine-a-pod/messages.released.observed:
   source: 3r8njc
   linted: 2awn04
   text: 这个 Pod 仍有属主
+quarantine-a-pod/messages.released.happened:
+  source: 6tgeq0
+  linted: pq2xl7
+  text: 带有 `/tmp/dump` 的 Pod 仍有属主。
 quarantine-a-pod/messages.released.next:
   source: fmxpn3
   linted: t3fuvc
@@ -810,10 +885,14 @@ quarantine-a-pod/messages.released/lost.observed:
   source: lonar8
   linted: 10d1tl
   text: 所有 Pod 里都没有这个文件
+quarantine-a-pod/messages.released/lost.happened:
+  source: shfpet
+  linted: jp5iw2
+  text: 运行中的 Pod 里都找不到 `/tmp/dump` 了。
 quarantine-a-pod/messages.released/lost.next:
-  source: j5gkmo
-  linted: 5y6k22
-  text: 容器没了，文件也就跟着丢了。重新开始，这次让 Pod 保持运行。
+  source: 4y1c8i
+  linted: 3e4k8m
+  text: 撤销那条命令或重新开始，让容器保持运行。
 quarantine-a-pod/messages.released/healthy.expected:
   source: ifau4l
   linted: f5bt1n
@@ -822,10 +901,14 @@ quarantine-a-pod/messages.released/healthy.observed:
   source: jdajzm
   linted: wbgn8y
   text: '`{pod}` 里没有转储文件，却也没了属主'
+quarantine-a-pod/messages.released/healthy.happened:
+  source: 3deid9
+  linted: wzwt6a
+  text: 一个健康的 Pod 脱离了 ReplicaSet。
 quarantine-a-pod/messages.released/healthy.next:
-  source: e9c953
-  linted: j2kd9c
-  text: 重新开始，用 `kubectl exec POD -- ls /tmp` 找出有故障的 Pod。
+  source: a3n5wx
+  linted: jiqol2
+  text: 撤销那条命令或重新开始，用 `kubectl exec POD -- ls /tmp` 找出故障 Pod。
 quarantine-a-pod/messages.no-traffic.expected:
   source: uq1lui
   linted: swrocx
@@ -834,6 +917,10 @@ quarantine-a-pod/messages.no-traffic.observed:
   source: ojb4h7
   linted: p2j22s
   text: Service 的端点中仍有这个 Pod
+quarantine-a-pod/messages.no-traffic.happened:
+  source: s3zqmv
+  linted: uagzwr
+  text: Service 的端点中仍有故障 Pod。
 quarantine-a-pod/messages.no-traffic.next:
   source: 57n5qu
   linted: k4uppe
@@ -842,6 +929,10 @@ quarantine-a-pod/messages.serving.expected:
   source: nyrc4y
   linted: znr82l
   text: ReplicaSet 中有 3 个就绪的 Pod
+quarantine-a-pod/messages.serving.happened:
+  source: lqaltc
+  linted: zszxc0
+  text: ReplicaSet 的就绪 Pod 不再是三个。
 quarantine-a-pod/messages.serving.next:
   source: ayyciy
   linted: zhlq0a

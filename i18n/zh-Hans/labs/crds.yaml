@@ -13,6 +13,30 @@ it-does-nothing/task:
     - 删除 Website 时，Deployment 也随之删除。
 
     用 `timeout 60 node operator.ts &` 试运行。它应该能持续运行，即使同时还有第二个实例也不例外。
+it-does-nothing/steps.alone:
+  source: 5tf5qe
+  linted: cgz49g
+  text: '集群中有 `Website` 的 CRD，还有一个名为 `blog` 的 Website，设置了 `replicas: 2`。'
+it-does-nothing/steps.creates, follows:
+  source: 2fve5m
+  linted: umtzs4
+  text: 补全 `operator.ts`，让每个 Website 都有同名的 Deployment，并在 10 秒内跟上它的 `spec.replicas`。保留每轮之间的暂停，再点击“**提交配置**”。
+it-does-nothing/steps.repairs:
+  source: l7d16t
+  linted: ip5oxi
+  text: 有人手动调整了 Deployment 的副本数。在 10 秒内把它恢复为 Website 的 `spec.replicas`。
+it-does-nothing/steps.reports:
+  source: rvzj8p
+  linted: oum3jj
+  text: 用户希望直接在 Website 上看到结果。让它的 `status.ready` 始终等于就绪 Pod 数，即使是 0。
+it-does-nothing/steps.cleans-up:
+  source: ep635q
+  linted: 9njy5p
+  text: 删除 Website 后不该有残留。让它的 Deployment 随之删除。
+it-does-nothing/steps.runs-on:
+  source: kli4hm
+  linted: ysbnne
+  text: 升级期间，你的 Operator 会有两个实例同时运行。确保两个都不退出。
 it-does-nothing/predictions.alone.ask:
   source: jmlvgd
   linted: oah4ln
@@ -101,6 +125,10 @@ it-does-nothing/messages.reports/zero.observed:
   source: vq92hu
   linted: bwzzth
   text: 没有写入
+it-does-nothing/messages.reports/zero.happened:
+  source: gml9ek
+  linted: 95tph9
+  text: '没有 Pod 的新 Website 没有得到 `status.ready: 0`。'
 it-does-nothing/messages.reports/zero.next:
   source: blgo3j
   linted: ammtd9
@@ -137,18 +165,26 @@ it-does-nothing/messages.creates.observed:
   source: z2dqx8
   linted: kzuvx0
   text: '{replicas} 个副本'
+it-does-nothing/messages.creates.happened:
+  source: 597sjp
+  linted: ldks5s
+  text: '`blog` 没有得到 {wish} 个副本的 Deployment。'
 it-does-nothing/messages.creates.next:
-  source: ehot9r
-  linted: 8jq2hy
-  text: Operator 没有创建出预期的 Deployment。在终端中执行 `node operator.ts`，看看有没有报错。
+  source: 1pi9a7
+  linted: dk90kp
+  text: 运行 `timeout 60 node operator.ts`，看看有没有报错。
 it-does-nothing/messages.follows.expected:
   source: 1zj8pt
   linted: rwhdo3
   text: '{wish} 个副本，与 Website 一致'
+it-does-nothing/messages.follows.happened:
+  source: yyv13o
+  linted: 8dwkao
+  text: Website 要求 {wish} 个副本，实际是 {replicas} 个。
 it-does-nothing/messages.follows.next:
-  source: xlrx3h
-  linted: v7snax
-  text: 在 Operator 运行期间修改 Website 的副本数。如果 Deployment 已经存在，`reconcile` 会怎么处理？
+  source: 7tp7db
+  linted: 3a5apw
+  text: Deployment 已存在时，`reconcile` 会怎么做？
 it-does-nothing/messages.follows/ended.expected:
   source: 9nbfwb
   linted: l2gnqu
@@ -157,6 +193,10 @@ it-does-nothing/messages.follows/ended.observed:
   source: q8gafz
   linted: zk3c5j
   text: 它退出了
+it-does-nothing/messages.follows/ended.happened:
+  source: 72c9ok
+  linted: ghxf9x
+  text: Operator 没做完工作就退出了。
 it-does-nothing/messages.follows/ended.next:
   source: xacxar
   linted: 4yhha0
@@ -169,10 +209,18 @@ it-does-nothing/messages.repairs.observed:
   source: guyguk
   linted: 3oktrl
   text: 手动修改后副本数为 {replicas}
+it-does-nothing/messages.repairs.happened:
+  source: ffsnl2
+  linted: o7h7ov
+  text: 手动修改后，副本数是 {replicas}，而不是 {wish}。
 it-does-nothing/messages.repairs.next:
   source: 1cy0ev
   linted: ckt0lq
   text: 在 Operator 运行期间手动扩缩容 Deployment。看看有没有报错，以及之后 `replicas` 字段归谁所有。
+it-does-nothing/messages.reports.happened:
+  source: o3at1a
+  linted: 5x57js
+  text: 就绪 Pod 数是 {ready}，`status.ready` 却没有如实反映。
 it-does-nothing/messages.reports.next:
   source: m654qi
   linted: 9vcc7p
@@ -185,6 +233,10 @@ it-does-nothing/messages.cleans-up.observed:
   source: q11gs4
   linted: y72uwv
   text: 它仍然存在
+it-does-nothing/messages.cleans-up.happened:
+  source: iez2zg
+  linted: n2h7e0
+  text: Website `blog` 已删除，它的 Deployment 却还在。
 it-does-nothing/messages.cleans-up.next:
   source: 8z6k3v
   linted: vxhqfv
@@ -197,6 +249,10 @@ it-does-nothing/messages.runs-on.observed:
   source: bw46ab
   linted: 7p70a2
   text: 一个实例在 {seconds} 秒后退出
+it-does-nothing/messages.runs-on.happened:
+  source: 17cf3z
+  linted: 1ekep6
+  text: 测试开始 {seconds} 秒后，有一个 Operator 实例退出了。
 it-does-nothing/messages.runs-on.next:
   source: fspvr0
   linted: mfrfqg
@@ -205,6 +261,10 @@ it-does-nothing/messages.no-busy-loop.expected:
   source: eqwxwn
   linted: 89g8az
   text: 一分钟内最多 {most} 条消息
+it-does-nothing/messages.no-busy-loop.happened:
+  source: 96wjlu
+  linted: objek6
+  text: 集群处理了 {messages} 条消息，而上限是 {most} 条。
 it-does-nothing/messages.no-busy-loop.next:
   source: ux4eg3
   linted: u7rsfr
@@ -217,6 +277,10 @@ it-does-nothing/messages.follows/others.observed:
   source: p8r1pl
   linted: p0ssd6
   text: 没有做到
+it-does-nothing/messages.follows/others.happened:
+  source: 0hz5eg
+  linted: c0i16i
+  text: 新的 Website `news` 要求 0 个副本，却没有得到对应的 Deployment。
 it-does-nothing/messages.follows/others.next:
   source: 2oxw97
   linted: g1ujql
@@ -762,6 +826,22 @@ two-versions/task:
     先**预测**直接改名会有什么后果。然后编辑 `crd.yaml`，对外提供 `v1` 并把它设为存储版本，同时让 `east.yaml` 的 `volume` 得以保留。旧客户端不能受到任何影响。
 
     可以试着执行 `kubectl apply -f crd.yaml`，给名为 `north` 的 Tank 打个标签，再看看 `kubectl get tanks.v1alpha1.farm.example.com north -o yaml` 的输出。
+two-versions/steps.renamed:
+  source: zf3wgt
+  linted: t1paz1
+  text: 三个 Tank 以 `v1alpha1` 存储，没有转换 Webhook。
+two-versions/steps.stored:
+  source: u33b51
+  linted: lcr8yd
+  text: '`v1` 取代 `v1alpha1` 成为存储版本，之后没有写入过任何 Tank。'
+two-versions/steps.storage, new-field:
+  source: 90lpya
+  linted: pvalxa
+  text: 团队希望 Tank 像 `east.yaml` 那样使用 `volume`，而旧客户端仍要读取 `litres`。在 `crd.yaml` 中添加 `v1`，对外提供并设为存储版本，不使用转换 Webhook，再点击“**提交配置**”。
+two-versions/steps.old-clients:
+  source: mk5e7u
+  linted: d2h1up
+  text: 旧客户端不能受影响。即使通过 `v1` 更新了 Tank 或它的 `litres`，它们仍要能通过 `v1alpha1` 读到每个 Tank 的 `litres`。
 two-versions/predictions.renamed.ask:
   source: rb8510
   linted: dw0ych
@@ -830,6 +910,10 @@ two-versions/messages.old-clients/update.observed:
   source: r5qe2e
   linted: mu3crp
   text: 对 {tank} 的更新被拒绝或丢失了
+two-versions/messages.old-clients/update.happened:
+  source: 22t1xr
+  linted: brhug2
+  text: 通过 `v1` 更新 `{tank}` 的 `litres` 后，旧客户端没有读到新值。
 two-versions/messages.old-clients/update.next:
   source: sz1n1t
   linted: n0rqbs
@@ -886,10 +970,14 @@ two-versions/messages.storage.expected:
   source: p2nilq
   linted: 6rg1uc
   text: 存储版本是 v1
+two-versions/messages.storage.happened:
+  source: 4m2jhr
+  linted: 2wjke9
+  text: 新的 Tank 没有以 `v1` 存储。
 two-versions/messages.storage.next:
-  source: txj891
-  linted: fubo69
-  text: 执行 `kubectl get crd tanks.farm.example.com -o yaml`，看看每个版本下的 `storage`。
+  source: 8rsxuj
+  linted: etead1
+  text: 检查每个版本下的 `storage`，以及 `kubectl apply -f crd.yaml` 是否成功。
 two-versions/messages.storage/two.expected:
   source: p2nilq
   linted: 6rg1uc
@@ -898,6 +986,10 @@ two-versions/messages.storage/two.observed:
   source: jxr59o
   linted: nckviw
   text: 'CRD 被拒绝：两个版本都设置了 storage: true'
+two-versions/messages.storage/two.happened:
+  source: jvgpgl
+  linted: 1ijlbq
+  text: API 服务器拒绝了这个 CRD，存储版本必须恰好有一个。
 two-versions/messages.storage/two.next:
   source: gtmu45
   linted: ugfj8u
@@ -910,6 +1002,10 @@ two-versions/messages.storage/dropped.observed:
   source: k3e41q
   linted: bghaql
   text: CRD 被拒绝：缺少 v1alpha1
+two-versions/messages.storage/dropped.happened:
+  source: xt1tmh
+  linted: ucx5pg
+  text: API 服务器拒绝了缺少 `v1alpha1` 的 CRD。
 two-versions/messages.storage/dropped.next:
   source: ltdp9z
   linted: a27iwq
@@ -922,6 +1018,10 @@ two-versions/messages.new-field.observed:
   source: ruafbo
   linted: ugw41n
   text: 没有这个对象，或者没有 volume
+two-versions/messages.new-field.happened:
+  source: p1fsji
+  linted: qd1svh
+  text: '没能读回带有 `volume: 40` 的 Tank `east`。'
 two-versions/messages.new-field.next:
   source: 2ynkps
   linted: fkkvch
@@ -934,6 +1034,10 @@ two-versions/messages.old-clients.observed:
   source: xbkz97
   linted: kzlgrw
   text: '{tank} 缺少 litres'
+two-versions/messages.old-clients.happened:
+  source: 5rdurg
+  linted: 5nbr25
+  text: 旧客户端在 `{tank}` 中读不到原来的 `litres` 了。
 two-versions/messages.old-clients.next:
   source: 077p4z
   linted: oo9lgt
@@ -946,10 +1050,14 @@ two-versions/messages.old-clients/not-served.observed:
   source: ehw7tg
   linted: kdg6ui
   text: 没有提供 v1alpha1，所以旧客户端收到 404
+two-versions/messages.old-clients/not-served.happened:
+  source: y8vo9k
+  linted: ok0zdv
+  text: '`v1alpha1` 的客户端无法再列出 Tank。'
 two-versions/messages.old-clients/not-served.next:
-  source: 0skshr
-  linted: qslgjs
-  text: 执行任务中的 `kubectl get` 命令，再对比两个版本的 `served`。
+  source: yt6h03
+  linted: lf1scf
+  text: 对比两个版本的 `served`。
 two-versions/story.defined:
   source: hqspa1
   linted: 5ijamz

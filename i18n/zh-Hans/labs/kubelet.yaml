@@ -656,6 +656,25 @@ without-api-server/task:
     `legacy` 即将下线，由 `web.yaml` 接替，成为这个节点上唯一的静态 Pod。节点重启后，即使 API 服务器宕机，它也必须能启动。
 
     在终端里完成替换，再用 `ssh worker-1 crictl ps` 确认。要把文件复制到节点上，可以用 `ssh worker-1 tee PATH < web.yaml`。
+without-api-server/steps.reboot:
+  source: f9oq4l
+  linted: 7co6ke
+  text: '`worker-1` 上有两个 Pod：通过 API 服务器创建的 `plain`，以及静态 Pod `legacy`。'
+without-api-server/steps.mirror:
+  source: jmw9b1
+  linted: mldpb9
+  text: 这个静态 Pod 在 kubectl 中显示为 `legacy-worker-1`。
+without-api-server/steps.alone, stays:
+  source: 7ac658
+  linted: rn22du
+  text: 在 `worker-1` 上运行 `web.yaml`，即使 API 服务器宕机，节点重启后它也要能启动。可以用 `ssh worker-1 tee PATH < web.yaml` 把文件复制过去。
+without-api-server/steps.legacy-gone:
+  source: nybpqo
+  linted: 475wyj
+  text: |-
+    现在让 `legacy` 彻底下线，使 `web` 成为 `worker-1` 上唯一的静态 Pod。
+
+    `ssh worker-1 crictl ps`
 without-api-server/predictions.reboot.ask:
   source: w178re
   linted: eqgwl1
@@ -713,9 +732,9 @@ without-api-server/checks.stays.title:
   linted: pwuxc6
   text: 执行 kubectl delete 后 web 仍在运行
 without-api-server/checks.stays.proves:
-  source: roscp1
-  linted: oezahw
-  text: 静态 Pod 由节点上的文件控制。
+  source: rs3dsc
+  linted: 279acm
+  text: 现在无论 API 服务器是否正常，kubelet 都能自行启动 `web`。
 without-api-server/checks.legacy-gone.title:
   source: ggz3vh
   linted: r5mk1e
@@ -792,6 +811,10 @@ without-api-server/messages.alone.observed:
   source: d9vfzb
   linted: osykyx
   text: 该节点上正在运行：{running}
+without-api-server/messages.alone.happened:
+  source: e2sn2x
+  linted: rl83pv
+  text: 在 API 服务器宕机时测试重启节点，`web` 没有启动。
 without-api-server/messages.alone.next:
   source: zzs8qr
   linted: tyau58
@@ -804,6 +827,10 @@ without-api-server/messages.stays.observed:
   source: d9vfzb
   linted: osykyx
   text: 该节点上正在运行：{running}
+without-api-server/messages.stays.happened:
+  source: la130u
+  linted: 7vg9oy
+  text: 用 `kubectl delete` 测试后，`web` 不再运行。
 without-api-server/messages.stays.next:
   source: zzs8qr
   linted: tyau58
@@ -816,6 +843,10 @@ without-api-server/messages.ordinary.observed:
   source: d9vfzb
   linted: osykyx
   text: 该节点上正在运行：{running}
+without-api-server/messages.ordinary.happened:
+  source: e2sn2x
+  linted: rl83pv
+  text: 在 API 服务器宕机时测试重启节点，`web` 没有启动。
 without-api-server/messages.ordinary.next:
   source: 3cx6x8
   linted: 44w175
@@ -828,6 +859,10 @@ without-api-server/messages.legacy-gone.observed:
   source: mw3gzt
   linted: b8vmem
   text: 仍在运行
+without-api-server/messages.legacy-gone.happened:
+  source: 9mrdtl
+  linted: xb5vdw
+  text: '`legacy` 仍在 `worker-1` 上。'
 without-api-server/messages.legacy-gone.next:
   source: vu32dy
   linted: xyiqht
@@ -840,6 +875,10 @@ without-api-server/messages.mirror-deleted.observed:
   source: mw3gzt
   linted: b8vmem
   text: 仍在运行
+without-api-server/messages.mirror-deleted.happened:
+  source: qwvpgt
+  linted: isvfdb
+  text: 虽然执行了 `kubectl delete`，`web` 仍不是唯一的静态 Pod。
 without-api-server/messages.mirror-deleted.next:
   source: n98cxd
   linted: lkfw4j
@@ -848,6 +887,10 @@ without-api-server/messages.alone/other-pod.expected:
   source: vn1dyr
   linted: ighv12
   text: 静态 Pod web，使用 web.yaml 中的镜像
+without-api-server/messages.alone/other-pod.happened:
+  source: xubf26
+  linted: phzces
+  text: 容器 `web` 在运行，但 Pod 的名称或镜像与 `web.yaml` 不同。
 without-api-server/messages.alone/other-pod.next:
   source: 4iuksy
   linted: je1xp6
@@ -860,6 +903,10 @@ without-api-server/messages.legacy-gone/other.observed:
   source: w74ymu
   linted: wr32y0
   text: '{pod} 也在运行'
+without-api-server/messages.legacy-gone/other.happened:
+  source: wllcyd
+  linted: 2dimv5
+  text: 静态 Pod `{pod}` 也在运行。
 without-api-server/messages.legacy-gone/other.next:
   source: xpy0pp
   linted: kgraej

@@ -712,6 +712,14 @@ shared-memory/task:
     对比两个容器中 `ipcs -m` 和 `ls /dev/mqueue` 的输出。然后修改 `camera.yaml`，给 `encoder` 换个运行位置，让它能看到 recorder 的内存和队列。
 
     点击“**提交配置**”会替换这些 Pod。完成标准：`kubectl logs camera -c encoder` 输出 `found the queue`。
+shared-memory/steps.segments:
+  source: z3pmkq
+  linted: 0nptqr
+  text: Pod `camera` 中的容器 `recorder` 把视频帧写入一段共享内存。
+shared-memory/steps.queue, memory:
+  source: r8h1fp
+  linted: du88af
+  text: '`encoder` 找不到 `recorder` 的共享内存和消息队列。让它能看到这两者，但不暴露给节点；保留 Pod `camera` 以及容器的名称和命令，再点击“**提交配置**”。'
 shared-memory/predictions.segments.ask:
   source: yh92jg
   linted: 38s3y5
@@ -768,14 +776,22 @@ shared-memory/messages.queue.expected:
   source: zagdkb
   linted: b2nans
   text: Pod camera 中，容器 encoder 的日志里出现 `found the queue`
+shared-memory/messages.queue.happened:
+  source: sq24oi
+  linted: o06auk
+  text: '`encoder` 没有在 Pod `camera` 中找到队列。'
 shared-memory/messages.queue.next:
-  source: tmztct
-  linted: i1yhtt
-  text: 在两个容器中分别执行 `readlink /proc/self/ns/ipc`，编号相同就说明是同一个 IPC 命名空间。哪些容器会分到同一个？
+  source: 92oir8
+  linted: 4jww1y
+  text: 在两个容器中对比 `readlink /proc/self/ns/ipc` 的结果。哪些容器会共用 IPC 命名空间？
 shared-memory/messages.memory.expected:
   source: 7f4ktr
   linted: j903ce
   text: encoder 能列出 recorder 新建的内存段
+shared-memory/messages.memory.happened:
+  source: utarb4
+  linted: ficu89
+  text: '`encoder` 没有看到 `recorder` 新建的内存段。'
 shared-memory/messages.memory.next:
   source: w1m6or
   linted: 1fwegy
@@ -788,6 +804,10 @@ shared-memory/messages.private.observed:
   source: eg4p47
   linted: jp74fh
   text: 在节点上能列出 recorder 的内存
+shared-memory/messages.private.happened:
+  source: 9t5ods
+  linted: uv4x6t
+  text: 节点上的其他程序也能看到这段共享内存。
 shared-memory/messages.private.next:
   source: lnecac
   linted: o0jzuu
@@ -796,10 +816,14 @@ shared-memory/messages.programs.expected:
   source: bnghkw
   linted: siwg43
   text: 有 recorder 和 encoder 两个容器，命令保持原样
+shared-memory/messages.programs.happened:
+  source: 6n81oo
+  linted: yuhfn9
+  text: '`recorder` 或 `encoder` 不见了，或者命令变了。'
 shared-memory/messages.programs.next:
-  source: 81y8nh
-  linted: zgjj5b
-  text: 对照原始文件检查两个容器，或者点击“重置文件”。
+  source: wetrjs
+  linted: lzi35o
+  text: 恢复两个容器的名称和命令。
 shared-memory/phrases.changed:
   source: r0pxom
   linted: xbkk8x

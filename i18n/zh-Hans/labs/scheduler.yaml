@@ -304,6 +304,21 @@ filter-table/task:
     **预测**这个 Pod 能否调度到各个节点；如果不能，**最先**排除该节点的是哪个过滤插件。然后假设它已经运行起来，预测第二个副本的 `FailedScheduling` 消息中的两个数字。
 
     最后修改 `shop.yaml`，让 Pod **也能**在 `node-b` 上运行。想试一试，就点击“提交配置”，封锁 Pod 所在的节点，再删除 Pod。
+filter-table/steps.node-a, node-b, node-c, node-d, node-e, node-f, node-g:
+  source: 60gc6m
+  linted: pfubtv
+  text: '`shop` 需要 east 可用区、1 个 CPU 和主机端口 8080，没有设置容忍度。这个节点合适吗？如果不合适，**最先**排除它的是哪项过滤？'
+filter-table/steps.unschedulable, ports:
+  source: d6e1g6
+  linted: po50vn
+  text: |-
+    第一个副本已在运行，第二个收到了 `FailedScheduling` 消息，其中按原因统计了七个节点。
+
+    `cat nodes.txt`
+filter-table/steps.runs-on-b:
+  source: z4oe3z
+  linted: fcqxf9
+  text: 补充 `shop.yaml`，让 Pod **也能**在 `node-b` 上运行，再点击“**提交配置**”。保留其他设置，已封锁的节点和其他原本不合适的节点仍不能使用。
 filter-table/predictions.node-a.ask:
   source: hgzped
   linted: fru2su
@@ -612,6 +627,10 @@ filter-table/messages.runs-on-b/zone.observed:
   source: oj0uht
   linted: xg95a8
   text: 所有节点都改到其他可用区后，它的调度结果：{nodes}
+filter-table/messages.runs-on-b/zone.happened:
+  source: uax9o8
+  linted: j5o187
+  text: Pod 不再局限于 east 可用区。
 filter-table/messages.runs-on-b/zone.next:
   source: wgqasc
   linted: owl6ek
@@ -936,6 +955,10 @@ filter-table/messages.closed-stays-closed.observed:
   source: hyx8as
   linted: 3yc2f1
   text: 它的运行位置：{nodes}
+filter-table/messages.closed-stays-closed.happened:
+  source: ndi87v
+  linted: vald0a
+  text: 允许使用的节点全部封锁后，Pod 的去向是：{nodes}。
 filter-table/messages.closed-stays-closed.next:
   source: r6ag0m
   linted: 78u5pl
@@ -948,6 +971,10 @@ filter-table/messages.closed-stays-closed/tolerates-all.observed:
   source: yqgjdd
   linted: uwy6hz
   text: 它运行在已封锁的节点上：{nodes}
+filter-table/messages.closed-stays-closed/tolerates-all.happened:
+  source: ndi87v
+  linted: vald0a
+  text: 允许使用的节点全部封锁后，Pod 的去向是：{nodes}。
 filter-table/messages.closed-stays-closed/tolerates-all.next:
   source: khsuxq
   linted: ebiz4n
@@ -960,6 +987,10 @@ filter-table/messages.closed-stays-closed/node-name.observed:
   source: hyx8as
   linted: 3yc2f1
   text: 它的运行位置：{nodes}
+filter-table/messages.closed-stays-closed/node-name.happened:
+  source: ndi87v
+  linted: vald0a
+  text: 允许使用的节点全部封锁后，Pod 的去向是：{nodes}。
 filter-table/messages.closed-stays-closed/node-name.next:
   source: he6rse
   linted: 5zdylz
@@ -968,10 +999,14 @@ filter-table/messages.runs-on-b.expected:
   source: yxpvn5
   linted: 22vf9w
   text: node-b
+filter-table/messages.runs-on-b.happened:
+  source: s2wzgj
+  linted: 4wo90l
+  text: 封锁 `node-e` 后，Pod 没有转到 `node-b`。
 filter-table/messages.runs-on-b.next:
-  source: mnwtn7
-  linted: swaf4e
-  text: Pod 没有调度到 node-b。把容忍度的键、值和效果与 `kubectl describe node node-b` 输出中的污点对比。
+  source: 1dtof3
+  linted: 6a5xqu
+  text: 把容忍度的键、值和效果与 node-b 的污点对比。
 filter-table/messages.runs-on-b/no-toleration.expected:
   source: yxpvn5
   linted: 22vf9w
@@ -980,18 +1015,26 @@ filter-table/messages.runs-on-b/no-toleration.observed:
   source: w1stq0
   linted: eiuqbx
   text: '{nodes}：shop 没有容忍度'
+filter-table/messages.runs-on-b/no-toleration.happened:
+  source: s2wzgj
+  linted: 4wo90l
+  text: 封锁 `node-e` 后，Pod 没有转到 `node-b`。
 filter-table/messages.runs-on-b/no-toleration.next:
-  source: 0p7d78
-  linted: 8p4e0g
-  text: 查看 FailedScheduling 事件，并与 `kubectl describe node node-b` 的输出对比。
+  source: 2g26dp
+  linted: ftawal
+  text: '`kubectl describe node node-b` 中的哪一项挡住了它？'
 filter-table/messages.same-shop.expected:
   source: rh5se2
   linted: yow5r3
   text: Deployment shop：1 个副本，原来的镜像，cpu 1，hostPort 8080
+filter-table/messages.same-shop.happened:
+  source: vnt61j
+  linted: w1ubtz
+  text: 改动的不只是调度规则：{what}。
 filter-table/messages.same-shop.next:
-  source: fc4dm7
-  linted: h39sd8
-  text: Deployment 的这一部分必须保持原样。撤销修改，或者点击“重置文件”恢复。
+  source: e1mpe3
+  linted: 1057ni
+  text: 撤销这项改动。
 filter-table/messages.shop/node-name.expected:
   source: jh0x0h
   linted: 16l67q
@@ -1000,6 +1043,10 @@ filter-table/messages.shop/node-name.observed:
   source: 1qaobg
   linted: 7g32h0
   text: 设置了 nodeName
+filter-table/messages.shop/node-name.happened:
+  source: t1ge44
+  linted: q40t1r
+  text: 设置了 `nodeName`，Pod 就绕过了调度器。
 filter-table/messages.shop/node-name.next:
   source: he6rse
   linted: 5zdylz
@@ -1012,6 +1059,10 @@ filter-table/messages.shop/tolerates-all.observed:
   source: zxub1o
   linted: guty8p
   text: 连已封锁的节点也能容忍
+filter-table/messages.shop/tolerates-all.happened:
+  source: lwm9id
+  linted: 1kdkax
+  text: Pod 也可能运行在已封锁的节点上。
 filter-table/messages.shop/tolerates-all.next:
   source: khsuxq
   linted: ebiz4n
@@ -1024,6 +1075,10 @@ filter-table/messages.shop/no-zone.observed:
   source: cq9bp5
   linted: 9bg7cw
   text: 缺少节点选择器
+filter-table/messages.shop/no-zone.happened:
+  source: uax9o8
+  linted: j5o187
+  text: Pod 不再局限于 east 可用区。
 filter-table/messages.shop/no-zone.next:
   source: 3vonbz
   linted: 1fti2i
@@ -1036,6 +1091,10 @@ filter-table/messages.shop/no-toleration.observed:
   source: wpkd0r
   linted: a9a78h
   text: shop 没有容忍度
+filter-table/messages.shop/no-toleration.happened:
+  source: elbtsd
+  linted: digkft
+  text: '`node-b` 仍会拒绝这个 Pod。'
 filter-table/messages.shop/no-toleration.next:
   source: 0p7d78
   linted: 8p4e0g
@@ -1048,6 +1107,10 @@ filter-table/messages.shop/other-taint.observed:
   source: 5nmk5d
   linted: sla85q
   text: 容忍度针对的是别的污点
+filter-table/messages.shop/other-taint.happened:
+  source: elbtsd
+  linted: digkft
+  text: '`node-b` 仍会拒绝这个 Pod。'
 filter-table/messages.shop/other-taint.next:
   source: 1dtof3
   linted: 6a5xqu
@@ -1060,10 +1123,14 @@ filter-table/messages.runs-on-b/only.observed:
   source: wfprfc
   linted: t79ljm
   text: 新 Pod 的调度结果：{nodes}
+filter-table/messages.runs-on-b/only.happened:
+  source: h1aktf
+  linted: n0ln26
+  text: 封锁 `node-b` 后，Pod 没有回到 `node-e`。
 filter-table/messages.runs-on-b/only.next:
-  source: 1q3ao5
-  linted: hguh5j
-  text: 任务只是要多允许一个节点。删掉强制使用 node-b 的规则，保留容忍度。
+  source: l5efcy
+  linted: 6vi8uz
+  text: 删除强制要求 `node-b` 的规则，保留容忍度。
 filter-table/story.close-e:
   source: vkvx05
   linted: 0d7rqa
@@ -1107,6 +1174,45 @@ score-table/task:
     `web` 在固态硬盘上跑得更快。修改文件，让它调度到带有 `disk=ssd` 的节点上，不论那是哪个节点，也不论其他节点是否更空；而该节点封锁时，它仍能使用 `node-a` 或 `node-b`。
 
     点击“提交配置”，在“**调度器**”视图中（在页面的 ⋯ 菜单中显示集群工具）查看得分。
+score-table/steps.fit-a:
+  source: phce0q
+  linted: 6v0hd9
+  text: '`web` 请求 1 个 CPU 和 2048 MiB，为它给节点打分。`node-a` 有 4 个 CPU 和 8092 MiB，其中已请求 1 个 CPU 和 1024 MiB。'
+score-table/steps.fit-b:
+  source: pkxuez
+  linted: 7jsqcn
+  text: '`node-b` 有 4 个 CPU 和 8092 MiB，其中已请求 2 个 CPU 和 4096 MiB。`web` 请求 1 个 CPU 和 2048 MiB。'
+score-table/steps.fit-c:
+  source: l138vx
+  linted: 5bf0mu
+  text: '`node-c` 的 4 个 CPU 和 8092 MiB 全部空闲。`web` 请求 1 个 CPU 和 2048 MiB。'
+score-table/steps.taint-a:
+  source: bbu1ap
+  linted: ybygi8
+  text: 插件 `TaintToleration` 的权重是 3，`node-a` 没有污点。
+score-table/steps.taint-c:
+  source: jysvn4
+  linted: qsp3mi
+  text: 只有 `node-c` 带有 `PreferNoSchedule` 污点，而 `web` 不容忍它。权重仍是 3。
+score-table/steps.scored:
+  source: 6jnsr4
+  linted: etlju7
+  text: 第四个节点 `node-d` 是空的，带有污点 `gpu:NoSchedule`。
+score-table/steps.winner:
+  source: m3r40l
+  linted: 74vn3f
+  text: |-
+    这里只有 `NodeResourcesFit`（权重 1）和 `TaintToleration`（权重 3）会影响结果。
+
+    `cat nodes.txt`
+score-table/steps.prefers-c:
+  source: dio4nz
+  linted: on7cvf
+  text: '`web` 在固态硬盘上更快。只修改调度规则，让它即使在其他节点更空闲时，也选择带 `disk=ssd` 的节点，再点击“**提交配置**”。'
+score-table/steps.not-chained:
+  source: w2dn0r
+  linted: 7nrbt4
+  text: SSD 节点不会一直可用。它封锁期间，要让 `web` 既能用 `node-a` 也能用 `node-b`，但不能用其他节点。
 score-table/predictions.fit-a.ask:
   source: utfni8
   linted: rte719
@@ -1355,22 +1461,34 @@ score-table/messages.not-chained.expected:
   source: qh5al4
   linted: hm7i8s
   text: node-a 或 node-b
+score-table/messages.not-chained.happened:
+  source: 76cb4b
+  linted: nm4dc5
+  text: 封锁 `node-c` 后，`web` 没有改用可用的 `node-a` 或 `node-b`。
 score-table/messages.not-chained.next:
-  source: ny03d3
-  linted: rkd53p
-  text: 封锁 node-c，重建 Pod，在“调度器”视图中（见 ⋯ 菜单）看看哪些节点通过了过滤。
+  source: z9faiy
+  linted: nc9w0z
+  text: 你的规则和容忍度允许哪些节点？
 score-table/messages.not-chained/required.expected:
   source: qh5al4
   linted: hm7i8s
   text: node-a 或 node-b
+score-table/messages.not-chained/required.happened:
+  source: 76cb4b
+  linted: nm4dc5
+  text: 封锁 `node-c` 后，`web` 没有改用可用的 `node-a` 或 `node-b`。
 score-table/messages.not-chained/required.next:
-  source: sn4ynz
-  linted: kijmlo
-  text: 封锁 node-c，重建 Pod，查看它的事件。你的规则是在过滤节点，还是在给节点打分？
+  source: iqf9o6
+  linted: cj0dn5
+  text: 你的规则是在过滤节点，还是在给节点打分？
 score-table/messages.not-chained/node-name.expected:
   source: qh5al4
   linted: hm7i8s
   text: node-a 或 node-b
+score-table/messages.not-chained/node-name.happened:
+  source: t1ge44
+  linted: q40t1r
+  text: 设置了 `nodeName`，Pod 就绕过了调度器。
 score-table/messages.not-chained/node-name.next:
   source: 6j10v3
   linted: oz0kjw
@@ -1379,34 +1497,50 @@ score-table/messages.prefers-c.expected:
   source: fwwo1l
   linted: 1qnr63
   text: node-c
+score-table/messages.prefers-c.happened:
+  source: oisfbb
+  linted: c0g4m6
+  text: '`web` 没有调度到带 SSD 的节点。'
 score-table/messages.prefers-c.next:
-  source: 12n5di
-  linted: nd3jer
-  text: 另一个节点得分更高。对照 `kubectl describe node node-c` 的输出，核对亲和性与 node-c 的标签、容忍度与它的污点是否一致。
+  source: jndahd
+  linted: mvftim
+  text: 对比你的规则和 `kubectl describe node node-c` 中的标签与污点。
 score-table/messages.prefers-c/no-toleration.expected:
   source: fwwo1l
   linted: 1qnr63
   text: node-c
+score-table/messages.prefers-c/no-toleration.happened:
+  source: oisfbb
+  linted: c0g4m6
+  text: '`web` 没有调度到带 SSD 的节点。'
 score-table/messages.prefers-c/no-toleration.next:
-  source: c343n0
-  linted: 1n6dio
-  text: 在“调度器”视图中（见 ⋯ 菜单）比较总分。哪个插件让 node-c 丢的分比偏好加的分还多？
+  source: etkggz
+  linted: b1ouz8
+  text: 查看 `kubectl describe node node-c`。哪一项扣掉的分比偏好能加的还多？
 score-table/messages.prefers-c/no-preference.expected:
   source: z2qicb
   linted: n7l8ng
   text: 即使其他节点更空，也选择 node-c
+score-table/messages.prefers-c/no-preference.happened:
+  source: oisfbb
+  linted: c0g4m6
+  text: '`web` 没有调度到带 SSD 的节点。'
 score-table/messages.prefers-c/no-preference.next:
-  source: 7lyuow
-  linted: cdn4vz
-  text: 在“调度器”视图中（见 ⋯ 菜单）比较得分。哪个插件会因为磁盘给 node-c 加分？
+  source: jzfrj4
+  linted: ztamvn
+  text: 哪种规则能根据磁盘给节点加分？
 score-table/messages.same-web.expected:
   source: ddjcnr
   linted: dxaj54
   text: Deployment web：1 个副本，原来的镜像，cpu 1，memory 2Gi
+score-table/messages.same-web.happened:
+  source: vnt61j
+  linted: w1ubtz
+  text: 改动的不只是调度规则：{what}。
 score-table/messages.same-web.next:
-  source: fc4dm7
-  linted: h39sd8
-  text: Deployment 的这一部分必须保持原样。撤销修改，或者点击“重置文件”恢复。
+  source: e1mpe3
+  linted: 1057ni
+  text: 撤销这项改动。
 score-table/messages.web/node-name.expected:
   source: f8x5vj
   linted: rntd4c
@@ -1415,6 +1549,10 @@ score-table/messages.web/node-name.observed:
   source: 1qaobg
   linted: 7g32h0
   text: 设置了 nodeName
+score-table/messages.web/node-name.happened:
+  source: t1ge44
+  linted: q40t1r
+  text: 设置了 `nodeName`，Pod 就绕过了调度器。
 score-table/messages.web/node-name.next:
   source: 6j10v3
   linted: oz0kjw
@@ -1427,10 +1565,14 @@ score-table/messages.web/required.observed:
   source: a6aant
   linted: 9y1cca
   text: 使用了 nodeSelector 或硬性亲和性
+score-table/messages.web/required.happened:
+  source: fmvcjw
+  linted: 9e2mp6
+  text: 即使其他节点有空位，`web` 也可能一直处于 `Pending`。
 score-table/messages.web/required.next:
-  source: sn4ynz
-  linted: kijmlo
-  text: 封锁 node-c，重建 Pod，查看它的事件。你的规则是在过滤节点，还是在给节点打分？
+  source: iqf9o6
+  linted: cj0dn5
+  text: 你的规则是在过滤节点，还是在给节点打分？
 score-table/messages.web/no-preference.expected:
   source: gh2djn
   linted: breg2v
@@ -1439,10 +1581,14 @@ score-table/messages.web/no-preference.observed:
   source: pjqgcf
   linted: 1ei4zp
   text: 没有设置
+score-table/messages.web/no-preference.happened:
+  source: g0lj9t
+  linted: 7390ax
+  text: 其他节点的得分可能超过带 SSD 的节点。
 score-table/messages.web/no-preference.next:
-  source: 7lyuow
-  linted: cdn4vz
-  text: 在“调度器”视图中（见 ⋯ 菜单）比较得分。哪个插件会因为磁盘给 node-c 加分？
+  source: jzfrj4
+  linted: ztamvn
+  text: 哪种规则能根据磁盘给节点加分？
 score-table/messages.web/no-toleration.expected:
   source: ty5n1m
   linted: iivz2p
@@ -1451,10 +1597,14 @@ score-table/messages.web/no-toleration.observed:
   source: 1v4gqs
   linted: 95gr6m
   text: 没有容忍 spot
+score-table/messages.web/no-toleration.happened:
+  source: g0lj9t
+  linted: 7390ax
+  text: 其他节点的得分可能超过带 SSD 的节点。
 score-table/messages.web/no-toleration.next:
-  source: c343n0
-  linted: 1n6dio
-  text: 在“调度器”视图中（见 ⋯ 菜单）比较总分。哪个插件让 node-c 丢的分比偏好加的分还多？
+  source: etkggz
+  linted: b1ouz8
+  text: 查看 `kubectl describe node node-c`。哪一项扣掉的分比偏好能加的还多？
 score-table/messages.prefers-c/label.expected:
   source: 3nsqy4
   linted: 7bkocd
@@ -1463,6 +1613,10 @@ score-table/messages.prefers-c/label.observed:
   source: n4irou
   linted: ynneqj
   text: 它的调度结果：{nodes}
+score-table/messages.prefers-c/label.happened:
+  source: ylbi1a
+  linted: 6crpx7
+  text: 标签 `disk=ssd` 移到 `node-b` 后，`web` 没有跟过去。
 score-table/messages.prefers-c/label.next:
   source: dtbobv
   linted: bkmsjy

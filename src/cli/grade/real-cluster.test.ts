@@ -115,7 +115,7 @@ test("untouched files fail there, and the report says what to do next", async ()
   const ran = await workbook("grade", "untouched", "--kubeconfig", "config");
   expect(ran).toMatchObject({
     code: 1,
-    out: expect.stringContaining("The probe gives up before the slowest start ends"),
+    out: expect.stringContaining("Which kind of probe can wait that long"),
   });
   expect(ran.out).toContain("by its objects in the cluster of config");
 });

@@ -2,6 +2,9 @@ terms:
   - { term: optimistic concurrency, chinese: 乐观并发 }
   - { term: resourceVersion, chinese: 资源版本 }
   - { term: conflict, chinese: 冲突 }
+steps:
+  unversioned: Two scripts update one ConfigMap. A colleague removed `resourceVersion` from their updates, because “it only gave errors”.
+  nothing-lost, left, right: "`left.ts` and `right.ts` each add their own five entries to the ConfigMap `board`, but lose some when they race. Fix both so that they finish within 15 seconds, without errors or lost data, and press **Apply**."
 predictions:
   unversioned:
     ask: Another client changed the ConfigMap after you read it. You PUT your copy without a resourceVersion. What happens?
@@ -40,27 +43,33 @@ messages:
   nothing-lost:
     expected: "{wanted} entries"
     observed: "{count}; for example, {missing} is missing"
+    happened: The board has {count} of {wanted} entries, and lacks `{missing}`.
     next: Both scripts read the same board. What does the later write contain, and what does it replace?
   nothing-lost/given-up:
     expected: "{wanted} entries"
     observed: "{count}; for example, {missing} is missing"
+    happened: The board has {count} of {wanted} entries, and lacks `{missing}`.
     next: Server-side apply removes fields that the same field manager applied earlier and now omits. Apply all of the script's entries each time, or use a merge patch.
   own-hand:
     expected: only the entries of {name} when {name}.ts runs alone
     observed: "{forged} was also written"
+    happened: "`{name}.ts` wrote `{forged}`, which is not its own entry."
     next: Each script must write only its own five keys. Remove the code that writes any other entry.
   left:
     expected: left.ts ends with exit code 0
     observed: "{exitCode}"
+    happened: "`left.ts` did not finish successfully within 15 s."
     next: Run `node left.ts`. If it works alone, consider which error it can get when the other script writes first.
   right:
     expected: right.ts ends with exit code 0
     observed: "{exitCode}"
+    happened: "`right.ts` did not finish successfully within 15 s."
     next: Run `node right.ts`. If it works alone, consider which error it can get when the other script writes first.
   title-kept:
     expected: data.title is still guests
     observed: it was changed or removed
-    next: Run a script, then `kubectl get configmap board -o yaml`. A PUT replaces the whole object, so what did yours leave out?
+    happened: "The board lost its entry `title: guests`."
+    next: A PUT replaces the whole object, so what did yours leave out?
 phrases:
   still-running: still running
 story:

@@ -2,6 +2,11 @@ terms:
   - { term: admission, chinese: 准入控制 }
   - { term: validating admission, chinese: 验证准入 }
   - { term: init container, chinese: 初始化容器 }
+steps:
+  unbound: "`policy.yaml` holds a policy that allows only images from `registry.local/`."
+  foreign, test: New Pods in `prod` may use only images from `registry.local/`, while other namespaces stay unrestricted. Complete `policy.yaml` so that `foreign.yaml` is rejected and `good.yaml` accepted, and press **Apply**.
+  sneaky, good: A Pod can bring in a foreign image another way, as `sneaky.yaml` does. Reject every such Pod, but still accept those that use only `registry.local/`.
+  changed, old: Stop `kubectl set image` from bringing a new foreign image into any Pod in `prod`. The existing Pod `old` may keep its own, and must still accept labels.
 predictions:
   unbound:
     ask: What does the policy do if you apply it without a binding?
@@ -35,6 +40,7 @@ messages:
   foreign/unseen:
     expected: every image in prod starts with registry.local/
     observed: "{observed}"
+    happened: "A foreign image got through: {observed}."
     next: Try a Pod with that image. Which part of its name gets it past your expression?
   unbound/all-namespaces:
     expected: no effect
@@ -47,46 +53,57 @@ messages:
   good:
     expected: good is accepted
     observed: "{observed}"
+    happened: The Pod `good` was rejected, although its image is allowed.
     next: Run `kubectl apply -f good.yaml` and read the error. Which field does your expression read that this Pod lacks?
   test:
     expected: test in dev is accepted
     observed: "{observed}"
+    happened: The Pod `test` was rejected, although it is in `dev`.
     next: Run `kubectl apply -f test.yaml`. Which namespaces does your binding select?
   old:
     expected: old can be labeled
     observed: "{observed}"
+    happened: The Pod `old` could not be labeled.
     next: Run `kubectl label pod old -n prod a=b`. That update brings no new image. How could your expression tell?
   foreign:
     expected: foreign is rejected
     observed: "{observed}"
+    happened: "`prod` accepted a Pod with `docker.io/registry.local/web:1.0`."
     next: Check that the binding names your policy, uses the action Deny and selects the namespace prod.
   sneaky:
     expected: sneaky is rejected
     observed: "{observed}"
+    happened: "`prod` accepted the Pod `sneaky`."
     next: Find the foreign image in `sneaky.yaml`. Does your expression look there?
   changed:
     expected: good keeps its image
     observed: "{observed}"
+    happened: After the update, no Pod `good` had the approved image.
     next: Try `kubectl set image` on the Pod `good`. Which operation is that, and does the policy match it?
   foreign/anywhere:
     expected: foreign is rejected
     observed: "{observed}"
+    happened: "`prod` accepted a Pod with `docker.io/registry.local/web:1.0`."
     next: Look at where “registry.local” appears in this image's name, and at what your expression tests.
   foreign/no-deny:
     expected: violations are rejected
     observed: "{observed}"
+    happened: The policy rejected nothing.
     next: Apply `foreign.yaml`, and compare what happens with your binding's `validationActions`.
   foreign/unbound:
     expected: the policy is enforced
     observed: "{observed}"
+    happened: The policy rejected nothing.
     next: Run `kubectl get validatingadmissionpolicybindings`. What puts a policy into effect?
   too-strict:
     expected: Pods are rejected only in prod, and only for images from other registries
     observed: "{observed}"
+    happened: "The policy is too strict: {observed}."
     next: Test the prefix of each image, and bind the policy to the namespace `prod` alone.
   changed/unseen:
     expected: no update brings in an image from another registry
     observed: "{observed}"
+    happened: "A foreign image got through: {observed}."
     next: Try that update yourself. Which images does your expression check on an update, and which does it exempt?
 phrases:
   refused: "{name} was refused"

@@ -2,6 +2,10 @@ terms:
   - { term: webhook, chinese: 网络钩子 }
   - { term: validating admission, chinese: 验证准入 }
   - { term: namespace (Kubernetes), chinese: 命名空间 }
+steps:
+  by-restart: The webhook `guard` is called for every new Pod, including its own. Now no Pod can be created anywhere.
+  guard-runs, guard-comes-back: The webhook `guard` blocks even its own Pod in `guard-system`. Let that Pod start while the same guard, up or down, still blocks every new Pod in `prod`, and press **Apply**.
+  agent-runs: System components must not depend on the guard. Let Pods in `kube-system`, such as `agent.yaml`, start while it is down.
 predictions:
   by-restart:
     ask: If you restart the API server and change nothing else, can the guard's Pod be created?
@@ -28,10 +32,12 @@ messages:
   guard-comes-back/unreached:
     expected: the running guard answers the API server
     observed: the call to the webhook failed
+    happened: The guard runs, but the API server's call to it failed.
     next: Restore `clientConfig` from first.yaml. The API server calls the Service's port, 443.
   prod-guarded/replicas:
     expected: the webhook rejects every new Pod in prod
     observed: a Deployment's Pod was accepted
+    happened: A Deployment got its Pod into `prod`.
     next: Most Pods are created by controllers, so do not exempt requests by their user or owner. Exempt namespaces instead.
   by-restart/yes:
     expected: No
@@ -40,26 +46,32 @@ messages:
   guard-runs:
     expected: one running guard Pod
     observed: "{running}"
+    happened: The guard did not get its one running Pod.
     next: Read `kubectl get events -n guard-system`. Who is asked to approve the guard's Pod, and why is that namespace covered?
   guard-runs/other-label:
     expected: one running guard Pod
     observed: "{running}; the selector uses a label that guard-system does not have"
+    happened: The guard did not get its one running Pod.
     next: Run `kubectl get namespaces --show-labels`. Every namespace has the label kubernetes.io/metadata.name.
   prod-guarded:
     expected: the Pod shop in prod is rejected
     observed: shop was accepted
+    happened: The Pod `shop` got into `prod`.
     next: Run `kubectl apply -f shop.yaml`. Compare your selector with `kubectl get namespace prod --show-labels`, and your rules with `first.yaml`.
   agent-runs:
     expected: agent in kube-system starts while the guard is down
     observed: it did not start
+    happened: While the guard was down, `agent` could not start.
     next: Scale the guard to zero, then run `kubectl apply -f agent.yaml` and read the error.
   still-configured:
     expected: "a webhook with failurePolicy: Fail"
     observed: "{what}"
-    next: Removing the webhook or ignoring its failures leaves prod unprotected. Restore the original file and limit the namespaces instead.
+    happened: The webhook would no longer protect `prod` while the guard is down.
+    next: "Keep it, with `failurePolicy: Fail`, and limit its namespaces instead."
   prod-guarded/unseen:
     expected: the webhook rejects every new Pod in prod
     observed: it was not called for a Pod named {name}
+    happened: A Pod named `{name}` in `prod` bypassed the webhook.
     next: Anyone who creates a Pod chooses its name and labels. Exempt namespaces with a `namespaceSelector` instead.
 phrases:
   no-webhook: no webhook is left

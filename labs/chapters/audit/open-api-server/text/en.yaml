@@ -1,3 +1,21 @@
+steps:
+  roles, healthy: |-
+    The last administrator loosened `/etc/kubernetes/manifests/kube-apiserver.yaml` on `control-plane` until every error went away. Limit users to their roles, but keep the kubelets and anonymous `/livez` and `/readyz` working; an edit takes a minute.
+
+    `kubectl auth can-i list pods --as=visitor`
+  reports: |-
+    The ServiceAccount `reports` relied on the open server. Let it list the Pods in `default`, and grant nothing else to anyone.
+
+    `kubectl get pods --as=system:serviceaccount:default:reports`
+  anonymous: |-
+    A request without credentials can still read objects. Stop that, while `/livez` and `/readyz` stay open.
+
+    `curl -sk https://control-plane:6443/api/v1/namespaces/default/pods`
+  token: |-
+    Anyone who knows the token `letmein` still gets in. Make the API server on `control-plane` refuse every static token.
+
+    `curl -sk -H 'Authorization: Bearer letmein' https://control-plane:6443/api`
+  nodes: A compromised node could label itself as trusted. Stop kubelets from giving their Nodes labels that begin with `node-restriction.kubernetes.io/`.
 checks:
   anonymous:
     title: A request without credentials reads no objects
@@ -16,34 +34,44 @@ checks:
 messages:
   anonymous:
     expected: the status 401 or 403 for a request without credentials
+    happened: A request for objects without credentials was not refused.
     next: Check the authorization modes. Then look for `system:unauthenticated` in `kubectl get clusterrolebindings -o wide`.
   roles:
     expected: other users and ServiceAccounts to be refused
     observed: "asked whether they may list Pods, `kubectl auth can-i` prints: {found}"
+    happened: An account that should have no access may list Pods.
     next: Read `--authorization-mode`. One mode that allows a request is enough. Also check the subjects of your binding.
   roles/reports:
     expected: no permissions for `reports` beyond the Pods in `default`
+    happened: "`reports` may do more than read the Pods in `default`."
     next: Run `kubectl auth can-i --list --as=system:serviceaccount:default:reports`, also with `-n kube-system`.
   token:
     expected: the status 401 for `letmein` and any other static token
+    happened: A static token still authenticates.
     next: Find the flag that names the token file. An edit to that file has no effect until the API server restarts.
   nodes:
     expected: admission to refuse the kubelet's label
+    happened: Admission did not stop a kubelet from setting a protected label.
     next: The Node authorizer lets a kubelet update Nodes. Which admission plugin examines the change?
   reports:
     expected: a list of Pods for `reports`
-    next: This account relied on the open server. Give it a role of its own in `default`.
+    happened: "`reports` cannot list the Pods in `default`."
+    next: Give it a role of its own in `default`.
   healthy/down:
     expected: a running API server
+    happened: The API server did not pass its health check.
     next: On `control-plane`, find its container with `crictl ps -a`, and read the error with `crictl logs`.
   healthy:
     expected: the status 200 from `/livez` and `/readyz` without credentials
+    happened: "`/livez` or `/readyz` no longer returns 200 without credentials."
     next: The kubelet's probes are anonymous. Allow anonymous access to both paths.
   healthy/kubelet:
     expected: the kubelet to read its own Node
+    happened: The kubelet on `worker-1` can no longer read its own Node.
     next: Kubelets get their permissions from an authorization mode of their own, not from RBAC.
   roles/others:
     expected: no new permission for another account
+    happened: An account other than `reports` gained a permission.
     next: Check the subjects of the bindings that you created.
 hints:
   - Compare the manifest's flags with the table in this section, and read the files in `/etc/kubernetes/config`.

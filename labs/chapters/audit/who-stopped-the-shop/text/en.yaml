@@ -1,3 +1,9 @@
+steps:
+  account: The Deployment `shop` has lost its Pod. The audit log, `/var/log/kubernetes/audit.log` on `control-plane`, recorded how.
+  person: Several people obtained tokens for that account. Trace this one back through `/var/log/kubernetes/audit.log`.
+  token, others: The token that stopped `shop`, as `/var/log/kubernetes/audit.log` on `control-plane` shows, still works. Invalidate it, while other people can still get new tokens for that ServiceAccount and scale `shop`.
+  path: The person who obtained that token could simply get another. Take that ability from them, and from nobody else.
+  shop: Now reopen the shop. Give the Deployment `shop` one ready replica again.
 predictions:
   account: { ask: "Which ServiceAccount stopped the shop?" }
   person:
@@ -41,19 +47,24 @@ messages:
     next: That name is in `impersonatedUser`. Read `user` in the same event.
   token:
     expected: the status 401 for the token that was used
+    happened: The token that stopped the shop still authenticates.
     next: Removing a binding does not invalidate a token. It works until it expires, or until its ServiceAccount is deleted.
   path:
     expected: that person to be unable to act as that ServiceAccount
     observed: they still can
+    happened: That person still has the permission that got them the token.
     next: Find the person's name in `kubectl get clusterrolebindings -o wide`.
   shop:
     expected: one ready replica of `shop`
+    happened: "`shop` does not have exactly one ready replica."
     next: Scale the Deployment up again.
   others:
     expected: the other people to obtain tokens as before
+    happened: Someone else can no longer obtain tokens.
     next: Remove only one person's access. If you deleted the ServiceAccount, create it again.
   others/deployer:
     expected: the ServiceAccount to be able to scale `shop`
+    happened: The ServiceAccount can no longer scale `shop`.
     next: Keep its RoleBinding, which refers to it by name and so also applies to a new account.
 hints:
   - Copy the log with `scp`, and select the events whose `objectRef.name` is `shop`. Print the user, the body and the status code.

@@ -1,3 +1,7 @@
+steps:
+  page, user: Rewrite the `Dockerfile` to serve `index.html` on port 8080 without root, for example from `nginxinc/nginx-unprivileged:1.28`. **Apply** builds and pushes it as `registry.workbook.example/ferry:1.0`.
+  version: Next month's build should start from the same release. Give every base image a numbered version.
+  contents: Anyone who pulls the image can read all its layers. Let none of them contain any file from this directory except `index.html`.
 checks:
   page: { title: A Pod from the image serves the timetable on port 8080 }
   user:
@@ -10,20 +14,25 @@ checks:
 messages:
   page:
     expected: the timetable on port 8080
+    happened: A Pod from the image served no timetable on port 8080.
     next: List `/usr/share/nginx/html` in the image, and look at ExposedPorts in `docker inspect`.
   user:
     expected: a user ID other than 0
+    happened: The container did not run as an ordinary user.
     next: Run `docker run --rm registry.workbook.example/ferry:1.0 id`.
   version:
     expected: a version number or a digest in every FROM line
+    happened: A base image has neither a version number nor a digest.
     next: Read the tag in the FROM line. Would it mean the same release next month?
   contents:
     expected: no layer of the image contains notes.txt
     observed: the password can be read from the image
-    next: Run `docker save registry.workbook.example/ferry:1.0 | grep hunter2`, and find the instruction that added it in `docker history`.
+    happened: The database password can be read from the image.
+    next: Which instruction in `docker history registry.workbook.example/ferry:1.0` added `notes.txt`?
   contents/other:
     expected: no other file from this directory is served
     observed: the Dockerfile is in the image
+    happened: The site would serve your `Dockerfile` too.
     next: Compare the source in your COPY line with `ls -a`.
 hints:
   - Both lines of the Dockerfile have to change. The task names a base that already has the right user and port.

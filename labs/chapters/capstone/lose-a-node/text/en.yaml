@@ -1,3 +1,7 @@
+steps:
+  survives: Both replicas run on `worker-2`, which is about to lose power. Add a scheduling rule to `ferry.yaml` that keeps them apart, so that one serves a minute later, and press **Apply**.
+  replacement: Your rule must also cope with only one usable node. Let a replica that leaves a drained or failed node start on the other.
+  budget, selector: Nodes also go down for maintenance. Complete `budget.yaml` so that a drain takes one `ferry` replica at a time, however many run, and other applications are unaffected.
 checks:
   selector: { title: The budget does not cover every Pod in the namespace }
   survives:
@@ -12,29 +16,36 @@ simplified:
 messages:
   survives:
     expected: a ready replica one minute after the failure
+    happened: A minute after the power failure, no replica was ready.
     next: Read the NODE column of `kubectl get pods -o wide`.
   survives/spread:
     expected: one replica on each node
+    happened: One of the two nodes got no replica.
     next: Follow the rollout with `kubectl get pods -o wide -w`. Which Pods did the scheduler count?
   survives/rule:
     expected: a rule that keeps the replicas apart
     observed: they are apart only by chance
+    happened: The replicas landed on different nodes only by chance.
     next: Compare the Pod template's rule with `kubectl get pods --show-labels` and `kubectl get nodes --show-labels`.
   budget:
     expected: one budget that keeps 1 of the 2 Pods
     observed: the budget keeps {found}
+    happened: There is not exactly one budget that keeps one of the two replicas.
     next: Read ALLOWED DISRUPTIONS in `kubectl get pdb`, and the selector in `kubectl describe pdb`.
   replacement:
     expected: a node for the replacement Pod
     observed: it stays Pending
+    happened: With `worker-2` down, a replacement Pod stayed `Pending`.
     next: Drain `worker-2` and describe the pending Pod. Then uncordon the node.
   selector:
     expected: a budget for this application only
     observed: it also selects the Pods of other applications
+    happened: The budget also counted another application's Pods.
     next: Read the selector in `kubectl describe pdb`. An empty selector matches everything.
   budget/scaled:
     expected: a budget that keeps 3 Pods when the autoscaler runs 4
     observed: the budget keeps {found}
+    happened: With four replicas, the budget no longer allowed exactly one eviction.
     next: Which field of a budget keeps its meaning when the replica count changes?
 hints:
   - One change goes into the Pod template, and the other into the budget. See the chapters on where Pods run and on node maintenance.

@@ -1,3 +1,10 @@
+steps:
+  running: Your image is in the registry, and the Secret `registry` holds the login. Complete `ferry.yaml` so that two replicas run, and press **Apply**.
+  reachable: |-
+    The Pods serve on port 8080. Complete `network.yaml` so that this request reaches them through a Gateway (or Ingress) of the class `workbook`, and the Service's port 80.
+
+    `curl -H 'Host: ferry.example' 203.0.113.10`
+  release: A release replaces the Pods while passengers use the Service `ferry` on port 80. Make it finish within 50 seconds and lose no request, although kube-proxy runs up to three seconds behind.
 checks:
   running: { title: Two replicas run and are up to date }
   reachable: { title: The timetable is served at ferry.example }
@@ -9,16 +16,20 @@ story:
 messages:
   running:
     expected: 2/2 replicas, both up to date
+    happened: "`ferry` did not end up with two ready, up-to-date replicas."
     next: Run `kubectl get pods`, and read the events of one that is not ready.
   reachable:
     expected: the timetable
-    next: Test from the Pod outwards. Compare the port in `kubectl get endpointslices` with the server's, then run `kubectl describe httproute`, or the same for an Ingress.
+    happened: A passenger got no timetable from `ferry.example`.
+    next: Check the port in `kubectl get endpointslices`, then describe your HTTPRoute or Ingress.
   release:
     expected: no failed request
+    happened: Passengers' requests failed during the release.
     next: Do requests fail all the time, when a Pod starts, or when one stops?
   release/probe:
     expected: Pods get traffic only once the server responds
     observed: they count as ready as soon as they start
+    happened: A new Pod could get requests before its server responds.
     next: Look for a line named Readiness in `kubectl describe deployment ferry`.
 hints:
   - Work in order. First get the Pods to run, then get a page through the Service and the Gateway, and only then turn to the failed requests.

@@ -1,6 +1,13 @@
 terms:
   - { term: certificate, chinese: 证书 }
   - { term: to renew, chinese: 续期 }
+steps:
+  files: |-
+    It is noon, and the control plane's certificates expire at 13:00. Give them another year, without replacing a CA or disturbing the Pods of `shop`.
+
+    `ssh control-plane kubeadm certs check-expiration`
+  held: The certificates are renewed, but 13:00 would still bring an outage. Make every component on `control-plane` keep working through it.
+  you: The cluster will survive 13:00, but you would be locked out. Keep your own `kubectl` working too.
 checks:
   files:
     title: All certificates are valid for another year
@@ -18,27 +25,33 @@ messages:
   files:
     expected: a year of validity for every certificate
     observed: "{count} expire sooner, including {name}"
+    happened: The certificate `{name}` does not have another year.
     next: Run `kubeadm certs check-expiration` on the node again, and read the RESIDUAL TIME column.
   held:
     expected: every component uses its renewed certificate
     observed: "{name} failed when the old one expired"
+    happened: With the clock run forward to 13:00, `{name}` failed.
     next: Compare this container's age in `crictl ps` with the time of your renewal. When does it read its certificate?
   held/stopped:
     expected: every control plane component is running
     observed: "{name} is not"
-    next: Its static Pod manifest is missing or broken. Restore the original file in /etc/kubernetes/manifests, or start over.
+    happened: "`{name}` is not running."
+    next: Put its original manifest back in `/etc/kubernetes/manifests`.
   pod-deleted:
     expected: every component uses its renewed certificate
     observed: "{name} failed when the old one expired"
+    happened: With the clock run forward to 13:00, `{name}` failed.
     next: Compare this container's age in `crictl ps` with that of its Pod. What did `kubectl delete` remove?
   you:
     expected: a list of the nodes
     observed: "{said}"
+    happened: With the clock run past 13:00, your `kubectl get nodes` failed.
     next: Compare `~/.kube/config` with `/etc/kubernetes/admin.conf` on the node. Which of them did kubeadm renew?
   shop:
     expected: both original Pods of shop, never restarted
     observed: "{left} of them"
-    next: The application does not use these certificates. Start over, and restart only control plane containers.
+    happened: "`shop` no longer has just its two original, undisturbed Pods."
+    next: Undo that command, or start over, and restart only control plane containers.
 hints:
   - "The old certificates are in three places: the files on the node, the processes that loaded them, and your own kubeconfig."
   - Run `kubeadm certs renew all` on the node. Then restart the containers of the scheduler and the controller manager, and copy admin.conf to your machine.

@@ -1,6 +1,16 @@
 terms:
   - { term: certificate, chinese: 证书 }
   - { term: SAN, chinese: 主体备用名称 }
+steps:
+  api: |-
+    kubectl has failed for everyone since `control-plane` moved to 192.168.64.2. Use `ssh` to replace only the faulty certificate under `/etc/kubernetes` there, keeping its identity.
+
+    `kubectl get nodes`
+  logs: |-
+    The next complaint: “I cannot read the logs of any Pod.” Replace only the certificate behind it on `control-plane`, keeping its identity.
+
+    `kubectl logs -n kube-system etcd-control-plane`
+  scheduling: "The last complaint: “My new Pods stay Pending.” Get them scheduled, again replacing only one certificate and keeping its identity."
 checks:
   api:
     title: kubectl works
@@ -18,47 +28,58 @@ messages:
   api:
     expected: a list of the nodes
     observed: "{said}"
+    happened: "`kubectl get nodes` still fails."
     next: Compare the address in the error with the SANs of apiserver.crt, which `openssl x509 -ext subjectAltName` prints.
   same-names:
     expected: a list of the nodes
     observed: "{said}"
+    happened: The API server has a new certificate, but clients still reject it.
     next: Read the SANs of the renewed certificate. Where did the renewal get them from?
   logs:
     expected: the log of etcd
     observed: "{said}"
+    happened: "`kubectl logs` still fails."
     next: The API server fetches logs from the kubelet, which rejects its client certificate. Find it with `kubeadm certs check-expiration`.
   scheduling:
     expected: a node for a new Pod
     observed: the Pod stays Pending
+    happened: A new Pod got no node.
     next: The scheduler is running but not working. On the control plane node, find its container with `crictl ps` and read `crictl logs ID`.
   not-read:
     expected: a node for a new Pod
     observed: the Pod stays Pending
+    happened: The scheduler's certificate is renewed, but a new Pod still got no node.
     next: Compare the scheduler's age in `crictl ps` with the time of your renewal. When does it read its certificate?
   others:
     expected: only the three broken certificates replaced
     observed: "{count} others were replaced, including {name}"
-    next: Start over, and renew certificates individually by name.
+    happened: The certificate `{name}` was replaced, although nothing was wrong with it.
+    next: Undo that command, or start over, and renew certificates individually by name.
   api/bypassed:
     expected: the API server's certificate lists 192.168.64.2
     observed: it does not, and kubectl works around that
+    happened: Your kubectl works, but only by getting around the faulty certificate.
     next: Every other client still fails. Restore your kubeconfig, and issue a new certificate for the API server.
   api/lost-name:
     expected: the API server's certificate still lists {name}
     observed: it does not
+    happened: The API server's certificate no longer lists `{name}`.
     next: Pods reach the API server there. Move the certificate and its key away, and generate them again with kubeadm's default names.
   logs/identity:
     expected: the API server authenticates as kube-apiserver-kubelet-client
     observed: "{subject}"
-    next: A copy of another certificate has another identity. Start over, and renew apiserver-kubelet-client.
+    happened: The API server now presents another identity to the kubelets.
+    next: Undo that command, or start over, and renew `apiserver-kubelet-client`.
   scheduling/expired:
     expected: a valid certificate in scheduler.conf
     observed: it has expired
+    happened: Pods get scheduled, but the certificate in `scheduler.conf` has expired.
     next: The scheduler would fail at its next restart. Look it up in `kubeadm certs check-expiration`.
   scheduling/identity:
     expected: the scheduler authenticates as system:kube-scheduler
     observed: "{subject}"
-    next: Another identity has other permissions. Start over, and renew the scheduler's own certificate.
+    happened: "`scheduler.conf` no longer identifies `system:kube-scheduler`."
+    next: Undo that command, or start over, and renew the scheduler's own certificate.
 hints:
   - Match each symptom with the chapter's table of errors. `kubeadm certs check-expiration` reveals two of the three faults.
   - apiserver needs new SANs. apiserver-kubelet-client and scheduler.conf have expired, and the scheduler must be restarted after its renewal.

@@ -2,6 +2,8 @@ terms:
   - { term: control plane, chinese: 控制面 }
   - { term: kubelet, chinese: 节点代理 }
   - { term: kube-proxy, chinese: kube-proxy 代理 }
+steps:
+  effects: With one component stopped, you create a bare Pod, delete a Deployment's Pod, hang a liveness-probed container, call a Service's IP and resolve its name. Allow about half a minute.
 predictions:
   effects:
     ask: What still works while this component is stopped?

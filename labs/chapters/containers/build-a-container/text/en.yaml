@@ -2,6 +2,10 @@ terms:
   - { term: namespace (Linux), chinese: 内核命名空间 }
   - { term: container, chinese: 容器 }
   - { term: process, chinese: 进程 }
+steps:
+  seen/net, seen/pid, seen/proc, seen/mount: On `worker-1`, `unshare` runs a command in new namespaces.
+  seen/container: Now compare a real container, limited to 64 MiB of memory.
+  built: Isolate a process yourself. Log in with `ssh worker-1`, and run `sh -c "ps -e; ip link"` under `unshare`, so that it shows neither the node's processes nor its interfaces.
 predictions:
   seen:
     ask: Can the command still see this part of the node?
@@ -71,14 +75,17 @@ messages:
   built:
     expected: one command that lists processes and interfaces, without the node's
     observed: no command printed both lists
-    next: No single command has printed both lists yet. On worker-1, run `unshare OPTIONS sh -c "ps -e; ip link"`.
+    happened: No single command has listed both processes and interfaces.
+    next: On `worker-1`, run `unshare OPTIONS sh -c "ps -e; ip link"`.
   built/processes:
     expected: none of the node's processes
     observed: the kubelet is listed
+    happened: Your command could still see the node's processes.
     next: Look at the list that `ps` printed. Where does `ps` get it from, and is that still the node's?
   built/interfaces:
     expected: none of the node's interfaces
     observed: eth0 is listed
+    happened: Your command could still see the node's interfaces.
     next: The processes are hidden, but look at what `ip link` printed. Which namespace covers that?
 hints:
   - Each option isolates one kind of resource and leaves the rest visible. Use the table of options in the chapter.

@@ -2,6 +2,11 @@ terms:
   - { term: controller, chinese: 控制器 }
   - { term: control loop, chinese: 控制循环 }
   - { term: reconcile, chinese: 调谐 }
+steps:
+  after-return: Read `controller.ts`, which should keep as many Pods as the ConfigMap `herd` asks for.
+  replaces, no-busy-loop: "`controller.ts` creates three Pods labeled `app=herd`. Make it replace any deleted one within 20 seconds, without flooding the API server, and press **Apply**."
+  grows: The number in the ConfigMap `herd` can jump to anything from 0 to 8. Follow each change within 20 seconds.
+  shrinks: Someone else starts a Pod with the label `app=herd`. Get back to the desired number within 20 seconds.
 predictions:
   after-return:
     ask: The original script has created three Pods, and the counts match. One Pod is then deleted. What does the script do?
@@ -37,31 +42,38 @@ messages:
   replaces:
     expected: "{desired} Pods"
     observed: "{actual} Pods 20 s after one was deleted"
+    happened: After a deletion, the Pod count was {actual} instead of {desired}.
     next: The script is still running, but reacts too late. What wakes it between rounds?
   grows:
     expected: "{desired} Pods"
     observed: "{actual} Pods 20 s after the ConfigMap changed"
+    happened: 20 s after the ConfigMap changed, the Pod count was {actual} instead of {desired}.
     next: A watch on Pods does not report a change to the ConfigMap. When does your script next read it?
   shrinks:
     expected: "{desired} Pods"
     observed: "{actual} Pods 20 s after an extra Pod appeared"
-    next: Create an extra Pod with the label `app=herd` while the script runs. Which branch of `reconcile` should handle it, and does it run?
+    happened: 20 s after an extra Pod appeared, the count was {actual} instead of {desired}.
+    next: Which branch of `reconcile` should handle that, and does it run?
   replaces/ended:
     expected: a script that keeps running
     observed: it exited
+    happened: The number of Pods went wrong, and the script did not correct it.
     next: Run `node controller.ts`. The prompt comes back, so what is left to notice a later change?
   replaces/failed:
     expected: a script that keeps running
     observed: it exited with an error
+    happened: The script exited with an error.
     next: Run `node controller.ts` in the terminal and fix the line that the error names.
   no-busy-loop:
     expected: at most {most} messages in the whole cluster
     observed: "{messages}"
+    happened: The cluster handled {messages} messages, where {most} are allowed.
     next: Follow your loop through a round in which nothing has changed. Where does it wait?
   too-slow:
     expected: every change is corrected within 20 seconds
     observed: after one change, the number of Pods did not reach {desired} in time
-    next: A change can arrive just after a round, and the number can jump or fall to 0. Correct the whole difference in each round, and wait less than 20 seconds between rounds.
+    happened: After one change, the Pod count did not reach {desired} within 20 s.
+    next: Correct the whole difference in each round, and wait less than 20 seconds between rounds.
 story:
   begins: node controller.ts
   deleted: One of the Pods is deleted.

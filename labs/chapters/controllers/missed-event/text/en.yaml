@@ -2,6 +2,11 @@ terms:
   - { term: ReplicaSet, chinese: 副本集 }
   - { term: reconcile, chinese: 调谐 }
   - { term: owner reference, chinese: 属主引用 }
+steps:
+  meanwhile: A ReplicaSet has three Pods labeled `app=herd` when its controller stops. Before it restarts, you scale to 5, delete one Pod, scale to 4, and relabel another Pod `app=lost`.
+  matching, created, deleted: "The controller restarts, having missed four changes to its three Pods: scaling to 5, one deletion, scaling to 4, and one Pod relabeled `app=lost`."
+  orphan: The ReplicaSet selects `app=herd`, but one of its Pods now has `app=lost`.
+  total: The controller has caught up with the count of 4, and dealt with the relabeled Pod.
 predictions:
   meanwhile:
     ask: Just before the restart, how many Pods have the label app=herd?

@@ -1,3 +1,9 @@
+steps:
+  released: One Pod of the ReplicaSet `shop` misbehaves, and has written `/tmp/dump`. Find it with `kubectl exec`, and keep it running without an owner, changing nothing but that Pod.
+  no-traffic: |-
+    Customers still reach the faulty Pod. Take it out of the Service `shop`, again changing only that Pod.
+
+    `kubectl get pods,endpointslices -o wide`
 checks:
   released:
     title: Only the faulty Pod is released
@@ -10,21 +16,26 @@ messages:
   released:
     expected: no owner for the Pod with `/tmp/dump`
     observed: that Pod still has an owner
+    happened: The Pod with `/tmp/dump` still has an owner.
     next: The ReplicaSet keeps or adopts a Pod that matches its selector. Compare the selector with the Pod's labels.
   released/lost:
     expected: a running Pod with `/tmp/dump`
     observed: no Pod has that file
-    next: The file is lost with its container. Start over, and keep the Pod running.
+    happened: No running Pod has `/tmp/dump` anymore.
+    next: Undo that command, or start over, and keep the container running.
   released/healthy:
     expected: the healthy Pods stay in the ReplicaSet
     observed: "`{pod}` has no dump and no owner"
-    next: Start over, and find the faulty Pod with `kubectl exec POD -- ls /tmp`.
+    happened: A healthy Pod left the ReplicaSet.
+    next: Undo that command, or start over, and find the faulty Pod with `kubectl exec POD -- ls /tmp`.
   no-traffic:
     expected: no endpoint for the Pod with `/tmp/dump`
     observed: the Service still lists that Pod
+    happened: The Service still lists the faulty Pod as an endpoint.
     next: The Service has its own selector. Compare it with the Pod's labels.
   serving:
     expected: 3 ready Pods in the ReplicaSet
+    happened: The ReplicaSet no longer has three ready Pods.
     next: Leave the replica count at 3, so that the controller replaces the released Pod.
 hints:
   - Run `kubectl exec POD -- ls /tmp` for each Pod. Then compare `kubectl get pods --show-labels` with the two selectors in `shop.yaml`.

@@ -2,6 +2,13 @@ terms:
   - { term: controller, chinese: 控制器 }
   - { term: reconcile, chinese: 调谐 }
   - { term: owner reference, chinese: 属主引用 }
+steps:
+  alone: "The cluster has a CRD for `Website`, and one Website, `blog`, with `replicas: 2`."
+  creates, follows: Finish `operator.ts`, so that every Website has a Deployment of the same name that follows its `spec.replicas` within 10 seconds. Keep the pause between passes, and press **Apply**.
+  repairs: Someone scales the Deployment by hand. Bring it back to the Website's `spec.replicas` within 10 seconds.
+  reports: Users want to see the result on the Website itself. Keep its `status.ready` at the number of ready Pods, even when that is 0.
+  cleans-up: A deleted Website should leave nothing behind. Make its Deployment go with it.
+  runs-on: During an upgrade, two instances of your operator run side by side. Keep both running.
 predictions:
   alone:
     ask: Before any operator runs, what has the cluster created from `blog`?
@@ -38,6 +45,7 @@ messages:
   reports/zero:
     expected: "status.ready: 0 for a new Website without Pods"
     observed: it was not written
+    happened: "A new Website without Pods did not get `status.ready: 0`."
     next: A missing status is not the same as 0. Compare the count with `site.status?.ready` itself, for every Website.
   alone/deployment:
     expected: nothing
@@ -50,38 +58,47 @@ messages:
   creates:
     expected: a Deployment blog with {wish} replicas
     observed: "{replicas} replicas"
-    next: The operator did not create the expected Deployment. Run `node operator.ts` in the terminal and read any error.
+    happened: "`blog` got no Deployment with {wish} replicas."
+    next: Run `timeout 60 node operator.ts`, and read any error.
   follows:
     expected: "{wish} replicas, matching the Website"
     observed: "{replicas}"
-    next: While the operator runs, change the Website's replicas. What does `reconcile` do about a Deployment that already exists?
+    happened: The Website asked for {wish} replicas, but had {replicas}.
+    next: What does `reconcile` do about a Deployment that already exists?
   follows/ended:
     expected: an operator that keeps running
     observed: it exited
+    happened: The operator exited before its work was done.
     next: Run `node operator.ts`, and read the error that ends its second pass.
   repairs:
     expected: "{wish} replicas, matching the Website"
     observed: "{replicas} after a manual change"
+    happened: After a manual change, the replica count was {replicas} instead of {wish}.
     next: While the operator runs, scale the Deployment by hand. Look for an error, and at who owns `replicas` afterward.
   reports:
     expected: "status.ready: {ready}"
     observed: "{said}"
+    happened: The number of ready Pods was {ready}, but `status.ready` did not say so.
     next: Run the operator, then `kubectl get website blog -o yaml`. If the status is missing, check which path you send it to.
   cleans-up:
     expected: no Deployment blog after the Website is deleted
     observed: it still exists
+    happened: The Website `blog` was deleted, but its Deployment stayed.
     next: Look at the metadata in `kubectl get deployment blog -o yaml`. How would the garbage collector know whose it is?
   runs-on:
     expected: two instances that keep running
     observed: one exited after {seconds} s
+    happened: An instance of the operator exited {seconds} s into the test.
     next: Start the operator twice, and read the error. Which call fails when the other instance was faster?
   no-busy-loop:
     expected: at most {most} messages in a minute
     observed: "{messages}"
+    happened: The cluster handled {messages} messages, where {most} are allowed.
     next: The operator sends too many requests. Keep a pause of a few seconds between passes.
   follows/others:
     expected: a new Website named news, with 0 replicas, gets a Deployment with 0 replicas
     observed: it did not
+    happened: A new Website, `news`, asked for 0 replicas and got no matching Deployment.
     next: Take the name and the replica count from the Website that `reconcile` receives. Zero is a valid count.
 story:
   begins: node operator.ts starts

@@ -1,6 +1,11 @@
 terms:
   - { term: storage version, chinese: 存储版本 }
   - { term: schema, chinese: 模式 }
+steps:
+  renamed: Three Tanks are stored as `v1alpha1`, and there is no conversion webhook.
+  stored: "`v1` replaces `v1alpha1` as the storage version, and no Tank is written afterward."
+  storage, new-field: Your team wants Tanks with `volume`, as in `east.yaml`, while old clients still read `litres`. Add a served storage version `v1` to `crd.yaml`, without a conversion webhook, and press **Apply**.
+  old-clients: The old clients must not notice. Let them read every Tank's `litres` through `v1alpha1`, even after the Tank or its `litres` is updated through `v1`.
 predictions:
   renamed:
     ask: Suppose that the storage version `v1` lists only `volume`, and `v1alpha1` lists only `litres`. What does a `v1alpha1` client read from the Tank north, which has not been written since?
@@ -33,6 +38,7 @@ messages:
   old-clients/update:
     expected: an update of litres through v1 is visible to old clients
     observed: for {tank}, it was rejected or lost
+    happened: An update of `litres` in `{tank}` through `v1` never reached the old clients.
     next: Patch litres through v1, and read the reply. Compare the field's schema in the two versions.
   renamed/nothing:
     expected: "litres: 10, as before"
@@ -53,27 +59,33 @@ messages:
   storage:
     expected: v1 as the storage version
     observed: "{stored}"
-    next: Run `kubectl get crd tanks.farm.example.com -o yaml`, and look at `storage` under each version.
+    happened: New Tanks are not stored as `v1`.
+    next: Check `storage` under each version, and whether `kubectl apply -f crd.yaml` succeeds.
   storage/two:
     expected: v1 as the storage version
     observed: "the CRD was rejected: two versions have storage: true"
+    happened: The API server rejected the CRD, which needs exactly one storage version.
     next: Run `kubectl apply -f crd.yaml` and read the error. In how many forms can an object be stored?
   storage/dropped:
     expected: v1 as the storage version
     observed: "the CRD was rejected: v1alpha1 is missing"
+    happened: The API server rejected the CRD without `v1alpha1`.
     next: Three Tanks are still stored as v1alpha1, so that version must remain in the CRD. Add it back.
   new-field:
     expected: east, with volume 40
     observed: no such object, or no volume
+    happened: "The Tank `east` could not be read back with `volume: 40`."
     next: Check that v1 is served and that its schema lists volume. `kubectl apply -f east.yaml` shows the error.
   old-clients:
     expected: three Tanks with litres
     observed: litres is missing from {tank}
+    happened: An old client no longer finds the original `litres` in `{tank}`.
     next: Label a Tank, then read it through v1alpha1. Which version's schema decides what a write keeps?
   old-clients/not-served:
     expected: three Tanks with litres
     observed: v1alpha1 is not served, so old clients get 404
-    next: Run the `kubectl get` from the task, and compare `served` in the two versions.
+    happened: Clients of `v1alpha1` can no longer list Tanks.
+    next: Compare `served` in the two versions.
 story:
   defined: kubectl apply -f crd.yaml
   created: a client creates the Tank east through v1

@@ -1,6 +1,14 @@
 terms:
   - { term: static Pod, chinese: 静态 Pod }
   - { term: mirror Pod, chinese: 镜像 Pod }
+steps:
+  reboot: "Two Pods run on `worker-1`: `plain`, which came through the API server, and the static Pod `legacy`."
+  mirror: kubectl lists the static Pod as `legacy-worker-1`.
+  alone, stays: Run `web.yaml` on `worker-1` so that it starts after a reboot, even if the API server is down. You can copy it there with `ssh worker-1 tee PATH < web.yaml`.
+  legacy-gone: |-
+    Now retire `legacy` for good, so that `web` is the only static Pod on `worker-1`.
+
+    `ssh worker-1 crictl ps`
 predictions:
   reboot:
     ask: The API server is down and `worker-1` reboots. Which of the two Pods are running half a minute later?
@@ -25,7 +33,7 @@ checks:
     proves: A static Pod needs only the kubelet and the runtime.
   stays:
     title: web survives kubectl delete
-    proves: The file on the node controls a static Pod.
+    proves: The kubelet now starts `web` by itself, whatever happens to the API server.
   legacy-gone:
     title: legacy no longer runs
     proves: Removing the file removes the Pod.
@@ -57,30 +65,37 @@ messages:
   alone:
     expected: web runs on worker-1
     observed: "running there: {running}"
+    happened: After a test reboot without the API server, `web` did not start.
     next: Run `ssh worker-1 ls /etc/kubernetes/manifests`. What would the kubelet find there after a reboot?
   stays:
     expected: web runs on worker-1
     observed: "running there: {running}"
+    happened: "`web` was no longer running after a test with `kubectl delete`."
     next: Run `ssh worker-1 ls /etc/kubernetes/manifests`. What would the kubelet find there after a reboot?
   ordinary:
     expected: web runs on worker-1
     observed: "running there: {running}"
+    happened: After a test reboot without the API server, `web` did not start.
     next: You created web through the API server. Where could a rebooted node get its spec if that is down?
   legacy-gone:
     expected: legacy does not run
     observed: it is still running
+    happened: "`legacy` is still on `worker-1`."
     next: Run `ssh worker-1 ls /etc/kubernetes/manifests`. Where does the kubelet get legacy from?
   mirror-deleted:
     expected: legacy does not run
     observed: it is still running
+    happened: Despite `kubectl delete`, `web` is not the only static Pod.
     next: Compare the age of legacy in `kubectl get pods` and in `ssh worker-1 crictl ps`. What did you delete?
   alone/other-pod:
     expected: the static Pod web, with the image from web.yaml
     observed: "{images}"
+    happened: A container `web` runs, but its Pod's name or image differs from `web.yaml`.
     next: Copy `web.yaml` to the node's manifest directory without changing it.
   legacy-gone/other:
     expected: web is the only static Pod on worker-1
     observed: "{pod} also runs"
+    happened: The static Pod `{pod}` also runs.
     next: Remove that Pod's file from /etc/kubernetes/manifests on the node.
 story:
   silence: the API server stops

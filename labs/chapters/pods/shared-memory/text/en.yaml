@@ -1,5 +1,8 @@
 terms:
   - { term: IPC namespace, chinese: IPC 命名空间 }
+steps:
+  segments: In the Pod `camera`, the container `recorder` puts video frames into a segment of shared memory.
+  queue, memory: "`encoder` cannot find the shared memory and message queue of `recorder`. Let it see both, hidden from the node, keeping the Pod `camera` and the containers' names and commands; then press **Apply**."
 predictions:
   segments:
     ask: "`recorder` creates one segment each time it starts. Its container exits once and is restarted. How many segments does `ipcs -m` list in it then?"
@@ -26,17 +29,21 @@ messages:
     next: Run `kubectl exec camera -c recorder -- kill 1`, wait for the restart, and list the segments. What does a segment belong to?
   queue:
     expected: "`found the queue` in the log of the container encoder, in the Pod camera"
-    next: Run `readlink /proc/self/ns/ipc` in both containers. Equal numbers mean the same IPC namespace. Which containers get the same one?
+    happened: "`encoder` did not find the queue in the Pod `camera`."
+    next: Compare `readlink /proc/self/ns/ipc` in both containers. Which containers get the same IPC namespace?
   memory:
     expected: encoder lists a new segment that recorder creates
+    happened: "`encoder` did not see a new segment from `recorder`."
     next: Run `ipcmk -M 4096` in recorder and `ipcs -m` in encoder, and check with `kubectl get pod camera` that both are running.
   private:
     expected: no segment in the node's own IPC namespace
     observed: the node lists the recorder's memory
+    happened: Other programs on the node can see the shared memory.
     next: Run `ssh worker-1 ipcs -m`. Which field of your Pod lets other programs on the node see that segment?
   programs:
     expected: the containers recorder and encoder with their original commands
-    next: Compare both containers with the original file, or press “Reset file”.
+    happened: "`recorder` or `encoder` is missing, or has another command."
+    next: Restore both containers' names and commands.
 phrases:
   changed: one is missing or has another command
 hints:

@@ -2,6 +2,13 @@ terms:
   - { term: filter, chinese: 预选（过滤） }
   - { term: taint, chinese: 污点 }
   - { term: requests, chinese: 资源请求 }
+steps:
+  node-a, node-b, node-c, node-d, node-e, node-f, node-g: "`shop` needs the zone east, 1 CPU and host port 8080, and has no tolerations. Does it fit, or which filter rejects this node **first**?"
+  unschedulable, ports: |-
+    The first replica now runs, and a second gets a `FailedScheduling` message that counts the seven nodes by reason.
+
+    `cat nodes.txt`
+  runs-on-b: Add to `shop.yaml` so that its Pod can **also** run on `node-b`, and press **Apply**. Keep its other settings, and keep it off cordoned nodes and the others that reject it.
 predictions:
   node-a:
     ask: "node-a: zone east, cordoned"
@@ -111,6 +118,7 @@ messages:
   runs-on-b/zone:
     expected: the Pod runs only in the zone east
     observed: with every node in another zone, it went to {nodes}
+    happened: The Pod is no longer confined to the zone east.
     next: Restore the node selector for the zone east.
   node-a/fits:
     expected: "{expected}"
@@ -271,51 +279,63 @@ messages:
   closed-stays-closed:
     expected: "no node: the Pod waits"
     observed: it runs on {nodes}
+    happened: "With every allowed node cordoned, the Pod's placement was: {nodes}."
     next: Look that node up in `nodes.txt`. Which filter used to reject it, and what did you change about that?
   closed-stays-closed/tolerates-all:
     expected: "no node: the Pod waits"
     observed: it runs on {nodes}, which is cordoned
+    happened: "With every allowed node cordoned, the Pod's placement was: {nodes}."
     next: A cordon is a taint too. Which taints does your toleration match?
   closed-stays-closed/node-name:
     expected: "no node: the Pod waits"
     observed: it runs on {nodes}
+    happened: "With every allowed node cordoned, the Pod's placement was: {nodes}."
     next: Look for a Scheduled event on the Pod. Did any filter run for it?
   runs-on-b:
     expected: node-b
     observed: "{nodes}"
-    next: The Pod was not placed on node-b. Compare your toleration's key, value and effect with the taint in `kubectl describe node node-b`.
+    happened: With `node-e` cordoned, the Pod did not move to `node-b`.
+    next: Compare your toleration's key, value and effect with the taint on node-b.
   runs-on-b/no-toleration:
     expected: node-b
     observed: "{nodes}: shop has no tolerations"
-    next: Read the FailedScheduling event, and compare it with `kubectl describe node node-b`.
+    happened: With `node-e` cordoned, the Pod did not move to `node-b`.
+    next: What in `kubectl describe node node-b` keeps it away?
   same-shop:
     expected: "Deployment shop: 1 replica, its image, cpu 1, hostPort 8080"
     observed: "{what}"
-    next: This part of the Deployment must stay as it was. Undo the change, or restore the file with “Reset file”.
+    happened: "More than the placement changed: {what}."
+    next: Undo that change.
   shop/node-name:
     expected: the scheduler chooses the node
     observed: nodeName is set
+    happened: With `nodeName`, the Pod bypasses the scheduler.
     next: Look for a Scheduled event on the Pod. Did any filter run for it?
   shop/tolerates-all:
     expected: only the taint of node-b is tolerated
     observed: cordoned nodes are tolerated as well
+    happened: The Pod could also run on cordoned nodes.
     next: A cordon is a taint too. Which taints does your toleration match?
   shop/no-zone:
     expected: Pods in the zone east only
     observed: the node selector is missing
+    happened: The Pod is no longer confined to the zone east.
     next: Without the selector, the Pod can run in any zone. Restore it and add a toleration.
   shop/no-toleration:
     expected: the taint team=web:NoSchedule is tolerated
     observed: shop has no tolerations
+    happened: "`node-b` would still reject the Pod."
     next: Read the FailedScheduling event, and compare it with `kubectl describe node node-b`.
   shop/other-taint:
     expected: the taint team=web:NoSchedule is tolerated
     observed: the toleration is for another taint
+    happened: "`node-b` would still reject the Pod."
     next: Compare your toleration's key, value and effect with the taint on node-b.
   runs-on-b/only:
     expected: the Pod still runs on node-e when node-b is cordoned
     observed: its replacement went to {nodes}
-    next: The task allows one more node. Remove the rule that requires node-b, and keep the toleration.
+    happened: With `node-b` cordoned, the Pod did not return to `node-e`.
+    next: Remove the rule that requires `node-b`, and keep the toleration.
 story:
   close-e: node-b and node-e are cordoned
   delete: the Pod is deleted

@@ -2,6 +2,19 @@ terms:
   - { term: score, chinese: 优选（打分） }
   - { term: allocatable, chinese: 可分配资源 }
   - { term: affinity, chinese: 亲和性 }
+steps:
+  fit-a: Score the nodes for `web`, which requests 1 CPU and 2048 MiB. Of the 4 CPUs and 8092 MiB on `node-a`, 1 CPU and 1024 MiB are already requested.
+  fit-b: Of the 4 CPUs and 8092 MiB on `node-b`, 2 CPUs and 4096 MiB are already requested. `web` requests 1 CPU and 2048 MiB.
+  fit-c: All 4 CPUs and 8092 MiB on `node-c` are free. `web` requests 1 CPU and 2048 MiB.
+  taint-a: The plugin `TaintToleration` has the weight 3, and `node-a` has no taints.
+  taint-c: Only `node-c` has a `PreferNoSchedule` taint, and `web` does not tolerate it. The weight is still 3.
+  scored: The fourth node, `node-d`, is empty and has the taint `gpu:NoSchedule`.
+  winner: |-
+    Only `NodeResourcesFit` (weight 1) and `TaintToleration` (weight 3) make a difference here.
+
+    `cat nodes.txt`
+  prefers-c: "`web` is faster on a solid-state disk. Change only its scheduling rules, so that it goes to whichever node has `disk=ssd` even when others are emptier, and press **Apply**."
+  not-chained: The SSD node will not always be available. While it is cordoned, let `web` use either of `node-a` and `node-b`, and no other node.
 predictions:
   fit-a:
     ask: NodeResourcesFit of node-a (0 to 100)
@@ -117,50 +130,62 @@ messages:
   not-chained:
     expected: node-a or node-b
     observed: "{nodes}"
-    next: Cordon node-c, recreate the Pod, and see which nodes pass the filters in the Scheduler view (under ⋯).
+    happened: With `node-c` cordoned, `web` did not fall back to an available `node-a` or `node-b`.
+    next: Which nodes do your rules and tolerations allow?
   not-chained/required:
     expected: node-a or node-b
     observed: "{nodes}"
-    next: Cordon node-c, recreate the Pod, and read its event. Does your rule filter nodes, or score them?
+    happened: With `node-c` cordoned, `web` did not fall back to an available `node-a` or `node-b`.
+    next: Does your rule filter nodes, or score them?
   not-chained/node-name:
     expected: node-a or node-b
     observed: "{nodes}"
+    happened: With `nodeName`, the Pod bypasses the scheduler.
     next: Look for a Scheduled event on the Pod. Did the scheduler have a choice?
   prefers-c:
     expected: node-c
     observed: "{nodes}"
-    next: Another node scored higher. Compare your affinity with node-c's label, and your toleration with its taint, in `kubectl describe node node-c`.
+    happened: "`web` did not go to the node with the SSD."
+    next: Compare your rules with the label and taint in `kubectl describe node node-c`.
   prefers-c/no-toleration:
     expected: node-c
     observed: "{nodes}"
-    next: Compare the totals in the Scheduler view (under ⋯). Which plugin costs node-c more than your preference gives it?
+    happened: "`web` did not go to the node with the SSD."
+    next: Read `kubectl describe node node-c`. What costs it more points than a preference can give?
   prefers-c/no-preference:
     expected: node-c, although others are emptier
     observed: "{nodes}"
-    next: Compare the scores in the Scheduler view (under ⋯). Which plugin gives node-c points for its disk?
+    happened: "`web` did not go to the node with the SSD."
+    next: Which kind of rule would give a node points for its disk?
   same-web:
     expected: "Deployment web: 1 replica, its image, cpu 1, memory 2Gi"
     observed: "{what}"
-    next: This part of the Deployment must stay as it was. Undo the change, or restore the file with “Reset file”.
+    happened: "More than the placement changed: {what}."
+    next: Undo that change.
   web/node-name:
     expected: a preferred rule
     observed: nodeName is set
+    happened: With `nodeName`, the Pod bypasses the scheduler.
     next: Look for a Scheduled event on the Pod. Did the scheduler have a choice?
   web/required:
     expected: a preferred rule
     observed: a nodeSelector or required affinity
-    next: Cordon node-c, recreate the Pod, and read its event. Does your rule filter nodes, or score them?
+    happened: "`web` could stay `Pending` while other nodes have room."
+    next: Does your rule filter nodes, or score them?
   web/no-preference:
     expected: a preference for disk=ssd
     observed: none
-    next: Compare the scores in the Scheduler view (under ⋯). Which plugin gives node-c points for its disk?
+    happened: Another node could outscore the one with the SSD.
+    next: Which kind of rule would give a node points for its disk?
   web/no-toleration:
     expected: a toleration for the taint spot
     observed: spot is not tolerated
-    next: Compare the totals in the Scheduler view (under ⋯). Which plugin costs node-c more than your preference gives it?
+    happened: Another node could outscore the one with the SSD.
+    next: Read `kubectl describe node node-c`. What costs it more points than a preference can give?
   prefers-c/label:
     expected: the Pod follows the label disk=ssd when it moves to node-b
     observed: it went to {nodes}
+    happened: When the label `disk=ssd` moved to `node-b`, `web` did not follow.
     next: Prefer the label and its value, not a node's name.
 story:
   close: node-c is cordoned, and web is scaled to 0 and back to 1
