@@ -17,6 +17,7 @@ interface Props {
   /** Whether only the names are shown. Choosing one calls `onOpen`. */
   readonly isCollapsed?: boolean;
   readonly onOpen?: () => void;
+  /** It may resize the pane, so it is not called for the button below the editor, which would move away from the click. */
   readonly onFocus?: () => void;
   /** Whether it is part of a first frame, which never loads Monaco. */
   readonly isEarly?: boolean;
@@ -53,7 +54,7 @@ export function Files(props: Props): ReactNode {
       aria-label={label}
       data-collapsed={isCollapsed}
       onKeyDownCapture={applyByKey}
-      onFocusCapture={props.onFocus}
+      onFocusCapture={({ target }) => target.closest(".wb-editor-foot") === null && props.onFocus?.()}
     >
       <header className="wb-panel-head">
         <h3 className="visually-hidden">{workbenchText.files()}</h3>
