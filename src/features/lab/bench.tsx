@@ -21,6 +21,7 @@ import { Layout, needsCluster, type TerminalUse } from "./layout.tsx";
 import type { Action } from "./loop/state.ts";
 import { type RunningLab, useLoop } from "./loop/use-loop.ts";
 import { findQuestionPicture } from "./predictions/question-picture.tsx";
+import { lineToLook } from "./result/line-to-look.ts";
 import { Outcome } from "./result/outcome.tsx";
 import { reveal } from "./reveal.ts";
 import { Guide } from "./task/guide.tsx";
@@ -89,7 +90,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
       hasPicture={hasPicture}
       hasTools={hasTools}
       hasFirstFrame={!managed.isRestored}
-      onLook={inOwnTerminal(offer)}
+      onLook={inOwnTerminal((command) => offer(lineToLook(session, command)))}
       onOpenTerminal={() => enterRun(lab.state.result?.action)}
     />
   );
