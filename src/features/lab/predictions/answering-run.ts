@@ -10,11 +10,11 @@ type Shown = Pick<Scene, "card" | "state" | "position">;
 
 /**
  * The labs whose questions are answered by their own picture of the starter's test run. That run ends at its first
- * failure, unless a question names a later check here.
+ * failure, unless a step names a later check here.
  */
 const STARTER_RUNS = new Map<string, Readonly<Record<string, string>>>([
   ["autoscaling/write-the-hpa", {}],
-  ["probes/database-down", { recovery: "errors-end" }],
+  ["probes/database-down", { recovery: "errors-end", "no-restarts": "errors-end" }],
   ["probes/slow-starter", {}],
   ["termination/zero-lost-requests", {}],
 ]);
@@ -38,7 +38,11 @@ export function findExperiment(scene: Shown): ReplayRequest | undefined {
 
 /** The failure whose test run the lab's own picture plays. */
 export function findDrawnFailure({ card, state: { result }, position }: Shown): Finding | undefined {
-  const check = isQuestion(position.current) ? STARTER_RUNS.get(card.id)?.[position.current.id] : undefined;
+  const { current, failure } = position;
+  const check = current && STARTER_RUNS.get(card.id)?.[current.id];
   const findings = result?.isTouched === false ? result.report.findings : [];
-  return findings.find(({ id, passed }) => id === check && !passed) ?? position.failure;
+  const later = findings.find(({ id, passed }) => id === check && !passed);
+  if (later === undefined) return failure;
+  // A goal's run goes on until the later check, but its ring stays on the failure that is told.
+  return isQuestion(current) ? later : failure && { ...failure, id: later.id };
 }

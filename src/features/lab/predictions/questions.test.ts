@@ -91,7 +91,7 @@ test("a prediction can be skipped, and a wrong one is a surprise in the lab's ow
     experiment: undefined,
   });
   expect(show({ recovery: "soon" }, "recovery").drawn).toBe("errors-end");
-  expect(show({ restarted: "1", recovery: "late" }).current).toBe("no-restarts");
+  expect(show({ restarted: "1", recovery: "late" })).toMatchObject({ current: "no-restarts", drawn: "errors-end" });
 });
 
 test("a row is judged by its own cells, and the table's run waits for the last row", () => {

@@ -29,7 +29,7 @@ export function useDrawnRun({ card, session, hints, result, failure }: Options):
   readonly isDrawing: boolean;
 } {
   const [drawn, setDrawn] = useState<{ readonly key: string; readonly run: DrawnRun | undefined }>();
-  const key = result && `${result.action.number} ${failure?.id}`;
+  const key = result && `${result.action.number} ${failure?.id} ${failure?.reason}`;
   if (key === undefined && drawn !== undefined) setDrawn(undefined);
   const looks = useSession(session, ({ frame }) => `${frame?.typed.length} ${frame?.lastCommand}`);
   const draw = useEffectEvent(async (signal: AbortSignal): Promise<void> => {
