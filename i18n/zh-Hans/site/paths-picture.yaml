@@ -10,10 +10,10 @@ podsOf:
   source: 87mdle
   linted: v366o2
   text: '{count} 个 Pod，应为 {total} 个'
-notCreated:
-  source: 9nfiug
-  linted: 6q64r2
-  text: 未创建
+missing:
+  source: nk2pwm
+  linted: m8iizn
+  text: 不存在
 noPods:
   source: hi10r6
   linted: b5eulc

@@ -39,6 +39,8 @@ export interface PictureRun {
   readonly worlds: readonly World[];
   /** `live` is the learner's cluster, `failed` a run until a check failed, whose picture has a ring, and `passed` any other run. */
   readonly moment: "live" | "failed" | "passed";
+  /** When the check that is told failed, on the worlds' clock, if it names a time. */
+  readonly failedAt?: number | undefined;
   /** Decides whether a fact that the learner must find is drawn. The moment never does. */
   readonly hasSeen: Sight;
 }

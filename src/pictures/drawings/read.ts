@@ -4,7 +4,7 @@ import type { LabDrawing, Measure } from "../../runtime/protocol/lab-picture.ts"
 import type { PictureResult, PictureRun, Reader, RecordedRun, Replay, Run } from "./contract.ts";
 import { READERS } from "./readers.ts";
 import { executionOf } from "./reading/execution.ts";
-import { createSight, SEES_ALL, type Sight } from "./reading/sight.ts";
+import { createSight, hasCover, SEES_ALL, type Sight } from "./reading/sight.ts";
 
 type AnyReader = Reader<string, unknown>;
 
@@ -71,7 +71,7 @@ export function drawRun(reader: LabReader, run: PictureRun): LabDrawing {
     return isSeen;
   };
   const drawing = reader.drawingOf(reader.read({ ...run, hasSeen }));
-  return { ...drawing, isCovered };
+  return { ...drawing, isCovered, hasQuestionMark: isCovered && hasCover(drawing.snapshot.pictures) };
 }
 
 function findReader({ view }: LabPicture): AnyReader {

@@ -11,8 +11,10 @@ export interface LabDrawing {
   /** Whether it shows something that is not as the task wants it. */
   readonly showsTrouble: boolean;
   readonly measure?: Measure | undefined;
-  /** Whether it still hides something that a sighting can uncover, usually behind a "?". */
+  /** Whether it still hides something that a sighting can uncover. */
   readonly isCovered?: boolean;
+  /** Whether some of that is behind a "?", and not just left out. */
+  readonly hasQuestionMark?: boolean;
 }
 
 /** Something that the learner has seen. An opened hint has an empty command, and its text as output. */

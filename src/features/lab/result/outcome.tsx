@@ -43,7 +43,7 @@ export function Outcome(props: Props): ReactNode {
     state,
     position,
     showsRun: run !== undefined || isDrawing,
-    isCovered: drawing?.isCovered === true,
+    isCovered: drawing?.hasQuestionMark === true && props.choice.view === "picture",
   };
   const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
   return (

@@ -102,7 +102,7 @@ export function Pods({
 
 /** How its Pods are, in the words of kubectl if one of them fails. */
 export function groupText({ kind, pods, wantedPods: total, replicas = total }: GroupMark): string {
-  if (kind === undefined) return pathsPictureText.notCreated();
+  if (kind === undefined) return pathsPictureText.missing();
   const present = pods.filter(({ state }) => state !== "missing" && state !== "stopping");
   const troubled = present.find(({ state }) => state === "failing") ?? (kind === "Pod" ? present[0] : undefined);
   if (troubled !== undefined) return troubled.status;

@@ -58,6 +58,13 @@ export function listensAt(life: Life): number {
   return life.needs === undefined ? (readySpans(life)[0]?.from ?? Infinity) : life.from + life.needs;
 }
 
+/** When it finished starting, an outage began or ended, or it hung. */
+export function healthChangesOf(life: Life, outage: History["outage"]): readonly number[] {
+  const startedUpAt = life.needs === undefined ? undefined : life.from + life.needs;
+  const outageEnd = outage?.isOver === true ? outage.to : undefined;
+  return [startedUpAt, outage?.from, outageEnd, life.hangAt].filter((at) => at !== undefined);
+}
+
 /** The kill, if a probe caused it. */
 export function probeKillOf({ kill }: Life): Life["kill"] {
   return kill?.probe ? kill : undefined;

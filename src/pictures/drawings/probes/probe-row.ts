@@ -4,7 +4,7 @@ import type { Phrase } from "../../text/sketch.ts";
 import type { Bar, Row, Span } from "../sketch/model.ts";
 import { say } from "../sketch/reading.ts";
 import { without } from "../sketch/requests.ts";
-import { type History, type Life, type ProbeType, startedAt } from "./model.ts";
+import { healthChangesOf, type History, type Life, type ProbeType, startedAt } from "./model.ts";
 
 const ROW = { glyph: "probe", color: "pink", weight: 1.1, isMinor: true } as const;
 const IDLE = { paint: "gray", style: "hollow" } as const;
@@ -52,12 +52,10 @@ function barsOf(type: ProbeType, life: Life, outage: History["outage"]): readonl
 
 /**
  * The trace may have only some failures of a series. Failures are one series unless the application's health changed
- * between them: it finished starting, an outage began or ended, or it hung.
+ * between them.
  */
 function failingSpans(type: ProbeType, life: Life, outage: History["outage"], period: number): readonly Span[] {
-  const startedUpAt = life.needs === undefined ? undefined : life.from + life.needs;
-  const outageEnd = outage?.isOver === true ? outage.to : undefined;
-  const healthChanges = [startedUpAt, outage?.from, outageEnd, life.hangAt].filter((at) => at !== undefined);
+  const healthChanges = healthChangesOf(life, outage);
   const failureTimes = life.failures.filter(({ probe }) => probe === type).map(({ at }) => at);
   const verdicts = life.results.filter(({ probe }) => probe === type);
   const changesUntil = (at: number): number => healthChanges.filter((change) => change <= at).length;

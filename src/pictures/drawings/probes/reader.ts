@@ -14,6 +14,7 @@ import { requestsOf } from "../sketch/requests.ts";
 import { dashboardDiagram, plannedDiagram, type Store } from "./diagrams.ts";
 import { historyChart } from "./layout.ts";
 import { type History, isWronglyKilled, type Life } from "./model.ts";
+import { withSampledFailures } from "./sampled-failures.ts";
 
 type Options = PictureOptions["probes"];
 
@@ -63,16 +64,17 @@ function historyOf(run: PictureRun, options: Options, candidates: readonly Life[
   const groups = isAlone ? [lives] : pods.map(({ metadata }) => lives.filter(({ pod }) => pod === metadata.name));
   const hasTrouble = ({ kill, hangAt }: Life): boolean => kill !== undefined || hangAt !== undefined;
   const focus = groups.find((group) => group.some(hasTrouble)) ?? groups[0] ?? [];
+  const outage = dependency === undefined ? undefined : outageOf(run, options);
   const isChecked = run.moment !== "live";
   return {
     window,
     lives,
-    focus,
+    focus: focus.map((life) => withSampledFailures(run, life, outage)),
     others: groups.filter((group) => group !== focus),
     isAlone,
     probes: shownProbes(run, options),
     isLivenessRemoved: isLivenessRemoved(run, options),
-    outage: dependency === undefined ? undefined : outageOf(run, options),
+    outage,
     requests: requestsOf(run.world, window),
     within,
     isChecked,

@@ -36,6 +36,12 @@ export function coverOf(hasSeen: Sight, command: string, clues: readonly Clue[])
   return hasSeen(clues) ? undefined : { uncoveredBy: command };
 }
 
+/** Whether a drawing's content has a `Cover` at any depth. */
+export function hasCover(content: unknown): boolean {
+  if (typeof content !== "object" || content === null) return false;
+  return "uncoveredBy" in content || Object.values(content).some((value) => hasCover(value));
+}
+
 const ECHO = /\b(?:echo|printf)\b(?:"[^"$]*"|'[^'$]*'|[^;|&\n$"'])*/g;
 const MANUAL = /\s--help\b|^man\s|\bexplain\s|^history\b|--dry-run=client/;
 

@@ -2,25 +2,22 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../text/paths-picture.ts";
 import { Chip } from "../kit/chip.tsx";
-import { CoverBadge, Covered } from "../kit/covered.tsx";
-import { Wall } from "../kit/icons.tsx";
+import { Covered } from "../kit/covered.tsx";
 import { horizontal } from "../kit/lines.ts";
-import { Barrier, colorOf, Tint } from "../kit/marks.tsx";
+import { colorOf, Tint } from "../kit/marks.tsx";
 import { Pods } from "../kit/pod-group.tsx";
 import { around } from "../kit/seats.ts";
 import { INK, Label, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import { type Backend, isDeleted } from "./model.ts";
 import { PartBeside } from "./parts.tsx";
-import { HEIGHTS, isFault, type PlacedBackend, type SceneProps, tagY } from "./scene-props.ts";
+import { Policy } from "./policy.tsx";
+import { HEIGHTS, type PlacedBackend, type SceneProps, tagY } from "./scene-props.ts";
 import { labelTags } from "./tags.ts";
 import { stateText } from "./words.ts";
 
 const TRAY_OVERHANG = 2;
 const TEXT = { height: 12, overhang: 16 };
-const WALL = { width: 14, height: 36 };
-/** The gap between a policy's two walls, and the barrier that can close it. */
-const GATE = { beforeSockets: 2, opening: 18, hingeRise: 12, armLength: 27 };
 
 interface Props extends SceneProps {
   readonly backend: PlacedBackend;
@@ -115,18 +112,4 @@ function Captions(props: Props): ReactNode {
 function hasRoomBelow(bottom: number, { layout: { backends, columns } }: SceneProps): boolean {
   const nameYs = backends.filter(({ y }) => y > bottom).map(({ y, grid }) => y - grid.height / 2 - HEIGHTS.name / 2);
   return columns.hasSockets && nameYs.every((nameY) => nameY - tagY(bottom, 0) >= TEXT.height);
-}
-
-function Policy({ layout, backend: { item, y } }: Props): ReactNode {
-  const x = layout.columns.sockets.x - WALL.width - GATE.beforeSockets;
-  const isClosed = isFault(layout, item.name, "policy") && layout.culprit?.mustFail === false;
-  const hinge = { x: x + WALL.width / 2, y: y - GATE.hingeRise };
-  return (
-    <>
-      <Wall {...WALL} x={x} y={y - GATE.opening / 2 - WALL.height} />
-      <Wall {...WALL} x={x} y={y + GATE.opening / 2} />
-      <CoverBadge x={hinge.x} y={y - GATE.opening / 2 - WALL.height / 2} cover={item.policyCover} />
-      {isClosed && <Barrier {...hinge} length={GATE.armLength} degrees={0} ink={INK.bad} />}
-    </>
-  );
 }

@@ -130,6 +130,14 @@ export interface Backend extends GroupMark {
   readonly policyCover?: Cover | undefined;
 }
 
+/** How far a request is drawn. One that fails for a covered reason ends at its first stop, wherever the fault is. */
+export function reachOf({ reply, fault, isGood }: Lane): "covered" | "dropped" | "onward" {
+  if (reply === undefined || reply.hasPassed) return "onward";
+  if (isGood) return reply.wasDropped === true ? "dropped" : "onward";
+  if (fault === undefined) return "covered";
+  return fault.kind === "policy" ? "dropped" : "onward";
+}
+
 /** Whether it is gone, as the task wants. */
 export function isDeleted({ pods, wantedPods }: Backend): boolean {
   return pods.length === 0 && wantedPods === 0;

@@ -40,7 +40,7 @@ function failsRequests({ lanes, stream }: RequestsContent): boolean {
 }
 
 function contentOf(run: PictureRun, options: Options): RequestsContent {
-  const found = untilChanged(run, options.requests, () => pathsIn(run.world, options));
+  const found = untilChanged(run, options.requests, () => pathsIn(run, options));
   const isDiagnosis = run.moment !== "passed" && options.diagnosis === true && isInTrouble(found);
   const paths = isDiagnosis ? untilChanged(run, found, (current) => coverPaths(current, found)) : found;
   const stream = streamOf(run.world, options);
@@ -54,11 +54,15 @@ function contentOf(run: PictureRun, options: Options): RequestsContent {
   return { ...paths, backends, stream, isDiagnosis, isFailed: run.moment === "failed" };
 }
 
-function pathsIn(world: World, { apps, requests }: Options): Paths {
+function pathsIn({ world, moment }: PictureRun, { apps, requests }: Options): Paths {
   const named = apps.map((app) => backendOf(world, app));
   const namespace = named[0]?.namespace ?? "default";
   const forkAfter = forksOf(world);
-  const followed = withSpare(requests, (request) => follow(forkAfter(request.after), request, named));
+  // A repaired picture shows whom its wall still keeps out.
+  const showsBlocked = moment === "passed" && named.some(({ admits }) => admits !== undefined);
+  const blocked = showsBlocked ? requests.find(({ fails }) => fails === true) : undefined;
+  const listed = requests.map((request) => (request === blocked ? { ...request, spare: false } : request));
+  const followed = withSpare(listed, (request) => follow(forkAfter(request.after), request, named));
   const lanes = followed.map(({ lane }) => lane);
   const routers = distinct(
     followed.flatMap((one) => one.routers),

@@ -11,7 +11,7 @@ import { Badge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
 import { isRouted } from "./columns.ts";
-import type { Router, Rule, Target } from "./model.ts";
+import { reachOf, type Router, type Rule, type Target } from "./model.ts";
 import { HEIGHTS, isFault, type Layout, type SceneProps, travelTo } from "./scene-props.ts";
 import { heightsWhere, type Placed } from "./stack.ts";
 
@@ -104,17 +104,18 @@ export function Rules({ data, layout, phases }: SceneProps): ReactNode {
     const { item: rule, y } = placed;
     const cover = data.routers.find(({ rules }) => rules.some(({ id }) => id === rule.id))?.rulesCover;
     // The rule that a failing request takes would give the diagnosis away.
-    const isUsed = data.lanes.some((lane) => lane.rule === rule.id && lane.isMatched && (lane.isGood || !cover));
+    const lanes = data.lanes.filter((lane) => lane.rule === rule.id && lane.isMatched && (lane.isGood || !cover));
+    const passesOn = lanes.some((lane) => reachOf(lane) !== "covered");
     const isWrong = rule.id === wrongRuleOf(layout);
     const leadsAstray = culprit?.rule === rule.id && culprit.fault.at === culprit.router;
-    const usualEdge = isUsed ? INK.act : INK.edge;
+    const usualEdge = lanes.length > 0 ? INK.act : INK.edge;
     return (
       <g key={rule.id}>
         {roadsOf(placed, layout).map(({ service, percent, points }) => (
           <Flow
             key={service}
             points={points}
-            share={isUsed ? travelTo("service", phases) : 0}
+            share={passesOn ? travelTo("service", phases) : 0}
             ink={leadsAstray ? INK.bad : INK.act}
             roadWidth={7}
             width={1 + percent / PERCENT_PER_PIXEL}

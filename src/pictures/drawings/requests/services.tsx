@@ -10,7 +10,8 @@ import { around } from "../kit/seats.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { INK, Label, Wire } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
-import type { Link, ServiceMark } from "./model.ts";
+import { type Link, reachOf, type ServiceMark } from "./model.ts";
+import { DroppedRequests } from "./policy.tsx";
 import {
   CLOSED_PORT_RISE,
   HEIGHTS,
@@ -89,7 +90,7 @@ function Ports(props: ServiceProps & Point): ReactNode {
 function portWordings({ layout, service }: ServiceProps): readonly string[] {
   const { name, type, port, targetPort, protocol } = service;
   if (service.portsCover) return ["? → ?"];
-  if (type === undefined) return [pathsPictureText.notCreated()];
+  if (type === undefined) return [pathsPictureText.missing()];
   const mapping = `${port} → ${protocol === "https" ? protocol : targetPort}`;
   return [isFault(layout, name, "exposed") ? type : mapping, `→ ${targetPort}`];
 }
@@ -131,7 +132,8 @@ interface RoadProps extends ServiceProps {
   readonly from: Point;
 }
 
-function LinkRoad({ data, layout, phases, service, link, from }: RoadProps): ReactNode {
+function LinkRoad(props: RoadProps): ReactNode {
+  const { data, layout, phases, service, link, from } = props;
   const { backend, percent, port } = link;
   const placed = layout.backends.find(({ item }) => item.name === backend);
   if (placed === undefined) return null;
@@ -148,10 +150,11 @@ function LinkRoad({ data, layout, phases, service, link, from }: RoadProps): Rea
     <>
       <Flow
         points={curveOf(from, to)}
-        share={lanes.length > 0 ? travelTo("pods", phases) : 0}
+        share={lanes.some((lane) => reachOf(lane) === "onward") ? travelTo("pods", phases) : 0}
         ink={isStray || !isListening ? INK.bad : INK.act}
         width={showsShare ? 1 + percent / FLOW.percentPerPixel : FLOW.width}
       />
+      <DroppedRequests {...props} backend={placed} lanes={lanes} />
       {showsShare && <Chip {...interpolate(from, to, 0.5)} text={`${Math.round(percent)}%`} tone={shareTone} />}
       {!isListening && layout.columns.hasSockets && (
         <Chip {...to} text={`:${port ?? service.targetPort}`} tone="bad" anchor="start" isDashed />

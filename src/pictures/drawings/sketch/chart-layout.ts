@@ -70,7 +70,7 @@ export function layOutChart(chart: Chart, { width, height }: Size): ChartLayout 
 }
 
 function rowsThatFit(rows: readonly Row[], room: number, isLow: boolean): readonly ShownRow[] {
-  const firstFault = rows.find(hasFault);
+  const firstFault = rows.find(({ notes = [] }) => notes.some(({ isAtFailure }) => isAtFailure)) ?? rows.find(hasFault);
   const all = rows.map((row) => ({
     row,
     weight: row.weight ?? 1,

@@ -40,7 +40,8 @@ export function ChartFigure({ chart, size, share, ring }: Props): ReactNode {
     ...(placed.row.badges ?? []).flatMap(({ at }) => [xOf(at) - BADGE.radius, xOf(at) + BADGE.radius]),
     ...(ring > 0 ? faultBoxesOf(placed, layout) : []).flatMap(({ x, width }) => [x, x + width]),
   ];
-  const [firstFault] = rows.flatMap((row) => faultBoxesOf(row, layout));
+  const atFailure = rows.map((row) => ({ ...row, notes: row.notes.filter(({ isAtFailure }) => isAtFailure) }));
+  const [firstFault] = [...atFailure, ...rows].flatMap((row) => faultBoxesOf(row, layout));
   return (
     <>
       {rows.map((row, index) => (

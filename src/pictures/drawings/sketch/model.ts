@@ -172,6 +172,8 @@ export interface Badge {
 }
 
 export interface Note extends Span {
+  /** Set on a fault that was going on when the check failed. It gets the ring before any other. */
+  readonly isAtFailure?: boolean;
   readonly text: Phrase;
   readonly tone?: Tone | undefined;
 }

@@ -4,7 +4,7 @@ import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../../runtime/protocol/lab-picture.ts";
 import type { Phrase, PhraseKey } from "../../text/sketch.ts";
 import type { PictureRun, Reader } from "../contract.ts";
-import type { Chart, Link, Note, Part, Sketch, Span, Tone } from "./model.ts";
+import type { Chart, Link, Note, Part, Row, Sketch, Span, Tone } from "./model.ts";
 
 export type Reading = Omit<Sketch, "marksCause">;
 
@@ -12,14 +12,31 @@ export function sketchReader<View extends keyof PictureOptions>(
   read: (run: PictureRun, options: PictureOptions[View]) => Reading,
 ): Reader<View, Sketch> {
   return {
-    read: (run, options) => ({
-      data: { ...read(run, options as PictureOptions[View]), marksCause: run.moment === "failed" },
-    }),
+    read: (run, options) => {
+      const reading = markFailure(read(run, options as PictureOptions[View]), run);
+      return { data: { ...reading, marksCause: run.moment === "failed" } };
+    },
     showsTrouble: (sketch) => hasTone(sketch, "bad"),
     isAtRest: (sketch) => !hasTone(sketch, "wait"),
     measures: ({ measures }) => measures,
     pair: (before, after) => [onScaleOf(before, after), onScaleOf(after, before)],
   };
+}
+
+/** A check may notice a fault this long after its note ends. */
+const NOTICE_MILLIS = 1000;
+
+function markFailure(reading: Reading, { failedAt }: PictureRun): Reading {
+  if (failedAt === undefined) return reading;
+  const markNote = (note: Note): Note =>
+    note.tone === "bad" && note.from <= failedAt && failedAt <= note.to + NOTICE_MILLIS
+      ? { ...note, isAtFailure: true }
+      : note;
+  const markRow = (row: Row): Row => (row.notes === undefined ? row : { ...row, notes: row.notes.map(markNote) });
+  const charts = reading.charts?.map((chart) =>
+    chart.unit === "time" ? { ...chart, rows: chart.rows.map(markRow) } : chart,
+  );
+  return { ...reading, charts };
 }
 
 function hasTone({ diagram, charts = [] }: Sketch, tone: Tone): boolean {

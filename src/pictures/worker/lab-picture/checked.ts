@@ -140,9 +140,11 @@ function failedRun(
   const readers = readersFor(lab, reader, grading);
   // A project's stage has nothing to diagnose, because all of its files are the learner's own.
   const hasSeen = lab.stage === undefined ? sight : SEES_ALL;
+  const failedAt = failure.at === undefined ? undefined : givenBy(grading).before.simulation.now + failure.at;
   // A check that reads the manifest decides at once, and its harm shows only later in the run.
   for (const until of [failure.id, undefined]) {
-    const run = { ...runOf(recallWorlds(grading, failure.drawn ?? simplestOf(lab), until), "failed"), hasSeen };
+    const worlds = recallWorlds(grading, failure.drawn ?? simplestOf(lab), until);
+    const run = { ...runOf(worlds, "failed"), hasSeen, failedAt };
     for (const candidate of readers) {
       const drawing = drawRun(candidate, run);
       if (drawing.showsTrouble) return { kind: "failed", drawing };
