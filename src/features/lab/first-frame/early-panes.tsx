@@ -29,7 +29,10 @@ export function EarlyGuide({ card }: Props): ReactNode {
   return (
     <GuideFrame card={card} head={card.stage === undefined ? <StepList steps={steps} current={current} /> : null}>
       {card.stage === undefined && current !== undefined ? (
-        <StepText card={card} step={current} />
+        <div className="lab-step-text">
+          {" "}
+          <StepText card={card} step={current} />
+        </div>
       ) : (
         <Brief card={card} />
       )}
