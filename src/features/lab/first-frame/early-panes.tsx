@@ -111,13 +111,15 @@ function UntouchedPicture({ card: { id, view, firstFrame: data, firstPicture } }
 
 export function EarlyTerminal({ card }: Props): ReactNode {
   return (
-    <section className="wb-panel wb-terminal" aria-label={workbenchText.terminal()}>
-      <header className="wb-panel-head">
-        <h3>{workbenchText.terminal()}</h3>
-      </header>
-      <div className="wb-screens">
-        <EarlyPrompt id={card.id} takesFocus={mainActivityOf(card) === "commands"} />
-      </div>
-    </section>
+    <div className="wb-stack">
+      <section className="wb-panel wb-terminal" aria-label={workbenchText.terminal()}>
+        <header className="wb-panel-head">
+          <h3>{workbenchText.terminal()}</h3>
+        </header>
+        <div className="wb-screens">
+          <EarlyPrompt id={card.id} takesFocus={mainActivityOf(card) === "commands"} />
+        </div>
+      </section>
+    </div>
   );
 }
