@@ -38,7 +38,7 @@ export class Loop {
   #hasOwnChanges = false;
   #hasChangeFailed = false;
   /** The lines that changed the grade, although they did not seem to change anything. */
-  readonly #effective = new Set<string>();
+  readonly #hiddenChanges = new Set<string>();
   #followed: Result | undefined;
   #onGraded: OnGraded | undefined;
 
@@ -167,7 +167,7 @@ export class Loop {
       isEdited: !isSame(this.#sent.files, present.files),
       hasOwnChanges: this.#hasOwnChanges,
       hasChangeFailed: this.#hasChangeFailed,
-      lastChange: this.#sent.commands.findLast((line) => seemsToChange(line) || this.#effective.has(line)),
+      lastChange: this.#sent.commands.findLast((line) => seemsToChange(line) || this.#hiddenChanges.has(line)),
     };
   }
 
@@ -187,7 +187,7 @@ export class Loop {
     const { result } = this.#grader.state();
     const line = result?.submission.commands.at(-1);
     const isNew = result?.action !== this.#state.result?.action && result?.action !== this.#state.grading?.action;
-    if (isNew && line !== undefined && result?.action.kind === "change") this.#effective.add(line);
+    if (isNew && line !== undefined && result?.action.kind === "change") this.#hiddenChanges.add(line);
   }
 
   /** Stores a current result, and makes the learner's cluster agree with it. */
