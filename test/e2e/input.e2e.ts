@@ -146,7 +146,7 @@ test("both editors and the result name the line that is indented wrongly", async
   await expect(lab.locator(".wb-slip-line")).toBeVisible();
   await expect(lab.locator(".wb-problems")).toContainText(sentence);
   await apply(lab);
-  await expect(captionOf(lab).getByText(`pods.yaml: ${sentence}`).first()).toBeInViewport();
+  await expect(captionOf(lab).getByText(`pods.yaml could not be applied: ${sentence}`).first()).toBeInViewport();
   await page.evaluate(() => localStorage.setItem("workbook.preference.editor", "plain"));
   await page.reload();
   await expect(lab.locator(".wb-code + .wb-problems")).toContainText(sentence);
