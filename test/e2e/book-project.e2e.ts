@@ -110,8 +110,8 @@ test("a long check uses a second worker, which ends with it", async ({ page }) =
   let ended = 0;
   page.on("worker", (worker) => worker.on("close", () => (ended += 1)));
   await apply(bench);
-  await expect(bench.locator('.wb-runs [aria-busy="true"] [data-passed]').first()).toBeVisible();
+  await expect(bench.locator('.lab-caption[data-grading="true"] progress:not([value="0"])')).toBeVisible();
   await expect(bench.locator('[data-stage="3"] [data-result]')).toHaveAttribute("data-result", "passed");
-  await expect(bench.locator('.wb-runs [aria-busy="false"]')).toHaveAttribute("data-has-failures", "true");
+  await expect(bench.locator('[data-stage="4"] [data-result]')).toHaveAttribute("data-result", "failed");
   await expect.poll(() => ended).toBe(1);
 });
