@@ -16,6 +16,7 @@ export const FLOWS: Readonly<Record<string, readonly string[]>> = {
   guide: ["the reference answer appears"],
   hosting: ["the service worker serves a stopped site"],
   input: ["Monaco takes over"],
+  "lab-questions": ["a prediction is skipped"],
   languages: ["every page exists in Chinese", "a lab that is solved in Chinese"],
   package: ["grades a right and a wrong answer", "times as large", "a script can import"],
   playground: ["forks, shares and keeps its cluster"],
