@@ -25,7 +25,8 @@ test.each(["project.orders.zip", "class/ada --labs labs"])("%s keeps its 11 poin
 
 test("the project keeps its 24 points, and its year is compared with that of a saved set", async () => {
   const { code, out, error } = await typed("grade project --year");
-  expect([code, error]).toEqual([0, ""]);
+  // A busy machine also gets a line about the progress.
+  expect([code, error.replaceAll(/^workbook: still grading: .*\n/gm, "")]).toEqual([0, ""]);
   expect(out).toContain("24 of 24 points");
   expect(out).toMatch(/Your stage 3 +Your stage 4\n(?:.*\n)*? +1\d\d\/220 +1\d\d\/220/);
 });

@@ -18,8 +18,8 @@
 
     选项说明要看什么，以及任务在那里要求什么。每个标记都从集群中读取，每条命令都在集群的副本上运行。名称和标签不会被翻译。
 applications-and-requests:
-  source: 27ib21
-  linted: jo3j0j
+  source: 8e23g4
+  linted: 1pdfqh
   text: |-
     ## 应用与请求
 
@@ -46,7 +46,7 @@ applications-and-requests:
 
     在 `apps` 中，`call` 是第一个应用发给第二个应用的请求，`history` 是一条输出每个修订版本的编号和版本的命令，`staysUp` 显示运行中的 Pod 数量随时间的变化。
 
-    在 `requests` 中，每个**请求**都有一条含 `curl` 或 `wget` 的 `command`，或者只有 `service`。带有 `Host` 头或 `--resolve` 时，它会经过 Ingress 控制器。`to` 是它必须到达的应用，或者是百分比，例如 `{ stable: 75, canary: 25 }`。和尝试一样，它还可以有 `matches`、`fails`、`label`、`after` 和 `spare`。
+    在 `requests` 中，每个**请求**都有一条含 `curl` 或 `wget` 的 `command`，或者只有 `service`。带有 `Host` 头或 `--resolve` 时，它会经过 Ingress 控制器。`to` 是它必须到达的应用，或者是百分比，例如 `{ stable: 75, canary: 25 }`。和尝试一样，它还可以有 `matches`、`fails`、`label`、`after` 和 `spare`。如果有 NetworkPolicy 保护某个应用，完成后的图示会显示第一个必须失败的请求，即使它是备用的。
 
     一次**尝试**包含 `connection`、`ping`、`policies`、`permissions` 和 `serves` 这些条件之一，或者下表前两个字段之一。
 

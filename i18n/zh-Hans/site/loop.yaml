@@ -45,7 +45,7 @@ inviteCommands:
 inviteLooking:
   source: 61qgkg
   linted: uzd50o
-  text: 每个“**?**”都是你还没查看过的内容。用命令把它查出来，或者点击它获得建议。
+  text: 每个**问号**都是你还没查看过的内容。用命令把它查出来，或者点击它获得建议。
 trying:
   source: l1eycl
   linted: 5bkse3

@@ -269,7 +269,7 @@ test("proxy-url is used, over HTTP and SOCKS5, and the server is still verified"
   expect(used).toEqual(["http", "http", "socks5", "socks5"]);
 });
 
-test("kubectl proxy adds the credentials, and refuses other hosts and exec", { timeout: 60_000 }, async () => {
+test("kubectl proxy adds the credentials, and refuses other hosts and exec", async () => {
   configure({});
   const env = { ...process.env, HOME: home, KUBECONFIG: join(home, "kube/config") };
   const proxy = spawn(process.execPath, [join(import.meta.dirname, "../bin.mjs"), "kubectl", "proxy", "--port=0"], {

@@ -15,7 +15,7 @@ export interface Checker {
   readonly close: () => void;
 }
 
-/** The longest that a check may take on the reader's clock. The command line allows 5 s of CPU, and a phone is slower. */
+/** The longest that a check may make no progress, on the reader's clock. The command line allows 5 s of CPU, and a phone is slower. */
 const CHECK_MILLIS_MAX = 60_000;
 
 /** By this time the editor and the views have loaded, and few learners have an answer yet. */
@@ -82,11 +82,9 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       const checker = ensureWorker();
       const request = { kind: "check", id: checkCount++, lab, submission } as const;
       const report: CheckProgress = (share, runs, interim) => {
-        // A late stage of the book's project plays so many bad days that the limit applies to each.
-        if (lab.startsWith("project/")) {
-          clearTimeout(timer);
-          timer = startTimer();
-        }
+        // A slow device needs minutes for a thousand runs or a late stage, so the limit applies between two reports.
+        clearTimeout(timer);
+        timer = startTimer();
         lastRuns = runs;
         onProgress?.(share, runs, interim);
       };

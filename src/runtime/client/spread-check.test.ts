@@ -49,7 +49,7 @@ test("two workers share the days, and the next check begins with the day that fa
     { days: [1, 3], isEnded: true },
   ]);
   const progress: [number, RunResults][] = [];
-  await checker.check(ANSWER, (...shown) => progress.push(shown));
+  await checker.check(ANSWER, (share, runs) => progress.push([share, runs]));
   expect(progress[0]).toEqual([0.2, [undefined, undefined, undefined, false, undefined]]);
   expect(progress.at(-1)).toEqual([1, [true, true, true, false, true]]);
 });

@@ -141,7 +141,7 @@ export class Loop {
     const { card, sync } = this.#options;
     if (!card.takesCommands) return this.#onEndedBesideFiles(ended);
     const kind = ended.added.some(seemsToChange) ? "change" : "look";
-    if (kind === "change") this.#hasChangeFailed = ended.hasFailed;
+    this.#hasChangeFailed = kind === "change" && ended.hasFailed;
     this.#send(ended.isRewound ? "undo" : kind, { files: sync.files(), commands: ended.lines });
   };
 

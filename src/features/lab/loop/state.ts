@@ -36,7 +36,7 @@ export interface LoopState {
   readonly hasOwnChanges: boolean;
   /** The command that Undo takes back. */
   readonly lastChange: string | undefined;
-  /** Whether that command ended with an error. */
+  /** Whether that command is the latest one, and ended with an error. */
   readonly hasChangeFailed: boolean;
   /** Why the last grade could not run. */
   readonly error: string | undefined;
