@@ -133,7 +133,7 @@ export interface Backend extends GroupMark {
 /** How far a request is drawn. One that fails for a covered reason ends at its first stop, wherever the fault is. */
 export function reachOf({ reply, fault, isGood }: Lane): "covered" | "dropped" | "onward" {
   if (reply === undefined || reply.hasPassed) return "onward";
-  if (isGood) return reply.wasDropped === true ? "dropped" : "onward";
+  if (isGood) return reply.wasDropped ? "dropped" : "onward";
   if (fault === undefined) return "covered";
   return fault.kind === "policy" ? "dropped" : "onward";
 }
