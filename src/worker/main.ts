@@ -14,7 +14,7 @@ import { translationFor } from "../runtime/simulation/page-language.ts";
 import { catchLoadFailure, hasLoadFailed } from "../runtime/simulation/parts.ts";
 import type { CheckRequest, FromWorker, ToWorker } from "../runtime/protocol/protocol.ts";
 import { readAlong } from "../features/book/worker/read-along.ts";
-import { serveJudge } from "../features/quiz/worker/serve.ts";
+import { completeAnswer, serveJudge } from "../features/quiz/worker/serve.ts";
 import { warmUp } from "./warm-up.ts";
 import { withExams } from "../features/exam/worker/with-exams.ts";
 
@@ -63,6 +63,8 @@ function receive(message: ToWorker): void {
       drawing: drawCheck(message.submission, message.report, message.seen),
     });
   if (message.kind === "judge") return post({ kind: "judged", judged: serveJudge(message.run, message.answer) });
+  if (message.kind === "complete-answer")
+    return post({ kind: "completed", id: message.id, completion: completeAnswer(message.run, message.text) });
   if (message.kind === "believe") return serveMisconception(message);
   if (message.kind === "read") return serveReadAlong(message);
   if (message.kind === "explore") return post({ kind: "explored", id: message.id, snapshot: serve(message.ask) });

@@ -1,10 +1,14 @@
+import type { QuestionRun } from "@workbook/labs";
 import type { FromWorker, ToWorker } from "../../runtime/protocol/protocol.ts";
 import { workerFailure } from "../../runtime/protocol/load-failure.ts";
 import { newWorker, preloadParts, returnWorker } from "../../runtime/client/new-worker.ts";
 import type { JudgedAnswer, RecordedQuestion } from "../../runtime/protocol/quiz-run.ts";
+import type { Completion } from "../../runtime/protocol/session.ts";
 
 export interface Judge {
   readonly judge: (answer: string) => Promise<JudgedAnswer>;
+  /** Completes the last word. A worker that has failed gives no completion. */
+  readonly complete: (text: string) => Promise<Completion | undefined>;
   readonly close: () => void;
 }
 
@@ -27,17 +31,17 @@ export function openJudge({ run, parts, solution = "" }: RecordedQuestion): Judg
     started?.worker.terminate();
     started = undefined;
   };
-  const track = async (response: Promise<JudgedAnswer>): Promise<JudgedAnswer> => {
+  const track = async <Reply extends JudgedAnswer | FromWorker>(response: Promise<Reply>): Promise<Reply> => {
     pending++;
-    const judged = await response;
+    const reply = await response;
     pending--;
     clearTimeout(timer);
-    if (judged.kind === "failed" || judged.kind === "stopped") discard();
-    return judged;
+    if (reply.kind === "failed" || reply.kind === "stopped") discard();
+    return reply;
   };
   const start = (): StartedWorker => {
     const worker = newWorker();
-    return { worker, warmedUp: track(request(worker, { kind: "judge", run, answer: solution })) };
+    return { worker, warmedUp: track(requestVerdict(worker, run, solution)) };
   };
   const send = async (answer: string): Promise<JudgedAnswer> => {
     const { worker, warmedUp } = (started ??= start());
@@ -47,12 +51,18 @@ export function openJudge({ run, parts, solution = "" }: RecordedQuestion): Judg
     const stopped = new Promise<JudgedAnswer>((resolve) => {
       timer = setTimeout(() => resolve({ kind: "stopped", seconds: ANSWER_SECONDS_MAX }), ANSWER_SECONDS_MAX * 1000);
     });
-    return track(Promise.race([request(worker, { kind: "judge", run, answer }), stopped]));
+    return track(Promise.race([requestVerdict(worker, run, answer), stopped]));
   };
-  const judge = (answer: string): Promise<JudgedAnswer> => {
-    const judged = queue.then(() => send(answer));
-    queue = judged;
-    return judged;
+  const complete = async (text: string): Promise<Completion | undefined> => {
+    const { worker, warmedUp } = (started ??= start());
+    if ((await warmedUp).kind === "failed") return undefined;
+    const reply = await track(request(worker, { kind: "complete-answer", id: 0, run, text }, "completed"));
+    return reply.kind === "completed" ? reply.completion : undefined;
+  };
+  const enqueue = <Result>(task: () => Promise<Result>): Promise<Result> => {
+    const result = queue.then(task);
+    queue = result;
+    return result;
   };
   const close = (): void => {
     clearTimeout(timer);
@@ -64,19 +74,34 @@ export function openJudge({ run, parts, solution = "" }: RecordedQuestion): Judg
   // The worker warms up while the learner types.
   started = start();
   queue = started.warmedUp;
-  return { judge, close };
+  return {
+    judge: (answer) => enqueue(() => send(answer)),
+    complete: (text) => enqueue(() => complete(text)),
+    close,
+  };
 }
 
-function request(worker: Worker, message: ToWorker): Promise<JudgedAnswer> {
+async function requestVerdict(worker: Worker, run: QuestionRun, answer: string): Promise<JudgedAnswer> {
+  const reply = await request(worker, { kind: "judge", run, answer }, "judged");
+  return reply.kind === "judged" ? reply.judged : reply;
+}
+
+type ReplyOf<Kind> = Extract<FromWorker, { readonly kind: Kind }>;
+
+function request<Kind extends FromWorker["kind"]>(
+  worker: Worker,
+  message: ToWorker,
+  expected: Kind,
+): Promise<ReplyOf<Kind> | ReplyOf<"failed">> {
+  const isExpected = (data: FromWorker): data is ReplyOf<Kind> => data.kind === expected;
   return new Promise((resolve) => {
     const listeners = new AbortController();
-    const finish = (judged: JudgedAnswer): void => {
+    const finish = (reply: ReplyOf<Kind> | ReplyOf<"failed">): void => {
       listeners.abort();
-      resolve(judged);
+      resolve(reply);
     };
     const onMessage = ({ data }: MessageEvent<FromWorker>): void => {
-      if (data.kind === "judged") finish(data.judged);
-      if (data.kind === "failed") finish(data);
+      if (data.kind === "failed" || isExpected(data)) finish(data);
     };
     worker.addEventListener("message", onMessage, listeners);
     worker.addEventListener("error", (event) => finish({ kind: "failed", message: workerFailure(event) }), listeners);

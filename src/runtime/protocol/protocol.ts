@@ -106,6 +106,13 @@ export type ToWorker =
       readonly run: QuestionRun;
       readonly answer: string;
     }
+  /** Completes the last word of a typed answer, in its question's cluster. The response is `completed`. */
+  | {
+      readonly kind: "complete-answer";
+      readonly id: number;
+      readonly run: QuestionRun;
+      readonly text: string;
+    }
   /** Runs a chapter's steps in a new cluster. */
   | { readonly kind: "read"; readonly id: number; readonly chapter: string; readonly steps: readonly ChapterStep[] }
   /** Simulates a misconception. The response is `believed`. */

@@ -34,6 +34,8 @@ export interface RecordedQuestion extends RecordedRun {
 
 export type JudgedAnswer =
   | (AnswerVerdict & Shown & Pick<JudgedRun, "shortfall">)
+  /** Neither is a mistake. A look changed nothing, and a slip failed on its spelling or syntax. */
+  | (Shown & { readonly kind: "look" | "slip" })
   | {
       readonly kind: "lookalike";
       readonly lookalike: Fact;

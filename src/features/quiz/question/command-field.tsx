@@ -3,6 +3,8 @@ import type { RecordedQuestion } from "../../../runtime/protocol/quiz-run.ts";
 import { labText } from "../../../text/lab.ts";
 import { quizText } from "../text/quiz.ts";
 import { CodeField } from "./code-field.tsx";
+import { useCompletion } from "./use-completion.ts";
+import type { QuestionJudge } from "./use-judge.ts";
 
 interface Props {
   readonly recorded: RecordedQuestion;
@@ -10,21 +12,25 @@ interface Props {
   readonly stemId: string;
   readonly text: string;
   readonly onChange: (text: string) => void;
+  readonly complete: QuestionJudge["complete"];
 }
 
 const ADDRESS = /\b\d+(?:\.\d+){3}(?:\/\d+)?/g;
 const ADDRESSES_MAX = 6;
+const TAB = "Tab";
 const SYMBOLS = ["-", "=", "/", "|"];
 
-/** A prompt. On a touch screen it has keys for the names and addresses in the question, and for symbols that are slow to reach. */
+/** A prompt, in which Tab completes. On a touch screen it has keys for the names and addresses in the question, and for symbols that are slow to reach. */
 export function CommandField({
   recorded: { situation, solution = "" },
   stem,
   stemId,
   text,
   onChange,
+  complete,
 }: Props): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
+  const completion = useCompletion(field, { text, onChange, complete });
   const names = stem.split("`").filter((part, index) => index % 2 === 1 && /^\S+$/.test(part));
   const program = /^(?:ssh|helm|git|flux)\b/.exec(solution)?.[0] ?? "kubectl";
   const outputs = situation.transcript.flatMap((entry) => (entry.kind === "command" ? entry.output : []));
@@ -48,12 +54,25 @@ export function CommandField({
           placeholder={quizText.typeCommand()}
           value={text}
           onChange={onChange}
+          onKeyDown={completion.onKeyDown}
         />
       </label>
+      <div aria-live="polite">
+        {completion.candidates.length === 0 ? null : (
+          <p className="quiz-aside">
+            <samp>{completion.candidates.join("\u2003")}</samp>
+          </p>
+        )}
+      </div>
       <p className="quiz-keys">
-        {[...new Set([program, ...names, ...addresses, ...SYMBOLS])].map((key) => (
+        {[...new Set([TAB, program, ...names, ...addresses, ...SYMBOLS])].map((key) => (
           // The field keeps the focus, so that the keyboard stays open.
-          <button key={key} type="button" onMouseDown={(event) => event.preventDefault()} onClick={() => insert(key)}>
+          <button
+            key={key}
+            type="button"
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={() => (key === TAB ? completion.request() : insert(key))}
+          >
             {key}
           </button>
         ))}

@@ -15,13 +15,13 @@ import { Playback } from "../run/playback.tsx";
 import { Scene, Situation } from "../run/scene.tsx";
 import { SlipAdvice } from "./slip-advice.tsx";
 import { useHasBeenSeen } from "../use-has-been-seen.ts";
-import { useJudge } from "./use-judge.ts";
+import { type QuestionJudge, useJudge } from "./use-judge.ts";
 import { useRecording } from "../run/use-recording.tsx";
 
 const LookalikeAdvice = lazy(async () => ({ default: (await import("../lookalike-advice.tsx")).LookalikeAdvice }));
 const ShortfallNotice = lazy(async () => ({ default: (await import("./shortfall-notice.tsx")).ShortfallNotice }));
 
-type Outcome = JudgedAnswer | { readonly kind: "told" } | (Shown & { readonly kind: "look" });
+type Outcome = JudgedAnswer | { readonly kind: "told" };
 
 /** A prompt invites a look at the cluster, so this many are not taken for answers. */
 const FREE_LOOKS = 2;
@@ -38,7 +38,7 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
   const element = useRef<HTMLDivElement>(null);
   const isOver = outcome?.kind === "right" || outcome?.kind === "told";
   const isWorkedOn = (useHasBeenSeen(element) || text !== "") && attempt.isCurrent && !isOver;
-  const judge = useJudge(recorded, isWorkedOn || isRunning);
+  const { judge, complete } = useJudge(recorded, isWorkedOn || isRunning);
   const submit = async (wasSure: boolean): Promise<void> => {
     if (recorded === undefined) return;
     setRunning(true);
@@ -89,7 +89,15 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
         ) : (
           <>
             <Situation recorded={recorded} isOver={isOver} />
-            <Body attempt={attempt} recorded={recorded} outcome={outcome} runs={runs} text={text} onChange={setText} />
+            <Body
+              attempt={attempt}
+              recorded={recorded}
+              outcome={outcome}
+              runs={runs}
+              text={text}
+              onChange={setText}
+              complete={complete}
+            />
           </>
         )}
       </div>
@@ -128,6 +136,7 @@ function verdictOn(outcome: Outcome, looksLeft: number, words: AttemptProps["wor
       const detail = isLoadFailure(why) ? quizText.engineNotLoaded() : labText.runFailed({ why });
       return { tone: "plain", text: quizText.notCounted(), detail };
     }
+    case "slip":
     case "look":
       return { tone: "plain", text: quizText.notCounted(), detail: quizText.freeLook({ left: looksLeft }) };
     case "told":
@@ -143,9 +152,10 @@ interface BodyProps {
   readonly runs: number;
   readonly text: string;
   readonly onChange: (text: string) => void;
+  readonly complete: QuestionJudge["complete"];
 }
 
-function Unsolved({ attempt, recorded, outcome, runs, text, onChange }: BodyProps): ReactNode {
+function Unsolved({ attempt, recorded, outcome, runs, text, onChange, complete }: BodyProps): ReactNode {
   const { words, stemId } = attempt;
   const { file } = recorded;
   const edit = (edited: string): void => {
@@ -167,7 +177,14 @@ function Unsolved({ attempt, recorded, outcome, runs, text, onChange }: BodyProp
         ) : null}
         {output}
         {file === undefined ? (
-          <CommandField recorded={recorded} stem={words.stem} stemId={stemId} text={text} onChange={edit} />
+          <CommandField
+            recorded={recorded}
+            stem={words.stem}
+            stemId={stemId}
+            text={text}
+            onChange={edit}
+            complete={complete}
+          />
         ) : null}
       </div>
       {outcome?.kind === "wrong" && outcome.shortfall !== undefined ? (
