@@ -111,6 +111,7 @@ const config: Config = {
           "lab",
           "quiz",
           "quiz-run",
+          "quiz-layout",
           "pages",
           "chapters",
           "dock",

@@ -128,7 +128,7 @@ test.describe("the pages beside the chapters", () => {
     expect(fetched.filter((url) => /quiz-|four-mechanisms|engine-/.test(url))).toEqual([]);
     const option = page.locator(".quiz-served .option > span").first();
     await page.emulateMedia({ media: "print" });
-    await expect(option).toHaveCSS("opacity", "1");
+    await expect(option).toBeVisible();
     await page.emulateMedia({ media: "screen" });
     await page.keyboard.press("Tab");
     await expect(page.locator(".lab-open:disabled, .quiz-served")).toHaveCount(0);

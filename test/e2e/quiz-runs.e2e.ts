@@ -16,7 +16,6 @@ test("a run plays without the engine, and its cluster opens in a terminal", AXE,
   await expect(form.locator(".quiz-run")).toHaveCount(0);
   await answer(form, CHAPTER, variantFor(choice, VARIANT_SEED, 0), false);
   await expect(form.locator('[data-mark="wrong"]')).toContainText("Your answer");
-  await expect(form.getByRole("button", { name: "Pause" })).toBeVisible();
   await expect(form.locator(".quiz-run[data-ended] :is(mark, .quiz-drawing svg)").first()).toBeVisible();
   expect(page.workers()).toEqual([]);
   expect([...(await axe(page, ".quiz")), ...(await axeInDark(page, ".quiz"))]).toEqual([]);
@@ -52,13 +51,17 @@ test("a command shows its real output, costs no attempt unless it is judged, and
   await expect(form.getByRole("status")).toContainText("Not counted.");
   await form.locator("textarea").fill("kubectl get namespaces");
   await page.keyboard.press("Enter");
-  await expect(form.getByRole("status")).toContainText("Free looks left: 1.");
+  await expect(form.getByRole("status")).toContainText("Look around as much as you like.");
+  await page.keyboard.type("kubectl get pdos\n");
+  await expect(form.getByRole("status")).toContainText("typing error");
+  await expect(form.locator(".quiz-terminal")).toContainText("kube-system");
   expect(await storedProgress(page)).toBeNull();
   await answer(form, CHAPTER, item, false);
-  await expect(form).toContainText('pods "absent" not found');
+  await expect(form).toContainText("configmap/unrelated created");
   // A new visit returns to the unfinished question, in the same variant.
   await page.goto(path);
-  await expect(form.locator("textarea")).toHaveValue("kubectl get pod absent");
+  await page.getByRole("button", { name: "Continue the quiz" }).click();
+  await expect(form.locator("textarea")).toHaveValue("kubectl create configmap unrelated");
   await form.locator("textarea").fill(solutionOf(CHAPTER, variantFor(item, VARIANT_SEED, 0)));
   await page.keyboard.press("Enter");
   await expect(form.getByRole("status")).toHaveText("Correct.");

@@ -13,6 +13,8 @@ async function showQuestion(form: Locator): Promise<void> {
 
 /** Misses each question before getting it right, except for the first. Only that one scores. */
 async function answerAll(page: Page, questions: readonly PlacedQuestion[]): Promise<void> {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.getByRole("button", { name: "Start the quiz" }).click();
   for (const [index, { chapter, item }] of questions.entries()) {
     const form = page.locator(`[data-chapter="${chapter}"] [data-item="${item.id}"]`);
     await expect(form).not.toHaveClass("quiz-served");
@@ -121,6 +123,7 @@ test(
   async ({ page }) => {
     await page.goto(path);
     const quiz = await scrollToHydrated(page.locator(".quiz").first());
+    await quiz.getByRole("button", { name: "Start the quiz" }).click();
     for (const { item } of questionsOn("termination")) {
       const form = quiz.locator(`[data-item="${item.id}"]`);
       await form.getByRole("button", { name: "Show the answer" }).click();

@@ -16,7 +16,7 @@ export function questionsOn(id: string): readonly PlacedQuestion[] {
 export async function openQuestion(page: Page, path: string, { id }: Item): Promise<Locator> {
   await page.goto(`${path}#quiz-${id}`);
   const form = page.locator(`[data-item="${id}"]:not(.quiz-served)`);
-  await expect(form).toBeVisible();
+  await expect(form.locator(".quiz-bar")).toBeVisible();
   return form;
 }
 
@@ -43,6 +43,12 @@ async function editManifest(form: Locator, text: string): Promise<void> {
 
 /** Answers one question right or wrong, by its kind. */
 export async function answer(form: Locator, chapter: string, item: Item, isRight: boolean): Promise<void> {
+  await enterAnswer(form, chapter, item, isRight);
+  await form.getByRole("button", { name: "Check", exact: true }).click();
+  await expect(form.locator(".quiz-bar")).toHaveAttribute("data-verdict", isRight ? "good" : "bad");
+}
+
+export async function enterAnswer(form: Locator, chapter: string, item: Item, isRight: boolean): Promise<void> {
   switch (item.kind) {
     case "single":
     case "predict-output":
@@ -68,18 +74,20 @@ export async function answer(form: Locator, chapter: string, item: Item, isRight
       }
       break;
     case "command":
-      await form.locator("textarea").fill(isRight ? solutionOf(chapter, item) : "kubectl get pod absent");
+      await form.locator("textarea").fill(isRight ? solutionOf(chapter, item) : "kubectl create configmap unrelated");
       break;
     case "fix":
       if (isRight) await editManifest(form, solutionOf(chapter, item));
-      else await form.locator("textarea").first().fill("apiVersion: [");
+      else
+        await form
+          .locator("textarea")
+          .last()
+          .fill(`${await form.locator("textarea").last().inputValue()} `);
       break;
     case "order":
       if (isRight) await sort(form, item);
       break;
   }
-  await form.getByRole("button", { name: "Check", exact: true }).click();
-  await expect(form.locator(".quiz-bar")).toHaveAttribute("data-verdict", isRight ? "good" : "bad");
 }
 
 /** Moves whatever stands too early down, one place at a time, until every pair stands in its order. */

@@ -62,7 +62,7 @@ test("stored progress, files and clusters open again", async ({ page }) => {
   for (const [id, note] of Object.entries(notes)) {
     // The link follows a question that has left the chapter.
     await page.goto(`${chapter}#quiz-${id}`);
-    await expect(page.locator(`[data-item="${id}"] > .quiz-label`)).toContainText(note);
+    await expect(page.locator(`[data-item="${id}"] .quiz-label`)).toContainText(note);
   }
 
   await page.goto("/progress/");

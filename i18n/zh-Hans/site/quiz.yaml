@@ -34,14 +34,26 @@ check:
   source: htj6uw
   linted: w0x03t
   text: 检查
-sure:
-  source: w6f44v
-  linted: tmwnmm
-  text: 我有把握
-sureWhy:
-  source: ldaxqi
-  linted: v83j73
-  text: 有把握却答错的题会优先复习。
+start:
+  source: mzmbjq
+  linted: udrm7v
+  text: 开始测验
+resume:
+  source: wc4xxi
+  linted: hqp6ky
+  text: 继续测验
+close:
+  source: qusrpa
+  linted: rb2qfg
+  text: 关闭
+skip:
+  source: rzpa47
+  linted: jg5ss9
+  text: 跳到结果
+runsHere:
+  source: wtiegp
+  linted: o5a4e0
+  text: 先作答，再看集群实际会怎么做。
 showAnswer:
   source: eqcg3u
   linted: hln9ia
@@ -234,10 +246,14 @@ missed:
   source: tzo9py
   linted: fios0b
   text: 漏选
-freeLook:
-  source: xivguv
-  linted: 4l888v
-  text: 这还不是答案。还可以查看 {left} 次，不计入作答。
+look:
+  source: yaejea
+  linted: xc86la
+  text: 这还不是答案。你可以随意查看集群。
+slip:
+  source: uuzsto
+  linted: dli87h
+  text: 这看起来是输入错误。改正后再试一次。
 stopped:
   source: nmitub
   linted: dfwwqe

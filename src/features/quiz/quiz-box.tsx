@@ -1,7 +1,6 @@
-import { useLocation } from "@docusaurus/router";
+import { useHistory, useLocation } from "@docusaurus/router";
 import { hashOf, type Item } from "@workbook/labs";
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
-import { flushSync } from "react-dom";
 import { latestQuizDraft } from "../../runtime/storage/work/quiz-drafts.ts";
 import { markOf, type QuestionVersion, storedAnswers } from "../../runtime/storage/work/quiz-progress.ts";
 import { labText } from "../../text/lab.ts";
@@ -11,9 +10,11 @@ import { useDockAway } from "../../workbench/dock/use-dock-away.ts";
 import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
 import { useQuizCards } from "../../ui/loading/use-card.ts";
 import { useProgress } from "../../ui/use-progress.ts";
+import { Invitation } from "./invitation.tsx";
 import { Question } from "./question/question.tsx";
 import { enterStep } from "./scrolling.ts";
 import { Steps } from "./steps.tsx";
+import { useWindow } from "./use-window.ts";
 
 const QuizResult = lazy(async () => ({ default: (await import("./quiz-result.tsx")).QuizResult }));
 
@@ -36,39 +37,38 @@ interface Entry extends QuestionVersion {
 /** The step after the last question. `findIndex` returns it when no question is left. */
 const RESULT = -1;
 
-/** Shows one question at a time. The style sheet hides the others, so they keep their answers and can be printed. */
+/**
+ * A card in the page, which takes the window while the address names one of its questions.
+ * The style sheet hides the other questions, so they keep their answers and can be printed.
+ */
 export function QuizBox({ selections, notes }: Props): ReactNode {
   const cards = useQuizCards(selections.map(({ chapter }) => chapter));
   const entries = cards.flatMap((card, index) => entriesOf(card, selections[index]?.only));
   const { progress } = useProgress();
   const marks = entries.map((entry) => markOf(storedAnswers(progress, entry)));
   const box = useDockAway(!notes);
-  const list = useRef<HTMLOListElement>(null);
-  const { hash } = useLocation();
+  const history = useHistory();
+  const { hash, search } = useLocation();
   const linked = entries.findIndex(({ id, item }) => hash === `#quiz-${item.id}` || hash === `#quiz-${id}`);
   const unanswered = marks.indexOf(undefined);
-  const [current, setCurrent] = useState(() => {
-    const draft = latestQuizDraft(entries, "quiz");
-    return draft === undefined ? unanswered : entries.findIndex(({ id }) => id === draft.id);
-  });
+  const isOpen = linked !== -1;
+  const current = isOpen ? linked : findResumption(entries, unanswered);
   const [practiceRounds, setPracticeRounds] = useState(0);
   const [solved, setSolved] = useState<readonly string[]>([]);
-  const [followedLink, setFollowedLink] = useState(-1);
-  if (linked !== followedLink) {
-    setFollowedLink(linked);
-    if (linked !== -1) setCurrent(linked);
-  }
-  // Another tab can delete the progress.
-  if (current === RESULT && unanswered !== RESULT) setCurrent(unanswered);
-  useEffect(() => {
-    list.current?.children[linked]?.scrollIntoView();
-  }, [linked]);
   const following = marks.findIndex((mark, index) => index > current && (practiceRounds === 0 || mark === "wrong"));
   const next = following === RESULT ? unanswered : following;
+  // A visit to the quiz is one entry of the history, so Back leaves it.
   const goTo = (step: number): void => {
-    flushSync(() => setCurrent(step));
-    enterStep(box.current?.querySelector("[data-current]"));
+    const entry = entries[step];
+    history[isOpen ? "replace" : "push"]({ search, hash: entry === undefined ? "#quiz" : `#quiz-${entry.id}` });
   };
+  const close = (): void => goTo(RESULT);
+  useWindow(box, isOpen, close);
+  const entered = useRef(-1);
+  useEffect(() => {
+    if (entered.current !== linked) enterStep(box.current?.querySelector("[data-current]"));
+    entered.current = linked;
+  }, [box, linked]);
   const practice = (): void => {
     setPracticeRounds(practiceRounds + 1);
     goTo(marks.indexOf("wrong"));
@@ -77,18 +77,18 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
     <div
       ref={box}
       className="lab-frame quiz"
-      role="group"
+      role={isOpen ? "dialog" : "group"}
       aria-label={notes ? labText.notesQuiz() : quizText.quiz()}
       data-quiz={selections[0]?.chapter}
     >
-      <Steps marks={marks} current={current} onChoose={setCurrent}>
-        {unanswered === RESULT && current !== RESULT ? (
-          <button type="button" className="button-text" onClick={() => goTo(RESULT)}>
-            {quizText.result()}
+      <Steps marks={marks} current={current} onChoose={goTo}>
+        {isOpen ? (
+          <button type="button" className="quiz-close" onClick={close}>
+            {quizText.close()}
           </button>
         ) : null}
       </Steps>
-      <ol ref={list} className="quiz-items">
+      <ol className="quiz-items">
         {entries.map(({ id, card, item }, index) => (
           <li
             key={id}
@@ -102,7 +102,7 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
               card={card}
               item={item}
               occasion="quiz"
-              isCurrent={index === current}
+              isCurrent={index === linked}
               isLast={next === RESULT}
               onSolved={() => setSolved((ids) => [...ids, id])}
               onNext={() => goTo(next)}
@@ -119,8 +119,15 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
           </LoadBoundary>
         </div>
       ) : null}
+      {isOpen || current === RESULT ? null : <Invitation marks={marks} onOpen={() => goTo(current)} />}
     </div>
   );
+}
+
+/** A question with a typed draft comes before the first unanswered one, unless the quiz is finished. */
+function findResumption(entries: readonly Entry[], unanswered: number): number {
+  const draft = unanswered === RESULT ? undefined : latestQuizDraft(entries, "quiz");
+  return draft === undefined ? unanswered : entries.findIndex(({ id }) => id === draft.id);
 }
 
 function entriesOf(card: QuizCard, only: string | undefined): readonly Entry[] {

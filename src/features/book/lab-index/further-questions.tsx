@@ -2,9 +2,8 @@ import { useLocation } from "@docusaurus/router";
 import { type ReactNode, useState } from "react";
 import { labIndexText } from "../text/lab-index.ts";
 import { furtherQuestionsOf } from "../../../ui/contents/course.ts";
-import { JoinedQuiz, Quiz } from "../../quiz/quiz.tsx";
+import { JoinedQuiz } from "../../quiz/quiz.tsx";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
-import { LinkTarget } from "./link-target.tsx";
 
 /** The questions on a page's subject that the book does not show. `#quiz-CHAPTER/ID` opens one of them. */
 export function FurtherQuestions({ page }: { readonly page: string }): ReactNode {
@@ -14,18 +13,11 @@ export function FurtherQuestions({ page }: { readonly page: string }): ReactNode
   const questions = furtherQuestionsOf(page);
   const quizzes = [...new Set(questions.map((id) => id.slice(0, id.indexOf("/"))))];
   if (questions.length === 0) return null;
-  const [linkedQuiz, linkedItem] = questions.find((id) => isLive && hash === `#quiz-${id}`)?.split("/") ?? [];
+  if (isLive && !isOpen && questions.some((id) => hash === `#quiz-${id}`)) setIsOpen(true);
   return (
-    <>
-      {linkedQuiz === undefined || isOpen ? null : (
-        <LinkTarget key={hash}>
-          <Quiz chapter={linkedQuiz} only={linkedItem} />
-        </LinkTarget>
-      )}
-      <details onToggle={(event) => setIsOpen(event.currentTarget.open)}>
-        <summary>{labIndexText.furtherQuestions({ count: questions.length })}</summary>
-        {isOpen ? <JoinedQuiz selections={quizzes.map((chapter) => ({ chapter }))} /> : null}
-      </details>
-    </>
+    <details open={isOpen} onToggle={(event) => setIsOpen(event.currentTarget.open)}>
+      <summary>{labIndexText.furtherQuestions({ count: questions.length })}</summary>
+      {isOpen ? <JoinedQuiz selections={quizzes.map((chapter) => ({ chapter }))} /> : null}
+    </details>
   );
 }

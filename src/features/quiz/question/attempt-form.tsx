@@ -1,10 +1,10 @@
 import type { Item, ItemWords } from "@workbook/labs";
 import { type ReactNode, useEffect, useRef } from "react";
-import type { AnswerRecord } from "../../../runtime/storage/progress.ts";
 import { quizText } from "../text/quiz.ts";
 import type { QuizCard } from "../../../runtime/protocol/card.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
-import { scrollToShow } from "../scrolling.ts";
+import { Prose } from "../../../ui/prose.tsx";
+import type { Decision } from "../run/use-decision.ts";
 import { UnsavedNotice } from "../unsaved-notice.tsx";
 import type { RunName } from "../run/use-recording.tsx";
 
@@ -15,8 +15,10 @@ export interface AttemptProps {
   readonly runName: RunName;
   readonly words: ItemWords;
   readonly stemId: string;
-  /** Whether the next answer will be stored. */
-  readonly counts: boolean;
+  /** Shown above the question. */
+  readonly label: string | undefined;
+  /** Shown after the verdict. */
+  readonly note?: ReactNode;
   readonly isCurrent: boolean;
   readonly isLast: boolean;
   /** Whether the learner first tries to recall the answer to a choice. */
@@ -24,7 +26,7 @@ export interface AttemptProps {
   /** What was typed before a reload. */
   readonly draft: string;
   readonly onDraft: (text: string) => void;
-  readonly onAnswer: (answer: Omit<AnswerRecord, "at">) => void;
+  readonly onAnswer: (isRight: boolean) => void;
   readonly onRetry: (() => void) | undefined;
   readonly onNext: () => void;
 }
@@ -40,83 +42,107 @@ interface Props {
   /** An attempt is `unavailable` if something that it needs did not load. The learner can then leave it unanswered. */
   readonly state: "incomplete" | "ready" | "running" | "unavailable" | "over";
   readonly verdict: Verdict | undefined;
-  readonly onSubmit: (wasSure: boolean) => void;
+  readonly decision: Decision;
+  /** The situation and the run, or null for a question without them. */
+  readonly stage: ReactNode;
+  readonly onSubmit: () => void;
   readonly onGiveUp: () => void;
   readonly children: ReactNode;
 }
 
-/** The form around every kind of answer. Its bar has the verdict and one main button, which Enter presses. */
-export function AttemptForm({ attempt, state, verdict, onSubmit, onGiveUp, children }: Props): ReactNode {
-  const isLive = useIsHydrated();
+/** A question and its answer on one side, and its run on the other. The bar has the verdict and one main button, which Enter presses. */
+export function AttemptForm(props: Props): ReactNode {
+  const { attempt, state, decision, stage, children } = props;
   const form = useRef<HTMLFormElement>(null);
-  const next = useRef<HTMLButtonElement>(null);
+  const { isPending } = decision;
+  const verdict = isPending ? undefined : props.verdict;
+  const isJudged = props.verdict !== undefined && state !== "running";
   const isOver = state === "over";
-  const isJudged = verdict !== undefined && state !== "running";
-  const canSubmit = state === "ready" || state === "unavailable";
   useEffect(() => {
-    const answer = form.current?.querySelector<HTMLElement>(".quiz-answer");
-    if (!isJudged || !answer?.offsetParent || form.current === null) return;
-    if (isOver) next.current?.focus({ preventScroll: true });
-    scrollToShow(answer, form.current);
-  }, [isJudged, isOver]);
+    if (isJudged && form.current !== null) showOutcome(form.current, isOver);
+  }, [isJudged, isOver, isPending]);
   return (
     <form
       ref={form}
+      className="quiz-form"
       aria-labelledby={attempt.stemId}
+      data-pending={isPending ? "" : undefined}
       onSubmit={(event) => {
         event.preventDefault();
-        if (canSubmit) onSubmit(new FormData(event.currentTarget).has("sure"));
+        if (isPending) decision.skip();
+        else if (state === "ready" || state === "unavailable") props.onSubmit();
       }}
     >
-      {children}
-      <div className="quiz-bar" data-verdict={verdict?.tone} data-ready={canSubmit ? "" : undefined}>
+      <div className="quiz-head">
+        {attempt.label === undefined ? null : <p className="quiz-label">{attempt.label}</p>}
+        <div id={attempt.stemId} className="quiz-stem">
+          <Prose text={attempt.words.stem} />
+        </div>
+      </div>
+      {stage === null ? null : <div className="quiz-stage">{stage}</div>}
+      <div className="quiz-answer">{children}</div>
+      <div className="quiz-bar" data-verdict={verdict?.tone}>
         {attempt.isCurrent ? <UnsavedNotice /> : null}
         <p role="status">
           {verdict === undefined ? null : (
             <>
-              <strong>{verdict.text}</strong> {verdict.detail}
+              <strong>{verdict.text}</strong> {verdict.detail} {isOver ? attempt.note : null}
             </>
           )}
         </p>
-        {isOver ? (
-          <p key="over" className="quiz-buttons">
-            {attempt.onRetry === undefined || verdict?.tone === "good" ? null : (
-              <button type="button" className="button-text" onClick={attempt.onRetry}>
-                {quizText.again()}
-              </button>
-            )}
-            <button
-              ref={next}
-              type="button"
-              className="button-main"
-              // Neither a held Enter nor a double click on Check may skip the explanation.
-              onKeyDown={(event) => (event.repeat && event.key === "Enter" ? event.preventDefault() : undefined)}
-              onClick={({ detail }) => (detail > 1 ? undefined : attempt.onNext())}
-            >
-              {attempt.isLast ? quizText.seeResult() : quizText.nextQuestion()}
-            </button>
-          </p>
-        ) : (
-          <p className="quiz-buttons">
-            <button
-              type="button"
-              className="button-text"
-              disabled={!isLive || state === "running"}
-              onClick={state === "unavailable" ? attempt.onNext : onGiveUp}
-            >
-              {state === "unavailable" ? quizText.later() : quizText.showAnswer()}
-            </button>
-            {attempt.counts ? (
-              <label title={quizText.sureWhy()}>
-                <input type="checkbox" name="sure" disabled={!isLive} /> {quizText.sure()}
-              </label>
-            ) : null}
-            <button type="submit" className="button-main" disabled={state === "incomplete"}>
-              {quizText.check()}
-            </button>
-          </p>
-        )}
+        {isOver || isPending ? <OnwardButtons {...props} /> : <AnswerButtons {...props} />}
       </div>
     </form>
+  );
+}
+
+/** The run comes last, because one column has no room for both it and the marked answer. */
+function showOutcome(form: HTMLFormElement, isOver: boolean): void {
+  // A field that is still being edited keeps the focus.
+  if (isOver || !form.contains(document.activeElement))
+    form.querySelector<HTMLElement>(".quiz-bar .button-main")?.focus({ preventScroll: true });
+  for (const selector of ['.quiz-marked [data-mark="right"]', ".quiz-answer .quiz-notice", ".quiz-stage"])
+    form.querySelector(selector)?.scrollIntoView({ block: "nearest", behavior: "instant" });
+}
+
+function AnswerButtons({ attempt, state, onGiveUp }: Props): ReactNode {
+  const isLive = useIsHydrated();
+  return (
+    <p className="quiz-buttons">
+      <button
+        type="button"
+        className="button-text"
+        disabled={!isLive || state === "running"}
+        onClick={state === "unavailable" ? attempt.onNext : onGiveUp}
+      >
+        {state === "unavailable" ? quizText.later() : quizText.showAnswer()}
+      </button>
+      <button type="submit" className="button-main" disabled={state === "incomplete"}>
+        {quizText.check()}
+      </button>
+    </p>
+  );
+}
+
+function OnwardButtons({ attempt, verdict, decision }: Props): ReactNode {
+  const onward = decision.isPending ? decision.skip : attempt.onNext;
+  const next = attempt.isLast ? quizText.seeResult() : quizText.nextQuestion();
+  return (
+    <p className="quiz-buttons">
+      {attempt.onRetry === undefined || decision.isPending || verdict?.tone === "good" ? null : (
+        <button type="button" className="button-text" onClick={attempt.onRetry}>
+          {quizText.again()}
+        </button>
+      )}
+      <button
+        type="button"
+        className="button-main"
+        // Neither a held Enter nor a double click on Check may skip the run or the explanation.
+        onKeyDown={(event) => (event.repeat && event.key === "Enter" ? event.preventDefault() : undefined)}
+        onClick={({ detail }) => (detail > 1 ? undefined : onward())}
+      >
+        {decision.isPending ? quizText.skip() : next}
+      </button>
+    </p>
   );
 }

@@ -8,11 +8,11 @@ import { AnswerForm, emptyAnswer } from "./answer-form.tsx";
 import { AttemptForm, type AttemptProps, type Verdict } from "./attempt-form.tsx";
 import { Background, Explanations } from "./explanations.tsx";
 import { MarkedAnswer } from "./marked-answer.tsx";
-import { Playback } from "../run/playback.tsx";
-import { Situation } from "../run/scene.tsx";
+import { Stage } from "../run/stage.tsx";
+import { useDecision } from "../run/use-decision.ts";
 import { useRecording } from "../run/use-recording.tsx";
 
-/** An answer that is compared with the key, such as a choice or a number. The recorded run then shows the evidence. */
+/** An answer that is compared with the key, such as a choice or a number. The recorded run plays before the answer is marked. */
 export function ChosenAttempt(attempt: AttemptProps): ReactNode {
   const { card, variant, words, stemId, isCurrent } = attempt;
   const isLive = useIsHydrated();
@@ -22,48 +22,69 @@ export function ChosenAttempt(attempt: AttemptProps): ReactNode {
   const { recorded, hasFailed, placeholder } = useRecording(attempt.runName, isNeeded);
   const [answer, setAnswer] = useState(() => emptyAnswer(variant));
   const [finding, setFinding] = useState<ItemFinding>();
-  const submit = (submitted: ItemAnswer, wasSure: boolean): void => {
+  const decision = useDecision(hasFailed);
+  const submit = (submitted: ItemAnswer): void => {
     if (isEmptyAnswer(submitted)) return;
     const found = judgeItem(variant, submitted);
     setAnswer(submitted);
     setFinding(found);
-    attempt.onAnswer({ isRight: found.isRight, wasSure });
+    decision.setPending(run !== undefined && submitted !== NOT_SURE);
+    attempt.onAnswer(found.isRight);
   };
   const readiness = isEmptyAnswer(answer) || !isLive ? "incomplete" : "ready";
   const openState = hasSituation && hasFailed ? "unavailable" : readiness;
-  const situation =
-    recorded === undefined ? placeholder : <Situation recorded={recorded} isOver={finding !== undefined} />;
-  const evidence =
-    recorded === undefined ? placeholder : <Playback shown={recorded.evidence} cluster={recorded.cluster} />;
+  const stage =
+    recorded === undefined ? (
+      placeholder
+    ) : (
+      <Stage
+        situation={recorded.situation}
+        run={finding && recorded.evidence}
+        cluster={recorded.cluster}
+        decision={decision}
+      />
+    );
   return (
     <AttemptForm
       attempt={attempt}
       state={finding === undefined ? openState : "over"}
       verdict={finding && verdictOn(finding, answer)}
-      onSubmit={(wasSure) => submit(answer, wasSure)}
-      onGiveUp={() => submit(NOT_SURE, false)}
+      decision={decision}
+      stage={run === undefined ? null : stage}
+      onSubmit={() => submit(answer)}
+      onGiveUp={() => submit(NOT_SURE)}
     >
-      {hasSituation ? situation : null}
-      {finding === undefined ? (
+      {finding === undefined || decision.isPending ? (
         <RecallFirst isAsked={attempt.hidesOptions === true}>
           <AnswerForm
             item={variant}
             labelledBy={stemId}
             words={words}
             answer={answer}
-            isLocked={!isLive}
+            isLocked={!isLive || decision.isPending}
             onAnswer={setAnswer}
           />
         </RecallFirst>
       ) : (
-        <>
-          <MarkedAnswer item={variant} words={words} answer={answer} isRight={finding.isRight} />
-          {"options" in variant ? null : <Explanations ids={finding.explanations} words={words} />}
-          {run === undefined ? null : evidence}
-          <Background belief={card.misconceptions[finding.misconception ?? ""]} source={words.source} />
-        </>
+        <Key attempt={attempt} answer={answer} finding={finding} />
       )}
     </AttemptForm>
+  );
+}
+
+interface KeyProps {
+  readonly attempt: AttemptProps;
+  readonly answer: ItemAnswer;
+  readonly finding: ItemFinding;
+}
+
+function Key({ attempt: { card, variant, words }, answer, finding }: KeyProps): ReactNode {
+  return (
+    <>
+      <MarkedAnswer item={variant} words={words} answer={answer} isRight={finding.isRight} />
+      {"options" in variant ? null : <Explanations ids={finding.explanations} words={words} />}
+      <Background belief={card.misconceptions[finding.misconception ?? ""]} source={words.source} />
+    </>
   );
 }
 

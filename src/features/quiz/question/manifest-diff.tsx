@@ -4,7 +4,7 @@ import type { GivenFile } from "../../../runtime/protocol/card.ts";
 const CONTEXT_LINES = 2;
 const SIGNS = { del: "−", ins: "+", span: "" };
 
-/** The lines from the first change to the last, with a little context, so that the run fits below them. */
+/** The lines from the first change to the last, with a little context. */
 export function ManifestDiff({ file, changed }: { readonly file: GivenFile; readonly changed: string }): ReactNode {
   const before = file.text.trimEnd().split("\n");
   const after = changed.trimEnd().split("\n");

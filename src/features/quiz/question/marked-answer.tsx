@@ -6,7 +6,7 @@ import { type Answered, type MarkedRow, markedRows } from "../run/marked-rows.ts
 /** Takes the place of the answer's form. An option that is neither right nor chosen is explained on request. */
 export function MarkedAnswer(answered: Answered): ReactNode {
   return (
-    <ul className="quiz-answer quiz-marked">
+    <ul className="quiz-marked">
       {markedRows(answered).map((row) => (
         <li key={row.id} data-option={row.id} data-mark={row.mark}>
           {row.mark === "other" ? (

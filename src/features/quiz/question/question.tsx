@@ -11,7 +11,6 @@ import {
 } from "../../../runtime/storage/work/quiz-progress.ts";
 import { quizText } from "../text/quiz.ts";
 import type { QuizCard } from "../../../runtime/protocol/card.ts";
-import { Prose } from "../../../ui/prose.tsx";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import { updateProgress, useProgress } from "../../../ui/use-progress.ts";
 import { VARIANT_SEED } from "../variant-seed.ts";
@@ -20,13 +19,13 @@ import { ChosenAttempt } from "./chosen-attempt.tsx";
 import { enterStep } from "../scrolling.ts";
 import { TypedAttempt } from "./typed-attempt.tsx";
 
-/** Decides the order of the options for this visit. The server's HTML has another order, which the style sheet hides until it is replaced. */
+/** Decides the order of the options for this visit. */
 const ORDER_SEED = typeof document === "undefined" ? 0 : Math.random();
 
 /** How often each question was practiced in this visit. Practice is not stored, but it too moves on to the next variant. */
 const practiced = new Map<string, number>();
 
-interface Props extends Pick<AttemptProps, "isCurrent" | "isLast" | "hidesOptions" | "onNext"> {
+interface Props extends Pick<AttemptProps, "isCurrent" | "isLast" | "hidesOptions" | "note" | "onNext"> {
   readonly card: QuizCard;
   readonly item: Item;
   readonly occasion: Occasion;
@@ -55,13 +54,16 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
   const words = itemWordsFor(variant, template);
   const counts = wasCounted ?? isCounted(stored, occasion);
   const mark = occasion === "quiz" && !counts ? markOf(stored) : undefined;
-  const record: AttemptProps["onAnswer"] = (answer) => {
-    if (answer.isRight) onSolved?.();
+  const record: AttemptProps["onAnswer"] = (isRight) => {
+    if (isRight) onSolved?.();
     if (wasCounted !== undefined) return;
     setWasCounted(counts);
-    if (counts) updateProgress((progress) => withAnswer(progress, version, { ...answer, at: Date.now() }, occasion));
+    if (counts)
+      updateProgress((progress) =>
+        withAnswer(progress, version, { isRight, wasSure: false, at: Date.now() }, occasion),
+      );
     else practiced.set(version.id, (practiced.get(version.id) ?? 0) + 1);
-    onAnswered?.(answer.isRight);
+    onAnswered?.(isRight);
   };
   const retry = (): void => {
     flushSync(() => {
@@ -75,10 +77,6 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
   const Attempt = isProduced(item) ? TypedAttempt : ChosenAttempt;
   return (
     <div ref={element} data-item={item.id} className={isLive ? undefined : "quiz-served"}>
-      {mark === undefined ? null : <p className="quiz-label">{quizText[`practice.${mark}`]()}</p>}
-      <div id={stemId} className="quiz-stem">
-        <Prose text={words.stem} />
-      </div>
       <Attempt
         key={turn}
         {...props}
@@ -86,7 +84,7 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
         runName={{ chapter: card.chapter, item: item.id, variant: variantIndex }}
         words={words}
         stemId={stemId}
-        counts={counts && wasCounted === undefined}
+        label={mark && quizText[`practice.${mark}`]()}
         draft={draft?.turn === turn ? draft.text : ""}
         onDraft={(text) => storeQuizDraft({ ...version, occasion, turn, text })}
         onAnswer={record}

@@ -1,35 +1,46 @@
-import { lazy, type ReactNode, Suspense, useRef, useState } from "react";
+import { lazy, type ReactNode, Suspense, useEffect, useImperativeHandle, useRef, useState } from "react";
 import type { RecordedQuestion, Shown } from "../../../runtime/protocol/quiz-run.ts";
 import { labText } from "../../../text/lab.ts";
 import { Player } from "../../../ui/player/player.tsx";
 import { usePlayback } from "../../../ui/player/use-playback.ts";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
-import { Scene } from "./scene.tsx";
+import { decidingShare } from "./deciding-share.ts";
+import { TranscriptView } from "./transcript-view.tsx";
+import type { Decision } from "./use-decision.ts";
 import { useHasBeenSeen } from "../use-has-been-seen.ts";
 import "../../../pictures/views/views.css";
 import "../../../pictures/explorable/explorable.css";
 
+const RunDrawing = lazy(async () => ({ default: (await import("./run-drawing.tsx")).RunDrawing }));
 const QuizCluster = lazy(async () => ({
   default: (await import("./quiz-cluster.tsx")).QuizCluster,
 }));
 
-const ENTRY_MILLIS = 1100;
-const RUN_MILLIS_MAX = 5000;
+const ENTRY_MILLIS = 900;
+const RUN_MILLIS_MAX = 4000;
 
 interface Props {
   readonly shown: Shown;
+  /** What the terminal shows above the run. */
+  readonly earlier?: Shown["transcript"];
+  readonly decision?: Decision;
   readonly cluster?: RecordedQuestion["cluster"] | undefined;
   readonly startsAtEnd?: boolean;
 }
 
-/** Plays a run once it is in view, and stops on the evidence. With reduced motion, it starts there. */
-export function Playback({ shown, cluster, startsAtEnd = false }: Props): ReactNode {
+/** Plays a run once it is in view, and stops on the evidence. With reduced motion, it starts there. It suspends while its drawing loads. */
+export function Playback({ shown, earlier = [], decision, cluster, startsAtEnd = false }: Props): ReactNode {
   const element = useRef<HTMLDivElement>(null);
   const [isClusterOpen, setClusterOpen] = useState(false);
   const millis =
     shown.drawing === undefined ? Math.min(RUN_MILLIS_MAX, shown.transcript.length * ENTRY_MILLIS) : RUN_MILLIS_MAX;
-  const playback = usePlayback(millis, useHasBeenSeen(element) ? 1 : 0, { startsAtEnd });
+  const playback = usePlayback(millis, useHasBeenSeen(element) || decision !== undefined ? 1 : 0, { startsAtEnd });
   const { share } = playback;
+  const isDecided = share >= decidingShare(shown);
+  useImperativeHandle(decision?.playbackRef, () => playback);
+  useEffect(() => {
+    if (isDecided && decision?.isPending === true) decision.setPending(false);
+  }, [isDecided, decision]);
   return (
     <div
       ref={element}
@@ -37,7 +48,14 @@ export function Playback({ shown, cluster, startsAtEnd = false }: Props): ReactN
       data-still={startsAtEnd ? "" : undefined}
       data-ended={share === 1 ? "" : undefined}
     >
-      <Scene shown={shown} share={share} />
+      {shown.drawing === undefined ? null : (
+        <LoadBoundary>
+          <RunDrawing drawing={shown.drawing} share={share} />
+        </LoadBoundary>
+      )}
+      {earlier.length + shown.transcript.length === 0 ? null : (
+        <TranscriptView earlier={earlier} transcript={shown.transcript} share={share} isDecided={isDecided} />
+      )}
       <Player playback={playback}>
         {cluster === undefined ? null : (
           <button type="button" onClick={() => setClusterOpen(true)}>

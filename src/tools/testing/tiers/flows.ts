@@ -25,6 +25,7 @@ export const FLOWS: Readonly<Record<string, readonly string[]>> = {
   project: ["files go from stage to stage"],
   "pseudo-locale": ["a chapter and a checked lab"],
   questions: ["an interview question hides its answer"],
+  "quiz-window": ["a started quiz has the window", "the run plays before"],
   "quiz-runs": ["a command shows its real output"],
   reader: ["a link shows somebody else the same cluster"],
   review: ["the review asks what is due"],
