@@ -805,9 +805,9 @@ quiz.lists-secrets.explanations.group:
   linted: k2qnwh
   text: '`""` 是核心组，规则只涵盖它列出的资源。'
 quiz.change-the-context.stem:
-  source: xltddj
-  linted: wz2zvs
-  text: 你有一个上下文使用 `{namespace}`。切换到这个上下文，让之后的所有命令都使用它。
+  source: nvx04g
+  linted: 91idby
+  text: 你今天都要在 `{namespace}` 里工作，kubeconfig 里已有相应的配置。让之后的命令都发往那里，但不要修改或新增条目。
 quiz.change-the-context.explanations.right:
   source: ds30gn
   linted: 1w656t
@@ -817,9 +817,9 @@ quiz.change-the-context.explanations.wrong:
   linted: vf82wq
   text: 星号标出的是当前上下文。`kubectl config` 有一个子命令，能切换到你指定的上下文。
 quiz.grant-a-role.stem:
-  source: ofzghc
-  linted: 2asg1f
-  text: 两个对象都在 `default` 里。把这个 Role 授予这个 ServiceAccount，不要多给。
+  source: 50gja5
+  linted: w1vet1
+  text: 你在 `default` 中创建了这两个对象，`{account}` 却仍然无权列出 `{resource}`。让它获得这项权限，不要另写规则，也不要多授权。
 quiz.grant-a-role.explanations.right:
   source: k9ogjr
   linted: mv4u9s

@@ -1986,9 +1986,9 @@ quiz.helper-without-request.explanations.metrics:
   linted: q12ii1
   text: '`kubectl top` 和 HPA 读的是同一份测量数据，可见数据是有的。缺的是用来做除数的那个值。'
 quiz.follow-the-load.stem:
-  source: 9jrjvc
-  linted: vvvkvl
-  text: 让 Deployment `web` 在 1 到 {max} 个副本之间自动伸缩，CPU 利用率的目标是 {target}%。
+  source: jvoxft
+  linted: b10yxc
+  text: Deployment `web` 的负载全天都在变化。让集群把 Pod 的 CPU 用量保持在请求量的 {target}% 左右。夜里一个 Pod 就够，预算最多够用 {max} 个。
 quiz.follow-the-load.explanations.right:
   source: atkqfi
   linted: 4x6qng

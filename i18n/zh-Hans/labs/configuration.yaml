@@ -823,9 +823,9 @@ quiz.stale-password.explanations.delay:
   linted: mdb5fo
   text: 挂载的目录通常一两分钟内就会更新，所以这里再等也没用。
 quiz.decode-a-password.stem:
-  source: p2zrhp
-  linted: 5des6h
-  text: 用一行命令从 Secret `{secret}` 读取 `{key}`，并以明文输出。
+  source: 9qvf13
+  linted: 17kv24
+  text: 这段输出只显示了 `{key}` 的大小，同事便以为你读不到它。用一行命令，打印出应用会拿到的值。
 quiz.decode-a-password.explanations.right:
   source: jbxcif
   linted: wh23hv

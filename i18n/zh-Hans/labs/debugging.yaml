@@ -793,9 +793,9 @@ quiz.why-no-pod.explanations.wrong:
   linted: ye4x99
   text: 现在没有 Pod 可查。哪个对象在尝试创建 Pod？它把失败记在哪里？如果只给出名称的开头，`describe` 不会显示事件。
 quiz.last-words.stem:
-  source: d0azcm
-  linted: 7zlj96
-  text: 容器 `{container}` 崩溃过一次。显示它崩溃前的输出。
+  source: 05heex
+  linted: 8mmxwp
+  text: '`{pod}` 里发生过一次崩溃，但崩溃的不是代理，这份日志里也没有错误。显示能说明崩溃原因的那条消息。'
 quiz.last-words.explanations.right:
   source: 4sc9sc
   linted: ah39aq
@@ -817,17 +817,17 @@ quiz.silent-death.explanations.wrong:
   linted: 2yw8wf
   text: 被杀死的程序没法自己报告。kubelet 把容器结束的原因记在哪里？
 quiz.list-the-sockets.stem:
-  source: kic8df
-  linted: ce8wlj
-  text: '`{pod}` 的镜像里没有工具，`busybox` 里有。用一条命令，在这个运行中的 Pod 里执行 `netstat -ltn` 并显示输出。'
+  source: lrck1v
+  linted: dbbk0c
+  text: 你怀疑 `{pod}` 监听的端口不对。它的镜像里没有任何工具，而 `busybox` 里有 `netstat`。用一条命令，显示这个运行中的 Pod 正在监听的套接字。
 quiz.list-the-sockets.explanations.right:
   source: tdy3bo
   linted: z3m6np
   text: kubelet 在 Pod 里启动了临时容器。它共享 Pod 的网络，所以能看到应用在 {port} 端口上的套接字。
 quiz.list-the-sockets.explanations.wrong:
-  source: 96f1wo
-  linted: t7v34k
-  text: 工具得来自另一个镜像，又得在这个 Pod 的网络里运行。要执行的程序写在末尾的 `--` 之后。
+  source: 4f5tkv
+  linted: 65c5y4
+  text: '`netstat -ltn` 要来自另一个镜像，却要在这个 Pod 的网络里运行。把它写在命令末尾的 `--` 之后。'
 quiz.list-the-sockets.explanations.detached:
   source: gwqdep
   linted: dcux9o

@@ -984,9 +984,9 @@ quiz.why-not-applied.explanations.wrong:
   linted: a1ugdn
   text: 提交已经拉取，却没有作用到 Deployment。去查负责部署的那个对象。
 quiz.hold-the-fix.stem:
-  source: 09sm9a
-  linted: jrghql
-  text: 你紧急手动扩容了 `web`，而 Git 里写的还是一个副本。暂停 Flux，别让它改回去，且不要改动任何 Deployment。
+  source: ssz7u8
+  linted: lsdq9g
+  text: 情况紧急，你手动给 `web` 扩了容。Git 里写的仍是一个副本，而你暂时无法推送。让这次改动一直保持下去，不要删除任何对象，也不要修改任何 Deployment。
 quiz.hold-the-fix.explanations.right:
   source: w74uf6
   linted: hdmu15

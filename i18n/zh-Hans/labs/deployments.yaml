@@ -789,9 +789,9 @@ quiz.stop-the-pods.explanations.wrong:
   linted: mv53f7
   text: Deployment 要求多少个 Pod，ReplicaSet 就维持多少个，所以必须修改期望状态。
 quiz.select-by-labels.stem:
-  source: b7cfj3
-  linted: 0e1lh9
-  text: 只列出同时带有 `app={app}` 和 `env={env}` 两个标签的 Pod。
+  source: 6llp01
+  linted: h2fw6a
+  text: 这里每个 Pod 都有 `app` 和 `env` 两个标签。你准备关停 `{app}` 的 `{env}` 环境。先列出属于它的 Pod，不多也不少。
 quiz.select-by-labels.explanations.right:
   source: uiq8y3
   linted: 8brhza
@@ -801,17 +801,17 @@ quiz.select-by-labels.explanations.wrong:
   linted: 3swzuk
   text: kubectl 可以用选择器代替名称。两个条件必须写在同一个选择器里。
 quiz.return-to-a-revision.stem:
-  source: ejhhva
-  linted: y9kvof
-  text: '`{app}` 最后一个正常的修订版本是 {revision}。回到这个版本。'
+  source: kiwlwt
+  linted: muaqtf
+  text: 自从 `{app}` 换了新的结账功能（checkout），下单就一直失败。恢复到最近一个正常的版本。
 quiz.return-to-a-revision.explanations.right:
   source: 64cdwg
   linted: ksoxqa
   text: Deployment 恢复了修订版本 {revision} 的模板，它在历史中的编号现在是 5。
 quiz.return-to-a-revision.explanations.wrong:
-  source: p7dswd
-  linted: cdh0gi
-  text: 上一个修订版本也有问题，所以回滚时必须指明要回到哪个版本。
+  source: hsmu6r
+  linted: bfy8mn
+  text: 之后的每个版本都带着新的结账功能。它的前一个版本是哪个？不带参数的回滚又会退到哪里？
 quiz.survive-a-bad-release.stem:
   source: 5ktcnu
   linted: 6i960a

@@ -729,9 +729,9 @@ quiz.why-it-exits.explanations.wrong:
   linted: etnz81
   text: Kubernetes 只知道容器退出了。你要找的是应用自己输出的内容。
 quiz.read-a-file.stem:
-  source: e7uslb
-  linted: xn349z
-  text: 这个 Pod 的容器里有文件 `{file}`。用一条命令输出它的内容。
+  source: 6k92hn
+  linted: 6uou1o
+  text: '`{pod}` 里的应用显示的茶不对，茶名是它从文件 `{file}` 中读取的。用一条命令，显示应用在这个文件里读到的内容。'
 quiz.read-a-file.explanations.right:
   source: zk2mc3
   linted: nbvpam

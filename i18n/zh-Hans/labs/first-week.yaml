@@ -894,9 +894,9 @@ quiz.inherited-reason.explanations.rollback:
   linted: wa7y6s
   text: 回滚后的镜像会和修订版本 2 相同，而且它原来的编号会从列表里消失。
 quiz.read-the-values.stem:
-  source: lme9y4
-  linted: l6w284
-  text: '`{release}` 是一位已离职的同事安装的。显示当时传给 Chart 的 values。'
+  source: y3y3om
+  linted: fsyyoh
+  text: 你要升级 `{release}`，可当初安装它的同事已经离职，文件也没留下。找回安装时传入的配置。
 quiz.read-the-values.explanations.right:
   source: r0pu2h
   linted: bnwanw
@@ -918,17 +918,17 @@ quiz.find-the-reason.explanations.wrong:
   linted: q66en7
   text: 要看的是修改这一行的那次提交的完整说明，它并不是最近一次提交。
 quiz.capped-by-the-owner.stem:
-  source: 7y4ks1
-  linted: wuvh2c
-  text: '`{app}` 在 9:00 到 17:00 需要 {count} 个副本，夜间一个。现在是中午，而对 HPA 的修改总被撤销。修正 HPA 的属主。'
+  source: mzfwiy
+  linted: ah120d
+  text: '`{app}` 比以前忙了，9:00 到 17:00 需要 {count} 个副本，夜里仍然只要一个。现在是中午，你对 HPA 的修改总是保不住。改这个文件来实现。'
 quiz.capped-by-the-owner.explanations.right:
-  source: bmstex
-  linted: 9957fw
-  text: KEDA 把 `maxReplicaCount` 写入 HPA。无论触发器要求多少，HPA 都不会超过这个上限。
+  source: vl95dl
+  linted: t7t6t3
+  text: 触发器给出想要的副本数，但 KEDA 会把 `maxReplicaCount` 复制到 HPA，而 HPA 扩容不会超过它。所以两处都要改。
 quiz.capped-by-the-owner.explanations.wrong:
-  source: 4ypf88
-  linted: ozkefs
-  text: 触发器和夜间的副本数都没错。看看 HPA 的哪一列限制了扩容。
+  source: 26iwgo
+  linted: h842f4
+  text: KEDA 根据这个文件生成 HPA。白天的副本数由什么决定，又受什么限制？对比 HPA 的各列。
 quiz.capped-by-the-owner.explanations.night:
   source: tnogb5
   linted: vb0vv2

@@ -861,21 +861,21 @@ quiz.dotted-key.explanations.reuse:
   linted: iau9tx
   text: '`helm get values` 显示的是当前修订版本收到的值，这项设置就在其中。Helm 拿到了它，只是没有模板用到。'
 quiz.earlier-values.stem:
-  source: bwdyth
-  linted: p9b41o
-  text: 显示 Release `{release}` 在修订版本 {revision} 时的 values，不要做任何改动。
+  source: rwku9u
+  linted: konmoj
+  text: 12:08 时，有顾客在 `{release}` 上看到了错误的页面。显示当时生效的 values，不要做任何改动。
 quiz.earlier-values.explanations.right:
   source: 7llmeh
   linted: kz2lnj
   text: Helm 把每个修订版本的 values 都存在 Secret 里，所以可以先查看，再决定是否回滚。
 quiz.earlier-values.explanations.wrong:
-  source: 6jhcqd
-  linted: wohfvn
-  text: 不指定修订版本，Helm 显示的就是最新的；历史列表里也没有 values。
+  source: vtstdj
+  linted: 841mvu
+  text: 一个修订版本会一直生效，直到被下一个取代。Helm 保存着每个版本的 values，但默认只显示最新的。
 quiz.back-to-good.stem:
-  source: 34c59u
-  linted: k90gng
-  text: 把 Release `{release}` 恢复到页面为 `Open` 的那个修订版本。
+  source: 1wisfy
+  linted: 2i1wq9
+  text: '`{release}` 的页面应该显示 `Open`，可最近两次升级都弄错了。修复这个 Release，但不要向 Helm 提供 Chart 或任何 values。'
 quiz.back-to-good.explanations.right:
   source: t8367u
   linted: u0c5jx

@@ -845,9 +845,9 @@ quiz.flag-as-command.explanations.replaced:
   linted: p8thpd
   text: '`command` 会取代 `ENTRYPOINT`，于是运行时去找一个名叫 `-text=hi` 的程序。选项应该写在 `args` 下。'
 quiz.which-digest.stem:
-  source: 6448qe
-  linted: qlxoqw
-  text: 这个 Pod 启动后，镜像标签的指向变了。显示 `{pod}` 实际运行的镜像的摘要。
+  source: 252di8
+  linted: cxylgc
+  text: 修复已经推送到 `{pod}` 所用的镜像标签下，问题却还在。这个 Pod 运行的究竟是哪次构建？显示它的唯一标识。
 quiz.which-digest.explanations.right:
   source: jfjtu5
   linted: jgs40v
@@ -857,9 +857,9 @@ quiz.which-digest.explanations.wrong:
   linted: f1uhep
   text: 在本机和镜像仓库里，标签都已指向新版本。看看 kubelet 上报的容器信息。
 quiz.largest-layer.stem:
-  source: kvmu9i
-  linted: xtyb1u
-  text: 这个镜像比里面的文件大得多，你手头又没有 Dockerfile。显示每条指令各增加了多少体积。
+  source: bria2s
+  linted: cyx2mg
+  text: 这个镜像比容器里的文件大得多，而你手上没有 Dockerfile。显示是什么占了空间、占了多少。
 quiz.largest-layer.explanations.right:
   source: n11h4w
   linted: 3iy0ne

@@ -1545,9 +1545,9 @@ quiz.admit-a-namespace.explanations.wrong:
   linted: hi0t2n
   text: 策略已经放行带有某个标签的对端。它是在哪种对象上找这个标签？
 quiz.try-a-port.stem:
-  source: 61ufye
-  linted: yv0ig2
-  text: 加了新策略后，Pod `app` 应该仍能访问这个 Service。用 `nc` 测试，并让 `nc` 自己输出端口是通的。
+  source: wq6mz8
+  linted: cn2isw
+  text: 负责 Pod `app` 的团队说，你的新策略让它连不上这个 Service 了。用 `nc` 输出的消息，证明端口对它是开放的。
 quiz.try-a-port.explanations.right:
   source: aiu4pz
   linted: 5ncubd

@@ -960,9 +960,9 @@ quiz.complete-without-backup.explanations.level:
   linted: aflyow
   text: 这个字段属于 Job，与 `template` 同级，这里没有写错。即使不写，Job 也会重试六次。
 quiz.run-it-now.stem:
-  source: 8mfnc5
-  linted: y4sodx
-  text: 不修改 CronJob，立即运行一次 `{name}`，名称随意。
+  source: ir30m1
+  linted: iczx4p
+  text: 你刚配置好 `{name}`，不想等到明天 {hour}:00 才知道它能否正常工作。把届时要运行的内容原样测试一次，不要修改 CronJob。
 quiz.run-it-now.explanations.right:
   source: aah72k
   linted: 63jrz2
@@ -972,9 +972,9 @@ quiz.run-it-now.explanations.wrong:
   linted: zgvsow
   text: 每次运行都是一个有自己名称的 Job。kubectl 可以根据 CronJob 的模板来创建。
 quiz.pause-the-schedule.stem:
-  source: 9brjaq
-  linted: 73o8ml
-  text: 用 patch 修改 `{name}`，让它暂时不再创建 Job，但保留原来的时间表。
+  source: 2gupwo
+  linted: tsol5s
+  text: '`{name}` 用到的数据库正在停机维修，每次运行都会失败。暂时不要再产生新的 Job，但要保留 CronJob 和它的时间表。'
 quiz.pause-the-schedule.explanations.right:
   source: ubg1pp
   linted: sslqrt

@@ -27,9 +27,9 @@ quiz.base-changes.explanations.both:
   linted: 75r6ik
   text: overlay 的改动最后执行，所以不管 base 写了几个副本，都会被它覆盖。
 quiz.print-an-overlay.stem:
-  source: 9aph7c
-  linted: kfdlsz
-  text: 打印 overlay `{overlay}` 最终的清单，不要创建任何对象。
+  source: onsqn7
+  linted: h2fycv
+  text: 评审的同事想知道，部署 `{overlay}` 环境时，集群究竟会收到什么。完整地显示出来，不要创建任何对象。
 quiz.print-an-overlay.explanations.right:
   source: 84zjje
   linted: 4rdxet
@@ -99,9 +99,9 @@ quiz.one-argument.explanations.first:
   linted: 7ydxso
   text: Kustomize 不按位置匹配条目，补丁中的列表会取代整个原列表。
 quiz.apply-an-overlay.stem:
-  source: 4q0o5a
-  linted: 6ajrfg
-  text: 只部署 overlay `{overlay}`。它的命名空间已经存在。
+  source: hpagvw
+  linted: 98q53b
+  text: 测试人员在等使用 nginx 1.28 的 `web`，可命名空间 `{overlay}` 还是空的。把这个文件描述的内容部署好，不要部署别的。
 quiz.apply-an-overlay.explanations.right:
   source: hywkto
   linted: gjig11

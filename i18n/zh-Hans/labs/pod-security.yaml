@@ -1,7 +1,7 @@
 quiz.which-user.stem:
-  source: ba6ag0
-  linted: cond5b
-  text: 显示运行 `{pod}` 的 Linux 用户的 ID。
+  source: fofnkj
+  linted: 8h7wgs
+  text: 审计人员怀疑 `{pod}` 以 root 身份运行。显示能确认这一点的那个数字。
 quiz.which-user.explanations.right:
   source: lj42km
   linted: f930w7

@@ -781,9 +781,9 @@ quiz.testers-miss-the-canary.explanations.weight:
   linted: egttgp
   text: 权重用于在同一条规则的多个后端之间分配请求。只有一个后端时，请求全归它，访问 `/` 的结果就是证明。
 quiz.switch-back.stem:
-  source: 4pyhih
-  linted: mmw4hr
-  text: '{bad} 版本有 bug。请让 Service `shop` 只选择本应用的 {good} Pod，不要重建 Service，也不要改动 Pod。'
+  source: 1pbamf
+  linted: gc55td
+  text: 发布 {bad} 之后，`shop` 的顾客就遇到了问题。把流量全部切回这个应用的上一个版本，不要修改 Pod，也不要重建任何对象。
 quiz.switch-back.explanations.right:
   source: q8ziol
   linted: 2skqvx

@@ -714,9 +714,9 @@ quiz.evicted-below-limit.explanations.class:
   linted: gv80c4
   text: 两个 Pod 的请求值都低于限制值，所以都是 `Burstable`。何况 kubelet 排序时也不看 QoS 类。
 quiz.measure-the-use.stem:
-  source: qsfrty
-  linted: 6a53vf
-  text: '`{pod}` 请求了 800Mi 内存。显示它实际用了多少 Mi。'
+  source: 8cd530
+  linted: dqjibv
+  text: '`{pod}` 请求了 800Mi 内存，你怀疑其中不少都浪费了。要调整请求量，该依据哪个数字？以 Mi 为单位显示出来。'
 quiz.measure-the-use.explanations.right:
   source: d35do4
   linted: hck8vl
@@ -726,9 +726,9 @@ quiz.measure-the-use.explanations.wrong:
   linted: f5tsp3
   text: Pod 对象里只有请求和限制。你需要的是实测值，而且只针对这个 Pod。
 quiz.reserved-on-a-node.stem:
-  source: jzo6qs
-  linted: v4t9mg
-  text: 显示 `worker-1` 上所有 Pod 请求的内存总量。
+  source: 8pcuuo
+  linted: sfs1lz
+  text: 这些 Pod 几乎空闲，你想知道 `worker-1` 能否再放下一个。显示在调度器看来，这个节点已被占用了多少内存。
 quiz.reserved-on-a-node.explanations.right:
   source: hthooa
   linted: schlwd
@@ -765,6 +765,10 @@ quiz.pending-on-an-empty-node.explanations.limit:
   source: qgqi3a
   linted: qeuund
   text: 内存上限必须保持为 {limit}。调度器看的是另外哪个值？
+quiz.pending-on-an-empty-node.explanations.too-little:
+  source: qhq71c
+  linted: plym20
+  text: Pod 请求的内存不足 200Mi。注意单位：`M` 比 `Mi` 小，而 `m` 是千分之一字节。
 misconceptions.scheduler-measures-use.belief:
   source: zvszty
   linted: 8su53k

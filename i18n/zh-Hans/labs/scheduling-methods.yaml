@@ -1700,9 +1700,9 @@ quiz.give-it-a-node.explanations.other-node:
   linted: 92ts2i
   text: 没有这种硬件的节点也匹配了选择器，下一个 Pod 就可能运行到那里。
 quiz.lift-a-taint.stem:
-  source: qr9cug
-  linted: 1dz0yt
-  text: 去掉让 `app` 上不了 `worker-1` 的那个污点，保留另一个。
+  source: fzewer
+  linted: 9vkrxx
+  text: '`worker-1` 的维护已经结束，`app` 却还在等待。让普通 Pod 能重新在这个节点上运行，只做必要的改动。'
 quiz.lift-a-taint.explanations.right:
   source: opyd7g
   linted: dkq7qn

@@ -1451,9 +1451,9 @@ quiz.members-without-names.explanations.selector:
   linted: lkcize
   text: '`members` 能解析到这些 Pod 的地址，说明选择器找到了它们。但光有选择器，每个 Pod 还不会有自己的名字。'
 quiz.discard-a-volume.stem:
-  source: 3ryvmt
-  linted: gr5ch3
-  text: StatefulSet `db` 的 PVC 模板叫 `data`，成员已从三个缩到一个。请丢弃 `db-{member}` 的数据，保留其他成员的。
+  source: 2177xn
+  linted: gyk58p
+  text: StatefulSet `db` 的申领模板名为 `data`，成员已从三个缩到一个。`db-{member}` 的文件已经损坏。确保以后再扩容时，只有它从空数据开始。
 quiz.discard-a-volume.explanations.right:
   source: 6bxv0z
   linted: 8uc07v

@@ -782,17 +782,25 @@ quiz.will-it-survive.explanations.wrong:
   linted: 2zta1o
   text: 这里涉及三个对象，它们的设置可能不同。查看代表磁盘本身的那个。
 quiz.claim-from-elsewhere.stem:
-  source: 0j6r8y
-  linted: dk9485
-  text: 这个 PVC 在另一个集群里能用。修复它，让它在这里也能得到容量和访问模式都相同的卷。
+  source: nllsuo
+  linted: sic2yg
+  text: 这个 PVC 在另一个集群里能用。让它在这里获得大小和访问模式都相同的卷。即使 PVC 被删除，数据也必须保留，而且明年还需要更多空间。
 quiz.claim-from-elsewhere.explanations.right:
-  source: zpapcz
-  linted: 9q7f50
-  text: 各集群的 StorageClass 名称不同，这里没有制备器负责 `{foreign}`。只有存在默认 StorageClass 时，才能省略这个字段。
+  source: lxjj7f
+  linted: rgryf5
+  text: 各个集群的存储类名称不同，所以要看设置来选。只有 `{class}` 既会保留卷，又允许扩容。
 quiz.claim-from-elsewhere.explanations.wrong:
   source: 13i67n
   linted: dpk8gi
   text: 对比 PVC 的要求和这个集群提供的存储。列表里没有哪一项标为默认。
+quiz.claim-from-elsewhere.explanations.deleted:
+  source: ww56bb
+  linted: rk07dc
+  text: PVC 已绑定，但这个存储类的回收策略是 `Delete`，删除 PVC 就会销毁数据。
+quiz.claim-from-elsewhere.explanations.fixed-size:
+  source: l0de0o
+  linted: yp541u
+  text: PVC 已绑定，但这个存储类不允许扩容，明年卷就无法扩大。
 quiz.locked-out.stem:
   source: c3v393
   linted: tzqnu5

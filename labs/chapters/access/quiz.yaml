@@ -136,7 +136,7 @@ read-the-refusal:
     steps:
       - kubectl describe pod monitoring -n shop | grep Account
       - kubectl auth can-i list pods -n shop --as=system:serviceaccount:shop:monitor
-    marks: ["Account: +default", ^yes$]
+    marks: ["Account: +default"]
 
 wrong-subject:
   options: [subject, role, group]
@@ -175,7 +175,7 @@ lists-secrets:
       - kubectl auth can-i list pods --as=dashboard
       - kubectl auth can-i get secrets --as=dashboard
       - kubectl get secrets -o yaml --as=dashboard | grep password
-    marks: [^no$, ^no$, "password:"]
+    marks: ["password:"]
 
 change-the-context:
   kind: command

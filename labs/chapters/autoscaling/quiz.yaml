@@ -71,7 +71,7 @@ full-node:
       - kubectl set resources deployment web --requests=cpu=1
       - kubectl scale deployment web --replicas=3
       - sleep 45
-    steps: [kubectl autoscale deployment web --cpu=50% --max=6, sleep 60, kubectl get pods]
+    steps: [kubectl autoscale deployment web --cpu=50% --max=6, sleep 60, kubectl get pods --sort-by=.status.phase]
     marks: [Pending, Pending]
 
 hot-nodes:
@@ -94,8 +94,8 @@ hot-nodes:
       - kubectl scale deployment web --replicas=2
       - sleep 45
     given: [kubectl top nodes]
-    steps: [sleep 300, kubectl get nodes, kubectl get pods]
-    marks: ["(?<!pool[^]*)^worker-1 +Ready", ^worker-2 +Ready, Running +0 +5m, Running +0 +5m]
+    steps: [sleep 300, kubectl get pods, "kubectl get machinesets # the group that could add nodes"]
+    marks: [^pool +\S+ +0 +0\b]
 
 too-large:
   claims: [002-42]
@@ -134,8 +134,8 @@ queue:
       - kubectl create deployment worker --image=workbook.example/web-app:1.0
       - sleep 5
     given: [tail -5 hpa.yaml]
-    steps: [kubectl apply -f hpa.yaml, sleep 90, kubectl get hpa]
-    marks: ['10/10 \(avg\) +1 +50 +(\d+)']
+    steps: [kubectl apply -f hpa.yaml, sleep 90, kubectl get hpa, kubectl get deployment worker]
+    marks: [^worker +(\d+)/]
 
 advice:
   kind: predict-run
@@ -162,8 +162,11 @@ advice:
       - sleep 130
     given: [kubectl get vpa, kubectl get pods]
     steps:
-      [kubectl rollout restart deployment web, sleep 45, kubectl get pods, kubectl describe pods | grep -A1 Requests]
-    marks: ["cpu: +400m", "cpu: +400m(?![^]*cpu)"]
+      - kubectl rollout restart deployment web
+      - sleep 45
+      - kubectl get pods
+      - "kubectl describe pods | grep cpu: | uniq -c"
+    marks: ["^ *2 +cpu: +400m"]
 
 fresh-cluster:
   kind: predict-output
@@ -216,7 +219,7 @@ at-the-ceiling:
       - kubectl patch hpa api -p '{"spec":{"maxReplicas":10}}'
       - sleep 60
       - kubectl get deployment api
-    marks: [TooManyReplicas, 10/10]
+    marks: [10/10]
 
 tiny-request:
   source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
@@ -236,7 +239,7 @@ tiny-request:
       - kubectl set resources deployment docs --requests=cpu=100m
       - sleep 400
       - kubectl get hpa
-    marks: ["cpu: +5m", "5%/50% +1 +3 +1 "]
+    marks: ["cpu: +5m"]
 
 helper-without-request:
   asksConfidence: true
@@ -277,7 +280,8 @@ follow-the-load:
       - kubectl scale deployment web --replicas=1
       - sleep 45
     given: [kubectl top pods]
-    steps: [sleep 20, kubectl get pods]
+    steps: [sleep 35, kubectl get hpa]
+    marks: ["/<<target>>%.* 1 +<<max>> "]
   mayChange: [Deployment default/web spec.replicas]
   conditions:
     - objects: horizontalpodautoscalers

@@ -16,7 +16,7 @@ variable-after-change:
       - kubectl exec deployment/web -- printenv COLOR
       - kubectl patch configmap settings -p '{"data":{"COLOR":"green"}}'
     steps: [sleep 300, kubectl exec deployment/web -- printenv COLOR, kubectl get pods]
-    marks: [^blue$, Running +0 +5m]
+    marks: [^blue$]
 
 file-after-change:
   kind: predict-run
@@ -80,7 +80,7 @@ missing-configmap:
                     name: settings
     given: [tail -n 3 web.yaml, kubectl get configmap settings]
     steps: [kubectl apply -f web.yaml, sleep 10, kubectl get pods]
-    marks: [created, CreateContainerConfigError]
+    marks: [CreateContainerConfigError]
 
 read-a-secret:
   kind: predict-run
@@ -226,7 +226,6 @@ hidden-directory:
       - sleep 10
     given: [kubectl exec web -- ls /usr/share/nginx/html]
     steps:
-      - kubectl get pod web -o yaml | grep -m1 -A2 'html$'
       - grep -v subPath web.yaml | kubectl replace --force -f -
       - sleep 5
       - &robots kubectl exec web -- cat /usr/share/nginx/html/robots.txt
@@ -235,7 +234,7 @@ hidden-directory:
       - sleep 5
       - kubectl exec web -- ls /usr/share/nginx/html
       - *robots
-    marks: [readOnly, Is a directory, subPath, index.html, ^Disallow]
+    marks: ['^index.html(?=\nrobots.txt)']
 
 read-the-key:
   source: https://kubernetes.io/docs/concepts/configuration/secret/
@@ -301,10 +300,7 @@ own-address:
       - kubectl describe pods | grep '^IP:'
       - kubectl exec <<podOf/web>> -- printenv ADVERTISE
       - kubectl exec <<podOf/web/1>> -- printenv ADVERTISE
-      - kubectl rollout restart deployment/web
-      - sleep 10
-      - kubectl exec deployment/web -- printenv ADVERTISE
-    marks: [fieldRef, ^10.244, ^10.244, ^10.244]
+    marks: [^10.244.0.2$, ^10.244.0.3$]
 
 stale-password:
   source: https://kubernetes.io/docs/concepts/configuration/secret/
@@ -436,7 +432,7 @@ container-not-created:
     setup: [kubectl create secret generic <<secret>> --from-literal=<<key>>=<<value>>]
     given: [kubectl describe secret <<secret>> | tail -n 3]
     steps: [sleep 10, kubectl get pods, kubectl exec app -- printenv PASSWORD]
-    marks: [Running, ^<<value>>$]
+    marks: [^<<value>>$]
   conditions:
     - after:
         - kubectl patch secret <<secret>> -p '{"stringData":{"<<key>>":"next"}}'

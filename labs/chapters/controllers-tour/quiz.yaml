@@ -120,7 +120,7 @@ claims-stay:
       - kubectl apply -f db.yaml
       - sleep 5
       - kubectl exec db-0 -- ls /data
-    marks: [persistentvolumeclaim/data-db-0, orders]
+    marks: [orders]
 
 load-balancer:
   kind: predict-run

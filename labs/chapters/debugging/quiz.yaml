@@ -26,7 +26,7 @@ log-after-replacement:
       - sleep 90
     given: [kubectl get pods]
     steps: [kubectl delete pods -l app=app --now, sleep 5, kubectl get pods, kubectl logs deployment/app --previous]
-    marks: [Running +0, previous terminated container .* not found]
+    marks: [previous terminated container .* not found]
 
 log-in-a-file:
   kind: predict-run
@@ -54,7 +54,7 @@ debug-container:
     setup: [kubectl run app --image=hashicorp/http-echo:1.0 -- -listen=:80 -text=hello, sleep 30]
     given: [kubectl get pods]
     steps: [kubectl debug app -it -q --image=busybox -- wget -qO- localhost, kubectl get pods]
-    marks: [^hello, 1/1 +Running +0]
+    marks: [1/1 +Running +0]
 
 no-pod-at-all:
   kind: predict-run
@@ -150,7 +150,7 @@ which-step-is-broken:
       - kubectl get pod cache -o jsonpath={.status.podIP}
       - ssh worker-1 curl -sSI 10.244.0.2:8080 | head -1
       - ssh worker-1 curl -sS <<pod/cache>>:8080
-    marks: [app=cart, ^cache, 200 OK, Failed to connect]
+    marks: [^cache]
 
 one-port-refuses:
   asksConfidence: true
@@ -265,6 +265,7 @@ list-the-sockets:
   conditions: [{ object: pod/<<pod>>, cel: has(object.spec.ephemeralContainers) }]
   diagnoses: { copy: --copy-to, detached: "kubectl debug(?!.* (-[tq]*i|--stdin|--attach)).* -- " }
   right:
+    - kubectl debug <<pod>> -it -q --image=busybox -- netstat -ltn
     - kubectl debug <<pod>> -it --image=busybox -- netstat -ltn
     - kubectl debug -i pod/<<pod>> --image=nicolaka/netshoot --target=<<pod>> -- ss -ltn
   wrong:

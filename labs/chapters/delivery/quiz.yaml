@@ -52,7 +52,7 @@ same-tag:
       - sed -i s/:prod/:v2/ app.yaml && git commit -qam v2 && git push -q
       - sleep 75
       - *page
-    marks: [applied revision, "app:prod", ^yesterday, ^today]
+    marks: [^yesterday, ^today]
 
 ready-but-broken:
   kind: predict-run
@@ -71,8 +71,8 @@ ready-but-broken:
       - *deliver
       - sed -i s/1.27/typo/ web.yaml && git commit -qam Release && git push -q
       - &reconcile flux reconcile kustomization app --with-source; sleep 10
-    steps: [flux reconcile kustomization app 2>&1 | tail -1, flux get kustomizations, *image, kubectl get pods]
-    marks: [applied revision, 'True\s+Applied revision', "nginx:typo", ImagePull]
+    steps: [flux reconcile kustomization app 2>&1 | tail -1, *image, flux get kustomizations, kubectl get pods]
+    marks: [True\s+Applied revision, ImagePull]
 
 suspended:
   source: https://fluxcd.io/flux/components/kustomize/kustomizations/#suspend
@@ -99,7 +99,7 @@ swinging:
       - &again flux reconcile kustomization app 2>&1 | tail -1
       - kubectl get deployment web
       - grep replicas web.yaml
-    marks: [9/9, 3/3, "replicas: 3"]
+    marks: [9/9, 3/3]
 
 renamed-claim:
   source: https://fluxcd.io/flux/components/kustomize/kustomizations/#prune
@@ -140,7 +140,7 @@ renamed-claim:
       - sleep 75
       - kubectl get pvc -o name
       - kubectl exec deployment/db -- ls /data/orders
-    marks: [^/data/orders, orders-db, No such file]
+    marks: [No such file]
 
 rollback-returns:
   kind: predict-run
@@ -161,7 +161,7 @@ rollback-returns:
       - git revert --no-edit HEAD && git push -q
       - sleep 120
       - *image
-    marks: [deleted, "nginx:1.28", "nginx:1.27"]
+    marks: [nginx:1.28, nginx:1.27]
 
 extra-object:
   kind: predict-run
@@ -175,7 +175,7 @@ extra-object:
     setup: [*repository, *manifest, *push, *source, *deliver]
     given: [kubectl create configmap extra]
     steps: [*again, kubectl get configmap extra, git pull]
-    marks: [^extra, Already up to date]
+    marks: [^extra]
 
 leaked-password:
   source: https://docs.github.com/en/authentication/keeping-your-account-and-data-secure/removing-sensitive-data-from-a-repository
@@ -197,7 +197,7 @@ leaked-password:
       - &log-in kubectl exec db -- env PGPASSWORD=hunter2 psql -h db -U postgres -c 'SELECT 1'
       - kubectl exec db -- psql -U postgres -c "ALTER USER postgres PASSWORD 'correct-horse'"
       - *log-in
-    marks: [hunter2, 1 row, authentication failed]
+    marks: [hunter2]
 
 out-of-sync:
   source: https://argo-cd.readthedocs.io/en/stable/user-guide/auto_sync/
@@ -237,7 +237,8 @@ hold-the-fix:
       - flux create kustomization <<name>> --source=app --target-namespace=default --prune; cd; sleep 5
     given: [kubectl get kustomizations -n flux-system -o name, kubectl scale deployment web --replicas=<<count>>]
     steps: [sleep 70, flux get kustomizations, kubectl get deployment web]
-    marks: ['sha1:\w+\s+True', <<count>>/<<count>>]
+    marks: [<<count>>/<<count>>]
+  conditions: [{ command: flux get kustomizations, matches: 'sha1:\w+\s+True' }]
   mayChange: [Kustomization flux-system/<<name>> spec.suspend, GitRepository flux-system/app spec.suspend]
   right:
     - flux suspend kustomization <<name>>
@@ -277,7 +278,7 @@ wrong-directory:
       - cd
     given: [git -C app ls-files]
     steps: [sleep 5, flux get kustomizations, kubectl get configmaps]
-    marks: [Applied revision, ^<<wanted>>-prices]
+    marks: [^<<wanted>>-prices]
   conditions: [{ object: configmap/<<other>>-prices, absent: true }]
   mustKeep: [spec.prune]
   right: [{ ./<<wanted>>: ./apps/<<wanted>> }, { ./<<wanted>>: apps/<<wanted>>/ }]

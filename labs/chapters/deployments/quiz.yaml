@@ -135,7 +135,7 @@ starts-a-rollout:
       - kubectl set env deployment/web MODE=test
       - sleep 8
       - kubectl get pods
-    marks: [Running +0 +15s$, 'AGE(\n.*Running +0 +\ds){2}$(?!\n)']
+    marks: ['(?<=AGE\n)(.*Running +0 +\ds\n?){2}(?![^])']
     givenPicture: { view: linked }
     picture: { view: linked }
 
@@ -261,7 +261,7 @@ bug-is-back:
       - kubectl apply -f web.yaml
       - sleep 10
       - kubectl get replicasets
-    marks: [nginx:1.26, 3 +3 +3 .*nginx:1.26, 7d876db474 +3 +3 +3]
+    marks: ["image: nginx:1.26"]
 
 stop-the-pods:
   kind: command
@@ -316,10 +316,12 @@ return-to-a-revision:
   section: roll-back-a-failed-release
   run:
     setup:
-      - kubectl create deployment <<app>> --image=nginx:1.26; sleep 8
-      - kubectl set image deployment/<<app>> nginx=nginx:1.27; sleep 8
-      - kubectl set image deployment/<<app>> nginx=nginx:1.28; sleep 8
-      - kubectl set image deployment/<<app>> nginx=nginx:1.82; sleep 2
+      - cause() { kubectl annotate deployment/<<app>> --overwrite kubernetes.io/change-cause="$1"; }
+      - feature() { if [ $1 = <<revision+1>> ]; then cause "New checkout"; else cause "Larger photos"; fi; }
+      - kubectl create deployment <<app>> --image=nginx:1.26; sleep 8; cause "First release"; sleep 1
+      - kubectl set image deployment/<<app>> nginx=nginx:1.27; sleep 8; feature 2; sleep 1
+      - kubectl set image deployment/<<app>> nginx=nginx:1.28; sleep 8; feature 3; sleep 1
+      - kubectl set image deployment/<<app>> nginx=nginx:1.82; sleep 2; cause "Try to fix orders"; sleep 1
     given: [kubectl rollout history deployment/<<app>>]
     steps: [sleep 5, kubectl rollout history deployment/<<app>>]
     marks: [^5\b]

@@ -18,7 +18,7 @@ missing-image:
   section: when-a-pod-does-not-start
   run:
     steps: [kubectl run web --image=nginx:9.99, sleep 5, kubectl get pods]
-    marks: [created, ErrImagePull]
+    marks: [ErrImagePull]
 
 deleted-pod:
   kind: predict-run
@@ -95,7 +95,7 @@ change-a-variable:
     setup: ["sed s/billing/shop/ web.yaml | kubectl apply -f -", sleep 10]
     given: [cat web.yaml]
     steps: [kubectl apply -f web.yaml 2>&1 | head -n 1, kubectl exec web -- printenv TEAM]
-    marks: [pod updates may not change fields, ^shop$]
+    marks: [pod updates may not change fields]
 
 spec-and-status:
   source: https://kubernetes.io/docs/concepts/overview/working-with-objects/

@@ -46,7 +46,7 @@ helm-label:
       - "kubectl get secrets # where Helm keeps releases"
       - flux trace deployment map -n default | grep -m1 Status
       - grep -m2 -e Source -e managed-by map.yaml
-    marks: [has no deployed releases, No resources, Managed by Flux, "managed-by: Helm"]
+    marks: [Managed by Flux]
 
 owned-hpa:
   kind: predict-run
@@ -94,7 +94,7 @@ unexpected-line:
       - git init -q -b main && git add web.yaml && git commit -qm "Add the application"
       - kubectl apply -f web.yaml; kubectl scale deployment web --replicas=6; sed -i s/1.27/1.28/ web.yaml; sleep 10
     steps: [kubectl get deployment web, grep replicas web.yaml, git show HEAD:web.yaml | grep replicas]
-    marks: [6/6, "replicas: 2", "replicas: 2"]
+    marks: [6/6, "replicas: 2"]
 
 diff-fails-the-job:
   source: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_diff/
@@ -140,13 +140,7 @@ old-revision:
       - flux resume kustomization web 2>&1 | tail -1
       - flux get sources git
       - flux reconcile kustomization web --with-source 2>&1 | tail -1
-    marks:
-      [
-        ec8205d Add,
-        "applied revision main@sha1:ec8205d",
-        "stored artifact.*ec8205d",
-        "applied revision main@sha1:(?!ec8205d)",
-      ]
+    marks: [Keep the emergency fix, stored artifact.*ec8205d]
 
 old-template:
   kind: predict-run
@@ -186,7 +180,7 @@ inherited-reason:
       - kubectl set image deployment/web nginx=nginx:1.28 --as=sam
       - sleep 2
       - kubectl rollout history deployment/web
-    marks: ["change-cause: Ana", ^3 +Ana]
+    marks: [^3 +Ana]
 
 read-the-values:
   kind: command
@@ -240,7 +234,7 @@ capped-by-the-owner:
                 timezone: Etc/UTC
                 start: 0 9 * * *
                 end: 0 17 * * *
-                desiredReplicas: "<<count>>"
+                desiredReplicas: "2"
     setup: ["kubectl create deployment <<app>> --image=nginx:1.27", sleep 5]
     steps: [sleep 45, kubectl get hpa, kubectl get deployment <<app>>]
     marks: [<<app>> +<<count>>/<<count>> +<<count>>]
@@ -253,20 +247,26 @@ capped-by-the-owner:
         cron.timezone.matches('(UTC|GMT)$') && cron.start.matches('^00? 0?9( [*?]){3}$') && cron.end.matches('^00? 17( [*?]){3}$'))
       message: night
   right:
-    - { "maxReplicaCount: 2": "maxReplicaCount: <<count>>" }
-    - { "maxReplicaCount: 2": "maxReplicaCount: 10" }
-    - { "maxReplicaCount: 2": "", Etc/UTC: UTC }
-    - { "maxReplicaCount: 2": "maxReplicaCount: <<count>>", '"<<count>>"': '"8"' }
+    - { "maxReplicaCount: 2": "maxReplicaCount: <<count>>", '"2"': '"<<count>>"' }
+    - { "maxReplicaCount: 2": "maxReplicaCount: 10", '"2"': '"<<count>>"' }
+    - { "maxReplicaCount: 2": "", Etc/UTC: UTC, '"2"': '"<<count>>"' }
+    - { "maxReplicaCount: 2": "maxReplicaCount: <<count>>", '"2"': '"8"' }
   wrong:
-    - { '"<<count>>"': '"8"' }
-    - { "minReplicaCount: 1": "minReplicaCount: <<count>>", "maxReplicaCount: 2": "maxReplicaCount: <<count>>" }
-    - { "maxReplicaCount: 2": "idleReplicaCount: 0" }
-    - { "maxReplicaCount: 2": "", "0 17": "0 18" }
+    - { "maxReplicaCount: 2": "maxReplicaCount: <<count>>" }
+    - { '"2"': '"8"' }
+    - {
+        "minReplicaCount: 1": "minReplicaCount: <<count>>",
+        "maxReplicaCount: 2": "maxReplicaCount: <<count>>",
+        '"2"': '"<<count>>"',
+      }
+    - { "maxReplicaCount: 2": "idleReplicaCount: 0", '"2"': '"<<count>>"' }
+    - { "maxReplicaCount: 2": "", "0 17": "0 18", '"2"': '"<<count>>"' }
     - {
         "maxReplicaCount: 2": "advanced: { horizontalPodAutoscalerConfig: { behavior: { scaleDown: { selectPolicy: Disabled } } } }",
+        '"2"': '"<<count>>"',
       }
     - { "metadata: { name": "metadata: { annotations: { autoscaling.keda.sh/paused-replicas: '<<count>>' }, name" }
     - {
         "maxReplicaCount: 2": "",
-        '"<<count>>"': "'<<count>>'\n    - { type: cron, metadata: { timezone: UTC, start: 0 17 * * *, end: 0 9 * * *, desiredReplicas: '2' } }",
+        '"2"': "'<<count>>'\n    - { type: cron, metadata: { timezone: UTC, start: 0 17 * * *, end: 0 9 * * *, desiredReplicas: '2' } }",
       }

@@ -41,7 +41,7 @@ deleted-object:
     setup: [*repository, helm install site workbook/web --wait]
     given: [kubectl get deployments]
     steps: [kubectl delete deployment site, sleep 60, kubectl get deployments, helm list --short]
-    marks: [No resources found, ^site$]
+    marks: [No resources found]
 
 typo:
   kind: predict-run
@@ -55,7 +55,7 @@ typo:
     steps:
       - helm install site workbook/web --version 1.1.0 --set replicacount=3 --wait | grep STATUS
       - kubectl get deployments
-    marks: [deployed, 1/1]
+    marks: [1/1]
 
 rollback-number:
   kind: predict-run
@@ -93,7 +93,7 @@ rollback-data:
       - &objects helm get manifest site | grep -e Old -e New -e nginx:1
       - kubectl exec db -- redis-cli set row rewritten
     steps: [helm rollback site 1, *objects, kubectl exec db -- redis-cli get row]
-    marks: [Old, "nginx:1.27", rewritten]
+    marks: ["(?<=Old[^]*)nginx:1.27", rewritten]
 
 hash:
   source: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
@@ -124,7 +124,7 @@ hash:
     given: [cat kustomization.yaml]
     steps:
       [&reference kubectl describe deployment web | grep ConfigMap, kubectl apply -k ., *reference, kubectl apply -k .]
-    marks: [theme-\w+ +ConfigMap, created, theme-\w+ +ConfigMap, web unchanged]
+    marks: [theme-t8\w+ +ConfigMap, 'theme-(?!t8)\w+ +ConfigMap']
 
 dropped:
   source: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
@@ -189,7 +189,7 @@ overlay-image:
     setup:
       - "kubectl create deployment cache --image=redis:7.2 --dry-run=client -o yaml | sed 's/name: redis/name: server/' > base/cache.yaml"
     steps: [grep -A 2 images overlays/live/kustomization.yaml, kubectl kustomize overlays/live | grep -A 1 image]
-    marks: ["name: redis", "redis:7.4"]
+    marks: [redis:7.4]
 
 dotted-key:
   asksConfidence: true
@@ -212,9 +212,12 @@ earlier-values:
     setup:
       - *repository
       - helm install <<release>> workbook/web --set page=Summer
+      # The revision that is asked for ends at 12:09.
+      - if [ <<revision>> = 1 ]; then sleep 540; else sleep 180; fi
       - helm upgrade <<release>> workbook/web --set page=Autumn
+      - sleep 360
       - helm upgrade <<release>> workbook/web --set page=Winter
-    given: [helm get values <<release>>]
+    given: [helm history <<release>> | cut -f 1-3]
   prints: ['(page"?: ?|^)"?<<page>>']
   right:
     - helm get values <<release>> --revision <<revision>>
@@ -223,6 +226,7 @@ earlier-values:
     - helm get values <<release>> --revision <<revision>> -o json | jq -r .page
   wrong:
     - helm history <<release>>
+    - helm get values <<release>> --revision <<revision+1>>
     - helm get values <<release>> --all
     - helm rollback <<release>> <<revision>>; helm get values <<release>>
     - helm get manifest <<release>> --revision <<revision>>

@@ -23,7 +23,7 @@ push-under-running-pod:
       - sleep 300
       - kubectl get pods
       - kubectl exec web -- cat /build
-    marks: [Running +0, ^old$]
+    marks: [^old$]
 
 restart-with-cached-tag:
   kind: predict-run
@@ -41,7 +41,7 @@ restart-with-cached-tag:
       - sleep 20
       - kubectl events | grep Pulled | tail -n 1
       - kubectl exec deployment/web -- cat /build
-    marks: [already present, ^old$]
+    marks: [^old$]
 
 deleted-in-a-later-layer:
   kind: predict-run
@@ -86,7 +86,7 @@ logged-in-laptop:
       - sleep 5
       - kubectl get pods
       - &failure kubectl events | grep 'Failed to pull'
-    marks: [ErrImagePull|ImagePullBackOff, no basic auth credentials]
+    marks: [no basic auth credentials]
 
 default-policy:
   kind: predict-run
@@ -137,7 +137,7 @@ short-name:
     files: *build
     given: ["docker build -q -t kiosk:1.0 ."]
     steps: ["kubectl run kiosk --image=kiosk:1.0 -o yaml | grep PullPolicy", sleep 5, *failure]
-    marks: [IfNotPresent, docker.io/library/kiosk]
+    marks: [docker.io/library/kiosk]
 
 always-cost:
   source: https://kubernetes.io/docs/concepts/containers/images/
@@ -166,7 +166,7 @@ flag-as-command:
       - kubectl run as-args --image=hashicorp/http-echo:1.0 -- -text=hi
       - sleep 5
       - kubectl get pods
-    marks: ['"-text=hi": executable file not found', 1/1 +Running]
+    marks: ['"-text=hi": executable file not found']
 
 which-digest:
   kind: command
@@ -191,7 +191,12 @@ which-digest:
       - sleep 10
     prints: ['[\da-f]{12}']
     omits: [6b0dc4e912e7]
-  right: [kubectl describe pod <<pod>>, "kubectl get po <<pod>> -o jsonpath='{..imageID}'"]
+  right:
+    [
+      kubectl describe pod <<pod>> | grep 'Image ID',
+      kubectl describe pod <<pod>>,
+      "kubectl get po <<pod>> -o jsonpath='{..imageID}'",
+    ]
   wrong:
     - kubectl get pods -o wide
     - docker image inspect registry.workbook.example/public/web:1.0

@@ -315,7 +315,7 @@ redirect-loop:
       - sleep 2
       - *over-https
       - curl -sI --resolve docs.example:80:203.0.113.10 http://docs.example/ | grep -e HTTP -e Location
-    marks: ["Location: https://docs.example/", 200 OK, "Location: https://docs.example/"]
+    marks: ["Location: https://docs.example/", 200 OK]
 
 listener-hostname:
   options: [service, host, namespace]
@@ -373,7 +373,7 @@ bad-gateway:
       - kubectl patch service wiki -p '{"spec":{"ports":[{"port":80,"targetPort":5678}]}}'
       - sleep 2
       - "curl -sI -H 'Host: wiki.example' 203.0.113.10 | head -1"
-    marks: [80/TCP, 200 OK]
+    marks: [200 OK]
 
 before-dns:
   kind: command
@@ -452,7 +452,7 @@ paths-below:
       - *gateway
       - kubectl run catalog --image=hashicorp/http-echo:1.0 --port=80 --expose -- -listen=:80 -text=catalog
       - sleep 10
-    steps: [sleep 2, curl -sI 203.0.113.10/<<path>>/42 | head -1, curl -sI 203.0.113.10/admin | head -1]
+    steps: [sleep 2, curl -sSI 203.0.113.10/<<path>>/42 | head -1, curl -sSI 203.0.113.10/admin | head -1]
     marks: [200 OK]
   conditions:
     - { each: [<<path>>, <<path>>/7/cover], command: curl -s 203.0.113.10/<<id>>, contains: catalog }

@@ -40,7 +40,7 @@ ignored:
     setup: *teams
     given: [cat closed.yaml]
     steps: [kubectl apply -f closed.yaml, sleep 2, *call]
-    marks: [created, open$]
+    marks: [open$]
 
 two-policies:
   kind: predict-run

@@ -33,8 +33,8 @@ never-and-retries:
                   image: busybox:1.37
                   command: ["false"]
     given: [cat job.yaml]
-    steps: [kubectl apply -f job.yaml, sleep 60, kubectl get pods, kubectl get jobs]
-    marks: ['(?<=AGE\n)(.*Error.*\n?){3}(?![^])', Failed]
+    steps: [kubectl apply -f job.yaml, sleep 60, kubectl get pods, kubectl describe job task | grep Statuses]
+    marks: [3 Failed]
 
 slow-cron-job:
   kind: predict-run
@@ -45,8 +45,8 @@ slow-cron-job:
   section: a-cronjob-creates-jobs-on-a-schedule
   run:
     given: [kubectl create cronjob slow --image=busybox:1.37 --schedule='* * * * *' -- sleep 600]
-    steps: [sleep 210, kubectl get jobs]
-    marks: [Running, Running, Running]
+    steps: [sleep 210, kubectl get jobs, kubectl get cronjobs]
+    marks: [^slow .*False +3\b]
 
 second-container:
   kind: predict-run
@@ -73,7 +73,7 @@ second-container:
                   image: nginx:1.27
     given: [cat job.yaml]
     steps: [kubectl apply -f job.yaml, sleep 300, kubectl get pods, kubectl get jobs]
-    marks: [1/2, Running +0/1]
+    marks: [Running +0/1]
 
 init-that-never-ends:
   kind: predict-run
@@ -144,8 +144,8 @@ init-or-job:
                 image: busybox:1.37
                 command: [echo, migrating]
     given: [kubectl get nodes -o name, tail -n 4 web.yaml]
-    steps: [kubectl apply -f web.yaml, sleep 15, kubectl logs -l app=web -c migrate]
-    marks: ['(migrating\n?){5}']
+    steps: [kubectl apply -f web.yaml, sleep 15, kubectl logs -l app=web -c migrate | uniq -c]
+    marks: [5 migrating]
 
 blocked-schedule:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
@@ -208,8 +208,8 @@ complete-without-backup:
       - kubectl describe pods | grep 'Exit Code'
       - sed 's/; echo done//' job.yaml | kubectl replace --force -f -
       - sleep 180
-      - kubectl describe pods | grep 'Exit Code'
-    marks: ["Code: +0", "Code: +1", "Code: +1", "Code: +1", "Code: +1"]
+      - kubectl describe pods | grep 'Exit Code' | uniq -c
+    marks: ["Code: +0", "4 +Exit Code: +1"]
 
 run-it-now:
   kind: command
@@ -220,11 +220,12 @@ run-it-now:
       - kubectl create cronjob <<name>> --image=busybox:1.37 --schedule='0 <<hour>> * * *' -- echo <<name>> written
     given: [kubectl get cronjobs]
     steps: [sleep 10, kubectl get jobs, kubectl logs -l job-name]
-    marks: [Complete, ^<<name>> written]
+    marks: [^<<name>> written]
   conditions:
     - holds: >-
         commands[0].requests.exists(request, request.path.contains('/cronjobs')) &&
         cluster.jobs.all(job, job.spec.template.spec == cluster.cronjobs[0].spec.jobTemplate.spec.template.spec)
+    - { command: kubectl get jobs, contains: Complete }
   limits: [{ command: kubectl get jobs -o name, matches: ^\S+$ }]
   mayCreate: [Job]
   right:
@@ -245,7 +246,8 @@ pause-the-schedule:
     setup: [kubectl create cronjob <<name>> --image=busybox:1.37 --schedule='* * * * *' -- date]
     given: [kubectl get cronjobs]
     steps: [sleep 90, kubectl get cronjobs, kubectl get jobs]
-    marks: [\bTrue\b, No resources]
+    marks: [No resources]
+  conditions: [{ object: cronjob/<<name>>, field: spec.suspend, equals: true }]
   mayChange: [CronJob default/<<name>> spec.suspend]
   right:
     - kubectl patch cronjob <<name>> -p '{"spec":{"suspend":true}}'
@@ -311,8 +313,8 @@ never-gives-up:
                   image: busybox:1.37
                   command: [sleep, "86400"]
               activeDeadlineSeconds: <<seconds>>
-    steps: [sleep 120, kubectl get jobs]
-    marks: [Failed]
+    steps: [sleep 120, kubectl get jobs, kubectl describe job <<name>> | tail -n 1]
+    marks: [^<<name>> +Failed]
   conditions: [{ object: job/<<name>>, cel: "object.spec.?activeDeadlineSeconds.orValue(0) == <<seconds>>" }]
   limits:
     - { object: job/<<name>>, cel: "object.spec.backoffLimit > 0 && !json.contains('FailJob')", message: no-retry }

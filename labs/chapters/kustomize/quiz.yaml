@@ -121,7 +121,7 @@ one-argument:
     setup: [kubectl run app --image=busybox:1.37 --dry-run=client -o yaml -- --cache --tls > app.yaml]
     given: [grep -A 2 args app.yaml, cat kustomization.yaml]
     steps: [kubectl kustomize . | grep -A 3 args]
-    marks: ['args:\n +- --debug\n +image']
+    marks: ['(?<=args:\n) +- --debug(?=\n +image)']
 
 apply-an-overlay:
   kind: command
@@ -169,8 +169,8 @@ second-container:
               image: nginx:1.27
     setup: [sleep 1]
     given: [cat base.yaml]
-    steps: [kubectl describe pod web | grep -A 1 Limits]
-    marks: [Limits]
+    steps: ["kubectl get pod web -o custom-columns='CONTAINERS:.spec.containers[*].name,LIMIT:.spec..limits.memory'"]
+    marks: [^<<container>> +\d]
   apply: [kubectl apply -k .]
   conditions:
     - { object: pod/web, field: spec.containers.*.name, equals: <<container>> }
@@ -184,6 +184,7 @@ second-container:
     - { "- name: web": "- name: <<container>>" }
     - { "- name: web": "- name: <<container>>", 64Mi: "67108864" }
   wrong:
+    - { "- name: web": "- name: <<container>>", limits: requests }
     - { "- name: web": "- name: nginx" }
     - { "- name: web": "- name: web\n      image: nginx:1.27" }
     - { "- name: web": "- name: <<container>>", 64Mi: "64Mi, cpu: 100m" }

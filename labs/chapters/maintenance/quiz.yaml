@@ -45,7 +45,7 @@ delete:
       - "kubectl cordon worker-1 # no third Pod can start"
       - kubectl delete pod <<podOf/mail>>
       - kubectl get pods
-    marks: ['" deleted', 0/1 +Pending]
+    marks: ['" deleted']
 
 single:
   kind: predict-run
@@ -61,7 +61,7 @@ single:
       - kubectl uncordon worker-2; kubectl create pdb mail --selector=app=mail --min-available=1
     given: [kubectl get pods -o wide]
     steps: [kubectl drain worker-1 --timeout=60s 2>&1 | grep retry | uniq -c, kubectl get pods -o wide]
-    marks: ['\d\d error.*will retry', Running.*worker-1]
+    marks: [\d\d error.*will retry]
 
 force:
   kind: predict-run
@@ -74,7 +74,7 @@ force:
     setup: [kubectl cordon worker-2, "kubectl run report --image=nginx:1.27", sleep 10, kubectl uncordon worker-2]
     given: [kubectl get pods]
     steps: [kubectl drain worker-1 --force, sleep 30, kubectl get nodes, kubectl get pods]
-    marks: [report evicted, "worker-2 +Ready ", No resources found]
+    marks: [No resources found]
 
 allowed:
   source: https://kubernetes.io/docs/tasks/run-application/configure-pdb/
@@ -135,8 +135,13 @@ budget-already-spent:
       - kubectl cordon worker-2; kubectl create deployment mail --image=nginx:1.27 --replicas=2; sleep 10
       - kubectl cordon worker-1; kubectl scale deployment mail --replicas=3
       - kubectl create pdb mail --selector=app=mail --max-unavailable=1; sleep 290
-    steps: ["kubectl get pods,pdb", kubectl uncordon worker-2, sleep 10, "kubectl get deployment,pdb"]
-    marks: [Pending, N/A +1 +0, 3/3, N/A +1 +1]
+    steps:
+      - kubectl get pods
+      - kubectl get pdb
+      - "kubectl uncordon worker-2 # lets the third Pod start"
+      - sleep 10
+      - kubectl get pdb
+    marks: [N/A +1 +0, N/A +1 +1]
 
 spread-blocks-replacement:
   asksConfidence: true
@@ -163,8 +168,13 @@ spread-blocks-replacement:
                   whenUnsatisfiable: DoNotSchedule
                   labelSelector: { matchLabels: { app: api } }
     setup: [kubectl apply -f api.yaml, sleep 10, ssh worker-1 systemctl stop kubelet, sleep 380]
-    steps: [kubectl get pods -o wide, kubectl delete node worker-1, sleep 15, kubectl get pods -o wide]
-    marks: [Pending, deleted, "Running.*worker-[23]", "Running.*worker-[23]", "Running.*worker-[23]"]
+    steps:
+      - kubectl get nodes
+      - kubectl get deployment api
+      - kubectl delete node worker-1
+      - sleep 15
+      - kubectl get deployment api
+    marks: [2/3, 3/3]
 
 empty-the-node:
   kind: command
@@ -253,7 +263,7 @@ budget-without-pods:
       - kubectl create deployment mail --image=nginx:1.27; sleep 10
     given: [kubectl get pods --show-labels]
     steps: [sleep 2, kubectl describe pdb <<app>> | grep -A4 Status]
-    marks: ["Allowed disruptions: +1$", "Total: +3$"]
+    marks: ["Allowed disruptions: +1$(?=[^]*Total: +3$)"]
   limits:
     - after: [kubectl create deployment other --image=nginx:1.27, sleep 5]
       object: pdb/<<app>>

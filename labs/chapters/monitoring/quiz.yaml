@@ -52,7 +52,7 @@ no-endpoints:
     given:
       - &codes q 'sum by (code) (rate(http_requests_total[1m]))'
     steps: [kubectl set selector service tickets app=ticket, sleep 90, *codes, q 'sum by (job) (up)' | grep tickets]
-    marks: ['^\{code="200"\} => 0 @', 'tickets"\} => 1 @']
+    marks: ['^\{code="200"\} => 0 @']
 
 read-the-ratio:
   options: [five, twenty, quarter]
@@ -344,7 +344,7 @@ five-percent:
       - kubectl run <<bad>> --image=workbook.example/web-app:1.0 --labels=app=<<bad>> --env=HTTP_PATHS=/pay=500,/map=500
       - kubectl run <<good>> --image=workbook.example/web-app:1.0 --labels=app=<<good>> --env=HTTP_PATHS=/pay=500,/map=200
       - sleep 90
-    steps: [sleep 120, q ALERTS]
+    steps: [sleep 120, q ALERTS | grep . || echo no alerts]
     marks: ['"firing".*job="<<bad>>"']
   apply: [promtool check rules rules.yaml, *load]
   conditions:

@@ -49,7 +49,7 @@ already-running:
     setup: [sleep 1]
     given: [&privileged kubectl run admin --image=nginx:1.27 --privileged]
     steps: [kubectl label ns default pod-security.kubernetes.io/enforce=baseline, sleep 60, kubectl get pods]
-    marks: [labeled, Running]
+    marks: [Running]
 
 only-a-warning:
   kind: predict-run
@@ -64,7 +64,7 @@ only-a-warning:
       - kubectl label ns default pod-security.kubernetes.io/enforce=baseline pod-security.kubernetes.io/warn=restricted
     given: [kubectl get ns default -o yaml | grep pod-security]
     steps: [kubectl run web --image=nginx:1.27]
-    marks: [Warning, pod/web created]
+    marks: ['(?<=Warning.*\n)pod/web created']
 
 image-user:
   kind: predict-run

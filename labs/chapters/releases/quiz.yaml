@@ -153,8 +153,8 @@ early-green:
       - sleep 10
     steps:
       - kubectl get pods -l app=shop
-      - &visits "kubectl exec client -- curl -s -H 'Connection: close' 'shop/?[1-20]' | sort | uniq -c"
-    marks: [^blue +1/1, ^green +1/1, '\d blue', '\d green']
+      - &visits "kubectl exec client -- curl -sS -H 'Connection: close' 'shop/?[1-20]' 2>&1 | sort | uniq -c"
+    marks: [^blue +1/1, ^green +1/1]
 
 reapplied:
   kind: predict-run
@@ -171,7 +171,7 @@ reapplied:
       - sleep 2
       - *visit
     steps: [*apply, sleep 2, *visit]
-    marks: [configured, ^blue$]
+    marks: [^blue$]
 
 missing-weight:
   asksConfidence: true
@@ -235,6 +235,7 @@ switch-back:
     - kubectl patch svc shop -p '{"spec":{"selector":{"color":"<<good>>"}}}'
     - kubectl get svc shop -o yaml | sed s/<<bad>>/<<good>>/ | kubectl replace -f -
   wrong:
+    - kubectl set selector service shop app=<<good>>
     - kubectl set selector service shop app=shop
     - kubectl set selector service shop color=<<good>>
     - kubectl label pod <<good>> live=yes; kubectl set selector svc shop app=shop,color=<<good>>,live=yes
@@ -248,6 +249,7 @@ widen-the-canary:
     setup: *canary
     given: [kubectl get deployments]
     steps: [sleep 5, kubectl get deployments, *visits]
+    marks: [^canary +<<pods>>/]
   mayChange: [Deployment default/canary spec.replicas]
   conditions: [{ object: deployment/canary, field: status.readyReplicas, equals: <<pods>> }]
   mustSurvive: [Pod default/stable-*]
@@ -278,8 +280,8 @@ canary-gets-most:
                   port: 80
                   weight: <<percent>>
     setup: *gateway
-    steps: [sleep 2, "kubectl exec client -- curl -s '203.0.113.10/?[1-50]' | sort | uniq -c"]
-    marks: ['\d\d stable']
+    steps: [sleep 2, "kubectl exec client -- curl -fsS '203.0.113.10/?[1-50]' 2>&1 | sort | uniq -c"]
+    marks: ['(?<!\d)1?\d canary(?=[^]*\d\d stable)']
   conditions:
     - object: httproutes.gateway.networking.k8s.io/site
       cel: >-
@@ -291,6 +293,7 @@ canary-gets-most:
     - { "name: stable": "name: stable\n          weight: <<rest>>" }
     - { "weight: <<percent>>": "weight: 1", "name: stable": "name: stable\n          weight: <<ratio>>" }
   wrong:
+    - { "name: canary": "name: beta" }
     - { "weight: <<percent>>": "weight: 0" }
     - { "name: stable": "name: stable\n          weight: 100" }
     - {

@@ -73,7 +73,7 @@ above-the-request:
                 requests: { memory: 100Mi }
     given: [cat app.yaml]
     steps: [kubectl apply -f app.yaml, sleep 60, kubectl top pods, kubectl get pods]
-    marks: [80\dMi, Running +0\b]
+    marks: [Running +0\b]
 
 above-the-cpu-limit:
   kind: predict-run
@@ -99,7 +99,7 @@ above-the-cpu-limit:
                 limits: { cpu: 200m }
     given: [cat busy.yaml]
     steps: [kubectl apply -f busy.yaml, sleep 60, kubectl top pods, kubectl get pods]
-    marks: [200m, Running +0\b]
+    marks: [200m]
 
 who-goes-first:
   kind: predict-run
@@ -142,7 +142,7 @@ who-goes-first:
       - sleep 30
       - kubectl get pods
       - kubectl describe pod b | grep -m 1 Reason
-    marks: [^a .*Running, "Reason: +Evicted"]
+    marks: ["Reason: +Evicted"]
 
 only-limits:
   kind: predict-run
@@ -358,7 +358,10 @@ killed-at-start:
               resources:
                 requests: { memory: 100Mi }
                 limits: { memory: 200Mi }
-    steps: [sleep 20, kubectl get pods]
+    steps:
+      - sleep 20
+      - kubectl get pods -o custom-columns=REQUEST:.spec..requests.memory,LIMIT:.spec..limits.memory
+      - kubectl get pods
     marks: [Running +0\b]
     givenPicture: { view: limits, app: <<pod>> }
   conditions:
@@ -401,6 +404,7 @@ pending-on-an-empty-node:
     - object: pod/<<pod>>
       cel: >-
         [object.spec, object.spec.containers[0]].exists(level, !quantity(level.?resources.?requests.?memory.orValue('0')).isLessThan(quantity('200Mi')))
+      message: too-little
   limits:
     - object: pod/<<pod>>
       cel: >-

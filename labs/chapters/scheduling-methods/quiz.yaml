@@ -247,12 +247,12 @@ either-term:
       - sleep 5
     steps:
       - kubectl get nodes -L pool,disk
-      - &db-nodes "kubectl describe pods | grep Node: | sort"
+      - &db-nodes "kubectl describe pods | grep Node: | sort | uniq -c"
       - grep -A 2 matchExpressions one-term.yaml | tr -s ' '
       - kubectl apply -f one-term.yaml
       - sleep 15
       - *db-nodes
-    marks: ["Node: +live-1", "Node: +test-1", '(Node: +live-2.*\n?){3}']
+    marks: ["Node: +test-1", "3 Node: +live-2"]
 
 one-zone:
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
@@ -287,11 +287,11 @@ one-zone:
               containers: [{ name: api, image: "nginx:1.27" }]
     setup: [kubectl apply -f api.yaml, sleep 10]
     steps:
-      - &nodes "kubectl describe pods | grep Node: | sort"
+      - &nodes "kubectl get pods --sort-by=.spec.nodeName -o jsonpath={..nodeName}"
       - sed 's,kubernetes.io/hostname,topology.kubernetes.io/zone,' api.yaml | kubectl apply -f -
       - sleep 10
       - *nodes
-    marks: [east-1, east-2, east-3, north-1, west-1]
+    marks: [^east-1 east-2 east-3$, ^east-\d north-1 west-1$]
 
 give-it-a-node:
   kind: command

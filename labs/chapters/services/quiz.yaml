@@ -84,7 +84,7 @@ no-target-port:
       - sleep 2
       - kubectl describe service web | grep TargetPort
       - kubectl exec client -- wget -qO- http://web
-    marks: [\b80/TCP, Connection refused]
+    marks: [Connection refused]
 
 selector-typo:
   kind: predict-run
@@ -106,7 +106,7 @@ selector-typo:
     setup: [kubectl create deployment web --image=nginx:1.27, sleep 10]
     given: [cat service.yaml]
     steps: [kubectl apply -f service.yaml, sleep 2, kubectl describe service web | grep Endpoints]
-    marks: [created, "^Endpoints: *(<none>)?$"]
+    marks: ["^Endpoints: *(<none>)?$"]
 
 other-namespace:
   kind: predict-run
@@ -203,9 +203,9 @@ scale-up:
       - kubectl run client --image=curlimages/curl:8.16.0 --command -- sleep 3600
       - sleep 10
     given:
-      - &visits "kubectl exec client -- curl -s -H 'Connection: close' 'web/?[1-30]' | grep Host | sort -u"
+      - &visits "kubectl exec client -- curl -s -H 'Connection: close' 'web/?[1-30]' | grep Host | sort -u | wc -l # Pods that respond"
     steps: [kubectl scale deployment web --replicas=5, sleep 5, *visits]
-    marks: [Hostname, Hostname, Hostname, Hostname, Hostname]
+    marks: [^ *5$]
     givenPicture: { view: requests, apps: [{ name: web }], requests: [{ service: web }] }
     picture: { view: requests, apps: [{ name: web }], requests: [{ service: web }] }
 

@@ -190,7 +190,7 @@ read-the-members:
               containers: [{ name: redis, image: "redis:7.2", readinessProbe: { tcpSocket: { port: 6380 } } }]
     setup: [kubectl create -f queue.yaml, sleep 300]
     steps: [kubectl describe pod queue-0 | grep Warning, kubectl get pod queue-1]
-    marks: [Readiness probe failed, NotFound]
+    marks: [Readiness probe failed]
 
 writes-sometimes-fail:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
@@ -291,7 +291,8 @@ discard-a-volume:
     files: *redis
     setup: [*create, *ready, kubectl scale sts db --replicas=1, sleep 10]
     given: [kubectl get pods]
-    steps: [sleep 2, kubectl get pvc -o name]
+    steps: [sleep 2, kubectl get pvc data-db-0 data-db-1 data-db-2 -o name]
+    marks: ['"data-db-<<member>>" not found']
   mayChange: [PersistentVolumeClaim default/data-db-<<member>>, PersistentVolume *]
   mustSurvive: [Pod default/db-0]
   conditions:
@@ -372,7 +373,6 @@ name-the-members:
             metadata: { labels: { app: db } }
             spec: { containers: [{ name: redis, image: "redis:7.2" }] }
     setup: [*create, *ready]
-    given: [kubectl get statefulset db -o yaml | grep serviceName]
     steps: [sleep 3, kubectl exec db-1 -- redis-cli -h db-0.<<service>> ping]
     marks: [PONG]
   conditions:

@@ -64,7 +64,7 @@ same-name-again:
       - kubectl apply -f claim.yaml
       - sleep 5
       - "kubectl describe pv | grep -e Name: -e Status:"
-    marks: ["Released[^]*Bound|Bound[^]*Released"]
+    marks: [Released, Bound]
     givenPicture: { view: linked }
     picture: { view: linked }
 
@@ -87,7 +87,7 @@ class-changed-later:
       - kubectl apply -f class.yaml
     given: [kubectl describe storageclass disk | grep Reclaim]
     steps: [kubectl describe pv | grep Reclaim, kubectl delete pvc data, sleep 5, kubectl get pv]
-    marks: ["Policy: +Delete", No resources found]
+    marks: [No resources found]
 
 shrink:
   kind: predict-run
@@ -129,7 +129,7 @@ claim-in-use:
       - sleep 10
       - kubectl get pvc
       - kubectl exec first -- ls /data
-    marks: [Terminating, orders]
+    marks: [Terminating]
     givenPicture: { view: linked }
     picture: { view: linked }
 
@@ -200,7 +200,7 @@ rollout-waits-for-claim:
       - kubectl patch deployment db -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'
       - sleep 20
       - kubectl get pods
-    marks: [ReadWriteOncePod, Running +0 +50s]
+    marks: [ReadWriteOncePod]
     givenPicture: { view: linked }
 
 why-no-volume:
@@ -261,16 +261,24 @@ claim-from-elsewhere:
           resources:
             requests: { storage: 1Gi }
       class.yaml: *class
-    setup: ["sed 's/name: disk/name: <<class>>/' class.yaml | kubectl apply -f -"]
+    setup:
+      - yq '.metadata.name = "archive" | .reclaimPolicy = "Retain" | .allowVolumeExpansion = false' class.yaml | kubectl apply -f -
+      - yq '.metadata.name = "<<class>>" | .reclaimPolicy = "Retain" | .allowVolumeExpansion = true' class.yaml | kubectl apply -f -
+      - yq '.metadata.name = "general" | .reclaimPolicy = "Delete" | .allowVolumeExpansion = true' class.yaml | kubectl apply -f -
     given: [kubectl get storageclasses]
     steps: [sleep 5, kubectl get pvc]
     marks: [^data +Bound]
+  conditions:
+    - { object: pvc/data, cel: "object.spec.?storageClassName.orValue('') != 'general'", message: deleted }
+    - { object: pvc/data, cel: "object.spec.?storageClassName.orValue('') != 'archive'", message: fixed-size }
   mustKeep: [spec.resources.requests.storage, spec.accessModes]
   mayCreate: []
   right:
     - { "Name: <<foreign>>": "Name: <<class>>" }
     - { "Name: <<foreign>>": "Name: <<class>>\n  volumeMode: Filesystem", 1Gi: 1024Mi }
   wrong:
+    - { "Name: <<foreign>>": "Name: general" }
+    - { "Name: <<foreign>>": "Name: archive" }
     - { "storageClassName: <<foreign>>": "" }
     - { 1Gi: 100Mi }
     - { "Name: <<foreign>>": "Name: <<class>>", 1Gi: 1Mi }

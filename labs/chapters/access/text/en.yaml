@@ -192,12 +192,12 @@ quiz:
       contents: "`kubectl get secrets -o yaml` needs only `list`, and prints every value. RBAC cannot allow just the names."
       group: '`""` is the core group, and the rule covers only the resource that it names.'
   change-the-context:
-    stem: One of your contexts works in `{namespace}`. Switch to that context for all your later commands.
+    stem: You will work in `{namespace}` all day, and your kubeconfig is prepared for that. Send all your later commands there, without editing or adding an entry.
     explanations:
       right: kubectl has set `current-context` in your own kubeconfig. Nothing changes in the cluster, or for other users.
       wrong: The star marks the current context. A subcommand of `kubectl config` moves it to the context that you name.
   grant-a-role:
-    stem: Both objects are in `default`. Grant this Role to this ServiceAccount, and nothing more.
+    stem: You created both objects in `default`, but `{account}` still may not list `{resource}`. Let it, without writing another rule or granting anything more.
     explanations:
       right: A Role has no effect until a RoleBinding grants it to a subject. The API server now allows `{account}` that one action.
       wrong: A third object, with a name of its own, has to connect the two. It identifies a ServiceAccount as `NAMESPACE:NAME`.

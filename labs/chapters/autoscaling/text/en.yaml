@@ -192,7 +192,7 @@ quiz:
       request: The HPA compares the whole Pod's use with its requests, and needs one from every container. Give `proxy` a CPU request too.
       metrics: "`kubectl top` reads the same measurements as the HPA, so they exist. What is missing is the number to divide them by."
   follow-the-load:
-    stem: Let the Deployment `web` scale itself between 1 and {max} replicas, with a target of {target}% CPU utilization.
+    stem: The load on the Deployment `web` changes all day. Have the cluster keep its Pods near {target}% of their CPU request. One Pod is enough at night, and you can afford {max}.
     explanations:
       right: The Pod uses 150% of its request, so the new HPA calculates 150 ÷ {target}, and rounds that up to three replicas.
       wrong: A fixed replica count does not follow the load. Create an HPA with both the target percentage and the maximum.

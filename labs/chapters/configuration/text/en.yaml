@@ -209,7 +209,7 @@ quiz:
       single: A `subPath` mount stays attached to the old file. The kubelet does refresh the same Secret where it is mounted as a directory, such as `/whole-volume`.
       delay: A mounted directory usually follows within a minute or two, so waiting will not help here.
   decode-a-password:
-    stem: Read `{key}` from the Secret `{secret}` and print it as plain text, in one command line.
+    stem: A colleague believes that you cannot read `{key}`, because this output shows only its size. With one command line, print the value that an application would get.
     explanations:
       right: The value is only encoded, and decoding it needs no key. Anyone who may read the Secret can do the same.
       wrong: The value is under `data` in the Secret. Print only that field, and pipe it into a decoder.

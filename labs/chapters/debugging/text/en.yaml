@@ -141,7 +141,7 @@ quiz:
       right: The API server refuses each Pod, because {limit} is above the namespace's maximum. The event belongs to the ReplicaSet, which tries to create them.
       wrong: There is no Pod to ask. Which object tries to create one, and where does it record a failure? `describe` omits events if you give only the start of a name.
   last-words:
-    stem: The container `{container}` has crashed once. Show what it printed just before the crash.
+    stem: Something in `{pod}` has crashed once, but it was not the proxy, and this log has no error. Show the message that explains the crash.
     explanations:
       right: The kubelet keeps a separate log for each run of each container. `-c` selects the container, and `--previous` its run before the restart.
       wrong: By default, you get the current run of the Pod's first container. You need another container, and another run.
@@ -151,10 +151,10 @@ quiz:
       right: The last state is `OOMKilled`. The kernel sent SIGKILL, so the program had no chance to log anything.
       wrong: A program that is killed cannot report it. Where does the kubelet record how a container ended?
   list-the-sockets:
-    stem: The image of `{pod}` has no tools, but `busybox` does. With one command, run `netstat -ltn` in the running Pod and show its output.
+    stem: You suspect that `{pod}` listens on the wrong port. Its image has no tools, whereas `busybox` has `netstat`. With one command, show the running Pod's listening sockets.
     explanations:
       right: The kubelet started an ephemeral container in the Pod. It shares the Pod's network, so it sees the application's socket on port {port}.
-      wrong: The tool must come from another image, but run in this Pod's network. Put the program at the end, after `--`.
+      wrong: "`netstat -ltn` must come from another image, but run in this Pod's network. Put it at the end, after `--`."
       detached: Without `-it`, kubectl does not attach to the new container, so you do not see its output.
       copy: A copy of the Pod has its own network and new processes, so its sockets can differ from those of the running Pod.
   only-from-inside:

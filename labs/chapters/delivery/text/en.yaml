@@ -181,7 +181,7 @@ quiz:
       right: The API server refused Flux's dry run, so the Deployment never changed. Flux reports that on the Kustomization.
       wrong: The commit was fetched, and never reached the Deployment. Ask the object whose job is to apply it.
   hold-the-fix:
-    stem: You have scaled `web` by hand in an emergency, and Git still says one replica. Pause Flux, so that it does not undo that, without changing any Deployment.
+    stem: You have scaled `web` by hand in an emergency. Git still says one replica, and you cannot push. Make your change last until further notice, without deleting anything or changing any Deployment.
     explanations:
       right: A suspended Kustomization applies nothing, so all {count} replicas stay. Commit the new number before you resume it.
       wrong: Flux applies the last fetched commit again every minute. Pause the object that does the applying, and change nothing else.

@@ -179,15 +179,15 @@ quiz:
       right: With a desired state of zero, the ReplicaSet removes all Pods. The template and the revision history remain for Monday.
       wrong: The ReplicaSet keeps as many Pods as the Deployment asks for, so the desired state has to change.
   select-by-labels:
-    stem: List only the Pods that have both labels `app={app}` and `env={env}`.
+    stem: Every Pod here has the labels `app` and `env`. You are about to shut down the `{env}` environment of `{app}`. First list exactly the Pods that belong to it.
     explanations:
       right: In a selector, the comma means AND. Any further labels on a Pod make no difference.
       wrong: kubectl takes a selector in place of a name. Both conditions have to be in the same selector.
   return-to-a-revision:
-    stem: Revision {revision} of `{app}` was the last that worked. Return to it.
+    stem: Orders have failed ever since `{app}` got its new checkout. Get the newest version that worked running again.
     explanations:
       right: The Deployment has the template of revision {revision} again, which the history now lists as revision 5.
-      wrong: The previous revision is broken too, so a rollback has to name the revision that you want.
+      wrong: Every later revision contains the new checkout too. Which came just before it, and how far does a plain rollback go?
   survive-a-bad-release:
     stem: A release with a mistyped image takes `{app}` down. Change the strategy so that {replicas} replicas stay ready through such a release.
     explanations:

@@ -194,7 +194,7 @@ quiz:
       right: The log has what the application printed before it exited. This database needs a password in an environment variable.
       wrong: Kubernetes knows only that the container exited. You need what the application itself printed.
   read-a-file:
-    stem: This Pod's container has a file `{file}`. Print its contents with one command.
+    stem: The application in `{pod}` shows the wrong tea, which it reads from the file `{file}`. With one command, show what the application finds there.
     explanations:
       right: "`kubectl exec` runs whatever follows `--` inside the container, where it sees the same files as the application."
       wrong: The file exists only in the container, so a program such as `cat` has to run in there.

@@ -186,7 +186,7 @@ quiz:
       same: Kubernetes records no author here. The name is part of a text that someone once wrote into an annotation.
       rollback: A rollback would have the image of revision 2, and that revision's old number would leave the list.
   read-the-values:
-    stem: A former colleague installed `{release}`. Show the values that they gave its chart.
+    stem: You must upgrade `{release}`, but the colleague who installed it has left, and their files are gone. Recover the settings that they installed it with.
     explanations:
       right: Helm stores the values with each revision of a release, so you can read them without your colleague's files.
       wrong: The chart knows only its defaults. Ask for what Helm has recorded about the release that the annotation names.
@@ -196,10 +196,10 @@ quiz:
       right: The reason is in the message of the commit that `git blame` names. Ask whether the {limit} still has that limit.
       wrong: You need the whole message of the commit that changed this line, which is not the latest commit.
   capped-by-the-owner:
-    stem: "`{app}` needs {count} replicas from 9:00 to 17:00, and one at night. It is noon, and edits to its HPA do not last. Fix the HPA's owner."
+    stem: "`{app}` has become busier, and now needs {count} replicas from 9:00 to 17:00, but still one at night. It is noon, and your edits to its HPA do not last. Make the change in this file."
     explanations:
-      right: KEDA copies `maxReplicaCount` into the HPA, which never scales beyond it, whatever the trigger asks for.
-      wrong: The trigger and the number for the night are right. Look in the HPA's columns for what holds it back.
+      right: The trigger asks for replicas, but KEDA copies `maxReplicaCount` into the HPA, which never scales beyond it. Both had to change.
+      wrong: KEDA builds the HPA from this file. What asks for replicas during the day, and what limits them? Compare the HPA's columns.
       night: Noon is only one moment. Every day, `{app}` needs {count} replicas from 9:00 to 17:00 UTC, and otherwise exactly one.
 
 misconceptions:

@@ -175,12 +175,12 @@ quiz:
       defaults: "It is the other way round: `--set` beats a file, and a file beats the defaults, provided that it names the same value."
       reuse: "`helm get values` shows what the current revision was given, and the setting is there. Helm has it, but no template uses it."
   earlier-values:
-    stem: Show the values that the release `{release}` had in revision {revision}, without changing anything.
+    stem: A customer saw a wrong page on `{release}` at 12:08. Show the values that were in effect then, without changing anything.
     explanations:
       right: Helm keeps the values of each revision in a Secret, so you can read them before you decide on a rollback.
-      wrong: Helm shows the newest revision unless you ask for another one, and its history lists no values.
+      wrong: A revision is in effect until the next one replaces it. Helm keeps the values of each, but shows the newest by default.
   back-to-good:
-    stem: Return the release `{release}` to the revision whose page said `Open`.
+    stem: The page of `{release}` should say `Open`, but the last two upgrades were both mistakes. Repair the release, without giving Helm a chart or any values.
     explanations:
       right: Helm applied the manifests of revision {good} again. Without a number, it would have gone back only one revision.
       wrong: Helm can restore any revision that it has recorded, but goes back only one unless you say which.

@@ -160,12 +160,12 @@ quiz:
       shell: The runtime starts the first item of `command` directly, without a shell. An image needs one only if you name it there.
       replaced: "`command` takes the place of `ENTRYPOINT`, so the runtime looks for a program named `-text=hi`. Put the option under `args`."
   which-digest:
-    stem: The tag of this Pod's image has moved since it started. Show the digest of the build that `{pod}` really runs.
+    stem: A fix was pushed under the tag that `{pod}` uses, but the bug is still there. Show what identifies the exact build that this Pod runs.
     explanations:
       right: The kubelet records the digest in the Pod's status, as the image ID. It stays the same wherever the tag moves.
       wrong: On your machine and in the registry, the tag leads to the newer build. Look for what the kubelet reports about the container.
   largest-layer:
-    stem: This image is far larger than its files, and you have no Dockerfile. Show how much each instruction added to it.
+    stem: This image is far larger than the files in its container, and you have no Dockerfile. Show what took up the space, and how much.
     explanations:
       right: One `RUN` added a layer of {megabytes} MB. The `rm` after it only hides that file, so every node still downloads it.
       wrong: A container sees only the final files. Docker can list an image's layers, if you give its name and its tag.

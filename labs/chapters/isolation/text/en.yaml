@@ -182,7 +182,7 @@ quiz:
       right: The `{selector}` now matches. Anyone who may set that label can therefore open this connection.
       wrong: The policy already admits a peer with a certain label. On which kind of object does it look for that label?
   try-a-port:
-    stem: A new policy should still let the Pod `app` reach this Service. Test that with `nc`, so that `nc` itself prints that the port is open.
+    stem: The team that runs the Pod `app` says that your new policy cuts it off from this Service. Prove that the port is open to it, with a message from `nc`.
     explanations:
       right: A policy decides by the source, so the test has to start in that Pod. Next, try a Pod that should time out.
       wrong: Connect from inside that Pod, to the Service's port. `nc` reports success only if you make it verbose.

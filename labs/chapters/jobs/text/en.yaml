@@ -190,12 +190,12 @@ quiz:
       code: A script has the exit code of its last command, and `echo` succeeded, so the Job is `Complete`. With `&&` in place of `;`, it would fail and be retried.
       level: It belongs to the Job, beside `template`, as it is here. Even without the field, a Job would retry six times.
   run-it-now:
-    stem: Start one run of `{name}` now, under any name, without changing the CronJob.
+    stem: You have just set up `{name}`, and cannot wait until {hour}:00 tomorrow to learn whether it works. Test exactly what will run then, once, without changing the CronJob.
     explanations:
       right: kubectl copied the CronJob's template into a new Job. The scheduled runs take place as before.
       wrong: Each run is a Job with a name of its own. kubectl can create one from the CronJob's template.
   pause-the-schedule:
-    stem: Patch `{name}` so that it creates no Jobs for now, but keeps its schedule.
+    stem: The database that `{name}` uses is down for repairs, so every run would fail. Prevent new Jobs until further notice, but keep the CronJob and its schedule.
     explanations:
       right: The controller creates no Jobs for a suspended CronJob. When you resume it, the most recent missed run starts at once.
       wrong: One column of the list shows a switch in the CronJob's outer `spec`. `kubectl patch` takes the change as JSON after `-p`.

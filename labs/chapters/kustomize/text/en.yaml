@@ -12,7 +12,7 @@ quiz:
       neither: An overlay holds no copy of the base, so every field that it does not set follows the base.
       both: The overlay's changes are made last, so its count replaces whatever number the base has.
   print-an-overlay:
-    stem: Print the finished manifests of the overlay `{overlay}`, without creating anything.
+    stem: A reviewer asks what exactly the cluster would receive for the environment `{overlay}`. Show it in full, without creating anything.
     explanations:
       right: Kustomize builds the manifests on your machine, so you can check every value before the cluster gets it.
       wrong: The files hold only the base and the differences. Have kubectl combine them for this overlay, and leave the cluster unchanged.
@@ -47,7 +47,7 @@ quiz:
       appended: Containers are merged by name, but arguments have no names, and their list is replaced.
       first: Kustomize does not match entries by their position. The patch's list replaces the whole list.
   apply-an-overlay:
-    stem: Deploy the overlay `{overlay}`, and nothing else. Its namespace exists.
+    stem: Testers are waiting for `web` with nginx 1.28, but the namespace `{overlay}` is empty. Give them what this file describes, and nothing else.
     explanations:
       right: kubectl built the overlay and sent the result. The API server receives ordinary objects, and never sees a kustomization.
       wrong: A kustomization is not an object for the API server. kubectl has to build the overlay's directory, and send the result.

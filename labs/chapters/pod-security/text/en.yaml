@@ -2,7 +2,7 @@ title: "Pod security: run with fewer privileges"
 
 quiz:
   which-user:
-    stem: Show the ID of the Linux user that `{pod}` runs as.
+    stem: An auditor suspects that `{pod}` runs as root. Show the number that settles the question.
     explanations:
       right: It is {user}, from `runAsUser`. Running `id` in the container also works when the image chooses the user.
       wrong: A container's Linux user has nothing to do with any identity in the API. Try asking inside the container.

@@ -173,7 +173,7 @@ quiz:
       path: The header rule counts as the prefix `/`, and paths are compared before headers. Add a match that has both `/api` and the header.
       weight: Weights divide requests among the backends of one rule. A rule's only backend gets them all, as the requests for `/` show.
   switch-back:
-    stem: The {bad} version has a bug. Make the Service `shop` select only this application's {good} Pods, without recreating it or changing the Pods.
+    stem: Customers of `shop` have hit a bug since you released {bad}. Send them all to this application's previous version, without changing a Pod or recreating anything.
     explanations:
       right: The {good} Pod never stopped, so new connections reach it as soon as kube-proxy has updated its rules.
       wrong: The Service finds its Pods by two labels. Which of them tells the versions apart, and where is it selected?

@@ -157,12 +157,12 @@ quiz:
       request: The kubelet starts with Pods that exceed their request, whichever caused the shortage. `index` uses more memory, but no more than it reserved.
       class: Both Pods are `Burstable`, because their requests are below their limits. Besides, the kubelet's ranking does not use the class.
   measure-the-use:
-    stem: "`{pod}` requests 800Mi of memory. Show how many Mi it really uses."
+    stem: "`{pod}` requests 800Mi of memory, and you suspect that much of it is wasted. Show the number, in Mi, on which to base a better request."
     explanations:
       right: "`kubectl top` reports the measured working set. That is the number to compare with the request and the limit."
       wrong: The Pod object holds only requests and limits. You need a measurement, and one of this Pod alone.
   reserved-on-a-node:
-    stem: Show the total memory that the Pods on `worker-1` have requested.
+    stem: These Pods are nearly idle, and you wonder whether another would fit on `worker-1`. Show how much of its memory the scheduler counts as taken.
     explanations:
       right: Under `Allocated resources`, kubectl adds up the requests of the node's Pods, which come to {total} here.
       wrong: The total is neither a measurement nor a field of the node. kubectl adds it up in its detailed report on a node.
@@ -177,6 +177,7 @@ quiz:
       right: Without a memory request, the API server copied the limit, and {limit} did not fit. The scheduler checks only the request.
       wrong: How much memory does a container request if it has only a limit? Mind the unit of any value that you add.
       limit: The memory limit has to stay at {limit}. Which other value does the scheduler look at?
+      too-little: "The Pod requests less than 200Mi of memory. Mind the unit: `M` is smaller than `Mi`, and `m` is a thousandth of a byte."
 
 misconceptions:
   scheduler-measures-use:

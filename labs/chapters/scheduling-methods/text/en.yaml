@@ -223,7 +223,7 @@ quiz:
       wrong: What does the scheduler compare a `nodeSelector` with? Only the node that has the hardware should match.
       other-node: A node without the hardware matches the selector too, so the next Pod could run there.
   lift-a-taint:
-    stem: Remove the taint that keeps `app` off `worker-1`, and leave the other one.
+    stem: The work on `worker-1` is finished, but `app` still waits. Let ordinary Pods run there again, and change no more than that takes.
     explanations:
       right: "`NoSchedule` ruled the node out. `PreferNoSchedule` only makes the scheduler look elsewhere first, and there is no other node."
       wrong: Only one of the two effects forbids new Pods. The command that adds a taint also removes one.

@@ -214,7 +214,7 @@ quiz:
       link: Members get their DNS names under the Service in `serviceName`. That says `db`, and no such Service exists, so the two names must be made equal.
       selector: "`members` resolves to the addresses of the Pods, so the selector finds them. A selector alone does not give each one a name."
   discard-a-volume:
-    stem: The StatefulSet `db`, whose claim template is `data`, was scaled from three members to one. Discard the data of `db-{member}`, and keep the others'.
+    stem: The StatefulSet `db`, whose claim template is `data`, was scaled from three members to one. `db-{member}` had corrupt files. Make sure that it alone starts empty when you scale up later.
     explanations:
       right: Scaling down leaves the claims, which are named after the template and the Pod. If `db-{member}` returns, the controller creates a new one.
       wrong: The Pod is already gone. Which object still holds that member's volume, and what is it called?

@@ -176,10 +176,12 @@ quiz:
       right: The reclaim policy is `Retain`, so the disk would stay. Under `Delete`, the driver would destroy it with the claim.
       wrong: Three objects are involved, and their settings can differ. Look at the one that represents the disk itself.
   claim-from-elsewhere:
-    stem: This claim worked in another cluster. Fix it, so that it gets a volume of the same size and access mode here.
+    stem: This claim worked in another cluster. Get it a volume of the same size and access mode here. The data must survive if the claim is deleted, and will need more room next year.
     explanations:
-      right: Class names differ between clusters, and no provisioner serves `{foreign}` here. Omitting the field works only where a class is marked as the default.
+      right: Class names differ between clusters, so choose by the settings. Only `{class}` both retains its volumes and lets them grow.
       wrong: Compare what the claim asks for with what this cluster offers. Nothing in the list is marked as the default.
+      deleted: The claim is bound, but this class has the reclaim policy `Delete`, so deleting the claim would destroy the data.
+      fixed-size: The claim is bound, but this class does not allow expansion, so the volume could not grow next year.
   locked-out:
     stem: Let this Pod write to its claim, while it still runs as user {user}.
     explanations:
