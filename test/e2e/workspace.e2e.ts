@@ -113,7 +113,10 @@ for (const [name, wanted, tag] of [
     ["first-steps/run-a-pod", "first-steps/fix-two-pods", "in-and-out/closed-door"].map(labWith),
     [],
   ],
-  ["every core lab", listCoreLabs(), ["@walk"]],
+  ...Array.from(
+    Map.groupBy(listCoreLabs(), ({ id }) => pageOfLab(pages, id)?.id),
+    ([chapter, own]) => [`every core lab of ${chapter}`, own, ["@walk"]] as const,
+  ),
 ] as const)
   test(
     `${name} shows at most 100 words, and a large picture whose labels grow`,
