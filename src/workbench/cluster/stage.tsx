@@ -24,8 +24,7 @@ interface StageProps extends Props {
   readonly choice: ViewChoice;
   /** The control that chooses the view. Null where that is elsewhere. */
   readonly head: ReactNode;
-  /** A replay has a transcript of its own. */
-  readonly isReplay?: boolean;
+  readonly hidesEvents?: boolean;
   /** Whether the cluster starts as the card's first frame shows it. */
   readonly hasFirstFrame?: boolean;
   /** What the view `picture` shows. Without it, that is the lab's first view. */
@@ -39,7 +38,7 @@ export function Stage({
   choice,
   head,
   picture,
-  isReplay = false,
+  hidesEvents = false,
   hasFirstFrame = false,
 }: StageProps): ReactNode {
   const { view, choose: setView } = choice;
@@ -87,7 +86,7 @@ export function Stage({
           <Why session={session} about={subject} onAsk={setSubject} onClose={() => setSubject(undefined)} />
         )}
       </div>
-      {isReplay ? null : (
+      {hidesEvents ? null : (
         <footer className="wb-latest">
           {view === "events" ? null : <Latest session={session} onOpen={() => setView("events")} onAsk={setSubject} />}
         </footer>

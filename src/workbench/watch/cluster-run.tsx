@@ -36,7 +36,7 @@ export function ClusterRun({ card, request, session, recorded }: Props): ReactNo
   const transcript = recorded.shown.transcript.slice(0, lineCount);
   return (
     <RegionSuffix value={aside(watchText.experiment())}>
-      <Stage card={card} session={session} choice={choice} head={null} isReplay />
+      <Stage card={card} session={session} choice={choice} head={null} hidesEvents />
       <Transcript card={card} request={request} transcript={transcript} isOver={playback.share === 1} />
       <Player playback={playback}>
         <Time session={session} />

@@ -126,7 +126,7 @@ function Picture({
       choice={showsRun ? { ...choice, view: "picture" } : choice}
       hasFirstFrame={hasFirstFrame}
       head={hasTools || choice.view !== "picture" ? <ViewSelect choice={choice} /> : null}
-      isReplay={!hasTools || showsRun}
+      hidesEvents={!hasTools || showsRun}
       picture={showsRun || live !== null ? picture : undefined}
     />
   );

@@ -17,7 +17,7 @@ export function StepList({ steps, current, onChoose }: Props): ReactNode {
         return (
           <button
             key={id}
-            ref={id === current?.id ? reveal : undefined}
+            ref={id === current?.id ? centerInList : undefined}
             type="button"
             tabIndex={id === (current ?? steps[0])?.id ? 0 : -1}
             onKeyDown={moveFocus}
@@ -38,7 +38,7 @@ export function StepList({ steps, current, onChoose }: Props): ReactNode {
 }
 
 /** A long list scrolls sideways, and has the current step in its middle. */
-function reveal(dot: HTMLElement | null): void {
+function centerInList(dot: HTMLElement | null): void {
   const list = dot?.parentElement;
   if (dot && list) list.scrollLeft = dot.offsetLeft - list.clientWidth / 2;
 }
