@@ -77,6 +77,9 @@ export { beliefsOf, hashOf, isProduced, shuffled, variantFor, variantsOf } from 
 export { itemWordsFor } from "./text/item-words.ts";
 export { judgeItem } from "./model/judge-item.ts";
 export { judgeAnswer, type JudgedRun } from "./kinds/quiz/judge-answer.ts";
+export { excuseCommand } from "./kinds/quiz/excuse-command.ts";
+export { isSlipInFix } from "./kinds/quiz/excuse-fix.ts";
+export { withUnfilteredOutput } from "./kinds/quiz/unfiltered.ts";
 export { judgeTypedAnswer } from "./kinds/quiz/read-answer.ts";
 export { type PlayedQuestion, playQuestion, situationOf } from "./kinds/quiz/play-question.ts";
 export { faultyFileOf, hasSituation, type QuestionRun, referenceAnswerOf, runOf } from "./model/question-run.ts";

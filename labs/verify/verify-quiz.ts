@@ -6,10 +6,10 @@ import type { Item, ItemAnswer, ItemWords, Quiz } from "../model/quiz.ts";
 import { explanationIdsOf } from "../format/explanation-ids.ts";
 import { english } from "../text/english.ts";
 import type { Trial } from "../model/trial.ts";
-import { runComplaints } from "./verify-run.ts";
+import { runComplaints, type RunRules } from "./verify-run.ts";
 import { trialText } from "./text/catalog.ts";
 
-type Depth = Parameters<typeof runComplaints>[2];
+type Depth = RunRules["depth"];
 
 const EXPLANATION_WORDS_MIN = 12;
 const COMPLAINTS_MAX = 3;
@@ -61,10 +61,11 @@ export function itemTrialsOf(
 ): readonly (() => Trial)[] {
   const quizId = `quiz/${quiz.chapter}`;
   const run = quiz.runs?.[item.id];
+  const rules = { depth, isOnPage: true };
   const keys =
     run === undefined
       ? variantsOf(item).map((form) => () => verifyKey(quiz, form))
-      : [() => trial(quizId, "key", item.id, runComplaints(quiz, item, depth).slice(0, COMPLAINTS_MAX).join("\n"))];
+      : [() => trial(quizId, "key", item.id, runComplaints(quiz, item, rules).slice(0, COMPLAINTS_MAX).join("\n"))];
   return [...keys, () => verifyTexts(quizId, item, words[item.id], explanationIdsOf(item, run))];
 }
 

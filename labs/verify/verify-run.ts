@@ -4,11 +4,12 @@ import { pictureErrors } from "../format/validation/validate-picture.ts";
 import { variantsOf } from "../model/item.ts";
 import { judgeItem } from "../model/judge-item.ts";
 import type { Item, ItemAnswer, Quiz } from "../model/quiz.ts";
-import { judgeAnswer } from "../kinds/quiz/judge-answer.ts";
+import { judgeAnswer, type JudgedRun } from "../kinds/quiz/judge-answer.ts";
 import { type PlayedQuestion, playQuestion } from "../kinds/quiz/play-question.ts";
 import { answerOfSample, faultyFileOf, type QuestionRun, runOf, type Sample } from "../model/question-run.ts";
 import { stageQuestion } from "../kinds/quiz/transcribe.ts";
 import { transcriptText } from "../kinds/quiz/transcript.ts";
+import { withUnfilteredOutput } from "../kinds/quiz/unfiltered.ts";
 import type { Trial } from "../model/trial.ts";
 import { trialText } from "./text/catalog.ts";
 
@@ -20,10 +21,16 @@ const BLUNT_COMMANDS = [
   "kubectl delete all --all --now",
 ];
 
+export interface RunRules {
+  readonly depth: "quick" | "thorough";
+  /** Only the book's quizzes are answered on a page, where a wrong fix has to show what went wrong. */
+  readonly isOnPage?: boolean;
+}
+
 /** One trial for each question of a teacher's quiz. The book's rules on wording do not apply to it. */
 export function runTrialsOf(quiz: Quiz): readonly Trial[] {
   return quiz.items.map((item) => {
-    const [complaint = ""] = runComplaints(quiz, item, "thorough");
+    const [complaint = ""] = runComplaints(quiz, item, { depth: "thorough" });
     return { of: quiz.chapter, kind: "key", name: item.id, isRight: complaint === "", complaint };
   });
 }
@@ -32,7 +39,7 @@ export function runTrialsOf(quiz: Quiz): readonly Trial[] {
  * What is wrong with a question's runs. Unless it is `thorough`, a typed question is tried with its first variant and
  * its own samples only. The site's build plays the right answer of every variant.
  */
-export function runComplaints(quiz: Quiz, item: Item, depth: "quick" | "thorough"): readonly string[] {
+export function runComplaints(quiz: Quiz, item: Item, { depth, isOnPage = false }: RunRules): readonly string[] {
   return variantsOf(item).flatMap((variant, index) => {
     const run = runOf(quiz, variant);
     try {
@@ -42,7 +49,12 @@ export function runComplaints(quiz: Quiz, item: Item, depth: "quick" | "thorough
       if (run.task === undefined) return keyComplaints(variant, playQuestion(run));
       if (index > 0 && depth === "quick") return [];
       const wrong = [...run.task.wrong, ...(depth === "thorough" && index === 0 ? bluntAnswers(run) : [])];
-      return [...misjudged(run, run.task.right, "right"), ...misjudged(run, wrong, "wrong")];
+      const refused = judgeSamples(run, wrong);
+      return [
+        ...misjudged(judgeSamples(run, run.task.right), "right"),
+        ...misjudged(refused, "wrong"),
+        ...(isOnPage && run.task.file !== undefined ? silentFailures(refused) : []),
+      ];
     } catch (error) {
       if (error instanceof RangeError) return [error.message];
       throw error;
@@ -90,10 +102,28 @@ function bluntAnswers(run: QuestionRun): readonly string[] {
     : [file.path.endsWith(".yaml") ? `${file.text}\n#\n` : file.text.replace("\n", "\n\n")];
 }
 
-function misjudged(run: QuestionRun, samples: readonly Sample[], expected: "right" | "wrong"): readonly string[] {
+interface JudgedSample extends JudgedRun {
+  readonly sample: Sample;
+}
+
+function judgeSamples(run: QuestionRun, samples: readonly Sample[]): readonly JudgedSample[] {
   const { world } = stageQuestion(run).execution;
-  return samples.flatMap((sample) => {
-    const { verdict, transcript } = judgeAnswer(run, answerOfSample(run, withNames(sample, world)));
+  return samples.map((sample) => ({ sample, ...judgeAnswer(run, answerOfSample(run, withNames(sample, world))) }));
+}
+
+/** Unless the verdict names what the answer broke or what a condition found, the last command has to print something. */
+function silentFailures(samples: readonly JudgedSample[]): readonly string[] {
+  return samples.flatMap(({ sample, ...judged }) => {
+    if (judged.verdict.kind !== "wrong" || (judged.verdict.subject ?? judged.shortfall) !== undefined) return [];
+    const last = withUnfilteredOutput(judged).findLast((entry) => entry.kind === "command");
+    return last?.output.length === 0
+      ? [trialText.showsNothing({ sample: JSON.stringify(sample), line: last.line })]
+      : [];
+  });
+}
+
+function misjudged(samples: readonly JudgedSample[], expected: "right" | "wrong"): readonly string[] {
+  return samples.flatMap(({ sample, verdict, transcript }) => {
     if (verdict.kind === expected) return [];
     const cause =
       verdict.kind === "right"

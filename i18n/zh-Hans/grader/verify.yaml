@@ -146,6 +146,10 @@ refusedByOther:
   source: 9amctk
   linted: xc6fc4
   text: 没有被预期的检查项拦下，拦下它的是：{failures}
+showsNothing:
+  source: x3dkae
+  linted: t07cqk
+  text: 错误的修复 {sample} 没有显示出哪里出了问题，因为 `{line}` 没有任何输出
 runDiffers:
   source: rqs9fb
   linted: 8ssanb

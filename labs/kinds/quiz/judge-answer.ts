@@ -37,7 +37,7 @@ const ANSWER_LENGTH_MAX = 4000;
 const SHOWN_LINES_MAX = 300;
 
 export function judgeAnswer(run: QuestionRun, answer: string): JudgedRun {
-  const text = faultyFileOf(run) === undefined ? answer.trim().replace(/^\$ /, "") : answer;
+  const text = faultyFileOf(run) === undefined ? commandLineOf(answer) : answer;
   const outcome = text === referenceAnswerOf(run) ? referenceOutcomeOf(run) : tryAnswer(run, text);
   const { execution, transcript } = outcome;
   const verdict = finalVerdictOf(run, text, outcome);
@@ -51,6 +51,11 @@ export function judgeAnswer(run: QuestionRun, answer: string): JudgedRun {
     verdict: explanation === undefined ? verdict : { ...verdict, explanation },
     shortfall: outcome.shortfall,
   };
+}
+
+/** A copied command may begin with its prompt. */
+export function commandLineOf(answer: string): string {
+  return answer.trim().replace(/^\$ /, "");
 }
 
 /** An answer may have failed or passed only because a part of it had no effect. The author vouches for the parts of the reference. */
@@ -165,7 +170,7 @@ function judgeOutcome(run: QuestionRun, start: World, answered: Answered): Outco
   return { ...outcome, transcript: [...answered.transcript, ...outcome.transcript] };
 }
 
-function shorten(entry: Transcript[number]): Transcript[number] {
+export function shorten(entry: Transcript[number]): Transcript[number] {
   if (entry.kind !== "command" || entry.output.length <= SHOWN_LINES_MAX) return entry;
   return { ...entry, output: [...entry.output.slice(0, SHOWN_LINES_MAX), "…"] };
 }

@@ -4,6 +4,7 @@ import {
   advanceWhen,
   collected,
   interrupt,
+  type Manuals,
   open,
   outcomeOf,
   requestsSince,
@@ -35,8 +36,8 @@ const LINE_LENGTH = 500;
 const BROAD_QUERY = { pathsMax: 8, linesMax: 30 };
 
 /** A command that goes on, as with `--watch`, gets Ctrl-C, and counts with what it has printed. */
-export function typeCommand(before: World, line: string): TypedCommand {
-  const { world: started, command } = open(before, line);
+export function typeCommand(before: World, line: string, manuals?: Manuals): TypedCommand {
+  const { world: started, command } = open(before, line, manuals && { manuals });
   const waited = advanceWhen(started, (now) => outcomeOf(now, command).exitCode !== undefined, WAIT_MILLIS_MAX);
   const { stdout, stderr, terminal, exitCode = 0 } = outcomeOf(waited.world, command);
   const ended = waited.isReached ? waited.world : advance(interrupt(waited.world, command), { for: 0 });
