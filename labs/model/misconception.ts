@@ -9,7 +9,7 @@ export interface Misconception {
   readonly id: string;
   readonly claims: readonly string[];
   readonly source: string;
-  /** The experiment of its chapter that contradicts it. */
+  /** The experiment, or the run of a question, that contradicts it. */
   readonly counterexample: string;
   /** Simulates the belief, if manifests can express it. */
   readonly asIf?: AsIf;

@@ -9,7 +9,7 @@ every-change-counts:
 share-of-limits:
   claims: [002-37]
   source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
-  counterexample: autoscaling-share-of-requests
+  counterexample: autoscaling-sized
 use-alone-counts:
   claims: [002-37]
   source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/

@@ -13,7 +13,7 @@ controllers-place-pods:
 kubelet-replaces-pods:
   claims: [000-10, 000-15]
   source: https://kubernetes.io/docs/concepts/architecture/controller/
-  counterexample: components-controllers-dead-delete
+  counterexample: goal-who-replaces
 controllers-talk-to-each-other:
   claims: [004-11]
   source: https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/
@@ -57,7 +57,7 @@ status-every-time:
 docker-runs-containers:
   claims: [001-05, 004-05]
   source: https://kubernetes.io/docs/setup/production-environment/container-runtimes/
-  counterexample: components-runtime
+  counterexample: containers-runtime
 heapster-counts:
   claims: [004-09]
   source: https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/

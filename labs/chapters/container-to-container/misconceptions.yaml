@@ -21,7 +21,7 @@ device-everywhere:
 localhost-leaves:
   claims: [000-42, 001-76]
   source: https://kubernetes.io/docs/concepts/services-networking/
-  counterexample: container-to-container-localhost-device
+  counterexample: container-to-container-own-address-device
 own-address-leaves:
   claims: [000-45]
   source: https://kubernetes.io/docs/concepts/services-networking/

@@ -69,7 +69,7 @@ same-pod-again:
 first-writer-owns:
   claims: [002-80]
   source: https://kubernetes.io/docs/reference/using-api/server-side-apply/
-  counterexample: controllers-last-writer
+  counterexample: controllers-second-apply
 apply-overwrites:
   claims: [002-80]
   source: https://kubernetes.io/docs/reference/using-api/server-side-apply/

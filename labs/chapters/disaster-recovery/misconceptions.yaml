@@ -5,7 +5,7 @@ two-centres-suffice:
 survivor-takes-over:
   claims: [000-19, 000-20]
   source: https://etcd.io/docs/v3.6/faq/
-  counterexample: recovery-last-member
+  counterexample: recovery-two-centres
 slowest-counts:
   claims: [000-24]
   source: https://etcd.io/docs/v3.6/faq/
@@ -37,7 +37,7 @@ cut-stops-all:
 cut-stops-pods:
   claims: [000-20]
   source: https://kubernetes.io/docs/concepts/architecture/nodes/
-  counterexample: recovery-cut-off-pods
+  counterexample: recovery-copies
 replicas-is-a-maximum:
   claims: [000-20]
   source: https://kubernetes.io/docs/concepts/architecture/nodes/

@@ -1,7 +1,7 @@
 headless-has-an-address:
   claims: [003-74, 003-107]
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
-  counterexample: dns-headless
+  counterexample: dns-nobody-ready
 names-are-pods:
   claims: [003-107]
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
@@ -9,7 +9,7 @@ names-are-pods:
 unready-has-a-name:
   claims: [003-107]
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
-  counterexample: dns-unready
+  counterexample: dns-nobody-ready
 every-port-has-a-record:
   claims: [003-108]
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/

@@ -1,4 +1,4 @@
-import { advance, exec, inject, majorityOf, objectAt, type World } from "@workbook/engine";
+import { advance, exec, inject, majorityOf } from "@workbook/engine";
 import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import { printedBy, SECOND } from "../../authoring/small-world.ts";
@@ -6,15 +6,6 @@ import { writeOutcome, electionWinner } from "./leader-lost/checks.ts";
 import { leaderOf, withMembers, writeConfigMap } from "./members.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
-
-interface ConfigMapObject {
-  readonly metadata: { readonly resourceVersion?: string };
-  readonly data?: Readonly<Record<string, string>>;
-}
-
-function configMap(world: World, name: string): ConfigMapObject | undefined {
-  return objectAt(world, { plural: "configmaps", namespace: "default", name }) as ConfigMapObject | undefined;
-}
 
 function writeWithFourMembers(): string {
   return writeConfigMap(withMembers(4), "first").isWritten ? "it-runs" : "refused";
@@ -40,14 +31,6 @@ function staleWrite(): string {
   const saved = exec(world, "kubectl get configmap mine -o yaml > kept.yaml").world;
   const modified = exec(saved, "kubectl label configmap mine a=b").world;
   return exec(modified, "kubectl replace -f kept.yaml").exitCode === 0 ? "overwrites" : "conflict";
-}
-
-/** Neither patch has a resourceVersion. */
-function patchDifferentFields(): string {
-  const world = writeConfigMap(withMembers(1), "mine").world;
-  const patchedOnce = exec(world, `kubectl patch configmap mine --type merge -p '{"data":{"a":"1"}}'`).world;
-  const both = exec(patchedOnce, `kubectl patch configmap mine --type merge -p '{"data":{"b":"2"}}'`).world;
-  return Object.keys(configMap(both, "mine")?.data ?? {}).length === 2 ? "both-stay" : "one-is-lost";
 }
 
 function leaderOnlyWrite(): string {
@@ -99,7 +82,6 @@ export const experiments: Experiments = {
   "etcd-more-members": moreMembers,
   "etcd-quorum": quorumOf,
   "etcd-stale-write": staleWrite,
-  "etcd-two-patches": patchDifferentFields,
   "etcd-leader-only": leaderOnlyWrite,
   "etcd-after-the-crash": rightAfterTheCrash,
   "etcd-old-leader": oldLeader,

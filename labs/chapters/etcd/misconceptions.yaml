@@ -61,7 +61,7 @@ optimism-protects-always:
 last-writer-is-refused:
   claims: [004-20]
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/
-  counterexample: etcd-two-patches
+  counterexample: etcd-blind-patches
 stale-write-overwrites:
   claims: [004-20]
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/

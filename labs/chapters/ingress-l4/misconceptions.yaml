@@ -1,7 +1,7 @@
 one-change:
   claims: [003-141]
   source: https://kubernetes.io/docs/tutorials/services/source-ip/
-  counterexample: balancer-second-source
+  counterexample: balancer-reply-to
 direct-reply:
   claims: [003-139]
   source: https://kubernetes.io/docs/tutorials/services/source-ip/

@@ -14,7 +14,6 @@ function blockNameOf(ip: string): string {
 const loopback: Experiment = () =>
   blockNameOf("127.0.0.1") === "loopback" && blockNameOf("126.0.0.1") === "none" ? "loopback" : "ordinary";
 const justPastPrivateRange: Experiment = () => (blockNameOf("172.32.0.1") === "none" ? "public" : "private");
-const shared: Experiment = () => (blockNameOf("100.64.3.3") === "shared address space" ? "shared" : "public");
 const classE: Experiment = () => (specialBlockOf("240.0.0.1")?.isDestination === false ? "no" : "yes");
 const broadcast: Experiment = () =>
   specialBlockOf("255.255.255.255")?.isForwardable === false ? "segment" : "everywhere";
@@ -37,7 +36,6 @@ function loopbackOfAPod(): string {
 export const experiments: Experiments = {
   "ip-loopback": loopback,
   "ip-172-32": justPastPrivateRange,
-  "ip-shared": shared,
   "ip-class-e": classE,
   "ip-broadcast": broadcast,
   "ip-zero": unspecifiedAddress,

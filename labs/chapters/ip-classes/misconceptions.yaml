@@ -9,7 +9,7 @@
 three-private-ranges:
   claims: [000-114]
   source: https://www.iana.org/assignments/iana-ipv4-special-registry/
-  counterexample: ip-shared
+  counterexample: ip-link-local
 240-is-free:
   claims: [000-101]
   source: https://www.iana.org/assignments/iana-ipv4-special-registry/

@@ -9,11 +9,11 @@ everything-has-a-namespace:
 names-are-private:
   claims: [001-10]
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
-  counterexample: isolation-foreign-name
+  counterexample: isolation-without-policy
 scheduler-isolates:
   claims: [000-81]
   source: https://kubernetes.io/docs/concepts/security/multi-tenancy/
-  counterexample: isolation-guard-of-quota
+  counterexample: isolation-plain-pod
 api-server-filters-packets:
   claims: [002-05]
   source: https://kubernetes.io/docs/concepts/services-networking/network-policies/

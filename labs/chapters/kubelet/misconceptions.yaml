@@ -1,7 +1,7 @@
 runs-containers:
   claims: [004-67, 004-70]
   source: https://kubernetes.io/docs/concepts/architecture/cri/
-  counterexample: kubelet-without-runtime
+  counterexample: kubelet-calls
 containers-need-it:
   claims: [000-15]
   source: https://kubernetes.io/docs/concepts/architecture/cri/
@@ -17,7 +17,7 @@ makes-the-network:
 does-everything:
   claims: [004-67]
   source: https://kubernetes.io/docs/concepts/overview/components/
-  counterexample: kubelet-without-proxy
+  counterexample: kubelet-network-caller
 reports-all-the-time:
   claims: [000-16]
   source: https://kubernetes.io/docs/concepts/architecture/leases/
@@ -25,7 +25,7 @@ reports-all-the-time:
 missed-after-one-heartbeat:
   claims: [000-16]
   source: https://kubernetes.io/docs/concepts/architecture/nodes/
-  counterexample: kubelet-missed
+  counterexample: goal-dead-node
 deletion-is-at-once:
   claims: [004-73]
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/

@@ -9,7 +9,7 @@ layer-4-balances-requests:
 routers-read-ports:
   claims: [000-68]
   source: https://docs.kernel.org/networking/ip-sysctl.html
-  counterexample: load-balancing-new-connection
+  counterexample: data-center-one-client
 frames-come-from-afar:
   claims: [000-67]
   source: https://docs.kernel.org/networking/bonding.html

@@ -9,7 +9,7 @@ answered-means-no-nat:
 client-is-always-seen:
   claims: [000-88, 003-21]
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/
-  counterexample: network-model-from-outside
+  counterexample: ingress-sender
 service-hides-the-client:
   claims: [000-91]
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/

@@ -21,7 +21,7 @@ rollout-is-scaling:
 controllers-place-pods:
   claims: [000-07]
   source: https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
-  counterexample: goal-who-places
+  counterexample: tour-who-places-daemons
 failure-is-seen-at-once:
   claims: [001-13]
   source: https://kubernetes.io/docs/concepts/architecture/nodes/
@@ -29,7 +29,7 @@ failure-is-seen-at-once:
 everything-takes-minutes:
   claims: [000-05]
   source: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
-  counterexample: goal-scaled-by-hand
+  counterexample: controllers-reaction
 everything-is-repaired:
   claims: [001-13]
   source: https://kubernetes.io/docs/concepts/architecture/self-healing/

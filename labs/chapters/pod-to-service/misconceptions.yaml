@@ -5,7 +5,7 @@ somebody-has-the-address:
 client-sees-the-pod:
   claims: [003-83, 003-101]
   source: https://man7.org/linux/man-pages/man8/iptables-extensions.8.html
-  counterexample: service-answers-as
+  counterexample: service-judged
 translated-late:
   claims: [003-95]
   source: https://man7.org/linux/man-pages/man8/iptables.8.html

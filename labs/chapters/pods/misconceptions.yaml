@@ -9,7 +9,7 @@ volumes-are-everywhere:
 containers-have-their-own-ip:
   claims: [000-45, 001-75]
   source: https://kubernetes.io/docs/concepts/services-networking/
-  counterexample: pods-one-address
+  counterexample: pods-port-taken
 a-volume-runs:
   claims: [000-39]
   source: https://kubernetes.io/docs/concepts/workloads/pods/
@@ -21,7 +21,7 @@ pod-name-resolves:
 service-name-is-the-pod:
   claims: [000-52]
   source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
-  counterexample: pods-service-address
+  counterexample: dns-cluster-ip
 containers-scale-alone:
   claims: [001-74]
   source: https://kubernetes.io/docs/concepts/workloads/pods/

@@ -41,7 +41,7 @@ emptiest-wins:
 fullest-wins:
   claims: [001-54]
   source: https://kubernetes.io/docs/reference/scheduling/config/
-  counterexample: scheduler-request-is-use
+  counterexample: scheduling-methods-tolerant-guest
 score-is-one-number:
   claims: [001-53]
   source: https://kubernetes.io/docs/reference/scheduling/config/
@@ -109,7 +109,7 @@ rebalances:
 moves-pods:
   claims: [001-59]
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
-  counterexample: scheduler-bare-pod-lost
+  counterexample: scheduler-replaced
 same-pod-again:
   claims: [001-59]
   source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
