@@ -1,48 +1,47 @@
-/**
- * What the page, the worker and the CLI import. The package publishes only the names in public.ts.
- */
+// What the page, the worker and the CLI import. The package publishes only the names in public.ts.
+
+// The book's content, and finding an exercise by its id.
 export { chapters, experiments, labs, misconceptions, quizzes } from "./catalog/contents.ts";
 export { chapterOf, quizOfChapter } from "./chapters/index.ts";
 export { CIDR_PLAN } from "./chapters/ip-classes/cidr-plan/requirements.ts";
 export type { Chapter } from "./model/chapter.ts";
+export { chapterIdOf, demonstrationsOf, labOf, pointsOf } from "./catalog/lab-of.ts";
+
+// Labs, answers and reports.
+export { isNotSure, normalizedAnswers } from "./model/typed-answer.ts";
+export { halfWidth } from "./model/plain-text.ts";
+export { quantityOf, shownQuantity } from "./model/quantity.ts";
 export {
-  beginPlaying,
-  hasPlayed,
-  type Playing,
-  playingOf,
-  playStep,
-  type TranscriptLine,
-} from "./demonstrations/player.ts";
-export { CASE_NAMES, describeFaults, replayTextIn } from "./demonstrations/remarks.ts";
-export { recordRuns } from "./grading/replay/recording.ts";
-export { recordTestRun } from "./grading/replay/test-run.ts";
-export { recordFailure } from "./grading/replay/shrink.ts";
-export { type FailureTarget, type PausedRun, type RunSummary, stepInto } from "./grading/replay/step-into.ts";
-export { canStepInto } from "./grading/replay/can-step-into.ts";
+  type Cell,
+  type Check,
+  type CheckKind,
+  type Drawn,
+  type Failure,
+  type Lab,
+  type LabFile,
+  type LabKind,
+  type Move,
+  type ObjectPlace,
+  type Parameter,
+  type Play,
+  type Submission,
+} from "./model/lab.ts";
+export type { Fact, Facts, Phrase, Values } from "./model/phrase.ts";
+export {
+  type Answer,
+  type Column,
+  givenIn,
+  isMatrix,
+  NOT_SURE,
+  type Prediction,
+  type Unit,
+} from "./model/prediction.ts";
+export type { FailingSchedule, Finding, Report, SeedRange, StoryEvent } from "./model/report.ts";
+export type { Note } from "./model/report.ts";
+
+// Grading a lab.
 export { SCOPE_REASONS } from "./grading/findings/blocked.ts";
 export { runSchedule } from "./grading/schedule.ts";
-export type { LabPicture } from "./model/lab-picture.ts";
-export type { AppOptions, PartOptions, TrafficOptions } from "./format/pictures/paths/app.ts";
-export { listDrawings, type PictureOptions } from "./format/pictures/formats.ts";
-export { pictureErrors } from "./format/validation/validate-picture.ts";
-export type { PictureTrial, TrialOptions } from "./format/pictures/trial.ts";
-export { addressOf, commandAt } from "./checks/network/connections.ts";
-export { evaluateCondition, valuesAt } from "./checks/goals.ts";
-export { publicEdgesOf } from "./checks/network/address-edges.ts";
-export { blocksInPolicies } from "./checks/network/policy-peers.ts";
-export { packetsIn } from "./checks/network/tcp-packets.ts";
-export { conditionOf } from "./format/conditions.ts";
-export { patternOf } from "./format/pattern.ts";
-export { resourceNamed } from "./format/cluster.ts";
-export { areRelated, pathsOf } from "./model/run.ts";
-export { holds, requireVariable } from "./scenario/comparisons.ts";
-export { DEFAULT_ENVIRONMENT, type Environment, HOME } from "./scenario/environment.ts";
-export { type Execution, type RequestResult, startExecution, withSteps } from "./scenario/execution.ts";
-export { substitute, substituteText, variablesIn } from "./scenario/placeholders.ts";
-export { keyframesOf, type Mark, type Recording, type TruthValue } from "./scenario/recording.ts";
-export { interruptCommands, runFor, runToEnd } from "./scenario/runner.ts";
-export type { DataStep, Step } from "./scenario/step.ts";
-export { chapterIdOf, demonstrationsOf, labOf, pointsOf } from "./catalog/lab-of.ts";
 export {
   begin,
   EVENTS_MAX,
@@ -66,41 +65,30 @@ export { withBrokenRules } from "./grading/findings/broken-rules.ts";
 export { hasRunEnough } from "./grading/grading-state.ts";
 export { observedAnswers } from "./grading/observed.ts";
 export { PINNED_SCHEDULES, pinnedDigestOf } from "./grading/pinned-digest.ts";
-export { type Complaint, complaintAbout } from "./text/answer-form.ts";
-export { isNotSure, normalizedAnswers } from "./model/typed-answer.ts";
-export { describeFailure } from "./text/failure.ts";
-export { explainSlip } from "./text/slip.ts";
-export { lookalikeHint, lookalikeIn } from "./text/lookalike.ts";
-export { halfWidth } from "./model/plain-text.ts";
-export { quantityOf, shownQuantity } from "./model/quantity.ts";
-export { beliefsOf, hashOf, isProduced, shuffled, variantFor, variantsOf } from "./model/item.ts";
-export { itemWordsFor } from "./text/item-words.ts";
-export { judgeItem } from "./model/judge-item.ts";
-export { judgeAnswer, type JudgedRun } from "./kinds/quiz/judge-answer.ts";
-export { excuseCommand } from "./kinds/quiz/excuse-command.ts";
-export { isSlipInFix } from "./kinds/quiz/excuse-fix.ts";
-export { withUnfilteredOutput } from "./kinds/quiz/unfiltered.ts";
-export { judgeTypedAnswer } from "./kinds/quiz/read-answer.ts";
-export { type PlayedQuestion, playQuestion, situationOf } from "./kinds/quiz/play-question.ts";
-export { faultyFileOf, hasSituation, type QuestionRun, referenceAnswerOf, runOf } from "./model/question-run.ts";
-export { stageQuestion } from "./kinds/quiz/transcribe.ts";
-export { type Transcript, type TranscriptEntry, transcriptText } from "./kinds/quiz/transcript.ts";
-export { type AnswerVerdict, findingOf } from "./kinds/quiz/verdict.ts";
+export { drawParameters, simplestOf } from "./grading/draw.ts";
 export {
-  type Cell,
-  type Check,
-  type CheckKind,
-  type Drawn,
-  type Failure,
-  type Lab,
-  type LabFile,
-  type LabKind,
-  type Move,
-  type ObjectPlace,
-  type Parameter,
-  type Play,
-  type Submission,
-} from "./model/lab.ts";
+  moved, // The world after the faults and commands of a `Move`.
+} from "./grading/timeline.ts";
+export { stage, type Staged, stageStarter, starterOf } from "./grading/stage.ts";
+export { isComplete } from "./grading/complete-line.ts";
+export { answerAmong, FILE_BYTES_MAX, type FileSource, selectAnswer } from "./grading/answer-files.ts";
+
+// Replaying a run, and stepping into it.
+export {
+  beginPlaying,
+  hasPlayed,
+  type Playing,
+  playingOf,
+  playStep,
+  type TranscriptLine,
+} from "./demonstrations/player.ts";
+export { CASE_NAMES, describeFaults, replayTextIn } from "./demonstrations/remarks.ts";
+export { recordRuns } from "./grading/replay/recording.ts";
+export { recordTestRun } from "./grading/replay/test-run.ts";
+export { recordFailure } from "./grading/replay/shrink.ts";
+export { type FailureTarget, type PausedRun, type RunSummary, stepInto } from "./grading/replay/step-into.ts";
+export { canStepInto } from "./grading/replay/can-step-into.ts";
+export { areRelated, pathsOf } from "./model/run.ts";
 export {
   type ComparedRun,
   type Comparison,
@@ -108,23 +96,43 @@ export {
   compareSchedules,
   type Divergence,
 } from "./grading/replay/compare.ts";
-export type { Fact, Facts, Phrase, Values } from "./model/phrase.ts";
-export type { TestDay } from "./model/test-days.ts";
-export type { Misconception } from "./model/misconception.ts";
-export type { Item, ItemAnswer, ItemFinding, ItemWords, Option, Question, Quiz } from "./model/quiz.ts";
+
+// Scenarios: the steps of a lab's runs and of a figure.
 export {
-  type Answer,
-  type Column,
-  givenIn,
-  isMatrix,
-  NOT_SURE,
-  type Prediction,
-  type Unit,
-} from "./model/prediction.ts";
-export type { FailingSchedule, Finding, Report, SeedRange, StoryEvent } from "./model/report.ts";
+  holds, // Whether a figure's condition, such as `replicas > 2`, is true.
+  requireVariable,
+} from "./scenario/comparisons.ts";
+export { DEFAULT_ENVIRONMENT, type Environment, HOME } from "./scenario/environment.ts";
+export { type Execution, type RequestResult, startExecution, withSteps } from "./scenario/execution.ts";
+export { substitute, substituteText, variablesIn } from "./scenario/placeholders.ts";
+export { keyframesOf, type Mark, type Recording, type TruthValue } from "./scenario/recording.ts";
+export { interruptCommands, runFor, runToEnd } from "./scenario/runner.ts";
+export type { DataStep, Step } from "./scenario/step.ts";
+
+// What drawings need: their options, and the checks that they repeat.
+export type { LabPicture } from "./model/lab-picture.ts";
+export type { AppOptions, PartOptions, TrafficOptions } from "./format/pictures/paths/app.ts";
+export { listDrawings, type PictureOptions } from "./format/pictures/formats.ts";
+export { pictureErrors } from "./format/validation/validate-picture.ts";
+export type { PictureTrial, TrialOptions } from "./format/pictures/trial.ts";
+export { addressOf, commandAt } from "./checks/network/connections.ts";
+export { evaluateCondition, valuesAt } from "./checks/goals.ts";
+export { publicEdgesOf } from "./checks/network/address-edges.ts";
+export { blocksInPolicies } from "./checks/network/policy-peers.ts";
+export { packetsIn } from "./checks/network/tcp-packets.ts";
+export { conditionOf } from "./format/conditions.ts";
+export { patternOf } from "./format/pattern.ts";
+export { resourceNamed } from "./format/cluster.ts";
+
+// Turning ids and facts into sentences.
+export { type Complaint, complaintAbout } from "./text/answer-form.ts";
+export { describeFailure } from "./text/failure.ts";
+export { explainSlip } from "./text/slip.ts";
+export { lookalikeHint, lookalikeIn } from "./text/lookalike.ts";
+export { itemWordsFor } from "./text/item-words.ts";
 export {
   type CellSentence,
-  followed,
+  followed, // Joins a label and a value with a colon.
   gapSentence,
   limitText,
   quantityIn,
@@ -134,9 +142,6 @@ export {
   filledMessage,
   sentenceIn,
 } from "./text/sentence.ts";
-export { drawParameters, simplestOf } from "./grading/draw.ts";
-export { moved } from "./grading/timeline.ts";
-export { stage, type Staged, stageStarter, starterOf } from "./grading/stage.ts";
 export {
   languages,
   phraseOf,
@@ -150,13 +155,6 @@ export {
   wordsWith,
 } from "./text/lookup.ts";
 export { allowedChangesOf, requirementsOf, rulesOf } from "./text/rules.ts";
-export type { Experiment } from "./model/experiment.ts";
-export { type CustomQuiz, parseQuiz } from "./format/parse-quiz.ts";
-export { runTrialsOf } from "./verify/verify-run.ts";
-export { quizTrialsOf } from "./verify/verify-quiz.ts";
-export type { Trial } from "./model/trial.ts";
-export { trialsOf } from "./verify/verify-lab.ts";
-export { type Mutation, mutationOf, mutationTrials } from "./verify/verify-mutants.ts";
 export { english as words, wordsFrom } from "./text/english.ts";
 export { catalogIn, type ChapterText, type Translation } from "./text/translation.ts";
 export {
@@ -172,16 +170,51 @@ export {
   type Words,
   formatFact,
 } from "./text/words.ts";
-export { isComplete } from "./grading/complete-line.ts";
+
+// Reading and verifying a lab's or a quiz's files.
+export { type CustomQuiz, parseQuiz } from "./format/parse-quiz.ts";
+export { runTrialsOf } from "./verify/verify-run.ts";
+export { quizTrialsOf } from "./verify/verify-quiz.ts";
+export type { Trial } from "./model/trial.ts";
+export { trialsOf } from "./verify/verify-lab.ts";
+export { type Mutation, mutationOf, mutationTrials } from "./verify/verify-mutants.ts";
 export { compileLab, type CustomLab } from "./format/compile.ts";
 export { LAB_SCHEMA } from "./format/schema/schema-v1.ts";
 export { CASES_SCHEMA, parseCases } from "./format/cases.ts";
-export { isStage, linkStages } from "./format/stages/link-stages.ts";
 export { referenceOf } from "./format/reference.ts";
+export { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./format/schema/schema.ts";
+export {
+  CUSTOM,
+  type KnownAnswer,
+  type KnownAnswers,
+  type LabProblem,
+  type LabSource,
+  TEXT_FILE,
+} from "./format/source.ts";
+export { customTrialsOf, problemInSetUp } from "./verify/verify-custom-lab.ts";
+
+// Quizzes.
+export { beliefsOf, hashOf, isProduced, shuffled, variantFor, variantsOf } from "./model/item.ts";
+export { judgeItem } from "./model/judge-item.ts";
+export { judgeAnswer, type JudgedRun } from "./kinds/quiz/judge-answer.ts";
+export { excuseCommand } from "./kinds/quiz/excuse-command.ts";
+export { isSlipInFix } from "./kinds/quiz/excuse-fix.ts";
+export { withUnfilteredOutput } from "./kinds/quiz/unfiltered.ts";
+export { judgeTypedAnswer } from "./kinds/quiz/read-answer.ts";
+export { type PlayedQuestion, playQuestion, situationOf } from "./kinds/quiz/play-question.ts";
+export { faultyFileOf, hasSituation, type QuestionRun, referenceAnswerOf, runOf } from "./model/question-run.ts";
+export { stageQuestion } from "./kinds/quiz/transcribe.ts";
+export { type Transcript, type TranscriptEntry, transcriptText } from "./kinds/quiz/transcript.ts";
+export { type AnswerVerdict, findingOf } from "./kinds/quiz/verdict.ts";
+export type { Misconception } from "./model/misconception.ts";
+export type { Item, ItemAnswer, ItemFinding, ItemWords, Option, Question, Quiz } from "./model/quiz.ts";
+export type { Experiment } from "./model/experiment.ts";
+
+// Projects and their year.
+export type { TestDay } from "./model/test-days.ts";
+export { isStage, linkStages } from "./format/stages/link-stages.ts";
 export { turnsOf } from "./grading/bad-days.ts";
-export { answerAmong, FILE_BYTES_MAX, type FileSource, selectAnswer } from "./grading/answer-files.ts";
 export { ANSWER_FILES_MAX, isToolFile } from "./model/project.ts";
-export type { Note } from "./model/report.ts";
 export { carriedInto, DAY, filesBelow, type FileTexts, handInFor, isBelow } from "./model/project.ts";
 export { BOOK_PROJECT, SAVED, type Stage, stagesIn } from "./model/project.ts";
 export {
@@ -200,21 +233,15 @@ export {
 } from "./model/year.ts";
 export { playYear, type YearFiles, type YearStep } from "./kinds/year/play-year.ts";
 export { scorecardOf, type ScorecardStage } from "./text/scorecard.ts";
-export { LAB_SCHEMA_V2, TEXT_SCHEMA } from "./format/schema/schema.ts";
-export {
-  CUSTOM,
-  type KnownAnswer,
-  type KnownAnswers,
-  type LabProblem,
-  type LabSource,
-  TEXT_FILE,
-} from "./format/source.ts";
-export { customTrialsOf, problemInSetUp } from "./verify/verify-custom-lab.ts";
+
+// Exercises that are generated from templates.
 export type { Generated } from "./templating/assemble.ts";
 export { type DataDirectory, type DataFiles, type DataSource, translatedSource } from "./templating/data-files.ts";
 export { generate, personalId } from "./catalog/generate.ts";
 export { familyOf } from "./model/generated-ids.ts";
 export { quickReport } from "./templating/trial.ts";
+
+// Exams.
 export { BASE_PROMPT, baseHelp, route, taskList, taskText } from "./kinds/exams/base.ts";
 export { drawPaper, type Wanted as WantedPaper } from "./kinds/exams/draw.ts";
 export {
@@ -233,6 +260,10 @@ export {
   type TaskAttempt,
   type TaskResult,
 } from "./kinds/exams/result.ts";
+export { durationText } from "./kinds/exams/duration.ts";
+export { assignedPaper, assignedPaperId } from "./kinds/exams/assigned.ts";
+
+// Incidents.
 export { type Incident, isIncident } from "./kinds/incidents/incident.ts";
 export {
   type CauseSummary,
@@ -248,9 +279,9 @@ export { type Ticket as IncidentTicket, ticketOf } from "./kinds/incidents/postm
 export type { Gauge } from "./model/gauge.ts";
 export type { LiveMap } from "./model/live-map.ts";
 export { type RequestSpan, withRequest } from "./kinds/incidents/request-spans.ts";
-export { durationText } from "./kinds/exams/duration.ts";
-export { assignedPaper, assignedPaperId } from "./kinds/exams/assigned.ts";
 export { assignedIncident } from "./kinds/incidents/assigned.ts";
+
+// The drill.
 export {
   assumptionsOf,
   type DrillPlan,
