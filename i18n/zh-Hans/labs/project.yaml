@@ -193,8 +193,8 @@ alerts/messages.unreleased.expected:
   linted: wizreq
   text: '{program} 的 {version} 版运行起来，才能测试这一项'
 alerts/messages.unreleased.observed:
-  source: w6qwml
-  linted: sb065t
+  source: xkuoyv
+  linted: jgo866
   text: 发布没有生效。{cause}
 alerts/messages.unreleased.happened:
   source: 1eatcw
@@ -604,8 +604,8 @@ git/messages.no-shop.expected:
   linted: rpgy4k
   text: 新集群里有茶叶店
 git/messages.no-shop.observed:
-  source: 10b3e7
-  linted: paljcj
+  source: u33cxz
+  linted: erfqww
   text: Flux 还没有部署它，所以无从测试。{cause}
 git/messages.no-shop.happened:
   source: rydd5t
@@ -632,8 +632,8 @@ git/messages.git/waits.expected:
   linted: 47k1fc
   text: 同事的提交在 2 分钟内生效
 git/messages.git/waits.observed:
-  source: cwjlnb
-  linted: bgg8qb
+  source: 62dh6x
+  linted: zl32j4
   text: 一次提交可能要等 {seconds} 秒，上一轮才会结束。{cause}
 git/messages.git/waits.happened:
   source: cckzsf
@@ -648,8 +648,8 @@ git/messages.git/flux.expected:
   linted: x2cofo
   text: Flux 已在命名空间 {namespace} 中部署茶叶店
 git/messages.git/flux.observed:
-  source: zoqcqm
-  linted: nv7loj
+  source: sed4za
+  linted: 1syf44
   text: 该命名空间中没有 Flux 部署的 Service web。{cause}
 git/messages.git/flux.happened:
   source: 33j9mo
@@ -664,8 +664,8 @@ git/messages.git.expected:
   linted: 47k1fc
   text: 同事的提交在 2 分钟内生效
 git/messages.git.observed:
-  source: 9c9jqi
-  linted: 8ne60c
+  source: y22a50
+  linted: thzysb
   text: 它在命名空间 {namespace} 中还没有生效。{cause}
 git/messages.git.happened:
   source: lfr405
@@ -680,8 +680,8 @@ git/messages.drift.expected:
   linted: o4n4wu
   text: Service web 在 2 分钟内恢复原来的端口
 git/messages.drift.observed:
-  source: 1w29tu
-  linted: rkc5v3
+  source: b4qrma
+  linted: 72im56
   text: 它仍然指向 9090 端口。{cause}
 git/messages.drift.happened:
   source: a6zk5k
@@ -760,8 +760,8 @@ git/messages.bad-commit/stayed.expected:
   linted: bm3zdn
   text: 从 Git 中删除的对象也从集群中消失
 git/messages.bad-commit/stayed.observed:
-  source: q87frs
-  linted: zobu0g
+  source: m9cr78
+  linted: da1emw
   text: 数据库和 CronJob 都还在。{cause}
 git/messages.bad-commit/stayed.happened:
   source: 54qnsw
@@ -820,12 +820,12 @@ git/phrases.flux-idle:
   linted: regx4c
   text: Flux 没有任何 GitRepository 和 Kustomization
 git/phrases.flux-fails:
-  source: y07rh0
-  linted: b4vfem
+  source: byy3y7
+  linted: tlsxlm
   text: '{object} 未就绪：{message}'
 git/phrases.flux-suspended:
-  source: h48v4e
-  linted: zwsq4y
+  source: ocqou2
+  linted: smqk48
   text: '{object} 已挂起'
 git/phrases.flux-waits:
   source: krzr02
@@ -982,8 +982,8 @@ https/messages.internal.next:
   linted: xitdto
   text: 前缀 `/` 会匹配所有路径。哪种匹配类型只匹配一个路径？
 https/phrases.routing-refused:
-  source: m3xzoe
-  linted: th63t4
+  source: ju2mmb
+  linted: 50q7hy
   text: '{object} 不满足状态条件 {type}，原因是 {reason}'
 https/phrases.routing-counts:
   source: t395h8
@@ -1462,28 +1462,28 @@ open/phrases.visits-failed:
   linted: hbkk26
   text: '{total} 次页面访问中有 {failed} 次失败'
 open/phrases.program-missing:
-  source: y7goo4
-  linted: p1mcj8
+  source: 2g4v0g
+  linted: iejbwe
   text: 没有 Pod 带有 app={program} 标签
 open/phrases.pod-not-ready:
-  source: uh7km7
-  linted: 8qnmuy
+  source: nzhyg8
+  linted: wdop4f
   text: Pod {pod} 正在运行，但未就绪
 open/phrases.pod-has-status:
-  source: fx6kh3
-  linted: uj5cgn
+  source: jgetj0
+  linted: 79uv2m
   text: Pod {pod} 的状态是 {status}
 open/phrases.pod-waits:
-  source: ap5ovp
-  linted: 570zzw
+  source: srg8ep
+  linted: gt2chf
   text: Pod {pod} 的状态是 {status}：{detail}
 open/phrases.pod-logs:
-  source: fpetko
-  linted: 9ux8ik
+  source: szthfj
+  linted: xyu436
   text: Pod {pod} 的日志显示：{error}
 open/phrases.no-error-logged:
-  source: h37hu0
-  linted: 3yihkg
+  source: ncko1t
+  linted: 6y6crs
   text: 这些 Pod 的日志中没有错误
 open/hints.0:
   source: kb11ip
@@ -1565,8 +1565,8 @@ orders/messages.password.expected:
   linted: wys85f
   text: 更改密码 2 分钟后下单成功
 orders/messages.password.observed:
-  source: vge86t
-  linted: r2aidu
+  source: 1nxyg3
+  linted: q36pbd
   text: 2 分钟过后：{found}。{cause}
 orders/messages.password.happened:
   source: 9ccp8b
@@ -1581,8 +1581,8 @@ orders/messages.password/sub-path.expected:
   linted: wys85f
   text: 更改密码 2 分钟后下单成功
 orders/messages.password/sub-path.observed:
-  source: vge86t
-  linted: r2aidu
+  source: 1nxyg3
+  linted: q36pbd
   text: 2 分钟过后：{found}。{cause}
 orders/messages.password/sub-path.happened:
   source: 9ccp8b
@@ -1860,8 +1860,8 @@ release/messages.slow-start/unfinished.expected:
   linted: sx8e2z
   text: 发布在 4 分钟内完成
 release/messages.slow-start/unfinished.observed:
-  source: kpdhl1
-  linted: 7kvx97
+  source: z1xklg
+  linted: 2c2vi9
   text: '{program} 的 Pod 没有全部换成就绪的新 Pod。{cause}'
 release/messages.slow-start/unfinished.happened:
   source: g9celc
@@ -2001,8 +2001,8 @@ sale/messages.sale.expected:
   linted: rz3vlb
   text: 每个订单都成功，并在 75 秒内收到收据
 sale/messages.sale.observed:
-  source: b8oa3a
-  linted: 2yqfpj
+  source: yin0mo
+  linted: xalm17
   text: '{found}。就绪的 worker 有 {count} 个。{cause}'
 sale/messages.sale.happened:
   source: d2y2s9
@@ -2093,8 +2093,8 @@ sale/messages.drain/stuck.expected:
   linted: 5ilsc8
   text: 两次排空在四分钟内结束
 sale/messages.drain/stuck.observed:
-  source: ico362
-  linted: jrja4z
+  source: jokhnc
+  linted: 5gihzc
   text: '{node} 的排空还没有结束。{cause}'
 sale/messages.drain/stuck.happened:
   source: eec30t
@@ -2177,28 +2177,28 @@ sale/story.lost-node:
   linted: 0u9e95
   text: 一个节点断电
 sale/phrases.no-autoscaler:
-  source: n4cni1
-  linted: 9yzc7p
+  source: gawekj
+  linted: sb1rj9
   text: 命名空间 default 中没有 HorizontalPodAutoscaler
 sale/phrases.autoscaler-blind:
-  source: fqo1hj
-  linted: 4p0rc6
+  source: ujc46w
+  linted: 7tov29
   text: HPA {name} 没有可依据的利用率
 sale/phrases.autoscaler-sees:
-  source: rxd9bc
-  linted: 91jsrp
+  source: 8wbu44
+  linted: kc7itq
   text: HPA {name} 看到的利用率是 {utilization}%，最多可扩到 {max} 个副本
 sale/phrases.all-were-evicted:
-  source: 8t0kk8
-  linted: v2ggll
+  source: 6wfpa7
+  linted: v7536f
   text: 有一个程序一度没有就绪的 Pod
 sale/phrases.budget-blocks:
-  source: 0r1nrx
-  linted: '9999e2'
+  source: mnfu9d
+  linted: mc51ju
   text: 命名空间 {namespace} 中的干扰预算 {name} 不允许任何干扰
 sale/phrases.no-budget-blocks:
-  source: y2ohvz
-  linted: s4udm4
+  source: awafm8
+  linted: bubebw
   text: 目前没有干扰预算在阻止它
 sale/hints.0:
   source: 3yilab
@@ -2408,8 +2408,8 @@ staging/messages.migration/unfinished.expected:
   linted: icgztv
   text: 发布在四分钟内结束
 staging/messages.migration/unfinished.observed:
-  source: c0ra4x
-  linted: 14bdat
+  source: 8k900i
+  linted: zyqbv7
   text: '{program} 还没有全部升级到 2.0。{cause}'
 staging/messages.migration/unfinished.happened:
   source: 4p62h5

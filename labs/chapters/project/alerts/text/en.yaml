@@ -58,7 +58,7 @@ messages:
     next: Run `sh provided/release.sh 1.3`, and check that the new Pods start and have a memory limit of at most 256Mi.
   unreleased:
     expected: version {version} of {program} runs, so that this can be tested
-    observed: the release did not take effect. {cause}
+    observed: the release did not take effect; {cause}
     happened: The owner released `{program}` {version}, but it never reached the customers ({cause}).
     next: Run `sh provided/release.sh {version}`, and find out what holds up the new Pods.
 story:

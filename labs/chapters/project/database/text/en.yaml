@@ -25,7 +25,7 @@ messages:
     next: Run one, because Kubernetes copies no data between them.
   database/orders:
     expected: orders succeed before the deletion, and again 30 seconds after it
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "Customers could not order before the database's Pod was deleted, or 30 seconds afterwards: {found} ({cause})."
     next: Does `DATABASE_HOST` name a Service that leads to your database, and does a controller replace the Pod?
   database:

@@ -14,7 +14,7 @@ checks:
 messages:
   no-shop:
     expected: a shop in the new cluster
-    observed: Flux has not delivered it, so there is nothing to test. {cause}
+    observed: Flux has not delivered it, so there is nothing to test; {cause}
     happened: Customers found no shop in the new cluster ({cause}).
     next: Get Flux to apply `production` first. `flux get kustomizations` shows its state.
   flux-stalled:
@@ -24,22 +24,22 @@ messages:
     next: Correct that first, because this check depends on Flux. `flux get kustomizations` shows its state.
   git/waits:
     expected: a colleague's commit is applied within 2 minutes
-    observed: it can wait {seconds} seconds. {cause}
+    observed: it can wait {seconds} seconds; {cause}
     happened: "A colleague's commit could wait {seconds} seconds to reach the shop: {cause}."
     next: An unused claim stays Pending. Replace `wait` with `healthChecks` for the workloads.
   git/flux:
     expected: Flux has applied the shop in the namespace {namespace}
-    observed: that namespace has no Service web from Flux. {cause}
+    observed: that namespace has no Service web from Flux; {cause}
     happened: Flux delivered no shop to the namespace `{namespace}` ({cause}).
     next: In `flux/`, you need a GitRepository, and a Kustomization for each directory and its namespace. Check `flux get kustomizations`.
   git:
     expected: a colleague's commit is applied within 2 minutes
-    observed: it has not reached the namespace {namespace}. {cause}
+    observed: it has not reached the namespace {namespace}; {cause}
     happened: After two minutes, a colleague's commit had not reached the shop in `{namespace}` ({cause}).
     next: Unlike the pipeline, a colleague does not tell Flux about a push. Which interval decides when Flux finds it?
   drift:
     expected: the Service web has its own port again within 2 minutes
-    observed: it still leads to port 9090. {cause}
+    observed: it still leads to port 9090; {cause}
     happened: Two minutes after a change by hand, `web` still sent customers to the wrong port ({cause}).
     next: Git has not changed, so fetching it does not help. Which interval decides when Flux applies it again?
   drift/exempt:
@@ -64,7 +64,7 @@ messages:
     next: Exempt only what holds data.
   bad-commit/stayed:
     expected: objects that leave Git leave the cluster
-    observed: the database and the CronJobs stayed. {cause}
+    observed: the database and the CronJobs stayed; {cause}
     happened: The database and the CronJobs left Git, but stayed in the shop ({cause}).
     next: Pruning is on, but Flux did not apply the commit in the 40 seconds before its revert. Check `flux get kustomizations`.
   bad-commit:
@@ -74,7 +74,7 @@ messages:
     next: The revert can only create an empty one. An annotation keeps Flux from pruning an object.
   bad-commit/orders:
     expected: a minute after the revert, the shop sells again and has all its orders
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "A minute after the revert, the shop had not recovered: {found} ({cause})."
     next: Check that the database comes back, and mounts the claim that it had before.
 story:
@@ -84,8 +84,8 @@ story:
   revert: the merge is reverted
 phrases:
   flux-idle: Flux has no GitRepository and no Kustomization
-  flux-fails: "The {object} is not ready: {message}"
-  flux-suspended: The {object} is suspended
+  flux-fails: "the {object} is not ready: {message}"
+  flux-suspended: the {object} is suspended
   flux-waits: "{condition}. Its health check waits for the claim {claim}, which is Pending"
   flux-intervals: "Flux's intervals are: {intervals}"
 hints:

@@ -11,7 +11,7 @@ checks:
 messages:
   https:
     expected: the shop's page at https://tea.example/, with the owner's certificate
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "Customers did not see the shop at `https://tea.example`: {found} ({cause})."
     next: You need a Gateway with an HTTPS listener, and an HTTPRoute from it to `web`. Read their conditions with `kubectl describe gateway,httproute`.
   https/orders:
@@ -38,7 +38,7 @@ messages:
     happened: A stranger read `{url}`.
     next: The prefix `/` matches every path. Which type of match fits one path alone?
 phrases:
-  routing-refused: The {object} does not have the condition {type}, for the reason {reason}
+  routing-refused: the {object} does not have the condition {type}, for the reason {reason}
   routing-counts: "Gateways in the namespace {namespace}: {gateways}. HTTPRoutes: {routes}"
 hints:
   - You need one Gateway with two listeners, and a route for each listener. Then look at the type of the Service `web`.

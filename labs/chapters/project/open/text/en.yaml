@@ -52,12 +52,12 @@ story:
   deletion: a Pod of web is deleted
 phrases:
   visits-failed: "{failed} of {total} visits to the page failed"
-  program-missing: No Pod has the label app={program}
-  pod-not-ready: The Pod {pod} is running, but is not ready
-  pod-has-status: The Pod {pod} has the status {status}
-  pod-waits: "The Pod {pod} has the status {status}: {detail}"
-  pod-logs: "The Pod {pod} logs: {error}"
-  no-error-logged: The Pods log no error
+  program-missing: no Pod has the label app={program}
+  pod-not-ready: the Pod {pod} is running, but is not ready
+  pod-has-status: the Pod {pod} has the status {status}
+  pod-waits: "the Pod {pod} has the status {status}: {detail}"
+  pod-logs: "the Pod {pod} logs: {error}"
+  no-error-logged: the Pods log no error
 hints:
   - "You need two objects: one that keeps Pods running, and one that gives them an address. The Pod in `deploy/web.yaml` shows what the template must contain."
   - A Deployment replaces a deleted Pod, but that takes a moment, so another replica must already be running. Only one type of Service gets an address on the internet.

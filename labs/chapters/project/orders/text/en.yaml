@@ -10,7 +10,7 @@ checks:
 messages:
   orders:
     expected: every order is accepted
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "Customers did not get their tea: {found} ({cause})."
     next: Follow an order through the logs of `web` and `api`. How far does it get?
   orders/elsewhere:
@@ -20,12 +20,12 @@ messages:
     next: Set `DATABASE_HOST` to the database that the owner has rented.
   password:
     expected: an order succeeds 2 minutes after the change
-    observed: "after those 2 minutes, {found}. {cause}"
+    observed: "after those 2 minutes, {found}; {cause}"
     happened: "Two minutes after the password changed, customers still could not order: {cause}."
     next: No Pod is restarted. Which way of passing a Secret follows a change? Try `sh provided/change-password.sh NEW`.
   password/sub-path:
     expected: an order succeeds 2 minutes after the change
-    observed: "after those 2 minutes, {found}. {cause}"
+    observed: "after those 2 minutes, {found}; {cause}"
     happened: "Two minutes after the password changed, customers still could not order: {cause}."
     next: The kubelet never refreshes a file that is mounted with `subPath`. Mount the Secret as a directory.
   secret:

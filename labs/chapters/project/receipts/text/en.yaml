@@ -11,12 +11,12 @@ checks:
 messages:
   receipts:
     expected: a receipt for each order within 30 seconds
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "Not every customer got one receipt on time: {found} ({cause})."
     next: Read the worker's log. It needs only `REDIS_HOST`, but exits if any `_FILE` variable names a missing file.
   receipts/lost:
     expected: a receipt for each order within 30 seconds
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: A customer's order was accepted, but its receipt was lost ({cause}).
     next: Without a queue, api still accepts an order, but no worker hears of it. Check that api has the right `REDIS_HOST` too.
   report-hangs:
@@ -31,7 +31,7 @@ messages:
     next: Which kind of object creates a Job every two minutes?
   report:
     expected: a report at the warehouse that is at most 2 minutes old
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "The warehouse was left without a fresh report: {found} ({cause})."
     next: Start a run with `kubectl create job trial --from=cronjob/NAME`, and read its log. Its last line should say where the report was sent.
   report/schedule:

@@ -25,7 +25,7 @@ messages:
     next: kube-proxy can need 3 seconds, and the kubelet does not wait. How can you delay SIGTERM?
   slow-start/unfinished:
     expected: the release is complete within 4 minutes
-    observed: not all Pods of {program} were replaced by ready ones. {cause}
+    observed: not all Pods of {program} were replaced by ready ones; {cause}
     happened: After four minutes, the owner was still waiting for `{program}` 1.1 ({cause}).
     next: Run `sh provided/release.sh 1.1`, and watch the Pods. Does each program have a Deployment whose probes give it time to start?
   broken-release:

@@ -13,7 +13,7 @@ checks:
 messages:
   sale:
     expected: every order succeeds, and gets its receipt within 75 seconds
-    observed: "{found}. Ready workers: {count}. {cause}"
+    observed: "{found}. Ready workers: {count}; {cause}"
     happened: "The sale overwhelmed the shop, with {count} of its workers ready: {found} ({cause})."
     next: An HPA compares the workers' CPU usage with their request. Check that request, its target and its maximum.
   unscheduled:
@@ -33,7 +33,7 @@ messages:
     next: Lower the HPA's `maxReplicas`.
   drain:
     expected: no visit or order fails during the drains
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "Customers noticed the drains: {found} ({cause})."
     next: What makes an eviction wait until each program has another Pod that is really ready?
   drain/database:
@@ -43,7 +43,7 @@ messages:
     next: Keep it on `worker-1`, with a toleration and a node selector. Its volume cannot move, so start over in your own cluster.
   drain/stuck:
     expected: both drains end within four minutes
-    observed: the drain of {node} has not ended. {cause}
+    observed: the drain of {node} has not ended; {cause}
     happened: After four minutes, the host was still waiting to patch `{node}` ({cause}).
     next: Check `kubectl get pdb -A`, and look for Pending Pods. A single replica with `minAvailable` can never be evicted, and staging has single replicas.
   lost-node:
@@ -70,12 +70,12 @@ story:
   drain: the host drains two nodes, one after the other
   lost-node: a node loses power
 phrases:
-  no-autoscaler: The namespace default has no HorizontalPodAutoscaler
-  autoscaler-blind: The HPA {name} has no utilization to go by
-  autoscaler-sees: The HPA {name} sees a utilization of {utilization}%, and may go up to {max} replicas
-  all-were-evicted: For a moment, a program had no ready Pod
-  budget-blocks: The budget {name} in the namespace {namespace} allows no disruption
-  no-budget-blocks: No budget blocks it now
+  no-autoscaler: the namespace default has no HorizontalPodAutoscaler
+  autoscaler-blind: the HPA {name} has no utilization to go by
+  autoscaler-sees: the HPA {name} sees a utilization of {utilization}%, and may go up to {max} replicas
+  all-were-evicted: for a moment, a program had no ready Pod
+  budget-blocks: the budget {name} in the namespace {namespace} allows no disruption
+  no-budget-blocks: no budget blocks it now
 hints:
   - Take one day at a time. Run `kubectl get pods -o wide`, and ask what would be left without `worker-2`. Then rehearse the drains, and watch the Pods of `api`.
   - The sale needs an HPA and a CPU request, the drains need budgets, and the lost node needs two replicas of each program, spread by a rule. Staging inherits all of that, and must still have one Pod of each.

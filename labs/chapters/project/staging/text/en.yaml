@@ -25,12 +25,12 @@ messages:
     next: Check `kubectl get pods -n staging`. Does each object that they refer to exist in that namespace?
   staging:
     expected: staging's own page at https://staging.tea.example/
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "The owner did not see the second shop at `https://staging.tea.example`: {found} ({cause})."
     next: Compare the host names in `kubectl get httproutes -A`. Each shop needs its own, also in a listener that has one.
   staging/orders:
     expected: staging accepts an order
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "The owner's test order in staging failed: {found} ({cause})."
     next: Follow the order through the logs in the namespace `staging`. Its Secret fits only its own database.
   staging-apart/database:
@@ -54,12 +54,12 @@ messages:
     next: Set the new tag only for staging. The check needs a table that 1.x has created, like the real shop's.
   migration:
     expected: every order succeeds during the release
-    observed: "{found}. {cause}"
+    observed: "{found}; {cause}"
     happened: "The release of 2.0 cost the shop orders: {found} ({cause})."
     next: "The new `migrate` must finish before a new `api` gets orders. Does an init container run it, with the right image and settings?"
   migration/unfinished:
     expected: the release ends within four minutes
-    observed: "{program} is not fully at 2.0. {cause}"
+    observed: "{program} is not fully at 2.0; {cause}"
     happened: After four minutes, the owner was still waiting for `{program}` 2.0 to work ({cause}).
     next: Run `sh provided/release.sh 2.0`, and read the log of your migration. It needs the database's host and password.
 story:
