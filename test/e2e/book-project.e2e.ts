@@ -25,8 +25,10 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto("/project/");
   await expect(page.frameLocator(".year-shop iframe").locator("h1")).toContainText("Tea");
-  await page.getByText("Read it day by day").click();
-  await expect(page.locator(".year-day").last()).toBeVisible();
+  await page.getByRole("button", { name: "The broken release" }).click();
+  await expect(page.locator(".year-day .year-sign")).toHaveText(["Closed", "Open"]);
+  await page.getByRole("button", { name: "Result" }).click();
+  await expect(page.locator(".year-last")).toContainText("The end of the year");
   await expect(page.locator(".year-letter")).toHaveCount(0);
   expect(page.workers()).toEqual([]);
   await page.getByRole("link", { name: "Start stage 1" }).click();
@@ -36,6 +38,12 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
   await expect(first.locator('[data-stage="1"] [data-result]')).toHaveAttribute("data-result", "passed");
   await expect(first.locator(".wb-next")).toBeVisible();
   await expect(first.locator(".studio-notice")).toContainText(/Keep a copy of this stage.*Download my work/);
+  await expect(first.frameLocator(".project-reward iframe").locator("h1")).toHaveText("The Tea Shop");
+  await expect(first.frameLocator(".project-reward iframe").locator("header")).toContainText("my-front");
+  await expect(first.locator(".project-survived > li")).toHaveText(["A deleted Pod"]);
+  expect(await axe(page, ".lab-grid")).toEqual([]);
+  await first.getByRole("button", { name: "Back to my files" }).click();
+  await expect(first.locator(".wb-apply")).toBeFocused();
   await expect(screenOf(first)).not.toContainText("Chart.yaml");
 
   await page.goto("/project/");
@@ -43,7 +51,10 @@ test("the reader's files go from stage 1 to stage 2, survive a reload, and serve
   await expect(page.locator(".year-shop")).toContainText("after stage 1");
   await expect(page.locator(".year .year-actions")).toContainText("My files at stage 1");
   expect(await axe(page)).toEqual([]);
-  await page.getByRole("link", { name: "Continue with stage 2" }).click();
+  await page.getByRole("button", { name: "Play the year" }).click();
+  await page.locator('.year[data-state="done"]').getByRole("button", { name: "Result" }).click();
+  await expect(page.locator(".year-last figure")).toHaveText([/My files at stage 1.*100%/]);
+  await page.locator(".year-last").getByRole("link", { name: "Continue with stage 2" }).click();
   await benchOf(page, "orders");
   expect(page.url()).not.toContain("/embed/");
 

@@ -125,7 +125,8 @@ test(
     await page.reload();
     await page.locator('.year[data-state="linked"] summary').click();
     await expect(page.locator(".year-totals thead")).toContainText("My files at stage 2");
-    await expect(page.locator(".year-day").nth(1)).toContainText(/costs \d+ visits/);
+    await page.locator(".year-calendar button").nth(1).click();
+    await expect(page.locator(".year-day")).toContainText(/costs \d+ visits/);
   },
 );
 

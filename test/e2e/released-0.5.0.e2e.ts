@@ -63,6 +63,6 @@ test("the links of 0.5.0 open whole, and a friend's link can be left for good", 
   await expect(page.getByText("This result came with the link.")).toBeVisible();
   await page.locator(".year").getByRole("slider").press("End");
   await expect(page.locator(".year")).toContainText("54.5%");
-  await expect(page.locator(".year-picture")).toContainText("My files at stage 1");
-  await expect(page.locator(".year-letter")).toBeVisible();
+  await expect(page.locator(".year-last")).toContainText("My files at stage 1");
+  await expect(page.locator(".year-letter")).toHaveCount(0);
 });

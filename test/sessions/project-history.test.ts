@@ -281,6 +281,12 @@ test("a keystroke that is undone in a later stage changes nothing", async () => 
   ]);
 });
 
+test("the year of the first stage has only the learner's files, and only that stage's days", async () => {
+  (await open(ONE)).write(FILE, "first");
+  const own = { source: "own", stage: 1, isUnsolved: true, files: { [FILE]: "first" } };
+  expect(yearRequestOf(readProject(ONE), ONE, THREE)).toMatchObject({ days: 1, sides: [own, own] });
+});
+
 test("beyond the complete stage, the year's rival is the version that solved it", async () => {
   (await open(THREE)).write(FILE, "third");
   const project = readProject(ONE);

@@ -262,3 +262,111 @@ export:
   source: y5qlxz
   linted: a4sl7j
   text: 导出学习记录
+live:
+  source: 8fbl5p
+  linted: csaohs
+  text: 来自你的集群的实时页面
+survives:
+  source: v3s8bk
+  linted: su2qbf
+  text: 现在经得起
+stillToCome:
+  source: cjg3ik
+  linted: z9xb84
+  text: 后面的考验
+backToFiles:
+  source: 03d2b3
+  linted: 8fq0vp
+  text: 回到我的文件
+yearSoFar:
+  source: mjtt2p
+  linted: 4lbqlf
+  text: 回放到目前为止的日子
+achieved.1:
+  source: jzajwn
+  linted: 0hx7zx
+  text: 你的茶叶店开张了
+threat.1:
+  source: e2ioks
+  linted: 37oz8v
+  text: Pod 被删除
+achieved.2:
+  source: hhoyv8
+  linted: hira06
+  text: 你的茶叶店能接单了
+threat.2:
+  source: wvup6q
+  linted: je70hl
+  text: 密码变更
+achieved.3:
+  source: j5bn2f
+  linted: 5cofoo
+  text: 你的茶叶店能发收据和报表了
+threat.3:
+  source: hr18x8
+  linted: pzwmbf
+  text: 仓库服务器卡死
+achieved.4:
+  source: rziszx
+  linted: h41y5k
+  text: 你的茶叶店发布期间也照常营业
+threat.4:
+  source: ltibir
+  linted: snn9ga
+  text: 有缺陷的版本
+achieved.5:
+  source: 47sfy7
+  linted: 4rdmgk
+  text: 你的茶叶店会在顾客受影响时通知你
+threat.5:
+  source: yl3sfq
+  linted: uww3ps
+  text: 卡死、泄漏和隐蔽故障
+achieved.6:
+  source: m4bys9
+  linted: whsaok
+  text: 你的茶叶店能自己保管好订单了
+threat.6:
+  source: 7bdqve
+  linted: hrvqon
+  text: 数据表被误删
+achieved.7:
+  source: m8cvkt
+  linted: cdyf0c
+  text: 你的茶叶店有了域名和 HTTPS
+threat.7:
+  source: nxjse9
+  linted: dlh1zd
+  text: 陌生人窥探
+achieved.8:
+  source: neid43
+  linted: 7jk29v
+  text: 你的茶叶店可以推出礼品包装了
+threat.8:
+  source: iamxvm
+  linted: ezokqi
+  text: 数据库迁移
+achieved.9:
+  source: cr2mpz
+  linted: jsbgy4
+  text: 你的茶叶店不会让入侵者碰到数据
+threat.9:
+  source: t3g3w1
+  linted: ypiqgy
+  text: 入侵
+achieved.10:
+  source: deom98
+  linted: s01r43
+  text: 你的茶叶店可以迎接大促了
+threat.10:
+  source: z6uuih
+  linted: rqc5or
+  text: 订单高峰和节点宕机
+achieved.11:
+  source: 26tlog
+  linted: ekxo90
+  text: 你的茶叶店建成了，并且通过 Git 交付
+threat.11:
+  source: ejhl5a
+  linted: bxq3l2
+  text: 错误的合并

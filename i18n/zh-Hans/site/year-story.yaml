@@ -63,21 +63,17 @@ saved:
   linted: ie9d53
   text: '{protection}（第 {stage} 阶段）挽回了 {amount}。'
 savedAll:
-  source: 6fau1c
-  linted: 72h5sa
+  source: bztmco
+  linted: 4aav6y
   text: '{protection}（第 {stage} 阶段）避免了全部损失。'
 behind:
   source: lvb02g
   linted: 9192wz
   text: 参考解法还能挽回 {amount}。回头看看第 {stage} 阶段。
 notYet:
-  source: 4zdk6w
-  linted: 313y52
-  text: 第 {stage} 阶段会为这一天做准备。参考解法还能挽回 {amount}。
-incomplete:
-  source: w34ehr
-  linted: gqdk6y
-  text: 收据和报表从第 {stage} 阶段才开始有。
+  source: i8ql4a
+  linted: sodzr4
+  text: 第 {stage} 阶段会为这一天做准备。
 season.spring:
   source: hfg29z
   linted: pq09l3
@@ -350,10 +346,6 @@ spared.bad-commit:
   source: mr36jb
   linted: fd7fwk
   text: 只有跟随 Git 的茶叶店才会受提交影响。
-chronicle:
-  source: npo6b4
-  linted: ps1hbs
-  text: 逐日阅读
 end:
   source: 66hhbk
   linted: 509guw

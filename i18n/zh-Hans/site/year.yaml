@@ -38,10 +38,6 @@ year:
   source: 9lqh8g
   linted: 3i7svx
   text: 全年回放
-explanation:
-  source: cjdm6y
-  linted: kd9wce
-  text: 同样的 {count} 个故障场景上演两遍：一遍用旧文件，一遍用新文件。场景之间平静的几周略去不计，丢失的数据不会恢复。
 play:
   source: kvs43c
   linted: 8uqsxb
@@ -182,34 +178,6 @@ noOrders:
   source: urn0fn
   linted: q034zv
   text: 没有订单
-node.cordoned:
-  source: 678y8l
-  linted: axlwug
-  text: 已封锁
-node.down:
-  source: r5rhlk
-  linted: 7kn5kc
-  text: 宕机
-legend.good:
-  source: 7qxefq
-  linted: 654mo1
-  text: 正常
-legend.bad:
-  source: 0w21lb
-  linted: 880mb5
-  text: 失败、超时或丢失
-legend.paged:
-  source: 43sikw
-  linted: d2zn7p
-  text: 收到紧急告警
-legend.unready:
-  source: b9ni67
-  linted: a1yh36
-  text: Pod 未就绪
-legend.leaving:
-  source: kytukg
-  linted: 30glqc
-  text: Pod 正在终止
 stages:
   source: mbhlvv
   linted: k0nyyc
@@ -242,18 +210,6 @@ recorded:
   source: diw90b
   linted: iddvoj
   text: 这是本书参考解法的录像：第一家完整的茶叶店对比最终的茶叶店。有了自己的文件后，就可以回放你的这一年。
-offer:
-  source: fecb0g
-  linted: rifibk
-  text: 下面是本书参考解法的录像。你的这一年将对比“{before}”和“{after}”。
-oldFiles:
-  source: 62flup
-  linted: vt5zb4
-  text: 旧文件
-newFiles:
-  source: lss226
-  linted: 59j6n2
-  text: 新文件
 measureColumn:
   source: c1xjvu
   linted: r6qsh2
@@ -262,3 +218,115 @@ totals:
   source: wryxhf
   linted: xkvwod
   text: 全年数据
+explanation:
+  source: f72rrc
+  linted: arfxy1
+  text: 旧文件和新文件会经历同样的 {count} 个故障场景。丢失的数据不会恢复。
+offer:
+  source: 4k7bzw
+  linted: bumeqq
+  text: 下面是本书参考解法的录像。“{own}”可以回放 {count} 天。
+node.cordoned:
+  source: ldntnq
+  linted: izkhqo
+  text: '{name} 已封锁'
+node.down:
+  source: 89zn9a
+  linted: fa3axf
+  text: '{name} 宕机'
+days:
+  source: ck15cg
+  linted: nlk88p
+  text: 日历
+dayName:
+  source: 3rtktd
+  linted: u4f1cs
+  text: 第 {number} 天：{name}
+previous:
+  source: oow9mg
+  linted: w6j5dr
+  text: 前一天
+next:
+  source: pqq4ll
+  linted: oq0rgj
+  text: 后一天
+result:
+  source: 7n1tmv
+  linted: 8x4iw1
+  text: 结果
+sign.open:
+  source: jok9id
+  linted: csf1ua
+  text: 营业中
+sign.closed:
+  source: lvkzqf
+  linted: tn37sd
+  text: 暂停营业
+sign.visits:
+  source: k7z0a6
+  linted: dk5qtb
+  text: 访问失败
+sign.orders:
+  source: hhp2lu
+  linted: 4mj3z2
+  text: 下单失败
+sign.stored:
+  source: n4rmg6
+  linted: xotkbk
+  text: 订单丢失
+sign.receipts:
+  source: qt1nma
+  linted: yba8kr
+  text: 收据超时
+sign.report:
+  source: 0tk73x
+  linted: 52soze
+  text: 报表迟到
+paged:
+  source: 7sbj1d
+  linted: m7ei3e
+  text: 告警！
+cost:
+  source: be18t7
+  linted: 28rtua
+  text: 这一天损失了 {amount}。
+noCost:
+  source: e6blqy
+  linted: 5pi9y4
+  text: 没有一位顾客受影响。
+customer.served:
+  source: m4s921
+  linted: hty8lo
+  text: 看到了页面
+customer.bought:
+  source: sj0c80
+  linted: umelic
+  text: 买到了茶
+customer.waiting:
+  source: zpfpg7
+  linted: uc7e3j
+  text: 在等收据
+customer.refused:
+  source: 1xmupu
+  linted: ibmhde
+  text: 失望而归
+customerHelp:
+  source: rkfdqs
+  linted: 6umwdj
+  text: 每个小人代表一天中的一个时段，显示这段时间顾客遇到的最坏情况。
+soFar:
+  source: y8rz1r
+  linted: hwngyx
+  text: 今年到目前为止
+upNext:
+  source: t1hgjg
+  linted: puntbu
+  text: 接下来：{name}
+noLetter:
+  source: h5zk4a
+  linted: 9ihbvj
+  text: 等你自己的茶叶店完成所有阶段并回放全年，店主就会给你留言。
+ordersSoFar:
+  source: skwkpe
+  linted: m2a736
+  text: 今年已有 {count} 个订单

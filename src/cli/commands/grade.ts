@@ -41,7 +41,7 @@ export async function grade(args: readonly string[], terminal: Terminal): Promis
       : document;
   for (const { write, isForPrograms } of options.reports) write(isForPrograms ? forPrograms : document, repeat);
   for (const postmortem of postmortems) terminal.out(`\n${postmortemText(postmortem)}`);
-  printYear();
+  printYear(document);
   for (const lab of document.labs)
     for (const notice of noticesOf(lab)) terminal.error(`workbook: ${printable(lab.learner ?? "")}: ${notice}\n`);
   for (const { message, ...location } of document.invalid)

@@ -1,6 +1,6 @@
 // `workbook grade --year`: a project's year with a directory's files, beside that with earlier ones.
 import { displayWidth } from "@workbook/engine";
-import { BOOK_PROJECT, percentOf, playYear, samplesOfDay, starterOf, totalOf } from "@workbook/labs";
+import { BOOK_PROJECT, grade, percentOf, playYear, samplesOfDay, starterOf, totalOf } from "@workbook/labs";
 import type { YearFiles, YearPlan, YearSample } from "@workbook/labs";
 import { foldLine } from "../../runtime/console/fold.ts";
 import { RECORDED_YEAR, recordedSamplesOf } from "../../features/project/story/recorded-year.ts";
@@ -20,11 +20,20 @@ import { readWork, savedSetsOf } from "./work-directory.ts";
 
 type Side = YearFiles & YearOrigin;
 
+/** Without a verdict on the files, it grades them first. */
+type PrintYear = (verdict?: { readonly passed: boolean }) => void;
+
 const WIDTH = 80;
-const MARKS: Readonly<Record<ToldDay["tone"], string>> = { quiet: "·", saved: "✓", harmed: "·", behind: "×" };
+const MARKS: Readonly<Record<ToldDay["tone"], string>> = {
+  quiet: "·",
+  saved: "✓",
+  harmed: "·",
+  behind: "×",
+  ahead: "·",
+};
 
 /** Refuses unsuitable options before anything is graded. The result plays the year and prints it, if `--year` asks for that. */
-export function prepareYear(options: GradeOptions, terminal: Terminal): () => void {
+export function prepareYear(options: GradeOptions, terminal: Terminal): PrintYear {
   if (!options.playsYear) return () => {};
   const { paths, isClass, isForTerminal, kubeconfig } = options;
   if (paths.length > 1 || isClass || !isForTerminal || kubeconfig !== undefined)
@@ -33,7 +42,7 @@ export function prepareYear(options: GradeOptions, terminal: Terminal): () => vo
 }
 
 /** The result prints each day as soon as both sides have played it. */
-export function prepareYearOf(directory: string, terminal: Terminal): () => void {
+export function prepareYearOf(directory: string, terminal: Terminal): PrintYear {
   const root = diskDirectory(directory);
   const { lab, files } = readWork(root);
   const stages = stagesOf(lab.stage.project);
@@ -42,9 +51,12 @@ export function prepareYearOf(directory: string, terminal: Terminal): () => void
   if (plan === undefined) throw new InvalidInput(projectText.noYear(), { file: root.path });
   const isShop = lab.stage.project === BOOK_PROJECT;
   const rival = stages[isShop && lab.stage.number > COMPLETE_STAGE ? COMPLETE_STAGE - 1 : 0] ?? lab;
-  const own: Side = { lab, files, source: "own", stage: lab.stage.number };
-  const earlier = rival === lab ? own : earlierSide(rival, savedSetsOf(root));
-  return () => {
+  const saved = rival === lab ? undefined : earlierSide(rival, savedSetsOf(root));
+  return (verdict) => {
+    const isSolved =
+      verdict?.passed ?? (isReference({ lab, files }) || grade(lab, { files, answers: {}, commands: [] }).passed);
+    const own: Side = { lab, files, source: "own", stage: lab.stage.number, isUnsolved: !isSolved };
+    const earlier = saved ?? own;
     const sides = [earlier, own].map((side) => ({
       ...side,
       samples: [] as YearSample[],
@@ -73,6 +85,10 @@ function earlierSide(lab: StageLab, sets: readonly SavedSet[]): Side {
     : { lab, stage, source: "starter", files: starter };
 }
 
+function isReference({ lab, files }: YearFiles): boolean {
+  return lab.stage?.project === BOOK_PROJECT && differingPaths(files, lab.solution.files).length === 0;
+}
+
 function titleOf({ source, stage }: YearOrigin): string {
   return projectText[`source.${source}`]({ number: stage });
 }
@@ -84,9 +100,7 @@ function* play(
   side: Side,
   terminal: Terminal,
 ): Generator<readonly YearSample[], undefined> {
-  const { lab, files, stage } = side;
-  const isReference = lab.stage?.project === BOOK_PROJECT && differingPaths(files, lab.solution.files).length === 0;
-  const recorded = isReference ? recordedSamplesOf({ source: "reference", stage }) : undefined;
+  const recorded = isReference(side) ? recordedSamplesOf({ source: "reference", stage: side.stage }) : undefined;
   const warn = (warning: string): void => terminal.error(`workbook: ${warning}\n`);
   if (recorded !== undefined) return yield* plan.days.map((_, index) => samplesOfDay(recorded, index));
   for (const step of playYear(stages, side))

@@ -23,6 +23,7 @@ import { type RunningLab, useLoop } from "./loop/use-loop.ts";
 import { findQuestionPicture } from "./predictions/question-picture.tsx";
 import { lineToLook } from "./result/line-to-look.ts";
 import { Outcome } from "./result/outcome.tsx";
+import { useReward } from "./result/use-reward.tsx";
 import { reveal } from "./reveal.ts";
 import { Guide } from "./task/guide.tsx";
 import { loopText } from "./text/loop.ts";
@@ -61,12 +62,14 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
   });
   const lab = useLoop({ card, session, attempt, type, resetCount });
   const questionPicture = findQuestionPicture(lab, { hasTools });
+  const [reward, closeReward] = useReward(lab);
   const hasPicture = hasTools || questionPicture !== null || (hasCluster && card.picture !== "none");
   const choice = useLabViewChoice(card, session);
   const [enteredRun, enterRun] = useState<Action>();
   const runTerminal = findRunTerminal(lab, enteredRun, () => enterRun(undefined));
   const inOwnTerminal = (enter: (line: string) => void) => (commands: string) => {
     enterRun(undefined);
+    closeReward();
     setTerminalUse("active");
     reveal(document.querySelector(`[data-bench="${card.id}"] .wb-terminal`));
     for (const line of commands.split("\n")) enter(line);
@@ -86,7 +89,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
     <Outcome
       lab={lab}
       choice={choice}
-      questionPicture={questionPicture}
+      replacement={reward ?? questionPicture}
       hasPicture={hasPicture}
       hasTools={hasTools}
       hasFirstFrame={!managed.isRestored}

@@ -27,18 +27,30 @@ export function needsCluster({ kind, files, takesCommands, demonstrations = [] }
   return kind !== "calculation" || files.length > 0 || takesCommands || demonstrations.length > 0;
 }
 
-/** In percent: the width of the learner's column, and that of a stage's requirements. */
-const SHARES = { work: 49, requirements: 25 };
+/** In percent: the width of the learner's column, which is wider in a stage, and the requirements' share of that. */
+const SHARES = { work: 49, stageWork: 62, requirements: 41 };
 
 /** The editor's share of the height. The terminal has a few lines until it is used, and gives some back when it is left. */
 const EDITOR_SHARES: Readonly<Record<TerminalUse, number>> = { unused: 77, active: 42, left: 64 };
 const EDITOR_SHARE_BESIDE_COMMANDS = 50;
+const STAGE_EDITOR_SHARE_MIN = 56;
 
 /** The step and the work on the left, and what they cause on the right. A small screen stacks them. */
 export function Layout(props: Props): ReactNode {
   const { card, guide, files, terminal, outcome, hasPicture, terminalUse = "unused", hasTools = false } = props;
   const isStage = card.stage !== undefined;
   const editorShare = card.takesCommands ? EDITOR_SHARE_BESIDE_COMMANDS : EDITOR_SHARES[terminalUse];
+  // The terminal runs below both, so that a table fits in it.
+  const requirementsAndFiles = (
+    <Split
+      name="stage.requirements"
+      label={workbenchText.resizeTask()}
+      direction="columns"
+      initial={SHARES.requirements}
+      first={guide}
+      second={files}
+    />
+  );
   const work = (
     <div className="lab-work">
       {isStage ? null : guide}
@@ -46,32 +58,22 @@ export function Layout(props: Props): ReactNode {
         name="lab.editor"
         label={workbenchText.resizeTerminal()}
         direction="rows"
-        initial={editorShare}
-        first={files}
+        initial={isStage ? Math.max(editorShare, STAGE_EDITOR_SHARE_MIN) : editorShare}
+        first={isStage ? requirementsAndFiles : files}
         second={terminal}
       />
       {hasPicture ? null : outcome}
     </div>
   );
-  const bench = (
-    <Split
-      name="lab.work"
-      label={workbenchText.resizeFiles()}
-      direction="columns"
-      initial={SHARES.work}
-      first={work}
-      second={hasPicture ? outcome : null}
-    />
-  );
   return (
     <div className="lab-grid" data-drawn={hasPicture} data-tools={hasTools} data-stage={isStage}>
       <Split
-        name="lab.requirements"
-        label={workbenchText.resizeTask()}
+        name={isStage ? "stage.work" : "lab.work"}
+        label={workbenchText.resizeFiles()}
         direction="columns"
-        initial={SHARES.requirements}
-        first={isStage ? guide : null}
-        second={bench}
+        initial={isStage ? SHARES.stageWork : SHARES.work}
+        first={work}
+        second={hasPicture ? outcome : null}
       />
     </div>
   );

@@ -10,6 +10,8 @@ export const YEAR_SOURCES = ["own", "reference", "starter"] as const;
 export interface YearOrigin {
   readonly source: (typeof YEAR_SOURCES)[number];
   readonly stage: number;
+  /** Set if the files were written for that stage, but have not solved it. */
+  readonly isUnsolved?: boolean | undefined;
 }
 
 export interface YearSide extends YearOrigin {
@@ -24,6 +26,8 @@ export interface YearRequest {
     readonly lab: string;
     readonly files: FileTexts;
   })[];
+  /** How many days are played, from the first. */
+  readonly days: number;
   /** The indexes of the sides that are recorded, and so are not played. */
   readonly known?: readonly number[];
 }

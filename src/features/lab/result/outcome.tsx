@@ -24,7 +24,7 @@ interface Props {
   readonly choice: ViewChoice;
   readonly hasPicture: boolean;
   /** It replaces the picture, unless it is null. */
-  readonly questionPicture: ReactNode;
+  readonly replacement: ReactNode;
   readonly hasTools: boolean;
   readonly hasFirstFrame: boolean;
   /** Leaves a command at the prompt. */
@@ -48,7 +48,7 @@ export function Outcome(props: Props): ReactNode {
   const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
   return (
     <div className="wb-panel lab-outcome" data-drawn={hasPicture} data-drawing={isDrawing}>
-      {hasPicture ? (props.questionPicture ?? <Picture {...props} live={live} run={run} />) : null}
+      {hasPicture ? (props.replacement ?? <Picture {...props} live={live} run={run} />) : null}
       <Caption
         card={card}
         loop={loop}

@@ -3,7 +3,7 @@ import { useLocation } from "@docusaurus/router";
 import { type ReactNode, useState } from "react";
 import { anchorOf, type StageCard } from "../../../runtime/protocol/card.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { StageLink, useProjectPage } from "../../project/stage/stage-link.tsx";
+import { OWN_YEAR, StageLink, useProjectPage } from "../../project/stage/stage-link.tsx";
 import { useIsLabIndex } from "../../../workbench/use-is-lab-index.ts";
 
 interface Props {
@@ -26,7 +26,7 @@ export function NextStep({ lab, stage }: Props): ReactNode {
   if (stage?.year !== undefined)
     return (
       <p className="wb-next">
-        <a className="button-quiet button-main" href={`${projectPage}#year`}>
+        <a className="button-quiet button-main" href={projectPage + OWN_YEAR}>
           {workbenchText.playYear()} →
         </a>
       </p>

@@ -24,3 +24,6 @@ export function StageLink({ stage: { id, page }, className, children }: Props): 
 export function useProjectPage(stage: string): string {
   return useBaseUrl("/project/") + (stage.startsWith("custom/") ? `?stage=${stage}` : "");
 }
+
+/** With this anchor, that page starts the year of the learner's files. */
+export const OWN_YEAR = "#year-own";

@@ -1,5 +1,5 @@
 // Compares the two sides of a year day by day, and the later side with the reference. Every number of the story comes from here.
-import { samplesOfDay, totalOf, type YearDay, type YearMeasure, type YearPlan, type YearSample } from "@workbook/labs";
+import { samplesOfDay, totalOf, type YearDay, type YearMeasure, type YearPlan } from "@workbook/labs";
 import { COMPLETE_STAGE, type YearSide } from "../../../runtime/protocol/year.ts";
 
 export interface ComparedYear {
@@ -34,11 +34,13 @@ const TOLERATED_SHARE = 0.4;
 const TOLERATED: Readonly<Record<YearMeasure, number>> = { visits: 10, orders: 0, stored: 0, receipts: 0, report: 2 };
 
 /** The days that both sides have played. */
-export function accountsOf({ plan, sides: [earlier, later], recorded }: ComparedYear): readonly DayAccount[] {
+export function accountsOf(year: ComparedYear): readonly DayAccount[] {
+  const { plan, sides, recorded } = year;
+  const [earlier, later] = sides;
   if (earlier === undefined || later === undefined) return [];
   return plan.days.flatMap((day, index) => {
     if ([earlier, later].some(({ samples }) => samplesOfDay(samples, index).length === 0)) return [];
-    const harmOn = (side?: YearSide): Harm => harmOf(plan, samplesOfDay(side?.samples ?? [], index));
+    const harmOn = (side?: YearSide): Harm => (side === undefined ? new Map() : harmOf(year, side, index));
     const before = harmOn(earlier);
     const after = harmOn(later);
     const reference = harmOn(recorded?.[1]);
@@ -55,9 +57,15 @@ export function accountsOf({ plan, sides: [earlier, later], recorded }: Compared
   });
 }
 
-function harmOf({ measures }: YearPlan, samples: readonly YearSample[]): Harm {
-  const counts = measures.map((measure, index) => [measure, totalOf(samples, index)[1]] as const);
-  return new Map(counts.filter(([, count]) => count > 0));
+function harmOf(year: ComparedYear, side: YearSide, day: number): Harm {
+  const samples = samplesOfDay(side.samples, day);
+  const counts = year.plan.measures.map((measure, index) => [measure, totalOf(samples, index)[1]] as const);
+  return new Map(counts.filter(([measure, count]) => count > 0 && isExpectedOf(year, side, measure)));
+}
+
+/** The book's shop owes no receipts or reports before it is complete. */
+export function isExpectedOf({ recorded }: ComparedYear, { stage }: YearSide, measure: YearMeasure): boolean {
+  return recorded === undefined || stage >= COMPLETE_STAGE || (measure !== "receipts" && measure !== "report");
 }
 
 export function excessOf(harm: Harm, other: Harm): Harm {

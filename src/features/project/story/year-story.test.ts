@@ -10,7 +10,8 @@ import type { YearSide } from "../../../runtime/protocol/year.ts";
 
 const lab = labOf("project/git")!;
 const plan = lab.stage!.year!;
-const [first, last] = RECORDED_YEAR;
+const [first, reference] = RECORDED_YEAR;
+const last: YearSide = { ...reference, source: "own" };
 const indexOf = (id: string): number => plan.days.findIndex((day) => day.id === id);
 
 function yearOf(later: YearSide, earlier: YearSide = first): ToldYear {
@@ -46,7 +47,7 @@ test("each named protection saves something, on a day that fails when `npm run p
 
 test("a protection gets no credit if it failed, came later, or the rival was incomplete", () => {
   const lessonIn = (year: ToldYear): string | undefined => tellDays(year)[indexOf("migration")]?.lesson;
-  expect(lessonIn(yearOf(last))).toContain("saved all of that");
+  expect(lessonIn(yearOf(last))).toContain("prevented the whole loss");
   expect(lessonIn(yearOf(unprotectedOn("migration")))).toMatch(/\d+ orders.*Look at stage 8 again/);
   expect(lessonIn(yearOf({ ...unprotectedOn("migration"), stage: 5 }))).toContain("Stage 8 prepares");
   expect(lessonIn(yearOf({ ...last, stage: 5 }))).toBeUndefined();
@@ -56,7 +57,7 @@ test("a protection gets no credit if it failed, came later, or the rival was inc
 test("late receipts lead to the stage that brings them, also on an earlier stage's day", () => {
   const lessonAt = (stage: number) =>
     tellDays(yearOf({ ...failing("receipts"), stage }, { ...first, stage: 1 }))[indexOf("new-password")]?.lesson;
-  expect(lessonAt(2)).toBe("Receipts and reports begin in stage 3.");
+  expect(lessonAt(2)).toBeUndefined();
   expect(lessonAt(3)).toContain("Look at stage 3 again");
 });
 
@@ -88,8 +89,8 @@ test.each([
   ["Keep the keys", last],
   ["“The sale” still", unprotectedOn("rush")],
   ["above all “Gift wrapping”", unprotectedOn("rush", "migration", "drift")],
-  ["no more tea", first],
-  ["“The broken release”", { ...first, stage: 4 }],
+  ["no more tea", { ...last, samples: first.samples }],
+  ["“The broken release”", unprotectedOn("bad-release")],
   ["vanished", failing("stored")],
   ["not sold a single", failing("orders")],
 ])("the owner's last word fits the result: %s", (said, later) => {
@@ -101,4 +102,20 @@ test("an unfinished year has no ending, and a teacher's project has none of the 
   expect([tellDays(begun).length, tellEnding(begun)]).toEqual([1, undefined]);
   const custom = { ...yearOf(last), recorded: undefined };
   expect([tellDays(custom)[0]?.name, tellEnding(custom)]).toEqual(["Day 1", undefined]);
+});
+
+test.each<[string, YearSide]>([
+  ["the reference", reference],
+  ["an earlier stage", { ...last, stage: 10 }],
+  ["a last stage that is not solved", { ...last, isUnsolved: true }],
+])("the owner does not write about %s", (_, later) => {
+  expect(tellEnding(yearOf(later, { ...last, stage: 1 }))).toBeUndefined();
+});
+
+test.each(plan.measures)("no stage is blamed for the %s of a day that it does not cover", (measure) => {
+  for (const stage of new Set(plan.days.map((day) => day.stage))) {
+    const told = tellDays(yearOf({ ...failing(measure), stage }));
+    const later = told.filter((_, index) => plan.days[index]!.stage > stage);
+    expect(later.filter(({ tone, lesson }) => tone !== "ahead" || /again|reference/.test(lesson ?? ""))).toEqual([]);
+  }
 });

@@ -23,9 +23,16 @@ export interface ToldDay {
   readonly name: string;
   /** What happened, and what it cost. */
   readonly text: string;
+  /** The part of the text that explains a surprising result. */
+  readonly remark: string | undefined;
+  /** Why no files avoid this day's harm. */
+  readonly reason: string | undefined;
+  /** What the day cost each side. Empty if it cost nothing. */
+  readonly costs: readonly string[];
   /** What a protection saved, or what is left to gain. */
   readonly lesson: string | undefined;
-  readonly tone: "quiet" | "saved" | "harmed" | "behind";
+  /** A day is `ahead` if a stage that is still to be solved prepares for it. */
+  readonly tone: "quiet" | "saved" | "harmed" | "behind" | "ahead";
 }
 
 export interface YearEnding {
@@ -34,29 +41,46 @@ export interface YearEnding {
   readonly lastWord: string;
 }
 
-const SEASONS = ["spring", "summer", "autumn", "winter"] as const;
+export type Season = "spring" | "summer" | "autumn" | "winter";
+
+const SEASONS: readonly Season[] = ["spring", "summer", "autumn", "winter"];
 const GRAVEST_FIRST: readonly YearMeasure[] = ["stored", "orders", "receipts", "visits", "report"];
 
 /** The days that both sides have played. */
 export function tellDays(year: ToldYear): readonly ToldDay[] {
-  const seasonOf = (index: number): string | undefined =>
-    shopText(year, `season.${SEASONS[Math.floor((index * SEASONS.length) / year.plan.days.length)]}`);
   return accountsOf(year).map((account, index) => {
+    const { day, before, after } = account;
     const lesson = lessonOf(year, account) ?? keptOn(year, account);
-    const plainTone = account.after.size > 0 ? "harmed" : "quiet";
+    const remark = remarkOn(year, account);
+    const season = seasonOf(year, index);
     return {
-      season: seasonOf(index) === seasonOf(index - 1) ? undefined : seasonOf(index),
-      name: nameOfDay(year, account.day),
+      season: season === seasonOf(year, index - 1) ? undefined : shopText(year, `season.${season}`),
+      name: nameOfDay(year, day),
       text: paragraph(year, [
-        sceneOfDay(year, account.day),
+        sceneOfDay(year, day),
         account.isPaged ? year.yearStoryText.paged() : undefined,
         costOf(year, account),
-        remarkOn(year, account),
+        remark,
       ]),
+      remark,
+      reason: account.isUnavoidable && !account.isBehind ? shopText(year, `why.${day.id}`) : undefined,
+      costs: [before, after].map((harm) => amountOf(year, harm)),
       lesson,
-      tone: account.isBehind ? "behind" : lesson === undefined ? plainTone : "saved",
+      tone: toneOf(year, account, lesson),
     };
   });
+}
+
+function toneOf(year: ToldYear, account: DayAccount, lesson: string | undefined): ToldDay["tone"] {
+  if (!hasReached(year, account)) return "ahead";
+  if (account.isBehind) return "behind";
+  if (lesson !== undefined) return "saved";
+  return account.after.size > 0 ? "harmed" : "quiet";
+}
+
+/** A teacher's year has no seasons. */
+export function seasonOf({ plan, recorded }: ComparedYear, day: number): Season | undefined {
+  return recorded && SEASONS[Math.floor((day * SEASONS.length) / plan.days.length)];
 }
 
 export function nameOfDay(year: ToldYear, day: YearDay): string {
@@ -101,13 +125,10 @@ function keptOn(year: ToldYear, { day, after }: DayAccount): string | undefined 
 function lessonOf(year: ToldYear, account: DayAccount): string | undefined {
   const { day, stage, saved, after, reference, isBehind } = account;
   const { yearStoryText } = year;
+  if (after.size > 0 && !hasReached(year, account)) return yearStoryText.notYet({ stage });
   if (isBehind) {
-    if (stage > day.stage && !hasReached(year, account)) return yearStoryText.incomplete({ stage });
     const excess = [...excessOf(after, reference)].filter(([measure]) => stageFor(day, measure) <= stage);
-    return yearStoryText[hasReached(year, account) ? "behind" : "notYet"]({
-      amount: amountOf(year, new Map(excess)),
-      stage,
-    });
+    return yearStoryText.behind({ amount: amountOf(year, new Map(excess)), stage });
   }
   const protection = shopText(year, `protection.${day.id}`);
   if (protection === undefined || saved.size === 0) return undefined;
@@ -115,21 +136,28 @@ function lessonOf(year: ToldYear, account: DayAccount): string | undefined {
   return after.size === 0 ? yearStoryText.savedAll(facts) : yearStoryText.saved(facts);
 }
 
-function hasReached({ sides }: ToldYear, { stage }: YearDay | DayAccount): boolean {
-  return sides.some((side) => side.stage >= stage);
+function hasReached(year: ToldYear, { stage }: YearDay | DayAccount): boolean {
+  return solvedStageOf(year) >= stage;
 }
 
-/** Undefined until the year is over, and in a teacher's project. */
+/** The last stage that the later files have solved. */
+export function solvedStageOf({ sides: [, later] }: ComparedYear): number {
+  if (later === undefined) return 0;
+  return later.isUnsolved === true ? later.stage - 1 : later.stage;
+}
+
+/** Only the learner's own finished shop has an ending, once its year is over. */
 export function tellEnding(year: ToldYear): YearEnding | undefined {
   const { plan, sides, recorded, yearStoryText } = year;
   const accounts = accountsOf(year);
   if (recorded === undefined || accounts.length < plan.days.length) return undefined;
+  if (sides[1]?.source !== "own" || solvedStageOf(year) < recorded[1].stage) return undefined;
   const { placed, kept } = ordersOf(plan, sides[1]);
   const yardstick = yearStoryText.yardstick({ count: ordersOf(plan, recorded[1]).kept });
   return {
     balance: paragraph(year, [
       yearStoryText.balance({ placed, before: ordersOf(plan, sides[0]).kept, after: kept }),
-      sides[1]?.source === "reference" ? undefined : yardstick,
+      yardstick,
     ]),
     unavoidable: accounts
       .filter(({ isUnavoidable }) => isUnavoidable)
@@ -146,8 +174,7 @@ function lastWordOf(year: ToldYear, accounts: readonly DayAccount[]): string {
   const { kept, lost } = ordersOf(plan, sides[1]);
   const gain = kept - ordersOf(plan, sides[0]).kept;
   const behind = accounts.filter(({ isBehind }) => isBehind);
-  const gravestFirst = behind.toSorted(byGravity);
-  const worst = gravestFirst.find((account) => hasReached(year, account)) ?? gravestFirst[0];
+  const [worst] = behind.toSorted(byGravity);
   if (lost > 0) return yearStoryText.ownerLost({ count: lost });
   if (kept === 0) return yearStoryText.ownerClosed();
   if (worst === undefined) return gain > 0 ? yearStoryText.ownerBest({ count: gain }) : yearStoryText.ownerSteady();

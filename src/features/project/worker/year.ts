@@ -1,15 +1,22 @@
-import { playYear } from "@workbook/labs";
+import { playYear, type YearStep } from "@workbook/labs";
 import type { YearAnswer, YearRequest } from "../../../runtime/protocol/year.ts";
 import { findLab } from "../../../runtime/simulation/labs/labs.ts";
 
 /** The sides take turns, so that the page can show each day as soon as both have played it. */
-export function serveYear({ stages, sides, known = [] }: YearRequest, answer: (answer: YearAnswer) => void): void {
+export function serveYear(
+  { stages, sides, days, known = [] }: YearRequest,
+  answer: (answer: YearAnswer) => void,
+): void {
   const labs = stages.map((id) => findLab(id));
   const years = sides.map(({ lab, files }) => playYear(labs, { lab: findLab(lab), files }));
-  for (let isOver = false; !isOver;) {
-    const steps = years.map((year, side) => (known.includes(side) ? undefined : year.next().value));
-    for (const [side, step] of steps.entries()) if (step !== undefined) answer({ ...step, side });
-    isOver = steps.every((step) => step === undefined);
-  }
+  for (let day = 0; day < days; day++)
+    for (const [side, year] of years.entries())
+      if (!known.includes(side)) playNextDay(year, (step) => answer({ ...step, side }));
   answer({ kind: "done" });
+}
+
+function playNextDay(year: Iterator<YearStep, undefined>, onStep: (step: YearStep) => void): void {
+  const step = year.next().value;
+  if (step !== undefined) onStep(step);
+  if (step?.kind === "refused") playNextDay(year, onStep);
 }

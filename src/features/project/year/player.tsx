@@ -1,74 +1,82 @@
-import { SAMPLES_PER_DAY } from "@workbook/labs";
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import "./cards.lazy.css";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { whenNear } from "../../../ui/loading/when-near.ts";
-import { packYear, YEAR_PREFIX } from "./year-link.ts";
-import type { ToldYear } from "../story/year-story.ts";
-import { yearText } from "../text/year.ts";
-import { useWidth } from "../../../pictures/drawings/kit/canvas.tsx";
-import { copyToClipboard } from "../../../ui/clipboard.ts";
 import { Player } from "../../../ui/player/player.tsx";
-import { usePlayback } from "../../../ui/player/use-playback.ts";
-import { YearPicture } from "./picture.tsx";
-import { saveImage } from "./save-image.tsx";
+import { tellDays, type ToldYear } from "../story/year-story.ts";
+import { yearText } from "../text/year.ts";
+import { Calendar } from "./calendar.tsx";
+import { Customer } from "./customer.tsx";
+import { DayCard } from "./day-card.tsx";
+import { LastCard } from "./last-card.tsx";
+import type { CustomerKind } from "./shop-moments.ts";
 import { Totals } from "./totals.tsx";
-
-/** Long enough to read what happens. */
-const DAY_MILLIS = 3000;
-
-const LEGEND = ["good", "bad", "paged", "unready", "leaving"] as const;
+import { useCards } from "./use-cards.ts";
 
 interface Props {
   readonly year: ToldYear;
-  readonly isShareable: boolean;
+  /** How many days it has once it is simulated. */
+  readonly days: number;
+  readonly stages: StageCard["scorecard"];
+  /** The ways to share it. */
+  readonly children: ReactNode;
 }
 
-/** Plays a year as far as both sides have been simulated, once its controls are nearly in view. */
-export function YearPlayer({ year, isShareable }: Props): ReactNode {
-  const { plan, sides } = year;
-  const [element, width] = useWidth();
-  const known = Math.min(...sides.map(({ samples }) => samples.length)) / (plan.days.length * SAMPLES_PER_DAY);
+/** Plays a card for each day that has been simulated, and then the result. It starts once its controls are nearly in view. */
+export function YearPlayer({ year, days, stages, children }: Props): ReactNode {
+  const told = useMemo(() => tellDays(year), [year]);
   const controls = useRef<HTMLDivElement>(null);
   const [isNear, setNear] = useState(false);
   useEffect(() => whenNear(controls.current, () => setNear(true)), []);
-  const playback = usePlayback(plan.days.length * DAY_MILLIS, isNear ? known : 0);
-  const hasPages = sides.some(({ samples }) => samples.some(({ isPaged }) => isPaged === true));
+  const isSimulated = told.length === days;
+  const ready = isSimulated ? days + 1 : told.length;
+  const { playback, index, share, open } = useCards({ count: days + 1, ready, isWaiting: !isNear });
+  const day = index < days ? year.plan.days[index] : undefined;
   return (
     <>
-      <div ref={element} className="year-picture">
-        <YearPicture {...year} width={width} share={isNear ? Math.min(playback.share, known) : known} />
+      <div className="year-cards">
+        <Calendar year={year} told={told} today={day && index} past={index + Math.floor(share)} onOpen={open} />
+        <div aria-live={playback.isPlaying ? "off" : "polite"}>
+          {day === undefined ? (
+            <LastCard year={year} days={days} stages={stages} share={share} />
+          ) : (
+            <DayCard key={day.id} year={year} day={day} told={told[index]} share={share} />
+          )}
+        </div>
+        <div ref={controls} className="year-controls">
+          <Player playback={playback}>
+            <button type="button" aria-disabled={index === 0} onClick={() => open(index - 1)}>
+              {yearText.previous()}
+            </button>
+            <button type="button" aria-disabled={index + 1 >= ready} onClick={() => open(index + 1)}>
+              {yearText.next()}
+            </button>
+            <button type="button" disabled={!isSimulated} onClick={() => open(days)}>
+              {yearText.result()}
+            </button>
+          </Player>
+        </div>
       </div>
-      <ul className="year-legend">
-        {LEGEND.filter((tone) => tone !== "paged" || hasPages).map((tone) => (
-          <li key={tone} data-tone={tone}>
-            {yearText[`legend.${tone}`]()}
-          </li>
-        ))}
-      </ul>
-      <div ref={controls} className="year-controls">
-        {known > 0 ? <Player playback={playback} /> : null}
-        {known === 1 && isShareable ? <Share {...year} /> : null}
-      </div>
-      {known === 1 ? <Totals {...year} /> : null}
+      <Legend {...year} />
+      {children}
+      {isSimulated ? <Totals {...year} /> : null}
     </>
   );
 }
 
-function Share(year: ToldYear): ReactNode {
-  const [label, setLabel] = useState<"copyLink" | "copied" | "notCopied">("copyLink");
-  const [isUnsaved, setUnsaved] = useState(false);
-  const copy = async (): Promise<void> => {
-    history.replaceState(history.state, "", YEAR_PREFIX + (await packYear(year.plan, year.sides)));
-    setLabel((await copyToClipboard(location.href)) ? "copied" : "notCopied");
-  };
+function Legend({ plan }: ToldYear): ReactNode {
+  const buyers: readonly CustomerKind[] = plan.measures.includes("orders") ? ["bought", "waiting"] : [];
   return (
-    <>
-      <button type="button" onClick={() => void saveImage(year).catch(() => setUnsaved(true))}>
-        {yearText.saveImage()}
-      </button>
-      <button type="button" aria-live="polite" onClick={() => void copy()} onBlur={() => setLabel("copyLink")}>
-        {yearText[label]()}
-      </button>
-      <small role="status">{isUnsaved ? yearText.notSaved() : yearText.linkHelp()}</small>
-    </>
+    <p className="year-legend">
+      {(["served", ...buyers, "refused"] as const).map((kind) => (
+        <small key={kind}>
+          <svg viewBox="0 0 28 44" aria-hidden>
+            <Customer kind={kind} x={14} y={44} />
+          </svg>
+          {yearText[`customer.${kind}`]()}
+        </small>
+      ))}
+      <small>{yearText.customerHelp()}</small>
+    </p>
   );
 }

@@ -70,7 +70,13 @@ function ProjectOf({ id }: { readonly id: string }): ReactNode {
   const isShop = projectId === BOOK_PROJECT;
   const request = yearRequestOf(project, first, last, isShop ? complete : undefined);
   const year = plan && (
-    <Year plan={plan} words={last.words} request={request} recorded={isShop ? RECORDED_YEAR : undefined} />
+    <Year
+      plan={plan}
+      words={last.words}
+      request={request}
+      stages={scorecard}
+      recorded={isShop ? RECORDED_YEAR : undefined}
+    />
   );
   const overview = (
     <div>

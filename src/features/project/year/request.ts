@@ -15,7 +15,8 @@ type Side = YearRequest["sides"][number];
 
 /**
  * The learner's current files, against those that finished the `complete` stage. Up to that stage, or without one, the
- * rival is the first stage. The reference stands in for files that are missing.
+ * rival is the first stage. The reference stands in for files that are missing. The year ends with the last day
+ * that the current files were written for.
  */
 export function yearRequestOf(
   project: Project,
@@ -35,13 +36,15 @@ export function yearRequestOf(
   const furthest = Math.min(Math.max(current.stage, current.completed), stages.length);
   const starter: Side = { source: "starter", stage: 1, lab: first.id, files: carriedInto(first, 0, {}) };
   const before = firstFiles === undefined ? (referenceOf(first) ?? starter) : sideOf(firstFiles, 1);
-  const after = isEdited(project) && furthest > 1 ? sideOf(current, furthest) : (referenceOf(last) ?? before);
-  if (complete === undefined || (isEdited(project) && furthest <= complete.stage.number))
-    return { stages, sides: [before, after] };
+  const own: Side = { ...sideOf(current, furthest), isUnsolved: current.completed < furthest };
+  const after = isEdited(project) ? own : (referenceOf(last) ?? before);
+  const days = last.stage.year?.days.filter(({ stage }) => stage <= after.stage).length ?? 0;
+  if (after.stage === 1) return { stages, days, sides: [after, after] };
+  if (complete === undefined || after.stage <= complete.stage.number) return { stages, days, sides: [before, after] };
   const finished = finishedFilesOf(project, complete.stage.number);
   const isSkipped = finished === undefined || isSameFiles(finished.files, complete.stage.checkpoint ?? {});
   const rival = isSkipped ? referenceOf(complete) : sideOf(finished, finished.stage);
-  return { stages, sides: [rival ?? before, after] };
+  return { stages, days, sides: [rival ?? before, after] };
 }
 
 /** The page does not have a teacher's solutions. */

@@ -1,9 +1,9 @@
-// Saves the last frame of a year as a PNG file, in the wide layout whatever the window's size.
+// Saves the result of a year as a PNG file.
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import type { ToldYear } from "../story/year-story.ts";
 import { download } from "../../../ui/download.ts";
-import { YearPicture } from "./picture.tsx";
+import { Poster } from "./poster.tsx";
 
 const WIDTH = 1120;
 const MARGIN = 40;
@@ -45,7 +45,7 @@ function drawOffScreen(year: ToldYear): Drawn {
   document.body.append(box);
   const root = createRoot(box);
   try {
-    flushSync(() => root.render(<YearPicture {...year} width={WIDTH} share={1} />));
+    flushSync(() => root.render(<Poster year={year} width={WIDTH} />));
     const svg = box.querySelector("svg");
     if (svg === null) throw new Error("no picture");
     for (const element of svg.querySelectorAll<SVGElement>("*")) {

@@ -2,7 +2,7 @@ import { totalOf } from "@workbook/labs";
 import type { ReactNode } from "react";
 import type { ToldYear } from "../story/year-story.ts";
 import { yearText } from "../text/year.ts";
-import { sideTitle, totalText } from "./wording.ts";
+import { distinctSides, sideTitle, totalText } from "./wording.ts";
 
 /** Each measure's sum for each side. */
 export function Totals({ plan, sides }: ToldYear): ReactNode {
@@ -13,7 +13,7 @@ export function Totals({ plan, sides }: ToldYear): ReactNode {
         <thead>
           <tr>
             <th scope="col">{yearText.measureColumn()}</th>
-            {sides.map((side, index) => (
+            {distinctSides(sides).map((side, index) => (
               <th key={index} scope="col">
                 {sideTitle(side)}
               </th>
@@ -24,7 +24,7 @@ export function Totals({ plan, sides }: ToldYear): ReactNode {
           {plan.measures.map((measure, index) => (
             <tr key={measure}>
               <th scope="row">{yearText[`measure.${measure}`]()}</th>
-              {sides.map(({ samples }, side) => (
+              {distinctSides(sides).map(({ samples }, side) => (
                 <td key={side}>{totalText(measure, totalOf(samples, index))}</td>
               ))}
             </tr>

@@ -1,4 +1,4 @@
-import type { YearPlan } from "@workbook/labs";
+import { SAMPLES_PER_DAY, type YearPlan } from "@workbook/labs";
 import { useEffect, useRef, useState } from "react";
 import { recordedSamplesOf } from "../story/recorded-year.ts";
 import { unpackYear, YEAR_PREFIX } from "./year-link.ts";
@@ -41,11 +41,12 @@ export function useYear(plan: YearPlan): YearControl {
     run,
     start: (request) => {
       stop.current?.();
-      if (location.hash.startsWith(YEAR_PREFIX)) history.replaceState(history.state, "", "#year");
-      const sides = request.sides.map(({ source, stage }) => ({
+      if (location.hash !== "") history.replaceState(history.state, "", "#year");
+      const sides = request.sides.map(({ source, stage, isUnsolved }) => ({
         source,
         stage,
-        samples: recordedSamplesOf({ source, stage }) ?? [],
+        isUnsolved,
+        samples: recordedSamplesOf({ source, stage })?.slice(0, request.days * SAMPLES_PER_DAY) ?? [],
       }));
       const known = sides.flatMap(({ samples }, index) => (samples.length > 0 ? [index] : []));
       setRun({ state: "running", number: run.number + 1, sides, warnings: [] });

@@ -31,3 +31,12 @@ test.each([
 ])("a link with %s is damaged", async (_, damaged) => {
   expect(await unpackYear(plan, await packYear(plan, damaged))).toBe("damaged");
 });
+
+test("a link may end before the year does, but only after a day that both sides have played", async () => {
+  const longer = { ...plan, days: [day, day] };
+  const reopen = async (played: unknown) => unpackYear(longer, await packYear(longer, played as never));
+  const sample = { tallies: [[9, 1]] };
+  expect(await reopen(sides)).toEqual(sides);
+  expect(await reopen(sidesWith(sample, SAMPLES_PER_DAY + 1))).toBe("damaged");
+  expect(await reopen([sides[0], sidesWith(sample, 2 * SAMPLES_PER_DAY)[1]])).toBe("damaged");
+});

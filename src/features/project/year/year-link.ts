@@ -21,7 +21,10 @@ export async function unpackYear(plan: YearPlan, text: string): Promise<readonly
   if (!isRecord(value) || typeof value["plan"] !== "string") return "damaged";
   if (value["plan"] !== outlineOf(plan)) return "outdated";
   const { sides } = value;
-  return isList(sides, [2, 2], (side) => isSide(plan, side)) ? (sides as readonly YearSide[]) : "damaged";
+  if (!isList(sides, [2, 2], (side) => isSide(plan, side))) return "damaged";
+  const [earlier, later] = sides as readonly [YearSide, YearSide];
+  const count = later.samples.length;
+  return count === earlier.samples.length && count % SAMPLES_PER_DAY === 0 ? [earlier, later] : "damaged";
 }
 
 function outlineOf({ days, measures }: YearPlan): string {
@@ -43,7 +46,7 @@ function isSide({ days, measures }: YearPlan, side: unknown): boolean {
     isRecord(side) &&
     isAmong(YEAR_SOURCES, side["source"]) &&
     Number.isSafeInteger(side["stage"]) &&
-    isList(side["samples"], [count, count], isSample)
+    isList(side["samples"], [SAMPLES_PER_DAY, count], isSample)
   );
 }
 

@@ -1,0 +1,32 @@
+import { type ReactNode, useState } from "react";
+import { copyToClipboard } from "../../../ui/clipboard.ts";
+import type { ToldYear } from "../story/year-story.ts";
+import { yearText } from "../text/year.ts";
+import { saveImage } from "./save-image.tsx";
+import { packYear, YEAR_PREFIX } from "./year-link.ts";
+
+export function Share(year: ToldYear): ReactNode {
+  const [label, setLabel] = useState<"copyLink" | "copied" | "notCopied">("copyLink");
+  const [isUnsaved, setUnsaved] = useState(false);
+  const copy = async (): Promise<void> => {
+    history.replaceState(history.state, "", YEAR_PREFIX + (await packYear(year.plan, year.sides)));
+    setLabel((await copyToClipboard(location.href)) ? "copied" : "notCopied");
+  };
+  return (
+    <p className="year-actions">
+      <button type="button" className="button-quiet" onClick={() => void saveImage(year).catch(() => setUnsaved(true))}>
+        {yearText.saveImage()}
+      </button>
+      <button
+        type="button"
+        className="button-quiet"
+        aria-live="polite"
+        onClick={() => void copy()}
+        onBlur={() => setLabel("copyLink")}
+      >
+        {yearText[label]()}
+      </button>
+      <small role="status">{isUnsaved ? yearText.notSaved() : yearText.linkHelp()}</small>
+    </p>
+  );
+}
