@@ -24,8 +24,12 @@ import { snapshotOf } from "../../src/pictures/worker/explorable/snapshot.ts";
 import { worldAt } from "../../src/runtime/simulation/timeline.ts";
 import { play, run, specs } from "./play.ts";
 
+const SIZE = { width: 640, height: 260 };
+
 const draw = (view: unknown, data: unknown, options: unknown, share: number) =>
-  renderToStaticMarkup(createElement(view as (props: Record<string, unknown>) => null, { data, options, share }));
+  renderToStaticMarkup(
+    createElement(view as (props: Record<string, unknown>) => null, { data, options, share, size: SIZE }),
+  );
 
 test.each(["", "-H 'connection:close'"])("curl %s draws the connections that conntrack lists", (flags) => {
   const spec = specs.get("proxy-before-service")!;

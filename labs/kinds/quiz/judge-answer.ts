@@ -98,9 +98,10 @@ function tryAnswer(run: QuestionRun, text: string): Outcome {
   ];
   // A drawing shows the command too, because it may take as long as its effect.
   const frames = [{ kind: "command", line: text, world: answered.world } as const, ...execution.frames];
+  const hasSkippedSteps = run.steps !== undefined && execution.frames.length === 0;
   return {
     ...outcome,
-    execution: isFix || execution.frames.length === 0 ? execution : { ...execution, start, frames },
+    execution: isFix || hasSkippedSteps ? execution : { ...execution, start, frames },
     transcript: transcript.map(shorten),
     gaps: withoutGapsOfSetup(gaps, start, isFix ? "" : text),
   };

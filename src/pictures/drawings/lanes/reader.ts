@@ -2,6 +2,7 @@ import type { Picture } from "../../../runtime/protocol/explorable.ts";
 import type { Reader, RecordedRun } from "../contract.ts";
 import { countWhere, totalSeconds } from "../reading/measures.ts";
 import { type SampledRun, sampleRun } from "../reading/samples.ts";
+import { containerLanes } from "./containers.ts";
 import { copyLanes } from "./copies.ts";
 import { jobLanes } from "./jobs.ts";
 import type { LanesPicture, LanesResult } from "./model.ts";
@@ -16,6 +17,7 @@ const SUBJECTS: Readonly<Record<string, (run: SampledRun, picture: Picture) => L
   traffic: trafficLanes,
   race: raceLanes,
   shutdown: shutdownLanes,
+  containers: containerLanes,
   jobs: jobLanes,
   start: startLanes,
   outage: outageLanes,

@@ -1,4 +1,4 @@
-// What the three subjects about a Pod's termination share: `traffic`, `race` and `shutdown`.
+// What the subjects about a Pod's termination share.
 import { isProxiedTo } from "@workbook/engine";
 import { clamp } from "../../views/geometry.ts";
 import { livesOf, type PodLife } from "../reading/pod-life.ts";

@@ -1,9 +1,9 @@
 import { outcomeOf } from "@workbook/engine";
 import { type Execution, type Recording, startExecution } from "@workbook/labs";
 
-/** A grade keeps only frames, so the commands and their results are read from those. */
+/** A grade and a quiz keep commands only as frames, so the commands and their results are read from those. */
 export function executionOf(recording: Recording | Execution): Execution {
-  if ("commands" in recording) return recording;
+  if ("commands" in recording && recording.commands.length > 0) return recording;
   const { start, frames } = recording;
   const world = frames.at(-1)?.world ?? start;
   const commands = frames.flatMap((frame, index) => {
@@ -15,5 +15,5 @@ export function executionOf(recording: Recording | Execution): Execution {
     const { stdout, stderr, terminal, exitCode } = outcomeOf(world, number);
     return exitCode === undefined ? [] : [{ stdout, stderr, terminal, exitCode }];
   });
-  return { ...startExecution(start), frames, world, commands, results };
+  return { ...startExecution(start), ...recording, world, commands, results };
 }

@@ -8,13 +8,14 @@ import { Badge, placeAt, Pod } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { shortName } from "../linked/shapes.tsx";
 import { Balancer, BalancerNote, Client, needleAngle, Pipe } from "./balancer.tsx";
-import { HEIGHT, type Layout, layOut } from "./layout.ts";
+import { type Layout, layOut } from "./layout.ts";
 import { Requests } from "./requests.tsx";
 import type { SpreadOptions, SpreadPicture, SpreadServer } from "./spread.ts";
 import {
   countConnections,
   doneAt,
   DROP_MILLIS,
+  findPipes,
   FORK_MILLIS,
   hasFailed,
   isKeptAlive,
@@ -30,7 +31,9 @@ interface PartProps {
   readonly now: number;
 }
 
-const POD = { radius: 22, nameMargin: 8, countedFromWidth: 90 };
+const POD = { radius: 22, nameMargin: 8, countedFromWidth: 90, shareOfColumn: 0.48 };
+/** With more Pods, each has its count in place of its name. */
+const NAMED_PODS_MAX = 6;
 /** Relative to the middle of a Pod. */
 const AROUND_POD = {
   name: { y: 37 },
@@ -48,9 +51,10 @@ const SWING_MILLIS = 120;
 const PROXY_MILLIS = FORK_MILLIS / 2;
 
 /** Requests pass a load balancer, and pile up below the Pods that it chose. A kept connection is a pipe. */
-export function Drawing({ data, options, share }: DrawingProps<SpreadPicture, SpreadOptions>): ReactNode {
+export function Drawing({ data, options: given, share, size }: DrawingProps<SpreadPicture, SpreadOptions>): ReactNode {
+  const options = data.skipsService ? { ...given, service: "" } : given;
   return (
-    <Sheet isMuted height={HEIGHT}>
+    <Sheet isMuted height={layOut(data, options, size.width).height}>
       {(width) => (
         <Scene data={data} options={options} layout={layOut(data, options, width)} now={share * data.length} />
       )}
@@ -111,9 +115,11 @@ function Ways(props: PartProps): ReactNode {
       {isKeptAlive(data.requests) && (
         <Pipe curves={[straightCurve(client, entry)]} reach={progress(now, 0, FORK_MILLIS)} />
       )}
-      {pinned && now > FORK_MILLIS && (
-        <Pipe curves={branchTo(pinned)} reach={progress(now, FORK_MILLIS, TRAVEL_MILLIS)} />
-      )}
+      {findPipes(data.requests)
+        .filter(({ at }) => now > at + FORK_MILLIS)
+        .map(({ at, server }) => (
+          <Pipe key={at} curves={branchTo(server)} reach={progress(now - at, FORK_MILLIS, TRAVEL_MILLIS)} />
+        ))}
     </>
   );
 }
@@ -152,6 +158,10 @@ function IdleLabels({ data, layout, now }: PartProps): ReactNode {
   ));
 }
 
+function isLeftOut(data: SpreadPicture, { name, isNew, isDeleted }: SpreadServer, now: number): boolean {
+  return !isNew && !isDeleted && isLopsided(data, now) && data.requests.every(({ server }) => server !== name);
+}
+
 function Server({ data, options, layout, now, server }: PartProps & { readonly server: SpreadServer }): ReactNode {
   const named = useNames();
   const { name, isNew, isDeleted } = server;
@@ -159,21 +169,24 @@ function Server({ data, options, layout, now, server }: PartProps & { readonly s
   if (isNew && replaced === 0) return null;
   const own = data.requests.filter((request) => request.server === name);
   const note = options.servers.find((other) => other.name === name)?.note;
-  const isIdle = own.length === 0 && !isNew && !isDeleted && isLopsided(data, now);
+  const count = own.filter((request) => doneAt(request) <= now).length;
+  const isCrowded = data.servers.length > NAMED_PODS_MAX;
+  const isIdle = isCrowded ? count === 0 : isLeftOut(data, server, now);
+  const radius = Math.min(POD.radius, layout.columnWidth * POD.shareOfColumn);
   const isGone = isDeleted && replaced > 0;
   return (
     <g transform={placeAt(layout.podAt(name), isNew ? replaced : 1)}>
       <g data-color="blue" {...named(name)} className={isGone ? "sheet-ghost" : undefined}>
-        <Pod x={0} y={0} radius={POD.radius} color={isIdle ? "var(--edge)" : undefined} />
+        <Pod x={0} y={0} radius={radius} color={isIdle ? "var(--edge)" : undefined} />
         <text className="sheet-label drawing-code" {...AROUND_POD.name}>
-          {shortName(name, layout.columnWidth - POD.nameMargin)}
+          {isCrowded ? count : shortName(name, layout.columnWidth - POD.nameMargin)}
         </text>
       </g>
       {isGone ? <Badge kind="cross" {...AROUND_POD.cross} scale={AROUND_POD.cross.scale * replaced} /> : null}
       {isNew ? <text {...AROUND_POD.created}>{spreadText.created()}</text> : null}
-      {layout.columnWidth < POD.countedFromWidth ? null : (
+      {isCrowded || layout.columnWidth < POD.countedFromWidth ? null : (
         <text className="sheet-label sheet-ink" {...AROUND_POD.count} textAnchor="start">
-          {own.filter((request) => doneAt(request) <= now).length}
+          {count}
         </text>
       )}
       {note === undefined ? null : (

@@ -1,7 +1,8 @@
-import { outcomeOf, trace, type World } from "@workbook/engine";
+import type { World } from "@workbook/engine";
 import type { Picture, Values } from "../../../runtime/protocol/explorable.ts";
 import type { PictureResult, RecordedRun } from "../contract.ts";
 import { listObjects } from "../reading/lookup.ts";
+import { type CommandTraffic, readCommands } from "./read-commands.ts";
 
 export interface SpreadOptions {
   /** The requests pass the proxy, and then the Service. */
@@ -11,6 +12,8 @@ export interface SpreadOptions {
   readonly notes?: readonly { readonly label: string }[];
   /** The names of Pods or Deployments. Each Pod responds with its name. */
   readonly servers: readonly { readonly name: string; readonly note?: string }[];
+  /** Draws only the requests of the commands that contain this text. */
+  readonly only?: string;
 }
 
 export interface SpreadRequest {
@@ -36,6 +39,8 @@ export interface SpreadPicture {
   /** When the Pods were replaced, if they were. */
   readonly replacedAt: number;
   readonly length: number;
+  /** Whether the commands sent nothing to a cluster IP. */
+  readonly skipsService: boolean;
 }
 
 // curl's requests take no visible time, so they are drawn at a steady pace.
@@ -57,9 +62,12 @@ export function spreadOf(run: RecordedRun, picture: Picture): PictureResult<Spre
   if (names.length === 0) throw new Error("the spread picture finds no Pod for its servers");
   const servers = names.map((name) => ({ name, isNew: !first.includes(name), isDeleted: !last.includes(name) }));
   const ofSteps = execution.requests.map((request) => ({ ...request, at: request.at - start.simulation.now }));
-  const { requests, replacedAt } = ofSteps.length > 0 ? { requests: ofSteps, replacedAt: 0 } : curlRequests(run, names);
+  const commands = ofSteps.length > 0 ? [] : selectCommands(readCommands(run, names), options);
+  const { requests, replacedAt } = ofSteps.length > 0 ? { requests: ofSteps, replacedAt: 0 } : timeRequests(commands);
+  if (requests.length === 0) throw new Error("the spread picture finds no request");
+  const skipsService = commands.length > 0 && !commands.some(({ usesService }) => usesService);
   const length = Math.max(0, ...requests.map(({ at, millis }) => at + millis)) + PAUSE_MILLIS;
-  return { data: { requests, servers, replacedAt, length }, reveal: REVEAL, facts: factsOf(requests) };
+  return { data: { requests, servers, replacedAt, length, skipsService }, reveal: REVEAL, facts: factsOf(requests) };
 }
 
 function factsOf(requests: readonly SpreadRequest[]): Values {
@@ -81,44 +89,29 @@ function factsOf(requests: readonly SpreadRequest[]): Values {
   };
 }
 
-/** Counts the TCP connections that the trace shows opening in a period. The client opens the first one. */
-function countOpened(
-  { start, execution }: RecordedRun,
-  from: number,
-  to: number,
-): Readonly<Record<"client" | "proxy", number>> {
-  const packets = trace(execution.world, start.simulation.trace?.line.id)
-    .filter(({ at }) => at > from && at <= to)
-    .map(({ facts }) => facts ?? {})
-    .filter((facts) => facts["kind"] === "TCP S" && facts["step"] === "process" && facts["decision"] === "sent");
-  if (packets.length === 0) throw new Error("the spread picture finds no connection for a curl command");
-  const senders = [...new Map(packets.map((facts) => [facts["packet"], facts["source"]])).values()];
-  const client = senders.filter((sender) => sender === senders[0]).length;
-  return { client, proxy: senders.length - client };
+/** Ends with the last command whose requests are drawn. */
+function selectCommands(commands: readonly CommandTraffic[], { only = "" }: SpreadOptions): readonly CommandTraffic[] {
+  const wanted = commands.filter(({ line, servers }) => servers.length === 0 || line.includes(only));
+  return wanted.slice(0, wanted.findLastIndex(({ servers }) => servers.length > 0) + 1);
 }
 
-/** Reads the responses of each `curl -i`. Another command between them is the one that replaces the Pods. */
-function curlRequests(run: RecordedRun, pods: readonly string[]): Pick<SpreadPicture, "requests" | "replacedAt"> {
-  const { execution } = run;
+/** A command without requests is the one that replaces the Pods. */
+function timeRequests(commands: readonly CommandTraffic[]): Pick<SpreadPicture, "requests" | "replacedAt"> {
   const requests: SpreadRequest[] = [];
   let at = 0;
   let replacedAt = 0;
-  for (const [position, { number, line, startedAt }] of execution.commands.entries()) {
-    if (!line.includes("curl ")) {
+  for (const { line, servers, opened } of commands) {
+    if (servers.length === 0) {
       replacedAt = at + PAUSE_MILLIS;
       at = replacedAt + 2 * REQUEST_MILLIS;
       continue;
     }
-    const paths = [...line.matchAll(/ [\w-]+(\/\w+)/g)].map((match) => match[1]);
-    const responses = outcomeOf(execution.world, number)
-      .terminal.split(/^HTTP\/1\.1 /m)
-      .slice(1);
+    const named = [...line.matchAll(/ [\w-]+(\/\w+)/g)].map((match) => match[1]);
+    const paths = named.length === servers.length ? named : [];
     const first = requests.length;
-    const opened = countOpened(run, startedAt, execution.commands[position + 1]?.startedAt ?? Infinity);
-    for (const [index, response] of responses.entries()) {
-      const server = pods.find((pod) => response.includes(`: ${pod}\n`)) ?? "";
+    for (const [index, server] of servers.entries()) {
       // A command's connections share its requests evenly, and are numbered from its first request.
-      const numberAmong = (count: number): number => first + Math.floor((index * count) / responses.length);
+      const numberAmong = (count: number): number => first + Math.floor((index * count) / servers.length);
       const upstream = opened.proxy === 0 ? undefined : numberAmong(opened.proxy);
       requests.push({ at, millis: 0, connection: numberAmong(opened.client), upstream, server, path: paths[index] });
       at += REQUEST_MILLIS;

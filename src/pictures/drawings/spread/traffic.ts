@@ -33,6 +33,13 @@ export function pinnedServerOf(requests: readonly SpreadRequest[]): string | und
   return requests.every(({ server }) => server === first.server) ? first.server : undefined;
 }
 
+/** The first request of each kept connection that passes through to one Pod. */
+export function findPipes(requests: readonly SpreadRequest[]): readonly SpreadRequest[] {
+  return [...Map.groupBy(requests, ({ connection }) => connection).values()]
+    .filter((own) => pinnedServerOf(own) !== undefined)
+    .flatMap((own) => own.slice(0, 1));
+}
+
 /** The number of requests that each Pod would get if all got the same. */
 export function evenShareOf({ requests, servers }: SpreadPicture): number {
   return Math.ceil(requests.length / servers.length);
