@@ -2276,9 +2276,9 @@ quiz.no-block-left.explanations.blocks:
   linted: bjnz4x
   text: /23 和 /24 之间只有一位，不管 Pod 有多少，都只够两个节点用。
 quiz.which-route.stem:
-  source: n1k38a
-  linted: 58it9j
-  text: '`worker-1` 访问不了办公网中位于 `{address}` 的数据库。请通过 `ssh`，只显示该节点为这个地址选择的路由。'
+  source: 48ntej
+  linted: lxdlf1
+  text: '`worker-1` 访问不了办公网中位于 `{address}` 的数据库，路由器根本收不到它的数据包。请通过 `ssh` 显示该节点把这些数据包发到了哪里，不要列出其他路由。'
 quiz.which-route.explanations.right:
   source: 2uummu
   linted: i4nci7
@@ -2288,17 +2288,17 @@ quiz.which-route.explanations.wrong:
   linted: hqu5hw
   text: 每个节点都从自己的路由表中选出一条路由。`ip route` 可以就某一个目的地址询问 `worker-1` 的内核。
 quiz.show-the-block.stem:
-  source: fhki2l
-  linted: j4xt88
-  text: 显示 `worker-2` 上的 Pod 从哪个网段获得地址。
+  source: gjxo6r
+  linted: qrwxc8
+  text: 防火墙看到的是 Pod 自己的地址。现在要用一条规则放行 `worker-2` 上现有和将来的所有 Pod，但不放行其他节点的 Pod。请从集群中查出这条规则的源地址该填什么。
 quiz.show-the-block.explanations.right:
-  source: pc37if
-  linted: 9a7jlf
-  text: Node 对象在 `spec.podCIDR` 中记录自己从集群 CIDR 分到的地址块，这里是 {block}。
+  source: tuw84f
+  linted: gnjko9
+  text: 该节点上的每个 Pod 都从节点自己的地址块 {block} 获得地址，它记录在 Node 对象的 `spec.podCIDR` 中。
 quiz.show-the-block.explanations.wrong:
-  source: bty9xd
-  linted: u5ers0
-  text: 这个网段既不是节点自己的地址，也不是 Service CIDR。它是 Node 的一个字段，表格里没有列出。
+  source: 10f4jm
+  linted: 5s02c9
+  text: 这条规则还要覆盖尚未创建的 Pod。它们的地址将从哪里来？哪个对象记录了这一点？
 quiz.highest-service-address.stem:
   source: qi4bwz
   linted: a0bayw

@@ -2373,9 +2373,9 @@ quiz.least-connections.explanations.least:
   linted: emx6pc
   text: 请求在慢的后端上停留得更久，在途请求数总是偏多，也就很少被选中。
 quiz.many-clients.stem:
-  source: es0ghx
-  linted: 3oedoe
-  text: 某个 Service 有十个就绪的 Pod。客户端只有两个 worker，各用一条连接发送全部请求。有几个 Pod 在干活？
+  source: tsjrdd
+  linted: 07adg6
+  text: 某个 Service 有十个就绪的 Pod。它唯一的客户端保持着两条连接，全部请求都通过这两条连接发送。有几个 Pod 在干活？
 quiz.many-clients.options.ten:
   source: 7ul8k0
   linted: btfaq5

@@ -2366,9 +2366,9 @@ quiz.save-cut-short.explanations.save:
   linted: us6qn6
   text: 现在应用还没用满保存所需的 {save} 秒就退出了。
 quiz.find-pid-one.stem:
-  source: zjw12b
-  linted: yna6vc
-  text: '`{pod}` 中的应用总要 30 秒才能停止。请到正在运行的容器里查看，显示哪个进程会收到 SIGTERM。'
+  source: 8ebpgo
+  linted: u53gi0
+  text: '`{pod}` 中的应用在笔记本电脑上收到 SIGTERM 就立即退出，在这个 Pod 里却总要 30 秒才能停止。请到正在运行的容器里查看，显示是什么收到了信号。'
 quiz.find-pid-one.explanations.right:
   source: 3nxkem
   linted: u0vhab

@@ -121,12 +121,8 @@ pool-size:
   section: when-addresses-run-out
   run:
     cluster: { nodes: { worker-1: { podCidr: 10.22.0.0/28, images: all } } }
-    steps:
-      - kubectl create deployment web --image=nginx:1.27 --replicas=20
-      - sleep 10
-      - kubectl events | grep -o -m 1 'no IP addresses.*'
-      - kubectl get deployment web
-    marks: [no IP addresses, 'web +(\d+)/20']
+    steps: [kubectl create deployment web --image=nginx:1.27 --replicas=20, sleep 10, kubectl get deployment web]
+    marks: ['web +(\d+)/20']
     picture: { view: pool, of: pod-addresses, needs: [web] }
 
 past-the-node:
@@ -190,7 +186,6 @@ missing-route:
       - ssh worker-2 ip route del 10.244.0.0/24
     steps:
       - kubectl exec a -- ping -c 1 -W 1 <<pod/c>> | grep received
-      - ssh worker-2 ip route get <<pod/c>>
       - ssh worker-2 ip route get <<pod/a>>
     marks: [10.244.0.5 via 192.168.64.1]
     picture: { view: journey }
@@ -209,8 +204,12 @@ copied-conflist:
       - *install
       - ssh worker-2 'cat > /etc/cni/net.d/05-pods.conflist' < pods.conflist
       - sleep 1
-    steps: [kubectl create deployment web --image=nginx:1.27 --replicas=2, sleep 10, *addresses]
+      - *a-on-1
+      - *c-on-2
+      - sleep 6
+    steps: [*addresses]
     marks: ["10.244.0.2 ", "10.244.0.2 "]
+    picture: { view: packets, calls: [{ from: a, to: c }], height: 170 }
 
 plugin-deleted:
   source: https://www.cni.dev/docs/spec/
@@ -218,15 +217,15 @@ plugin-deleted:
   right: new
   section: who-calls-whom
   run:
-    setup: ["for pod in old restarted; do kubectl run $pod --image=nginx:1.27; done", sleep 10]
+    setup: ["for pod in old restarted; do kubectl run $pod --image=nginx:1.27-alpine; done", sleep 10]
     steps:
       - ssh worker-1 rm /opt/cni/bin/bridge
       - kubectl exec restarted -- sh -c 'kill 1'
       - kubectl run new --image=nginx:1.27
       - sleep 15
-      - kubectl get pods -o wide
-      - kubectl exec restarted -- curl -sSI <<pod/old>> | head -1
-    marks: [^new .*ContainerCreating, ^old +1/1, ^restarted +1/1 +Running +1, 200 OK]
+      - kubectl get pods
+    marks: ['^new .*ContainerCreating(?=.*\nold +1/1.*\nrestarted +1/1 +Running +1)']
+    picture: { view: packets, calls: [{ from: restarted, to: old }, { from: new, to: old }] }
 
 no-default-route:
   asksConfidence: true
@@ -251,6 +250,7 @@ leaked-addresses:
   right: leaked
   section: when-addresses-run-out
   run:
+    cluster: { nodes: { worker-1: { podCidr: 10.244.0.0/29 } } }
     files: *conflist
     setup:
       - sed -i s,10.22.0.0/24,10.244.0.0/29, pods.conflist
@@ -260,11 +260,10 @@ leaked-addresses:
       - kubectl run c --image=nginx:1.27; sleep 5
     given: [kubectl get pods]
     steps:
-      - kubectl get pods -A -o wide
-      - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.4
-      - sleep 20
-      - kubectl get pod c -o wide
-    marks: [Running .*10.244.0.4]
+      - *addresses
+      - ssh worker-1 'cd /var/lib/cni/networks/pods; ls 10.*'
+    marks: ['^10.244.0.4\n10.244.0.5\n10.244.0.6']
+    picture: { view: pool, of: pod-addresses, needs: [a, b, c] }
 
 why-no-sandbox:
   kind: command
@@ -276,6 +275,8 @@ why-no-sandbox:
       - ssh worker-1 rm /opt/cni/bin/<<plugin>>
       - kubectl run <<pod>> --image=nginx:1.27; sleep 5
     given: [kubectl get pods]
+    steps: [sleep 1]
+    picture: { view: plugin-calls }
   prints: [failed\s+to\s+find\s+plugin\W+<<plugin>>]
   diagnoses: { logs: kubectl logs }
   right:
@@ -353,9 +354,13 @@ stuck-on-its-node:
           }]
         }
     setup: [*c-on-2, kubectl cordon worker-2]
-    steps: [sleep 6, kubectl exec a -- ip route, kubectl exec a -- ping -c 1 -W 1 10.244.1.2 | grep received]
+    steps:
+      - sleep 6
+      - kubectl exec a -- ip route || kubectl events --types=Warning
+      - kubectl exec a -- ping -c 1 -W 1 10.244.1.2 | grep received
     marks: [" via ", 1 packets received]
-    givenPicture: { view: packets, calls: [{ from: a, to: c }], height: 150 }
+    picture: &ping { view: packets, calls: [{ from: a, to: c }], height: 150 }
+    givenPicture: *ping
   apply: [*install, *start-a]
   conditions:
     - command: &routed-ranges kubectl exec a -- ip route | awk '/ via / {print $1}'

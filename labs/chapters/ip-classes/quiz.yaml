@@ -75,6 +75,7 @@ longest-prefix:
     given: [ssh worker-1 ip route | grep via]
     steps: [ssh worker-1 ip route get 172.16.5.9]
     marks: { default: '64\.1 ', twelve: 64\.12, twenty-four: 64\.24 }
+    picture: { view: routes, node: worker-1 }
 
 class-e:
   kind: predict-output
@@ -116,10 +117,11 @@ overlap:
       outside: [{ name: one, ip: 10.245.0.80, ports: [5432] }, { name: other, ip: 10.244.0.80, ports: [5432] }]
     setup: &pod [kubectl run app --image=busybox:1.37 -- sleep 3600, sleep 5]
     steps:
-      - "kubectl exec app -- nc -zv -w 5 10.245.0.80 5432 # a company database"
-      - "kubectl exec app -- nc -zv -w 5 10.244.0.80 5432 # another one"
+      - kubectl exec app -- nc -zv -w 5 10.245.0.80 5432
+      - kubectl exec app -- nc -zv -w 5 10.244.0.80 5432
       - ssh worker-1 ip route get 10.244.0.80
     marks: [open, dev cni0]
+    picture: &database { view: routes, node: worker-1, label: PostgreSQL }
 
 class-today:
   claims: [000-93, 003-185]
@@ -170,13 +172,13 @@ freed-block:
     steps:
       - faults: [{ kind: crash-host, host: worker-2 }]
       - sleep 60
-      - kubectl get node worker-2
-      - "kubectl describe node worker-2 | grep Pods:"
-      - &blocks "kubectl get nodes -o custom-columns=NODE:.metadata.name,POD-CIDR:.spec.podCIDR"
+      - kubectl describe node worker-2 | grep -e 'PodCIDR:' -e 'Pods:'
+      - kubectl get node worker-2 --no-headers
       - kubectl delete node worker-2
       - { until: "cluster.nodes.all(node, has(node.spec.podCIDR))", limitSeconds: 120 }
-      - *blocks
-    marks: [worker-3 +<none>, worker-3 +10.50.1.0]
+      - kubectl describe node worker-3 | grep 'PodCIDR:'
+    marks: [10.50.1.0/24, 10.50.1.0/24]
+    picture: { view: pool, of: pod-cidrs, needs: [worker-1, worker-3] }
     givenPicture: { view: pool, of: pod-cidrs, needs: [worker-3] }
 
 node-count:
@@ -202,10 +204,10 @@ smaller-blocks:
       nodeIpam: { clusterCidr: 10.50.0.0/24, nodeMask: 26 }
     setup: *third-node
     steps:
-      - *blocks
-      - "echo $((1 << (32 - 24))) # addresses in a /24"
-      - "echo $((1 << (32 - 26))) # in a /26"
-    marks: [10.50.0.0/26, 10.50.0.64/26, 10.50.0.128/26, ^64$]
+      - kubectl get nodes -o custom-columns=NODE:.metadata.name,POD-CIDR:.spec.podCIDR
+      - "echo $((2 ** (32 - 24))) # addresses in a /24"
+      - "echo $((2 ** (32 - 26))) # in a /26"
+    marks: [10.50.0.128/26, ^64$]
     picture: { view: pool, of: pod-cidrs, needs: [worker-1, worker-2, worker-3] }
 
 hidden-database:
@@ -217,8 +219,11 @@ hidden-database:
     cluster: { workers: 2 }
     setup:
       - ssh worker-2 'ip link add docker0 type bridge; ip addr add 172.17.0.1/16 dev docker0; ip link set docker0 up'
+      - ssh worker-2 ip route del 10.244.0.0/24
+      - kubectl cordon worker-1; kubectl run app --image=nginx:1.27; sleep 5
     steps: [ssh worker-1 ip route get 172.17.4.20, ssh worker-2 ip route get 172.17.4.20]
     marks: [dev docker0]
+    picture: { view: routes, node: worker-2, label: PostgreSQL }
 
 review-a-plan:
   source: https://kubernetes.io/docs/concepts/cluster-administration/networking/
@@ -233,10 +238,9 @@ no-replies:
   section: routes-where-a-packet-goes-next
   run:
     cluster: { workers: 2 }
-    steps:
-      - ssh worker-1 ip route get 10.244.1.57
-      - kubectl get nodes -o custom-columns=NODE:.metadata.name,IP:.status.addresses[0].address,PODS:.spec.podCIDR
-    marks: [via 192.168.64.4, worker-2 +192.168.64.4]
+    steps: [ssh worker-1 ip route get 10.244.1.57]
+    marks: [via 192.168.64.4]
+    picture: { view: routes, node: worker-1, label: VPN, icon: laptop }
 
 borrowed-address:
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/
@@ -248,11 +252,9 @@ borrowed-address:
       - kubectl run reports --image=gcr.io/google-samples/hello-app:1.0
       - kubectl expose pod reports --port=80 --target-port=8080 --cluster-ip=10.100.4.7
       - kubectl run app --image=busybox:1.37 -- sleep 3600; sleep 10
-    steps:
-      - "kubectl describe nodes | grep PodCIDR:"
-      - kubectl get servicecidr
-      - kubectl exec app -- wget -qO- 10.100.4.7 | tail -1
+    steps: [kubectl get servicecidr, kubectl exec app -- wget -qO- 10.100.4.7]
     marks: [10.96.0.0/12, "Hostname: reports"]
+    picture: { view: journey, packet: TCP }
 
 no-block-left:
   source: https://www.rfc-editor.org/rfc/rfc4632
@@ -262,7 +264,7 @@ no-block-left:
   run:
     cluster: *two-blocks
     setup: *third-node
-    steps: [*blocks, kubectl events --for node/worker-3 | grep CIDR]
+    steps: [kubectl events --for node/worker-3 | grep CIDR]
     marks: [CIDRNotAvailable]
     picture: { view: pool, of: pod-cidrs, needs: [worker-1, worker-2, worker-3] }
 
@@ -272,6 +274,7 @@ which-route:
   vary: { address: [10.244.1.80, 10.244.1.200] }
   run:
     cluster: { workers: 2 }
+    picture: *database
   prints: ["^(<<address>>|10.244.1.0/24) via 192.168.64.4"]
   omits: [^default, ^192\.168, ^10\.244\.0\.]
   linesMax: 2

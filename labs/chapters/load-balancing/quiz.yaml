@@ -94,6 +94,7 @@ one-pod:
       - kubectl describe service app | grep Endpoints
       - { observe: count, cel: "size(stdout.split(':80')) - 1" }
     marks: [Endpoints]
+    picture: { view: rooms, pod: app }
 
 no-controller:
   kind: predict-run
@@ -137,16 +138,31 @@ headless:
   misconceptions: { turns: headless-balances }
   section: client-side-balancing
   run:
+    files:
+      api.yaml: &echo |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: api, labels: { app: api } }
+        spec:
+          replicas: 3
+          selector: { matchLabels: { app: api } }
+          template:
+            metadata: { labels: { app: api } }
+            spec:
+              containers:
+                - name: api
+                  image: hashicorp/http-echo:1.0
+                  args: ["-listen=:8080", "-text=$(POD)"]
+                  env: [{ name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }]
     setup:
-      &headless [
-        &create kubectl create deployment api --image=gcr.io/google-samples/hello-app:1.0 --replicas=3,
-        kubectl expose deployment api --port=80 --target-port=8080 --cluster-ip=None,
-        &client kubectl run client --image=curlimages/curl:8.16.0 --command -- sleep 3600; sleep 10,
-      ]
+      - kubectl apply -f api.yaml
+      - &headless kubectl expose deployment api --port=80 --target-port=8080 --cluster-ip=None
+      - &client kubectl run client --image=curlimages/curl:8.16.0 --command -- sleep 3600; sleep 10
     steps:
-      - kubectl describe service api | grep -e IPs -e Endpoints
-      - kubectl exec client -- curl -sS 'api:8080/?[1-30]' | grep Hostname | sort | uniq -c
-    marks: [30 Hostname]
+      - kubectl get service api
+      - kubectl exec client -- curl -sS 'api:8080/?[1-30]' | uniq -c
+    marks: [30 api-]
+    picture: &service { view: spread, service: Service, servers: [{ name: api }] }
 
 scale-up:
   asksConfidence: true
@@ -190,6 +206,7 @@ nginx-stale:
   run:
     files:
       default.conf: server { location / { proxy_pass http://api:8080; } }
+      api.yaml: *echo
       proxy.yaml: &nginx |
         apiVersion: v1
         kind: Pod
@@ -201,18 +218,18 @@ nginx-stale:
               image: nginx:1.27
               volumeMounts: [{ name: config, mountPath: /etc/nginx/conf.d }]
     setup:
-      - *create
+      - kubectl apply -f api.yaml
       - kubectl expose deployment api --port=8080 --cluster-ip=None
       - *client
       - kubectl create configmap proxy --from-file=default.conf; kubectl apply -f proxy.yaml; sleep 8
     steps:
       - kubectl rollout restart deployment api
       - sleep 45
-      - &call kubectl exec client -- curl -fsS -m 20 <<pod/proxy>>
-      - kubectl exec proxy -- nginx -s reload
-      - sleep 2
-      - *call
-    marks: ["50[24]", Hello]
+      - kubectl exec client -- curl -fsS <<pod/proxy>>/before-reload
+      - kubectl exec proxy -- nginx -s reload 2>/dev/null; sleep 2
+      - kubectl exec client -- curl -fsS <<pod/proxy>>/after-reload
+    marks: ["50[24]", ^api-]
+    picture: { view: spread, proxy: nginx, servers: [{ name: api }], only: before-reload }
 
 haproxy-check:
   kind: predict-run
@@ -246,14 +263,15 @@ least-connections:
           location /least-connections { proxy_pass http://least; }
         }
       proxy.yaml: *nginx
+      count-responses.sh: |
+        for n in $(seq 36); do kubectl exec proxy -- curl -s localhost/$1 & sleep 0.3; done | sort | uniq -c
     setup:
       - for n in 1 2; do kubectl run fast-$n --image=hashicorp/http-echo:1.0 --port=5678 --expose --env=LATENCY_MS=300 -- -text=fast-$n; done
       - kubectl run slow --image=hashicorp/http-echo:1.0 --port=5678 --expose --env=LATENCY_MS=3000 -- -text=slow
       - sleep 2; kubectl create configmap proxy --from-file=default.conf; kubectl apply -f proxy.yaml; sleep 12
-    steps:
-      - for n in $(seq 36); do kubectl exec proxy -- curl -s localhost/round-robin & sleep 0.3; done | sort | uniq -c
-      - for n in $(seq 36); do kubectl exec proxy -- curl -s localhost/least-connections & sleep 0.3; done | sort | uniq -c
+    steps: [sh count-responses.sh round-robin, sh count-responses.sh least-connections]
     marks: [12 slow, " [1-4] slow"]
+    picture: { view: spread, proxy: least_conn, servers: [{ name: fast }, { name: slow }], only: least }
 
 many-clients:
   asksConfidence: true
@@ -263,13 +281,16 @@ many-clients:
   source: https://kubernetes.io/docs/reference/networking/virtual-ips/
   section: one-pod-gets-everything
   run:
-    setup: &api [*create, kubectl expose deployment api --port=80 --target-port=8080, *client]
+    files: { api.yaml: *echo }
+    setup:
+      - kubectl apply -f api.yaml; kubectl scale deployment api --replicas=10
+      - &expose kubectl expose deployment api --port=80 --target-port=8080
+      - *client
     steps:
-      - kubectl scale deployment api --replicas=10
-      - sleep 8
-      - "kubectl exec client -- curl -sS 'api/?[1-12]' | grep Hostname | sort | uniq -c # one connection"
-      - "kubectl exec client -- curl -sS 'api/?[1-100]' | grep Hostname | sort | uniq -c # a busier one"
-    marks: [12 Hostname, 100 Hostname]
+      - kubectl exec client -- curl -sS 'api/?[1-6]' | uniq -c
+      - kubectl exec client -- curl -sS 'api/?[1-18]' | uniq -c
+    marks: [6 api-, 18 api-]
+    picture: *service
 
 idle-replicas:
   asksConfidence: true
@@ -277,17 +298,18 @@ idle-replicas:
   right: selector
   section: troubleshooting
   run:
+    files: { api.yaml: *echo }
     setup:
-      - *create
+      - kubectl apply -f api.yaml
       - *client
       - kubectl label pod <<podOf/api>> debug=on
       - kubectl expose deployment api --port=80 --target-port=8080 --selector=debug=on; sleep 2
     steps:
-      - kubectl describe service api | grep -E 'Selector|Endpoints'
-      - kubectl set selector service api app=api
-      - sleep 2
-      - "kubectl exec client -- curl -sS -H 'Connection: close' 'api/?[1-12]' | grep Hostname | sort | uniq -c"
-    marks: [debug=on, "Hostname[^]*Hostname"]
+      - "kubectl exec client -- curl -sS -H 'Connection: close' 'api/?[1-12]' | uniq -c"
+      - kubectl describe service api | grep -e Selector -e Endpoints
+      - kubectl get pods -l app=api -L debug
+    marks: ['debug=on(?=\nEndpoints: +[\d.]+:8080$)', " on$"]
+    picture: *service
 
 headless-port:
   asksConfidence: true
@@ -295,9 +317,11 @@ headless-port:
   right: port
   section: choose-the-pods-directly
   run:
-    setup: *headless
-    steps: [kubectl exec client -- curl -sS api, "kubectl exec client -- curl -sS api:8080"]
-    marks: ["curl: .7", Hello]
+    files: { api.yaml: *echo }
+    setup: [kubectl apply -f api.yaml, *headless, *client]
+    steps: ["kubectl exec client -- curl -sS api:8080", kubectl exec client -- curl -sS api]
+    marks: [^api-, "curl: .7"]
+    picture: { view: journey, packet: TCP }
 
 pooled-proxy:
   asksConfidence: true
@@ -355,8 +379,10 @@ reach-several-pods:
   section: one-pod-gets-everything
   vary: { count: [12, 20] }
   run:
-    setup: *api
+    setup:
+      &api [kubectl create deployment api --image=gcr.io/google-samples/hello-app:1.0 --replicas=3, *expose, *client]
     given: ["kubectl exec client -- curl -s 'api/?[1-<<count>>]' | grep Hostname | uniq -c"]
+    picture: *service
     givenPicture: { view: requests, apps: [{ name: api }], requests: [{ service: api }] }
   prints: ['(api-\w+-\w{5})[^]*(?!\1)api-\w+-\w{5}']
   sends: ["> service/api:80$[^]*> service/api:80$"]
@@ -389,7 +415,7 @@ name-the-pods:
   run:
     setup: *api
     given: [kubectl get deployments]
-    steps: [sleep 2, kubectl exec client -- nslookup <<name>>.default.svc.cluster.local | grep Address]
+    steps: [sleep 2, kubectl exec client -- nslookup <<name>>.default.svc.cluster.local | grep -v Name]
     marks: [10\.244\., 10\.244\., 10\.244\.]
   conditions:
     - { object: service/<<name>>, field: spec.clusterIP, equals: None }
@@ -422,14 +448,19 @@ take-turns:
           }
         }
       proxy.yaml: *nginx
+      api.yaml: *echo
     setup:
-      - *create
+      - kubectl apply -f api.yaml
       - kubectl expose deployment api --port=80 --target-port=8080
       - kubectl expose deployment api --name=<<name>> --port=8080 --cluster-ip=None
       - *client
     given: [kubectl get services -l app=api]
-    steps: [sleep 8, "kubectl exec client -- curl -sS '<<pod/proxy>>/?[1-60]' | grep Hostname | sort | uniq -c"]
-    marks: [20 Hostname, 20 Hostname, 20 Hostname]
+    steps:
+      - sleep 8
+      - kubectl exec client -- curl -fsS '<<pod/proxy>>/?[1-9]' || kubectl logs proxy | grep -m1 -e error -e emerg
+    marks: ['^(api-.+)\n(?!\1)(.+)\n(?!\1|\2)(.+)(?=(\n\1\n\2\n\3){2})'] # three Pods, and twice more in that order
+    picture: &proxied { view: spread, proxy: nginx, service: Service, servers: [{ name: api }] }
+    givenPicture: *proxied
   apply: [kubectl create configmap proxy --from-file=default.conf, kubectl apply -f proxy.yaml]
   conditions: [{ command: cat default.conf, cel: "!stdout.matches('(?m)^[^#\\\\n]*10[.]244[.]')", message: addresses }]
   right:
@@ -440,6 +471,7 @@ take-turns:
     - { "server {": "upstream api { least_conn; server <<name>>:8080 max_fails=0; }\nserver {" }
   wrong:
     - { "//api;": "//<<name>>;" }
+    - { "//api;": "//api:80;" }
     - {
         "server {": "upstream api { server 10.244.0.2:8080; server 10.244.0.3:8080; server 10.244.0.4:8080; }\nserver {",
       }

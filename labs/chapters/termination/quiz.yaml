@@ -28,19 +28,21 @@ new-requests:
       - for pod in web-1 web-2; do kubectl run $pod --image=workbook.example/web-app:1.0 --labels=app=web; done
       - kubectl create service clusterip web --tcp=8080
       - sleep 12
-    steps:
       - faults:
           - { kind: slow, id: busy, from: control-plane/kube-apiserver, to: worker-1/kube-proxy, delayMillis: 2000 }
           - kind: traffic
             client:
               { name: users, to: { service: web }, exchange: { kind: http, port: 8080, path: / }, ratePerSecond: 14 }
-      - sleep 0.4
+    steps:
+      - sleep 1
       - kubectl delete pod web-1
-      - 'ssh worker-1 "curl -sSI -H ''Connection: close'' ''<<service/web>>:8080/?[1-40]''" 2>&1 | grep -o -e ''200 OK'' -e Failed | sort | uniq -c'
       - sleep 4
-      - { observe: loss, cel: "traffic.users.failed > 0 ? 'until-proxies' : 'removed-first'" }
-    marks: ["(1[6-9]|2[0-4]) Failed"]
-    picture: { view: lanes }
+      # About half of the 28 requests in two seconds.
+      - {
+          observe: loss,
+          cel: "traffic.users.failed >= 10 && traffic.users.failed <= 18 ? 'until-proxies' : 'removed-first'",
+        }
+    picture: { view: lanes, scene: true, chartHeight: 245 }
     givenPicture: { view: requests, apps: [{ name: web-1 }, { name: web-2 }], requests: [{ service: web }] }
 
 time-left:
@@ -212,10 +214,13 @@ sidecars:
             - { name: app, image: "busybox:1.37", command: *script }
     setup: *applied
     steps:
+      - sleep 3
       - kubectl delete pod shop --wait=false
       - sleep 10
       - kubectl logs shop --all-containers --prefix | sort -k2
+      - sleep 3
     marks: { proxy: /proxy.*SIGTERM, logger: /logger.*SIGTERM, app: /app.*SIGTERM }
+    picture: { view: lanes, show: containers }
 
 killed-code:
   kind: number
@@ -278,7 +283,7 @@ shell-first:
       - kubectl run app --image=workbook.example/web-app:1.0 --labels=app=app --env=DRAIN_SECONDS=2 --command -- sh -c 'web-app; echo over'
       - sleep 8
     steps: [kubectl delete pod app --wait=false, sleep 28, kubectl exec app -- ps, sleep 4, kubectl get pods]
-    marks: [sh -c, web-app$, No resources found]
+    marks: ['^ +1 .*sh -c(?=.*\n.*web-app$)', No resources found]
     picture: { view: lanes, show: shutdown }
 
 endpoint:
@@ -345,12 +350,13 @@ helper-gone:
       - kubectl expose pod other --port=80 --target-port=5678
       - kubectl apply -f pod.yaml; sleep 8
     steps:
+      - sleep 3
       - kubectl delete pod orders --wait=false
       - sleep 7
-      - kubectl logs orders -c proxy
       - kubectl logs orders -c worker
       - kubectl exec orders -c worker -- wget -qO- other
-    marks: [got SIGTERM, got SIGTERM, Connection refused, Hello]
+    marks: [Connection refused]
+    picture: { view: lanes, show: containers, height: 220 }
 
 save-cut-short:
   kind: fix
@@ -376,8 +382,8 @@ save-cut-short:
                   sleep: { seconds: <<hook>> }
     steps: [kubectl delete pod <<pod>> --wait=false, timeout 55 kubectl get pods --watch | uniq]
     marks: [Completed]
-    picture: { view: lanes, show: shutdown }
-    givenPicture: { view: lanes, show: shutdown }
+    picture: &shutdown { view: lanes, show: shutdown, height: 200 }
+    givenPicture: *shutdown
   apply: [kubectl apply -f pod.yaml, sleep 5]
   limits:
     - holds: >-
@@ -444,7 +450,7 @@ one-slow-deletion:
       - sleep 8
     given: [kubectl get pods]
     steps: [{ until: size(cluster.pods) == 0, limitSeconds: 80 }, kubectl get pods, sleep 3]
-    picture: { view: lanes, show: shutdown }
+    picture: *shutdown
   mayChange: [Pod default/<<pod>>]
   conditions:
     - { object: pod/<<pod>>, absent: true }
@@ -498,12 +504,8 @@ kept-connection:
     steps:
       - sleep 1
       - kubectl delete pod old --wait=false
-      - sleep 1
-      - kubectl get pods -o custom-columns=POD:.metadata.name,IP:.status.podIP
-      - "ssh worker-1 iptables-save | grep -o 'default/web.* -> [0-9.:]*' # the rules already lead only to new"
       - { until: traffic.users.failed > 0, limitSeconds: 8 }
       - observe: loss
         cel: "traffic.users.failed == 0 ? 'none' : events.exists(e, e.reason == 'SignalSent') ? 'at-exit' : 'at-rules'"
       - sleep 3
-    marks: ['^new +10\.244\.0\.3', '-> 10\.244\.0\.3']
     picture: { view: lanes }

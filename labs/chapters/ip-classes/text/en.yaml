@@ -268,15 +268,15 @@ quiz:
       blocks: One bit lies between /23 and /24, which is enough for two nodes, however few Pods they run.
 
   which-route:
-    stem: "`worker-1` cannot reach an office database at `{address}`. With `ssh`, show only the route that this node chooses for that address."
+    stem: "`worker-1` cannot reach an office database at `{address}`. The router never sees its packets. With `ssh`, show where the node sends them instead, without listing its other routes."
     explanations:
       right: The packet goes to `worker-2` instead of the router, because the address lies within the Pod CIDR of that node.
       wrong: Each node chooses one route from its own table. `ip route` can ask the kernel of `worker-1` about one destination.
   show-the-block:
-    stem: Show the range from which the Pods on `worker-2` get their addresses.
+    stem: A firewall sees the Pods' own addresses. One rule must admit every Pod that `worker-2` will ever run, and no Pod of another node. Ask the cluster what the rule's source should be.
     explanations:
-      right: The Node object holds its block of the cluster CIDR in `spec.podCIDR`. Here that is {block}.
-      wrong: That range is neither the node's own address nor the Service CIDR. It is a field of the Node, which the table leaves out.
+      right: Every Pod there gets its address from the node's own block, {block}, which the Node object holds in `spec.podCIDR`.
+      wrong: The rule must cover Pods that do not exist yet. Where will their addresses come from, and which object records that?
   highest-service-address:
     stem: This Service needs a fixed address of the form `10.N.0.{host}`. Give it the highest one that the cluster accepts.
     explanations:

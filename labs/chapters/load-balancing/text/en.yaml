@@ -198,7 +198,7 @@ quiz:
       random: A random choice gives every backend the same share in the long run, whatever its speed.
       least: Requests stay open for longer at the slow backend, so it rarely has the fewest in progress.
   many-clients:
-    stem: A Service has ten ready Pods. Its only clients are two workers, each of which sends all its requests over one connection. How many Pods do any work?
+    stem: A Service has ten ready Pods. Its only client keeps two connections open, and sends all its requests over them. How many Pods do any work?
     options:
       ten: All ten, in equal shares
       two: No more than two

@@ -230,7 +230,7 @@ quiz:
       hook: The preStop hook must still delay SIGTERM by {hook} seconds, which it no longer does.
       save: The application now exits before it has had its {save} seconds to save its work.
   find-pid-one:
-    stem: The application in `{pod}` always takes 30 seconds to stop. Look inside the running container, and show which process would receive SIGTERM.
+    stem: On a laptop, the application in `{pod}` exits at once on SIGTERM. In this Pod, it always takes 30 seconds to stop. Look inside the running container, and show what gets the signal.
     explanations:
       right: Only PID 1 receives the signal, and here that is `sh`, which does not pass it on. The script should say `exec web-app`.
       wrong: The signal goes to one particular process, so run something in the container that lists its processes.
