@@ -2401,13 +2401,13 @@ quiz.many-clients.explanations.five:
   linted: abkg1w
   text: Pod 再忙，Service 也不会迁移已经建立的连接。
 quiz.idle-replicas.stem:
-  source: x6svib
-  linted: 6whpoq
+  source: ue4mo7
+  linted: u1bi0r
   text: |-
     Deployment `api` 有三个就绪的副本。下面的测试统计有几个 Pod 通过 Service 返回了响应。什么原因可能导致这个结果？
 
     ```text
-    $ curl -s -H 'Connection: close' 'http://api/?[1-30]' | grep Hostname | sort -u | wc -l
+    $ curl -s -H 'Connection: close' 'http://api/?[1-12]' | grep Hostname | sort -u | wc -l
     1
     ```
 quiz.idle-replicas.options.keep-alive:
@@ -2423,17 +2423,17 @@ quiz.idle-replicas.options.selector:
   linted: 0z1g1e
   text: 选择器匹配的 Pod 太少
 quiz.idle-replicas.explanations.keep-alive:
-  source: ng9oak
-  linted: 7pp94t
-  text: 有了这个请求头，每次响应后连接都会关闭，所以 Service 选了 30 次。
+  source: 7fb1oe
+  linted: jr88fm
+  text: 有了这个请求头，每次响应后连接都会关闭，所以 Service 选了 12 次。
 quiz.idle-replicas.explanations.layer:
-  source: t5nyka
-  linted: h5yz9i
-  text: 它不需要读。30 条独立的连接在四层也能分散开。
+  source: bjc8hp
+  linted: z83kxw
+  text: 它不需要读。12 条独立的连接在四层也能分散开。
 quiz.idle-replicas.explanations.selector:
-  source: cf9lfw
-  linted: v8goqd
-  text: 独立选了 30 次，结果都一样，所以要检查 Service 是不是只有一个端点。
+  source: 5ux3ku
+  linted: gk08v4
+  text: 独立选了 12 次，结果都一样，所以要检查 Service 是不是只有一个端点。
 quiz.headless-port.stem:
   source: v3vmqk
   linted: m77pn9

@@ -28,12 +28,12 @@ new-requests:
       - for pod in web-1 web-2; do kubectl run $pod --image=workbook.example/web-app:1.0 --labels=app=web; done
       - kubectl create service clusterip web --tcp=8080
       - sleep 12
+    steps:
       - faults:
           - { kind: slow, id: busy, from: control-plane/kube-apiserver, to: worker-1/kube-proxy, delayMillis: 2000 }
           - kind: traffic
             client:
               { name: users, to: { service: web }, exchange: { kind: http, port: 8080, path: / }, ratePerSecond: 14 }
-    steps:
       - sleep 1
       - kubectl delete pod web-1
       - sleep 4

@@ -212,7 +212,7 @@ quiz:
       The Deployment `api` has three ready replicas. This test counts the Pods that respond through its Service. What could explain the result?
 
       ```text
-      $ curl -s -H 'Connection: close' 'http://api/?[1-30]' | grep Hostname | sort -u | wc -l
+      $ curl -s -H 'Connection: close' 'http://api/?[1-12]' | grep Hostname | sort -u | wc -l
       1
       ```
     options:
@@ -220,9 +220,9 @@ quiz:
       layer: A Service cannot read the URL
       selector: The selector matches too few Pods
     explanations:
-      keep-alive: The header closes the connection after each response, so the Service chose thirty times.
-      layer: It does not need to. Thirty separate connections are spread at layer 4 too.
-      selector: Thirty separate choices gave the same result, so check whether the Service has more than one endpoint.
+      keep-alive: The header closes the connection after each response, so the Service chose twelve times.
+      layer: It does not need to. Twelve separate connections are spread at layer 4 too.
+      selector: Twelve separate choices gave the same result, so check whether the Service has more than one endpoint.
   headless-port:
     stem: |-
       To prepare for client-side load balancing, you recreate the Service `api` as shown. Its Pods are ready, but connections to `http://api` are now refused. Why?
