@@ -86,6 +86,10 @@ backOff:
   source: nby5yd
   linted: 33siuy
   text: 等待重启
+ended:
+  source: n7skbk
+  linted: ufv307
+  text: 不再重启
 stopping:
   source: 7t660n
   linted: igygf6

@@ -16,6 +16,7 @@ const STYLES: Readonly<Record<Phase["state"], { readonly tone: Tone; readonly lo
   hung: { tone: "bad", look: "failing" },
   failing: { tone: "bad", look: "failing" },
   backOff: { tone: "plain", look: "failing" },
+  ended: { tone: "plain", look: "failing" },
 };
 const RADIUS = { current: 14, killed: 11 };
 const TEXT = { inset: 8, gap: 6 };
@@ -29,10 +30,14 @@ interface Props {
   readonly ramp: Row;
 }
 
+function hasExited(state: Phase["state"]): boolean {
+  return state === "backOff" || state === "ended";
+}
+
 /** How far up the ramp the container is at the end of the phase, from 0 to 1. */
 function levelOf({ state, from, to, startMillis }: Phase): number {
   if (state === "starting") return progress(to, from, from + startMillis);
-  return state === "backOff" ? 0 : 1;
+  return hasExited(state) ? 0 : 1;
 }
 
 function yAt(level: number, ramp: Row): number {
@@ -45,8 +50,8 @@ export function Phases({ data, ramp }: Props): ReactNode {
   return past.map((phase) => {
     const { state, from, to } = phase;
     if (state === "starting") return <Slope key={from} phase={phase} hasLabel={phase === firstStart} {...ramp} />;
-    const bar = { from, to, tone: STYLES[state].tone, text: { key: state }, isHollow: state === "backOff" };
-    const height = state === "backOff" ? ROW_HEIGHT : ramp.height;
+    const bar = { from, to, tone: STYLES[state].tone, text: { key: state }, isHollow: hasExited(state) };
+    const height = hasExited(state) ? ROW_HEIGHT : ramp.height;
     return <GrowingBar key={from} bar={bar} y={bottomOf(ramp) - height} height={height} />;
   });
 }
@@ -117,7 +122,7 @@ export function CurrentPod({ data: { name, phases, length }, ramp }: Props): Rea
   const { x, now } = useScale();
   const past = elapsed(phases, now);
   const current = past.at(-1);
-  const exitAt = past.findLast(({ state }) => state === "backOff")?.from;
+  const exitAt = past.findLast(({ state }) => hasExited(state))?.from;
   const beforeExit = past.find(({ to }) => to === exitAt);
   const fall = exitAt === undefined ? 1 : progress(now, exitAt, Math.min(length, exitAt + length * FALL));
   const fallingLevel = beforeExit ? levelOf(beforeExit) * (1 - fall ** 2) : 0;

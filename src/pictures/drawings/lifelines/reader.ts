@@ -14,7 +14,7 @@ import type { Span } from "../sketch/model.ts";
 import { type ProbeRow, probeRowsOf, unhealthyLines } from "./read-probes.ts";
 
 export interface Phase extends Span {
-  readonly state: "starting" | "serving" | "hung" | "failing" | "backOff";
+  readonly state: "starting" | "serving" | "hung" | "failing" | "backOff" | "ended";
   /** How long this container needs to start. */
   readonly startMillis: number;
 }
@@ -90,11 +90,16 @@ function lifelinesOf(recorded: RecordedRun): PictureResult<LifelinesPicture> {
 }
 
 function phasesOf(run: SampledRun, { activityAt, exits }: PodLife): readonly Phase[] {
+  const hasEnded = run.samples.some((sample) => {
+    const phase = activityAt(sample)?.pod.status.phase;
+    return phase === "Failed" || phase === "Succeeded";
+  });
   const spans = spansOf<Phase["state"]>(run, (sample) => {
     const activity = activityAt(sample);
     if (activity?.container !== undefined) return activity.container.state;
     const hasExited = exits.some(({ at }) => at <= sample.at);
-    return activity !== undefined && hasExited ? "backOff" : undefined;
+    if (activity === undefined || !hasExited) return undefined;
+    return hasEnded && exits.every(({ at }) => at <= sample.at) ? "ended" : "backOff";
   });
   return spans.map(({ from, to, value }) => {
     // A lab changes the startup time just after the container has started.

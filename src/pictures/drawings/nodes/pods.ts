@@ -71,6 +71,7 @@ function judgePod(
   return {
     ...UNREMARKABLE,
     ...pod,
+    node: awaitsNode(look, object) ? undefined : pod.node,
     ...(mustLeave && !isStopping && holdOn(look, object)),
     ...permitsOf(look, object),
     restarts: sum(object.status?.containerStatuses?.map(({ restartCount }) => restartCount) ?? []),
@@ -79,6 +80,11 @@ function judgePod(
     isMisplaced,
     isGood: isAsWanted && !mustLeave && !isMisplaced,
   };
+}
+
+/** A Pod may name a node that does not exist. */
+function awaitsNode({ world }: Look, { spec, status }: Api.Pod): boolean {
+  return status?.phase === "Pending" && !nodeObjectsIn(world).some(({ metadata }) => metadata.name === spec.nodeName);
 }
 
 /** An empty place on its node stands for a Pod that stops. */

@@ -148,11 +148,13 @@ function MemberFigure(props: MemberProps): ReactNode {
   );
 }
 
-/** A name that is an address loses its first parts where it does not fit. */
+/** A name or an address loses its first parts where it does not fit. */
 function Caption({ member, isAtFault, nameY, x, room }: MemberProps & Record<"x" | "room", number>): ReactNode {
   const { name, state, willBeOff } = member;
-  const names = [name, name.replace(/^\d+\.\d+\./, "…"), name.replace(/.*\./, "…")];
-  const notes = state === "unstarted" ? [memberText(member), state] : memberText(member);
+  const names = [name, name.replace(/^\d+\.\d+\./, "…"), name.replace(/.*[.-]/, "…")];
+  // The badge on its disk also says that a member is off.
+  const shortNote = state === "off" ? "" : memberText(member);
+  const notes = [memberText(member), state === "unstarted" ? state : shortNote];
   const noteInk = willBeOff && state === "up" ? INK.wait : INK.quiet;
   return (
     <>

@@ -26,10 +26,18 @@ export interface Moment {
   readonly now: number;
 }
 
-/** Every kube-proxy gets the change, but only the kubelet of the Pod's node. */
-export function visitAt({ visits, pods }: RelayPicture, { component, node }: Station): Visit | undefined {
+export function wasStopped({ stopped, stoppedOn }: RelayPicture, { component, node }: Station): boolean {
+  return component === stopped && (node === undefined || stoppedOn.includes(node));
+}
+
+/** Every kube-proxy gets the change, but only the kubelet of the Pod's node. One that stays down misses what the others do. */
+export function visitAt(data: RelayPicture, station: Station): Visit | undefined {
+  const { visits, pods, restartedAt } = data;
+  const { component, node } = station;
   if (component === "kubelet" && node !== pods.find(({ isNew }) => isNew)?.node) return undefined;
-  return visits.find((visit) => visit.component === component);
+  const visit = visits.find((one) => one.component === component);
+  const staysDown = wasStopped(data, station) && restartedAt === undefined;
+  return staysDown && visit?.outcome === "done" ? undefined : visit;
 }
 
 /** The way that the change has covered to each station of a visit. It always leads through the API server. */

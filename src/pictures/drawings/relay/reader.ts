@@ -50,6 +50,8 @@ export interface RelayPicture {
   readonly followed: readonly Component[];
   readonly visits: readonly Visit[];
   readonly stopped: Component | undefined;
+  /** Where the component was stopped. A kubelet or kube-proxy on another node keeps running. */
+  readonly stoppedOn: readonly string[];
   readonly restartedAt: number | undefined;
   readonly nodes: readonly string[];
   readonly pods: readonly {
@@ -82,7 +84,8 @@ function relayOf(run: RecordedRun, picture: Picture): PictureResult<RelayPicture
     throw new Error(`the relay picture follows some of ${COMPONENTS.join(", ")}`);
   const { start, execution } = run;
   const lines = trace(execution.world, start.simulation.trace?.line.id);
-  const kill = lines.find(({ reason }) => reason === "ProcessKilled");
+  const kills = lines.filter(({ reason }) => reason === "ProcessKilled");
+  const [kill] = kills;
   const restart = lines.find(({ reason, actor }) => reason === "ProcessStarted" && actor === kill?.actor);
   const stopped = kill && componentOf(kill);
   const steps = stepsOf(run, lines);
@@ -90,6 +93,7 @@ function relayOf(run: RecordedRun, picture: Picture): PictureResult<RelayPicture
   const end = visits.at(-1)?.end ?? 0;
   const held = visits.find(({ component }) => component === stopped);
 
+  const nodes = viewFacts.cluster(start).nodes.map(({ name }) => name);
   const before = podsOf(start);
   const after = podsOf(execution.world);
   const added = after.filter(({ name }) => !before.some((pod) => pod.name === name));
@@ -104,8 +108,9 @@ function relayOf(run: RecordedRun, picture: Picture): PictureResult<RelayPicture
       followed: follow,
       visits,
       stopped,
+      stoppedOn: nodes.filter((node) => kills.some(({ actor }) => actor.startsWith(`${node}/`))),
       restartedAt: restart && held && held.arrival + OUTAGE_BEATS,
-      nodes: viewFacts.cluster(start).nodes.map(({ name }) => name),
+      nodes,
       pods: pods.map((pod) => ({
         name: pod.name,
         node: pod.node ?? "",

@@ -1,7 +1,7 @@
 // What a component has done with the change so far.
 import { gatesText } from "../../text/gates.ts";
 import { during } from "../kit/motion.ts";
-import { type Moment, visitAt } from "./change.tsx";
+import { type Moment, visitAt, wasStopped } from "./change.tsx";
 import type { Station } from "./layout.ts";
 import type { Component } from "./reader.ts";
 
@@ -31,8 +31,8 @@ export interface Status {
 
 export function statusOf({ data, now }: Moment, station: Station): Status {
   const visit = visitAt(data, station);
-  const isStopped = station.component === data.stopped && now < (data.restartedAt ?? Infinity);
-  const isBack = station.component === data.stopped && !isStopped;
+  const isStopped = wasStopped(data, station) && now < (data.restartedAt ?? Infinity);
+  const isBack = wasStopped(data, station) && !isStopped;
   const [name, deed] = WORDS[station.component]();
   const backText = isBack ? gatesText.restarted() : "";
   return {

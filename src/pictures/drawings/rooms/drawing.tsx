@@ -8,7 +8,7 @@ import { during } from "../kit/motion.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Sheet } from "../kit/sheet.tsx";
 import { INK, Label, sceneAt } from "../kit/strokes.tsx";
-import { SharedVolume, WatchedFiles } from "./files.tsx";
+import { Volumes, WatchedFiles } from "./files.tsx";
 import { HEIGHT, layOutRooms, type RoomsFrame, ROWS, STEP } from "./layout.ts";
 import { PodPorts } from "./ports.tsx";
 import type { Room, RoomsScene } from "./reader.ts";
@@ -45,7 +45,7 @@ function Rooms({ data: scenes, share, width }: Props & { readonly width: number 
       <Heading {...frame} />
       {hasOrder && uses.length === 0 && <StartOrder {...frame} />}
       <PodPorts uses={uses} frame={frame} />
-      <SharedVolume {...frame} />
+      <Volumes {...frame} />
       {scene.rooms.map((room) => (
         <g key={room.name} {...(restarted.includes(room.name) && swapAt(step))}>
           <Container {...frame} room={room} />

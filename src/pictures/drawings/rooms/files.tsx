@@ -17,6 +17,7 @@ const TIMES = { written: 0.05, sinks: 0.15, stored: 0.5, rises: 0.6, risen: 0.95
 const VERDICT = [0.85, 0.9] as const;
 const FILE = { pitchMax: 110, scale: 1.2, badgeX: 19, badgeY: ROWS.icon - 10 };
 const VOLUME = { disk: { y: ROWS.floor - 5, scale: 1.2 }, file: { y: ROWS.floor + 3, scale: 0.85 }, labelY: 231 };
+const VOLUME_PITCH = 116;
 
 interface PlacedFile extends RoomFile {
   readonly x: number;
@@ -27,11 +28,11 @@ interface PlacedFile extends RoomFile {
 }
 
 export function WatchedFiles({ room, ...frame }: RoomsFrame & { readonly room: Room }): ReactNode {
-  const { step, share, middle } = frame;
+  const { step, share } = frame;
   return placeFiles(room, frame).map(({ x, name, exists, volume, isReadOnly, isNew, isLost }) => {
     const depth = isReadOnly ? 1 - during(step, TIMES.rises, TIMES.risen) : during(step, TIMES.sinks, TIMES.stored);
     const isMoving = isNew && volume !== undefined && depth > 0 && depth < 1;
-    const copy = isMoving && leadingPart(wayToVolume({ x, y: ROWS.icon }, middle), depth).at(-1);
+    const copy = isMoving && leadingPart(wayToVolume({ x, y: ROWS.icon }, xOfVolume(volume, frame)), depth).at(-1);
     const appearsAt = isReadOnly ? TIMES.risen : TIMES.written;
     const isShown = isNew ? step >= appearsAt : exists;
     const ink = isShown && volume !== undefined ? INK.cable : undefined;
@@ -48,25 +49,37 @@ export function WatchedFiles({ room, ...frame }: RoomsFrame & { readonly room: R
   });
 }
 
-/** The volume that holds the watched files. */
-export function SharedVolume(frame: RoomsFrame): ReactNode {
-  const { scene, step, middle } = frame;
-  const files = scene.rooms.flatMap((room) => placeFiles(room, frame)).filter(({ volume }) => volume !== undefined);
-  const name = files[0]?.volume;
-  if (name === undefined) return null;
+/** The volumes that hold the watched files. */
+export function Volumes(frame: RoomsFrame): ReactNode {
+  return volumesOf(frame.scene).map((name) => <Volume key={name} {...frame} name={name} />);
+}
+
+function Volume({ name, ...frame }: RoomsFrame & { readonly name: string }): ReactNode {
+  const { scene, step } = frame;
+  const files = scene.rooms.flatMap((room) => placeFiles(room, frame)).filter(({ volume }) => volume === name);
+  const volumeX = xOfVolume(name, frame);
   const holdsFile = files.some(({ exists, isNew }) => (isNew ? step >= TIMES.stored : exists));
   return (
     <g color={INK.cable}>
       {files.map(({ x }) => (
-        <Wire key={x} points={wayToVolume({ x, y: ROWS.bottom }, middle)} width={4} />
+        <Wire key={x} points={wayToVolume({ x, y: ROWS.bottom }, volumeX)} width={4} />
       ))}
-      <Icon kind="disk" x={middle} {...VOLUME.disk} look="outline" />
-      {holdsFile && <Icon kind="file" x={middle} {...VOLUME.file} />}
-      <Label x={middle} y={VOLUME.labelY}>
+      <Icon kind="disk" x={volumeX} {...VOLUME.disk} look="outline" />
+      {holdsFile && <Icon kind="file" x={volumeX} {...VOLUME.file} />}
+      <Label x={volumeX} y={VOLUME.labelY}>
         {placesText.volume({ name })}
       </Label>
     </g>
   );
+}
+
+function volumesOf({ rooms }: RoomsScene): readonly string[] {
+  return [...new Set(rooms.flatMap(({ files }) => files).flatMap(({ volume }) => volume ?? []))];
+}
+
+function xOfVolume(name: string, { scene, middle }: RoomsFrame): number {
+  const names = volumesOf(scene);
+  return middle + offsetInRow(names.indexOf(name), names.length, VOLUME_PITCH);
 }
 
 function placeFiles({ name, files }: Room, { first, before, roomWidth, xOf }: RoomsFrame): readonly PlacedFile[] {
