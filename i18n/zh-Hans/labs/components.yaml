@@ -1778,9 +1778,9 @@ quiz.without-a-scheduler.explanations.right:
   linted: 8zm0qg
   text: 调度器只是填写 `nodeName`。只要 Pod 指定了自己的节点，kubelet 就会启动它，不管这个字段是谁写的。
 quiz.without-a-scheduler.explanations.wrong:
-  source: suv0r2
-  linted: xvy0uq
-  text: kubelet 只关注分配到本节点的 Pod，而现在没有组件在做分配。
+  source: cmb3yp
+  linted: 12x5w9
+  text: kubelet 只关注分配到本节点的 Pod，而现在没有组件在做分配。调度器把选择结果记在 Pod 的哪个字段里？
 misconceptions.control-plane-keeps-pods-alive.belief:
   source: 5zfef6
   linted: 9z0v8o

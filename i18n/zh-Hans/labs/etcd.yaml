@@ -1997,9 +1997,9 @@ quiz.find-the-keys.explanations.wrong:
   linted: 31xsc7
   text: 键以 `/registry` 和类型开头。不加其他参数时，`etcdctl get` 只查找完全匹配的那一个键。
 quiz.take-a-snapshot.stem:
-  source: unntiy
-  linted: 5od273
-  text: 把这个集群备份到文件 `{file}`，以便日后用它恢复 etcd。`etcdctl` 已配置好。
+  source: bmlky8
+  linted: ajias1
+  text: 今晚的升级可能毁掉所有 etcd 成员的数据。请把原样恢复这个集群所需的内容存入文件 `{file}`。`etcdctl` 已配置好。
 quiz.take-a-snapshot.explanations.right:
   source: gogk40
   linted: o3z3qw

@@ -39,17 +39,22 @@ without-etcd:
   misconceptions: { stopped: etcd-finds-services, frozen: proxy-polls-etcd }
   section: the-control-plane-and-the-nodes
   run:
-    setup: &shop
-      - kubectl create deployment shop --image=gcr.io/google-samples/hello-app:1.0
-      - kubectl expose deployment shop --port=80 --target-port=8080
-      - kubectl run client --image=curlimages/curl:8.16.0 --command -- sleep 3600; sleep 10
+    setup: &busy-shop
+      - &create kubectl create deployment shop --image=gcr.io/google-samples/hello-app:1.0
+      - &expose kubectl expose deployment shop --port=80 --target-port=8080
+      - sleep 10
+      - faults:
+          - kind: traffic
+            client:
+              { name: users, to: { service: shop }, exchange: { kind: http, port: 80, path: / }, ratePerSecond: 10 }
+      - sleep 2
     steps:
       - disconnect: { these: [worker-1/kubelet, worker-1/kube-proxy], from: [control-plane/etcd] }
-      - &call kubectl exec client -- curl -sS -m 3 shop | grep Hostname
       - kubectl delete pod <<podOf/shop>>
-      - sleep 5
-      - *call
-    marks: [Hostname, Hostname]
+      - sleep 8
+      - &call ssh worker-1 curl -sS <<service/shop>>
+    marks: [Hostname]
+    picture: &replacement { view: relay, label: delete }
     givenPicture: { view: requests, apps: [{ name: shop }], requests: [{ service: shop }], height: 170 }
 
 without-api:
@@ -62,17 +67,16 @@ without-api:
   misconceptions: { follow: proxy-polls-etcd, stopped: proxy-carries-traffic }
   section: what-keeps-working
   run:
-    setup: *shop
+    setup: *busy-shop
     steps:
       - disconnect: { these: [worker-1/kube-proxy], from: [control-plane/kube-apiserver] }
       - sleep 60
       - *call
       - kubectl delete pod <<podOf/shop>>
-      - sleep 5
-      - kubectl describe service shop | grep Endpoints
-      - ssh worker-1 iptables-save | grep -o 'default/shop.* -> [0-9.:]*'
+      - sleep 8
       - *call
-    marks: [Hostname, Endpoints, default/shop, "curl: "]
+    marks: [Hello, "curl: "]
+    picture: *replacement
     givenPicture: { view: requests, apps: [{ name: shop }], requests: [{ service: shop }], height: 170 }
 
 names-down:
@@ -85,13 +89,14 @@ names-down:
   misconceptions: { lost: names-carry-traffic, stale: proxy-carries-traffic }
   section: what-keeps-working
   run:
-    setup: *shop
+    setup: [*create, *expose, kubectl run client --image=curlimages/curl:8.16.0 --command -- sleep 3600; sleep 10]
     steps:
       - stop: [control-plane/coredns]
       - sleep 300
-      - *call
-      - kubectl exec client -- curl -sS <<service/shop>> | grep Hostname
-    marks: ["(?i)resolv", Hostname]
+      - kubectl exec client -- curl -sS -m 3 shop
+      - kubectl exec client -- curl -sS <<service/shop>>
+    marks: ["(?i)resolv", Hello]
+    picture: { view: journey, packet: TCP }
     givenPicture: { view: requests, apps: [{ name: shop }], requests: [{ service: shop }], height: 170 }
 
 proxies-dead:
@@ -111,7 +116,7 @@ bare-pod:
   misconceptions: { pending: controllers-place-pods, refused: controllers-place-pods }
   section: what-happens-when-a-component-stops
   run:
-    setup: *shop
+    setup: [sleep 10]
     steps:
       [
         &no-controllers { stop: [control-plane/*-controller] },
@@ -120,6 +125,7 @@ bare-pod:
         kubectl get pod bare,
       ]
     marks: [1/1 +Running]
+    picture: { view: relay, label: Pod, follow: [kube-apiserver, etcd, kube-scheduler, kubelet] }
 
 kubelets-dead:
   claims: [000-15]
@@ -212,16 +218,10 @@ stuck-scale:
   right: manager
   section: follow-one-deployment
   run:
-    setup:
-      - kubectl create deployment cart --image=nginx:1.27 --replicas=2; sleep 25
-      - *no-controllers
-      - kubectl scale deployment cart --replicas=4; sleep 30
-    steps:
-      - kubectl get deployment cart
-      - { restart: [control-plane/*-controller] }
-      - sleep 20
-      - kubectl get deployment cart
-    marks: [2/4, 4/4]
+    setup: [kubectl create deployment cart --image=nginx:1.27 --replicas=2; sleep 25]
+    steps: [*no-controllers, kubectl scale deployment cart --replicas=4, sleep 30, kubectl get replicasets]
+    marks: ['^cart-\w+ +2 +2']
+    picture: { view: relay, label: replicas=4 }
 
 assigned-but-pending:
   source: https://kubernetes.io/docs/concepts/overview/components/
@@ -236,16 +236,21 @@ one-node-is-stale:
   run:
     cluster: { workers: 2 }
     setup:
+      - kubectl cordon worker-2; kubectl run client --image=busybox:1.37 -- sleep 3600
       - kubectl create deployment cart --image=nginx:1.27; kubectl expose deployment cart --port=80 --cluster-ip=10.97.136.166; sleep 10
-      - kubectl run client --image=busybox:1.37 --overrides='{"spec":{"nodeName":"worker-1"}}' -- sleep 3600
-      - stop: [worker-1/kube-proxy]
-      - kubectl rollout restart deployment cart; sleep 15
+      - kubectl uncordon worker-2
+      - faults:
+          - kind: traffic
+            client:
+              { name: users, to: { service: cart }, exchange: { kind: http, port: 80, path: / }, ratePerSecond: 10 }
+      - sleep 2
     steps:
-      - &call-cart kubectl exec client -- wget -qO- cart | grep title
-      - { restart: [worker-1/kube-proxy] }
-      - sleep 5
-      - *call-cart
-    marks: ['10\.97\.136\.166\): No route to host', Welcome]
+      - stop: [worker-1/kube-proxy]
+      - kubectl rollout restart deployment cart
+      - sleep 15
+      - kubectl exec client -- wget -qO- cart
+    marks: ['10\.97\.136\.166\): No route to host']
+    picture: { view: relay, label: rollout }
 
 ask-the-runtime:
   kind: command
@@ -291,7 +296,8 @@ bring-it-back:
     given: ["kubectl get deployments,pods", ssh control-plane ls /root]
     steps: [kubectl rollout status deployment/web --timeout=50s, kubectl get pods]
     marks: [1/1 +Running]
-    givenPicture: { view: components, deployment: web, node: worker-1 }
+    picture: &stations { view: components, deployment: web, node: worker-1 }
+    givenPicture: *stations
   mayChange: ["File control-plane:/etc/kubernetes/manifests/<<missing>>.yaml"]
   conditions: [{ object: pod/<<missing>>-control-plane, namespace: kube-system }]
   right:
@@ -311,7 +317,6 @@ without-a-scheduler:
         kind: Pod
         metadata: { name: <<pod>> }
         spec:
-          nodeName: <<old>>
           restartPolicy: Never
           containers:
             - name: shell
@@ -321,13 +326,14 @@ without-a-scheduler:
     given: [kubectl get nodes]
     steps: [sleep 8, kubectl get pods]
     marks: [^<<pod>> +1/1 +Running]
+    picture: { view: nodes, apps: [{ name: <<pod>> }], height: 160 }
   conditions: [{ after: [sleep 600], command: kubectl get pod <<pod>>, contains: Running }]
   right:
-    - { <<old>>: worker-1 }
-    - { <<old>>: worker-1, busybox: docker.io/library/busybox }
+    - { "spec:": "spec:\n  nodeName: worker-1" }
+    - { "spec:": "spec:\n  nodeName: worker-1", busybox: docker.io/library/busybox }
   wrong:
-    - { "nodeName: <<old>>": "" }
-    - { "nodeName: <<old>>": "nodeSelector: { kubernetes.io/hostname: worker-1 }" }
-    - { <<old>>: worker-1, <<pod>>: other }
-    - { <<old>>: control-plane }
-    - { <<old>>: "worker-1\n  activeDeadlineSeconds: 30" }
+    - { "spec:": "spec:\n  nodeSelector: { kubernetes.io/hostname: worker-1 }" }
+    - { "spec:": "spec:\n  nodeName: <<old>>" }
+    - { "spec:": "spec:\n  nodeName: worker-1", <<pod>>: other }
+    - { "spec:": "spec:\n  nodeName: control-plane" }
+    - { "spec:": "spec:\n  nodeName: worker-1\n  activeDeadlineSeconds: 30" }

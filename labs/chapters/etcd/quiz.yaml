@@ -41,16 +41,15 @@ tolerated:
   run:
     cluster: { etcd: { members: <<members>> }, controllers: [], heartbeats: once, bootstrap: minimal }
     steps:
-      - stop: [etcd-1/etcd]
+      - stop: ["etcd-[135]/etcd"]
       - sleep 5
-      - kubectl create configmap with-1-down
-      - stop: [etcd-2/etcd]
-      - sleep 5
-      - kubectl create configmap with-2-down
-      - stop: [etcd-3/etcd]
-      - kubectl create configmap with-3-down
-      - { observe: tolerated, cel: "size(results.filter(result, result.exitCode == 0))" }
-    marks: ["(?i)error"]
+      - kubectl create configmap half-are-down
+      - restart: [etcd-1/etcd]
+      - sleep 10
+      - kubectl create configmap one-is-back
+      - { observe: tolerated, cel: "<<members>> / 2 - size(results.filter(result, result.exitCode != 0))" }
+    marks: ["(?i)error", created]
+    picture: { view: quorum }
 
 more-members:
   claims: [000-24]
@@ -71,11 +70,11 @@ minority-reads:
   section: when-quorum-is-lost
   run:
     cluster: &three { etcd: { members: 3 }, controllers: [], heartbeats: once, bootstrap: minimal }
-    setup: &minority [sleep 3, kubectl create configmap stock, sleep 1, { stop: ["etcd-[12]/etcd"] }, sleep 5]
+    setup: [sleep 3, etcdctl put stock 5, sleep 1, { stop: ["etcd-[12]/etcd"] }, sleep 5]
     steps:
-      - etcdctl get /registry/configmaps/default/stock --keys-only 2>&1 | tail -1
-      - "etcdctl get /registry/configmaps/default/stock --keys-only --consistency=s # from its own copy"
-    marks: [Error, ^/registry]
+      - etcdctl get stock 2>&1 | tail -1
+      - "etcdctl get stock --consistency=s # its own copy"
+    marks: [Error, ^stock\n5]
     givenPicture: { view: quorum }
 
 version-step:
@@ -91,11 +90,11 @@ version-step:
     setup: [kubectl create configmap mine]
     steps:
       - &version kubectl get configmap mine -o jsonpath={.metadata.resourceVersion}
-      - kubectl create configmap other -o jsonpath={.metadata.resourceVersion}
+      - kubectl create configmap other
       - kubectl label configmap mine checked=yes
       - *version
       - { observe: step, cel: "int(stdout) - int(results[0].stdout) > 1 ? 'by-more' : 'by-one'" }
-    marks: [^\d+, ^\d+, ^\d+]
+    marks: [^\d+, ^\d+]
 
 stale-write:
   kind: predict-output
@@ -120,7 +119,7 @@ blind-patches:
       - kubectl patch configmap mine -p '{"data":{"owner":"first"}}'
       - kubectl patch configmap mine -p '{"data":{"owner":"second"}}'
       - kubectl get configmap mine -o jsonpath={.data}
-    marks: [patched, patched, second]
+    marks: [second]
 
 acknowledged:
   kind: predict-run
@@ -132,16 +131,16 @@ acknowledged:
   misconceptions: { lost: leader-holds-the-data, when-it-returns: old-leader-returns }
   section: how-members-agree-raft
   run:
-    cluster: *three
-    setup: [sleep 3]
-    steps:
-      - "etcdctl endpoint status | grep true | cut -d, -f1 # the leader, etcd-3"
-      - kubectl create configmap order
-      - stop: [etcd-3/etcd]
-      - sleep 5
-      - etcdctl endpoint status 2>/dev/null | grep true | cut -d, -f1
-      - kubectl get configmap order
-    marks: ["203:", "20[12]:", ^order]
+    cluster: { nodes: [], controllers: [], etcd: { members: 3, heartbeatMillis: 200 } }
+    # Slow links make the messages visible.
+    setup:
+      - stop: ["*/kube-apiserver"]
+      - etcdctl move-leader $(etcdctl member list | grep etcd-3 | cut -d, -f1)
+      - faults: [{ kind: lag, id: slow, from: &members [etcd-1, etcd-2, etcd-3], to: *members, addedMillis: 100 }]
+      - sleep 1
+    steps: ["etcdctl put order tea # etcd-3 is the leader", { stop: [etcd-3/etcd] }, sleep 6, etcdctl get order]
+    marks: [^order\ntea]
+    picture: { view: raft, flightMillis: 100 }
 
 after-the-crash:
   claims: [000-25]
@@ -171,6 +170,7 @@ quorum-back:
       - kubectl get configmap last-write -o name
       - kubectl create configmap next-write
     marks: [last-write, next-write created]
+    picture: { view: quorum }
     givenPicture: { view: quorum }
 
 keys:
@@ -220,15 +220,19 @@ two-sites:
     cluster: &four { etcd: { members: 4 }, controllers: [], heartbeats: once, bootstrap: minimal }
     setup: &second-leads [sleep 3, "etcdctl move-leader $(etcdctl member list | grep etcd-2 | cut -d, -f1)", sleep 1]
     steps:
-      - &leader "etcdctl endpoint status | grep true | cut -d, -f1 # the leader, etcd-2"
       - stop: ["etcd-[34]/etcd"]
-      - kubectl create configmap in-leaders-half
+      - kubectl create configmap only-a
       - restart: ["etcd-[34]/etcd"]
       - sleep 10
-      - kubectl create configmap with-both
       - stop: ["etcd-[12]/etcd"]
-      - kubectl create configmap in-other-half
-    marks: ["202:", "(?i)error", created, "(?i)error"]
+      - kubectl create configmap only-b
+    marks: ["(?i)error", "(?i)error"]
+    picture:
+      view: sites
+      lost: a
+      cities:
+        - label: etcd
+          sites: [{ label: A, value: a, members: [etcd-1, etcd-2] }, { label: B, members: [etcd-3, etcd-4] }]
 
 exported-manifest:
   source: https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions
@@ -245,17 +249,13 @@ scrapped-member:
     cluster: *four
     setup: *second-leads
     steps:
-      - *leader
-      - stop: ["etcd-[13]/etcd"]
-      - sleep 5
-      - kubectl create configmap during-reboot
-      - restart: [etcd-1/etcd]
-      - sleep 10
-      - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
+      - stop: [etcd-3/etcd]
+      - kubectl create configmap before-reboot
       - stop: [etcd-1/etcd]
       - sleep 5
-      - kubectl create configmap during-next-reboot
-    marks: ["202:", "(?i)error", removed, created]
+      - kubectl create configmap during-reboot
+    marks: [created, "(?i)error"]
+    picture: { view: quorum }
 
 find-the-keys:
   kind: command
@@ -319,7 +319,7 @@ nightly-reset:
       - kubectl patch configmap <<name>> -p '{"data":{"sale":"yes"}}'
       - kubectl replace -f reset.yaml
       - kubectl get configmap <<name>> -o jsonpath={.data}
-    marks: [replaced, '^\{"sale":"no"\}$']
+    marks: ['^\{"sale":"no"\}$']
   apply: [kubectl replace -f reset.yaml]
   limits: [{ command: 'kubectl patch configmap <<name>> -p ''{"data":{"sale":"yes"}}''', message: frozen }]
   right:

@@ -65,14 +65,9 @@ exit-zero:
   misconceptions: { succeeded: exit-ends-the-pod, removed: exit-ends-the-pod }
   section: the-sandbox-holds-the-pod-together
   run:
-    steps:
-      [
-        kubectl run app --image=busybox:1.37 -- sleep 2,
-        sleep 60,
-        kubectl get pod app,
-        kubectl describe pod app | grep ^Status,
-      ]
-    marks: ['^app +\S+ +\w+ +[2-9]', "Status: +Running"]
+    steps: [kubectl run app --image=busybox:1.37 -- sleep 2, sleep 60, kubectl get pod app]
+    marks: ['^app +\S+ +\w+ +[2-9]']
+    picture: { view: lifelines, height: 200 }
 
 exit-zero-never:
   kind: predict-output
@@ -170,8 +165,9 @@ port-taken:
           containers:
             - { name: app, image: "nginx:1.27" }
             - { name: second, image: "nginx:1.27" }
-    steps: [kubectl apply -f pod.yaml, sleep 30, kubectl get pod app, kubectl logs app -c second --tail=3]
-    marks: [1/2, already in use]
+    steps: [kubectl apply -f pod.yaml, sleep 30, kubectl get pod app]
+    marks: [1/2]
+    picture: { view: rooms }
 
 whose-name:
   claims: [000-52]
@@ -197,10 +193,13 @@ ready-needs-all:
           containers:
             - { name: app, image: "nginx:1.27" }
             - { name: side, image: "busybox:1.37", command: ["false"] }
-    setup: [kubectl apply -f pod.yaml, kubectl label pod app app=app, kubectl expose pod app --port=80, sleep 30]
+    setup:
+      - kubectl apply -f pod.yaml; kubectl label pod app tier=web; kubectl expose pod app --name=web --port=80
+      - kubectl run healthy --image=nginx:1.27 -l tier=web; sleep 30
     given: [kubectl get pod app]
-    steps: [kubectl describe service app | grep -E '^IP.\s|Endpoints', ssh worker-1 curl -sS <<service/app>>]
-    marks: ["Endpoints: *$", "curl: .7"]
+    steps: [kubectl get pods -l tier=web, kubectl describe service web | grep Endpoints]
+    marks: ["Endpoints: +10.244.0.3:80$"]
+    picture: { view: requests, apps: [{ name: app }, { name: healthy }], requests: [{ service: web }] }
     givenPicture: { view: rooms }
 
 who-shares:
@@ -245,15 +244,16 @@ lost-uploads:
                 - name: app
                   image: nginx:1.27
                   volumeMounts: [{ name: uploads, mountPath: /uploads }]
-    setup: [kubectl apply -f app.yaml, sleep 10, kubectl exec deploy/app -- mkdir -p /data/uploads]
+    setup:
+      - kubectl apply -f app.yaml; sleep 10
+      - kubectl exec deploy/app -- mkdir -p /data/uploads
     steps:
       - kubectl exec deploy/app -- touch /data/uploads/a.jpg /uploads/b.jpg
       - kubectl exec deploy/app -- sh -c 'kill 1'
       - sleep 5
-      - kubectl get pods
-      - kubectl exec deploy/app -- ls /data/uploads/a.jpg
-      - kubectl exec deploy/app -- ls /uploads/b.jpg
-    marks: [No such file, ^/uploads/b.jpg]
+      - kubectl exec deploy/app -- ls /data/uploads/a.jpg /uploads/b.jpg
+    marks: [^/uploads/b.jpg, No such file]
+    picture: { view: rooms, files: { app: [/data/uploads/a.jpg, /uploads/b.jpg] } }
 
 stuck-at-init:
   source: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/
@@ -289,6 +289,7 @@ share-the-log:
       - kubectl exec app -c app -- sh -c 'echo started > /out/log'
       - kubectl exec app -c shipper -- cat /in/log
     marks: [^started]
+    picture: { view: rooms, files: { app: [/out/log], shipper: [/in/log] } }
   conditions:
     - after: [kubectl exec app -c app -- sh -c 'echo more >> /out/log']
       command: kubectl exec app -c shipper -- cat /in/log
@@ -302,6 +303,7 @@ share-the-log:
       }
   wrong:
     - { "/in ": "/out " }
+    - { "/in ": "/in, readOnly: true " }
     - { "<<other>>, emptyDir": "<<one>>, emptyDir" }
     - {
         "      command:": "      lifecycle: { postStart: { exec: { command: [sh, -c, echo started > /in/log] } } }\n      command:",
@@ -355,6 +357,11 @@ call-the-neighbor:
             - { name: side, image: "busybox:1.37", command: [sleep, "3600"] }
     setup: *applied
     given: [cat pod.yaml]
+    picture:
+      view: journey
+      packet: TCP
+      map:
+        [{ name: <<pod>>, label: Pod <<pod>>, at: [0, 0.41], inside: { client: client, server: "server :<<port>>" } }]
     givenPicture: { view: rooms }
   prints: ["Hostname: <<pod>>"]
   sends: [/pods/<<pod>>/exec$, ^tcp .*:<<port>>$]

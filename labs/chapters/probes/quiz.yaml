@@ -21,13 +21,12 @@ startup-how-often:
               startupProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 5, failureThreshold: 30 }
     steps:
       - kubectl apply -f pod.yaml
-      - sleep 35
-      - kubectl get pod app
-      - &failures kubectl get events --field-selector reason=Unhealthy -o custom-columns=COUNT:.count,MESSAGE:.message
+      - sleep 40
       - &hang { faults: [{ kind: container, namespace: default, pod: app, change: hang }] }
-      - ssh worker-1 curl -sS -m 20 <<pod/app>>:8080/healthz
-      - *failures
-    marks: [^4 +Startup, timed out, '^4 +Startup.*$(?!\n)']
+      - sleep 20
+      - kubectl get pod app
+      - observe: probing
+        cel: "size(events.filter(event, event.reason == 'Unhealthy')) == 4 ? 'until-success' : 'for-ever'"
     picture: { view: lifelines }
 
 readiness-for-an-hour:
@@ -51,8 +50,9 @@ readiness-for-an-hour:
               image: workbook.example/web-app:1.0
               readinessProbe: { httpGet: { path: /missing, port: 8080 }, periodSeconds: 60 }
     setup: &applied [kubectl apply -f pod.yaml, sleep 12]
-    steps: [sleep 3600, kubectl get pod app]
+    steps: [sleep 3600, kubectl get pod app, sleep 120]
     marks: ['0/1 +Running +(\d+)']
+    picture: { view: lifelines, height: 200 }
 
 mechanisms:
   kind: multiple
@@ -72,13 +72,21 @@ no-probes:
   misconceptions: { never: no-probe-means-not-ready, port-open: port-is-watched }
   section: readiness-should-this-pod-get-traffic
   run:
+    setup:
+      - kubectl create service clusterip app --tcp=8080
+      - kubectl run other --image=workbook.example/web-app:1.0 -l app=app; sleep 10
+      - faults:
+          - kind: traffic
+            client:
+              { name: users, to: { service: app }, exchange: { kind: http, port: 8080, path: / }, ratePerSecond: 4 }
     steps:
-      - kubectl run app --image=workbook.example/web-app:1.0 --env=START_SECONDS=60 --port=8080 --expose
+      - kubectl run app --image=workbook.example/web-app:1.0 --env=START_SECONDS=60 -l app=app
       - sleep 8
       - kubectl get pod app
-      - kubectl describe service app | grep Endpoints
-      - ssh worker-1 curl -sS <<service/app>>:8080
-    marks: [1/1, "Endpoints: +10", "curl: .7"]
+      - sleep 72
+      - { observe: traffic, cel: "traffic.users.failed > 0 ? 'running' : 'port-open'" }
+    marks: [1/1]
+    picture: { view: lanes }
 
 startup-again:
   claims: [002-58]
@@ -100,10 +108,15 @@ startup-again:
               image: workbook.example/web-app:1.0
               env: [{ name: START_SECONDS, value: "12" }]
               startupProbe: { httpGet: { port: 8080 }, periodSeconds: 2, failureThreshold: 30 }
-              livenessProbe: { httpGet: { port: 8080 }, periodSeconds: 2 }
+              livenessProbe: { httpGet: { port: 8080 }, periodSeconds: 3 }
     setup: [kubectl apply -f pod.yaml, sleep 25]
-    steps: [*hang, sleep 25, kubectl events --for pod/app | grep -E 'Killing|Startup']
-    marks: [Killing, Startup]
+    steps:
+      - *hang
+      - sleep 29
+      - kubectl get pod app
+      - observe: probing
+        cel: "events.exists(event, event.reason == 'Unhealthy' && event.facts.message.startsWith('Startup')) ? 'yes' : 'once-per-pod'"
+    marks: [1/1 +Running +1]
     picture: { view: lifelines }
     givenPicture: { view: probes, app: app, probes: [startup, liveness] }
 
@@ -198,11 +211,10 @@ detection:
       - sleep <<period>>.2
     steps:
       - *hang
-      - date '+%T hung'
       - { observe: seconds, timeUntil: "events.exists(event, event.reason == 'Killing')" }
       - sleep 0.2
-      - kubectl events --for pod/app | grep Killing; date '+%T now'
-    marks: [hung, ^0s .*Killing, now]
+      - &kills kubectl describe pod app | grep -o 'Container app failed.*'
+    marks: [failed liveness probe]
     picture: { view: lifelines }
 
 order-of-a-restart:
@@ -247,8 +259,9 @@ tcp-on-a-hung-app:
               image: workbook.example/web-app:1.0
               livenessProbe: { tcpSocket: { port: 8080 } }
     setup: *applied
-    steps: [*hang, sleep 120, "ssh worker-1 curl -sS -m 2 <<pod/app>>:8080", kubectl get pod app]
-    marks: [timed out, 1/1 +Running +0]
+    steps: [sleep 20, *hang, sleep 120, kubectl get pod app]
+    marks: [1/1 +Running +0]
+    picture: { view: lifelines, height: 200 }
 
 budget-field:
   kind: text
@@ -276,6 +289,7 @@ database-down:
   misconceptions: { only-errors: restarts-need-a-crash, heals: repairs-everything }
   section: what-probes-cannot-repair
   run:
+    cluster: { outside: [{ name: database, ports: [5432] }] }
     files:
       pod.yaml: |
         apiVersion: v1
@@ -286,10 +300,10 @@ database-down:
             - name: app
               image: workbook.example/api-with-database:1.0
               livenessProbe: { httpGet: { path: /healthz, port: 8080 }, periodSeconds: 10 }
-    cluster: { outside: [{ name: database, ports: [5432] }] }
     setup: [for n in $(seq 6); do sed s/NAME/api-$n/ pod.yaml | kubectl apply -f -; done, sleep 10]
     steps: [{ faults: [{ kind: outside, name: database, condition: down }] }, sleep 120, kubectl get pods]
     marks: ['(^api-\d +\S+ +\w+ +[2-9].*\n?){6}']
+    picture: { view: lifelines, height: 200 }
 
 default-threshold:
   kind: number
@@ -362,7 +376,7 @@ readiness-does-not-shield:
               env: [{ name: START_SECONDS, value: "60" }]
               readinessProbe: { httpGet: { path: /ready, port: 8080 }, initialDelaySeconds: 90 }
               livenessProbe: { httpGet: { path: /healthz, port: 8080 } }
-    steps: [kubectl apply -f pod.yaml, sleep 75, kubectl events --for pod/app | grep -E 'Unhealthy|Killing']
+    steps: [kubectl apply -f pod.yaml, sleep 75, *kills]
     marks: [failed liveness probe]
     picture: { view: lifelines }
 
@@ -497,10 +511,13 @@ who-gets-traffic:
     setup:
       [kubectl apply -f pod.yaml, kubectl label pod <<pod>> app=web, kubectl expose pod <<pod>> --port=8080, sleep 10]
     given: [cat pod.yaml]
-    steps: [sleep 10, kubectl get pods, kubectl describe service <<pod>> | grep Endpoints]
-    marks: [0/1 +Running +0, "Endpoints: *$"]
-    givenPicture: { view: requests, apps: [{ name: <<pod>> }], requests: [{ service: <<pod>> }], height: 170 }
-  conditions: [{ after: [sleep 120], command: kubectl get pod <<pod>>, matches: 0/1 +Running +0 }]
+    steps: [sleep 10, kubectl get pods]
+    marks: [0/1 +Running +0]
+    picture: &service { view: requests, apps: [{ name: <<pod>> }], requests: [{ service: <<pod>> }], height: 170 }
+    givenPicture: *service
+  conditions:
+    - { after: [sleep 120], command: kubectl get pod <<pod>>, matches: 0/1 +Running +0 }
+    - { command: kubectl describe service <<pod>> | grep Endpoints, matches: "(?m)Endpoints: *$" }
   mayCreate: []
   right:
     - kubectl exec <<pod>> -- touch <<flag>>

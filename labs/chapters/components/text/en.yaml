@@ -232,7 +232,7 @@ quiz:
     stem: The scheduler is down, and you need the Pod `{pod}` now. Change its manifest so that it runs.
     explanations:
       right: The scheduler only fills in `nodeName`. A kubelet starts every Pod that names its node, whoever wrote that field.
-      wrong: A kubelet watches only the Pods that are assigned to its node, and no component assigns any now.
+      wrong: A kubelet watches only the Pods that are assigned to its node, and no component assigns any now. In which field of a Pod does the scheduler record its choice?
 
 misconceptions:
   control-plane-keeps-pods-alive:

@@ -224,7 +224,7 @@ quiz:
       neighbor: That also matches the keys of `{namespace}-test`. etcd compares only characters, so include the slash after the namespace.
       wrong: Keys begin with `/registry` and the type. Without a further flag, `etcdctl get` looks for one exact key.
   take-a-snapshot:
-    stem: Back up this cluster to the file `{file}`, so that etcd can be restored from it. `etcdctl` is already configured.
+    stem: Tonight's upgrade could destroy the data of every etcd member. Put what you would need to get this exact cluster back into the file `{file}`. `etcdctl` is already configured.
     explanations:
       right: A snapshot is the whole database at one revision. The status shows its hash, revision, number of keys and size.
       wrong: A listing of keys or objects cannot be restored as a database. `etcdctl` has a command that copies the database itself.
