@@ -73,6 +73,7 @@ full-node:
       - sleep 45
     steps: [kubectl autoscale deployment web --cpu=50% --max=6, sleep 60, kubectl get pods --sort-by=.status.phase]
     marks: [Pending, Pending]
+    picture: { view: capacity, apps: [{ name: web, ready: 6 }], resources: [cpu] }
 
 hot-nodes:
   kind: predict-run
@@ -282,6 +283,7 @@ follow-the-load:
     given: [kubectl top pods]
     steps: [sleep 35, kubectl get hpa]
     marks: ["/<<target>>%.* 1 +<<max>> "]
+    picture: { view: autoscaler, app: web, min: 1, max: <<max>>, utilization: <<target>> }
   mayChange: [Deployment default/web spec.replicas]
   conditions:
     - objects: horizontalpodautoscalers

@@ -241,6 +241,7 @@ empty-new-node:
     steps: [sleep 600, "kubectl describe node worker-3 | grep Pods:"]
     marks: { none: 0 in total, two: 2 in total, three: 3 in total }
     givenPicture: { view: nodes, apps: [{ name: web }] }
+    picture: { view: nodes, apps: [{ name: web }] }
 
 bug-is-back:
   asksConfidence: true

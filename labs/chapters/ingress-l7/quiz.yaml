@@ -74,6 +74,10 @@ prefix:
     given: [kubectl describe ingress site | grep :80]
     steps: [curl -s 203.0.113.10<<path>>]
     marks: { foo: ^foo$, rest: ^rest$, nobody: 404 Not Found }
+    picture:
+      view: requests
+      apps: [{ name: foo }, { name: rest }]
+      requests: [{ command: "curl -si -m 2 -H 'Host: shop.example' http://203.0.113.10<<path>>", label: GET <<path>> }]
 
 star:
   kind: predict-run
@@ -216,6 +220,17 @@ weights:
     given: [kubectl get deployments]
     steps: ["kubectl exec client -- curl -s '203.0.113.10/?[1-100]' | sort | uniq -c"]
     marks: [' (1[7-9]|2\d|3[0-3]) new']
+    picture:
+      view: requests
+      apps: [{ name: old }, { name: new }]
+      requests:
+        [
+          {
+            command: "curl -si -m 2 -H 'Host: shop.example' http://203.0.113.10/",
+            label: GET /,
+            to: { old: 75, new: 25 },
+          },
+        ]
 
 certificate:
   claims: [002-04]
@@ -454,6 +469,17 @@ paths-below:
       - sleep 10
     steps: [sleep 2, curl -sSI 203.0.113.10/<<path>>/42 | head -1, curl -sSI 203.0.113.10/admin | head -1]
     marks: [200 OK]
+    picture:
+      view: requests
+      apps: [{ name: catalog }]
+      requests:
+        [
+          {
+            command: "curl -si -m 2 -H 'Host: shop.example' http://203.0.113.10/<<path>>/42",
+            label: GET /<<path>>/42,
+            to: catalog,
+          },
+        ]
   conditions:
     - { each: [<<path>>, <<path>>/7/cover], command: curl -s 203.0.113.10/<<id>>, contains: catalog }
   limits:

@@ -247,7 +247,7 @@ pause-the-schedule:
     given: [kubectl get cronjobs]
     steps: [sleep 90, kubectl get cronjobs, kubectl get jobs]
     marks: [No resources]
-  conditions: [{ object: cronjob/<<name>>, field: spec.suspend, equals: true }]
+  conditions: [{ object: cronjob/<<name>>, cel: object.spec.suspend }]
   mayChange: [CronJob default/<<name>> spec.suspend]
   right:
     - kubectl patch cronjob <<name>> -p '{"spec":{"suspend":true}}'

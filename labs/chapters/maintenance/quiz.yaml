@@ -12,8 +12,9 @@ cordon:
       - kubectl create deployment mail --image=nginx:1.27 --replicas=2; sleep 10
       - kubectl uncordon worker-2
     given: [kubectl get pods -o wide]
-    steps: [kubectl cordon worker-1, sleep 60, kubectl get nodes, kubectl get pods -o wide]
-    marks: [Running.*worker-1, Running.*worker-1]
+    steps: [kubectl cordon worker-1, sleep 60, "kubectl describe node worker-1 | grep Pods:"]
+    marks: [\(2 in total]
+    picture: { view: nodes, apps: [{ name: mail }] }
 
 come-back:
   kind: predict-run
@@ -25,9 +26,10 @@ come-back:
   run:
     cluster: *two
     setup: *together
-    given: [kubectl drain worker-1]
-    steps: [kubectl uncordon worker-1, sleep 300, kubectl get pods -o wide]
-    marks: [Running.*worker-2, Running.*worker-2]
+    given: [kubectl drain worker-1, sleep 10]
+    steps: [kubectl uncordon worker-1, sleep 300, "kubectl describe node worker-1 | grep Pods:"]
+    marks: [\(0 in total]
+    picture: { view: nodes, apps: [{ name: mail }] }
 
 delete:
   kind: predict-run
@@ -197,6 +199,7 @@ empty-the-node:
     given: ["kubectl get deployments,daemonsets"]
     steps: [sleep 5, kubectl get nodes, kubectl get pods -l app=mail -o wide]
     marks: [Running.*<<other>>]
+    picture: { view: nodes, apps: [{ name: mail }], drained: <<node>> }
   mayChange: [Node <<node>> spec, Pod default/mail-*]
   diagnoses: { agent: cannot delete DaemonSet }
   conditions:

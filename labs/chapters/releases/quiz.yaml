@@ -56,6 +56,10 @@ empty-green:
     given: [&visit kubectl exec client -- curl -sS shop]
     steps: ["kubectl set selector service shop app=shop,color=green", sleep 2, *visit]
     marks: ['curl: \(7\)']
+    picture:
+      view: requests
+      apps: [{ name: blue }]
+      requests: [{ service: shop }]
 
 share:
   kind: predict-run
@@ -95,7 +99,11 @@ share:
     steps:
       - "kubectl describe pod -l track=canary | grep ^IP:"
       - "ssh worker-1 iptables-save | grep -m 1 -o 'default/shop.*probability 0...' # every connection meets this rule first"
-    marks: [10.244.0.2, "10.244.0.2:.*probability 0.25"]
+    marks: [10.244.0.2:.*probability 0.25]
+    picture:
+      view: requests
+      apps: [{ name: stable }, { name: canary }]
+      requests: [{ service: shop, to: { stable: 75, canary: 25 } }]
 
 removed-version:
   kind: predict-run
@@ -155,6 +163,10 @@ early-green:
       - kubectl get pods -l app=shop
       - &visits "kubectl exec client -- curl -sS -H 'Connection: close' 'shop/?[1-20]' 2>&1 | sort | uniq -c"
     marks: [^blue +1/1, ^green +1/1]
+    picture:
+      view: requests
+      apps: [{ name: blue }, { name: green }]
+      requests: [{ service: shop }]
 
 reapplied:
   kind: predict-run
@@ -172,6 +184,10 @@ reapplied:
       - *visit
     steps: [*apply, sleep 2, *visit]
     marks: [^blue$]
+    picture:
+      view: requests
+      apps: [{ name: blue }, { name: green }]
+      requests: [{ service: shop }]
 
 missing-weight:
   asksConfidence: true
@@ -215,6 +231,11 @@ testers-miss-the-canary:
       - sleep 2
       - "curl -s -H 'X-Beta: on' 203.0.113.10/ 203.0.113.10/api"
     marks: [^canary$, ^stable$]
+    picture:
+      view: requests
+      apps: [{ name: canary }, { name: stable }]
+      requests:
+        [{ command: "curl -si -m 2 -H 'Host: shop.example' -H 'X-Beta: on' http://203.0.113.10/api", label: GET /api }]
 
 switch-back:
   kind: command
@@ -225,6 +246,10 @@ switch-back:
     given: [kubectl get pods -l app=shop --show-labels, kubectl describe service shop | grep Selector]
     steps: [sleep 2, *visits]
     marks: [20 <<good>>]
+    picture:
+      view: requests
+      apps: [{ name: blue }, { name: green }]
+      requests: [{ service: shop, to: <<good>> }]
   mayChange: [Service default/shop spec.selector]
   mustSurvive: [Pod default/*, Service default/shop]
   conditions: [{ object: service/shop, field: spec.selector.color, equals: <<good>> }]
@@ -250,6 +275,10 @@ widen-the-canary:
     given: [kubectl get deployments]
     steps: [sleep 5, kubectl get deployments, *visits]
     marks: [^canary +<<pods>>/]
+    picture:
+      view: requests
+      apps: [{ name: stable }, { name: canary }]
+      requests: [{ service: shop }]
   mayChange: [Deployment default/canary spec.replicas]
   conditions: [{ object: deployment/canary, field: status.readyReplicas, equals: <<pods>> }]
   mustSurvive: [Pod default/stable-*]
@@ -281,7 +310,18 @@ canary-gets-most:
                   weight: <<percent>>
     setup: *gateway
     steps: [sleep 2, "kubectl exec client -- curl -fsS '203.0.113.10/?[1-50]' 2>&1 | sort | uniq -c"]
-    marks: ['(?<!\d)1?\d canary(?=[^]*\d\d stable)']
+    marks: [\d\d stable]
+    picture:
+      view: requests
+      apps: [{ name: stable }, { name: canary }]
+      requests:
+        [
+          {
+            command: "curl -si -m 2 -H 'Host: shop.example' http://203.0.113.10/",
+            label: GET /,
+            to: { stable: <<rest>>, canary: <<percent>> },
+          },
+        ]
   conditions:
     - object: httproutes.gateway.networking.k8s.io/site
       cel: >-

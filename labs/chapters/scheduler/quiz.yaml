@@ -71,6 +71,7 @@ taint-and-running:
     given: [kubectl get pods -o wide]
     steps: [kubectl taint node worker-1 team=web:NoSchedule, sleep 600, kubectl get pods -o wide]
     marks: [Running .* worker-1]
+    picture: { view: nodes, apps: [{ name: app }] }
 
 scored-nodes:
   kind: number

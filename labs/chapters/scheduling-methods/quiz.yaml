@@ -47,6 +47,7 @@ tolerant-guest:
     given: [kubectl taint node node-a gpu:NoSchedule, cat guest.yaml]
     steps: [kubectl apply -f guest.yaml, sleep 5, *where]
     marks: { tainted: node-a, other: node-b, waits: <none> }
+    picture: { view: nodes, apps: [{ name: guest }] }
 
 label-lost:
   kind: predict-run
@@ -77,6 +78,7 @@ label-lost:
     given: [kubectl get nodes -L disk, kubectl get pods -o wide]
     steps: [kubectl label node node-a disk-, kubectl label node node-b disk=ssd, sleep 3600, kubectl get pods -o wide]
     marks: [Running .* node-a]
+    picture: { view: nodes, apps: [{ name: app }] }
 
 resize-fits:
   claims: [002-68]
@@ -312,6 +314,7 @@ give-it-a-node:
     given: [cat app.yaml, kubectl get pods]
     steps: [sleep 15, kubectl get pods -o wide]
     marks: [^app .*Running .* <<node>>]
+    picture: { view: nodes, apps: [{ name: app }] }
   mayChange: [Node worker-1 metadata.labels.<<key>>, Node worker-2 metadata.labels.<<key>>]
   mustSurvive: [Pod default/app]
   limits: [{ command: kubectl get nodes -l <<key>>=<<value>> -o name, matches: ^node/<<node>>$, message: other-node }]

@@ -85,6 +85,10 @@ no-target-port:
       - kubectl describe service web | grep TargetPort
       - kubectl exec client -- wget -qO- http://web
     marks: [Connection refused]
+    picture:
+      view: requests
+      apps: [{ name: web }]
+      requests: [{ to: web, command: "kubectl exec client -- wget -qO- -T 2 http://web" }]
 
 selector-typo:
   kind: predict-run
@@ -107,6 +111,10 @@ selector-typo:
     given: [cat service.yaml]
     steps: [kubectl apply -f service.yaml, sleep 2, kubectl describe service web | grep Endpoints]
     marks: ["^Endpoints: *(<none>)?$"]
+    picture:
+      view: requests
+      apps: [{ name: web }]
+      requests: [{ service: web }]
 
 other-namespace:
   kind: predict-run
