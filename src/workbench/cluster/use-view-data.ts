@@ -31,12 +31,11 @@ export function useViewData(
       status.isBusy = true;
       while (status.isStale && !status.isOver) {
         status.isStale = false;
+        const ended = session.state().frame?.ended;
         const next = await request();
         if (!status.isOver)
           setResult((last) => (last?.kind === "data" && next.kind === "data" && last.json === next.json ? last : next));
-        await new Promise((done) =>
-          setTimeout(done, next.kind === "data" ? pauseMillis + 4 * next.millis : RETRY_MILLIS),
-        );
+        await pause(session, ended, next.kind === "data" ? pauseMillis + 4 * next.millis : RETRY_MILLIS);
       }
       status.isBusy = false;
     };
@@ -48,4 +47,18 @@ export function useViewData(
     };
   }, [session, request, pauseMillis]);
   return result;
+}
+
+/** It is cut short once the count of ended commands has changed, because the learner is waiting for their effect. */
+function pause(session: Session, ended: number | undefined, millis: number): Promise<void> {
+  const hasCommandEnded = (): boolean => session.state().frame?.ended !== ended;
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      clearTimeout(timer);
+      unsubscribe();
+      resolve();
+    };
+    const timer = setTimeout(finish, hasCommandEnded() ? 0 : millis);
+    const unsubscribe = session.subscribe(() => (hasCommandEnded() ? finish() : undefined));
+  });
 }
