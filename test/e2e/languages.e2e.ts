@@ -78,7 +78,7 @@ test("a lab that is solved in Chinese is solved in English", async ({ page }) =>
   const path = "/foundations/first-steps/";
   const bench = await openLab(page, CHINESE + path, id);
   await captionOf(bench).locator(".button-text").click();
-  await expect(captionOf(bench)).toContainText("还没有名为 greeter");
+  await expect(captionOf(bench)).toContainText("没有名为 greeter");
   for (const line of ["kubectl run greeter --image=httpd:2.4", "kubectl delete pod leftover"]) await type(bench, line);
   await expect(screenOf(bench)).toContainText('pod "leftover" deleted');
   await expectSolved(bench);

@@ -81,8 +81,8 @@ export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {},
     deliver,
     position,
     answer: (answers: Submission["answers"]) => loop.answer((stored.answers = answers)),
-    reaction: () =>
-      chooseReaction({ card, state: loop.state(), position: position(), showsRun: false, isCovered: false }),
+    reaction: ({ isCovered = false } = {}) =>
+      chooseReaction({ card, state: loop.state(), position: position(), showsRun: false, isCovered }),
     /** Delivers every message, and the newest grade. */
     finish: async () => {
       while (messages.length + grades.length > 0) {

@@ -18,8 +18,8 @@
 
     选项说明要看什么，以及任务在那里要求什么。每个标记都从集群中读取，每条命令都在集群的副本上运行。名称和标签不会被翻译。
 applications-and-requests:
-  source: 8e23g4
-  linted: 1pdfqh
+  source: 5j4h1t
+  linted: f3um5k
   text: |-
     ## 应用与请求
 
@@ -59,6 +59,7 @@ applications-and-requests:
     | `spare` | 只有它出错而其他尝试都正确时才画出 |
     | `why` | 一条命令，检查失败且这次尝试出错时，用它的输出说明原因 |
     | `look` | 与 `command` 一起使用：它的问号给出的命令 |
+    | `otherLooks` | 一个正则表达式，匹配其他也能揭开它的命令 |
     | `from`、`to`、`label`、`gate`、`portName` | 图中的名称 |
 
     下例要求前端能访问 API，但不能访问它的指标：

@@ -95,9 +95,9 @@ open-api-server/messages.anonymous.happened:
   linted: r76t5j
   text: 不带凭据读取对象的请求没有被拒绝。
 open-api-server/messages.anonymous.next:
-  source: 9e7zs1
-  linted: v48xye
-  text: 检查鉴权模式，再在 `kubectl get clusterrolebindings -o wide` 的输出里找 `system:unauthenticated`。
+  source: eiblct
+  linted: 9epeos
+  text: 这个请求属于哪个用户和哪些组？是什么允许了它？查看清单和集群中的绑定。
 open-api-server/messages.roles.expected:
   source: kszkv8
   linted: s9t78o
@@ -111,9 +111,9 @@ open-api-server/messages.roles.happened:
   linted: wo5q0a
   text: 本不该有权限的账号可以列出 Pod。
 open-api-server/messages.roles.next:
-  source: nctnbs
-  linted: vpfasc
-  text: 查看 `--authorization-mode`。只要有一种模式放行，请求就能通过。再检查你的绑定里有哪些主体。
+  source: 0zr3z4
+  linted: fah0ce
+  text: 查看清单中 API 服务器的参数，以及你添加的绑定。
 open-api-server/messages.roles/reports.expected:
   source: knrild
   linted: lxr4d4

@@ -503,10 +503,10 @@ match-certificates/simplified.0:
   linted: ia166p
   text: 这些是 kubeadm 使用的文件名，其他安装工具组织证书的方式可能不同。
 x509-detective/task:
-  source: 51rmne
-  linted: 9kbmv9
+  source: 2pxy41
+  linted: 0cwmv9
   text: |-
-    # 诊断三个证书故障
+    # 关于控制平面的三条反馈
 
     用户反馈了三个问题，都记在 `complaints.txt` 里，分别由三张不同的证书引起。先执行 `kubectl get nodes`，把报错完整读一遍。
 
@@ -514,23 +514,23 @@ x509-detective/task:
 
     节点 `control-plane` 上有 `kubeadm`、`openssl` 和 `crictl`，证书在 `/etc/kubernetes` 下。
 x509-detective/steps.api:
-  source: ag2o7c
-  linted: zf8ni5
+  source: zhvl8r
+  linted: phcepr
   text: |-
-    `control-plane` 迁到 192.168.64.2 后，所有人的 kubectl 都用不了。用 `ssh` 登录该节点，只替换 `/etc/kubernetes` 下有问题的那张证书，身份保持不变。
+    正如 `complaints.txt` 所说，所有人的 kubectl 都用不了。找出原因，通过 `ssh control-plane` 只修复这一处；各组件的身份必须保持不变。
 
     `kubectl get nodes`
 x509-detective/steps.logs:
-  source: wpwx1x
-  linted: yxocru
+  source: 9rmjr8
+  linted: 1o4mlq
   text: |-
-    下一条投诉是“任何 Pod 的日志都读不了”。在 `control-plane` 上只替换导致问题的那张证书，身份保持不变。
+    下一条反馈：“所有 Pod 的日志都读不了。”还是在 `control-plane` 上，只修复导致它的那一处。
 
     `kubectl logs -n kube-system etcd-control-plane`
 x509-detective/steps.scheduling:
-  source: 78y44w
-  linted: goaqpf
-  text: 最后一条投诉是“新 Pod 一直处于 Pending”。让它们能够调度，同样只替换一张证书，身份保持不变。
+  source: rvvziy
+  linted: n1wmjn
+  text: 最后一条反馈：“新建的 Pod 一直是 Pending。”找出原因，让它们得到调度。
 x509-detective/checks.api.title:
   source: xehevx
   linted: nh73c1
@@ -572,9 +572,9 @@ x509-detective/messages.api.happened:
   linted: vr706e
   text: '`kubectl get nodes` 仍然失败。'
 x509-detective/messages.api.next:
-  source: jgxe0i
-  linted: qxmwav
-  text: 用 `openssl x509 -ext subjectAltName` 打印 apiserver.crt 的 SAN，与报错中的地址对比。
+  source: pz864v
+  linted: qztmek
+  text: 把报错读完整。在 `control-plane` 上，可以用 `openssl x509 -noout -text -in FILE` 查看证书。
 x509-detective/messages.same-names.expected:
   source: b4ehbl
   linted: mbjfpw
@@ -596,9 +596,9 @@ x509-detective/messages.logs.happened:
   linted: 0nhl8v
   text: '`kubectl logs` 仍然失败。'
 x509-detective/messages.logs.next:
-  source: ph14fr
-  linted: pchw30
-  text: API 服务器要从 kubelet 获取日志，但 kubelet 拒绝了它的客户端证书。用 `kubeadm certs check-expiration` 找出这张证书。
+  source: 7z7gbo
+  linted: yeiz10
+  text: 查看报错。读取日志的请求会经过哪些组件？它们各自如何证明身份？
 x509-detective/messages.scheduling.expected:
   source: t9v0dw
   linted: hyy3k2
@@ -612,9 +612,9 @@ x509-detective/messages.scheduling.happened:
   linted: 9d6d7e
   text: 新 Pod 没有分到节点。
 x509-detective/messages.scheduling.next:
-  source: t01ie1
-  linted: piiyem
-  text: 调度器在运行，却没有正常工作。在控制平面节点上用 `crictl ps` 找到它的容器，再用 `crictl logs ID` 查看日志。
+  source: tipoa1
+  linted: bvzcdi
+  text: 哪个组件负责给 Pod 分配节点？查看它的日志。
 x509-detective/messages.not-read.expected:
   source: t9v0dw
   linted: hyy3k2

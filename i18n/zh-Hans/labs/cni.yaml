@@ -449,13 +449,13 @@ install-flannel/messages.subnet.expected:
   linted: 7p1zwo
   text: 每个节点上都有 /run/flannel/subnet.env
 install-flannel/messages.subnet.happened:
-  source: u3fimo
-  linted: 4ml6h4
-  text: 有节点无法从 `/run/flannel/subnet.env` 读到子网。
+  source: jwbape
+  linted: 38gdq8
+  text: 有节点仍不具备启动 Pod 的条件。
 install-flannel/messages.subnet.next:
-  source: 8a5aei
-  linted: acgwal
-  text: flanneld 的日志却说文件已经写入。容器里的 `/run/flannel` 实际指向哪里？
+  source: 1ue3he
+  linted: sn2kze
+  text: 对比 `web` Pod 的事件和 `flanneld` 的日志。
 install-flannel/messages.subnet/network.expected:
   source: vsuubq
   linted: kofyea
@@ -525,10 +525,10 @@ pool-empty/steps.step:
 
     `kubectl get events --field-selector type=Warning`
 pool-empty/steps.runs:
-  source: 61r6md
-  linted: 69kwlb
+  source: frqu64
+  linted: mbfi2i
   text: |-
-    `worker-1` 宕机后，运行时丢失了状态，新 Pod 再也启动不了。用 `ssh worker-1` 排查，让 `web` 的八个 Pod 全部就绪，不要影响正在运行的六个。
+    `worker-1` 崩溃之后，新 Pod 就启动不了了。通过 `ssh worker-1` 让 `web` 的八个 Pod 全部就绪，不要影响正在运行的六个。
 
     `kubectl get pods -o wide`
 pool-empty/steps.clean:

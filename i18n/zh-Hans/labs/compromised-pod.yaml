@@ -440,9 +440,9 @@ profile-on-every-node/messages.runs.happened:
   linted: ytqk5r
   text: '`resizer` 没有在两个节点上都就绪。'
 profile-on-every-node/messages.runs.next:
-  source: qfipsm
-  linted: 0yaaau
-  text: 运行 `kubectl describe pods -l app=resizer`。事件里写着运行时要找的文件。
+  source: euqg4d
+  linted: sz9p06
+  text: 查看 `kubectl describe pods -l app=resizer` 中的事件。
 profile-on-every-node/messages.refuses.expected:
   source: s32c8d
   linted: hs413p
@@ -452,9 +452,9 @@ profile-on-every-node/messages.refuses.happened:
   linted: 01e7l9
   text: 配置文件没有拦住测试：{found}。
 profile-on-every-node/messages.refuses.next:
-  source: 5dorkw
-  linted: ztlwhm
-  text: 对比该节点上的文件和批准的那份。如果两者相同，容器是不是在文件修改之前创建的？
+  source: 8h9pli
+  linted: fxxtrd
+  text: 那个容器加载的是哪份配置？何时加载的？到它的节点上看看。
 profile-on-every-node/messages.refuses/later.expected:
   source: xrtzgt
   linted: 01djxp

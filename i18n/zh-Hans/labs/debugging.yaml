@@ -238,9 +238,9 @@ orders-go-missing/messages.delivered.happened:
   linted: 9tmb90
   text: '`checkout` 的日志中没有订单送达的记录。'
 orders-go-missing/messages.delivered.next:
-  source: 8drymi
-  linted: amfaha
-  text: 把报错中的地址与 `kubectl get services -A` 的输出对比一下。运行中的容器会一直沿用启动时的环境变量。
+  source: h8ciym
+  linted: q8s8pm
+  text: 顺着 `crash.log` 中的报错排查，并检查运行中的容器实际使用的设置。
 orders-go-missing/messages.delivered/ledger.expected:
   source: kylsea
   linted: ugsdi6
@@ -302,10 +302,10 @@ release-never-arrived/steps.created, intent:
 
     `kubectl get deployments,pods`
 release-never-arrived/steps.running:
-  source: tgn3os
-  linted: igjcom
+  source: 2rt5ay
+  linted: 06ae0e
   text: |-
-    Pod 有了，邮件却还是发不出去。让两个副本都用原镜像运行起来，不要把密码写进 `mailer.yaml` 或 ConfigMap。
+    Pod 已经有了，但邮件还是发不出去。让两个副本按清单的本意运行，镜像不变，也不要明文写入机密信息。
 
     `kubectl get pods`
 release-never-arrived/checks.created.title:

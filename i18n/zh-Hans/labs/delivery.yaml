@@ -249,6 +249,13 @@ hand-over-replicas/task:
     **把副本数交给 HPA**，全程不得少于四个 Pod。Deployment 的其余部分必须继续由 Flux 管理。先运行：
 
     [[1]]
+hand-over-replicas/steps.free, limits, flux:
+  source: cumjfb
+  linted: ib018s
+  text: |-
+    每天中午，Flux 都把 `web` 缩回四个 Pod。把副本数交给 HPA，全程不能少于四个；最终 HPA 的上下限不变，其余部分仍由 Flux 管理。
+
+    `git clone https://git.workbook.example/library.git && cd library`
 hand-over-replicas/checks.free.title:
   source: l74720
   linted: xe7ciz
@@ -273,6 +280,10 @@ hand-over-replicas/messages.free.expected:
   source: pihgbw
   linted: pivap9
   text: HPA 扩容到 7 之后，Flux 下一次运行仍保留 7 个副本
+hand-over-replicas/messages.free.happened:
+  source: i7qwv3
+  linted: ilws1l
+  text: HPA 选定的副本数没能保持到 Flux 下一次运行之后。
 hand-over-replicas/messages.free.next:
   source: kmhxo8
   linted: mc0uz5
@@ -285,10 +296,18 @@ hand-over-replicas/messages.capacity.observed:
   source: sf0a4e
   linted: i2ai3n
   text: Deployment 缩容到了四个以下
+hand-over-replicas/messages.capacity.happened:
+  source: ljmct1
+  linted: sqanlj
+  text: '`web` 的 Pod 曾少于四个。'
 hand-over-replicas/messages.capacity.next:
   source: wcb368
   linted: fp88qz
   text: 重新开始。`replicas` 从 Git 中去掉时，如果只有 Flux 管理它，它就会降到 1。必须先由其他客户端修改这个数字。
+hand-over-replicas/messages.limits.happened:
+  source: q51yhq
+  linted: 0czujy
+  text: HPA 的上下限不是 4 和 8。
 hand-over-replicas/messages.limits.next:
   source: fuomlp
   linted: 3pwhol
@@ -297,6 +316,10 @@ hand-over-replicas/messages.flux.expected:
   source: bbtg48
   linted: 6t3s0d
   text: Kustomization library 已就绪，且没有挂起
+hand-over-replicas/messages.flux.happened:
+  source: 9w3kyt
+  linted: zaoirg
+  text: Kustomization `library` 已暂停或未就绪。
 hand-over-replicas/messages.flux.next:
   source: hljeoh
   linted: qsley9
@@ -305,6 +328,10 @@ hand-over-replicas/messages.flux/managed.expected:
   source: 6b1yw2
   linted: 7ieank
   text: 手工修改之后，Flux 把 CPU 请求恢复为 100m
+hand-over-replicas/messages.flux/managed.happened:
+  source: 9wnntf
+  linted: y9u89a
+  text: Flux 没有撤销对 `web` 的手动修改。
 hand-over-replicas/messages.flux/managed.next:
   source: vk6azw
   linted: 2ycvc0

@@ -1,6 +1,6 @@
 dns-down/task:
-  source: t38uli
-  linted: 75tpoa
+  source: y1jj8a
+  linted: rfg1zm
   text: |-
     # 排除六处故障，恢复 DNS
 
@@ -10,30 +10,30 @@ dns-down/task:
 
     用 `kubectl edit` 修复集群中的对象，达到以下要求，而且 Pod 替换之后仍然满足：
 
-    - `web` 能解析上面的域名和 `www.example.com`，后者的域名服务器已从 10.9.9.1 迁到 **10.9.9.9**；
+    - `web` 能解析上面的域名和 `www.example.com`，它的域名服务器是 **10.9.9.9**；
     - 新建 Service 后，`web` 能在 30 秒内解析到它，即使在创建之前就查询过也一样；
     - `agent` 必须使用 `hostNetwork`，它也能解析 `shop` 的域名。
 
     CoreDNS 重新加载 Corefile 最多需要两分钟。
 dns-down/steps.inside:
-  source: 0qb85a
-  linted: m0h48t
+  source: 2qaqed
+  linted: hwu720
   text: |-
-    所有 Pod 都解析不了域名，而且故障一个套着一个。用 `kubectl edit` 修复，直到 `web` 能解析 `shop`；除 DNS 外，不要放开它对外部服务器的访问。
+    所有 Pod 都解析不了任何名称，而且故障一个掩盖着一个。用 `kubectl edit` 修复，直到 `web` 能解析 `shop`，只做 DNS 所需的改动。
 
     `kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local`
 dns-down/steps.outside:
-  source: kaq0d4
-  linted: qcdre7
+  source: pzvuab
+  linted: ibxf2l
   text: |-
-    让 `web` 能解析 `www.example.com`，它的域名服务器已从 10.9.9.1 迁到 10.9.9.9。修改最多要两分钟才能在终端里看到效果。
+    让 `web` 能解析 `www.example.com`，它的域名服务器是 10.9.9.9。改动可能要两分钟才会在终端中体现。
 
     `kubectl exec deploy/web -- nslookup www.example.com`
 dns-down/steps.agent:
-  source: pvjbv4
-  linted: nej91k
+  source: 7fbtzu
+  linted: jgmhgr
   text: |-
-    `agent` 仍然找不到 `shop`。让这个查询成功，Pod 更换后也要有效，同时保留它需要的 `hostNetwork`。
+    `agent` 仍然找不到 `shop`。让这个查询成功，Pod 替换后也不例外，同时它仍要能监控所在的节点。
 
     `kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local`
 dns-down/steps.new-name:
@@ -117,13 +117,13 @@ dns-down/messages.closed.observed:
   linted: zirza1
   text: 查询没有返回地址
 dns-down/messages.closed.happened:
-  source: vqxwi1
-  linted: 2yni3x
-  text: CoreDNS 已就绪，但 `web` 的查询被丢弃了。
+  source: iejgpv
+  linted: ejyn25
+  text: '`web` 的查询仍然没有得到响应。'
 dns-down/messages.closed.next:
-  source: yn2pp5
-  linted: 905a7l
-  text: DNS 也是出站流量，查看 `kubectl describe networkpolicy web`。
+  source: lyk67c
+  linted: 256row
+  text: CoreDNS 已就绪，所以从 `web` 开始追踪查询。途中有什么可能拦住它？
 dns-down/messages.still-closed.expected:
   source: u87vk8
   linted: jpjhiu
@@ -153,9 +153,9 @@ dns-down/messages.looping.happened:
   linted: hs9gwb
   text: CoreDNS 有 Pod 了，但一启动就退出。
 dns-down/messages.looping.next:
-  source: duujpm
-  linted: 7si3hk
-  text: 查看 `kubectl logs -n kube-system -l k8s-app=kube-dns` 的输出，再检查 Corefile 的 `.:53` 块把查询转发到了哪里。
+  source: ed2kv2
+  linted: 4k5ftq
+  text: 查看 `kubectl logs -n kube-system -l k8s-app=kube-dns`。
 dns-down/messages.new-name.expected:
   source: q1e1ji
   linted: ntn8xt
@@ -169,9 +169,9 @@ dns-down/messages.new-name.happened:
   linted: a6nfzj
   text: Service 创建 30 秒后，`web` 仍然解析不了它。
 dns-down/messages.new-name.next:
-  source: 8rn8e0
-  linted: b3ald5
-  text: 读一读 Corefile。“名称不存在”这个结果会被 CoreDNS 记住多久？
+  source: 10wwjg
+  linted: 1e93e4
+  text: 在 Corefile 中追踪这两次查询。第二次是哪个插件响应的？
 dns-down/messages.inside.expected:
   source: q1e1ji
   linted: ntn8xt
@@ -185,9 +185,9 @@ dns-down/messages.inside.happened:
   linted: 7jbcos
   text: '`web` 没有解析出 {name} 的地址。'
 dns-down/messages.inside.next:
-  source: jnk7nw
-  linted: 6za4bk
-  text: 用 `kubectl get deployments,pods -n kube-system` 检查 DNS Service 有没有就绪的 Pod。
+  source: xdd5ky
+  linted: v75ia6
+  text: 从服务端查起：`kubectl get deployments,pods -n kube-system`。
 dns-down/messages.outside.expected:
   source: q1e1ji
   linted: ntn8xt

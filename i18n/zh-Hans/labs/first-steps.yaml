@@ -15,10 +15,10 @@ fix-two-pods/steps.frontend:
 
     `kubectl get pods`
 fix-two-pods/steps.database:
-  source: a1zga1
-  linted: ffkgx9
+  source: 3k81co
+  linted: z5erdh
   text: |-
-    `database` 的故障不一样。查明原因，让它运行 PostgreSQL 17，密码为 `correct-horse`。
+    `database` 应该运行 PostgreSQL 17，团队用 `correct-horse` 登录。找出它失败的原因，让它运行起来。
 
     `kubectl get pods`
 fix-two-pods/checks.frontend.title:
@@ -161,9 +161,9 @@ run-a-pod/messages.running/image.expected:
   linted: sb1sn6
   text: 有一个名为 greeter 的 Pod，镜像为 httpd:2.4
 run-a-pod/messages.running/image.happened:
-  source: 2ituxo
-  linted: ri8ugs
-  text: 还没有名为 `greeter` 且使用镜像 `httpd:2.4` 的 Pod。
+  source: kh36rs
+  linted: r8im2w
+  text: 没有名为 `greeter` 且使用镜像 `httpd:2.4` 的 Pod。
 run-a-pod/messages.running/image.next:
   source: o0kwkq
   linted: jz5s9t

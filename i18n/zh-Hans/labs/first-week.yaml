@@ -74,9 +74,9 @@ find-the-owner/messages.map/source.happened:
   linted: f292iy
   text: 测试给 `map` 缩容后，它没有恢复到三个副本。
 find-the-owner/messages.map/source.next:
-  source: 1xgyz6
-  linted: 1qu5ky
-  text: 副本数必须来自 Git，并由 Flux 部署。`flux trace deployment map -n visits` 会给出目录。
+  source: vwfjh2
+  linted: 0m4iwa
+  text: 查看 Deployment 的所有标签。管理它的工具从哪里获取副本数？
 find-the-owner/messages.tours.expected:
   source: 2v7uaz
   linted: lv74wa
@@ -94,13 +94,13 @@ find-the-owner/messages.tours/source.expected:
   linted: srh390
   text: Release 记录的清单里是 3 个副本
 find-the-owner/messages.tours/source.happened:
-  source: x8telz
-  linted: xuukia
-  text: '`tours` 有三个副本，但 release 记录的不是这个数。'
+  source: 2nfpng
+  linted: 2xr2x9
+  text: '`tours` 有三个副本，但管理它的工具记录的是另一个数。'
 find-the-owner/messages.tours/source.next:
-  source: ebiasw
-  linted: nviseg
-  text: Helm 不知道你的修改，以后升级时可能撤销它，也可能因此失败。用 `helm upgrade` 设置这个值。
+  source: 6mih2a
+  linted: 44zt2r
+  text: 在 `kubectl describe deployment tours` 中找到这个工具，通过它来修改。
 find-the-owner/messages.cloakroom.expected:
   source: l3wthd
   linted: 8xyqwm
@@ -122,9 +122,9 @@ find-the-owner/messages.cloakroom/source.happened:
   linted: xd6zfv
   text: '`cloakroom` 现在有三个副本，但它的管理者并不保证这个数量。'
 find-the-owner/messages.cloakroom/source.next:
-  source: a183zt
-  linted: 378gym
-  text: 触发器只在特定时段生效，而 KEDA 会覆盖它的 HPA。看看 `minReplicaCount`。
+  source: mbhvag
+  linted: vy1m8h
+  text: 从负责扩缩它的对象开始，逐级查找属主。哪项设置是全天生效的？
 find-the-owner/messages.same/page.expected:
   source: v8n67y
   linted: wohc4o

@@ -119,9 +119,9 @@ broken-path/messages.service/same-node.happened:
   linted: ie7on3
   text: 从 `worker-1` 能访问 Service，从 `worker-2` 却不行。
 broken-path/messages.service/same-node.next:
-  source: 5luvb3
-  linted: dfd9ge
-  text: 从 `web-2` 发起调用，再用 `ssh worker-2 conntrack -L` 查看表项。客户端和服务端接在同一个网桥上，回包会经过 conntrack 吗？
+  source: nzgoun
+  linted: o67nu0
+  text: 从 `web-2` 发起调用，再查看 `ssh worker-2 conntrack -L` 中的条目。这条路径有什么不同？
 broken-path/messages.service/source.expected:
   source: ehfz1v
   linted: s9wenu

@@ -739,26 +739,26 @@ still-pending/task:
 
     清单文件是只读的，不过可以用 `grep -v WORD shop.yaml > new.yaml` 复制一份并去掉某一行。
 still-pending/steps.menu:
-  source: 92q48l
-  linted: c3v7hn
+  source: wk12so
+  linted: xalabz
   text: |-
-    三个 LoadBalancer Service 都访问不了。先看已有 `EXTERNAL-IP` 的 `menu`：让它在该地址的 80 端口响应任何客户端。
+    团队仅存的三个应用 `menu`、`news` 和 `shop` 都访问不了。先从 `menu` 开始：让它在 `EXTERNAL-IP` 的 80 端口上响应任何客户端。
 
     `kubectl get services`
 still-pending/steps.news:
-  source: fqcc6m
-  linted: k4dpp3
+  source: 9o15gz
+  linted: 8r0de9
   text: |-
-    让 `news` 在自己的外部地址的 80 端口上响应。仍在使用的应用只有 `menu`、`news` 和 `shop`；控制器重试较慢，测试前先 `sleep 60`。
+    让 `news` 在自己外部地址的 80 端口上响应。控制器重试很慢，测试前先执行 `sleep 60`。
 
     `kubectl describe service news`
 still-pending/steps.shop:
-  source: o2uves
-  linted: yzm33q
+  source: ccr9dp
+  linted: alupdz
   text: |-
-    让 `shop` 也在自己的外部地址的 80 端口上响应。它的清单 `shop.yaml` 是只读的，但你可以复制一份，改好后提交。
+    让 `shop` 也在自己外部地址的 80 端口上响应。它的清单 `shop.yaml` 是只读的，但你可以复制一份，修改后提交。
 
-    `kubectl describe service shop`
+    `kubectl get service shop -o yaml`
 still-pending/checks.menu.title:
   source: 4hf3hu
   linted: nxzqb8
@@ -796,9 +796,9 @@ still-pending/messages.menu.happened:
   linted: vb3trv
   text: 外部客户端没有收到 `{app}` 的响应。
 still-pending/messages.menu.next:
-  source: ses2dk
-  linted: u924e2
-  text: 读一读 `kubectl describe service {app}` 里的警告，再检查 `kubectl get nodes --show-labels`。
+  source: rxq1ut
+  linted: 9fchaf
+  text: 查看 `kubectl describe service {app}` 中的事件，再检查其中提到的对象。
 still-pending/messages.news.expected:
   source: 64y07g
   linted: ahyr8x
@@ -812,9 +812,9 @@ still-pending/messages.news.happened:
   linted: z0w846
   text: '`news` 没有可用的外部地址。'
 still-pending/messages.news.next:
-  source: 7dq1g9
-  linted: 7qkuuo
-  text: 查看它的事件。云平台的三个地址被哪些 Service 占着？
+  source: oaxgh1
+  linted: jehpho
+  text: 查看它的事件，并与 `kubectl get services` 对照。
 still-pending/messages.shop.expected:
   source: 64y07g
   linted: ahyr8x

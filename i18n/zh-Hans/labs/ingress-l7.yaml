@@ -980,17 +980,17 @@ which-error/task:
 
     当前生效的配置见 `sites.yaml`。用 `kubectl edit` 修复 Ingress 和 Service，例如 `kubectl edit ingress menu`。
 which-error/steps.menu:
-  source: oh0g0p
-  linted: zv2o63
+  source: ybcra4
+  linted: abxwx0
   text: |-
-    四个站点都在报错，但它们的 Pod 都在 5678 端口正常提供明文 HTTP。先让 `menu.example/today` 返回 200 和“menu”，只能用 `kubectl edit` 修改 Ingress 或 Service。
+    四个网站都出错了，但它们的 Pod 是健康的。先从 `menu.example/today` 开始：只用 `kubectl edit` 修改 Ingress 或 Service，让它返回 200 和“menu”。
 
     `curl -i -H 'Host: menu.example' http://203.0.113.10/today`
 which-error/steps.pay:
-  source: u09c9a
-  linted: 1hgkkx
+  source: a2elzv
+  linted: as0eez
   text: |-
-    `pay.example` 的 Pod 同样在 5678 端口提供明文 HTTP，报的错却不一样。让它返回 200 和“pay”。
+    `pay.example` 的错误不一样。让它返回 200 和“pay”。
 
     `curl -i -H 'Host: pay.example' http://203.0.113.10/`
 which-error/steps.news:
@@ -1001,10 +1001,10 @@ which-error/steps.news:
 
     `curl -i -H 'Host: news.example' http://203.0.113.10/`
 which-error/steps.bank:
-  source: jb2yv1
-  linted: vupkcq
+  source: xnvdkq
+  linted: ghv9vv
   text: |-
-    `bank.example` 的错误你已经见过，原因却不同。它的 Pod 在 5678 端口提供明文 HTTP，让站点返回 200 和“bank”。
+    `bank.example` 的错误很眼熟，原因却不同。让它返回 200 和“bank”。
 
     `curl -i -H 'Host: bank.example' http://203.0.113.10/`
 which-error/checks.menu.proves:
@@ -1068,9 +1068,9 @@ which-error/messages.menu.happened:
   linted: w3a6me
   text: '`menu.example/today` 没有返回自己的页面（状态码 {status}）。'
 which-error/messages.menu.next:
-  source: jk5eyn
-  linted: 87xtke
-  text: 404 说明没有规则匹配。把 `/today` 与 `kubectl get ingress menu -o yaml` 中的路径及其类型对比一下。
+  source: 33d1it
+  linted: 0asrz1
+  text: 把请求与 `kubectl get ingress menu -o yaml` 对照。
 which-error/messages.pay.expected:
   source: ivs8zb
   linted: 8v67qy
@@ -1100,9 +1100,9 @@ which-error/messages.news.happened:
   linted: be266e
   text: '`news.example` 没有返回自己的页面（状态码 {status}）。'
 which-error/messages.news.next:
-  source: q7knl5
-  linted: vrl1qn
-  text: 503 说明 Service 没有就绪的端点。执行 `kubectl get endpointslices`，再对比选择器和 Pod 的标签。
+  source: 3sou3w
+  linted: 1fna13
+  text: 借助 `kubectl describe ingress,service news`，一路追踪请求到 Pod。
 which-error/messages.bank.expected:
   source: ivs8zb
   linted: 8v67qy
@@ -1116,9 +1116,9 @@ which-error/messages.bank.happened:
   linted: 677jk8
   text: '`bank.example` 没有返回自己的页面（状态码 {status}）。'
 which-error/messages.bank.next:
-  source: 4d6idi
-  linted: qpp7au
-  text: 端口正确却返回 502，多半是协议不对。用 `kubectl get service bank -o yaml` 看看声明的是什么。
+  source: 59qg7f
+  linted: 8kpzyj
+  text: 自己直接访问 Pod，再把 `kubectl get service bank -o yaml` 与正常的 Service 对比。
 which-error/messages.restarted.expected:
   source: ivs8zb
   linted: 8v67qy

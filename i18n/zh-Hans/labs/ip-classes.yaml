@@ -51,13 +51,13 @@ all-hosts/messages.cameras/route.expected:
   linted: p2h1j6
   text: ping 包从摄像头所在的链路发出
 all-hosts/messages.cameras/route.happened:
-  source: jlqsks
-  linted: ongh29
-  text: '`monitor` 的 ping 没有从摄像头所在的链路发出。'
+  source: nin06d
+  linted: 8s8pzt
+  text: ping 没有到达任何一台摄像头。
 all-hosts/messages.cameras/route.next:
-  source: u2ktjt
-  linted: u4u5ki
-  text: 在 `monitor` 上执行 `ip route get 224.0.0.1`。输出的是哪个接口？是哪条路由选中了它？
+  source: fw6nbg
+  linted: 3antce
+  text: 在 `monitor` 上查一查，发往 224.0.0.1 的数据包去了哪里。
 all-hosts/messages.cameras.expected:
   source: liqmb8
   linted: xmu2v2
@@ -67,9 +67,9 @@ all-hosts/messages.cameras.happened:
   linted: 31dw8k
   text: ping 走对了链路，但至少有一个摄像头没回复。
 all-hosts/messages.cameras.next:
-  source: erdjqq
-  linted: m2827h
-  text: 在每个摄像头和 `vault` 上对比 `sysctl -a | grep icmp_echo` 的输出。
+  source: fndit6
+  linted: zesahg
+  text: 对比各摄像头和 `vault` 上内核的 ICMP 设置。
 all-hosts/messages.vault.expected:
   source: gcf0qf
   linted: zh5wah
@@ -553,10 +553,10 @@ classify-twenty/simplified.0:
   linted: naqh9h
   text: 有些组播组可以跨网络路由。本实验中的 224.0.0.1 只限于所在的链路。
 dhcp-pool/task:
-  source: zo4qkl
-  linted: cyiotn
+  source: 6hq32p
+  linted: ht3n14
   text: |-
-    # 修复地址耗尽的 DHCP 服务器
+    # 最后一台 PC 连不上网
 
     三台 PC 都从主机 `dhcp` 上的 `dnsmasq` 获取地址，网关是 **10.30.0.1**。最后接入的 `pc-3` ping 不通地址为 198.51.100.10 的服务器。
 
@@ -599,9 +599,9 @@ dhcp-pool/messages.leased.happened:
   linted: u23cro
   text: 有 PC 并非恰好持有一个允许范围内的租约：{found}。
 dhcp-pool/messages.leased.next:
-  source: go8tz2
-  linted: 3nx363
-  text: 在 `worker-1` 上，把 `/var/lib/misc/dnsmasq.leases` 与 `ps -ef | grep dnsmasq` 里的地址范围对比一下。
+  source: 2ejp3k
+  linted: 5eqcm2
+  text: 在 `worker-1` 上查看 `/var/lib/misc/dnsmasq.leases`，以及 `dnsmasq` 的启动命令。
 dhcp-pool/messages.leased/gateway.expected:
   source: jbc3by
   linted: 16cp3u
@@ -1492,21 +1492,21 @@ three-ways-of-zero/simplified.0:
   linted: 2qhkuu
   text: 本实验会实际执行路由查找和 HTTP 请求，0.0.0.0 的各种含义则取自相关标准。
 wrong-mask/task:
-  source: 4sko97
-  linted: gd52xl
+  source: qo3u38
+  linted: 31slk0
   text: |-
-    # 修复两个错误的子网掩码
+    # 两台 PC 访问不了服务器
 
     办公室链路的地址范围是 **172.20.4.0 到 172.20.7.255**，网关是 172.20.4.1。链路上的主机 `pc-1`、`pc-2` 和 `pc-3` 中，有两台访问不了网关后面的服务器。
 
-    先输入 `ssh worker-1`。改正它们的掩码和默认路由，IP 地址保持不变。完成标准：各台 PC 能直接互相 ping 通，并且下面的命令在每台 PC 上都能成功：
+    先输入 `ssh worker-1`。改正它们的网络设置，IP 地址保持不变。完成标准：各台 PC 能直接互相 ping 通，并且下面的命令在每台 PC 上都能成功：
 
     [[1]]
 wrong-mask/steps.masks:
-  source: 838kqd
-  linted: ogbvma
+  source: d742i3
+  linted: vltqt0
   text: |-
-    办公室链路的地址从 172.20.4.0 到 172.20.7.255，但有两台 PC 访问不了链路之外的服务器。给 `pc-1`、`pc-2` 和 `pc-3` 配上正确的掩码，地址保持不变，也不要改动其他主机。
+    办公室链路的范围是 172.20.4.0 到 172.20.7.255，但有两台 PC 访问不了链路之外的服务器。对比并修正 `pc-1`、`pc-2` 和 `pc-3`，地址保持不变，也不要改动其他主机。
 
     `ssh worker-1 ip netns exec pc-2 ip addr`
 wrong-mask/steps.reach:
@@ -1545,13 +1545,13 @@ wrong-mask/messages.masks.expected:
   linted: 6t7flg
   text: 每台 PC 有一个地址，前缀长度与办公室网段一致
 wrong-mask/messages.masks.happened:
-  source: z56gsu
-  linted: w46run
-  text: 有 PC 的地址配置不对：{found}。
+  source: h1cf16
+  linted: 4c4wpj
+  text: 至少还有一台 PC 的设置与这条链路不符。
 wrong-mask/messages.masks.next:
-  source: q416sm
-  linted: bopvfn
-  text: 它只需要原来的那个地址。多长的前缀恰好覆盖办公室的地址范围？
+  source: xv8gox
+  linted: 48af9z
+  text: 把每台 PC 上的 `ip addr` 与办公室的地址范围对照。每台只需要原来的那个地址。
 wrong-mask/messages.reach.expected:
   source: bxrjyi
   linted: lg0rts

@@ -493,9 +493,9 @@ repair-a-policy/messages.frontend.happened:
   linted: 4rts7g
   text: 有前端 Pod 连不上应用。
 repair-a-policy/messages.frontend.next:
-  source: bqzc17
-  linted: zo8emh
-  text: 对比 `kubectl describe networkpolicy,service api -n shop` 中的各个端口。数据包到达 Pod 时，带的是哪个端口？
+  source: qqsedt
+  linted: lp2f2n
+  text: 借助 `kubectl describe networkpolicy,service api -n shop` 追踪请求。它到达 Pod 时是什么样的？
 repair-a-policy/messages.nothing-else/peers.expected:
   source: uaum6s
   linted: lvpfau

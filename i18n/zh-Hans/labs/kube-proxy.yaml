@@ -280,9 +280,9 @@ node-local/messages.own-agent.happened:
   linted: 45fcp4
   text: '{found} 没有收到 `log-agent` 的响应。'
 node-local/messages.own-agent.next:
-  source: xw7in3
-  linted: lngqu4
-  text: 用 `kubectl get pods -o wide` 查看该客户端所在节点上有没有 Agent。如果没有，就用 `kubectl describe node` 查看这个节点。
+  source: scfhdc
+  linted: laqlft
+  text: 在 `kubectl get pods -o wide` 中找到该客户端的节点。它与其他节点有什么不同？
 node-local/messages.never-leaves.expected:
   source: i38232
   linted: jrqmrl
@@ -576,26 +576,16 @@ rule-that-lasts/simplified.0:
   linted: ud47is
   text: 在这里，kube-proxy 会在 30 秒内恢复自己的链。在很少变动的真实集群中，这最长可能需要一小时。
 stale-node/task:
-  source: 8n3z2m
-  linted: p17lho
+  source: 6ybwz9
+  linted: w4d7j5
   text: |-
-    # 修复规则过时的节点
+    # 从一个节点访问 Service 会失败
 
-    Service `shop`（10.96.0.80）有四个 Pod。一次清理之后，`worker-1` 上的 kube-proxy 不再运行了。此后，四个 Pod 中有两个被替换过。
+    Service `shop`（10.96.0.80）有四个 Pod。一次清理之后，从 `worker-1` 发往它的部分连接会失败。
 
-    先**预测**从各节点发往这个 Service 的新连接有百分之多少会失败，以及从 `worker-1` 发起的哪些访问仍然正常。
-
-    **然后在终端中修复集群**，让两个节点发起的所有连接都能成功，即使以后 Pod 和 Service 再有变化也不例外。从这条命令入手：
+    **在终端中修复集群**，让两个节点发起的所有连接都能成功，即使以后 Pod 和 Service 再有变化也不例外。然后回答有关这个故障的问题。从这条命令入手：
 
     `kubectl get pods -n kube-system -o wide`
-stale-node/steps.fails:
-  source: 3y6wt9
-  linted: ppqgtn
-  text: '`worker-1` 上的 kube-proxy 停了，`worker-2` 上的还在运行。此后，Service `shop` 的四个 Pod 中有两个被替换了。'
-stale-node/steps.still:
-  source: un4727
-  linted: zafkrd
-  text: 除了 kube-proxy，`worker-1` 上一切正常。
 stale-node/steps.repaired, neighbour:
   source: ruqrk7
   linted: wp9dnv
@@ -603,6 +593,14 @@ stale-node/steps.repaired, neighbour:
     一次清理之后，从 `worker-1` 到 Service `shop`（10.96.0.80）的连接时有失败。让两个节点发起的连接全部成功，Pod 和 Service 以后再变化也不受影响。
 
     `kubectl get pods -n kube-system -o wide`
+stale-node/steps.fails:
+  source: 7lsazf
+  linted: rx15hn
+  text: 修复之前，`worker-2` 上的 kube-proxy 在运行，`worker-1` 上的却停了。随后，`shop` 的四个 Pod 中有两个被替换了。
+stale-node/steps.still:
+  source: un4727
+  linted: zafkrd
+  text: 除了 kube-proxy，`worker-1` 上一切正常。
 stale-node/predictions.fails.ask:
   source: u5oo77
   linted: dkmgux
@@ -668,9 +666,9 @@ stale-node/messages.neighbour/stale.happened:
   linted: 4nv7wr
   text: '`worker-2` 访问不了新建的 Service。'
 stale-node/messages.neighbour/stale.next:
-  source: xq606i
-  linted: bi2j43
-  text: 这个节点的规则没有组件负责更新。kube-proxy 必须在上面持续运行，对比一下节点的标签和 DaemonSet 的节点选择器。
+  source: matp4k
+  linted: ghp7wc
+  text: 改动之前是可以的。现在 `kubectl get pods -A -o wide` 显示该节点上有什么？
 stale-node/messages.repaired/stale.expected:
   source: p3lzhy
   linted: dyhi7y
@@ -680,9 +678,9 @@ stale-node/messages.repaired/stale.happened:
   linted: 3nw63z
   text: '`worker-1` 能访问 `shop`，却访问不了新建的 Service。'
 stale-node/messages.repaired/stale.next:
-  source: xq606i
-  linted: bi2j43
-  text: 这个节点的规则没有组件负责更新。kube-proxy 必须在上面持续运行，对比一下节点的标签和 DaemonSet 的节点选择器。
+  source: sqsw0g
+  linted: q7aw8h
+  text: 这个节点如何得知有新的 Service？与另一个节点对比一下。
 stale-node/messages.fails.expected:
   source: rjfljl
   linted: 2vebwv
@@ -692,9 +690,9 @@ stale-node/messages.fails.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 stale-node/messages.fails.next:
-  source: wg7oln
-  linted: ikesmu
-  text: 把这个节点上 `iptables-save` 输出的 DNAT 目标地址，与 `kubectl get pods -o wide` 中的地址对比。
+  source: k8rjru
+  linted: 730dzw
+  text: 这个节点的规则里有四个地址，其中哪些当时仍属于某个 Pod？
 stale-node/messages.fails/all.expected:
   source: rjfljl
   linted: 2vebwv
@@ -704,9 +702,9 @@ stale-node/messages.fails/all.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 stale-node/messages.fails/all.next:
-  source: eyy1yq
-  linted: sgwlca
-  text: kube-proxy 停止后，规则仍保留在内核中。执行 `ssh worker-1 iptables-save`，数一数其中还有几个目标地址仍然存在。
+  source: hbdw75
+  linted: jxtcfc
+  text: kube-proxy 停止后，内核仍会保留规则。其中有几个目标当时还存在？
 stale-node/messages.fails/none.expected:
   source: rjfljl
   linted: 2vebwv
@@ -728,9 +726,9 @@ stale-node/messages.still.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 stale-node/messages.still.next:
-  source: flq6z9
-  linted: c0eahj
-  text: 想一想，这个连接是否需要某条 kube-proxy 还没写入的规则。可以用 `ssh worker-1 curl ADDRESS` 测试。
+  source: dkmo4m
+  linted: 1pbgo8
+  text: 想一想，这个连接是否需要 kube-proxy 还没写入的规则。
 stale-node/messages.still/carried.expected:
   source: rjfljl
   linted: 2vebwv
@@ -768,9 +766,9 @@ stale-node/messages.repaired.happened:
   linted: t1of4a
   text: '`worker-1` 发起的 12 条连接中有 {found} 条失败。'
 stale-node/messages.repaired.next:
-  source: ec3g7h
-  linted: lc5bx0
-  text: worker-1 上的规则仍然是过时的。查看 `kubectl get daemonset -n kube-system`。这个节点为什么没有分到 Pod？
+  source: rtb7mj
+  linted: 9aeghg
+  text: 在每个节点上，是什么把 Service 的地址转换成 Pod 的地址？对比两个节点。
 stale-node/messages.repaired/all.expected:
   source: 5zp2q7
   linted: 2utmw0
@@ -784,9 +782,9 @@ stale-node/messages.repaired/all.happened:
   linted: wc7tci
   text: '`worker-1` 发起的 12 条连接全部失败。'
 stale-node/messages.repaired/all.next:
-  source: 5osfbg
-  linted: 9pswlg
-  text: 旧规则指向的 Pod 已经全都不存在了。替换 Pod 只会让情况更糟，应该恢复这个节点上的 kube-proxy。
+  source: se8dd1
+  linted: mkh05t
+  text: 替换 Pod 让情况更糟了。对比两个节点如何处理 Service 的地址。
 stale-node/messages.neighbour.expected:
   source: 9xaio8
   linted: 1p9aqx
@@ -800,9 +798,9 @@ stale-node/messages.neighbour.happened:
   linted: 5w9x4q
   text: 从 `worker-2` 到 `shop` 的连接开始失败了。
 stale-node/messages.neighbour.next:
-  source: vigcf3
-  linted: y9l90v
-  text: worker-2 也需要自己的 kube-proxy。对照 DaemonSet 的选择器，检查 `kubectl get nodes --show-labels` 的输出。
+  source: gfyl2j
+  linted: lihbn4
+  text: 改动之前连接是正常的。现在 `kubectl get pods -A -o wide` 显示该节点上有什么？
 stale-node/hints.0:
   source: w4oeoy
   linted: 0pthyk

@@ -1369,9 +1369,9 @@ repair-data-center/messages.racks.happened:
   linted: xtzzh9
   text: '`srv-1` 和 `srv-2` 之间的连接失败了。'
 repair-data-center/messages.racks.next:
-  source: 17shpy
-  linted: uyjtgx
-  text: 从二层查起。交换机只在自己网桥的端口之间转发，所以对比一下 `tor-1` 和 `tor-2` 中 `ip link` 的输出。
+  source: e6bz3z
+  linted: t5omr3
+  text: 从 `srv-2` 沿路径排查，把每台主机的链路和路由与 1 号机架的对比。
 repair-data-center/messages.racks/path.expected:
   source: kgmf2k
   linted: 5gxr48
@@ -1417,9 +1417,9 @@ repair-data-center/messages.internet.happened:
   linted: m4pm4c
   text: 请求以 203.0.113.2 到达了 `internet`，却没收到回包。
 repair-data-center/messages.internet.next:
-  source: urxml5
-  linted: yn8y59
-  text: 网关把回包中的地址还原成服务器的私有地址之后，还得为它查找路由。检查 `ip -n nat route`。
+  source: 4173jm
+  linted: qvfs05
+  text: 从 `internet` 往回追踪回包。每台主机把它发往哪里？
 repair-data-center/messages.private.expected:
   source: 4pke5j
   linted: zugxka
@@ -1480,10 +1480,10 @@ repair-lvs-dr/task:
 
     找出所有故障，注意其中一处会掩盖其他故障。完成标准：两台服务器各分到一半连接，而且都不会在 ARP 应答或 ARP 请求中声明自己拥有 VIP。用 `ip -n client neigh flush all` 可以清空客户端的 ARP 缓存。
 repair-lvs-dr/steps.arp:
-  source: 1qo83z
-  linted: brmfpb
+  source: 1ogi3d
+  linted: 9a1k9j
   text: |-
-    `director` 本应把 VIP 172.30.5.100:80 的连接分给 `web-1` 和 `web-2`，连接却绕过了它。确保其他主机为 VIP 学到的只能是它的 MAC 地址。
+    `director` 应该把 VIP 172.30.5.100:80 的连接分给 `web-1` 和 `web-2`，但连接绕过了它。找出原因，确保连接总是先到达它。
 
     `ssh worker-1 ip netns exec client nc -zv -w 1 172.30.5.100 80`
 repair-lvs-dr/steps.balanced:
@@ -1514,13 +1514,13 @@ repair-lvs-dr/messages.arp/reply.expected:
   linted: ld3kfh
   text: 只有 LVS 调度器应答针对 VIP 的 ARP 请求
 repair-lvs-dr/messages.arp/reply.happened:
-  source: n2cupg
-  linted: 3zh65i
-  text: 有真实服务器在 ARP 应答中声称自己拥有 VIP。
+  source: vez9q9
+  linted: wn2n5l
+  text: 连接仍然可能绕过 `director`。
 repair-lvs-dr/messages.arp/reply.next:
-  source: vjrkxh
-  linted: nyakgq
-  text: 执行 `ip netns exec client arping -c 1 172.30.5.100`，数一数应答。两台服务器的表现为什么不同？
+  source: vk9wx9
+  linted: 2tkh38
+  text: '`client` 如何在链路上找到 VIP？它找到的是哪台主机？'
 repair-lvs-dr/messages.arp/request.expected:
   source: dqwj4z
   linted: e9otkj
@@ -1554,9 +1554,9 @@ repair-lvs-dr/messages.balanced/open.happened:
   linted: dr41zf
   text: '`director` 用的是直接路由，但仍有连接失败。'
 repair-lvs-dr/messages.balanced/open.next:
-  source: mh6u6z
-  linted: n3o1ov
-  text: 服务器只接收发往自己地址的数据包。对比两台服务器中 `ip addr` 的输出。
+  source: jnrbs5
+  linted: 0kqz1x
+  text: 找出连接在哪台服务器上失败，再与另一台对比。
 repair-lvs-dr/messages.balanced/exact.expected:
   source: z1mx3x
   linted: wvbfix

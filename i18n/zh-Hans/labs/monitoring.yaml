@@ -218,9 +218,9 @@ the-slow-tier/messages.same-code.happened:
   linted: hnnzkb
   text: '`pricing` 的镜像、命令或环境变量与原来不同了。'
 the-slow-tier/messages.same-code.next:
-  source: 0a23j5
-  linted: 5k1y0w
-  text: 加资源限制之前，同样的代码并不慢。该改的是资源配置。
+  source: xl52bv
+  linted: 114ggl
+  text: 撤销这项改动。同样的代码以前足够快，所以去看看它的指标。
 the-slow-tier/phrases.changed:
   source: 8g813l
   linted: m4zu4c

@@ -8,10 +8,10 @@ blocked-probes/task:
 
     先从 `kubectl describe pod web` 查起。然后通过 `ssh worker-1` 修改防火墙，让节点能用任意协议和端口访问**运行在它上面的每个 Pod**，现有的和以后创建的都包括在内。完成标准：`web` 就绪。
 blocked-probes/steps.ready, private:
-  source: iw8q02
-  linted: wd4ivh
+  source: 3t6uqs
+  linted: 8q9xdc
   text: |-
-    节点防火墙加固之后，`web` 一直没有就绪。通过 `ssh worker-1`，让节点能用任何协议访问它上面现有和将来的所有 Pod，同时继续封禁 `10.0.0.0/8` 中 `10.244.0.0/16` 以外的地址。
+    节点加固之后，`web` 一直没有就绪。通过 `ssh worker-1` 修复，要覆盖该节点现在和将来的所有 Pod 以及任何协议，同时 `10.0.0.0/8` 中 `10.244.0.0/16` 以外的地址仍须禁止访问。
 
     `kubectl describe pod web`
 blocked-probes/checks.ready.title:
@@ -39,9 +39,9 @@ blocked-probes/messages.ready.happened:
   linted: dftwji
   text: '`web` 没有就绪。'
 blocked-probes/messages.ready.next:
-  source: gp146g
-  linted: m5tl2c
-  text: kubelet 的探测从节点发出。执行 `ssh worker-1 iptables -S OUTPUT`，找出第一条与 `web` 的地址匹配的规则。
+  source: ycxcui
+  linted: h7a9j8
+  text: 查看 Pod 的事件。探测从哪里发出？途中经过什么？
 blocked-probes/messages.ready/later.expected:
   source: dh22lw
   linted: xltwem
@@ -79,8 +79,8 @@ blocked-probes/hints.2:
   linted: xi72nz
   text: 执行 `ssh worker-1 iptables -I OUTPUT -d 10.244.0.0/24 -j ACCEPT`，再等 10 秒，等到下一次探测。
 break-a-rule/task:
-  source: zxn8t4
-  linted: 4thjvl
+  source: lu3b6b
+  linted: hv98f8
   text: |-
     # 找出并修复违反网络模型的问题
 
@@ -91,33 +91,11 @@ break-a-rule/task:
     - `dan` 收到了响应，但 `shop` 的日志里没有记录。
     - `shop` 自己访问 `vault` 时超时。
 
-    **判断每个结果是否违反了网络模型，违反的是哪条规则**。然后**修复这些节点**，让上面的任何 Pod 都能以自己的地址访问其他任何 Pod。你可以用 `pods.yaml` 在原节点上重建 Pod。
+    **修复这些节点**，让上面的任何 Pod 都能用自己的地址访问其他 Pod。然后**判断每个结果违反了网络模型的哪条规则，或者并未违反**。你可以用 `pods.yaml` 在原节点上重建 Pod。
 
     先测试一个客户端，再把它所在的节点与正常的节点对比：
 
     [[1]]
-break-a-rule/steps.troubles/ann:
-  source: wvc666
-  linted: 71j0f2
-  text: 四个配置有误的节点上，各有一个 Pod 访问 `shop`。`ann` 收到了响应，但 `shop` 日志里记的是节点地址。
-break-a-rule/steps.troubles/ben, troubles/cem:
-  source: 4pc0r1
-  linted: 7zr4ho
-  text: '`ben` 和 `cem` 访问另一个节点上的 `shop`，都超时了。'
-break-a-rule/steps.troubles/dan:
-  source: ew7uql
-  linted: 44gznu
-  text: |-
-    `dan` 收到了响应，`shop` 的日志里却没有记录。
-
-    `kubectl get pods -o wide`
-break-a-rule/steps.troubles/vault:
-  source: d4dxyj
-  linted: 5x9o9s
-  text: |-
-    `shop` 自己访问 `vault` 时也超时了。
-
-    `kubectl get pods,networkpolicies`
 break-a-rule/steps.ann:
   source: 5t4u5y
   linted: gj2bx8
@@ -146,6 +124,25 @@ break-a-rule/steps.dan:
     `dan` 收到了响应，`shop` 却从没收到请求。修复 `worker-5`，让 `dan` 和以后的 Pod 都能正常通信；你可以用 `pods.yaml` 在原节点上重建 Pod。
 
     `kubectl get pods -o wide`
+break-a-rule/steps.troubles/ann:
+  source: ebj7e3
+  linted: n5sw3w
+  text: 回想修复之前的集群。`ann` 得到了响应，但 `shop` 记录的是节点的地址。
+break-a-rule/steps.troubles/ben, troubles/cem:
+  source: ikgmz6
+  linted: zvljbz
+  text: '`ben` 和 `cem` 调用另一个节点上的 `shop` 时都超时了。'
+break-a-rule/steps.troubles/dan:
+  source: sym6bw
+  linted: e9qi01
+  text: '`dan` 得到了响应，但 `shop` 没有任何记录。'
+break-a-rule/steps.troubles/vault:
+  source: d4dxyj
+  linted: 5x9o9s
+  text: |-
+    `shop` 自己访问 `vault` 时也超时了。
+
+    `kubectl get pods,networkpolicies`
 break-a-rule/predictions.troubles.ask:
   source: pzlyy4
   linted: 48rlh1
@@ -335,9 +332,9 @@ break-a-rule/messages.troubles/himself.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 break-a-rule/messages.troubles/himself.next:
-  source: xz9ugg
-  linted: kbevvl
-  text: 做出响应的一定是别的服务端。在 `kubectl get pods -o wide` 的输出中对比 dan 和 shop 的地址。
+  source: 2t1scv
+  linted: drzhus
+  text: 响应的一定是另一个服务端。修复之前，dan 和 shop 的地址各是什么？
 break-a-rule/messages.ann.expected:
   source: s7wsr8
   linted: 2124dc
@@ -351,9 +348,9 @@ break-a-rule/messages.ann.happened:
   linted: jrkwvj
   text: '`shop` 的日志里没有来自 `ann` 地址的请求。'
 break-a-rule/messages.ann.next:
-  source: crvl9g
-  linted: fyaevb
-  text: 源地址被改写了。对比 worker-1 和 worker-4 上 `iptables -t nat -S POSTROUTING` 的输出。
+  source: mi594g
+  linted: ztihw7
+  text: 追踪请求离开 `worker-1` 的过程，并把该节点与正常的 `worker-4` 对比。
 break-a-rule/messages.ben.expected:
   source: pazeq9
   linted: sfscm6
@@ -367,9 +364,9 @@ break-a-rule/messages.ben.happened:
   linted: ngounv
   text: '`shop` 的日志里没有来自 `ben` 地址的请求。'
 break-a-rule/messages.ben.next:
-  source: mjypzf
-  linted: dn67cl
-  text: 执行 `ssh worker-2 ip route get`，后面跟上 shop 的地址，看看这个节点把包发往哪里。
+  source: xhbtid
+  linted: sh2x8q
+  text: '`worker-2` 把数据包发往哪里？把该节点与 `worker-4` 对比。'
 break-a-rule/messages.cem.expected:
   source: fat8b1
   linted: xa8w8w
@@ -383,9 +380,9 @@ break-a-rule/messages.cem.happened:
   linted: 9ytfag
   text: '`shop` 的日志里没有来自 `cem` 地址的请求。'
 break-a-rule/messages.cem.next:
-  source: m77snq
-  linted: kvwvoy
-  text: 数据包到底有没有离开 `worker-3`？把它的 `sysctl` 设置与 `worker-4` 对比一下。
+  source: 54cn91
+  linted: ufj82g
+  text: 数据包到底有没有离开 `worker-3`？把该节点与 `worker-4` 对比。
 break-a-rule/messages.dan.expected:
   source: wrko8e
   linted: nzqwdq
@@ -399,9 +396,9 @@ break-a-rule/messages.dan.happened:
   linted: jjqbjr
   text: '`shop` 的日志里没有来自 `dan` 的请求。'
 break-a-rule/messages.dan.next:
-  source: zvtyqw
-  linted: kdy0ry
-  text: 在 `kubectl get pods -o wide` 的输出中对比 dan 和 shop 的地址，查一查 dan 的地址是从哪里来的。Pod 不重建，地址就不会变。
+  source: xvmhwk
+  linted: ud5x8y
+  text: 响应的是哪个 Pod？为什么？从 `kubectl get pods -o wide` 查起。
 break-a-rule/messages.vault.expected:
   source: oasj7o
   linted: qdarth

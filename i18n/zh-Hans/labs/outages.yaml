@@ -508,9 +508,9 @@ dashboards-empty/messages.watched.happened:
   linted: 9oui10
   text: 存储卡死后，过了两分钟也没有重启。
 dashboards-empty/messages.watched.next:
-  source: p1tcvo
-  linted: 70xigt
-  text: 只有启动需要更多时间。哪个探针负责启动？
+  source: 32z00q
+  linted: s8t29u
+  text: 撤销这项改动，查清容器是何时、因何被终止的。
 dashboards-empty/hints.0:
   source: ykz08b
   linted: m2kyx6
@@ -844,9 +844,9 @@ readings-refused/messages.lasting.happened:
   linted: d7kapv
   text: 删除 recorder 后，按时恢复的不足四个。
 readings-refused/messages.lasting.next:
-  source: f95cd9
-  linted: 9khelv
-  text: 还有别的 Pod 在等同样的位置。调度器根据什么决定先处理谁？
+  source: 628hsf
+  linted: t287qy
+  text: 查看一个等待中的 recorder 的事件，并把它与运行中的 Pod 对比。
 readings-refused/messages.same.expected:
   source: 3wf6r0
   linted: 9qenjs
@@ -1178,9 +1178,9 @@ sign-in-day-before/messages.serves.happened:
   linted: 6cwyvz
   text: 断电三分钟后，仍然没有人能登录。
 sign-in-day-before/messages.serves.next:
-  source: fizl1a
-  linted: 7wkk8a
-  text: '`fencer` 监听哪些节点？需要它的时候，它又运行在哪里？'
+  source: 8lf0sg
+  linted: i3r1hs
+  text: 用 `ssh NODE sudo poweroff -f` 演练，观察 `fencer` 做了什么。之后重新开始。
 sign-in-day-before/messages.serves/unschedulable.expected:
   source: 8ubdee
   linted: p635t2

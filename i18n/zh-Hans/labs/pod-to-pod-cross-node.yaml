@@ -480,17 +480,17 @@ large-responses-hang/task:
 
     给这些 Pod 以及今后在两个节点上创建的所有 Pod，设置**隧道能容纳的最大 MTU**，让下载成功。问题不在应用及其 Deployment，所以不要改动它们的设置。在节点上，可以用 `sed -i s/OLD/NEW/ FILE` 编辑 `/etc/cni/net.d` 下的文件。
 large-responses-hang/steps.new-pods:
-  source: yqj5ft
-  linted: 9780im
+  source: 89yp07
+  linted: ne0rt9
   text: |-
-    大文件下载会卡在 `worker-1` 和 `worker-2` 之间的隧道 `vxlan0` 里。通过 `ssh` 让今后所有 Pod 都使用隧道容得下的最大 MTU，不要改节点的接口和防火墙（可用 `sed -i` 编辑文件）。
+    `worker-1` 和 `worker-2` 之间的大文件下载会卡住。通过 `ssh` 为今后的所有 Pod 解决这个问题，尽量少损失吞吐量，不要改动节点的网络接口和防火墙（可用 `sed -i` 编辑文件）。
 
     `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
 large-responses-hang/steps.download:
-  source: 2y6pan
-  linted: z5j7fu
+  source: 62dk14
+  linted: yxjvjk
   text: |-
-    现在让下载成功，`client` 和 `files` 都要用上这个 MTU。两个 Deployment 的设置保持不变。
+    新 Pod 已经正常了。让同样的修复对 `client` 和 `files` 都生效，它们的 Deployment 设置保持不变。
 
     `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
 large-responses-hang/checks.new-pods.title:
@@ -522,13 +522,13 @@ large-responses-hang/messages.new-pods.expected:
   linted: dbdttx
   text: 两个节点上新建的 Pod 都使用隧道的 MTU
 large-responses-hang/messages.new-pods.happened:
-  source: flee8m
-  linted: xtclyd
-  text: 新 Pod 与隧道不匹配：{found}。
+  source: 2o2y2z
+  linted: 646ehj
+  text: 新 Pod 的设置与节点之间的路径仍不完全匹配。
 large-responses-hang/messages.new-pods.next:
-  source: wq7dli
-  linted: kbzvu0
-  text: 在每个节点上，对比 `ip link show vxlan0` 的输出和 `/etc/cni/net.d` 下的第一个文件。
+  source: 6m2qgd
+  linted: kvil2q
+  text: 对比 Pod 内和各节点上的 `ip link`。新 Pod 的设置从哪里来？
 large-responses-hang/messages.download/old.expected:
   source: 4itwum
   linted: upmth7
@@ -574,9 +574,9 @@ large-responses-hang/messages.network.happened:
   linted: 9fqqe4
   text: 某个节点的 `eth0` 或 `vxlan0` 的 MTU 或地址变了。
 large-responses-hang/messages.network.next:
-  source: vxiufz
-  linted: giiou8
-  text: 把它们恢复原样，改为调小 Pod 的 MTU。
+  source: qxj5l8
+  linted: 3g7osp
+  text: 把它们恢复原样，只修改 Pod 得到的设置。
 large-responses-hang/messages.network/firewall.expected:
   source: w30dha
   linted: 0dmrh9
@@ -618,10 +618,10 @@ large-responses-hang/hints.2:
   linted: ieroob
   text: 在两个节点上执行 `sed -i s/1500/1350/ /etc/cni/net.d/05-overlay.conflist`，然后执行 `kubectl rollout restart deployment/client deployment/files`。
 one-way/task:
-  source: 3aisc1
-  linted: ox91if
+  source: d1z4or
+  linted: iem4fa
   text: |-
-    # 修复节点之间的路由
+    # 两次 ping 都没有回应
 
     `worker-1` 上的 Pod `a` 无论 ping `worker-2` 上的 `b`，还是 `worker-3` 上的 `c`，都收不到应答。后两个节点各有一处故障。
 
@@ -733,9 +733,9 @@ one-way/messages.lost.observed:
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
 one-way/messages.lost.next:
-  source: emwnd5
-  linted: fg5dts
-  text: 节点会转发数据包，请求才能到达它的 Pod；应答则还需要回程路由。在目的节点上把这两点都检查一下。
+  source: fay6je
+  linted: pe1lz6
+  text: 检查目标节点。它如何处理请求？又会如何处理回包？
 one-way/messages.to-b.expected:
   source: n0ircv
   linted: sjqznq
@@ -749,9 +749,9 @@ one-way/messages.to-b.happened:
   linted: 97jr5s
   text: '`a` 收不到 `b` 的应答。'
 one-way/messages.to-b.next:
-  source: 1zi8hg
-  linted: 1wptvc
-  text: 用 `a` 的地址运行 `ssh worker-2 ip route get`。数据包会发往哪里？
+  source: 8bbshb
+  linted: ba5w2l
+  text: 追踪请求和回包经过 `worker-2` 的过程。该节点把它们分别发往哪里？
 one-way/messages.to-c.expected:
   source: jakcm0
   linted: v9v4va
@@ -765,9 +765,9 @@ one-way/messages.to-c.happened:
   linted: iffg88
   text: '`a` 收不到 `c` 的应答。'
 one-way/messages.to-c.next:
-  source: ebsqv4
-  linted: ey2lfq
-  text: ping 一下 `c`，看数据包停在哪里。那个节点的内核设置与 `worker-1` 有什么不同？
+  source: mjnn5g
+  linted: gpivmz
+  text: ping 一下 `c`，看数据包停在哪里。该节点与 `worker-1` 有什么不同？
 one-way/messages.real.expected:
   source: nj8ia7
   linted: vkfpnk
@@ -777,9 +777,9 @@ one-way/messages.real.happened:
   linted: v0ccow
   text: '`{pod}` 看到 ping 来自 {seen}，而不是 `a`。'
 one-way/messages.real.next:
-  source: 776juq
-  linted: ou07ta
-  text: 有一条规则在改写源地址，掩盖了路由故障。删掉这条规则，再修复路由。
+  source: g9y2ut
+  linted: wfug6z
+  text: 有规则在改写源地址，这只是掩盖了故障。把它删掉。
 one-way/hints.0:
   source: 24jix9
   linted: oqeuol
@@ -1541,14 +1541,14 @@ six-hops/simplified.0:
   linted: gopcce
   text: 这里的节点在同一条链路上。真实的节点之间往往隔着路由器。
 wrong-eni/task:
-  source: 51dp5t
-  linted: ma5uwx
+  source: rhlfkc
+  linted: 95hnaf
   text: |-
-    # 让 Pod 的数据包从正确的 ENI 发出
+    # 一个 Pod 访问不了 VPC
 
     这个集群位于 VPC **192.168.0.0/16** 中，使用 Amazon VPC CNI 插件。自从 `worker-1` 上运行了一个清理脚本，Pod `reports` 就 ping 不通 `worker-2` 上的 `db` 了，而 `worker-1` 上的其他 Pod 仍然能通。
 
-    在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）找出这个 ping 是在哪里被丢弃的，再查看 `ssh worker-1 ip rule` 的输出。然后补回缺失的规则，让 **`reports` 能用自己的地址访问整个 VPC**，包括它所在节点上的 Pod。
+    在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）找出这个 ping 是在哪里被丢弃的。然后修复节点，让 **`reports` 能用自己的地址访问整个 VPC**，包括它所在节点上的 Pod。
 
     节点有三个 ENI，每个有三个地址供 Pod 使用。这些地址是按顺序分配的，`reports` 是最新创建的 Pod。
 wrong-eni/steps.reach:
@@ -1583,9 +1583,9 @@ wrong-eni/messages.reach.happened:
   linted: ljye8r
   text: '`reports` 收不到 `db` 的应答。'
 wrong-eni/messages.reach.next:
-  source: 41vewq
-  linted: oq48zl
-  text: 看看 `ssh worker-1 ip rule`。三个 ENI 各有三个 Pod 地址，按顺序分配，那么 `reports` 该走哪一个？
+  source: bol2bt
+  linted: c37zyh
+  text: 对比 `worker-1` 如何路由 `reports` 和其他 Pod 的数据包。三个 ENI 按顺序各分配三个 Pod 地址。
 wrong-eni/messages.reach/nat.expected:
   source: 0mo7wm
   linted: arvchk

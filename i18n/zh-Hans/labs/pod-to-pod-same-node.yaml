@@ -566,10 +566,10 @@ repair-the-bridge/steps.db:
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.4`
 repair-the-bridge/steps.queue:
-  source: n4an1x
-  linted: ty56y0
+  source: y0qzc7
+  linted: suix9a
   text: |-
-    只剩 `queue` 了。让 `api` 收到它的应答，IP 地址都不能变，MAC 地址都要由 ARP 解析。
+    还剩 `queue`。让 `api` 能 ping 通它，所有 IP 地址保持不变，也不要写死任何内容。
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.5`
 repair-the-bridge/checks.cache.title:
@@ -601,25 +601,25 @@ repair-the-bridge/messages.cache.expected:
   linted: 67epaa
   text: 经 br0 收到 cache 的应答
 repair-the-bridge/messages.cache.next:
-  source: 3qoely
-  linted: ca8ve4
-  text: 对比 `ip -br link` 中各接口的状态。veth pair 的两端都必须启用，节点一端还必须是 `br0` 的端口。
+  source: ot1mup
+  linted: 5clm5m
+  text: 在节点和两个命名空间中，用 `ip link` 沿路径排查。
 repair-the-bridge/messages.db.expected:
   source: j2ea6p
   linted: g5aenb
   text: 经 br0 收到 db 的应答
 repair-the-bridge/messages.db.next:
-  source: 8u1qu3
-  linted: 03hkh1
-  text: 执行 `bridge link`，对比各个端口的 `master`。
+  source: 17hv6u
+  linted: 10ocuy
+  text: 对比 `db` 和 `cache` 在节点上的连接方式。
 repair-the-bridge/messages.queue.expected:
   source: 9uge33
   linted: pnosev
   text: 经 br0 收到 queue 的应答
 repair-the-bridge/messages.queue.next:
-  source: i7f9aa
-  linted: wnk4sd
-  text: 如果请求已经到达，就看看回包发去了哪里：执行 `ip -n queue neigh`。
+  source: tqqqwh
+  linted: a2uyz6
+  text: 如果请求已经到达，就查一查 `queue` 把回包发往哪里。
 repair-the-bridge/messages.queue/addresses.expected:
   source: 0xjujc
   linted: i73c6d

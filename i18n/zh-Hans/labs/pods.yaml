@@ -1082,32 +1082,32 @@ shared-or-private/simplified.0:
   linted: 4zaxab
   text: '设置 `hostUsers: false` 可以让 Pod 拥有自己的用户命名空间。本实验只涉及默认情况。'
 two-servers-one-port/task:
-  source: ucojey
-  linted: llh491
+  source: fqt758
+  linted: kx7ktt
   text: |-
-    # 解决 Pod 内的端口冲突
+    # 在一个 Pod 中运行两个服务进程
 
     `office.yaml` 在一个 Pod 里运行了一家书店的两个服务进程：`shop`，以及晚一秒启动的 `admin`。它们各自监听 `PORT` 变量指定的端口。Service `office` 把 80 端口转发到 8080，供 `shop` 使用；把 81 端口转发到 8081，供 `admin` 使用。
 
-    先预测会发生什么，再点击“**提交配置**”看结果。然后修改文件，让两者都能通过 Service 访问，并且各自的 `containerPort` 与 `PORT` 一致。`readinessProbe` 不用改，这项健康检查按名称查找端口。
+    先点击“**提交配置**”看结果。然后修改文件，让两者都能通过 Service 访问，并且各自的 `containerPort` 与 `PORT` 一致。`readinessProbe` 不用改，这项健康检查按名称查找端口。
 
-    改好文件后，先执行 `kubectl delete pod office`，再点击“提交配置”。完成标准：Pod 稳定保持在 `2/2`。
+    改好文件后，先执行 `kubectl delete pod office`，再点击“提交配置”。完成标准：Pod 稳定保持在 `2/2`。之后还有两个关于原始文件的问题。
+two-servers-one-port/steps.both-run, shop-answers, admin-answers:
+  source: cgc9wl
+  linted: 5r4xpo
+  text: Service `office` 应该通过 80 端口访问 `shop`，通过 81 端口访问 `admin`。点击“**提交配置**”，找出问题并修正 `office.yaml`，两者仍要留在同一个 Pod 中。
+two-servers-one-port/steps.own-probe:
+  source: 1ddkq5
+  linted: x2pwgw
+  text: 如果 `admin` 卡死，一分钟内必须只有它变为未就绪。不要修改任何一项健康检查（`readinessProbe`）。
 two-servers-one-port/steps.fails:
-  source: qf6eu6
-  linted: 6owktj
-  text: Pod `office` 中有两个服务进程，`PORT` 都是 8080。`admin` 比 `shop` 晚一秒启动。
+  source: b8xxo1
+  linted: gyvjgw
+  text: 在原始文件中，两个服务进程的 `PORT` 都是 8080。`admin` 比 `shop` 晚一秒启动。
 two-servers-one-port/steps.shown:
   source: tcpnsr
   linted: an0pfp
   text: 两个容器各有自己的就绪探针。
-two-servers-one-port/steps.both-run, shop-answers, admin-answers:
-  source: o0hp93
-  linted: 2z9v97
-  text: Service `office` 把 80 端口转发到 `shop` 的 8080，把 81 转发到 `admin` 的 8081。只修改 `office.yaml` 中的端口，让两者都能响应，再点击“**提交配置**”。
-two-servers-one-port/steps.own-probe:
-  source: kq1xyh
-  linted: bq5nwp
-  text: '`admin` 卡死后，必须在一分钟内变为未就绪，且不影响另一个容器。不要修改 `readinessProbe`，这项健康检查按名称查找端口。'
 two-servers-one-port/predictions.fails.ask:
   source: yh7rhn
   linted: vi2oxb
@@ -1301,9 +1301,9 @@ two-servers-one-port/messages.own-probe.happened:
   linted: myuusq
   text: '`admin` 卡死时，探针没能准确地指出是它。'
 two-servers-one-port/messages.own-probe.next:
-  source: 6znny1
-  linted: as3o4e
-  text: 这个探针检查的不是 admin。对比探针的端口和 admin 的 PORT。
+  source: rpbpr9
+  linted: bjrtqs
+  text: 在 `kubectl describe pod office` 中追踪每个探针。响应它的是哪个服务进程？
 two-servers-one-port/messages.own-probe/crossed.expected:
   source: xteaxw
   linted: wgr5g2
@@ -1333,9 +1333,9 @@ two-servers-one-port/messages.probe-of-the-other.happened:
   linted: r8kvw8
   text: '`admin` 卡死了，它的探针却没有发现。'
 two-servers-one-port/messages.probe-of-the-other.next:
-  source: z6dmk5
-  linted: i4xqb4
-  text: 探针访问的是它所指定的端口。对比每个容器的 `containerPort` 和 PORT。
+  source: rpbpr9
+  linted: bjrtqs
+  text: 在 `kubectl describe pod office` 中追踪每个探针。响应它的是哪个服务进程？
 two-servers-one-port/messages.one-pod.expected:
   source: rpf8v3
   linted: ytedki

@@ -19,9 +19,9 @@ database-down/steps.restarted:
   linted: kt27hr
   text: '`api` 的四个副本依赖同一个数据库，而它即将宕机。这些副本的存活探针访问 `/healthz`，这个路径也会检查数据库。'
 database-down/steps.recovery:
-  source: q41cdr
-  linted: p7pnr9
-  text: 150 秒后，数据库恢复了。
+  source: rlgz1y
+  linted: v9e8lc
+  text: 数据库会在 90 到 150 秒后恢复，每次运行各不相同。这里按最长的故障时间考虑。
 database-down/steps.no-restarts:
   source: 0qqv29
   linted: q739gj

@@ -55,9 +55,9 @@ killed-without-a-limit/messages.running.happened:
   linted: cb4xbi
   text: '`pricing` 没有 Pod 能保持就绪且不重启。'
 killed-without-a-limit/messages.running.next:
-  source: 2kswa1
-  linted: urvxn4
-  text: 查看 `kubectl describe pod` 中的 `Last State` 和 `Limits`。如果根本没有 Pod，就执行 `kubectl events`。
+  source: rg8ug9
+  linted: 1wp55z
+  text: 把 `kubectl describe pod` 与文件对照。如果根本没有 Pod，就执行 `kubectl events`。
 killed-without-a-limit/messages.guaranteed.expected:
   source: 9psh1a
   linted: q5sub6
@@ -115,19 +115,19 @@ killed-without-a-limit/hints.2:
   linted: wlebun
   text: '应用的用量是 340Mi。在 `requests` 和 `limits` 下都设置 `cpu: 200m` 和 `memory: 448Mi`。'
 room-for-three/task:
-  source: f43og1
-  linted: 2ferby
+  source: rnd9ul
+  linted: 6mody3
   text: |-
     # 节点空闲，却放不下 Pod
 
-    `search` 应该有三个副本，其中两个却处于 `Pending` 状态，而 `kubectl top nodes` 显示节点基本空闲。它的资源请求是从别的应用照抄来的。
+    `search` 应该有三个副本，其中两个却处于 `Pending` 状态，而 `kubectl top nodes` 显示节点基本空闲。
 
     测出一个副本的实际用量，修改 `search.yaml`，让三个副本都运行起来。请求值要如实填写，调度器全靠它做判断。
 room-for-three/steps.running, honest:
-  source: s2334e
-  linted: 6d7yn1
+  source: rsndhg
+  linted: adb4wp
   text: |-
-    节点很空闲，`search` 的三个副本却有两个处于 `Pending`。改正 CPU 和内存请求，既能放下所有副本，又不低于实际用量，再点击“**提交配置**”。
+    节点基本空闲，`search` 的三个副本却有两个处于 `Pending`。修正 `search.yaml`，让它们都运行起来，且各自的实际用量都有保障，然后点击“**提交配置**”。
 
     `kubectl get pods`
 room-for-three/checks.running.title:
@@ -155,9 +155,9 @@ room-for-three/messages.running.happened:
   linted: ptv6l5
   text: '`search` 最终的就绪副本数不是三个。'
 room-for-three/messages.running.next:
-  source: 77asrl
-  linted: 2meifx
-  text: 找一个没有运行的 Pod，查看它的事件。把请求值乘以三，与 `kubectl describe node` 中的 `Allocatable` 比较。
+  source: h8ntsx
+  linted: 20h6mi
+  text: 查看未运行 Pod 的事件，并与 `kubectl describe node` 对照。
 room-for-three/messages.honest.expected:
   source: oz871p
   linted: ie5l8d

@@ -461,9 +461,9 @@ three-ways-in/messages.read.happened:
   linted: iid1zo
   text: 仍有用户能通过 API 读取 `db`。
 three-ways-in/messages.read.next:
-  source: 7jcan7
-  linted: 2c4839
-  text: 列表和 watch 都返回完整的对象。只允许 `get`，而且只针对用户需要的 Secret。
+  source: 75xpd4
+  linted: jewpum
+  text: 查看 `kubectl auth can-i --list -n shop --as=licensing`。每种操作会返回什么？
 three-ways-in/messages.exec.expected:
   source: eopvai
   linted: 7pmykp
@@ -473,9 +473,9 @@ three-ways-in/messages.exec.happened:
   linted: ygfunx
   text: 仍有用户不读取 Secret 就能拿到密码。
 three-ways-in/messages.exec.next:
-  source: l5mzv9
-  linted: vnvphx
-  text: 网店的密码在环境变量里，`kubectl exec` 可以把它打印出来。读取日志不需要这项权限。
+  source: yip3tt
+  linted: cq6iq4
+  text: 密码还会出现在哪里？与 `kubectl auth can-i --list -n shop --as=dana` 对照。
 three-ways-in/messages.workloads.expected:
   source: h6jdf5
   linted: pseiv4
@@ -485,9 +485,9 @@ three-ways-in/messages.workloads.happened:
   linted: lwa5e1
   text: 仍有用户能让集群替自己取出密码。
 three-ways-in/messages.workloads.next:
-  source: po0mha
-  linted: l7wxu0
-  text: Job 的 Pod 可以挂载所在命名空间的任何 Secret。只在需要的命名空间中绑定该角色。
+  source: fxzqat
+  linted: xod1iv
+  text: 查看 `kubectl auth can-i --list -n shop --as=ci`。每项权限来自哪里？
 three-ways-in/messages.workloads/system.expected:
   source: svey5g
   linted: d6rxe8

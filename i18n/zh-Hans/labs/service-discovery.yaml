@@ -774,9 +774,9 @@ use-names/messages.connects/starts.happened:
   linted: ivm79x
   text: '`worker` 的 Pod 没有就绪。'
 use-names/messages.connects/starts.next:
-  source: p5pc7p
-  linted: cj0v4f
-  text: 查看 `kubectl logs deployment/worker`。报错提到的那个值，`worker.yaml` 里并没有设置，那它是从哪里来的？
+  source: ui7sia
+  linted: dpzgt0
+  text: 查看 `kubectl logs deployment/worker`。报错中的值来自哪里？
 use-names/messages.connects.expected:
   source: z6v5z1
   linted: 1yui4t

@@ -137,10 +137,10 @@ fix-a-service/task:
 
     顺着请求的路径，找出 `service.yaml` 中的两处错误。改正后点击“**提交配置**”，再发送同样的请求，每一次都应该收到 `payments` Pod 的响应。
 fix-a-service/steps.endpoints:
-  source: km09um
-  linted: l5lq4m
+  source: 9emro9
+  linted: la1jd9
   text: |-
-    `payments` 的两个 Pod 都在运行，下面的请求却失败了。修改 `service.yaml`，让 Service 恰好找到这些 Pod，滚动更新后也一样，且不对外暴露，再点击“**提交配置**”。
+    `payments` 的两个 Pod 都在运行，这个请求却失败了。修正 `service.yaml`，让它只指向这两个 Pod，滚动更新后也一样，并且仍只供内部访问；然后点击“**提交配置**”。
 
     `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
 fix-a-service/steps.responds:
@@ -219,9 +219,9 @@ fix-a-service/messages.responds/target.happened:
   linted: rz4m9r
   text: Service 有端点，请求却到不了应用。
 fix-a-service/messages.responds/target.next:
-  source: kgy1qe
-  linted: n49u6b
-  text: 应用启动时会输出自己的端口，用 `kubectl logs deployment/payments` 查看。
+  source: epu17k
+  linted: qjofxy
+  text: 把 Service 与 `kubectl logs deployment/payments` 对照。
 fix-a-service/messages.responds/local.expected:
   source: fjv694
   linted: p3ilwd

@@ -550,20 +550,27 @@ move-the-database/simplified.1:
   linted: h4a4x5
   text: 新数据库只有一个副本，不需要自己的域名，所以它的 `serviceName` 填的是普通的 Service `db`。如果有多个成员，就需要无头 Service。
 one-at-a-time/task:
-  source: ao73ke
-  linted: 76ok37
+  source: 7g9ji7
+  linted: nr4umy
   text: |-
     # 安全地恢复 StatefulSet 的 Pod
 
     StatefulSet `db` 只有一个 Pod `db-0`，使用任何节点都能挂载的网络卷。几分钟前，它所在的节点停止了上报。现在 Pod 处于 `Terminating` 状态，另一个节点明明空闲，却一直没有新 Pod 来替换它。
 
-    先**完成预测**，然后**让 `db-0` 重新就绪**，但不能让两个数据库进程同时写这个卷。
+    **让 `db-0` 重新就绪**，但不能让两个数据库进程同时写这个卷。然后回答问题。
 
     用 `kubectl get pods -o wide` 可以查到 Pod 所在的节点，再用 `ssh` 就能登录上去。
+one-at-a-time/steps.runs:
+  source: fugmr2
+  linted: 875y25
+  text: |-
+    `db-0` 已经卡住几分钟了，你可以 `ssh` 到各节点。让它重新就绪，但任何时候都不能有两个数据库进程使用它的卷。
+
+    `kubectl get pods -o wide`
 one-at-a-time/steps.waits:
-  source: 6uulss
-  linted: kcmd8r
-  text: '`db-0` 所在的节点几分钟前停止了上报。这个 Pod 使用网络卷，现在仍是 `Terminating`。'
+  source: i27g6m
+  linted: 5iu531
+  text: 修复之前，`db-0` 连续几分钟处于 `Terminating`，尽管它用的是网络卷。
 one-at-a-time/steps.writers:
   source: lecl9a
   linted: 3sep04
@@ -572,13 +579,6 @@ one-at-a-time/steps.identity:
   source: mhv1nx
   linted: 8jj2ey
   text: 旧 Pod 消失后，StatefulSet `db` 就能继续了。
-one-at-a-time/steps.runs:
-  source: j46mqd
-  linted: 266lzt
-  text: |-
-    `db-0` 卡在一个停止上报的节点上，你可以用 `ssh` 登录该节点。让它恢复就绪，且任何时刻都不能有两个数据库进程使用它的卷。
-
-    `kubectl get pods -o wide`
 one-at-a-time/predictions.identity.ask:
   source: uwww48
   linted: 2hm73f
@@ -752,9 +752,9 @@ one-at-a-time/messages.runs.happened:
   linted: yaz6sw
   text: '`db-0` 没有就绪：{phase}。'
 one-at-a-time/messages.runs.next:
-  source: imh63g
-  linted: x3j5eo
-  text: StatefulSet 要等旧 Pod 消失。登录它所在的节点，查看 `systemctl status kubelet` 和 `crictl ps` 的输出。
+  source: kl5es4
+  linted: 3l6jt7
+  text: 登录 Pod 所在的节点，看看上面还有什么在运行。
 one-at-a-time/messages.one-writer.expected:
   source: lzwo79
   linted: 6hiyvr

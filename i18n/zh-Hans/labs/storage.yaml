@@ -312,9 +312,9 @@ write-a-class/messages.runs/bound.happened:
   linted: aamt0n
   text: PVC `ledger` 没有得到卷。
 write-a-class/messages.runs/bound.next:
-  source: r34dgf
-  linted: 2cmthk
-  text: '`kubectl describe pvc ledger` 会说明 PVC 在等谁。那个驱动安装了吗？'
+  source: mu5b1x
+  linted: 3t2j30
+  text: 查看 `kubectl describe pvc ledger` 中的事件。
 write-a-class/messages.runs.expected:
   source: hphc5t
   linted: 0wz7gr

@@ -322,20 +322,20 @@ deaf-pid-one/simplified.0:
   linted: uuqhf4
   text: 模拟的 shell 以 BusyBox ash 为准。有些 shell 会用 `-c` 的最后一条命令取代自己，但这个脚本在应用之后还有一条命令，所以哪种 shell 都做不到。
 kept-connections/task:
-  source: 7dgi6g
-  linted: achry0
+  source: nop6dh
+  linted: uc5vld
   text: |-
-    # 不肯断开的客户端
+    # 仍有一个客户端丢请求
 
-    `quotes` 已经有就绪探针和 preStop 休眠，可每次发布，客户端 `billing` 还是会丢请求：它使用长连接，而且连接一直很忙。`visitors` 则是每个请求都新建连接。一个请求耗时将近 4 秒，kube-proxy 更新规则可能需要 3 秒。
+    `quotes` 已经有就绪探针和 preStop 休眠，可每次发布，客户端 `billing` 还是会丢请求，`visitors` 却不会。这两个客户端只存在于测试运行中。一个请求耗时将近 4 秒，kube-proxy 更新规则可能需要 3 秒。
 
     `quotes.yaml` 中的注释说明了应用停止时的各项设置。修改 Pod 的停止方式，使 `kubectl rollout restart deployment/quotes` 不丢任何请求，并且旧 Pod 在 90 秒内消失，不会收到 SIGKILL。
 
     测试会在有流量的情况下执行一次滚动更新。
 kept-connections/steps.billing:
-  source: 4itbv5
-  linted: qvw1ok
-  text: '`billing` 使用长连接，每次滚动更新都会丢请求；一个请求将近 4 秒，kube-proxy 最多滞后 3 秒。只修改 Pod 的停止方式，做到不丢请求，再点击“**提交配置**”。'
+  source: ipnqz7
+  linted: 0222wj
+  text: 每次滚动更新，`billing` 都会丢请求，这个客户端只存在于测试运行中。点击“**提交配置**”观察，然后只修改 Pod 的停止方式，让它那些耗时 4 秒的请求一个都不丢。
 kept-connections/steps.visitors, clean-exit:
   source: dpuzrb
   linted: 7vy5pu
@@ -393,9 +393,9 @@ kept-connections/messages.stays-connected.happened:
   linted: chto7a
   text: '`billing` 在滚动更新期间丢了请求。'
 kept-connections/messages.stays-connected.next:
-  source: sr90qd
-  linted: y1qmvv
-  text: 它一直连着旧 Pod，直到它们退出。怎样才能让它早点重新连接？
+  source: fvnlo3
+  linted: 9nz29a
+  text: 在测试运行中，看看旧 Pod 离开 Service 后多久还在收到请求。这些请求是怎么到达的？
 kept-connections/messages.stops-listening.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -405,9 +405,9 @@ kept-connections/messages.stops-listening.happened:
   linted: chto7a
   text: '`billing` 在滚动更新期间丢了请求。'
 kept-connections/messages.stops-listening.next:
-  source: xsnxfj
-  linted: u3fmqe
-  text: 旧 Pod 拒绝新连接，但 `billing` 并不需要新连接。怎样才能让它放弃已有的连接？
+  source: i3fvjv
+  linted: 97yl5a
+  text: 在测试运行中，看看旧 Pod 停止监听后是否还会收到请求。这些请求是怎么到达的？
 kept-connections/messages.visitors.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1326,32 +1326,32 @@ when-does-it-die/simplified.0:
   linted: ca2iz3
   text: 模拟的 kubelet 在几毫秒内就能得知删除操作。
 zero-lost-requests/task:
-  source: abbwvi
-  linted: 0yxrq6
+  source: xrec8h
+  linted: 3qc5s0
   text: |-
     # 滚动更新时不丢请求
 
     `web` 每秒收到 200 个请求，每次滚动更新都会丢掉一些。应用启动需要一点时间，通过 8080 端口的 `/ready` 报告就绪状态，收到 SIGTERM 后 0.1 秒就退出。每个 kube-proxy 更新规则可能需要 3 秒。
 
-    预测请求丢在哪个环节。然后修改 `web.yaml`，使 `kubectl rollout restart deployment/web` 不丢任何请求，并且始终有四个端点就绪。
+    找出请求丢在哪个环节，之后有两个问题会问到。修改 `web.yaml`，使 `kubectl rollout restart deployment/web` 不丢任何请求，并且始终有四个端点就绪。
 
     点击“**提交配置**”启动 Pod。测试会在有负载时执行一次滚动更新。
-zero-lost-requests/steps.first:
-  source: 5b6hvs
-  linted: 9wclch
-  text: '`web` 每秒收到 200 个请求，滚动更新即将替换它的四个 Pod。'
-zero-lost-requests/steps.lost:
-  source: 7tnzxd
-  linted: epwvf5
-  text: 应用启动需要一点时间，收到 SIGTERM 后 0.1 秒就退出。
 zero-lost-requests/steps.no-lost:
-  source: 6h7ur4
-  linted: s9z8s4
-  text: '`web` 启动后在 8080 端口提供 `/ready`，收到 SIGTERM 后立即退出，而 kube-proxy 最多滞后 3 秒。不改应用本身，让滚动更新不丢请求，再点击“**提交配置**”。'
+  source: mu1yvu
+  linted: hqr3t3
+  text: '`web` 在 8080 端口提供 `/` 和 `/ready`，每次滚动更新都会丢请求。点击“**提交配置**”看看何时丢失，再修改 `web.yaml`，在不改动应用的前提下做到一个不丢。'
 zero-lost-requests/steps.never-fewer, in-time:
   source: jz5nrz
   linted: bng1kr
   text: '`web` 还需要保持全部处理能力。副本数仍为四个，让滚动更新期间始终有四个就绪端点，且旧 Pod 在 3 分钟内全部退出。'
+zero-lost-requests/steps.first:
+  source: mybke9
+  linted: 3tftd8
+  text: 回想修复之前的那次滚动更新。
+zero-lost-requests/steps.lost:
+  source: 7tnzxd
+  linted: epwvf5
+  text: 应用启动需要一点时间，收到 SIGTERM 后 0.1 秒就退出。
 zero-lost-requests/predictions.first.ask:
   source: r9eydy
   linted: diamxv
@@ -1525,9 +1525,9 @@ zero-lost-requests/messages.no-readiness.happened:
   linted: zajf0z
   text: 新 Pod 启动期间丢了请求。
 zero-lost-requests/messages.no-readiness.next:
-  source: 3z5b65
-  linted: uya96x
-  text: Kubernetes 怎样才能知道新 Pod 何时开始监听？
+  source: izcnkn
+  linted: caym8s
+  text: 在测试运行中，对比新 Pod 收到第一个请求的时间和它能够响应的时间。
 zero-lost-requests/messages.no-pause.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -1541,9 +1541,9 @@ zero-lost-requests/messages.no-pause.happened:
   linted: 335p48
   text: 旧 Pod 停止期间丢了请求。
 zero-lost-requests/messages.no-pause.next:
-  source: j3h97k
-  linted: flsb8o
-  text: kube-proxy 还没停止转发请求，SIGTERM 就到了。两者中哪个可以推迟？
+  source: dv4ek7
+  linted: uhjfjs
+  text: 在测试运行中，对比旧 Pod 退出的时间和最后一个请求到达的时间。
 zero-lost-requests/messages.short-pause.expected:
   source: 0ti1uj
   linted: 8j5jus

@@ -74,6 +74,14 @@ ruleBroken:
   source: 1fu311
   linted: 6wctv9
   text: 这违反了一条规则。
+putBack:
+  source: scdon4
+  linted: popk5s
+  text: 暂时这样没问题，但结束前要恢复你暂停或移走的内容。
+followUp:
+  source: 4emkx4
+  linted: bzgyff
+  text: 回答后续问题
 solved:
   source: 1d93l0
   linted: e9pstj

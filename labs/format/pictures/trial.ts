@@ -50,6 +50,8 @@ export interface PictureTrial extends Partial<Ends> {
   /** A command whose output explains a failed check in which this trial goes wrong. */
   readonly why?: string;
   readonly look?: string;
+  /** A pattern for further commands that uncover it. */
+  readonly otherLooks?: string;
 }
 
 const TRIAL_CONDITIONS = ["connection", "ping", "policies", "permissions", "serves"];
@@ -68,6 +70,7 @@ const trial = mapping("Something to try on a copy of the cluster.", [], {
   gate: text("What must let it through or stop it. It is not translated."),
   portName: text("With connection: the name of the port on the destination Pod."),
   look: text("With command: the command with which a learner can see its reply, while that is covered."),
+  otherLooks: text(`Further commands that uncover it, such as those that show its cause. ${PATTERN}`),
   why: text("A command whose output explains a failed check in which this trial goes wrong."),
 });
 
@@ -78,5 +81,8 @@ export const TRIAL_FIELDS: Readonly<Record<keyof TrialOptions, Schema>> = {
 };
 
 export function trialErrors({ trials = [] }: TrialOptions): readonly LabFieldError[] {
-  return trials.flatMap(({ matches }, index) => patternErrors(["trials", index, "matches"], matches));
+  return trials.flatMap(({ matches, otherLooks }, index) => [
+    ...patternErrors(["trials", index, "matches"], matches),
+    ...patternErrors(["trials", index, "otherLooks"], otherLooks),
+  ]);
 }

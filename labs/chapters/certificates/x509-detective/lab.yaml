@@ -32,12 +32,14 @@ picture:
         label: get nodes,
         command: kubectl get nodes > /dev/null,
         look: kubectl get nodes,
+        otherLooks: 'openssl.*apiserver\.crt',
       }
     - from: kubectl
       to: kubelet
       label: logs
       command: kubectl logs -n kube-system etcd-control-plane --tail=1 > /dev/null
       look: kubectl logs -n kube-system etcd-control-plane --tail=1
+      otherLooks: check-expiration|openssl.*kubelet-client
     - from: kubectl
       to: scheduler
       label: run

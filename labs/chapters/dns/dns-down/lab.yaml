@@ -51,18 +51,21 @@ picture:
       label: nslookup
       command: kubectl exec deploy/web -- nslookup www.example.com | grep -oE '^Name|NXDOMAIN|SERVFAIL|timed out|refused' | sed s,Name,resolves,
       look: kubectl exec deploy/web -- nslookup www.example.com
+      otherLooks: (?=.*(kube-system|-A\b|all-namespaces)).*\b(get|describe|logs)\b|(get|describe) net|web.* (nslookup|dig)\b
       matches: ^resolves
     - from: default/web
       to: shop
       label: nslookup
       command: kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local | grep -oE '^Name|NXDOMAIN|SERVFAIL|timed out|refused' | sed s,Name,resolves,
       look: kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local
+      otherLooks: (?=.*(kube-system|-A\b|all-namespaces)).*\b(get|describe|logs)\b|(get|describe) net|web.* (nslookup|dig)\b
       matches: ^resolves
     - from: default/agent
       to: shop
       label: nslookup
       command: kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local | grep -oE '^Name|NXDOMAIN|SERVFAIL|timed out|refused' | sed s,Name,resolves,
       look: kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local
+      otherLooks: agent.*(resolv\.conf|nslookup|dig|yaml|json)|describe.*agent
       matches: ^resolves
 
 checks:

@@ -30,10 +30,11 @@ picture:
   diagnosis: true
   apps: [{ name: menu }, { name: pay }, { name: news }, { name: bank }]
   requests:
-    - { to: bank, command: "curl -si -m 2 -H 'Host: bank.example' http://203.0.113.10/" }
+    # In the order of the steps, because the picture explains the first fault.
     - { to: menu, command: "curl -si -m 2 -H 'Host: menu.example' http://203.0.113.10/today" }
-    - { to: news, command: "curl -si -m 2 -H 'Host: news.example' http://203.0.113.10/" }
     - { to: pay, command: "curl -si -m 2 -H 'Host: pay.example' http://203.0.113.10/" }
+    - { to: news, command: "curl -si -m 2 -H 'Host: news.example' http://203.0.113.10/" }
+    - { to: bank, command: "curl -si -m 2 -H 'Host: bank.example' http://203.0.113.10/" }
 
 checks:
   - { id: menu, points: 2, code: true }

@@ -65,12 +65,14 @@ picture:
     - from: worker-1
       to: shop
       look: ssh worker-1 'for i in $(seq 12); do curl -s -m 1 -o /dev/null -w "%{http_code} " 10.96.0.80; done'
+      otherLooks: (?=.*(kube-system|-A\b|all-namespaces)).*\b(get|describe|logs)\b|worker-1.*iptables(-save|.* -\w*[SL])
       label: 12 × GET
       command: echo $(ssh worker-1 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l) lost
       matches: ^0 lost
     - from: worker-2
       to: shop
       look: ssh worker-2 'for i in $(seq 12); do curl -s -m 1 -o /dev/null -w "%{http_code} " 10.96.0.80; done'
+      otherLooks: (?=.*(kube-system|-A\b|all-namespaces)).*\b(get|describe|logs)\b|worker-2.*iptables(-save|.* -\w*[SL])
       label: 12 × GET
       command: echo $(ssh worker-2 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l) lost
       matches: ^0 lost

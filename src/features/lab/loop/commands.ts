@@ -26,3 +26,15 @@ const APPLIES =
 export function appliesFiles(line: string): boolean {
   return !ONLY_ASKS.test(line) && APPLIES.test(line);
 }
+
+const MOVED_NAME = /(?<=\bmv\s+(?:-\S+\s+)*(?:\S*[/*])?)[\w.][\w.-]*(?=\s)/g;
+
+/** The names of the files that a line moves away, without their directories. Of a wildcard, it gives the ending. */
+export function listMovedNames(line: string): readonly string[] {
+  return line.match(MOVED_NAME) ?? [];
+}
+
+/** Whether the last move of a line takes away a static Pod's manifest, which is the first half of a restart. */
+export function stopsStaticPod(line: string): boolean {
+  return /\bmv\s+\/etc\/kubernetes\/manifests\/(?![^]*\bmv\s)/.test(line);
+}

@@ -24,6 +24,8 @@ export interface Position {
   readonly steps: readonly MarkedStep[];
   /** Undefined once the lab is solved. */
   readonly current: Step | undefined;
+  /** Once it is solved: the first unanswered question after the goals. */
+  readonly followUp: Step | undefined;
   /** Whether the learner has gone to that step, or has just answered it. */
   readonly isChosen: boolean;
   readonly failure: Finding | undefined;
@@ -34,6 +36,7 @@ export interface Position {
 export function findPosition(card: BenchCard, result: Result | undefined, { chosen, skipped }: Choices): Position {
   const steps = markSteps(card, result);
   const firstGoal = steps.findIndex(({ question }) => question === undefined);
+  const lastGoal = steps.findLastIndex(({ question }) => question === undefined);
   const lastDone = steps.findLastIndex((step) => step.isDone && step.question === undefined);
   // Getting to work skips the questions before it.
   const reached = result?.isTouched === true ? Math.max(firstGoal, lastDone) : 0;
@@ -43,12 +46,19 @@ export function findPosition(card: BenchCard, result: Result | undefined, { chos
     isQuestion(step) &&
     isOptional(card, step) &&
     (index < reached || step.isAnswered || left.some(({ question }) => question === step.question));
-  const open = steps.find((step, index) => !step.isDone && !isPassedOver(step, index)) ?? steps.at(-1);
-  const current = steps.find(({ id }) => id === chosen) ?? (result?.isSolved === true ? undefined : open);
+  // Questions after the goals may name the cause, so they wait until the lab is solved.
+  const later = steps.filter((step, index) => index > lastGoal && isQuestion(step) && isOptional(card, step));
+  const remaining = steps.filter((step, index) => !step.isDone && !isPassedOver(step, index));
+  const isDue = (step: MarkedStep): boolean => !later.includes(step);
+  const isSolved = result?.isSolved === true;
+  const followUp = isSolved ? remaining.find((step) => later.includes(step)) : undefined;
+  const afterSuccess = result?.action.kind === "answer" ? followUp : undefined;
+  const open = isSolved ? afterSuccess : (remaining.find(isDue) ?? steps.findLast(isDue));
+  const current = steps.find(({ id }) => id === chosen) ?? open;
   const rule = result && findBrokenRule(card, result, steps);
   const ordered = [chosen, ...(current?.checks ?? []), ...steps.flatMap(({ checks }) => checks)];
   const failure = result && (refusalIn(result.report) ?? rule ?? findFailure(card, result, ordered));
-  return { steps, current, failure, isChosen: chosen !== undefined, isRuleBroken: rule !== undefined };
+  return { steps, current, followUp, failure, isChosen: chosen !== undefined, isRuleBroken: rule !== undefined };
 }
 
 /** Goals add up: one is done only with those before it, and the last one only when the rules hold too. */

@@ -16,7 +16,6 @@ const STARTER_RUNS = new Map<string, Readonly<Record<string, string>>>([
   ["autoscaling/write-the-hpa", {}],
   ["probes/database-down", { recovery: "errors-end", "no-restarts": "errors-end" }],
   ["probes/slow-starter", {}],
-  ["termination/zero-lost-requests", {}],
 ]);
 
 /** The experiment to play. Undefined before the answer, and where the lab's own picture shows it. */

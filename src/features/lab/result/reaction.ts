@@ -2,6 +2,7 @@
 import { describeFailure, fill, type Finding, gapSentence, type Report } from "@workbook/labs";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { gapsIn, messageOf } from "../../../workbench/findings/findings.ts";
+import { listMovedNames, stopsStaticPod } from "../loop/commands.ts";
 import type { Position } from "../loop/position.ts";
 import type { LoopState, Result } from "../loop/state.ts";
 import { listGainedSteps } from "../loop/steps.ts";
@@ -72,31 +73,49 @@ function reactToFailure(scene: Scene, result: Result, failure: Finding): Reactio
   const [gap] = gapsIn(card, result.report);
   const text = describeFailure(card.words, failure, card.phrases);
   const advice = { text, next: messageOf(card, failure).message };
+  if (position.isRuleBroken && isSetAside(scene.state, result, failure))
+    return { tone: "wait", text: loopText.putBack(), advice };
   if (position.isRuleBroken) return { tone: "bad", lead: loopText.ruleBroken(), ...advice };
   if (gap !== undefined && result.isTouched)
     return { tone: "wait", lead: card.phrases.notSimulated.head, text: gapSentence(gap, card.phrases), advice };
   if (!result.isTouched) return showsRun ? { tone: "bad", text, advice } : { ...invite(scene), advice };
   const praise = describeGain(card, result);
-  if (praise !== undefined)
-    return { tone: showsRun ? "wait" : "good", praise, text: showsRun ? text : undefined, advice };
-  return card.takesCommands
-    ? reactToCommand(scene.state, result, failure, advice)
-    : { tone: "bad", lead: describeLateness(card, failure), ...advice };
+  if (praise !== undefined) {
+    const tellsFailure = showsRun || hasSkippedAhead(scene, result);
+    return { tone: showsRun ? "wait" : "good", praise, text: tellsFailure ? text : undefined, advice };
+  }
+  const told = offersAdvice(scene, result, failure) ? advice : { text, advice };
+  if (!card.takesCommands) return { tone: "bad", lead: describeLateness(card, failure), ...told };
+  if (result.action.kind !== "change") return { tone: "plain", text, advice };
+  return { tone: "wait", lead: scene.state.hasChangeFailed ? loopText.commandFailed() : loopText.notYet(), ...told };
 }
 
-/** A command may be one of several that a step needs, so advice comes by itself only if the failure has changed. */
-function reactToCommand(
-  state: LoopState,
-  { action }: Result,
-  failure: Finding,
-  advice: Pick<Reaction, "text" | "next">,
-): Reaction {
-  if (action.kind !== "change") return { tone: "plain", text: advice.text, advice };
-  if (state.hasChangeFailed) return { tone: "wait", lead: loopText.commandFailed(), ...advice };
-  const isKnown = action.before?.findings.some(
-    ({ id, reason, facts }) => id === failure.id && reason === failure.reason && isSame(facts, failure.facts),
+/**
+ * Whether advice comes without being asked for. Where the picture hides a cause, a guess must not earn what a look would.
+ * Elsewhere, a command may be one of several that a step needs, so it gets advice only if something new went wrong.
+ */
+function offersAdvice({ card, state, isCovered }: Scene, { action }: Result, failure: Finding): boolean {
+  const before = action.before?.findings.find(({ id, reason }) => id === failure.id && reason === failure.reason);
+  const hidesCause = card.stage === undefined && (isCovered || card.firstPicture?.hasQuestionMark === true);
+  if (hidesCause) return !card.takesCommands && before === undefined;
+  return !card.takesCommands || state.hasChangeFailed || !isSame(before?.facts, failure.facts);
+}
+
+/** Whether the action has completed only steps after one that is still open. */
+function hasSkippedAhead({ card, position }: Scene, result: Result): boolean {
+  const [gained] = listGainedSteps(card, result);
+  const open = position.steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
+  return position.steps.findIndex(({ id }) => id === gained?.id) > open;
+}
+
+/** Suspending Flux and moving a file away are ordinary parts of a repair, which only must not be left that way. */
+function isSetAside({ lastChange }: LoopState, { submission }: Result, { reason, facts }: Finding): boolean {
+  if (lastChange !== undefined && stopsStaticPod(lastChange)) return true;
+  const changed = JSON.stringify(facts);
+  if (reason === "out-of-scope") return changed.includes("spec.suspend");
+  return (
+    reason === "node-changed" && submission.commands.flatMap(listMovedNames).some((name) => changed.includes(name))
   );
-  return { tone: "wait", lead: loopText.notYet(), ...(isKnown === true ? { text: advice.text, advice } : advice) };
 }
 
 function describeLateness({ stage }: BenchCard, { schedule = 0 }: Finding): string | undefined {

@@ -75,7 +75,8 @@ function CurrentStep({ lab, onRun }: Props): ReactNode {
 }
 
 /** What the lab has shown, and where to go from here. */
-function Solved({ lab: { card, state } }: Pick<Props, "lab">): ReactNode {
+function Solved({ lab: { card, state, position, choose } }: Pick<Props, "lab">): ReactNode {
+  const { followUp } = position;
   const lessons = card.stage === undefined ? listGoals(card).flatMap((id) => card.words.checks[id]?.proves || []) : [];
   return (
     <div ref={reveal} className="lab-ending" data-outdated={state.isEdited}>
@@ -86,6 +87,11 @@ function Solved({ lab: { card, state } }: Pick<Props, "lab">): ReactNode {
         </svg>
         {loopText.solved()}
       </h3>
+      {followUp === undefined ? null : (
+        <button type="button" onClick={() => choose(followUp.id)}>
+          {loopText.followUp()}
+        </button>
+      )}
       <NextStep lab={card.id} stage={card.stage} />
       <ul>
         {lessons.map((lesson) => (

@@ -11,7 +11,9 @@ export function StepList({ steps, current, onChoose }: Props): ReactNode {
   const open = steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
   return steps.length < 2 ? null : (
     <div className="lab-steps" role="toolbar" aria-label={loopText.steps()}>
-      {steps.map(({ id, isDone, isAnswered }, index) => {
+      {steps.map(({ id, checks, isAnswered, ...step }, index) => {
+        // An answer without a check of its own is right only if the goals hold.
+        const isDone = step.isDone && (checks.length > 0 || open < 0);
         const number = index + 1;
         const isAhead = open >= 0 && index > open;
         return (

@@ -27,6 +27,10 @@ const TOPICS = {
 const CHANGES_NOTHING =
   /^(?!.*(?: (?:add|del|delete|replace|set|flush)\b|=\d| -j |tables\b.* -[DFP] |ipvsadm -[ADE] ))/;
 
+/** A host has such an address because it got no lease. */
+const LINK_LOCAL = "169.254.";
+const LEASE_CLUES: readonly Clue[] = [{ command: /dnsmasq\.leases/ }, printed("dhcp-range")];
+
 const INSPECTION = "iptables-save; ip -br addr; ip route; sysctl net.ipv4.ip_forward";
 const POD_INSPECTION = "kubectl get pods,endpointslices -o wide; kubectl describe networkpolicies";
 
@@ -76,9 +80,10 @@ function faultClues(fault: Fault, lane: Lane, places: readonly Place[]): readonl
   if (fault.kind === "unsent" && lane.from.isHost !== true) return [{ command: reading("pods") }];
   if (fault.kind === "refused" && lane.to.node !== undefined && fault.at === "receiver")
     return [{ command: reading("endpoints") }, { command: reading("services"), shows: [/targetPort/i] }];
-  return suspectsOf(fault, places).flatMap((name) =>
+  const inspections = suspectsOf(fault, places).flatMap((name) =>
     topicsOf(fault, lane).map((topic) => ({ command: allOf(name, topic, CHANGES_NOTHING) })),
   );
+  return lane.from.address.startsWith(LINK_LOCAL) ? [...inspections, ...LEASE_CLUES] : inspections;
 }
 
 /** A neighbor can be unreachable because of anything on its link, and a loss in a Pod has its cause on a node. */

@@ -224,6 +224,8 @@ function serviceCover(
   { loadBalancerClass }: { readonly loadBalancerClass?: string },
 ): Cover | undefined {
   const whole = about(name, { command: reading("services"), shows: ["sessionAffinity"] });
-  const own = loadBalancerClass === undefined ? [] : [printed(loadBalancerClass), hinted(name, "loadBalancerClass")];
+  const events = about(name, { command: /\b(?:describe|events?|ev)\b/, shows: ["SyncLoadBalancerFailed"] });
+  const own =
+    loadBalancerClass === undefined ? events : [printed(loadBalancerClass), hinted(name, "loadBalancerClass")];
   return coverOf(hasSeen, `kubectl get service ${name} -o yaml`, [...whole, ...own]);
 }

@@ -1,6 +1,7 @@
 // A Pod's claim and its class lead to a volume, and that to the results of enlarging and of deleting the claim.
 import type { Api } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
+import type { Cover } from "../reading/sight.ts";
 import { gridOf } from "../sketch/grid.ts";
 import type { Unplaced } from "../sketch/model.ts";
 import type { PodAppearance } from "../sketch/pods.ts";
@@ -12,6 +13,7 @@ export interface Facts {
   readonly claim: Api.PersistentVolumeClaim | undefined;
   readonly storageClass: Api.StorageClass | undefined;
   readonly hasDriver: boolean;
+  readonly driverCover: Cover | undefined;
   readonly volume: Volume | undefined;
   /** Whether the volume is on another node than the one that the Pod needs. */
   readonly isOnWrongNode: boolean;
@@ -55,11 +57,12 @@ export function layOut(facts: Facts, options: PictureOptions["provisioning"]): R
   return { diagram: { ...grid.size, parts, links }, measures: [goodOf("requirements", [podPart, ...outcomes])] };
 }
 
-function classPart({ claim, storageClass, hasDriver, isOnWrongNode }: Facts): Unplaced {
+function classPart({ claim, storageClass, hasDriver, driverCover, isOnWrongNode }: Facts): Unplaced {
   const name = claim?.spec.storageClassName ?? "";
   const part = { id: "class", shape: "class", name: say("classNamed", { name }), color: "orange" } as const;
   if (storageClass === undefined) return { ...part, ...MISSING };
   const { provisioner, volumeBindingMode } = storageClass;
+  if (!hasDriver && driverCover !== undefined) return { ...part, cover: driverCover };
   if (!hasDriver) return { ...part, note: say("noDriver", { name: provisioner }), tone: "bad" };
   if (isOnWrongNode && volumeBindingMode === "Immediate") return { ...part, note: say("bindsEarly"), tone: "bad" };
   return { ...part, note: volumeBindingMode };

@@ -2,8 +2,10 @@
 import { type Api, objectsIn, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
+import { printed } from "../reading/clues.ts";
 import { listObjects } from "../reading/lookup.ts";
 import { untilChanged } from "../reading/sampling.ts";
+import { coverOf } from "../reading/sight.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
 import type { Sketch } from "../sketch/model.ts";
 import { isReady, lastingPodsOf, podState } from "../sketch/pods.ts";
@@ -13,8 +15,10 @@ import { type Facts, layOut, type Volume } from "./layout.ts";
 
 type Options = PictureOptions["provisioning"];
 
+const DRIVER_CLUES = [printed("ExternalProvisioning"), { command: /\b(?:get|describe)\b.*\bcsi(?:driver|node)/i }];
+
 export const provisioningReader: Reader<"provisioning", Sketch> = sketchReader((run, options) =>
-  untilChanged(run, options, () => layOut(read(run, options), options)),
+  untilChanged(run, options, (current) => layOut(read(current, options), options)),
 );
 
 function read(run: PictureRun, options: Options): Facts {
@@ -32,6 +36,7 @@ function read(run: PictureRun, options: Options): Facts {
     claim,
     storageClass,
     hasDriver: drivers.some(({ metadata }) => metadata.name === storageClass?.provisioner),
+    driverCover: coverOf(run.hasSeen, `kubectl describe pvc ${options.claim}`, DRIVER_CLUES),
     volume,
     isOnWrongNode: volume?.node !== undefined && node !== undefined && volume.node !== node && !isReady(pod),
   };

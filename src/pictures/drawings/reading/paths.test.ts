@@ -50,10 +50,10 @@ describe("requests", () => {
     const { lanes, routers } = read<"requests">("ingress-l7/which-error", "failed");
     expect(routers.map(({ name }) => name)).toEqual(["bank", "menu", "news", "pay"]);
     expect(lanes.map(({ reply, fault }) => `${reply?.text.slice(0, 3)} ${fault?.kind} ${fault?.at}`)).toEqual([
-      "502 protocol bank",
       "404 path Ingress/menu",
-      "503 selector news",
       "502 target pay",
+      "503 selector news",
+      "502 protocol bank",
     ]);
     expect(read<"requests">("ingress-l7/which-error", "live").lanes.flatMap(({ fault }) => fault ?? [])).toEqual([]);
   });

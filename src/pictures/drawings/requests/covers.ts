@@ -2,7 +2,7 @@
 import type { World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
 import { coverPart } from "../reading/app-parts.ts";
-import { about, allOf, namespaceFlag, pairPattern, POLICY_RULES, reading } from "../reading/clues.ts";
+import { about, allOf, namespaceFlag, pairPattern, POLICY_RULES, printed, reading } from "../reading/clues.ts";
 import { outputOf } from "../reading/commands.ts";
 import { type Cover, coverOf, SEES_ALL, type Sight, wordPattern } from "../reading/sight.ts";
 import type { Backend, Lane, Paths, Router, ServiceMark } from "./model.ts";
@@ -18,7 +18,11 @@ export function coverPaths(run: PictureRun, paths: Paths): Paths {
     services: paths.services.map((service) => coverService(run, service, backends, namespace)),
     backends,
   };
-  const lanes = paths.lanes.map((lane) => (isFaultShown(lane, covered) ? lane : { ...lane, fault: undefined }));
+  // The requests are in the order of the lab's steps, so a later fault waits until those before it are found.
+  const unknown = paths.lanes.findIndex((lane) => !isFaultShown(lane, covered));
+  const lanes = paths.lanes.map((lane, index) =>
+    unknown < 0 || index < unknown ? lane : { ...lane, fault: undefined },
+  );
   return { ...covered, lanes };
 }
 
@@ -73,7 +77,9 @@ function coverService(
       ...about(name, { command: reading("endpoints") }),
       ...about(name, { command, shows: [/^Endpoints:/m] }),
     ]);
-  return { ...service, portsCover, selectorCover, hidesLinks: !knowsLinks };
+  const knowsProtocol = sightOf(run, before?.protocol, service.protocol)(about(name, printed(/appProtocol/i)));
+  const protocol = knowsProtocol ? service.protocol : undefined;
+  return { ...service, protocol, portsCover, selectorCover, hidesLinks: !knowsLinks };
 }
 
 function coverBackend(run: PictureRun, backend: Backend): Backend {
@@ -131,6 +137,7 @@ function isFaultShown({ fault }: Lane, { routers, services, backends }: Paths): 
   if (fault.kind === "policy") return !backends.find(({ name }) => name === fault.at)?.policyCover;
   const service = services.find(({ name }) => name === fault.at);
   if (service === undefined) return true;
+  if (fault.kind === "protocol") return service.protocol !== undefined;
   if (["selector", "strays", "share"].includes(fault.kind)) return !service.selectorCover && !service.hidesLinks;
   const linked = backends.filter(({ name }) => service.links.some(({ backend }) => backend === name));
   return !service.portsCover && (fault.kind !== "target" || linked.every((backend) => !backend.socketsCover));

@@ -1,4 +1,5 @@
 // What tells the learner why a trial ends as it does.
+import { patternOf, type PictureTrial } from "@workbook/labs";
 import { allOf, POLICY_RULES, quoting, reading } from "../reading/clues.ts";
 import type { Clue } from "../reading/sight.ts";
 
@@ -27,4 +28,9 @@ export function roleEvidence(user: string, namespace: string): Evidence {
 
 export function replyEvidence(reply: string | undefined, look: string | undefined): Evidence {
   return reply ? { clues: [quoting(reply)], look } : { clues: [], look: undefined };
+}
+
+/** A learner who inspects the cause need not also repeat the trial. */
+export function otherClues({ otherLooks }: PictureTrial): readonly Clue[] {
+  return otherLooks === undefined ? [] : [{ command: patternOf(otherLooks) }];
 }

@@ -6,7 +6,7 @@ import { outputLinesOf } from "../reading/commands.ts";
 import { countWhere } from "../reading/measures.ts";
 import { untilChanged } from "../reading/sampling.ts";
 import { SEES_ALL } from "../reading/sight.ts";
-import { type Evidence, POLICY_EVIDENCE, replyEvidence, roleEvidence } from "./covers.ts";
+import { type Evidence, otherClues, POLICY_EVIDENCE, replyEvidence, roleEvidence } from "./covers.ts";
 import type { Decision, Road, TrialsContent } from "./model.ts";
 import { policyDecision } from "./policies.ts";
 import { type Question, roleDecision } from "./roles.ts";
@@ -36,7 +36,7 @@ function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent
     const outcome = mark.kind === "command" && mark.outcome === "failed" ? "stopped" : mark.outcome;
     if (outcome === "hidden") return { ...mark, outcome, decider: "", cover: offer(one.trial.look) };
     const { sign, evidence, ...decision } = decisionOf(one);
-    const isKnown = (!isDiagnosis && mark.isGood) || hasSeen(evidence.clues);
+    const isKnown = (!isDiagnosis && mark.isGood) || hasSeen([...evidence.clues, ...otherClues(one.trial)]);
     if (isDiagnosis && !isKnown)
       return { ...mark, outcome, decider: "", cover: mark.isGood ? undefined : offer(evidence.look) };
     const decider = outcome === "stopped" ? (one.trial.gate ?? options.gate ?? decision.decider) : decision.decider;

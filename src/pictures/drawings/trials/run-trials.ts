@@ -5,6 +5,7 @@ import type { PictureRun } from "../contract.ts";
 import { allOf } from "../reading/clues.ts";
 import { worldAfter } from "../reading/commands.ts";
 import type { Clue } from "../reading/sight.ts";
+import { otherClues } from "./covers.ts";
 import type { TrialMark } from "./outcomes.ts";
 import { kindOf, markOf } from "./trial.ts";
 
@@ -25,7 +26,9 @@ export function triedIn({ world, moment, hasSeen }: PictureRun, options: TrialOp
   };
   const listed = trials.filter(({ spare }) => spare !== true).map(attempt);
   if (hiddenUntil !== undefined && exec(worldAfter(world), hiddenUntil).exitCode !== 0) {
-    const shown = listed.map((one) => (hasSeen([attemptLike(one)]) ? one : withoutOutcome(one)));
+    const shown = listed.map((one) =>
+      hasSeen([attemptLike(one), ...otherClues(one.trial)]) ? one : withoutOutcome(one),
+    );
     if (shown.some(({ mark }) => mark.outcome === "hidden")) return shown;
   }
   // A spare trial is made once all others go right. After a failed check, it is also made while those of another kind go wrong.

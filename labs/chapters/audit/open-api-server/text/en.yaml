@@ -35,12 +35,12 @@ messages:
   anonymous:
     expected: the status 401 or 403 for a request without credentials
     happened: A request for objects without credentials was not refused.
-    next: Check the authorization modes. Then look for `system:unauthenticated` in `kubectl get clusterrolebindings -o wide`.
+    next: Which user and groups does that request have, and what allows them? Read the manifest and the cluster's bindings.
   roles:
     expected: other users and ServiceAccounts to be refused
     observed: "asked whether they may list Pods, `kubectl auth can-i` prints: {found}"
     happened: An account that should have no access may list Pods.
-    next: Read `--authorization-mode`. One mode that allows a request is enough. Also check the subjects of your binding.
+    next: Read the API server's flags in its manifest, and any binding that you added.
   roles/reports:
     expected: no permissions for `reports` beyond the Pods in `default`
     happened: "`reports` may do more than read the Pods in `default`."

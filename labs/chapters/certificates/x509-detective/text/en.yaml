@@ -3,14 +3,14 @@ terms:
   - { term: SAN, chinese: 主体备用名称 }
 steps:
   api: |-
-    kubectl has failed for everyone since `control-plane` moved to 192.168.64.2. Use `ssh` to replace only the faulty certificate under `/etc/kubernetes` there, keeping its identity.
+    kubectl fails for everyone, as `complaints.txt` reports. Find out why, and repair only that over `ssh control-plane`; every component must keep its identity.
 
     `kubectl get nodes`
   logs: |-
-    The next complaint: “I cannot read the logs of any Pod.” Replace only the certificate behind it on `control-plane`, keeping its identity.
+    The next complaint: “I cannot read the logs of any Pod.” Repair only its cause, again on `control-plane`.
 
     `kubectl logs -n kube-system etcd-control-plane`
-  scheduling: "The last complaint: “My new Pods stay Pending.” Get them scheduled, again replacing only one certificate and keeping its identity."
+  scheduling: "The last complaint: “My new Pods stay Pending.” Find out why, and get them scheduled."
 checks:
   api:
     title: kubectl works
@@ -29,7 +29,7 @@ messages:
     expected: a list of the nodes
     observed: "{said}"
     happened: "`kubectl get nodes` still fails."
-    next: Compare the address in the error with the SANs of apiserver.crt, which `openssl x509 -ext subjectAltName` prints.
+    next: Read the whole error. On `control-plane`, `openssl x509 -noout -text -in FILE` shows a certificate.
   same-names:
     expected: a list of the nodes
     observed: "{said}"
@@ -39,12 +39,12 @@ messages:
     expected: the log of etcd
     observed: "{said}"
     happened: "`kubectl logs` still fails."
-    next: The API server fetches logs from the kubelet, which rejects its client certificate. Find it with `kubeadm certs check-expiration`.
+    next: Read the error. Which components does a request for logs pass, and how does each identify itself?
   scheduling:
     expected: a node for a new Pod
     observed: the Pod stays Pending
     happened: A new Pod got no node.
-    next: The scheduler is running but not working. On the control plane node, find its container with `crictl ps` and read `crictl logs ID`.
+    next: Which component gives a Pod its node? Read its log.
   not-read:
     expected: a node for a new Pod
     observed: the Pod stays Pending

@@ -25,8 +25,8 @@ messages:
     next: Read `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`, and compare it with the Pod CIDRs of the nodes.
   subnet:
     expected: /run/flannel/subnet.env on each node
-    happened: A node has no subnet in `/run/flannel/subnet.env`.
-    next: flanneld's log says that it wrote that file. Where does the container's `/run/flannel` lead?
+    happened: A node is still not set up to start Pods.
+    next: Compare the events of a `web` Pod with the log of `flanneld`.
   subnet/network:
     expected: the cluster CIDR as Flannel's network
     happened: Flannel's network differs from the cluster CIDR.

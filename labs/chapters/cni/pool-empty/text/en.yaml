@@ -7,7 +7,7 @@ steps:
 
     `kubectl get events --field-selector type=Warning`
   runs: |-
-    Since `worker-1` crashed and its runtime lost its state, new Pods do not start. Use `ssh worker-1` to get all eight `web` Pods ready, without disturbing the six that run.
+    Since `worker-1` crashed, new Pods do not start. Use `ssh worker-1` to get all eight `web` Pods ready, without disturbing the six that run.
 
     `kubectl get pods -o wide`
   clean: All eight Pods can start now. Finish the cleanup, so that `worker-1` reserves exactly the addresses that they use.

@@ -15,11 +15,11 @@ messages:
   runs:
     expected: 2 ready Pods
     happened: "`resizer` is not ready on both nodes."
-    next: Run `kubectl describe pods -l app=resizer`. The events name the file that the runtime looks for.
+    next: Read the events in `kubectl describe pods -l app=resizer`.
   refuses:
     expected: mkdir to be refused by the profile
     happened: "The profile did not stop a test: {found}."
-    next: Compare the file on that node with the approved one. If they are equal, was the container created before the file changed?
+    next: Which profile did that container load, and when? Look on its node.
   refuses/later:
     expected: mkdir to be refused in a new Pod too
     happened: "After the Pods were replaced, the profile did not stop a test: {found}."

@@ -21,7 +21,7 @@ messages:
   delivered:
     expected: delivered orders in the current log
     happened: The log of `checkout` reports no delivered orders.
-    next: Compare the address in the error with `kubectl get services -A`. A running container keeps the environment that it started with.
+    next: Follow the error in `crash.log`, and check which settings the running container has.
   delivered/ledger:
     expected: requests in the log of the accounting service
     observed: it received no request in the last minute

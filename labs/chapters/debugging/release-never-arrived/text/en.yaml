@@ -4,7 +4,7 @@ steps:
 
     `kubectl get deployments,pods`
   running: |-
-    The Pods exist now, but no mail goes out. Get both replicas running with the same image, and keep the password out of `mailer.yaml` and ConfigMaps.
+    The Pods exist now, but no mail goes out. Get both replicas running as the manifest intends, with the same image and nothing confidential in plain text.
 
     `kubectl get pods`
 checks:

@@ -3,15 +3,15 @@ terms:
   - { term: hostNetwork, chinese: 主机网络 }
 steps:
   inside: |-
-    No Pod can resolve any name, and one fault hides the next. Use `kubectl edit` until `web` resolves `shop`, without opening its access to outside servers beyond DNS.
+    No Pod can resolve any name, and one fault hides the next. Use `kubectl edit` until `web` resolves `shop`, changing no more than DNS needs.
 
     `kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local`
   outside: |-
-    Make `web` resolve `www.example.com`, whose name server has moved from 10.9.9.1 to 10.9.9.9. A change can take two minutes to show in your terminal.
+    Make `web` resolve `www.example.com`, whose name server is 10.9.9.9. A change can take two minutes to show in your terminal.
 
     `kubectl exec deploy/web -- nslookup www.example.com`
   agent: |-
-    `agent` still cannot find `shop`. Make that lookup work even after its Pod is replaced, keeping the `hostNetwork` that it needs.
+    `agent` still cannot find `shop`. Make that lookup work even after its Pod is replaced, while it can still monitor its node.
 
     `kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local`
   new-name: If `web` looks up a Service just before it is created, the name keeps failing afterward. Make it resolve within 30 seconds.
@@ -44,8 +44,8 @@ messages:
   closed:
     expected: an address for {name}
     observed: the lookup returns no address
-    happened: CoreDNS is ready, but the query from `web` was dropped.
-    next: DNS is egress traffic too, so read `kubectl describe networkpolicy web`.
+    happened: The query from `web` still got no response.
+    next: CoreDNS is ready, so follow the query from `web`. What could stop it on the way?
   still-closed:
     expected: no connection from web to 203.0.113.81
     observed: the server responds
@@ -55,17 +55,17 @@ messages:
     expected: an address for {name}
     observed: the lookup returns no address
     happened: CoreDNS now has Pods, but they exit at startup.
-    next: Read `kubectl logs -n kube-system -l k8s-app=kube-dns`, then check where the Corefile's `.:53` block sends its queries.
+    next: Read `kubectl logs -n kube-system -l k8s-app=kube-dns`.
   new-name:
     expected: an address for {name}
     observed: the lookup returns no address
     happened: "`web` still could not resolve a Service 30 seconds after its creation."
-    next: Read the Corefile. How long does CoreDNS remember that a name does not exist?
+    next: Follow both queries through the Corefile. Which plugin responds to the second?
   inside:
     expected: an address for {name}
     observed: the lookup returns no address
     happened: "`web` got no address for {name}."
-    next: "Check that the DNS Service has ready Pods: `kubectl get deployments,pods -n kube-system`."
+    next: "Start with the server: `kubectl get deployments,pods -n kube-system`."
   outside:
     expected: an address for {name}
     observed: the lookup returns no address

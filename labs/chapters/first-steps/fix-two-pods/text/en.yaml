@@ -7,7 +7,7 @@ steps:
 
     `kubectl get pods`
   database: |-
-    `database` fails in a different way. Find out why, and get it running PostgreSQL 17 with the password `correct-horse`.
+    `database` should run PostgreSQL 17, where the team logs in with `correct-horse`. Find out why it fails, and get it running.
 
     `kubectl get pods`
 checks:

@@ -22,15 +22,15 @@ messages:
   map/source:
     expected: 3 replicas again after someone scales map down and its owner reconciles
     happened: When a test scaled `map` down, it did not return to three replicas.
-    next: The count has to come from Git, and Flux has to apply it. `flux trace deployment map -n visits` names the directory.
+    next: Read all labels of the Deployment. Where does its owner get the count?
   tours:
     expected: 3 ready replicas of tours
     happened: "`tours` does not settle at three ready replicas."
     next: "`kubectl describe deployment tours` names its owner in an annotation. Check which value this version of the chart reads."
   tours/source:
     expected: 3 replicas in the manifest that the release has recorded
-    happened: "`tours` has three replicas, but its release records another count."
-    next: Helm does not know about your change, so a later upgrade can undo it or fail on it. Set the value with `helm upgrade`.
+    happened: "`tours` has three replicas, but its owner records another count."
+    next: Find that owner in `kubectl describe deployment tours`, and make the change through it.
   cloakroom:
     expected: 3 ready replicas of cloakroom
     happened: "`cloakroom` does not settle at three ready replicas."
@@ -38,7 +38,7 @@ messages:
   cloakroom/source:
     expected: a ScaledObject for cloakroom with a minimum of 3
     happened: "`cloakroom` has three replicas now, but its owner does not guarantee them."
-    next: A trigger applies only at certain times, and KEDA overwrites its HPA. Look at `minReplicaCount`.
+    next: Follow the owners of whatever scales it. Which of their settings holds day and night?
   same/page:
     expected: the page "Tours start at ten"
     happened: The page of `tours` no longer says “Tours start at ten”.

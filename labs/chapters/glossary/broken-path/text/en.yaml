@@ -49,7 +49,7 @@ messages:
   service/same-node:
     expected: a web Pod on `worker-2` to reach the cluster IP
     happened: The Service works from `worker-1`, but not from `worker-2`.
-    next: Call from `web-2`, then read the entry in `ssh worker-2 conntrack -L`. Client and server share a bridge, so does conntrack see the reply?
+    next: Call from `web-2`, then read the entry in `ssh worker-2 conntrack -L`. How does this path differ?
   service/source:
     expected: a call by name to arrive with the client's own address
     happened: A call to `orders` did not arrive with the client's own address.

@@ -3,17 +3,17 @@ terms:
   - { term: cloud controller, chinese: 云控制器 }
 steps:
   menu: |-
-    Three LoadBalancer Services are unreachable. Start with `menu`, which has an `EXTERNAL-IP`: make it respond there to any client, on port 80.
+    Your team's three remaining applications, `menu`, `news` and `shop`, are unreachable. Start with `menu`: make it respond to any client on port 80 of its `EXTERNAL-IP`.
 
     `kubectl get services`
   news: |-
-    Make `news` respond on port 80 of its own external address. Only `menu`, `news` and `shop` are still in use; the controller retries slowly, so `sleep 60` before you test.
+    Make `news` respond on port 80 of its own external address. The controller retries slowly, so `sleep 60` before you test.
 
     `kubectl describe service news`
   shop: |-
     Make `shop` respond on port 80 of its own external address too. Its manifest, `shop.yaml`, is read-only, but you can apply a changed copy.
 
-    `kubectl describe service shop`
+    `kubectl get service shop -o yaml`
 checks:
   menu:
     title: menu responds
@@ -29,12 +29,12 @@ messages:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
     happened: An outside client got no response from `{app}`.
-    next: Read the warning in `kubectl describe service {app}`, then check `kubectl get nodes --show-labels`.
+    next: Read the events in `kubectl describe service {app}`, and inspect what they name.
   news:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"
     happened: "`news` has no working external address."
-    next: Read its events. Which Services hold the cloud's three addresses?
+    next: Read its events, and compare them with `kubectl get services`.
   shop:
     expected: the application’s name, from its external address
     observed: "{text}, at the address {address}"

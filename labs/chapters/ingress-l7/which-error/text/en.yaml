@@ -3,11 +3,11 @@ terms:
   - { term: backend, chinese: 后端 }
 steps:
   menu: |-
-    Four sites fail, although their Pods serve plain HTTP on port 5678. Start with `menu.example/today`: make it return 200 and “menu”, using `kubectl edit` on Ingresses or Services only.
+    Four sites fail, although their Pods are healthy. Start with `menu.example/today`: make it return 200 and “menu”, using `kubectl edit` on Ingresses or Services only.
 
     `curl -i -H 'Host: menu.example' http://203.0.113.10/today`
   pay: |-
-    `pay.example` fails differently, although its Pod also serves plain HTTP on port 5678. Make it return 200 and “pay”.
+    `pay.example` fails differently. Make it return 200 and “pay”.
 
     `curl -i -H 'Host: pay.example' http://203.0.113.10/`
   news: |-
@@ -15,7 +15,7 @@ steps:
 
     `curl -i -H 'Host: news.example' http://203.0.113.10/`
   bank: |-
-    `bank.example` shows a familiar error, for a new reason. Make it return 200 and “bank” from its Pod, which serves plain HTTP on port 5678.
+    `bank.example` shows a familiar error, for a new reason. Make it return 200 and “bank”.
 
     `curl -i -H 'Host: bank.example' http://203.0.113.10/`
 checks:
@@ -46,7 +46,7 @@ messages:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
     happened: "`menu.example/today` did not return its page (status {status})."
-    next: A 404 means that no rule matches. Compare `/today` with the path and its type in `kubectl get ingress menu -o yaml`.
+    next: Compare the request with `kubectl get ingress menu -o yaml`.
   pay:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
@@ -56,12 +56,12 @@ messages:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
     happened: "`news.example` did not return its page (status {status})."
-    next: A 503 means that the Service has no ready endpoint. Run `kubectl get endpointslices`, then compare the selector with the Pod's labels.
+    next: Follow the request through `kubectl describe ingress,service news` to the Pod.
   bank:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"
     happened: "`bank.example` did not return its page (status {status})."
-    next: A 502 with the correct port suggests the wrong protocol. Check what `kubectl get service bank -o yaml` declares.
+    next: Call the Pod yourself. Then compare `kubectl get service bank -o yaml` with a Service that works.
   restarted:
     expected: status 200 and the site's name
     observed: "status {status}: {text}"

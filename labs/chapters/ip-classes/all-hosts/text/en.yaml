@@ -21,12 +21,12 @@ checks:
 messages:
   cameras/route:
     expected: the ping to leave on the cameras' link
-    happened: The ping did not leave `monitor` on the cameras' link.
-    next: Run `ip route get 224.0.0.1` on `monitor`. Which interface does it name, and which route chose it?
+    happened: The ping reached neither camera.
+    next: Find out on `monitor` where a packet for 224.0.0.1 goes.
   cameras:
     expected: replies from both cameras
     happened: The ping takes the right link, but at least one camera did not reply.
-    next: Compare `sysctl -a | grep icmp_echo` on each camera and on `vault`.
+    next: Compare the kernel's ICMP settings on each camera and on `vault`.
   vault:
     expected: no reply from the vault
     happened: "`vault` replied to the multicast ping."

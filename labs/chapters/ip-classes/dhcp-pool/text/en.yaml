@@ -19,7 +19,7 @@ messages:
   leased:
     expected: one leased address from the permitted range on each PC
     happened: "A PC does not have exactly one permitted lease: {found}."
-    next: On `worker-1`, compare `/var/lib/misc/dnsmasq.leases` with the range in `ps -ef | grep dnsmasq`.
+    next: On `worker-1`, read `/var/lib/misc/dnsmasq.leases`, and see how `dnsmasq` was started.
   leased/gateway:
     expected: pc-3 to reach web
     happened: "`pc-3` has a lease, but got no reply from 198.51.100.10."

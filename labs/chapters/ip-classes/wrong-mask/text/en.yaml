@@ -4,7 +4,7 @@ terms:
   - { term: CIDR, chinese: 无类别域间路由 }
 steps:
   masks: |-
-    An office link spans 172.20.4.0 to 172.20.7.255, but two PCs cannot reach the server beyond it. Give `pc-1`, `pc-2` and `pc-3` the right mask, keeping their addresses and changing no other host.
+    An office link spans 172.20.4.0 to 172.20.7.255, but two PCs cannot reach the server beyond it. Compare `pc-1`, `pc-2` and `pc-3` and correct them, keeping their addresses and changing no other host.
 
     `ssh worker-1 ip netns exec pc-2 ip addr`
   reach: |-
@@ -24,8 +24,8 @@ checks:
 messages:
   masks:
     expected: one address on each PC, with the prefix length of the office
-    happened: "A PC's addressing is wrong: {found}."
-    next: It needs only its original address. Which prefix length covers exactly the office's range?
+    happened: At least one PC is still not set up correctly for this link.
+    next: Compare `ip addr` on each PC with the office's range. Each needs only its original address.
   reach:
     expected: replies to all pings, with a router only on the way to the server
     happened: A PC's ping failed, took a detour or went through NAT.

@@ -21,7 +21,7 @@ messages:
   frontend:
     expected: a frontend Pod to connect to the Service `api`
     happened: A frontend Pod cannot reach the application.
-    next: Compare the ports in `kubectl describe networkpolicy,service api -n shop`. Which one does a packet have when it reaches the Pod?
+    next: Follow a request through `kubectl describe networkpolicy,service api -n shop`. What does it look like when it reaches the Pod?
   nothing-else/peers:
     expected: only the two kinds of client to be admitted
     happened: "{found}."

@@ -18,7 +18,7 @@ messages:
     expected: every client to get a response from its own node's agent
     observed: "{found} gets no response"
     happened: "{found} got no response from `log-agent`."
-    next: Check in `kubectl get pods -o wide` whether that client's node has an agent. If it has none, read `kubectl describe node` for it.
+    next: Find that client's node in `kubectl get pods -o wide`. How does it differ from the others?
   never-leaves:
     expected: only the clients of a node with an agent to connect
     happened: With an agent only on `worker-1`, either a remote client reached it or the local one could not.

@@ -2,12 +2,12 @@ terms:
   - { term: stale rules, chinese: 过期规则 }
   - { term: node selector, chinese: 节点选择器 }
 steps:
-  fails: kube-proxy stopped on `worker-1`, but still runs on `worker-2`. Since then, two of the four Pods of the Service `shop` have been replaced.
-  still: Apart from kube-proxy, everything on `worker-1` is healthy.
   repaired, neighbour: |-
     Since a cleanup, some connections from `worker-1` to the Service `shop` (10.96.0.80) fail. Make every connection from both nodes succeed, even after Pods and Services change again.
 
     `kubectl get pods -n kube-system -o wide`
+  fails: Before your repair, kube-proxy ran on `worker-2`, but had stopped on `worker-1`. Two of the four Pods of `shop` were then replaced.
+  still: Apart from kube-proxy, everything on `worker-1` is healthy.
 predictions:
   fails:
     ask: What percentage of new connections to the Service fail?
@@ -36,19 +36,19 @@ messages:
   neighbour/stale:
     expected: worker-2 to reach a newly created Service
     happened: "`worker-2` could not reach a newly created Service."
-    next: Nothing keeps this node's rules up to date. kube-proxy must keep running there, so compare the node's labels with the DaemonSet's node selector.
+    next: It could before your change. What does `kubectl get pods -A -o wide` show on that node now?
   repaired/stale:
     expected: worker-1 to reach a newly created Service
     happened: "`worker-1` reached `shop`, but not a newly created Service."
-    next: Nothing keeps this node's rules up to date. kube-proxy must keep running there, so compare the node's labels with the DaemonSet's node selector.
+    next: How does this node learn about a new Service? Compare it with the other node.
   fails:
     expected: "{expected} for {row}"
     observed: you answered {answered}
-    next: Compare the DNAT targets in `iptables-save` on this node with the addresses in `kubectl get pods -o wide`.
+    next: Which of the four addresses in this node's rules still belonged to a Pod?
   fails/all:
     expected: "{expected} for {row}"
     observed: you answered {answered}
-    next: The kernel keeps the rules when kube-proxy stops. Run `ssh worker-1 iptables-save` and count the targets that still exist.
+    next: The kernel keeps the rules when kube-proxy stops. How many of their targets still existed?
   fails/none:
     expected: "{expected} for {row}"
     observed: you answered {answered}
@@ -56,7 +56,7 @@ messages:
   still:
     expected: "{expected} for {row}"
     observed: you answered {answered}
-    next: Consider whether this connection needs a rule that kube-proxy has not written yet. You can test it with `ssh worker-1 curl ADDRESS`.
+    next: Consider whether this connection needs a rule that kube-proxy has not written yet.
   still/carried:
     expected: "{expected} for {row}"
     observed: you answered {answered}
@@ -69,17 +69,17 @@ messages:
     expected: every connection from worker-1 succeeds
     observed: "{found} of 12 failed"
     happened: "{found} of 12 connections from `worker-1` failed."
-    next: The rules on worker-1 are still stale. Read `kubectl get daemonset -n kube-system`. Why does that node get no Pod?
+    next: What turns a Service's address into a Pod's on each node? Compare the two nodes.
   repaired/all:
     expected: every connection from worker-1 succeeds
     observed: all 12 failed
     happened: All 12 connections from `worker-1` failed.
-    next: None of the Pods in the old rules exists anymore. Replacing Pods makes this worse, so restore kube-proxy on the node instead.
+    next: Replacing Pods made it worse. Compare how the two nodes handle the Service's address.
   neighbour:
     expected: worker-2 works as before
     observed: connections from worker-2 fail
     happened: Connections from `worker-2` to `shop` now fail.
-    next: worker-2 needs its own kube-proxy too. Check `kubectl get nodes --show-labels` against the DaemonSet's selector.
+    next: They worked before your change. What does `kubectl get pods -A -o wide` show on that node now?
 hints:
   - A DaemonSet creates a Pod only on nodes that match its node selector.
   - Compare NODE SELECTOR in `kubectl get daemonset -n kube-system` with `kubectl get nodes --show-labels`.

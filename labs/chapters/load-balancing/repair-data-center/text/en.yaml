@@ -23,7 +23,7 @@ messages:
   racks:
     expected: connections between the servers in both directions
     happened: A connection between `srv-1` and `srv-2` failed.
-    next: Start at layer 2. A switch forwards only between the ports of its bridge, so compare `ip link` in `tor-1` and `tor-2`.
+    next: Follow the path from `srv-2`, and compare each host's links and routes with those for rack 1.
   racks/path:
     expected: a path through both switches and core, with the server's own address
     happened: The servers connected, but by another path or with another source address.
@@ -39,7 +39,7 @@ messages:
   internet:
     expected: the replies to reach both servers
     happened: A request reached `internet` as 203.0.113.2, but no reply came back.
-    next: The gateway restores the server's private address in a reply, and then has to route it. Check `ip -n nat route`.
+    next: Follow the reply back from `internet`. Where does each host send it?
   private:
     expected: no connection from internet to a private address
     happened: "`internet` reached a server at its private address."

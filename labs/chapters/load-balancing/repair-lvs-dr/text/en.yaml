@@ -3,7 +3,7 @@ terms:
   - { term: director, chinese: 调度器（LVS） }
 steps:
   arp: |-
-    `director` should balance the VIP 172.30.5.100:80 over `web-1` and `web-2`, but connections bypass it. Make sure that other hosts can learn only the director's MAC address for the VIP.
+    `director` should balance the VIP 172.30.5.100:80 over `web-1` and `web-2`, but connections bypass it. Find out why, and make sure that they always reach it first.
 
     `ssh worker-1 ip netns exec client nc -zv -w 1 172.30.5.100 80`
   balanced: |-
@@ -20,8 +20,8 @@ checks:
 messages:
   arp/reply:
     expected: only the director to reply to ARP for the VIP
-    happened: A real server claimed the VIP in an ARP reply.
-    next: Run `ip netns exec client arping -c 1 172.30.5.100` and count the replies. Why do the two servers behave differently?
+    happened: Connections can still bypass `director`.
+    next: How does `client` find the VIP on its link, and which host does it find?
   arp/request:
     expected: no ARP request from a server with the VIP as its sender
     happened: A real server named the VIP as the sender of its own ARP request.
@@ -33,7 +33,7 @@ messages:
   balanced/open:
     expected: eight successful connections
     happened: "`director` used direct routing, but connections still failed."
-    next: A server accepts only packets for its own addresses. Compare `ip addr` in the two servers.
+    next: Find the server at which they fail, and compare it with the other.
   balanced/exact:
     expected: the same weight for both servers
     happened: The servers' shares are not exactly equal.

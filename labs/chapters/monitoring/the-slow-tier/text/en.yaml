@@ -22,7 +22,7 @@ messages:
   same-code:
     expected: the same image and environment
     happened: "`pricing` no longer runs its original image, command and environment."
-    next: The code was fast enough before the limit came. Change the resources instead.
+    next: Undo that change. The same code was fast enough before, so look at its metrics.
 phrases:
   changed: "`{found}` has been changed"
 simplified:

@@ -3,7 +3,7 @@ terms:
   - { term: chain, chinese: 链 }
 steps:
   ready, private: |-
-    `web` has not been ready since its node's firewall was hardened. Over `ssh worker-1`, let the node reach all its present and future Pods, on any protocol, keeping `10.0.0.0/8` blocked outside `10.244.0.0/16`.
+    `web` has not been ready since its node was hardened. Repair that over `ssh worker-1`, for all its present and future Pods and any protocol, keeping `10.0.0.0/8` blocked outside `10.244.0.0/16`.
 
     `kubectl describe pod web`
 checks:
@@ -17,7 +17,7 @@ messages:
   ready:
     expected: "`web` to be ready"
     happened: "`web` did not become ready."
-    next: The kubelet's probes start on the node. Run `ssh worker-1 iptables -S OUTPUT`, and find the first rule that matches the address of `web`.
+    next: Read the Pod's events. Where does a probe start, and what does it pass on its way?
   ready/later:
     expected: the node to reach any address of its Pod CIDR
     happened: "`web` is ready, but some traffic from the node to its Pod CIDR is still blocked."

@@ -3,16 +3,6 @@ terms:
   - { term: route, chinese: 路由 }
   - { term: NetworkPolicy, chinese: 网络策略 }
 steps:
-  troubles/ann: Pods on four misconfigured nodes call `shop`. `ann` gets a response, but `shop` logs a node's address.
-  troubles/ben, troubles/cem: "`ben` and `cem` both time out when they call `shop`, which runs on another node."
-  troubles/dan: |-
-    `dan` gets a response, but `shop` logs nothing.
-
-    `kubectl get pods -o wide`
-  troubles/vault: |-
-    `shop` itself times out when it calls `vault`.
-
-    `kubectl get pods,networkpolicies`
   ann: |-
     `shop`, on the healthy `worker-4`, logs a node's address when `ann` calls. Use `ssh worker-1` to let all Pods there reach others under their own addresses; `vault` must stay isolated.
 
@@ -29,6 +19,13 @@ steps:
     `dan` gets a response, but `shop` never sees the request. Repair `worker-5` for `dan` and future Pods; you may recreate a Pod on its node from `pods.yaml`.
 
     `kubectl get pods -o wide`
+  troubles/ann: Think back to the cluster before your repairs. `ann` got a response, but `shop` logged a node's address.
+  troubles/ben, troubles/cem: "`ben` and `cem` both timed out when they called `shop`, which runs on another node."
+  troubles/dan: "`dan` got a response, but `shop` logged nothing."
+  troubles/vault: |-
+    `shop` itself times out when it calls `vault`.
+
+    `kubectl get pods,networkpolicies`
 predictions:
   troubles:
     ask: Which rule does each result violate?
@@ -95,27 +92,27 @@ messages:
   troubles/himself:
     expected: "{expected} for {row}"
     observed: you answered {answered}
-    next: A different server must have responded. Compare the addresses of dan and shop in `kubectl get pods -o wide`.
+    next: A different server must have responded. Which addresses did dan and shop have before your repair?
   ann:
     expected: shop logs the address of ann
     observed: it logged {visitor}
     happened: "`shop` logged no request from the address of `ann`."
-    next: Something rewrites the source. Compare `iptables -t nat -S POSTROUTING` on worker-1 and worker-4.
+    next: Follow the request out of `worker-1`, and compare that node with the healthy `worker-4`.
   ben:
     expected: shop logs the address of ben
     observed: it logged {visitor}
     happened: "`shop` logged no request from the address of `ben`."
-    next: Run `ssh worker-2 ip route get` with the address of shop, and see where that node sends the packet.
+    next: Where does `worker-2` send the packet? Compare that node with `worker-4`.
   cem:
     expected: shop logs the address of cem
     observed: it logged {visitor}
     happened: "`shop` logged no request from the address of `cem`."
-    next: Does the packet leave `worker-3` at all? Compare that node's `sysctl` settings with those of `worker-4`.
+    next: Does the packet leave `worker-3` at all? Compare that node with `worker-4`.
   dan:
     expected: shop logs the address of dan
     observed: it logged {visitor}
     happened: "`shop` logged no request from `dan`."
-    next: Compare the addresses of dan and shop in `kubectl get pods -o wide`, and find out where dan's came from. A Pod keeps its address until it is recreated.
+    next: Which Pod responds instead, and why? Start with `kubectl get pods -o wide`.
   vault:
     expected: vault is unreachable
     observed: shop can reach it

@@ -33,7 +33,7 @@ messages:
     expected: a restart within two minutes after the store stops responding
     observed: it still hangs
     happened: When the store hung, two minutes passed without a restart.
-    next: Only the start needs more time. Which probe is in charge of it?
+    next: Undo that change, and find out when and why the container is ended.
 hints:
   - "`kubectl describe pod -l app=metrics` says why the container restarts, and its log says what it was busy with."
   - Each start replays the whole log from its beginning. The startup probe allows `periodSeconds` times `failureThreshold` for that.

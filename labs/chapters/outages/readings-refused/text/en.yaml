@@ -19,7 +19,7 @@ messages:
   lasting:
     expected: 4 ready Pods again after the recorders are deleted
     happened: When the recorders were deleted, fewer than four came back in time.
-    next: Other Pods are waiting for the same places. What decides which of them the scheduler serves first?
+    next: Read the events of a waiting recorder, and compare it with the Pods that run.
   same:
     expected: the original image, and a request of 1200m
     happened: "`recorder` no longer has its image with a CPU request of `1200m`."

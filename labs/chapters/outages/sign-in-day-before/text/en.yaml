@@ -10,7 +10,7 @@ messages:
   serves:
     expected: 1 ready Pod of `accounts`
     happened: Three minutes after the power failed, still nobody could sign in.
-    next: Which nodes does `fencer` watch, and where does it run when it is needed?
+    next: Rehearse with `ssh NODE sudo poweroff -f`, and watch what `fencer` does. Start over afterward.
   serves/unschedulable:
     expected: 1 ready Pod of `accounts`
     observed: the failed node is out of service, but the new Pod has no node

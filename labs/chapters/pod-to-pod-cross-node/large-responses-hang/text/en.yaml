@@ -4,11 +4,11 @@ terms:
   - { term: conflist, chinese: 网络配置列表 }
 steps:
   new-pods: |-
-    Large downloads hang in the tunnel `vxlan0` between `worker-1` and `worker-2`. Over `ssh`, give all future Pods the largest MTU that fits, leaving the nodes' interfaces and firewalls alone (`sed -i` edits files).
+    Large downloads hang between `worker-1` and `worker-2`. Over `ssh`, fix that for all future Pods at the least cost in throughput, leaving the nodes' interfaces and firewalls alone (`sed -i` edits files).
 
     `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
   download: |-
-    Now get the download working, with that MTU in both `client` and `files`. Keep the settings of their Deployments.
+    New Pods are right now. Get the same repair to both `client` and `files`, keeping the settings of their Deployments.
 
     `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
 checks:
@@ -24,8 +24,8 @@ checks:
 messages:
   new-pods:
     expected: the tunnel's MTU in new Pods on both nodes
-    happened: "A new Pod does not match the tunnel: {found}."
-    next: On each node, compare `ip link show vxlan0` with the first file in `/etc/cni/net.d`.
+    happened: A new Pod is still not an exact fit for the path between the nodes.
+    next: Compare `ip link` in a Pod and on each node. Where does a new Pod get its settings?
   download/old:
     expected: the tunnel's MTU in the running Pods
     happened: "An application does not match the tunnel: {found}."
@@ -41,7 +41,7 @@ messages:
   network:
     expected: the original MTUs and addresses of eth0 and vxlan0
     happened: A node's `eth0` or `vxlan0` no longer has its original MTU and address.
-    next: Restore them, and lower the Pods' MTU instead.
+    next: Restore them, and change only what the Pods get.
   network/firewall:
     expected: the original firewall rules
     happened: The firewall belongs to another team, and {found}.

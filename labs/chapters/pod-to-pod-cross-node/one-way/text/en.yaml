@@ -49,22 +49,22 @@ messages:
   lost:
     expected: all {total} correct
     observed: "{right} correct; you chose {answered} for {row}"
-    next: The request reaches a Pod only if its node forwards packets. The reply also needs a route back. Check both on the destination node.
+    next: Inspect the destination node. What does it do with the request, and what would it do with a reply?
   to-b:
     expected: a reply from b
     observed: no reply
     happened: "`a` gets no reply from `b`."
-    next: Run `ssh worker-2 ip route get` with the address of `a`. Where does that lead?
+    next: Follow the request and the reply through `worker-2`. Where does that node send each?
   to-c:
     expected: a reply from c
     observed: no reply
     happened: "`a` gets no reply from `c`."
-    next: Ping `c`, and see where the packet stops. How do that node's kernel settings differ from those of `worker-1`?
+    next: Ping `c`, and see where the packet stops. How does that node differ from `worker-1`?
   real:
     expected: "{pod} sees the address of a"
     observed: "{seen}"
     happened: "`{pod}` sees the ping come from {seen}, instead of from `a`."
-    next: A rule is rewriting the source address, which hides the routing fault. Remove the rule and repair the route.
+    next: A rule is rewriting the source address, which only hides the fault. Remove it.
 hints:
   - Follow the request from a to the other Pod, then follow the reply all the way back.
   - "On each node, check two things: a route to every other Pod CIDR, and net.ipv4.ip_forward."

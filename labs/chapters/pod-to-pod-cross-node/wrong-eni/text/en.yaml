@@ -18,7 +18,7 @@ messages:
   reach:
     expected: a reply from db
     happened: "`reports` gets no reply from `db`."
-    next: Read `ssh worker-1 ip rule`. Three ENIs each give out three Pod addresses, in order, so which must `reports` use?
+    next: Compare how `worker-1` routes the packets of `reports` and of its other Pods. Three ENIs each give out three Pod addresses, in order.
   reach/nat:
     expected: db to see the address of reports
     happened: "`db` replies, but an address is rewritten on the way."

@@ -12,7 +12,7 @@ steps:
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.4`
   queue: |-
-    That leaves `queue`. Get its replies to `api`, with every IP address unchanged and every MAC address found by ARP.
+    That leaves `queue`. Get `api` to ping it, with every IP address unchanged and nothing hard-coded.
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.5`
 checks:
@@ -29,15 +29,15 @@ messages:
   cache:
     expected: a reply from cache across br0
     happened: "{found}."
-    next: Compare the states in `ip -br link`. Both ends of a veth pair must be up, and the node's end must be a port of `br0`.
+    next: Follow the path with `ip link`, on the node and in both namespaces.
   db:
     expected: a reply from db across br0
     happened: "{found}."
-    next: Run `bridge link`, and compare the `master` of each port.
+    next: Compare how `db` and `cache` are connected on the node.
   queue:
     expected: a reply from queue across br0
     happened: "{found}."
-    next: "If the request arrives, look at where the reply is sent: run `ip -n queue neigh`."
+    next: If the request arrives, find out where `queue` sends its reply.
   queue/addresses:
     expected: each namespace with only its original address
     happened: "A namespace no longer has just its original address: {found}."

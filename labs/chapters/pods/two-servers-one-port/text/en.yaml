@@ -2,10 +2,10 @@ terms:
   - { term: Pod IP, chinese: Pod 地址 }
   - { term: readiness probe, chinese: 就绪探针 }
 steps:
-  fails: Two servers share the Pod `office`, and both have `PORT` set to 8080. `admin` starts a second after `shop`.
+  both-run, shop-answers, admin-answers: The Service `office` should reach `shop` on port 80 and `admin` on 81. Press **Apply**, find out what goes wrong, and correct `office.yaml`, keeping both in one Pod.
+  own-probe: If `admin` hangs, it alone must become unready within a minute. Arrange that without editing either health check (`readinessProbe`).
+  fails: In the original file, both servers had `PORT` set to 8080. `admin` starts a second after `shop`.
   shown: Each of the two containers has its own readiness probe.
-  both-run, shop-answers, admin-answers: The Service `office` forwards port 80 to 8080 for `shop`, and 81 to 8081 for `admin`. Change only ports in `office.yaml` so that both servers respond, and press **Apply**.
-  own-probe: If `admin` hangs, it alone must become unready within a minute. Arrange that without editing either `readinessProbe`, a health check that finds its port by name.
 predictions:
   fails:
     ask: With the original `office.yaml`, which container keeps exiting?
@@ -78,7 +78,7 @@ messages:
     expected: admin becomes unready when it hangs
     observed: it stayed ready, or was never ready
     happened: When `admin` hung, the probes did not single it out.
-    next: The probe is not testing admin. Compare its port with admin's PORT.
+    next: Follow each probe in `kubectl describe pod office`. Which server responds to it?
   own-probe/crossed:
     expected: shop is unaffected when admin hangs
     observed: a probe of shop tests port {port}, where admin listens
@@ -88,7 +88,7 @@ messages:
     expected: admin becomes unready when it hangs
     observed: it stayed ready
     happened: "`admin` hung, and its probe did not notice."
-    next: Each probe calls the port that it names. Compare each `containerPort` with that container's PORT.
+    next: Follow each probe in `kubectl describe pod office`. Which server responds to it?
   one-pod:
     expected: one Pod with shop, admin and a readiness probe for each
     observed: "{what}"

@@ -3,7 +3,7 @@ terms:
   - { term: readiness probe, chinese: 就绪探针 }
 steps:
   restarted: Four replicas of `api` depend on a database that is about to go down. Their liveness probe calls `/healthz`, which also tests that database.
-  recovery: After 150 seconds, the database returns.
+  recovery: The database returns after 90 to 150 seconds, depending on the run. Assume the longest outage.
   no-restarts: Change `api.yaml` and press **Apply**, so that a database outage of up to 150 seconds restarts no container. On port 8080, `/livez` tests only the process, whereas `/ready` and `/healthz` also test the database.
   withheld: Customers still reach Pods that cannot serve them. Take those Pods out of the Service within 30 seconds, given that `/ready` on port 8080 tests the database and `/livez` does not.
   errors-end: The Pods must also come back quickly. Make the errors stop within 10 seconds of the database's return.

@@ -18,7 +18,7 @@ messages:
     expected: a ready Pod without restarts
     observed: the Pod of pricing is missing, is not ready or has restarted
     happened: No Pod of `pricing` stayed ready without a restart.
-    next: Read `Last State` and `Limits` in `kubectl describe pod`. If there is no Pod at all, run `kubectl events`.
+    next: Compare `kubectl describe pod` with the file. If there is no Pod at all, run `kubectl events`.
   guaranteed:
     expected: Guaranteed
     happened: "`pricing` is not running as one `Guaranteed` Pod."

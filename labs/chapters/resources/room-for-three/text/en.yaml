@@ -1,6 +1,6 @@
 steps:
   running, honest: |-
-    Two of three `search` replicas are `Pending` on a mostly idle node. Correct the CPU and memory requests so that all fit, still covering their real use, and press **Apply**.
+    Two of three `search` replicas are `Pending` on a mostly idle node. Correct `search.yaml` so that all run, each assured of what it really uses, and press **Apply**.
 
     `kubectl get pods`
 checks:
@@ -15,7 +15,7 @@ messages:
   running:
     expected: 3 ready replicas
     happened: "`search` did not end up with three ready replicas."
-    next: Read the events of a Pod that does not run. Compare `Allocatable` in `kubectl describe node` with three times your requests.
+    next: Read the events of a Pod that does not run, and compare them with `kubectl describe node`.
   honest:
     expected: a memory request that covers the real use
     happened: The memory request does not cover what a replica uses.

@@ -28,15 +28,15 @@ messages:
   read:
     expected: no request that returns the Secret db
     happened: A user can still read `db` through the API.
-    next: Lists and watches return whole objects. Allow only `get`, and only for the Secret that the user needs.
+    next: Read `kubectl auth can-i --list -n shop --as=licensing`. What does each verb return?
   exec:
     expected: no access to pods/exec in shop
     happened: A user can still reach the password without reading the Secret.
-    next: The shop has the password in a variable, which `kubectl exec` can print. Reading logs does not need that permission.
+    next: Where else is the password? Compare that with `kubectl auth can-i --list -n shop --as=dana`.
   workloads:
     expected: no permission to create or change workloads in shop
     happened: A user can still have the cluster fetch the password for them.
-    next: A Job's Pod can mount any Secret in its namespace. Bind the role only in the namespace where it is needed.
+    next: Read `kubectl auth can-i --list -n shop --as=ci`. Where does each permission come from?
   workloads/system:
     expected: no permission to create Jobs in kube-system
     observed: ci may create Jobs there

@@ -26,7 +26,7 @@ messages:
   connects/starts:
     expected: "`worker` to be rolled out"
     happened: The Pod of `worker` did not become ready.
-    next: Read `kubectl logs deployment/worker`. It complains about a value that `worker.yaml` does not set, so where does that value come from?
+    next: Read `kubectl logs deployment/worker`. Where does the value in its error come from?
   connects:
     expected: "the log line `cache: ok, queue: ok`"
     happened: "`worker` started, but did not report both connections as `ok`."

@@ -4,7 +4,7 @@ terms:
   - { term: targetPort, chinese: 目标端口 }
 steps:
   endpoints: |-
-    Both `payments` Pods run, but this request fails. Fix `service.yaml` so that the Service finds exactly those Pods, even after a rollout, and stays internal; then press **Apply**.
+    Both `payments` Pods run, but this request fails. Fix `service.yaml` so that it leads to them alone, even after a rollout, and stays internal; then press **Apply**.
 
     `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
   responds: |-
@@ -37,7 +37,7 @@ messages:
   responds/target:
     expected: a targetPort on which the Pods listen
     happened: The Service has endpoints, but the request does not reach the application.
-    next: The application prints its port when it starts. Read it with `kubectl logs deployment/payments`.
+    next: Compare the Service with `kubectl logs deployment/payments`.
   responds/local:
     expected: the internalTrafficPolicy Cluster, which is the default
     happened: A client on a node without a `payments` Pod would get no response.

@@ -3,13 +3,13 @@ terms:
   - { term: PersistentVolumeClaim, chinese: 持久卷声明 }
   - { term: node, chinese: 节点 }
 steps:
-  waits: The node of `db-0` stopped reporting minutes ago. The Pod, whose volume is on the network, is still `Terminating`.
-  writers: It is tempting to force the matter.
-  identity: Once the old Pod is gone, the StatefulSet `db` can act.
   runs: |-
-    `db-0` is stuck on a node that stopped reporting, which you can reach with `ssh`. Get it ready again, without ever running two database processes on its volume.
+    `db-0` has been stuck for minutes, and you can `ssh` to the nodes. Get it ready again, without ever running two database processes on its volume.
 
     `kubectl get pods -o wide`
+  waits: Before your repair, `db-0` stayed `Terminating` for minutes, although its volume is on the network.
+  writers: It is tempting to force the matter.
+  identity: Once the old Pod is gone, the StatefulSet `db` can act.
 predictions:
   identity:
     ask: A new `db-0` will replace this one. What stays the same?
@@ -80,7 +80,7 @@ messages:
     expected: db-0 is ready
     observed: "{phase}"
     happened: "`db-0` is not ready: {phase}."
-    next: The StatefulSet waits until the old Pod is gone. Log in to its node and check `systemctl status kubelet` and `crictl ps`.
+    next: Log in to the Pod's node, and find out what still runs there.
   one-writer:
     expected: one database process at a time
     observed: "{most} at the same time, on the same volume"

@@ -14,7 +14,7 @@ messages:
   runs/bound:
     expected: a bound claim
     happened: The claim `ledger` got no volume.
-    next: "`kubectl describe pvc ledger` says whom the claim is waiting for. Is that driver installed?"
+    next: Read the events in `kubectl describe pvc ledger`.
   runs:
     expected: a running Pod
     happened: The claim has a volume, but the Pod is not running.

@@ -2,7 +2,7 @@ terms:
   - { term: keep-alive, chinese: 长连接 }
   - { term: grace period, chinese: 宽限期 }
 steps:
-  billing: Every rollout loses requests from `billing`, which keeps its connections open; a request takes almost 4 seconds, and kube-proxy lags up to 3. Change only how the Pods stop, so that none is lost, and press **Apply**.
+  billing: Every rollout loses requests from `billing`, a client that exists only in the test run. Press **Apply** to watch, then change only how the Pods stop, so that none of its 4-second requests is lost.
   visitors, clean-exit: The old Pods must also be gone within 90 seconds, without SIGKILL. And `visitors`, who open a connection for each request, must lose none.
 checks:
   billing:
@@ -25,11 +25,11 @@ messages:
   stays-connected:
     expected: 0 lost requests
     happened: "`billing` lost requests during the rollout."
-    next: It stays connected to the old Pods until they exit. What would make it reconnect sooner?
+    next: In the test run, see how long an old Pod gets requests after it leaves the Service. How do they reach it?
   stops-listening:
     expected: 0 lost requests
     happened: "`billing` lost requests during the rollout."
-    next: The old Pods refuse new connections, but `billing` needs none. What would make it give up those that it has?
+    next: In the test run, see whether an old Pod still gets requests after it stops listening. How do they reach it?
   visitors:
     expected: 0 lost requests
     happened: "`visitors` lost requests during the rollout."

@@ -3,10 +3,10 @@ terms:
   - { term: endpoint, chinese: 端点 }
   - { term: rolling update, chinese: 滚动更新 }
 steps:
-  first: "`web` gets 200 requests a second, and a rollout is about to replace its four Pods."
-  lost: The application takes a moment to start, and exits 0.1 seconds after SIGTERM.
-  no-lost: "`web` serves `/ready` on port 8080 once started, and exits right after SIGTERM, while kube-proxy lags up to 3 seconds. Without changing the application, make its rollout lose no request, and press **Apply**."
+  no-lost: Every rollout of `web`, which serves `/` and `/ready` on port 8080, loses requests. Press **Apply** to see when, then edit `web.yaml` so that none is lost, without changing the application.
   never-fewer, in-time: "`web` also needs its full capacity. With four replicas, keep four endpoints ready throughout the rollout, and have the old Pods gone within 3 minutes."
+  first: Think back to the rollout before your repair.
+  lost: The application takes a moment to start, and exits 0.1 seconds after SIGTERM.
 predictions:
   first:
     ask: With the original `web.yaml`, what happens first when an old Pod is deleted?
@@ -70,12 +70,12 @@ messages:
     expected: 0 lost requests
     observed: "{lost} lost while new Pods started"
     happened: Requests were lost while new Pods started.
-    next: How could Kubernetes know when a new Pod listens?
+    next: In the test run, compare when a new Pod gets its first request with when it can respond.
   no-pause:
     expected: 0 lost requests
     observed: "{lost} lost while old Pods stopped"
     happened: Requests were lost while old Pods stopped.
-    next: SIGTERM arrives before kube-proxy stops sending requests. Which of the two can you delay?
+    next: In the test run, compare when an old Pod exits with when its last request arrives.
   short-pause:
     expected: 0 lost requests
     observed: "{lost} lost, with a pause of {preStopSeconds} s"

@@ -1,0 +1,117 @@
+// In a lab with a hidden cause, looking pays better than guessing.
+import { exec } from "@workbook/engine";
+import { labOf } from "@workbook/labs";
+import { expect, onTestFinished, test } from "vitest";
+import { wholeStartOf } from "../../labs/grading/grade.ts";
+import type { RequestsContent } from "../../src/pictures/drawings/requests/model.ts";
+import { readerOf } from "../../src/pictures/drawings/read.ts";
+import { createSight } from "../../src/pictures/drawings/reading/sight.ts";
+import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
+import { looksIn } from "../labs/covers.ts";
+import { openLiveLab } from "../labs/live-lab.ts";
+import { prepareLab } from "../../src/runtime/simulation/labs/labs.ts";
+
+async function play(id: string, ...lines: readonly string[]) {
+  const live = openLiveLab(labOf(id)!);
+  onTestFinished(live.close);
+  await live.finish();
+  for (const line of lines) {
+    live.type(line);
+    await live.finish();
+  }
+  return live;
+}
+
+function look(id: string, ...commands: readonly string[]) {
+  const start = wholeStartOf(labOf(id)!, prepareLab(id).start);
+  const seen = commands.map((command) => ({ command, output: exec(start, command).terminal }));
+  return { start, seen, offers: looksIn(liveDrawing(labOf(id)!, [start], seen)).join("\n") };
+}
+
+test.each(["kubectl delete pod nothing", "kubectl delete pods -l app=shop --now"])(
+  "the guess %j gets the symptom, and advice only on request",
+  async (line) => {
+    const reaction = (await play("kube-proxy/stale-node", line)).reaction({ isCovered: true });
+    expect(reaction.text).toContain("connections from `worker-1` failed");
+    expect([reaction.next, reaction.advice?.next]).toEqual([undefined, expect.any(String)]);
+  },
+);
+
+test("a file that fails as before gets no advice, but a new mistake does", async () => {
+  const live = await play("services/fix-a-service", "kubectl apply -f service.yaml");
+  expect(live.reaction({ isCovered: true }).next).toBeUndefined();
+  live.sync.write("service.yaml", "kind: [");
+  live.loop.apply();
+  await live.finish();
+  expect(live.reaction({ isCovered: true }).next).toBeDefined();
+});
+
+test("a later repair is not praised as if it were the current step", async () => {
+  const id = "certificates/x509-detective";
+  const live = await play(id, "ssh control-plane kubeadm certs renew apiserver-kubelet-client");
+  expect(live.reaction().text).toContain("`kubectl get nodes` still fails");
+  for (const line of [...labOf(id)!.solution.commands.slice(0, 2), "kubectl get nodes"]) {
+    live.type(line);
+    await live.finish();
+  }
+  expect(live.transcript.text).toMatch(/control-plane +Ready/);
+});
+
+test("questions that name the cause follow the repair, and do not delay its success", async () => {
+  const live = await play("kube-proxy/stale-node");
+  expect(live.position().current?.question).toBeUndefined();
+  live.type("kubectl label node worker-1 proxy=on");
+  await live.finish();
+  expect(live.position()).toMatchObject({ current: undefined, followUp: { id: "fails/worker-1" } });
+  live.answer({ fails: { "worker-1": { share: "50" } } });
+  await live.finish();
+  expect(live.position().current?.id).toBe("fails/worker-2");
+});
+
+test.each([
+  ["secrets/still-in-plain-text", "ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root", "wait"],
+  ["delivery/blocked-by-a-job", "flux suspend kustomization library", "wait"],
+  ["certificates/x509-detective", "ssh control-plane mv /etc/kubernetes/super-admin.conf /root", "wait"],
+  ["certificates/x509-detective", "ssh control-plane rm /etc/kubernetes/super-admin.conf", "bad"],
+])("only what cannot be put back is told as a broken rule: %s, %s", async (id, line, tone) => {
+  const live = await play(id, [...labOf(id)!.solution.commands, line].join("\n"));
+  expect([live.position().isRuleBroken, live.reaction().tone]).toEqual([true, tone]);
+});
+
+// The lab, a command that a learner would choose, and a part of the offer whose "?" it must open.
+test.each([
+  ["kube-proxy/stale-node", "kubectl get pods -n kube-system -o wide", "worker-"],
+  ["kube-proxy/stale-node", "kubectl -n kube-system get ds", "worker-"],
+  ["kube-proxy/stale-node", "ssh worker-1 iptables-save", "worker-1"],
+  ["dns/dns-down", "kubectl get deploy,pods -n kube-system", "deploy/web"],
+  ["dns/dns-down", "kubectl exec deploy/agent -- cat /etc/resolv.conf", "deploy/agent"],
+  ["ingress-l4/still-pending", "kubectl describe service news", "news"],
+  ["ingress-l4/still-pending", "kubectl get events", "news"],
+  ["ingress-l4/still-pending", "kubectl get svc -o yaml", "shop"],
+  ["certificates/x509-detective", "ssh control-plane kubeadm certs check-expiration", "logs"],
+  ["first-steps/fix-two-pods", "kubectl describe pod frontend", "events"],
+  ["ip-classes/dhcp-pool", "ssh worker-1 cat /var/lib/misc/dnsmasq.leases", "pc-3"],
+  ["pod-to-pod-same-node/repair-the-bridge", "ssh worker-1 bridge link", "exec db"],
+  ["storage/write-a-class", "kubectl get csidrivers", "pvc"],
+])("in %s, %j uncovers the picture", (id, command, offer) => {
+  expect(look(id, "date").offers).toContain(offer);
+  expect(look(id, command).offers).not.toContain(offer);
+});
+
+test("a Service's protocol is blamed only once it was printed, and after the faults of earlier steps", () => {
+  const { id, picture } = labOf("ingress-l7/which-error")!;
+  const faultsAfter = (command: string) => {
+    const { start, seen } = look(id, command);
+    const run = { start, world: start, worlds: [start], moment: "live", hasSeen: createSight(seen) } as const;
+    const content = typeof picture === "object" && readerOf(picture)?.read(run);
+    return (content as RequestsContent).lanes.flatMap(({ fault }) => fault?.kind ?? []);
+  };
+  expect(faultsAfter("kubectl get endpointslices")).toEqual([]);
+  expect(faultsAfter("kubectl get ingresses,services -o yaml")).toEqual(["path"]);
+  expect(faultsAfter("kubectl get ingresses,services,pods -o yaml")).toEqual([
+    "path",
+    "target",
+    "selector",
+    "protocol",
+  ]);
+});
