@@ -49,6 +49,13 @@ test("a command shows its real output, costs no attempt unless it is judged, and
   await form.locator("textarea").fill("echo 'open");
   await page.keyboard.press("Enter");
   await expect(form.getByRole("status")).toContainText("Not counted.");
+  await form.locator("textarea").fill("kubectl get names");
+  await page.keyboard.press("Tab");
+  await expect(form.locator("textarea")).toHaveValue("kubectl get namespace");
+  await expect(form.locator(".quiz-aside samp")).toHaveText(/^namespace\snamespaces$/);
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Tab");
+  await expect(form.locator("textarea")).not.toBeFocused();
   await form.locator("textarea").fill("kubectl get namespaces");
   await page.keyboard.press("Enter");
   await expect(form.getByRole("status")).toContainText("Look around as much as you like.");

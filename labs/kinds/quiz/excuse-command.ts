@@ -35,8 +35,8 @@ export function excuseCommand(run: QuestionRun, refused: RefusedCommand): Excuse
 /** One command that asks for help, perhaps with filters. */
 const HELP = /^(?:[^;&|\n]* )?(?:--help|-h|help(?: [a-z-]+)*)['"]?(?: 2>&1)? *(?:\|[^;&\n]*)?$/;
 
-/** With these, the verb of a change leaves nothing behind. */
-const REHEARSAL = /\s(?:--dry-run|--rm|can-i)\b/;
+/** A Pod or container that is removed afterwards is a way to look. */
+const TEMPORARY = /\s--rm\b/;
 
 function classify(run: QuestionRun, typed: TypedCommand, refused: RefusedCommand): Excuse["kind"] | undefined {
   const { verdict, seemsToChange } = refused;
@@ -44,7 +44,7 @@ function classify(run: QuestionRun, typed: TypedCommand, refused: RefusedCommand
   if (verdict.reason === "out-of-scope" || hasChangedObjects(typed)) return undefined;
   if (HELP.test(typed.line)) return "look";
   if (isMistyped(run, typed)) return isForeseen(run, typed) ? undefined : "slip";
-  if (seemsToChange && !REHEARSAL.test(typed.line)) return undefined;
+  if (seemsToChange && !TEMPORARY.test(typed.line)) return undefined;
   return attemptsTask(run, typed, verdict) ? undefined : "look";
 }
 

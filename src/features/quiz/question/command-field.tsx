@@ -60,7 +60,7 @@ export function CommandField({
       <div aria-live="polite">
         {completion.candidates.length === 0 ? null : (
           <p className="quiz-aside">
-            <samp>{completion.candidates.join("\u2003")}</samp>
+            <samp>{completion.candidates.join(" ")}</samp>
           </p>
         )}
       </div>

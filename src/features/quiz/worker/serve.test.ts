@@ -43,6 +43,8 @@ test.each([
   "ssh worker-1 ip route",
   "cat theme.yaml",
   "helm list",
+  "kubectl run probe --rm -i --restart=Never --image=busybox:1.37 -- hostname",
+  "kubectl logs -n kube-system -l k8s-app=kube-dns",
   "kubectl label --help",
   "kubectl auth can-i delete pods",
   `${LABEL} a=b --dry-run=server`,
