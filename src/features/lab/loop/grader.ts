@@ -2,7 +2,7 @@ import type { Report, Submission } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
-import { seemsToChange } from "./commands.ts";
+import { seemsToChange } from "../../../runtime/console/command-effects.ts";
 import { isSolvedBy } from "./is-solved.ts";
 import type { Action, LoopState, Result } from "./state.ts";
 import { hasStarterFiles, isSame } from "./submission.ts";

@@ -5,7 +5,7 @@ import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { loopText } from "../text/loop.ts";
-import { appliesFiles, seemsToChange } from "./commands.ts";
+import { appliesFiles, seemsToChange } from "../../../runtime/console/command-effects.ts";
 import { createGrader, type Grader } from "./grader.ts";
 import type { Action, LoopState, Result } from "./state.ts";
 import { listGainedSteps } from "./steps.ts";

@@ -2,7 +2,7 @@
 import { describeFailure, fill, type Finding, gapSentence, type Report } from "@workbook/labs";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { gapsIn, messageOf } from "../../../workbench/findings/findings.ts";
-import { listMovedNames, stopsStaticPod } from "../loop/commands.ts";
+import { listMovedNames, stopsStaticPod } from "../../../runtime/console/command-effects.ts";
 import type { Position } from "../loop/position.ts";
 import type { LoopState, Result } from "../loop/state.ts";
 import { listGainedSteps } from "../loop/steps.ts";

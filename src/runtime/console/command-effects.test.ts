@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { appliesFiles, seemsToChange } from "./commands.ts";
+import { appliesFiles, seemsToChange } from "./command-effects.ts";
 
 test.each([
   ["kubectl -n shop delete pod web", true],
