@@ -2,9 +2,9 @@ import { useEffect, useEffectEvent } from "react";
 import { type Playback, usePlayback } from "../../../ui/player/use-playback.ts";
 import { useMayMove } from "../../../ui/use-motion.ts";
 
-const CARD_MILLIS = 8000;
+const CARD_MILLIS = 9000;
 /** A card moves for this share of its time, and then holds still to be read. */
-const MOVING_SHARE = 0.55;
+const MOVING_SHARE = 0.45;
 /** An opened card is near its end, so that Play soon goes on to the next. */
 const OPENED_SHARE = 0.9;
 
