@@ -32,6 +32,7 @@ questions:
       claim: kube-proxy polls etcd for Services.
       disproof: We cut kube-proxy off from etcd on `worker-1`, and from the API server on `worker-2`. A new Service works from the first node, but not from the second.
     chapter: components
+    figure: The API server is the hub
     lab: components/stop-one-thing
     sources:
       - https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/
@@ -65,6 +66,7 @@ questions:
       claim: A Pod gets variables for every Service in the cluster.
       disproof: The Pod has variables only for `early` and for the API server's Service, `kubernetes`. `late` was created after it started, and `other` is in another namespace.
     chapter: dns
+    figure: CoreDNS responds
     lab: service-discovery/order-matters
     sources:
       - https://kubernetes.io/docs/concepts/containers/container-environment/
@@ -84,6 +86,7 @@ questions:
       claim: The containers of a Pod see each other's processes by default.
       disproof: The helper reaches nginx on `localhost`, but its process list has no nginx.
     chapter: pods
+    figure: one-volume
     lab: pods/share-the-pids
     sources:
       - https://kubernetes.io/docs/concepts/workloads/pods/
@@ -101,6 +104,7 @@ questions:
       claim: CNI is only a standard, so you must write your own plugin.
       disproof: A node has no network. One configuration file that names two ready-made plugins makes it ready, and the waiting Pod gets an address.
     chapter: cni
+    figure: plugin-calls
     lab: cni/be-the-runtime
     sources:
       - https://github.com/containernetworking/plugins/blob/main/README.md
@@ -119,6 +123,7 @@ questions:
       claim: A Service sends connections to its Pods in turn.
       disproof: With two Pods, the same one responds several times in a row, because the rule selects at random in the default iptables mode.
     chapter: load-balancing
+    figure: one-connection-one-pod
     lab: load-balancing/one-busy-pod
     sources:
       - https://linkerd.io/2/features/load-balancing/
@@ -147,9 +152,11 @@ questions:
     answer: |-
       **Every Pod has its own IP address, and reaches every other Pod without NAT,** unless a policy forbids it. In addition, a node's agents, such as the kubelet, must reach the Pods on that node.
 
-      The other principles follow from these. The network is flat, a Pod's containers share its address, and other Pods see the same address as the Pod itself. So an application can treat its Pod like a virtual machine, with no port mapping.
+      Kubernetes only states the rules, and a network plugin implements them. There is no official list of nine, but you can count them like this:
 
-      Kubernetes only states the rules. A network plugin implements them, and Services add stable addresses on top.
+      - **Four basics:** each Pod has an address, its containers share it, the network is flat, and a Pod needs no port mapping, like a virtual machine.
+      - **Three requirements:** no NAT between Pods, no NAT between a node and its Pods, and other Pods see the same address as the Pod itself.
+      - **Two on top:** Services give Pods stable addresses, and external, node, Service and Pod addresses form separate layers.
     mistake:
       claim: The bridge `docker0` assigns a Pod's address.
       disproof: The node has no `docker0`. The Pod's address is in the records of the CNI plugin `host-local`.

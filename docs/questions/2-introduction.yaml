@@ -10,6 +10,7 @@ questions:
 
       So a manual fix to a field that Git sets is soon undone. To roll back, revert the commit.
     chapter: delivery
+    figure: Neither you nor the pipeline
     lab: delivery/fix-that-never-arrived
     sources:
       - https://github.com/open-gitops/documents/blob/main/PRINCIPLES.md
@@ -24,6 +25,7 @@ questions:
 
       Unlike a virtual machine, it has no kernel of its own. That is why it starts quickly, and also why a kernel vulnerability can expose every container on the node.
     chapter: containers
+    figure: A container is a process
     lab: containers/build-a-container
     sources:
       - https://github.com/opencontainers/runtime-spec/blob/main/config-linux.md
@@ -50,6 +52,7 @@ questions:
   - id: scheduler
     topic: kube-scheduler
     question: How does the scheduler choose a node?
+    isCommon: true
     answer: |-
       **It filters, scores and binds.** The scheduler watches for Pods without a node. Filters remove the nodes that cannot run the Pod, because of its requests, their taints, affinity rules or volumes.
 
@@ -60,6 +63,7 @@ questions:
       claim: When a node fails, the scheduler migrates its Pods.
       disproof: We crash the node of a Pod that has no controller. Seven minutes later, the Pod is being deleted there, and nothing runs on the healthy node.
     chapter: scheduler
+    figure: Filtering removes nodes
     lab: scheduler/filter-table
     sources:
       - https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
@@ -78,6 +82,7 @@ questions:
       claim: A node and its Pods need a certificate between them.
       disproof: The kubelet probes this Pod over plain HTTP. The Pod was given a token and the CA's certificate for calling the API server, but no certificate or key of its own.
     chapter: certificates
+    figure: The API server has a certificate
     lab: certificates/match-certificates
     sources:
       - https://kubernetes.io/docs/setup/best-practices/certificates/
@@ -96,6 +101,7 @@ questions:
       claim: Stateful applications such as databases cannot run in Kubernetes.
       disproof: We store a value in Redis and delete its Pod. The replacement has the same name, and still has the value.
     chapter: stateful
+    figure: Each ordinal
     lab: stateful/move-the-database
     sources:
       - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/

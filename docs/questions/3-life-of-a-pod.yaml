@@ -2,7 +2,7 @@ title: The life of a Pod
 questions:
   - id: service-types
     topic: Access from outside
-    question: Which Service types are there, and which admit outside clients?
+    question: Which Service types are there, and how does traffic get in and out?
     isCommon: true
     answer: |-
       **NodePort and LoadBalancer admit outside clients.** The default type, ClusterIP, gives a set of Pods a stable address inside the cluster.
@@ -10,17 +10,22 @@ questions:
       NodePort adds the same port on every node, by default between 30000 and 32767. LoadBalancer adds an external load balancer, which a cloud or an add-on must provide. The fourth type, ExternalName, is only a DNS alias.
 
       An Ingress or a Gateway is not a Service type. It routes HTTP to Services, and its proxy is usually exposed through one of these types itself.
+
+      Outside clients also need a public DNS record, because the cluster's names resolve only inside it. Outgoing traffic needs no Service, and usually leaves with its node's address. NetworkPolicies can restrict both directions.
     mistake:
       claim: Outside clients can reach a node port only through an Ingress.
       disproof: The cluster has no Ingress, and a computer outside it gets the page from the node port.
     chapter: services
+    figure: The three types
     lab: services/open-to-the-outside
     sources:
       - https://kubernetes.io/docs/concepts/services-networking/service/
+      - https://kubernetes.io/docs/concepts/services-networking/network-policies/
 
   - id: pod-creation
     topic: Creating a Pod
     question: What happens when a Pod is created?
+    isCommon: true
     answer: |-
       **The API server stores it, the scheduler binds it, and the kubelet starts it.** First the request is authenticated, authorized and admitted. For a Deployment, controllers create a ReplicaSet and then the Pod.
 
@@ -31,6 +36,7 @@ questions:
       claim: The scheduler tells the kubelet to start the Pod.
       disproof: "`web` is bound while the kubelet is stopped. We then stop the scheduler and start the kubelet. `web` starts all the same, while a later Pod stays `Pending` for lack of a scheduler."
     chapter: kubelet
+    figure: The kubelet decides
     lab: pod-creation/sequence
     sources:
       - https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
@@ -49,6 +55,7 @@ questions:
       claim: Kubernetes stops a Pod only once no more traffic is sent to it.
       disproof: We delay kube-proxy's updates, as in a busy cluster. The Pod is already gone while the node's rule still sends connections to its address.
     chapter: termination
+    figure: deletion-race
     lab: termination/zero-lost-requests
     sources:
       - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination
@@ -67,6 +74,7 @@ questions:
       claim: The Cluster Autoscaler adds a node when the nodes are busy.
       disproof: A node's CPU is fully used for two minutes, and no node is added. Then an idle Pod's request does not fit, and a second node arrives.
     chapter: autoscaling
+    figure: The two autoscalers
     lab: autoscaling/will-a-node-come
     sources:
       - https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
@@ -74,21 +82,25 @@ questions:
 
   - id: probes
     topic: Failure detection and probes
-    question: How are failed containers and nodes detected?
+    question: How are failures of containers, nodes and the cluster detected?
     isCommon: true
     answer: |-
-      **Containers by probes, and nodes by heartbeats.** The kubelet notices an exit by itself, and probes a running container with HTTP, TCP, gRPC or a command.
+      **Containers by probes, nodes by heartbeats, and the control plane by health endpoints.** The kubelet notices an exit by itself, and probes a running container with HTTP, TCP, gRPC or a command.
 
       A failing liveness probe gets the container restarted. A failing readiness probe only takes the Pod out of its Services. A startup probe holds both back until it first succeeds, which protects a slow start. If it keeps failing, the container is restarted.
 
       By default, a node without heartbeats for 50 seconds is marked as unreachable. Its Pods are evicted five minutes later, and a Deployment replaces its own. A StatefulSet waits until the old Pod is confirmed gone.
+
+      No single check covers the whole cluster. Start with `kubectl get --raw '/readyz?verbose'`, which includes etcd, and then look at the nodes and the Pods in `kube-system`.
     mistake:
       claim: A startup probe runs only once.
       disproof: The event counts several failures of the startup probe. The Pod then becomes ready without a restart, so all were in one start.
     chapter: probes
+    figure: probe-a-hang
     lab: probes/slow-starter
     sources:
       - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-probes
+      - https://kubernetes.io/docs/reference/using-api/health-checks/
       - https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
 
   - id: placement
@@ -105,6 +117,7 @@ questions:
       claim: The scheduler places Pods by the nodes' current usage.
       disproof: "`worker-1` is fully busy, and `worker-2` is idle but mostly reserved by requests. The new Pod fits on both, and goes to the busy one."
     chapter: scheduling-methods
+    figure: To dedicate a node
     lab: scheduling-methods/sentence-to-yaml
     sources:
       - https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
@@ -123,6 +136,7 @@ questions:
       claim: When you scale a Deployment, kubectl calls its controller.
       disproof: With the controllers stopped, the command still succeeds, because it only changes the stored object. Once we start them again, they read it and create the missing Pods.
     chapter: controllers
+    figure: Events only wake
     lab: controllers/missed-event
     sources:
       - https://kubernetes.io/docs/concepts/architecture/controller/

@@ -14,6 +14,7 @@ questions:
       claim: The API server starts the controllers that act on an object.
       disproof: "We stop the controllers. The API server accepts a Deployment, but starts nothing: a minute later, there is still no ReplicaSet or Pod."
     chapter: api-server
+    figure: A write passes
     lab: api-server/five-refusals
     sources:
       - https://kubernetes.io/docs/concepts/security/controlling-access/
@@ -22,6 +23,7 @@ questions:
   - id: same-node
     topic: Pod to Pod on one node
     question: How do two Pods on one node communicate?
+    isCommon: true
     answer: |-
       **Through veth pairs and, with many plugins, a bridge.** Each Pod has its own network namespace. Its `eth0` is one end of a veth pair, whose other end is attached to the node's bridge.
 
@@ -32,6 +34,7 @@ questions:
       claim: The bridge uses ARP to find the destination Pod.
       disproof: In the capture, the request comes from the client Pod, `10.244.0.2`. The bridge, `10.244.0.1`, asks nothing.
     chapter: pod-to-pod-same-node
+    figure: A packet between two Pods
     lab: pod-to-pod-same-node/first-ping
     sources:
       - https://www.cni.dev/plugins/current/main/bridge/
@@ -39,6 +42,7 @@ questions:
   - id: across-nodes
     topic: Pod to Pod across nodes
     question: How do Pods on different nodes communicate?
+    isCommon: true
     answer: |-
       **By routes or through a tunnel.** Usually each node has its own Pod CIDR. The destination is outside the source Pod's subnet, so the Pod sends the packet to its gateway, the node.
 
@@ -49,6 +53,7 @@ questions:
       claim: ARP for the remote Pod fails first, and then the packet takes the default route.
       disproof: The only ARP request is for the gateway, `10.244.0.1`. The route is chosen first, so the Pod never asks for the remote address.
     chapter: pod-to-pod-cross-node
+    figure: VXLAN adds
     lab: pod-to-pod-cross-node/routes-by-hand
     sources:
       - https://github.com/flannel-io/flannel/blob/master/Documentation/backends.md
@@ -66,6 +71,7 @@ questions:
       claim: The Pod first tries ARP for the cluster IP.
       disproof: The request succeeds, and the only ARP request is for the gateway, `10.244.0.1`.
     chapter: pod-to-service
+    figure: A Pod's packet passes
     lab: pod-to-service/there-and-back
     sources:
       - https://kubernetes.io/docs/reference/networking/virtual-ips/
@@ -85,6 +91,7 @@ questions:
       claim: The modes are userspace, iptables and, as the newest, IPVS.
       disproof: kube-proxy refuses to start in userspace mode. In IPVS mode, it tells you to move to nftables.
     chapter: kube-proxy
+    figure: kube-proxy configures
     lab: kube-proxy/three-modes
     sources:
       - https://kubernetes.io/docs/reference/networking/virtual-ips/
@@ -100,6 +107,7 @@ questions:
 
       So an outside server sees the node or the gateway, and that is the address to put on its allowlist.
     chapter: egress
+    figure: Nodes with public addresses
     lab: egress/masquerade-by-hand
     sources:
       - https://kubernetes.io/docs/tasks/administer-cluster/ip-masq-agent/
@@ -115,6 +123,7 @@ questions:
 
       With `Local`, a node uses only its own Pods, and health checks exclude nodes that have none. The client's address is preserved, but the load can be uneven.
     chapter: ingress-l4
+    figure: The load balancer may pick
     lab: ingress-l4/wrong-node
     sources:
       - https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/
@@ -131,6 +140,7 @@ questions:
 
       The Ingress API remains supported, but is frozen. Kubernetes recommends Gateway API, which separates the entry point from the routes, and has fields for weights and header matches.
     chapter: ingress-l7
+    figure: The Gateway and the HTTPRoute
     lab: ingress-l7/write-the-rules
     sources:
       - https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/

@@ -2,7 +2,7 @@ title: Inside the components
 questions:
   - id: etcd
     topic: etcd
-    question: How does etcd stay consistent?
+    question: How does etcd stay consistent, even with concurrent writers?
     isCommon: true
     answer: |-
       **With Raft: one leader orders the writes, and each counts only once a majority has stored it.** If the leader's heartbeats stop, the others elect a new one, which also takes a majority.
@@ -10,13 +10,17 @@ questions:
       Any two majorities overlap, so at most one side of a partition can commit writes. Without a majority, the cluster's state cannot change, although running Pods keep running.
 
       Three members tolerate one failure, and five tolerate two. Four tolerate no more than three do, which is why an odd number is recommended.
+
+      **Optimistic locking keeps writers from overwriting each other.** An update carries the `resourceVersion` that its client read. If the object has changed since, the API server responds with 409 Conflict, and the client must read it again and retry.
     mistake:
       claim: etcd must have an odd number of members.
       disproof: A cluster of four members accepts a write, and another after we stop one member.
     chapter: etcd
+    figure: copies-for-a-write
     lab: etcd/four-members
     sources:
       - https://etcd.io/docs/v3.6/faq/
+      - https://kubernetes.io/docs/reference/using-api/api-concepts/
 
   - id: kubelet
     topic: The kubelet
@@ -32,6 +36,7 @@ questions:
       claim: The kubelet runs no health checks on static Pods.
       disproof: This static Pod's liveness probe calls the wrong port. The kubelet reports the failure, and restarts the container.
     chapter: kubelet
+    figure: Three kinds of news
     lab: kubelet/without-api-server
     sources:
       - https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/

@@ -14,6 +14,7 @@ questions:
       claim: Every change to a Deployment starts a rollout.
       disproof: After scaling, there is still one ReplicaSet. Only the change to the Pod template creates a second.
     chapter: deployments
+    figure: Three replicas briefly
     lab: deployments/roll-back
     sources:
       - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
@@ -84,6 +85,7 @@ questions:
       claim: Heapster collects the cluster's metrics.
       disproof: "`kubectl top` works without Heapster, which is retired, and fails once metrics-server is stopped."
     chapter: monitoring
+    figure: Prometheus collects
     lab: monitoring/write-the-alert
     sources:
       - https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/
@@ -121,6 +123,7 @@ questions:
       claim: Every node must be able to reach a persistent volume.
       disproof: This volume is a directory on `worker-2` alone. It is bound all the same, and the scheduler sends the Pod to it.
     chapter: storage
+    figure: You write the Pod
     lab: storage/rescue-the-data
     sources:
       - https://kubernetes.io/docs/concepts/storage/persistent-volumes/

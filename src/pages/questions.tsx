@@ -1,11 +1,12 @@
 import { useHistory, useLocation } from "@docusaurus/router";
-import data from "@generated/workbook/default/interview.json";
 import Layout from "@theme/Layout";
 import { type ReactNode, useState } from "react";
-import type { QuestionGroup } from "../features/quiz/interview/interview-question.ts";
+import { interviewGroups } from "../features/quiz/interview/interview-data.ts";
+import { PracticeLinks } from "../features/quiz/interview/practice-links.tsx";
 import { QuestionCard } from "../features/quiz/interview/question-card.tsx";
 import { useIsHydrated } from "../ui/loading/use-is-hydrated.ts";
 import { questionsText } from "../features/quiz/text/questions.ts";
+import { UnsavedNotice } from "../features/quiz/unsaved-notice.tsx";
 import "../features/quiz/interview/questions.css";
 
 /** The source notes as interview questions. The address holds the filter, so that Back and links keep it. */
@@ -15,7 +16,7 @@ export default function QuestionsPage(): ReactNode {
   const isHydrated = useIsHydrated();
   const [areAllOpen, setAllOpen] = useState(false);
   const isNarrowed = isHydrated && new URLSearchParams(search).has("common");
-  const groups = (data as readonly QuestionGroup[]).map((group) => ({
+  const groups = interviewGroups.map((group) => ({
     ...group,
     questions: group.questions.filter(({ isCommon = false }) => isCommon || !isNarrowed),
   }));
@@ -25,6 +26,7 @@ export default function QuestionsPage(): ReactNode {
         <h1>{questionsText.title()}</h1>
         <p>{questionsText.lead()}</p>
         <form className="claim-filter">
+          <PracticeLinks selection={isNarrowed ? "common" : "all"} />
           <label>
             <input
               type="checkbox"
@@ -49,11 +51,12 @@ export default function QuestionsPage(): ReactNode {
               <QuestionCard
                 key={question.id}
                 question={question}
-                isOpen={areAllOpen || (isHydrated && hash === `#${question.id}`)}
+                startsOpen={areAllOpen || (isHydrated && hash === `#${question.id}`)}
               />
             ))}
           </section>
         ))}
+        <UnsavedNotice />
       </main>
     </Layout>
   );

@@ -6,7 +6,7 @@ import { reviewText } from "../features/quiz/text/review.ts";
 
 const Queue = lazy(async () => ({ default: (await import("../features/quiz/review/queue.tsx")).Queue }));
 
-/** Spaced repetition of the quiz questions. */
+/** Spaced repetition of quiz and interview questions. */
 export default function ReviewPage(): ReactNode {
   const waiting = <p>{reviewText.loading()}</p>;
   return (

@@ -22,7 +22,8 @@ const ABSENT: Readonly<Record<string, RegExp>> = {
   monitoring: /heapster/,
 };
 
-const questions = makeInterview(top, readPages(top), words).flatMap((group) => group.questions);
+const pages = readPages(top);
+const questions = makeInterview(top, { pages, english: pages }, words).flatMap((group) => group.questions);
 const disproofs = readDisproofs(top);
 
 test("each question has its own id, a short answer and a source", () => {
@@ -31,6 +32,20 @@ test("each question has its own id, a short answer and a source", () => {
     expect(answer.split(/\s+/).length, id).toBeLessThanOrEqual(ANSWER_WORDS_MAX);
     expect(sources.join(" "), id).toMatch(/^(https:\/\/\S+ ?)+$/);
   }
+});
+
+test("a figure is found by its English caption, and shown in the page's language", () => {
+  const translated = pages.map((page) => ({
+    ...page,
+    text: page.text.replace("caption: The three types", "caption: 三种"),
+  }));
+  const figures = makeInterview(top, { pages: translated, english: pages }, words).flatMap((group) =>
+    group.questions.filter(({ id }) => id === "service-types").map(({ chapterFigure }) => chapterFigure),
+  );
+  expect(figures).toEqual([{ kind: "static", spec: expect.stringContaining("三种") }]);
+  expect(() => makeInterview(top, { pages, english: translated }, words)).toThrow(
+    'service-types: the chapter services has no figure "The three types"',
+  );
 });
 
 test("each wrong answer has a run", () => {

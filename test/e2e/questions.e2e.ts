@@ -9,13 +9,17 @@ test("an interview question hides its answer, and plays the run against the wron
   await expect(page.locator(".asked")).toHaveCount(42);
   await expect(question.getByText("Wrong answer")).toBeHidden();
   await question.locator("summary").press("Enter");
+  await expect(question.getByText("Wrong answer")).toBeInViewport();
   expect(fetched.filter((url) => url.includes("/run-"))).toEqual([]);
-  await question.getByRole("button", { name: "Watch the run" }).click();
-  await question.locator(".quiz-run").scrollIntoViewIfNeeded();
+  const watch = question.getByRole("button", { name: "Watch the run" });
+  await watch.evaluate((button) => button.scrollIntoView({ block: "end" }));
+  await watch.click();
+  await expect(question.locator(".quiz-run")).toBeInViewport({ ratio: 0.95 });
   await expect(question.locator("mark").last()).toBeVisible();
   await expect(question.locator("mark").last()).toContainText("violates PodSecurity");
   expect(await axe(page)).toEqual([]);
   await page.getByLabel("Show all answers").check();
+  await expect(page.locator(".asked figure")).toHaveCount(30);
   await page.setViewportSize({ width: 360, height: 740 });
   await expect.poll(() => overflowOf(page.locator("html"))).toBe(0);
 });
@@ -24,10 +28,48 @@ test("a link opens its question, the filter survives a reload, and print has the
   await page.goto("/questions/#etcd");
   await expect(page.getByText("With Raft")).toBeInViewport();
   await page.getByLabel("Only the most common").click();
-  await expect(page.locator(".asked")).toHaveCount(22);
+  await expect(page.locator(".asked")).toHaveCount(26);
   await page.reload();
-  await expect(page.locator(".asked")).toHaveCount(22);
+  await expect(page.locator(".asked")).toHaveCount(26);
   await expect(page.getByText("With Raft")).toBeHidden();
   await page.emulateMedia({ media: "print" });
   await expect(page.getByText("With Raft")).toBeVisible();
 });
+
+test(
+  "marks reach the review and another tab, and a shuffled round survives a reload",
+  AXE,
+  async ({ page, context }) => {
+    const list = await context.newPage();
+    await list.goto("/questions/#scheduler");
+    await list.getByRole("button", { name: /^Again/ }).click();
+    await expect(list.locator("summary:focus")).toContainText(/choose a node.*Again/);
+    await page.goto("/review/");
+    await expect(page.getByText("Questions due: 1")).toBeVisible();
+
+    await page.goto("/questions/?common");
+    await expect(page.getByRole("link", { name: "Repeat your misses (1)" })).toBeVisible();
+    await page.getByRole("link", { name: "Shuffle and practice" }).click();
+    const card = page.locator(".flashcard");
+    const mark = async (key: string): Promise<void> => {
+      await expect(card).toBeFocused();
+      await page.keyboard.press("Space");
+      await page.keyboard.press(key);
+    };
+    await card.getByRole("button", { name: "Show the answer" }).dblclick();
+    await expect(card.locator("figcaption")).toContainText("Filtering removes nodes");
+    expect(await axe(page)).toEqual([]);
+    await card.getByRole("button", { name: "I knew it Returns tomorrow" }).click();
+    const second = await card.getByRole("heading").innerText();
+    await page.reload();
+    await expect(card.getByRole("heading")).toHaveText(second);
+    // The second of ten cards is missed, and missed again when it returns.
+    for (const key of "1222222221") await mark(key);
+    await expect(page.getByText("that you know: 9 of 26")).toBeVisible();
+    await expect(page.locator(".quiz-result")).toContainText(/9 of 10 correct.*17 questions are left/);
+
+    await expect(list.locator('summary [data-self-mark="knew"]')).toHaveCount(9);
+    await list.getByRole("link", { name: "Repeat your misses (1)" }).click();
+    await expect(list.locator(".flashcard h2")).toHaveText(second);
+  },
+);

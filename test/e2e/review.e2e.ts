@@ -16,7 +16,7 @@ const [old, sure, recent] = quizzes.flatMap(({ chapter, items }) =>
   ),
 );
 
-test("the review asks what is due, wrong and sure first, and exports the answers", AXE, async ({ page }) => {
+test("the review asks what is due, mistakes first, keeps its round, and exports the answers", AXE, async ({ page }) => {
   if (old === undefined || sure === undefined || recent === undefined) throw new Error("too few questions");
   const right = { isRight: true, wasRightFirst: true, attempts: 1, savedAt: Date.now() };
   const items = {
@@ -35,17 +35,19 @@ test("the review asks what is due, wrong and sure first, and exports the answers
   await expect(page.locator(".progress-ring")).toContainText("Reviews due 2");
   await page.getByRole("link", { name: "Review (2 due)" }).click();
   await expect(page.getByText("Questions due: 2")).toBeVisible();
-  await expect(page.getByText("wrong, although you were sure")).toBeVisible();
   await page.locator(`[data-item="${sure.id}"]`).getByRole("button", { name: "Show the answer" }).click();
+  await expect(page.getByText("Returns in this round")).toBeVisible();
   expect(await axe(page)).toEqual([]);
   expect(await axeInDark(page)).toEqual([]);
   for (const { id, right: option } of [old, sure]) {
-    await page.getByRole("button", { name: "Next question" }).click();
+    if (id === old.id) await page.reload();
+    else await page.getByRole("button", { name: "Next question" }).click();
     await expect(page.locator(`[data-item="${id}"] .quiz-recall`)).toBeVisible();
     await expect(page.getByRole("radio")).toHaveCount(0);
     await page.getByRole("button", { name: "Show the options" }).click();
     await page.locator(`[data-item="${id}"] input[value="${option}"]`).check();
     await page.locator(`[data-item="${id}"] [type="submit"]`).first().click();
+    await expect(page.getByText(id === old.id ? /Returns in \d+ days/ : "Returns tomorrow")).toBeVisible();
   }
   await page.getByRole("button", { name: "See the result" }).click();
   await expect(page.locator(".quiz-result")).toBeFocused();
@@ -63,7 +65,7 @@ test("the review asks what is due, wrong and sure first, and exports the answers
   expect(history?.map(({ isRight }) => isRight)).toEqual([false, false, true]);
 });
 
-test("cramming asks the chosen chapters, and stores nothing", AXE, async ({ page }) => {
+test("cramming asks the chosen chapters, keeps its round, and stores no answers", AXE, async ({ page }) => {
   await page.goto("/review/?chapters=nonsense");
   await expect(page.getByRole("alert")).toContainText("no quiz: nonsense");
   await page.getByText("Cram chosen chapters").click();
@@ -73,5 +75,7 @@ test("cramming asks the chosen chapters, and stores nothing", AXE, async ({ page
   await expect(page.getByText(`Cramming ${questionsOn("cni").length} questions`)).toBeVisible();
   await page.getByRole("button", { name: "Show the answer" }).click();
   await expect(page.locator('.quiz-steps [data-mark="wrong"]')).toHaveCount(1);
+  await page.reload();
+  await expect(page.locator(".quiz-steps [aria-current]")).toHaveText("2");
   expect(await storedProgress(page)).toBeNull();
 });

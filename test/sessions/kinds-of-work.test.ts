@@ -14,6 +14,7 @@ import { ETCD_CLUSTER, FREE_CLUSTER } from "../../src/runtime/protocol/free-clus
 import { packMoment } from "../../src/runtime/protocol/moment.ts";
 import { playgroundOf } from "../../src/runtime/protocol/playground.ts";
 import { isFinished, withFinished } from "../../src/runtime/storage/work/finished-chapters.ts";
+import { interviewMarkOf, withInterviewMark } from "../../src/runtime/storage/work/interview-marks.ts";
 import { markOf, storedAnswers, withAnswer } from "../../src/runtime/storage/work/quiz-progress.ts";
 import { serveJudge } from "../../src/features/quiz/worker/serve.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
@@ -61,6 +62,11 @@ const QUESTION = {
   recording: "the page keeps only the verdict, and not the cluster",
   "hand-in": isGradedFromAnswers,
 };
+const MARK = {
+  link: "it is only a mark",
+  recording: "it is only a mark",
+  "hand-in": "nothing in it is graded",
+};
 
 const KINDS: Readonly<Record<string, Kind>> = {
   lab: { ...CLUSTER, draw: () => "first-steps/run-a-pod", "hand-in": isGradedFromDownload },
@@ -83,13 +89,18 @@ const KINDS: Readonly<Record<string, Kind>> = {
   "command question": { ...QUESTION, draw: () => "termination/find-pid-one" },
   "fix question": { ...QUESTION, draw: () => "termination/save-cut-short" },
   "finished chapter": {
+    ...MARK,
     draw: () => "real-cluster",
     begin: finishChapter,
     reload: staysFinished,
     "export and import": afterImport(staysFinished),
-    link: "it is only a mark",
-    recording: "it is only a mark",
-    "hand-in": "nothing in it is graded",
+  },
+  "interview question": {
+    ...MARK,
+    draw: () => "etcd",
+    begin: knowAndForget,
+    reload: staysMissed,
+    "export and import": afterImport(staysMissed),
   },
   incident: {
     ...KEPT,
@@ -237,6 +248,16 @@ async function finishChapter({ id }: Pick<Work, "id">): Promise<void> {
 async function staysFinished({ id }: Work): Promise<void> {
   const { progress } = (await import("../../src/runtime/storage/progress-store.ts")).progressStore().state();
   expect([isFinished(progress, id), isFinished(progress, "probes")]).toEqual([true, false]);
+}
+
+async function knowAndForget({ id }: Pick<Work, "id">): Promise<void> {
+  const { progressStore } = await import("../../src/runtime/storage/progress-store.ts");
+  for (const mark of ["knew", "again"]) progressStore().update((progress) => withInterviewMark(progress, id, mark, 1));
+}
+
+async function staysMissed({ id }: Work): Promise<void> {
+  const { progress } = (await import("../../src/runtime/storage/progress-store.ts")).progressStore().state();
+  expect([interviewMarkOf(progress, id), interviewMarkOf(progress, "pods")]).toEqual(["again", undefined]);
 }
 
 function afterImport(check: (work: Work) => Promise<void>): Cell {

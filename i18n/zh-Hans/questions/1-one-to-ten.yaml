@@ -203,14 +203,16 @@ questions.network-model.question:
   linted: 77n4j2
   text: Kubernetes 对网络有哪些要求？
 questions.network-model.answer:
-  source: 6gqeyt
-  linted: ovohmv
+  source: do8spu
+  linted: alieof
   text: |-
     **核心是三条：每个 Pod 有自己的 IP；Pod 之间不经 NAT 就能互通；kubelet 等节点上的程序能访问本节点的 Pod**。用策略有意隔开的除外。
 
-    其余几条都能推出来：网络是扁平的，同一个 Pod 的容器共用地址，自己看到的 IP 就是别人看到的 IP。于是应用可以把 Pod 当虚拟机用，不必做端口映射。
+    Kubernetes 只提要求，实现交给网络插件。官方并没有“九条原则”的说法，不过可以这样数：
 
-    Kubernetes 只提要求，实现交给网络插件；固定的访问地址则由上层的 Service 提供。
+    - **四条基础**：每个 Pod 一个地址；Pod 内的容器共用它；网络是扁平的；Pod 像虚拟机一样，不必做端口映射。
+    - **三条要求**：Pod 之间不经 NAT；节点和它的 Pod 之间不经 NAT；自己看到的 IP 就是别的 Pod 看到的 IP。
+    - **上层两条**：Service 为 Pod 提供固定地址；外部、节点、Service 和 Pod 的地址各成一层。
 questions.network-model.mistake.claim:
   source: i76vvf
   linted: idvxkd

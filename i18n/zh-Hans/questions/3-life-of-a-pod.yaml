@@ -7,18 +7,20 @@ questions.service-types.topic:
   linted: tf076s
   text: 外部访问
 questions.service-types.question:
-  source: ywhkps
-  linted: kztlp7
-  text: Service 有哪几种类型？哪些能从集群外访问？
+  source: svvhjk
+  linted: kxokff
+  text: Service 有哪几种类型？集群内外怎么互通？
 questions.service-types.answer:
-  source: l6uev8
-  linted: gok5p1
+  source: 5xzyky
+  linted: 7se71s
   text: |-
     **一共四种，对外的是 NodePort 和 LoadBalancer**。前三种层层叠加：最基础的 ClusterIP 是默认类型，给一组 Pod 一个集群内的固定地址。
 
     NodePort 在此之上，给每个节点开同一个端口，默认范围是 30000 到 32767。LoadBalancer 再在前面加一个外部负载均衡器，需要云平台或插件提供。第四种 ExternalName 只是 DNS 别名。
 
     注意 Ingress 和 Gateway 不是 Service 的类型。它们把 HTTP 请求分给各个 Service，自己的代理通常也要靠上面的类型对外暴露。
+
+    集群的域名只能在内部解析，所以从集群外访问还需要一条公网 DNS 记录。出站流量用不着 Service，通常以节点的地址发出。两个方向都可以用 NetworkPolicy 来限制。
 questions.service-types.mistake.claim:
   source: 954hx3
   linted: uqq95h
@@ -107,18 +109,20 @@ questions.probes.topic:
   linted: k9yrj4
   text: 故障检测与探针
 questions.probes.question:
-  source: 3ooxvu
-  linted: mztbft
-  text: 容器和节点出了故障，是怎么发现的？
+  source: gn90i8
+  linted: hh3vmg
+  text: 容器、节点和集群出了故障，是怎么发现的？
 questions.probes.answer:
-  source: d4zf6v
-  linted: egm95h
+  source: ml3sih
+  linted: bdgz3t
   text: |-
-    **容器靠探针，节点靠心跳**。进程退出，kubelet 自己就能发现；进程还在却不正常，就得用 HTTP、TCP、gRPC 或命令去探测。
+    **容器靠探针，节点靠心跳，控制平面靠健康检查端点**。进程退出，kubelet 自己就能发现；进程还在却不正常，就得用 HTTP、TCP、gRPC 或命令去探测。
 
     三种探针按后果来记：存活探针失败，重启容器；就绪探针失败，只摘流量，不重启；启动探针成功之前，前两种都不执行，专门保护启动慢的应用，但它自己一直失败，容器也会重启。
 
     节点默认 50 秒没有心跳就算失联，再过五分钟，上面的 Pod 被驱逐，Deployment 会另行补齐，StatefulSet 则要等到确认旧 Pod 已经消失。
+
+    没有哪一项检查能覆盖整个集群。先运行 `kubectl get --raw '/readyz?verbose'`，它连 etcd 也一起查了，再看各个节点和 `kube-system` 里的 Pod。
 questions.probes.mistake.claim:
   source: aed2a8
   linted: sdp94c

@@ -3,18 +3,20 @@ title:
   linted: 5x3k8t
   text: 内部原理
 questions.etcd.question:
-  source: yfl0fi
-  linted: imtdw4
-  text: etcd 怎么保证一致性？
+  source: r7zevf
+  linted: k1lxsr
+  text: etcd 怎么保证一致性？并发写入怎么办？
 questions.etcd.answer:
-  source: gnrtq6
-  linted: 77fupg
+  source: sep413
+  linted: w8wwn9
   text: |-
     **靠 Raft：写入由 Leader 统一排序，过半成员落盘才算成功**。Leader 的心跳一断，其余成员就重新选举，当选同样要过半。
 
     任意两个“过半”必有交集，所以网络分区时最多只有一边能写成功，也就不会脑裂。凑不够半数以上，集群状态就改不了，但已经在跑的 Pod 不受影响。
 
     三个成员能坏一个，五个能坏两个。四个也只能坏一个，多出的那台白搭，这才是推荐奇数的原因。
+
+    **并发写入靠乐观锁来避免互相覆盖**。客户端更新时带上先前读到的 `resourceVersion`。如果对象在这期间变过，API 服务器就返回 409 Conflict，客户端得重新读取再试。
 questions.etcd.mistake.claim:
   source: a23m3v
   linted: u6f83s

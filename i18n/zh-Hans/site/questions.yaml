@@ -3,9 +3,9 @@ title:
   linted: t3ilb1
   text: 面试题
 lead:
-  source: sdwseb
-  linted: jw8men
-  text: 每道题先自己讲两分钟，再点开对答案。遇到以讹传讹的说法，就在模拟集群里跑一遍，看它错在哪里。题目按课程笔记的顺序排列，从“一个目标”数到“十类 IP 地址”，再往深处走。
+  source: m7u813
+  linted: af0mkd
+  text: 每道题先自己讲一遍，再点开对答案，标记会不会。不会的题会在复习时再出现。题目按课程笔记的顺序排列，从“一个目标”数到“十类 IP 地址”，再往深处走。
 onlyCommon:
   source: t8834j
   linted: q25jq5
@@ -54,3 +54,31 @@ sources:
   source: 8w9ds6
   linted: uorg3t
   text: 依据：
+shuffle:
+  source: vulnbh
+  linted: jih70e
+  text: 随机抽题练习
+repeatMisses:
+  source: vaypy5
+  linted: 7g5s52
+  text: 重练错题（{count}）
+answerAloud:
+  source: i6vbn8
+  linted: i9j5i8
+  text: 像面试时那样，把要点讲出来。
+showAnswer:
+  source: eqcg3u
+  linted: jx1sdz
+  text: 显示答案
+spaceKey:
+  source: p9idmc
+  linted: y3kc4e
+  text: 空格
+again:
+  source: wtger7
+  linted: l2rvut
+  text: 再练
+knew:
+  source: ref91x
+  linted: kn2j0x
+  text: 我会

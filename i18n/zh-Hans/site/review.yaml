@@ -3,9 +3,9 @@ title:
   linted: 1wic4r
   text: 复习
 description:
-  source: wsw873
-  linted: 1topgf
-  text: 做过的测验题会在你快要忘记时回到这里，故障演练中没找出的原因也一样。有把握却答错的题排在最前面。
+  source: wjgdfy
+  linted: xmtup1
+  text: 做过的测验题和面试题会在你快要忘记时回到这里，故障演练中没找出的原因也一样。
 loading:
   source: 2lk3uz
   linted: efh3z2
@@ -14,10 +14,6 @@ due:
   source: 6jbkvi
   linted: 84j87b
   text: 待复习题目：{count}
-wrongAndSure:
-  source: upjwcx
-  linted: rcbylh
-  text: 上次：有把握，却答错了
 done:
   source: mp3b6s
   linted: h1mo8x
@@ -27,9 +23,9 @@ nextDue:
   linted: 8yg5ej
   text: 下一道题的复习日期：{date}。
 empty:
-  source: 1kq4zc
-  linted: xu1t4r
-  text: 做完章末的测验，题目就会出现在这里。
+  source: pcxloh
+  linted: f09hy5
+  text: 做过章末的测验，或者标记过面试题，题目就会出现在这里。
 chapters:
   source: nnkxu5
   linted: 2oeoes
@@ -95,6 +91,50 @@ unknownChapters:
   linted: 8sizar
   text: 链接中的这些章节没有测验：{names}
 stillDue:
-  source: k745xx
-  linted: uvykqo
-  text: 还有 {count} 道题要答对才算复习完。先重读相关小节，再来一轮。
+  source: 63pnv9
+  linted: s4gz99
+  text: 还有 {count} 道题要答对才算复习完。
+interview:
+  source: xh2nhs
+  linted: dc3mea
+  text: 练习面试题
+known:
+  source: ypd7ty
+  linted: az91gz
+  text: 面试题共 {of} 道，已掌握 {known} 道
+toRepeat:
+  source: dxz4kz
+  linted: 3brwdj
+  text: 待重练的面试题：{count}
+noMisses:
+  source: t7hzaa
+  linted: 1rdpp3
+  text: 没有标为“再练”的面试题。
+allKnown:
+  source: qam6lc
+  linted: 6c6euo
+  text: 这些题你都会了，以后复习时还会再见到。
+toList:
+  source: rx8kpb
+  linted: pswk62
+  text: 返回题目列表
+remember:
+  source: 0h1m1p
+  linted: 8k9tc5
+  text: 再记一遍要点
+unknownSelection:
+  source: cfw25k
+  linted: pbtth9
+  text: 链接指定的面试题范围是“{selection}”，但可选的只有 all、common 和 missed。
+returnsInRound:
+  source: uw0ytb
+  linted: 4jmdxv
+  text: 本轮再问一次
+returnsSoon:
+  source: ka6gif
+  linted: ks2778
+  text: 留待复习
+returnsIn:
+  source: eed0h4
+  linted: mdex5b
+  text: '{count} 天后复习'

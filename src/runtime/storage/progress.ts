@@ -43,7 +43,7 @@ export interface ItemProgress {
   /** Whether the first answer was right. */
   readonly wasRightFirst: boolean;
   readonly savedAt: number;
-  /** Whether the learner was sure of the last answer, if asked. A review starts with confident wrong answers. */
+  /** Whether the learner was sure of the last answer, which releases up to 0.6.0 asked. */
   readonly wasSure?: boolean;
   /** The hash of the question as it was answered, to detect a rewritten question. Absent in older data. */
   readonly hash?: string;

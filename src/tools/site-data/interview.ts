@@ -3,25 +3,32 @@ import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { labOf, type QuestionRun, titleOf, type Words } from "@workbook/labs";
 import {
+  type ChapterFigure,
   DISPROOFS,
   type InterviewQuestion,
   type LinkedQuestion,
   type QuestionGroup,
 } from "../../features/quiz/interview/interview-question.ts";
+import type { FigureSpec } from "../../pictures/diagrams/spec.ts";
+import { interviewVersionOf } from "../../runtime/storage/work/interview-marks.ts";
 import { readYaml } from "../../translations/data.ts";
 import type { Page } from "./book.ts";
+import { blocksOf } from "./chapter-blocks.ts";
 import type { SimulatedFile } from "./fetched-files.ts";
 import { addressOfLab } from "./placement.ts";
 import { resultOf } from "./simulations.ts";
 
-export function makeInterview(sourceDir: string, pages: readonly Page[], words: Words): readonly QuestionGroup[] {
-  const groups = readFiles(sourceDir, "docs/questions").map(([id, group]) => ({
-    ...(group as QuestionGroup<InterviewQuestion>),
-    id,
-  }));
+interface Editions {
+  readonly pages: readonly Page[];
+  readonly english: readonly Page[];
+}
+
+export function makeInterview(sourceDir: string, editions: Editions, words: Words): readonly QuestionGroup[] {
+  const { pages } = editions;
+  const groups = readGroups(sourceDir);
   const all = groups.flatMap(({ questions }) => questions);
   const link = (question: InterviewQuestion): LinkedQuestion => {
-    const { id, chapter, lab } = question;
+    const { id, chapter, figure, lab } = question;
     const page = pages.find((candidate) => candidate.id === chapter);
     if (page === undefined) throw new Error(`docs/questions: ${id}: there is no chapter ${chapter}`);
     if (labOf(lab) === undefined) throw new Error(`docs/questions: ${id}: there is no lab ${lab}`);
@@ -30,11 +37,34 @@ export function makeInterview(sourceDir: string, pages: readonly Page[], words: 
       number: all.indexOf(question) + 1,
       chapterTitle: page.title,
       chapterPath: page.path,
+      ...(figure === undefined ? {} : { chapterFigure: findFigure(figure, question, editions) }),
       labTitle: titleOf(lab, words),
       labPath: addressOfLab(pages, lab),
     };
   };
   return groups.map((group) => ({ ...group, questions: group.questions.map(link) }));
+}
+
+function findFigure(name: string, { id, chapter }: InterviewQuestion, { pages, english }: Editions): ChapterFigure {
+  const blocksIn = (edition: readonly Page[], language: string): readonly string[] =>
+    edition
+      .flatMap((page) => (page.id === chapter ? blocksOf(page.text) : []))
+      .flatMap((block) => (block.language === language ? [block.text] : []));
+  const explorables = blocksIn(english, "explorable").map((text) => text.split("\n"));
+  if (explorables.some((lines) => lines.includes(`id: ${name}`) && lines.includes("inline: true")))
+    return { kind: "explorable", id: name };
+  const specOf = (text: string): FigureSpec => readYaml(text, chapter) as FigureSpec;
+  const position = blocksIn(english, "figure").findIndex((text) => specOf(text).caption.startsWith(name));
+  const translated = blocksIn(pages, "figure")[position];
+  if (translated === undefined)
+    throw new Error(`docs/questions: ${id}: the chapter ${chapter} has no figure "${name}"`);
+  return { kind: "static", spec: JSON.stringify(specOf(translated)) };
+}
+
+/** The interview questions' entries in the list of what the review can ask. */
+export function hashInterview(siteDir: string): Readonly<Record<string, string>> {
+  const versions = readGroups(siteDir).flatMap(({ questions }) => questions.map(({ id }) => interviewVersionOf(id)));
+  return Object.fromEntries(versions.map(({ id, hash }) => [id, hash]));
 }
 
 /** The run that disproves each wrong answer, with its question's id. */
@@ -55,6 +85,13 @@ export function disproofFiles(siteDir: string): readonly SimulatedFile[] {
         throw new Error(`docs/questions/runs: ${id}: ${String(error)}`, { cause: error });
       }
     },
+  }));
+}
+
+function readGroups(root: string): readonly QuestionGroup<InterviewQuestion>[] {
+  return readFiles(root, "docs/questions").map(([id, group]) => ({
+    ...(group as QuestionGroup<InterviewQuestion>),
+    id,
   }));
 }
 

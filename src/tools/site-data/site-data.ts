@@ -12,7 +12,7 @@ import { makeBook, type Page, readPages } from "./book.ts";
 import { stepsOf } from "./chapter-blocks.ts";
 import { countNotes, makeNotes, readClaims } from "./claims.ts";
 import { questionFiles } from "./question-runs.ts";
-import { disproofFiles, makeInterview } from "./interview.ts";
+import { disproofFiles, hashInterview, makeInterview } from "./interview.ts";
 import { FETCHED, type FetchedFiles, nameFetchedFiles, type SimulatedFile } from "./fetched-files.ts";
 import type { JobQueue } from "./job-queue.ts";
 import { chapterFiles, digestOfDataCode, figureFile, shopFile, withFirstFrames } from "./simulated-files.ts";
@@ -90,7 +90,7 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
     { name: "question-index.json", data: makeQuestionIndex(pages) },
     { name: "replay-text.json", data: replayTextIn(words) },
     { name: "tiles.json", data: makeTiles(readSelection(siteDir), explorables, book.parts) },
-    { name: "interview.json", data: makeInterview(sourceDir, pages, words) },
+    { name: "interview.json", data: makeInterview(sourceDir, { pages, english: readPages(siteDir) }, words) },
     { name: "notes.json", data: counts },
     { name: "glossary.json", data: glossary },
     { name: "gallery.json", data: explorables },
@@ -143,7 +143,7 @@ async function makeShared(siteDir: string, queue: JobQueue<Simulation>): Promise
   const files = [
     ...pages.map(({ id, text }) => ({ name: `steps-${id}.json`, data: stepsOf(text) })),
     { name: "forwards.json", data: makeForwards(pages, quizzes, labs) },
-    { name: "questions.json", data: hashQuestions() },
+    { name: "questions.json", data: { ...hashQuestions(), ...hashInterview(siteDir) } },
     { name: "home.json", data: resultOf({ kind: "home" }) },
   ];
   const registry = readRegistry();

@@ -14,7 +14,7 @@ export interface InterviewQuestion {
   /** Its subject in the source notes. */
   readonly topic: string;
   readonly question: string;
-  /** Whether at least five of eight public collections of interview questions ask it. */
+  /** Whether at least five of eight public collections of interview questions ask it, or it follows a Pod or a packet through the cluster's basic steps. */
   readonly isCommon?: boolean;
   readonly answer: string;
   readonly mistake?: {
@@ -23,15 +23,23 @@ export interface InterviewQuestion {
     readonly disproof: string;
   };
   readonly chapter: string;
+  /** A figure of that chapter: the id of an inline explorable, or the first words of a static figure's English caption. */
+  readonly figure?: string;
   readonly lab: string;
   /** The addresses of the primary sources that the answer was checked against. */
   readonly sources: readonly string[];
 }
 
+/** `spec` is a `figure` block as JSON. */
+export type ChapterFigure =
+  | { readonly kind: "static"; readonly spec: string }
+  | { readonly kind: "explorable"; readonly id: string };
+
 export interface LinkedQuestion extends InterviewQuestion {
   readonly number: number;
   readonly chapterTitle: string;
   readonly chapterPath: string;
+  readonly chapterFigure?: ChapterFigure;
   readonly labTitle: string;
   readonly labPath: string;
 }

@@ -1,93 +1,48 @@
-import Link from "@docusaurus/Link";
-import { lazy, type ReactNode, Suspense, useState } from "react";
+import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
+import { interviewMarkOf } from "../../../runtime/storage/work/interview-marks.ts";
 import { questionsText } from "../text/questions.ts";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
-import { Inline, Prose } from "../../../ui/prose.tsx";
-import { DISPROOFS, type LinkedQuestion } from "./interview-question.ts";
+import { useProgress } from "../../../ui/use-progress.ts";
+import type { LinkedQuestion } from "./interview-question.ts";
+import { WrittenAnswer } from "./written-answer.tsx";
 
-const RunPlayer = lazy(async () => ({ default: (await import("../run/run-player.tsx")).RunPlayer }));
+const MarkButtons = lazy(async () => ({ default: (await import("./mark-buttons.tsx")).MarkButtons }));
 
 interface Props {
   readonly question: LinkedQuestion;
-  readonly isOpen: boolean;
+  readonly startsOpen: boolean;
 }
 
-export function QuestionCard({ question, isOpen }: Props): ReactNode {
-  const { id, number, topic, answer, mistake } = question;
+/** A question in the list. Marking it folds its answer away, which brings up the next one. */
+export function QuestionCard({ question, startsOpen }: Props): ReactNode {
+  const { id, number, topic } = question;
+  const details = useRef<HTMLDetailsElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  const mark = interviewMarkOf(useProgress().progress, id);
+  // The reader can open a question before the page's script has loaded.
+  useEffect(() => setOpen(details.current?.open === true), []);
+  const fold = (): void => {
+    details.current?.removeAttribute("open");
+    details.current?.querySelector("summary")?.focus();
+  };
+  // The browser opens the answer only after the click has been handled.
+  const showOnceOpen = (): number => requestAnimationFrame(() => details.current?.scrollIntoView({ block: "nearest" }));
   return (
-    <details className="asked" open={isOpen}>
-      <summary data-number={number}>
+    <details ref={details} className="asked" open={startsOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary data-number={number} onClick={showOnceOpen}>
         <h3 id={id}>
           <small>{topic}</small>
           <span className="visually-hidden"> · </span>
           {question.question}
         </h3>
+        <span data-self-mark={mark}>{mark === undefined ? null : questionsText[mark]()}</span>
       </summary>
       <div>
-        <Prose text={answer} />
-        {mistake === undefined ? null : (
-          // A search result would show the claim without its correction.
-          <div className="asked-mistake" data-pagefind-ignore="">
-            <p>
-              <strong>{questionsText.wrongAnswer()}</strong>{" "}
-              <q>
-                <Inline text={mistake.claim} />
-              </q>
-            </p>
-            <p>
-              <b>{questionsText.disproof()}</b> <Inline text={mistake.disproof} />
-            </p>
-            <Disproof id={id} />
-          </div>
-        )}
-        <Links question={question} />
+        <WrittenAnswer question={question} isOpen={isOpen} />
+        <LoadBoundary>
+          <Suspense>{isOpen ? <MarkButtons question={id} onMarked={fold} /> : null}</Suspense>
+        </LoadBoundary>
       </div>
     </details>
   );
-}
-
-function Disproof({ id }: { readonly id: string }): ReactNode {
-  const [isShown, setShown] = useState(false);
-  return (
-    <div className="asked-run">
-      <button type="button" className="button-quiet" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
-        {isShown ? questionsText.hideRun() : questionsText.watchRun()}
-      </button>
-      {isShown ? (
-        <LoadBoundary isRequested>
-          <Suspense>
-            <RunPlayer chapter={DISPROOFS} item={id} />
-          </Suspense>
-        </LoadBoundary>
-      ) : null}
-    </div>
-  );
-}
-
-function Links({ question }: Pick<Props, "question">): ReactNode {
-  const { chapterPath, chapterTitle, labPath, labTitle, sources } = question;
-  return (
-    <div className="asked-links" data-pagefind-ignore="">
-      <p>
-        <Link to={chapterPath}>{questionsText.chapter({ title: chapterTitle })}</Link>
-        <Link to={labPath} data-noBrokenLinkCheck>
-          {questionsText.lab({ title: labTitle })}
-        </Link>
-        <Link to={`${chapterPath}#quiz`}>{questionsText.quiz()}</Link>
-      </p>
-      <p>
-        {questionsText.sources()}
-        {sources.map((source) => (
-          <a key={source} href={source}>
-            {shortAddressOf(source)}
-          </a>
-        ))}
-      </p>
-    </div>
-  );
-}
-
-function shortAddressOf(source: string): string {
-  const { hostname, pathname } = new URL(source);
-  return `${hostname}/…/${pathname.split("/").findLast((name) => name !== "")}`;
 }

@@ -7,14 +7,15 @@ test("mistakes come first, and then recall before recognition", () => {
     { id: "typed", kind: "command", last: "right" },
     { id: "new", kind: "single", last: undefined },
     { id: "missed", kind: "fix", last: "wrong" },
-    { id: "sure", kind: "single", last: "wrongAndSure" },
+    { id: "missed choice", kind: "single", last: "wrong" },
   ]);
-  expect(round).toEqual(["sure", "missed", "new", "typed", "choice"]);
+  expect(round).toEqual(["missed", "missed choice", "new", "typed", "choice"]);
 });
 
 test.each([
   ["single", 12],
   ["command", 6],
+  ["interview", 10],
 ] as const)("five minutes of %s questions are %i", (kind, count) => {
   const due = Array.from({ length: 40 }, (_, index): Candidate => ({ id: String(index), kind, last: "right" }));
   expect(chooseRound(due)).toHaveLength(count);

@@ -4,7 +4,7 @@ import type { ScheduledReview } from "../../../runtime/storage/work/review-queue
 
 export interface Candidate {
   readonly id: string;
-  readonly kind: Item["kind"];
+  readonly kind: Item["kind"] | "interview";
   /** Undefined if it was never answered. */
   readonly last: ScheduledReview["last"] | undefined;
 }
@@ -13,9 +13,15 @@ const ROUND_SECONDS = 300;
 const CHOICE_SECONDS = 25;
 
 /** The kinds whose answer has to be recalled, because the question does not show it. */
-const RECALL_SECONDS: Partial<Record<Item["kind"], number>> = { command: 50, fix: 50, number: 25, text: 25 };
+const RECALL_SECONDS: Partial<Record<Candidate["kind"], number>> = {
+  command: 50,
+  fix: 50,
+  number: 25,
+  text: 25,
+  interview: 30,
+};
 
-const URGENCY = { wrongAndSure: 0, wrong: 1, unanswered: 2, right: 3 };
+const URGENCY = { wrong: 0, unanswered: 1, right: 2 };
 
 /** Mistakes come first, and among equally urgent questions, recall comes before recognition. Ties keep their order. */
 export function chooseRound(candidates: readonly Candidate[]): readonly string[] {

@@ -1,97 +1,73 @@
-import Link from "@docusaurus/Link";
-import { type ComponentProps, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
-import type { Mark, Occasion } from "../../../runtime/storage/work/quiz-progress.ts";
+import { type ReactNode, Suspense, useState } from "react";
+import type { Occasion } from "../../../runtime/storage/work/quiz-progress.ts";
 import type { ScheduledReview } from "../../../runtime/storage/work/review-queue.ts";
-import { quizText } from "../text/quiz.ts";
+import type { Outcome } from "../../../runtime/storage/work/review-rounds.ts";
+import { Flashcard } from "../interview/flashcard.tsx";
+import { interviewQuestions } from "../interview/interview-data.ts";
 import { reviewText } from "../text/review.ts";
-import { currentPageOf } from "../../../ui/contents/contents.ts";
-import { questionIndex } from "../question-index.ts";
-import { Question } from "../question/question.tsx";
-import { Score } from "../score.tsx";
-import { enterStep } from "../scrolling.ts";
 import { Steps } from "../steps.tsx";
-import { useQuizCard } from "../../../ui/loading/use-card.ts";
+import { QuizTurn } from "./quiz-turn.tsx";
+import { marksOf, turnsOf } from "./round-state.ts";
+import { RoundSummary, type SummaryProps } from "./round-summary.tsx";
 
-interface Props {
-  readonly ids: readonly string[];
+interface Props extends SummaryProps {
   readonly occasion: Occasion;
   readonly scheduled: readonly ScheduledReview[];
   /** Whether a button that has gone started this round. */
   readonly takesFocus: boolean;
-  /** The summary's sentence about what is left, and its buttons. */
-  readonly outlook: string;
-  readonly actions: ReactNode;
+  readonly onOutcome: (outcome: Outcome) => void;
 }
 
 /** Asks each question, asks the missed ones once more, and ends with a summary. */
-export function Round({ ids, occasion, scheduled, takesFocus, outlook, actions }: Props): ReactNode {
-  const [before] = useState(scheduled);
-  const [marks, setMarks] = useState<Readonly<Record<string, Mark>>>({});
-  const [step, setStep] = useState(0);
-  const marked = (...wanted: readonly Mark[]): readonly string[] =>
-    ids.filter((other) => wanted.some((mark) => marks[other] === mark));
-  const missed = marked("wrong", "corrected");
-  const queue = [...ids, ...missed];
-  const id = queue[step];
-  const isRepeat = step >= ids.length;
-  const success = isRepeat ? "corrected" : "right";
-  const corrected = marked("corrected").length;
+export function Round(props: Props): ReactNode {
+  const { round, outlook, actions } = props;
+  // After a reload, this passes over a question whose answer is already known.
+  const [turn, setTurn] = useState(round.outcomes.length);
+  const id = turnsOf(round)[turn];
   return (
     <section className="lab-frame quiz review" aria-label={reviewText.title()}>
-      <Steps marks={ids.map((other) => marks[other])} current={ids.indexOf(id ?? "")} />
+      <Steps marks={marksOf(round)} current={id === undefined ? -1 : round.ids.indexOf(id)} />
       <Suspense fallback={<p className="quiz-waiting">{reviewText.loading()}</p>}>
         {id === undefined ? (
-          <div ref={enterStep} className="quiz-result" role="group" aria-label={quizText.result()} tabIndex={-1}>
-            <Score right={marked("right").length} of={ids.length} missed={missed}>
-              {corrected === 0 ? null : <p>{quizText.corrected({ count: corrected })}</p>}
-              <p>{outlook}</p>
-            </Score>
-            <p className="quiz-buttons">{actions}</p>
-          </div>
+          <RoundSummary round={round} outlook={outlook} actions={actions} />
         ) : (
-          <Turn
-            key={step}
-            id={id}
-            last={isRepeat ? "repeat" : before.find((review) => review.id === id)?.last}
-            takesFocus={takesFocus || step > 0}
-            occasion={occasion}
-            isLast={step === queue.length - 1}
-            onAnswered={(isRight) => setMarks({ ...marks, [id]: isRight ? success : "wrong" })}
-            onNext={() => setStep(step + 1)}
-          />
+          <Turn key={turn} {...props} id={id} turn={turn} onNext={() => setTurn(turn + 1)} />
         )}
       </Suspense>
     </section>
   );
 }
 
-interface TurnProps extends Pick<ComponentProps<typeof Question>, "occasion" | "isLast" | "onAnswered" | "onNext"> {
+interface TurnProps extends Props {
   readonly id: string;
-  readonly last: ScheduledReview["last"] | "repeat" | undefined;
-  readonly takesFocus: boolean;
+  readonly turn: number;
+  readonly onNext: () => void;
 }
 
-function Turn({ id, last, takesFocus, ...props }: TurnProps): ReactNode {
-  const card = useQuizCard(id.slice(0, id.indexOf("/")));
-  const element = useRef<HTMLDivElement>(null);
-  useEffect(() => (takesFocus ? enterStep(element.current) : undefined), [takesFocus]);
-  const item = card.items.find((candidate) => `${card.chapter}/${candidate.id}` === id);
-  const { page = card.chapter, needsOptions = false } = questionIndex[id] ?? {};
-  const chapter = currentPageOf(page);
-  if (item === undefined || chapter === undefined) throw new Error(`there is no question ${id}`);
+function Turn({ id, turn, round, occasion, scheduled, takesFocus, onOutcome, onNext }: TurnProps): ReactNode {
+  const outcome = round.outcomes[turn];
+  const question = interviewQuestions.get(id);
+  const place = { isRepeat: turn >= round.ids.length, takesFocus: takesFocus || turn > 0 };
+  const leave = (result: Outcome): void => {
+    if (outcome === undefined) onOutcome(result);
+    onNext();
+  };
+  if (question !== undefined)
+    return <Flashcard {...place} question={question} onMarked={(mark) => leave(mark === "knew" ? "right" : "wrong")} />;
+  const review = occasion === "review" ? scheduled.find((other) => other.id === id) : undefined;
   return (
-    <div ref={element} tabIndex={-1}>
-      <p className="quiz-label">
-        <Link to={chapter.path}>{chapter.title}</Link>
-        {last === "wrongAndSure" || last === "repeat" ? ` · ${reviewText[last]()}` : null}
-      </p>
-      <Question
-        {...props}
-        card={card}
-        item={item}
-        isCurrent
-        hidesOptions={"options" in item && item.kind !== "multiple" && !needsOptions}
-      />
-    </div>
+    <QuizTurn
+      {...place}
+      id={id}
+      occasion={occasion}
+      isLast={turn === turnsOf(round).length - 1}
+      note={outcome === "wrong" && !place.isRepeat ? reviewText.returnsInRound() : review && returnOf(review)}
+      onAnswered={(isRight) => onOutcome(isRight ? "right" : "wrong")}
+      onNext={() => leave("skipped")}
+    />
   );
+}
+
+function returnOf({ last, intervalDays }: ScheduledReview): string {
+  return last === "wrong" ? reviewText.returnsSoon() : reviewText.returnsIn({ count: intervalDays });
 }

@@ -15,9 +15,14 @@ export function RunPlayer({ chapter, item, variant = 0 }: Props): ReactNode {
   const { recorded, placeholder } = useRecording({ chapter, item, variant }, true);
   if (recorded === undefined) return placeholder;
   return (
-    <>
+    <div ref={bringIntoView}>
       <Scene shown={recorded.situation} />
       <Playback shown={recorded.evidence} cluster={recorded.cluster} />
-    </>
+    </div>
   );
+}
+
+/** The button that asked for the run may be at the bottom of the window. */
+function bringIntoView(run: HTMLElement | null): void {
+  run?.scrollIntoView({ block: "nearest" });
 }

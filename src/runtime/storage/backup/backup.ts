@@ -13,6 +13,7 @@ import { isSameSet, mergeProjects, versionsIn } from "../work/project-history.ts
 import type { Project } from "../work/project-format.ts";
 import { projectStore, storedProject } from "../work/project-store.ts";
 import { clearQuizDrafts } from "../work/quiz-drafts.ts";
+import { clearRounds } from "../work/review-rounds.ts";
 import { stageCopiesIn } from "../work/stage-copies.ts";
 
 interface CollectedBackup {
@@ -45,6 +46,7 @@ export function deleteAllWork(): void {
   momentStore().clear();
   storeLastFailure(undefined);
   clearQuizDrafts();
+  clearRounds();
   examStore.clear();
   incidentStore.clear();
   for (const { id } of projectStore.list()) pauseTabs(id);

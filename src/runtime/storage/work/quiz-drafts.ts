@@ -1,4 +1,5 @@
 // A tab keeps what is typed into a question until that is solved, so that a reload returns to it.
+import { readTabList, writeTabList } from "../tab-list.ts";
 import type { Occasion, QuestionVersion } from "./quiz-progress.ts";
 
 const KEY = "workbook.quiz-drafts";
@@ -21,11 +22,11 @@ export function latestQuizDraft(questions: readonly QuestionVersion[], occasion:
 /** An empty text removes the draft. */
 export function storeQuizDraft(draft: QuizDraft): void {
   const others = readDrafts().filter((other) => !isSame(other, draft));
-  writeDrafts(draft.text === "" ? others : [...others, draft]);
+  writeTabList(KEY, draft.text === "" ? others : [...others, draft]);
 }
 
 export function clearQuizDrafts(): void {
-  writeDrafts([]);
+  writeTabList(KEY, []);
 }
 
 function isSame(one: Place, other: Place): boolean {
@@ -33,19 +34,5 @@ function isSame(one: Place, other: Place): boolean {
 }
 
 function readDrafts(): readonly QuizDraft[] {
-  try {
-    const stored = JSON.parse(sessionStorage.getItem(KEY) ?? "[]") as readonly QuizDraft[];
-    return stored.filter(({ text, turn }) => typeof text === "string" && Number.isInteger(turn));
-  } catch {
-    return [];
-  }
-}
-
-function writeDrafts(drafts: readonly QuizDraft[]): void {
-  try {
-    sessionStorage.removeItem(KEY);
-    if (drafts.length > 0) sessionStorage.setItem(KEY, JSON.stringify(drafts));
-  } catch {
-    // Without storage, a draft lasts as long as the page.
-  }
+  return readTabList<QuizDraft>(KEY, ({ text, turn }) => typeof text === "string" && Number.isInteger(turn));
 }

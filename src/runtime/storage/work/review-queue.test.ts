@@ -22,7 +22,7 @@ function answered(...history: readonly AnswerRecord[]): ItemProgress {
   return { isRight, wasRightFirst: false, attempts: history.length, savedAt: at, hash: "h", history };
 }
 
-test("wrong and sure comes first, then wrong, then what is due soonest; changed and removed questions are left out", () => {
+test("mistakes come first, sure or not, then what is due soonest; changed and removed questions are left out", () => {
   const items = {
     late: answered(on(9, true)),
     early: answered(on(1, true)),
@@ -33,7 +33,7 @@ test("wrong and sure comes first, then wrong, then what is due soonest; changed 
   };
   const hashes = Object.fromEntries(Object.keys(items).map((id) => [id, "h"]));
   const order = reviewOrder({ ...items, removed: answered(on(1, false)) }, hashes, schedule);
-  expect(order.map(({ id }) => id)).toEqual(["sure", "withoutHistory", "wrong", "early", "late"]);
+  expect(order.map(({ id }) => id)).toEqual(["wrong", "sure", "withoutHistory", "early", "late"]);
 });
 
 test("intervals grow with correct answers, and shrink after a wrong one, but not below a day", () => {

@@ -5,7 +5,9 @@ export interface ScheduledReview {
   /** `chapter/item` */
   readonly id: string;
   readonly dueAt: number;
-  readonly last: "wrongAndSure" | "wrong" | "right";
+  /** From the last answer to `dueAt`. */
+  readonly intervalDays: number;
+  readonly last: "wrong" | "right";
 }
 
 /** When a question with this history of answers is due. */
@@ -30,10 +32,12 @@ export async function createSchedule(): Promise<Schedule> {
   };
 }
 
-const URGENCY = { wrongAndSure: 0, wrong: 1, right: 2 };
+export function daysBetween(answeredAt: number, dueAt: number): number {
+  return Math.max(0, Math.round((dueAt - answeredAt) / DAY_MILLIS));
+}
 
 /**
- * Every answered question in the order of review: wrong and sure, then wrong, then by due date. `hashes` lists today's questions, so that answers to a removed or
+ * Every answered question by its due date, which puts mistakes first. `hashes` lists today's questions, so that answers to a removed or
  * rewritten one are left out.
  */
 export function reviewOrder(
@@ -45,9 +49,14 @@ export function reviewOrder(
     .filter(([id, { hash }]) => Object.hasOwn(hashes, id) && (hash === undefined || hash === hashes[id]))
     .map(([id, item]): ScheduledReview => {
       const history = historyOf(item);
-      const { isRight, wasSure } = history.at(-1) ?? item;
-      const mistake = wasSure === true ? "wrongAndSure" : "wrong";
-      return { id, dueAt: schedule(history), last: isRight ? "right" : mistake };
+      const { isRight } = history.at(-1) ?? item;
+      const dueAt = schedule(history);
+      return {
+        id,
+        dueAt,
+        intervalDays: daysBetween(item.savedAt, dueAt),
+        last: isRight ? "right" : "wrong",
+      };
     })
-    .toSorted((a, b) => URGENCY[a.last] - URGENCY[b.last] || a.dueAt - b.dueAt);
+    .toSorted((a, b) => a.dueAt - b.dueAt);
 }

@@ -1,0 +1,73 @@
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import type { InterviewMark } from "../../../runtime/storage/work/interview-marks.ts";
+import { enterStep } from "../scrolling.ts";
+import { questionsText } from "../text/questions.ts";
+import { reviewText } from "../text/review.ts";
+import { UnsavedNotice } from "../unsaved-notice.tsx";
+import type { LinkedQuestion } from "./interview-question.ts";
+import { MarkButtons } from "./mark-buttons.tsx";
+import { WrittenAnswer } from "./written-answer.tsx";
+
+interface Props {
+  readonly question: LinkedQuestion;
+  readonly isRepeat: boolean;
+  readonly takesFocus: boolean;
+  readonly onMarked: (mark: InterviewMark) => void;
+}
+
+/** An interview question in a round. The learner answers aloud, compares, and marks their own answer. */
+export function Flashcard({ question, isRepeat, takesFocus, onMarked }: Props): ReactNode {
+  const card = useRef<HTMLDivElement>(null);
+  const back = useRef<HTMLDivElement>(null);
+  const [isTurned, setTurned] = useState(false);
+  useEffect(() => (takesFocus ? enterStep(card.current) : undefined), [takesFocus]);
+  useEffect(() => (isTurned ? back.current?.focus({ preventScroll: true }) : undefined), [isTurned]);
+  useEffect(() => {
+    document.addEventListener("keydown", pressShortcut);
+    return () => document.removeEventListener("keydown", pressShortcut);
+  }, []);
+  return (
+    <div ref={card} className="flashcard" role="group" aria-labelledby="flashcard-question" tabIndex={-1}>
+      <p className="quiz-label">
+        {question.topic}
+        {isRepeat ? ` · ${reviewText.repeat()}` : null}
+      </p>
+      <h2 id="flashcard-question">{question.question}</h2>
+      {isTurned ? (
+        <div ref={back} tabIndex={-1}>
+          <WrittenAnswer question={question} isOpen />
+        </div>
+      ) : (
+        <p className="flashcard-prompt">{questionsText.answerAloud()}</p>
+      )}
+      <div className="flashcard-bar">
+        <UnsavedNotice />
+        {isTurned ? (
+          <MarkButtons question={question.id} repeatsInRound={!isRepeat} hasShortcuts onMarked={onMarked} />
+        ) : (
+          <button
+            type="button"
+            className="button-main"
+            aria-keyshortcuts="Space Enter"
+            // A double click on the previous card's mark must not turn this one.
+            onClick={({ detail }) => setTurned(detail <= 1)}
+          >
+            {questionsText.showAnswer()} <kbd aria-hidden="true">{questionsText.spaceKey()}</kbd>
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Presses the button that declares this key, if the focus is on the card or on nothing. */
+function pressShortcut(event: KeyboardEvent): void {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+  const focused = event.target as Element;
+  if (!focused.matches("body, .flashcard, .flashcard :not(a, dialog, dialog *)")) return;
+  const key = event.key === " " ? "Space" : CSS.escape(event.key);
+  const button = document.querySelector<HTMLElement>(`.flashcard-bar [aria-keyshortcuts~="${key}"]`);
+  if (button === null) return;
+  event.preventDefault();
+  button.click();
+}

@@ -1,0 +1,61 @@
+import { type ReactNode, useState } from "react";
+import { dateAfter, historyOf } from "../../../runtime/storage/progress.ts";
+import {
+  type InterviewMark,
+  interviewVersionOf,
+  withInterviewMark,
+} from "../../../runtime/storage/work/interview-marks.ts";
+import { storedAnswers } from "../../../runtime/storage/work/quiz-progress.ts";
+import { daysBetween } from "../../../runtime/storage/work/review-queue.ts";
+import { updateProgress, useProgress } from "../../../ui/use-progress.ts";
+import { useSchedule } from "../review/use-schedule.ts";
+import { questionsText } from "../text/questions.ts";
+import { reviewText } from "../text/review.ts";
+import "./mark-buttons.lazy.css";
+
+const MARKS = ["again", "knew"] as const;
+
+interface Props {
+  readonly question: string;
+  readonly repeatsInRound?: boolean;
+  readonly hasShortcuts?: boolean;
+  readonly onMarked: (mark: InterviewMark) => void;
+}
+
+/** "Again" and "I knew it", each with the time at which it brings the question back. */
+export function MarkButtons({ question, repeatsInRound = false, hasShortcuts = false, onMarked }: Props): ReactNode {
+  const returns = {
+    again: repeatsInRound ? reviewText.returnsInRound() : reviewText.returnsSoon(),
+    knew: reviewText.returnsIn({ count: useDaysIfKnown(question) }),
+  };
+  const store = (mark: InterviewMark): void => {
+    updateProgress((progress) => withInterviewMark(progress, question, mark, Date.now()));
+    onMarked(mark);
+  };
+  return (
+    <div className="mark-buttons">
+      {MARKS.map((mark, index) => (
+        <button
+          key={mark}
+          type="button"
+          data-self-mark={mark}
+          aria-keyshortcuts={hasShortcuts ? String(index + 1) : undefined}
+          // A double click on "Show the answer" must not mark it unread.
+          onClick={({ detail }) => (detail > 1 ? undefined : store(mark))}
+        >
+          {questionsText[mark]()} {hasShortcuts ? <kbd aria-hidden="true">{index + 1}</kbd> : null}
+          <small>{returns[mark]}</small>
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function useDaysIfKnown(question: string): number {
+  const schedule = useSchedule();
+  const [now] = useState(() => Date.now());
+  const stored = storedAnswers(useProgress().progress, interviewVersionOf(question));
+  const at = dateAfter(stored, now);
+  const history = stored === undefined ? [] : historyOf(stored);
+  return daysBetween(at, schedule([...history, { at, isRight: true, wasSure: false }]));
+}

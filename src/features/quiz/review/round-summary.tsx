@@ -1,0 +1,47 @@
+import Link from "@docusaurus/Link";
+import type { ReactNode } from "react";
+import type { RoundState } from "../../../runtime/storage/work/review-rounds.ts";
+import { interviewQuestions } from "../interview/interview-data.ts";
+import { Score } from "../score.tsx";
+import { enterStep } from "../scrolling.ts";
+import { quizText } from "../text/quiz.ts";
+import { reviewText } from "../text/review.ts";
+import { Inline } from "../../../ui/prose.tsx";
+import { marksOf, missedIn } from "./round-state.ts";
+
+export interface SummaryProps {
+  readonly round: RoundState;
+  /** A sentence about what is left. */
+  readonly outlook: string;
+  readonly actions: ReactNode;
+}
+
+export function RoundSummary({ round, outlook, actions }: SummaryProps): ReactNode {
+  const marks = marksOf(round);
+  const right = marks.filter((mark) => mark === "right").length;
+  const corrected = marks.filter((mark) => mark === "corrected").length;
+  const missed = missedIn(round);
+  const missedCards = missed.flatMap((id) => interviewQuestions.get(id) ?? []);
+  return (
+    <div ref={enterStep} className="quiz-result" role="group" aria-label={quizText.result()} tabIndex={-1}>
+      <Score right={right} of={marks.length} missed={missed.filter((id) => !interviewQuestions.has(id))}>
+        {corrected === 0 ? null : <p>{quizText.corrected({ count: corrected })}</p>}
+        <p>{outlook}</p>
+      </Score>
+      {missedCards.length === 0 ? null : (
+        <>
+          <p className="quiz-label">{reviewText.remember()}</p>
+          <ul className="review-recap">
+            {missedCards.map(({ id, question, answer }) => (
+              <li key={id}>
+                <Link to={`/questions/#${id}`}>{question}</Link>
+                <Inline text={answer.replace(/\n.*/s, "")} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <p className="quiz-buttons">{actions}</p>
+    </div>
+  );
+}

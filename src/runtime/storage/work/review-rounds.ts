@@ -1,0 +1,37 @@
+// A tab keeps its place in each deck of the review, so that a reload returns to it. The answers are in the progress.
+import { isLines } from "../progress.ts";
+import { readTabList, writeTabList } from "../tab-list.ts";
+
+const KEY = "workbook.review-rounds";
+
+export type Outcome = "right" | "wrong" | "skipped";
+
+export interface RoundState {
+  readonly ids: readonly string[];
+  /** One for each turn so far: first for `ids`, and then for the repeats of those that were missed. */
+  readonly outcomes: readonly Outcome[];
+  /** The questions of the deck's earlier rounds. */
+  readonly earlier: readonly string[];
+}
+
+export interface StoredRound extends RoundState {
+  readonly deck: string;
+  /** The key of the browser's history entry, which a reload and Back keep, but a link does not. */
+  readonly visit: string | undefined;
+}
+
+export function storedRound(deck: string): StoredRound | undefined {
+  return readRounds().find((round) => round.deck === deck);
+}
+
+export function storeRound(round: StoredRound): void {
+  writeTabList(KEY, [...readRounds().filter(({ deck }) => deck !== round.deck), round]);
+}
+
+export function clearRounds(): void {
+  writeTabList(KEY, []);
+}
+
+function readRounds(): readonly StoredRound[] {
+  return readTabList<StoredRound>(KEY, ({ ids, outcomes, earlier }) => [ids, outcomes, earlier].every(isLines));
+}
