@@ -256,7 +256,13 @@ function violations(file: SourceFile, words: readonly (readonly [RegExp, string]
 /** Only a package's entry point re-exports. */
 export const noBarrels: Rule = (files) =>
   sources(files).flatMap((file) => {
-    const entryFiles = ["engine/index.ts", "labs/index.ts", "labs/public.ts", "src/lab-files/compiled.mjs"];
+    const entryFiles = [
+      "engine/index.ts",
+      "engine/public.ts",
+      "labs/index.ts",
+      "labs/public.ts",
+      "src/lab-files/compiled.mjs",
+    ];
     const found =
       !entryFiles.includes(file.path) && /^export\s+(?:type\s+)?(?:\*|\{[^}]*\})[^;"]*\bfrom\b/m.test(codeOf(file));
     return found ? [`${file.path}: re-exports belong in a package's index.ts only`] : [];

@@ -302,16 +302,11 @@ test("nothing else stands at the top of the repository", () => {
   expect([...found].filter((name) => !entries.includes(name) && !dots.test(name))).toEqual([]);
 });
 
-test("the engine's exports change only on purpose", async () => {
-  const engine = await import("@workbook/engine");
-  await expect(`${Object.keys(engine).toSorted().join("\n")}\n`).toMatchFileSnapshot("./engine-exports.txt");
-});
-
-test("the labs' published names and types change only on purpose", async () => {
-  const code = codeOf(tree.find(({ path }) => path === "labs/public.ts")!);
-  expect(code).not.toMatch(/export (?!\{)/);
-  const names = code.match(/\w+(?=,|\s*\})/g)!.toSorted();
-  await expect(`${names.join("\n")}\n`).toMatchFileSnapshot("./labs-exports.txt");
+test.each(["engine", "labs"])("the published names and types of %s change only on purpose", async (name) => {
+  const code = codeOf(tree.find(({ path }) => path === `${name}/public.ts`)!);
+  expect(code).not.toMatch(/export (?!\{|const )/);
+  const names = code.match(/(?<=export \{[^}]*)\w+(?=,|\s*\})|(?<=export const )\w+/g)!.toSorted();
+  await expect(`${names.join("\n")}\n`).toMatchFileSnapshot(`./${name}-exports.txt`);
 });
 
 test("no style sheet has :has() on the root, with which Chromium restyles the whole page after every change", () => {

@@ -20,7 +20,7 @@ function write(name: string, text: string | Uint8Array): void {
 
 /** Bundles the command line and the two libraries. Returns the paths of their sources. */
 async function bundle(): Promise<readonly string[]> {
-  const input = { engine: "engine/index.ts", labs: "labs/public.ts" };
+  const input = { engine: "engine/public.ts", labs: "labs/public.ts" };
   const banner = '"use strict"; require("./node-20.cjs");';
   const { output } = await bundleCommand({ input, banner, transform: { target: "node20" } });
   for (const file of output) {
@@ -52,7 +52,7 @@ function copyTypes(): void {
   execFileSync(process.execPath, [tsc, "-b", "engine", "labs"], { cwd: ROOT, stdio: "inherit" });
   const emitted = join(ROOT, ".cache/types");
   // The set grows while it is walked, so only declarations that the entry points reach are copied.
-  const files = new Set(["engine/index.d.ts", "labs/public.d.ts"]);
+  const files = new Set(["engine/public.d.ts", "labs/public.d.ts"]);
   for (const file of files) {
     const directory = posix.dirname(file);
     const text = selfContained(readFileSync(join(emitted, file), "utf8"), directory);
