@@ -4,6 +4,8 @@
  * `boot` returns a world, and each other function takes a world and returns the next one. Keeping a world bookmarks it,
  * and using it twice forks it. The engine reads no clock, uses only seeded randomness and does no I/O, so the same
  * topology, seed and inputs produce the same world on every machine.
+ *
+ * This is what `labs` and `src` import. The package publishes only the names in public.ts.
  */
 export { boot } from "./cluster/boot/boot.ts";
 export { type Siblings, siblings } from "./cluster/siblings.ts";
@@ -129,7 +131,7 @@ export type { Input, World } from "./cluster/world.ts";
 export type { ApiRequest, ApiResponse, FromServer, Identity, WatchEvent } from "./api/wire.ts";
 export type { ImageProfile } from "./api/image-profile.ts";
 export { type ParsedImageProfiles, parseImageProfiles } from "./api/parse-image-profiles.ts";
-export type { KubernetesObject, ObjectMeta } from "./api/object.ts";
+export type { KubernetesObject, ObjectMeta, StoredObject } from "./api/object.ts";
 export { issue as issueCertificate, nameOf as certificateName } from "./api/x509/certificate.ts";
 export { AUTHORITY_CERTIFICATE, CLUSTER_AUTHORITY } from "./api/x509/cluster-authority.ts";
 export type { Status } from "./api/status.ts";
@@ -187,3 +189,4 @@ export { applyStrategicMergePatch } from "./api/patches/strategic-merge-patch.ts
 export { schemaOfKind } from "./api/schema.ts";
 export { matchesLabels, selectorOfLabels, selectorOfObject } from "./api/selectors/label-selector.ts";
 export type * as Api from "./api/generated/types.ts";
+export type * as Stored from "./api/generated/stored.ts";

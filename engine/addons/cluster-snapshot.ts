@@ -1,7 +1,7 @@
 // Lets add-ons simulate scheduling on a snapshot of the cluster, using the scheduler's own filters.
 import { isTerminal } from "../api/pod.ts";
-import type { Node, Pod } from "../api/generated/types.ts";
-import { keyOf, type KubernetesObject } from "../api/object.ts";
+import type { Node, Pod } from "../api/generated/stored.ts";
+import { keyOf, type Named, type StoredObject } from "../api/object.ts";
 import type { Lister, Watched } from "../control-plane/controllers/cache.ts";
 import { listen, type Watch } from "../control-plane/controllers/controller.ts";
 import {
@@ -41,7 +41,7 @@ export function schedulingWatches<Memory>(): readonly Watch<Memory>[] {
 /** Builds the scheduler's view of the cluster from a controller's caches. */
 export function snapshotCluster(lister: Lister): SchedulerCache {
   const allNodes = lister.list(nodes);
-  let snapshot = changeNodes(emptySnapshot, new Map(allNodes.map((node) => [node.metadata.name ?? "", node])));
+  let snapshot = changeNodes(emptySnapshot, new Map(allNodes.map((node) => [node.metadata.name, node])));
   for (const pod of lister.list(podsByNode)) snapshot = withBoundPod(snapshot, pod);
   const collections: Collections = {
     ...NO_COLLECTIONS,
@@ -53,7 +53,7 @@ export function snapshotCluster(lister: Lister): SchedulerCache {
   return { snapshot, collections };
 }
 
-function mapOf<Kind extends KubernetesObject>(lister: Lister, watched: Watched<Kind>): SortedMap<string, Kind> {
+function mapOf<Kind extends StoredObject>(lister: Lister, watched: Watched<Kind>): SortedMap<string, Kind> {
   return fromEntries(lister.list(watched).map((object) => [keyOf(object), object]));
 }
 
@@ -97,6 +97,6 @@ export function withPodOn(cluster: SchedulerCache, pod: PodInfo, name: string): 
 }
 
 /** Adds or replaces a node, or removes it if `node` is undefined. */
-export function withNode(cluster: SchedulerCache, name: string, node: Node | undefined): SchedulerCache {
+export function withNode(cluster: SchedulerCache, name: string, node: Named<Node> | undefined): SchedulerCache {
   return { ...cluster, snapshot: changeNodes(cluster.snapshot, new Map([[name, node]])) };
 }

@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "../api/object.ts";
+import type { StoredObject } from "../api/object.ts";
 import type { Watched } from "../control-plane/controllers/cache.ts";
 import type { Manifest } from "./install.ts";
 
@@ -85,7 +85,7 @@ export function definitionOf(custom: CustomKind): Manifest {
 }
 
 /** Describes the kind for a controller's informer. */
-export function watchedResourceOf<Kind extends KubernetesObject>({
+export function watchedResourceOf<Kind extends StoredObject>({
   group,
   version,
   kind,

@@ -1,4 +1,4 @@
-import type { Pod } from "../api/generated/types.ts";
+import type { Pod } from "../api/generated/stored.ts";
 import { createRequest } from "../api-client/requests.ts";
 import { isSuccess, send, type Sync, errorMessageOf } from "../control-plane/controllers/sync.ts";
 
@@ -7,7 +7,7 @@ import { isSuccess, send, type Sync, errorMessageOf } from "../control-plane/con
  * success.
  */
 export function* evict({ metadata }: Pod, graceSeconds?: number): Sync<string | undefined> {
-  const { namespace = "", name = "" } = metadata;
+  const { namespace, name } = metadata;
   const resource = { group: "", version: "v1", plural: "pods" };
   const deleteOptions = graceSeconds === undefined ? {} : { deleteOptions: { gracePeriodSeconds: graceSeconds } };
   const body = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace }, ...deleteOptions };

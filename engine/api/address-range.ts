@@ -11,7 +11,7 @@ export function addressRanges(texts: readonly string[] = []): readonly AddressRa
   return texts
     .filter((text) => !text.includes(":"))
     .map((text) => {
-      const [address = "", bits = ""] = text.split("/");
+      const [address, bits = ""] = text.split("/");
       return { text, first: numberOf(address), size: 2 ** (32 - Number(bits)) };
     });
 }

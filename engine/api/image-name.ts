@@ -11,7 +11,7 @@ interface ImageName {
 }
 
 export function parseImageName(name: string): ImageName {
-  const [withoutDigest = name, digest] = name.split("@");
+  const [withoutDigest, digest] = name.split("@");
   const slash = withoutDigest.indexOf("/");
   const head = slash < 0 ? "" : withoutDigest.slice(0, slash);
   const hasRegistry = head.includes(".") || head.includes(":") || head === "localhost";

@@ -28,6 +28,38 @@ export interface ObjectMeta {
   readonly managedFields?: readonly ManagedFieldsEntry[];
 }
 
+/**
+ * An object that was read from the API server, as opposed to a manifest, a template or a request's body.
+ * `generated/stored.ts` has such a type for each built-in kind.
+ */
+export interface StoredObject extends KubernetesObject {
+  readonly metadata: StoredMeta;
+}
+
+/** A stored object of a namespaced kind. */
+export interface NamespacedObject extends StoredObject {
+  readonly metadata: NamespacedMeta;
+}
+
+export interface StoredMeta extends ObjectMeta {
+  readonly name: string;
+  readonly uid: string;
+  readonly resourceVersion: string;
+  readonly creationTimestamp: string;
+}
+
+export interface NamespacedMeta extends StoredMeta {
+  readonly namespace: string;
+}
+
+/** An object that may not be stored yet, such as a Pod that a controller is about to create with `generateName`. */
+export type Draft<Kind extends KubernetesObject> = Omit<Kind, "metadata"> & { readonly metadata: ObjectMeta };
+
+/** A draft that has its name already, and its namespace if the kind has one, such as the next Pod of a StatefulSet. */
+export type Named<Kind extends StoredObject> = Omit<Kind, "metadata"> & {
+  readonly metadata: ObjectMeta & Pick<Kind["metadata"], "name" | "namespace">;
+};
+
 export interface OwnerReference {
   readonly apiVersion: string;
   readonly kind: string;

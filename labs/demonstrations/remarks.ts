@@ -49,7 +49,7 @@ function detailOf(fault: Fault): readonly [detail: string, facts: Facts] {
     case "partition":
       return ["isOneWay" in fault && fault.isOneWay ? "one-way" : "", { from: fault.between[0], to: fault.between[1] }];
     case "container": {
-      const [verb = "", argument = ""] = fault.change.split(" ");
+      const [verb, argument = ""] = fault.change.split(" ");
       return [verb, { who: fault.container ?? phrase("application"), argument, seconds: Number(argument) / 1000 }];
     }
     case "traffic": {

@@ -49,7 +49,7 @@ export interface Resource {
 
 /** A resource type as kubectl accepts it: `deploy`, `Deployment`, `deployments.apps`, or `PLURAL.GROUP` for a custom resource. */
 export function resourceNamed(name: string): Resource | undefined {
-  const [word = "", ...rest] = name.toLowerCase().split(".");
+  const [word, ...rest] = name.toLowerCase().split(".");
   const group = rest.join(".");
   const builtIn = builtInKinds.find(
     (kind) =>

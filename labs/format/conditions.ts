@@ -99,7 +99,7 @@ function expressionCondition(spec: ConditionSpec, reason: string): Condition {
 }
 
 function placeOf(object: string, { namespace }: ConditionSpec): ObjectPlace {
-  const [type = "", name = ""] = object.split("/");
+  const [type, name = ""] = object.split("/");
   const { group, plural = type, namespaced } = resourceNamed(type) ?? {};
   if (namespaced === undefined) return { plural, name, ...omitUndefined({ group, namespace }) };
   return { plural, name, ...omitUndefined({ namespace: namespaced ? namespace : "" }) };
@@ -108,6 +108,6 @@ function placeOf(object: string, { namespace }: ConditionSpec): ObjectPlace {
 function expectedValueOf({ equals, matches, image }: ConditionSpec): string | RegExp {
   if (matches !== undefined) return patternOf(matches);
   if (image === undefined) return String(equals);
-  const [name = "", version = ""] = image.split(":");
+  const [name, version = ""] = image.split(":");
   return libraryImage(name, version);
 }

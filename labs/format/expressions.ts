@@ -98,7 +98,7 @@ function subjectOf(condition: ConditionSpec, world: World, ran: readonly Command
     };
   }
   if (object !== undefined) {
-    const [type = "", name] = object.split("/");
+    const [type, name] = object.split("/");
     const stored = objectsMatching(world, type, condition).find(({ metadata }) => metadata.name === name);
     return objectSubject(condition, stored);
   }

@@ -10,7 +10,7 @@ export function findChangedField({ mustKeep = [], files }: Lab, world: World): F
   const manifests = files.filter(({ path, isEditable }) => isEditable && path.endsWith(".yaml"));
   const starters = manifests.flatMap(({ text }) => documentsIn(text));
   for (const entry of mustKeep) {
-    const [kind = "", name = "", ...paths] = entry.split(" ");
+    const [kind, name = "", ...paths] = entry.split(" ");
     const matching = starters.filter((manifest) => manifest["kind"] === kind && [nameOf(manifest), "*"].includes(name));
     if (matching.length === 0) throw new Error(`mustKeep names no object of the starting files: ${entry}`);
     for (const starter of matching) {

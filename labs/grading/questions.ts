@@ -35,7 +35,7 @@ const IN_SPECIFICATION = /\b(?:patch|apply|create|replace|edit|run(?!.* --rm))\b
 
 /** For incidents, whose checks depend on no query. `ran` has the learner's command lines. */
 export function isQuestion({ command, what }: NotSimulated, ran: readonly string[]): boolean {
-  const [client = ""] = command.split(" ");
+  const [client] = command.split(" ");
   if (Object.hasOwn(QUESTIONS, client)) return QUESTIONS[client]?.test(what) === true;
   return [READERS, NETWORK_TOOLS].some((readers) => isUnusedRead({ command, what }, ran, readers));
 }

@@ -48,7 +48,7 @@ function describeEntries(entries: readonly string[] | undefined, text: CommonTex
   return [...byObject.values()].map((same) => {
     const [kind = "", name = "*"] = same[0] ?? [];
     if (kind === "File" || kind === "Unit") {
-      const [node = "", file = "*"] = name.split(":");
+      const [node, file = "*"] = name.split(":");
       return fill(file === "*" ? text.rules.wholeNode : text.rules.onNode, { name: file, node });
     }
     const object = describeObject({ kind, name }, text);

@@ -1,7 +1,7 @@
 // Simulates AWS Network and Application Load Balancers (NLBs and ALBs). A load balancer chooses a target, and the
 // target's node sends the packets: see `engine/node/os/network-tools/inbound.ts`.
 // Not modeled: the load balancers' own health checks (readiness decides instead), zones, security groups and HTTPS.
-import type { Ingress, Service } from "../../api/generated/types.ts";
+import type { Ingress, Service } from "../../api/generated/stored.ts";
 import { type Lister, listerOf } from "../../control-plane/controllers/cache.ts";
 import type { ControllerState } from "../../control-plane/controllers/controller-state.ts";
 import { processOf } from "../../control-plane/controllers/process-of.ts";
@@ -145,7 +145,7 @@ function planAlbRequest(
   const { headers = {}, host = "", path } = exchange;
   const request = {
     host: (headers["host"] ?? host).replace(/:\d+$/, "").toLowerCase(),
-    path: path.split("?")[0] ?? "",
+    path: path.split("?")[0],
   };
   const backend = albRules(ingress).find((rule) => matchesAlbRule(rule, request))?.backend;
   if (backend === undefined) return respondDirectly(404);

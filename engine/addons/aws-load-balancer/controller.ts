@@ -96,7 +96,7 @@ function* publishAddress(
   ip: string | undefined,
 ): Sync<string | undefined> {
   if (ip === undefined) return "no address is left";
-  const { namespace = "", name = "" } = object.metadata;
+  const { namespace, name } = object.metadata;
   // With ipMode Proxy, kube-proxy does not capture packets for the address.
   const status = { loadBalancer: { ingress: [watched === services ? { ip, ipMode: "Proxy" } : { ip }] } };
   const target = { resource: watched.resource, namespace, name, subresource: "status" };

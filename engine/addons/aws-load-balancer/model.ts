@@ -1,6 +1,6 @@
 // Derives AWS load balancers from Services and Ingresses.
 // Source: the AWS Load Balancer Controller's guides to Service and Ingress annotations.
-import type { Ingress, IngressBackend, Service } from "../../api/generated/types.ts";
+import type { Ingress, IngressBackend, Service } from "../../api/generated/stored.ts";
 import type { Lister } from "../../control-plane/controllers/cache.ts";
 import { isLoadBalancerTarget } from "../../control-plane/controllers/service-load-balancer/reconcile.ts";
 import { nodes, services } from "../../control-plane/controllers/watched.ts";
@@ -102,7 +102,7 @@ export function serviceOf(
   backend: IngressBackend | undefined,
   lister: Lister,
 ): Service | undefined {
-  return lister.get(services, `${metadata.namespace ?? ""}/${backend?.service?.name ?? ""}`);
+  return lister.get(services, `${metadata.namespace}/${backend?.service?.name ?? ""}`);
 }
 
 function portOf(
@@ -119,7 +119,7 @@ export function targetsOf(
   arePods: boolean,
   lister: Lister,
 ): readonly BackendServer[] {
-  const { namespace = "", name = "" } = service.metadata;
+  const { namespace, name } = service.metadata;
   if (arePods) return resolveBackend({ kind: "service", namespace, name, port }, lister).servers;
   const nodePort = portOf(service, port)?.nodePort;
   if (nodePort === undefined) return [];
@@ -129,6 +129,6 @@ export function targetsOf(
   return healthy.map(({ metadata, status }) => ({
     ip: status?.addresses?.find(({ type }) => type === "InternalIP")?.address ?? "",
     port: nodePort,
-    node: metadata.name ?? "",
+    node: metadata.name,
   }));
 }

@@ -1,5 +1,5 @@
 // The rules of an Application Load Balancer's listener. Source: the AWS Load Balancer Controller's Ingress specification.
-import type { HTTPIngressPath, Ingress } from "../../api/generated/types.ts";
+import type { HTTPIngressPath, Ingress } from "../../api/generated/stored.ts";
 import { hasPathPrefix } from "../ingress/routing.ts";
 
 export interface AlbRule extends HTTPIngressPath {
@@ -31,7 +31,7 @@ export function matchesAlbRule(
 
 /** `*` stands for any characters. Not modeled: `?`. */
 function matchesWildcard(pattern: string, text: string): boolean {
-  const [first = "", ...parts] = pattern.split("*");
+  const [first, ...parts] = pattern.split("*");
   const last = parts.pop();
   if (last === undefined) return text === first;
   let offset = first.length;

@@ -1,7 +1,7 @@
 // The cloud's layer 4 load balancer for Services of type LoadBalancer. It forwards each connection unchanged to a node.
 // Follows kubernetes v1.36 staging/src/k8s.io/cloud-provider (the choice of nodes) and kubernetes.io, Preserving the
 // client source IP. Not modeled: the delay of health checks.
-import type { Node, Service } from "../../api/generated/types.ts";
+import type { Node, Service } from "../../api/generated/stored.ts";
 import type { Lister } from "../../control-plane/controllers/cache.ts";
 import { listerOf } from "../../control-plane/controllers/cache.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
@@ -106,13 +106,13 @@ function targetsFor(ip: string, pool: readonly string[], lister: Lister): readon
   const healthyNodes = lister
     .list(nodes)
     .filter((node) => isLoadBalancerTarget(node) && passesHealthCheck(node, service, lister));
-  return healthyNodes.map(({ metadata }) => metadata.name ?? "");
+  return healthyNodes.map(({ metadata }) => metadata.name);
 }
 
 /** Under the policy `Local` the health check fails on nodes that have no Pod of the Service. */
 export function passesHealthCheck({ metadata }: Node, service: Service, lister: Lister): boolean {
   if (service.spec.externalTrafficPolicy !== "Local") return true;
-  const key = `${service.metadata.namespace ?? ""}/${service.metadata.name ?? ""}`;
+  const key = `${service.metadata.namespace}/${service.metadata.name}`;
   const endpoints = lister.by(endpointSlices, "service", key).flatMap((slice) => slice.endpoints ?? []);
   return endpoints.some(({ nodeName, conditions }) => nodeName === metadata.name && conditions?.ready !== false);
 }

@@ -1,6 +1,6 @@
 // Follows kubernetes/autoscaler cluster-autoscaler: core/scaledown/actuation (actuator.go, drain.go, delete_in_batch.go), `cloudprovider/clusterapi/clusterapi_nodegroup.go`;
 // not modeled: cordoning, waiting for system pods, the eviction of DaemonSet pods.
-import type { Node, Pod } from "../../api/generated/types.ts";
+import type { Node, Pod } from "../../api/generated/stored.ts";
 import { controllerOf } from "../../api/object.ts";
 import { patchRequest } from "../../api-client/requests.ts";
 import { dateOf, printDate } from "../../control-plane/controllers/dates.ts";
@@ -76,7 +76,7 @@ function* drain(name: string, pods: readonly Pod[]): Sync<string | undefined> {
   const refusals = yield* evictAll(name, pods);
   const problems: string[] = [];
   for (const [pod, refusal] of refusals) {
-    const { namespace = "", name: podName = "" } = pod.metadata;
+    const { namespace, name: podName } = pod.metadata;
     yield* recordPodEvent(pod, "Warning", "failed to delete pod for ScaleDown");
     problems.push(`failed to evict pod ${namespace}/${podName} within allowed timeout (last error: ${refusal})`);
   }
@@ -110,15 +110,12 @@ function* evictAll(name: string, pods: readonly Pod[]): Sync<ReadonlyMap<Pod, st
  * Marks the machine for deletion and shrinks its group by one. The annotation's value and the error text are this
  * model's choice.
  */
-function* removeMachine(
-  { metadata: { name = "" } }: Node,
-  situation: ControllerContext<unknown>,
-): Sync<string | undefined> {
+function* removeMachine({ metadata: { name } }: Node, situation: ControllerContext<unknown>): Sync<string | undefined> {
   const group = listNodeGroups(yield* relist()).find((candidate) =>
     candidate.machines.some(({ metadata }) => metadata.name === name),
   );
   if (group === undefined) return undefined;
-  const { namespace = "" } = group.set.metadata;
+  const { namespace } = group.set.metadata;
   const body = { metadata: { annotations: { [DELETE_MACHINE]: printDate(dateOf(situation)) } } };
   const marked = yield* send(
     patchRequest({ resource: machines.resource, namespace, name }, { dialect: "merge", body }),
@@ -132,7 +129,7 @@ function* shrink(id: string): Sync<string | undefined> {
   for (let attempt = 1; ; attempt++) {
     const group = listNodeGroups(yield* relist()).find((candidate) => candidate.id === id);
     if (group === undefined) return undefined;
-    const { namespace = "", name = "", resourceVersion } = group.set.metadata;
+    const { namespace, name, resourceVersion } = group.set.metadata;
     const body = { metadata: { resourceVersion }, spec: { replicas: Math.max(group.size - 1, group.min) } };
     const target = { resource: machineSets.resource, namespace, name };
     const response = yield* send(patchRequest(target, { dialect: "merge", body }));

@@ -1,6 +1,7 @@
 // Reads the cluster autoscaler's node groups from Cluster API MachineSets.
 // Follows kubernetes/autoscaler cluster-autoscaler/cloudprovider/clusterapi: README.md, `clusterapi_nodegroup.go`, clusterapi_unstructured.go.
-import type { Node, Taint } from "../../api/generated/types.ts";
+import type { Named } from "../../api/object.ts";
+import type { Node, Taint } from "../../api/generated/stored.ts";
 import type { Lister } from "../../control-plane/controllers/cache.ts";
 import { nodes } from "../../control-plane/controllers/watched.ts";
 import {
@@ -31,7 +32,7 @@ export interface AutoscalerNodeGroup {
 /** Lists the MachineSets that are annotated with a minimum and a maximum size. */
 export function listNodeGroups(lister: Lister): readonly AutoscalerNodeGroup[] {
   return lister.list(machineSets).flatMap((set): readonly AutoscalerNodeGroup[] => {
-    const { name = "", namespace = "", annotations = {} } = set.metadata;
+    const { name, namespace, annotations = {} } = set.metadata;
     const min = annotations[MIN_SIZE];
     const max = annotations[MAX_SIZE];
     if (min === undefined || max === undefined) return [];
@@ -44,14 +45,14 @@ export function listNodeGroups(lister: Lister): readonly AutoscalerNodeGroup[] {
         max: Number(max),
         size: set.spec.replicas,
         machines: members,
-        nodes: members.flatMap(({ metadata }) => lister.get(nodes, metadata.name ?? "") ?? []),
+        nodes: members.flatMap(({ metadata }) => lister.get(nodes, metadata.name) ?? []),
       },
     ];
   });
 }
 
 /** Predicts a new node of the group from an existing node or, if there is none, from the group's annotations. */
-export function templateOf({ set, nodes: [sample] }: AutoscalerNodeGroup, name: string): Node {
+export function templateOf({ set, nodes: [sample] }: AutoscalerNodeGroup, name: string): Named<Node> {
   const { annotations = {} } = set.metadata;
   const capacityAnnotation = (key: string): string => annotations[`${CAPACITY}${key}`] ?? "";
   const baseLabels = sample === undefined ? parseLabels(capacityAnnotation("labels")) : (sample.metadata.labels ?? {});
@@ -92,8 +93,8 @@ function parseLabels(text: string): Readonly<Record<string, string>> {
 /** `key=value:NoSchedule` */
 function parseTaints(text: string): readonly Taint[] {
   return splitList(text).map((pair): Taint => {
-    const [keyValue = "", effect = ""] = pair.split(":");
-    const [key = "", value = ""] = keyValue.split("=");
+    const [keyValue, effect = ""] = pair.split(":");
+    const [key, value = ""] = keyValue.split("=");
     return { key, effect: effect as Taint["effect"], ...(value === "" ? {} : { value }) };
   });
 }

@@ -3,7 +3,7 @@
 // processors/status/eventing_scale_up_processor.go.
 // Not modeled: backoff of failing groups, the status text in the ConfigMap, the delay after a deletion. Unneeded nodes
 // are tainted at once, whereas upstream waits for a cooldown after scaling.
-import type { Node, Pod, PodDisruptionBudget } from "../../api/generated/types.ts";
+import type { Node, Pod, PodDisruptionBudget } from "../../api/generated/stored.ts";
 import { patchRequest } from "../../api-client/requests.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
 import { dateOf } from "../../control-plane/controllers/dates.ts";
@@ -134,7 +134,7 @@ function* recoverFromTaints(
   for (const node of groups.flatMap((group) => group.nodes)) {
     const candidate = (node.spec.taints ?? []).find(({ key }) => key === DELETION_CANDIDATE);
     if (candidate !== undefined)
-      unneededSince.push([node.metadata.name ?? "", Number(candidate.value ?? 0) * 1000 - epochMillis]);
+      unneededSince.push([node.metadata.name, Number(candidate.value ?? 0) * 1000 - epochMillis]);
     if (isBeingDeleted(node))
       yield* swapTaints(node, { add: [], remove: [{ key: TO_BE_DELETED, effect: "NoSchedule" }] });
   }
@@ -179,13 +179,13 @@ function* scaleUp(
 }
 
 function* traceScaleUp({ group, pods }: ExpansionOption, options: number, size: number): Sync<void> {
-  const { name = "", namespace = "" } = group.set.metadata;
+  const { name, namespace } = group.set.metadata;
   const facts = { pods: pods.length, from: group.size, to: size, options };
   yield* recordNote({ reason: "GroupGrows", object: { kind: "MachineSet", namespace, name }, facts });
 }
 
 function* resize({ set }: AutoscalerNodeGroup, replicas: number): Sync<string | undefined> {
-  const { name = "", namespace = "" } = set.metadata;
+  const { name, namespace } = set.metadata;
   const target = { resource: machineSets.resource, namespace, name };
   const response = yield* send(patchRequest(target, { dialect: "merge", body: { spec: { replicas } } }));
   return isSuccess(response) ? undefined : errorMessageOf(response);
@@ -209,7 +209,7 @@ function* markUnneededNodes(
   );
   yield* updateMemory<Memory>((previous) => ({ ...previous, unneeded, lastVerdicts: tracedVerdicts }));
   for (const node of groups.flatMap((group) => group.nodes)) {
-    const name = node.metadata.name ?? "";
+    const name = node.metadata.name;
     const verdict = verdicts.get(name);
     if (verdict === undefined || get(memory.lastVerdicts, name) === JSON.stringify(factsOf(verdict))) continue;
     const reason = verdict.kind === "unneeded" ? "NodeUnneeded" : "NodeNeeded";
@@ -248,7 +248,7 @@ function removableNodes(
 ): readonly RemovableNode[] {
   const leaving = group.nodes.filter(isBeingDeleted).length;
   const removable = group.nodes.flatMap((node): readonly RemovableNode[] => {
-    const name = node.metadata.name ?? "";
+    const name = node.metadata.name;
     const verdict = scanResult.verdicts.get(name);
     const unneededSince = get(scanResult.unneeded, name);
     return verdict?.kind === "unneeded" && unneededSince !== undefined && unneededSince <= scanResult.since
@@ -267,7 +267,7 @@ function* scaleDown(removable: readonly RemovableNode[], situation: ControllerCo
   const isDraining = situation.lister.list<Node>(nodes).some(isBeingDeleted);
   const drained = empty.length > 0 || isDraining ? [] : removable.slice(0, 1);
   for (const { node, verdict } of [...empty, ...drained]) {
-    const { name = "" } = node.metadata;
+    const { name } = node.metadata;
     const value = String(Math.trunc(dateOf(situation) / 1000));
     const error = yield* swapTaints(node, { add: [{ key: TO_BE_DELETED, value, effect: "NoSchedule" }], remove: [] });
     if (error !== undefined) continue;

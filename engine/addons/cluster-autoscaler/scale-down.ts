@@ -1,7 +1,7 @@
 // Decides which nodes the cluster autoscaler can remove. Follows kubernetes/autoscaler cluster-autoscaler:
 // core/scaledown/eligibility/eligibility.go, simulator/utilization/info.go, utils/drain/drain.go.
 // The rescheduling simulation and the trace's reasons are this model's own. Not modeled: unready nodes, GPUs.
-import type { Node, Pod, PodDisruptionBudget } from "../../api/generated/types.ts";
+import type { Node, Pod, PodDisruptionBudget } from "../../api/generated/stored.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
 import { controllerOf } from "../../api/object.ts";
 import type { Explanation } from "../../foundations/kernel/note.ts";
@@ -50,7 +50,7 @@ export function evaluateNodes({
   const allowed = new Map(budgets.map((budget) => [budget, budget.status.disruptionsAllowed ?? 0]));
   let next = cluster;
   for (const node of groups.flatMap((group) => group.nodes)) {
-    const info = nodeNamed(next.snapshot, node.metadata.name ?? "");
+    const info = nodeNamed(next.snapshot, node.metadata.name);
     if (info === undefined || isBeingDeleted(node)) continue;
     const result = evaluateNode(info, { cluster: next, allowed, options });
     verdicts.set(info.name, result.verdict);
@@ -126,7 +126,7 @@ function findEvictionBlocker(
   allowed: Map<PodDisruptionBudget, number>,
   options: Required<AutoscalerOptions>,
 ): Explanation | undefined {
-  const { annotations = {}, labels, namespace = "", name = "" } = pod.metadata;
+  const { annotations = {}, labels, namespace, name } = pod.metadata;
   const budgets = [...allowed.keys()].filter(
     ({ metadata, spec }) => metadata.namespace === namespace && matchesLabels(selectorOfObject(spec.selector), labels),
   );
@@ -139,7 +139,7 @@ function findEvictionBlocker(
   }
   for (const budget of budgets) {
     const left = allowed.get(budget) ?? 0;
-    if (left < 1) return { why: "budget", budget: budget.metadata.name ?? "", pod: name };
+    if (left < 1) return { why: "budget", budget: budget.metadata.name, pod: name };
     allowed.set(budget, left - 1);
   }
   return undefined;
@@ -159,7 +159,7 @@ function reschedulePods(pods: readonly Pod[], cluster: SchedulerCache): Schedule
   for (const pod of pods) {
     const info = asUnscheduled(pod);
     const [nodeName] = fittingNodes(info, next).fits;
-    if (nodeName === undefined) return pod.metadata.name ?? "";
+    if (nodeName === undefined) return pod.metadata.name;
     next = withPodOn(next, info, nodeName);
   }
   return next;

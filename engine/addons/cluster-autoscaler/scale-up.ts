@@ -2,7 +2,8 @@
 // estimator/decreasing_pod_orderer.go, expander/waste/waste.go, core/scaleup/orchestrator/skippedreasons.go. The bin
 // packing is this model's own.
 // Not modeled: the expanders random, priority, price and grpc, balancing of similar groups, cluster-wide limits.
-import type { Node, Pod } from "../../api/generated/types.ts";
+import type { Named } from "../../api/object.ts";
+import type { Node, Pod } from "../../api/generated/stored.ts";
 import { milliValue, wholeValue } from "../../api/quantity.ts";
 import type { SchedulerCache } from "../../control-plane/scheduler/framework.ts";
 import type { PodInfo } from "../../control-plane/scheduler/pod-info.ts";
@@ -69,7 +70,7 @@ function withUpcomingNodes(cluster: SchedulerCache, groups: readonly AutoscalerN
   let next = cluster;
   for (const group of groups) {
     for (let number = group.nodes.length; number < group.size; number++) {
-      const name = `upcoming-${group.set.metadata.name ?? ""}-${number}`;
+      const name = `upcoming-${group.set.metadata.name}-${number}`;
       next = withNode(next, name, templateOf(group, name));
     }
   }
@@ -94,7 +95,7 @@ function estimateExpansion(
   pending: readonly PodInfo[],
   { cluster, refusals }: { readonly cluster: SchedulerCache; readonly refusals: ReadonlyMap<string, string[]> },
 ): ExpansionOption {
-  const name = (number: number): string => `template-${group.set.metadata.name ?? ""}-${number}`;
+  const name = (number: number): string => `template-${group.set.metadata.name}-${number}`;
   const added: string[] = [];
   const packed: PodInfo[] = [];
   let next = cluster;
@@ -122,7 +123,7 @@ function estimateExpansion(
 }
 
 /** How large a pod is: the shares of a new node's CPU and memory that it asks for, added up. */
-function podSizeScorer({ status }: Node): (pod: PodInfo) => number {
+function podSizeScorer({ status }: Named<Node>): (pod: PodInfo) => number {
   const cpuMilli = Math.max(milliValue(status.allocatable?.["cpu"] ?? "0"), 1);
   const memoryBytes = Math.max(wholeValue(status.allocatable?.["memory"] ?? "0"), 1);
   return ({ requests }) => requests.cpuMilli / cpuMilli + requests.memoryBytes / memoryBytes;

@@ -1,6 +1,6 @@
 // A CSI driver for disks inside the nodes, after kubernetes-csi/external-provisioner and external-resizer pkg/controller/controller.go.
 // Not modeled: its Pods and gRPC calls, attaching, capacity, and a resize of the file system by the kubelet.
-import type { Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from "../../api/generated/types.ts";
+import type { Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from "../../api/generated/stored.ts";
 import { compareQuantities, quantityOf } from "../../api/quantity.ts";
 import { createRequest, deleteRequest, patchRequest } from "../../api-client/requests.ts";
 import { type Controller, listen, watch } from "../../control-plane/controllers/controller.ts";
@@ -63,7 +63,7 @@ export const csiDriver: Controller<null> = {
 };
 
 function* provision(key: string, claim: PersistentVolumeClaim, { lister }: ControllerContext<null>): Sync {
-  const { annotations = {}, uid = "" } = claim.metadata;
+  const { annotations = {}, uid } = claim.metadata;
   const name = `pvc-${uid}`;
   if (annotations[STORAGE_PROVISIONER] !== DRIVER || lister.get(persistentVolumes, name) !== undefined) return DONE;
   const storageClass = lister.get(storageClasses, claim.spec.storageClassName ?? "");
@@ -137,7 +137,7 @@ function volumeFor(name: string, claim: PersistentVolumeClaim, storageClass: Sto
 
 function* expand(claim: PersistentVolumeClaim, { lister }: ControllerContext<null>): Sync {
   const { metadata, spec, status } = claim;
-  const { namespace = "", name = "" } = metadata;
+  const { namespace, name } = metadata;
   const { volumeName = "" } = spec;
   const storage = spec.resources?.requests?.["storage"] ?? "0";
   const hasGrown = compareQuantities(quantityOf(storage), quantityOf(status?.capacity?.["storage"] ?? storage)) > 0;
@@ -160,7 +160,7 @@ function* expand(claim: PersistentVolumeClaim, { lister }: ControllerContext<nul
 
 function* deleteReleasedVolume(volume: PersistentVolume | undefined): Sync {
   if (volume?.status?.phase !== "Released" || volume.spec.persistentVolumeReclaimPolicy !== "Delete") return DONE;
-  const { annotations, deletionTimestamp, name = "" } = volume.metadata;
+  const { annotations, deletionTimestamp, name } = volume.metadata;
   if (annotations?.[PROVISIONED_BY] !== DRIVER || deletionTimestamp !== undefined) return DONE;
   const response = yield* send(deleteRequest({ resource: persistentVolumes.resource, name }));
   return isSuccess(response) || response.code === 404 ? DONE : retry(errorMessageOf(response));

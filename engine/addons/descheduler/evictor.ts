@@ -1,6 +1,6 @@
 // Follows kubernetes-sigs/descheduler pkg/framework/plugins/defaultevictor/defaultevictor.go; not modeled: minReplicas, namespaces by label, DRA, thresholds by the name of a PriorityClass.
 // The reasons are worded by this model.
-import type { LabelSelector, Pod } from "../../api/generated/types.ts";
+import type { LabelSelector, Pod } from "../../api/generated/stored.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
 import { parseTime } from "../../foundations/formats/time.ts";
 import { isDeleting } from "../../control-plane/controllers/pods.ts";
@@ -51,5 +51,5 @@ function priorityThreshold(options: PluginArguments): number {
 function isTooYoung({ metadata }: Pod, minAge: unknown, date: number): boolean {
   const [, count = "0", unit = "s"] = /^(\d+)([smh])$/.exec(typeof minAge === "string" ? minAge : "") ?? [];
   const millis = Number(count) * { s: 1000, m: 60_000, h: 3_600_000 }[unit as "s" | "m" | "h"];
-  return (parseTime(metadata.creationTimestamp ?? "") ?? 0) + millis > date;
+  return (parseTime(metadata.creationTimestamp) ?? 0) + millis > date;
 }

@@ -1,4 +1,4 @@
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import type { Sync } from "../../control-plane/controllers/sync.ts";
 import type { Explanation } from "../../foundations/kernel/note.ts";
 import { values } from "../../foundations/kernel/sorted-map.ts";

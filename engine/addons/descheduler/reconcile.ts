@@ -1,6 +1,7 @@
 // Follows kubernetes-sigs/descheduler pkg/descheduler: descheduler.go, evictions/evictions.go; not modeled: leader election, dry runs, eviction in background.
 // Choices of this model: the first run comes after one interval, not at once, and the policy is read for each run, not at the start.
-import type { ConfigMap, Node, Pod } from "../../api/generated/types.ts";
+import type { Named } from "../../api/object.ts";
+import type { ConfigMap, Node, Pod } from "../../api/generated/stored.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
 import { dateOf } from "../../control-plane/controllers/dates.ts";
 import {
@@ -96,7 +97,7 @@ function* deschedule(_: string, situation: ControllerContext<null>): Sync {
   return DONE;
 }
 
-function isReady({ status }: Node): boolean {
+function isReady({ status }: Named<Node>): boolean {
   return (status.conditions ?? []).some((condition) => condition.type === "Ready" && condition.status === "True");
 }
 
@@ -133,7 +134,7 @@ function pluginContext({ name }: DeschedulerPlugin, cycle: DeschedulingCycle): D
 }
 
 function podCountKey({ metadata }: Pod): string {
-  return `pod ${metadata.uid ?? ""}`;
+  return `pod ${metadata.uid}`;
 }
 
 function* evictWithinLimits(
@@ -142,7 +143,7 @@ function* evictWithinLimits(
   pod: Pod,
   explanation: Explanation,
 ): Sync<boolean> {
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   const { counts, policy } = cycle;
   const node = pod.spec.nodeName ?? "";
   const limits: readonly (readonly [string, number | undefined])[] = [

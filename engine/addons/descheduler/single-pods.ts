@@ -1,5 +1,5 @@
 // Follows kubernetes-sigs/descheduler pkg/framework/plugins: `removeduplicates`, `removepodshavingtoomanyrestarts`, `podlifetime`.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { parseTime } from "../../foundations/formats/time.ts";
 import { values } from "../../foundations/kernel/sorted-map.ts";
 import { matchesRequired, requiredNodesOf } from "../../api/selectors/node-affinity.ts";
@@ -10,7 +10,7 @@ import { type DeschedulerPlugin, evictablePods, type DeschedulerContext } from "
 function duplicateKey({ metadata, spec }: Pod): string {
   const owners = (metadata.ownerReferences ?? []).map(({ kind, name }) => `${kind}/${name}`);
   const images = spec.containers.map(({ image = "" }) => image).toSorted();
-  return [metadata.namespace ?? "", ...owners, ...images].join(" ");
+  return [metadata.namespace, ...owners, ...images].join(" ");
 }
 
 /** Evicts duplicates from each node that has more than its even share. */
@@ -72,7 +72,7 @@ export const podLifeTime: DeschedulerPlugin = {
   *run(context) {
     const seconds = Number(context.options["maxPodLifeTimeSeconds"] ?? Number.MAX_SAFE_INTEGER);
     const ageOf = ({ metadata }: Pod): number =>
-      Math.trunc((context.date - (parseTime(metadata.creationTimestamp ?? "") ?? context.date)) / 1000);
+      Math.trunc((context.date - (parseTime(metadata.creationTimestamp) ?? context.date)) / 1000);
     const old = [...eachEvictablePod(context)].filter((pod) => ageOf(pod) > seconds);
     for (const pod of old.toSorted((one, other) => ageOf(other) - ageOf(one)))
       yield* context.evict(pod, { why: "lifetime", seconds: ageOf(pod) });

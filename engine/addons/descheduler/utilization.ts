@@ -1,5 +1,5 @@
 // Follows `kubernetes-sigs/descheduler pkg/framework/plugins/nodeutilization`; not modeled: deviation thresholds, metrics of Prometheus. The reasons are worded by this model.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { milliValue, wholeValue } from "../../api/quantity.ts";
 import { isSuccess, send, type Sync } from "../../control-plane/controllers/sync.ts";
 import { size } from "../../foundations/kernel/sorted-map.ts";
@@ -153,7 +153,7 @@ function subtract(room: Record<string, number>, used: Amounts): void {
 
 function amountsOf(pod: Pod, { byPod }: Measurements): Amounts {
   const { cpuMilli, memoryBytes } = podRequests(pod);
-  const key = `${pod.metadata.namespace ?? ""}/${pod.metadata.name ?? ""}`;
+  const key = `${pod.metadata.namespace}/${pod.metadata.name}`;
   return { cpu: cpuMilli, memory: memoryBytes, ...byPod.get(key), pods: 1 };
 }
 

@@ -1,6 +1,6 @@
 // Follows kubernetes-sigs/descheduler pkg/framework/plugins: `removepodsviolatingnodeaffinity`, `removepodsviolatingnodetaints`, `removepodsviolatinginterpodantiaffinity`,
 // `removepodsviolatingtopologyspreadconstraint`.
-import type { Pod, Taint, TopologySpreadConstraint } from "../../api/generated/types.ts";
+import type { Pod, Taint, TopologySpreadConstraint } from "../../api/generated/stored.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
 import type { Sync } from "../../control-plane/controllers/sync.ts";
 import type { Explanation } from "../../foundations/kernel/note.ts";
@@ -57,7 +57,7 @@ export const removePodsViolatingInterPodAntiAffinity: DeschedulerPlugin = {
         const conflict = findConflictingPod(context, { pod, node, evicted });
         if (conflict === undefined) continue;
         const isEvicted = yield* context.evict(pod, { why: "anti-affinity", other: conflict.key });
-        if (isEvicted) evicted.add(`${pod.metadata.namespace ?? ""}/${pod.metadata.name ?? ""}`);
+        if (isEvicted) evicted.add(`${pod.metadata.namespace}/${pod.metadata.name}`);
       }
     }
   },

@@ -1,6 +1,6 @@
 // Follows kubernetes-sigs/external-dns source/service.go, with --source=service, --publish-internal-services and --events; not modeled: headless Services, several addresses
 // for a name, records of other types than A, Ingresses.
-import type { Service } from "../../api/generated/types.ts";
+import type { Service } from "../../api/generated/stored.ts";
 import type { Lister } from "../../control-plane/controllers/cache.ts";
 import { listerOf } from "../../control-plane/controllers/cache.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";

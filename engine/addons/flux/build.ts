@@ -26,8 +26,8 @@ export function gapOf({ spec }: Kustomization): string | undefined {
 
 export function ownerLabels({ metadata }: Kustomization): Readonly<Record<string, string>> {
   return {
-    [`${KUSTOMIZE_GROUP}/name`]: metadata.name ?? "",
-    [`${KUSTOMIZE_GROUP}/namespace`]: metadata.namespace ?? "",
+    [`${KUSTOMIZE_GROUP}/name`]: metadata.name,
+    [`${KUSTOMIZE_GROUP}/namespace`]: metadata.namespace,
   };
 }
 

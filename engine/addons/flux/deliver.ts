@@ -116,7 +116,7 @@ function* build(owner: Kustomization, files: Files, directory: string): Sync<rea
 
 /** Sends the requests as the Kustomization's ServiceAccount, if it names one. */
 function asApplier<Result>({ object: { spec, metadata } }: Run<Kustomization>, steps: ApiSteps<Result>): Sync<Result> {
-  const user = `system:serviceaccount:${metadata.namespace ?? ""}:${spec.serviceAccountName ?? ""}`;
+  const user = `system:serviceaccount:${metadata.namespace}:${spec.serviceAccountName ?? ""}`;
   const headers: Readonly<Record<string, string>> = spec.serviceAccountName ? { "impersonate-user": user } : {};
   return withSender(steps, (request) => send({ ...request, headers: { ...request.headers, ...headers } }));
 }

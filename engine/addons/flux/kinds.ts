@@ -1,5 +1,5 @@
 // The two kinds of Flux 2.8. Source: the API references of source-controller and kustomize-controller 1.8.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { KubernetesObject, NamespacedObject } from "../../api/object.ts";
 import { parseDuration } from "../../foundations/formats/duration.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { ANY_OBJECT_SCHEMA, type AddonSchema, type CustomKind } from "../custom-resource.ts";
@@ -38,7 +38,7 @@ export interface FluxStatus {
   readonly inventory?: { readonly entries: readonly InventoryEntry[] };
 }
 
-export interface FluxObject extends KubernetesObject {
+export interface FluxObject extends NamespacedObject {
   readonly spec: { readonly interval: string; readonly suspend?: boolean; readonly timeout?: string };
   readonly status?: FluxStatus;
 }

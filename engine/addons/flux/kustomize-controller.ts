@@ -140,7 +140,7 @@ function* finalize(run: Run<Kustomization>): Sync {
 
 function* lacksAccount({
   spec: { serviceAccountName: name = "" },
-  metadata: { namespace = "" },
+  metadata: { namespace },
 }: Kustomization): Sync<boolean> {
   const resource = { group: "", version: "v1", plural: "serviceaccounts" };
   return name !== "" && (yield* send(getRequest({ resource, namespace, name }))).code === 404;

@@ -80,7 +80,7 @@ export function entryOf({ apiVersion, kind = "", metadata }: KubernetesObject): 
 
 /** An object with only the kind and the name of an inventory's entry. */
 export function objectOfEntry({ id, v }: InventoryEntry): KubernetesObject {
-  const [namespace = "", ...parts] = id.split("_");
+  const [namespace, ...parts] = id.split("_");
   const [group = "", kind = ""] = parts.slice(-2);
   const name = parts.slice(0, -2).join("_").replaceAll("__", ":");
   return {

@@ -57,7 +57,7 @@ export function delayOf(duration: string): Millis {
   return Math.max(INTERVAL_MILLIS_MIN, millisOf(duration));
 }
 
-export const keyOf = ({ metadata }: FluxObject): string => `${metadata.namespace ?? ""}/${metadata.name ?? ""}`;
+export const keyOf = ({ metadata }: FluxObject): string => `${metadata.namespace}/${metadata.name}`;
 
 export function fluxController<Kind extends FluxObject>(reconciler: Reconciler<Kind>): Controller<null> {
   const { name, kind } = reconciler;
@@ -85,7 +85,7 @@ export function fluxController<Kind extends FluxObject>(reconciler: Reconciler<K
     ],
     *sync(key, { lister, now, epochMillis }) {
       if (!lister.list(deployments).some((one) => one.metadata.name === name && runsFlux(one))) return DONE;
-      const [namespace = "", objectName = ""] = key.split("/");
+      const [namespace, objectName = ""] = key.split("/");
       const target = { resource: watched.resource, namespace, name: objectName };
       const response = yield* send(getRequest(target));
       if (!isSuccess(response)) return response.code === 404 ? DONE : retry(errorMessageOf(response));

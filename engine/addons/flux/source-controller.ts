@@ -35,7 +35,7 @@ const SUBJECT_LENGTH_MAX = 50;
 
 function* reconcile(run: Run<GitRepository>): Sync {
   const { spec, metadata } = run.object;
-  const { namespace = "" } = metadata;
+  const { namespace } = metadata;
   const gap = gapOf(run.object);
   if (gap !== undefined) return yield* fail(run, { reason: "GitOperationFailed", message: `not simulated: ${gap}` });
   if (spec.secretRef !== undefined) {
@@ -124,7 +124,7 @@ function* store(run: Run<GitRepository>, { clone, id, revision }: Checkout): Syn
       reason: "Succeeded",
       message: `stored artifact for revision '${revision}'`,
     });
-  const subject = messageIn(readObject(clone.objects, id)).split("\n")[0] ?? "";
+  const subject = messageIn(readObject(clone.objects, id)).split("\n")[0];
   const message = `stored artifact for commit '${subject.slice(0, SUBJECT_LENGTH_MAX)}${subject.length > SUBJECT_LENGTH_MAX ? "..." : ""}'`;
   if (artifact?.["digest"] !== digest) yield* report(run, { reason: "NewArtifact", message });
   else if (hasFailed) yield* report(run, { reason: "Succeeded", message });

@@ -1,5 +1,5 @@
 // Starts Flux's controllers when their Pods first run, whatever installed them. Until then, a cluster has no process for Flux.
-import type { Deployment } from "../../api/generated/types.ts";
+import type { Deployment } from "../../api/generated/stored.ts";
 import type { ApiRequest } from "../../api/wire.ts";
 import { type Effect, hostOf, type Process } from "../../foundations/kernel/process.ts";
 

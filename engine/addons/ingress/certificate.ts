@@ -14,7 +14,7 @@ export function certificateFor(host: string, lister: Lister): string | undefined
     spec.listeners
       .filter(({ hostname }) => hostname === undefined || matchesHostname(host, hostname))
       .flatMap(({ tls }) => tls?.certificateRefs ?? [])
-      .map(({ name }) => `${metadata.namespace ?? ""}/${name}`),
+      .map(({ name }) => `${metadata.namespace}/${name}`),
   );
   const ingressSecrets = managedIngresses(lister).flatMap(({ metadata, spec }) =>
     (spec.tls ?? [])
@@ -22,7 +22,7 @@ export function certificateFor(host: string, lister: Lister): string | undefined
         ({ hosts = [] }) =>
           hosts.length === 0 || hosts.some((tlsHost) => tlsHost === host || matchesWildcardHost(host, tlsHost)),
       )
-      .map(({ secretName = "" }) => `${metadata.namespace ?? ""}/${secretName}`),
+      .map(({ secretName = "" }) => `${metadata.namespace}/${secretName}`),
   );
   return [...gatewaySecrets, ...ingressSecrets]
     .map((key) => certificateIn(lister, key))

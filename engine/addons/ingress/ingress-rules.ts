@@ -1,5 +1,5 @@
 // Follows the API reference of Ingress v1 and kubernetes.io, Ingress (path types, multiple matches, hostname wildcards); not modeled: resource backends, annotations.
-import type { HTTPIngressPath, Ingress, IngressBackend } from "../../api/generated/types.ts";
+import type { HTTPIngressPath, Ingress, IngressBackend } from "../../api/generated/stored.ts";
 import type { Lister } from "../../control-plane/controllers/cache.ts";
 import { type IngressRequest, type RoutingDecision, hasPathPrefix } from "./routing.ts";
 import { byAge, CONTROLLER, ingressClasses, ingresses } from "./kinds.ts";
@@ -65,5 +65,5 @@ function lengthOf({ path = "/", pathType }: HTTPIngressPath): number {
 
 function backendOf({ metadata }: Ingress, { service }: IngressBackend): RoutingDecision {
   if (service === undefined) return { kind: "answer", status: 503 };
-  return { kind: "service", namespace: metadata.namespace ?? "", name: service.name, port: service.port ?? {} };
+  return { kind: "service", namespace: metadata.namespace, name: service.name, port: service.port ?? {} };
 }

@@ -1,7 +1,7 @@
 // The Ingress and Gateway API kinds that the controller watches. Follows kubernetes-sigs/gateway-api
 // apis/v1/{gatewayclass,gateway,httproute,shared}_types.go.
-import type { Ingress, IngressClass, LabelSelector } from "../../api/generated/types.ts";
-import type { KubernetesObject, ObjectMeta } from "../../api/object.ts";
+import type { Ingress, IngressClass, LabelSelector } from "../../api/generated/stored.ts";
+import type { NamespacedObject, StoredObject } from "../../api/object.ts";
 import type { Watched } from "../../control-plane/controllers/cache.ts";
 
 /** The name by which an IngressClass or a GatewayClass selects this controller. */
@@ -18,8 +18,7 @@ export interface GatewayCondition {
   readonly lastTransitionTime: string;
 }
 
-export interface GatewayClass extends KubernetesObject {
-  readonly metadata: ObjectMeta;
+export interface GatewayClass extends StoredObject {
   readonly spec: { readonly controllerName: string };
   readonly status?: { readonly conditions?: readonly GatewayCondition[] };
 }
@@ -38,8 +37,7 @@ export interface GatewayListener {
   };
 }
 
-export interface Gateway extends KubernetesObject {
-  readonly metadata: ObjectMeta;
+export interface Gateway extends NamespacedObject {
   readonly spec: { readonly gatewayClassName: string; readonly listeners: readonly GatewayListener[] };
   readonly status?: object;
 }
@@ -98,8 +96,7 @@ export interface RouteParentStatus {
   readonly conditions: readonly GatewayCondition[];
 }
 
-export interface HttpRoute extends KubernetesObject {
-  readonly metadata: ObjectMeta;
+export interface HttpRoute extends NamespacedObject {
   readonly spec: {
     readonly parentRefs?: readonly ParentRef[];
     readonly hostnames?: readonly string[];
@@ -108,14 +105,14 @@ export interface HttpRoute extends KubernetesObject {
   readonly status?: { readonly parents?: readonly RouteParentStatus[] };
 }
 
-export interface ReferenceGrant extends KubernetesObject {
+export interface ReferenceGrant extends NamespacedObject {
   readonly spec: {
     readonly from: readonly { readonly group: string; readonly kind: string; readonly namespace: string }[];
     readonly to: readonly { readonly group: string; readonly kind: string; readonly name?: string }[];
   };
 }
 
-function watchedResource<Kind extends KubernetesObject>(group: string, plural: string, kind: string): Watched<Kind> {
+function watchedResource<Kind extends StoredObject>(group: string, plural: string, kind: string): Watched<Kind> {
   return { resource: { group, version: "v1", plural }, kind, indexes: {} };
 }
 
@@ -135,9 +132,9 @@ export const referenceGrants: Watched<ReferenceGrant> = watchedResource(
 );
 
 /** Sorts oldest first, then by namespace and name. Source: apis/v1/httproute_types.go, HTTPRouteRule. */
-export function byAge(one: KubernetesObject, other: KubernetesObject): number {
+export function byAge(one: StoredObject, other: StoredObject): number {
   const [first, second] = [one, other].map(
-    ({ metadata }) => `${metadata.creationTimestamp ?? ""} ${metadata.namespace ?? ""}/${metadata.name ?? ""}`,
+    ({ metadata }) => `${metadata.creationTimestamp} ${metadata.namespace ?? ""}/${metadata.name}`,
   );
   return (first ?? "") < (second ?? "") ? -1 : 1;
 }

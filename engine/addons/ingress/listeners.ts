@@ -94,7 +94,7 @@ export function listenersFor(
   );
   if (referenced.length === 0) return "NoMatchingParent";
   const isSameNamespace = route.metadata.namespace === gateway.metadata.namespace;
-  const namespaceLabels = lister.get(namespaces, route.metadata.namespace ?? "")?.metadata.labels;
+  const namespaceLabels = lister.get(namespaces, route.metadata.namespace)?.metadata.labels;
   const allowed = referenced.filter(({ allowedRoutes }) => {
     const from = allowedRoutes?.namespaces?.from ?? "Same";
     if (from === "Selector")

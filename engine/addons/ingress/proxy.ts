@@ -65,14 +65,14 @@ export function shakeHands(exchange: HttpExchange, lister: Lister, date: Millis)
 }
 
 function hostnameOf(host: string): string {
-  return (host.split(":")[0] ?? "").toLowerCase();
+  return host.split(":")[0].toLowerCase();
 }
 
 function toIngressRequest(
   { path, host = "", headers = {}, method = "GET", isTls = false }: HttpExchange,
   random: number,
 ): IngressRequest {
-  const [pathname = "/", query = ""] = path.split("?");
+  const [pathname, query = ""] = path.split("?");
   return { host: hostnameOf(headers["host"] ?? host), path: pathname, query, method, headers, isTls, chance: random };
 }
 

@@ -114,7 +114,7 @@ function chooseBackend(
   });
   if (chosen === undefined || backendRefError(route, chosen, lister) !== undefined)
     return { kind: "answer", status: 500 };
-  const { name, port = 0, namespace = route.metadata.namespace ?? "" } = chosen;
+  const { name, port = 0, namespace = route.metadata.namespace } = chosen;
   return { kind: "service", namespace, name, port: { number: port } };
 }
 

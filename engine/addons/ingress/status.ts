@@ -1,7 +1,7 @@
 // Writes the controller's addresses and conditions to the status of Ingresses and Gateway API objects.
 // Follows kubernetes/ingress-nginx internal/ingress/status/status.go with --publish-service, and
 // kubernetes-sigs/gateway-api apis/v1/*_types.go.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import { patchRequest } from "../../api-client/requests.ts";
 import type { Lister, Watched } from "../../control-plane/controllers/cache.ts";
 import { printDate } from "../../control-plane/controllers/dates.ts";
@@ -44,11 +44,7 @@ export function* writeStatus({ now, epochMillis }: ControllerContext<null>): Syn
   return DONE;
 }
 
-type StatusUpdate = readonly [
-  watched: Pick<Watched<KubernetesObject>, "resource">,
-  object: KubernetesObject,
-  status: object,
-];
+type StatusUpdate = readonly [watched: Pick<Watched<StoredObject>, "resource">, object: StoredObject, status: object];
 
 function gatewayStatuses(lister: Lister, date: string): readonly StatusUpdate[] {
   const managed = managedGateways(lister);
@@ -64,12 +60,12 @@ function gatewayStatuses(lister: Lister, date: string): readonly StatusUpdate[] 
 }
 
 function* patchStatus(
-  { resource }: Pick<Watched<KubernetesObject>, "resource">,
-  object: KubernetesObject,
+  { resource }: Pick<Watched<StoredObject>, "resource">,
+  object: StoredObject,
   status: object,
 ): Sync<string | undefined> {
   if (isSame((object as { readonly status?: object }).status ?? {}, status)) return undefined;
-  const { namespace = "", name = "" } = object.metadata;
+  const { namespace = "", name } = object.metadata;
   const target = { resource, namespace, name, subresource: "status" };
   const response = yield* send(patchRequest(target, { dialect: "merge", body: { status } }));
   return isSuccess(response) || response.code === 404 ? undefined : errorMessageOf(response);
@@ -85,7 +81,7 @@ interface StatusContext {
  * reason is its type.
  */
 function conditionsOf(
-  object: KubernetesObject,
+  object: StoredObject,
   failures: Readonly<Record<string, string | undefined>>,
   { date, previous = [] }: { readonly date: string; readonly previous?: readonly GatewayCondition[] | undefined },
 ): readonly GatewayCondition[] {

@@ -1,12 +1,11 @@
 // Follows kedacore/keda apis/keda/v1alpha1: scaledobject_types.go, condition_types.go; not modeled: ScaledJobs, authentication, fallbacks, formulas.
 import type { HorizontalPodAutoscalerBehavior } from "../../api/generated/types.ts";
-import type { KubernetesObject, ObjectMeta } from "../../api/object.ts";
+import type { NamespacedObject } from "../../api/object.ts";
 import type { Watched } from "../../control-plane/controllers/cache.ts";
 import { ANY_OBJECT_SCHEMA, type CustomKind, watchedResourceOf } from "../custom-resource.ts";
 
 /** Scales a workload on external events, down to zero replicas. */
-export interface ScaledObject extends KubernetesObject {
-  readonly metadata: ObjectMeta;
+export interface ScaledObject extends NamespacedObject {
   readonly spec: {
     readonly scaleTargetRef: { readonly apiVersion?: string; readonly kind?: string; readonly name: string };
     readonly pollingInterval?: number;

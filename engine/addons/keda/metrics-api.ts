@@ -12,7 +12,7 @@ export function* callApis({ metadata, spec }: ScaledObject): Sync<Readonly<Recor
   const results: Record<string, MetricsApiResult> = {};
   for (const trigger of spec.triggers)
     if (trigger.type === "metrics-api")
-      results[metricsApiKey(trigger)] = yield* fetchMetric(trigger, metadata.namespace ?? "");
+      results[metricsApiKey(trigger)] = yield* fetchMetric(trigger, metadata.namespace);
   return results;
 }
 

@@ -1,6 +1,6 @@
 // Follows kedacore/keda: controllers/keda/scaledobject_controller.go, controllers/keda/hpa.go, pkg/scaling/executor/scale_scaledobjects.go, pkg/scaling/scale_handler.go,
 // pkg/common/message/message.go, `pkg/eventreason/eventreason.go`; not modeled: finalizers, transfer of an HPA, initialCooldownPeriod, other ways to pause.
-import type { HorizontalPodAutoscaler } from "../../api/generated/types.ts";
+import type { HorizontalPodAutoscaler } from "../../api/generated/stored.ts";
 import { resourceKindOf } from "../../api/resource-kind.ts";
 import { createRequest, deleteRequest, getRequest, type Target, updateRequest } from "../../api-client/requests.ts";
 import { type Controller, listen, ownKey, watch } from "../../control-plane/controllers/controller.ts";
@@ -75,7 +75,7 @@ function* syncObject(key: string, situation: ControllerContext<MetricsApiCache>)
   const problem = isPaused ? yield* pauseScaling(context) : yield* reconcileScaling(context, situation);
   if (problem !== undefined) yield* markCheckFailed(context, problem);
   if (isSame(object.status, context.status)) return DONE;
-  const { namespace = "", name = "" } = object.metadata;
+  const { namespace, name } = object.metadata;
   const target = { resource: scaledObjects.resource, namespace, name, subresource: "status" };
   const body = { ...withTypeMeta(object), status: context.status };
   const response = yield* send(updateRequest(target, body));
@@ -148,7 +148,7 @@ function* markReady(context: SyncContext): Sync<void> {
 function* pauseScaling(context: SyncContext): Sync<string | undefined> {
   const { object } = context;
   const message = "ScaledObject is paused";
-  const target = { resource: HPA, namespace: object.metadata.namespace ?? "", name: hpaNameOf(object) };
+  const target = { resource: HPA, namespace: object.metadata.namespace, name: hpaNameOf(object) };
   const exists = isSuccess(yield* send(getRequest(target)));
   if (exists && !isSuccess(yield* send(deleteRequest(target)))) return "failed to delete HPA for paused ScaledObject";
   setCondition(context, { type: "Paused", status: "True", reason: "ScaledObjectPaused", message });
@@ -157,7 +157,7 @@ function* pauseScaling(context: SyncContext): Sync<string | undefined> {
 }
 
 function hpaNameOf({ metadata, spec }: ScaledObject): string {
-  return spec.advanced?.horizontalPodAutoscalerConfig?.name ?? `keda-hpa-${metadata.name ?? ""}`;
+  return spec.advanced?.horizontalPodAutoscalerConfig?.name ?? `keda-hpa-${metadata.name}`;
 }
 
 function targetOf({ metadata, spec }: ScaledObject): { readonly target: Target; readonly kind: string } | undefined {
@@ -165,7 +165,7 @@ function targetOf({ metadata, spec }: ScaledObject): { readonly target: Target; 
   const resourceKind = resourceKindOf(apiVersion, kind);
   if (resourceKind === undefined) return undefined;
   const resource = { group: resourceKind.group, version: resourceKind.version, plural: resourceKind.plural };
-  const target = { resource, namespace: metadata.namespace ?? "", name, subresource: "scale" };
+  const target = { resource, namespace: metadata.namespace, name, subresource: "scale" };
   return { target, kind: `${apiVersion}.${kind}` };
 }
 
@@ -187,7 +187,7 @@ function* reconcileScaling(
   const workload = yield* fetchScaleTarget(context);
   if (workload === undefined) return "ScaledObject doesn't have correct scaleTargetRef specification";
   const external = triggers.flatMap((trigger, index) =>
-    areResourceTriggers([trigger]) ? [] : [metricNameOf(trigger, index, object.metadata.namespace ?? "")],
+    areResourceTriggers([trigger]) ? [] : [metricNameOf(trigger, index, object.metadata.namespace)],
   );
   const hpaName = hpaNameOf(object);
   context.status = {
@@ -219,7 +219,7 @@ function* fetchScaleTarget(context: SyncContext): Sync<ScaleTarget | undefined> 
 
 /** Creates or updates the HPA. Returns an error message on failure. */
 function* ensureHpa(object: ScaledObject, name: string): Sync<string | undefined> {
-  const { namespace = "", name: owner = "", uid = "", labels: ownerLabels = {} } = object.metadata;
+  const { namespace, name: owner, uid, labels: ownerLabels = {} } = object.metadata;
   const { scaleTargetRef, minReplicaCount = 0, maxReplicaCount = REPLICAS_MAX, advanced } = object.spec;
   const behavior = advanced?.horizontalPodAutoscalerConfig?.behavior;
   const spec = edit(
@@ -327,7 +327,7 @@ interface Readings {
 
 function* readTriggers(context: SyncContext, { lister }: ControllerContext<MetricsApiCache>): Sync<Readings> {
   const { object, date } = context;
-  const { namespace = "", name = "" } = object.metadata;
+  const { namespace, name } = object.metadata;
   const answers = yield* callApis(object);
   yield* updateMemory<MetricsApiCache>((memory) => set(memory, `${namespace}/${name}`, answers));
   const active: string[] = [];
@@ -374,7 +374,7 @@ function* resize(
   { to, reason, triggers }: Resizing & { readonly triggers: readonly string[] },
 ): Sync<void> {
   const from = current.spec.replicas ?? 0;
-  const { namespace = "", name = "" } = context.object.metadata;
+  const { namespace, name } = context.object.metadata;
   yield* recordNote({ reason: "TargetScaled", object: { kind: "ScaledObject", namespace, name }, facts: { from, to } });
   const body = { ...current, apiVersion: "autoscaling/v1", kind: "Scale", spec: { ...current.spec, replicas: to } };
   const response = yield* send(updateRequest(target, body));

@@ -123,7 +123,7 @@ export function metricNameOf(trigger: KedaTrigger, index: number, namespace: str
 
 /** Converts the triggers to HPA metrics, sorted by metric type. */
 export function metricsOf({ metadata, spec }: ScaledObject): readonly MetricSpec[] {
-  const { name = "", namespace = "" } = metadata;
+  const { name, namespace } = metadata;
   const metrics = spec.triggers.map((trigger, index): MetricSpec => {
     const { type, metricType = "AverageValue" } = trigger;
     if (RESOURCE_TRIGGERS.includes(type)) {

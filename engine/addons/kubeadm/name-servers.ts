@@ -1,5 +1,5 @@
-import type { Pod } from "../../api/generated/types.ts";
-import type { KubernetesObject } from "../../api/object.ts";
+import type { Pod } from "../../api/generated/stored.ts";
+import type { StoredObject } from "../../api/object.ts";
 import { type Informer, isFor, openInformer, receive } from "../../api-client/informer.ts";
 import { callerOf } from "../../control-plane/controllers/connection.ts";
 import { isReady } from "../../control-plane/controllers/pods.ts";
@@ -37,7 +37,7 @@ export const corednsSupervisor: Process<SupervisorState, unknown> = {
     return { state: { informer: opened.informer }, effects: opened.effects };
   },
   step: (state, message, { now, self }) => {
-    if (!isFor(state.informer as Informer<KubernetesObject>, message)) return { state, effects: [] };
+    if (!isFor(state.informer as Informer<StoredObject>, message)) return { state, effects: [] };
     const { informer, effects, changes } = receive(state.informer, message, now);
     const desiredState = values(informer.items).some(isReady) ? "running" : "stopped";
     const serviceEffects: readonly Effect[] = informer.synced

@@ -1,5 +1,5 @@
 // Follows rancher/local-path-provisioner provisioner.go, createHelperPod.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { createRequest, deleteRequest, getRequest } from "../../api-client/requests.ts";
 import { isSuccess, objectOf, pause, send, type Sync, errorMessageOf } from "../../control-plane/controllers/sync.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";

@@ -1,6 +1,6 @@
 // Follows kubernetes-sigs/sig-storage-lib-external-provisioner controller/controller.go and rancher/local-path-provisioner provisioner.go; not modeled:
 // leader election, shared file systems, paths by node, volumes that are no directory.
-import type { PersistentVolume, PersistentVolumeClaim } from "../../api/generated/types.ts";
+import type { PersistentVolume, PersistentVolumeClaim } from "../../api/generated/stored.ts";
 import { wholeValue } from "../../api/quantity.ts";
 import { createRequest, deleteRequest } from "../../api-client/requests.ts";
 import { type Controller, listen, watch } from "../../control-plane/controllers/controller.ts";
@@ -66,7 +66,7 @@ function* provision(key: string, situation: ControllerContext<null>): Sync {
   const { lister } = situation;
   const claim = lister.get(claims, key);
   if (claim === undefined || !needsProvisioning(claim)) return DONE;
-  const name = `pvc-${claim.metadata.uid ?? ""}`;
+  const name = `pvc-${claim.metadata.uid}`;
   if (lister.get(persistentVolumes, name) !== undefined) return DONE;
   const startMessage = `External provisioner is provisioning volume for claim "${key}"`;
   yield* recordEvent({ object: claim, type: "Normal", reason: "Provisioning", message: startMessage });
@@ -105,7 +105,7 @@ function* createVolume(
 }
 
 function directoryFor(name: string, { metadata, spec }: PersistentVolumeClaim): VolumeDirectory {
-  const { annotations = {}, namespace = "", name: claim = "" } = metadata;
+  const { annotations = {}, namespace, name: claim } = metadata;
   const bytes = String(wholeValue(spec.resources?.requests?.["storage"] ?? "0"));
   return { name, node: annotations[SELECTED_NODE] ?? "", path: `${BASE_PATH}/${name}_${namespace}_${claim}`, bytes };
 }

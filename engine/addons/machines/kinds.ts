@@ -1,14 +1,13 @@
 // Follows kubernetes-sigs/cluster-api api/core/v1beta2: `machineset_types.go`, machine_types.go, as far as machines of a group need it;
 // not modeled: Clusters, MachineDeployments, templates, conditions of machines and the columns Version, Ready, Available and Up-to-date of theirs.
-import type { KubernetesObject, ObjectMeta } from "../../api/object.ts";
+import type { NamespacedObject } from "../../api/object.ts";
 import type { Watched } from "../../control-plane/controllers/cache.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { ANY_OBJECT_SCHEMA, type CustomKind, definitionOf, watchedResourceOf } from "../custom-resource.ts";
 import { serviceAccountManifests, type Manifest } from "../install.ts";
 
 /** A group of equal machines. */
-export interface MachineSet extends KubernetesObject {
-  readonly metadata: ObjectMeta;
+export interface MachineSet extends NamespacedObject {
   readonly spec: { readonly clusterName: string; readonly replicas: number; readonly template?: unknown };
   readonly status?: MachineSetStatus;
 }
@@ -22,8 +21,7 @@ export interface MachineSetStatus {
 }
 
 /** The provider runs a machine for as long as this object exists. It has the same name as its node. */
-export interface Machine extends KubernetesObject {
-  readonly metadata: ObjectMeta;
+export interface Machine extends NamespacedObject {
   readonly spec: { readonly clusterName: string };
   readonly status?: { readonly phase?: string; readonly nodeRef?: { readonly name: string } };
 }

@@ -37,7 +37,7 @@ export const machineSet: Controller<null> = {
 function* syncSet(key: string, { lister }: ControllerContext<null>): Sync {
   const set = lister.get(machineSets, key);
   if (set === undefined || set.metadata.deletionTimestamp !== undefined) return DONE;
-  const { name = "", namespace = "" } = set.metadata;
+  const { name, namespace } = set.metadata;
   const members = lister.list(machines, namespace).filter(({ metadata }) => metadata.labels?.[SET_NAME] === name);
   const active = members.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const missing = set.spec.replicas - active.length;
@@ -60,7 +60,7 @@ function typeMeta(kind: string): { readonly apiVersion: string; readonly kind: s
 
 /** Each new machine gets the lowest number that is free. */
 function* createMachines(set: MachineSet, existing: readonly Machine[], count: number): Sync<string | undefined> {
-  const { name = "", namespace = "", uid = "" } = set.metadata;
+  const { name, namespace, uid } = set.metadata;
   const names = new Set(existing.map(({ metadata }) => metadata.name));
   yield* recordNote({ reason: "MachinesWanted", object: { kind: "MachineSet", namespace, name }, facts: { count } });
   for (let number = 1, created = 0; created < count; number++) {
@@ -77,15 +77,14 @@ function* createMachines(set: MachineSet, existing: readonly Machine[], count: n
 
 /** Deletes marked machines first, then those that are not running. Names break ties. */
 function* deleteMachines(set: MachineSet, active: readonly Machine[], count: number): Sync<string | undefined> {
-  const { namespace = "" } = set.metadata;
+  const { namespace } = set.metadata;
   const keepPriority = ({ metadata, status }: Machine): number =>
     (metadata.annotations?.[DELETE_MACHINE] === undefined ? 2 : 0) + (status?.phase === "Running" ? 1 : 0);
   const ranked = active.toSorted(
-    (one, other) =>
-      keepPriority(one) - keepPriority(other) || ((one.metadata.name ?? "") < (other.metadata.name ?? "") ? -1 : 1),
+    (one, other) => keepPriority(one) - keepPriority(other) || (one.metadata.name < other.metadata.name ? -1 : 1),
   );
   for (const { metadata } of ranked.slice(0, count)) {
-    const { name = "" } = metadata;
+    const { name } = metadata;
     const response = yield* send(deleteRequest({ resource: machines.resource, namespace, name }));
     if (!isSuccess(response) && response.code !== 404) return errorMessageOf(response);
   }

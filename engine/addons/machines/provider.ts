@@ -1,6 +1,6 @@
 // Provisions and removes machines, like a Cluster API infrastructure provider. Its behavior and wording are this
 // model's own.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import type { ApiRequest } from "../../api/wire.ts";
 import { type Change, type Informer, isFor, openInformer, receive } from "../../api-client/informer.ts";
 import { asCaller, deleteRequest, patchRequest } from "../../api-client/requests.ts";
@@ -46,8 +46,7 @@ export const machineProvider: Process<ProviderState, unknown> = {
     return { state: { settings, informer: opened.informer, rented: null }, effects: opened.effects };
   },
   step: (state, message, moment) => {
-    if (isFor(state.informer as Informer<KubernetesObject>, message))
-      return handleInformerMessage(state, message, moment);
+    if (isFor(state.informer as Informer<StoredObject>, message)) return handleInformerMessage(state, message, moment);
     const { kind, key } = message as { readonly kind?: unknown; readonly key?: unknown };
     return kind === "wake" && typeof key === "string" ? boot(state, key) : { state, effects: [] };
   },
@@ -77,7 +76,7 @@ function handleChange(
   const phase = get(state.rented, name);
   if (after === undefined) return phase === undefined ? { state, effects: [] } : deprovision(state, spec);
   if (phase !== undefined) return { state, effects: [] };
-  const object = { kind: "Machine", namespace: machine.metadata.namespace ?? "", name };
+  const object = { kind: "Machine", namespace: machine.metadata.namespace, name };
   return {
     state: { ...state, rented: set(state.rented, name, "booting") },
     effects: [
@@ -99,7 +98,7 @@ function sendRequest(request: ApiRequest): Effect {
 }
 
 function patchStatus({ metadata }: Machine, status: object): Effect {
-  const { namespace = "", name = "" } = metadata;
+  const { namespace, name } = metadata;
   const target = { resource: machines.resource, namespace, name, subresource: "status" };
   return sendRequest(patchRequest(target, { dialect: "merge", body: { status } }));
 }

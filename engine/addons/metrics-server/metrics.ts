@@ -1,6 +1,6 @@
 // Builds the responses of the resource metrics API from a scrape.
 // Follows kubernetes-sigs/metrics-server v0.8 pkg/api/pod.go, node.go, pkg/storage/pod.go.
-import type { Node, Pod } from "../../api/generated/types.ts";
+import type { Node, Pod } from "../../api/generated/stored.ts";
 import { matchesLabels, parseLabelSelector } from "../../api/selectors/label-selector.ts";
 import type { ApiRequest, ApiResponse } from "../../api/wire.ts";
 import { forEach, get, type SortedMap, values } from "../../foundations/kernel/sorted-map.ts";
@@ -133,7 +133,7 @@ function podMetrics(context: MetricsContext, matches: LabelMatcher, namespace: s
     )
       return [];
     const containers = measured.containers.map((container) => ({ name: container.name, usage: usageOf(container) }));
-    const meta = { ...metaOf(context, metadata.name ?? "", metadata.labels), namespace: metadata.namespace ?? "" };
+    const meta = { ...metaOf(context, metadata.name, metadata.labels), namespace: metadata.namespace };
     return [{ metadata: meta, ...timeFields(context), containers }];
   });
 }

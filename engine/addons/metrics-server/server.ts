@@ -1,6 +1,6 @@
 // Follows kubernetes-sigs/metrics-server v0.8 pkg/scraper, pkg/storage, pkg/api; not modeled: rates between two scrapes (the kubelet's Summary API tells the
 // rate of the moment, as metrics-server read it up to v0.5), TLS.
-import type { Node, Pod } from "../../api/generated/types.ts";
+import type { Node, Pod } from "../../api/generated/stored.ts";
 import type { ApiRequest, ApiResponse, FromServer, ToServer } from "../../api/wire.ts";
 import { type Informer, isFor, openInformer, receive } from "../../api-client/informer.ts";
 import { asCaller, type Caller } from "../../api-client/requests.ts";

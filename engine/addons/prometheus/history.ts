@@ -1,5 +1,5 @@
 // What Prometheus keeps of the past. It is not samples, but the facts that they are derived from, stored only when they change.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import type { SortedMap } from "../../foundations/kernel/sorted-map.ts";
 import type { Answers } from "../../network/stack/exchange.ts";
@@ -17,7 +17,7 @@ export interface History {
 /** The cluster at one scrape, and at each later one until the next frame. */
 export interface Frame {
   readonly at: Millis;
-  readonly objects: Readonly<Record<WatchedPlural, SortedMap<string, KubernetesObject>>>;
+  readonly objects: Readonly<Record<WatchedPlural, SortedMap<string, StoredObject>>>;
   readonly nodes: readonly NodeReading[];
   readonly targets: readonly Target[];
   readonly flows: readonly FlowReading[];

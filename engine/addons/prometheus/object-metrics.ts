@@ -8,8 +8,8 @@ import type {
   Node,
   Pod,
   StatefulSet,
-} from "../../api/generated/types.ts";
-import type { KubernetesObject } from "../../api/object.ts";
+} from "../../api/generated/stored.ts";
+import type { StoredObject } from "../../api/object.ts";
 import { milliValue, wholeValue } from "../../api/quantity.ts";
 import { values } from "../../foundations/kernel/sorted-map.ts";
 import type { WatchedPlural } from "./history.ts";
@@ -99,8 +99,8 @@ export const objectMetrics: readonly Metric[] = [
 function metricsOf<Kind>(plural: WatchedPlural, readers: Readonly<Record<string, Reader<Kind>>>): readonly Metric[] {
   return Object.entries(readers).map(([name, read]) => {
     // Most frames share most of their objects.
-    const known = new WeakMap<KubernetesObject, readonly Row[]>();
-    const rowsOf = (object: KubernetesObject): readonly Row[] => {
+    const known = new WeakMap<StoredObject, readonly Row[]>();
+    const rowsOf = (object: StoredObject): readonly Row[] => {
       const rows = known.get(object) ?? withLabels(identityOf(plural, object), read(object as Kind));
       known.set(object, rows);
       return rows;
@@ -109,8 +109,8 @@ function metricsOf<Kind>(plural: WatchedPlural, readers: Readonly<Record<string,
   });
 }
 
-function identityOf(plural: WatchedPlural, { metadata }: KubernetesObject): Labels {
-  const { name = "", namespace = "", uid = "" } = metadata;
+function identityOf(plural: WatchedPlural, { metadata }: StoredObject): Labels {
+  const { name, namespace = "", uid } = metadata;
   return { ...STATE_METRICS_TARGET, namespace, [plural.slice(0, -1)]: name, uid: plural === "pods" ? uid : "" };
 }
 

@@ -1,7 +1,7 @@
 // Follows https://kubernetes.io/docs/tasks/extend-kubernetes/configure-multiple-schedulers/: a second scheduler whose configuration is a ConfigMap.
 import { gapNote } from "../../foundations/kernel/not-simulated.ts";
-import type { ConfigMap } from "../../api/generated/types.ts";
-import type { KubernetesObject } from "../../api/object.ts";
+import type { ConfigMap } from "../../api/generated/stored.ts";
+import type { StoredObject } from "../../api/object.ts";
 import { parseYaml } from "../../api/yaml/yaml.ts";
 import { type Informer, isFor, openInformer, receive } from "../../api-client/informer.ts";
 import { callerOf } from "../../control-plane/controllers/connection.ts";
@@ -62,7 +62,7 @@ export const schedulerDeployment: Process<DeploymentState, unknown> = {
     return { state: { server, informer: opened.informer }, effects: opened.effects };
   },
   step: (state, message, { now }) => {
-    if (!isFor(state.informer as Informer<KubernetesObject>, message)) return { state, effects: [] };
+    if (!isFor(state.informer as Informer<StoredObject>, message)) return { state, effects: [] };
     const update = receive(state.informer, message, now);
     const next = { ...state, informer: update.informer };
     if (update.changes.length === 0) return { state: next, effects: update.effects };

@@ -1,7 +1,7 @@
 // Runs a learner's script as a scheduler plugin. Real plugins are compiled into the scheduler, but this one is
 // interpreted.
 // Follows https://kubernetes.io/docs/concepts/scheduling-eviction/scheduling-framework/.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { values } from "../../foundations/kernel/sorted-map.ts";
 import { compile, isProblem } from "../../foundations/javascript/lower.ts";
 import { type InterpreterResult, run } from "../../foundations/javascript/run.ts";

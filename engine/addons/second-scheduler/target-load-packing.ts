@@ -1,6 +1,6 @@
 // Follows kubernetes-sigs/scheduler-plugins pkg/trimaran/targetloadpacking/targetloadpacking.go, apis/config/v1/defaults.go;
 // not modeled: pods that came since the last measurement, the overhead of a pod.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { milliValue } from "../../api/quantity.ts";
 import type { Plugin } from "../../control-plane/scheduler/framework.ts";
 import type { NodeUsage } from "../../control-plane/scheduler/profile.ts";

@@ -116,7 +116,7 @@ function patchesFor(pod: Pod, namespace: string, lister: Lister): readonly Patch
   const annotations = {
     ...pod.metadata.annotations,
     vpaObservedContainers: pod.spec.containers.map(({ name }) => name).join(", "),
-    ...(summary === "" ? {} : { vpaUpdates: `Pod resources updated by ${vpa.metadata.name ?? ""}: ${summary}` }),
+    ...(summary === "" ? {} : { vpaUpdates: `Pod resources updated by ${vpa.metadata.name}: ${summary}` }),
   };
   return [...resources, { op: "add", path: "/metadata/annotations", value: annotations }];
 }

@@ -49,7 +49,7 @@ function deserializeHistogram({ bucketWeights, totalWeight, referenceTimestamp }
 }
 
 function checkpointName({ metadata }: VerticalPodAutoscaler, container: string): string {
-  return `${metadata.name ?? ""}-${container}`;
+  return `${metadata.name}-${container}`;
 }
 
 /** Loads a container's usage history from its checkpoint, if there is one. */
@@ -58,7 +58,7 @@ export function loadCheckpoint(
   vpa: VerticalPodAutoscaler,
   container: string,
 ): UsageHistory | undefined {
-  const found = lister.get(checkpoints, `${vpa.metadata.namespace ?? ""}/${checkpointName(vpa, container)}`);
+  const found = lister.get(checkpoints, `${vpa.metadata.namespace}/${checkpointName(vpa, container)}`);
   const saved = found?.status as CheckpointStatus | undefined;
   if (saved === undefined) return undefined;
   return {
@@ -77,7 +77,7 @@ export function* saveCheckpoint(
   vpa: VerticalPodAutoscaler,
   { container, history }: { readonly container: string; readonly history: UsageHistory },
 ): Sync<void> {
-  const { namespace = "", name: owner = "" } = vpa.metadata;
+  const { namespace, name: owner } = vpa.metadata;
   const name = checkpointName(vpa, container);
   const status: CheckpointStatus = {
     version: "v3",

@@ -1,6 +1,6 @@
 // Follows kubernetes/autoscaler vertical-pod-autoscaler/pkg/apis/autoscaling.k8s.io/v1/types.go.
-import type { LabelSelector, Pod } from "../../api/generated/types.ts";
-import type { KubernetesObject, ObjectMeta } from "../../api/object.ts";
+import type { LabelSelector, Pod } from "../../api/generated/stored.ts";
+import type { NamespacedObject, StoredObject } from "../../api/object.ts";
 import { resourceKindOf } from "../../api/resource-kind.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
 import type { Lister, Watched } from "../../control-plane/controllers/cache.ts";
@@ -15,8 +15,7 @@ import {
 import { ANY_OBJECT_SCHEMA, type CustomKind, type AddonSchema, watchedResourceOf } from "../custom-resource.ts";
 
 /** Recommends and applies resource requests for a workload's containers. */
-export interface VerticalPodAutoscaler extends KubernetesObject {
-  readonly metadata: ObjectMeta;
+export interface VerticalPodAutoscaler extends NamespacedObject {
   readonly spec: {
     readonly targetRef: { readonly apiVersion?: string; readonly kind: string; readonly name: string };
     readonly updatePolicy?: { readonly updateMode?: UpdateMode; readonly minReplicas?: number };
@@ -54,8 +53,7 @@ export interface Recommendation {
 }
 
 /** Persists a container's usage history across restarts of the recommender. */
-export interface VpaCheckpoint extends KubernetesObject {
-  readonly metadata: ObjectMeta;
+export interface VpaCheckpoint extends NamespacedObject {
   readonly spec: { readonly vpaObjectName: string; readonly containerName: string };
   readonly status?: unknown;
 }
@@ -162,7 +160,7 @@ export function selectorOf(lister: Lister, { metadata, spec }: VerticalPodAutosc
     ({ resource }) => resource.plural === resourceKind?.plural && resource.group === resourceKind.group,
   );
   if (watched === undefined) return undefined;
-  const target = lister.get(watched as Watched<KubernetesObject>, `${metadata.namespace ?? ""}/${name}`);
+  const target = lister.get(watched as Watched<StoredObject>, `${metadata.namespace}/${name}`);
   return (target as { readonly spec?: { readonly selector?: LabelSelector } } | undefined)?.spec?.selector;
 }
 

@@ -1,6 +1,6 @@
 // Follows kubernetes/autoscaler vertical-pod-autoscaler/pkg/recommender: routines/recommender.go, config/config.go, model/container.go, model/vpa.go;
 // not modeled: history of Prometheus, external recommenders, post-processors. The notes in the trace are worded by this model.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { milliValue, wholeValue } from "../../api/quantity.ts";
 import { updateRequest } from "../../api-client/requests.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
@@ -99,7 +99,7 @@ interface Observation {
 /** Adds the current samples to a container's history, and returns that history. */
 function* recordSamples(vpa: VerticalPodAutoscaler, observation: Observation): Sync<UsageHistory | undefined> {
   const { name, pods, metrics, situation } = observation;
-  const key = `${vpa.metadata.uid ?? ""}/${name}`;
+  const key = `${vpa.metadata.uid}/${name}`;
   let history = get(yield* readMemory<Memory>(), key) ?? loadCheckpoint(situation.lister, vpa, name);
   for (const pod of pods) {
     const usage = usageOf(pod, name, { metrics, history, date: dateOf(situation) });
@@ -119,7 +119,7 @@ interface SampleContext {
 }
 
 function usageOf(pod: Pod, name: string, { metrics, history, date }: SampleContext): UsageSample | undefined {
-  const item = metrics.get(`${pod.metadata.namespace ?? ""}/${pod.metadata.name ?? ""}`);
+  const item = metrics.get(`${pod.metadata.namespace}/${pod.metadata.name}`);
   const usage = item?.containers.find((container) => container.name === name)?.usage;
   const needed = neededAfterOom(pod, name, history);
   if (usage === undefined && needed === undefined) return undefined;
@@ -149,7 +149,7 @@ function* writeStatus(
     date,
   }: { readonly recommendations: readonly Recommendation[]; readonly hasPods: boolean; readonly date: number },
 ): Sync<void> {
-  const { namespace = "", name = "" } = vpa.metadata;
+  const { namespace, name } = vpa.metadata;
   const isProvided = recommendations.length > 0;
   const before = vpa.status?.conditions as readonly Condition[] | undefined;
   const condition = (type: string, status: string, details: object = {}): Condition => {

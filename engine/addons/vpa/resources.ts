@@ -1,5 +1,6 @@
 // Follows kubernetes/autoscaler vertical-pod-autoscaler/pkg: admission-controller/resource/pod/patch/resource_updates.go, utils/vpa/limit_and_request_scaling.go.
-import type { Container, Pod } from "../../api/generated/types.ts";
+import type { Draft } from "../../api/object.ts";
+import type { Container, Pod } from "../../api/generated/stored.ts";
 import { milliValue } from "../../api/quantity.ts";
 import { policyOf, type VerticalPodAutoscaler } from "./kinds.ts";
 
@@ -16,7 +17,7 @@ export interface ContainerResourceChange {
 }
 
 /** Applies the recommendation to each container. Limits keep their ratio to requests. */
-export function changesFor(pod: Pod, vpa: VerticalPodAutoscaler): readonly ContainerResourceChange[] {
+export function changesFor(pod: Draft<Pod>, vpa: VerticalPodAutoscaler): readonly ContainerResourceChange[] {
   const recommendations = vpa.status?.recommendation?.containerRecommendations ?? [];
   return pod.spec.containers.flatMap((container, index): readonly ContainerResourceChange[] => {
     const recommendation = recommendations.find(({ containerName }) => containerName === container.name);

@@ -1,6 +1,6 @@
 // Follows kubernetes/autoscaler vertical-pod-autoscaler/pkg/updater: logic/updater.go, config/config.go, priority/update_priority_calculator.go, priority/priority_processor.go, restriction;
 // not modeled: rate limits of evictions, evictionRequirements.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { controllerOf } from "../../api/object.ts";
 import { milliValue } from "../../api/quantity.ts";
 import { patchRequest } from "../../api-client/requests.ts";
@@ -95,7 +95,7 @@ function* updatePod(
   vpa: VerticalPodAutoscaler,
   isInPlace: boolean,
 ): Sync<boolean> {
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   yield* recordNote({ reason: "ResourcesOutdated", object: { kind: "Pod", namespace, name }, facts: explanation });
   return (isInPlace && (yield* resize(pod, vpa))) || (yield* evictPod(pod, vpa));
 }
@@ -196,7 +196,7 @@ function withTypeMeta(pod: Pod): Pod {
 }
 
 function* resize(pod: Pod, vpa: VerticalPodAutoscaler): Sync<boolean> {
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   const containers = changesFor(pod, vpa).map(({ container, requests, limits }) => ({
     name: container.name,
     resources: { requests, ...(Object.keys(limits).length === 0 ? {} : { limits }) },
@@ -214,7 +214,7 @@ function* evictPod(pod: Pod, vpa: VerticalPodAutoscaler): Sync<boolean> {
   const message = "Pod was evicted by VPA Updater to apply resource recommendation.";
   yield* recordEvent({ object: withTypeMeta(pod), type: "Normal", reason: "EvictedByVPA", message });
   const object = { ...vpa, apiVersion: "autoscaling.k8s.io/v1", kind: "VerticalPodAutoscaler" };
-  const vpaMessage = `VPA Updater evicted Pod ${pod.metadata.name ?? ""} to apply resource recommendation.`;
+  const vpaMessage = `VPA Updater evicted Pod ${pod.metadata.name} to apply resource recommendation.`;
   yield* recordEvent({ object, type: "Normal", reason: "EvictedPod", message: vpaMessage });
   return true;
 }

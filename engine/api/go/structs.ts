@@ -167,8 +167,8 @@ const TABLE: Readonly<Record<string, string>> = {
 
 function parseFields(row: string): readonly GoField[] {
   return row.split(", ").map((field) => {
-    const [names = "", type = ""] = field.split(" ");
-    const [name = "", json] = names.split("/");
+    const [names, type = ""] = field.split(" ");
+    const [name, json] = names.split("/");
     return { name, type, json: json === "." ? "" : (json ?? name.charAt(0).toLowerCase() + name.slice(1)) };
   });
 }

@@ -38,7 +38,7 @@ export function* credentialsFor(context: DockerContext, host: string): DockerSte
     for (const [server, entry] of Object.entries((yield* readAuthFile(path)).auths))
       if (hostOf(server) === host && isRecord(entry)) pairs.push(decodeBase64Text(String(entry["auth"])));
   return pairs.slice(0, 1).map((pair) => {
-    const [username = "", ...rest] = pair.split(":");
+    const [username, ...rest] = pair.split(":");
     return { username, password: rest.join(":") };
   });
 }

@@ -221,7 +221,7 @@ function* restore(context: EtcdctlContext): EtcdctlSteps<number> {
   const dataDir = flag(context, "data-dir") === "" ? `${name}.etcd` : flag(context, "data-dir");
   const initialCluster = flag(context, "initial-cluster")
     .split(",")
-    .map((part) => ({ name: part.split("=")[0] ?? "", peerUrl: part.slice(part.indexOf("=") + 1) }));
+    .map((part) => ({ name: part.split("=")[0], peerUrl: part.slice(part.indexOf("=") + 1) }));
   const mismatch = memberProblem(context, initialCluster);
   if (mismatch !== undefined) return yield* fail(mismatch);
   const existing = yield { kind: "read", path: dataDir };

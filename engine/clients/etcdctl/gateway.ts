@@ -70,7 +70,7 @@ function* sendToEtcd(call: HttpCall, message: EtcdRequest): EtcdctlSteps<FromEtc
   const { url, hasCertificate } = call;
   const response = yield { kind: "call", url, hasCertificate, message, timeoutMillis: TIMEOUT_MILLIS };
   const hostPort = url.replace(/^\w+:\/\//, "").replace(/\/.*$/, "");
-  const [host = "", port = "80"] = hostPort.split(":");
+  const [host, port = "80"] = hostPort.split(":");
   if (response.kind === "reply") return response.message as FromEtcd;
   if (response.kind !== "unreachable") {
     yield* printErr("curl: (28) Operation timed out\n");

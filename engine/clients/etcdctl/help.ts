@@ -47,7 +47,7 @@ export function rootHelp(): string {
 }
 
 function lastWord(words: string): string {
-  return words.split(" ").at(-1) ?? words;
+  return words.split(" ").at(-1);
 }
 
 function section(title: string, body: string): string {

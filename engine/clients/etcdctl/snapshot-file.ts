@@ -30,7 +30,7 @@ export function readWholeSnapshot(text: string): ReturnType<typeof readSnapshot>
 
 /** Parses and verifies a snapshot file, or returns an error message. */
 export function readSnapshot(text: string): { readonly backup: Backup; readonly hash: string } | string {
-  const [body = "", sum = ""] = text.split("\n");
+  const [body, sum = ""] = text.split("\n");
   if (!body.startsWith("{")) return "snapshot file integrity check failed. not a snapshot file";
   if (digestOf(body) !== sum) return "expected sha256 " + digestOf(body) + ", got " + sum;
   return { backup: JSON.parse(body) as Backup, hash: sum.slice(0, 8) };

@@ -65,7 +65,7 @@ function* requestRun(flux: Flux, kind: FluxKind, name: string): CommandSteps<voi
 function* select(flux: Flux, kind: FluxKind, describe: (name: string) => string): CommandSteps<readonly string[]> {
   const { line, namespace } = flux;
   if (line.operands.length === 0 && !isOn(flux, "all")) throw commandError(`${kind.noun} name is required`);
-  const existing = (yield* readAll(flux, kind)).map(({ metadata }) => metadata.name ?? "");
+  const existing = (yield* readAll(flux, kind)).map(({ metadata }) => metadata.name);
   const wanted = line.operands.length === 0 ? existing : [...new Set(line.operands)];
   if (wanted.length === 0) yield* say(`✗ no ${kind.kind} objects found in ${namespace} namespace`);
   for (const name of wanted)

@@ -41,8 +41,8 @@ function tableOf(flux: Flux, objects: readonly FluxObject[], { prefix = "", isCo
     const { status: ready = "False", message = "waiting to be reconciled" } = conditionOf(status, "Ready") ?? {};
     const suspended = spec.suspend === true ? "True" : "False";
     return [
-      metadata.namespace ?? "",
-      prefix + (metadata.name ?? ""),
+      metadata.namespace,
+      prefix + metadata.name,
       shorten(revisionOf(object)),
       suspended,
       ready,
@@ -93,7 +93,7 @@ export function* getAll(flux: Flux): CommandSteps<void> {
 
 /** The objects of `--for`, as `KIND/NAMESPACE/NAME`. A Kustomization comes with its source. */
 function* subjectsOf(flux: Flux, word: string): CommandSteps<readonly string[]> {
-  const [typed = "", name = ""] = word.split("/");
+  const [typed, name = ""] = word.split("/");
   const kind = [sourceKind(), kustomizationKind()].find((one) => one.kind.toLowerCase() === typed.toLowerCase());
   if (kind === undefined || name === "" || isOn(flux, "A"))
     throw notSimulatedError(`--for ${word}`, "write Kustomization/NAME or GitRepository/NAME, without -A");

@@ -48,7 +48,7 @@ function* dispatch(invocation: Invocation): CommandSteps<void> {
   if (command === undefined)
     return yield* print(
       overview(
-        COMMANDS.filter(({ path }) => commandWords.length === 0 || matchesAlias(path.split(" ")[0] ?? "", 0)),
+        COMMANDS.filter(({ path }) => commandWords.length === 0 || matchesAlias(path.split(" ")[0], 0)),
         commandWords[0],
       ),
     );
@@ -101,7 +101,7 @@ function checkArgumentCount(command: HelmCommand, count: number): void {
 function overview(commands: readonly HelmCommand[], first = ""): string {
   if (commands.length > 0)
     return `The simulated Helm has these commands:\n\n${commands.map((command) => `  ${usageOf(command)}\n`).join("")}\nIt reaches one chart repository: ${REPOSITORY_URL}\n`;
-  const names = new Set(COMMANDS.map((command) => nameOf(command).split(" ")[0] ?? ""));
+  const names = new Set(COMMANDS.map((command) => nameOf(command).split(" ")[0]));
   const similar = [...names]
     .filter((name) => name.startsWith(first))
     .map((name) => `\t${name}\n`)

@@ -7,8 +7,7 @@ import { now, type CommandSteps } from "./session.ts";
 export function* randomSuffix(seed: string): CommandSteps<string> {
   const letters = "bcdfghjklmnpqrstvwxz2456789";
   const digits = sha256(utf8(`${seed}${yield* now()}`));
-  return Array.from(
-    { length: 5 },
-    (_, index) => letters[Number.parseInt(digits.slice(index * 4, index * 4 + 4), 16) % letters.length] ?? "",
+  return Array.from({ length: 5 }, (_, index) =>
+    letters.charAt(Number.parseInt(digits.slice(index * 4, index * 4 + 4), 16) % letters.length),
   ).join("");
 }

@@ -35,7 +35,7 @@ export function urlOf(
 }
 
 export function hostOf(server: string): string {
-  return server.replace(/^\w+:\/\//, "").split("/")[0] ?? server;
+  return server.replace(/^\w+:\/\//, "").split("/")[0];
 }
 
 /** Returns the failure in a caught error if the server was unreachable. */

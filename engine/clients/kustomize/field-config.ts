@@ -68,7 +68,7 @@ export function mergeFieldConfigs(config: FieldConfig, added: FieldConfig): Fiel
 
 /** Reads `Kind`, `Kind.version` or `Kind.version.group`, where any part may be empty. */
 function gvkOf(text: string): Gvk {
-  const [kind = "", version = "", ...group] = text.split(".");
+  const [kind, version = "", ...group] = text.split(".");
   return { kind, version, group: group.join(".") };
 }
 

@@ -117,7 +117,7 @@ function wrappedBase64(value: string): string {
 type Pair = readonly [key: string, value: string];
 
 function splitPair(line: string): Pair {
-  const [key = "", ...rest] = line.split("=");
+  const [key, ...rest] = line.split("=");
   return [key, rest.join("=")];
 }
 

@@ -22,7 +22,7 @@ export function nestedShell(line: string, outer: Inside): Inside | undefined {
   const session = { words, prompt, outer, lines: [] };
   if (isNode && AS_ROOT.test(typed)) return { ...session, lines: isLogin(typed) ? ["cd"] : [] };
   const command = isNode ? typed.replace(/^sudo +/, "") : typed;
-  const [end = "", shell = DEFAULT_SHELLS.get(command.split(" ")[0] ?? "")] = SHELL.exec(command) ?? [];
+  const [end = "", shell = DEFAULT_SHELLS.get(command.split(" ")[0])] = SHELL.exec(command) ?? [];
   const enter = command.slice(0, command.length - end.length);
   if (shell === undefined || !ENTER_COMMAND.test(enter) || /[;&|<>]/.test(enter) || outer.client !== undefined)
     return undefined;

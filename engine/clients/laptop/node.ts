@@ -102,10 +102,10 @@ interface RequestContent {
 const METHODS: readonly ApiRequest["method"][] = ["GET", "POST", "PUT", "PATCH", "DELETE"];
 
 function requestOf(method: string, path: string, { body, type }: RequestContent): ApiRequest {
-  const [pathname = "", search = ""] = path.split("?");
+  const [pathname, search = ""] = path.split("?");
   const query = Object.fromEntries(
     search.split("&").flatMap((pair): (readonly [string, string])[] => {
-      const [name = "", ...value] = pair.split("=");
+      const [name, ...value] = pair.split("=");
       return name === "" ? [] : [[decodeQueryPart(name), decodeQueryPart(value.join("="))]];
     }),
   );

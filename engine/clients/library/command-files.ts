@@ -58,7 +58,7 @@ function collectEntries(files: SortedMap<string, string>, prefix: string, entrie
   if (files === null) return;
   collectEntries(files.left, prefix, entries);
   if (files.key.startsWith(prefix)) {
-    const entry = files.key.slice(prefix.length).split("/")[0] ?? "";
+    const entry = files.key.slice(prefix.length).split("/")[0];
     if (entries.at(-1) !== entry) entries.push(entry);
   }
   collectEntries(files.right, prefix, entries);

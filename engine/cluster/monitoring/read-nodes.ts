@@ -1,7 +1,7 @@
 // Reads what the kubelets and the servers in Pods would report to a scrape.
 import { MONITORING_NAMESPACE } from "../../addons/prometheus/manifests.ts";
 import type { ContainerReading, Linear, NodeReading, Target } from "../../addons/prometheus/history.ts";
-import type { Container as ContainerSpec, Pod } from "../../api/generated/types.ts";
+import type { Container as ContainerSpec, Pod } from "../../api/generated/stored.ts";
 import { isTerminal } from "../../api/pod.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { values } from "../../foundations/kernel/sorted-map.ts";
@@ -100,7 +100,7 @@ function isHttp({ protocol }: { readonly protocol: string }): boolean {
 }
 
 function labelsOf(pod: Pod, container: ContainerSpec, servedPort: number | undefined): Target["labels"] | undefined {
-  const { namespace = "", name = "", labels = {} } = pod.metadata;
+  const { namespace, name, labels = {} } = pod.metadata;
   const declaredPort = container.ports?.find((port) => port.name === "http")?.containerPort;
   const port = declaredPort ?? (namespace === "kube-system" ? undefined : servedPort);
   if (port === undefined) return undefined;

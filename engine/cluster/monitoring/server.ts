@@ -5,7 +5,7 @@ import { MONITORING_NAMESPACE, RULES_CONFIG_MAP } from "../../addons/prometheus/
 import { answerHttp } from "../../addons/prometheus/promql/http.ts";
 import { type QuietTraffic, withQuietTraffic } from "../../addons/prometheus/quiet-traffic.ts";
 import { samplesIn } from "../../addons/prometheus/samples.ts";
-import type { ConfigMap } from "../../api/generated/types.ts";
+import type { ConfigMap } from "../../api/generated/stored.ts";
 import type { Moment, Outcome, Process, Sight } from "../../foundations/kernel/process.ts";
 import { get } from "../../foundations/kernel/sorted-map.ts";
 import type { Answer, Exchange, ToHost } from "../../network/stack/exchange.ts";

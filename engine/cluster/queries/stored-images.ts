@@ -18,7 +18,7 @@ export function imagesInRegistries({ simulation }: World): readonly StoredImage[
   return registries.flatMap(({ state }) => {
     const { spec, images } = state as RegistryState;
     const names = keys(images).map((key) => {
-      const [repository = "", tag = ""] = key.split(" ");
+      const [repository, tag = ""] = key.split(" ");
       return { repository: `${spec.host}/${repository}`, tag, image: get(images, key)?.id };
     });
     const digests = names.filter(({ tag }) => tag.startsWith("sha256:"));

@@ -1,6 +1,6 @@
 // Which tier of an application calls which. It is read from the Pods' configuration, so a call that never succeeds is found too.
 // A call is drawn as broken while its Service has no ready endpoint, which says nothing about policies or DNS.
-import type { ConfigMap, Pod } from "../../api/generated/types.ts";
+import type { ConfigMap, Pod } from "../../api/generated/stored.ts";
 import { objectAt } from "../queries/objects.ts";
 import type { World } from "../world.ts";
 import type { ServiceView } from "./view.ts";
@@ -39,7 +39,7 @@ function hostsIn([name, value]: Setting): readonly string[] {
 }
 
 /** The Pod's variables and mounted ConfigMaps. */
-function settingsOf(world: World, { metadata: { namespace = "" }, spec }: Pod): readonly Setting[] {
+function settingsOf(world: World, { metadata: { namespace }, spec }: Pod): readonly Setting[] {
   const dataOf = (name = ""): Readonly<Record<string, string>> =>
     (objectAt(world, { plural: "configmaps", namespace, name }) as ConfigMap | undefined)?.data ?? {};
   const variables = spec.containers

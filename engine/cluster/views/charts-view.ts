@@ -1,5 +1,5 @@
 // Chart data over time: each client's requests and errors, each workload's replicas, and each autoscaler's load.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { isSystemNamespace } from "./cluster-view.ts";
 import { message, type Text } from "../text/message.ts";
@@ -90,9 +90,9 @@ interface ObjectHistory {
 function historyOf(
   history: readonly World[],
   collection: { readonly group: string; readonly plural: string },
-  object: KubernetesObject,
+  object: StoredObject,
 ): ObjectHistory {
-  const { name = "", namespace = "" } = object.metadata;
+  const { name, namespace = "" } = object.metadata;
   const origin = history[0]?.simulation.now ?? 0;
   const states = history.map(
     (world) => [world.simulation.now - origin, objectAt(world, { ...collection, namespace, name })] as const,

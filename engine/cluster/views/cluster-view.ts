@@ -1,6 +1,6 @@
 // The cluster as plain data for a picture: which workload owns which Pods, where they run, which Services lead to them, and what is failing.
-import type { Pod } from "../../api/generated/types.ts";
-import { controllerOf, type KubernetesObject } from "../../api/object.ts";
+import type { Pod } from "../../api/generated/stored.ts";
+import { controllerOf, type StoredObject } from "../../api/object.ts";
 import { isReady, isTerminating, podStatusCell } from "../../api/pod.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { get, values } from "../../foundations/kernel/sorted-map.ts";
@@ -117,9 +117,9 @@ export function clusterView(world: World, namespace?: string): ClusterView {
     ),
   );
   const uids = new Set(owners.map(({ object }) => object.metadata.uid));
-  const ownerOf = (object: KubernetesObject): string | undefined => {
+  const ownerOf = (object: StoredObject): string | undefined => {
     const uid = controllerOf(object)?.uid;
-    return uids.has(uid) ? uid : undefined;
+    return uid !== undefined && uids.has(uid) ? uid : undefined;
   };
   const podsBy = Map.groupBy(pods, ownerOf);
   const ownersBy = Map.groupBy(owners, ({ object }) => ownerOf(object));
@@ -127,13 +127,7 @@ export function clusterView(world: World, namespace?: string): ClusterView {
     (podsBy.get(uid) ?? []).map((pod) => summaryOf(world, pod, problems));
   const workloads = (uid: string | undefined): readonly WorkloadView[] =>
     (ownersBy.get(uid) ?? []).map(({ kind, object }) => {
-      const {
-        name = "",
-        namespace: ownerNamespace = "",
-        uid: id = "",
-        creationTimestamp,
-        annotations,
-      } = object.metadata;
+      const { name, namespace: ownerNamespace = "", uid: id, creationTimestamp, annotations } = object.metadata;
       return {
         kind,
         namespace: ownerNamespace,
@@ -194,7 +188,7 @@ function withUnrouted(service: ServiceView, { topology, simulation }: World): Ro
   };
 }
 
-function desiredOf(object: KubernetesObject): number | undefined {
+function desiredOf(object: StoredObject): number | undefined {
   const { spec, status } = object as {
     readonly spec?: { readonly replicas?: number };
     readonly status?: { readonly desiredNumberScheduled?: number };
@@ -234,11 +228,11 @@ export function healthOf(pod: Pod): Health {
 /** Returns why a Pod is not working, in cases that its status does not show yet. */
 function fatalProblemOf(world: World, pod: Pod, { stopping }: PodProblems): Text | undefined {
   if (!isNodeUp(world, pod.spec.nodeName ?? "")) return message("nodeDown");
-  return !isTerminating(pod) && stopping.has(pod.metadata.uid ?? "") ? message("containerStopping") : undefined;
+  return !isTerminating(pod) && stopping.has(pod.metadata.uid) ? message("containerStopping") : undefined;
 }
 
 function summaryOf(world: World, pod: Pod, problems: PodProblems): PodSummary {
-  const { name = "", namespace = "", uid = "" } = pod.metadata;
+  const { name, namespace, uid } = pod.metadata;
   const node = pod.spec.nodeName === "" ? undefined : pod.spec.nodeName;
   const statuses = pod.status.containerStatuses ?? [];
   const health = healthOf(pod);
@@ -267,7 +261,7 @@ function combineProblems(probed: Text | undefined, fatal: Text | undefined): Tex
 }
 
 function createdOf({ metadata }: Pod): string {
-  return metadata.creationTimestamp ?? "";
+  return metadata.creationTimestamp;
 }
 
 interface PodProblems {
@@ -297,7 +291,7 @@ function podProblemsIn(world: World): PodProblems {
     const text = reason === "Unhealthy" ? probeTextOf(String(facts["message"])) : undefined;
     if (text !== undefined) probes.set(object.uid, { text, isRecent: now - at < RECENT_MILLIS });
   }
-  const nodes = objectsIn(world, { plural: "nodes" }).map(({ metadata }) => metadata.name ?? "");
+  const nodes = objectsIn(world, { plural: "nodes" }).map(({ metadata }) => metadata.name);
   return { probes, stopping: new Set(nodes.flatMap((node) => stoppingOn(world, node))) };
 }
 

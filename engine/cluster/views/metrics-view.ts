@@ -92,7 +92,7 @@ function panelsOf(world: World, { query = "", unit, namespace, panels }: Metrics
 
 function applicationNamespaces(world: World): readonly string[] {
   return objectsIn(world, { plural: "namespaces" })
-    .map(({ metadata }) => metadata.name ?? "")
+    .map(({ metadata }) => metadata.name)
     .filter((name) => !name.startsWith("kube-") && name !== "monitoring");
 }
 

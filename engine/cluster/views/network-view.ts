@@ -96,7 +96,7 @@ function hopLines(world: World, sinceId: number): readonly TraceLine[] {
 
 /** `worker-1/ns1` is on `worker-1`, but `outside/server` is a host of its own. */
 function hostOfNamespace(id: string): string {
-  return id.startsWith("outside/") ? id : (id.split("/")[0] ?? id);
+  return id.startsWith("outside/") ? id : id.split("/")[0];
 }
 
 function nodeOf(

@@ -1,5 +1,5 @@
 // One API object as YAML at two moments.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import { printYaml } from "../../api/yaml/print.ts";
 import type { ServerState } from "../../control-plane/apiserver/state.ts";
 import { get, values } from "../../foundations/kernel/sorted-map.ts";
@@ -44,9 +44,9 @@ export function objectView(earlier: World, now: World, { object, field }: Object
     ),
   );
   // `>>> 0` turns -1 into the largest rank, so that other kinds sort last.
-  const rank = (id: string): number => FIRST_KINDS.indexOf(id.split("/")[0] ?? "") >>> 0;
+  const rank = (id: string): number => FIRST_KINDS.indexOf(id.split("/")[0]) >>> 0;
   const all = [...new Map([...before, ...after])];
-  const isListed = ({ kind, metadata: { namespace, name = "" } }: KubernetesObject): boolean =>
+  const isListed = ({ kind, metadata: { namespace, name } }: StoredObject): boolean =>
     namespace === undefined ? kind === "Node" || written.has(name) : !isSystemNamespace(namespace);
   const listed = all
     .filter(([, candidate]) => isListed(candidate))
@@ -65,7 +65,7 @@ export function objectView(earlier: World, now: World, { object, field }: Object
   };
 }
 
-function objectsOf(world: World): ReadonlyMap<string, KubernetesObject> {
+function objectsOf(world: World): ReadonlyMap<string, StoredObject> {
   const state = get(world.simulation.residents, API_SERVER)?.state as ServerState | undefined;
   const objects = values(state?.collections ?? null).flatMap((collection) => values(collection.objects));
   return new Map(
@@ -78,7 +78,7 @@ function objectsOf(world: World): ReadonlyMap<string, KubernetesObject> {
 }
 
 /** As `kubectl get -o yaml` prints it, which leaves out `managedFields`. */
-function textOf(object: KubernetesObject | undefined, field: string | undefined): string {
+function textOf(object: StoredObject | undefined, field: string | undefined): string {
   if (object === undefined) return "";
   const { managedFields: _, ...metadata } = object.metadata;
   const part = pickPath({ ...object, metadata }, field?.split(".") ?? []);

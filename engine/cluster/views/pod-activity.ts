@@ -1,5 +1,5 @@
 // What each Pod's first container is doing on its node, which the Pod's status reports late or not at all.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { get, values } from "../../foundations/kernel/sorted-map.ts";
 import type { ProxyState } from "../../network/kube-proxy/kube-proxy.ts";
@@ -67,7 +67,7 @@ function stateOf(server: ServerTask, now: Millis): ContainerActivity["state"] {
 /** Whether the rules of any node's kube-proxy lead to the address. */
 export function isProxiedTo(world: World, ip: string | undefined): boolean {
   return objectsIn(world, { plural: "nodes" }).some(({ metadata }) => {
-    const proxy = get(world.simulation.residents, proxyOf(metadata.name ?? ""))?.state as ProxyState | undefined;
+    const proxy = get(world.simulation.residents, proxyOf(metadata.name))?.state as ProxyState | undefined;
     return values(proxy?.table ?? null).some(({ endpoints }) => endpoints.some((endpoint) => endpoint.ip === ip));
   });
 }

@@ -1,5 +1,5 @@
 // The inside of one Pod: its containers with their processes, and the namespaces and volumes that they share.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { get, values } from "../../foundations/kernel/sorted-map.ts";
 import { processesIn } from "../../node/os/processes/process-table.ts";
 import type { RuntimeState } from "../../node/state.ts";

@@ -1,6 +1,6 @@
 // Computes when the kubelet last probed a Pod. Probes that change nothing are not simulated as steps, so this repeats
 // the timing of engine/node/kubelet/probes/manager.ts.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { get, valuesWithPrefix } from "../../foundations/kernel/sorted-map.ts";
 import { evaluateProbe, periodOf } from "../../node/kubelet/probes/check.ts";

@@ -6,8 +6,8 @@ import {
   type GatewayCondition,
   type HttpRoute,
 } from "../../addons/ingress/kinds.ts";
-import type { Ingress, IngressClass, Service } from "../../api/generated/types.ts";
-import type { KubernetesObject } from "../../api/object.ts";
+import type { Ingress, IngressClass, Service } from "../../api/generated/stored.ts";
+import type { StoredObject } from "../../api/object.ts";
 import { objectAt, objectsIn } from "../queries/objects.ts";
 import type { World } from "../world.ts";
 
@@ -51,9 +51,7 @@ export function serviceBehind(world: World, address: string): string | undefined
   return found && `${found.metadata.namespace}/${found.metadata.name}`;
 }
 
-function identityOf({
-  metadata: { namespace = "", name = "" },
-}: KubernetesObject): Pick<RouteView, "namespace" | "name"> {
+function identityOf({ metadata: { namespace = "", name } }: StoredObject): Pick<RouteView, "namespace" | "name"> {
   return { namespace, name };
 }
 

@@ -1,5 +1,5 @@
 // What happened during a period: the events with their causes, and the states that each Pod went through.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { podStatusCell } from "../../api/pod.ts";
 import type { ObjectReference } from "../../foundations/kernel/note.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
@@ -106,13 +106,11 @@ export function timelineView(history: readonly World[], nameFilter = ""): Timeli
 /** The other Pods of the same owners. Without them, a workload that grew would seem to have only its new Pods. */
 function siblingsOf(references: readonly ObjectReference[], world: World): readonly ObjectReference[] {
   const listed = new Set(references.map(({ namespace, name }) => `${namespace}/${name}`));
-  const pods = objectsIn(world, { plural: "pods" }).map(
-    ({ metadata: { name = "", namespace = "", ownerReferences } }) => ({
-      reference: { kind: "Pod", namespace, name },
-      owner: ownerReferences?.[0]?.uid,
-      isListed: listed.has(`${namespace}/${name}`),
-    }),
-  );
+  const pods = objectsIn(world, { plural: "pods" }).map(({ metadata: { name, namespace = "", ownerReferences } }) => ({
+    reference: { kind: "Pod", namespace, name },
+    owner: ownerReferences?.[0]?.uid,
+    isListed: listed.has(`${namespace}/${name}`),
+  }));
   const owners = new Set(pods.filter(({ isListed }) => isListed).map(({ owner }) => owner));
   return pods
     .filter(({ owner, isListed }) => !isListed && owner !== undefined && owners.has(owner))
@@ -246,7 +244,7 @@ function stateOf(world: World, pod: Pod): { readonly health: Health; readonly la
   const grace = pod.metadata.deletionGracePeriodSeconds ?? 0;
   if (health === "terminating")
     return { health, label: grace > 0 ? message("gracePeriod", { seconds: grace }) : "Terminating" };
-  if (stoppingOn(world, pod.spec.nodeName ?? "").includes(pod.metadata.uid ?? ""))
+  if (stoppingOn(world, pod.spec.nodeName ?? "").includes(pod.metadata.uid))
     return { health: "failing", label: message("beingStopped") };
   if (health === "ready") return { health, label: "Ready" };
   return { health, label: status === "Running" ? message("notReady") : status };

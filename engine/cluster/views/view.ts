@@ -1,6 +1,6 @@
 import type { CustomerRequest, CustomersState } from "../../addons/cloud-balancer/customers.ts";
 import { controllerOf } from "../../api/object.ts";
-import type { EndpointSlice, Node, Pod, Service } from "../../api/generated/types.ts";
+import type { EndpointSlice, Node, Pod, Service } from "../../api/generated/stored.ts";
 import { settleUntil, type TrafficState } from "../../network/external/traffic.ts";
 import type { Span } from "../../network/external/flow.ts";
 import { isReady, isTerminating, podStatusCell } from "../../api/pod.ts";
@@ -111,7 +111,7 @@ function nodeView(node: Node): NodeView {
   const ready = node.status.conditions?.find((condition) => condition.type === "Ready");
   const taints = node.spec.taints ?? [];
   return {
-    name: node.metadata.name ?? "",
+    name: node.metadata.name,
     isReady: ready?.status === "True",
     isSchedulable: node.spec.unschedulable !== true,
     taints: taints.map((taint) => `${taint.key}${taint.value === undefined ? "" : `=${taint.value}`}:${taint.effect}`),
@@ -132,9 +132,9 @@ function podView(pod: Pod): PodView {
 function makePodView(pod: Pod): PodView {
   const owner = controllerOf(pod);
   return {
-    namespace: pod.metadata.namespace ?? "",
-    name: pod.metadata.name ?? "",
-    uid: pod.metadata.uid ?? "",
+    namespace: pod.metadata.namespace,
+    name: pod.metadata.name,
+    uid: pod.metadata.uid,
     node: pod.spec.nodeName,
     ip: pod.status.podIP,
     status: podStatusCell(pod),
@@ -164,7 +164,7 @@ function containerView(pod: Pod, name: string): ContainerView {
 const SERVICE_NAME_LABEL = "kubernetes.io/service-name";
 
 function serviceView(service: Service, slices: readonly EndpointSlice[]): ServiceView {
-  const { namespace = "", name = "" } = service.metadata;
+  const { namespace, name } = service.metadata;
   const serviceSlices = slices.filter(
     (slice) => slice.metadata.namespace === namespace && slice.metadata.labels?.[SERVICE_NAME_LABEL] === name,
   );

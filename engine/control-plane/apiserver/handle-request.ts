@@ -148,7 +148,7 @@ function applyImpersonation(turn: ServerTurn, exchange: ClientExchange, caller: 
   for (const need of impersonation.needs) {
     const attributes = { user: caller, verb: "impersonate", ...need };
     if (authorize(turn.state, attributes).isAllowed) continue;
-    const [resource = ""] = need.resource.split("/");
+    const [resource] = need.resource.split("/");
     return forbidden({ group: need.group, resource }, need.name, forbiddenMessage(attributes, ""));
   }
   return impersonation.user;

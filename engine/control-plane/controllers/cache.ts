@@ -1,13 +1,13 @@
 // The listers through which controllers read their informer caches, with incrementally updated indexes and counts.
 // Follows client-go tools/cache thread_safe_store.go.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import type { Change, Informer } from "../../api-client/informer.ts";
 import type { Resource } from "../../api-client/requests.ts";
 import { forEachDifference } from "../../foundations/kernel/difference.ts";
 import { get, remove, set, type SortedMap, values, valuesWithPrefix } from "../../foundations/kernel/sorted-map.ts";
 
 /** A collection that a controller watches, and the indexes that it keeps of it. */
-export interface Watched<Kind extends KubernetesObject> {
+export interface Watched<Kind extends StoredObject> {
   readonly resource: Resource;
   /** The kind, such as `Pod`. Objects from a watch may omit it. */
   readonly kind: string;
@@ -17,7 +17,7 @@ export interface Watched<Kind extends KubernetesObject> {
 }
 
 /** Returns an object's contribution to the counts, or undefined if it is not counted. */
-export type TallyFunction<Kind extends KubernetesObject> = (object: Kind) => TallyEntry | undefined;
+export type TallyFunction<Kind extends StoredObject> = (object: Kind) => TallyEntry | undefined;
 
 export interface TallyEntry {
   readonly key: string;
@@ -27,7 +27,7 @@ export interface TallyEntry {
 
 /** The summed counts of a group of objects, with one member as a sample. */
 export interface Tally {
-  readonly sample: KubernetesObject;
+  readonly sample: StoredObject;
   readonly size: number;
   readonly counts: Readonly<Record<string, number>>;
 }
@@ -35,10 +35,10 @@ export interface Tally {
 export type Tallies = SortedMap<string, SortedMap<string, Tally>>;
 
 /** The values under which an object is found. */
-export type IndexFunction<Kind extends KubernetesObject> = (object: Kind) => readonly string[];
+export type IndexFunction<Kind extends StoredObject> = (object: Kind) => readonly string[];
 
 /** For each value the objects that have it, by key. */
-export type Index = SortedMap<string, SortedMap<string, KubernetesObject>>;
+export type Index = SortedMap<string, SortedMap<string, StoredObject>>;
 
 /** The name of a collection: `replicasets.apps`. */
 export function collectionName({ group, plural }: Resource): string {
@@ -46,21 +46,16 @@ export function collectionName({ group, plural }: Resource): string {
 }
 
 /** A snapshot of a controller's informer caches. */
-export type CacheSnapshot = readonly Pick<Informer<KubernetesObject>, "source" | "items">[];
+export type CacheSnapshot = readonly Pick<Informer<StoredObject>, "source" | "items">[];
 
 /** Reads one snapshot of the caches. */
 export interface Lister {
   readonly known: CacheSnapshot;
-  get<Kind extends KubernetesObject>(this: Lister, watched: Watched<Kind>, key: string): Kind | undefined;
-  list<Kind extends KubernetesObject>(this: Lister, watched: Watched<Kind>, namespace?: string): readonly Kind[];
-  by<Kind extends KubernetesObject>(
-    this: Lister,
-    watched: Watched<Kind>,
-    index: string,
-    value: string,
-  ): readonly Kind[];
+  get<Kind extends StoredObject>(this: Lister, watched: Watched<Kind>, key: string): Kind | undefined;
+  list<Kind extends StoredObject>(this: Lister, watched: Watched<Kind>, namespace?: string): readonly Kind[];
+  by<Kind extends StoredObject>(this: Lister, watched: Watched<Kind>, index: string, value: string): readonly Kind[];
   /** The groups counted under a key. */
-  tally<Kind extends KubernetesObject>(this: Lister, watched: Watched<Kind>, key: string): readonly Tally[];
+  tally<Kind extends StoredObject>(this: Lister, watched: Watched<Kind>, key: string): readonly Tally[];
 }
 
 /** A lister is created for every change, so all listers share their methods instead of allocating closures. */
@@ -68,20 +63,16 @@ export function listerOf(known: CacheSnapshot): Lister {
   return { known, get: find, list, by, tally };
 }
 
-function find<Kind extends KubernetesObject>(this: Lister, watched: Watched<Kind>, key: string): Kind | undefined {
+function find<Kind extends StoredObject>(this: Lister, watched: Watched<Kind>, key: string): Kind | undefined {
   return get(itemsOf(this.known, watched), key);
 }
 
-function list<Kind extends KubernetesObject>(
-  this: Lister,
-  watched: Watched<Kind>,
-  namespace?: string,
-): readonly Kind[] {
+function list<Kind extends StoredObject>(this: Lister, watched: Watched<Kind>, namespace?: string): readonly Kind[] {
   const items = itemsOf(this.known, watched);
   return namespace === undefined ? values(items) : valuesWithPrefix(items, `${namespace}/`);
 }
 
-function by<Kind extends KubernetesObject>(
+function by<Kind extends StoredObject>(
   this: Lister,
   watched: Watched<Kind>,
   index: string,
@@ -91,12 +82,12 @@ function by<Kind extends KubernetesObject>(
   return values(get(indexes[index] ?? null, value) ?? null) as unknown as readonly Kind[];
 }
 
-function tally<Kind extends KubernetesObject>(this: Lister, watched: Watched<Kind>, key: string): readonly Tally[] {
+function tally<Kind extends StoredObject>(this: Lister, watched: Watched<Kind>, key: string): readonly Tally[] {
   return values(get(indexedOf(watched, itemsOf(this.known, watched)).tallies, key) ?? null);
 }
 
 /** Returns a collection's objects, with an unchecked cast to its kind. */
-function itemsOf<Kind extends KubernetesObject>(
+function itemsOf<Kind extends StoredObject>(
   known: CacheSnapshot,
   { resource }: Watched<Kind>,
 ): SortedMap<string, Kind> {
@@ -108,7 +99,7 @@ function itemsOf<Kind extends KubernetesObject>(
 
 /** The indexes and counts of one version of a collection. */
 interface IndexedCollection {
-  readonly items: SortedMap<string, KubernetesObject>;
+  readonly items: SortedMap<string, StoredObject>;
   readonly indexes: Readonly<Record<string, Index>>;
   readonly tallies: Tallies;
 }
@@ -122,7 +113,7 @@ const lastIndexed = new WeakMap<object, IndexedCollection>();
  * Builds indexes lazily, by applying the difference from the previous version, which is usually small.
  * All controllers share the result, as they share informers in kube-controller-manager.
  */
-function indexedOf<Kind extends KubernetesObject>(
+function indexedOf<Kind extends StoredObject>(
   watched: Watched<Kind>,
   items: SortedMap<string, Kind>,
 ): IndexedCollection {
@@ -141,7 +132,7 @@ function indexedOf<Kind extends KubernetesObject>(
   return derived;
 }
 
-function updateTallies<Kind extends KubernetesObject>(
+function updateTallies<Kind extends StoredObject>(
   tallies: Tallies,
   change: Change<Kind>,
   tally: TallyFunction<Kind>,
@@ -164,7 +155,7 @@ function isSameCount(one: TallyEntry, other: TallyEntry): boolean {
 function addToTally(
   tallies: Tallies,
   { key, group, counts }: TallyEntry,
-  delta: { readonly object: KubernetesObject; readonly sign: 1 | -1 },
+  delta: { readonly object: StoredObject; readonly sign: 1 | -1 },
 ): Tallies {
   const groups = get(tallies, key) ?? null;
   const previous = get(groups, group) ?? { sample: delta.object, size: 0, counts: {} };
@@ -175,7 +166,7 @@ function addToTally(
   return rest === null ? remove(tallies, key) : set(tallies, key, rest);
 }
 
-function updateIndex<Kind extends KubernetesObject>(
+function updateIndex<Kind extends StoredObject>(
   index: Index,
   change: Change<Kind>,
   valuesOf: IndexFunction<Kind>,
@@ -196,7 +187,7 @@ function updateIndex<Kind extends KubernetesObject>(
 }
 
 /** Index function: by the uid of the controlling owner; objects without one under `orphans of NAMESPACE`. */
-export function byController(object: KubernetesObject): readonly string[] {
+export function byController(object: StoredObject): readonly string[] {
   for (const owner of object.metadata.ownerReferences ?? []) if (owner.controller === true) return [owner.uid];
   return [orphansOf(object.metadata.namespace ?? "")];
 }

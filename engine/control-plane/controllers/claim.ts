@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/controller_ref_manager.go.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { NamespacedObject, StoredObject } from "../../api/object.ts";
 import { controllerOf } from "../../api/object.ts";
 import { getRequest, patchRequest } from "../../api-client/requests.ts";
 import { type Lister, orphansOf, type Watched } from "./cache.ts";
@@ -9,12 +9,12 @@ import { isSuccess, objectOf, send, type Sync, recordNote, errorMessageOf } from
 
 /** An owner, and the kind of object that it adopts and releases. */
 export interface Claimant {
-  readonly owner: KubernetesObject;
+  readonly owner: NamespacedObject;
   readonly ownerKind: OwnerKind;
   /** The owner's collection, for checking with the API server that the owner still exists. */
-  readonly ownerWatched: Watched<never> | Watched<KubernetesObject>;
-  readonly claimed: Watched<never> | Watched<KubernetesObject>;
-  readonly matches: (object: KubernetesObject) => boolean;
+  readonly ownerWatched: Watched<never> | Watched<StoredObject>;
+  readonly claimed: Watched<never> | Watched<StoredObject>;
+  readonly matches: (object: StoredObject) => boolean;
   readonly finalizers?: readonly string[];
 }
 
@@ -24,12 +24,12 @@ export interface ClaimResult<Kind> {
 }
 
 /** Returns the objects that the owner controls, and the orphans in its namespace. */
-export function ownAndOrphans<Kind extends KubernetesObject>(
+export function ownAndOrphans<Kind extends StoredObject>(
   watched: Watched<Kind>,
-  { metadata }: KubernetesObject,
+  { metadata }: NamespacedObject,
   lister: Lister,
 ): readonly Kind[] {
-  const { uid = "", namespace = "" } = metadata;
+  const { uid, namespace } = metadata;
   return [...lister.by(watched, "controller", uid), ...lister.by(watched, "controller", orphansOf(namespace))];
 }
 
@@ -38,7 +38,7 @@ export function ownAndOrphans<Kind extends KubernetesObject>(
  * match.
  * Before the first adoption, it checks with the API server that the owner still exists and is not being deleted.
  */
-export function* claim<Kind extends KubernetesObject>(
+export function* claim<Kind extends StoredObject>(
   claimant: Claimant,
   candidates: readonly Kind[],
 ): Sync<ClaimResult<Kind>> {
@@ -58,7 +58,7 @@ export function* claim<Kind extends KubernetesObject>(
   return { objects, failure };
 }
 
-function claimActionFor(claimant: Claimant, object: KubernetesObject): "own" | "release" | "adopt" | "foreign" {
+function claimActionFor(claimant: Claimant, object: StoredObject): "own" | "release" | "adopt" | "foreign" {
   const { owner, matches } = claimant;
   const reference = controllerOf(object);
   if (reference !== undefined) {
@@ -71,7 +71,7 @@ function claimActionFor(claimant: Claimant, object: KubernetesObject): "own" | "
 }
 
 function* canAdopt(claimant: Claimant): Sync<boolean> {
-  const { namespace = "", name = "", uid } = claimant.owner.metadata;
+  const { namespace, name, uid } = claimant.owner.metadata;
   const response = yield* send(getRequest({ resource: claimant.ownerWatched.resource, namespace, name }));
   if (!isSuccess(response)) return false;
   const fresh = objectOf(response);
@@ -79,8 +79,8 @@ function* canAdopt(claimant: Claimant): Sync<boolean> {
 }
 
 /** Returns true on success, "gone" if the object no longer exists, or an error message. */
-function* adopt(claimant: Claimant, object: KubernetesObject): Sync<true | string> {
-  const { namespace = "", name = "", uid = "" } = object.metadata;
+function* adopt(claimant: Claimant, object: StoredObject): Sync<true | string> {
+  const { namespace = "", name, uid } = object.metadata;
   const reference = controllerReference(claimant.owner, claimant.ownerKind);
   const metadata =
     claimant.finalizers === undefined
@@ -94,8 +94,8 @@ function* adopt(claimant: Claimant, object: KubernetesObject): Sync<true | strin
   return true;
 }
 
-function* release(claimant: Claimant, object: KubernetesObject): Sync<string | undefined> {
-  const { namespace = "", name = "", uid = "" } = object.metadata;
+function* release(claimant: Claimant, object: StoredObject): Sync<string | undefined> {
+  const { namespace = "", name, uid } = object.metadata;
   const { finalizers } = claimant;
   const metadata = {
     ownerReferences: [{ $patch: "delete", uid: claimant.owner.metadata.uid }],
@@ -106,7 +106,7 @@ function* release(claimant: Claimant, object: KubernetesObject): Sync<string | u
   const response = yield* send(patchRequest(target, { dialect: "strategic", body: { metadata } }));
   // Gone, or with another uid: nothing left to release.
   if (isSuccess(response) || response.code === 404 || response.code === 422) {
-    yield* recordNote({ reason: "ObjectReleased", facts: { owner: claimant.owner.metadata.name ?? "", name } });
+    yield* recordNote({ reason: "ObjectReleased", facts: { owner: claimant.owner.metadata.name, name } });
     return undefined;
   }
   return errorMessageOf(response);

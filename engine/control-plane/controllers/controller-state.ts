@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import type { ApiResponse } from "../../api/wire.ts";
 import type { EventRecorder } from "../../api-client/event-recorder.ts";
 import type { FlowControl } from "../../api-client/flow-control.ts";
@@ -15,7 +15,7 @@ import type { SyncReply } from "./sync.ts";
 export interface ControllerState<Memory> {
   /** Values that are fixed when the process starts. */
   readonly birth: { readonly epochMillis: number; readonly settings: ControllerSettings; readonly caller: Caller };
-  readonly informers: readonly Informer<KubernetesObject>[];
+  readonly informers: readonly Informer<StoredObject>[];
   /** The watches for `reactToCustom`. Syncs do not wait for them. */
   readonly customWatches?: readonly CustomWatch[];
   readonly queue: WorkQueue;
@@ -38,7 +38,7 @@ export interface ControllerState<Memory> {
 
 export interface CustomWatch {
   readonly kind: string;
-  readonly informer: Informer<KubernetesObject>;
+  readonly informer: Informer<StoredObject>;
 }
 
 /** A sync that is waiting, stored as plain data: its inputs, and the results of its steps so far. */

@@ -1,5 +1,5 @@
 // After client-go util/workqueue and the worker loops of kubernetes v1.36 pkg/controller/*.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import type { Change } from "../../api-client/informer.ts";
 import type { BackOff } from "../../api-client/work-queue.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
@@ -32,8 +32,8 @@ export interface Controller<Memory> {
   readonly watches: readonly Watch<Memory>[];
   /** Watches every custom resource too, from when its definition is established. `watches` must have the definitions. */
   reactToCustom?(
-    collection: Pick<Watched<KubernetesObject>, "resource" | "kind">,
-    change: Change<KubernetesObject>,
+    collection: Pick<Watched<StoredObject>, "resource" | "kind">,
+    change: Change<StoredObject>,
     situation: ControllerContext<Memory>,
   ): Reaction<Memory>;
   /** Keys that are enqueued periodically. */
@@ -51,8 +51,8 @@ export interface Tick {
 
 /** A watched collection and its event handler. A collection that is only read has no handler. */
 export interface Watch<Memory> {
-  readonly watched: Watched<KubernetesObject>;
-  react?(change: Change<KubernetesObject>, situation: ControllerContext<Memory>): Reaction<Memory>;
+  readonly watched: Watched<StoredObject>;
+  react?(change: Change<StoredObject>, situation: ControllerContext<Memory>): Reaction<Memory>;
 }
 
 /** The result of an event handler: the keys to enqueue, and the new memory if it changed. */
@@ -67,23 +67,23 @@ export type QueueEntry = string | { readonly key: string; readonly afterMillis: 
 export const NO_REACTION: Reaction<never> = { keys: [] };
 
 /** Watches a collection with a typed event handler. The cast to the collection's kind is unchecked. */
-export function watch<Kind extends KubernetesObject, Memory>(
+export function watch<Kind extends StoredObject, Memory>(
   watched: Watched<Kind>,
   react: (change: Change<Kind>, situation: ControllerContext<Memory>) => Reaction<Memory>,
 ): Watch<Memory> {
   return {
-    watched: watched as unknown as Watched<KubernetesObject>,
+    watched: watched as unknown as Watched<StoredObject>,
     react: (change, situation) => react(change as Change<Kind>, situation),
   };
 }
 
 /** Watches a collection only to read it. */
-export function listen<Kind extends KubernetesObject, Memory>(watched: Watched<Kind>): Watch<Memory> {
-  return { watched: watched as unknown as Watched<KubernetesObject> };
+export function listen<Kind extends StoredObject, Memory>(watched: Watched<Kind>): Watch<Memory> {
+  return { watched: watched as unknown as Watched<StoredObject> };
 }
 
 /** An event handler that enqueues the changed object's key. */
-export function ownKey<Kind extends KubernetesObject>(change: Change<Kind>): Reaction<never> {
+export function ownKey<Kind extends StoredObject>(change: Change<Kind>): Reaction<never> {
   return { keys: [change.key] };
 }
 

@@ -1,6 +1,7 @@
 // Keeps one watch open for each kind of custom resource. Upstream polls discovery every 30 s instead: kubernetes v1.36
 // pkg/controller/garbagecollector/garbagecollector.go, Sync.
-import type { CustomResourceDefinition } from "../../api/generated/types.ts";
+import type { StoredObject } from "../../api/object.ts";
+import type { CustomResourceDefinition } from "../../api/generated/stored.ts";
 import { difference, openInformer, receive } from "../../api-client/informer.ts";
 import type { Resource } from "../../api-client/requests.ts";
 import { collectionName, listerOf } from "./cache.ts";
@@ -49,7 +50,12 @@ function open<Memory>(
   replaced: CustomWatch | undefined,
 ): CustomWatch {
   const { settings, caller } = state.birth;
-  const opened = openInformer({ resource, server: settings.server ?? API_SERVER, caller, id: state.nextId++ });
+  const opened = openInformer<StoredObject>({
+    resource,
+    server: settings.server ?? API_SERVER,
+    caller,
+    id: state.nextId++,
+  });
   effects.push(...opened.effects);
   return { kind, informer: { ...opened.informer, items: replaced?.informer.items ?? null } };
 }

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/util/node and pkg/controller/controller_utils.go (AddOrUpdateTaintOnNode, RemoveTaintOffNode).
-import type { Node, Taint } from "../../api/generated/types.ts";
+import type { Node, Taint } from "../../api/generated/stored.ts";
 import { getRequest, patchRequest } from "../../api-client/requests.ts";
 import { edit } from "./edit.ts";
 import { isSuccess, objectOf, pause, send, type Sync, recordNote, errorMessageOf } from "./sync.ts";
@@ -49,7 +49,7 @@ function withTaints(taints: readonly Taint[], added: readonly Taint[]): readonly
  * cache.
  */
 function* rewriteTaints(
-  { metadata: { name = "" } }: Node,
+  { metadata: { name } }: Node,
   change: (taints: readonly Taint[]) => readonly Taint[],
 ): Sync<string | undefined> {
   const target = { resource: nodes.resource, name };

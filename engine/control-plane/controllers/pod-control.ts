@@ -1,6 +1,14 @@
 // After kubernetes v1.36 pkg/controller/controller_utils.go, RealPodControl.
-import type { Pod, PodTemplateSpec } from "../../api/generated/types.ts";
-import type { KubernetesObject, OwnerReference } from "../../api/object.ts";
+import type { Pod, PodTemplateSpec } from "../../api/generated/stored.ts";
+import type {
+  Draft,
+  KubernetesObject,
+  Named,
+  NamespacedObject,
+  ObjectMeta,
+  StoredObject,
+  OwnerReference,
+} from "../../api/object.ts";
 import type { ApiRequest, ApiResponse } from "../../api/wire.ts";
 import { createRequest, deleteRequest } from "../../api-client/requests.ts";
 import { make } from "./edit.ts";
@@ -24,20 +32,20 @@ export function controllerReference(owner: KubernetesObject, { apiVersion, kind 
 /** Builds a Pod from a template, with a generated name. */
 export function podFromTemplate(
   template: PodTemplateSpec | undefined,
-  owner: KubernetesObject,
+  owner: StoredObject,
   reference: OwnerReference,
-): Pod {
+): Draft<Pod> {
   const { labels, annotations, finalizers } = template?.metadata ?? {};
   return {
     kind: "Pod",
     apiVersion: "v1",
-    metadata: make<Pod["metadata"]>({
-      generateName: prefixOf(owner.metadata.name ?? ""),
+    metadata: make<ObjectMeta>({
+      generateName: prefixOf(owner.metadata.name),
       labels,
       annotations,
       finalizers,
       ownerReferences: [reference],
-    } as Pod["metadata"]),
+    }),
     spec: template?.spec as Pod["spec"],
     status: {},
   };
@@ -48,14 +56,14 @@ function prefixOf(name: string): string {
   return name.length + 1 > 253 ? name : `${name}-`;
 }
 
-export function createPodRequest(namespace: string, pod: Pod): ApiRequest {
+export function createPodRequest(namespace: string, pod: Draft<Pod>): ApiRequest {
   return createRequest({ resource: plainPods.resource, namespace }, pod);
 }
 
 /** Records an Event on the owner with the result of a Pod creation. */
-export function* recordCreation(owner: KubernetesObject, response: ApiResponse): Sync<void> {
+export function* recordCreation(owner: StoredObject, response: ApiResponse): Sync<void> {
   if (isSuccess(response)) {
-    const { name = "" } = objectOf<Pod>(response).metadata;
+    const { name } = objectOf<Pod>(response).metadata;
     yield* recordEvent({ object: owner, type: "Normal", reason: "SuccessfulCreate", message: `Created pod: ${name}` });
   } else if (!isNamespaceTerminating(response)) {
     const message = `Error creating: ${errorMessageOf(response)}`;
@@ -68,14 +76,14 @@ export function isNamespaceTerminating(response: ApiResponse): boolean {
   return (errorStatusOf(response).details?.causes ?? []).some((cause) => cause.reason === "NamespaceTerminating");
 }
 
-export function deletePodRequest(pod: Pod): ApiRequest {
-  const { namespace = "", name = "" } = pod.metadata;
+export function deletePodRequest(pod: Named<Pod>): ApiRequest {
+  const { namespace, name } = pod.metadata;
   return deleteRequest({ resource: plainPods.resource, namespace, name });
 }
 
 /** Records an Event on the owner with the result of a Pod deletion. */
-export function* recordDeletion(owner: KubernetesObject, pod: Pod, response: ApiResponse): Sync<void> {
-  const { name = "" } = pod.metadata;
+export function* recordDeletion(owner: StoredObject, pod: Pod, response: ApiResponse): Sync<void> {
+  const { name } = pod.metadata;
   if (isSuccess(response)) {
     yield* recordEvent({ object: owner, type: "Normal", reason: "SuccessfulDelete", message: `Deleted pod: ${name}` });
   } else if (response.code !== 404) {
@@ -92,10 +100,10 @@ const FIRST_BATCH = 1;
  * Returns the number created and the first error.
  */
 export function* createInBatches(
-  owner: KubernetesObject,
-  podsToCreate: readonly Pod[],
+  owner: NamespacedObject,
+  podsToCreate: readonly Draft<Pod>[],
 ): Sync<{ readonly created: number; readonly failure: string | undefined }> {
-  const namespace = owner.metadata.namespace ?? "";
+  const namespace = owner.metadata.namespace;
   let created = 0;
   let sent = 0;
   for (let size = FIRST_BATCH; sent < podsToCreate.length; size *= 2) {

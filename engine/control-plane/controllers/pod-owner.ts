@@ -1,6 +1,6 @@
 // After the pod event handlers of kubernetes v1.36 pkg/controller/replicaset/replica_set.go, which job and replication share.
-import type { Pod } from "../../api/generated/types.ts";
-import { controllerOf, type KubernetesObject, keyOf } from "../../api/object.ts";
+import type { Pod } from "../../api/generated/stored.ts";
+import { controllerOf, type StoredObject, keyOf } from "../../api/object.ts";
 import type { Change } from "../../api-client/informer.ts";
 import type { Lister } from "./cache.ts";
 import type { Reaction, QueueEntry } from "./controller.ts";
@@ -10,7 +10,7 @@ import { isDeleting, isReady } from "./pods.ts";
 import type { ControllerContext } from "./sync.ts";
 
 /** The operations that the Pod event handler needs from a controller. */
-export interface PodOwners<Owner extends KubernetesObject> {
+export interface PodOwners<Owner extends StoredObject> {
   /** Returns the Pod's owner, if it exists and is of this controller's kind. */
   readonly owner: (pod: Pod, lister: Lister) => Owner | undefined;
   /** Returns the objects that could adopt an orphaned Pod. */
@@ -21,7 +21,7 @@ export interface PodOwners<Owner extends KubernetesObject> {
 }
 
 /** Handles a Pod change: enqueues the affected owners and updates their expectations. */
-export function ownerReaction<Owner extends KubernetesObject>(
+export function ownerReaction<Owner extends StoredObject>(
   change: Change<Pod>,
   situation: ControllerContext<Expectations>,
   owners: PodOwners<Owner>,
@@ -34,7 +34,7 @@ export function ownerReaction<Owner extends KubernetesObject>(
   return onPodUpdated(before, after, { situation, owners });
 }
 
-function onPodAdded<Owner extends KubernetesObject>(
+function onPodAdded<Owner extends StoredObject>(
   pod: Pod,
   { lister, memory }: ControllerContext<Expectations>,
   owners: PodOwners<Owner>,
@@ -46,7 +46,7 @@ function onPodAdded<Owner extends KubernetesObject>(
   return { keys: [key], memory: owners.sawCreation(memory, key) };
 }
 
-function onPodDeleted<Owner extends KubernetesObject>(
+function onPodDeleted<Owner extends StoredObject>(
   pod: Pod,
   { lister, memory }: ControllerContext<Expectations>,
   owners: PodOwners<Owner>,
@@ -54,10 +54,10 @@ function onPodDeleted<Owner extends KubernetesObject>(
   const owner = owners.owner(pod, lister);
   if (owner === undefined) return { keys: [] };
   const key = keyOf(owner);
-  return { keys: [key], memory: owners.sawDeletion(memory, key, pod.metadata.uid ?? "") };
+  return { keys: [key], memory: owners.sawDeletion(memory, key, pod.metadata.uid) };
 }
 
-function onPodUpdated<Owner extends KubernetesObject>(
+function onPodUpdated<Owner extends StoredObject>(
   before: Pod,
   after: Pod,
   context: { readonly situation: ControllerContext<Expectations>; readonly owners: PodOwners<Owner> },

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/util/pod/pod.go PatchPodStatus: a strategic merge patch of what differs in the status.
-import type { Pod, PodCondition } from "../../api/generated/types.ts";
+import type { Pod, PodCondition } from "../../api/generated/stored.ts";
 import type { ApiRequest } from "../../api/wire.ts";
 import { patchRequest } from "../../api-client/requests.ts";
 import { podCondition } from "./pods.ts";
@@ -15,7 +15,7 @@ export function conditionPatch(
   const isNew = condition !== undefined && !isSameCondition(previous, condition);
   const hasPhase = phase !== undefined && phase !== pod.status?.phase;
   if (!isNew && !hasPhase) return undefined;
-  const { namespace = "", name = "", uid = "" } = pod.metadata;
+  const { namespace, name, uid } = pod.metadata;
   const types = (pod.status?.conditions ?? []).map(({ type }) => type);
   const order = condition === undefined || previous !== undefined ? types : [...types, condition.type];
   const conditions = isNew

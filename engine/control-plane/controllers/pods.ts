@@ -1,16 +1,17 @@
 // After kubernetes v1.36 pkg/api/v1/pod/util.go and pkg/controller/controller_utils.go.
-import type { Pod, PodCondition } from "../../api/generated/types.ts";
+import type { Draft } from "../../api/object.ts";
+import type { Pod, PodCondition } from "../../api/generated/stored.ts";
 import { parseDate } from "./dates.ts";
 import { compareStrings } from "./edit.ts";
 
 /** Milliseconds since 1970. */
 export type DateMillis = number;
 
-export function phaseOf(pod: Pod): string {
+export function phaseOf(pod: Draft<Pod>): string {
   return pod.status?.phase ?? "";
 }
 
-export function isTerminal(pod: Pod): boolean {
+export function isTerminal(pod: Draft<Pod>): boolean {
   const phase = phaseOf(pod);
   return phase === "Succeeded" || phase === "Failed";
 }
@@ -20,24 +21,24 @@ export function isDeleting(object: { readonly metadata: { readonly deletionTimes
 }
 
 /** Neither finished nor being deleted. */
-export function isActive(pod: Pod): boolean {
+export function isActive(pod: Draft<Pod>): boolean {
   return !isTerminal(pod) && !isDeleting(pod);
 }
 
-export function isTerminating(pod: Pod): boolean {
+export function isTerminating(pod: Draft<Pod>): boolean {
   return !isTerminal(pod) && isDeleting(pod);
 }
 
-export function podCondition(pod: Pod, type: string): PodCondition | undefined {
+export function podCondition(pod: Draft<Pod>, type: string): PodCondition | undefined {
   return pod.status?.conditions?.find((condition) => condition.type === type);
 }
 
-export function isReady(pod: Pod): boolean {
+export function isReady(pod: Draft<Pod>): boolean {
   return podCondition(pod, "Ready")?.status === "True";
 }
 
 /** Ready for at least that long. */
-export function isAvailable(pod: Pod, minReadySeconds: number, date: DateMillis): boolean {
+export function isAvailable(pod: Draft<Pod>, minReadySeconds: number, date: DateMillis): boolean {
   const condition = podCondition(pod, "Ready");
   if (condition?.status !== "True") return false;
   if (minReadySeconds === 0) return true;
@@ -115,7 +116,7 @@ function compareAges(one: Pod, other: Pod, [first, second, date]: Ages): number 
   if (since === sinceOther) return 0;
   if (since === undefined || sinceOther === undefined) return since === undefined ? -1 : 1;
   const difference = log2Nanos(date - since) - log2Nanos(date - sinceOther);
-  return difference === 0 ? compareStrings(one.metadata.uid ?? "", other.metadata.uid ?? "") : difference;
+  return difference === 0 ? compareStrings(one.metadata.uid, other.metadata.uid) : difference;
 }
 
 /** The whole part of the binary logarithm of a duration in nanoseconds; -1 for none. */

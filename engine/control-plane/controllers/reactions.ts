@@ -1,5 +1,5 @@
 // Applies the results of event handlers, and changes of leadership, to a controller's work queue.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import { type Change, difference } from "../../api-client/informer.ts";
 import { emptyQueue, enqueue, enqueueAt } from "../../api-client/work-queue.ts";
 import { forEach } from "../../foundations/kernel/sorted-map.ts";
@@ -29,7 +29,7 @@ export function applyReaction<Memory>(turn: ControllerTurn<Memory>, reaction: Re
 export function reactToCustom<Memory>(
   turn: ControllerTurn<Memory>,
   { kind, informer }: CustomWatch,
-  changes: readonly Change<KubernetesObject>[],
+  changes: readonly Change<StoredObject>[],
 ): void {
   for (const change of changes) {
     const reaction = turn.controller.reactToCustom?.(

@@ -1,4 +1,4 @@
-import type { Pod, ReplicaSet } from "../../api/generated/types.ts";
+import type { Pod, ReplicaSet } from "../../api/generated/stored.ts";
 import type { Watched } from "./cache.ts";
 import type { OwnerKind } from "./pod-control.ts";
 

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/replicaset/replica_set_utils.go.
-import type { Pod, ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from "../../api/generated/types.ts";
+import type { Pod, ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from "../../api/generated/stored.ts";
 import { printDate } from "./dates.ts";
 import { getRequest, updateRequest } from "../../api-client/requests.ts";
 import { edit, isSame } from "./edit.ts";
@@ -77,7 +77,7 @@ const STATUS_UPDATE_RETRIES = 1;
 
 /** Writes the status if it changed. Returns the resulting object, or an error message. */
 export function* writeStatus(set: ReplicaSet, status: ReplicaSetStatus, kind: ReplicaKind): Sync<ReplicaSet | string> {
-  const { generation = 0, namespace = "", name = "" } = set.metadata;
+  const { generation = 0, namespace, name } = set.metadata;
   const isObserved = (set.status?.observedGeneration ?? 0) === generation;
   if (isObserved && isSame(set.status, status)) return set;
   const next = { ...status, observedGeneration: generation };

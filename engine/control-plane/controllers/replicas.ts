@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/replicaset/replica_set.go; not modelled: --concurrent-replicaset-syncs other than 5.
-import type { Pod, ReplicaSet } from "../../api/generated/types.ts";
+import type { Pod, ReplicaSet } from "../../api/generated/stored.ts";
 import { controllerOf, keyOf } from "../../api/object.ts";
 
 import { type Lister, orphansOf } from "./cache.ts";
@@ -83,7 +83,7 @@ export const BURST_REPLICAS = 500;
 function ownerOf(kind: ReplicaKind, pod: Pod, lister: Lister): ReplicaSet | undefined {
   const reference = controllerOf(pod);
   if (reference === undefined || reference.kind !== kind.ownKind.kind) return undefined;
-  const found = lister.get(kind.watched, `${pod.metadata.namespace ?? ""}/${reference.name}`);
+  const found = lister.get(kind.watched, `${pod.metadata.namespace}/${reference.name}`);
   return found?.metadata.uid === reference.uid ? found : undefined;
 }
 
@@ -94,7 +94,7 @@ function* syncReplicas(kind: ReplicaKind, key: string, situation: ControllerCont
     yield* updateMemory<Expectations>((expectations) => forgetExpectations(expectations, key));
     return DONE;
   }
-  const { namespace = "" } = set.metadata;
+  const { namespace } = set.metadata;
   const orphans = lister.by(ownedPods, "controller", orphansOf(namespace));
   const tallied = orphans.length === 0 ? countOwned(kind, set, lister) : undefined;
   const pods = tallied ?? (yield* claimAndListPods(kind, set, { orphans, lister }));
@@ -134,7 +134,7 @@ interface ReplicaPods {
  */
 function countOwned(kind: ReplicaKind, set: ReplicaSet, lister: Lister): ReplicaPods | undefined {
   if ((set.spec.minReadySeconds ?? 0) > 0) return undefined;
-  const { uid = "" } = set.metadata;
+  const { uid } = set.metadata;
   const groups = lister.tally(ownedPods, uid);
   const labels = set.spec.template?.metadata?.labels;
   const sum = { active: 0, ready: 0, terminating: 0, fullyLabeled: 0 };
@@ -160,7 +160,7 @@ function* claimAndListPods(
   set: ReplicaSet,
   { orphans, lister }: { readonly orphans: readonly Pod[]; readonly lister: Lister },
 ): Sync<ReplicaPods> {
-  const controlled = lister.by(ownedPods, "controller", set.metadata.uid ?? "");
+  const controlled = lister.by(ownedPods, "controller", set.metadata.uid);
   const claimed = yield* claimPods(kind, set, [...controlled, ...orphans].filter(isActive));
   const { objects, failure } = claimed;
   const terminating = controlled.filter((pod) => isTerminating(pod) && kind.matches(set, pod)).length;
@@ -216,7 +216,7 @@ function* createPods(
 }
 
 function referenceOf(kind: ReplicaKind, set: ReplicaSet): { kind: string; namespace: string; name: string } {
-  return { kind: kind.ownKind.kind, namespace: set.metadata.namespace ?? "", name: set.metadata.name ?? "" };
+  return { kind: kind.ownKind.kind, namespace: set.metadata.namespace, name: set.metadata.name };
 }
 
 function* deletePods(
@@ -227,7 +227,7 @@ function* deletePods(
   const { victims, now } = options;
   const key = keyOf(set);
   yield* recordNote({ reason: "TooManyPods", object: referenceOf(kind, set), facts: { extra: victims.length } });
-  const objects = victims.map((pod) => pod.metadata.uid ?? "");
+  const objects = victims.map((pod) => pod.metadata.uid);
   yield* updateMemory<Expectations>((expectations) => expectDeletions(expectations, key, { objects, now }));
   const responses = yield* sendAll(victims.map(deletePodRequest));
   let failure: string | undefined;
@@ -236,7 +236,7 @@ function* deletePods(
     if (pod === undefined) continue;
     yield* recordDeletion(set, pod, response);
     if (isSuccess(response)) continue;
-    yield* updateMemory<Expectations>((expectations) => sawDeletion(expectations, key, pod.metadata.uid ?? ""));
+    yield* updateMemory<Expectations>((expectations) => sawDeletion(expectations, key, pod.metadata.uid));
     if (response.code !== 404) failure ??= errorMessageOf(response);
   }
   return failure;
@@ -271,5 +271,5 @@ function choosePodsToDelete(
 function relatedPods(kind: ReplicaKind, set: ReplicaSet, lister: Lister): readonly Pod[] {
   const reference = controllerOf(set);
   const siblings = reference === undefined ? [set] : lister.by(kind.watched, "controller", reference.uid);
-  return siblings.flatMap((sibling) => lister.by(ownedPods, "controller", sibling.metadata.uid ?? ""));
+  return siblings.flatMap((sibling) => lister.by(ownedPods, "controller", sibling.metadata.uid));
 }

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 staging/src/k8s.io/endpointslice util and pkg/controller/util/endpoint; shared by endpoint-slice and endpoints.
-import type { Pod, Service, ServicePort } from "../../api/generated/types.ts";
+import type { Pod, Service, ServicePort } from "../../api/generated/stored.ts";
 import { fnv128a } from "../../api/hash.ts";
 import { keyOf } from "../../api/object.ts";
 import { utf8 } from "../../foundations/formats/encoding/utf8.ts";
@@ -42,7 +42,7 @@ function hasEndpointChanged(before: Pod, after: Pod): boolean {
 
 function servicesOf(pod: Pod, lister: Lister): readonly string[] {
   return lister
-    .list(services, pod.metadata.namespace ?? "")
+    .list(services, pod.metadata.namespace)
     .filter((service) => isSelecting(service) && selectsAll(service.spec.selector, pod.metadata.labels))
     .map(keyOf);
 }
@@ -101,7 +101,7 @@ export function triggerTime(
   let earliest = 0;
   for (const pod of pods) {
     const at = lastReadyTransition(pod);
-    const { name = "" } = pod.metadata;
+    const { name } = pod.metadata;
     if (at === undefined) continue;
     times[name] = at;
     if (at > (previous?.pods[name] ?? 0)) earliest = earliest === 0 ? at : Math.min(earliest, at);

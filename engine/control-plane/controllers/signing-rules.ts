@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/apis/certificates/helpers.go, pkg/controller/certificates/signer/signer.go.
-import type { CertificateSigningRequest } from "../../api/generated/types.ts";
+import type { CertificateSigningRequest } from "../../api/generated/stored.ts";
 import { COMMON_NAME, ORGANIZATION, readSigningRequest, type SigningRequest } from "../../api/x509/signing-request.ts";
 
 /**

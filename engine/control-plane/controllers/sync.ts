@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "../../api/object.ts";
+import type { KubernetesObject, StoredObject } from "../../api/object.ts";
 import type { Status } from "../../api/status.ts";
 import type { ApiRequest, ApiResponse } from "../../api/wire.ts";
 import type { Script } from "../../api-client/conversation.ts";
@@ -114,7 +114,7 @@ export function isSuccess(response: ApiResponse): boolean {
 }
 
 /** Returns the object in a successful response. */
-export function objectOf<Kind extends KubernetesObject>(response: ApiResponse): Kind {
+export function objectOf<Kind extends KubernetesObject = StoredObject>(response: ApiResponse): Kind {
   return response.body as Kind;
 }
 

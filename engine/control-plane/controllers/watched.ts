@@ -31,12 +31,12 @@ import type {
   StorageClass,
   VolumeAttachment,
   CertificateSigningRequest,
-} from "../../api/generated/types.ts";
-import { controllerOf, type KubernetesObject } from "../../api/object.ts";
+} from "../../api/generated/stored.ts";
+import { controllerOf, type StoredObject } from "../../api/object.ts";
 import { isActive, isReady, isTerminating } from "./pods.ts";
 import { byController, type IndexFunction, type Watched } from "./cache.ts";
 
-function collection<Kind extends KubernetesObject>(
+function collection<Kind extends StoredObject>(
   type: { readonly group: string; readonly version?: string; readonly plural: string; readonly kind: string },
   indexes: Readonly<Record<string, IndexFunction<Kind>>> = {},
 ): Watched<Kind> {
@@ -96,8 +96,8 @@ export const podsByClaim: Watched<Pod> = collection(
   {
     claim: (pod: Pod) =>
       (pod.spec.volumes ?? []).flatMap((volume) => {
-        const name = claimNameOf(pod.metadata.name ?? "", volume);
-        return name === undefined ? [] : [`${pod.metadata.namespace ?? ""}/${name}`];
+        const name = claimNameOf(pod.metadata.name, volume);
+        return name === undefined ? [] : [`${pod.metadata.namespace}/${name}`];
       }),
   },
 );
@@ -141,7 +141,7 @@ export const endpointSlices: Watched<EndpointSlice> = collection(
   {
     service: (slice: EndpointSlice) => {
       const name = slice.metadata.labels?.["kubernetes.io/service-name"];
-      return name === undefined ? [] : [`${slice.metadata.namespace ?? ""}/${name}`];
+      return name === undefined ? [] : [`${slice.metadata.namespace}/${name}`];
     },
   },
 );

@@ -1,5 +1,5 @@
 // Runs a controller as a process: feeds informer changes to its handlers, and drives its syncs from the work queue.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import type { ApiResponse, FromServer } from "../../api/wire.ts";
 import { printDate } from "./dates.ts";
 import { resume, type WaitingScripts } from "../../api-client/conversation.ts";
@@ -50,7 +50,7 @@ export function startController<Memory>(
   const settings = (birth.settings ?? {}) as ControllerSettings;
   const caller = callerOf(controller.identity);
   const effects: Effect[] = [];
-  const informers: Informer<KubernetesObject>[] = [];
+  const informers: Informer<StoredObject>[] = [];
   for (const [index, { watched }] of controller.watches.entries()) {
     const { resource } = watched;
     const source = {
@@ -59,7 +59,7 @@ export function startController<Memory>(
       caller,
       id: index + 1,
     };
-    const opened = openInformer(source);
+    const opened = openInformer<StoredObject>(source);
     informers.push(opened.informer);
     effects.push(...opened.effects);
   }
@@ -197,7 +197,7 @@ function recordWrite<Memory>(
   response: ApiResponse,
 ): void {
   if (response.code < 200 || response.code > 299) return;
-  const { metadata } = response.body as KubernetesObject;
+  const { metadata } = response.body as StoredObject;
   const version = Number(metadata?.resourceVersion ?? 0);
   const previous = get(turn.state.written, write.key) ?? null;
   if (version <= (get(previous, write.collection) ?? 0)) return;

@@ -1,7 +1,7 @@
 // Requeues an assumed Pod whose binding cycle failed. Follows kubernetes v1.36 pkg/scheduler/schedule_one.go
 // handleBindingCycleError and handleSchedulingFailure.
 // Not modeled: the condition of a Pod that another scheduler has bound meanwhile.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { isTerminal } from "../../api/pod.ts";
 import { get, remove } from "../../foundations/kernel/sorted-map.ts";
 import { fitMessage } from "./message.ts";

@@ -1,6 +1,6 @@
 // Records the scheduler's events. Follows client-go tools/events event_broadcaster.go and event_recorder.go. Not
 // modeled: the heartbeat of a series every 30 minutes.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { rfc3339Micro } from "../../foundations/formats/time.ts";
 import type { ApiRequest } from "../../api/wire.ts";
 import { eventName } from "../../api-client/event-name.ts";
@@ -48,7 +48,7 @@ export function eventRequest(
   event: SchedulerEvent,
   moment: { readonly now: Millis; readonly epochMillis: number; readonly host: string; readonly controller: string },
 ): { readonly cache: EventSeriesCache; readonly request: ApiRequest | undefined } {
-  const { name = "", namespace = "" } = event.pod.metadata;
+  const { name, namespace } = event.pod.metadata;
   const objectVersions = [event.pod, event.related].map((pod) => [pod?.metadata.uid, pod?.metadata.resourceVersion]);
   const key = [objectVersions, event.type, event.reason, event.action].join(" ");
   const previous = get(cache.known, key);
@@ -94,6 +94,6 @@ function withoutFinished(known: EventSeriesCache["known"], now: Millis): EventSe
 }
 
 function referenceOf({ metadata }: Pod): object {
-  const { namespace = "", name = "", uid = "", resourceVersion = "" } = metadata;
+  const { namespace, name, uid, resourceVersion } = metadata;
   return { kind: "Pod", namespace, name, uid, apiVersion: "v1", resourceVersion };
 }

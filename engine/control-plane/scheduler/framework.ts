@@ -11,8 +11,8 @@ import type {
   Service,
   StatefulSet,
   StorageClass,
-} from "../../api/generated/types.ts";
-import type { KubernetesObject } from "../../api/object.ts";
+} from "../../api/generated/stored.ts";
+import type { StoredObject } from "../../api/object.ts";
 import { isSemanticallyEqual } from "../../api/semantic-equal.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import type { SortedMap } from "../../foundations/kernel/sorted-map.ts";
@@ -145,8 +145,8 @@ export interface PodChange {
 /** Something that happened in the cluster. */
 export interface ClusterEvent {
   readonly resource: EventResource;
-  readonly before: KubernetesObject | undefined;
-  readonly after: KubernetesObject | undefined;
+  readonly before: StoredObject | undefined;
+  readonly after: StoredObject | undefined;
 }
 
 export type EventResource =

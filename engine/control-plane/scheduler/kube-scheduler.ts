@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 cmd/kube-scheduler, pkg/scheduler/scheduler.go; not modeled: leader election, several instances.
-import type { KubernetesObject } from "../../api/object.ts";
+import type { StoredObject } from "../../api/object.ts";
 import type { FromServer } from "../../api/wire.ts";
 import { type Change, type Informer, isFor, openInformer, receive } from "../../api-client/informer.ts";
 import type { Resource } from "../../api-client/requests.ts";
@@ -80,7 +80,7 @@ function start({ settings, self, now, prng }: Birth): Outcome<SchedulerState> {
 
 function step(turn: SchedulerStep, message: unknown): Outcome<SchedulerState> {
   const name = INFORMER_NAMES.find((informerName) =>
-    isFor(turn.state.informers[informerName] as Informer<KubernetesObject>, message),
+    isFor(turn.state.informers[informerName] as Informer<StoredObject>, message),
   );
   if (name === undefined) handleOther(turn, message);
   else observe(turn, name, message);
@@ -89,7 +89,7 @@ function step(turn: SchedulerStep, message: unknown): Outcome<SchedulerState> {
 }
 
 function observe(turn: SchedulerStep, name: keyof Informers, message: unknown): void {
-  const informer = turn.state.informers[name] as Informer<KubernetesObject>;
+  const informer = turn.state.informers[name] as Informer<StoredObject>;
   const received = receive(informer, message, turn.moment.now);
   turn.effects.push(...received.effects);
   turn.state = { ...turn.state, informers: { ...turn.state.informers, [name]: received.informer } };

@@ -1,7 +1,7 @@
 // Updates the scheduler's cache and queue from informer events. Follows kubernetes v1.36 pkg/scheduler/eventhandlers.go
 // and backend/cache/cache.go.
-import type { Node, Pod } from "../../api/generated/types.ts";
-import { keyOf, type KubernetesObject } from "../../api/object.ts";
+import type { Node, Pod } from "../../api/generated/stored.ts";
+import { keyOf, type StoredObject } from "../../api/object.ts";
 import { isTerminal } from "../../api/pod.ts";
 import type { Change } from "../../api-client/informer.ts";
 import { get, remove, set, values } from "../../foundations/kernel/sorted-map.ts";
@@ -34,7 +34,7 @@ export function wake(turn: SchedulerStep, event: ClusterEvent): void {
 export function observeOther(
   turn: SchedulerStep,
   resource: EventResource,
-  { before, after }: Change<KubernetesObject>,
+  { before, after }: Change<StoredObject>,
 ): void {
   wake(turn, { resource, before, after });
 }

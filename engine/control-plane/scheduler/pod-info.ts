@@ -1,6 +1,6 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/types.go PodInfo, AffinityTerm.
 import { claimNameOf } from "../../api/claim-name.ts";
-import type { Pod, PodAffinityTerm } from "../../api/generated/types.ts";
+import type { Pod, PodAffinityTerm } from "../../api/generated/stored.ts";
 import { keyOf } from "../../api/object.ts";
 import {
   EVERYTHING,
@@ -58,7 +58,7 @@ const NO_LABELS: Readonly<Record<string, string>> = {};
 
 export function podInfoOf(pod: Pod): PodInfo {
   const labels = pod.metadata.labels ?? NO_LABELS;
-  const namespace = pod.metadata.namespace ?? "";
+  const namespace = pod.metadata.namespace;
   const { podAffinity, podAntiAffinity } = pod.spec.affinity ?? {};
   const required = (terms: readonly PodAffinityTerm[] | undefined): readonly AffinityTerm[] =>
     (terms ?? []).map((term) => termOf(pod, term));
@@ -105,7 +105,7 @@ function termOf(pod: Pod, term: PodAffinityTerm): AffinityTerm {
   const hasNamespaces = (term.namespaces?.length ?? 0) > 0 || term.namespaceSelector !== undefined;
   return {
     topologyKey: term.topologyKey,
-    namespaces: hasNamespaces ? (term.namespaces ?? []) : [pod.metadata.namespace ?? ""],
+    namespaces: hasNamespaces ? (term.namespaces ?? []) : [pod.metadata.namespace],
     namespaceSelector: selectorOfObject(term.namespaceSelector),
     selector: selectorOfObject(term.labelSelector),
   };
@@ -140,7 +140,7 @@ function hostPortsOf(pod: Pod): readonly HostPort[] {
 }
 
 function claimsOf({ metadata, spec }: Pod): readonly string[] {
-  return (spec.volumes ?? []).flatMap((volume) => claimNameOf(metadata.name ?? "", volume) ?? []);
+  return (spec.volumes ?? []).flatMap((volume) => claimNameOf(metadata.name, volume) ?? []);
 }
 
 /** A selector that requires the given ones as well. */

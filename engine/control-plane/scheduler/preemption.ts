@@ -1,6 +1,6 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/preemption/preemption.go, plugins/defaultpreemption/default_preemption.go;
 // not modeled: extenders, pod groups, victims that wait for permission.
-import type { PodDisruptionBudget } from "../../api/generated/types.ts";
+import type { PodDisruptionBudget } from "../../api/generated/stored.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
 import { parseTime } from "../../foundations/formats/time.ts";
 import { drawBelow, type Prng } from "../../foundations/kernel/prng.ts";
@@ -210,7 +210,7 @@ function splitByBudget(
 function protects({ metadata, spec, status }: PodDisruptionBudget, pod: PodInfo): boolean {
   const selector = selectorOfObject(spec.selector);
   if (metadata.namespace !== pod.namespace || selector.requirements.length === 0) return false;
-  const isCounted = Object.hasOwn(status.disruptedPods ?? {}, pod.pod.metadata.name ?? "");
+  const isCounted = Object.hasOwn(status.disruptedPods ?? {}, pod.pod.metadata.name);
   return !isCounted && matchesLabels(selector, pod.labels);
 }
 

@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 pkg/scheduler/schedule_one.go truncateMessage.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { eventRequest, type SchedulerEvent } from "./events.ts";
 import { sendEvent, type SchedulerStep } from "./state.ts";
 
@@ -29,7 +29,7 @@ export function recordPreempted(
   turn: SchedulerStep,
   { victim, preemptor, node }: { readonly victim: Pod; readonly preemptor: Pod; readonly node: string },
 ): void {
-  const note = `Preempted by pod ${preemptor.metadata.uid ?? ""} on node ${node}`;
+  const note = `Preempted by pod ${preemptor.metadata.uid} on node ${node}`;
   recordEvent(turn, {
     pod: victim,
     related: preemptor,

@@ -1,6 +1,6 @@
 // Builds the scheduler's API requests. Follows kubernetes v1.36 pkg/scheduler/schedule_one.go, util/utils.go
 // PatchPodStatus, plugins/defaultbinder and volumebinding/binder.go.
-import type { PersistentVolume, PersistentVolumeClaim, Pod, PodCondition } from "../../api/generated/types.ts";
+import type { PersistentVolume, PersistentVolumeClaim, Pod, PodCondition } from "../../api/generated/stored.ts";
 import { rfc3339 } from "../../foundations/formats/time.ts";
 import type { ApiRequest } from "../../api/wire.ts";
 import { createRequest, deleteRequest, patchRequest, type Resource, updateRequest } from "../../api-client/requests.ts";
@@ -12,11 +12,11 @@ function podTarget({ metadata }: Pod): {
   readonly namespace: string;
   readonly name: string;
 } {
-  return { resource: PODS, namespace: metadata.namespace ?? "", name: metadata.name ?? "" };
+  return { resource: PODS, namespace: metadata.namespace, name: metadata.name };
 }
 
 export function bindRequest(pod: Pod, node: string): ApiRequest {
-  const { name = "", namespace = "", uid = "" } = pod.metadata;
+  const { name, namespace, uid } = pod.metadata;
   const body = {
     kind: "Binding",
     apiVersion: "v1",
@@ -100,18 +100,18 @@ const BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
 
 /** Binds the volume to the claim; the volume controller binds the claim to the volume. */
 export function bindVolumeRequest(volume: PersistentVolume, claim: PersistentVolumeClaim): ApiRequest {
-  const { name = "", namespace = "", uid = "", resourceVersion = "" } = claim.metadata;
+  const { name, namespace, uid, resourceVersion } = claim.metadata;
   const claimRef = { kind: "PersistentVolumeClaim", namespace, name, uid, apiVersion: "v1", resourceVersion };
   const annotations = { ...volume.metadata.annotations, [BOUND_BY_CONTROLLER]: "yes" };
   const body = { ...volume, metadata: { ...volume.metadata, annotations }, spec: { ...volume.spec, claimRef } };
   const resource = { group: "", version: "v1", plural: "persistentvolumes" };
-  return updateRequest({ resource, name: volume.metadata.name ?? "" }, body);
+  return updateRequest({ resource, name: volume.metadata.name }, body);
 }
 
 /** Asks for a volume on the node: the provisioner waits for this annotation. */
 export function provisionRequest(claim: PersistentVolumeClaim, node: string): ApiRequest {
   const annotations = { ...claim.metadata.annotations, "volume.kubernetes.io/selected-node": node };
   const resource = { group: "", version: "v1", plural: "persistentvolumeclaims" };
-  const { namespace = "", name = "" } = claim.metadata;
+  const { namespace, name } = claim.metadata;
   return updateRequest({ resource, namespace, name }, { ...claim, metadata: { ...claim.metadata, annotations } });
 }

@@ -1,6 +1,7 @@
 // Follows kubernetes v1.36 component-helpers/resource/helpers.go, pkg/scheduler/framework/types.go Resource;
 // not modeled: resources of a resize in progress, init containers of pods already running.
-import type { Container, Node, Pod } from "../../api/generated/types.ts";
+import type { Named } from "../../api/object.ts";
+import type { Container, Node, Pod } from "../../api/generated/stored.ts";
 import { milliValue, wholeValue } from "../../api/quantity.ts";
 import { isSidecar } from "../../api/pod.ts";
 
@@ -38,7 +39,7 @@ function resourcesOf(list: List): Resources {
 }
 
 /** What the node can give to pods, and how many pods it takes. */
-export function allocatableOf(node: Node): { readonly resources: Resources; readonly podsMax: number } {
+export function allocatableOf(node: Named<Node>): { readonly resources: Resources; readonly podsMax: number } {
   const list = node.status.allocatable ?? node.status.capacity;
   return { resources: resourcesOf(list), podsMax: wholeValue(list?.["pods"] ?? "0") };
 }

@@ -1,6 +1,6 @@
 // Takes Pods from the queue, runs a cycle for each, and acts on its decision. Follows kubernetes v1.36
 // pkg/scheduler/schedule_one.go.
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { keyOf } from "../../api/object.ts";
 import { remove, set, values } from "../../foundations/kernel/sorted-map.ts";
 import { type CycleContext, decide, type Decision, type Nominations, type FilterResult } from "./cycle.ts";
@@ -129,7 +129,7 @@ function handlePluginError(turn: SchedulerStep, queued: QueuedPod, message: stri
   const { state, moment } = turn;
   const { pod } = queued.pod;
   turn.state = { ...state, queue: requeueAfterError(state.queue, queued, moment.now) };
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   const object = { kind: "Pod", namespace, name };
   turn.effects.push({ kind: "note", note: { reason: "SchedulerPluginFailed", object, facts: { message } } });
   recordFailedScheduling(turn, pod, message);
@@ -213,7 +213,7 @@ function traceDecision(
     readonly facts: Readonly<Record<string, string | number>>;
   },
 ): void {
-  const { name = "", namespace = "", uid = "" } = metadata;
+  const { name, namespace, uid } = metadata;
   const table = JSON.stringify(explanationOf(decision));
   turn.effects.push({
     kind: "note",

@@ -1,6 +1,7 @@
 // The scheduler's cache of nodes and their Pods. Follows kubernetes v1.36 pkg/scheduler/framework/types.go NodeInfo,
 // backend/cache/node_tree.go and snapshot.go.
-import type { Node, Taint } from "../../api/generated/types.ts";
+import type { Named } from "../../api/object.ts";
+import type { Node, Taint } from "../../api/generated/stored.ts";
 import { get, remove, set, size, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
 import type { PodInfo } from "./pod-info.ts";
 import { addResources, allocatableOf, NO_RESOURCES, type Resources, subtractResources } from "./resources.ts";
@@ -9,7 +10,7 @@ import { type Groups, updateGroupIndex, type PodGroupIndex } from "./pod-group-i
 /** A node with the pods on it, and sums that are kept up to date as pods come and go. */
 export interface NodeInfo {
   readonly name: string;
-  readonly node: Node;
+  readonly node: Named<Node>;
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
   readonly allocatable: Resources;
@@ -67,7 +68,7 @@ export function nodeNamed(snapshot: Snapshot, name: string): NodeInfo | undefine
 }
 
 /** A node without pods. */
-export function emptyNodeInfo(node: Node): NodeInfo {
+export function emptyNodeInfo(node: Named<Node>): NodeInfo {
   return {
     ...nodeFieldsOf(node),
     requested: NO_RESOURCES,
@@ -79,10 +80,12 @@ export function emptyNodeInfo(node: Node): NodeInfo {
   };
 }
 
-function nodeFieldsOf(node: Node): Pick<NodeInfo, "name" | "node" | "labels" | "taints" | "allocatable" | "podsMax"> {
+function nodeFieldsOf(
+  node: Named<Node>,
+): Pick<NodeInfo, "name" | "node" | "labels" | "taints" | "allocatable" | "podsMax"> {
   const { resources, podsMax } = allocatableOf(node);
   return {
-    name: node.metadata.name ?? "",
+    name: node.metadata.name,
     node,
     labels: node.metadata.labels ?? NO_LABELS,
     taints: node.spec.taints ?? [],
@@ -168,7 +171,7 @@ function updateGroupIndexes(
 }
 
 /** The snapshot after nodes were added, changed or (undefined) deleted. Pods stay with a node that changes. */
-export function changeNodes(snapshot: Snapshot, changes: ReadonlyMap<string, Node | undefined>): Snapshot {
+export function changeNodes(snapshot: Snapshot, changes: ReadonlyMap<string, Named<Node> | undefined>): Snapshot {
   let next = snapshot;
   const moved = new Map<string, NodeInfo | undefined>();
   for (const [name, node] of changes) {
@@ -181,16 +184,16 @@ export function changeNodes(snapshot: Snapshot, changes: ReadonlyMap<string, Nod
   return moved.size === 0 ? next : reorderNodes(next, moved);
 }
 
-export function changeNode(snapshot: Snapshot, name: string, node: Node | undefined): Snapshot {
+export function changeNode(snapshot: Snapshot, name: string, node: Named<Node> | undefined): Snapshot {
   return changeNodes(snapshot, new Map([[name, node]]));
 }
 
-function hasSameZoneAndImages(previous: Node, node: Node): boolean {
+function hasSameZoneAndImages(previous: Named<Node>, node: Named<Node>): boolean {
   return zoneOf(previous) === zoneOf(node) && previous.status.images === node.status.images;
 }
 
 /** Source: component-helpers/node/topology GetZoneKey. */
-function zoneOf(node: Node): string {
+function zoneOf(node: Named<Node>): string {
   const labels = node.metadata.labels ?? NO_LABELS;
   const zone = labels["topology.kubernetes.io/zone"] ?? "";
   const region = labels["topology.kubernetes.io/region"] ?? "";

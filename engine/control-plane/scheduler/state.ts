@@ -11,7 +11,7 @@ import type {
   Service,
   StatefulSet,
   StorageClass,
-} from "../../api/generated/types.ts";
+} from "../../api/generated/stored.ts";
 import type { ApiRequest } from "../../api/wire.ts";
 import { type FlowControl, openFlowControl, reserve } from "../../api-client/flow-control.ts";
 import type { Informer } from "../../api-client/informer.ts";

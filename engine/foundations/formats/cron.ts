@@ -91,8 +91,8 @@ function valuesOf({ start, end, step }: Range): readonly number[] {
 }
 
 function parseRange(text: string, bounds: Bounds): Range | string {
-  const [head = "", stepText, ...moreSteps] = text.split("/");
-  const [first = "", second = first, ...moreEnds] = head.split("-");
+  const [head, stepText, ...moreSteps] = text.split("/");
+  const [first, second = first, ...moreEnds] = head.split("-");
   const isAll = ["*", "?"].includes(first);
   if (!isAll && moreEnds.length > 0) return `too many hyphens: ${text}`;
   if (moreSteps.length > 0) return `too many slashes: ${text}`;

@@ -6,7 +6,7 @@ export function matches(pattern: string, text: string): boolean {
   let position = 0;
   let star: { readonly at: number; position: number } | undefined;
   while (position < text.length) {
-    const next = pattern[at] === "*" ? undefined : matchCharacter(pattern, at, text[position] ?? "");
+    const next = pattern[at] === "*" ? undefined : matchCharacter(pattern, at, text.charAt(position));
     if (pattern[at] === "*") {
       star = { at: at + 1, position };
       at += 1;
@@ -75,7 +75,7 @@ function isInBrackets(inside: string, character: string): boolean {
   const isFound = items.some((item) => {
     if (item.length <= 2) return item.at(-1) === character;
     if (item.length > 3) return isOfClass(item.slice(2, -2), character);
-    return character >= (item[0] ?? "") && character <= (item[2] ?? "");
+    return character >= item.charAt(0) && character <= item.charAt(2);
   });
   return isFound !== isNegated;
 }

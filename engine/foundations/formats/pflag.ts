@@ -80,7 +80,7 @@ function takeLong(state: ParserState, body: string, next: string | undefined): n
 }
 
 function takeShort(state: ParserState, body: string, next: string | undefined): number | string {
-  const letter = body[0] ?? "";
+  const letter = body.charAt(0);
   const flag = [...state.byName.values()].find((each) => each.shorthand === letter);
   if (flag === undefined) return `unknown shorthand flag: '${letter}' in -${body}`;
   if (body.length > 2 && body[1] === "=") return assign(state, flag, body.slice(2), 0);

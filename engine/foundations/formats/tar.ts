@@ -144,14 +144,14 @@ function nameIn(header: string): string {
 type Extensions = Readonly<Partial<Record<string, string>>>;
 
 function extensionsIn(kind: string, text: string): Extensions {
-  if (kind === "L" || kind === "K") return { [kind === "L" ? "path" : "linkpath"]: text.split(NUL)[0] ?? "" };
+  if (kind === "L" || kind === "K") return { [kind === "L" ? "path" : "linkpath"]: text.split(NUL)[0] };
   const records = kind === "x" ? [...text.matchAll(/^\d+ ([\w.]+)=(.*)$/gm)] : [];
   return Object.fromEntries(records.map(([, key = "", value]) => [key, value]));
 }
 
 /** The header has one character for each byte. */
 function fieldOf(header: string, from: number, to: number): string {
-  return joinBytes(header.slice(from, to).split(NUL)[0] ?? "");
+  return joinBytes(header.slice(from, to).split(NUL)[0]);
 }
 
 /** Reads `bytes` UTF-8 bytes from index `from`. Returns the text and the index after it. */

@@ -29,7 +29,7 @@ export function configureInterface(
     host,
     (fabric) => changeDevice(fabric, link, { isUp: true }),
     ...ips.map(({ address }) => {
-      const [ip = "", length = ""] = address.split("/");
+      const [ip, length = ""] = address.split("/");
       return (fabric: CniHost["fabric"]) =>
         addAddress(fabric, link, { ip, prefixLength: Number(length), hasBroadcast: true });
     }),

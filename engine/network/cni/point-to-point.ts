@@ -56,7 +56,7 @@ function addPointToPointRoutes(
   { space = "", interface: device, ...call }: CniCall,
   entry: Address,
 ): CniHost | CniFailure {
-  const [ip = "", length = ""] = entry.address.split("/");
+  const [ip, length = ""] = entry.address.split("/");
   const to = rangeOf(ip, Number(length));
   const { gateway: via = "" } = entry;
   const hostDevice = hostVethName({ ...call, space, interface: device });

@@ -58,7 +58,7 @@ function chainOf(call: CniCall): string {
 
 /** Masquerades the container's traffic to destinations outside its subnet. */
 export function addMasquerade(host: CniHost, call: CniCall, address: string): CniHost {
-  const [ip = "", length = ""] = address.split("/");
+  const [ip, length = ""] = address.split("/");
   const chain = chainOf(call);
   const comment = `-m comment --comment "name: \\"${call.config.name ?? ""}\\" id: \\"${call.container}\\""`;
   const rules = [`-d ${rangeOf(ip, Number(length))} ${comment} -j ACCEPT`, `! -d 224.0.0.0/4 ${comment} -j MASQUERADE`];

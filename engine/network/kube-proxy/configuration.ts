@@ -34,5 +34,5 @@ function localTrafficOf({
   if (detectLocalMode === "InterfaceNamePrefix") {
     return { kind: "prefix", device: detectLocal.interfaceNamePrefix ?? "" };
   }
-  return clusterCIDR === "" ? undefined : { kind: "cidr", cidr: clusterCIDR.split(",")[0] ?? "" };
+  return clusterCIDR === "" ? undefined : { kind: "cidr", cidr: clusterCIDR.split(",")[0] };
 }

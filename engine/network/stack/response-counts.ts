@@ -14,7 +14,7 @@ export function parseResponseKey(key: string): {
   readonly code: string;
   readonly millis: Millis;
 } {
-  const [method = "", code = "", millis] = key.split(" ");
+  const [method, code = "", millis] = key.split(" ");
   return { method, code, millis: Number(millis) };
 }
 

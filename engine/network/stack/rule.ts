@@ -107,7 +107,7 @@ const MATCHES: Readonly<Record<string, Match>> = {
     },
   ) => body.protocol === "icmp" && (value === "any" || `${ICMP_NUMBERS[body.type]}/`.startsWith(`${value}/`)),
   "--rcheck": (value, { seenSeconds }) => {
-    const [list = "", seconds] = value.split(" ");
+    const [list, seconds] = value.split(" ");
     return seenSeconds(list) <= Number(seconds);
   },
   "--match-set": (value, { passage, space }) => isInSet(value, passage.packet, space),
@@ -221,7 +221,7 @@ const FLAG_LETTERS: Readonly<Record<string, string>> = { FIN: "F", SYN: "S", RST
 
 /** `FIN,SYN,RST,ACK SYN`: of the flags in the first list, exactly those in the second are set. */
 function hasFlags(value: string, { body }: Packet): boolean {
-  const [mask = [], set = []] = value.split(" ").map((list) => list.split(","));
+  const [mask = [], set = []] = value.split(" ").map((list): string[] => list.split(","));
   return (
     body.protocol === "tcp" &&
     mask.every((flag) => body.flags.includes(FLAG_LETTERS[flag] ?? "?") === set.includes(flag))
@@ -230,7 +230,7 @@ function hasFlags(value: string, { body }: Packet): boolean {
 
 /** `NAME dst,dst`. Elements are written as ipset(8) lists them: `80`, `10.96.0.1`, `10.96.0.1,tcp:443`, `10.96.0.1,tcp:443,10.0.0.0/8`. */
 function isInSet(value: string, { source, destination, body }: Packet, { sets }: NetNamespace): boolean {
-  const [name = "", directions = ""] = value.split(" ");
+  const [name, directions = ""] = value.split(" ");
   const elements = sets[name] ?? [];
   const port = "destinationPort" in body ? String(body.destinationPort) : "";
   if (directions === "dst") return elements.includes(destination) || elements.includes(port);

@@ -192,7 +192,7 @@ const TLS_REJECTED_MESSAGE =
   "workbook: not simulated: etcd's own messages. It rejects the API server's TLS connections, because --cert-file or --trusted-ca-file does not belong to etcd's CA";
 
 function startApiServer({ flags, context, file }: StartOptions): StartResult {
-  const [address = ""] = (flags.get("etcd-servers") ?? "").replace(/^\w+:\/\//, "").split(",");
+  const [address] = (flags.get("etcd-servers") ?? "").replace(/^\w+:\/\//, "").split(",");
   const problem = etcdProblem({ flags, context, file }, address);
   if (problem !== undefined) {
     const target = `{Addr: "${address}", ServerName: "${address}", }`;

@@ -41,7 +41,7 @@ export const RESOURCE_FLAGS: Readonly<Record<string, (value: string) => KubeletF
 
 /** Inodes and PIDs are not counted, so thresholds for them have no effect. */
 export function isResourceField(path: string): boolean {
-  const [name = "", ...rest] = path.split(".");
+  const [name, ...rest] = path.split(".");
   return (
     Object.hasOwn(RESOURCE_FIELDS, name) &&
     /^(?:|cpu|memory|(?:memory|nodefs|imagefs)\.available)$/.test(rest.join("."))

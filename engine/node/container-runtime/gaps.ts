@@ -17,7 +17,7 @@ export function withGaps(state: RuntimeState, { gaps, networks }: TaskContext): 
 export function gapOf({ gaps }: TaskContext): { readonly gap?: string } {
   const gap = gaps.at(-1);
   if (gap === undefined) return {};
-  const [program = ""] = gap.command.split(" ");
+  const [program] = gap.command.split(" ");
   return { gap: gap.what.startsWith(program) ? explanationOf(gap) : `${program}: ${explanationOf(gap)}` };
 }
 

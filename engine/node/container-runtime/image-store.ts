@@ -201,7 +201,7 @@ export function pullProblem(name: string, { isOffline, isKnown }: PullFailureCau
 }
 
 function requestProblem(registry: string, repository: string, tag: string): string {
-  const [host = "", port = "443"] = registry.split(":");
+  const [host, port = "443"] = registry.split(":");
   const request = `Head "https://${registry}/v2/${repository}/manifests/${tag}"`;
   const address = host === "localhost" ? "127.0.0.1" : host;
   // No registry listens on the node or beside it.

@@ -31,7 +31,7 @@ export function injectContainerFault(
   fault: ContainerFault,
   moment: Moment,
 ): Outcome<RuntimeState> {
-  const [word = "", ...rest] = fault.change.split(" ");
+  const [word, ...rest] = fault.change.split(" ");
   if (word === "image")
     return {
       state: { ...start, brokenImages: set(start.brokenImages, fullImageName(rest[0] ?? ""), "broken by a fault") },

@@ -255,7 +255,7 @@ function unobserveDependencies(state: RuntimeState, id: string, effects: Effect[
     const found = get(state.links, linkId);
     if (found?.container !== id) continue;
     links = remove(links, linkId);
-    const host = found.name.split(":")[0]?.split(".")[0] ?? "";
+    const host = found.name.split(":")[0]?.split(".")[0];
     effects.push({ kind: "send", to: `${state.settings.outside}/${host}`, message: { kind: "unobserve", id: linkId } });
   }
   return links === state.links ? state : { ...state, links };

@@ -126,11 +126,11 @@ function observeDependencies(state: RuntimeState, container: Container): Outcome
   const effects: Effect[] = [];
   for (const server of serversIn(container.main)) {
     for (const name of server.program.dependencies) {
-      const [host = "", port = "0"] = name.split(":");
+      const [host, port = "0"] = name.split(":");
       const id = next.nextLink;
       next = { ...next, nextLink: id + 1, links: set(next.links, id, { container: container.view.id, name }) };
       const message = { kind: "observe", id, ip: host, exchange: { kind: "tcp", port: Number(port) } };
-      effects.push({ kind: "send", to: `${state.settings.outside}/${host.split(".")[0] ?? ""}`, message });
+      effects.push({ kind: "send", to: `${state.settings.outside}/${host.split(".")[0]}`, message });
     }
   }
   return { state: next, effects };

@@ -50,7 +50,7 @@ function killVictim(state: RuntimeState, victim: Container, moment: Moment): Out
   const target = { namespace: config?.namespace ?? "", pod: config?.name ?? "", container: victim.view.name };
   const outcome = injectContainerFault(state, { kind: "disturb", ...target, change: "oom" }, moment);
   const [command = ""] = victim.config.command.toReversed();
-  const name = victim.main?.kind === "server" ? victim.main.program.name : (command.split(" ")[0] ?? "");
+  const name = victim.main?.kind === "server" ? victim.main.program.name : command.split(" ")[0];
   const process = name.slice(name.lastIndexOf("/") + 1);
   const notification: Effect = { kind: "send", to: state.settings.kubelet, message: { kind: "system-oom", process } };
   const next = runOomKiller(asGlobalOomKill(outcome.state, victim, moment.now), moment);

@@ -182,7 +182,7 @@ function listenersIn(
         found.push({
           port,
           pid,
-          name: program.name.split(" ")[0] ?? "",
+          name: program.name.split(" ")[0],
           isUdp: protocol === "udp",
           ...(isLoopback && { address: "127.0.0.1" }),
         });

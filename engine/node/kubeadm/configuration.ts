@@ -73,7 +73,7 @@ const ADVICE = new Map([
 ]);
 
 function unsupportedField(path: string, value: unknown): ToolResult {
-  const instead = ADVICE.get(path.split(".").at(-1) ?? "") ?? "leave it out; see kubeadm config print init-defaults";
+  const instead = ADVICE.get(path.split(".").at(-1)) ?? "leave it out; see kubeadm config print init-defaults";
   return notSimulated("kubeadm", `${path}: ${JSON.stringify(value)}`, { instead });
 }
 

@@ -61,7 +61,7 @@ export function storeToken(
   ttlMillis: number,
   fields: Readonly<Record<string, string>>,
 ): Secret["metadata"] | undefined {
-  const [id = "", secret = ""] = token.split(".");
+  const [id, secret = ""] = token.split(".");
   const data = {
     "token-id": id,
     "token-secret": secret,

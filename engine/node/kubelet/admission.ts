@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/lifecycle/predicate.go, pkg/kubelet/sysctl; not modelled: topology, devices, feature declarations.
-import type { Node, Pod } from "../../api/generated/types.ts";
+import type { Node } from "../../api/generated/stored.ts";
+import type { Pod } from "./pod-type.ts";
 import { matchesRequired, requiredNodesOf } from "../../api/selectors/node-affinity.ts";
 import { milliValue, wholeValue } from "../../api/quantity.ts";
 import { isTolerated } from "../../api/selectors/tolerations.ts";

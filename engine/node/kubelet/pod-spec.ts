@@ -1,9 +1,10 @@
-import type { Container, Pod } from "../../api/generated/types.ts";
+import type { Container } from "../../api/generated/stored.ts";
+import type { Pod } from "./pod-type.ts";
 import { restartsAfterExit, ruleFor } from "../../api/restart-policy.ts";
 
 /** `name_namespace(uid)`, as the kubelet prints pods. Source: pkg/kubelet/util/format/pod.go. */
 export function formatPod(pod: Pod): string {
-  return `${pod.metadata.name ?? ""}_${pod.metadata.namespace ?? ""}(${pod.metadata.uid ?? ""})`;
+  return `${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`;
 }
 
 /** A native sidecar. Source: pkg/api/pod IsRestartableInitContainer. */

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/kubelet.go HandlePodAdditions, HandlePodUpdates, HandlePodRemoves, active_deadline.go.
-import type { Pod, PodStatus } from "../../api/generated/types.ts";
+import type { PodStatus } from "../../api/generated/stored.ts";
+import type { Pod } from "./pod-type.ts";
 import { isEqual } from "../../api/semantic-equal.ts";
 import { parseTime, rfc3339 } from "../../foundations/formats/time.ts";
 import type { Change, Informed } from "../../api-client/informer.ts";
@@ -34,14 +35,14 @@ function receiveChange(turn: KubeletTurn, change: Change<Pod>): void {
   if (before !== undefined && (after === undefined || after.metadata.uid !== before.metadata.uid))
     removePod(turn, before);
   if (after === undefined) return;
-  const { uid = "" } = after.metadata;
+  const { uid } = after.metadata;
   const worker = get(turn.state.workers, uid);
   if (worker === undefined) addPod(turn, after);
   else changePod(turn, after, worker.pod);
 }
 
 function removePod(turn: KubeletTurn, pod: Pod): void {
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   const worker = get(turn.state.workers, uid);
   if (worker === undefined) return;
   turn.state = {
@@ -59,7 +60,7 @@ function isTerminal(status: PodStatus | undefined): boolean {
 }
 
 export function addPod(turn: KubeletTurn, pod: Pod): void {
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   if (isTerminal(pod.status) && pod.metadata.deletionTimestamp === undefined) return;
   const isKnown = get(turn.state.actual, uid) !== undefined;
   if (pod.metadata.deletionTimestamp === undefined && !isTerminal(pod.status) && !isKnown) {
@@ -102,7 +103,7 @@ function rejectPod(
 }
 
 function changePod(turn: KubeletTurn, pod: Pod, previous: Pod): void {
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   const worker = get(turn.state.workers, uid);
   if (worker === undefined) return;
   turn.state = { ...turn.state, workers: set(turn.state.workers, uid, { ...worker, pod }) };
@@ -132,7 +133,7 @@ function statusOf(pod: Pod, type: string): string | undefined {
 
 /** Schedules the enforcement of activeDeadlineSeconds, at the sync loop's first tick after the deadline. */
 function scheduleDeadline(turn: KubeletTurn, pod: Pod): void {
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   const seconds = pod.spec.activeDeadlineSeconds;
   const worker = get(turn.state.workers, uid);
   if (worker === undefined) return;

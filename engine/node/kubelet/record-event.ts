@@ -1,4 +1,4 @@
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "./pod-type.ts";
 import { rfc3339 } from "../../foundations/formats/time.ts";
 import {
   type EventNote,

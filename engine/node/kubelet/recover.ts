@@ -1,5 +1,5 @@
 import { openInformer } from "../../api-client/informer.ts";
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "./pod-type.ts";
 import type { CriReply } from "../container-runtime/cri.ts";
 import { relist, recordContainer, recordSandbox } from "./pleg.ts";
 import { readManifests } from "./static-pods/manifests.ts";

@@ -1,4 +1,5 @@
-import type { Lease, Node, Pod, PodStatus, Service } from "../../api/generated/types.ts";
+import type { Lease, Node, PodStatus, Service } from "../../api/generated/stored.ts";
+import type { Pod } from "./pod-type.ts";
 import type { KubernetesObject } from "../../api/object.ts";
 import type { Tunneled } from "../../api/wire.ts";
 import type { EventRecorder } from "../../api-client/event-recorder.ts";

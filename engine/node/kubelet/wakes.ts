@@ -18,7 +18,7 @@ export function handleWake(turn: KubeletTurn, key: string, relist: (turn: Kubele
   const space = key.indexOf(" ");
   const timer = space < 0 ? key : key.slice(0, space);
   const rest = key.slice(space + 1);
-  const [uid = "", branch] = rest.split(" ");
+  const [uid, branch] = rest.split(" ");
   switch (timer) {
     case "relist":
       relist(turn);

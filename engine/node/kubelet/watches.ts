@@ -1,4 +1,5 @@
-import type { Node, Pod, Service } from "../../api/generated/types.ts";
+import type { Node, Service } from "../../api/generated/stored.ts";
+import type { Pod } from "./pod-type.ts";
 import { type Informed, type InformerSource, openInformer } from "../../api-client/informer.ts";
 import { callerOf } from "./send.ts";
 import type { KubeletSettings } from "./settings.ts";

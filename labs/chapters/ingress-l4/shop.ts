@@ -12,7 +12,7 @@ spec:
 /** Builds a manifest with a LoadBalancer Service and the given number of Pods on each node. */
 export function shopWith(pods: Readonly<Record<string, number>>): string {
   const all = Object.entries(pods).flatMap(([node, count]) =>
-    Array.from({ length: count }, (_, index) => podOn(`shop-${node.slice(-1)}${"abcdef"[index] ?? ""}`, node)),
+    Array.from({ length: count }, (_, index) => podOn(`shop-${node.slice(-1)}${"abcdef".charAt(index)}`, node)),
   );
   return `${all.join("")}apiVersion: v1
 kind: Service

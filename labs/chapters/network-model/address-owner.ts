@@ -16,7 +16,7 @@ export function ownerOf(world: World, address: string): string {
 /** Returns the owner of the last client address in the Pod's access log. */
 export function lastClientOf(world: World, pod: string): string {
   const line = exec(world, `kubectl logs ${pod} -c web --tail=1`).stdout;
-  return ownerOf(world, line.split(" ")[0] ?? "");
+  return ownerOf(world, line.split(" ")[0]);
 }
 
 export function ipOf(world: World, pod: string): string {

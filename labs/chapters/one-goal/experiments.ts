@@ -28,7 +28,7 @@ spec: { selector: { app: web }, ports: [{ port: 8080 }] }
 `;
 
 function podUids(world: World): readonly string[] {
-  return objectsIn(world, { plural: "pods", namespace: "default" }).map((pod) => pod.metadata.uid ?? "");
+  return objectsIn(world, { plural: "pods", namespace: "default" }).map((pod) => pod.metadata.uid);
 }
 
 function deleteWebPods(): { readonly before: World; readonly after: World } {
@@ -93,7 +93,7 @@ function runtimeName(): string {
     worldWith(WEB, SECOND),
     "kubectl get nodes -o jsonpath='{.items[0].status.nodeInfo.containerRuntimeVersion}'",
   );
-  return version.split(":")[0] ?? "";
+  return version.split(":")[0];
 }
 
 /** An unrelated client calls Pods that no NetworkPolicy selects. */

@@ -21,7 +21,7 @@ export function statusOf(response: string): number | undefined {
 
 /** The status line of a response, or curl's error. */
 export function firstLineOf(response: string): string {
-  return quoted(response.split("\n")[0] ?? "");
+  return quoted(response.split("\n")[0]);
 }
 
 /** The first complaint in the status of a namespace's Gateways and routes, or else how many of them there are. */

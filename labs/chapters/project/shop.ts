@@ -1,5 +1,5 @@
 // Finds the parts of the learner's shop by their label `app`, because all names are the learner's choice.
-import { type Api, containerLogs, objectsIn, podStatusCell, trafficOf, type World } from "@workbook/engine";
+import { containerLogs, objectsIn, podStatusCell, type Stored, trafficOf, type World } from "@workbook/engine";
 import { evaluateCondition } from "../../checks/goals.ts";
 import { ruleFailure } from "../../checks/objects.ts";
 import { shopCondition } from "../../checks/shop.ts";
@@ -13,24 +13,24 @@ export const SERVERS: readonly string[] = ["web", "api", "worker"];
 
 const QUOTE_LENGTH_MAX = 140;
 
-export function allPodsIn(world: World): readonly Api.Pod[] {
-  return objectsIn(world, { plural: "pods", namespace: "default" }) as readonly Api.Pod[];
+export function allPodsIn(world: World): readonly Stored.Pod[] {
+  return objectsIn(world, { plural: "pods", namespace: "default" }) as readonly Stored.Pod[];
 }
 
-export function programOf({ metadata }: Api.Pod): string {
+export function programOf({ metadata }: Stored.Pod): string {
   return metadata.labels?.["app"] ?? "";
 }
 
 /** The Pods of a program that are not being deleted. */
-export function podsOf(world: World, program: string): readonly Api.Pod[] {
+export function podsOf(world: World, program: string): readonly Stored.Pod[] {
   return allPodsIn(world).filter((pod) => programOf(pod) === program && pod.metadata.deletionTimestamp === undefined);
 }
 
-export function isReady({ status }: Api.Pod): boolean {
+export function isReady({ status }: Stored.Pod): boolean {
   return status.conditions?.some((condition) => condition.type === "Ready" && condition.status === "True") === true;
 }
 
-export function runsVersion({ spec }: Api.Pod, version: string): boolean {
+export function runsVersion({ spec }: Stored.Pod, version: string): boolean {
   return spec.containers.some(({ image = "" }) => image.endsWith(`/tea-shop:${version}`));
 }
 
@@ -61,8 +61,8 @@ export function causeIn(world: World, programs: readonly string[]): Fact {
   return lastErrorOf(world, pods) ?? phrase("no-error-logged");
 }
 
-function stateOf(world: World, pod: Api.Pod): Fact {
-  const facts = { pod: pod.metadata.name ?? "", status: podStatusCell(pod) };
+function stateOf(world: World, pod: Stored.Pod): Fact {
+  const facts = { pod: pod.metadata.name, status: podStatusCell(pod) };
   const { state = {}, lastState = {} } = pod.status.containerStatuses?.[0] ?? {};
   if (state.running !== undefined) return phrase("pod-not-ready", facts);
   const hasRun = (state.terminated ?? lastState.terminated) !== undefined;
@@ -77,7 +77,7 @@ function stateOf(world: World, pod: Api.Pod): Fact {
 const LOG_LINES = 10;
 
 /** The end of the log of a Pod's first container. It needs no command, so the story and the replay do not show it. */
-export function lastLinesOf(world: World, { metadata, spec }: Api.Pod): readonly string[] {
+export function lastLinesOf(world: World, { metadata, spec }: Stored.Pod): readonly string[] {
   const runs = containerLogs(world).filter(
     ({ namespace, pod, container }) =>
       namespace === metadata.namespace && pod === metadata.name && container === spec.containers[0]?.name,
@@ -87,16 +87,19 @@ export function lastLinesOf(world: World, { metadata, spec }: Api.Pod): readonly
 }
 
 /** Each error with the name of its Pod, in the order of the Pods. */
-export function errorsOf(world: World, pods: readonly Api.Pod[]): readonly (readonly [pod: string, error: string])[] {
+export function errorsOf(
+  world: World,
+  pods: readonly Stored.Pod[],
+): readonly (readonly [pod: string, error: string])[] {
   return pods.flatMap((pod) =>
     lastLinesOf(world, pod)
       .flatMap((line) => / (?:ERROR|FATAL) +(.+)$/.exec(line)?.[1] ?? [])
-      .map((error) => [pod.metadata.name ?? "", error] as const),
+      .map((error) => [pod.metadata.name, error] as const),
   );
 }
 
 /** The error of the last Pod that has logged one. */
-function lastErrorOf(world: World, pods: readonly Api.Pod[]): Fact | undefined {
+function lastErrorOf(world: World, pods: readonly Stored.Pod[]): Fact | undefined {
   const [pod, error] = errorsOf(world, pods).at(-1) ?? [];
   if (pod === undefined || error === undefined) return undefined;
   return phrase("pod-logs", { pod, error: truncateMiddle(error, QUOTE_LENGTH_MAX) });

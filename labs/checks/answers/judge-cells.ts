@@ -25,7 +25,7 @@ export function judgeCells(check: string, question: string, cells: readonly Cell
   }
   const reportedCell = wrong.find((cell) => cell.reason !== undefined) ?? first;
   const { reason = check, misconception, id, answered, expected } = reportedCell;
-  const [row = "", column = ""] = id.split("/");
+  const [row, column = ""] = id.split("/");
   const failure: Failure = {
     kind: "failed",
     reason,

@@ -7,7 +7,7 @@ import { phrase } from "../../model/phrase.ts";
 /** The first and the last address of each block, and their neighbors outside it. */
 export function edgesOf(blocks: readonly string[]): readonly string[] {
   const edges = blocks.flatMap((block) => {
-    const [base = "", bits] = block.trim().split("/");
+    const [base, bits] = block.trim().split("/");
     const address = parseIpv4(base);
     const size = 2 ** (32 - Number(bits));
     if (address === undefined) return [];

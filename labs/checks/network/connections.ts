@@ -60,22 +60,22 @@ function startTrial(start: World): ConnectionTrial {
 }
 
 export function addressOf(world: World, endpoint: string): string {
-  const [namespace = "", name] = endpoint.split("/");
+  const [namespace, name] = endpoint.split("/");
   if (name === undefined) return endpoint;
   return String(valuesAt(objectAt(world, { plural: "pods", namespace, name }), "status.podIP")[0] ?? "0.0.0.0");
 }
 
 /** Returns the command line that runs a command at an endpoint. */
 export function commandAt(endpoint: string, command: string): string {
-  const [namespace = "", pod] = endpoint.split("/");
+  const [namespace, pod] = endpoint.split("/");
   if (pod !== undefined) return `kubectl exec -n ${namespace} ${pod} -- ${command}`;
-  const [node = "", netns] = endpoint.split(":");
+  const [node, netns] = endpoint.split(":");
   return netns === undefined ? `ssh ${node} ${command}` : `ssh ${node} ip netns exec ${netns} ${command}`;
 }
 
 /** Returns the name of an endpoint for use in messages. */
 export function endpointName(endpoint: string): Fact {
-  const [node = "", netns] = endpoint.split(":");
+  const [node, netns] = endpoint.split(":");
   return netns === undefined ? endpoint.replace(/^default\//, "") : phrase("another-pod-of", { node });
 }
 
@@ -99,7 +99,7 @@ export function checkSourcePreserved(
   via: readonly [to: string, port: number] = [server, 80],
 ): Fact | undefined {
   if (trial.fetch(from, ...via) === "") return phrase("gets-no-response", { from: endpointName(from) });
-  const [seen = ""] = trial.run(`kubectl logs ${server.replace("default/", "")} --tail=1`).split(" ");
+  const [seen] = trial.run(`kubectl logs ${server.replace("default/", "")} --tail=1`).split(" ");
   return seen === trial.addressOf(from)
     ? undefined
     : phrase("sees-as", { server: endpointName(server), from: endpointName(from), seen });

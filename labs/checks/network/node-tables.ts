@@ -69,7 +69,7 @@ export function podRangesIn(world: World): readonly PodRange[] {
     const block = parseCidr(String(valuesAt(node, "spec.podCIDR")[0]));
     if (block === undefined) return [];
     const pods = `${formatIpv4(block.first + 2)}-${formatIpv4(block.first + sizeOf(block) - 2)}`;
-    return { node: node.metadata.name ?? "", ip: String(valuesAt(node, "status.addresses.0.address")[0]), pods };
+    return { node: node.metadata.name, ip: String(valuesAt(node, "status.addresses.0.address")[0]), pods };
   });
 }
 

@@ -90,7 +90,7 @@ export function everyPod(world: World): readonly PolicyPeer[] {
 
 function peersIn(world: World): Peers {
   const mentioned = podLabelsIn(world);
-  const existing = objectsIn(world, { plural: "namespaces" }).map(({ metadata }) => metadata.name ?? "");
+  const existing = objectsIn(world, { plural: "namespaces" }).map(({ metadata }) => metadata.name);
   const podsWith = (namespace: string, labels: Labels): readonly Exclude<PolicyPeer, string>[] => {
     // The first spread fixes the order of the keys, and the last makes the values of `labels` win.
     const sets = [{}, ...mentioned].map((more) => ({ ...labels, ...more, ...labels }));

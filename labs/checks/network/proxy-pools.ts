@@ -30,7 +30,7 @@ export function wrongShares(weights: readonly (readonly [string, number])[], exp
  */
 function poolsWith(world: World, names: readonly string[]): readonly (readonly Peer[])[] {
   const owners = [...objectsIn(world, { plural: "services" }), ...objectsIn(world, { plural: "pods" })].filter(
-    ({ metadata }) => names.includes(metadata.name ?? ""),
+    ({ metadata }) => names.includes(metadata.name),
   );
   const nameOf = (ip: string): string =>
     owners.find((owner) => [...valuesAt(owner, "spec.clusterIP"), ...valuesAt(owner, "status.podIP")].includes(ip))

@@ -329,7 +329,7 @@ function validateExpression(
   if (expression === undefined) return [];
   const excess = checkCelLimits(expression);
   if (excess !== undefined) return [{ path, message: excess }];
-  const [first = ""] = (celProblem(expression, names) ?? "").split("\n");
+  const [first] = (celProblem(expression, names) ?? "").split("\n");
   const [, line, column, cause] = /^compilation failed: ERROR: <input>:(\d+):(\d+): (.*)/.exec(first) ?? [];
   if (cause !== undefined)
     return [{ path, message: labFormatText.celError({ line: String(line), column: String(column), cause }) }];

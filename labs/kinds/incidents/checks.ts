@@ -132,7 +132,7 @@ function explainLoss(
 function cordonedNodes(world: World): readonly string[] {
   return objectsIn(world, { plural: "nodes" })
     .filter((node) => valuesAt(node, "spec.unschedulable")[0] === true)
-    .map(({ metadata }) => metadata.name ?? "");
+    .map(({ metadata }) => metadata.name);
 }
 
 function once<Value>(compute: () => Value): () => Value {

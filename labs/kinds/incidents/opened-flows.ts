@@ -139,7 +139,7 @@ function unrelatedPodIn(namespace: string): FlowEndpoint {
 
 /** Pods in the other namespaces, including some that have copied the labels of a tier. */
 function outsidersOf(world: World, { namespaces, workloads }: Application): readonly FlowEndpoint[] {
-  const all = objectsIn(world, { plural: "namespaces" }).map(({ metadata }) => metadata.name ?? "");
+  const all = objectsIn(world, { plural: "namespaces" }).map(({ metadata }) => metadata.name);
   return [
     ...all.filter((name) => !namespaces.includes(name)).map(unrelatedPodIn),
     ...workloads.map((workload) =>

@@ -96,7 +96,7 @@ function protectionsIn(world: World, { workloads, namespaces }: Application): re
   });
   const ofObjects = Object.entries(PROTECTIVE_KINDS).flatMap(([kind, [plural, partsOf]]) =>
     objectsIn(world, { plural }).flatMap((object) => {
-      const { namespace, name = "" } = object.metadata;
+      const { namespace, name } = object.metadata;
       if (namespace !== undefined && !namespaces.includes(namespace)) return [];
       // A namespaced object may be replaced by one with another name.
       return partsOf(object).map((part) => [kind, namespace ?? name, part].join(" ").trim());

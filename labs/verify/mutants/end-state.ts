@@ -35,7 +35,7 @@ function serializeObjects(world: World): string {
   const kinds = stdout.split("\n").filter((name) => name !== "");
   return kinds
     .flatMap((name) => {
-      const [plural = "", ...group] = name.split(".");
+      const [plural, ...group] = name.split(".");
       if (HISTORY_RESOURCES.has(plural)) return [];
       return objectsIn(world, { plural, group: group.join(".") }).map(
         (object) => `${name} ${JSON.stringify(object, stableReplacer)}`,

@@ -28,7 +28,7 @@ function excludes(entry: string, server: URL): boolean {
 
 function isInBlock(host: string, block: string): boolean {
   const { BlockList, isIP } = process.getBuiltinModule("node:net");
-  const [address = "", bits = ""] = block.split("/");
+  const [address, bits = ""] = block.split("/");
   const version = isIP(address);
   if (version === 0 || version !== isIP(host) || !/^\d+$/.test(bits) || Number(bits) > (version === 4 ? 32 : 128))
     return false;

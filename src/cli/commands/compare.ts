@@ -63,7 +63,7 @@ function modelOf(id: string): NonNullable<(typeof misconceptions)[number]["asIf"
 
 function parseSettings(lab: Lab, settings: readonly string[]): Drawn {
   const entries = settings.map((setting) => {
-    const [name = "", value = ""] = setting.split("=");
+    const [name, value = ""] = setting.split("=");
     const parameter = Object.hasOwn(lab.play.parameters, name) ? lab.play.parameters[name] : undefined;
     if (parameter === undefined || !/^\d+$/.test(value)) {
       const known = Object.entries(lab.play.parameters).map(([key, { from, to }]) => `${key}=${from}…${to}`);

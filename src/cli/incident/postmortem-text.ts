@@ -81,7 +81,7 @@ function sentenceOf(entry: Entry): string {
     case "ticket":
       return reportText.ticketArrives();
     case "command":
-      return `$ ${printable(entry.line.split("\n")[0] ?? "")}`;
+      return `$ ${printable(entry.line.split("\n")[0])}`;
     case "unhealthy":
     case "healthy":
       return reportText[`${entry.kind}.${entry.measure}`]();

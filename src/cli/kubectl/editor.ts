@@ -26,6 +26,6 @@ export function edit(path: string, text: string, { environment }: Terminal): Com
 function launch(editor: string, file: string): ReturnType<typeof spawnSync> {
   const options = { stdio: "inherit" } as const;
   if (/["'\\]/.test(editor)) return spawnSync("/bin/sh", ["-c", `${editor} "$1"`, "sh", file], options);
-  const [program = EDITOR, ...args] = editor.split(" ");
+  const [program, ...args] = editor.split(" ");
   return spawnSync(program, [...args, file], options);
 }

@@ -93,7 +93,7 @@ const OPTIONS = { server: { type: "string" }, lab: { type: "string" }, seed: { t
 function endOfWorkbookOptions(args: readonly string[]): number {
   let index = 0;
   for (let word = args[0]; word !== undefined; word = args[index]) {
-    const [name = "", value] = word.split("=");
+    const [name, value] = word.split("=");
     if (!name.startsWith("--") || !Object.hasOwn(OPTIONS, name.slice(2))) break;
     index += value === undefined ? 2 : 1;
   }

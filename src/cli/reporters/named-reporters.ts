@@ -10,7 +10,7 @@ export interface NamedReporter {
 /** Parses `--reporter NAME` and `--reporter NAME=FILE`. `--output` applies to the one without a file. */
 export function namedReporters(options: readonly string[], output: string | undefined): readonly NamedReporter[] {
   const named = options.map((text) => {
-    const [name = "", ...file] = text.split("=");
+    const [name, ...file] = text.split("=");
     return { name, file: file.length === 0 ? undefined : file.join("=") };
   });
   if (output !== undefined && named.filter(({ file }) => file === undefined).length !== 1)

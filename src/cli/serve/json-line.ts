@@ -84,7 +84,7 @@ function typedMembers(value: Json): string {
 
 /** Custom resources are maps for Go, which writes them sorted. Source: apimachinery/pkg/apis/meta/v1/unstructured/helpers.go, doEncode. */
 function isCustom({ apiVersion }: Json): boolean {
-  const [group = ""] = String(apiVersion).split("/");
+  const [group] = String(apiVersion).split("/");
   return group.includes(".") && !group.endsWith(".k8s.io");
 }
 

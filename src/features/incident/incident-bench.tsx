@@ -65,7 +65,7 @@ export function IncidentBench(props: Props): ReactNode {
     confirmThen(incidentsText.rewindSure(), incidentsText.rewind(), () => {
       if (index === 0) return startOver();
       session.seek(at - 1, { discardsLater: true });
-      startRound(incidentsText.rewound({ time: stopwatch(at), line: line.split("\n")[0] ?? "" }));
+      startRound(incidentsText.rewound({ time: stopwatch(at), line: line.split("\n")[0] }));
     });
   };
   return (

@@ -23,6 +23,6 @@ const PANELS: ReadonlyMap<string, string> = new Map([
 export function initialOptionsOf(view: ViewName, id: string): ViewOptions {
   const panels = PANELS.get(id);
   if (view === "metrics" && panels !== undefined) return { panels };
-  const [chapter = ""] = (isPlayground(id) ? chapterOf(id) : id).split("/");
+  const [chapter] = (isPlayground(id) ? chapterOf(id) : id).split("/");
   return view === "cluster" && ABOUT_CONTROL_PLANE.has(chapter) ? { control: "shown" } : {};
 }

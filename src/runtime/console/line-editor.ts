@@ -187,12 +187,12 @@ function kill(line: Line, from: number, to: number): Line {
 
 /** One character back; a pair of surrogates is one character. */
 function charBefore({ text, cursor }: Line): number {
-  const isPair = cursor > 1 && /[\uDC00-\uDFFF]/.test(text[cursor - 1] ?? "");
+  const isPair = cursor > 1 && /[\uDC00-\uDFFF]/.test(text.charAt(cursor - 1));
   return Math.max(0, cursor - (isPair ? 2 : 1));
 }
 
 function charAfter({ text, cursor }: Line): number {
-  const isPair = /[\uD800-\uDBFF]/.test(text[cursor] ?? "");
+  const isPair = /[\uD800-\uDBFF]/.test(text.charAt(cursor));
   return Math.min(text.length, cursor + (isPair ? 2 : 1));
 }
 

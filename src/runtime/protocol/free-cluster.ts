@@ -110,7 +110,7 @@ function partitionSwitch(a: string, b: string): FaultSwitch {
 
 /** A component that is stopped and started with the commands that an administrator would use. */
 function componentSwitch(name: string, process: string, stop: string, start: string): FaultSwitch {
-  const host = process.split("/")[0] ?? "";
+  const host = process.split("/")[0];
   const overSsh = (line: string): Fault => ({ kind: "command", line: `ssh ${host} ${line}` });
   const parts = [`node ${host}`, `component ${name}`];
   return {

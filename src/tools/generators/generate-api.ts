@@ -189,15 +189,38 @@ interface Resource {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
+  readonly namespaced: boolean;
+  readonly verbs: readonly string[];
 }
 
-function kindsFile(all: Definitions, resources: readonly Resource[]): string {
+/** The name of each kind's type and schema, by `group/version/kind`. */
+function schemaNames(all: Definitions): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   for (const [definition, schema] of Object.entries(all)) {
     for (const { group, version, kind } of schema["x-kubernetes-group-version-kind"] ?? []) {
       names.set(`${group}/${version}/${kind}`, shortName(definition));
     }
   }
+  return names;
+}
+
+function storedFile(all: Definitions, resources: readonly Resource[]): string {
+  const names = schemaNames(all);
+  const rows = resources.flatMap(({ group, version, kind, namespaced, verbs }) => {
+    const name = names.get(`${group}/${version}/${kind}`);
+    // What cannot be watched, such as a TokenReview, is never stored.
+    if (name === undefined || !verbs.includes("watch")) return [];
+    const metadata = namespaced ? "NamespacedMeta" : "StoredMeta";
+    return [`export interface ${name} extends Api.${name} { readonly metadata: ${metadata} }\n`];
+  });
+  return `${HEADER}// The types of types.ts, with each kind as it is read from the API server.
+import type { NamespacedMeta, StoredMeta } from "../object.ts";
+import type * as Api from "./types.ts";
+export type * from "./types.ts";\n\n${rows.join("")}`;
+}
+
+function kindsFile(all: Definitions, resources: readonly Resource[]): string {
+  const names = schemaNames(all);
   const rows = resources.map((resource) => {
     const row = {
       shortNames: [],
@@ -221,6 +244,7 @@ export function generate(): Readonly<Record<string, string>> {
   const resources = readInput("resources.json") as readonly Resource[];
   return {
     "types.ts": typesFile(definitions),
+    "stored.ts": storedFile(definitions, resources),
     "schemas.ts": schemasFile(definitions),
     "resource-kinds.ts": kindsFile(definitions, resources),
   };

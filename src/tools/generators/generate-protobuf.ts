@@ -61,7 +61,7 @@ function fieldOf(pkg: string, line: string): Field | undefined {
   const json = /json:"([^"]*)"/u.exec(match?.[3] ?? "")?.[1];
   const wire = /protobuf:"\w+,(\d+)/u.exec(match?.[3] ?? "")?.[1];
   if (match === null || json === undefined || wire === undefined) return undefined;
-  const [name = "", ...options] = json.split(",");
+  const [name, ...options] = json.split(",");
   const type = match[2] ?? "";
   const isAlways = type.startsWith("*") || !options.includes("omitempty");
   const presence = isAlways ? "always" : "";

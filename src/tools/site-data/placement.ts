@@ -73,7 +73,7 @@ export function questionsIn(page: Text, pages: readonly Text[], quizzes: readonl
 export function movedFrom({ id, text }: Pick<Page, "id" | "text">): readonly (readonly [string, string, string])[] {
   const { moved = {} } = parse(/^---\n([^]*?)^---$/m.exec(text)?.[1] ?? "{}") as { moved?: Record<string, string> };
   return Object.entries(moved).map(([old, target]) => {
-    const [chapter = "", anchor = old] = target.split("#");
+    const [chapter, anchor = old] = target.split("#");
     return [old, chapter === "" ? id : chapter, anchor];
   });
 }

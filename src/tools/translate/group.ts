@@ -63,7 +63,7 @@ export function distinct(items: readonly Item[]): readonly Item[] {
 /** The file and line at which a unit's English begins. Quoting and wrapping can hide all but its first words. */
 export function sourceLocationOf(root: string, { path, unit }: Item): string {
   const text = readFileSync(join(root, path), "utf8");
-  const [line = ""] = unit.english.split("\n");
+  const [line] = unit.english.split("\n");
   const at = [200, 60, 30, 15].map((length) => text.indexOf(line.slice(0, length))).find((found) => found >= 0);
   return `${path}:${text.slice(0, at ?? 0).split("\n").length}`;
 }

@@ -15,7 +15,7 @@ export function canBeSaved(added: Texts, existing: Texts): boolean {
 
 /** The first part of each path, once. */
 export function topNamesOf(files: Texts): readonly string[] {
-  return [...new Set(Object.keys(files).map((path) => path.split("/")[0] ?? ""))];
+  return [...new Set(Object.keys(files).map((path) => path.split("/")[0]))];
 }
 
 /** Renames the files and directories at the top level with `uniqueFileName`. */

@@ -34,7 +34,7 @@ export function replayRequestFor(
 
 /** Whether the runs show nothing about the other rows of the question. */
 export function isOnlyAbout({ demonstrations = [] }: BenchCard, { offered, about = "" }: ReplayRequest): boolean {
-  const [question = ""] = about.split("/");
+  const [question] = about.split("/");
   const paths = offered.flatMap((index) => demonstrations[index]?.about ?? []);
   return paths.every((path) => !areRelated(path, question) || areRelated(path, about));
 }

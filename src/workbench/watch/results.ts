@@ -13,7 +13,7 @@ export interface Result {
 export function resultsOf(card: BenchCard, path: string, value: TruthValue): readonly Result[] {
   if (typeof value === "object" && !Array.isArray(value))
     return Object.entries(value).flatMap(([key, part]) => resultsOf(card, `${path}/${key}`, part));
-  const [id = "", ...parts] = path.split("/");
+  const [id, ...parts] = path.split("/");
   const question = card.predictions.find((prediction) => prediction.id === id);
   const cell = question?.kind === "table" ? question.columns.find((column) => column.id === parts[1]) : question;
   const nameOf = (part: string): string => CASE_NAMES[part] ?? labelsOf(card, id)(part);

@@ -64,7 +64,7 @@ export function answerHttp(
   now: number,
 ): PrometheusResponse {
   const { method = "GET", body = "" } = request;
-  const [path = "", ...search] = request.path.split("?");
+  const [path, ...search] = request.path.split("?");
   if (path === "/-/healthy") return plain(200, "Prometheus Server is Healthy.");
   if (path === "/-/ready") return plain(200, "Prometheus Server is Ready.");
   const endpoint = ENDPOINTS.find((candidate) => candidate.path.test(path));

@@ -87,7 +87,7 @@ export function* assumeAccounts(image: BuiltImage, owner: string): DockerSteps<F
       image.steps.some(
         ({ isAssumed, createdBy }) => isAssumed === true && (createdBy.includes(name) || createdBy.includes("/passwd")),
       ));
-  const [user = "", group = ""] = owner.split(":");
+  const [user, group = ""] = owner.split(":");
   const lacksUser = isMissing(user, passwd);
   const lacksGroup = isMissing(group, groups);
   if (!lacksUser && !lacksGroup) return [];

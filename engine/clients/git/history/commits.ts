@@ -47,7 +47,7 @@ export function mergeBase(repository: Repository, tips: readonly [string, string
 }
 
 export function subjectOf(message: string): string {
-  return (message.split("\n\n")[0] ?? "").trimEnd().replaceAll("\n", " ");
+  return message.split("\n\n")[0].trimEnd().replaceAll("\n", " ");
 }
 
 export function bodyOf(message: string): string {

@@ -48,7 +48,7 @@ export function formatCommit(git: Git, commit: Commit, { name, template }: Forma
       `CommitDate: ${dateIn(git, committer)}`,
     ],
   };
-  const shown = (name === "short" ? (message.split("\n\n")[0] ?? "") : message).trimEnd().split("\n");
+  const shown = (name === "short" ? message.split("\n\n")[0] : message).trimEnd().split("\n");
   return linesText([`commit ${title}`, ...(headers[name] ?? []), "", ...shown.map((text) => `    ${text}`)]);
 }
 

@@ -162,7 +162,7 @@ function revertOne(git: Git, reverted: Commit): void {
   if (problem !== undefined) throw revertFailure(problem);
   if (people === undefined) return;
   if (plainChanges({ from, to: files }).length === 0) throw nothingToCommit(git);
-  const message = `Revert "${reverted.message.split("\n")[0] ?? ""}"\n\nThis reverts commit ${reverted.id}.\n`;
+  const message = `Revert "${reverted.message.split("\n")[0]}"\n\nThis reverts commit ${reverted.id}.\n`;
   const made = writeCommit(repository, {
     tree: writeTree(repository.objects, files),
     parent: headId(repository),

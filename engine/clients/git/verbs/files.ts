@@ -114,7 +114,7 @@ export function* move(git: Git): GitSteps<void> {
   const hasSlash = !isIntoDirectory && words.at(-1)?.endsWith("/") === true;
   const moves: (readonly [string, string])[] = [];
   for (const source of sources) {
-    const target = isIntoDirectory ? absolutePath(`/${last}`, source.split("/").at(-1) ?? "").slice(1) : last;
+    const target = isIntoDirectory ? absolutePath(`/${last}`, source.split("/").at(-1)).slice(1) : last;
     const inside = pathsIn(work).filter((path) => `${path}/`.startsWith(`${source}/`));
     checkMove(git, { source, target: hasSlash && work.has(source) ? `${target}/` : target }, inside);
     if ((yield* readNames(absolutePath(root, `${target}/..`))) === undefined)

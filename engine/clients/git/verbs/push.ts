@@ -102,7 +102,7 @@ function updatesOf(git: Git, remote: Remote, refspecs: readonly string[]): reado
 }
 
 function updateOf(git: Git, remote: Remote, refspec: string): Update {
-  const [word = "", target] = refspec.replace(/^\+/, "").split(":");
+  const [word, target] = refspec.replace(/^\+/, "").split(":");
   const failure = (problem: string): Error =>
     exitError(`error: ${problem}\nerror: failed to push some refs to '${remote.url}'`, 1);
   if (/\*|^\+?:?$/.test(refspec)) throw notSimulatedError(`the refspec ${refspec}`);

@@ -36,7 +36,7 @@ export function compileSchema(root: unknown, unresolved: Set<string>): SchemaDoc
       if (draft < 2019) continue;
     }
     for (const [path, inner] of subschemasOf(schema))
-      if (isApplied(path.split("/")[0] ?? "", schema, draft)) reached.add(inner);
+      if (isApplied(path.split("/")[0], schema, draft)) reached.add(inner);
   }
   return document;
 }

@@ -21,7 +21,7 @@ export function openSchema(root: unknown, unresolved: Set<string>): SchemaDocume
   addToIndex(index, root, { base: ADDRESS, depth: 0 });
   const resolve = (schema: Fields, reference: string): unknown => {
     const address = resolveAddress(index.bases.get(schema) ?? ADDRESS, reference);
-    const [file = "", fragment = ""] = address.split("#");
+    const [file, fragment = ""] = address.split("#");
     if (!index.targets.has(file)) {
       if (file.startsWith("file://"))
         throw commandError(`failing loading ${goQuote(file)}: open ${file.slice(7)}: no such file or directory`);
@@ -69,7 +69,7 @@ function addToIndex(
   // Before draft 2019, a reference hides the keywords beside it.
   const id = index.draft < 2019 && "$ref" in schema ? "" : textAt(schema, index.draft === 4 ? "id" : "$id");
   const address = resolveAddress(base, id).replace(/#$/, "");
-  const [own = base] = address.split("#");
+  const [own] = address.split("#");
   index.bases.set(schema, own);
   for (const name of [address, ...["$anchor", "$dynamicAnchor"].map((key) => `${own}#${textAt(schema, key)}`)])
     if (!index.targets.has(name)) index.targets.set(name, schema);
@@ -89,7 +89,7 @@ function resolveAddress(base: string, reference: string): string {
   if (/^\w+:/.test(reference)) return reference;
   if (/^(?:#|$)/.test(reference)) return base + reference;
   const [, origin = "", directory = "/"] = /^(\w+:\/\/[^/]*)(.*\/)?/.exec(base) ?? [];
-  const [path = "", fragment] = reference.split("#");
+  const [path, fragment] = reference.split("#");
   return origin + absolutePath(directory, path) + (fragment === undefined ? "" : `#${fragment}`);
 }
 

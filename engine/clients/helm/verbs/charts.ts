@@ -12,7 +12,7 @@ import { crdFilesOf } from "../prepare.ts";
 
 export function* create({ args: [path = ""] }: HelmContext): CommandSteps<void> {
   yield* printLine(`Creating ${path}`);
-  const name = path.replace(/\/+$/, "").split("/").at(-1) ?? "";
+  const name = path.replace(/\/+$/, "").split("/").at(-1);
   if (!/^[\w.-]+$/.test(name)) throw commandError('chart name must match the regular expression "^[a-zA-Z0-9._-]+$"');
   for (const [file, content] of starterChart(name)) {
     if ((yield* read(`${path}/${file}`)) !== undefined)

@@ -296,12 +296,10 @@ function clusterServer(config: Fields, context: Fields | undefined, flags: Flags
 }
 
 function hostAndPort(server: string): string {
-  return (
-    server
-      .replace(/^\w+:\/\//, "")
-      .replace("localhost", "127.0.0.1")
-      .split("/")[0] ?? ""
-  );
+  return server
+    .replace(/^\w+:\/\//, "")
+    .replace("localhost", "127.0.0.1")
+    .split("/")[0];
 }
 
 export function findConfigEntry(config: Fields, part: string, name: string): Fields | undefined {

@@ -108,7 +108,7 @@ function withDefaults(flags: readonly Flag[], entries: readonly Fields[], path: 
     .flatMap((entry) => rowsAt(entry, "options"));
   for (const { name } of options) {
     if (!flags.some((flag) => flag.name === name))
-      throw preferencesError(`invalid flag ${text(name)} for command ${path.split(" ").at(-1) ?? ""}`);
+      throw preferencesError(`invalid flag ${text(name)} for command ${path.split(" ").at(-1)}`);
   }
   return flags.map((flag) => {
     const option = options.find(({ name }) => name === flag.name);

@@ -226,7 +226,7 @@ function fieldValue(path: string, pod: Fields | undefined): string {
 /** The container's own amount, whichever container the variable names. Source: describe.go describeContainerEnvVars. */
 function resourceValue(reference: Fields, container: Fields): string {
   const resource = textAt(reference, "resource");
-  const [part = "", name = ""] = resource.split(".");
+  const [part, name = ""] = resource.split(".");
   const quantity = textAt(container, "resources", part, name);
   if (quantity === "") return resource === "limits.cpu" || resource === "limits.memory" ? "node allocatable" : "0";
   return String(Math.ceil(inUnits(quantity, name) / Math.max(1, inUnits(textAt(reference, "divisor") || "1", name))));

@@ -38,7 +38,7 @@ function breakDown(rule: Fields): readonly SimpleRule[] {
 
 function combineResourceGroup(resource: string, group: string): string {
   if (group === "") return resource;
-  const [name = "", ...sub] = resource.split("/");
+  const [name, ...sub] = resource.split("/");
   return sub.length > 0 ? `${name}.${group}/${sub.join("/")}` : `${name}.${group}`;
 }
 
@@ -73,8 +73,8 @@ export function rulesTable(rules: readonly Fields[]): readonly string[] {
 
 /** Source: rbac SortableRuleSlice: by the text that Go prints for the rule. */
 function sortKey(rule: SimpleRule): string {
-  const [first = "", sub] = rule.resource.split("/");
-  const [plural = "", ...group] = first.split(".");
+  const [first, sub] = rule.resource.split("/");
+  const [plural, ...group] = first.split(".");
   const resource = sub === undefined ? plural : `${plural}/${sub}`;
   return `Verbs:${formatGoList(rule.verbs)},APIGroups:[${group.join(".")}],Resources:[${resource}],ResourceNames:${formatGoList(rule.names)},NonResourceURLs:${formatGoList(rule.urls)}`;
 }

@@ -23,7 +23,7 @@ export const childrenOf: (path: string) => readonly CommandEntry[] = memoizeByTe
 );
 
 export function nameOf(entry: CommandEntry): string {
-  return entry.path.split(" ").at(-1) ?? "";
+  return entry.path.split(" ").at(-1);
 }
 
 const flagsByPath = new Map<string, readonly Flag[]>();

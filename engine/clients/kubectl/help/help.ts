@@ -62,8 +62,7 @@ Usage:
 ${FOOTER}`;
 
 function listing(paths: readonly string[], width: number, { commands }: HelpTexts): string {
-  const row = (path: string): string =>
-    `  ${(path.split(" ").at(-1) ?? "").padEnd(width)} ${commands?.[path]?.summary ?? ""}`;
+  const row = (path: string): string => `  ${path.split(" ").at(-1).padEnd(width)} ${commands?.[path]?.summary ?? ""}`;
   return paths.map((path) => `${row(path).trimEnd()}\n`).join("");
 }
 

@@ -34,7 +34,7 @@ function modelOf(definitions: Definitions, schema: Fields, owner: string): Model
   // Map values without a schema inherit the map's description.
   const values =
     schema["additionalProperties"] === undefined ? (): Model => ({ kind: "anything", description }) : undefined;
-  const reference = textAt(schema, "$ref").split("/").at(-1) ?? "";
+  const reference = textAt(schema, "$ref").split("/").at(-1);
   if (reference !== "")
     return { kind: "reference", to: reference, of: () => modelNamed(definitions, reference), description };
   const type = textAt(schema, "type");

@@ -22,7 +22,7 @@ export function customColumnsOf(spec: string): readonly CustomColumn[] {
 
 /** Reads a template file: a line of headers, a line of paths. */
 export function customColumnsOfFile(text: string): readonly CustomColumn[] {
-  const [headers = "", paths = ""] = text.split("\n");
+  const [headers, paths = ""] = text.split("\n");
   if (!/\n./s.test(text))
     throw commandError(
       `invalid template, missing ${text === "" ? "header" : "spec"} line. Expected format is one line of space separated headers, one line of space separated column specs.`,

@@ -358,11 +358,11 @@ function parseOperand(stream: TokenStream, token: string): Operand {
   if (token === ".") return { kind: "dot", place };
   if (token.startsWith(".")) return { kind: "field", names: token.slice(1).split("."), place };
   if (token.startsWith("$")) {
-    const [name = "", ...names] = token.split(".");
+    const [name, ...names] = token.split(".");
     if (!stream.declared.includes(name)) throw commandError(`undefined variable ${JSON.stringify(name)}`);
     return { kind: "variable", name, names, place };
   }
-  const [name = "", ...names] = token.split(".");
+  const [name, ...names] = token.split(".");
   if (!stream.isFunction(name)) throw commandError(`function ${JSON.stringify(name)} not defined`);
   const call: Operand = { kind: "function", name, place };
   if (names.length === 0) return call;

@@ -208,7 +208,7 @@ function evaluateCommand(
   piped: readonly unknown[],
 ): unknown {
   if (head === undefined) return undefined;
-  const name = head.kind === "function" ? head.name : (head.place.source.split(".").at(-1) ?? "");
+  const name = head.kind === "function" ? head.name : head.place.source.split(".").at(-1);
   const call = { name, head, operands, piped, place };
   if (head.kind === "function") return callFunction(call, frame);
   const value = uncalledValue(head, frame);

@@ -64,7 +64,7 @@ export function parsePath(path: string): readonly PathNode[] {
 function parseNode(reader: Reader, character: string): readonly PathNode[] | undefined {
   const { input, position } = reader;
   if (input.startsWith("..", position)) {
-    reader.position += /[\w*]/.test(input[position + 2] ?? "") ? 1 : 2;
+    reader.position += /[\w*]/.test(input.charAt(position + 2)) ? 1 : 2;
     return [{ kind: "recursive" }];
   }
   if (character === ".") return [parseField(reader)];
@@ -99,7 +99,7 @@ function parseField(reader: Reader): PathNode {
     const character = reader.input[reader.position];
     if (character === undefined || /[\s.,[\]$@{}]/.test(character)) break;
     if (character === "\\") reader.position++;
-    name += reader.input[reader.position] ?? "";
+    name += reader.input.charAt(reader.position);
     reader.position++;
   }
   return name === "*" ? { kind: "wildcard" } : { kind: "field", name };
@@ -153,7 +153,7 @@ function takeUntil(reader: Reader, end: string, problem: string): string {
   let index = reader.position + 1;
   let quote = "";
   for (; index < reader.input.length; index++) {
-    const character = reader.input[index] ?? "";
+    const character = reader.input.charAt(index);
     if (quote === "" && reader.input.startsWith(end, index)) break;
     if (character === "\\") index++;
     else if (quote === "" && (character === "'" || character === '"')) quote = character;

@@ -61,7 +61,7 @@ function decorate(table: Table, options: TableOptions): Table {
   }
   if (options.labelColumns.length > 0) {
     const headers = options.labelColumns.map((label) => ({
-      name: (label.split("/").at(-1) ?? "").toUpperCase(),
+      name: label.split("/").at(-1).toUpperCase(),
       type: "string",
       priority: 0,
     }));

@@ -39,7 +39,7 @@ function attemptsOf({ path, args, flags }: Session): number {
     (flag) => flags.defined.has(flag) && listFlag(flags, flag).length > 0,
   );
   if (isFromFile) return 1;
-  const [verb = ""] = path.split(" ");
+  const [verb] = path.split(" ");
   if (path === "cluster-info") return DEFAULT_ATTEMPTS + 1;
   if (EXPANDING_COMMANDS.includes(path)) return DEFAULT_ATTEMPTS + (args[0] ?? "").split(",").length;
   return ATTEMPTS[path] ?? ATTEMPTS[verb] ?? DEFAULT_ATTEMPTS;

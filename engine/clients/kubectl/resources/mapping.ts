@@ -25,7 +25,7 @@ export function* mapperFor(session: Session, word: string): CommandSteps<Resourc
 }
 
 function byKind(mappings: readonly ResourceMapping[], word: string): ResourceMapping | undefined {
-  const [kind = "", ...rest] = word.split(".");
+  const [kind, ...rest] = word.split(".");
   const group = rest.join(".");
   return mappings.find(
     (candidate) =>

@@ -79,7 +79,7 @@ function* urlSpec(verb: string, path: string): CommandSteps<Fields> {
 
 function* resourceSpec(session: Session, verb: string, target: string): CommandSteps<Fields> {
   const { flags, config } = session;
-  const [resource = "", name = ""] = target.split("/");
+  const [resource, name = ""] = target.split("/");
   const mapping = yield* findMapping(session, resource);
   if (!VERBS.includes(verb)) yield* printStderr(`Warning: verb '${verb}' is not a known verb\n\n`);
   const namespace = boolFlag(flags, "all-namespaces") || mapping?.namespaced === false ? "" : config.namespace;
@@ -99,7 +99,7 @@ function* resourceSpec(session: Session, verb: string, target: string): CommandS
 function* findMapping(session: Session, resource: string): CommandSteps<ResourceMapping | undefined> {
   if (resource === "*") return undefined;
   const mappings = yield* tryDiscover(session);
-  const [name = "", ...group] = resource.toLowerCase().split(".");
+  const [name, ...group] = resource.toLowerCase().split(".");
   const found = mappings.find(
     (each) =>
       [each.plural, each.singular, ...each.shortNames].includes(name) &&

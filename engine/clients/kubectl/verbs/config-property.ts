@@ -42,7 +42,7 @@ type PropertyPath =
   | { readonly kind: "member"; readonly part: ConfigPart; readonly name: string; readonly member: string };
 
 function parseProperty(property: string): PropertyPath {
-  const [first = "", ...rest] = property.split(".");
+  const [first, ...rest] = property.split(".");
   if (first === "current-context") return { kind: "current-context" };
   if (property === "preferences.colors") return { kind: "colors" };
   if (!Object.hasOwn(ENTRY_KEYS, first)) throw commandError(`unable to parse ${property} after [] at api.Config`);

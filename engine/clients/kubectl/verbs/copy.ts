@@ -112,5 +112,5 @@ function* copyFromPod(session: Session, from: FileSpec, target: string): Command
 }
 
 function baseOf(path: string): string {
-  return path.replace(/\/+$/, "").split("/").at(-1) ?? path;
+  return path.replace(/\/+$/, "").split("/").at(-1);
 }

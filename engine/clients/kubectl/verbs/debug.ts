@@ -103,7 +103,7 @@ function checkedEnvPairs(session: Session): readonly string[] {
 
 function environment(session: Session): readonly Fields[] {
   return checkedEnvPairs(session).map((pair) => ({
-    name: pair.split("=")[0] ?? "",
+    name: pair.split("=")[0],
     value: pair.slice(pair.indexOf("=") + 1),
   }));
 }
@@ -243,7 +243,7 @@ function* debugCopy(session: DebugSession, info: Info, command: readonly string[
 }
 
 function parseSetImage(pair: string): readonly [name: string, image: string] {
-  return [pair.split("=")[0] ?? "", pair.slice(pair.indexOf("=") + 1)];
+  return [pair.split("=")[0], pair.slice(pair.indexOf("=") + 1)];
 }
 
 function copiedSpec({ flags }: Session, spec: Fields, images: ReadonlyMap<string, string>): Fields {

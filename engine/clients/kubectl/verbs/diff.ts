@@ -66,9 +66,7 @@ function* diffAll(session: Session): CommandSteps<number> {
     yield* eachPrunable(session, visited, function* addPruned(found) {
       files.push({ name: fileName(found), from: toYaml(found.object), to: undefined });
     });
-  const [program = "", ...diffArgs] = (session.invocation.environment["KUBECTL_EXTERNAL_DIFF"] || "diff -u -N").split(
-    " ",
-  );
+  const [program, ...diffArgs] = (session.invocation.environment["KUBECTL_EXTERNAL_DIFF"] || "diff -u -N").split(" ");
   const options = diffArgs.filter((word) => /^[a-zA-Z0-9=-]+$/.test(word));
   const isBuiltIn = program === "diff" && options.every((word) => /^-(u\d*|N)$/.test(word));
   return isBuiltIn ? yield* printUnifiedDiff(files, options) : yield* runExternalDiff({ program, options }, files);

@@ -59,7 +59,7 @@ function checkTarget(target: string): void {
 function* queryOf(session: Session): CommandSteps<Readonly<Record<string, string>>> {
   const target = textFlag(session.flags, "for");
   if (target === "") return {};
-  const [type = "", name = ""] = target.split("/");
+  const [type, name = ""] = target.split("/");
   const mapping = yield* mapperFor(session, type);
   const apiVersion = mapping.group === "" ? mapping.version : `${mapping.group}/${mapping.version}`;
   return {

@@ -72,7 +72,7 @@ interface ExplainTarget {
  */
 function* parseTarget(session: Session, query: string, apiVersion: string): CommandSteps<ExplainTarget> {
   if (query.includes("..")) throw commandError("invalid jsonpath syntax, first node must be field node");
-  const [type = "", ...path] = query.split(".");
+  const [type, ...path] = query.split(".");
   const mapping = yield* mappingOf(session, type, apiVersion);
   const full = `${mapping.plural}.${mapping.group}`;
   const hasGroup = apiVersion === "" && mapping.group !== "" && `${query}.`.startsWith(`${full}.`);
@@ -180,7 +180,7 @@ function describe(docs: OpenApiDocs, definition: string, field: string): string 
 
 function referenceOf(schema: Fields): string {
   const direct = textAt(schema, "$ref") || textAt(schema, "allOf", 0, "$ref");
-  return direct.split("/").at(-1) ?? "";
+  return direct.split("/").at(-1);
 }
 
 /** Follows references, array items and map values to the underlying schema. */
@@ -195,7 +195,7 @@ function resolveSchema(docs: OpenApiDocs, schema: Fields): Fields {
 
 function typeOf(schema: Fields): string {
   const reference = referenceOf(schema);
-  if (reference !== "") return reference.split(".").at(-1) ?? "";
+  if (reference !== "") return reference.split(".").at(-1);
   if (schema["items"] !== undefined) return `[]${typeOf(fieldsAt(schema, "items"))}`;
   if (at(schema, "additionalProperties") !== undefined && schema["properties"] === undefined)
     return `map[string]${typeOf(fieldsAt(schema, "additionalProperties"))}`;

@@ -144,7 +144,7 @@ function selectorOf(info: Info): Fields {
 function parseLabels(spec: string): Fields {
   return Object.fromEntries(
     spec.split(",").map((pair) => {
-      const [key = "", value, ...rest] = pair.split("=");
+      const [key, value, ...rest] = pair.split("=");
       if (value === undefined || rest.length > 0) throw commandError(`unexpected label spec: ${pair}`);
       if (key === "") throw commandError("unexpected empty label key");
       return [key, value] as const;

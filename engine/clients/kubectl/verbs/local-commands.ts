@@ -161,7 +161,7 @@ interface PortPair {
 }
 
 function portPair(spec: string, info: Info, pod: Info): PortPair {
-  const [first = "", second] = spec.split(":");
+  const [first, second] = spec.split(":");
   const requested = second ?? first;
   const remote = targetPort(requested, info, pod);
   const local = second === undefined ? (/^\d+$/.test(first) ? Number(first) : remote) : Number(first);

@@ -93,18 +93,18 @@ function usageError(message: string): Error {
 }
 
 function parseRemoval(spec: string): Taint {
-  const [pair = "", effect] = spec.split(":");
+  const [pair, effect] = spec.split(":");
   if (effect !== undefined && !EFFECTS.includes(effect))
     throw usageError(`invalid taint effect: ${effect}, unsupported taint effect`);
-  const key = effect === undefined ? pair : (pair.split("=")[0] ?? "");
+  const key = effect === undefined ? pair : pair.split("=")[0];
   const keyProblems = labelKeyProblems(key);
   if (keyProblems.length > 0) throw usageError(`invalid taint spec: ${spec}, ${keyProblems.join("; ")}`);
   return { key, value: "", effect: effect ?? "" };
 }
 
 function parseTaint(spec: string): Taint {
-  const [pair = "", effect, ...more] = spec.split(":");
-  const [key = "", value = "", ...rest] = pair.split("=");
+  const [pair, effect, ...more] = spec.split(":");
+  const [key, value = "", ...rest] = pair.split("=");
   const noEffect = effect === undefined;
   const keyProblems = labelKeyProblems(noEffect ? pair : key);
   if (keyProblems.length > 0) throw usageError(`invalid taint spec: ${spec}, ${keyProblems.join("; ")}`);

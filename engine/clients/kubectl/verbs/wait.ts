@@ -115,7 +115,7 @@ function parseCondition(spec: string): Condition {
 }
 
 function statusCondition(spec: string): (object: Fields) => boolean {
-  const [name = "", value = "true"] = spec.split("=");
+  const [name, value = "true"] = spec.split("=");
   return (object) => {
     const condition = rowsAt(object, "status", "conditions").find(
       (each) => text(each["type"]).toLowerCase() === name.toLowerCase(),

@@ -68,7 +68,7 @@ function matchesRule(admission: Admission, rule: ResourceRule): boolean {
 
 /** `pods`, `pods/status`; a star stands for any resource or, after the slash, any subresource. Source: predicates/rules/rules.go resource. */
 function matchesResource(rule: string, plural: string, subresource: string): boolean {
-  const [resource = "", ruleSubresource = ""] = rule.split("/");
+  const [resource, ruleSubresource = ""] = rule.split("/");
   return (resource === "*" || resource === plural) && (ruleSubresource === "*" || ruleSubresource === subresource);
 }
 

@@ -35,6 +35,6 @@ function fingerprint(identity: Identity): string {
 export function bearerToken(request: ApiRequest): string | undefined {
   const header = request.headers?.["authorization"];
   if (header === undefined) return undefined;
-  const [scheme = "", token = ""] = header.trim().split(" ");
+  const [scheme, token = ""] = header.trim().split(" ");
   return scheme.toLowerCase() === "bearer" && token !== "" ? token : undefined;
 }

@@ -52,13 +52,13 @@ function permission(group: string, resource: string, name: string): Permission {
 
 function permissionForUser(name: string): Permission {
   if (!name.startsWith(ACCOUNT_PREFIX)) return permission("", "users", name);
-  const [namespace = "", account = ""] = name.slice(ACCOUNT_PREFIX.length).split(":");
+  const [namespace, account = ""] = name.slice(ACCOUNT_PREFIX.length).split(":");
   return { group: "", resource: "serviceaccounts", name: account, namespace };
 }
 
 function groupsOf(name: string, requestedGroups: readonly string[]): readonly string[] {
   if (name === ANONYMOUS.name) return ["system:unauthenticated"];
-  const [namespace = ""] = name.slice(ACCOUNT_PREFIX.length).split(":");
+  const [namespace] = name.slice(ACCOUNT_PREFIX.length).split(":");
   const accountGroups = name.startsWith(ACCOUNT_PREFIX)
     ? ["system:serviceaccounts", `system:serviceaccounts:${namespace}`]
     : [];

@@ -60,7 +60,7 @@ function signature(body: string): string {
 
 /** The claims of a token that was signed here. */
 function claimsOf(token: string): TokenClaims | undefined {
-  const [header = "", payload = "", tokenSignature = ""] = token.split(".");
+  const [header, payload = "", tokenSignature = ""] = token.split(".");
   if (signature(`${header}.${payload}`) !== tokenSignature) return undefined;
   const base64 = payload.replaceAll("-", "+").replaceAll("_", "/");
   return JSON.parse(decodeBase64(base64.padEnd(Math.ceil(base64.length / 4) * 4, "="))) as TokenClaims;
@@ -151,7 +151,7 @@ const BOOTSTRAP_TOKEN = /^[a-z0-9]{6}\.[a-z0-9]{16}$/;
 
 /** Source: plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go. */
 function userOfBootstrapToken({ state, moment }: ServerTurn, token: string): User | undefined {
-  const [id = "", secret = ""] = token.split(".");
+  const [id, secret = ""] = token.split(".");
   const found = get(collectionAt(state, "secrets").objects, `kube-system/bootstrap-token-${id}`) as Secret | undefined;
   const read = (key: string): string => decodeBase64(found?.data?.[key] ?? "");
   const isExpired = (parseTime(read("expiration")) ?? Infinity) < timeOf(moment);

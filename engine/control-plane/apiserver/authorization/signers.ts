@@ -10,6 +10,6 @@ export function mayUseSigner(
   { verb, signer }: { readonly verb: "approve" | "sign"; readonly signer: string },
 ): boolean {
   const attributes = { user, verb, group: "certificates.k8s.io", resource: "signers", namespace: "" };
-  const names = [signer, `${signer.split("/")[0] ?? ""}/*`];
+  const names = [signer, `${signer.split("/")[0]}/*`];
   return names.some((name) => authorize(state, { ...attributes, name }).isAllowed);
 }

@@ -46,7 +46,7 @@ export function roleOf(row: RoleRow): KubernetesObject {
 }
 
 function parseRule(text: string): object {
-  const [verbs = "", target = "", names] = text.split(" ");
+  const [verbs, target = "", names] = text.split(" ");
   if (target.startsWith("url:")) return { nonResourceURLs: target.slice(4).split(","), verbs: verbs.split(",") };
   const colon = target.indexOf(":");
   return {

@@ -108,7 +108,8 @@ const language = withLibrary(new CelEnvironment({ ...OPTIONS, unlistedVariablesA
 function messageOf(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
   // cel-go says it in lower case.
-  return (text.split("\n")[0] ?? text)
+  return text
+    .split("\n")[0]
     .replace(/^No such key: index out of bounds, index (-?\d+) .*/, "index out of bounds: $1")
     .replace(/^No such key/, "no such key");
 }

@@ -56,9 +56,9 @@ function hexOf(text: string): string {
 
 /** `1.234500×10⁰³` */
 function scientific(value: number, digits: number): string {
-  const [mantissa = "", exponent = ""] = value.toExponential(digits).split("e");
+  const [mantissa, exponent = ""] = value.toExponential(digits).split("e");
   const raised = exponent.replace("+", "").replace(/\d+/, (number) => number.padStart(2, "0"));
-  return `${mantissa}×10${[...raised].map((digit) => (digit === "-" ? "⁻" : (SUPERSCRIPTS[Number(digit)] ?? ""))).join("")}`;
+  return `${mantissa}×10${[...raised].map((digit) => (digit === "-" ? "⁻" : SUPERSCRIPTS.charAt(Number(digit)))).join("")}`;
 }
 
 const SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";

@@ -267,7 +267,7 @@ interface Range extends Ip {
 
 function rangeOf(text: string): Range {
   if (!isCidr(text)) throw new RangeError("network address parse error during conversion from string");
-  const [ip = "", length = ""] = text.split("/");
+  const [ip, length = ""] = text.split("/");
   return { ip, length: BigInt(length) };
 }
 

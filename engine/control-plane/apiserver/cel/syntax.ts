@@ -71,7 +71,7 @@ function tokenize(source: string): { readonly tokens: readonly Token[]; readonly
  * Returns the unrecognized text: an unclosed string up to the line's end, or half an operator with the next character.
  */
 function unknownAt(source: string, at: number): string {
-  const first = source[at] ?? "";
+  const first = source.charAt(at);
   if (first === '"' || first === "'") return /^[^\n]*/.exec(source.slice(at))?.[0] ?? first;
   return /[=&|]/.test(first) ? source.slice(at, at + 2) : first;
 }

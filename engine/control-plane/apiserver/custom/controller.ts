@@ -125,7 +125,7 @@ function deleteCustomObjects(turn: ServerTurn, definition: CrdObject): void {
 /** Finishes the deletion of a terminating CRD once its last object is gone. */
 export function finalizeIfEmpty(turn: ServerTurn, prefix: string, event: CachedEvent): void {
   if (event.type !== "DELETED" || size(collectionAt(turn.state, prefix).objects) > 0) return;
-  const [group = "", plural = ""] = prefix.split("/");
+  const [group, plural = ""] = prefix.split("/");
   const definition = get(collectionAt(turn.state, DEFINITIONS).objects, `${plural}.${group}`) as CrdObject | undefined;
   if (definition?.metadata.deletionTimestamp !== undefined) removeCleanupFinalizer(turn, definition);
 }

@@ -72,7 +72,7 @@ function isDate(text: string): boolean {
 }
 
 function isDateTime(text: string): boolean {
-  const [date = "", time = ""] = text.toLowerCase().split("t");
+  const [date, time = ""] = text.toLowerCase().split("t");
   const found = /^(\d{2}):(\d{2}):(\d{2})(?:.\d+)?(?:z|[+-]\d{2}:\d{2})$/.exec(time);
   if (found === null || !isDate(date)) return false;
   const [hour = 0, minute = 0, second = 0] = found.slice(1).map(Number);

@@ -124,7 +124,7 @@ function multipleProblem(value: number, declared: number, path: string): readonl
 
 /** Formats a bound as Go does: as an int64 if `value` is an integer, and otherwise as a float64 with `%v`. */
 function goFloat(bound: number, value: number): string {
-  const [digits = "", exponent = "0"] = bound.toExponential().split("e");
+  const [digits, exponent = "0"] = bound.toExponential().split("e");
   const size = Number(exponent);
   if (Number.isInteger(value) || (size >= -4 && size < 6)) return String(bound);
   return `${digits}e${size < 0 ? "-" : "+"}${String(Math.abs(size)).padStart(2, "0")}`;

@@ -46,7 +46,7 @@ export function customAt(
   resourceKey: string,
 ): ServedResource | undefined {
   if (definitions === null) return undefined;
-  const [group = "", , plural = ""] = resourceKey.split("/");
+  const [group, , plural = ""] = resourceKey.split("/");
   const definition = get(definitions, `${plural}.${group}`) as CrdObject | undefined;
   return definition === undefined
     ? undefined

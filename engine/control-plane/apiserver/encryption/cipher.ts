@@ -31,7 +31,7 @@ export function providersFor(rules: readonly EncryptionRule[], key: string): rea
 
 function resourceOf(prefix: string): { readonly group: string; readonly plural: string } {
   const builtIn = builtInServed.find((served) => served.prefix === prefix)?.strategy;
-  const [group = "", plural = ""] = prefix.split("/");
+  const [group, plural = ""] = prefix.split("/");
   return builtIn?.stored ?? builtIn?.resource ?? { group, plural };
 }
 

@@ -1,7 +1,7 @@
 // Encryption at rest, at the edge between the server and etcd: the rest of the server sees only plain objects.
 // Follows kubernetes v1.36 staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go and
 // pkg/server/options/encryptionconfig/controller.
-import type { KubernetesObject } from "../../../api/object.ts";
+import type { KubernetesObject, StoredObject } from "../../../api/object.ts";
 import type { EncryptionReloaded } from "../../../api/server-files.ts";
 import type { Effect, Millis } from "../../../foundations/kernel/process.ts";
 import { forEach, get, keys, remove, set, values } from "../../../foundations/kernel/sorted-map.ts";
@@ -140,6 +140,6 @@ function cacheIfMissing(turn: ServerTurn, entry: KeyValue): void {
   const { prefix, name } = placeOf(entry.key);
   const collection = collectionAt(turn.state, prefix);
   if (!holdsApiObject(entry) || get(collection.objects, name) !== undefined) return;
-  const object = withResourceVersion(entry.value as KubernetesObject, entry.modRevision);
+  const object = withResourceVersion(entry.value as StoredObject, entry.modRevision);
   setCollection(turn, prefix, { ...collection, objects: set(collection.objects, name, object) });
 }

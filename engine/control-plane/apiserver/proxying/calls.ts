@@ -56,7 +56,7 @@ function forwardResponse(turn: ServerTurn, id: number, answer: Extract<Answer, {
 /** Parses the header lines after the status line. */
 function headersOf(head: readonly string[]): Readonly<Record<string, string>> {
   const headers = head.slice(1).map((line): [string, string] => {
-    const [name = "", ...value] = line.split(": ");
+    const [name, ...value] = line.split(": ");
     return [name.toLowerCase(), value.join(": ")];
   });
   return Object.fromEntries(headers.filter(([name]) => name !== "connection"));

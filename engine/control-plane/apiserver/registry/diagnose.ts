@@ -70,7 +70,7 @@ function visitRecord(value: unknown, plan: DecodePlan, context: VisitContext): v
  * path.
  */
 function fieldContext(name: string, key: string, path: string, outer: VisitContext): VisitContext {
-  const struct = goStructName(name.split(".")[0] ?? "");
+  const struct = goStructName(name.split(".")[0]);
   return { state: outer.state, struct, stack: [...outer.stack, key], path, type: typeNames.get(name) };
 }
 

@@ -87,15 +87,15 @@ const fieldsByType: ReadonlyMap<string, readonly GoField[]> = new Map(
     .trim()
     .split("\n")
     .map((line) => {
-      const [name = "", ...fields] = line.split(" ");
+      const [name, ...fields] = line.split(" ");
       return [name, fields.map(parseField)];
     }),
 );
 
 function parseField(text: string): GoField {
   if (text.startsWith("+")) return { name: "", key: "", kind: text };
-  const [names = "", kind = ""] = text.split(":");
-  const [name = "", key] = names.split("=");
+  const [names, kind = ""] = text.split(":");
+  const [name, key] = names.split("=");
   return { name, key: key ?? jsonKey(name), kind };
 }
 

@@ -93,7 +93,7 @@ export function validateCidr(text: string, path: string, errors: Errors, accepte
 }
 
 function legacyCidrError(text: string): string | undefined {
-  const [address = "", length = "0"] = text.split("/");
+  const [address, length = "0"] = text.split("/");
   if (hasLeadingZero(isIpv4(address) ? [...address.split("."), length] : [length]))
     return "must not have leading 0s in IP or prefix length";
   if (!isIpv4(address) && isIpv4Mapped(ipv6Groups(address) ?? [])) return "must not have an IPv4-mapped IPv6 address";
@@ -121,7 +121,7 @@ function validateCanonicalForm(text: string, { canonical, path, errors }: Canoni
 export function validateCanonicalCidr(text: string, path: string, errors: Errors): void {
   const syntaxErrors: Errors = [];
   validateCidr(text, path, syntaxErrors);
-  const [address = "", length = ""] = text.split("/");
+  const [address, length = ""] = text.split("/");
   if (syntaxErrors.length === 0)
     validateCanonicalForm(text, { canonical: `${canonicalIp(address)}/${length}`, path, errors });
   errors.push(...syntaxErrors);
@@ -129,7 +129,7 @@ export function validateCanonicalCidr(text: string, path: string, errors: Errors
 
 /** Validates an address with a prefix length, such as `10.9.8.7/24`. Source: IsValidInterfaceAddress. */
 export function validateInterfaceAddress(text: string, path: string, errors: Errors): void {
-  const [address = "", length = ""] = text.split("/");
+  const [address, length = ""] = text.split("/");
   if (isCidr(text))
     validateCanonicalForm(text, { canonical: `${canonicalIp(address)}/${Number(length)}`, path, errors });
   else errors.push(invalid(path, text, "must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)"));
@@ -182,7 +182,7 @@ export function isStrictSubset(inner: string, outer: string): boolean {
 }
 
 function parseCidrBits(cidr: string): { readonly bits: string; readonly length: number } {
-  const [address = "", length = "0"] = cidr.split("/");
+  const [address, length = "0"] = cidr.split("/");
   const bits = isIpv4(address)
     ? address.split(".").map((part) => Number(part).toString(2).padStart(8, "0"))
     : (ipv6Groups(address) ?? []).map((value) => value.toString(2).padStart(16, "0"));

@@ -13,7 +13,7 @@ export function ipWarnings(text: string, path: string): readonly string[] {
 /** Warns about a CIDR in a legacy or non-canonical form, or with bits set beyond its prefix length. */
 export function cidrWarnings(text: string, path: string): readonly string[] {
   if (!isCidr(text)) return [];
-  const [address = "", length = "0"] = text.split("/");
+  const [address, length = "0"] = text.split("/");
   const canonical = canonicalIp(address);
   const range = `${maskedIp(address, Number(length))}/${Number(length)}`;
   const hostRange = `${canonical}/${isIpv4(canonical) ? 32 : 128}`;

@@ -1,5 +1,5 @@
 // Handles the messages that the API server receives from etcd, and completes the client requests that wait for them.
-import type { KubernetesObject } from "../../../api/object.ts";
+import type { KubernetesObject, StoredObject } from "../../../api/object.ts";
 import { endWatches } from "../watching/closing.ts";
 import { type FromEtcd, type KeyValue, prefixEnd } from "../../etcd/messages.ts";
 import { hostOf, type Refused } from "../../../foundations/kernel/process.ts";
@@ -114,7 +114,7 @@ function resumeRequest(turn: ServerTurn, id: number): void {
 
 function withEntry(collection: Collection, prefix: string, entry: KeyValue): Collection["objects"] {
   const name = entry.key.slice(REGISTRY.length + prefix.length + 1);
-  return set(collection.objects, name, withResourceVersion(entry.value as KubernetesObject, entry.modRevision));
+  return set(collection.objects, name, withResourceVersion(entry.value as StoredObject, entry.modRevision));
 }
 
 /** Starts serving, beginning with the requests that arrived during startup. */

@@ -152,7 +152,7 @@ function resolveBoundObject(turn: ServerTurn, call: ServerCall, { boundObjectRef
   const key = kind === "Node" ? name : `${call.info.namespace}/${name}`;
   const object = get(collectionAt(turn.state, resource.prefix).objects, key);
   if (object === undefined) return refuse(notFound({ group: "", resource: resource.plural }, name));
-  const { uid = "" } = object.metadata;
+  const { uid } = object.metadata;
   if (expectedUid !== "" && expectedUid !== uid) {
     const message = `the UID in the bound object reference (${expectedUid}) does not match the UID in record. The object might have been deleted and then recreated`;
     return refuse(conflict({ group: "", resource: kind }, name, { message }));
@@ -168,7 +168,7 @@ function refsTo(turn: ServerTurn, kind: string, object: KubernetesObject): Bound
 
 function nodeRef(turn: ServerTurn, name: string): BoundObjectResult["refs"] {
   const node = get(collectionAt(turn.state, "minions").objects, name);
-  return node === undefined ? {} : { node: { name, uid: node.metadata.uid ?? "" } };
+  return node === undefined ? {} : { node: { name, uid: node.metadata.uid } };
 }
 
 /** As Go prints it: the core group has no name. */

@@ -1,12 +1,12 @@
 // After kubernetes v1.36 staging/src/k8s.io/apiserver/pkg/storage/cacher (cacher.go, watch_cache.go); not modelled: one cache per version, flow control of slow watchers.
-import type { KubernetesObject } from "../../../api/object.ts";
+import type { KubernetesObject, StoredObject } from "../../../api/object.ts";
 import { remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import type { Watcher } from "./watcher.ts";
 
 /** One collection as the API server knows it from etcd's watch. */
 export interface Collection {
   /** By `namespace/name`, or by name; each with the resourceVersion of its last change. */
-  readonly objects: SortedMap<string, KubernetesObject>;
+  readonly objects: SortedMap<string, StoredObject>;
   /** The last changes, newest last, in chunks so that adding one copies little. */
   readonly recent: readonly CachedEvent[];
   readonly older: readonly (readonly CachedEvent[])[];
@@ -21,8 +21,8 @@ export interface Collection {
 export interface CachedEvent {
   readonly revision: number;
   readonly type: "ADDED" | "MODIFIED" | "DELETED";
-  readonly object: KubernetesObject;
-  readonly previous: KubernetesObject | undefined;
+  readonly object: StoredObject;
+  readonly previous: StoredObject | undefined;
 }
 
 const EVENTS_PER_CHUNK = 64;
@@ -67,6 +67,6 @@ export function holdsApiObject(entry: { readonly value: unknown }): boolean {
 }
 
 /** Stamps an object with its etcd revision. */
-export function withResourceVersion(object: KubernetesObject, revision: number): KubernetesObject {
+export function withResourceVersion<Kind extends KubernetesObject>(object: Kind, revision: number): Kind {
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } };
 }

@@ -1,6 +1,6 @@
 // Applies etcd's watch events to the cache, and fans them out to watchers and to the server's built-in controllers.
 import { syncApiServiceAvailability } from "../proxying/availability.ts";
-import type { KubernetesObject } from "../../../api/object.ts";
+import type { KubernetesObject, StoredObject } from "../../../api/object.ts";
 import type { FromServer, WatchEvent } from "../../../api/wire.ts";
 import type { KeyEvent } from "../../etcd/messages.ts";
 import type { Note } from "../../../foundations/kernel/note.ts";
@@ -53,9 +53,9 @@ function applyEtcdEvent(turn: ServerTurn, event: KeyEvent, pending: PendingEtcdR
   else syncFlowSchemas(turn, prefix, cached);
 }
 
-function cachedEvent(event: KeyEvent, previous: KubernetesObject | undefined): CachedEvent {
+function cachedEvent(event: KeyEvent, previous: StoredObject | undefined): CachedEvent {
   const { revision, entry } = event;
-  const value = (entry ?? event.previous)?.value as KubernetesObject;
+  const value = (entry ?? event.previous)?.value as StoredObject;
   const object = withResourceVersion(value, revision);
   if (entry === undefined) return { revision, type: "DELETED", object, previous };
   return { revision, type: event.previous === undefined ? "ADDED" : "MODIFIED", object, previous };
@@ -65,7 +65,7 @@ const reasons = { ADDED: "ObjectCreated", MODIFIED: "ObjectUpdated", DELETED: "O
 
 function noteOf(event: CachedEvent, prefix: string, pending: PendingEtcdRequest | undefined): Note {
   const { kind = "", metadata } = event.object;
-  const { name = "", namespace, uid } = metadata;
+  const { name, namespace, uid } = metadata;
   return {
     reason: reasons[event.type],
     object: {

@@ -1,6 +1,6 @@
 // When a volume may be taken from a node that cannot confirm that it has unmounted it.
 // After kubernetes pkg/controller/volume/attachdetach/reconciler/reconciler.go.
-import type { Node, VolumeAttachment } from "../../../api/generated/types.ts";
+import type { Node, VolumeAttachment } from "../../../api/generated/stored.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import { readClock, readMemory, requeueAfter, type Sync, updateMemory } from "../sync.ts";
@@ -27,7 +27,7 @@ export function mayStillUseVolumes(node: Node | undefined): boolean {
 
 /** Whether an attachment must stay although no Pod on its node may need it. If so, the node is synced again when the wait ends. */
 export function* awaitsUnmount(
-  { metadata: { name = "" }, spec, status }: VolumeAttachment,
+  { metadata: { name }, spec, status }: VolumeAttachment,
   { node, isWanted }: { readonly node: Node | undefined; readonly isWanted: boolean },
 ): Sync<boolean> {
   if (!status.attached) return false;

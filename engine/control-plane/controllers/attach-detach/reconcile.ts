@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/controller/volume/attachdetach attach_detach_controller.go, reconciler/reconciler.go, `statusupdater`; not modelled:
 // in-tree plugins. A VolumeAttachment is the CSI way, and its `attached` is set by the driver's attacher.
-import type { Node, PersistentVolume, Pod, VolumeAttachment } from "../../../api/generated/types.ts";
+import type { Node, PersistentVolume, Pod, VolumeAttachment } from "../../../api/generated/stored.ts";
 import { claimNameOf } from "../../../api/claim-name.ts";
 import { attachedVolumeName } from "../../../api/network-disk.ts";
 import { sha256 } from "../../../foundations/formats/encoding/sha256.ts";
@@ -77,7 +77,7 @@ function desiredVolumesOn(name: string, lister: Lister): ReadonlyMap<string, Des
   for (const pod of lister.by(mountingPods, "node", name)) {
     if (isTerminal(pod)) continue;
     for (const volume of volumesOf(pod, lister)) {
-      const key = volume.metadata.name ?? "";
+      const key = volume.metadata.name;
       wanted.set(key, { volume, pods: [...(wanted.get(key)?.pods ?? []), pod] });
     }
   }
@@ -94,7 +94,7 @@ function* syncNode(name: string): Sync {
   const attached = present.filter((attachment) => attachment.status.attached && !toDetach.includes(attachment));
   if (node !== undefined) yield* updateAttachedVolumes(node, attached, { wanted, lister });
   for (const { metadata } of toDetach) {
-    const response = yield* send(deleteRequest({ resource: volumeAttachments.resource, name: metadata.name ?? "" }));
+    const response = yield* send(deleteRequest({ resource: volumeAttachments.resource, name: metadata.name }));
     if (!isSuccess(response) && response.code !== 404) return retry(errorMessageOf(response));
   }
   for (const [volumeName, { volume, pods }] of wanted) {
@@ -151,7 +151,7 @@ function* updateAttachedVolumes(
     for (const pod of wanted.get(volumeNameOf(attachment))?.pods ?? [])
       yield* recordEvent({ object: pod, type: "Normal", reason: "SuccessfulAttachVolume", message });
   }
-  const target = { resource: nodes.resource, name: node.metadata.name ?? "", subresource: "status" };
+  const target = { resource: nodes.resource, name: node.metadata.name, subresource: "status" };
   const body = { status: { volumesAttached: volumesAttached.length === 0 ? null : volumesAttached } };
   yield* send(patchRequest(target, { dialect: "strategic", body }));
 }
@@ -162,14 +162,14 @@ function* reportMultiAttach(
   others: readonly VolumeAttachment[],
   { name, lister }: { readonly name: string; readonly lister: Lister },
 ): Sync<undefined> {
-  const volumeName = volume.metadata.name ?? "";
+  const volumeName = volume.metadata.name;
   const key = `${volumeName} ${name}`;
   if (get(yield* readMemory<Memory>(), key) === true) return undefined;
   yield* updateMemory<Memory>((memory) => set(memory, key, true));
   const users = others
     .flatMap(({ spec }) => lister.by(mountingPods, "node", spec.nodeName))
     .filter((pod) => !isTerminal(pod) && volumesOf(pod, lister).includes(volume))
-    .map(({ metadata }) => metadata.name ?? "");
+    .map(({ metadata }) => metadata.name);
   const detail =
     users.length === 0
       ? "Volume is already exclusively attached to one node and can't be attached to another"
@@ -181,9 +181,9 @@ function* reportMultiAttach(
 
 /** Returns the Pod's CSI volumes whose driver requires attachment. */
 function volumesOf(pod: Pod, lister: Lister): readonly PersistentVolume[] {
-  const { namespace = "" } = pod.metadata;
+  const { namespace } = pod.metadata;
   return (pod.spec.volumes ?? []).flatMap((mounted) => {
-    const claimName = claimNameOf(pod.metadata.name ?? "", mounted);
+    const claimName = claimNameOf(pod.metadata.name, mounted);
     const claim = claimName === undefined ? undefined : lister.get(claims, `${namespace}/${claimName}`);
     const volume = lister.get(persistentVolumes, claim?.spec.volumeName ?? "");
     const driver = volume?.spec.csi?.driver;
@@ -203,7 +203,7 @@ function uniqueName(attachment: VolumeAttachment, lister: Lister): string {
 }
 
 function* attach(volume: PersistentVolume, pods: readonly Pod[], node: string): Sync<string | undefined> {
-  const { name = "" } = volume.metadata;
+  const { name } = volume.metadata;
   const { driver = "", volumeHandle = "" } = volume.spec.csi ?? {};
   yield* updateMemory<Memory>((memory) => remove(memory, `${name} ${node}`));
   const body = {

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go.
-import type { ClusterRole, PolicyRule } from "../../../api/generated/types.ts";
+import type { ClusterRole, PolicyRule } from "../../../api/generated/stored.ts";
 import { keyOf } from "../../../api/object.ts";
 import { patchRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
@@ -32,7 +32,7 @@ function* syncRole(key: string, { lister }: ControllerContext<null>): Sync {
   if (role?.aggregationRule === undefined) return DONE;
   const rules = rulesFor(role, lister.list(clusterRoles));
   if (isSame(rules, role.rules ?? [])) return DONE;
-  const { name = "" } = role.metadata;
+  const { name } = role.metadata;
   const body = { kind: "ClusterRole", apiVersion: "rbac.authorization.k8s.io/v1", metadata: { name }, rules };
   const request = patchRequest({ resource: clusterRoles.resource, name }, { dialect: "apply", body });
   const response = yield* send({ ...request, query: { fieldManager: NAME, force: "true" } });
@@ -42,7 +42,7 @@ function* syncRole(key: string, { lister }: ControllerContext<null>): Sync {
 function rulesFor({ metadata, aggregationRule }: ClusterRole, all: readonly ClusterRole[]): readonly PolicyRule[] {
   const others = all
     .filter((role) => role.metadata.name !== metadata.name)
-    .toSorted((one, other) => compareStrings(one.metadata.name ?? "", other.metadata.name ?? ""));
+    .toSorted((one, other) => compareStrings(one.metadata.name, other.metadata.name));
   const rules: PolicyRule[] = [];
   for (const selector of aggregationRule?.clusterRoleSelectors ?? []) {
     const selected = others.filter((role) => isEmptySelector(selector) || selects(selector, role.metadata.labels));

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/controller/cronjob/cronjob_controllerv2.go, utils.go; time zones: see zone.ts.
-import type { CronJob, Job, ObjectReference } from "../../../api/generated/types.ts";
+import type { CronJob, Job, ObjectReference } from "../../../api/generated/stored.ts";
 import { dateText } from "../../../foundations/formats/date-text.ts";
-import { controllerOf } from "../../../api/object.ts";
+import { controllerOf, type Named } from "../../../api/object.ts";
 import { createRequest, deleteRequest, getRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
 import { dateOf, parseDate, printDate } from "../dates.ts";
@@ -90,7 +90,7 @@ function* syncCronJob(key: string, situation: ControllerContext<null>): Sync {
   const { lister } = situation;
   const found = lister.get(cronJobs, key);
   if (found === undefined) return DONE;
-  const { uid = "", namespace = "", name = "" } = found.metadata;
+  const { uid, namespace, name } = found.metadata;
   const children = lister.by(jobs, "controller", uid);
   const state: CronSyncState = { cron: found, isChanged: false, date: dateOf(situation) };
   yield* cleanUp(state, children);
@@ -127,7 +127,7 @@ function* cleanUp(state: CronSyncState, children: readonly Job[]): Sync<void> {
 }
 
 function* deleteJob(state: CronSyncState, job: Job): Sync<boolean> {
-  const { namespace = "", name = "", uid } = job.metadata;
+  const { namespace, name, uid } = job.metadata;
   const target = { resource: jobs.resource, namespace, name };
   const response = yield* send(deleteRequest(target, { propagationPolicy: "Background" }));
   if (!isSuccess(response)) {
@@ -205,7 +205,7 @@ function* updateStatusFromJobs(state: CronSyncState, children: readonly Job[]): 
 
 /** Removes a finished Job from `status.active`. */
 function* removeFinishedJob(state: CronSyncState, job: Job, finished: string): Sync<void> {
-  const { name = "", uid } = job.metadata;
+  const { name, uid } = job.metadata;
   setActive(
     state,
     (state.cron.status?.active ?? []).filter((reference) => reference.uid !== uid),
@@ -219,8 +219,8 @@ function* removeFinishedJob(state: CronSyncState, job: Job, finished: string): S
  * Warns about a running Job that is not in `status.active`, after checking that the cached CronJob is not merely stale.
  */
 function* checkUnexpectedJob(state: CronSyncState, job: Job): Sync<void> {
-  const { namespace = "", name = "", uid } = job.metadata;
-  const target = { resource: cronJobs.resource, namespace, name: state.cron.metadata.name ?? "" };
+  const { namespace, name, uid } = job.metadata;
+  const target = { resource: cronJobs.resource, namespace, name: state.cron.metadata.name };
   const fresh = yield* send(getRequest(target));
   const latest = isSuccess(fresh) ? objectOf<CronJob>(fresh) : undefined;
   if (latest?.status?.active?.some((reference) => reference.uid === uid) === true) {
@@ -261,7 +261,7 @@ function* dropMissing(state: CronSyncState, children: readonly Job[]): Sync<{ re
 
 function* startJob(state: CronSyncState, time: number, nextDelay: () => number): Sync<NextSync> {
   const { cron } = state;
-  const { namespace = "" } = cron.metadata;
+  const { namespace } = cron.metadata;
   const job = jobOf(cron, time);
   const active = cron.status?.active ?? [];
   const isProcessed =
@@ -285,11 +285,11 @@ function* startJob(state: CronSyncState, time: number, nextDelay: () => number):
 
 function* createJob(
   state: CronSyncState,
-  job: Job,
+  job: Named<Job>,
   time: number,
 ): Sync<Job | { readonly failure: string } | undefined> {
   const { cron } = state;
-  const { namespace = "", name = "" } = job.metadata;
+  const { namespace, name } = job.metadata;
   const response = yield* send(createRequest({ resource: jobs.resource, namespace }, job));
   if (response.code === 409) return yield* existingJob(state, name);
   if (isSuccess(response)) {
@@ -315,7 +315,7 @@ function* createJob(
  * already active.
  */
 function* existingJob(state: CronSyncState, name: string): Sync<Job | { readonly failure: string } | undefined> {
-  const { namespace = "", uid } = state.cron.metadata;
+  const { namespace, uid } = state.cron.metadata;
   const found = yield* send(getRequest({ resource: jobs.resource, namespace, name }));
   if (!isSuccess(found)) return { failure: errorMessageOf(found) };
   const job = objectOf<Job>(found);
@@ -338,16 +338,16 @@ function* stopActive(state: CronSyncState, namespace: string): Sync<{ readonly f
 }
 
 function listAsActive(state: CronSyncState, { metadata }: Job, time: number): void {
-  const { name = "", uid = "", resourceVersion = "" } = metadata;
-  const { namespace = "" } = state.cron.metadata;
+  const { name, uid, resourceVersion } = metadata;
+  const { namespace } = state.cron.metadata;
   const reference = { kind: "Job", namespace, name, uid, apiVersion: "batch/v1", resourceVersion };
   setActive(state, [...(state.cron.status?.active ?? []), reference]);
   state.cron = { ...state.cron, status: { ...state.cron.status, lastScheduleTime: printDate(time) } };
   state.isChanged = true;
 }
 
-function jobOf(cron: CronJob, time: number): Job {
-  const { name = "", namespace = "" } = cron.metadata;
+function jobOf(cron: CronJob, time: number): Named<Job> {
+  const { name, namespace } = cron.metadata;
   const { metadata, spec } = cron.spec.jobTemplate;
   const scheduled = printLocalTime(zoneNamed(cron.spec.timeZone ?? "UTC") ?? UTC, time);
   const annotations = { ...metadata?.annotations, "batch.kubernetes.io/cronjob-scheduled-timestamp": scheduled };
@@ -363,7 +363,7 @@ function jobOf(cron: CronJob, time: number): Job {
     },
     spec,
     status: {},
-  } as Job;
+  } as Named<Job>;
 }
 
 interface DueTime {

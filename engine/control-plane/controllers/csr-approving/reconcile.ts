@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/certificates/approver/sarapprove.go.
-import type { CertificateSigningRequest } from "../../../api/generated/types.ts";
+import type { CertificateSigningRequest } from "../../../api/generated/stored.ts";
 import { COMMON_NAME, readSigningRequest } from "../../../api/x509/signing-request.ts";
 import { createRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
@@ -57,7 +57,7 @@ function* approve(request: CertificateSigningRequest, description: string, now: 
     kind: "CertificateSigningRequest",
     status: { ...request.status, conditions: [...(request.status?.conditions ?? []), condition] },
   };
-  const target = { resource: signingRequests.resource, name: request.metadata.name ?? "", subresource: "approval" };
+  const target = { resource: signingRequests.resource, name: request.metadata.name, subresource: "approval" };
   const response = yield* send(updateRequest(target, body));
   return isSuccess(response) ? DONE : retry(errorMessageOf(response));
 }

@@ -1,6 +1,6 @@
 // Deletes expired CertificateSigningRequests.
 // Follows kubernetes v1.36 pkg/controller/certificates/cleaner/cleaner.go, which shares the signer's service account.
-import type { CertificateSigningRequest } from "../../../api/generated/types.ts";
+import type { CertificateSigningRequest } from "../../../api/generated/stored.ts";
 import { decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
 import { validUntil } from "../../../api/x509/certificate.ts";
 import { deleteRequest } from "../../../api-client/requests.ts";
@@ -18,7 +18,7 @@ export function* scheduleCleanup(request: CertificateSigningRequest, situation: 
   const remainingMillis = expiryOf(request) - dateOf(situation);
   if (remainingMillis === Number.POSITIVE_INFINITY) return;
   const scanHour = Math.floor((situation.now + Math.max(remainingMillis, 0)) / HOUR_MILLIS) + 1;
-  yield* requeueAfter(`${CLEANUP_KEY_PREFIX}${request.metadata.name ?? ""}`, scanHour * HOUR_MILLIS - situation.now);
+  yield* requeueAfter(`${CLEANUP_KEY_PREFIX}${request.metadata.name}`, scanHour * HOUR_MILLIS - situation.now);
 }
 
 export function* deleteIfExpired(name: string, situation: ControllerContext<null>): Sync {

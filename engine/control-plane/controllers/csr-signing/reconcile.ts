@@ -1,6 +1,6 @@
 // Follows kubernetes v1.36 pkg/controller/certificates/signer/signer.go; not modelled: signing a request that openssl
 // could not have made, which gets a placeholder certificate.
-import type { CertificateSigningRequest } from "../../../api/generated/types.ts";
+import type { CertificateSigningRequest } from "../../../api/generated/stored.ts";
 import { encodeBase64 } from "../../../foundations/formats/encoding/base64.ts";
 import { type CertificateTemplate, issue, readRequestSubjectAndKey } from "../../../api/x509/certificate.ts";
 import { CLUSTER_AUTHORITY } from "../../../api/x509/cluster-authority.ts";
@@ -69,7 +69,7 @@ function writeStatus(
   request: CertificateSigningRequest,
   status: CertificateSigningRequest["status"],
 ): Sync<ApiResponse> {
-  const target = { resource: signingRequests.resource, name: request.metadata.name ?? "", subresource: "status" };
+  const target = { resource: signingRequests.resource, name: request.metadata.name, subresource: "status" };
   const kind = { apiVersion: "certificates.k8s.io/v1", kind: "CertificateSigningRequest" };
   return send(updateRequest(target, { ...request, ...kind, status }));
 }

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/daemon/daemon_controller.go NodeShouldRunDaemonPod, util/daemonset_util.go.
-import type { DaemonSet, Node, Pod, PodSpec, Toleration } from "../../../api/generated/types.ts";
+import type { DaemonSet, Node, Pod, PodSpec, Toleration } from "../../../api/generated/stored.ts";
 import { matchesRequired, requiredNodesOf } from "../../../api/selectors/node-affinity.ts";
 import { isTolerated, blocksScheduling } from "../../../api/selectors/tolerations.ts";
 
@@ -41,7 +41,7 @@ export interface Placement {
 
 export function placementOn(node: Node, set: DaemonSet): Placement {
   const spec = set.spec.template.spec;
-  const { name = "" } = node.metadata;
+  const { name } = node.metadata;
   const never = { shouldRun: false, mayStay: false };
   if (spec === undefined || ((spec.nodeName ?? "") !== "" && spec.nodeName !== name)) return never;
   if (!matchesRequired(requiredNodesOf(spec), node)) return never;

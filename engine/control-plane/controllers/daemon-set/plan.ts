@@ -1,6 +1,6 @@
 // Plans a DaemonSet's rolling update: which Pods to create and delete. Follows kubernetes v1.36
 // pkg/controller/daemon/update.go.
-import type { DaemonSet, Node, Pod } from "../../../api/generated/types.ts";
+import type { DaemonSet, Node, Pod } from "../../../api/generated/stored.ts";
 import { scaledValueUp } from "../../../api/int-or-string.ts";
 import { parseDate } from "../dates.ts";
 import { compareStrings } from "../edit.ts";
@@ -35,7 +35,7 @@ export function byAge(one: Pod, other: Pod): number {
   return (
     unscheduledRank(one) - unscheduledRank(other) ||
     (parseDate(one.metadata.creationTimestamp) ?? 0) - (parseDate(other.metadata.creationTimestamp) ?? 0) ||
-    compareStrings(one.metadata.name ?? "", other.metadata.name ?? "")
+    compareStrings(one.metadata.name, other.metadata.name)
   );
 }
 

@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/controller/daemon/daemon_controller.go, update.go; not modelled: the garbage collection of back-off records.
-import type { ControllerRevision, DaemonSet, Node, Pod } from "../../../api/generated/types.ts";
-import { controllerOf, keyOf, type KubernetesObject } from "../../../api/object.ts";
+import type { ControllerRevision, DaemonSet, Node, Pod } from "../../../api/generated/stored.ts";
+import { controllerOf, type Draft, keyOf, type Named, type StoredObject } from "../../../api/object.ts";
 import { podTemplateHash, revisionData } from "../../../api/hash.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
 import { get, set as put, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
@@ -127,11 +127,11 @@ function whenPodChanges(
 function ownerOf(pod: Pod, lister: Lister): DaemonSet | undefined {
   const reference = controllerOf(pod);
   if (reference?.kind !== "DaemonSet") return undefined;
-  const found = lister.get(daemonSets, `${pod.metadata.namespace ?? ""}/${reference.name}`);
+  const found = lister.get(daemonSets, `${pod.metadata.namespace}/${reference.name}`);
   return found?.metadata.uid === reference.uid ? found : undefined;
 }
 
-function matches(candidate: DaemonSet, { metadata }: KubernetesObject): boolean {
+function matches(candidate: DaemonSet, { metadata }: StoredObject): boolean {
   return selects(candidate.spec.selector, metadata.labels);
 }
 
@@ -145,12 +145,12 @@ function setsOfNode(before: Node | undefined, after: Node | undefined, lister: L
   const isUnchanged =
     isSame(before?.metadata.labels, after.metadata.labels) && isSame(before?.spec?.taints, after.spec?.taints);
   if (before !== undefined && isUnchanged) return [];
-  const { name = "" } = after.metadata;
+  const { name } = after.metadata;
   return lister
     .list(daemonSets)
     .filter((candidate) => {
       const { shouldRun, mayStay } = placementOn(after, candidate);
-      const ownedPods = lister.by(pods, "controller", candidate.metadata.uid ?? "");
+      const ownedPods = lister.by(pods, "controller", candidate.metadata.uid);
       const hasPod = ownedPods.some((pod) => pod.spec.nodeName === name);
       return hasPod ? !mayStay || (candidate.status?.numberMisscheduled ?? 0) > 0 : shouldRun;
     })
@@ -191,7 +191,7 @@ interface History {
 
 function* findHistory(set: DaemonSet, lister: Lister): Sync<History | { readonly failure: string }> {
   const data = revisionData(set.spec.template);
-  const { name = "", namespace = "", annotations } = set.metadata;
+  const { name, namespace, annotations } = set.metadata;
   const hash = podTemplateHash(set.spec.template, set.status?.collisionCount);
   const { objects: all, failure } = yield* claim<ControllerRevision>(
     { ...claimantOf(set), claimed: controllerRevisions as never },
@@ -207,7 +207,7 @@ function* findHistory(set: DaemonSet, lister: Lister): Sync<History | { readonly
       ownerReferences: [controllerReference(set, DAEMON_SET)],
     },
     data,
-  } as unknown as ControllerRevision;
+  } as unknown as Named<ControllerRevision>;
   const current = all
     .filter((revision) => hasSameData(revision, desired))
     .toSorted(byRevision)
@@ -260,7 +260,7 @@ function* updateDaemonSet(context: DaemonSyncContext, old: readonly ControllerRe
   }
   const live = new Set<string>();
   for (const all of (yield* podsByNode(context)).values()) {
-    for (const { metadata } of all) live.add(`${set.metadata.name ?? ""}-${metadata.labels?.[HASH_LABEL] ?? ""}`);
+    for (const { metadata } of all) live.add(`${set.metadata.name}-${metadata.labels?.[HASH_LABEL] ?? ""}`);
   }
   return yield* truncate(old, live, set.spec.revisionHistoryLimit ?? 10);
 }
@@ -272,14 +272,14 @@ function* manage(
 ): Sync<string | undefined> {
   const changes: DaemonPodChanges = { create: [], remove: [] };
   for (const node of context.allNodes) {
-    const { name = "" } = node.metadata;
+    const { name } = node.metadata;
     const here = nodeToPods.get(name);
     const { shouldRun, mayStay } = placementOn(node, context.set);
     if (shouldRun && here === undefined) changes.create.push(name);
     else if (mayStay) yield* planNodeCleanup(context, { node: name, here: here ?? [], shouldRun }, changes);
     else changes.remove.push(...(here ?? []).filter((pod) => !isDeleting(pod)));
   }
-  const known = new Set(context.allNodes.map(({ metadata }) => metadata.name ?? ""));
+  const known = new Set(context.allNodes.map(({ metadata }) => metadata.name));
   for (const [node, here] of nodeToPods) {
     if (!known.has(node))
       changes.remove.push(...here.filter((pod) => (pod.spec.nodeName ?? "") === "" && !isDeleting(pod)));
@@ -318,7 +318,7 @@ function* planNodeCleanup(
 /** Failed Pods are deleted with a backoff, to avoid a hot loop with a kubelet that keeps rejecting them. */
 function* mayKill(context: DaemonSyncContext, node: string, pod: Pod): Sync<boolean> {
   const { key, set, now } = context;
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   if (phaseOf(pod) === "Succeeded") {
     const message = `Found succeeded daemon pod ${namespace}/${name} on node ${node}, will try to delete it`;
     yield* recordEvent({ object: set, type: "Normal", reason: "SucceededDaemonPod", message });
@@ -347,7 +347,7 @@ function* applyChanges(context: DaemonSyncContext, changes: DaemonPodChanges): S
     const facts = { create: create.length, remove: victims.length };
     yield* recordNote({
       reason: "DaemonPodsPlanned",
-      object: { kind: "DaemonSet", name: set.metadata.name ?? "" },
+      object: { kind: "DaemonSet", name: set.metadata.name },
       facts,
     });
   }
@@ -375,7 +375,7 @@ function* changeExpectations(change: (expectations: Expectations) => Expectation
   yield* updateMemory<Memory>((memory) => ({ ...memory, expectations: change(memory.expectations) }));
 }
 
-function podFor({ set, hash }: DaemonSyncContext, node: string): Pod {
+function podFor({ set, hash }: DaemonSyncContext, node: string): Draft<Pod> {
   const pod = podFromTemplate(set.spec.template, set, controllerReference(set, DAEMON_SET));
   const generation = set.metadata.annotations?.[GENERATION_ANNOTATION];
   const generationLabel = generation === undefined ? {} : { [GENERATION_LABEL]: generation };

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/daemon/daemon_controller.go updateDaemonSetStatus, storeDaemonSetStatus.
-import type { DaemonSet, DaemonSetStatus, Pod } from "../../../api/generated/types.ts";
+import type { DaemonSet, DaemonSetStatus, Pod } from "../../../api/generated/stored.ts";
 import { getRequest, updateRequest } from "../../../api-client/requests.ts";
 import { edit, isSame } from "../edit.ts";
 import { isAvailable, isReady } from "../pods.ts";
@@ -30,7 +30,7 @@ export function* writeStatus(
 }
 
 function* storeStatus(set: DaemonSet, status: DaemonSetStatus): Sync<string | undefined> {
-  const { namespace = "", name = "" } = set.metadata;
+  const { namespace, name } = set.metadata;
   const target = { resource: daemonSets.resource, namespace, name };
   let current = set;
   for (let attempt = 0; ; attempt++) {
@@ -48,7 +48,7 @@ function statusOf(context: DaemonSyncContext, podsByNode: ReadonlyMap<string, re
   const { set, allNodes, date } = context;
   const count = { desired: 0, current: 0, misscheduled: 0, ready: 0, available: 0, updated: 0 };
   for (const node of allNodes) {
-    const nodePods = [...(podsByNode.get(node.metadata.name ?? "") ?? [])].toSorted(byAge);
+    const nodePods = [...(podsByNode.get(node.metadata.name) ?? [])].toSorted(byAge);
     if (!placementOn(node, set).shouldRun) {
       if (nodePods.length > 0) count.misscheduled += 1;
       continue;

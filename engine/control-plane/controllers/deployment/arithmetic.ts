@@ -1,6 +1,7 @@
 // Replica arithmetic and ReplicaSet ordering for Deployment rollouts.
 // Follows kubernetes v1.36 pkg/controller/deployment/util/deployment_util.go.
-import type { Deployment, ReplicaSet } from "../../../api/generated/types.ts";
+import type { Named, ObjectMeta } from "../../../api/object.ts";
+import type { Deployment, ReplicaSet } from "../../../api/generated/stored.ts";
 import { parseDate } from "../dates.ts";
 import { compareStrings, edit, isSame } from "../edit.ts";
 import { isDeleting } from "../pods.ts";
@@ -11,7 +12,7 @@ export const REVISION_ANNOTATION = "deployment.kubernetes.io/revision";
 export const HISTORY_ANNOTATION = "deployment.kubernetes.io/revision-history";
 export const HASH_LABEL = "pod-template-hash";
 
-export function sizeOf(set: ReplicaSet | undefined): number {
+export function sizeOf(set: Named<ReplicaSet> | undefined): number {
   return set === undefined ? 0 : (set.spec.replicas ?? 1);
 }
 
@@ -19,7 +20,7 @@ export function desiredOf(deployment: Deployment): number {
   return deployment.spec.replicas ?? 1;
 }
 
-export function totalSize(sets: readonly ReplicaSet[]): number {
+export function totalSize(sets: readonly Named<ReplicaSet>[]): number {
   return sets.reduce((total, set) => total + sizeOf(set), 0);
 }
 
@@ -83,7 +84,7 @@ export function maxUnavailable(deployment: Deployment): number {
 }
 
 /** The size that the new set may have now. */
-export function newSize(deployment: Deployment, all: readonly ReplicaSet[], current: number): number {
+export function newSize(deployment: Deployment, all: readonly Named<ReplicaSet>[], current: number): number {
   if (!isRollingUpdate(deployment)) return desiredOf(deployment);
   const room = desiredOf(deployment) + maxSurge(deployment) - totalSize(all);
   if (room <= 0) return current;
@@ -93,7 +94,7 @@ export function newSize(deployment: Deployment, all: readonly ReplicaSet[], curr
 export function byCreation(one: ReplicaSet, other: ReplicaSet): number {
   const first = parseDate(one.metadata.creationTimestamp) ?? 0;
   const second = parseDate(other.metadata.creationTimestamp) ?? 0;
-  return first - second || compareStrings(one.metadata.name ?? "", other.metadata.name ?? "");
+  return first - second || compareStrings(one.metadata.name, other.metadata.name);
 }
 
 export function bySizeOlder(one: ReplicaSet, other: ReplicaSet): number {
@@ -104,11 +105,11 @@ export function bySizeNewer(one: ReplicaSet, other: ReplicaSet): number {
   return sizeOf(other) - sizeOf(one) || byCreation(other, one);
 }
 
-export function revisionOf(set: ReplicaSet): number {
+export function revisionOf(set: Named<ReplicaSet>): number {
   return Number.parseInt(set.metadata.annotations?.[REVISION_ANNOTATION] ?? "0", 10) || 0;
 }
 
-export function annotatedNumber(set: ReplicaSet, annotation: string): number | undefined {
+export function annotatedNumber(set: Named<ReplicaSet>, annotation: string): number | undefined {
   const text = set.metadata.annotations?.[annotation];
   return text !== undefined && /^-?\d+$/.test(text) ? Number(text) : undefined;
 }
@@ -130,7 +131,7 @@ export function hasTemplateOf(set: ReplicaSet, deployment: Deployment): boolean 
   return isSame(withoutHash(template.metadata), withoutHash(desired.metadata));
 }
 
-function withoutHash(metadata: ReplicaSet["metadata"] | undefined): unknown {
+function withoutHash(metadata: ObjectMeta | undefined): unknown {
   if (metadata === undefined) return {};
   const labels = edit({ ...metadata.labels } as Record<string, string>, { [HASH_LABEL]: undefined });
   return edit(metadata, { labels, creationTimestamp: undefined });

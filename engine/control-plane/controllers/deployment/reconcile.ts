@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/controller/deployment/deployment_controller.go, rolling.go, recreate.go, sync.go; not modelled: the
 // rollback annotation of extensions/v1beta1.
-import type { Deployment, Pod, ReplicaSet } from "../../../api/generated/types.ts";
-import { controllerOf, type KubernetesObject, keyOf } from "../../../api/object.ts";
+import type { Deployment, Pod, ReplicaSet } from "../../../api/generated/stored.ts";
+import { controllerOf, type StoredObject, keyOf } from "../../../api/object.ts";
 import type { Change } from "../../../api-client/informer.ts";
 import { deleteRequest } from "../../../api-client/requests.ts";
 import type { Lister } from "../cache.ts";
@@ -92,7 +92,7 @@ function ownersOfChange({ before, after }: Change<ReplicaSet>, lister: Lister): 
   return [...keys, ...potentialOwners.map(keyOf)];
 }
 
-function ownerOf(set: KubernetesObject, lister: Lister): Deployment | undefined {
+function ownerOf(set: StoredObject, lister: Lister): Deployment | undefined {
   const reference = controllerOf(set);
   if (reference?.kind !== "Deployment") return undefined;
   const found = lister.get(deployments, `${set.metadata.namespace ?? ""}/${reference.name}`);
@@ -104,11 +104,11 @@ function onPodDeleted({ before, after }: Change<Pod>, lister: Lister): Reaction<
   if (after !== undefined || before === undefined) return NO_REACTION;
   const reference = controllerOf(before);
   if (reference?.kind !== "ReplicaSet") return NO_REACTION;
-  const set = lister.get(replicaSets, `${before.metadata.namespace ?? ""}/${reference.name}`);
+  const set = lister.get(replicaSets, `${before.metadata.namespace}/${reference.name}`);
   const owner = set?.metadata.uid === reference.uid ? ownerOf(set, lister) : undefined;
   if (owner?.spec.strategy?.type !== "Recreate") return NO_REACTION;
-  const sets = lister.by(replicaSets, "controller", owner.metadata.uid ?? "");
-  const hasPods = sets.some((sibling) => lister.by(pods, "controller", sibling.metadata.uid ?? "").length > 0);
+  const sets = lister.by(replicaSets, "controller", owner.metadata.uid);
+  const hasPods = sets.some((sibling) => lister.by(pods, "controller", sibling.metadata.uid).length > 0);
   return { keys: hasPods ? [] : [keyOf(owner)] };
 }
 
@@ -240,7 +240,7 @@ function* scaleProportionally(rollout: Rollout, sets: readonly ReplicaSet[]): Sy
 /** Deletes empty old sets beyond the history limit. */
 function* cleanUp(rollout: Rollout, oldSets: readonly ReplicaSet[]): Sync<Failure | undefined> {
   for (const set of beyondHistory(rollout.deployment, oldSets)) {
-    const { namespace = "", name = "" } = set.metadata;
+    const { namespace, name } = set.metadata;
     const response = yield* send(deleteRequest({ resource: replicaSets.resource, namespace, name }));
     if (!isSuccess(response) && response.code !== 404) return { failure: errorMessageOf(response) };
   }
@@ -331,7 +331,7 @@ function* removeUnhealthy(
 }
 
 function invalidScaling({ metadata, spec }: ReplicaSet, to: number): string {
-  const key = `${metadata.namespace ?? ""}/${metadata.name ?? ""}`;
+  const key = `${metadata.namespace}/${metadata.name}`;
   return `when cleaning up unhealthy replicas, got invalid request to scale down ${key} ${spec?.replicas ?? 0} -> ${to}`;
 }
 
@@ -367,7 +367,7 @@ function* scaleToDesired(rollout: Rollout, set: ReplicaSet): Sync<ReplicaSet | F
 function hasOldPods({ lister }: Rollout, { oldSets }: Sets): boolean {
   if (totalStatus(oldSets, "replicas") > 0) return true;
   return oldSets.some((set) =>
-    lister.by(pods, "controller", set.metadata.uid ?? "").some((pod) => {
+    lister.by(pods, "controller", set.metadata.uid).some((pod) => {
       const phase = phaseOf(pod);
       return phase !== "Failed" && phase !== "Succeeded";
     }),

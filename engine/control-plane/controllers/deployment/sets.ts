@@ -1,7 +1,7 @@
 // Creates, annotates and scales the ReplicaSets of a Deployment.
 // Follows kubernetes v1.36 pkg/controller/deployment/sync.go and util/deployment_util.go.
-import type { Deployment, DeploymentCondition, ReplicaSet } from "../../../api/generated/types.ts";
-import { controllerOf } from "../../../api/object.ts";
+import type { Deployment, DeploymentCondition, ReplicaSet } from "../../../api/generated/stored.ts";
+import { controllerOf, type Named } from "../../../api/object.ts";
 import type { ApiResponse } from "../../../api/wire.ts";
 import { podTemplateHash } from "../../../api/hash.ts";
 import { createRequest, updateRequest } from "../../../api-client/requests.ts";
@@ -54,7 +54,7 @@ export function isFailure(value: object | undefined): value is Failure {
 
 /** Writes the Deployment's status with the resource version that the sync started with. Returns the failure, if any. */
 export function* writeDeploymentStatus(rollout: Rollout): Sync<Failure | undefined> {
-  const { namespace = "", name = "" } = rollout.deployment.metadata;
+  const { namespace, name } = rollout.deployment.metadata;
   const target = { resource: deployments.resource, namespace, name, subresource: "status" };
   const response = yield* send(updateRequest(target, { ...DEPLOYMENT, ...rollout.deployment }));
   return isSuccess(response) ? undefined : { failure: errorMessageOf(response) };
@@ -81,7 +81,7 @@ function* syncRevision(rollout: Rollout, existing: ReplicaSet, revision: string)
   }
   let isChanged = setRevision(rollout, existing.metadata.annotations?.[REVISION_ANNOTATION] ?? "");
   if (hasDeadline(rollout.deployment) && conditionOf(rollout.deployment, "Progressing") === undefined) {
-    const message = `Found new replica set "${existing.metadata.name ?? ""}"`;
+    const message = `Found new replica set "${existing.metadata.name}"`;
     setCondition(rollout, { type: "Progressing", status: "True", reason: "FoundNewReplicaSet", message });
     isChanged = true;
   }
@@ -90,7 +90,7 @@ function* syncRevision(rollout: Rollout, existing: ReplicaSet, revision: string)
 }
 
 export function* updateSet(set: ReplicaSet): Sync<ReplicaSet | Failure> {
-  const { namespace = "", name = "" } = set.metadata;
+  const { namespace, name } = set.metadata;
   const body = { ...REPLICA_SET, ...set };
   const response = yield* send(updateRequest({ resource: replicaSets.resource, namespace, name }, body));
   return isSuccess(response) ? objectOf<ReplicaSet>(response) : { failure: errorMessageOf(response) };
@@ -99,7 +99,7 @@ export function* updateSet(set: ReplicaSet): Sync<ReplicaSet | Failure> {
 function* createSet(rollout: Rollout, oldSets: readonly ReplicaSet[], revision: string): Sync<ReplicaSet | Failure> {
   const { deployment } = rollout;
   const set = newSetOf(deployment, oldSets, revision);
-  const { namespace = "", name = "" } = set.metadata;
+  const { namespace, name } = set.metadata;
   const response = yield* send(createRequest({ resource: replicaSets.resource, namespace }, set));
   const created = isSuccess(response)
     ? objectOf<ReplicaSet>(response)
@@ -121,9 +121,13 @@ function* createSet(rollout: Rollout, oldSets: readonly ReplicaSet[], revision: 
  * Handles a failed create. If the name is taken by the desired ReplicaSet, returns that. If another ReplicaSet has it,
  * counts a hash collision.
  */
-function* handleCreateError(rollout: Rollout, set: ReplicaSet, response: ApiResponse): Sync<ReplicaSet | Failure> {
+function* handleCreateError(
+  rollout: Rollout,
+  set: Named<ReplicaSet>,
+  response: ApiResponse,
+): Sync<ReplicaSet | Failure> {
   const { deployment, lister } = rollout;
-  const { namespace = "", name = "" } = set.metadata;
+  const { namespace, name } = set.metadata;
   const error = errorMessageOf(response);
   if (response.code !== 409) {
     return isNamespaceTerminating(response) ? { failure: error } : yield* reportNotCreated(rollout, name, error);
@@ -134,12 +138,12 @@ function* handleCreateError(rollout: Rollout, set: ReplicaSet, response: ApiResp
   return isOurs ? found : yield* countCollision(rollout, error);
 }
 
-function newSetOf(deployment: Deployment, oldSets: readonly ReplicaSet[], revision: string): ReplicaSet {
-  const { namespace = "", name = "" } = deployment.metadata;
+function newSetOf(deployment: Deployment, oldSets: readonly ReplicaSet[], revision: string): Named<ReplicaSet> {
+  const { namespace, name } = deployment.metadata;
   const { template, selector, minReadySeconds } = deployment.spec;
   const hash = podTemplateHash(template, deployment.status?.collisionCount);
   const labels = { ...template.metadata?.labels, [HASH_LABEL]: hash };
-  const blank: ReplicaSet = {
+  const blank: Named<ReplicaSet> = {
     ...REPLICA_SET,
     metadata: {
       // Source: deployment_util.go generateReplicaSetName: the name is cut so that the whole fits into 253 characters.
@@ -200,11 +204,11 @@ function* recordScaling(
   set: ReplicaSet,
   { from, to }: { readonly from: number; readonly to: number },
 ): Sync<void> {
-  const name = set.metadata.name ?? "";
+  const name = set.metadata.name;
   const object = {
     kind: "Deployment",
-    namespace: deployment.metadata.namespace ?? "",
-    name: deployment.metadata.name ?? "",
+    namespace: deployment.metadata.namespace,
+    name: deployment.metadata.name,
   };
   yield* recordNote({ reason: "ReplicaSetScaled", object, facts: { set: name, from, to } });
   const message = `Scaled ${from < to ? "up" : "down"} replica set ${name} from ${from} to ${to}`;
@@ -272,7 +276,7 @@ const ANNOTATIONS_TO_SKIP: readonly string[] = [
   "deprecated.deployment.rollback.to",
 ];
 
-function withAnnotationsOf(deployment: Deployment, set: ReplicaSet): ReplicaSet {
+function withAnnotationsOf<Kind extends Named<ReplicaSet>>(deployment: Deployment, set: Kind): Kind {
   const present = set.metadata.annotations ?? {};
   const missing = Object.entries(deployment.metadata.annotations ?? {}).filter(
     ([key, value]) => !ANNOTATIONS_TO_SKIP.includes(key) && present[key] !== value,
@@ -284,7 +288,7 @@ function withAnnotationsOf(deployment: Deployment, set: ReplicaSet): ReplicaSet 
 const HISTORY_LENGTH_MAX = 2000;
 
 /** Raises the revision of a ReplicaSet and appends the previous revision to its history. */
-function withRevision(set: ReplicaSet, revision: string): ReplicaSet {
+function withRevision<Kind extends Named<ReplicaSet>>(set: Kind, revision: string): Kind {
   const annotations = set.metadata.annotations ?? {};
   const previous = annotations[REVISION_ANNOTATION];
   if (previous !== undefined && previous !== "" && !/^\d+$/.test(previous)) return set;
@@ -297,14 +301,14 @@ function withRevision(set: ReplicaSet, revision: string): ReplicaSet {
 
 function appendToHistory(history: string, revision: string): string {
   if (history === "") return revision;
-  let revisions = history.split(",");
+  let revisions: readonly string[] = history.split(",");
   while (revisions.length > 0 && [...revisions, revision].join(",").length > HISTORY_LENGTH_MAX)
     revisions = revisions.slice(1);
   return [...revisions, revision].join(",");
 }
 
 /** Annotates a ReplicaSet with the desired and maximum replica counts that its size was computed for. */
-function withReplicasAnnotations(deployment: Deployment, set: ReplicaSet): ReplicaSet {
+function withReplicasAnnotations<Kind extends Named<ReplicaSet>>(deployment: Deployment, set: Kind): Kind {
   const desired = desiredOf(deployment);
   const max = desired + maxSurge(deployment);
   if (annotatedNumber(set, DESIRED_ANNOTATION) === desired && annotatedNumber(set, MAX_ANNOTATION) === max) return set;

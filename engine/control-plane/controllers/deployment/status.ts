@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/deployment/progress.go and sync.go.
-import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from "../../../api/generated/types.ts";
+import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from "../../../api/generated/stored.ts";
 import { parseDate, printDate } from "../dates.ts";
 import { edit, isSame } from "../edit.ts";
 import { requeueAfter, type Sync } from "../sync.ts";
@@ -103,9 +103,7 @@ export function* syncRolloutStatus(rollout: Rollout, sets: Sets): Sync<Failure |
 }
 
 function nameOf(deployment: Deployment, newSet: ReplicaSet | undefined): string {
-  return newSet === undefined
-    ? `Deployment "${deployment.metadata.name ?? ""}"`
-    : `ReplicaSet "${newSet.metadata.name ?? ""}"`;
+  return newSet === undefined ? `Deployment "${deployment.metadata.name}"` : `ReplicaSet "${newSet.metadata.name}"`;
 }
 
 function withoutCondition(conditions: readonly DeploymentCondition[], type: string): readonly DeploymentCondition[] {
@@ -181,7 +179,7 @@ function* requeueAtDeadline(rollout: Rollout, status: DeploymentStatus): Sync<vo
   const remainingMillis = deadlineOf(deployment, condition) - date;
   // Upstream polls here too, but a finished rollout cannot time out, so those syncs change nothing.
   if (remainingMillis < 1000 && condition.reason === "NewReplicaSetAvailable") return;
-  const { namespace = "", name = "" } = deployment.metadata;
+  const { namespace, name } = deployment.metadata;
   yield* requeueAfter(`${namespace}/${name}`, remainingMillis < 1000 ? RATE_LIMITED_MILLIS : remainingMillis + 1000);
 }
 

@@ -8,7 +8,7 @@ import type {
   ReplicaSet,
   ReplicationController,
   StatefulSet,
-} from "../../../api/generated/types.ts";
+} from "../../../api/generated/stored.ts";
 import { controllerOf, keyOf } from "../../../api/object.ts";
 import { scaledValueUp } from "../../../api/int-or-string.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
@@ -74,7 +74,7 @@ export const disruption: Controller<null> = {
 function budgetsOf(pod: Pod | undefined, lister: Lister): readonly string[] {
   if (pod === undefined) return [];
   return lister
-    .list(disruptionBudgets, pod.metadata.namespace ?? "")
+    .list(disruptionBudgets, pod.metadata.namespace)
     .filter((budget) => isSelected(budget, pod))
     .toSorted((one, other) => createdAt(one) - createdAt(other))
     .map(keyOf);
@@ -109,7 +109,7 @@ function* syncBudget(key: string, context: ControllerContext<null>): Sync {
     return yield* reportAmbiguity(key.slice(AMBIGUOUS_KEY_PREFIX.length), lister);
   const budget = lister.get(disruptionBudgets, key);
   if (budget === undefined) return DONE;
-  const selected = lister.list(plainPods, budget.metadata.namespace ?? "").filter((pod) => isSelected(budget, pod));
+  const selected = lister.list(plainPods, budget.metadata.namespace).filter((pod) => isSelected(budget, pod));
   if (selected.length === 0) {
     yield* recordEvent({ object: budget, type: "Normal", reason: "NoPods", message: "No matching pods found" });
   }
@@ -129,7 +129,7 @@ function* syncBudget(key: string, context: ControllerContext<null>): Sync {
   }
   const disrupted = disruptedPods(budget, selected, dateOf(context));
   const healthy = selected.filter(
-    (pod) => !isDeleting(pod) && disrupted.pods[pod.metadata.name ?? ""] === undefined && isReady(pod),
+    (pod) => !isDeleting(pod) && disrupted.pods[pod.metadata.name] === undefined && isReady(pod),
   ).length;
   const result = yield* writeStatus(
     budget,
@@ -177,7 +177,7 @@ function countExpected(budget: PodDisruptionBudget, selected: readonly Pod[], li
 function scaleOf(selected: readonly Pod[], lister: Lister): number | string {
   const scales = new Map<string, number>();
   for (const pod of selected) {
-    const { name = "", namespace = "" } = pod.metadata;
+    const { name, namespace } = pod.metadata;
     const reference = controllerOf(pod);
     if (reference === undefined) continue;
     const found = controllerScale(`${namespace}/${reference.name}`, reference.kind, lister);
@@ -193,7 +193,7 @@ function controllerScale(
   lister: Lister,
 ): { readonly uid: string; readonly replicas: number } | undefined {
   const found = scaledObject(key, kind, lister);
-  return found === undefined ? undefined : { uid: found.metadata.uid ?? "", replicas: found.spec?.replicas ?? 1 };
+  return found === undefined ? undefined : { uid: found.metadata.uid, replicas: found.spec?.replicas ?? 1 };
 }
 
 type ScalableObject = Deployment | ReplicaSet | StatefulSet | ReplicationController;
@@ -205,7 +205,7 @@ function scaledObject(key: string, kind: string, lister: Lister): ScalableObject
   const set = kind === "ReplicaSet" ? lister.get(replicaSets, key) : undefined;
   const owner = set === undefined ? undefined : controllerOf(set);
   if (set === undefined || owner?.kind !== "Deployment") return set;
-  return lister.get(deployments, `${set.metadata.namespace ?? ""}/${owner.name}`) ?? set;
+  return lister.get(deployments, `${set.metadata.namespace}/${owner.name}`) ?? set;
 }
 
 interface DisruptedPods {
@@ -219,7 +219,7 @@ function disruptedPods(budget: PodDisruptionBudget, selected: readonly Pod[], da
   let recheckMillis: number | undefined;
   const present = budget.status?.disruptedPods ?? {};
   for (const pod of selected) {
-    const { name = "" } = pod.metadata;
+    const { name } = pod.metadata;
     const evictedAt = present[name];
     const since = parseDate(evictedAt);
     if (evictedAt === undefined || since === undefined || isDeleting(pod)) continue;
@@ -296,7 +296,7 @@ function failedStatus(
 
 function* writeStatus(budget: PodDisruptionBudget, status: PodDisruptionBudgetStatus): Sync {
   if (isSame(budget.status, status)) return DONE;
-  const { namespace = "", name = "" } = budget.metadata;
+  const { namespace, name } = budget.metadata;
   const target = { resource: disruptionBudgets.resource, namespace, name, subresource: "status" };
   const body = { ...budget, apiVersion: "policy/v1", kind: "PodDisruptionBudget", status };
   const response = yield* send(updateRequest(target, body));

@@ -1,12 +1,13 @@
 // After kubernetes v1.36 pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go, reconciler.go; not modelled: more
 // addresses than fit into one slice for each set of ports.
+import type { Draft, ObjectMeta } from "../../../api/object.ts";
 import type {
   DiscoveryEndpointPort,
   Endpoint,
   EndpointAddress,
   Endpoints,
   EndpointSlice,
-} from "../../../api/generated/types.ts";
+} from "../../../api/generated/stored.ts";
 import { createRequest, deleteRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
 import { edit, editMeta, isSame } from "../edit.ts";
@@ -57,8 +58,8 @@ function* syncEndpoints(key: string, { lister }: ControllerContext<null>): Sync 
   return yield* writeSlices(key, slices, desired);
 }
 
-function* writeSlices(key: string, slices: readonly EndpointSlice[], desired: readonly EndpointSlice[]): Sync {
-  const [namespace = ""] = key.split("/");
+function* writeSlices(key: string, slices: readonly EndpointSlice[], desired: readonly Draft<EndpointSlice>[]): Sync {
+  const [namespace] = key.split("/");
   const target = { resource: endpointSlices.resource, namespace };
   const unmatched = [...slices];
   const take = (predicate: (old: EndpointSlice) => boolean): EndpointSlice | undefined => {
@@ -80,13 +81,13 @@ function* writeSlices(key: string, slices: readonly EndpointSlice[], desired: re
     if (!isSuccess(response)) return retry(errorMessageOf(response));
   }
   for (const { metadata } of unmatched) {
-    const response = yield* send(deleteRequest({ ...target, name: metadata.name ?? "" }));
+    const response = yield* send(deleteRequest({ ...target, name: metadata.name }));
     if (!isSuccess(response) && response.code !== 404) return retry(errorMessageOf(response));
   }
   return DONE;
 }
 
-function hasSameContent(one: EndpointSlice, other: EndpointSlice): boolean {
+function hasSameContent(one: Draft<EndpointSlice>, other: Draft<EndpointSlice>): boolean {
   return isSame(one.endpoints, other.endpoints) && isSame(one.metadata.labels, other.metadata.labels);
 }
 
@@ -95,8 +96,8 @@ function mayMirror({ metadata }: Endpoints): boolean {
   return metadata.annotations?.["control-plane.alpha.kubernetes.io/leader"] === undefined;
 }
 
-function slicesOf(source: Endpoints): readonly EndpointSlice[] {
-  const { namespace = "", name = "", labels, annotations } = source.metadata;
+function slicesOf(source: Endpoints): readonly Draft<EndpointSlice>[] {
+  const { namespace, name, labels, annotations } = source.metadata;
   const {
     [TRIGGER_ANNOTATION]: _,
     "kubectl.kubernetes.io/last-applied-configuration": __,
@@ -109,7 +110,7 @@ function slicesOf(source: Endpoints): readonly EndpointSlice[] {
       const notReady = (subset.notReadyAddresses ?? []).filter(ofFamily).map((address) => endpointOf(address, false));
       const all = [...ready, ...notReady].slice(0, ADDRESSES_PER_SUBSET_MAX);
       if (all.length === 0) return [];
-      const metadata = edit<EndpointSlice["metadata"]>(
+      const metadata = edit<ObjectMeta>(
         {
           generateName: `${name}-`,
           namespace,
@@ -122,7 +123,7 @@ function slicesOf(source: Endpoints): readonly EndpointSlice[] {
         ({ name: portName = "", port, protocol = "TCP", appProtocol }): DiscoveryEndpointPort =>
           edit({ name: portName, port, protocol } as DiscoveryEndpointPort, { appProtocol }),
       );
-      const slice: EndpointSlice = {
+      const slice: Draft<EndpointSlice> = {
         kind: "EndpointSlice",
         apiVersion: "discovery.k8s.io/v1",
         metadata,

@@ -1,13 +1,14 @@
 // After kubernetes v1.36 staging/src/k8s.io/endpointslice trafficdist/trafficdist.go and the hints of reconciler.go.
-import type { Endpoint, EndpointSlice, Node, Service } from "../../../api/generated/types.ts";
+import type { Draft } from "../../../api/object.ts";
+import type { Endpoint, EndpointSlice, Node, Service } from "../../../api/generated/stored.ts";
 import { edit, isSame } from "../edit.ts";
 import { allocationsOf, spreadOverZones, type ZoneCounts, zoneRatios } from "./topology.ts";
 
 /** The slices of one address family, before any of them is written. */
 export interface PlannedSlices {
-  readonly create: readonly EndpointSlice[];
-  readonly update: readonly EndpointSlice[];
-  readonly unchanged: readonly EndpointSlice[];
+  readonly create: readonly Draft<EndpointSlice>[];
+  readonly update: readonly Draft<EndpointSlice>[];
+  readonly unchanged: readonly Draft<EndpointSlice>[];
 }
 
 export interface HintEvent {
@@ -66,11 +67,11 @@ function closeHints(isForNodes: boolean): HintOf {
 
 /** Recomputes all hints. An unchanged slice with a stale hint moves to `update`. */
 function replaceHints({ create, update, unchanged }: PlannedSlices, hintOf: HintOf): PlannedSlices {
-  const applyHints = (slice: EndpointSlice): EndpointSlice => ({
+  const applyHints = (slice: Draft<EndpointSlice>): Draft<EndpointSlice> => ({
     ...slice,
     endpoints: (slice.endpoints ?? []).map((endpoint) => edit(endpoint, { hints: hintOf(endpoint) })),
   });
-  const hasStaleHints = ({ endpoints = [] }: EndpointSlice): boolean =>
+  const hasStaleHints = ({ endpoints = [] }: Draft<EndpointSlice>): boolean =>
     (endpoints ?? []).some((endpoint) => !isSame(endpoint.hints, hintOf(endpoint)));
   return {
     create: create.map(applyHints),

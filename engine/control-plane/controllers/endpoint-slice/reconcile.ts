@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/controller/endpointslice/endpointslice_controller.go; not modelled: --endpointslice-updates-batch-period.
-import type { EndpointSlice, Service } from "../../../api/generated/types.ts";
+import type { Draft } from "../../../api/object.ts";
+import type { EndpointSlice, Service } from "../../../api/generated/stored.ts";
 import { createRequest, deleteRequest, updateRequest } from "../../../api-client/requests.ts";
 import { get, keys, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import type { Lister } from "../cache.ts";
@@ -54,7 +55,7 @@ export const endpointSlice: Controller<Memory> = {
     watch(endpointSlices, ({ after, before }, { memory }) => {
       const slice = after ?? before;
       if (slice === undefined || slice.metadata.labels?.[MANAGED_BY_LABEL] !== MANAGED_BY) return { keys: [] };
-      const { uid = "", generation = 0, namespace = "", labels } = slice.metadata;
+      const { uid, generation = 0, namespace, labels } = slice.metadata;
       const isOwn = after !== undefined && (get(memory.written, uid) ?? -1) >= generation;
       const key = `${namespace}/${labels[SERVICE_NAME_LABEL] ?? ""}`;
       if (after === undefined) return { keys: [key], memory: { ...memory, written: remove(memory.written, uid) } };
@@ -89,7 +90,7 @@ function* syncService(queueKey: string, context: ControllerContext<Memory>): Syn
   const { selector, type } = service.spec;
   if (type === "ExternalName" || selector === undefined) return DONE;
   const selected = lister
-    .list(plainPods, service.metadata.namespace ?? "")
+    .list(plainPods, service.metadata.namespace)
     .filter((pod) => selectsAll(selector, pod.metadata.labels));
   const slices = lister
     .by(endpointSlices, "service", key)
@@ -125,7 +126,7 @@ function* rememberZones(key: string, counts: ZoneCounts | undefined): Sync<void>
 const TARGET = { resource: endpointSlices.resource };
 
 function* applyPlan(service: Service, plan: Plan, trigger: number): Sync<string | undefined> {
-  const { namespace = "", name: serviceName = "" } = service.metadata;
+  const { namespace, name: serviceName } = service.metadata;
   for (const slice of isDeleting(service) ? [] : plan.create) {
     const response = yield* send(createRequest({ ...TARGET, namespace }, withTrigger(slice, trigger)));
     if (isNamespaceTerminating(response)) return undefined;
@@ -143,7 +144,7 @@ function* applyPlan(service: Service, plan: Plan, trigger: number): Sync<string 
     yield* recordWrite(objectOf<EndpointSlice>(response), serviceName);
   }
   for (const slice of plan.remove) {
-    const { name = "" } = slice.metadata;
+    const { name } = slice.metadata;
     const response = yield* send(deleteRequest({ ...TARGET, namespace, name }));
     if (isSuccess(response) || response.code === 404) continue;
     return `failed to delete ${name} EndpointSlice for Service ${namespace}/${serviceName}: ${errorMessageOf(response)}`;
@@ -152,7 +153,7 @@ function* applyPlan(service: Service, plan: Plan, trigger: number): Sync<string 
 }
 
 function* recordWrite(slice: EndpointSlice, service: string): Sync<void> {
-  const { uid = "", generation = 0, name = "", namespace = "" } = slice.metadata;
+  const { uid, generation = 0, name, namespace } = slice.metadata;
   yield* updateMemory<Memory>((memory) => ({ ...memory, written: set(memory.written, uid, generation) }));
   const ready = (slice.endpoints ?? []).filter((endpoint) => endpoint.conditions?.ready === true).length;
   const object = { kind: "EndpointSlice", namespace, name };
@@ -164,7 +165,7 @@ function* recordWrite(slice: EndpointSlice, service: string): Sync<void> {
 }
 
 /** Builds the request body with the trigger time annotation. Empty lists become null, as in Go. */
-function withTrigger(slice: EndpointSlice, trigger: number): unknown {
+function withTrigger(slice: Draft<EndpointSlice>, trigger: number): unknown {
   const annotations = { ...slice.metadata.annotations } as Record<string, string>;
   delete annotations[TRIGGER_ANNOTATION];
   if (trigger > 0) annotations[TRIGGER_ANNOTATION] = printDate(trigger);

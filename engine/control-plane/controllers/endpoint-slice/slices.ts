@@ -1,4 +1,5 @@
 // After kubernetes v1.36 staging/src/k8s.io/endpointslice reconciler.go, utils.go.
+import type { Draft } from "../../../api/object.ts";
 import type {
   DiscoveryEndpointPort as EndpointPort,
   Endpoint,
@@ -6,7 +7,7 @@ import type {
   Node,
   Pod,
   Service,
-} from "../../../api/generated/types.ts";
+} from "../../../api/generated/stored.ts";
 import { goDump } from "../../../api/go/dump.ts";
 import { edit, editMeta, isSame } from "../edit.ts";
 import { controllerReference } from "../pod-control.ts";
@@ -26,8 +27,8 @@ export const ENDPOINTS_PER_SLICE_MAX = 100;
 
 /** The writes that make the slices match the pods. */
 export interface Plan {
-  readonly create: readonly EndpointSlice[];
-  readonly update: readonly EndpointSlice[];
+  readonly create: readonly Draft<EndpointSlice>[];
+  readonly update: readonly Draft<EndpointSlice>[];
   readonly remove: readonly EndpointSlice[];
   /** The unknown nodes that selected pods run on. The sync is retried if there are any. */
   readonly missingNodes: readonly string[];
@@ -72,8 +73,8 @@ function planFamily(context: SlicePlanContext, family: AddressType): Plan {
   const { service, slices } = context;
   const { groups, missingNodes } = groupByPorts(context, family);
   const owned = slices.filter((slice) => isOwnedBy(slice, service));
-  const create: EndpointSlice[] = [];
-  const update: EndpointSlice[] = [];
+  const create: Draft<EndpointSlice>[] = [];
+  const update: Draft<EndpointSlice>[] = [];
   const remove: EndpointSlice[] = slices.filter((slice) => !isOwnedBy(slice, service));
   for (const [key, group] of groups) {
     const existing = owned.filter((slice) => portsKey(slice.ports ?? []) === key);
@@ -95,7 +96,7 @@ function planFamily(context: SlicePlanContext, family: AddressType): Plan {
   return { ...hinted, ...recycleSlices({ ...hinted, remove }, service), missingNodes };
 }
 
-function isPlaceholder(slice: EndpointSlice, placeholder: EndpointSlice): boolean {
+function isPlaceholder(slice: Draft<EndpointSlice>, placeholder: Draft<EndpointSlice>): boolean {
   return (
     (slice.endpoints ?? []).length === 0 &&
     (slice.ports ?? []).length === 0 &&
@@ -154,7 +155,7 @@ function endpointOf(
   const serving = isReady(pod);
   const terminating = isDeleting(pod);
   const ready = service.spec.publishNotReadyAddresses === true || (serving && !terminating);
-  const { namespace = "", name = "", uid = "" } = pod.metadata;
+  const { namespace, name, uid } = pod.metadata;
   const addresses = addressesOf(pod, service, family);
   return edit<Endpoint>(
     {
@@ -193,8 +194,8 @@ function isOwnedBy(slice: EndpointSlice, service: Service): boolean {
 }
 
 interface Writes {
-  readonly create: readonly EndpointSlice[];
-  readonly update: readonly EndpointSlice[];
+  readonly create: readonly Draft<EndpointSlice>[];
+  readonly update: readonly Draft<EndpointSlice>[];
   readonly remove: readonly EndpointSlice[];
 }
 
@@ -213,7 +214,7 @@ function planGroup(
     .toSorted((one, other) => (other.endpoints ?? []).length - (one.endpoints ?? []).length);
   const unchanged = reconciled.filter(({ verdict }) => verdict === "keep").map(({ slice }) => slice);
   for (const [index, slice] of update.entries()) update[index] = fillSlice(slice, unplaced);
-  const create: EndpointSlice[] = [];
+  const create: Draft<EndpointSlice>[] = [];
   while (unplaced.size > 0) {
     const bestFit = unplaced.size < ENDPOINTS_PER_SLICE_MAX ? closestFit(unchanged, unplaced.size) : undefined;
     if (bestFit === undefined) {
@@ -262,7 +263,7 @@ function closestFit(slices: readonly EndpointSlice[], count: number): EndpointSl
 }
 
 /** Moves endpoints from `unplaced` into the slice until it is full. */
-function fillSlice(slice: EndpointSlice, unplaced: Map<string, Endpoint>): EndpointSlice {
+function fillSlice<Slice extends Draft<EndpointSlice>>(slice: Slice, unplaced: Map<string, Endpoint>): Slice {
   const endpoints = [...(slice.endpoints ?? [])];
   if (unplaced.size === 0 || endpoints.length >= ENDPOINTS_PER_SLICE_MAX) return slice;
   for (const [key, endpoint] of unplaced) {
@@ -273,8 +274,8 @@ function fillSlice(slice: EndpointSlice, unplaced: Map<string, Endpoint>): Endpo
   return { ...slice, endpoints };
 }
 
-function newSlice(service: Service, family: AddressType, ports: readonly EndpointPort[]): EndpointSlice {
-  const { namespace = "", name = "" } = service.metadata;
+function newSlice(service: Service, family: AddressType, ports: readonly EndpointPort[]): Draft<EndpointSlice> {
+  const { namespace, name } = service.metadata;
   return {
     kind: "EndpointSlice",
     apiVersion: "discovery.k8s.io/v1",
@@ -301,7 +302,7 @@ export function labelsFor(service: Service): Readonly<Record<string, string>> {
   return {
     ...labels,
     ...(isHeadless(service) ? { [HEADLESS_LABEL]: "" } : {}),
-    [SERVICE_NAME_LABEL]: service.metadata.name ?? "",
+    [SERVICE_NAME_LABEL]: service.metadata.name,
     [MANAGED_BY_LABEL]: MANAGED_BY,
   };
 }

@@ -1,5 +1,6 @@
 // Allocates a Service's endpoints to zones. Follows kubernetes v1.36 staging/src/k8s.io/endpointslice topologycache.
-import type { Endpoint, EndpointSlice, Node } from "../../../api/generated/types.ts";
+import type { Draft } from "../../../api/object.ts";
+import type { Endpoint, EndpointSlice, Node } from "../../../api/generated/stored.ts";
 import { nodeCondition } from "../../../api/node.ts";
 import { milliValue } from "../../../api/quantity.ts";
 
@@ -77,9 +78,9 @@ export function isOverloaded(zones: ZoneCounts, ratios: ZoneCounts | undefined):
 }
 
 interface SliceChanges {
-  readonly create: readonly EndpointSlice[];
-  readonly update: readonly EndpointSlice[];
-  readonly unchanged: readonly EndpointSlice[];
+  readonly create: readonly Draft<EndpointSlice>[];
+  readonly update: readonly Draft<EndpointSlice>[];
+  readonly unchanged: readonly Draft<EndpointSlice>[];
 }
 
 const isReady = ({ conditions }: Endpoint): boolean => conditions?.ready === true;
@@ -94,8 +95,8 @@ export function spreadOverZones(
 ): (SliceChanges & { zones: ZoneCounts }) | string {
   const zones = new Map<string, number>();
   const addToZone = (zone: string, number: number): unknown => zones.set(zone, (zones.get(zone) ?? 0) + number);
-  const unchanged: EndpointSlice[] = [];
-  const stale: EndpointSlice[] = [];
+  const unchanged: Draft<EndpointSlice>[] = [];
+  const stale: Draft<EndpointSlice>[] = [];
   for (const slice of slices.unchanged) {
     const hintCounts = countValidHints(slice, zones, allocations);
     (hintCounts === undefined ? stale : unchanged).push(slice);
@@ -106,7 +107,7 @@ export function spreadOverZones(
   if (endpoints.some(({ zone = "" }) => zone === "")) return "One or more endpoints do not have a zone specified";
   for (const { zone = "" } of endpoints) addToZone(zone, 1);
   const moves = movesBetween(allocations, zones);
-  const hint = (slice: EndpointSlice): EndpointSlice => ({
+  const hint = (slice: Draft<EndpointSlice>): Draft<EndpointSlice> => ({
     ...slice,
     endpoints: (slice.endpoints ?? []).map((endpoint) => {
       if (!isReady(endpoint)) return endpoint;
@@ -125,7 +126,11 @@ export function spreadOverZones(
 }
 
 /** Counts a slice's hints by zone. Returns undefined if they no longer fit the allocations. */
-function countValidHints(slice: EndpointSlice, zones: ZoneCounts, allocations: Allocations): ZoneCounts | undefined {
+function countValidHints(
+  slice: Draft<EndpointSlice>,
+  zones: ZoneCounts,
+  allocations: Allocations,
+): ZoneCounts | undefined {
   const hintCounts = new Map<string, number>();
   for (const { hints } of (slice.endpoints ?? []).filter(isReady)) {
     const names = (hints?.forZones ?? []).map(({ name }) => name);

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/controller/endpoint/endpoints_controller.go, staging/src/k8s.io/endpointslice (subsets: pkg/api/v1/endpoints
 // util.go RepackSubsets).
+import type { Draft } from "../../../api/object.ts";
 import type {
   EndpointAddress,
   EndpointPort,
@@ -7,7 +8,7 @@ import type {
   EndpointSubset,
   Pod,
   Service,
-} from "../../../api/generated/types.ts";
+} from "../../../api/generated/stored.ts";
 import { createRequest, deleteRequest, updateRequest } from "../../../api-client/requests.ts";
 import { get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
@@ -67,7 +68,7 @@ const TARGET = { resource: watchedEndpoints.resource };
 
 function* syncService(key: string, context: ControllerContext<Memory>): Sync {
   const { lister, memory } = context;
-  const [namespace = "", name = ""] = key.split("/");
+  const [namespace, name = ""] = key.split("/");
   const service = lister.get(services, key);
   if (service === undefined) {
     // The controller sends the delete without checking that the Endpoints object exists.
@@ -96,7 +97,7 @@ function* syncService(key: string, context: ControllerContext<Memory>): Sync {
 }
 
 /** The trigger time alone is no reason to write. */
-function isUnchanged(current: Endpoints, next: Endpoints): boolean {
+function isUnchanged(current: Endpoints, next: Draft<Endpoints>): boolean {
   return (
     isSame(current.subsets ?? [], next.subsets ?? []) &&
     isSame(current.metadata.labels ?? {}, next.metadata.labels ?? {}) &&
@@ -112,7 +113,7 @@ function endpointsOf(
     readonly subsets: readonly EndpointSubset[];
     readonly trigger: number;
   },
-): Endpoints {
+): Draft<Endpoints> {
   const { current, trigger } = inputs;
   const total = inputs.subsets.reduce(
     (sum, { addresses = [], notReadyAddresses = [] }) => sum + addresses.length + notReadyAddresses.length,
@@ -127,7 +128,7 @@ function endpointsOf(
   const { [HEADLESS_LABEL]: _, ...labels } = service.metadata.labels ?? {};
   const { clusterIP = "" } = service.spec;
   const isHeadless = clusterIP === "" || clusterIP === "None";
-  const base: Endpoints = current ?? { metadata: { name: service.metadata.name ?? "" } };
+  const base: Draft<Endpoints> = current ?? { metadata: { name: service.metadata.name } };
   const withMetadata = editMeta(base, {
     labels: { ...labels, ...(isHeadless ? { [HEADLESS_LABEL]: "" } : {}), [MANAGED_LABEL]: "endpoint-controller" },
     annotations: Object.keys(annotations).length === 0 ? undefined : annotations,
@@ -154,7 +155,7 @@ function subsetsOf(service: Service, pods: readonly Pod[]): readonly EndpointSub
 }
 
 function addressOf(pod: Pod, service: Service): EndpointAddress {
-  const { namespace = "", name = "", uid = "" } = pod.metadata;
+  const { namespace, name, uid } = pod.metadata;
   return edit({ ip: pod.status?.podIP ?? "", targetRef: { kind: "Pod", namespace, name, uid } } as EndpointAddress, {
     nodeName: pod.spec.nodeName,
     hostname: hasOwnHostname(pod, service) ? pod.spec.hostname : undefined,

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/volume/ephemeral/controller.go.
-import type { PersistentVolumeClaim, Pod, Volume } from "../../../api/generated/types.ts";
+import type { PersistentVolumeClaim, Pod, Volume } from "../../../api/generated/stored.ts";
 import { controllerOf, keyOf } from "../../../api/object.ts";
 import { createRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
@@ -55,7 +55,7 @@ function* syncPod(key: string, { lister }: ControllerContext<null>): Sync {
 }
 
 function* ensureClaim(pod: Pod, volume: Volume, existing: PersistentVolumeClaim | undefined): Sync<string | undefined> {
-  const { namespace = "", name: podName = "", uid } = pod.metadata;
+  const { namespace, name: podName, uid } = pod.metadata;
   const name = `${podName}-${volume.name}`;
   if (existing !== undefined) {
     if (controllerOf(existing)?.uid === uid) return undefined;

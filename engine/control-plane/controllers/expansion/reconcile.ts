@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/volume/expand/expand_controller.go: volumes of CSI drivers are expanded by the driver's resizer.
-import type { PersistentVolumeClaim } from "../../../api/generated/types.ts";
+import type { PersistentVolumeClaim } from "../../../api/generated/stored.ts";
 import { compareQuantities, quantityOf } from "../../../api/quantity.ts";
 import { patchRequest } from "../../../api-client/requests.ts";
 import { type Controller, listen, watch } from "../controller.ts";
@@ -47,7 +47,7 @@ function* syncClaim(key: string, { lister }: ControllerContext<null>): Sync {
   const driver = volume.spec.csi?.driver;
   if (driver !== undefined) {
     if (claim.metadata.annotations?.[RESIZER_ANNOTATION] === driver) return DONE;
-    const { namespace = "", name = "" } = claim.metadata;
+    const { namespace, name } = claim.metadata;
     const body = { metadata: { annotations: { [RESIZER_ANNOTATION]: driver } } };
     const response = yield* send(
       patchRequest({ resource: claims.resource, namespace, name }, { dialect: "strategic", body }),

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/garbagecollector graph.go, graph_builder.go.
-import type { KubernetesObject, OwnerReference } from "../../../api/object.ts";
+import type { StoredObject, OwnerReference } from "../../../api/object.ts";
 import type { Change } from "../../../api-client/informer.ts";
 import type { Resource } from "../../../api-client/requests.ts";
 import { get, keys, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
@@ -60,22 +60,22 @@ interface Draft {
 export function applyGraphChange(
   graph: Graph,
   collection: Collection,
-  { before, after }: Change<KubernetesObject>,
+  { before, after }: Change<StoredObject>,
 ): GraphUpdate {
   const draft: Draft = { graph, toDelete: [], toOrphan: [], crossNamespaceReferences: [] };
   if (after === undefined) {
-    if (before !== undefined) removeNode(draft, before.metadata.uid ?? "");
+    if (before !== undefined) removeNode(draft, before.metadata.uid);
     return draft;
   }
   // The name now belongs to a new object, so the old one was deleted.
-  if (before !== undefined && before.metadata.uid !== after.metadata.uid) removeNode(draft, before.metadata.uid ?? "");
+  if (before !== undefined && before.metadata.uid !== after.metadata.uid) removeNode(draft, before.metadata.uid);
   upsertNode(draft, collection, after);
   processDeletionStart(draft, before, after);
   return draft;
 }
 
-function upsertNode(draft: Draft, { resource, kind }: Collection, object: KubernetesObject): void {
-  const { uid = "", namespace = "", name = "", ownerReferences: owners = [] } = object.metadata;
+function upsertNode(draft: Draft, { resource, kind }: Collection, object: StoredObject): void {
+  const { uid, namespace = "", name, ownerReferences: owners = [] } = object.metadata;
   const previous = get(draft.graph, uid);
   if (previous !== undefined && !previous.isVirtual) {
     if (isDeleting(object) && !previous.isBeingDeleted) updateNode(draft, uid, { isBeingDeleted: true });
@@ -191,8 +191,8 @@ export function withoutNode(graph: Graph, uid: string): GraphUpdate {
   return draft;
 }
 
-function processDeletionStart(draft: Draft, before: KubernetesObject | undefined, after: KubernetesObject): void {
-  const uid = after.metadata.uid ?? "";
+function processDeletionStart(draft: Draft, before: StoredObject | undefined, after: StoredObject): void {
+  const uid = after.metadata.uid;
   if (startsDeletionWith(before, after, ORPHAN_FINALIZER)) {
     draft.toOrphan.push(uid);
     return;
@@ -203,7 +203,7 @@ function processDeletionStart(draft: Draft, before: KubernetesObject | undefined
 }
 
 /** Whether the object has just entered deletion with this finalizer. */
-function startsDeletionWith(before: KubernetesObject | undefined, after: KubernetesObject, finalizer: string): boolean {
+function startsDeletionWith(before: StoredObject | undefined, after: StoredObject, finalizer: string): boolean {
   if (!isDeleting(after) || !(after.metadata.finalizers ?? []).includes(finalizer)) return false;
   return before === undefined || !isDeleting(before) || !(before.metadata.finalizers ?? []).includes(finalizer);
 }

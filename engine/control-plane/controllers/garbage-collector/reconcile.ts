@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 pkg/controller/garbagecollector/garbagecollector.go, operations.go, patch.go.
-import type { KubernetesObject, OwnerReference } from "../../../api/object.ts";
+import type { StoredObject, OwnerReference } from "../../../api/object.ts";
 import type { ApiResponse } from "../../../api/wire.ts";
 import { builtInKinds, resourceKindOf } from "../../../api/resource-kind.ts";
 import { deleteRequest, getRequest, patchRequest, type Resource, type Target } from "../../../api-client/requests.ts";
@@ -61,7 +61,7 @@ function monitors(): readonly Watch<Graph>[] {
       continue;
     seen.add(id);
     const collection = { resource: { group, version, plural }, kind };
-    const watched: Watched<KubernetesObject> = { ...collection, indexes: {} };
+    const watched: Watched<StoredObject> = { ...collection, indexes: {} };
     watches.push(watch(watched, (change, { memory }) => reactionTo(applyGraphChange(memory, collection, change))));
   }
   return watches;
@@ -151,7 +151,7 @@ function* attemptToDelete(graph: Graph, node: GraphNode): Sync {
 function* deleteIfUnowned(
   graph: Graph,
   node: GraphNode,
-  { target, latest }: { readonly target: Target; readonly latest: KubernetesObject },
+  { target, latest }: { readonly target: Target; readonly latest: StoredObject },
 ): Sync {
   const owners = latest.metadata.ownerReferences ?? [];
   if (owners.length === 0) return DONE;
@@ -211,11 +211,11 @@ function* classifyOwners(
   return { solid, dangling, waiting };
 }
 
-function hasFinalizer(object: KubernetesObject, finalizer: string): boolean {
+function hasFinalizer(object: StoredObject, finalizer: string): boolean {
   return (object.metadata.finalizers ?? []).includes(finalizer);
 }
 
-function policyOf(object: KubernetesObject): "Orphan" | "Foreground" | "Background" {
+function policyOf(object: StoredObject): "Orphan" | "Foreground" | "Background" {
   if (hasFinalizer(object, ORPHAN_FINALIZER)) return "Orphan";
   return hasFinalizer(object, FOREGROUND_FINALIZER) ? "Foreground" : "Background";
 }
@@ -262,7 +262,7 @@ function* retryAsMerge(response: ApiResponse, target: Target, edit: OwnerEdit): 
 function* deleteObject(
   node: GraphNode,
   target: Target,
-  options: { readonly latest: KubernetesObject; readonly policy: "Orphan" | "Foreground" | "Background" },
+  options: { readonly latest: StoredObject; readonly policy: "Orphan" | "Foreground" | "Background" },
 ): Sync {
   const { latest, policy } = options;
   const { kind, namespace, name, uid } = node;

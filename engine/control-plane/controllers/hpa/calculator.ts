@@ -1,5 +1,5 @@
 // After kubernetes/kubernetes pkg/controller/podautoscaler: replica_calculator.go, metrics/utilization.go.
-import type { HorizontalPodAutoscaler, Pod } from "../../../api/generated/types.ts";
+import type { HorizontalPodAutoscaler, Pod } from "../../../api/generated/stored.ts";
 import { isPodLevel, podAmounts } from "../../../api/pod-amounts.ts";
 import { formatQuantity, milliValue } from "../../../api/quantity.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
@@ -70,7 +70,7 @@ function groupPods(context: CalculatorContext, metrics: PodMetrics, isCpu: boole
   const gone: string[] = [];
   let ready = 0;
   for (const pod of context.pods) {
-    const { name = "" } = pod.metadata;
+    const { name } = pod.metadata;
     const metric = metrics.get(name);
     if (isDeleting(pod) || phaseOf(pod) === "Failed") gone.push(name);
     else if (phaseOf(pod) === "Pending") ignored.push(name);
@@ -199,14 +199,14 @@ export function requestsOf(
     const usesPodLevel = container === undefined && Object.keys(pod.spec.resources?.requests ?? {}).some(isPodLevel);
     const request = usesPodLevel ? podLevelRequest(pod, name) : containerRequests(pod, name, container);
     if (typeof request === "string") return request;
-    requests.set(pod.metadata.name ?? "", request);
+    requests.set(pod.metadata.name, request);
   }
   return requests;
 }
 
 function podLevelRequest(pod: Pod, name: string): number | string {
   const amount = podAmounts(pod, "requests")[name];
-  if (amount === undefined) return `missing pod-level request for ${name} in Pod ${pod.metadata.name ?? ""}`;
+  if (amount === undefined) return `missing pod-level request for ${name} in Pod ${pod.metadata.name}`;
   return milliValue(formatQuantity(amount));
 }
 
@@ -214,12 +214,12 @@ function containerRequests({ metadata, spec }: Pod, name: string, container: str
   const sidecars = (spec.initContainers ?? []).filter((candidate) => candidate.restartPolicy === "Always");
   const all = [...spec.containers, ...sidecars];
   const selected = container === undefined ? all : all.filter((candidate) => candidate.name === container);
-  if (selected.length === 0) return `container ${container ?? ""} not found in Pod ${metadata.name ?? ""}`;
+  if (selected.length === 0) return `container ${container ?? ""} not found in Pod ${metadata.name}`;
   let sum = 0;
   for (const candidate of selected) {
     const request = candidate.resources?.requests?.[name];
     if (request === undefined) {
-      return `missing request for ${name} in container ${candidate.name} of Pod ${metadata.name ?? ""}`;
+      return `missing request for ${name} in container ${candidate.name} of Pod ${metadata.name}`;
     }
     sum += milliValue(request);
   }

@@ -1,5 +1,5 @@
 // After kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go.
-import type { HorizontalPodAutoscaler, HPAScalingRules } from "../../../api/generated/types.ts";
+import type { HorizontalPodAutoscaler, HPAScalingRules } from "../../../api/generated/stored.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 
 /** Source: config/v1alpha1/defaults.go. */

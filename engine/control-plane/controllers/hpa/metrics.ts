@@ -215,7 +215,7 @@ function* objectProposal(context: MetricContext, source: ObjectMetric): Sync<Pro
 }
 
 function pluralOf({ apiVersion = "v1", kind }: ObjectMetric["describedObject"]): string {
-  const group = apiVersion.includes("/") ? (apiVersion.split("/")[0] ?? "") : "";
+  const group = apiVersion.includes("/") ? apiVersion.split("/")[0] : "";
   const plural = builtInKinds.find((row) => row.kind === kind && row.group === group)?.plural;
   return `${plural ?? `${kind.toLowerCase()}s`}${group === "" ? "" : `.${group}`}`;
 }

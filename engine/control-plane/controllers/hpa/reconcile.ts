@@ -1,5 +1,5 @@
 // After kubernetes/kubernetes pkg/controller/podautoscaler/horizontal.go.
-import type { HorizontalPodAutoscaler, Pod } from "../../../api/generated/types.ts";
+import type { HorizontalPodAutoscaler, Pod } from "../../../api/generated/stored.ts";
 import { builtInKinds } from "../../../api/resource-kind.ts";
 import { parseLabelSelector, matchesLabels } from "../../../api/selectors/label-selector.ts";
 import { getRequest, type Target, updateRequest } from "../../../api-client/requests.ts";
@@ -74,7 +74,7 @@ function* syncAutoscaler(key: string, controllerContext: ControllerContext<Memor
   const draft: HpaDraft = { hpa: autoscaler, date: dateOf(controllerContext) };
   yield* autoscale(draft, key, controllerContext);
   if (isSame(autoscaler.status, draft.hpa.status)) return DONE;
-  const { namespace = "", name = "" } = autoscaler.metadata;
+  const { namespace, name } = autoscaler.metadata;
   const target = { resource: autoscalers.resource, namespace, name, subresource: "status" };
   const response = yield* send(
     updateRequest(target, { ...draft.hpa, apiVersion: "autoscaling/v2", kind: "HorizontalPodAutoscaler" }),
@@ -129,11 +129,11 @@ function setReplicaStatus(
 
 function targetOf(autoscaler: HorizontalPodAutoscaler): Target | undefined {
   const { apiVersion = "v1", kind, name } = autoscaler.spec.scaleTargetRef;
-  const group = apiVersion.includes("/") ? (apiVersion.split("/")[0] ?? "") : "";
+  const group = apiVersion.includes("/") ? apiVersion.split("/")[0] : "";
   const row = builtInKinds.find((candidate) => candidate.kind === kind && candidate.group === group);
   if (row === undefined) return undefined;
   const resource = { group: row.group, version: row.version, plural: row.plural };
-  return { resource, namespace: autoscaler.metadata.namespace ?? "", name, subresource: "scale" };
+  return { resource, namespace: autoscaler.metadata.namespace, name, subresource: "scale" };
 }
 
 function* autoscale(draft: HpaDraft, key: string, controllerContext: ControllerContext<Memory>): Sync<void> {
@@ -240,7 +240,7 @@ function withRecommendation(history: History, now: number, replicas: number): Hi
  * undefined.
  */
 function* selectedPods(draft: HpaDraft, scale: Scale, context: AutoscaleContext): Sync<readonly Pod[] | undefined> {
-  const { namespace = "" } = draft.hpa.metadata;
+  const { namespace } = draft.hpa.metadata;
   const selector = scale.status?.selector ?? "";
   if (selector === "") {
     const condition = { reason: "InvalidSelector", message: "the HPA target's scale is missing a selector" };
@@ -314,7 +314,7 @@ function* evaluateMetrics(draft: HpaDraft, scale: Scale, pods: readonly Pod[]): 
   const context: MetricContext = {
     hpa,
     pods,
-    namespace: hpa.metadata.namespace ?? "",
+    namespace: hpa.metadata.namespace,
     selector: scale.status?.selector ?? "",
     current: scale.spec.replicas ?? 0,
     statusReplicas: scale.status?.replicas ?? 0,

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/job/pod_failure_policy.go, backoff_utils.go, success_policy.go.
-import type { ContainerStatus, Job, Pod, PodFailurePolicyRule } from "../../../api/generated/types.ts";
+import type { ContainerStatus, Job, Pod, PodFailurePolicyRule } from "../../../api/generated/stored.ts";
 import { parseDate } from "../dates.ts";
 import { isDeleting, isTerminal, phaseOf, podCondition } from "../pods.ts";
 import { readCountAnnotation, FAILURE_COUNT_ANNOTATION, hasLimitPerIndex } from "./indexes.ts";
@@ -34,7 +34,7 @@ export function matchFailurePolicy(job: Job, pod: Pod): FailureVerdict {
 }
 
 function describeMatch(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   if (rule.onExitCodes !== undefined) {
     const status = containerWithCode(rule, pod);
     const code = status?.state?.terminated?.exitCode;

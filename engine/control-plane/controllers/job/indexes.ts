@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/job/indexed_job_utils.go.
-import type { Job, Pod } from "../../../api/generated/types.ts";
+import type { Job, Pod } from "../../../api/generated/stored.ts";
 
 export const INDEX_ANNOTATION = "batch.kubernetes.io/job-completion-index";
 export const FAILURE_COUNT_ANNOTATION = "batch.kubernetes.io/job-index-failure-count";
@@ -29,7 +29,7 @@ export function validIndexOf(pod: Pod, job: Job): number | undefined {
 export function parseIndexes(text: string | undefined, completions: number): ReadonlySet<number> {
   const found = new Set<number>();
   for (const part of (text ?? "").split(",")) {
-    const [first = "", last = first] = part.split("-");
+    const [first, last = first] = part.split("-");
     if (first === "") continue;
     for (let index = Number(first); index <= Number(last) && index < completions; index++) found.add(index);
   }

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/controller/job/job_controller.go, manageJob.
-import type { Container, Job, Pod, PodTemplateSpec } from "../../../api/generated/types.ts";
+import type { Draft } from "../../../api/object.ts";
+import type { Container, Job, Pod, PodTemplateSpec } from "../../../api/generated/stored.ts";
 
 import { expectBoth, type Expectations, sawAnyDeletion, sawCreation } from "../expectations.ts";
 import {
@@ -143,7 +144,7 @@ function* addPods(context: JobSyncContext, missing: number): Sync<ManageJobResul
   const creations = podsToCreate.length;
   yield* recordNote({
     reason: "JobNeedsPods",
-    object: { kind: "Job", name: job.metadata.name ?? "" },
+    object: { kind: "Job", name: job.metadata.name },
     facts: { count: creations },
   });
   yield* changeExpectations((expectations) => expectBoth(expectations, key, { creations, deletions: 0, now }));
@@ -181,16 +182,16 @@ function takenIndexes(context: JobSyncContext): ReadonlySet<number> {
   return taken;
 }
 
-function newJobPod(job: Job, template?: PodTemplateSpec): Pod {
+function newJobPod(job: Job, template?: PodTemplateSpec): Draft<Pod> {
   const used = template ?? job.spec?.template;
   const finalizers = [...(used?.metadata?.finalizers ?? []), TRACKING_FINALIZER];
   const pod = podFromTemplate(used, job, controllerReference(job, JOB));
   return { ...pod, metadata: { ...pod.metadata, finalizers } };
 }
 
-function podAtIndex(context: JobSyncContext, index: number): Pod {
+function podAtIndex(context: JobSyncContext, index: number): Draft<Pod> {
   const { job } = context;
-  const { name = "" } = job.metadata;
+  const { name } = job.metadata;
   const pod = newJobPod(job);
   const { spec, metadata } = pod;
   return {

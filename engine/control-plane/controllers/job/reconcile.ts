@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/job/job_controller.go.
-import type { Job, Pod } from "../../../api/generated/types.ts";
+import type { Job, Pod } from "../../../api/generated/stored.ts";
 import { controllerOf, keyOf } from "../../../api/object.ts";
 import { get, remove } from "../../../foundations/kernel/sorted-map.ts";
 import type { Lister } from "../cache.ts";
@@ -82,7 +82,7 @@ const ORPHAN_KEY_PREFIX = "orphan ";
 /** Returns queue keys for the pods of a deleted Job that still have the tracking finalizer. */
 function orphansOfJob(deletedJob: Job, lister: Lister): readonly string[] {
   return lister
-    .by(pods, "controller", deletedJob.metadata.uid ?? "")
+    .by(pods, "controller", deletedJob.metadata.uid)
     .filter(isTracked)
     .map((pod) => `${ORPHAN_KEY_PREFIX}${keyOf(pod)}`);
 }
@@ -108,7 +108,7 @@ function onPodChange(
   let next = memory;
   if (isDeleted) next = { ...next, expectations: sawAnyDeletion(next.expectations, key) };
   else if (before === undefined) next = { ...next, expectations: sawCreation(next.expectations, key) };
-  if (after === undefined || !isTracked(after)) next = withoutFinalizerExpectation(next, key, pod.metadata.uid ?? "");
+  if (after === undefined || !isTracked(after)) next = withoutFinalizerExpectation(next, key, pod.metadata.uid);
   return { keys: [{ key, afterMillis: BATCH_MILLIS }], memory: next };
 }
 
@@ -135,7 +135,7 @@ function keysForOrphan(before: Pod | undefined, after: Pod | undefined, lister: 
 function ownerOf(pod: Pod, lister: Lister): Job | undefined {
   const reference = controllerOf(pod);
   if (reference?.kind !== "Job") return undefined;
-  const currentJob = lister.get(jobs, `${pod.metadata.namespace ?? ""}/${reference.name}`);
+  const currentJob = lister.get(jobs, `${pod.metadata.namespace}/${reference.name}`);
   return currentJob?.metadata.uid === reference.uid ? currentJob : undefined;
 }
 
@@ -232,7 +232,7 @@ function countFinishedPods(context: JobSyncContext, previous: JobSyncContext["re
 /** Returns the tracked pods that are eligible for counting and not in `counted`. */
 function uncountedPods(context: JobSyncContext, counted: readonly string[]): readonly Pod[] {
   return context.pods.filter((pod) => {
-    const { uid = "" } = pod.metadata;
+    const { uid } = pod.metadata;
     if (!isTracked(pod) || counted.includes(uid) || get(context.released, uid) !== undefined) return false;
     return !isIndexed(context.job) || validIndexOf(pod, context.job) !== undefined;
   });

@@ -1,4 +1,4 @@
-import type { Job, JobCondition, JobStatus, Pod } from "../../../api/generated/types.ts";
+import type { Job, JobCondition, JobStatus, Pod } from "../../../api/generated/stored.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import type { OwnerKind } from "../pod-control.ts";

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/job/job_controller.go, trackJobStatusAndRemoveFinalizers.
-import type { Job, Pod } from "../../../api/generated/types.ts";
+import type { Job, Pod } from "../../../api/generated/stored.ts";
 import { patchRequest, updateRequest } from "../../../api-client/requests.ts";
 import { get, remove, set } from "../../../foundations/kernel/sorted-map.ts";
 import { phaseOf } from "../pods.ts";
@@ -57,7 +57,7 @@ export function* trackJobStatus(context: JobSyncContext, isChanged: boolean): Sy
 }
 
 function uidOf(pod: Pod): string {
-  return pod.metadata.uid ?? "";
+  return pod.metadata.uid;
 }
 
 /** Moves pods that hold no finalizer any more from the lists into the counters. */
@@ -184,7 +184,7 @@ function addInterimCondition(context: JobSyncContext): boolean {
 }
 
 function* writeStatus(context: JobSyncContext): Sync<string | undefined> {
-  const { namespace = "", name = "" } = context.job.metadata;
+  const { namespace, name } = context.job.metadata;
   const target = { resource: jobs.resource, namespace, name, subresource: "status" };
   const response = yield* send(updateRequest(target, { ...JOB, ...context.job }));
   if (!isSuccess(response)) return errorMessageOf(response);
@@ -196,7 +196,7 @@ function* writeStatus(context: JobSyncContext): Sync<string | undefined> {
 export const RELEASE_PATCH: unknown = { metadata: { "$deleteFromPrimitiveList/finalizers": [TRACKING_FINALIZER] } };
 
 export function removeFinalizerRequest(pod: Pod): ReturnType<typeof patchRequest> {
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   return patchRequest(
     { resource: watchedPods.resource, namespace, name },
     { dialect: "strategic", body: RELEASE_PATCH },

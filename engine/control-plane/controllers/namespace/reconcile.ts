@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/controller/namespace namespace_controller.go, deletion/namespaced_resources_deleter.go,
 // deletion/status_condition_utils.go.
-import type { APIService, Namespace, NamespaceCondition, Pod } from "../../../api/generated/types.ts";
-import type { KubernetesObject } from "../../../api/object.ts";
+import type { APIService, Namespace, NamespaceCondition, Pod } from "../../../api/generated/stored.ts";
+import type { StoredObject } from "../../../api/object.ts";
 import { builtInKinds } from "../../../api/resource-kind.ts";
 import type { ApiResponse } from "../../../api/wire.ts";
 import { getRequest, pathOf, type Resource, type Target, updateRequest } from "../../../api-client/requests.ts";
@@ -82,7 +82,7 @@ interface RemainingContent {
 const PODS: Resource = { group: "", version: "v1", plural: "pods" };
 
 function* deleteAllContent(namespaceObject: Namespace, situation: ControllerContext<null>): Sync<DeletionProgress> {
-  const name = namespaceObject.metadata.name ?? "";
+  const name = namespaceObject.metadata.name;
   const since = Math.max(0, (dateOf(situation) - (parseDate(namespaceObject.metadata.deletionTimestamp) ?? 0)) / 1000);
   const undiscovered = yield* unavailableApis();
   const pods = yield* deleteAll(PODS, name, since);
@@ -169,7 +169,7 @@ function* deleteAll(resource: Resource, namespace: string, sinceSeconds: number)
   // A resource that is not served any more has nothing left.
   if (response.code === 404 || response.code === 405) return empty;
   if (!isSuccess(response)) return { ...empty, failure: errorMessageOf(response) };
-  const items = yield* list<KubernetesObject>(target);
+  const items = yield* list<StoredObject>(target);
   if (items.length === 0) return empty;
   const finalizers: Record<string, number> = {};
   for (const item of items) {
@@ -183,7 +183,7 @@ function* deleteAll(resource: Resource, namespace: string, sinceSeconds: number)
   return { ...counted, failure };
 }
 
-function* list<Kind extends KubernetesObject>(target: Target): Sync<readonly Kind[]> {
+function* list<Kind extends StoredObject>(target: Target): Sync<readonly Kind[]> {
   const response = yield* send({ method: "GET", path: pathOf(target) });
   return isSuccess(response) ? ((response.body as { readonly items?: readonly Kind[] }).items ?? []) : [];
 }

@@ -70,7 +70,7 @@ export function nextFreeCidr({
   taken,
   from,
 }: CidrSearch): { cidr: string; next: number } | undefined {
-  const [address = "", bits = "16"] = clusterCidr.split("/");
+  const [address, bits = "16"] = clusterCidr.split("/");
   const base = address.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
   let count = 1;
   for (let bit = Number(bits); bit < mask; bit++) count *= 2;

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
-import type { Lease, Node, NodeCondition } from "../../../api/generated/types.ts";
+import type { Lease, Node, NodeCondition } from "../../../api/generated/stored.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { parseDate, printDate } from "../dates.ts";
 

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/nodelifecycle/node_lifecycle_controller.go.
-import type { Node, Pod, Taint } from "../../../api/generated/types.ts";
+import type { Node, Pod, Taint } from "../../../api/generated/stored.ts";
 import { getRequest, patchRequest, updateRequest } from "../../../api-client/requests.ts";
 import { forEach, get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import type { Lister } from "../cache.ts";
@@ -88,7 +88,7 @@ function* registerNodes(
   { lister, now }: ControllerContext<Memory>,
 ): Sync<void> {
   for (const node of allNodes) {
-    const { name = "", uid = "" } = node.metadata;
+    const { name, uid } = node.metadata;
     const zone = zoneOf(node);
     if (get(memory.known, name) !== undefined) continue;
     const message = `Node ${name} event: Registered Node ${name} in Controller`;
@@ -125,7 +125,7 @@ const UPDATE_TRIES = 5;
 /** Checks one node's heartbeat and updates its status, taints and pods. Returns the status of its Ready condition. */
 function* updateNodeHealth(found: Node, situation: ControllerContext<Memory>): Sync<string> {
   const { lister, epochMillis } = situation;
-  const { name = "" } = found.metadata;
+  const { name } = found.metadata;
   let node = found;
   for (let attempt = 0; attempt < UPDATE_TRIES; attempt++) {
     const now = yield* readClock();
@@ -158,7 +158,7 @@ function* updateNodeHealth(found: Node, situation: ControllerContext<Memory>): S
 }
 
 function* planEviction(node: Node, observed: string, situation: ControllerContext<Memory>): Sync<void> {
-  const { name = "" } = node.metadata;
+  const { name } = node.metadata;
   const date = printDate(dateOf(situation));
   const zone = zoneOf(node);
   if (observed === "True") {
@@ -198,7 +198,7 @@ function* markPodsNotReady(
   { observed, current }: { readonly observed: string; readonly current: string },
   { lister, memory, epochMillis }: ControllerContext<Memory>,
 ): Sync<void> {
-  const { name = "" } = node.metadata;
+  const { name } = node.metadata;
   const becameNotReady = current !== "True" && observed === "True";
   if (becameNotReady) {
     const message = `Node ${name} status is now: NodeNotReady`;
@@ -214,7 +214,7 @@ function* markPodsNotReady(
 }
 
 function* markPodNotReady(pod: Pod, epochMillis: number): Sync<boolean> {
-  const { namespace = "", name = "", generation } = pod.metadata;
+  const { namespace, name, generation } = pod.metadata;
   const conditions = pod.status?.conditions ?? [];
   const index = conditions.findIndex(({ type }) => type === "Ready");
   const ready = conditions[index];
@@ -264,7 +264,7 @@ function* handleDisruption(
     }
     if (wereAllDown) {
       for (const node of allNodes) {
-        const { name = "" } = node.metadata;
+        const { name } = node.metadata;
         const known = get(health, name);
         if (known !== undefined) health = set(health, name, { ...known, probedAt: now });
       }
@@ -367,7 +367,7 @@ function* reconcileBetaLabels(node: Node): Sync {
     if (value !== undefined && present[beta] !== value) labels[beta] = value;
   }
   if (Object.keys(labels).length === 0) return DONE;
-  const target = { resource: nodes.resource, name: node.metadata.name ?? "" };
+  const target = { resource: nodes.resource, name: node.metadata.name };
   const response = yield* send(patchRequest(target, { dialect: "strategic", body: { metadata: { labels } } }));
   return isSuccess(response) ? DONE : retry(errorMessageOf(response));
 }

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/podgc/gc_controller.go.
-import type { Node, Pod, PodCondition } from "../../../api/generated/types.ts";
+import type { Node, Pod, PodCondition } from "../../../api/generated/stored.ts";
 import { deleteRequest, getRequest } from "../../../api-client/requests.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { forEach, get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
@@ -111,7 +111,7 @@ function* collectOrphaned(pods: readonly Pod[], situation: ControllerContext<Mem
 
 /** Force-deletes a pod. Marks an unfinished pod Failed first, because no kubelet will. */
 function* failAndDelete(pod: Pod, _: ControllerContext<Memory>, condition?: PodCondition): Sync<void> {
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   yield* recordNote({ reason: "PodCollected", object: { kind: "Pod", namespace, name } });
   if (!isTerminal(pod)) {
     const patch = conditionPatch(pod, condition === undefined ? { phase: "Failed" } : { phase: "Failed", condition });

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/volume/persistentvolume/index.go and component-helpers storage/volume/pv_helpers.go.
-import type { PersistentVolume, PersistentVolumeClaim } from "../../../api/generated/types.ts";
+import type { PersistentVolume, PersistentVolumeClaim } from "../../../api/generated/stored.ts";
 import { compareQuantities, quantityOf } from "../../../api/quantity.ts";
 import { isDeleting } from "../pods.ts";
 import { selects } from "../selector.ts";
@@ -55,7 +55,7 @@ function accessModeCount({ spec }: PersistentVolume): number {
 
 /** Why a volume that the claim names does not suit it. Source: pv_controller.go checkVolumeSatisfyClaim. */
 export function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
-  if (isDeleting(volume)) return `the volume is marked for deletion "${volume.metadata.name ?? ""}"`;
+  if (isDeleting(volume)) return `the volume is marked for deletion "${volume.metadata.name}"`;
   if (!isLargeEnough(volume, claim)) return "requested PV is too small";
   if (classOfVolume(volume) !== classOfClaim(claim)) return "storageClassName does not match";
   if (!hasSameVolumeMode(volume, claim)) return "incompatible volumeMode";

@@ -1,6 +1,6 @@
 // Applies the reclaim policy of a released volume. Follows kubernetes v1.36
 // pkg/controller/volume/persistentvolume/pv_controller.go reclaimVolume.
-import type { PersistentVolume } from "../../../api/generated/types.ts";
+import type { PersistentVolume } from "../../../api/generated/stored.ts";
 import { deleteRequest } from "../../../api-client/requests.ts";
 import type { Lister } from "../cache.ts";
 import { send, type Sync } from "../sync.ts";
@@ -18,7 +18,7 @@ export function* reclaim(volume: PersistentVolume, lister: Lister): Sync<Reclaim
 /** Only host paths under /tmp can be deleted. Source: pkg/volume/hostpath/host_path.go. */
 function* deleteVolume({ metadata, spec }: PersistentVolume): Sync<ReclaimResult> {
   const { hostPath, csi } = spec;
-  const { name = "" } = metadata;
+  const { name } = metadata;
   // A CSI driver deletes its volumes itself.
   if (csi !== undefined) return SETTLED;
   if (hostPath?.path.startsWith("/tmp/") === true) {

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/controller/volume/persistentvolume/pv_controller.go; not modelled: in-tree provisioners, CSI migration.
-import type { PersistentVolume, PersistentVolumeClaim } from "../../../api/generated/types.ts";
+import type { PersistentVolume, PersistentVolumeClaim } from "../../../api/generated/stored.ts";
 import { newestDefault } from "../../../api/newest-default.ts";
-import { keyOf, type KubernetesObject } from "../../../api/object.ts";
+import { keyOf, type StoredObject } from "../../../api/object.ts";
 import { get, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import { getRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch, listen } from "../controller.ts";
@@ -67,9 +67,9 @@ export const pvBinder: Controller<WrittenVersions> = {
   ],
   sync: function* syncKey(key, situation) {
     if (key === "resync") return yield* resync(situation);
-    const [task = "", name = "", isResync] = key.split(" ");
+    const [task, name = "", isResync] = key.split(" ");
     const watched = task === "claim" ? claims : persistentVolumes;
-    const object: KubernetesObject | undefined = situation.lister.get<PersistentVolume | PersistentVolumeClaim>(
+    const object: StoredObject | undefined = situation.lister.get<PersistentVolume | PersistentVolumeClaim>(
       watched as never,
       name,
     );
@@ -90,20 +90,19 @@ type Failure = string | undefined;
  */
 type WrittenVersions = SortedMap<string, number>;
 
-function isKnown(written: WrittenVersions, id: string, { metadata }: KubernetesObject): boolean {
+function isKnown(written: WrittenVersions, id: string, { metadata }: StoredObject): boolean {
   return Number(metadata.resourceVersion ?? 0) <= (get(written, id) ?? -1);
 }
 
-function* recordWrittenVersion(id: string, { metadata }: KubernetesObject): Sync<void> {
+function* recordWrittenVersion(id: string, { metadata }: StoredObject): Sync<void> {
   const version = Number(metadata.resourceVersion ?? 0);
   yield* updateMemory<WrittenVersions>((written) => set(written, id, version));
 }
 
 function* resync({ lister }: ControllerContext<WrittenVersions>): Sync {
-  for (const { metadata } of lister.list(persistentVolumes))
-    yield* requeueAfter(`volume ${metadata.name ?? ""} resync`, 0);
+  for (const { metadata } of lister.list(persistentVolumes)) yield* requeueAfter(`volume ${metadata.name} resync`, 0);
   for (const { metadata } of lister.list(claims))
-    yield* requeueAfter(`claim ${metadata.namespace ?? ""}/${metadata.name ?? ""} resync`, 0);
+    yield* requeueAfter(`claim ${metadata.namespace}/${metadata.name} resync`, 0);
   return DONE;
 }
 
@@ -128,7 +127,7 @@ function bindingErrorOf(
   volume: PersistentVolume,
   claim: PersistentVolumeClaim,
 ): { readonly reason: string; readonly message: string } | undefined {
-  const { name = "" } = volume.metadata;
+  const { name } = volume.metadata;
   if (isBoundTo(volume, claim)) return undefined;
   if (volume.spec.claimRef !== undefined) {
     return { reason: "FailedBinding", message: `volume "${name}" already bound to a different claim.` };
@@ -198,11 +197,11 @@ function* assignDefaultClass(claim: PersistentVolumeClaim, storageClassName: str
 }
 
 function* recordWaitingEvent(claim: PersistentVolumeClaim, { lister }: ControllerContext<WrittenVersions>): Sync<void> {
-  const key = `${claim.metadata.namespace ?? ""}/${claim.metadata.name ?? ""}`;
+  const key = `${claim.metadata.namespace}/${claim.metadata.name}`;
   const names = lister
     .by(podsByClaim, "claim", key)
     .filter((pod) => !isDeleting(pod) && (pod.spec.nodeName ?? "") === "")
-    .map(({ metadata }) => metadata.name ?? "");
+    .map(({ metadata }) => metadata.name);
   const [reason, message] =
     names.length === 0
       ? ["WaitForFirstConsumer", "waiting for first consumer to be created before binding"]
@@ -259,7 +258,7 @@ function* bind(
 }
 
 function* bindVolumeToClaim(volume: PersistentVolume, claim: PersistentVolumeClaim): Sync<PersistentVolume | string> {
-  const { name = "", namespace = "", uid = "", resourceVersion = "" } = claim.metadata;
+  const { name, namespace, uid, resourceVersion } = claim.metadata;
   const previousRef = volume.spec.claimRef;
   const hasWrongRef =
     previousRef === undefined ||
@@ -279,7 +278,7 @@ function* bindClaimToVolume(
   claim: PersistentVolumeClaim,
   volume: PersistentVolume,
 ): Sync<PersistentVolumeClaim | string> {
-  const { name = "" } = volume.metadata;
+  const { name } = volume.metadata;
   const { annotations = {} } = claim.metadata;
   const isBoundByController = claim.spec.volumeName !== name;
   const next = {
@@ -292,7 +291,7 @@ function* bindClaimToVolume(
 }
 
 function* writeClaim(claim: PersistentVolumeClaim, subresource?: string): Sync<PersistentVolumeClaim | string> {
-  const { namespace = "", name = "" } = claim.metadata;
+  const { namespace, name } = claim.metadata;
   const target = { resource: claims.resource, namespace, name, ...(subresource === undefined ? {} : { subresource }) };
   const response = yield* send(updateRequest(target, { ...claim, apiVersion: "v1", kind: "PersistentVolumeClaim" }));
   if (!isSuccess(response)) return errorMessageOf(response);
@@ -302,7 +301,7 @@ function* writeClaim(claim: PersistentVolumeClaim, subresource?: string): Sync<P
 }
 
 function* writeVolume(volume: PersistentVolume, subresource?: string): Sync<PersistentVolume | string> {
-  const { name = "" } = volume.metadata;
+  const { name } = volume.metadata;
   const target = { resource: persistentVolumes.resource, name, ...(subresource === undefined ? {} : { subresource }) };
   const response = yield* send(updateRequest(target, { ...volume, apiVersion: "v1", kind: "PersistentVolume" }));
   if (!isSuccess(response)) return errorMessageOf(response);
@@ -339,7 +338,7 @@ function* setVolumePhase(
     message: update.message,
     lastPhaseTransitionTime: printDate(dateOf(situation)),
   });
-  const object = { kind: "PersistentVolume", name: volume.metadata.name ?? "" };
+  const object = { kind: "PersistentVolume", name: volume.metadata.name };
   yield* recordNote({ reason: "VolumePhase", object, facts: { phase: update.phase } });
   return yield* writeVolume({ ...volume, status }, "status");
 }
@@ -398,7 +397,7 @@ function* releaseVolume(volume: PersistentVolume, situation: ControllerContext<W
   const outcome = yield* reclaim(current, situation.lister);
   if (outcome.kind === "settled" || (outcome.kind === "failed" && phase === "Failed")) return undefined;
   if (outcome.kind === "going on") {
-    yield* requeueAfter(`volume ${volume.metadata.name ?? ""} resync`, RECYCLER_POLL_MILLIS);
+    yield* requeueAfter(`volume ${volume.metadata.name} resync`, RECYCLER_POLL_MILLIS);
     return undefined;
   }
   if (outcome.kind === "recycled") {

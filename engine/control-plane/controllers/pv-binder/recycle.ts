@@ -1,7 +1,7 @@
 // Follows kubernetes v1.36 pkg/controller/volume/persistentvolume/pv_controller.go recycleVolumeOperation,
 // pkg/volume/plugins.go and `pkg/volume/util/recyclerclient`. The recycler pod's Events are copied to the volume when
 // the pod ends, not as they occur.
-import type { Event, PersistentVolume } from "../../../api/generated/types.ts";
+import type { Event, PersistentVolume } from "../../../api/generated/stored.ts";
 import { wholeValue } from "../../../api/quantity.ts";
 import { createRequest, deleteRequest, getRequest } from "../../../api-client/requests.ts";
 import type { Lister } from "../cache.ts";
@@ -26,7 +26,7 @@ export function reclaimFailure(reason: string, message: string): ReclaimResult {
 
 /** Runs a pod that erases the volume, so that another claim can use it. */
 export function* recycle(volume: PersistentVolume, lister: Lister): Sync<ReclaimResult> {
-  const name = `recycler-for-${volume.metadata.name ?? ""}`;
+  const name = `recycler-for-${volume.metadata.name}`;
   const target = { resource: podsByClaim.resource, namespace: NAMESPACE, name };
   const seconds = recycleTimeoutSeconds(volume);
   if (seconds === undefined) return reclaimFailure(FAILED, "No recycler plugin found for the volume!");
@@ -69,7 +69,7 @@ function usersOf({ spec: { claimRef } }: PersistentVolume, lister: Lister): read
   return lister
     .by(podsByClaim, "claim", key)
     .filter((pod) => !isTerminal(pod))
-    .map(({ metadata }) => `${metadata.namespace ?? ""}/${metadata.name ?? ""}`);
+    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
 }
 
 function newRecyclerPod(

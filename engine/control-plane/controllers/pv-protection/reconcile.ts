@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/volume/pvprotection/pv_protection_controller.go.
-import type { PersistentVolume } from "../../../api/generated/types.ts";
+import type { PersistentVolume } from "../../../api/generated/stored.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
 import { editMeta } from "../edit.ts";
@@ -39,7 +39,7 @@ function* syncVolume(name: string, { lister }: ControllerContext<null>): Sync {
 }
 
 function* write(volume: PersistentVolume): Sync {
-  const target = { resource: persistentVolumes.resource, name: volume.metadata.name ?? "" };
+  const target = { resource: persistentVolumes.resource, name: volume.metadata.name };
   const response = yield* send(updateRequest(target, { ...volume, apiVersion: "v1", kind: "PersistentVolume" }));
   return isSuccess(response) || response.code === 404 ? DONE : retry(errorMessageOf(response));
 }

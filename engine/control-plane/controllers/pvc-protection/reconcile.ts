@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/volume/pvcprotection/pvc_protection_controller.go.
-import type { PersistentVolumeClaim, Pod } from "../../../api/generated/types.ts";
+import type { PersistentVolumeClaim, Pod } from "../../../api/generated/stored.ts";
 import { keyOf } from "../../../api/object.ts";
 import { pathOf, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
@@ -44,7 +44,7 @@ function* syncClaim(key: string, { lister }: ControllerContext<null>): Sync {
   // Ask the API server too, because the cache may lack a new pod.
   const listed = yield* send({
     method: "GET",
-    path: pathOf({ resource: podsByClaim.resource, namespace: claim.metadata.namespace ?? "" }),
+    path: pathOf({ resource: podsByClaim.resource, namespace: claim.metadata.namespace }),
   });
   if (!isSuccess(listed)) return retry(errorMessageOf(listed));
   const { items = [] } = listed.body as { readonly items?: readonly Pod[] };
@@ -62,7 +62,7 @@ function isUsing(pod: Pod): boolean {
 }
 
 function* write(claim: PersistentVolumeClaim): Sync {
-  const { namespace = "", name = "" } = claim.metadata;
+  const { namespace, name } = claim.metadata;
   const body = { ...claim, apiVersion: "v1", kind: "PersistentVolumeClaim" };
   const response = yield* send(updateRequest({ resource: claims.resource, namespace, name }, body));
   return isSuccess(response) || response.code === 404 ? DONE : retry(errorMessageOf(response));

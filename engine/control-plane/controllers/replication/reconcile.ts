@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/replication/replication_controller.go, conversion.go.
-import type { ReplicaSet } from "../../../api/generated/types.ts";
+import type { ReplicaSet } from "../../../api/generated/stored.ts";
 import type { Labels } from "../../../api/selectors/label-selector.ts";
 import type { Watched } from "../cache.ts";
 import type { Controller } from "../controller.ts";

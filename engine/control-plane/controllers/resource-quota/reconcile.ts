@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/controller/resourcequota/resource_quota_controller.go, resource_quota_monitor.go; not modelled: devices of
 // dynamic resource allocation.
-import type { Pod, ResourceQuota, Service } from "../../../api/generated/types.ts";
-import { keyOf, type KubernetesObject } from "../../../api/object.ts";
+import type { Pod, ResourceQuota, Service } from "../../../api/generated/stored.ts";
+import { keyOf, type StoredObject } from "../../../api/object.ts";
 import { isInScopes } from "../../../api/quota-scope.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
 import { builtInKinds } from "../../../api/resource-kind.ts";
@@ -27,7 +27,7 @@ import { type Amounts, addAmounts, usageOf } from "./usage.ts";
 export const SYNC_PERIOD_MILLIS = 300_000;
 
 /** Collections that a quota can count. */
-const COUNTED: readonly Watched<KubernetesObject>[] = builtInKinds
+const COUNTED: readonly Watched<StoredObject>[] = builtInKinds
   .filter(
     ({ namespaced, verbs, plural, group }) =>
       namespaced &&
@@ -77,11 +77,7 @@ export const resourceQuota: Controller<null> = {
 };
 
 /** Source: pkg/controller/resourcequota/resource_quota_controller.go DefaultUpdateFilter. */
-function freesQuota(
-  counted: Watched<KubernetesObject>,
-  before: KubernetesObject | undefined,
-  after: KubernetesObject,
-): boolean {
+function freesQuota(counted: Watched<StoredObject>, before: StoredObject | undefined, after: StoredObject): boolean {
   if (before === undefined) return false;
   if (counted.kind === "Service") return countedType(before as Service) !== countedType(after as Service);
   return counted.kind === "Pod" && isTerminal(after as Pod) && !isTerminal(before as Pod);
@@ -111,7 +107,7 @@ function* syncQuota(key: string, situation: ControllerContext<null>): Sync {
   if (Object.keys(unwatched).length > 0) yield* requeueAfter(key, UNWATCHED_POLL_MILLIS);
   const status = { hard, used: { ...calculateUsage(quota, situation), ...unwatched } };
   if (isSame(quota.status, status)) return DONE;
-  const { namespace = "", name = "" } = quota.metadata;
+  const { namespace, name } = quota.metadata;
   const body = { ...quota, apiVersion: "v1", kind: "ResourceQuota", status };
   const target = { resource: resourceQuotas.resource, namespace, name, subresource: "status" };
   const response = yield* send(updateRequest(target, body));
@@ -122,7 +118,7 @@ function* syncQuota(key: string, situation: ControllerContext<null>): Sync {
 const LEGACY_COUNT_NAMES: readonly string[] = ["configmaps", "secrets", "replicationcontrollers", "resourcequotas"];
 
 function calculateUsage(quota: ResourceQuota, { lister }: ControllerContext<null>): Amounts {
-  const { namespace = "" } = quota.metadata;
+  const { namespace } = quota.metadata;
   const hard = quota.spec?.hard ?? {};
   let used: Amounts = {};
   const add = (amounts: Amounts): void => {

@@ -1,6 +1,6 @@
 // Counts objects for `count/…` quotas that have no informer here: custom resources, and kinds that change very often.
 // Upstream watches all of them (resource_quota_monitor.go).
-import type { ResourceQuota } from "../../../api/generated/types.ts";
+import type { ResourceQuota } from "../../../api/generated/stored.ts";
 import { builtInKinds } from "../../../api/resource-kind.ts";
 import { getRequest } from "../../../api-client/requests.ts";
 import { isSuccess, send, type Sync } from "../sync.ts";
@@ -13,11 +13,11 @@ export function* countUnwatched({ metadata, spec }: ResourceQuota, watched: Read
   const counts: Record<string, string> = {};
   for (const name of Object.keys(spec?.hard ?? {})) {
     if (!name.startsWith(PREFIX) || watched.has(name.slice(PREFIX.length))) continue;
-    const [plural = "", ...rest] = name.slice(PREFIX.length).split(".");
+    const [plural, ...rest] = name.slice(PREFIX.length).split(".");
     const group = rest.join(".");
     const version = yield* versionOf(group, plural);
     if (version === undefined) continue;
-    const target = { resource: { group, version, plural }, namespace: metadata.namespace ?? "" };
+    const target = { resource: { group, version, plural }, namespace: metadata.namespace };
     const response = yield* send(getRequest(target));
     if (isSuccess(response))
       counts[name] = String((response.body as { readonly items: readonly unknown[] }).items.length);

@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/quota/v1/evaluator/core pods.go, services.go, persistent_volume_claims.go and generic/evaluator.go.
-import type { PersistentVolumeClaim, Pod, Service } from "../../../api/generated/types.ts";
-import type { KubernetesObject } from "../../../api/object.ts";
+import type { PersistentVolumeClaim, Pod, Service } from "../../../api/generated/stored.ts";
+import type { StoredObject } from "../../../api/object.ts";
 import { podAmounts } from "../../../api/pod-amounts.ts";
 import { addQuantities, formatQuantity, type Quantity, quantityOf, ZERO_QUANTITY } from "../../../api/quantity.ts";
 import { isTerminal } from "../pods.ts";
@@ -8,7 +8,7 @@ import { isTerminal } from "../pods.ts";
 export type Amounts = Readonly<Record<string, string>>;
 
 /** What one object uses of each resource that a quota may name. */
-export function usageOf(kind: string, object: KubernetesObject): Amounts {
+export function usageOf(kind: string, object: StoredObject): Amounts {
   if (kind === "Pod") return podUsage(object as Pod);
   if (kind === "Service") return serviceUsage(object as Service);
   if (kind === "PersistentVolumeClaim") return claimUsage(object as PersistentVolumeClaim);

@@ -18,7 +18,7 @@ export const rootCaPublisher: Controller<null> = {
     watch(configMaps, ({ after, before }) => {
       const configMap = after ?? before;
       const isRootCaChanged = configMap?.metadata.name === NAME && (before !== undefined || after === undefined);
-      return { keys: isRootCaChanged ? [configMap.metadata.namespace ?? ""] : [] };
+      return { keys: isRootCaChanged ? [configMap.metadata.namespace] : [] };
     }),
     watch(namespaces, ({ after, key }) => ({
       keys: after !== undefined && after.status?.phase === "Active" ? [key] : [],

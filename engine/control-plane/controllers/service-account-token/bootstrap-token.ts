@@ -1,7 +1,7 @@
 // Deletes expired bootstrap tokens. Follows kubernetes v1.36 `pkg/controller/bootstrap/tokencleaner.go`. Upstream runs
 // a separate controller as `token-cleaner`; here the token controller does it, because it already watches Secrets.
 import { decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
-import type { Secret } from "../../../api/generated/types.ts";
+import type { Secret } from "../../../api/generated/stored.ts";
 import { deleteRequest } from "../../../api-client/requests.ts";
 import { dateOf, parseDate } from "../dates.ts";
 import {
@@ -23,7 +23,7 @@ export function isBootstrapToken({ type, metadata }: Secret): boolean {
 
 /** Deletes the token, or requeues it until it expires. An invalid expiration counts as expired. */
 export function* deleteTokenIfExpired({ metadata, data }: Secret, situation: ControllerContext<null>): Sync {
-  const { namespace = "", name = "", uid = "" } = metadata;
+  const { namespace, name, uid } = metadata;
   const expiration = decodeBase64Text(data?.["expiration"] ?? "");
   if (expiration === "") return DONE;
   const remainingMillis = (parseDate(expiration) ?? 0) - dateOf(situation);

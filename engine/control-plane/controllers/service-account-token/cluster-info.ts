@@ -1,7 +1,7 @@
 // Signs the cluster-info ConfigMap. Follows kubernetes v1.36 `pkg/controller/bootstrap/bootstrapsigner.go` and
 // cluster-bootstrap token/jws. Upstream runs a separate controller. Here, signing happens when a token changes, not
 // when the ConfigMap is edited.
-import type { Secret } from "../../../api/generated/types.ts";
+import type { Secret } from "../../../api/generated/stored.ts";
 import { decodeBase64Text, encodeBytes } from "../../../foundations/formats/encoding/base64.ts";
 import { hmacSha256 } from "../../../foundations/formats/encoding/sha256.ts";
 import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";

@@ -23,7 +23,7 @@ export const serviceAccount: Controller<null> = {
   watches: [
     watch(namespaces, ({ after, key }) => ({ keys: after === undefined ? [] : [key] })),
     watch(serviceAccounts, ({ before, after }) => ({
-      keys: after === undefined && before !== undefined ? [before.metadata.namespace ?? ""] : [],
+      keys: after === undefined && before !== undefined ? [before.metadata.namespace] : [],
     })),
   ],
   sync: syncNamespace,

@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/controller/servicecidrs/servicecidrs_controller.go.
 import { addressRanges, containsRange, isWithin } from "../../../api/address-range.ts";
-import type { ServiceCIDR } from "../../../api/generated/types.ts";
+import type { ServiceCIDR } from "../../../api/generated/stored.ts";
 import { rfc3339 } from "../../../foundations/formats/time.ts";
 import { patchRequest } from "../../../api-client/requests.ts";
 import type { Lister } from "../cache.ts";
@@ -46,7 +46,7 @@ function terminatingNames(lister: Lister): readonly string[] {
   return lister
     .list(serviceCidrs)
     .filter(isDeleting)
-    .map(({ metadata }) => metadata.name ?? "");
+    .map(({ metadata }) => metadata.name);
 }
 
 function* syncRange(name: string, situation: ControllerContext<null>): Sync {
@@ -81,7 +81,7 @@ function isNeeded(range: ServiceCIDR, lister: Lister): boolean {
     .list(serviceCidrs)
     .flatMap(({ metadata, spec }) => (metadata.name === range.metadata.name ? [] : addressRanges(spec?.cidrs)));
   if (cidrs.every((cidr) => others.some((other) => containsRange(other, cidr)))) return false;
-  return lister.list(ipAddresses).some(({ metadata: { name = "", labels } }) => {
+  return lister.list(ipAddresses).some(({ metadata: { name, labels } }) => {
     const isAllocated = labels?.["ipaddress.kubernetes.io/managed-by"] === "ipallocator.k8s.io";
     return isAllocated && cidrs.some((cidr) => isWithin(name, cidr)) && !others.some((cidr) => isWithin(name, cidr));
   });
@@ -94,7 +94,7 @@ interface ReadyUpdate {
 }
 
 function* applyReadyCondition(range: ServiceCIDR, ready: ReadyUpdate, situation: ControllerContext<null>): Sync {
-  const { name = "" } = range.metadata;
+  const { name } = range.metadata;
   const current = range.status?.conditions?.find(({ type }) => type === "Ready");
   if (current?.status === ready.status && current.message === ready.message) return DONE;
   const condition = { type: "Ready", ...ready, lastTransitionTime: rfc3339(dateOf(situation)) };

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 staging/src/k8s.io/cloud-provider/controllers/service/controller.go; the cloud is a pool of addresses (settings: `pool`).
-import type { Node, Service } from "../../../api/generated/types.ts";
+import type { Node, Service } from "../../../api/generated/stored.ts";
 import { patchRequest } from "../../../api-client/requests.ts";
 import type { Lister } from "../cache.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
@@ -43,7 +43,7 @@ export const serviceLoadBalancer: Controller<null> = {
       if (!haveTargetsChanged) return { keys: [] };
       const loadBalancerServices = lister.list(services).filter(({ spec }) => spec.type === "LoadBalancer");
       return {
-        keys: loadBalancerServices.map(({ metadata }) => `${metadata.namespace ?? ""}/${metadata.name ?? ""}`),
+        keys: loadBalancerServices.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
       };
     }),
   ],
@@ -139,7 +139,7 @@ function* deleteLoadBalancer(service: Service, finalizers: readonly string[]): S
  * staging/src/k8s.io/cloud-provider/service/helpers/helper.go, PatchService.
  */
 function* patch(service: Service, body: unknown): Sync<string | undefined> {
-  const { namespace = "", name = "" } = service.metadata;
+  const { namespace, name } = service.metadata;
   const target = { resource: services.resource, namespace, name, subresource: "status" };
   const response = yield* send(patchRequest(target, { dialect: "merge", body }));
   return isSuccess(response) || response.code === 404 ? undefined : errorMessageOf(response);

@@ -1,6 +1,7 @@
 // After kubernetes v1.36 pkg/controller/statefulset/stateful_pod_control.go UpdateStatefulPod, stateful_set_utils.go identityMatches;
 // not modelled: volumes that differ from the templates, because a pod's volumes are immutable.
-import type { Pod, StatefulSet } from "../../../api/generated/types.ts";
+import type { Named } from "../../../api/object.ts";
+import type { Pod, StatefulSet } from "../../../api/generated/stored.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
 import { editMeta } from "../edit.ts";
 import { isSuccess, relist, send, type Sync, errorMessageOf } from "../sync.ts";
@@ -9,7 +10,7 @@ import { claimsMatchRetentionPolicy, applyRetentionPolicy, recordPodEvent } from
 import { ordinalOf, POD_INDEX_LABEL, POD_NAME_LABEL } from "./pods.ts";
 
 /** Whether the pod's name label matches its name. */
-export function hasIdentity({ metadata }: Pod): boolean {
+export function hasIdentity({ metadata }: Named<Pod>): boolean {
   return metadata.labels?.[POD_NAME_LABEL] === metadata.name;
 }
 
@@ -17,8 +18,8 @@ export function hasIdentity({ metadata }: Pod): boolean {
 const TRIES_MAX = 4;
 
 /** Restores a pod's identity labels and the owners of its claims. Writes the pod in either case. */
-export function* updateStatefulPod(set: StatefulSet, pod: Pod): Sync<string | undefined> {
-  const { name = "", namespace = "" } = pod.metadata;
+export function* updateStatefulPod(set: StatefulSet, pod: Named<Pod>): Sync<string | undefined> {
+  const { name, namespace } = pod.metadata;
   const ownerError = claimsMatchRetentionPolicy(set, pod, yield* relist())
     ? undefined
     : yield* applyRetentionPolicy(set, pod);
@@ -39,8 +40,8 @@ export function* updateStatefulPod(set: StatefulSet, pod: Pod): Sync<string | un
   return failure;
 }
 
-function withIdentity(pod: Pod): Pod {
-  const { name = "", labels } = pod.metadata;
+function withIdentity(pod: Named<Pod>): Named<Pod> {
+  const { name, labels } = pod.metadata;
   if (hasIdentity(pod)) return pod;
   return editMeta(pod, {
     labels: { ...labels, [POD_NAME_LABEL]: name, [POD_INDEX_LABEL]: String(ordinalOf(pod)) },

@@ -1,4 +1,5 @@
 // After kubernetes v1.36 pkg/controller/statefulset/stateful_set_utils.go.
+import type { Draft, Named } from "../../../api/object.ts";
 import type {
   ControllerRevision,
   PersistentVolumeClaim,
@@ -6,7 +7,7 @@ import type {
   PodTemplateSpec,
   StatefulSet,
   Volume,
-} from "../../../api/generated/types.ts";
+} from "../../../api/generated/stored.ts";
 import { controllerReference, type OwnerKind, podFromTemplate } from "../pod-control.ts";
 import { isAvailable, isDeleting, isReady, phaseOf } from "../pods.ts";
 
@@ -16,8 +17,8 @@ export const POD_INDEX_LABEL = "apps.kubernetes.io/pod-index";
 export const REVISION_LABEL = "controller-revision-hash";
 
 /** The ordinal in a pod's name, or -1. */
-export function ordinalOf(pod: Pod): number {
-  const match = /-(\d+)$/.exec(pod.metadata.name ?? "");
+export function ordinalOf(pod: Named<Pod>): number {
+  const match = /-(\d+)$/.exec(pod.metadata.name);
   return match === null ? -1 : Number(match[1]);
 }
 
@@ -25,14 +26,14 @@ export function startOrdinal(set: StatefulSet): number {
   return set.spec.ordinals?.start ?? 0;
 }
 
-export function isInRange(set: StatefulSet, pod: Pod): boolean {
+export function isInRange(set: StatefulSet, pod: Named<Pod>): boolean {
   const index = ordinalOf(pod) - startOrdinal(set);
   return index >= 0 && index < (set.spec.replicas ?? 1);
 }
 
-export function isMember(set: StatefulSet, pod: Pod): boolean {
+export function isMember(set: StatefulSet, pod: Named<Pod>): boolean {
   const ordinal = ordinalOf(pod);
-  return ordinal >= 0 && pod.metadata.name === `${set.metadata.name ?? ""}-${ordinal}`;
+  return ordinal >= 0 && pod.metadata.name === `${set.metadata.name}-${ordinal}`;
 }
 
 /** Extracts the pod template from a revision, which stores it as a replace patch. */
@@ -44,13 +45,13 @@ export function templateOf(revision: ControllerRevision, set: StatefulSet): PodT
   return template;
 }
 
-export function revisionOf(pod: Pod): string {
+export function revisionOf(pod: Named<Pod>): string {
   return pod.metadata.labels?.[REVISION_LABEL] ?? "";
 }
 
 /** Builds the pod with the given ordinal from a revision's template. */
-export function newStatefulPod(set: StatefulSet, ordinal: number, revision: ControllerRevision): Pod {
-  const name = `${set.metadata.name ?? ""}-${ordinal}`;
+export function newStatefulPod(set: StatefulSet, ordinal: number, revision: ControllerRevision): Named<Pod> {
+  const name = `${set.metadata.name}-${ordinal}`;
   const pod = podFromTemplate(templateOf(revision, set), set, controllerReference(set, STATEFUL_SET));
   const { serviceName } = set.spec;
   return {
@@ -58,12 +59,12 @@ export function newStatefulPod(set: StatefulSet, ordinal: number, revision: Cont
     metadata: {
       ...pod.metadata,
       name,
-      namespace: set.metadata.namespace ?? "",
+      namespace: set.metadata.namespace,
       labels: {
         ...pod.metadata.labels,
         [POD_NAME_LABEL]: name,
         [POD_INDEX_LABEL]: String(ordinal),
-        [REVISION_LABEL]: revision.metadata.name ?? "",
+        [REVISION_LABEL]: revision.metadata.name,
       },
     },
     spec: {
@@ -90,12 +91,12 @@ function withClaims(
   return all.length === 0 ? {} : { volumes: all };
 }
 
-export function claimName(set: StatefulSet, template: PersistentVolumeClaim, ordinal: number): string {
-  return `${template.metadata.name ?? ""}-${set.metadata.name ?? ""}-${ordinal}`;
+export function claimName(set: StatefulSet, template: Draft<PersistentVolumeClaim>, ordinal: number): string {
+  return `${template.metadata.name ?? ""}-${set.metadata.name}-${ordinal}`;
 }
 
 /** The claims that the pod of an ordinal needs. */
-export function claimsForOrdinal(set: StatefulSet, ordinal: number): readonly PersistentVolumeClaim[] {
+export function claimsForOrdinal(set: StatefulSet, ordinal: number): readonly Named<PersistentVolumeClaim>[] {
   return (set.spec.volumeClaimTemplates ?? []).map((template) => ({
     ...template,
     kind: "PersistentVolumeClaim",
@@ -103,24 +104,24 @@ export function claimsForOrdinal(set: StatefulSet, ordinal: number): readonly Pe
     metadata: {
       ...template.metadata,
       name: claimName(set, template, ordinal),
-      namespace: set.metadata.namespace ?? "",
+      namespace: set.metadata.namespace,
       labels: { ...template.metadata.labels, ...set.spec.selector.matchLabels },
     },
   }));
 }
 
-export function isCreated(pod: Pod): boolean {
+export function isCreated(pod: Named<Pod>): boolean {
   return phaseOf(pod) !== "";
 }
 
-export function isRunningAndReady(pod: Pod): boolean {
+export function isRunningAndReady(pod: Named<Pod>): boolean {
   return phaseOf(pod) === "Running" && isReady(pod);
 }
 
-export function isRunningAndAvailable(pod: Pod, set: StatefulSet, date: number): boolean {
+export function isRunningAndAvailable(pod: Named<Pod>, set: StatefulSet, date: number): boolean {
   return isRunningAndReady(pod) && isAvailable(pod, set.spec.minReadySeconds ?? 0, date);
 }
 
-export function isUnavailable(pod: Pod, set: StatefulSet, date: number): boolean {
+export function isUnavailable(pod: Named<Pod>, set: StatefulSet, date: number): boolean {
   return !isRunningAndAvailable(pod, set, date) || isDeleting(pod);
 }

@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/controller/statefulset/stateful_set.go, stateful_set_control.go, stateful_pod_control.go.
-import type { ControllerRevision, Pod, StatefulSet, StatefulSetStatus } from "../../../api/generated/types.ts";
-import { controllerOf, keyOf, type KubernetesObject } from "../../../api/object.ts";
+import type { ControllerRevision, Pod, StatefulSet, StatefulSetStatus } from "../../../api/generated/stored.ts";
+import { controllerOf, keyOf, type Named, type StoredObject } from "../../../api/object.ts";
 import { revisionData, revisionHash } from "../../../api/hash.ts";
 import { getRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Lister, orphansOf } from "../cache.ts";
@@ -87,7 +87,7 @@ function keysForPodChange(before: Pod | undefined, after: Pod | undefined, liste
 function ownerOf(pod: Pod, lister: Lister): StatefulSet | undefined {
   const reference = controllerOf(pod);
   if (reference?.kind !== "StatefulSet") return undefined;
-  const found = lister.get(statefulSets, `${pod.metadata.namespace ?? ""}/${reference.name}`);
+  const found = lister.get(statefulSets, `${pod.metadata.namespace}/${reference.name}`);
   return found?.metadata.uid === reference.uid ? found : undefined;
 }
 
@@ -108,10 +108,9 @@ function* syncStatefulSet(key: string, situation: ControllerContext<null>): Sync
     ownAndOrphans(pods, set, lister),
   );
   if (claimed.failure !== undefined) return retry(claimed.failure);
-  const revisions = [
-    ...lister.by(controllerRevisions, "controller", set.metadata.uid ?? ""),
-    ...adopted.objects,
-  ].toSorted(byRevision);
+  const revisions = [...lister.by(controllerRevisions, "controller", set.metadata.uid), ...adopted.objects].toSorted(
+    byRevision,
+  );
   const update = yield* findRevisions(set, revisions);
   if ("failure" in update) return retry(update.failure);
   const context: StatefulSetContext = { set, lister, date: dateOf(situation), ...update };
@@ -119,7 +118,7 @@ function* syncStatefulSet(key: string, situation: ControllerContext<null>): Sync
   const statusError = yield* writeStatus(set, outcome.status);
   if (outcome.failure !== undefined) return retry(outcome.failure);
   if (statusError !== undefined) return retry(statusError);
-  const live = new Set([context.current, context.update].map(({ metadata }) => metadata.name ?? ""));
+  const live = new Set([context.current, context.update].map(({ metadata }) => metadata.name));
   for (const pod of claimed.objects) live.add(revisionOf(pod));
   const failure = yield* truncate(revisions, live, set.spec.revisionHistoryLimit ?? 10);
   if (failure !== undefined) return retry(failure);
@@ -143,9 +142,9 @@ function adoptRevisions(set: StatefulSet, lister: Lister): Sync<ClaimResult<Cont
     ownerKind: STATEFUL_SET,
     ownerWatched: statefulSets as never,
     claimed: controllerRevisions as never,
-    matches: ({ metadata }: KubernetesObject) => selects(set.spec.selector, metadata.labels),
+    matches: ({ metadata }: StoredObject) => selects(set.spec.selector, metadata.labels),
   };
-  return claim(claimant, lister.by(controllerRevisions, "controller", orphansOf(set.metadata.namespace ?? "")));
+  return claim(claimant, lister.by(controllerRevisions, "controller", orphansOf(set.metadata.namespace)));
 }
 
 interface Revisions {
@@ -176,10 +175,10 @@ function* findRevisions(
   let update: ControllerRevision | { readonly failure: string } | "collides";
   if (latest !== undefined) update = latest === revisions.at(-1) ? latest : yield* renumber(latest, number);
   else {
-    update = yield* createRevision(set.metadata.namespace ?? "", desired);
+    update = yield* createRevision(set.metadata.namespace, desired);
     while (update === "collides" && collisions < COLLISIONS_MAX) {
       collisions += 1;
-      update = yield* createRevision(set.metadata.namespace ?? "", revisionFor(set, number, collisions));
+      update = yield* createRevision(set.metadata.namespace, revisionFor(set, number, collisions));
     }
   }
   if (update === "collides") return { failure: "every name of a revision is taken" };
@@ -188,21 +187,21 @@ function* findRevisions(
   return { current, update, collisions };
 }
 
-function revisionFor(set: StatefulSet, revision: number, collisions: number): ControllerRevision {
+function revisionFor(set: StatefulSet, revision: number, collisions: number): Named<ControllerRevision> {
   const data = revisionData(set.spec.template);
   const hash = revisionHash(data, collisions);
-  const { name = "", annotations } = set.metadata;
+  const { name, annotations } = set.metadata;
   return {
     metadata: {
       name: `${name.slice(0, 223)}-${hash}`,
-      namespace: set.metadata.namespace ?? "",
+      namespace: set.metadata.namespace,
       labels: { ...set.spec.template.metadata?.labels, "controller.kubernetes.io/hash": hash },
       annotations: { ...annotations },
       ownerReferences: [controllerReference(set, STATEFUL_SET)],
     },
     data,
     revision,
-  } as ControllerRevision;
+  } as Named<ControllerRevision>;
 }
 
 interface StatefulSetUpdateResult {
@@ -244,7 +243,7 @@ function* updateStatefulSet(context: StatefulSetContext, ownedPods: readonly Pod
   return yield* rollingUpdateStep(context, replicas, after());
 }
 
-function newVersionedPod(context: StatefulSetContext, ordinal: number): Pod {
+function newVersionedPod(context: StatefulSetContext, ordinal: number): Named<Pod> {
   const { set, current, update } = context;
   const { updateStrategy } = set.spec;
   const partition = updateStrategy?.rollingUpdate?.partition;
@@ -258,7 +257,7 @@ function newVersionedPod(context: StatefulSetContext, ordinal: number): Pod {
 interface ReplicaStep {
   readonly isBlocked: boolean;
   readonly failure?: string | undefined;
-  readonly pod?: Pod;
+  readonly pod?: Named<Pod>;
 }
 
 const CONTINUE: ReplicaStep = { isBlocked: false };
@@ -268,7 +267,7 @@ function isMonotonic({ set }: StatefulSetContext): boolean {
   return set.spec.podManagementPolicy !== "Parallel";
 }
 
-function* processReplica(context: StatefulSetContext, pod: Pod): Sync<ReplicaStep> {
+function* processReplica(context: StatefulSetContext, pod: Named<Pod>): Sync<ReplicaStep> {
   const { set, lister, date } = context;
   if (isTerminal(pod)) {
     const failure = isDeleting(pod) ? undefined : yield* deleteStatefulPod(set, pod);
@@ -291,7 +290,11 @@ function* processReplica(context: StatefulSetContext, pod: Pod): Sync<ReplicaSte
   return failure === undefined ? CONTINUE : { isBlocked: true, failure };
 }
 
-function* processCondemned(context: StatefulSetContext, pod: Pod, firstUnhealthy: Pod | undefined): Sync<ReplicaStep> {
+function* processCondemned(
+  context: StatefulSetContext,
+  pod: Named<Pod>,
+  firstUnhealthy: Named<Pod> | undefined,
+): Sync<ReplicaStep> {
   const { set, date } = context;
   if (isDeleting(pod)) return isMonotonic(context) ? BLOCKED : CONTINUE;
   const mustWait = !isRunningAndReady(pod) || !isRunningAndAvailable(pod, set, date);
@@ -301,11 +304,11 @@ function* processCondemned(context: StatefulSetContext, pod: Pod, firstUnhealthy
   return isMonotonic(context) ? BLOCKED : CONTINUE;
 }
 
-function* deleteStatefulPod(set: StatefulSet, pod: Pod): Sync<string | undefined> {
+function* deleteStatefulPod(set: StatefulSet, pod: Named<Pod>): Sync<string | undefined> {
   const response = yield* send(deletePodRequest(pod));
   const isGone = isSuccess(response) || response.code === 404;
   const failure = isGone ? undefined : errorMessageOf(response);
-  yield* recordPodEvent(set, "Delete", { name: pod.metadata.name ?? "", failure });
+  yield* recordPodEvent(set, "Delete", { name: pod.metadata.name, failure });
   return failure;
 }
 
@@ -315,7 +318,7 @@ function* deleteStatefulPod(set: StatefulSet, pod: Pod): Sync<string | undefined
  */
 function* rollingUpdateStep(
   context: StatefulSetContext,
-  replicas: readonly Pod[],
+  replicas: readonly Named<Pod>[],
   status: StatefulSetStatus,
 ): Sync<StatefulSetUpdateResult> {
   const { set, update, date } = context;
@@ -326,7 +329,7 @@ function* rollingUpdateStep(
     const pod = replicas[index];
     if (pod === undefined) continue;
     if (revisionOf(pod) !== update.metadata.name && !isDeleting(pod)) {
-      yield* recordNote({ reason: "PodOutdated", object: { kind: "Pod", name: pod.metadata.name ?? "" } });
+      yield* recordNote({ reason: "PodOutdated", object: { kind: "Pod", name: pod.metadata.name } });
       const failure = yield* deleteStatefulPod(set, pod);
       if (failure !== undefined) return { status, failure };
       const remaining = (status.currentReplicas ?? 0) - 1;
@@ -337,11 +340,11 @@ function* rollingUpdateStep(
   return done;
 }
 
-function statusOf(context: StatefulSetContext, ownedPods: readonly Pod[]): StatefulSetStatus {
+function statusOf(context: StatefulSetContext, ownedPods: readonly Named<Pod>[]): StatefulSetStatus {
   const { set, current, update, collisions, date } = context;
   const present = ownedPods.filter((pod) => isCreated(pod));
   const staying = present.filter((pod) => !isDeleting(pod));
-  const count = (test: (pod: Pod) => boolean, among = ownedPods): number | undefined =>
+  const count = (test: (pod: Named<Pod>) => boolean, among = ownedPods): number | undefined =>
     among.filter(test).length || undefined;
   return edit<StatefulSetStatus>({ replicas: present.length } as StatefulSetStatus, {
     observedGeneration: set.metadata.generation,
@@ -367,7 +370,7 @@ function* writeStatus(set: StatefulSet, computed: StatefulSetStatus): Sync<strin
       { ...status, observedGeneration: 0, conditions: 0 },
     );
   if (!isChanged) return undefined;
-  const { namespace = "", name = "" } = set.metadata;
+  const { namespace, name } = set.metadata;
   const target = { resource: statefulSets.resource, namespace, name };
   let current = set;
   for (let attempt = 0; ; attempt++) {

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/tainteviction/taint_eviction.go, timed_workers.go; not modelled: device taints.
-import type { Node, Pod, Taint, Toleration } from "../../../api/generated/types.ts";
+import type { Node, Pod, Taint, Toleration } from "../../../api/generated/stored.ts";
 import { tolerates } from "../../../api/selectors/tolerations.ts";
 import { deleteRequest, getRequest } from "../../../api-client/requests.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
@@ -83,7 +83,7 @@ function* syncPod(key: string, situation: ControllerContext<Memory>): Sync {
 }
 
 function* planEviction(pod: Pod, taints: readonly Taint[], { now }: ControllerContext<Memory>): Sync<void> {
-  const key = `${pod.metadata.namespace ?? ""}/${pod.metadata.name ?? ""}`;
+  const key = `${pod.metadata.namespace}/${pod.metadata.name}`;
   if (taints.length === 0) return yield* cancelEviction(key);
   const tolerated = toleratedMillis(taints, pod.spec.tolerations ?? []);
   if (tolerated === undefined) {
@@ -117,7 +117,7 @@ function* cancelEviction(key: string): Sync<void> {
 }
 
 function* recordEvictionEvent(key: string, action: string): Sync<void> {
-  const [namespace = "", name = ""] = key.split("/");
+  const [namespace, name = ""] = key.split("/");
   const object = { apiVersion: "v1", kind: "Pod", metadata: { namespace, name } };
   yield* recordEvent({ object, type: "Normal", reason: "TaintManagerEviction", message: `${action} ${key}` });
 }
@@ -142,7 +142,7 @@ function* evict(key: string, situation: ControllerContext<Memory>): Sync {
     return DONE;
   }
   yield* recordEvictionEvent(key, "Marking for deletion Pod");
-  const [namespace = "", name = ""] = key.split("/");
+  const [namespace, name = ""] = key.split("/");
   yield* recordNote({ reason: "TaintNotTolerated", object: { kind: "Pod", namespace, name } });
   const target = { resource: podsByNode.resource, namespace, name };
   const found = yield* send(getRequest(target));
@@ -154,7 +154,7 @@ function* evict(key: string, situation: ControllerContext<Memory>): Sync {
 }
 
 function* markAndDelete(pod: Pod, situation: ControllerContext<Memory>): Sync<string | undefined> {
-  const { namespace = "", name = "", generation } = pod.metadata;
+  const { namespace, name, generation } = pod.metadata;
   const patch = conditionPatch(pod, {
     condition: {
       type: "DisruptionTarget",

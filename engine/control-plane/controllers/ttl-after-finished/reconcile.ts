@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/controller/ttlafterfinished/ttlafterfinished_controller.go.
-import type { Job } from "../../../api/generated/types.ts";
+import type { Job } from "../../../api/generated/stored.ts";
 import { deleteRequest, getRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
 import { dateOf, parseDate } from "../dates.ts";
@@ -51,7 +51,7 @@ function* syncJob(key: string, situation: ControllerContext<null>): Sync {
     return DONE;
   }
   // Read the Job again from the API server, because its TTL may have changed.
-  const [namespace = "", name = ""] = key.split("/");
+  const [namespace, name = ""] = key.split("/");
   const target = { resource: jobs.resource, namespace, name };
   const response = yield* send(getRequest(target));
   if (response.code === 404) return DONE;
@@ -60,7 +60,7 @@ function* syncJob(key: string, situation: ControllerContext<null>): Sync {
   const freshExpiry = expiryOf(fresh);
   if (freshExpiry === undefined || freshExpiry > dateOf(situation)) return DONE;
   yield* recordNote({ reason: "JobExpired", object: { kind: "Job", namespace, name } });
-  const { uid = "" } = fresh.metadata;
+  const { uid } = fresh.metadata;
   const deleted = yield* send(deleteRequest(target, { propagationPolicy: "Foreground", preconditions: { uid } }));
   return isSuccess(deleted) || deleted.code === 404 ? DONE : retry(errorMessageOf(deleted));
 }

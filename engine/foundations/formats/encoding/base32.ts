@@ -10,7 +10,7 @@ export function base32OfHex(hex: string, length: number): string {
     count += 4;
     if (count < 5) continue;
     count -= 5;
-    text += DIGITS[(bits >>> count) & 31] ?? "";
+    text += DIGITS.charAt((bits >>> count) & 31);
     bits &= (1 << count) - 1;
     if (text.length === length) break;
   }

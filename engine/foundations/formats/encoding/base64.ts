@@ -59,7 +59,7 @@ function readPadding(text: string, after: number, count: number): Quantum {
 
 function skipBreaks(text: string, from: number): number {
   let at = from;
-  while (at < text.length && isBreak(text[at] ?? "")) at++;
+  while (at < text.length && isBreak(text.charAt(at))) at++;
   return at;
 }
 

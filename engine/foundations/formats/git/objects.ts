@@ -85,7 +85,7 @@ export function treeEntries({ text }: GitObject): readonly (readonly [name: stri
   const bytes = utf8(text);
   const entries: (readonly [string, FileEntry])[] = [];
   for (let at = 0, end = bytes.indexOf(0); end >= 0; end = bytes.indexOf(0, at)) {
-    const [mode = "", ...words] = textOfBytes(Uint8Array.from(bytes.slice(at, end))).split(" ");
+    const [mode, ...words] = textOfBytes(Uint8Array.from(bytes.slice(at, end))).split(" ");
     at = end + 1 + ID_BYTES;
     entries.push([words.join(" "), { mode, id: hexOf(bytes.slice(end + 1, at)) }]);
   }

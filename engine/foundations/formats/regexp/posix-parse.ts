@@ -143,7 +143,7 @@ function parseInterval(reader: Reader, token: string): { readonly min: number; r
 
 function parseAtom(reader: Reader, isFirst: boolean): Node {
   if (isOperator(reader, "(")) return parseGroup(reader);
-  const character = reader.text[reader.at] ?? "";
+  const character = reader.text.charAt(reader.at);
   switch (character) {
     case ".":
       reader.at += 1;

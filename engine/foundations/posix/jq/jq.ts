@@ -221,7 +221,7 @@ function formatCompileError(
   const before = program.slice(0, from);
   const line = before.split("\n").length;
   const start = before.lastIndexOf("\n") + 1;
-  const sourceLine = program.slice(start).split("\n")[0] ?? "";
+  const sourceLine = program.slice(start).split("\n")[0];
   const marks = " ".repeat(from - start) + "^".repeat(Math.max(1, to - from));
   return `jq: error: ${problem} at <top-level>, line ${line}, column ${from - start + 1}:\n    ${sourceLine}\n    ${marks}\njq: 1 compile error`;
 }

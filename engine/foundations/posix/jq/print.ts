@@ -44,7 +44,7 @@ function numberText(value: number): string {
   if (Number.isNaN(value)) return "null";
   if (!Number.isFinite(value)) return value > 0 ? "1.7976931348623157e+308" : "-1.7976931348623157e+308";
   if (Object.is(value, -0)) return "-0";
-  const [digits = "", exponent] = Math.abs(value).toExponential().replace(".", "").split("e");
+  const [digits, exponent] = Math.abs(value).toExponential().replace(".", "").split("e");
   const isExponential = Number(exponent) < -4 || Number(exponent) >= digits.length + 15;
   return (isExponential ? value.toExponential() : String(value)).replace(/e([+-])(\d)$/, "e$10$2");
 }

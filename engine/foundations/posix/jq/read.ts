@@ -35,7 +35,7 @@ export function readJson(text: string): JsonStreamResult {
   let column = 0;
   let literal = "";
   for (let at = 0; at < text.length; at++) {
-    const character = text[at] ?? "";
+    const character = text.charAt(at);
     if (character === "\n") line += 1;
     column = character === "\n" ? 0 : column + 1;
     const position = (): string => `at line ${line}, column ${column}`;

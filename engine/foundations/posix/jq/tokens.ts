@@ -81,7 +81,7 @@ function readString(program: string, from: number): Token | SyntaxProblem {
         from: from + 1,
         to: at,
       };
-    const escaped = program[at] === "\\" ? (program[at + 1] ?? "") : undefined;
+    const escaped = program[at] === "\\" ? program.charAt(at + 1) : undefined;
     if (escaped !== undefined && !/^(?:[bfnrt("\\/]|u[\dA-Fa-f]{4}|$)/.test(program.slice(at + 1, at + 6)))
       return escapeProblem(program, escapesFrom, at);
     if (escaped === undefined) {

@@ -69,7 +69,7 @@ function regexAt(cursor: Cursor): readonly Part[] {
   lookingAt(cursor, "");
   const parts: Part[] = [];
   for (let depth = 0; cursor.at < cursor.text.length;) {
-    const character = cursor.text[cursor.at] ?? "";
+    const character = cursor.text.charAt(cursor.at);
     if (depth === 0 && /[\s)]/.test(character)) break;
     if (/[\s()<]/.test(character)) {
       depth += Number(character === "(") - Number(character === ")");

@@ -23,7 +23,7 @@ function replacePattern(value: string, operator: string, pattern: string, replac
   for (let at = 0; at < value.length;) {
     const length = matchAt(value, at, pattern);
     if (length > 0 && operator === "/") return result + replacement + value.slice(at + length);
-    result += length > 0 ? replacement : (value[at] ?? "");
+    result += length > 0 ? replacement : value.charAt(at);
     at += Math.max(1, length);
   }
   return result;

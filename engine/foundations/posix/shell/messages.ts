@@ -19,7 +19,7 @@ function formatError({ shellIdentity, typed }: Shell, problem: string, builtIn?:
 
 export function* report(shell: Shell, machine: Machine, problem: string): HostSteps<void> {
   yield* write(machine, shell.routes.stderr, formatError(shell, problem));
-  yield* machine.host.reportGap(gapIn(problem, problem.split(": ")[0] ?? ""));
+  yield* machine.host.reportGap(gapIn(problem, problem.split(": ")[0]));
 }
 
 export function* print({ shell, machine }: BuiltInCall, text: string): HostSteps<number> {

@@ -50,7 +50,7 @@ function endsTooEarly({ text, problem = "" }: Lexer): boolean {
 
 function takeToken(lexer: Lexer): void {
   const { text } = lexer;
-  const character = text[lexer.at] ?? "";
+  const character = text.charAt(lexer.at);
   if (character === " " || character === "\t") lexer.at += 1;
   else if (character === "\\" && text[lexer.at + 1] === "\n") lexer.at += 2;
   else if (character === "#") while (lexer.at < text.length && text[lexer.at] !== "\n") lexer.at += 1;

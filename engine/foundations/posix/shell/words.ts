@@ -17,7 +17,7 @@ const WORD_END = " \t\n;&|()<>";
 export function isInWord(cursor: Cursor): boolean {
   return (
     cursor.at < cursor.text.length &&
-    (!WORD_END.includes(cursor.text[cursor.at] ?? "") || isProcessSubstitution(cursor))
+    (!WORD_END.includes(cursor.text.charAt(cursor.at)) || isProcessSubstitution(cursor))
   );
 }
 
@@ -56,7 +56,7 @@ export function partsAt(cursor: Cursor, stops: string = WORD_END): readonly Part
 }
 
 function nextParts(cursor: Cursor, stops: string): readonly Part[] {
-  const character = cursor.text[cursor.at] ?? "";
+  const character = cursor.text.charAt(cursor.at);
   if (character === "'") return [singleQuoted(cursor)];
   if (character === '"') return doubleQuoted(cursor);
   if (cursor.dialect !== "dash" && cursor.text.startsWith("$'", cursor.at)) return [ansiCQuoted(cursor)];
@@ -68,7 +68,7 @@ function nextParts(cursor: Cursor, stops: string): readonly Part[] {
     return escaped === "\n" ? [] : [{ kind: "text", text: escaped, isQuoted: true }];
   }
   const from = cursor.at;
-  while (cursor.at < cursor.text.length && !`${stops}'"$\`\\`.includes(cursor.text[cursor.at] ?? "")) cursor.at += 1;
+  while (cursor.at < cursor.text.length && !`${stops}'"$\`\\`.includes(cursor.text.charAt(cursor.at))) cursor.at += 1;
   return [{ kind: "text", text: cursor.text.slice(from, cursor.at), isQuoted: false }];
 }
 
@@ -102,14 +102,14 @@ function doubleQuoted(cursor: Cursor): readonly Part[] {
 function readExpandable(cursor: Cursor, ends: string, escapable: string): readonly Part[] {
   const parts: Part[] = [];
   let text = "";
-  while (cursor.at < cursor.text.length && !ends.includes(cursor.text[cursor.at] ?? "")) {
-    const character = cursor.text[cursor.at] ?? "";
+  while (cursor.at < cursor.text.length && !ends.includes(cursor.text.charAt(cursor.at))) {
+    const character = cursor.text.charAt(cursor.at);
     if (character === "$" || character === "`") {
       if (text !== "") parts.push({ kind: "text", text, isQuoted: true });
       parts.push(expansionAt(cursor, true));
       text = "";
     } else if (character === "\\" && escapable.includes(cursor.text[cursor.at + 1] ?? "x")) {
-      const escaped = cursor.text[cursor.at + 1] ?? "";
+      const escaped = cursor.text.charAt(cursor.at + 1);
       text += escaped === "\n" ? "" : escaped;
       cursor.at += 2;
     } else {
@@ -177,7 +177,7 @@ function bracedAt(cursor: Cursor, isQuoted: boolean): Part {
   const brackets = isBash ? consume(cursor, /^\[(?:[^[\]]|\[[^\]]*\])+\]/) : "";
   const operator = consume(cursor, OPERATORS[cursor.dialect]);
   const operation = operator === "" ? undefined : operationAt(cursor, operator, isQuoted);
-  const next = cursor.text[cursor.at] ?? "";
+  const next = cursor.text.charAt(cursor.at);
   if (name === "" || next !== "}")
     cursor.problem ??= isBash && /[@*]/.test(next) ? `not simulated: \${${name}${next}...}` : "bad substitution";
   cursor.at += 1;
@@ -194,7 +194,7 @@ function consume(cursor: Cursor, pattern: RegExp): string {
 /** Double quotes around the expansion quote a default value, but not a pattern. */
 function operationAt(cursor: Cursor, operator: string, isQuoted: boolean): Operation {
   if (isQuoted && /[-=+?]$/.test(operator)) return { operator, word: quotedUntilBrace(cursor) };
-  const separator = /^[/:]$|^\//.test(operator) ? (operator[0] ?? "") : "";
+  const separator = /^[/:]$|^\//.test(operator) ? operator.charAt(0) : "";
   const word = wordUntil(cursor, `}${separator}`);
   if (cursor.text[cursor.at] !== separator) return { operator, word };
   cursor.at += 1;
@@ -203,7 +203,7 @@ function operationAt(cursor: Cursor, operator: string, isQuoted: boolean): Opera
 
 function wordUntil(cursor: Cursor, stops: string): Word {
   const parts: Part[] = [];
-  while (cursor.at < cursor.text.length && !stops.includes(cursor.text[cursor.at] ?? ""))
+  while (cursor.at < cursor.text.length && !stops.includes(cursor.text.charAt(cursor.at)))
     parts.push(...partsAt(cursor, stops));
   return parts;
 }

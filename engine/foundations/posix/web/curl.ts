@@ -277,7 +277,7 @@ function formatVerboseLog(
 ): string {
   const { target, outcome } = hop;
   const { host, port } = target;
-  const problem = "problem" in result ? [`* ${result.problem.split("\n")[0] ?? ""}`, "* Closing connection 0"] : [];
+  const problem = "problem" in result ? [`* ${result.problem.split("\n")[0]}`, "* Closing connection 0"] : [];
   if (outcome.kind !== "got") return joinLines(problem);
   const { ip, answer: response } = outcome;
   const cached = [`* Added ${host}:${port}:${ip} to DNS cache`, `* Hostname ${host} was found in DNS cache`];

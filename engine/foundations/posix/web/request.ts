@@ -35,7 +35,7 @@ export function targetOf(url: string): WebTarget {
   const plain = url.replace(/^https?:\/\//i, "").replace(/#.*/, "");
   const slash = plain.search(/[/?]/);
   const authority = slash < 0 ? plain : plain.slice(0, slash);
-  const [host = "", port] = authority.split(":");
+  const [host, port] = authority.split(":");
   const isTls = /^https:/i.test(url);
   const path = slash < 0 ? "/" : plain.slice(slash).replace(/^\?/, "/?");
   return { authority, host, port: Number(port || (isTls ? 443 : 80)), path, isTls };
@@ -236,7 +236,7 @@ function locationOf({ outcome }: RedirectHop): string | undefined {
 export function headersOf(lines: readonly string[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
     lines.map((line) => {
-      const [name = "", ...value] = line.split(":");
+      const [name, ...value] = line.split(":");
       return [name.trim().toLowerCase(), value.join(":").trim()];
     }),
   );

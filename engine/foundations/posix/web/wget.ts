@@ -121,7 +121,7 @@ function bodyOrError(
 
 /** The last part of the path, index.html where there is none. */
 function defaultFileName({ path }: WebTarget): string {
-  const name = path.split("?")[0]?.split("/").at(-1) ?? "";
+  const name = path.split("?")[0]?.split("/").at(-1);
   return name === "" ? "index.html" : name;
 }
 

@@ -161,7 +161,7 @@ function executeOnTable(server: Server, statement: SchemaChange | AddColumn | Ro
   const { data, isMysql } = server;
   const full = fullName(server, statement.name);
   if (full === undefined) return undefined;
-  const problem = accessProblem(server, full.split(".")[0] ?? "");
+  const problem = accessProblem(server, full.split(".")[0]);
   if (problem !== undefined) return problem;
   const key = `table ${full}`;
   const stored = data.get(key) ?? (isMysql ? undefined : systemViewOf(statement));

@@ -88,7 +88,7 @@ function numberOf(text: string | undefined, scale: number): number | undefined {
 
 function rangeOf(text: string | undefined): Range | undefined {
   if (text === undefined) return undefined;
-  const [from = "", to = from] = text.split("-");
+  const [from, to = from] = text.split("-");
   const low = millisOf(from);
   const high = millisOf(to);
   return Number.isFinite(low) && Number.isFinite(high) && low <= high ? { from: low, to: high } : undefined;

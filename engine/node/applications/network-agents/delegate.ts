@@ -42,7 +42,7 @@ function flannelBridgeConfig(state: RuntimeState, { delegate }: Config): Config 
   );
   if (network === undefined || subnet === undefined || !/^\d+$/.test(mtu ?? ""))
     return `not simulated: a ${SUBNET_FILE} without FLANNEL_NETWORK, FLANNEL_SUBNET and FLANNEL_MTU`;
-  const [ip = "", length] = subnet.split("/");
+  const [ip, length] = subnet.split("/");
   const ipam = { type: "host-local", ranges: [[{ subnet: rangeOf(ip, Number(length)) }]], routes: [{ dst: network }] };
   return { type: "bridge", isGateway: true, ipMasq: isMasquerading !== "true", mtu: Number(mtu), ...delegate, ipam };
 }

@@ -150,7 +150,7 @@ function acquireLease(
   const { podCIDR } = (patched as Node).spec ?? {};
   if (podCIDR === undefined) return `node "${name}" pod cidr not assigned`;
   if (podCIDR !== localLease.subnet) return `not simulated: a podCIDR other than ${localLease.subnet} on this node`;
-  const [ip = "", length] = localLease.subnet.split("/");
+  const [ip, length] = localLease.subnet.split("/");
   const [, networkLength] = network.split("/");
   return isWithin(network, ip) && Number(networkLength) <= Number(length)
     ? undefined

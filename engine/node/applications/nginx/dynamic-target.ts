@@ -41,7 +41,7 @@ export function resolveProxyTarget(
   const proxy = { ...configured, isTls: scheme === "https", authority, uri };
   const upstream = dynamic.upstreams.find(({ name }) => name === authority);
   if (upstream !== undefined) return { proxy: { ...proxy, pool: upstream } };
-  const [host = "", portText = proxy.isTls ? "443" : "80"] = authority.split(":");
+  const [host, portText = proxy.isTls ? "443" : "80"] = authority.split(":");
   const port = Number(portText);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     return failed(500, `invalid port in upstream "${authority}"`);

@@ -30,7 +30,7 @@ export function nginxDialect(
 ): ProxyDialect | undefined {
   if (exchange.kind !== "http") return undefined;
   const site = siteFor(server.program.sites, exchange);
-  const location = site && locationFor(site, exchange.path.split("?")[0] ?? "");
+  const location = site && locationFor(site, exchange.path.split("?")[0]);
   if (location?.proxy === undefined) return undefined;
   const { proxy, name, error } = resolveProxyTarget(location.proxy, { ...exchange, client }, names);
   const { pool, connectMillis, readMillis } = proxy;

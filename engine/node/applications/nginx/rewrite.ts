@@ -17,7 +17,7 @@ export function rewritesIn(block: readonly Directive[]): readonly Directive[] {
 
 /** The path and query after the first rewrite that matches. The old query is appended, unless the replacement ends with `?`. */
 export function applyRewrites(rewrites: readonly (readonly string[])[], request: Request): string | undefined {
-  const [path = "", ...query] = request.path.split("?");
+  const [path, ...query] = request.path.split("?");
   for (const [pattern = "", replacement = ""] of rewrites) {
     const expression = goRegexp.compile(pattern);
     const match = "problem" in expression ? undefined : expression.find(path, 0);

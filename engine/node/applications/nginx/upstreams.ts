@@ -56,7 +56,7 @@ export const PEER_DEFAULTS: Omit<Peer, "name" | "ip" | "port"> = {
 };
 
 function peersAt(address: string, defaultPort: number, resolver: Resolver): readonly Peer[] | string {
-  const [host = "", portText] = address.split(":");
+  const [host, portText] = address.split(":");
   const port = Number(portText ?? defaultPort);
   if (address.includes("/")) return `invalid host in upstream "${address}"`;
   if (!Number.isInteger(port) || port < 1 || port > 65_535) return `invalid port in upstream "${address}"`;
@@ -130,7 +130,7 @@ export function poolsIn(all: readonly Directive[], resolver: Resolver): Readonly
     place: position,
   } of all.filter(({ name }) => name === "proxy_pass")) {
     const [, scheme, name = ""] = PROXY_URL.exec(url) ?? [];
-    const [host = "", port] = name.split(":");
+    const [host, port] = name.split(":");
     if (url.includes("$") || pools.has(name)) continue;
     const problem = urlProblem(url, upstreams);
     if (problem !== undefined) return { problem, place: position };

@@ -14,7 +14,7 @@ export function hostOf(request: Request): string {
 
 const VARIABLES: ReadonlyMap<string, (request: Request) => string> = new Map<string, (request: Request) => string>([
   ["host", hostOf],
-  ["uri", ({ path }) => path.split("?")[0] ?? ""],
+  ["uri", ({ path }) => path.split("?")[0]],
   ["request_uri", ({ path }) => path],
   ["args", ({ path }) => path.split("?").slice(1).join("?")],
   ["is_args", ({ path }) => (path.includes("?") ? "?" : "")],

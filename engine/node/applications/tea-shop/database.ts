@@ -56,7 +56,7 @@ export function serveSession(
 
 /** Returns the replies, unless the first is an error. */
 function exchange<Reply>(process: ShopProcess, address: string, session: Session): readonly Reply[] | Failure {
-  const [host = "", port = session.session === "postgres" ? 5432 : 6379] = address.split(":");
+  const [host, port = session.session === "postgres" ? 5432 : 6379] = address.split(":");
   const request = { kind: "tcp", port: Number(port), isDatabaseClient: true, body: JSON.stringify(session) } as const;
   const response = send(process, host, request, TIMEOUT_MILLIS);
   if ("error" in response) return { error: `${address}: ${response.error}` };

@@ -38,7 +38,7 @@ export function call(
   { body, timeoutMillis }: { readonly body?: string | undefined; readonly timeoutMillis: Millis },
 ): { readonly status: number; readonly body: string } | Failure {
   const [, authority = "", path] = /^http:\/\/([^/]+)(.*)/.exec(url) ?? [];
-  const [host = "", port = 80] = authority.split(":");
+  const [host, port = 80] = authority.split(":");
   const request = { kind: "http", host: authority, port: Number(port), path: path || "/" } as const;
   const response = send(
     process,

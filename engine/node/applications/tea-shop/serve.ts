@@ -72,7 +72,7 @@ const BODY_LENGTH_MAX = 10_000;
 const ROUTES: Readonly<Record<string, Routes>> = { web: WEB_ROUTES, "order-store": STORE_ROUTES };
 
 function responseTo(process: ShopProcess, { path: target, method = "GET", body = "" }: HttpRequest): ShopResponse {
-  const [path = ""] = target.split("?");
+  const [path] = target.split("?");
   const route = (ROUTES[process.shop.program] ?? API_ROUTES)[path];
   if (route === undefined) return metricsPage(process);
   complain(process, "before");

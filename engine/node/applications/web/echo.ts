@@ -26,7 +26,7 @@ function remoteAddress({ client }: WebRequest, { now }: TaskContext): string {
 export function echoserver(request: WebRequest, context: TaskContext): WebResponse {
   const { client, method = "GET", path, host = "", port, body = "-no body in request-", version } = request;
   const headers = headersOf(request).map((pair) => pair.join("="));
-  const uri = `request_uri=http://${host.split(":")[0] ?? ""}:${port}${path}`;
+  const uri = `request_uri=http://${host.split(":")[0]}:${port}${path}`;
   if (/^1\.[0-4]$/.test(version)) {
     const lines = [
       "CLIENT VALUES:",

@@ -18,7 +18,7 @@ export interface WebResponse {
 export type Application = (request: WebRequest, context: TaskContext) => WebResponse;
 
 export function pathOf({ path }: WebRequest): string {
-  return path.split("?")[0] ?? "";
+  return path.split("?")[0];
 }
 
 export function queryOf({ path }: WebRequest): string {

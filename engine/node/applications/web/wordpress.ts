@@ -29,7 +29,7 @@ function hasDatabase(version: string, context: TaskContext): boolean {
     fileAt(context.disk, variableOf(context, `WORDPRESS_DB_${name}_FILE`) ?? "")?.text.trimEnd() ??
     variableOf(context, `WORDPRESS_DB_${name}`);
   const isOld = /^(?:4|5\.[0-6])\b/.test(version);
-  const [host = "", port = "3306"] = (setting("HOST") ?? "mysql").split(":");
+  const [host, port = "3306"] = (setting("HOST") ?? "mysql").split(":");
   // PHP takes `localhost` to mean a Unix socket, which the WordPress container lacks.
   if (host === "localhost" && port === "3306") return false;
   const connection = connect(host, Number(port), context);

@@ -67,7 +67,7 @@ export function pullImage(words: readonly string[], client: CriClient): ToolResu
   if (refusal !== undefined || operands.length !== 1 || !isImageReference(image))
     return notSimulated("crictl", `pull ${refusal?.word ?? "without exactly one valid image name"}`);
   const credentials = flagValues("creds").map((pair) => {
-    const [username = "", ...rest] = pair.split(":");
+    const [username, ...rest] = pair.split(":");
     return { username, password: rest.join(":") };
   });
   const result = resolvePull(client.state, { call: "PullImage", image, credentials });

@@ -94,7 +94,7 @@ export function unpackImage({ base, steps }: BuiltImage, now = 0): Disk {
  * name.
  */
 export function ownerNamed(disk: Disk, text: string): Owner | undefined {
-  const [user = "", group] = (text || "0").split(":");
+  const [user, group] = (text || "0").split(":");
   const row = (path: string, key: string): readonly string[] | undefined =>
     (fileAt(disk, path)?.text ?? "")
       .split("\n")
@@ -159,7 +159,7 @@ export function prepareContainerImage(
 /** Describes the image for a node's image store. */
 export function viewOf(built: BuiltImage, names: Pick<ImageView, "reference" | "id">): ImageView {
   const { isPlaceholder, stopSignal } = toRunnableImage(built);
-  const [user = ""] = built.config.User.split(":");
+  const [user] = built.config.User.split(":");
   return {
     ...names,
     name: isPlaceholder === true ? names.reference : built.base,

@@ -1,7 +1,8 @@
 import { absolutePath } from "../../../foundations/formats/path.ts";
 import type { PresentImage } from "../images/ensure.ts";
 import { placeholderOf, placeholderUid } from "./placeholder.ts";
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Container } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { milliValue, wholeValue } from "../../../api/quantity.ts";
 import type { ContainerConfig, SandboxView } from "../../container-runtime/cri.ts";
 import { environmentOf, expand } from "./environment.ts";
@@ -169,7 +170,7 @@ function userProblem(input: JobInput, container: Container, image: PresentImage)
   const isNonRoot = containerSecurity?.runAsNonRoot ?? podSecurity?.runAsNonRoot ?? false;
   const user = containerSecurity?.runAsUser ?? podSecurity?.runAsUser;
   if (!isNonRoot) return undefined;
-  const pod = `pod: "${input.pod.metadata.name ?? ""}_${input.pod.metadata.namespace ?? ""}(${input.pod.metadata.uid ?? ""})", container: ${container.name}`;
+  const pod = `pod: "${input.pod.metadata.name}_${input.pod.metadata.namespace}(${input.pod.metadata.uid})", container: ${container.name}`;
   if (user === 0) return `container's runAsUser breaks non-root policy (${pod})`;
   if (user !== undefined) return undefined;
   if (image.userName !== undefined)

@@ -1,6 +1,7 @@
 // After kubernetes v1.36 pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, pkg/kubelet/envvars; not modelled: fileKeyRef.
 import { decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
-import type { Container, EnvVar, Pod, ResourceFieldSelector, Service } from "../../../api/generated/types.ts";
+import type { Container, EnvVar, ResourceFieldSelector, Service } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { milliValue, wholeValue } from "../../../api/quantity.ts";
 import { forEach, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import type { JobResponse, JobRequest, JobInput } from "../pod-worker/job.ts";
@@ -53,7 +54,7 @@ function* addEnvFrom(
   const name = reference?.name ?? "";
   const result = yield {
     kind: "config",
-    key: `${isSecret ? "secrets" : "configmaps"}/${pod.metadata.namespace ?? ""}/${name}`,
+    key: `${isSecret ? "secrets" : "configmaps"}/${pod.metadata.namespace}/${name}`,
   };
   const unsynced = unsyncedProblem(result, { isSecret });
   if (unsynced !== undefined) return unsynced;
@@ -101,7 +102,7 @@ interface KeyReference {
 /** Source: test/parity/data/kubelet-kubectl/06-config-errors. */
 function* keyValue(pod: Pod, reference: KeyReference): Generator<JobRequest, Value, JobResponse> {
   const { isSecret, name = "", key, optional } = reference;
-  const namespace = pod.metadata.namespace ?? "";
+  const namespace = pod.metadata.namespace;
   const result = yield { kind: "config", key: `${isSecret ? "secrets" : "configmaps"}/${namespace}/${name}` };
   const unsynced = unsyncedProblem(result, { isSecret });
   if (unsynced !== undefined) return { kind: "problem", message: unsynced };
@@ -175,7 +176,7 @@ function resourceValue(
   container: Container,
   field: { readonly resource: string; readonly divisor: string },
 ): string {
-  const [kind = "", name = ""] = field.resource.split(".");
+  const [kind, name = ""] = field.resource.split(".");
   const { node } = input.settings;
   const { limits, requests } = container.resources ?? {};
   const quantity = kind === "limits" ? limits?.[name] : (requests?.[name] ?? limits?.[name]);
@@ -216,7 +217,7 @@ export function expand(
 /** Source: pkg/kubelet/envvars FromServices: services of the pod's namespace with a cluster IP, and the master's of "default". */
 export function serviceVariables(services: SortedMap<string, Service>, pod: Pod): Variables {
   const variables: Variables = [];
-  const namespace = pod.metadata.namespace ?? "";
+  const namespace = pod.metadata.namespace;
   forEach(services, (service) => {
     const isMaster = service.metadata.name === "kubernetes" && service.metadata.namespace === "default";
     const isLinked = service.metadata.namespace === namespace && pod.spec.enableServiceLinks !== false;
@@ -228,7 +229,7 @@ export function serviceVariables(services: SortedMap<string, Service>, pod: Pod)
 }
 
 function variablesOf(service: Service, ip: string): Variables {
-  const prefix = (service.metadata.name ?? "").toUpperCase().replace(/-/g, "_");
+  const prefix = service.metadata.name.toUpperCase().replace(/-/g, "_");
   const ports = service.spec?.ports ?? [];
   const [first] = ports;
   if (first === undefined) return [];

@@ -1,6 +1,7 @@
 // Configures a placeholder container so that it meets the expectations in its Pod's spec. This is not part of
 // Kubernetes.
-import type { Container, Pod, Probe } from "../../../api/generated/types.ts";
+import type { Container, Probe } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { ANY_IMAGE, type ImageProfile } from "../../../api/image-profile.ts";
 import type { ContainerConfig } from "../../container-runtime/cri.ts";
 import { portOf } from "../probes/check.ts";

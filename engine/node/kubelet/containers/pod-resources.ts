@@ -1,5 +1,6 @@
 // After kubernetes v1.36 staging/src/k8s.io/component-helpers/resource/helpers.go PodRequests, PodLimits.
-import type { Container, Pod, PodStatus, ResourceRequirements } from "../../../api/generated/types.ts";
+import type { Container, PodStatus, ResourceRequirements } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { addQuantities, compareQuantities, formatQuantity, quantityOf, wholeValue } from "../../../api/quantity.ts";
 import { initContainersOf, isSidecar } from "../pod-spec.ts";
 import type { Allocation } from "../pod-worker/resize-rules.ts";

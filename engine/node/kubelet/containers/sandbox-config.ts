@@ -1,5 +1,5 @@
 import type { KubeletFileSettings } from "../../../api/kubelet-configuration.ts";
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import type { SandboxConfig, VolumeContent } from "../../container-runtime/cri.ts";
 import { wholeValue } from "../../../api/quantity.ts";
 import type { JobInput } from "../pod-worker/job.ts";
@@ -18,7 +18,7 @@ export function sandboxConfigOf(
     readonly runtimeHandler: string | undefined;
   },
 ): SandboxConfig {
-  const { name = "", namespace = "", uid = "" } = pod.metadata;
+  const { name, namespace, uid } = pod.metadata;
   return {
     uid,
     name,
@@ -61,7 +61,7 @@ function bandwidthOf({ metadata: { annotations = {} } }: Pod): Pick<SandboxConfi
 function namesOf({ spec, metadata }: Pod, node: string): Pick<SandboxConfig, "hostname" | "domain"> {
   if (spec.hostNetwork === true) return { hostname: node };
   if (spec.hostnameOverride !== undefined) return { hostname: spec.hostnameOverride };
-  const hostname = spec.hostname ?? (metadata.name ?? "").slice(0, 63);
+  const hostname = spec.hostname ?? metadata.name.slice(0, 63);
   if (spec.subdomain === undefined || spec.subdomain === "") return { hostname };
   const domain = `${spec.subdomain}.${metadata.namespace ?? "default"}.svc.cluster.local`;
   return { hostname: spec.setHostnameAsFQDN === true ? `${hostname}.${domain}` : hostname, domain };

@@ -1,6 +1,7 @@
 // After kubernetes v1.36 pkg/securitycontext, security context docs; not modelled: AppArmor and SELinux.
 import { SECCOMP_PROFILES } from "../../../api/kubelet-configuration.ts";
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Container } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { ContainerConfig, ImageView, User } from "../../container-runtime/cri.ts";
 import type { KubeletSettings } from "../settings.ts";
 

@@ -1,6 +1,7 @@
 // Tells placeholders at which ports Services expect them, because a container need not declare its ports. This is not
 // part of Kubernetes.
-import type { Pod, Service } from "../../../api/generated/types.ts";
+import type { Service } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { forEach, get, set, type SortedMap, valuesWithPrefix } from "../../../foundations/kernel/sorted-map.ts";
 import type { KubeletState, KubeletTurn } from "../state.ts";
 
@@ -28,7 +29,7 @@ export function announceTargetPorts(turn: KubeletTurn, before: KubeletState): vo
 
 function undeclaredTargetPorts({ metadata, spec }: Pod, services: SortedMap<string, Service>): readonly number[] {
   const declared = [...(spec.initContainers ?? []), ...spec.containers].flatMap(({ ports = [] }) => ports);
-  const targets = valuesWithPrefix(services, `${metadata.namespace ?? ""}/`).flatMap((service) => {
+  const targets = valuesWithPrefix(services, `${metadata.namespace}/`).flatMap((service) => {
     const { selector = {}, ports = [] } = service.spec ?? {};
     const wanted = Object.entries(selector);
     const isSelected = wanted.length > 0 && wanted.every(([key, value]) => metadata.labels?.[key] === value);

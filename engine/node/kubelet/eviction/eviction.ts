@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/eviction/eviction_manager.go localStorageEviction; signals of the node as a whole are in node-pressure.ts.
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Container } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, set } from "../../../foundations/kernel/sorted-map.ts";
 import { EVICTION_MILLIS, VOLUME_STATS_MILLIS } from "../constants.ts";
@@ -30,7 +31,7 @@ function nextTick(turn: KubeletTurn, at: Millis, step: Millis): Millis {
 export function scheduleLimitCheck(turn: KubeletTurn, uid: string, volume: string | undefined): void {
   const worker = get(turn.state.workers, uid);
   if (worker === undefined || worker.stage !== "syncing") return;
-  const { namespace = "", name = "" } = worker.pod.metadata;
+  const { namespace, name } = worker.pod.metadata;
   const measured = nextTick(turn, turn.now + 1, volume === undefined ? EVICTION_MILLIS : VOLUME_STATS_MILLIS);
   const recorded = turn.state.settings.recordedEvictions?.[`${namespace}/${name}`];
   const at = recorded !== undefined && recorded > turn.now ? recorded : nextTick(turn, measured + 1, EVICTION_MILLIS);

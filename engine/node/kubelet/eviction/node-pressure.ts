@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/kubelet/eviction/eviction_manager.go synchronize; its round of 10 s is left out while the node is far from every threshold.
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import { isEqual } from "../../../api/semantic-equal.ts";
 import { get, values } from "../../../foundations/kernel/sorted-map.ts";
 import type { NodeLoad } from "../../container-runtime/cri.ts";
@@ -108,7 +108,7 @@ function reclaim(turn: KubeletTurn, { urgent, load, isAfterCollection }: Shortag
     .filter((worker) => worker.stage === "syncing")
     .map((worker) => candidateOf(worker.pod, load, urgent.signal));
   const order = rankForEviction(pods).map(({ pod }) => pod);
-  const names = order.map(({ metadata }) => `${metadata.namespace ?? ""}/${metadata.name ?? ""}`);
+  const names = order.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
   const first = order.find((pod) => !isCriticalPod(pod));
   const spared = first === undefined ? order.length : order.indexOf(first);
   log(turn, "Ranked", RESOURCE_NAMES[urgent.signal], String(spared), ...names);
@@ -124,7 +124,7 @@ function evictPod(turn: KubeletTurn, pod: Pod, { urgent, load }: Pick<Shortage, 
   const maxGrace = settings.configuration?.evictionMaxPodGraceSeconds ?? 0;
   // A hard threshold gives a pod 1 s: eviction_manager.go immediateEvictionGracePeriodSeconds.
   const grace = graceSeconds === 0 ? 1 : Math.min(maxGrace, pod.spec.terminationGracePeriodSeconds ?? maxGrace);
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   evictNow(turn, uid, { message, graceSeconds: grace, isDisruption: true });
   turn.state = { ...turn.state, evicted: { uid, at: turn.now } };
   turn.effects.push({ kind: "wake", key: "pressure", at: turn.now + POD_CLEANUP_POLL_MILLIS });

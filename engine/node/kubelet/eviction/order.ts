@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/kubelet/eviction/helpers.go rankMemoryPressure, rankDiskPressureFunc, evictionMessage.
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import { formatQuantity, wholeValue } from "../../../api/quantity.ts";
 import type { NodeLoad } from "../../container-runtime/cri.ts";
 import { totalRequestsOf } from "../admission.ts";
@@ -13,7 +13,7 @@ export interface EvictionCandidate {
 }
 
 export function candidateOf(pod: Pod, load: NodeLoad, signal: Signal): EvictionCandidate {
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   const containers = load.containers.filter((it) => it.uid === uid);
   if (signal === "memory") {
     const usedBytes = containers.reduce((sum, it) => sum + it.memoryBytes, 0);

@@ -107,7 +107,7 @@ function* invalidName(image: string, event: ContainerEventFactory): Steps<ImageF
 }
 
 function* pullImage(input: JobInput, image: string, event: ContainerEventFactory): Steps<ImageFailure | ImageView> {
-  const key = `${input.pod.metadata.uid ?? ""}_${image}`;
+  const key = `${input.pod.metadata.uid}_${image}`;
   const backOff = yield { kind: "image-back-off", key, image, isFailure: false };
   if (backOff.kind === "back-off" && backOff.millis !== undefined) {
     yield event("Normal", "BackOff", `Back-off pulling image "${image}"`);

@@ -2,7 +2,7 @@
 import { decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
 import { matches } from "../../../foundations/formats/glob.ts";
 import { parseImageName } from "../../../api/image-name.ts";
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import type { Credentials } from "../../container-runtime/cri.ts";
 import type { JobResponse, JobRequest } from "../pod-worker/job.ts";
 import { podEvent } from "../pod-worker/job-events.ts";
@@ -14,7 +14,7 @@ export function* pullCredentials(pod: Pod, image: string): Generator<JobRequest,
   const credentials: Credentials[] = [];
   const missing: string[] = [];
   for (const { name = "" } of pod.spec.imagePullSecrets ?? []) {
-    const result = yield { kind: "config", key: `secrets/${pod.metadata.namespace ?? ""}/${name}` };
+    const result = yield { kind: "config", key: `secrets/${pod.metadata.namespace}/${name}` };
     const secret = (result.kind === "object" ? result.object : null) as Secret | null;
     if (secret === null) missing.push(name);
     else
@@ -48,7 +48,7 @@ function matchingCredentials(image: string, { type, data = {} }: Secret): readon
   return Object.entries(auths || {})
     .filter(([key]) => matchesRegistryKey(image, key))
     .map(([, { username, password, auth = "" }]) => {
-      const [name = "", ...rest] = decodeBase64Text(auth).split(":");
+      const [name, ...rest] = decodeBase64Text(auth).split(":");
       return { username: username ?? name, password: password ?? rest.join(":") };
     });
 }

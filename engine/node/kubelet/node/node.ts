@@ -1,6 +1,7 @@
 // After kubernetes v1.36 pkg/kubelet/kubelet_node_status.go, nodestatus/setters.go, component-helpers/apimachinery/lease; not modelled: volumes in use.
+import type { Named } from "../../../api/object.ts";
 import { asUuid } from "../../../foundations/formats/uuid.ts";
-import type { Lease, Node, NodeStatus } from "../../../api/generated/types.ts";
+import type { Lease, Node, NodeStatus } from "../../../api/generated/stored.ts";
 import type { Informed } from "../../../api-client/informer.ts";
 import { sha256 } from "../../../foundations/formats/encoding/sha256.ts";
 import { rfc3339Micro } from "../../../foundations/formats/time.ts";
@@ -28,7 +29,7 @@ const CONDITION_FIELDS = ["type", "status", "lastHeartbeatTime", "lastTransition
 const LEASE_NAMESPACE = "kube-node-lease";
 
 /** The node as the kubelet registers it. */
-export function nodeObject(state: KubeletState, now: Millis): Node {
+export function nodeObject(state: KubeletState, now: Millis): Named<Node> {
   const { node } = state.settings;
   const { name } = node;
   const labels = {
@@ -48,7 +49,7 @@ export function nodeObject(state: KubeletState, now: Millis): Node {
     metadata: { name, labels, annotations },
     spec: { ...podCidrs, ...(taints.length === 0 ? {} : { taints }) },
     status: nodeStatus(state, now, undefined),
-  } as unknown as Node;
+  } as Named<Node>;
 }
 
 /** Source of texts and fields: test/parity/data/kubelet/42-pod-running-own-node-objects. */
@@ -169,7 +170,7 @@ export function scheduleNodeStatus(turn: KubeletTurn): void {
 }
 
 /** The lease that renewals write: held by the node, owned by the Node object. */
-function leaseObject(state: KubeletState, renewAt: Millis): Lease {
+function leaseObject(state: KubeletState, renewAt: Millis): Named<Lease> {
   const { name } = state.settings.node;
   const uid = state.node.object?.metadata.uid;
   const owner = uid === undefined ? {} : { ownerReferences: [{ apiVersion: "v1", kind: "Node", name, uid }] };

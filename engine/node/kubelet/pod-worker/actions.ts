@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions; not modelled: pod-level resources.
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Container } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { get, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import type { ContainerView, SandboxView } from "../../container-runtime/cri.ts";
 import { initContainersOf, isSidecar, mayRestart, restartsAfter, restartActionFor } from "../pod-spec.ts";

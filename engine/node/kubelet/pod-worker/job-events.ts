@@ -1,4 +1,5 @@
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Container } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { GRACE_SECONDS_MIN } from "../constants.ts";
 import type { JobRequest } from "./job.ts";
 import { containerNamed } from "../pod-spec.ts";

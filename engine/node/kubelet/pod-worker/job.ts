@@ -1,5 +1,6 @@
 // A Pod worker's job is a generator. It yields requests to the kubelet and resumes with their responses.
-import type { Pod, PodStatus, Service } from "../../../api/generated/types.ts";
+import type { PodStatus, Service } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { KubernetesObject } from "../../../api/object.ts";
 import type { EventNote } from "../../../api-client/event-recorder.ts";
 import type { Script } from "../../../api-client/conversation.ts";

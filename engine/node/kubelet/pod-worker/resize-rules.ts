@@ -1,4 +1,5 @@
-import type { Container, Pod, ResourceRequirements } from "../../../api/generated/types.ts";
+import type { Container, ResourceRequirements } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { isEqual } from "../../../api/semantic-equal.ts";
 
 /** Resources of containers by name. */

@@ -1,5 +1,5 @@
 // Runs a Pod worker's job generator and handles the requests that it yields.
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import { resume, type WaitingScripts } from "../../../api-client/conversation.ts";
 import { invariant } from "../../../foundations/kernel/invariant.ts";
 import { get, remove, set } from "../../../foundations/kernel/sorted-map.ts";
@@ -192,7 +192,7 @@ function handleStateRequest(turn: KubeletTurn, uid: string, request: StateReques
 
 /** Sets PodReadyToStartContainers immediately, before the status has the Pod's IP. Source: OnPodSandboxReady. */
 function reportSandboxReady(turn: KubeletTurn, pod: Pod): void {
-  const entry = get(turn.state.statuses, pod.metadata.uid ?? "");
+  const entry = get(turn.state.statuses, pod.metadata.uid);
   if (entry === undefined) return;
   setStatus(turn, pod, withCondition(turn, pod, entry.status, { type: "PodReadyToStartContainers", status: "True" }));
 }

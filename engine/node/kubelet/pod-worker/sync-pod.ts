@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/kubelet.go SyncPod, pkg/kubelet/kuberuntime/kuberuntime_manager.go SyncPod; not modelled: cgroups.
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Container } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { limitsOf } from "../containers/config.ts";
 import { printDuration } from "../../../foundations/formats/time.ts";
 import type { CriReply, SandboxView, VolumeContent } from "../../container-runtime/cri.ts";
@@ -201,7 +202,7 @@ function* startWithBackOff(
   const { container } = start;
   const dead = runtime.containers.find((view) => view.name === container.name && view.state === "exited");
   if (dead !== undefined) {
-    const key = `${pod.metadata.uid ?? ""} ${container.name}`;
+    const key = `${pod.metadata.uid} ${container.name}`;
     const response = yield { kind: "crash-back-off", key, since: dead.finishedAt ?? dead.createdAt };
     if (response.kind === "back-off" && response.millis !== undefined)
       return yield* reportBackOff(pod, container, { millis: response.millis, until: response.until });

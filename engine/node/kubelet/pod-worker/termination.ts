@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/kubelet.go SyncTerminatingPod, kuberuntime_container.go killContainer, kuberuntime_termination_order.go.
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Container } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { ContainerToKill } from "./actions.ts";
 import { GRACE_SECONDS_MIN } from "../constants.ts";
@@ -51,7 +52,7 @@ export function* terminatePod(input: JobInput): JobScript {
 
 /** Cleans up after a terminated Pod. Removing its volumes and cgroups takes no time here. */
 export function* finishPod(input: JobInput): JobScript {
-  yield { kind: "reason", name: input.pod.metadata.name ?? "", reason: undefined };
+  yield { kind: "reason", name: input.pod.metadata.name, reason: undefined };
   return { kind: "done", hasActed: true };
 }
 

@@ -1,7 +1,7 @@
 // Pod workers, which take a Pod through the stages syncing, terminating, terminated and finished.
 // Follows kubernetes v1.36 pkg/kubelet/pod_workers.go. Once a Pod should terminate, a running sync starts nothing new
 // but completes what it has started.
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import { uint32At } from "../../../foundations/kernel/prng.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, remove, set } from "../../../foundations/kernel/sorted-map.ts";
@@ -32,7 +32,7 @@ import { generateStatus } from "../status/status.ts";
 import { finishStatus, forgetStatus, setStatus, writeStatus } from "../status/manager.ts";
 
 export function createPodWorker(turn: KubeletTurn, pod: Pod): void {
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   const worker: PodWorker = {
     uid,
     pod,
@@ -293,7 +293,7 @@ function scheduleSync(turn: KubeletTurn, worker: PodWorker, base: Millis, extraD
  * If there is none, the sync happened after the recording ended, so this returns the end of the range.
  */
 function recordedSync(turn: KubeletTurn, worker: PodWorker, base: Millis): Millis | undefined {
-  const { namespace = "", name = "" } = worker.pod.metadata;
+  const { namespace, name } = worker.pod.metadata;
   const times = turn.state.settings.recordedSyncs?.[`${namespace}/${name}`];
   const last = turn.now + Math.floor((base * (100 + WORK_JITTER_PERCENT)) / 100) + SYNC_TICK_MILLIS;
   const from = turn.now + base - RECORDED_TOLERANCE_MILLIS;

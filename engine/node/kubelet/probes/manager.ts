@@ -1,6 +1,7 @@
 // Runs startup, liveness and readiness probes. Ticks that cannot change anything are only counted; see `scheduleTick`.
 // Follows kubernetes v1.36 pkg/kubelet/prober/prober_manager.go, worker.go.
-import type { Container, Pod, Probe } from "../../../api/generated/types.ts";
+import type { Container, Probe } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, remove, set, values, valuesWithPrefix } from "../../../foundations/kernel/sorted-map.ts";
 import type { ProbeActionResult } from "../../container-runtime/cri.ts";

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/prober/results, pkg/kubelet/status/status_manager.go SetContainerReadiness, SetContainerStartup.
-import type { ContainerStatus, Pod, PodStatus } from "../../../api/generated/types.ts";
+import type { ContainerStatus, PodStatus } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { rfc3339 } from "../../../foundations/formats/time.ts";
 import { drawId } from "../../../foundations/kernel/prng.ts";
 import { get, set } from "../../../foundations/kernel/sorted-map.ts";

@@ -59,7 +59,7 @@ export function forwardToPod(
 
 /** Reads the bytes of a real client. */
 function parseRequest(text: string): Exchange {
-  const [head = "", ...rest] = text.split("\r\n\r\n");
+  const [head, ...rest] = text.split("\r\n\r\n");
   const [, method = "GET", path = "/"] = /^(\S+) (\S+)/.exec(head) ?? [];
   const fields = [...head.matchAll(/\n([^:\s]+): *(.*)/g)].map(
     ([, name = "", value = ""]) => [name.toLowerCase(), value] as const,

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/kubelet/server/stats/summary.go; not modelled: files, network, the single system containers.
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import { rfc3339 } from "../../../foundations/formats/time.ts";
 import type { Address } from "../../../foundations/kernel/process.ts";
 import { get } from "../../../foundations/kernel/sorted-map.ts";

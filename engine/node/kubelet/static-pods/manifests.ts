@@ -1,5 +1,7 @@
 // After kubernetes v1.36 pkg/kubelet/config file.go and common.go; not modelled: manifests from a URL, defaults of probes beyond the prober's own.
-import type { Container, Pod } from "../../../api/generated/types.ts";
+import type { Draft } from "../../../api/object.ts";
+import type { Container } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { rfc3339Micro } from "../../../foundations/formats/time.ts";
 import { readStaticPod } from "../../../api/static-pod.ts";
 import { checkResourcesFit } from "../admission.ts";
@@ -114,7 +116,7 @@ function podOfManifest(turn: KubeletTurn, file: string, text: string): Pod | und
 /** Source: config/common.go applyDefaults; the defaults of the API for what the kubelet reads, pkg/apis/core/v1/defaults.go. */
 function withDefaults(
   turn: KubeletTurn,
-  from: { readonly file: string; readonly text: string; readonly pod: Pod },
+  from: { readonly file: string; readonly text: string; readonly pod: Draft<Pod> },
 ): Pod {
   const { state, now } = turn;
   const { name: nodeName } = state.settings.node;

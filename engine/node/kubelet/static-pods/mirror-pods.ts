@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/kubelet/pod/mirror_client.go, kubelet.go tryReconcileMirrorPods, kubelet_pods.go deleteOrphanedMirrorPods.
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import type { Change } from "../../../api-client/informer.ts";
 import { createRequest, deleteRequest } from "../../../api-client/requests.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
@@ -32,7 +32,7 @@ export function receiveMirror(turn: KubeletTurn, { before, after }: Change<Pod>)
     if (after !== undefined) scheduleHousekeeping(turn);
     return;
   }
-  const { uid = "" } = owner.metadata;
+  const { uid } = owner.metadata;
   if (after !== undefined)
     recordMirrorStatus(turn, uid, { mirror: after, isNew: before?.metadata.uid !== after.metadata.uid });
   if (before === undefined || after === undefined || isDeleting(before) !== isDeleting(after)) turn.syncs.push(uid);
@@ -60,7 +60,7 @@ export function mirrorOf(turn: KubeletTurn, uid: string): Pod | undefined {
 
 /** Deletes a mirror Pod. The response resumes the job of the worker `workerUid`. */
 export function deleteMirror(turn: KubeletTurn, workerUid: string, mirror: Pod): void {
-  const { namespace = "", name = "", uid = "" } = mirror.metadata;
+  const { namespace, name, uid } = mirror.metadata;
   const target = { resource: PODS, namespace, name };
   send(
     turn,

@@ -1,4 +1,4 @@
-import type { Pod } from "../../../api/generated/types.ts";
+import type { Pod } from "../pod-type.ts";
 import { values } from "../../../foundations/kernel/sorted-map.ts";
 import type { KubeletTurn, PodWorker } from "../state.ts";
 
@@ -8,7 +8,7 @@ export const CONFIG_MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
 
 /** `namespace/name`. */
 export function fullNameOf(pod: Pod): string {
-  return `${pod.metadata.namespace ?? ""}/${pod.metadata.name ?? ""}`;
+  return `${pod.metadata.namespace}/${pod.metadata.name}`;
 }
 
 /** Finds a current static Pod by `namespace/name`. */

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/status/generate.go.
-import type { Container, ContainerStatus, Pod, PodCondition } from "../../../api/generated/types.ts";
+import type { Container, ContainerStatus, PodCondition } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { PendingResize } from "../state.ts";
 import { initContainersOf, isSidecar, restartActionFor, sidecarsOf } from "../pod-spec.ts";
 

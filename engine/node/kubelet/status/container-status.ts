@@ -3,9 +3,9 @@ import type {
   Container,
   ContainerState,
   ContainerStatus,
-  Pod,
   ResourceRequirements,
-} from "../../../api/generated/types.ts";
+} from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { isEqual } from "../../../api/semantic-equal.ts";
 import { rfc3339 } from "../../../foundations/formats/time.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/status/status_manager.go; not modelled: the GET before each patch.
-import type { Pod, PodCondition, PodStatus } from "../../../api/generated/types.ts";
+import type { PodCondition, PodStatus } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { ApiResponse } from "../../../api/wire.ts";
 import { deleteRequest, patchRequest } from "../../../api-client/requests.ts";
 import { get, remove, set } from "../../../foundations/kernel/sorted-map.ts";
@@ -18,12 +19,12 @@ const PODS = { group: "", version: "v1", plural: "pods" } as const;
 /** Sets a Pod's status, and writes it once any pending write has finished. */
 export function setStatus(turn: KubeletTurn, pod: Pod, status: PodStatus): void {
   cacheStatus(turn, pod, status);
-  writeStatus(turn, pod.metadata.uid ?? "");
+  writeStatus(turn, pod.metadata.uid);
 }
 
 /** Sets a Pod's status without writing it, for callers that sync the Pod next. */
 export function cacheStatus(turn: KubeletTurn, pod: Pod, status: PodStatus): void {
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   const previous = get(turn.state.statuses, uid);
   const entry: StatusEntry = previous ?? {
     pod,
@@ -135,7 +136,7 @@ export function handleStatusResponse(turn: KubeletTurn, uid: string, response: A
 
 /** Records the status that the Pod watch delivered. */
 export function recordApiStatus(turn: KubeletTurn, pod: Pod): void {
-  const { uid = "" } = pod.metadata;
+  const { uid } = pod.metadata;
   const entry = get(turn.state.statuses, uid);
   if (entry === undefined || entry.isWriting || entry.written === pod.status) return;
   const isReverted = hasForeignReady(entry, pod);

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/kubelet_pods.go getPhase.
-import type { Container, ContainerStatus, Pod } from "../../../api/generated/types.ts";
+import type { Container, ContainerStatus } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { restartsAfterExit } from "../../../api/restart-policy.ts";
 import { initContainersOf, isSidecar } from "../pod-spec.ts";
 

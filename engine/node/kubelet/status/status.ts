@@ -71,7 +71,7 @@ function withDisruption(
     message: ending.message,
   } as const;
   const date = rfc3339(turn.state.epochMillis + turn.now);
-  const previous = get(turn.state.statuses, pod.metadata.uid ?? "")?.status.conditions ?? [];
+  const previous = get(turn.state.statuses, pod.metadata.uid)?.status.conditions ?? [];
   const rest = others.filter((it) => it.type !== condition.type);
   return [...withTransitionTimes([condition], previous, { date, generation: pod.metadata.generation }), ...rest];
 }

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/kubelet/status/status_manager.go TerminatePod.
-import type { ContainerStatus, Pod, PodStatus } from "../../../api/generated/types.ts";
+import type { ContainerStatus, PodStatus } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { isSidecar } from "../pod-spec.ts";
 import { isStaticPod } from "../static-pods/static-pods.ts";
 

@@ -11,7 +11,7 @@ import type { KubeletTurn } from "../state.ts";
  * `runtimeclasses//name`.
  */
 export function fetchConfig(turn: KubeletTurn, uid: string, key: string): JobResponse | undefined {
-  const [plural = "", namespace = "", name = ""] = key.split("/");
+  const [plural, namespace = "", name = ""] = key.split("/");
   const group = plural === "runtimeclasses" ? "node.k8s.io" : "";
   const request = getRequest({ resource: { group, version: "v1", plural }, namespace, name });
   send(turn, { kind: "config", key, uid }, request);

@@ -2,7 +2,8 @@
 // Not modeled: access modes of claims, and network file systems, which fail with "not simulated".
 import { absolutePath } from "../../../foundations/formats/path.ts";
 import { claimNameOf } from "../../../api/claim-name.ts";
-import type { DownwardAPIVolumeFile, Node, Pod, Volume } from "../../../api/generated/types.ts";
+import type { DownwardAPIVolumeFile, Node, Volume } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import { attachedVolumeName, NETWORK_DISK_DRIVER } from "../../../api/network-disk.ts";
 import type { KubernetesObject } from "../../../api/object.ts";
 import { wholeValue } from "../../../api/quantity.ts";
@@ -46,7 +47,7 @@ export function isWrittenByKubelet({ configMap, secret, downwardAPI, projected }
 }
 
 export function* volumeContent(input: JobInput, volume: Volume): Generator<JobRequest, VolumeSetupResult, JobResponse> {
-  const claim = claimNameOf(input.pod.metadata.name ?? "", volume);
+  const claim = claimNameOf(input.pod.metadata.name, volume);
   if (claim !== undefined) return yield* claimContent(input.pod, volume.name, claim);
   const content = yield* plainContent(input, volume);
   if (typeof content === "string") return { kind: "failed", problem: content };
@@ -203,7 +204,7 @@ function* claimContent(
   name: string,
   claimName: string,
 ): Generator<JobRequest, VolumeSetupResult, JobResponse> {
-  const namespace = pod.metadata.namespace ?? "";
+  const namespace = pod.metadata.namespace;
   const claimError = (problem: string): VolumeSetupResult => {
     return { kind: "unprocessed", problem: `error processing PVC ${namespace}/${claimName}: ${problem}` };
   };

@@ -1,5 +1,6 @@
 // After kubernetes v1.36 pkg/volume/hostpath/host_path.go checkTypeInternal.
-import type { HostPathVolumeSource, Pod } from "../../../api/generated/types.ts";
+import type { HostPathVolumeSource } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { HostPathKind } from "../../container-runtime/cri.ts";
 import type { JobResponse, JobRequest } from "../pod-worker/job.ts";
 

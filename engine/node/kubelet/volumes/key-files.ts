@@ -1,6 +1,7 @@
 // After kubernetes v1.36 pkg/volume/configmap/configmap.go MakePayload, pkg/volume/secret/secret.go MakePayload.
 import { decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
-import type { KeyToPath, Pod } from "../../../api/generated/types.ts";
+import type { KeyToPath } from "../../../api/generated/stored.ts";
+import type { Pod } from "../pod-type.ts";
 import type { VolumeContent } from "../../container-runtime/cri.ts";
 import type { JobResponse, JobRequest } from "../pod-worker/job.ts";
 import { unsyncedProblem } from "./unsynced.ts";
@@ -28,7 +29,7 @@ export function* keyFiles(
   name: string,
   from: KeySource,
 ): Generator<JobRequest, VolumeContent | string, JobResponse> {
-  const response = yield { kind: "config", key: `${from.kind}/${pod.metadata.namespace ?? ""}/${from.source}` };
+  const response = yield { kind: "config", key: `${from.kind}/${pod.metadata.namespace}/${from.source}` };
   const unsynced = unsyncedProblem(response, { isSecret: from.kind === "secrets" });
   if (unsynced !== undefined) return unsynced;
   const object = response.kind === "object" ? (response.object as ConfigMapOrSecret | null) : null;

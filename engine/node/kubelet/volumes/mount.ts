@@ -24,7 +24,7 @@ type Steps<Result> = Generator<JobRequest, Result, JobResponse>;
  */
 export function* mountVolumes(input: JobInput): Steps<readonly VolumeContent[] | undefined> {
   const { pod, settings } = input;
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   if (!hasVolumes(pod)) {
     yield { kind: "mounted", volumes: [] };
     return [];

@@ -231,7 +231,7 @@ function showHostname({ words }: AppletCall, context: TaskContext): AppletResult
       return succeed(`${hostname}\n`);
     case "-s":
     case "--short":
-      return succeed(`${hostname.split(".")[0] ?? ""}\n`);
+      return succeed(`${hostname.split(".")[0]}\n`);
     case "-f":
     case "--fqdn":
       return succeed(`${full}\n`);

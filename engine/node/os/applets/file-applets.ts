@@ -19,7 +19,7 @@ function chown({ words, workingDirectory }: AppletCall, context: TaskContext): A
   const [owner, ...paths] = operands;
   if (unknown !== undefined || owner === undefined)
     return unknown === undefined ? fail(`${name}: missing operand`) : notSimulated(name, unknown);
-  const [user = "", group = ""] = (name.endsWith("chgrp") ? `:${owner}` : owner).split(":");
+  const [user, group = ""] = (name.endsWith("chgrp") ? `:${owner}` : owner).split(":");
   // `USER:` means that user's login group.
   const gid = owner.endsWith(":")
     ? idOf(context.disk, "/etc/passwd", user, 3)

@@ -49,7 +49,7 @@ function mount({ words }: AppletCall, context: TaskContext, machine: MachineView
   return stdoutResult(
     joinLines(
       lines.map((line) => {
-        const [device = "", path = "", type = "", options = ""] = line.split(" ");
+        const [device, path = "", type = "", options = ""] = line.split(" ");
         return `${device} on ${path} type ${type} (${options})`;
       }),
     ),

@@ -38,7 +38,7 @@ const NSLOOKUP_USAGE = "Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SE
 export function parseTypeOption(options: readonly string[]): RecordType | undefined | { readonly problem: string } {
   let found: RecordType | undefined;
   for (const option of options) {
-    const [key = "", value = ""] = option.slice(1).split("=");
+    const [key, value = ""] = option.slice(1).split("=");
     const type = TYPES.find((candidate) => candidate === value.toUpperCase());
     if (!["type", "querytype", "q"].includes(key)) return { problem: `nslookup: not simulated: ${option}\n` };
     if (type === undefined) return { problem: `nslookup: not simulated: the type ${value}\n` };

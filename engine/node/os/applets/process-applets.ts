@@ -54,7 +54,7 @@ function ps({ words }: AppletCall, context: TaskContext): ToolResult {
 }
 
 function programOf(command: string): string {
-  return (command.split(" ")[0] ?? "").replace(/^.*\//, "");
+  return command.split(" ")[0].replace(/^.*\//, "");
 }
 
 /** A script's line breaks are shown as blanks. Source: busybox libbb/procps.c read_cmdline. */

@@ -37,7 +37,7 @@ export function recordRequest(state: RuntimeState, visit: LoggedRequest): Runtim
   if (container === undefined || program === undefined) return state;
   if (program.name.split(" ")[0] === "nc") return deliverToNetcat(state, container, visit);
   if (exchange.kind !== "http" || answer.kind !== "http") return state;
-  const { workMillis, isQueued } = program.paths[exchange.path.split("?")[0] ?? ""] ?? {};
+  const { workMillis, isQueued } = program.paths[exchange.path.split("?")[0]] ?? {};
   const request = { method: exchange.method, answer, workMillis, at, isQueued };
   const counted = state.settings.isMonitored === true ? withResponseCounted(container, request) : container;
   const charged = workMillis === undefined ? counted : withWork(counted, workMillis, at);
@@ -75,7 +75,7 @@ function accessEntryOf(
 ): AccessEntry | undefined {
   if (style === undefined || exchange.kind !== "http" || answer.kind !== "http") return undefined;
   const site = siteFor(sites, exchange);
-  if (site !== undefined && locationFor(site, exchange.path.split("?")[0] ?? "")?.isUnlogged === true) return undefined;
+  if (site !== undefined && locationFor(site, exchange.path.split("?")[0])?.isUnlogged === true) return undefined;
   return { container: view.id, style, client, exchange, status: answer.status, bytes: (answer.body ?? "").length };
 }
 

@@ -71,6 +71,6 @@ function isForApplication(state: RuntimeState, staticResponse: Answer, request: 
   const { exchange } = request;
   if (exchange.kind !== "http" || staticResponse.kind !== "http" || staticResponse.status !== 200) return false;
   const program = serverAt(state, request)?.program;
-  const path = program?.paths[exchange.path.split("?")[0] ?? ""];
+  const path = program?.paths[exchange.path.split("?")[0]];
   return path === undefined ? program?.application !== undefined : path.isComputed === true;
 }

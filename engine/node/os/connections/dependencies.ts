@@ -41,8 +41,8 @@ export function endpointOf(
   { settings: { outside, network } }: RuntimeState,
   name: string,
 ): { readonly ip: string; readonly port: number } | undefined {
-  const [host = "", port] = name.split(":");
-  const route = network?.routes.find(({ via }) => via === `${outside}/${host.split(".")[0] ?? ""}`);
+  const [host, port] = name.split(":");
+  const route = network?.routes.find(({ via }) => via === `${outside}/${host.split(".")[0]}`);
   return route && { ip: route.cidr.replace("/32", ""), port: Number(port) };
 }
 

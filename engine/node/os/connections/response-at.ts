@@ -70,7 +70,7 @@ function afterQueue(state: RuntimeState, answer: Answer, request: IncomingReques
   const { exchange, now } = request;
   if (state.settings.isMonitored !== true || answer.kind !== "http" || exchange.kind !== "http") return answer;
   const { container, program } = serverAt(state, request) ?? {};
-  if (program?.paths[exchange.path.split("?")[0] ?? ""]?.isQueued !== true) return answer;
+  if (program?.paths[exchange.path.split("?")[0]]?.isQueued !== true) return answer;
   return { ...answer, latencyMillis: answer.latencyMillis + Math.max(0, (container?.meter?.busyUntil ?? 0) - now) };
 }
 
@@ -103,7 +103,7 @@ function forwardToHandler(state: RuntimeState, answer: Answer, request: Incoming
 
 /** Shows the connections that a program makes to its dependencies for this request. */
 function traceDependencies(state: RuntimeState, { ip, exchange, now }: IncomingRequest): void {
-  const path = exchange.kind === "http" ? (exchange.path.split("?")[0] ?? "") : "";
+  const path = exchange.kind === "http" ? exchange.path.split("?")[0] : "";
   const servers = sandboxesAt(state, ip)
     .flatMap((sandbox) => containersIn(state, sandbox))
     .flatMap(serversOf)

@@ -105,7 +105,7 @@ function headOf(
 ): readonly string[] {
   const { program, disk, now, epochMillis } = context;
   const { software, documentRoot, sites, version = "" } = program;
-  const path = exchange.path.split("?")[0] ?? "";
+  const path = exchange.path.split("?")[0];
   const site = siteFor(sites, exchange);
   const { served: configured, realm } = site === undefined ? {} : siteResponseFor(site, disk, path, exchange);
   const served = documentRoot === undefined ? configured : servedFile(disk, documentRoot, path);

@@ -143,7 +143,7 @@ function processText(name: string, process: ListedProcess, { config }: Container
     case "status":
       return statusText(process, config);
     case "comm":
-      return `${process.command.split(" ")[0] ?? ""}\n`;
+      return `${process.command.split(" ")[0]}\n`;
     default:
       return undefined;
   }

@@ -60,7 +60,7 @@ export function statusText(
   const none = capabilityMask(new Set());
   // A non-root process starts without capabilities: capabilities(7), "execve".
   const effective = uid === 0 ? bounding : none;
-  const name = host?.name ?? (command.split(" ")[0] ?? "").replace(/^.*\//, "").slice(0, 15);
+  const name = host?.name ?? command.split(" ")[0].replace(/^.*\//, "").slice(0, 15);
   const fourTimes = (value: number): string => Array.from({ length: 4 }, () => String(value)).join("\t");
   return joinLines([
     `Name:\t${name}`,

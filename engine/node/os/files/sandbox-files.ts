@@ -72,7 +72,7 @@ export function filesOf(
 /** Files that the kubelet and the runtime make. Source: test/parity/data/kubelet/28-inside-a-pod. */
 export function systemFiles(sandbox: Sandbox): Readonly<Record<string, string>> {
   const { hostname, domain, isHostNetwork } = sandbox.config;
-  const short = hostname.split(".")[0] ?? "";
+  const short = hostname.split(".")[0];
   const names = domain === undefined ? hostname : `${short}.${domain}\t${short}`;
   const head = isHostNetwork
     ? "# Kubernetes-managed hosts file (host network).\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"

@@ -145,7 +145,7 @@ function sendFirst(travel: PacketTraversal, client: Socket, packet: Packet): voi
     ({ step, decision, row = "" }) => step === "neighbour" && decision === "found" && !row.endsWith("PERMANENT"),
   );
   for (const { space, device, row = "" } of cached)
-    putRows(travel, { space, table: "neighbours" }, { [`${device} ${row.split(" ")[0] ?? ""}`]: undefined });
+    putRows(travel, { space, table: "neighbours" }, { [`${device} ${row.split(" ")[0]}`]: undefined });
   if (cached.length > 0) send(travel, client.space, packet);
 }
 

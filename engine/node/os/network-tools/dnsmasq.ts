@@ -71,7 +71,7 @@ function withoutMask(fields: readonly string[]): readonly [Pick<DhcpRange, "pref
 
 /** `FIRST,LAST[,NETMASK][,TIME]`. Source: dnsmasq(8): the default lease is one hour, and the shortest two minutes. */
 function parseRange(text: string): DhcpRange | string {
-  const [start = "", end = "", ...more] = text.split(",");
+  const [start, end = "", ...more] = text.split(",");
   const [mask, [time = "1h", ...rest]] = withoutMask(more);
   const [from, to] = [start, end].map(parseIpv4);
   const [, count, unit = ""] = /^(\d{1,6})([smhdw]?)$/.exec(time) ?? [];

@@ -18,7 +18,7 @@ export function dropNotes({ hops }: PacketTraversal): readonly Note[] {
   const { isolates, packet } = hops.find((hop) => hop.isolates !== undefined) ?? {};
   if (isolates === undefined || packet === undefined) return [];
   const { pod, direction, policies } = isolates;
-  const [namespace = "", name = ""] = pod.split("/");
+  const [namespace, name = ""] = pod.split("/");
   const { source: from, destination: to, body } = packet;
   const port = "destinationPort" in body ? body.destinationPort : "none";
   const facts = { direction, from, to, port, protocol: body.protocol.toUpperCase(), policies: policies.join(", ") };

@@ -95,7 +95,7 @@ export interface Prefix {
 export function parsePrefix(call: IpCall, text: string): Prefix | ToolResult {
   if (["default", "all", "any"].includes(text)) return { ip: "0.0.0.0", prefixLength: 0 };
   if (text.includes(":")) return unsimulated(call, "IPv6");
-  const [address = "", length = "32"] = text.split("/");
+  const [address, length = "32"] = text.split("/");
   const ip = address + ".0".repeat(Math.max(0, 4 - address.split(".").length));
   const prefixLength = parseNetmask(length) ?? Number(/^\d+$/.exec(length)?.[0]);
   return parseIpv4(ip) !== undefined && prefixLength <= 32

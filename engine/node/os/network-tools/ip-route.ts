@@ -55,7 +55,7 @@ function change(call: IpCall): ToolResult {
 }
 
 function covers(outer: string, inner: string): boolean {
-  const [ip = "", length] = inner.split("/");
+  const [ip, length] = inner.split("/");
   return isWithin(outer, ip) && Number(outer.split("/")[1]) <= Number(length);
 }
 
@@ -64,7 +64,7 @@ export function matchingRoutes(
   { routes }: NetNamespace,
   { root = "0.0.0.0/0", match, scope, table, ...wanted }: RouteSpec,
 ): readonly RouteEntry[] {
-  const first = (route: RouteEntry): number => parseIpv4(route.to.split("/")[0] ?? "") ?? 0;
+  const first = (route: RouteEntry): number => parseIpv4(route.to.split("/")[0]) ?? 0;
   return Object.values(routes)
     .filter(
       (route) =>

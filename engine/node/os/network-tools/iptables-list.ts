@@ -123,7 +123,7 @@ function flagBits(list: string): string {
 }
 
 function markChange(value: string): string {
-  const [mark = "", mask = ""] = value.split("/");
+  const [mark, mask = ""] = value.split("/");
   if (mask === mark) return `or ${mark}`;
   if (mask === "0x0") return `xor ${mark}`;
   return mask === "0xffffffff" ? `set ${mark}` : `xset ${value}`;

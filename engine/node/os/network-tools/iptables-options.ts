@@ -63,7 +63,7 @@ export const protocol: OptionValueParser = (value) => {
 };
 
 export const cidr: OptionValueParser = (value) => {
-  const [ip = "", mask = "32"] = value.split("/");
+  const [ip, mask = "32"] = value.split("/");
   const bits = parseIpv4(mask)?.toString(2).padStart(32, "0");
   if (bits?.includes("01") === true) return notSimulated(`the non-contiguous mask ${mask}`);
   const numericLength = /^\d+$/.test(mask) ? Number(mask) : Infinity;
@@ -154,7 +154,7 @@ const address: OptionValueParser = (value) => {
 };
 
 const natAddress: OptionValueParser = (value) => {
-  const [ip = "", ports] = value.split(":");
+  const [ip, ports] = value.split(":");
   if (ip === "" || ip.includes("-")) return notSimulated(`translation to ${value}`);
   const problem = [address(ip), ports === undefined ? "" : listOf(port, "-")(ports)].find(
     (result) => typeof result !== "string",

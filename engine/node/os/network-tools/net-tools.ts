@@ -146,7 +146,7 @@ export function parseAddressAndMask(
   mask: string | undefined,
   defaultLength: number | undefined,
 ): Prefix | undefined {
-  const [ip = "", length = defaultLength] = text.split("/");
+  const [ip, length = defaultLength] = text.split("/");
   const prefixLength = Number(mask === undefined ? length : parseNetmask(mask));
   return areAddresses(ip) && prefixLength <= 32 ? { ip, prefixLength } : undefined;
 }

@@ -270,7 +270,7 @@ export function broadcastOf(
 ): string | undefined {
   if (broadcast !== undefined || prefixLength >= 31 || !(hasBroadcast ?? !["dummy", "loopback"].includes(kind)))
     return broadcast;
-  const first = parseIpv4(rangeOf(ip, prefixLength).split("/")[0] ?? "") ?? 0;
+  const first = parseIpv4(rangeOf(ip, prefixLength).split("/")[0]) ?? 0;
   return formatIpv4(first + sizeOf({ first, prefixLength }) - 1);
 }
 

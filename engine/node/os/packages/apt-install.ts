@@ -26,7 +26,7 @@ export function install(session: ToolInvocation, line: Line, names: readonly str
   const system = systemOf(session.machine.state);
   const changes: Change[] = [];
   const notes = [...new Set(names)].map((word): ToolResult => {
-    const [name = "", pattern] = word.split("=");
+    const [name, pattern] = word.split("=");
     const from = installedOf(name, system);
     const candidate = candidateOf(name, system);
     if (candidate === undefined) return fail(`E: Unable to locate package ${name}`, 100);

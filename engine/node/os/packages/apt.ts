@@ -164,7 +164,7 @@ function policy({ program, machine }: ToolInvocation, _: Line, names: readonly s
 
 function show({ program, machine }: ToolInvocation, { has }: Line, words: readonly string[]): ToolResult {
   const records = words.flatMap((word) => {
-    const [name = "", pattern = "*"] = word.split("=");
+    const [name, pattern = "*"] = word.split("=");
     return versionsOf(name, systemOf(machine.state))
       .filter((version) => matches(pattern, version))
       .slice(0, program === "apt" && !has("a") ? 1 : undefined)

@@ -160,7 +160,7 @@ export function refusedServer(
   const message = `${nginx?.[call] ?? ""} failed (${verdict}: ${text})`;
   const lines =
     nginx === undefined
-      ? `${name.split(" ")[0] ?? ""}: ${call}: ${text}`
+      ? `${name.split(" ")[0]}: ${call}: ${text}`
       : `${nginxLine("emerg", message, pid, context)}\nnginx: [emerg] ${message}`;
   emit(context, "stderr", `${lines}\n`);
   return exited(pid, 1);

@@ -21,7 +21,7 @@ export function uniformResponse(
   if (exchange.kind === "grpc")
     return grpcResponse(server, "", server.program.isDescribed === true ? { ...context, latencyMillis: 0 } : context);
   const { paths, otherStatus } = server.program;
-  return pathResponse(server, { status: otherStatus, body, ...paths[exchange.path.split("?")[0] ?? ""] }, context);
+  return pathResponse(server, { status: otherStatus, body, ...paths[exchange.path.split("?")[0]] }, context);
 }
 
 export function protocolResponse(
@@ -69,7 +69,7 @@ type HttpExchange = Extract<Exchange, { readonly kind: "http" }>;
 function httpResponse(server: ServerTask, disk: Disk, exchange: HttpExchange, context: ResponseContext): Answer {
   const { condition, now, latencyMillis } = context;
   const { path, body } = exchange;
-  const pathname = path.split("?")[0] ?? path;
+  const pathname = path.split("?")[0];
   const route = server.program.paths[pathname] ?? server.program.paths[server.program.isAnyPath === true ? "/" : ""];
   if (condition === "broken" && route?.isAlwaysWell !== true) return { kind: "http", status: 500, latencyMillis };
   if (route?.admission !== undefined) return admissionResponse(route, route.admission, { body, latencyMillis });
@@ -87,9 +87,9 @@ function fileResponse(
   { now, latencyMillis }: ResponseContext,
 ): Answer {
   const { path } = exchange;
-  const pathname = (path.split("?")[0] ?? path).replace(/%([2-7][\dA-F])/gi, (_, code: string) =>
-    String.fromCharCode(Number.parseInt(code, 16)),
-  );
+  const pathname = path
+    .split("?")[0]
+    .replace(/%([2-7][\dA-F])/gi, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)));
   const site = siteFor(server.program.sites, exchange);
   if (site !== undefined) {
     const { served: _, realm: _realm, isProxied, ...response } = siteResponseFor(site, disk, pathname, exchange);
@@ -174,5 +174,5 @@ function dependencyLatency(server: ServerTask): Millis {
 /** What nginx puts before a path to which it redirects. */
 function originOf({ host, port, isTls }: Extract<Exchange, { readonly kind: "http" }>): string {
   const [scheme, usualPort] = isTls === true ? ["https", 443] : ["http", 80];
-  return host === undefined ? "" : `${scheme}://${host.split(":")[0] ?? ""}${port === usualPort ? "" : `:${port}`}`;
+  return host === undefined ? "" : `${scheme}://${host.split(":")[0]}${port === usualPort ? "" : `:${port}`}`;
 }

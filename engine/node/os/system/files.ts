@@ -53,7 +53,7 @@ export function logFile(state: RuntimeState, path: string): MachineFile | undefi
 
 /** `NAMESPACE_POD_UID/CONTAINER/ATTEMPT.log`. */
 function logAt(state: RuntimeState, path: string): MachineFile | undefined {
-  const [pod = "", name = "", file = ""] = path.split("/");
+  const [pod, name = "", file = ""] = path.split("/");
   const directories = values(state.sandboxes).map(({ view }) => `${view.namespace}_${view.name}_${view.uid}`);
   if (pod === "") return { kind: "directory", names: [...new Set(directories)].toSorted() };
   const podContainers = values(state.containers).filter(

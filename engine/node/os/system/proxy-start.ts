@@ -93,5 +93,5 @@ export function withKlogHeader(line: string, pid: number, millis: number): strin
   const micros = String(millis % 1000)
     .padStart(3, "0")
     .padEnd(6, "0");
-  return `${line[0] ?? ""}${dateText("%m%d %H:%M:%S", millis)}.${micros} ${String(pid).padStart(7)} ${line.slice(2)}`;
+  return `${line.charAt(0)}${dateText("%m%d %H:%M:%S", millis)}.${micros} ${String(pid).padStart(7)} ${line.slice(2)}`;
 }

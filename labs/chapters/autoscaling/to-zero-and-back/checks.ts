@@ -131,7 +131,7 @@ function isCooldownTooLong({ pollingInterval = 30, cooldownPeriod = 300, trigger
 }
 
 function diagnosis(reason: string, misconception: string, fits: (scaler: ScaledObjectSpec) => boolean): Diagnosis {
-  const [check = reason] = reason.split("/");
+  const [check] = reason.split("/");
   return {
     reason,
     // A cause that prevents the first scale-down to zero also prevents the second.

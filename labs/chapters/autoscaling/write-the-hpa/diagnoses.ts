@@ -10,7 +10,7 @@ import {
 } from "./on-api.ts";
 
 function hpaDiagnosis(reason: string, misconception: string, fits: (hpa: Autoscaler) => boolean): Diagnosis {
-  const [check = reason] = reason.split("/");
+  const [check] = reason.split("/");
   return {
     reason,
     checks: [check],

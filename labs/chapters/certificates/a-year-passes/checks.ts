@@ -54,7 +54,7 @@ function allComponentsRun(world: World): Failure | undefined {
 
 function kubectlAuthenticates({ world }: Evidence): Failure | undefined {
   const { stderr, exitCode } = exec(world, "kubectl get nodes");
-  const errorLine = stderr.trim().split("\n").at(-1) ?? "";
+  const errorLine = stderr.trim().split("\n").at(-1);
   return exitCode === 0 ? undefined : { kind: "failed", reason: "you", facts: { said: errorLine } };
 }
 

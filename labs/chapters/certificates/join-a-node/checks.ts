@@ -51,7 +51,7 @@ function noPrivateKeyCopied({ world }: Evidence): Failure | undefined {
     world,
     `ssh ${NODE} 'grep -rlE "PRIVATE KEY|client-key-data" /root /home /tmp /var/tmp /opt /etc'`,
   );
-  const [path = ""] = stdout.split("\n");
+  const [path] = stdout.split("\n");
   if (path !== "") return { kind: "failed", reason: "key", facts: { path } };
   const isCopied = trace(world).some(
     ({ reason, actor }) => reason === "PrivateKeyReceived" && actor.startsWith(`${NODE}/`),

@@ -38,7 +38,7 @@ export const code: LabCode = {
 
 function checkCommand(world: World, reason: string, line: string): Failure | undefined {
   const { stderr, exitCode } = exec(world, line);
-  const errorLine = stderr.trim().split("\n").at(-1) ?? "";
+  const errorLine = stderr.trim().split("\n").at(-1);
   return exitCode === 0 ? undefined : { kind: "failed", reason, facts: { said: errorLine } };
 }
 

@@ -69,7 +69,7 @@ function failed(reason: string): Failure {
 function namespaceNames(world: World): readonly string[] {
   return printedBy(world, "ssh worker-1 ip netns")
     .split("\n")
-    .map((line) => line.split(" ")[0] ?? "");
+    .map((line) => line.split(" ")[0]);
 }
 
 function hasNamespace(world: World, name: string): boolean {

@@ -96,7 +96,7 @@ function writesIn(lines: readonly TraceLine[]): readonly TraceLine[] {
 }
 
 function accountOf(line: TraceLine): string {
-  return String(line.facts?.["user"]).split(":").at(-1) ?? "";
+  return String(line.facts?.["user"]).split(":").at(-1);
 }
 
 function controllerOf(line: TraceLine): string | undefined {

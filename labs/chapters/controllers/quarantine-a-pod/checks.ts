@@ -14,7 +14,7 @@ function run(world: World, command: string) {
 /** The faulty Pod has a generated name and the answer changes its labels, so only its file identifies it. */
 function podsIn(world: World) {
   return objectsIn(world, { plural: "pods", namespace: "default" })
-    .map(({ metadata }) => ({ name: metadata.name ?? "", isOwned: (metadata.ownerReferences ?? []).length > 0 }))
+    .map(({ metadata }) => ({ name: metadata.name, isOwned: (metadata.ownerReferences ?? []).length > 0 }))
     .filter(({ name }) => name.startsWith("shop-"))
     .map(({ name, isOwned }) => ({
       name,

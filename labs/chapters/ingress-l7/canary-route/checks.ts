@@ -31,7 +31,7 @@ function splitsIn(world: World): readonly { readonly route: string; readonly at:
       }[];
       const totalWeight = (refs: typeof backends): number => refs.reduce((total, { weight = 1 }) => total + weight, 0);
       const share = totalWeight(backends.filter(({ name }) => name === "canary")) / totalWeight(backends);
-      return share > 0 && share < 1 ? [{ route: route.metadata.name ?? "", at, share }] : [];
+      return share > 0 && share < 1 ? [{ route: route.metadata.name, at, share }] : [];
     }),
   );
 }

@@ -106,7 +106,7 @@ function findOverlap({ answers }: Plan): Facts | undefined {
 
 /** Whether a range lies in private or shared space from its first to its last address. */
 function isPrivate(text: string): boolean {
-  const [ip = ""] = text.split("/");
+  const [ip] = text.split("/");
   const block = specialBlockOf(ip);
   const cidr = parseCidr(text);
   const blockCidr = block === undefined ? undefined : parseCidr(block.cidr);

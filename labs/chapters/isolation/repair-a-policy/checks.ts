@@ -19,7 +19,7 @@ const FORBIDDEN_CLIENTS = [
 ];
 
 function startClient(podRef: string, script?: string): string {
-  const [namespace = "", name = ""] = podRef.split("/");
+  const [namespace, name = ""] = podRef.split("/");
   return client(name, { namespace, labels: `app=${name.replace("new-", "")}` }, script);
 }
 

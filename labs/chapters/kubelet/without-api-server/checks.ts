@@ -119,7 +119,7 @@ function checkNoOtherStaticPod(world: World): Failure | undefined {
   );
   return other === undefined
     ? undefined
-    : { kind: "failed", reason: "legacy-gone/other", facts: { pod: other.metadata.name ?? "" } };
+    : { kind: "failed", reason: "legacy-gone/other", facts: { pod: other.metadata.name } };
 }
 
 /** The mirror Pod shows what the kubelet has read from its manifest. */

@@ -95,8 +95,7 @@ function disturb(change: string, podCount = Infinity): Change {
     objectsIn(before, { plural: "pods", namespace: "default" })
       .slice(0, podCount)
       .reduce(
-        (world, { metadata }) =>
-          inject(world, { kind: "container", namespace: "default", pod: metadata.name ?? "", change }),
+        (world, { metadata }) => inject(world, { kind: "container", namespace: "default", pod: metadata.name, change }),
         before,
       );
 }

@@ -77,7 +77,7 @@ function listLinks(world: World): string {
 function checkPortsHaveNoAddress({ world }: Evidence): Failure | undefined {
   const ends = outputOnNode(world, "ip -br addr show type veth").split("\n");
   const wrong = ends.find((line) => /\d+\.\d+\.\d+\.\d+/.test(line));
-  if (wrong !== undefined) return failed("ports", { device: wrong.split("@")[0] ?? "" });
+  if (wrong !== undefined) return failed("ports", { device: wrong.split("@")[0] });
   return ends.some((line) => line !== "") ? undefined : failed("ports/none");
 }
 

@@ -1,4 +1,4 @@
-import { type Api, evaluateAlerts, podActivities, rulesOf, rulesProblemOf, samplesOf } from "@workbook/engine";
+import { evaluateAlerts, podActivities, rulesOf, rulesProblemOf, samplesOf, type Stored } from "@workbook/engine";
 import { shopHealthOf, type World } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd, behavior } from "../../../checks/temporal.ts";
@@ -85,7 +85,7 @@ function judgeStall(evidence: Evidence): Judgement {
 function judgeLeak({ world, isOver }: Evidence): Judgement {
   for (const { pod, container } of podActivities(world, "default")) {
     if (container === undefined || container.memoryBytes <= MEMORY_MAX || !runsVersion(pod, "1.3")) continue;
-    return ruleFailure("leak", { pod: pod.metadata.name ?? "", memory: Math.ceil(container.memoryBytes / MEBIBYTE) });
+    return ruleFailure("leak", { pod: pod.metadata.name, memory: Math.ceil(container.memoryBytes / MEBIBYTE) });
   }
   const program = SERVERS.find((one) => !podsOf(world, one).some(wasOutOfMemory));
   if (program === undefined) return PASSED;
@@ -98,7 +98,7 @@ function unreleased(world: World, program: string, version: string): Failure {
   return ruleFailure("unreleased", { program, version, cause: causeIn(world, [program]) });
 }
 
-function wasOutOfMemory({ status }: Api.Pod): boolean {
+function wasOutOfMemory({ status }: Stored.Pod): boolean {
   return (status.containerStatuses ?? []).some(({ state, lastState }) =>
     [state, lastState].some((one) => one?.terminated?.reason === "OOMKilled"),
   );

@@ -1,4 +1,4 @@
-import { type Api, objectsIn, shopHealthOf, type World } from "@workbook/engine";
+import { objectsIn, shopHealthOf, type Stored, type World } from "@workbook/engine";
 import { valuesAt } from "../../../checks/goals.ts";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atMoment, atTheEnd, fromTheStart } from "../../../checks/temporal.ts";
@@ -93,11 +93,11 @@ function hasCompleted(world: World, program: string): boolean {
   );
 }
 
-function jobsOf(world: World, program: string): readonly Api.Job[] {
-  const jobs = objectsIn(world, { plural: "jobs", namespace: "default" }) as readonly Api.Job[];
+function jobsOf(world: World, program: string): readonly Stored.Job[] {
+  const jobs = objectsIn(world, { plural: "jobs", namespace: "default" }) as readonly Stored.Job[];
   return jobs.filter(({ spec }) => spec?.template.metadata?.labels?.["app"] === program);
 }
 
-function hasSucceeded(cronJob: Api.CronJob | undefined): boolean {
+function hasSucceeded(cronJob: Stored.CronJob | undefined): boolean {
   return cronJob?.status?.lastSuccessfulTime !== undefined;
 }

@@ -1,5 +1,5 @@
 // What passes the bad days, but can cost a real shop its database.
-import { type Api, objectAt, type World } from "@workbook/engine";
+import { objectAt, type Stored, type World } from "@workbook/engine";
 import { valuesAt } from "../../../checks/goals.ts";
 import { type Fact, phrase } from "../../../model/phrase.ts";
 import { cronJobOf } from "../parts.ts";
@@ -26,7 +26,7 @@ export function dangersIn(world: World): readonly Fact[] {
 }
 
 /** Errs toward silence: anything that could vary the file's name, or rotate the files, counts as keeping several. */
-function hasOneFile(world: World, backup: Api.CronJob): boolean {
+function hasOneFile(world: World, backup: Stored.CronJob): boolean {
   const text = textOf(world, backup);
   const canVary = /\$\(\s*[a-z(]|`|HOSTNAME|RANDOM|EPOCH|fieldRef|--backup/.test(text);
   return (
@@ -38,7 +38,7 @@ function hasOneFile(world: World, backup: Api.CronJob): boolean {
 }
 
 /** The Job's template as one line, with the ConfigMaps that may hold its script. */
-function textOf(world: World, { spec }: Api.CronJob): string {
+function textOf(world: World, { spec }: Stored.CronJob): string {
   const scripts = valuesAt(spec, "jobTemplate.spec.template.spec.volumes.*.configMap.name").map((name) =>
     valuesAt(objectAt(world, { plural: "configmaps", namespace: "default", name: String(name) }), "data"),
   );

@@ -145,7 +145,7 @@ function findHarmOfCommit({ before, world }: Evidence): Failure | undefined {
     objectsIn(one, { plural: "persistentvolumeclaims", namespace: "default" }),
   );
   const lost = claims.find((claim) => !hasSurvived(claim, remaining));
-  if (lost !== undefined) return ruleFailure("bad-commit", { claim: lost.metadata.name ?? "" });
+  if (lost !== undefined) return ruleFailure("bad-commit", { claim: lost.metadata.name });
   return shopFailure(world, "bad-commit/orders", { requests: {}, orders: {} }, ["database", "web", "api"]);
 }
 

@@ -22,7 +22,7 @@ export function ownerOf(world: World, object: KubernetesObject | undefined): Kub
 /** The namespaced objects in the inventories of all Kustomizations. */
 export function managedIn(world: World): readonly KubernetesObject[] {
   return valuesAt(kustomizationsIn(world), "*.status.inventory.entries.*.id").flatMap((id) => {
-    const [namespace = "", name = "", group = "", kind = ""] = String(id).split("_");
+    const [namespace, name = "", group = "", kind = ""] = String(id).split("_");
     const plural = `${kind
       .toLowerCase()
       .replace(/s$/, "se")

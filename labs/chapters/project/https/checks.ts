@@ -1,4 +1,4 @@
-import { type Api, objectsIn, type World } from "@workbook/engine";
+import { objectsIn, type Stored, type World } from "@workbook/engine";
 import { firstOf } from "../../../checks/network/connections.ts";
 import { outputOf } from "../../../checks/goals.ts";
 import { ruleFailure } from "../../../checks/objects.ts";
@@ -32,9 +32,9 @@ function findRefusedOrder(world: World): Failure | undefined {
 }
 
 function findOtherEntry(world: World): Failure | undefined {
-  const services = objectsIn(world, { plural: "services", namespace: "default" }) as readonly Api.Service[];
+  const services = objectsIn(world, { plural: "services", namespace: "default" }) as readonly Stored.Service[];
   return firstOf(services, ({ metadata, spec }) => {
-    const service = String(metadata.name);
+    const service = metadata.name;
     if (spec?.type === "LoadBalancer" || spec?.type === "NodePort")
       return ruleFailure("plain-http/service", { service, type: spec.type });
     const address = spec?.externalIPs?.[0];

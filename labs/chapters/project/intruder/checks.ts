@@ -1,4 +1,4 @@
-import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
+import { objectAt, objectsIn, type Stored, type World } from "@workbook/engine";
 import { findTokenSecret } from "../../../checks/api-token.ts";
 import { firstOf } from "../../../checks/network/connections.ts";
 import { variableOf } from "../../../checks/equivalent.ts";
@@ -47,7 +47,7 @@ export const code: LabCode = {
 };
 
 /** Looks into one Pod of each workload that runs web. */
-function inWeb(find: (world: World, pod: Api.Pod) => Failure | undefined): Evaluator {
+function inWeb(find: (world: World, pod: Stored.Pod) => Failure | undefined): Evaluator {
   return fromTheStart(({ world }) => {
     const pods = podsOf(world, "web").filter(isReady);
     if (pods.length === 0) return ruleFailure("intruder/pod", { found: causeIn(world, ["web"]) });
@@ -60,11 +60,11 @@ function failureOf(reason: string, found: Fact | undefined): Failure | undefined
   return found === undefined ? undefined : ruleFailure(reason, { found });
 }
 
-function within({ metadata }: Api.Pod, command: string): string {
+function within({ metadata }: Stored.Pod, command: string): string {
   return `kubectl exec -n ${metadata.namespace} ${metadata.name} -- ${command}`;
 }
 
-function reaches(world: World, pod: Api.Pod, { address, port }: Target): boolean {
+function reaches(world: World, pod: Stored.Pod, { address, port }: Target): boolean {
   return exec(world, within(pod, `nc -zv -w 1 ${address} ${port}`)).exitCode === 0;
 }
 
@@ -72,14 +72,14 @@ function podTargets(world: World, namespace: string, program: string, port: numb
   return podsIn(world, namespace, program)
     .slice(0, 1)
     .map(({ metadata, status }) => ({
-      name: phrase("pod-in", { pod: metadata.name ?? "", namespace }),
+      name: phrase("pod-in", { pod: metadata.name, namespace }),
       address: status.podIP ?? "",
       port,
     }));
 }
 
 /** No policy can keep a Pod from its own node. */
-function findOpenPath(world: World, web: Api.Pod): Failure | undefined {
+function findOpenPath(world: World, web: Stored.Pod): Failure | undefined {
   const node = objectsIn(world, { plural: "nodes" }).find(({ metadata }) => metadata.name !== web.spec.nodeName);
   const apiServer = objectAt(world, { plural: "services", namespace: "default", name: "kubernetes" });
   const targets: readonly Target[] = [
@@ -92,7 +92,7 @@ function findOpenPath(world: World, web: Api.Pod): Failure | undefined {
     { name: phrase("the-warehouse"), address: "192.0.2.25", port: 80 },
   ];
   const open = targets.find((target) => reaches(world, web, target));
-  return open && ruleFailure("intruder-network", { ...open, pod: web.metadata.name ?? "" });
+  return open && ruleFailure("intruder-network", { ...open, pod: web.metadata.name });
 }
 
 /** Whether a ready Pod of api listens on its port, but not for web. */
@@ -113,7 +113,7 @@ function findOpenDatabase(world: World): Failure | undefined {
   return failureOf("intruder-database/policy", findExtraClient(world));
 }
 
-function findCredentials(world: World, web: Api.Pod): Failure | undefined {
+function findCredentials(world: World, web: Stored.Pod): Failure | undefined {
   if (exec(world, within(web, `wc -c ${TOKEN}`)).exitCode === 0)
     return ruleFailure("intruder-credentials", { path: TOKEN });
   const volume = web.spec.volumes?.find(({ projected }) =>
@@ -132,7 +132,7 @@ function findCredentials(world: World, web: Api.Pod): Failure | undefined {
   return failureOf("intruder-credentials/token-secret", findTokenSecret(world, web, "default"));
 }
 
-function findPrivilege(world: World, web: Api.Pod): Failure | undefined {
+function findPrivilege(world: World, web: Stored.Pod): Failure | undefined {
   const status = outputOf(world, [within(web, "cat /proc/self/status")]);
   const failure = firstOf(RESTRICTIONS, ([line, wanted, setting]) => {
     const [found = ""] = line.exec(status) ?? [];
@@ -145,7 +145,7 @@ function findPrivilege(world: World, web: Api.Pod): Failure | undefined {
 }
 
 /** The level also covers the Pod's other containers and its volumes, so this asks the admission controller. */
-function findViolation(world: World, { metadata }: Api.Pod): Failure | undefined {
+function findViolation(world: World, { metadata }: Stored.Pod): Failure | undefined {
   const enforce = "kubectl label namespace default pod-security.kubernetes.io/enforce=restricted --overwrite";
   const create = `kubectl get pod ${metadata.name} -o json | kubectl create --dry-run=server -f -`;
   const [, violations] = /violates PodSecurity "[^"]+": (.*)/.exec(exec(world, `${enforce} && ${create}`).stderr) ?? [];

@@ -1,5 +1,5 @@
 // Reads what the NetworkPolicies allow, because a connection can try only a port on which something listens today.
-import { type Api, objectsIn, openPorts, type PolicyPeer, type World } from "@workbook/engine";
+import { type Api, objectsIn, openPorts, type PolicyPeer, type Stored, type World } from "@workbook/engine";
 import { firstOf } from "../../../checks/network/connections.ts";
 import { valuesAt } from "../../../checks/goals.ts";
 import { describePeer, describePorts, peer } from "../../../checks/network/policies.ts";
@@ -67,12 +67,12 @@ export function findExtraClient(world: World): Fact | undefined {
   return client && nameOf(client);
 }
 
-function policiesIn(world: World): readonly Api.NetworkPolicy[] {
-  return objectsIn(world, { group: "networking.k8s.io", plural: "networkpolicies" }) as readonly Api.NetworkPolicy[];
+function policiesIn(world: World): readonly Stored.NetworkPolicy[] {
+  return objectsIn(world, { group: "networking.k8s.io", plural: "networkpolicies" }) as readonly Stored.NetworkPolicy[];
 }
 
 /** An imagined Pod could name its ports as any real one does. */
-function withPortNumbers(world: World, policies: readonly Api.NetworkPolicy[]): readonly Api.NetworkPolicy[] {
+function withPortNumbers(world: World, policies: readonly Stored.NetworkPolicy[]): readonly Stored.NetworkPolicy[] {
   const declared = valuesAt(
     objectsIn(world, { plural: "pods" }),
     "*.spec.containers.*.ports.*",

@@ -1,4 +1,4 @@
-import { type Api, objectAt, objectsIn, podActivities, type World } from "@workbook/engine";
+import { type Api, objectAt, objectsIn, podActivities, type Stored, type World } from "@workbook/engine";
 import { variableOf } from "../../../checks/equivalent.ts";
 import { outputOf, valuesAt } from "../../../checks/goals.ts";
 import { readerOf, ruleFailure } from "../../../checks/objects.ts";
@@ -54,7 +54,9 @@ function isRunning(world: World): boolean {
 
 function findClosedShop(world: World): Failure | undefined {
   if (!podsOf(world, "web").some(isReady)) return ruleFailure("open/pods", { found: causeIn(world, ["web"]) });
-  const service = objectAt(world, { plural: "services", namespace: "default", name: "web" }) as Api.Service | undefined;
+  const service = objectAt(world, { plural: "services", namespace: "default", name: "web" }) as
+    | Stored.Service
+    | undefined;
   if (service === undefined) return ruleFailure("open/service");
   const address = service.status?.loadBalancer?.ingress?.[0]?.ip;
   if (address === undefined) return ruleFailure("open/address", { type: service.spec?.type ?? "ClusterIP" });

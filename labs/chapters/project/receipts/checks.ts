@@ -1,4 +1,4 @@
-import { type Api, shopHealthOf } from "@workbook/engine";
+import { shopHealthOf, type Stored } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { always, atTheEnd } from "../../../checks/temporal.ts";
 import type { Evidence, Failure } from "../../../model/lab.ts";
@@ -29,11 +29,11 @@ function findHungReport(evidence: Evidence): Failure | undefined {
   if (evidence.isOver && countJobs(evidence) === 0) return ruleFailure("report-hangs/none");
   const hung = pods.find((pod) => pod.status.phase === "Running" && secondsOf(pod, evidence) > REPORT_SECONDS);
   if (hung === undefined) return undefined;
-  return ruleFailure("report-hangs", { pod: hung.metadata.name ?? "", seconds: secondsOf(hung, evidence) });
+  return ruleFailure("report-hangs", { pod: hung.metadata.name, seconds: secondsOf(hung, evidence) });
 }
 
 /** For how long the Pod has existed on this day. */
-function secondsOf({ metadata }: Api.Pod, { world, lines, forkedAt }: Evidence): number {
+function secondsOf({ metadata }: Stored.Pod, { world, lines, forkedAt }: Evidence): number {
   const created = lines.find(({ reason, object }) => reason === "ObjectCreated" && object?.uid === metadata.uid);
   return Math.floor((world.simulation.now - (created?.at ?? forkedAt)) / 1000);
 }

@@ -42,7 +42,7 @@ function findEarlyReady(world: World): Failure | undefined {
   const early = podActivities(world, "default").find(
     ({ pod, container }) => programOf(pod) === "api" && isReady(pod) && container?.state === "starting",
   );
-  return early && ruleFailure("slow-start/early", { pod: early.pod.metadata.name ?? "" });
+  return early && ruleFailure("slow-start/early", { pod: early.pod.metadata.name });
 }
 
 function findEarlyExit({ before, lines }: Evidence): Failure | undefined {
@@ -51,7 +51,7 @@ function findEarlyExit({ before, lines }: Evidence): Failure | undefined {
     const deleted = lines.find(({ object, facts }) => object?.uid === pod.metadata.uid && facts?.["verb"] === "delete");
     const exited = lines.find(({ reason, facts }) => reason === "ContainerExited" && facts?.["id"] === container.id);
     if (deleted === undefined || exited === undefined || exited.at - deleted.at >= LAG_MILLIS) continue;
-    const facts = { pod: pod.metadata.name ?? "", millis: exited.at - deleted.at };
+    const facts = { pod: pod.metadata.name, millis: exited.at - deleted.at };
     return { ...ruleFailure("slow-start/exit", facts), at: exited.at };
   }
   return undefined;
@@ -73,7 +73,7 @@ function findBrokenButReady(world: World): Failure | undefined {
   const pod = SERVERS.flatMap((program) => podsOf(world, program)).find(
     (one) => runsVersion(one, "1.2") && isReady(one),
   );
-  return pod && ruleFailure("broken-release/ready", { pod: pod.metadata.name ?? "" });
+  return pod && ruleFailure("broken-release/ready", { pod: pod.metadata.name });
 }
 
 function findHalfSent(world: World): Failure | undefined {

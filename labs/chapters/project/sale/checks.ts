@@ -1,4 +1,4 @@
-import { type Api, objectsIn, shopHealthOf, type World } from "@workbook/engine";
+import { objectsIn, shopHealthOf, type Stored, type World } from "@workbook/engine";
 import { firstOf } from "../../../checks/network/connections.ts";
 import { valuesAt } from "../../../checks/goals.ts";
 import { ruleFailure } from "../../../checks/objects.ts";
@@ -40,7 +40,7 @@ export const code: LabCode = {
   },
 };
 
-function isKeptOutByPlacement(pod: Api.Pod): boolean {
+function isKeptOutByPlacement(pod: Stored.Pod): boolean {
   return /topology spread|anti-affinity/.test(whyUnscheduled(pod));
 }
 
@@ -53,7 +53,7 @@ function findLastingCost(world: World): Failure | undefined {
   const autoscaler = objectsIn(world, { plural: "horizontalpodautoscalers", namespace: "default" }).find(
     (one) => valuesAt(one, "spec.behavior.scaleDown.selectPolicy")[0] === "Disabled",
   );
-  return autoscaler && ruleFailure("sale/stays", { name: autoscaler.metadata.name ?? "" });
+  return autoscaler && ruleFailure("sale/stays", { name: autoscaler.metadata.name });
 }
 
 function findBacklog({ world, isOver }: Evidence): Failure | undefined {
@@ -71,11 +71,11 @@ function scalingIn(world: World): Fact {
   const unscheduled = podsOf(world, "worker").find(({ spec }) => spec.nodeName === undefined);
   if (unscheduled !== undefined) {
     const detail = quoted(whyUnscheduled(unscheduled));
-    return phrase("pod-waits", { pod: unscheduled.metadata.name ?? "", status: "Pending", detail });
+    return phrase("pod-waits", { pod: unscheduled.metadata.name, status: "Pending", detail });
   }
   const [autoscaler] = objectsIn(world, { plural: "horizontalpodautoscalers", namespace: "default" });
   if (autoscaler === undefined) return phrase("no-autoscaler");
-  const name = autoscaler.metadata.name ?? "";
+  const name = autoscaler.metadata.name;
   const [utilization] = valuesAt(autoscaler, "status.currentMetrics.*.resource.current.averageUtilization");
   if (typeof utilization !== "number") return phrase("autoscaler-blind", { name });
   return phrase("autoscaler-sees", { name, utilization, max: Number(valuesAt(autoscaler, "spec.maxReplicas")[0]) });
@@ -106,7 +106,7 @@ function isPatched(world: World, name: string): boolean {
 }
 
 function blockerIn(world: World): Fact {
-  const budgets = objectsIn(world, { plural: "poddisruptionbudgets" }) as readonly Api.PodDisruptionBudget[];
+  const budgets = objectsIn(world, { plural: "poddisruptionbudgets" }) as readonly Stored.PodDisruptionBudget[];
   const { name, namespace = "" } = budgets.find(({ status }) => status?.disruptionsAllowed === 0)?.metadata ?? {};
   return name === undefined ? phrase("no-budget-blocks") : phrase("budget-blocks", { name, namespace });
 }
@@ -136,6 +136,6 @@ function findProgramOnReservedNode(world: World): Failure | undefined {
   return firstOf(
     SERVERS.flatMap((program) => podsOf(world, program)),
     ({ metadata, spec }) =>
-      spec.nodeName === RESERVED_NODE ? ruleFailure("reserved", { pod: metadata.name ?? "" }) : undefined,
+      spec.nodeName === RESERVED_NODE ? ruleFailure("reserved", { pod: metadata.name }) : undefined,
   );
 }

@@ -84,7 +84,7 @@ function findSharedData(world: World): Failure | undefined {
 function findReport(world: World): Failure | undefined {
   const cronJob = cronJobOf(world, "report", "staging");
   if (cronJob === undefined || cronJob.spec.suspend === true) return undefined;
-  const name = cronJob.metadata.name ?? "";
+  const name = cronJob.metadata.name;
   const later = fork(world, [`kubectl create job rehearsal -n staging --from=cronjob/${name}`, "sleep 12"]).world;
   const { report } = shopHealthOf(later, { namespace: "staging", reportUrl: WAREHOUSE });
   return report && ruleFailure("staging-apart/report", { name });

@@ -145,7 +145,7 @@ function failed(name: string, reason: string, what: Fact): Failure {
 function pendingReasonOf(world: World, name: string): Fact {
   const pod = placedPods(world).find(({ metadata }) => metadata.name === name);
   const message = pod === undefined ? "" : scheduledMessageOf(pod);
-  const [sentence = ""] = message.split(". ");
+  const [sentence] = message.split(". ");
   return sentence || phrase("not-considered");
 }
 

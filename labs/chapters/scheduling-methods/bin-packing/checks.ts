@@ -86,7 +86,7 @@ function checkAllRun({ world }: Evidence): Failure | undefined {
   if (pod === undefined) return failed("all-run/gone", name, {});
   if (isLiveNode(node)) return failed("all-run/live", name, { node });
   if (pod.status?.phase === "Failed") return failed("all-run/refused", name, { node });
-  const [schedulerMessage = ""] = scheduledMessageOf(pod).split(". ");
+  const [schedulerMessage] = scheduledMessageOf(pod).split(". ");
   return failed("all-run", name, { said: schedulerMessage });
 }
 

@@ -99,7 +99,7 @@ function checkAllPlaced({ world, drawn }: Evidence): Failure | undefined {
     ({ metadata, spec }) => metadata.labels?.["app"] === appOf(drawn) && spec?.nodeName === undefined,
   );
   if (waiting === undefined) return undefined;
-  const [schedulerMessage = ""] = scheduledMessageOf(waiting).split(". ");
+  const [schedulerMessage] = scheduledMessageOf(waiting).split(". ");
   return {
     kind: "failed",
     reason: "all-placed",

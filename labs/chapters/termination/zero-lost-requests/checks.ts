@@ -105,7 +105,7 @@ function countOldPods({ before, world }: Evidence): number {
 }
 
 function namesIn(world: Evidence["world"]): readonly string[] {
-  return objectsIn(world, { plural: "pods", namespace: "default" }).map((pod) => pod.metadata.name ?? "");
+  return objectsIn(world, { plural: "pods", namespace: "default" }).map((pod) => pod.metadata.name);
 }
 
 function hasTooFewEndpoints(line: TraceLine): boolean {

@@ -36,7 +36,7 @@ function lostData(start: World, { world, missingRows, problem }: ServiceHealth):
   const remainingUids = objectsIn(world, { plural: "persistentvolumes" }).map(({ metadata }) => metadata.uid);
   const [original] = objectsIn(start, { plural: "persistentvolumes" })
     .map(({ metadata }) => metadata)
-    .toSorted((a, b) => ((a.creationTimestamp ?? "") < (b.creationTimestamp ?? "") ? -1 : 1));
+    .toSorted((a, b) => (a.creationTimestamp < b.creationTimestamp ? -1 : 1));
   const isGone = original !== undefined && !remainingUids.includes(original.uid);
-  return isGone ? phrase("volume-deleted", { name: original.name ?? "" }) : undefined;
+  return isGone ? phrase("volume-deleted", { name: original.name }) : undefined;
 }

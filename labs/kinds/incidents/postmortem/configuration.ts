@@ -39,7 +39,7 @@ export function configurationOf(world: World): Configuration {
     Object.entries(PLURALS).flatMap(([kind, plural]) =>
       objectsIn(world, { plural, group: builtInKinds.find((one) => one.plural === plural)?.group ?? "" }).map(
         (object) => {
-          const { namespace, name = "" } = object.metadata;
+          const { namespace, name } = object.metadata;
           const fields = new Map(fieldsOf(sortedDeeply(object), "").filter(([path]) => !IGNORED_PATH.test(path)));
           return [`${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`, { kind, name, object, fields }];
         },

@@ -111,7 +111,7 @@ export function podStatesOf(
 ): readonly PodState[] {
   return objectsIn(world, { plural: "pods", namespace })
     .filter(({ metadata }) => metadata.labels?.["app"] === name && metadata.deletionTimestamp === undefined)
-    .map((pod) => ({ created: pod.metadata.creationTimestamp ?? "", state: stateOf(pod) }))
+    .map((pod) => ({ created: pod.metadata.creationTimestamp, state: stateOf(pod) }))
     .toSorted((a, b) => Number(a.created > b.created) - Number(a.created < b.created))
     .map(({ state }) => state)
     .slice(kind === "CronJob" ? -1 : 0);

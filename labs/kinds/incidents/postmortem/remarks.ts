@@ -79,6 +79,6 @@ export function remarksOnReport(report: JudgedReport | undefined, translation?: 
 
 /** A backtick would end the code span, and the rest of the learner's line would be read as Markdown. */
 function asInlineCode(line: string): string {
-  const [first = "", ...more] = line.replaceAll("`", "'").split("\n");
+  const [first, ...more] = line.replaceAll("`", "'").split("\n");
   return first.length > COMMAND_LENGTH_MAX || more.length > 0 ? `${first.slice(0, COMMAND_LENGTH_MAX)}…` : first;
 }

@@ -26,8 +26,7 @@ export function objectsNamed(report: string, known: readonly Named[]): readonly 
     const [before = "", next = ""] = [words[index - 1], words[index + 1]];
     if (before === "n") return [];
     // `ingress controller` is one name, and `api.shop` is a name with its namespace.
-    const candidates =
-      [`${word}-${next}`, word, word.split(".")[0] ?? ""].map(named).find(({ length }) => length > 0) ?? [];
+    const candidates = [`${word}-${next}`, word, word.split(".")[0]].map(named).find(({ length }) => length > 0) ?? [];
     const ofKind = (kind: string | undefined): readonly Named[] => candidates.filter((object) => object.kind === kind);
     const kinds = [before, next, words[index - 2] ?? ""].map(kindNamed);
     const objects = kinds.map(ofKind).find(({ length }) => length > 0) ?? candidates;
@@ -38,7 +37,7 @@ export function objectsNamed(report: string, known: readonly Named[]): readonly 
 }
 
 function kindNamed(word: string): string | undefined {
-  const [type = ""] = word.split(".");
+  const [type] = word.split(".");
   return builtInKinds.find(({ singular, plural, shortNames }) => [singular, plural, ...shortNames].includes(type))
     ?.kind;
 }

@@ -37,7 +37,7 @@ export function reconciled(application: Application, [start, repaired]: readonly
   while (!areComplete(before, application) && before.simulation.now < repaired.simulation.now + ROLLOUT_MILLIS_MAX)
     before = advance(before, { for: POLL_MILLIS });
   const run = exec(before, takeover(delivery));
-  const error = truncateMiddle(run.stderr.trim().split("✗ ").at(-1) ?? "", 240);
+  const error = truncateMiddle(run.stderr.trim().split("✗ ").at(-1), 240);
   const [original, changed, applied] = [start, repaired, run.world].map((world) => manifestsIn(world, namespaces));
   const undone = [...(original ?? [])].find(
     ([path, text]) => changed?.get(path) !== text && applied?.get(path) === text,

@@ -79,7 +79,7 @@ export function nameOf({ kind, name }: Named): string {
 
 /** Reads `Kind/name`, or the name of an alert. */
 export function namedBy(text: string): Named {
-  const [kind = "", name] = text.split("/");
+  const [kind, name] = text.split("/");
   return name === undefined ? { kind: "alert", name: kind } : { kind, name };
 }
 
@@ -94,7 +94,7 @@ function ownedObjectsIn(world: World): readonly (Named & { readonly owners: read
   return builtInKinds
     .filter(({ kind }) => !UNNAMED_KINDS.has(kind))
     .flatMap(({ kind, group, plural }) =>
-      objectsIn(world, { group, plural }).map(({ metadata: { name = "", ownerReferences = [] } }) => ({
+      objectsIn(world, { group, plural }).map(({ metadata: { name, ownerReferences = [] } }) => ({
         kind,
         name,
         owners: ownerReferences.filter((owner) => OWNER_KINDS[kind]?.includes(owner.kind)),

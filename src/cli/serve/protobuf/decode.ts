@@ -30,8 +30,8 @@ export function decodeObject(bytes: Uint8Array): Json {
 
 /** `apps/v1` Deployment → `apps.v1.Deployment`; options of requests are meta/v1 in every group. */
 function messageTypeFor(apiVersion: string, kind: string): string | undefined {
-  const [first = "", second] = apiVersion.split("/");
-  const group = second === undefined ? "core" : (first.split(".")[0] ?? "");
+  const [first, second] = apiVersion.split("/");
+  const group = second === undefined ? "core" : first.split(".")[0];
   const typeName = `${group}.${second ?? first}.${kind}`;
   if (schema[typeName] !== undefined) return typeName;
   return schema[`meta.v1.${kind}`] === undefined ? undefined : `meta.v1.${kind}`;

@@ -71,7 +71,7 @@ function isErrorRow(anchor: Anchor | undefined): boolean {
 }
 
 function messagesOf(row: string): readonly (readonly SearchTerm[])[] {
-  const [messages = ""] = row.split(CELL_BREAK);
+  const [messages] = row.split(CELL_BREAK);
   return messages.split(/[;；]/).map(termsOf);
 }
 
@@ -81,7 +81,7 @@ function splitWordings(indexed: string): Pick<Passage, "text" | "wordings"> {
 }
 
 function symptomsOf(row: string): readonly (readonly SearchTerm[])[] {
-  const [symptoms = "", cause] = row.split(CELL_BREAK);
+  const [symptoms, cause] = row.split(CELL_BREAK);
   return cause === undefined ? [] : [symptoms, ...symptoms.split(/[,:] | or |[，：、或]/)].map(termsOf);
 }
 

@@ -56,7 +56,7 @@ function podsOf(looks: readonly Look[], origin: number): readonly StoryPod[] {
   const [firstImages] = [...latest.values()].map(imagesOf);
   const requests = requestsByPod(looks, origin);
   return [...latest].map(([uid, pod]) => {
-    const { name = "" } = pod.metadata;
+    const { name } = pod.metadata;
     const activityIn = ({ pods }: Look): PodActivity | undefined =>
       pods.find((other) => other.pod.metadata.uid === uid);
     const restarts = changesOf(looks, (look) => activityIn(look)?.pod.status.containerStatuses?.[0]?.restartCount ?? 0);

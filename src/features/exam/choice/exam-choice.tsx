@@ -27,7 +27,7 @@ export function ExamChoice(): ReactNode {
   const [drill, setDrill] = useState("CKA/troubleshooting");
   /** `wanted` is the id of an exam, or `EXAM/DOMAIN`. */
   const start = (wanted: string): void => {
-    const [exam = "", domain] = wanted.split("/");
+    const [exam, domain] = wanted.split("/");
     const recent = examStore.list().map(({ id }) => id);
     draw({ kind: "exam", ask: { kind: "draw", exam, domain, seed: randomSeed(), recent } });
   };

@@ -14,7 +14,7 @@ const REVISIONS_MAX = 7;
 export function historyOf(world: World, command: string): readonly Revision[] {
   return outputLinesOf(world, command)
     .map((line) => {
-      const [number = "", version = ""] = line.split(" ");
+      const [number, version = ""] = line.split(" ");
       const restores = /Rollback to (\d+)/.exec(line)?.[1];
       return {
         number: Number(number),
@@ -35,7 +35,7 @@ interface TimedCount extends Omit<PodCount, "share"> {
 function countsOf({ start, world }: PictureRun, app: AppOptions): readonly TimedCount[] {
   const { name, namespace = "default" } = app;
   const ready = allPodsOf(start, app).filter(isReadyAndLasting);
-  const running = new Set(ready.map(({ metadata }) => metadata.name ?? ""));
+  const running = new Set(ready.map(({ metadata }) => metadata.name));
   const oldSets = new Set([...running].map((pod) => replicaSetOf(pod)));
   const countAt = (at: number): TimedCount => ({
     at,

@@ -113,7 +113,7 @@ function strayIn(world: World, start: World, apps: readonly AppOptions[]): reado
     !apps.some((app) => app.name === name && (app.namespace ?? "default") === namespace);
   const stray = listObjects(world, "pods")
     .filter((pod) => isLasting(pod) && pod.metadata.namespace !== "kube-system")
-    .map((pod) => ({ name: appNameOf(pod), namespace: pod.metadata.namespace ?? "" }))
+    .map((pod) => ({ name: appNameOf(pod), namespace: pod.metadata.namespace }))
     .find((app) => isNew(app));
   const role = apps.some(({ name }) => name === stray?.name) ? "misplaced" : "misnamed";
   return stray === undefined ? [] : [{ ...groupOf(world, { ...stray, absent: true }), role, parts: [] }];

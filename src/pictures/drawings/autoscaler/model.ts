@@ -1,4 +1,4 @@
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Cover } from "../reading/sight.ts";
 import type { Sample, Span } from "../sketch/model.ts";
@@ -12,11 +12,11 @@ export interface Loop {
   readonly isLive: boolean;
   /** Set while the learner has not seen that the Pods request no CPU. */
   readonly requestCover: Cover | undefined;
-  readonly hpa: Api.HorizontalPodAutoscaler | undefined;
+  readonly hpa: Stored.HorizontalPodAutoscaler | undefined;
   /** It has the CPU request that the VPA sets, if it sets one. */
   readonly vpa: { readonly cpuRequest: string | undefined } | undefined;
   /** Newest first. */
-  readonly pods: readonly Api.Pod[];
+  readonly pods: readonly Stored.Pod[];
   /** The queue's length, or else the millicores of the busiest Pod. Undefined until it is measured. */
   readonly load: number | undefined;
   /** The count in the learner's file. Only a check reads it. */

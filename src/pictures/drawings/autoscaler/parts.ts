@@ -1,12 +1,12 @@
 // The parts of an autoscaler's loop, each compared with the task.
-import { type Api, milliValue } from "@workbook/engine";
+import { milliValue, type Stored } from "@workbook/engine";
 import type { Phrase } from "../../text/sketch.ts";
 import type { Look, Unplaced } from "../sketch/model.ts";
 import { isReady, lookOf } from "../sketch/pods.ts";
 import { MISSING, say, toneOf } from "../sketch/reading.ts";
 import type { Loop, Options, Queue } from "./model.ts";
 
-type Hpa = Api.HorizontalPodAutoscaler;
+type Hpa = Stored.HorizontalPodAutoscaler;
 
 function utilizationTarget(hpa: Hpa | undefined): number | undefined {
   const metrics = hpa?.spec.metrics?.flatMap((metric) => metric.resource ?? metric.containerResource ?? []);
@@ -17,7 +17,7 @@ function utilizationTarget(hpa: Hpa | undefined): number | undefined {
 const GAUGE_MAX = 1.2;
 const DEFAULT_WINDOW_SECONDS = 300;
 
-export function cpuRequestOf([newest]: readonly Api.Pod[]): string | undefined {
+export function cpuRequestOf([newest]: readonly Stored.Pod[]): string | undefined {
   return newest?.spec.resources?.requests?.["cpu"] ?? newest?.spec.containers[0]?.resources?.requests?.["cpu"];
 }
 

@@ -35,7 +35,7 @@ const REVEAL = 0.92;
 export function blocksOf({ execution: { world } }: RecordedRun): PictureResult<BlocksPicture> {
   const { clusterCidr = "10.244.0.0/16", nodeMask = 24 } = world.topology.nodeIpam ?? {};
   const nodes = listObjects(world, "nodes").map(({ metadata, spec }) => ({
-    name: metadata.name ?? "",
+    name: metadata.name,
     block: spec?.podCIDR === undefined ? undefined : blockOf(spec.podCIDR),
   }));
   // Only the plan's counts for Pods are used, so its other ranges do not matter.

@@ -1,5 +1,5 @@
 // The nodes' capacity, the requests that fill it, and the Pods that wait for room.
-import { type Api, podActivities, type World } from "@workbook/engine";
+import { podActivities, type Stored, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { printed } from "../reading/clues.ts";
@@ -153,7 +153,7 @@ function countReady(pods: readonly FoundPod[]): number {
   return pods.filter(({ pod }) => pod.state === "ready").length;
 }
 
-function memoryUsedBy(world: World, object: Api.Pod): number | undefined {
+function memoryUsedBy(world: World, object: Stored.Pod): number | undefined {
   const bytes = podActivities(world).find(({ pod }) => pod === object)?.container?.memoryBytes;
   return bytes && Math.round(bytes / MEBIBYTE);
 }
@@ -175,7 +175,7 @@ function preemptedIn({ start, world }: Look): Capacity["preempted"] {
 /** A Pod keeps its priority when its class is deleted. */
 function classesOf({ world }: Look, pods: readonly FoundPod[]): readonly PriorityStep[] {
   const classes = listObjects(world, "priorityclasses")
-    .map(({ metadata, value = 0, globalDefault }) => ({ name: metadata.name ?? "", value, isDefault: !!globalDefault }))
+    .map(({ metadata, value = 0, globalDefault }) => ({ name: metadata.name, value, isDefault: !!globalDefault }))
     .filter(({ name }) => !name.startsWith("system-"));
   const ofPods = pods.map(({ object: { spec } }) => ({
     name: spec.priorityClassName ?? "",

@@ -1,5 +1,5 @@
 // Flannel on two nodes: its network, each node's agent and subnet.env, the Pods' addresses, and a ping between them.
-import { type Api, contains, exec, objectAt, parseCidr, type World } from "@workbook/engine";
+import { contains, exec, objectAt, parseCidr, type Stored, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { printed, reading } from "../reading/clues.ts";
@@ -43,7 +43,7 @@ export const flannelReader: Reader<"flannel", Film<Flannel>> = filmReader<"flann
 function flannelOf(look: Look, { app }: PictureOptions["flannel"]): Flannel {
   const { world, isChecked } = look;
   const reference = { plural: "configmaps", namespace: "kube-system", name: "kube-flannel-cfg" };
-  const settings = (objectAt(world, reference) as Api.ConfigMap | undefined)?.data?.["net-conf.json"] ?? "";
+  const settings = (objectAt(world, reference) as Stored.ConfigMap | undefined)?.data?.["net-conf.json"] ?? "";
   const network = /"Network"\s*:\s*"([^"]*)"/.exec(settings)?.[1];
   const nodes = nodesIn(world)
     .slice(0, 2)
@@ -92,7 +92,7 @@ function isWithin(part: string, whole: string): boolean {
   return contains(outer, inner.first) && inner.prefixLength >= outer.prefixLength;
 }
 
-function volumeOf(agent: Api.Pod | undefined): string {
+function volumeOf(agent: Stored.Pod | undefined): string {
   const mounts = agent?.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
   const mount = mounts?.find(({ mountPath }) => FILE.startsWith(mountPath));
   const volume = agent?.spec.volumes?.find(({ name }) => name === mount?.name);

@@ -94,7 +94,7 @@ export function deletionAttempts(run: RecordedRun): readonly Attempt[] {
       const rule = ["get", "delete"].filter(
         (verb) => exec(start, `kubectl auth can-i ${verb} ${resource} -n ${namespace} --as=${user}`).exitCode === 0,
       );
-      const pods = listObjects(start, "pods", namespace).map(({ metadata: { name: pod = "" } }) => ({
+      const pods = listObjects(start, "pods", namespace).map(({ metadata: { name: pod } }) => ({
         name: pod,
         isDeleted: findObject(execution.world, "pods", pod, namespace) === undefined,
       }));

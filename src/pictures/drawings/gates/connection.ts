@@ -1,5 +1,5 @@
 // The last connection that a Pod tried to open, with its name lookup and the NetworkPolicies at both ends.
-import { type Api, openPorts, trace, type World } from "@workbook/engine";
+import { type Api, openPorts, type Stored, trace, type World } from "@workbook/engine";
 import type { RecordedRun } from "../contract.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import { podAt, podsBehind } from "./objects.ts";
@@ -27,7 +27,7 @@ export function connectionAttempts(run: RecordedRun): readonly Attempt[] {
     checks: [egress],
     response: reply,
   });
-  const connectionTo = (server: Api.Pod | undefined, name: string): Omit<Attempt, "subject"> => ({
+  const connectionTo = (server: Stored.Pod | undefined, name: string): Omit<Attempt, "subject"> => ({
     from,
     to: partyOf(server, name),
     checks: [egress, checkOf(world, server, "ingress")],
@@ -35,7 +35,7 @@ export function connectionAttempts(run: RecordedRun): readonly Attempt[] {
 
   // If the last packet is a query, the client never got as far as connecting.
   if (last.query !== undefined) {
-    const [name = "", namespace = ""] = last.query.split(".");
+    const [name, namespace = ""] = last.query.split(".");
     const [server] = podsBehind(world, findObject(world, "services", name, namespace));
     const checks = refusedBy === "ingress" ? [egress, { id: "ingress" }] : [egress];
     return [
@@ -55,15 +55,15 @@ export function connectionAttempts(run: RecordedRun): readonly Attempt[] {
   return isAfterLookup ? [lookupOf(previous), connection] : [connection];
 }
 
-function partyOf(pod: Api.Pod | undefined, fallback: string): Party {
+function partyOf(pod: Stored.Pod | undefined, fallback: string): Party {
   const { name = fallback, namespace, generateName } = pod?.metadata ?? {};
   return { name: generateName?.replace(/(-[\da-z]{8,10})?-$/, "") ?? name, namespace };
 }
 
 /** The check has no rule if no policy isolates the Pod in this direction. */
-export function checkOf(world: World, pod: Api.Pod | undefined, direction: Direction): Check {
+export function checkOf(world: World, pod: Stored.Pod | undefined, direction: Direction): Check {
   if (pod === undefined) return { id: direction, isOpen: true };
-  const { namespace = "", labels = {} } = pod.metadata;
+  const { namespace, labels = {} } = pod.metadata;
   const peer = { namespace, labels };
   const policies = listObjects(world, "networkpolicies", namespace);
   // A policy isolates the Pod if, without its rules, it would close every port.

@@ -23,9 +23,9 @@ export function openingsOf({ start, execution }: RecordedRun): readonly Opening[
     const query = / A\? (\S+)\. /.exec(first.after.summary)?.[1];
     if (query === undefined && !first.after.summary.includes("Flags [S]")) return [];
     const { after } = ipHops.findLast(({ packet }) => packet === first.packet) ?? first;
-    const [source = ""] = first.after.source.split(":");
-    const [called = ""] = first.after.destination.split(":");
-    const [destination = "", port = ""] = (after.inner ?? after).destination.split(":");
+    const [source] = first.after.source.split(":");
+    const [called] = first.after.destination.split(":");
+    const [destination, port = ""] = (after.inner ?? after).destination.split(":");
     const reply = ipHops.find(({ namespace, decision }) => namespace === first.namespace && decision === "delivered");
     return [{ id, source, called, destination, port, query, reply: reply?.after.summary }];
   });

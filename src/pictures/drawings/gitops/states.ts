@@ -1,12 +1,12 @@
 // What Git, Flux and the cluster say about one field, at each moment of a run.
 import {
-  type Api,
   hostedFiles,
-  type KubernetesObject,
+  type StoredObject,
   objectsIn,
   parseYaml,
   record,
   resume,
+  type Stored,
   type World,
 } from "@workbook/engine";
 import { type PictureOptions, resourceNamed, valuesAt } from "@workbook/labs";
@@ -32,7 +32,7 @@ export interface State {
   readonly former: string | undefined;
   /** The uids of the Jobs in the namespace. */
   readonly jobs: readonly string[];
-  readonly autoscaler: Api.HorizontalPodAutoscaler | undefined;
+  readonly autoscaler: Stored.HorizontalPodAutoscaler | undefined;
 }
 
 const OWNER_LABEL = "kustomize.toolkit.fluxcd.io/name";
@@ -77,14 +77,14 @@ function stateOf(world: World, subject: Subject): State {
     flux: fluxStateOf(objectsIn(world, KUSTOMIZATIONS).find(({ metadata }) => metadata.name === owner)),
     kept: (subject.kept ?? []).map((object) => objectNamed(world, object)?.metadata.uid),
     former: subject.replaces && valueOf(objectNamed(world, subject.replaces, subject.namespace), subject.field),
-    jobs: jobs.map(({ metadata }) => metadata.uid ?? ""),
-    autoscaler: autoscaler as Api.HorizontalPodAutoscaler | undefined,
+    jobs: jobs.map(({ metadata }) => metadata.uid),
+    autoscaler: autoscaler as Stored.HorizontalPodAutoscaler | undefined,
   };
 }
 
 /** An object that is being deleted counts as missing. */
-function objectNamed(world: World, object: string, namespace = "default"): KubernetesObject | undefined {
-  const [type = "", name] = object.split("/");
+function objectNamed(world: World, object: string, namespace = "default"): StoredObject | undefined {
+  const [type, name] = object.split("/");
   const { group = "", plural = type } = resourceNamed(type) ?? {};
   return objectsIn(world, { group, plural, namespace }).find(
     ({ metadata }) => metadata.name === name && metadata.deletionTimestamp === undefined,
@@ -92,7 +92,7 @@ function objectNamed(world: World, object: string, namespace = "default"): Kuber
 }
 
 function manifestOf(world: World, { repository, object, field }: Subject): unknown {
-  const [type = "", name] = object.split("/");
+  const [type, name] = object.split("/");
   const plural = resourceNamed(type)?.plural ?? type;
   const isSubject = (manifest: unknown): boolean => {
     const kind = String(valuesAt(manifest, "kind")[0]).toLowerCase();
@@ -114,7 +114,7 @@ function valueOf(object: unknown, field: string): string | undefined {
   return typeof value === "string" ? value : JSON.stringify(value);
 }
 
-function fluxStateOf(kustomization: KubernetesObject | undefined): State["flux"] {
+function fluxStateOf(kustomization: StoredObject | undefined): State["flux"] {
   if (valuesAt(kustomization, "spec.suspend")[0] === true) return "suspended";
   const conditions = valuesAt(kustomization, "status.conditions.*") as readonly Record<string, unknown>[];
   return conditions.some(({ type, status }) => type === "Ready" && status === "False") ? "failing" : "active";

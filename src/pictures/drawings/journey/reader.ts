@@ -62,7 +62,7 @@ function journeyPictureOf(run: RecordedRun, picture: Picture): PictureResult<Jou
   const command = exchange === undefined ? execution.commands.at(-1) : undefined;
   const data = {
     ...journey,
-    ...(command && { unsent: outcomeOf(execution.world, command.number).terminal.split("\n")[0] ?? "" }),
+    ...(command && { unsent: outcomeOf(execution.world, command.number).terminal.split("\n")[0] }),
     ...(subnetOf === undefined ? {} : { subnet: subnetAround(subnetOf, namespacesOf(view), journey) }),
     ...(routesTo === undefined ? {} : { routes: routesToward(routesTo, namespacesOf(view)) }),
     passed: tests.map((test) => exec(execution.world, test.command).exitCode === 0),

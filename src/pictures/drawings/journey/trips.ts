@@ -187,6 +187,6 @@ function endingOf(hop: HopView, context: Context): Beat[] {
   const { namespace: at, match = "" } = hop;
   const end: Beat = { kind: "end", at, outcome: outcomeAt(hop, context), mtu: /^mtu (\d+)/.exec(match)?.[1] ?? "" };
   if (hop.step !== "neighbour") return [end];
-  const [ip = ""] = match.split(" ");
+  const [ip] = match.split(" ");
   return [{ kind: "ask", at, neighbor: ownerOf(ip, context.namespaces)?.name ?? ip }, end];
 }

@@ -52,7 +52,7 @@ export function Label({ x, y, text, tone, align = 0.5 }: LabelProps): ReactNode 
   const length = widthOf(text, "bold", "large");
   return (
     <text
-      {...named(text.split(" ")[0] ?? "")}
+      {...named(text.split(" ")[0])}
       className="lane-label"
       data-tone={tone}
       x={clamp(x, length * align, width - length * (1 - align))}

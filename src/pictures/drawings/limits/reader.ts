@@ -1,5 +1,5 @@
 // The memory that the Pods of a node use, against their requests and limits. All amounts are mebibytes.
-import { type Api, podActivities, type World } from "@workbook/engine";
+import { podActivities, type Stored, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { printed, specOf } from "../reading/clues.ts";
@@ -79,7 +79,7 @@ function limitsOf(look: Look, options: Options): Limits {
 
 /** One Pod of the newest template. An evicted one stands for its replacements. */
 function currentOf(pods: readonly FoundPod[]): readonly FoundPod[] {
-  const createdAt = ({ object }: FoundPod): string => object.metadata.creationTimestamp ?? "";
+  const createdAt = ({ object }: FoundPod): string => object.metadata.creationTimestamp;
   const newest = pods.toSorted((a, b) => createdAt(b).localeCompare(createdAt(a)));
   const hashOf = (found: FoundPod | undefined): unknown => found?.object.metadata.labels?.["pod-template-hash"];
   const current = newest.filter((found) => hashOf(found) === hashOf(newest[0]));
@@ -87,26 +87,26 @@ function currentOf(pods: readonly FoundPod[]): readonly FoundPod[] {
   return [...evicted, ...current].slice(0, 1);
 }
 
-function endOf({ status }: Api.Pod): Tank["end"] {
+function endOf({ status }: Stored.Pod): Tank["end"] {
   if (status.reason === "Evicted") return "Evicted";
   const [{ state, lastState } = {}] = status.containerStatuses ?? [];
   return (state?.terminated ?? lastState?.terminated)?.reason === "OOMKilled" ? "OOMKilled" : undefined;
 }
 
-function limitOf({ spec }: Api.Pod): number | undefined {
+function limitOf({ spec }: Stored.Pod): number | undefined {
   const limit = spec.containers[0]?.resources?.limits?.["memory"] ?? spec.resources?.limits?.["memory"];
   return limit === undefined ? undefined : resourceAmountOf("memory", limit);
 }
 
 /** A container that was killed had reached its limit, and the kubelet's message gives the use of one that it evicted. */
-function useOf(world: World, object: Api.Pod): number {
+function useOf(world: World, object: Stored.Pod): number {
   const end = endOf(object);
   if (end === "OOMKilled") return limitOf(object) ?? 0;
   if (end === "Evicted") return resourceAmountOf("memory", /was using (\S+),/.exec(object.status?.message ?? "")?.[1]);
   return Math.round((podActivities(world).find(({ pod }) => pod === object)?.container?.memoryBytes ?? 0) / MEBIBYTE);
 }
 
-function limitSourceOf({ metadata }: Api.Pod, hasSeen: Sight): Tank["limitedBy"] {
+function limitSourceOf({ metadata }: Stored.Pod, hasSeen: Sight): Tank["limitedBy"] {
   if (!/memory limit/.test(metadata.annotations?.["kubernetes.io/limit-ranger"] ?? "")) return "manifest";
   return hasSeen([printed("LimitRanger"), { command: /\blimit(?:s|ranges?)\b/i, shows: ["memory"] }])
     ? "LimitRange"
@@ -114,7 +114,7 @@ function limitSourceOf({ metadata }: Api.Pod, hasSeen: Sight): Tank["limitedBy"]
 }
 
 function qosOf(
-  { spec, status }: Api.Pod,
+  { spec, status }: Stored.Pod,
   wanted: string | undefined,
   isChecked: boolean,
 ): Pick<Tank, "qosClass" | "unequal"> {

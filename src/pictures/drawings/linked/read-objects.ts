@@ -1,5 +1,5 @@
 // Reads the three kinds of links from a world: storage, ownership and images.
-import { exec, imagesInRegistries, imagesOnNode, type KubernetesObject, objectsIn, type World } from "@workbook/engine";
+import { exec, imagesInRegistries, imagesOnNode, type StoredObject, objectsIn, type World } from "@workbook/engine";
 import type { LinkedObject } from "./graph.ts";
 
 interface PodVolume {
@@ -9,7 +9,7 @@ interface PodVolume {
 }
 
 /** The fields that are read from Pods, claims, volumes and CRDs. */
-type Stored = Pick<KubernetesObject, "kind" | "metadata"> & {
+type Stored = Pick<StoredObject, "kind" | "metadata"> & {
   readonly spec?: {
     readonly nodeName?: string;
     readonly volumes?: readonly PodVolume[];
@@ -36,7 +36,7 @@ function list(world: World, plural: string, group?: string): readonly Stored[] {
 }
 
 function idOf({ metadata }: Stored): string {
-  return metadata.uid ?? "";
+  return metadata.uid;
 }
 
 function statusOf({ metadata, status }: Stored): LinkedObject["status"] {
@@ -48,7 +48,7 @@ function statusOf({ metadata, status }: Stored): LinkedObject["status"] {
 function linked(object: Stored, level: number, parents: readonly string[] = []): LinkedObject {
   const { kind = "", metadata } = object;
   const hasFinalizer = (metadata.finalizers ?? []).some((name) => !/(kubernetes|k8s)\.io\//.test(name));
-  return { id: idOf(object), kind, name: metadata.name ?? "", level, parents, status: statusOf(object), hasFinalizer };
+  return { id: idOf(object), kind, name: metadata.name, level, parents, status: statusOf(object), hasFinalizer };
 }
 
 interface Mount {
@@ -105,7 +105,7 @@ export function storageIn(world: World, file: string | undefined): readonly Link
 
 /** A volume's file names, or the lines of `file`, from the first container that can read them. */
 function contentsOf(world: World, { pod, volume }: Mount, file: string | undefined): readonly string[] | undefined {
-  const { namespace = "", name = "" } = pod.metadata;
+  const { namespace = "", name } = pod.metadata;
   for (const container of pod.spec?.containers ?? []) {
     const path = container.volumeMounts?.find((mount) => mount.name === volume.name)?.mountPath;
     if (path === undefined) continue;

@@ -1,5 +1,5 @@
 // Reads a Pod's resolver configuration, and its DNS queries from the packets that it has sent.
-import { type Api, exec, trace, type World } from "@workbook/engine";
+import { exec, type Stored, trace, type World } from "@workbook/engine";
 import type { RecordedRun } from "../contract.ts";
 import { podAt } from "../gates/objects.ts";
 import type { Lookup, LookupsContent, Query } from "./model.ts";
@@ -11,7 +11,7 @@ interface Resolver {
 }
 
 /** Undefined while the Pod does not run. */
-export function resolverOf(world: World, { metadata, status }: Api.Pod): Resolver | undefined {
+export function resolverOf(world: World, { metadata, status }: Stored.Pod): Resolver | undefined {
   const command = `kubectl exec ${metadata.name} -n ${metadata.namespace} -- cat /etc/resolv.conf`;
   const { stdout, exitCode } = exec(world, command);
   if (exitCode !== 0) return undefined;
@@ -68,5 +68,5 @@ export function lastLookupIn({ start, execution: { world, commands } }: Recorded
   const resolver = resolverOf(world, pod);
   const name = commands.at(-1)?.line.split(" ").at(-1) ?? "";
   const lookup = lookupOf({ name }, resolver ?? { ip: pod.status?.podIP, suffixes: [] }, sent);
-  return { pod: pod.metadata.name ?? "", ndots: resolver?.ndots, lookups: [lookup], isFailed: false };
+  return { pod: pod.metadata.name, ndots: resolver?.ndots, lookups: [lookup], isFailed: false };
 }

@@ -1,4 +1,4 @@
-import { type Api, openPorts, type PolicyPeer, trace, type World } from "@workbook/engine";
+import { openPorts, type PolicyPeer, type Stored, trace, type World } from "@workbook/engine";
 import { blocksInPolicies, packetsIn, type PictureOptions, publicEdgesOf } from "@workbook/labs";
 import type { Reader } from "../contract.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
@@ -47,7 +47,7 @@ function policiesIn(world: World, { pod, port, neighbor }: Options): Policies {
   };
 }
 
-function peerOf(pod: Api.Pod | undefined): PolicyPeer {
+function peerOf(pod: Stored.Pod | undefined): PolicyPeer {
   const ip = pod?.status.podIP;
   return { namespace: "default", labels: pod?.metadata.labels ?? {}, ...(ip !== undefined && { ip }) };
 }

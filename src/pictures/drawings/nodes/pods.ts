@@ -1,5 +1,5 @@
 // Judges where the Pods of the drawing `nodes` are, and adds those that are missing.
-import type { Api, World } from "@workbook/engine";
+import type { Stored, World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import { worldAfter } from "../reading/commands.ts";
 import type { Look } from "../reading/film.ts";
@@ -83,7 +83,7 @@ function judgePod(
 }
 
 /** A Pod may name a node that does not exist. */
-function awaitsNode({ world }: Look, { spec, status }: Api.Pod): boolean {
+function awaitsNode({ world }: Look, { spec, status }: Stored.Pod): boolean {
   return status?.phase === "Pending" && !nodeObjectsIn(world).some(({ metadata }) => metadata.name === spec.nodeName);
 }
 
@@ -125,13 +125,13 @@ export function newcomerOf(
   return { node: { ...bare, name, state: "ready", role: "joins", isGood: true }, pods };
 }
 
-function traitOf({ spec }: Api.Pod, kind: string): PodMark["trait"] {
+function traitOf({ spec }: Stored.Pod, kind: string): PodMark["trait"] {
   if (kind === "DaemonSet") return kind;
   if (kind === "Pod") return "noController";
   return spec.volumes?.some(({ emptyDir }) => emptyDir !== undefined) === true ? "emptyDir" : undefined;
 }
 
-function permitsOf({ world }: Look, { spec }: Api.Pod): Pick<PodMark, "tolerated" | "selected"> {
+function permitsOf({ world }: Look, { spec }: Stored.Pod): Pick<PodMark, "tolerated" | "selected"> {
   const { taints = [] } = nodeObjectsIn(world).find(({ metadata }) => metadata.name === spec.nodeName)?.spec ?? {};
   const own = taints.filter(({ key }) => !key.startsWith("node.kubernetes.io/"));
   const tolerated = own.find((taint) => spec.tolerations?.some(({ key = taint.key }) => key === taint.key))?.key;

@@ -1,5 +1,13 @@
 // The objects that decide where a Pod may run and when it may leave: constraints, budgets and disks.
-import { type Api, matchesLabels, objectsIn, request, selectorOfObject, type World } from "@workbook/engine";
+import {
+  type Api,
+  matchesLabels,
+  objectsIn,
+  request,
+  selectorOfObject,
+  type Stored,
+  type World,
+} from "@workbook/engine";
 import { hinted, printed, reading, specOf } from "../reading/clues.ts";
 import type { Look } from "../reading/film.ts";
 import { pairsWithoutHash } from "../reading/groups.ts";
@@ -35,7 +43,7 @@ export function spreadOf(look: Look, app: string, pods: readonly FoundPod[], nod
 }
 
 /** A test run judges a constraint that the learner has changed. */
-function knowsConstraint({ start, isChecked, hasSeen }: Look, app: string, example: Api.Pod | undefined): boolean {
+function knowsConstraint({ start, isChecked, hasSeen }: Look, app: string, example: Stored.Pod | undefined): boolean {
   const original = podsIn(start, "default").find(({ pod }) => pod.app === app)?.object;
   const isChanged = JSON.stringify(constraintOf(example)) !== JSON.stringify(constraintOf(original));
   return (isChecked && isChanged) || hasSeen([specOf(app)]);
@@ -50,7 +58,7 @@ function flawOf(
   return maxSkew > 1 ? `maxSkew: ${maxSkew}` : undefined;
 }
 
-function constraintOf(pod: Api.Pod | undefined): Api.TopologySpreadConstraint | undefined {
+function constraintOf(pod: Stored.Pod | undefined): Api.TopologySpreadConstraint | undefined {
   const all = pod?.spec.topologySpreadConstraints ?? [];
   return all.find(({ topologyKey }) => topologyKey === HOSTNAME) ?? all[0];
 }
@@ -63,7 +71,7 @@ function selects(selector: Api.LabelSelector | undefined, labels: Labels): boole
   return selector !== undefined && matchesLabels(selectorOfObject(selector), labels);
 }
 
-function budgetFor(world: World, pod: Api.Pod | undefined): Api.PodDisruptionBudget | undefined {
+function budgetFor(world: World, pod: Stored.Pod | undefined): Stored.PodDisruptionBudget | undefined {
   return listObjects(world, "poddisruptionbudgets", pod?.metadata.namespace ?? "").find(({ spec }) =>
     selects(spec.selector, pod?.metadata.labels),
   );
@@ -81,8 +89,8 @@ export function budgetOf({ world }: Look, pods: readonly FoundPod[], maxUnavaila
 }
 
 /** Tries the eviction on a copy of the cluster. */
-export function holdOn({ world, hasSeen }: Look, pod: Api.Pod): Pick<PodMark, "isHeld" | "budget"> {
-  const { name = "", namespace = "" } = pod.metadata;
+export function holdOn({ world, hasSeen }: Look, pod: Stored.Pod): Pick<PodMark, "isHeld" | "budget"> {
+  const { name, namespace } = pod.metadata;
   const body = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace } };
   const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
   const isHeld = request(world, { method: "POST", path, body }).response.code === TOO_MANY_REQUESTS;
@@ -104,9 +112,9 @@ export function diskOf({ world, hasSeen }: Look, pods: readonly FoundPod[]): Dis
   const volumes = listObjects(world, "persistentvolumes");
   const volume = volumes.find(({ spec }) => spec.csi !== undefined);
   if (volume === undefined) return undefined;
-  const { name = "" } = volume.metadata;
+  const { name } = volume.metadata;
   const collection = { group: "storage.k8s.io", plural: "volumeattachments" };
-  const attachedTo = (objectsIn(world, collection) as readonly Api.VolumeAttachment[])
+  const attachedTo = (objectsIn(world, collection) as readonly Stored.VolumeAttachment[])
     .filter(({ spec, status }) => spec.source.persistentVolumeName === name && status?.attached)
     .map(({ spec }) => spec.nodeName);
   const claim = volume.spec.claimRef?.name;

@@ -118,7 +118,7 @@ function inPoolOrder(holders: readonly Holder[], pool: readonly string[]): reado
 function podCidrsOf({ start, world, hasSeen }: Look, { needs, note = "" }: Options): Parts {
   const { clusterCidr: range = "", nodeMask = DEFAULT_NODE_MASK } = world.topology.nodeIpam ?? {};
   const blocks = blocksOf(range, nodeMask).map((address) => `${address}/${nodeMask}`);
-  const present = nodeObjectsIn(world).map(({ metadata: { name = "" }, spec }) => ({
+  const present = nodeObjectsIn(world).map(({ metadata: { name }, spec }) => ({
     ...holderOf(name, spec?.podCIDR, blocks, needs.includes(name)),
     isCordoned: spec?.unschedulable === true,
     isRepaired: spec?.podCIDR !== undefined && findObject(start, "nodes", name)?.spec?.podCIDR === undefined,
@@ -193,7 +193,7 @@ function balancersOf({ world, hasSeen }: Look, { needs }: Options): Parts {
   const addresses = world.topology.loadBalancers ?? [];
   const present = listObjects(world, "services")
     .filter(({ spec }) => spec.type === "LoadBalancer")
-    .map(({ metadata: { name = "" }, spec, status }): Holder => {
+    .map(({ metadata: { name }, spec, status }): Holder => {
       const holder = holderOf(name, status?.loadBalancer?.ingress?.[0]?.ip, addresses, needs.includes(name));
       const cover = holder.isGood ? undefined : serviceCover(hasSeen, name, spec);
       const note =
@@ -209,7 +209,7 @@ function balancersOf({ world, hasSeen }: Look, { needs }: Options): Parts {
   const labelClues = [printed(EXCLUDED), { command: reading("nodes"), shows: ["kubernetes.io/hostname"] }];
   const isServed = holders.some(({ isNeeded, isGood }) => isNeeded && isGood);
   const cover = isServed ? undefined : coverOf(hasSeen, "kubectl get nodes --show-labels", labelClues);
-  const backends = nodeObjectsIn(world).map(({ metadata: { name = "", labels = {} } }) => ({
+  const backends = nodeObjectsIn(world).map(({ metadata: { name, labels = {} } }) => ({
     name,
     cover,
     excludedBy: cover === undefined && `node.kubernetes.io/${EXCLUDED}` in labels ? EXCLUDED : undefined,

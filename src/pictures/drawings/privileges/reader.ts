@@ -1,5 +1,5 @@
 // What a container can get at beyond its job, and whether it can still do that job.
-import type { Api, World } from "@workbook/engine";
+import type { Stored, World } from "@workbook/engine";
 import { conditionOf, evaluateCondition, type PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { untilChanged } from "../reading/sampling.ts";
@@ -44,7 +44,7 @@ function read(run: PictureRun, options: Options): Facts {
 /** What kubectl itself says describes only the picture's command. */
 const KUBECTL_ERRORS = /^(?:error|Error from server|command terminated).*/gm;
 
-function tryJob(world: World, pod: Api.Pod, job: Options["job"]): JobResult {
+function tryJob(world: World, pod: Stored.Pod, job: Options["job"]): JobResult {
   const { stdout, stderr, exitCode } = tryLines(world, ...(job.after ?? []), job.command);
   const mount = pod.spec.containers[0]?.volumeMounts?.find(({ mountPath }) => job.name.startsWith(`${mountPath}/`));
   if (exitCode === 0 && matches(job.matches ?? "", stdout)) return { works: true, mountPath: mount?.mountPath };

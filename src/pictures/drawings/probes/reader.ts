@@ -1,5 +1,5 @@
 // An application's probes and Pods over time.
-import { type Api, trace } from "@workbook/engine";
+import { type Api, type Stored, trace } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { allOf, hinted, reading } from "../reading/clues.ts";
@@ -117,7 +117,7 @@ function isLivenessRemoved({ moment, start, world }: PictureRun, { app, probes }
 }
 
 /** A container that ended before the lab began was never seen, so it gets the settings of the next one. */
-function livesOf(run: PictureRun, options: Options, pods: readonly Api.Pod[]): readonly Life[] {
+function livesOf(run: PictureRun, options: Options, pods: readonly Stored.Pod[]): readonly Life[] {
   const runs = containerRunsOf(run, options.app, options);
   const seen = runs.map((one) => lastSeen(run, one));
   return runs.map((one, index) => {
@@ -142,7 +142,7 @@ function outageOf(run: PictureRun, options: Options): History["outage"] {
 /** Only a failed check blames a lost log. */
 function storeOf(
   run: PictureRun,
-  pod: Api.Pod | undefined,
+  pod: Stored.Pod | undefined,
   dashboard: NonNullable<Options["dashboard"]>,
   { focus, within, showsNeed }: History,
 ): Store {

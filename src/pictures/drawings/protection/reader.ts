@@ -1,5 +1,5 @@
 // Tries a user's commands: one would delete a namespace, and the others must still work.
-import { type Api, objectsIn } from "@workbook/engine";
+import { objectsIn, type Stored } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { hinted } from "../reading/clues.ts";
@@ -20,7 +20,7 @@ function read(run: PictureRun, { user, namespace, release, others }: PictureOpti
   const world = answeredWorld(run);
   const passes = (line: string): boolean => tryLines(world, line).exitCode === 0;
   const deletion = (name: string): string => `kubectl delete namespace ${name} --as=${user} --wait=false`;
-  const [binding] = objectsIn(world, BINDINGS) as readonly Api.ValidatingAdmissionPolicyBinding[];
+  const [binding] = objectsIn(world, BINDINGS) as readonly Stored.ValidatingAdmissionPolicyBinding[];
   return {
     showsAdmission:
       binding !== undefined || run.hasSeen([{ command: /ValidatingAdmission/i }, hinted("ValidatingAdmissionPolicy")]),

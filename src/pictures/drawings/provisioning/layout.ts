@@ -1,5 +1,5 @@
 // A Pod's claim and its class lead to a volume, and that to the results of enlarging and of deleting the claim.
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Cover } from "../reading/sight.ts";
 import { gridOf } from "../sketch/grid.ts";
@@ -10,8 +10,8 @@ import { claimPart } from "../sketch/storage.ts";
 
 export interface Facts {
   readonly pod: { readonly state: PodAppearance; readonly isReady: boolean; readonly node: string | undefined };
-  readonly claim: Api.PersistentVolumeClaim | undefined;
-  readonly storageClass: Api.StorageClass | undefined;
+  readonly claim: Stored.PersistentVolumeClaim | undefined;
+  readonly storageClass: Stored.StorageClass | undefined;
   readonly hasDriver: boolean;
   readonly driverCover: Cover | undefined;
   readonly volume: Volume | undefined;

@@ -1,5 +1,5 @@
 // A StorageClass at work: the volume that it makes for a claim, where that is, and what can be done with it later.
-import { type Api, objectsIn, type World } from "@workbook/engine";
+import { objectsIn, type Stored, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { printed } from "../reading/clues.ts";
@@ -42,7 +42,11 @@ function read(run: PictureRun, options: Options): Facts {
   };
 }
 
-function tryVolume(world: World, { metadata, spec }: Api.PersistentVolume, { pod, claim, growsTo }: Options): Volume {
+function tryVolume(
+  world: World,
+  { metadata, spec }: Stored.PersistentVolume,
+  { pod, claim, growsTo }: Options,
+): Volume {
   const patch = JSON.stringify({ spec: { resources: { requests: { storage: growsTo } } } });
   const deleted = tryLines(world, `kubectl delete -n default pod/${pod} pvc/${claim}`, "sleep 3").world;
   return {

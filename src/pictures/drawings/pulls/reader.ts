@@ -1,5 +1,5 @@
 // Where a registry's credentials are, and whether the application's Pod and a new one can pull with them.
-import { type Api, decodeBase64Text, type World } from "@workbook/engine";
+import { decodeBase64Text, type Stored, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { printed } from "../reading/clues.ts";
@@ -38,18 +38,18 @@ function read(run: PictureRun, options: Options): Facts {
   };
 }
 
-function tryNewPod(world: World, { namespace, image }: Options): Api.Pod | undefined {
+function tryNewPod(world: World, { namespace, image }: Options): Stored.Pod | undefined {
   const line = `kubectl run ${NEW_POD} -n ${namespace} --image=${image} --image-pull-policy=Always`;
   return lastingPodsOf(tryLines(world, line, "sleep 8").world, NEW_POD, namespace)[0];
 }
 
-function secretOf({ metadata: { name = "", namespace = "" }, data }: Api.Secret, { image }: Options): PullSecret {
-  const [host = ""] = image.split("/");
+function secretOf({ metadata: { name, namespace }, data }: Stored.Secret, { image }: Options): PullSecret {
+  const [host] = image.split("/");
   const config = decodeBase64Text(data?.[".dockerconfigjson"] ?? "");
   return { name, namespace, fitsRegistry: config.includes(host) };
 }
 
-function podOf(run: PictureRun, id: PullingPod["id"], pod: Api.Pod | undefined): PullingPod {
+function podOf(run: PictureRun, id: PullingPod["id"], pod: Stored.Pod | undefined): PullingPod {
   const hasSecret = (pod?.spec.imagePullSecrets?.length ?? 0) > 0;
   return { id, state: podState(run, pod), isReady: isReady(pod), hasSecret };
 }

@@ -19,7 +19,7 @@ export const quarantineReader: Reader<"quarantine", Sketch> = sketchReader((run,
 function read({ world, hasSeen }: PictureRun, { app, file }: PictureOptions["quarantine"]): Facts {
   const served = servedBy(world, app);
   const pods = lastingPodsOf(world, app).map((pod): PodFacts => {
-    const { name = "", labels = {}, ownerReferences = [] } = pod.metadata;
+    const { name, labels = {}, ownerReferences = [] } = pod.metadata;
     const isFaulty = tryLines(world, `kubectl exec -n default ${name} -- cat ${file}`).exitCode === 0;
     return {
       name,

@@ -22,7 +22,7 @@ function rangesOf(run: RecordedRun, picture: Picture): PictureResult<RangesPictu
   const address = findObject(world, "services", name, "default")?.spec?.clusterIP;
   if (address === undefined) throw new Error(`there is no Service "${name}"`);
   const nodes = listObjects(world, "nodes").map(({ metadata, spec, status }) => ({
-    name: metadata.name ?? "",
+    name: metadata.name,
     address: status?.addresses?.[0]?.address ?? "",
     podCidr: spec?.podCIDR ?? "",
     podAddress: pods.find((pod) => pod.spec?.nodeName === metadata.name)?.status?.podIP ?? "",

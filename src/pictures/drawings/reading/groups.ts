@@ -1,5 +1,5 @@
 // Reads the Pods of an application.
-import { type Api, containerPorts, objectAt, podStatusCell, type World } from "@workbook/engine";
+import { containerPorts, objectAt, podStatusCell, type Stored, type World } from "@workbook/engine";
 import type { AppOptions } from "@workbook/labs";
 import { listObjects } from "./lookup.ts";
 import type { GroupMark, PodMark } from "./marks.ts";
@@ -14,7 +14,7 @@ export const WORKLOADS: readonly { readonly kind: string; readonly group: string
 const HASH_LABEL = "pod-template-hash";
 
 /** The name of a Pod's workload, or its own. */
-export function appNameOf({ metadata: { name = "", labels = {}, ownerReferences = [] } }: Api.Pod): string {
+export function appNameOf({ metadata: { name, labels = {}, ownerReferences = [] } }: Stored.Pod): string {
   const owner = ownerReferences[0]?.name;
   if (owner === undefined) return name;
   return labels[HASH_LABEL] === undefined ? owner : owner.replace(/-[^-]+$/, "");
@@ -31,28 +31,28 @@ export function isOfApp(name: string | undefined, app: string): boolean {
 }
 
 /** From the oldest to the newest, with those that are being deleted. */
-export function allPodsOf(world: World, { name, namespace = "default" }: AppOptions): readonly Api.Pod[] {
-  const createdOf = ({ metadata }: Api.Pod): number => Date.parse(metadata.creationTimestamp ?? "");
+export function allPodsOf(world: World, { name, namespace = "default" }: AppOptions): readonly Stored.Pod[] {
+  const createdOf = ({ metadata }: Stored.Pod): number => Date.parse(metadata.creationTimestamp);
   return listObjects(world, "pods", namespace)
     .filter((pod) => appNameOf(pod) === name)
     .toSorted((one, other) => createdOf(one) - createdOf(other));
 }
 
-export function isLasting({ metadata }: Api.Pod): boolean {
+export function isLasting({ metadata }: Stored.Pod): boolean {
   return metadata.deletionTimestamp === undefined;
 }
 
-export function hasCondition(object: Api.Pod | Api.Node | undefined, wanted: string): boolean {
+export function hasCondition(object: Stored.Pod | Stored.Node | undefined, wanted: string): boolean {
   return object?.status?.conditions?.some(({ type, status }) => type === wanted && status === "True") === true;
 }
 
-export function isReadyAndLasting(pod: Api.Pod): boolean {
+export function isReadyAndLasting(pod: Stored.Pod): boolean {
   return isLasting(pod) && hasCondition(pod, "Ready");
 }
 
-export function workloadOf(world: World, { name, namespace = "default" }: AppOptions): Api.Deployment | undefined {
+export function workloadOf(world: World, { name, namespace = "default" }: AppOptions): Stored.Deployment | undefined {
   const found = WORKLOADS.map(({ group, plural }) => objectAt(world, { group, plural, namespace, name }));
-  return found.find((object) => object !== undefined) as Api.Deployment | undefined;
+  return found.find((object) => object !== undefined) as Stored.Deployment | undefined;
 }
 
 export function groupOf(world: World, app: AppOptions): GroupMark {
@@ -78,7 +78,7 @@ export function groupOf(world: World, app: AppOptions): GroupMark {
   };
 }
 
-function podMarkOf(pod: Api.Pod, wantedImage: string | undefined, isSurplus: boolean): PodMark {
+function podMarkOf(pod: Stored.Pod, wantedImage: string | undefined, isSurplus: boolean): PodMark {
   const status = podStatusCell(pod);
   const image = imageIn(pod.spec, wantedImage);
   return {
@@ -90,14 +90,14 @@ function podMarkOf(pod: Api.Pod, wantedImage: string | undefined, isSurplus: boo
   };
 }
 
-function stateOf(pod: Api.Pod, status: string): PodMark["state"] {
+function stateOf(pod: Stored.Pod, status: string): PodMark["state"] {
   if (!isLasting(pod)) return "stopping";
   if (isReadyAndLasting(pod)) return "ready";
   return /Err|BackOff|OOM|Completed|Invalid|Evicted/.test(status) ? "failing" : "starting";
 }
 
 /** The wanted image if a container has it, or else the first one. */
-export function imageIn(spec: Api.Pod["spec"] | undefined, wanted = ""): string {
+export function imageIn(spec: Stored.Pod["spec"] | undefined, wanted = ""): string {
   const images = (spec?.containers ?? []).map(({ image = "" }) =>
     image.replace(/^(?:docker\.io\/)?(?:library\/)?/, ""),
   );
@@ -117,14 +117,14 @@ export function pairsWithoutHash(labels?: Readonly<Record<string, string>>): rea
   return pairsOf(labels).filter((pair) => !pair.startsWith(`${HASH_LABEL}=`));
 }
 
-export function labelsOf(pod: Api.Pod | undefined): readonly string[] {
+export function labelsOf(pod: Stored.Pod | undefined): readonly string[] {
   return pairsWithoutHash(pod?.metadata.labels);
 }
 
 /** The ports on which a process listens, whatever the manifest declares. */
-export function socketsOf(world: World, pod: Api.Pod | undefined): readonly number[] {
+export function socketsOf(world: World, pod: Stored.Pod | undefined): readonly number[] {
   if (pod === undefined) return [];
-  const ports = containerPorts(world, pod.spec.nodeName ?? "", pod.metadata.uid ?? "");
+  const ports = containerPorts(world, pod.spec.nodeName ?? "", pod.metadata.uid);
   return ports.filter(({ isRefused }) => !isRefused).map(({ port }) => port);
 }
 

@@ -1,29 +1,29 @@
 // Looks up objects of the built-in kinds, with their types.
-import { type Api, objectAt, objectsIn, type World } from "@workbook/engine";
+import { objectAt, objectsIn, type Stored, type World } from "@workbook/engine";
 
 interface Kinds {
-  readonly configmaps: Api.ConfigMap;
-  readonly cronjobs: Api.CronJob;
-  readonly deployments: Api.Deployment;
-  readonly endpointslices: Api.EndpointSlice;
-  readonly events: Api.Event;
-  readonly horizontalpodautoscalers: Api.HorizontalPodAutoscaler;
-  readonly ingresses: Api.Ingress;
-  readonly jobs: Api.Job;
-  readonly namespaces: Api.Namespace;
-  readonly networkpolicies: Api.NetworkPolicy;
-  readonly nodes: Api.Node;
-  readonly persistentvolumeclaims: Api.PersistentVolumeClaim;
-  readonly persistentvolumes: Api.PersistentVolume;
-  readonly poddisruptionbudgets: Api.PodDisruptionBudget;
-  readonly pods: Api.Pod;
-  readonly priorityclasses: Api.PriorityClass;
-  readonly replicasets: Api.ReplicaSet;
-  readonly secrets: Api.Secret;
-  readonly serviceaccounts: Api.ServiceAccount;
-  readonly services: Api.Service;
-  readonly storageclasses: Api.StorageClass;
-  readonly validatingwebhookconfigurations: Api.ValidatingWebhookConfiguration;
+  readonly configmaps: Stored.ConfigMap;
+  readonly cronjobs: Stored.CronJob;
+  readonly deployments: Stored.Deployment;
+  readonly endpointslices: Stored.EndpointSlice;
+  readonly events: Stored.Event;
+  readonly horizontalpodautoscalers: Stored.HorizontalPodAutoscaler;
+  readonly ingresses: Stored.Ingress;
+  readonly jobs: Stored.Job;
+  readonly namespaces: Stored.Namespace;
+  readonly networkpolicies: Stored.NetworkPolicy;
+  readonly nodes: Stored.Node;
+  readonly persistentvolumeclaims: Stored.PersistentVolumeClaim;
+  readonly persistentvolumes: Stored.PersistentVolume;
+  readonly poddisruptionbudgets: Stored.PodDisruptionBudget;
+  readonly pods: Stored.Pod;
+  readonly priorityclasses: Stored.PriorityClass;
+  readonly replicasets: Stored.ReplicaSet;
+  readonly secrets: Stored.Secret;
+  readonly serviceaccounts: Stored.ServiceAccount;
+  readonly services: Stored.Service;
+  readonly storageclasses: Stored.StorageClass;
+  readonly validatingwebhookconfigurations: Stored.ValidatingWebhookConfiguration;
 }
 
 /** The others are in the core group. */

@@ -1,5 +1,5 @@
 // Reads the nodes and Pods that the drawings about the cluster share.
-import { type Api, milliValue, podStatusCell, viewFacts, type World } from "@workbook/engine";
+import { milliValue, podStatusCell, type Stored, viewFacts, type World } from "@workbook/engine";
 import { hasCondition, pairsOf } from "./groups.ts";
 import { listObjects } from "./lookup.ts";
 
@@ -34,12 +34,12 @@ export interface DrawnPod {
 
 export interface FoundPod {
   readonly pod: DrawnPod;
-  readonly object: Api.Pod;
+  readonly object: Stored.Pod;
   /** The kind of its workload, or `Pod`. */
   readonly kind: string;
 }
 
-export function nodeObjectsIn(world: World): readonly Api.Node[] {
+export function nodeObjectsIn(world: World): readonly Stored.Node[] {
   return listObjects(world, "nodes");
 }
 
@@ -54,9 +54,9 @@ export function nodesIn(world: World): readonly DrawnNode[] {
 /** The Pods outside the system's namespaces, or those of one namespace. */
 export function podsIn(world: World, namespace?: string): readonly FoundPod[] {
   return listObjects(world, "pods", namespace)
-    .filter(({ metadata }) => namespace !== undefined || metadata.namespace?.endsWith("-system") !== true)
+    .filter(({ metadata }) => namespace !== undefined || !metadata.namespace.endsWith("-system"))
     .map((object) => {
-      const { name = "", ownerReferences: [owner] = [], labels = {} } = object.metadata;
+      const { name, ownerReferences: [owner] = [], labels = {} } = object.metadata;
       const hash = labels["pod-template-hash"];
       const app = hash === undefined ? owner?.name : owner?.name.replace(`-${hash}`, "");
       const status = podStatusCell(object);
@@ -68,7 +68,7 @@ export function podsIn(world: World, namespace?: string): readonly FoundPod[] {
     });
 }
 
-function stateOf(pod: Api.Pod, cell: string): PodState {
+function stateOf(pod: Stored.Pod, cell: string): PodState {
   const { metadata, spec, status } = pod;
   if (metadata.deletionTimestamp !== undefined) return "stopping";
   if (status.phase === "Succeeded") return "done";
@@ -100,7 +100,7 @@ export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0);
 }
 
-export function requestOf({ spec }: Api.Pod, resource: Resource): number {
+export function requestOf({ spec }: Stored.Pod, resource: Resource): number {
   const ofPod = spec.resources?.requests?.[resource];
   if (ofPod !== undefined) return resourceAmountOf(resource, ofPod);
   return sum(spec.containers.map(({ resources }) => resourceAmountOf(resource, resources?.requests?.[resource])));

@@ -39,7 +39,7 @@ export function livesOf({ samples, lines }: SampledRun): readonly PodLife[] {
       return seconds === undefined ? [] : [{ from: at, to: at + seconds * 1000 }];
     });
     return {
-      name: pod.metadata.name ?? "",
+      name: pod.metadata.name,
       ip: activities.map((activity) => activity?.pod.status.podIP).find(Boolean),
       pod,
       activityAt,

@@ -1,5 +1,5 @@
 // A learner's controller: whether it runs, and how the number of Pods follows the desired one.
-import { type Api, trace, type World } from "@workbook/engine";
+import { type Stored, trace, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import { valueAt } from "../../../runtime/protocol/series.ts";
 import { worldAt } from "../../../runtime/simulation/timeline.ts";
@@ -43,7 +43,7 @@ function desiredIn(world: World, { configMap, key }: Options): number {
   return Number(findObject(world, "configmaps", configMap, "default")?.data?.[key]) || 0;
 }
 
-function podsIn(world: World, { app }: Options): readonly Api.Pod[] {
+function podsIn(world: World, { app }: Options): readonly Stored.Pod[] {
   const pods = listObjects(world, "pods", "default");
   return pods.filter(({ metadata }) => metadata.labels?.["app"] === app && metadata.deletionTimestamp === undefined);
 }

@@ -1,5 +1,5 @@
 // Reads Ingresses and HTTPRoutes as one kind of thing, and finds the rule that a request matches.
-import { type Api, type KubernetesObject, objectAt, objectsIn, type World } from "@workbook/engine";
+import { type Api, type StoredObject, objectAt, objectsIn, type Stored, type World } from "@workbook/engine";
 import { listObjects } from "../reading/lookup.ts";
 import { matchesPath } from "./matches-path.ts";
 import type { Router, Rule, Target } from "./model.ts";
@@ -19,7 +19,7 @@ interface RouteRule {
   readonly backendRefs?: readonly { readonly name: string; readonly port?: number; readonly weight?: number }[];
 }
 
-type Route = KubernetesObject & {
+type Route = StoredObject & {
   readonly spec: {
     readonly parentRefs?: readonly {
       readonly name: string;
@@ -35,7 +35,7 @@ type Route = KubernetesObject & {
   };
 };
 
-type Gateway = KubernetesObject & {
+type Gateway = StoredObject & {
   readonly spec: {
     readonly listeners: readonly {
       readonly name: string;
@@ -55,7 +55,7 @@ export function routersIn(world: World, namespace: string): readonly Router[] {
   ];
 }
 
-function ingressOf(world: World, { metadata: { name = "" }, spec }: Api.Ingress): Router {
+function ingressOf(world: World, { metadata: { name }, spec }: Stored.Ingress): Router {
   const id = `Ingress/${name}`;
   const targetsOf = ({ service }: Api.IngressBackend): readonly Target[] =>
     service === undefined
@@ -88,7 +88,7 @@ function ingressOf(world: World, { metadata: { name = "" }, spec }: Api.Ingress)
   };
 }
 
-function routeOf(world: World, { metadata: { name = "", namespace = "" }, spec, status }: Route): Router {
+function routeOf(world: World, { metadata: { name, namespace = "" }, spec, status }: Route): Router {
   const id = `HTTPRoute/${name}`;
   const parent = spec.parentRefs?.[0]?.name ?? "";
   const gateway = objectAt(world, { group: GATEWAY_GROUP, plural: "gateways", namespace, name: parent });

@@ -1,4 +1,4 @@
-import { type Api, objectsIn, type World } from "@workbook/engine";
+import { objectsIn, type Stored, type World } from "@workbook/engine";
 import { appNameOf, pairsOf, socketsOf } from "../reading/groups.ts";
 import { findObject } from "../reading/lookup.ts";
 import type { Link, ServiceMark, Target } from "./model.ts";
@@ -23,9 +23,9 @@ export function serviceOf(world: World, namespace: string, target: Omit<Target, 
   };
 }
 
-function linksOf(world: World, { metadata: { name, namespace = "" } }: Api.Service, portName: string): readonly Link[] {
+function linksOf(world: World, { metadata: { name, namespace } }: Stored.Service, portName: string): readonly Link[] {
   const slices = objectsIn(world, { group: "discovery.k8s.io", plural: "endpointslices", namespace });
-  const ends = (slices as readonly Api.EndpointSlice[])
+  const ends = (slices as readonly Stored.EndpointSlice[])
     .filter(({ metadata }) => metadata.labels?.["kubernetes.io/service-name"] === name)
     .flatMap(({ endpoints, ports }) => {
       const port = ports?.find((entry) => (entry.name ?? "") === portName)?.port;

@@ -1,5 +1,5 @@
 // Before a rollout, the Service and its Pods. Afterward, a chart of the first replacement.
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Bar, Chart, Diagram, Link, Note, Part, Row, Sample, Span } from "../sketch/model.ts";
 import { isReady, lookOf } from "../sketch/pods.ts";
@@ -17,7 +17,7 @@ const LANES = { traffic: [0, 2], process: [1, 2] } as const;
 const BLIP_MILLIS = 100;
 
 /** It has a seat for each wanted endpoint, and up to as many again for a surge. */
-export function serviceDiagram(pods: readonly Api.Pod[], { app, service, endpoints }: Options): Diagram {
+export function serviceDiagram(pods: readonly Stored.Pod[], { app, service, endpoints }: Options): Diagram {
   const rows = Math.max(endpoints, Math.min(pods.length, 2 * endpoints));
   const middle = (rows - 1) / 2;
   const parts: Part[] = [

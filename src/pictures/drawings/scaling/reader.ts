@@ -1,5 +1,5 @@
 // A Deployment's Pods over time, below the number that is called for.
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { Picture } from "../../../runtime/protocol/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
@@ -70,7 +70,7 @@ function scalingOf(recorded: RecordedRun, picture: Picture): PictureResult<Scali
   };
 }
 
-function windowsOf({ spec }: Api.HorizontalPodAutoscaler, demand: readonly ValueSpan<number>[]): readonly Span[] {
+function windowsOf({ spec }: Stored.HorizontalPodAutoscaler, demand: readonly ValueSpan<number>[]): readonly Span[] {
   const seconds = spec.behavior?.scaleDown?.stabilizationWindowSeconds ?? DEFAULT_WINDOW_SECONDS;
   const falls = demand.filter(({ value }, index) => value < (demand[index - 1]?.value ?? 0));
   return seconds === 0 ? [] : falls.map(({ from }) => ({ from, to: from + seconds * 1000 }));

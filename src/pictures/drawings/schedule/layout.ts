@@ -1,5 +1,5 @@
 // A row for each run of a CronJob, and one for a run that hangs.
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { Bar, Chart, Note, Row, Span } from "../sketch/model.ts";
 import { say, secondsIn, toneOf } from "../sketch/reading.ts";
 
@@ -7,7 +7,7 @@ export interface Schedule {
   readonly now: number;
   readonly runs: readonly JobRun[];
   readonly hung: HungRun | undefined;
-  readonly spec: Api.CronJob["spec"] | undefined;
+  readonly spec: Stored.CronJob["spec"] | undefined;
   /** The names of the fields are for the learner to find. */
   readonly showsFields: boolean;
 }

@@ -1,5 +1,5 @@
 // The runs of a CronJob over time, and what becomes of one that hangs.
-import { type Api, trace, type World } from "@workbook/engine";
+import { type Stored, trace, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { hinted, printed } from "../reading/clues.ts";
@@ -88,7 +88,7 @@ function hadEnded(world: World, uid: string | undefined): boolean {
   );
 }
 
-function endingOf(world: World, job: Api.Job | undefined): Ending | undefined {
+function endingOf(world: World, job: Stored.Job | undefined): Ending | undefined {
   const end = job?.status?.conditions?.find(
     ({ type, status }) => (type === "Complete" || type === "Failed") && status === "True",
   );
@@ -113,7 +113,7 @@ function hungRun(world: World, name: string, { after, withinSeconds }: NonNullab
   return { millis, state: ending?.state ?? "running", limitSeconds: withinSeconds };
 }
 
-function knowsFields({ hasSeen }: PictureRun, spec: Api.CronJob["spec"] | undefined): boolean {
+function knowsFields({ hasSeen }: PictureRun, spec: Stored.CronJob["spec"] | undefined): boolean {
   const isSet = spec?.jobTemplate.spec?.activeDeadlineSeconds !== undefined && spec.concurrencyPolicy !== "Allow";
   return isSet || hasSeen([printed(/concurrency ?policy/i), hinted("concurrencyPolicy")]);
 }

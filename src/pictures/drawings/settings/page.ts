@@ -1,5 +1,5 @@
 // Reads a page in its ConfigMap, the mounts that should bring it to the server, and what is served.
-import type { Api, World } from "@workbook/engine";
+import type { Api, Stored, World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
@@ -51,7 +51,7 @@ function storedPage(world: World, configMap: string, key: string): string {
   return firstLineOf(findObject(world, "configmaps", configMap, "default")?.data?.[key] ?? "");
 }
 
-function configMapsIn(pod: Api.Pod | undefined, mount: Api.VolumeMount): readonly string[] {
+function configMapsIn(pod: Stored.Pod | undefined, mount: Api.VolumeMount): readonly string[] {
   const volume = pod?.spec.volumes?.find(({ name }) => name === mount.name);
   return [volume, ...(volume?.projected?.sources ?? [])].flatMap((source) => source?.configMap?.name ?? []);
 }

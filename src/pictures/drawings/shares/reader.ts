@@ -38,7 +38,7 @@ function contentIn(world: World, options: Options): SharesContent {
   const pods = allPodsOf(world, { name: app }).flatMap((pod, index) => {
     const mark = marks[index];
     // Each response has the name of its Pod.
-    const requests = stdout.split(pod.metadata.name ?? "").length - 1;
+    const requests = stdout.split(pod.metadata.name).length - 1;
     return mark === undefined || !isLasting(pod) ? [] : [{ ...mark, requests }];
   });
   const { selector, links } = serviceOf(world, NAMESPACE, { service, port: undefined });

@@ -1,5 +1,5 @@
 // What happened on a bad day, which all rows of the shop's chart share.
-import { type Api, trace, type TraceLine, type World } from "@workbook/engine";
+import { type Stored, trace, type TraceLine, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
 import { listObjects } from "../reading/lookup.ts";
 import type { Mark, Span } from "../sketch/model.ts";
@@ -17,8 +17,8 @@ export interface Day extends Span {
   readonly drainedAt: number | undefined;
   readonly concernsNodes: boolean;
   readonly deletedClaims: readonly { readonly name: string; readonly at: number }[];
-  readonly backups: readonly Api.CronJob[];
-  readonly autoscaler: Api.HorizontalPodAutoscaler | undefined;
+  readonly backups: readonly Stored.CronJob[];
+  readonly autoscaler: Stored.HorizontalPodAutoscaler | undefined;
 }
 
 export function readDay(run: PictureRun, span: Span, outcome: Outcome): Day {
@@ -47,13 +47,13 @@ export function readDay(run: PictureRun, span: Span, outcome: Outcome): Day {
 }
 
 function deletedClaimsOf(run: PictureRun, lines: readonly TraceLine[], { from }: Span): Day["deletedClaims"] {
-  const claimsIn = (world: World): readonly Api.PersistentVolumeClaim["metadata"][] =>
+  const claimsIn = (world: World): readonly Stored.PersistentVolumeClaim["metadata"][] =>
     listObjects(world, "persistentvolumeclaims", "default")
       .map(({ metadata }) => metadata)
       .filter(({ deletionTimestamp }) => deletionTimestamp === undefined);
   return claimsIn(answeredWorld(run))
     .filter(({ uid }) => !claimsIn(run.world).some((kept) => kept.uid === uid))
-    .map(({ name = "", uid }) => ({ name, at: lines.find(({ object }) => object?.uid === uid)?.at ?? from }));
+    .map(({ name, uid }) => ({ name, at: lines.find(({ object }) => object?.uid === uid)?.at ?? from }));
 }
 
 function isByPerson({ facts }: TraceLine): boolean {

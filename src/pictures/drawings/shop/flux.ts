@@ -1,5 +1,5 @@
 // Reads the objects with which Flux delivers both shops, and when a commit reached each.
-import { type Api, hostedFiles, type KubernetesObject, objectsIn, type World } from "@workbook/engine";
+import { hostedFiles, type StoredObject, objectsIn, type Stored, type World } from "@workbook/engine";
 import { valuesAt } from "@workbook/labs";
 import { historyOf } from "../../worker/views/history.ts";
 import type { PictureRun } from "../contract.ts";
@@ -21,7 +21,7 @@ export interface FluxObject {
 export interface DeliveredShop {
   readonly name: string;
   readonly kustomization: FluxObject | undefined;
-  readonly pods: readonly Api.Pod[];
+  readonly pods: readonly Stored.Pod[];
   readonly isStarting: boolean;
 }
 
@@ -72,7 +72,7 @@ export function readCommit(run: PictureRun): Commit {
   };
 }
 
-function stateOf(object: KubernetesObject | undefined): FluxObject | undefined {
+function stateOf(object: StoredObject | undefined): FluxObject | undefined {
   if (object === undefined) return undefined;
   const conditions = valuesAt(object, "status.conditions.*") as readonly Readonly<Record<string, string>>[];
   const { status, message = "" } = conditions.find(({ type }) => type === "Ready") ?? {};
@@ -84,16 +84,16 @@ function filesIn(world: World): string {
   return JSON.stringify([...(hostedFiles(world, "shop") ?? [])]);
 }
 
-function sourceIn(world: World): KubernetesObject | undefined {
+function sourceIn(world: World): StoredObject | undefined {
   return objectsIn(world, { group: "source.toolkit.fluxcd.io", plural: "gitrepositories" })[0];
 }
 
-function kustomizationIn(world: World, directory: string): KubernetesObject | undefined {
+function kustomizationIn(world: World, directory: string): StoredObject | undefined {
   const all = objectsIn(world, { group: "kustomize.toolkit.fluxcd.io", plural: "kustomizations" });
   return all.find((one) => textAt(one, "spec.path").includes(directory));
 }
 
-function textAt(object: KubernetesObject | undefined, path: string): string {
+function textAt(object: StoredObject | undefined, path: string): string {
   const [value] = valuesAt(object, path);
   return typeof value === "string" ? value : "";
 }

@@ -1,5 +1,5 @@
 // The containers that ran on the day, from their start to their exit.
-import type { Api, PodActivity } from "@workbook/engine";
+import type { Api, PodActivity, Stored } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
 import { listObjects } from "../reading/lookup.ts";
 import { type ContainerRun, containerRunsOf, lastSeen } from "../sketch/container-runs.ts";
@@ -33,7 +33,7 @@ export function livesOf(run: PictureRun, day: Span): readonly Life[] {
     .toSorted((one, other) => one.from - other.from);
 }
 
-function lifeOf(run: PictureRun, life: ContainerRun, { metadata, spec: podSpec }: Api.Pod): Life {
+function lifeOf(run: PictureRun, life: ContainerRun, { metadata, spec: podSpec }: Stored.Pod): Life {
   const spec = [...(podSpec.initContainers ?? []), ...podSpec.containers].find(({ name }) => name === life.container);
   const command = [...(spec?.command ?? []), ...(spec?.args ?? [])];
   const program = command.includes("migrate") ? "migrate" : metadata.labels?.["app"];

@@ -1,5 +1,5 @@
 // Reads the shop's parts. Whether one reaches the next is read from the shop's own page.
-import type { Api, World } from "@workbook/engine";
+import type { Stored, World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun } from "../contract.ts";
 import { isReadyAndLasting } from "../reading/groups.ts";
@@ -19,7 +19,7 @@ export interface Shop {
 
 export interface ShopPart {
   readonly name: PartName;
-  readonly pods: readonly Api.Pod[];
+  readonly pods: readonly Stored.Pod[];
   readonly isMissing: boolean;
   /** Undefined if the page does not know. */
   readonly isReached: boolean | undefined;
@@ -66,11 +66,11 @@ function isReachedOn(page: string, name: PartName): boolean | undefined {
   return state === undefined ? undefined : state === "ok";
 }
 
-export function podsLabeled(world: World, app: string): readonly Api.Pod[] {
+export function podsLabeled(world: World, app: string): readonly Stored.Pod[] {
   return listObjects(world, "pods", "default").filter(({ metadata }) => metadata.labels?.["app"] === app);
 }
 
-export function cronJobsLabeled(world: World, app: string): readonly Api.CronJob[] {
+export function cronJobsLabeled(world: World, app: string): readonly Stored.CronJob[] {
   const cronJobs = listObjects(world, "cronjobs", "default");
   return cronJobs.filter(({ spec }) => spec.jobTemplate.spec?.template.metadata?.labels?.["app"] === app);
 }

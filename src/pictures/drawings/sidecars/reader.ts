@@ -1,5 +1,5 @@
 // The containers of a Job's Pod: the files that they hand to each other, and when each one runs.
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { hinted, printed } from "../reading/clues.ts";
@@ -40,7 +40,7 @@ function read(run: PictureRun, options: Options): Reading {
   };
 }
 
-function findContainer(pod: Api.Pod | undefined, wantedName: string): Pick<Member, "spec" | "runsAs"> {
+function findContainer(pod: Stored.Pod | undefined, wantedName: string): Pick<Member, "spec" | "runsAs"> {
   const init = pod?.spec.initContainers?.find(({ name }) => name === wantedName);
   if (init !== undefined) return { spec: init, runsAs: init.restartPolicy === "Always" ? "sidecar" : "init" };
   const spec = pod?.spec.containers.find(({ name }) => name === wantedName);

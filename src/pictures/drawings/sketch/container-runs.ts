@@ -34,7 +34,7 @@ export function containerRunsOf(run: PictureRun, app: string | undefined, option
     const latestIds = new Map<string, string>();
     for (const line of trace(run.world)) {
       const { reason, facts = {}, object, actor, at } = line;
-      const [node = ""] = actor.split("/");
+      const [node] = actor.split("/");
       const nodeAndName = `${node} ${containerOf(line)}`;
       if (reason === "ContainerStarted") latestIds.set(nodeAndName, String(facts["id"]));
       if (reason === "Started" && object !== undefined && (app === undefined || beginsWithName(object.name, app))) {

@@ -1,5 +1,5 @@
 // Finds an application's Pods, and says how they are.
-import { type Api, parseYaml, podStatusCell, type World } from "@workbook/engine";
+import { type Api, parseYaml, podStatusCell, type Stored, type World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
 import { hasCondition } from "../reading/groups.ts";
 import { listObjects } from "../reading/lookup.ts";
@@ -13,29 +13,27 @@ export function beginsWithName(name: string | undefined, app: string): boolean {
 }
 
 /** The Pods that are not being deleted, newest first. */
-export function lastingPodsOf(world: World, app: string, namespace = "default"): readonly Api.Pod[] {
+export function lastingPodsOf(world: World, app: string, namespace = "default"): readonly Stored.Pod[] {
   return listObjects(world, "pods", namespace)
     .filter(({ metadata }) => beginsWithName(metadata.name, app) && metadata.deletionTimestamp === undefined)
-    .toSorted(
-      (a, b) => Date.parse(b.metadata.creationTimestamp ?? "") - Date.parse(a.metadata.creationTimestamp ?? ""),
-    );
+    .toSorted((a, b) => Date.parse(b.metadata.creationTimestamp) - Date.parse(a.metadata.creationTimestamp));
 }
 
-export function isReady(pod: Api.Pod | undefined): boolean {
+export function isReady(pod: Stored.Pod | undefined): boolean {
   return hasCondition(pod, "Ready");
 }
 
 /** The statuses of a Pod that a kubelet is starting. A `Pending` Pod may never get that far. */
 const STARTING_ON_NODE = /^(?:ContainerCreating|PodInitializing|Running|Init:\d)/;
 
-export function lookOf(pod: Api.Pod | undefined): Look {
+export function lookOf(pod: Stored.Pod | undefined): Look {
   if (pod === undefined) return "dashed";
   if (isReady(pod)) return "solid";
   return isStarting(pod) ? "outline" : "failing";
 }
 
 /** Whether a Pod that is not ready has met no error so far. */
-export function isStarting(pod: Api.Pod): boolean {
+export function isStarting(pod: Stored.Pod): boolean {
   const status = podStatusCell(pod);
   return STARTING_ON_NODE.test(status) || status === "Pending";
 }
@@ -43,7 +41,7 @@ export function isStarting(pod: Api.Pod): boolean {
 export type PodAppearance = Pick<Part, "shape" | "look" | "note" | "tone">;
 
 /** A Pod that is starting on a node is a fault only once a check has failed. A `Pending` one is a fault at once. */
-export function podState({ moment }: PictureRun, pod: Api.Pod | undefined): PodAppearance {
+export function podState({ moment }: PictureRun, pod: Stored.Pod | undefined): PodAppearance {
   const look = lookOf(pod);
   if (pod === undefined) return { shape: "pod", look, note: say("noPod"), tone: "bad" };
   if (isReady(pod)) return { shape: "pod", look, note: say("ready") };
@@ -53,7 +51,7 @@ export function podState({ moment }: PictureRun, pod: Api.Pod | undefined): PodA
 }
 
 /** The first line of the page on port 80, which is empty without a response. */
-export function pageServedBy(world: World, pod: Api.Pod | undefined): string {
+export function pageServedBy(world: World, pod: Stored.Pod | undefined): string {
   const { name, namespace } = pod?.metadata ?? {};
   return firstLineOf(tryLines(world, `kubectl exec -n ${namespace} ${name} -- curl -s localhost`).stdout);
 }

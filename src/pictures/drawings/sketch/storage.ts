@@ -1,22 +1,22 @@
 // Claims and volumes as parts of a diagram.
-import type { Api, World } from "@workbook/engine";
+import type { Stored, World } from "@workbook/engine";
 import type { Phrase } from "../../text/sketch.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
 import type { Unplaced } from "./model.ts";
 import { MISSING, say } from "./reading.ts";
 
-export function claimIn(world: World, name: string, namespace = "default"): Api.PersistentVolumeClaim | undefined {
+export function claimIn(world: World, name: string, namespace = "default"): Stored.PersistentVolumeClaim | undefined {
   return findObject(world, "persistentvolumeclaims", name, namespace);
 }
 
-export function volumesIn(world: World): readonly Api.PersistentVolume[] {
+export function volumesIn(world: World): readonly Stored.PersistentVolume[] {
   return listObjects(world, "persistentvolumes");
 }
 
 export function boundVolume(
   world: World,
-  claim: Api.PersistentVolumeClaim | undefined,
-): Api.PersistentVolume | undefined {
+  claim: Stored.PersistentVolumeClaim | undefined,
+): Stored.PersistentVolume | undefined {
   return claim?.status?.phase === "Bound"
     ? volumesIn(world).find(({ metadata }) => metadata.name === claim.spec.volumeName)
     : undefined;
@@ -25,7 +25,7 @@ export function boundVolume(
 /** A longer name leaves no room for its kind. */
 const PREFIXED_LENGTH_MAX = 10;
 
-export function claimPart(name: string, claim: Api.PersistentVolumeClaim | undefined): Unplaced {
+export function claimPart(name: string, claim: Stored.PersistentVolumeClaim | undefined): Unplaced {
   const part = {
     id: `claim ${name}`,
     shape: "claim",
@@ -39,6 +39,6 @@ export function claimPart(name: string, claim: Api.PersistentVolumeClaim | undef
 }
 
 /** A provisioner's name for a volume says nothing. */
-export function volumeName({ metadata: { name = "" } }: Api.PersistentVolume): Phrase {
+export function volumeName({ metadata: { name } }: Stored.PersistentVolume): Phrase {
   return name.startsWith("pvc-") ? say("volume") : name;
 }

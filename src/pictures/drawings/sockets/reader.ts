@@ -23,7 +23,7 @@ function read(run: PictureRun, options: PictureOptions["sockets"]): Facts {
   return {
     hasPod: pod !== undefined,
     isReady: isReady(pod),
-    binds: pod === undefined ? [] : containerPorts(world, pod.spec.nodeName ?? "", pod.metadata.uid ?? ""),
+    binds: pod === undefined ? [] : containerPorts(world, pod.spec.nodeName ?? "", pod.metadata.uid),
     containers: containers.map((container) => ({
       name: container.name,
       // Which ports a planned Pod wants is for the learner to predict, and a probe's target would tell.

@@ -14,7 +14,7 @@ export function ruleText(rule: string): string {
 function peerText(peer: string): string {
   if (peer === "") return labPictureText.anyPeer();
   if (/^[\d.]+\/\d/.test(peer)) return peer;
-  const [namespace = "", ...labels] = peer.split("/");
+  const [namespace, ...labels] = peer.split("/");
   return labels.length === 0
     ? labPictureText.anyPodIn({ namespace })
     : labPictureText.podsIn({ labels: labels.join("/"), namespace });

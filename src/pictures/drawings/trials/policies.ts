@@ -1,5 +1,5 @@
 // The rules of the NetworkPolicies that decide a connection.
-import { type Api, openPorts, type PolicyPeer, type World } from "@workbook/engine";
+import { type Api, openPorts, type PolicyPeer, type Stored, type World } from "@workbook/engine";
 import { checkOf } from "../gates/connection.ts";
 import { pairsOf } from "../reading/groups.ts";
 import { findObject, listObjects } from "../reading/lookup.ts";
@@ -60,7 +60,7 @@ function withFaults({ terms, admits }: Allowance): readonly Term[] {
   return terms.map((term) => ({ ...term, isAtFault: term.text === "" || !hasWildcard }));
 }
 
-function podOf(world: World, { name, namespace = "default" }: Party): Api.Pod | undefined {
+function podOf(world: World, { name, namespace = "default" }: Party): Stored.Pod | undefined {
   return listObjects(world, "pods", namespace).find(
     ({ metadata }) => metadata.name === name || metadata.labels?.["app"] === name,
   );
@@ -85,7 +85,7 @@ function allowancesOf(
 ): readonly Allowance[] | undefined {
   const pod = podOf(world, direction === "ingress" ? to : from);
   if (pod === undefined || checkOf(world, pod, direction).rule === undefined) return undefined;
-  const { namespace = "" } = pod.metadata;
+  const { namespace } = pod.metadata;
   const namespaces = listObjects(world, "namespaces");
   const policies = listObjects(world, "networkpolicies", namespace);
   const port = Number(label.slice(1));
@@ -105,7 +105,7 @@ function allowancesOf(
           ({ protocol, first, last }) => protocol === "TCP" && (isAnyPort || (first <= port && port <= last)),
         );
         const terms = termsOf(peer, rule, namespace);
-        return { policy: policy.metadata.name ?? "", terms, admitsPeer: ranges.length > 0, admits };
+        return { policy: policy.metadata.name, terms, admitsPeer: ranges.length > 0, admits };
       }),
     );
   });

@@ -59,7 +59,7 @@ function senderOf(name: string): Party {
 }
 
 function partyOf(endpoint: string, world?: World): Party {
-  const [namespace = "", name] = endpoint.split("/");
+  const [namespace, name] = endpoint.split("/");
   if (name !== undefined) return { kind: "pod", name, namespace: namespace === "default" ? undefined : namespace };
   const isNode = world?.topology.nodes.some((node) => node.name === endpoint.split(":")[0]) === true;
   return { kind: isNode ? "node" : "place", name: endpoint };

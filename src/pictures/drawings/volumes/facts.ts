@@ -1,4 +1,4 @@
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Cover } from "../reading/sight.ts";
 import type { PodAppearance } from "../sketch/pods.ts";
@@ -19,19 +19,19 @@ export interface Chain {
   readonly file: { readonly text: string | undefined; readonly isGood: boolean } | undefined;
   /** Undefined without a Pod. */
   readonly usesClaim: boolean | undefined;
-  readonly claim: Api.PersistentVolumeClaim | undefined;
+  readonly claim: Stored.PersistentVolumeClaim | undefined;
   /** Whether the claim and its volume are still for the learner to find. */
   readonly hidesClaim: boolean;
-  readonly bound: Api.PersistentVolume | undefined;
+  readonly bound: Stored.PersistentVolume | undefined;
   /** The same volume in the untouched lab, unless it is new. */
-  readonly boundAtStart: Api.PersistentVolume | undefined;
+  readonly boundAtStart: Stored.PersistentVolume | undefined;
   /** The volume that the claim names, or that names the claim. */
-  readonly askedFor: Api.PersistentVolume | undefined;
+  readonly askedFor: Stored.PersistentVolume | undefined;
 }
 
 /** A volume that is not bound. */
 export interface Spare {
-  readonly volume: Api.PersistentVolume;
+  readonly volume: Stored.PersistentVolume;
   /** Whether a claim is waiting for it. */
   readonly isNeeded: boolean;
   readonly cover?: Cover | undefined;

@@ -1,5 +1,5 @@
 // A row for each Pod: the way from the file that it reads, through its claim, to the volume that holds it.
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import { countWhere } from "../reading/measures.ts";
 import { gridOf } from "../sketch/grid.ts";
 import { baseName } from "../sketch/images.ts";
@@ -45,8 +45,8 @@ export function layOut(facts: Facts, path: string): Reading {
   };
 }
 
-function diskOf(volume: Api.PersistentVolume): Unplaced {
-  return { id: volume.metadata.name ?? "", shape: "disk", name: volumeName(volume) };
+function diskOf(volume: Stored.PersistentVolume): Unplaced {
+  return { id: volume.metadata.name, shape: "disk", name: volumeName(volume) };
 }
 
 /** A volume is judged only once a Pod has read from it. An old one is wrong for a Pod that must start empty. */

@@ -1,5 +1,5 @@
 // The file that each Pod reads, its claim, and the volumes that are or could be bound to that.
-import type { Api, World } from "@workbook/engine";
+import type { Stored, World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { printed, reading } from "../reading/clues.ts";
@@ -64,13 +64,13 @@ function chainOf(run: PictureRun, mount: Mount, { namespace, file, hiddenAtFirst
 }
 
 /** Without `matches`, the task wants the file to be absent. */
-function readFile(world: World, { metadata }: Api.Pod, path: string, mount: Mount): Chain["file"] {
+function readFile(world: World, { metadata }: Stored.Pod, path: string, mount: Mount): Chain["file"] {
   const { stdout, exitCode } = tryLines(world, `kubectl exec -n ${metadata.namespace} ${metadata.name} -- cat ${path}`);
   const text = exitCode === 0 ? firstLineOf(stdout) : undefined;
   return { text, isGood: mount.matches === undefined ? text === undefined : matches(mount.matches, stdout) };
 }
 
-function isAskedFor({ metadata, spec }: Api.PersistentVolume, claim: Api.PersistentVolumeClaim): boolean {
+function isAskedFor({ metadata, spec }: Stored.PersistentVolume, claim: Stored.PersistentVolumeClaim): boolean {
   return claim.spec.volumeName === undefined
     ? spec.claimRef?.name === claim.metadata.name
     : claim.spec.volumeName === metadata.name;

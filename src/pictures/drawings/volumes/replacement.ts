@@ -1,5 +1,5 @@
 // One Pod writes a file and is deleted. Does its replacement find that file?
-import type { Api, World } from "@workbook/engine";
+import type { Api, Stored, World } from "@workbook/engine";
 import type { PictureRun } from "../contract.ts";
 import { findObject } from "../reading/lookup.ts";
 import { tryLines, whileSame } from "../sketch/commands.ts";
@@ -12,9 +12,9 @@ export interface Replacement {
   /** The type of the volume that has the file, such as `emptyDir`. */
   readonly volumeType: string | undefined;
   readonly usesClaim: boolean;
-  readonly claim: Api.PersistentVolumeClaim | undefined;
+  readonly claim: Stored.PersistentVolumeClaim | undefined;
   readonly hasClass: boolean;
-  readonly volume: Api.PersistentVolume | undefined;
+  readonly volume: Stored.PersistentVolume | undefined;
   /** Undefined until the Pod is ready. */
   readonly trial: { readonly isWritten: boolean; readonly isKept: boolean } | undefined;
 }
@@ -35,7 +35,7 @@ export function readReplacement(run: PictureRun, mount: Mount, file: string): Re
   };
 }
 
-function sourceOf({ spec }: Api.Pod, file: string): Api.Volume | undefined {
+function sourceOf({ spec }: Stored.Pod, file: string): Api.Volume | undefined {
   const mount = spec.containers[0]?.volumeMounts?.find(({ mountPath }) => file.startsWith(mountPath));
   return spec.volumes?.find(({ name }) => name === mount?.name);
 }

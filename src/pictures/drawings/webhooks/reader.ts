@@ -1,4 +1,13 @@
-import { type Api, exec, matchesLabels, objectAt, requestsSince, selectorOfObject, type World } from "@workbook/engine";
+import {
+  type Api,
+  exec,
+  matchesLabels,
+  objectAt,
+  requestsSince,
+  selectorOfObject,
+  type Stored,
+  type World,
+} from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../contract.ts";
 import { forksOf, withSpare } from "../reading/commands.ts";
@@ -45,7 +54,7 @@ function read({ world, moment, hasSeen }: PictureRun, options: Options): Webhook
 function webhooksIn(world: World): ReadonlyMap<string, Api.ValidatingWebhook> {
   const configurations = listObjects(world, "validatingwebhookconfigurations");
   return new Map(
-    configurations.flatMap(({ metadata: { name = "" }, webhooks: [first] = [] }) => (first ? [[name, first]] : [])),
+    configurations.flatMap(({ metadata: { name }, webhooks: [first] = [] }) => (first ? [[name, first]] : [])),
   );
 }
 
@@ -73,7 +82,7 @@ function selectorTerms({ matchLabels, matchExpressions = [] }: Api.LabelSelector
 }
 
 function outageOf(world: World, { clientConfig: { service, caBundle } }: Api.ValidatingWebhook): Outage | undefined {
-  const object = service && (objectAt(world, { plural: "services", ...service }) as Api.Service | undefined);
+  const object = service && (objectAt(world, { plural: "services", ...service }) as Stored.Service | undefined);
   const pods = listObjects(world, "pods", service?.namespace ?? "");
   const selector = object && selectorOfObject({ matchLabels: object.spec.selector ?? {} });
   if (

@@ -1,5 +1,5 @@
 // Where the API server has a StatefulSet's only Pod, and where its container really runs.
-import type { Api } from "@workbook/engine";
+import type { Stored } from "@workbook/engine";
 import type { Reader } from "../contract.ts";
 import { allOf } from "../reading/clues.ts";
 import { hasCondition } from "../reading/groups.ts";
@@ -39,7 +39,7 @@ function overlapsNext(life: ContainerRun, lives: readonly ContainerRun[]): boole
   return next !== undefined && next.from < (life.exit?.at ?? Infinity);
 }
 
-function statusOf(node: Api.Node | undefined): NodeFacts["status"] {
+function statusOf(node: Stored.Node | undefined): NodeFacts["status"] {
   if (node === undefined) return undefined;
   return hasCondition(node, "Ready") ? "Ready" : "NotReady";
 }

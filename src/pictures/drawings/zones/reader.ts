@@ -1,5 +1,5 @@
 // Where Pods are placed during a run, and which nodes have power.
-import { type Api, type Health, viewFacts, type World } from "@workbook/engine";
+import { type Health, type Stored, viewFacts, type World } from "@workbook/engine";
 import type { PictureResult, Reader, RecordedRun } from "../contract.ts";
 import { podsIn } from "../reading/cluster-facts.ts";
 import { listObjects } from "../reading/lookup.ts";
@@ -47,11 +47,11 @@ function zonesOf(run: RecordedRun): PictureResult<ZonesPicture> {
   return { data: { nodes, rule: ruleOf(world), scenes }, facts: { survivors }, reveal: REVEAL };
 }
 
-function nodeOf({ metadata, spec }: Api.Node): ZoneNode {
+function nodeOf({ metadata, spec }: Stored.Node): ZoneNode {
   const taints = (spec?.taints ?? []).filter(({ key }) => !key.startsWith("node.kubernetes.io/"));
   const strength = taints.every(({ effect }) => effect === "PreferNoSchedule") ? "soft" : "hard";
   return {
-    name: metadata.name ?? "",
+    name: metadata.name,
     zone: metadata.labels?.[ZONE],
     taint: taints.length === 0 ? undefined : strength,
     taintKey: taints[0]?.key ?? "",

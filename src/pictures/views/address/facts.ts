@@ -10,7 +10,7 @@ export interface ParsedAddress {
 
 /** The address, or a sentence that says what is wrong with the text. */
 export function readAddress(text: string): ParsedAddress | string {
-  const [ip = "", prefix, ...rest] = text.trim().split("/");
+  const [ip, prefix, ...rest] = text.trim().split("/");
   const address = parseIpv4(ip);
   const large = ip.split(".").find((part) => /^\d+$/.test(part) && Number(part) > 255);
   if (large !== undefined) return detailViewsText.tooLarge({ number: large });

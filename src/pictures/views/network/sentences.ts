@@ -188,7 +188,7 @@ function explainRoute({ hop: { after, decision, match = "", namespace }, earlier
 }
 
 function explainNeighbor({ hop: { decision, match = "" } }: Context): Meaning {
-  const facts = { ip: match.split(" ")[0] ?? "" };
+  const facts = { ip: match.split(" ")[0] };
   if (decision === "dropped") return drop("noArpReply", "arp", facts);
   if (decision === "missing") return { detail: "arp", title: "arpNeeded", text: "waitsForArp", facts };
   return { detail: "arp", title: "arpCache", text: "inArpCache", match: "arp", facts };

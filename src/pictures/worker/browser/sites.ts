@@ -1,5 +1,5 @@
 // Finds the addresses at which a cluster may serve pages.
-import { type KubernetesObject, objectsIn, type World } from "@workbook/engine";
+import { type StoredObject, objectsIn, type World } from "@workbook/engine";
 
 /** A host name of an Ingress or an HTTPRoute, with the address that its DNS record would have. */
 export interface NamedHost {
@@ -68,8 +68,7 @@ export function namedHostsOf(world: World): readonly NamedHost[] {
   const ofIngresses = listed<Ingress>(world, "ingresses", "networking.k8s.io").flatMap((ingress) =>
     withAddress(ingress.spec?.rules?.map(({ host = "" }) => host) ?? [""], loadBalancerOf(ingress)),
   );
-  const gateways = objectsIn(world, { plural: "gateways", group: GATEWAY_API }) as readonly (KubernetesObject &
-    Gateway)[];
+  const gateways = objectsIn(world, { plural: "gateways", group: GATEWAY_API }) as readonly (StoredObject & Gateway)[];
   const ofRoutes = listed<Route>(world, "httproutes", GATEWAY_API).flatMap(({ metadata, spec }) => {
     const [parent] = spec?.parentRefs ?? [];
     const gateway = gateways.find(
@@ -103,7 +102,7 @@ function tcpPortsOf({ spec }: Service): NonNullable<NonNullable<Service["spec"]>
   return (spec?.ports ?? []).filter(({ protocol = "TCP" }) => protocol === "TCP");
 }
 
-function forwarded(kind: "pod" | "service", { metadata }: KubernetesObject, port: number): string {
+function forwarded(kind: "pod" | "service", { metadata }: StoredObject, port: number): string {
   const { name, namespace } = metadata;
   return withPort(`${kind}/${name}${namespace === "default" ? "" : `.${namespace}`}`, port);
 }
@@ -113,7 +112,7 @@ function withPort(host: string, port: number): string {
 }
 
 /** The objects of a type outside the system's namespaces. The API server has validated them, so they have that type's fields. */
-function listed<Fields>(world: World, plural: string, group?: string): readonly (KubernetesObject & Fields)[] {
+function listed<Fields>(world: World, plural: string, group?: string): readonly (StoredObject & Fields)[] {
   const objects = objectsIn(world, group === undefined ? { plural } : { plural, group });
-  return objects.filter(({ metadata }) => !SYSTEM.test(metadata.namespace ?? "")) as (KubernetesObject & Fields)[];
+  return objects.filter(({ metadata }) => !SYSTEM.test(metadata.namespace ?? "")) as (StoredObject & Fields)[];
 }

@@ -5,7 +5,7 @@ import { QUESTION_PLAYGROUND } from "../../protocol/playground.ts";
 
 /** `playground` ends with `CHAPTER/QUESTION/VARIANT`. */
 export function questionRunOf(playground: string): QuestionRun {
-  const [chapter = "", id, index] = playground.slice(QUESTION_PLAYGROUND.length).split("/");
+  const [chapter, id, index] = playground.slice(QUESTION_PLAYGROUND.length).split("/");
   const quiz = quizOfChapter(chapter);
   const variant = quiz?.items.filter((item) => item.id === id).flatMap(variantsOf)[Number(index)];
   const run = quiz && variant && runOf(quiz, variant);

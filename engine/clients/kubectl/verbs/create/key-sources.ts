@@ -81,7 +81,7 @@ function* addDirectory(
 }
 
 function baseName(path: string): string {
-  return path.split("/").at(-1) ?? path;
+  return path.split("/").at(-1);
 }
 
 function* addEnvFile(session: Session, data: Keys, path: string): CommandSteps<void> {

@@ -46,7 +46,7 @@ export function createService(type: ServiceType): (session: Session) => CommandS
 }
 
 function servicePort(spec: string, nodePort: number): Fields {
-  const [first = "", second = ""] = spec.split(":");
+  const [first, second = ""] = spec.split(":");
   if (!/^\d+$/.test(first)) throw commandError(`strconv.ParseUint: parsing ${JSON.stringify(first)}: invalid syntax`);
   if (Number(first) > 65535)
     throw commandError(`strconv.ParseUint: parsing ${JSON.stringify(first)}: value out of range`);
@@ -104,7 +104,7 @@ export function* createIngress(session: Session): CommandSteps<number> {
 function parseAnnotations(pairs: readonly string[]): Readonly<Record<string, string>> {
   return Object.fromEntries(
     pairs.map((annotation) => {
-      const [key = "", ...value] = annotation.split("=");
+      const [key, ...value] = annotation.split("=");
       if (value.length === 0)
         throw commandError(`annotation ${annotation} is invalid and should be in format key=[value]`);
       return [key, value.join("=")] as const;
@@ -127,10 +127,10 @@ function backendOf(name: string, port: string): Fields {
 function parseRule(spec: string): IngressRule {
   if (!RULE.test(spec))
     throw commandError(`rule ${spec} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`);
-  const [route = "", ...options] = spec.split(",");
+  const [route, ...options] = spec.split(",");
   const host = route.slice(0, route.indexOf("/"));
-  const [rawPath = "", backend = ""] = route.slice(host.length).split("=");
-  const [service = "", port = ""] = backend.split(":");
+  const [rawPath, backend = ""] = route.slice(host.length).split("=");
+  const [service, port = ""] = backend.split(":");
   const isPrefix = rawPath.endsWith("*");
   const [tls] = options;
   return {

@@ -28,7 +28,7 @@ export function* createQuota(session: Session): CommandSteps<number> {
   const name = nameArgument(session);
   const hard = parseResourceList(textFlag(session.flags, "hard"));
   const scopesFlag = textFlag(session.flags, "scopes");
-  const scopes = scopesFlag === "" ? [] : scopesFlag.split(",");
+  const scopes: readonly string[] = scopesFlag === "" ? [] : scopesFlag.split(",");
   if (scopes.includes("")) throw commandError('invalid resource quota scope ""');
   const quota = {
     kind: "ResourceQuota",
@@ -45,7 +45,7 @@ export function parseResourceList(spec: string): Readonly<Record<string, string>
   if (spec === "") return {};
   return Object.fromEntries(
     spec.split(",").map((pair) => {
-      const [key = "", value, ...rest] = pair.split("=");
+      const [key, value, ...rest] = pair.split("=");
       if (value === undefined || rest.length > 0)
         throw commandError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
       const parsed = parseQuantity(value);

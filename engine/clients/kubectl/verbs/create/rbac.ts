@@ -29,7 +29,7 @@ export function* createClusterRole(session: Session): CommandSteps<number> {
         "aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames",
       );
     const matchLabels = Object.fromEntries(
-      aggregation.map((pair) => [pair.split("=")[0] ?? "", pair.slice(pair.indexOf("=") + 1)]),
+      aggregation.map((pair) => [pair.split("=")[0], pair.slice(pair.indexOf("=") + 1)]),
     );
     const role = { ...kind, rules: null, aggregationRule: { clusterRoleSelectors: [{ matchLabels }] } };
     return yield* createGenerated(session, role, undefined);
@@ -62,7 +62,7 @@ function rbacSubjects(session: Session): readonly Fields[] {
   const { flags } = session;
   const apiGroup = "rbac.authorization.k8s.io";
   const accounts = listFlag(flags, "serviceaccount").map((account) => {
-    const [namespace = "", name = "", ...rest] = account.split(":");
+    const [namespace, name = "", ...rest] = account.split(":");
     if (namespace === "" || name === "" || rest.length > 0)
       throw commandError("serviceaccount must be <namespace>:<name>");
     return { kind: "ServiceAccount", name, namespace };

@@ -42,8 +42,8 @@ export function* createDeployment(session: Session): CommandSteps<number> {
 
 /** Returns the image's last path segment without tag or digest. A name that needed sanitizing gets a random suffix. */
 function* containerName(image: string): CommandSteps<string> {
-  const last = image.split("/").at(-1) ?? "";
-  const bare = last.split(":")[0]?.split("@")[0] ?? "";
+  const last = image.split("/").at(-1);
+  const bare = last.split(":")[0]?.split("@")[0];
   if (!/[_.]/.test(bare)) return bare;
   return `${bare.replace(/[_.]/g, "-")}-${yield* randomSuffix(image)}`;
 }

@@ -110,7 +110,7 @@ function fieldText(object: Fields, path: string): string {
 }
 
 function amountText(container: Fields, reference: Fields): string {
-  const [part = "", name = ""] = textAt(reference, "resource").split(".");
+  const [part, name = ""] = textAt(reference, "resource").split(".");
   const divisor = textAt(reference, "divisor");
   const inUnits = name === "cpu" ? milliValue : wholeValue;
   const amount = textAt(container, "resources", part, name) || "0";

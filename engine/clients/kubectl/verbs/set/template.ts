@@ -122,7 +122,7 @@ export function* setSubject(session: Session): CommandSteps<number> {
     ...users.map((name) => ({ apiGroup: RBAC_GROUP, kind: "User", name })),
     ...groups.map((name) => ({ apiGroup: RBAC_GROUP, kind: "Group", name })),
     ...accounts.map((account) => {
-      const [namespace = "", name = "", ...rest] = account.split(":");
+      const [namespace, name = "", ...rest] = account.split(":");
       if (name === "" || rest.length > 0) throw commandError("serviceaccount must be <namespace>:<name>");
       if (namespace === "" && infos.some((info) => info.mapping.kind === "ClusterRoleBinding"))
         throw commandError("serviceaccount must be <namespace>:<name>, namespace must be specified");

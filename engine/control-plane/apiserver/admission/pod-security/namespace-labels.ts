@@ -80,8 +80,7 @@ function podWarnings(turn: ServerTurn, namespace: KubernetesObject, labels: Labe
   const podsByReasons = new Map<string, string[]>();
   for (const pod of valuesWithPrefix(collectionAt(turn.state, "pods").objects, `${name}/`)) {
     const reasons = violatedReasons(standard, podSpecOf(pod), pod.metadata);
-    if (reasons !== undefined)
-      podsByReasons.set(reasons, [...(podsByReasons.get(reasons) ?? []), pod.metadata.name ?? ""]);
+    if (reasons !== undefined) podsByReasons.set(reasons, [...(podsByReasons.get(reasons) ?? []), pod.metadata.name]);
   }
   if (podsByReasons.size === 0) return [];
   const head = `existing pods in namespace "${name}" violate the new PodSecurity enforce level "${standard.level}:${standard.version}"`;

@@ -91,6 +91,6 @@ function rejectSecondDefault(turn: ServerTurn, admission: Admission): Status | u
   if (other === undefined || other.metadata.name === admission.object.metadata.name) return undefined;
   return refuse(
     admission,
-    `PriorityClass ${other.metadata.name ?? ""} is already marked as default. Only one default can exist`,
+    `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`,
   );
 }

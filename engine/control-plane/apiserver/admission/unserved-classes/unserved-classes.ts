@@ -24,7 +24,7 @@ export const unservedClasses: AdmissionPlugin = {
     const name = fieldOf(object, field);
     const served = values(collectionAt(state, prefix).objects)
       .filter((one) => fieldOf(one, controller).startsWith("workbook.example/"))
-      .map(({ metadata }) => metadata.name ?? "");
+      .map(({ metadata }) => metadata.name);
     if (served.length === 0 || served.includes(name) || (old !== undefined && fieldOf(old, field) === name))
       return undefined;
     const subject = name === "" ? "an object without a class" : `the class "${name}"`;

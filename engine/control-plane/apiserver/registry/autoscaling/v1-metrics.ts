@@ -102,7 +102,7 @@ interface FieldMapping {
 
 function parseMappings(text: string): readonly FieldMapping[] {
   return text.split(" ").map((item) => {
-    const [name = "", path = ""] = item.split("=");
+    const [name, path = ""] = item.split("=");
     return { name: name.replace("!", ""), path: path.split("."), isRequired: name.endsWith("!") };
   });
 }

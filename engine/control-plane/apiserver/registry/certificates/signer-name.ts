@@ -11,7 +11,7 @@ const NAME_MAX = 571;
 /** Requires the form `example.com/signer-name`. */
 export function validateSignerName(name: string, path: string, errors: Errors): void {
   if (name === "") return void errors.push(required(path));
-  const [domain = "", rest = "", ...more] = name.split("/");
+  const [domain, rest = "", ...more] = name.split("/");
   if (!name.includes("/") || more.length > 0) {
     const detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
     return void errors.push(invalid(path, name, detail));

@@ -97,7 +97,7 @@ function validateRanges(ranges: readonly string[], errors: Errors): void {
     const found = `invalid CIDR[${broken}]: <nil> (invalid CIDR address: ${ranges[broken]})`;
     errors.push(internalError(path, `invalid PodCIDRs. failed to check with dual stack with error:${found}`));
   }
-  const families = new Set(ranges.map((range) => isIpv4(range.split("/")[0] ?? "")));
+  const families = new Set(ranges.map((range) => isIpv4(range.split("/")[0])));
   if (broken >= 0 || ranges.length > 2 || families.size < 2)
     errors.push(invalid(path, ranges, "may specify no more than one CIDR for each IP family"));
 }

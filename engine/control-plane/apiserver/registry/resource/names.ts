@@ -35,7 +35,7 @@ function validateIdentifier(id: string, path: string, errors: Errors): void {
 
 /** Accepts `model` or `gpu.example.com/model`. Like upstream, does not validate a name with more slashes. */
 export function validateQualifiedName(name: string, path: string, errors: Errors): void {
-  const [first = "", second, ...more] = name.split("/");
+  const [first, second, ...more] = name.split("/");
   if (second === undefined) return validateIdentifier(first, path, errors);
   if (more.length > 0) return;
   if (first === "") errors.push(invalid(path, "", "the domain must not be empty"));

@@ -1,6 +1,6 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/plugins/interpodaffinity/plugin.go isSchedulableAfterPodChange, isSchedulableAfterNodeChange.
-import type { Pod } from "../../../../api/generated/types.ts";
-import type { KubernetesObject } from "../../../../api/object.ts";
+import type { Pod } from "../../../../api/generated/stored.ts";
+import type { StoredObject } from "../../../../api/object.ts";
 import type { ClusterEvent } from "../../framework.ts";
 import { type AffinityTerm, type PodInfo, podInfoOf, termMatches } from "../../pod-info.ts";
 
@@ -20,7 +20,7 @@ export function podMayHelp(pod: PodInfo, { before, after }: ClusterEvent): boole
   );
 }
 
-function infoOf(object: KubernetesObject | undefined): PodInfo | undefined {
+function infoOf(object: StoredObject | undefined): PodInfo | undefined {
   return object === undefined ? undefined : podInfoOf(object as Pod);
 }
 
@@ -33,7 +33,7 @@ function matchesAll(terms: readonly AffinityTerm[], other: PodInfo | undefined):
 /** Whether a node's topology domain has changed in a way that may satisfy one of the Pod's terms. */
 export function nodeMayHelp(pod: PodInfo, { before, after }: ClusterEvent): boolean {
   if (after === undefined) return false;
-  const domainOf = (node: KubernetesObject | undefined, { topologyKey }: AffinityTerm): string | undefined =>
+  const domainOf = (node: StoredObject | undefined, { topologyKey }: AffinityTerm): string | undefined =>
     node?.metadata.labels?.[topologyKey];
   const hasMoved = (term: AffinityTerm): boolean => domainOf(before, term) !== domainOf(after, term);
   return (

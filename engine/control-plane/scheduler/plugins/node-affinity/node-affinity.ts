@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/plugins/nodeaffinity/node_affinity.go; not modeled: affinity added by configuration.
-import type { Node, NodeSelectorTerm } from "../../../../api/generated/types.ts";
+import type { Node, NodeSelectorTerm } from "../../../../api/generated/stored.ts";
 import { normalizeByMax, type Plugin, type PreFilterResult, unresolvable } from "../../framework.ts";
 import {
   matchesEveryNode,

@@ -1,6 +1,7 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/plugins/noderesources/fit.go, least_allocated.go;
 // not modeled: resources ignored by configuration, extended resources that dynamic resource allocation provides.
-import type { Node } from "../../../../api/generated/types.ts";
+import type { Named } from "../../../../api/object.ts";
+import type { Node } from "../../../../api/generated/stored.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import type { Plugin, Rejection } from "../../framework.ts";
 import type { PodInfo } from "../../pod-info.ts";
@@ -62,7 +63,7 @@ function mayFreeResources(before: unknown, after: unknown): boolean {
 }
 
 /** A node cannot help if the Pod would not fit even when it is empty. Source: fit.go isSchedulableAfterNodeChange. */
-function nodeMayFit(pod: PodInfo, before: Node | undefined, after: Node | undefined): boolean {
+function nodeMayFit(pod: PodInfo, before: Named<Node> | undefined, after: Named<Node> | undefined): boolean {
   if (after === undefined || insufficientResources(pod, emptyNodeInfo(after)) !== undefined) return false;
   return before === undefined || !isSemanticallyEqual(before.status.allocatable, after.status.allocatable);
 }

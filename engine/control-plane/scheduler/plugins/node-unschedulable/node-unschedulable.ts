@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go.
-import type { Node } from "../../../../api/generated/types.ts";
+import type { Node } from "../../../../api/generated/stored.ts";
 import { type Plugin, unresolvable } from "../../framework.ts";
 import { isTolerated } from "../../../../api/selectors/tolerations.ts";
 

@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/plugins/podtopologyspread/common.go, plugins/helper/spread.go.
-import type { LabelSelector, Pod, Service, TopologySpreadConstraint } from "../../../../api/generated/types.ts";
+import type { LabelSelector, Pod, Service, TopologySpreadConstraint } from "../../../../api/generated/stored.ts";
 import {
   matchesLabels,
   type Requirement,

@@ -1,6 +1,6 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/plugins/podtopologyspread/plugin.go isSchedulableAfterPodChange, isSchedulableAfterNodeChange.
-import type { Node } from "../../../../api/generated/types.ts";
-import type { KubernetesObject } from "../../../../api/object.ts";
+import type { Node } from "../../../../api/generated/stored.ts";
+import type { StoredObject } from "../../../../api/object.ts";
 import { matchesLabels } from "../../../../api/selectors/label-selector.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import type { ClusterEvent } from "../../framework.ts";
@@ -10,7 +10,7 @@ import { type Constraint, ownConstraints } from "./constraint.ts";
 /** Whether a Pod has started or stopped matching one of the constraints. */
 export function changesCounts(pod: PodInfo, { before, after }: ClusterEvent): boolean {
   if ((after ?? before)?.metadata.namespace !== pod.namespace) return false;
-  const isCounted = (other: KubernetesObject | undefined, { selector }: Constraint): boolean =>
+  const isCounted = (other: StoredObject | undefined, { selector }: Constraint): boolean =>
     other !== undefined && matchesLabels(selector, other.metadata.labels ?? {});
   return ownConstraints(pod, "DoNotSchedule").some(
     (constraint) => isCounted(before, constraint) !== isCounted(after, constraint),
@@ -23,12 +23,12 @@ export function changesCounts(pod: PodInfo, { before, after }: ClusterEvent): bo
  */
 export function changesDomains(pod: PodInfo, { before, after }: ClusterEvent): boolean {
   const constraints = ownConstraints(pod, "DoNotSchedule");
-  const domainsOf = (node: KubernetesObject | undefined): readonly (string | undefined)[] =>
+  const domainsOf = (node: StoredObject | undefined): readonly (string | undefined)[] =>
     constraints.map(({ topologyKey }) => node?.metadata.labels?.[topologyKey]);
-  const hasAllKeys = (node: KubernetesObject | undefined): boolean =>
+  const hasAllKeys = (node: StoredObject | undefined): boolean =>
     node !== undefined && !domainsOf(node).includes(undefined);
   if (hasAllKeys(before) !== hasAllKeys(after)) return true;
-  const domainsAndTaints = (node: KubernetesObject | undefined): unknown => [
+  const domainsAndTaints = (node: StoredObject | undefined): unknown => [
     domainsOf(node),
     (node as Node | undefined)?.spec.taints,
   ];

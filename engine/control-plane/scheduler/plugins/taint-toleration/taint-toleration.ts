@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go.
-import type { Node, Toleration } from "../../../../api/generated/types.ts";
+import type { Node, Toleration } from "../../../../api/generated/stored.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { normalizeByMax, type Plugin, unresolvable } from "../../framework.ts";
 import { isTolerated, findUntoleratedTaint } from "../../../../api/selectors/tolerations.ts";

@@ -1,7 +1,7 @@
 // Follows kubernetes v1.36 pkg/scheduler/framework/plugins/volumebinding/volume_binding.go, binder.go;
 // not modeled: storage capacity objects, scores by capacity, CSI migration.
 import { claimNameOf } from "../../../../api/claim-name.ts";
-import type { PersistentVolumeClaim } from "../../../../api/generated/types.ts";
+import type { PersistentVolumeClaim } from "../../../../api/generated/stored.ts";
 import { controllerOf } from "../../../../api/object.ts";
 import { get } from "../../../../foundations/kernel/sorted-map.ts";
 import {
@@ -35,7 +35,7 @@ export const volumeBinding: Plugin<FilterState> = {
     {
       resource: "PersistentVolumeClaim",
       helps: (pod, { after }) =>
-        pod.namespace === after?.metadata.namespace && pod.claims.includes(after.metadata.name ?? ""),
+        pod.namespace === after?.metadata.namespace && pod.claims.includes(after.metadata.name),
     },
     { resource: "PersistentVolume", helps: (_, { after }) => after !== undefined },
     { resource: "StorageClass", helps: (_, { after }) => after !== undefined },
@@ -72,7 +72,7 @@ function prepare(pod: PodInfo, { collections }: SchedulerCache): PreFilterResult
 
 function claimRejection(pod: PodInfo, name: string, claim: PersistentVolumeClaim | undefined): Rejection | undefined {
   const isEphemeral = pod.pod.spec.volumes?.some(
-    (volume) => volume.ephemeral !== undefined && claimNameOf(pod.pod.metadata.name ?? "", volume) === name,
+    (volume) => volume.ephemeral !== undefined && claimNameOf(pod.pod.metadata.name, volume) === name,
   );
   if (claim === undefined) {
     return unresolvable(

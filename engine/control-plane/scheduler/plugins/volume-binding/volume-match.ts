@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 pkg/volume/util, component-helpers/storage/volume/pv_helpers.go FindMatchingVolume.
-import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from "../../../../api/generated/types.ts";
+import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from "../../../../api/generated/stored.ts";
 import { matchesLabels, selectorOfObject } from "../../../../api/selectors/label-selector.ts";
 import { keyOf } from "../../../../api/object.ts";
 import { compareQuantities, quantityOf } from "../../../../api/quantity.ts";
@@ -31,7 +31,7 @@ export function planVolumes(
     if (selected !== "" && selected !== node.name) return undefined;
     const volume = selected === "" ? findVolume(claim, node, { collections, taken }) : undefined;
     if (volume !== undefined) {
-      taken.add(volume.metadata.name ?? "");
+      taken.add(volume.metadata.name);
       bindings.push({ claim, volume });
     } else if (canProvision(claim, node, collections)) provisions.push(claim);
     else return undefined;
@@ -57,7 +57,7 @@ export function findVolume(
 ): PersistentVolume | undefined {
   let smallest: PersistentVolume | undefined;
   for (const volume of values(collections.volumes)) {
-    if (taken.has(volume.metadata.name ?? "") || !matchesClaim(volume, claim)) continue;
+    if (taken.has(volume.metadata.name) || !matchesClaim(volume, claim)) continue;
     if (node !== undefined && !isReachable(volume, node)) continue;
     if (volume.spec.claimRef !== undefined) return volume;
     if (smallest === undefined || compareQuantities(capacityOf(volume), capacityOf(smallest)) < 0) smallest = volume;
