@@ -7,7 +7,7 @@ import type { Truth } from "../model/run.ts";
 import type { LabCode } from "../model/lab-code.ts";
 import { checkOf, diagnosisOf } from "./checks.ts";
 import { topologyOf } from "./cluster.ts";
-import { runsOf } from "./runs.ts";
+import { buildRuns } from "./runs.ts";
 import { scenarioOf } from "./scenario.ts";
 import type { LabSpec } from "../model/spec.ts";
 import type { StageDefinition } from "./stages/stage-definition.ts";
@@ -98,7 +98,7 @@ function filesOf({ files, editable = [] }: LabSpec, start: LabDefinition["start"
 
 function questionsOf(spec: LabSpec, code: LabCode): Pick<Lab, "predictions" | "runs" | "calculated"> {
   const { predictions = [] } = spec;
-  const runs = [...runsOf(spec.runs ?? []), ...(code.runs ?? [])];
+  const runs = [...buildRuns(spec.runs ?? []), ...(code.runs ?? [])];
   const stated = Object.fromEntries(
     predictions.flatMap(({ id, answer }) => (answer === undefined ? [] : [[id, answer]])),
   );

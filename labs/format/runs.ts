@@ -12,9 +12,9 @@ import type { ObservationSpec, RunSpec, StepSpec } from "../model/spec.ts";
 import { eventOf, evaluateOrThrow, type Variables, variablesFor } from "./variables.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 
-export function runsOf(specs: readonly RunSpec[]): readonly Run[] {
+export function buildRuns(specs: readonly RunSpec[]): readonly Run[] {
   // Runs that begin with the same start and step objects take those steps only once.
-  const sharedStart = memoizeByJson(startOf);
+  const sharedStart = memoizeByJson(buildStart);
   const sharedSteps = memoizeByJson(stepsOf);
   return specs.flatMap(forEachCase).map(({ start, steps }) => ({
     ...omitUndefined({ start: sharedStart(start) }),
@@ -32,7 +32,7 @@ function memoizeByJson<Spec, Built>(build: (spec: Spec) => Built): (spec: Spec) 
   };
 }
 
-function startOf(start: RunSpec["start"]): Run["start"] {
+function buildStart(start: RunSpec["start"]): Run["start"] {
   return typeof start === "object" ? (world) => fork(world, start.map(upgradeStartStep)).world : start;
 }
 
@@ -41,29 +41,31 @@ export function expandStep(step: StepSpec): readonly StepSpec[] {
 }
 
 export function stepsOf(step: StepSpec): readonly Step[] {
-  if (typeof step === "object" && "observe" in step) return observationOf(step);
+  if (typeof step === "object" && "observe" in step) return buildObservation(step);
   if (typeof step === "object" && "limitSeconds" in step)
     return [{ until: (seen) => evaluate(step.until, seen) === true, limitMillis: step.limitSeconds * 1000 }];
   return [(seen) => [resolveStep(step, seen)]];
 }
 
-function observationOf({
-  observe: path,
-  cel = "",
-  first,
-  last,
-  timeUntil: test,
-  order,
-}: ObservationSpec): readonly Step[] {
-  if (test !== undefined) return timeUntil(path, (seen) => evaluate(test, seen) === true);
-  if (order !== undefined) return [observe(path, (seen) => orderIn(order, seen))];
+/**
+ * An observation stores the true answer to the question that `observe` names. It has one of four forms:
+ *
+ * - `timeUntil: CONDITION` waits, and gives the time until the condition holds.
+ * - `order: { ID: TEST, … }` gives the ids in the order of the first event that passes each test.
+ * - `cel: EXPRESSION` alone gives the expression's value now.
+ * - `cel` with `first: TEST` or `last: TEST` gives its value for the first or last `event` that passes the test.
+ */
+function buildObservation(spec: ObservationSpec): readonly Step[] {
+  const { observe: path, timeUntil: condition, order, cel = "", first, last } = spec;
+  if (condition !== undefined) return timeUntil(path, (seen) => evaluate(condition, seen) === true);
+  if (order !== undefined) return [observe(path, (seen) => sortByFirstEvent(order, seen))];
   const eventTest = first ?? last;
   if (eventTest === undefined) return [observe(path, (seen) => evaluate(cel, seen))];
-  const at = (seen: Seen): TraceLine => findEvent(eventTest, seen, first === undefined ? "findLast" : "find");
-  return [observe(path, (seen) => evaluate(cel, seen, { event: eventOf(at(seen), seen.start) }), at)];
+  const findLine = (seen: Seen): TraceLine => findEvent(eventTest, seen, first === undefined ? "findLast" : "find");
+  return [observe(path, (seen) => evaluate(cel, seen, { event: eventOf(findLine(seen), seen.start) }), findLine)];
 }
 
-function orderIn(tests: Readonly<Record<string, string>>, seen: Seen): readonly string[] {
+function sortByFirstEvent(tests: Readonly<Record<string, string>>, seen: Seen): readonly string[] {
   const found = Object.entries(tests).map(([id, test]) => [id, findEvent(test, seen, "find").id] as const);
   return found.toSorted(([, one], [, other]) => one - other).map(([id]) => id);
 }
@@ -87,12 +89,12 @@ export const OBSERVATION_VARIABLES: Readonly<Record<string, (seen: Seen) => unkn
   results: ({ results }) =>
     results.map((result) => ({ ...result, stdout: result.stdout.trim(), stderr: result.stderr.trim() })),
   owners: ({ world }) => Object.fromEntries(addressesIn(world)),
-  packets: ({ lines, world }) => packetsIn(lines, world),
-  lastPackets: ({ recent, world }) => packetsIn(recent, world),
+  packets: ({ lines, world }) => listPacketSteps(lines, world),
+  lastPackets: ({ recent, world }) => listPacketSteps(recent, world),
 };
 
 /** Each step of each packet. `from` and `to` are the owners of its addresses, or the addresses if they have none. */
-function packetsIn(lines: readonly TraceLine[], world: World): readonly unknown[] {
+function listPacketSteps(lines: readonly TraceLine[], world: World): readonly unknown[] {
   const owners = new Map<unknown, string>(addressesIn(world));
   return lines.flatMap(({ reason, facts }) => {
     const packet = { kind: "", source: "", destination: "", row: "", ...facts };

@@ -1,4 +1,5 @@
-// The units of JSON and YAML data.
+// Finds and translates the units of JSON and YAML data. In `{ steps: [{ id: "drain", title: "Drain it" }] }`, the
+// pattern `steps.*.title` selects the title, and its unit has the key `steps.drain.title`.
 import { CORE_SCHEMA, load, Type, YAMLException } from "js-yaml";
 import { hasWords, PLACEHOLDER, type Translate } from "./unit.ts";
 
@@ -16,30 +17,38 @@ export interface Fields {
 /** Separates the singular from the plural in a language that has both. */
 const PLURAL_SEPARATOR = " || ";
 
+/** One step from a value to a member of it. */
+interface PathStep {
+  /** The member's key or index, which the patterns of `Fields` match. */
+  readonly field: string | number;
+  /** A list item's id. A unit's key has it in place of the index, so that reordering the list keeps the translations. */
+  readonly id?: string | undefined;
+}
+
 /** A copy of the data, with the translation of each selected string. */
 export function translateData(data: unknown, fields: Fields, translate: Translate): unknown {
   const { only, except = [], matching = /./, into = {}, isCatalog = false } = fields;
-  const included = only === undefined ? /^/ : patternOf(only);
-  const excluded = patternOf(except);
+  const isIncluded = only === undefined ? () => true : pathMatcher(only);
+  const isExcluded = pathMatcher(except);
   const format = isCatalog ? "plain" : "prose";
   const isText = (text: string): boolean => matching.test(text) && (isCatalog ? isSentence(text) : hasWords(text));
 
-  const visit = (value: unknown, path: string, key: string): unknown => {
+  const visit = (value: unknown, path: readonly PathStep[]): unknown => {
     if (typeof value === "string") {
-      if (!included.test(path) || excluded.test(path) || !isText(value)) return value;
-      const text = translate({ key: key.slice(1), english: value.trim(), format });
+      if (!isIncluded(path) || isExcluded(path) || !isText(value)) return value;
+      const text = translate({ key: unitKey(path), english: value.trim(), format });
       return text === undefined ? value : value.replace(value.trim(), () => text);
     }
     if (typeof value !== "object" || value === null) return value;
     if (Array.isArray(value))
-      return value.map((item, index) => visit(item, `${path}\n${index}`, `${key}.${nameOf(item) ?? index}`));
+      return value.map((item, index) => visit(item, [...path, { field: index, id: itemId(item) }]));
     if (isCatalog && isPlural(value)) {
-      const text = translate({ key: key.slice(1), english: value.other, singular: value.one, format });
+      const text = translate({ key: unitKey(path), english: value.other, singular: value.one, format });
       const [one, other] = text?.split(PLURAL_SEPARATOR) ?? [];
       return other === undefined ? (text ?? value) : { one, other };
     }
     const entries = Object.entries(value).flatMap(([name, part]): (readonly [string, unknown])[] => {
-      const translated = visit(part, `${path}\n${name}`, `${key}.${name}`);
+      const translated = visit(part, [...path, { field: name }]);
       if (!Object.hasOwn(into, name) || translated === part) return [[name, translated]];
       return [
         [name, part],
@@ -48,19 +57,25 @@ export function translateData(data: unknown, fields: Fields, translate: Translat
     });
     return Object.fromEntries(entries);
   };
-  return visit(data, "", "");
+  return visit(data, []);
 }
 
-/** Keys can contain dots, so a path separates them with line breaks. */
-function patternOf(paths: readonly string[]): RegExp {
-  return new RegExp(`^\n(?:${paths.map((path) => path.replaceAll(".", "\n").replaceAll("*", ".+")).join("|")})$`);
+function unitKey(path: readonly PathStep[]): string {
+  return path.map(({ field, id }) => id ?? field).join(".");
+}
+
+/** A field's name can contain dots, so the regular expression sees each field on a line of its own. */
+function pathMatcher(patterns: readonly string[]): (path: readonly PathStep[]) => boolean {
+  const alternatives = patterns.map((pattern) => pattern.replaceAll(".", "\n").replaceAll("*", ".+"));
+  const expression = new RegExp(`^\n(?:${alternatives.join("|")})$`);
+  return (path) => expression.test(path.map(({ field }) => `\n${field}`).join(""));
 }
 
 function isSentence(text: string): boolean {
   return /[A-Za-z,.:;(]/.test(text.replace(PLACEHOLDER, ""));
 }
 
-function nameOf(item: unknown): string | undefined {
+function itemId(item: unknown): string | undefined {
   const { id, term } = (item ?? {}) as { readonly id?: string; readonly term?: string };
   return id ?? term;
 }

@@ -12,9 +12,9 @@ export interface Flow {
 
 export interface FlowsReading extends Pick<Frame, "flows" | "flowCounts"> {
   /** Whether the earlier frame gives these same counts. */
-  readonly isUnchanged: boolean;
+  readonly hasPredictedCounts: boolean;
   /** Whether these readings also describe later scrapes. Requests with different results must be counted one by one. */
-  readonly isSteady: boolean;
+  readonly coversLaterScrapes: boolean;
 }
 
 export function readFlows(
@@ -29,12 +29,12 @@ export function readFlows(
     .reduce((sum, run) => withRunCounted(sum, run, targets), before?.flowCounts ?? {});
   // A counter ends with its container.
   const living = Object.entries(counts).filter(([id]) => targets.some(({ container }) => container === id));
-  const isSteady = readings.every(({ reading }) => isUniform(reading.backends));
+  const coversLaterScrapes = readings.every(({ reading }) => isUniform(reading.backends));
   return {
     flows: readings.map(({ reading }) => reading),
     flowCounts: Object.fromEntries(living),
-    isUnchanged: isSteady && readings.every(({ isUnchanged }) => isUnchanged),
-    isSteady,
+    hasPredictedCounts: coversLaterScrapes && readings.every(({ hasPredictedCounts }) => hasPredictedCounts),
+    coversLaterScrapes,
   };
 }
 
@@ -42,7 +42,7 @@ function readFlow(
   { address, state, isRunning }: Flow,
   before: Frame | undefined,
   now: Millis,
-): { readonly reading: FlowReading; readonly runs: readonly CountedRun[]; readonly isUnchanged: boolean } {
+): { readonly reading: FlowReading; readonly runs: readonly CountedRun[]; readonly hasPredictedCounts: boolean } {
   const { startedAt, choice, settings, settledRequests } = state;
   const { ratePerSecond, exchange } = settings;
   const key = `${address} ${startedAt}`;
@@ -69,6 +69,6 @@ function readFlow(
     .map(({ from, to, targets }) => ({ flow, from: Math.max(start, from), to, backends: targets }))
     .filter(({ from, to }) => from < to);
   const former = JSON.stringify(formerBackends);
-  const isUnchanged = [...runs, { backends }].every((run) => JSON.stringify(run.backends) === former);
-  return { reading: { ...flow, counted, backends }, runs, isUnchanged };
+  const hasPredictedCounts = [...runs, { backends }].every((run) => JSON.stringify(run.backends) === former);
+  return { reading: { ...flow, counted, backends }, runs, hasPredictedCounts };
 }

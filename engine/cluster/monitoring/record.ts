@@ -10,7 +10,7 @@ import {
   SCRAPE_MILLIS,
   WATCHED_PLURALS,
 } from "../../addons/prometheus/history.ts";
-import type { Pod } from "../../api/generated/types.ts";
+import type { Pod } from "../../api/generated/stored.ts";
 import { prefixOf } from "../../control-plane/apiserver/served.ts";
 import type { ServerState } from "../../control-plane/apiserver/state.ts";
 import { hostOf, type Millis, type Sight } from "../../foundations/kernel/process.ts";
@@ -37,26 +37,32 @@ interface Machine {
   readonly hasKubelet: boolean;
 }
 
-/** The values that a frame was last found to describe. While they are the same, a scrape reads nothing. */
-const describedBy = new WeakMap<Frame, readonly unknown[]>();
+/** For a frame that also describes later scrapes: the parts of the world that it was read from. */
+const inputsByFrame = new WeakMap<Frame, readonly unknown[]>();
 
+/** Records the scrapes from `sight.from` to `sight.until`, between which no process has changed its state. */
 export function record(history: History, sight: Sight, areRulesValid: boolean): History {
   let { frames } = history;
   let last = frameAt(history, sight.from);
-  const sources = sourcesIn(sight, last);
-  const parts = [...partsOf(sources), areRulesValid];
-  const known = last && describedBy.get(last);
-  if (known?.length === parts.length && known.every((part, index) => part === parts[index])) return history;
+  const sources = findSources(sight, last);
+  const inputs = [...listInputs(sources), areRulesValid];
+  if (last !== undefined && wasReadFrom(last, inputs)) return history;
   for (let now = sight.from; now <= sight.until; now += SCRAPE_MILLIS) {
-    const { frame, isSteady } = nextFrame(sources, last, { now, areRulesValid });
+    const { frame, coversLaterScrapes } = nextFrame(sources, last, { now, areRulesValid });
     if (frame !== last)
       frames = set(size(frames) < FRAMES_MAX ? frames : remove(frames, first(frames)?.key ?? 0), now, frame);
     last = frame;
-    if (!isSteady) continue;
-    describedBy.set(frame, parts);
-    break;
+    if (coversLaterScrapes) {
+      inputsByFrame.set(frame, inputs);
+      break;
+    }
   }
   return frames === history.frames ? history : { frames };
+}
+
+function wasReadFrom(frame: Frame, inputs: readonly unknown[]): boolean {
+  const earlier = inputsByFrame.get(frame);
+  return earlier?.length === inputs.length && earlier.every((input, index) => input === inputs[index]);
 }
 
 /** The API server's collections, unless it is still starting and has none. */
@@ -65,7 +71,7 @@ export function collectionsIn({ residents }: Pick<Sight, "residents">): ServerSt
   return server?.phase === "serving" ? server.collections : undefined;
 }
 
-function sourcesIn(sight: Sight, last: Frame | undefined): Sources {
+function findSources(sight: Sight, last: Frame | undefined): Sources {
   const collections = collectionsIn(sight);
   const objects = Object.fromEntries(
     WATCHED_PLURALS.map((plural) => {
@@ -85,7 +91,7 @@ function sourcesIn(sight: Sight, last: Frame | undefined): Sources {
   return { objects, machines, flows };
 }
 
-function partsOf({ objects, machines, flows }: Sources): readonly unknown[] {
+function listInputs({ objects, machines, flows }: Sources): readonly unknown[] {
   return [
     ...Object.values(objects),
     ...machines.flatMap(({ runtime, isRunning, hasKubelet }) => [runtime.containers, isRunning, hasKubelet]),
@@ -93,35 +99,39 @@ function partsOf({ objects, machines, flows }: Sources): readonly unknown[] {
   ];
 }
 
+/** The frame for one scrape, which is `last` itself if that gives the same samples. */
 function nextFrame(
   { objects, machines, flows }: Sources,
   last: Frame | undefined,
   { now, areRulesValid }: { readonly now: Millis; readonly areRulesValid: boolean },
-): { readonly frame: Frame; readonly isSteady: boolean } {
+): { readonly frame: Frame; readonly coversLaterScrapes: boolean } {
   const nodes = machines.map((machine) => readNode(machine, last, now));
   const runtimes = machines.flatMap(({ runtime, isRunning }) => (isRunning ? [runtime] : []));
   const pods = values(objects.pods) as unknown as readonly Pod[];
-  const targets = shared(readTargets(pods, runtimes, last?.targets ?? [], now), last?.targets);
-  const { isUnchanged, isSteady, ...counts } = readFlows(flows, last, targets, now);
-  const isSame =
-    isUnchanged &&
+  const targets = reuseIfEqual(readTargets(pods, runtimes, last?.targets ?? [], now), last?.targets);
+  const { hasPredictedCounts, coversLaterScrapes, ...counts } = readFlows(flows, last, targets, now);
+  const canReuseLast =
+    hasPredictedCounts &&
     targets === last?.targets &&
     areRulesValid === last.areRulesValid &&
     WATCHED_PLURALS.every((plural) => objects[plural] === last.objects[plural]) &&
     nodes.every((node, index) => node === last.nodes[index]);
-  return { frame: isSame ? last : { at: now, objects, nodes, targets, ...counts, areRulesValid }, isSteady };
+  return {
+    frame: canReuseLast ? last : { at: now, objects, nodes, targets, ...counts, areRulesValid },
+    coversLaterScrapes,
+  };
 }
 
 function readNode({ runtime, isRunning, hasKubelet }: Machine, last: Frame | undefined, now: Millis): NodeReading {
   const { name, ip } = runtime.settings.node;
   const before = last?.nodes.find((node) => node.name === name);
-  return shared(
+  return reuseIfEqual(
     { name, ip, isUp: hasKubelet, containers: isRunning ? readContainers(runtime, before, now) : [] },
     before,
   );
 }
 
-/** Returns the earlier value if it has the same content. */
-function shared<Value>(value: Value, before: Value | undefined): Value {
+/** Returns the earlier value if it has the same content, so that `nextFrame` can compare with `===`. */
+function reuseIfEqual<Value>(value: Value, before: Value | undefined): Value {
   return before !== undefined && JSON.stringify(value) === JSON.stringify(before) ? before : value;
 }

@@ -1,5 +1,6 @@
 // The `bridge` CNI plugin. Follows containernetworking/plugins plugins/main/bridge. Not modelled: VLANs on the bridge,
 // spoof checking.
+import { invariant } from "../../foundations/kernel/invariant.ts";
 import { addAddress, addDevice, changeDevice, isNetlinkError } from "../stack/netlink.ts";
 import { randomMac } from "../stack/random-mac.ts";
 import { withRows } from "../stack/fabric.ts";
@@ -50,7 +51,7 @@ function add(start: CniHost, call: CniCall): CniOutcome {
   const outcome = hasIpam(call) ? assignAddresses(attached, call, name) : bringLinkUp(attached, call);
   return isRefused(outcome)
     ? outcome
-    : { ...outcome, result: { interfaces: interfacesOf(outcome.host, call, name), ...outcome.result } };
+    : { ...outcome, result: { interfaces: listInterfaces(outcome.host, call, name), ...outcome.result } };
 }
 
 /** Creates the bridge if it does not exist, and brings it up. */
@@ -69,9 +70,14 @@ function withBridge(host: CniHost, name: string, mtu: number): ReturnType<typeof
   );
 }
 
+function containerLink({ space, interface: device }: CniCall): { readonly space: string; readonly device: string } {
+  invariant(space !== undefined, "ADD has refused a call without a network namespace");
+  return { space, device };
+}
+
 /** Without IPAM, only brings the container's interface up. */
 function bringLinkUp(host: CniHost, call: CniCall): CniOutcome {
-  const link = { space: call.space ?? "", device: call.interface };
+  const link = containerLink(call);
   const up = applyChanges(host, (fabric) => changeDevice(fabric, link, { isUp: true }));
   return "refusal" in up ? up : { host: up, result: {} };
 }
@@ -81,7 +87,7 @@ function assignAddresses(start: CniHost, call: CniCall, name: string): CniOutcom
   if (isRefused(allocation)) return allocation;
   const { isDefaultGateway = false, isGateway = isDefaultGateway, ipMasq = false } = call.config;
   const result = withDefaultRoute(allocation.result, isDefaultGateway);
-  const link = { space: call.space ?? "", device: call.interface };
+  const link = containerLink(call);
   const ready = configureInterface(allocation.host, link, result);
   if ("refusal" in ready) return { ...ready, host: releaseAddresses(ready.host, call) };
   const withGateway = isGateway || isDefaultGateway ? configureGateway(ready, name, result) : { host: ready, result };
@@ -102,7 +108,7 @@ function withDefaultRoute({ ips = [], routes = [] }: Result, isDefault: boolean)
   const [first] = ips;
   const defaultRoutes = isDefault && first !== undefined ? [{ dst: "0.0.0.0/0", gw: first.gateway }] : [];
   const all = [...routes, ...defaultRoutes];
-  // Interface 2 is the container's: see `interfacesOf`.
+  // Interface 2 is the container's: see `listInterfaces`.
   return { ips: ips.map((entry) => ({ interface: 2, ...entry })), ...(all.length === 0 ? {} : { routes: all }) };
 }
 
@@ -124,11 +130,11 @@ function configureGateway(host: CniHost, name: string, result: Result): CniOutco
   return { host: { ...host, fabric: withRows(fabric, host.machine, ENABLE_FORWARDING) }, result };
 }
 
-function interfacesOf(host: CniHost, call: CniCall, name: string): readonly Interface[] {
+function listInterfaces(host: CniHost, call: CniCall, name: string): readonly Interface[] {
   const { machine: space } = host;
   return [
     interfaceAt(host, { space, device: name }),
     interfaceAt(host, { space, device: hostVethName(call) }),
-    interfaceAt(host, { space: call.space ?? "", device: call.interface }, call.netns),
+    interfaceAt(host, containerLink(call), call.netns),
   ];
 }

@@ -1,6 +1,6 @@
 import type { Prediction } from "../../model/prediction.ts";
 import { areRelated, pathsOf } from "../../model/run.ts";
-import { runsOf } from "../runs.ts";
+import { buildRuns } from "../runs.ts";
 import type { LabFieldError, YamlFieldPath } from "../source.ts";
 import { type CheckSpec, type LabSpec, QUESTION_FIELDS } from "../../model/spec.ts";
 import { requireOneOf, errorIf } from "../yaml-file.ts";
@@ -17,7 +17,7 @@ export function validateQuestions(
   const ids = predictions.map(({ id }) => id);
   const observations = runs.flatMap((run, runIndex) =>
     run.steps.flatMap((step, index) =>
-      runsOf([{ ...run, steps: [step] }])
+      buildRuns([{ ...run, steps: [step] }])
         .flatMap(pathsOf)
         .map((about) => ({ about, path: ["runs", runIndex, "steps", index] })),
     ),

@@ -1,4 +1,9 @@
-// Runs zhlint on the Chinese of a text, and hides everything else from it.
+// Runs zhlint on the Chinese of a text, and hides everything else from it, because it would also "correct" the
+// punctuation of code and English. Take the text: 运行`ls`,得到Error: not found
+//
+// 1. `lintChinese` replaces each piece of code with a mask, so that splitting the text into lines and cells cannot cut it.
+// 2. `lintPart` replaces each stretch of masks and Latin text with one letter: 运行Q,得到Q
+// 3. zhlint makes that 运行 Q，得到 Q, and the letters are replaced with their originals in order.
 import { createRequire } from "node:module";
 import type * as Zhlint from "zhlint";
 import { CODE, PLACEHOLDER } from "../../translations/unit.ts";
@@ -23,12 +28,19 @@ export interface LintResult {
   readonly problems: readonly string[];
 }
 
-/** Characters for private use replace code, link targets and placeholders, in this order from U+E000. */
+/** Code, link targets, escapes and placeholders. Their masks are the characters for private use, counted from U+E000. */
 const HIDDEN = new RegExp(`${CODE.source}|(?<=\\]\\()[^)\\s]+(?=\\))|\\\\.|${PLACEHOLDER.source}`, "g");
 const FIRST_HIDDEN = 0xe0_00;
 
-/** Line breaks, the markers and the program's name at the start of a line, the borders of cells, and spaces that align columns. */
-const LAYOUT = /(\n|^workbook(?: \w+)?: |^:::\w*\[?|(?<=^:::.*)\]$|^ *(?:#+|[-*>]|\d+\.) +| *\| *| {2,})/m;
+const LAYOUT_PIECES = [
+  /\n/,
+  /^workbook(?: \w+)?: /, // The program's name before a message.
+  /^:::\w*\[?|(?<=^:::.*)\]$/, // The markers around an admonition's title.
+  /^ *(?:#+|[-*>]|\d+\.) +/, // The marker of a heading, a list item or a quotation.
+  / *\| */, // The border of a cell.
+  / {2,}/, // Spaces that align columns.
+];
+const LAYOUT = new RegExp(`(${LAYOUT_PIECES.map(({ source }) => source).join("|")})`, "m");
 
 /** A stretch without Chinese, and without the punctuation of the sentence around it. */
 const STRETCH = /(?<!\])[\w"([{](?:[ -{}~−×…\uE000-\uF8FF]*[\w")\]}\uE000-\uF8FF])?/g;
@@ -55,9 +67,15 @@ export function lintChinese(text: string, english: string): LintResult {
   return { fixed: parts.map(({ fixed }) => fixed).join(""), problems: parts.flatMap(({ problems }) => problems) };
 }
 
-/** A stretch of Latin text with its own punctuation, such as `Error: not found`, `.yaml`, `50%` or `f(x)`. */
-const LATIN =
-  /(?:(?<![^\s（“])\*?\.+|['/~@#$+<-]+)?[\w\uE000-\uF8FF](?:(?:[ !#-'+-Z\\^-~\uE000-\uF8FF]|(?<=\w)\([ -'*-~]*\))*[\w\uE000-\uF8FF])?(?:(?<=\w)\([\w ]*\)|(?<=^\**\d+)\.(?= ))?['%/+>]*/g;
+/** The start of `.yaml`, `*.json`, `--all` or `/etc`. */
+const PREFIX = /(?:(?<![^\s（“])\*?\.+|['/~@#$+<-]+)?/.source;
+const LETTER_OR_MASK = /[\w\uE000-\uF8FF]/.source;
+/** ASCII apart from double quotes, asterisks and brackets, or else the arguments of a call. */
+const INNER = /[ !#-'+-Z\\^-~\uE000-\uF8FF]|(?<=\w)\([ -'*-~]*\)/.source;
+/** The end of `f(x)`, `50%` or a list's `1.`. */
+const SUFFIX = /(?:(?<=\w)\([\w ]*\)|(?<=^\**\d+)\.(?= ))?['%/+>]*/.source;
+/** A stretch of Latin text with its own punctuation, such as `Error: not found`. */
+const LATIN = `${PREFIX}${LETTER_OR_MASK}(?:(?:${INNER})*${LETTER_OR_MASK})?${SUFFIX}`;
 
 /** zhlint sees each Latin stretch as one letter. A placeholder may be filled in either script, so it keeps the spaces that it has. */
 const WORD = "Q";
@@ -66,16 +84,13 @@ const EDGE_PLACEHOLDER = new RegExp(`^(?:${PLACEHOLDER.source})|(?:${PLACEHOLDER
 
 function lintPart(part: string, reveal: (part: string) => string): LintResult {
   const originals: string[] = [];
-  const masked = part.replace(
-    new RegExp(`\\]\\(.\\)|( ?)(${LATIN.source})( ?)`, "g"),
-    (whole, before, latin, after) => {
-      const isNeutral = latin !== undefined && EDGE_PLACEHOLDER.test(reveal(latin));
-      originals.push(reveal(isNeutral ? whole : (latin ?? whole)));
-      if (latin === undefined) return `](${WORD})`;
-      return isNeutral ? NEUTRAL : before + WORD + after;
-    },
-  );
-  const block = { value: masked, marks: marksIn(masked), start: 0, end: masked.length };
+  const masked = part.replace(new RegExp(`\\]\\(.\\)|( ?)(${LATIN})( ?)`, "g"), (whole, before, latin, after) => {
+    const isNeutral = latin !== undefined && EDGE_PLACEHOLDER.test(reveal(latin));
+    originals.push(reveal(isNeutral ? whole : (latin ?? whole)));
+    if (latin === undefined) return `](${WORD})`;
+    return isNeutral ? NEUTRAL : before + WORD + after;
+  });
+  const block = { value: masked, marks: findMarkup(masked), start: 0, end: masked.length };
   zhlint ??= require("zhlint") as typeof Zhlint;
   const options = { rules: RULES, hyperParse: (status: object) => ({ ...status, blocks: [block] }) };
   const { result, __debug__: details } = zhlint.run(masked, options as unknown as Zhlint.Options);
@@ -88,7 +103,7 @@ function lintPart(part: string, reveal: (part: string) => string): LintResult {
 }
 
 /** Bold text and links, in zhlint's form. Its own Markdown parser misses bold text that ends in Chinese punctuation. */
-function marksIn(text: string): readonly object[] {
+function findMarkup(text: string): readonly object[] {
   return [/(\*\*)(.+?)(\*\*)/g, /(\[)([^[\]]+)(\]\(.\))/g].flatMap((pattern) =>
     Array.from(text.matchAll(pattern), ({ index, 1: startValue = "", 2: inner = "", 3: endValue }) => ({
       type: "hyper",

@@ -10,38 +10,42 @@ type Volumes = RuntimeState["hostVolumes"];
 
 const NETWORKS_DIRECTORY = "/var/lib/cni/networks/";
 
+/**
+ * The text of each file, by a key such as `mynet/10.22.0.2`, which is how the plugin sees them. On the node, each
+ * network's directory is a volume, in which that file has the path `/10.22.0.2`.
+ */
 export function reservationsIn(volumes: Volumes): Table<string> {
-  const found: Record<string, string> = {};
-  forEach(volumes, ({ files }, path) => {
-    if (path.startsWith(NETWORKS_DIRECTORY))
-      forEach(files, ({ text, isDirectory }, name) => {
-        if (!isDirectory) found[path.slice(NETWORKS_DIRECTORY.length) + name] = text;
-      });
+  const reservations: Record<string, string> = {};
+  forEach(volumes, ({ files }, directory) => {
+    if (!directory.startsWith(NETWORKS_DIRECTORY)) return;
+    const network = directory.slice(NETWORKS_DIRECTORY.length);
+    forEach(files, ({ text, isDirectory }, path) => {
+      if (!isDirectory) reservations[network + path] = text;
+    });
   });
-  return found;
+  return reservations;
 }
 
+/** Writes and deletes files until they match the plugin's table. An unchanged file keeps its modification time. */
 export function withReservations(volumes: Volumes, reservations: Table<string>, now: Millis): Volumes {
   const before = reservationsIn(volumes);
   let changed = volumes;
-  for (const network of new Set([...Object.keys(before), ...Object.keys(reservations)].map(networkOf))) {
-    const pathsInNetwork = (table: Table<string>): readonly string[] =>
-      Object.keys(table).filter((path) => networkOf(path) === network);
-    let { files } = get(changed, NETWORKS_DIRECTORY + network) ?? EMPTY_VOLUME;
-    for (const path of pathsInNetwork(before))
-      if (reservations[path] === undefined) files = remove(files, path.slice(network.length));
-    for (const path of pathsInNetwork(reservations))
-      if (before[path] !== reservations[path])
-        files = set(files, path.slice(network.length), fileOf(reservations[path] ?? "", now));
-    changed = set(changed, NETWORKS_DIRECTORY + network, { ...EMPTY_VOLUME, files });
+  for (const key of Object.keys({ ...before, ...reservations })) {
+    const { directory, path } = locateFile(key);
+    const text = reservations[key];
+    let { files } = get(changed, directory) ?? EMPTY_VOLUME;
+    if (text === undefined) files = remove(files, path);
+    else if (text !== before[key]) files = set(files, path, newFile(text, now));
+    changed = set(changed, directory, { ...EMPTY_VOLUME, files });
   }
   return changed;
 }
 
-function networkOf(path: string): string {
-  return path.slice(0, path.indexOf("/"));
+function locateFile(key: string): { readonly directory: string; readonly path: string } {
+  const slash = key.indexOf("/");
+  return { directory: NETWORKS_DIRECTORY + key.slice(0, slash), path: key.slice(slash) };
 }
 
-function fileOf(text: string, now: Millis): File {
+function newFile(text: string, now: Millis): File {
   return { text, sizeBytes: text.length, modifiedAt: now, isDirectory: false };
 }

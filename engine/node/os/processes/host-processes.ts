@@ -10,13 +10,20 @@ export function hostProcesses(state: RuntimeState, now: Millis): readonly (Visib
   const { neighbours = [] } = awaitReply(state, { kind: "survey" }).message as Partial<Surveyed>;
   return processesOf(state, neighbours, now).flatMap((process) => {
     const { pid, parent, command, name, user, startedAt, cpuMilli, memoryBytes, within } = process;
-    const { container, ownPid = 0 } = within ?? {};
-    const { until = now + 1 } = (container && ownProcesses(container).find((own) => own.pid === ownPid)) ?? {};
+    // `ownPid` is its PID inside its container. The node's own processes have neither.
+    const container = within?.container;
+    const ownPid = within?.ownPid ?? 0;
+    if (container !== undefined && hasEnded(container, ownPid, now)) return [];
     const uid = user === "root" ? 0 : Number(user);
     const host = { name, container: container?.view.id, ownPid };
-    const listed = { pid, parent, command, uid, startedAt, cpuMilli, memoryBytes, container, ownPid, host };
-    return until > now ? [listed] : [];
+    return [{ pid, parent, command, uid, startedAt, cpuMilli, memoryBytes, container, ownPid, host }];
   });
+}
+
+/** A process that waits, such as `sleep 5`, can still be in its container's table when its time is up. */
+function hasEnded(container: Container, ownPid: number, now: Millis): boolean {
+  const until = ownProcesses(container).find(({ pid }) => pid === ownPid)?.until;
+  return until !== undefined && until <= now;
 }
 
 /** The PID of the container's main process on the node. During its first step, it is not in the node's list yet. */

@@ -1,8 +1,9 @@
 // A lane shows one packet. Its road runs from left to right past five stations: the sending Pod and its node, a router,
 // and the receiving node and its Pod. Each node and its Pod stand on a tray, and the result is written between the trays.
-import { type Box, clamp, type Point, type Size } from "../../views/geometry.ts";
+import { type Box, centerOf, clamp, type Point, type Size } from "../../views/geometry.ts";
 import { LINE } from "../kit/fit.ts";
-import { rowsOf } from "../kit/seats.ts";
+import { horizontal } from "../kit/lines.ts";
+import { around, grown, rowsOf } from "../kit/seats.ts";
 import type { Eni, Fault, Lane, Station } from "./model.ts";
 
 export interface LaneLayout {
@@ -16,9 +17,10 @@ export interface LaneLayout {
   readonly nameY: number;
   /** The width for a name. */
   readonly room: number;
-  readonly resultY: number;
-  /** How many lines of the result fit. */
-  readonly lines: number;
+  /** The middle of the result's first line, its width, and how many lines fit. */
+  readonly result: Point & { readonly room: number; readonly linesMax: number };
+  /** The result's badge on the sender. */
+  readonly badge: Point;
   readonly isTall: boolean;
   readonly hasRouter: boolean;
   /** The road forks to pass through each of these. */
@@ -31,6 +33,17 @@ export interface PlacedEni extends Eni {
   readonly branch: readonly Point[];
   /** Where a packet has passed it. */
   readonly exit: Point;
+}
+
+interface FaultLayout {
+  /** Where the packet is lost. */
+  readonly cross: Point;
+  readonly wall: Box;
+  /** The station or ENI at fault. */
+  readonly culprit: Box;
+  /** The part of the road on which the packet has another source address, and the label with that address. */
+  readonly rewrittenTrail: readonly Point[];
+  readonly newSource: Point & { readonly room: number };
 }
 
 /** A tray's share of the lane's width. */
@@ -56,6 +69,12 @@ const LANE_GAP = { usual: 8, crowded: 4, crowdedFrom: 4 };
 const CLEARANCE = { end: 10, onTheWay: 22, beforeRouter: 4 };
 /** How far each direction's trail is from the middle of the road. */
 const TRAIL_OFFSET = 6;
+/** In radii of the sender. */
+const BADGE = { left: 0.75, up: 0.6 };
+const WALL = { width: 12, heightMax: 34, behindStop: 18, rise: 4 };
+const RING_MARGIN = { x: 4, y: 1 };
+const WORDS_OVERHANG = 4;
+const NEW_SOURCE_RISE = 2;
 
 /** The first lane is taller if it has ENIs, so that all of them fit. */
 export function laneBoxes(lanes: readonly Lane[], { width, height }: Size): readonly Box[] {
@@ -84,23 +103,30 @@ export function layOutLane(lane: Lane, box: Box): LaneLayout {
   const enis = placeEnis(lane, gap, y);
   const belowRoad = hasRouter ? y + radius + drop.router : y + drop.road;
   const resultY = Math.max(belowRoad, ...enis.map((eni) => eni.box.y + ENI.height + drop.station));
+  const xs = {
+    sender: trayWidth * ON_TRAY.pod,
+    senderNode: trayWidth * ON_TRAY.node,
+    router: width / 2,
+    receiverNode: width - trayWidth * ON_TRAY.node,
+    receiver: width - trayWidth * ON_TRAY.pod,
+  };
+  const isBetweenHosts = from.isHost === true && to.isHost === true;
   return {
     y,
     radius,
-    xs: {
-      sender: trayWidth * ON_TRAY.pod,
-      senderNode: trayWidth * ON_TRAY.node,
-      router: width / 2,
-      receiverNode: width - trayWidth * ON_TRAY.node,
-      receiver: width - trayWidth * ON_TRAY.pod,
-    },
+    xs,
     trays: to.isHost === true ? [] : trays,
     gap,
     enis,
     nameY: y + radius + drop.station,
     room: trayWidth / 2,
-    resultY,
-    lines: Math.max(1, Math.floor((box.y + height + RESULT.overhang - resultY) / RESULT.line)),
+    result: {
+      x: centerOf(gap).x,
+      y: resultY,
+      room: isBetweenHosts ? xs.receiverNode - xs.senderNode : gap.width + WORDS_OVERHANG,
+      linesMax: Math.max(1, Math.floor((box.y + height + RESULT.overhang - resultY) / RESULT.line)),
+    },
+    badge: { x: xs.sender - radius * BADGE.left, y: y - radius * BADGE.up },
     isTall,
     hasRouter,
   };
@@ -127,6 +153,21 @@ function placeEnis({ enis = [], fault }: Lane, gap: Box, roadY: number): readonl
 export function waysOf({ enis, y }: LaneLayout, from: number, to: number): readonly (readonly Point[])[] {
   const branches = enis.length === 0 ? [[]] : enis.map(({ branch }) => branch);
   return branches.map((branch) => [{ x: from, y }, ...branch, { x: to, y }]);
+}
+
+export function layOutFault(fault: Fault, layout: LaneLayout): FaultLayout {
+  const { xs, y, radius, gap, enis } = layout;
+  const eni = enis.find(({ isUsed }) => isUsed);
+  const cross = eni?.exit ?? stopOf(fault, layout);
+  const wallX = cross.x + (fault.leg === "reply" ? -WALL.behindStop : WALL.behindStop);
+  const station = around({ x: xs[fault.at], y }, 2 * radius, 2 * radius);
+  return {
+    cross,
+    wall: around({ x: wallX, y: y - WALL.rise }, WALL.width, Math.min(WALL.heightMax, 2 * radius)),
+    culprit: eni?.box ?? grown(station, RING_MARGIN.x, RING_MARGIN.y),
+    rewrittenTrail: horizontal(cross.y, xs[fault.at] + radius, xs.receiverNode - radius),
+    newSource: { x: xs.router, y: cross.y - NEW_SOURCE_RISE, room: gap.width },
+  };
 }
 
 /** Where a lost packet's trail ends. */

@@ -25,7 +25,7 @@ const INNER = { width: 222, height: 28, drop: 16 };
 const MISSING_DASHES = "4 5";
 
 export function Tunnel({ lane, layout, ring }: Props): ReactNode {
-  const { gap, trays, resultY } = layout;
+  const { gap, trays, result } = layout;
   const [leftTray = gap, rightTray = gap] = trays;
   const left = { vtep: lane.from.vtep, tray: leftTray, x: gap.x + OPENING.inset };
   const right = { vtep: lane.to.vtep, tray: rightTray, x: gap.x + gap.width - OPENING.inset };
@@ -36,7 +36,7 @@ export function Tunnel({ lane, layout, ring }: Props): ReactNode {
     <>
       <HalfPipe {...left} layout={layout} ring={culprit === left ? ring : 0} />
       <HalfPipe {...right} layout={layout} ring={culprit === right ? ring : 0} />
-      {left.vtep !== undefined && envelope.y > resultY + LINE ? <Envelope lane={lane} box={envelope} /> : null}
+      {left.vtep !== undefined && envelope.y > result.y + LINE ? <Envelope lane={lane} box={envelope} /> : null}
     </>
   );
 }

@@ -7,35 +7,25 @@ import { CoverBadge } from "../kit/covered.tsx";
 import { widthOf } from "../kit/fit.ts";
 import { Wall } from "../kit/icons.tsx";
 import { LabSheet } from "../kit/lab-sheet.tsx";
-import { horizontal } from "../kit/lines.ts";
 import { Barrier, colorOf, Ending, Road, Tint, Warning } from "../kit/marks.tsx";
 import { MARGIN, type Phases, phasesOf } from "../kit/phases.ts";
 import { ResultBadge } from "../kit/shapes.tsx";
 import { Dot, INK, Label, Wire } from "../kit/strokes.tsx";
-import { type Layout, layOut, ROAD_WIDTH, type Row, WALL } from "./layout.ts";
+import { type Layout, layOut, layOutRoad, layOutVerdict, type Row } from "./layout.ts";
 import type { TrialsContent } from "./model.ts";
 import type { Party } from "./outcomes.ts";
 import { Branch, Sender, Target } from "./parties.tsx";
 import { RulesSign } from "./sign.tsx";
 import { describe, labelText, outcomeText } from "./words.ts";
 
-/** The wall's name and the number of omitted roads share the line of the first heading. */
-const TOP_LINE = { headingWidth: 122, gateRise: 2, omittedRise: 4 };
-/** Behind the wall. */
-const VERDICT = { badgeOffset: 23, badgeScale: 0.8, textOffset: 34 };
-const ENDING_WIDTH = 14;
-const BARRIER_OVERHANG = 2;
-const GAP = 4;
+const BADGE_SCALE = 0.8;
 
 export function Drawing({ data, share, size }: DrawingProps<TrialsContent>): ReactNode {
   const area = { x: MARGIN, y: MARGIN, width: size.width - 2 * MARGIN, height: size.height - 2 * MARGIN };
   const layout = layOut(data, area);
   const phases = phasesOf(share);
-  const { rows, headings, targets, walls, wallX, roadEnd, sign, omitted } = layout;
-  const namespaces = [...new Set(data.trials.flatMap(({ to, from }) => [namespaceOf(to), namespaceOf(from)]))];
-  const top = headings[0]?.y ?? 0;
-  const gateX = Math.max(wallX, TOP_LINE.headingWidth + widthOf(data.gate ?? "", "bold") / 2);
-  const targetWidth = area.x + area.width - roadEnd;
+  const { rows, headings, targets, walls, wallX, roadEnd, targetWidth, sign, omitted } = layout;
+  const namespaces = [...new Set(data.trials.flatMap(({ to, from }) => [partyNamespace(to), partyNamespace(from)]))];
   return (
     <LabSheet description={describe(data)} size={size}>
       {headings.map(({ mustPass, y }) => (
@@ -43,11 +33,11 @@ export function Drawing({ data, share, size }: DrawingProps<TrialsContent>): Rea
           {mustPass ? pathsPictureText.mustPass() : pathsPictureText.mustStop()}
         </Label>
       ))}
-      <Label x={gateX} y={top - TOP_LINE.gateRise} font="bold" ink={INK.plain}>
+      <Label {...layout.gateLabel} font="bold" ink={INK.plain}>
         {data.gate}
       </Label>
       {omitted === 0 ? null : (
-        <Label x={roadEnd + targetWidth / 2} y={top - TOP_LINE.omittedRise} ink={INK.quiet}>
+        <Label {...layout.omittedLabel} ink={INK.quiet}>
           {pathsPictureText.more({ count: omitted })}
         </Label>
       )}
@@ -55,12 +45,12 @@ export function Drawing({ data, share, size }: DrawingProps<TrialsContent>): Rea
         <Wall key={wall.y} {...wall} />
       ))}
       {targets.map((target) => (
-        <Tint key={target.top} color={colorOf(namespaceOf(target.party), namespaces)}>
+        <Tint key={target.top} color={colorOf(partyNamespace(target.party), namespaces)}>
           <Target {...target} isAlone={targets.length === 1} x={roadEnd} width={targetWidth} />
         </Tint>
       ))}
       {rows.map((row) => (
-        <Tint key={row.y} color={colorOf(namespaceOf(row.road.from), namespaces)}>
+        <Tint key={row.y} color={colorOf(partyNamespace(row.road.from), namespaces)}>
           {row.branchY === undefined ? (
             <Sender party={row.road.from} x={area.x} y={row.y} layout={layout} />
           ) : (
@@ -75,7 +65,7 @@ export function Drawing({ data, share, size }: DrawingProps<TrialsContent>): Rea
 }
 
 /** A place is itself a namespace. */
-function namespaceOf({ kind, name, namespace = "" }: Party): string {
+function partyNamespace({ kind, name, namespace = "" }: Party): string {
   return kind === "place" ? name : namespace;
 }
 
@@ -86,7 +76,7 @@ interface RoadProps extends Row {
 }
 
 /** What decided, if that is more than the wall's own name and fits. Otherwise what happened. */
-function verdictOf(road: Row["road"], gate: string | undefined, width: number): string {
+function verdictText(road: Row["road"], gate: string | undefined, width: number): string {
   const { isGood, decider } = road;
   const names = isGood && decider !== gate ? [decider, decider.replace(/^\w*Role /, "")].filter(Boolean) : [];
   return [...names, outcomeText(road)].find((text) => widthOf(text) <= width) ?? "";
@@ -94,25 +84,19 @@ function verdictOf(road: Row["road"], gate: string | undefined, width: number): 
 
 function TrialRoad(props: RoadProps): ReactNode {
   const { road, y, layout, phases } = props;
-  const { roadStart, wallX, roadEnd } = layout;
+  const { wallX } = layout;
   const { outcome, isGood, portName } = road;
-  const isSent = outcome !== "unsent" && outcome !== "hidden";
-  const sentTo = outcome === "stopped" ? wallX - WALL.width / 2 : roadEnd;
-  const stop = { x: isSent ? sentTo : roadStart, y };
-  const points = horizontal(y, roadStart, stop.x - GAP);
+  const { isSent, surface, points, stop, barrier, chip } = layOutRoad(props, layout);
   const result = outcome === "hidden" ? 0 : phases.result;
   const verdictInk = isGood ? INK.good : INK.bad;
   const ink = result > 0 ? verdictInk : INK.act;
   const label = [labelText(road), portName].filter(Boolean).join(" ");
-  const labelX = roadStart + (outcome === "unsent" ? ENDING_WIDTH : GAP);
   return (
     <>
-      <Road x={roadStart} y={y} width={roadEnd - roadStart - 1} height={ROAD_WIDTH} />
+      <Road {...surface} />
       <Wire points={points} share={isSent ? phases.travel : 0} width={isGood ? 2.5 : 4} ink={ink} />
       <Dot points={points} share={isSent ? phases.travel : 0} ink={ink} />
-      {outcome === "stopped" ? (
-        <Barrier x={wallX} y={y - ROAD_WIDTH / 2} length={ROAD_WIDTH + BARRIER_OVERHANG} degrees={0} ink={INK.plain} />
-      ) : null}
+      {outcome === "stopped" ? <Barrier {...barrier} degrees={0} ink={INK.plain} /> : null}
       <Label
         x={wallX}
         y={y}
@@ -123,7 +107,7 @@ function TrialRoad(props: RoadProps): ReactNode {
         ?
       </Label>
       <Ending outcome={outcome} {...stop} ink={ink} scale={result} />
-      <Chip x={labelX} y={y} text={label} anchor="start" widthMax={wallX - labelX - WALL.width} mayWrap />
+      <Chip {...chip} text={label} anchor="start" mayWrap />
       <CoverBadge x={wallX} y={y} cover={road.cover} />
       <g opacity={result}>
         <Verdict {...props} />
@@ -133,22 +117,17 @@ function TrialRoad(props: RoadProps): ReactNode {
 }
 
 /** A trial that wrongly gets through has a warning, because a cross on its road would read as "blocked". */
-function Verdict({ road, y, layout: { wallX, roadEnd }, gate }: RoadProps): ReactNode {
+function Verdict(props: RoadProps): ReactNode {
+  const { road, layout, gate } = props;
   const { isGood } = road;
   const hasPassed = road.outcome === "passed";
-  const mark = { x: wallX + VERDICT.badgeOffset, y };
-  const x = wallX + VERDICT.textOffset;
-  const width = roadEnd - x - (hasPassed ? ENDING_WIDTH : 0);
-  const text = verdictOf(road, gate, width - GAP);
+  const { mark, chip, textWidth } = layOutVerdict(props, layout);
+  const text = verdictText(road, gate, textWidth);
   const goodTone = hasPassed ? "good" : "quiet";
   return (
     <>
-      {hasPassed && !isGood ? (
-        <Warning {...mark} />
-      ) : (
-        <ResultBadge {...mark} isGood={isGood} scale={VERDICT.badgeScale} />
-      )}
-      <Chip x={x} y={y} text={text} tone={isGood ? goodTone : "alarm"} anchor="start" widthMax={width} />
+      {hasPassed && !isGood ? <Warning {...mark} /> : <ResultBadge {...mark} isGood={isGood} scale={BADGE_SCALE} />}
+      <Chip {...chip} text={text} tone={isGood ? goodTone : "alarm"} anchor="start" />
     </>
   );
 }

@@ -2,6 +2,7 @@
 import { type Box, clamp, type Point } from "../../views/geometry.ts";
 import { chipWidth } from "../kit/chip.tsx";
 import { widthOf } from "../kit/fit.ts";
+import { horizontal } from "../kit/lines.ts";
 import { keep, ROOMY_HEIGHT } from "../kit/phases.ts";
 import type { Road, TrialsContent } from "./model.ts";
 import type { Party } from "./outcomes.ts";
@@ -35,11 +36,30 @@ export interface Layout {
   /** The rules below the culprit's road. */
   readonly sign: (SignLayout & Point) | undefined;
   readonly omitted: number;
+  readonly targetWidth: number;
+  readonly gateLabel: Point;
+  readonly omittedLabel: Point;
+}
+
+interface RoadLayout {
+  readonly isSent: boolean;
+  readonly surface: Box;
+  /** The trial's trail, which ends just before `stop`. */
+  readonly points: readonly Point[];
+  readonly stop: Point;
+  readonly barrier: Point & { readonly length: number };
+  readonly chip: Point & { readonly widthMax: number };
+}
+
+interface VerdictLayout {
+  readonly mark: Point;
+  readonly chip: RoadLayout["chip"];
+  readonly textWidth: number;
 }
 
 export const SENDER_ICON = 30;
-export const ROAD_WIDTH = 21;
-export const WALL = { width: 20, belowHeading: 8, heightMin: 4 };
+const ROAD_WIDTH = 21;
+const WALL = { width: 20, belowHeading: 8, heightMin: 4 };
 const HEADING = 18;
 const ROW = { min: 25, max: 58 };
 /** Each `share` is of the whole width. */
@@ -48,9 +68,16 @@ const TARGET = { padding: 12, widthMin: 54, share: 0.22, gap: 3 };
 const BEFORE_WALL = { labelPadding: 32, leftOfMiddle: 24 };
 const AFTER_WALL = { min: 66, share: 0.23 };
 const SIGN_INDENT = 26;
+/** The wall's name and the number of omitted roads share the line of the first heading. */
+const TOP_LINE = { headingWidth: 122, gateRise: 2, omittedRise: 4 };
+/** Behind the wall. */
+const VERDICT = { badgeOffset: 23, textOffset: 34 };
+const ENDING_WIDTH = 14;
+const BARRIER_OVERHANG = 2;
+const GAP = 4;
 
-export function layOut({ trials, culprit }: TrialsContent, area: Box): Layout {
-  const columns = columnsOf(trials, area);
+export function layOut({ trials, culprit, gate = "" }: TrialsContent, area: Box): Layout {
+  const columns = placeColumns(trials, area);
   const explained = culprit === undefined ? undefined : trials[culprit];
   const signWidth = columns.roadEnd - area.x - SENDER_ICON;
   const sign = explained?.sign && layOutSign(explained.sign, signWidth, area.height < ROOMY_HEIGHT);
@@ -85,11 +112,42 @@ export function layOut({ trials, culprit }: TrialsContent, area: Box): Layout {
     }
   }
   const placed = { ...columns, rows, headings, rowHeight, sign: placedSign, omitted: trials.length - kept.length };
-  return { ...placed, targets: targetsOf(rows, rowHeight), walls: wallsOf(placed) };
+  const top = headings[0]?.y ?? 0;
+  const gateX = Math.max(columns.wallX, TOP_LINE.headingWidth + widthOf(gate, "bold") / 2);
+  const targetWidth = area.x + area.width - columns.roadEnd;
+  return {
+    ...placed,
+    targets: groupTargets(rows, rowHeight),
+    walls: placeWalls(placed),
+    targetWidth,
+    gateLabel: { x: gateX, y: top - TOP_LINE.gateRise },
+    omittedLabel: { x: columns.roadEnd + targetWidth / 2, y: top - TOP_LINE.omittedRise },
+  };
+}
+
+export function layOutRoad({ road: { outcome }, y }: Row, { roadStart, wallX, roadEnd }: Layout): RoadLayout {
+  const isSent = outcome !== "unsent" && outcome !== "hidden";
+  const sentTo = outcome === "stopped" ? wallX - WALL.width / 2 : roadEnd;
+  const stop = { x: isSent ? sentTo : roadStart, y };
+  const chipX = roadStart + (outcome === "unsent" ? ENDING_WIDTH : GAP);
+  return {
+    isSent,
+    surface: { x: roadStart, y, width: roadEnd - roadStart - 1, height: ROAD_WIDTH },
+    points: horizontal(y, roadStart, stop.x - GAP),
+    stop,
+    barrier: { x: wallX, y: y - ROAD_WIDTH / 2, length: ROAD_WIDTH + BARRIER_OVERHANG },
+    chip: { x: chipX, y, widthMax: wallX - chipX - WALL.width },
+  };
+}
+
+export function layOutVerdict({ road, y }: Row, { wallX, roadEnd }: Layout): VerdictLayout {
+  const x = wallX + VERDICT.textOffset;
+  const widthMax = roadEnd - x - (road.outcome === "passed" ? ENDING_WIDTH : 0);
+  return { mark: { x: wallX + VERDICT.badgeOffset, y }, chip: { x, y, widthMax }, textWidth: widthMax - GAP };
 }
 
 /** The senders, the labels before the wall and the destinations each get the width of their longest text, up to a limit. */
-function columnsOf(trials: readonly Road[], { x, width }: Box): Pick<Layout, "roadStart" | "wallX" | "roadEnd"> {
+function placeColumns(trials: readonly Road[], { x, width }: Box): Pick<Layout, "roadStart" | "wallX" | "roadEnd"> {
   const senderTexts = trials.flatMap(({ from }) => [from.name, from.namespace ?? ""]);
   const targetTexts = trials.flatMap(({ to, portName = "" }) => [to.name, to.namespace ?? "", portName]);
   const senderWidth = Math.max(...senderTexts.map((text) => widthOf(text))) + SENDER.padding;
@@ -109,7 +167,7 @@ function branchFrom(above: Row | undefined, { from }: Road): number | undefined 
   return above.branchY === undefined ? above.y + SENDER_ICON / 2 : above.y;
 }
 
-function targetsOf(rows: readonly Row[], rowHeight: number): readonly Destination[] {
+function groupTargets(rows: readonly Row[], rowHeight: number): readonly Destination[] {
   const half = (rowHeight - TARGET.gap) / 2;
   const targets: { party: Party; top: number; bottom: number }[] = [];
   for (const { road, y } of rows) {
@@ -120,7 +178,12 @@ function targetsOf(rows: readonly Row[], rowHeight: number): readonly Destinatio
   return targets;
 }
 
-function wallsOf({ rows, headings, rowHeight, wallX }: Omit<Layout, "targets" | "walls">): readonly Box[] {
+function placeWalls({
+  rows,
+  headings,
+  rowHeight,
+  wallX,
+}: Pick<Layout, "rows" | "headings" | "rowHeight" | "wallX">): readonly Box[] {
   const tops = [(headings[0]?.y ?? 0) + WALL.belowHeading, ...rows.map(({ y }) => y + ROAD_WIDTH / 2)];
   const bottoms = [...rows.map(({ y }) => y - ROAD_WIDTH / 2), (rows.at(-1)?.y ?? 0) + rowHeight / 2];
   return tops
