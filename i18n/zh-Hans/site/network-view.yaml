@@ -86,14 +86,6 @@ next:
   source: v6eyb6
   linted: tyjv1v
   text: 下一步
-pause:
-  source: 7op0gv
-  linted: d8de6v
-  text: 暂停
-play:
-  source: 2f9s86
-  linted: r7rn7y
-  text: 播放
 step:
   source: ez5032
   linted: hnapo7
