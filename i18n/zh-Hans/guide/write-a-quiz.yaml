@@ -85,8 +85,8 @@ typed-answers:
     - 有 `prints` 而没有 `mayChange` 时，命令连控制器管理的 Pod 也不能删除。
     - 用到未模拟功能的答案即使看似有效，也不予判定。它在页面上不算一次尝试，在评分结果中会被标出。如果第一个正确示例也用到同一功能，它仍然可以通过。
 a-quiz-in-the-book:
-  source: 6y9tte
-  linted: fv7u17
+  source: 9exsg3
+  linted: rd4n62
   text: |-
     ## 本书中的测验
 
@@ -96,7 +96,7 @@ a-quiz-in-the-book:
     - `source` 引用一份文档。
     - `experiment` 指定 `experiments.ts` 中的一个函数。如果题目同时带有 `run`，它就是这个运行过程的名称。
 
-    误区的 `counterexample` 填写的就是这样的名称；运行过程没有名称时，写成 `CHAPTER-QUESTION`。
+    误区的 `counterexample` 填写的就是这样的名称；运行过程没有名称时，写成 `CHAPTER-QUESTION`。如果没有题目使用该函数，`labs/verify/counterexamples.test.ts` 会运行它，并把结果与 `counterexamples.txt` 比较。
 
     [[1]]
 

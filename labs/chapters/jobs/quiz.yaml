@@ -98,6 +98,7 @@ init-that-never-ends:
     given: [cat app.yaml]
     steps: [kubectl apply -f app.yaml, sleep 300, kubectl get pods]
     marks: [Init:0/1]
+    picture: { view: rooms }
 
 deadline-or-retries:
   source: https://kubernetes.io/docs/concepts/workloads/controllers/job/

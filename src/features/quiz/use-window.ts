@@ -11,9 +11,11 @@ export function useWindow(element: RefObject<HTMLElement | null>, isOpen: boolea
     if (!isOpen || element.current === null) return undefined;
     const covered = listSurroundings(element.current).filter((other) => !other.hasAttribute("inert"));
     for (const other of covered) other.setAttribute("inert", "");
+    document.documentElement.toggleAttribute("data-quiz-open", true);
     document.addEventListener("keydown", onKeyDown);
     return () => {
       for (const other of covered) other.removeAttribute("inert");
+      document.documentElement.removeAttribute("data-quiz-open");
       document.removeEventListener("keydown", onKeyDown);
     };
   }, [element, isOpen]);
