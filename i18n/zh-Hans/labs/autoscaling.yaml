@@ -944,108 +944,104 @@ two-cooks/simplified.0:
   linted: lt13qe
   text: 每个 Pod 的用量是固定的。真实的副本会分摊负载，冲突会发展得慢一些。
 will-a-node-come/task:
-  source: zcwbdz
-  linted: bux6mi
+  source: njebzv
+  linted: yl6vp4
   text: |-
     # 预测 Cluster Autoscaler 的决策
 
-    集群里有一个节点组，可以有 1 到 5 个节点，每个节点 2 个 CPU。目前有四个节点，其中三个各运行一个 Deployment 的 Pod，请求值为 1200m。六种情形的区别在于第四个节点，以及有没有 `Pending` 状态的 Pod、是什么样的 Pod。
+    集群里有一个节点组，可以有 1 到 5 个节点，每个节点 2 个 CPU。目前有四个节点。除非另有说明，每个节点都运行一个属于 Deployment 的 Pod，请求值为 1200m，并且没有 `Pending` 状态的 Pod。
 
     针对每种情形，**预测 Cluster Autoscaler 最终会怎么做，以及为什么**。
 
     作答后，可以用 `kubectl apply -f base.yaml -f hot.yaml` 验证某种情形。先用 `sleep 200` 等待，再执行 `kubectl get nodes` 和 `kubectl get events`。
-will-a-node-come/steps.nodes/hot, nodes/waiting:
-  source: esttmo
-  linted: k049kx
-  text: 节点组有四个 2 CPU 的节点，允许 1 到 5 个。其中三个各有一个请求 1200m 的 Pod。
-will-a-node-come/steps.nodes/huge:
-  source: agkead
-  linted: h9qnrh
-  text: 四个 2 CPU 的节点各有一个请求 1200m 的 Pod，还允许添加第五个节点。
+will-a-node-come/steps.nodes/hot, nodes/waiting, nodes/huge:
+  source: ljrp10
+  linted: b7qwpc
+  text: 四个 2 CPU 的节点各有一个请求 1200m 的 Pod。允许增加第五个节点。
 will-a-node-come/steps.nodes/modest, nodes/lone:
-  source: f7rn6z
-  linted: idovjw
-  text: 没有 Pending 的 Pod。四个 2 CPU 的节点中，三个各有一个请求 1200m 的 Pod。
+  source: r92bvn
+  linted: zw9k8j
+  text: 三个 2 CPU 的节点各有一个请求 1200m 的 Pod。没有 Pending 的 Pod。
 will-a-node-come/steps.nodes/limit:
-  source: spfwkv
-  linted: mol4wr
-  text: 四个 2 CPU 的节点各有一个请求 1200m 的 Pod，另有一个请求 1 CPU 的 Pod 处于 Pending。
+  source: 80und0
+  linted: 6l7dbr
+  text: 四个 2 CPU 的节点各有一个请求 1200m 的 Pod。
 will-a-node-come/predictions.nodes.ask:
-  source: 2wihvw
-  linted: o9rjtj
-  text: 每种情形下，Cluster Autoscaler 会怎么做？为什么？
+  source: 0cmlmt
+  linted: 9eedoo
+  text: 会发生什么？为什么？
 will-a-node-come/predictions.nodes.options.hot:
-  source: rx345j
-  linted: uuzryf
-  text: hot：第四个节点上也有一个 1200m 的 Pod，它用满了该节点的 CPU
+  source: i040mu
+  linted: cj1x6v
+  text: hot：其中一个 Pod 用满了两个 CPU
 will-a-node-come/predictions.nodes.options.waiting:
-  source: 9uqt5w
-  linted: dv2fgw
-  text: waiting：第四个节点上也有一个 1200m 的 Pod，另有一个申请 1 个 CPU 的 Pod 处于 Pending 状态
+  source: 3629gg
+  linted: dqs1ly
+  text: waiting：另有一个申请 1 个 CPU 的 Pod 处于 Pending 状态
 will-a-node-come/predictions.nodes.options.huge:
-  source: rhn9rd
-  linted: pdte1j
-  text: huge：与 waiting 相同，但 Pending 的 Pod 申请 3 个 CPU
+  source: wu8o55
+  linted: 0a6vp0
+  text: huge：另有一个申请 3 个 CPU 的 Pod 处于 Pending 状态
 will-a-node-come/predictions.nodes.options.modest:
-  source: ow5dph
-  linted: qayj8n
+  source: k6mbv1
+  linted: iupjcb
   text: modest：第四个节点上有一个属于 Deployment 的 Pod，它申请 400m，却用满了两个 CPU
 will-a-node-come/predictions.nodes.options.lone:
-  source: zp0jcx
-  linted: 7tstfc
+  source: jb6sf4
+  linted: r5fa1d
   text: lone：第四个节点上有一个用 kubectl run 创建的 Pod，它申请 400m
 will-a-node-come/predictions.nodes.options.limit:
-  source: whjy1k
-  linted: viutsg
-  text: limit：与 waiting 相同，但节点组的上限是 4 个节点
+  source: l3f566
+  linted: 5kh2ku
+  text: limit：另有一个申请 1 个 CPU 的 Pod 处于 Pending 状态，且最多允许四个节点
 will-a-node-come/predictions.nodes.options.happens:
-  source: 8ji9py
-  linted: 56zysw
+  source: om12u4
+  linted: qihdhh
   text: 节点数
 will-a-node-come/predictions.nodes.options.because:
-  source: tjzau9
-  linted: h82ym0
+  source: joze0h
+  linted: wp9me2
   text: 原因
 will-a-node-come/predictions.nodes.options.nothing:
-  source: n5peqx
-  linted: n68w8t
+  source: l09l56
+  linted: ccmf39
   text: 不变
 will-a-node-come/predictions.nodes.options.one-more:
-  source: 85eemm
-  linted: xjzvbv
-  text: 增加一个
+  source: v4clnm
+  linted: v1xfvu
+  text: 增加
 will-a-node-come/predictions.nodes.options.one-less:
-  source: y58odx
-  linted: fntuy0
-  text: 减少一个
+  source: v2wnl2
+  linted: mq0spd
+  text: 减少
 will-a-node-come/predictions.nodes.options.processors-busy:
-  source: 9ge1nx
-  linted: y72cct
+  source: hl31ow
+  linted: svfufb
   text: CPU 用量很高
 will-a-node-come/predictions.nodes.options.pod-waits:
-  source: ur5ssj
-  linted: 0w2kyo
+  source: 488fkm
+  linted: w4tt77
   text: 新节点放得下 Pending 的 Pod
 will-a-node-come/predictions.nodes.options.too-large:
-  source: b078bm
-  linted: 9zh9ku
-  text: 新节点放不下这个 Pod
+  source: 93emfg
+  linted: xfvimn
+  text: Pod 太大
 will-a-node-come/predictions.nodes.options.group-is-full:
-  source: zf5184
-  linted: 47uy32
+  source: pcm3u9
+  linted: 9qrphc
   text: 节点组已达到上限
 will-a-node-come/predictions.nodes.options.much-requested:
-  source: lqyd2s
-  linted: wqnpyj
+  source: n8m5o2
+  linted: apnctd
   text: 没有 Pending 的 Pod，且每个节点已被申请的资源都超过一半
 will-a-node-come/predictions.nodes.options.little-requested:
-  source: ti5np1
-  linted: 3gi7h3
-  text: 某个节点已被申请的资源不到一半，且它的 Pod 在别处放得下
+  source: 5u9kyk
+  linted: vqnthu
+  text: 某个节点已被申请的资源不到一半
 will-a-node-come/predictions.nodes.options.no-owner:
-  source: khwdw5
-  linted: 3chitn
-  text: 某个 Pod 没有控制器来重建
+  source: lhgzbs
+  linted: qrzq7i
+  text: Pod 没有控制器
 will-a-node-come/checks.grows.title:
   source: 9wnr0k
   linted: mpf4ef
@@ -1075,57 +1071,57 @@ will-a-node-come/messages.grows.observed:
   linted: w8xaj3
   text: 你对“{row}”的答案是“{answered}”
 will-a-node-come/messages.grows.next:
-  source: 9tqhsa
-  linted: s01809
-  text: 检查两个条件：新节点放得下 Pending 的 Pod 吗？节点组还没到上限吗？
+  source: llpbbs
+  linted: fhrvzl
+  text: 新节点放得下这个 Pod 吗？还允许增加节点吗？
 will-a-node-come/messages.grows/any-machine-will-come.observed:
   source: 8b4o95
   linted: w8xaj3
   text: 你对“{row}”的答案是“{answered}”
 will-a-node-come/messages.grows/any-machine-will-come.next:
-  source: wy7mjm
-  linted: hhxpsd
-  text: 光有 Pending 的 Pod 还不够。对比它的请求值和节点的规格，再对比节点组的规模和上限。
+  source: sipujh
+  linted: gmwyak
+  text: 新节点必须足够大，节点数也不能超过上限。
 will-a-node-come/messages.use.observed:
   source: 8b4o95
   linted: w8xaj3
   text: 你对“{row}”的答案是“{answered}”
 will-a-node-come/messages.use.next:
-  source: obqvlc
-  linted: o1qosl
-  text: 别管 CPU 用量。看看每个节点有多少资源已被申请，以及有没有 Pending 的 Pod。
+  source: x0j55y
+  linted: bt8m55
+  text: 要看请求值和 Pending 的 Pod，而不是用量。
 will-a-node-come/messages.use/nodes-follow-use.observed:
   source: 8b4o95
   linted: w8xaj3
   text: 你对“{row}”的答案是“{answered}”
 will-a-node-come/messages.use/nodes-follow-use.next:
-  source: pku50p
-  linted: vc7arz
-  text: 用量高不会触发 Cluster Autoscaler，它只为 Pending 的 Pod 增加节点。
+  source: 9n6mzd
+  linted: x6cxm8
+  text: 增加节点是因为有 Pending 的 Pod，而不是因为用量高。
 will-a-node-come/messages.use/busy-nodes-stay.observed:
   source: 8b4o95
   linted: w8xaj3
   text: 你对“{row}”的答案是“{answered}”
 will-a-node-come/messages.use/busy-nodes-stay.next:
-  source: lc83j0
-  linted: bfbmpd
-  text: 这个节点很忙，但 2 个 CPU 中只有 400m 已被申请，而其他节点容得下这个请求值。
+  source: jbymfy
+  linted: 0ifafh
+  text: 只有请求值才算数，而 400m 在别处放得下。
 will-a-node-come/messages.shrinks.observed:
   source: 8b4o95
   linted: w8xaj3
   text: 你对“{row}”的答案是“{answered}”
 will-a-node-come/messages.shrinks.next:
-  source: 4gxp4s
-  linted: dw8dgc
-  text: 这个节点已被申请的资源不到一半。想一想，如果移除节点，上面的 Pod 会怎样。
+  source: es0yyl
+  linted: tll7hl
+  text: 如果移除这个节点，上面的 Pod 会怎样？
 will-a-node-come/messages.shrinks/any-pod-can-move.observed:
   source: 8b4o95
   linted: w8xaj3
   text: 你对“{row}”的答案是“{answered}”
 will-a-node-come/messages.shrinks/any-pod-can-move.next:
-  source: w2tdel
-  linted: 0bz441
-  text: 移除节点要驱逐上面的 Pod。这个 Pod 没有控制器来重建，所以 Cluster Autoscaler 会保留节点。
+  source: jri1sv
+  linted: 8z5u0z
+  text: 这个 Pod 被驱逐后，没有控制器来重建。
 will-a-node-come/hints.0:
   source: 4fqckz
   linted: z1ma6u

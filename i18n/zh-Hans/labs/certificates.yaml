@@ -503,16 +503,16 @@ match-certificates/simplified.0:
   linted: ia166p
   text: 这些是 kubeadm 使用的文件名，其他安装工具组织证书的方式可能不同。
 x509-detective/task:
-  source: 2pxy41
-  linted: 0cwmv9
+  source: 6aj2e5
+  linted: sbn5mi
   text: |-
     # 关于控制平面的三条反馈
 
-    用户反馈了三个问题，都记在 `complaints.txt` 里，分别由三张不同的证书引起。先执行 `kubectl get nodes`，把报错完整读一遍。
+    用户反馈了三个问题，都记在 `complaints.txt` 里，原因各不相同。先执行 `kubectl get nodes`，把报错完整读一遍。
 
-    **更换这三张证书，不多也不少**，每张都要换成身份相同的有效证书，让 kubectl 恢复可用、日志能够读取、新 Pod 能够调度。
+    **只修复这三处故障**，让 kubectl 恢复可用、日志能够读取、新 Pod 能够调度。每个组件的身份都必须保持不变。
 
-    节点 `control-plane` 上有 `kubeadm`、`openssl` 和 `crictl`，证书在 `/etc/kubernetes` 下。
+    节点 `control-plane` 上有 `kubeadm`、`openssl` 和 `crictl`，各组件的文件在 `/etc/kubernetes` 下。
 x509-detective/steps.api:
   source: zhvl8r
   linted: phcepr
@@ -556,9 +556,9 @@ x509-detective/checks.scheduling.proves:
   linted: jev178
   text: 调度器用的是启动时加载的证书。
 x509-detective/checks.others.title:
-  source: kpsnax
-  linted: wyl07q
-  text: 其他证书都保持不变，因此不能用 `kubeadm certs renew all`
+  source: vxum0e
+  linted: oa88p5
+  text: 原本可用的凭据保持不变
 x509-detective/checks.others.proves:
   source: dsgbhb
   linted: t7795y

@@ -509,12 +509,12 @@ install-flannel/simplified.0:
   linted: 2d2oke
   text: 与上游的清单相比，这份清单省略了一些内容，比如专用的命名空间、资源请求和 portmap 插件。flanneld 的日志只记录主要步骤。
 pool-empty/task:
-  source: g9w24s
-  linted: ln1vgi
+  source: 171p8s
+  linted: etzoan
   text: |-
     # 修复无法启动新 Pod 的节点
 
-    `worker-1` 昨晚宕机，容器运行时保存的状态丢失了。今天 `web` 从六个副本扩容到八个，两个新 Pod 却无法启动，可节点的 Pod CIDR `10.22.0.0/28` 明明容得下更多。
+    `worker-1` 昨晚宕机。今天 `web` 从六个副本扩容到八个，两个新 Pod 却无法启动，可节点的 Pod CIDR `10.22.0.0/28` 明明容得下更多。
 
     用 `kubectl get events` **找出失败的环节**，然后执行 `ssh worker-1`，**把宕机造成的残留全部清理干净**。完成标准：八个 Pod 全部就绪，并且每个已分配的地址都有 Pod 在使用。kubelet 会自动重试，稍等一会儿即可。
 pool-empty/steps.step:

@@ -1,6 +1,6 @@
 dns-down/task:
-  source: y1jj8a
-  linted: rfg1zm
+  source: 5tc7et
+  linted: w3voug
   text: |-
     # 排除六处故障，恢复 DNS
 
@@ -12,9 +12,9 @@ dns-down/task:
 
     - `web` 能解析上面的域名和 `www.example.com`，它的域名服务器是 **10.9.9.9**；
     - 新建 Service 后，`web` 能在 30 秒内解析到它，即使在创建之前就查询过也一样；
-    - `agent` 必须使用 `hostNetwork`，它也能解析 `shop` 的域名。
+    - `agent` 仍能监控所在节点的网络，也能解析 `shop` 的域名。
 
-    CoreDNS 重新加载 Corefile 最多需要两分钟。
+    修改可能要过两分钟才能在终端里看到效果。
 dns-down/steps.inside:
   source: 2qaqed
   linted: hwu720

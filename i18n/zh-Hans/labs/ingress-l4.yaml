@@ -728,16 +728,16 @@ own-load-balancer/simplified.0:
   linted: tlbn4t
   text: '`edge` 是一个节点，HAProxy 是使用该节点网络的 Pod。实际中它通常是一台独立的机器，另有一台作为备机。'
 still-pending/task:
-  source: csvmk6
-  linted: 0oblvh
+  source: s8jr7n
+  linted: 98akot
   text: |-
     # 修复三个 LoadBalancer Service
 
-    应用 `menu`、`news` 和 `shop` 各有一个 LoadBalancer Service，但从外部都访问不了。这里有三个互不相关的故障。云厂商只提供三个地址，`beta` 和 `summer-sale` 是已经下线的应用。
+    应用 `menu`、`news` 和 `shop` 各有一个 LoadBalancer Service，但从外部都访问不了。这里有三个互不相关的故障。团队的其他应用都已下线。
 
     **让这三个应用都能在各自 `EXTERNAL-IP` 的 80 端口上响应任何客户端**。先从 `kubectl get services` 和 `kubectl describe service news` 查起。控制器重试得比较慢，所以用 `curl` 测试之前，先执行 `sleep 60`。
 
-    清单文件是只读的，不过可以用 `grep -v WORD shop.yaml > new.yaml` 复制一份并去掉某一行。
+    清单文件是只读的，不过可以复制一份，修改后再提交。
 still-pending/steps.menu:
   source: wk12so
   linted: xalabz

@@ -967,12 +967,12 @@ which-backend/simplified.0:
   linted: 2wi920
   text: 六个 Service 的后端是同一个 Pod，各用一个端口。
 which-error/task:
-  source: dy5t28
-  linted: e4dsbo
+  source: le5a1w
+  linted: 346mch
   text: |-
     # 诊断 404、502 和 503 错误
 
-    有四个网站返回错误，原因各不相同：`menu.example/today`、`pay.example/`、`news.example/` 和 `bank.example/`。应用本身是健康的，都监听 5678 端口，使用明文 HTTP。
+    有四个网站返回错误，原因各不相同：`menu.example/today`、`pay.example/`、`news.example/` 和 `bank.example/`。应用本身是健康的。
 
     **让每个 URL 都返回状态码 200 和网站的名字**，而且即使现有的 Pod 被替换，也不能再出错。根据状态码寻找线索：
 

@@ -1469,8 +1469,8 @@ repair-data-center/simplified.0:
   linted: u4wlv0
   text: 这里的交换机和路由器是用 Linux 网桥和配有静态路由的路由表实现的，所有设备都没有冗余。
 repair-lvs-dr/task:
-  source: 2iivt3
-  linted: 5sx2bw
+  source: 2yjl64
+  linted: r1ypcv
   text: |-
     # 修复 DR 模式的 LVS 负载均衡器
 
@@ -1478,7 +1478,7 @@ repair-lvs-dr/task:
 
     [[1]]
 
-    找出所有故障，注意其中一处会掩盖其他故障。完成标准：两台服务器各分到一半连接，而且都不会在 ARP 应答或 ARP 请求中声明自己拥有 VIP。用 `ip -n client neigh flush all` 可以清空客户端的 ARP 缓存。
+    找出所有故障，注意其中一处会掩盖其他故障。完成标准：两台服务器各分到一半连接，而且它们发出的任何内容都不会让客户端绕过 LVS 调度器。用 `ip -n client neigh flush all` 可以清空客户端的 ARP 缓存。
 repair-lvs-dr/steps.arp:
   source: 1ogi3d
   linted: 9a1k9j

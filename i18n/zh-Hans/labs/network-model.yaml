@@ -1,12 +1,12 @@
 blocked-probes/task:
-  source: h6yc6t
-  linted: qetgbw
+  source: 9229jx
+  linted: rswe2y
   text: |-
-    # 让 kubelet 能访问自己的 Pod
+    # Pod 能响应，却始终未就绪
 
-    一个安全加固脚本禁止了 `worker-1` 上的进程连接公司内网 `10.0.0.0/8`。从那以后，Pod `web` 就一直无法就绪，可是 Pod `client` 却能获取它的页面。
+    自从 `worker-1` 上运行了一个安全加固脚本，Pod `web` 就一直无法就绪，可是 Pod `client` 却能获取它的页面。
 
-    先从 `kubectl describe pod web` 查起。然后通过 `ssh worker-1` 修改防火墙，让节点能用任意协议和端口访问**运行在它上面的每个 Pod**，现有的和以后创建的都包括在内。完成标准：`web` 就绪。
+    先从 `kubectl describe pod web` 查起。然后通过 `ssh worker-1` 排除故障。修复要适用于任意协议和端口，以及**该节点上的每个 Pod**，现有的和以后创建的都包括在内。完成标准：`web` 就绪。
 blocked-probes/steps.ready, private:
   source: 3t6uqs
   linted: 8q9xdc
@@ -79,8 +79,8 @@ blocked-probes/hints.2:
   linted: xi72nz
   text: 执行 `ssh worker-1 iptables -I OUTPUT -d 10.244.0.0/24 -j ACCEPT`，再等 10 秒，等到下一次探测。
 break-a-rule/task:
-  source: lu3b6b
-  linted: hv98f8
+  source: f3o4yl
+  linted: 9oeyat
   text: |-
     # 找出并修复违反网络模型的问题
 
@@ -93,7 +93,7 @@ break-a-rule/task:
 
     **修复这些节点**，让上面的任何 Pod 都能用自己的地址访问其他 Pod。然后**判断每个结果违反了网络模型的哪条规则，或者并未违反**。你可以用 `pods.yaml` 在原节点上重建 Pod。
 
-    先测试一个客户端，再把它所在的节点与正常的节点对比：
+    先测试一个客户端，再通过 `ssh` 把它所在的节点与正常的节点对比：
 
     [[1]]
 break-a-rule/steps.ann:
@@ -436,9 +436,9 @@ break-a-rule/phrases.outside:
   linted: 2pogv3
   text: 外部
 break-a-rule/hints.0:
-  source: hpfqq9
-  linted: bj09bq
-  text: 先看 `kubectl get pods -o wide` 和 `kubectl get networkpolicies`，再到每个客户端所在的节点上执行那四条检查命令。
+  source: 771iqm
+  linted: 6zt26c
+  text: 先看 `kubectl get pods -o wide` 和 `kubectl get networkpolicies`，再到每个客户端所在的节点上执行 `iptables -t nat -S POSTROUTING`、`ip route`、`sysctl net.ipv4.ip_forward` 和 `head -n 20 /etc/cni/net.d/*`。
 break-a-rule/hints.1:
   source: 2uql2n
   linted: 4expm7

@@ -469,16 +469,16 @@ give-nodes-ranges/simplified.0:
   linted: 94sv0l
   text: 有些网络插件（比如 AWS 的插件）不理会节点的 Pod CIDR，而是自行分配地址。
 large-responses-hang/task:
-  source: 9dod8v
-  linted: i8x30u
+  source: nbqadz
+  linted: 12apkv
   text: |-
     # 小响应正常，大响应卡住
 
-    `client` 和 `files` 的 Pod 运行在不同的节点上，节点之间通过隧道 `vxlan0` 相连。下面第一条命令正常，第二条却会超时：
+    `client` 和 `files` 的 Pod 运行在不同的节点上。下面第一条命令正常，第二条却会超时：
 
     [[1]]
 
-    给这些 Pod 以及今后在两个节点上创建的所有 Pod，设置**隧道能容纳的最大 MTU**，让下载成功。问题不在应用及其 Deployment，所以不要改动它们的设置。在节点上，可以用 `sed -i s/OLD/NEW/ FILE` 编辑 `/etc/cni/net.d` 下的文件。
+    让这些 Pod 以及今后在两个节点上创建的所有 Pod 都能下载成功，并且**吞吐量的损失最小**。问题不在应用及其 Deployment，所以不要改动它们的设置。在节点上，可以用 `sed -i s/OLD/NEW/ FILE` 编辑文件。
 large-responses-hang/steps.new-pods:
   source: 89yp07
   linted: ne0rt9
@@ -1541,16 +1541,14 @@ six-hops/simplified.0:
   linted: gopcce
   text: 这里的节点在同一条链路上。真实的节点之间往往隔着路由器。
 wrong-eni/task:
-  source: rhlfkc
-  linted: 95hnaf
+  source: 1nv0sx
+  linted: 1635qz
   text: |-
     # 一个 Pod 访问不了 VPC
 
-    这个集群位于 VPC **192.168.0.0/16** 中，使用 Amazon VPC CNI 插件。自从 `worker-1` 上运行了一个清理脚本，Pod `reports` 就 ping 不通 `worker-2` 上的 `db` 了，而 `worker-1` 上的其他 Pod 仍然能通。
+    这个集群位于 VPC **192.168.0.0/16** 中，使用 Amazon VPC CNI 插件。自从 `worker-1` 上运行了一个清理脚本，该节点上最新的 Pod `reports` 就 ping 不通 `worker-2` 上的 `db` 了，而 `worker-1` 上的其他 Pod 仍然能通。
 
     在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）找出这个 ping 是在哪里被丢弃的。然后修复节点，让 **`reports` 能用自己的地址访问整个 VPC**，包括它所在节点上的 Pod。
-
-    节点有三个 ENI，每个有三个地址供 Pod 使用。这些地址是按顺序分配的，`reports` 是最新创建的 Pod。
 wrong-eni/steps.reach:
   source: 8eis1u
   linted: orte3n

@@ -541,14 +541,14 @@ no-bridge/simplified.0:
   linted: chwpvc
   text: 真实的 Calico 还会安装 NetworkPolicy 规则，并向其他节点通告这些路由。
 repair-the-bridge/task:
-  source: hz6xxr
-  linted: pnptn1
+  source: m8ivba
+  linted: 1xw8sh
   text: |-
     # 找出网桥上的三处故障
 
     `worker-1` 上有四个网络命名空间，本应共用网桥 `br0`：`api`（10.6.0.2）、`cache`（10.6.0.3）、`db`（10.6.0.4）和 `queue`（10.6.0.5）。可是从 `api` 出发，另外三个都 ping 不通，而且原因各不相同。
 
-    **修复全部三处故障**，让它发出的 ping 经过 `br0` 并收到应答。地址都没有配错，所有 MAC 地址都应当由 ARP 解析。
+    **修复全部三处故障**，让它发出的 ping 经过 `br0` 并收到应答。IP 地址都没有配错，要保持不变，也不要留下任何写死的配置。
 
     先执行 `ssh worker-1`。用 `ip netns exec api ping -c 1 10.6.0.3` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）追踪数据包。
 repair-the-bridge/steps.cache:

@@ -1082,14 +1082,14 @@ shared-or-private/simplified.0:
   linted: 4zaxab
   text: '设置 `hostUsers: false` 可以让 Pod 拥有自己的用户命名空间。本实验只涉及默认情况。'
 two-servers-one-port/task:
-  source: fqt758
-  linted: kx7ktt
+  source: cgblpo
+  linted: vmbyg3
   text: |-
     # 在一个 Pod 中运行两个服务进程
 
-    `office.yaml` 在一个 Pod 里运行了一家书店的两个服务进程：`shop`，以及晚一秒启动的 `admin`。它们各自监听 `PORT` 变量指定的端口。Service `office` 把 80 端口转发到 8080，供 `shop` 使用；把 81 端口转发到 8081，供 `admin` 使用。
+    `office.yaml` 在一个 Pod 里运行了一家书店的两个服务进程：`shop`，以及晚一秒启动的 `admin`。Service `office` 把 80 端口转发到 8080，供 `shop` 使用；把 81 端口转发到 8081，供 `admin` 使用。
 
-    先点击“**提交配置**”看结果。然后修改文件，让两者都能通过 Service 访问，并且各自的 `containerPort` 与 `PORT` 一致。`readinessProbe` 不用改，这项健康检查按名称查找端口。
+    先点击“**提交配置**”看结果。然后修改文件，让两者都能通过 Service 访问。如果 `admin` 卡死，它必须在一分钟内变为未就绪，而另一个不受影响。不要改动健康检查（`readinessProbe`）。
 
     改好文件后，先执行 `kubectl delete pod office`，再点击“提交配置”。完成标准：Pod 稳定保持在 `2/2`。之后还有两个关于原始文件的问题。
 two-servers-one-port/steps.both-run, shop-answers, admin-answers:

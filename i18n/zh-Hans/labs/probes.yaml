@@ -23,9 +23,9 @@ database-down/steps.recovery:
   linted: v9e8lc
   text: 数据库会在 90 到 150 秒后恢复，每次运行各不相同。这里按最长的故障时间考虑。
 database-down/steps.no-restarts:
-  source: 0qqv29
-  linted: q739gj
-  text: 修改 `api.yaml` 并点击“**提交配置**”，让最长 150 秒的数据库故障不会导致任何容器重启。在 8080 端口上，`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
+  source: ho7l3b
+  linted: kchomt
+  text: 修改 `api.yaml` 并点击“**提交配置**”，让持续 150 秒的数据库故障不会导致任何容器重启。在 8080 端口上，`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
 database-down/steps.withheld:
   source: 5eruvo
   linted: ub5diu
@@ -191,9 +191,9 @@ database-down/messages.timeout-only.happened:
   linted: 1t1cxu
   text: 尽管超时设成了 {timeoutSeconds} 秒，kubelet 还是在数据库宕机 {afterSeconds} 秒后杀死了一个容器。
 database-down/messages.timeout-only.next:
-  source: mr0m2e
-  linted: eerm1m
-  text: 查看 `Unhealthy` 事件。探测是超时了，还是立即收到了错误？
+  source: tv0npg
+  linted: b94mkl
+  text: 查看 `Unhealthy` 事件。探测是超时了，还是立即失败了？
 database-down/messages.liveness-on-database.expected:
   source: s2so1v
   linted: v5r1hb

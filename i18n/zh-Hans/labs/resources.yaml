@@ -115,14 +115,14 @@ killed-without-a-limit/hints.2:
   linted: wlebun
   text: '应用的用量是 340Mi。在 `requests` 和 `limits` 下都设置 `cpu: 200m` 和 `memory: 448Mi`。'
 room-for-three/task:
-  source: rnd9ul
-  linted: 6mody3
+  source: anwv9u
+  linted: lw3j05
   text: |-
     # 节点空闲，却放不下 Pod
 
     `search` 应该有三个副本，其中两个却处于 `Pending` 状态，而 `kubectl top nodes` 显示节点基本空闲。
 
-    测出一个副本的实际用量，修改 `search.yaml`，让三个副本都运行起来。请求值要如实填写，调度器全靠它做判断。
+    修改 `search.yaml`，让三个副本都运行起来，并且每个副本实际用到的 CPU 和内存都有保障。
 room-for-three/steps.running, honest:
   source: rsndhg
   linted: adb4wp

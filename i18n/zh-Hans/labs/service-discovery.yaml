@@ -706,10 +706,10 @@ predict-the-variables/hints.2:
   linted: mb5r7s
   text: 选择 REDIS_MASTER_SERVICE_HOST、REDIS_MASTER_PORT_6379_TCP_ADDR、ECHO_PORT_53_UDP 和 KUBERNETES_SERVICE_HOST。变量的值是 tcp://10.96.0.11:6379。
 use-names/task:
-  source: e8op1e
-  linted: 150cob
+  source: p10ar4
+  linted: 3nfmzm
   text: |-
-    # 让应用从变量改用 DNS 域名
+    # worker 访问不了所需的 Service
 
     Deployment `worker` 一启动就崩溃。它依赖本命名空间里的 Service `cache` 和命名空间 `messaging` 里的 Service `queue`，并从环境变量读取三项配置：`CACHE_HOST`、`QUEUE_HOST`，以及可选的 `CACHE_PORT`（默认为 6379）。
 

@@ -550,12 +550,12 @@ move-the-database/simplified.1:
   linted: h4a4x5
   text: 新数据库只有一个副本，不需要自己的域名，所以它的 `serviceName` 填的是普通的 Service `db`。如果有多个成员，就需要无头 Service。
 one-at-a-time/task:
-  source: 7g9ji7
-  linted: nr4umy
+  source: i446y8
+  linted: p2bcfo
   text: |-
     # 安全地恢复 StatefulSet 的 Pod
 
-    StatefulSet `db` 只有一个 Pod `db-0`，使用任何节点都能挂载的网络卷。几分钟前，它所在的节点停止了上报。现在 Pod 处于 `Terminating` 状态，另一个节点明明空闲，却一直没有新 Pod 来替换它。
+    StatefulSet `db` 只有一个 Pod `db-0`，使用任何节点都能挂载的网络卷。这个 Pod 处于 `Terminating` 状态已有几分钟，另一个节点明明空闲，却一直没有新 Pod 来替换它。
 
     **让 `db-0` 重新就绪**，但不能让两个数据库进程同时写这个卷。然后回答问题。
 

@@ -258,14 +258,14 @@ scratch-for-each/hints.2:
   linted: lyx5mi
   text: '把 `persistentVolumeClaim` 换成 `ephemeral.volumeClaimTemplate.spec`，在其中写上 `storageClassName: disk` 和 `accessModes: [ReadWriteOnce]`，并申请 `200Gi`。'
 write-a-class/task:
-  source: rxsj9s
-  linted: a82uh8
+  source: md7cdj
+  linted: wcao13
   text: |-
     # 为重要数据编写 StorageClass
 
-    `class.yaml` 是从 AWS 上的一个集群照搬来的，到了这里，`ledger.yaml` 中的 PVC 一直处于 `Pending` 状态。针对这个集群改写 StorageClass `durable`，要求如下：
+    `class.yaml` 是从另一个集群照搬来的，到了这里，`ledger.yaml` 中的 PVC 一直处于 `Pending` 状态。针对这个集群改写 StorageClass `durable`，要求如下：
 
-    - 卷由这里安装的 CSI 驱动提供。
+    - 卷按需制备。
     - Pod `ledger` 必须运行在 `worker-2` 上，并且能访问到自己的卷。
     - PVC 以后可以扩容。
     - 删除 PVC 不会销毁数据。

@@ -1326,12 +1326,12 @@ when-does-it-die/simplified.0:
   linted: ca2iz3
   text: 模拟的 kubelet 在几毫秒内就能得知删除操作。
 zero-lost-requests/task:
-  source: xrec8h
-  linted: 3qc5s0
+  source: 513gq7
+  linted: 8hj8eb
   text: |-
     # 滚动更新时不丢请求
 
-    `web` 每秒收到 200 个请求，每次滚动更新都会丢掉一些。应用启动需要一点时间，通过 8080 端口的 `/ready` 报告就绪状态，收到 SIGTERM 后 0.1 秒就退出。每个 kube-proxy 更新规则可能需要 3 秒。
+    `web` 每秒收到 200 个请求，每次滚动更新都会丢掉一些。应用在 8080 端口上提供 `/` 和 `/ready`。即使一项变更要 3 秒才能传到所有节点，你的修复也必须有效。
 
     找出请求丢在哪个环节，之后有两个问题会问到。修改 `web.yaml`，使 `kubectl rollout restart deployment/web` 不丢任何请求，并且始终有四个端点就绪。
 

@@ -3,32 +3,31 @@ terms:
   - { term: node group, chinese: 节点组 }
   - { term: Pending, chinese: 等待中 }
 steps:
-  nodes/hot, nodes/waiting: A group has four 2-CPU nodes, and allows one to five. Three each hold a 1200m Pod.
-  nodes/huge: All four 2-CPU nodes hold a 1200m Pod, and a fifth node is allowed.
-  nodes/modest, nodes/lone: Nothing is Pending. Three of the four 2-CPU nodes each hold a 1200m Pod.
-  nodes/limit: All four 2-CPU nodes hold a 1200m Pod, and a 1-CPU Pod is Pending.
+  nodes/hot, nodes/waiting, nodes/huge: Four 2-CPU nodes each hold a 1200m Pod. A fifth node is allowed.
+  nodes/modest, nodes/lone: Three 2-CPU nodes each hold a 1200m Pod. Nothing is Pending.
+  nodes/limit: Four 2-CPU nodes each hold a 1200m Pod.
 predictions:
   nodes:
-    ask: What does the Cluster Autoscaler do in each case, and why?
+    ask: What happens, and why?
     options:
-      hot: "hot: the fourth node also has a 1200m Pod, which uses all of that node's CPU"
-      waiting: "waiting: the fourth node also has a 1200m Pod, and a Pod that requests 1 CPU is Pending"
-      huge: "huge: like waiting, but the Pending Pod requests 3 CPUs"
-      modest: "modest: the fourth node has one Pod of a Deployment, which requests 400m and uses both CPUs"
-      lone: "lone: the fourth node has one Pod created with kubectl run, which requests 400m"
-      limit: "limit: like waiting, but the group's maximum is 4 nodes"
-      happens: the number of nodes
-      because: because
-      nothing: stays the same
-      one-more: grows by one
-      one-less: shrinks by one
-      processors-busy: CPU usage is high
-      pod-waits: a Pending Pod would fit on a new node
-      too-large: the Pod would not fit on a new node
-      group-is-full: the group is at its maximum size
-      much-requested: no Pod is Pending, and every node is over half requested
-      little-requested: a node is under half requested, and its Pods fit elsewhere
-      no-owner: a Pod has no controller to replace it
+      hot: "hot: one Pod uses both CPUs"
+      waiting: "waiting: a 1-CPU Pod is Pending"
+      huge: "huge: a 3-CPU Pod is Pending"
+      modest: "modest: the fourth node's Pod, from a Deployment, requests 400m but uses both CPUs"
+      lone: "lone: the fourth node's Pod, from kubectl run, requests 400m"
+      limit: "limit: a 1-CPU Pod is Pending, and four nodes are allowed"
+      happens: node count
+      because: reason
+      nothing: unchanged
+      one-more: grows
+      one-less: shrinks
+      processors-busy: high CPU usage
+      pod-waits: Pending Pod would fit
+      too-large: Pod too large
+      group-is-full: group at maximum
+      much-requested: nothing Pending, every node over half requested
+      little-requested: one node under half requested
+      no-owner: Pod without controller
 checks:
   grows:
     title: waiting, huge and limit
@@ -43,31 +42,31 @@ messages:
   grows:
     expected: "{expected}"
     observed: you answered “{answered}” for {row}
-    next: "Check two conditions: would the Pending Pod fit on a new node, and is the group below its maximum?"
+    next: Would the Pod fit a new node, and is one allowed?
   grows/any-machine-will-come:
     expected: "{expected}"
     observed: you answered “{answered}” for {row}
-    next: A Pending Pod is not enough. Compare its request with the size of a node, and the group's size with its maximum.
+    next: A new node must be both large enough and allowed.
   use:
     expected: "{expected}"
     observed: you answered “{answered}” for {row}
-    next: Ignore CPU usage. Check how much of each node is requested, and whether any Pod is Pending.
+    next: Check requests and Pending Pods, not usage.
   use/nodes-follow-use:
     expected: "{expected}"
     observed: you answered “{answered}” for {row}
-    next: High usage does not trigger the Cluster Autoscaler. It adds a node only for a Pending Pod.
+    next: Nodes are added for Pending Pods, not for high usage.
   use/busy-nodes-stay:
     expected: "{expected}"
     observed: you answered “{answered}” for {row}
-    next: The node is busy, but only 400m of its 2 CPUs is requested, and the other nodes have room for that request.
+    next: Only requests count, and 400m fits elsewhere.
   shrinks:
     expected: "{expected}"
     observed: you answered “{answered}” for {row}
-    next: Less than half of that node is requested. Consider what would happen to its Pod if the node were removed.
+    next: What would removing that node do to its Pod?
   shrinks/any-pod-can-move:
     expected: "{expected}"
     observed: you answered “{answered}” for {row}
-    next: Removing a node evicts its Pods. This Pod has no controller to replace it, so the autoscaler keeps the node.
+    next: No controller would replace this Pod after its eviction.
 hints:
   - Two of the cases mention CPU usage. Read them again without that information.
   - A node is added for a Pending Pod that would fit on it. A node is removed when less than half is requested and its Pods can be replaced elsewhere.

@@ -22,7 +22,7 @@ checks:
     title: A new Pod is scheduled
     proves: The scheduler uses the certificate that it loaded at startup.
   others:
-    title: Every other certificate stays unchanged, which rules out `kubeadm certs renew all`
+    title: Credentials that already work stay unchanged
     proves: Only the faulty certificates need to change.
 messages:
   api:

@@ -125,7 +125,7 @@ phrases:
   bridge: bridge
   outside: outside
 hints:
-  - Start with `kubectl get pods -o wide` and `kubectl get networkpolicies`. Then run the four inspection commands on each client's node.
+  - Start with `kubectl get pods -o wide` and `kubectl get networkpolicies`. On each client's node, run `iptables -t nat -S POSTROUTING`, `ip route`, `sysctl net.ipv4.ip_forward` and `head -n 20 /etc/cni/net.d/*`.
   - worker-1 has an extra NAT rule, worker-2 lacks a route, worker-3 does not forward, and worker-5 allocates from the range of worker-4.
   - "worker-1: `iptables -t nat -D POSTROUTING 1`. worker-2: `ip route add 10.244.3.0/24 via 192.168.64.6`. worker-3: `sysctl -w net.ipv4.ip_forward=1`. worker-5: `rm /etc/cni/net.d/05-pods.conflist`. Then delete dan and apply pods.yaml again."
 simplified:

@@ -4,7 +4,7 @@ terms:
 steps:
   restarted: Four replicas of `api` depend on a database that is about to go down. Their liveness probe calls `/healthz`, which also tests that database.
   recovery: The database returns after 90 to 150 seconds, depending on the run. Assume the longest outage.
-  no-restarts: Change `api.yaml` and press **Apply**, so that a database outage of up to 150 seconds restarts no container. On port 8080, `/livez` tests only the process, whereas `/ready` and `/healthz` also test the database.
+  no-restarts: Change `api.yaml` and press **Apply**, so that a 150-second database outage restarts no container. On port 8080, `/livez` tests only the process, whereas `/ready` and `/healthz` also test the database.
   withheld: Customers still reach Pods that cannot serve them. Take those Pods out of the Service within 30 seconds, given that `/ready` on port 8080 tests the database and `/livez` does not.
   errors-end: The Pods must also come back quickly. Make the errors stop within 10 seconds of the database's return.
   deadlock-seen: After the outage, one container hangs, and even `/livez` stops responding. Have it killed within 60 seconds.
@@ -64,7 +64,7 @@ messages:
     expected: no container is killed because of the database
     observed: "{pod} was killed {afterSeconds} s into the outage, with timeoutSeconds {timeoutSeconds}"
     happened: Despite a timeout of {timeoutSeconds} s, the kubelet killed a container {afterSeconds} s into the outage.
-    next: Read the `Unhealthy` events. Did the probe time out, or did it get an error at once?
+    next: Read the `Unhealthy` events. Did the probe time out, or fail at once?
   liveness-on-database:
     expected: no container is killed because of the database
     observed: "{pod} was killed {afterSeconds} s into the outage, when its liveness probe got 503"
