@@ -2,7 +2,7 @@
 import { isTerminal } from "../api/pod.ts";
 import type { Node, Pod } from "../api/generated/stored.ts";
 import { keyOf, type Named, type StoredObject } from "../api/object.ts";
-import type { Lister, Watched } from "../control-plane/controllers/cache.ts";
+import type { Lister, Watched } from "../control-plane/controllers/library/cache.ts";
 import { listen, type Watch } from "../control-plane/controllers/controller.ts";
 import {
   claims,
@@ -11,7 +11,7 @@ import {
   persistentVolumes,
   podsByNode,
   storageClasses,
-} from "../control-plane/controllers/watched.ts";
+} from "../control-plane/controllers/library/watched.ts";
 import { fromEntries, type SortedMap } from "../foundations/kernel/sorted-map.ts";
 import { findFeasibleNodes } from "../control-plane/scheduler/cycle.ts";
 import { type Collections, NO_COLLECTIONS, type SchedulerCache } from "../control-plane/scheduler/framework.ts";

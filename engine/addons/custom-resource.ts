@@ -1,5 +1,5 @@
 import type { StoredObject } from "../api/object.ts";
-import type { Watched } from "../control-plane/controllers/cache.ts";
+import type { Watched } from "../control-plane/controllers/library/cache.ts";
 import type { Manifest } from "./install.ts";
 
 /** The part of an OpenAPI schema that the definitions of the add-ons use. */

@@ -1,6 +1,6 @@
 import type { Pod } from "../api/generated/stored.ts";
 import { createRequest } from "../api-client/requests.ts";
-import { isSuccess, send, type Sync, errorMessageOf } from "../control-plane/controllers/sync.ts";
+import { isSuccess, send, type Sync, errorMessageOf } from "../control-plane/controllers/library/sync.ts";
 
 /**
  * Evicts a Pod through the Eviction API. Returns the error, such as a disruption budget's refusal, or undefined on

@@ -1,6 +1,6 @@
 import type { ApiRequest, ApiResponse, ToServer } from "../api/wire.ts";
-import type { ControllerState } from "../control-plane/controllers/controller-state.ts";
-import { printDate } from "../control-plane/controllers/dates.ts";
+import type { ControllerState } from "../control-plane/controllers/library/controller-state.ts";
+import { printDate } from "../control-plane/controllers/library/dates.ts";
 import type { Process } from "../foundations/kernel/process.ts";
 import { apiServiceOf, type Manifest, WITHOUT_PODS } from "./install.ts";
 

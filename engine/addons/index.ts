@@ -1,4 +1,4 @@
-import { processOf } from "../control-plane/controllers/process-of.ts";
+import { processOf } from "../control-plane/controllers/library/process-of.ts";
 import type { Address, Process } from "../foundations/kernel/process.ts";
 import { fluxControllers } from "./flux/flux.ts";
 import { fluxManifests } from "./flux/manifests.ts";

@@ -2,7 +2,7 @@ import type { KubernetesObject } from "../api/object.ts";
 import { resourceKindOf } from "../api/resource-kind.ts";
 import type { Resource } from "../api-client/requests.ts";
 import { createRequest } from "../api-client/requests.ts";
-import { ADMINISTRATOR } from "../control-plane/controllers/connection.ts";
+import { ADMINISTRATOR } from "../control-plane/controllers/library/connection.ts";
 import type { Controller } from "../control-plane/controllers/controller.ts";
 import {
   DONE,
@@ -12,7 +12,7 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../control-plane/controllers/sync.ts";
+} from "../control-plane/controllers/library/sync.ts";
 import type { Millis } from "../foundations/kernel/process.ts";
 
 /** An object to create. `resource` is required if its kind is not built in. */

@@ -1,6 +1,6 @@
 // Add-ons that few worlds have, which a page loads on demand. See `src/worker/parts.yaml`.
 import type { Controller } from "../control-plane/controllers/controller.ts";
-import { processOf } from "../control-plane/controllers/process-of.ts";
+import { processOf } from "../control-plane/controllers/library/process-of.ts";
 import { invariant } from "../foundations/kernel/invariant.ts";
 import type { Process } from "../foundations/kernel/process.ts";
 import { autoscalerManifests, clusterAutoscaler } from "./cluster-autoscaler/reconcile.ts";

@@ -1,8 +1,8 @@
 import { chooseLanguage } from "./choose-language.ts";
 import { overview, usageOf } from "./help.ts";
-import { closestMatch } from "./closest-match.ts";
-import { printable } from "./printable.ts";
-import { reportError } from "./report-error.ts";
+import { closestMatch } from "./input/closest-match.ts";
+import { printable } from "./output/printable.ts";
+import { reportError } from "./output/report-error.ts";
 import { cliText } from "./text.ts";
 import { startEarly } from "./threads/start-thread.ts";
 import { type CliCommand, EXIT, type Terminal } from "./terminal.ts";

@@ -47,8 +47,8 @@ audit-and-encryption:
   preloadFor: audit-policy-file encryption-provider-config
 invalid-objects:
   modules:
-    - engine/control-plane/apiserver/registry/diagnose.ts
-    - engine/control-plane/apiserver/registry/go-struct.ts
+    - engine/control-plane/apiserver/registry/decoding/diagnose.ts
+    - engine/control-plane/apiserver/registry/decoding/go-struct.ts
     - engine/control-plane/apiserver/writing/converter-problem.ts
 yaml-slips:
   modules: [engine/api/yaml/slips/slips.ts]

@@ -7,7 +7,7 @@ import { readPages } from "../../src/tools/site-data/book.ts";
 import { languages } from "../../src/translations/languages.ts";
 import paths from "../../src/cli/chapter-paths.json" with { type: "json" };
 import { allWords } from "../../src/cli/custom-labs/loaded-labs.ts";
-import { dataSource } from "../../src/cli/generated-labs.ts";
+import { dataSource } from "../../src/cli/input/generated-labs.ts";
 import { postmortemText } from "../../src/cli/incident/postmortem-text.ts";
 import { setTranslation, translated, translation } from "../../src/cli/language.ts";
 import { ROOT } from "../../src/cli/root.ts";

@@ -8,13 +8,13 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { runWorkbook } from "./run-workbook.ts";
 import { idForLearner } from "../../src/cli/assignment/generated-entries.ts";
 import { paperNamed } from "../../src/cli/exam/paper-files.ts";
-import { generatedLabOf } from "../../src/cli/generated-labs.ts";
+import { generatedLabOf } from "../../src/cli/input/generated-labs.ts";
 import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
 import { seedOfLearner } from "../../src/cli/grade/simulate.ts";
 
 vi.mock(import("../../src/cli/threads/start-thread.ts"), () => ({ startEarly: () => {} }));
 vi.mock(import("../../src/cli/threads/pool.ts"), () => import("./perform-once.ts"));
-vi.mock(import("../../src/cli/lab-world.ts"), async (original) =>
+vi.mock(import("../../src/cli/input/lab-world.ts"), async (original) =>
   (await import("./set-up-once.ts")).setUpOnce(original),
 );
 

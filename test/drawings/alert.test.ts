@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { AlertPicture } from "../../src/pictures/drawings/alert/reader.ts";
+import type { AlertPicture } from "../../src/pictures/drawings/monitoring/alert/reader.ts";
 import { play, run, specs } from "./play.ts";
 
 const MINUTE = 60_000;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
-import type { GatesPicture } from "../../src/pictures/drawings/gates/reader.ts";
+import type { GatesPicture } from "../../src/pictures/drawings/security/gates/reader.ts";
 import { run } from "./play.ts";
 
 const tripsOf = (id: string, settings: Values) => (run(id, settings).pictures[0] as GatesPicture).trips;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { BlocksPicture } from "../../src/pictures/drawings/blocks/blocks.ts";
-import type { RangesPicture } from "../../src/pictures/drawings/ranges/reader.ts";
+import type { BlocksPicture } from "../../src/pictures/drawings/addresses/blocks/blocks.ts";
+import type { RangesPicture } from "../../src/pictures/drawings/addresses/ranges/reader.ts";
 import { play, run, specs } from "./play.ts";
 
 test.each([

@@ -6,18 +6,18 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { settingsOf } from "../../src/pictures/explorable/explorable-rules.ts";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
-import { Drawing as Lanes } from "../../src/pictures/drawings/lanes/drawing.tsx";
-import { Drawing as Linked } from "../../src/pictures/drawings/linked/drawing.tsx";
-import { Drawing as Replicas } from "../../src/pictures/drawings/replicas/drawing.tsx";
-import { TRAVEL_MILLIS } from "../../src/pictures/drawings/spread/traffic.ts";
+import { Drawing as Lanes } from "../../src/pictures/drawings/general/lanes/drawing.tsx";
+import { Drawing as Linked } from "../../src/pictures/drawings/general/linked/drawing.tsx";
+import { Drawing as Replicas } from "../../src/pictures/drawings/workloads/replicas/drawing.tsx";
+import { TRAVEL_MILLIS } from "../../src/pictures/drawings/traffic/spread/traffic.ts";
 import {
   Drawing as Queues,
   TRAVEL_MILLIS as QUEUE_TRAVEL_MILLIS,
-} from "../../src/pictures/drawings/queues/drawing.tsx";
-import { Drawing as Spread } from "../../src/pictures/drawings/spread/drawing.tsx";
-import type { LanesPicture } from "../../src/pictures/drawings/lanes/model.ts";
-import type { ReplicaStory } from "../../src/pictures/drawings/replicas/story.ts";
-import type { SpreadPicture } from "../../src/pictures/drawings/spread/spread.ts";
+} from "../../src/pictures/drawings/traffic/queues/drawing.tsx";
+import { Drawing as Spread } from "../../src/pictures/drawings/traffic/spread/drawing.tsx";
+import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
+import type { ReplicaStory } from "../../src/pictures/drawings/workloads/replicas/story.ts";
+import type { SpreadPicture } from "../../src/pictures/drawings/traffic/spread/spread.ts";
 import { clusterFacts } from "../../src/pictures/drawings/reading/cluster-facts.ts";
 import { beginRun } from "../../src/pictures/worker/explorable/run.ts";
 import { snapshotOf } from "../../src/pictures/worker/explorable/snapshot.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
-import { checksAt } from "../../src/pictures/drawings/gates/road.ts";
-import type { GatesPicture } from "../../src/pictures/drawings/gates/reader.ts";
-import type { LookupsContent } from "../../src/pictures/drawings/lookups/model.ts";
+import { checksAt } from "../../src/pictures/drawings/security/gates/road.ts";
+import type { GatesPicture } from "../../src/pictures/drawings/security/gates/reader.ts";
+import type { LookupsContent } from "../../src/pictures/drawings/network/lookups/model.ts";
 import { play, run, specs } from "./play.ts";
 
 const SIGNS = { passed: "+", refused: "x", unreached: "." };

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
-import { layOut } from "../../src/pictures/drawings/journey/layout.ts";
-import { strandedGateway } from "../../src/pictures/drawings/journey/obstacles.tsx";
-import { clashOf, isInTunnel, packetsAt, visitTo } from "../../src/pictures/drawings/journey/scene.ts";
-import type { IngressPicture } from "../../src/pictures/drawings/ingress/reader.ts";
-import type { JourneyOptions, Trip } from "../../src/pictures/drawings/journey/journey.ts";
-import { journeyOf } from "../../src/pictures/drawings/journey/map.ts";
-import type { JourneyPicture } from "../../src/pictures/drawings/journey/reader.ts";
+import { layOut } from "../../src/pictures/drawings/network/journey/layout.ts";
+import { strandedGateway } from "../../src/pictures/drawings/network/journey/obstacles.tsx";
+import { clashOf, isInTunnel, packetsAt, visitTo } from "../../src/pictures/drawings/network/journey/scene.ts";
+import type { IngressPicture } from "../../src/pictures/drawings/traffic/ingress/reader.ts";
+import type { JourneyOptions, Trip } from "../../src/pictures/drawings/network/journey/journey.ts";
+import { journeyOf } from "../../src/pictures/drawings/network/journey/map.ts";
+import type { JourneyPicture } from "../../src/pictures/drawings/network/journey/reader.ts";
 import { run, specs } from "./play.ts";
 
 function draw(id: string, settings: Values = {}) {

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
-import type { LifelinesPicture } from "../../src/pictures/drawings/lifelines/reader.ts";
-import type { MemoryPicture } from "../../src/pictures/drawings/memory/reader.ts";
-import type { LanesPicture } from "../../src/pictures/drawings/lanes/model.ts";
-import type { ScalingPicture } from "../../src/pictures/drawings/scaling/reader.ts";
+import type { LifelinesPicture } from "../../src/pictures/drawings/pods/lifelines/reader.ts";
+import type { MemoryPicture } from "../../src/pictures/drawings/scheduling/memory/reader.ts";
+import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
+import type { ScalingPicture } from "../../src/pictures/drawings/workloads/scaling/reader.ts";
 import { play, run, specs } from "./play.ts";
 
 function lanes(id: string, settings: Values = {}) {

@@ -1,8 +1,8 @@
 import { runToEnd, startExecution } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { settingsOf } from "../../src/pictures/explorable/explorable-rules.ts";
-import type { LinkedPicture } from "../../src/pictures/drawings/linked/graph.ts";
-import { linkedOf } from "../../src/pictures/drawings/linked/reader.ts";
+import type { LinkedPicture } from "../../src/pictures/drawings/general/linked/graph.ts";
+import { linkedOf } from "../../src/pictures/drawings/general/linked/reader.ts";
 import { beginRun } from "../../src/pictures/worker/explorable/run.ts";
 import { run, specs } from "./play.ts";
 

@@ -6,9 +6,9 @@ import { playQuestion } from "../../labs/kinds/quiz/play-question.ts";
 import { transcriptText } from "../../labs/kinds/quiz/transcript.ts";
 import { answerOfSample, type QuestionRun, runOf, type Sample } from "../../labs/model/question-run.ts";
 import { drawAnswer, drawQuestion } from "../../src/features/quiz/worker/draw-run.ts";
-import type { LanesPicture } from "../../src/pictures/drawings/lanes/model.ts";
-import type { SpreadPicture } from "../../src/pictures/drawings/spread/spread.ts";
-import { countConnections, hasFailed } from "../../src/pictures/drawings/spread/traffic.ts";
+import type { LanesPicture } from "../../src/pictures/drawings/general/lanes/model.ts";
+import type { SpreadPicture } from "../../src/pictures/drawings/traffic/spread/spread.ts";
+import { countConnections, hasFailed } from "../../src/pictures/drawings/traffic/spread/traffic.ts";
 
 function findRun(chapter: string, id: string): QuestionRun {
   const { quiz } = chapterOf(chapter)!;

@@ -7,10 +7,10 @@ import { judgeAnswer } from "../../labs/kinds/quiz/judge-answer.ts";
 import { playQuestion } from "../../labs/kinds/quiz/play-question.ts";
 import { answerOfSample, runOf, type Sample } from "../../labs/model/question-run.ts";
 import { drawAnswer, drawQuestion } from "../../src/features/quiz/worker/draw-run.ts";
-import { layoutOf } from "../../src/pictures/drawings/relay/layout.ts";
-import { statusOf } from "../../src/pictures/drawings/relay/status.ts";
-import { Volumes } from "../../src/pictures/drawings/rooms/files.tsx";
-import { layOutRooms } from "../../src/pictures/drawings/rooms/layout.ts";
+import { layoutOf } from "../../src/pictures/drawings/control-plane/relay/layout.ts";
+import { statusOf } from "../../src/pictures/drawings/control-plane/relay/status.ts";
+import { Volumes } from "../../src/pictures/drawings/pods/rooms/files.tsx";
+import { layOutRooms } from "../../src/pictures/drawings/pods/rooms/layout.ts";
 
 const WIDTH = 700;
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ReachPicture } from "../../src/pictures/drawings/reach/reader.ts";
+import type { ReachPicture } from "../../src/pictures/drawings/security/reach/reader.ts";
 import { play, run, specs } from "./play.ts";
 
 const marksOf = ({ reached }: ReachPicture): string =>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { RelayPicture } from "../../src/pictures/drawings/relay/reader.ts";
+import type { RelayPicture } from "../../src/pictures/drawings/control-plane/relay/reader.ts";
 import { run } from "./play.ts";
 
 test.each([

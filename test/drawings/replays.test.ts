@@ -1,7 +1,7 @@
 import { areRelated, grade, labs, pathsOf, starterOf, startOf } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { splitIntoLinks } from "../../src/pictures/drawings/wiring/layout.ts";
-import type { WiringPicture } from "../../src/pictures/drawings/wiring/wiring.ts";
+import { splitIntoLinks } from "../../src/pictures/drawings/network/wiring/layout.ts";
+import type { WiringPicture } from "../../src/pictures/drawings/network/wiring/wiring.ts";
 import { isPrediction } from "../../labs/grading/grade.ts";
 import { drawingOf, replayedRun } from "../../src/pictures/worker/views/replayed-run.ts";
 import { loadLab } from "../labs/load.ts";

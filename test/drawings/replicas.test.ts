@@ -3,10 +3,10 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { fillTemplate } from "../../src/pictures/explorable/explorable-rules.ts";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
-import { Drawing as Placement } from "../../src/pictures/drawings/placement/drawing.tsx";
-import { Drawing as Replicas } from "../../src/pictures/drawings/replicas/drawing.tsx";
+import { Drawing as Placement } from "../../src/pictures/drawings/scheduling/placement/drawing.tsx";
+import { Drawing as Replicas } from "../../src/pictures/drawings/workloads/replicas/drawing.tsx";
 import { valueAt } from "../../src/runtime/protocol/series.ts";
-import type { ReplicaStory } from "../../src/pictures/drawings/replicas/story.ts";
+import type { ReplicaStory } from "../../src/pictures/drawings/workloads/replicas/story.ts";
 import { run, specs } from "./play.ts";
 
 const dataOf = (id: string, settings: Values = {}) => run(id, settings).pictures[0] as ReplicaStory;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { QueuesPicture } from "../../src/pictures/drawings/queues/reader.ts";
-import type { SpreadPicture } from "../../src/pictures/drawings/spread/spread.ts";
+import type { QueuesPicture } from "../../src/pictures/drawings/traffic/queues/reader.ts";
+import type { SpreadPicture } from "../../src/pictures/drawings/traffic/spread/spread.ts";
 import { run, specs } from "./play.ts";
 
 test.each([

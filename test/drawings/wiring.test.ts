@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { Values } from "../../src/runtime/protocol/explorable.ts";
-import { FULL, layOut } from "../../src/pictures/drawings/wiring/layout.ts";
-import { layOut as layOutPlugging } from "../../src/pictures/drawings/plugging/layout.ts";
-import type { Ending, PluggingPicture } from "../../src/pictures/drawings/plugging/reader.ts";
-import type { PluginCallsPicture } from "../../src/pictures/drawings/plugin-calls/reader.ts";
-import type { AddressScene } from "../../src/pictures/drawings/address-files/reader.ts";
-import type { WiringPicture } from "../../src/pictures/drawings/wiring/wiring.ts";
+import { FULL, layOut } from "../../src/pictures/drawings/network/wiring/layout.ts";
+import { layOut as layOutPlugging } from "../../src/pictures/drawings/network/plugging/layout.ts";
+import type { Ending, PluggingPicture } from "../../src/pictures/drawings/network/plugging/reader.ts";
+import type { PluginCallsPicture } from "../../src/pictures/drawings/network/plugin-calls/reader.ts";
+import type { AddressScene } from "../../src/pictures/drawings/addresses/address-files/reader.ts";
+import type { WiringPicture } from "../../src/pictures/drawings/network/wiring/wiring.ts";
 import { run } from "./play.ts";
 
 test.each<[string, Values, Values]>([

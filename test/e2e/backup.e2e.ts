@@ -2,9 +2,16 @@
 import type { Locator, Page } from "@playwright/test";
 import { type DataSource, drawIncident } from "@workbook/labs";
 import { dataFiles } from "../../src/lab-files/compiled.mjs";
-import { addInitScript } from "./init-script.ts";
-import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
-import { benchAt, downloadText, exhaustStorage, importText, openProgress, readReleased } from "./stored-work.ts";
+import { addInitScript } from "./support/init-script.ts";
+import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./support/page.ts";
+import {
+  benchAt,
+  downloadText,
+  exhaustStorage,
+  importText,
+  openProgress,
+  readReleased,
+} from "./support/stored-work.ts";
 
 const PAPER = readReleased("stored-0.3.0/exam-link.txt").trim();
 const INCIDENT = drawIncident(dataFiles as DataSource, { seed: 1, level: 1 }) ?? "";

@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { labs } from "@workbook/labs";
 import type { Locator, Page } from "@playwright/test";
 import { unzipSync } from "fflate";
-import { addInitScript } from "./init-script.ts";
-import { AXE, axe, expect, screenOf, test, type, waitForPrompt, showTools, apply } from "./page.ts";
-import { exhaustStorage } from "./stored-work.ts";
+import { addInitScript } from "./support/init-script.ts";
+import { AXE, axe, expect, screenOf, test, type, waitForPrompt, showTools, apply } from "./support/page.ts";
+import { exhaustStorage } from "./support/stored-work.ts";
 
 const FILE = "deploy/web.yaml";
 

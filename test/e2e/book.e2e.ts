@@ -5,9 +5,20 @@ import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab, labsIn, pageOfLab, questionsIn } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
 import type { Page } from "@playwright/test";
-import { addInitScript } from "./init-script.ts";
-import { AXE, axe, closeLab, EVERY_FRAME, expect, hydrateAll, labOf, overflowOf, startLab, test } from "./page.ts";
-import { solveLab } from "./solve-lab.ts";
+import { addInitScript } from "./support/init-script.ts";
+import {
+  AXE,
+  axe,
+  closeLab,
+  EVERY_FRAME,
+  expect,
+  hydrateAll,
+  labOf,
+  overflowOf,
+  startLab,
+  test,
+} from "./support/page.ts";
+import { solveLab } from "./support/solve-lab.ts";
 
 const chapters = readPages(top);
 

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Locator, Page } from "@playwright/test";
-import { AXE, axe, axeInDark, expect, screenOf, test, type } from "./page.ts";
+import { AXE, axe, axeInDark, expect, screenOf, test, type } from "./support/page.ts";
 
 async function openPlayground(page: Page, line: string): Promise<Locator> {
   await page.goto("/playground/");

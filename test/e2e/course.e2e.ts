@@ -4,8 +4,8 @@ import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { readChapters, readPages } from "../../src/tools/site-data/book.ts";
 import { labsIn, makeForwards, pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
-import { axe, AXE, chapter, expect, hydrateAll, labOf, startLab, test, captionOf, openHelp } from "./page.ts";
-import { questionsOn } from "./quiz.ts";
+import { axe, AXE, chapter, expect, hydrateAll, labOf, startLab, test, captionOf, openHelp } from "./support/page.ts";
+import { questionsOn } from "./support/quiz.ts";
 
 const pages = readPages(top);
 

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
 import { test as base, type Locator, type Page } from "@playwright/test";
 import { top } from "../structure/tree.ts";
-import { expect, screenOf, showView, type, showTools, waitForGrade, expectSolved } from "./page.ts";
+import { expect, screenOf, showView, type, showTools, waitForGrade, expectSolved } from "./support/page.ts";
 
 interface Host {
   url: string;

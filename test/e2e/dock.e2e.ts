@@ -1,6 +1,6 @@
 // Reading and doing in one place: the dock beside a chapter, and the sheet below it on a phone.
-import { addInitScript } from "./init-script.ts";
-import { axe, AXE, expect, screenOf, test, type } from "./page.ts";
+import { addInitScript } from "./support/init-script.ts";
+import { axe, AXE, expect, screenOf, test, type } from "./support/page.ts";
 
 const chapter = "/foundations/first-steps/";
 

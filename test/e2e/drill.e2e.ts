@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import type { Page } from "@playwright/test";
 import { DRILL_EXAMPLE } from "@workbook/labs";
 import { strFromU8, unzipSync } from "fflate";
-import { axe, AXE, axeInDark, expect, test } from "./page.ts";
+import { axe, AXE, axeInDark, expect, test } from "./support/page.ts";
 
 const PASSWORD = "correct-horse-battery";
 const MANIFESTS = Object.values(DRILL_EXAMPLE.files).join("---\n").replaceAll("shop", "store");

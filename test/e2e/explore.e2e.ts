@@ -1,7 +1,7 @@
 // The explorables in their chapters, the gallery and the home page. test/book/explorables.test.ts checks the results themselves.
 import type { Locator, Page } from "@playwright/test";
-import { geometryProblems } from "./geometry.ts";
-import { axe, AXE, axeInDark, chapter, expect, openLab, screenOf, test, type } from "./page.ts";
+import { geometryProblems } from "./support/geometry.ts";
+import { axe, AXE, axeInDark, chapter, expect, openLab, screenOf, test, type } from "./support/page.ts";
 
 const WIDE = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 844 };

@@ -2,8 +2,8 @@
 import { gzipSync } from "node:zlib";
 import type { Locator, Page } from "@playwright/test";
 import { assertWithinBudget } from "../site/size-budgets.ts";
-import { embedPath, axe, AXE, expect, labOf, waitForPrompt, scrollToHydrated, screenOf, test } from "./page.ts";
-import { scriptsWith } from "./scripts.ts";
+import { embedPath, axe, AXE, expect, labOf, waitForPrompt, scrollToHydrated, screenOf, test } from "./support/page.ts";
+import { scriptsWith } from "./support/scripts.ts";
 
 const id = "first-steps/run-a-pod";
 

@@ -13,8 +13,8 @@ import { openEdition } from "../../src/translations/edition.ts";
 import { findSources } from "../../src/translations/sources.ts";
 import { languages } from "../../src/translations/languages.ts";
 import { top } from "../structure/tree.ts";
-import { geometryProblems } from "./geometry.ts";
-import { addInitScript } from "./init-script.ts";
+import { geometryProblems } from "./support/geometry.ts";
+import { addInitScript } from "./support/init-script.ts";
 import {
   axe,
   AXE,
@@ -26,10 +26,10 @@ import {
   goToLab,
   waitForGrade,
   expectSolved,
-} from "./page.ts";
-import { reuseWorkers, showSolvedStage } from "./solved-state.ts";
-import { solveLab } from "./solve-lab.ts";
-import { waitForPicture } from "./workspace.ts";
+} from "./support/page.ts";
+import { reuseWorkers, showSolvedStage } from "./support/solved-state.ts";
+import { solveLab } from "./support/solve-lab.ts";
+import { waitForPicture } from "./support/workspace.ts";
 
 const WIDE = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 844 };

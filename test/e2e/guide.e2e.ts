@@ -19,7 +19,7 @@ import {
   expectSolved,
   openHelp,
   openMenu,
-} from "./page.ts";
+} from "./support/page.ts";
 
 function labWith(id: string): Lab {
   const lab = findLab(id);

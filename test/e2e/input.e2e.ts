@@ -1,8 +1,20 @@
 // Typing: Monaco, which the other tests turn off to save time, and the terminal with input methods and phone keyboards.
 import type { Page } from "@playwright/test";
-import { addInitScript } from "./init-script.ts";
-import { embedPath, axe, AXE, expect, openLab, screenOf, test, type, showTools, apply, captionOf } from "./page.ts";
-import { scriptsWith } from "./scripts.ts";
+import { addInitScript } from "./support/init-script.ts";
+import {
+  embedPath,
+  axe,
+  AXE,
+  expect,
+  openLab,
+  screenOf,
+  test,
+  type,
+  showTools,
+  apply,
+  captionOf,
+} from "./support/page.ts";
+import { scriptsWith } from "./support/scripts.ts";
 
 const id = "first-steps/fix-two-pods";
 

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import { answerQuestions, answerStep, formOf } from "./lab-questions.ts";
-import { AXE, axe, embedPath, expect, overflowOf, test } from "./page.ts";
+import { answerQuestions, answerStep, formOf } from "./support/lab-questions.ts";
+import { AXE, axe, embedPath, expect, overflowOf, test } from "./support/page.ts";
 
 async function open(page: Page, id: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: "reduce" });

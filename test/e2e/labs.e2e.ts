@@ -2,8 +2,8 @@ import { grade, labs } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { addressOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
-import { embedPath, expect, labOf, openLab, startLab, test, apply, captionOf, openHelp } from "./page.ts";
-import { solveLab } from "./solve-lab.ts";
+import { embedPath, expect, labOf, openLab, startLab, test, apply, captionOf, openHelp } from "./support/page.ts";
+import { solveLab } from "./support/solve-lab.ts";
 
 const pages = readPages(top);
 

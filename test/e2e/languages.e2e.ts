@@ -3,7 +3,7 @@ import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { top } from "../structure/tree.ts";
-import { chapter, expect, labOf, openLab, screenOf, test, type, captionOf, expectSolved } from "./page.ts";
+import { chapter, expect, labOf, openLab, screenOf, test, type, captionOf, expectSolved } from "./support/page.ts";
 
 const CHINESE = "/zh-Hans";
 

@@ -2,7 +2,7 @@
 import { existsSync, globSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { labOf } from "@workbook/labs";
-import { type Browser, withFirefox, withWebKit } from "./other-browsers.ts";
+import { type Browser, withFirefox, withWebKit } from "./support/other-browsers.ts";
 
 const ENTER = "\uE007";
 

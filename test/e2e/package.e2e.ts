@@ -8,7 +8,7 @@ import { createInterface } from "node:readline";
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { unzipSync, zipSync } from "fflate";
 import { packageSize } from "../bench/package-size.ts";
-import { openMenu, waitForPrompt, type, write, apply, captionOf } from "./page.ts";
+import { openMenu, waitForPrompt, type, write, apply, captionOf } from "./support/page.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const GIVEN = process.env["WORKBOOK_PACKAGE"];

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Page, test as plainTest } from "@playwright/test";
 import { strToU8, zipSync } from "fflate";
-import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./page.ts";
+import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./support/page.ts";
 
 const NOTE = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: note\n";
 

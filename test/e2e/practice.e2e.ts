@@ -2,8 +2,8 @@ import { drawIncident, drawPaper, generate, labOf as findLab, openPaper, pointsO
 import curricula from "../../docs/exam.json" with { type: "json" };
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
-import { addInitScript } from "./init-script.ts";
-import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./page.ts";
+import { addInitScript } from "./support/init-script.ts";
+import { axe, AXE, confirmQuestion, expect, waitForPrompt, screenOf, test, type } from "./support/page.ts";
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
 

@@ -1,5 +1,5 @@
 // What a page prepares while the reader reads.
-import { expect, labOf, PREFETCH, screenOf, startLab, test, type } from "./page.ts";
+import { expect, labOf, PREFETCH, screenOf, startLab, test, type } from "./support/page.ts";
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 

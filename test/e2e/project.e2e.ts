@@ -5,10 +5,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
-import { addInitScript } from "./init-script.ts";
-import { AXE, axe, confirmQuestion, expect, openMenu, screenOf, test as base, type, apply } from "./page.ts";
+import { addInitScript } from "./support/init-script.ts";
+import { AXE, axe, confirmQuestion, expect, openMenu, screenOf, test as base, type, apply } from "./support/page.ts";
 import { freePort } from "./serve.ts";
-import { workspaceProblems } from "./workspace.ts";
+import { workspaceProblems } from "./support/workspace.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const EXAMPLE = join(ROOT, "static/example-labs/small-project");

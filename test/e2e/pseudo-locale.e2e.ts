@@ -7,7 +7,7 @@ import labText from "../../src/text/en/lab.json" with { type: "json" };
 import loopText from "../../src/features/lab/text/en/loop.json" with { type: "json" };
 import { top } from "../structure/tree.ts";
 import { englishIn, pseudo } from "../translations/pseudo-locale.ts";
-import { chapter, expect, labOf, waitForPrompt, type, showTools, captionOf, waitForGrade } from "./page.ts";
+import { chapter, expect, labOf, waitForPrompt, type, showTools, captionOf, waitForGrade } from "./support/page.ts";
 
 /** The names of objects, probes, plugins, commands and keys in the chapter and its lab. */
 const NAMES = "web liveness readiness startup stuck app bridge apply Tab Ctrl";

@@ -1,4 +1,4 @@
-import { AXE, axe, expect, overflowOf, test } from "./page.ts";
+import { AXE, axe, expect, overflowOf, test } from "./support/page.ts";
 
 test("an interview question hides its answer, and plays the run against the wrong one", AXE, async ({ page }) => {
   const fetched: string[] = [];

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { quizzes, variantFor } from "@workbook/labs";
 import { VARIANT_SEED } from "../../src/features/quiz/variant-seed.ts";
-import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./page.ts";
-import { answer, openQuestion, pages, questionsOn, solutionOf, storedProgress } from "./quiz.ts";
-import { FIRST_VISIT } from "./warm-profile.ts";
+import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./support/page.ts";
+import { answer, openQuestion, pages, questionsOn, solutionOf, storedProgress } from "./support/quiz.ts";
+import { FIRST_VISIT } from "./support/warm-profile.ts";
 
 const CHAPTER = "termination";
 const { path } = pages.find(({ id }) => id === CHAPTER)!;

@@ -1,7 +1,7 @@
 import { quizzes, variantFor } from "@workbook/labs";
 import { VARIANT_SEED } from "../../src/features/quiz/variant-seed.ts";
-import { expect, scrollToHydrated, test } from "./page.ts";
-import { enterAnswer, openQuestion, pages, questionsOn, storedProgress } from "./quiz.ts";
+import { expect, scrollToHydrated, test } from "./support/page.ts";
+import { enterAnswer, openQuestion, pages, questionsOn, storedProgress } from "./support/quiz.ts";
 
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 844 };

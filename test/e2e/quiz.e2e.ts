@@ -2,8 +2,8 @@ import { isProduced, quizzes, variantFor } from "@workbook/labs";
 import type { Locator, Page } from "@playwright/test";
 import { VARIANT_SEED } from "../../src/features/quiz/variant-seed.ts";
 import { type PlacedQuestion, unplacedQuestions } from "../../src/tools/site-data/placement.ts";
-import { axe, AXE, expect, test, scrollToHydrated, hydrateAll } from "./page.ts";
-import { answer, pages, questionsOn } from "./quiz.ts";
+import { axe, AXE, expect, test, scrollToHydrated, hydrateAll } from "./support/page.ts";
+import { answer, pages, questionsOn } from "./support/quiz.ts";
 
 async function showQuestion(form: Locator): Promise<void> {
   await expect(form).not.toHaveClass("quiz-served");

@@ -17,7 +17,7 @@ import {
   firstChapter,
   showTools,
   openHelp,
-} from "./page.ts";
+} from "./support/page.ts";
 
 const id = "first-steps/run-a-pod";
 

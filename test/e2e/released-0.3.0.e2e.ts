@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import type { SavedMoment } from "../../src/runtime/storage/moment-store.ts";
 import { packMoment } from "../../src/runtime/protocol/moment.ts";
-import { confirmQuestion, expect, labOf, screenOf, test, type, showTools, enlargeTerminal } from "./page.ts";
+import { confirmQuestion, expect, labOf, screenOf, test, type, showTools, enlargeTerminal } from "./support/page.ts";
 import {
   benchAt,
   downloadText,
@@ -12,7 +12,7 @@ import {
   openProgress,
   readReleased,
   restore,
-} from "./stored-work.ts";
+} from "./support/stored-work.ts";
 
 const STORED = "stored-0.3.0";
 const APP_POD = "app-787c6dc6db-b654r";

@@ -1,7 +1,15 @@
 // What version 0.4.0 stored in browsers. stored-0.4.0/README.md says what these files must show.
 import type { Locator, Page } from "@playwright/test";
-import { confirmQuestion, expect, labOf, screenOf, test, type, waitForPrompt, showTools } from "./page.ts";
-import { benchAt, downloadText, expectClock, importText, openProgress, readReleased, restore } from "./stored-work.ts";
+import { confirmQuestion, expect, labOf, screenOf, test, type, waitForPrompt, showTools } from "./support/page.ts";
+import {
+  benchAt,
+  downloadText,
+  expectClock,
+  importText,
+  openProgress,
+  readReleased,
+  restore,
+} from "./support/stored-work.ts";
 
 const STORED = "stored-0.4.0";
 const UNFINISHED_INCIDENT = "/incidents/?incident=0x58b0p4f8k8fhqbq5a4";

@@ -1,7 +1,7 @@
 // What version 0.5.0 stored in browsers. stored-0.5.0/README.md lists it. The stages' copies are now versions of one project.
 import type { Locator, Page } from "@playwright/test";
-import { expect, screenOf, test, type } from "./page.ts";
-import { benchAt, importText, readReleased, restore } from "./stored-work.ts";
+import { expect, screenOf, test, type } from "./support/page.ts";
+import { benchAt, importText, readReleased, restore } from "./support/stored-work.ts";
 
 const STORED = "stored-0.5.0";
 const read = (file: string): string => readReleased(`${STORED}/${file}`).trim();

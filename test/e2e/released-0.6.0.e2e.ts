@@ -1,8 +1,8 @@
 // What version 0.6.0 stored in browsers. stored-0.6.0/README.md says what these files must show.
 import type { Locator, Page } from "@playwright/test";
-import { addInitScript } from "./init-script.ts";
-import { expect, screenOf, test, type } from "./page.ts";
-import { benchAt, fill, importText, readReleased, restore } from "./stored-work.ts";
+import { addInitScript } from "./support/init-script.ts";
+import { expect, screenOf, test, type } from "./support/page.ts";
+import { benchAt, fill, importText, readReleased, restore } from "./support/stored-work.ts";
 
 const STORED = "stored-0.6.0";
 const STAGE = "/embed/?lab=project/receipts";

@@ -12,8 +12,8 @@ import {
   type,
   showTools,
   enlargeTerminal,
-} from "./page.ts";
-import { benchAt, expectClock, fill, readReleased as read, restore } from "./stored-work.ts";
+} from "./support/page.ts";
+import { benchAt, expectClock, fill, readReleased as read, restore } from "./support/stored-work.ts";
 
 const released = join(import.meta.dirname, "../released");
 

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { quizzes } from "@workbook/labs";
 import { noProgress, readProgress } from "../../src/runtime/storage/progress.ts";
 import { makeQuestionIndex } from "../../src/tools/site-data/question-index.ts";
-import { addInitScript } from "./init-script.ts";
-import { axe, AXE, axeInDark, expect, test } from "./page.ts";
-import { pages, questionsOn, storedProgress } from "./quiz.ts";
+import { addInitScript } from "./support/init-script.ts";
+import { axe, AXE, axeInDark, expect, test } from "./support/page.ts";
+import { pages, questionsOn, storedProgress } from "./support/quiz.ts";
 
 const index = makeQuestionIndex(pages);
 

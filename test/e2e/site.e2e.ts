@@ -28,9 +28,9 @@ import {
   waitForGrade,
   expectSolved,
   waitForPrompt,
-} from "./page.ts";
-import { answer, openQuestion, questionsOn } from "./quiz.ts";
-import { FIRST_VISIT } from "./warm-profile.ts";
+} from "./support/page.ts";
+import { answer, openQuestion, questionsOn } from "./support/quiz.ts";
+import { FIRST_VISIT } from "./support/warm-profile.ts";
 
 /** Every page of the site. The pages of the source notes share one template, so one of them is enough. */
 const PAGES = [...readFileSync(join(top, "build/sitemap.xml"), "utf8").matchAll(/<loc>(.*?)<\/loc>/g)]

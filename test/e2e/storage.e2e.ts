@@ -15,8 +15,8 @@ import {
   write,
   scrollToHydrated,
   firstChapter,
-} from "./page.ts";
-import { downloadText, exhaustStorage, importText } from "./stored-work.ts";
+} from "./support/page.ts";
+import { downloadText, exhaustStorage, importText } from "./support/stored-work.ts";
 
 const id = "first-steps/fix-two-pods";
 const commandLab = "controllers-tour/relabel-a-pod";

@@ -1,7 +1,7 @@
 import { drawIncident, generate } from "@workbook/labs";
 import { dataFiles } from "../../src/lab-files/generated.ts";
 import { deliveredIncident } from "../templating/incident-trial.ts";
-import { expect, screenOf, test, type, waitForPrompt } from "./page.ts";
+import { expect, screenOf, test, type, waitForPrompt } from "./support/page.ts";
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
 

@@ -15,7 +15,7 @@ import {
   test,
   type,
   showTools,
-} from "./page.ts";
+} from "./support/page.ts";
 
 async function openPlayground(page: Page, path: string, chapter: string): Promise<Locator> {
   await page.goto(`${path}?lab=play/${chapter}`);

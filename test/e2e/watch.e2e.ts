@@ -1,7 +1,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { labs } from "@workbook/labs";
-import { answerStep } from "./lab-questions.ts";
-import { embedPath, AXE, axe, expect, openLab, overflowOf, screenOf, test, type, write } from "./page.ts";
+import { answerStep } from "./support/lab-questions.ts";
+import { embedPath, AXE, axe, expect, openLab, overflowOf, screenOf, test, type, write } from "./support/page.ts";
 
 const OPEN_TERMINAL = { name: "Open a terminal in this run" };
 

@@ -14,7 +14,7 @@ import {
   write,
   showTools,
   waitForGrade,
-} from "./page.ts";
+} from "./support/page.ts";
 
 const id = "first-steps/run-a-pod";
 const fileLab = "first-steps/fix-two-pods";

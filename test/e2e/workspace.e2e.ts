@@ -10,7 +10,7 @@ import { listCoreLabs } from "../labs/core-labs.ts";
 import { loadLab } from "../labs/load.ts";
 import { chooseWrongAnswer } from "../labs/wrong-answer.ts";
 import { top } from "../structure/tree.ts";
-import { addInitScript } from "./init-script.ts";
+import { addInitScript } from "./support/init-script.ts";
 import {
   axe,
   AXE,
@@ -38,10 +38,17 @@ import {
   openHelp,
   setPace,
   openMenu,
-} from "./page.ts";
-import { failLab, solveLab } from "./solve-lab.ts";
-import { reuseWorkers } from "./solved-state.ts";
-import { listProse, measureLabels, measurePicture, placesIn, waitForPicture, workspaceProblems } from "./workspace.ts";
+} from "./support/page.ts";
+import { failLab, solveLab } from "./support/solve-lab.ts";
+import { reuseWorkers } from "./support/solved-state.ts";
+import {
+  listProse,
+  measureLabels,
+  measurePicture,
+  placesIn,
+  waitForPicture,
+  workspaceProblems,
+} from "./support/workspace.ts";
 
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 844 };

@@ -146,7 +146,7 @@ const recordedFailures: readonly RegExp[] = [
   /^unable to find api field in struct /,
   /^failed to create typed patch object /,
   // The merged object does not decode as its kind (recorded: "an amount that is none, applied" in
-  // test/parity/requests.txt).
+  // test/parity/requests/requests.txt).
   /^failed to convert new object \(/,
   // A patch that takes the version from a custom resource.
   /^Internal error occurred: Object '\w+' is missing in /,

@@ -2,7 +2,7 @@
 import type { AxeBuilder } from "@axe-core/playwright";
 import type { Page } from "@playwright/test";
 import { createRequire } from "node:module";
-import { problemsIn } from "../e2e/geometry.ts";
+import { problemsIn } from "../e2e/support/geometry.ts";
 
 const AXE_SOURCE = createRequire(import.meta.resolve("@axe-core/playwright")).resolve("axe-core/axe.min.js");
 const AXE_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];

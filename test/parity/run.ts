@@ -34,7 +34,7 @@ function fail(message: string): never {
 }
 
 async function casesOf(kind: string): Promise<Cases> {
-  const file = new URL(`./${kind}.ts`, import.meta.url);
+  const file = new URL(`./${kind === "kubelet-writes" ? "kubelet" : kind}/${kind}.ts`, import.meta.url);
   if (!(KINDS as readonly string[]).includes(kind)) fail(`unknown kind "${kind}"`);
   if (!existsSync(file)) fail(`nothing compares "${kind}" yet: ${file.pathname} is missing`);
   const module = (await import(file.href)) as { readonly cases: Cases };

@@ -1,10 +1,10 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { rerun } from "./scenario.ts";
 
 const folder = import.meta.dirname;
-const scenarios = readdirSync(folder).filter((name) => name.endsWith(".txt"));
+const scenarios = globSync("**/*.txt", { cwd: folder }).toSorted();
 
 test.each(scenarios)("%s", async (name) => {
   const path = join(folder, name);

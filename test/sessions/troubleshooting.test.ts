@@ -3,7 +3,7 @@ import { exec } from "@workbook/engine";
 import { labOf } from "@workbook/labs";
 import { expect, onTestFinished, test } from "vitest";
 import { wholeStartOf } from "../../labs/grading/grade.ts";
-import type { RequestsContent } from "../../src/pictures/drawings/requests/model.ts";
+import type { RequestsContent } from "../../src/pictures/drawings/traffic/requests/model.ts";
 import { readerOf } from "../../src/pictures/drawings/read.ts";
 import { createSight } from "../../src/pictures/drawings/reading/sight.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";

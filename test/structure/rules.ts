@@ -82,7 +82,7 @@ function mayUse(home: string, path: string, to: string): boolean {
 const entryPoints: Readonly<Record<string, string>> = {
   "@workbook/labs/format": "src/lab-files/chapters.ts",
   "@workbook/labs/complete-line": "src/cli/submission/typed-commands.ts",
-  "@workbook/engine/edit-distance": "src/cli/closest-match.ts",
+  "@workbook/engine/edit-distance": "src/cli/input/closest-match.ts",
   "@workbook/engine/go-regexp": "src/cli/kubectl/http-proxy.ts",
   "@workbook/engine/kubectl": "src/cli/kubectl/run-kubectl.ts",
   "@workbook/engine/manuals": "src/cli/kubectl/manuals.ts",
@@ -114,7 +114,9 @@ export const catalogsImportNothing: Rule = (files) =>
 export const drawingsStayHome: Rule = (files) => {
   const paths = new Set(files.map(({ path }) => path));
   const homes = new Set(
-    [...paths].flatMap((path) => /^src\/pictures\/drawings\/(?!kit\/|reading\/|sketch\/)[^/]+\//.exec(path) ?? []),
+    [...paths].flatMap(
+      (path) => /^src\/pictures\/drawings\/(?!kit\/|reading\/|sketch\/)[^/]+\/[^/]+\//.exec(path) ?? [],
+    ),
   );
   const missing = [...homes]
     .flatMap((home) => [`${home}reader.ts`, `${home}README.md`])
@@ -158,6 +160,9 @@ export const oneKit: Rule = (files) => {
 const families =
   /^(labs\/chapters|engine\/control-plane\/controllers|engine\/node\/applications\/images|(?:engine\/.*)\/plugins|engine\/control-plane\/apiserver\/admission)\/([^/]+)\//;
 
+/** The directory that all members of a family may import. */
+const LIBRARY = "library";
+
 /** A chapter, controller or plugin never imports a sibling. */
 export const keepApart: Rule = (files) =>
   sources(files).flatMap((file) => {
@@ -165,7 +170,7 @@ export const keepApart: Rule = (files) =>
     if (family === undefined) return [];
     return importsOf(file).flatMap((one) => {
       const [, otherFamily, other] = families.exec(one.to) ?? [];
-      return otherFamily === family && other !== member
+      return otherFamily === family && other !== member && other !== LIBRARY
         ? [`${file.path}: ${member} may not import its sibling ${other}`]
         : [];
     });
@@ -176,7 +181,9 @@ export const register: Rule = (files) => {
   const members = new Set(
     sources(files).flatMap(({ path }) => {
       const [, family, member] = families.exec(path) ?? [];
-      return family === undefined || family === "labs/chapters" ? [] : [`${family}/index.ts ${member}`];
+      return family === undefined || family === "labs/chapters" || member === LIBRARY
+        ? []
+        : [`${family}/index.ts ${member}`];
     }),
   );
   return [...members].flatMap((pair) => {
@@ -340,7 +347,7 @@ export const logCheckSteps: Rule = (files) =>
 
 /** These wait for real servers and terminals. */
 const WAITS_IN_REAL_TIME =
-  /^src\/cli\/(?:serve\/|kubectl\/real-server|commands\/shell)|^test\/(?:tea-shop\/(?:real-shop|comparison)|scenarios\/redis-replication|parity\/side-by-side)/;
+  /^src\/cli\/(?:serve\/|kubectl\/real-server|commands\/shell)|^test\/(?:tea-shop\/(?:real-shop|comparison)|scenarios\/images\/redis-replication|parity\/side-by-side)/;
 
 /** A busy machine can exceed any limit that is close to a test's usual time. */
 export const noTimeLimits: Rule = (files) =>

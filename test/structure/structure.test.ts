@@ -108,14 +108,14 @@ const cases: readonly Case[] = [
   {
     says: "a drawing says what it shows",
     rule: rules.drawingsStayHome,
-    bad: [file("src/pictures/drawings/a/reader.ts", "")],
-    complaint: "src/pictures/drawings/a/README.md: is missing",
+    bad: [file("src/pictures/drawings/pods/a/reader.ts", "")],
+    complaint: "src/pictures/drawings/pods/a/README.md: is missing",
   },
   {
     says: "a drawing is shown without the engine",
     rule: rules.drawingsStayHome,
-    bad: [file("src/pictures/drawings/a/drawing.tsx", `import { LIMIT } from "./reader.ts";`)],
-    complaint: "src/pictures/drawings/a/drawing.tsx: a component may import only types from a reader",
+    bad: [file("src/pictures/drawings/pods/a/drawing.tsx", `import { LIMIT } from "./reader.ts";`)],
+    complaint: "src/pictures/drawings/pods/a/drawing.tsx: a component may import only types from a reader",
   },
   {
     says: "there is one Pod",

@@ -89,12 +89,12 @@ const NAMES: Readonly<Record<string, string>> = {
 
 /** The catalogs whose ids are part of a picture's data, with the files that name those ids in strings. */
 const IDS_IN_DATA: Readonly<Record<string, RegExp>> = {
-  "src/pictures/text/en/paths-picture.json": /^src\/pictures\/drawings\/webhooks\/model/,
-  "src/pictures/text/en/places.json": /^src\/pictures\/drawings\/zones\/reader/,
+  "src/pictures/text/en/paths-picture.json": /^src\/pictures\/drawings\/security\/webhooks\/model/,
+  "src/pictures/text/en/places.json": /^src\/pictures\/drawings\/scheduling\/zones\/reader/,
   "src/features/quiz/text/en/quiz-verdict.json": /^labs\/kinds\/quiz\/verdict/,
   "src/pictures/text/en/sketch.json": /^src\/pictures\/drawings\/.*\.ts$/,
   "src/pictures/text/en/time-lanes.json":
-    /^src\/pictures\/drawings\/(?:alert|lanes|lifelines|memory|reading|scaling)\//,
+    /^src\/pictures\/drawings\/(?:\w+\/)?(?:alert|lanes|lifelines|memory|reading|scaling)\//,
 };
 
 const CATALOGS = [

@@ -2,11 +2,11 @@
 // target's node sends the packets: see `engine/node/os/network-tools/inbound.ts`.
 // Not modeled: the load balancers' own health checks (readiness decides instead), zones, security groups and HTTPS.
 import type { Ingress, Service } from "../../api/generated/stored.ts";
-import { type Lister, listerOf } from "../../control-plane/controllers/cache.ts";
-import type { ControllerState } from "../../control-plane/controllers/controller-state.ts";
-import { processOf } from "../../control-plane/controllers/process-of.ts";
+import { type Lister, listerOf } from "../../control-plane/controllers/library/cache.ts";
+import type { ControllerState } from "../../control-plane/controllers/library/controller-state.ts";
+import { processOf } from "../../control-plane/controllers/library/process-of.ts";
 import { isLoadBalancerTarget } from "../../control-plane/controllers/service-load-balancer/reconcile.ts";
-import { nodes } from "../../control-plane/controllers/watched.ts";
+import { nodes } from "../../control-plane/controllers/library/watched.ts";
 import { uint32At } from "../../foundations/kernel/prng.ts";
 import type { Address, Effect, Outcome, Process } from "../../foundations/kernel/process.ts";
 import { get, remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";

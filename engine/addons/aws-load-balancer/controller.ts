@@ -1,6 +1,6 @@
 // Gives each NLB Service and ALB Ingress an address, or an Event that says why not. A real load balancer has a host name, and keeps its last valid configuration.
 import { patchRequest } from "../../api-client/requests.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
 import { type Controller, listen, type Reaction, watch } from "../../control-plane/controllers/controller.ts";
 import {
   DONE,
@@ -11,8 +11,8 @@ import {
   send,
   type Sync,
   errorMessageOf,
-} from "../../control-plane/controllers/sync.ts";
-import { endpointSlices, nodes, services } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { endpointSlices, nodes, services } from "../../control-plane/controllers/library/watched.ts";
 import { formatIpv4, parseCidr, sizeOf } from "../../network/stack/address.ts";
 import { BALANCER_RANGE } from "../../network/stack/load-balancer-crossing.ts";
 import { ingressClasses, ingresses } from "../ingress/kinds.ts";

@@ -1,9 +1,9 @@
 // Derives AWS load balancers from Services and Ingresses.
 // Source: the AWS Load Balancer Controller's guides to Service and Ingress annotations.
 import type { Ingress, IngressBackend, Service } from "../../api/generated/stored.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
 import { isLoadBalancerTarget } from "../../control-plane/controllers/service-load-balancer/reconcile.ts";
-import { nodes, services } from "../../control-plane/controllers/watched.ts";
+import { nodes, services } from "../../control-plane/controllers/library/watched.ts";
 import { passesHealthCheck } from "../cloud-balancer/balancer.ts";
 import type { PortName } from "../ingress/routing.ts";
 import { resolveBackend, type BackendServer } from "../ingress/backend.ts";

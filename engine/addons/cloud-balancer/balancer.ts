@@ -2,14 +2,14 @@
 // Follows kubernetes v1.36 staging/src/k8s.io/cloud-provider (the choice of nodes) and kubernetes.io, Preserving the
 // client source IP. Not modeled: the delay of health checks.
 import type { Node, Service } from "../../api/generated/stored.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
-import { listerOf } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
+import { listerOf } from "../../control-plane/controllers/library/cache.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
-import type { ControllerState } from "../../control-plane/controllers/controller-state.ts";
-import { processOf } from "../../control-plane/controllers/process-of.ts";
+import type { ControllerState } from "../../control-plane/controllers/library/controller-state.ts";
+import { processOf } from "../../control-plane/controllers/library/process-of.ts";
 import { FINALIZER, isLoadBalancerTarget } from "../../control-plane/controllers/service-load-balancer/reconcile.ts";
-import { DONE } from "../../control-plane/controllers/sync.ts";
-import { endpointSlices, nodes, services } from "../../control-plane/controllers/watched.ts";
+import { DONE } from "../../control-plane/controllers/library/sync.ts";
+import { endpointSlices, nodes, services } from "../../control-plane/controllers/library/watched.ts";
 import { uint32At } from "../../foundations/kernel/prng.ts";
 import type { Address, Effect, Moment, Outcome, Process } from "../../foundations/kernel/process.ts";
 import { get, remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";

@@ -3,9 +3,9 @@
 import type { Node, Pod } from "../../api/generated/stored.ts";
 import { controllerOf } from "../../api/object.ts";
 import { patchRequest } from "../../api-client/requests.ts";
-import { dateOf, printDate } from "../../control-plane/controllers/dates.ts";
-import { swapTaints } from "../../control-plane/controllers/node-taints.ts";
-import { isDeleting, isTerminal } from "../../control-plane/controllers/pods.ts";
+import { dateOf, printDate } from "../../control-plane/controllers/library/dates.ts";
+import { swapTaints } from "../../control-plane/controllers/library/node-taints.ts";
+import { isDeleting, isTerminal } from "../../control-plane/controllers/library/pods.ts";
 import {
   DONE,
   isSuccess,
@@ -16,8 +16,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../../control-plane/controllers/sync.ts";
-import { nodes, podsByNode } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { nodes, podsByNode } from "../../control-plane/controllers/library/watched.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { evict } from "../evict.ts";
 import { DELETE_MACHINE, machines, machineSets } from "../machines/kinds.ts";

@@ -2,8 +2,8 @@
 // Follows kubernetes/autoscaler cluster-autoscaler/cloudprovider/clusterapi: README.md, `clusterapi_nodegroup.go`, clusterapi_unstructured.go.
 import type { Named } from "../../api/object.ts";
 import type { Node, Taint } from "../../api/generated/stored.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
-import { nodes } from "../../control-plane/controllers/watched.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
+import { nodes } from "../../control-plane/controllers/library/watched.ts";
 import {
   CAPACITY,
   type Machine,

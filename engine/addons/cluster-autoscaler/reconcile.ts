@@ -6,8 +6,8 @@
 import type { Node, Pod, PodDisruptionBudget } from "../../api/generated/stored.ts";
 import { patchRequest } from "../../api-client/requests.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
-import { dateOf } from "../../control-plane/controllers/dates.ts";
-import { swapTaints } from "../../control-plane/controllers/node-taints.ts";
+import { dateOf } from "../../control-plane/controllers/library/dates.ts";
+import { swapTaints } from "../../control-plane/controllers/library/node-taints.ts";
 import {
   requeueAfter,
   DONE,
@@ -20,8 +20,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../../control-plane/controllers/sync.ts";
-import { configMaps, disruptionBudgets, nodes, podsByNode } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { configMaps, disruptionBudgets, nodes, podsByNode } from "../../control-plane/controllers/library/watched.ts";
 import type { Note } from "../../foundations/kernel/note.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { fromEntries, get, type SortedMap } from "../../foundations/kernel/sorted-map.ts";

@@ -1,5 +1,5 @@
 import type { ConfigMap } from "../../api/generated/types.ts";
-import { recordEvent, type Sync } from "../../control-plane/controllers/sync.ts";
+import { recordEvent, type Sync } from "../../control-plane/controllers/library/sync.ts";
 
 /** Events about node groups are recorded on this object. Source: config/flags/flags.go status-config-map-name. */
 export const statusMap: ConfigMap = {

@@ -13,8 +13,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../../control-plane/controllers/sync.ts";
-import { claims, nodes, persistentVolumes, storageClasses } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { claims, nodes, persistentVolumes, storageClasses } from "../../control-plane/controllers/library/watched.ts";
 import { serviceAccountManifests, type Manifest } from "../install.ts";
 import { claimRefOf, HOSTNAME, PROVISIONED_BY, SELECTED_NODE, STORAGE_PROVISIONER } from "../local-path/provisioner.ts";
 

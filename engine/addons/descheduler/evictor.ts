@@ -3,7 +3,7 @@
 import type { LabelSelector, Pod } from "../../api/generated/stored.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
 import { parseTime } from "../../foundations/formats/time.ts";
-import { isDeleting } from "../../control-plane/controllers/pods.ts";
+import { isDeleting } from "../../control-plane/controllers/library/pods.ts";
 import type { PluginArguments } from "./policy.ts";
 
 /** The lowest system-critical priority. Source: kubernetes-sigs/descheduler pkg/utils/priority.go. */

@@ -1,5 +1,5 @@
 import type { Pod } from "../../api/generated/stored.ts";
-import type { Sync } from "../../control-plane/controllers/sync.ts";
+import type { Sync } from "../../control-plane/controllers/library/sync.ts";
 import type { Explanation } from "../../foundations/kernel/note.ts";
 import { values } from "../../foundations/kernel/sorted-map.ts";
 import type { SchedulerCache } from "../../control-plane/scheduler/framework.ts";

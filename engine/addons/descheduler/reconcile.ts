@@ -3,15 +3,15 @@
 import type { Named } from "../../api/object.ts";
 import type { ConfigMap, Node, Pod } from "../../api/generated/stored.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
-import { dateOf } from "../../control-plane/controllers/dates.ts";
+import { dateOf } from "../../control-plane/controllers/library/dates.ts";
 import {
   DONE,
   recordEvent,
   type ControllerContext,
   type Sync,
   recordNote,
-} from "../../control-plane/controllers/sync.ts";
-import { configMaps } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { configMaps } from "../../control-plane/controllers/library/watched.ts";
 import type { Explanation } from "../../foundations/kernel/note.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { schedulingWatches, snapshotCluster } from "../cluster-snapshot.ts";

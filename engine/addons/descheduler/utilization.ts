@@ -1,7 +1,7 @@
 // Follows `kubernetes-sigs/descheduler pkg/framework/plugins/nodeutilization`; not modeled: deviation thresholds, metrics of Prometheus. The reasons are worded by this model.
 import type { Pod } from "../../api/generated/stored.ts";
 import { milliValue, wholeValue } from "../../api/quantity.ts";
-import { isSuccess, send, type Sync } from "../../control-plane/controllers/sync.ts";
+import { isSuccess, send, type Sync } from "../../control-plane/controllers/library/sync.ts";
 import { size } from "../../foundations/kernel/sorted-map.ts";
 import { podRequests } from "../../control-plane/scheduler/resources.ts";
 import type { NodeInfo } from "../../control-plane/scheduler/snapshot.ts";

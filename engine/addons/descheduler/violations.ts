@@ -2,7 +2,7 @@
 // `removepodsviolatingtopologyspreadconstraint`.
 import type { Pod, Taint, TopologySpreadConstraint } from "../../api/generated/stored.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
-import type { Sync } from "../../control-plane/controllers/sync.ts";
+import type { Sync } from "../../control-plane/controllers/library/sync.ts";
 import type { Explanation } from "../../foundations/kernel/note.ts";
 import { get, values } from "../../foundations/kernel/sorted-map.ts";
 import { matchesRequired, requiredNodesOf } from "../../api/selectors/node-affinity.ts";

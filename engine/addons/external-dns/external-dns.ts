@@ -1,13 +1,13 @@
 // Follows kubernetes-sigs/external-dns source/service.go, with --source=service, --publish-internal-services and --events; not modeled: headless Services, several addresses
 // for a name, records of other types than A, Ingresses.
 import type { Service } from "../../api/generated/stored.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
-import { listerOf } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
+import { listerOf } from "../../control-plane/controllers/library/cache.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
-import type { ControllerState } from "../../control-plane/controllers/controller-state.ts";
-import { processOf } from "../../control-plane/controllers/process-of.ts";
-import { DONE } from "../../control-plane/controllers/sync.ts";
-import { nodes, services } from "../../control-plane/controllers/watched.ts";
+import type { ControllerState } from "../../control-plane/controllers/library/controller-state.ts";
+import { processOf } from "../../control-plane/controllers/library/process-of.ts";
+import { DONE } from "../../control-plane/controllers/library/sync.ts";
+import { nodes, services } from "../../control-plane/controllers/library/watched.ts";
 import { parseDuration } from "../../foundations/formats/duration.ts";
 import type { Address, Process } from "../../foundations/kernel/process.ts";
 import { serviceAccountManifests, type Manifest } from "../install.ts";

@@ -1,6 +1,6 @@
 // The files of a GitRepository at a revision. A real source-controller stores them as an archive; here they are read
 // from the Git server again, which keeps every commit.
-import { send, type Sync } from "../../control-plane/controllers/sync.ts";
+import { send, type Sync } from "../../control-plane/controllers/library/sync.ts";
 import { ignoredPartOf, parseIgnoreRules } from "../../foundations/formats/git/ignore.ts";
 import { type Objects, parsePack, readObject, snapshotOf } from "../../foundations/formats/git/objects.ts";
 import { type HostedRepository, hostedPathOf } from "../../foundations/formats/git/protocol.ts";

@@ -5,7 +5,7 @@ import { type Files, handleFileRequest, readFile } from "../../clients/library/c
 import type { CommandAnswer } from "../../clients/library/command.ts";
 import { commandError, failureOf, messageOf } from "../../clients/library/failure.ts";
 import { at } from "../../clients/library/json.ts";
-import { pause, readClock, recordNote, send, type Sync } from "../../control-plane/controllers/sync.ts";
+import { pause, readClock, recordNote, send, type Sync } from "../../control-plane/controllers/library/sync.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";
 import { printDuration } from "../../foundations/formats/time.ts";
 import { explanationOf, gapIn, NOT_SIMULATED } from "../../foundations/kernel/not-simulated.ts";

@@ -2,10 +2,10 @@
 // kustomize-controller 1.8, and were not recorded from them.
 import type { ApiRequest } from "../../api/wire.ts";
 import { asCaller, type Caller } from "../../api-client/requests.ts";
-import { ADMINISTRATOR, callerOf } from "../../control-plane/controllers/connection.ts";
+import { ADMINISTRATOR, callerOf } from "../../control-plane/controllers/library/connection.ts";
 import type { Controller } from "../../control-plane/controllers/controller.ts";
-import type { ControllerState } from "../../control-plane/controllers/controller-state.ts";
-import { processOf } from "../../control-plane/controllers/process-of.ts";
+import type { ControllerState } from "../../control-plane/controllers/library/controller-state.ts";
+import { processOf } from "../../control-plane/controllers/library/process-of.ts";
 import { START_GIT_SERVER } from "../../foundations/formats/git/protocol.ts";
 import type { Effect, Outcome, Process } from "../../foundations/kernel/process.ts";
 import { GIT_PATH } from "./artifact.ts";

@@ -3,7 +3,7 @@
 import { getRequest } from "../../api-client/requests.ts";
 import { failureOf, messageOf } from "../../clients/library/failure.ts";
 import { type Controller, NO_REACTION, watch } from "../../control-plane/controllers/controller.ts";
-import { DONE, readClock, requeueAfter, retry, send, type Sync } from "../../control-plane/controllers/sync.ts";
+import { DONE, readClock, requeueAfter, retry, send, type Sync } from "../../control-plane/controllers/library/sync.ts";
 import { printDuration } from "../../foundations/formats/time.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { watchedResourceOf } from "../custom-resource.ts";

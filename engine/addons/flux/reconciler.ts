@@ -1,7 +1,7 @@
 // What Flux's controllers have in common: when they run, their finalizer, and how they report.
 import { rfc3339 } from "../../foundations/formats/time.ts";
 import { getRequest, patchRequest, type Target } from "../../api-client/requests.ts";
-import type { Lister, Watched } from "../../control-plane/controllers/cache.ts";
+import type { Lister, Watched } from "../../control-plane/controllers/library/cache.ts";
 import { type Controller, NO_REACTION, watch, type Watch } from "../../control-plane/controllers/controller.ts";
 import {
   DONE,
@@ -13,8 +13,8 @@ import {
   retry,
   send,
   type Sync,
-} from "../../control-plane/controllers/sync.ts";
-import { deployments } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { deployments } from "../../control-plane/controllers/library/watched.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { type CustomKind, watchedResourceOf } from "../custom-resource.ts";
 import {

@@ -9,7 +9,7 @@ import {
   retry,
   send,
   type Sync,
-} from "../../control-plane/controllers/sync.ts";
+} from "../../control-plane/controllers/library/sync.ts";
 import { sha256 } from "../../foundations/formats/encoding/sha256.ts";
 import { utf8 } from "../../foundations/formats/encoding/utf8.ts";
 import { messageIn, peel, readObject } from "../../foundations/formats/git/objects.ts";

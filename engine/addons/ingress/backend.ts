@@ -1,5 +1,5 @@
-import type { Lister } from "../../control-plane/controllers/cache.ts";
-import { endpointSlices, services } from "../../control-plane/controllers/watched.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
+import { endpointSlices, services } from "../../control-plane/controllers/library/watched.ts";
 import type { RoutingDecision } from "./routing.ts";
 
 /** A ready endpoint of a Service. */

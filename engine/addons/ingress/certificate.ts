@@ -1,7 +1,7 @@
 // Selects the proxy's certificate by Server Name Indication (RFC 6066).
 import { issue, nameOf } from "../../api/x509/certificate.ts";
 import { AUTHORITY_CLAIM, CLUSTER_AUTHORITY } from "../../api/x509/cluster-authority.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
 import { matchesWildcardHost, managedIngresses } from "./ingress-rules.ts";
 import { certificateIn, matchesHostname, managedGateways } from "./listeners.ts";
 

@@ -1,7 +1,7 @@
 // Tracks flows of requests through the ingress proxy. A flow's requests are not sent one by one. Its client is sent the
 // responses that they would get now, and an update whenever those change.
 // Not modeled: route weights finer than one percent, the time spent waiting for unresponsive Pods.
-import type { Lister } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
 import type { Address, Effect } from "../../foundations/kernel/process.ts";
 import { forEach, get, remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
 import type { Answer, Answers } from "../../network/stack/exchange.ts";

@@ -1,11 +1,11 @@
 // A generic controller and proxy for Ingress and part of the Gateway API. It follows their specifications rather than a
 // product. One process simulates all Pods of its Deployment.
 // Not modeled: a proxy for each Gateway (all share the controller's Pods and Service), logs, metrics.
-import type { ControllerState } from "../../control-plane/controllers/controller-state.ts";
-import { type Lister, listerOf } from "../../control-plane/controllers/cache.ts";
+import type { ControllerState } from "../../control-plane/controllers/library/controller-state.ts";
+import { type Lister, listerOf } from "../../control-plane/controllers/library/cache.ts";
 import { type Controller, listen, type Reaction, watch } from "../../control-plane/controllers/controller.ts";
-import { processOf } from "../../control-plane/controllers/process-of.ts";
-import { endpointSlices, namespaces, secrets, services } from "../../control-plane/controllers/watched.ts";
+import { processOf } from "../../control-plane/controllers/library/process-of.ts";
+import { endpointSlices, namespaces, secrets, services } from "../../control-plane/controllers/library/watched.ts";
 import type { TlsHandshake } from "../../foundations/formats/tls.ts";
 import { uint32At } from "../../foundations/kernel/prng.ts";
 import type { Address, Effect, Millis, Moment, Outcome, Process } from "../../foundations/kernel/process.ts";

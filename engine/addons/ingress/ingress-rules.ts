@@ -1,6 +1,6 @@
 // Follows the API reference of Ingress v1 and kubernetes.io, Ingress (path types, multiple matches, hostname wildcards); not modeled: resource backends, annotations.
 import type { HTTPIngressPath, Ingress, IngressBackend } from "../../api/generated/stored.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
 import { type IngressRequest, type RoutingDecision, hasPathPrefix } from "./routing.ts";
 import { byAge, CONTROLLER, ingressClasses, ingresses } from "./kinds.ts";
 

@@ -2,7 +2,7 @@
 // apis/v1/{gatewayclass,gateway,httproute,shared}_types.go.
 import type { Ingress, IngressClass, LabelSelector } from "../../api/generated/stored.ts";
 import type { NamespacedObject, StoredObject } from "../../api/object.ts";
-import type { Watched } from "../../control-plane/controllers/cache.ts";
+import type { Watched } from "../../control-plane/controllers/library/cache.ts";
 
 /** The name by which an IngressClass or a GatewayClass selects this controller. */
 export const CONTROLLER = "workbook.example/ingress-controller";

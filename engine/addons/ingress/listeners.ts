@@ -2,8 +2,8 @@
 // apis/v1/{gateway,httproute}_types.go.
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
 import { decodeBase64Text } from "../../foundations/formats/encoding/base64.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
-import { namespaces, secrets } from "../../control-plane/controllers/watched.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
+import { namespaces, secrets } from "../../control-plane/controllers/library/watched.ts";
 import {
   byAge,
   CONTROLLER,

@@ -4,7 +4,7 @@
 import { dateText } from "../../foundations/formats/date-text.ts";
 import { HTTP_TO_HTTPS } from "../../api/plain-http.ts";
 import { handshake, type HandshakeResult } from "../../api/x509/handshake.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import type { Answer, Exchange } from "../../network/stack/exchange.ts";
 import { HTTP_REASON_PHRASES } from "../../network/stack/http-messages.ts";

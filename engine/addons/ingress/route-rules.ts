@@ -1,7 +1,7 @@
 // Follows kubernetes-sigs/gateway-api apis/v1/httproute_types.go, HTTPRouteRule: which match comes first. Not modeled: regular expressions, filters other than
 // RequestRedirect, timeouts, retries.
-import type { Lister } from "../../control-plane/controllers/cache.ts";
-import { services } from "../../control-plane/controllers/watched.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
+import { services } from "../../control-plane/controllers/library/watched.ts";
 import { type IngressRequest, type RoutingDecision, hasPathPrefix } from "./routing.ts";
 import { type BackendRef, byAge, type HttpRoute, httpRoutes, type RouteFilter } from "./kinds.ts";
 import type { Gateway, RouteMatch, RouteRule } from "./kinds.ts";

@@ -3,9 +3,9 @@
 // kubernetes-sigs/gateway-api apis/v1/*_types.go.
 import type { StoredObject } from "../../api/object.ts";
 import { patchRequest } from "../../api-client/requests.ts";
-import type { Lister, Watched } from "../../control-plane/controllers/cache.ts";
-import { printDate } from "../../control-plane/controllers/dates.ts";
-import { isSame } from "../../control-plane/controllers/edit.ts";
+import type { Lister, Watched } from "../../control-plane/controllers/library/cache.ts";
+import { printDate } from "../../control-plane/controllers/library/dates.ts";
+import { isSame } from "../../control-plane/controllers/library/edit.ts";
 import {
   DONE,
   isSuccess,
@@ -15,8 +15,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../../control-plane/controllers/sync.ts";
-import { services } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { services } from "../../control-plane/controllers/library/watched.ts";
 import { managedIngresses } from "./ingress-rules.ts";
 import { CONTROLLER, GATEWAY_GROUP, gatewayClasses, gateways, httpRoutes, ingresses } from "./kinds.ts";
 import type { GatewayCondition, Gateway, GatewayClass, HttpRoute, GatewayListener, ParentRef } from "./kinds.ts";

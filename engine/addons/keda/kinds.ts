@@ -1,7 +1,7 @@
 // Follows kedacore/keda apis/keda/v1alpha1: scaledobject_types.go, condition_types.go; not modeled: ScaledJobs, authentication, fallbacks, formulas.
 import type { HorizontalPodAutoscalerBehavior } from "../../api/generated/types.ts";
 import type { NamespacedObject } from "../../api/object.ts";
-import type { Watched } from "../../control-plane/controllers/cache.ts";
+import type { Watched } from "../../control-plane/controllers/library/cache.ts";
 import { ANY_OBJECT_SCHEMA, type CustomKind, watchedResourceOf } from "../custom-resource.ts";
 
 /** Scales a workload on external events, down to zero replicas. */

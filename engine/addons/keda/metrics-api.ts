@@ -1,6 +1,6 @@
 // Follows kedacore/keda pkg/scalers/metrics_api_scaler.go; not modeled: other formats than JSON, authentication, servers outside of the cluster.
 import { milliValue, parseQuantity } from "../../api/quantity.ts";
-import { isSuccess, send, type Sync, errorMessageOf } from "../../control-plane/controllers/sync.ts";
+import { isSuccess, send, type Sync, errorMessageOf } from "../../control-plane/controllers/library/sync.ts";
 import type { ScaledObject, KedaTrigger } from "./kinds.ts";
 import { metricsApiKey } from "./scalers.ts";
 

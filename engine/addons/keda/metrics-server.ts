@@ -1,7 +1,7 @@
 // Follows an earlier version of kedacore/keda pkg/provider/provider.go. KEDA's operator and metrics server, which are
 // two Deployments upstream, are one process here.
-import { listerOf } from "../../control-plane/controllers/cache.ts";
-import { processOf } from "../../control-plane/controllers/process-of.ts";
+import { listerOf } from "../../control-plane/controllers/library/cache.ts";
+import { processOf } from "../../control-plane/controllers/library/process-of.ts";
 import type { Process } from "../../foundations/kernel/process.ts";
 import { get } from "../../foundations/kernel/sorted-map.ts";
 import { definitionOf } from "../custom-resource.ts";

@@ -4,8 +4,8 @@ import type { HorizontalPodAutoscaler } from "../../api/generated/stored.ts";
 import { resourceKindOf } from "../../api/resource-kind.ts";
 import { createRequest, deleteRequest, getRequest, type Target, updateRequest } from "../../api-client/requests.ts";
 import { type Controller, listen, ownKey, watch } from "../../control-plane/controllers/controller.ts";
-import { dateOf, parseDate, printDate } from "../../control-plane/controllers/dates.ts";
-import { edit, isSame } from "../../control-plane/controllers/edit.ts";
+import { dateOf, parseDate, printDate } from "../../control-plane/controllers/library/dates.ts";
+import { edit, isSame } from "../../control-plane/controllers/library/edit.ts";
 import {
   requeueAfter,
   DONE,
@@ -18,8 +18,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../../control-plane/controllers/sync.ts";
-import { plainPods } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { plainPods } from "../../control-plane/controllers/library/watched.ts";
 import { remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
 import { type MetricsApiResult, callApis } from "./metrics-api.ts";
 import { type KedaCondition, type ScaledObject, scaledObjects, type ScaledObjectStatus } from "./kinds.ts";

@@ -2,10 +2,10 @@
 import type { MetricSpec } from "../../api/generated/types.ts";
 import { matchesLabels, parseLabelSelector } from "../../api/selectors/label-selector.ts";
 import { isTerminal } from "../../api/pod.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
 import { nextTime } from "../../control-plane/controllers/cron-job/schedule.ts";
 import { zoneNamed } from "../../control-plane/controllers/cron-job/zone.ts";
-import { plainPods } from "../../control-plane/controllers/watched.ts";
+import { plainPods } from "../../control-plane/controllers/library/watched.ts";
 import { OWNER_LABEL, type ScaledObject, type KedaTrigger } from "./kinds.ts";
 import { parseSchedule } from "../../foundations/formats/cron.ts";
 

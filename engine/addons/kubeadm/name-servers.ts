@@ -1,8 +1,8 @@
 import type { Pod } from "../../api/generated/stored.ts";
 import type { StoredObject } from "../../api/object.ts";
 import { type Informer, isFor, openInformer, receive } from "../../api-client/informer.ts";
-import { callerOf } from "../../control-plane/controllers/connection.ts";
-import { isReady } from "../../control-plane/controllers/pods.ts";
+import { callerOf } from "../../control-plane/controllers/library/connection.ts";
+import { isReady } from "../../control-plane/controllers/library/pods.ts";
 import {
   type Address,
   type Birth,

@@ -20,9 +20,9 @@ import {
   type Moment,
   type Process,
 } from "../../foundations/kernel/process.ts";
-import { API_SERVER } from "../../control-plane/controllers/connection.ts";
-import { printDate } from "../../control-plane/controllers/dates.ts";
-import { leases } from "../../control-plane/controllers/watched.ts";
+import { API_SERVER } from "../../control-plane/controllers/library/connection.ts";
+import { printDate } from "../../control-plane/controllers/library/dates.ts";
+import { leases } from "../../control-plane/controllers/library/watched.ts";
 import {
   isHeldByOther,
   newLease,

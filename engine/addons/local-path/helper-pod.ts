@@ -1,7 +1,14 @@
 // Follows rancher/local-path-provisioner provisioner.go, createHelperPod.
 import type { Pod } from "../../api/generated/stored.ts";
 import { createRequest, deleteRequest, getRequest } from "../../api-client/requests.ts";
-import { isSuccess, objectOf, pause, send, type Sync, errorMessageOf } from "../../control-plane/controllers/sync.ts";
+import {
+  isSuccess,
+  objectOf,
+  pause,
+  send,
+  type Sync,
+  errorMessageOf,
+} from "../../control-plane/controllers/library/sync.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { ACCOUNT, NAMESPACE, SCRIPTS } from "./manifests.ts";
 

@@ -13,8 +13,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../../control-plane/controllers/sync.ts";
-import { claims, nodes, persistentVolumes, storageClasses } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { claims, nodes, persistentVolumes, storageClasses } from "../../control-plane/controllers/library/watched.ts";
 import { type VolumeDirectory, runHelperPod } from "./helper-pod.ts";
 import { ACCOUNT, BASE_PATH, PROVISIONER_NAME } from "./manifests.ts";
 

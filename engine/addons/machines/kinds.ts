@@ -1,7 +1,7 @@
 // Follows kubernetes-sigs/cluster-api api/core/v1beta2: `machineset_types.go`, machine_types.go, as far as machines of a group need it;
 // not modeled: Clusters, MachineDeployments, templates, conditions of machines and the columns Version, Ready, Available and Up-to-date of theirs.
 import type { NamespacedObject } from "../../api/object.ts";
-import type { Watched } from "../../control-plane/controllers/cache.ts";
+import type { Watched } from "../../control-plane/controllers/library/cache.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { ANY_OBJECT_SCHEMA, type CustomKind, definitionOf, watchedResourceOf } from "../custom-resource.ts";
 import { serviceAccountManifests, type Manifest } from "../install.ts";

@@ -2,7 +2,7 @@
 // The rest of the controller, and its notes, are this model's own.
 import { createRequest, deleteRequest, updateRequest } from "../../api-client/requests.ts";
 import { type Controller, listen, ownKey, watch } from "../../control-plane/controllers/controller.ts";
-import { isSame } from "../../control-plane/controllers/edit.ts";
+import { isSame } from "../../control-plane/controllers/library/edit.ts";
 import {
   DONE,
   isSuccess,
@@ -12,8 +12,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../../control-plane/controllers/sync.ts";
-import { nodes } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { nodes } from "../../control-plane/controllers/library/watched.ts";
 import { DELETE_MACHINE, type Machine, type MachineSet, machines, machineSets, SET_NAME } from "./kinds.ts";
 
 /** Creates and deletes Machines to match each MachineSet's replica count. */

@@ -4,7 +4,7 @@ import type { StoredObject } from "../../api/object.ts";
 import type { ApiRequest } from "../../api/wire.ts";
 import { type Change, type Informer, isFor, openInformer, receive } from "../../api-client/informer.ts";
 import { asCaller, deleteRequest, patchRequest } from "../../api-client/requests.ts";
-import { callerOf } from "../../control-plane/controllers/connection.ts";
+import { callerOf } from "../../control-plane/controllers/library/connection.ts";
 import type { Address, Birth, Effect, Millis, Moment, Outcome, Process } from "../../foundations/kernel/process.ts";
 import { get, remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
 import { type Machine, machines } from "./kinds.ts";

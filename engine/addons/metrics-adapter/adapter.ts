@@ -1,10 +1,10 @@
 // Serves external metrics to HPAs, like kubernetes-sigs/prometheus-adapter. The values come from the namespace's
 // ConfigMap `external-metrics` instead of Prometheus. Not modeled: metric labels.
-import { listerOf } from "../../control-plane/controllers/cache.ts";
+import { listerOf } from "../../control-plane/controllers/library/cache.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
-import { processOf } from "../../control-plane/controllers/process-of.ts";
-import { DONE, type Sync } from "../../control-plane/controllers/sync.ts";
-import { configMaps } from "../../control-plane/controllers/watched.ts";
+import { processOf } from "../../control-plane/controllers/library/process-of.ts";
+import { DONE, type Sync } from "../../control-plane/controllers/library/sync.ts";
+import { configMaps } from "../../control-plane/controllers/library/watched.ts";
 import type { Process } from "../../foundations/kernel/process.ts";
 import { externalMetricsApiService, withExternalMetrics } from "../external-metrics.ts";
 import { serviceAccountManifests, type Manifest } from "../install.ts";

@@ -4,7 +4,7 @@ import type { Node, Pod } from "../../api/generated/stored.ts";
 import { matchesLabels, parseLabelSelector } from "../../api/selectors/label-selector.ts";
 import type { ApiRequest, ApiResponse } from "../../api/wire.ts";
 import { forEach, get, type SortedMap, values } from "../../foundations/kernel/sorted-map.ts";
-import { parseDate, printDate } from "../../control-plane/controllers/dates.ts";
+import { parseDate, printDate } from "../../control-plane/controllers/library/dates.ts";
 import { type FieldSelector, matchesFields, parseFieldSelector } from "../../api/selectors/field-selector.ts";
 
 /** The summaries that one scrape collected from the kubelets. */

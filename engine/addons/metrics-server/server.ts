@@ -6,7 +6,7 @@ import { type Informer, isFor, openInformer, receive } from "../../api-client/in
 import { asCaller, type Caller } from "../../api-client/requests.ts";
 import type { Address, Birth, Effect, Millis, Moment, Outcome, Process } from "../../foundations/kernel/process.ts";
 import { get, keys, remove, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
-import { API_SERVER, callerOf } from "../../control-plane/controllers/connection.ts";
+import { API_SERVER, callerOf } from "../../control-plane/controllers/library/connection.ts";
 import { serveMetrics, type Scrape, type KubeletStatsSummary } from "./metrics.ts";
 
 /** Source: metrics-server --metric-resolution, which components.yaml sets to 15s. */

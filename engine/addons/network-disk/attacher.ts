@@ -3,8 +3,8 @@
 import { NETWORK_DISK_DRIVER } from "../../api/network-disk.ts";
 import { patchRequest } from "../../api-client/requests.ts";
 import { type Controller, watch } from "../../control-plane/controllers/controller.ts";
-import { DONE, errorMessageOf, isSuccess, pause, retry, send } from "../../control-plane/controllers/sync.ts";
-import { volumeAttachments } from "../../control-plane/controllers/watched.ts";
+import { DONE, errorMessageOf, isSuccess, pause, retry, send } from "../../control-plane/controllers/library/sync.ts";
+import { volumeAttachments } from "../../control-plane/controllers/library/watched.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { type Manifest, serviceAccountManifests } from "../install.ts";
 

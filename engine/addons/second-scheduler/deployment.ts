@@ -4,7 +4,7 @@ import type { ConfigMap } from "../../api/generated/stored.ts";
 import type { StoredObject } from "../../api/object.ts";
 import { parseYaml } from "../../api/yaml/yaml.ts";
 import { type Informer, isFor, openInformer, receive } from "../../api-client/informer.ts";
-import { callerOf } from "../../control-plane/controllers/connection.ts";
+import { callerOf } from "../../control-plane/controllers/library/connection.ts";
 import type { Address, Birth, Effect, Outcome, Process } from "../../foundations/kernel/process.ts";
 import { get } from "../../foundations/kernel/sorted-map.ts";
 import { readConfiguration } from "../../control-plane/scheduler/configuration.ts";

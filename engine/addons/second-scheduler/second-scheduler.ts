@@ -1,7 +1,7 @@
 import { milliValue } from "../../api/quantity.ts";
 import type { FromServer } from "../../api/wire.ts";
 import { asCaller } from "../../api-client/requests.ts";
-import { callerOf } from "../../control-plane/controllers/connection.ts";
+import { callerOf } from "../../control-plane/controllers/library/connection.ts";
 import type { Effect, Millis, Process } from "../../foundations/kernel/process.ts";
 import type { Plugin } from "../../control-plane/scheduler/framework.ts";
 import { kubeSchedulerWith } from "../../control-plane/scheduler/kube-scheduler.ts";

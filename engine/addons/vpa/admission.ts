@@ -3,11 +3,11 @@
 import type { Pod } from "../../api/generated/types.ts";
 import { encodeBase64 } from "../../foundations/formats/encoding/base64.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
-import { type Lister, listerOf } from "../../control-plane/controllers/cache.ts";
+import { type Lister, listerOf } from "../../control-plane/controllers/library/cache.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
-import type { ControllerState } from "../../control-plane/controllers/controller-state.ts";
-import { processOf } from "../../control-plane/controllers/process-of.ts";
-import { DONE } from "../../control-plane/controllers/sync.ts";
+import type { ControllerState } from "../../control-plane/controllers/library/controller-state.ts";
+import { processOf } from "../../control-plane/controllers/library/process-of.ts";
+import { DONE } from "../../control-plane/controllers/library/sync.ts";
 import type { Effect, Process } from "../../foundations/kernel/process.ts";
 import type { Answer, ToHost } from "../../network/stack/exchange.ts";
 import { definitionOf } from "../custom-resource.ts";

@@ -1,9 +1,9 @@
 // Saves and loads the VPA recommender's usage history as VerticalPodAutoscalerCheckpoints.
 // Follows kubernetes/autoscaler vertical-pod-autoscaler/pkg/recommender/checkpoint/checkpoint_writer.go, util/histogram.go.
 import { createRequest, updateRequest } from "../../api-client/requests.ts";
-import type { Lister } from "../../control-plane/controllers/cache.ts";
-import { parseDate, printDate } from "../../control-plane/controllers/dates.ts";
-import { send, type Sync } from "../../control-plane/controllers/sync.ts";
+import type { Lister } from "../../control-plane/controllers/library/cache.ts";
+import { parseDate, printDate } from "../../control-plane/controllers/library/dates.ts";
+import { send, type Sync } from "../../control-plane/controllers/library/sync.ts";
 import type { UsageHistory } from "./estimate.ts";
 import type { Histogram } from "./histogram.ts";
 import { type VpaCheckpoint, checkpoints, type VerticalPodAutoscaler } from "./kinds.ts";

@@ -3,7 +3,7 @@ import type { LabelSelector, Pod } from "../../api/generated/stored.ts";
 import type { NamespacedObject, StoredObject } from "../../api/object.ts";
 import { resourceKindOf } from "../../api/resource-kind.ts";
 import { matchesLabels, selectorOfObject } from "../../api/selectors/label-selector.ts";
-import type { Lister, Watched } from "../../control-plane/controllers/cache.ts";
+import type { Lister, Watched } from "../../control-plane/controllers/library/cache.ts";
 import { listen, type Watch } from "../../control-plane/controllers/controller.ts";
 import {
   daemonSets,
@@ -11,7 +11,7 @@ import {
   plainPods,
   replicaSets,
   statefulSets,
-} from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/watched.ts";
 import { ANY_OBJECT_SCHEMA, type CustomKind, type AddonSchema, watchedResourceOf } from "../custom-resource.ts";
 
 /** Recommends and applies resource requests for a workload's containers. */

@@ -4,8 +4,8 @@ import type { Pod } from "../../api/generated/stored.ts";
 import { milliValue, wholeValue } from "../../api/quantity.ts";
 import { updateRequest } from "../../api-client/requests.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
-import { dateOf, parseDate, printDate } from "../../control-plane/controllers/dates.ts";
-import { isSame } from "../../control-plane/controllers/edit.ts";
+import { dateOf, parseDate, printDate } from "../../control-plane/controllers/library/dates.ts";
+import { isSame } from "../../control-plane/controllers/library/edit.ts";
 import type { PodMetricsResponse } from "../../control-plane/controllers/hpa/metric-responses.ts";
 import {
   DONE,
@@ -16,8 +16,8 @@ import {
   type ControllerContext,
   type Sync,
   recordNote,
-} from "../../control-plane/controllers/sync.ts";
-import { plainPods } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { plainPods } from "../../control-plane/controllers/library/watched.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { get, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
 import { saveCheckpoint, loadCheckpoint } from "./checkpoint.ts";

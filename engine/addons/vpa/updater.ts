@@ -5,8 +5,8 @@ import { controllerOf } from "../../api/object.ts";
 import { milliValue } from "../../api/quantity.ts";
 import { patchRequest } from "../../api-client/requests.ts";
 import { type Controller, listen } from "../../control-plane/controllers/controller.ts";
-import { dateOf, parseDate } from "../../control-plane/controllers/dates.ts";
-import { isActive, isDeleting, phaseOf, podCondition } from "../../control-plane/controllers/pods.ts";
+import { dateOf, parseDate } from "../../control-plane/controllers/library/dates.ts";
+import { isActive, isDeleting, phaseOf, podCondition } from "../../control-plane/controllers/library/pods.ts";
 import {
   DONE,
   isSuccess,
@@ -15,8 +15,8 @@ import {
   type ControllerContext,
   type Sync,
   recordNote,
-} from "../../control-plane/controllers/sync.ts";
-import { plainPods } from "../../control-plane/controllers/watched.ts";
+} from "../../control-plane/controllers/library/sync.ts";
+import { plainPods } from "../../control-plane/controllers/library/watched.ts";
 import type { Explanation } from "../../foundations/kernel/note.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { evict } from "../evict.ts";

@@ -1,4 +1,4 @@
-// The commands of Flux 2.8 for GitRepositories and Kustomizations. Their output is compared in test/parity/flux.test.ts.
+// The commands of Flux 2.8 for GitRepositories and Kustomizations. Their output is compared in test/parity/flux/flux.test.ts.
 import { FLUX_VERSION } from "../../addons/flux/kinds.ts";
 import { parseDuration } from "../../foundations/formats/duration.ts";
 import { entriesOf, type Line, parseLine } from "../../foundations/formats/grammar.ts";

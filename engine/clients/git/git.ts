@@ -1,4 +1,4 @@
-// The everyday commands of Git 2.39, for histories without merges. Their output is compared in test/parity/git.test.ts.
+// The everyday commands of Git 2.39, for histories without merges. Their output is compared in test/parity/git/git.test.ts.
 import { GIT_HOST } from "../../foundations/formats/git/protocol.ts";
 import { entriesOf, type Line, type OptionError, parseLine } from "../../foundations/formats/grammar.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";

@@ -3,8 +3,8 @@ import type { StoredObject } from "../../api/object.ts";
 import type { Change } from "../../api-client/informer.ts";
 import type { BackOff } from "../../api-client/work-queue.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
-import type { Watched } from "./cache.ts";
-import type { ControllerContext, Sync } from "./sync.ts";
+import type { Watched } from "./library/cache.ts";
+import type { ControllerContext, Sync } from "./library/sync.ts";
 
 /**
  * Defines a controller: what it watches, which keys each change enqueues, and how it syncs a key.

@@ -1,6 +1,6 @@
 import type { Process } from "../../foundations/kernel/process.ts";
 import type { Controller } from "./controller.ts";
-import { processOf } from "./process-of.ts";
+import { processOf } from "./library/process-of.ts";
 import { clusterRoleAggregation } from "./cluster-role-aggregation/reconcile.ts";
 import { cronJob } from "./cron-job/reconcile.ts";
 import { daemonSet } from "./daemon-set/reconcile.ts";

@@ -2,8 +2,8 @@ import { familyOf, type Lab, phraseOf, rulesOf, taskOf, titleOf } from "@workboo
 import { readSolution } from "../custom-labs/lab-directory.ts";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
 import { assignedPaperFiles } from "../exam/paper-files.ts";
-import { markdownTitle } from "../markdown-text.ts";
-import { shellWord } from "../printable.ts";
+import { markdownTitle } from "../output/markdown-text.ts";
+import { shellWord } from "../output/printable.ts";
 import { applicationFiles } from "../project/application.ts";
 import { providedFiles } from "../project/repository.ts";
 import { isStageLab, stagesOf, starterFilesOf } from "../project/stages.ts";

@@ -14,9 +14,9 @@ import {
 } from "@workbook/labs";
 import { allWords, customLabOf, customLabs, customQuizOf, customQuizzes } from "../custom-labs/loaded-labs.ts";
 import { examOf } from "../exam/paper-files.ts";
-import { generatedLabOf } from "../generated-labs.ts";
+import { generatedLabOf } from "../input/generated-labs.ts";
 import type { InputLocation } from "../invalid.ts";
-import { labNamed } from "../lab-named.ts";
+import { labNamed } from "../input/lab-named.ts";
 import { translation } from "../language.ts";
 import type { LabHandout } from "../lock/handout.ts";
 import { isPinnedBy, labHash } from "../lock/lab-hash.ts";

@@ -2,7 +2,7 @@
 // variant.
 import { createHash } from "node:crypto";
 import { assignedIncident, assignedPaper, assignedPaperId, drawIncident, personalId } from "@workbook/labs";
-import { dataSource, MATERIALS } from "../generated-labs.ts";
+import { dataSource, MATERIALS } from "../input/generated-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { cliText } from "../text.ts";
 

@@ -1,6 +1,6 @@
 import { type Lab, titleOf } from "@workbook/labs";
 import { allWords } from "../custom-labs/loaded-labs.ts";
-import { markdownTitle } from "../markdown-text.ts";
+import { markdownTitle } from "../output/markdown-text.ts";
 import { assignmentText } from "../text.ts";
 
 export function hintsText(lab: Lab): string {

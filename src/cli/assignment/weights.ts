@@ -1,6 +1,6 @@
 // `--weight ID=POINTS`: how many points a lab, quiz, incident or paper is worth in an assignment.
 import { InvalidInput } from "../invalid.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { stageOf } from "../project/stages.ts";
 import { cliText, joinList } from "../text.ts";
 

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { utf8 } from "@workbook/engine";
 import { InvalidInput } from "../invalid.ts";
-import { systemErrorMessage } from "../system-error.ts";
+import { systemErrorMessage } from "../output/system-error.ts";
 import { cliText } from "../text.ts";
 
 export type Files = Readonly<Record<string, string>>;

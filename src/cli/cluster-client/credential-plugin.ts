@@ -1,7 +1,7 @@
 // Runs a kubeconfig's exec credential plugin. Follows client-go plugin/pkg/client/auth/exec/exec.go.
 import { spawn } from "node:child_process";
 import { isatty } from "node:tty";
-import { systemErrorMessage } from "../system-error.ts";
+import { systemErrorMessage } from "../output/system-error.ts";
 import type { Terminal } from "../terminal.ts";
 import type { Target } from "./target.ts";
 

@@ -12,7 +12,7 @@ import {
 import { contentsBelow } from "../grade/grade-targets.ts";
 import { directoryAt } from "../grade/directory-at.ts";
 import { InvalidInput } from "../invalid.ts";
-import { printable, shellWord } from "../printable.ts";
+import { printable, shellWord } from "../output/printable.ts";
 import { applicationFiles } from "../project/application.ts";
 import { providedFiles, stageHeading } from "../project/repository.ts";
 import { readOwnTexts } from "../project/stage-files.ts";

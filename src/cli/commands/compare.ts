@@ -14,9 +14,9 @@ import {
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { readSubmissionAt } from "../grade/grade-targets.ts";
 import { InvalidInput } from "../invalid.ts";
-import { labNamed } from "../lab-named.ts";
+import { labNamed } from "../input/lab-named.ts";
 import { translated } from "../language.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 

@@ -25,12 +25,12 @@ import { runDrills } from "../drill/run-drills.ts";
 import { baselineOf } from "../drill/save-baseline.ts";
 import { formatLocation, InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
-import { outputFile } from "../output-file.ts";
-import { printable } from "../printable.ts";
+import { outputFile } from "../output/output-file.ts";
+import { printable } from "../output/printable.ts";
 import { namedReporters } from "../reporters/named-reporters.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { drillReportText } from "../text.ts";
-import { integerOption } from "../whole-number.ts";
+import { integerOption } from "../input/whole-number.ts";
 
 /** `workbook drill PATH…`: runs the reader's own manifests through the drills. */
 export async function drill(args: readonly string[], terminal: Terminal): Promise<number> {

@@ -5,12 +5,12 @@ import { writeNewFiles } from "../assignment/write-files.ts";
 import { conditionsText } from "../exam/conditions.ts";
 import { newPaper, paperFiles } from "../exam/paper-files.ts";
 import { InvalidInput } from "../invalid.ts";
-import { idsBeside } from "../neighbors.ts";
-import { shellWord } from "../printable.ts";
+import { idsBeside } from "../input/neighbors.ts";
+import { shellWord } from "../output/printable.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
 import { examText } from "../text.ts";
-import { integerOption, SEED_MAX } from "../whole-number.ts";
+import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 
 /** `workbook exam`: writes the directory of a practice paper. It never overwrites a file. */
 export function exam(args: readonly string[], terminal: Terminal): number {

@@ -19,7 +19,7 @@ import { formatInvalidInput, InvalidInput, withRelativePath } from "../invalid.t
 import { setTranslation, translation, translationForPrograms } from "../language.ts";
 import { assignedExercise } from "../lock/assigned-exercise.ts";
 import { type Lock, readLock, refuseChangedLabs } from "../lock/lock-file.ts";
-import { printable, shellWord } from "../printable.ts";
+import { printable, shellWord } from "../output/printable.ts";
 import { withAssignedStages, withScorecard } from "../project/assigned-stage.ts";
 import { prepareYear } from "../project/year.ts";
 import { programInvocation, EXIT, type Terminal } from "../terminal.ts";

@@ -6,14 +6,14 @@ import { exerciseNamed } from "../assignment/exercise.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { writeNewFiles } from "../assignment/write-files.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
-import { dataSource } from "../generated-labs.ts";
+import { dataSource } from "../input/generated-labs.ts";
 import { InvalidInput } from "../invalid.ts";
-import { idsIn } from "../neighbors.ts";
-import { shellWord } from "../printable.ts";
+import { idsIn } from "../input/neighbors.ts";
+import { shellWord } from "../output/printable.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
-import { integerOption, SEED_MAX } from "../whole-number.ts";
+import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 
 /** `workbook incident DIR`: writes the directory of a generated incident. It never overwrites a file. */
 export function incident(args: readonly string[], terminal: Terminal): number {

@@ -17,7 +17,7 @@ import { assignedExercise } from "../lock/assigned-exercise.ts";
 import { type Lock, LOCK, lockText, readLock } from "../lock/lock-file.ts";
 import { handoutWithHash } from "../lock/released-handouts.ts";
 import { describeUpdate } from "../lock/report.ts";
-import { outputFile } from "../output-file.ts";
+import { outputFile } from "../output/output-file.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 

@@ -6,7 +6,7 @@ import { writeNewFiles } from "../assignment/write-files.ts";
 import { examples } from "../custom-labs/examples.ts";
 import { readLabs, refuseLabName } from "../custom-labs/lab-directory.ts";
 import { InvalidInput } from "../invalid.ts";
-import { shellWord } from "../printable.ts";
+import { shellWord } from "../output/printable.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
 import { joinList, cliText, projectText } from "../text.ts";

@@ -3,7 +3,7 @@ import { BOOK_PROJECT, carriedInto, taskOf } from "@workbook/labs";
 import { COMPLETE_STAGE } from "../../runtime/protocol/year.ts";
 import { allWords, labsOptionFor } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
-import { shellWord } from "../printable.ts";
+import { shellWord } from "../output/printable.ts";
 import { stageHeading } from "../project/repository.ts";
 import { stageNumbered, stagesOf } from "../project/stages.ts";
 import { moveTo, openWorkDirectory, saveCopy, type WorkDirectory } from "../project/work-directory.ts";

@@ -6,10 +6,10 @@ import { serveStaticSite } from "../../server/static-site.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
 import { ROOT } from "../root.ts";
-import { systemErrorMessage } from "../system-error.ts";
+import { systemErrorMessage } from "../output/system-error.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
-import { integerOption } from "../whole-number.ts";
+import { integerOption } from "../input/whole-number.ts";
 
 /** `workbook read`: serves the built book. The open server keeps the process running until it is interrupted. */
 export async function read(args: readonly string[], terminal: Terminal): Promise<number> {

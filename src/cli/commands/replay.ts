@@ -2,8 +2,8 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { digest, ENGINE_VERSION, replay as replayRecording } from "@workbook/engine";
 import { InvalidInput } from "../invalid.ts";
-import { printable } from "../printable.ts";
-import { readRecording } from "../read-recording.ts";
+import { printable } from "../output/printable.ts";
+import { readRecording } from "../input/read-recording.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 

@@ -2,7 +2,7 @@ import type { AddressInfo, Server } from "node:net";
 import { parseArgs } from "node:util";
 import { advance, boot, cluster, freeCluster, request, type Topology, type World } from "@workbook/engine";
 import { InvalidInput } from "../invalid.ts";
-import { shellWord } from "../printable.ts";
+import { shellWord } from "../output/printable.ts";
 import { credentialsFor } from "../serve/credentials.ts";
 import { createListener } from "../serve/listener.ts";
 import { handleHttpRequest } from "../serve/http-handler.ts";
@@ -12,7 +12,7 @@ import { afterSetUp } from "../serve/set-up.ts";
 import { createUpgradeHandler } from "../serve/upgrade-handler.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
-import { integerOption, SEED_MAX } from "../whole-number.ts";
+import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 
 /** The only interface that the server listens on: nothing leaves the machine. */
 const LOOPBACK = "127.0.0.1";
@@ -107,9 +107,9 @@ function speedOf(text: string | undefined): number {
 
 async function worldOf(options: ServeOptions): Promise<World> {
   const { seed, nodes, lab } = options;
-  if (lab !== undefined) return (await import("../lab-world.ts")).worldFor(lab, seed);
+  if (lab !== undefined) return (await import("../input/lab-world.ts")).worldFor(lab, seed);
   if (!options.isKubeadm) return bootNow(withPreloadedImages(cluster(nodes)), seed);
-  const { PROBED_MILLIS } = await import("../lab-world.ts");
+  const { PROBED_MILLIS } = await import("../input/lab-world.ts");
   return bootNow(withPreloadedImages(freeCluster(nodes)), seed, PROBED_MILLIS);
 }
 

@@ -12,8 +12,8 @@ import { PaperShell } from "../exam/paper-shell.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";
 import { incidentAt, incidentShell, labToOpen } from "../incident/open-incident.ts";
 import { InvalidInput } from "../invalid.ts";
-import { clusterNamed, worldFor } from "../lab-world.ts";
-import { printable } from "../printable.ts";
+import { clusterNamed, worldFor } from "../input/lab-world.ts";
+import { printable } from "../output/printable.ts";
 import { readOwnFiles } from "../read-own-files.ts";
 import { runInteractive, parseExit, type OpenShell } from "../shell/interactive.ts";
 import { RealTimeShell, type Shell, type ShellOptions } from "../shell/real-time-shell.ts";
@@ -29,7 +29,7 @@ import {
 } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { examText, cliText, ownFilesText, projectText } from "../text.ts";
-import { integerOption, SEED_MAX } from "../whole-number.ts";
+import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 
 /** In a test run, the learner moves the clock with `sleep`, and should not have to wait for it. */
 const TEST_RUN_SPEED = 20;

@@ -18,14 +18,14 @@ import {
 } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { LOCK, lockText, type Policy } from "../lock/lock-file.ts";
-import { markdownTitle } from "../markdown-text.ts";
-import { shellWord } from "../printable.ts";
+import { markdownTitle } from "../output/markdown-text.ts";
+import { shellWord } from "../output/printable.ts";
 import { stageNumbered, stageOf, stagesOf, withoutEarlierStages } from "../project/stages.ts";
 import { startProject } from "../project/start-project.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
 import { assignmentText, joinList, cliText, projectText } from "../text.ts";
-import { integerOption, SEED_MAX } from "../whole-number.ts";
+import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 
 /** `workbook start`: writes the directory of one lab or quiz, or an assignment. It never overwrites a file. */
 export function start(args: readonly string[], terminal: Terminal): number {

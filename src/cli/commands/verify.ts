@@ -13,15 +13,15 @@ import {
   refuseBrokenSetUp,
 } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
-import { labsNamed } from "../lab-named.ts";
+import { labsNamed } from "../input/lab-named.ts";
 import { setTranslation, translationForPrograms } from "../language.ts";
-import { outputFile } from "../output-file.ts";
-import { progressOn } from "../progress.ts";
+import { outputFile } from "../output/output-file.ts";
+import { progressOn } from "../output/progress.ts";
 import { repeatAll } from "../verify/repeat.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { performAll } from "../threads/pool.ts";
 import type { TaskOutcome, ThreadTask } from "../threads/task.ts";
-import { integerOption } from "../whole-number.ts";
+import { integerOption } from "../input/whole-number.ts";
 
 /**
  * `workbook verify`: tests every grader with answers whose verdict is known, and with generated mutants of the

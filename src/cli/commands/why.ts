@@ -12,10 +12,10 @@ import {
   type World,
 } from "@workbook/engine";
 import { InvalidInput } from "../invalid.ts";
-import { worldFor } from "../lab-world.ts";
+import { worldFor } from "../input/lab-world.ts";
 import { translated } from "../language.ts";
-import { printable } from "../printable.ts";
-import { readRecording } from "../read-recording.ts";
+import { printable } from "../output/printable.ts";
+import { readRecording } from "../input/read-recording.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 

@@ -2,10 +2,10 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { problemInSetUp, type Words, wordsFrom, wordsWith } from "@workbook/labs";
-import { generatedLabOf } from "../generated-labs.ts";
+import { generatedLabOf } from "../input/generated-labs.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { translation } from "../language.ts";
-import { shellWord } from "../printable.ts";
+import { shellWord } from "../output/printable.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";

@@ -15,7 +15,7 @@ import { InvalidInput, shownPath } from "../invalid.ts";
 import { attempt, readOwnFiles } from "../read-own-files.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText, drillReportText, joinList } from "../text.ts";
-import { integerOption } from "../whole-number.ts";
+import { integerOption } from "../input/whole-number.ts";
 import { sayDrill } from "./drill-document.ts";
 import { readPaths } from "./drill-files.ts";
 import { identityOf, isOwnReport } from "./drill-outputs.ts";

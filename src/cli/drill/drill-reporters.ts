@@ -2,8 +2,8 @@
 import { DRILL_IDS, type DrillRefusal, type DrillReport } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { forPrograms } from "../language.ts";
-import { outputFile } from "../output-file.ts";
-import { printable } from "../printable.ts";
+import { outputFile } from "../output/output-file.ts";
+import { printable } from "../output/printable.ts";
 import { annotation, ERRORS_MAX } from "../reporters/github.ts";
 import { json } from "../reporters/json.ts";
 import { token, xml } from "../reporters/junit.ts";

@@ -11,8 +11,8 @@ import {
 } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
-import { outputFile } from "../output-file.ts";
-import { printable } from "../printable.ts";
+import { outputFile } from "../output/output-file.ts";
+import { printable } from "../output/printable.ts";
 import { readOrThrow } from "../submission/file-tree.ts";
 import type { Terminal } from "../terminal.ts";
 import { drillReportText } from "../text.ts";

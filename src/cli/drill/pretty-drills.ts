@@ -1,7 +1,7 @@
 // The drill's report for people: in a terminal, and in Markdown.
 import { displayWidth } from "@workbook/engine";
-import { printable } from "../printable.ts";
-import { escapeMarkdown } from "../markdown-text.ts";
+import { printable } from "../output/printable.ts";
+import { escapeMarkdown } from "../output/markdown-text.ts";
 import { drillReportText, reportText } from "../text.ts";
 import type { DrillDocument, ReportedDrill } from "./drill-document.ts";
 import { findingSections, groupedNoteSections } from "./grouped-sections.ts";

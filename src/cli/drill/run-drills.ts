@@ -8,7 +8,7 @@ import {
   type PatchCheck,
   settlePatches,
 } from "@workbook/labs";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { drillReportText } from "../text.ts";
 import { performAll } from "../threads/pool.ts";

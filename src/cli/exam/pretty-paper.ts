@@ -1,7 +1,7 @@
 import { durationText, type PaperResult, type SubTaskResult, type TaskResult, titleOf } from "@workbook/labs";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { translation } from "../language.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { examText, joinList, reportText } from "../text.ts";
 import { isTooSlow, plainLimit } from "../grade/too-slow.ts";
 import { leftOutLines } from "./conditions.ts";

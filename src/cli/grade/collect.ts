@@ -1,8 +1,8 @@
 import { posix, resolve, sep } from "node:path";
 import { type Exercise, exerciseNamed, exerciseOf } from "../assignment/exercise.ts";
 import { InvalidInput, withRelativePath, shownPath } from "../invalid.ts";
-import { printable } from "../printable.ts";
-import { progressOn } from "../progress.ts";
+import { printable } from "../output/printable.ts";
+import { progressOn } from "../output/progress.ts";
 import { MARKER } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";

@@ -1,7 +1,7 @@
 // Selects the name that seeds each learner's personal incidents, papers and fault schedules (the learner's "draw"), and
 // warns the teacher about doubtful ones.
 import { idForLearner, isPersonal } from "../assignment/generated-entries.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import type { DrawRecord } from "../submission/draw-record.ts";
 import { joinList, cliText, reportText } from "../text.ts";
 import type { Entry } from "./collect.ts";

@@ -16,7 +16,7 @@ import { correctAnswer, installedItems, itemWords, type QuizAnswer } from "../as
 import { allWords, customQuizOf } from "../custom-labs/loaded-labs.ts";
 import { domainChecks, withoutSolutions } from "../exam/grade-paper.ts";
 import { formatLocation } from "../invalid.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { ANSWERS, MARKER } from "../submission/submission-directory.ts";
 import { quizVerdictText, reportText } from "../text.ts";
 import type { TaskOutcome } from "../threads/task.ts";

@@ -20,7 +20,7 @@ import type { GradedLearner } from "./class-result.ts";
 import type { HeldOutReport } from "./held-out.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { roundedPoints, sumOfPoints } from "../assignment/weights.ts";
-import { printable, shellWord } from "../printable.ts";
+import { printable, shellWord } from "../output/printable.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { shellOptionsOf } from "./shell-options.ts";
 import { isTooSlow } from "./too-slow.ts";

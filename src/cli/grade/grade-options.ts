@@ -6,12 +6,12 @@ import { hasMoodleColumn, readRoster, type Roster } from "./roster.ts";
 import { exercisesNamed } from "../assignment/exercise.ts";
 import { loadCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
-import { shellWord } from "../printable.ts";
+import { shellWord } from "../output/printable.ts";
 import type { LmsOptions } from "../reporters/lms-scores.ts";
 import { type Report, reportsOf } from "../reporters/reports.ts";
 import type { Terminal } from "../terminal.ts";
 import type { PostmortemRequest, TaskOutcome } from "../threads/task.ts";
-import { integerOption, SEED_MAX } from "../whole-number.ts";
+import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 
 /** The parsed options of `workbook grade`. */
 export interface GradeOptions {

@@ -16,7 +16,7 @@ import { chapterIdOf } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { DEPTH_MAX, DIRECTORIES_MAX } from "../limits.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { drawRecordIn } from "../submission/draw-record.ts";
 import { diskDirectory, type TreeDirectory, type TreeFile } from "../submission/file-tree.ts";
 import { contentsOrProblem } from "../submission/search.ts";

@@ -1,7 +1,7 @@
 import { assignedPaper } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
 import { installedItems } from "../assignment/quiz-file.ts";
-import { MATERIALS } from "../generated-labs.ts";
+import { MATERIALS } from "../input/generated-labs.ts";
 import type { TreeFile } from "../submission/file-tree.ts";
 import type { LooseFiles } from "../submission/search.ts";
 import { ANSWERS, COMMANDS, isVariantOf, MARKER, textIn } from "../submission/submission-directory.ts";

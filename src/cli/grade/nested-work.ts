@@ -1,7 +1,7 @@
 // Marked work inside a submission is no further submission. But a learner may have dropped a download into a lab's
 // directory, so it can take the place of an answer that is asked for.
 import type { Exercise } from "../assignment/exercise.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 import type { Entry } from "./collect.ts";

@@ -15,7 +15,7 @@ import { ClusterClient } from "../cluster-client/client.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { targetIn } from "../kubectl/run-kubectl.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { joinList, cliText } from "../text.ts";
 import type { GradedSubmission } from "./grade-document.ts";
 import { ClusterFailure } from "./real-api.ts";

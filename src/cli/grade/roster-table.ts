@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { CsvError, type Info, type Options, parse } from "csv-parse/sync";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { ROSTER_BYTES_MAX } from "../limits.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { readOrThrow, tooLargeError } from "../submission/file-tree.ts";
 import { tryDecode, decodeByGuessing } from "../../runtime/own-files/legacy-encoding.ts";
 import type { Terminal } from "../terminal.ts";

@@ -1,7 +1,7 @@
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { forPrograms } from "../language.ts";
 import { LEARNERS_MAX } from "../limits.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText, reportText } from "../text.ts";
 import { rosterText, type Row, parseTable } from "./roster-table.ts";

@@ -10,7 +10,7 @@ import {
   SCOPE_REASONS,
 } from "@workbook/labs";
 import { labsOptionFor } from "../custom-labs/loaded-labs.ts";
-import { shellWord } from "../printable.ts";
+import { shellWord } from "../output/printable.ts";
 
 /** The options with which `workbook shell` steps into a failure. `seed` is that of the cluster. */
 export function shellOptionsOf(lab: Lab, report: Report, finding: Finding, seed: number): string | undefined {

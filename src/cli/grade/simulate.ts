@@ -2,8 +2,8 @@ import { familyOf, type Lab, planSpread, type Report, reportOfStopped } from "@w
 import { idForLearner } from "../assignment/generated-entries.ts";
 import { customLabOf, labsOptionFor } from "../custom-labs/loaded-labs.ts";
 import { CPU_SECONDS_PER_BAD_DAY, cpuSecondsFor, CUSTOM_CPU_FACTOR, WALL_SECONDS_PER_CPU_SECOND } from "../limits.ts";
-import { printable, shellWord } from "../printable.ts";
-import { progressOn } from "../progress.ts";
+import { printable, shellWord } from "../output/printable.ts";
+import { progressOn } from "../output/progress.ts";
 import type { ParsedSubmission } from "../submission/submission.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";

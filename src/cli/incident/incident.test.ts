@@ -6,7 +6,7 @@ import { afterAll, expect, test } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { translationOf } from "../../lab-files/translation.ts";
 import { idForLearner } from "../assignment/generated-entries.ts";
-import { dataSource, generatedLabOf } from "../generated-labs.ts";
+import { dataSource, generatedLabOf } from "../input/generated-labs.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
 import { incidentAt, incidentShell } from "./open-incident.ts";
 import { diskDirectory } from "../submission/file-tree.ts";

@@ -2,7 +2,7 @@ import { formatEvent } from "@workbook/engine";
 import type { Postmortem } from "@workbook/labs";
 import chapterPaths from "../chapter-paths.json" with { type: "json" };
 import { translated, translation } from "../language.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { reportText } from "../text.ts";
 
 type Entry = Postmortem["timeline"][number];

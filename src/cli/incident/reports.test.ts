@@ -14,7 +14,7 @@ import { noProgress } from "../../runtime/storage/progress.ts";
 import { chooseStartState, type LabStartState } from "../../runtime/storage/start-state.ts";
 import { workArchive } from "../../workbench/files/work-archive.ts";
 import { idForLearner } from "../assignment/generated-entries.ts";
-import { dataSource, generatedLabOf } from "../generated-labs.ts";
+import { dataSource, generatedLabOf } from "../input/generated-labs.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
 import { incidentShell } from "./open-incident.ts";
 

@@ -1,5 +1,5 @@
 import { runAsProcess } from "../process.ts";
-import { reportError } from "../report-error.ts";
+import { reportError } from "../output/report-error.ts";
 import { runKubectl } from "./run-kubectl.ts";
 
 /**

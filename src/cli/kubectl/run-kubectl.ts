@@ -5,7 +5,7 @@ import type { Target } from "../cluster-client/target.ts";
 import { InvalidInput } from "../invalid.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
-import { integerOption, SEED_MAX } from "../whole-number.ts";
+import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 import type { ClusterServer } from "./cluster-server.ts";
 import { LocalCommandHost } from "./local-host.ts";
 import { HttpServer } from "./http-server.ts";

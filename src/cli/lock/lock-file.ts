@@ -3,7 +3,7 @@ import { type Exercise, matchesPin } from "../assignment/exercise.ts";
 import { isWeight, WEIGHT_MAX, type Weights } from "../assignment/weights.ts";
 import { labsOptionFor } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
-import { printable, shellWord } from "../printable.ts";
+import { printable, shellWord } from "../output/printable.ts";
 import { readText } from "../submission/submission-directory.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";

@@ -1,8 +1,8 @@
 // The files of a learner's directory for a project.
 import { BOOK_PROJECT, type FileTexts, rulesOf, taskOf, titleOf } from "@workbook/labs";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
-import { markdownTitle } from "../markdown-text.ts";
-import { shellWord } from "../printable.ts";
+import { markdownTitle } from "../output/markdown-text.ts";
+import { shellWord } from "../output/printable.ts";
 import { HINTS, MARKER, TASK } from "../submission/submission-directory.ts";
 import { hintsText } from "../assignment/hints-file.ts";
 import { classTemplate } from "../assignment/workflows.ts";

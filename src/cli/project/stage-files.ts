@@ -13,7 +13,7 @@ import { contentOf } from "../../runtime/own-files/content.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { DIRECTORIES_MAX, SAVED_FILES_MAX } from "../limits.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { linkError, type TreeDirectory, type TreeEntry } from "../submission/file-tree.ts";
 import {
   isVariantOf,

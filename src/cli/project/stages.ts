@@ -13,7 +13,7 @@ import { startingFilesOf } from "../custom-labs/lab-directory.ts";
 import { customLabOf, customLabs } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { projectText } from "../text.ts";
-import { integerOption } from "../whole-number.ts";
+import { integerOption } from "../input/whole-number.ts";
 
 export type StageLab = Lab & { readonly stage: Stage };
 

@@ -11,7 +11,7 @@ import {
   refuseBrokenSetUp,
 } from "../custom-labs/loaded-labs.ts";
 import { LOCK, lockText } from "../lock/lock-file.ts";
-import { shellWord } from "../printable.ts";
+import { shellWord } from "../output/printable.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import { EXIT, programInvocation, type Terminal } from "../terminal.ts";
 import { cliText, joinList, projectText } from "../text.ts";

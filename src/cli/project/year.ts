@@ -10,7 +10,7 @@ import { COMPLETE_STAGE, type YearOrigin } from "../../runtime/protocol/year.ts"
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
 import type { GradeOptions } from "../grade/grade-options.ts";
 import { InvalidInput } from "../invalid.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { diskDirectory } from "../submission/file-tree.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";

@@ -3,7 +3,7 @@ import type { GradeDocument } from "../grade/grade-document.ts";
 import { reducedName } from "../grade/learner-names.ts";
 import type { Roster } from "../grade/roster.ts";
 import { InvalidInput } from "../invalid.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { csvText } from "./csv.ts";

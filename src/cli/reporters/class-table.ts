@@ -3,7 +3,7 @@ import { allWords } from "../custom-labs/loaded-labs.ts";
 import type { GradedLearner } from "../grade/class-result.ts";
 import { type GradedLab, type GradeDocument, noticesOf, reviewFlags } from "../grade/grade-document.ts";
 import { formatLocation } from "../invalid.ts";
-import { printable, shellWord } from "../printable.ts";
+import { printable, shellWord } from "../output/printable.ts";
 import { joinClauses, joinList, reportText } from "../text.ts";
 import { knownPoints, stopText } from "../grade/too-slow.ts";
 

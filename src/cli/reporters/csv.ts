@@ -1,7 +1,7 @@
 import { sumOfPoints } from "../assignment/weights.ts";
 import { noticesOf, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import { formatLocation } from "../invalid.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { joinClauses, reportText } from "../text.ts";
 import { plainLimit, isTooSlow } from "../grade/too-slow.ts";
 

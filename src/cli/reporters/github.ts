@@ -1,5 +1,5 @@
 import { fileOf, gapLines, type GradedLab, type GradeDocument } from "../grade/grade-document.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { reportText } from "../text.ts";
 
 /** GitHub shows ten error annotations for each step. */

@@ -1,4 +1,4 @@
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 
 /** The document itself. Paths stay exact, but the invisible characters that JSON allows unescaped are escaped too, because it may be printed. */
 export function json(document: object): string {

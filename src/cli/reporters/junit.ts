@@ -6,7 +6,7 @@ import {
   type InvalidSubmission,
   wrongCellLine,
 } from "../grade/grade-document.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { reportText } from "../text.ts";
 import { stopText } from "../grade/too-slow.ts";
 

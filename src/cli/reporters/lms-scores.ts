@@ -4,7 +4,7 @@ import { type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import type { Roster, RosterEntry } from "../grade/roster.ts";
 import { isTooSlow } from "../grade/too-slow.ts";
 import { InvalidInput, type InputLocation } from "../invalid.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText, reportText } from "../text.ts";
 

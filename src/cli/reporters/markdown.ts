@@ -1,7 +1,7 @@
 import { noticesOf, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import { formatLocation } from "../invalid.ts";
-import { escapeMarkdown } from "../markdown-text.ts";
-import { printable } from "../printable.ts";
+import { escapeMarkdown } from "../output/markdown-text.ts";
+import { printable } from "../output/printable.ts";
 import { joinClauses, projectText, reportText } from "../text.ts";
 import { knownPoints, stopText } from "../grade/too-slow.ts";
 

@@ -11,7 +11,7 @@ import {
   type GradeDocument,
   wrongCellLine,
 } from "../grade/grade-document.ts";
-import { printable, shellWord } from "../printable.ts";
+import { printable, shellWord } from "../output/printable.ts";
 import { isTooSlow, knownPoints, stopText } from "../grade/too-slow.ts";
 
 /**

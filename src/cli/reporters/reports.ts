@@ -1,7 +1,7 @@
 import type { GradeDocument } from "../grade/grade-document.ts";
 import { InvalidInput } from "../invalid.ts";
 import { forPrograms } from "../language.ts";
-import { outputFile } from "../output-file.ts";
+import { outputFile } from "../output/output-file.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { canvas } from "./canvas.ts";

@@ -15,8 +15,8 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { InvalidInput } from "../invalid.ts";
-import { shellWord } from "../printable.ts";
-import { systemErrorMessage } from "../system-error.ts";
+import { shellWord } from "../output/printable.ts";
+import { systemErrorMessage } from "../output/system-error.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 import { kubeconfigFor, type UpdatedKubeconfig, withServer } from "./kubeconfig-entries.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
 import { InvalidInput } from "../invalid.ts";
-import { systemErrorMessage } from "../system-error.ts";
+import { systemErrorMessage } from "../output/system-error.ts";
 import { cliText } from "../text.ts";
 
 /** Runs the script of `workbook serve --set-up` in the simulated terminal. It stops at the first command that fails. */

@@ -2,7 +2,7 @@ import { advance, advanceWhen, outcomeOf, promptOf, type World } from "@workbook
 import { fill, type Move, moved, type PausedRun } from "@workbook/labs";
 import { titleOfDay } from "../../features/project/story/day-title.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { cliText, yearStoryText } from "../text.ts";
 import { RealTimeShell, type ShellOptions } from "./real-time-shell.ts";
 

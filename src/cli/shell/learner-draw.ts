@@ -1,7 +1,7 @@
 import { idForLearner, isPersonal } from "../assignment/generated-entries.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
 import { InvalidInput } from "../invalid.ts";
-import { printable } from "../printable.ts";
+import { printable } from "../output/printable.ts";
 import { drawRecordIn, writeDrawRecord } from "../submission/draw-record.ts";
 import { fileIn, MARKER, readSubmissionDirectory } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";

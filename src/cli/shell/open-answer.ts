@@ -4,14 +4,14 @@ import { loadCustomLabs, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts
 import { examOf } from "../exam/paper-files.ts";
 import { idsMarkedBy, readSubmissionAt } from "../grade/grade-targets.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
-import { worldFor } from "../lab-world.ts";
-import { printable } from "../printable.ts";
+import { worldFor } from "../input/lab-world.ts";
+import { printable } from "../output/printable.ts";
 import { diskDirectory } from "../submission/file-tree.ts";
 import { MARKER } from "../submission/submission-directory.ts";
 import type { ParsedSubmission } from "../submission/submission.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText, joinList } from "../text.ts";
-import { integerOption, SEED_MAX } from "../whole-number.ts";
+import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 import { FailedRunShell } from "./failed-run-shell.ts";
 import { RealTimeShell, type Shell, type ShellOptions } from "./real-time-shell.ts";
 

@@ -7,7 +7,7 @@ import { writeFileCommand } from "../../runtime/console/write-commands.ts";
 import { InvalidInput } from "../invalid.ts";
 import { encodingOf } from "../submission/submission-directory.ts";
 import { isCompleteCommand } from "../submission/typed-commands.ts";
-import { systemErrorMessage } from "../system-error.ts";
+import { systemErrorMessage } from "../output/system-error.ts";
 import { cliText } from "../text.ts";
 import { RealTimeShell, type SavedEdit, type ShellOptions } from "./real-time-shell.ts";
 

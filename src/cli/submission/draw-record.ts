@@ -1,7 +1,7 @@
 // The fields of `workbook.yaml` that say whose incident or paper a directory holds.
 import { writeFileSync } from "node:fs";
 import { InvalidInput } from "../invalid.ts";
-import { systemErrorMessage } from "../system-error.ts";
+import { systemErrorMessage } from "../output/system-error.ts";
 import { cliText } from "../text.ts";
 import type { TreeEntry } from "./file-tree.ts";
 import { type SubmittedFile, isVariantOf, MARKER, textIn } from "./submission-directory.ts";

@@ -3,7 +3,7 @@ import { type Dirent, lstatSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { isToolFile } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
-import { systemErrorMessage } from "../system-error.ts";
+import { systemErrorMessage } from "../output/system-error.ts";
 import { cliText } from "../text.ts";
 
 export type TreeEntry = TreeFile | TreeDirectory;

@@ -1,6 +1,6 @@
 // Divides `answers.yaml` by its lines, without parsing it. A field is the line that names a question, with all lines up to the next one.
 import { halfWidth } from "@workbook/labs";
-import { closestMatch } from "../closest-match.ts";
+import { closestMatch } from "../input/closest-match.ts";
 
 export interface Field {
   readonly id: string;

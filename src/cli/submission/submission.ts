@@ -1,7 +1,7 @@
 import { positionOf } from "@workbook/engine";
 import { familyOf, filesBelow, type Lab, type Submission } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
-import { labNamed } from "../lab-named.ts";
+import { labNamed } from "../input/lab-named.ts";
 import { labAsHandedOut, type LabHandout } from "../lock/handout.ts";
 import { handoutWithVersion } from "../lock/released-handouts.ts";
 import { isStageLab } from "../project/stages.ts";

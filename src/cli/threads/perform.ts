@@ -29,7 +29,7 @@ import {
   withPlayed,
 } from "@workbook/labs";
 import { performDrillTask } from "../drill/drill-task.ts";
-import { generatedLabIn, generatedLabOf } from "../generated-labs.ts";
+import { generatedLabIn, generatedLabOf } from "../input/generated-labs.ts";
 import { labAsHandedOut } from "../lock/handout.ts";
 import type { GradeTask, JudgeTask, PlayedBatch, PostmortemRequest, TaskOutcome, ThreadTask } from "./task.ts";
 

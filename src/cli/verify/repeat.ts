@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Lab, PINNED_SCHEDULES } from "@workbook/labs";
-import { outputFile } from "../output-file.ts";
-import { progressOn } from "../progress.ts";
+import { outputFile } from "../output/output-file.ts";
+import { progressOn } from "../output/progress.ts";
 import { readText } from "../submission/submission-directory.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { verifyText } from "../text.ts";

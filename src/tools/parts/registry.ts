@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { parse } from "yaml";
 
 /** An entry of `src/worker/parts.yaml`, which explains the fields. */
@@ -18,8 +18,11 @@ export function readRegistry(): Registry {
 /** The reader of each drawing is a part. */
 function pictureParts(): Registry {
   const cwd = join(import.meta.dirname, "../../pictures/drawings");
-  return globSync("*/reader.ts", { cwd })
-    .map((path) => dirname(path))
-    .toSorted()
-    .map((view) => [`${view}-drawing`, { modules: [`src/pictures/drawings/${view}/reader.ts`] }]);
+  return globSync("*/*/reader.ts", { cwd })
+    .map((path) => dirname(path).replaceAll("\\", "/"))
+    .toSorted((one, other) => (basename(one) < basename(other) ? -1 : 1))
+    .map((directory) => [
+      `${basename(directory)}-drawing`,
+      { modules: [`src/pictures/drawings/${directory}/reader.ts`] },
+    ]);
 }

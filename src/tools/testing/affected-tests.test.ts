@@ -22,9 +22,9 @@ test.each([
   ["labs/chapters/probes/slow-starter/text/en.yaml", [lab, "labs/text/words.test.ts"]],
   [
     "engine/network/kube-proxy/new.ts",
-    ["test/parity/kube-proxy.test.ts", expect.stringMatching(/^engine\/network\/kube-proxy\//)],
+    ["test/parity/kube-proxy/kube-proxy.test.ts", expect.stringMatching(/^engine\/network\/kube-proxy\//)],
   ],
-  ["test/parity/data/kube-proxy/new/input.yaml", ["test/parity/kube-proxy.test.ts"]],
+  ["test/parity/data/kube-proxy/new/input.yaml", ["test/parity/kube-proxy/kube-proxy.test.ts"]],
   ["docs/book/probes.mdx", ["docs/book/probes.mdx", "test/book/book.test.ts"]],
   ["src/cli/lock/lab-hash.ts", ["src/cli/lock/lock.test.ts"]],
 ])("%s selects at least %j", (path, expected) => {

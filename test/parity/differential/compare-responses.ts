@@ -123,7 +123,7 @@ function normalizeMessages(sentences: readonly string[]): readonly string[] {
   const normalized = sentences
     .filter((message) => !isVersionSpecific(message))
     .map((message) => toCurrentWording(changesOnly(message.replace(PATCHED, "$1{…}$2"))));
-  // Since 1.35, fewer kinds are validated twice in an update (`engine/control-plane/apiserver/registry/metadata-checks.ts`).
+  // Since 1.35, fewer kinds are validated twice in an update (`engine/control-plane/apiserver/registry/validation/metadata-checks.ts`).
   return [...new Set(normalized)].toSorted((one, other) => (fieldOf(one) === fieldOf(other) && one < other ? -1 : 0));
 }
 

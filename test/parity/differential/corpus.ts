@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import type { KubernetesObject } from "../../../engine/api/object.ts";
 import { parseYaml } from "../../../engine/api/yaml/yaml.ts";
 import { manifests, refusedObjects } from "../../fuzz/corpus.ts";
-import { ruleFiles, rulesIn } from "../rules.ts";
+import { ruleFiles, rulesIn } from "../rules/rules.ts";
 
 const full = fileURLToPath(new URL("full.yaml", import.meta.url));
 

@@ -15,7 +15,7 @@ import { MATCHES } from "./meter.ts";
 import { namedFormats } from "./named-formats.ts";
 import { pairs } from "./two-variables.ts";
 import { compareVersions, type SemanticVersion, parseSemver } from "./versions.ts";
-import { isCidr, isIp, isIpv4, maskedIp, specialIp } from "../registry/ip-address.ts";
+import { isCidr, isIp, isIpv4, maskedIp, specialIp } from "../registry/validation/ip-address.ts";
 
 /** Registers Kubernetes' CEL functions. Upstream's opaque types, such as quantities and URLs, are maps here. */
 export function withLibrary<Language extends Extensible<Language>>(

@@ -1,7 +1,14 @@
 // Follows kube-openapi v1.36 pkg/validation/validate (schema.go, type.go, object_validator.go, slice_validator.go) and apiextensions-apiserver/pkg/apiserver/validation (validation.go, ratcheting.go).
 import { goQuote } from "../../../api/go/quote.ts";
 import { isEqual } from "../../../api/semantic-equal.ts";
-import { type FieldError, invalid, notSupported, required, tooMany, typeInvalid } from "../registry/field-error.ts";
+import {
+  type FieldError,
+  invalid,
+  notSupported,
+  required,
+  tooMany,
+  typeInvalid,
+} from "../registry/validation/field-error.ts";
 import { validateAlternatives } from "./alternatives.ts";
 import { oldMemberOf, oldItemOf, type OldValue } from "./old-value.ts";
 import { isFormat } from "./formats.ts";

@@ -2,8 +2,8 @@
 // apiextensions-apiserver/pkg/apiserver/schema/objectmeta (algorithm.go, validation.go).
 import { kindNameProblems, pathSegmentProblems } from "../../../api/names.ts";
 import type { KubernetesObject, ObjectMeta } from "../../../api/object.ts";
-import { decode } from "../registry/decode.ts";
-import { errorText, type FieldError, invalid, required } from "../registry/field-error.ts";
+import { decode } from "../registry/decoding/decode.ts";
+import { errorText, type FieldError, invalid, required } from "../registry/validation/field-error.ts";
 import { allowPrefix, validateAnyMetadata } from "../registry/metadata.ts";
 import { memberSchema, type StructuralSchema } from "./structural.ts";
 import { isRecord } from "../../../foundations/formats/record.ts";

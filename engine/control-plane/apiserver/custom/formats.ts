@@ -1,7 +1,7 @@
 // Follows kube-openapi v1.36 pkg/validation/strfmt and apiextensions-apiserver/pkg/apiserver/validation/formats.go: the formats that a schema can ask for.
 import { dnsLabelProblems, dnsSubdomainProblems } from "../../../api/names.ts";
 import { parseTime } from "../../../foundations/formats/time.ts";
-import { isCidr, isIpv4, isIpv6 } from "../registry/ip-address.ts";
+import { isCidr, isIpv4, isIpv6 } from "../registry/validation/ip-address.ts";
 import { parseDuration } from "../../../foundations/formats/duration.ts";
 
 /** The validators of string formats. Dashes in a format's name are ignored, so `date-time` is `datetime`. */

@@ -1,5 +1,5 @@
 // Follows kubernetes v1.36 apiextensions-apiserver/pkg/apiserver/schema/listtype/validation.go: a set holds an item once, a map a key once.
-import { duplicate, type FieldError, invalid } from "../registry/field-error.ts";
+import { duplicate, type FieldError, invalid } from "../registry/validation/field-error.ts";
 import type { StructuralSchema } from "./structural.ts";
 import { isRecord } from "../../../foundations/formats/record.ts";
 

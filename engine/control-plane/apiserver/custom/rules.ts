@@ -3,7 +3,14 @@ import type { KubernetesObject } from "../../../api/object.ts";
 import { isEqual } from "../../../api/semantic-equal.ts";
 import { cel } from "../cel/cel.ts";
 import type { CelEvaluation } from "../cel/expression.ts";
-import { duplicate, type FieldError, forbidden, invalid, omitted, required } from "../registry/field-error.ts";
+import {
+  duplicate,
+  type FieldError,
+  forbidden,
+  invalid,
+  omitted,
+  required,
+} from "../registry/validation/field-error.ts";
 import { type OldValue, oldMemberOf, oldItemOf } from "./old-value.ts";
 import { inOrderOf, typedValue } from "./rule-values.ts";
 import { memberSchema, type StructuralSchema, type ValidationRule } from "./structural.ts";

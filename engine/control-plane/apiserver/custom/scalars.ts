@@ -1,8 +1,8 @@
 // Validates strings and numbers against an OpenAPI schema. Follows kube-openapi v1.36 pkg/validation/validate
 // (validator.go, values.go).
 import { goRegexp } from "../../../foundations/formats/regexp/go-regexp.ts";
-import { isInteger } from "../registry/go-number.ts";
-import { type FieldError, invalid, tooLong, typeInvalid } from "../registry/field-error.ts";
+import { isInteger } from "../registry/decoding/go-number.ts";
+import { type FieldError, invalid, tooLong, typeInvalid } from "../registry/validation/field-error.ts";
 import { goQuote } from "../../../api/go/quote.ts";
 import { hasFormat } from "./formats.ts";
 import type { StructuralSchema } from "./structural.ts";

@@ -1,7 +1,7 @@
 // Follows kubernetes v1.36 apiextensions-apiserver/pkg/registry/customresource/validator.go ValidateScaleSpec and ValidateScaleStatus.
 import type { KubernetesObject } from "../../../api/object.ts";
-import { type FieldError, invalid } from "../registry/field-error.ts";
-import { INT32_MAX } from "../registry/rules.ts";
+import { type FieldError, invalid } from "../registry/validation/field-error.ts";
+import { INT32_MAX } from "../registry/validation/rules.ts";
 import type { ScalePaths } from "./definition.ts";
 import { isRecord } from "../../../foundations/formats/record.ts";
 

@@ -1,7 +1,7 @@
 // Validates the creation and update of custom objects.
 // Follows kubernetes v1.36 apiextensions-apiserver/pkg/registry/customresource (strategy.go, status_strategy.go, validator.go).
 import type { KubernetesObject } from "../../../api/object.ts";
-import { type FieldError, type FieldErrorType, invalid } from "../registry/field-error.ts";
+import { type FieldError, type FieldErrorType, invalid } from "../registry/validation/field-error.ts";
 import { validateAnyMetadataUpdate } from "../registry/metadata.ts";
 import { validateAgainstSchema } from "./check.ts";
 import type { ScalePaths } from "./definition.ts";

@@ -1,5 +1,5 @@
 // Follows kube-openapi v1.36 pkg/validation/validate/result.go.
-import { errorText, type FieldError, invalid } from "../registry/field-error.ts";
+import { errorText, type FieldError, invalid } from "../registry/validation/field-error.ts";
 
 /** The result of validating a value against a schema. */
 export interface SchemaVerdict {

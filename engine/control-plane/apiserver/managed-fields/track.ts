@@ -6,7 +6,7 @@ import { rfc3339 } from "../../../foundations/formats/time.ts";
 import type { StructuralSchema } from "../custom/structural.ts";
 import { typeOfCustom } from "../custom/apply-schema.ts";
 import { fieldManagerOf } from "../writing/options.ts";
-import { decode } from "../registry/decode.ts";
+import { decode } from "../registry/decoding/decode.ts";
 import type { ServedResource } from "../served.ts";
 import { type ServerCall, timeOf } from "../state.ts";
 import { compare, type FieldComparison } from "./compare.ts";

@@ -2,7 +2,7 @@
 import type { Status } from "../../../api/status.ts";
 import type { ApiRequest } from "../../../api/wire.ts";
 import { badRequest } from "../failure.ts";
-import { type FieldError, forbidden, notSupported } from "../registry/field-error.ts";
+import { type FieldError, forbidden, notSupported } from "../registry/validation/field-error.ts";
 import { invalidStatus } from "../registry/status-error.ts";
 import { selectorProblem } from "./selection.ts";
 

@@ -3,7 +3,7 @@ import { pathSegmentProblems } from "../../../api/names.ts";
 import type { KubernetesObject, ObjectMeta } from "../../../api/object.ts";
 import type { Status } from "../../../api/status.ts";
 import { internalError } from "../failure.ts";
-import type { FieldError } from "./field-error.ts";
+import type { FieldError } from "./validation/field-error.ts";
 import { allowPrefix, validateAnyMetadata, validateMetadata } from "./metadata.ts";
 import { invalidStatus, unexpectedStatus } from "./status-error.ts";
 import type { Allocated, Context, Strategy, Supply } from "./strategy.ts";

@@ -1,9 +1,9 @@
 // Follows kubernetes v1.36 staging/src/k8s.io/apiserver/pkg/registry/rest/update.go.
 import type { KubernetesObject, ObjectMeta } from "../../../api/object.ts";
 import { allocationFailure, pathRule, type PrepareResult, rejectAsInvalid } from "./before-create.ts";
-import type { FieldError } from "./field-error.ts";
+import type { FieldError } from "./validation/field-error.ts";
 import { validateAnyMetadata, validateAnyMetadataUpdate } from "./metadata.ts";
-import { hasSameValidatedMetadata } from "./metadata-checks.ts";
+import { hasSameValidatedMetadata } from "./validation/metadata-checks.ts";
 import type { Context, Strategy, Supply, UpdateStrategy } from "./strategy.ts";
 
 /** What an update needs besides the body. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { KubernetesObject } from "../../../api/object.ts";
 import { resourceKindOf } from "../../../api/resource-kind.ts";
-import { decode } from "./decode.ts";
+import { decode } from "./decoding/decode.ts";
 import { strategyOf } from "./index.ts";
 
 type Parts = Readonly<Record<string, unknown>>;

@@ -5,10 +5,10 @@ import { type ResourceKind, resourceKindAt } from "../../../api/resource-kind.ts
 import { isSemanticallyEqual } from "../../../api/semantic-equal.ts";
 import { ageOf } from "../../../foundations/formats/time.ts";
 import { invariant } from "../../../foundations/kernel/invariant.ts";
-import type { FieldError } from "./field-error.ts";
+import type { FieldError } from "./validation/field-error.ts";
 import { type NameRule, subdomainName, validateMetadataUpdate } from "./metadata.ts";
-import { updateChecksOf, metadataErrors } from "./metadata-checks.ts";
-import { emptyRecord, findDecodePlan } from "./decode-plan.ts";
+import { updateChecksOf, metadataErrors } from "./validation/metadata-checks.ts";
+import { emptyRecord, findDecodePlan } from "./decoding/decode-plan.ts";
 import type { Cell, Context, DeletionRules, ScaleAccess, StoredAs, Strategy, UpdateStrategy } from "./strategy.ts";
 
 /**

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { KubernetesObject } from "../../../api/object.ts";
 import { apiVersionOf, builtInKinds, resourceKindOf } from "../../../api/resource-kind.ts";
 import { beforeCreate } from "./before-create.ts";
-import { decode } from "./decode.ts";
+import { decode } from "./decoding/decode.ts";
 import { strategyOf } from "./index.ts";
 import type { Context, Strategy } from "./strategy.ts";
 

@@ -2,7 +2,7 @@
 import { byteLength, dnsSubdomainProblems, labelKeyProblems, labelValueProblems } from "../../../api/names.ts";
 import type { KubernetesObject, ObjectMeta, OwnerReference } from "../../../api/object.ts";
 import { isSemanticallyEqual } from "../../../api/semantic-equal.ts";
-import { type FieldError, forbidden, invalid, required, tooLong } from "./field-error.ts";
+import { type FieldError, forbidden, invalid, required, tooLong } from "./validation/field-error.ts";
 
 /** Returns the problems with a name. If `isPrefix` is set, the name is a generateName, which may end with a dash. */
 export type NameRule = (name: string, isPrefix: boolean) => readonly string[];

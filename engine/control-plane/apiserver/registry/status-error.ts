@@ -1,7 +1,7 @@
 // Follows kubernetes v1.36 apimachinery/pkg/api/errors/errors.go.
 import { aggregate } from "../../../api/aggregate.ts";
 import type { Status, StatusDetails } from "../../../api/status.ts";
-import { errorBody, errorText, type FieldError } from "./field-error.ts";
+import { errorBody, errorText, type FieldError } from "./validation/field-error.ts";
 
 interface GroupKind {
   readonly group: string;

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update,delete,table}.go; not modelled: reset fields of server-side apply.
 import type { KubernetesObject } from "../../../api/object.ts";
 import type { ColumnDefinition, ResourceKind } from "../../../api/resource-kind.ts";
-import type { FieldError } from "./field-error.ts";
+import type { FieldError } from "./validation/field-error.ts";
 
 /**
  * What the API server knows about one kind in one version: everything between the decoded body and the store.

@@ -1,9 +1,9 @@
 // Follows kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateTemplateObjectMeta.
 import type * as api from "../../../api/generated/types.ts";
-import type { Decoded } from "./decoded.ts";
-import { forbidden } from "./field-error.ts";
+import type { Decoded } from "./decoding/decoded.ts";
+import { forbidden } from "./validation/field-error.ts";
 import { validateAnnotations, validateLabels } from "./metadata.ts";
-import type { Errors } from "./rules.ts";
+import type { Errors } from "./validation/rules.ts";
 
 /** Listed in the order of the Go struct. `name` is the spelling in upstream's errors. */
 const forbiddenFields: readonly (readonly [key: string, name: string])[] = [

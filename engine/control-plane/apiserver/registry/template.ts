@@ -1,16 +1,21 @@
 // Follows kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePodTemplateSpec and pkg/apis/apps/validation ValidatePodTemplateSpecForReplicaSet.
 import { matchesLabels, selectorOfObject, type Labels } from "../../../api/selectors/label-selector.ts";
 import type { LabelSelector as ApiSelector } from "../../../api/generated/types.ts";
-import { forbidden, invalid, notSupported, required } from "./field-error.ts";
-import { goStruct, selectorInOrder, sortMapByKey } from "./go-struct.ts";
-import { isConvertible, isEmptySelector, type LabelSelector, validateLabelSelector } from "./label-selector.ts";
+import { forbidden, invalid, notSupported, required } from "./validation/field-error.ts";
+import { goStruct, selectorInOrder, sortMapByKey } from "./decoding/go-struct.ts";
+import {
+  isConvertible,
+  isEmptySelector,
+  type LabelSelector,
+  validateLabelSelector,
+} from "./validation/label-selector.ts";
 import { validateAnnotations, validateLabels } from "./metadata.ts";
 import { validatePodAnnotations } from "./pod/pod-annotations.ts";
 import { validatePodSpec } from "./pod/pod-spec.ts";
 import { validateProfiles } from "./pod/profile-annotations.ts";
 import type { Template } from "./pod/scope.ts";
-import type { Errors } from "./rules.ts";
-import type { Printed } from "./field-error.ts";
+import type { Errors } from "./validation/rules.ts";
+import type { Printed } from "./validation/field-error.ts";
 
 /** Validates a Pod template independently of its workload. */
 export function validateTemplate(template: Template, path: string, errors: Errors): void {

@@ -1,8 +1,8 @@
 // Validates a webhook's clientConfig. Follows kubernetes v1.36
 // staging/src/k8s.io/apiserver/pkg/util/webhook/validation.go.
 import { dns1035LabelProblems, dnsSubdomainProblems, portNumberProblems } from "../../../api/names.ts";
-import { invalid, required } from "./field-error.ts";
-import { type Errors, isSet, addInvalidErrors } from "./rules.ts";
+import { invalid, required } from "./validation/field-error.ts";
+import { type Errors, isSet, addInvalidErrors } from "./validation/rules.ts";
 
 export interface WebhookClient {
   readonly url?: string;

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/authorization/validation/validation.go.
 import type { KubernetesObject } from "../../../api/object.ts";
-import { type FieldError, invalid, required } from "../registry/field-error.ts";
-import { type Requirement, validateOperator, validateRequirement } from "../registry/label-selector.ts";
-import type { Errors } from "../registry/rules.ts";
+import { type FieldError, invalid, required } from "../registry/validation/field-error.ts";
+import { type Requirement, validateOperator, validateRequirement } from "../registry/validation/label-selector.ts";
+import type { Errors } from "../registry/validation/rules.ts";
 
 type Spec = Readonly<Record<string, unknown>>;
 

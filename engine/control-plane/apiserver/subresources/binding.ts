@@ -8,7 +8,7 @@ import { statusResponse, badRequest, conflict } from "../failure.ts";
 import { findObject, collectionKey } from "../reading/objects.ts";
 import { isDryRun } from "../writing/dry-run.ts";
 import { notFoundResponse } from "../reading/read.ts";
-import { errorText, notSupported, required } from "../registry/field-error.ts";
+import { errorText, notSupported, required } from "../registry/validation/field-error.ts";
 import { unexpectedStatus } from "../registry/status-error.ts";
 import { builtInAt, storageKey } from "../served.ts";
 import { type ServerCall, respond, timeOf, type ServerTurn } from "../state.ts";

@@ -3,7 +3,7 @@ import type { Status } from "../../../api/status.ts";
 import type { ApiRequest } from "../../../api/wire.ts";
 import { badRequest } from "../failure.ts";
 import { numberProblem } from "../reading/list-options.ts";
-import { type FieldError, forbidden, invalid } from "../registry/field-error.ts";
+import { type FieldError, forbidden, invalid } from "../registry/validation/field-error.ts";
 import { invalidStatus } from "../registry/status-error.ts";
 
 /** Validates the query of a Pod log request. Returns an error Status, or undefined if it is valid. */

@@ -9,7 +9,7 @@ import { findObject } from "../reading/objects.ts";
 import { patchOptionsProblem } from "../writing/patch.ts";
 import { patchTypeOf, readPatched } from "../writing/patch-result.ts";
 import { notFoundResponse } from "../reading/read.ts";
-import { invalid } from "../registry/field-error.ts";
+import { invalid } from "../registry/validation/field-error.ts";
 import { invalidStatus } from "../registry/status-error.ts";
 import type { ScaleAccess } from "../registry/strategy.ts";
 import { scaleOf } from "../scale-object.ts";

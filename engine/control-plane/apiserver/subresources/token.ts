@@ -10,7 +10,7 @@ import { audiencesOf, type TokenClaims, ISSUER, signToken } from "../authenticat
 import { statusResponse, badRequest, conflict, forbidden, notFound } from "../failure.ts";
 import { findObject } from "../reading/objects.ts";
 import { notFoundResponse } from "../reading/read.ts";
-import { type FieldError, invalid } from "../registry/field-error.ts";
+import { type FieldError, invalid } from "../registry/validation/field-error.ts";
 import { nodeOf } from "../registry-fields.ts";
 import { invalidStatus } from "../registry/status-error.ts";
 import { type ServerCall, collectionAt, respond, timeOf, type ServerTurn } from "../state.ts";

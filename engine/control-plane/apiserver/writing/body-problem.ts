@@ -6,7 +6,7 @@ import { sortedDeeply } from "../../../api/sorted-deeply.ts";
 import type { Status } from "../../../api/status.ts";
 import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import { badRequest, internalError, unsupportedMediaType } from "../failure.ts";
-import { invalid } from "../registry/field-error.ts";
+import { invalid } from "../registry/validation/field-error.ts";
 import { invalidStatus } from "../registry/status-error.ts";
 
 /** The type that a request body must have. */

@@ -12,9 +12,9 @@ import {
   undecodableBodyError,
   unrecognizedBodyError,
 } from "./body-problem.ts";
-import { decode } from "../registry/decode.ts";
+import { decode } from "../registry/decoding/decode.ts";
 import { jsonProblem } from "../../../api/json-problem.ts";
-import { withoutEmpties } from "../registry/without-empties.ts";
+import { withoutEmpties } from "../registry/decoding/without-empties.ts";
 import type { ServedResource } from "../served.ts";
 import type { ServerCall } from "../state.ts";
 

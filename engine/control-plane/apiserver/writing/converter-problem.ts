@@ -2,7 +2,7 @@
 // text.
 // Follows kubernetes v1.36 apimachinery/pkg/runtime/converter.go fromUnstructured.
 import { fieldOf, schemaNamed } from "../../../api/schema.ts";
-import { typeNames } from "../registry/go-type-names.ts";
+import { typeNames } from "../registry/decoding/go-type-names.ts";
 
 /**
  * Captures the JSON type, the number if there is one, the Go struct and field if there are any, and the expected Go

@@ -5,8 +5,8 @@ import { mediaProblem, typeMetaProblem } from "./body-problem.ts";
 import { badRequest } from "../failure.ts";
 import { numberProblem } from "../reading/list-options.ts";
 import { dryRunProblems, invalidOptions } from "./options.ts";
-import { decode } from "../registry/decode.ts";
-import { type FieldError, invalid, notSupported } from "../registry/field-error.ts";
+import { decode } from "../registry/decoding/decode.ts";
+import { type FieldError, invalid, notSupported } from "../registry/validation/field-error.ts";
 import { jsonProblem } from "../../../api/json-problem.ts";
 import { isTrue } from "../request-path.ts";
 

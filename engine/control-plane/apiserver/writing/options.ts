@@ -2,7 +2,14 @@
 import { goQuote } from "../../../api/go/quote.ts";
 import type { Status } from "../../../api/status.ts";
 import type { ApiRequest } from "../../../api/wire.ts";
-import { type FieldError, forbidden, invalid, notSupported, required, tooLong } from "../registry/field-error.ts";
+import {
+  type FieldError,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  tooLong,
+} from "../registry/validation/field-error.ts";
 import { invalidStatus } from "../registry/status-error.ts";
 
 /** Validates the query options of a create, update or patch. `isApply` is true for server-side apply. */

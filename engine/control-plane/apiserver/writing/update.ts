@@ -18,7 +18,7 @@ import { isDryRun } from "./dry-run.ts";
 import { optionsProblem } from "./options.ts";
 import { objectResponse, notFoundResponse } from "../reading/read.ts";
 import { beforeUpdate } from "../registry/before-update.ts";
-import { invalid } from "../registry/field-error.ts";
+import { invalid } from "../registry/validation/field-error.ts";
 import { invalidStatus, unexpectedStatus } from "../registry/status-error.ts";
 import { resourceKeyOf, storageKey } from "../served.ts";
 import { toServedVersion } from "../reading/convert.ts";

@@ -3,7 +3,7 @@ import type { KubernetesObject } from "../../../api/object.ts";
 import { rfc3339 } from "../../../foundations/formats/time.ts";
 import type { Transaction } from "../../etcd/messages.ts";
 import { drawName, drawUuid, stream } from "../../../foundations/kernel/prng.ts";
-import { withoutEmpties } from "../registry/without-empties.ts";
+import { withoutEmpties } from "../registry/decoding/without-empties.ts";
 import type { Context } from "../registry/strategy.ts";
 import { type ServedResource, storageKey } from "../served.ts";
 import { type ServerCall, timeOf, type ServerTurn } from "../state.ts";

@@ -3,7 +3,7 @@
 import type { Node, VolumeAttachment } from "../../../api/generated/stored.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
-import { readClock, readMemory, requeueAfter, type Sync, updateMemory } from "../sync.ts";
+import { readClock, readMemory, requeueAfter, type Sync, updateMemory } from "../library/sync.ts";
 
 /**
  * `VOLUME NODE` is true once its Multi-Attach error has been reported.

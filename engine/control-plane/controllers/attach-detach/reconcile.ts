@@ -7,10 +7,10 @@ import { sha256 } from "../../../foundations/formats/encoding/sha256.ts";
 import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import { createRequest, deleteRequest, patchRequest } from "../../../api-client/requests.ts";
 import { get, keys, remove, set } from "../../../foundations/kernel/sorted-map.ts";
-import type { Lister } from "../cache.ts";
+import type { Lister } from "../library/cache.ts";
 import { type Controller, listen, NO_REACTION, watch } from "../controller.ts";
-import { isSame } from "../edit.ts";
-import { isTerminal } from "../pods.ts";
+import { isSame } from "../library/edit.ts";
+import { isTerminal } from "../library/pods.ts";
 import {
   DONE,
   isSuccess,
@@ -22,8 +22,8 @@ import {
   send,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { claims, csiDrivers, mountingPods, nodes, persistentVolumes, volumeAttachments } from "../watched.ts";
+} from "../library/sync.ts";
+import { claims, csiDrivers, mountingPods, nodes, persistentVolumes, volumeAttachments } from "../library/watched.ts";
 import { awaitsUnmount, mayStillUseVolumes, type Memory } from "./lost-node.ts";
 
 /** Attaches the volumes that a node's Pods need, and detaches those that they no longer need. */

@@ -3,10 +3,10 @@ import type { ClusterRole, PolicyRule } from "../../../api/generated/stored.ts";
 import { keyOf } from "../../../api/object.ts";
 import { patchRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { compareStrings, isSame } from "../edit.ts";
-import { isEmptySelector, selects } from "../selector.ts";
-import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
-import { clusterRoles } from "../watched.ts";
+import { compareStrings, isSame } from "../library/edit.ts";
+import { isEmptySelector, selects } from "../library/selector.ts";
+import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../library/sync.ts";
+import { clusterRoles } from "../library/watched.ts";
 
 const NAME = "clusterrole-aggregation-controller";
 

@@ -4,10 +4,10 @@ import { dateText } from "../../../foundations/formats/date-text.ts";
 import { controllerOf, type Named } from "../../../api/object.ts";
 import { createRequest, deleteRequest, getRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { dateOf, parseDate, printDate } from "../dates.ts";
-import { edit } from "../edit.ts";
-import { controllerReference, isNamespaceTerminating, type OwnerKind } from "../pod-control.ts";
-import { isDeleting } from "../pods.ts";
+import { dateOf, parseDate, printDate } from "../library/dates.ts";
+import { edit } from "../library/edit.ts";
+import { controllerReference, isNamespaceTerminating, type OwnerKind } from "../library/pod-control.ts";
+import { isDeleting } from "../library/pods.ts";
 import {
   requeueAfter,
   DONE,
@@ -20,8 +20,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { cronJobs, jobs } from "../watched.ts";
+} from "../library/sync.ts";
+import { cronJobs, jobs } from "../library/watched.ts";
 import { nextTime } from "./schedule.ts";
 import { printLocalTime, UTC, type Zone, zoneNamed } from "./zone.ts";
 import { parseSchedule, type Schedule } from "../../../foundations/formats/cron.ts";

@@ -3,10 +3,10 @@ import type { CertificateSigningRequest } from "../../../api/generated/stored.ts
 import { COMMON_NAME, readSigningRequest } from "../../../api/x509/signing-request.ts";
 import { createRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
-import { dateOf, printDate } from "../dates.ts";
-import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
-import { signingProblem } from "../signing-rules.ts";
-import { signingRequests } from "../watched.ts";
+import { dateOf, printDate } from "../library/dates.ts";
+import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../library/sync.ts";
+import { signingProblem } from "../library/signing-rules.ts";
+import { signingRequests } from "../library/watched.ts";
 
 const SIGNER = "kubernetes.io/kube-apiserver-client-kubelet";
 

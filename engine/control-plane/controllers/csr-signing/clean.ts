@@ -4,9 +4,9 @@ import type { CertificateSigningRequest } from "../../../api/generated/stored.ts
 import { decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
 import { validUntil } from "../../../api/x509/certificate.ts";
 import { deleteRequest } from "../../../api-client/requests.ts";
-import { dateOf, parseDate } from "../dates.ts";
-import { requeueAfter, DONE, isSuccess, send, type ControllerContext, type Sync, recordNote } from "../sync.ts";
-import { signingRequests } from "../watched.ts";
+import { dateOf, parseDate } from "../library/dates.ts";
+import { requeueAfter, DONE, isSuccess, send, type ControllerContext, type Sync, recordNote } from "../library/sync.ts";
+import { signingRequests } from "../library/watched.ts";
 
 const HOUR_MILLIS = 3_600_000;
 

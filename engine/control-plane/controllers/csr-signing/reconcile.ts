@@ -7,9 +7,9 @@ import { CLUSTER_AUTHORITY } from "../../../api/x509/cluster-authority.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
 import type { ApiResponse } from "../../../api/wire.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
-import { printDate } from "../dates.ts";
+import { printDate } from "../library/dates.ts";
 import { CLEANUP_KEY_PREFIX, deleteIfExpired, scheduleCleanup } from "./clean.ts";
-import { signingProblem } from "../signing-rules.ts";
+import { signingProblem } from "../library/signing-rules.ts";
 import {
   DONE,
   isSuccess,
@@ -19,8 +19,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { signingRequests } from "../watched.ts";
+} from "../library/sync.ts";
+import { signingRequests } from "../library/watched.ts";
 
 /** Source: kube-controller-manager signs for these by default. */
 const SIGNERS: readonly string[] = [

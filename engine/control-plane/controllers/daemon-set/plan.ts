@@ -2,10 +2,10 @@
 // pkg/controller/daemon/update.go.
 import type { DaemonSet, Node, Pod } from "../../../api/generated/stored.ts";
 import { scaledValueUp } from "../../../api/int-or-string.ts";
-import { parseDate } from "../dates.ts";
-import { compareStrings } from "../edit.ts";
-import type { OwnerKind } from "../pod-control.ts";
-import { isAvailable, isDeleting } from "../pods.ts";
+import { parseDate } from "../library/dates.ts";
+import { compareStrings } from "../library/edit.ts";
+import type { OwnerKind } from "../library/pod-control.ts";
+import { isAvailable, isDeleting } from "../library/pods.ts";
 import { placementOn } from "./placement.ts";
 
 export const DAEMON_SET: OwnerKind = { apiVersion: "apps/v1", kind: "DaemonSet" };

@@ -4,11 +4,11 @@ import { controllerOf, type Draft, keyOf, type Named, type StoredObject } from "
 import { podTemplateHash, revisionData } from "../../../api/hash.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
 import { get, set as put, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
-import type { Lister } from "../cache.ts";
-import { claim, type Claimant, ownAndOrphans } from "../claim.ts";
+import type { Lister } from "../library/cache.ts";
+import { claim, type Claimant, ownAndOrphans } from "../library/claim.ts";
 import { type Controller, listen, ownKey, type Reaction, watch } from "../controller.ts";
-import { dateOf } from "../dates.ts";
-import { compareStrings, isSame } from "../edit.ts";
+import { dateOf } from "../library/dates.ts";
+import { compareStrings, isSame } from "../library/edit.ts";
 import {
   areSatisfied,
   expectBoth,
@@ -16,17 +16,17 @@ import {
   forgetExpectations,
   sawAnyDeletion,
   sawCreation,
-} from "../expectations.ts";
+} from "../library/expectations.ts";
 import {
   controllerReference,
   createInBatches,
   deletePodRequest,
   podFromTemplate,
   recordDeletion,
-} from "../pod-control.ts";
-import { isAvailable, isDeleting, isReady, isTerminal, phaseOf } from "../pods.ts";
-import { byRevision, createRevision, hasSameData, renumber, truncate } from "../revisions.ts";
-import { isEmptySelector, selects } from "../selector.ts";
+} from "../library/pod-control.ts";
+import { isAvailable, isDeleting, isReady, isTerminal, phaseOf } from "../library/pods.ts";
+import { byRevision, createRevision, hasSameData, renumber, truncate } from "../library/revisions.ts";
+import { isEmptySelector, selects } from "../library/selector.ts";
 import {
   requeueAfter,
   DONE,
@@ -42,8 +42,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { controllerRevisions, daemonSets, nodes, pods } from "../watched.ts";
+} from "../library/sync.ts";
+import { controllerRevisions, daemonSets, nodes, pods } from "../library/watched.ts";
 import { affinityTo, daemonTolerations, placementOn, targetNode } from "./placement.ts";
 import {
   byAge,

@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/controller/daemon/daemon_controller.go updateDaemonSetStatus, storeDaemonSetStatus.
 import type { DaemonSet, DaemonSetStatus, Pod } from "../../../api/generated/stored.ts";
 import { getRequest, updateRequest } from "../../../api-client/requests.ts";
-import { edit, isSame } from "../edit.ts";
-import { isAvailable, isReady } from "../pods.ts";
-import { requeueAfter, isSuccess, objectOf, send, type Sync, errorMessageOf } from "../sync.ts";
-import { daemonSets } from "../watched.ts";
+import { edit, isSame } from "../library/edit.ts";
+import { isAvailable, isReady } from "../library/pods.ts";
+import { requeueAfter, isSuccess, objectOf, send, type Sync, errorMessageOf } from "../library/sync.ts";
+import { daemonSets } from "../library/watched.ts";
 import { placementOn } from "./placement.ts";
 import { byAge, DAEMON_SET, isUpdated, type DaemonSyncContext } from "./plan.ts";
 

@@ -2,9 +2,9 @@
 // Follows kubernetes v1.36 pkg/controller/deployment/util/deployment_util.go.
 import type { Named, ObjectMeta } from "../../../api/object.ts";
 import type { Deployment, ReplicaSet } from "../../../api/generated/stored.ts";
-import { parseDate } from "../dates.ts";
-import { compareStrings, edit, isSame } from "../edit.ts";
-import { isDeleting } from "../pods.ts";
+import { parseDate } from "../library/dates.ts";
+import { compareStrings, edit, isSame } from "../library/edit.ts";
+import { isDeleting } from "../library/pods.ts";
 
 export const DESIRED_ANNOTATION = "deployment.kubernetes.io/desired-replicas";
 export const MAX_ANNOTATION = "deployment.kubernetes.io/max-replicas";

@@ -4,13 +4,13 @@ import type { Deployment, Pod, ReplicaSet } from "../../../api/generated/stored.
 import { controllerOf, type StoredObject, keyOf } from "../../../api/object.ts";
 import type { Change } from "../../../api-client/informer.ts";
 import { deleteRequest } from "../../../api-client/requests.ts";
-import type { Lister } from "../cache.ts";
-import { claim, ownAndOrphans } from "../claim.ts";
+import type { Lister } from "../library/cache.ts";
+import { claim, ownAndOrphans } from "../library/claim.ts";
 import { type Controller, NO_REACTION, ownKey, type Reaction, watch } from "../controller.ts";
-import { dateOf } from "../dates.ts";
-import { isSame } from "../edit.ts";
-import { isDeleting, phaseOf } from "../pods.ts";
-import { isEmptySelector, selects } from "../selector.ts";
+import { dateOf } from "../library/dates.ts";
+import { isSame } from "../library/edit.ts";
+import { isDeleting, phaseOf } from "../library/pods.ts";
+import { isEmptySelector, selects } from "../library/selector.ts";
 import {
   DONE,
   isSuccess,
@@ -20,8 +20,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { deployments, pods, replicaSets } from "../watched.ts";
+} from "../library/sync.ts";
+import { deployments, pods, replicaSets } from "../library/watched.ts";
 import {
   activeSets,
   activeOrLatest,

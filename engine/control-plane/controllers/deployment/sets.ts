@@ -5,12 +5,12 @@ import { controllerOf, type Named } from "../../../api/object.ts";
 import type { ApiResponse } from "../../../api/wire.ts";
 import { podTemplateHash } from "../../../api/hash.ts";
 import { createRequest, updateRequest } from "../../../api-client/requests.ts";
-import type { Lister } from "../cache.ts";
-import { printDate } from "../dates.ts";
-import { edit, editMeta } from "../edit.ts";
-import { controllerReference, isNamespaceTerminating, type OwnerKind } from "../pod-control.ts";
-import { isSuccess, objectOf, recordEvent, send, type Sync, recordNote, errorMessageOf } from "../sync.ts";
-import { deployments, replicaSets } from "../watched.ts";
+import type { Lister } from "../library/cache.ts";
+import { printDate } from "../library/dates.ts";
+import { edit, editMeta } from "../library/edit.ts";
+import { controllerReference, isNamespaceTerminating, type OwnerKind } from "../library/pod-control.ts";
+import { isSuccess, objectOf, recordEvent, send, type Sync, recordNote, errorMessageOf } from "../library/sync.ts";
+import { deployments, replicaSets } from "../library/watched.ts";
 import {
   annotatedNumber,
   DESIRED_ANNOTATION,

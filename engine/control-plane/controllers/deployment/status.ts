@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/controller/deployment/progress.go and sync.go.
 import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from "../../../api/generated/stored.ts";
-import { parseDate, printDate } from "../dates.ts";
-import { edit, isSame } from "../edit.ts";
-import { requeueAfter, type Sync } from "../sync.ts";
+import { parseDate, printDate } from "../library/dates.ts";
+import { edit, isSame } from "../library/edit.ts";
+import { requeueAfter, type Sync } from "../library/sync.ts";
 import { desiredOf, maxUnavailable, totalSize, totalStatus, totalTerminating } from "./arithmetic.ts";
 import {
   conditionOf,

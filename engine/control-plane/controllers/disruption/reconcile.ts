@@ -12,12 +12,12 @@ import type {
 import { controllerOf, keyOf } from "../../../api/object.ts";
 import { scaledValueUp } from "../../../api/int-or-string.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
-import type { Lister } from "../cache.ts";
+import type { Lister } from "../library/cache.ts";
 import { type Controller, listen, ownKey, watch } from "../controller.ts";
-import { dateOf, parseDate, printDate } from "../dates.ts";
-import { edit, isSame } from "../edit.ts";
-import { isDeleting, isReady } from "../pods.ts";
-import { goSelector, isEmptySelector, selects } from "../selector.ts";
+import { dateOf, parseDate, printDate } from "../library/dates.ts";
+import { edit, isSame } from "../library/edit.ts";
+import { isDeleting, isReady } from "../library/pods.ts";
+import { goSelector, isEmptySelector, selects } from "../library/selector.ts";
 import {
   requeueAfter,
   DONE,
@@ -28,7 +28,7 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
+} from "../library/sync.ts";
 import {
   deployments,
   disruptionBudgets,
@@ -36,7 +36,7 @@ import {
   replicaSets,
   replicationControllers,
   statefulSets,
-} from "../watched.ts";
+} from "../library/watched.ts";
 
 /** Source: disruption.go DeletionTimeout: an eviction that has not led to a deletion by then is forgotten. */
 export const DELETION_TIMEOUT_MILLIS = 120_000;

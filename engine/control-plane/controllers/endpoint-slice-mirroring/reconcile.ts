@@ -10,11 +10,11 @@ import type {
 } from "../../../api/generated/stored.ts";
 import { createRequest, deleteRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
-import { edit, editMeta, isSame } from "../edit.ts";
-import { controllerReference } from "../pod-control.ts";
-import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
-import { repackSubsets } from "../subsets.ts";
-import { endpoints, endpointSlices, services } from "../watched.ts";
+import { edit, editMeta, isSame } from "../library/edit.ts";
+import { controllerReference } from "../library/pod-control.ts";
+import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../library/sync.ts";
+import { repackSubsets } from "../library/subsets.ts";
+import { endpoints, endpointSlices, services } from "../library/watched.ts";
 
 const NAME_LABEL = "kubernetes.io/service-name";
 const MANAGED_LABEL = "endpointslice.kubernetes.io/managed-by";

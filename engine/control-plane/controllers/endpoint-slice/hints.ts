@@ -1,7 +1,7 @@
 // After kubernetes v1.36 staging/src/k8s.io/endpointslice trafficdist/trafficdist.go and the hints of reconciler.go.
 import type { Draft } from "../../../api/object.ts";
 import type { Endpoint, EndpointSlice, Node, Service } from "../../../api/generated/stored.ts";
-import { edit, isSame } from "../edit.ts";
+import { edit, isSame } from "../library/edit.ts";
 import { allocationsOf, spreadOverZones, type ZoneCounts, zoneRatios } from "./topology.ts";
 
 /** The slices of one address family, before any of them is written. */

@@ -3,14 +3,14 @@ import type { Draft } from "../../../api/object.ts";
 import type { EndpointSlice, Service } from "../../../api/generated/stored.ts";
 import { createRequest, deleteRequest, updateRequest } from "../../../api-client/requests.ts";
 import { get, keys, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
-import type { Lister } from "../cache.ts";
+import type { Lister } from "../library/cache.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
-import { printDate } from "../dates.ts";
-import { edit, editMeta } from "../edit.ts";
-import { isNamespaceTerminating } from "../pod-control.ts";
-import { isDeleting } from "../pods.ts";
-import { selectsAll } from "../selector.ts";
-import { servicesOfChange, TRIGGER_ANNOTATION, triggerTime, type TriggerTimes } from "../service-pods.ts";
+import { printDate } from "../library/dates.ts";
+import { edit, editMeta } from "../library/edit.ts";
+import { isNamespaceTerminating } from "../library/pod-control.ts";
+import { isDeleting } from "../library/pods.ts";
+import { selectsAll } from "../library/selector.ts";
+import { servicesOfChange, TRIGGER_ANNOTATION, triggerTime, type TriggerTimes } from "../library/service-pods.ts";
 import {
   requeueAfter,
   DONE,
@@ -24,8 +24,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { endpointSlices, nodes, plainPods, services } from "../watched.ts";
+} from "../library/sync.ts";
+import { endpointSlices, nodes, plainPods, services } from "../library/watched.ts";
 import { MANAGED_BY, MANAGED_BY_LABEL, type Plan, planSlices, SERVICE_NAME_LABEL } from "./slices.ts";
 import { isOverloaded, type ZoneCounts, zoneRatios } from "./topology.ts";
 

@@ -9,10 +9,10 @@ import type {
   Service,
 } from "../../../api/generated/stored.ts";
 import { goDump } from "../../../api/go/dump.ts";
-import { edit, editMeta, isSame } from "../edit.ts";
-import { controllerReference } from "../pod-control.ts";
-import { isDeleting, isReady } from "../pods.ts";
-import { hasOwnHostname, isEndpoint, portAt, sortedByHash } from "../service-pods.ts";
+import { edit, editMeta, isSame } from "../library/edit.ts";
+import { controllerReference } from "../library/pod-control.ts";
+import { isDeleting, isReady } from "../library/pods.ts";
+import { hasOwnHostname, isEndpoint, portAt, sortedByHash } from "../library/service-pods.ts";
 import { type HintEvent, type HintContext, withHints } from "./hints.ts";
 import type { ZoneCounts } from "./topology.ts";
 

@@ -12,11 +12,11 @@ import type {
 import { createRequest, deleteRequest, updateRequest } from "../../../api-client/requests.ts";
 import { get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
-import { printDate } from "../dates.ts";
-import { edit, editMeta, isSame } from "../edit.ts";
-import { isNamespaceTerminating } from "../pod-control.ts";
-import { isDeleting, isReady } from "../pods.ts";
-import { selectsAll } from "../selector.ts";
+import { printDate } from "../library/dates.ts";
+import { edit, editMeta, isSame } from "../library/edit.ts";
+import { isNamespaceTerminating } from "../library/pod-control.ts";
+import { isDeleting, isReady } from "../library/pods.ts";
+import { selectsAll } from "../library/selector.ts";
 import {
   hasOwnHostname,
   isEndpoint,
@@ -25,7 +25,7 @@ import {
   TRIGGER_ANNOTATION,
   triggerTime,
   type TriggerTimes,
-} from "../service-pods.ts";
+} from "../library/service-pods.ts";
 import {
   DONE,
   isSuccess,
@@ -36,9 +36,9 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { repackSubsets, subsetOf, truncateSubsets } from "../subsets.ts";
-import { endpoints as watchedEndpoints, plainPods, services } from "../watched.ts";
+} from "../library/sync.ts";
+import { repackSubsets, subsetOf, truncateSubsets } from "../library/subsets.ts";
+import { endpoints as watchedEndpoints, plainPods, services } from "../library/watched.ts";
 
 type Memory = SortedMap<string, TriggerTimes>;
 

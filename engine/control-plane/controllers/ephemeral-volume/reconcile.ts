@@ -3,9 +3,9 @@ import type { PersistentVolumeClaim, Pod, Volume } from "../../../api/generated/
 import { controllerOf, keyOf } from "../../../api/object.ts";
 import { createRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { editMeta } from "../edit.ts";
-import { controllerReference, POD } from "../pod-control.ts";
-import { isDeleting } from "../pods.ts";
+import { editMeta } from "../library/edit.ts";
+import { controllerReference, POD } from "../library/pod-control.ts";
+import { isDeleting } from "../library/pods.ts";
 import {
   DONE,
   isSuccess,
@@ -15,8 +15,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { claims, podsByClaim } from "../watched.ts";
+} from "../library/sync.ts";
+import { claims, podsByClaim } from "../library/watched.ts";
 
 /** Creates the claims of generic ephemeral volumes, which live as long as their pod. */
 export const ephemeralVolume: Controller<null> = {

@@ -12,8 +12,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { claims, persistentVolumes, storageClasses } from "../watched.ts";
+} from "../library/sync.ts";
+import { claims, persistentVolumes, storageClasses } from "../library/watched.ts";
 
 const RESIZER_ANNOTATION = "volume.kubernetes.io/storage-resizer";
 

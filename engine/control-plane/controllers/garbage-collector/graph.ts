@@ -3,8 +3,8 @@ import type { StoredObject, OwnerReference } from "../../../api/object.ts";
 import type { Change } from "../../../api-client/informer.ts";
 import type { Resource } from "../../../api-client/requests.ts";
 import { get, keys, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
-import { isSame } from "../edit.ts";
-import { isDeleting } from "../pods.ts";
+import { isSame } from "../library/edit.ts";
+import { isDeleting } from "../library/pods.ts";
 
 /** The ownership graph, by uid. The watches of all collections keep it up to date. */
 export type Graph = SortedMap<string, GraphNode>;

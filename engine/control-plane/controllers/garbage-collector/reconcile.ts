@@ -4,10 +4,10 @@ import type { ApiResponse } from "../../../api/wire.ts";
 import { builtInKinds, resourceKindOf } from "../../../api/resource-kind.ts";
 import { deleteRequest, getRequest, patchRequest, type Resource, type Target } from "../../../api-client/requests.ts";
 import { get, keys } from "../../../foundations/kernel/sorted-map.ts";
-import type { Watched } from "../cache.ts";
+import type { Watched } from "../library/cache.ts";
 import { type Controller, type Reaction, watch, type Watch } from "../controller.ts";
-import { watchedResourceOf } from "../custom-watches.ts";
-import { isDeleting } from "../pods.ts";
+import { watchedResourceOf } from "../library/custom-watches.ts";
+import { isDeleting } from "../library/pods.ts";
 import {
   requeueAfter,
   DONE,
@@ -23,8 +23,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { definitions } from "../watched.ts";
+} from "../library/sync.ts";
+import { definitions } from "../library/watched.ts";
 import {
   blockingDependents,
   dependentsOf,

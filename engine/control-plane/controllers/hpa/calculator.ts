@@ -3,8 +3,8 @@ import type { HorizontalPodAutoscaler, Pod } from "../../../api/generated/stored
 import { isPodLevel, podAmounts } from "../../../api/pod-amounts.ts";
 import { formatQuantity, milliValue } from "../../../api/quantity.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import { parseDate } from "../dates.ts";
-import { isDeleting, isReady, phaseOf, podCondition } from "../pods.ts";
+import { parseDate } from "../library/dates.ts";
+import { isDeleting, isReady, phaseOf, podCondition } from "../library/pods.ts";
 
 /** Source: config/v1alpha1/defaults.go. */
 export const TOLERANCE = 0.1;

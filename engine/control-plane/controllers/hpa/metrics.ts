@@ -5,9 +5,9 @@ import { formatSelector, selectorOfObject } from "../../../api/selectors/label-s
 import { formatQuantity, milliValue, type Quantity } from "../../../api/quantity.ts";
 import { builtInKinds } from "../../../api/resource-kind.ts";
 import type { ApiRequest } from "../../../api/wire.ts";
-import { parseDate } from "../dates.ts";
-import { goSelector } from "../selector.ts";
-import { isSuccess, send, type Sync, errorMessageOf } from "../sync.ts";
+import { parseDate } from "../library/dates.ts";
+import { goSelector } from "../library/selector.ts";
+import { isSuccess, send, type Sync, errorMessageOf } from "../library/sync.ts";
 import {
   calculateReplicas,
   type CalculatorContext,

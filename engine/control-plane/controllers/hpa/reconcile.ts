@@ -4,10 +4,10 @@ import { builtInKinds } from "../../../api/resource-kind.ts";
 import { parseLabelSelector, matchesLabels } from "../../../api/selectors/label-selector.ts";
 import { getRequest, type Target, updateRequest } from "../../../api-client/requests.ts";
 import { get, keys, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
-import type { Watched } from "../cache.ts";
+import type { Watched } from "../library/cache.ts";
 import { type Controller, listen, watch } from "../controller.ts";
-import { dateOf, printDate } from "../dates.ts";
-import { edit, isSame } from "../edit.ts";
+import { dateOf, printDate } from "../library/dates.ts";
+import { edit, isSame } from "../library/edit.ts";
 import {
   requeueAfter,
   DONE,
@@ -20,8 +20,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { plainPods } from "../watched.ts";
+} from "../library/sync.ts";
+import { plainPods } from "../library/watched.ts";
 import { DOWNSCALE_WINDOW_MILLIS, type History, limitReplicas, NO_HISTORY, type HpaConditionFields } from "./limits.ts";
 import { type MetricContext, proposeReplicas, type Proposal, type MetricFailure } from "./metrics.ts";
 

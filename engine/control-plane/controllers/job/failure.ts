@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/controller/job/pod_failure_policy.go, backoff_utils.go, success_policy.go.
 import type { ContainerStatus, Job, Pod, PodFailurePolicyRule } from "../../../api/generated/stored.ts";
-import { parseDate } from "../dates.ts";
-import { isDeleting, isTerminal, phaseOf, podCondition } from "../pods.ts";
+import { parseDate } from "../library/dates.ts";
+import { isDeleting, isTerminal, phaseOf, podCondition } from "../library/pods.ts";
 import { readCountAnnotation, FAILURE_COUNT_ANNOTATION, hasLimitPerIndex } from "./indexes.ts";
 
 /** Whether the controller replaces only pods in phase Failed, and waits for terminating ones. */

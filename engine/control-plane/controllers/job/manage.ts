@@ -2,16 +2,24 @@
 import type { Draft } from "../../../api/object.ts";
 import type { Container, Job, Pod, PodTemplateSpec } from "../../../api/generated/stored.ts";
 
-import { expectBoth, type Expectations, sawAnyDeletion, sawCreation } from "../expectations.ts";
+import { expectBoth, type Expectations, sawAnyDeletion, sawCreation } from "../library/expectations.ts";
 import {
   controllerReference,
   createInBatches,
   deletePodRequest,
   podFromTemplate,
   recordDeletion,
-} from "../pod-control.ts";
-import { compareForDeletion, isDeleting, isReady } from "../pods.ts";
-import { requeueAfter, isSuccess, updateMemory, sendAll, type Sync, recordNote, errorMessageOf } from "../sync.ts";
+} from "../library/pod-control.ts";
+import { compareForDeletion, isDeleting, isReady } from "../library/pods.ts";
+import {
+  requeueAfter,
+  isSuccess,
+  updateMemory,
+  sendAll,
+  type Sync,
+  recordNote,
+  errorMessageOf,
+} from "../library/sync.ts";
 import { finishedAt, matchFailurePolicy, remainingBackoffMillis, replacesOnlyFailed } from "./failure.ts";
 import {
   readCountAnnotation,

@@ -2,14 +2,14 @@
 import type { Job, Pod } from "../../../api/generated/stored.ts";
 import { controllerOf, keyOf } from "../../../api/object.ts";
 import { get, remove } from "../../../foundations/kernel/sorted-map.ts";
-import type { Lister } from "../cache.ts";
-import { claim, ownAndOrphans } from "../claim.ts";
+import type { Lister } from "../library/cache.ts";
+import { claim, ownAndOrphans } from "../library/claim.ts";
 import { type Controller, type Reaction, type QueueEntry, watch } from "../controller.ts";
-import { dateOf, parseDate, printDate } from "../dates.ts";
-import { isSame } from "../edit.ts";
-import { areSatisfied, forgetExpectations, sawAnyDeletion, sawCreation } from "../expectations.ts";
-import { isActive, isDeleting, isReady, isTerminating, phaseOf } from "../pods.ts";
-import { selects } from "../selector.ts";
+import { dateOf, parseDate, printDate } from "../library/dates.ts";
+import { isSame } from "../library/edit.ts";
+import { areSatisfied, forgetExpectations, sawAnyDeletion, sawCreation } from "../library/expectations.ts";
+import { isActive, isDeleting, isReady, isTerminating, phaseOf } from "../library/pods.ts";
+import { selects } from "../library/selector.ts";
 import {
   requeueAfter,
   DONE,
@@ -21,8 +21,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { jobs, pods } from "../watched.ts";
+} from "../library/sync.ts";
+import { jobs, pods } from "../library/watched.ts";
 import {
   isFailed,
   isIndexFailed,

@@ -1,10 +1,10 @@
 import type { Job, JobCondition, JobStatus, Pod } from "../../../api/generated/stored.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { SortedMap } from "../../../foundations/kernel/sorted-map.ts";
-import type { OwnerKind } from "../pod-control.ts";
-import type { Expectations } from "../expectations.ts";
-import { printDate } from "../dates.ts";
-import { edit } from "../edit.ts";
+import type { OwnerKind } from "../library/pod-control.ts";
+import type { Expectations } from "../library/expectations.ts";
+import { printDate } from "../library/dates.ts";
+import { edit } from "../library/edit.ts";
 import type { BackoffRecord } from "./failure.ts";
 
 /** The Job controller's state between syncs, apart from its caches. */

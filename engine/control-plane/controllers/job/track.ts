@@ -2,9 +2,18 @@
 import type { Job, Pod } from "../../../api/generated/stored.ts";
 import { patchRequest, updateRequest } from "../../../api-client/requests.ts";
 import { get, remove, set } from "../../../foundations/kernel/sorted-map.ts";
-import { phaseOf } from "../pods.ts";
-import { isSuccess, objectOf, recordEvent, updateMemory, send, sendAll, type Sync, errorMessageOf } from "../sync.ts";
-import { jobs, pods as watchedPods } from "../watched.ts";
+import { phaseOf } from "../library/pods.ts";
+import {
+  isSuccess,
+  objectOf,
+  recordEvent,
+  updateMemory,
+  send,
+  sendAll,
+  type Sync,
+  errorMessageOf,
+} from "../library/sync.ts";
+import { jobs, pods as watchedPods } from "../library/watched.ts";
 import { isFailed, matchFailurePolicy } from "./failure.ts";
 import { indexOf, isIndexed, printIndexes, validIndexOf } from "./indexes.ts";
 import {

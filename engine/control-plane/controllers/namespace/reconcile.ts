@@ -6,8 +6,8 @@ import { builtInKinds } from "../../../api/resource-kind.ts";
 import type { ApiResponse } from "../../../api/wire.ts";
 import { getRequest, pathOf, type Resource, type Target, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { dateOf, parseDate, printDate } from "../dates.ts";
-import { isDeleting, isTerminal } from "../pods.ts";
+import { dateOf, parseDate, printDate } from "../library/dates.ts";
+import { isDeleting, isTerminal } from "../library/pods.ts";
 import {
   requeueAfter,
   DONE,
@@ -19,8 +19,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { namespaces } from "../watched.ts";
+} from "../library/sync.ts";
+import { namespaces } from "../library/watched.ts";
 
 /** Source: namespace_controller.go namespaceDeletionGracePeriod: admission in other API servers must have seen the deletion. */
 export const GRACE_MILLIS = 5000;

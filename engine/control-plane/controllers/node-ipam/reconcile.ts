@@ -13,8 +13,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { nodes } from "../watched.ts";
+} from "../library/sync.ts";
+import { nodes } from "../library/watched.ts";
 
 /** Source: kubeadm --cluster-cidr; kube-controller-manager --node-cidr-mask-size-ipv4. */
 const CLUSTER_CIDR = "10.244.0.0/16";

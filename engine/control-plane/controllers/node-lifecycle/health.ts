@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
 import type { Lease, Node, NodeCondition } from "../../../api/generated/stored.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import { parseDate, printDate } from "../dates.ts";
+import { parseDate, printDate } from "../library/dates.ts";
 
 /** The last heartbeat that the controller observed from a node. */
 export interface NodeHeartbeat {

@@ -2,10 +2,10 @@
 import type { Node, Pod, Taint } from "../../../api/generated/stored.ts";
 import { getRequest, patchRequest, updateRequest } from "../../../api-client/requests.ts";
 import { forEach, get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
-import type { Lister } from "../cache.ts";
+import type { Lister } from "../library/cache.ts";
 import { type Controller, watch, listen } from "../controller.ts";
-import { dateOf, printDate } from "../dates.ts";
-import { hasTaint, isSameTaint, swapTaints, taintAt, zoneOf } from "../node-taints.ts";
+import { dateOf, printDate } from "../library/dates.ts";
+import { hasTaint, isSameTaint, swapTaints, taintAt, zoneOf } from "../library/node-taints.ts";
 import {
   requeueAfter,
   DONE,
@@ -21,8 +21,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { leases, nodes, podsByNode } from "../watched.ts";
+} from "../library/sync.ts";
+import { leases, nodes, podsByNode } from "../library/watched.ts";
 import { checkNodeHealth, type NodeHeartbeat, readyOf } from "./health.ts";
 import { newZone, evictionRateFor, computeZoneState, tryAccept, withRate, type Zone } from "./zones.ts";
 

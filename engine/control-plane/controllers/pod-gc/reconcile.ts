@@ -4,11 +4,11 @@ import { deleteRequest, getRequest } from "../../../api-client/requests.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { forEach, get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import { type Controller, listen } from "../controller.ts";
-import { dateOf, parseDate, printDate } from "../dates.ts";
-import { conditionPatch } from "../pod-status-patch.ts";
-import { isDeleting, isTerminal } from "../pods.ts";
-import { DONE, isSuccess, updateMemory, send, type ControllerContext, type Sync, recordNote } from "../sync.ts";
-import { nodes, plainPods } from "../watched.ts";
+import { dateOf, parseDate, printDate } from "../library/dates.ts";
+import { conditionPatch } from "../library/pod-status-patch.ts";
+import { isDeleting, isTerminal } from "../library/pods.ts";
+import { DONE, isSuccess, updateMemory, send, type ControllerContext, type Sync, recordNote } from "../library/sync.ts";
+import { nodes, plainPods } from "../library/watched.ts";
 
 /** When each missing node that still has pods was first noticed, by node name. */
 type Memory = SortedMap<string, Millis>;

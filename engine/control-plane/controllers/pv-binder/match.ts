@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/controller/volume/persistentvolume/index.go and component-helpers storage/volume/pv_helpers.go.
 import type { PersistentVolume, PersistentVolumeClaim } from "../../../api/generated/stored.ts";
 import { compareQuantities, quantityOf } from "../../../api/quantity.ts";
-import { isDeleting } from "../pods.ts";
-import { selects } from "../selector.ts";
+import { isDeleting } from "../library/pods.ts";
+import { selects } from "../library/selector.ts";
 
 const CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 

@@ -2,9 +2,9 @@
 // pkg/controller/volume/persistentvolume/pv_controller.go reclaimVolume.
 import type { PersistentVolume } from "../../../api/generated/stored.ts";
 import { deleteRequest } from "../../../api-client/requests.ts";
-import type { Lister } from "../cache.ts";
-import { send, type Sync } from "../sync.ts";
-import { persistentVolumes } from "../watched.ts";
+import type { Lister } from "../library/cache.ts";
+import { send, type Sync } from "../library/sync.ts";
+import { persistentVolumes } from "../library/watched.ts";
 import { reclaimFailure, type ReclaimResult, recycle } from "./recycle.ts";
 
 const SETTLED: ReclaimResult = { kind: "settled" };

@@ -5,9 +5,9 @@ import { keyOf, type StoredObject } from "../../../api/object.ts";
 import { get, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import { getRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch, listen } from "../controller.ts";
-import { dateOf, printDate } from "../dates.ts";
-import { edit, editMeta, isSame } from "../edit.ts";
-import { isDeleting } from "../pods.ts";
+import { dateOf, printDate } from "../library/dates.ts";
+import { edit, editMeta, isSame } from "../library/edit.ts";
+import { isDeleting } from "../library/pods.ts";
 import {
   requeueAfter,
   DONE,
@@ -21,8 +21,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { claims, persistentVolumes, podsByClaim, storageClasses } from "../watched.ts";
+} from "../library/sync.ts";
+import { claims, persistentVolumes, podsByClaim, storageClasses } from "../library/watched.ts";
 import { bestVolume, classOfClaim, hasClass, isBoundTo, mismatchOf } from "./match.ts";
 import { reclaim } from "./reclaim.ts";
 

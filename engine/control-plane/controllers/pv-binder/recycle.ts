@@ -4,10 +4,10 @@
 import type { Event, PersistentVolume } from "../../../api/generated/stored.ts";
 import { wholeValue } from "../../../api/quantity.ts";
 import { createRequest, deleteRequest, getRequest } from "../../../api-client/requests.ts";
-import type { Lister } from "../cache.ts";
-import { isDeleting, isTerminal } from "../pods.ts";
-import { isSuccess, recordEvent, send, type Sync, errorMessageOf } from "../sync.ts";
-import { claims, podsByClaim } from "../watched.ts";
+import type { Lister } from "../library/cache.ts";
+import { isDeleting, isTerminal } from "../library/pods.ts";
+import { isSuccess, recordEvent, send, type Sync, errorMessageOf } from "../library/sync.ts";
+import { claims, podsByClaim } from "../library/watched.ts";
 
 const NAMESPACE = "default";
 const FAILED = "VolumeFailedRecycle";

@@ -2,10 +2,10 @@
 import type { PersistentVolume } from "../../../api/generated/stored.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { editMeta } from "../edit.ts";
-import { isDeleting } from "../pods.ts";
-import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
-import { persistentVolumes } from "../watched.ts";
+import { editMeta } from "../library/edit.ts";
+import { isDeleting } from "../library/pods.ts";
+import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../library/sync.ts";
+import { persistentVolumes } from "../library/watched.ts";
 
 const FINALIZER = "kubernetes.io/pv-protection";
 

@@ -3,10 +3,10 @@ import type { PersistentVolumeClaim, Pod } from "../../../api/generated/stored.t
 import { keyOf } from "../../../api/object.ts";
 import { pathOf, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { editMeta } from "../edit.ts";
-import { isDeleting, isTerminal } from "../pods.ts";
-import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
-import { claims, podsByClaim } from "../watched.ts";
+import { editMeta } from "../library/edit.ts";
+import { isDeleting, isTerminal } from "../library/pods.ts";
+import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../library/sync.ts";
+import { claims, podsByClaim } from "../library/watched.ts";
 
 const FINALIZER = "kubernetes.io/pvc-protection";
 

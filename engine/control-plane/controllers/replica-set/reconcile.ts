@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/controller/replicaset/replica_set.go.
 import type { Controller } from "../controller.ts";
-import type { Expectations } from "../expectations.ts";
-import { replicaController } from "../replicas.ts";
-import { selects } from "../selector.ts";
-import { replicaSets } from "../watched.ts";
+import type { Expectations } from "../library/expectations.ts";
+import { replicaController } from "../library/replicas.ts";
+import { selects } from "../library/selector.ts";
+import { replicaSets } from "../library/watched.ts";
 
 /** Maintains the desired number of pods of each ReplicaSet. */
 export const replicaSet: Controller<Expectations> = replicaController({

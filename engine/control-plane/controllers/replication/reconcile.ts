@@ -1,12 +1,12 @@
 // After kubernetes v1.36 pkg/controller/replication/replication_controller.go, conversion.go.
 import type { ReplicaSet } from "../../../api/generated/stored.ts";
 import type { Labels } from "../../../api/selectors/label-selector.ts";
-import type { Watched } from "../cache.ts";
+import type { Watched } from "../library/cache.ts";
 import type { Controller } from "../controller.ts";
-import type { Expectations } from "../expectations.ts";
-import { replicaController } from "../replicas.ts";
-import { selectsAll } from "../selector.ts";
-import { replicationControllers } from "../watched.ts";
+import type { Expectations } from "../library/expectations.ts";
+import { replicaController } from "../library/replicas.ts";
+import { selectsAll } from "../library/selector.ts";
+import { replicationControllers } from "../library/watched.ts";
 
 /** Maintains the desired number of pods of each ReplicationController, the predecessor of the ReplicaSet. */
 export const replication: Controller<Expectations> = replicaController({

@@ -5,10 +5,10 @@ import { keyOf, type StoredObject } from "../../../api/object.ts";
 import { isInScopes } from "../../../api/quota-scope.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
 import { builtInKinds } from "../../../api/resource-kind.ts";
-import { collectionName, type Watched } from "../cache.ts";
+import { collectionName, type Watched } from "../library/cache.ts";
 import { type Controller, watch, type Watch } from "../controller.ts";
-import { isSame } from "../edit.ts";
-import { isTerminal } from "../pods.ts";
+import { isSame } from "../library/edit.ts";
+import { isTerminal } from "../library/pods.ts";
 import {
   requeueAfter,
   DONE,
@@ -18,8 +18,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { resourceQuotas } from "../watched.ts";
+} from "../library/sync.ts";
+import { resourceQuotas } from "../library/watched.ts";
 import { countUnwatched } from "./unwatched.ts";
 import { type Amounts, addAmounts, usageOf } from "./usage.ts";
 

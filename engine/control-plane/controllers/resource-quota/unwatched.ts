@@ -3,7 +3,7 @@
 import type { ResourceQuota } from "../../../api/generated/stored.ts";
 import { builtInKinds } from "../../../api/resource-kind.ts";
 import { getRequest } from "../../../api-client/requests.ts";
-import { isSuccess, send, type Sync } from "../sync.ts";
+import { isSuccess, send, type Sync } from "../library/sync.ts";
 import type { Amounts } from "./usage.ts";
 
 const PREFIX = "count/";

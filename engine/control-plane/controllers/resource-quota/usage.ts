@@ -3,7 +3,7 @@ import type { PersistentVolumeClaim, Pod, Service } from "../../../api/generated
 import type { StoredObject } from "../../../api/object.ts";
 import { podAmounts } from "../../../api/pod-amounts.ts";
 import { addQuantities, formatQuantity, type Quantity, quantityOf, ZERO_QUANTITY } from "../../../api/quantity.ts";
-import { isTerminal } from "../pods.ts";
+import { isTerminal } from "../library/pods.ts";
 
 export type Amounts = Readonly<Record<string, string>>;
 

@@ -2,9 +2,9 @@
 import { AUTHORITY_CERTIFICATE } from "../../../api/x509/cluster-authority.ts";
 import { createRequest, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { isNamespaceTerminating } from "../pod-control.ts";
-import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
-import { configMaps, namespaces } from "../watched.ts";
+import { isNamespaceTerminating } from "../library/pod-control.ts";
+import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../library/sync.ts";
+import { configMaps, namespaces } from "../library/watched.ts";
 
 const NAME = "kube-root-ca.crt";
 

@@ -3,7 +3,7 @@
 import { decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
 import type { Secret } from "../../../api/generated/stored.ts";
 import { deleteRequest } from "../../../api-client/requests.ts";
-import { dateOf, parseDate } from "../dates.ts";
+import { dateOf, parseDate } from "../library/dates.ts";
 import {
   requeueAfter,
   DONE,
@@ -13,8 +13,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { secrets } from "../watched.ts";
+} from "../library/sync.ts";
+import { secrets } from "../library/watched.ts";
 
 /** Whether the Secret holds a token that lets a node join the cluster. */
 export function isBootstrapToken({ type, metadata }: Secret): boolean {

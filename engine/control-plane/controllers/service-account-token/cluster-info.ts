@@ -6,10 +6,10 @@ import { decodeBase64Text, encodeBytes } from "../../../foundations/formats/enco
 import { hmacSha256 } from "../../../foundations/formats/encoding/sha256.ts";
 import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
-import { dateOf, parseDate } from "../dates.ts";
-import { isSame } from "../edit.ts";
-import { DONE, isSuccess, retry, sendAs, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
-import { configMaps, secrets } from "../watched.ts";
+import { dateOf, parseDate } from "../library/dates.ts";
+import { isSame } from "../library/edit.ts";
+import { DONE, isSuccess, retry, sendAs, type ControllerContext, type Sync, errorMessageOf } from "../library/sync.ts";
+import { configMaps, secrets } from "../library/watched.ts";
 import { isBootstrapToken } from "./bootstrap-token.ts";
 
 const PREFIX = "jws-kubeconfig-";

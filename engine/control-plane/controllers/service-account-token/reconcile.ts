@@ -4,10 +4,19 @@ import { encodeBase64 } from "../../../foundations/formats/encoding/base64.ts";
 import type { Secret, ServiceAccount } from "../../../api/generated/stored.ts";
 import { deleteRequest, pathOf, updateRequest } from "../../../api-client/requests.ts";
 import { type Controller, listen, watch } from "../controller.ts";
-import { DONE, isSuccess, objectOf, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
+import {
+  DONE,
+  isSuccess,
+  objectOf,
+  retry,
+  send,
+  type ControllerContext,
+  type Sync,
+  errorMessageOf,
+} from "../library/sync.ts";
 import { deleteTokenIfExpired, isBootstrapToken } from "./bootstrap-token.ts";
 import { signClusterInfo } from "./cluster-info.ts";
-import { configMaps, secrets, serviceAccounts } from "../watched.ts";
+import { configMaps, secrets, serviceAccounts } from "../library/watched.ts";
 
 /** The queue key that triggers signing cluster-info. */
 const SIGN_KEY = "sign";

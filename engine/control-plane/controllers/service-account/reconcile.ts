@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/controller/serviceaccount/serviceaccounts_controller.go; not modelled: token secrets of before 1.24.
 import { createRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { isNamespaceTerminating } from "../pod-control.ts";
+import { isNamespaceTerminating } from "../library/pod-control.ts";
 import {
   DONE,
   isSuccess,
@@ -11,8 +11,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { namespaces, serviceAccounts } from "../watched.ts";
+} from "../library/sync.ts";
+import { namespaces, serviceAccounts } from "../library/watched.ts";
 
 /** Ensures that every namespace has the service account `default`. */
 export const serviceAccount: Controller<null> = {

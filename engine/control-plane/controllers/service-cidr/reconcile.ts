@@ -3,10 +3,10 @@ import { addressRanges, containsRange, isWithin } from "../../../api/address-ran
 import type { ServiceCIDR } from "../../../api/generated/stored.ts";
 import { rfc3339 } from "../../../foundations/formats/time.ts";
 import { patchRequest } from "../../../api-client/requests.ts";
-import type { Lister } from "../cache.ts";
+import type { Lister } from "../library/cache.ts";
 import { type Controller, watch } from "../controller.ts";
-import { dateOf, parseDate } from "../dates.ts";
-import { isDeleting } from "../pods.ts";
+import { dateOf, parseDate } from "../library/dates.ts";
+import { isDeleting } from "../library/pods.ts";
 import {
   requeueAfter,
   DONE,
@@ -16,8 +16,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { ipAddresses, serviceCidrs } from "../watched.ts";
+} from "../library/sync.ts";
+import { ipAddresses, serviceCidrs } from "../library/watched.ts";
 
 const NAME = "service-cidr-controller";
 const FINALIZER = "networking.k8s.io/service-cidr-finalizer";

@@ -1,10 +1,10 @@
 // After kubernetes v1.36 staging/src/k8s.io/cloud-provider/controllers/service/controller.go; the cloud is a pool of addresses (settings: `pool`).
 import type { Node, Service } from "../../../api/generated/stored.ts";
 import { patchRequest } from "../../../api-client/requests.ts";
-import type { Lister } from "../cache.ts";
+import type { Lister } from "../library/cache.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
-import { isSame } from "../edit.ts";
-import { isDeleting } from "../pods.ts";
+import { isSame } from "../library/edit.ts";
+import { isDeleting } from "../library/pods.ts";
 import {
   DONE,
   isSuccess,
@@ -15,8 +15,8 @@ import {
   type ControllerContext,
   type Sync,
   errorMessageOf,
-} from "../sync.ts";
-import { nodes, services } from "../watched.ts";
+} from "../library/sync.ts";
+import { nodes, services } from "../library/watched.ts";
 
 /** Marks a Service whose cloud load balancer needs cleanup. */
 export const FINALIZER = "service.kubernetes.io/load-balancer-cleanup";

@@ -3,11 +3,11 @@ import { aggregate } from "../../../api/aggregate.ts";
 import type { PersistentVolumeClaim, Pod, StatefulSet } from "../../../api/generated/stored.ts";
 import type { Named, OwnerReference } from "../../../api/object.ts";
 import { createRequest, updateRequest } from "../../../api-client/requests.ts";
-import type { Lister } from "../cache.ts";
-import { editMeta, isSame } from "../edit.ts";
-import { controllerReference, createPodRequest, type OwnerKind, POD } from "../pod-control.ts";
-import { isSuccess, objectOf, recordEvent, relist, send, type Sync, errorMessageOf } from "../sync.ts";
-import { claims } from "../watched.ts";
+import type { Lister } from "../library/cache.ts";
+import { editMeta, isSame } from "../library/edit.ts";
+import { controllerReference, createPodRequest, type OwnerKind, POD } from "../library/pod-control.ts";
+import { isSuccess, objectOf, recordEvent, relist, send, type Sync, errorMessageOf } from "../library/sync.ts";
+import { claims } from "../library/watched.ts";
 import { claimsForOrdinal, isInRange, ordinalOf, STATEFUL_SET } from "./pods.ts";
 
 /** Creates the claims of a pod, then the pod, with an Event for each. */

@@ -3,9 +3,9 @@
 import type { Named } from "../../../api/object.ts";
 import type { Pod, StatefulSet } from "../../../api/generated/stored.ts";
 import { updateRequest } from "../../../api-client/requests.ts";
-import { editMeta } from "../edit.ts";
-import { isSuccess, relist, send, type Sync, errorMessageOf } from "../sync.ts";
-import { pods } from "../watched.ts";
+import { editMeta } from "../library/edit.ts";
+import { isSuccess, relist, send, type Sync, errorMessageOf } from "../library/sync.ts";
+import { pods } from "../library/watched.ts";
 import { claimsMatchRetentionPolicy, applyRetentionPolicy, recordPodEvent } from "./claims.ts";
 import { ordinalOf, POD_INDEX_LABEL, POD_NAME_LABEL } from "./pods.ts";
 

@@ -8,8 +8,8 @@ import type {
   StatefulSet,
   Volume,
 } from "../../../api/generated/stored.ts";
-import { controllerReference, type OwnerKind, podFromTemplate } from "../pod-control.ts";
-import { isAvailable, isDeleting, isReady, phaseOf } from "../pods.ts";
+import { controllerReference, type OwnerKind, podFromTemplate } from "../library/pod-control.ts";
+import { isAvailable, isDeleting, isReady, phaseOf } from "../library/pods.ts";
 
 export const STATEFUL_SET: OwnerKind = { apiVersion: "apps/v1", kind: "StatefulSet" };
 export const POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";

@@ -3,15 +3,15 @@ import type { ControllerRevision, Pod, StatefulSet, StatefulSetStatus } from "..
 import { controllerOf, keyOf, type Named, type StoredObject } from "../../../api/object.ts";
 import { revisionData, revisionHash } from "../../../api/hash.ts";
 import { getRequest, updateRequest } from "../../../api-client/requests.ts";
-import { type Lister, orphansOf } from "../cache.ts";
-import { claim, type ClaimResult, ownAndOrphans } from "../claim.ts";
+import { type Lister, orphansOf } from "../library/cache.ts";
+import { claim, type ClaimResult, ownAndOrphans } from "../library/claim.ts";
 import { type Controller, listen, ownKey, type QueueEntry, watch } from "../controller.ts";
-import { dateOf } from "../dates.ts";
-import { edit, isSame } from "../edit.ts";
-import { controllerReference, deletePodRequest } from "../pod-control.ts";
-import { isDeleting, isTerminal, nextAvailabilityMillis, phaseOf } from "../pods.ts";
-import { byRevision, createRevision, hasSameData, renumber, truncate } from "../revisions.ts";
-import { selects } from "../selector.ts";
+import { dateOf } from "../library/dates.ts";
+import { edit, isSame } from "../library/edit.ts";
+import { controllerReference, deletePodRequest } from "../library/pod-control.ts";
+import { isDeleting, isTerminal, nextAvailabilityMillis, phaseOf } from "../library/pods.ts";
+import { byRevision, createRevision, hasSameData, renumber, truncate } from "../library/revisions.ts";
+import { selects } from "../library/selector.ts";
 import {
   requeueAfter,
   DONE,
@@ -24,8 +24,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { claims, controllerRevisions, pods, statefulSets } from "../watched.ts";
+} from "../library/sync.ts";
+import { claims, controllerRevisions, pods, statefulSets } from "../library/watched.ts";
 import {
   createMissingClaims,
   createStatefulPod,

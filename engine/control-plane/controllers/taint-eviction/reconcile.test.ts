@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { set } from "../../../foundations/kernel/sorted-map.ts";
-import { NO_RESPONSE } from "../sync.ts";
+import { NO_RESPONSE } from "../library/sync.ts";
 import { taintEviction, toleratedMillis } from "./reconcile.ts";
 
 const unreachable = { key: "node.kubernetes.io/unreachable", effect: "NoExecute" } as const;

@@ -5,9 +5,9 @@ import { deleteRequest, getRequest } from "../../../api-client/requests.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, remove, set, type SortedMap } from "../../../foundations/kernel/sorted-map.ts";
 import { type Controller, watch } from "../controller.ts";
-import { dateOf, printDate } from "../dates.ts";
-import { isSame } from "../edit.ts";
-import { conditionPatch } from "../pod-status-patch.ts";
+import { dateOf, printDate } from "../library/dates.ts";
+import { isSame } from "../library/edit.ts";
+import { conditionPatch } from "../library/pod-status-patch.ts";
 import {
   requeueAfter,
   DONE,
@@ -23,8 +23,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { nodes, podsByNode } from "../watched.ts";
+} from "../library/sync.ts";
+import { nodes, podsByNode } from "../library/watched.ts";
 
 /** Scheduled evictions by pod key. `firesAt` is undefined once the pod has been evicted. */
 type Memory = SortedMap<string, ScheduledEviction>;

@@ -2,8 +2,8 @@
 import type { Job } from "../../../api/generated/stored.ts";
 import { deleteRequest, getRequest } from "../../../api-client/requests.ts";
 import { type Controller, watch } from "../controller.ts";
-import { dateOf, parseDate } from "../dates.ts";
-import { isDeleting } from "../pods.ts";
+import { dateOf, parseDate } from "../library/dates.ts";
+import { isDeleting } from "../library/pods.ts";
 import {
   requeueAfter,
   DONE,
@@ -15,8 +15,8 @@ import {
   type Sync,
   recordNote,
   errorMessageOf,
-} from "../sync.ts";
-import { jobs } from "../watched.ts";
+} from "../library/sync.ts";
+import { jobs } from "../library/watched.ts";
 
 /** Deletes finished Jobs when their time is up. */
 export const ttlAfterFinished: Controller<null> = {

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/controller/ttl/ttl_controller.go.
 import { patchRequest } from "../../../api-client/requests.ts";
 import { type Controller, ownKey, watch } from "../controller.ts";
-import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../sync.ts";
-import { nodes } from "../watched.ts";
+import { DONE, isSuccess, retry, send, type ControllerContext, type Sync, errorMessageOf } from "../library/sync.ts";
+import { nodes } from "../library/watched.ts";
 
 const ANNOTATION = "node.alpha.kubernetes.io/ttl";
 

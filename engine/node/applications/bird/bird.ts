@@ -1,4 +1,4 @@
-// The routing daemon BIRD 2.0.12 and its client birdc, on a node. test/scenarios/bgp.txt follows a run of the real programs.
+// The routing daemon BIRD 2.0.12 and its client birdc, on a node. test/scenarios/network/bgp.txt follows a run of the real programs.
 import { dateText } from "../../../foundations/formats/date-text.ts";
 import { absolutePath } from "../../../foundations/formats/path.ts";
 import { isWithin } from "../../../network/stack/routing.ts";

@@ -1,7 +1,7 @@
 import "../../../pictures/views/views.css";
 import { type ReactNode, useEffect, useState } from "react";
-import { Hops } from "../../../pictures/drawings/wiring/hops.tsx";
-import type { WiringPicture } from "../../../pictures/drawings/wiring/wiring.ts";
+import { Hops } from "../../../pictures/drawings/network/wiring/hops.tsx";
+import type { WiringPicture } from "../../../pictures/drawings/network/wiring/wiring.ts";
 import { labelsOf, partIn, textIn } from "../../../ui/answers/answer.ts";
 import { usePlayback } from "../../../ui/player/use-playback.ts";
 import { Starting, useStatus } from "../../../workbench/starting.tsx";

@@ -1,7 +1,7 @@
 // The shapes that the labs' drawings share.
 import type { ReactNode } from "react";
 import type { Box, Point } from "../../views/geometry.ts";
-import type { Outcome } from "../trials/outcomes.ts";
+import type { Outcome } from "../security/trials/outcomes.ts";
 import { placeAt } from "./shapes.tsx";
 import { INK } from "./strokes.tsx";
 

@@ -1,12 +1,12 @@
 import type { World } from "@workbook/engine";
 import { labOf, prepare } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
-import type { AppsContent } from "../apps/model.ts";
+import type { AppsContent } from "../workloads/apps/model.ts";
 import type { PictureRun } from "../contract.ts";
 import { readerOf } from "../read.ts";
-import type { RequestsContent } from "../requests/model.ts";
-import type { TrialsContent } from "../trials/model.ts";
-import type { WebhooksContent } from "../webhooks/model.ts";
+import type { RequestsContent } from "../traffic/requests/model.ts";
+import type { TrialsContent } from "../security/trials/model.ts";
+import type { WebhooksContent } from "../security/webhooks/model.ts";
 import { worldAfter } from "./commands.ts";
 import { createSight, SEES_ALL } from "./sight.ts";
 

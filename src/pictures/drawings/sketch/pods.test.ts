@@ -1,6 +1,6 @@
 import { labOf, prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
-import { uptimeOf } from "../apps/history.ts";
+import { uptimeOf } from "../workloads/apps/history.ts";
 import { SEES_ALL } from "../reading/sight.ts";
 import { tryLines } from "./commands.ts";
 import { lastingPodsOf, pageServedBy } from "./pods.ts";

@@ -1,7 +1,7 @@
 import type { ExchangeView, NetworkView } from "@workbook/engine";
 import { type ReactNode, useMemo } from "react";
-import { journeyOf } from "../../drawings/journey/map.ts";
-import { JourneyDrawing } from "../../drawings/journey/map-drawing.tsx";
+import { journeyOf } from "../../drawings/network/journey/map.ts";
+import { JourneyDrawing } from "../../drawings/network/journey/map-drawing.tsx";
 import { Player } from "../../../ui/player/player.tsx";
 import { usePlayback } from "../../../ui/player/use-playback.ts";
 import "../../explorable/explorable.css";

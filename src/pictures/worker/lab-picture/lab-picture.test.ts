@@ -5,8 +5,8 @@ import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { startLocal } from "../../../worker/local.ts";
 import { beginForPicture, checkedDrawing } from "./checked.ts";
 import { liveDrawing } from "./live.ts";
-import type { RequestsContent } from "../../drawings/requests/model.ts";
-import type { TrialsContent } from "../../drawings/trials/model.ts";
+import type { RequestsContent } from "../../drawings/traffic/requests/model.ts";
+import type { TrialsContent } from "../../drawings/security/trials/model.ts";
 
 const dataOf = (drawing: LabDrawing | undefined) => drawing?.snapshot.pictures[0] as TrialsContent;
 const typed = (...commands: string[]): Submission => ({ files: {}, answers: {}, commands });

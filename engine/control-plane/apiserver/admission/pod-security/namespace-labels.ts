@@ -2,7 +2,7 @@
 import type { KubernetesObject } from "../../../../api/object.ts";
 import type { Status } from "../../../../api/status.ts";
 import { valuesWithPrefix } from "../../../../foundations/kernel/sorted-map.ts";
-import { type FieldError, invalid } from "../../registry/field-error.ts";
+import { type FieldError, invalid } from "../../registry/validation/field-error.ts";
 import { invalidStatus } from "../../registry/status-error.ts";
 import { collectionAt, type ServerTurn } from "../../state.ts";
 import type { Admission } from "../plugin.ts";

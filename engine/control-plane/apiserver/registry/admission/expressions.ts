@@ -4,8 +4,8 @@ import { rewriteTypedLiterals } from "../../cel/literals.ts";
 import { isCelIdentifier } from "../../cel/names.ts";
 import { cel } from "../../cel/cel.ts";
 import { dyn, type CelShape, unsure } from "../../cel/shape.ts";
-import { duplicate, invalid, required, tooMany } from "../field-error.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { duplicate, invalid, required, tooMany } from "../validation/field-error.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 
 const scalar = (type: string): CelShape => ({ kind: "scalar", type });
 const STRING = scalar("string");

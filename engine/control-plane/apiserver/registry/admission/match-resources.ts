@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/apis/admissionregistration/{v1/defaults,validation/validation}.go: the requests that a policy is about.
 import type * as api from "../../../../api/generated/types.ts";
 import { pathSegmentProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, notSupported } from "../field-error.ts";
-import { validateLabelSelector } from "../label-selector.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, notSupported } from "../validation/field-error.ts";
+import { validateLabelSelector } from "../validation/label-selector.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { mapShared, withDefaults, withParts } from "../copy-on-write.ts";
 import { validateRule } from "./webhooks.ts";
 

@@ -9,11 +9,11 @@ import {
 } from "../../../../api/names.ts";
 import type { KubernetesObject } from "../../../../api/object.ts";
 import { age, nameOf } from "../cells.ts";
-import { validateConditions } from "../conditions.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { duplicate, type FieldError, invalid, notSupported, required } from "../field-error.ts";
+import { validateConditions } from "../validation/conditions.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { duplicate, type FieldError, invalid, notSupported, required } from "../validation/field-error.ts";
 import { type KindRules, kindStrategy, STATUS_RESET_METADATA } from "../kind-strategy.ts";
-import { type Errors, requireNonEmpty, requireOneOf, addInvalidErrors } from "../rules.ts";
+import { type Errors, requireNonEmpty, requireOneOf, addInvalidErrors } from "../validation/rules.ts";
 import { withDefaults, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import {

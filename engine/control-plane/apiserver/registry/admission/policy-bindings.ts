@@ -2,12 +2,12 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems, pathSegmentProblems } from "../../../../api/names.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { duplicate, forbidden, invalid, notSupported, required } from "../field-error.ts";
-import { sortMapByKey } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { duplicate, forbidden, invalid, notSupported, required } from "../validation/field-error.ts";
+import { sortMapByKey } from "../decoding/go-struct.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { validateLabelSelector } from "../label-selector.ts";
-import { type Errors, isSet, requireOneOf, addInvalidErrors } from "../rules.ts";
+import { validateLabelSelector } from "../validation/label-selector.ts";
+import { type Errors, isSet, requireOneOf, addInvalidErrors } from "../validation/rules.ts";
 import { withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import { defaultMatch, validateMatch, validateMutatingOperations } from "./match-resources.ts";

@@ -2,11 +2,11 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { duplicate, type FieldError, invalid, notSupported, required } from "../field-error.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { duplicate, type FieldError, invalid, notSupported, required } from "../validation/field-error.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { validateLabelSelector } from "../label-selector.ts";
-import { type Errors, validateOptionalEnum } from "../rules.ts";
+import { validateLabelSelector } from "../validation/label-selector.ts";
+import { type Errors, validateOptionalEnum } from "../validation/rules.ts";
 import { mapShared, withDefaults, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import { validateReviewVersions, validateWebhookClient } from "../webhook-client.ts";

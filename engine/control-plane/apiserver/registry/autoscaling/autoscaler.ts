@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/registry/autoscaling/horizontalpodautoscaler/strategy.go, pkg/apis/autoscaling/{v1,v2}/{defaults,conversion}.go.
 import type * as api from "../../../../api/generated/types.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, forbidden, invalid, required } from "../field-error.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, forbidden, invalid, required } from "../validation/field-error.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 import { withDefaults, withField, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import { validateBehavior } from "./behavior.ts";

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/autoscaling/validation/validation.go validateBehavior.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, notSupported, required } from "../field-error.ts";
-import { type Errors, isNegative } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, notSupported, required } from "../validation/field-error.ts";
+import { type Errors, isNegative } from "../validation/rules.ts";
 
 type Rules = Decoded<api.HPAScalingRules>;
 

@@ -2,10 +2,10 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsLabelProblems, pathSegmentProblems } from "../../../../api/names.ts";
 import { compareQuantities, quantityOf, ZERO_QUANTITY } from "../../../../api/quantity.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, invalid, notSupported, required } from "../field-error.ts";
-import { validateContainerResourceName } from "../resource-names.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, invalid, notSupported, required } from "../validation/field-error.ts";
+import { validateContainerResourceName } from "../validation/resource-names.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { type Leniency, validateTarget } from "./target-ref.ts";
 
 type Metric = Decoded<api.MetricSpec>;

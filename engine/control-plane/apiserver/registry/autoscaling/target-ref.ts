@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/apis/autoscaling/validation/validation.go ValidateCrossVersionObjectReference, ValidateAPIVersion.
 import type * as api from "../../../../api/generated/types.ts";
 import { pathSegmentProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, required } from "../field-error.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, required } from "../validation/field-error.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 
 export type TargetRef = Decoded<api.CrossVersionObjectReference>;
 

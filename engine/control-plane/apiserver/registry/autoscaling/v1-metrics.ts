@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/autoscaling/v1/conversion.go and k8s.io/api/autoscaling/v1/types.go: the metrics that v1 keeps in annotations.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
+import type { Decoded } from "../decoding/decoded.ts";
 import { type MetricSourceField, METRIC_SOURCE_FIELDS } from "./metrics.ts";
 
 type Fields = Readonly<Record<string, unknown>>;

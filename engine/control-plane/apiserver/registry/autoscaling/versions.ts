@@ -2,8 +2,8 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { goJson } from "../../../../api/go/quote.ts";
 import type { KubernetesObject } from "../../../../api/object.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { goValue } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { goValue } from "../decoding/go-struct.ts";
 import {
   conditionsToV1,
   lowerKeys,

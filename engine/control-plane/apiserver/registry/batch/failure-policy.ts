@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/apis/batch/validation/validation.go validatePodFailurePolicy.
 import type * as api from "../../../../api/generated/types.ts";
 import { labelKeyProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, invalid, notSupported, omitted, required, tooMany } from "../field-error.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, invalid, notSupported, omitted, required, tooMany } from "../validation/field-error.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import type { JobSpec } from "./job-spec.ts";
 
 type FailureRule = Decoded<api.PodFailurePolicyRule>;

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/batch/validation/validation.go validateJobSpec and pkg/api/job/warnings.go.
 import { byteLength } from "../../../../api/names.ts";
-import { validateDomainPath } from "../domain-path.ts";
-import { invalid, notSupported, required, tooLong } from "../field-error.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import { validateDomainPath } from "../validation/domain-path.ts";
+import { invalid, notSupported, required, tooLong } from "../validation/field-error.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 import { validateTemplate } from "../template.ts";
 import { validateFailurePolicy } from "./failure-policy.ts";
 import type { JobSpec } from "./job-spec.ts";

@@ -1,4 +1,4 @@
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
+import type { Decoded } from "../decoding/decoded.ts";
 
 export type JobSpec = Decoded<api.JobSpec>;

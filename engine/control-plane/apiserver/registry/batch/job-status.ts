@@ -2,9 +2,9 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { parseTime } from "../../../../foundations/formats/time.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, omitted, required } from "../field-error.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, omitted, required } from "../validation/field-error.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 import { countIndexes } from "./indexes.ts";
 
 type Job = DecodedObject<api.Job>;

@@ -1,12 +1,12 @@
 // After kubernetes v1.36 pkg/apis/batch/validation/validation.go ValidateJobSpecUpdate and job/strategy.go shouldAllowMutablePodTemplate.
 import type * as api from "../../../../api/generated/types.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { invalid, printed } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { invalid, printed } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { validateImmutable } from "../metadata.ts";
 import type { PodSpec, Template } from "../pod/scope.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withField } from "../copy-on-write.ts";
 import { printSelector, printTemplate } from "../template.ts";
 import type { JobSpec } from "./job-spec.ts";

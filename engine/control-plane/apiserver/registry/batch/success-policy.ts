@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/apis/batch/validation/validation.go validateSuccessPolicy.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, required, tooLong, tooMany } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, required, tooLong, tooMany } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 import { countIndexes } from "./indexes.ts";
 import type { JobSpec } from "./job-spec.ts";
 

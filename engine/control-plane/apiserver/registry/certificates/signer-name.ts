@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/core/validation/names.go ValidateSignerName.
 import { goQuote } from "../../../../api/go/quote.ts";
 import { dnsLabelProblems, dnsSubdomainProblems } from "../../../../api/names.ts";
-import { invalid, required, tooLong } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import { invalid, required, tooLong } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 
 /** The longest domain, and the longest name with a domain, a namespace and a resource. */
 const DOMAIN_MAX = 253;

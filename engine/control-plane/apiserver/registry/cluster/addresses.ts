@@ -3,12 +3,12 @@ import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems, pathSegmentProblems } from "../../../../api/names.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
-import { isCidr, validateCanonicalCidr, validateCanonicalIp } from "../ip-address.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
+import { isCidr, validateCanonicalCidr, validateCanonicalIp } from "../validation/ip-address.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 import type { Strategy } from "../strategy.ts";
 
 type IpAddress = DecodedObject<api.IPAddress>;

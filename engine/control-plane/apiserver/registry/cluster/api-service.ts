@@ -8,11 +8,11 @@ import {
   portNumberProblems,
 } from "../../../../api/names.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, required } from "../field-error.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, required } from "../validation/field-error.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { allowPrefix } from "../metadata.ts";
-import { type Errors, requireNonEmpty, addInvalidErrors } from "../rules.ts";
+import { type Errors, requireNonEmpty, addInvalidErrors } from "../validation/rules.ts";
 import { withDefaults, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

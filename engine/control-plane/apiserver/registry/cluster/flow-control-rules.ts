@@ -2,9 +2,9 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsLabelProblems, dnsSubdomainProblems } from "../../../../api/names.ts";
 import { nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { duplicate, type FieldError, forbidden, invalid, notSupported, required } from "../field-error.ts";
-import { type Errors, isSet, requireNonEmpty, addInvalidErrors } from "../rules.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { duplicate, type FieldError, forbidden, invalid, notSupported, required } from "../validation/field-error.ts";
+import { type Errors, isSet, requireNonEmpty, addInvalidErrors } from "../validation/rules.ts";
 
 type FlowSchema = DecodedObject<api.FlowSchema>;
 type PriorityLevel = DecodedObject<api.PriorityLevelConfiguration>;

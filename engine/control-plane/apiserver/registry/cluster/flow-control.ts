@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/registry/flowcontrol/*/strategy.go, pkg/apis/flowcontrol/v1/defaults.go.
 import type * as api from "../../../../api/generated/types.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
 import { kindStrategy, STATUS_RESET_METADATA } from "../kind-strategy.ts";
 import { withDefaults, withParts, withPlainDefaults } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";

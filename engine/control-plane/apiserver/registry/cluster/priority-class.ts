@@ -1,11 +1,11 @@
 // After kubernetes v1.36 pkg/registry/scheduling/priorityclass, pkg/apis/scheduling/validation/validation.go.
 import type * as api from "../../../../api/generated/types.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { forbidden, notSupported, required } from "../field-error.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { forbidden, notSupported, required } from "../validation/field-error.ts";
 import { kindStrategy, withGeneration } from "../kind-strategy.ts";
 import { validateImmutable } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withDefaults } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

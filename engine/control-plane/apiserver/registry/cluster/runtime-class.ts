@@ -2,15 +2,15 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsLabelProblems } from "../../../../api/names.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { duplicate, type FieldError, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { duplicate, type FieldError, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { validateImmutable, validateLabels } from "../metadata.ts";
 import { validateRequirements } from "../pod/resources.ts";
 import { validateTolerations } from "../pod/tolerations.ts";
-import { roundAmounts } from "../resource-amounts.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { roundAmounts } from "../validation/resource-amounts.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/registry/coordination/lease/strategy.go, pkg/apis/coordination/validation/validation.go.
 import type * as api from "../../../../api/generated/types.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid } from "../field-error.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid } from "../validation/field-error.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withField, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/printers/internalversion/printers.go printComponentStatus.
 import type * as api from "../../../../api/generated/types.ts";
 import { nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import type { Strategy } from "../strategy.ts";
 

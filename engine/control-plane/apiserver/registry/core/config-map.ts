@@ -4,10 +4,10 @@ import { byteLength, configKeyProblems } from "../../../../api/names.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { base64Length } from "../../../../foundations/formats/encoding/base64.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { type FieldError, forbidden, invalid, tooLong } from "../field-error.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, forbidden, invalid, tooLong } from "../validation/field-error.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import type { Strategy } from "../strategy.ts";
 
 type ConfigMap = DecodedObject<api.ConfigMap>;

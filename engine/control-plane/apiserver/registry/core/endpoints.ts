@@ -2,13 +2,13 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsLabelProblems, dnsSubdomainProblems, labelKeyProblems, portNumberProblems } from "../../../../api/names.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { required } from "../field-error.ts";
-import { validateIp, validateNonSpecialIp } from "../ip-address.ts";
-import { ipWarnings } from "../ip-warnings.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { required } from "../validation/field-error.ts";
+import { validateIp, validateNonSpecialIp } from "../validation/ip-address.ts";
+import { ipWarnings } from "../validation/ip-warnings.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { protocols } from "../pod/protocols.ts";
-import { type Errors, isSet, requireOneOf, addInvalidErrors } from "../rules.ts";
+import { type Errors, isSet, requireOneOf, addInvalidErrors } from "../validation/rules.ts";
 import { mapShared, withDefaults, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

@@ -2,10 +2,10 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems, labelKeyProblems } from "../../../../api/names.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 
 type Event = DecodedObject<api.Event>;
 

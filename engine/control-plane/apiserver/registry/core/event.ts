@@ -4,10 +4,10 @@ import { pathSegmentProblems } from "../../../../api/names.ts";
 import type { KubernetesObject } from "../../../../api/object.ts";
 import { ageOf } from "../../../../foundations/formats/time.ts";
 import { nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { allowPrefix } from "../metadata.ts";
-import { isSet } from "../rules.ts";
+import { isSet } from "../validation/rules.ts";
 import type { Cell, Strategy } from "../strategy.ts";
 import { validateEvent, validateNewEvent, validateNewEventUpdate } from "./event-rules.ts";
 

@@ -3,12 +3,16 @@ import type * as api from "../../../../api/generated/types.ts";
 import { labelKeyProblems } from "../../../../api/names.ts";
 import { compareQuantities, milliValue, quantityOf } from "../../../../api/quantity.ts";
 import { nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { duplicate, type FieldError, forbidden, invalid, required } from "../field-error.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { duplicate, type FieldError, forbidden, invalid, required } from "../validation/field-error.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { roundAmounts } from "../resource-amounts.ts";
-import { isOvercommitAllowed, validateContainerResourceName, validateResourceName } from "../resource-names.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { roundAmounts } from "../validation/resource-amounts.ts";
+import {
+  isOvercommitAllowed,
+  validateContainerResourceName,
+  validateResourceName,
+} from "../validation/resource-names.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { mapShared, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

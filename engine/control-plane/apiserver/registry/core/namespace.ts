@@ -2,11 +2,11 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsLabelProblems } from "../../../../api/names.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid } from "../field-error.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid } from "../validation/field-error.ts";
 import { kindStrategy, applyStatusUpdate, withMember } from "../kind-strategy.ts";
 import { allowPrefix, validateFinalizerName, validateMetadataUpdate, validateStandardFinalizer } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import type { Strategy } from "../strategy.ts";
 
 type Namespace = DecodedObject<api.Namespace>;

@@ -2,18 +2,18 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { labelValueProblems } from "../../../../api/names.ts";
 import { nodeCells } from "../../../../api/node.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { duplicate, type FieldError, forbidden, internalError, invalid } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
-import { isCidr, isIpv4, validateCidr } from "../ip-address.ts";
-import { cidrWarnings } from "../ip-warnings.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { duplicate, type FieldError, forbidden, internalError, invalid } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
+import { isCidr, isIpv4, validateCidr } from "../validation/ip-address.ts";
+import { cidrWarnings } from "../validation/ip-warnings.ts";
 import { jsonProblem } from "../../../../api/json-problem.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { validateLabelName } from "../metadata.ts";
 import { validateTaintEffect } from "../pod/tolerations.ts";
-import { roundAmounts } from "../resource-amounts.ts";
-import { validateResourceValue } from "../resource-names.ts";
-import { type Errors, isSet } from "../rules.ts";
+import { roundAmounts } from "../validation/resource-amounts.ts";
+import { validateResourceValue } from "../validation/resource-names.ts";
+import { type Errors, isSet } from "../validation/rules.ts";
 import { withField, withParts } from "../copy-on-write.ts";
 import type { Cell, Strategy } from "../strategy.ts";
 

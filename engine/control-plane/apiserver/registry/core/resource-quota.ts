@@ -1,13 +1,13 @@
 // After kubernetes v1.36 pkg/registry/core/resourcequota/strategy.go, pkg/apis/core/validation ValidateResourceQuota.
 import type * as api from "../../../../api/generated/types.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { roundAmounts } from "../resource-amounts.ts";
-import { isStandardQuota, validateQuotaResourceName, validateResourceValue } from "../resource-names.ts";
-import type { Errors } from "../rules.ts";
+import { roundAmounts } from "../validation/resource-amounts.ts";
+import { isStandardQuota, validateQuotaResourceName, validateResourceValue } from "../validation/resource-names.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/registry/core/serviceaccount/strategy.go.
 import type * as api from "../../../../api/generated/types.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { mapShared, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";

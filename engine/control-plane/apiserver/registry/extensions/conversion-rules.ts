@@ -1,6 +1,6 @@
 // After kubernetes v1.36 apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go validateCustomResourceConversion.
-import { forbidden, required } from "../field-error.ts";
-import { type Errors, requireOneOf } from "../rules.ts";
+import { forbidden, required } from "../validation/field-error.ts";
+import { type Errors, requireOneOf } from "../validation/rules.ts";
 import { validateReviewVersions, validateWebhookClient } from "../webhook-client.ts";
 import type { Spec } from "./internal-form.ts";
 

@@ -1,9 +1,9 @@
 // After kubernetes v1.36 apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go; not modelled: CA bundles.
 import type * as api from "../../../../api/generated/types.ts";
 import { dns1035LabelProblems, dnsSubdomainProblems } from "../../../../api/names.ts";
-import { duplicate, type FieldError, invalid, required, tooMany } from "../field-error.ts";
+import { duplicate, type FieldError, invalid, required, tooMany } from "../validation/field-error.ts";
 import { validateImmutable } from "../metadata.ts";
-import { type Errors, isSet, requireOneOf } from "../rules.ts";
+import { type Errors, isSet, requireOneOf } from "../validation/rules.ts";
 import { schemaAt } from "./cel-rules.ts";
 import { validateConversion } from "./conversion-rules.ts";
 import {

@@ -2,8 +2,8 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { goJson } from "../../../../api/go/quote.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { type Printed, printed } from "../field-error.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { type Printed, printed } from "../validation/field-error.ts";
 import { printSchema } from "./print-schema.ts";
 
 export type Definition = DecodedObject<api.CustomResourceDefinition>;

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go: how lists and maps are merged.
 import type { JSONSchemaProps } from "../../../../api/generated/types.ts";
-import { type FieldError, forbidden, invalid, notSupported, required } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import { type FieldError, forbidden, invalid, notSupported, required } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 import { schemaIn } from "./schema-parts.ts";
 
 export function validateMapType(schema: JSONSchemaProps, path: string, errors: Errors): void {

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go ValidateCustomResourceDefinitionNames.
 import { dns1035LabelProblems, kindNameProblems } from "../../../../api/names.ts";
-import { invalid, required } from "../field-error.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import { invalid, required } from "../validation/field-error.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 import type { Spec } from "./internal-form.ts";
 
 /** Validates a CustomResourceDefinition's `spec.names`. */

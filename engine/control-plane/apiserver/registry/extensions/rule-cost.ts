@@ -3,8 +3,8 @@ import type { JSONSchemaProps } from "../../../../api/generated/types.ts";
 import { cel } from "../../cel/cel.ts";
 import type { CelValueSize } from "../../cel/cost.ts";
 
-import { type FieldError, forbidden } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import { type FieldError, forbidden } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 import { isSchema } from "./schema-parts.ts";
 
 /** Source: StaticEstimatedCostLimit, StaticEstimatedCRDCostLimit, MaxRequestSizeBytes. */

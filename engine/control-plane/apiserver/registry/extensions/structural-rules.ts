@@ -2,8 +2,8 @@
 import type { JSONSchemaProps } from "../../../../api/generated/types.ts";
 import { isEqual } from "../../../../api/semantic-equal.ts";
 import { goRegexp } from "../../../../foundations/formats/regexp/go-regexp.ts";
-import { errorText, type FieldError, forbidden, invalid, required } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import { errorText, type FieldError, forbidden, invalid, required } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 import { combinatorSubschemas, propertiesOf, schemaIn } from "./schema-parts.ts";
 
 type Level = "root" | "item" | "field";

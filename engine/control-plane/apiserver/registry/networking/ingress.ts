@@ -10,12 +10,12 @@ import {
   wildcardSubdomainProblems,
 } from "../../../../api/names.ts";
 import { age, balancersText, nameCell, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { validateDomainPath } from "../domain-path.ts";
-import { type FieldError, forbidden, invalid, notSupported, required, tooLong } from "../field-error.ts";
-import { isIp, validateIp } from "../ip-address.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { validateDomainPath } from "../validation/domain-path.ts";
+import { type FieldError, forbidden, invalid, notSupported, required, tooLong } from "../validation/field-error.ts";
+import { isIp, validateIp } from "../validation/ip-address.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 import { withDefaults, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

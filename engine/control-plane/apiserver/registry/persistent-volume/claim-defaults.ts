@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/apis/core/v1/defaults.go SetDefaults_PersistentVolumeClaimSpec.
-import { roundAmounts } from "../resource-amounts.ts";
+import { roundAmounts } from "../validation/resource-amounts.ts";
 import { withDefaults, withParts } from "../copy-on-write.ts";
 import type { ClaimSpec } from "./claim-spec.ts";
 

@@ -1,11 +1,17 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePersistentVolumeClaimSpec.
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, invalid, printed, required } from "../field-error.ts";
-import { validateLabelSelector } from "../label-selector.ts";
-import { validateResourceValue } from "../resource-names.ts";
-import { type Errors, isSet, validateOptionalEnum, requirePositiveQuantity, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, invalid, printed, required } from "../validation/field-error.ts";
+import { validateLabelSelector } from "../validation/label-selector.ts";
+import { validateResourceValue } from "../validation/resource-names.ts";
+import {
+  type Errors,
+  isSet,
+  validateOptionalEnum,
+  requirePositiveQuantity,
+  addInvalidErrors,
+} from "../validation/rules.ts";
 
 export type ClaimSpec = Decoded<api.PersistentVolumeClaimSpec>;
 

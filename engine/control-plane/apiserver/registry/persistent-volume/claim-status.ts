@@ -2,10 +2,10 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { labelKeyProblems } from "../../../../api/names.ts";
 import { wholeValue } from "../../../../api/quantity.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, notSupported, required } from "../field-error.ts";
-import { isNative, validateResourceValue } from "../resource-names.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, notSupported, required } from "../validation/field-error.ts";
+import { isNative, validateResourceValue } from "../validation/resource-names.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 
 type Claim = DecodedObject<api.PersistentVolumeClaim>;
 

@@ -2,12 +2,12 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { compareQuantities, quantityOf } from "../../../../api/quantity.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { type FieldError, forbidden, invalid } from "../field-error.ts";
-import { goValue } from "../go-struct.ts";
-import { lineDiff } from "../line-diff.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, forbidden, invalid } from "../validation/field-error.ts";
+import { goValue } from "../decoding/go-struct.ts";
+import { lineDiff } from "../validation/line-diff.ts";
 import { validateImmutable } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withField } from "../copy-on-write.ts";
 import { type ClaimSpec, validateClaimSpec } from "./claim-spec.ts";
 

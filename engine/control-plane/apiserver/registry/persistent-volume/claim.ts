@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/registry/core/persistentvolumeclaim/strategy.go, pkg/apis/core/validation ValidatePersistentVolumeClaim.
 import type * as api from "../../../../api/generated/types.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { roundAmounts } from "../resource-amounts.ts";
-import { type Errors, isSet } from "../rules.ts";
+import { roundAmounts } from "../validation/resource-amounts.ts";
+import { type Errors, isSet } from "../validation/rules.ts";
 import { withField, withParts } from "../copy-on-write.ts";
 import type { Cell, Strategy } from "../strategy.ts";
 import { accessModesCell } from "./access-modes.ts";

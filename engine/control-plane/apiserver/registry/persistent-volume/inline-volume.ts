@@ -1,9 +1,9 @@
 // Validates the inline volume spec of a VolumeAttachment.
 // Follows kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePersistentVolumeSpec.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, required } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, required } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 import { validateAccessModes } from "./claim-spec.ts";
 import { validateSources } from "./volume-spec.ts";
 

@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/registry/core/persistentvolume/strategy.go, pkg/apis/core/v1/defaults.go.
 import type * as api from "../../../../api/generated/types.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { roundAmounts } from "../resource-amounts.ts";
+import { roundAmounts } from "../validation/resource-amounts.ts";
 import { withDefaults, withField, withParts } from "../copy-on-write.ts";
 import type { Cell, Strategy } from "../strategy.ts";
 import { accessModesCell } from "./access-modes.ts";

@@ -2,9 +2,9 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { goJson } from "../../../../api/go/quote.ts";
 import { dnsLabelProblems, dnsSubdomainProblems } from "../../../../api/names.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, forbidden, notSupported, printed, required } from "../field-error.ts";
-import { sortMapByKey } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, forbidden, notSupported, printed, required } from "../validation/field-error.ts";
+import { sortMapByKey } from "../decoding/go-struct.ts";
 import { validateNodeSelector } from "../pod/affinity.ts";
 import { type LegacySource, secondSourceError, validateLegacySource } from "../pod/legacy-volumes.ts";
 import { validatePathNoBacksteps } from "../pod/paths.ts";
@@ -16,7 +16,7 @@ import {
   validateOptionalEnum,
   requirePositiveQuantity,
   addInvalidErrors,
-} from "../rules.ts";
+} from "../validation/rules.ts";
 import { validateAccessModes, validateClassName, volumeModes } from "./claim-spec.ts";
 import { validateAmount } from "./claim-status.ts";
 

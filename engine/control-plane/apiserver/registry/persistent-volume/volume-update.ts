@@ -1,12 +1,12 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePersistentVolumeUpdate.
 import type * as api from "../../../../api/generated/types.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, forbidden, invalid } from "../field-error.ts";
-import { goStruct, goValue } from "../go-struct.ts";
-import { lineDiff } from "../line-diff.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, forbidden, invalid } from "../validation/field-error.ts";
+import { goStruct, goValue } from "../decoding/go-struct.ts";
+import { lineDiff } from "../validation/line-diff.ts";
 import { validateImmutable } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withField } from "../copy-on-write.ts";
 import { sourceKeys, validateVolume } from "./volume-spec.ts";
 

@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/api/persistentvolume/util.go GetWarningsForPersistentVolume.
 import type * as api from "../../../../api/generated/types.ts";
-import type { DecodedObject } from "../decoded.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
 import { nodeTermWarnings } from "../pod/warnings.ts";
 import { classAnnotationWarnings } from "./claim-warnings.ts";
 import { MOUNT_OPTIONS } from "./volume-spec.ts";

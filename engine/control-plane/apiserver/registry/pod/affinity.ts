@@ -1,11 +1,11 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateAffinity.
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsLabelProblems, dnsSubdomainProblems, labelValueProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, invalid, required } from "../field-error.ts";
-import { validateLabelSelector } from "../label-selector.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, invalid, required } from "../validation/field-error.ts";
+import { validateLabelSelector } from "../validation/label-selector.ts";
 import { validateLabelName } from "../metadata.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { validateLabelKeys } from "./label-keys.ts";
 
 type Requirement = Decoded<api.NodeSelectorRequirement>;

@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateAzureDisk.
-import { notSupported, required } from "../field-error.ts";
-import { type Errors, validateOptionalEnum } from "../rules.ts";
+import { notSupported, required } from "../validation/field-error.ts";
+import { type Errors, validateOptionalEnum } from "../validation/rules.ts";
 
 type Source = Readonly<Record<string, unknown>>;
 

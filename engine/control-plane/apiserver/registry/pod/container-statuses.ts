@@ -2,9 +2,9 @@
 // validateContainerStatusAllocatedResourcesStatus; not modelled: extended resources that come from claims.
 import type * as api from "../../../../api/generated/types.ts";
 import { restartsAfterExit } from "../../../../api/restart-policy.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, forbidden, invalid, notSupported } from "../field-error.ts";
-import { type Errors, requireInRange, validateId } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, forbidden, invalid, notSupported } from "../validation/field-error.ts";
+import { type Errors, requireInRange, validateId } from "../validation/rules.ts";
 import type { Container, PodSpec } from "./scope.ts";
 
 type Status = Decoded<api.ContainerStatus>;

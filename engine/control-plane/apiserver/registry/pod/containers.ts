@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateContainers, validateInitContainers, validateContainerCommon.
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsLabelProblems, portNameProblems, portNumberProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, invalid, notSupported, required, tooMany } from "../field-error.ts";
-import { type Errors, isSet, requireOneOf, validateOptionalEnum, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, invalid, notSupported, required, tooMany } from "../validation/field-error.ts";
+import { type Errors, isSet, requireOneOf, validateOptionalEnum, addInvalidErrors } from "../validation/rules.ts";
 import { validateEnv, validateEnvFrom } from "./env.ts";
 import { validateVolumeDevices, validateVolumeMounts } from "./mounts.ts";
 import { protocols } from "./protocols.ts";

@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/apis/core/v1/defaults.go and conversion.go.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { roundAmounts } from "../resource-amounts.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { roundAmounts } from "../validation/resource-amounts.ts";
 import { mapShared, withDefaults, withField, withParts } from "../copy-on-write.ts";
 import { withoutGroup, withoutStopSignal } from "./disabled-fields.ts";
 import { defaultPodResources } from "./pod-resources.ts";

@@ -1,7 +1,7 @@
 // Silently drops the fields of disabled feature gates. Each function's comment names its gate.
 // Follows kubernetes v1.36 pkg/api/pod/util.go dropDisabledFields.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
+import type { Decoded } from "../decoding/decoded.ts";
 import { withField } from "../copy-on-write.ts";
 import type { Container, PodSpec } from "./scope.ts";
 

@@ -8,10 +8,10 @@ import {
   labelKeyProblems,
 } from "../../../../api/names.ts";
 import { canonicalQuantity } from "../../../../api/quantity.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, notSupported, required } from "../field-error.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, notSupported, required } from "../validation/field-error.ts";
 import { allowPrefix } from "../metadata.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 
 export function validateEnv(variables: readonly Decoded<api.EnvVar>[] | undefined, path: string, errors: Errors): void {
   for (const [index, variable] of (variables ?? []).entries()) {

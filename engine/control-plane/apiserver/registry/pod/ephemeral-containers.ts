@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateEphemeralContainers.
-import { duplicate, forbidden, invalid, notFound } from "../field-error.ts";
-import { isSet } from "../rules.ts";
+import { duplicate, forbidden, invalid, notFound } from "../validation/field-error.ts";
+import { isSet } from "../validation/rules.ts";
 import { validateContainer } from "./containers.ts";
 import type { EphemeralContainer, PodSpecScope } from "./scope.ts";
 

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateEphemeralVolumeSource.
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
-import { required } from "../field-error.ts";
+import { required } from "../validation/field-error.ts";
 import { validateClaimSpec } from "../persistent-volume/claim-spec.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 import { validateTemplateMetadata } from "../template-metadata.ts";
 import type { Volume } from "./scope.ts";
 

@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateNodeSelectorMutation, validateNodeAffinityMutation.
 import type * as api from "../../../../api/generated/types.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, printed } from "../field-error.ts";
-import { goStruct, sortMapByKey } from "../go-struct.ts";
-import type { Errors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, printed } from "../validation/field-error.ts";
+import { goStruct, sortMapByKey } from "../decoding/go-struct.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withField } from "../copy-on-write.ts";
 import type { PodSpec } from "./scope.ts";
 

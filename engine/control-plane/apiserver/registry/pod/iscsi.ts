@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateISCSIVolumeSource, validateISCSIPersistentVolumeSource.
-import { invalid, required } from "../field-error.ts";
-import { type Errors, requireInRange, isSet } from "../rules.ts";
+import { invalid, required } from "../validation/field-error.ts";
+import { type Errors, requireInRange, isSet } from "../validation/rules.ts";
 import type { VolumeSourceFields, VolumeSourceContext } from "./source-context.ts";
 
 /** The pattern of an iSCSI name, by prefix. Source: iscsiInitiatorIqnRegex and its siblings. */

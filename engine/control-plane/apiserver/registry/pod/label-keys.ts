@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateMatchLabelKeysAndMismatchLabelKeys and pkg/registry/core/pod/strategy.go.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, invalid } from "../field-error.ts";
-import type { LabelSelector } from "../label-selector.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, invalid } from "../validation/field-error.ts";
+import type { LabelSelector } from "../validation/label-selector.ts";
 import { validateLabelName } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { mapShared, withParts } from "../copy-on-write.ts";
 import type { PodSpec } from "./scope.ts";
 

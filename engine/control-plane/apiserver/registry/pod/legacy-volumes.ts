@@ -1,8 +1,8 @@
 // Validates the legacy in-tree volume sources of Pods and PersistentVolumes.
 // Follows kubernetes v1.36 pkg/apis/core/validation/validation.go.
 import { dnsLabelProblems } from "../../../../api/names.ts";
-import { type FieldError, forbidden, invalid, required } from "../field-error.ts";
-import { type Errors, requireInRange, addInvalidErrors } from "../rules.ts";
+import { type FieldError, forbidden, invalid, required } from "../validation/field-error.ts";
+import { type Errors, requireInRange, addInvalidErrors } from "../validation/rules.ts";
 import { validateDisk } from "./azure-disk.ts";
 import { validateIscsi } from "./iscsi.ts";
 import type { Volume } from "./scope.ts";

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateVolumeMounts, ValidateVolumeDevices.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, invalid, notFound, notSupported, required } from "../field-error.ts";
-import { type Errors, isSet } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, invalid, notFound, notSupported, required } from "../validation/field-error.ts";
+import { type Errors, isSet } from "../validation/rules.ts";
 import { validateLocalDescendingPath } from "./paths.ts";
 import type { Container, PodSpecScope } from "./scope.ts";
 

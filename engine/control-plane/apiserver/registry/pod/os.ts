@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateOS, validateWindows, validateLinux.
-import { forbidden, notSupported, required } from "../field-error.ts";
+import { forbidden, notSupported, required } from "../validation/field-error.ts";
 import { containersOf, type PodSpecScope } from "./scope.ts";
 
 /** Fields that a Windows Pod may not set, in upstream's order. */

@@ -2,7 +2,7 @@
 // Follows kubernetes v1.36 pkg/api/pod/warnings.go warningsForOverlappingVirtualPaths.
 import type * as api from "../../../../api/generated/types.ts";
 import { goQuote } from "../../../../api/go/quote.ts";
-import type { Decoded } from "../decoded.ts";
+import type { Decoded } from "../decoding/decoded.ts";
 import type { Volume } from "./scope.ts";
 
 type Items = readonly { readonly path?: string | undefined }[] | undefined;

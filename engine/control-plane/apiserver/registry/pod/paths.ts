@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateLocalDescendingPath and its neighbours.
-import { invalid } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import { invalid } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 
 export function validatePathNoBacksteps(path: string, field: string, errors: Errors): void {
   if (path.split("/").includes("..")) errors.push(invalid(field, path, "must not contain '..'"));

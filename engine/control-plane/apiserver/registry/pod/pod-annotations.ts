@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePodSpecificAnnotations, ValidatePodSpecificAnnotationUpdates.
-import type { Errors } from "../rules.ts";
-import { type FieldError, forbidden, invalid } from "../field-error.ts";
+import type { Errors } from "../validation/rules.ts";
+import { type FieldError, forbidden, invalid } from "../validation/field-error.ts";
 import { APPARMOR, SECCOMP_CONTAINER, SECCOMP_POD } from "./profile-annotations.ts";
 import type { Pod, PodSpec } from "./scope.ts";
 

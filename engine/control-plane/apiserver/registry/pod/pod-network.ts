@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validatePodDNSConfig, ValidateHostAliases.
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, required } from "../field-error.ts";
-import { validateIp } from "../ip-address.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, required } from "../validation/field-error.ts";
+import { validateIp } from "../validation/ip-address.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 import type { PodSpec } from "./scope.ts";
 
 /** Source: MaxDNSNameservers, MaxDNSSearchPaths, MaxDNSSearchListChars. */

@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/apis/core/v1/defaults.go defaultPodRequests and pkg/apis/core/validation/validation.go validatePodResources.
 import { containerSums, isPodLevel } from "../../../../api/pod-amounts.ts";
 import { compareQuantities, formatQuantity, quantityOf } from "../../../../api/quantity.ts";
-import { forbidden, invalid, notSupported } from "../field-error.ts";
-import { isHugePages, isOvercommitAllowed, validateResourceName } from "../resource-names.ts";
-import type { Errors } from "../rules.ts";
+import { forbidden, invalid, notSupported } from "../validation/field-error.ts";
+import { isHugePages, isOvercommitAllowed, validateResourceName } from "../validation/resource-names.ts";
+import type { Errors } from "../validation/rules.ts";
 import { type Requirements, validateRequirements } from "./resources.ts";
 import type { PodSpec, PodSpecScope } from "./scope.ts";
 

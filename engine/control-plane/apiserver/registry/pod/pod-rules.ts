@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePodCreate, validatePodMetadataAndSpec.
-import { type FieldError, forbidden } from "../field-error.ts";
+import { type FieldError, forbidden } from "../validation/field-error.ts";
 import { validateImagesOfPod } from "./containers.ts";
 import { isMirror, validatePodAnnotations } from "./pod-annotations.ts";
 import { validatePodSpec } from "./pod-spec.ts";

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePodSpec.
 import { dnsLabelProblems, dnsSubdomainProblems, labelKeyProblems } from "../../../../api/names.ts";
-import { duplicate, forbidden, invalid, notFound, required, tooLong } from "../field-error.ts";
+import { duplicate, forbidden, invalid, notFound, required, tooLong } from "../validation/field-error.ts";
 import { validateLabels } from "../metadata.ts";
-import { requireInRange, INT32_MAX, isSet, requireOneOf, addInvalidErrors } from "../rules.ts";
+import { requireInRange, INT32_MAX, isSet, requireOneOf, addInvalidErrors } from "../validation/rules.ts";
 import { validateAffinity } from "./affinity.ts";
 import { validateContainers, validateInitContainers } from "./containers.ts";
 import { validateEphemeralContainers } from "./ephemeral-containers.ts";

@@ -1,12 +1,12 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePodStatusUpdate; not modelled: claims for extended resources.
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems, labelKeyProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, type FieldError, forbidden, invalid, printed } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
-import { isIpv4, validateIp } from "../ip-address.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, type FieldError, forbidden, invalid, printed } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
+import { isIpv4, validateIp } from "../validation/ip-address.ts";
 import { validateImmutable } from "../metadata.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 import {
   type ContainerStatusUpdate,
   validateAllocated,

@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidatePodUpdate, ValidatePodEphemeralContainersUpdate.
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import { type FieldError, forbidden, invalid, required } from "../field-error.ts";
-import { goValue } from "../go-struct.ts";
-import { lineDiff } from "../line-diff.ts";
+import { type FieldError, forbidden, invalid, required } from "../validation/field-error.ts";
+import { goValue } from "../decoding/go-struct.ts";
+import { lineDiff } from "../validation/line-diff.ts";
 import { subdomainName, validateMetadata } from "../metadata.ts";
-import { type Errors, INT32_MAX } from "../rules.ts";
+import { type Errors, INT32_MAX } from "../validation/rules.ts";
 import { withField } from "../copy-on-write.ts";
 import { validateTolerations } from "./tolerations.ts";
 import { withoutGatedChanges } from "./gated-update.ts";

@@ -14,7 +14,7 @@ import { validateEphemeralUpdate, validatePodUpdate } from "./pod-update.ts";
 import { prepareResize, validateResize } from "./resize.ts";
 import type { Pod, PodSpec } from "./scope.ts";
 import { withPreservedStatusFields, withSyncedPodIps } from "./prepare-status.ts";
-import { podNameWarnings } from "../dns-warning.ts";
+import { podNameWarnings } from "../validation/dns-warning.ts";
 import { podWarnings } from "./warnings.ts";
 
 export const pods: Strategy<Pod> = kindStrategy<Pod>({

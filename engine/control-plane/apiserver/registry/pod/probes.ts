@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateProbe, validateHandler, validateLifecycle.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, invalid, notSupported, required } from "../field-error.ts";
-import { type Errors, isSet, requireNonNegative, validatePortNumberOrName } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, invalid, notSupported, required } from "../validation/field-error.ts";
+import { type Errors, isSet, requireNonNegative, validatePortNumberOrName } from "../validation/rules.ts";
 import type { Container, PodSpecScope } from "./scope.ts";
 
 type Probe = Decoded<api.Probe>;

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateSeccompAnnotationsAndFields, validateAppArmorAnnotationsAndFieldsMatchOnCreate.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 import { containersOf, type PodSpec } from "./scope.ts";
 
 export const SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod";

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateProjectionSources; not modelled: ClusterTrustBundles and pod certificates, which are off.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, invalid, required } from "../field-error.ts";
-import { type Errors, isSet, requireNonEmpty } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, invalid, required } from "../validation/field-error.ts";
+import { type Errors, isSet, requireNonEmpty } from "../validation/rules.ts";
 import { validateLocalNonReservedPath } from "./paths.ts";
 import { validateDownwardFile, validateKeyToPath, validateMode } from "./volume-sources.ts";
 

@@ -3,9 +3,9 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { qosClassOf } from "../../../../api/pod.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import { type FieldError, forbidden, invalid } from "../field-error.ts";
+import { type FieldError, forbidden, invalid } from "../validation/field-error.ts";
 import { subdomainName, validateMetadata } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withField } from "../copy-on-write.ts";
 import { isMirror } from "./pod-annotations.ts";
 import { validatePodBody } from "./pod-rules.ts";

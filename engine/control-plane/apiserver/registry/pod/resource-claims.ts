@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validatePodResourceClaims.
 import { dnsLabelProblems, dnsSubdomainProblems } from "../../../../api/names.ts";
-import { duplicate, forbidden, invalid, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
-import { addInvalidErrors } from "../rules.ts";
+import { duplicate, forbidden, invalid, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
+import { addInvalidErrors } from "../validation/rules.ts";
 import type { PodSpecScope } from "./scope.ts";
 
 /** Validates `spec.resourceClaims`, which declares the claims that containers can refer to. */

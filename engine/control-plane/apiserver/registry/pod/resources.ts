@@ -2,15 +2,15 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsLabelProblems } from "../../../../api/names.ts";
 import { compareQuantities, quantityOf, wholeValue } from "../../../../api/quantity.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, forbidden, invalid, notFound, required } from "../field-error.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, forbidden, invalid, notFound, required } from "../validation/field-error.ts";
 import {
   isHugePages,
   isOvercommitAllowed,
   validateContainerResourceName,
   validateResourceValue,
-} from "../resource-names.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+} from "../validation/resource-names.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import type { PodSpecScope } from "./scope.ts";
 
 export type Requirements = Decoded<api.ResourceRequirements>;

@@ -1,6 +1,6 @@
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import type { Errors } from "../rules.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import type { Errors } from "../validation/rules.ts";
 
 export type Pod = DecodedObject<api.Pod>;
 export type PodSpec = Decoded<api.PodSpec>;

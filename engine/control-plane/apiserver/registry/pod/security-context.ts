@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateSecurityContext, validatePodSpecSecurityContext.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, forbidden, invalid, notSupported, required, tooLong } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
-import { type Errors, isSet, validateOptionalEnum, validateId } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, forbidden, invalid, notSupported, required, tooLong } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
+import { type Errors, isSet, validateOptionalEnum, validateId } from "../validation/rules.ts";
 import { containersOf, type PodSpecScope } from "./scope.ts";
 import { validateLocalDescendingPath } from "./paths.ts";
 import { validateWindows } from "./windows-options.ts";

@@ -1,4 +1,4 @@
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 
 /** The fields of a volume's source. */
 export type VolumeSourceFields = Readonly<Record<string, unknown>>;

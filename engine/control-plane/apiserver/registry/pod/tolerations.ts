@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateTolerations, validateTaintEffect.
 import type * as api from "../../../../api/generated/types.ts";
 import { labelValueProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, notSupported, required } from "../field-error.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, notSupported, required } from "../validation/field-error.ts";
 import { validateLabelName } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 
 export function validateTolerations(
   tolerations: readonly Decoded<api.Toleration>[],

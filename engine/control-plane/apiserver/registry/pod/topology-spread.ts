@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go validateTopologySpreadConstraints.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, invalid, notSupported, required } from "../field-error.ts";
-import { validateLabelSelector } from "../label-selector.ts";
-import type { Errors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, invalid, notSupported, required } from "../validation/field-error.ts";
+import { validateLabelSelector } from "../validation/label-selector.ts";
+import type { Errors } from "../validation/rules.ts";
 import { validateLabelKeys } from "./label-keys.ts";
 
 type Constraint = Decoded<api.TopologySpreadConstraint>;

@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/core/v1/defaults.go: volumes.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
+import type { Decoded } from "../decoding/decoded.ts";
 import { defaultClaimSpec } from "../persistent-volume/claim-defaults.ts";
 import { mapShared, withDefaults, withField, withParts } from "../copy-on-write.ts";
 import { withoutCertificates } from "./disabled-fields.ts";

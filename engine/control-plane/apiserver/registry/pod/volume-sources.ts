@@ -2,9 +2,9 @@
 // Follows kubernetes v1.36 pkg/apis/core/validation/validation.go.
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, notSupported, required, tooLong } from "../field-error.ts";
-import { type Errors, isSet, requireNonEmpty, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, notSupported, required, tooLong } from "../validation/field-error.ts";
+import { type Errors, isSet, requireNonEmpty, addInvalidErrors } from "../validation/rules.ts";
 import { validateFieldRef, validateResourceFieldRef, volumeFields } from "./env.ts";
 import { validateLocalNonReservedPath, validatePathNoBacksteps } from "./paths.ts";
 

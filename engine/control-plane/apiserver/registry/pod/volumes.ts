@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateVolumes, validateVolumeSource.
 import { dnsLabelProblems } from "../../../../api/names.ts";
-import { duplicate, forbidden, invalid, required } from "../field-error.ts";
-import { type Errors, isNegative, isSet, requireNonEmpty, addInvalidErrors } from "../rules.ts";
+import { duplicate, forbidden, invalid, required } from "../validation/field-error.ts";
+import { type Errors, isNegative, isSet, requireNonEmpty, addInvalidErrors } from "../validation/rules.ts";
 import { validatePullPolicy } from "./containers.ts";
 import { validateEphemeral } from "./ephemeral-volume.ts";
 import { validateLocalDescendingPath } from "./paths.ts";

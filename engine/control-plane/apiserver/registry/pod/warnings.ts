@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/api/pod/warnings.go; not modelled: warnings of the node's own version skew.
 import type { ObjectMeta } from "../../../../api/object.ts";
 import { labelValueProblems } from "../../../../api/names.ts";
-import { ipWarnings } from "../ip-warnings.ts";
-import { nodeLabelDeprecation } from "../node-labels.ts";
+import { ipWarnings } from "../validation/ip-warnings.ts";
+import { nodeLabelDeprecation } from "../validation/node-labels.ts";
 import { isFractionalText } from "../../../../api/quantity.ts";
 import { containerWarnings } from "./container-warnings.ts";
 import { portWarnings } from "./port-warnings.ts";

@@ -2,9 +2,9 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
 import { utf8 } from "../../../../foundations/formats/encoding/utf8.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid } from "../field-error.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid } from "../validation/field-error.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { containersOf, type PodSpecScope } from "./scope.ts";
 
 type Options = Decoded<api.WindowsSecurityContextOptions>;

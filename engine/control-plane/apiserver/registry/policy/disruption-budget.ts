@@ -2,12 +2,12 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { pathRule } from "../before-create.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, notSupported } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, notSupported } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { validateLabelSelector } from "../label-selector.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import { validateLabelSelector } from "../validation/label-selector.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 import type { Strategy } from "../strategy.ts";
 import { validateAtMost100Percent, validateIntOrPercent } from "../workload/int-or-percent.ts";
 

@@ -3,13 +3,13 @@ import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems, pathSegmentProblems } from "../../../../api/names.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, notSupported, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, notSupported, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { validateLabelSelector } from "../label-selector.ts";
+import { validateLabelSelector } from "../validation/label-selector.ts";
 import { allowPrefix, type NameRule } from "../metadata.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 import { mapShared, withDefaults, withParts, withPlainDefaults } from "../copy-on-write.ts";
 import type { Cell, Strategy } from "../strategy.ts";
 

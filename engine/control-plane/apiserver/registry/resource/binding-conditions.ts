@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/apis/resource/validation/validation.go validateDeviceBindingParameters.
-import { duplicate, invalid } from "../field-error.ts";
+import { duplicate, invalid } from "../validation/field-error.ts";
 import { validateLabelName } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { validateList } from "./lists.ts";
 
 /** Source: BindingConditionsMaxSize, BindingFailureConditionsMaxSize. */

@@ -2,14 +2,22 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { byteLength } from "../../../../api/names.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import { validateConditions } from "../conditions.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, forbidden, invalid, notSupported, required, tooLong, tooMany } from "../field-error.ts";
-import { validateInterfaceAddress } from "../ip-address.ts";
+import { validateConditions } from "../validation/conditions.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import {
+  type FieldError,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  tooLong,
+  tooMany,
+} from "../validation/field-error.ts";
+import { validateInterfaceAddress } from "../validation/ip-address.ts";
 import { validateImmutable } from "../metadata.ts";
 import { validateNodeSelector } from "../pod/affinity.ts";
 import { validateDriverName } from "../pod/volume-sources.ts";
-import { type Errors, requireNonEmpty } from "../rules.ts";
+import { type Errors, requireNonEmpty } from "../validation/rules.ts";
 import { validateBindingConditions } from "./binding-conditions.ts";
 import { validateOpaque, validateRaw, validateToleration } from "./configuration.ts";
 import { CONFIG_MAX, REQUESTS_MAX, requestNames, validateReference, validateReferences } from "./device-claim.ts";

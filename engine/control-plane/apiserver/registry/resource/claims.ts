@@ -2,12 +2,12 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { invalid } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { invalid } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { kindStrategy, STATUS_RESET_METADATA } from "../kind-strategy.ts";
-import { isExtended } from "../resource-names.ts";
-import type { Errors } from "../rules.ts";
+import { isExtended } from "../validation/resource-names.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import { validateTemplateMetadata } from "../template-metadata.ts";

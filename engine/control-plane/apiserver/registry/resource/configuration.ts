@@ -3,11 +3,11 @@ import type * as api from "../../../../api/generated/types.ts";
 import { byteLength, labelValueProblems } from "../../../../api/names.ts";
 import { cel } from "../../cel/cel.ts";
 import { dyn, type CelShape } from "../../cel/shape.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, notSupported, required, tooLong } from "../field-error.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, notSupported, required, tooLong } from "../validation/field-error.ts";
 import { validateLabelName } from "../metadata.ts";
 import { validateDriverName } from "../pod/volume-sources.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { validateList } from "./lists.ts";
 
 /** Source: DeviceSelectorsMaxSize, CELSelectorExpressionMaxLength, OpaqueParametersMaxLength. */

@@ -1,9 +1,9 @@
 // After kubernetes v1.36 pkg/apis/resource/validation/validation.go validateDeviceClaim and pkg/apis/resource/v1/defaults.go.
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { invalid, notSupported, required } from "../field-error.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { invalid, notSupported, required } from "../validation/field-error.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { mapShared, withParts, withPlainDefaults } from "../copy-on-write.ts";
 import { validateOpaque, validateSelectors, validateToleration } from "./configuration.ts";
 import { validateList } from "./lists.ts";

@@ -2,11 +2,11 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { byteLength, dnsSubdomainProblems } from "../../../../api/names.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import type { Decoded } from "../decoded.ts";
-import { forbidden, invalid, required, tooLong } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { forbidden, invalid, required, tooLong } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { validateNodeSelector } from "../pod/affinity.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { validateBindingConditions } from "./binding-conditions.ts";
 import { validateTaint } from "./configuration.ts";
 import { validateList, validateMap } from "./lists.ts";

@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/resource/validation/validation.go: validateSlice, validateSet, validateMap.
-import { duplicate, tooMany } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import { duplicate, tooMany } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 
 interface ListRules<Item> {
   readonly path: string;

@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/apis/resource/validation/validation.go and apimachinery/pkg/api/validate/content/identifier.go: the names of device requests.
 import { dnsLabelProblems, dnsSubdomainProblems, regexProblem } from "../../../../api/names.ts";
-import { invalid, required, tooLong } from "../field-error.ts";
+import { invalid, required, tooLong } from "../validation/field-error.ts";
 import { validateDriverName } from "../pod/volume-sources.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 
 /** Source: PoolNameMaxLength, DeviceMaxIDLength. */
 const POOL_MAX = 253;

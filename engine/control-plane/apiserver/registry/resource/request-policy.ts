@@ -8,9 +8,9 @@ import {
   ZERO_QUANTITY,
   wholeValue,
 } from "../../../../api/quantity.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, forbidden, invalid, required, tooMany } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, forbidden, invalid, required, tooMany } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 
 type Capacity = Decoded<api.DeviceCapacity>;
 type Range = Decoded<api.CapacityRequestPolicyRange>;

@@ -2,13 +2,13 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, required } from "../field-error.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, required } from "../validation/field-error.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { validateImmutable } from "../metadata.ts";
 import { validateNodeSelector } from "../pod/affinity.ts";
 import { validateDriverName } from "../pod/volume-sources.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import { mapShared, withDefaults, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import { type Device, validateCounterSet, validateDevice } from "./devices.ts";

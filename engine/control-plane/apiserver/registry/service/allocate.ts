@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/registry/core/service/storage/{storage,alloc}.go; not modelled: dual stack.
-import { invalid } from "../field-error.ts";
+import { invalid } from "../validation/field-error.ts";
 import { mapShared, withField } from "../copy-on-write.ts";
 import type { Allocated, Supply } from "../strategy.ts";
 import { withFamilies } from "./families.ts";

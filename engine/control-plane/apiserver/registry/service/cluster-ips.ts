@@ -1,7 +1,7 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateServiceClusterIPsRelatedFields.
-import { duplicate, invalid, notSupported, required } from "../field-error.ts";
-import { isIpv4, validateIp } from "../ip-address.ts";
-import { type Errors, isSet } from "../rules.ts";
+import { duplicate, invalid, notSupported, required } from "../validation/field-error.ts";
+import { isIpv4, validateIp } from "../validation/ip-address.ts";
+import { type Errors, isSet } from "../validation/rules.ts";
 import { isHeadless, type ServiceSpec } from "./scope.ts";
 
 const IPS = "spec.clusterIPs";

@@ -1,5 +1,5 @@
 // After kubernetes v1.36 pkg/apis/core/v1/defaults.go SetDefaults_Service.
-import { isSet } from "../rules.ts";
+import { isSet } from "../validation/rules.ts";
 import { mapShared, withDefaults, withField, withParts } from "../copy-on-write.ts";
 import { isExternallyAccessible, needsClusterIp, type Service, type ServicePort, type ServiceSpec } from "./scope.ts";
 

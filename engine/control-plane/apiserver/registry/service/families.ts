@@ -1,8 +1,8 @@
 // After kubernetes v1.36 pkg/registry/core/service/storage/alloc.go initIPFamilyFields, for a cluster that has IPv4 only.
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import { invalid } from "../field-error.ts";
-import { isIpv4 } from "../ip-address.ts";
-import type { Errors } from "../rules.ts";
+import { invalid } from "../validation/field-error.ts";
+import { isIpv4 } from "../validation/ip-address.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withField } from "../copy-on-write.ts";
 import { validateClusterIps } from "./cluster-ips.ts";
 import { needsClusterIp, type ServiceSpec } from "./scope.ts";

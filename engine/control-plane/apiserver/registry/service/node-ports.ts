@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/registry/core/service/storage/alloc.go initNodePorts, updateNodePorts, allocHealthCheckNodePort.
-import { invalid } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import { invalid } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 import type { Supply } from "../strategy.ts";
 import { mayHaveNodePorts, needsHealthCheck, needsNodePorts, type ServicePort, type ServiceSpec } from "./scope.ts";
 

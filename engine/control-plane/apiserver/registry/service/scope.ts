@@ -1,6 +1,6 @@
 // Service types, and predicates for the features that each `spec.type` uses.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
 
 export type Service = DecodedObject<api.Service>;
 export type ServiceSpec = Decoded<api.ServiceSpec>;

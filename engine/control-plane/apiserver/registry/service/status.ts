@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateServiceStatusUpdate, ValidateLoadBalancerStatus.
 import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
-import type { Decoded } from "../decoded.ts";
-import { type FieldError, forbidden, invalid, notSupported, required } from "../field-error.ts";
-import { isIp, validateIp } from "../ip-address.ts";
-import { type Errors, isSet, addInvalidErrors } from "../rules.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { type FieldError, forbidden, invalid, notSupported, required } from "../validation/field-error.ts";
+import { isIp, validateIp } from "../validation/ip-address.ts";
+import { type Errors, isSet, addInvalidErrors } from "../validation/rules.ts";
 import type { Service } from "./scope.ts";
 
 export function validateServiceStatus({ spec, status }: Service, old: Service): readonly FieldError[] {

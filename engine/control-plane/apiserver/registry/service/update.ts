@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateServiceUpdate.
-import { type FieldError, forbidden, invalid } from "../field-error.ts";
-import type { Errors } from "../rules.ts";
+import { type FieldError, forbidden, invalid } from "../validation/field-error.ts";
+import type { Errors } from "../validation/rules.ts";
 import { isHeadless, needsHealthCheck, type Service, type ServiceSpec } from "./scope.ts";
 import { validateLoadBalancerClass, validateService } from "./validate.ts";
 

@@ -1,11 +1,11 @@
 // After kubernetes v1.36 pkg/apis/core/validation/validation.go ValidateService.
 import { dnsLabelProblems, dnsSubdomainProblems, labelKeyProblems, portNumberProblems } from "../../../../api/names.ts";
-import { duplicate, type FieldError, forbidden, invalid, notSupported, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
-import { validateCidr, validateIp, validateNonSpecialIp } from "../ip-address.ts";
+import { duplicate, type FieldError, forbidden, invalid, notSupported, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
+import { validateCidr, validateIp, validateNonSpecialIp } from "../validation/ip-address.ts";
 import { validateLabels } from "../metadata.ts";
 import { protocols } from "../pod/protocols.ts";
-import { type Errors, isSet, requireOneOf, validatePortNumberOrName, addInvalidErrors } from "../rules.ts";
+import { type Errors, isSet, requireOneOf, validatePortNumberOrName, addInvalidErrors } from "../validation/rules.ts";
 import { validateClusterIps } from "./cluster-ips.ts";
 import {
   isExternallyAccessible,

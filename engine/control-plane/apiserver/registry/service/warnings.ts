@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/api/service/warnings.go.
-import { cidrWarnings, ipWarnings } from "../ip-warnings.ts";
-import { isSet } from "../rules.ts";
+import { cidrWarnings, ipWarnings } from "../validation/ip-warnings.ts";
+import { isSet } from "../validation/rules.ts";
 import { isHeadless, type Service, type ServiceSpec } from "./scope.ts";
 
 const HINTS = "service.kubernetes.io/topology-aware-hints";

@@ -2,11 +2,11 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { age, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { duplicate, type FieldError, invalid, notSupported } from "../field-error.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { duplicate, type FieldError, invalid, notSupported } from "../validation/field-error.ts";
 import { kindStrategy, withGeneration } from "../kind-strategy.ts";
 import { validateImmutable } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withDefaults, withField } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 

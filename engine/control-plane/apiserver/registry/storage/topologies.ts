@@ -1,10 +1,10 @@
 // After kubernetes v1.36 pkg/apis/storage/validation/validation.go validateAllowedTopologies and core ValidateTopologySelectorTerm.
 import type * as api from "../../../../api/generated/types.ts";
 import { isEqual } from "../../../../api/semantic-equal.ts";
-import type { Decoded } from "../decoded.ts";
-import { duplicate, required } from "../field-error.ts";
+import type { Decoded } from "../decoding/decoded.ts";
+import { duplicate, required } from "../validation/field-error.ts";
 import { validateLabelName } from "../metadata.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 
 type Term = Decoded<api.TopologySelectorTerm>;
 

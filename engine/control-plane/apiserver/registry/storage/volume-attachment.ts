@@ -3,13 +3,13 @@ import type * as api from "../../../../api/generated/types.ts";
 import { dnsSubdomainProblems } from "../../../../api/names.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { age, nameOf } from "../cells.ts";
-import type { DecodedObject } from "../decoded.ts";
-import { type FieldError, forbidden, invalid, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, forbidden, invalid, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { kindStrategy, STATUS_RESET_METADATA } from "../kind-strategy.ts";
 import { validateInlineVolume } from "../persistent-volume/inline-volume.ts";
 import { validateDriverName } from "../pod/volume-sources.ts";
-import { type Errors, addInvalidErrors } from "../rules.ts";
+import { type Errors, addInvalidErrors } from "../validation/rules.ts";
 import type { Strategy } from "../strategy.ts";
 
 type Attachment = DecodedObject<api.VolumeAttachment>;

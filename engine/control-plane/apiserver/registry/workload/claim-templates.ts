@@ -1,11 +1,11 @@
 // After kubernetes v1.36 pkg/apis/apps/validation/validation.go volumesToAddForTemplates, validateVolumeClaimTemplates.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded } from "../decoded.ts";
+import type { Decoded } from "../decoding/decoded.ts";
 import { defaultClaimSpec } from "../persistent-volume/claim-defaults.ts";
 import { validateClaimSpec } from "../persistent-volume/claim-spec.ts";
 import { claimSpecWarnings } from "../persistent-volume/claim-warnings.ts";
 import type { Template } from "../pod/scope.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { withDefaults, withField, withParts } from "../copy-on-write.ts";
 
 type Spec = Decoded<api.StatefulSetSpec>;

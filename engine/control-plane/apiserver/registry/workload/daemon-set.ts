@@ -2,14 +2,14 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
 import { age, labelsText, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, invalid, notSupported, required } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, invalid, notSupported, required } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { kindStrategy } from "../kind-strategy.ts";
-import { isConvertible, isEmptySelector, validateLabelSelector } from "../label-selector.ts";
+import { isConvertible, isEmptySelector, validateLabelSelector } from "../validation/label-selector.ts";
 import { defaultTemplate } from "../pod/defaults.ts";
 import { templateWarnings } from "../pod/warnings.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 import { withDefaults, withField, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import {

@@ -1,13 +1,13 @@
 // After kubernetes v1.36 pkg/registry/apps/deployment/strategy.go, pkg/apis/apps/v1/defaults.go, pkg/apis/apps/validation/validation.go.
 import type * as api from "../../../../api/generated/types.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, forbidden, invalid, notSupported } from "../field-error.ts";
-import { goStruct } from "../go-struct.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, forbidden, invalid, notSupported } from "../validation/field-error.ts";
+import { goStruct } from "../decoding/go-struct.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { defaultTemplate } from "../pod/defaults.ts";
-import { workloadNameWarnings } from "../dns-warning.ts";
+import { workloadNameWarnings } from "../validation/dns-warning.ts";
 import { templateWarnings } from "../pod/warnings.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 import { withDefaults, withField, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import { isZero, validateAtMost100Percent, validateIntOrPercent } from "./int-or-percent.ts";

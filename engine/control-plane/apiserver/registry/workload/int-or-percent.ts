@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/apps/validation/validation.go ValidatePositiveIntOrPercent, IsNotMoreThan100Percent, getIntOrPercentValue.
-import { invalid } from "../field-error.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import { invalid } from "../validation/field-error.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 
 const percentText = /^[0-9]+%$/;
 const numberText = /^[-+]?[0-9]+$/;

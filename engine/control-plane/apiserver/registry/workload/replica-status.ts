@@ -1,6 +1,6 @@
 // After kubernetes v1.36 pkg/apis/apps/validation/validation.go Validate*StatusUpdate and core ValidateReplicationControllerStatusUpdate.
-import { type FieldError, invalid } from "../field-error.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import { type FieldError, invalid } from "../validation/field-error.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 
 type Status = Readonly<Record<string, unknown>>;
 

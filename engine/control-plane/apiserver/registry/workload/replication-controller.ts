@@ -2,13 +2,13 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { matchesLabels, selectorOfLabels } from "../../../../api/selectors/label-selector.ts";
 import { age, labelsText, nameOf } from "../cells.ts";
-import type { Decoded, DecodedObject } from "../decoded.ts";
-import { type FieldError, required } from "../field-error.ts";
+import type { Decoded, DecodedObject } from "../decoding/decoded.ts";
+import { type FieldError, required } from "../validation/field-error.ts";
 import { kindStrategy } from "../kind-strategy.ts";
 import { defaultTemplate } from "../pod/defaults.ts";
-import { workloadNameWarnings } from "../dns-warning.ts";
+import { workloadNameWarnings } from "../validation/dns-warning.ts";
 import { templateWarnings } from "../pod/warnings.ts";
-import { type Errors, requireNonNegative } from "../rules.ts";
+import { type Errors, requireNonNegative } from "../validation/rules.ts";
 import { withDefaults, withField, withParts } from "../copy-on-write.ts";
 import type { Strategy } from "../strategy.ts";
 import { selectorMismatchError, validateRunsForever, validateTemplate } from "../template.ts";

@@ -2,11 +2,11 @@
 import type * as api from "../../../../api/generated/types.ts";
 import { formatSelector, selectorOfObject } from "../../../../api/selectors/label-selector.ts";
 import { isSemanticallyEqual } from "../../../../api/semantic-equal.ts";
-import { invalid } from "../field-error.ts";
+import { invalid } from "../validation/field-error.ts";
 import { orNone } from "../cells.ts";
-import { isConvertible, type LabelSelector } from "../label-selector.ts";
+import { isConvertible, type LabelSelector } from "../validation/label-selector.ts";
 import type { Template } from "../pod/scope.ts";
-import type { Errors } from "../rules.ts";
+import type { Errors } from "../validation/rules.ts";
 import { printSelector, validateWorkloadSelector, validateWorkloadTemplate } from "../template.ts";
 
 /** The cells CONTAINERS and IMAGES. */

@@ -1,0 +1,33 @@
+import { CUSTOM, type Lab, labOf, words } from "@workbook/labs";
+import { customLabOf, customLabs, customQuizOf, customQuizzes } from "../custom-labs/loaded-labs.ts";
+import { generatedLabOf, problemWithCode } from "./generated-labs.ts";
+import { InvalidInput, type InputLocation } from "../invalid.ts";
+import { closestMatch } from "./closest-match.ts";
+import { cliText } from "../text.ts";
+
+/** Returns the lab with this id. If there is none, throws an error that suggests a similar id. */
+export function labNamed(id: string, location?: InputLocation): Lab {
+  const lab = labOf(id) ?? customLabOf(id)?.lab ?? generatedLabOf(id)?.lab;
+  if (lab !== undefined) return lab;
+  if (customQuizOf(id) !== undefined) throw new InvalidInput(cliText.quizOnlyInFile({ id }), location);
+  const problem = problemWithCode(id);
+  if (problem !== undefined) throw new InvalidInput(problem, location);
+  if (id.startsWith(`${CUSTOM}/`) && customLabs().length + customQuizzes().length === 0)
+    throw new InvalidInput(cliText.needsLabs({ id }), location);
+  const ids = [
+    ...Object.keys(words.labs),
+    ...customLabs().map((custom) => custom.lab.id),
+    ...customQuizzes().map(({ quiz }) => quiz.chapter),
+  ];
+  const meant = closestMatch(id, ids);
+  throw new InvalidInput(
+    meant === undefined ? cliText.unknownLab({ id }) : cliText.misspeltLab({ id, meant }),
+    location,
+  );
+}
+
+/** Resolves `--lab`, which may be repeated and may list several ids with commas. */
+export function labsNamed(values: readonly string[] | undefined): readonly Lab[] {
+  const ids = (values ?? []).flatMap((ids) => ids.split(",")).map((id) => id.trim());
+  return ids.filter((id) => id !== "").map((id) => labNamed(id));
+}

@@ -1,0 +1,29 @@
+import { labClusterText } from "../../../text/lab-cluster.ts";
+import { nodeText } from "../../kit/parts.tsx";
+import { sentence } from "../../kit/stage.tsx";
+import type { Holder, Pool, Slot } from "./reader.ts";
+
+export function slotText({ state }: Slot): string {
+  if (state === "held" || state === "unknown") return "";
+  return state === "free" ? labClusterText.free() : labClusterText[`slot.${state}`]();
+}
+
+export function holderText({ state, isCordoned, isSpare, isRepaired }: Holder, { of }: Pool): string {
+  if (state === "waits") return of === "pod-cidrs" ? labClusterText["holder.waitsForBlock"]() : labClusterText.noIp();
+  if (state === "starting" || state === "missing") return labClusterText[`pod.${state}`]();
+  if (state === "outside") return labClusterText["holder.outside"]();
+  if (state === "silent") return labClusterText.noReply();
+  // It holds an address. That it is cordoned tells more than that it is spare.
+  if (isCordoned) return nodeText("cordoned");
+  if (isSpare) return labClusterText.stillHolds();
+  return isRepaired && of === "load-balancers" ? labClusterText.replies() : "";
+}
+
+export function describe(state: Pool): readonly string[] {
+  return [
+    `${labClusterText[`pool.${state.of}`]({ range: state.range })}.`,
+    ...state.holders.map((holder) => sentence(holder.name, holder.address, holderText(holder, state), holder.note)),
+    ...state.slots.filter((slot) => slotText(slot) !== "").map((slot) => sentence(slot.address, slotText(slot))),
+    ...state.backends.flatMap(({ name, excludedBy }) => (excludedBy === undefined ? [] : sentence(name, excludedBy))),
+  ];
+}

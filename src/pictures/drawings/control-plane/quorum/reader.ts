@@ -1,0 +1,83 @@
+// The members of etcd, and a write that needs the votes of a majority.
+import { advance, exec, inject, majorityOf, viewFacts, type World } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
+import type { Reader } from "../../contract.ts";
+import { outputOf, worldAfter } from "../../reading/commands.ts";
+import { type Film, filmReader, type Judged, type Look } from "../../reading/film.ts";
+
+export interface Quorum extends Judged {
+  readonly members: readonly Member[];
+  readonly votes: number;
+  readonly voters: number;
+  /** The learner is asked for the failures that etcd tolerates, so this appears only after a check. */
+  readonly needed: number | undefined;
+  readonly isWritten: boolean;
+}
+
+export interface Member {
+  /** One that never started has only its address. */
+  readonly name: string;
+  readonly state: "up" | "off" | "unstarted" | "removed" | "notJoined";
+  readonly isLeader: boolean;
+  readonly isVoter: boolean;
+  readonly willBeOff: boolean;
+}
+
+const STATE_ORDER: readonly Member["state"][] = ["up", "off", "unstarted", "removed", "notJoined"];
+/** Long enough for an election. */
+const RECOVERY_MILLIS = 5000;
+
+export const quorumReader: Reader<"quorum", Film<Quorum>> = filmReader<"quorum", Quorum>({
+  stateOf: quorumOf,
+  isCostly: true,
+  measures: ({ voters }) => [{ kind: "quorum", count: majorityOf(voters), total: voters }],
+});
+
+function quorumOf({ world, hasSeen }: Look, { switchedOff, joining }: PictureOptions["quorum"]): Quorum {
+  const running = viewFacts.etcd(world).members;
+  const rows = rosterOf(world);
+  const listed = rows.map(([, status, name = "", peer = "", , isLearner]): Member => {
+    const found = running.find((member) => member.name === name);
+    const state = found?.state === "running" ? "up" : "off";
+    return {
+      name: name || peer.replaceAll(/^.*\/\/|:\d+$/g, ""),
+      state: status === "unstarted" ? "unstarted" : state,
+      isLeader: state === "up" && found?.role === "leader",
+      isVoter: isLearner !== "true",
+      willBeOff: name === switchedOff,
+    };
+  });
+  const wanted = new Set([...running.map(({ name }) => name), ...(joining === undefined ? [] : [joining])]);
+  const missing = [...wanted]
+    .filter((name) => rows.length > 0 && !listed.some((member) => member.name === name))
+    .map((name): Member => {
+      const state = name === joining ? "notJoined" : "removed";
+      return { name, state, isLeader: false, isVoter: false, willBeOff: false };
+    });
+  const rank = ({ state, name }: Member): string => `${STATE_ORDER.indexOf(state)} ${name}`;
+  const members = [...listed, ...missing].toSorted((a, b) => rank(a).localeCompare(rank(b)));
+  const voters = members.filter(({ isVoter }) => isVoter);
+  const isWritten = exec(worldAfter(world), "etcdctl put picture 1").exitCode === 0;
+  return {
+    members,
+    votes: voters.filter(({ state }) => state === "up").length,
+    voters: voters.length,
+    needed: !isWritten || hasSeen([{ command: /\bmember list\b/ }]) ? majorityOf(voters.length) : undefined,
+    isWritten,
+    isGood: isWritten && missing.length === 0 && voters.every(({ state }) => state !== "unstarted"),
+  };
+}
+
+/** Without a quorum, etcd does not list its members. The stopped ones are then restarted in a copy of the world. */
+function rosterOf(world: World): readonly (readonly string[])[] {
+  const stopped = viewFacts.etcd(world).members.filter(({ state }) => state === "stopped");
+  const restarted = stopped.reduce(
+    (before, { address }) => inject(before, { kind: "restart", process: address }),
+    world,
+  );
+  const whole = stopped.length === 0 ? world : advance(restarted, { for: RECOVERY_MILLIS });
+  return outputOf(whole, "etcdctl member list")
+    .split("\n")
+    .filter(Boolean)
+    .map((line) => line.split(", "));
+}

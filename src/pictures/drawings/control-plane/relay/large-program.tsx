@@ -1,0 +1,135 @@
+// A component of the large drawing, with the number of its step and a power switch.
+import type { ReactNode } from "react";
+import { gatesText } from "../../../text/gates.ts";
+import type { Point } from "../../../views/geometry.ts";
+import { Icon } from "../../security/gates/marks.tsx";
+import { pressable } from "../../kit/pressable.ts";
+import { placeAt } from "../../kit/shapes.tsx";
+import type { Moment } from "./change.tsx";
+import type { Station } from "./layout.ts";
+import type { Component } from "./reader.ts";
+import { type Status, statusOf } from "./status.ts";
+
+const STEPS: Readonly<Record<Component, number>> = {
+  "kube-apiserver": 1,
+  etcd: 2,
+  "kube-controller-manager": 3,
+  "kube-scheduler": 4,
+  kubelet: 5,
+  "kube-proxy": 6,
+};
+
+/** There is room here to say what "it" is. */
+const DEEDS: Readonly<Partial<Record<Component, () => string>>> = {
+  "kube-apiserver": () => gatesText.checkedChange(),
+  etcd: () => gatesText.storedChange(),
+  kubelet: () => gatesText.runsPod(),
+};
+
+const RADIUS = 27;
+const NUMBER_RADIUS = 13;
+const SWITCH = { radius: 11, x: 25 };
+/** From a disc's middle to its name, which is above it in the control plane and below it on a node. */
+const NAME_OFFSET = { above: -51, below: 42 } as const;
+const LINE_HEIGHT = 17;
+const BAR_PADDING = 22;
+const BAR_TEXT = { baseline: 5, noteGap: 8 };
+const NAME_SIZE = { wide: 15, narrow: 13 };
+/** How far a disc swells while its step finishes. */
+const PULSE = 4;
+
+interface Props extends Moment {
+  readonly station: Station;
+  /** Whether the reader has chosen to stop it, even if it is back by now. */
+  readonly isChosen: boolean;
+  readonly onPress: () => void;
+}
+
+export function LargeProgram({ station, isChosen, onPress, ...moment }: Props): ReactNode {
+  const status = statusOf(moment, station);
+  const { component, node, x, y } = station;
+  const { name, deed, done, isStopped, outage } = status;
+  const { bar, isNarrow } = moment.layout;
+  const { ink, ...body } = lookOf(status);
+  const longDeed = isNarrow && component === "etcd" ? undefined : DEEDS[component]?.();
+  const note = done > 0 ? (longDeed ?? deed) : outage;
+  const label = node === undefined ? gatesText.stop({ name }) : gatesText.stopAll({ name });
+  const nameY = y + (node === undefined ? NAME_OFFSET.above : NAME_OFFSET.below);
+  const nameSize = isNarrow ? NAME_SIZE.narrow : NAME_SIZE.wide;
+  const reach = RADIUS + NUMBER_RADIUS;
+  const area =
+    component === "kube-apiserver" ? bar : { x: x - reach, y: y - RADIUS, width: 2 * reach, height: 2 * RADIUS };
+  return (
+    <g data-component={component} data-clickable="" onClick={onPress}>
+      {component === "kube-apiserver" ? (
+        <>
+          <rect {...body} {...bar} data-ink={ink} rx={12} />
+          <StepNumber x={bar.x + BAR_PADDING} y={y} component={component} status={status} />
+          <text x={bar.x + 2 * BAR_PADDING} y={y + BAR_TEXT.baseline} textAnchor="start">
+            <tspan className="drawing-bold" fontSize={nameSize}>
+              {name}
+            </tspan>
+            <tspan data-ink={ink} dx={BAR_TEXT.noteGap}>
+              {note}
+            </tspan>
+          </text>
+          <PowerSwitch x={bar.x + bar.width - BAR_PADDING} y={y} isOff={isStopped} />
+        </>
+      ) : (
+        <>
+          <g data-ink={ink}>
+            <circle {...body} cx={x} cy={y} r={RADIUS + PULSE * Math.sin(done * Math.PI)} />
+            <Icon name={component} x={x} y={y} scale={1.8} />
+          </g>
+          <StepNumber x={x - RADIUS} y={y - RADIUS / 2} component={component} status={status} />
+          <PowerSwitch x={x + SWITCH.x} y={y + RADIUS / 2} isOff={isStopped} />
+          <text className="drawing-bold" x={x} y={nameY} fontSize={nameSize}>
+            {name}
+          </text>
+          <text data-ink={ink} x={x} y={nameY + LINE_HEIGHT}>
+            {note}
+          </text>
+        </>
+      )}
+      <g {...pressable(label, isChosen, onPress)}>
+        <path d={`M${area.x} ${area.y}h${area.width}v${area.height}h${-area.width}Z`} fill="transparent" />
+      </g>
+    </g>
+  );
+}
+
+function lookOf({ isStopped, done }: Status): Readonly<Record<"ink" | "className", string>> & {
+  readonly strokeDasharray?: string;
+  readonly style?: { readonly fill: string };
+} {
+  const className = "gates-paper";
+  if (isStopped) return { ink: "bad", className, strokeDasharray: "4 4", style: { fill: "var(--bad-soft)" } };
+  return done > 0 ? { ink: "act", className, style: { fill: "var(--act-soft)" } } : { ink: "plain", className };
+}
+
+/** It appears when the step is done. */
+function StepNumber({
+  component,
+  status,
+  ...point
+}: Point & { readonly component: Component; readonly status: Status }): ReactNode {
+  return status.done === 0 ? null : (
+    <g transform={placeAt(point)} data-ink="act" opacity={status.done}>
+      <circle r={NUMBER_RADIUS} className="gates-dot" />
+      <text className="drawing-bold" y={5.5} fontSize={16} fill="var(--surface)">
+        {STEPS[component]}
+      </text>
+    </g>
+  );
+}
+
+function PowerSwitch({ isOff, ...point }: Point & { readonly isOff: boolean }): ReactNode {
+  return (
+    <g data-ink={isOff ? "bad" : "quiet"} className={isOff ? undefined : "gates-hint"}>
+      <circle className="gates-dot" cx={point.x} cy={point.y} r={SWITCH.radius} />
+      <g color="var(--surface)">
+        <Icon name="power" {...point} scale={0.7} />
+      </g>
+    </g>
+  );
+}

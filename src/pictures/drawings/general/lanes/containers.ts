@@ -1,0 +1,50 @@
+// When each container of a deleted Pod gets SIGTERM, and when it exits.
+import type { SampledRun } from "../../reading/samples.ts";
+import type { Lane, LanesResult, Mark } from "./model.ts";
+import { deletedPod, noLanes, windowOf } from "./termination.ts";
+
+interface Stop {
+  readonly name: string;
+  readonly sigtermAt: number;
+  /** The exit, or the end of the run. */
+  readonly end: number;
+}
+
+export function containerLanes(run: SampledRun): LanesResult {
+  const life = deletedPod(run);
+  if (life === undefined) return noLanes(run);
+  const { initContainers = [], containers } = life.pod.spec;
+  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === "Always");
+  const stops = [...sidecars, ...containers].map(({ name }) => findStop(run, name));
+  const marks = stops.map(({ sigtermAt }, lane): Mark => ({ at: sigtermAt, text: "SIGTERM", lane, isLocal: true }));
+  return {
+    data: {
+      window: windowOf(run, life.grace),
+      lanes: stops.map((stop) => laneOf(stop, run.length)),
+      marks: marks.filter(({ at }) => at < run.length),
+    },
+  };
+}
+
+function findStop({ lines, length }: SampledRun, name: string): Stop {
+  const own = lines.filter(({ facts }) => facts?.["container"] === name);
+  const sigterm = own.find(({ reason, facts }) => reason === "SignalSent" && facts?.["signal"] === "TERM");
+  const exit = own.find(({ reason }) => reason === "ContainerExited");
+  return {
+    name,
+    sigtermAt: sigterm?.at ?? length,
+    end: exit?.at ?? length,
+  };
+}
+
+function laneOf({ name, sigtermAt, end }: Stop, length: number): Lane {
+  return {
+    title: name,
+    icon: "process",
+    bars: [
+      { from: 0, to: Math.min(sigtermAt, end), tone: "good", text: { key: "running" } },
+      { from: sigtermAt, to: end, tone: "wait", text: { key: "stopping" } },
+      { from: end, to: length, tone: "plain", isHollow: true, text: { key: "exited" } },
+    ],
+  };
+}

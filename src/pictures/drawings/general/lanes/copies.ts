@@ -1,0 +1,57 @@
+// A value between two copies of it, which are red while they differ from it.
+import type { Picture } from "../../../../runtime/protocol/explorable.ts";
+import { type SampledRun, spansOf } from "../../reading/samples.ts";
+import type { Arrow, Bar, LanesResult, Mark } from "./model.ts";
+import { ORIGINAL, outputAt, type Outputs, rowsOf } from "./rows.ts";
+
+interface Copy {
+  readonly lane: number;
+  readonly outputs: Outputs;
+  /** When a new Pod read the value again without changing the output. */
+  readonly rereads: readonly number[];
+}
+
+export function copyLanes(run: SampledRun, picture: Picture): LanesResult {
+  const rows = rowsOf(run, picture);
+  const original = rows[ORIGINAL]?.outputs ?? [];
+  const changes = original.slice(1).map(({ from }) => from);
+  const restarts = run.lines
+    .filter(({ reason, at }) => reason === "Started" && at > (changes[0] ?? 0))
+    .map(({ at }) => at);
+  const copies = rows.map((row, lane) => {
+    const rereads = lane === ORIGINAL ? [] : restarts.filter((at) => row.outputs.every(({ from }) => from < at));
+    return { ...row, lane, rereads };
+  });
+  const lanes = copies.map((copy) => ({ title: "", icon: copy.icon, bars: barsOf(run, copy, original) }));
+  const arrows = copies.filter(({ lane }) => lane !== ORIGINAL).flatMap((copy) => arrowsTo(copy, restarts));
+  const marks = [
+    ...changes.map((at): Mark => ({ at, lane: ORIGINAL, isLocal: true, text: { key: "changed" } })),
+    ...restarts.map((at): Mark => ({ at, text: { key: "podReplaced" } })),
+  ];
+  return { data: { window: { from: 0, to: run.length }, lanes, arrows, marks } };
+}
+
+/** A new bar begins when the output changes, becomes stale, or is read again. */
+function barsOf(run: SampledRun, { outputs, rereads }: Copy, original: Outputs): readonly Bar[] {
+  const isStale = (at: number): boolean => outputAt(outputs, at) !== outputAt(original, at);
+  const spans = spansOf(run, ({ at }) => {
+    const output = outputAt(outputs, at);
+    return output && JSON.stringify([output, isStale(at), rereads.findLast((time) => time <= at)]);
+  });
+  return spans.map(({ from, to }, index): Bar => {
+    const value = outputAt(outputs, from) ?? "";
+    if (isStale(from)) return { from, to, tone: "bad", text: { key: "stale", value } };
+    return { from, to, tone: index === 0 ? "plain" : "good", text: value };
+  });
+}
+
+function arrowsTo({ lane, outputs, rereads }: Copy, restarts: readonly number[]): readonly Arrow[] {
+  const ends = { from: ORIGINAL, to: lane };
+  const reads = outputs.map(({ from: at }, index): Arrow => {
+    // Both copies begin in the same way, so only the lower one says how.
+    if (index === 0) return { ...ends, at, tone: "plain", text: lane > ORIGINAL ? { key: "readAtStart" } : "" };
+    const isNewPod = restarts.some((time) => time <= at);
+    return { ...ends, at, tone: "good", text: { key: isNewPod ? "readAtStart" : "refreshed" } };
+  });
+  return [...reads, ...rereads.map((at): Arrow => ({ ...ends, at, tone: "good" }))];
+}

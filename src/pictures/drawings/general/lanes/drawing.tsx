@@ -1,0 +1,193 @@
+import type { ReactNode } from "react";
+import { formatPhrase, timeLanesText } from "../../../text/time-lanes.ts";
+import type { DrawingProps } from "../../contract.ts";
+import { mix } from "../../kit/motion.ts";
+import { Pod, ResultBadge } from "../../kit/shapes.tsx";
+import { type Slider, sliderOf } from "../../kit/slider.ts";
+import { widthOf } from "../../kit/fit.ts";
+import type { Span } from "../../sketch/model.ts";
+import { Chart, elapsed, useScale } from "./chart.tsx";
+import { FallingRequests, GrowingArrow } from "./crossings.tsx";
+import { EndHandle, Handle } from "./handle.tsx";
+import { layOutLanes, type RowOf } from "./layout.ts";
+import type { Bar, LanesPicture, Mark } from "./model.ts";
+import { bottomOf, GrowingBar, Label, LINE_PITCH, type Row, Title } from "./parts.tsx";
+import { ServiceScene } from "./service-scene.tsx";
+
+interface Options {
+  /** The height of the chart, without the scene above it. */
+  readonly chartHeight?: number;
+  readonly height?: number;
+  /** The slider that the handle sets. */
+  readonly drag?: string;
+  /** The slider that the end of the grace period sets. */
+  readonly dragGrace?: string;
+  /** Fixes the axis of a run whose length depends on a control. */
+  readonly axisSeconds?: number;
+  readonly rows?: readonly { readonly label: string }[];
+}
+
+/** A mark's line begins at `top`, or just above its lane. */
+const MARK = { top: 22, localLift: 7, labelLift: 12, labelHalfWidth: 46 };
+const GRACE = { inset: 6, hook: 8, knobY: 32 };
+/** The bracket of the harm and its label, measured up from the axis. */
+const HARM = { lift: 24, hook: 5, labelLift: 12 };
+/** From the end of a bar to its text, and to a badge that moves aside for a grip. */
+const AFTER_BAR = { text: 13, badge: 41 };
+const POD = { radiusMax: 14, shareOfBar: 0.45 };
+
+/** Bars on a fixed time axis, with the harmful gap or overlap in red. */
+export function Drawing(props: DrawingProps<LanesPicture, Options>): ReactNode {
+  const { data, options, share } = props;
+  const { axisSeconds, chartHeight: height = options.height } = options;
+  const slider = sliderOf(props, options.drag);
+  const window = axisSeconds === undefined ? data.window : { from: 0, to: axisSeconds * 1000 };
+  const now = mix(data.window.from, data.window.to, share);
+  const handle = <LaneHandle data={data} slider={slider} />;
+  const graceSlider = sliderOf(props, options.dragGrace);
+  const grips = slider && (
+    <>
+      {handle}
+      {data.grace && graceSlider && <EndHandle span={data.grace} slider={graceSlider} y={GRACE.knobY} />}
+    </>
+  );
+  return (
+    <>
+      {data.service && <ServiceScene service={data.service} now={now} />}
+      <Chart window={window} now={now} height={height} controls={grips}>
+        <Content data={data} options={options} isDraggable={slider !== undefined} />
+        {slider === undefined ? handle : null}
+      </Chart>
+    </>
+  );
+}
+
+function LaneHandle({ data, slider }: { readonly data: LanesPicture; readonly slider: Slider | undefined }): ReactNode {
+  const rowOf = layOutLanes(data, useScale());
+  const { handle } = data;
+  return (
+    handle && <Handle span={handle} text={formatPhrase(handle.text ?? "")} slider={slider} {...rowOf(handle.lane)} />
+  );
+}
+
+interface ContentProps {
+  readonly data: LanesPicture;
+  readonly options: Options;
+  readonly isDraggable: boolean;
+}
+
+function Content({ data, options, isDraggable }: ContentProps): ReactNode {
+  const scale = useScale();
+  const { now, left, right } = scale;
+  const { lanes, marks = [], arrows = [], harm, requests, grace, handle } = data;
+  const rowOf = layOutLanes(data, scale);
+  return (
+    <>
+      {lanes.map((_, lane) => (
+        <rect key={lane} className="lane-track" x={left} width={right - left} rx={5} {...rowOf(lane)} />
+      ))}
+      {marks
+        .filter(({ at }) => at <= now && at >= data.window.from)
+        .map((mark, index) => (
+          <MarkLine key={index} {...mark} row={rowOf(mark.lane ?? lanes.length - 1)} />
+        ))}
+      {grace && <Grace {...grace} isDraggable={options.dragGrace !== undefined} />}
+      {lanes.map(({ bars }, lane) => bars.map((bar, index) => <GrowingBar key={index} bar={bar} {...rowOf(lane)} />))}
+      {harm && <Harm {...harm} rowOf={rowOf} />}
+      {requests && <FallingRequests requests={requests} rowOf={rowOf} />}
+      {arrows.map((arrow, index) => (
+        <GrowingArrow key={index} {...arrow} rowOf={rowOf} />
+      ))}
+      {lanes.map(({ title, icon, bars }, lane) => (
+        <g key={lane} pointerEvents="none">
+          <Title text={options.rows?.[lane]?.label ?? formatPhrase(title)} icon={icon} {...rowOf(lane)} />
+          {bars.map((bar, index) => (
+            <BarSymbols key={index} bar={bar} hasGrip={isDraggable && handle?.to === bar.to} {...rowOf(lane)} />
+          ))}
+        </g>
+      ))}
+    </>
+  );
+}
+
+function MarkLine({ at, text, tone, isLocal = false, row }: Mark & { readonly row: Row }): ReactNode {
+  const x = useScale().x(at);
+  const top = isLocal ? row.y - MARK.localLift : MARK.top;
+  return (
+    <g data-tone={tone}>
+      <path className="lane-line" d={`M${x} ${top}V${bottomOf(row)}`} />
+      <path className="lane-solid" d={`M${x - 5} ${top - 2}h10l-5 7Z`} />
+      <Label x={x} y={top - MARK.labelLift} text={formatPhrase(text)} />
+    </g>
+  );
+}
+
+function BarSymbols({ bar, hasGrip, y, height }: Row & { readonly bar: Bar; readonly hasGrip: boolean }): ReactNode {
+  const { x, now } = useScale();
+  const { from, to, endsWell, ending = [], hasPod = false } = bar;
+  const middle = y + height / 2;
+  const width = x(Math.min(to, now)) - x(from);
+  if (hasPod && width > 0)
+    return <Pod x={x(from) + width / 2} y={middle} radius={Math.min(POD.radiusMax, width * POD.shareOfBar)} />;
+  if (endsWell === undefined || to > now) return null;
+  return (
+    <>
+      <ResultBadge x={x(to) + (hasGrip ? AFTER_BAR.badge : 0)} y={middle} isGood={endsWell} />
+      {ending.map((line, index) => (
+        <Label
+          key={index}
+          x={x(to) + AFTER_BAR.text}
+          y={middle + (index - 0.5) * LINE_PITCH}
+          text={formatPhrase(line)}
+          tone="bad"
+          align={0}
+        />
+      ))}
+    </>
+  );
+}
+
+function Harm({ spans, text, rowOf }: NonNullable<LanesPicture["harm"]> & { readonly rowOf: RowOf }): ReactNode {
+  const { x, now, bottom } = useScale();
+  const shown = elapsed(spans, now).filter(({ from, to }) => x(to) > x(from));
+  const top = bottomOf(rowOf(0));
+  const floor = bottom - HARM.lift;
+  return shown.map(({ from, to, lanes }, index) => (
+    <g key={from} data-tone="bad">
+      {lanes === undefined ? (
+        <path className="lane-shade" d={`M${x(from)} ${top}H${x(to)}V${floor}H${x(from)}Z`} />
+      ) : null}
+      {lanes?.map((lane) => (
+        <path
+          key={lane}
+          className="lane-shade"
+          stroke="var(--bad)"
+          d={`M${x(from)} ${rowOf(lane).y}H${x(to)}v${rowOf(lane).height}H${x(from)}Z`}
+        />
+      ))}
+      <path
+        className="lane-line lane-strong"
+        d={`M${x(from)} ${floor - HARM.hook}v${HARM.hook}H${x(to)}v${-HARM.hook}`}
+      />
+      {index === 0 ? (
+        <Label x={(x(from) + x(to)) / 2} y={bottom - HARM.labelLift} text={formatPhrase(text, to - from)} />
+      ) : null}
+    </g>
+  ));
+}
+
+/** The deadline is known from the deletion onward, so it appears at once. */
+function Grace({ from, to, isDraggable }: Span & { readonly isDraggable: boolean }): ReactNode {
+  const { x, now, window } = useScale();
+  if (now < from && !isDraggable) return null;
+  const text = isDraggable ? formatPhrase({ key: "graceOf" }, to - from) : timeLanesText.grace();
+  const hook = to > window.to ? "" : `v${GRACE.hook}`;
+  // The label stays clear of that of the deletion.
+  const labelEnd = Math.max(x(to), x(from) + MARK.labelHalfWidth + widthOf(text, "bold", "large"));
+  return (
+    <g data-tone="leave">
+      <path className="lane-line" d={`M${x(from) + GRACE.inset} ${MARK.top}H${x(to)}${hook}`} />
+      <Label x={labelEnd} y={MARK.top - MARK.labelLift} text={text} align={1} />
+    </g>
+  );
+}

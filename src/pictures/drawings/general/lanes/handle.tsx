@@ -1,0 +1,71 @@
+import type { ReactNode } from "react";
+import { Grip, type GripProps, Knob, knobWidth } from "../../kit/grip.tsx";
+import type { Slider } from "../../kit/slider.ts";
+import { widthOf } from "../../kit/fit.ts";
+import type { Span } from "../../sketch/model.ts";
+import { type Scale, timeAt, useScale } from "./chart.tsx";
+import { Label, type Row } from "./parts.tsx";
+
+/** From the bottom of the lane to the middle of a label that hangs below it. */
+const LABEL_DROP = 19;
+const LABEL_GAP = { stem: 8, knob: 4 };
+
+interface Props extends Row {
+  readonly span: Span;
+  readonly text: string;
+  /** Its value is the length of the span, in seconds. */
+  readonly slider: Slider | undefined;
+}
+
+/** A grip on the end of a bar. It follows the pointer at once, and the bar follows when the engine has run. */
+export function Handle({ span, text, slider, y, height }: Props): ReactNode {
+  const scale = useScale();
+  const at = scale.x(span.to);
+  const floor = y + height;
+  const drop = text === "" ? 0 : LABEL_DROP;
+  const stem = `M0 ${-height}V${drop}`;
+  if (slider === undefined)
+    return scale.now < span.to ? null : (
+      <>
+        <path className="lane-line lane-strong" d={stem} transform={`translate(${at} ${floor})`} />
+        <Label x={at - LABEL_GAP.stem} y={floor + drop} text={text} tone="act" align={1} />
+      </>
+    );
+  // The knob stays clear of the bar: below it with its label, or else after its end.
+  const knob = text === "" ? { x: 0, y: -height / 2 } : { x: -knobWidth("") / 2, y: drop };
+  return (
+    <Grip {...gripOn(scale, span, slider, floor)}>
+      <path d={stem} stroke="var(--act)" strokeWidth={2.5} />
+      <Knob {...knob} axis="x" />
+      <text
+        className="lane-label"
+        data-tone="act"
+        x={Math.max(knob.x - LABEL_GAP.knob, widthOf(text, "bold", "large") - at)}
+        y={drop}
+        textAnchor="end"
+      >
+        {text}
+      </text>
+    </Grip>
+  );
+}
+
+/** A grip on the end of a span that has no bar. `y` is its middle. */
+export function EndHandle({ span, slider, y }: Pick<Props, "span" | "y"> & { readonly slider: Slider }): ReactNode {
+  return (
+    <Grip {...gripOn(useScale(), span, slider, y)}>
+      <Knob x={-knobWidth("") / 2} y={0} axis="x" color="var(--leave)" />
+    </Grip>
+  );
+}
+
+function gripOn(scale: Scale, span: Span, slider: Slider, y: number): Omit<GripProps, "children"> {
+  return {
+    slider,
+    axis: "x",
+    x: scale.x(span.to),
+    y,
+    heldAt: { x: scale.x(span.from + slider.value * 1000), y },
+    valueAt: (position) => (timeAt(scale, position) - span.from) / 1000,
+  };
+}

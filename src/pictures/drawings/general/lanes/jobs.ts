@@ -1,0 +1,82 @@
+// A lane for each minute of a CronJob that is due every minute.
+import type { Phrase } from "../../../text/time-lanes.ts";
+import { listObjects } from "../../reading/lookup.ts";
+import { livesOf, type PodLife } from "../../reading/pod-life.ts";
+import { type SampledRun, spansOf } from "../../reading/samples.ts";
+import type { Span } from "../../sketch/model.ts";
+import type { Bar, HarmSpan, LanesResult } from "./model.ts";
+
+const MINUTE_MILLIS = 60_000;
+
+interface DueJob {
+  /** Counts from 1. */
+  readonly number: number;
+  readonly dueAt: number;
+  /** Its Pod, if it got one. */
+  readonly life: PodLife | undefined;
+  readonly running: Span | undefined;
+}
+
+export function jobLanes(run: SampledRun): LanesResult {
+  const jobs = dueJobsOf(run);
+  const [first] = jobs;
+  const overlaps = overlapsOf(run, jobs);
+  const counts = run.samples.map(({ pods }) => pods.filter(({ container }) => container !== undefined).length);
+  return {
+    data: {
+      window: { from: 0, to: run.length },
+      lanes: jobs.map((job, index) => ({
+        title: { key: "run", value: job.number },
+        icon: "pod",
+        bars: barsOf(job, jobs[index + 1], run.length),
+      })),
+      marks: jobs.map(({ dueAt }, lane) => ({ at: dueAt, lane, text: { key: "due" } })),
+      harm: { spans: overlaps, text: { key: "overlap" } },
+      handle: first?.running && hasSucceeded(first) ? { ...first.running, lane: 0 } : undefined,
+    },
+    facts: { finished: jobs.filter(hasSucceeded).length, mostAtOnce: overlaps.length === 0 ? 1 : Math.max(...counts) },
+  };
+}
+
+function dueJobsOf(run: SampledRun): readonly DueJob[] {
+  const firstDue = run.samples.find(({ world }) => listObjects(world, "jobs").length > 0)?.at;
+  if (firstDue === undefined) throw new Error("the lanes of jobs need a CronJob that starts a Job");
+  const lives = livesOf(run);
+  // A Job's name ends with the minute at which it was due.
+  const minuteOf = ({ pod }: PodLife): number => Number(pod.metadata.ownerReferences?.[0]?.name.split("-").at(-1));
+  const firstMinute = Math.min(...lives.map(minuteOf));
+  return Array.from({ length: Math.ceil((run.length - firstDue) / MINUTE_MILLIS) }, (_, index) => {
+    const life = lives.find((one) => minuteOf(one) === firstMinute + index);
+    const [running] = spansOf(run, (sample) => life?.activityAt(sample)?.container !== undefined);
+    return { number: index + 1, dueAt: firstDue + index * MINUTE_MILLIS, life, running };
+  });
+}
+
+function hasSucceeded({ life }: DueJob): boolean {
+  return life?.exits[0]?.code === 0;
+}
+
+function barsOf(job: DueJob, next: DueJob | undefined, end: number): readonly Bar[] {
+  const { number, dueAt, life, running } = job;
+  const wait: Bar = { from: dueAt, to: end, tone: "wait", isHollow: true, text: { key: "waits" } };
+  const forNext: Phrase = { key: "forRun", value: number + 1 };
+  if (life === undefined || running === undefined)
+    return [next ? { ...wait, to: next.dueAt, endsWell: false, ending: [{ key: "skipped" }, forNext] } : wait];
+  const endsWell = life.exits.length === 0 ? undefined : hasSucceeded(job);
+  const isReplaced = life.grace !== undefined && endsWell === false && next?.life !== undefined;
+  return [
+    { ...wait, to: running.from },
+    { ...running, tone: "act", endsWell, ending: isReplaced ? [{ key: "killed" }, forNext] : [] },
+  ];
+}
+
+/** A span for each set of Jobs that run together. A Pod that is being replaced makes no overlap. */
+function overlapsOf(run: SampledRun, jobs: readonly DueJob[]): readonly HarmSpan[] {
+  const lanesAt = (at: number): readonly number[] =>
+    jobs.flatMap(({ running }, lane) => (running && running.from <= at && at < running.to ? [lane] : []));
+  const spans = spansOf(run, ({ at, pods }) => {
+    const working = pods.filter(({ pod, container }) => container && pod.metadata.deletionTimestamp === undefined);
+    return working.length > 1 && at < run.length && lanesAt(at).join();
+  });
+  return spans.map(({ from, to }) => ({ from, to, lanes: lanesAt(from) }));
+}

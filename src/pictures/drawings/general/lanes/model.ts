@@ -1,0 +1,90 @@
+import type { Phrase } from "../../../text/time-lanes.ts";
+import type { PictureResult } from "../../contract.ts";
+import type { Outcome } from "../../reading/pod-life.ts";
+import type { Span } from "../../sketch/model.ts";
+
+export type Tone = "good" | "bad" | "wait" | "leave" | "act" | "plain";
+export type LaneIcon = "pod" | "node" | "service" | "clock" | "file" | "process" | "object";
+
+export interface Bar extends Span {
+  readonly tone: Tone;
+  readonly text?: Phrase | undefined;
+  /** A second line. */
+  readonly note?: Phrase | undefined;
+  /** Lines after the bar that say why it ended. */
+  readonly ending?: readonly Phrase[];
+  readonly hasPod?: boolean;
+  /** An outline, for time in which something is absent or only waits. */
+  readonly isHollow?: boolean;
+  /** Ends the bar with a check or a cross. */
+  readonly endsWell?: boolean | undefined;
+}
+
+export interface Lane {
+  /** A label in the picture's `rows` replaces it. */
+  readonly title: Phrase;
+  readonly icon: LaneIcon;
+  readonly bars: readonly Bar[];
+}
+
+/** A cause and its effect, between two lanes by index. It may carry a value. */
+export interface Arrow {
+  readonly at: number;
+  readonly from: number;
+  readonly to: number;
+  readonly tone: Tone;
+  readonly text?: Phrase;
+  /** Why it is turned away. It then ends in a cross. */
+  readonly refusal?: string;
+}
+
+/** An event. Its line ends at its `lane`, or else crosses them all. */
+export interface Mark {
+  readonly at: number;
+  readonly text: Phrase;
+  readonly tone?: Tone;
+  readonly lane?: number;
+  /** Puts the label directly above that lane. */
+  readonly isLocal?: boolean;
+}
+
+export interface HarmSpan extends Span {
+  /** The lanes to shade, if not the whole height. */
+  readonly lanes?: readonly number[];
+}
+
+/** A request to a Service is drawn for this long before it reaches its Pod, so the lanes end that much before the run. */
+export const FLIGHT_MILLIS = 1100;
+
+/** A Service with its Pods, of which the last one is deleted. */
+export interface ServicePicture {
+  readonly pods: readonly string[];
+  /** `pod` is an index. */
+  readonly requests: readonly (Outcome & { readonly pod: number })[];
+  readonly deletedAt: number;
+  readonly sigtermAt: number;
+  /** When the last Pod stops listening, and when kube-proxy stops sending it requests. */
+  readonly closedAt: number;
+  readonly reroutedAt: number;
+  /** Later than that if open connections still bring it requests. */
+  readonly keptUntil: number;
+}
+
+export type LanesResult = PictureResult<LanesPicture>;
+
+export interface LanesPicture {
+  /** Drawn above the lanes. */
+  readonly service?: ServicePicture | undefined;
+  /** The part of the run that is shown. */
+  readonly window: Span;
+  readonly lanes: readonly Lane[];
+  readonly marks?: readonly Mark[];
+  /** The harmful gaps or overlaps. */
+  readonly harm?: { readonly spans: readonly HarmSpan[]; readonly text: Phrase };
+  readonly arrows?: readonly Arrow[];
+  /** They fall from the first lane onto the second, or through it. */
+  readonly requests?: readonly Outcome[];
+  readonly grace?: Span | undefined;
+  /** The span whose end can be dragged. The control that `drag` names sets its length in seconds. */
+  readonly handle?: (Span & { readonly lane: number; readonly text?: Phrase }) | undefined;
+}

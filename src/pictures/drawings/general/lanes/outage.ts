@@ -1,0 +1,74 @@
+// A single replica whose node fails, above what the control plane does about it.
+import { view } from "@workbook/engine";
+import { livesOf, type PodLife } from "../../reading/pod-life.ts";
+import { type SampledRun, secondsOf, spansOf } from "../../reading/samples.ts";
+import type { Span } from "../../sketch/model.ts";
+import type { Arrow, Bar, LanesResult } from "./model.ts";
+
+const LANE = { node: 0, control: 1, otherNode: 2 };
+/** The failure itself leaves lines in the trace for this long. A later line of the node means that it is back. */
+const FAILURE_MILLIS = 1000;
+const BARS = {
+  podRuns: { tone: "good", hasPod: true },
+  noPower: { tone: "plain", isHollow: true, text: { key: "noPower" } },
+  nodeBack: { tone: "plain", text: { key: "nodeBack" } },
+  unnoticed: { tone: "plain", text: { key: "seconds" } },
+  tolerated: { tone: "wait", text: { key: "tolerates" } },
+} as const;
+
+export function outageLanes(run: SampledRun): LanesResult {
+  const [original, replacement] = livesOf(run);
+  const node = original?.pod.spec.nodeName;
+  if (original === undefined || node === undefined) throw new Error("the lanes of an outage need a Pod on a node");
+  const outages = spansOf(run, ({ pods }) => pods.every(({ container }) => container === undefined));
+  const [outage] = outages;
+  const control = controlBars(run, original, outages);
+  const noticedAt = control[0]?.to;
+  const replaced = spansOf(run, (sample) => replacement?.activityAt(sample)?.container !== undefined);
+  const arrows = replaced.map(({ from: at }): Arrow => ({
+    at,
+    from: LANE.control,
+    to: LANE.otherNode,
+    tone: "act",
+    text: { key: "replaces" },
+  }));
+  if (noticedAt !== undefined)
+    arrows.unshift({ at: noticedAt, from: LANE.node, to: LANE.control, tone: "plain", text: { key: "noticed" } });
+  return {
+    data: {
+      window: { from: 0, to: run.length },
+      lanes: [
+        { title: node, icon: "node", bars: nodeBars(run, original, outage?.from ?? 0) },
+        { title: { key: "controlPlane" }, icon: "clock", bars: control },
+        { title: { key: "otherNode" }, icon: "node", bars: replaced.map((span) => ({ ...span, ...BARS.podRuns })) },
+      ],
+      marks: outage ? [{ at: outage.from, text: { key: "nodeFails" }, tone: "bad", lane: LANE.node }] : [],
+      harm: { spans: outages.map((span) => ({ ...span, lanes: [] })), text: { key: "downFor" } },
+      arrows,
+      handle: original.grace && { from: noticedAt ?? 0, to: original.grace.from, lane: LANE.control },
+    },
+    facts: { downFor: secondsOf(outage && outage.to - outage.from) },
+  };
+}
+
+function nodeBars(run: SampledRun, { pod, activityAt }: PodLife, failedAt: number): readonly Bar[] {
+  const back = run.lines.find(
+    ({ at, actor }) => actor.startsWith(`${pod.spec.nodeName}/`) && at > failedAt + FAILURE_MILLIS,
+  );
+  const spans = spansOf(run, (sample) => {
+    if (activityAt(sample)?.container !== undefined) return "podRuns";
+    return back !== undefined && back.at <= sample.at ? "nodeBack" : "noPower";
+  });
+  return spans.map(({ value, ...span }) => ({ ...span, ...BARS[value] }));
+}
+
+/** From the failure until the Pod is evicted or runs again. */
+function controlBars(run: SampledRun, { pod, grace }: PodLife, outages: readonly Span[]): readonly Bar[] {
+  const spans = spansOf(run, ({ at, world }) => {
+    const isEvicted = grace !== undefined && at >= grace.from;
+    if (isEvicted || !outages.some(({ from, to }) => from <= at && at < to)) return undefined;
+    const taints = view(world).nodes.find(({ name }) => name === pod.spec.nodeName)?.taints ?? [];
+    return taints.some((taint) => taint.endsWith(":NoExecute")) ? "tolerated" : "unnoticed";
+  });
+  return spans.map(({ value, ...span }) => ({ ...span, ...BARS[value] }));
+}

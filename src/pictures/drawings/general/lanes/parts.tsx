@@ -1,0 +1,126 @@
+// The shapes that the drawings with a time axis share.
+import type { ReactNode } from "react";
+import { formatPhrase } from "../../../text/time-lanes.ts";
+import { clamp, type Point } from "../../../views/geometry.ts";
+import { useNames } from "../../kit/names.ts";
+import { Pod } from "../../kit/shapes.tsx";
+import { widthOf } from "../../kit/fit.ts";
+import { useScale } from "./chart.tsx";
+import type { Bar, LaneIcon, Tone } from "./model.ts";
+
+/** The vertical extent of a lane. */
+export interface Row {
+  readonly y: number;
+  readonly height: number;
+}
+
+export function bottomOf({ y, height }: Row): number {
+  return y + height;
+}
+
+export const LINE_PITCH = 16;
+const TITLE = { iconRadius: 11, afterIcon: 29, width: 76, linePitch: 17, narrowOffset: 9 };
+const BAR = { gap: 1, widthMin: 2, hollowWidthMin: 6, twoLinesFrom: 34 };
+/** A bar's text leaves room for a badge at its end. */
+const BAR_TEXT = { plain: { padding: 2, shift: 0 }, withBadge: { padding: 18, shift: 4 } };
+const NARROW_TEXT_SCALE = 0.95;
+const ANCHORS = { 0: "start", 0.5: "middle", 1: "end" } as const;
+const LAST_SPACE = / (?=[^ ]*$)/;
+/** The first space, unless only a unit follows it. */
+const FIRST_SPACE = / (?=..)/;
+
+const ICONS: Readonly<Record<Exclude<LaneIcon, "pod">, string>> = {
+  node: "M-9-5V4Q-9 7-6 7H6Q9 7 9 4V-5M-9 2H9",
+  service: "M-4-6H4A6 6 0 0 1 4 6H-4A6 6 0 0 1-4-6M-4 0H4",
+  clock: "M0-8A8 8 0 0 0 0 8A8 8 0 0 0 0-8M0-4V0L3 2",
+  file: "M-6-9H2L7-4V9H-6ZM2-9V-4H7",
+  process: "M-9-7H9V7H-9ZM-5-3-2 0-5 3M1 3H5",
+  object: "M-8-8H8V8H-8ZM-4-3H4M-4 0H4M-4 3H1",
+};
+
+interface LabelProps extends Point {
+  readonly text: string;
+  readonly tone?: Tone | undefined;
+  /** The share of the text that is to the left of `x`. */
+  readonly align?: 0 | 0.5 | 1;
+}
+
+/** Bold text that stays inside the picture, and hides the lines behind it. */
+export function Label({ x, y, text, tone, align = 0.5 }: LabelProps): ReactNode {
+  const { width } = useScale();
+  const named = useNames();
+  const length = widthOf(text, "bold", "large");
+  return (
+    <text
+      {...named(text.split(" ")[0])}
+      className="lane-label"
+      data-tone={tone}
+      x={clamp(x, length * align, width - length * (1 - align))}
+      y={y}
+      textAnchor={ANCHORS[align]}
+    >
+      {text}
+    </text>
+  );
+}
+
+export function Title({ text, icon, y, height }: Row & { readonly text: string; readonly icon?: LaneIcon }): ReactNode {
+  const { isNarrow, left } = useScale();
+  if (isNarrow) return <Label x={left + TITLE.narrowOffset} y={y - TITLE.narrowOffset} text={text} align={0} />;
+  const middle = y + height / 2;
+  const wraps = icon !== undefined && widthOf(text, "sans", "large") > TITLE.width;
+  const lines = wraps ? text.split(LAST_SPACE) : [text];
+  return (
+    <>
+      {icon === "pod" ? <Pod x={TITLE.iconRadius} y={middle} radius={TITLE.iconRadius} /> : null}
+      {icon === undefined || icon === "pod" ? null : (
+        <path className="lane-line" d={ICONS[icon]} transform={`translate(${TITLE.iconRadius} ${middle})`} />
+      )}
+      {lines.map((line, index) => (
+        <Label
+          key={line}
+          x={icon === undefined ? 0 : TITLE.afterIcon}
+          y={middle + (index - (lines.length - 1) / 2) * TITLE.linePitch}
+          text={line}
+          align={0}
+        />
+      ))}
+    </>
+  );
+}
+
+/** A bar grows with the displayed time, and shows as many of its words as fit. */
+export function GrowingBar({ bar, y, height }: Row & { readonly bar: Bar }): ReactNode {
+  const { x, now, isNarrow } = useScale();
+  const to = Math.min(bar.to, now);
+  const width = x(to) - x(bar.from);
+  if (width < (bar.isHollow === true ? BAR.hollowWidthMin : BAR.widthMin)) return null;
+  const text = formatPhrase(bar.text ?? "", to - bar.from);
+  const { padding, shift } = bar.endsWell === undefined ? BAR_TEXT.plain : BAR_TEXT.withBadge;
+  const textScale = isNarrow ? NARROW_TEXT_SCALE : 1;
+  const fits = (line: string): boolean => widthOf(line, "sans", "large") * textScale + padding < width;
+  const wrapped = fits(text) || height < BAR.twoLinesFrom ? [text] : text.replace(FIRST_SPACE, "\n").split("\n");
+  const lines = bar.note === undefined ? wrapped : [text, formatPhrase(bar.note, to - bar.from)];
+  return (
+    <g data-tone={bar.tone}>
+      <rect
+        className={bar.isHollow === true ? "lane-line lane-dashed" : "lane-bar"}
+        x={x(bar.from) + BAR.gap / 2}
+        y={y}
+        width={width - BAR.gap}
+        height={height}
+        rx={5}
+      />
+      {(lines.every(fits) ? lines : []).map((line, index) => (
+        <text
+          key={line}
+          x={x(bar.from) + width / 2 - shift}
+          y={y + height / 2 + (index - (lines.length - 1) / 2) * LINE_PITCH}
+          textAnchor="middle"
+        >
+          {line}
+        </text>
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,46 @@
+// The two sequences that a deletion starts: the application stops, and its endpoint leaves kube-proxy's rules.
+import { isProxiedTo, view } from "@workbook/engine";
+import type { PodLife } from "../../reading/pod-life.ts";
+import { type SampledRun, spansOf } from "../../reading/samples.ts";
+import type { Bar, LanesResult } from "./model.ts";
+import { deletedPod, deletionMarks, gapsOf, listeningBars, noLanes, routedBars, windowOf } from "./termination.ts";
+
+const LANE = { endpoint: 1, rules: 2 };
+
+export function raceLanes(run: SampledRun): LanesResult {
+  const life = deletedPod(run);
+  if (life === undefined) return noLanes(run);
+  const rules = spansOf(run, ({ world }) => (isProxiedTo(world, life.ip) ? "routed" : "rerouted"));
+  const ruleBars = rules.flatMap(({ value, ...span }): readonly Bar[] =>
+    value === "routed" ? routedBars(span, life) : [{ ...span, tone: "plain", isHollow: true, text: { key: value } }],
+  );
+  const gaps = gapsOf(run, life);
+  const gapMillis = gaps.reduce((sum, { from, to }) => sum + to - from, 0);
+  return {
+    data: {
+      window: windowOf(run, life.grace),
+      lanes: [
+        { title: { key: "application" }, icon: "pod", bars: listeningBars(run, life) },
+        { title: { key: "endpoint" }, icon: "object", bars: endpointBars(run, life) },
+        { title: "kube-proxy", icon: "service", bars: ruleBars },
+      ],
+      marks: deletionMarks(life),
+      harm: { spans: gaps.map((gap) => ({ ...gap, lanes: [] })), text: { key: "portClosed" } },
+      arrows: rules.slice(1).map(({ from: at }) => ({ at, from: LANE.endpoint, to: LANE.rules, tone: "act" })),
+    },
+    facts: { gapSeconds: Math.round(gapMillis / 100) / 10 },
+  };
+}
+
+function endpointBars(run: SampledRun, life: PodLife): readonly Bar[] {
+  const spans = spansOf(run, ({ world }) => {
+    const endpoints = view(world).services.flatMap((service) => service.endpoints);
+    return endpoints.some(({ ip, isReady }) => ip === life.ip && isReady) ? "ready" : "notReady";
+  });
+  return spans.map(({ value, ...span }) => ({
+    ...span,
+    tone: "plain",
+    isHollow: value !== "ready",
+    text: { key: value },
+  }));
+}

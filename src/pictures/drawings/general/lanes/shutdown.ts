@@ -1,0 +1,87 @@
+// A deleted Pod's processes, above the grace period within which they have to end.
+import { viewFacts } from "@workbook/engine";
+import { type PodLife, SIGKILL_EXIT_CODE } from "../../reading/pod-life.ts";
+import { type SampledRun, secondsOf, spansOf } from "../../reading/samples.ts";
+import type { Span } from "../../sketch/model.ts";
+import type { Bar, Lane, LanesResult, Mark } from "./model.ts";
+import { deletedPod, noLanes, windowOf } from "./termination.ts";
+
+interface Shutdown {
+  readonly grace: Span;
+  readonly sigtermAt: number;
+  /** The exit, or the end of the run. */
+  readonly end: number;
+  /** Undefined if it has not exited. */
+  readonly endsWell: boolean | undefined;
+  /** When the application would finish its work. Undefined if the signal never reached it. */
+  readonly finishesAt: number | undefined;
+}
+
+export function shutdownLanes(run: SampledRun): LanesResult {
+  const life = deletedPod(run);
+  if (life?.grace === undefined) return noLanes(run);
+  const shutdown = shutdownOf(run, life, life.grace);
+  const { grace, sigtermAt, end, finishesAt = end } = shutdown;
+  const isKilled = shutdown.endsWell === false;
+  const neededUntil = isKilled ? finishesAt : end;
+  const [first = life.name, child] = programsOf(run, life, grace.from);
+  const sigterm: Mark = { at: sigtermAt, text: "SIGTERM", lane: 0 };
+  return {
+    data: {
+      window: windowOf(run, { from: grace.from, to: neededUntil }),
+      lanes: [
+        firstLane(first, shutdown),
+        ...(child === undefined ? [] : [childLane(child, shutdown)]),
+        graceLane(shutdown),
+      ],
+      marks: isKilled ? [sigterm, { at: end, text: "SIGKILL", tone: "bad" }] : [sigterm],
+      harm: {
+        spans: neededUntil > end ? [{ from: end, to: neededUntil, lanes: [0] }] : [],
+        text: { key: "unfinished", value: secondsOf(neededUntil - end) },
+      },
+    },
+    facts: { killed: isKilled, endsAfter: secondsOf(end - grace.from) },
+  };
+}
+
+function shutdownOf(run: SampledRun, life: PodLife, grace: Span): Shutdown {
+  const exit = life.exits.find(({ at }) => at >= grace.from);
+  const end = exit?.at ?? run.length;
+  const plannedExit = spansOf(run, (sample) => life.activityAt(sample)?.container?.exitsAt).at(-1);
+  return {
+    grace,
+    sigtermAt: life.sigterms.find((at) => at >= grace.from) ?? end,
+    end,
+    endsWell: exit && exit.code !== SIGKILL_EXIT_CODE,
+    finishesAt: plannedExit && plannedExit.value - run.origin,
+  };
+}
+
+function programsOf({ samples }: SampledRun, { name }: PodLife, before: number): readonly string[] {
+  const sample = samples.findLast(({ at }) => at < before);
+  const container = sample && viewFacts.pod(sample.world, name).pod?.containers.find(({ role }) => role === "app");
+  return (container?.processes ?? []).map(({ command }) => command.replace(/\s[^]*/, "").replace(/.*\//, ""));
+}
+
+function firstLane(program: string, { grace, sigtermAt, end, endsWell, finishesAt }: Shutdown): Lane {
+  const key = finishesAt === undefined ? "keepsRunning" : "stopping";
+  const bars: readonly Bar[] = [
+    { from: 0, to: grace.from, tone: "good" },
+    { from: grace.from, to: sigtermAt, tone: "good", text: { key: "hook" } },
+    { from: sigtermAt, to: end, tone: "wait", text: { key }, endsWell },
+  ];
+  return { title: `${program} (PID\u00a01)`, icon: "process", bars };
+}
+
+function childLane(program: string, { end, endsWell, finishesAt }: Shutdown): Lane {
+  const key = finishesAt === undefined ? "noSignal" : "running";
+  return { title: program, icon: "process", bars: [{ from: 0, to: end, tone: "good", text: { key }, endsWell }] };
+}
+
+function graceLane({ grace: { from, to }, end }: Shutdown): Lane {
+  const bars: readonly Bar[] = [
+    { from, to: Math.min(end, to), tone: "leave", text: { key: "upTo", value: secondsOf(to - from) } },
+    { from: end, to, tone: "leave", isHollow: true, text: { key: "unused" } },
+  ];
+  return { title: { key: "grace" }, icon: "clock", bars };
+}

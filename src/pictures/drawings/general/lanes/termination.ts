@@ -1,0 +1,61 @@
+// What the subjects about a Pod's termination share.
+import { isProxiedTo } from "@workbook/engine";
+import { clamp } from "../../../views/geometry.ts";
+import { livesOf, type PodLife } from "../../reading/pod-life.ts";
+import { type Sample, type SampledRun, spansOf } from "../../reading/samples.ts";
+import type { Span } from "../../sketch/model.ts";
+import type { Bar, LanesResult, Mark } from "./model.ts";
+
+/** A longer run is cropped to the seconds that matter. */
+const WHOLE_RUN_MILLIS_MAX = 45_000;
+const MARGIN_MILLIS = 3000;
+
+export function deletedPod(run: SampledRun): PodLife | undefined {
+  return livesOf(run).find(({ grace }) => grace !== undefined);
+}
+
+export function noLanes(run: SampledRun): LanesResult {
+  return { data: { window: windowOf(run, undefined), lanes: [] } };
+}
+
+export function windowOf({ length }: SampledRun, focus: Span | undefined): Span {
+  if (focus === undefined || length <= WHOLE_RUN_MILLIS_MAX) return { from: 0, to: length };
+  return { from: Math.max(0, focus.from - MARGIN_MILLIS), to: Math.min(length, focus.to + MARGIN_MILLIS) };
+}
+
+export function deletionMarks({ grace }: PodLife): readonly Mark[] {
+  return grace === undefined ? [] : [{ at: grace.from, text: { key: "podDeleted" } }];
+}
+
+export function isListening(life: PodLife, sample: Sample): boolean {
+  return life.activityAt(sample)?.container?.state === "serving";
+}
+
+/** When the rules lead to a Pod that does not listen. */
+export function gapsOf(run: SampledRun, life: PodLife): readonly Span[] {
+  return spansOf(run, (sample) => isProxiedTo(sample.world, life.ip) && !isListening(life, sample));
+}
+
+/** Splits the time in which the rules lead to a Pod at its deletion. */
+export function routedBars({ from, to }: Span, { grace }: PodLife): readonly Bar[] {
+  const deletedAt = clamp(grace?.from ?? to, from, to);
+  return [
+    { from, to: deletedAt, tone: "act", text: { key: "routed" } },
+    { from: deletedAt, to, tone: "wait", text: { key: "stillRouted" }, note: { key: "lag" } },
+  ];
+}
+
+export function listeningBars(run: SampledRun, life: PodLife): readonly Bar[] {
+  const deletedAt = life.grace?.from ?? Infinity;
+  const sigterm = life.sigterms.at(-1) ?? Infinity;
+  const spans = spansOf(run, (sample) => {
+    if (isListening(life, sample)) return sample.at >= deletedAt && sample.at < sigterm ? "hook" : "serving";
+    const state = life.activityAt(sample)?.container?.state;
+    if (sample.at < sigterm) return state;
+    return state === undefined ? "exited" : "stopping";
+  });
+  return spans.map(({ value, ...span }) => {
+    const isOpen = value === "serving" || value === "hook";
+    return { ...span, tone: isOpen ? "good" : "plain", isHollow: !isOpen, text: { key: value } };
+  });
+}

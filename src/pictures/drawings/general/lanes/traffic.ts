@@ -1,0 +1,119 @@
+// The requests to the Pod that lost the most. Without any requests, this shows the shutdown.
+import { isProxiedTo, pooledUntil, type RequestView } from "@workbook/engine";
+import type { Picture } from "../../../../runtime/protocol/explorable.ts";
+import {
+  livesOf,
+  mostAffected,
+  type Outcome,
+  outcomeOfRequest,
+  type PodLife,
+  requestsOf,
+} from "../../reading/pod-life.ts";
+import { type SampledRun, secondsOf, spansOf } from "../../reading/samples.ts";
+import type { Span } from "../../sketch/model.ts";
+import { type Bar, FLIGHT_MILLIS, type LanesResult, type ServicePicture } from "./model.ts";
+import { shutdownLanes } from "./shutdown.ts";
+import { deletionMarks, gapsOf, isListening, listeningBars, routedBars, windowOf } from "./termination.ts";
+
+const OTHER_PODS_MAX = 2;
+/** Any client needs a moment to hear of new rules. */
+const KEPT_MILLIS_MIN = 100;
+/** The axis begins at most this long before the first request. */
+const LEAD_MILLIS = 1000;
+/** The share of the run that passes between the outcome and the verdict. */
+const VERDICT_DELAY = 0.1;
+
+/** When requests can reach a Pod. */
+interface Routing extends Pick<ServicePicture, "reroutedAt" | "keptUntil"> {
+  readonly routed: readonly Span[];
+  /** Whether open connections outlast the rules. */
+  readonly isKept: boolean;
+}
+
+export function trafficLanes(run: SampledRun, picture: Picture): LanesResult {
+  const sent = requestsOf(run);
+  const firstSentAt = sent[0]?.at;
+  const life = mostAffected(livesOf(run), (one) => lossScore(one, sent));
+  if (life === undefined || firstSentAt === undefined) return shutdownLanes(run);
+  const { grace } = life;
+  const [sigterm] = life.sigterms;
+  const routing = routingOf(run, life);
+  const requests = sent.filter(({ ip }) => ip === life.ip).map(outcomeOfRequest);
+  // A lab's client may start late, and nothing is lost before that.
+  const gaps = gapsOf(run, life).filter(({ to }) => to > firstSentAt);
+  const cropped = windowOf(run, gaps.at(-1) ?? servingAfterDeletion(life, routing));
+  const hasScene = picture["scene"] === true;
+  const from = Math.max(cropped.from, Math.min(firstSentAt, cropped.to) - LEAD_MILLIS);
+  const to = cropped.to - (hasScene ? FLIGHT_MILLIS : 0);
+  const decidedAt = Math.max(routing.keptUntil, sigterm ?? 0);
+  return {
+    data: {
+      window: { from, to },
+      service: hasScene ? serviceOf(run, life, routing, sent) : undefined,
+      lanes: [
+        { title: { key: "trafficArrives" }, icon: "service", bars: trafficBars(run, life, routing) },
+        { title: { key: "applicationListens" }, icon: "pod", bars: listeningBars(run, life) },
+      ],
+      marks: deletionMarks(life),
+      grace,
+      harm: { spans: gaps.length > 0 ? gaps : keptLosses(requests, routing), text: { key: "requestsLost" } },
+      requests: requests.filter(({ at }) => at >= from && at <= to),
+      handle: grace && sigterm !== undefined ? { from: grace.from, to: sigterm, lane: 1, text: "SIGTERM" } : undefined,
+    },
+    facts: { firstSigterm: secondsOf(sigterm), kept: routing.isKept },
+    reveal: Math.min(1, (decidedAt - from) / (to - from) + VERDICT_DELAY),
+  };
+}
+
+/** A deletion counts as half a lost request, so it only breaks a tie. */
+function lossScore({ ip, grace }: PodLife, sent: readonly RequestView[]): number {
+  const lost = sent.filter((request) => request.ip === ip && request.outcome !== "served");
+  return lost.length + (grace === undefined ? 0 : 0.5);
+}
+
+function routingOf(run: SampledRun, { ip }: PodLife): Routing {
+  const routed = spansOf(run, ({ world }) => isProxiedTo(world, ip));
+  const reroutedAt = routed.at(-1)?.to ?? run.length;
+  const connectedUntil = Math.max(...run.samples.map(({ world }) => pooledUntil(world, ip))) - run.origin;
+  const isKept = connectedUntil - reroutedAt > KEPT_MILLIS_MIN;
+  return { routed, reroutedAt, isKept, keptUntil: isKept ? connectedUntil : reroutedAt };
+}
+
+function servingAfterDeletion({ grace, sigterms }: PodLife, { isKept, keptUntil }: Routing): Span | undefined {
+  return grace && { from: grace.from, to: isKept ? keptUntil : (sigterms[0] ?? grace.to) };
+}
+
+function trafficBars(
+  run: SampledRun,
+  life: PodLife,
+  { routed, reroutedAt, keptUntil, isKept }: Routing,
+): readonly Bar[] {
+  const afterward = isKept ? "reconnected" : "rerouted";
+  return [
+    ...routed.flatMap((span) => routedBars(span, life)),
+    { from: reroutedAt, to: keptUntil, tone: "wait", text: { key: "stillConnected" }, note: { key: "ruleRemoved" } },
+    { from: keptUntil, to: run.length, tone: "plain", isHollow: true, text: { key: afterward } },
+  ];
+}
+
+/** Kept connections lose requests without any gap, from the first unfinished one until the connections end. */
+function keptLosses(requests: readonly Outcome[], { isKept, keptUntil }: Routing): readonly Span[] {
+  const first = requests.find(({ isOk }) => !isOk);
+  return isKept && first !== undefined ? [{ from: first.at, to: Math.max(first.at, keptUntil) }] : [];
+}
+
+function serviceOf(run: SampledRun, life: PodLife, routing: Routing, sent: readonly RequestView[]): ServicePicture {
+  const others = livesOf(run).filter(({ ip }) => ip !== life.ip && sent.some((request) => request.ip === ip));
+  const pods = [...others.slice(0, OTHER_PODS_MAX), life];
+  return {
+    pods: pods.map(({ name }) => name),
+    requests: sent
+      .map((request) => ({ ...outcomeOfRequest(request), pod: pods.findIndex(({ ip }) => ip === request.ip) }))
+      .filter(({ pod }) => pod >= 0),
+    deletedAt: life.grace?.from ?? run.length,
+    sigtermAt: life.sigterms[0] ?? run.length,
+    closedAt: spansOf(run, (sample) => isListening(life, sample)).at(-1)?.to ?? 0,
+    reroutedAt: routing.reroutedAt,
+    keptUntil: routing.keptUntil,
+  };
+}

@@ -1,0 +1,41 @@
+// Three bands: the address ranges, the nodes, and the tunnel. A flat picture has only a line of text above the nodes.
+import type { Box, Point } from "../../../views/geometry.ts";
+import { NAMEPLATE } from "../../kit/node-tray.tsx";
+import { columnsOf } from "../../kit/seats.ts";
+import type { Frame } from "../../kit/stage.tsx";
+import type { Flannel, FlannelNode } from "./reader.ts";
+
+export interface Place extends Point {
+  readonly radius: number;
+  /** The width for its captions. */
+  readonly room: number;
+}
+
+export interface PlacedNode extends FlannelNode {
+  readonly tray: Box;
+  readonly places: Readonly<Record<"agent" | "file" | "pods", Place>>;
+}
+
+const TRAYS = { tall: { top: 72, bottom: 58, gap: 14 }, flat: { top: 22, bottom: 0, gap: 6 } };
+/** Shares of a tray's width. */
+const COLUMNS = { agent: 0.17, file: 0.5, pods: 0.83 };
+const ROW = { heightShare: 0.42, flatDrop: 22 };
+const RADIUS = { flat: 13, max: 28, perHeight: 5.2, perWidth: 8.6 };
+const CAPTION_OVERHANG = 6;
+
+export function placeNodes({ state: { nodes }, width, height, isFlat }: Frame<Flannel>): readonly PlacedNode[] {
+  const { top, bottom, gap } = isFlat ? TRAYS.flat : TRAYS.tall;
+  const band = { x: 0, y: top, width, height: height - bottom - top };
+  const trays = columnsOf(band, nodes.length, gap);
+  const inner = band.height - NAMEPLATE;
+  return nodes.map((node, index) => {
+    const tray = trays[index] ?? band;
+    const at = (column: number): Place => ({
+      x: tray.x + tray.width * column,
+      y: top + (isFlat ? ROW.flatDrop : inner * ROW.heightShare),
+      radius: isFlat ? RADIUS.flat : Math.min(RADIUS.max, inner / RADIUS.perHeight, tray.width / RADIUS.perWidth),
+      room: tray.width / Object.keys(COLUMNS).length + CAPTION_OVERHANG,
+    });
+    return { ...node, tray, places: { agent: at(COLUMNS.agent), file: at(COLUMNS.file), pods: at(COLUMNS.pods) } };
+  });
+}

@@ -1,0 +1,152 @@
+import type { ReactNode } from "react";
+import { journeyText } from "../../../text/journey.ts";
+import { pathOf } from "../../../views/geometry.ts";
+import { Svg, useWidth } from "../../kit/canvas.tsx";
+import { during } from "../../kit/motion.ts";
+import { ResultBadge } from "../../kit/shapes.tsx";
+import { Carrier, Envelope } from "./envelope.tsx";
+import { Ground } from "./ground.tsx";
+import type { JourneyOptions, SignOptions } from "./journey.ts";
+import { BASELINE, curveUntil, ICON_RADIUS, type Layout, layOut } from "./layout.ts";
+import { Firewall, GatewayAttempt, strandedGateway } from "./obstacles.tsx";
+import { EndBadge, Tracks } from "./packet-marks.tsx";
+import { PlaceMark } from "./place.tsx";
+import type { AnnotatedJourney } from "./reader.ts";
+import { clashOf, hasEnded, isInTunnel, packetsAt } from "./scene.ts";
+import { FAILURE_SCALE, Letter, Pill } from "./shapes.tsx";
+import { placeTables, TableMark } from "./tables.tsx";
+import { Tags } from "./tags.tsx";
+import { unsentShare } from "./timing.ts";
+import "./journey.css";
+
+interface Props {
+  readonly journey: AnnotatedJourney;
+  readonly options: JourneyOptions;
+  readonly share: number;
+}
+
+/** `turn` is the share of the run that each test's badge takes to appear. */
+const TEST = { turn: 0.08, radius: 7, scale: 0.9, indent: 14 };
+const METER = { width: 160, height: 8, drop: 13 };
+const ATTEMPT_START = 0.15;
+const UNSENT_RISE = 11;
+
+/** A packet and its reply cross a map, each with an envelope that shows its addresses. */
+export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
+  const [frame, width] = useWidth();
+  const layout = layOut(journey.places, options, width);
+  const closed = layout.spots.filter(({ inside }) => inside === undefined);
+  const opened = layout.spots.filter(({ inside }) => inside !== undefined);
+  const packets = packetsAt(journey.trips, layout, share);
+  // Only the latest request has an envelope, and its reply once that is on its way.
+  const request = packets.findLast(({ isReturn }) => !isReturn);
+  const reply = packets.slice(-1).find(({ isReturn }) => isReturn);
+  const current = [request, reply].filter((packet) => packet !== undefined);
+  const failsAt = unsentShare(journey.subnet !== undefined);
+  const isUnsent = request === undefined && share >= failsAt;
+  const gateway = strandedGateway(journey, layout);
+  const atFault = [...packets.map((packet) => clashOf(packet, layout)), isUnsent ? gateway : undefined];
+  const tables = placeTables(layout, journey.tables, options.tables);
+  const failsTest = tables.some(({ passed }) => passed === false);
+  const walls = options.walls?.filter((_, index) => journey.standing?.[index] === true) ?? [];
+  const tunnels = packets.flatMap(({ legs }) => legs).filter((leg) => leg.isWrapped);
+  return (
+    <div ref={frame} className="journey">
+      <Svg width={width} height={layout.height}>
+        <Ground journey={journey} routesTo={options.routesTo} layout={layout} tables={tables} />
+        {tables.map((table) => (
+          <TableMark key={table.label} table={table} packets={packets} layout={layout} />
+        ))}
+        <path className="journey-tunnel" d={pathOf(tunnels.map(({ curve, done }) => curveUntil(curve, done)))} />
+        {packets.map((packet, index) => (
+          <Tracks
+            key={index}
+            packet={packet}
+            layout={layout}
+            wires={journey.wires}
+            isCurrent={current.includes(packet)}
+          />
+        ))}
+        {closed.map((spot) => (
+          <PlaceMark key={spot.id} spot={spot} layout={layout} isAtFault={atFault.includes(spot)} />
+        ))}
+        {options.signs?.map((sign) => (
+          <Sign key={sign.label} {...sign} layout={layout} />
+        ))}
+        <Tests journey={journey} options={options} share={share} layout={layout} />
+        <Tags packets={packets} layout={layout} />
+        {walls.map((wall) => (
+          <Firewall key={wall.label} wall={wall} packets={packets} layout={layout} />
+        ))}
+        {current.map((packet, index) => (
+          <g key={index} data-lane={packet.lane}>
+            {hasEnded(packet) ? null : <Letter {...packet.position} isWrapped={isInTunnel(packet)} />}
+            <EndBadge packet={packet} layout={layout} failsTest={failsTest} walls={walls} />
+          </g>
+        ))}
+        {/* A letter passes behind the programs of an opened Pod, so that their names stay legible. */}
+        {opened.map((spot) => (
+          <PlaceMark key={spot.id} spot={spot} layout={layout} />
+        ))}
+        {gateway === undefined ? null : (
+          <GatewayAttempt
+            members={journey.subnet?.members ?? []}
+            gateway={gateway}
+            layout={layout}
+            done={during(share, ATTEMPT_START, failsAt)}
+          />
+        )}
+        {isUnsent && gateway === undefined ? <UnsentMark layout={layout} /> : null}
+      </Svg>
+      {current.map((packet, index) => (
+        <Envelope key={index} packet={packet} layout={layout} />
+      ))}
+      {isUnsent ? (
+        <Carrier across={0} lane="error" isReturn={false}>
+          <div className="journey-envelope">
+            <b>{journeyText.unsent()}</b>
+            <span>{journey.unsent}</span>
+          </div>
+        </Carrier>
+      ) : null}
+    </div>
+  );
+}
+
+function Sign({ label, at, meter, layout }: SignOptions & { readonly layout: Layout }): ReactNode {
+  const { x, y } = layout.pointOf(at);
+  const pill = <Pill x={x} y={y} text={label} kind="sign" limit={layout.width} />;
+  if (meter === undefined) return pill;
+  const [value, limit] = meter;
+  const bar = { x: x - METER.width / 2, y: y + METER.drop, height: METER.height, rx: 4 };
+  return (
+    <>
+      {pill}
+      <rect {...bar} width={METER.width} fill="var(--line)" />
+      <rect {...bar} width={METER.width * Math.min(1, value / limit)} fill="var(--bad)" />
+    </>
+  );
+}
+
+function Tests({ journey, options, share, layout }: Props & { readonly layout: Layout }): ReactNode {
+  return options.tests?.map(({ label, at }, index) => {
+    const { x, y } = layout.pointOf(at);
+    const shown = during(share, TEST.turn * index, TEST.turn * (index + 1));
+    return (
+      <g key={label}>
+        <circle cx={x} cy={y} r={TEST.radius} fill="none" stroke="var(--edge)" />
+        <ResultBadge x={x} y={y} isGood={journey.passed?.[index] === true} scale={TEST.scale * shown} />
+        <text x={x + TEST.indent} y={y + BASELINE} textAnchor="start">
+          {label}
+        </text>
+      </g>
+    );
+  });
+}
+
+/** The cross on a sender that sent nothing. The sender is the first place of the map. */
+function UnsentMark({ layout }: { readonly layout: Layout }): ReactNode {
+  const [sender] = layout.spots;
+  if (sender === undefined) return null;
+  return <ResultBadge x={sender.x + ICON_RADIUS} y={sender.y - UNSENT_RISE} isGood={false} scale={FAILURE_SCALE} />;
+}

@@ -1,0 +1,58 @@
+// A few words for each place that did something to a request, or to a reply that is still on its way.
+import type { ReactNode } from "react";
+import { journeyText } from "../../../text/journey.ts";
+import { type Layout, spotOf } from "./layout.ts";
+import { clashOf, hasEnded, type Lane, type Packet } from "./scene.ts";
+import { Pill } from "./shapes.tsx";
+
+interface Tag {
+  readonly at: string;
+  readonly text: string;
+  readonly lane: Lane;
+}
+
+/** From the middle of the place, on the side that its name leaves free. */
+const OFFSET = { above: -32, below: 31 };
+
+/** A place shows only its latest tag. */
+export function Tags({ packets, layout }: { readonly packets: readonly Packet[]; readonly layout: Layout }): ReactNode {
+  const actions = packets
+    .filter((packet) => !packet.isReturn || !hasEnded(packet))
+    .flatMap((packet) => packet.beats.flatMap((beat) => tagsOf(beat, packet, layout)));
+  const clashes = packets
+    .flatMap((packet) => clashOf(packet, layout) ?? [])
+    .map(({ id }): Tag => ({ at: id, text: journeyText["tag.clash"](), lane: "error" }));
+  const latest = new Map([...actions, ...clashes].map((tag) => [tag.at, tag]));
+  return [...latest.values()].map(({ at, text, lane }) => {
+    const { x, y, isFlipped } = spotOf(layout, at);
+    return (
+      <g key={at} data-lane={lane}>
+        <Pill x={x} y={y + (isFlipped ? OFFSET.below : OFFSET.above)} text={text} kind="tag" limit={layout.width} />
+      </g>
+    );
+  });
+}
+
+function tagsOf(beat: Packet["beats"][number], { beats, kind, lane }: Packet, { isTight }: Layout): readonly Tag[] {
+  const { at } = beat;
+  switch (beat.kind) {
+    case "end":
+      return [];
+    case "wrap":
+    case "unwrap":
+      return [{ at, lane, text: journeyText[`tag.${beat.kind}`]() }];
+    case "ask":
+      return [{ at, lane, text: journeyText["tag.ask"]({ neighbor: beat.neighbor }) }];
+    case "rewrite": {
+      const isBoth = beats.some((other) => other.kind === "rewrite" && other.at === at && other.side !== beat.side);
+      return [{ at, lane, text: journeyText[`${isTight ? "shortTag" : "tag"}.${isBoth ? "both" : beat.side}`]() }];
+    }
+    case "move": {
+      if (beat.copies.length === 0) return [];
+      const sent = kind === "arp" ? journeyText["tag.broadcast"]() : journeyText["tag.flood"]();
+      const heard = kind === "arp" ? journeyText["tag.hearsArp"]() : journeyText["tag.getsCopy"]();
+      const reached = beat.done === 1 ? beat.copies : [];
+      return [{ at: beat.from, lane, text: sent }, ...reached.map((place) => ({ at: place, lane, text: heard }))];
+    }
+  }
+}

@@ -1,0 +1,88 @@
+// The data of the drawing `packets`.
+import type { Addresses, Outcome } from "../journey/journey.ts";
+import type { Judged } from "../../reading/film.ts";
+import type { Cover } from "../../reading/sight.ts";
+
+export interface Packets extends Judged {
+  readonly lanes: readonly Lane[];
+}
+
+export interface End {
+  readonly name: string;
+  readonly address: string;
+  /** Absent unless it is a Pod. */
+  readonly node: string | undefined;
+  /** Whether it is a node, or a named network namespace. */
+  readonly isHost?: boolean;
+  /** With the option `tunnel`: its node's VXLAN tunnel endpoint. */
+  readonly vtep?: Vtep | undefined;
+}
+
+export interface Vtep extends Judged {
+  /** Absent if the node has no VXLAN interface. */
+  readonly name: string | undefined;
+  readonly settings: string;
+}
+
+/** A network interface of a node in a VPC, which may send only from the addresses that it has. */
+export interface Eni {
+  readonly name: string;
+  /** Whether it has the sender's address. This and `isUsed` are absent while the fault is hidden. */
+  readonly hasSource?: boolean;
+  /** Whether the request leaves through it. */
+  readonly isUsed?: boolean;
+}
+
+/** How many of a load balancer's connections reach one destination. */
+export interface Portion {
+  readonly count: number;
+  readonly wanted: number;
+  readonly total: number;
+}
+
+export interface Lane extends Judged {
+  readonly from: End;
+  readonly to: End;
+  readonly label: string;
+  readonly mustPass: boolean;
+  readonly hasReply: boolean;
+  /** Whether a router joins the nodes. */
+  readonly hasRouter: boolean;
+  /** The name of the router or bridge between two hosts. */
+  readonly via: string | undefined;
+  /** The addresses of the tunnel's packet around the request. */
+  readonly outer: Addresses | undefined;
+  /** Those of the sender's node, if the packet must leave it. */
+  readonly enis?: readonly Eni[] | undefined;
+  readonly portion?: Portion | undefined;
+  /** What went wrong on the way. It is `hidden` while the learner must find it. */
+  readonly fault: Fault | "hidden" | undefined;
+  /** While the fault is hidden: the places that the learner has not inspected. */
+  readonly covers?: readonly { readonly at: Station; readonly cover: Cover }[];
+}
+
+export type Station = "sender" | "senderNode" | "router" | "receiverNode" | "receiver";
+
+export type Cause =
+  /** A node had no route to the address, and sent the packet to its default router. */
+  | { readonly kind: "astray"; readonly address: string }
+  /** It arrived with this source address instead of the sender's. */
+  | { readonly kind: "rewritten"; readonly address: string }
+  /** It never left, because the sender has the receiver's address too. */
+  | { readonly kind: "own"; readonly address: string }
+  /** It left through an ENI that does not have its source address. */
+  | { readonly kind: "wrongEni"; readonly address: string }
+  /** A load balancer chose another server every time. */
+  | { readonly kind: "elsewhere"; readonly server: string }
+  | { readonly kind: "policy" | "unsent" }
+  /** Any other loss, with a line of text to show below its name. */
+  | { readonly kind: Loss; readonly note: string };
+
+export type Loss = Exclude<Outcome, "arrived">;
+
+export type Fault = Cause & {
+  readonly leg: "request" | "reply";
+  readonly at: Station;
+  /** The name of the router or bridge that lost it. */
+  readonly place?: string | undefined;
+};

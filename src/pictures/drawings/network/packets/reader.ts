@@ -1,0 +1,98 @@
+// A lane for each packet, with its two ends and what became of it.
+import { exec, nodeNetwork, type World } from "@workbook/engine";
+import { commandAt, type PictureOptions } from "@workbook/labs";
+import type { Reader } from "../../contract.ts";
+import { outputLinesOf, withSpare, worldAfter } from "../../reading/commands.ts";
+import { countOf, type Film, filmReader } from "../../reading/film.ts";
+import { nodeObjectsIn, podsIn } from "../../reading/objects.ts";
+import { SEES_ALL } from "../../reading/sight.ts";
+import { coverLane, type Hosts } from "./covers.ts";
+import { type Call, follow } from "./follow.ts";
+import type { End, Fault, Lane, Packets, Vtep } from "./model.ts";
+
+type Options = PictureOptions["packets"];
+type Observation = Omit<Lane, "isGood" | "fault"> & { readonly fault: Fault | undefined };
+
+export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packets", Packets>({
+  stateOf: ({ world, isChecked, hasSeen }, options) => {
+    const calls = options.calls.filter(({ spare }) => isChecked || spare !== true);
+    const found = withSpare(calls, (call) => laneOf(worldAfter(world, call.after), call, options));
+    const isGood = found.every((lane) => lane.isGood);
+    // A tunnel is built, not diagnosed, so its picture hides nothing.
+    const sight = isGood || options.tunnel !== undefined ? SEES_ALL : hasSeen;
+    const hosts = hostsOf(world, options);
+    return { lanes: found.map((lane) => coverLane(sight, lane, hosts)), isGood };
+  },
+  isCostly: true,
+  measures: ({ lanes }) => [countOf("connections", lanes)],
+});
+
+function laneOf(world: World, call: Call, { tunnel, calls }: Options): Lane {
+  const { label = call.command === undefined ? "ping" : "", fails = false, via } = call;
+  const from = endOf(world, call.from, tunnel);
+  const to = endOf(world, call.to, tunnel);
+  const { hasReply, fault, outer, exit, portion } = follow(world, { call, from, to }, calls);
+  const subnets = new Set([from, to].flatMap(({ node }) => subnetOf(world, node) ?? []));
+  const hasRouter = via !== undefined || subnets.size > 1;
+  const enis = from.node === to.node ? undefined : enisOf(world, from, exit);
+  const observed = { from, to, label, mustPass: !fails, hasReply, hasRouter, via, outer, portion, enis, fault };
+  return { ...observed, isGood: fails ? isStopped(observed) : isDelivered(observed, tunnel) };
+}
+
+/** A Pod that sends nothing may be missing, which proves nothing about the network. */
+function isStopped({ from, hasReply, fault }: Observation): boolean {
+  return !hasReply && (fault?.kind !== "unsent" || from.isHost === true);
+}
+
+function isDelivered({ from, to, hasReply, fault, outer, portion }: Observation, tunnel: Options["tunnel"]): boolean {
+  if (!hasReply || fault !== undefined) return false;
+  if (portion !== undefined && portion.count !== portion.wanted) return false;
+  return tunnel === undefined || (outer !== undefined && [from, to].every(({ vtep }) => vtep?.isGood));
+}
+
+function hostsOf(world: World, { calls }: Options): Hosts | undefined {
+  const ends = calls.flatMap(({ from, to }) => [from, to]);
+  const [node] = ends.find((end) => end.includes(":"))?.split(":") ?? [];
+  if (node === undefined) return undefined;
+  const names = outputLinesOf(world, `ssh ${node} ip netns list`).map((line) => line.replace(/ .*/, ""));
+  return { node, routers: names.filter((name) => !ends.includes(`${node}:${name}`) && !name.startsWith("cni-")) };
+}
+
+function enisOf(world: World, { node, address }: End, exit: string | undefined): Lane["enis"] {
+  if (node === undefined || world.topology.underlay !== "vpc") return undefined;
+  return Object.entries(nodeNetwork(world, node).spaces[node]?.devices ?? {}).flatMap(([name, { assigned }]) =>
+    assigned === undefined ? [] : { name, hasSource: assigned.includes(address), isUsed: name === exit },
+  );
+}
+
+/** A host is written as `NODE` or `NODE:NAMESPACE`. Its address is that of its first interface after `lo`. */
+function hostOf(world: World, endpoint: string): End | undefined {
+  const [node, name = endpoint] = endpoint.split(":");
+  if (!world.topology.nodes.some((one) => one.name === node)) return undefined;
+  const addresses = exec(world, commandAt(endpoint, "ip -br addr")).stdout;
+  const [, address = ""] = /^(?!lo\b).*? ([\d.]+)\//m.exec(addresses) ?? [];
+  return { name, address, node: undefined, isHost: true };
+}
+
+function endOf(world: World, name: string, tunnel: Options["tunnel"]): End {
+  const host = hostOf(world, name);
+  if (host !== undefined) return host;
+  const { pod, object } = podsIn(world, "default").find((found) => found.pod.name === name) ?? {};
+  const node = pod?.node;
+  const vtep = tunnel === undefined || node === undefined ? undefined : vtepOf(world, node, tunnel);
+  return { name, address: object?.status?.podIP ?? "", node, vtep };
+}
+
+function vtepOf(world: World, node: string, wanted: NonNullable<Options["tunnel"]>): Vtep {
+  const devices = Object.entries(nodeNetwork(world, node).spaces[node]?.devices ?? {});
+  const [name, device] = devices.find(([, { kind }]) => kind === "vxlan") ?? [];
+  const { network, port } = device?.tunnel ?? {};
+  const settings = device === undefined ? "" : `id ${network} · UDP ${port}${device.isUp ? "" : " · DOWN"}`;
+  return { name, settings, isGood: network === wanted.id && port === wanted.port && device?.isUp === true };
+}
+
+/** The nodes' networks are /24. */
+function subnetOf(world: World, node: string | undefined): string | undefined {
+  const { status } = nodeObjectsIn(world).find(({ metadata }) => metadata.name === node) ?? {};
+  return status?.addresses?.find(({ type }) => type === "InternalIP")?.address.replace(/\.\d+$/, "");
+}

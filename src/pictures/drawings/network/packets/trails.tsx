@@ -1,0 +1,80 @@
+// How far a lane's request and reply get.
+import type { ReactNode } from "react";
+import { centerOf, type Point } from "../../../views/geometry.ts";
+import { CoverBadge } from "../../kit/covered.tsx";
+import { mix, progress } from "../../kit/motion.ts";
+import { INK, Wire } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { Trail } from "../../kit/trail.tsx";
+import { type LaneLayout, stopOf, waysOf } from "./layout.ts";
+import type { Fault, Lane } from "./model.ts";
+
+interface Props {
+  readonly lane: Lane;
+  readonly layout: LaneLayout;
+}
+
+/** The share of the travel time that the request takes. */
+const ARRIVAL = 0.5;
+/** Between a trail and the Pod at its end. */
+const END_GAP = 2;
+const TITLE_RISE = { centered: 26, beforeRouter: 20 };
+
+export function Trails({ lane: { fault }, layout, travel }: Props & { readonly travel: number }): ReactNode {
+  if (fault === "hidden") return <UnknownWay layout={layout} />;
+  const { y, enis } = layout;
+  const { start, end } = endsOf(layout);
+  // A packet with a rewritten source still arrives.
+  const loss = fault?.kind === "rewritten" ? undefined : fault;
+  const reach = (leg: Fault["leg"], goal: Point): Point => (loss?.leg === leg ? { ...stopOf(loss, layout), y } : goal);
+  const branch = enis.find(({ isUsed }) => isUsed)?.branch ?? [];
+  // The VPC drops a packet from the wrong ENI before the branches meet again.
+  const onward = loss?.kind === "wrongEni" ? branch.slice(0, -1) : [...branch, reach("request", end)];
+  const back = [...branch.toReversed(), reach("reply", start)];
+  const hasArrows = enis.length === 0;
+  return (
+    <>
+      <Trail points={[start, ...onward]} share={progress(travel, 0, ARRIVAL)} hasArrows={hasArrows} />
+      {loss?.leg === "request" ? null : (
+        <Trail points={[end, ...back]} share={progress(travel, ARRIVAL, 1)} hasArrows={hasArrows} isReply />
+      )}
+    </>
+  );
+}
+
+function endsOf({ xs, y, radius }: LaneLayout): Readonly<Record<"start" | "end", Point>> {
+  return { start: { x: xs.sender + radius + END_GAP, y }, end: { x: xs.receiver - radius - END_GAP, y } };
+}
+
+function UnknownWay({ layout }: Pick<Props, "layout">): ReactNode {
+  const { start, end } = endsOf(layout);
+  return waysOf(layout, start.x, end.x).map((points, index) => (
+    <Wire key={index} points={points} ink={INK.edge} isDashed />
+  ));
+}
+
+/** As shares of the way. */
+const COVER_PLACES = { sender: 0.05, senderNode: 0.17, router: 0.5, receiverNode: 0.82, receiver: 0.97 };
+
+export function Covers({ lane: { covers = [] }, layout }: Props): ReactNode {
+  const { start, end } = endsOf(layout);
+  return covers.map(({ at, cover }) => (
+    <CoverBadge
+      key={at}
+      x={mix(start.x, end.x, COVER_PLACES[at]) + (at === "router" ? layout.radius : 0)}
+      y={start.y}
+      cover={cover}
+    />
+  ));
+}
+
+/** The lane's label, unless ENIs or the word "router" take the room above the road. */
+export function Title({ lane: { label, hasRouter, via }, layout }: Props): ReactNode {
+  const { xs, y, radius, gap, enis, isTall } = layout;
+  if (!isTall || enis.length > 0 || (hasRouter && via === undefined)) return null;
+  if (!hasRouter)
+    return <Text x={centerOf(gap).x} y={y - TITLE_RISE.centered} text={label} room={gap.width} ink={INK.act} />;
+  const left = endsOf(layout).start.x;
+  const room = xs.router - radius - left;
+  return <Text x={left + room / 2} y={y - TITLE_RISE.beforeRouter} text={[label, ""]} room={room} ink={INK.act} />;
+}

@@ -1,0 +1,52 @@
+import { journeyText } from "../../../text/journey.ts";
+import { labClusterText } from "../../../text/lab-cluster.ts";
+import { sentence } from "../../kit/stage.tsx";
+import type { Fault, Lane, Portion } from "./model.ts";
+
+function faultLines(fault: Fault): readonly string[] {
+  switch (fault.kind) {
+    case "astray":
+      return [labClusterText.noRouteTo({ address: fault.address }), labClusterText.astray()];
+    case "rewritten":
+      return [labClusterText.rewritten()];
+    case "own":
+      return [labClusterText.ownAddress(), labClusterText.bothHave({ address: fault.address })];
+    case "elsewhere":
+      return [labClusterText.elsewhere({ name: fault.server })];
+    case "wrongEni":
+      return [labClusterText.vpcDrops(), labClusterText.wrongEni(), fault.address];
+    case "policy":
+      return [labClusterText.policy()];
+    case "unsent":
+      return [journeyText.unsent()];
+    default:
+      return [journeyText[`end.${fault.kind}`]({ mtu: "MTU" }), fault.note];
+  }
+}
+
+function portionLines({ count, wanted, total }: Portion): readonly string[] {
+  const taken = labClusterText.takes({ count, total });
+  return count === wanted ? [taken] : [taken, labClusterText.shouldTake({ count: wanted })];
+}
+
+/** What became of the packet, followed by details for a lane that has room. */
+export function resultLines({ fault, hasReply, mustPass, outer, to, isGood, portion }: Lane): readonly string[] {
+  if (fault === "hidden") return [hasReply ? labClusterText.oddReply() : labClusterText.noReply()];
+  if (fault === undefined) {
+    if (!mustPass) return [labClusterText.mustBeStopped()];
+    if (!hasReply) return [labClusterText.noReply()];
+    if (portion !== undefined) return portionLines(portion);
+    return [outer !== undefined ? labClusterText.repliedInTunnel() : labClusterText.replied()];
+  }
+  if (outer !== undefined && to.vtep?.isGood === false) return [labClusterText.notUnwrapped()];
+  const lines = faultLines(fault).filter(Boolean);
+  if (isGood) return [...lines.slice(0, 1), labClusterText.asIntended()];
+  return fault.leg === "reply" ? [labClusterText.replyLost(), ...lines] : lines;
+}
+
+export function describeLane(lane: Lane): string {
+  const { from, to, label, enis = [] } = lane;
+  const exits = enis.map(({ name, isUsed }) => isUsed === true && `ENI ${name}`);
+  const devices = [from, to].map(({ node, vtep }) => vtep && `${node} ${vtep.settings || labClusterText.noVxlan()}`);
+  return sentence(`${from.name} → ${to.name}`, label, ...exits, ...resultLines(lane), ...devices);
+}

@@ -1,0 +1,109 @@
+// One Pod's container as it starts, serves and is killed, with its probes and requests.
+import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
+import { totalSeconds } from "../../reading/measures.ts";
+import {
+  livesOf,
+  mostAffected,
+  type Outcome,
+  outcomeOfRequest,
+  type PodLife,
+  requestsOf,
+} from "../../reading/pod-life.ts";
+import { type SampledRun, sampleRun, secondsOf, spansOf } from "../../reading/samples.ts";
+import type { Span } from "../../sketch/model.ts";
+import { type ProbeRow, probeRowsOf, unhealthyLines } from "./read-probes.ts";
+
+export interface Phase extends Span {
+  readonly state: "starting" | "serving" | "hung" | "failing" | "backOff" | "ended";
+  /** How long this container needs to start. */
+  readonly startMillis: number;
+}
+
+export interface LifelinesPicture {
+  readonly length: number;
+  readonly name: string;
+  readonly phases: readonly Phase[];
+  readonly kills: readonly number[];
+  readonly probes: readonly ProbeRow[];
+  readonly requests: readonly Outcome[];
+  /** The requests that went to other Pods. */
+  readonly elsewhere: readonly Outcome[];
+  /** When a readiness probe kept the Pod out of its Services. */
+  readonly unready: readonly Span[];
+}
+
+/** The share of the run that passes between the outcome and the verdict. */
+const VERDICT_DELAY = 0.1;
+const NO_POD = { name: "", phases: [], kills: [], probes: [], requests: [], elsewhere: [], unready: [] };
+
+export const lifelinesReader: Reader<"lifelines", LifelinesPicture> = {
+  read: lifelinesOf,
+  showsTrouble: ({ kills, phases }) => kills.length > 0 || phases.some(({ state }) => state !== "serving"),
+  measures: ({ phases }) => {
+    const outages = phases.filter(({ state }) => state !== "serving");
+    return [totalSeconds("notServingSeconds", outages)];
+  },
+  replay: ({ phases, length }) => ({ isEmpty: phases.length === 0, window: { from: 0, to: length } }),
+};
+
+/** Shows the Pod with the most failed probes. */
+function lifelinesOf(recorded: RecordedRun): PictureResult<LifelinesPicture> {
+  const run = sampleRun(recorded);
+  const { length } = run;
+  const life = mostAffected(livesOf(run), (candidate) => unhealthyLines(run, candidate).length);
+  if (life === undefined) return { data: { ...NO_POD, length } };
+  const phases = phasesOf(run, life);
+  const requests = requestsOf(run);
+  const starts = phases.filter(({ state }) => state === "starting").map(({ from }) => from);
+  const probes = probeRowsOf(run, life, starts);
+  const unready = spansOf(run, (sample) => life.activityAt(sample)?.pod.status.containerStatuses?.[0]?.ready === false);
+  const restarts = spansOf(run, ({ pods }) =>
+    pods
+      .flatMap(({ pod }) => pod.status.containerStatuses ?? [])
+      .reduce((sum, { restartCount }) => sum + restartCount, 0),
+  );
+  const serving = phases.find(({ state }) => state === "serving");
+  const hang = phases.find(({ state }) => state === "hung");
+  // A hang ends, the application serves, or a second kill shows that the restarts are a loop.
+  const decidedAt = hang?.to ?? serving?.from ?? life.sigterms[1] ?? length;
+  return {
+    data: {
+      length,
+      name: life.name,
+      phases,
+      kills: life.sigterms,
+      probes,
+      // A request that found no endpoint counts for this Pod.
+      requests: requests.filter(({ ip = life.ip }) => ip === life.ip).map(outcomeOfRequest),
+      elsewhere: requests.filter(({ ip = life.ip }) => ip !== life.ip).map(outcomeOfRequest),
+      unready: probes.some(({ type }) => type === "readiness") ? unready : [],
+    },
+    facts: {
+      sigterms: life.sigterms.length,
+      firstSigterm: secondsOf(life.sigterms[0]),
+      servesAfter: secondsOf(serving?.from),
+      hungFor: secondsOf(hang && hang.to - hang.from),
+    },
+    moments: restarts.map(({ from, value }) => ({ share: from / length, facts: { restarts: value } })),
+    reveal: Math.min(1, decidedAt / length + VERDICT_DELAY),
+  };
+}
+
+function phasesOf(run: SampledRun, { activityAt, exits }: PodLife): readonly Phase[] {
+  const hasEnded = run.samples.some((sample) => {
+    const phase = activityAt(sample)?.pod.status.phase;
+    return phase === "Failed" || phase === "Succeeded";
+  });
+  const spans = spansOf<Phase["state"]>(run, (sample) => {
+    const activity = activityAt(sample);
+    if (activity?.container !== undefined) return activity.container.state;
+    const hasExited = exits.some(({ at }) => at <= sample.at);
+    if (activity === undefined || !hasExited) return undefined;
+    return hasEnded && exits.every(({ at }) => at <= sample.at) ? "ended" : "backOff";
+  });
+  return spans.map(({ from, to, value }) => {
+    // A lab changes the startup time just after the container has started.
+    const last = run.samples.findLast(({ at }) => at < to);
+    return { from, to, state: value, startMillis: (last && activityAt(last)?.container?.startMillis) ?? 0 };
+  });
+}

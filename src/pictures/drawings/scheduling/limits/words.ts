@@ -1,0 +1,26 @@
+import { labClusterText } from "../../../text/lab-cluster.ts";
+import { podTexts } from "../../kit/parts.tsx";
+import { sentence } from "../../kit/stage.tsx";
+import type { Tank } from "./reader.ts";
+
+export function mebibytes(amount: number): { readonly amount: string } {
+  return { amount: `${amount}Mi` };
+}
+
+export function limitText({ limit, limitedBy }: Tank): string | undefined {
+  return limit === undefined || limitedBy === "hidden" ? undefined : labClusterText.limit(mebibytes(limit));
+}
+
+export function describe(tank: Tank): string {
+  const { app, end, used, request, limitedBy, qosClass } = tank;
+  const isShown = limitedBy !== "hidden" && !tank.isSealed;
+  return sentence(
+    app,
+    end ?? podTexts(tank)[0],
+    isShown && labClusterText.used(mebibytes(used)),
+    isShown && labClusterText.request(mebibytes(request)),
+    limitText(tank),
+    limitedBy === "LimitRange" && labClusterText.fromLimitRange(),
+    qosClass?.name,
+  );
+}

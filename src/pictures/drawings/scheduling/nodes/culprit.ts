@@ -1,0 +1,31 @@
+// Chooses the one mark that a failed check rings.
+import type { Judged } from "../../reading/film.ts";
+import type { NodeMark, Placement } from "./model.ts";
+
+/** The suspects are in the order of cause and effect: each can cause the trouble of those after it. */
+export function culpritOf(state: Placement): Judged | undefined {
+  const { nodes, pods, spread, budget, owners, steps, timelines, disk, calls } = state;
+  const untaintedNodes = nodes.filter((node) => node.role === "dedicated" && lacksTaint(node, state));
+  const wrongSettings = badAmong([spread, ...owners, ...steps]);
+  const outages = badAmong(timelines).filter(({ kind }) => kind === "pods");
+  // A lost Pod that uses the disk is a symptom of the disk's attachment.
+  const lostPods = badAmong(pods)
+    .slice(0, 1)
+    .filter((pod) => pod.state === "lost" && disk?.users.includes(pod.name) !== true);
+  const unlabeledNodes = nodes.filter((node) => node.lackedLabel !== undefined && node.state === "off");
+  const strayCalls = badAmong(calls).filter(({ to }) => to !== undefined);
+  const heldPods = pods.filter(({ isHeld }) => isHeld);
+  const symptoms = badAmong([disk, ...heldPods, ...pods, budget, ...calls, ...nodes, ...timelines]);
+  return [untaintedNodes, wrongSettings, outages, lostPods, unlabeledNodes, strayCalls, symptoms].flat()[0];
+}
+
+function badAmong<Mark extends Judged>(marks: readonly (Mark | undefined)[]): readonly Mark[] {
+  return marks.filter((mark): mark is Mark => mark?.isGood === false);
+}
+
+/** A taint would keep other Pods off a dedicated node, or release the disk of a dead one. */
+export function lacksTaint({ name, role, state, taints }: NodeMark, { pods, disk, knowsTaints }: Placement): boolean {
+  const hasIntruder = role === "dedicated" && pods.some((pod) => pod.node === name && pod.isMisplaced);
+  const holdsDisk = state === "off" && disk?.attachedTo?.includes(name) === true;
+  return taints.length === 0 && ((hasIntruder && knowsTaints) || holdsDisk);
+}

@@ -1,0 +1,136 @@
+// From top to bottom: a header, the nodes' trays with their Pods, and up to three strips.
+import { type Box, interpolate } from "../../../views/geometry.ts";
+import { arrange } from "../../kit/arrange.ts";
+import { LINE } from "../../kit/fit.ts";
+import { mix } from "../../kit/motion.ts";
+import { NAMEPLATE } from "../../kit/node-tray.tsx";
+import { columnsOf, type Seat, seatsIn } from "../../kit/seats.ts";
+import type { Frame } from "../../kit/stage.tsx";
+import { lacksTaint } from "./culprit.ts";
+import type { NodeMark, Placement, PodMark } from "./model.ts";
+import { holdLines, noteOf } from "./words.ts";
+
+export interface PlacedNode extends Box {
+  readonly node: NodeMark;
+}
+
+export interface PodSeat extends Seat {
+  readonly pod: PodMark;
+}
+
+export interface NodesLayout {
+  /** Above the trays: the workloads, the spread rule or the disk. */
+  readonly header: Box;
+  readonly trays: readonly PlacedNode[];
+  /** Beside the trays: the Pods that have no node. */
+  readonly queue: Box | undefined;
+  readonly seats: readonly PodSeat[];
+  readonly steps: Box;
+  readonly budget: Box;
+  readonly timelines: Box;
+}
+
+export interface PartProps {
+  readonly frame: Frame<Placement>;
+  readonly layout: NodesLayout;
+  /** The progress of a mark's ring. */
+  readonly ringOf: (mark: object) => number;
+}
+
+/** The height of a sign or a label. */
+export const ROW = 22;
+export const TIMELINES_GAP = 4;
+const QUEUE = { width: 76, gap: 8 };
+const HEIGHTS = { owners: 66, spread: 46, disk: 74, service: 26, steps: 72, budget: 30, timeline: 22 };
+const FLAT_HEIGHTS = { owners: 24, spread: 22, disk: 30, service: 26, steps: 42, budget: 22, timeline: 16 };
+const TRAY_PADDING = { top: 3, belowCounter: 14, bottom: 2 };
+const POD = { radiusMax: 33, flatRadiusMax: 15, barrierRoom: 14, keyRoom: 8 };
+
+/** The frame's last state divides the picture, so that only the Pods move from one state to the next. */
+export function layOut(state: Placement, frame: Frame<Placement>): NodesLayout {
+  const { last, width } = frame;
+  const top = headerHeight(frame);
+  const strips = stripsOf(frame);
+  const hasQueue = last.pods.some(({ node }) => node === undefined);
+  const floor = { x: 0, y: top, width: width - (hasQueue ? QUEUE.width + QUEUE.gap : 0), height: strips.steps.y - top };
+  const columns = columnsOf(floor, Math.max(state.nodes.length, last.nodes.length));
+  const trays = arrange(state.nodes, columns).map(({ item, place }) => ({ ...place, node: item }));
+  const queue = hasQueue ? { ...floor, x: width - QUEUE.width, width: QUEUE.width } : undefined;
+  const seatsOn = (node: string | undefined, area: Box): readonly PodSeat[] => {
+    const pods = state.pods.filter((pod) => pod.node === node);
+    const seats = seatsIn(area, pods.length, roomAround(pods, state, frame));
+    return arrange(pods, seats).map(({ item, place }) => ({ ...place, pod: item }));
+  };
+  const placed = trays.flatMap((tray) => seatsOn(tray.node.name, podAreaOf(tray, frame)));
+  const waiting = queue ? seatsOn(undefined, { ...queue, height: queue.height - NAMEPLATE }) : [];
+  return { header: { ...floor, y: 0, height: top }, trays, queue, seats: [...placed, ...waiting], ...strips };
+}
+
+function headerHeight({ last: { owners, spread, disk, service }, isFlat }: Frame<Placement>): number {
+  const heights = isFlat ? FLAT_HEIGHTS : HEIGHTS;
+  if (owners.length > 0) return heights.owners;
+  if (disk !== undefined) return heights.disk;
+  if (service !== undefined) return heights.service;
+  return spread === undefined ? 0 : heights.spread;
+}
+
+/** A strip that is left out has no height. A flat picture shows only a wrong budget, or else the wrong timelines. */
+function stripsOf({
+  last,
+  width,
+  height,
+  isFlat,
+}: Frame<Placement>): Pick<NodesLayout, "steps" | "budget" | "timelines"> {
+  const heights = isFlat ? FLAT_HEIGHTS : HEIGHTS;
+  const showsBudget = last.budget !== undefined && !(isFlat && last.budget.isGood);
+  const rows = last.timelines.filter(({ isGood }) => !isFlat || (!isGood && !showsBudget)).length;
+  const stripAbove = (bottom: number, own: number): Box => ({ x: 0, y: bottom - own, width, height: own });
+  const timelines = stripAbove(height, rows > 0 ? TIMELINES_GAP + rows * heights.timeline : 0);
+  const budget = stripAbove(timelines.y, showsBudget ? heights.budget : 0);
+  const steps = stripAbove(budget.y, last.steps.length > 0 ? heights.steps : 0);
+  return { steps, budget, timelines };
+}
+
+/** What a tray's wall, sign, labels and nameplate leave free. */
+function podAreaOf(tray: Box, frame: Frame<Placement>): Box {
+  const { last, isFlat } = frame;
+  const hasSigns = !isFlat && last.nodes.some(({ role }) => role !== undefined);
+  const hasLabels =
+    !isFlat && last.nodes.some(({ labels, lackedLabel }) => labels.length > 0 || lackedLabel !== undefined);
+  const hasCounters = !isFlat && last.spread !== undefined;
+  const top = wallRoom(frame) + (hasSigns ? ROW : 0) + (hasCounters ? TRAY_PADDING.belowCounter : TRAY_PADDING.top);
+  const bottom = NAMEPLATE + (hasLabels ? ROW : 0) + TRAY_PADDING.bottom;
+  return { ...tray, y: tray.y + top, height: tray.height - top - bottom };
+}
+
+/** The room at the top of the trays for a wall and its name, or for the gap where one belongs. */
+export function wallRoom({ last, isFlat }: Frame<Placement>): number {
+  if (!last.nodes.some((node) => node.taints.length > 0 || lacksTaint(node, last))) return 0;
+  return isFlat ? ROW : ROW + LINE;
+}
+
+/** A Pod has a barrier or a key above it, and its name and a note below. */
+function roomAround(
+  pods: readonly PodMark[],
+  state: Placement,
+  { last, isFlat }: Frame<Placement>,
+): Parameters<typeof seatsIn>[2] {
+  const hasBarrier = pods.some(({ isHeld }) => isHeld);
+  if (isFlat) return { above: hasBarrier ? POD.barrierRoom : 0, below: LINE, radiusMax: POD.flatRadiusMax };
+  const barrierRoom = POD.barrierRoom + LINE * Math.max(0, ...pods.map((pod) => holdLines(pod).length));
+  const keyRoom = last.pods.some(({ tolerated }) => tolerated !== undefined) ? POD.keyRoom : 0;
+  const hasNote = pods.some((pod) => noteOf(pod, state).length > 0);
+  return { above: hasBarrier ? barrierRoom : keyRoom, below: hasNote ? 2 * LINE : LINE, radiusMax: POD.radiusMax };
+}
+
+/** The seats on their way from the previous state. A replacement sets out from the Pod that has gone, and a new Pod grows. */
+export function movingSeats(seats: readonly PodSeat[], frame: Frame<Placement>): readonly PodSeat[] {
+  const { state, previous, step } = frame;
+  const earlier = layOut(previous, frame).seats;
+  const vacated = earlier.filter(({ pod }) => !state.pods.some(({ name }) => name === pod.name));
+  return seats.map((seat) => {
+    const from =
+      earlier.find(({ pod }) => pod.name === seat.pod.name) ?? vacated.find(({ pod }) => pod.app === seat.pod.app);
+    return { ...seat, ...interpolate(from ?? seat, seat, step), radius: mix(from?.radius ?? 0, seat.radius, step) };
+  });
+}

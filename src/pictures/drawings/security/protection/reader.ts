@@ -1,0 +1,32 @@
+// Tries a user's commands: one would delete a namespace, and the others must still work.
+import { objectsIn, type Stored } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
+import type { PictureRun, Reader } from "../../contract.ts";
+import { hinted } from "../../reading/clues.ts";
+import { untilChanged } from "../../reading/sampling.ts";
+import { tryLines } from "../../sketch/commands.ts";
+import type { Sketch } from "../../sketch/model.ts";
+import { answeredWorld, sketchReader } from "../../sketch/reading.ts";
+import { type Facts, layOut } from "./layout.ts";
+
+export const protectionReader: Reader<"protection", Sketch> = sketchReader((run, options) =>
+  untilChanged(run, options, (current) => layOut(read(current, options), options)),
+);
+
+const BINDINGS = { group: "admissionregistration.k8s.io", plural: "validatingadmissionpolicybindings" };
+
+function read(run: PictureRun, { user, namespace, release, others }: PictureOptions["protection"]): Facts {
+  // A test run ends with the deletion itself, so the commands are tried just after the answer.
+  const world = answeredWorld(run);
+  const passes = (line: string): boolean => tryLines(world, line).exitCode === 0;
+  const deletion = (name: string): string => `kubectl delete namespace ${name} --as=${user} --wait=false`;
+  const [binding] = objectsIn(world, BINDINGS) as readonly Stored.ValidatingAdmissionPolicyBinding[];
+  return {
+    showsAdmission:
+      binding !== undefined || run.hasSeen([{ command: /ValidatingAdmission/i }, hinted("ValidatingAdmissionPolicy")]),
+    canDelete: passes(deletion(namespace)),
+    canRelease: passes(`${release} --as=${user}`),
+    refusedOther: others.find((name) => !passes(`kubectl create namespace ${name} --as=${user} && ${deletion(name)}`)),
+    policy: binding && { name: binding.spec?.policyName, actions: binding.spec?.validationActions ?? [] },
+  };
+}

@@ -1,0 +1,107 @@
+import { exec, requestsSince } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
+import type { Measure } from "../../../../runtime/protocol/lab-picture.ts";
+import type { PictureRun, Reader } from "../../contract.ts";
+import { outputLinesOf } from "../../reading/commands.ts";
+import { countWhere } from "../../reading/measures.ts";
+import { untilChanged } from "../../reading/sampling.ts";
+import { SEES_ALL } from "../../reading/sight.ts";
+import { type Evidence, otherClues, POLICY_EVIDENCE, replyEvidence, roleEvidence } from "./covers.ts";
+import type { Decision, Road, TrialsContent } from "./model.ts";
+import { policyDecision } from "./policies.ts";
+import { type Question, roleDecision } from "./roles.ts";
+import { type Tried, triedIn } from "./run-trials.ts";
+
+export const trialsReader: Reader<"trials", TrialsContent> = {
+  read: (run, options) => ({ data: untilChanged(run, options, (current) => read(current, options)) }),
+  showsTrouble: ({ trials }) => trials.some(({ isGood }) => !isGood),
+  measures,
+  pair: (before, after) => {
+    const trials = after.trials.map((trial, index) => ({
+      ...trial,
+      wasRepaired: before.trials[index]?.isGood === false,
+    }));
+    return [before, { ...after, trials }];
+  },
+};
+
+function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent {
+  const tried = triedIn(run, options);
+  const isDiagnosis = options.diagnosis === true && tried.some(({ mark }) => !mark.isGood);
+  // Where there is nothing to diagnose, a failed run explains the learner's own rules.
+  const hasSeen = run.moment === "failed" && !isDiagnosis ? SEES_ALL : run.hasSeen;
+  const roads = tried.map((one): Road => {
+    const { mark } = one;
+    // A command that fails was refused, whatever the reason.
+    const outcome = mark.kind === "command" && mark.outcome === "failed" ? "stopped" : mark.outcome;
+    if (outcome === "hidden") return { ...mark, outcome, decider: "", cover: offer(one.trial.look) };
+    const { sign, evidence, ...decision } = decisionOf(one);
+    const isKnown = (!isDiagnosis && mark.isGood) || hasSeen([...evidence.clues, ...otherClues(one.trial)]);
+    if (isDiagnosis && !isKnown)
+      return { ...mark, outcome, decider: "", cover: mark.isGood ? undefined : offer(evidence.look) };
+    const decider = outcome === "stopped" ? (one.trial.gate ?? options.gate ?? decision.decider) : decision.decider;
+    return { ...mark, outcome, decider, sign: isKnown ? sign : undefined };
+  });
+  const explained = roads.findIndex(({ isGood, sign }) => !isGood && sign !== undefined);
+  const culprit = run.moment === "passed" ? undefined : tried[explained];
+  const trials = roads.map(({ sign, ...road }, index) =>
+    culprit && index === explained ? { ...road, sign: whyOf(culprit, options) ?? sign } : road,
+  );
+  return { gate: options.gate, trials, culprit: culprit && explained };
+}
+
+function offer(command: string | undefined): Road["cover"] {
+  return command === undefined ? undefined : { uncoveredBy: command };
+}
+
+function whyOf({ world, trial }: Tried, { gate = "" }: PictureOptions["trials"]): Road["sign"] {
+  const text = trial.why === undefined ? "" : outputLinesOf(world, trial.why).join("\n");
+  return text === "" ? undefined : { title: trial.gate ?? gate, rules: [], text };
+}
+
+function decisionOf(tried: Tried): Decision & { readonly evidence: Evidence } {
+  const { world, mark, trial } = tried;
+  // A command can stand for a connection whose Pods' names are not known.
+  const isConnection = mark.kind === "connection" || (mark.from.kind === "pod" && /^:\d+$/.test(mark.label));
+  if (isConnection || mark.kind === "ping") return { ...policyDecision(world, mark), evidence: POLICY_EVIDENCE };
+  const question = questionOf(tried);
+  if (question !== undefined)
+    return {
+      ...roleDecision(world, question, mark.outcome === "passed"),
+      evidence: roleEvidence(question.user, question.namespace),
+    };
+  const decision = replyDecision(tried);
+  return { ...decision, evidence: replyEvidence(decision.sign.text, trial.look) };
+}
+
+function replyDecision({ world, mark, trial }: Tried): Decision {
+  const plain = { title: "", rules: [] };
+  if (trial.request === undefined) return { decider: mark.reply ?? "", sign: { ...plain, text: mark.reply } };
+  if (mark.outcome === "passed") return { decider: "", sign: { ...plain, remark: "open" } };
+  const refusal = requestsSince(world, exec(world, trial.request).world).findLast(({ message }) => message !== "");
+  const message = refusal?.message.replace(/^.*? is (?:forbidden|invalid): (?:: )?/, "") ?? "";
+  const decider = REFUSERS.map((pattern) => pattern.exec(message)?.[1]).find((name) => name !== undefined) ?? "";
+  return { decider, sign: { ...plain, title: decider, text: message } };
+}
+
+const REFUSERS = [/ValidatingAdmissionPolicy '([^']+)/, /webhook "([^"]+)/, /(PodSecurity)/, /(quota)/];
+
+function questionOf({ trial: { request = "", permissions }, mark }: Tried): Question | undefined {
+  if (permissions !== undefined) {
+    const [verb = "*", resource = "*"] = mark.label.split(" ");
+    const user = permissions.of?.[0]?.replace(/^\w+ /, "") ?? mark.from.name;
+    return { user, verb, resource: resource.replace(/\..*/, ""), namespace: "*" };
+  }
+  const [, verb, resource = ""] = /can-i ([^-\s]\S*) ([\w*-]+)/.exec(request) ?? [];
+  const user = /--as[= ](\S+)/.exec(request)?.[1];
+  const namespace = /(?:-n|--namespace)[= ](\S+)/.exec(request)?.[1] ?? "default";
+  return verb === undefined || user === undefined ? undefined : { user, verb, resource, namespace };
+}
+
+function measures({ trials: all }: TrialsContent): readonly Measure[] {
+  const trials = all.filter(({ outcome }) => outcome !== "hidden");
+  const isAll = (kind: Road["kind"]): boolean => trials.every((trial) => trial.kind === kind);
+  const otherwise = isAll("request") ? "requests" : "trials";
+  const kind = isAll("connection") ? "connections" : otherwise;
+  return trials.length === 0 ? [] : [countWhere(kind, trials, ({ isGood }) => isGood)];
+}

@@ -1,0 +1,52 @@
+import { pathsPictureText } from "../../../text/paths-picture.ts";
+import type { Road, Sign, Term, TrialsContent } from "./model.ts";
+
+export function labelText({ label, kind }: Road): string {
+  if (label === ":*") return pathsPictureText.allPorts();
+  return label === "" && kind === "request" ? pathsPictureText.anythingElse() : label;
+}
+
+export function outcomeText({ outcome }: Road): string {
+  return {
+    passed: pathsPictureText.getsIn,
+    stopped: pathsPictureText.blocked,
+    failed: pathsPictureText.noResponse,
+    unsent: pathsPictureText.unsent,
+    hidden: pathsPictureText.hidden,
+  }[outcome]();
+}
+
+export function termText({ kind, text }: Term): string {
+  if (text !== "" && kind === "verbs") return pathsPictureText.verbs({ verbs: text });
+  if (text !== "") return kind === "namespace" ? pathsPictureText.namespace({ name: text }) : text;
+  if (kind === "namespace") return pathsPictureText.anyNamespace();
+  if (kind === "pods") return pathsPictureText.anyPod();
+  return kind === "ports" ? pathsPictureText.allPorts() : pathsPictureText.nothing();
+}
+
+export function remarkText({ text = "", remark }: Sign): string {
+  if (remark === undefined) return text;
+  if (remark === "unselected") return pathsPictureText.unselected({ name: text });
+  return remark === "open" ? pathsPictureText.open() : pathsPictureText.closed();
+}
+
+export function describe({ trials }: TrialsContent): string {
+  const describeRoad = (road: Road): readonly string[] => {
+    const { from, to, mustPass, sign } = road;
+    const wanted = mustPass ? pathsPictureText.mustPass() : pathsPictureText.mustStop();
+    const trial = pathsPictureText.describeTrial({
+      from: from.name,
+      to: to.name,
+      label: labelText(road),
+      wanted,
+      outcome: outcomeText(road),
+    });
+    if (sign === undefined) return [trial];
+    const rules = sign.rules.map((terms) => terms.map(termText).join(", "));
+    return [
+      trial,
+      pathsPictureText.describe({ name: sign.title, state: [...rules, remarkText(sign)].filter(Boolean).join("; ") }),
+    ];
+  };
+  return trials.flatMap(describeRoad).join(" ");
+}

@@ -1,0 +1,68 @@
+// Chooses the selectors and labels to show, and marks those that explain why a Service selects the wrong Pods.
+import { pathsPictureText } from "../../../text/paths-picture.ts";
+import type { Tone } from "../../kit/chip.tsx";
+import { keep } from "../../kit/phases.ts";
+import type { Backend, ServiceMark } from "./model.ts";
+import { isFault, type Layout, type SceneProps } from "./scene-props.ts";
+
+interface Tag {
+  readonly text: string;
+  readonly tone: Tone;
+  readonly isDashed?: boolean;
+}
+
+/** A wrong selector is shown even where tags have no room. */
+export function selectorTags(service: ServiceMark, { data, layout }: SceneProps): readonly Tag[] {
+  const hasRoom = layout.tagsMax > 0 && layout.columns.hasSockets;
+  if (service.selectorCover) return hasRoom ? [{ text: `${pathsPictureText.selector()} ?`, tone: "quiet" }] : [];
+  const wrong = wrongPairsOf(service, data.backends, layout);
+  if (!hasRoom && wrong.length === 0) return [];
+  const shown = keep(service.selector, layout.tagsMax, (pair) => Number(wrong.includes(pair)));
+  return shown.map((pair) => ({ text: pair, tone: wrong.includes(pair) ? "alarm" : "dark" }));
+}
+
+/** The pairs that the wanted Pods lack, or all of a selector that is only too broad. */
+function wrongPairsOf(service: ServiceMark, backends: readonly Backend[], layout: Layout): readonly string[] {
+  if (!selectsWrongly(service, layout)) return [];
+  const wanted = backends.filter((backend) => isWanted(backend, layout));
+  const lacked = service.selector.filter((pair) => wanted.some(({ labels }) => !labels.includes(pair)));
+  return lacked.length === 0 && isFault(layout, service.name, "strays") ? service.selector : lacked;
+}
+
+/** A label is dark if a Service selects the Pods by it. Those with a key of a selector are preferred. */
+export function labelTags(backend: Backend, { data, layout }: SceneProps): readonly Tag[] {
+  const { name, labels } = backend;
+  if (!layout.columns.hasSockets) return [];
+  if (backend.labelsCover) return layout.tagsMax > 0 ? [{ text: `${pathsPictureText.labels()} ?`, tone: "quiet" }] : [];
+  const faulty = data.services.find((service) => selectsWrongly(service, layout));
+  const mustMatch = faulty !== undefined && isWanted(backend, layout);
+  // A low picture can spare a line for the mismatch only if no other backend is close below.
+  const canSpareLine = layout.backends.length === 1 || layout.routers.length > 1;
+  if (layout.tagsMax <= 0 && !(mustMatch && canSpareLine)) return [];
+
+  const lacked = mustMatch ? faulty.selector.filter((pair) => !labels.map(keyOf).includes(keyOf(pair))) : [];
+  const keys = (faulty?.selector ?? data.services.flatMap(({ selector }) => selector)).map(keyOf);
+  const selectedBy = data.services
+    .filter(({ links, selectorCover }) => !selectorCover && links.some((link) => link.backend === name))
+    .flatMap(({ selector }) => selector);
+  const shown = keep([...lacked, ...labels], layout.tagsMax, (pair) => Number(keys.includes(keyOf(pair))));
+  return shown.map((pair) => {
+    if (lacked.includes(pair)) return { text: pathsPictureText.lacks({ label: pair }), tone: "bad", isDashed: true };
+    if (!selectedBy.includes(pair)) return { text: pair, tone: "plain" };
+    const matchesByMistake = !mustMatch && faulty?.selector.includes(pair) === true;
+    return { text: pair, tone: matchesByMistake ? "bad" : "dark" };
+  });
+}
+
+function selectsWrongly({ name }: ServiceMark, layout: Layout): boolean {
+  return isFault(layout, name, "selector", "strays");
+}
+
+/** Whether the request that fails must reach this backend. */
+function isWanted({ name }: Backend, { culprit }: Layout): boolean {
+  return culprit !== undefined && name in culprit.wanted;
+}
+
+function keyOf(label: string): string {
+  return label.replace(/=.*/, "");
+}

@@ -1,0 +1,57 @@
+// Leaves the symptoms of each app that is in trouble, and the details that the learner has seen.
+import { coverPart, isPageWithoutLook, isTroubled, partClues } from "../../reading/app-parts.ts";
+import { printed, namespaceFlag } from "../../reading/clues.ts";
+import { coverOf, type Sight } from "../../reading/sight.ts";
+import type { AppMark, AppsContent, CallMark, Revision } from "./model.ts";
+
+/** The parts whose mere presence gives no cause away. */
+const UNSUSPICIOUS: ReadonlySet<string> = new Set(["image", "page", "file", "database"]);
+
+export function coverApps(hasSeen: Sight, content: AppsContent): AppsContent {
+  const { call, history } = content;
+  const [first, called] = content.apps;
+  if (first === undefined) return content;
+  const apps = content.apps.map((app) => {
+    if (app !== called || call?.hasPassed !== false) return coverApp(hasSeen, app);
+    // The namespace of the app that is called may be why the call fails.
+    const isFound = hasSeen([
+      printed(app.name, app.namespace),
+      { command: new RegExp(app.namespace), shows: [app.name] },
+    ]);
+    return isFound ? app : { ...app, namespace: first.namespace };
+  });
+  return {
+    ...content,
+    apps,
+    earlier: apps.some(({ parts }) => parts.some(({ cover }) => cover !== undefined)) ? [] : content.earlier,
+    call: call && coverCall(hasSeen, call),
+    history: content.apps.every(isWell) ? history : history?.map((revision) => coverRevision(hasSeen, revision, first)),
+  };
+}
+
+function isWell({ isGood, parts }: AppMark): boolean {
+  return isGood && !parts.some(isTroubled);
+}
+
+function coverApp(hasSeen: Sight, app: AppMark): AppMark {
+  if (isWell(app) || app.role !== "wanted") return app;
+  const pods = app.pods.map((pod) =>
+    pod.image === undefined || hasSeen([printed(pod.image)]) ? pod : { ...pod, version: undefined, isUnwanted: false },
+  );
+  const parts = app.parts
+    .filter((part) => (UNSUSPICIOUS.has(part.kind) && !isPageWithoutLook(part)) || hasSeen(partClues(part, app)))
+    .map((part) => coverPart(hasSeen, part, app));
+  return { ...app, pods, parts };
+}
+
+function coverCall(hasSeen: Sight, call: CallMark): CallMark {
+  if (call.hasPassed || call.address === "") return call;
+  const cover = coverOf(hasSeen, call.look, [printed(call.address)]);
+  return cover === undefined ? call : { ...call, address: "", text: "", cover };
+}
+
+function coverRevision(hasSeen: Sight, revision: Revision, { name, namespace }: AppMark): Revision {
+  const command = `kubectl rollout history deployment/${name} --revision=${revision.number}${namespaceFlag(namespace)}`;
+  const cover = coverOf(hasSeen, command, [printed(name, revision.version)]);
+  return cover === undefined ? revision : { ...revision, version: "", cover };
+}

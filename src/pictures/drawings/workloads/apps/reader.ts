@@ -1,0 +1,155 @@
+import { objectAt, type World } from "@workbook/engine";
+import type { AppOptions, PictureOptions } from "@workbook/labs";
+import type { Measure } from "../../../../runtime/protocol/lab-picture.ts";
+import type { PictureRun, Reader } from "../../contract.ts";
+import { isTroubled, partsOf, seenParts } from "../../reading/app-parts.ts";
+import { printed } from "../../reading/clues.ts";
+import { outputLinesOf, replyTo, worldAfter } from "../../reading/commands.ts";
+import {
+  allPodsOf,
+  appNameOf,
+  groupOf,
+  imageIn,
+  isImage,
+  isLasting,
+  isSettled,
+  labelsOf,
+  pairsOf,
+  readyPodsIn,
+  workloadOf,
+  WORKLOADS,
+} from "../../reading/groups.ts";
+import { listObjects } from "../../reading/lookup.ts";
+import type { PartMark } from "../../reading/marks.ts";
+import { countWhere } from "../../reading/measures.ts";
+import { statesOf, untilChanged } from "../../reading/sampling.ts";
+import { SEES_ALL } from "../../reading/sight.ts";
+import { readComplaint } from "./complaint.ts";
+import { coverApps } from "./covers.ts";
+import { historyOf, uptimeOf } from "./history.ts";
+import type { AppMark, AppsContent, CallMark, Culprit } from "./model.ts";
+
+type Options = PictureOptions["apps"];
+
+export const appsReader: Reader<"apps", AppsContent> = {
+  read: (run, options) => ({ data: read(run, options) }),
+  showsTrouble: (content) => culpritOf(content) !== undefined || content.apps.some(({ parts }) => parts.some(isHidden)),
+  measures,
+  isAtRest: ({ apps }) => apps.every((app) => isSettled(app)),
+  pair: (before, after) => [{ ...before, earlier: [] }, after],
+};
+
+function read(run: PictureRun, options: Options): AppsContent {
+  const { start, moment } = run;
+  const [first] = options.apps;
+  const uptime = options.staysUp === true && first !== undefined ? uptimeOf(run, first) : undefined;
+  const isLive = moment === "live";
+  const world = isLive ? run.world : worldAfter(run.world, options.after);
+  const found = untilChanged(run, options.apps, () => contentIn(world, start, options));
+  const earlier = statesOf(run, (state) => options.apps.map((app) => groupOf(state, app).pods)).slice(0, -1);
+  if (moment === "passed") return { ...found, earlier, uptime };
+  const apps = untilChanged(run, found, (current) => seenApps({ ...current, world }, found.apps, options));
+  const seen = { ...found, apps, earlier: apps.length < found.apps.length ? [] : earlier, uptime };
+  const content = options.diagnosis === true ? coverApps(run.hasSeen, seen) : seen;
+  return isLive ? content : { ...content, culprit: culpritOf(content) };
+}
+
+/** Without the apps and parts that the learner has yet to find, and with the complaints that they have read. */
+function seenApps(
+  { world, moment, hasSeen }: PictureRun,
+  apps: readonly AppMark[],
+  options: Options,
+): readonly AppMark[] {
+  const isFound = ({ name }: AppMark, index: number): boolean =>
+    options.apps[index]?.diagnosis !== true || hasSeen([printed(name)]);
+  // Where there is nothing to diagnose, a complaint is about the learner's own settings.
+  const complaintSight = moment === "failed" && options.diagnosis !== true ? SEES_ALL : hasSeen;
+  return apps.filter(isFound).map((app) => ({
+    ...app,
+    ...(!app.isGood && readComplaint(world, app, complaintSight)),
+    parts: seenParts(hasSeen, app.parts, app),
+  }));
+}
+
+function contentIn(world: World, start: World, { apps, call, history }: Options): AppsContent {
+  const named = apps.map((app) => appOf(world, app));
+  const isAnyMissing = named.some(({ role, kind }) => role === "wanted" && kind === undefined);
+  return {
+    apps: isAnyMissing ? [...named, ...strayIn(world, start, apps)] : named,
+    earlier: [],
+    call: call && callOf(world, call),
+    history: history === undefined ? undefined : historyOf(world, history),
+  };
+}
+
+function appOf(world: World, app: AppOptions): AppMark {
+  const group = groupOf(world, app);
+  if (app.absent === true) return { ...group, role: "absent", parts: [] };
+  const parts = [...imagePart(world, app), ...labelParts(world, app), ...partsOf(world, app)];
+  // Until the app exists, an empty part is no fault of its own.
+  const withoutObject = (part: PartMark): PartMark =>
+    part.state === "wrong" && part.value === "" ? { ...part, state: "waiting" } : part;
+  return { ...group, role: "wanted", parts: group.kind === undefined ? parts.map(withoutObject) : parts };
+}
+
+function imagePart(world: World, app: AppOptions): readonly PartMark[] {
+  if (app.image === undefined) return [];
+  const value = imageIn(workloadOf(world, app)?.spec.template.spec ?? allPodsOf(world, app)[0]?.spec, app.image);
+  return [{ kind: "image", value, wanted: app.image, state: isImage(value, app.image) ? "right" : "wrong" }];
+}
+
+function labelParts(world: World, app: AppOptions): readonly PartMark[] {
+  const labels = labelsOf(allPodsOf(world, app).findLast(isLasting));
+  return pairsOf(app.labels).map((wanted) => {
+    const value = labels.find((pair) => pair.split("=")[0] === wanted.split("=")[0]) ?? "";
+    return { kind: "label", value, wanted, state: value === wanted ? "right" : "wrong" };
+  });
+}
+
+/** What the answer has created instead of an app that is missing. */
+function strayIn(world: World, start: World, apps: readonly AppOptions[]): readonly AppMark[] {
+  const isNew = ({ name, namespace }: Required<Pick<AppOptions, "name" | "namespace">>): boolean =>
+    [...WORKLOADS, { plural: "pods" }].every((kind) => objectAt(start, { ...kind, namespace, name }) === undefined) &&
+    !apps.some((app) => app.name === name && (app.namespace ?? "default") === namespace);
+  const stray = listObjects(world, "pods")
+    .filter((pod) => isLasting(pod) && pod.metadata.namespace !== "kube-system")
+    .map((pod) => ({ name: appNameOf(pod), namespace: pod.metadata.namespace }))
+    .find((app) => isNew(app));
+  const role = apps.some(({ name }) => name === stray?.name) ? "misplaced" : "misnamed";
+  return stray === undefined ? [] : [{ ...groupOf(world, { ...stray, absent: true }), role, parts: [] }];
+}
+
+function callOf(world: World, { label, command, matches }: NonNullable<Options["call"]>): CallMark {
+  return { ...replyTo(world, command, matches), look: label, address: outputLinesOf(world, label)[0] ?? "" };
+}
+
+function isHidden({ state }: PartMark): boolean {
+  return state === "hidden";
+}
+
+/** A wrong setting comes before the Pods that it breaks. */
+function culpritOf({ apps, call, uptime }: AppsContent): Culprit | undefined {
+  const stray = apps.findIndex(({ role }) => role === "misplaced" || role === "misnamed");
+  if (stray >= 0) return { kind: "pods", app: stray };
+  if (call?.hasPassed === false) return { kind: "call" };
+  for (const [app, { parts, isGood }] of apps.entries()) {
+    const part = parts.findIndex(({ state }) => state === "wrong");
+    if (part >= 0) return { kind: "part", app, part };
+    if (!isGood || parts.some(isTroubled)) return { kind: "pods", app };
+  }
+  return uptime !== undefined && uptime.outages.length > 0 ? { kind: "uptime" } : undefined;
+}
+
+function measures({ apps }: AppsContent): readonly Measure[] {
+  const wanted = apps.filter(({ role }) => role === "wanted");
+  const total = wanted.reduce((sum, { wantedPods }) => sum + wantedPods, 0);
+  const right = wanted.map((app) => ({ ...app, pods: app.pods.filter(({ isUnwanted }) => !isUnwanted) }));
+  const parts = wanted.flatMap((app) => app.parts).filter(({ state }) => state !== "plain");
+  const failing = apps.flatMap(({ pods }) => pods).filter(({ state }) => state === "failing").length;
+  return [
+    { kind: "pods", count: readyPodsIn(wanted), total },
+    { kind: "failing", count: failing, total, value: String(failing) },
+    { kind: "images", count: readyPodsIn(right), total },
+    countWhere("requirements", parts, ({ state }) => state === "right"),
+  ];
+}
