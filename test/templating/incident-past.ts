@@ -109,7 +109,7 @@ function agesOf(
         .map(({ metadata }) => ({ kind, metadata })),
     )
     .filter(({ metadata }) => !cronJobs.some(({ name }) => metadata.labels?.["app"] === name))
-    .map(({ kind, metadata: { uid, creationTimestamp = "" } }) => ({
+    .map(({ kind, metadata: { uid, creationTimestamp } }) => ({
       kind,
       isHarmless: harmlessUids.includes(uid),
       age: epochMillis + now - Date.parse(creationTimestamp),
