@@ -1,6 +1,7 @@
 // Answers quiz questions as a learner would, with the keys from their data.
 import type { Locator, Page } from "@playwright/test";
 import { type Item, quizzes, referenceAnswerOf, runOf } from "@workbook/labs";
+import { answerOfSample } from "../../../labs/model/question-run.ts";
 import { readPages } from "../../../src/tools/site-data/book.ts";
 import { type PlacedQuestion, questionsIn } from "../../../src/tools/site-data/placement.ts";
 import { top } from "../../structure/tree.ts";
@@ -27,6 +28,12 @@ export function storedProgress(page: Page): Promise<string | null> {
 export function solutionOf(chapter: string, variant: Item): string {
   const quiz = quizzes.find((candidate) => candidate.chapter === chapter)!;
   return referenceAnswerOf(runOf(quiz, variant)!);
+}
+
+function wrongFix(chapter: string, variant: Item): string {
+  const quiz = quizzes.find((candidate) => candidate.chapter === chapter)!;
+  const run = runOf(quiz, variant)!;
+  return answerOfSample(run, run.task!.wrong[0]!);
 }
 
 /** The last field takes any lines that the new text adds. */
@@ -77,12 +84,7 @@ export async function enterAnswer(form: Locator, chapter: string, item: Item, is
       await form.locator("textarea").fill(isRight ? solutionOf(chapter, item) : "kubectl create configmap unrelated");
       break;
     case "fix":
-      if (isRight) await editManifest(form, solutionOf(chapter, item));
-      else
-        await form
-          .locator("textarea")
-          .last()
-          .fill(`${await form.locator("textarea").last().inputValue()} `);
+      await editManifest(form, isRight ? solutionOf(chapter, item) : wrongFix(chapter, item));
       break;
     case "order":
       if (isRight) await sort(form, item);
