@@ -172,13 +172,13 @@ freed-block:
     steps:
       - faults: [{ kind: crash-host, host: worker-2 }]
       - sleep 60
-      - kubectl describe node worker-2 | grep -e 'PodCIDR:' -e 'Pods:'
-      - kubectl get node worker-2 --no-headers
+      - kubectl get node worker-2
+      - "kubectl describe node worker-2 | grep Pods:"
+      - &blocks "kubectl get nodes -o custom-columns=NODE:.metadata.name,POD-CIDR:.spec.podCIDR"
       - kubectl delete node worker-2
       - { until: "cluster.nodes.all(node, has(node.spec.podCIDR))", limitSeconds: 120 }
-      - kubectl describe node worker-3 | grep 'PodCIDR:'
-    marks: [10.50.1.0/24, 10.50.1.0/24]
-    picture: { view: pool, of: pod-cidrs, needs: [worker-1, worker-3] }
+      - *blocks
+    marks: [worker-3 +<none>, worker-3 +10.50.1.0]
     givenPicture: { view: pool, of: pod-cidrs, needs: [worker-3] }
 
 node-count:
@@ -252,9 +252,11 @@ borrowed-address:
       - kubectl run reports --image=gcr.io/google-samples/hello-app:1.0
       - kubectl expose pod reports --port=80 --target-port=8080 --cluster-ip=10.100.4.7
       - kubectl run app --image=busybox:1.37 -- sleep 3600; sleep 10
-    steps: [kubectl get servicecidr, kubectl exec app -- wget -qO- 10.100.4.7]
+    steps:
+      - "kubectl describe nodes | grep PodCIDR:"
+      - kubectl get servicecidr
+      - kubectl exec app -- wget -qO- 10.100.4.7 | tail -1
     marks: [10.96.0.0/12, "Hostname: reports"]
-    picture: { view: journey, packet: TCP }
 
 no-block-left:
   source: https://www.rfc-editor.org/rfc/rfc4632

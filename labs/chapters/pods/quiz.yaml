@@ -193,13 +193,10 @@ ready-needs-all:
           containers:
             - { name: app, image: "nginx:1.27" }
             - { name: side, image: "busybox:1.37", command: ["false"] }
-    setup:
-      - kubectl apply -f pod.yaml; kubectl label pod app tier=web; kubectl expose pod app --name=web --port=80
-      - kubectl run healthy --image=nginx:1.27 -l tier=web; sleep 30
+    setup: [kubectl apply -f pod.yaml, kubectl label pod app app=app, kubectl expose pod app --port=80, sleep 30]
     given: [kubectl get pod app]
-    steps: [kubectl get pods -l tier=web, kubectl describe service web | grep Endpoints]
-    marks: ["Endpoints: +10.244.0.3:80$"]
-    picture: { view: requests, apps: [{ name: app }, { name: healthy }], requests: [{ service: web }] }
+    steps: [kubectl describe service app | grep -E '^IP.\s|Endpoints', ssh worker-1 curl -sS <<service/app>>]
+    marks: ["Endpoints: *$", "curl: .7"]
     givenPicture: { view: rooms }
 
 who-shares:

@@ -50,9 +50,8 @@ readiness-for-an-hour:
               image: workbook.example/web-app:1.0
               readinessProbe: { httpGet: { path: /missing, port: 8080 }, periodSeconds: 60 }
     setup: &applied [kubectl apply -f pod.yaml, sleep 12]
-    steps: [sleep 3600, kubectl get pod app, sleep 120]
+    steps: [sleep 3600, kubectl get pod app]
     marks: ['0/1 +Running +(\d+)']
-    picture: { view: lifelines, height: 200 }
 
 mechanisms:
   kind: multiple
@@ -511,13 +510,10 @@ who-gets-traffic:
     setup:
       [kubectl apply -f pod.yaml, kubectl label pod <<pod>> app=web, kubectl expose pod <<pod>> --port=8080, sleep 10]
     given: [cat pod.yaml]
-    steps: [sleep 10, kubectl get pods]
-    marks: [0/1 +Running +0]
-    picture: &service { view: requests, apps: [{ name: <<pod>> }], requests: [{ service: <<pod>> }], height: 170 }
-    givenPicture: *service
-  conditions:
-    - { after: [sleep 120], command: kubectl get pod <<pod>>, matches: 0/1 +Running +0 }
-    - { command: kubectl describe service <<pod>> | grep Endpoints, matches: "(?m)Endpoints: *$" }
+    steps: [sleep 10, kubectl get pods, kubectl describe service <<pod>> | grep Endpoints]
+    marks: [0/1 +Running +0, "Endpoints: *$"]
+    givenPicture: { view: requests, apps: [{ name: <<pod>> }], requests: [{ service: <<pod>> }], height: 170 }
+  conditions: [{ after: [sleep 120], command: kubectl get pod <<pod>>, matches: 0/1 +Running +0 }]
   mayCreate: []
   right:
     - kubectl exec <<pod>> -- touch <<flag>>
