@@ -311,9 +311,9 @@ customer.refused:
   linted: ibmhde
   text: 失望而归
 customerHelp:
-  source: rkfdqs
-  linted: 6umwdj
-  text: 每个小人代表一天中的一个时段，显示这段时间顾客遇到的最坏情况。
+  source: xvkzhz
+  linted: c7dlb9
+  text: 每个小人代表一天中的一个时段，显示这段时间顾客遇到的最坏情况。日历中，绿色表示防护起了作用，琥珀色表示没有防护起作用。
 soFar:
   source: y8rz1r
   linted: hwngyx

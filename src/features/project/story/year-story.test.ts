@@ -119,3 +119,7 @@ test.each(plan.measures)("no stage is blamed for the %s of a day that it does no
     expect(later.filter(({ tone, lesson }) => tone !== "ahead" || /again|reference/.test(lesson ?? ""))).toEqual([]);
   }
 });
+
+test("a day that credits a protection says why the shop without it lost nothing", () => {
+  expect(tellDays(yearOf(last))[indexOf("dropped-table")]?.remark).toContain("rented database");
+});

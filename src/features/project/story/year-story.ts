@@ -109,11 +109,8 @@ function remarkOn(year: ToldYear, account: DayAccount): string | undefined {
   const { day, before, after, reference, isBehind } = account;
   const isSpared = before.size === 0 && year.sides.some(({ stage }) => stage < day.stage);
   const hasPrice = !isBehind && [...excessOf(after, before).keys()].some((measure) => reference.has(measure));
-  if (isSpared && keptOn(year, account) === undefined) {
-    const remark = shopText(year, `spared.${day.id}`);
-    if (remark !== undefined) return remark;
-  }
-  return hasPrice && hasReached(year, day) ? shopText(year, `price.${day.id}`) : undefined;
+  const price = hasPrice && hasReached(year, day) ? shopText(year, `price.${day.id}`) : undefined;
+  return price ?? (isSpared ? shopText(year, `spared.${day.id}`) : undefined);
 }
 
 /** Some faults threaten only a shop with its own database, so the comparison cannot show what protects it. */
