@@ -46,6 +46,10 @@ close:
   source: qusrpa
   linted: rb2qfg
   text: 关闭
+beforeRepair:
+  source: qfnzbr
+  linted: gbojlm
+  text: 使用原始文件时：
 skip:
   source: rzpa47
   linted: jg5ss9

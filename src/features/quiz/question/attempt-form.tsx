@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { quizText } from "../text/quiz.ts";
 import type { QuizCard } from "../../../runtime/protocol/card.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
-import { Prose } from "../../../ui/prose.tsx";
+import { Stem } from "./stem.tsx";
 import type { Decision } from "../run/use-decision.ts";
 import { UnsavedNotice } from "../unsaved-notice.tsx";
 import type { RunName } from "../run/use-recording.tsx";
@@ -75,9 +75,7 @@ export function AttemptForm(props: Props): ReactNode {
     >
       <div className="quiz-head">
         {attempt.label === undefined ? null : <p className="quiz-label">{attempt.label}</p>}
-        <div id={attempt.stemId} className="quiz-stem">
-          <Prose text={attempt.words.stem} />
-        </div>
+        <Stem id={attempt.stemId} text={attempt.words.stem} />
       </div>
       {stage === null ? null : <div className="quiz-stage">{stage}</div>}
       <div className="quiz-answer">{children}</div>

@@ -62,12 +62,15 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
     return text.trim() === "" || text === recorded?.file?.text ? "incomplete" : "ready";
   };
   const stage = recorded && (
-    <Stage
-      key={outcomes.length}
-      {...arrangeStage(recorded, outcomes)}
-      cluster={isOver ? recorded.cluster : undefined}
-      decision={decision}
-    />
+    <>
+      {showsOriginal(recorded, outcome) ? <div className="quiz-aside">{quizText.beforeRepair()}</div> : null}
+      <Stage
+        key={outcomes.length}
+        {...arrangeStage(recorded, outcomes)}
+        cluster={isOver ? recorded.cluster : undefined}
+        decision={decision}
+      />
+    </>
   );
   const Body = isOver && !decision.isPending ? Solved : Unsolved;
   return (
@@ -94,6 +97,11 @@ export function TypedAttempt(attempt: AttemptProps): ReactNode {
       </div>
     </AttemptForm>
   );
+}
+
+/** After a reload, the field has the learner's edit again, but the stage does not. */
+function showsOriginal({ file }: RecordedQuestion, outcome: Outcome | undefined): boolean {
+  return file !== undefined && outcome === undefined;
 }
 
 /** A command's own output appears at once, as in a terminal. What follows from it plays. */

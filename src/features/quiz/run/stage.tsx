@@ -15,9 +15,11 @@ export function Stage({ situation, run, ...playing }: Props): ReactNode {
   const isEmpty = situation.drawing === undefined && situation.transcript.length === 0;
   const before = isEmpty ? <p className="quiz-curtain">{quizText.runsHere()}</p> : <Scene shown={situation} />;
   if (run === undefined) return before;
+  // A run that plays changes the cluster, so the drawing of the situation would contradict it.
+  const keepsDrawing = run.drawing === undefined && playing.startsAtEnd === true;
   return (
     <Suspense fallback={before}>
-      {run.drawing === undefined ? <Scene shown={{ ...situation, transcript: [] }} /> : null}
+      {keepsDrawing ? <Scene shown={{ ...situation, transcript: [] }} /> : null}
       <Playback shown={run} earlier={situation.transcript} {...playing} />
     </Suspense>
   );
