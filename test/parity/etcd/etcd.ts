@@ -30,7 +30,7 @@ export interface Difference {
 
 /** What differs between the recording and our own tools, and how much was compared. */
 export function compare(): { readonly compared: number; readonly differences: readonly Difference[] } {
-  const path = join(import.meta.dirname, ".", "recording-3.5.30.json");
+  const path = join(import.meta.dirname, "recording-3.5.30.json");
   const recording = JSON.parse(readFileSync(path, "utf8")) as Recording;
   const differences: Difference[] = [];
   let compared = 0;

@@ -22,7 +22,7 @@ interface Patch {
 
 const directory = fileURLToPath(new URL(".", import.meta.url));
 
-export const ruleFiles: readonly string[] = readdirSync(directory);
+export const ruleFiles: readonly string[] = readdirSync(directory).filter((name) => name.endsWith(".txt"));
 
 export function rulesIn(file: string): readonly Rule[] {
   return readFileSync(`${directory}/${file}`, "utf8")
