@@ -62,6 +62,7 @@ durationSeconds: 60
 
 picture:
   view: apps
+  diagnosis: true
   apps:
     - name: worker
       parts:
