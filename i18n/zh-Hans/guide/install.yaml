@@ -1,12 +1,12 @@
 (top):
-  source: ckeruq
-  linted: zhy3jn
+  source: 1x3a4k
+  linted: 50l1hi
   text: |-
     # 安装命令行工具
 
     软件包 `kube-workbook` 包含评分器、模拟器和构建好的本书网站。它没有任何依赖，可在 Node.js 20.12 及以上版本中运行。安装后有 `workbook` 和 `kube-workbook` 两个命令名，它们是同一个命令。
 
-    这个包没有发布到 npm 仓库，那里名为 `workbook` 的包与本项目无关，所以不要运行 `npx workbook`。
+    你可以尝试在 Windows 或 macOS 上安装，但它只在 Linux 上测试过。这个包没有发布到 npm 仓库，那里名为 `workbook` 的包与本项目无关，所以不要运行 `npx workbook`。
 from-a-tarball:
   source: 935rel
   linted: i1kbq9
