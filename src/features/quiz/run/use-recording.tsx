@@ -41,7 +41,7 @@ export function useRecording({ chapter, item, variant }: RunName, isNeeded: bool
       </button>
     </p>
   ) : (
-    <p className="quiz-waiting">{isLive ? labText.loading() : null}</p>
+    <p className="quiz-waiting">{isLive && isNeeded ? labText.loading() : null}</p>
   );
   return { recorded, hasFailed, placeholder };
 }
