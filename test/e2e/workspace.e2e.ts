@@ -265,6 +265,24 @@ test(
   },
 );
 
+test("a reloaded lab never shows a step that is done", async ({ page }) => {
+  const bench = await openLab(page, embedPath, "first-steps/run-a-pod");
+  await type(bench, "kubectl run greeter --image=httpd:2.4");
+  await expect(bench.locator('[aria-current="step"]')).toHaveAttribute("data-step", "deleted");
+  await waitForGrade(bench);
+  await addInitScript(page, () => {
+    const shownSteps = new Set<string | undefined>();
+    Object.assign(window, { shownSteps });
+    new MutationObserver(() => {
+      for (const dot of document.querySelectorAll<HTMLElement>('.lab-steps [aria-current="step"]'))
+        shownSteps.add(dot.dataset["step"]);
+    }).observe(document, { subtree: true, childList: true, attributes: true });
+  });
+  await page.reload();
+  await waitForGrade(bench);
+  expect(await page.evaluate("[...shownSteps]")).toEqual(["deleted"]);
+});
+
 test("a task's command runs, and a broken rule comes without praise and goes with Start over", async ({ page }) => {
   const bench = await openLab(page, embedPath, "ip-classes/no-pod-cidr");
   await bench.getByRole("button", { name: "Whole task" }).click();

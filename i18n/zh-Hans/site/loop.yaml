@@ -14,6 +14,10 @@ goal:
   source: nvxww7
   linted: 87gc9e
   text: '**目标**：{title}'
+resuming:
+  source: uq4z7m
+  linted: jef1eb
+  text: 正在查找你上次的进度……
 wholeTask:
   source: zxf0da
   linted: 8nwid5

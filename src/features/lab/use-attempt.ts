@@ -39,6 +39,8 @@ export interface Attempt {
   /** Only a stage of a project has it. */
   readonly stageWork: StageWork | undefined;
   readonly wasSolved: boolean;
+  /** Whether any work on it has been graded. */
+  readonly wasTried: boolean;
   /** The grade that this tab showed before it was reloaded. */
   readonly lastFailure: LastFailure | undefined;
   readonly edit: (path: string, text: string) => void;
@@ -63,7 +65,8 @@ export function useAttempt(options: AttemptOptions): Attempt {
   const [stageWork] = useState(() => (isStageBench(card) ? openStageWork(card, session, options) : undefined));
   const [sync] = useState(() => stageWork?.sync ?? syncLabFiles({ session, isGuest, initialFiles, keptPaths }));
   const files = useFiles(sync);
-  const [lastFailure] = useState(() => (isGuest ? undefined : readLastFailure(attemptKey(card, saved?.attempts ?? 0))));
+  const attemptsBefore = saved?.attempts ?? 0;
+  const [lastFailure] = useState(() => (isGuest ? undefined : readLastFailure(attemptKey(card, attemptsBefore))));
   const [hints, setHints] = useState(saved?.hints ?? 0);
   const counted = useRef(new Set<string>());
 
@@ -79,6 +82,7 @@ export function useAttempt(options: AttemptOptions): Attempt {
     stageWork,
     lastFailure,
     wasSolved: !isGuest && saved?.passed === true,
+    wasTried: !isGuest && attemptsBefore > 0,
     edit: sync.write,
     answer: (changed) => {
       const next = { ...answers, ...changed };
@@ -100,7 +104,7 @@ export function useAttempt(options: AttemptOptions): Attempt {
       const passed = isSolvedBy(card, report);
       const isNew = action !== undefined && !counted.current.has(action);
       if (isNew) counted.current.add(action);
-      const attempts = (saved?.attempts ?? 0) + Number(isNew);
+      const attempts = attemptsBefore + Number(isNew);
       const isBetter = points > (saved?.points ?? 0) || (passed && saved?.passed !== true);
       if (isNew || isBetter) save({ passed, points, maxPoints, attempts });
       if (passed) stageWork?.keepSolved(sync.files());

@@ -9,6 +9,7 @@ import { LabPicture } from "../../../pictures/drawings/picture.tsx";
 import { componentOf } from "../../../pictures/views/load.ts";
 import type { LiveControls } from "../../../pictures/views/view-props.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
+import { loopText } from "../text/loop.ts";
 import { Brief } from "../task/brief.tsx";
 import { GuideFrame, StepText } from "../task/guide-frame.tsx";
 import { StepList } from "../task/step-list.tsx";
@@ -23,7 +24,13 @@ interface Props {
   readonly card: BenchCard;
 }
 
-export function EarlyGuide({ card }: Props): ReactNode {
+export function EarlyGuide({ card, wasTried }: Props & { readonly wasTried: boolean }): ReactNode {
+  if (wasTried && card.stage === undefined)
+    return (
+      <GuideFrame card={card} head={null}>
+        <p>{loopText.resuming()}</p>
+      </GuideFrame>
+    );
   const steps = markSteps(card, undefined);
   const [current] = steps;
   return (

@@ -50,7 +50,7 @@ function usePanes({ card, open }: Props): LabPanes {
   );
   return {
     hasPicture,
-    guide: <EarlyGuide card={card} />,
+    guide: <EarlyGuide card={card} wasTried={!isGuest && saved !== undefined && saved.attempts > 0} />,
     files: hasFiles ? editor : null,
     terminal: hasCluster && mainActivityOf(card) !== "answers" ? <EarlyTerminal card={card} /> : null,
     outcome: (

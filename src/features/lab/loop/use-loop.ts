@@ -23,6 +23,8 @@ export interface RunningLab extends Pick<Options, "card" | "session" | "attempt"
   readonly loop: Loop;
   readonly state: LoopState;
   readonly position: Position;
+  /** Whether the position is not known yet, because the work of an earlier visit is still being graded. */
+  readonly isResuming: boolean;
   /** What a stage's scorecard and notices show. */
   readonly checked: CheckedWork;
   /** Shows this step until the learner next changes something. */
@@ -67,6 +69,7 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
     loop,
     state,
     position,
+    isResuming: attempt.wasTried && resetCount === 0 && result === undefined && state.error === undefined,
     checked: {
       files: attempt.files,
       work: attempt.work,

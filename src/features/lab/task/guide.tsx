@@ -28,6 +28,12 @@ interface Props {
 export function Guide({ lab, onRun }: Props): ReactNode {
   const { card, position, checked } = lab;
   const { stage } = card;
+  if (lab.isResuming && stage === undefined)
+    return (
+      <GuideFrame card={card} head={null} help={<Help lab={lab} />} onRun={onRun} hints={lab.attempt.hints}>
+        <p>{loopText.resuming()}</p>
+      </GuideFrame>
+    );
   const isSolved = stage === undefined ? position.current === undefined : checked.isSolved;
   const head = stage === undefined ? <StepList {...position} onChoose={lab.choose} /> : null;
   return (
