@@ -2,6 +2,7 @@ import { type CommonText, isComplete, lookalikeHint } from "@workbook/labs";
 import type { Frame, Session } from "../protocol/session.ts";
 import { CLEAR_SCREEN, drawLine, eraseLine, type DisplayedLine } from "./draw.ts";
 import { foldLine } from "./fold.ts";
+import { splitWideTables } from "./split-tables.ts";
 import { emptyLine, insert, keysOf, type Line, type LineEvent, applyInput } from "./line-editor.ts";
 import { PASTE_MAX } from "./paste-limit.ts";
 
@@ -158,11 +159,10 @@ function print(state: ConsoleState, output: string): void {
 
 function show({ screen, wrapsWords }: ConsoleState, output: string): void {
   // Commands are bold, so that each one stands out from the output above it.
-  const lines = output.split("\n").map((line) => {
-    if (!wrapsWords) return line;
-    return line.startsWith(PROMPT) ? `\x1b[1m${line}\x1b[0m` : foldLine(line, screen.cols);
-  });
-  screen.write(lines.join("\n").replaceAll("\n", "\r\n"));
+  const format = (line: string): string =>
+    line.startsWith(PROMPT) ? `\x1b[1m${line}\x1b[0m` : foldLine(line, screen.cols);
+  const text = wrapsWords ? splitWideTables(output.split("\n"), screen.cols).map(format).join("\n") : output;
+  screen.write(text.replaceAll("\n", "\r\n"));
 }
 
 function appendToTranscript(transcript: Transcript, text: string): void {
