@@ -157,6 +157,7 @@ test("a name has the same color in the text and in a small figure, which needs n
   const name = page.locator(".markdown > h2 ~ p > code", { hasText: /^wiki$/ }).first();
   await expect(name).toHaveAttribute("data-color", "blue");
   const figure = page.locator("[data-explorable=probe-a-hang]");
+  await figure.scrollIntoViewIfNeeded();
   await expect(figure.locator("[data-status=ready]")).toBeVisible();
   await name.hover();
   await expect(figure.locator("[data-pointed]").first()).toHaveAttribute("data-color", "blue");

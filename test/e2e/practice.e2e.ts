@@ -113,7 +113,7 @@ test("an incident that was given up returns in the review", async ({ page }) => 
 test("an outage's page leads on to the next chapter and back to the list", async ({ page }) => {
   const lab = findLab("outages/sign-in-day-before");
   const work = { version: lab.version, passed: true, points: pointsOf(lab), maxPoints: pointsOf(lab) };
-  const labs = { [lab.id]: { ...work, attempts: 1, hints: 0, files: {}, answers: {}, savedAt: 1 } };
+  const labs = { [lab.id]: { ...work, ...lab.solution, attempts: 1, hints: 0, savedAt: 1 } };
   await addInitScript(
     page,
     (text) => localStorage.setItem("workbook.progress", text),
