@@ -331,7 +331,7 @@ test("a step ticks as soon as it holds, a wait says that it runs fast, and a fai
   await waitForPrompt(bench);
   await expect(bench.locator(".wb-fast-forward")).toBeEmpty();
   await type(bench, "strace ls");
-  await expect(captionOf(bench)).toContainText(words.phrases.notSimulated.head);
+  await expect(captionOf(bench)).toContainText("cannot fully judge");
   await expect(captionOf(bench)).toContainText("strace");
 });
 

@@ -2,18 +2,13 @@
 import { exec, notSimulatedSince, type World } from "@workbook/engine";
 import type { Lab } from "@workbook/labs";
 import { drawRun, readerOf } from "../../src/pictures/drawings/read.ts";
-import { createSight } from "../../src/pictures/drawings/reading/sight.ts";
+import { countCovers, createSight } from "../../src/pictures/drawings/reading/sight.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import type { LabDrawing, Sighting } from "../../src/runtime/protocol/lab-picture.ts";
 
 /** The commands that a drawing offers. */
 export function looksIn(drawing: LabDrawing | undefined): readonly string[] {
-  const looks = new Set<string>();
-  JSON.stringify(drawing, (key, value: unknown) => {
-    if (key === "uncoveredBy") looks.add(String(value));
-    return value;
-  });
-  return [...looks];
+  return [...countCovers(drawing).keys()];
 }
 
 /** Each offered command must run and uncover its "?", which neither a failed run nor an irrelevant command may do. */

@@ -4,7 +4,7 @@ import { benchCard } from "../../src/cards/lab-cards.ts";
 import { Loop } from "../../src/features/lab/loop/loop.ts";
 import { findPosition } from "../../src/features/lab/loop/position.ts";
 import { selectSubmission } from "../../src/features/lab/loop/submission.ts";
-import { chooseReaction } from "../../src/features/lab/result/reaction.ts";
+import { chooseReaction, type Scene } from "../../src/features/lab/result/reaction.ts";
 import type { BenchCard } from "../../src/runtime/protocol/card.ts";
 import type { Session } from "../../src/runtime/protocol/session.ts";
 import { startAutosave } from "../../src/runtime/storage/autosave.ts";
@@ -81,8 +81,8 @@ export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {},
     deliver,
     position,
     answer: (answers: Submission["answers"]) => loop.answer((stored.answers = answers)),
-    reaction: ({ isCovered = false } = {}) =>
-      chooseReaction({ card, state: loop.state(), position: position(), showsRun: false, isCovered }),
+    reaction: (scene: Partial<Scene> = {}) =>
+      chooseReaction({ card, state: loop.state(), position: position(), showsRun: false, isCovered: false, ...scene }),
     /** Delivers every message, and the newest grade. */
     finish: async () => {
       while (messages.length + grades.length > 0) {

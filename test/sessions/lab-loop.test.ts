@@ -120,3 +120,66 @@ test("an earlier attempt that the cluster cannot update is taken back, so that n
   }
   expect(live.transcript.text).toMatch(/is invalid[^]*earlier changes[^]*pod\/extra created\n$/);
 });
+
+test("a look is answered with what is still wrong, and with what it has uncovered", async () => {
+  const live = await open("components/find-the-missing-step");
+  expect(live.reaction().text).toContain("Type a command");
+  expect(live.reaction({ look: "nothing new" })).toMatchObject({
+    tone: "plain",
+    text: expect.stringContaining("no Pods"),
+  });
+  expect(live.reaction({ look: "uncovered", isCovered: true }).praise).toContain("uncovered");
+});
+
+test("Undo does not cover what the learner has seen since", async () => {
+  const live = await open("components/find-the-missing-step");
+  await run(live, "kubectl scale deployment shop --replicas=3");
+  await run(live, "kubectl get replicasets");
+  live.loop.undo();
+  await live.finish();
+  expect(live.work().commands).toEqual([]);
+  expect((await live.session.seen()).map(({ command }) => command)).toContain("kubectl get replicasets");
+});
+
+test("a command that prepares a step is not told as a failed attempt", async () => {
+  const live = await open("helm/install-a-chart");
+  await run(live, "helm repo add books https://charts.workbook.example");
+  expect(live.reaction()).toMatchObject({ tone: "plain", lead: "Still to solve:" });
+});
+
+test("a gap in the simulation gives way to the next action's result, and stays as a note", async () => {
+  const live = await open("first-steps/run-a-pod");
+  await run(live, "kubectl delete pod leftover; strace ls");
+  expect(live.reaction().text).toContain("strace");
+  await run(live, "kubectl run greeter --image=http:2.4");
+  expect(live.reaction()).toMatchObject({ lead: "Not yet.", notes: [expect.stringContaining("strace")] });
+});
+
+test("an edit that undoes a finished step says so", async () => {
+  const lab = labOf("in-and-out/closed-door")!;
+  const live = await open(lab.id, { files: lab.solution.files, answers: {}, grades: [] });
+  live.sync.write("doors.yaml", starterOf(lab).files["doors.yaml"]!);
+  live.loop.apply();
+  await live.finish();
+  expect(live.reaction().lead).toContain("earlier step");
+});
+
+test("a step that only restores a guard is praised too", async () => {
+  const live = await open("audit/open-api-server");
+  await run(
+    live,
+    "ssh control-plane sed -i 's/authorization-mode=.*/authorization-mode=Node,RBAC/' /etc/kubernetes/manifests/kube-apiserver.yaml; sleep 90",
+  );
+  await run(
+    live,
+    "kubectl create role reports --verb=list --resource=pods; kubectl create rolebinding reports --role=reports --serviceaccount=default:reports",
+  );
+  expect([live.reaction().tone, live.position().current?.id]).toEqual(["good", "anonymous"]);
+});
+
+test("a file that fails the second kind of test run is not said to have held", async () => {
+  const live = await open("failure-detection/node-dies");
+  live.loop.apply();
+  await live.finish();
+  expect([live.position().failure?.schedule, live.reaction().lead]).toEqual([1, undefined]);
+});

@@ -63,9 +63,33 @@ heldSoFar:
   linted: zvl263
   text: 目前一切正常。正在换用其他时序，共运行 {count} 次……
 heldBefore:
-  source: cr26ps
+  source: m1zb6j
   linted: ru5l55
   text: 前 {count} 次都没问题，但这一次失败了。
+inTestRun:
+  source: tckl1y
+  linted: 8nztxr
+  text: 测试运行：
+uncovered:
+  source: kydre4
+  linted: svxc9n
+  text: 这揭开了图中的一部分。
+stillOpen:
+  source: weey91
+  linted: r2g0e6
+  text: 仍待解决：
+stepLost:
+  source: kc4u5n
+  linted: zueue2
+  text: 这破坏了之前完成的步骤。
+cannotJudge:
+  source: 0jgadj
+  linted: 2gx6c7
+  text: 模拟环境无法完整评判这个操作。
+earlierGap:
+  source: k8wx2q
+  linted: jc6tox
+  text: '`{command}` 未被完整模拟，可能影响这个结果。'
 notYet:
   source: tdxatr
   linted: ub1pmc
@@ -139,9 +163,9 @@ undone:
   linted: bijo5m
   text: 已撤销：{line}
 reapplied:
-  source: b9xv1u
-  linted: rozcy0
-  text: 之前的修改妨碍了这次提交，所以集群已恢复到那些修改之前。
+  source: cmwxlh
+  linted: smxx4f
+  text: 这些内容无法在你之前的修改之上提交，所以实验会撤销那些修改，然后再次提交。
 testRun:
   source: psvjg3
   linted: bbgiql

@@ -21,7 +21,7 @@ import { Layout, needsCluster, type TerminalUse } from "./layout.tsx";
 import type { Action } from "./loop/state.ts";
 import { type RunningLab, useLoop } from "./loop/use-loop.ts";
 import { findQuestionPicture } from "./predictions/question-picture.tsx";
-import { lineToLook } from "./result/line-to-look.ts";
+import { linesToRun, lineToLook } from "./result/line-to-look.ts";
 import { Outcome } from "./result/outcome.tsx";
 import { useReward } from "./result/use-reward.tsx";
 import { reveal } from "./reveal.ts";
@@ -74,6 +74,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
     reveal(document.querySelector(`[data-bench="${card.id}"] .wb-terminal`));
     for (const line of commands.split("\n")) enter(line);
   };
+  const runStep = (commands: string): void => inOwnTerminal(type)(linesToRun(session, commands));
   const leaveTerminal = (): void => setTerminalUse((use) => (use === "active" ? "left" : use));
   const terminals = (
     <TerminalStack
@@ -117,7 +118,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
       <ProjectNotice lab={lab} />
       <Layout
         card={card}
-        guide={<Guide lab={lab} onRun={hasCluster ? inOwnTerminal(type) : undefined} />}
+        guide={<Guide lab={lab} onRun={hasCluster ? runStep : undefined} />}
         files={hasEditor(lab) ? <LabFiles lab={lab} first={handover.path} onFocus={leaveTerminal} /> : null}
         terminal={hasCluster ? terminals : null}
         outcome={outcome}

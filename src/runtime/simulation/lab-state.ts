@@ -1,6 +1,7 @@
 import type { Manuals, World } from "@workbook/engine";
 import type { Finding, Lab, Playing, RunSummary } from "@workbook/labs";
 import type { OpenEditor, Pace, DemonstrationTarget, ReplayDrawing } from "../protocol/session.ts";
+import type { Sighting } from "../protocol/lab-picture.ts";
 import type { Story } from "../protocol/story.ts";
 import { type Timeline, timelineFrom } from "./timeline.ts";
 import type { CommandLog } from "../protocol/command-log.ts";
@@ -72,6 +73,8 @@ export interface LabState {
   /** Set if the learner has stepped into a test run. */
   readonly testRun?: RunSummary;
   typed: CommandLog;
+  /** What was seen before the latest Undo, which takes back commands but not what they have shown. */
+  seenBeforeUndo?: readonly Sighting[];
   /** The added files that moments leave out, and those of them that the page knows. */
   unsavedFiles: Readonly<Record<string, string>>;
   publishedUnsavedFiles?: LabState["unsavedFiles"];

@@ -208,6 +208,7 @@ function handle(
       settle(state, message.checks);
       return state;
     case "undo":
+      if (typeof state.lab.picture === "object") state.seenBeforeUndo = listSightings(state);
       undo(state, message.line, message.note);
       return state;
     case "reset":

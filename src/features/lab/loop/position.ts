@@ -18,6 +18,8 @@ interface MarkedStep extends Step {
   readonly isDone: boolean;
   /** Whether it is a question that has an answer, right or wrong. */
   readonly isAnswered: boolean;
+  /** An optional question after the goals may name the cause, so it waits until the lab is solved. */
+  readonly isFollowUp: boolean;
 }
 
 export interface Position {
@@ -36,7 +38,6 @@ export interface Position {
 export function findPosition(card: BenchCard, result: Result | undefined, { chosen, skipped }: Choices): Position {
   const steps = markSteps(card, result);
   const firstGoal = steps.findIndex(({ question }) => question === undefined);
-  const lastGoal = steps.findLastIndex(({ question }) => question === undefined);
   const lastDone = steps.findLastIndex((step) => step.isDone && step.question === undefined);
   // Getting to work skips the questions before it.
   const reached = result?.isTouched === true ? Math.max(firstGoal, lastDone) : 0;
@@ -46,12 +47,10 @@ export function findPosition(card: BenchCard, result: Result | undefined, { chos
     isQuestion(step) &&
     isOptional(card, step) &&
     (index < reached || step.isAnswered || left.some(({ question }) => question === step.question));
-  // Questions after the goals may name the cause, so they wait until the lab is solved.
-  const later = steps.filter((step, index) => index > lastGoal && isQuestion(step) && isOptional(card, step));
   const remaining = steps.filter((step, index) => !step.isDone && !isPassedOver(step, index));
-  const isDue = (step: MarkedStep): boolean => !later.includes(step);
+  const isDue = (step: MarkedStep): boolean => !step.isFollowUp;
   const isSolved = result?.isSolved === true;
-  const followUp = isSolved ? remaining.find((step) => later.includes(step)) : undefined;
+  const followUp = isSolved ? remaining.find((step) => step.isFollowUp) : undefined;
   const afterSuccess = result?.action.kind === "answer" ? followUp : undefined;
   const open = isSolved ? afterSuccess : (remaining.find(isDue) ?? steps.findLast(isDue));
   const current = steps.find(({ id }) => id === chosen) ?? open;
@@ -63,12 +62,16 @@ export function findPosition(card: BenchCard, result: Result | undefined, { chos
 
 /** Goals add up: one is done only with those before it, and the last one only when the rules hold too. */
 export function markSteps(card: BenchCard, result: Result | undefined): readonly MarkedStep[] {
-  const steps = listSteps(card);
+  const listed = listSteps(card);
+  const lastGoal = listed.findLastIndex((step) => !isQuestion(step));
+  const steps = listed.map((step, index) => ({
+    ...step,
+    isFollowUp: index > lastGoal && isQuestion(step) && isOptional(card, step),
+  }));
   if (result === undefined) return steps.map((step) => ({ ...step, isDone: false, isAnswered: false }));
-  const last = steps.findLast((step) => !isQuestion(step));
   const isRuleBroken = findBrokenRule(card, result, steps) !== undefined;
   const open = steps.findIndex(
-    (step) => !isQuestion(step) && (!isDone(card, step, result) || (step === last && isRuleBroken)),
+    (step, index) => !isQuestion(step) && (!isDone(card, step, result) || (index === lastGoal && isRuleBroken)),
   );
   return steps.map((step, index) => ({
     ...step,

@@ -69,7 +69,7 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
     loop,
     state,
     position,
-    isResuming: attempt.wasTried && resetCount === 0 && result === undefined && state.error === undefined,
+    isResuming: isResuming({ attempt, resetCount }, state),
     checked: {
       files: attempt.files,
       work: attempt.work,
@@ -86,4 +86,8 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
     },
     goOn: () => setChoices({ chosen: undefined, skipped: choices.skipped.concat(current ?? []) }),
   };
+}
+
+function isResuming({ attempt, resetCount }: Pick<Options, "attempt" | "resetCount">, state: LoopState): boolean {
+  return attempt.wasTried && resetCount === 0 && state.result === undefined && state.error === undefined;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { startLocal } from "../../../worker/local.ts";
-import { lineToLook } from "./line-to-look.ts";
+import { linesToRun, lineToLook } from "./line-to-look.ts";
 
 test("a question mark leads out of a remote shell, and then offers its command", () => {
   const session = startLocal("components/find-the-missing-step");
@@ -10,4 +10,13 @@ test("a question mark leads out of a remote shell, and then offers its command",
     return lineToLook(session, "kubectl get pods");
   });
   expect(offers).toEqual(["exit", "kubectl get pods"]);
+});
+
+test("a step's command for the laptop leaves a remote shell first", () => {
+  const session = startLocal("components/find-the-missing-step");
+  expect(linesToRun(session, "ssh worker-1 reboot")).toBe("ssh worker-1 reboot");
+  session.command("ssh worker-1");
+  session.pass(3000);
+  expect(linesToRun(session, "ssh worker-1 reboot")).toBe("exit\nssh worker-1 reboot");
+  expect(linesToRun(session, "ip route")).toBe("ip route");
 });

@@ -6,7 +6,7 @@ import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Stage } from "../../../workbench/cluster/stage.tsx";
 import { type ViewChoice, ViewSelect } from "../../../workbench/cluster/view-choice.tsx";
-import { gapsIn, refusalIn } from "../../../workbench/findings/findings.ts";
+import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { isQuestion } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { findDrawnFailure } from "../predictions/answering-run.ts";
@@ -14,10 +14,11 @@ import { answerIn } from "../predictions/parts.ts";
 import { reactToAnswer } from "../predictions/react-to-answer.ts";
 import { HintButton } from "../hint-button.tsx";
 import { Caption } from "./caption.tsx";
-import { chooseReaction } from "./reaction.ts";
+import { chooseReaction, findNewGap } from "./reaction.ts";
 import { RepairedMeasure, RunPicture } from "./run-picture.tsx";
 import { type ShownRun, useDrawnRun } from "./use-drawn-run.ts";
 import { useLiveDrawing } from "./use-live-drawing.ts";
+import { useLook } from "./use-look.ts";
 
 interface Props {
   readonly lab: RunningLab;
@@ -38,7 +39,9 @@ export function Outcome(props: Props): ReactNode {
   const { card, loop, state, position } = lab;
   const { live, run, isDrawing } = usePictures(props);
   const drawing = run?.clip.kind === "picture" ? run.clip.drawing : live;
+  const look = useLook(lab, drawing);
   const scene = {
+    look,
     card,
     state,
     position,
@@ -81,7 +84,7 @@ function usePictures({ lab, hasPicture, hasFirstFrame }: Props): Pictures & { re
 function needsRun({ card, state, position }: RunningLab, live: Pictures["live"]): boolean {
   const { result, hasOwnChanges } = state;
   if (result === undefined || hasOwnChanges || mainActivityOf(card) === "answers") return false;
-  if (refusalIn(result.report) !== undefined || gapsIn(card, result.report).length > 0) return false;
+  if (refusalIn(result.report) !== undefined || findNewGap(card, result) !== undefined) return false;
   if (position.failure === undefined) return result.isTouched;
   const { current } = position;
   // The run would answer the prediction.

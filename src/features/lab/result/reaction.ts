@@ -1,11 +1,13 @@
 // What the lab says below its picture.
+import type { NotSimulated } from "@workbook/engine";
 import { describeFailure, fill, type Finding, gapSentence, type Report } from "@workbook/labs";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
-import { gapsIn, messageOf } from "../../../workbench/findings/findings.ts";
+import { gapsIn, messageOf, refusalIn } from "../../../workbench/findings/findings.ts";
 import { listMovedNames, stopsStaticPod } from "../../../runtime/console/command-effects.ts";
+import { listGoals } from "../loop/is-solved.ts";
 import type { Position } from "../loop/position.ts";
 import type { LoopState, Result } from "../loop/state.ts";
-import { listGainedSteps } from "../loop/steps.ts";
+import { holdsIn, listGainedSteps } from "../loop/steps.ts";
 import { isSame } from "../loop/submission.ts";
 import { loopText } from "../text/loop.ts";
 
@@ -18,11 +20,13 @@ export interface Reaction {
   readonly text?: string | undefined;
   readonly next?: string | undefined;
   /** Shown instead when the learner asks what to look at. */
-  readonly advice?: Pick<Reaction, "text" | "next">;
+  readonly advice?: Advice;
   readonly notes?: readonly string[];
   /** Whether it only fills the time until a result, and so is not read aloud. */
   readonly isInterim?: boolean;
 }
+
+type Advice = Pick<Reaction, "text" | "next">;
 
 export interface Scene {
   readonly card: BenchCard;
@@ -32,6 +36,8 @@ export interface Scene {
   readonly showsRun: boolean;
   /** Whether the picture still has a question mark. */
   readonly isCovered: boolean;
+  /** Set if the latest command only looked: whether it has turned a question mark into its value. */
+  readonly look?: "uncovered" | "nothing new" | undefined;
 }
 
 export function chooseReaction(scene: Scene): Reaction {
@@ -48,7 +54,8 @@ export function chooseReaction(scene: Scene): Reaction {
   if (result === undefined) return invite(scene);
   const reaction =
     position.failure === undefined ? reactToPass(scene, result) : reactToFailure(scene, result, position.failure);
-  return { ...reaction, notes: result.isTouched ? listNotes(card, result.report) : [] };
+  const notes = [...noteEarlierGap(card, result), ...listNotes(card, result.report)];
+  return { ...reaction, notes: result.isTouched ? notes : [] };
 }
 
 function invite({ card, isCovered }: Scene): Reaction {
@@ -57,45 +64,86 @@ function invite({ card, isCovered }: Scene): Reaction {
 }
 
 function reactToPass(scene: Scene, result: Result): Reaction {
-  const { schedules: count, stage } = scene.card;
+  const { schedules: count } = scene.card;
   const praise = describeGain(scene.card, result);
-  if (result.isSolved) {
-    const text = count > 1 && stage === undefined ? loopText.heldAlways({ count }) : loopText.allHold();
-    return { tone: "good", lead: loopText.solvedLead(), text };
-  }
+  if (result.isSolved) return { tone: "good", lead: loopText.solvedLead(), ...describeSuccess(scene.card) };
   if (result.final === undefined && result.isTouched)
     return { tone: "plain", text: loopText.heldSoFar({ count }), isInterim: true };
   return praise === undefined ? invite(scene) : { tone: "good", praise };
 }
 
+function describeSuccess(card: BenchCard): Pick<Reaction, "praise" | "text"> {
+  const { schedules: count, stage, words } = card;
+  const goal = listGoals(card).at(-1);
+  if (stage !== undefined || goal === undefined) return { text: loopText.allHold() };
+  return count > 1 ? { text: loopText.heldAlways({ count }) } : { praise: words.checks[goal]?.title };
+}
+
 function reactToFailure(scene: Scene, result: Result, failure: Finding): Reaction {
-  const { card, position, showsRun } = scene;
-  const [gap] = gapsIn(card, result.report);
+  const { card, position, showsRun, look } = scene;
+  const gap = findNewGap(card, result);
   const text = describeFailure(card.words, failure, card.phrases);
   const advice = { text, next: messageOf(card, failure).message };
   if (position.isRuleBroken && isSetAside(scene.state, result, failure))
     return { tone: "wait", text: loopText.putBack(), advice };
   if (position.isRuleBroken) return { tone: "bad", lead: loopText.ruleBroken(), ...advice };
   if (gap !== undefined && result.isTouched)
-    return { tone: "wait", lead: card.phrases.notSimulated.head, text: gapSentence(gap, card.phrases), advice };
-  if (!result.isTouched) return showsRun ? { tone: "bad", text, advice } : { ...invite(scene), advice };
+    return { tone: "wait", lead: loopText.cannotJudge(), text: gapSentence(gap, card.phrases), advice };
+  if (look === "uncovered") return { tone: "plain", praise: loopText.uncovered(), text, advice };
+  if (result.isTouched) return reactToWork(scene, result, failure, advice);
+  if (showsRun) return { tone: "bad", lead: loopText.inTestRun(), text, advice };
+  return look === undefined || scene.isCovered ? { ...invite(scene), advice } : { tone: "plain", text, advice };
+}
+
+function reactToWork(scene: Scene, result: Result, failure: Finding, advice: Advice): Reaction {
+  const { card, state, showsRun } = scene;
+  const { text } = advice;
   const praise = describeGain(card, result);
   if (praise !== undefined) {
     const tellsFailure = showsRun || hasSkippedAhead(scene, result);
     return { tone: showsRun ? "wait" : "good", praise, text: tellsFailure ? text : undefined, advice };
   }
   const told = offersAdvice(scene, result, failure) ? advice : { text, advice };
+  if (hasLostStep(scene, result, failure))
+    return { tone: card.takesCommands ? "wait" : "bad", lead: loopText.stepLost(), ...told };
   if (!card.takesCommands) return { tone: "bad", lead: describeLateness(card, failure), ...told };
   if (result.action.kind !== "change") return { tone: "plain", text, advice };
-  return { tone: "wait", lead: scene.state.hasChangeFailed ? loopText.commandFailed() : loopText.notYet(), ...told };
+  if (state.hasChangeFailed) return { tone: "wait", lead: loopText.commandFailed(), ...told };
+  // The command may be a right one, of several that the step needs.
+  if (isSame(findEarlierFailure(result, failure)?.facts, failure.facts))
+    return { tone: "plain", lead: loopText.stillOpen(), ...told };
+  return { tone: "wait", lead: loopText.notYet(), ...told };
+}
+
+function findEarlierFailure({ action }: Result, failure: Finding): Finding | undefined {
+  return action.before?.findings.find(({ id, reason }) => id === failure.id && reason === failure.reason);
+}
+
+/** Whether the failure is that of a step that was done before the action. */
+function hasLostStep({ card, position }: Scene, { action, report }: Result, failure: Finding): boolean {
+  const step = position.steps.find(({ checks }) => checks.includes(failure.id));
+  const isTried = action.kind === "change" && refusalIn(report) === undefined;
+  return card.stage === undefined && isTried && step !== undefined && holdsIn(action.before, step.checks);
+}
+
+/** A gap in the simulation that the latest action has met. One from an earlier command stays in every later grade. */
+export function findNewGap(card: BenchCard, { action, report }: Result): NotSimulated | undefined {
+  const gaps = gapsIn(card, report);
+  if (!card.takesCommands) return gaps[0];
+  return gaps.findLast((gap) => action.before?.notSimulated?.some((known) => isSame(known, gap)) !== true);
+}
+
+function noteEarlierGap(card: BenchCard, result: Result): readonly string[] {
+  const gap = findNewGap(card, result) === undefined ? gapsIn(card, result.report).at(-1) : undefined;
+  return gap === undefined ? [] : [loopText.earlierGap({ command: gap.command })];
 }
 
 /**
  * Whether advice comes without being asked for. Where the picture hides a cause, a guess must not earn what a look would.
  * Elsewhere, a command may be one of several that a step needs, so it gets advice only if something new went wrong.
  */
-function offersAdvice({ card, state, isCovered }: Scene, { action }: Result, failure: Finding): boolean {
-  const before = action.before?.findings.find(({ id, reason }) => id === failure.id && reason === failure.reason);
+function offersAdvice({ card, state, isCovered }: Scene, result: Result, failure: Finding): boolean {
+  const before = findEarlierFailure(result, failure);
   const hidesCause = card.stage === undefined && (isCovered || card.firstPicture?.hasQuestionMark === true);
   if (hidesCause) return !card.takesCommands && before === undefined;
   return !card.takesCommands || state.hasChangeFailed || !isSame(before?.facts, failure.facts);
@@ -118,8 +166,11 @@ function isSetAside({ lastChange }: LoopState, { submission }: Result, { reason,
   );
 }
 
+/** The first few runs often play different faults, so a check that passed them may not have been tried. */
+const LATE_RUN = 4;
+
 function describeLateness({ stage }: BenchCard, { schedule = 0 }: Finding): string | undefined {
-  return schedule === 0 || stage !== undefined ? undefined : loopText.heldBefore({ count: schedule });
+  return schedule < LATE_RUN || stage !== undefined ? undefined : loopText.heldBefore({ count: schedule });
 }
 
 /**
@@ -128,7 +179,7 @@ function describeLateness({ stage }: BenchCard, { schedule = 0 }: Finding): stri
  */
 function describeGain(card: BenchCard, result: Result): string | undefined {
   const [step] = card.stage === undefined ? listGainedSteps(card, result) : [];
-  const goal = step?.checks.findLast((id) => card.guards?.includes(id) !== true);
+  const goal = step?.checks.findLast((id) => card.guards?.includes(id) !== true) ?? step?.checks[0];
   const words = goal === undefined ? undefined : card.words.checks[goal];
   return (card.takesCommands && step?.text !== undefined && words?.proves) || words?.title;
 }

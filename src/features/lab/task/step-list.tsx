@@ -7,8 +7,9 @@ interface Props extends Pick<Position, "steps" | "current"> {
 }
 
 /** One dot for each step. The goals after the first open one stay closed, because they could give its cause away. */
-export function StepList({ steps, current, onChoose }: Props): ReactNode {
-  const open = steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
+export function StepList({ steps: all, current, onChoose }: Props): ReactNode {
+  const open = all.findIndex(({ isDone, question }) => !isDone && question === undefined);
+  const steps = all.filter(({ isFollowUp }) => open < 0 || !isFollowUp);
   return steps.length < 2 ? null : (
     <div className="lab-steps" role="toolbar" aria-label={loopText.steps()}>
       {steps.map(({ id, checks, isAnswered, ...step }, index) => {

@@ -42,6 +42,16 @@ export function hasCover(content: unknown): boolean {
   return "uncoveredBy" in content || Object.values(content).some((value) => hasCover(value));
 }
 
+/** How many covers in a drawing's content offer each command. */
+export function countCovers(content: unknown): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  JSON.stringify(content, (key, value: unknown) => {
+    if (key === "uncoveredBy" && typeof value === "string") counts.set(value, (counts.get(value) ?? 0) + 1);
+    return value;
+  });
+  return counts;
+}
+
 const ECHO = /\b(?:echo|printf)\b(?:"[^"$]*"|'[^'$]*'|[^;|&\n$"'])*/g;
 const MANUAL = /\s--help\b|^man\s|\bexplain\s|^history\b|--dry-run=client/;
 

@@ -12,10 +12,11 @@ const ended = new WeakMap<Typed, Sighting>();
 
 /** The latest commands with their output, oldest first. A command that has ended always gives the same object. */
 export function listSightings(state: LabState): readonly Sighting[] {
-  return state.typed
+  const current = state.typed
     .filter(({ command }) => command > 0)
     .slice(-SIGHTINGS_MAX)
     .map((typed) => ended.get(typed) ?? readSighting(state, typed));
+  return [...new Set([...(state.seenBeforeUndo ?? []), ...current])].slice(-SIGHTINGS_MAX);
 }
 
 function readSighting({ head, timeline }: LabState, typed: Typed): Sighting {
