@@ -248,3 +248,15 @@ test("the path of an HTTP probe or hook needs no leading slash", () => {
   expect(ready).toContain("1/1");
   expect(events).not.toContain(":81up");
 });
+
+test("containerd's socket exists while containerd runs", () => {
+  const socket = "/run/containerd/containerd.sock";
+  const look = `ssh worker-1 'ls -l ${socket}; test -S /var${socket} && find /run -name "*.sock"'`;
+  const [running, , stopped] = session(look, "ssh worker-1 systemctl stop containerd", look);
+  expect(running).toMatch(new RegExp(`^srw-rw---- 1 root root 0 .* ${socket}\n${socket}\n$`));
+  expect(stopped).toBe(`ls: cannot access '${socket}': No such file or directory\n`);
+});
+
+test("ssh on a node says how to go on", () => {
+  expect(last("ssh worker-1", "ssh control-plane true")).toMatch(/not simulated.*exit/);
+});

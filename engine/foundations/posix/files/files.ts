@@ -2,7 +2,7 @@ import type { HostSteps } from "../tool.ts";
 
 /** What stat(2) reports. */
 export interface FileStat {
-  readonly kind: "directory" | "file" | "link" | "device";
+  readonly kind: "directory" | "file" | "link" | "device" | "socket";
   /** The target of a link, or the number of a device. */
   readonly target: string;
   /** The device is a disk. */

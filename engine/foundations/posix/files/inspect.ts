@@ -15,7 +15,13 @@ import {
 import { MISSING, type FileStat } from "./files.ts";
 import { modeText, sizeText } from "./modes.ts";
 
-const KINDS = { file: "regular file", directory: "directory", link: "symbolic link", device: "character special file" };
+const KINDS = {
+  file: "regular file",
+  directory: "directory",
+  link: "symbolic link",
+  device: "character special file",
+  socket: "socket",
+};
 
 const FIELDS: Readonly<Record<string, (status: FileStat, name: string) => string | number>> = {
   "%": () => "%",

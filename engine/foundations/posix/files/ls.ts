@@ -113,6 +113,7 @@ function withTypeIndicator({ has }: FileToolContext, { name, kind, mode }: Entry
   if (kind === "directory" && (has("F") || has("p"))) return `${name}/`;
   if (!has("F")) return name;
   if (kind === "link") return `${name}@`;
+  if (kind === "socket") return `${name}=`;
   return (mode & 0o111) === 0 ? name : `${name}*`;
 }
 

@@ -27,7 +27,7 @@ export function applyModeChange(change: string, before: number, isDirectory: boo
   return mode;
 }
 
-const TYPES = { directory: "d", file: "-", link: "l", device: "c" } as const;
+const TYPES = { directory: "d", file: "-", link: "l", device: "c", socket: "s" } as const;
 
 /** `drwxr-xr-x`, `drwxrwxrwt`. */
 export function modeText({ kind, mode, isBlock }: Pick<FileStat, "kind" | "mode" | "isBlock">): string {

@@ -12,6 +12,7 @@ export interface ConditionContext {
 const STAT_TESTS: Readonly<Record<string, (status: FileStat) => boolean>> = {
   "-f": ({ kind }) => kind === "file",
   "-c": ({ kind }) => kind === "device",
+  "-S": ({ kind }) => kind === "socket",
   "-s": ({ sizeBytes }) => sizeBytes > 0,
   "-x": ({ mode }) => (mode & 0o111) !== 0,
   "-u": ({ mode }) => (mode & 0o4000) !== 0,
@@ -19,7 +20,7 @@ const STAT_TESTS: Readonly<Record<string, (status: FileStat) => boolean>> = {
   "-k": ({ mode }) => (mode & 0o1000) !== 0,
 };
 
-/** No descriptor is a terminal, and there are no sockets, named pipes or block devices. */
+/** No descriptor is a terminal, and there are no named pipes or block devices. */
 export function* testUnary(
   { files, workingDirectory }: ConditionContext,
   operator: string,

@@ -111,7 +111,7 @@ const NODE_CONFIG_DIRECTORIES =
 
 /** A node's own file system. */
 export const NODE_LAYER: Layer = layer(
-  `${DEBIAN_DIRECTORIES} var/log/containers var/log/pods var/tmp ${NODE_CONFIG_DIRECTORIES}`,
+  `${DEBIAN_DIRECTORIES} run/containerd var/log/containers var/log/pods var/tmp ${NODE_CONFIG_DIRECTORIES}`,
   { ...DEBIAN_FILES, ...PREPARED_FILES },
   ["bash", "curl", "dig", "getent", "ipcmk", "jq", "pager"],
 );

@@ -133,7 +133,8 @@ function procpsProgram(name: string, context: TaskContext | undefined): Program 
 }
 
 function unsimulatedProgram(name: string): Program {
-  return () => notSimulated(name, "this program, although the real system has it");
+  const advice = name === "ssh" ? { instead: "leave this shell with exit, and log in from there" } : {};
+  return () => notSimulated(name, "this program, although the real system has it", advice);
 }
 
 function isUnsimulated(name: string, context: TaskContext): boolean {

@@ -24,7 +24,7 @@ import {
 
 export interface StatEntry {
   readonly name: string;
-  readonly kind: "directory" | "file" | "link" | "device";
+  readonly kind: "directory" | "file" | "link" | "device" | "socket";
   /** What a link leads to, or the number of a device. */
   readonly target: string;
   readonly isBlock?: true;
@@ -100,6 +100,7 @@ function machineEntry(virtualFile: VirtualFile, name: string): StatEntry {
     const { mode = 0o666, number: target, isBlock } = virtualFile;
     return { ...defaults, kind: "device", mode, target, ...(isBlock && { isBlock }) };
   }
+  if (virtualFile.kind === "socket") return { ...defaults, kind: "socket", mode: 0o660 };
   if (virtualFile.kind === "link") return { ...defaults, kind: "link", mode: 0o777, target: virtualFile.target };
   const { sizeBytes = 0 } = virtualFile;
   return { ...defaults, kind: "file", mode: 0o444, sizeBytes, blockBytes: blocksOf({ sizeBytes }) };

@@ -109,6 +109,8 @@ const VIRTUAL_PATH_PREFIXES: readonly string[] = [
   "/dev/",
   "/var/log/pods",
   "/var/log/containers",
+  "/run/containerd",
+  "/var/run/containerd",
   "/run/netns",
   "/var/run/netns",
   "/var/lib/misc/dnsmasq.leases",
@@ -149,7 +151,7 @@ export interface MountLocation {
 /** The file at an absolute path, or undefined. */
 export function fileAt(disk: Disk, path: string): File | undefined {
   const virtualFile = virtualFileAt(disk, path);
-  if (virtualFile?.kind === "file" || virtualFile?.kind === "device")
+  if (virtualFile?.kind === "file" || virtualFile?.kind === "device" || virtualFile?.kind === "socket")
     return {
       text: virtualFile.kind === "file" ? virtualFile.text : "",
       sizeBytes: 0,

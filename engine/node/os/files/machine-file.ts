@@ -11,6 +11,7 @@ export type MachineFile =
     }
   | { readonly kind: "directory"; readonly names: readonly string[] }
   | { readonly kind: "link"; readonly target: string }
+  | { readonly kind: "socket"; readonly problem: string }
   /** Its number is the pair that `ls -l` prints. */
   | {
       readonly kind: "device";

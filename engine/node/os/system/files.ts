@@ -27,6 +27,7 @@ export function nodeFile(
   { now, processes }: { readonly now: Millis; readonly processes: () => readonly HostProcess[] },
 ): MachineFile | undefined {
   if (path.startsWith("/var/log/")) return logFile(state, path);
+  if (/^(?:\/var)?\/run\//.test(path)) return runtimeFile(state, path.replace(/^\/var/, ""));
   if (path.startsWith("/dev/")) return nodeDeviceAt(path);
   if (path === "/sys/class/dmi/id/product_uuid")
     return { kind: "file", text: `${asUuid(sha256(utf8(state.settings.node.name)).slice(32))}\n` };
@@ -36,6 +37,14 @@ export function nodeFile(
     ? machineText(path.slice("/proc/".length), machineView(state, now))
     : undefined;
   return text === undefined ? procFile(processes, path) : { kind: "file", text };
+}
+
+/** Of containerd's state directory, only the socket for its clients is modeled. */
+function runtimeFile({ containerd }: RuntimeState, path: string): MachineFile | undefined {
+  const isRunning = containerd?.isStopped !== true;
+  if (path === "/run/containerd") return { kind: "directory", names: isRunning ? ["containerd.sock"] : [] };
+  const isSocket = isRunning && path === "/run/containerd/containerd.sock";
+  return isSocket ? { kind: "socket", problem: "No such device or address" } : undefined;
 }
 
 /** What the kubelet and containerd write below /var/log. */
