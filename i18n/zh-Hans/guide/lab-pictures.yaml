@@ -18,14 +18,14 @@
 
     选项说明要看什么，以及任务在那里要求什么。每个标记都从集群中读取，每条命令都在集群的副本上运行。名称和标签不会被翻译。
 applications-and-requests:
-  source: 5j4h1t
-  linted: f3um5k
+  source: 4svcq4
+  linted: ycxt9g
   text: |-
     ## 应用与请求
 
     | `view` | 展示 | 字段 |
     | --- | --- | --- |
-    | `apps` | 应用及其 Pod，以及属于它们的东西 | `apps`、`call`、`history`、`staysUp`、`after`、`diagnosis` |
+    | `apps` | 应用及其 Pod，以及属于它们的东西 | `apps`、`call`、`history`、`staysUp`、`owners`、`after`、`diagnosis` |
     | `requests` | 每个请求经过 Ingress 或路由、再经过 Service 到达 Pod 的路径 | `apps`、`requests`、`traffic`、`maxFailed`、`diagnosis`、`rehearsals` |
     | `trials` | 每次尝试一条道路，穿过名为 `gate` 的墙，以及起决定作用的规则 | `trials`、`gate`、`after`、`hiddenUntil`、`diagnosis` |
 
@@ -44,7 +44,7 @@ applications-and-requests:
 
     [[1]]
 
-    在 `apps` 中，`call` 是第一个应用发给第二个应用的请求，`history` 是一条输出每个修订版本的编号和版本的命令，`staysUp` 显示运行中的 Pod 数量随时间的变化。
+    在 `apps` 中，`call` 是第一个应用发给第二个应用的请求，`history` 是一条输出每个修订版本的编号和版本的命令，`staysUp` 显示运行中的 Pod 数量随时间的变化。`owners` 为每个应用加一个问号，揭开后显示它由 Flux、Helm 还是 HPA 管理。
 
     在 `requests` 中，每个**请求**都有一条含 `curl` 或 `wget` 的 `command`，或者只有 `service`。带有 `Host` 头或 `--resolve` 时，它会经过 Ingress 控制器。`to` 是它必须到达的应用，或者是百分比，例如 `{ stable: 75, canary: 25 }`。和尝试一样，它还可以有 `matches`、`fails`、`label`、`after` 和 `spare`。如果有 NetworkPolicy 保护某个应用，完成后的图示会显示第一个必须失败的请求，即使它是备用的。
 

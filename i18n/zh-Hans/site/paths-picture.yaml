@@ -110,6 +110,14 @@ revisions:
   source: 0nga9d
   linted: juzt8o
   text: 修订版本
+owner:
+  source: 5avylf
+  linted: fnkqeh
+  text: 管理者
+renumbered:
+  source: 9ialdq
+  linted: 29k5lf
+  text: 现为 {number}
 rollback:
   source: 8yx0ub
   linted: 9icq4j

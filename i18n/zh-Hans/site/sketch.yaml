@@ -1131,6 +1131,10 @@ unknownProcess:
   source: gvh0vq
   linted: fgosgk
   text: 这里在运行什么？
+newName:
+  source: mcilpv
+  linted: x55zpl
+  text: '{name}（新）'
 whichPod:
   source: agbnwk
   linted: v3wvsy

@@ -26,15 +26,15 @@ picture:
       replicas: 2
       parts:
         - kind: account
-          command: kubectl get serviceaccount $(kubectl get deployment mailer -o jsonpath='{..serviceAccountName}') -o jsonpath='{.metadata.name}'
-          wanted: mailer
+          command: kubectl get serviceaccount $(kubectl get deployment mailer -o jsonpath='{..serviceAccountName}') -o jsonpath='{.metadata.name}' || echo 'not found'
+          matches: ^mailer$
         - kind: secret
           name: Secret smtp
           command: >-
             key=$(kubectl get deployment mailer -o jsonpath='{..secretKeyRef.key}');
-            kubectl get secret smtp -o jsonpath="{.data.$key}" | grep -q . && echo "key: $key" || echo "key: $key?"
-          matches: "[^?]$"
-          wanted: smtp-password
+            kubectl get secret smtp -o jsonpath="{.data.$key}" | grep -q . && echo "key: $key" || echo "$key: not found"
+          look: kubectl describe secret smtp
+          matches: "^key: "
         - kind: variable
           name: SMTP_PASSWORD
           command: kubectl exec deployment/mailer -- printenv SMTP_PASSWORD

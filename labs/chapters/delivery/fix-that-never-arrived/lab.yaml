@@ -46,6 +46,7 @@ durationSeconds: 75
 
 picture:
   view: gitops
+  diagnosis: true
   repository: library
   object: deployment/web
   field: spec.template.spec.containers.0.image

@@ -39,12 +39,11 @@ picture:
   diagnosis: true
   history: >-
     kubectl get replicasets -l app=checkout
-    -o jsonpath='{range .items[*]}{.metadata.annotations.deployment\.kubernetes\.io/revision} {..image}{"\n"}{end}'
+    -o jsonpath='{range .items[*]}{.metadata.annotations.deployment\.kubernetes\.io/revision} {..image} Rollback to {.metadata.annotations.deployment\.kubernetes\.io/revision-history}{"\n"}{end}'
   apps:
     - name: checkout
       replicas: 3
       image: gcr.io/google-samples/hello-app:2.0
-      parts: [{ kind: page, matches: "^Version: " }]
 
 checks:
   - id: restored

@@ -55,7 +55,7 @@ picture:
     - name: shop
       replicas: 6
       image: gcr.io/google-samples/hello-app:2.0
-      parts: [{ kind: page, matches: "^Version: " }]
+      parts: [{ kind: page, matches: "^Hello, world!" }]
 
 checks:
   - { id: scaled, points: 2, conditions: [{ object: deployment/shop, field: spec.replicas, equals: 6 }] }

@@ -134,6 +134,7 @@ durationSeconds: 45
 
 picture:
   view: apps
+  owners: true
   apps:
     - name: map
       namespace: visits
@@ -148,12 +149,12 @@ picture:
       namespace: visits
       replicas: 3
       parts:
-        - { kind: page, wanted: Tours start at ten }
         - kind: chart
           name: replicaCount
           command: &helm helm get manifest tours -n visits | yq 'select(.kind == "Deployment") | .spec.replicas'
           wanted: "3"
           diagnosis: true
+        - { kind: page, wanted: Tours start at ten }
     - name: cloakroom
       namespace: visits
       replicas: 3

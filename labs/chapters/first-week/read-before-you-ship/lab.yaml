@@ -111,17 +111,17 @@ picture:
       parts:
         - kind: database
           command: git clone -q https://git.workbook.example/tickets.git /tmp/check && cat /tmp/check/production/* | grep -o 'db-[0-9]' | tail -1
-          wanted: db-2
+          matches: ^db-2$
           diagnosis: true
         - kind: variable
           name: PRICE
           command: kubectl exec deployment/tickets -n visits -- printenv PRICE
-          wanted: "16"
+          matches: ^16$
           diagnosis: true
         - kind: variable
           name: LOG_LEVEL
           command: kubectl exec deployment/tickets -n visits -- printenv LOG_LEVEL
-          wanted: info
+          matches: ^info$
           diagnosis: true
         - kind: lock
           name: suspend

@@ -14,14 +14,14 @@ picture:
       namespace: store
       replicas: 3
       parts:
-        - kind: chart
-          name: helm get values
+        - { kind: chart, command: "helm list -n store -o json | jq -r '.[].chart'", matches: ^shop- }
+        - kind: file
+          name: replica value
           command: >-
             helm get values store -n store -o json | jq -r 'to_entries[] | select(.key | test("replica"; "i")) | "\(.key): \(.value)"'
-          wanted: "replicaCount: 3"
+          matches: "^replicaCount: 3$"
           diagnosis: true
         - kind: secret
-          name: ADMIN_PASSWORD
           command: kubectl exec -n store deployment/store -- printenv ADMIN_PASSWORD
           wanted: swordfish
     - { name: store-redis, namespace: store, absent: true }

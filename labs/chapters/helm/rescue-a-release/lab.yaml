@@ -21,18 +21,14 @@ picture:
     - name: site
       replicas: 3
       parts:
-        - { kind: chart, command: "helm list -o json | jq -r '.[].chart'", wanted: web-2.0.0 }
-        - { kind: page, wanted: Spring-sale }
-        - kind: file
-          name: helm get values
-          command: helm get values site | grep ^replica
-          wanted: "replicas: 3"
-          diagnosis: true
         - kind: timer
-          name: helm history
+          name: rollback
           command: helm history site -o json | jq -r '.[].description' | grep Rollback
-          wanted: Rollback to 2
+          matches: ^Rollback to 2$
           diagnosis: true
+        - { kind: page, wanted: Spring-sale }
+        - { kind: chart, command: "helm list -o json | jq -r '.[].chart'", wanted: web-2.0.0 }
+        - { kind: file, name: replica value, command: helm get values site | grep ^replica }
 
 checks:
   - id: rollback

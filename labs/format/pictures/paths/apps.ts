@@ -12,6 +12,7 @@ export interface AppsOptions {
   };
   readonly history?: string;
   readonly staysUp?: boolean;
+  readonly owners?: boolean;
   readonly after?: readonly string[];
   readonly diagnosis?: boolean;
 }
@@ -28,6 +29,7 @@ export const appsFormat: PictureFormat<AppsOptions> = {
     }),
     history: text("A command that prints a line for each revision: its number, its version and any remark."),
     staysUp: flag("The first application must have a running Pod at all times."),
+    owners: flag("Adds whether Flux, Helm or an HPA manages each application, covered until a command has shown it."),
     after: commandList("Commands that a check runs on its copy of the cluster before it is drawn."),
     diagnosis: DIAGNOSIS,
   },

@@ -14,6 +14,7 @@ export interface GitopsOptions {
   readonly kept?: readonly string[];
   readonly replaces?: string;
   readonly noNewJobs?: boolean;
+  readonly diagnosis?: boolean;
   readonly page?: {
     readonly command: string;
     readonly matches: string;
@@ -44,6 +45,9 @@ export const gitopsFormat: PictureFormat<GitopsOptions> = {
       "deployment/old",
     ),
     noNewJobs: flag("No Job may be created in the namespace. Only a check draws the Jobs."),
+    diagnosis: flag(
+      "Adds what Flux cannot apply, or with page the builds of the image in field, each covered until a command has shown it.",
+    ),
     page: mapping("The page that is served. With it, only a check says what is wrong in Git.", ["command", "matches"], {
       command: text("A command that prints it."),
       matches: pattern("What it must match."),

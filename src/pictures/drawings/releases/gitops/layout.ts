@@ -1,9 +1,8 @@
 // A lab's chart, whose notes say what the task does not want in Git, in Flux or in the cluster.
 import { patternOf, type PictureOptions } from "@workbook/labs";
 import { countWhere } from "../../reading/measures.ts";
-import { gridOf } from "../../sketch/grid.ts";
 import { baseName } from "../../sketch/images.ts";
-import type { Bar, Diagram, Mark, Note, Row } from "../../sketch/model.ts";
+import type { Bar, Diagram, Link, Mark, Note, Part, Row, Unplaced } from "../../sketch/model.ts";
 import { faultIn, type Reading, say, toneOf } from "../../sketch/reading.ts";
 import { autoscalerRow, outcomeOfPeak } from "./autoscaler.ts";
 import { arrowsOf, labelOf, marksOf, rowsOf, shortened } from "./chart.ts";
@@ -15,6 +14,7 @@ type Options = PictureOptions["gitops"];
 export interface Facts extends History {
   readonly isLive: boolean;
   readonly hidesCause: boolean;
+  readonly causes: readonly Unplaced[];
   readonly origin: number;
   readonly now: number;
   readonly page: { readonly text: string; readonly isGood: boolean } | undefined;
@@ -27,14 +27,15 @@ export const LEAD_MILLIS = 40_000;
 const WINDOW_MILLIS = { min: 90_000, max: 600_000 };
 
 export function layOut(facts: Facts, options: Options): Reading {
-  const { states, origin, now, page, peakAt } = facts;
+  const { states, origin, now, peakAt } = facts;
   const { autoscaler, object, field } = options;
   const from = Math.max(origin - LEAD_MILLIS, now - WINDOW_MILLIS.max);
   const to = Math.max(now, from + WINDOW_MILLIS.min);
   const { git, flux, cluster, difference } = rowsOf(facts, field);
   const peak = autoscaler && peakAt !== undefined ? outcomeOfPeak(states, peakAt, autoscaler.peak) : undefined;
   const others = otherRows(facts, options);
-  const hasRoom = others.length === 0 && page === undefined;
+  const diagram = diagramOf(facts);
+  const hasRoom = others.length === 0 && diagram === undefined;
   const rows = [
     { ...git, heading: object.replace(/\..*\//, "/"), notes: gitNotes(facts, options) },
     { ...flux, notes: fluxNotes(facts) },
@@ -44,10 +45,28 @@ export function layOut(facts: Facts, options: Options): Reading {
   const arrows = arrowsOf(facts).filter(({ at }) => at > from);
   const requirements = countWhere("requirements", rows, ({ notes = [] }) => notes.length === 0);
   return {
-    diagram: page && pageDiagram(page),
-    charts: [{ unit: "time", from, to, origin, rows, arrows, marks: marksUntilPeak(facts) }],
+    diagram,
+    charts: [
+      {
+        unit: "time",
+        from,
+        to,
+        origin,
+        rows: options.diagnosis === true ? withoutCauses(rows, facts) : rows,
+        arrows,
+        marks: marksUntilPeak(facts),
+      },
+    ],
     measures: peak === undefined ? [requirements] : [peak.measure, requirements],
   };
+}
+
+/** The diagram tells that Flux fails, and a row for a Job that has done no harm would tell why. */
+function withoutCauses(rows: readonly Row[], { states }: Facts): readonly Row[] {
+  const flux = states.at(-1)?.flux;
+  return rows
+    .filter(({ title, notes = [] }) => title !== "Job" || notes.length > 0 || flux === "active")
+    .map((row) => (row.title === "Flux" && flux === "failing" ? { ...row, notes: [] } : row));
 }
 
 /** Whether there is a fault outside Git. */
@@ -113,8 +132,22 @@ function marksUntilPeak({ peakAt, ...history }: Facts): readonly Mark[] {
   return [{ at: peakAt, text: say("peak"), isLimit: true }, ...marksOf(history).filter(({ at }) => at < peakAt)];
 }
 
-function pageDiagram({ text, isGood }: NonNullable<Facts["page"]>): Diagram {
-  const grid = gridOf({ page: 1 }, 1);
-  const part = grid.place("page", { id: "page", shape: "page", name: say("page"), tone: toneOf(isGood) });
-  return { ...grid.size, parts: [{ ...part, text: text || say("noResponse") }], links: [] };
+const LINKS: readonly Link[] = [
+  { from: "flux", to: "refused", kind: "broken", tone: "bad" },
+  { from: "pods", to: "page" },
+];
+
+function diagramOf({ causes, page }: Facts): Diagram | undefined {
+  const parts = page === undefined ? causes : [...causes, pagePart(page)];
+  if (parts.length === 0) return undefined;
+  return {
+    columns: parts.map(() => 1),
+    rows: 1,
+    parts: parts.map((part, column): Part => ({ ...part, at: [column, 0] })),
+    links: LINKS,
+  };
+}
+
+function pagePart({ text, isGood }: NonNullable<Facts["page"]>): Unplaced {
+  return { id: "page", shape: "page", name: say("page"), tone: toneOf(isGood), text: text || say("noResponse") };
 }

@@ -36,7 +36,7 @@ export interface State {
 }
 
 const OWNER_LABEL = "kustomize.toolkit.fluxcd.io/name";
-const KUSTOMIZATIONS = { group: "kustomize.toolkit.fluxcd.io", plural: "kustomizations" };
+export const KUSTOMIZATIONS = { group: "kustomize.toolkit.fluxcd.io", plural: "kustomizations" };
 
 const states = new WeakMap<World, { readonly key: string; readonly state: State }>();
 const replays = new WeakMap<World, readonly World[]>();

@@ -81,9 +81,15 @@ export function layOut(facts: Facts): Reading {
   ];
   const frames = [grid.frame(say("imageNamed", { name: shortImage(facts.name) }), "image")];
   return {
-    diagram: { ...grid.size, parts, links: linksOf(slabs, stageInputs), frames },
+    diagram: { ...grid.size, parts, links: linksOf(slabs, stageInputs), frames, culprit: culpritOf(facts) },
     measures: [amountOf("leaks", included.filter(({ isPrivate }) => isPrivate).length), goodOf("requirements", tests)],
   };
+}
+
+/** An image must build and serve its page before its base or its layers matter. */
+function culpritOf({ base, tests, lacksBaseVersion }: Facts): string | undefined {
+  if (base !== undefined && tests.some(({ shows, isGood }) => shows === "page" && !isGood)) return "page";
+  return lacksBaseVersion ? "base" : undefined;
 }
 
 /** Which layer keeps a private file is for the learner to work out, so the untouched image is one block. */

@@ -22,6 +22,7 @@ export interface PodFacts {
   readonly labels: Labels;
   readonly cover?: Cover | undefined;
   readonly look: Look;
+  readonly isNew: boolean;
   readonly isOwned: boolean;
   readonly isServed: boolean;
   readonly isFaulty: boolean;
@@ -32,8 +33,9 @@ const PODS_MAX = 6;
 const FAULTY = { color: "orange" } as const;
 
 export function layOut(facts: Facts, { replicas, file }: PictureOptions["quarantine"]): Reading {
-  const faultyLast = facts.pods.toSorted((a, b) => Number(a.isFaulty) - Number(b.isFaulty));
-  const pods = atMost(PODS_MAX, faultyLast, ({ isFaulty, isOwned }) => isFaulty || !isOwned);
+  // A Pod keeps its row when it is found or replaced.
+  const newLast = facts.pods.toSorted((a, b) => Number(a.isNew) - Number(b.isNew));
+  const pods = atMost(PODS_MAX, newLast, ({ isFaulty, isOwned }) => isFaulty || !isOwned);
   const rows = Math.max(pods.length, replicas + 1);
   const topRow = (rows - pods.length) / 2;
   const grid = gridOf(WIDTHS, rows);
@@ -51,11 +53,11 @@ export function layOut(facts: Facts, { replicas, file }: PictureOptions["quarant
 }
 
 function podPart(
-  { name, labels, look, isOwned, isServed, isFaulty, cover }: PodFacts,
+  { name, labels, look, isNew, isOwned, isServed, isFaulty, cover }: PodFacts,
   { ownerSelector }: Facts,
 ): Unplaced {
   const note = textOf(labels, ownerSelector) || say("noLabels");
-  const part = { id: name, shape: "pod", name, look, note, cover } as const;
+  const part = { id: name, shape: "pod", name: isNew ? say("newName", { name }) : name, look, note, cover } as const;
   if (isFaulty) return { ...part, ...FAULTY, tone: toneOf(!isOwned && !isServed) };
   if (!isOwned || look === "failing") return { ...part, tone: "bad" };
   return look === "solid" ? part : { ...part, tone: "wait" };
@@ -64,7 +66,7 @@ function podPart(
 /** The selector's keys come first, so that they line up from Pod to Pod. */
 function textOf(labels: Labels, selector: Labels = {}): string {
   const keys = Object.keys({ ...selector, ...labels }).filter((key) => key in labels);
-  return keys.map((key) => `${key}=${labels[key]}`).join(" ");
+  return keys.map((key) => `${key}=${labels[key]}`).join(", ");
 }
 
 function ownerPart({ ownerSelector, pods }: Facts, wanted: number): Unplaced {

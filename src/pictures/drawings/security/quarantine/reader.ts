@@ -16,7 +16,7 @@ export const quarantineReader: Reader<"quarantine", Sketch> = sketchReader((run,
   untilChanged(run, options, (current) => layOut(read(current, options), options)),
 );
 
-function read({ world, hasSeen }: PictureRun, { app, file }: PictureOptions["quarantine"]): Facts {
+function read({ start, world, hasSeen }: PictureRun, { app, file }: PictureOptions["quarantine"]): Facts {
   const served = servedBy(world, app);
   const pods = lastingPodsOf(world, app).map((pod): PodFacts => {
     const { name, labels = {}, ownerReferences = [] } = pod.metadata;
@@ -25,6 +25,7 @@ function read({ world, hasSeen }: PictureRun, { app, file }: PictureOptions["qua
       name,
       labels,
       look: lookOf(pod),
+      isNew: findObject(start, "pods", name, "default") === undefined,
       isOwned: ownerReferences.length > 0,
       isServed: served.has(name),
       isFaulty,

@@ -1,18 +1,21 @@
 // Leaves the symptoms of each app that is in trouble, and the details that the learner has seen.
 import { coverPart, isPageWithoutLook, isTroubled, partClues } from "../../reading/app-parts.ts";
 import { printed, namespaceFlag } from "../../reading/clues.ts";
-import { coverOf, type Sight } from "../../reading/sight.ts";
+import type { PartMark, PodMark } from "../../reading/marks.ts";
+import { type Clue, coverOf, type Sight } from "../../reading/sight.ts";
 import type { AppMark, AppsContent, CallMark, Revision } from "./model.ts";
 
 /** The parts whose mere presence gives no cause away. */
 const UNSUSPICIOUS: ReadonlySet<string> = new Set(["image", "page", "file", "database"]);
+const ACCOUNTS: Clue = { command: /\b(?:get|describe)\b.*\b(?:sa|serviceaccounts?)\b/ };
 
 export function coverApps(hasSeen: Sight, content: AppsContent): AppsContent {
   const { call, history } = content;
   const [first, called] = content.apps;
   if (first === undefined) return content;
   const apps = content.apps.map((app) => {
-    if (app !== called || call?.hasPassed !== false) return coverApp(hasSeen, app);
+    if (app !== called || call?.hasPassed !== false)
+      return coverApp(hasSeen, history === undefined ? app : withoutWantedImage(app));
     // The namespace of the app that is called may be why the call fails.
     const isFound = hasSeen([
       printed(app.name, app.namespace),
@@ -29,6 +32,11 @@ export function coverApps(hasSeen: Sight, content: AppsContent): AppsContent {
   };
 }
 
+/** Which revision to return to is for the learner to work out. */
+function withoutWantedImage(app: AppMark): AppMark {
+  return { ...app, parts: app.parts.map((part) => (part.kind === "image" ? { ...part, wanted: undefined } : part)) };
+}
+
 function isWell({ isGood, parts }: AppMark): boolean {
   return isGood && !parts.some(isTroubled);
 }
@@ -36,12 +44,25 @@ function isWell({ isGood, parts }: AppMark): boolean {
 function coverApp(hasSeen: Sight, app: AppMark): AppMark {
   if (isWell(app) || app.role !== "wanted") return app;
   const pods = app.pods.map((pod) =>
-    pod.image === undefined || hasSeen([printed(pod.image)]) ? pod : { ...pod, version: undefined, isUnwanted: false },
+    pod.image === undefined || hasSeen([printed(pod.image, ...tagsOf(pod))])
+      ? pod
+      : { ...pod, version: undefined, isUnwanted: false },
   );
+  // A file that the learner has yet to write holds nothing to find.
+  const isKnown = ({ kind, value }: PartMark): boolean =>
+    (kind === "file" && value === "") || (kind === "account" && hasSeen([ACCOUNTS]));
   const parts = app.parts
-    .filter((part) => (UNSUSPICIOUS.has(part.kind) && !isPageWithoutLook(part)) || hasSeen(partClues(part, app)))
-    .map((part) => coverPart(hasSeen, part, app));
+    .filter(
+      (part) =>
+        isKnown(part) || (UNSUSPICIOUS.has(part.kind) && !isPageWithoutLook(part)) || hasSeen(partClues(part, app)),
+    )
+    .map((part) => (isKnown(part) ? part : coverPart(hasSeen, part, app)));
   return { ...app, pods, parts };
+}
+
+/** The tag `latest` may be implied, and is then not printed. */
+function tagsOf({ version = "latest" }: PodMark): readonly string[] {
+  return version === "latest" ? [] : [version];
 }
 
 function coverCall(hasSeen: Sight, call: CallMark): CallMark {
@@ -51,7 +72,8 @@ function coverCall(hasSeen: Sight, call: CallMark): CallMark {
 }
 
 function coverRevision(hasSeen: Sight, revision: Revision, { name, namespace }: AppMark): Revision {
+  if (revision.renumberedTo !== undefined) return revision;
   const command = `kubectl rollout history deployment/${name} --revision=${revision.number}${namespaceFlag(namespace)}`;
-  const cover = coverOf(hasSeen, command, [printed(name, revision.version)]);
+  const cover = coverOf(hasSeen, command, [printed(name, revision.version), printed(/image/i, revision.version)]);
   return cover === undefined ? revision : { ...revision, version: "", cover };
 }

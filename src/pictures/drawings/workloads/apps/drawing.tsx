@@ -16,7 +16,7 @@ import { INK } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
 import { AppColumn, appText } from "./app-column.tsx";
 import { type Column, columnsOf, TEXT_OVERHANG } from "./layout.ts";
-import type { AppsContent, CallMark } from "./model.ts";
+import type { AppMark, AppsContent, CallMark } from "./model.ts";
 import { History, Uptime, uptimeText } from "./past.tsx";
 
 const APP_COLORS = ["blue", "teal", "violet", "pink"] as const;
@@ -26,7 +26,8 @@ const ROOM = { head: 28, lowHead: 20, nameY: 12, gap: 2 };
 const RING_MARGIN = 3;
 
 export function Drawing({ data, share, size }: DrawingProps<AppsContent>): ReactNode {
-  const { apps, earlier, call, history, uptime, culprit } = data;
+  const { earlier, call, history, uptime, culprit } = data;
+  const apps = data.apps.map(withOwnerAsPart);
   const phases = phasesOf(share);
   const isRoomy = size.height >= ROOMY_HEIGHT;
   const stripHeight = stripHeightOf(data, isRoomy);
@@ -42,8 +43,8 @@ export function Drawing({ data, share, size }: DrawingProps<AppsContent>): React
   const columns = columnsOf(apps, podCounts, inner, call !== undefined);
   const ring = culprit?.kind === "uptime" ? grown(strip, RING_MARGIN) : ringOf(data, columns);
   return (
-    <LabSheet description={describe(data)} size={size}>
-      {hasRooms ? <Rooms columns={columns} area={area} /> : null}
+    <LabSheet description={describe({ ...data, apps })} size={size}>
+      {hasRooms ? <Rooms columns={columns} area={area} missing={data.missingNamespaces} /> : null}
       {ring && <Ring {...ring} share={phases.ring} />}
       {isRoomy ? <Move columns={columns} opacity={phases.result} /> : null}
       {call && <Call call={call} columns={columns} phases={phases} />}
@@ -64,6 +65,10 @@ export function Drawing({ data, share, size }: DrawingProps<AppsContent>): React
       ))}
     </LabSheet>
   );
+}
+
+function withOwnerAsPart({ owner, ...app }: AppMark): AppMark {
+  return owner === undefined ? app : { ...app, parts: [{ ...owner, name: pathsPictureText.owner() }, ...app.parts] };
 }
 
 function stripHeightOf({ history, uptime, culprit }: AppsContent, isRoomy: boolean): number {
@@ -92,14 +97,23 @@ function ringOf({ culprit, apps }: AppsContent, columns: readonly Column[]): Box
   return frame && grown(frame, RING_MARGIN);
 }
 
+interface RoomsProps {
+  readonly columns: readonly Column[];
+  readonly area: Box;
+  readonly missing: AppsContent["missingNamespaces"];
+}
+
+const MISSING_ROOM = { fill: "none", stroke: INK.edge, strokeWidth: 1.5, strokeDasharray: "4 5" };
+
 /** Neighbors in one namespace share a room. */
-function Rooms({ columns, area }: { readonly columns: readonly Column[]; readonly area: Box }): ReactNode {
+function Rooms({ columns, area, missing }: RoomsProps): ReactNode {
   const starts = columns.filter(({ app }, index) => app.namespace !== columns[index - 1]?.app.namespace);
   return starts.map(({ app, box: { x } }, index) => {
     const width = (starts[index + 1]?.box.x ?? area.x + area.width) - x - ROOM.gap;
+    const look = missing?.includes(app.namespace) === true ? MISSING_ROOM : { className: "sheet-tray" };
     return (
       <g key={x}>
-        <rect x={x + ROOM.gap / 2} y={area.y} width={width} height={area.height} rx={12} className="sheet-tray" />
+        <rect x={x + ROOM.gap / 2} y={area.y} width={width} height={area.height} rx={12} {...look} />
         <Text
           x={x + 2 * MARGIN}
           y={area.y + ROOM.nameY}
@@ -168,7 +182,7 @@ function Call({ call, columns, phases }: CallProps): ReactNode {
         <Chip
           x={middle}
           y={y - CALL.chipOffset}
-          text={call.address || "?"}
+          text={call.cover ? "?" : call.address}
           tone={call.cover ? "quiet" : "act"}
           widthMax={box.width}
         />

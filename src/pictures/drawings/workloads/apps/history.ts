@@ -12,19 +12,23 @@ const REVISIONS_MAX = 7;
 
 /** `command` prints `NUMBER VERSION [DESCRIPTION]` for each revision: `2 shop:1.1`, or `3 site-0.1.0 Rollback to 1`. */
 export function historyOf(world: World, command: string): readonly Revision[] {
-  return outputLinesOf(world, command)
-    .map((line) => {
+  const revisions = outputLinesOf(world, command)
+    .map((line): Revision => {
       const [number, version = ""] = line.split(" ");
-      const restores = /Rollback to (\d+)/.exec(line)?.[1];
+      const restores = /Rollback to (?:\d+,)*(\d+)/.exec(line)?.[1];
       return {
         number: Number(number),
         version: version.replace(/.*:/, ""),
         restores: restores === undefined ? undefined : Number(restores),
       };
     })
-    .filter(({ number }) => Number.isInteger(number))
-    .toSorted((one, other) => one.number - other.number)
-    .slice(-REVISIONS_MAX);
+    .filter(({ number }) => Number.isInteger(number));
+  const renumbered = revisions.flatMap(({ number, restores }): readonly Revision[] =>
+    restores === undefined || revisions.some((one) => one.number === restores)
+      ? []
+      : [{ number: restores, version: "", renumberedTo: number }],
+  );
+  return [...revisions, ...renumbered].toSorted((one, other) => one.number - other.number).slice(-REVISIONS_MAX);
 }
 
 interface TimedCount extends Omit<PodCount, "share"> {

@@ -5,6 +5,7 @@ export interface AppsContent {
   readonly apps: readonly AppMark[];
   /** The Pods of each app in the states that lead to the last one. */
   readonly earlier: readonly (readonly (readonly PodMark[])[])[];
+  readonly missingNamespaces?: readonly string[];
   readonly call?: CallMark | undefined;
   readonly history?: readonly Revision[] | undefined;
   readonly uptime?: UptimeMark | undefined;
@@ -16,6 +17,8 @@ export interface AppMark extends GroupMark {
   /** The last two were created in a namespace, or under a name, that the task does not ask for. */
   readonly role: "wanted" | "absent" | "misplaced" | "misnamed";
   readonly parts: readonly PartMark[];
+  /** Drawn above its parts. */
+  readonly owner?: PartMark | undefined;
   /** Why its Pods are not created or do not run, in the cluster's own words. */
   readonly complaint?: string | undefined;
   /** Covers the complaint. */
@@ -36,6 +39,8 @@ export interface Revision {
   readonly cover?: Cover | undefined;
   /** The revision that it rolls back to. */
   readonly restores?: number | undefined;
+  /** A Deployment gives a revision a new number when it rolls back to it. */
+  readonly renumberedTo?: number;
 }
 
 /** The running Pods from a moment on. */

@@ -21,13 +21,17 @@ export function History({ revisions, ...box }: Box & { readonly revisions: reado
   const xOf = (number: number): number => left + step * (0.5 + revisions.findIndex((one) => one.number === number));
   const lineY = y + height - DOT.rise;
   const current = revisions.at(-1)?.number ?? 0;
+  // The arrows of several rollbacks would cover each other.
+  const lastRollback = revisions
+    .filter(({ restores }) => revisions.some(({ number }) => number === restores))
+    .slice(-1);
   return (
     <>
       <Label x={x} y={lineY} anchor="start" ink={INK.quiet}>
         {caption}
       </Label>
       <path d={`M${left} ${lineY}H${xOf(current)}`} stroke="var(--line)" strokeWidth={4} />
-      {revisions.map(({ number, restores }) =>
+      {lastRollback.map(({ number, restores }) =>
         restores === undefined ? null : (
           <g key={number}>
             <path
@@ -42,7 +46,7 @@ export function History({ revisions, ...box }: Box & { readonly revisions: reado
           </g>
         ),
       )}
-      {revisions.map(({ number, version, cover }) => (
+      {revisions.map(({ number, version, cover, renumberedTo }) => (
         <g key={number} color={number === current ? INK.act : INK.quiet}>
           <circle
             cx={xOf(number)}
@@ -51,6 +55,7 @@ export function History({ revisions, ...box }: Box & { readonly revisions: reado
             fill={number === current ? INK.act : INK.paper}
             stroke="currentColor"
             strokeWidth={1.5}
+            strokeDasharray={renumberedTo === undefined ? undefined : "3 3"}
           />
           <Label x={xOf(number)} y={lineY} font="bold" ink={number === current ? INK.paper : INK.plain}>
             {number}
@@ -59,7 +64,11 @@ export function History({ revisions, ...box }: Box & { readonly revisions: reado
             <Text
               x={xOf(number)}
               y={lineY + DOT.versionDrop}
-              text={[version || "?", version.replace(/^.*-(?=\d)/, "")]}
+              text={
+                renumberedTo === undefined
+                  ? [version || "?", version.replace(/^.*-(?=\d)/, "")]
+                  : pathsPictureText.renumbered({ number: renumberedTo })
+              }
               room={step}
             />
           </Covered>

@@ -19,15 +19,16 @@ import {
   workloadOf,
   WORKLOADS,
 } from "../../reading/groups.ts";
-import { listObjects } from "../../reading/lookup.ts";
+import { findObject, listObjects } from "../../reading/lookup.ts";
 import type { PartMark } from "../../reading/marks.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { statesOf, untilChanged } from "../../reading/sampling.ts";
-import { SEES_ALL } from "../../reading/sight.ts";
+import { SEES_ALL, type Sight } from "../../reading/sight.ts";
 import { readComplaint } from "./complaint.ts";
 import { coverApps } from "./covers.ts";
 import { historyOf, uptimeOf } from "./history.ts";
 import type { AppMark, AppsContent, CallMark, Culprit } from "./model.ts";
+import { readOwner } from "./owner.ts";
 
 type Options = PictureOptions["apps"];
 
@@ -47,7 +48,7 @@ function read(run: PictureRun, options: Options): AppsContent {
   const world = isLive ? run.world : worldAfter(run.world, options.after);
   const found = untilChanged(run, options.apps, () => contentIn(world, start, options));
   const earlier = statesOf(run, (state) => options.apps.map((app) => groupOf(state, app).pods)).slice(0, -1);
-  if (moment === "passed") return { ...found, earlier, uptime };
+  if (moment === "passed") return { ...found, apps: withOwners(world, found.apps, options, SEES_ALL), earlier, uptime };
   const apps = untilChanged(run, found, (current) => seenApps({ ...current, world }, found.apps, options));
   const seen = { ...found, apps, earlier: apps.length < found.apps.length ? [] : earlier, uptime };
   const content = options.diagnosis === true ? coverApps(run.hasSeen, seen) : seen;
@@ -56,7 +57,7 @@ function read(run: PictureRun, options: Options): AppsContent {
 
 /** Without the apps and parts that the learner has yet to find, and with the complaints that they have read. */
 function seenApps(
-  { world, moment, hasSeen }: PictureRun,
+  { start, world, moment, hasSeen }: PictureRun,
   apps: readonly AppMark[],
   options: Options,
 ): readonly AppMark[] {
@@ -64,11 +65,20 @@ function seenApps(
     options.apps[index]?.diagnosis !== true || hasSeen([printed(name)]);
   // Where there is nothing to diagnose, a complaint is about the learner's own settings.
   const complaintSight = moment === "failed" && options.diagnosis !== true ? SEES_ALL : hasSeen;
-  return apps.filter(isFound).map((app) => ({
+  // Until something is installed, it is no achievement that an app which never existed is absent.
+  const isEmpty = apps.every(({ role, kind }) => role !== "wanted" || kind === undefined);
+  const isPremature = ({ role, isGood, namespace }: AppMark): boolean =>
+    isEmpty && role === "absent" && isGood && findObject(start, "namespaces", namespace) === undefined;
+  const shown = apps.filter((app, index) => isFound(app, index) && (index === 0 || !isPremature(app)));
+  return withOwners(world, shown, options, hasSeen).map((app) => ({
     ...app,
     ...(!app.isGood && readComplaint(world, app, complaintSight)),
     parts: seenParts(hasSeen, app.parts, app),
   }));
+}
+
+function withOwners(world: World, apps: readonly AppMark[], { owners }: Options, hasSeen: Sight): readonly AppMark[] {
+  return owners === true ? apps.map((app) => ({ ...app, owner: readOwner(world, app, hasSeen) })) : apps;
 }
 
 function contentIn(world: World, start: World, { apps, call, history }: Options): AppsContent {
@@ -77,6 +87,9 @@ function contentIn(world: World, start: World, { apps, call, history }: Options)
   return {
     apps: isAnyMissing ? [...named, ...strayIn(world, start, apps)] : named,
     earlier: [],
+    missingNamespaces: [...new Set(named.map(({ namespace }) => namespace))].filter(
+      (name) => findObject(world, "namespaces", name) === undefined,
+    ),
     call: call && callOf(world, call),
     history: history === undefined ? undefined : historyOf(world, history),
   };
@@ -127,13 +140,16 @@ function isHidden({ state }: PartMark): boolean {
   return state === "hidden";
 }
 
-/** A wrong setting comes before the Pods that it breaks. */
+/** A wrong setting comes before the Pods that it breaks, but after their number. */
 function culpritOf({ apps, call, uptime }: AppsContent): Culprit | undefined {
   const stray = apps.findIndex(({ role }) => role === "misplaced" || role === "misnamed");
   if (stray >= 0) return { kind: "pods", app: stray };
   if (call?.hasPassed === false) return { kind: "call" };
-  for (const [app, { parts, isGood }] of apps.entries()) {
-    const part = parts.findIndex(({ state }) => state === "wrong");
+  for (const [app, { parts, isGood, wantedPods, replicas = wantedPods }] of apps.entries()) {
+    const isCountWrong = !isGood && replicas !== wantedPods;
+    const part = parts.findIndex(
+      ({ state, isDiagnosis }) => state === "wrong" && (isDiagnosis === true || !isCountWrong),
+    );
     if (part >= 0) return { kind: "part", app, part };
     if (!isGood || parts.some(isTroubled)) return { kind: "pods", app };
   }

@@ -67,5 +67,8 @@ function linksOf({ hpa, vpa, manifestReplicas }: Loop, metric: Unplaced, options
 /** A wrong request spoils the metric, so it comes first. The number of Pods is only a result. */
 function culpritOf(parts: readonly Part[]): string | undefined {
   const faults = parts.filter(({ id, tone }) => tone === "bad" && id !== "pods").map(({ id }) => id);
-  return faults.includes("request") ? "request" : faults[0];
+  if (faults.includes("request")) return "request";
+  // A missing memory limit does not explain why the application fails to grow.
+  const hasShrunk = parts.some(({ id, looks }) => id === "storm" && looks?.includes("dashed") === true);
+  return faults[0] === "memory" && faults.includes("storm") && !hasShrunk ? "storm" : faults[0];
 }
