@@ -64,9 +64,9 @@ build-the-image/messages.user.expected:
   linted: dxrv2f
   text: 用户 ID 不是 0
 build-the-image/messages.user.happened:
-  source: 444lqx
-  linted: lkrvy3
-  text: 容器没有以普通用户身份运行。
+  source: horq68
+  linted: 8g8yxa
+  text: 容器里的 `id -u` 输出了 {found}，这不是普通用户的 ID。
 build-the-image/messages.user.next:
   source: qwoz6x
   linted: ks2ec2
@@ -542,9 +542,9 @@ lose-a-node/messages.budget.observed:
   linted: no65dz
   text: 干扰预算保留的数量：{found}
 lose-a-node/messages.budget.happened:
-  source: 0od1p5
-  linted: hcgyq2
-  text: 没有做到恰好用一个预算保住两个副本中的一个。
+  source: omjgmt
+  linted: q65p9w
+  text: 排空节点时，这两个副本不会逐个撤走。
 lose-a-node/messages.budget.next:
   source: 9mide0
   linted: o3l8iu
@@ -590,9 +590,9 @@ lose-a-node/messages.budget/scaled.observed:
   linted: no65dz
   text: 干扰预算保留的数量：{found}
 lose-a-node/messages.budget/scaled.happened:
-  source: vw0buc
-  linted: v3tcr2
-  text: 有四个副本时，预算允许驱逐的数量不再是一个。
+  source: c2pahm
+  linted: gqp7rn
+  text: 有四个副本时，预算保留的是 {found} 个，而不是三个。
 lose-a-node/messages.budget/scaled.next:
   source: wdl915
   linted: v293h6
@@ -684,9 +684,9 @@ release-it/messages.release.expected:
   linted: o6doxc
   text: 没有请求失败
 release-it/messages.release.happened:
-  source: gi8rx8
-  linted: 3vpw94
-  text: 发布期间，乘客的请求出现了失败。
+  source: qpnbng
+  linted: jnfe8c
+  text: 发布期间，{found}。
 release-it/messages.release.next:
   source: muecxf
   linted: bew30o

@@ -40,9 +40,9 @@ keep-the-data/messages.claim.happened:
   linted: i0134q
   text: 没有名为 `uploads` 且申请 `2Gi` 的 PVC。
 keep-the-data/messages.claim.next:
-  source: 7cp2ki
-  linted: ayx3tm
-  text: 对比你的文件和本章的 `claim.yaml`。
+  source: 52tk4l
+  linted: zgc2pu
+  text: 先写一行 `---`，再写 PVC，它需要 `accessModes` 和 `resources.requests.storage`。
 keep-the-data/messages.kept/volume.expected:
   source: q60uu4
   linted: ksqw0y

@@ -468,9 +468,9 @@ loop-that-stops/messages.replaces/ended.observed:
   linted: jhjcmz
   text: 脚本退出了
 loop-that-stops/messages.replaces/ended.happened:
-  source: cqnlnd
-  linted: 52fchi
-  text: Pod 数量不对了，脚本却没有纠正。
+  source: rxwii2
+  linted: zjv4pa
+  text: 脚本已经退出，所以 Pod 的数量没有得到纠正。
 loop-that-stops/messages.replaces/ended.next:
   source: g66i10
   linted: eohr5y
@@ -870,13 +870,13 @@ quarantine-a-pod/messages.released.observed:
   linted: 2awn04
   text: 这个 Pod 仍有属主
 quarantine-a-pod/messages.released.happened:
-  source: 6tgeq0
-  linted: pq2xl7
-  text: 带有 `/tmp/dump` 的 Pod 仍有属主。
+  source: 2z3ouk
+  linted: frh6i1
+  text: 带有 `/tmp/dump` 的 Pod 仍然匹配其属主的选择器。
 quarantine-a-pod/messages.released.next:
-  source: fmxpn3
-  linted: t3fuvc
-  text: 只要 Pod 与选择器匹配，ReplicaSet 就会留下或接管它。对比一下选择器和 Pod 的标签。
+  source: rdwz5l
+  linted: y4ntew
+  text: 多出来的标签不影响匹配。选择器要求哪些标签？
 quarantine-a-pod/messages.released/lost.expected:
   source: 0xccrq
   linted: exqhub
@@ -902,9 +902,9 @@ quarantine-a-pod/messages.released/healthy.observed:
   linted: wbgn8y
   text: '`{pod}` 里没有转储文件，却也没了属主'
 quarantine-a-pod/messages.released/healthy.happened:
-  source: 3deid9
-  linted: wzwt6a
-  text: 一个健康的 Pod 脱离了 ReplicaSet。
+  source: 1ms7cl
+  linted: gfx4wc
+  text: '`{pod}` 脱离了 ReplicaSet，可它是健康的。'
 quarantine-a-pod/messages.released/healthy.next:
   source: a3n5wx
   linted: jiqol2

@@ -175,9 +175,9 @@ fix-that-never-arrived/messages.served.happened:
   linted: 97lp07
   text: 一分钟后，`web` 仍没有返回周日的开放时间。
 fix-that-never-arrived/messages.served.next:
-  source: ddo988
-  linted: kh6hbw
-  text: 对比已推送的 `deploy/web.yaml` 中的镜像和包含新页面的镜像。
+  source: 3iwg83
+  linted: auh3gf
+  text: 对比 Pod 的 `Image ID` 和镜像仓库里的摘要。Bo 的提交改了什么？
 fix-that-never-arrived/messages.served/rollout.expected:
   source: 27jw29
   linted: a8jmt8
@@ -195,9 +195,9 @@ fix-that-never-arrived/messages.recorded.expected:
   linted: vvli7w
   text: 只代表这次构建的新镜像标签或摘要
 fix-that-never-arrived/messages.recorded.happened:
-  source: 19m62a
-  linted: keahho
-  text: 镜像名称不能唯一确定一次构建。
+  source: suyo7x
+  linted: va8xpj
+  text: '{found} 这个名称可以指向不止一次构建。'
 fix-that-never-arrived/messages.recorded.next:
   source: dytbbc
   linted: r96h35
@@ -395,13 +395,13 @@ rename-a-kustomization/messages.renamed.expected:
   linted: 6t3s0d
   text: Kustomization library 已就绪，且没有挂起
 rename-a-kustomization/messages.renamed.happened:
-  source: ez6dbg
-  linted: ie50c5
-  text: 没有名为 `library`、已就绪且未暂停的 Kustomization。
+  source: tch2lr
+  linted: b4nduy
+  text: Flux 还没有运行名为 `library` 的 Kustomization。
 rename-a-kustomization/messages.renamed.next:
-  source: hljeoh
-  linted: qsley9
-  text: 运行 `flux get kustomizations`，看最后三列。
+  source: qf6ztl
+  linted: wqgfah
+  text: Flux 只能看到已推送的提交。推送之前，想一想 `test` 被删除时会做什么。
 rename-a-kustomization/messages.renamed/old.expected:
   source: 6hglbc
   linted: b1f98o
@@ -561,9 +561,9 @@ resume-safely/messages.resumed.happened:
   linted: j49sbn
   text: Kustomization `library` 没有在部署新的提交。
 resume-safely/messages.resumed.next:
-  source: hljeoh
-  linted: qsley9
-  text: 运行 `flux get kustomizations`，看最后三列。
+  source: 4yl8h3
+  linted: v6pos4
+  text: 恢复之前，先用 `flux get sources git` 确认它会部署哪个提交。
 resume-safely/messages.resumed/restored.expected:
   source: wsg5q4
   linted: dm5jtp

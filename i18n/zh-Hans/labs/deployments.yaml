@@ -35,9 +35,9 @@ roll-back/messages.restored/image.expected:
   linted: va1dfg
   text: 使用最近一个正常修订版本的镜像
 roll-back/messages.restored/image.happened:
-  source: 4q0pz7
-  linted: fidm3j
-  text: '`checkout` 指定的不是最近一个正常的版本。'
+  source: 9c4vza
+  linted: afbu3y
+  text: '`checkout` 现在要求的是 {found}，这不是最近一个正常的版本。'
 roll-back/messages.restored/image.next:
   source: 27ve36
   linted: 3fu37d
@@ -161,25 +161,25 @@ scale-and-update/messages.scaled.expected:
   linted: t1g7ym
   text: shop 的 spec 中副本数为 6
 scale-and-update/messages.scaled.happened:
-  source: yi6t9z
-  linted: tr0wuy
-  text: '`shop` 的期望副本数不是六个。'
+  source: 5dtwmv
+  linted: ym7iil
+  text: '`shop` 的副本数是 {found}，而不是 6。'
 scale-and-update/messages.scaled.next:
-  source: 4n8qay
-  linted: f8amm6
-  text: 查看 `kubectl get deployment shop` 的 READY 列，斜杠后面的数字就是期望副本数。
+  source: cpa7wj
+  linted: dbf0kx
+  text: 给 `kubectl scale` 指定对象的类型和名称，再加上 `--replicas`。
 scale-and-update/messages.updated/image.expected:
   source: pswj4q
   linted: r3mmiv
   text: shop 的 Pod 模板使用 hello-app:2.0
 scale-and-update/messages.updated/image.happened:
-  source: itm8jp
-  linted: b26med
-  text: '`shop` 的 Pod 模板指定的不是 `gcr.io/google-samples/hello-app:2.0`。'
+  source: stir86
+  linted: iyuti6
+  text: '`shop` 的 Pod 模板里写的是 {found}。'
 scale-and-update/messages.updated/image.next:
-  source: 01s4dk
-  linted: w6tdut
-  text: 查看 `kubectl get deployments -o wide` 的 CONTAINERS 列和 IMAGES 列。
+  source: s4o1uy
+  linted: edkomj
+  text: '`kubectl set image` 的参数是 `CONTAINER=IMAGE`。`kubectl get deployments -o wide` 会显示这两项。'
 scale-and-update/messages.updated/server.expected:
   source: hj5tks
   linted: rp2wm1
@@ -297,9 +297,9 @@ write-a-deployment/messages.replicas/image.expected:
   linted: hov2y0
   text: 镜像为 gcr.io/google-samples/hello-app:1.0
 write-a-deployment/messages.replicas/image.happened:
-  source: 3ykqsh
-  linted: cjclcs
-  text: '`api` 有四个副本，但用的是别的镜像。'
+  source: f3v8r3
+  linted: a4lwfj
+  text: '`api` 有四个副本，但镜像是 {found}。'
 write-a-deployment/messages.replicas/image.next:
   source: dgkvkj
   linted: cu9jze

@@ -258,9 +258,9 @@ write-a-manifest/messages.running/image.expected:
   linted: z9gfpq
   text: 镜像为 redis:7.4
 write-a-manifest/messages.running/image.happened:
-  source: 8gpgxt
-  linted: le2qf0
-  text: '`cache` 已存在，但镜像不是 `redis:7.4`。'
+  source: ktu6ar
+  linted: tu263r
+  text: '`cache` 用的是 {found}，而不是 `redis:7.4`。'
 write-a-manifest/messages.running/image.next:
   source: 19x8xh
   linted: fsd7re
@@ -286,9 +286,9 @@ write-a-manifest/messages.variable.happened:
   linted: dtcgky
   text: 容器内的 `TEAM` 没有设为 `checkout`。
 write-a-manifest/messages.variable.next:
-  source: fb9225
-  linted: dougq1
-  text: 对比你的文件和本章 `web.yaml` 中的 `env`。
+  source: jrwsyh
+  linted: 6p6de3
+  text: '`env` 与 `image` 同级，其中每一项都有 `name` 和 `value`。'
 write-a-manifest/messages.running/one.expected:
   source: 416f4n
   linted: hsa76q

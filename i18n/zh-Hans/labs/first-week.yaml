@@ -10,9 +10,9 @@ find-the-owner/task:
 
     你以 `sam` 的身份登录，命名空间是 `visits`，团队的 Chart 仓库已经添加好。克隆仓库后，其中的文件会出现在编辑器里。你可以推送到 `main`。
 find-the-owner/steps.map:
-  source: laxpwv
-  linted: 45b4rw
-  text: '`map` 需要三个副本，仅限这个集群，但 `kubectl scale` 的效果总是留不住。从源头修改它的副本数，其他不要动；你可以推送到 `main`。'
+  source: z3jxb0
+  linted: nclhb8
+  text: '`map` 需要三个副本，而且仅限这个集群，可是 `kubectl scale` 的效果总是留不住。找出谁在管理它，到源头只修改这个数量。'
 find-the-owner/steps.tours:
   source: 3bmyt2
   linted: 462j55
@@ -94,9 +94,9 @@ find-the-owner/messages.tours/source.expected:
   linted: srh390
   text: Release 记录的清单里是 3 个副本
 find-the-owner/messages.tours/source.happened:
-  source: 2nfpng
-  linted: 2xr2x9
-  text: '`tours` 有三个副本，但管理它的工具记录的是另一个数。'
+  source: vg26x3
+  linted: empl4c
+  text: '`tours` 有三个副本，但它的管理者记录的仍是 {found}。'
 find-the-owner/messages.tours/source.next:
   source: 6mih2a
   linted: 44zt2r
@@ -142,9 +142,9 @@ find-the-owner/messages.same/chart.expected:
   linted: dxd1q6
   text: 只有一个 Release，Chart 为 web-1.0.0
 find-the-owner/messages.same/chart.happened:
-  source: nhj6xf
-  linted: h4fdk6
-  text: '`visits` 中不再是只有一个 `web-1.0.0` 的 release。'
+  source: l5oe33
+  linted: 43o6n8
+  text: '`helm list` 现在显示的是 {found}，而不是 `web-1.0.0`。'
 find-the-owner/messages.same/chart.next:
   source: lkmo7u
   linted: s6g3s7
@@ -257,9 +257,9 @@ read-before-you-ship/messages.released.expected:
   linted: u7up39
   text: 镜像为 workbook.example/api-with-database:2.0
 read-before-you-ship/messages.released.happened:
-  source: u4t2w2
-  linted: 6aprmz
-  text: '`tickets` 不是 2.0 版本。'
+  source: h9gqnw
+  linted: ahov2l
+  text: '`tickets` 设置的仍是 {found}。'
 read-before-you-ship/messages.released.next:
   source: ycxzln
   linted: er7prd
@@ -285,9 +285,9 @@ read-before-you-ship/messages.flux.observed:
   linted: 9085bw
   text: 它已挂起或不存在
 read-before-you-ship/messages.flux.happened:
-  source: qfr1tj
-  linted: jl5nji
-  text: Kustomization `tickets` 已暂停或不存在。
+  source: evmnp4
+  linted: blv65j
+  text: Flux 没有在同步 Kustomization `tickets`。
 read-before-you-ship/messages.flux.next:
   source: wzh9wm
   linted: xlxn11
@@ -436,9 +436,9 @@ retire-a-controller/messages.deployment/version.expected:
   linted: 3ge063
   text: kiosk-v1 的 Pod 原先运行的镜像
 retire-a-controller/messages.deployment/version.happened:
-  source: h97n85
-  linted: kk6k5r
-  text: '`kiosk` 运行的镜像不是访客原先使用的那个。'
+  source: h6aylf
+  linted: k184zz
+  text: '`kiosk` 运行的是 {found}，不是访客之前使用的版本。'
 retire-a-controller/messages.deployment/version.next:
   source: 5o2hhf
   linted: 18vljv

@@ -11,22 +11,18 @@ install-a-chart/task:
     这个密码只供练习。真实的密码绝不要作为 values 传入，因为它会留在 shell 历史或 values 文件里，也会留在 Release 的记录中。大多数 Chart 都可以改为指定一个已有 Secret 的名称。
 
     完成标准：`kubectl get pods -n store` 显示这个 Release 有三个 Pod 在运行，并且没有 Redis。
-install-a-chart/steps.release:
-  source: 6rtdaw
-  linted: tryx1c
-  text: 仓库 `https://charts.workbook.example` 提供了现成的书店 chart `shop`。把它安装到新的命名空间 `store`，release 也叫 `store`。
-install-a-chart/steps.replicas:
-  source: mydkqd
-  linted: 1h8fpv
-  text: 让 release `store` 运行三个副本。这项设置的名称可以在 chart 的 values 中找到。
-install-a-chart/steps.password:
-  source: 9pe1dt
-  linted: wg0083
-  text: 保留这些副本，并通过 values 让 Pod 使用管理员密码 `swordfish`。Helm 会记录 values，所以真正的密码应该放在 Secret 里。
+install-a-chart/steps.release, password:
+  source: eyyr47
+  linted: o7ud8k
+  text: 添加仓库 `https://charts.workbook.example`。把其中的 chart `shop` 安装到新的命名空间 `store`，release 名为 `store`，并设置 `adminPassword=swordfish`。
 install-a-chart/steps.redis:
-  source: e5qlew
-  linted: iu855g
-  text: chart 还安装了你用不到的 Redis。把它从 release 中去掉，保留其他设置。
+  source: frydf2
+  linted: ipkcv6
+  text: 这个 chart 还安装了你不需要的 Redis。用 `helm show values` 找到它的开关，然后升级 release，并保留密码。
+install-a-chart/steps.replicas:
+  source: snxpps
+  linted: fi2qts
+  text: 让 release `store` 运行三个副本，同样要保留其他的值。
 install-a-chart/checks.release.title:
   source: wzrtb5
   linted: k5frmk
@@ -43,6 +39,10 @@ install-a-chart/checks.password.title:
   source: q2vfc6
   linted: b8db8w
   text: Pod 获得了管理员密码
+install-a-chart/checks.password.proves:
+  source: 85pfpb
+  linted: swsg4z
+  text: Helm 会记录这些值，所以真正的密码应该放进你自己的 Secret。
 install-a-chart/checks.redis.title:
   source: 6l0zci
   linted: 7kywjr
@@ -60,25 +60,25 @@ install-a-chart/messages.release.observed:
   linted: whdmbx
   text: '`helm list -n store` 中没有这样的 Release'
 install-a-chart/messages.release.happened:
-  source: t34nwp
-  linted: jvj3yr
-  text: 命名空间 `store` 中没有用 chart `shop` 部署成功的 release `store`。
+  source: 7wncsx
+  linted: l1i4tu
+  text: '`shop` 还没有以 `store` 为名安装到命名空间 `store`。'
 install-a-chart/messages.release.next:
-  source: 0p68w1
-  linted: ss8kai
-  text: 执行 `helm list -A`，查看 NAME、NAMESPACE 和 STATUS 这几列。
+  source: uy0be7
+  linted: qwfcoj
+  text: 先运行 `helm repo add`；`helm install` 需要 `-n`、`--create-namespace` 和 `--set`。
 install-a-chart/messages.replicas.expected:
   source: t0amtl
   linted: 7356sb
   text: Release 的清单中副本数为 3
 install-a-chart/messages.replicas.happened:
-  source: jsicy0
-  linted: hn7eey
-  text: release 要求的副本数不是三个。
+  source: 3myot7
+  linted: oh3sfv
+  text: chart 根据你的值渲染出了 `{found}`，它用不到的名称一律忽略。
 install-a-chart/messages.replicas.next:
-  source: udkpzf
-  linted: z9xrm0
-  text: 把 `helm get values store -n store` 与这个 Chart 的 `helm show values` 输出对比一下。Chart 没有用到的名字，Helm 会直接忽略。
+  source: a055wr
+  linted: tip45d
+  text: 对比 `helm get values store -n store` 和这个 chart 的 `helm show values`。
 install-a-chart/messages.replicas/ready.expected:
   source: xkupj0
   linted: ivbyyr
@@ -223,9 +223,9 @@ repair-a-chart/messages.services.expected:
   linted: 3017rq
   text: 每个 Service 后面只有同一个 Release 的 Pod
 repair-a-chart/messages.services.happened:
-  source: agf8gv
-  linted: m4rcp9
-  text: 有一个 Service 的端点与其 release 的 Pod 不符。
+  source: uhsqsi
+  linted: oi9rd6
+  text: 其中一个 Service 指向：{found}。
 repair-a-chart/messages.services.next:
   source: exfvbz
   linted: 2qxlyy
@@ -326,9 +326,9 @@ rescue-a-release/messages.settings/replicas.expected:
   linted: 7356sb
   text: Release 的清单中副本数为 3
 rescue-a-release/messages.settings/replicas.happened:
-  source: jsicy0
-  linted: hn7eey
-  text: release 要求的副本数不是三个。
+  source: vqtped
+  linted: yiecag
+  text: chart 根据你的值渲染出了 `{found}`。
 rescue-a-release/messages.settings/replicas.next:
   source: bplijh
   linted: 0j3rhb
@@ -396,9 +396,9 @@ write-an-overlay/steps.settings:
   linted: lma9h3
   text: 调试日志对生产环境来说太多了。设置 `LOG_LEVEL=warn`，保留 base 的其他设置。
 write-an-overlay/steps.limit:
-  source: 4ppkbb
-  linted: xi3v8e
-  text: 最后，给容器 `server` 设置 128Mi 的内存限制。
+  source: mm0fre
+  linted: 2v6z2y
+  text: 最后，用补丁给容器 `server` 加上 128Mi 的内存限制。
 write-an-overlay/checks.replicas.title:
   source: wa57gz
   linted: camsy7
@@ -436,9 +436,9 @@ write-an-overlay/messages.replicas.next:
   linted: 3y76d5
   text: 执行 `kubectl get deployments -A`，查看 NAMESPACE 和 READY。
 write-an-overlay/messages.image.happened:
-  source: sq11iz
-  linted: 7x30b4
-  text: 生产环境没有运行 `workbook.example/web-app:2.0`。
+  source: wmx00o
+  linted: gj1oh0
+  text: 生产环境运行的是 {found}。
 write-an-overlay/messages.image.next:
   source: urx9hr
   linted: uq3u7i

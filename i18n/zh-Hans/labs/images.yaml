@@ -424,9 +424,9 @@ pull-secret/messages.running.expected:
   linted: 2ylod7
   text: 1 个就绪的副本
 pull-secret/messages.running.happened:
-  source: tz6s3a
-  linted: pziwub
-  text: '`invoices` 的就绪 Pod 数不是一个。'
+  source: na6y7g
+  linted: g39xmm
+  text: '`invoices` 还没有按要求运行一个副本。'
 pull-secret/messages.running.next:
   source: r7zl10
   linted: u71l3k

@@ -18,7 +18,7 @@ messages:
     next: List `/usr/share/nginx/html` in the image, and look at ExposedPorts in `docker inspect`.
   user:
     expected: a user ID other than 0
-    happened: The container did not run as an ordinary user.
+    happened: "`id -u` in the container printed {found}, not an ordinary user's ID."
     next: Run `docker run --rm registry.workbook.example/ferry:1.0 id`.
   version:
     expected: a version number or a digest in every FROM line

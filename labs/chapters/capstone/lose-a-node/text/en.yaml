@@ -30,7 +30,7 @@ messages:
   budget:
     expected: one budget that keeps 1 of the 2 Pods
     observed: the budget keeps {found}
-    happened: There is not exactly one budget that keeps one of the two replicas.
+    happened: A drain would not take the two replicas one at a time.
     next: Read ALLOWED DISRUPTIONS in `kubectl get pdb`, and the selector in `kubectl describe pdb`.
   replacement:
     expected: a node for the replacement Pod
@@ -45,7 +45,7 @@ messages:
   budget/scaled:
     expected: a budget that keeps 3 Pods when the autoscaler runs 4
     observed: the budget keeps {found}
-    happened: With four replicas, the budget no longer allowed exactly one eviction.
+    happened: With four replicas, the budget kept {found} instead of three.
     next: Which field of a budget keeps its meaning when the replica count changes?
 hints:
   - One change goes into the Pod template, and the other into the budget. See the chapters on where Pods run and on node maintenance.

@@ -24,7 +24,7 @@ messages:
     next: Check the port in `kubectl get endpointslices`, then describe your HTTPRoute or Ingress.
   release:
     expected: no failed request
-    happened: Passengers' requests failed during the release.
+    happened: During the release, {found}.
     next: Do requests fail all the time, when a Pod starts, or when one stops?
   release/probe:
     expected: Pods get traffic only once the server responds

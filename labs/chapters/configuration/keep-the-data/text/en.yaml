@@ -16,7 +16,7 @@ messages:
   claim:
     expected: a claim named uploads that requests 2Gi
     happened: No claim named `uploads` requests `2Gi`.
-    next: Compare your file with `claim.yaml` in the chapter.
+    next: After a line with `---`, a claim needs `accessModes` and `resources.requests.storage`.
   kept/volume:
     expected: the claim uploads mounted at /uploads
     happened: The files in `/uploads` are not stored on the claim `uploads`.

@@ -57,7 +57,7 @@ messages:
   replaces/ended:
     expected: a script that keeps running
     observed: it exited
-    happened: The number of Pods went wrong, and the script did not correct it.
+    happened: The script had exited, so nothing corrected the number of Pods.
     next: Run `node controller.ts`. The prompt comes back, so what is left to notice a later change?
   replaces/failed:
     expected: a script that keeps running

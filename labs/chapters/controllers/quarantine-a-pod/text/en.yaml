@@ -16,8 +16,8 @@ messages:
   released:
     expected: no owner for the Pod with `/tmp/dump`
     observed: that Pod still has an owner
-    happened: The Pod with `/tmp/dump` still has an owner.
-    next: The ReplicaSet keeps or adopts a Pod that matches its selector. Compare the selector with the Pod's labels.
+    happened: The Pod with `/tmp/dump` still matches its owner's selector.
+    next: Extra labels do not prevent a match. Which labels does the selector require?
   released/lost:
     expected: a running Pod with `/tmp/dump`
     observed: no Pod has that file
@@ -26,7 +26,7 @@ messages:
   released/healthy:
     expected: the healthy Pods stay in the ReplicaSet
     observed: "`{pod}` has no dump and no owner"
-    happened: A healthy Pod left the ReplicaSet.
+    happened: "`{pod}` left the ReplicaSet, but it is healthy."
     next: Undo that command, or start over, and find the faulty Pod with `kubectl exec POD -- ls /tmp`.
   no-traffic:
     expected: no endpoint for the Pod with `/tmp/dump`

@@ -15,14 +15,14 @@ messages:
   served:
     expected: the Sunday hours, a minute after your last command
     happened: A minute later, `web` still does not serve the Sunday hours.
-    next: Compare the image in the pushed `deploy/web.yaml` with the one that has the new page.
+    next: Compare the Pods' `Image ID` with the digest in the registry. What did Bo's commit change?
   served/rollout:
     expected: a finished rollout
     happened: One Pod serves the new page, but the rollout has not finished.
     next: Run `kubectl get pods`, and find out why the new Pods are not ready.
   recorded:
     expected: a new tag or a digest, which stands for this build alone
-    happened: The image's name does not identify a single build.
+    happened: The name {found} can stand for more than one build.
     next: Compare the `Image ID` of a running Pod with what the registry has now. Can the name in Git stand for more than one build?
   recorded/restored:
     expected: Flux can restore the Deployment from Git, with the new page

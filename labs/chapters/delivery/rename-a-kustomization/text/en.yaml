@@ -14,8 +14,8 @@ checks:
 messages:
   renamed:
     expected: the Kustomization library is ready and not suspended
-    happened: No Kustomization named `library` is ready and active.
-    next: Run `flux get kustomizations`, and read its last three columns.
+    happened: Flux is not yet running a Kustomization named `library`.
+    next: Flux sees only pushed commits. Before you push, consider what `test` does when it is deleted.
   renamed/old:
     expected: no Kustomization named test
     happened: "`library` exists, but so does `test`."

@@ -14,7 +14,7 @@ messages:
   resumed:
     expected: the Kustomization library is ready and not suspended
     happened: The Kustomization `library` is not applying commits.
-    next: Run `flux get kustomizations`, and read its last three columns.
+    next: Before you resume it, check in `flux get sources git` which commit it would apply.
   resumed/restored:
     expected: Flux can restore a working catalog from Git
     happened: When a test deleted `web`, Flux did not bring a working catalog back.

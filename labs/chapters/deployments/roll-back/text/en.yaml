@@ -16,7 +16,7 @@ checks:
 messages:
   restored/image:
     expected: the image of the most recent revision that worked
-    happened: "`checkout` is not set to the most recent version that worked."
+    happened: "`checkout` now asks for {found}, which is not the last working version."
     next: "`kubectl get replicasets -o wide` shows which image has ready Pods. A plain `rollout undo` goes back only one revision."
   restored/server:
     expected: hello-app responds in the Pods of checkout

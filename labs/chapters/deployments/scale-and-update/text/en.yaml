@@ -23,12 +23,12 @@ checks:
 messages:
   scaled:
     expected: 6 replicas in the spec of shop
-    happened: "`shop` does not ask for six replicas."
-    next: Read the READY column of `kubectl get deployment shop`. The number after the slash is the desired one.
+    happened: The replica count of `shop` is {found}, not six.
+    next: Give `kubectl scale` the object's type and name, and `--replicas`.
   updated/image:
     expected: hello-app:2.0 in the Pod template of shop
-    happened: The Pod template of `shop` does not name `gcr.io/google-samples/hello-app:2.0`.
-    next: Read the CONTAINERS and IMAGES columns of `kubectl get deployments -o wide`.
+    happened: The Pod template of `shop` names {found}.
+    next: "`kubectl set image` takes `CONTAINER=IMAGE`. `kubectl get deployments -o wide` shows both."
   updated/server:
     expected: hello-app responds in the Pods of shop
     happened: The version is right, but the application did not respond.

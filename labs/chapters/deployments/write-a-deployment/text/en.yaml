@@ -23,7 +23,7 @@ messages:
     next: Read the NAME and READY columns of `kubectl get deployments`.
   replicas/image:
     expected: the image gcr.io/google-samples/hello-app:1.0
-    happened: "`api` has four replicas, but of another image."
+    happened: "`api` has four replicas, but of {found}."
     next: Read the IMAGES column of `kubectl get deployments -o wide`.
   replicas/server:
     expected: hello-app responds in the Pods of api

@@ -18,7 +18,7 @@ messages:
     next: Run `kubectl get pods -A`. Under which name, and in which namespace, is your Pod listed?
   running/image:
     expected: the image redis:7.4
-    happened: "`cache` exists, but its image is not `redis:7.4`."
+    happened: "`cache` uses {found} instead of `redis:7.4`."
     next: Check `image` in your file, including the tag after the colon.
   running/server:
     expected: Redis responds inside the Pod
@@ -27,7 +27,7 @@ messages:
   variable:
     expected: "`printenv TEAM` prints checkout in the Pod cache"
     happened: Inside the container, `TEAM` is not set to `checkout`.
-    next: Compare your file with `env` in the chapter's `web.yaml`.
+    next: Beside `image`, `env` lists items with a `name` and a `value`.
   running/one:
     expected: 1 container in the Pod
     happened: "`cache` has more than one container."

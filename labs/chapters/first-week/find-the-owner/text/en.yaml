@@ -1,5 +1,5 @@
 steps:
-  map: "`map` needs three replicas, in this cluster only, but `kubectl scale` never lasts. Change its count at the source, and nothing else; you may push to `main`."
+  map: "`map` needs three replicas, in this cluster only, but `kubectl scale` never lasts. Find its owner, and change only that count at its source."
   tours: "`tours` needs three lasting replicas too, and has a different owner. Keep its version and its page as they are."
   cloakroom: Give `cloakroom` three replicas, day and night. It must still grow to four for the morning rush.
 checks:
@@ -29,7 +29,7 @@ messages:
     next: "`kubectl describe deployment tours` names its owner in an annotation. Check which value this version of the chart reads."
   tours/source:
     expected: 3 replicas in the manifest that the release has recorded
-    happened: "`tours` has three replicas, but its owner records another count."
+    happened: "`tours` has three replicas, but its owner still records {found}."
     next: Find that owner in `kubectl describe deployment tours`, and make the change through it.
   cloakroom:
     expected: 3 ready replicas of cloakroom
@@ -45,7 +45,7 @@ messages:
     next: An upgrade that passes some values drops the others. `helm get values tours --revision 1` shows what the release had.
   same/chart:
     expected: one release, with the chart web-1.0.0
-    happened: "`visits` no longer has just one release, of `web-1.0.0`."
+    happened: "`helm list` now shows {found} instead of `web-1.0.0`."
     next: Without `--version`, `helm upgrade` installs the newest chart. `helm history tours` lists the earlier revisions.
   same/rush:
     expected: a fourth replica of cloakroom in the morning

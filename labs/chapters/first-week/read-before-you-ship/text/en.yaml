@@ -14,7 +14,7 @@ checks:
 messages:
   released:
     expected: the image workbook.example/api-with-database:2.0
-    happened: "`tickets` is not on version 2.0."
+    happened: "`tickets` is still set to {found}."
     next: Run `flux trace deployment tickets -n visits`. Which repository needs the new tag, and is Flux applying it?
   released/ready:
     expected: 2/2 ready replicas of the new version
@@ -23,7 +23,7 @@ messages:
   flux:
     expected: an active Kustomization named tickets
     observed: it is suspended or missing
-    happened: The Kustomization `tickets` is suspended or missing.
+    happened: Flux is not applying the Kustomization `tickets`.
     next: Resume it, but first find out with `flux diff kustomization` what Flux would then apply.
   flux/source:
     expected: version 2.0 again after someone changes the image and Flux reconciles

@@ -18,7 +18,7 @@ messages:
     next: Apply `kiosk.yaml` once you have reviewed it, and watch `kubectl rollout status deployment/kiosk`.
   deployment/version:
     expected: the image that the Pods of kiosk-v1 were running
-    happened: "`kiosk` runs a different image from the one that visitors were using."
+    happened: "`kiosk` runs {found}, which is not what visitors were using."
     next: A ReplicationController does not replace its Pods when its template changes. Read the image from a Pod.
   retired:
     expected: no ReplicationController kiosk-v1

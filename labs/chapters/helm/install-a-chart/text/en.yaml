@@ -1,14 +1,15 @@
 steps:
-  release: The repository `https://charts.workbook.example` offers a ready-made bookstore, the chart `shop`. Install it as the release `store`, in a new namespace `store`.
-  replicas: Give the release `store` three replicas. The chart's values show what that setting is called.
-  password: Keep those replicas, and have the Pods use the admin password `swordfish`, set as a value. A real password belongs in a Secret, because Helm records values.
-  redis: The chart also installed a Redis server that you do not need. Take it out of the release, keeping your other settings.
+  release, password: Add the repository `https://charts.workbook.example`. Install its chart `shop` as the release `store`, in a new namespace `store`, with the value `adminPassword=swordfish`.
+  redis: The chart also installed Redis, which you do not need. Find its switch with `helm show values`, and upgrade the release, keeping your password.
+  replicas: Give the release `store` three replicas, again keeping your other values.
 checks:
   release:
     title: The release store is deployed in its namespace
     proves: A release is one named installation of a chart.
   replicas: { title: The release has three ready replicas }
-  password: { title: The Pods have the admin password }
+  password:
+    title: The Pods have the admin password
+    proves: Helm records values, so a real password belongs in a Secret of your own.
   redis:
     title: The release includes no Redis
     proves: A value can switch a whole part of a chart on or off.
@@ -16,12 +17,12 @@ messages:
   release:
     expected: a deployed release named store, of the chart shop, in the namespace store
     observed: "`helm list -n store` shows no such release"
-    happened: The namespace `store` has no deployed release `store` of the chart `shop`.
-    next: Run `helm list -A`, and read the columns NAME, NAMESPACE and STATUS.
+    happened: "`shop` is not yet installed as `store` in the namespace `store`."
+    next: After `helm repo add`, `helm install` needs `-n`, `--create-namespace` and `--set`.
   replicas:
     expected: 3 replicas in the release's manifest
-    happened: The release does not ask for three replicas.
-    next: Compare `helm get values store -n store` with `helm show values` for the chart. Helm ignores a name that the chart does not use.
+    happened: The chart rendered `{found}` from your values, ignoring any name that it does not use.
+    next: Compare `helm get values store -n store` with `helm show values` for the chart.
   replicas/ready:
     expected: 3 ready Pods
     happened: The release asks for three replicas, but a different number is ready.

@@ -23,7 +23,7 @@ messages:
     next: Run `helm template dinner ./chart -f dinner.yaml`, and look at `replicas`.
   services:
     expected: only the Pods of the same release behind each Service
-    happened: A Service's endpoints do not match the Pods of its release.
+    happened: "One Service leads to: {found}."
     next: Compare the selectors in `kubectl get services -o wide` with `kubectl get pods --show-labels`.
   other-values:
     expected: a template that follows a change of the values

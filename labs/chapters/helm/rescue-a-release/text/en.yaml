@@ -23,7 +23,7 @@ messages:
     next: Read the columns CHART and STATUS in `helm history site`.
   settings/replicas:
     expected: 3 replicas in the release's manifest
-    happened: The release does not ask for three replicas.
+    happened: The chart rendered `{found}` from your values.
     next: Compare `helm get values site` with `helm show values workbook/web --version 2.0.0`.
   settings/page:
     expected: the page of the last good revision

@@ -2,7 +2,7 @@ steps:
   replicas: "`api` runs in staging, from the manifests in `base`. Complete the production overlay and press **Apply**, to run two replicas in the existing namespace `production`."
   image: The base uses `workbook.example/web-app:1.0`. Make production run the tag `2.0`.
   settings: Debug logs are too noisy for production. Set `LOG_LEVEL=warn`, and keep the base's other settings.
-  limit: Finally, give the container `server` a memory limit of 128Mi.
+  limit: Finally, patch the container `server` with a memory limit of 128Mi.
 checks:
   replicas: { title: Two replicas run in production }
   image: { title: They run version 2.0 }
@@ -19,7 +19,7 @@ messages:
     next: Run `kubectl get deployments -A`, and look at NAMESPACE and READY.
   image:
     expected: workbook.example/web-app:2.0
-    happened: Production does not run `workbook.example/web-app:2.0`.
+    happened: Production runs {found}.
     next: Find the image in `kubectl kustomize overlays/production`. An entry under `images` that matches no image is ignored.
   settings:
     expected: LOG_LEVEL=warn CURRENCY=EUR

@@ -16,7 +16,7 @@ checks:
 messages:
   running:
     expected: 1 ready replica
-    happened: "`invoices` does not have exactly one ready Pod."
+    happened: "`invoices` is not running its one replica yet."
     next: "Read `kubectl events -n billing`. Then look for `imagePullSecrets` in the Pod's YAML: a Pod gets that list only when it is created."
   future:
     expected: a new Pod starts
