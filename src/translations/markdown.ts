@@ -1,4 +1,13 @@
 // The units of a Markdown page: its front matter, its sections, and the texts in its blocks.
+//
+// Blocks (code fences and components) are masked twice. First each becomes a mark, so that a `##` inside it cannot start
+// a section. Then adjacent marks become one placeholder for the translator. Both are undone after translation.
+//
+//   In the file    With marks    For the translator
+//   ## Pods        ## Pods       ## Pods
+//   Try it:        Try it:       Try it:
+//   <Lab … />      ␟0            [[1]]
+//   <Quiz … />     ␟1
 import { BLOCK, kindOf, summaryOf, translateBlock } from "./blocks.ts";
 import { readYaml } from "./data.ts";
 import type { Source } from "./sources.ts";

@@ -87,7 +87,10 @@ function comparedPartOf(object: KubernetesObject | undefined): Fields {
   return { ...object, metadata: { labels, annotations }, status: null };
 }
 
-/** Applies nothing unless every dry run succeeds. */
+/**
+ * Plans every object with a dry run, then applies the changed ones if all dry runs succeed. The first loop also writes:
+ * it deletes objects that must be recreated and patches field ownership (`reclaim`). A later failure undoes neither.
+ */
 export function* applyAll(applier: Applier, objects: readonly KubernetesObject[]): ApiSteps<readonly Plan[]> {
   const plans: Plan[] = [];
   for (const object of inApplyOrder(objects)) {
@@ -110,18 +113,17 @@ export const hasChanged = ({ action }: Plan): boolean => action === "created" ||
 function* reclaim({ manager }: Applier, { object, target, live }: Plan): ApiSteps<boolean> {
   if (live === undefined || [object, live].some((one) => marks(one, "ssa", "merge"))) return false;
   const entries = rowsAt(live, "metadata", "managedFields");
-  const taken = entries.filter(
+  const kubectlEntries = entries.filter(
     (entry) => /^(?:kubectl|before-first-apply)/.test(textAt(entry, "manager")) && !entry["subresource"],
   );
   const hasLastApplied = live.metadata.annotations?.[LAST_APPLIED] !== undefined;
-  if (taken.length === 0 && !hasLastApplied) return false;
-  const joined = [
-    ...entries.filter((entry) => entry["manager"] === manager && entry["operation"] === "Apply"),
-    ...taken,
-  ];
-  const fieldsV1 = joined.map((entry) => entry["fieldsV1"]).reduce(unionOf, {});
-  const own = joined.slice(0, 1).map((entry) => ({ ...entry, manager, operation: "Apply", fieldsV1 }));
-  const managedFields = [...entries.filter((entry) => !joined.includes(entry)), ...own];
+  if (kubectlEntries.length === 0 && !hasLastApplied) return false;
+  const fluxEntries = entries.filter((entry) => entry["manager"] === manager && entry["operation"] === "Apply");
+  // One entry in Flux's name replaces all of these, and owns all their fields.
+  const replaced = [...fluxEntries, ...kubectlEntries];
+  const fieldsV1 = replaced.map((entry) => entry["fieldsV1"]).reduce(unionOf, {});
+  const replacement = replaced.slice(0, 1).map((entry) => ({ ...entry, manager, operation: "Apply", fieldsV1 }));
+  const managedFields = [...entries.filter((entry) => !replaced.includes(entry)), ...replacement];
   const metadata = { managedFields, ...(hasLastApplied ? { annotations: { [LAST_APPLIED]: null } } : {}) };
   const response = yield {
     ...patchRequest(target, { dialect: "merge", body: { metadata } }),

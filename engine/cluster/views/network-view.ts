@@ -189,7 +189,8 @@ function withVisited(
       .get(hostOfNamespace(namespace))
       ?.namespaces.find(({ id }) => id === namespace)
       ?.interfaces.find((candidate) => candidate.name === name);
-  const ensureNamespace = (hop: HopView, newInterface?: Pick<InterfaceView, "kind" | "link">): void => {
+  /** Adds the hop's host and namespace if they are missing, and its interface if `newInterface` is given. */
+  const addLocationOf = (hop: HopView, newInterface?: Pick<InterfaceView, "kind" | "link">): void => {
     const id = hop.namespace;
     const name = hostOfNamespace(id);
     const host = hosts.get(name) ?? { name, isNode: false, isUp: true, namespaces: [], moreNamespaces: 0 };
@@ -211,13 +212,13 @@ function withVisited(
   const lastOutHop = new Map<number, HopView>();
   const joined: LinkPair[] = [];
   for (const hop of hops) {
-    ensureNamespace(hop);
+    addLocationOf(hop);
     if (hop.step === "out") lastOutHop.set(hop.packet, hop);
     const from = hop.step === "in" ? lastOutHop.get(hop.packet) : undefined;
     if (from === undefined || from.namespace === hop.namespace) continue;
     const kind = hostOfNamespace(from.namespace) === hostOfNamespace(hop.namespace) ? "veth" : "ethernet";
-    const link = findInterface(from)?.link ?? findInterface(hop)?.link ?? `${from.namespace} ${from.interface}`;
-    for (const end of [from, hop]) if (findInterface(end) === undefined) ensureNamespace(end, { kind, link });
+    const link = findInterface(from)?.link ?? findInterface(hop)?.link ?? madeUpLink(from);
+    for (const end of [from, hop]) if (findInterface(end) === undefined) addLocationOf(end, { kind, link });
     if (kind === "ethernet") joined.push([findInterface(from)?.link, findInterface(hop)?.link]);
   }
   return [...hosts.values()].map((host) => (host.isNode ? host : withLinks(host, joined)));
@@ -226,10 +227,14 @@ function withVisited(
 /** The links of the two interfaces between which a packet moved. */
 type LinkPair = readonly [from: string | undefined, to: string | undefined];
 
-/** A link between two added hosts has a made-up name, with a space, until a packet shows that it is the nodes' network. */
+/** Hops do not record links, so an unknown link is named after the sending interface, and recognized by the space. */
+const madeUpLink = (from: HopView): string => `${from.namespace} ${from.interface}`;
+const mayBeMadeUp = (link: string | undefined): boolean => link?.includes(" ") === true;
+
+/** Replaces a made-up link once a packet shows which link it really is, such as the nodes' network. */
 function withLinks(host: HostView, joined: readonly LinkPair[]): HostView {
   const relink = (device: InterfaceView): InterfaceView => {
-    const [, link] = joined.find(([from, to]) => from === device.link && from?.includes(" ") && to !== from) ?? [];
+    const [, link] = joined.find(([from, to]) => from === device.link && mayBeMadeUp(from) && to !== from) ?? [];
     return link === undefined ? device : { ...device, link };
   };
   return {

@@ -39,12 +39,16 @@ export interface Target extends Omit<DrillTarget, "service" | "container"> {
   readonly container: Api.Container;
 }
 
+/**
+ * A PodDisruptionBudget, with the counts that scale it down to the drill. Suppose it selects `web` (40 replicas) and
+ * `worker` (5), and the drill runs only `web`, reduced to 12 Pods: `covered` is 45, `present` is 40 and `running` is 12.
+ */
 export interface Budget extends Manifest<Api.PodDisruptionBudgetSpec> {
-  /** The desired replicas of all workloads that it covers. */
+  /** The desired replicas of all workloads that the budget selects, in the drill or not. */
   readonly covered: number;
-  /** Those of the workloads that run in the drill. */
+  /** The desired replicas of only the selected workloads that are in the drill. */
   readonly present: number;
-  /** How many of those Pods run. */
+  /** How many Pods the drill starts for the selected workloads, after reducing large replica counts. */
   readonly running: number;
 }
 

@@ -20,10 +20,22 @@ export function expandRegexEscapes(source: string): string {
   );
 }
 
-/** The first escape of a string or a regular expression that BusyBox reads differently. */
+/** The first escape of a string or a regular expression that BusyBox reads differently from mawk. */
 export function busyBoxEscape(token: string): string | undefined {
+  // BusyBox ends the text at a NUL character.
   if (/\\0(?![0-7])/.test(token)) return "\\0";
-  if (token.startsWith('"')) return /\\x(?![\dA-Fa-f])/.exec(token)?.[0] ?? unknownEscape(token, /[abfnrtvx0-7"\\]/);
+  return token.startsWith('"') ? differenceInString(token) : differenceInRegex(token);
+}
+
+/** BusyBox drops the backslash of an incomplete or unknown escape, such as `\q`, while mawk keeps it. */
+function differenceInString(token: string): string | undefined {
+  const hexWithoutDigits = /\\x(?![\dA-Fa-f])/.exec(token)?.[0];
+  return hexWithoutDigits ?? unknownEscape(token, /[abfnrtvx0-7"\\]/);
+}
+
+/** In BusyBox, `\x2e` becomes the operator `.`, and `[\.]` also matches a backslash. In mawk, both match only a dot. */
+function differenceInRegex(token: string): string | undefined {
+  const hexEscape = unknownEscape(token, /[^x]/);
   const brackets = token.match(/\\.|\[[^\]]*\]/g)?.filter((part) => part.startsWith("[")) ?? [];
-  return unknownEscape(token, /[^x]/) ?? unknownEscape(brackets.join(""), /[abfnrtv0-7\\/]/);
+  return hexEscape ?? unknownEscape(brackets.join(""), /[abfnrtv0-7\\/]/);
 }

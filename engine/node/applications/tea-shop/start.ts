@@ -20,7 +20,7 @@ const POST: HttpPath = { ...GET, method: "POST" };
 
 interface Description {
   readonly needs: readonly string[];
-  /** Absent if it is no server. */
+  /** The HTTP paths of a server. Absent for a job, which does its work once and exits. */
   readonly paths?: ServerProgram["paths"];
   readonly metrics?: ShopState["metrics"];
 }
@@ -44,13 +44,15 @@ const PROGRAMS: Readonly<Record<ShopProgram, Description>> = {
 
 const STORE_SCRIPT = "/app/order-store.js";
 
+const isJob = (program: ShopProgram): boolean => PROGRAMS[program].paths === undefined;
+
 function programNamed([name = "", ...extra]: readonly string[]): ShopProgram | undefined {
   const isKnown = Object.hasOwn(PROGRAMS, name) && name !== "order-store";
   return isKnown && extra.length === 0 ? (name as ShopProgram) : undefined;
 }
 
-/** `args` are those of `node`. */
-export function startShop(node: ServerProgram, args: readonly string[], pid: number, context: TaskContext): Task {
+/** Runs a Node.js command such as `node shop.js web`. `args` are the words after `node`. */
+export function startShop(nodeJs: ServerProgram, args: readonly string[], pid: number, context: TaskContext): Task {
   const [script = "", ...words] = args;
   const path = absolutePath(context.workingDirectory, script);
   if (!["/app/shop.js", STORE_SCRIPT].includes(path) || fileAt(context.disk, path) === undefined) {
@@ -72,7 +74,7 @@ export function startShop(node: ServerProgram, args: readonly string[], pid: num
     return exited(pid, 1);
   }
   const shop = { program, version, metrics: PROGRAMS[program].metrics ?? {} };
-  const task = openServer({ ...node, title: `node ${args.join(" ")}`, ...behaviorOf(shop, context) }, pid, context);
+  const task = openServer({ ...nodeJs, title: `node ${args.join(" ")}`, ...behaviorOf(shop, context) }, pid, context);
   if (task.kind !== "server") return task;
   emit(context, "stdout", logLine(context, "INFO", `starting ${program} ${version}`));
   const process = processOf(
@@ -89,9 +91,9 @@ function behaviorOf(shop: ShopState, context: TaskContext): Partial<ServerProgra
   const { defect, startSeconds } = releaseOf(shop);
   const { paths } = PROGRAMS[shop.program];
   const startMillis = shop.program === "api" ? millisOf(context, "START_SECONDS", startSeconds) : 0;
-  const waitMillis = paths === undefined ? millisOf(context, "JOB_SECONDS", 5) : startMillis;
+  const waitMillis = isJob(shop.program) ? millisOf(context, "JOB_SECONDS", 5) : startMillis;
   const common = { memoryBytes: 48 * MEBIBYTE, listenMillis: { from: waitMillis + 100, to: waitMillis + 300 } };
-  if (paths === undefined) return common;
+  if (isJob(shop.program)) return common;
   const port = { port: Number(settingOf(context, "PORT") ?? 8080), protocol: "http" } as const;
   const ports = [settingOf(context, "LISTEN_ADDRESS") === "127.0.0.1" ? { ...port, isLoopback: true as const } : port];
   if (defect === "never-ready") return { ...common, ports, paths: { "/healthz": HEALTHY }, otherStatus: 503 };
@@ -110,7 +112,7 @@ export function stopShop(task: ServerTask, signal: string, context: TaskContext)
   const process = processOf(task, { ...shop, isStopping: true }, context);
   log(process, "INFO", `received SIG${signal}`);
   const isWorking = shop.program === "worker" && shop.isResting === false;
-  if (PROGRAMS[shop.program].paths === undefined) exit(process, "stopped before the end");
+  if (isJob(shop.program)) exit(process, "stopped before the end");
   else if (!isWorking) exit(process);
   return taskOf(process);
 }

@@ -93,10 +93,11 @@ function findReport(world: World): Failure | undefined {
 function judgeRelease({ before, world, isOver }: Evidence): Judgement {
   if (podsOf(before, "api").some((pod) => runsVersion(pod, "2.0"))) return ruleFailure("migration/early");
   const { total } = shopHealthOf(world).requests;
-  const harm = total === 0 ? undefined : shopFailure(world, "migration", { requests: {}, orders: {} }, ["web", "api"]);
+  const limits = { requests: { maxFailed: 0 }, orders: { maxLost: 0 } };
+  const harm = total === 0 ? undefined : shopFailure(world, "migration", limits, ["web", "api"]);
   if (harm !== undefined) return withErrorOfApi(world, harm);
   const program = SERVERS.find((one) => !isReleased(world, one));
-  if (program === undefined && hasColumn(world)) return { kind: "passed" };
+  if (program === undefined && isDatabaseMigrated(world)) return { kind: "passed" };
   if (!isOver) return { kind: "undecided" };
   return ruleFailure("migration/unfinished", { program: program ?? "api", cause: causeIn(world, [program ?? "api"]) });
 }
@@ -113,6 +114,7 @@ function isReleased(world: World, program: string): boolean {
   return pods.length > 0 && pods.every((pod) => runsVersion(pod, "2.0") && isReady(pod));
 }
 
-function hasColumn(world: World): boolean {
+/** The migration for version 2.0 adds the column `gift` to the table `orders`. */
+function isDatabaseMigrated(world: World): boolean {
   return exec(world, "sh provided/sql.sh 'SELECT gift FROM orders'").exitCode === 0;
 }

@@ -19,8 +19,8 @@ const STEPS: Readonly<Record<Component, number>> = {
   "kube-proxy": 6,
 };
 
-/** There is room here to say what "it" is. */
-const DEEDS: Readonly<Partial<Record<Component, () => string>>> = {
+/** What a component has done, such as "stored the change". The large drawing has room for more than `Status.deed`. */
+const LONG_NOTES: Readonly<Partial<Record<Component, () => string>>> = {
   "kube-apiserver": () => gatesText.checkedChange(),
   etcd: () => gatesText.storedChange(),
   kubelet: () => gatesText.runsPod(),
@@ -48,49 +48,19 @@ interface Props extends Moment {
 export function LargeProgram({ station, isChosen, onPress, ...moment }: Props): ReactNode {
   const status = statusOf(moment, station);
   const { component, node, x, y } = station;
-  const { name, deed, done, isStopped, outage } = status;
+  const { name, deed: shortNote, done: progress, outage } = status;
   const { bar, isNarrow } = moment.layout;
-  const { ink, ...body } = lookOf(status);
-  const longDeed = isNarrow && component === "etcd" ? undefined : DEEDS[component]?.();
-  const note = done > 0 ? (longDeed ?? deed) : outage;
+  const longNote = isNarrow && component === "etcd" ? undefined : LONG_NOTES[component]?.();
+  const note = progress > 0 ? (longNote ?? shortNote) : outage;
   const label = node === undefined ? gatesText.stop({ name }) : gatesText.stopAll({ name });
-  const nameY = y + (node === undefined ? NAME_OFFSET.above : NAME_OFFSET.below);
   const nameSize = isNarrow ? NAME_SIZE.narrow : NAME_SIZE.wide;
   const reach = RADIUS + NUMBER_RADIUS;
-  const area =
-    component === "kube-apiserver" ? bar : { x: x - reach, y: y - RADIUS, width: 2 * reach, height: 2 * RADIUS };
+  const isBar = component === "kube-apiserver";
+  const Shape = isBar ? Bar : Disc;
+  const area = isBar ? bar : { x: x - reach, y: y - RADIUS, width: 2 * reach, height: 2 * RADIUS };
   return (
     <g data-component={component} data-clickable="" onClick={onPress}>
-      {component === "kube-apiserver" ? (
-        <>
-          <rect {...body} {...bar} data-ink={ink} rx={12} />
-          <StepNumber x={bar.x + BAR_PADDING} y={y} component={component} status={status} />
-          <text x={bar.x + 2 * BAR_PADDING} y={y + BAR_TEXT.baseline} textAnchor="start">
-            <tspan className="drawing-bold" fontSize={nameSize}>
-              {name}
-            </tspan>
-            <tspan data-ink={ink} dx={BAR_TEXT.noteGap}>
-              {note}
-            </tspan>
-          </text>
-          <PowerSwitch x={bar.x + bar.width - BAR_PADDING} y={y} isOff={isStopped} />
-        </>
-      ) : (
-        <>
-          <g data-ink={ink}>
-            <circle {...body} cx={x} cy={y} r={RADIUS + PULSE * Math.sin(done * Math.PI)} />
-            <Icon name={component} x={x} y={y} scale={1.8} />
-          </g>
-          <StepNumber x={x - RADIUS} y={y - RADIUS / 2} component={component} status={status} />
-          <PowerSwitch x={x + SWITCH.x} y={y + RADIUS / 2} isOff={isStopped} />
-          <text className="drawing-bold" x={x} y={nameY} fontSize={nameSize}>
-            {name}
-          </text>
-          <text data-ink={ink} x={x} y={nameY + LINE_HEIGHT}>
-            {note}
-          </text>
-        </>
-      )}
+      <Shape station={station} status={status} layout={moment.layout} note={note} nameSize={nameSize} />
       <g {...pressable(label, isChosen, onPress)}>
         <path d={`M${area.x} ${area.y}h${area.width}v${area.height}h${-area.width}Z`} fill="transparent" />
       </g>
@@ -98,23 +68,73 @@ export function LargeProgram({ station, isChosen, onPress, ...moment }: Props): 
   );
 }
 
-function lookOf({ isStopped, done }: Status): Readonly<Record<"ink" | "className", string>> & {
+interface ShapeProps extends Pick<Props, "station" | "layout"> {
+  readonly status: Status;
+  readonly note: string;
+  readonly nameSize: number;
+}
+
+/** The API server is a bar with its text inside. */
+function Bar({ station: { component, y }, layout: { bar }, status, note, nameSize }: ShapeProps): ReactNode {
+  const { name, isStopped } = status;
+  const { ink, ...body } = lookOf(status);
+  return (
+    <>
+      <rect {...body} {...bar} data-ink={ink} rx={12} />
+      <StepNumber x={bar.x + BAR_PADDING} y={y} component={component} status={status} />
+      <text x={bar.x + 2 * BAR_PADDING} y={y + BAR_TEXT.baseline} textAnchor="start">
+        <tspan className="drawing-bold" fontSize={nameSize}>
+          {name}
+        </tspan>
+        <tspan data-ink={ink} dx={BAR_TEXT.noteGap}>
+          {note}
+        </tspan>
+      </text>
+      <PowerSwitch x={bar.x + bar.width - BAR_PADDING} y={y} isOff={isStopped} />
+    </>
+  );
+}
+
+/** Every other component is a disc with an icon. */
+function Disc({ station: { component, node, x, y }, status, note, nameSize }: ShapeProps): ReactNode {
+  const { name, isStopped, done: progress } = status;
+  const { ink, ...body } = lookOf(status);
+  const nameY = y + (node === undefined ? NAME_OFFSET.above : NAME_OFFSET.below);
+  return (
+    <>
+      <g data-ink={ink}>
+        <circle {...body} cx={x} cy={y} r={RADIUS + PULSE * Math.sin(progress * Math.PI)} />
+        <Icon name={component} x={x} y={y} scale={1.8} />
+      </g>
+      <StepNumber x={x - RADIUS} y={y - RADIUS / 2} component={component} status={status} />
+      <PowerSwitch x={x + SWITCH.x} y={y + RADIUS / 2} isOff={isStopped} />
+      <text className="drawing-bold" x={x} y={nameY} fontSize={nameSize}>
+        {name}
+      </text>
+      <text data-ink={ink} x={x} y={nameY + LINE_HEIGHT}>
+        {note}
+      </text>
+    </>
+  );
+}
+
+function lookOf({ isStopped, done: progress }: Status): Readonly<Record<"ink" | "className", string>> & {
   readonly strokeDasharray?: string;
   readonly style?: { readonly fill: string };
 } {
   const className = "gates-paper";
   if (isStopped) return { ink: "bad", className, strokeDasharray: "4 4", style: { fill: "var(--bad-soft)" } };
-  return done > 0 ? { ink: "act", className, style: { fill: "var(--act-soft)" } } : { ink: "plain", className };
+  return progress > 0 ? { ink: "act", className, style: { fill: "var(--act-soft)" } } : { ink: "plain", className };
 }
 
-/** It appears when the step is done. */
+/** It fades in as the step finishes. */
 function StepNumber({
   component,
-  status,
+  status: { done: progress },
   ...point
 }: Point & { readonly component: Component; readonly status: Status }): ReactNode {
-  return status.done === 0 ? null : (
-    <g transform={placeAt(point)} data-ink="act" opacity={status.done}>
+  return progress === 0 ? null : (
+    <g transform={placeAt(point)} data-ink="act" opacity={progress}>
       <circle r={NUMBER_RADIUS} className="gates-dot" />
       <text className="drawing-bold" y={5.5} fontSize={16} fill="var(--surface)">
         {STEPS[component]}
