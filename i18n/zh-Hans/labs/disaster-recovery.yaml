@@ -463,10 +463,10 @@ fail-over/steps.promoted:
 
     `kubectl exec db -- redis-cli set drill done`
 fail-over/steps.switched:
-  source: cfco39
-  linted: 7owvi3
+  source: x6gjkq
+  linted: edaq94
   text: |-
-    `guestbook.example` 仍指向城市 A。用这个集群的 ExternalDNS 把访客引过来。
+    `guestbook.example` 仍指向城市 A。用 Service 注解 `external-dns.alpha.kubernetes.io/hostname` 把访客引过来。
 
     `curl -m 2 'guestbook.example/guestbook.php?cmd=get'`
 fail-over/checks.restored.title:
@@ -534,9 +534,9 @@ fail-over/messages.promoted.happened:
   linted: 5q4w6e
   text: 写入数据库失败了。
 fail-over/messages.promoted.next:
-  source: mqglh7
-  linted: nwaebr
-  text: 查看 `standby.yaml`。`db` 在跟随谁？`redis-leader` 还指向它吗？
+  source: fnqvah
+  linted: 2h3wsl
+  text: '`standby.yaml` 把 `db` 设成了只读副本。Redis 命令 `replicaof no one` 可以解除这一状态，`redis-leader` 也必须仍指向它。'
 fail-over/messages.promoted/role.expected:
   source: dwj9ji
   linted: 6jnfzw

@@ -475,34 +475,28 @@ leader-lost/simplified.0:
   linted: 22sgkq
   text: 各成员和 API 服务器分别运行在不同的机器上，彼此间的延迟为一毫秒，写一次磁盘需要几毫秒。
 no-failure-to-spare/task:
-  source: v34rd5
-  linted: d2wl4x
+  source: yppm9t
+  linted: 142ar0
   text: |-
-    # 一台都不能再坏的集群
+    # 关掉一台 etcd 机器
 
-    机器 `etcd-2` 今晚要关机。etcd 运行在三台机器上，按说不会有影响。可是上周有位同事着手添加第四个成员，一直没有做完，而那台机器现在已经不存在了。
+    机器 `etcd-2` 今晚要关机。etcd 运行在三台机器上，按说不会有影响。可是演练时，所有写入都超时了。
 
-    查看成员列表，预测 etcd 目前能容忍几个故障。然后用 `etcdctl` 排除隐患，让集群在 `etcd-2` 关机期间仍能接受写入。
+    查明原因，用 `etcdctl` 让集群在 `etcd-2` 关机期间仍能接受写入。然后算一算它原先能容忍几个故障。
 
-    测试时，在“**etcd**”视图中（在页面的 ⋯ 菜单中显示集群工具）让 `etcd-2` 崩溃，再执行 `etcdctl endpoint health`。动手修改成员列表前，记得先把这个成员重启。
-no-failure-to-spare/steps.spare:
-  source: xwnmro
-  linted: sfxkkj
-  text: |-
-    etcd 运行在三台机器上。同事曾着手添加第四台，但那台机器已经不存在了。
-
-    `etcdctl member list -w table`
+    测试时，在“**etcd**”视图中（在页面的 ⋯ 菜单中显示集群工具）让 `etcd-2` 崩溃，再执行 `etcdctl endpoint health`。动手修改前，记得先把它重启。
 no-failure-to-spare/steps.writes:
-  source: 4907os
-  linted: 9u47f1
-  text: |-
-    `etcd-2` 今晚要关机。用 `etcdctl` 确保集群届时仍能写入，同时保留 `etcd-1`、`etcd-2` 和 `etcd-3` 这三个成员。
-
-    `etcdctl member list -w table`
+  source: b1bcms
+  linted: qvfvcz
+  text: etcd 运行在三台机器上，可是 `etcd-2` 一关机，写入就超时。用 `etcdctl` 查明原因并修复，这三个成员都要保留。
+no-failure-to-spare/steps.spare:
+  source: 1wq6v7
+  linted: pyfsfe
+  text: 列表里原有四个成员，其中三个在运行。
 no-failure-to-spare/predictions.spare.ask:
-  source: 59dphx
-  linted: 0s3cxn
-  text: 按目前的状态，最多还能坏几个成员而不影响写入？
+  source: 3p7vfp
+  linted: hw3k5b
+  text: 修复之前，运行中的成员最多能坏几个而不影响写入？
 no-failure-to-spare/checks.spare.title:
   source: h7r1cu
   linted: qj9acz
@@ -532,17 +526,17 @@ no-failure-to-spare/messages.spare.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 no-failure-to-spare/messages.spare.next:
-  source: dg97dw
-  linted: a9qrbr
-  text: 数一数 `etcdctl member list -w table` 列出了几行，算出法定人数，再与已启动的成员数比较。
+  source: jajr8t
+  linted: 7y6l7g
+  text: 按原来的列表算出法定人数，再与已启动的成员数比较。
 no-failure-to-spare/messages.spare/one.observed:
   source: rthmqv
   linted: uufuw9
   text: 你的答案：{answered}
 no-failure-to-spare/messages.spare/one.next:
-  source: qtb2d4
-  linted: kd2y6v
-  text: 法定人数要超过列表中全部成员的一半，无论它们是否在运行。查看 `etcdctl member list -w table` 的 STATUS 列。
+  source: azxol7
+  linted: xmbz0z
+  text: 法定人数要超过列表中全部成员的一半，无论它们是否在运行。
 no-failure-to-spare/messages.writes.expected:
   source: 26bnzd
   linted: 3x24nm
@@ -556,9 +550,9 @@ no-failure-to-spare/messages.writes.happened:
   linted: 7t1iya
   text: 测试中关掉 `etcd-2` 后，写入失败了。
 no-failure-to-spare/messages.writes.next:
-  source: wxlg4m
-  linted: clj6kk
-  text: 执行 `etcdctl member list -w table`。一次写入需要几个成员？到时又有几个在运行？
+  source: 7zfuzr
+  linted: atph1h
+  text: 执行 `etcdctl member list`。一次写入需要几个成员？
 no-failure-to-spare/messages.members.expected:
   source: 3bxf40
   linted: wle26k
@@ -846,10 +840,10 @@ restore-a-snapshot/steps.later:
   linted: ucbvko
   text: 脚本误删了应用 `shop`。你准备用删除之前的 etcd 快照来恢复。
 restore-a-snapshot/steps.serving, restored, revision:
-  source: bwcej7
-  linted: 05v0rs
+  source: xz81ms
+  linted: ng1pbf
   text: |-
-    脚本误删了 Deployment `shop` 和 ConfigMap `prices`。etcd 以静态 Pod 运行在 `control-plane` 上：恢复同时包含两者的最新快照，把修订版本号调高十亿，让 `shop` 重新就绪。
+    脚本误删了 Deployment `shop` 和 ConfigMap `prices`。在 `control-plane` 上停掉 etcd 和 API 服务器的静态 Pod，恢复同时包含这两个对象的最新快照（`etcdutl`、`--bump-revision=1000000000`），再启动它们。
 
     `ssh control-plane ls /backups`
 restore-a-snapshot/predictions.later.ask:

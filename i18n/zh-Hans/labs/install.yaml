@@ -16,13 +16,13 @@ build-a-cluster/steps.dns:
   linted: 4wspz9
   text: 你即将在两台准备好的机器上创建集群。
 build-a-cluster/steps.control-plane:
-  source: dfkhou
-  linted: 7qy168
-  text: 机器 `control-plane` 已装好 Kubernetes 软件包，可以用 `ssh` 登录。在上面创建集群，让 Pod 从 `10.244.0.0/16` 获得地址。
+  source: rnlpih
+  linted: 4d0m1q
+  text: 两台机器都已装好 Kubernetes 软件包。用 `ssh control-plane` 登录，通过 `kubeadm init` 创建集群，让 Pod 从 `10.244.0.0/16` 获得地址。
 build-a-cluster/steps.worker:
-  source: fa0jm0
-  linted: 3uqgql
-  text: API 服务器有响应了。把另一台准备好的机器 `worker-1` 加入集群。
+  source: g5ac7c
+  linted: dbfbj0
+  text: API 服务器有响应了。用 `exit` 退出 `control-plane`，到 `worker-1` 上执行 kubeadm 输出的加入命令。
 build-a-cluster/steps.network:
   source: epuqnw
   linted: jetbtw
@@ -163,17 +163,23 @@ prepare-a-machine/task:
 
     测试时先执行 `ssh worker-1 reboot`，再执行 `kubectl get nodes`。
 prepare-a-machine/steps.packages:
-  source: mn4urk
-  linted: 4468a6
-  text: '`worker-1` 是一台只装了 containerd 的全新 Debian 机器。用 `ssh` 登录，从 `https://pkgs.k8s.io/core:/stable:/v1.36/deb/` 安装 kubeadm 和 kubelet，并锁定这两个软件包。'
+  source: p712x5
+  linted: u9lby3
+  text: |-
+    `worker-1` 只装了 containerd。先用下面的命令添加软件源，再执行 `ssh worker-1`，安装并锁定 `kubeadm` 和 `kubelet`。
+
+    `ssh worker-1 'repo=https://pkgs.k8s.io/core:/stable:/v1.36/deb; key=/etc/apt/keyrings/k8s.gpg; curl -fsSL $repo/Release.key | gpg --dearmor -o $key; echo "deb [signed-by=$key] $repo/ /" > /etc/apt/sources.list.d/kubernetes.list; apt-get update'`
 prepare-a-machine/steps.joined:
-  source: 8liwla
-  linted: 1bsqm8
-  text: 在 `worker-1` 上处理好 swap、IP 转发和 `br_netfilter`。然后把它加入 `control-plane` 上的集群，成为 `Ready` 的工作节点。
+  source: chyynx
+  linted: ns92ex
+  text: |-
+    在 `worker-1` 上关闭 swap，加载 `br_netfilter`，并设置 `net.ipv4.ip_forward=1`。然后 `exit`，生成加入命令，再到 `worker-1` 上执行。
+
+    `ssh control-plane kubeadm token create --print-join-command`
 prepare-a-machine/steps.reboot:
-  source: 4pzriu
-  linted: e8t5ma
-  text: 节点现在能用了。确保运行 `ssh worker-1 reboot` 后，swap、IP 转发和 `br_netfilter` 的设置依然正确。
+  source: 4jyeiu
+  linted: fe5ixn
+  text: 节点现在能用了。通过 `/etc/fstab`、`/etc/modules-load.d` 和 `/etc/sysctl.d`，让这三项设置在重启后依然有效。
 prepare-a-machine/checks.packages.title:
   source: nxj8es
   linted: 1d2jdw
@@ -187,9 +193,9 @@ prepare-a-machine/checks.reboot.title:
   linted: yy8tyf
   text: 节点重启后仍然正常
 prepare-a-machine/checks.reboot.proves:
-  source: y6ipf4
-  linted: tlj4hu
-  text: 交换空间、内核模块和内核参数，都要在开机时读取的文件中做相应配置。
+  source: wsv9dy
+  linted: yj9lmp
+  text: 每次开机，交换空间、内核模块和内核参数都会按文件重新设置。
 prepare-a-machine/messages.packages.expected:
   source: 5pdot2
   linted: ma2dj0
@@ -211,9 +217,9 @@ prepare-a-machine/messages.packages/held.happened:
   linted: zvbdp1
   text: kubeadm 和 kubelet 没有都锁定。
 prepare-a-machine/messages.packages/held.next:
-  source: 53jfsi
-  linted: v30obc
-  text: 在 worker-1 上执行 `apt-mark showhold`。
+  source: 2ovqce
+  linted: 9v6kvq
+  text: '`apt-mark hold` 锁定软件包的版本，`apt-mark showhold` 列出已锁定的软件包。'
 prepare-a-machine/messages.joined.expected:
   source: p4hopt
   linted: ix8wq8
@@ -247,9 +253,9 @@ prepare-a-machine/messages.reboot/module.observed:
   linted: kljra9
   text: 没有加载
 prepare-a-machine/messages.reboot/module.happened:
-  source: zrsdis
-  linted: 6ydfqx
-  text: 测试重启后，网桥流量不经过 iptables。
+  source: 4r0l75
+  linted: sihiqn
+  text: 测试重启后，`br_netfilter` 没有加载。
 prepare-a-machine/messages.reboot/module.next:
   source: lw5i3p
   linted: 6nae8s
@@ -263,9 +269,9 @@ prepare-a-machine/messages.reboot/kubelet.happened:
   linted: i8y50u
   text: 测试重启后，kubelet 没有运行。
 prepare-a-machine/messages.reboot/kubelet.next:
-  source: 4n0p8t
-  linted: izfv1c
-  text: 重启 worker-1，查看 `journalctl -u kubelet`。
+  source: 2hbacu
+  linted: 9fw3hu
+  text: swap 开着时，kubelet 会拒绝启动。`/etc/fstab` 里还有它吗？
 prepare-a-machine/hints.0:
   source: cedx47
   linted: qk9k6l
@@ -288,10 +294,10 @@ repair-a-cluster/task:
 
     这里有**两个互不相关的故障**。通过日志找到它们，哪里改错了就在哪里改正。完成标准：两个节点都是 `Ready`，shop 的 Pod 正在运行。
 repair-a-cluster/steps.node:
-  source: 05lgzd
-  linted: wlfofc
+  source: hwjucy
+  linted: 70hlrq
   text: |-
-    昨晚有人改了两台机器上的文件，现在 `worker-1` 处于 `NotReady`。用 `ssh` 登录，在出错的地方改正。
+    昨晚维护之后，`worker-1` 一直处于 `NotReady`。用 `ssh` 登录，在出错的地方改正。
 
     `kubectl get nodes,pods`
 repair-a-cluster/steps.scheduler, shop:
@@ -327,17 +333,17 @@ repair-a-cluster/messages.node.happened:
   linted: cw0qxf
   text: '`worker-1` 还不能接收 Pod。'
 repair-a-cluster/messages.node.next:
-  source: br2qao
-  linted: 5usxvs
-  text: 在 worker-1 上执行 `systemctl status kubelet` 和 `journalctl -u kubelet -n 10`。
+  source: sepftn
+  linted: aal423
+  text: 在 worker-1 上查看 `journalctl -u kubelet -n 10`。control-plane 上的 kubelet 是正常的，可以对比两者的设置。
 repair-a-cluster/messages.scheduler.expected:
   source: b1bjag
   linted: b0craq
   text: 控制平面没有运行失败的 Pod
 repair-a-cluster/messages.scheduler.happened:
-  source: sg8ltr
-  linted: qohm2w
-  text: 控制平面有一部分没有运行。
+  source: i6qk04
+  linted: marexa
+  text: 新 Pod 仍然分配不到节点。
 repair-a-cluster/messages.scheduler.next:
   source: rfeo46
   linted: dgezrt
@@ -499,9 +505,9 @@ upgrade-a-cluster/steps.column:
   linted: 2xhkcs
   text: 你即将把 `control-plane` 和 `worker-1` 从 1.35.6 升级到 1.36.2。
 upgrade-a-cluster/steps.control-plane:
-  source: 3p5kcp
-  linted: g8gps2
-  text: 用 `ssh control-plane` 登录，通过 kubeadm 把控制平面从 1.35.6 升级到 1.36.2。kubelet 留到后面再升级。
+  source: eungz9
+  linted: ad8kiy
+  text: 用 `ssh control-plane` 登录，把 apt 指向 `v1.36` 软件源，安装 kubeadm 1.36.2。用它升级控制平面，kubelet 留到后面再升级。
 upgrade-a-cluster/steps.kubelets, drained:
   source: z9r85q
   linted: 7qdks8
@@ -567,9 +573,9 @@ upgrade-a-cluster/messages.control-plane.happened:
   linted: fokrf3
   text: API 服务器没有报告 1.36.2 版本。
 upgrade-a-cluster/messages.control-plane.next:
-  source: xnxum8
-  linted: r6r0bz
-  text: 在 control-plane 上执行 `kubeadm version` 和 `kubeadm upgrade plan`。
+  source: xxvpik
+  linted: xu69x1
+  text: 如果 `kubeadm version` 仍是旧版本，检查 `/etc/apt/sources.list.d` 和 `apt-mark showhold`。然后执行 `kubeadm upgrade plan`。
 upgrade-a-cluster/messages.control-plane/recorded.expected:
   source: jdiakx
   linted: z4i3pb
@@ -607,9 +613,9 @@ upgrade-a-cluster/messages.kubelets/configuration.happened:
   linted: 8nyk1d
   text: '`worker-1` 的 kubelet 已是新版本，但配置没有升级。'
 upgrade-a-cluster/messages.kubelets/configuration.next:
-  source: cjajoj
-  linted: 0jv043
-  text: 在 worker-1 上，使用本章针对其他节点给出的那种 `kubeadm upgrade` 用法。
+  source: ahkgxn
+  linted: 7oxm6q
+  text: 在 worker-1 上执行 `kubeadm upgrade node`。
 upgrade-a-cluster/messages.drained.expected:
   source: j36nwj
   linted: fp2p8t

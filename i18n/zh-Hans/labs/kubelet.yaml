@@ -876,9 +876,9 @@ without-api-server/messages.mirror-deleted.observed:
   linted: b8vmem
   text: 仍在运行
 without-api-server/messages.mirror-deleted.happened:
-  source: qwvpgt
-  linted: isvfdb
-  text: 虽然执行了 `kubectl delete`，`web` 仍不是唯一的静态 Pod。
+  source: l4pz6g
+  linted: yu5hiu
+  text: '`kubectl delete` 删掉的只是镜像 Pod，静态 Pod 不会因此停止。'
 without-api-server/messages.mirror-deleted.next:
   source: n98cxd
   linted: lkfw4j

@@ -14,12 +14,12 @@ patch-a-node/steps.drained:
   linted: skrswy
   text: '`worker-1` 需要重启，先排空它。缓存文件可以丢弃，Pod `report` 的清单在 `report.yaml` 中。'
 patch-a-node/steps.rebooted:
-  source: kv5hgl
-  linted: b45u7w
+  source: 1w13kv
+  linted: pcqdgb
   text: |-
-    等封锁的节点上只剩 agent，再用 `ssh worker-1 reboot` 重启它。
+    等封锁的节点上只剩 `agent`，再重启节点。
 
-    `kubectl get pods -o wide`
+    `ssh worker-1 reboot`
 patch-a-node/steps.service:
   source: ezt8uv
   linted: jex4nn
@@ -224,9 +224,9 @@ spread-the-replicas/messages.even.happened:
   linted: i8v2q7
   text: 副本的去向是：{found}。
 spread-the-replicas/messages.even.next:
-  source: j4rewo
-  linted: umy2gu
-  text: 用 `kubectl get pods -o wide -w` 观察滚动更新。调度器放置新 Pod 时，统计了哪些 Pod？
+  source: mic4vm
+  linted: 6i5vzn
+  text: 调度器把旧 Pod 也算进去了。哪个标签能区分修订版本，可以写进 `matchLabelKeys`？
 spread-the-replicas/messages.drain.expected:
   source: bxh0sx
   linted: 87cu9l
@@ -236,9 +236,9 @@ spread-the-replicas/messages.drain.happened:
   linted: ibu8s1
   text: 排空 `worker-2` 后，`web` 没有恢复到三个就绪副本。
 spread-the-replicas/messages.drain.next:
-  source: ae59vb
-  linted: iu8rrx
-  text: 排空 `worker-2`，用 describe 查看一直处于 `Pending` 状态的 Pod。之后给节点解除封锁。
+  source: mjap4b
+  linted: iza2zp
+  text: 封锁的节点仍参与统计，Pod 数为零。查一查约束的 `nodeTaintsPolicy`。
 spread-the-replicas/hints.0:
   source: qixmzi
   linted: mrd2n8

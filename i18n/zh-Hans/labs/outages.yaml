@@ -37,13 +37,13 @@ campus-day-before/messages.survives.expected:
   linted: 5cueb3
   text: 命名空间 `prod` 处于活动状态，网站就绪
 campus-day-before/messages.survives.happened:
-  source: qd8f2p
-  linted: b5p1qo
-  text: Robin 执行命令后，`prod` 或其中的网站没能保住。
+  source: 6vuo3k
+  linted: 3757jr
+  text: 测试中，Robin 执行命令后，`prod` 里的网站没能保住。
 campus-day-before/messages.survives.next:
-  source: u6lqi6
-  linted: desi8h
-  text: 必须拒绝请求本身。只给警告，请求照样执行；Finalizer 只能留住一个空的 Namespace 对象。
+  source: dsg154
+  linted: nl7t9h
+  text: ValidatingAdmissionPolicy 可以拒绝这个请求，前提是绑定里写了 `Deny`。Finalizer 只能留住一个空的 Namespace 对象。
 campus-day-before/messages.releases.expected:
   source: gllo0p
   linted: oveouq
@@ -134,13 +134,13 @@ campus-gone/messages.serves.expected:
   linted: udsuyd
   text: Deployment `campus` 就绪，它的 Service 也在
 campus-gone/messages.serves.happened:
-  source: 7zg9q2
-  linted: uizqye
-  text: 网站没有恢复原样：{found}。
+  source: l1ddp4
+  linted: mkzk45
+  text: 网站 `campus` 仍未恢复。
 campus-gone/messages.serves.next:
-  source: gxgbdo
-  linted: zj6v7w
-  text: 运行 `kubectl apply -f prod.yaml`。如果出现警告，命名空间在等什么？
+  source: m3572r
+  linted: s8un8z
+  text: 查看命名空间 `prod` 的状态，以及其中残留 Pod 的 YAML。
 campus-gone/messages.serves/forced.expected:
   source: 0pz38t
   linted: udsuyd
@@ -280,9 +280,9 @@ dashboards-day-before/messages.ready.expected:
   linted: dym2e0
   text: 1 个就绪的 Pod
 dashboards-day-before/messages.ready.happened:
-  source: u3qdyh
-  linted: bp75h1
-  text: 重启 150 秒后，存储仍未恢复。
+  source: 8fwdxh
+  linted: dasic6
+  text: 测试明天的重启时，`metrics` 过了 150 秒仍未就绪。
 dashboards-day-before/messages.ready.next:
   source: mbj6v8
   linted: j0h0z8
@@ -292,9 +292,9 @@ dashboards-day-before/messages.reserve.expected:
   linted: dym2e0
   text: 1 个就绪的 Pod
 dashboards-day-before/messages.reserve.happened:
-  source: ii4hkn
-  linted: qlsck5
-  text: 日志达到 5120 MiB 时，存储过了五分钟仍未就绪。
+  source: av6huf
+  linted: 3shl18
+  text: 日志达到 5120 MiB 时，`metrics` 过了五分钟仍未就绪。
 dashboards-day-before/messages.reserve.next:
   source: b4kwih
   linted: 2e6tl6
@@ -308,9 +308,9 @@ dashboards-day-before/messages.ready/changed.observed:
   linted: eqries
   text: 变更没有到达它的 Pod
 dashboards-day-before/messages.ready/changed.happened:
-  source: 90ygsz
-  linted: 1za26h
-  text: 明天要改的设置没有在存储的 Pod 里生效。
+  source: tzs78r
+  linted: md90qo
+  text: 明天要改的设置没有在 `metrics` 的 Pod 里生效。
 dashboards-day-before/messages.ready/changed.next:
   source: cy39cu
   linted: z7xsrc
@@ -324,9 +324,9 @@ dashboards-day-before/messages.ready/responds.observed:
   linted: dl2j3j
   text: 它的 Pod 算作就绪，但存储没有响应
 dashboards-day-before/messages.ready/responds.happened:
-  source: p02agw
-  linted: bboz7q
-  text: Pod 被判为就绪，存储却没有响应。
+  source: 3yvkcd
+  linted: 5mynd2
+  text: Pod 被判为就绪，`metrics` 却没有响应。
 dashboards-day-before/messages.ready/responds.next:
   source: kccs68
   linted: nib1be
@@ -340,9 +340,9 @@ dashboards-day-before/messages.data.observed:
   linted: f70fwo
   text: 有文件不见了
 dashboards-day-before/messages.data.happened:
-  source: g1wffv
-  linted: 5tdk7s
-  text: 存储的预写日志不再完好。
+  source: 6l1gae
+  linted: s0x0da
+  text: '`metrics` 的预写日志不再完好。'
 dashboards-day-before/messages.data.next:
   source: a7cwp1
   linted: 59wmq9
@@ -356,9 +356,9 @@ dashboards-day-before/messages.data/mount.observed:
   linted: fe6cid
   text: 镜像或挂载改动了
 dashboards-day-before/messages.data/mount.happened:
-  source: 76q7vr
-  linted: 6elp01
-  text: 存储的镜像变了，或者 `/data` 挂载的不再是整个 PVC `metrics`。
+  source: euo6rj
+  linted: 9k2lhr
+  text: '`metrics` 的镜像变了，或者 `/data` 挂载的不再是它的整个 PVC。'
 dashboards-day-before/messages.data/mount.next:
   source: xcajxt
   linted: 96phbo
@@ -372,9 +372,9 @@ dashboards-day-before/messages.watched.observed:
   linted: y7xnzu
   text: 它仍然卡着
 dashboards-day-before/messages.watched.happened:
-  source: vb7a0z
-  linted: 9oui10
-  text: 存储卡死后，过了两分钟也没有重启。
+  source: mazz0c
+  linted: xedt46
+  text: 测试让 `metrics` 卡死后，过了两分钟也没有重启。
 dashboards-day-before/messages.watched.next:
   source: p1tcvo
   linted: 70xigt
@@ -413,10 +413,10 @@ dashboards-empty/task:
 
     让 Deployment `metrics` 重新就绪。检查最多会等它五分钟。
 dashboards-empty/steps.ready:
-  source: nxta64
-  linted: qy5xz7
+  source: c0xbwh
+  linted: sdwk20
   text: |-
-    Deployment `metrics` 改了一个变量后，所有仪表盘都显示“No data”。让它在五分钟内就绪，保留镜像和测量数据；以后如果卡死，仍须在两分钟内重启。
+    Deployment `metrics` 改了一个变量后，所有仪表盘都显示“No data”。让它在五分钟内就绪，保留镜像、数据和卡死后自行恢复的能力。
 
     `kubectl get pods`
 dashboards-empty/checks.ready.title:
@@ -440,13 +440,13 @@ dashboards-empty/messages.ready.expected:
   linted: dym2e0
   text: 1 个就绪的 Pod
 dashboards-empty/messages.ready.happened:
-  source: xkemm8
-  linted: r71hpb
-  text: 五分钟后，存储仍未恢复。
+  source: k3qeup
+  linted: lejrvc
+  text: 测试中，`metrics` 过了五分钟仍未就绪。
 dashboards-empty/messages.ready.next:
-  source: niao9x
-  linted: q03z0n
-  text: 查清是谁终止了容器，以及容器当时在做什么。真的和新设置有关吗？
+  source: nuto42
+  linted: x54xwr
+  text: 查看 `kubectl describe pods` 和 `kubectl logs deployment/metrics --previous`。是谁终止了容器？容器当时在做什么？
 dashboards-empty/messages.ready/responds.expected:
   source: h2ocho
   linted: dkbcy8
@@ -456,9 +456,9 @@ dashboards-empty/messages.ready/responds.observed:
   linted: dl2j3j
   text: 它的 Pod 算作就绪，但存储没有响应
 dashboards-empty/messages.ready/responds.happened:
-  source: p02agw
-  linted: bboz7q
-  text: Pod 被判为就绪，存储却没有响应。
+  source: 3yvkcd
+  linted: 5mynd2
+  text: Pod 被判为就绪，`metrics` 却没有响应。
 dashboards-empty/messages.ready/responds.next:
   source: kccs68
   linted: nib1be
@@ -472,9 +472,9 @@ dashboards-empty/messages.data.observed:
   linted: f70fwo
   text: 有文件不见了
 dashboards-empty/messages.data.happened:
-  source: g1wffv
-  linted: 5tdk7s
-  text: 存储的预写日志不再完好。
+  source: 6l1gae
+  linted: s0x0da
+  text: '`metrics` 的预写日志不再完好。'
 dashboards-empty/messages.data.next:
   source: a7cwp1
   linted: 59wmq9
@@ -488,9 +488,9 @@ dashboards-empty/messages.data/mount.observed:
   linted: fe6cid
   text: 镜像或挂载改动了
 dashboards-empty/messages.data/mount.happened:
-  source: 76q7vr
-  linted: 6elp01
-  text: 存储的镜像变了，或者 `/data` 挂载的不再是整个 PVC `metrics`。
+  source: euo6rj
+  linted: 9k2lhr
+  text: '`metrics` 的镜像变了，或者 `/data` 挂载的不再是它的整个 PVC。'
 dashboards-empty/messages.data/mount.next:
   source: xcajxt
   linted: 96phbo
@@ -504,9 +504,9 @@ dashboards-empty/messages.watched.observed:
   linted: y7xnzu
   text: 它仍然卡着
 dashboards-empty/messages.watched.happened:
-  source: vb7a0z
-  linted: 9oui10
-  text: 存储卡死后，过了两分钟也没有重启。
+  source: mazz0c
+  linted: xedt46
+  text: 测试让 `metrics` 卡死后，过了两分钟也没有重启。
 dashboards-empty/messages.watched.next:
   source: 32z00q
   linted: s8t29u
@@ -722,9 +722,9 @@ readings-day-before/task:
 
     检查会在你的集群的副本中提交 `pilot.yaml`。你也可以自己试，之后再重新开始。
 readings-day-before/steps.undisturbed:
-  source: fxjz89
-  linted: ia15x6
-  text: 明天，另一个团队会提交 `pilot.yaml`。让四个 `recorder` Pod 始终就绪，同时让试点项目运行两个 Pod；可以新建对象、修改 PriorityClass，但不能动这两个团队的工作负载。
+  source: mvg61n
+  linted: fxs8x1
+  text: 明天，另一个团队会用 `pilot.yaml` 部署 `forecast`。让四个 `recorder` Pod 保持就绪，并让对方运行两个 Pod；可以添加对象、修改 PriorityClass，但不能改动双方的工作负载。
 readings-day-before/checks.undisturbed.title:
   source: 6i2xqa
   linted: 60nmn3
@@ -899,9 +899,12 @@ shop-day-before/task:
 
     `kubectl top pods -n kube-system` 能看到 CoreDNS 今天的用量，storefront 启动时会把设置写入日志。要演练，就把 `reviews` 缩容到零，之后再重新开始。
 shop-day-before/steps.pages, dns:
-  source: jquwno
-  linted: 6caot9
-  text: 明天，`reviews` 会失去所有 Pod。只修改 Deployment `storefront`，让页面全部正常、CoreDNS 保持就绪；它的镜像、副本数、DNS 服务器和调用的域名都不能变。
+  source: d2cddj
+  linted: pgiiq7
+  text: |-
+    明天，`reviews` 会失去所有 Pod。只修改 Deployment `storefront`，让页面全部正常、CoreDNS 保持就绪；它的镜像、副本数、DNS 服务器和调用的域名都不能变。
+
+    `kubectl logs deployment/storefront | head -3`
 shop-day-before/checks.pages.title:
   source: raplhp
   linted: fn2mhz
@@ -1063,9 +1066,9 @@ shop-down/messages.pages.happened:
   linted: 4ctnuq
   text: 顾客仍会遇到错误：{found}。
 shop-down/messages.pages.next:
-  source: 1ej75l
-  linted: jzeew9
-  text: 顺着 storefront 日志里的错误查下去。那个组件为什么每次启动后又会出故障？
+  source: q7pe65
+  linted: d4g1ly
+  text: 查看 `kubectl logs deployment/storefront`，顺着错误找到出故障的组件。
 shop-down/messages.platform.expected:
   source: y1v5b8
   linted: 885ybi
@@ -1150,9 +1153,12 @@ sign-in-day-before/task:
 
     以前有人为此安装了 Deployment `fencer`，但从未测试过。要演练，就执行 `ssh NODE sudo poweroff -f`，之后再重新开始。
 sign-in-day-before/steps.serves, one-writer:
-  source: co0ora
-  linted: brd7fc
-  text: 今晚，`accounts` 所在的节点会断电，而为此安装的 Deployment `fencer` 从没测试过。让 `accounts` 在三分钟内自行恢复，仍用原来的磁盘，且只能有一个写入者。
+  source: bqkk0v
+  linted: rb86bk
+  text: |-
+    今晚，`accounts` 所在的节点会断电，而为此安装的 Deployment `fencer` 从没测试过。让 `accounts` 在三分钟内自行恢复，仍用原来的磁盘，且只能有一个写入者。
+
+    `kubectl logs deployment/fencer`
 sign-in-day-before/checks.serves.title:
   source: cesy75
   linted: m9cm8e
@@ -1178,9 +1184,9 @@ sign-in-day-before/messages.serves.happened:
   linted: 6cwyvz
   text: 断电三分钟后，仍然没有人能登录。
 sign-in-day-before/messages.serves.next:
-  source: 8lf0sg
-  linted: i3r1hs
-  text: 用 `ssh NODE sudo poweroff -f` 演练，观察 `fencer` 做了什么。之后重新开始。
+  source: o41qc2
+  linted: t8b6b5
+  text: 查看 `fencer` 的日志和 `kubectl get pods -o wide`。它关注哪些节点？它自己能幸免吗？
 sign-in-day-before/messages.serves/unschedulable.expected:
   source: 8ubdee
   linted: p635t2
@@ -1296,9 +1302,9 @@ sign-in-down/messages.serves.happened:
   linted: lk5rnk
   text: 一分钟后，`accounts` 仍没有就绪的 Pod。
 sign-in-down/messages.serves.next:
-  source: xjgx2c
-  linted: 7j251z
-  text: 看看新 Pod 的事件。即使强制删除了旧 Pod，Kubernetes 也要等六分钟：有什么是你知道而它不知道的？
+  source: 5x6pmu
+  linted: roaagz
+  text: 查看新 Pod 的事件和 `provider.txt`。有什么是你知道而 Kubernetes 不知道的？
 sign-in-down/messages.data.expected:
   source: inx0yp
   linted: 6fg9wk

@@ -15,9 +15,12 @@ killed-without-a-limit/steps.running:
 
     `kubectl get pods`
 killed-without-a-limit/steps.tight:
-  source: xv9g50
-  linted: t621wu
-  text: 内存很贵。等 `pricing` 运行半分钟后测量实际用量，最多允许它使用该值的 1.5 倍。
+  source: 5ctivh
+  linted: diqrg9
+  text: |-
+    内存很贵。测量 `pricing` 的实际用量，最多允许它使用该值的 1.5 倍。
+
+    `sleep 30; kubectl top pods`
 killed-without-a-limit/steps.guaranteed:
   source: qd0dx4
   linted: dedz1a

@@ -1175,9 +1175,9 @@ score-table/task:
 
     点击“提交配置”，在“**调度器**”视图中（在页面的 ⋯ 菜单中显示集群工具）查看得分。
 score-table/steps.fit-a:
-  source: phce0q
-  linted: 6v0hd9
-  text: '`web` 请求 1 个 CPU 和 2048 MiB，为它给节点打分。`node-a` 有 4 个 CPU 和 8092 MiB，其中已请求 1 个 CPU 和 1024 MiB。'
+  source: xz5792
+  linted: jd7sks
+  text: 加上 `web` 的 1 个 CPU 和 2048 MiB 后，`NodeResourcesFit` 取 CPU 和内存剩余百分比的平均值。`node-a` 可分配 4 个 CPU 和 8092 MiB，其中已请求 1 个 CPU 和 1024 MiB。
 score-table/steps.fit-b:
   source: pkxuez
   linted: 7jsqcn
@@ -1187,9 +1187,9 @@ score-table/steps.fit-c:
   linted: 5bf0mu
   text: '`node-c` 的 4 个 CPU 和 8092 MiB 全部空闲。`web` 请求 1 个 CPU 和 2048 MiB。'
 score-table/steps.taint-a:
-  source: bbu1ap
-  linted: ybygi8
-  text: 插件 `TaintToleration` 的权重是 3，`node-a` 没有污点。
+  source: hfd4cz
+  linted: xfpmpl
+  text: 插件 `TaintToleration` 的分数从 0 到 100，权重是 3。`node-a` 没有污点。
 score-table/steps.taint-c:
   source: jysvn4
   linted: qsp3mi
@@ -1206,9 +1206,9 @@ score-table/steps.winner:
 
     `cat nodes.txt`
 score-table/steps.prefers-c:
-  source: dio4nz
-  linted: on7cvf
-  text: '`web` 在固态硬盘上更快。只修改调度规则，让它即使在其他节点更空闲时，也选择带 `disk=ssd` 的节点，再点击“**提交配置**”。'
+  source: ulgs61
+  linted: u1f4ce
+  text: '`web` 在固态硬盘上更快。只修改 `web.yaml` 的调度规则，让它优先选择带 `disk=ssd` 的节点，即使那里又来了别的 Pod，再点击“**提交配置**”。'
 score-table/steps.not-chained:
   source: w2dn0r
   linted: 7nrbt4
@@ -1498,9 +1498,9 @@ score-table/messages.prefers-c.expected:
   linted: 1qnr63
   text: node-c
 score-table/messages.prefers-c.happened:
-  source: oisfbb
-  linted: c0g4m6
-  text: '`web` 没有调度到带 SSD 的节点。'
+  source: mkiarq
+  linted: sc7fwl
+  text: 测试往 `node-c` 上加了别的 Pod 后，`web` 没有调度到那里。
 score-table/messages.prefers-c.next:
   source: jndahd
   linted: mvftim
@@ -1510,9 +1510,9 @@ score-table/messages.prefers-c/no-toleration.expected:
   linted: 1qnr63
   text: node-c
 score-table/messages.prefers-c/no-toleration.happened:
-  source: oisfbb
-  linted: c0g4m6
-  text: '`web` 没有调度到带 SSD 的节点。'
+  source: mkiarq
+  linted: sc7fwl
+  text: 测试往 `node-c` 上加了别的 Pod 后，`web` 没有调度到那里。
 score-table/messages.prefers-c/no-toleration.next:
   source: etkggz
   linted: b1ouz8
@@ -1522,9 +1522,9 @@ score-table/messages.prefers-c/no-preference.expected:
   linted: n7l8ng
   text: 即使其他节点更空，也选择 node-c
 score-table/messages.prefers-c/no-preference.happened:
-  source: oisfbb
-  linted: c0g4m6
-  text: '`web` 没有调度到带 SSD 的节点。'
+  source: mkiarq
+  linted: sc7fwl
+  text: 测试往 `node-c` 上加了别的 Pod 后，`web` 没有调度到那里。
 score-table/messages.prefers-c/no-preference.next:
   source: jzfrj4
   linted: ztamvn

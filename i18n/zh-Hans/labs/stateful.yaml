@@ -652,9 +652,9 @@ one-at-a-time/checks.runs.title:
   linted: 4q7bbp
   text: db-0 已就绪
 one-at-a-time/checks.runs.proves:
-  source: r44ivi
-  linted: yqbo34
-  text: 旧 Pod 消失后，StatefulSet 就能复用它的名称。
+  source: awakas
+  linted: 5t3p5j
+  text: kubelet 停止后无法确认删除，所以 StatefulSet 无法复用这个名字。
 one-at-a-time/checks.one-writer.title:
   source: mnpyke
   linted: c1uz08

@@ -272,9 +272,9 @@ write-a-class/task:
 
     StorageClass 的大部分字段都不能修改，所以点击“**提交配置**”会重建 StorageClass、PVC 和 Pod。用 `kubectl get pods,pvc,pv` 检查结果。
 write-a-class/steps.runs:
-  source: fmpt3j
-  linted: negwdl
-  text: StorageClass `durable` 是从别的集群复制来的。修改 `class.yaml` 并点击“**提交配置**”，让 Pod `ledger` 带着卷在 `worker-2` 上运行。
+  source: myc4gm
+  linted: 5b007m
+  text: Pod `ledger` 处于 `Pending`。查明原因，修改 `class.yaml` 并点击“**提交配置**”，让它带着卷在 `worker-2` 上运行。
 write-a-class/steps.grows:
   source: zwmwl9
   linted: juhyga
@@ -324,9 +324,9 @@ write-a-class/messages.runs.happened:
   linted: moseyu
   text: PVC 有卷了，但 Pod 没有运行。
 write-a-class/messages.runs.next:
-  source: rem9pn
-  linted: hnhisi
-  text: 查看 Pod 的事件，以及 `kubectl describe pv` 中的 `Node Affinity`。卷所在的节点是什么时候选定的？
+  source: mt2lg6
+  linted: mtw8am
+  text: 查看 Pod 的事件和 `kubectl describe pv`。
 write-a-class/messages.grows.expected:
   source: 7s782g
   linted: u89dqi

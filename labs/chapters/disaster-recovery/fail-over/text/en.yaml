@@ -5,7 +5,7 @@ steps:
 
     `kubectl exec db -- redis-cli set drill done`
   switched: |-
-    `guestbook.example` still points to city A. Use this cluster's ExternalDNS to bring visitors here.
+    `guestbook.example` still points to city A. Bring visitors here with the Service annotation `external-dns.alpha.kubernetes.io/hostname`.
 
     `curl -m 2 'guestbook.example/guestbook.php?cmd=get'`
 checks:
@@ -33,7 +33,7 @@ messages:
   promoted:
     expected: a write succeeds
     happened: A write to the database failed.
-    next: Read `standby.yaml`. Whom does `db` follow, and does `redis-leader` still lead to it?
+    next: "`standby.yaml` makes `db` a read-only replica. The Redis command `replicaof no one` ends that, and `redis-leader` must still lead to it."
   promoted/role:
     expected: the role `master`
     happened: "`db` accepts writes, but is still a replica."

@@ -2,17 +2,11 @@ terms:
   - { term: member, chinese: 成员 }
   - { term: majority (quorum), chinese: 多数派 }
 steps:
-  spare: |-
-    etcd runs on three machines. A colleague began to add a fourth, which no longer exists.
-
-    `etcdctl member list -w table`
-  writes: |-
-    `etcd-2` will be switched off tonight. Use `etcdctl` so that the cluster will still accept writes, keeping `etcd-1`, `etcd-2` and `etcd-3` as members.
-
-    `etcdctl member list -w table`
+  writes: etcd runs on three machines, yet writes time out whenever `etcd-2` is off. Find out why with `etcdctl` and repair it, keeping all three as members.
+  spare: The list had four members, of which three were running.
 predictions:
   spare:
-    ask: Before you change anything, how many of the running members can fail while writes continue?
+    ask: Before the repair, how many of the running members could fail while writes continued?
 checks:
   spare:
     title: "Prediction: the failures that etcd tolerates"
@@ -27,16 +21,16 @@ messages:
   spare:
     expected: "{expected}"
     observed: you answered {answered}
-    next: Count the rows of `etcdctl member list -w table`, work out the quorum, and compare it with the members that have started.
+    next: Work out the quorum of the original list, and compare it with the members that had started.
   spare/one:
     expected: "{expected}"
     observed: you answered {answered}
-    next: The quorum is more than half of all listed members, running or not. Read the STATUS column of `etcdctl member list -w table`.
+    next: The quorum is more than half of all listed members, running or not.
   writes:
     expected: kubectl creates a ConfigMap while etcd-2 is off
     observed: the write failed
     happened: In a test with `etcd-2` switched off, a write failed.
-    next: Run `etcdctl member list -w table`. How many members does a write need, and how many will be running?
+    next: Run `etcdctl member list`. How many members does a write need?
   members:
     expected: etcd-1, etcd-2 and etcd-3 in the list of members
     observed: one of them was removed

@@ -5,7 +5,7 @@ terms:
 steps:
   later: A script deleted the application `shop`. You are about to restore an etcd snapshot from before that.
   serving, restored, revision: |-
-    A script deleted the Deployment `shop` and ConfigMap `prices`. On `control-plane`, where etcd is a static Pod, restore the newest snapshot with both, bumping the revision by a billion, and get `shop` ready again.
+    A script deleted the Deployment `shop` and ConfigMap `prices`. On `control-plane`, stop the static Pods of etcd and the API server, restore the newest snapshot with both objects (`etcdutl`, `--bump-revision=1000000000`), and start them again.
 
     `ssh control-plane ls /backups`
 predictions:

@@ -1,6 +1,6 @@
 steps:
   node: |-
-    Files on both machines were edited last night, and now `worker-1` is `NotReady`. Log in with `ssh`, and correct the mistake where it was made.
+    `worker-1` has been `NotReady` since last night's maintenance. Log in with `ssh`, and correct the mistake where it was made.
 
     `kubectl get nodes,pods`
   scheduler, shop: "`worker-1` is back, but the Pod of `shop` stays `Pending` without a single event. Get it running by correcting the second mistake where it was made."
@@ -16,10 +16,10 @@ messages:
   node:
     expected: worker-1 is Ready
     happened: "`worker-1` is not ready for Pods."
-    next: On worker-1, run `systemctl status kubelet` and `journalctl -u kubelet -n 10`.
+    next: On worker-1, read `journalctl -u kubelet -n 10`. The kubelet on control-plane works, so compare their settings.
   scheduler:
     expected: no failing Pod in the control plane
-    happened: A part of the control plane is not running.
+    happened: New Pods are still not assigned to a node.
     next: Run `kubectl get pods -n kube-system`, and read the log of the Pod that is failing.
   shop:
     expected: 1 ready Pod of shop

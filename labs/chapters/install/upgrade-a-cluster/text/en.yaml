@@ -1,6 +1,6 @@
 steps:
   column: You are about to upgrade `control-plane` and `worker-1` from 1.35.6 to 1.36.2.
-  control-plane: Log in with `ssh control-plane`, and upgrade the control plane from 1.35.6 to 1.36.2 with kubeadm. Leave the kubelets for later.
+  control-plane: Log in with `ssh control-plane`, point apt at the `v1.36` repository, and install kubeadm 1.36.2. Upgrade the control plane with it, leaving the kubelets for later.
   kubelets, drained: Now upgrade the kubelets of `control-plane` and `worker-1` to 1.36.2, including their configuration. Drain each node while you replace its kubelet, and then put it back into service.
 predictions:
   column:
@@ -25,7 +25,7 @@ messages:
   control-plane:
     expected: the server version v1.36.2
     happened: The API server does not report version 1.36.2.
-    next: On control-plane, run `kubeadm version` and `kubeadm upgrade plan`.
+    next: If `kubeadm version` is still old, check `/etc/apt/sources.list.d` and `apt-mark showhold`. Then run `kubeadm upgrade plan`.
   control-plane/recorded:
     expected: an upgrade that kubeadm has completed
     happened: The API server is new, but kubeadm has recorded no completed upgrade.
@@ -38,7 +38,7 @@ messages:
     expected: kubeadm has updated the kubelet's configuration on worker-1
     observed: the new version of kubeadm has not run there
     happened: The kubelet of `worker-1` is new, but its configuration was not upgraded.
-    next: On worker-1, use the form of `kubeadm upgrade` that the chapter gives for the other nodes.
+    next: On worker-1, run `kubeadm upgrade node`.
   drained:
     expected: each kubelet restarts while its node is drained
     observed: that did not happen on {found}

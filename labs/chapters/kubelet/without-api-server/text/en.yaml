@@ -85,7 +85,7 @@ messages:
   mirror-deleted:
     expected: legacy does not run
     observed: it is still running
-    happened: Despite `kubectl delete`, `web` is not the only static Pod.
+    happened: "`kubectl delete` removed only the mirror Pod, which does not stop a static Pod."
     next: Compare the age of legacy in `kubectl get pods` and in `ssh worker-1 crictl ps`. What did you delete?
   alone/other-pod:
     expected: the static Pod web, with the image from web.yaml

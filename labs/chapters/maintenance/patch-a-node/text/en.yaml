@@ -1,9 +1,9 @@
 steps:
   drained: "`worker-1` needs a reboot, so drain it first. The cache's files are disposable, and the Pod `report` has its manifest in `report.yaml`."
   rebooted: |-
-    Once only the agent is left on the cordoned node, reboot it with `ssh worker-1 reboot`.
+    Once only `agent` is left on the cordoned node, reboot it.
 
-    `kubectl get pods -o wide`
+    `ssh worker-1 reboot`
   service: "`worker-1` has its new kernel. Put it back into service, so that both nodes accept Pods."
   running: Did everything survive the drain? Get `web`, `cache` and `report` all running.
 checks:

@@ -19,11 +19,11 @@ messages:
   even:
     expected: one Pod on each node
     happened: "The replicas ended up here: {found}."
-    next: Follow the rollout with `kubectl get pods -o wide -w`. Which Pods did the scheduler count when it placed the new ones?
+    next: The scheduler also counted the old Pods. Which label tells revisions apart, and could go in `matchLabelKeys`?
   drain:
     expected: 3/3 replicas after a drain
     happened: After `worker-2` was drained, `web` did not return to three ready replicas.
-    next: Drain `worker-2` and describe the Pod that stays `Pending`. Then uncordon the node.
+    next: The cordoned node still counts, with zero Pods. Look up the constraint's `nodeTaintsPolicy`.
 hints:
   - Start with the constraint's selector. Then apply the file, and see where the new Pods go while the old ones are still on `worker-1`.
   - The constraint should count only the Pods of the new revision, and should not count a cordoned node as an empty one.

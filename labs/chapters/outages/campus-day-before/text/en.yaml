@@ -12,8 +12,8 @@ checks:
 messages:
   survives:
     expected: an active namespace `prod` with a ready site
-    happened: After Robin's command, `prod` was no longer an active namespace with a ready site.
-    next: The request itself must be refused. After a warning it goes ahead, and a finalizer keeps only the empty Namespace object.
+    happened: In a test, the site in `prod` did not survive Robin's command.
+    next: A ValidatingAdmissionPolicy can refuse the request, if its binding says `Deny`. A finalizer keeps only the empty Namespace object.
   releases:
     expected: Robin can change the site's image
     happened: Robin could not release a new image of the site.

@@ -18,8 +18,8 @@ checks:
 messages:
   serves:
     expected: a ready Deployment `campus` and its Service
-    happened: "The site is not back as it was: {found}."
-    next: Run `kubectl apply -f prod.yaml`. If it warns you, what is the namespace waiting for?
+    happened: The site `campus` is still down.
+    next: Read the status of the namespace `prod`, and the YAML of any Pod that is left in it.
   serves/forced:
     expected: a ready Deployment `campus` and its Service
     observed: the namespace is new, but the site has no Pod

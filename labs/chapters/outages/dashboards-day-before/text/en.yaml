@@ -16,36 +16,36 @@ checks:
 messages:
   ready:
     expected: 1 ready Pod
-    happened: The store was not back 150 seconds after its restart.
+    happened: In a test of tomorrow's restart, `metrics` was not ready after 150 seconds.
     next: More patience would not shorten the log's replay. What holds it back?
   reserve:
     expected: 1 ready Pod
-    happened: With 5120 MiB of log, the store was not ready after five minutes.
+    happened: With 5120 MiB of log, `metrics` was not ready after five minutes.
     next: Compare the replay of 5120 MiB with what the startup probe allows.
   ready/changed:
     expected: the store runs with the colleague's setting
     observed: the change never reached its Pod
-    happened: Tomorrow's change of a setting never reached the store's Pod.
+    happened: Tomorrow's change of a setting never reached the Pod of `metrics`.
     next: Holding back every restart only postpones this one. Let the Deployment roll out.
   ready/responds:
     expected: the store responds to requests
     observed: its Pod counts as ready, but the store does not respond
-    happened: The Pod counts as ready, but the store does not respond.
+    happened: The Pod counts as ready, but `metrics` does not respond.
     next: Without probes, a Pod is ready as soon as its container runs. Keep them, and give the start more time.
   data:
     expected: every file of the store is still there
     observed: files are missing
-    happened: The store's write-ahead log is no longer intact.
+    happened: The write-ahead log of `metrics` is no longer intact.
     next: Undo that command, or start over, because the latest measurements exist nowhere else.
   data/mount:
     expected: the same image, with the whole claim `metrics` at `/data`
     observed: the image or the mount was changed
-    happened: The store no longer runs its image with the whole claim `metrics` at `/data`.
+    happened: "`metrics` no longer runs its image with its whole claim at `/data`."
     next: Undo that change. Without its files, the store has nothing to show.
   watched:
     expected: a restart within two minutes after the store stops responding
     observed: it still hangs
-    happened: When the store hung, two minutes passed without a restart.
+    happened: When a test made `metrics` hang, two minutes passed without a restart.
     next: Only the start needs more time. Which probe is in charge of it?
 story:
   grows: The write-ahead log grows to 2560 MiB.

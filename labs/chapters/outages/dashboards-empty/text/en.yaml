@@ -1,6 +1,6 @@
 steps:
   ready: |-
-    Every dashboard has said “No data” since one variable of the Deployment `metrics` changed. Get it ready within five minutes, keeping its image and measurements; a later hang must still restart it within two.
+    Every dashboard has said “No data” since one variable of the Deployment `metrics` changed. Get it ready within five minutes, keeping its image, its data and its ability to recover from a hang.
 
     `kubectl get pods`
 checks:
@@ -12,27 +12,27 @@ checks:
 messages:
   ready:
     expected: 1 ready Pod
-    happened: Five minutes later, the store is still not back.
-    next: Find out who ends the container, and what it is doing at that moment. Is the new setting really involved?
+    happened: In a test, `metrics` was still not ready five minutes later.
+    next: Read `kubectl describe pods` and `kubectl logs deployment/metrics --previous`. What ends the container, and what is it doing then?
   ready/responds:
     expected: the store responds to requests
     observed: its Pod counts as ready, but the store does not respond
-    happened: The Pod counts as ready, but the store does not respond.
+    happened: The Pod counts as ready, but `metrics` does not respond.
     next: Without probes, a Pod is ready as soon as its container runs. Keep them, and give the start more time.
   data:
     expected: every file of the store is still there
     observed: files are missing
-    happened: The store's write-ahead log is no longer intact.
+    happened: The write-ahead log of `metrics` is no longer intact.
     next: Undo that command, or start over, because the latest measurements exist nowhere else.
   data/mount:
     expected: the same image, with the whole claim `metrics` at `/data`
     observed: the image or the mount was changed
-    happened: The store no longer runs its image with the whole claim `metrics` at `/data`.
+    happened: "`metrics` no longer runs its image with its whole claim at `/data`."
     next: Undo that change. Without its files, the store has nothing to show.
   watched:
     expected: a restart within two minutes after the store stops responding
     observed: it still hangs
-    happened: When the store hung, two minutes passed without a restart.
+    happened: When a test made `metrics` hang, two minutes passed without a restart.
     next: Undo that change, and find out when and why the container is ended.
 hints:
   - "`kubectl describe pod -l app=metrics` says why the container restarts, and its log says what it was busy with."

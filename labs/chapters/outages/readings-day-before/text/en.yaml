@@ -1,5 +1,5 @@
 steps:
-  undisturbed: Tomorrow, another team applies `pilot.yaml`. Keep all four `recorder` Pods ready, and let two of the pilot's run; you may add objects and change PriorityClasses, but not touch either team's workload.
+  undisturbed: Tomorrow, another team deploys `forecast` from `pilot.yaml`. Keep all four `recorder` Pods ready, and let two of theirs run; you may add objects and change PriorityClasses, but neither workload.
 checks:
   undisturbed:
     title: Four recorders stay ready when the pilot arrives

@@ -1,5 +1,8 @@
 steps:
-  pages, dns: Tomorrow, `reviews` loses its Pods. Change only the Deployment `storefront`, so that no page fails and CoreDNS stays ready; keep its image, replicas, DNS server and the names that it calls.
+  pages, dns: |-
+    Tomorrow, `reviews` loses its Pods. Change only the Deployment `storefront`, so that no page fails and CoreDNS stays ready; keep its image, replicas, DNS server and the names that it calls.
+
+    `kubectl logs deployment/storefront | head -3`
 checks:
   pages:
     title: Every page is served while `reviews` is away

@@ -13,7 +13,7 @@ messages:
   pages:
     expected: at most 8 failed requests in 40 seconds
     happened: "Customers still get errors: {found}."
-    next: Follow the error in the storefront's log. Why does that component fail again after every start?
+    next: Read `kubectl logs deployment/storefront`, and follow its error to the component that fails.
   platform:
     expected: all Pods in `kube-system` are ready
     observed: some are missing or not ready

@@ -1,5 +1,8 @@
 steps:
-  serves, one-writer: Tonight, the node of `accounts` loses power, and the Deployment `fencer`, installed for this, has never been tested. Make `accounts` recover unaided within three minutes, with its disk and only one possible writer.
+  serves, one-writer: |-
+    Tonight, the node of `accounts` loses power, and the Deployment `fencer`, installed for this, has never been tested. Make `accounts` recover unaided within three minutes, with its disk and only one possible writer.
+
+    `kubectl logs deployment/fencer`
 checks:
   serves:
     title: Sign-in is back three minutes after its node fails
@@ -10,7 +13,7 @@ messages:
   serves:
     expected: 1 ready Pod of `accounts`
     happened: Three minutes after the power failed, still nobody could sign in.
-    next: Rehearse with `ssh NODE sudo poweroff -f`, and watch what `fencer` does. Start over afterward.
+    next: Read the log of `fencer`, and `kubectl get pods -o wide`. Which nodes does it watch, and would it survive?
   serves/unschedulable:
     expected: 1 ready Pod of `accounts`
     observed: the failed node is out of service, but the new Pod has no node

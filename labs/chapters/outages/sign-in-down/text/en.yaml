@@ -13,7 +13,7 @@ messages:
   serves:
     expected: 1 ready Pod of `accounts`
     happened: A minute later, `accounts` still has no ready Pod.
-    next: "Read the new Pod's Events. Even after a forced deletion, Kubernetes waits six minutes: what do you know that it does not?"
+    next: Read the new Pod's events, and `provider.txt`. What do you know that Kubernetes does not?
   data:
     expected: the claim `accounts` mounted at `/data`
     observed: it is not mounted there

@@ -3,7 +3,10 @@ steps:
     `pricing` is killed as it starts, although the node has free memory and `pricing.yaml` sets no limit. Keep it running without changing the application or other objects, and press **Apply**.
 
     `kubectl get pods`
-  tight: Memory is expensive. Measure what `pricing` uses once it has run for half a minute, and allow it at most 1.5 times that.
+  tight: |-
+    Memory is expensive. Measure what `pricing` uses, and allow it at most 1.5 times that.
+
+    `sleep 30; kubectl top pods`
   guaranteed: Every sale depends on `pricing`. Give its Pod the QoS class `Guaranteed`, with at most 1.5 times the memory that it uses.
 checks:
   running:

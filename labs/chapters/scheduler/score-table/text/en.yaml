@@ -3,17 +3,17 @@ terms:
   - { term: allocatable, chinese: 可分配资源 }
   - { term: affinity, chinese: 亲和性 }
 steps:
-  fit-a: Score the nodes for `web`, which requests 1 CPU and 2048 MiB. Of the 4 CPUs and 8092 MiB on `node-a`, 1 CPU and 1024 MiB are already requested.
+  fit-a: "`NodeResourcesFit` averages the percentages of CPU and memory left once `web` adds its 1 CPU and 2048 MiB. Of the allocatable 4 CPUs and 8092 MiB on `node-a`, 1 CPU and 1024 MiB are already requested."
   fit-b: Of the 4 CPUs and 8092 MiB on `node-b`, 2 CPUs and 4096 MiB are already requested. `web` requests 1 CPU and 2048 MiB.
   fit-c: All 4 CPUs and 8092 MiB on `node-c` are free. `web` requests 1 CPU and 2048 MiB.
-  taint-a: The plugin `TaintToleration` has the weight 3, and `node-a` has no taints.
+  taint-a: The plugin `TaintToleration` scores from 0 to 100, with the weight 3. `node-a` has no taints.
   taint-c: Only `node-c` has a `PreferNoSchedule` taint, and `web` does not tolerate it. The weight is still 3.
   scored: The fourth node, `node-d`, is empty and has the taint `gpu:NoSchedule`.
   winner: |-
     Only `NodeResourcesFit` (weight 1) and `TaintToleration` (weight 3) make a difference here.
 
     `cat nodes.txt`
-  prefers-c: "`web` is faster on a solid-state disk. Change only its scheduling rules, so that it goes to whichever node has `disk=ssd` even when others are emptier, and press **Apply**."
+  prefers-c: "`web` is faster on a solid-state disk. Change only the scheduling rules in `web.yaml`, so that it prefers whichever node has `disk=ssd` even after other Pods arrive there, and press **Apply**."
   not-chained: The SSD node will not always be available. While it is cordoned, let `web` use either of `node-a` and `node-b`, and no other node.
 predictions:
   fit-a:
@@ -145,17 +145,17 @@ messages:
   prefers-c:
     expected: node-c
     observed: "{nodes}"
-    happened: "`web` did not go to the node with the SSD."
+    happened: After a test added other Pods to `node-c`, `web` did not go there.
     next: Compare your rules with the label and taint in `kubectl describe node node-c`.
   prefers-c/no-toleration:
     expected: node-c
     observed: "{nodes}"
-    happened: "`web` did not go to the node with the SSD."
+    happened: After a test added other Pods to `node-c`, `web` did not go there.
     next: Read `kubectl describe node node-c`. What costs it more points than a preference can give?
   prefers-c/no-preference:
     expected: node-c, although others are emptier
     observed: "{nodes}"
-    happened: "`web` did not go to the node with the SSD."
+    happened: After a test added other Pods to `node-c`, `web` did not go there.
     next: Which kind of rule would give a node points for its disk?
   same-web:
     expected: "Deployment web: 1 replica, its image, cpu 1, memory 2Gi"

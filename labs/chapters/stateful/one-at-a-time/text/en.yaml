@@ -39,7 +39,7 @@ checks:
     proves: Force deletion removes the API object without stopping the process.
   runs:
     title: db-0 is ready
-    proves: Once the old Pod is gone, the StatefulSet can reuse its name.
+    proves: The stopped kubelet could not confirm the deletion, so the StatefulSet could not reuse the name.
   one-writer:
     title: At no time do two database processes run
     proves: Two processes writing to the same files could corrupt the data.

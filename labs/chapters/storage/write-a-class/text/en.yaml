@@ -1,5 +1,5 @@
 steps:
-  runs: The class `durable` was copied from another cluster. Adapt `class.yaml` and press **Apply**, so that the Pod `ledger` runs on `worker-2` with a volume.
+  runs: The Pod `ledger` is `Pending`. Find out why, correct `class.yaml` and press **Apply**, so that it runs on `worker-2` with a volume.
   grows: The ledger will outgrow its 1Gi. Let claims of this class be enlarged later.
   kept: One day, a colleague will delete the claim by mistake. Make sure that its data survives.
 checks:
@@ -18,7 +18,7 @@ messages:
   runs:
     expected: a running Pod
     happened: The claim has a volume, but the Pod is not running.
-    next: Read the Pod's events, and `Node Affinity` in `kubectl describe pv`. When was the volume's node chosen?
+    next: Read the Pod's events, and `kubectl describe pv`.
   grows:
     expected: a capacity of 2Gi after the request was raised
     happened: A test asked for 2Gi, but the claim did not grow.
