@@ -11,8 +11,8 @@ localCalls:
   linted: o7tcm2
   text: 个调用留在本节点
 servingPods:
-  source: 31em6z
-  linted: vpdenb
+  source: qa2tzd
+  linted: 610el6
   text: 个 Pod 在断电后就绪
 placedPods:
   source: 382pv5

@@ -90,10 +90,6 @@ losesPower:
   source: 6g79e1
   linted: 9ys8hx
   text: 即将断电
-automaticTaints:
-  source: tuyjor
-  linted: 1i6841
-  text: 没有手动污点
 noTaint:
   source: z1acaf
   linted: hgrx0s
@@ -127,9 +123,9 @@ strangers:
   linted: xgty2e
   text: 还算上了 {count} 个其他 Pod
 spread:
-  source: fmkoay
-  linted: om1zyo
-  text: 每个节点一个
+  source: 7ka8wj
+  linted: 8re2y9
+  text: 目标：每个节点一个
 noSpread:
   source: x1ljrl
   linted: 98ps49
@@ -366,10 +362,14 @@ learner:
   source: 209zw9
   linted: adhvsq
   text: 没有投票
-offTonight:
-  source: hg2ycm
-  linted: exopbv
-  text: 即将关机
+offInTest:
+  source: tg8fkv
+  linted: 7tqxza
+  text: 测试中关机
+quorum:
+  source: fddlu7
+  linted: eeaovc
+  text: 法定人数
 write:
   source: yy9ql6
   linted: 8fughf
@@ -738,6 +738,10 @@ filter.NodeResourcesFit:
   source: g30zne
   linted: 800j0c
   text: 放不下
+cpusTaken:
+  source: pbhzcl
+  linted: 152sjz
+  text: 已占 {count}/{total} CPU
 wantedNode:
   source: v4xv5f
   linted: 3shzey
@@ -858,10 +862,6 @@ notWrapped:
   source: pjqgcf
   linted: ba03oe
   text: 无
-untested:
-  source: 4a1ikh
-  linted: 67s1kf
-  text: 重启后还在吗？
 podTolerates:
   source: admanq
   linted: hslmz6

@@ -1091,6 +1091,10 @@ heldByFinalizer:
   source: gcokb4
   linted: xel6xh
   text: 被 finalizer 卡住
+kubeletStopped:
+  source: k6wo9k
+  linted: sbhlhf
+  text: '{name} kubelet 停'
 nodeDeleted:
   source: iflw7h
   linted: lgvolj
@@ -1187,6 +1191,10 @@ noSuchClass:
   source: 8xu6m4
   linted: 64nte3
   text: 没有存储类 {name}
+needsNode:
+  source: hal3br
+  linted: prnvlg
+  text: 需要 {node}
 onNode:
   source: 18ywsm
   linted: yj344t

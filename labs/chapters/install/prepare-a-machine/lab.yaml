@@ -13,12 +13,12 @@ picture:
   view: machine
   node: worker-1
   parts:
+    - { label: kubelet v1.36, command: kubelet --version, matches: v1\.36\. }
+    - { label: apt-mark hold, command: apt-mark showhold, matches: "(?s)kubeadm.*kubelet" }
     - { label: swapoff, command: swapon --show, matches: ^$ }
     - { label: br_netfilter, command: sysctl net.bridge.bridge-nf-call-iptables, matches: = 1$ }
     - { label: ip_forward, command: sysctl net.ipv4.ip_forward, matches: = 1$ }
-    - { label: apt-get install 1.36, command: kubelet --version, matches: v1\.36\. }
-    - { label: apt-mark hold, command: apt-mark showhold, matches: "(?s)kubeadm.*kubelet" }
-    - { label: kubelet, command: systemctl is-active kubelet, matches: ^active$ }
+    - { label: kubelet.service, command: systemctl is-active kubelet, matches: ^active$ }
 
 checks:
   - id: packages

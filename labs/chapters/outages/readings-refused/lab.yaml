@@ -62,6 +62,7 @@ picture:
   view: capacity
   apps: [{ name: recorder, ready: 4 }]
   resources: [cpu]
+  diagnosis: true
   rehearsals: [[kubectl delete pods -l app=recorder --wait=false, sleep 25]]
 
 checks:

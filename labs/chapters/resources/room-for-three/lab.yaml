@@ -27,7 +27,12 @@ setUp:
 mayChange: [Deployment default/search]
 durationSeconds: 15
 
-picture: { view: capacity, apps: [{ name: search, ready: 3 }], resources: [cpu, memory], honest: true }
+picture:
+  view: capacity
+  apps: [{ name: search, ready: 3 }]
+  resources: [cpu, memory]
+  honest: true
+  diagnosis: true
 
 checks:
   - id: running

@@ -94,7 +94,8 @@ test("a load balancer's packets are followed to each of its servers", () => {
 
 test("a member that never started counts against the quorum", () => {
   const { live, failed } = filmsOf("quorum", "etcd/no-failure-to-spare", typed());
-  expect(live.states).toMatchObject([{ votes: 3, voters: 4, isWritten: true, needed: undefined }]);
+  expect(live.states).toMatchObject([{ votes: 2, voters: 3, isWritten: false, needed: undefined }]);
+  expect(JSON.stringify(live)).not.toContain("unstarted");
   expect(failed.states).toMatchObject([{ votes: 2, voters: 4, isWritten: false, needed: 3 }]);
 });
 

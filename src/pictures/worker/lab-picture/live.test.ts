@@ -13,7 +13,7 @@ test.each([
   ["kube-proxy/node-local", "NoSchedule"],
   ["outages/sign-in-day-before", "fencer"],
   ["outages/campus-day-before", "admission"],
-  ["resources/killed-without-a-limit", "Burstable"],
+  ["resources/killed-without-a-limit", "LimitRange"],
   ["compromised-pod/enforce-without-an-outage", "debug"],
 ])("in %s, a failed run shows %s only once the learner has seen it", (id, cause) => {
   const lab = labOf(id)!;

@@ -44,6 +44,13 @@ function Scene(frame: Frame<Setup>): ReactNode {
   const { state, width, isFlat, ring } = frame;
   const { node, now, rebooted } = state;
   const { left, right } = layOut(frame);
+  const today = (
+    <>
+      {isFlat ? null : <ApiServerBar width={width} />}
+      <Blocks {...frame} {...left} name={node} stack={now} />
+    </>
+  );
+  if (rebooted === undefined) return today;
   const { y } = centerOf(left.tray);
   const gap = right.tray.x - left.tray.width;
   const [from, to] = horizontal(y, left.tray.width + REBOOT.startGap, right.tray.x - REBOOT.endGap);
@@ -51,7 +58,6 @@ function Scene(frame: Frame<Setup>): ReactNode {
     <>
       {isFlat ? null : (
         <>
-          <ApiServerBar width={width} />
           <Badge kind="restart" x={width / 2} y={y - REBOOT.badgeRise} scale={1.2} color={INK.quiet} />
           <Text x={width / 2} y={y + REBOOT.labelDrop} text="reboot" room={gap} ink={INK.quiet} />
         </>
@@ -60,7 +66,7 @@ function Scene(frame: Frame<Setup>): ReactNode {
         <Wire points={[from, to]} />
         <Arrowhead from={from} to={to} share={1} />
       </g>
-      <Blocks {...frame} {...left} name={node} stack={now} />
+      {today}
       <Blocks {...frame} {...right} name={labClusterText.afterReboot()} stack={rebooted} ring={now.isGood ? ring : 0} />
     </>
   );
@@ -68,26 +74,24 @@ function Scene(frame: Frame<Setup>): ReactNode {
 
 interface BlocksProps extends PlacedMachine, Frame<Setup> {
   readonly name: string;
-  readonly stack: Stack | undefined;
+  readonly stack: Stack;
 }
 
 function Blocks({ tray, interior, blocks, name, stack, isFlat, travel, ring }: BlocksProps): ReactNode {
-  const parts = stack?.parts ?? [];
+  const { parts } = stack;
   const culprit = parts.find(({ isGood }) => !isGood);
   return (
     <>
       <Machine {...tray} name={name} />
-      {stack === undefined ? (
-        <Text {...centerOf(interior)} text={labClusterText.untested()} room={tray.width} ink={INK.quiet} />
-      ) : null}
-      {stack === undefined || isFlat ? null : (
-        <Plug stack={stack} box={interior} ring={culprit === undefined ? ring : 0} />
-      )}
+      {isFlat ? null : <Plug stack={stack} box={interior} ring={culprit === undefined ? ring : 0} />}
       {parts.map((part, index) => {
         const block = blocks[index] ?? interior;
         const isSet = part.isGood && travel >= index / parts.length;
+        // Before the machine joins, only the next part is marked.
+        const isDue = part === culprit || (!part.isGood && stack.state !== undefined);
+        const unsetInk = isDue ? INK.bad : INK.quiet;
         return (
-          <g key={part.label} color={isSet ? INK.cable : INK.bad}>
+          <g key={part.label} color={isSet ? INK.cable : unsetInk}>
             <rect
               {...block}
               rx={4}
@@ -103,7 +107,7 @@ function Blocks({ tray, interior, blocks, name, stack, isFlat, travel, ring }: B
               font="bold"
               ink={isSet ? INK.paper : undefined}
             />
-            {isFlat || isSet ? null : <Warning x={block.x + BLOCK.warningInset} y={centerOf(block).y} />}
+            {isFlat || !isDue ? null : <Warning x={block.x + BLOCK.warningInset} y={centerOf(block).y} />}
             <Ring {...grown(block, BLOCK.ringX, BLOCK.ringY)} share={part === culprit ? ring : 0} />
           </g>
         );
@@ -119,6 +123,7 @@ function Plug({ stack, box, ring }: { readonly stack: Stack; readonly box: Box; 
   const isLinked = stack.state === "ready" && stack.parts.at(-1)?.isGood === true;
   // A node is still listed as Ready for a while after its kubelet has stopped.
   const isStale = stack.state === "ready" && !isLinked;
+  const isDue = stack.state !== undefined || stack.parts.every(({ isGood }) => isGood);
   return (
     <>
       <Wire
@@ -127,7 +132,7 @@ function Plug({ stack, box, ring }: { readonly stack: Stack; readonly box: Box; 
         width={isLinked ? 4 : 2.5}
         isDashed={!isLinked}
       />
-      <ResultBadge x={x} y={y} isGood={isLinked} />
+      {isDue ? <ResultBadge x={x} y={y} isGood={isLinked} /> : null}
       <Text
         x={x + STATE.indent}
         y={y}
@@ -135,7 +140,7 @@ function Plug({ stack, box, ring }: { readonly stack: Stack; readonly box: Box; 
         room={box.width / 2}
         anchor="start"
         font="bold"
-        ink={inkOf(isLinked)}
+        ink={isDue ? inkOf(isLinked) : INK.quiet}
       />
       <Ring
         x={x - STATE.ringLeft}

@@ -34,5 +34,6 @@ export function layOut({ state, width, height, isFlat }: Frame<Setup>): Record<"
   };
   const floor = { x: 0, y: top, width, height: height - top };
   const [left = floor, right = floor] = columnsOf(floor, 2, trayGap);
-  return { left: place(left), right: place(right) };
+  const alone = { ...left, x: (width - left.width) / 2 };
+  return { left: place(state.rebooted === undefined ? alone : left), right: place(right) };
 }

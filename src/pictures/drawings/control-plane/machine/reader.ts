@@ -9,7 +9,7 @@ import { type NodeState, nodesIn } from "../../reading/objects.ts";
 export interface Setup extends Judged {
   readonly node: string;
   readonly now: Stack;
-  /** The learner must remember to test it, so this appears only after a reboot, or in a test run that fails for no other reason. */
+  /** Undefined until the machine has joined or been rebooted. */
   readonly rebooted: Stack | undefined;
 }
 
@@ -20,10 +20,10 @@ export interface Stack extends Judged {
 }
 
 export const machineReader: Reader<"machine", Film<Setup>> = filmReader<"machine", Setup>({
-  stateOf: ({ world, isChecked, hasSeen }, options) => {
+  stateOf: ({ world, hasSeen }, options) => {
     const { node } = options;
     const now = stackOf(world, options);
-    const isTested = (isChecked && now.isGood) || hasSeen([{ command: /\breboot\b/ }]);
+    const isTested = now.state !== undefined || hasSeen([{ command: /\breboot\b/ }]);
     const rebooted = isTested ? stackOf(worldAfter(world, [`ssh ${node} reboot`, "sleep 2"]), options) : undefined;
     return { node, now, rebooted, isGood: now.isGood && rebooted?.isGood !== false };
   },

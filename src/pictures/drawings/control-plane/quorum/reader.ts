@@ -2,16 +2,20 @@
 import { advance, exec, inject, majorityOf, viewFacts, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../../contract.ts";
+import { printed } from "../../reading/clues.ts";
 import { outputOf, worldAfter } from "../../reading/commands.ts";
 import { type Film, filmReader, type Judged, type Look } from "../../reading/film.ts";
+import { type Cover, coverOf } from "../../reading/sight.ts";
 
 export interface Quorum extends Judged {
   readonly members: readonly Member[];
   readonly votes: number;
   readonly voters: number;
-  /** The learner is asked for the failures that etcd tolerates, so this appears only after a check. */
+  /** Undefined while it is for the learner to work out. */
   readonly needed: number | undefined;
   readonly isWritten: boolean;
+  /** Covers the quorum, and the members that have never started. */
+  readonly cover?: Cover | undefined;
 }
 
 export interface Member {
@@ -28,10 +32,28 @@ const STATE_ORDER: readonly Member["state"][] = ["up", "off", "unstarted", "remo
 const RECOVERY_MILLIS = 5000;
 
 export const quorumReader: Reader<"quorum", Film<Quorum>> = filmReader<"quorum", Quorum>({
-  stateOf: quorumOf,
+  stateOf: (look, options) => (options.switchedOff === undefined ? quorumOf : rehearse)(look, options),
   isCostly: true,
   measures: ({ voters }) => [{ kind: "quorum", count: majorityOf(voters), total: voters }],
 });
+
+const LISTING = { command: /\bmember\s+list\b/ };
+
+/** The write is tried on a copy of the cluster, in which the member is already off. */
+function rehearse(look: Look, options: PictureOptions["quorum"]): Quorum {
+  const world = viewFacts
+    .etcd(look.world)
+    .members.filter(({ name, state }) => name === options.switchedOff && state === "running")
+    .reduce(
+      (before, { address }) => advance(inject(before, { kind: "kill", process: address }), { for: RECOVERY_MILLIS }),
+      look.world,
+    );
+  const quorum = quorumOf({ ...look, world }, options);
+  const cover = coverOf(look.hasSeen, "etcdctl member list", [LISTING, printed("unstarted")]);
+  if (cover === undefined || quorum.isGood) return quorum;
+  const members = quorum.members.filter(({ state }) => state !== "unstarted");
+  return { ...quorum, members, voters: members.filter(({ isVoter }) => isVoter).length, needed: undefined, cover };
+}
 
 function quorumOf({ world, hasSeen }: Look, { switchedOff, joining }: PictureOptions["quorum"]): Quorum {
   const running = viewFacts.etcd(world).members;
@@ -62,7 +84,7 @@ function quorumOf({ world, hasSeen }: Look, { switchedOff, joining }: PictureOpt
     members,
     votes: voters.filter(({ state }) => state === "up").length,
     voters: voters.length,
-    needed: !isWritten || hasSeen([{ command: /\bmember list\b/ }]) ? majorityOf(voters.length) : undefined,
+    needed: !isWritten || hasSeen([LISTING]) ? majorityOf(voters.length) : undefined,
     isWritten,
     isGood: isWritten && missing.length === 0 && voters.every(({ state }) => state !== "unstarted"),
   };

@@ -16,7 +16,7 @@ import { layOutCapacity } from "./layout.ts";
 import { isInTrouble, podsOn } from "./pods.ts";
 import { WaitingPods } from "./queue.tsx";
 import type { Capacity, FittedPod } from "./reader.ts";
-import { Shelf } from "./shelf.tsx";
+import { CoveredShelf, Shelf } from "./shelf.tsx";
 import { Stairs } from "./stairs.tsx";
 import { describe } from "./words.ts";
 
@@ -27,6 +27,8 @@ export function Drawing(props: DrawingProps<Film<Capacity>>): ReactNode {
 function Scene(frame: Frame<Capacity>): ReactNode {
   const { state, ring } = frame;
   const { trays, queue, stairs, podsHeight } = layOutCapacity(frame);
+  const isCovered = frame.last.shelfCover !== undefined;
+  const ShownShelf = isCovered ? CoveredShelf : Shelf;
   const waiting = state.pods.filter(({ node }) => node === undefined);
   const shelvesOverflow = state.nodes.length === 1 && waiting.length > 0;
   const stairsShowCause = stairs !== undefined && state.preempted.some(({ app }) => isInTrouble(app, state));
@@ -34,10 +36,10 @@ function Scene(frame: Frame<Capacity>): ReactNode {
     <>
       {trays.map(({ node, box, shelves }) => (
         <g key={node.name}>
-          <Machine {...box} name={node.name} state={node.state} cover={state.cover} />
+          <Machine {...box} name={node.name} state={node.state} cover={isCovered ? undefined : state.cover} />
           <PodRow box={{ ...box, height: podsHeight }} pods={podsOn(node, state)} />
           {shelves.map(({ item, place }) => (
-            <Shelf key={item} box={place} node={node} resource={item} frame={frame} />
+            <ShownShelf key={item} box={place} node={node} resource={item} frame={frame} />
           ))}
         </g>
       ))}

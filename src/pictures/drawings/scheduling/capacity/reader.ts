@@ -38,6 +38,8 @@ export interface Capacity extends Judged {
   /** The learner must measure the use, so its number appears only once uncovered. */
   readonly showsUse: boolean;
   readonly cover?: Cover | undefined;
+  /** Covers the shelves, while the learner must find out why a Pod waits. */
+  readonly shelfCover?: Cover | undefined;
   /** The millicores that all Pods use, once the metrics server knows. */
   readonly usedCpu?: number;
 }
@@ -77,7 +79,7 @@ export const capacityReader: Reader<"capacity", Film<Capacity>> = {
   read: (run, options) => {
     const film = requestsReader.read(run, options).data;
     const last = film.states.at(-1);
-    if (last === undefined || options.honest !== true) return { data: film };
+    if (last === undefined || options.honest !== true || !last.showsUse) return { data: film };
     const table = untilChanged(run, options, () => outputOf(run.world, "kubectl top pods -n default --no-headers"));
     const uses = [...table.matchAll(/^\S+ +(\d+)m/gm)].map(([, milli]) => Number(milli));
     if (uses.length === 0) return { data: film };
@@ -87,6 +89,12 @@ export const capacityReader: Reader<"capacity", Film<Capacity>> = {
 
 const PRIORITY_CLUES = [{ command: /priority|\bpc\b/i }, printed(/priority ?class ?name/i)];
 const USE_CLUES = [{ command: /\btop\b/, shows: [/\dMi/] }];
+const SHELF_CLUES = [
+  printed(/Insufficient|Allocat(?:able|ed)|Preempted/i),
+  printed("Requests"),
+  ...USE_CLUES,
+  ...PRIORITY_CLUES,
+];
 
 function capacityOf(look: Look, options: Options): Capacity {
   const { world, hasSeen } = look;
@@ -97,15 +105,19 @@ function capacityOf(look: Look, options: Options): Capacity {
   const pods = names.flatMap((name, color) => {
     const wanted = apps.find((app) => app.name === name)?.ready ?? 0;
     const app = { name, color, wanted, pods: podsOf(name) };
-    return [...presentPods(world, app, options), ...missingPods(app)];
+    // A rival that only the test run brings is not missing from the learner's cluster.
+    const comesLater = options.priorities === true && !look.isChecked && color > 0 && app.pods.length === 0;
+    return comesLater ? [] : [...presentPods(world, app, options), ...missingPods(app)];
   });
   const classes = classesOf(look, found);
   const hidesClasses = classes.length > 0 && options.priorities !== true;
   const classCover = hidesClasses ? coverOf(hasSeen, "kubectl describe pods -A", PRIORITY_CLUES) : undefined;
   const useCover =
     options.honest === true && found.length > 0 ? coverOf(hasSeen, "kubectl top pods", USE_CLUES) : undefined;
+  const hidesShelves = options.diagnosis === true && pods.some(({ state, isGood }) => state === "pending" && !isGood);
   return {
     resources,
+    shelfCover: hidesShelves ? coverOf(hasSeen, "kubectl describe nodes", SHELF_CLUES) : undefined,
     nodes: sizedNodesIn(world).slice(0, NODES_MAX),
     pods,
     classes: classCover === undefined ? classes : [],

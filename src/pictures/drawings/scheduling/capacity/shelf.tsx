@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { type Box, centerOf } from "../../../views/geometry.ts";
+import { CoverBadge } from "../../kit/covered.tsx";
 import { LINE, widthOf } from "../../kit/fit.ts";
 import { Ring, Tint } from "../../kit/marks.tsx";
 import { Hatch, Pill } from "../../kit/parts.tsx";
@@ -50,6 +51,19 @@ export function Shelf(props: ShelfProps): ReactNode {
       {resource === "cpu" && <CpuUse {...props} {...layout} />}
       <path d={`M${edge.x + edge.width} ${edge.y}v${edge.height}`} stroke={INK.plain} strokeWidth={3.5} />
       {isUnderstated && <Understated {...props} {...layout} />}
+    </>
+  );
+}
+
+export function CoveredShelf(props: ShelfProps): ReactNode {
+  const { box, resource, frame } = props;
+  const { shelf, hasTitle } = layOutShelf(props);
+  const title = hasTitle ? labClusterText[`resource.${resource}`]() : "";
+  return (
+    <>
+      <Text x={box.x} y={box.y + TITLE_Y} text={title} room={box.width} anchor="start" font="bold" />
+      <rect {...shelf} rx={4} fill="none" stroke={INK.edge} strokeDasharray="4 5" />
+      <CoverBadge {...centerOf(shelf)} cover={frame.last.shelfCover} />
     </>
   );
 }

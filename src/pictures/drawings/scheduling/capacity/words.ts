@@ -6,7 +6,8 @@ import { podsOn, totalOf } from "./pods.ts";
 import type { Capacity, PriorityStep, SizedNode } from "./reader.ts";
 
 export function describe(state: Capacity): readonly string[] {
-  const { nodes, pods, resources, classes } = state;
+  const { nodes, pods, classes } = state;
+  const resources = state.shelfCover === undefined ? state.resources : [];
   return [
     ...nodes.flatMap((node) =>
       resources.map((resource) =>

@@ -138,15 +138,11 @@ function tankOf(look: Look, { pod, object }: FoundPod, options: Options): Tank {
   const hasBound = isOwn && isChecked && state === "ready" && headroomPercent !== undefined;
   const limitMax = hasBound ? Math.floor(used * (1 + headroomPercent / 100)) : undefined;
   const limitedBy = limitSourceOf(object, hasSeen);
-  // The class of a Pod that was killed would tell that it has a limit after all.
-  const hidesClass = limitedBy === "hidden" && end !== undefined;
+  const isTight = (limit ?? Infinity) <= (limitMax ?? Infinity);
+  // The class matters only once the Pod runs within its bounds.
+  const hidesClass = end !== undefined || !isTight;
   const qos = qosOf(object, isOwn && !hidesClass ? options.qosClass : undefined, isChecked);
-  const demands = [
-    state === "ready",
-    !covered || used <= request,
-    (limit ?? Infinity) <= (limitMax ?? Infinity),
-    qos.qosClass?.isGood !== false,
-  ];
+  const demands = [state === "ready", !covered || used <= request, isTight, qos.qosClass?.isGood !== false];
   return {
     ...pod,
     ...qos,

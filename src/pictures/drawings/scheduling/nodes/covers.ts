@@ -49,11 +49,12 @@ function coverDrain({ start, hasSeen }: Look, node: NodeMark, pods: readonly Pod
     return isUnexplained ? { ...node, cover: { uncoveredBy: "kubectl get poddisruptionbudgets" } } : node;
   }
   if (!nodesIn(start).some((one) => one.name === name && one.state === state)) return node;
-  const cover = coverOf(hasSeen, "kubectl get nodes", about(name, { command: reading("nodes") }));
+  const clues = [...about(name, { command: reading("nodes") }), printed(/[2-9] node\(s\) were unschedulable/)];
+  const cover = coverOf(hasSeen, "kubectl get nodes", clues);
   return cover === undefined ? node : { ...node, cover, state: state === "cordoned" ? "ready" : state };
 }
 
 export function taintClues(node: string): readonly Clue[] {
   const command = reading("nodes");
-  return [...about(node, { command, shows: [/taints|podCIDR/i] }), { command: allOf(command, "taints") }];
+  return [...about(node, { command, shows: [/taints|podCIDR/i] }), { command: allOf(command, /taint/) }];
 }

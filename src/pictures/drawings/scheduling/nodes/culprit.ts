@@ -23,9 +23,8 @@ function badAmong<Mark extends Judged>(marks: readonly (Mark | undefined)[]): re
   return marks.filter((mark): mark is Mark => mark?.isGood === false);
 }
 
-/** A taint would keep other Pods off a dedicated node, or release the disk of a dead one. */
-export function lacksTaint({ name, role, state, taints }: NodeMark, { pods, disk, knowsTaints }: Placement): boolean {
+/** A taint would keep other Pods off a dedicated node. */
+export function lacksTaint({ name, role, taints }: NodeMark, { pods, knowsTaints }: Placement): boolean {
   const hasIntruder = role === "dedicated" && pods.some((pod) => pod.node === name && pod.isMisplaced);
-  const holdsDisk = state === "off" && disk?.attachedTo?.includes(name) === true;
-  return taints.length === 0 && ((hasIntruder && knowsTaints) || holdsDisk);
+  return taints.length === 0 && hasIntruder && knowsTaints;
 }

@@ -1,6 +1,6 @@
 // From top to bottom: a header, the nodes' trays with their Pods, and up to three strips.
 import { type Box, interpolate } from "../../../views/geometry.ts";
-import { arrange } from "../../kit/arrange.ts";
+import { arrange, inRows } from "../../kit/arrange.ts";
 import { LINE } from "../../kit/fit.ts";
 import { mix } from "../../kit/motion.ts";
 import { NAMEPLATE } from "../../kit/node-tray.tsx";
@@ -58,8 +58,13 @@ export function layOut(state: Placement, frame: Frame<Placement>): NodesLayout {
   const queue = hasQueue ? { ...floor, x: width - QUEUE.width, width: QUEUE.width } : undefined;
   const seatsOn = (node: string | undefined, area: Box): readonly PodSeat[] => {
     const pods = state.pods.filter((pod) => pod.node === node);
-    const seats = seatsIn(area, pods.length, roomAround(pods, state, frame));
-    return arrange(pods, seats).map(({ item, place }) => ({ ...place, pod: item }));
+    const callers = frame.isFlat ? [] : pods.filter(({ name }) => last.calls.some(({ from }) => from === name));
+    const groups = callers.length === 0 ? [pods] : [callers, pods.filter((pod) => !callers.includes(pod))];
+    return inRows(groups, area, 0)
+      .flatMap(({ item: group, place }) =>
+        arrange(group, seatsIn(place, group.length, roomAround(group, state, frame))),
+      )
+      .map(({ item, place }) => ({ ...place, pod: item }));
   };
   const placed = trays.flatMap((tray) => seatsOn(tray.node.name, podAreaOf(tray, frame)));
   const waiting = queue ? seatsOn(undefined, { ...queue, height: queue.height - NAMEPLATE }) : [];

@@ -95,7 +95,10 @@ function nodeMarkOf({ start, world }: Look, node: DrawnNode, options: Options): 
     dedicatedTo,
     taints: (object?.spec?.taints ?? [])
       .filter(({ key }) => !STATE_TAINT.test(key))
-      .map(({ key, effect }) => `${key.replace(/^node\.kubernetes\.io\//, "")}:${effect}`),
+      .map(
+        ({ key, value, effect }) =>
+          `${key.replace(/^node\.kubernetes\.io\//, "")}${value ? `=${value}` : ""}:${effect}`,
+      ),
     labels: pairsOrKeysOf(labels).filter((pair) => !pairsOrKeysOf(before?.metadata.labels).includes(pair)),
     lackedLabel: needed.find((key) => labels[key] === undefined),
     isGood: role !== "drained" || node.state === "cordoned",

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { centerOf } from "../../../views/geometry.ts";
+import { widthOf } from "../../kit/fit.ts";
 import { Wall } from "../../kit/icons.tsx";
 import { Ring, Tint } from "../../kit/marks.tsx";
 import { NAMEPLATE } from "../../kit/node-tray.tsx";
@@ -61,17 +62,21 @@ function TaintWall({ tray: { node, x, y, width }, frame: { state, isFlat }, ring
         <Text
           x={x + WALL.textX}
           y={centerOf(wall).y}
-          text={node.state === "off" ? labClusterText.automaticTaints() : labClusterText.noTaint()}
+          text={labClusterText.noTaint()}
           room={wall.width}
           anchor="start"
         />
         <Ring {...grown(wall, WALL.inset)} share={ring} />
       </>
     );
-  const texts = isFlat ? [] : [labClusterText.taint({ name }), name, name.replace(/.*:/, "")];
+  const pair = name.replaceAll(/:\w+/g, "");
+  const texts = isFlat ? [] : [labClusterText.taint({ name }), name, pair, pair.replaceAll(/=\S+/g, ""), ""];
+  // The effect moves onto the wall if the line below has no room for it.
+  const effect = !isFlat && widthOf(name) > wall.width ? name.replace(/.*:/, "") : "";
   return name === "" ? null : (
     <>
       <Wall {...wall} />
+      <Pill {...centerOf(wall)} text={effect} room={width} />
       <Text x={centerOf(wall).x} y={wall.y + WALL.height + WALL.nameGap} text={texts} room={wall.width} />
     </>
   );

@@ -72,7 +72,8 @@ function Tolerations({ state, width }: Frame<Ranking>): ReactNode {
   const taints = state.tolerations.join(", ") || labClusterText.noTaint();
   const culprit = culpritOf(state);
   const taint = culprit?.taints[0];
-  const obstacle = culprit && taint ? fit([labClusterText.nodeHas({ node: culprit.name, taint })], width / 2) : "";
+  const obstacle =
+    culprit && taint ? fit([labClusterText.nodeHas({ node: culprit.name, taint }), taint], width / 2) : "";
   return (
     <>
       <Text
@@ -107,11 +108,12 @@ interface CandidateProps {
 function Candidate({ frame, layout: { pod: at, podRadius: radius, trays }, ring }: CandidateProps): ReactNode {
   const { pod } = frame.state;
   const tray = trays.find(({ item }) => item.name === pod.node)?.place;
+  const isAtFault = !pod.isGood && pod.state !== "missing";
   const status = pod.state === "missing" ? labClusterText.notApplied() : podTexts(pod)[0];
   return (
     <Tint color={0}>
       <PodInState {...at} radius={radius} state={pod.state} />
-      {!pod.isGood && <Alert {...at} radius={radius} />}
+      {isAtFault && <Alert {...at} radius={radius} />}
       {tray === undefined ? (
         <Text
           x={at.x + radius + NAME_GAP.beside}
@@ -119,7 +121,7 @@ function Candidate({ frame, layout: { pod: at, podRadius: radius, trays }, ring 
           text={`${pod.app} · ${status}`}
           room={frame.width / 2 - radius}
           anchor="start"
-          ink={pod.isGood ? undefined : INK.bad}
+          ink={isAtFault ? INK.bad : undefined}
         />
       ) : (
         <Text

@@ -23,6 +23,8 @@ const CAPTION_GAP = 10;
 const OVERHANG = 2;
 /** A narrower nameplate has no room for the node's state. */
 const STATE_FROM_WIDTH = 110;
+/** A lower tray has no room for the requests of other Pods. */
+const LOAD_FROM_HEIGHT = 155;
 
 interface Props {
   readonly node: RankedNode;
@@ -62,12 +64,16 @@ export function RatedNode({ node, tray, frame, layout, ring }: RatedProps): Reac
 }
 
 function Tags({ node, tray }: Props): ReactNode {
-  const taintKeys = node.taints.map((taint) => taint.replace(/:.*/, ""));
+  const taintKeys = node.taints.map((taint) => taint.replace(/[:=].*/, ""));
   const needsStateTag = node.state === "cordoned" && tray.width < STATE_FROM_WIDTH;
+  const { takenCpus: count, cpus: total } = node;
+  const load = [labClusterText.cpusTaken({ count, total }), `${count}/${total} CPU`, `${count} CPU`, ""];
   const tags = [
     ...node.labels.map((text) => ({ text, ink: INK.cable })),
     ...taintKeys.map((name) => ({ text: [labClusterText.taint({ name }), name], ink: INK.wait })),
+    ...node.takenPorts.map((port) => ({ text: [`${filterText("NodePorts")} ${port}`, `:${port}`], ink: INK.quiet })),
     ...(needsStateTag ? [{ text: nodeText(node.state), ink: INK.wait }] : []),
+    ...(count > 0 && tray.height >= LOAD_FROM_HEIGHT ? [{ text: load, ink: INK.quiet }] : []),
   ];
   const lowest = tray.y + tray.height - NAMEPLATE - TAG.lift;
   return tags.map((tag, index) => (

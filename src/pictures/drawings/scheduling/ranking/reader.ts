@@ -39,6 +39,8 @@ export interface RankedNode extends DrawnNode, Judged {
   readonly cpus: number;
   /** The CPUs that other Pods request. */
   readonly takenCpus: number;
+  /** The host ports that other Pods use. */
+  readonly takenPorts: readonly number[];
   /** The filter plugin that has rejected it. */
   readonly refusedBy: string | undefined;
   /** The points of all plugins, if it was scored. It is not if it alone passes the filters. */
@@ -79,11 +81,11 @@ function rankingOf({ world }: Look, options: Options): Ranking {
     return {
       ...node,
       isWanted,
-      isMarked: node.name === wanted[0],
+      isMarked: found !== undefined && node.name === wanted[0],
       labels: labels.flatMap((key) => object?.metadata.labels?.[key] ?? []),
       taints: keysAndEffects(object?.spec?.taints),
       cpus: resourceAmountOf("cpu", object?.status?.allocatable?.["cpu"]) / MILLICORES,
-      takenCpus: cpusTakenByOthers(world, node, pod),
+      ...takenByOthers(world, node, pod),
       refusedBy,
       total: rating?.total,
       scores: rating === undefined ? [] : plugins.map((plugin) => ({ plugin, points: pointsOf(rating, plugin) })),
@@ -114,17 +116,21 @@ function pointsOf({ scores }: Scored[number], plugin: string): number {
 }
 
 /** Taints or tolerations, without those that Kubernetes adds. */
-function keysAndEffects(entries: readonly Pick<Api.Toleration, "key" | "effect">[] = []): readonly string[] {
+function keysAndEffects(entries: readonly Pick<Api.Toleration, "key" | "value" | "effect">[] = []): readonly string[] {
   return entries
-    .map(({ key = "*", effect = "*" }) => `${key}:${effect}`)
+    .map(({ key = "*", value, effect = "*" }) => `${key}${value ? `=${value}` : ""}:${effect}`)
     .filter((entry) => !entry.startsWith("node.kubernetes.io/"));
 }
 
-function cpusTakenByOthers(world: World, node: DrawnNode, pod: DrawnPod): number {
+function takenByOthers(world: World, node: DrawnNode, pod: DrawnPod): Pick<RankedNode, "takenCpus" | "takenPorts"> {
   const others = listObjects(world, "pods").filter(
     ({ metadata, spec }) => spec.nodeName === node.name && metadata.name !== pod.name,
   );
-  return sum(others.map((other) => requestOf(other, "cpu"))) / MILLICORES;
+  const ports = others.flatMap(({ spec }) => spec.containers).flatMap((container) => container.ports ?? []);
+  return {
+    takenCpus: sum(others.map((other) => requestOf(other, "cpu"))) / MILLICORES,
+    takenPorts: ports.flatMap(({ hostPort }) => hostPort ?? []),
+  };
 }
 
 function isPlacedAsWanted(

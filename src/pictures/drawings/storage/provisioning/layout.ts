@@ -14,6 +14,7 @@ export interface Facts {
   readonly storageClass: Stored.StorageClass | undefined;
   readonly hasDriver: boolean;
   readonly driverCover: Cover | undefined;
+  readonly bindingCover: Cover | undefined;
   readonly volume: Volume | undefined;
   /** Whether the volume is on another node than the one that the Pod needs. */
   readonly isOnWrongNode: boolean;
@@ -30,12 +31,15 @@ const ROW = { claim: 0, class: 1 };
 
 export function layOut(facts: Facts, options: PictureOptions["provisioning"]): Reading {
   const { pod, claim, volume, isOnWrongNode } = facts;
-  const outcomes = outcomesOf(volume, options.growsTo);
+  // What happens to the volume later is judged only once the Pod can use it.
+  const tested = isOnWrongNode ? undefined : volume;
+  const outcomes = outcomesOf(tested, options.growsTo);
   const podPart: Unplaced = {
     id: "pod",
     name: `Pod ${options.pod}`,
     ...pod.state,
-    ...(pod.node && { note: say("onNode", { node: pod.node }) }),
+    ...(pod.node && { note: say(pod.isReady ? "onNode" : "needsNode", { node: pod.node }) }),
+    ...(isOnWrongNode && { tone: "bad" }),
     ...(pod.isReady && { tone: "good" }),
   };
   const grid = gridOf(WIDTHS, Object.keys(ROW).length);
@@ -51,26 +55,28 @@ export function layOut(facts: Facts, options: PictureOptions["provisioning"]): R
     linkOf("pod", "claim", volume && !isOnWrongNode),
     linkIf("claim", "volume", volume !== undefined),
     linkOf("class", "volume", volume !== undefined),
-    linkOf("volume", "grown", volume?.canGrow),
-    linkOf("volume", "kept", volume?.outlivesClaim),
+    linkOf("volume", "grown", tested?.canGrow),
+    linkOf("volume", "kept", tested?.canGrow === true ? tested.outlivesClaim : undefined),
   ];
   return { diagram: { ...grid.size, parts, links }, measures: [goodOf("requirements", [podPart, ...outcomes])] };
 }
 
-function classPart({ claim, storageClass, hasDriver, driverCover, isOnWrongNode }: Facts): Unplaced {
+function classPart({ claim, storageClass, hasDriver, driverCover, bindingCover, isOnWrongNode }: Facts): Unplaced {
   const name = claim?.spec.storageClassName ?? "";
   const part = { id: "class", shape: "class", name: say("classNamed", { name }), color: "orange" } as const;
   if (storageClass === undefined) return { ...part, ...MISSING };
   const { provisioner, volumeBindingMode } = storageClass;
   if (!hasDriver && driverCover !== undefined) return { ...part, cover: driverCover };
   if (!hasDriver) return { ...part, note: say("noDriver", { name: provisioner }), tone: "bad" };
+  if (isOnWrongNode && bindingCover !== undefined) return part;
   if (isOnWrongNode && volumeBindingMode === "Immediate") return { ...part, note: say("bindsEarly"), tone: "bad" };
   return { ...part, note: volumeBindingMode };
 }
 
-function volumePart({ volume, isOnWrongNode }: Facts): Unplaced {
+function volumePart({ volume, bindingCover, isOnWrongNode }: Facts): Unplaced {
   const part = { id: "volume", shape: "disk", name: say("volume"), color: "teal" } as const;
   if (volume === undefined) return { ...part, look: "dashed" };
+  if (isOnWrongNode && bindingCover !== undefined) return { ...part, cover: bindingCover };
   const { node } = volume;
   return { ...part, note: node && say("onNode", { node }), tone: isOnWrongNode ? "bad" : undefined };
 }
@@ -79,10 +85,9 @@ function outcomesOf(volume: Volume | undefined, growsTo: string): readonly Unpla
   const grown = { id: "grown", shape: "disk", name: say("enlarge"), color: "teal", look: "dashed" } as const;
   const kept = { ...grown, id: "kept", name: say("deleteClaim") };
   if (volume === undefined) return [grown, kept];
+  if (!volume.canGrow) return [{ ...grown, note: say("refused"), tone: "bad" }, kept];
   return [
-    volume.canGrow
-      ? { ...grown, look: "solid", note: growsTo, tone: "good" }
-      : { ...grown, note: say("refused"), tone: "bad" },
+    { ...grown, look: "solid", note: growsTo, tone: "good" },
     volume.outlivesClaim
       ? { ...kept, look: "solid", note: say("dataKept"), tone: "good" }
       : { ...kept, note: say("dataDestroyed"), tone: "bad" },

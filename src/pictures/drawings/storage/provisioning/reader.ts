@@ -15,7 +15,11 @@ import { type Facts, layOut, type Volume } from "./layout.ts";
 
 type Options = PictureOptions["provisioning"];
 
-const DRIVER_CLUES = [printed("ExternalProvisioning"), { command: /\b(?:get|describe)\b.*\bcsi(?:driver|node)/i }];
+const DRIVER_CLUES = [
+  printed(/ExternalProvisioning|external provisioner/),
+  { command: /\b(?:get|describe)\b.*\bcsi(?:driver|node)/i },
+];
+const BINDING_CLUES = [printed(/node ?affinity/i)];
 
 export const provisioningReader: Reader<"provisioning", Sketch> = sketchReader((run, options) =>
   untilChanged(run, options, (current) => layOut(read(current, options), options)),
@@ -37,6 +41,7 @@ function read(run: PictureRun, options: Options): Facts {
     storageClass,
     hasDriver: drivers.some(({ metadata }) => metadata.name === storageClass?.provisioner),
     driverCover: coverOf(run.hasSeen, `kubectl describe pvc ${options.claim}`, DRIVER_CLUES),
+    bindingCover: coverOf(run.hasSeen, "kubectl describe pv", BINDING_CLUES),
     volume,
     isOnWrongNode: volume?.node !== undefined && node !== undefined && volume.node !== node && !isReady(pod),
   };

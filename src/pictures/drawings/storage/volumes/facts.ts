@@ -41,6 +41,8 @@ export interface Namespace {
   readonly name: string;
   readonly isMissing: boolean;
   readonly isTerminating: boolean;
+  /** Covers that it is terminating. The "?" is on the Pod that is missing as a result. */
+  readonly phaseCover?: Cover;
   /** A deleted Pod that a finalizer keeps. */
   readonly heldPod: string | undefined;
   readonly cover?: Cover | undefined;

@@ -34,7 +34,7 @@ export function layOut(facts: Facts, path: string): Reading {
     ...(spares.length === 0 ? besideClaims : grid.stack("volume", volumes)),
     ...chains.flatMap((chain, index) => [
       grid.place("claim", shownClaim(chain), rowOf(index)),
-      grid.place("pod", podPart(chain), rowOf(index)),
+      grid.place("pod", { ...podPart(chain), cover: namespace?.phaseCover }, rowOf(index)),
       grid.place("file", filePart(chain, path), rowOf(index)),
     ]),
   ];
@@ -75,7 +75,7 @@ function heldPodParts({ namespace }: Facts): readonly Unplaced[] {
   if (namespace?.heldPod === undefined) return [];
   const part = { id: "held", shape: "pod", name: namespace.heldPod, color: "gray" } as const;
   const { cover } = namespace;
-  return [cover ? { ...part, note: "Terminating", cover } : { ...part, note: say("heldByFinalizer"), tone: "bad" }];
+  return [cover ? { ...part, cover } : { ...part, note: say("heldByFinalizer"), tone: "bad" }];
 }
 
 function shownClaim({ mount, claim, hidesClaim }: Chain): Unplaced {

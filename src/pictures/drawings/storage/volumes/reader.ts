@@ -84,5 +84,9 @@ function namespaceOf({ world, hasSeen }: PictureRun, name: string): Namespace {
   const isTerminating = object?.metadata.deletionTimestamp !== undefined;
   const clues = (held?.metadata.finalizers ?? []).map((finalizer) => printed(finalizer));
   const cover = held && coverOf(hasSeen, `kubectl get pods -n ${name} -o yaml`, clues);
+  const ending = printed(/Terminating|being (?:deleted|terminated)|deletionTimestamp/);
+  const phaseCover = isTerminating ? coverOf(hasSeen, `kubectl get namespace ${name}`, [ending, ...clues]) : undefined;
+  if (phaseCover !== undefined)
+    return { name, phaseCover, cover: undefined, isMissing: false, isTerminating: false, heldPod: undefined };
   return { name, cover, isMissing: object === undefined, isTerminating, heldPod: held?.metadata.name };
 }

@@ -18,6 +18,7 @@ export interface NodeFacts {
   /** Undefined if the Node has been deleted. */
   readonly status: "Ready" | "NotReady" | undefined;
   readonly pod: PodAppearance | undefined;
+  readonly isKubeletStopped: boolean;
   readonly isTerminating: boolean;
   /** The latest one on this node. */
   readonly process: Process | undefined;
@@ -48,7 +49,13 @@ export function layOut(facts: Facts): Reading {
     grid.place("shared", ownerPart(facts), ROW.objects),
     grid.place("shared", volumePart(facts), ROW.processes),
   ];
-  const frames = sides.map(({ node: { name, status }, column }): Frame => {
+  const frames = sides.map(({ node: { name, status, isKubeletStopped, isTerminating }, column }): Frame => {
+    if (isKubeletStopped)
+      return {
+        ...grid.frame(say("kubeletStopped", { name }), column),
+        isAbsent: true,
+        tone: isTerminating ? "bad" : undefined,
+      };
     const title = status === undefined ? say("nodeDeleted", { name }) : `${name} ${status}`;
     return { ...grid.frame(title, column), isAbsent: status !== "Ready" };
   });

@@ -1,6 +1,6 @@
 // Where the API server has a StatefulSet's only Pod, and where its container really runs.
-import type { Stored } from "@workbook/engine";
-import type { Reader } from "../../contract.ts";
+import { type Stored, viewFacts } from "@workbook/engine";
+import type { PictureRun, Reader } from "../../contract.ts";
 import { allOf } from "../../reading/clues.ts";
 import { hasCondition } from "../../reading/groups.ts";
 import { findObject } from "../../reading/lookup.ts";
@@ -24,6 +24,7 @@ export const writersReader: Reader<"writers", Sketch> = sketchReader((run, optio
     return {
       name,
       status,
+      isKubeletStopped: status !== undefined && showsStoppedKubelet(run, name),
       pod: hasPod ? podState(run, pod) : undefined,
       isTerminating: hasPod && pod?.metadata.deletionTimestamp !== undefined,
       process: life && { name: life.container, isRunning: !life.exit, isLate: overlapsNext(life, lives) },
@@ -32,6 +33,16 @@ export const writersReader: Reader<"writers", Sketch> = sketchReader((run, optio
   });
   return layOut({ app: options.app, podName, nodes, hasOverlap });
 });
+
+/** A "?" on the kubelet would be the answer, so it is left out until the learner has looked. */
+function showsStoppedKubelet({ world, hasSeen }: PictureRun, node: string): boolean {
+  const isUp = viewFacts.cluster(world).nodes.some(({ name, isKubeletUp }) => name === node && isKubeletUp);
+  const clues = [
+    { command: allOf(node, /\b(?:status|is-active|journalctl|pgrep)\b/, "kubelet") },
+    { command: allOf(node, /(?<!crictl )\bps\b|\blist-units\b/) },
+  ];
+  return !isUp && hasSeen(clues);
+}
 
 /** Whether it was still running when the next one started. */
 function overlapsNext(life: ContainerRun, lives: readonly ContainerRun[]): boolean {

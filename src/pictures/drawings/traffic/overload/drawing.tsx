@@ -126,7 +126,14 @@ function App({ data, layout: { app, grid, server, isRoomy } }: Props): ReactNode
         </Label>
       </Tint>
       {isRoomy && (
-        <Text x={MARGIN} y={top - 2 * LINE} anchor="start" ink={INK.quiet} text={log} room={server.x - MARGIN} />
+        <Text
+          x={MARGIN}
+          y={top - 2 * LINE}
+          anchor="start"
+          ink={INK.quiet}
+          text={[log, log.replace(/^[^:]*: /, "")]}
+          room={server.x - MARGIN}
+        />
       )}
     </>
   );

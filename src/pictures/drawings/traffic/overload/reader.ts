@@ -32,7 +32,12 @@ function read(run: PictureRun, options: PictureOptions["overload"]): OverloadCon
   const isGood = stream?.isGood !== false && tanks.length > 0 && tanks.every((tank) => tank.isReady);
   const isDiagnosis = options.diagnosis === true && !isGood;
   const hidesLog = isDiagnosis && !hasSeen([{ command: allOf("logs", app.name) }]);
-  const cover = isDiagnosis ? coverOf(hasSeen, "kubectl get pods -A", [printed(name)]) : undefined;
+  const cover = isDiagnosis
+    ? coverOf(hasSeen, "kubectl get pods -A", [
+        { command: /\b(?:get|describe|events|top)\b/, shows: [name] },
+        printed("OOMKilled"),
+      ])
+    : undefined;
   return {
     app: groupOf(world, app),
     parts,
