@@ -26,7 +26,7 @@ picture:
       replicas: 2
       parts:
         - kind: account
-          command: kubectl get serviceaccount $(kubectl get deployment mailer -o jsonpath='{..serviceAccountName}') -o jsonpath='{.metadata.name}' || echo 'not found'
+          command: kubectl get serviceaccount $(kubectl get deployment mailer -o jsonpath='{..serviceAccountName}') -o jsonpath='{.metadata.name}' || echo 'mailer not found'
           matches: ^mailer$
         - kind: secret
           name: Secret smtp

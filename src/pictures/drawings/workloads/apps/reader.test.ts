@@ -52,3 +52,7 @@ test.each([
 ])("%j uncovers the owners %j", (command, owners) => {
   expect(readAfter("first-week/find-the-owner", command).apps.map(({ owner }) => owner?.value)).toEqual(owners);
 });
+
+test("an error about another object does not uncover the ServiceAccount", () => {
+  expect(readAfter("debugging/release-never-arrived", "kubectl logs mailer").apps[0]?.parts).toEqual([]);
+});
