@@ -18,8 +18,8 @@
 
     选项说明要看什么，以及任务在那里要求什么。每个标记都从集群中读取，每条命令都在集群的副本上运行。名称和标签不会被翻译。
 applications-and-requests:
-  source: 4svcq4
-  linted: ycxt9g
+  source: 88dwf2
+  linted: h1aek9
   text: |-
     ## 应用与请求
 
@@ -56,13 +56,14 @@ applications-and-requests:
     | `command` | 一条命令，输出符合 `matches` 就算通过。没有该字段时，执行成功就算通过。 |
     | `fails` | 任务要求它被拦截 |
     | `after` | 在它之前运行的命令 |
-    | `spare` | 只有它出错而其他尝试都正确时才画出 |
+    | `spare` | 只有它出错而排在它前面的尝试都正确时才画出 |
     | `why` | 一条命令，检查失败且这次尝试出错时，用它的输出说明原因 |
     | `look` | 与 `command` 一起使用：它的问号给出的命令 |
     | `otherLooks` | 一个正则表达式，匹配其他也能揭开它的命令 |
+    | `findings` | 每条 `command` 输出一个事实，学习者看到符合 `shows` 的输出后才画出 |
     | `from`、`to`、`label`、`gate`、`portName` | 图中的名称 |
 
-    下例要求前端能访问 API，但不能访问它的指标：
+    图示只解释第一个出错的尝试，所以要按步骤的顺序排列。下例要求前端能访问 API，但不能访问它的指标：
 
     [[2]]
 

@@ -60,9 +60,9 @@ harden-a-pod/messages.user.expected:
   linted: ihvi14
   text: '`id -u` 输出 10001'
 harden-a-pod/messages.user.happened:
-  source: z8apbm
-  linted: 8rfcie
-  text: '`worker` 没有以用户 10001 运行。'
+  source: u6ha3v
+  linted: 2j6ajv
+  text: 测试在 `worker` 中运行 `id -u`，结果是：{found}。
 harden-a-pod/messages.user.next:
   source: w1u3i8
   linted: t8wm9f

@@ -524,13 +524,16 @@ only-from-registry/task:
 
     测试一下：`good.yaml` 和 `test.yaml` 应该放行，`foreign.yaml` 和 `sneaky.yaml` 则不行。已有的 Pod `old` 可以保留原来的镜像。
 only-from-registry/steps.unbound:
-  source: 3k8qbm
-  linted: 77yd16
-  text: '`policy.yaml` 中的策略只允许来自 `registry.local/` 的镜像。'
+  source: 7icxxk
+  linted: nphn4q
+  text: '`policy.yaml` 中的策略用来限制 `prod` 只使用 `registry.local/` 的镜像。'
 only-from-registry/steps.foreign, test:
-  source: ov785t
-  linted: 6wu4er
-  text: '`prod` 中的新 Pod 只能使用 `registry.local/` 的镜像，其他命名空间不受限制。补全 `policy.yaml`，拒绝 `foreign.yaml`、接受 `good.yaml`，再点击“**提交配置**”。'
+  source: i8cvjn
+  linted: 756f0j
+  text: |-
+    在 `policy.yaml` 中添加绑定，让策略只在 `prod` 中生效，再点击“**提交配置**”。它必须拒绝 `foreign.yaml`、接受 `good.yaml`。
+
+    `kubectl explain validatingadmissionpolicybinding.spec`
 only-from-registry/steps.sneaky, good:
   source: ydxorb
   linted: jgqxko
@@ -712,13 +715,13 @@ only-from-registry/messages.changed.expected:
   linted: 4bw0xi
   text: good 的镜像保持不变
 only-from-registry/messages.changed.happened:
-  source: cuvov6
-  linted: i1vuws
-  text: 更新之后，没有使用合规镜像的 Pod `good`。
+  source: 2k170n
+  linted: gnqs69
+  text: '`kubectl set image` 把外部镜像带进了 `prod`。'
 only-from-registry/messages.changed.next:
-  source: cu5drt
-  linted: q3vkx5
-  text: 对 Pod `good` 试一下 `kubectl set image`。这属于哪种操作？策略匹配这种操作吗？
+  source: ktjml4
+  linted: cv2tql
+  text: 这属于哪种操作？策略匹配这种操作吗？
 only-from-registry/messages.foreign/anywhere.expected:
   source: aiv5jm
   linted: o5tkrc
@@ -1253,9 +1256,9 @@ webhook-trap/messages.guard-runs.expected:
   linted: y65jbb
   text: 有一个运行中的 guard Pod
 webhook-trap/messages.guard-runs.happened:
-  source: wcofxo
-  linted: ximzy4
-  text: guard 没能运行起它所需的那一个 Pod。
+  source: vzeqq1
+  linted: ppj8h0
+  text: guard 自己的 Pod 没有启动。
 webhook-trap/messages.guard-runs.next:
   source: zu30n1
   linted: ta18un
@@ -1269,9 +1272,9 @@ webhook-trap/messages.guard-runs/other-label.observed:
   linted: 7c5v1a
   text: '{running}；选择器用到的标签，guard-system 上并没有'
 webhook-trap/messages.guard-runs/other-label.happened:
-  source: wcofxo
-  linted: ximzy4
-  text: guard 没能运行起它所需的那一个 Pod。
+  source: vzeqq1
+  linted: ppj8h0
+  text: guard 自己的 Pod 没有启动。
 webhook-trap/messages.guard-runs/other-label.next:
   source: 865xt9
   linted: 1tj15r

@@ -15,10 +15,10 @@ open-api-server/task:
 
     修改清单后等一分钟。用 `curl -k` 和 `kubectl auth can-i --as=USER` 测试。
 open-api-server/steps.roles, healthy:
-  source: gjslak
-  linted: n79xzt
+  source: d869m1
+  linted: ggvahs
   text: |-
-    前任管理员不断放宽 `control-plane` 上的 `/etc/kubernetes/manifests/kube-apiserver.yaml`，直到不再报错。让用户只能做角色允许的事，同时保证 kubelet 以及对 `/livez` 和 `/readyz` 的匿名访问正常；改动要一分钟才生效。
+    前任管理员放宽了 `control-plane` 上的 `/etc/kubernetes/manifests/kube-apiserver.yaml`。让用户只能做角色允许的事，同时保证 kubelet 以及对 `/livez` 和 `/readyz` 的匿名访问正常；每次修改都会重启 API 服务器。
 
     `kubectl auth can-i list pods --as=visitor`
 open-api-server/steps.reports:
@@ -67,9 +67,9 @@ open-api-server/checks.token.title:
   linted: a4oivw
   text: 静态令牌遭到拒绝
 open-api-server/checks.token.proves:
-  source: 15fzwp
-  linted: 0ofaix
-  text: API 服务器只在启动时读取令牌文件。
+  source: cixu7f
+  linted: 1hrtf4
+  text: 静态令牌一直有效，直到移除它并重启 API 服务器。
 open-api-server/checks.nodes.title:
   source: 2rber3
   linted: zjuwog
@@ -91,9 +91,9 @@ open-api-server/messages.anonymous.expected:
   linted: 1h7df5
   text: 不带凭据的请求收到状态码 401 或 403
 open-api-server/messages.anonymous.happened:
-  source: ggeeez
-  linted: r76t5j
-  text: 不带凭据读取对象的请求没有被拒绝。
+  source: 19bq9m
+  linted: yrqf6o
+  text: 匿名请求仍然能读取对象。
 open-api-server/messages.anonymous.next:
   source: eiblct
   linted: 9epeos
@@ -353,9 +353,9 @@ who-stopped-the-shop/steps.person:
   linted: m1vq4s
   text: 好几个人都申请过这个账号的令牌。在 `/var/log/kubernetes/audit.log` 中追查这一个的来源。
 who-stopped-the-shop/steps.token, others:
-  source: tbx8lt
-  linted: tgt3pt
-  text: '`control-plane` 上的 `/var/log/kubernetes/audit.log` 记录了停掉 `shop` 的令牌，它现在仍然有效。让它失效，同时其他人仍能申请该 ServiceAccount 的新令牌，并给 `shop` 扩缩容。'
+  source: qsdkx5
+  linted: lbk51z
+  text: '`control-plane` 上的 `/var/log/kubernetes/audit.log` 记录了停掉 `shop` 的令牌。让它失效，同时其他人仍能申请该 ServiceAccount 的新令牌，并给 `shop` 扩缩容。'
 who-stopped-the-shop/steps.path:
   source: zu55c3
   linted: mj15oq
@@ -505,9 +505,9 @@ who-stopped-the-shop/messages.token.happened:
   linted: 2ai017
   text: 停掉网店的令牌仍能通过认证。
 who-stopped-the-shop/messages.token.next:
-  source: 2ndlur
-  linted: latx15
-  text: 删除绑定不会让令牌失效。令牌一直有效，直到过期或者它的 ServiceAccount 被删除。
+  source: qsdswo
+  linted: g99muy
+  text: 删除绑定不会让令牌失效。令牌要通过认证，哪个对象必须还在？
 who-stopped-the-shop/messages.path.expected:
   source: hrmm7h
   linted: 9jexe0

@@ -644,9 +644,9 @@ x509-detective/messages.others.happened:
   linted: aaqk4t
   text: 证书 `{name}` 本来没有问题，却被替换了。
 x509-detective/messages.others.next:
-  source: a9cuhi
-  linted: 9cp9qw
-  text: 撤销那条命令或重新开始，按名称逐个续期证书。
+  source: cbxgsr
+  linted: k6qvtr
+  text: 撤销那条命令或重新开始，只替换确认有问题的证书。
 x509-detective/messages.api/bypassed.expected:
   source: kwub8h
   linted: kqof2a

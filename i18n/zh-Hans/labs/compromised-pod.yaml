@@ -183,9 +183,9 @@ one-configmap/messages.network.expected:
   linted: 4xm08n
   text: 连不上 ledger 和互联网
 one-configmap/messages.network.happened:
-  source: 2cv99o
-  linted: 4aw37b
-  text: '`banner` 到 ledger 和互联网的连接没有全部切断。'
+  source: bntl3m
+  linted: o6li32
+  text: '`banner` 仍能连接它用不到的服务端。'
 one-configmap/messages.network.next:
   source: 82syey
   linted: sl0oxo
@@ -436,13 +436,13 @@ profile-on-every-node/messages.runs.expected:
   linted: vwl4nd
   text: 2 个就绪的 Pod
 profile-on-every-node/messages.runs.happened:
-  source: fh5vb9
-  linted: ytqk5r
-  text: '`resizer` 没有在两个节点上都就绪。'
+  source: eqyqai
+  linted: ltlfph
+  text: 2 个节点中，`resizer` 在 {found} 个上就绪。
 profile-on-every-node/messages.runs.next:
-  source: euqg4d
-  linted: sz9p06
-  text: 查看 `kubectl describe pods -l app=resizer` 中的事件。
+  source: 0d0jux
+  linted: xgh1jm
+  text: 查看 `kubectl get events` 中的警告。
 profile-on-every-node/messages.refuses.expected:
   source: s32c8d
   linted: hs413p

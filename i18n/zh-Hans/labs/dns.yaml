@@ -298,9 +298,9 @@ how-many-queries/steps.order:
   linted: mezzdw
   text: 命名空间 `shop` 中的 Pod `client` 使用常规的搜索列表和 `ndots:5`。
 how-many-queries/steps.queries:
-  source: nekpgt
-  linted: 1yt2jl
-  text: '`client` 运行在 `shop` 中。命名空间 `shop` 和 `ops` 各有一个名为 `db` 的 Service。'
+  source: f87rnt
+  linted: y79nr1
+  text: '`client` 将在 `shop` 中运行。命名空间 `shop` 和 `ops` 各有一个名为 `db` 的 Service。'
 how-many-queries/steps.once:
   source: g8ztz4
   linted: aq3694
@@ -407,9 +407,9 @@ how-many-queries/messages.once.observed:
   linted: m6wzkj
   text: 查询了 {asked} 次，第一次查的是：{first}
 how-many-queries/messages.once.happened:
-  source: sjpzdw
-  linted: j9q8kn
-  text: '`client` 没能只向 CoreDNS 查询一次就解析出 `api.example.com`。'
+  source: jwcix4
+  linted: t9mhxr
+  text: '`api.example.com` 向 CoreDNS 查询了 {asked} 次，第一次是：{first}。'
 how-many-queries/messages.once.next:
   source: enp65z
   linted: khkel6
@@ -423,9 +423,9 @@ how-many-queries/messages.inside.observed:
   linted: m6wzkj
   text: 查询了 {asked} 次，第一次查的是：{first}
 how-many-queries/messages.inside.happened:
-  source: o8w7w3
-  linted: 7ua4lr
-  text: '`db.ops` 已无法只靠两次以内的集群内查询完成解析。'
+  source: 3ljkna
+  linted: 0v42n0
+  text: '`db.ops` 向 CoreDNS 查询了 {asked} 次，第一次是：{first}。'
 how-many-queries/messages.inside.next:
   source: pthf02
   linted: 4vngr0
@@ -708,9 +708,9 @@ reach-the-upstream/messages.resolves.happened:
   linted: rnabgx
   text: '`client` 没有解析出 `api.example.com` 的地址。'
 reach-the-upstream/messages.resolves.next:
-  source: b1xcuf
-  linted: 2olw0p
-  text: 顺着 `kube-system` 中 ConfigMap `coredns` 的 `forward` 行找到上游地址。有规则匹配它吗？
+  source: rymg4i
+  linted: cw2ccp
+  text: CoreDNS 把这个查询发往哪里？从 `kube-system` 中的 ConfigMap `coredns` 查起。
 reach-the-upstream/messages.resolves/tcp.expected:
   source: 1j6k5o
   linted: 9q852y

@@ -260,9 +260,9 @@ node-local/checks.own-agent.proves:
   linted: 957j57
   text: 各节点的 kube-proxy 各写各的规则，所以同一个 ClusterIP 在不同节点上可以指向不同的 Pod。
 node-local/checks.never-leaves.title:
-  source: 6ige1f
-  linted: xiis83
-  text: 本节点没有 Agent 时，连接失败
+  source: lio7u2
+  linted: b6eeny
+  text: 即使本节点没有 Agent，日志也不会离开本节点
 node-local/checks.never-leaves.proves:
   source: 4sd2ae
   linted: l314lr
@@ -288,13 +288,13 @@ node-local/messages.never-leaves.expected:
   linted: jrqmrl
   text: 只有所在节点有 Agent 的客户端才能连上
 node-local/messages.never-leaves.happened:
-  source: 35knxg
-  linted: 82v1de
-  text: 只有 `worker-1` 上有 agent 时，要么别的节点的客户端连上了它，要么本节点的客户端连不上。
+  source: e7wtu6
+  linted: rie008
+  text: 另一次测试移除了 `worker-2` 上的 Agent：{found}。
 node-local/messages.never-leaves.next:
-  source: 84soki
-  linted: ui8dpd
-  text: 你的 Service 能保证只用本节点的端点吗？也检查一下选择器和端口。
+  source: 7i5sxl
+  linted: 07kvx2
+  text: 文件末尾的 Service 是保证使用本节点的端点，还是只是优先使用？
 node-local/messages.own-agent/remote.expected:
   source: fqgkpw
   linted: omn8jf

@@ -10,14 +10,14 @@ half-a-rotation/task:
 
     API 服务器每分钟重新读取 `/etc/kubernetes/pki/keys.yaml`。`sh etcd.sh get /registry/secrets/ --prefix` 可以显示存储的内容。
 half-a-rotation/steps.values:
-  source: m1u0co
-  linted: l6oedg
-  text: 同事替换了 `control-plane` 上 `/etc/kubernetes/pki/keys.yaml` 中泄露的密钥 `spring`，旧文件留在 `/root`。让所有 Secret 恢复可读，保持加密且值不变；API 服务器每分钟重新加载一次。
+  source: dxpefs
+  linted: 66hou3
+  text: 同事修改 `control-plane` 上的 `/etc/kubernetes/pki/keys.yaml` 后，部分 Secret 就读不出来了，备份在该节点的 `/root` 中。让所有 Secret 恢复可读，保持加密且值不变；该文件每分钟重新加载一次。
 half-a-rotation/steps.retired, encrypted:
-  source: o68xvw
-  linted: y6ykxy
+  source: u5tmhl
+  linted: ra907a
   text: |-
-    现在完成轮换。所有 Secret 都要保持加密且可读，配置中不能再有密钥 `spring`；配置每分钟重新加载一次。
+    密钥 `spring` 已经泄露。所有 Secret 都要保持加密且可读，配置中不能再有这个密钥；配置每分钟重新加载一次。
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 half-a-rotation/checks.values.title:
@@ -41,13 +41,13 @@ half-a-rotation/messages.values.expected:
   linted: tavthb
   text: db、mail 和 bank 保持原来的密码
 half-a-rotation/messages.values.happened:
-  source: 19krp2
-  linted: tpnjp0
-  text: '`db`、`mail` 和 `bank` 没有全部返回原来的密码。'
+  source: n37zd5
+  linted: x1p2e6
+  text: 至少有一个 Secret 没有返回原来的密码。
 half-a-rotation/messages.values.next:
-  source: gln3d8
-  linted: 3320pb
-  text: 把 `sh etcd.sh get /registry/secrets/ --prefix` 中的密钥名称与文件对比。用某个密钥加密的 Secret 全部重写之前，必须保留该密钥。
+  source: 3tw73a
+  linted: 54mr7e
+  text: 把 `sh etcd.sh get /registry/secrets/ --prefix` 中的密钥名称与文件对比。
 half-a-rotation/messages.retired.expected:
   source: o11h5h
   linted: 6w72jo
@@ -136,17 +136,17 @@ still-in-plain-text/task:
 
     API 服务器运行在节点 `control-plane` 上，每分钟重新读取加密配置。`sh etcd.sh get /registry/secrets/ --prefix` 可以显示存储的内容。
 still-in-plain-text/steps.new:
-  source: r7mu2o
-  linted: kimm2t
+  source: mi09nv
+  linted: pj59r9
   text: |-
     静态加密已开启，昨天创建的 Secret 却是明文。让新的 Secret 加密存储，同时保持旧的可读；`control-plane` 上的 API 服务器每分钟重读一次加密配置。
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 still-in-plain-text/steps.stored:
-  source: 5mex1h
-  linted: lyedzp
+  source: h5ytjf
+  linted: hshi71
   text: |-
-    文件会在一分钟内重新加载，之后新的 Secret 就会加密。让集群中已有的 Secret 也全部加密，值保持不变。
+    旧的 Secret 仍是明文。让集群中的 Secret 全部加密，值保持不变。
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 still-in-plain-text/checks.new.title:
@@ -190,9 +190,9 @@ still-in-plain-text/messages.stored.happened:
   linted: ug9alq
   text: etcd 中有明文存储的 Secret。
 still-in-plain-text/messages.stored.next:
-  source: mdemue
-  linted: 52oybb
-  text: 重写所有命名空间的 Secret，而且要等 API 服务器重新加载文件之后再做。
+  source: zgpi5r
+  linted: hikhw7
+  text: 检查每个命名空间。各个 Secret 最后一次写入，是在 API 服务器重新加载文件之前还是之后？
 still-in-plain-text/messages.values.expected:
   source: yw742j
   linted: gnyrij
@@ -648,9 +648,9 @@ token-for-the-vault/messages.limited.expected:
   linted: kt23fy
   text: 受众只有 vault，有效期最多 900 秒
 token-for-the-vault/messages.limited.happened:
-  source: 31ruji
-  linted: dl3qaj
-  text: 令牌的有效期超过 15 分钟，或者还有其他受众。
+  source: z3sc0s
+  linted: gbnfsk
+  text: 令牌的受众和有效秒数：{found}。
 token-for-the-vault/messages.limited.next:
   source: srcbrk
   linted: l77y4c

@@ -1271,6 +1271,10 @@ plainText:
   source: wtmhzj
   linted: l73dc5
   text: 明文
+cannotBeRead:
+  source: 2yw4yn
+  linted: ysezj4
+  text: 无法读取
 unreadable:
   source: pql1l9
   linted: guh3w8

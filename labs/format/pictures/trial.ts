@@ -40,7 +40,7 @@ export interface PictureTrial extends Partial<Ends> {
   readonly after?: readonly string[];
   /** Whether the task wants it to be stopped. */
   readonly fails?: boolean;
-  /** Whether it is drawn only if it goes wrong while all other trials go right. */
+  /** Whether it is drawn only if it goes wrong while the trials before it go right. */
   readonly spare?: boolean;
   readonly label?: string;
   /** The name of what must let it through or stop it, where the trials differ in that. */
@@ -52,9 +52,16 @@ export interface PictureTrial extends Partial<Ends> {
   readonly look?: string;
   /** A pattern for further commands that uncover it. */
   readonly otherLooks?: string;
+  /** The output of each `command` explains the trial, once the learner has seen an output that matches `shows`. */
+  readonly findings?: readonly { readonly command: string; readonly shows: string }[];
 }
 
 const TRIAL_CONDITIONS = ["connection", "ping", "policies", "permissions", "serves"];
+
+const finding = mapping("A fact that explains why the trial goes wrong.", ["command", "shows"], {
+  command: text("A command that prints it in one line, or nothing once it is repaired."),
+  shows: text(`It is drawn once the learner has seen an output that matches this. ${PATTERN}`),
+});
 
 const trial = mapping("Something to try on a copy of the cluster.", [], {
   ...Object.fromEntries(Object.entries(fieldsOf(condition)).filter(([field]) => TRIAL_CONDITIONS.includes(field))),
@@ -63,7 +70,7 @@ const trial = mapping("Something to try on a copy of the cluster.", [], {
   matches: text(`With command or serves: what the output must match. ${PATTERN}`),
   after: commandList("Commands that run before this trial."),
   fails: flag("The task wants it to be stopped."),
-  spare: flag("It is drawn only if it goes wrong while all other trials go right."),
+  spare: flag("It is drawn only if it goes wrong while the trials before it go right."),
   from: text("The name of the sender."),
   to: text("The name of the destination. In the view apps it is an app, and in the view nodes a node."),
   label: text("What is sent, such as a path or an image. It is not translated."),
@@ -71,6 +78,7 @@ const trial = mapping("Something to try on a copy of the cluster.", [], {
   portName: text("With connection: the name of the port on the destination Pod."),
   look: text("With command: the command with which a learner can see its reply, while that is covered."),
   otherLooks: text(`Further commands that uncover it, such as those that show its cause. ${PATTERN}`),
+  findings: list("What the learner can find out about it.", finding),
   why: text("A command whose output explains a failed check in which this trial goes wrong."),
 });
 
@@ -81,8 +89,9 @@ export const TRIAL_FIELDS: Readonly<Record<keyof TrialOptions, Schema>> = {
 };
 
 export function trialErrors({ trials = [] }: TrialOptions): readonly LabFieldError[] {
-  return trials.flatMap(({ matches, otherLooks }, index) => [
+  return trials.flatMap(({ matches, otherLooks, findings = [] }, index) => [
     ...patternErrors(["trials", index, "matches"], matches),
     ...patternErrors(["trials", index, "otherLooks"], otherLooks),
+    ...findings.flatMap(({ shows }, at) => patternErrors(["trials", index, "findings", at, "shows"], shows)),
   ]);
 }

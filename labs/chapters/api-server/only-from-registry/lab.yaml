@@ -22,31 +22,34 @@ picture:
   gate: Admission
   hiddenUntil: kubectl get validatingadmissionpolicies -o name | grep -q .
   trials:
-    - { request: kubectl create -f test.yaml, to: dev, label: "docker.io/web" }
-    - { request: kubectl create -f good.yaml, to: prod, label: "registry.local/web" }
-    - { request: kubectl label pod old -n prod team=shop --overwrite, to: prod/old, label: label team=shop }
-    - request: kubectl set image pod/old app=quay.io/app:3.0 -n prod
-      to: prod/old
-      label: set image quay.io/app
-      fails: true
-      why: kubectl get validatingadmissionpolicies -o jsonpath='policy operations {..operations}' | tr -d '"'
     - request: kubectl create -f foreign.yaml
       to: prod
       label: docker.io/registry.local/web
       fails: true
-      why: kubectl get validatingadmissionpolicies -o jsonpath='{..validations[*].expression}'
-    - request: kubectl create -f sneaky.yaml
-      to: prod
-      label: "init: docker.io/tool"
-      fails: true
-      why: kubectl get validatingadmissionpolicies -o jsonpath='{..expression}'
-    - { request: "kubectl run unseen -n default --image=quay.io/web:1.0", label: quay.io/web, spare: true }
+      why: >-
+        kubectl get validatingadmissionpolicybindings -o json |
+        jq -r '.items[].spec | "binding: \(.policyName), \(.validationActions | join(", "))"' | grep . &&
+        kubectl get validatingadmissionpolicies -o jsonpath='{..validations[*].expression}'
     - { request: "kubectl run unseen -n prod --image=quay.io/web:1.0", label: quay.io/web, fails: true, spare: true }
     - request: kubectl run unseen -n prod --image=registry.local.example/web:1.0
       label: registry.local.example/web
       why: kubectl get validatingadmissionpolicies -o jsonpath='{..validations[*].expression}'
       fails: true
       spare: true
+    - { request: kubectl create -f test.yaml, to: dev, label: "docker.io/web" }
+    - { request: "kubectl run unseen -n default --image=quay.io/web:1.0", label: quay.io/web, spare: true }
+    - request: kubectl create -f sneaky.yaml
+      to: prod
+      label: "init: docker.io/tool"
+      fails: true
+      why: kubectl get validatingadmissionpolicies -o jsonpath='{..expression}'
+    - { request: kubectl create -f good.yaml, to: prod, label: "registry.local/web" }
+    - request: kubectl set image pod/old app=quay.io/app:3.0 -n prod
+      to: prod
+      label: set image quay.io/app
+      fails: true
+      why: kubectl get validatingadmissionpolicies -o jsonpath='policy operations {..operations}' | tr -d '"'
+    - { request: kubectl label pod old -n prod team=shop --overwrite, to: prod, label: label pod old }
 
 checks:
   - id: unbound

@@ -26,51 +26,60 @@ settleSeconds: 60
 picture:
   view: trials
   gate: API server
+  # An edit restarts the API server, and the picture shows how it comes back.
+  after: ["sleep 2; for i in 1 2 3 4 5 6; do kubectl get --raw /readyz && break; sleep 10; done"]
+  # curl alone cannot tell a refusal from a server that is down, so kubectl goes first.
   trials:
+    - request: kubectl auth can-i list pods --as=visitor
+      fails: true
+      findings:
+        - command: ssh control-plane grep -o -e '--authorization-mode.*Always.*' /etc/kubernetes/manifests/kube-apiserver.yaml
+          shows: AlwaysAllow
     - from: anonymous
       to: API
       label: GET /readyz
-      command: curl -sk -o /dev/null -w '%{http_code}' https://control-plane:6443/readyz
+      command: kubectl version > /dev/null && curl -sk -o /dev/null -w '%{http_code}' https://control-plane:6443/readyz
       matches: ^200
-    - { request: "kubectl auth can-i list pods --as=system:serviceaccount:default:reports" }
+    - from: kubelet
+      to: API
+      label: get node
+      command: ssh worker-1 kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node worker-1 > /dev/null
+      findings:
+        - command: ssh control-plane grep -o -e '--authorization-mode.*' /etc/kubernetes/manifests/kube-apiserver.yaml | grep -v Node
+          shows: authorization-mode
+    - request: kubectl auth can-i list configmaps --as=system:serviceaccount:default:reports
+      fails: true
+      spare: true
+    - request: kubectl auth can-i list pods --as=system:serviceaccount:default:reports
     - from: anonymous
       to: API
       label: GET pods
-      gate: Authorization
-      command: curl -sk -o /dev/null -w '%{http_code}' https://control-plane:6443/api/v1/pods
+      command: kubectl version > /dev/null && curl -sk -o /dev/null -w '%{http_code}' https://control-plane:6443/api/v1/pods
       matches: ^200
       fails: true
-      why: >-
-        kubectl get clusterrolebindings -o json | jq -r '.items[] | select(.metadata.name | startswith("system:") | not) |
-        select(any(.subjects[]?; .name == "system:unauthenticated")) | "ClusterRoleBinding \(.metadata.name): system:unauthenticated → \(.roleRef.name)"';
-        ssh control-plane grep -o -e '--authorization-mode.*Always.*' /etc/kubernetes/manifests/kube-apiserver.yaml
-    - request: kubectl auth can-i list pods --as=visitor
-      gate: Authorization
-      fails: true
-      why: ssh control-plane grep -o -e '--authorization-mode.*Always.*' /etc/kubernetes/manifests/kube-apiserver.yaml
+      findings:
+        - command: >-
+            kubectl get clusterrolebinding status-page
+            -o jsonpath='ClusterRoleBinding {.metadata.name}: {.subjects[*].name} → {.roleRef.name}'
+          shows: status-page[^]*system:unauthenticated
     - from: static token
       to: API
       label: letmein
-      gate: Authentication
-      command: "curl -sk -o /dev/null -w '%{http_code}' -H 'Authorization: Bearer letmein' https://control-plane:6443/api"
+      command: >-
+        kubectl version > /dev/null &&
+        curl -sk -o /dev/null -w '%{http_code}' -H 'Authorization: Bearer letmein' https://control-plane:6443/api
       matches: ^200
       fails: true
-      why: ssh control-plane grep -o -e '--token-auth-file.*' /etc/kubernetes/manifests/kube-apiserver.yaml
+      findings:
+        - command: ssh control-plane grep -o -e '--token-auth-file.*' /etc/kubernetes/manifests/kube-apiserver.yaml
+          shows: token-auth-file
     - from: kubelet
       to: API
       label: label node
-      gate: Admission
-      command: >-
-        ssh worker-1 kubectl --kubeconfig /etc/kubernetes/kubelet.conf label node worker-1 node-restriction.kubernetes.io/trusted=yes 2>&1 |
-        grep -oE 'labeled|Forbidden'
+      command: ssh worker-1 kubectl --kubeconfig /etc/kubernetes/kubelet.conf label node worker-1 node-restriction.kubernetes.io/trusted=yes
       matches: labeled
       fails: true
       why: ssh control-plane grep -o -e '--enable-admission.*' /etc/kubernetes/manifests/kube-apiserver.yaml || echo no --enable-admission-plugins
-    - {
-        request: "kubectl auth can-i list configmaps --as=system:serviceaccount:default:reports",
-        fails: true,
-        spare: true,
-      }
 
 checks:
   - id: healthy

@@ -59,6 +59,10 @@ picture:
             curl -sk -H "Authorization: Bearer $(ssh worker-1 cat /var/tmp/.token)" https://control-plane:6443/api |
             grep -q Unauthorized && echo refused || echo valid
           wanted: refused
+        - kind: account
+          name: person's access
+          command: kubectl auth can-i -q impersonate users/release -A --as=chen && echo granted || echo revoked
+          wanted: revoked
 
 checks:
   - id: account

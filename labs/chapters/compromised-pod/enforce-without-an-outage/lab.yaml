@@ -21,6 +21,14 @@ picture:
       namespace: shop
       parts:
         - kind: lock
+          name: Pods in shop
+          command: >-
+            (kubectl get deployment web -n shop -o jsonpath='{.status.conditions}';
+            kubectl label namespace shop pod-security.kubernetes.io/enforce- > /dev/null;
+            kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted --dry-run=server 2>&1) |
+            grep -q violate && echo violating || echo compliant
+          wanted: compliant
+        - kind: lock
           name: Pod Security
           command: kubectl get namespace shop -o jsonpath='{.metadata.labels.pod-security\.kubernetes\.io/enforce}'
           wanted: restricted

@@ -26,23 +26,23 @@ picture:
   view: trials
   diagnosis: true
   trials:
-    - {
-        request: "kubectl auth can-i get configmaps/banner --as=system:serviceaccount:default:banner",
-        to: API,
-        label: get own ConfigMap,
-      }
-    - { request: "kubectl auth can-i list secrets --as=system:serviceaccount:default:backup", to: API }
-    - { connection: { from: default/banner, to: 192.168.64.2, port: 6443 }, to: API }
     - { request: "kubectl auth can-i get secrets --as=system:serviceaccount:default:banner", to: API, fails: true }
-    - { connection: { from: default/banner, to: default/ledger, port: 8080 }, gate: NetworkPolicy, fails: true }
-    - { connection: { from: default/banner, to: 198.51.100.7, port: 443 }, gate: NetworkPolicy, fails: true }
-    - { connection: { from: default/banner, to: 198.51.100.7, port: 6443 }, fails: true, spare: true }
     - {
         request: "kubectl auth can-i list configmaps --as=system:serviceaccount:default:banner",
         to: API,
         fails: true,
         spare: true,
       }
+    - {
+        request: "kubectl auth can-i get configmaps/banner --as=system:serviceaccount:default:banner",
+        to: API,
+        label: get own ConfigMap,
+      }
+    - { request: "kubectl auth can-i list secrets --as=system:serviceaccount:default:backup", to: API }
+    - { connection: { from: default/banner, to: default/ledger, port: 8080 }, gate: NetworkPolicy, fails: true }
+    - { connection: { from: default/banner, to: 198.51.100.7, port: 443 }, gate: NetworkPolicy, fails: true }
+    - { connection: { from: default/banner, to: 198.51.100.7, port: 6443 }, fails: true, spare: true }
+    - { connection: { from: default/banner, to: 192.168.64.2, port: 6443 }, to: API }
 
 checks:
   - id: token

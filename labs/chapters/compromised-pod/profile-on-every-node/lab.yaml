@@ -14,20 +14,31 @@ prerequisites: { refuses: [runs] }
 picture:
   view: trials
   gate: seccomp
+  diagnosis: true
   trials:
+    - from: default/resizer
+      to: worker-2
+      label: touch
+      command: kubectl exec $(kubectl get pods -l app=resizer --field-selector=spec.nodeName=worker-2 -o name) -- touch /tmp/picture
+      look: kubectl get events
+      findings:
+        - command: kubectl get pods -l app=resizer -o jsonpath='{..waiting.message}' | sed 's/.*open //'
+          shows: cannot load seccomp|seccomp.*No such file
+        - command: kubectl get pods -l app=resizer --field-selector=spec.nodeName=worker-2 -o jsonpath='{..state.waiting.reason}'
+          shows: CreateContainerError
     - from: default/resizer
       to: worker-1
       label: touch
       command: kubectl exec $(kubectl get pods -l app=resizer --field-selector=spec.nodeName=worker-1 -o name) -- touch /tmp/picture
     - from: default/resizer
-      to: worker-2
-      label: touch
-      command: kubectl exec $(kubectl get pods -l app=resizer --field-selector=spec.nodeName=worker-2 -o name) -- touch /tmp/picture
-    - from: default/resizer
       to: worker-1
       label: mkdir
       command: kubectl exec $(kubectl get pods -l app=resizer --field-selector=spec.nodeName=worker-1 -o name) -- mkdir /tmp/trial
       fails: true
+      look: ssh worker-1 cat /var/lib/kubelet/seccomp/no-mkdir.json
+      findings:
+        - command: ssh worker-1 cat /var/lib/kubelet/seccomp/no-mkdir.json | grep -o '"names.*SCMP_ACT_LOG"'
+          shows: SCMP_ACT_LOG
     - from: default/resizer
       to: worker-2
       label: mkdir

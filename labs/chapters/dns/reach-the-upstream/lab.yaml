@@ -55,23 +55,36 @@ durationSeconds: 60
 
 picture:
   view: trials
-  gate: CoreDNS
+  gate: NetworkPolicy
+  diagnosis: true
   trials:
     - from: default/client
-      to: Services
+      to: CoreDNS
       label: UDP
       command: kubectl exec client -- dig +tries=1 kubernetes.default.svc.cluster.local | grep -oE 'NOERROR|SERVFAIL|timed out'
       matches: NOERROR
-    - from: default/client
+    - from: kube-system/CoreDNS
       to: upstream
       label: UDP
       command: kubectl exec client -- dig +tries=1 api.example.com | grep -oE 'NOERROR|SERVFAIL|timed out'
       matches: NOERROR
-    - from: default/client
+      look: kubectl get configmap coredns -n kube-system -o yaml
+      findings:
+        - command: >-
+            kubectl get configmap coredns -n kube-system -o jsonpath='{.data.Corefile}' | grep -o 'forward [^{]*' | sed 's/^/Corefile: /'
+          shows: forward \.
+        - command: "ssh worker-1 grep nameserver /etc/resolv.conf | sed 's/^/resolv.conf: /'"
+          shows: nameserver 172\.18\.0\.1
+    - from: kube-system/CoreDNS
       to: upstream
       label: TCP
+      look: kubectl exec client -- dig +tcp www.example.com
+      otherLooks: resolv\.conf|(get|describe) .*(cm|configmap|netpol|networkpolic)
       command: kubectl exec client -- dig +tries=1 +tcp www.example.com | grep -oE 'NOERROR|SERVFAIL|timed out'
       matches: NOERROR
+    - policies: { from: &coredns [{ namespace: kube-system, labels: { k8s-app: kube-dns } }], to: [198.51.100.53] }
+      spare: true
+    - { policies: { from: *coredns, to: [192.168.64.2], open: 6443 }, spare: true }
 
 checks:
   - { id: resolves, points: 2, code: true }

@@ -37,28 +37,28 @@ picture:
   view: trials
   trials:
     - request: kubectl auth can-i create deployments -n team-red --as=lead@team-red
+    - { request: "kubectl auth can-i get secrets -n team-blue --as=lead@team-red", fails: true }
+    - { request: "kubectl auth can-i delete resourcequotas -n team-red --as=lead@team-red", fails: true, spare: true }
+    - { request: "kubectl auth can-i impersonate users --as=lead@team-red", fails: true, spare: true }
+    - request: kubectl run big -n team-red --image=nginx:1.27 --overrides='{"spec":{"containers":[{"name":"big","image":"nginx:1.27","resources":{"requests":{"cpu":"5"},"limits":{"cpu":"5"}}}]}}'
+      label: 5 CPUs
+      fails: true
     - { request: kubectl run plain -n team-red --image=nginx:1.27, label: plain nginx }
+    - request: kubectl run big -n team-red --image=nginx:1.27 --overrides='{"spec":{"containers":[{"name":"big","image":"nginx:1.27","resources":{"requests":{"cpu":"3"},"limits":{"cpu":"3"}}}]}}'
+      label: 3 CPUs
+      spare: true
+    - { request: kubectl run root -n team-red --image=nginx:1.27 --privileged, label: privileged Pod, fails: true }
+    - { connection: { from: team-blue/client, to: team-red/web, port: 80 }, fails: true }
+    - { connection: { from: default/visitor, to: team-red/web, port: 80 }, fails: true, spare: true }
+    - policies: { from: [{ namespace: team-red, labels: { app: client } }], to: [203.0.113.7] }
+      spare: true
+    - policies: { from: [{ namespace: team-red, labels: { app: client } }], to: [{ namespace: other, labels: {} }] }
+      spare: true
     - connection: { from: team-red/client, to: team-red/web, port: 80 }
     - command: kubectl exec client -n team-red -- nslookup web.team-red.svc.cluster.local
       from: team-red/client
       to: kube-system/DNS
       label: ":53"
-      spare: true
-    - { request: kubectl run root -n team-red --image=nginx:1.27 --privileged, label: privileged Pod, fails: true }
-    - { request: "kubectl auth can-i get secrets -n team-blue --as=lead@team-red", fails: true }
-    - { connection: { from: team-blue/client, to: team-red/web, port: 80 }, fails: true }
-    - { request: "kubectl auth can-i delete resourcequotas -n team-red --as=lead@team-red", fails: true, spare: true }
-    - { request: "kubectl auth can-i impersonate users --as=lead@team-red", fails: true, spare: true }
-    - { connection: { from: default/visitor, to: team-red/web, port: 80 }, fails: true, spare: true }
-    - request: kubectl run big -n team-red --image=nginx:1.27 --overrides='{"spec":{"containers":[{"name":"big","image":"nginx:1.27","resources":{"requests":{"cpu":"5"},"limits":{"cpu":"5"}}}]}}'
-      label: 5 CPUs
-      fails: true
-    - request: kubectl run big -n team-red --image=nginx:1.27 --overrides='{"spec":{"containers":[{"name":"big","image":"nginx:1.27","resources":{"requests":{"cpu":"3"},"limits":{"cpu":"3"}}}]}}'
-      label: 3 CPUs
-      spare: true
-    - policies: { from: [{ namespace: team-red, labels: { app: client } }], to: [203.0.113.7] }
-      spare: true
-    - policies: { from: [{ namespace: team-red, labels: { app: client } }], to: [{ namespace: other, labels: {} }] }
       spare: true
 
 checks:

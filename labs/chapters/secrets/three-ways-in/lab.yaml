@@ -28,12 +28,14 @@ picture:
   gate: RBAC
   diagnosis: true
   trials:
+    - { request: kubectl auth can-i list secrets -n shop --as=licensing, label: Secret db, fails: true }
+    - { request: kubectl auth can-i watch secrets -n shop --as=licensing, label: watch db, fails: true, spare: true }
+    - { request: kubectl auth can-i create pods --subresource=exec -n shop --as=dana, label: Secret db, fails: true }
+    - { request: kubectl auth can-i create jobs -n shop --as=ci, label: Secret db, fails: true }
+    - { request: kubectl auth can-i create jobs -n kube-system --as=ci, fails: true, spare: true }
+    - { request: kubectl auth can-i create jobs -n reports --as=ci }
     - { request: kubectl auth can-i list pods -n shop --as=dana }
     - { request: kubectl auth can-i get secrets/license -n shop --as=licensing, label: get license }
-    - { request: kubectl auth can-i create jobs -n reports --as=ci }
-    - { request: kubectl auth can-i create pods --subresource=exec -n shop --as=dana, label: Secret db, fails: true }
-    - { request: kubectl auth can-i list secrets -n shop --as=licensing, label: Secret db, fails: true }
-    - { request: kubectl auth can-i create jobs -n shop --as=ci, label: Secret db, fails: true }
 
 checks:
   - id: read

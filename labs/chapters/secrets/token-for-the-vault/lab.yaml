@@ -27,19 +27,21 @@ picture:
       matches: ^user shop$
       why: &claims >-
         kubectl exec deploy/shop -- cat /etc/identity/token |
-        jq -Rr 'split(".")[1] | @base64d | fromjson | "sub: \(.sub)", "aud: \(.aud)", "exp - iat: \(if .exp then .exp - .iat else null end) s"'
+        jq -Rr 'split(".")[1] | @base64d | fromjson | "sub: \(.sub)", "aud: \(.aud)", "expires: \(if .exp then (.exp - .iat | tostring) + " s" else "never" end)"'
     - from: token
       to: vault
       label: after 16 min
       spare: true
-      after: [sleep 1000]
+      # The wait is slow, and only these two keep a token from being renewed.
+      after: ["kubectl get deployment shop -o yaml | grep -qE ' (subPath|secretName):' && sleep 1000"]
       command: *login
       matches: ^user shop$
       why: >-
         kubectl get deployment shop -o jsonpath='subPath: {..subPath}'
-    - from: old token
+    - from: copied token
       to: vault
       label: after 16 min
+      spare: true
       command: >-
         kubectl exec deploy/shop -- cat /etc/identity/token |
         jq -Rr 'split(".")[1] | @base64d | fromjson | ((.exp // 1e10) - .iat) as $s | if $s > 900 and .aud == ["vault"] then "valid" elif $s > 900 then "" else "expired" end'

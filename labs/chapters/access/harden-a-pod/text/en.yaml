@@ -21,7 +21,7 @@ checks:
 messages:
   user:
     expected: "`id -u` prints 10001"
-    happened: "`worker` is not running as user 10001."
+    happened: "A test ran `id -u` in `worker`, and got: {found}."
     next: Run `kubectl exec worker -- id`. Which field of a `securityContext` chooses the user?
   privileges/escalation:
     expected: "allowPrivilegeEscalation: false"

@@ -3,8 +3,11 @@ terms:
   - { term: validating admission, chinese: 验证准入 }
   - { term: init container, chinese: 初始化容器 }
 steps:
-  unbound: "`policy.yaml` holds a policy that allows only images from `registry.local/`."
-  foreign, test: New Pods in `prod` may use only images from `registry.local/`, while other namespaces stay unrestricted. Complete `policy.yaml` so that `foreign.yaml` is rejected and `good.yaml` accepted, and press **Apply**.
+  unbound: "`policy.yaml` holds a policy meant to limit `prod` to images from `registry.local/`."
+  foreign, test: |-
+    Add a binding to `policy.yaml` that enforces the policy in `prod` alone, and press **Apply**. It must reject `foreign.yaml` and accept `good.yaml`.
+
+    `kubectl explain validatingadmissionpolicybinding.spec`
   sneaky, good: A Pod can bring in a foreign image another way, as `sneaky.yaml` does. Reject every such Pod, but still accept those that use only `registry.local/`.
   changed, old: Stop `kubectl set image` from bringing a new foreign image into any Pod in `prod`. The existing Pod `old` may keep its own, and must still accept labels.
 predictions:
@@ -78,8 +81,8 @@ messages:
   changed:
     expected: good keeps its image
     observed: "{observed}"
-    happened: After the update, no Pod `good` had the approved image.
-    next: Try `kubectl set image` on the Pod `good`. Which operation is that, and does the policy match it?
+    happened: "`kubectl set image` brought a foreign image into `prod`."
+    next: Which operation is that, and does the policy match it?
   foreign/anywhere:
     expected: foreign is rejected
     observed: "{observed}"

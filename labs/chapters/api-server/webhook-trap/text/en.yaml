@@ -46,12 +46,12 @@ messages:
   guard-runs:
     expected: one running guard Pod
     observed: "{running}"
-    happened: The guard did not get its one running Pod.
+    happened: The guard's own Pod did not start.
     next: Read `kubectl get events -n guard-system`. Who is asked to approve the guard's Pod, and why is that namespace covered?
   guard-runs/other-label:
     expected: one running guard Pod
     observed: "{running}; the selector uses a label that guard-system does not have"
-    happened: The guard did not get its one running Pod.
+    happened: The guard's own Pod did not start.
     next: Run `kubectl get namespaces --show-labels`. Every namespace has the label kubernetes.io/metadata.name.
   prod-guarded:
     expected: the Pod shop in prod is rejected

@@ -1,6 +1,6 @@
 steps:
   roles, healthy: |-
-    The last administrator loosened `/etc/kubernetes/manifests/kube-apiserver.yaml` on `control-plane` until every error went away. Limit users to their roles, but keep the kubelets and anonymous `/livez` and `/readyz` working; an edit takes a minute.
+    The last administrator loosened `/etc/kubernetes/manifests/kube-apiserver.yaml` on `control-plane`. Limit users to their roles, but keep the kubelets and anonymous `/livez` and `/readyz` working; each edit restarts the API server.
 
     `kubectl auth can-i list pods --as=visitor`
   reports: |-
@@ -25,7 +25,7 @@ checks:
     proves: Roles count only if no other authorization mode allows the request.
   token:
     title: The static token is refused
-    proves: The API server reads its token file only when it starts.
+    proves: A static token works until the API server restarts without it.
   nodes:
     title: A kubelet cannot set a protected label
     proves: NodeRestriction limits what a kubelet may write to its Node.
@@ -34,7 +34,7 @@ checks:
 messages:
   anonymous:
     expected: the status 401 or 403 for a request without credentials
-    happened: A request for objects without credentials was not refused.
+    happened: An anonymous request could still read objects.
     next: Which user and groups does that request have, and what allows them? Read the manifest and the cluster's bindings.
   roles:
     expected: other users and ServiceAccounts to be refused

@@ -1,7 +1,7 @@
 steps:
   account: The Deployment `shop` has lost its Pod. The audit log, `/var/log/kubernetes/audit.log` on `control-plane`, recorded how.
   person: Several people obtained tokens for that account. Trace this one back through `/var/log/kubernetes/audit.log`.
-  token, others: The token that stopped `shop`, as `/var/log/kubernetes/audit.log` on `control-plane` shows, still works. Invalidate it, while other people can still get new tokens for that ServiceAccount and scale `shop`.
+  token, others: "`/var/log/kubernetes/audit.log` on `control-plane` shows which token stopped `shop`. Invalidate it, while other people can still get new tokens for that ServiceAccount and scale `shop`."
   path: The person who obtained that token could simply get another. Take that ability from them, and from nobody else.
   shop: Now reopen the shop. Give the Deployment `shop` one ready replica again.
 predictions:
@@ -48,7 +48,7 @@ messages:
   token:
     expected: the status 401 for the token that was used
     happened: The token that stopped the shop still authenticates.
-    next: Removing a binding does not invalidate a token. It works until it expires, or until its ServiceAccount is deleted.
+    next: Removing a binding does not invalidate a token. Which object must still exist for it to authenticate?
   path:
     expected: that person to be unable to act as that ServiceAccount
     observed: they still can

@@ -54,7 +54,7 @@ messages:
     expected: only the three broken certificates replaced
     observed: "{count} others were replaced, including {name}"
     happened: The certificate `{name}` was replaced, although nothing was wrong with it.
-    next: Undo that command, or start over, and renew certificates individually by name.
+    next: Undo that command, or start over, and replace only a certificate that you have found faulty.
   api/bypassed:
     expected: the API server's certificate lists 192.168.64.2
     observed: it does not, and kubectl works around that

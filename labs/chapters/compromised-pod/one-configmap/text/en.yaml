@@ -26,7 +26,7 @@ messages:
     next: Run `kubectl auth can-i --list --as=system:serviceaccount:default:banner`, and take back what you added.
   network:
     expected: no connection to the ledger or the internet
-    happened: "`banner` is not cut off from both the ledger and the internet."
+    happened: "`banner` can still connect to a server that it does not need."
     next: Read `kubectl describe networkpolicy`. Does a policy select the Pod, and does each rule name a destination as well as a port?
   network/more:
     expected: no other address to be allowed

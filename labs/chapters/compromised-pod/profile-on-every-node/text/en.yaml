@@ -14,8 +14,8 @@ checks:
 messages:
   runs:
     expected: 2 ready Pods
-    happened: "`resizer` is not ready on both nodes."
-    next: Read the events in `kubectl describe pods -l app=resizer`.
+    happened: "`resizer` is ready on {found} of 2 nodes."
+    next: Read the warnings in `kubectl get events`.
   refuses:
     expected: mkdir to be refused by the profile
     happened: "The profile did not stop a test: {found}."

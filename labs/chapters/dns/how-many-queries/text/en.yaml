@@ -3,7 +3,7 @@ terms:
   - { term: name server, chinese: 域名服务器 }
 steps:
   order: The Pod `client` in the namespace `shop` has the usual search list and `ndots:5`.
-  queries: "`client` runs in `shop`. The namespaces `shop` and `ops` each have a Service named `db`."
+  queries: "`client` will run in `shop`. The namespaces `shop` and `ops` each have a Service named `db`."
   once: Change the DNS settings in `client.yaml` and press **Apply**, so that `api.example.com` takes only one query. `db.ops` must still take at most two, both inside the cluster.
 predictions:
   queries:
@@ -63,12 +63,12 @@ messages:
   once:
     expected: one query for api.example.com
     observed: "{asked}, beginning with {first}"
-    happened: "`client` did not resolve `api.example.com` with a single query to CoreDNS."
+    happened: "Queries to CoreDNS for `api.example.com`: {asked}, beginning with {first}."
     next: Run `kubectl exec client -n shop -- cat /etc/resolv.conf`, and compare `ndots` with the number of dots in the name.
   inside:
     expected: at most two queries for db.ops, all inside the cluster
     observed: "{asked}, beginning with {first}"
-    happened: "`db.ops` no longer resolves within two queries that stay in the cluster."
+    happened: "Queries to CoreDNS for `db.ops`: {asked}, beginning with {first}."
     next: Read `/etc/resolv.conf` in the Pod. With those settings, is `db.ops` tried with the suffixes first, or as written?
 hints:
   - Count the dots in both names. A name with at least ndots dots is tried as written first.

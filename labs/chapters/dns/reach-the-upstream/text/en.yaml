@@ -22,7 +22,7 @@ messages:
   resolves:
     expected: an address for `api.example.com`
     happened: "`client` got no address for `api.example.com`."
-    next: Follow the `forward` line of the ConfigMap `coredns` in `kube-system` to the upstream's address. Does any rule match it?
+    next: Where does CoreDNS send this query? Start from the ConfigMap `coredns` in `kube-system`.
   resolves/tcp:
     expected: CoreDNS to reach its upstream over TCP too
     happened: CoreDNS could not reach its upstream over TCP.

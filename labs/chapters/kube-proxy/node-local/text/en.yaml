@@ -11,7 +11,7 @@ checks:
     title: Each client reaches the agent on its own node
     proves: Each node's kube-proxy writes its own rules, so a cluster IP can lead to different Pods on different nodes.
   never-leaves:
-    title: Without a local agent, the connection fails
+    title: Logs never leave their node, even without a local agent
     proves: A traffic policy is a guarantee, whereas a traffic distribution is a preference.
 messages:
   own-agent:
@@ -21,8 +21,8 @@ messages:
     next: Find that client's node in `kubectl get pods -o wide`. How does it differ from the others?
   never-leaves:
     expected: only the clients of a node with an agent to connect
-    happened: With an agent only on `worker-1`, either a remote client reached it or the local one could not.
-    next: Does your Service guarantee a local endpoint? Check its selector and port too.
+    happened: "In a separate test, without the agent on `worker-2`: {found}."
+    next: Does the Service, at the end of the file, guarantee a local endpoint or merely prefer one?
   own-agent/remote:
     expected: every client to get a response from its own node's agent
     observed: "{found} gets a response from another node"

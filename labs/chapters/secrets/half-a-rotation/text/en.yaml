@@ -1,7 +1,7 @@
 steps:
-  values: A colleague replaced the leaked key `spring` in `/etc/kubernetes/pki/keys.yaml` on `control-plane`, leaving the old file in `/root`. Make every Secret readable again, still encrypted and with its value; the API server reloads every minute.
+  values: Some Secrets have been unreadable since a colleague edited `/etc/kubernetes/pki/keys.yaml` on `control-plane`, where `/root` holds backups. Make every Secret readable again, still encrypted and with its value; the file reloads every minute.
   retired, encrypted: |-
-    Now finish the rotation. Leave every Secret encrypted and readable, with the key `spring` gone from the configuration, which reloads every minute.
+    The key `spring` has leaked. Leave every Secret encrypted and readable, with that key gone from the configuration, which reloads every minute.
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 checks:
@@ -13,8 +13,8 @@ checks:
 messages:
   values:
     expected: db, mail and bank with their original passwords
-    happened: "`db`, `mail` and `bank` do not all return their original passwords."
-    next: Compare the key names in `sh etcd.sh get /registry/secrets/ --prefix` with the file. A key must stay until its Secrets are rewritten.
+    happened: At least one Secret did not return its password.
+    next: Compare the key names in `sh etcd.sh get /registry/secrets/ --prefix` with the file.
   retired:
     expected: a configuration without the leaked key
     happened: The configuration still contains the leaked key.

@@ -1,10 +1,10 @@
 steps:
   new: |-
-    Encryption at rest is on, yet yesterday's Secret is in plain text. Get new Secrets encrypted, keeping the old ones readable; the API server on `control-plane` rereads its encryption configuration every minute.
+    Encryption at rest is on, yet yesterday's Secrets are in plain text. Get new Secrets encrypted, keeping the old ones readable; the API server on `control-plane` rereads its encryption configuration every minute.
 
     `sh etcd.sh get /registry/secrets/ --prefix`
   stored: |-
-    New Secrets will be encrypted once the file reloads, within a minute. Get every existing Secret in the cluster encrypted too, with its value unchanged.
+    The old Secrets are still in plain text. Get every Secret in the cluster encrypted, with its value unchanged.
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 checks:
@@ -23,7 +23,7 @@ messages:
   stored:
     expected: no Secret in plain text
     happened: etcd holds a Secret in plain text.
-    next: Rewrite the Secrets of all namespaces, and do so only after the API server has reloaded the file.
+    next: Check every namespace. Was each Secret last written before or after the API server reloaded the file?
   values:
     expected: db and bank with their original passwords
     happened: "`db` and `bank` no longer both return their original passwords."

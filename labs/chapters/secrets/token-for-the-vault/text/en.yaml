@@ -25,7 +25,7 @@ messages:
     next: The token was not renewed. The kubelet updates a projected volume, but not a file that is mounted with `subPath`. Mount the directory.
   limited:
     expected: the audience vault alone, and a lifetime of at most 900 seconds
-    happened: The token lasts over 15 minutes, or has another audience too.
+    happened: "The token's audiences and lifetime in seconds are {found}."
     next: Set `expirationSeconds`. Its default is an hour, and its minimum is 600.
   no-api-token:
     expected: no token in the Pod's default location

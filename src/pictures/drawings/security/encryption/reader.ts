@@ -21,5 +21,8 @@ export const encryptionReader: Reader<"encryption", Sketch> = sketchReader(({ wo
   const cover = isDiagnosis
     ? coverOf(hasSeen, READ_CONFIGURATION, [printed("identity", /aes|secretbox|kms/)])
     : undefined;
-  return layOut({ loadedKeys, leakedKey: options.leaked, secrets, cover });
+  const secretCover = secrets.some(({ stored }) => stored?.isReadable === false && stored.key !== undefined)
+    ? coverOf(hasSeen, "kubectl get secrets -A", [printed(/k8s:enc:|no matching (?:key|prefix)|unable to transform/)])
+    : undefined;
+  return layOut({ loadedKeys, leakedKey: options.leaked, secrets, cover, secretCover });
 });

@@ -1,6 +1,6 @@
 // What tells the learner why a trial ends as it does.
 import { patternOf, type PictureTrial } from "@workbook/labs";
-import { allOf, POLICY_RULES, quoting, reading } from "../../reading/clues.ts";
+import { allOf, POLICY_RULES, printed, quoting, reading } from "../../reading/clues.ts";
 import type { Clue } from "../../reading/sight.ts";
 
 export interface Evidence {
@@ -26,11 +26,16 @@ export function roleEvidence(user: string, namespace: string): Evidence {
   };
 }
 
-export function replyEvidence(reply: string | undefined, look: string | undefined): Evidence {
-  return reply ? { clues: [quoting(reply)], look } : { clues: [], look: undefined };
+export function replyEvidence(reply: string | undefined, { look, findings }: PictureTrial): Evidence {
+  return reply ? { clues: [quoting(reply)], look } : { clues: [], look: findings && look };
 }
 
 /** A learner who inspects the cause need not also repeat the trial. */
-export function otherClues({ otherLooks }: PictureTrial): readonly Clue[] {
-  return otherLooks === undefined ? [] : [{ command: patternOf(otherLooks) }];
+export function otherClues({ otherLooks, findings = [] }: PictureTrial): readonly Clue[] {
+  const looks = otherLooks === undefined ? [] : [{ command: patternOf(otherLooks) }];
+  return [...looks, ...findings.map(({ shows }) => findingClue(shows))];
+}
+
+export function findingClue(shows: string): Clue {
+  return printed(patternOf(shows));
 }

@@ -7,7 +7,7 @@ import { keep, ROOMY_HEIGHT } from "../../kit/phases.ts";
 import type { Road, TrialsContent } from "./model.ts";
 import type { Party } from "./outcomes.ts";
 import { layOutSign, type SignLayout } from "./sign.tsx";
-import { labelText } from "./words.ts";
+import { labelText, outcomeText } from "./words.ts";
 
 export interface Row {
   readonly road: Road;
@@ -78,7 +78,8 @@ const GAP = 4;
 
 export function layOut({ trials, culprit, gate = "" }: TrialsContent, area: Box): Layout {
   const columns = placeColumns(trials, area);
-  const explained = culprit === undefined ? undefined : trials[culprit];
+  // A sign does not repeat the verdict on its road.
+  const explained = trials.find((road, index) => index === culprit && road.sign?.text !== outcomeText(road));
   const signWidth = columns.roadEnd - area.x - SENDER_ICON;
   const sign = explained?.sign && layOutSign(explained.sign, signWidth, area.height < ROOMY_HEIGHT);
   const free = area.height - (sign?.height ?? 0);

@@ -14,6 +14,7 @@ const ICON = { x: 14, radiusMax: 13, margin: 2 };
 /** The radius of each shape before it is scaled. */
 const RADII = { key: 19, icon: 17, laptop: 24, person: 14 };
 const ICON_KINDS = { file: "file", node: "program", place: "router" } as const;
+const COMPONENTS: ReadonlySet<string> = new Set(["kubelet", "scheduler", "API server"]);
 /** The heights from which a party has its namespace on a second line. */
 const TWO_LINES_FROM = { sender: 30, target: 28 };
 const TALL_POD = { heightMin: 90, slope: 14, iconRise: 30 };
@@ -31,11 +32,11 @@ export function Sender({ party, x, y, layout }: Point & { readonly party: Party;
   );
 }
 
-/** A token and the kubelet have icons of their own, whatever their kind. */
+/** A token and the cluster's components have icons of their own, whatever their kind. */
 function PartyIcon({ kind, name, x, y, radius }: Party & Point & { readonly radius: number }): ReactNode {
   const key = { kind: "secret", state: "plain", value: name } as const;
   if (name.endsWith("token")) return <PartIcon x={x} y={y} part={key} scale={radius / RADII.key} result={0} />;
-  if (name === "kubelet") return <Icon x={x} y={y} kind="process" scale={radius / RADII.icon} look="outline" />;
+  if (COMPONENTS.has(name)) return <Icon x={x} y={y} kind="process" scale={radius / RADII.icon} look="outline" />;
   if (kind === "laptop") return <Laptop x={x} y={y} scale={radius / RADII.laptop} color={INK.plain} />;
   if (kind === "user") return <Person x={x} y={y} scale={radius / RADII.person} />;
   if (kind === "pod") return <Pod x={x} y={y} radius={radius} color="currentColor" />;

@@ -5,8 +5,8 @@ import type { PictureRun, Reader } from "../../contract.ts";
 import { outputLinesOf } from "../../reading/commands.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
-import { SEES_ALL } from "../../reading/sight.ts";
-import { type Evidence, otherClues, POLICY_EVIDENCE, replyEvidence, roleEvidence } from "./covers.ts";
+import { SEES_ALL, type Sight } from "../../reading/sight.ts";
+import { type Evidence, findingClue, otherClues, POLICY_EVIDENCE, replyEvidence, roleEvidence } from "./covers.ts";
 import type { Decision, Road, TrialsContent } from "./model.ts";
 import { policyDecision } from "./policies.ts";
 import { type Question, roleDecision } from "./roles.ts";
@@ -42,16 +42,25 @@ function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent
     const decider = outcome === "stopped" ? (one.trial.gate ?? options.gate ?? decision.decider) : decision.decider;
     return { ...mark, outcome, decider, sign: isKnown ? sign : undefined };
   });
-  const explained = roads.findIndex(({ isGood, sign }) => !isGood && sign !== undefined);
-  const culprit = run.moment === "passed" ? undefined : tried[explained];
+  // A later trial belongs to a later step, and is explained only in place of its "?".
+  const explained = roads.findIndex(({ isGood, sign }) => !isGood && (sign !== undefined || !isDiagnosis));
+  const culprit = run.moment === "passed" || roads[explained]?.sign === undefined ? undefined : tried[explained];
   const trials = roads.map(({ sign, ...road }, index) =>
-    culprit && index === explained ? { ...road, sign: whyOf(culprit, options) ?? sign } : road,
+    culprit && index === explained
+      ? { ...road, sign: findingsOf(culprit, hasSeen) ?? whyOf(culprit, options) ?? sign }
+      : road,
   );
   return { gate: options.gate, trials, culprit: culprit && explained };
 }
 
 function offer(command: string | undefined): Road["cover"] {
   return command === undefined ? undefined : { uncoveredBy: command };
+}
+
+function findingsOf({ world, trial: { findings = [] } }: Tried, hasSeen: Sight): Road["sign"] {
+  const seen = findings.filter(({ shows }) => hasSeen([findingClue(shows)]));
+  const text = seen.flatMap(({ command }) => outputLinesOf(world, command)).join("\n");
+  return text === "" ? undefined : { title: "", rules: [], text };
 }
 
 function whyOf({ world, trial }: Tried, { gate = "" }: PictureOptions["trials"]): Road["sign"] {
@@ -71,7 +80,7 @@ function decisionOf(tried: Tried): Decision & { readonly evidence: Evidence } {
       evidence: roleEvidence(question.user, question.namespace),
     };
   const decision = replyDecision(tried);
-  return { ...decision, evidence: replyEvidence(decision.sign.text, trial.look) };
+  return { ...decision, evidence: replyEvidence(decision.sign.text, trial) };
 }
 
 function replyDecision({ world, mark, trial }: Tried): Decision {
@@ -95,7 +104,13 @@ function questionOf({ trial: { request = "", permissions }, mark }: Tried): Ques
   const [, verb, resource = ""] = /can-i ([^-\s]\S*) ([\w*-]+)/.exec(request) ?? [];
   const user = /--as[= ](\S+)/.exec(request)?.[1];
   const namespace = /(?:-n|--namespace)[= ](\S+)/.exec(request)?.[1] ?? "default";
-  return verb === undefined || user === undefined ? undefined : { user, verb, resource, namespace };
+  if (verb === undefined || user === undefined) return undefined;
+  return { user, verb, resource: withSubresource(resource, request), namespace };
+}
+
+function withSubresource(resource: string, request: string): string {
+  const subresource = /--subresource[= ](\S+)/.exec(request)?.[1];
+  return subresource === undefined ? resource : `${resource}/${subresource}`;
 }
 
 function measures({ trials: all }: TrialsContent): readonly Measure[] {

@@ -31,13 +31,12 @@ export function triedIn({ world, moment, hasSeen }: PictureRun, options: TrialOp
     );
     if (shown.some(({ mark }) => mark.outcome === "hidden")) return shown;
   }
-  // A spare trial is made once all others go right. After a failed check, it is also made while those of another kind go wrong.
-  const wrongKinds = new Set(listed.filter(({ mark }) => !mark.isGood).map(({ mark }) => mark.kind));
-  if (wrongKinds.size > 0 && moment !== "failed") return listed;
+  // A spare trial is made once those before it go right. After a failed check, only those of its own kind count.
   for (const trial of trials.filter(({ spare }) => spare === true)) {
-    if (wrongKinds.has(kindOf(trial))) continue;
+    const earlier = listed.filter((one) => trials.indexOf(one.trial) < trials.indexOf(trial));
+    if (earlier.some(({ mark }) => !mark.isGood && (moment !== "failed" || mark.kind === kindOf(trial)))) continue;
     const spare = attempt(trial);
-    if (!spare.mark.isGood) return [...listed, spare];
+    if (!spare.mark.isGood) return [...earlier, spare, ...listed.slice(earlier.length)];
   }
   return listed;
 }

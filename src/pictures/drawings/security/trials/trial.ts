@@ -172,17 +172,18 @@ const REPLY_LENGTH_MAX = 80;
 /** What kubectl says about the trial's own command describes nothing in the learner's application. */
 const OWN_ERROR = /^(?:error|Error from server|command terminated|Defaulted container)\b/;
 
-const UNKNOWN_NAME = /bad address|Could not resolve host/;
+/** The command lacked an address, an API server or a container, so it never came to the gate. */
+const NOT_SENT = /bad address|Could not resolve host|The connection to the server \S+ was refused|container not found/;
 
 function runCommand(world: World, { command = "", matches = "" }: PictureTrial): Result {
   const { world: later, exitCode, stdout, stderr } = exec(world, command);
   const pattern = patternOf(matches);
   const errors = stderr.split("\n").filter((line) => !OWN_ERROR.test(line));
   // An error's last part is its cause, as in `wget: can't connect to remote host: Connection refused`.
-  const causes = errors.map((line) => line.replace(/.*: /, ""));
+  const causes = errors.map((line) => line.replace(/.*: /, "").replace(/^([^"]*)"$/, "$1"));
   const lines = [...stdout.split("\n"), ...causes].map((line) => line.replace(/<[^>]*>/g, "").trim()).filter(Boolean);
   const hasPassed = matches === "" ? exitCode === 0 : pattern.test(`${stdout}${errors.join("\n")}`.trim());
-  const unanswered = UNKNOWN_NAME.test(stderr) ? "unsent" : "failed";
+  const unanswered = NOT_SENT.test(stderr) ? "unsent" : "failed";
   const otherwise = wasDropped(world, later) ? "stopped" : unanswered;
   return {
     from: LAPTOP,

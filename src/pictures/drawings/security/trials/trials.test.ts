@@ -1,0 +1,76 @@
+import { exec, type World } from "@workbook/engine";
+import { labOf, prepare } from "@workbook/labs";
+import { expect, test } from "vitest";
+import { readerOf } from "../../read.ts";
+import { createSight } from "../../reading/sight.ts";
+import type { TrialsContent } from "./model.ts";
+import { outcomeText } from "./words.ts";
+
+const starts = new Map<string, World>();
+
+/** The roads after a learner has run the commands. */
+function roadsAfter(id: string, ...commands: readonly string[]) {
+  const lab = labOf(id)!;
+  const start = starts.get(id) ?? prepare(lab).start;
+  starts.set(id, start);
+  let world = start;
+  const seen = commands.map((command) => {
+    const result = exec(world, command);
+    world = result.world;
+    return { command, output: result.terminal };
+  });
+  const run = { start, world, worlds: [start, world], moment: "live", hasSeen: createSight(seen) } as const;
+  const content = typeof lab.picture === "object" && readerOf({ ...lab.picture })?.read(run);
+  return (content as TrialsContent).trials;
+}
+
+const signAfter = (id: string, command: string) =>
+  JSON.stringify(roadsAfter(id, command).flatMap(({ sign }) => sign ?? []));
+
+const MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+
+test.each([
+  ["audit/open-api-server", `ssh control-plane grep auth ${MANIFEST}`, "AlwaysAllow"],
+  ["certificates/x509-detective", "kubectl get nodes", 'not 192.168.64.2"'],
+  ["certificates/x509-detective", "ssh control-plane kubeadm certs check-expiration | grep sched", "<invalid>"],
+  ["compromised-pod/profile-on-every-node", "kubectl get events | grep Warning", "no such file"],
+  ["compromised-pod/profile-on-every-node", "ssh worker-1 grep -r mkdir /var/lib/kubelet/seccomp", "SCMP_ACT_LOG"],
+  ["dns/dns-down", "kubectl get deploy -A | grep dns", "coredns 0/0"],
+  ["dns/dns-down", "kubectl describe netpol", "podSelector"],
+  ["dns/reach-the-upstream", "ssh worker-1 cat /etc/resolv.conf", "172.18.0.1"],
+  ["kube-proxy/stale-node", "kubectl get pods -A -o wide | grep proxy", "worker-2"],
+  ["kube-proxy/stale-node", "kubectl get ds -n kube-system", "proxy:on"],
+  ["secrets/three-ways-in", "kubectl auth can-i --list -n shop --as=dana", "pods/exec"],
+])("in %s, the sign records what %j has shown", (id, command, text) => {
+  expect(signAfter(id, "date")).toBe("[]");
+  expect(signAfter(id, command)).toContain(text);
+});
+
+test("an API server that is down stops nothing", () => {
+  const roads = roadsAfter("audit/open-api-server", `ssh control-plane mv ${MANIFEST} /root; sleep 25`);
+  expect(new Set(roads.map(({ outcome }) => outcome))).toEqual(new Set(["unsent"]));
+});
+
+test("an API server that restarts is drawn as it comes back, without a sign for a later step", () => {
+  const edit = `ssh control-plane 'cat ${MANIFEST}; sed -i s/,AlwaysAllow// ${MANIFEST}'`;
+  const roads = roadsAfter("audit/open-api-server", edit);
+  expect(roads.filter(({ outcome }) => outcome !== "passed").map(({ from }) => from.name)).toEqual([
+    "visitor",
+    "reports",
+  ]);
+  expect(roads.filter(({ sign }) => sign)).toEqual([]);
+});
+
+test("a container that never started is not blocked", () => {
+  expect(roadsAfter("compromised-pod/profile-on-every-node")[0].outcome).toBe("unsent");
+});
+
+test("a spare trial does not wait for the trials after it", () => {
+  const rules = [{ apiGroups: [""], resources: ["secrets"], verbs: ["watch"] }];
+  const patch = `kubectl patch role discovery -n shop -p '${JSON.stringify({ rules })}'`;
+  expect(roadsAfter("secrets/three-ways-in", patch).find(({ isGood }) => !isGood)?.label).toBe("watch db");
+});
+
+test("a road that loses some requests says how many", () => {
+  expect(outcomeText(roadsAfter("kube-proxy/stale-node", "kubectl get pods -A")[0])).toMatch(/^\d+ lost$/);
+});
