@@ -15,6 +15,7 @@ import type { TankLayout } from "./layout.ts";
 import type { Limits, Tank } from "./reader.ts";
 import { mebibytes } from "./words.ts";
 
+const COVER_GAP = 20;
 const OPACITY = { evicted: 0.45, excess: 0.2 };
 
 export function PodTank({ layout, frame }: { readonly layout: TankLayout; readonly frame: Frame<Limits> }): ReactNode {
@@ -42,7 +43,7 @@ export function PodTank({ layout, frame }: { readonly layout: TankLayout; readon
         strokeDasharray={tank.state === "ready" ? undefined : "5 6"}
       />
       {limitedBy === "hidden" ? (
-        <CoverBadge {...centerOf(whole)} cover={tank.cover} />
+        <CoverBadge x={whole.x + whole.width + COVER_GAP} y={centerOf(whole).y} cover={tank.cover} />
       ) : (
         <UseLabels tank={tank} excess={excess} covered={covered} />
       )}
