@@ -119,6 +119,7 @@ export { addressOf, commandAt } from "./checks/network/connections.ts";
 export { evaluateCondition, valuesAt } from "./checks/goals.ts";
 export { publicEdgesOf } from "./checks/network/address-edges.ts";
 export { blocksInPolicies } from "./checks/network/policy-peers.ts";
+export { backendOf, send as sendTraffic } from "./checks/network/test-traffic.ts";
 export { packetsIn } from "./checks/network/tcp-packets.ts";
 export { conditionOf } from "./format/conditions.ts";
 export { patternOf } from "./format/pattern.ts";

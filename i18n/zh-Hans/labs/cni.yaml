@@ -402,10 +402,10 @@ install-flannel/steps.agent:
   linted: 6j0hp5
   text: 两个节点都是 `NotReady`，`flannel.yaml` 本应为它们装好 Pod 网络，集群 CIDR 是一个 /16。点击“**提交配置**”后排查并修复文件，让 `flanneld` 在两个节点上持续运行。
 install-flannel/steps.subnet, pods:
-  source: lasrif
-  linted: d3hv7s
+  source: jzshoj
+  linted: 6i2k7s
   text: |-
-    `flanneld` 不再退出，但网络还有问题。让 `web` 的 Pod 运行起来，并让不同节点上的 Pod 不经 NAT 就能互相 ping 通。
+    `flanneld` 不再退出了。让 `web` 的 Pod 运行起来，并让不同节点上的 Pod 不经 NAT 就能互相 ping 通。
 
     `kubectl describe pods -l app=web`
 install-flannel/checks.agent.title:
@@ -485,9 +485,9 @@ install-flannel/messages.pods.expected:
   linted: buifpa
   text: 不同节点上的 Pod 能互相 ping 通
 install-flannel/messages.pods.happened:
-  source: 1ch93j
-  linted: ukc1ri
-  text: 跨节点的 Pod 之间 ping 不通，或者经过了 NAT。
+  source: qjsgyo
+  linted: l1a8v2
+  text: 测试发现：{found}。
 install-flannel/messages.pods.next:
   source: jq4gn6
   linted: qrnnmj

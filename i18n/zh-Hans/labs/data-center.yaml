@@ -47,13 +47,13 @@ withdraw-a-route/messages.withdrawn.observed:
   linted: cudst6
   text: 下一跳：{found}
 withdraw-a-route/messages.withdrawn.happened:
-  source: bz23q6
-  linted: yss3rd
-  text: 路由器的下一跳不是恰好那两台健康的主机。
+  source: 81ybyv
+  linted: uqeosh
+  text: 路由器的下一跳是：{found}。
 withdraw-a-route/messages.withdrawn.next:
-  source: 8888z9
-  linted: lnyxtl
-  text: 在每台调度器中执行 `ipvsadm -Ln`，把结果与 `birdc -s router.ctl show route` 对比。
+  source: 5kcjqo
+  linted: guxefp
+  text: 保留 `ipvsadm -Ln` 中列有该地址的两台调度器。第三台的会话要在它自己的 BIRD 中关闭，这样 `router` 重新加载配置时才不会恢复它。
 withdraw-a-route/messages.withdrawn/connects.expected:
   source: sf6a9b
   linted: 9zvdkc

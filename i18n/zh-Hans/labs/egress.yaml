@@ -14,10 +14,10 @@ masquerade-by-hand/task:
     - `172.20.0.9` 位于另一个私有网络，应该看到 `192.168.64.3`。
     - `198.51.100.7` 位于互联网，应该看到 `203.0.113.11`。
 masquerade-by-hand/steps.translated, unchanged:
-  source: zx5yv8
-  linted: 0nkl5g
+  source: zjyc58
+  linted: qdypsk
   text: |-
-    `worker-1` 上的 Pod 访问不了互联网。通过 `ssh` 填写它 `nat` 表里的空链 `IP-MASQ-AGENT`：发往 Pod（`10.244.0.0/16`）和办公室（`10.9.0.0/16`）的流量保留源地址，其余一律换成节点地址。
+    `worker-1` 上的 Pod 需要访问互联网。通过 `ssh` 填写它 `nat` 表里的 `IP-MASQ-AGENT` 链：发往 Pod（`10.244.0.0/16`）和办公室（`10.9.0.0/16`）的流量保留源地址，其余一律换成节点地址。
 
     `kubectl exec client -- curl -sS -m 2 198.51.100.7`
 masquerade-by-hand/checks.translated.title:

@@ -595,9 +595,9 @@ dhcp-pool/messages.leased.expected:
   linted: pzsq9r
   text: 每台 PC 都租到一个允许范围内的地址
 dhcp-pool/messages.leased.happened:
-  source: gwlbz9
-  linted: u23cro
-  text: 有 PC 并非恰好持有一个允许范围内的租约：{found}。
+  source: 3rkhov
+  linted: ipgkf8
+  text: '{found}，但它需要的是允许范围内的一个租约。'
 dhcp-pool/messages.leased.next:
   source: 2ejp3k
   linted: 5eqcm2
@@ -698,10 +698,10 @@ no-pod-cidr/task:
 
     最后算一算，集群 CIDR 当初应该设多大。
 no-pod-cidr/steps.block:
-  source: zxkrng
-  linted: lb7eoq
+  source: ic2tjz
+  linted: gza8o5
   text: |-
-    让新节点 `worker-5` 从 `10.244.0.0/22` 中分到自己的 Pod CIDR，这个网段今天不能扩大。在用的和还会回来的机器都要保留原有网段；同事的备注可以用 `kubectl describe nodes` 查看。
+    新节点 `worker-5` 没有 Pod CIDR。找出原因，让它从 `10.244.0.0/22` 中分到一个，同时不影响团队还要用的机器。
 
     `kubectl get nodes -o custom-columns=NODE:.metadata.name,POD-CIDR:.spec.podCIDR`
 no-pod-cidr/steps.prefix:
@@ -745,9 +745,9 @@ no-pod-cidr/messages.block.happened:
   linted: 5umv31
   text: '`worker-5` 没有 Pod CIDR。'
 no-pod-cidr/messages.block.next:
-  source: n06adc
-  linted: i6j26j
-  text: 数一数集群 CIDR 里有几个 /24。它们分别被哪个 Node 占用？
+  source: pb1777
+  linted: 54z189
+  text: 每个 /24 被哪个 Node 占用？`kubectl describe nodes` 里对它有什么说明？
 no-pod-cidr/messages.block/free.expected:
   source: x643gy
   linted: 2ozeqh
@@ -1128,8 +1128,8 @@ split-a-block/task:
 
     先输入 `ssh worker-1`，再用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。
 split-a-block/steps.subnets:
-  source: sq76rd
-  linted: h29gg6
+  source: 9vo28m
+  linted: x323qi
   text: |-
     从 192.168.40.0/24 中给 `router` 的每条链路划出够用的最小子网：算上路由器，`eth1` 有 100 台主机，`eth2` 有 15 台。给链路两端都配上地址；对端分别是 `office` 和 `workshop` 的 `eth0`。
 
@@ -1207,9 +1207,9 @@ split-a-block/messages.reach.expected:
   linted: ejbjsb
   text: 收到经路由器转发的应答
 split-a-block/messages.reach.happened:
-  source: zyfqoe
-  linted: 32qcfx
-  text: '`office` 和 `workshop` 之间的 ping 没能经路由器原样往返。'
+  source: qjsgyo
+  linted: l1a8v2
+  text: 测试发现：{found}。
 split-a-block/messages.reach.next:
   source: rk79pd
   linted: i3uyu9
@@ -1557,9 +1557,9 @@ wrong-mask/messages.reach.expected:
   linted: lg0rts
   text: 所有 ping 都有应答，且只有访问服务器时才经过路由器
 wrong-mask/messages.reach.happened:
-  source: 12mk79
-  linted: dijlyf
-  text: 有 PC 的 ping 不通、绕了路，或者经过了 NAT。
+  source: qjsgyo
+  linted: l1a8v2
+  text: 测试发现：{found}。
 wrong-mask/messages.reach.next:
   source: 3zjoav
   linted: rpjpxc

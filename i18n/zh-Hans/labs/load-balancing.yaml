@@ -285,9 +285,9 @@ build-lvs-nat/messages.weights.expected:
   linted: hso3or
   text: 8 条连接中，web-1 分到 6 条，web-2 分到 2 条
 build-lvs-nat/messages.weights.happened:
-  source: 1e1ae2
-  linted: ymwwez
-  text: 八条连接没有按 `web-1` 六条、`web-2` 两条分配。
+  source: 04uqpd
+  linted: lagyaz
+  text: 八条连接的结果：{found}。
 build-lvs-nat/messages.weights.next:
   source: zaab9b
   linted: 5xadad
@@ -329,9 +329,9 @@ haproxy-checks/task:
 
     编辑 `proxy.yaml`，然后点击“**提交配置**”，代理会自动重启。用 `curl -i http://worker-1:30080/` 测试。
 haproxy-checks/steps.health:
-  source: l8wy7c
-  linted: hamexd
-  text: '`web-2` 返回 500，导致每两个请求就有一个失败。修改 `proxy.yaml` 并点击“**提交配置**”，让 HAProxy 把请求平分给 `/ready` 正常的服务器，并在十秒内发现故障和恢复。'
+  source: bxlacs
+  linted: xdr50b
+  text: 服务器 `web-2` 出了故障，返回 500。修改 `proxy.yaml` 并点击“**提交配置**”，让 HAProxy 把请求平分给 `/ready` 正常的服务器，并在十秒内发现故障和恢复。
 haproxy-checks/steps.routes:
   source: j639oz
   linted: sqjac2
@@ -369,9 +369,9 @@ haproxy-checks/messages.health.expected:
   linted: tyt990
   text: 四个请求都成功，且都到达 web-1
 haproxy-checks/messages.health.happened:
-  source: qnmrum
-  linted: wvuft9
-  text: 并非所有请求都由健康的 `web-1` 处理。
+  source: 7scn80
+  linted: u4zp5u
+  text: 只有 `web-1` 健康时，请求的结果：{found}。
 haproxy-checks/messages.health.next:
   source: n8o9tt
   linted: 0urmfv
@@ -393,9 +393,9 @@ haproxy-checks/messages.health/both.expected:
   linted: mgm2tv
   text: 两台服务器都健康时，各收到两个请求
 haproxy-checks/messages.health/both.happened:
-  source: vmwjij
-  linted: ykn0tm
-  text: 两台服务器都健康时，请求没有平分。
+  source: vdi9w4
+  linted: 3m6fbm
+  text: 两台服务器都健康时，请求的结果：{found}。
 haproxy-checks/messages.health/both.next:
   source: pvdwz9
   linted: 4ovf40
@@ -667,13 +667,13 @@ nginx-upstream/task:
 
     编辑 `proxy.yaml`，然后点击“**提交配置**”，代理会自动重启。用 `for i in 1 2 3 4 5; do curl -s http://worker-1:30080/; done` 测试。
 nginx-upstream/steps.weights:
-  source: mfkemf
-  linted: x24127
-  text: nginx 把请求全发给了 Service `large`，同样使用 5678 端口的 `small` 却闲着。修改 `proxy.yaml` 并点击“**提交配置**”，让 `large` 和 `small` 按四比一分配请求。
+  source: gsqvkh
+  linted: 4macs5
+  text: '`large:5678` 和 `small:5678` 都正常时，nginx 应按四比一把请求分给它们，不发往别处。修改 `proxy.yaml` 并点击“**提交配置**”，代理会随之重启。'
 nginx-upstream/steps.failover:
-  source: c1ktoc
-  linted: 28o0m1
-  text: '`large` 故障时，`small` 要接手，不能出现错误。只有两者都故障时，才返回 Service `sorry`（5678 端口）的致歉页面。'
+  source: sdrjp6
+  linted: c4f8ly
+  text: '`large` 故障时，`small` 要接手，不能出现错误。只有两者都故障时，才返回 `sorry:5678` 的致歉页面。'
 nginx-upstream/checks.weights.title:
   source: 6x5z3g
   linted: ahg3cx
@@ -743,21 +743,21 @@ nginx-upstream/messages.weights.expected:
   linted: rphk39
   text: 10 个请求中，large 收到 8 个，small 收到 2 个
 nginx-upstream/messages.weights.happened:
-  source: 7z1o8f
-  linted: 34hj56
-  text: 十个请求没有按 `large` 八个、`small` 两个分配。
+  source: a3h9e5
+  linted: omwnjc
+  text: 十个请求的结果：{found}。
 nginx-upstream/messages.weights.next:
-  source: xwe72z
-  linted: 7zvyn2
-  text: '`proxy_pass` 指向哪些服务器？权重各是多少？'
+  source: 7mqhfj
+  linted: xslgsc
+  text: 在 `proxy_pass` 指向的 `upstream` 中，除备用服务器外，每台都按权重分到请求。
 nginx-upstream/messages.failover/one.expected:
   source: aysufq
   linted: a6jb52
   text: large 停止服务期间，所有请求都由 small 响应
 nginx-upstream/messages.failover/one.happened:
-  source: 5se2fv
-  linted: gb6124
-  text: '`large` 停掉后，`small` 没有接下所有请求。'
+  source: a7berc
+  linted: 96skx0
+  text: '`large` 停掉后，请求的结果：{found}。'
 nginx-upstream/messages.failover/one.next:
   source: j1ywdv
   linted: 9ic1vw
@@ -1480,19 +1480,19 @@ repair-lvs-dr/task:
 
     找出所有故障，注意其中一处会掩盖其他故障。完成标准：两台服务器各分到一半连接，而且它们发出的任何内容都不会让客户端绕过 LVS 调度器。用 `ip -n client neigh flush all` 可以清空客户端的 ARP 缓存。
 repair-lvs-dr/steps.arp:
-  source: 1ogi3d
-  linted: 9a1k9j
+  source: kzj6rf
+  linted: tksewq
   text: |-
-    `director` 应该把 VIP 172.30.5.100:80 的连接分给 `web-1` 和 `web-2`，但连接绕过了它。找出原因，确保连接总是先到达它。
+    `director` 应该把 VIP 172.30.5.100:80 的连接分给 `web-1` 和 `web-2`，但它的连接计数为零。找出原因，确保连接总是先到达它。
 
-    `ssh worker-1 ip netns exec client nc -zv -w 1 172.30.5.100 80`
+    `ssh worker-1 'ip netns exec client nc -zv -w 1 172.30.5.100 80; ip netns exec director ipvsadm -Ln'`
 repair-lvs-dr/steps.balanced:
-  source: 7prcia
-  linted: 18ihiz
+  source: q83xq3
+  linted: zzuqbu
   text: |-
-    让发往 VIP 的连接全部通过直接路由成功建立，两台服务器各占一半。测试前，先用 `ip -n client neigh flush all` 清空客户端的 ARP 缓存。
+    让发往 VIP 的连接全部通过直接路由成功建立，两台服务器各占一半。下面的测试先清空客户端的 ARP 缓存，再连接两次。
 
-    `ssh worker-1 ip netns exec director ipvsadm -Ln`
+    `ssh worker-1 'ip -n client neigh flush all; for i in 1 2; do ip netns exec client nc -zv -w 1 172.30.5.100 80; done'`
 repair-lvs-dr/checks.arp.title:
   source: bah110
   linted: 79qjum
@@ -1574,9 +1574,9 @@ repair-lvs-dr/messages.balanced.expected:
   linted: t6bgei
   text: 每台服务器各有四条连接
 repair-lvs-dr/messages.balanced.happened:
-  source: g36c1c
-  linted: fz9pki
-  text: 八条连接都成功了，但不是每台服务器各四条。
+  source: 04uqpd
+  linted: lagyaz
+  text: 八条连接的结果：{found}。
 repair-lvs-dr/messages.balanced.next:
   source: guqt9k
   linted: c2jhmw

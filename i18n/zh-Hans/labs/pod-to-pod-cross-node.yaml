@@ -1138,9 +1138,9 @@ shrink-the-warm-pool/messages.spare.happened:
   linted: pimk2c
   text: '`worker-1` 的空闲地址不是恰好 2 个：{found}。'
 shrink-the-warm-pool/messages.spare.next:
-  source: kkv8ld
-  linted: 3yl4sz
-  text: 执行 `kubectl -n kube-system set env daemonset/aws-node --list`，再对照正文的表格，看看每个变量统计的是什么。
+  source: br3ze5
+  linted: ta9e0y
+  text: 使用 `kubectl -n kube-system set env daemonset/aws-node`。`WARM_ENI_TARGET` 按整个网络接口计数，哪个变量按地址计数？
 shrink-the-warm-pool/messages.minimum.expected:
   source: ai5hm4
   linted: gnz35u

@@ -549,9 +549,9 @@ split-by-hand/task:
 
     [[1]]
 split-by-hand/steps.responds:
-  source: c4m7xa
-  linted: j9qez1
-  text: 在 `worker-1` 上，发往 10.200.0.20:80 的连接会进入 `nat` 表的空链 `SHOP`。通过 `ssh` 把 50% 发给 Pod `large`，30% 发给 `medium`，其余发给 `small`，端口都是 9376。
+  source: xws7rt
+  linted: c3roec
+  text: 在 `worker-1` 上，发往 10.200.0.20:80 的连接会进入 `nat` 表的 `SHOP` 链。通过 `ssh` 把 50% 发给 Pod `large`，30% 发给 `medium`，其余发给 `small`，端口都是 9376。
 split-by-hand/steps.shares:
   source: gwb0wl
   linted: dfkzyf

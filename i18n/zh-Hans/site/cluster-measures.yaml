@@ -30,6 +30,10 @@ quorum:
   source: 2k0ami
   linted: 4rhtuv
   text: 个成员必须确认写入
+withPodCidr:
+  source: bf2llc
+  linted: 57vqcz
+  text: 个要用的节点有 Pod CIDR
 addressed:
   source: r2eckw
   linted: qrr35t

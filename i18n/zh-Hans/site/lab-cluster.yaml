@@ -594,6 +594,18 @@ policy:
   source: ltwm65
   linted: zyre5h
   text: 被 NetworkPolicy 丢弃
+bypasses:
+  source: 62v0tu
+  linted: 4ujtha
+  text: 绕过了 {name}
+arpLeadsTo:
+  source: klwcuz
+  linted: talfi7
+  text: ARP 解析到 {name}
+lacksAddress:
+  source: e085k6
+  linted: ga6e5j
+  text: 没有地址 {address}
 oddReply:
   source: t1z73q
   linted: sjtufh

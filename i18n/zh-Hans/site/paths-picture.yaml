@@ -406,6 +406,18 @@ oneConnection:
   source: 8ha0m3
   linted: nu6ycq
   text: 1 个连接
+sentRequests:
+  source: ab7qqa
+  linted: 1j0y7h
+  text: '{count} 个请求'
+gotRequests:
+  source: ohnmhv
+  linted: t6yisd
+  text: '{total} 个中收到 {count} 个'
+someFailed:
+  source: v62h7h
+  linted: v4n1vc
+  text: '{count} 个失败：{error}'
 idle:
   source: ygvbt8
   linted: y0d900

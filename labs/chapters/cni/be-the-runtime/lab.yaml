@@ -23,9 +23,10 @@ durationSeconds: 60
 
 picture:
   view: packets
+  diagnosis: false
   calls:
-    - { from: "worker-1:api", via: apps0, to: "worker-1:db" }
     - { from: "worker-1:job", via: apps0, to: "worker-1:db", fails: true }
+    - { from: "worker-1:api", via: apps0, to: "worker-1:db", later: true }
 
 checks:
   - id: removed

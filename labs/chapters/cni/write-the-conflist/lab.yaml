@@ -21,9 +21,10 @@ replayPictures:
 
 picture:
   view: packets
+  diagnosis: false
   calls:
     - { from: a, to: b }
-    - { from: a, to: internet, label: ping 203.0.113.10, command: ping -c 1 -W 4 203.0.113.10 }
+    - { from: a, to: internet, label: ping 203.0.113.10, command: ping -c 1 -W 4 203.0.113.10, later: true }
 
 checks:
   - { id: ready, code: true }

@@ -39,22 +39,16 @@ setUp:
 durationSeconds: 1
 
 picture:
-  view: packets
-  calls:
-    - from: worker-1:client
-      via: router
-      to: worker-1:web
-      label: 203.0.113.80:443
-      command: nc -z -w 1 203.0.113.80 443
-      count: 6
-    - from: worker-1:client
-      via: router
-      to: worker-1:web
-      label: lb-1 off for 10 s
+  view: shares
+  command: ssh worker-1 ip netns exec client nc -zv -w 1 203.0.113.80 443
+  service: router
+  among: directors
+  splits:
+    - { label: "203.0.113.80:443", count: 18, wanted: { lb-1: some, lb-2: 0, lb-3: some } }
+    - label: 203.0.113.80:443
+      count: 12
+      wanted: { lb-1: 0, lb-2: 0, lb-3: 12 }
       after: [ssh worker-1 ip -n lb-1 link set eth0 down, sleep 10]
-      command: nc -z -w 1 203.0.113.80 443
-      count: 6
-
 checks:
   - id: withdrawn
     points: 2

@@ -25,6 +25,7 @@ replayPictures:
 
 picture:
   view: packets
+  diagnosis: false
   calls:
     - { from: client, to: internet, label: 198.51.100.7, command: curl -s -m 2 198.51.100.7 }
     - { from: client, to: office, label: 10.9.0.5, command: curl -s -m 2 10.9.0.5, keepsSource: true }

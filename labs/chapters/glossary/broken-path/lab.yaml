@@ -40,13 +40,15 @@ durationSeconds: 60
 picture:
   view: packets
   calls:
-    - { from: web-1, to: DNS, label: "orders?", command: dig +time=4 +tries=1 orders.default.svc.cluster.local }
-    - { from: web-1, to: orders, label: "Service 10.96.0.44:80", command: curl -s -m 4 10.96.0.44 }
-    - { from: web-2, to: orders, label: "Service 10.96.0.44:80", command: curl -s -m 4 10.96.0.44 }
+    - { from: web-1, to: DNS, label: dig orders, command: dig +time=4 +tries=1 orders.default.svc.cluster.local }
+    - { from: web-1, to: orders, label: Pod IP, command: curl -s -m 4 $IP, later: true }
+    - { from: web-1, to: orders, label: Service, command: curl -s -m 4 10.96.0.44, later: true }
+    - { from: web-2, to: orders, label: Service, command: curl -s -m 4 10.96.0.44, later: true }
     - from: stranger
       to: orders
       command: curl -s -m 2 $IP
       fails: true
+      spare: true
       after:
         - kubectl run stranger --image=curlimages/curl:8.16.0 --overrides='{"spec":{"nodeName":"worker-1"}}' --command -- sleep 100
         - sleep 5

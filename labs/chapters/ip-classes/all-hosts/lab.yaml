@@ -10,21 +10,31 @@ durationSeconds: 60
 
 picture:
   view: trials
+  diagnosis: true
+  # Without a reply, a command prints the reason, which stays covered until the learner has seen it.
   trials:
     - from: monitor
       to: camera-1
       label: 224.0.0.1
-      command: ssh worker-1 ip netns exec monitor ping -c 2 -W 1 224.0.0.1 | grep -o 'from 10.40.0.11'
+      command: >-
+        ssh worker-1 'ip netns exec monitor ping -c 2 -W 1 224.0.0.1 | grep -o "from 10.40.0.11" || {
+        ip -n monitor route get 224.0.0.1 | grep -o "via .* eth1" ||
+        ip netns exec camera-1 sysctl -a | grep -o "icmp_echo_ignore.* = 1"; false; }'
+      look: ssh worker-1 'ip -n monitor route; ip netns exec camera-1 sysctl -a | grep icmp'
     - from: monitor
       to: camera-2
       label: 224.0.0.1
-      command: ssh worker-1 ip netns exec monitor ping -c 2 -W 1 224.0.0.1 | grep -o 'from 10.40.0.12'
+      command: >-
+        ssh worker-1 'ip netns exec monitor ping -c 2 -W 1 224.0.0.1 | grep -o "from 10.40.0.12" || {
+        ip -n monitor route get 224.0.0.1 | grep -o "via .* eth1" ||
+        ip netns exec camera-2 sysctl -a | grep -o "icmp_echo_ignore.* = 1"; false; }'
+      look: ssh worker-1 'ip -n monitor route; ip netns exec camera-2 sysctl -a | grep icmp'
     - from: monitor
       to: vault
       label: 224.0.0.1
       command: ssh worker-1 ip netns exec monitor ping -c 2 -W 1 224.0.0.1 | grep -o 'from 10.40.0.50'
       fails: true
-
+      spare: true
 checks:
   - { id: cameras, points: 2, code: true }
   - { id: vault, guard: true, code: true }

@@ -21,14 +21,11 @@ setUp:
 durationSeconds: 60
 
 picture:
-  view: packets
-  calls:
-    - from: worker-1:server
-      to: worker-1:storage
-      label: 8 × TCP 873
-      command: nc -z -w 1 10.30.0.1 873
-      count: 8
-
+  view: shares
+  command: ssh worker-1 ip netns exec server nc -zv -w 1 10.30.0.1 873
+  service: server
+  among: links
+  splits: [{ label: "10.30.0.1:873", count: 16, wanted: { eth0: some, eth1: some } }]
 checks:
   - { id: spread, points: 2, code: true }
   - { id: failover, points: 2, code: true }

@@ -25,21 +25,22 @@ replayPictures:
 
 picture:
   view: packets
+  diagnosis: false
   calls:
     - from: worker-1:client
       via: director
       to: worker-1:web-1
       label: 198.51.100.80:80
       command: nc -z -w 1 198.51.100.80 80
-      count: 12
-      takes: 9
+      count: 8
+      takes: 6
     - from: worker-1:client
       via: director
       to: worker-1:web-2
       label: 198.51.100.80:80
       command: nc -z -w 1 198.51.100.80 80
-      count: 12
-      takes: 3
+      count: 8
+      takes: 2
 
 checks:
   - { id: connects, points: 2, code: true }

@@ -62,31 +62,31 @@ mayChange: [ConfigMap default/proxy, Deployment default/proxy]
 durationSeconds: 60
 
 picture:
-  view: trials
-  gate: HAProxy
-  trials:
-    - from: curl
-      to: web-1
-      label: GET /
-      command: for i in 1 2; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' http://worker-1:30080/; done
-      matches: "200"
-    - from: curl
-      to: api
-      label: GET /api/
-      command: curl -s -m 2 http://worker-1:30080/api/
-      matches: ^api
-    - from: curl
-      to: api
-      label: GET /apiary
-      command: curl -s -m 2 http://worker-1:30080/apiary
-      matches: ^api
-      fails: true
-    - from: curl
-      to: web-2
-      label: GET /
-      command: for i in 1 2; do curl -s -m 2 -o /dev/null -w '%{http_code}\n' http://worker-1:30080/; done | grep 500
-      fails: true
-
+  view: shares
+  command: curl -fsS -m 3 http://worker-1:30080/
+  proxy: proxy
+  splits:
+    - { label: GET /, count: 4, wanted: { web-1: 4, web-2: 0 } }
+    - label: GET /
+      count: 4
+      wanted: { web-1: 0, web-2: 4 }
+      after:
+        - kubectl delete pod web-1 web-2 --now
+        - kubectl run web-1 --image=workbook.example/web-app --env=HTTP_PATHS=/ready=503
+        - &recovery kubectl run web-2 --image=workbook.example/web-app --env=HTTP_PATHS=/=200
+        - sleep 15
+    - label: GET /
+      count: 4
+      wanted: { web-1: 2, web-2: 2 }
+      after: [kubectl delete pod web-2 --now, *recovery, sleep 15]
+    - label: GET /apiary
+      command: curl -fsS -m 3 http://worker-1:30080/apiary
+      count: 2
+      wanted: { web-1: 2, web-2: 0, api: 0 }
+    - label: GET /api/orders/7
+      command: curl -fsS -m 3 http://worker-1:30080/api/orders/7
+      count: 2
+      wanted: { web-1: 0, web-2: 0, api: 2 }
 checks:
   - { id: health, points: 2, code: true }
   - { id: routes, points: 2, code: true }

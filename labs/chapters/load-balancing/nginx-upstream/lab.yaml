@@ -54,27 +54,13 @@ mayChange: [ConfigMap default/proxy, Deployment default/proxy]
 durationSeconds: 60
 
 picture:
-  view: apps
-  apps:
-    - name: large
-      parts:
-        - kind: server
-          name: requests
-          command: for i in $(seq 5); do curl -s -m 2 http://worker-1:30080/; done | grep -c large
-          wanted: "4"
-    - name: small
-      parts:
-        - kind: server
-          name: requests
-          command: for i in $(seq 5); do curl -s -m 2 http://worker-1:30080/; done | grep -c small
-          wanted: "1"
-    - name: sorry
-      parts:
-        - kind: server
-          name: requests
-          command: for i in $(seq 5); do curl -s -m 2 http://worker-1:30080/; done | grep -c sorry
-          wanted: "0"
-
+  view: shares
+  command: curl -fsS -m 3 http://worker-1:30080/
+  proxy: proxy
+  splits:
+    - { count: 10, wanted: { large: 8, small: 2 } }
+    - { count: 3, wanted: { large: 0, small: 3 }, after: [kubectl delete pod large --now, sleep 2] }
+    - { count: 2, wanted: { large: 0, small: 0, sorry: 2 }, after: [kubectl delete pod large small --now, sleep 2] }
 checks:
   - { id: weights, points: 2, code: true }
   - { id: failover, points: 2, code: true }

@@ -53,11 +53,13 @@ picture:
       to: worker-1:internet
       label: TCP 443
       command: nc -z -w 1 $IP 443
+      later: true
     - from: worker-1:srv-1
       via: nat
       to: worker-1:internet
       label: TCP 443
       command: nc -z -w 1 $IP 443
+      later: true
 
 checks:
   - { id: racks, points: 2, code: true }

@@ -27,20 +27,22 @@ picture:
   view: packets
   calls:
     - from: worker-1:client
-      via: switch
+      via: director
       to: worker-1:web-1
       label: 172.30.5.100:80
-      after: [ssh worker-1 ip -n client neigh flush all]
+      # During a first connection, a server's own ARP request can mislead the client.
+      after: &first
+        - ssh worker-1 'for host in client web-1 web-2; do ip -n $host neigh flush all; done'
+        - ssh worker-1 'for i in 1 2; do ip netns exec client nc -z -w 1 172.30.5.100 80; done'
       command: nc -z -w 1 172.30.5.100 80
       count: 2
     - from: worker-1:client
-      via: switch
+      via: director
       to: worker-1:web-2
       label: 172.30.5.100:80
-      after: [ssh worker-1 ip -n client neigh flush all]
+      after: *first
       command: nc -z -w 1 172.30.5.100 80
       count: 2
-
 checks:
   - { id: arp, points: 2, code: true }
   - { id: balanced, points: 2, code: true }

@@ -27,9 +27,9 @@ picture:
   view: packets
   calls:
     - { from: ann, to: shop, command: &curl curl -s -m 4 $IP }
-    - { from: ben, to: shop, command: *curl }
-    - { from: cem, to: shop, command: *curl }
-    - { from: dan, to: shop, command: *curl }
+    - { from: ben, to: shop, command: *curl, later: true }
+    - { from: cem, to: shop, command: *curl, later: true }
+    - { from: dan, to: shop, command: *curl, later: true }
     - { from: shop, to: vault, command: *curl, fails: true }
 
 checks:

@@ -13,9 +13,10 @@ replayPictures:
 
 picture:
   view: packets
+  diagnosis: false
   calls:
     - { from: client, to: web, label: "10.200.0.10:8080", command: "curl -s -m 2 10.200.0.10:8080" }
-    - { from: worker-1, to: web, label: "10.200.0.10:8080", command: "curl -s -m 2 10.200.0.10:8080" }
+    - { from: worker-1, to: web, label: "10.200.0.10:8080", command: "curl -s -m 2 10.200.0.10:8080", later: true }
 
 checks:
   - { id: pods, points: 2, code: true }

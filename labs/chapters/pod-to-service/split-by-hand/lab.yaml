@@ -12,27 +12,10 @@ setUp:
 durationSeconds: 60
 
 picture:
-  view: apps
-  apps:
-    - name: large
-      parts:
-        - kind: server
-          name: out of 30
-          command: kubectl exec client -- sh -c 'for i in $(seq 30); do curl -s -m 1 10.200.0.20; echo; done' | grep -c large
-          matches: ^[1-9]
-    - name: medium
-      parts:
-        - kind: server
-          name: out of 30
-          command: kubectl exec client -- sh -c 'for i in $(seq 30); do curl -s -m 1 10.200.0.20; echo; done' | grep -c medium
-          matches: ^[1-9]
-    - name: small
-      parts:
-        - kind: server
-          name: out of 30
-          command: kubectl exec client -- sh -c 'for i in $(seq 30); do curl -s -m 1 10.200.0.20; echo; done' | grep -c small
-          matches: ^[1-9]
-
+  view: shares
+  command: kubectl exec client -- curl -sS -m 1 10.200.0.20
+  service: 10.200.0.20
+  splits: [{ count: 30, wanted: { large: some, medium: some, small: some } }]
 checks:
   - { id: responds, points: 2, code: true }
   - { id: shares, points: 2, code: true }

@@ -16,10 +16,12 @@ interface Call {
   readonly fails?: boolean;
   readonly after?: readonly string[];
   readonly spare?: boolean;
+  readonly later?: boolean;
 }
 
 export interface PacketsOptions {
   readonly calls: readonly Call[];
+  readonly diagnosis?: boolean;
   readonly tunnel?: { readonly id: number; readonly port: number };
 }
 
@@ -34,6 +36,7 @@ const call = mapping("A packet that must arrive with its own source address, and
   label: text("What is sent. It is not translated."),
   fails: flag("The task wants it to be stopped."),
   after: commandList("Commands that run first, on a copy of the cluster."),
+  later: flag("It belongs to a later step, and is drawn once the packets before it go right."),
   spare: flag("Only a check draws it, and only if it goes wrong while all other packets go right."),
 });
 
@@ -42,6 +45,7 @@ export const packetsFormat: PictureFormat<PacketsOptions> = {
   required: ["calls"],
   fields: {
     calls: few("The packets.", call, 8),
+    diagnosis: flag("The learner must find where a packet is lost. Defaults to true, unless there is a tunnel."),
     tunnel: mapping("The VXLAN tunnel that they must take.", ["id", "port"], {
       id: integer("Its ID.", 0, 16_777_215),
       port: integer("Its UDP port.", 1, 65_535),

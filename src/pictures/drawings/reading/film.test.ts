@@ -108,8 +108,8 @@ test("a block that two nodes have is drawn as shared", () => {
 test("a load balancer that ignores its weights is drawn with each server's portion", () => {
   const lines = labOf("load-balancing/build-lvs-nat")!.solution.commands.map((line) => line.replace("wrr", "rr"));
   expect(filmsOf("packets", "load-balancing/build-lvs-nat", typed(...lines)).failed.states[0].lanes).toMatchObject([
-    { portion: { count: 6, wanted: 9 }, isGood: false },
-    { portion: { count: 6, wanted: 3 }, isGood: false },
+    { portion: { count: 4, wanted: 6 }, isGood: false },
+    { portion: { count: 4, wanted: 2 }, isGood: false },
   ]);
 });
 

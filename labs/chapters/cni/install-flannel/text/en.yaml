@@ -5,7 +5,7 @@ terms:
 steps:
   agent: "`flannel.yaml` should give two `NotReady` nodes a Pod network, within a /16 cluster CIDR. Press **Apply**, investigate, and repair the file so that `flanneld` keeps running on both."
   subnet, pods: |-
-    `flanneld` stays up, but the network is not right. Get the Pods of `web` running, and let Pods on different nodes ping each other without NAT.
+    `flanneld` stays up now. Get the Pods of `web` running, and let Pods on different nodes ping each other without NAT.
 
     `kubectl describe pods -l app=web`
 checks:
@@ -37,7 +37,7 @@ messages:
     next: Read the events of a `web` Pod. The init containers must install both the plugin and the conflist on the node.
   pods:
     expected: a reply between Pods on different nodes
-    happened: A ping between Pods on different nodes was lost, or went through NAT.
+    happened: "In a test, {found}."
     next: The file had only two mistakes. Did you change anything else?
 hints:
   - Run `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`. Once flanneld stays up, run `kubectl describe pods -l app=web`.

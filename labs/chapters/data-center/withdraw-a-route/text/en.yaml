@@ -16,8 +16,8 @@ messages:
   withdrawn:
     expected: a route with the two healthy directors as its next hops
     observed: "the next hops: {found}"
-    happened: The router's next hops are not exactly the two healthy directors.
-    next: Run `ipvsadm -Ln` in each director, and compare the results with `birdc -s router.ctl show route`.
+    happened: "The router's next hops are: {found}."
+    next: Keep both directors whose `ipvsadm -Ln` lists the address. End the third's session in its own BIRD, where reloading `router` cannot restore it.
   withdrawn/connects:
     expected: "6 successful connections"
     observed: "{found} of them succeeded"

@@ -3,7 +3,7 @@ terms:
   - { term: source NAT, chinese: 源地址转换 }
 steps:
   translated, unchanged: |-
-    Pods on `worker-1` cannot reach the internet. Over `ssh`, fill its empty `nat` chain `IP-MASQ-AGENT`: traffic to Pods (`10.244.0.0/16`) and the office (`10.9.0.0/16`) keeps its source, and everything else gets the node's.
+    Pods on `worker-1` need the internet. Over `ssh`, fill its `nat` chain `IP-MASQ-AGENT`: traffic to Pods (`10.244.0.0/16`) and the office (`10.9.0.0/16`) keeps its source, and everything else gets the node's.
 
     `kubectl exec client -- curl -sS -m 2 198.51.100.7`
 checks:

@@ -18,7 +18,7 @@ checks:
 messages:
   leased:
     expected: one leased address from the permitted range on each PC
-    happened: "A PC does not have exactly one permitted lease: {found}."
+    happened: "{found}, but needs one lease from the permitted range."
     next: On `worker-1`, read `/var/lib/misc/dnsmasq.leases`, and see how `dnsmasq` was started.
   leased/gateway:
     expected: pc-3 to reach web

@@ -2,7 +2,7 @@ terms:
   - { term: CIDR, chinese: 无类别域间路由 }
 steps:
   block: |-
-    Get the new `worker-5` its own Pod CIDR from `10.244.0.0/22`, which cannot grow today. Machines that are in use or will return must keep theirs; your colleagues leave notes in `kubectl describe nodes`.
+    The new `worker-5` has no Pod CIDR. Find out why, and get it one from `10.244.0.0/22` without harming a machine that your team needs.
 
     `kubectl get nodes -o custom-columns=NODE:.metadata.name,POD-CIDR:.spec.podCIDR`
   prefix: A /22 was too small for this cluster, so plan the next one with room to grow.
@@ -23,7 +23,7 @@ messages:
   block:
     expected: a Pod CIDR for worker-5
     happened: "`worker-5` has no Pod CIDR."
-    next: Count the /24 blocks in the cluster CIDR. Which Node holds each one?
+    next: Which Node holds each /24, and what does `kubectl describe nodes` say about it?
   block/free:
     expected: a /24 of the cluster CIDR that no other Node has
     happened: "`worker-5` got {found}, which is not a free /24 of the cluster CIDR."

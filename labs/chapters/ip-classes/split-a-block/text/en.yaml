@@ -4,7 +4,7 @@ terms:
   - { term: route, chinese: 路由 }
 steps:
   subnets: |-
-    From 192.168.40.0/24, give each link of `router` the smallest subnet that fits, counting the router: 100 hosts on `eth1`, 15 on `eth2`. Address both ends; the other is `eth0` in `office` and `workshop`, respectively.
+    From 192.168.40.0/24, give each link of `router` the smallest subnet that fits, counting the router: 100 hosts on `eth1`, 15 on `eth2`. Assign addresses there, and on `eth0` in `office` and `workshop`, respectively.
 
     `ssh worker-1 ip netns exec router ip -br addr`
   reach: Both links have their addresses. Now let `office` and `workshop` ping each other through the router, without NAT.
@@ -34,7 +34,7 @@ messages:
     next: Work out where the larger subnet ends, and place the smaller one outside it.
   reach:
     expected: a reply through the router
-    happened: A ping between `office` and `workshop` did not cross the router and return unchanged.
+    happened: "In a test, {found}."
     next: Run `ip route` on both hosts. Each needs a route through the router's address on its own link.
 phrases:
   link-addresses: "{host} has {own} and the router {router}"

@@ -28,7 +28,7 @@ messages:
     next: Compare `ip addr` on each PC with the office's range. Each needs only its original address.
   reach:
     expected: replies to all pings, with a router only on the way to the server
-    happened: A PC's ping failed, took a detour or went through NAT.
+    happened: "In a test, {found}."
     next: Run `ip route` on each PC. Removing an address also removes the routes that used it.
   reach/default:
     expected: a default route through 172.20.4.1 on each PC

@@ -41,7 +41,7 @@ messages:
     next: The first few connections look right, but the shares drift over many. Check the Weight column of `ipvsadm -Ln`.
   weights:
     expected: six of eight connections at web-1 and two at web-2
-    happened: Eight connections did not split into six for `web-1` and two for `web-2`.
+    happened: "Of eight connections: {found}."
     next: "Only connections that succeed count. Check the Weight column of `ipvsadm -Ln`, and the scheduler: `rr` gives every server an equal share."
 phrases:
   no-packet: no packet reaches the director

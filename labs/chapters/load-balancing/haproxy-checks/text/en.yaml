@@ -2,7 +2,7 @@ terms:
   - { term: health check, chinese: 健康检查 }
   - { term: reverse proxy, chinese: 反向代理 }
 steps:
-  health: Every second request fails, because `web-2` returns 500. Edit `proxy.yaml` and press **Apply**, so that HAProxy shares requests equally among servers whose `/ready` succeeds, noticing failures and recoveries within ten seconds.
+  health: The server `web-2` is broken, and returns 500. Edit `proxy.yaml` and press **Apply**, so that HAProxy shares requests equally among servers whose `/ready` succeeds, noticing failures and recoveries within ten seconds.
   routes: Send paths that begin with `/api/` to the Service `api`, on port 5678. Others, such as `/apiary`, stay with the web servers.
 checks:
   health:
@@ -18,7 +18,7 @@ messages:
     next: It refuses its configuration. `kubectl logs deployment/proxy` names the line and the reason.
   health:
     expected: four successful requests, all at web-1
-    happened: Not every request was served by the healthy `web-1`.
+    happened: "Requests with only `web-1` healthy: {found}."
     next: Does `kubectl logs deployment/proxy` mark `web-2` as DOWN? It still accepts connections, so what must a check ask?
   health/swapped:
     expected: only web-2 to get requests after it recovers and /ready fails on web-1
@@ -26,7 +26,7 @@ messages:
     next: Which servers are checked, and at which path?
   health/both:
     expected: two requests at each server when both are healthy
-    happened: With both servers healthy, requests were not shared equally.
+    happened: "Requests with both servers healthy: {found}."
     next: Read the `server` and `balance` lines for anything that prefers one.
   health/shares:
     expected: both web servers, with the same weight, in every backend that has one of them

@@ -1,8 +1,8 @@
 terms:
   - { term: reverse proxy, chinese: 反向代理 }
 steps:
-  weights: nginx sends everything to the Service `large`, while `small`, also on port 5678, is idle. Edit `proxy.yaml` and press **Apply**, so that `large` gets four requests for each one that `small` gets.
-  failover: If `large` fails, `small` must take over without errors. Only when both have failed, serve the apology page from the Service `sorry`, on port 5678.
+  weights: While both are up, nginx should send four requests to `large:5678` for each one to `small:5678`, and none elsewhere. Edit `proxy.yaml` and press **Apply**, which restarts the proxy.
+  failover: If `large` fails, `small` must take over without errors. Only when both have failed, serve the apology page from `sorry:5678`.
 checks:
   weights:
     title: large gets four requests for each one that small gets
@@ -29,11 +29,11 @@ messages:
     next: Request that path with `curl -i`, and find the `location` that matches it.
   weights:
     expected: eight of ten requests at large and two at small
-    happened: Ten requests did not split into eight for `large` and two for `small`.
-    next: Which servers does `proxy_pass` lead to, and with which weights?
+    happened: "Of ten requests: {found}."
+    next: Every server in the `upstream` that `proxy_pass` names gets its weight's share, unless it is a backup.
   failover/one:
     expected: small to respond to every request while large is down
-    happened: With `large` down, `small` did not serve every request.
+    happened: "Requests with `large` down: {found}."
     next: Read your upstream as if `large` were gone. Which server would nginx try next, and is it allowed to?
   failover:
     expected: sorry to respond while large and small are down

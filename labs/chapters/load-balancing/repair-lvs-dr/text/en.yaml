@@ -3,13 +3,13 @@ terms:
   - { term: director, chinese: 调度器（LVS） }
 steps:
   arp: |-
-    `director` should balance the VIP 172.30.5.100:80 over `web-1` and `web-2`, but connections bypass it. Find out why, and make sure that they always reach it first.
+    `director` should balance the VIP 172.30.5.100:80 over `web-1` and `web-2`, but counts no connections. Find out why, and make sure that they always reach it first.
 
-    `ssh worker-1 ip netns exec client nc -zv -w 1 172.30.5.100 80`
+    `ssh worker-1 'ip netns exec client nc -zv -w 1 172.30.5.100 80; ip netns exec director ipvsadm -Ln'`
   balanced: |-
-    Make every connection to the VIP succeed by direct routing, with half for each server. Before you test, empty the client's ARP cache with `ip -n client neigh flush all`.
+    Make every connection to the VIP succeed by direct routing, with half for each server. This test empties the client's ARP cache, and connects twice.
 
-    `ssh worker-1 ip netns exec director ipvsadm -Ln`
+    `ssh worker-1 'ip -n client neigh flush all; for i in 1 2; do ip netns exec client nc -zv -w 1 172.30.5.100 80; done'`
 checks:
   arp:
     title: The real servers do not claim the VIP in ARP
@@ -40,7 +40,7 @@ messages:
     next: The first few connections look right, but the shares drift over many. Check the Weight column of `ipvsadm -Ln`.
   balanced:
     expected: four connections at each server
-    happened: All eight connections succeeded, but not four at each server.
+    happened: "Of eight connections: {found}."
     next: Check that `ipvsadm -Ln` lists both servers with the same weight, and that no server claims the VIP in ARP.
 phrases:
   reply: a reply from {name}

@@ -23,7 +23,7 @@ messages:
     expected: two more addresses than Pods
     observed: "aws-node on worker-1 reports {found}"
     happened: "`worker-1` does not have exactly 2 free addresses: {found}."
-    next: Run `kubectl -n kube-system set env daemonset/aws-node --list`, and check in the chapter's table what each variable counts.
+    next: Use `kubectl -n kube-system set env daemonset/aws-node`. `WARM_ENI_TARGET` counts whole interfaces, so which variable counts addresses?
   minimum:
     expected: six addresses on the quiet node
     observed: "aws-node on worker-2 reports {found}"

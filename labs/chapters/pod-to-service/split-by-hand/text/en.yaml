@@ -2,7 +2,7 @@ terms:
   - { term: destination NAT, chinese: 目标地址转换 }
   - { term: chain, chinese: 链 }
 steps:
-  responds: On `worker-1`, connections to 10.200.0.20:80 enter the empty `nat` chain `SHOP`. Over `ssh`, send 50% to the Pod `large`, 30% to `medium` and the rest to `small`, all on port 9376.
+  responds: On `worker-1`, connections to 10.200.0.20:80 enter the `nat` chain `SHOP`. Over `ssh`, send 50% to the Pod `large`, 30% to `medium` and the rest to `small`, all on port 9376.
   shares: Every connection succeeds. Now give `large` 50%, `medium` 30% and `small` 20%, to within one point; `iptables -t nat -F SHOP` empties the chain for another try.
 checks:
   responds:

@@ -1,6 +1,6 @@
 // A node, a Pod or a load balancer, with a band to the slot that it holds.
 import type { ReactNode } from "react";
-import { centerOf, clamp, type Point, pointAlong, sCurve } from "../../../views/geometry.ts";
+import { centerOf, type Point, pointAlong, sCurve } from "../../../views/geometry.ts";
 import { CoverBadge } from "../../kit/covered.tsx";
 import { LINE, wrap } from "../../kit/fit.ts";
 import { Glyph } from "../../kit/glyph.tsx";
@@ -22,7 +22,7 @@ const ABOVE = { band: 2, ring: 6 };
 const BELOW = { name: 9, state: 9 + LINE, ring: 35, note: 43 };
 const RING_GAP = 2;
 const BAND = { samples: 16, widthMax: 9, shareOfSlot: 0.2 };
-const NOTE = { textWidth: 150, padding: 8, linesMax: 2 };
+const NOTE = { gap: 2, padding: 6, linesMax: 4 };
 const IN_RADII = { cord: 0.45, checkRight: 0.85, checkUp: 0.6 };
 /** The holder's radius at which each of these has its natural size. */
 const FULL_SIZE_AT = { check: 18, router: 17, host: 12 };
@@ -33,12 +33,13 @@ interface Props extends PlacedHolder {
   readonly ring: number;
 }
 
-/** Only the first note is shown. Without room of its own, it replaces the holder's state. */
+/** Without room of its own, only the first note is shown, and replaces the holder's state. */
 export function HolderFigure(props: Props): ReactNode {
   const { holder, x, y, radius, width, nameRoom, hasNoteRoom, frame, isCulprit, ring } = props;
   const top = y - radius;
   const bottom = y + radius;
-  const note = holder === frame.state.holders.find((one) => one.note !== undefined) ? holder.note : undefined;
+  const note =
+    hasNoteRoom || holder === frame.state.holders.find((one) => one.note !== undefined) ? holder.note : undefined;
   const wordings = [...(note && !hasNoteRoom ? [note] : []), holderText(holder, frame.state), ""];
   const stateInk = holder.isGood && !isCulprit ? INK.quiet : INK.bad;
   const ringBox = around(props, width - RING_GAP, ABOVE.ring + 2 * radius + BELOW.ring);
@@ -52,7 +53,7 @@ export function HolderFigure(props: Props): ReactNode {
       <Text x={x} y={bottom + BELOW.name} text={holder.name} room={nameRoom} font="bold" />
       <Text x={x} y={bottom + BELOW.state} text={wordings} room={width} ink={stateInk} />
       {isCulprit && <Ring {...ringBox} y={top - ABOVE.ring} share={ring} />}
-      {note && hasNoteRoom && <Note text={note} x={x} y={bottom + BELOW.note} rightMax={frame.width} />}
+      {note && hasNoteRoom && <Note text={note} x={x} y={bottom + BELOW.note} room={width} />}
     </>
   );
 }
@@ -113,10 +114,10 @@ function HolderBadge({ holder, radius, x, y }: Props): ReactNode {
 }
 
 /** A colleague's note, pinned below its node. */
-function Note({ text, x, y, rightMax }: Point & { readonly text: string; readonly rightMax: number }): ReactNode {
-  const lines = wrap(text, NOTE.textWidth, NOTE.linesMax);
-  const size = { width: NOTE.textWidth + NOTE.padding, height: lines.length * LINE + NOTE.padding };
-  const left = clamp(x - size.width / 2, 0, rightMax - size.width);
+function Note({ text, x, y, room }: Point & { readonly text: string; readonly room: number }): ReactNode {
+  const lines = wrap(text, room - NOTE.gap - NOTE.padding, NOTE.linesMax);
+  const size = { width: room - NOTE.gap, height: lines.length * LINE + NOTE.padding };
+  const left = x - size.width / 2;
   return (
     <>
       <path d={`M${x - 7} ${y + 1}l7-7 7 7Z`} fill="var(--wait-line)" />

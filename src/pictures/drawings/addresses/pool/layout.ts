@@ -12,7 +12,8 @@ const FLAT_ROW = { y: 4, height: 28 };
 const FEW_SLOTS = { share: 0.15, gap: PADDING };
 const MANY_SLOTS = { share: 0.27, gap: 2, from: 9 };
 const BACKENDS_SHARE = 0.36;
-const HOLDER = { radius: 25, flatRadius: 13, margin: 5, textHeight: 2 * LINE, noteHeight: 56 };
+const HOLDER = { radius: 25, flatRadius: 13, margin: 5, textHeight: 2 * LINE, noteHeight: 84 };
+const NOTES_FROM_HEIGHT = 250;
 const NAME_OVERHANG = 12;
 
 interface Layout {
@@ -53,7 +54,10 @@ export function layOut({ state, width, height, isFlat }: Frame<Pool>): Layout {
 
   const pitch = width / state.holders.length;
   const radius = Math.min(isFlat ? HOLDER.flatRadius : HOLDER.radius, pitch / 2 - HOLDER.margin);
-  const hasNoteRoom = !isFlat && state.of === "pod-cidrs";
+  const hasNoteRoom =
+    height >= NOTES_FROM_HEIGHT &&
+    state.of === "pod-cidrs" &&
+    state.holders.some(({ note, cover }) => (note ?? cover) !== undefined);
   const spareAt = (index: number): number => pitch - widthOf(state.holders[index]?.name ?? "", "bold");
   const holders = state.holders.map((holder, index) => ({
     holder,
@@ -62,7 +66,7 @@ export function layOut({ state, width, height, isFlat }: Frame<Pool>): Layout {
     radius,
     width: pitch,
     nameRoom: pitch + clamp(Math.min(spareAt(index - 1), spareAt(index + 1)), 0, NAME_OVERHANG),
-    heldSlot: slots.find(({ address }) => address === holder.address)?.box,
+    heldSlot: slots.find((slot) => slot.address === holder.address && slot.state !== "unknown")?.box,
     hasNoteRoom,
   }));
   const backendsBox = hasBackends ? { x: 0, y: holdersBottom, width, height: height - holdersBottom } : undefined;

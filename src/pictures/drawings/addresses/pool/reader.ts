@@ -48,6 +48,8 @@ export interface Holder extends Judged {
   /** Once uncovered: whether it holds an address that it does not need. */
   readonly isSpare?: boolean;
   readonly isCordoned?: boolean;
+  /** Once uncovered: whether a node is ready. */
+  readonly isReady?: boolean | undefined;
   /** Whether it has got a working address since the start. */
   readonly isRepaired?: boolean;
   /** Words from the cluster, which explain its state once uncovered. */
@@ -60,6 +62,7 @@ type Parts = Omit<Pool, "of" | "isGood" | "backends"> & Partial<Pick<Pool, "back
 const SLOTS_MAX = 16;
 const ADDRESS_BITS = 32;
 const DEFAULT_NODE_MASK = 24;
+const LIST_POD_CIDRS = "kubectl describe nodes | grep -E '^(Name|PodCIDR):'";
 const READERS = { "pod-cidrs": podCidrsOf, "pod-addresses": podAddressesOf, "load-balancers": balancersOf };
 
 export const poolReader: Reader<"pool", Film<Pool>> = filmReader<"pool", Pool>({
@@ -69,9 +72,9 @@ export const poolReader: Reader<"pool", Film<Pool>> = filmReader<"pool", Pool>({
     return { backends: [], ...parts, of: options.of, isGood };
   },
   isCostly: true,
-  measures: ({ holders }) => [
+  measures: ({ of, holders }) => [
     countOf(
-      "addressed",
+      of === "pod-cidrs" ? "withPodCidr" : "addressed",
       holders.filter(({ isNeeded }) => isNeeded),
     ),
   ],
@@ -115,6 +118,7 @@ function inPoolOrder(holders: readonly Holder[], pool: readonly string[]): reado
   return [...holding, ...holders.filter((holder) => !holding.includes(holder))];
 }
 
+/** With `note`, the learner must find out which node holds each block, and which of them is still needed. */
 function podCidrsOf({ start, world, hasSeen }: Look, { needs, note = "" }: Options): Parts {
   const { clusterCidr: range = "", nodeMask = DEFAULT_NODE_MASK } = world.topology.nodeIpam ?? {};
   const blocks = blocksOf(range, nodeMask).map((address) => `${address}/${nodeMask}`);
@@ -128,17 +132,27 @@ function podCidrsOf({ start, world, hasSeen }: Look, { needs, note = "" }: Optio
     const { name, isNeeded, state } = holder;
     const text = findObject(start, "nodes", name)?.metadata.annotations?.[note];
     if (state === "missing") return { ...holder, note: text };
-    const clues = [
-      printed(new RegExp(String.raw`name"?:\s+"?${name}\b`, "i"), /podCIDR|kubeletVersion|Kubelet Version/i),
-      ...(text ? [quoting(text)] : []),
-    ];
-    const cover = isShort ? coverOf(hasSeen, `kubectl describe node ${name}`, clues) : undefined;
-    return cover !== undefined || isNeeded ? { ...holder, cover } : { ...holder, note: text, isSpare: true };
+    if (state === "waits") return holder;
+    const isReady = findObject(world, "nodes", name)?.status?.conditions?.some(
+      ({ type, status }) => type === "Ready" && status === "True",
+    );
+    const listed = about(name, { command: reading("nodes"), shows: [/Ready|Unknown|Annotations/i] });
+    const command = `kubectl describe node ${name}`;
+    const cover = isShort ? coverOf(hasSeen, command, text ? [quoting(text)] : listed) : undefined;
+    const isListed = isShort && note !== "" && (cover === undefined || hasSeen(listed));
+    const known = { ...holder, isReady: isListed ? isReady === true : undefined };
+    if (cover !== undefined) return { ...known, cover };
+    return { ...known, note: isShort ? text : undefined, isSpare: !isNeeded };
   };
   const holders = withMissing(present, needs)
     .map(withNote)
     .toSorted((a, b) => a.name.localeCompare(b.name));
-  return { range, slots: slotsOf(blocks, holders), holders };
+  const slots = slotsOf(blocks, holders).map((slot): Slot => {
+    const isPlain = note === "" || !isShort || slot.state !== "held";
+    const cover = isPlain ? undefined : coverOf(hasSeen, LIST_POD_CIDRS, [printed(slot.address)]);
+    return cover === undefined ? slot : { ...slot, state: "unknown", cover };
+  });
+  return { range, slots, holders };
 }
 
 /** The plugin `host-local` keeps a file for each address that it has given out. */

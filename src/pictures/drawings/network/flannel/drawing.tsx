@@ -127,6 +127,7 @@ function Network({ state, width, ring }: Frame<State>): ReactNode {
 
 function PodCidr({ node, room }: { readonly node: PlacedNode; readonly room: number }): ReactNode {
   const { podCidr: range, isInside, tray } = node;
+  if (range === undefined) return null;
   const { x } = centerOf(tray);
   const ink = isInside === false ? INK.bad : INK.cable;
   const text =

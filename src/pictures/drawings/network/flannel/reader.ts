@@ -21,7 +21,8 @@ export interface Flannel extends Judged {
 }
 
 export interface FlannelNode extends DrawnNode {
-  readonly podCidr: string;
+  /** Undefined until the learner has seen it, or the log of the agent, because it is what `Network` must contain. */
+  readonly podCidr: string | undefined;
   /** Whether the network contains its Pod CIDR. Undefined while it is covered. */
   readonly isInside: boolean | undefined;
   readonly agent: DrawnPod | undefined;
@@ -62,7 +63,7 @@ function flannelOf(look: Look, { app }: PictureOptions["flannel"]): Flannel {
 }
 
 function nodeOf(node: DrawnNode, network: string | undefined, { world, hasSeen }: Look): FlannelNode {
-  const podCidr = nodeObjectsIn(world).find(({ metadata }) => metadata.name === node.name)?.spec?.podCIDR ?? "";
+  const podCidr = podCidrOf(world, node.name);
   const agent = podsIn(world, "kube-system").findLast(
     ({ pod }) => pod.node === node.name && pod.app.includes("flannel"),
   );
@@ -71,13 +72,21 @@ function nodeOf(node: DrawnNode, network: string | undefined, { world, hasSeen }
   const elsewhere = cover === undefined && agent?.pod.state === "ready" ? "pod" : "nowhere";
   return {
     ...node,
-    podCidr,
+    podCidr: isExplained(agent?.pod, cover) || hasSeen([printed(podCidr)]) ? podCidr : undefined,
     cover,
     isInside: cover === undefined && network !== undefined ? isWithin(podCidr, network) : undefined,
     agent: agent?.pod,
     file: isOnNode ? "node" : elsewhere,
     volume: volumeOf(agent?.object),
   };
+}
+
+function podCidrOf(world: World, node: string): string {
+  return nodeObjectsIn(world).find(({ metadata }) => metadata.name === node)?.spec?.podCIDR ?? "";
+}
+
+function isExplained(agent: DrawnPod | undefined, cover: Cover | undefined): boolean {
+  return agent !== undefined && (cover === undefined || agent.state === "ready");
 }
 
 function agentCover(hasSeen: Look["hasSeen"], { app, state }: DrawnPod): Cover | undefined {

@@ -30,6 +30,9 @@ const CHANGES_NOTHING =
 /** A host has such an address because it got no lease. */
 const LINK_LOCAL = "169.254.";
 const LEASE_CLUES: readonly Clue[] = [{ command: /dnsmasq\.leases/ }, printed("dhcp-range")];
+const ARP_CLUES: readonly Clue[] = [
+  { command: allOf(/\b(?:arp|arping|neigh\w*)\b|\bip\b.* n\b|arp_/, CHANGES_NOTHING) },
+];
 
 const INSPECTION = "iptables-save; ip -br addr; ip route; sysctl net.ipv4.ip_forward";
 const POD_INSPECTION = "kubectl get pods,endpointslices -o wide; kubectl describe networkpolicies";
@@ -41,12 +44,26 @@ export function coverLane(hasSeen: Sight, lane: Lane, hosts: Hosts | undefined):
   const places = hosts === undefined ? placesBetweenPods(lane) : placesBetweenHosts(lane, hosts);
   // A lane has room for one of the routers on its way, which is then the one that lost the packet.
   if (hasSeen(faultClues(fault, lane, places))) return { ...lane, via: via && (fault.place ?? via) };
+  const isInPod = podClues(fault, lane) !== undefined;
+  const suspects = isInPod ? [] : suspectsOf(fault, places);
   const covers = places.flatMap(({ at, names, command }) => {
+    const isSuspect = names.length === 0 ? isInPod : names.some((name) => suspects.includes(name));
+    if (!isSuspect && hasSeen(glancesAt(names))) return [];
     const whole = names.length === 0 ? POLICY_RULES : { command: allOf(...names, TOPICS.routes, TOPICS.filters) };
     const cover = coverOf(hasSeen, command, [whole]);
     return cover === undefined ? [] : { at, cover };
   });
   return { ...lane, fault: "hidden", covers, enis: enis?.map(({ name }) => ({ name })) };
+}
+
+/** Any of these clears a place that is not at fault. */
+function glancesAt(names: readonly string[]): readonly Clue[] {
+  if (names.length === 0) return [{ command: reading("pods"), shows: ["Running"] }, { command: reading("endpoints") }];
+  return inspectionsOf(names, Object.values(TOPICS));
+}
+
+function inspectionsOf(names: readonly string[], topics: readonly RegExp[]): readonly Clue[] {
+  return names.flatMap((name) => topics.map((topic) => ({ command: allOf(name, topic, CHANGES_NOTHING) })));
 }
 
 function placesBetweenPods({ from, to, enis }: Lane): readonly Place[] {
@@ -74,15 +91,20 @@ function placesBetweenHosts({ from, to, via }: Lane, { node, routers }: Hosts): 
   return [place("sender", from.name), ...(via === undefined ? [] : [middle]), place("receiver", to.name)];
 }
 
-function faultClues(fault: Fault, lane: Lane, places: readonly Place[]): readonly Clue[] {
+/** Undefined unless kubectl shows the cause. */
+function podClues(fault: Fault, lane: Lane): readonly Clue[] | undefined {
   if (fault.kind === "policy") return [POLICY_RULES];
   if (fault.kind === "own") return [printed(lane.from.name, lane.to.name, fault.address)];
   if (fault.kind === "unsent" && lane.from.isHost !== true) return [{ command: reading("pods") }];
   if (fault.kind === "refused" && lane.to.node !== undefined && fault.at === "receiver")
     return [{ command: reading("endpoints") }, { command: reading("services"), shows: [/targetPort/i] }];
-  const inspections = suspectsOf(fault, places).flatMap((name) =>
-    topicsOf(fault, lane).map((topic) => ({ command: allOf(name, topic, CHANGES_NOTHING) })),
-  );
+  return undefined;
+}
+
+function faultClues(fault: Fault, lane: Lane, places: readonly Place[]): readonly Clue[] {
+  if (fault.kind === "bypassed") return ARP_CLUES;
+  const inspections = podClues(fault, lane) ?? inspectionsOf(suspectsOf(fault, places), topicsOf(fault, lane));
+  if (fault.kind === "unexpected") return [...inspections, printed("Masq")];
   return lane.from.address.startsWith(LINK_LOCAL) ? [...inspections, ...LEASE_CLUES] : inspections;
 }
 
@@ -105,6 +127,7 @@ function topicsOf(fault: Fault, { from, to }: Lane): readonly RegExp[] {
     notForwarded: [forwarding],
     wrongEni: [rules],
     noNeighbor: [links],
+    foreign: [links],
   };
   return known[fault.kind] ?? Object.values(TOPICS);
 }

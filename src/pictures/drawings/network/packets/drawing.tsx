@@ -23,7 +23,11 @@ import { Tunnel } from "./tunnel.tsx";
 import { describeLane } from "./words.ts";
 
 export function Drawing(props: DrawingProps<Film<State>>): ReactNode {
-  return <Stage {...props} describe={({ lanes }) => lanes.map(describeLane)} Scene={Scene} />;
+  return <Stage {...props} describe={({ lanes }) => dueLanes(lanes).map(describeLane)} Scene={Scene} />;
+}
+
+function dueLanes(lanes: readonly Lane[]): readonly Lane[] {
+  return lanes.filter(({ isWaiting }) => isWaiting !== true);
 }
 
 const ROAD_WIDTH = 22;
@@ -37,7 +41,7 @@ const ADDRESS_OVERHANG = 6;
 
 function Scene({ state: { lanes }, width, height, travel, ring }: Frame<State>): ReactNode {
   // A low picture keeps the lanes that go wrong.
-  const shown = keep(lanes, height / LANE_HEIGHT.min, ({ isGood }) => Number(!isGood));
+  const shown = keep(dueLanes(lanes), height / LANE_HEIGHT.min, ({ isGood }) => Number(!isGood));
   const rows = laneBoxes(shown, { width, height });
   const culprit = shown.find(({ isGood }) => !isGood);
   return shown.map((lane, index) => {

@@ -35,10 +35,13 @@ function lossOf(trip: Trip, way: Way): Fault | undefined {
   if (at === "router" && way.to.isHost !== true && lastMove?.isWrapped === false)
     return { leg, at: stationOf(lastMove.from, way), kind: "astray", address: ipOf(finalAddress(trip, "destination")) };
 
+  if (end.outcome === "notForwarded" && at === "receiver" && way.to.isHost === true)
+    return { leg, at, kind: "foreign", address: ipOf(finalAddress(trip, "destination")) };
+
   const rule = droppingRule(end.at, way);
   const cause = causeInRule(rule, at);
   if (cause !== undefined) return { leg, at, ...cause };
-  const note = addressNote(end.outcome, trip, way) ?? rule.replace(/^-A /, "");
+  const note = addressNote(end.outcome, trip, way, at) ?? rule.replace(/^-A /, "");
   return { leg, at, kind: end.outcome, note, place: routerName(end.at, way) };
 }
 
@@ -77,13 +80,15 @@ function causeInRule(rule: string, at: Station): Cause | undefined {
 }
 
 /** For the losses that an address explains better than a rule. */
-function addressNote(loss: Loss, trip: Trip, { to }: Way): string | undefined {
+function addressNote(loss: Loss, trip: Trip, { to }: Way, at: Station): string | undefined {
   const destination = finalAddress(trip, "destination");
   const neighbor = trip.beats.find((beat) => beat.kind === "ask")?.neighbor;
   const notes: Partial<Record<Loss, string | undefined>> = {
     noNeighbor: neighbor && `via ${neighbor}`,
     refused: destination,
     noRoute: ipOf(destination),
+    // The gateway to the outside drops it for its source, by a rule that the learner cannot see.
+    notForwarded: at === "receiver" && to.node === undefined ? `src ${ipOf(finalAddress(trip, "source"))}` : undefined,
     unexpected: to.address,
   };
   return notes[loss];

@@ -1,8 +1,9 @@
 // Sends a packet in a copy of the cluster, and follows it and its reply.
 import { exec, viewFacts, type World } from "@workbook/engine";
 import { commandAt, type PictureOptions } from "@workbook/labs";
+import type { Trip } from "../journey/journey.ts";
 import { tripsOf } from "../journey/trips.ts";
-import { faultOf } from "./fault.ts";
+import { faultOf, type Way } from "./fault.ts";
 import type { End, Fault, Lane } from "./model.ts";
 
 export type Call = PictureOptions["packets"]["calls"][number];
@@ -13,7 +14,7 @@ interface Sending {
   readonly to: End;
 }
 
-interface Fate extends Pick<Lane, "hasReply" | "outer" | "portion"> {
+interface Fate extends Pick<Lane, "hasReply" | "outer" | "portion" | "isDirectReturn"> {
   readonly fault: Fault | undefined;
   /** The interface through which the request leaves the sender's node. */
   readonly exit?: string | undefined;
@@ -33,7 +34,8 @@ export function follow(world: World, sending: Sending, calls: readonly Call[]): 
   const { count, takes, to, via } = sending.call;
   if (count === undefined && takes === undefined) return send(world, sending);
   const otherServers = new Set(calls.filter((call) => call.to !== to).map((call) => call.to.replace(/.*:/, "")));
-  const wentElsewhere = ({ reached }: Attempt): boolean => reached !== undefined && otherServers.has(reached);
+  const wentElsewhere = ({ reached, fault }: Attempt): boolean =>
+    fault?.kind !== "bypassed" && reached !== undefined && otherServers.has(reached);
   // With several servers, the lane shows the first packet for this one. With only one, it shows the first that is lost.
   const attempt = repeatWhile(otherServers.size > 0 ? wentElsewhere : ({ hasReply }) => hasReply, world, sending);
   if (wentElsewhere(attempt)) {
@@ -74,6 +76,8 @@ function send(world: World, { call, from, to }: Sending): Attempt {
   if (exchange === undefined) return { later, hasReply, outer: undefined, fault: UNSENT };
   const trips = tripsOf(exchange, namespaces, false);
   const beats = trips[0]?.beats ?? [];
+  const reached = namespaces.find(({ id }) => id === beats.at(-1)?.at)?.name;
+  const way = { from, to, keepsSource, exchange, namespaces };
   return {
     later,
     hasReply,
@@ -81,7 +85,25 @@ function send(world: World, { call, from, to }: Sending): Attempt {
     exit: exchange.hops.find(
       ({ namespace, step, after }) => namespace === from.node && step === "out" && after.protocol !== "ARP",
     )?.interface,
-    reached: namespaces.find(({ id }) => id === beats.at(-1)?.at)?.name,
-    fault: faultOf(trips, { from, to, keepsSource, exchange, namespaces }),
+    reached,
+    isDirectReturn: call.count !== undefined && returnsAround(call.via, trips, way),
+    fault: bypassOf(call, way, reached) ?? faultOf(trips, way),
   };
+}
+
+/** A balanced request that a server has received, although it never passed the host `via`. */
+function bypassOf({ via, count }: Call, { exchange, namespaces, from }: Way, server = from.name): Fault | undefined {
+  const balancer = namespaces.find(({ name }) => name === via);
+  if (count === undefined || balancer === undefined || server === from.name) return undefined;
+  const hops = exchange.hops.filter(({ after }) => after.protocol !== "ARP");
+  if (hops.some(({ namespace }) => namespace === balancer.id)) return undefined;
+  const receiver = namespaces.find(({ name }) => name === server);
+  const isReceived = hops.some(({ namespace, step }) => namespace === receiver?.id && step === "process");
+  return isReceived ? { leg: "request", at: "sender", kind: "bypassed", server } : undefined;
+}
+
+function returnsAround(via: string | undefined, trips: readonly Trip[], { namespaces }: Way): boolean {
+  const balancer = namespaces.find(({ name }) => name === via);
+  const moves = trips.find(({ isReturn }) => isReturn)?.beats.filter((beat) => beat.kind === "move") ?? [];
+  return balancer !== undefined && moves.length > 0 && moves.every(({ from }) => from !== balancer.id);
 }

@@ -10,6 +10,8 @@ export interface Packets extends Judged {
 export interface End {
   readonly name: string;
   readonly address: string;
+  /** A host's address with its prefix length. */
+  readonly cidr?: string | undefined;
   /** Absent unless it is a Pod. */
   readonly node: string | undefined;
   /** Whether it is a node, or a named network namespace. */
@@ -55,6 +57,12 @@ export interface Lane extends Judged {
   /** Those of the sender's node, if the packet must leave it. */
   readonly enis?: readonly Eni[] | undefined;
   readonly portion?: Portion | undefined;
+  /** Whether it is left out, because it belongs to a later step. */
+  readonly isWaiting?: boolean;
+  /** Whether it avoids its load balancer. That is a symptom, and so is never hidden. */
+  readonly isBypass?: boolean;
+  /** Whether the reply avoids the load balancer, as in direct routing. */
+  readonly isDirectReturn?: boolean | undefined;
   /** What went wrong on the way. It is `hidden` while the learner must find it. */
   readonly fault: Fault | "hidden" | undefined;
   /** While the fault is hidden: the places that the learner has not inspected. */
@@ -74,6 +82,10 @@ export type Cause =
   | { readonly kind: "wrongEni"; readonly address: string }
   /** A load balancer chose another server every time. */
   | { readonly kind: "elsewhere"; readonly server: string }
+  /** It went straight to this server, which has claimed the load balancer's address. */
+  | { readonly kind: "bypassed"; readonly server: string }
+  /** It reached its receiver, which does not have the destination address. */
+  | { readonly kind: "foreign"; readonly address: string }
   | { readonly kind: "policy" | "unsent" }
   /** Any other loss, with a line of text to show below its name. */
   | { readonly kind: Loss; readonly note: string };

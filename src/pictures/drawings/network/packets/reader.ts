@@ -2,6 +2,7 @@
 import { exec, nodeNetwork, type World } from "@workbook/engine";
 import { commandAt, type PictureOptions } from "@workbook/labs";
 import type { Reader } from "../../contract.ts";
+import { printed } from "../../reading/clues.ts";
 import { outputLinesOf, withSpare, worldAfter } from "../../reading/commands.ts";
 import { countOf, type Film, filmReader } from "../../reading/film.ts";
 import { nodeObjectsIn, podsIn } from "../../reading/objects.ts";
@@ -19,9 +20,20 @@ export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packe
     const found = withSpare(calls, (call) => laneOf(worldAfter(world, call.after), call, options));
     const isGood = found.every((lane) => lane.isGood);
     // A tunnel is built, not diagnosed, so its picture hides nothing.
-    const sight = isGood || options.tunnel !== undefined ? SEES_ALL : hasSeen;
+    const { diagnosis = options.tunnel === undefined } = options;
+    const sight = isGood || !diagnosis ? SEES_ALL : hasSeen;
     const hosts = hostsOf(world, options);
-    return { lanes: found.map((lane) => coverLane(sight, lane, hosts)), isGood };
+    // Where several hosts send the same ping, what differs is their address and its prefix length.
+    const comparesSenders =
+      diagnosis && new Set(calls.map(({ from }) => from)).size > 1 && found.every(({ label }) => label === "ping");
+    const firstFault = found.findIndex((lane) => !lane.isGood);
+    const lanes = found.map((lane, index): Lane => {
+      if (lane.isWaiting === true && !isGood && index > firstFault) return { ...lane, fault: lane.fault && "hidden" };
+      const { cidr } = lane.from;
+      const label = comparesSenders && cidr !== undefined && hasSeen([printed(cidr)]) ? cidr : lane.label;
+      return coverLane(sight, { ...lane, label, isWaiting: false }, hosts);
+    });
+    return { lanes, isGood };
   },
   isCostly: true,
   measures: ({ lanes }) => [countOf("connections", lanes)],
@@ -31,12 +43,18 @@ function laneOf(world: World, call: Call, { tunnel, calls }: Options): Lane {
   const { label = call.command === undefined ? "ping" : "", fails = false, via } = call;
   const from = endOf(world, call.from, tunnel);
   const to = endOf(world, call.to, tunnel);
-  const { hasReply, fault, outer, exit, portion } = follow(world, { call, from, to }, calls);
+  const { hasReply, fault, outer, exit, portion, isDirectReturn } = follow(world, { call, from, to }, calls);
   const subnets = new Set([from, to].flatMap(({ node }) => subnetOf(world, node) ?? []));
   const hasRouter = via !== undefined || subnets.size > 1;
   const enis = from.node === to.node ? undefined : enisOf(world, from, exit);
   const observed = { from, to, label, mustPass: !fails, hasReply, hasRouter, via, outer, portion, enis, fault };
-  return { ...observed, isGood: fails ? isStopped(observed) : isDelivered(observed, tunnel) };
+  return {
+    ...observed,
+    isDirectReturn,
+    isWaiting: call.later === true,
+    isBypass: fault?.kind === "bypassed",
+    isGood: fails ? isStopped(observed) : isDelivered(observed, tunnel),
+  };
 }
 
 /** A Pod that sends nothing may be missing, which proves nothing about the network. */
@@ -70,8 +88,8 @@ function hostOf(world: World, endpoint: string): End | undefined {
   const [node, name = endpoint] = endpoint.split(":");
   if (!world.topology.nodes.some((one) => one.name === node)) return undefined;
   const addresses = exec(world, commandAt(endpoint, "ip -br addr")).stdout;
-  const [, address = ""] = /^(?!lo\b).*? ([\d.]+)\//m.exec(addresses) ?? [];
-  return { name, address, node: undefined, isHost: true };
+  const [, cidr, address = ""] = /^(?!lo\b).*? (([\d.]+)\/\d+)/m.exec(addresses) ?? [];
+  return { name, address, cidr, node: undefined, isHost: true };
 }
 
 function endOf(world: World, name: string, tunnel: Options["tunnel"]): End {

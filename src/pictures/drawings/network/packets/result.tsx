@@ -35,8 +35,12 @@ export function Result({ lane, layout, ring }: Props & { readonly ring: number }
 function Words({ lane, layout, ink }: Props & { readonly ink: string }): ReactNode {
   const { fault, isGood } = lane;
   const { x, y, room, linesMax } = layout.result;
-  const [verdict = "", ...details] = resultLines(lane);
+  const [result = "", ...details] = resultLines(lane);
   const font = isGood ? undefined : "bold";
+  // A low lane has no title, without which two lanes could look the same.
+  const titled = `${lane.label} · ${result}`;
+  const needsTitle = !layout.isTall && !["", "ping"].includes(lane.label);
+  const verdict = needsTitle && widthOf(titled, font) <= room ? titled : result;
   const isCrowded = linesMax === 1 && widthOf(verdict, font) > room;
   const isPolicy = typeof fault === "object" && fault.kind === "policy";
   const heading = isPolicy && isCrowded ? ["NetworkPolicy"] : wrap(verdict, room, linesMax, font);

@@ -18,9 +18,20 @@ interface Props {
 const ARRIVAL = 0.5;
 /** Between a trail and the Pod at its end. */
 const END_GAP = 2;
+/** In radii, from the router. */
+const DETOUR = [
+  { x: 2.5, y: 0 },
+  { x: 1, y: 0.95 },
+  { x: -1, y: 0.95 },
+  { x: -2.5, y: 0 },
+];
 const TITLE_RISE = { centered: 26, beforeRouter: 20 };
 
-export function Trails({ lane: { fault }, layout, travel }: Props & { readonly travel: number }): ReactNode {
+export function Trails({
+  lane: { fault, isDirectReturn },
+  layout,
+  travel,
+}: Props & { readonly travel: number }): ReactNode {
   if (fault === "hidden") return <UnknownWay layout={layout} />;
   const { y, enis } = layout;
   const { start, end } = endsOf(layout);
@@ -30,16 +41,27 @@ export function Trails({ lane: { fault }, layout, travel }: Props & { readonly t
   const branch = enis.find(({ isUsed }) => isUsed)?.branch ?? [];
   // The VPC drops a packet from the wrong ENI before the branches meet again.
   const onward = loss?.kind === "wrongEni" ? branch.slice(0, -1) : [...branch, reach("request", end)];
-  const back = [...branch.toReversed(), reach("reply", start)];
+  const detour = isDirectReturn === true && loss?.at !== "receiver" ? aroundRouter(layout) : [];
+  const back = [...branch.toReversed(), ...detour, reach("reply", start)];
   const hasArrows = enis.length === 0;
   return (
     <>
       <Trail points={[start, ...onward]} share={progress(travel, 0, ARRIVAL)} hasArrows={hasArrows} />
       {loss?.leg === "request" ? null : (
-        <Trail points={[end, ...back]} share={progress(travel, ARRIVAL, 1)} hasArrows={hasArrows} isReply />
+        <Trail
+          points={[end, ...back]}
+          share={progress(travel, ARRIVAL, 1)}
+          hasArrows={hasArrows && detour.length === 0}
+          isReply
+        />
       )}
     </>
   );
+}
+
+/** From the receiver's side, below the router. */
+function aroundRouter({ xs, y, radius }: LaneLayout): readonly Point[] {
+  return DETOUR.map((point) => ({ x: xs.router + point.x * radius, y: y + point.y * radius }));
 }
 
 function endsOf({ xs, y, radius }: LaneLayout): Readonly<Record<"start" | "end", Point>> {

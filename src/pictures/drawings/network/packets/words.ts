@@ -13,6 +13,10 @@ function faultLines(fault: Fault): readonly string[] {
       return [labClusterText.ownAddress(), labClusterText.bothHave({ address: fault.address })];
     case "elsewhere":
       return [labClusterText.elsewhere({ name: fault.server })];
+    case "bypassed":
+      return [labClusterText.arpLeadsTo({ name: fault.server })];
+    case "foreign":
+      return [labClusterText.lacksAddress({ address: fault.address })];
     case "wrongEni":
       return [labClusterText.vpcDrops(), labClusterText.wrongEni(), fault.address];
     case "policy":
@@ -30,7 +34,13 @@ function portionLines({ count, wanted, total }: Portion): readonly string[] {
 }
 
 /** What became of the packet, followed by details for a lane that has room. */
-export function resultLines({ fault, hasReply, mustPass, outer, to, isGood, portion }: Lane): readonly string[] {
+export function resultLines(lane: Lane): readonly string[] {
+  const { isBypass, fault, via = "" } = lane;
+  if (isBypass !== true) return fateLines(lane);
+  return [labClusterText.bypasses({ name: via }), ...(fault === "hidden" ? [] : fateLines(lane))];
+}
+
+function fateLines({ fault, hasReply, mustPass, outer, to, isGood, portion }: Lane): readonly string[] {
   if (fault === "hidden") return [hasReply ? labClusterText.oddReply() : labClusterText.noReply()];
   if (fault === undefined) {
     if (!mustPass) return [labClusterText.mustBeStopped()];

@@ -15,7 +15,8 @@ import { Pod, ResultBadge } from "../../kit/shapes.tsx";
 import { INK, Label, Wire } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
 import { type Layout, layOut, nameAbove, type PlacedPod, SERVICE } from "./layout.ts";
-import type { SharesContent } from "./model.ts";
+import type { SharesContent, SplitContent } from "./model.ts";
+import { Split } from "./split.tsx";
 
 const COLORS = { app: "blue", proxy: "teal" } as const;
 const PIPE = { outside: 13, inside: 10, requests: 5 };
@@ -30,7 +31,11 @@ interface Props {
   readonly layout: Layout;
 }
 
-export function Drawing({ data, share, size }: DrawingProps<SharesContent>): ReactNode {
+export function Drawing({ data, ...props }: DrawingProps<SharesContent | SplitContent>): ReactNode {
+  return "servers" in data ? <Split {...props} data={data} /> : <OneConnection {...props} data={data} />;
+}
+
+function OneConnection({ data, share, size }: DrawingProps<SharesContent>): ReactNode {
   const { travel, ring } = phasesOf(share);
   const layout = layOut(data, size);
   const { service, upstream, pipe, radius } = layout;

@@ -1,4 +1,5 @@
 import type { PodMark } from "../../reading/marks.ts";
+import type { Cover } from "../../reading/sight.ts";
 
 export interface SharesContent {
   readonly client: string;
@@ -24,4 +25,30 @@ export interface ProxyMark {
   readonly labels: readonly string[];
   /** The host in its `proxy_pass`. */
   readonly upstream: string;
+}
+
+export interface SplitContent {
+  /** The name of the proxy, or else of the Service. */
+  readonly balancer: string;
+  readonly proxy: PodMark | undefined;
+  readonly label: string;
+  readonly count: number;
+  readonly servers: readonly Server[];
+  readonly failed: number;
+  readonly error: string;
+  readonly isGood: boolean;
+  /** Whether each of the lab's splits goes right. */
+  readonly results: readonly boolean[];
+}
+
+export interface Server {
+  readonly kind: "pods" | "directors" | "links";
+  /** Only a director has one. */
+  readonly address?: string | undefined;
+  readonly cover?: Cover | undefined;
+  readonly name: string;
+  readonly requests: number;
+  readonly wanted: number | "some";
+  readonly isDown: boolean;
+  readonly isGood: boolean;
 }

@@ -7,14 +7,21 @@ import { findObject } from "../../reading/lookup.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
 import { serviceOf } from "../requests/read-services.ts";
-import type { ProxyMark, SharesContent } from "./model.ts";
+import type { ProxyMark, SharesContent, SplitContent } from "./model.ts";
+import { splitIn } from "./read-split.ts";
 
 type Options = PictureOptions["shares"];
 
-export const sharesReader: Reader<"shares", SharesContent> = {
-  read: (run, options) => ({ data: untilChanged(run, options, () => read(run, options)) }),
-  showsTrouble,
-  measures: ({ pods }) => [countWhere("busy", pods, ({ requests }) => requests > 0)],
+export const sharesReader: Reader<"shares", SharesContent | SplitContent> = {
+  read: (run, options) => ({
+    data: untilChanged(run, options, (current) => splitIn(current, options) ?? read(run, options)),
+  }),
+  showsTrouble: (data) => ("servers" in data ? !data.isGood : showsTrouble(data)),
+  measures: (data) => [
+    "servers" in data
+      ? countWhere("trials", data.results, Boolean)
+      : countWhere("busy", data.pods, ({ requests }) => requests > 0),
+  ],
 };
 
 const NAMESPACE = "default";
@@ -32,7 +39,7 @@ function read({ world, moment }: PictureRun, options: Options): SharesContent {
 }
 
 function contentIn(world: World, options: Options): SharesContent {
-  const { command, service, app, proxy } = options;
+  const { command, service = "", app = "", proxy } = options;
   const { stdout, stderr } = exec(world, command);
   const marks = groupOf(world, { name: app }).pods;
   const pods = allPodsOf(world, { name: app }).flatMap((pod, index) => {
@@ -66,7 +73,7 @@ function errorIn(output: string): string {
   return line.replace(/.*: (?:\(\d+\) )?/, "");
 }
 
-function proxyOf(world: World, { proxy: name }: Options): ProxyMark {
+function proxyOf(world: World, { proxy: name = "" }: Options): ProxyMark {
   const volumes = workloadOf(world, { name })?.spec.template.spec?.volumes ?? [];
   const configMaps = volumes.map(({ configMap }) => findObject(world, "configmaps", configMap?.name ?? "", NAMESPACE));
   const config = configMaps.flatMap((configMap) => Object.values(configMap?.data ?? {})).join("\n");

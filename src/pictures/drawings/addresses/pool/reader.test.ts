@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { drawnAfter } from "../../../../../test/labs/drawn-after.ts";
+import type { Film } from "../../reading/film.ts";
+import type { Pool } from "./reader.ts";
+import { holderText } from "./words.ts";
+
+const poolAfter = (command: string) => (drawnAfter("ip-classes/no-pod-cidr", command) as Film<Pool>).states[0];
+
+test("a list of nodes tells which are in use, but not which block each has", () => {
+  const pool = poolAfter("kubectl get nodes");
+  expect(pool.holders.map((one) => holderText(one, pool)).slice(1, 4)).toEqual(["Ready", "not ready", "not ready"]);
+  expect(pool.holders.filter(({ cover }) => cover).map(({ name }) => name)).toEqual(["worker-3", "worker-4"]);
+  expect(pool.slots.filter(({ state }) => state !== "unknown")).toEqual([]);
+});
+
+test("a search for notes uncovers every node, and draws the note of each that holds a block", () => {
+  const { holders } = poolAfter("kubectl describe nodes | grep -E '^Name:|note'");
+  expect(holders.filter(({ cover }) => cover)).toEqual([]);
+  expect(holders.filter(({ note }) => note).map(({ name }) => name)).toEqual(["worker-3", "worker-4"]);
+});

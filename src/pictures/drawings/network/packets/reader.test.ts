@@ -1,0 +1,49 @@
+import { labOf } from "@workbook/labs";
+import { expect, test } from "vitest";
+import { drawnAfter } from "../../../../../test/labs/drawn-after.ts";
+import type { Film } from "../../reading/film.ts";
+import type { Packets } from "./model.ts";
+import { resultLines } from "./words.ts";
+
+const lanesAfter = (id: string, ...commands: string[]) =>
+  (drawnAfter(id, ...commands) as Film<Packets>).states[0].lanes;
+
+test("one look clears a healthy place, but the faulty one keeps its ? until its fault is seen", () => {
+  const looks = ["ssh worker-1 ip route", "ssh worker-2 iptables -S", "kubectl get pods -o wide"];
+  const [{ covers }] = lanesAfter("pod-to-pod-cross-node/one-way", ...looks);
+  expect(covers?.map(({ at }) => at)).toEqual(["receiverNode"]);
+});
+
+test("a lab in which the learner builds hides nothing, and a later step's packet waits", () => {
+  expect(lanesAfter("pod-to-service/service-by-hand")).toMatchObject([
+    { fault: { kind: "astray" } },
+    { isWaiting: true },
+  ]);
+});
+
+test("a bypassed load balancer is a symptom, which a look at ARP explains", () => {
+  const id = "load-balancing/repair-lvs-dr";
+  expect(resultLines(lanesAfter(id)[0])).toEqual(["bypasses director"]);
+  const [lane] = lanesAfter(id, "ssh worker-1 ip netns exec client arping -c 1 172.30.5.100");
+  expect(resultLines(lane)).toEqual(["bypasses director", "ARP leads to web-1"]);
+});
+
+test("a gateway that drops a Pod's packet is not said to lack the destination address", () => {
+  expect(lanesAfter("egress/masquerade-by-hand")[0].fault).toMatchObject({
+    kind: "notForwarded",
+    note: "src 10.244.0.2",
+  });
+});
+
+test("a host's prefix length is drawn once it has been printed", () => {
+  const lanes = lanesAfter("ip-classes/wrong-mask", "ssh worker-1 ip -n pc-2 addr");
+  expect(lanes.map(({ label }) => label)).toEqual(["ping", "172.20.6.30/24", "ping"]);
+});
+
+test.each([
+  ["repair-lvs-dr", true],
+  ["build-lvs-nat", false],
+])("whether the reply in %s avoids the director", (name, isDirectReturn) => {
+  const id = `load-balancing/${name}`;
+  expect(lanesAfter(id, ...labOf(id)!.solution.commands)[0]).toMatchObject({ isGood: true, isDirectReturn });
+});

@@ -1,0 +1,94 @@
+// With the option `splits`: how many requests reach each of several named Pods, directors or links.
+import type { World } from "@workbook/engine";
+import { backendOf, type PictureOptions, sendTraffic } from "@workbook/labs";
+import type { PictureRun } from "../../contract.ts";
+import { allOf } from "../../reading/clues.ts";
+import { linesOf, outputOf, worldAfter } from "../../reading/commands.ts";
+import { groupOf } from "../../reading/groups.ts";
+import { findObject } from "../../reading/lookup.ts";
+import { coverOf, type Sight } from "../../reading/sight.ts";
+import type { Server, SplitContent } from "./model.ts";
+
+type Options = PictureOptions["shares"];
+type Split = NonNullable<Options["splits"]>[number];
+type Sent = ReturnType<typeof sendTraffic>[number];
+
+/** The first split that goes wrong, or else the last. */
+export function splitIn({ world, hasSeen }: PictureRun, options: Options): SplitContent | undefined {
+  const all = (options.splits ?? []).map((split) => trySplit(worldAfter(world, split.after), split, options));
+  const shown = all.find(({ isGood }) => !isGood) ?? all.at(-1);
+  if (shown === undefined) return undefined;
+  const isDiagnosis = options.among === "directors" && shown === all[0] && shown.failed > 0;
+  const servers = shown.servers.map((server) => (isDiagnosis ? covered(server, hasSeen, options) : server));
+  return { ...shown, servers, results: all.map(({ isGood }) => isGood) };
+}
+
+/** A loop over the directors names them with a variable. */
+function covered(server: Server, hasSeen: Sight, options: Options): Server {
+  const clues = [server.name, /\$/].map((name) => ({ command: allOf(name, "ipvsadm") }));
+  return { ...server, cover: coverOf(hasSeen, inHost(server.name, "ipvsadm -Ln", options), clues) };
+}
+
+/** The hosts are on the node from which the requests are sent. */
+function inHost(host: string, line: string, { command }: Options): string {
+  return `${/^ssh \S+/.exec(command)?.[0] ?? ""} ip netns exec ${host} ${line}`;
+}
+
+function stateOf(world: World, name: string, options: Options): Pick<Server, "kind" | "isDown" | "address"> {
+  const { among: kind = "pods" } = options;
+  if (kind === "pods") return { kind, isDown: findObject(world, "pods", name, "default") === undefined };
+  if (kind === "links") return { kind, isDown: false };
+  const link = outputOf(world, inHost(name, "ip -br addr show eth0", options));
+  return { kind, isDown: link.includes("DOWN"), address: /[\d.]+(?=\/)/.exec(link)?.[0] };
+}
+
+function wentTo(sent: Sent, name: string, kind: Server["kind"]): boolean {
+  if (kind === "pods") return backendOf(sent) === name;
+  return sent.packets.some(({ at, device, step, flags }) =>
+    kind === "links" ? device === name && step === "out" && flags === "S" : at === name,
+  );
+}
+
+function trySplit(world: World, split: Split, options: Options): Omit<SplitContent, "results"> {
+  const { command = options.command, count, label = "", wanted } = split;
+  const sent = sendTraffic(
+    world,
+    Array.from({ length: count }, () => command),
+  );
+  const names = new Set(options.splits?.flatMap((one) => Object.keys(one.wanted)));
+  const servers = [...names]
+    .map((name): Server => {
+      const state = stateOf(world, name, options);
+      // A director that is down sees nothing, so its requests are those that have reached no director.
+      const isLostAt = (one: Sent): boolean =>
+        state.kind === "directors" && state.isDown && ![...names].some((other) => wentTo(one, other, state.kind));
+      const requests = sent.filter((one) => wentTo(one, name, state.kind) || isLostAt(one)).length;
+      const goal = wanted[name] ?? 0;
+      return { ...state, name, requests, wanted: goal, isGood: goal === "some" ? requests > 0 : requests === goal };
+    })
+    .filter(({ name, requests }) => name in wanted || requests > 0);
+  const failures = sent.filter(({ isSuccess }) => !isSuccess);
+  const { proxy: name, service = "" } = options;
+  const proxy =
+    name === undefined ? undefined : groupOf(world, { name }).pods.findLast(({ state }) => state !== "stopping");
+  const [response = ""] = linesOf(failures[0]?.text ?? "");
+  const crash = name !== undefined && proxy?.state === "failing" ? startErrorOf(world, name) : undefined;
+  return {
+    balancer: name ?? service,
+    proxy,
+    label,
+    count,
+    servers,
+    failed: failures.length,
+    error:
+      crash ??
+      response.replace(/^nc: (?:.*: )?|^curl: \(\d+\) | after \d+ m.*/g, "").replace(/.*returned error:/, "HTTP"),
+    isGood: failures.length === 0 && servers.every(({ isGood }) => isGood),
+  };
+}
+
+/** Why nginx or HAProxy refuses its configuration, without the time, the process ID and the file's directory. */
+function startErrorOf(world: World, proxy: string): string | undefined {
+  const [log] = sendTraffic(world, [`kubectl logs deployment/${proxy}`]);
+  return /\[(?:emerg|ALERT)\][\s\d#():]*(.*)/.exec(log?.text ?? "")?.[1]?.replace(/\/(?:etc|usr)\/\S*\//, "");
+}
