@@ -67,7 +67,7 @@ function Plot({ data }: { readonly data: AlertPicture }): ReactNode {
         )}
       </g>
       <path className="lane-axis" d={`M${left} ${PLOT.bottom}H${right}`} />
-      {[threshold, peak].map((value) => (
+      {[...new Set([threshold, peak])].map((value) => (
         <text key={value} className="lane-tick" x={left - LABEL.besideAxis} y={y(value)} textAnchor="end">
           {`${Math.round(100 * value)}%`}
         </text>
