@@ -16,7 +16,10 @@ export const albReader: Reader<"alb", Sketch> = sketchReader((run, options) =>
     if (balancer.requests.every(({ isGood }) => isGood)) return layOut(balancer, undefined);
     return layOut(
       balancer,
-      coverOf(hasSeen, "kubectl describe ingress", [{ command: reading("routers"), shows: [/path/i] }]),
+      coverOf(hasSeen, "kubectl describe ingress", [
+        { command: reading("routers"), shows: [/path/i] },
+        { command: reading("routers", "events"), shows: [/Warning.*ingress/] },
+      ]),
     );
   }),
 );

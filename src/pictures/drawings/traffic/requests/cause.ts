@@ -30,6 +30,9 @@ interface PlacedBubble extends Box {
 export function placeCause(data: RequestsContent, layout: Layout, taken: readonly Box[], area: Box): Cause | undefined {
   const { culprit, backends } = layout;
   const unwell = backends.find(({ item }) => !item.isGood);
+  // Pods must run the right image before a Service should select them.
+  if (culprit?.fault.kind === "selector" && unwell?.item.pods.some(({ isUnwanted }) => isUnwanted) === true)
+    return { ring: grown(backendBox(unwell, layout), RING.slack), bubble: undefined };
   const box = faultBox(layout) ?? wrongPartBox(backends, layout) ?? (unwell && backendBox(unwell, layout));
   if (box === undefined) return undefined;
   const ring = grown(box, RING.slack);

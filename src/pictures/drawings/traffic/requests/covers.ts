@@ -4,10 +4,14 @@ import type { PictureRun } from "../../contract.ts";
 import { coverPart } from "../../reading/app-parts.ts";
 import { about, allOf, namespaceFlag, pairPattern, POLICY_RULES, printed, reading } from "../../reading/clues.ts";
 import { outputOf } from "../../reading/commands.ts";
-import { type Cover, coverOf, SEES_ALL, type Sight, wordPattern } from "../../reading/sight.ts";
+import { type Clue, type Cover, coverOf, SEES_ALL, type Sight, wordPattern } from "../../reading/sight.ts";
 import type { Backend, Lane, Paths, Router, ServiceMark } from "./model.ts";
 import { routersIn } from "./read-routers.ts";
 import { serviceOf } from "./read-services.ts";
+
+/** A filtered listing of all objects of a kind, whose output may have lost their names. */
+const FILTERED_LIST = /\b(?:get|describe)\s+[\w,]+\s*(?:-[no][\s=]*[\w-]+\s*)*\|\s*e?grep\b/;
+const INGRESS_CLASSES: Clue = { command: /\b(?:get|describe)\b.*\bingressclass/i };
 
 export function coverPaths(run: PictureRun, paths: Paths): Paths {
   const namespace = paths.backends[0]?.namespace ?? "default";
@@ -38,10 +42,13 @@ function coverRouter(run: PictureRun, router: Router, namespace: string): Router
   const paths = about(name, { command, shows: rules.flatMap(({ path }) => path || []) });
   const look = `kubectl describe ${kind.toLowerCase()} ${name}${namespaceFlag(namespace)}`;
   const parents = about(name, { command, shows: parent === "" ? [] : [parent] });
+  // Neither reading an Ingress's class nor guessing another tells which classes exist.
+  const knowsParent =
+    kind === "Ingress" ? run.hasSeen([INGRESS_CLASSES]) : sightOf(run, before?.parent, parent)(parents);
   return {
     ...router,
     rulesCover: coverOf(sightOf(run, before?.rules, rules), look, paths),
-    hidesParent: !router.isTaken && !sightOf(run, before?.parent, parent)(parents),
+    hidesParent: !router.isTaken && !knowsParent,
   };
 }
 
@@ -65,11 +72,13 @@ function coverService(
   const portsCover = coverOf(portsSight, look, [
     ...about(name, { command, shows: [/targetPort/i, targetPort] }),
     { command: allOf(command, name, "targetPort"), shows: [targetPort] },
+    { command: allOf(command, FILTERED_LIST), shows: [/targetPort/i, targetPort] },
     ...about(name, { command: reading("endpoints"), shows: [targetPort] }),
   ]);
   const selectorCover = coverOf(sightOf(run, before?.selector, selector), look, [
     ...about(name, { command, shows: [/selector/i, ...selector.map(pairPattern)] }),
     { command: allOf(command, name, "selector") },
+    { command: allOf(command, FILTERED_LIST), shows: [/selector/i, ...selector.map(pairPattern)] },
   ]);
   const knowsLinks =
     (selectorCover === undefined && backends.every(({ labelsCover }) => labelsCover === undefined)) ||
@@ -79,7 +88,8 @@ function coverService(
     ]);
   const knowsProtocol = sightOf(run, before?.protocol, service.protocol)(about(name, printed(/appProtocol/i)));
   const protocol = knowsProtocol ? service.protocol : undefined;
-  return { ...service, protocol, portsCover, selectorCover, hidesLinks: !knowsLinks };
+  const showsPort = portsCover && run.hasSeen(about(name, { command, shows: [String(port)] }));
+  return { ...service, protocol, showsPort, portsCover, selectorCover, hidesLinks: !knowsLinks };
 }
 
 function coverBackend(run: PictureRun, backend: Backend): Backend {
@@ -106,6 +116,7 @@ function socketsCover({ world, hasSeen }: PictureRun, backend: Backend): Cover |
   if (command === undefined) return undefined;
   return coverOf(hasSeen, command, [
     ...about(name, { command: reading("pods", "deployments"), shows: ports }),
+    { command: allOf(reading("pods", "deployments"), FILTERED_LIST), shows: [/port/i, ...ports] },
     { command: allOf(/\b(?:logs|exec|debug)\b/, name, /^(?!.*\b(?:wget|curl|nc)\b)/), shows: ports },
     { command: /\b(?:netstat|ss|cat|grep)\b/, shows: [/LISTEN/, ...ports] },
   ]);
@@ -129,7 +140,7 @@ function socketsCommand(world: World, { name, namespace, kind, sockets }: Backen
 }
 
 /** A fault is marked once the facts that make it one are uncovered. */
-function isFaultShown({ fault }: Lane, { routers, services, backends }: Paths): boolean {
+function isFaultShown({ fault, wanted }: Lane, { routers, services, backends }: Paths): boolean {
   if (fault === undefined) return true;
   const router = routers.find(({ id }) => id === fault.at);
   if (router !== undefined) return fault.kind === "notTaken" ? router.hidesParent !== true : !router.rulesCover;
@@ -138,6 +149,8 @@ function isFaultShown({ fault }: Lane, { routers, services, backends }: Paths): 
   const service = services.find(({ name }) => name === fault.at);
   if (service === undefined) return true;
   if (fault.kind === "protocol") return service.protocol !== undefined;
+  const lacksLabels = backends.some(({ name, labelsCover }) => name in wanted && labelsCover !== undefined);
+  if (fault.kind === "selector" && lacksLabels) return false;
   if (["selector", "strays", "share"].includes(fault.kind)) return !service.selectorCover && !service.hidesLinks;
   const linked = backends.filter(({ name }) => service.links.some(({ backend }) => backend === name));
   return !service.portsCover && (fault.kind !== "target" || linked.every((backend) => !backend.socketsCover));

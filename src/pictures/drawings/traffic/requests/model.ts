@@ -105,6 +105,8 @@ export interface ServiceMark {
   readonly lackedPort?: string | undefined;
   readonly links: readonly Link[];
   readonly portsCover?: Cover | undefined;
+  /** Set if only the target port is still covered. */
+  readonly showsPort?: boolean | undefined;
   readonly selectorCover?: Cover | undefined;
   readonly hidesLinks?: boolean;
 }

@@ -89,7 +89,7 @@ function Ports(props: ServiceProps & Point): ReactNode {
 
 function portWordings({ layout, service }: ServiceProps): readonly string[] {
   const { name, type, port, targetPort, protocol } = service;
-  if (service.portsCover) return ["? → ?"];
+  if (service.portsCover) return [`${service.showsPort === true ? port : "?"} → ?`];
   if (type === undefined) return [pathsPictureText.missing()];
   const mapping = `${port} → ${protocol === "https" ? protocol : targetPort}`;
   return [isFault(layout, name, "exposed") ? type : mapping, `→ ${targetPort}`];

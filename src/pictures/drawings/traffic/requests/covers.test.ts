@@ -1,0 +1,37 @@
+import { exec } from "@workbook/engine";
+import { labOf } from "@workbook/labs";
+import { expect, test } from "vitest";
+import { prepareLab } from "../../../../runtime/simulation/labs/labs.ts";
+import { liveDrawing } from "../../../worker/lab-picture/live.ts";
+import type { RequestsContent } from "./model.ts";
+
+const SERVICE = "services/fix-a-service";
+const DOORS = "in-and-out/closed-door";
+
+function drawnAfter(id: string, command: string): RequestsContent {
+  const { start } = prepareLab(id);
+  const { world, terminal: output } = exec(start, command);
+  return liveDrawing(labOf(id)!, [start, world], [{ command, output }])!.snapshot.pictures[0] as RequestsContent;
+}
+
+test.each([
+  ["kubectl get pods -o yaml | grep -i port", ["payments", "orders"]],
+  ["kubectl describe deployment orders | grep Port", ["orders"]],
+])("%j tells the ports of %j", (command, names) => {
+  const known = drawnAfter(SERVICE, command).backends.filter(({ socketsCover }) => socketsCover === undefined);
+  expect(known.map(({ name }) => name)).toEqual(names);
+});
+
+test("a list of Services tells the port, but not the target port", () => {
+  expect(drawnAfter(SERVICE, "kubectl get svc").services[0]).toMatchObject({ showsPort: true, portsCover: {} });
+});
+
+test.each([
+  [SERVICE, "kubectl describe svc payments", undefined],
+  [SERVICE, "kubectl describe svc payments; kubectl get pods --show-labels", "selector"],
+  [DOORS, "kubectl get ingress shop", undefined],
+  [DOORS, "sed s/nginx/traefik/ doors.yaml | kubectl apply -f -", undefined],
+  [DOORS, "kubectl get ingressclass", "notTaken"],
+])("in %s, %j shows the fault %s", (id, command, kind) => {
+  expect(drawnAfter(id, command).lanes[0].fault?.kind).toBe(kind);
+});
