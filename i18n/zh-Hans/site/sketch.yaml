@@ -471,10 +471,58 @@ readiness:
   source: ojhbgp
   linted: aobolk
   text: 就绪探针
-probeSettings:
-  source: luggso
-  linted: s3d6iq
-  text: '{target} {count}×{seconds} 秒'
+probeBudget:
+  source: 5d1xgr
+  linted: g2mmh6
+  text: '{count} 次 × {seconds} 秒'
+backOff:
+  source: cx7zpn
+  linted: rii215
+  text: 退避
+keepsExiting:
+  source: dv1tki
+  linted: b2kzo0
+  text: 反复退出
+missesHang:
+  source: imkcg1
+  linted: ahrsc8
+  text: 发现不了卡死
+itsNode:
+  source: joica9
+  linted: wrjlsj
+  text: 所在节点
+spareNode:
+  source: xxq8b4
+  linted: ltoo4i
+  text: 另一个节点
+nodeController:
+  source: r4abnk
+  linted: r45s6k
+  text: 节点控制器
+awaitsHeartbeats:
+  source: ji8baa
+  linted: c1pan9
+  text: 等待心跳
+itsTaint:
+  source: immlr8
+  linted: trduod
+  text: 节点的污点
+toleratesTaint:
+  source: 966whd
+  linted: x8pfhm
+  text: 容忍污点
+podEvicted:
+  source: n1gjd6
+  linted: ydizg3
+  text: 被驱逐
+evictedNeedlessly:
+  source: gd8pux
+  linted: iyhks8
+  text: 被驱逐，节点却恢复了
+replacementReady:
+  source: 8s9ab0
+  linted: x16ctq
+  text: '{seconds} 秒后就绪'
 noProbe:
   source: zekawr
   linted: tz9v76
@@ -619,10 +667,6 @@ newPod:
   source: fgkhio
   linted: 4evbb2
   text: 新 Pod
-noPreStop:
-  source: v0bb91
-  linted: 6lky5m
-  text: 没有 preStop
 getsRequests:
   source: fsecp0
   linted: 1b3mti

@@ -30,9 +30,7 @@ predictions:
   - { id: replaced, kind: number, unit: s }
   - { id: how, kind: choice, options: [moved, new, both] }
 
-picture:
-  view: nodes
-  apps: [{ name: web, ready: 1 }]
+picture: { view: probes, app: web, within: { replace: 200 } }
 
 checks:
   - id: noticed

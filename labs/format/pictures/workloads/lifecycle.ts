@@ -8,15 +8,17 @@ const PROBES = ["startup", "liveness", "readiness"] as const;
 export interface ProbesOptions {
   readonly app: string;
   readonly manifest?: string;
-  readonly probes: readonly (typeof PROBES)[number][];
+  readonly probes?: readonly (typeof PROBES)[number][];
   readonly dependency?: string;
-  readonly within?: Readonly<Partial<Record<"ready" | "kill" | "restart" | "unready" | "recovery" | "back", number>>>;
+  readonly within?: Readonly<
+    Partial<Record<"ready" | "kill" | "restart" | "unready" | "recovery" | "back" | "replace", number>>
+  >;
   readonly dashboard?: { readonly claim: string; readonly size: string; readonly matches: string };
 }
 
 export const probesFormat: PictureFormat<ProbesOptions> = {
   description: "An application's probes and Pods over time. A kill without a hang is a fault.",
-  required: ["app", "probes"],
+  required: ["app"],
   fields: {
     app: APP,
     manifest: MANIFEST,
@@ -28,6 +30,7 @@ export const probesFormat: PictureFormat<ProbesOptions> = {
       restart: limit("From a hang until a new container runs."),
       unready: limit("From the start of the dependency's outage until no Pod is ready."),
       recovery: limit("From the end of that outage until requests succeed."),
+      replace: limit("From a power failure of its node until another Pod is ready. The node then replaces the probes."),
       back: limit("With dashboard: how long no Pod may be ready."),
     }),
     dashboard: mapping(

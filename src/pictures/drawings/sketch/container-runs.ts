@@ -68,7 +68,8 @@ function probeIn({ facts, at }: TraceLine): ProbeEvent {
 
 const CHANGES: Readonly<Record<string, (line: TraceLine, run: ContainerRun) => Partial<ContainerRun>>> = {
   ContainerExited: ({ at, facts }) => ({ exit: { at, code: Number(facts?.["exitCode"]) } }),
-  ContainerDisturbed: ({ at, facts }) => (facts?.["change"] === "hang" ? { hangAt: at } : {}),
+  ContainerDisturbed: ({ at, facts }, { exit }) =>
+    facts?.["change"] === "hang" && exit === undefined ? { hangAt: at } : {},
   Killing: (line, { kill }) => ({ kill: kill ?? probeIn(line) }),
   Unhealthy: (line, { failures }) => ({ failures: [...failures, probeIn(line)] }),
   ProbeResultChanged: ({ at, facts }, { results }) => ({

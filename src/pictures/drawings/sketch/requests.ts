@@ -7,6 +7,8 @@ export interface Requests {
   readonly sent: number;
   readonly failed: number;
   readonly losses: readonly Span[];
+  /** When at least some requests were served. */
+  readonly responses: readonly Span[];
   readonly row: Row;
 }
 
@@ -26,6 +28,7 @@ export function requestsOf(world: World, window: Span): Requests | undefined {
     sent: all.reduce((sum, { requests }) => sum + requests, 0),
     failed: all.reduce((sum, { failed }) => sum + failed, 0),
     losses,
+    responses: merged(spans.filter(({ failed, requests }) => failed < requests)),
     row: { title: say("requests"), glyph: "laptop", color: "gray", weight: ROW_WEIGHT, bars },
   };
 }

@@ -1,8 +1,8 @@
 // The chart reads from cause to effect: the dependency, the probes, the Pods, and what the users get.
 import type { PictureOptions } from "@workbook/labs";
-import type { Chart, Mark, Row, Span } from "../../sketch/model.ts";
+import type { Bar, Chart, Mark, Row, Span } from "../../sketch/model.ts";
 import { say, secondsIn, toneOf } from "../../sketch/reading.ts";
-import { without } from "../../sketch/requests.ts";
+import { type Requests, without } from "../../sketch/requests.ts";
 import { type History, isWronglyKilled, readySpans } from "./model.ts";
 import { otherPodRow, podRow } from "./pod-row.ts";
 import { missingProbeRow, probeRow } from "./probe-row.ts";
@@ -13,10 +13,10 @@ const WEIGHTS = { dependency: 0.9, dashboards: 0.9 };
 const HANG_LEAD_MILLIS = 1000;
 
 export function historyChart(history: History, { app, dependency, dashboard }: PictureOptions["probes"]): Chart {
-  const { window, focus, others, probes } = history;
+  const { window, focus, probes } = history;
   const dependencyRows = dependency === undefined ? [] : [dependencyRow(dependency, history)];
   const focusRow = podRow(history.isAlone ? app : `${app} 1`, focus, history);
-  const podRows = [focusRow, ...others.map((lives, index) => otherPodRow(`${app} ${index + 2}`, lives, history))];
+  const podRows = [focusRow, ...otherRows(app, history)];
   const rows = [
     ...dependencyRows,
     ...probes.map((type) => probeRow(type, history)),
@@ -33,6 +33,16 @@ export function historyChart(history: History, { app, dependency, dashboard }: P
   const firstGoal = focusRow.bars?.find(({ goal }) => goal !== undefined)?.goal ?? window.to;
   const to = Math.max(window.to, window.from + AXIS_MILLIS_MIN[history.isFailed ? "failed" : "usual"], firstGoal);
   return { unit: "time", from: window.from, to, rows, arrows, marks: limitMarks(history) };
+}
+
+/** Pods that neither hang nor restart share a row. */
+function otherRows(app: string, history: History): readonly Row[] {
+  const { others } = history;
+  const areAlike = others.every(
+    (lives) => lives.length === 1 && lives.every(({ kill, hangAt }) => (kill ?? hangAt) === undefined),
+  );
+  if (areAlike && others.length > 1) return [otherPodRow(`${app} 2–${others.length + 1}`, others[0] ?? [], history)];
+  return others.map((lives, index) => otherPodRow(`${app} ${index + 2}`, lives, history));
 }
 
 function limitMarks({ window, within: { back: limit }, isChecked }: History): readonly Mark[] {
@@ -53,10 +63,20 @@ function dependencyRow(title: string, { window, outage }: History): Row {
   return { title, glyph: "disk", color: "teal", weight: WEIGHTS.dependency, bars };
 }
 
+/** Responses are above errors, because one hung Pod among several causes both at once. */
+function twoLaneRow({ row, responses, losses }: Requests): Row {
+  const bars = [
+    ...responses.map((span): Bar => ({ ...span, paint: "blue", style: "dots", lane: [0, 2] })),
+    ...losses.map((span): Bar => ({ ...span, paint: "orange", style: "crosses", lane: [1, 2] })),
+  ];
+  return { ...row, bars };
+}
+
 /** After an outage, its note says how long the errors went on. Those of a later hang do not count. */
 function requestRows({ requests, outage, within, window, lives }: History): readonly Row[] {
   if (requests === undefined) return [];
-  if (outage === undefined || within.recovery === undefined || outage.to === window.to) return [requests.row];
+  const row = outage === undefined ? requests.row : twoLaneRow(requests);
+  if (outage === undefined || within.recovery === undefined || outage.to === window.to) return [row];
   const hangAt = Math.min(...lives.map((life) => life.hangAt ?? Infinity));
   const lastLoss = requests.losses.findLast(({ from }) => from < hangAt - HANG_LEAD_MILLIS);
   const to = Math.max(outage.to, Math.min(hangAt, lastLoss?.to ?? 0));
@@ -65,7 +85,7 @@ function requestRows({ requests, outage, within, window, lives }: History): read
     seconds: secondsIn(to - outage.to),
     limit: within.recovery,
   });
-  return [{ ...requests.row, notes: [{ from: outage.to, to, text, tone: toneOf(isInTime) }] }];
+  return [{ ...row, notes: [{ from: outage.to, to, text, tone: toneOf(isInTime) }] }];
 }
 
 function dashboardRow({ window, lives, within }: History): Row {

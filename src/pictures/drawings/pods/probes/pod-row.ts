@@ -5,8 +5,12 @@ import { without } from "../../sketch/requests.ts";
 import { type History, isWronglyKilled, type Life, listensAt, probeKillOf, readySpans } from "./model.ts";
 
 const WEIGHTS = { withRamps: 2.4, first: 1, other: 0.7 };
-/** A ramp whose goal is hidden rises to this share of the row. */
+/** The longest ramp whose goal is hidden rises to this share of the row. */
 const UNKNOWN_RISE = 0.7;
+/** A shorter pause between two containers is an ordinary restart. */
+const BACK_OFF_MILLIS_MIN = 5000;
+/** A fault reaches the trace a moment after it is injected, so a check may end the run just before the deadline. */
+const DEADLINE_SLACK_MILLIS = 100;
 
 /** The row may have the containers of earlier Pods, but its notes are about the newest. */
 export function podRow(title: string, lives: readonly Life[], history: History): Row {
@@ -16,7 +20,7 @@ export function podRow(title: string, lives: readonly Life[], history: History):
     title,
     glyph: "pod",
     weight: history.isAlone ? WEIGHTS.withRamps : WEIGHTS.first,
-    bars: lives.flatMap((life) => barsOf(life, history)),
+    bars: [...backOffBars(judged, history), ...lives.flatMap((life) => barsOf(life, history))],
     badges: lives.flatMap(killBadges),
     notes: [
       ...(killed === undefined ? startNotes(judged[0], history) : [killNote(killed, history)]),
@@ -34,19 +38,27 @@ export function otherPodRow(title: string, lives: readonly Life[], history: Hist
   return lives.some(({ hangAt }) => hangAt !== undefined) ? row : { ...row, notes: [] };
 }
 
+function backOffBars(lives: readonly Life[], { window }: History): readonly Bar[] {
+  return lives
+    .map(({ to }, index) => ({ from: to, to: lives[index + 1]?.from ?? window.to }))
+    .filter(({ from, to }) => to - from >= BACK_OFF_MILLIS_MIN)
+    .map((span): Bar => ({ ...span, paint: "gray", style: "hollow", text: say("backOff") }));
+}
+
 function killBadges(life: Life): readonly Badge[] {
   const kill = probeKillOf(life);
   return kill === undefined ? [] : [{ at: kill.at, kind: isWronglyKilled(life) ? "cross" : "restart" }];
 }
 
-function startBar(life: Life, { isAlone, showsNeed }: History): Bar {
+function startBar(life: Life, { isAlone, showsNeed, focus }: History): Bar {
   const { from, needs, kill } = life;
   const listens = listensAt(life);
   const to = Math.min(listens, kill?.at ?? life.to);
   const bar: Bar = { from, to, paint: "wait", text: say("starting") };
   if (!isAlone) return bar;
   if (to === listens) return { ...bar, style: "ramp", rise: 1 };
-  if (!showsNeed || needs === undefined) return { ...bar, style: "ramp", rise: UNKNOWN_RISE };
+  const longest = Math.max(1, ...focus.map((one) => Math.min(listensAt(one), one.to) - one.from));
+  if (!showsNeed || needs === undefined) return { ...bar, style: "ramp", rise: (UNKNOWN_RISE * (to - from)) / longest };
   const isDeleted = kill !== undefined && probeKillOf(life) === undefined;
   return { ...bar, style: "ramp", rise: (to - from) / Math.max(1, needs), goal: isDeleted ? undefined : listens };
 }
@@ -109,7 +121,7 @@ function readinessNotes(life: Life, history: History): readonly Note[] {
 function outageNotes(life: Life, { within: { unready: limit }, outage }: History): readonly Note[] {
   if (outage === undefined || limit === undefined) return [];
   const { from, to } = outage;
-  const deadline = from + limit * 1000;
+  const deadline = from + limit * 1000 - DEADLINE_SLACK_MILLIS;
   const stillReady = readySpans(life).find((ready) => ready.from <= deadline && deadline <= ready.to);
   if (stillReady !== undefined && deadline <= to)
     return [{ from, to: Math.min(stillReady.to, to), text: say("stillReady", { limit }), tone: "bad" }];

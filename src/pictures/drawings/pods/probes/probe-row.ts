@@ -9,20 +9,24 @@ import { healthChangesOf, type History, type Life, type ProbeType, startedAt } f
 const ROW = { glyph: "probe", color: "pink", weight: 1.1, isMinor: true } as const;
 const IDLE = { paint: "gray", style: "hollow" } as const;
 
-export function probeSettings({ httpGet, tcpSocket, periodSeconds = 10, failureThreshold = 3 }: Api.Probe): Phrase {
-  const target = httpGet?.path ?? (tcpSocket === undefined ? "exec" : "TCP");
-  return say("probeSettings", { target, count: failureThreshold, seconds: periodSeconds });
+export function targetOf({ httpGet, tcpSocket }: Api.Probe): string {
+  return httpGet?.path ?? (tcpSocket === undefined ? "exec" : "TCP");
+}
+
+export function budgetOf({ periodSeconds = 10, failureThreshold = 3 }: Api.Probe): Phrase {
+  return say("probeBudget", { count: failureThreshold, seconds: periodSeconds });
 }
 
 export function missingProbeRow(type: ProbeType, window: Span): Row {
   return { ...ROW, title: say(type), bars: [{ ...window, ...IDLE, text: say("noProbe") }] };
 }
 
-export function probeRow(type: ProbeType, { focus, window, outage }: History): Row {
+export function probeRow(type: ProbeType, { focus, window, outage, isAlone }: History): Row {
   const probe = focus.at(-1)?.spec?.[`${type}Probe`];
   if (probe === undefined) return missingProbeRow(type, window);
   const bars = focus.flatMap((life) => barsOf(type, life, outage));
-  return { ...ROW, title: say(type), subtitle: probeSettings(probe), bars };
+  // What a probe tests decides an outage, and how long it waits decides a start.
+  return { ...ROW, title: say(type), subtitle: isAlone ? budgetOf(probe) : targetOf(probe), bars };
 }
 
 function barsOf(type: ProbeType, life: Life, outage: History["outage"]): readonly Bar[] {

@@ -5,15 +5,17 @@ import type { PictureRun, Reader } from "../../contract.ts";
 import { allOf, hinted, reading } from "../../reading/clues.ts";
 import { amountOf } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
+import { coverOf } from "../../reading/sight.ts";
 import { firstLineOf, matches, tryLines } from "../../sketch/commands.ts";
 import { containerRunsOf, lastSeen } from "../../sketch/container-runs.ts";
 import type { Sketch } from "../../sketch/model.ts";
-import { isReady, lastingPodsOf, plannedSpec, podState } from "../../sketch/pods.ts";
+import { isReady, lastingPodsOf, manifestsIn, plannedSpec, podState } from "../../sketch/pods.ts";
 import { continued, type Reading, sketchReader } from "../../sketch/reading.ts";
 import { requestsOf } from "../../sketch/requests.ts";
 import { dashboardDiagram, plannedDiagram, type Store } from "./diagrams.ts";
 import { historyChart } from "./layout.ts";
 import { type History, isWronglyKilled, type Life } from "./model.ts";
+import { readNodeLoss } from "./node-loss.ts";
 import { withSampledFailures } from "./sampled-failures.ts";
 
 type Options = PictureOptions["probes"];
@@ -22,6 +24,7 @@ export const probesReader: Reader<"probes", Sketch> = sketchReader(read);
 
 const WINDOW_MILLIS_MAX = 720_000;
 const PODS_MAX = 5;
+const DESCRIBED = { command: reading("pods", "deployments", "statefulsets"), shows: [/liveness|startup/i] };
 
 /** Long enough to see that the dashboards are back. */
 const AFTERMATH_MILLIS = 40_000;
@@ -31,16 +34,21 @@ function read(given: PictureRun, options: Options): Reading {
   const { app, dashboard } = options;
   const pods = lastingPodsOf(run.world, app);
   const all = livesOf(run, options, pods);
+  const limit = options.within?.replace;
+  if (limit !== undefined) return readNodeLoss(run, { app, limit }, all);
   const current = all.filter((life) => pods.some(({ metadata }) => metadata.name === life.pod));
   // A check is about the Pods of the answer, and the learner's cluster about its past too.
   const history = historyOf(run, options, run.moment === "live" ? all : current);
   if (history === undefined) {
     const pod = pods[0] && podState(run, pods[0]);
-    const plan = { pod, container: containerOf(run, options), probes: shownProbes(run, options) };
+    const replicas = manifestsIn(run.start, options.manifest)[0]?.spec?.replicas ?? 1;
+    const plan = { pod, replicas, container: containerOf(run, options), probes: shownProbes(run, options) };
     return { diagram: plannedDiagram(plan, options), measures: [] };
   }
   return {
-    diagram: dashboard && dashboardDiagram(storeOf(run, pods[0], dashboard, history), app),
+    diagram:
+      dashboard &&
+      dashboardDiagram({ ...storeOf(run, pods[0], dashboard, history), covers: coversOf(run, options) }, app),
     charts: [historyChart(history, options)],
     measures: [amountOf("kills", current.filter(isWronglyKilled).length)],
   };
@@ -88,19 +96,27 @@ function containerOf(run: PictureRun, { app, manifest }: Options): Api.Container
 }
 
 /** The learner must find out which probe is missing, and whether a probe is why the dashboards are blank. */
-function shownProbes(run: PictureRun, options: Options): Options["probes"] {
-  const { app, dashboard, probes } = options;
+function shownProbes(run: PictureRun, options: Options): History["probes"] {
+  const { dashboard, probes = [] } = options;
   const container = containerOf(run, options);
   const original = containerOf({ ...run, world: run.start }, options);
-  const described = { command: reading("pods", "deployments", "statefulsets"), shows: [app, /liveness/i] };
   return probes.filter((type) => {
     const field = `${type}Probe` as const;
     const exists = (container?.[field] ?? original?.[field]) !== undefined;
     const isAdded = exists && original?.[field] === undefined;
     if (isAdded || (exists && dashboard === undefined)) return true;
     const event = { command: reading("events"), shows: [new RegExp(`${type} probe`, "i")] };
-    return run.hasSeen([described, event, hinted(field)]);
+    return run.hasSeen([DESCRIBED, event, hinted(field)]);
   });
+}
+
+/** A task with a time limit has told the cause. */
+function coversOf({ hasSeen }: PictureRun, { app, within }: Options): Store["covers"] {
+  if (within?.back !== undefined) return {};
+  return {
+    log: coverOf(hasSeen, `kubectl logs deployment/${app}`, [{ command: allOf("logs", app) }]),
+    spec: coverOf(hasSeen, `kubectl describe pod ${app}`, [DESCRIBED]),
+  };
 }
 
 /** The log says how far the replay has come. */
@@ -109,7 +125,7 @@ function knowsStartTime({ hasSeen }: PictureRun, { app, dashboard }: Options): b
 }
 
 /** Without the probe, nothing goes wrong until a hang, which the run may not show. So a failed check says it, unless the probe has a row anyway. */
-function isLivenessRemoved({ moment, start, world }: PictureRun, { app, probes }: Options): boolean {
+function isLivenessRemoved({ moment, start, world }: PictureRun, { app, probes = [] }: Options): boolean {
   if (moment !== "failed" || probes.includes("liveness")) return false;
   const before = lastingPodsOf(start, app)[0]?.spec.containers[0];
   const after = lastingPodsOf(world, app)[0]?.spec.containers[0];
@@ -130,7 +146,7 @@ function livesOf(run: PictureRun, options: Options, pods: readonly Stored.Pod[])
 
 function outageOf(run: PictureRun, options: Options): History["outage"] {
   // `options` itself keys the cache of the containers.
-  const changes = untilChanged(run, options.probes, () =>
+  const changes = untilChanged(run, options.probes ?? [], () =>
     trace(run.world).filter(({ reason }) => reason === "OutsideHostChanged"),
   );
   const from = changes.findLast(({ facts }) => facts?.["condition"] !== "up")?.at;
@@ -145,7 +161,7 @@ function storeOf(
   pod: Stored.Pod | undefined,
   dashboard: NonNullable<Options["dashboard"]>,
   { focus, within, showsNeed }: History,
-): Store {
+): Omit<Store, "covers"> {
   const hasFailed = run.moment === "failed";
   const logSize = untilChanged(run, dashboard, () => firstLineOf(tryLines(run.world, dashboard.size).stdout));
   const claims = pod?.spec.volumes?.map(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName);

@@ -1,5 +1,6 @@
 // A Pod cut open. The Service and the probes reach its ports from the left, and its containers from the right.
 import type { ContainerPort } from "@workbook/engine";
+import type { Cover } from "../../reading/sight.ts";
 import { gridOf } from "../../sketch/grid.ts";
 import type { Color, Frame, Link, Unplaced } from "../../sketch/model.ts";
 import { goodOf, linkIf, linkOf, type Reading, say, toneOf } from "../../sketch/reading.ts";
@@ -12,6 +13,9 @@ export interface Facts {
   readonly binds: readonly ContainerPort[];
   readonly containers: readonly Container[];
   readonly servicePorts: readonly ServicePort[];
+  /** The learner must find out why a container crashes, and which server a probe reaches instead of its own. */
+  readonly coverCrash: (container: string) => Cover | undefined;
+  readonly coverProbe: () => Cover | undefined;
 }
 
 interface Container {
@@ -34,7 +38,8 @@ const WIDTHS = { callers: 1.1, ports: 1.25, containers: 1 };
 const COLORS: readonly Color[] = ["blue", "violet", "teal", "pink"];
 
 export function layOut(facts: Facts, name: string): Reading {
-  const { hasPod, binds } = facts;
+  const { hasPod } = facts;
+  const binds = facts.binds.filter(({ container, isRefused }) => !isRefused || !facts.coverCrash(container));
   const services = facts.servicePorts.map((port) => serviceCaller(port, facts));
   const probes = facts.containers.flatMap((container) => probeCaller(container, facts) ?? []);
   // With the probes between the Service's ports, the callers of one port are neighbors.
@@ -49,7 +54,7 @@ export function layOut(facts: Facts, name: string): Reading {
     ...grid.stack("ports", ports),
   ];
   const links = [
-    ...callers.map((caller) => callerLink(caller, facts)),
+    ...callers.filter(({ cover }) => cover === undefined).map((caller) => callerLink(caller, facts)),
     ...binds.map((bind) => linkOf(`container ${bind.container}`, String(bind.port), !bind.isRefused, { kind: "line" })),
   ];
   const title = hasPod ? `Pod ${name}` : say("plannedPod", { name });
@@ -74,14 +79,16 @@ function serviceCaller({ port, targetPort }: ServicePort, facts: Facts): Caller 
   return { ...caller, note: say("port", { port }), tone: facts.hasPod ? toneOf(isHeld) : undefined };
 }
 
-/** A probe is judged only once its container listens. */
+/** A probe is judged only once its container listens, and left out while one crashes. */
 function probeCaller({ name, probedPort: port }: Container, facts: Facts): Caller | undefined {
-  if (port === undefined) return undefined;
+  if (port === undefined || facts.binds.some(({ isRefused }) => isRefused)) return undefined;
   const color = colorOf(name, facts);
   const caller = { id: `probe ${name}`, shape: "probe", name: say("probeOf", { name }), color, port } as const;
-  if (!facts.binds.some(({ container, isRefused }) => container === name && !isRefused)) return caller;
+  if (!facts.binds.some(({ container }) => container === name)) return caller;
   const holder = holderOf(port, facts);
   if (holder === name) return { ...caller, tone: "good" };
+  const cover = holder === undefined ? undefined : facts.coverProbe();
+  if (cover !== undefined) return { ...caller, cover, note: say("missesHang"), tone: "bad" };
   return { ...caller, note: holder ? say("testsOther", { name: holder }) : say("port", { port }), tone: "bad" };
 }
 
@@ -97,13 +104,18 @@ function containerPart({ name, hasLostProbe }: Container, facts: Facts): Unplace
   return { ...part, ...stateOf(name, facts), ...(hasLostProbe && { note: say("noProbe"), tone: "bad" }) };
 }
 
-function stateOf(name: string, { hasPod, binds }: Facts): Pick<Unplaced, "look" | "note" | "tone"> {
+function stateOf(
+  name: string,
+  { hasPod, binds, coverCrash }: Facts,
+): Pick<Unplaced, "cover" | "look" | "note" | "tone"> {
   if (!hasPod) return { look: "outline", note: say("whichPort") };
   const own = binds.filter(({ container }) => container === name);
   if (own.length === 0) return { look: "outline", note: say("starting"), tone: "wait" };
   const refused = own.find(({ isRefused }) => isRefused);
-  if (refused !== undefined) return { look: "outline", note: say("portInUse", { port: refused.port }), tone: "bad" };
-  return { note: say("listens"), tone: "good" };
+  if (refused === undefined) return { note: say("listens"), tone: "good" };
+  const cover = coverCrash(name);
+  const note = cover ? say("keepsExiting") : say("portInUse", { port: refused.port });
+  return { look: "outline", cover, note, tone: "bad" };
 }
 
 function callerLink({ id, port, tone }: Caller, facts: Facts): Link {

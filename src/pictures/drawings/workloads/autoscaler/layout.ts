@@ -26,8 +26,11 @@ export function loopDiagram(loop: Loop, options: Options, suspect: "hpa" | "vpa"
     podsPart(loop, options),
   ];
   const resource = options.hasMemoryLimit === true ? memoryPart(loop) : requestPart(loop, options);
-  const file = manifestPart(loop, options);
   const storm = stormPart(loop, options);
+  // The file can undo only the work of a loop that works.
+  const isBroken =
+    !loop.isLive && !storm && [...upper, resource].some((part) => part?.tone === "bad" && part.id !== "pods");
+  const file = isBroken ? undefined : manifestPart(loop, options);
   const lower = [resource, file, storm].flatMap((part, column): readonly Part[] =>
     part ? [{ ...part, at: [column, ROW.lower] }] : [],
   );
@@ -46,7 +49,7 @@ export function loopDiagram(loop: Loop, options: Options, suspect: "hpa" | "vpa"
     rows: lower.length > 0 ? 2 : 1,
     parts,
     links: linksOf(loop, metric, options),
-    culprit: culpritOf(parts),
+    culprit: isBroken && upper.some(({ id, tone }) => id === "hpa" && tone === "bad") ? "hpa" : culpritOf(parts),
   };
 }
 

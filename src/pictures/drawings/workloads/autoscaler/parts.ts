@@ -57,7 +57,7 @@ export function queueGauge({ hpa, load = 0 }: Loop, queue: Queue): Unplaced {
 
 export function hpaPart({ isLive, hpa }: Loop, options: Options): Unplaced {
   const part = { id: "hpa", shape: "autoscaler", name: "HPA", color: "teal" } as const;
-  if (hpa === undefined) return { ...part, ...MISSING, tone: isLive ? undefined : "bad" };
+  if (hpa === undefined) return isLive ? { ...part, look: "dashed", note: say("notApplied") } : { ...part, ...MISSING };
   const { minReplicas: min = 1, maxReplicas: max } = hpa.spec;
   const percent = utilizationTarget(hpa);
   // A setting that the task leaves open is right as it is.

@@ -43,11 +43,13 @@ export function serviceDiagram(pods: readonly Stored.Pod[], { app, service, endp
 
 export function replacementChart(replacement: Replacement, { endpoints }: Options): Chart {
   const { beganAt, window, seen, oldPod, newPod, requests, readyEndpoints } = replacement;
+  // Lost requests come first, and a shortage explains them only if no endpoint is left.
+  const showsEndpoints = (requests?.failed ?? 0) === 0 || readyEndpoints.some(([, ready]) => ready === 0);
   const rows = [
     oldRow(oldPod, seen),
     newPod && newRow(newPod, seen),
     requests && requestRow(requests, seen),
-    endpointsRow(readyEndpoints, endpoints, seen),
+    showsEndpoints ? endpointsRow(readyEndpoints, endpoints, seen) : undefined,
   ].filter((row) => row !== undefined);
   return { unit: "time", ...window, origin: beganAt, rows, marks: [{ at: oldPod.deletedAt, text: say("oldDeleted") }] };
 }
@@ -64,7 +66,7 @@ function oldRow({ runsUntil, hasPreStop, routed, connectedUntil }: OldPod, seen:
     bars.push({ from: routed.to, to: connectedUntil, paint: "wait", lane: LANES.traffic, text: say("stillConnected") });
   return {
     title: say("oldPod"),
-    subtitle: hasPreStop ? "preStop" : say("noPreStop"),
+    subtitle: hasPreStop ? "preStop" : undefined,
     glyph: "pod",
     color: "gray",
     weight: WEIGHTS.pod,
@@ -76,7 +78,7 @@ function oldRow({ runsUntil, hasPreStop, routed, connectedUntil }: OldPod, seen:
 function newRow({ startedAt, listensAt, hasProbe, routed }: NewPod, seen: Span): Row {
   return {
     title: say("newPod"),
-    subtitle: say(hasProbe ? "withProbe" : "noProbe"),
+    subtitle: hasProbe ? say("withProbe") : undefined,
     glyph: "pod",
     weight: WEIGHTS.pod,
     bars: [
