@@ -1177,9 +1177,9 @@ write-the-hpa/steps.bill:
   linted: xk1hfo
   text: 五个副本足以应付一波突发流量。处理完两波的总用量（副本数 × 分钟）不能超过 32。
 write-the-hpa/predictions.cpu.ask:
-  source: xq325n
-  linted: ehu88k
-  text: 原来的 HPA 按 CPU 伸缩。队列里的邮件涨到 100 多封时，它会要求几个副本？
+  source: xndzxs
+  linted: fblvml
+  text: 原来的 HPA 按 CPU 伸缩。队列里的邮件超过 50 封时，它会要求几个副本？
 write-the-hpa/predictions.cpu.options.many:
   source: ejej9o
   linted: y1lhbm

@@ -374,9 +374,9 @@ node-dies/steps.how:
   linted: fmc898
   text: 最终，`web` 恢复了响应。
 node-dies/steps.sooner:
-  source: 0qg06m
-  linted: 2lz927
-  text: 节点一断电，`web` 就要中断好几分钟。修改 `web.yaml` 并点击“**提交配置**”，让替代的 Pod 在 200 秒内就绪，仍然只用一个 Pod。
+  source: 22yo6n
+  linted: mceov4
+  text: 节点一断电，`web` 就要中断好几分钟。在 `web.yaml` 中添加容忍度并点击“**提交配置**”，让替代的 Pod 在 200 秒内就绪。
 node-dies/steps.patient:
   source: faqt0p
   linted: osacrl
@@ -458,17 +458,17 @@ node-dies/messages.noticed.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 node-dies/messages.noticed.next:
-  source: ym0jrb
-  linted: dpq4pb
-  text: kubelet 每 10 秒续约一次 Lease，但节点控制器允许连续丢失几次心跳。要按它的宽限期来算。
+  source: ymlunk
+  linted: lupdpq
+  text: kubelet 每 10 秒续约一次 Lease，但节点控制器允许连续丢失大约五次心跳。
 node-dies/messages.noticed/at-once.observed:
   source: rthmqv
   linted: uufuw9
   text: 你的答案：{answered}
 node-dies/messages.noticed/at-once.next:
-  source: uptmwk
-  linted: 6sj2wg
-  text: 节点断了电，没法上报自己的故障。节点控制器要等宽限期结束才会发现。
+  source: 9un6m7
+  linted: 78rwfn
+  text: 节点断了电，没法上报自己的故障。心跳每 10 秒一次，节点控制器会等上好几次。
 node-dies/messages.replaced/when-noticed.observed:
   source: rthmqv
   linted: uufuw9
@@ -530,9 +530,9 @@ node-dies/messages.other-taint.happened:
   linted: lax1ga
   text: 节点断电 200 秒后，仍没有替代的 Pod 就绪。
 node-dies/messages.other-taint.next:
-  source: aam8i8
-  linted: kwhbno
-  text: 停掉节点的 kubelet，等一分钟，再把节点的污点与你的容忍度中的键对比一下。
+  source: wolpr9
+  linted: 233qj5
+  text: 没有心跳的节点会带上 `node.kubernetes.io/unreachable` 污点。把它与你的容忍度中的键对比一下。
 node-dies/messages.patient.expected:
   source: 71i4ja
   linted: o7lait

@@ -12,10 +12,10 @@ closed-door/task:
 
     前一处错误会掩盖后一处，所以要从外向内排查。每改一处就点击“**提交配置**”并测试：报错变了，说明请求又往里走了一步。
 closed-door/steps.taken:
-  source: s7s9aq
-  linted: z5i41p
+  source: vlrgny
+  linted: py5zml
   text: |-
-    用户访问不了一家书店的网站，因为 `doors.yaml` 里的每个对象都有一处错误。从最外层查起：修改文件，让 Ingress `shop` 获得地址，然后点击“**提交配置**”。
+    用户访问不了一家书店的网站。从最外层查起：修改 `doors.yaml`，让 Ingress `shop` 获得地址，然后点击“**提交配置**”。
 
     `kubectl get ingress shop`
 closed-door/steps.backed:
@@ -26,10 +26,10 @@ closed-door/steps.backed:
 
     `kubectl exec client -- wget -qO- -T 2 http://shop`
 closed-door/steps.open:
-  source: kerqzc
-  linted: mv2z3t
+  source: 576i4q
+  linted: zvxeol
   text: |-
-    `client` 能访问书店了，用户却还不行。让用户的请求返回 200，同时继续拦住 `default` 和 `kube-system` 以外命名空间里的 Pod。
+    `client` 能访问书店了，用户却还不行。让用户的请求返回 200，同时继续拦住其他命名空间里无关的 Pod。
 
     `curl -i --resolve shop.example:80:203.0.113.10 http://shop.example`
 closed-door/checks.taken.title:

@@ -417,9 +417,9 @@ forward-the-request/messages.headers.expected:
   linted: 46cxoi
   text: 只有发起连接的客户端的地址
 forward-the-request/messages.headers.happened:
-  source: hqg9s8
-  linted: pth45u
-  text: '`X-Forwarded-For` 的内容与客户端的真实地址不一致。'
+  source: 9qh7qn
+  linted: 9d149f
+  text: 后端收到的 `X-Forwarded-For` 不对：{found}。
 forward-the-request/messages.headers.next:
   source: mqrfzx
   linted: 44glso

@@ -11,9 +11,9 @@ first-queries/task:
 
     容器重启时，查询结果必须仍然正确；流量变化后，结果必须在五分钟内跟上。点击“**提交配置**”会执行这两条查询。
 first-queries/steps.traffic:
-  source: o4znl3
-  linted: 0a4xqm
-  text: '`catalog`、`cart` 和 `search` 哪个最忙？让 `traffic.promql` 返回各自的每秒请求数，即三条带 `job` 标签的序列，然后点击“**提交配置**”。'
+  source: 3wmiuf
+  linted: uct1ey
+  text: 让 `traffic.promql` 返回 `catalog`、`cart` 和 `search` 的每秒请求数，即三条带 `job` 标签的序列，然后点击“**提交配置**”。
 first-queries/steps.missing:
   source: atl74q
   linted: wfhv13

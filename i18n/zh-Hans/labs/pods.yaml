@@ -1329,9 +1329,9 @@ two-servers-one-port/messages.probe-of-the-other.observed:
   linted: 3391nr
   text: 它一直保持就绪
 two-servers-one-port/messages.probe-of-the-other.happened:
-  source: 9pyq8h
-  linted: r8kvw8
-  text: '`admin` 卡死了，它的探针却没有发现。'
+  source: 3sa5y2
+  linted: am386j
+  text: 如果 `admin` 卡死，它的探针发现不了。
 two-servers-one-port/messages.probe-of-the-other.next:
   source: rpbpr9
   linted: bjrtqs

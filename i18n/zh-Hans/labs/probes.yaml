@@ -19,13 +19,13 @@ database-down/steps.restarted:
   linted: kt27hr
   text: '`api` 的四个副本依赖同一个数据库，而它即将宕机。这些副本的存活探针访问 `/healthz`，这个路径也会检查数据库。'
 database-down/steps.recovery:
-  source: rlgz1y
-  linted: v9e8lc
-  text: 数据库会在 90 到 150 秒后恢复，每次运行各不相同。这里按最长的故障时间考虑。
+  source: t4rgrj
+  linted: gi9uz7
+  text: 数据库会在 90 到 150 秒后恢复。
 database-down/steps.no-restarts:
-  source: ho7l3b
-  linted: kchomt
-  text: 修改 `api.yaml` 并点击“**提交配置**”，让持续 150 秒的数据库故障不会导致任何容器重启。在 8080 端口上，`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
+  source: jnpbqb
+  linted: 4r82ne
+  text: 修改 `api.yaml` 并点击“**提交配置**”，让最长 150 秒的故障不会导致任何容器重启。`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
 database-down/steps.withheld:
   source: 5eruvo
   linted: ub5diu
@@ -39,13 +39,13 @@ database-down/steps.deadlock-seen:
   linted: eia3vx
   text: 故障过后，有一个容器卡死了，连 `/livez` 都不再响应。让它在 60 秒内被杀死。
 database-down/predictions.restarted.ask:
-  source: y2lpyw
-  linted: 5boo7z
-  text: 如果不修改 `api.yaml`，在数据库宕机的 150 秒内，四个 Pod 中有几个会重启？
+  source: qmj56z
+  linted: 9ry03f
+  text: 如果不修改 `api.yaml`，数据库宕机期间，四个 Pod 中有几个会重启？
 database-down/predictions.recovery.ask:
-  source: ts9vpp
-  linted: tq16gq
-  text: 如果不修改 `api.yaml`，这次宕机过后，请求何时恢复正常？
+  source: 2mn0v1
+  linted: 9p2zhs
+  text: 如果不修改 `api.yaml`，请求何时不再报错？
 database-down/predictions.recovery.options.at-once:
   source: l3q8sw
   linted: ievt1i
@@ -67,9 +67,9 @@ database-down/checks.predict-restarted.proves:
   linted: xp5fth
   text: 共同的依赖一出故障，所有副本的探针会同时失败。
 database-down/checks.predict-recovery.title:
-  source: xqmkfp
-  linted: 3umzhw
-  text: 预测：请求何时恢复正常
+  source: 6srqpu
+  linted: 3xc6wb
+  text: 预测：请求何时不再报错
 database-down/checks.predict-recovery.proves:
   source: wh6fds
   linted: zu1hom
@@ -1518,13 +1518,13 @@ slow-starter/steps.serves:
   linted: uf6chf
   text: 应用已经启动，就不该再让用户等。让 Pod 在应用开始监听后 30 秒内就绪。
 slow-starter/predictions.restarts.ask:
-  source: 3hibcl
-  linted: ofgekr
-  text: 直接部署未修改的 `app.yaml`，应用启动需要 120 秒。前 5 分钟会发生什么？
+  source: xezrn5
+  linted: u2733h
+  text: 不修改 `app.yaml`，应用启动至少需要 40 秒。前 5 分钟会发生什么？
 slow-starter/predictions.restarts.options.never:
-  source: kn4m27
-  linted: mmmwj9
-  text: 只启动一次，120 秒后开始提供服务
+  source: msmmsx
+  linted: ibiokz
+  text: 只启动一次，然后开始提供服务
 slow-starter/predictions.restarts.options.once:
   source: 5r8gc8
   linted: 8nnxxs

@@ -19,9 +19,9 @@ blue-green/steps.green:
 
     `kubectl exec client -- wget -qO- preview`
 blue-green/steps.switched:
-  source: 1nsbu9
-  linted: bs6jyp
-  text: 等绿色版本的滚动更新完成，再把 Service `shop` 切换过去。让蓝色版本继续运行，以便回退。
+  source: hy1n5s
+  linted: onwf6a
+  text: 等绿色版本的滚动更新完成，再用 `kubectl edit service shop` 把顾客切换过去。让蓝色版本继续运行，以便回退。
 blue-green/checks.green.title:
   source: j4901e
   linted: 5f9m5a
@@ -184,9 +184,9 @@ canary-by-replicas/messages.share.expected:
   linted: xqob7d
   text: Service 后面有四个稳定版 Pod 和一个金丝雀 Pod
 canary-by-replicas/messages.share.happened:
-  source: xhjq0u
-  linted: m3rc9r
-  text: Service 后面不是恰好五个就绪 Pod、其中一个是金丝雀。
+  source: 0v2o9k
+  linted: by40uj
+  text: Service 的就绪 Pod 中，金丝雀占 {found}。
 canary-by-replicas/messages.share.next:
   source: jn6s8v
   linted: x1u46h

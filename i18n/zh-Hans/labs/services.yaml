@@ -183,9 +183,9 @@ fix-a-service/messages.endpoints/pods.happened:
   linted: vgl7hj
   text: Service 没有恰好指向 `payments` 的两个 Pod。
 fix-a-service/messages.endpoints/pods.next:
-  source: 3ep2qg
-  linted: 0pkd94
-  text: 对比 `kubectl describe service payments` 和 `kubectl get pods --show-labels`。Service 是怎样找到它的 Pod 的？
+  source: qqlkqx
+  linted: su2dfb
+  text: '`kubectl get pods --show-labels` 列出的 Pod 中，哪些与 Service 的选择器匹配？'
 fix-a-service/messages.endpoints/rollout.expected:
   source: jzxo2p
   linted: j2updw

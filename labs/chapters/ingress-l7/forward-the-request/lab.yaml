@@ -90,16 +90,7 @@ durationSeconds: 60
 picture:
   view: apps
   apps:
-    - name: web
-      parts:
-        - kind: variable
-          name: Host
-          command: "curl -s -m 2 -H 'Host: shop.example' -H 'X-Forwarded-For: forged' http://worker-1:30080/ | grep -o 'host=[^ ]*' | cut -d= -f2"
-          wanted: shop.example
-        - kind: variable
-          name: X-Forwarded-For
-          command: "curl -s -m 2 -H 'Host: shop.example' -H 'X-Forwarded-For: forged' http://worker-1:30080/ | grep -o 'for=[^ ]*' | cut -d= -f2"
-          matches: ^[\d.]+$
+    - name: proxy
     - name: api
       parts:
         - kind: variable
@@ -113,6 +104,16 @@ picture:
         - kind: variable
           name: X-Forwarded-For
           command: "curl -s -m 2 -H 'Host: shop.example' -H 'X-Forwarded-For: forged' http://worker-1:30080/api/users | grep -o 'for=[^ ]*' | cut -d= -f2"
+          matches: ^[\d.]+$
+    - name: web
+      parts:
+        - kind: variable
+          name: Host
+          command: "curl -s -m 2 -H 'Host: shop.example' -H 'X-Forwarded-For: forged' http://worker-1:30080/ | grep -o 'host=[^ ]*' | cut -d= -f2"
+          wanted: shop.example
+        - kind: variable
+          name: X-Forwarded-For
+          command: "curl -s -m 2 -H 'Host: shop.example' -H 'X-Forwarded-For: forged' http://worker-1:30080/ | grep -o 'for=[^ ]*' | cut -d= -f2"
           matches: ^[\d.]+$
 
 checks:

@@ -28,7 +28,7 @@ const SECOND_START_SECONDS = 35;
 /** How soon after the hang the second container can run. */
 const EARLIEST_RESTART_MILLIS = 12_000;
 
-/** The question's case: a start of 120 seconds, watched for five minutes. */
+/** One case of the question: a start of 120 seconds, watched for five minutes. */
 const RUNS: readonly Run[] = [
   {
     steps: [

@@ -37,7 +37,8 @@ checks:
           && s.endpoints.all(e, e.conditions.ready)
           && s.endpoints.filter(e, e.targetRef.name.startsWith("shop-canary-")).size() == 1)
         observed: >-
-          objects.map(s, type(s.?endpoints.orValue(null)) == list ? s.endpoints.map(e, e.targetRef.name).join(", ") : "").join("")
+          objects.map(s, type(s.?endpoints.orValue(null)) == list ? s.endpoints.filter(e, e.conditions.ready) : [])
+          .map(ready, string(ready.filter(e, e.targetRef.name.startsWith("shop-canary-")).size()) + "/" + string(ready.size())).join(", ")
       - message: share/responds
         command: >-
           for ip in $(kubectl get pods -o jsonpath='{.items[*].status.podIP}'); do

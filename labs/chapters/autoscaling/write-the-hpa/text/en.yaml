@@ -9,7 +9,7 @@ steps:
   bill: Five workers are enough for a burst. Handle both bursts with at most 32 worker-minutes (replicas × minutes).
 predictions:
   cpu:
-    ask: The original HPA scales on CPU. The queue grows to over 100 emails. How many replicas does it request?
+    ask: The original HPA scales on CPU. The queue grows to over 50 emails. How many replicas does it request?
     options:
       many: Ten or more
       some: Two to five

@@ -6,7 +6,7 @@ steps:
   noticed: The Deployment `web` has one Pod, whose node is about to lose power. All settings have their defaults.
   replaced: The node stays down, and a second node has room.
   how: Eventually, `web` responds again.
-  sooner: When its node loses power, `web` is down for minutes. Edit `web.yaml` and press **Apply**, so that a replacement is ready within 200 seconds, still with a single Pod.
+  sooner: When its node loses power, `web` is down for minutes. Add a toleration to `web.yaml` and press **Apply**, so that a replacement is ready within 200 seconds.
   patient: A reboot should not cost you the Pod. Keep the original if its node is back after 100 seconds, and still replace it within 200 otherwise.
 predictions:
   noticed:
@@ -43,11 +43,11 @@ messages:
   noticed:
     expected: "{expected}"
     observed: you answered {answered}
-    next: The kubelet renews its Lease every 10 seconds, but the node controller allows several missed heartbeats. Use its grace period.
+    next: The kubelet renews its Lease every 10 seconds, but the node controller allows about five missed heartbeats.
   noticed/at-once:
     expected: "{expected}"
     observed: you answered {answered}
-    next: A node without power cannot report its failure. The node controller notices only when its grace period expires.
+    next: A node without power cannot report its failure. The node controller waits for several heartbeats, which are due every 10 seconds.
   replaced/when-noticed:
     expected: "{expected}"
     observed: you answered {answered}
@@ -73,7 +73,7 @@ messages:
     expected: a new Pod 200 s after the loss
     observed: "none: the toleration is for another taint"
     happened: No replacement was ready 200 s after the node lost power.
-    next: Stop the node's kubelet, wait a minute, and compare its taints with your toleration's key.
+    next: A node without heartbeats is tainted `node.kubernetes.io/unreachable`. Compare that with your toleration's key.
   patient:
     expected: the same Pod when the node is back after 100 s
     observed: it was evicted before the node returned

@@ -4,7 +4,7 @@ terms:
   - { term: NetworkPolicy, chinese: 网络策略 }
 steps:
   taken: |-
-    Customers cannot reach a bookstore, because each object in `doors.yaml` has one fault. Start from the outside: edit the file so that the Ingress `shop` gets an address, and press **Apply**.
+    Customers cannot reach a bookstore. Start from the outside: edit `doors.yaml` so that the Ingress `shop` gets an address, and press **Apply**.
 
     `kubectl get ingress shop`
   backed: |-
@@ -12,7 +12,7 @@ steps:
 
     `kubectl exec client -- wget -qO- -T 2 http://shop`
   open: |-
-    `client` reaches the store, but customers still do not. Make their request return 200, while Pods in namespaces other than `default` and `kube-system` stay blocked.
+    `client` reaches the store, but customers still do not. Make their request return 200, while unrelated Pods in other namespaces stay blocked.
 
     `curl -i --resolve shop.example:80:203.0.113.10 http://shop.example`
 checks:

@@ -36,7 +36,7 @@ messages:
     next: Which `proxy_set_header` lines apply in that backend's location?
   headers:
     expected: only the connecting client's address
-    happened: "`X-Forwarded-For` did not hold exactly the client's real address."
+    happened: "The wrong `X-Forwarded-For` arrived: {found}."
     next: "Send `-H 'X-Forwarded-For: 10.0.0.1'` to both locations, and read what arrives. Where does each address come from?"
   headers/version:
     expected: "api to get X-Api-Version: 2"

@@ -1,5 +1,5 @@
 steps:
-  traffic: "Which is busiest: `catalog`, `cart` or `search`? Make `traffic.promql` return each one's requests per second, as three series with the label `job`, and press **Apply**."
+  traffic: "Make `traffic.promql` return the requests per second of `catalog`, `cart` and `search`, as three series with the label `job`, and press **Apply**."
   missing: "Some links to the catalog are broken. Make `missing.promql` return one number: the requests per second that `catalog` answers with 404."
   later: Now traffic rises, and then a container restarts. Both queries must catch up within five minutes, and stay right through the restart.
 checks:

@@ -87,7 +87,7 @@ messages:
   probe-of-the-other:
     expected: admin becomes unready when it hangs
     observed: it stayed ready
-    happened: "`admin` hung, and its probe did not notice."
+    happened: "If `admin` hung, its probe would not notice."
     next: Follow each probe in `kubectl describe pod office`. Which server responds to it?
   one-pod:
     expected: one Pod with shop, admin and a readiness probe for each

@@ -3,16 +3,16 @@ terms:
   - { term: readiness probe, chinese: 就绪探针 }
 steps:
   restarted: Four replicas of `api` depend on a database that is about to go down. Their liveness probe calls `/healthz`, which also tests that database.
-  recovery: The database returns after 90 to 150 seconds, depending on the run. Assume the longest outage.
-  no-restarts: Change `api.yaml` and press **Apply**, so that a 150-second database outage restarts no container. On port 8080, `/livez` tests only the process, whereas `/ready` and `/healthz` also test the database.
+  recovery: The database returns after 90 to 150 seconds.
+  no-restarts: Change `api.yaml` and press **Apply**, so that an outage of up to 150 seconds restarts no container. `/livez` tests only the process, whereas `/ready` and `/healthz` also test the database.
   withheld: Customers still reach Pods that cannot serve them. Take those Pods out of the Service within 30 seconds, given that `/ready` on port 8080 tests the database and `/livez` does not.
   errors-end: The Pods must also come back quickly. Make the errors stop within 10 seconds of the database's return.
   deadlock-seen: After the outage, one container hangs, and even `/livez` stops responding. Have it killed within 60 seconds.
 predictions:
   restarted:
-    ask: With the original `api.yaml`, how many of the four Pods restart during an outage of 150 seconds?
+    ask: With the original `api.yaml`, how many of the four Pods restart during the outage?
   recovery:
-    ask: With the original `api.yaml`, when do requests succeed again after that outage?
+    ask: With the original `api.yaml`, when do the errors stop?
     options:
       at-once: As soon as the database returns
       soon: Within 10 seconds of its return
@@ -22,7 +22,7 @@ checks:
     title: "Prediction: how many Pods restart"
     proves: A shared dependency fails the probe of every replica at once.
   predict-recovery:
-    title: "Prediction: when requests succeed again"
+    title: "Prediction: when the errors stop"
     proves: Restart back-off makes the outage last longer than its cause.
   no-restarts:
     title: No container is killed because of the database

@@ -8,9 +8,9 @@ steps:
   serves: Customers should not wait for an application that is already up. Make the Pod ready within 30 seconds after the application listens.
 predictions:
   restarts:
-    ask: You apply the original `app.yaml`, and the application needs 120 seconds to start. What happens in the first five minutes?
+    ask: With the original `app.yaml`, the application needs at least 40 seconds to start. What happens in the first five minutes?
     options:
-      never: It starts once and serves after 120 seconds
+      never: It starts once and then serves
       once: It is restarted once and then serves
       for-ever: It is restarted repeatedly and never serves
 checks:

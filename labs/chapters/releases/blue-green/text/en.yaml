@@ -3,7 +3,7 @@ steps:
     A colleague says that version 2.0, `shop-green`, is good to go. Get its two replicas responding through the Service `preview`, while customers stay on blue.
 
     `kubectl exec client -- wget -qO- preview`
-  switched: Wait until green's rollout has finished, then switch the Service `shop` to green. Leave blue running, in case you have to go back.
+  switched: Once green's rollout has finished, switch customers to it with `kubectl edit service shop`. Leave blue running, in case you must go back.
 checks:
   green:
     title: Version 2.0 responds through the preview Service

@@ -14,7 +14,7 @@ messages:
     next: Check the IMAGES column of `kubectl get deployments -o wide`.
   share:
     expected: four stable Pods and one canary behind the Service
-    happened: The canary is not one of exactly five ready Pods behind the Service.
+    happened: The canary has {found} of the Service's ready Pods.
     next: Compare the selector in `kubectl get service shop -o wide` with `kubectl get pods --show-labels`, and count the Pods that match.
   room:
     expected: at most 5 Pods

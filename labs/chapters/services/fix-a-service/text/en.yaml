@@ -25,7 +25,7 @@ messages:
   endpoints/pods:
     expected: the two payments Pods as endpoints
     happened: The Service does not lead to exactly the two `payments` Pods.
-    next: Compare `kubectl describe service payments` with `kubectl get pods --show-labels`. How does a Service find its Pods?
+    next: Which Pods in `kubectl get pods --show-labels` does the Service's selector match?
   endpoints/rollout:
     expected: the new payments Pods as endpoints after a rollout
     happened: After a rollout, the Service did not find the new Pods.
