@@ -4,7 +4,7 @@ const CHANGES = [
   /\b(?:kubectl|k)\b[^|;&]*\s(?:annotate|apply|approve|autoscale|cordon|cp|create|delete|drain|edit|expose|label|patch|pause|replace|restart|resume|run|scale|set|set-\w+|taint|uncordon|undo|use-context)\s/,
   /\b(?:helm|flux|docker|git|kubeadm|crictl|etcdctl|etcdutl|systemctl|ip|bridge|birdc|apt|apt-get)\b[^|;&]*\s(?:add|apply|build|commit|compact|configure|create|defrag|del|delete|disable|disarm|enable|flush|init|install|join|promote|push|put|reconcile|remove|renew|replace|reset|restart|restore|resume|revert|rm|rollback|run|save|set|start|stop|suspend|uninstall|upgrade)(?:[\s'"]|$)/,
   /\b(?:iptables|ipvsadm|conntrack)\b[^|;&]*\s-(?:A|D|E|F|I|N|P|R|X|a|d|e)\b/,
-  /(?:^|[\s;&|'"])(?:chmod|chown|cp|kill|ln|mkdir|mount|mv|pkill|rm|scp|tee|touch|sed -i\S*|sysctl -w)\s/,
+  /(?:^|[\s;&|'"])(?:chmod|chown|cp|dhcpcd|kill|ln|mkdir|mount|mv|pkill|rm|scp|tee|touch|sed -i\S*|sysctl -w)\s/,
   /\bCNI_COMMAND=(?:ADD|DEL)\b/,
   /\s>>? ?(?!\/dev\/null|&)[\w./~]/,
 ];

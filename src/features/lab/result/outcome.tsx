@@ -7,7 +7,8 @@ import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Stage } from "../../../workbench/cluster/stage.tsx";
 import { type ViewChoice, ViewSelect } from "../../../workbench/cluster/view-choice.tsx";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
-import { isQuestion } from "../loop/steps.ts";
+import type { Result } from "../loop/state.ts";
+import { isQuestion, type QuestionStep } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { findDrawnFailure } from "../predictions/answering-run.ts";
 import { answerIn } from "../predictions/parts.ts";
@@ -87,10 +88,14 @@ function needsRun({ card, state, position }: RunningLab, live: Pictures["live"])
   if (refusalIn(result.report) !== undefined || findNewGap(card, result) !== undefined) return false;
   if (position.failure === undefined) return result.isTouched;
   const { current } = position;
-  // The run would answer the prediction.
-  if (isQuestion(current) && answerIn(result.submission.answers, current) === undefined) return false;
+  if (isQuestion(current) && isSpoiledByRun(card, current, result)) return false;
   if (!card.takesCommands && (result.isTouched || card.hasStory)) return true;
   return live?.showsTrouble === false;
+}
+
+/** The test run would answer a prediction, and its numbers would be taken for those of a calculation. */
+function isSpoiledByRun(card: RunningLab["card"], step: QuestionStep, { submission, action }: Result): boolean {
+  return answerIn(submission.answers, step) === undefined || (card.kind === "calculation" && action.kind !== "change");
 }
 
 /** A run without faults or trials has nothing that the learner's own cluster lacks. */
