@@ -101,7 +101,8 @@ describe.each(languages())("%s", (language) => {
   });
 
   test("bold renders in the texts that only the browser shows", () => {
-    const isBold = (text) => text.includes("**");
+    // In the shell's arithmetic, two stars raise to a power.
+    const isBold = (text) => text.replaceAll(/\$\(\(.*\)\)/g, "").includes("**");
     const prose = files
       .filter(({ path, text }) => !/^docs\/(?:book|guide)\//.test(path) && isBold(text))
       .flatMap(({ path, text }) => (path.endsWith(".md") ? text : stringsIn(readYaml(text, path))));

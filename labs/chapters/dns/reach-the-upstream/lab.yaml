@@ -79,7 +79,7 @@ picture:
       to: upstream
       label: TCP
       look: kubectl exec client -- dig +tcp www.example.com
-      otherLooks: resolv\.conf|(get|describe) .*(cm|configmap|netpol|networkpolic)
+      otherLooks: resolv\.conf|(get|describe) .*(cm|configmap|netpol|networkpolicy|networkpolicies)
       command: kubectl exec client -- dig +tries=1 +tcp www.example.com | grep -oE 'NOERROR|SERVFAIL|timed out'
       matches: NOERROR
     - policies: { from: &coredns [{ namespace: kube-system, labels: { k8s-app: kube-dns } }], to: [198.51.100.53] }

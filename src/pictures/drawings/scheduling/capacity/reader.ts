@@ -90,7 +90,7 @@ export const capacityReader: Reader<"capacity", Film<Capacity>> = {
 const PRIORITY_CLUES = [{ command: /priority|\bpc\b/i }, printed(/priority ?class ?name/i)];
 const USE_CLUES = [{ command: /\btop\b/, shows: [/\dMi/] }];
 const SHELF_CLUES = [
-  printed(/Insufficient|Allocat(?:able|ed)|Preempted/i),
+  printed(/Insufficient|Allocatable|Allocated|Preempted/i),
   printed("Requests"),
   ...USE_CLUES,
   ...PRIORITY_CLUES,

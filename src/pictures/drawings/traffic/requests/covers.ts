@@ -88,7 +88,7 @@ function coverService(
     ]);
   const knowsProtocol = sightOf(run, before?.protocol, service.protocol)(about(name, printed(/appProtocol/i)));
   const protocol = knowsProtocol ? service.protocol : undefined;
-  const showsPort = portsCover && run.hasSeen(about(name, { command, shows: [String(port)] }));
+  const showsPort = portsCover && run.hasSeen(about(name, { command, shows: [port] }));
   return { ...service, protocol, showsPort, portsCover, selectorCover, hidesLinks: !knowsLinks };
 }
 
