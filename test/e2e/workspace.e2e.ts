@@ -265,6 +265,21 @@ test(
   },
 );
 
+test("only a look that uncovers something is praised, and a guess is not", AXE, async ({ page }) => {
+  const bench = await openLab(page, embedPath, "components/find-the-missing-step");
+  await waitForGrade(bench);
+  for (const [line, reply] of [
+    ["kubectl get replicasets", "That uncovered"],
+    ["date", "not looked at yet"],
+    ["kubectl rollout restart deployment shop", "Still to solve"],
+  ] as const) {
+    await type(bench, line);
+    await expect(captionOf(bench)).toContainText(reply);
+    await waitForGrade(bench);
+  }
+  expect(await axe(page)).toEqual([]);
+});
+
 test("a reloaded lab never shows a step that is done", async ({ page }) => {
   const bench = await openLab(page, embedPath, "first-steps/run-a-pod");
   await type(bench, "kubectl run greeter --image=httpd:2.4");

@@ -8,10 +8,10 @@ fix-two-pods/task:
 
     用 `kubectl get`、`describe` 和 `logs` 查明问题，然后改正文件。点击“**提交配置**”会重建这两个 Pod。等它们稳定在 `Running` 状态，就完成了。
 fix-two-pods/steps.frontend:
-  source: 57v7jl
-  linted: 8sqmtn
+  source: x60svp
+  linted: shllyo
   text: |-
-    `pods.yaml` 中的两个 Pod 都无法工作。先看本该运行 nginx 1.27 的 `frontend`：查明原因，改正文件，再点击“**提交配置**”。
+    `pods.yaml` 中的两个 Pod 都无法工作。先看 `frontend`：查明原因，改正文件，再点击“**提交配置**”。
 
     `kubectl get pods`
 fix-two-pods/steps.database:

@@ -263,10 +263,10 @@ stuck-drain/task:
 
     找出原因，**完成排空**。`search` 和 `ledger` 都有用户在使用，必须全程保持运行，两者也都可以增加副本。`mailer` 已经坏了好几周，不需要你修复。
 stuck-drain/steps.empty:
-  source: lcq2p5
-  linted: 5mwqrd
+  source: 9ro6db
+  linted: frmr37
   text: |-
-    完成 `worker-1` 卡住的排空。`search` 和 `ledger` 可以增加副本，但必须一直运行，预算也不能改；坏掉的 `mailer` 不需要你修复。
+    完成 `worker-1` 卡住的排空。`search` 和 `ledger` 必须一直运行，预算也不能改；坏掉的 `mailer` 不需要你修复。
 
     `kubectl drain worker-1 --timeout=20s`
 stuck-drain/checks.empty.title:

@@ -76,7 +76,7 @@ picture:
       label: nslookup
       command: kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local | grep -oE '^Name|NXDOMAIN|SERVFAIL|timed out|refused' | sed s,Name,resolves,
       look: kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local
-      otherLooks: agent.*(resolv\.conf|nslookup|dig|yaml|json)|describe.*agent
+      otherLooks: agent.*(resolv\.conf|nslookup|dig|yaml|json)|describe.*agent|hostNetwork|dnsPolicy
       matches: ^resolves
       findings:
         - command: kubectl exec deploy/agent -- cat /etc/resolv.conf | grep -F 172.18.0.1

@@ -3,7 +3,7 @@ terms:
   - { term: container, chinese: 容器 }
 steps:
   frontend: |-
-    Neither Pod in `pods.yaml` works. Start with `frontend`, which should run nginx 1.27: find out what stops it, correct the file and press **Apply**.
+    Neither Pod in `pods.yaml` works. Start with `frontend`: find out what stops it, correct the file and press **Apply**.
 
     `kubectl get pods`
   database: |-

@@ -1,6 +1,6 @@
 steps:
   empty: |-
-    Finish the stuck drain of `worker-1`. `search` and `ledger` may have more replicas, but must keep running and keep their budgets; the broken `mailer` is not yours to repair.
+    Finish the stuck drain of `worker-1`. `search` and `ledger` must keep running and keep their budgets; the broken `mailer` is not yours to repair.
 
     `kubectl drain worker-1 --timeout=20s`
 checks:

@@ -22,6 +22,7 @@ const TOPICS = {
   rules: /\bip\b.* rule\b/,
   filters: /\b(?:iptables|nft|ipvsadm|conntrack)\b/,
   forwarding: /forward|\bsysctl -a/,
+  neighbors: /\b(?:arp|neigh\w*)\b|\bip\b.* n\b/,
   traffic: /\b(?:tcpdump|ss|netstat|sysctl|birdc)\b/,
 };
 const CHANGES_NOTHING =
@@ -43,7 +44,9 @@ export function coverLane(hasSeen: Sight, lane: Lane, hosts: Hosts | undefined):
   if (fault === undefined || fault === "hidden" || fault.kind === "elsewhere") return lane;
   const places = hosts === undefined ? placesBetweenPods(lane) : placesBetweenHosts(lane, hosts);
   // A lane has room for one of the routers on its way, which is then the one that lost the packet.
-  if (hasSeen(faultClues(fault, lane, places))) return { ...lane, via: via && (fault.place ?? via) };
+  // A frame with a wrong MAC address is dropped by every host on its link instead.
+  const router = fault.kind === "wrongMac" ? via : (fault.place ?? via);
+  if (hasSeen(faultClues(fault, lane, places))) return { ...lane, via: via && router };
   const isInPod = podClues(fault, lane) !== undefined;
   const suspects = isInPod ? [] : suspectsOf(fault, places);
   const covers = places.flatMap(({ at, names, command }) => {
@@ -109,16 +112,18 @@ function faultClues(fault: Fault, lane: Lane, places: readonly Place[]): readonl
 }
 
 /** A neighbor can be unreachable because of anything on its link, and a loss in a Pod has its cause on a node. */
-function suspectsOf({ kind, at, place }: Fault, places: readonly Place[]): readonly string[] {
+function suspectsOf({ kind, leg, at, place }: Fault, places: readonly Place[]): readonly string[] {
   const all = places.flatMap(({ names }) => names);
   if (kind === "noNeighbor") return all;
+  const origin = places.find((one) => one.at === (leg === "reply" ? "receiver" : "sender"));
+  if (kind === "wrongMac") return origin?.names.length ? origin.names : all;
   if (place !== undefined && all.includes(place)) return [place];
   const own = places.filter((one) => one.at === at).flatMap(({ names }) => names);
   return own.length > 0 ? own : all;
 }
 
 function topicsOf(fault: Fault, { from, to }: Lane): readonly RegExp[] {
-  const { links, routes, rules, filters, forwarding } = TOPICS;
+  const { links, neighbors, routes, rules, filters, forwarding } = TOPICS;
   // A virtual address needs a rule, and no route.
   if (fault.kind === "astray") return [from.address, to.address].includes(fault.address) ? [routes] : [routes, filters];
   const known: Partial<Record<Fault["kind"], readonly RegExp[]>> = {
@@ -128,6 +133,7 @@ function topicsOf(fault: Fault, { from, to }: Lane): readonly RegExp[] {
     wrongEni: [rules],
     noNeighbor: [links],
     foreign: [links],
+    wrongMac: [neighbors],
   };
   return known[fault.kind] ?? Object.values(TOPICS);
 }

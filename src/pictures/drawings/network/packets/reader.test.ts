@@ -47,3 +47,10 @@ test.each([
   const id = `load-balancing/${name}`;
   expect(lanesAfter(id, ...labOf(id)!.solution.commands)[0]).toMatchObject({ isGood: true, isDirectReturn });
 });
+
+test("a wrong MAC address shows in its sender's neighbor table, and leaves the bridge its name", () => {
+  const laneAfter = (look: string) =>
+    lanesAfter("pod-to-pod-same-node/repair-the-bridge", "ssh worker-1 ip link set veth-cache up", look)[2];
+  expect(laneAfter("ssh worker-1 'ip link; ip -n queue addr'").covers?.map(({ at }) => at)).toContain("receiver");
+  expect(laneAfter("ssh worker-1 ip -n queue neigh")).toMatchObject({ via: "br0", fault: { kind: "wrongMac" } });
+});

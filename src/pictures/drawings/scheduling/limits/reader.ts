@@ -32,6 +32,8 @@ export interface Tank extends DrawnPod, Judged {
   /** Whether its request is for the learner to find, because it was evicted with the request that it had at the start. */
   readonly isSealed: boolean;
   readonly cover?: Cover | undefined;
+  /** Whether its use is for the learner to measure, because the task bounds its limit by that. */
+  readonly isUnmeasured?: boolean;
   readonly request: number;
   readonly limit?: number | undefined;
   /** Who set the limit. `hidden` is a LimitRange that the learner has yet to find. */
@@ -108,7 +110,7 @@ function useOf(world: World, object: Stored.Pod): number {
 
 function limitSourceOf({ metadata }: Stored.Pod, hasSeen: Sight): Tank["limitedBy"] {
   if (!/memory limit/.test(metadata.annotations?.["kubernetes.io/limit-ranger"] ?? "")) return "manifest";
-  return hasSeen([printed("LimitRanger"), { command: /\blimit(?:s|ranges?)\b/i, shows: ["memory"] }])
+  return hasSeen([printed("LimitRanger"), { command: /^[^|]*\blimit(?:s|ranges?)\b/i, shows: ["memory"] }])
     ? "LimitRange"
     : "hidden";
 }
@@ -149,6 +151,7 @@ function tankOf(look: Look, { pod, object }: FoundPod, options: Options): Tank {
     state,
     isOwn,
     ...coverTank(look, { app: pod.app, request, end, limitedBy }),
+    ...coverUse(look, options, { isOwn, state, used, limit }),
     request,
     limit,
     limitedBy,
@@ -157,6 +160,18 @@ function tankOf(look: Look, { pod, object }: FoundPod, options: Options): Tank {
     limitMax,
     isGood: isOwn ? demands.every(Boolean) : state !== "pending",
   };
+}
+
+/** A limit that is already tight has nothing left to find. */
+function coverUse(
+  { hasSeen }: Look,
+  { app, headroomPercent }: Options,
+  { isOwn, state, used, limit = Infinity }: Pick<Tank, "isOwn" | "state" | "used" | "limit">,
+): Pick<Tank, "isUnmeasured" | "cover"> {
+  if (!isOwn || state !== "ready" || headroomPercent === undefined || limit <= used * (1 + headroomPercent / 100))
+    return {};
+  const clues = [{ command: /\btop\b/, shows: [app, /\dMi\b/] }, { command: /memory\.current/ }];
+  return hasSeen(clues) ? {} : { isUnmeasured: true, cover: { uncoveredBy: "sleep 30; kubectl top pods" } };
 }
 
 function coverTank(

@@ -42,7 +42,7 @@ export function PodTank({ layout, frame }: { readonly layout: TankLayout; readon
         strokeWidth={2.5}
         strokeDasharray={tank.state === "ready" ? undefined : "5 6"}
       />
-      {limitedBy === "hidden" ? (
+      {limitedBy === "hidden" || tank.isUnmeasured ? (
         <CoverBadge x={whole.x + whole.width + COVER_GAP} y={centerOf(whole).y} cover={tank.cover} />
       ) : (
         <UseLabels tank={tank} excess={excess} covered={covered} />
@@ -68,7 +68,7 @@ type Suspect = "limit" | "request" | "pod";
 
 function culpritOf(tank: Tank): Suspect | undefined {
   if (tank.isGood) return undefined;
-  if (tank.cover !== undefined) return "pod";
+  if (tank.cover !== undefined && !tank.isUnmeasured) return "pod";
   if (tank.end === "OOMKilled" || isLimitTooHigh(tank)) return "limit";
   return tank.used > tank.request && tank.qosClass === undefined ? "request" : "pod";
 }

@@ -17,7 +17,7 @@ export function describe(tank: Tank): string {
   return sentence(
     app,
     end ?? podTexts(tank)[0],
-    isShown && labClusterText.used(mebibytes(used)),
+    isShown && !tank.isUnmeasured && labClusterText.used(mebibytes(used)),
     isShown && labClusterText.request(mebibytes(request)),
     limitText(tank),
     limitedBy === "LimitRange" && labClusterText.fromLimitRange(),
