@@ -45,7 +45,10 @@ function read({ world, moment, hasSeen }: PictureRun, options: Options): Webhook
     crossings: names.map(crossingAt),
   }));
   const isDiagnosis = options.diagnosis === true && tried.some(({ isGood }) => !isGood);
-  const clue = { command: /\b(?:get|describe)\b.*ValidatingWebhook/i };
+  const clue = {
+    command: /\b(?:get|describe)\b.*ValidatingWebhook/i,
+    shows: [/failure ?policy|selector|client ?config/i],
+  };
   const cover = isDiagnosis ? coverOf(hasSeen, "kubectl describe validatingwebhookconfigurations", [clue]) : undefined;
   return { webhooks, requests, cover, isFailed: moment === "failed" };
 }
