@@ -82,7 +82,7 @@ test("a lab that is solved in Chinese is solved in English", async ({ page }) =>
   for (const line of ["kubectl run greeter --image=httpd:2.4", "kubectl delete pod leftover"]) await type(bench, line);
   await expect(screenOf(bench)).toContainText('pod "leftover" deleted');
   await expectSolved(bench);
-  await expect(captionOf(bench).getByRole("status")).toHaveText(/^[^a-z]+$/i);
+  await expect(captionOf(bench).getByRole("status")).toHaveText("✓ leftover 已删除完成了。");
   await bench.getByText("返回本章").click();
   await page.getByRole("link", { name: "English" }).click();
   await hydrated(page, "en");
