@@ -8,6 +8,7 @@ import { readerOf } from "../../src/pictures/drawings/read.ts";
 import { createSight } from "../../src/pictures/drawings/reading/sight.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { looksIn } from "../labs/covers.ts";
+import { drawnAfter } from "../labs/drawn-after.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 import { prepareLab } from "../../src/runtime/simulation/labs/labs.ts";
 
@@ -44,6 +45,62 @@ test("a file that fails as before gets no advice, but a new mistake does", async
   live.loop.apply();
   await live.finish();
   expect(live.reaction({ isCovered: true }).next).toBeDefined();
+});
+
+test("a reload earns no advice", async () => {
+  const first = await play("services/fix-a-service");
+  first.sync.write("service.yaml", first.sync.files()["service.yaml"].replace("9000", "9001"));
+  first.loop.apply();
+  await first.finish();
+  const live = openLiveLab(labOf("services/fix-a-service")!, first.stored);
+  onTestFinished(live.close);
+  await live.finish();
+  const { text, next, advice } = live.reaction({ isCovered: true });
+  expect([text, next, advice?.next]).toEqual([first.reaction().text, undefined, expect.any(String)]);
+});
+
+test.each([
+  ["ssh worker-1 ip route show table all", 0],
+  ["ssh worker-1 ip route show table all > routes.txt", 1],
+])("a gap in %j casts doubt on a later result only if the line changes something", async (line, count) => {
+  const live = await play("pod-to-pod-cross-node/wrong-eni", line, "ssh worker-1 ip rule add from 10.9.9.9 lookup 2");
+  expect(live.reaction().notes).toHaveLength(count);
+});
+
+test.each([
+  ["ingress-l4/still-pending", "kubectl describe service menu", "no available nodes"],
+  ["ingress-l4/still-pending", "kubectl describe service news", "no address is left"],
+  ["dns/dns-down", "kubectl get endpoints -n kube-system", "kube-dns: no endpoints"],
+  ["components/find-the-missing-step", "ssh control-plane ls -R /root /etc/kubernetes", "noManifest"],
+  ["outages/campus-gone", "kubectl get namespaces,pods -A", "notebook-mira"],
+])("in %s, %j puts its finding into the picture", (id, command, finding) => {
+  expect(JSON.stringify(drawnAfter(id, "kubectl get namespaces"))).not.toContain(finding);
+  expect(JSON.stringify(drawnAfter(id, command))).toContain(finding);
+});
+
+test("a command that breaks a rule completes no step", async () => {
+  const live = await play("glossary/broken-path", "ssh worker-1 iptables -F FORWARD");
+  expect(live.position()).toMatchObject({ isRuleBroken: true, current: { id: "name" } });
+  live.type("ssh worker-1 iptables -A FORWARD -d 198.51.100.7 -j DROP");
+  await live.finish();
+  expect(live.position()).toMatchObject({ isRuleBroken: false, current: { id: "pod" } });
+});
+
+test("the last step is never called an earlier one", async () => {
+  const id = "dns/reach-the-upstream";
+  const live = await play(id);
+  for (const cidr of ["0.0.0.0/0", "8.8.8.8/32"]) {
+    live.sync.write("policy.yaml", labOf(id)!.solution.files["policy.yaml"].replace("172.18.0.1/32", cidr));
+    live.loop.apply();
+    await live.finish();
+  }
+  expect(live.reaction()).toMatchObject({ lead: undefined, text: expect.stringContaining("got no address") });
+});
+
+test("success names the last step, where the checks have another order", async () => {
+  const id = "helm/install-a-chart";
+  const live = await play(id, labOf(id)!.solution.commands.join("\n"));
+  expect(live.reaction().praise).toBe("The release has three ready replicas");
 });
 
 test("a later repair is not praised as if it were the current step", async () => {

@@ -287,9 +287,9 @@ atMost:
   linted: bq0opw
   text: 最多允许 {amount}
 unequal:
-  source: hv7jc7
-  linted: 69ookk
-  text: '{resource}：请求 ≠ 限制'
+  source: y8wl3q
+  linted: gvoiro
+  text: '{resource}：需请求 = 限制'
 nodeMemory:
   source: lu9m86
   linted: srmeaz

@@ -40,7 +40,7 @@ result:
   text: 结果
 inviteFiles:
   source: 9ozwzy
-  linted: 55vl8g
+  linted: 5s2rr5
   text: 修改文件后点击“**提交配置**”，看看会发生什么。
 inviteCommands:
   source: hn2pi5
@@ -48,7 +48,7 @@ inviteCommands:
   text: 输入一条命令，看看会发生什么。
 inviteLooking:
   source: 61qgkg
-  linted: uzd50o
+  linted: av91yl
   text: 每个**问号**都是你还没查看过的内容。用命令把它查出来，或者点击它获得建议。
 trying:
   source: l1eycl
@@ -79,9 +79,9 @@ stillOpen:
   linted: r2g0e6
   text: 仍待解决：
 stepLost:
-  source: kc4u5n
-  linted: zueue2
-  text: 这破坏了之前完成的步骤。
+  source: s17z1o
+  linted: x42orr
+  text: 之前的一个步骤现在不满足了。
 cannotJudge:
   source: 0jgadj
   linted: 2gx6c7
@@ -99,9 +99,9 @@ commandFailed:
   linted: kon22l
   text: 这条命令失败了，请阅读错误信息。
 ruleBroken:
-  source: 1fu311
-  linted: 6wctv9
-  text: 这违反了一条规则。
+  source: men1co
+  linted: 5htrb3
+  text: 任务不允许这样做。
 putBack:
   source: scdon4
   linted: popk5s
@@ -128,7 +128,7 @@ heldAlways:
   text: 你的答案通过了全部 {count} 次运行。
 edited:
   source: b614ib
-  linted: d74dzh
+  linted: anve3x
   text: 点击“**提交配置**”，试试你的修改。
 editedForCommand:
   source: 6cch24
@@ -136,7 +136,7 @@ editedForCommand:
   text: 你修改了文件，修改从下一条命令起生效。
 ownCluster:
   source: gsgm0o
-  linted: mi9fin
+  linted: qnjftv
   text: 这是执行该命令之后你的集群。只有文件才算答案，请点击“**提交配置**”来试一试。
 couldNotRun:
   source: k9r16a

@@ -21,7 +21,7 @@ import { Layout, needsCluster, type TerminalUse } from "./layout.tsx";
 import type { Action } from "./loop/state.ts";
 import { type RunningLab, useLoop } from "./loop/use-loop.ts";
 import { findQuestionPicture } from "./predictions/question-picture.tsx";
-import { linesToRun, lineToLook } from "./result/line-to-look.ts";
+import { linesToRun, lineToLook } from "./result/remote-shell.ts";
 import { Outcome } from "./result/outcome.tsx";
 import { useReward } from "./result/use-reward.tsx";
 import { reveal } from "./reveal.ts";

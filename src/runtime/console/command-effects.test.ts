@@ -9,6 +9,7 @@ test.each([
   ["kubectl create secret generic a --dry-run=client -o yaml | kubectl apply -f -", true],
   ["kubectl create deployment a --image=nginx --dry-run=client -o yaml", false],
   ["kubectl auth can-i delete pods", false],
+  ["kubectl set env deployment/shop --list", false],
   ["kubectl delete --help", false],
   ["kubectl get replicasets | grep run ", false],
   ["iptables -t nat -L > /dev/null", false],

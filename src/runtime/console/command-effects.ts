@@ -12,11 +12,18 @@ const CHANGES = [
 /** How the history records an edit in the editor, which Undo leaves alone. */
 const RECORDED_EDIT = /^cat > \/home\/learner\/.* <<'END OF FILE'\n/;
 
-const ONLY_ASKS = /\s(?:--help|-h$|--dry-run\S*[^|]*$|auth can-i\s)/;
+const ONLY_ASKS = /\s(?:--help|-h$|--dry-run\S*[^|]*$|auth can-i\s|set env\s[^|;&=]*--list$)/;
 
 /** Whether a line seems to change the cluster or a machine. A line that changes the grade counts as a change in any case. */
 export function seemsToChange(line: string): boolean {
   return !RECORDED_EDIT.test(line) && !ONLY_ASKS.test(line) && CHANGES.some((pattern) => pattern.test(line));
+}
+
+const LISTS = /^[^|;&$`>]*\s(?:describe|get|list|logs|show)\b[^|;&$`>]*$/;
+
+/** Whether a line is a single listing, whose output goes only to the terminal. */
+export function onlyLists(line: string): boolean {
+  return LISTS.test(line) && !seemsToChange(line);
 }
 
 const APPLIES =

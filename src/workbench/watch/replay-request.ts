@@ -32,9 +32,14 @@ export function replayRequestFor(
   return first === undefined ? undefined : { first, offered, about, wrong };
 }
 
+/** The paths of everything that the runs answer. */
+export function listObserved({ demonstrations = [] }: BenchCard, { offered }: ReplayRequest): readonly string[] {
+  return offered.flatMap((index) => demonstrations[index]?.about ?? []);
+}
+
 /** Whether the runs show nothing about the other rows of the question. */
-export function isOnlyAbout({ demonstrations = [] }: BenchCard, { offered, about = "" }: ReplayRequest): boolean {
+export function isOnlyAbout(card: BenchCard, request: ReplayRequest): boolean {
+  const { about = "" } = request;
   const [question] = about.split("/");
-  const paths = offered.flatMap((index) => demonstrations[index]?.about ?? []);
-  return paths.every((path) => !areRelated(path, question) || areRelated(path, about));
+  return listObserved(card, request).every((path) => !areRelated(path, question) || areRelated(path, about));
 }

@@ -59,6 +59,9 @@ picture:
         - command: kubectl logs -n kube-system -l k8s-app=kube-dns 2>&1 | grep -o 'plugin/loop. Loop.*detected' | head -1
           shows: plugin/loop
         - command: >-
+            kubectl get endpoints kube-dns -n kube-system 2>&1 | grep '<none>' | sed 's/ .*/: no endpoints/'
+          shows: kube-dns.*<(none|unset)> +\d+[ms]
+        - command: >-
             kubectl get networkpolicy web -o jsonpath='NetworkPolicy web, egress: {.spec.egress}' | grep -v 53 | tr -d '"'
           shows: "Allowing egress|egress:"
     - from: default/web

@@ -69,15 +69,21 @@ export function markSteps(card: BenchCard, result: Result | undefined): readonly
     isFollowUp: index > lastGoal && isQuestion(step) && isOptional(card, step),
   }));
   if (result === undefined) return steps.map((step) => ({ ...step, isDone: false, isAnswered: false }));
-  const isRuleBroken = findBrokenRule(card, result, steps) !== undefined;
+  const rule = findBrokenRule(card, result, steps);
+  const isWithheld = (step: Step, index: number): boolean =>
+    rule !== undefined && (index === lastGoal || isGainedByBreaking(step, rule, result));
   const open = steps.findIndex(
-    (step, index) => !isQuestion(step) && (!isDone(card, step, result) || (index === lastGoal && isRuleBroken)),
+    (step, index) => !isQuestion(step) && (!isDone(card, step, result) || isWithheld(step, index)),
   );
   return steps.map((step, index) => ({
     ...step,
     isDone: isQuestion(step) ? isDone(card, step, result) : open < 0 || index < open,
     isAnswered: isQuestion(step) && answerIn(result.submission.answers, step) !== undefined,
   }));
+}
+
+function isGainedByBreaking({ checks }: Step, rule: Finding, { action: { before } }: Result): boolean {
+  return holdsIn(before, [rule.id]) && !holdsIn(before, checks);
 }
 
 /** Files that cannot be applied say nothing about the steps, so the learner keeps their place. */

@@ -1,6 +1,11 @@
 // Which run answers the current question in the lab's picture.
-import type { Finding } from "@workbook/labs";
-import { isOnlyAbout, type ReplayRequest, replayRequestFor } from "../../../workbench/watch/replay-request.ts";
+import { areRelated, type Finding } from "@workbook/labs";
+import {
+  isOnlyAbout,
+  listObserved,
+  type ReplayRequest,
+  replayRequestFor,
+} from "../../../workbench/watch/replay-request.ts";
 import { isQuestion } from "../loop/steps.ts";
 import type { Scene } from "../result/reaction.ts";
 import { answerIn, rowsOf } from "./parts.ts";
@@ -31,8 +36,18 @@ export function findExperiment(scene: Shown): ReplayRequest | undefined {
   if (verdict.kind !== "right" && card.kind === "calculation") return undefined;
   if (!result.isTouched && STARTER_RUNS.has(card.id)) return undefined;
   const request = replayRequestFor(card, step.id, verdict.kind === "wrong" ? verdict.findings : []);
+  if (request === undefined || doesLaterCalculation(scene, request)) return undefined;
   const isComplete = rowsOf(question).every((row) => answerIn(result.submission.answers, { question, row }));
-  return request !== undefined && (isComplete || isOnlyAbout(card, request)) ? request : undefined;
+  return isComplete || isOnlyAbout(card, request) ? request : undefined;
+}
+
+function doesLaterCalculation({ card, position: { steps, current } }: Shown, request: ReplayRequest): boolean {
+  const later = steps.slice(steps.findIndex(({ id }) => id === current?.id) + 1);
+  const open = later.filter((step) => isQuestion(step) && !step.isAnswered);
+  return (
+    card.kind === "calculation" &&
+    listObserved(card, request).some((path) => open.some(({ id }) => areRelated(path, id)))
+  );
 }
 
 /** The failure whose test run the lab's own picture plays. */

@@ -94,6 +94,14 @@ test("a prediction can be skipped, and a wrong one is a surprise in the lab's ow
   expect(show({ restarted: "1", recovery: "late" })).toMatchObject({ current: "no-restarts", drawn: "errors-end" });
 });
 
+test("a run that would do later calculations waits for them", () => {
+  const id = "scheduler/score-table";
+  const show = open(id);
+  const { answers } = cardOf(id).reference!;
+  expect(show({ "fit-a": answers["fit-a"] }, "fit-a")).toMatchObject({ done: ["fit-a"], experiment: undefined });
+  expect(show(answers, "winner").experiment).toMatchObject({ first: 0 });
+});
+
 test("a row is judged by its own cells, and the table's run waits for the last row", () => {
   const id = "pod-to-pod-cross-node/six-hops";
   const show = open(id);

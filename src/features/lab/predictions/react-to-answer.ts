@@ -17,7 +17,7 @@ export function reactToAnswer({ card, state, position }: Scene): Reaction | unde
   if (!isQuestion(step)) return hasWork(card) ? undefined : failure && describeGoal(card, failure);
   if (result === undefined) return invite(card, step);
   const verdict = judgeStep(card, step, result);
-  if (result.action.kind === "change" && !position.isChosen) return undefined;
+  if (hasWork(card) && result.action.kind === "change" && !position.isChosen) return undefined;
   switch (verdict.kind) {
     case "open":
       return invite(card, step);

@@ -3,11 +3,11 @@ import type { NotSimulated } from "@workbook/engine";
 import { describeFailure, fill, type Finding, gapSentence, type Report } from "@workbook/labs";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { gapsIn, messageOf, refusalIn } from "../../../workbench/findings/findings.ts";
-import { listMovedNames, stopsStaticPod } from "../../../runtime/console/command-effects.ts";
+import { listMovedNames, onlyLists, stopsStaticPod } from "../../../runtime/console/command-effects.ts";
 import { listGoals } from "../loop/is-solved.ts";
 import type { Position } from "../loop/position.ts";
 import type { LoopState, Result } from "../loop/state.ts";
-import { holdsIn, listGainedSteps } from "../loop/steps.ts";
+import { holdsIn, listGainedSteps, listSteps } from "../loop/steps.ts";
 import { isSame } from "../loop/submission.ts";
 import { loopText } from "../text/loop.ts";
 
@@ -74,7 +74,10 @@ function reactToPass(scene: Scene, result: Result): Reaction {
 
 function describeSuccess(card: BenchCard): Pick<Reaction, "praise" | "text"> {
   const { schedules: count, stage, words } = card;
-  const goal = listGoals(card).at(-1);
+  const goals = listGoals(card);
+  const goal = listSteps(card)
+    .flatMap(({ checks }) => checks)
+    .findLast((id) => goals.includes(id));
   if (stage !== undefined || goal === undefined) return { text: loopText.allHold() };
   return count > 1 ? { text: loopText.heldAlways({ count }) } : { praise: words.checks[goal]?.title };
 }
@@ -119,9 +122,10 @@ function findEarlierFailure({ action }: Result, failure: Finding): Finding | und
   return action.before?.findings.find(({ id, reason }) => id === failure.id && reason === failure.reason);
 }
 
-/** Whether the failure is that of a step that was done before the action. */
+/** Whether the failure is that of an earlier step, which was done before the action. */
 function hasLostStep({ card, position }: Scene, { action, report }: Result, failure: Finding): boolean {
-  const step = position.steps.find(({ checks }) => checks.includes(failure.id));
+  const earlier = position.steps.filter(({ question }) => question === undefined).slice(0, -1);
+  const step = earlier.find(({ checks }) => checks.includes(failure.id));
   const isTried = action.kind === "change" && refusalIn(report) === undefined;
   return card.stage === undefined && isTried && step !== undefined && holdsIn(action.before, step.checks);
 }
@@ -134,7 +138,11 @@ export function findNewGap(card: BenchCard, { action, report }: Result): NotSimu
 }
 
 function noteEarlierGap(card: BenchCard, result: Result): readonly string[] {
-  const gap = findNewGap(card, result) === undefined ? gapsIn(card, result.report).at(-1) : undefined;
+  if (findNewGap(card, result) !== undefined) return [];
+  const gap = gapsIn(card, result.report).findLast(({ command }) => {
+    const lines = result.submission.commands.filter((line) => line.includes(command));
+    return lines.length === 0 || !lines.every(onlyLists);
+  });
   return gap === undefined ? [] : [loopText.earlierGap({ command: gap.command })];
 }
 
@@ -145,7 +153,7 @@ function noteEarlierGap(card: BenchCard, result: Result): readonly string[] {
 function offersAdvice({ card, state, isCovered }: Scene, result: Result, failure: Finding): boolean {
   const before = findEarlierFailure(result, failure);
   const hidesCause = card.stage === undefined && (isCovered || card.firstPicture?.hasQuestionMark === true);
-  if (hidesCause) return !card.takesCommands && before === undefined;
+  if (hidesCause) return !card.takesCommands && result.action.kind === "change" && before === undefined;
   return !card.takesCommands || state.hasChangeFailed || !isSame(before?.facts, failure.facts);
 }
 

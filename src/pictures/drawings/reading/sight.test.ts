@@ -19,6 +19,7 @@ test.each([
   ["", "把 MTU 设为1350。", hinted("1350"), true],
   ["kubectl get rs", "No resources found in default namespace.", ABSENCE, true],
   ["kubectl get rs", "shop-5d9", ABSENCE, false],
+  ["kubectl get rs x", "NAME:\n\tget\n\nUSAGE:\n\tget [flags]", ABSENCE, false],
   ["kubectl get rs --wide", "error: unknown flag: --wide", ABSENCE, false],
 ])("%j, which prints %j", (command, output, clue, isSeen) => {
   expect(createSight([{ command, output }])([clue])).toBe(isSeen);

@@ -38,8 +38,7 @@ export function coverOf(hasSeen: Sight, command: string, clues: readonly Clue[])
 
 /** Whether a drawing's content has a `Cover` at any depth. */
 export function hasCover(content: unknown): boolean {
-  if (typeof content !== "object" || content === null) return false;
-  return "uncoveredBy" in content || Object.values(content).some((value) => hasCover(value));
+  return countCovers(content).size > 0;
 }
 
 /** How many covers in a drawing's content offer each command. */
@@ -63,7 +62,7 @@ function isAboutCluster({ command, output }: Sighting): boolean {
 }
 
 const REFUSAL =
-  /^(?:error:|Error from server|The connection to|Unable to connect|ssh:|usage:|.*(?:: (?:command )?not found|not simulated))/i;
+  /^(?:error:|Error from server|The connection to|Unable to connect|ssh:|usage:|NAME:\n[^]*\nUSAGE:|.*(?:: (?:command )?not found|not simulated))/i;
 
 function isMatch({ command, shows = [], lacks }: Clue, sighting: Sighting): boolean {
   if (!command.test(sighting.command)) return false;

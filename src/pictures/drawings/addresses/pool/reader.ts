@@ -202,16 +202,18 @@ function podAddressesOf({ start, world, hasSeen }: Look, { needs, replicas = 0 }
 }
 
 const EXCLUDED = "exclude-from-external-load-balancers";
+const EXCLUDING_LABEL = `node.kubernetes.io/${EXCLUDED}`;
 
-function balancersOf({ world, hasSeen }: Look, { needs }: Options): Parts {
+function balancersOf(look: Look, { needs }: Options): Parts {
+  const { world, hasSeen } = look;
   const addresses = world.topology.loadBalancers ?? [];
   const present = listObjects(world, "services")
     .filter(({ spec }) => spec.type === "LoadBalancer")
     .map(({ metadata: { name }, spec, status }): Holder => {
       const holder = holderOf(name, status?.loadBalancer?.ingress?.[0]?.ip, addresses, needs.includes(name));
       const cover = holder.isGood ? undefined : serviceCover(hasSeen, name, spec);
-      const note =
-        cover === undefined && spec.loadBalancerClass !== undefined ? `class ${spec.loadBalancerClass}` : undefined;
+      const className = cover === undefined ? `class ${spec.loadBalancerClass}` : undefined;
+      const note = spec.loadBalancerClass === undefined ? seenWarning(look, holder) : className;
       const isSpare = !holder.isNeeded && hasSeen([{ command: reading("services"), shows: [name] }]);
       const isSilent = holder.isNeeded && holder.isGood && outputOf(world, `curl -s -m 2 ${holder.address}`) === "";
       return isSilent
@@ -226,10 +228,18 @@ function balancersOf({ world, hasSeen }: Look, { needs }: Options): Parts {
   const backends = nodeObjectsIn(world).map(({ metadata: { name, labels = {} } }) => ({
     name,
     cover,
-    excludedBy: cover === undefined && `node.kubernetes.io/${EXCLUDED}` in labels ? EXCLUDED : undefined,
+    excludedBy: cover === undefined && EXCLUDING_LABEL in labels ? EXCLUDED : undefined,
     apps: podsIn(world).flatMap(({ pod }) => (pod.node === name && needs.includes(pod.app) ? pod.app : [])),
   }));
   return { range: "", slots: slotsOf(addresses, holders), holders, backends };
+}
+
+/** The words of the service controller's warning, from when it is printed until the Service is past it. */
+function seenWarning({ world, hasSeen }: Look, { name, isNeeded, state }: Holder): string | undefined {
+  const hasBackend = nodeObjectsIn(world).some(({ metadata: { labels = {} } }) => !(EXCLUDING_LABEL in labels));
+  if (!isNeeded || (hasBackend && state !== "waits")) return undefined;
+  const warning = state === "waits" ? "no address is left" : "no available nodes";
+  return hasSeen(about(name, printed(warning))) ? warning : undefined;
 }
 
 function serviceCover(

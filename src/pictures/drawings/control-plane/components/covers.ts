@@ -74,6 +74,7 @@ function causeClues({ name, node }: Suspect, { kind, text }: Cause): readonly Cl
     return [
       { command: listing, shows: ["kube-apiserver.yaml"], lacks: `${name}.yaml` },
       { command: listing, shows: [`${name}.yaml`], lacks: "kube-apiserver.yaml" },
+      { command: allOf(listing, / \/(?:root| )/), shows: [`${name}.yaml`] },
     ];
   const log = name === "kubelet" ? allOf(node, "journalctl", name) : allOf("logs", name);
   if (kind === "stopped") return [{ command: log }, { command: allOf(node, name), shows: ["inactive"] }];

@@ -84,7 +84,7 @@ function addressNote(loss: Loss, trip: Trip, { to }: Way, at: Station): string |
   const destination = finalAddress(trip, "destination");
   const neighbor = trip.beats.find((beat) => beat.kind === "ask")?.neighbor;
   const notes: Partial<Record<Loss, string | undefined>> = {
-    noNeighbor: neighbor && `via ${neighbor}`,
+    noNeighbor: neighbor && `ARP who-has ${neighbor}`,
     refused: destination,
     noRoute: ipOf(destination),
     // The gateway to the outside drops it for its source, by a rule that the learner cannot see.

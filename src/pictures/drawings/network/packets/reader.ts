@@ -105,7 +105,7 @@ function vtepOf(world: World, node: string, wanted: NonNullable<Options["tunnel"
   const devices = Object.entries(nodeNetwork(world, node).spaces[node]?.devices ?? {});
   const [name, device] = devices.find(([, { kind }]) => kind === "vxlan") ?? [];
   const { network, port } = device?.tunnel ?? {};
-  const settings = device === undefined ? "" : `id ${network} · UDP ${port}${device.isUp ? "" : " · DOWN"}`;
+  const settings = device === undefined ? "" : `${device.isUp ? "" : "DOWN · "}id ${network} · UDP ${port}`;
   return { name, settings, isGood: network === wanted.id && port === wanted.port && device?.isUp === true };
 }
 

@@ -88,5 +88,6 @@ function namespaceOf({ world, hasSeen }: PictureRun, name: string): Namespace {
   const phaseCover = isTerminating ? coverOf(hasSeen, `kubectl get namespace ${name}`, [ending, ...clues]) : undefined;
   if (phaseCover !== undefined)
     return { name, phaseCover, cover: undefined, isMissing: false, isTerminating: false, heldPod: undefined };
-  return { name, cover, isMissing: object === undefined, isTerminating, heldPod: held?.metadata.name };
+  const heldPod = held && (hasSeen([printed(held.metadata.name)]) ? held.metadata.name : "");
+  return { name, cover, isMissing: object === undefined, isTerminating, heldPod };
 }

@@ -48,9 +48,12 @@ function coverApp(hasSeen: Sight, app: AppMark): AppMark {
       ? pod
       : { ...pod, version: undefined, isUnwanted: false },
   );
+  const showsImage = pods.length > 0 && pods.every(({ version }) => version !== undefined);
   // A file that the learner has yet to write holds nothing to find.
   const isKnown = ({ kind, value }: PartMark): boolean =>
-    (kind === "file" && value === "") || (kind === "account" && hasSeen([ACCOUNTS]));
+    (kind === "file" && value === "") ||
+    (kind === "image" && showsImage) ||
+    (kind === "account" && hasSeen([ACCOUNTS]));
   const parts = app.parts
     .filter(
       (part) =>

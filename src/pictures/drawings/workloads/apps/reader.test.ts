@@ -56,3 +56,10 @@ test.each([
 test("an error about another object does not uncover the ServiceAccount", () => {
   expect(readAfter("debugging/release-never-arrived", "kubectl logs mailer").apps[0]?.parts).toEqual([]);
 });
+
+test("an image has no ? while its Pod is labeled with it", () => {
+  const change = "kubectl set image pod/frontend nginx=nginx:latest; sleep 30; kubectl logs frontend";
+  const [{ pods, parts }] = readAfter("first-steps/fix-two-pods", change).apps;
+  expect(pods[0].version).toBe("latest");
+  expect(parts.find(({ kind }) => kind === "image")).toMatchObject({ value: "nginx:latest" });
+});

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { startLocal } from "../../../worker/local.ts";
-import { linesToRun, lineToLook } from "./line-to-look.ts";
+import { linesToRun, lineToLook } from "./remote-shell.ts";
 
 test("a question mark leads out of a remote shell, and then offers its command", () => {
   const session = startLocal("components/find-the-missing-step");
@@ -19,4 +19,17 @@ test("a step's command for the laptop leaves a remote shell first", () => {
   session.pass(3000);
   expect(linesToRun(session, "ssh worker-1 reboot")).toBe("exit\nssh worker-1 reboot");
   expect(linesToRun(session, "ip route")).toBe("ip route");
+});
+
+test.each([
+  ["ssh worker-1 ip route", "ip route"],
+  ["ssh worker-1 'ip route; ip rule'", "ip route; ip rule"],
+  ["ssh worker-1 'ip route'; ssh worker-2 'ip rule'", "exit"],
+  ["ssh worker-1 ip route; kubectl get pods", "exit"],
+  ["ssh worker-10 ip route", "exit"],
+])("on worker-1, the question mark for %j offers %j", (command, offer) => {
+  const session = startLocal("components/find-the-missing-step");
+  session.command("ssh worker-1");
+  session.pass(3000);
+  expect(lineToLook(session, command)).toBe(offer);
 });
