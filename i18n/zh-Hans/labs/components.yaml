@@ -372,10 +372,10 @@ find-the-missing-step/task:
 
     完成标准：`kubectl get deployment shop` 显示 `2/2`。原因可能不止一个。
 find-the-missing-step/steps.created:
-  source: ctld7o
-  linted: ikl7xl
+  source: riy68w
+  linted: 755xwf
   text: |-
-    同事维护到一半就走了，只留下一句“我挪开的东西都在 `/root` 里”，此后 Deployment `shop` 一直没有 Pod。让它把 Pod 创建出来，你可以用 `ssh` 登录 `control-plane` 和 `worker-1`。
+    同事维护到一半就走了，此后 Deployment `shop` 一直没有 Pod。查明原因，让它把 Pod 创建出来；你可以用 `ssh` 登录 `control-plane` 和 `worker-1`。
 
     `kubectl get deployments,replicasets,pods`
 find-the-missing-step/steps.running:
@@ -418,9 +418,9 @@ find-the-missing-step/messages.created.happened:
   linted: 7av453
   text: Deployment `shop` 仍然没有 Pod。
 find-the-missing-step/messages.created.next:
-  source: hbkbhv
-  linted: qo2vbz
-  text: 第一个缺失的对象该由哪个组件创建？在 `kubectl get pods -n kube-system` 里找找它。
+  source: v7t415
+  linted: ocywrk
+  text: 第一个缺失的对象该由哪个组件创建？在 `kubectl get pods -n kube-system` 里找找它，再看看完整任务里同事的留言。
 find-the-missing-step/messages.running.expected:
   source: z18vf0
   linted: q03vbn

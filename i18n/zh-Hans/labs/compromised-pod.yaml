@@ -404,13 +404,16 @@ profile-on-every-node/task:
 
     可以用 `ssh` 和 `scp` 访问节点。
 profile-on-every-node/steps.runs:
-  source: evrnqs
-  linted: 546el5
-  text: DaemonSet `resizer` 应使用已批准的 seccomp 配置文件 `no-mkdir.json`，但在 `worker-2` 上启动不了。让它在两个节点上都运行起来；你可以用 `ssh` 和 `scp` 访问节点。
+  source: 6ox0lz
+  linted: ssc5qg
+  text: |-
+    DaemonSet `resizer` 在 `worker-2` 上启动不了。查明原因，在不降低安全性的前提下让它在两个节点上都运行起来；你可以用 `ssh` 登录节点。
+
+    `kubectl get pods -o wide`
 profile-on-every-node/steps.refuses, writes:
-  source: 9fkw5f
-  linted: c5t3iy
-  text: 两个 Pod 都在运行，但配置文件起作用了吗？让它在这两个 Pod 及重建后的 Pod 中拒绝 `mkdir /tmp/tools`，同时仍允许在 `/tmp` 中写文件。
+  source: qtgjcn
+  linted: zjug9l
+  text: 两个 Pod 都在运行，但都遵守已批准的 `no-mkdir.json` 吗？让 seccomp 在这两个 Pod 及重建后的 Pod 中拒绝 `mkdir /tmp/tools`，同时仍允许在 `/tmp` 中写文件。
 profile-on-every-node/checks.runs.title:
   source: 1fha3y
   linted: n8efwr
@@ -440,9 +443,9 @@ profile-on-every-node/messages.runs.happened:
   linted: ltlfph
   text: 2 个节点中，`resizer` 在 {found} 个上就绪。
 profile-on-every-node/messages.runs.next:
-  source: 0d0jux
-  linted: xgh1jm
-  text: 查看 `kubectl get events` 中的警告。
+  source: uhx9hz
+  linted: hbd6ga
+  text: 查看 `kubectl get events` 中的警告。已批准的配置文件在你的笔记本电脑上，可以用 `scp` 复制。
 profile-on-every-node/messages.refuses.expected:
   source: s32c8d
   linted: hs413p

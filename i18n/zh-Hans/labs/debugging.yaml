@@ -104,6 +104,10 @@ healthy-and-unreachable/checks.responds.title:
   source: 7lx0x8
   linted: 85494j
   text: 客户端收到了一句名言
+healthy-and-unreachable/checks.responds.proves:
+  source: 14tr4a
+  linted: hkt9j4
+  text: Service 的 `targetPort` 必须是进程实际监听的端口。
 healthy-and-unreachable/checks.untouched.title:
   source: sph8zu
   linted: im53hu
@@ -213,6 +217,10 @@ orders-go-missing/checks.delivered.title:
   source: qbybcb
   linted: 3j9f5d
   text: 订单送达财务
+orders-go-missing/checks.delivered.proves:
+  source: p3zwhz
+  linted: 78m1ag
+  text: 访问其他命名空间的 Service 时，域名里要带上命名空间。容器只在启动时读取环境变量。
 orders-go-missing/checks.same.title:
   source: c27zoi
   linted: ta0gvw
@@ -320,6 +328,10 @@ release-never-arrived/checks.running.title:
   source: 9xoc5l
   linted: mgq9pq
   text: 两个副本都在运行，并且拿到了邮件服务器的密码
+release-never-arrived/checks.running.proves:
+  source: seifz8
+  linted: qi2ye7
+  text: Secret 缺少容器必需的键时，容器就无法启动。
 release-never-arrived/checks.intent.title:
   source: jvjm2o
   linted: oqccvm

@@ -541,9 +541,9 @@ resume-safely/checks.resumed.title:
   linted: 7era29
   text: Flux 恢复运行，Git 里写的是正常的版本
 resume-safely/checks.resumed.proves:
-  source: e9l2rc
-  linted: o42bg7
-  text: Git 与集群一致之后，回滚才能保持住。
+  source: ur0kmw
+  linted: pl6r26
+  text: Flux 应用的是最近一次拉取的版本，所以要先推送撤销提交并让它拉取，然后再恢复。
 resume-safely/checks.later.title:
   source: oef2v4
   linted: d2b55g

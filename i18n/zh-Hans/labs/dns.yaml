@@ -656,19 +656,19 @@ names-of-the-office/simplified.0:
   linted: mx0hve
   text: 办公网的域名服务器只能解析少数几个域名。
 reach-the-upstream/task:
-  source: 7he1fw
-  linted: eddjc6
+  source: xs1xgj
+  linted: 73oxgk
   text: |-
-    # 让 CoreDNS 能访问上游服务器
+    # 外部域名解析不了
 
     同事用 `policy.yaml` 限制了 CoreDNS Pod 的出站流量，还把常用的那条 DNS 规则照搬了进去。Service 的域名仍能解析，但执行 `kubectl exec client -- dig api.example.com` 会报 `SERVFAIL`。
 
     从 `kube-system` 中名为 `coredns` 的 ConfigMap 入手，查出 CoreDNS 使用哪台上游服务器。然后改正策略并点击“**提交配置**”，让 **CoreDNS 通过 UDP 和 TCP 都能查询这台服务器**，并且 `dig` 能返回地址。
 reach-the-upstream/steps.resolves:
-  source: 6tvapn
-  linted: j7srs1
+  source: qcetpu
+  linted: 2c05ov
   text: |-
-    自从 `policy.yaml` 限制了 CoreDNS，外部域名就解析不了。修改它并点击“**提交配置**”，让 CoreDNS 能通过 UDP 和 TCP 查询上游服务器；不要多放行别的流量，并保留它对 API 的访问。
+    Pod 能解析 Service 的域名，却解析不了外部域名。查出这些查询卡在哪里，让它们通过 UDP 和 TCP 都能成功：修改文件并点击“**提交配置**”，不要放行或阻断别的流量。
 
     `kubectl exec client -- dig api.example.com`
 reach-the-upstream/checks.resolves.title:

@@ -566,9 +566,9 @@ no-failure-to-spare/messages.members.happened:
   linted: wwztg4
   text: 三个正常成员中有一个被移除了。
 no-failure-to-spare/messages.members.next:
-  source: resqcu
-  linted: 8wdioq
-  text: 撤销那条命令或重新开始，核对所用 ID 的 STATUS 列。
+  source: x0ga8f
+  linted: c4fiks
+  text: 撤销那条命令或重新开始，先看清每个成员的状态，再选择 ID。
 no-failure-to-spare/story.switched-off:
   source: lkpdx5
   linted: 9fhya7

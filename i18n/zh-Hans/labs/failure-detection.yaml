@@ -362,9 +362,9 @@ node-dies/task:
 
     点击“提交配置”。检查时会分别制造这两种故障。
 node-dies/steps.noticed:
-  source: ckurzt
-  linted: 3jn4qu
-  text: Deployment `web` 只有一个 Pod，它所在的节点即将断电。所有设置都是默认值。
+  source: x3xkj2
+  linted: jzs8b6
+  text: Deployment `web` 只有一个 Pod，它所在的节点即将断电。kubelet 每 10 秒发送一次心跳，集群使用默认设置。
 node-dies/steps.replaced:
   source: uaqhfz
   linted: 4esn0m
@@ -418,9 +418,9 @@ node-dies/checks.replaced.title:
   linted: m31do0
   text: 恢复所需的时间
 node-dies/checks.replaced.proves:
-  source: 2woqb4
-  linted: 59iohs
-  text: 发现故障用去 50 秒之后，300 秒的容忍时间才开始计算。
+  source: oyjn4f
+  linted: ogz9m1
+  text: 故障后一分钟内节点被打上污点，300 秒的容忍时间从这时才开始计算。
 node-dies/checks.how.title:
   source: wxqqs0
   linted: titmxl

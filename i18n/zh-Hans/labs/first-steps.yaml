@@ -8,10 +8,10 @@ fix-two-pods/task:
 
     用 `kubectl get`、`describe` 和 `logs` 查明问题，然后改正文件。点击“**提交配置**”会重建这两个 Pod。等它们稳定在 `Running` 状态，就完成了。
 fix-two-pods/steps.frontend:
-  source: x60svp
-  linted: shllyo
+  source: vz0l5v
+  linted: 2kg9ja
   text: |-
-    `pods.yaml` 中的两个 Pod 都无法工作。先看 `frontend`：查明原因，改正文件，再点击“**提交配置**”。
+    `frontend` 应与健康的 Pod `reports` 运行同样的 Web 服务器。查明它为什么起不来，改正文件，再点击“**提交配置**”重建其中的 Pod。
 
     `kubectl get pods`
 fix-two-pods/steps.database:
@@ -46,13 +46,13 @@ fix-two-pods/messages.frontend/image.observed:
   linted: keelcj
   text: 该版本没有运行
 fix-two-pods/messages.frontend/image.happened:
-  source: cd095l
-  linted: 2qrazp
-  text: '`frontend` 没有运行 nginx 1.27。'
+  source: n9s9u6
+  linted: togxqd
+  text: '`frontend` 没有运行与 `reports` 相同的镜像。'
 fix-two-pods/messages.frontend/image.next:
-  source: j8cw2p
-  linted: tyh20e
-  text: 查看 `kubectl describe pod frontend` 末尾的事件。
+  source: gt4fn3
+  linted: wdbjp0
+  text: 查看 `kubectl describe pod frontend` 末尾的事件，再同样查看 `reports`。
 fix-two-pods/messages.frontend/server.expected:
   source: 0y67qz
   linted: z217cl

@@ -35,14 +35,18 @@ install-a-chart/checks.replicas.title:
   source: cc22f0
   linted: e7ex6r
   text: Release 有三个就绪的副本
+install-a-chart/checks.replicas.proves:
+  source: q8evo9
+  linted: bm5e2q
+  text: 带 `--set` 的升级会从 Chart 的默认值重新开始，除非加上 `--reuse-values`。
 install-a-chart/checks.password.title:
   source: q2vfc6
   linted: b8db8w
   text: Pod 获得了管理员密码
 install-a-chart/checks.password.proves:
-  source: 85pfpb
-  linted: swsg4z
-  text: Helm 会记录这些值，所以真正的密码应该放进你自己的 Secret。
+  source: bz7cgh
+  linted: i3rwuc
+  text: Helm 把这些值随 Release 一起保存，连密码也能用 `helm get values` 看到。
 install-a-chart/checks.redis.title:
   source: 6l0zci
   linted: 7kywjr
@@ -116,9 +120,9 @@ install-a-chart/messages.redis.happened:
   linted: rjjt0u
   text: release 仍包含 Redis。
 install-a-chart/messages.redis.next:
-  source: 77almz
-  linted: 4bb9tp
-  text: 对比 `helm get values store -n store` 与 Chart 的 values，看看嵌套层级是否一致。
+  source: ennwah
+  linted: ji3gce
+  text: 嵌套层级要与 Chart 的 values 一致。另外，带 `--set` 的升级会丢掉之前的值，除非加上 `--reuse-values`。
 install-a-chart/messages.password/release.expected:
   source: 29akno
   linted: 1dq1i5

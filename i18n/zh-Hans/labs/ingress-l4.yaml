@@ -943,9 +943,9 @@ wrong-node/steps.right-node:
   linted: 3rhhtu
   text: 流量策略仍是 `Cluster`。
 wrong-node/predictions.packets.ask:
-  source: 9rgdcf
-  linted: kw0ll4
-  text: 在以下各处，数据包里是谁的地址？
+  source: 6sstl9
+  linted: o3kqpx
+  text: 数据包里是谁的地址？
 wrong-node/predictions.packets.options.arrives:
   source: emwg6m
   linted: qs9utq

@@ -199,6 +199,10 @@ spread-the-replicas/checks.drain.title:
   source: 4u588o
   linted: lk4bk7
   text: 排空一个节点后，三个副本都能重新运行
+spread-the-replicas/checks.drain.proves:
+  source: 1zpt08
+  linted: vydz9c
+  text: 把 `nodeTaintsPolicy` 设为 `Honor` 后，被封锁的节点不再参与计数。
 spread-the-replicas/messages.rule.expected:
   source: 6v7txk
   linted: ylxh75

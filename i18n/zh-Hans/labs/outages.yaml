@@ -242,7 +242,7 @@ dashboards-day-before/task:
     从存储的日志和 Pod 的状态条件，可以看出它上次重放了多少数据、用了多久。
 dashboards-day-before/steps.ready:
   source: hpwtei
-  linted: 8xws7e
+  linted: o69wgh
   text: |-
     明天，Deployment `metrics` 会带着 2560 MiB 的预写日志重启。让它在 150 秒内就绪，保留镜像和测量数据；以后如果卡死，仍须在两分钟内重启。
 
@@ -345,7 +345,7 @@ dashboards-day-before/messages.data.happened:
   text: '`metrics` 的预写日志不再完好。'
 dashboards-day-before/messages.data.next:
   source: a7cwp1
-  linted: 59wmq9
+  linted: aii4mw
   text: 撤销这条命令，或者重新开始，因为最新的测量数据只有这一份。
 dashboards-day-before/messages.data/mount.expected:
   source: xnu59y
@@ -477,7 +477,7 @@ dashboards-empty/messages.data.happened:
   text: '`metrics` 的预写日志不再完好。'
 dashboards-empty/messages.data.next:
   source: a7cwp1
-  linted: 59wmq9
+  linted: aii4mw
   text: 撤销这条命令，或者重新开始，因为最新的测量数据只有这一份。
 dashboards-empty/messages.data/mount.expected:
   source: xnu59y
@@ -1035,10 +1035,10 @@ shop-down/task:
 
     [[1]]
 shop-down/steps.pages, platform, same:
-  source: mwp5fu
-  linted: 4s33uk
+  source: 1b7wnt
+  linted: fohszz
   text: |-
-    `reviews` 短暂中断后已经恢复，`storefront` 的大多数页面却仍在报错。让网店和集群都恢复稳定，最终网店的设置、副本数和评价服务要保持原样。
+    `reviews` 短暂中断后已经恢复，`storefront` 的大多数页面却仍在报错。让网店和集群都恢复稳定，最终网店自己的设置和副本数要保持原样。
 
     `kubectl get --raw /api/v1/namespaces/default/services/storefront:8080/proxy/`
 shop-down/checks.pages.title:

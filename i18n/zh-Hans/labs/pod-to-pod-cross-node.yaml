@@ -1641,9 +1641,9 @@ wrong-eni/messages.rest/outside.happened:
   linted: m3ozwa
   text: '`reports` 无法再用节点的地址访问 VPC 之外的 198.51.100.7。'
 wrong-eni/messages.rest/outside.next:
-  source: e6217m
-  linted: bh7imz
-  text: 这类数据包必须使用主路由表。带 `fwmark` 的规则负责把它们交给主路由表，你的规则必须排在它后面。
+  source: e21qp7
+  linted: ayon0t
+  text: 这类数据包必须使用主路由表。在 `ip rule` 中，你添加的规则都不能排在带 `fwmark` 的规则前面。
 wrong-eni/phrases.cannot-deliver:
   source: d7dkqe
   linted: gifb8e

@@ -644,9 +644,9 @@ stale-entry/task:
 
     用 `kubectl get pods -o wide` 查看地址，用 `kubectl logs collector-new` 查看收到了谁的数据报。
 stale-entry/steps.new-flows:
-  source: wtced1
-  linted: aqkmr3
-  text: '`worker-1` 上的一条 DNAT 规则把发往 10.200.0.30:8125 的 UDP 流量转给 Pod `collector-old`。通过 `ssh` 让所有新的流改发 `collector-new`，不要替换 Pod，也不要迁移 `batch` 正在使用的流。'
+  source: 1y8qqo
+  linted: d8qx1e
+  text: '`worker-1` 上的一条 iptables 规则把发往 10.200.0.30:8125 的 UDP 流量转给 Pod `collector-old`。通过 `ssh` 让所有新的流改发 `collector-new`，不要替换 Pod，也不要迁移 `batch` 正在使用的流。'
 stale-entry/steps.shop:
   source: ojijok
   linted: yhyuut
@@ -680,8 +680,8 @@ stale-entry/messages.new-flows.expected:
   linted: 41ly6p
   text: 所有新的流都到达 `collector-new`
 stale-entry/messages.new-flows.happened:
-  source: omkqk4
-  linted: fkf3ue
+  source: beko1p
+  linted: zdpqd9
   text: 有一条新的流没到 `collector-new`：{found}。
 stale-entry/messages.new-flows.next:
   source: rjs0f9

@@ -37,6 +37,10 @@ killed-without-a-limit/checks.guaranteed.title:
   source: jx9h7b
   linted: k28126
   text: 它的 QoS 类是 Guaranteed
+killed-without-a-limit/checks.guaranteed.proves:
+  source: dsxx80
+  linted: wloj5y
+  text: CPU 和内存的请求都等于限制时，Pod 才是 Guaranteed。
 killed-without-a-limit/checks.tight.title:
   source: 8mdn7b
   linted: 9zeks3

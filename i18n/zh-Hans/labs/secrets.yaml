@@ -32,6 +32,10 @@ half-a-rotation/checks.retired.title:
   source: qzruv4
   linted: c2gdgr
   text: API 服务器最终不再持有泄露的密钥
+half-a-rotation/checks.retired.proves:
+  source: jh7g9i
+  linted: hhdzns
+  text: 所有 Secret 都用新密钥重写之后，旧密钥才可以移除。
 half-a-rotation/checks.encrypted.title:
   source: f2hczd
   linted: yjfn2t

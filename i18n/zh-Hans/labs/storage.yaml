@@ -97,12 +97,12 @@ rescue-the-data/task:
 
     [[1]]
 rescue-the-data/steps.bound:
-  source: guq7rk
-  linted: 68ph0m
+  source: xug4e8
+  linted: gl98r3
   text: |-
     脚本删除了 PVC `orders` 和 `orders-test`。恢复 `orders` 及其原有数据，留下的两个卷都不能删；直接提交 `claim.yaml` 只会得到空卷。
 
-    `kubectl get pods,pvc,pv`
+    `kubectl get pv`
 rescue-the-data/steps.data:
   source: mtg1f3
   linted: 5w5xro
@@ -115,9 +115,9 @@ rescue-the-data/checks.bound.title:
   linted: kbsr16
   text: PVC orders 绑定到了原来的卷
 rescue-the-data/checks.bound.proves:
-  source: uxsip8
-  linted: 7k1lx8
-  text: 已释放的卷只要不再引用被删除的 PVC，就能再次绑定。
+  source: yc5w7l
+  linted: sad344
+  text: 已释放的卷只要 `claimRef` 不再引用被删除的 PVC，就能再次绑定。
 rescue-the-data/checks.data.title:
   source: q1wvzz
   linted: mlz8tm

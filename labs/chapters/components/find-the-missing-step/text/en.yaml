@@ -4,7 +4,7 @@ terms:
   - { term: static Pod, chinese: 静态 Pod }
 steps:
   created: |-
-    The Deployment `shop` has had no Pods since a colleague left maintenance unfinished, noting: “Whatever I put aside is in `/root`.” Get it to create them; you can `ssh` to `control-plane` and `worker-1`.
+    The Deployment `shop` has had no Pods since a colleague left maintenance unfinished. Find out why, and get it to create them; you can `ssh` to `control-plane` and `worker-1`.
 
     `kubectl get deployments,replicasets,pods`
   running: |-
@@ -25,7 +25,7 @@ messages:
   created:
     expected: Pods that belong to the Deployment shop
     happened: The Deployment `shop` still has no Pods.
-    next: Which component creates the first missing object? Look for it in `kubectl get pods -n kube-system`.
+    next: Which component creates the first missing object? Look for it in `kubectl get pods -n kube-system`, and read your colleague's note in the whole task.
   running:
     expected: two running Pods of shop on worker-1
     happened: "`shop` has Pods, but fewer than two are running on `worker-1`."

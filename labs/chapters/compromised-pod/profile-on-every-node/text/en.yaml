@@ -1,8 +1,11 @@
 terms:
   - { term: seccomp profile, chinese: seccomp 配置文件 }
 steps:
-  runs: The DaemonSet `resizer` should use the approved seccomp profile, `no-mkdir.json`, but does not start on `worker-2`. Get it running on both nodes, which you can reach with `ssh` and `scp`.
-  refuses, writes: Both Pods run, but does the profile work? Make it refuse `mkdir /tmp/tools` in both, and in their replacements, while they can still write files in `/tmp`.
+  runs: |-
+    The DaemonSet `resizer` does not start on `worker-2`. Find out why, and get it running on both nodes without weakening its security; you can `ssh` to them.
+
+    `kubectl get pods -o wide`
+  refuses, writes: Both Pods run, but do both follow the approved `no-mkdir.json`? Make seccomp refuse `mkdir /tmp/tools` in both, and in their replacements, while they can still write files in `/tmp`.
 checks:
   runs:
     title: A Pod is ready on each node
@@ -15,7 +18,7 @@ messages:
   runs:
     expected: 2 ready Pods
     happened: "`resizer` is ready on {found} of 2 nodes."
-    next: Read the warnings in `kubectl get events`.
+    next: Read the warnings in `kubectl get events`. The approved profile is on your laptop, and `scp` copies it.
   refuses:
     expected: mkdir to be refused by the profile
     happened: "The profile did not stop a test: {found}."

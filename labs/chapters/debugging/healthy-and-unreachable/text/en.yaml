@@ -11,7 +11,9 @@ checks:
   evidence:
     title: sockets.txt lists the Pod's listening sockets
     proves: An ephemeral container brings its own tools into the Pod's network.
-  responds: { title: The client gets a quote }
+  responds:
+    title: The client gets a quote
+    proves: A Service's `targetPort` must be the port on which the process listens.
   untouched: { title: The container quotes has not been restarted or replaced }
 messages:
   evidence:

@@ -11,7 +11,9 @@ checks:
   evidence:
     title: crash.log has the application's error
     proves: The kubelet keeps the log of the last container that ended.
-  delivered: { title: Orders reach accounting }
+  delivered:
+    title: Orders reach accounting
+    proves: A Service in another namespace needs that namespace in its name. A container reads its environment only when it starts.
   same: { title: checkout still runs its own image and command }
 messages:
   evidence:

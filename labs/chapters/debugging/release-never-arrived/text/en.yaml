@@ -13,6 +13,7 @@ checks:
     proves: When there is no Pod, the events of its owner have the reason.
   running:
     title: Both replicas run, with the mail server's password
+    proves: A container cannot start while a Secret lacks a key that it requires.
   intent:
     title: mailer keeps its own identity, and takes its password from a Secret
 messages:

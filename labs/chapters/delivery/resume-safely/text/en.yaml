@@ -7,7 +7,7 @@ steps:
 checks:
   resumed:
     title: Flux is running again, and Git names a working version
-    proves: A rollback lasts once Git says the same as the cluster.
+    proves: Flux applies the revision that it fetched last, so push and fetch the revert before you resume.
   later: { title: Chidi's two changes have arrived }
   spared: { title: Version 1.5 never starts again }
 messages:

@@ -4,7 +4,7 @@ terms:
   - { term: egress, chinese: 出口流量 }
 steps:
   resolves: |-
-    Outside names have failed since `policy.yaml` restricted CoreDNS. Edit it and press **Apply**, so that CoreDNS can query its upstream server over UDP and TCP, opening nothing else and keeping its API access.
+    Pods resolve Service names, but no outside names. Find out where those queries stop, and get them through over UDP and TCP: edit the file and press **Apply**, opening or closing nothing else.
 
     `kubectl exec client -- dig api.example.com`
 checks:

@@ -35,7 +35,7 @@ messages:
     expected: etcd-1, etcd-2 and etcd-3 in the list of members
     observed: one of them was removed
     happened: One of the three working members was removed.
-    next: Undo that command, or start over, and check the STATUS of the ID that you use.
+    next: Undo that command, or start over, and read each member's status before you choose an ID.
 story:
   switched-off: etcd-2 is switched off
 hints:

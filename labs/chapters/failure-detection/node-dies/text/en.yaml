@@ -3,7 +3,7 @@ terms:
   - { term: taint, chinese: 污点 }
   - { term: eviction, chinese: 驱逐 }
 steps:
-  noticed: The Deployment `web` has one Pod, whose node is about to lose power. All settings have their defaults.
+  noticed: The Deployment `web` has one Pod, whose node is about to lose power. Its kubelet sends a heartbeat every 10 seconds, and the cluster has default settings.
   replaced: The node stays down, and a second node has room.
   how: Eventually, `web` responds again.
   sooner: When its node loses power, `web` is down for minutes. Add a toleration to `web.yaml` and press **Apply**, so that a replacement is ready within 200 seconds.
@@ -25,7 +25,7 @@ checks:
     proves: The node controller waits for 50 seconds without a heartbeat.
   replaced:
     title: The time until recovery
-    proves: The 300-second toleration starts after the 50 seconds of detection.
+    proves: The 300-second toleration starts when the node is tainted, up to a minute after the failure.
   how:
     title: The Pod on the other node
     proves: Pods do not move. The ReplicaSet creates a new one.

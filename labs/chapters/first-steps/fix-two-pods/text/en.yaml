@@ -3,7 +3,7 @@ terms:
   - { term: container, chinese: 容器 }
 steps:
   frontend: |-
-    Neither Pod in `pods.yaml` works. Start with `frontend`: find out what stops it, correct the file and press **Apply**.
+    `frontend` should run the same web server as the healthy Pod `reports`. Find out what stops it, correct the file and press **Apply**, which recreates its Pods.
 
     `kubectl get pods`
   database: |-
@@ -21,8 +21,8 @@ messages:
   frontend/image:
     expected: frontend runs the version of nginx that the task names
     observed: that version is not running
-    happened: "`frontend` is not running nginx 1.27."
-    next: Read the events at the end of `kubectl describe pod frontend`.
+    happened: "`frontend` is not running the same image as `reports`."
+    next: Read the events at the end of `kubectl describe pod frontend`, and describe `reports` too.
   frontend/server:
     expected: nginx responds inside frontend
     happened: "`frontend` has the right image, but served no welcome page."

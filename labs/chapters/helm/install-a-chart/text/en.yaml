@@ -6,10 +6,12 @@ checks:
   release:
     title: The release store is deployed in its namespace
     proves: A release is one named installation of a chart.
-  replicas: { title: The release has three ready replicas }
+  replicas:
+    title: The release has three ready replicas
+    proves: An upgrade with `--set` starts from the chart's defaults, unless you add `--reuse-values`.
   password:
     title: The Pods have the admin password
-    proves: Helm records values, so a real password belongs in a Secret of your own.
+    proves: Helm stores the values with the release, where `helm get values` shows even a password.
   redis:
     title: The release includes no Redis
     proves: A value can switch a whole part of a chart on or off.
@@ -35,7 +37,7 @@ messages:
     expected: a release without Redis
     observed: the release includes {found}
     happened: The release still includes Redis.
-    next: Compare the nesting in `helm get values store -n store` with that in the chart's values.
+    next: Use the same nesting as the chart's values. An upgrade with `--set` also forgets earlier values, unless you add `--reuse-values`.
   password/release:
     expected: the same password in Pods that are made from the release's manifest
     observed: only the live objects have it

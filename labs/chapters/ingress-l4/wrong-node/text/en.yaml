@@ -8,7 +8,7 @@ steps:
   right-node: The traffic policy is still `Cluster`.
 predictions:
   packets:
-    ask: Whose addresses are in the packet at each point?
+    ask: Whose addresses are in the packet?
     options:
       arrives: The request reaches worker-2
       goes-on: The request reaches worker-1

@@ -9,7 +9,9 @@ checks:
   even:
     title: Each node runs one replica
     proves: During a rollout, the old Pods must be left out of the count.
-  drain: { title: All three replicas run again after a node is drained }
+  drain:
+    title: All three replicas run again after a node is drained
+    proves: With `nodeTaintsPolicy` set to `Honor`, a cordoned node is left out of the count.
 messages:
   rule:
     expected: a constraint by hostname, with a maximum skew of 1, that counts the Pods of web

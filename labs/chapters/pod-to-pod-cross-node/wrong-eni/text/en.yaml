@@ -38,7 +38,7 @@ messages:
   rest/outside:
     expected: reports to reach the outside server with the node's address
     happened: "`reports` no longer reaches 198.51.100.7, outside the VPC, with the node's address."
-    next: Such packets must use the main table. Your rule must come after the one with `fwmark`, which sends them there.
+    next: Such packets must use the main table. In `ip rule`, none of your rules may come before the one with `fwmark`.
 phrases:
   cannot-deliver: "{node} cannot deliver {packet}"
 hints:

@@ -2,7 +2,7 @@ terms:
   - { term: connection tracking, chinese: 连接跟踪 }
   - { term: destination NAT, chinese: 目标地址转换 }
 steps:
-  new-flows: A DNAT rule on `worker-1` sends UDP for 10.200.0.30:8125 to the Pod `collector-old`. Over `ssh`, send every new flow to `collector-new`, without replacing Pods or moving the running flow of `batch`.
+  new-flows: An iptables rule on `worker-1` sends UDP for 10.200.0.30:8125 to the Pod `collector-old`. Over `ssh`, send every new flow to `collector-new`, without replacing Pods or moving the running flow of `batch`.
   shop: "`shop` always sends from the same port, and still reaches `collector-old`. Move its flow to `collector-new`, while that of `batch` stays and every Pod keeps running."
 checks:
   new-flows:
@@ -17,7 +17,7 @@ checks:
 messages:
   new-flows:
     expected: every new flow to reach `collector-new`
-    happened: "A new flow missed `collector-new`: {found}."
+    happened: A new flow did not reach `collector-new`, but ended with {found}.
     next: Run `ssh worker-1 iptables -t nat -S PREROUTING`, and find the first rule that a new flow matches.
   shop:
     expected: the datagrams of `shop` to reach `collector-new`

@@ -12,7 +12,9 @@ checks:
   running:
     title: pricing keeps running
     proves: A container's own limit takes the place of the namespace's default.
-  guaranteed: { title: Its QoS class is Guaranteed }
+  guaranteed:
+    title: Its QoS class is Guaranteed
+    proves: A Pod is Guaranteed when its requests equal its limits, for both CPU and memory.
   tight: { title: The memory limit is at most 1.5 times the real use }
   same:
     title: pricing keeps its image, its environment and one replica

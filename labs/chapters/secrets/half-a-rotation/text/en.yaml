@@ -8,7 +8,9 @@ checks:
   values:
     title: All three Secrets can be read, and have their values
     proves: A stored value needs the key that it was written with, until it is rewritten.
-  retired: { title: "In the end, the API server does not have the leaked key" }
+  retired:
+    title: "In the end, the API server does not have the leaked key"
+    proves: An old key can go once every Secret has been rewritten with the new one.
   encrypted: { title: Secrets are stored encrypted }
 messages:
   values:

@@ -2,7 +2,7 @@ steps:
   bound: |-
     A script deleted the claims `orders` and `orders-test`. Bring `orders` back with its old data, keeping both retained volumes; just applying `claim.yaml` would get an empty one.
 
-    `kubectl get pods,pvc,pv`
+    `kubectl get pv`
   data: |-
     The claim has its volume back. Get the Deployment `orders` to read its old orders.
 
@@ -10,7 +10,7 @@ steps:
 checks:
   bound:
     title: The claim orders is bound to its old volume
-    proves: A released volume can be bound again once it no longer refers to the deleted claim.
+    proves: A released volume can be bound again once its `claimRef` no longer refers to the deleted claim.
   data: { title: The application reads its old orders }
   other: { title: The volume of orders-test still exists }
 messages:
