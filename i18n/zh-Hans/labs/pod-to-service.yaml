@@ -747,9 +747,9 @@ there-and-back/task:
 
     不要直接在节点上执行 `curl`，那是另一个连接，源地址是节点的地址。
 there-and-back/steps.hops/client-out:
-  source: ry6c41
-  linted: 9yaadr
-  text: '`worker-1` 上的 Pod `client` 访问 Service 10.96.0.50，它唯一的端点是 `worker-2` 上的 `shop`。跟着第一个数据包走一遍。'
+  source: 2abo6s
+  linted: zldgqc
+  text: '`worker-1` 上的 Pod `client` 访问 Service 10.96.0.50，它唯一的端点是 `worker-2` 上的 Pod `shop`。跟着第一个数据包走一遍。'
 there-and-back/steps.hops/node-out:
   source: 35ryz9
   linted: fq1in1
@@ -787,9 +787,9 @@ there-and-back/steps.known/worker-2:
   linted: tefhu7
   text: 再看 `shop` 所在的 `worker-2`。
 there-and-back/predictions.hops.ask:
-  source: wi9lwi
-  linted: rqy0vq
-  text: 数据包在各个位置上的地址分别是什么？
+  source: d3rat1
+  linted: tb4sdy
+  text: 数据包在这里的地址是什么？
 there-and-back/predictions.hops.options.client-out:
   source: 6c7oup
   linted: 2dp66l
@@ -823,17 +823,17 @@ there-and-back/predictions.hops.options.destination:
   linted: 05us2p
   text: 目的地址
 there-and-back/predictions.hops.options.client:
-  source: 086xb1
-  linted: hkvgjj
-  text: client
+  source: 83spgc
+  linted: uado74
+  text: Pod client
 there-and-back/predictions.hops.options.service:
   source: qsb5ol
   linted: ddqq5j
   text: Service
 there-and-back/predictions.hops.options.shop:
-  source: gk4p62
-  linted: bmqtpm
-  text: shop
+  source: 697szs
+  linted: 3m5sul
+  text: Pod shop
 there-and-back/predictions.changes.ask:
   source: wxnph6
   linted: 427w0i
@@ -863,21 +863,21 @@ there-and-back/predictions.changes.options.connection:
   linted: dtj95m
   text: conntrack 表项
 there-and-back/predictions.known.ask:
-  source: zxeqox
-  linted: kd2tzc
-  text: 除了客户端的地址，各节点的 conntrack 表项中还有哪些地址？
+  source: 3lki05
+  linted: gpi4z9
+  text: 除了客户端的地址，这个节点的 conntrack 表项中还有哪些地址？
 there-and-back/predictions.known.options.sees:
   source: e974n0
   linted: y9rydu
   text: 地址
 there-and-back/predictions.known.options.both:
-  source: l7m94n
-  linted: hwvpun
-  text: Service 的和 shop 的
+  source: t2c3zl
+  linted: zjte0g
+  text: Service 的和 Pod shop 的
 there-and-back/predictions.known.options.pod:
-  source: oytfy9
-  linted: uq8b0h
-  text: 只有 shop 的
+  source: 2r1iqz
+  linted: kgbwkt
+  text: 只有 Pod shop 的
 there-and-back/predictions.known.options.nothing:
   source: pjqgcf
   linted: p68oes
@@ -935,9 +935,9 @@ there-and-back/messages.there/client-chooses.observed:
   linted: xza9q5
   text: 答对 {right} 项；“{row}”的“{column}”你选的是：{answered}
 there-and-back/messages.there/client-chooses.next:
-  source: uym6jf
-  linted: aif80u
-  text: 客户端不知道 shop 的存在，只会把数据包发往给定的地址 10.96.0.50。
+  source: jdkq14
+  linted: kyqc46
+  text: 客户端不知道后端 Pod 的地址，只会把数据包发往给定的地址 10.96.0.50。
 there-and-back/messages.there/late.expected:
   source: bgtkz0
   linted: dp2g0p

@@ -11,6 +11,7 @@ import type { RunningLab } from "../loop/use-loop.ts";
 export const ANSWER_PICTURES: ReadonlyMap<string, ComponentType<{ readonly lab: RunningLab }>> = new Map([
   ["ip-classes/cidr-plan", lazyComponent(async () => (await import("./address-plan.tsx")).AddressPlan)],
   ["pod-to-pod-cross-node/six-hops", lazyComponent(async () => (await import("./packet-hops.tsx")).PacketHops)],
+  ["pod-to-service/there-and-back", lazyComponent(async () => (await import("./service-hops.tsx")).ServiceHops)],
 ]);
 
 /** The file that the step names, or else the task. A file that nothing names only sets the cluster up, and is in Help. */

@@ -3,7 +3,7 @@ terms:
   - { term: connection tracking, chinese: 连接跟踪 }
   - { term: hook, chinese: 钩子 }
 steps:
-  hops/client-out: The Pod `client` on `worker-1` calls the Service 10.96.0.50, whose only endpoint is `shop` on `worker-2`. Follow its first packet.
+  hops/client-out: Pod `client` on `worker-1` calls the Service 10.96.0.50, whose only endpoint is Pod `shop` on `worker-2`. Follow its first packet.
   hops/node-out: The packet has crossed `worker-1`, and leaves through the node's `eth0`.
   hops/shop-in: "`worker-2` receives the packet, and passes it to `shop`."
   hops/shop-out: Now `shop` replies.
@@ -15,7 +15,7 @@ steps:
   known/worker-2: Now consider `worker-2`, where `shop` runs.
 predictions:
   hops:
-    ask: Which addresses does the packet have at each point?
+    ask: Which addresses does the packet have here?
     options:
       client-out: 1. leaves client
       node-out: 2. leaves worker-1
@@ -25,9 +25,9 @@ predictions:
       client-in: 6. reply reaches client
       source: Source
       destination: Destination
-      client: client
+      client: Pod client
       service: the Service
-      shop: shop
+      shop: Pod shop
       node: worker-1
   changes:
     ask: worker-1 rewrites one address in each direction. At which hook, and what determines the new address?
@@ -42,11 +42,11 @@ predictions:
       rule: an iptables rule
       connection: the conntrack entry
   known:
-    ask: Besides the client's, which addresses are in each node's conntrack entry?
+    ask: Besides the client's, which addresses are in this node's conntrack entry?
     options:
       sees: Addresses
-      both: the Service's and shop's
-      pod: only shop's
+      both: the Service's and Pod shop's
+      pod: only Pod shop's
       nothing: none
 checks:
   there:
@@ -69,7 +69,7 @@ messages:
   there/client-chooses:
     expected: all {total} right
     observed: "{right} right; {answered} for {row}, {column}"
-    next: The client does not know about shop. It sends the packet to the address that it was given, 10.96.0.50.
+    next: The client does not know the Pod's address. It sends the packet to the one it was given, 10.96.0.50.
   there/late:
     expected: all {total} right
     observed: "{right} right; {answered} for {row}, {column}"

@@ -23,16 +23,19 @@ interface Props {
   readonly journey: AnnotatedJourney;
   readonly options: JourneyOptions;
   readonly share: number;
+  /** Highlights the point where the packet is at this share. */
+  readonly marked?: number | undefined;
 }
 
 /** `turn` is the share of the run that each test's badge takes to appear. */
 const TEST = { turn: 0.08, radius: 7, scale: 0.9, indent: 14 };
 const METER = { width: 160, height: 8, drop: 13 };
+const MARK = { r: 17, fill: "var(--act)", fillOpacity: 0.18, stroke: "var(--act)" };
 const ATTEMPT_START = 0.15;
 const UNSENT_RISE = 11;
 
 /** A packet and its reply cross a map, each with an envelope that shows its addresses. */
-export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
+export function JourneyDrawing({ journey, options, share, marked }: Props): ReactNode {
   const [frame, width] = useWidth();
   const layout = layOut(journey.places, options, width);
   const closed = layout.spots.filter(({ inside }) => inside === undefined);
@@ -50,6 +53,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
   const failsTest = tables.some(({ passed }) => passed === false);
   const walls = options.walls?.filter((_, index) => journey.standing?.[index] === true) ?? [];
   const tunnels = packets.flatMap(({ legs }) => legs).filter((leg) => leg.isWrapped);
+  const mark = marked === undefined ? undefined : packetsAt(journey.trips, layout, marked).at(-1)?.position;
   return (
     <div ref={frame} className="journey">
       <Svg width={width} height={layout.height}>
@@ -57,6 +61,7 @@ export function JourneyDrawing({ journey, options, share }: Props): ReactNode {
         {tables.map((table) => (
           <TableMark key={table.label} table={table} packets={packets} layout={layout} />
         ))}
+        {mark && <circle cx={mark.x} cy={mark.y} {...MARK} />}
         <path className="journey-tunnel" d={pathOf(tunnels.map(({ curve, done }) => curveUntil(curve, done)))} />
         {packets.map((packet, index) => (
           <Tracks
