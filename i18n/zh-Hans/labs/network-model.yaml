@@ -8,10 +8,10 @@ blocked-probes/task:
 
     先从 `kubectl describe pod web` 查起。然后通过 `ssh worker-1` 排除故障。修复要适用于任意协议和端口，以及**该节点上的每个 Pod**，现有的和以后创建的都包括在内。完成标准：`web` 就绪。
 blocked-probes/steps.ready, private:
-  source: 3t6uqs
-  linted: 8q9xdc
+  source: k00q0f
+  linted: 59qniw
   text: |-
-    节点加固之后，`web` 一直没有就绪。通过 `ssh worker-1` 修复，要覆盖该节点现在和将来的所有 Pod 以及任何协议，同时 `10.0.0.0/8` 中 `10.244.0.0/16` 以外的地址仍须禁止访问。
+    `web` 能响应其他 Pod，却始终无法就绪。查明原因，通过 `ssh worker-1` 修复，要对该节点上的任何 Pod 都有效，并且只做必要的改动。
 
     `kubectl describe pod web`
 blocked-probes/checks.ready.title:

@@ -787,9 +787,9 @@ there-and-back/steps.known/worker-2:
   linted: tefhu7
   text: 再看 `shop` 所在的 `worker-2`。
 there-and-back/predictions.hops.ask:
-  source: d3rat1
-  linted: tb4sdy
-  text: 数据包在这里的地址是什么？
+  source: uq4zfq
+  linted: b9w5p1
+  text: 数据包的地址是什么？
 there-and-back/predictions.hops.options.client-out:
   source: 6c7oup
   linted: 2dp66l
@@ -863,8 +863,8 @@ there-and-back/predictions.changes.options.connection:
   linted: dtj95m
   text: conntrack 表项
 there-and-back/predictions.known.ask:
-  source: 3lki05
-  linted: gpi4z9
+  source: 6u2y6l
+  linted: qsodxx
   text: 除了客户端的地址，这个节点的 conntrack 表项中还有哪些地址？
 there-and-back/predictions.known.options.sees:
   source: e974n0

@@ -10,9 +10,12 @@ half-a-rotation/task:
 
     API 服务器每分钟重新读取 `/etc/kubernetes/pki/keys.yaml`。`sh etcd.sh get /registry/secrets/ --prefix` 可以显示存储的内容。
 half-a-rotation/steps.values:
-  source: dxpefs
-  linted: 66hou3
-  text: 同事修改 `control-plane` 上的 `/etc/kubernetes/pki/keys.yaml` 后，部分 Secret 就读不出来了，备份在该节点的 `/root` 中。让所有 Secret 恢复可读，保持加密且值不变；该文件每分钟重新加载一次。
+  source: r3nm95
+  linted: b8oy79
+  text: |-
+    同事在 `control-plane` 上操作之后，有些 Secret 就读不出来了。通过 `ssh` 让它们全部恢复可读，仍保持加密且值不变；修复可能要过一分钟才见效。
+
+    `kubectl get secrets -A`
 half-a-rotation/steps.retired, encrypted:
   source: u5tmhl
   linted: ra907a
@@ -49,9 +52,9 @@ half-a-rotation/messages.values.happened:
   linted: x1p2e6
   text: 至少有一个 Secret 没有返回原来的密码。
 half-a-rotation/messages.values.next:
-  source: 3tw73a
-  linted: 54mr7e
-  text: 把 `sh etcd.sh get /registry/secrets/ --prefix` 中的密钥名称与文件对比。
+  source: x2f6qg
+  linted: ztrrnm
+  text: 把 `sh etcd.sh get /registry/secrets/ --prefix` 中的密钥名与 `/etc/kubernetes/pki/keys.yaml` 及其在 `/root` 中的备份对比一下。
 half-a-rotation/messages.retired.expected:
   source: o11h5h
   linted: 6w72jo

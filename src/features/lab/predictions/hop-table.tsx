@@ -68,7 +68,7 @@ function Frames({ lab, table, count, namesRows }: FramesProps): ReactNode {
       <thead>
         <tr>
           {/* oxlint-disable-next-line jsx-a11y/control-has-associated-label -- the empty corner is not a control */}
-          {namesRows ? <td style={{ width: "40%" }} /> : null}
+          {namesRows ? <td /> : null}
           {table.columns.map(({ id }) => (
             <th key={id}>{labelOf(id)}</th>
           ))}
@@ -77,11 +77,7 @@ function Frames({ lab, table, count, namesRows }: FramesProps): ReactNode {
       <tbody>
         {table.rows.map((row, index) => (
           <tr key={row} aria-current={row === lab.position.current?.row}>
-            {namesRows ? (
-              <th scope="row" style={{ fontWeight: 400 }}>
-                {labelOf(row)}
-              </th>
-            ) : null}
+            {namesRows ? <th scope="row">{labelOf(row)}</th> : null}
             {table.columns.map(({ id }) => (
               <td key={id}>{index < count ? cellOf(row, id) : "?"}</td>
             ))}

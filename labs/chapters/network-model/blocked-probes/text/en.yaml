@@ -3,7 +3,7 @@ terms:
   - { term: chain, chinese: 链 }
 steps:
   ready, private: |-
-    `web` has not been ready since its node was hardened. Repair that over `ssh worker-1`, for all its present and future Pods and any protocol, keeping `10.0.0.0/8` blocked outside `10.244.0.0/16`.
+    `web` responds to other Pods, but never becomes ready. Find out why, and repair that over `ssh worker-1` for any Pod there, without undoing more than you must.
 
     `kubectl describe pod web`
 checks:

@@ -15,7 +15,7 @@ steps:
   known/worker-2: Now consider `worker-2`, where `shop` runs.
 predictions:
   hops:
-    ask: Which addresses does the packet have here?
+    ask: Which addresses does the packet have?
     options:
       client-out: 1. leaves client
       node-out: 2. leaves worker-1
@@ -42,7 +42,7 @@ predictions:
       rule: an iptables rule
       connection: the conntrack entry
   known:
-    ask: Besides the client's, which addresses are in this node's conntrack entry?
+    ask: Besides the client's, which addresses are in the node's conntrack entry?
     options:
       sees: Addresses
       both: the Service's and Pod shop's

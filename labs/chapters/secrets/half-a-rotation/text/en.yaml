@@ -1,5 +1,8 @@
 steps:
-  values: Some Secrets have been unreadable since a colleague edited `/etc/kubernetes/pki/keys.yaml` on `control-plane`, where `/root` holds backups. Make every Secret readable again, still encrypted and with its value; the file reloads every minute.
+  values: |-
+    Some Secrets have been unreadable since a colleague worked on `control-plane`. Over `ssh`, make all readable again, still encrypted and with their values; a repair can take a minute to show.
+
+    `kubectl get secrets -A`
   retired, encrypted: |-
     The key `spring` has leaked. Leave every Secret encrypted and readable, with that key gone from the configuration, which reloads every minute.
 
@@ -16,7 +19,7 @@ messages:
   values:
     expected: db, mail and bank with their original passwords
     happened: At least one Secret did not return its password.
-    next: Compare the key names in `sh etcd.sh get /registry/secrets/ --prefix` with the file.
+    next: Compare the key names in `sh etcd.sh get /registry/secrets/ --prefix` with `/etc/kubernetes/pki/keys.yaml` and its backups in `/root`.
   retired:
     expected: a configuration without the leaked key
     happened: The configuration still contains the leaked key.
