@@ -106,6 +106,10 @@ budgetHas:
   source: gd1f3n
   linted: nmr3su
   text: 只有 {count} 个就绪
+budgetUsedUp:
+  source: 8gc97e
+  linted: db62ke
+  text: 无余量
 budgetNeeds:
   source: 3h91kt
   linted: 07cx5l
@@ -898,7 +902,7 @@ preemptedOf:
   source: h8scul
   linted: 4cu6i5
   text: '{count} 个 {app} 被抢占'
-onlyApp:
-  source: rq4qy1
-  linted: o61mx6
-  text: 仅 {app}
+goalApp:
+  source: 8yj6i2
+  linted: oxlnaq
+  text: 目标：{app}

@@ -319,8 +319,8 @@ noCertificate:
   linted: 7tsco0
   text: 没有 caBundle
 allNamespaces:
-  source: kvlc5f
-  linted: fdm94d
+  source: gmhjue
+  linted: nchk1f
   text: 全部
 skipped:
   source: b6ypyn

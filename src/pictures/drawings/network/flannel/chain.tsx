@@ -34,7 +34,7 @@ const BEHIND = { right: 0.3, up: 0.55, radius: 0.9 };
 const SMALL = { radius: 20, inset: 8 };
 
 /** The agent writes the file, which gives the Pods their addresses. */
-export function NodeChain({ node, pods, frame: { isFlat, travel }, ring }: Props): ReactNode {
+export function NodeChain({ node, pods, frame: { travel }, ring }: Props): ReactNode {
   const { tray, places } = node;
   const { y, radius } = places.agent;
   const links = [
@@ -54,9 +54,7 @@ export function NodeChain({ node, pods, frame: { isFlat, travel }, ring }: Props
           width={3}
         />
       ))}
-      <Tint color={1}>
-        {node.file === "pod" ? <AgentWithFile node={node} isFlat={isFlat} /> : <Agent node={node} />}
-      </Tint>
+      <Tint color={1}>{node.file === "pod" ? <AgentWithFile node={node} /> : <Agent node={node} />}</Tint>
       <SubnetFile node={node} />
       <Pods pods={pods} place={places.pods} />
       <Ring {...around(places.agent, 2 * (radius + RING_MARGIN.x), 2 * (radius + RING_MARGIN.y))} share={ring} />
@@ -93,23 +91,18 @@ function Agent({ node: { agent, places } }: Pick<Props, "node">): ReactNode {
 }
 
 /** A file that reaches no volume of the node stays inside the agent's Pod. */
-function AgentWithFile({ node, isFlat }: { readonly node: PlacedNode; readonly isFlat: boolean }): ReactNode {
+function AgentWithFile({ node }: Pick<Props, "node">): ReactNode {
   const { x, y, radius, room } = node.places.agent;
   const mount = node.volume || labClusterText.noVolume();
-  const note = isFlat ? [mount] : [labClusterText.keepsFile(), mount];
   const above = { x: x - radius, y: y - radius - MOUNT.rise, room: room * MOUNT.columns };
+  const isLow = above.y < node.tray.y;
+  const note = isLow ? [mount] : [labClusterText.keepsFile(), mount];
   return (
     <>
       <Pod x={x} y={y} radius={radius} look="outline" color="currentColor" />
       <Icon kind="file" x={x} y={y} scale={radius / FILE_RADIUS.inPod} ink={INK.cable} />
       <Captions place={node.places.agent} name={["flanneld"]} note={note} ink={INK.bad} />
-      <Text
-        {...above}
-        text={isFlat ? "" : [`/run/flannel: ${mount}`, mount]}
-        anchor="start"
-        font="bold"
-        ink={INK.bad}
-      />
+      <Text {...above} text={isLow ? "" : [`/run/flannel: ${mount}`, mount]} anchor="start" font="bold" ink={INK.bad} />
     </>
   );
 }

@@ -45,6 +45,7 @@ const HEIGHTS = { owners: 66, spread: 46, disk: 74, service: 26, steps: 72, budg
 const FLAT_HEIGHTS = { owners: 24, spread: 22, disk: 30, service: 26, steps: 42, budget: 22, timeline: 16 };
 const TRAY_PADDING = { top: 3, belowCounter: 14, bottom: 2 };
 const POD = { radiusMax: 33, flatRadiusMax: 15, barrierRoom: 14, keyRoom: 8 };
+const LEVEL_FROM_HEIGHT = 210;
 
 /** The frame's last state divides the picture, so that only the Pods move from one state to the next. */
 export function layOut(state: Placement, frame: Frame<Placement>): NodesLayout {
@@ -96,22 +97,42 @@ function stripsOf({
   return { steps, budget, timelines };
 }
 
-/** What a tray's wall, sign, labels and nameplate leave free. */
-function podAreaOf(tray: Box, frame: Frame<Placement>): Box {
+/** What a tray's wall, sign, labels and nameplate leave free. Trays with height to spare keep their Pods level. */
+function podAreaOf({ node: own, ...tray }: PlacedNode, frame: Frame<Placement>): Box {
   const { last, isFlat } = frame;
-  const hasSigns = !isFlat && last.nodes.some(({ role }) => role !== undefined);
-  const hasLabels =
-    !isFlat && last.nodes.some(({ labels, lackedLabel }) => labels.length > 0 || lackedLabel !== undefined);
+  const isLevel = isFlat || tray.height >= LEVEL_FROM_HEIGHT;
+  const nodes = last.nodes.filter(({ name }) => isLevel || name === own.name);
+  const signed = isFlat ? [] : nodes.filter(({ role }) => role !== undefined);
+  const hasTopRow = signed.some((node) => !hasSignBelow(node, last));
+  const hasBottomRow = signed.some((node) => hasSignBelow(node, last)) || (!isFlat && nodes.some(hasLabel));
   const hasCounters = !isFlat && last.spread !== undefined;
-  const top = wallRoom(frame) + (hasSigns ? ROW : 0) + (hasCounters ? TRAY_PADDING.belowCounter : TRAY_PADDING.top);
-  const bottom = NAMEPLATE + (hasLabels ? ROW : 0) + TRAY_PADDING.bottom;
+  const wall = hasTopRow || nodes.some((node) => hasWall(node, last)) ? wallRoom(frame) : 0;
+  const top = wall + (hasTopRow ? ROW : 0) + (hasCounters ? TRAY_PADDING.belowCounter : TRAY_PADDING.top);
+  const bottom = NAMEPLATE + (hasBottomRow ? ROW : 0) + TRAY_PADDING.bottom;
   return { ...tray, y: tray.y + top, height: tray.height - top - bottom };
+}
+
+function hasLabel({ labels, lackedLabel }: NodeMark): boolean {
+  return labels.length > 0 || lackedLabel !== undefined;
+}
+
+function hasWall(node: NodeMark, state: Placement): boolean {
+  return node.taints.length > 0 || lacksTaint(node, state);
+}
+
+/** Lines come in from the top, so the sign makes way for them if the labels' row is free. */
+export function hasSignBelow(node: NodeMark, { owners, disk }: Placement): boolean {
+  return (owners.length > 0 || disk !== undefined) && !hasLabel(node);
 }
 
 /** The room at the top of the trays for a wall and its name, or for the gap where one belongs. */
 export function wallRoom({ last, isFlat }: Frame<Placement>): number {
-  if (!last.nodes.some((node) => node.taints.length > 0 || lacksTaint(node, last))) return 0;
+  if (!last.nodes.some((node) => hasWall(node, last))) return 0;
   return isFlat ? ROW : ROW + LINE;
+}
+
+export function isAloneOnNode(pod: PodMark, { pods }: Placement): boolean {
+  return pods.filter(({ node }) => node === pod.node).length === 1;
 }
 
 /** A Pod has a barrier or a key above it, and its name and a note below. */
@@ -124,8 +145,13 @@ function roomAround(
   if (isFlat) return { above: hasBarrier ? POD.barrierRoom : 0, below: LINE, radiusMax: POD.flatRadiusMax };
   const barrierRoom = POD.barrierRoom + LINE * Math.max(0, ...pods.map((pod) => holdLines(pod).length));
   const keyRoom = last.pods.some(({ tolerated }) => tolerated !== undefined) ? POD.keyRoom : 0;
+  const keyLabelRoom = pods.some((pod) => pod.tolerated !== undefined && isAloneOnNode(pod, state)) ? ROW : 0;
   const hasNote = pods.some((pod) => noteOf(pod, state).length > 0);
-  return { above: hasBarrier ? barrierRoom : keyRoom, below: hasNote ? 2 * LINE : LINE, radiusMax: POD.radiusMax };
+  return {
+    above: hasBarrier ? barrierRoom : keyRoom + keyLabelRoom,
+    below: hasNote ? 2 * LINE : LINE,
+    radiusMax: POD.radiusMax,
+  };
 }
 
 /** The seats on their way from the previous state. A replacement sets out from the Pod that has gone, and a new Pod grows. */

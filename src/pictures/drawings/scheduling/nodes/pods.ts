@@ -43,14 +43,21 @@ export function podMarksOf(
     const present = own.map((pod) => ({ ...judgePod(look, options, pod, wantedState), color }));
     const missing = app === undefined ? [] : missingPodsOf(look, app, present, nodes);
     const gone = departures.filter((pod) => pod.app === name);
-    // A Pod that waits although enough others run is of no concern.
-    const shown = present.filter((pod) => !(hasEnough && pod.state === "pending") && !isDrawnAsMissing(pod, missing));
+    // A Pod that waits although enough others run, or because a test has cordoned its nodes, is of no concern.
+    const mayWait = hasEnough || (look.isChecked && isLeftNoNode(name, apps, nodes));
+    const shown = present.filter((pod) => !(mayWait && pod.state === "pending") && !isDrawnAsMissing(pod, missing));
     return [
       ...(app?.runs === "once" ? withRepeats(shown) : shown),
       ...gone.map((pod) => ({ ...UNREMARKABLE, ...pod, color, isWanted: false, isGood: true })),
       ...missing.map((pod) => ({ ...UNREMARKABLE, ...pod, color, isGood: false })),
     ];
   });
+}
+
+/** The only schedulable nodes are dedicated to other applications. */
+function isLeftNoNode(app: string, apps: readonly App[], nodes: readonly DrawnNode[]): boolean {
+  const taken = new Set(apps.flatMap(({ name, dedicated = [] }) => (name === app ? [] : dedicated)));
+  return taken.size > 0 && nodes.every(({ name, state }) => state === "cordoned" || taken.has(name));
 }
 
 function wantedStateOf(app: App | undefined): PodMark["state"] | undefined {

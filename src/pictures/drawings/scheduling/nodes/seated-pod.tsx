@@ -11,7 +11,7 @@ import { Badge, placeAt } from "../../kit/shapes.tsx";
 import type { Frame } from "../../kit/stage.tsx";
 import { INK, Wire } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
-import { type PlacedNode, type PodSeat, ROW } from "./layout.ts";
+import { isAloneOnNode, type PlacedNode, type PodSeat, ROW } from "./layout.ts";
 import type { Placement, PodMark } from "./model.ts";
 import { holdLines, noteOf } from "./words.ts";
 
@@ -47,6 +47,8 @@ export function SeatedPod(props: Props): ReactNode {
   const holds = isFlat ? [] : holdLines(pod);
   const outline = outlineOf(props, { above: holds.length, below: notes.length > 0 ? 2 : 1 });
   const name = { x, y: y + radius + NAME.gap, room: width + NAME.overhang };
+  // A note that may be left out never reaches into the next seat.
+  const noteRoom = notes.includes("") ? width : name.room;
   const wasForcedOut = pod.left === "deleted" || pod.left === "rebooted";
   const isAlarming = isFaulty(pod) || isUncounted(pod, state) || wasForcedOut;
   return (
@@ -68,7 +70,7 @@ export function SeatedPod(props: Props): ReactNode {
       {isFaulty(pod) ? <Alert x={x} y={y} radius={radius} /> : null}
       {pod.isHeld ? <Hold seat={seat} lines={holds} /> : null}
       <Text {...name} text={pod.app} />
-      <Text {...name} y={name.y + LINE} text={notes} ink={isAlarming ? INK.bad : INK.quiet} />
+      <Text {...name} y={name.y + LINE} room={noteRoom} text={notes} ink={isAlarming ? INK.bad : INK.quiet} />
     </Tint>
   );
 }
@@ -114,7 +116,7 @@ function Permits({
   bottom,
 }: Props & { readonly bottom: number }): ReactNode {
   if (tray === undefined) return null;
-  const isAlone = state.pods.filter(({ node }) => node === pod.node).length === 1;
+  const isAlone = isAloneOnNode(pod, state);
   const labelY = tray.y + tray.height - NAMEPLATE - ROW;
   const { tolerated, selected = "" } = pod;
   return (

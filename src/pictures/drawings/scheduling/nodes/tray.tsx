@@ -12,7 +12,7 @@ import type { Frame } from "../../kit/stage.tsx";
 import { INK } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
 import { lacksTaint } from "./culprit.ts";
-import { type PlacedNode, ROW, wallRoom } from "./layout.ts";
+import { hasSignBelow, type PlacedNode, ROW, wallRoom } from "./layout.ts";
 import type { NodeMark, Placement } from "./model.ts";
 import { signOf } from "./words.ts";
 
@@ -88,15 +88,12 @@ function Signs({ tray: { node, ...box }, frame, ring }: Props): ReactNode {
   const { x } = centerOf(box);
   const { text, ink } = signOf(node, state);
   const label = { x, y: box.y + box.height - NAMEPLATE - ROW / 2 - MARGIN, room: box.width - 2 * LABEL.inset };
-  // Lines come in from the top, so the sign makes way for them.
-  const isCrossed =
-    (state.owners.length > 0 || state.disk !== undefined) && node.labels.length === 0 && !node.lackedLabel;
   return (
     <Tint color={state.pods.find(({ app }) => app === node.dedicatedTo)?.color ?? 0}>
       <Text
         x={x}
-        y={isCrossed ? label.y : box.y + wallRoom(frame) + ROW / 2 + MARGIN}
-        text={node.role === "dedicated" ? [text, labClusterText.onlyApp({ app: node.dedicatedTo ?? "" })] : text}
+        y={hasSignBelow(node, state) ? label.y : box.y + wallRoom(frame) + ROW / 2 + MARGIN}
+        text={node.role === "dedicated" ? [text, labClusterText.goalApp({ app: node.dedicatedTo ?? "" }), ""] : text}
         room={box.width + MARGIN}
         font="bold"
         ink={ink}

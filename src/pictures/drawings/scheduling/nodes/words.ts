@@ -13,7 +13,7 @@ export function noteOf(pod: PodMark, state: Placement): readonly string[] {
   if (pod.isRepeated === true) return [labClusterText.repeated()];
   if (pod.state !== "ready") return [reasonOf(pod, state) ?? [], podTexts(pod)].flat();
   if (trait !== undefined) return [trait === "noController" ? labClusterText.noController() : trait];
-  if (selected !== undefined) return [labClusterText.selects({ label: selected }), selected];
+  if (selected !== undefined) return [labClusterText.selects({ label: selected }), selected, ""];
   const { app, missedLabels } = state.spread ?? {};
   return app === pod.app && missedLabels !== undefined ? [missedLabels] : [];
 }
@@ -56,7 +56,9 @@ export function signOf(node: NodeMark, { pods, steps }: Placement): { readonly t
 
 export function holdLines({ isHeld, budget }: PodMark): readonly string[] {
   if (budget === undefined) return isHeld ? [labClusterText.refused()] : [];
-  return [labClusterText.budgetNeeds({ count: budget.needed }), labClusterText.budgetHas({ count: budget.ready })];
+  const { needed, ready } = budget;
+  const lack = ready === needed ? labClusterText.budgetUsedUp() : labClusterText.budgetHas({ count: ready });
+  return [labClusterText.budgetNeeds({ count: needed }), lack];
 }
 
 export function spreadText({ lacksRule, flaw, counted }: SpreadMark): string {

@@ -131,7 +131,7 @@ function Service({ name, ink, x, y }: Point & Readonly<Record<"name" | "ink", st
 }
 
 /** An unused proxy shows the labels by which the Service could select it. */
-function ProxyPod({ data, layout: { proxy, radius, isRoomy } }: Props): ReactNode {
+function ProxyPod({ data, layout: { proxy, proxyLabels, radius, isRoomy } }: Props): ReactNode {
   const { pod, name, labels } = data.proxy;
   const isUsed = data.leadsTo === "proxy";
   return (
@@ -140,9 +140,7 @@ function ProxyPod({ data, layout: { proxy, radius, isRoomy } }: Props): ReactNod
       <Label {...nameAbove(proxy, radius)} font="bold">
         {(isRoomy || isUsed) && name}
       </Label>
-      {isRoomy && !isUsed && (
-        <Chip x={proxy.x} y={proxy.y + radius + LINE} text={labels.join(",")} widthMax={SERVICE.room + MARGIN} isTag />
-      )}
+      {isRoomy && !isUsed && <Chip {...proxyLabels} text={labels.join(",")} widthMax={SERVICE.room + MARGIN} isTag />}
     </Tint>
   );
 }

@@ -22,6 +22,7 @@ export interface Layout extends Size {
   readonly client: Point;
   readonly service: Point;
   readonly proxy: Point;
+  readonly proxyLabels: Point;
   readonly upstream: Point | undefined;
   readonly appName: Point;
   readonly pods: readonly PlacedPod[];
@@ -73,6 +74,7 @@ export function layOut(data: SharesContent, { width, height }: Size): Layout {
     client,
     service,
     proxy,
+    proxyLabels: labelsOf(proxy, radius, height),
     upstream: isProxied && !data.isLoop && width > UPSTREAM.shownAboveWidth ? upstream : undefined,
     appName: nameAbove(podAt(0), radius),
     pods,
@@ -84,6 +86,12 @@ export function layOut(data: SharesContent, { width, height }: Size): Layout {
 
 export function nameAbove({ x, y }: Point, radius: number): Point {
   return { x, y: y - radius - LINE / 2 };
+}
+
+/** Below the proxy, or beside it if the picture ends there. */
+function labelsOf({ x, y }: Point, radius: number, height: number): Point {
+  const below = y + radius + LINE;
+  return below + LINE / 2 < height ? { x, y: below } : { x: x + radius + SERVICE.width / 2, y };
 }
 
 /** Around the proxy and its name. */

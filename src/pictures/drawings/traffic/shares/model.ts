@@ -50,5 +50,7 @@ export interface Server {
   readonly requests: number;
   readonly wanted: number | "some";
   readonly isDown: boolean;
+  /** Whether every failed request is an HTTP error of its own. */
+  readonly isFailing: boolean;
   readonly isGood: boolean;
 }

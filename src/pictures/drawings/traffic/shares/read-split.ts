@@ -49,12 +49,18 @@ function wentTo(sent: Sent, name: string, kind: Server["kind"]): boolean {
   );
 }
 
+/** The statuses 502 to 504 may be the proxy's own. */
+function isErrorOf(sent: Sent, pod: string): boolean {
+  return backendOf(sent) === pod && /returned error: (?!50[2-4])/.test(sent.text);
+}
+
 function trySplit(world: World, split: Split, options: Options): Omit<SplitContent, "results"> {
   const { command = options.command, count, label = "", wanted } = split;
   const sent = sendTraffic(
     world,
     Array.from({ length: count }, () => command),
   );
+  const failures = sent.filter(({ isSuccess }) => !isSuccess);
   const names = new Set(options.splits?.flatMap((one) => Object.keys(one.wanted)));
   const servers = [...names]
     .map((name): Server => {
@@ -64,10 +70,11 @@ function trySplit(world: World, split: Split, options: Options): Omit<SplitConte
         state.kind === "directors" && state.isDown && ![...names].some((other) => wentTo(one, other, state.kind));
       const requests = sent.filter((one) => wentTo(one, name, state.kind) || isLostAt(one)).length;
       const goal = wanted[name] ?? 0;
-      return { ...state, name, requests, wanted: goal, isGood: goal === "some" ? requests > 0 : requests === goal };
+      const isGood = goal === "some" ? requests > 0 : requests === goal;
+      const isFailing = failures.length > 0 && failures.every((one) => isErrorOf(one, name));
+      return { ...state, name, requests, wanted: goal, isFailing, isGood };
     })
     .filter(({ name, requests }) => name in wanted || requests > 0);
-  const failures = sent.filter(({ isSuccess }) => !isSuccess);
   const { proxy: name, service = "" } = options;
   const proxy =
     name === undefined ? undefined : groupOf(world, { name }).pods.findLast(({ state }) => state !== "stopping");

@@ -45,3 +45,16 @@ test("a route to a director that is down still takes requests", () => {
     servers: [{ isDown: true, isGood: false }, { requests: 0 }, { isDown: false }],
   });
 });
+
+test("an HTTP error belongs to the server that returns it", () => {
+  expect(drawnAfter("load-balancing/haproxy-checks")).toMatchObject({
+    servers: [
+      { name: "web-1", isFailing: false },
+      { name: "web-2", isFailing: true },
+    ],
+  });
+});
+
+test("a proxy's own error is not blamed on a server", () => {
+  expect(splitWith("server large:80;")).toMatchObject({ servers: [{ isFailing: false }, { isFailing: false }] });
+});

@@ -41,7 +41,10 @@ export function Split({ data, share, size }: DrawingProps<SplitContent>): ReactN
   const placed = servers.map((server, index) => ({ server, at: inColumn("servers", (index + 0.5) * pitch) }));
   const failure = failed === 0 ? "" : pathsPictureText.someFailed({ count: failed, error });
   const sent = pathsPictureText.sentRequests({ count });
-  const states = servers.map((server) => sentence(server.name, resultOf(server, count), goalOf(server)));
+  const ownError = servers.some(({ isFailing }) => isFailing) ? error : "";
+  const states = servers.map((server) =>
+    sentence(server.name, resultOf(server, count), server.isFailing && error, goalOf(server)),
+  );
   return (
     <LabSheet description={[sentence(balancer, label, sent, failure), ...states].join(" ")} size={size}>
       <Flow points={[client, middle]} share={legOf(travel, 0, LEGS)} width={FLOW.max} />
@@ -68,9 +71,17 @@ export function Split({ data, share, size }: DrawingProps<SplitContent>): ReactN
         </Tint>
       )}
       {placed.map(({ server, at }) => (
-        <ServerPod key={server.name} {...at} server={server} total={count} radius={radius} right={size.width} />
+        <ServerPod
+          key={server.name}
+          {...at}
+          server={server}
+          ownError={ownError}
+          total={count}
+          radius={radius}
+          right={size.width}
+        />
       ))}
-      {wrap(failure, size.width - 2 * MARGIN, errorLines).map((line, index) => (
+      {wrap(ownError === "" ? failure : "", size.width - 2 * MARGIN, errorLines).map((line, index) => (
         <Label key={line} x={MARGIN} y={bottom + (index + 0.5) * LINE} anchor="start" ink={INK.bad}>
           {line}
         </Label>
@@ -92,12 +103,21 @@ function goalOf({ isGood, wanted, cover }: Server): string {
 
 interface ServerProps extends Point, Readonly<Record<"total" | "radius" | "right", number>> {
   readonly server: Server;
+  /** The error, if one of the servers returns it. Only that server is then marked. */
+  readonly ownError: string;
 }
 
-/** A random sample that reaches the Pod gets no check mark, because it cannot show that the share is right. */
-function ServerPod({ server, total, radius, right, x, y }: ServerProps): ReactNode {
-  const { name, kind, address, cover, isDown, isGood, wanted } = server;
-  const isJudged = cover === undefined && (!isGood || (!isDown && wanted !== "some"));
+/** A random sample cannot show that a share is right, and an idle server may be broken, so neither gets a check mark. */
+function hasVerdict({ cover, isGood, isDown, wanted }: Server): boolean {
+  return cover === undefined && (!isGood || (!isDown && wanted !== "some" && wanted > 0));
+}
+
+function ServerPod({ server, ownError, total, radius, right, x, y }: ServerProps): ReactNode {
+  const { name, kind, address, cover, isDown, isFailing } = server;
+  const isGood = server.isGood && !isFailing;
+  const isJudged = ownError === "" ? hasVerdict(server) : isFailing;
+  const lines = isFailing ? [ownError, resultOf(server, total)] : [resultOf(server, total), goalOf(server)];
+  const [first = "", second = ""] = lines;
   const left = x + radius + MARGIN;
   const beside = { x: left, anchor: "start", room: right - left } as const;
   const ink = isJudged ? inkOf(isGood) : INK.quiet;
@@ -117,8 +137,8 @@ function ServerPod({ server, total, radius, right, x, y }: ServerProps): ReactNo
         text={address === undefined ? name : [`${name} ${address}`, name]}
         font="bold"
       />
-      <Text {...beside} y={y + LINE / 2} text={resultOf(server, total)} ink={ink} />
-      {radius === POD.radiusMax && <Text {...beside} y={y + LINE / 2 + LINE} text={goalOf(server)} ink={ink} />}
+      <Text {...beside} y={y + LINE / 2} text={first} ink={ink} />
+      {radius === POD.radiusMax && <Text {...beside} y={y + LINE / 2 + LINE} text={second} ink={ink} />}
     </Tint>
   );
 }
