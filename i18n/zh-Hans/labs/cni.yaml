@@ -402,16 +402,16 @@ install-flannel/steps.agent:
   linted: 6j0hp5
   text: 两个节点都是 `NotReady`，`flannel.yaml` 本应为它们装好 Pod 网络，集群 CIDR 是一个 /16。点击“**提交配置**”后排查并修复文件，让 `flanneld` 在两个节点上持续运行。
 install-flannel/steps.subnet, pods:
-  source: jzshoj
-  linted: 6i2k7s
+  source: kr9us7
+  linted: 11aj05
   text: |-
-    `flanneld` 不再退出了。让 `web` 的 Pod 运行起来，并让不同节点上的 Pod 不经 NAT 就能互相 ping 通。
+    `flanneld` 下次重启就会恢复。让 `web` 运行起来，并让不同节点上的 Pod 不经 NAT 就能互相 ping 通。
 
     `kubectl describe pods -l app=web`
 install-flannel/checks.agent.title:
-  source: 1pw1hy
-  linted: fi8na8
-  text: flanneld 正在运行
+  source: hfz23l
+  linted: 3ixuwq
+  text: flanneld 能够运行
 install-flannel/checks.agent.proves:
   source: oh34ns
   linted: 86jp7c

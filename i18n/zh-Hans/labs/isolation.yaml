@@ -207,9 +207,9 @@ own-nodes/task:
 
     点击“**提交配置**”，再用 `kubectl get pods -o wide` 检查。删掉这些 Pod，看看重建的 Pod 去了哪里。在真实集群上要改用 `kubectl taint`，因为提交 Node 清单会替换它的全部污点。
 own-nodes/steps.trainer:
-  source: ek363o
-  linted: 6wfer9
-  text: '`trainer` 必须在 `gpu-1` 和 `gpu-2` 上都能运行，且不能去其他节点，包括将来新增的。在 `places.yaml` 中只改调度相关的设置，然后点击“**提交配置**”。'
+  source: tdmchl
+  linted: zwbkx4
+  text: '`trainer` 必须能用两个 GPU 节点，且不能去其他节点，包括将来新增的；测试封锁这两个节点时，它应当等待。在 `places.yaml` 中只改调度设置，然后点击“**提交配置**”。'
 own-nodes/steps.alone:
   source: 8j61lm
   linted: z2actm
@@ -223,9 +223,9 @@ own-nodes/checks.trainer.title:
   linted: 9i9sem
   text: trainer 只在 GPU 节点上运行
 own-nodes/checks.trainer.proves:
-  source: 9v9dvn
-  linted: z4sfze
-  text: 节点选择器把它限定在这些节点上，容忍度则让它能调度上去。
+  source: 9wts75
+  linted: pmtp2r
+  text: 节点选择器把 trainer 限定在 GPU 节点上，容忍度则让它能调度上去。
 own-nodes/checks.alone.title:
   source: bjwojg
   linted: ledhp7
@@ -291,9 +291,9 @@ own-nodes/messages.trainer.observed:
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
 own-nodes/messages.trainer.happened:
-  source: delb7r
-  linted: xhtld4
-  text: '{open} 可调度时，`trainer` Pod 的去向是：{nodes}。'
+  source: bx61ry
+  linted: 3upkdx
+  text: 测试中未封锁的节点是 {open}，`trainer` 去错了节点或停在 Pending。
 own-nodes/messages.trainer.next:
   source: ox90s3
   linted: mivyz3
@@ -307,9 +307,9 @@ own-nodes/messages.alone.observed:
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
 own-nodes/messages.alone.happened:
-  source: kovll2
-  linted: ow0pea
-  text: '`shop` Pod 的去向是：{nodes}。'
+  source: 9cw09o
+  linted: 2r2ex7
+  text: '`shop` 仍有 Pod 运行在 GPU 节点上。'
 own-nodes/messages.alone.next:
   source: yh8inb
   linted: 5w9r7d
@@ -339,9 +339,9 @@ own-nodes/messages.label-only.observed:
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
 own-nodes/messages.label-only.happened:
-  source: kovll2
-  linted: ow0pea
-  text: '`shop` Pod 的去向是：{nodes}。'
+  source: 9cw09o
+  linted: 2r2ex7
+  text: '`shop` 仍有 Pod 运行在 GPU 节点上。'
 own-nodes/messages.label-only.next:
   source: jdcoqz
   linted: k5up7u
@@ -355,9 +355,9 @@ own-nodes/messages.taint-only.observed:
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
 own-nodes/messages.taint-only.happened:
-  source: delb7r
-  linted: xhtld4
-  text: '{open} 可调度时，`trainer` Pod 的去向是：{nodes}。'
+  source: bx61ry
+  linted: 3upkdx
+  text: 测试中未封锁的节点是 {open}，`trainer` 去错了节点或停在 Pending。
 own-nodes/messages.taint-only.next:
   source: 8l7u12
   linted: 5e7jo0

@@ -369,9 +369,9 @@ haproxy-checks/messages.health.expected:
   linted: tyt990
   text: 四个请求都成功，且都到达 web-1
 haproxy-checks/messages.health.happened:
-  source: 7scn80
-  linted: u4zp5u
-  text: 只有 `web-1` 健康时，请求的结果：{found}。
+  source: k5zyaa
+  linted: t6u0d6
+  text: 有请求没有到达健康的 `web-1`。
 haproxy-checks/messages.health.next:
   source: n8o9tt
   linted: 0urmfv

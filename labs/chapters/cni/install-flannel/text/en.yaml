@@ -5,12 +5,12 @@ terms:
 steps:
   agent: "`flannel.yaml` should give two `NotReady` nodes a Pod network, within a /16 cluster CIDR. Press **Apply**, investigate, and repair the file so that `flanneld` keeps running on both."
   subnet, pods: |-
-    `flanneld` stays up now. Get the Pods of `web` running, and let Pods on different nodes ping each other without NAT.
+    `flanneld` recovers at its next restart. Get `web` running, and let Pods on different nodes ping each other without NAT.
 
     `kubectl describe pods -l app=web`
 checks:
   agent:
-    title: flanneld is running
+    title: flanneld can run
     proves: Flannel uses the Pod CIDRs of the nodes, so its own configuration must contain them.
   subnet:
     title: Each node has Flannel's subnet file

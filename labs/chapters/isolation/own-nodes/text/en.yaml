@@ -3,13 +3,13 @@ terms:
   - { term: toleration, chinese: 容忍度 }
   - { term: node selector, chinese: 节点选择器 }
 steps:
-  trainer: "`trainer` must be able to run on both `gpu-1` and `gpu-2`, and on no other node, present or future. Change only placement in `places.yaml`, and press **Apply**."
+  trainer: "`trainer` must accept both GPU nodes and no other, present or future, waiting if the test cordons both. Change only placement in `places.yaml`, and press **Apply**."
   alone: Another team's Deployment, `shop`, needs no GPU. Keep its new Pods off both GPU nodes, without changing `shop` or locking `trainer` out.
   moved-out: Some `shop` Pods were on the GPU nodes before your change. Make them leave, while `trainer` stays.
 checks:
   trainer:
     title: trainer runs only on GPU nodes
-    proves: The node selector restricts it to those nodes, and the toleration allows it onto them.
+    proves: The node selector restricts trainer to GPU nodes, and the toleration allows it onto them.
   alone:
     title: No shop Pod is scheduled on a GPU node
     proves: A taint repels every Pod that does not tolerate it.
@@ -33,12 +33,12 @@ messages:
   trainer:
     expected: both trainer Pods on GPU nodes, or Pending if those are cordoned
     observed: "{nodes}. Schedulable nodes: {open}"
-    happened: "With {open} schedulable, the `trainer` Pods ended up here: {nodes}."
+    happened: "The test left {open} uncordoned, and `trainer` was misplaced or Pending."
     next: Compare the GPU nodes' labels and taints with what `trainer` selects and tolerates.
   alone:
     expected: no shop Pod on gpu-1 or gpu-2
     observed: "{nodes}. Schedulable nodes: {open}"
-    happened: "The `shop` Pods ended up here: {nodes}."
+    happened: "`shop` still ran on a GPU node."
     next: Check that both GPU nodes have a taint with an effect that blocks scheduling.
   moved-out:
     expected: no shop Pod on a GPU node shortly after Apply
@@ -48,12 +48,12 @@ messages:
   label-only:
     expected: no shop Pod on gpu-1 or gpu-2
     observed: "{nodes}. Schedulable nodes: {open}"
-    happened: "The `shop` Pods ended up here: {nodes}."
+    happened: "`shop` still ran on a GPU node."
     next: Read the Taints line in `kubectl describe node gpu-1 gpu-2`. What would keep a shop Pod away?
   taint-only:
     expected: both trainer Pods on GPU nodes, or Pending if those are cordoned
     observed: "{nodes}. Schedulable nodes: {open}"
-    happened: "With {open} schedulable, the `trainer` Pods ended up here: {nodes}."
+    happened: "The test left {open} uncordoned, and `trainer` was misplaced or Pending."
     next: A toleration only allows a node. What would keep `trainer` off the ordinary ones?
   stays:
     expected: no shop Pod on a GPU node shortly after Apply

@@ -18,7 +18,7 @@ messages:
     next: It refuses its configuration. `kubectl logs deployment/proxy` names the line and the reason.
   health:
     expected: four successful requests, all at web-1
-    happened: "Requests with only `web-1` healthy: {found}."
+    happened: Not every request reached the healthy `web-1`.
     next: Does `kubectl logs deployment/proxy` mark `web-2` as DOWN? It still accepts connections, so what must a check ask?
   health/swapped:
     expected: only web-2 to get requests after it recovers and /ready fails on web-1
