@@ -71,7 +71,7 @@ export function markSteps(card: BenchCard, result: Result | undefined): readonly
   if (result === undefined) return steps.map((step) => ({ ...step, isDone: false, isAnswered: false }));
   const rule = findBrokenRule(card, result, steps);
   const isWithheld = (step: Step, index: number): boolean =>
-    rule !== undefined && (index === lastGoal || isGainedByBreaking(step, rule, result));
+    rule !== undefined && (index === lastGoal || (card.takesCommands && isGainedByBreaking(step, rule, result)));
   const open = steps.findIndex(
     (step, index) => !isQuestion(step) && (!isDone(card, step, result) || isWithheld(step, index)),
   );
@@ -82,6 +82,7 @@ export function markSteps(card: BenchCard, result: Result | undefined): readonly
   }));
 }
 
+/** Undo takes back both effects of such a command, whereas a file can have a repair beside its mistake. */
 function isGainedByBreaking({ checks }: Step, rule: Finding, { action: { before } }: Result): boolean {
   return holdsIn(before, [rule.id]) && !holdsIn(before, checks);
 }
