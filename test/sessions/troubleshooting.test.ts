@@ -68,8 +68,6 @@ test.each([
 });
 
 test.each([
-  ["ingress-l4/still-pending", "kubectl describe service menu", "no available nodes"],
-  ["ingress-l4/still-pending", "kubectl describe service news", "no address is left"],
   ["dns/dns-down", "kubectl get endpoints -n kube-system", "kube-dns: no endpoints"],
   ["components/find-the-missing-step", "ssh control-plane ls -R /root /etc/kubernetes", "noManifest"],
   ["outages/campus-gone", "kubectl get namespaces,pods -A", "notebook-mira"],
@@ -101,6 +99,12 @@ test("success names the last step, where the checks have another order", async (
   const id = "helm/install-a-chart";
   const live = await play(id, labOf(id)!.solution.commands.join("\n"));
   expect(live.reaction().praise).toBe("The release has three ready replicas");
+});
+
+test("a missing key is named only once etcd has shown it", () => {
+  const drawn = (command: string) => JSON.stringify(drawnAfter("secrets/half-a-rotation", command));
+  expect(drawn("kubectl get secrets -A")).not.toContain("spring");
+  expect(drawn("sh etcd.sh get /registry/secrets/ --prefix")).toContain("spring");
 });
 
 test("a later repair is not praised as if it were the current step", async () => {

@@ -500,6 +500,10 @@ repair-a-policy/messages.nothing-else/peers.expected:
   source: uaum6s
   linted: lvpfau
   text: 只放行这两种客户端
+repair-a-policy/messages.nothing-else/peers.happened:
+  source: q41i0k
+  linted: iba9so
+  text: 加入测试 Pod 后，{found}。
 repair-a-policy/messages.nothing-else/peers.next:
   source: h3dwqm
   linted: t53znk
@@ -508,6 +512,10 @@ repair-a-policy/messages.nothing-else/ports.expected:
   source: 1szmcb
   linted: jqgv3h
   text: 每种客户端只能访问各自的端口
+repair-a-policy/messages.nothing-else/ports.happened:
+  source: q41i0k
+  linted: iba9so
+  text: 加入测试 Pod 后，{found}。
 repair-a-policy/messages.nothing-else/ports.next:
   source: uh54fz
   linted: ujmfak

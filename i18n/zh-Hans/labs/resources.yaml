@@ -131,10 +131,10 @@ room-for-three/task:
 
     修改 `search.yaml`，让三个副本都运行起来，并且每个副本实际用到的 CPU 和内存都有保障。
 room-for-three/steps.running, honest:
-  source: rsndhg
-  linted: adb4wp
+  source: 63urfn
+  linted: edbzcn
   text: |-
-    节点基本空闲，`search` 的三个副本却有两个处于 `Pending`。修正 `search.yaml`，让它们都运行起来，且各自的实际用量都有保障，然后点击“**提交配置**”。
+    `search` 的三个副本有两个始终起不来。查明原因，改正 `search.yaml` 并点击“**提交配置**”，让三个副本都能运行，繁忙时也不例外。
 
     `kubectl get pods`
 room-for-three/checks.running.title:

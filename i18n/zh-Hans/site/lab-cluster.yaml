@@ -426,6 +426,18 @@ holder.waitsForBlock:
   source: symbzb
   linted: iq9vg9
   text: 没有地址块
+holder.noneLeft:
+  source: m5bp5s
+  linted: hamipp
+  text: 地址用尽
+holder.noNodes:
+  source: 4h2ikq
+  linted: w4ecjh
+  text: 没有节点
+holder.otherClass:
+  source: v82p9b
+  linted: qcvp3p
+  text: 类别不符
 holder.outside:
   source: qnel5l
   linted: vvo2jh

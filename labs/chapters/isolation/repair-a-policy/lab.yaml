@@ -50,7 +50,7 @@ picture:
   gate: NetworkPolicy
   diagnosis: true
   trials:
-    - { connection: { from: shop/frontend, to: shop/api, port: 8080 }, portName: application }
+    - { connection: { from: shop/frontend, to: shop/api, port: 8080 }, label: application }
     - { connection: { from: monitoring/prometheus, to: shop/api, port: 9090 }, portName: metrics }
     - { connection: { from: shop/frontend, to: shop/api, port: 9090 }, fails: true }
     - { connection: { from: monitoring/grafana, to: shop/api, port: 9090 }, fails: true }

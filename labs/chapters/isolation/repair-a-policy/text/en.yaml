@@ -24,11 +24,11 @@ messages:
     next: Follow a request through `kubectl describe networkpolicy,service api -n shop`. What does it look like when it reaches the Pod?
   nothing-else/peers:
     expected: only the two kinds of client to be admitted
-    happened: "{found}."
+    happened: "With test Pods added, {found}."
     next: Count the `From:` lines in `kubectl describe networkpolicy api -n shop`. Each is a separate peer. Which one admits this client?
   nothing-else/ports:
     expected: each client to reach only its own port
-    happened: "{found}."
+    happened: "With test Pods added, {found}."
     next: Read each `To Port` line in `kubectl describe networkpolicy api -n shop`. Which rule admits this port?
   still-open/metrics:
     expected: Prometheus to read the metrics

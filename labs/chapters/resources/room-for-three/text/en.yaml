@@ -1,6 +1,6 @@
 steps:
   running, honest: |-
-    Two of three `search` replicas are `Pending` on a mostly idle node. Correct `search.yaml` so that all run, each assured of what it really uses, and press **Apply**.
+    Two of three `search` replicas never start. Find out why, then correct `search.yaml` and press **Apply**, so that all three run, and would on a busy day too.
 
     `kubectl get pods`
 checks:

@@ -18,3 +18,13 @@ test("a search for notes uncovers every node, and draws the note of each that ho
   expect(holders.filter(({ cover }) => cover)).toEqual([]);
   expect(holders.filter(({ note }) => note).map(({ name }) => name)).toEqual(["worker-3", "worker-4"]);
 });
+
+test.each([
+  ["kubectl get services", ["no reply", "no IP", "no IP"]],
+  ["kubectl describe service menu", ["no nodes", "no IP", "no IP"]],
+  ["kubectl describe service news", ["no reply", "none left", "no IP"]],
+  ["kubectl get service shop -o yaml", ["no reply", "no IP", "other class"]],
+])("after %j, the load balancers are labeled %j", (command, labels) => {
+  const [pool] = (drawnAfter("ingress-l4/still-pending", command) as Film<Pool>).states;
+  expect(pool.holders.filter(({ isNeeded }) => isNeeded).map((one) => holderText(one, pool))).toEqual(labels);
+});

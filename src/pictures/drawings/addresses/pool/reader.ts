@@ -52,6 +52,8 @@ export interface Holder extends Judged {
   readonly isReady?: boolean | undefined;
   /** Whether it has got a working address since the start. */
   readonly isRepaired?: boolean;
+  /** Once uncovered: why a load balancer does not work. */
+  readonly cause?: "noneLeft" | "noNodes" | "otherClass" | undefined;
   /** Words from the cluster, which explain its state once uncovered. */
   readonly note?: string | undefined;
   readonly cover?: Cover | undefined;
@@ -212,13 +214,13 @@ function balancersOf(look: Look, { needs }: Options): Parts {
     .map(({ metadata: { name }, spec, status }): Holder => {
       const holder = holderOf(name, status?.loadBalancer?.ingress?.[0]?.ip, addresses, needs.includes(name));
       const cover = holder.isGood ? undefined : serviceCover(hasSeen, name, spec);
-      const className = cover === undefined ? `class ${spec.loadBalancerClass}` : undefined;
-      const note = spec.loadBalancerClass === undefined ? seenWarning(look, holder) : className;
+      const classCause = cover === undefined && !holder.isGood ? "otherClass" : undefined;
+      const cause = spec.loadBalancerClass === undefined ? seenWarning(look, holder) : classCause;
       const isSpare = !holder.isNeeded && hasSeen([{ command: reading("services"), shows: [name] }]);
       const isSilent = holder.isNeeded && holder.isGood && outputOf(world, `curl -s -m 2 ${holder.address}`) === "";
       return isSilent
-        ? { ...holder, note, state: "silent", isGood: false }
-        : { ...holder, note, cover, isSpare, isRepaired: holder.isNeeded && holder.isGood };
+        ? { ...holder, cause, state: "silent", isGood: false }
+        : { ...holder, cause, cover, isSpare, isRepaired: holder.isNeeded && holder.isGood };
     });
   const byName = withMissing(present, needs).toSorted((a, b) => a.name.localeCompare(b.name));
   const holders = inPoolOrder(byName, addresses);
@@ -234,12 +236,14 @@ function balancersOf(look: Look, { needs }: Options): Parts {
   return { range: "", slots: slotsOf(addresses, holders), holders, backends };
 }
 
-/** The words of the service controller's warning, from when it is printed until the Service is past it. */
-function seenWarning({ world, hasSeen }: Look, { name, isNeeded, state }: Holder): string | undefined {
+const WARNINGS = { noneLeft: "no address is left", noNodes: "no available nodes" };
+
+/** The service controller's warning, from when it is printed until the Service is past it. */
+function seenWarning({ world, hasSeen }: Look, { name, isNeeded, state }: Holder): Holder["cause"] {
   const hasBackend = nodeObjectsIn(world).some(({ metadata: { labels = {} } }) => !(EXCLUDING_LABEL in labels));
   if (!isNeeded || (hasBackend && state !== "waits")) return undefined;
-  const warning = state === "waits" ? "no address is left" : "no available nodes";
-  return hasSeen(about(name, printed(warning))) ? warning : undefined;
+  const cause = state === "waits" ? "noneLeft" : "noNodes";
+  return hasSeen(about(name, printed(WARNINGS[cause]))) ? cause : undefined;
 }
 
 function serviceCover(

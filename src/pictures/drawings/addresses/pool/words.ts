@@ -8,7 +8,8 @@ export function slotText({ state }: Slot): string {
   return state === "free" ? labClusterText.free() : labClusterText[`slot.${state}`]();
 }
 
-export function holderText({ state, isCordoned, isSpare, isRepaired, isReady }: Holder, { of }: Pool): string {
+export function holderText({ state, cause, isCordoned, isSpare, isRepaired, isReady }: Holder, { of }: Pool): string {
+  if (cause !== undefined) return labClusterText[`holder.${cause}`]();
   if (state === "waits") return of === "pod-cidrs" ? labClusterText["holder.waitsForBlock"]() : labClusterText.noIp();
   if (state === "starting" || state === "missing") return labClusterText[`pod.${state}`]();
   if (state === "outside") return labClusterText["holder.outside"]();

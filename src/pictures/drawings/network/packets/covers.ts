@@ -1,7 +1,7 @@
 // Each place on the way of a lost packet has a "?". The loss shows once the learner has inspected what causes it.
 import { allOf, POLICY_RULES, printed, reading } from "../../reading/clues.ts";
 import { type Clue, coverOf, type Sight } from "../../reading/sight.ts";
-import type { Fault, Lane, Station } from "./model.ts";
+import type { End, Fault, Lane, Station } from "./model.ts";
 
 /** Where a lab's hosts are network namespaces: their node, and the namespaces between them. */
 export interface Hosts {
@@ -108,7 +108,15 @@ function faultClues(fault: Fault, lane: Lane, places: readonly Place[]): readonl
   if (fault.kind === "bypassed") return ARP_CLUES;
   const inspections = podClues(fault, lane) ?? inspectionsOf(suspectsOf(fault, places), topicsOf(fault, lane));
   if (fault.kind === "unexpected") return [...inspections, printed("Masq")];
+  if (fault.kind === "rewritten")
+    return [...inspections, { command: allOf("logs", lane.to.name), shows: [fault.address] }];
+  if (fault.kind === "own") return [...inspections, ...podCidrClues(lane.from)];
   return lane.from.address.startsWith(LINK_LOCAL) ? [...inspections, ...LEASE_CLUES] : inspections;
+}
+
+/** The range from which a Pod's node takes addresses. */
+function podCidrClues({ node }: End): readonly Clue[] {
+  return node === undefined ? [] : [{ command: allOf(node), shows: [/"subnet"|\/\d+ dev cni0/] }];
 }
 
 /** A neighbor can be unreachable because of anything on its link, and a loss in a Pod has its cause on a node. */

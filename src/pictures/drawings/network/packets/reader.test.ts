@@ -54,3 +54,18 @@ test("a wrong MAC address shows in its sender's neighbor table, and leaves the b
   expect(laneAfter("ssh worker-1 'ip link; ip -n queue addr'").covers?.map(({ at }) => at)).toContain("receiver");
   expect(laneAfter("ssh worker-1 ip -n queue neigh")).toMatchObject({ via: "br0", fault: { kind: "wrongMac" } });
 });
+
+test.each([
+  [
+    "ann",
+    "rewritten",
+    "kubectl exec ann -- curl -sI $(kubectl get pod shop -o jsonpath={.status.podIP}); kubectl logs shop",
+  ],
+  ["dan", "own", "ssh worker-5 grep -r 10.244 /etc/cni/net.d"],
+  ["dan", "own", "ssh worker-5 ip route"],
+])("the fault of %s is drawn as %s after %j", (name, kind, look) => {
+  const id = "network-model/break-a-rule";
+  const earlierRepairs = name === "dan" ? labOf(id)!.solution.commands.slice(0, 3) : [];
+  const lanes = lanesAfter(id, ...earlierRepairs, look);
+  expect(lanes.find(({ from }) => from.name === name)?.fault).toMatchObject({ kind });
+});

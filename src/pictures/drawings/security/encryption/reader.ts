@@ -8,6 +8,9 @@ import { sketchReader } from "../../sketch/reading.ts";
 import { layOut } from "./layout.ts";
 
 const READ_CONFIGURATION = "ssh control-plane grep -r -h -A 12 EncryptionConfiguration /etc/kubernetes";
+const PKI = "/etc/kubernetes/pki/etcd";
+const ETCDCTL = `etcdctl --cacert=${PKI}/ca.crt --cert=${PKI}/server.crt --key=${PKI}/server.key`;
+const READ_ETCD = `kubectl exec -n kube-system etcd-control-plane -- ${ETCDCTL} get /registry/secrets/ --prefix`;
 
 export const encryptionReader: Reader<"encryption", Sketch> = sketchReader(({ world, hasSeen }, options) => {
   const loadedKeys = encryptionKeys(world);
@@ -21,8 +24,9 @@ export const encryptionReader: Reader<"encryption", Sketch> = sketchReader(({ wo
   const cover = isDiagnosis
     ? coverOf(hasSeen, READ_CONFIGURATION, [printed("identity", /aes|secretbox|kms/)])
     : undefined;
-  const secretCover = secrets.some(({ stored }) => stored?.isReadable === false && stored.key !== undefined)
-    ? coverOf(hasSeen, "kubectl get secrets -A", [printed(/k8s:enc:|no matching (?:key|prefix)|unable to transform/)])
-    : undefined;
+  const keyClues = secrets.flatMap(({ stored }) =>
+    stored?.isReadable === false && stored.key !== undefined ? printed(stored.key) : [],
+  );
+  const secretCover = keyClues.length > 0 ? coverOf(hasSeen, READ_ETCD, keyClues) : undefined;
   return layOut({ loadedKeys, leakedKey: options.leaked, secrets, cover, secretCover });
 });

@@ -43,7 +43,7 @@ export interface Namespace {
   readonly isTerminating: boolean;
   /** Covers that it is terminating. The "?" is on the Pod that is missing as a result. */
   readonly phaseCover?: Cover;
-  /** A deleted Pod that a finalizer keeps. Its name is empty until a command has printed it. */
+  /** A deleted Pod that a finalizer keeps. It is only "Pod" until a command has printed its name. */
   readonly heldPod: string | undefined;
   readonly cover?: Cover | undefined;
 }

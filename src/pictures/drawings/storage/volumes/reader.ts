@@ -88,6 +88,6 @@ function namespaceOf({ world, hasSeen }: PictureRun, name: string): Namespace {
   const phaseCover = isTerminating ? coverOf(hasSeen, `kubectl get namespace ${name}`, [ending, ...clues]) : undefined;
   if (phaseCover !== undefined)
     return { name, phaseCover, cover: undefined, isMissing: false, isTerminating: false, heldPod: undefined };
-  const heldPod = held && (hasSeen([printed(held.metadata.name)]) ? held.metadata.name : "");
+  const heldPod = held && (hasSeen([printed(held.metadata.name)]) ? held.metadata.name : "Pod");
   return { name, cover, isMissing: object === undefined, isTerminating, heldPod };
 }
