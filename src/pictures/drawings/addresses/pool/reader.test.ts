@@ -24,6 +24,7 @@ test.each([
   ["kubectl describe service menu", ["no nodes", "no IP", "no IP"]],
   ["kubectl describe service news", ["no reply", "none left", "no IP"]],
   ["kubectl get service shop -o yaml", ["no reply", "no IP", "other class"]],
+  ["kubectl describe service news; kubectl delete service beta", ["no reply", "no IP", "no IP"]],
 ])("after %j, the load balancers are labeled %j", (command, labels) => {
   const [pool] = (drawnAfter("ingress-l4/still-pending", command) as Film<Pool>).states;
   expect(pool.holders.filter(({ isNeeded }) => isNeeded).map((one) => holderText(one, pool))).toEqual(labels);

@@ -238,10 +238,12 @@ function balancersOf(look: Look, { needs }: Options): Parts {
 
 const WARNINGS = { noneLeft: "no address is left", noNodes: "no available nodes" };
 
-/** The service controller's warning, from when it is printed until the Service is past it. */
+/** The service controller's warning, from when it is printed until its cause is gone. */
 function seenWarning({ world, hasSeen }: Look, { name, isNeeded, state }: Holder): Holder["cause"] {
   const hasBackend = nodeObjectsIn(world).some(({ metadata: { labels = {} } }) => !(EXCLUDING_LABEL in labels));
-  if (!isNeeded || (hasBackend && state !== "waits")) return undefined;
+  const holding = listObjects(world, "services").filter(({ status }) => status?.loadBalancer?.ingress?.length);
+  const hasFreeAddress = holding.length < (world.topology.loadBalancers ?? []).length;
+  if (!isNeeded || (state === "waits" ? hasFreeAddress : hasBackend)) return undefined;
   const cause = state === "waits" ? "noneLeft" : "noNodes";
   return hasSeen(about(name, printed(WARNINGS[cause]))) ? cause : undefined;
 }
