@@ -14,6 +14,8 @@ export interface TrialMark {
   readonly from: Party;
   readonly to: Party;
   readonly label: string;
+  /** Of a connection, whose author may have given it another label. */
+  readonly port?: number | undefined;
   readonly portName?: string | undefined;
   readonly mustPass: boolean;
   readonly outcome: Outcome;

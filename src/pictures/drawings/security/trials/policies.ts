@@ -80,7 +80,7 @@ function nodeAddressOf(world: World, name: string): string {
 /** Undefined if no policy isolates that end. */
 function allowancesOf(
   world: World,
-  { from, to, label }: TrialMark,
+  { from, to, label, port = Number(label.slice(1)) }: TrialMark,
   direction: Direction,
 ): readonly Allowance[] | undefined {
   const pod = podOf(world, direction === "ingress" ? to : from);
@@ -88,7 +88,6 @@ function allowancesOf(
   const { namespace } = pod.metadata;
   const namespaces = listObjects(world, "namespaces");
   const policies = listObjects(world, "networkpolicies", namespace);
-  const port = Number(label.slice(1));
   const isAnyPort = Number.isNaN(port);
   return policies.flatMap((policy) => {
     const portsWith = (rules: readonly Rule[]): ReturnType<typeof openPorts> => {

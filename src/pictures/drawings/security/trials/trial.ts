@@ -84,7 +84,7 @@ function sendPackets(world: World, line: string, hasRun: RegExp): Outcome {
 function connect(world: World, { from, to, port }: NonNullable<PictureTrial["connection"]>): Result {
   const line = commandAt(from, `nc -zv -w 1 ${addressOf(world, to)} ${port}`);
   const outcome = sendPackets(world, line, /^nc: (?!.*not simulated)/m);
-  return { from: partyOf(from, world), to: partyOf(to, world), label: `:${port}`, outcome };
+  return { from: partyOf(from, world), to: partyOf(to, world), label: `:${port}`, port, outcome };
 }
 
 function ping(world: World, { from, to, address }: NonNullable<PictureTrial["ping"]>): Result {
