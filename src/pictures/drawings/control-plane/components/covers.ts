@@ -68,13 +68,16 @@ function causeCommand({ name, node }: Suspect, { kind }: Cause): string {
     : `kubectl -n kube-system logs ${name}-control-plane`;
 }
 
+/** The argument `/` or `/root`, whose listing finds a manifest that was put aside. */
+const ROOT_OR_ITS_HOME = / \/(?:root| )/;
+
 function causeClues({ name, node }: Suspect, { kind, text }: Cause): readonly Clue[] {
   const listing = /\b(?:ls|find|tree)\b/;
   if (kind === "noManifest")
     return [
       { command: listing, shows: ["kube-apiserver.yaml"], lacks: `${name}.yaml` },
       { command: listing, shows: [`${name}.yaml`], lacks: "kube-apiserver.yaml" },
-      { command: allOf(listing, / \/(?:root| )/), shows: [`${name}.yaml`] },
+      { command: allOf(listing, ROOT_OR_ITS_HOME), shows: [`${name}.yaml`] },
     ];
   const log = name === "kubelet" ? allOf(node, "journalctl", name) : allOf("logs", name);
   if (kind === "stopped") return [{ command: log }, { command: allOf(node, name), shows: ["inactive"] }];
