@@ -49,7 +49,7 @@ function coverApp(hasSeen: Sight, app: AppMark): AppMark {
       : { ...pod, version: undefined, isUnwanted: false },
   );
   const showsImage = pods.length > 0 && pods.every(({ version }) => version !== undefined);
-  // A file that the learner has yet to write holds nothing to find.
+  // There is nothing to find in a file that the learner has yet to write, or in an image that the Pods show.
   const isKnown = ({ kind, value }: PartMark): boolean =>
     (kind === "file" && value === "") ||
     (kind === "image" && showsImage) ||
