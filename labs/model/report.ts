@@ -76,6 +76,8 @@ export interface Finding {
   readonly schedule?: number;
   /** The parameters of the test run that the facts come from, if its replay is offered. */
   readonly drawn?: Drawn;
+  /** The same parameters, if the check has tried something that no replay can show. */
+  readonly unreplayed?: Drawn;
 }
 
 /** The smallest schedule found that fails, and its story. */

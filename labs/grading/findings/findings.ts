@@ -73,15 +73,17 @@ function passingGraphsOf({ outcomes }: Grading, index: number): Pick<Finding, "g
   return judgement?.kind === "passed" && judgement.graphs !== undefined ? { graphs: judgement.graphs } : {};
 }
 
-/**
- * Returns the time of a failure, and the schedule's parameters if the run has something to show and can be replayed in
- * full.
- */
-function locateFailure(grading: Grading, check: Check | undefined, first: FirstFailure): Pick<Finding, "at" | "drawn"> {
+/** Returns the time of a failure, and the schedule's parameters if its run has done more than wait. */
+function locateFailure(
+  grading: Grading,
+  check: Check | undefined,
+  first: FirstFailure,
+): Pick<Finding, "at" | "drawn" | "unreplayed"> {
   const { lab, seeds, staged } = grading;
   const { failure, atMillis, stepCount, drawn = drawParameters(lab, seeds.seed, first.schedule) } = first;
   const at = (failure.at ?? -1) < staged.world.simulation.now ? {} : { at: atMillis };
-  if (stepCount === undefined || isPrediction(check)) return at;
+  if (isPrediction(check) || staged.refusal !== undefined) return at;
+  if (stepCount === undefined) return { ...at, unreplayed: drawn };
   const isEventful = stepCount > 0 || (check?.kind !== "yaml" && lab.play.moves(drawn, staged.world).length > 0);
   return isEventful ? { ...at, drawn } : at;
 }
