@@ -49,3 +49,36 @@ test("logged probes take no steps", () => {
   });
   expect(probed).toBeLessThan((plain ?? 0) + 10);
 });
+
+test.each([
+  ["livenessProbe", "httpGet", "1/1"],
+  ["readinessProbe", "tcpSocket", "0/1"],
+  ["startupProbe", "httpGet", "0/1"],
+])("a %s by %s on an unknown port name errors, and never counts", (type, action, ready) => {
+  const world = running({ ports: [{ name: "web", containerPort: 80 }], [type]: { [action]: { port: "http" }, periodSeconds: 5 } });
+  const { stdout } = exec(world, "kubectl get pod web; kubectl events");
+  expect(stdout).toMatch(new RegExp(`${ready} +Running +0 `));
+  expect(stdout).toContain('probe errored and resulted in unknown state: strconv.Atoi: parsing "http": invalid syntax');
+  expect(stdout).not.toContain("probe failed");
+});
+
+test("a hook on an unknown port name fails without a request", () => {
+  const containers = [{ name: "web", image: "nginx", lifecycle: { postStart: { httpGet: { port: "1e1" } } } }];
+  const line = `kubectl run web --image=nginx --overrides='${JSON.stringify({ spec: { containers } })}'; timeout 60 kubectl get pod web -w -o json`;
+  expect(exec(start, line).stdout).toContain(String.raw`failed - error: strconv.Atoi: parsing \"1e1\": invalid syntax`);
+});
+
+test("an exec probe expands only the values that the spec spells out, and a hook expands none", () => {
+  const env = [
+    { name: "A", value: "one" },
+    { name: "B", value: "$(A)" },
+    { name: "C", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } },
+  ];
+  const world = running({
+    env,
+    readinessProbe: { exec: { command: ["cat", "$(A),$(B),$(C),$(D),$$(A)"] } },
+    lifecycle: { postStart: { exec: { command: ["touch", "/tmp/$(A)"] } } },
+  });
+  expect(exec(world, "kubectl events").stdout).toContain("one,$(A),,$(D),$(A)");
+  expect(exec(world, "kubectl exec web -- ls /tmp").stdout).toBe("$(A)\n");
+});

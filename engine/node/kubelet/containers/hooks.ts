@@ -3,7 +3,7 @@ import type { Container, LifecycleHandler } from "../../../api/generated/types.t
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { JobResponse, JobRequest } from "../pod-worker/job.ts";
 import type { ContainerEventFactory } from "../pod-worker/job-events.ts";
-import { headersOf, pathOf, portOf } from "../probes/check.ts";
+import { headersOf, pathOf, portOf, portProblem } from "../probes/check.ts";
 
 /** How a hook failed. */
 export interface HookFailure {
@@ -33,6 +33,8 @@ export function* runHook(
   }
   if (hook.exec !== undefined) return yield* runExec(hook.exec.command ?? [], target);
   if (hook.httpGet === undefined) return { error: "invalid handler", output: "" };
+  const problem = portProblem(target.container, hook.httpGet.port);
+  if (problem !== undefined) return { error: problem, output: "" };
   const { host } = hook.httpGet;
   const path = pathOf(hook.httpGet);
   const port = portOf(target.container, hook.httpGet.port);

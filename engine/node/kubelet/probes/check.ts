@@ -5,12 +5,28 @@ import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { Answer } from "../../../network/stack/exchange.ts";
 import type { ProbeAction, ProbeActionResult } from "../../container-runtime/cri.ts";
 import { PROBE_DEFAULTS } from "../constants.ts";
+import { expand } from "../containers/environment.ts";
 
-/** A port by number or by the name of a container port. */
+/** A port by number or by the name of a container port. An unknown name gives 0, where nothing listens. */
 export function portOf(container: Container, port: number | string | undefined): number {
   if (typeof port === "number") return port;
   const named = container.ports?.find((it) => it.name === port);
-  return named?.containerPort ?? Number(port ?? 0);
+  return named?.containerPort ?? 0;
+}
+
+/** The kubelet tries to read an unknown name as a number. Source: pkg/probe/util.go, ResolveContainerPort. */
+export function portProblem(container: Container, port: number | string | undefined): string | undefined {
+  const isUnknown = typeof port === "string" && portOf(container, port) === 0;
+  return isUnknown ? `strconv.Atoi: parsing "${port}": invalid syntax` : undefined;
+}
+
+/**
+ * Expands `$(NAME)` from the spec alone, so a variable with `valueFrom` is empty and one from `envFrom` is unknown.
+ * Source: pkg/kubelet/container/helpers.go, ExpandContainerCommandOnlyStatic.
+ */
+function commandOf({ exec }: Probe, { env = [] }: Container): readonly string[] {
+  const literals = new Map(env.map(({ name, value = "" }) => [name, value]));
+  return (exec?.command ?? []).map((word) => expand(word, literals));
 }
 
 /** Go's `url.URL` puts a slash between the host and a path that lacks one. Source: pkg/probe/http/request.go, formatURL. */
@@ -41,7 +57,7 @@ export function checkOf(
   { podIp, kubeletVersion }: Readonly<Record<"podIp" | "kubeletVersion", string>>,
 ): ProbeAction {
   if (probe.exec !== undefined)
-    return { kind: "exec", command: probe.exec.command ?? [], timeoutMillis: timeoutOf(probe) };
+    return { kind: "exec", command: commandOf(probe, container), timeoutMillis: timeoutOf(probe) };
   if (probe.tcpSocket !== undefined)
     return { kind: "exchange", exchange: { kind: "tcp", port: portOf(container, probe.tcpSocket.port) } };
   if (probe.grpc !== undefined) {
@@ -83,6 +99,8 @@ export function evaluateProbe(
   podIp: string,
   result: ProbeActionResult,
 ): ProbeOutcome {
+  const problem = portProblem(container, (probe.httpGet ?? probe.tcpSocket)?.port);
+  if (problem !== undefined) return errored(problem);
   const timeoutMillis = timeoutOf(probe);
   switch (result.kind) {
     case "gone":
@@ -92,7 +110,7 @@ export function evaluateProbe(
     case "unstartable":
       return { ...errored("rpc error: code = Unknown desc = "), execProblem: result.problem };
     case "timed-out": {
-      const command = (probe.exec?.command ?? []).join(" ");
+      const command = commandOf(probe, container).join(" ");
       return {
         result: "failure",
         millis: timeoutMillis,
