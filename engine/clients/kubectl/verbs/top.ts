@@ -49,26 +49,26 @@ export function* topNodes(session: Session): CommandSteps<number> {
   checkFlags(session);
   yield* checkMetrics(session);
   const [name] = args;
-  const path = name === undefined ? "/apis/metrics.k8s.io/v1beta1/nodes" : `/apis/metrics.k8s.io/v1beta1/nodes/${name}`;
+  const path = name === undefined ? "nodes" : `nodes/${name}`;
   const selector = textFlag(flags, "selector");
-  const response = yield* exchange(session, {
-    method: "GET",
-    path,
-    query: selector === "" ? {} : { labelSelector: selector },
-  });
+  const query = selector === "" ? {} : { labelSelector: selector };
+  const listed = (body: unknown): readonly Fields[] => (name === undefined ? rowsAt(body, "items") : [body as Fields]);
+  const response = yield* exchange(session, { method: "GET", path: `/apis/metrics.k8s.io/v1beta1/${path}`, query });
   checkResponse(response);
-  const metrics = name === undefined ? rowsAt(response.body, "items") : [response.body as Fields];
+  const metrics = listed(response.body);
   if (metrics.length === 0) throw commandError("metrics not available yet");
-  const nodes = rowsAt((yield* send(session, { method: "GET", path: "/api/v1/nodes" })).body, "items");
+  const nodes = listed((yield* send(session, { method: "GET", path: `/api/v1/${path}`, query })).body);
   const part = boolFlag(flags, "show-capacity") ? "capacity" : "allocatable";
   const lines = sortMetrics(metrics, textFlag(flags, "sort-by"), "usage").map((metric) => {
-    const node = nodes.find((each) => textAt(each, "metadata", "name") === textAt(metric, "metadata", "name"));
+    const node = nodes.find((each) => nameOf(each) === nameOf(metric));
     const cpu = textAt(metric, "usage", "cpu");
     const memory = textAt(metric, "usage", "memory");
     const percent = (used: number, total: string): string =>
       total === "" ? "<unknown>" : `${Math.trunc((used / milliValue(total)) * 100)}%`;
     return `${textAt(metric, "metadata", "name")}\t${cpuText(cpu)}\t${percent(milliValue(cpu), textAt(node, "status", part, "cpu"))}\t${memoryText(memory)}\t${percent(milliValue(memory), textAt(node, "status", part, "memory"))}\t\n`;
   });
+  const measured = new Set(metrics.map(nameOf));
+  for (const node of nodes.map(nameOf)) if (!measured.has(node)) lines.push(`${node}\t${"<unknown>\t".repeat(4)}\n`);
   yield* print(
     tabulate(
       (boolFlag(flags, "no-headers") ? "" : "NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n") + lines.join(""),
@@ -78,12 +78,17 @@ export function* topNodes(session: Session): CommandSteps<number> {
   return 0;
 }
 
+function nameOf(object: Fields): string {
+  return textAt(object, "metadata", "name");
+}
+
+/** Sorts the metrics of nodes, Pods or containers. */
 function sortMetrics(metrics: readonly Fields[], by: string, part: string): readonly Fields[] {
   const amount = (metric: Fields): number => milliValue(textAt(metric, part, by) || "0");
   if (by === "cpu" || by === "memory") return metrics.toSorted((one, other) => amount(other) - amount(one));
-  return metrics.toSorted((one, other) =>
-    textAt(one, "metadata", "name") < textAt(other, "metadata", "name") ? -1 : 1,
-  );
+  const key = (metric: Fields): string =>
+    `${textAt(metric, "metadata", "namespace")} ${nameOf(metric) || textAt(metric, "name")}`;
+  return metrics.toSorted((one, other) => (key(one) < key(other) ? -1 : 1));
 }
 
 export function* topPods(session: Session): CommandSteps<number> {
@@ -159,9 +164,7 @@ function podTable(session: Session, metrics: readonly Fields[], allNamespaces: b
     const containers = rowsAt(metric, "containers");
     const by = textFlag(flags, "sort-by");
     return byContainer
-      ? (by === "" ? containers : sortMetrics(containers, by, "usage")).map(
-          (each) => `${lead}${textAt(each, "name")}\t${cells(each)}`,
-        )
+      ? sortMetrics(containers, by, "usage").map((each) => `${lead}${textAt(each, "name")}\t${cells(each)}`)
       : [lead + cells(metric)];
   });
   return tabulate((boolFlag(flags, "no-headers") ? "" : headers) + lines.join("") + sum, TABLE_LAYOUT);
