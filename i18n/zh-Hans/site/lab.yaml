@@ -2,6 +2,10 @@ solved:
   source: j054q3
   linted: 7reft4
   text: 已完成
+points:
+  source: 3jyo6b
+  linted: wzta8h
+  text: 得 {points} 分，满分 {maxPoints} 分
 openTerminal:
   source: q53co8
   linted: 5ddhtk

@@ -25,6 +25,8 @@ import { linesToRun, lineToLook } from "./result/remote-shell.ts";
 import { Outcome } from "./result/outcome.tsx";
 import { useReward } from "./result/use-reward.tsx";
 import { reveal } from "./reveal.ts";
+import { DownloadNotes } from "./score/score-notes.tsx";
+import { useScore } from "./score/use-score.ts";
 import { Guide } from "./task/guide.tsx";
 import { loopText } from "./text/loop.ts";
 import { TerminalStack } from "./terminal-stack.tsx";
@@ -61,6 +63,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
     onFocus: () => setTerminalUse("active"),
   });
   const lab = useLoop({ card, session, attempt, type, resetCount });
+  const score = useScore(lab, managed);
   const questionPicture = findQuestionPicture(lab, { hasTools });
   const [reward, closeReward] = useReward(lab);
   const hasPicture = hasTools || questionPicture !== null || (hasCluster && card.picture !== "none");
@@ -108,7 +111,8 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
             <Clock session={session} />
           </>
         ) : null}
-        <Menu card={card} session={session} work={attempt.work} view={choice.view} onReset={startOver} isFolded>
+        <Menu card={card} session={session} work={score.work} view={choice.view} onReset={startOver} isFolded>
+          <DownloadNotes lab={lab} score={score} />
           <button type="button" onClick={() => setTools(hasTools ? "hidden" : "shown")}>
             {hasTools ? loopText.hideTools() : loopText.showTools()}
           </button>
@@ -118,7 +122,7 @@ export function Bench({ card, open, saved, managed, session }: BenchProps): Reac
       <ProjectNotice lab={lab} />
       <Layout
         card={card}
-        guide={<Guide lab={lab} onRun={hasCluster ? runStep : undefined} />}
+        guide={<Guide lab={lab} score={score} onRun={hasCluster ? runStep : undefined} />}
         files={hasEditor(lab) ? <LabFiles lab={lab} first={handover.path} onFocus={leaveTerminal} /> : null}
         terminal={hasCluster ? terminals : null}
         outcome={outcome}

@@ -25,6 +25,9 @@ export function LabHead({ card, heading, result }: HeadProps): ReactNode {
       {result?.passed === true ? (
         <p className="lab-result">
           <span className="lab-solved">✓ {labText.solved()}</span>
+          {result.points < result.maxPoints
+            ? ` · ${labText.points({ points: result.points, maxPoints: result.maxPoints })}`
+            : null}
           {result.isEarlier ? ` ${storageText.earlierResult()}` : null}
         </p>
       ) : null}

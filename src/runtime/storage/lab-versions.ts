@@ -16,7 +16,8 @@ export function workOn(progress: Progress, lab: CurrentLab): LabWork | undefined
   if (current !== undefined || latest === undefined) return current;
   // A chapter's commands need that chapter's current manifests.
   const files = isPlayground(lab.id) ? {} : latest.files;
-  return { ...latest, files, version: lab.version, passed: false, points: 0, maxPoints: lab.points };
+  const { best: _ofThatVersion, ...work } = latest;
+  return { ...work, files, version: lab.version, passed: false, points: 0, maxPoints: lab.points };
 }
 
 /** The work on all other versions of a lab. */

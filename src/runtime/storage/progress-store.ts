@@ -1,5 +1,5 @@
 import { requestPersistence } from "./persistence.ts";
-import { mergeProgress, noProgress, type Progress, readProgress } from "./progress.ts";
+import { isSameWork, mergeProgress, noProgress, type Progress, readProgress } from "./progress.ts";
 import { storeMakingRoom, type WorkStorage } from "./storage-room.ts";
 
 /** The progress in this browser. Without storage it is kept in memory, and its state reports the error. */
@@ -57,7 +57,7 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
     // Another tab may have stored something meanwhile.
     const latest = mergeProgress(load(storage).progress, state.progress);
     const progress = edit(latest);
-    change({ progress, storageError: save(storage, KEY, JSON.stringify(progress)) ?? stickyError(state.storageError) });
+    change({ progress, storageError: saveProgress(storage, progress) ?? stickyError(state.storageError) });
     requestPersistence();
   };
   return {
@@ -109,6 +109,16 @@ function load(storage: WorkStorage | undefined): ProgressState {
     else save(storage, KEY, JSON.stringify(read.progress));
   }
   return { progress: read.kind === "read" ? read.progress : noProgress, storageError: "damaged" };
+}
+
+/** In full storage, a best work that equals the present work gives up its room. Opening the lab copies it again. */
+function saveProgress(storage: WorkStorage | undefined, progress: Progress): StorageError | undefined {
+  const error = save(storage, KEY, JSON.stringify(progress));
+  const repeated =
+    error === "full" ? Object.entries(progress.labs).filter(([, lab]) => lab.best && isSameWork(lab.best, lab)) : [];
+  if (repeated.length === 0) return error;
+  const thinned = Object.fromEntries(repeated.map(([id, lab]) => [id, { ...lab, best: undefined }]));
+  return save(storage, KEY, JSON.stringify({ ...progress, labs: { ...progress.labs, ...thinned } }));
 }
 
 function save(storage: WorkStorage | undefined, key: string, text: string): StorageError | undefined {

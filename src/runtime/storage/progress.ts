@@ -34,7 +34,28 @@ export interface LabWork {
   readonly answers: Readonly<Record<string, Answer>>;
   /** The lines of `commands.sh`, where typed commands are the answer. */
   readonly commands?: readonly string[];
+  readonly best?: BestWork | undefined;
   readonly savedAt: number;
+}
+
+/** A submission with its grade. `best-work.ts` decides which one is kept. */
+export interface BestWork extends Pick<LabWork, "passed" | "points" | "maxPoints" | "files" | "answers"> {
+  readonly commands: readonly string[];
+}
+
+/** Orders by points. Solving the lab only breaks a tie. */
+export function scoreOf({ points, passed }: BestWork): number {
+  return points + (passed ? 0.5 : 0);
+}
+
+type Work = Pick<LabWork, "files" | "answers" | "commands">;
+
+export function isSameWork(one: Work, other: Work): boolean {
+  return contentsOf(one) === contentsOf(other);
+}
+
+function contentsOf({ files, answers, commands = [] }: Work): string {
+  return JSON.stringify([sortedEntries(files), sortedEntries(answers), commands]);
 }
 
 export interface ItemProgress {
@@ -140,6 +161,7 @@ function readWork(value: unknown): LabWork | undefined {
   if (files === undefined || answers === undefined) return undefined;
   const { commands } = value;
   if (commands !== undefined && !isLines(commands)) return undefined;
+  const best = readBest(value["best"]);
   const numbers = { version, points, maxPoints, attempts, hints, savedAt } as Readonly<Record<string, number>>;
   return {
     ...(numbers as unknown as Omit<LabWork, "passed" | "files" | "answers">),
@@ -147,7 +169,18 @@ function readWork(value: unknown): LabWork | undefined {
     files,
     answers,
     ...(commands === undefined ? {} : { commands }),
+    ...(best === undefined ? {} : { best }),
   };
+}
+
+/** A damaged copy must not cost the present work beside it. */
+function readBest(value: unknown): BestWork | undefined {
+  if (!isRecord(value)) return undefined;
+  const { passed, points, maxPoints, commands } = value;
+  const files = readTexts(value["files"]);
+  const answers = readAnswers(value["answers"]);
+  if (typeof passed !== "boolean" || !isCount(points) || !isCount(maxPoints) || !isLines(commands)) return undefined;
+  return files && answers && { passed, points, maxPoints, files, answers, commands };
 }
 
 export function isLines(value: unknown): value is readonly string[] {
@@ -252,8 +285,15 @@ function mergeLabs({ earlier = [], ...work }: LabProgress, otherLab: LabProgress
 }
 
 function mergeWork(a: LabWork, b: LabWork): LabWork {
-  const best = rankOfLab(a) >= rankOfLab(b) ? a : b;
-  return { ...best, attempts: Math.max(a.attempts, b.attempts), hints: Math.max(a.hints, b.hints) };
+  const chosen = rankOfLab(a) >= rankOfLab(b) ? a : b;
+  const best = a.best && b.best ? betterOf(a.best, b.best) : (a.best ?? b.best);
+  const counts = { attempts: Math.max(a.attempts, b.attempts), hints: Math.max(a.hints, b.hints) };
+  return { ...chosen, ...counts, ...(best === undefined ? {} : { best }) };
+}
+
+function betterOf(a: BestWork, b: BestWork): BestWork {
+  const lead = scoreOf(a) - scoreOf(b) || a.maxPoints - b.maxPoints;
+  return a === b || lead > 0 || (lead === 0 && contentsOf(a) >= contentsOf(b)) ? a : b;
 }
 
 /** A sort key: passed, then points, then time. The contents break ties, so that the merge order does not matter. */

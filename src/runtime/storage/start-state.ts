@@ -37,6 +37,10 @@ export async function chooseStartState({ lab, link, kept, commands }: Sources): 
     commands === undefined || JSON.stringify(commands) === JSON.stringify(stored.commands);
   if (typeof kept === "object" && isCurrent(kept))
     return { ...local, moment: kept.moment, transcript: kept.transcript, draft: kept.draft };
-  if (commands === undefined || commands.length === 0) return local;
-  return { ...local, commands, transcript: commands.map((line) => `$ ${line}\n`).join("") };
+  return { ...local, ...startFromCommands(commands) };
+}
+
+export function startFromCommands(commands: readonly string[] = []): LabStartState {
+  if (commands.length === 0) return { ...FRESH_START };
+  return { ...FRESH_START, commands, transcript: commands.map((line) => `$ ${line}\n`).join("") };
 }

@@ -11,10 +11,12 @@ interface Props {
   readonly card: BenchCard;
   readonly work: () => Promise<Submission>;
   readonly className?: string;
+  /** Another label. */
+  readonly children?: string;
 }
 
 /** Saves the learner's answer in the form that a teacher collects. */
-export function DownloadWork({ card, work, className }: Props): ReactNode {
+export function DownloadWork({ card, work, className, children }: Props): ReactNode {
   const save = async (): Promise<void> => {
     const [answer, application] = await Promise.all([work(), applicationOf(card)]);
     const archive = workArchive(card, { ...answer, files: { ...application, ...answer.files } });
@@ -22,7 +24,7 @@ export function DownloadWork({ card, work, className }: Props): ReactNode {
   };
   return (
     <button type="button" className={className} onClick={() => void save()}>
-      {workbenchText.downloadWork()}
+      {children ?? workbenchText.downloadWork()}
     </button>
   );
 }

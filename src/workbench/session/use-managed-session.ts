@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useRef, useState } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { saveLab } from "./save-lab.ts";
 import type { Transcript } from "../../runtime/console/console.ts";
-import { type LabStartState, FRESH_START } from "../../runtime/storage/start-state.ts";
+import { type LabStartState, FRESH_START, startFromCommands } from "../../runtime/storage/start-state.ts";
 import { claimLab } from "../../runtime/storage/claim-lab.ts";
 import { type Drafts, trackDraft } from "../../runtime/protocol/draft.ts";
 import { isFreeCluster } from "../../runtime/protocol/free-cluster.ts";
@@ -12,6 +12,7 @@ import { type SavedMoment, momentStore } from "../../runtime/storage/moment-stor
 import type { Moment } from "../../runtime/protocol/moment.ts";
 import { preloadParts } from "../../runtime/client/new-worker.ts";
 import { progressStore } from "../../runtime/storage/progress-store.ts";
+import type { BestWork } from "../../runtime/storage/progress.ts";
 import { startRemote } from "../../runtime/client/remote.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { noticesText } from "../../text/notices.ts";
@@ -42,6 +43,8 @@ export interface ManagedSession {
   readonly startOver: () => Promise<boolean>;
   /** Deletes the stored cluster and commands, after the session was reset. */
   readonly forget: () => void;
+  /** Stores this work in place of the present one, and builds a new cluster from it. */
+  readonly replaceWork: (work: Pick<BestWork, "files" | "answers" | "commands">) => void;
 }
 
 type Running = Pick<ManagedSession, "session" | "transcript" | "drafts"> & { readonly card?: BenchCard };
@@ -122,6 +125,13 @@ export function useManagedSession(
     isClusterUnsaved,
     openSavedWork,
     forget,
+    replaceWork: ({ commands, ...work }) => {
+      // The running cluster would store its own commands again.
+      autosave.current?.stop();
+      momentStore().forget(card.id);
+      saveLab(card, card.takesCommands ? { ...work, commands } : work);
+      setStartState(startFromCommands(savedCommands(card)));
+    },
     isRestored: currentStart.moment !== undefined || currentStart.commands !== undefined,
     isGuest: currentStart.isGuest,
     isElsewhere: startState === "elsewhere",

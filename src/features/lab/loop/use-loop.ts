@@ -84,8 +84,18 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
       setChoices({ ...choices, chosen: current });
       loop.answer(attempt.answer(changed));
     },
-    goOn: () => setChoices({ chosen: undefined, skipped: choices.skipped.concat(current ?? []) }),
+    goOn: () => {
+      const chosen = result?.isSolved === true ? findNextRow(position) : undefined;
+      setChoices({ chosen, skipped: choices.skipped.concat(current ?? []) });
+    },
   };
+}
+
+/** A learner who returns to a table after solving the lab goes through its open rows, unless they skip one. */
+function findNextRow({ steps, current }: Position): string | undefined {
+  const [left, ...later] = steps.slice(steps.findIndex(({ id }) => id === current?.id));
+  if (left?.isAnswered !== true) return undefined;
+  return later.find(({ question, isDone }) => question === left.question && !isDone)?.id;
 }
 
 function isResuming({ attempt, resetCount }: Pick<Options, "attempt" | "resetCount">, state: LoopState): boolean {

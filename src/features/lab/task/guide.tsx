@@ -12,6 +12,8 @@ import { isQuestion } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { GoalForm } from "../predictions/goal-form.tsx";
 import { QuestionForm } from "../predictions/question-form.tsx";
+import { EndingPoints, GuideNotes } from "../score/score-notes.tsx";
+import type { Score } from "../score/use-score.ts";
 import { loopText } from "../text/loop.ts";
 import { Brief } from "./brief.tsx";
 import { GuideFrame, StepText } from "./guide-frame.tsx";
@@ -24,8 +26,12 @@ interface Props {
   readonly onRun: ((commands: string) => void) | undefined;
 }
 
+interface ScoreProps extends Props {
+  readonly score: Score;
+}
+
 /** What to do now: a lab's current step, or all requirements of a project's stage. */
-export function Guide({ lab, onRun }: Props): ReactNode {
+export function Guide({ lab, score, onRun }: ScoreProps): ReactNode {
   const { card, position, checked } = lab;
   const { stage } = card;
   if (lab.isResuming && stage === undefined)
@@ -45,7 +51,7 @@ export function Guide({ lab, onRun }: Props): ReactNode {
       isSolved={isSolved}
       hints={lab.attempt.hints}
     >
-      {isSolved ? <Solved lab={lab} /> : null}
+      {isSolved ? <Solved lab={lab} score={score} /> : <GuideNotes lab={lab} score={score} />}
       {stage === undefined ? (
         <CurrentStep lab={lab} onRun={onRun} />
       ) : (
@@ -81,8 +87,8 @@ function CurrentStep({ lab, onRun }: Props): ReactNode {
 }
 
 /** What the lab has shown, and where to go from here. */
-function Solved({ lab: { card, state, position, choose } }: Pick<Props, "lab">): ReactNode {
-  const { followUp } = position;
+function Solved({ lab, score }: Omit<ScoreProps, "onRun">): ReactNode {
+  const { card, state } = lab;
   const lessons = card.stage === undefined ? listGoals(card).flatMap((id) => card.words.checks[id]?.proves || []) : [];
   return (
     <div ref={reveal} className="lab-ending" data-outdated={state.isEdited}>
@@ -93,12 +99,9 @@ function Solved({ lab: { card, state, position, choose } }: Pick<Props, "lab">):
         </svg>
         {loopText.solved()}
       </h3>
-      {followUp === undefined ? null : (
-        <button type="button" onClick={() => choose(followUp.id)}>
-          {loopText.followUp()}
-        </button>
-      )}
       <NextStep lab={card.id} stage={card.stage} />
+      <EndingPoints lab={lab} score={score} />
+      <GuideNotes lab={lab} score={score} />
       <ul>
         {lessons.map((lesson) => (
           <li key={lesson}>

@@ -33,8 +33,17 @@ export function chooseCopies(local: Backup, imported: Backup): readonly MergeCho
     const browserHasMore = hasMore(browser, file);
     const fileHasMore = hasMore(file, browser);
     const takesFile = browserHasMore === fileHasMore ? isLater(file, browser) : fileHasMore;
-    return { id, browser, file, chosen: takesFile ? "file" : "browser", isConflict: browserHasMore && fileHasMore };
+    const isConflict = (browserHasMore && fileHasMore) || mayLoseSolution(browser.lab, file.lab);
+    return { id, browser, file, chosen: takesFile ? "file" : "browser", isConflict };
   });
+}
+
+/** Releases up to 0.7.0 kept no best work, so the further commands of one copy may have broken what the other one solves. */
+function mayLoseSolution(one: LabWork | undefined, other: LabWork | undefined): boolean {
+  const isSolved = one?.passed === true && other?.passed === true && one.version === other.version;
+  if (!isSolved || one.best?.passed === true || other.best?.passed === true) return false;
+  const lengths = [one, other].map(({ commands = [] }) => commands.length);
+  return !lengths.includes(0) && lengths[0] !== lengths[1];
 }
 
 function copiesIn({ labs, clusters, papers }: Backup): ReadonlyMap<string, WorkCopy> {
@@ -95,14 +104,14 @@ function labelEntries(label: string, collection: object = {}): readonly string[]
   return Object.entries(collection).map((entry) => `${label} ${JSON.stringify(entry)}`);
 }
 
-/** The scores of `merged`, with the files, predictions and commands of the chosen copy. Versions that only the other copy has stay whole. */
+/** The scores and the best work of `merged`, with the files, predictions and commands of the chosen copy. Versions that only the other copy has stay whole. */
 export function withAnswerOf(merged: LabProgress, chosen: LabProgress | undefined): LabProgress {
   const withChosenAnswer = (work: LabWork): LabWork => {
-    const { version, passed, points, maxPoints, attempts, hints, savedAt } = work;
+    const { version, passed, points, maxPoints, attempts, hints, best, savedAt } = work;
     const empty = { files: {}, answers: {}, savedAt };
     const source =
       chosen === undefined ? empty : (versionsOf(chosen).find((candidate) => candidate.version === version) ?? work);
-    return { ...source, version, passed, points, maxPoints, attempts, hints };
+    return { ...source, version, passed, points, maxPoints, attempts, hints, ...(best === undefined ? {} : { best }) };
   };
   const [highest = merged, ...earlier] = versionsOf(merged).map(withChosenAnswer);
   return withVersions(highest, earlier);

@@ -20,6 +20,7 @@ export const FLOWS: Readonly<Record<string, readonly string[]>> = {
   languages: ["every page exists in Chinese", "a lab that is solved in Chinese"],
   package: ["grades a right and a wrong answer", "times as large", "a script can import"],
   playground: ["forks, shares and keeps its cluster"],
+  points: ["the best commands come back"],
   practice: ["an incident ends with a postmortem", "an exam keeps its commands"],
   prefetch: ["today's incident opens"],
   project: ["files go from stage to stage"],

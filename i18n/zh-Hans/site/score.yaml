@@ -1,0 +1,56 @@
+pointsAndOpen:
+  source: xc52fg
+  linted: jznw8m
+  text: 得 {points} 分，满分 {maxPoints} 分：还有 {count} 道题没有答对。
+pointsUnsolved:
+  source: 0v1k5l
+  linted: 7sifhf
+  text: 得 {points} 分，满分 {maxPoints} 分：实验尚未完成。
+ungraded:
+  source: 27jxdl
+  linted: dq2irb
+  text: 你最近的修改还没有评分。
+goToQuestion:
+  source: 65wb2z
+  linted: df77gb
+  text: 去答题
+best:
+  source: da3z79
+  linted: nsidwh
+  text: 你的最佳作答得了 {points} 分，满分 {maxPoints} 分。
+earlierBest:
+  source: pqkgfo
+  linted: 0aefgb
+  text: 在本实验的另一个版本中，你的最佳作答得了 {points} 分，满分 {maxPoints} 分。
+restore:
+  source: z06fsc
+  linted: 3sl2j1
+  text: 恢复这份作答
+download:
+  source: ujl9i9
+  linted: euzr7v
+  text: 下载这份作答
+restoreSure:
+  source: qx8e9h
+  linted: 5pcmes
+  text: 要用最佳作答替换当前的作答吗？
+notKept:
+  source: aeiqtk
+  linted: 2tl42w
+  text: 这份作答超过了 {max} 个字符，因此不会保留副本。修改之前请先下载。
+limit.commands:
+  source: 01thbi
+  linted: g7z2gh
+  text: 你已输入 {used} 条命令，超过 {max} 条后，下载的作答将无法评分。如果还需要更多命令，请重新开始。
+limit.script:
+  source: vs27xm
+  linted: ds15hg
+  text: 你的命令和修改已占用 {used} 字节，超过 {max} 字节后，下载的作答将无法评分。如果还需要更多空间，请重新开始。
+limit.bytes:
+  source: 8ira09
+  linted: 6o6yzt
+  text: '{file} 有 {used} 字节。单个文件超过 {max} 字节时，下载的作答将无法评分。'
+limit.documents:
+  source: 2bvwxe
+  linted: uxa5ta
+  text: '{file} 有 {used} 个 YAML 文档。单个文件超过 {max} 个文档时，下载的作答将无法评分。'

@@ -1,0 +1,88 @@
+// The sentences about points, in the guide and beside the download.
+import type { MouseEvent, ReactNode } from "react";
+import type { BestWork } from "../../../runtime/storage/progress.ts";
+import { DownloadWork } from "../../../workbench/files/download-work.tsx";
+import type { RunningLab } from "../loop/use-loop.ts";
+import { loopText } from "../text/loop.ts";
+import { scoreText } from "../text/score.ts";
+import { describeBest, describePoints, isWorthOffering, listOpenQuestions } from "./standing.ts";
+import type { Offer, Score } from "./use-score.ts";
+
+interface Props {
+  readonly lab: RunningLab;
+  readonly score: Score;
+}
+
+/** What the download earns, and the best work if that earns more. */
+export function DownloadNotes({ lab, score: { present, best } }: Props): ReactNode {
+  return (
+    <>
+      <Points lab={lab} work={present} />
+      {best !== undefined && isWorthOffering(best, present) ? <BestOffer lab={lab} best={best} /> : null}
+    </>
+  );
+}
+
+/** After an edit or another answer, the points are no longer those of the learner's work. */
+export function EndingPoints({ lab, score: { latest } }: Props): ReactNode {
+  const { isEdited, grading } = lab.state;
+  return latest?.passed !== true || isEdited || grading?.action.kind === "answer" ? null : (
+    <Points lab={lab} work={latest} />
+  );
+}
+
+/** The guide offers only work that solved the lab, because points come and go on the way there. */
+export function GuideNotes({ lab, score: { latest, best, warning } }: Props): ReactNode {
+  // Editing a solved stage is how the next one begins.
+  const isEdited = lab.state.isEdited && lab.card.stage === undefined;
+  const isOffered = best?.passed === true && latest !== undefined && (isEdited || isWorthOffering(best, latest));
+  return (
+    <>
+      {isOffered ? <BestOffer lab={lab} best={best} /> : null}
+      {warning === undefined ? null : (
+        <p className="lab-score" role="alert">
+          {warning}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Points({ lab, work }: Pick<Props, "lab"> & { readonly work: BestWork | undefined }): ReactNode {
+  const { state, position, choose } = lab;
+  const open = work?.passed === true ? listOpenQuestions(state.result, position) : [];
+  const next = position.followUp ?? open[0];
+  return (
+    <p className="lab-score" data-points={work?.points} data-open={open.length}>
+      <span>{describePoints(work, open)}</span>
+      {next === undefined ? null : (
+        <button type="button" onClick={closingMenu(() => choose(next.id))}>
+          {next === position.followUp ? loopText.followUp() : scoreText.goToQuestion()}
+        </button>
+      )}
+    </p>
+  );
+}
+
+function BestOffer({ lab: { card }, best }: Pick<Props, "lab"> & { readonly best: Offer }): ReactNode {
+  return (
+    <p className="lab-score" data-best={best.points}>
+      <span>{describeBest(card, best)}</span>
+      <span>
+        <button type="button" onClick={closingMenu(best.restore)}>
+          {scoreText.restore()}
+        </button>{" "}
+        <DownloadWork card={{ ...card, version: best.version }} work={() => Promise.resolve(best)}>
+          {scoreText.download()}
+        </DownloadWork>
+      </span>
+    </p>
+  );
+}
+
+function closingMenu(act: () => void): (event: MouseEvent) => void {
+  return ({ currentTarget }) => {
+    currentTarget.closest<HTMLElement>("[popover]")?.hidePopover();
+    act();
+  };
+}

@@ -1,0 +1,55 @@
+// What the learner's present work earns, and whether their best work earns more.
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { shareOf, type VersionedWork } from "../../../runtime/storage/best-work.ts";
+import { type BestWork, isSameWork } from "../../../runtime/storage/progress.ts";
+import { labText } from "../../../text/lab.ts";
+import type { Position } from "../loop/position.ts";
+import type { LoopState, Result } from "../loop/state.ts";
+import { isQuestion, type QuestionStep } from "../loop/steps.ts";
+import { scoreText } from "../text/score.ts";
+
+/** Undefined until all runs have been played. */
+export function gradedWorkOf(result: Result | undefined): BestWork | undefined {
+  if (result?.final === undefined) return undefined;
+  const { points, maxPoints } = result.final;
+  const { files, answers, commands } = result.submission;
+  return { passed: result.isSolved, points, maxPoints, files, answers: answers as BestWork["answers"], commands };
+}
+
+/** The present work with its points, or undefined if it has changed since its grade. */
+export function presentWorkOf({ result, isOutdated }: LoopState): BestWork | undefined {
+  return isOutdated ? undefined : gradedWorkOf(result);
+}
+
+/** An untouched lab can earn points too, but is not worth keeping. A grade counts even if the learner has gone on meanwhile. */
+export function workToKeep(result: Result | undefined): BestWork | undefined {
+  const work = gradedWorkOf(result);
+  const isBegun = result?.isTouched === true || work?.passed === true || Object.keys(work?.answers ?? {}).length > 0;
+  return isBegun ? work : undefined;
+}
+
+/** Work without a grade may earn less. */
+export function isWorthOffering(best: VersionedWork, present: BestWork | undefined): boolean {
+  return present === undefined || (shareOf(best) > shareOf(present) && !isSameWork(best, present));
+}
+
+/** For each question that was skipped or answered wrongly, the first step that costs points. */
+export function listOpenQuestions(result: Result | undefined, { steps }: Position): readonly QuestionStep[] {
+  const lacking = result?.report.findings.filter(({ points, maxPoints }) => points < maxPoints) ?? [];
+  return steps
+    .toSorted((one, other) => Number(one.isDone) - Number(other.isDone))
+    .flatMap((step) => (isQuestion(step) && lacking.some(({ id }) => step.checks.includes(id)) ? [step] : []))
+    .filter((step, _, all) => all.find(({ question }) => question === step.question) === step);
+}
+
+export function describePoints(work: BestWork | undefined, open: readonly QuestionStep[]): string {
+  if (work === undefined) return scoreText.ungraded();
+  const { points, maxPoints } = work;
+  if (!work.passed) return scoreText.pointsUnsolved({ points, maxPoints });
+  if (open.length === 0) return labText.points({ points, maxPoints });
+  return scoreText.pointsAndOpen({ points, maxPoints, count: open.length });
+}
+
+export function describeBest(card: BenchCard, { points, maxPoints, version }: VersionedWork): string {
+  return scoreText[version === card.version ? "best" : "earlierBest"]({ points, maxPoints });
+}

@@ -1,0 +1,37 @@
+// A lab's best work is a copy of the submission that has earned the most, so that experiments cannot cost its points.
+import { type CurrentLab, earlierWork, withWork, workOn } from "./lab-versions.ts";
+import { type BestWork, isSameWork, type Progress, scoreOf } from "./progress.ts";
+
+/** The most characters that are kept for one version of a lab. All labs share about five million. */
+export const BEST_LENGTH_MAX = 500_000;
+
+export function canKeep(work: BestWork): boolean {
+  return JSON.stringify(work).length <= BEST_LENGTH_MAX;
+}
+
+/** Returns the same progress unless this work takes the place of the best. Of two with equal points, the first stays. */
+export function withBest(progress: Progress, lab: CurrentLab, graded: BestWork): Progress {
+  const best = workOn(progress, lab)?.best;
+  // A corrected simulation can grade the same work differently.
+  const isCorrection = best !== undefined && isSameWork(best, graded) && scoreOf(best) !== scoreOf(graded);
+  const isBetter = scoreOf(graded) > (best === undefined ? 0 : scoreOf(best));
+  return (isBetter || isCorrection) && canKeep(graded) ? withWork(progress, lab, { best: graded }) : progress;
+}
+
+export interface VersionedWork extends BestWork {
+  /** The version of the lab on which it earned its points. */
+  readonly version: number;
+}
+
+/** The work on other versions counts until the current one is solved. */
+export function findBest(progress: Progress, lab: CurrentLab): VersionedWork | undefined {
+  const current = workOn(progress, lab);
+  const versions = [current, ...(current?.best?.passed === true ? [] : earlierWork(progress, lab))];
+  return versions
+    .flatMap((work) => (work?.best === undefined ? [] : [{ ...work.best, version: work.version }]))
+    .toSorted((one, other) => shareOf(other) - shareOf(one))[0];
+}
+
+export function shareOf({ points, maxPoints }: Pick<BestWork, "points" | "maxPoints">): number {
+  return points / Math.max(1, maxPoints);
+}
