@@ -128,6 +128,15 @@ test("a checkpoint is shown first, and the learner can go back after taking it",
   expect(await typed("checkpoint stuck --saved 7")).toMatchObject(refusal("--saved must be one of 1, 2"));
 });
 
+test("the year plays from a download", async () => {
+  const files = Object.fromEntries(Object.entries(filesIn("solved-2")).filter(([path]) => path.startsWith("deploy/")));
+  write("year.zip", workArchive({ id: "custom/cafe-hang", version: 1 }, { files, answers: {}, commands: [] }));
+  expect(await typed("grade year.zip --labs labs --year")).toMatchObject({
+    code: 0,
+    out: expect.stringContaining("The year"),
+  });
+});
+
 test("a download from the page moves into a directory", async () => {
   await typed("start custom/cafe home --labs labs");
   const files = { "deploy/page/app.yaml": "# from the page\n" };

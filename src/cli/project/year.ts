@@ -8,10 +8,12 @@ import { differingPaths, type SavedSet } from "../../runtime/storage/work/saved-
 import { tellDays, tellEnding, type ToldDay, type ToldYear } from "../../features/project/story/year-story.ts";
 import { COMPLETE_STAGE, type YearOrigin } from "../../runtime/protocol/year.ts";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
+import { directoryAt } from "../grade/directory-at.ts";
 import type { GradeOptions } from "../grade/grade-options.ts";
+import { contentsBelow, isMarked } from "../grade/grade-targets.ts";
 import { InvalidInput } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
-import { diskDirectory } from "../submission/file-tree.ts";
+import type { TreeDirectory } from "../submission/file-tree.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { projectText, yearStoryText } from "../text.ts";
@@ -43,7 +45,7 @@ export function prepareYear(options: GradeOptions, terminal: Terminal): PrintYea
 
 /** The result prints each day as soon as both sides have played it. */
 export function prepareYearOf(directory: string, terminal: Terminal): PrintYear {
-  const root = diskDirectory(directory);
+  const root = findProject(directory, terminal);
   const { lab, files } = readWork(root);
   const stages = stagesOf(lab.stage.project);
   const last = stages.at(-1) ?? lab;
@@ -72,6 +74,14 @@ export function prepareYearOf(directory: string, terminal: Terminal): PrintYear 
     }
     terminal.out(endingText(year));
   };
+}
+
+/** A download has the project two directories down, whether or not it is unpacked. */
+function findProject(path: string, terminal: Terminal): TreeDirectory {
+  const root = directoryAt(path);
+  const [target, other] = isMarked(root) ? [] : contentsBelow(root, terminal).targets;
+  if (other !== undefined) throw new InvalidInput(projectText.yearAlone());
+  return target?.directory ?? root;
 }
 
 /** The files that the learner left a stage with. The reference stands in for them, unless it is a teacher's. */
