@@ -26,13 +26,12 @@ export const UNPACKED_MIB_MAX = 256;
 /** How many labs `--labs` may name. */
 export const CUSTOM_LABS_MAX = 200;
 
-/** How many documents one YAML file may hold. */
-export const DOCUMENTS_MAX = 200;
-
-/** How many commands `commands.sh` may have, and how many lines and characters each of them. */
-export const COMMANDS_MAX = 500;
+/** How many lines and characters a handwritten command may have, apart from a long here-document or quote. */
 export const COMMAND_LINES_MAX = 1000;
 export const COMMAND_LENGTH_MAX = 65_536;
+
+/** How many characters are parsed to find where the commands of one script end. */
+export const PARSED_LENGTH_MAX = 40_000_000;
 
 /** CPU time for one graded lab. */
 const CPU_SECONDS_MAX = 5;

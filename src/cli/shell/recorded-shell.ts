@@ -1,12 +1,12 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
+import { isComplete } from "@workbook/labs/complete-line";
 import { filesOf } from "../../runtime/console/files.ts";
 import { commandLines } from "../../runtime/protocol/command-log.ts";
 import { rebaseEdit, withoutEditor } from "../../runtime/console/without-editor.ts";
 import { writeFileCommand } from "../../runtime/console/write-commands.ts";
 import { InvalidInput } from "../invalid.ts";
 import { encodingOf } from "../submission/submission-directory.ts";
-import { isCompleteCommand } from "../submission/typed-commands.ts";
 import { systemErrorMessage } from "../output/system-error.ts";
 import { cliText } from "../text.ts";
 import { RealTimeShell, type SavedEdit, type ShellOptions } from "./real-time-shell.ts";
@@ -31,7 +31,7 @@ export class RecordedShell extends RealTimeShell {
     await super.run(line, saved && { ...saved, text: rebaseEdit(before, saved.editing, saved.text) });
     const { last } = this;
     // A line that is cut short has done nothing, but in a script it would swallow the next ones.
-    if (last === undefined || !isCompleteCommand(line)) return;
+    if (last === undefined || !isComplete(line)) return;
     const repeated = saved === undefined ? line : this.withoutEditor(before, saved);
     this.append(commandLines([{ ...last, line: repeated }], this.recordedUntil));
     this.recordedUntil = last.to;

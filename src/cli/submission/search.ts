@@ -1,11 +1,12 @@
 // Finds the submissions in a learner's directory. A marker is the `workbook.yaml` that names a submission's lab.
 import { FILE_BYTES_MAX } from "@workbook/labs";
+import { SCRIPT_BYTES_MAX } from "../../runtime/protocol/submission-limits.ts";
 import { InvalidInput } from "../invalid.ts";
 import { DEPTH_MAX, DIRECTORIES_MAX, UNPACKED_MIB_MAX } from "../limits.ts";
 import { cliText } from "../text.ts";
 import { archiveDirectory, isArchive } from "./archive.ts";
 import { contentsOf, linkError, type TreeDirectory, type TreeEntry, type TreeFile } from "./file-tree.ts";
-import { isVariantOf, MARKER, labIdFromPath } from "./submission-directory.ts";
+import { COMMANDS, isVariantOf, MARKER, labIdFromPath } from "./submission-directory.ts";
 
 /** What a learner's directory contains. */
 export interface SearchResult {
@@ -118,7 +119,7 @@ export function contentsOrProblem(directory: TreeDirectory): readonly TreeEntry[
 /** A large file is never unpacked, unless it is a zip file. */
 function bytesToUnpack(entry: TreeEntry): number {
   const size = entry.kind === "file" ? (entry.packed?.size ?? 0) : 0;
-  return size <= FILE_BYTES_MAX || /\.zip$/i.test(entry.name) ? size : 0;
+  return size <= (entry.name === COMMANDS ? SCRIPT_BYTES_MAX : FILE_BYTES_MAX) || /\.zip$/i.test(entry.name) ? size : 0;
 }
 
 export function roleOf(

@@ -1,8 +1,11 @@
 import { basename, dirname, resolve } from "node:path";
+import { textOfBytes } from "@workbook/engine";
 import { FILE_BYTES_MAX } from "@workbook/labs";
+import { SCRIPT_BYTES_MAX } from "../../runtime/protocol/submission-limits.ts";
 import { InvalidInput } from "../invalid.ts";
 import { FILES_MAX, DIRECTORIES_MAX } from "../limits.ts";
 import { joinList, cliText } from "../text.ts";
+import { isDownloadMarker } from "./download.ts";
 import { contentsOf, diskDirectory, diskFile, type TreeDirectory, type TreeFile } from "./file-tree.ts";
 import { withoutUtf16Lines } from "./mixed-encoding.ts";
 
@@ -45,13 +48,15 @@ export function readSubmissionDirectory(root: TreeDirectory, wanted?: Subdirecto
   const max = wanted?.max ?? FILES_MAX;
   const files = new Map<string, string>();
   const unreadable = new Map<string, InvalidInput>();
+  let isDownload = false;
   const read = (directory: TreeDirectory, prefix: string): readonly (readonly [TreeDirectory, string])[] => {
     const entries = contentsOf(directory);
     const fileEntries = entries.filter((entry) => entry.kind === "file");
     const count = files.size + unreadable.size + fileEntries.length;
     if (count > max) throw new InvalidInput(cliText.tooManyFiles({ max, count }), { file: path });
+    if (directory === root) isDownload = fileEntries.some(marksDownload);
     for (const file of fileEntries) {
-      const text = textOrProblem(file);
+      const text = isDownload ? downloadedText(file) : textOrProblem(file);
       if (typeof text === "string") files.set(prefix + file.name, text);
       else unreadable.set(prefix + file.name, text);
     }
@@ -67,6 +72,22 @@ export function readSubmissionDirectory(root: TreeDirectory, wanted?: Subdirecto
     queue.push(...read(directory, prefix));
   }
   return { path, files: Object.fromEntries(files), unreadable };
+}
+
+/** If even the marker's line ends have changed, so have those of the other files. */
+function marksDownload(file: TreeFile): boolean {
+  const bytes = file.name === MARKER ? file.read(FILE_BYTES_MAX) : undefined;
+  return Buffer.isBuffer(bytes) && isDownloadMarker(bytes.toString());
+}
+
+/** Keeps every byte, unless the file has been saved again in a way that the page never does. */
+function downloadedText(file: TreeFile): string | InvalidInput {
+  const bytes = file.read(file.name === COMMANDS ? SCRIPT_BYTES_MAX : FILE_BYTES_MAX);
+  if (bytes instanceof InvalidInput) return bytes;
+  const hasOtherEnd = file.name === COMMANDS && !/(?<!\r)\n$/.test(bytes.subarray(-2).toString());
+  // The page writes answers as JSON, which decoding leaves as it is.
+  const isDecoded = hasOtherEnd || isVariantOf(file.name, ANSWERS) || encodingOf(bytes) !== "utf-8";
+  return isDecoded ? decode(file.path, bytes) : textOfBytes(bytes);
 }
 
 /** One file as text. */

@@ -89,10 +89,15 @@ describe("a complaint names the cause", () => {
       "app.yaml:1: is not",
     ],
     ["another encoding", { "app.yaml": Buffer.from("name: caf\u00E9\n", "latin1") }, "save it again"],
-    ["a no-break space in a command", { "commands.sh": "ls\nkubectl\u00A0get pods\n" }, "commands.sh:2:8: a no-break"],
   ];
   test.each(cases)("%s", (_, changes, expected) => {
     expect(complaint({ ...right, ...changes })).toContain(expected);
+  });
+
+  test("a no-break space in a command, which is still graded", () => {
+    handedIn({ ...right, "commands.sh": "ls\nkubectl\u00A0get pods\n" });
+    const { warnings } = parseSubmission(readSubmissionDirectory(diskDirectory(home)), undefined);
+    expect(warnings).toEqual([expect.stringContaining("commands.sh:2:8: a no-break")]);
   });
 });
 

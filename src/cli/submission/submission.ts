@@ -1,26 +1,28 @@
 import { positionOf } from "@workbook/engine";
 import { familyOf, filesBelow, type Lab, type Submission } from "@workbook/labs";
-import { InvalidInput } from "../invalid.ts";
+import { formatInvalidInput, InvalidInput } from "../invalid.ts";
 import { labNamed } from "../input/lab-named.ts";
 import { labAsHandedOut, type LabHandout } from "../lock/handout.ts";
 import { handoutWithVersion } from "../lock/released-handouts.ts";
 import { isStageLab } from "../project/stages.ts";
 import { cliText } from "../text.ts";
+import { isDownloadMarker, looksRecorded, readDownloadedAnswers } from "./download.ts";
 import type { UnreadableAnswer } from "./read-form.ts";
 import { readLabForm } from "./typed-answers.ts";
-import { parseRecordedCommands, parseCommands } from "./typed-commands.ts";
+import { parseRecordedCommands, readScript } from "./typed-commands.ts";
 import {
   ANSWERS,
   COMMANDS,
   fileIn,
   type SubmissionDirectory,
+  type SubmittedFile,
   HINTS,
   MARKER,
   labIdFromPath,
   conflictingVariantsOf,
   TASK,
 } from "./submission-directory.ts";
-import { parseYamlMapping, parseYamlValues } from "./yaml-text.ts";
+import { parseYamlMapping, parseYamlValues, refuseManyDocuments } from "./yaml-text.ts";
 
 /** A submission that is parsed but not yet graded. */
 export interface ParsedSubmission {
@@ -29,7 +31,7 @@ export interface ParsedSubmission {
   readonly handout?: LabHandout | undefined;
   readonly folder: Pick<SubmissionDirectory, "path">;
   readonly submission: Submission;
-  /** A sentence for each file that looks like part of the answer but is not graded, and for an outdated version. */
+  /** A sentence for each file that looks like part of the answer but is not graded, for a slip, and for an outdated version. */
   readonly warnings: readonly string[];
   /** The submission lacks these answers. */
   readonly unreadableAnswers?: readonly UnreadableAnswer[] | undefined;
@@ -53,13 +55,11 @@ export function parseSubmission(
     const submission = { files: filesBelow(lab.stage.directories, folder.files), answers: {}, commands: [] };
     return { lab, handout, folder, submission, warnings: folder.skipped ?? [] };
   }
-  const files: Record<string, string> = {};
-  for (const file of lab.files) {
-    if (!file.isEditable) continue;
-    files[file.path] = readManifest(folder, file.path);
-  }
+  const edited = lab.files.filter(({ isEditable }) => isEditable).map(({ path }) => path);
+  const files = Object.fromEntries(edited.map((name) => [name, editedFile(folder, name).text]));
+  const unparsed = edited.flatMap((name) => checkManifest(folder, name));
   const { answers, unreadable: unreadableAnswers } = answersOf(folder, lab);
-  const commands = commandsOf(folder, lab);
+  const { commands, slips } = commandsOf(folder, lab);
   const submission = {
     files: { ...(commands.length === 0 ? {} : extraFiles(folder, lab)), ...files },
     answers: Object.fromEntries(answers),
@@ -67,7 +67,8 @@ export function parseSubmission(
   };
   const latest = assigned?.version ?? lab.version;
   const outdated = version !== undefined && version < latest ? [cliText.earlierVersion({ version, latest })] : [];
-  const warnings = [...outdated, ...ignoredFileWarnings(folder, lab, commands)];
+  const notes = [...unparsed, ...slips].map((problem) => noteOn(problem, folder));
+  const warnings = [...outdated, ...notes, ...ignoredFileWarnings(folder, lab, commands)];
   return { lab, handout, folder, submission, warnings, unreadableAnswers };
 }
 
@@ -79,9 +80,12 @@ function withStarterOf(version: number | undefined, assigned: LabHandout, instal
 }
 
 /** The learner's other files, which the commands may use. One may replace a file that the lab provides, as it could in the terminal. */
-export function extraFiles({ files }: SubmissionDirectory, lab: Lab): Submission["files"] {
+export function extraFiles(folder: SubmissionDirectory, lab: Lab): Submission["files"] {
+  const { files } = folder;
+  // A download has none of the provided files, so these are from the assignment that it was unpacked into.
+  const provided = isDownload(folder) ? lab.files.filter(({ path, text }) => files[path] === text) : [];
   const edited = lab.files.filter((file) => file.isEditable).map(({ path }) => path);
-  const reserved = [MARKER, ANSWERS, COMMANDS, TASK, HINTS, ...edited];
+  const reserved = [MARKER, ANSWERS, COMMANDS, TASK, HINTS, ...edited, ...provided.map(({ path }) => path)];
   return Object.fromEntries(Object.entries(files).filter(([name]) => !reserved.includes(name)));
 }
 
@@ -129,21 +133,64 @@ export function markedId(folder: SubmissionDirectory): string | undefined {
   return id;
 }
 
-function readManifest(folder: SubmissionDirectory, name: string): string {
+function editedFile(folder: SubmissionDirectory, name: string): SubmittedFile {
   const found = fileIn(folder, name);
   if (found === undefined) throw new InvalidInput(cliText.missingFile({ name }), { file: `${folder.path}/${name}` });
+  return found;
+}
+
+/** Refuses YAML that does not parse. In a download it only returns the cause, because the page has graded that file. */
+function checkManifest(folder: SubmissionDirectory, name: string): readonly InvalidInput[] {
   // A program or a Helm template is not YAML, so its errors are reported where it runs.
-  if (/\.(?:ya?ml|json)$/.test(name) && !name.includes("/templates/")) parseYamlValues(found.file, found.text);
-  return found.text;
+  if (!/\.(?:ya?ml|json)$/.test(name) || name.includes("/templates/")) return [];
+  const { file, text } = editedFile(folder, name);
+  refuseManyDocuments(file, text);
+  try {
+    parseYamlValues(file, text);
+    return [];
+  } catch (error) {
+    if (error instanceof InvalidInput && isDownload(folder)) return [error];
+    throw error;
+  }
+}
+
+function isDownload({ files }: SubmissionDirectory): boolean {
+  return isDownloadMarker(files[MARKER]);
+}
+
+/** It names the file without its directory, because identical submissions are read once. */
+function noteOn({ message, place }: InvalidInput, { path }: SubmissionDirectory): string {
+  return formatInvalidInput(new InvalidInput(message, place && { ...place, file: place.file.slice(path.length + 1) }));
+}
+
+/** A lab's own file, such as `commands.txt`, is no misspelling of this name. */
+function answerFile(folder: SubmissionDirectory, lab: Lab, name: string): SubmittedFile | undefined {
+  const others = Object.entries(folder.files).filter(([file]) => !lab.files.some(({ path }) => path === file));
+  return fileIn({ ...folder, files: Object.fromEntries(others) }, name);
 }
 
 function answersOf(folder: SubmissionDirectory, lab: Lab): ReturnType<typeof readLabForm> {
-  const found = fileIn(folder, ANSWERS);
-  return found === undefined ? { answers: new Map(), unreadable: [] } : readLabForm(found, lab);
+  const found = answerFile(folder, lab, ANSWERS);
+  if (found === undefined) return { answers: new Map(), unreadable: [] };
+  const downloaded = isDownload(folder) ? readDownloadedAnswers(found.text, lab) : undefined;
+  return downloaded === undefined
+    ? readLabForm(found, lab)
+    : { answers: new Map(Object.entries(downloaded)), unreadable: [] };
 }
 
-function commandsOf(folder: SubmissionDirectory, { id }: Lab): readonly string[] {
-  const found = fileIn(folder, COMMANDS);
-  if (found === undefined) return [];
-  return familyOf(id) === "incident" ? parseRecordedCommands(found) : parseCommands(found);
+interface Commands {
+  readonly commands: readonly string[];
+  readonly slips: readonly InvalidInput[];
+}
+
+function commandsOf(folder: SubmissionDirectory, lab: Lab): Commands {
+  const found = answerFile(folder, lab, COMMANDS);
+  // A download without commands may have been unpacked beside an assignment's empty script.
+  if (found === undefined || !/^[ \t]*[^ \t\n#]/m.test(found.text)) return { commands: [], slips: [] };
+  if (familyOf(lab.id) === "incident") return { commands: parseRecordedCommands(found), slips: [] };
+  const isFromPage = lab.takesCommands === true && (isDownload(folder) || looksRecorded(found.text));
+  const { commands, unicodeSpace, outsidePath } = readScript(found, isFromPage ? "page" : "person");
+  // In a lab about files, a script only says which of them to apply, so the answer itself has not been handed in.
+  if (outsidePath !== undefined && lab.takesCommands !== true) throw outsidePath;
+  return { commands, slips: [unicodeSpace, outsidePath].filter((slip) => slip !== undefined) };
 }

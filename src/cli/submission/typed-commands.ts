@@ -1,66 +1,47 @@
-import { parseScript } from "@workbook/engine";
-import { isComplete } from "@workbook/labs/complete-line";
+import { COMMANDS_MAX, isCounted } from "../../runtime/protocol/submission-limits.ts";
 import { InvalidInput } from "../invalid.ts";
-import { COMMAND_LENGTH_MAX, COMMAND_LINES_MAX, COMMANDS_MAX } from "../limits.ts";
+import { COMMAND_LENGTH_MAX } from "../limits.ts";
 import { cliText } from "../text.ts";
-import { positionAt, rejectUnicodeSpace } from "./unicode-space.ts";
+import { type ScriptAuthor, type ScriptCommand, splitScript } from "./split-script.ts";
 import type { SubmittedFile } from "./submission-directory.ts";
+import { findUnicodeSpace, positionAt } from "./unicode-space.ts";
 
-/** A command of `commands.sh`; it may go over several lines. */
-interface ScriptCommand {
-  readonly text: string;
-  /** The number of its first line, counted from 1. */
-  readonly line: number;
+/** A lab's `commands.sh`, with the first slip of each kind. A slip only makes its own command fail. */
+interface LabScript {
+  readonly commands: readonly string[];
+  readonly unicodeSpace: InvalidInput | undefined;
+  readonly outsidePath: InvalidInput | undefined;
 }
 
-/** The commands of a `commands.sh`, each as a shell would take it: with continued lines, here-documents and whole loops. */
-export function parseCommands({ file, text }: SubmittedFile): readonly string[] {
-  const commands = splitCommands(file, text);
-  const tooMany = commands[COMMANDS_MAX];
-  if (tooMany !== undefined) {
-    throw new InvalidInput(cliText.tooManyCommands({ max: COMMANDS_MAX }), { file, line: tooMany.line, column: 1 });
-  }
-  for (const command of commands) {
-    rejectUnicodeSpace(file, command.text, command.line);
-    rejectOutsidePaths(file, command, text);
-  }
-  return commands.map((command) => command.text);
-}
-
-/** The same for a script that a shell has recorded, in which a mistyped command must not cost the others their grade. */
-export function parseRecordedCommands({ file, text }: SubmittedFile): readonly string[] {
-  return splitCommands(file, text).map((command) => command.text);
-}
-
-function splitCommands(file: string, text: string): readonly ScriptCommand[] {
+export function readScript(submitted: SubmittedFile, author: ScriptAuthor): LabScript {
+  const { file } = submitted;
   const commands: ScriptCommand[] = [];
-  let incomplete: ScriptCommand | undefined;
-  for (const [index, line] of text.split("\n").entries()) {
-    if (incomplete === undefined && /^\s*(?:#|$)/.test(line)) continue;
-    const next: ScriptCommand =
-      incomplete === undefined
-        ? { text: withoutPrompt(line.trim()), line: index + 1 }
-        : { text: `${incomplete.text}\n${line}`, line: incomplete.line };
-    if (index + 1 - next.line >= COMMAND_LINES_MAX || next.text.length > COMMAND_LENGTH_MAX) {
-      const message = cliText.commandTooLong({ lines: COMMAND_LINES_MAX, characters: COMMAND_LENGTH_MAX });
-      throw new InvalidInput(message, { file, line: next.line, column: 1 });
-    }
-    incomplete = isCompleteCommand(next.text) ? undefined : next;
-    if (incomplete === undefined) commands.push(next);
+  let count = 0;
+  for (const command of splitScript(submitted, author)) {
+    if (isCounted(command.text, commands.at(-1)?.text)) count += 1;
+    if (count > COMMANDS_MAX)
+      throw new InvalidInput(cliText.tooManyCommands({ max: COMMANDS_MAX }), { file, line: command.line, column: 1 });
+    commands.push(command);
   }
-  return incomplete === undefined ? commands : [...commands, incomplete];
+  const typed = commands.filter(({ text }) => text.length <= COMMAND_LENGTH_MAX);
+  return {
+    commands: commands.map(({ text }) => text),
+    unicodeSpace: typed.flatMap(({ text, line }) => findUnicodeSpace(file, text, line) ?? [])[0],
+    outsidePath: findOutsidePath(submitted, typed),
+  };
 }
 
-/** Removes a pasted prompt, such as `$ ` or `ada@laptop:~$ `, or a line number printed by `history`. */
-function withoutPrompt(line: string): string {
-  return line.replace(/^(?:(?:[\w.-]+@[\w.-]+[^\s$#]*)?\$\s+|\d{1,5}\s{2})/, "");
+/** The commands of a lab's author, for whom a slip is an error. */
+export function parseCommands(submitted: SubmittedFile): readonly string[] {
+  const { commands, unicodeSpace, outsidePath } = readScript(submitted, "person");
+  const slip = unicodeSpace ?? outsidePath;
+  if (slip !== undefined) throw slip;
+  return commands;
 }
 
-/** Whether a shell would run the text without prompting for another line. */
-export function isCompleteCommand(text: string): boolean {
-  if (!isComplete(text)) return false;
-  const parsed = parseScript(text);
-  return !("problem" in parsed) || !parsed.problem.includes("unexpected end of file");
+/** The commands that a shell has recorded for an incident or a paper, and that the learner may have edited. */
+export function parseRecordedCommands(submitted: SubmittedFile): readonly string[] {
+  return Array.from(splitScript(submitted, "person"), ({ text }) => text);
 }
 
 /** The simple commands that run kubectl, up to a `--`, after which the flags belong to another program. */
@@ -70,16 +51,28 @@ const FILE_FLAG = /\s(?:-f|--filename|--patch-file)[=\s]*["']?([^\s"')]+)/g;
 /** Directories of the simulated machine, in which the commands can create files themselves. */
 const SIMULATED = /^\/(?:home\/learner|tmp|dev)(?:\/|$)/;
 
+/** How many paths are looked up, because each takes a pass over the script. */
+const PATHS_MAX = 200;
+
 /** Only the submission's own files are read, so a manifest outside it exists only if the commands write it, or change to its directory. */
-function rejectOutsidePaths(file: string, command: ScriptCommand, script: string): void {
-  const calls = [...command.text.matchAll(KUBECTL)].flatMap(([call]) => [...call.matchAll(FILE_FLAG)]);
-  const scriptWithoutFileFlags = script.replace(FILE_FLAG, "");
-  for (const [, name = ""] of calls) {
-    const isOutside = name.startsWith("/")
-      ? !SIMULATED.test(name)
-      : name.split("/").includes("..") && !/\bcd\s/.test(scriptWithoutFileFlags);
-    if (!isOutside || scriptWithoutFileFlags.includes(name)) continue;
-    const position = positionAt(command.text, command.text.indexOf(name), command.line);
-    throw new InvalidInput(cliText.outsideSubmission({ name }), { file, ...position });
-  }
+function findOutsidePath({ file, text }: SubmittedFile, commands: readonly ScriptCommand[]): InvalidInput | undefined {
+  const scriptWithoutFileFlags = text.replace(FILE_FLAG, "");
+  const changesDirectory = /\bcd\s/.test(scriptWithoutFileFlags);
+  const isOutside = (name: string): boolean =>
+    name.startsWith("/") ? !SIMULATED.test(name) : name.split("/").includes("..") && !changesDirectory;
+  const found = commands
+    .flatMap((command) =>
+      listManifests(command.text)
+        .filter(isOutside)
+        .map((name) => ({ ...command, name })),
+    )
+    .slice(0, PATHS_MAX)
+    .find(({ name }) => !scriptWithoutFileFlags.includes(name));
+  if (found === undefined) return undefined;
+  const position = positionAt(found.text, found.text.indexOf(found.name), found.line);
+  return new InvalidInput(cliText.outsideSubmission({ name: found.name }), { file, ...position });
+}
+
+function listManifests(command: string): readonly string[] {
+  return [...command.matchAll(KUBECTL)].flatMap(([call]) => [...call.matchAll(FILE_FLAG)]).map(([, name = ""]) => name);
 }

@@ -9,19 +9,24 @@ const UNICODE_SPACE = /[\u00a0\u2000-\u200b\u202f\u3000]/;
 /** Such a space where YAML needs an ASCII one: after a key, or in the indentation. */
 const UNICODE_SPACE_IN_YAML = /(?<=^ *(?:- )?(?:[\w./-]+:)?)[\u00a0\u2000-\u200b\u202f\u3000]/m;
 
-/** Throws if a command contains such a space. The command starts on `line`. */
-export function rejectUnicodeSpace(file: string, command: string, line: number): void {
-  throwIfFound(file, command, { at: command.search(UNICODE_SPACE), line });
+/** The first such space in a command, which starts on `line`. */
+export function findUnicodeSpace(file: string, command: string, line: number): InvalidInput | undefined {
+  return problemAt(file, command, { at: command.search(UNICODE_SPACE), line });
 }
 
 export function rejectUnicodeSpaceInYaml(file: string, text: string): void {
-  throwIfFound(file, text, { at: text.search(UNICODE_SPACE_IN_YAML), line: 1 });
+  const problem = problemAt(file, text, { at: text.search(UNICODE_SPACE_IN_YAML), line: 1 });
+  if (problem !== undefined) throw problem;
 }
 
-function throwIfFound(file: string, text: string, { at, line }: { readonly at: number; readonly line: number }): void {
-  if (at < 0) return;
+function problemAt(
+  file: string,
+  text: string,
+  { at, line }: { readonly at: number; readonly line: number },
+): InvalidInput | undefined {
+  if (at < 0) return undefined;
   const message = cliText.noBreakSpace();
-  throw new InvalidInput(message, { file, ...positionAt(text, at, line) });
+  return new InvalidInput(message, { file, ...positionAt(text, at, line) });
 }
 
 /** Returns the line and column of offset `at` in a text that starts on `line`. */

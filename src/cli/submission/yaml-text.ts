@@ -2,7 +2,7 @@ import { parseYaml } from "@workbook/engine";
 import { explainSlip, lookalikeIn, wordsFrom } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
-import { DOCUMENTS_MAX } from "../limits.ts";
+import { DOCUMENTS_MAX } from "../../runtime/protocol/submission-limits.ts";
 import { cliText } from "../text.ts";
 import { rejectUnicodeSpaceInYaml } from "./unicode-space.ts";
 
@@ -48,7 +48,7 @@ function refuseFence(file: string, text: string): void {
   throw new InvalidInput(cliText.codeFence(), { file, line: line + 1, column: 1 });
 }
 
-function refuseManyDocuments(file: string, text: string): void {
+export function refuseManyDocuments(file: string, text: string): void {
   let count = 0;
   let line = 0;
   for (const lineText of text.split("\n")) {

@@ -1,4 +1,4 @@
-import { labs, normalizedAnswers } from "@workbook/labs";
+import { labs } from "@workbook/labs";
 import { strFromU8, unzipSync } from "fflate";
 import { expect, test } from "vitest";
 import { parseSubmission } from "../../cli/submission/submission.ts";
@@ -17,8 +17,8 @@ test("`workbook grade` reads every lab's download as the answer that the page wo
     expect.soft(read.lab).toBe(lab);
     expect.soft(read.submission, lab.id).toEqual({
       files,
-      answers: normalizedAnswers(lab.predictions, answers),
-      commands: commands.map((line) => line.trim()),
+      answers,
+      commands,
     });
   }
 });

@@ -15,6 +15,7 @@ export function workArchive(
   const answerLines = Object.entries(answers).map(([question, answer]) => `${question}: ${JSON.stringify(answer)}\n`);
   const texts = {
     ...files,
+    // The command line recognizes a download by exactly these two lines.
     "workbook.yaml": `lab: ${id}\nversion: ${version}\n`,
     ...(answerLines.length === 0 ? {} : { "answers.yaml": answerLines.join("") }),
     ...(commands.length === 0 ? {} : { "commands.sh": `${commands.join("\n")}\n` }),
