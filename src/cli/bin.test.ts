@@ -47,7 +47,8 @@ test.each([
 });
 
 test("a clone without its packages says what is missing", () => {
-  cpSync(import.meta.dirname, join(home, "clone/src/cli"), { recursive: true });
+  for (const name of ["cli", "disk"])
+    cpSync(join(import.meta.dirname, "..", name), join(home, "clone/src", name), { recursive: true });
   const ended = spawnSync(process.execPath, [join(home, "clone/src/cli/bin.mjs"), "list"], { encoding: "utf8" });
   expect(ended).toMatchObject({ status: 2, stderr: expect.stringMatching(/run `npm install` in .*clone\n$/) });
 });

@@ -1,8 +1,9 @@
 // Bundles the command line's sources into a few files, which start much faster. Rebuilds them when a source has
 // changed.
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { removeFile } from "../disk/files.mjs";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
 
@@ -127,6 +128,6 @@ export function removeOld(directory) {
     const file = join(directory, name);
     // Another command may be renaming or removing the same files.
     const stats = statSync(file, { throwIfNoEntry: false });
-    if (stats !== undefined && stats.mtimeMs < Date.now() - RETENTION_MILLIS) rmSync(file, { force: true });
+    if (stats !== undefined && stats.mtimeMs < Date.now() - RETENTION_MILLIS) removeFile(file);
   }
 }

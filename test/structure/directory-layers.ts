@@ -12,6 +12,7 @@ const FEATURES = ["playground", "project", "lab", "quiz", "incident", "exam", "d
   (name) => `src/features/${name}`,
 );
 const ON_DISK = [
+  "src/disk",
   "src/translations",
   "src/lab-files",
   "src/cards",
@@ -70,8 +71,9 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   "src/theme": [...SHARED, ...FEATURES],
   "src/cards": [...FORMATS, "src/ui"],
   "src/server": [],
+  "src/disk": [],
   "src/tools/run.mjs": [],
-  "src/tools/install": ["src/tools/run.mjs"],
+  "src/tools/install": ["src/disk", "src/tools/run.mjs"],
   "src/cli": [...WITHOUT_PAGE, ...ON_DISK, "src/features/project", "src/features/quiz"],
   "src/tools": [...SHARED, ...FEATURES, ...ON_DISK, "src/cli"],
 };

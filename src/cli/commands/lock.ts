@@ -1,6 +1,7 @@
-import { existsSync, realpathSync, rmSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { removeFile, removePath } from "../../disk/files.mjs";
 import { type Exercise, exerciseNamed, matchesPin } from "../assignment/exercise.ts";
 import { sumOfPoints } from "../assignment/weights.ts";
 import { writeNewFiles } from "../assignment/write-files.ts";
@@ -82,14 +83,13 @@ function replaceAssignedLabs(assignment: string, ids: readonly string[]): void {
   for (const custom of withEarlierStages([...ids, ...later.map(({ lab }) => lab.id)])) {
     const copy = join(copies, custom.source.name);
     if (existsSync(copy) && realpathSync(copy) === realpathSync(custom.path)) continue;
-    for (const name of ["lab.yaml", "task.md", "text", "start", "checkpoint"])
-      rmSync(join(copy, name), { recursive: true, force: true });
+    for (const name of ["lab.yaml", "task.md", "text", "start", "checkpoint"]) removePath(join(copy, name));
     writeNewFiles(copies, publicFiles(custom));
   }
   for (const { path, files } of customQuizzes().filter(({ quiz }) => ids.includes(quiz.chapter))) {
     const copy = join(copies, basename(path));
     if (existsSync(copy) && realpathSync(copy) === realpathSync(path)) continue;
-    for (const name of Object.keys(files)) rmSync(join(copy, name), { force: true });
+    for (const name of Object.keys(files)) removeFile(join(copy, name));
     writeNewFiles(copy, files);
   }
 }

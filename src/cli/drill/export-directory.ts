@@ -1,5 +1,5 @@
 // `--export-patch DIR` owns its directory: it replaces an earlier export, and nothing else.
-import { existsSync, lstatSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import {
   type DrillInput,
@@ -9,6 +9,7 @@ import {
   exportPatch,
   isExportedFile,
 } from "@workbook/labs";
+import { removeFile } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
 import { outputFile } from "../output/output-file.ts";
@@ -46,7 +47,7 @@ export function writeExport(
     directory: directory.replaceAll("\\", "/"),
     pathFrom: (from) => relative(absolute(from), absolute(directory)).replaceAll("\\", "/"),
   });
-  for (const file of earlierExport(directory, terminal)) rmSync(file);
+  for (const file of earlierExport(directory, terminal)) removeFile(file);
   for (const [path, text] of Object.entries(exportedFiles(exported, found, drillTextIn(translation()))))
     outputFile(join(directory, path), terminal)(text);
   for (const step of exported.steps) terminal.error(`workbook: ${printable(sayDrill(step))}\n`);

@@ -1,8 +1,9 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import type { CommandAnswer } from "@workbook/engine";
+import { removePath } from "../../disk/files.mjs";
 import type { Terminal } from "../terminal.ts";
 
 const EDITOR = "vi";
@@ -18,7 +19,7 @@ export function edit(path: string, text: string, { environment }: Terminal): Com
     if (result.error !== undefined) return { kind: "unreachable", message: `unable to launch the editor "${editor}"` };
     return result.status === 0 ? { kind: "file", text: readFileSync(file, "utf8") } : { kind: "missing" };
   } finally {
-    rmSync(directory, { recursive: true });
+    removePath(directory);
   }
 }
 

@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { CommandAnswer, CommandAsk } from "@workbook/engine";
+import { removePath } from "../../disk/files.mjs";
 import type { Terminal } from "../terminal.ts";
 
 /** Writes temporary files, runs a program, and removes the files' directories. */
@@ -19,6 +20,6 @@ export function launch(
     if (result.error !== undefined) return { kind: "missing" };
     return { kind: "ended", stdout: result.stdout, stderr: result.stderr, exitCode: result.status ?? 1 };
   } finally {
-    for (const directory of directories) rmSync(directory, { recursive: true, force: true });
+    for (const directory of directories) removePath(directory);
   }
 }

@@ -1,5 +1,6 @@
-import { closeSync, mkdirSync, openSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, mkdirSync, openSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { removeFile } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { systemErrorMessage } from "./system-error.ts";
 import type { Terminal } from "../terminal.ts";
@@ -26,7 +27,7 @@ function tryToOpen(path: string): void {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats !== undefined && !stats.isFile() && !stats.isDirectory()) return;
   closeSync(openSync(path, "a"));
-  if (stats === undefined) rmSync(path);
+  if (stats === undefined) removeFile(path);
 }
 
 function withWriteError(file: string, write: () => void): void {

@@ -1,7 +1,8 @@
 // Changes a learner's directory for a project. Nothing that the learner wrote is ever overwritten or deleted.
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { answerAmong, type FileTexts, SAVED } from "@workbook/labs";
+import { copyPath } from "../../disk/files.mjs";
 import {
   directoryOfSet,
   filesOfSet,
@@ -91,7 +92,7 @@ export function addSet(path: string, offered: SavedSet): string {
 
 /** Copies a saved set whole, after `setAside` has made room for it. */
 export function copyBack({ path }: WorkDirectory, set: SavedSet): void {
-  writing(path, () => cpSync(join(path, directoryOfSet(set)), path, { recursive: true, force: false }));
+  writing(path, () => copyPath(join(path, directoryOfSet(set)), path, { existing: "keep" }));
 }
 
 /** Writes the stage's task and provided files, and those of `files` that do not exist. Returns the notices for the learner. */

@@ -8,12 +8,12 @@ import {
   readlinkSync,
   realpathSync,
   renameSync,
-  rmSync,
   statSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { removeFile, removePath } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { shellWord } from "../output/printable.ts";
 import { systemErrorMessage } from "../output/system-error.ts";
@@ -47,7 +47,7 @@ export function openKubeconfig(name: string | undefined, terminal: Terminal): Ku
       return path;
     },
     close: () => {
-      if (directory !== undefined) rmSync(directory, { recursive: true, force: true });
+      if (directory !== undefined) removePath(directory);
     },
   };
 }
@@ -69,7 +69,7 @@ function update(path: string, server: string): UpdatedKubeconfig {
     renameSync(draft, file);
     return next;
   } finally {
-    for (const temporary of [draft, lock]) rmSync(temporary, { force: true });
+    for (const temporary of [draft, lock]) removeFile(temporary);
   }
 }
 

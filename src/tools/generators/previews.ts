@@ -2,9 +2,10 @@
 //   npm run previews -- [ID… | --all]   the gallery's pictures, which are committed; without ids, the missing ones. Needs ffmpeg.
 //   npm run previews -- --links         the link previews, which go only into build/
 import { chromium } from "@playwright/test";
-import { cpSync, existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { copyPath } from "../../disk/files.mjs";
 import type { ExplorableCard } from "../../runtime/protocol/explorable.ts";
 import { ensureChromium } from "../install/chromium.mjs";
 import { serveStaticSite } from "../../server/static-site.mjs";
@@ -38,7 +39,7 @@ if (values.links === true) {
   console.log(`Added link previews for ${publicUrlOf(BUILD).href} to build/.`);
 } else {
   for (const id of requested.length > 0 ? requested : known.filter(isIncomplete)) await writeTiles(id);
-  cpSync(PREVIEWS, join(BUILD, "img/previews"), { recursive: true });
+  copyPath(PREVIEWS, join(BUILD, "img/previews"));
 }
 await browser.close();
 site.close();

@@ -1,9 +1,10 @@
 // `npm run animation`: records a lab of the built site for the README. It needs ffmpeg and an idle machine.
 import { chromium, type Page } from "@playwright/test";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { removePath } from "../../disk/files.mjs";
 import { ensureChromium } from "../install/chromium.mjs";
 import { serveStaticSite } from "../../server/static-site.mjs";
 
@@ -29,7 +30,7 @@ try {
 } finally {
   await browser.close();
   site.close();
-  rmSync(directory, { recursive: true });
+  removePath(directory);
 }
 
 async function record(page: Page): Promise<void> {

@@ -1,8 +1,9 @@
 // Writes dist/, the part of the package that a checkout does not have: the bundled command, the two libraries and their types.
 // The package has no dependencies, because everything is bundled. `files` in package.json lists the rest of it.
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
+import { copyPath, removePath } from "../../disk/files.mjs";
 import { originToPack } from "../../cli/assignment/origin.ts";
 import { builtInExamples, PACKED_EXAMPLES } from "../../cli/custom-labs/examples.ts";
 import { PACKED_DESCRIPTIONS } from "../../cli/field-descriptions.ts";
@@ -29,7 +30,7 @@ async function bundle(): Promise<readonly string[]> {
     const wrapper = `import all from "./${file.fileName}";\nexport const { ${file.exports.join(", ")} } = all;\n`;
     write(`${MODULES}/${file.name}.mjs`, wrapper);
   }
-  cpSync(join(import.meta.dirname, "node-20.cjs"), join(ROOT, MODULES, "node-20.cjs"));
+  copyPath(join(import.meta.dirname, "node-20.cjs"), join(ROOT, MODULES, "node-20.cjs"));
   return output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
 }
 
@@ -77,10 +78,9 @@ function selfContained(declarations: string, directory: string): string {
     );
 }
 
-rmSync(join(ROOT, "dist"), { recursive: true, force: true });
+removePath(join(ROOT, "dist"));
 write("dist/THIRD-PARTY-LICENSES.txt", collectLicenses(await bundle()));
 copyTypes();
-for (const [id, directory] of builtInExamples())
-  cpSync(directory, join(ROOT, PACKED_EXAMPLES, id), { recursive: true });
+for (const [id, directory] of builtInExamples()) copyPath(directory, join(ROOT, PACKED_EXAMPLES, id));
 write(PACKED_DESCRIPTIONS, allDescriptions(ROOT));
 write("dist/package.json", `${JSON.stringify({ type: "module", origin: originToPack(ROOT) })}\n`);

@@ -1,8 +1,9 @@
 // Keeps the results of the build's simulations, so that each runs again only when its input or the code that runs it has changed.
 import { createHash, hash } from "node:crypto";
-import { existsSync, globSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { demonstrationsOf, type Lab, type QuestionRun } from "@workbook/labs";
+import { removePath } from "../../disk/files.mjs";
 import { ROOT, writeAtomically } from "../../lab-files/chapters.ts";
 
 /** One simulation, with every input that is not code. */
@@ -49,8 +50,7 @@ export function writeResult(simulation: Simulation, result: unknown): void {
 }
 
 export function deleteResultsOfOtherCode(): void {
-  for (const name of globSync("*", { cwd: CACHE }))
-    if (name !== digestOfCode()) rmSync(join(CACHE, name), { recursive: true, force: true });
+  for (const name of globSync("*", { cwd: CACHE })) if (name !== digestOfCode()) removePath(join(CACHE, name));
 }
 
 const CACHE = join(ROOT, ".cache/simulations");

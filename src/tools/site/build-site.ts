@@ -1,8 +1,8 @@
 // The program that build.mjs runs. It bundles each language, simulates in reading order, and renders the pages last, because they show the results.
 // `npm start` serves a language as soon as it is bundled, and exchanges the messages of unfinished-site.d.mts with this program.
-import { rmSync } from "node:fs";
 import { join, relative } from "node:path";
 import { inspect } from "node:util";
+import { removePath } from "../../disk/files.mjs";
 import { ROOT } from "../../lab-files/chapters.ts";
 import { openSimulationQueue, THREADS_MAX, uncached } from "../site-data/simulation-threads.ts";
 import { prepareSiteData, type LocalizedSite } from "../site-data/site-data.ts";
@@ -28,7 +28,7 @@ async function buildSite(): Promise<void> {
   const languages = siteLanguages();
   // The parent may have ended while the imports were loading, which only a failed message reveals in time.
   await send({ kind: "started" });
-  rmSync(BUILD, { recursive: true, force: true });
+  removePath(BUILD);
   prepareSiteData(ROOT, queue);
   // The bundler needs a core too.
   queue.allowThreads(THREADS_MAX - 1);

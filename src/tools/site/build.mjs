@@ -1,8 +1,9 @@
 // Builds the site into build/, unless the same sources have been built already.
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { removeFile } from "../../disk/files.mjs";
 import { ensureInstalled } from "../install/install.mjs";
 import { findNode, NODE_FLAGS, nodeEnv } from "../install/node.mjs";
 import { precompress } from "./precompress.mjs";
@@ -35,7 +36,7 @@ export async function ensureBuilt(observer = { onLine: console.log }) {
   const digest = digestOfSources();
   if (isBuilt(digest)) return;
   observer.onLine("Building the site …");
-  rmSync(stamp, { force: true });
+  removeFile(stamp);
   const node = findNode();
   const args = [...NODE_FLAGS, ...HEAP_FLAGS, "src/tools/site/build-site.ts"];
   const code = await runWithLines(node, args, observer, { ...nodeEnv(node), NODE_ENV: "production" });
@@ -71,7 +72,8 @@ function digestOfSources() {
 /** @param {string} path */
 function listDirectory(path) {
   try {
-    return readdirSync(path).toSorted();
+    // oxlint-disable-next-line unicorn/no-array-sort -- The Node.js 18 of Ubuntu 24.04 and Debian 12 has no `toSorted`.
+    return readdirSync(path).sort();
   } catch {
     return undefined; // Not a directory.
   }

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
+import { copyPath, removeFile, removePath } from "../../disk/files.mjs";
 import { inlineSuspenseContent } from "./inline-suspense.ts";
 import { writeSearchIndex } from "./search-index.ts";
 import { readCatalog, sourceDirOf } from "./site-languages.ts";
@@ -43,7 +44,7 @@ export function finishLanguage(site: Site, language: string, languages: readonly
     NOTICES.map((name) => readFileSync(join(siteDir, name), "utf8")).join("\n"),
   );
   writeSearchIndex(site);
-  for (const file of filesBelow(join(outDir, "pagefind"))) if (SEARCH_INTERFACE.test(basename(file))) rmSync(file);
+  for (const file of filesBelow(join(outDir, "pagefind"))) if (SEARCH_INTERFACE.test(basename(file))) removeFile(file);
   const shared = path === "" ? [] : sharedStatics(siteDir, top.dir);
   // The worker has parts with the texts of each language.
   const isForeign = (file: string): boolean =>
@@ -81,10 +82,10 @@ function withForwarding(html: string, root: string, others: readonly string[]): 
 export function shareAssets(outDir: string, top: string): readonly string[] {
   const assets = filesBelow(join(outDir, "assets")).map((file) => join(top, relative(outDir, file)));
   if (relative(top, outDir) === "") return assets;
-  cpSync(join(outDir, "assets"), join(top, "assets"), { recursive: true, force: false });
-  rmSync(join(outDir, "assets"), { recursive: true });
+  copyPath(join(outDir, "assets"), join(top, "assets"), { existing: "keep" });
+  removePath(join(outDir, "assets"));
   // The theme looks for the logo below the language's address.
-  cpSync(join(top, LOGO), join(outDir, LOGO));
+  copyPath(join(top, LOGO), join(outDir, LOGO));
   return assets;
 }
 

@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { removePath } from "../../disk/files.mjs";
 import { CELL_BREAK, PASSAGE_BREAK, toIndexed } from "../../features/book/search/search-pairs.ts";
 import type { Synonyms } from "../../features/book/search/search-terms.ts";
 import { readYaml } from "../../translations/data.ts";
@@ -44,7 +45,7 @@ export function writeSearchIndex({ siteDir, outDir }: Readonly<Record<"siteDir" 
     const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
     if (status !== 0) throw new Error(`the search index cannot be made: ${stderr}`);
   } finally {
-    rmSync(copies, { recursive: true });
+    removePath(copies);
   }
   const [, language = "en"] = /<html[^>]* lang="?([\w-]+)/.exec(readFileSync(join(outDir, "index.html"), "utf8")) ?? [];
   const entries = entriesIn(readFileSync(join(outDir, "glossary/index.html"), "utf8"));

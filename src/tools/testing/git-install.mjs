@@ -6,11 +6,12 @@
 //
 // Building the site takes minutes. WORKBOOK_SITE=none leaves it out, and with it the browser test.
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { removePath } from "../../disk/files.mjs";
 import { ensureChromium } from "../install/chromium.mjs";
 import { ensureInstalled } from "../install/install.mjs";
 import { becomeNode, nodeEnv } from "../install/node.mjs";
@@ -25,7 +26,7 @@ await main(async () => {
     await installAndGrade(home, values);
     if (process.env["WORKBOOK_SITE"] !== "none") await testInBrowser(home);
   } finally {
-    rmSync(home, { recursive: true, force: true });
+    removePath(home);
   }
 });
 

@@ -1,7 +1,8 @@
 // Gives the units of a run to Vitest and Playwright, in three stages.
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { closeSync, mkdtempSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { removePath } from "../../disk/files.mjs";
 import { ensureBuilt } from "../site/build.mjs";
 import { PlainError, root, run, timed } from "../run.mjs";
 import { readReport, runBrowserTests } from "./browser-tests.mjs";
@@ -18,7 +19,7 @@ import { readPasses, writePlan } from "./tiers/plan.ts";
 const SAVE_MILLIS = 30_000;
 
 const reports = mkdtempSync(join(tmpdir(), "workbook-test-"));
-process.on("exit", () => rmSync(reports, { recursive: true, force: true }));
+process.on("exit", () => removePath(reports));
 
 /** @returns {Promise<void>} */
 export function buildSite() {

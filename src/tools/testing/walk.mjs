@@ -1,7 +1,8 @@
 // `npm run walk`: the browser tests that are too long for CI, such as every lab's reference and every question of the book, in the page.
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { removePath } from "../../disk/files.mjs";
 import { runBrowserTests } from "./browser-tests.mjs";
 import { ensureInstalled } from "../install/install.mjs";
 import { main } from "../run.mjs";
@@ -13,7 +14,7 @@ await main(async () => {
   await ensureInstalled();
   process.env["WALK"] = "whole";
   const counts = await runBrowserTests(reports, ["--grep", "@walk", ...process.argv.slice(2)]);
-  rmSync(reports, { recursive: true, force: true });
+  removePath(reports);
   process.exitCode = counts.failed === 0 ? 0 : 1;
   console.log(summarize(counts));
 });

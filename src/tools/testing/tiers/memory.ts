@@ -1,7 +1,8 @@
 // Remembers each pass under a hash of everything that the unit depends on, so that an interrupted run can continue.
 import { hash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { removeFile } from "../../../disk/files.mjs";
 import { findScope, listDependencies, type Scope } from "./dependencies.ts";
 import { listFiles } from "./repository.ts";
 import type { Unit } from "./tiers.ts";
@@ -35,7 +36,7 @@ export function openMemory(root: string, environment: string): Memory {
       for (const { unit, seconds } of passes)
         if (editTimes(unit) === editTimesAtStart(unit)) writeFileSync(entry(unit), String(seconds));
     },
-    forget: (unit) => rmSync(entry(unit), { force: true }),
+    forget: (unit) => removeFile(entry(unit)),
   };
 }
 
