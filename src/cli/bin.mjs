@@ -23,5 +23,5 @@ async function startFromSources() {
   const { bundled } = await import("./bundle.mjs");
   if (process.argv[2] === "kubectl" && (await import(await bundled("kubectl"))).isDone) return;
   if (process.features.typescript) await (await import(await bundled("workbook"))).finished;
-  else (await import("../tools/install/node.mjs")).becomeNode(process.argv.slice(1));
+  else await (await import("../tools/install/node.mjs")).becomeNode(process.argv.slice(1));
 }

@@ -10,6 +10,8 @@ export interface StaticSiteOptions {
   readonly baseUrl: string;
   /** 0 selects a free port. */
   readonly port: number;
+  /** An IP address to listen on instead of the loopback addresses. `0.0.0.0` and `::` stand for all. */
+  readonly host?: string | undefined;
   /** Texts that are served instead of the directory's files, by their path in it. */
   readonly files?: Readonly<Record<string, string>>;
   readonly intercept?: Interceptor;
@@ -22,5 +24,5 @@ export interface StaticSite {
   readonly close: () => void;
 }
 
-/** Serves a directory on the loopback addresses. Rejects with the system's error, such as EADDRINUSE, if the port is not available. */
+/** Serves a directory. Rejects with the system's error, such as EADDRINUSE, if the port is not available. */
 export function serveStaticSite(options: StaticSiteOptions): Promise<StaticSite>;

@@ -32,7 +32,7 @@ const compressible = /^(text|application\/(json|xml|manifest))|svg/;
  * @param {import("./static-site.d.mts").StaticSiteOptions} options
  * @returns {Promise<import("./static-site.d.mts").StaticSite>}
  */
-export async function serveStaticSite({ directory, baseUrl, port, files = {}, intercept }) {
+export async function serveStaticSite({ directory, baseUrl, port, host, files = {}, intercept }) {
   const base = segmentsOf(`/${baseUrl}`) ?? [];
   /** @type {import("node:http").RequestListener} */
   const listener = async (request, response) => {
@@ -43,14 +43,17 @@ export async function serveStaticSite({ directory, baseUrl, port, files = {}, in
     else
       response.writeHead(200, { "content-type": types[extname(name)], "cache-control": "no-cache" }).end(files[name]);
   };
-  const first = await listen(listener, port, "127.0.0.1");
+  const first = await listen(listener, port, host ?? "127.0.0.1");
   const servers = [first];
   const close = () => {
-    for (const server of servers) server.close().closeAllConnections();
+    for (const server of servers) {
+      server.close();
+      server.closeAllConnections();
+    }
   };
   const boundPort = /** @type {import("node:net").AddressInfo} */ (first.address()).port;
   try {
-    servers.push(await listen(listener, boundPort, "::1"));
+    if (host === undefined) servers.push(await listen(listener, boundPort, "::1"));
   } catch (error) {
     // A machine without IPv6 is fine. Another program on the IPv6 port is not, because it would answer for `localhost`.
     if (/** @type {NodeJS.ErrnoException} */ (error).code === "EADDRINUSE") {
@@ -58,7 +61,16 @@ export async function serveStaticSite({ directory, baseUrl, port, files = {}, in
       throw error;
     }
   }
-  return { port: boundPort, url: `http://localhost:${boundPort}${directoryUrl(base)}`, close };
+  return { port: boundPort, url: `http://${nameInUrl(host)}:${boundPort}${directoryUrl(base)}`, close };
+}
+
+/**
+ * @param {string | undefined} host
+ * @returns {string}
+ */
+function nameInUrl(host) {
+  if (host === undefined || ["0.0.0.0", "::"].includes(host)) return "localhost";
+  return host.includes(":") ? `[${host}]` : host;
 }
 
 /**
@@ -70,7 +82,7 @@ export async function serveStaticSite({ directory, baseUrl, port, files = {}, in
 function listen(listener, port, host) {
   return new Promise((resolve, reject) => {
     const server = createServer(listener).on("error", reject);
-    server.listen({ port, host, ipv6Only: true }, () => resolve(server));
+    server.listen({ port, host }, () => resolve(server));
   });
 }
 
@@ -165,7 +177,7 @@ function isFile(path) {
 function send(request, response, status, file) {
   const type = types[extname(file)] ?? "application/octet-stream";
   const encoding = compressible.test(type) ? encodingFor(request, file) : undefined;
-  const hashed = /\/assets\/.*\.[0-9a-f]{8}\./.test(file);
+  const hashed = /[\\/]assets[\\/].*\.[0-9a-f]{8}\./.test(file);
   response.writeHead(status, {
     "content-type": type,
     "cache-control": hashed ? "public, max-age=31536000, immutable" : "no-cache",

@@ -3,7 +3,7 @@ import { get, type IncomingMessage } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { precompress } from "../tools/site/precompress.mjs";
 import { serveStaticSite } from "./static-site.mjs";
 
@@ -82,4 +82,12 @@ test("a port that is in use is reported", async () => {
   await expect(serveStaticSite({ directory, baseUrl: "/", port: site.port })).rejects.toMatchObject({
     code: "EADDRINUSE",
   });
+});
+
+// Only on Linux does this second loopback address always exist.
+test.skipIf(process.platform !== "linux")("another address is served only if it is chosen", async () => {
+  const chosen = await serveStaticSite({ directory, baseUrl: "/", port: site.port, host: "127.0.0.2" });
+  onTestFinished(chosen.close);
+  expect(chosen.url).toBe(`http://127.0.0.2:${site.port}/`);
+  expect(await (await fetch(chosen.url)).text()).toBe("index.html");
 });

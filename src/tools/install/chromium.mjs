@@ -38,6 +38,10 @@ export async function ensureChromium() {
     const installed = findChromium();
     if (installed !== undefined) return installed;
   }
+  if (process.platform === "linux" && fromPlaywright().some((path) => existsSync(path)))
+    throw new PlainError(
+      "The downloaded Chromium does not start, so the browser tests cannot run. Install its system libraries with `npx playwright install-deps chromium`, which needs root, or set CHROMIUM to another browser's path.",
+    );
   throw new PlainError(
     "The browser tests need Chromium, which could not be downloaded or does not start. Install it (Debian: sudo apt-get install chromium) or set CHROMIUM to its path.",
   );

@@ -11,8 +11,8 @@ const INSTALLER = "node_modules/@playwright/test/cli.js";
 let home = "";
 beforeEach(() => {
   home = realpathSync(mkdtempSync(join(tmpdir(), "workbook-chromium-")));
-  for (const file of ["run.mjs", "install/chromium.mjs", "install/node.mjs"])
-    cpSync(join(import.meta.dirname, "..", file), join(home, "src/tools", file));
+  for (const path of ["disk", "tools/run.mjs", "tools/install"])
+    cpSync(join(import.meta.dirname, "../..", path), join(home, "src", path), { recursive: true });
 });
 afterEach(() => rmSync(home, { recursive: true }));
 
@@ -80,4 +80,10 @@ test("conda's Node.js is found on Windows", () => {
   expect(outputOn("win32", '(await import("./src/tools/install/node.mjs")).findNode()')).toContain(
     ".cache/node/node.exe",
   );
+});
+
+test("a downloaded browser that does not start gets the command that installs its libraries", () => {
+  write(".cache/ms-playwright/chromium-1/chrome-linux64/chrome", "#!/bin/sh\nexit 127\n");
+  write(INSTALLER, "");
+  expect(outputOn("linux")).toContain("playwright install-deps");
 });

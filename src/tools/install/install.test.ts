@@ -1,42 +1,224 @@
-// The installation runs in a copy of the tools, on a Node.js that does not run TypeScript. Scripts take the place of npm and micromamba.
-import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+// The installation runs in a copy of the tools, on a Node.js that does not run TypeScript.
+// Scripts take the place of npm, micromamba and the new Node.js, and a local server is always the mirror.
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { dirname, join } from "node:path";
+import { text } from "node:stream/consumers";
+import { beforeEach, describe, expect, test } from "vitest";
+import { VERSION } from "./official-node.mjs";
 
-function installWith(programs: Record<string, string>) {
-  const home = mkdtempSync(join(tmpdir(), "workbook-install-"));
-  onTestFinished(() => rmSync(home, { recursive: true }));
-  for (const file of ["run.mjs", "install/install.mjs", "install/node.mjs"])
-    cpSync(join(import.meta.dirname, "..", file), join(home, "src/tools", file));
-  writeFileSync(join(home, "package-lock.json"), JSON.stringify({ packages: { "node_modules/any": {} } }));
-  for (const [name, text] of Object.entries({ npm: "echo npm ran", ...programs }))
-    writeFileSync(join(home, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-  const script = `import { main } from "./src/tools/run.mjs";
-    import { ensureInstalled } from "./src/tools/install/install.mjs";
-    await main(ensureInstalled);`;
-  const args = ["--no-experimental-strip-types", "--input-type=module", "-e", script];
-  return spawnSync(process.execPath, args, { cwd: home, env: { PATH: home }, encoding: "utf8" });
+const NODE = `echo v${VERSION}`;
+const CHECKSUMS = `/dist/v${VERSION}/SHASUMS256.txt`;
+const MUSL = "process.report.getReport = () => ({ header: {} });";
+
+let home = "";
+let origin = "";
+let files: Record<string, string | Buffer | ((response: ServerResponse) => void)> = {};
+let requests: IncomingMessage[] = [];
+
+beforeEach(async () => {
+  home = mkdtempSync(join(tmpdir(), "workbook 安装-"));
+  for (const path of ["disk", "tools/run.mjs", "tools/install"])
+    cpSync(join(import.meta.dirname, "../..", path), join(home, "src", path), { recursive: true });
+  write("package-lock.json", JSON.stringify({ packages: { "node_modules/any": {} } }));
+  writeProgram("bin/node", "echo the old Node.js");
+  writeProgram("bin/npm", 'echo "npm $1 ran under $(node --version)"');
+  for (const name of ["tar", "gzip", "cp"]) symlinkSync(locate(name), join(home, "bin", name));
+  files = {};
+  requests = [];
+  const server = createServer((request, response) => {
+    requests.push(request);
+    const file = files[new URL(request.url!, origin).pathname];
+    if (typeof file === "function") file(response);
+    else response.writeHead(file === undefined ? 404 : 200).end(file);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return () => {
+    server.close();
+    rmSync(home, { recursive: true });
+  };
+});
+
+function locate(program: string): string {
+  return spawnSync("sh", ["-c", `command -v ${program}`], { encoding: "utf8" }).stdout.trim();
 }
 
-const testWithShell = test.skipIf(process.platform === "win32");
+function write(name: string, content: string): void {
+  mkdirSync(dirname(join(home, name)), { recursive: true });
+  writeFileSync(join(home, name), content, { mode: 0o755 });
+}
 
-test("an old Node.js is refused in one line, before anything is installed", () => {
-  const { status, stdout, stderr } = installWith({});
-  expect({ status, stdout }).toEqual({ status: 1, stdout: "" });
-  expect(stderr).toMatch(/^Node\.js \S+ cannot .* Install Node\.js 22\.18 .*\n$/);
+function writeProgram(name: string, script: string): void {
+  write(name, `#!/bin/sh\n${script}\n`);
+}
+
+/** Returns the archive's path on the mirror. */
+function publish({ build = "linux-x64.tar.gz", program = "bin/node", script = NODE, bytes = Infinity } = {}): string {
+  const name = `node-v${VERSION}-${build}`;
+  const directory = name.replace(/\.(?:tar\.gz|zip)$/, "");
+  writeProgram(`${directory}/${program}`, script);
+  const archive = execFileSync("tar", ["-czf", "-", directory], { cwd: home }).subarray(0, bytes);
+  files[CHECKSUMS] = `${"0".repeat(64)}  ${name}.sig\n${createHash("sha256").update(archive).digest("hex")}  ${name}\n`;
+  files[`/dist/v${VERSION}/${name}`] = archive;
+  return `/dist/v${VERSION}/${name}`;
+}
+
+const ENSURE_NODE = '(await import("./src/tools/install/node.mjs")).ensureNode';
+const ENSURE_INSTALLED = '(await import("./src/tools/install/install.mjs")).ensureInstalled';
+
+async function install({ platform = "linux", arch = "x64", before = "", env = {}, body = ENSURE_INSTALLED } = {}) {
+  const script = `import { main } from "./src/tools/run.mjs";
+    Object.defineProperties(process, { platform: { value: "${platform}" }, arch: { value: "${arch}" } });
+    process.report.getReport = () => ({ header: { glibcVersionRuntime: "2.36" } });
+    ${before}
+    await main(${body});`;
+  const child = spawn(process.execPath, ["--no-experimental-strip-types", "--input-type=module", "-e", script], {
+    cwd: home,
+    env: { PATH: join(home, "bin"), NODEJS_ORG_MIRROR: `${origin}/dist/`, SystemRoot: home, ...env },
+  });
+  const [stdout, stderr, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
+  return { status, stdout, stderr };
+}
+
+const cached = () => (existsSync(join(home, ".cache")) ? readdirSync(join(home, ".cache")) : []);
+const INSTALLED = { status: 0, stdout: expect.stringContaining(`npm ci ran under v${VERSION}`) };
+
+describe("without micromamba", () => {
+  test("the official release is downloaded once, and npm runs under it", async () => {
+    const archive = publish();
+    expect(await install()).toMatchObject({ ...INSTALLED, stderr: expect.stringContaining(`from ${origin}/dist`) });
+    expect(await install()).toMatchObject(INSTALLED);
+    expect(requests.map(({ url }) => url)).toEqual([CHECKSUMS, archive]);
+    expect(cached()).toEqual(["node"]);
+  });
+
+  test.each([
+    [{ platform: "darwin", arch: "arm64" }, "darwin-arm64.tar.gz", "bin/node"],
+    [{ platform: "win32" }, "win-x64.zip", "node.exe"],
+  ])("%j gets %s", async (system, build, program) => {
+    publish({ build, program });
+    writeProgram("System32/tar.exe", 'tar "$@"');
+    expect(await install({ ...system, body: ENSURE_NODE })).toMatchObject({ status: 0 });
+    expect(existsSync(join(home, ".cache/node", program))).toBe(true);
+  });
+
+  const hangUp = (response: ServerResponse) => response.write("half", () => response.destroy());
+  test.each([
+    ["status 404", () => {}, {}],
+    ["does not match its checksum", () => (files[publish()] = "altered"), {}],
+    ["linux-x64.tar.gz: ", () => (files[publish()] = hangUp), {}],
+    ["cannot unpack", () => publish({ bytes: 40 }), {}],
+    ["does not start", () => publish({ script: "exit 1" }), {}],
+    [`lists no node-v${VERSION}-linux-x64-musl.tar.gz`, publish, { before: MUSL }],
+  ])("a failure takes one line and leaves nothing: %s", async (cause, prepare, options) => {
+    prepare();
+    const { status, stdout, stderr } = await install(options);
+    expect({ status, stdout, cached: cached() }).toEqual({ status: 1, stdout: "", cached: [] });
+    expect(stderr).toMatch(/^.* Downloading .*\n.* Install Node\.js 24 .*\n$/);
+    expect(stderr).toContain(cause);
+  });
+
+  test("a Node.js that does not start is replaced, and an interrupted attempt is removed", async () => {
+    publish();
+    writeProgram(".cache/node/bin/node", "exit 127");
+    write(`.cache/node-draft-${spawnSync("true").pid}/half`, "");
+    expect(await install()).toMatchObject(INSTALLED);
+    expect(cached()).toEqual(["node"]);
+  });
+
+  test("two commands can download at once", async () => {
+    publish();
+    expect(await Promise.all([install(), install()])).toMatchObject([INSTALLED, INSTALLED]);
+    expect(cached()).toEqual(["node"]);
+  });
+
+  test("a mirror's password is sent, and never printed", async () => {
+    const { stderr } = await install({ env: { NODEJS_ORG_MIRROR: origin.replace("//", "//ada:secret@") } });
+    expect(requests[0]?.headers.authorization).toBe(`Basic ${btoa("ada:secret")}`);
+    expect(stderr).not.toContain("secret");
+  });
+
+  test.skipIf(locate("curl") === "").each(["HTTP_PROXY", "npm_config_proxy"])("%s is used", async (name) => {
+    const archive = publish();
+    expect((await install({ env: { [name]: origin } })).stderr).toContain("a proxy needs curl");
+    symlinkSync(locate("curl"), join(home, "bin/curl"));
+    expect(await install({ env: { [name]: origin } })).toMatchObject(INSTALLED);
+    // Only a proxy is asked for a whole URL.
+    expect(requests.map(({ url }) => url)).toEqual([origin + CHECKSUMS, origin + archive]);
+  });
 });
 
-testWithShell("micromamba installs a newer Node.js, and then npm runs", () => {
-  const { status, stdout, stderr } = installWith({ micromamba: 'echo "$@"' });
-  expect(stderr).toContain("nodejs=24");
-  expect(stdout).toContain("npm ran");
-  expect(status).toBe(0);
+test.each([
+  ["20.12.2", undefined, "Node.js 20.12.2 is too old"],
+  ["23.5.0", true, "Node.js 23.5.0 is too old"],
+  ["22.22.1", false, "Node.js 22.22.1 was built without TypeScript support"],
+  ["24.1.0", true, "Node.js 24.1.0 has its TypeScript support turned off"],
+])("the cause is named for %s", async (version, hasStripper, cause) => {
+  const before = `Object.defineProperty(process.versions, "node", { value: "${version}" });
+    Object.defineProperty(process, "config", { value: { variables: { node_use_amaro: ${hasStripper} } } });`;
+  expect((await install({ before })).stderr).toContain(cause);
 });
 
-testWithShell("npm does not run after micromamba has failed", () => {
-  const { status, stdout, stderr } = installWith({ micromamba: 'test "$1" = --version' });
-  expect({ status, stdout }).toEqual({ status: 1, stdout: "" });
-  expect(stderr).toContain("micromamba failed");
+test.each([
+  ["NODE_OPTIONS", "--no-experimental-strip-types"],
+  ["NODEJS_ORG_MIRROR", "no address"],
+])("%s=%s is refused in one line", async (name, value) => {
+  const stderr = expect.stringMatching(`^.*${name}.*\n$`);
+  expect(await install({ env: { [name]: value } })).toEqual({ status: 1, stdout: "", stderr });
+  expect(requests).toEqual([]);
+});
+
+describe("with micromamba", () => {
+  test("npm runs under the Node.js that it installs", async () => {
+    writeProgram("conda/node/bin/node", NODE);
+    writeProgram("bin/micromamba", 'test "$1" = --version || { echo "$@"; cp -R conda/. .cache; }');
+    expect(await install()).toMatchObject({ ...INSTALLED, stderr: expect.stringContaining("nodejs=24") });
+    expect(requests).toEqual([]);
+  });
+
+  test("its failure leaves nothing, and leads to the download", async () => {
+    writeProgram("conda/node/bin/node", "echo half");
+    writeProgram("bin/micromamba", 'test "$1" = --version || { cp -R conda/. .cache; exit 1; }');
+    expect(await install()).toEqual({ status: 1, stdout: "", stderr: expect.stringContaining("micromamba failed") });
+    expect(cached()).toEqual([]);
+    publish();
+    expect(await install()).toMatchObject(INSTALLED);
+  });
+});
+
+describe("an existing installation", () => {
+  const binary = { optional: true, os: ["linux"], cpu: ["x64"], libc: ["glibc"] };
+  const lockOf = (entry?: object) => JSON.stringify({ packages: { "node_modules/any": entry } });
+
+  test.each([
+    ["lacks this system's binary", binary, undefined, true],
+    ["lists a package that is gone", binary, binary, true],
+    ["lacks another system's binary", { ...binary, os: ["darwin"] }, undefined, false],
+    ["lacks another CPU's binary", { optional: true, cpu: ["wasm32"] }, undefined, false],
+    ["lacks another C library's binary", { ...binary, libc: ["musl"] }, undefined, false],
+    ["lacks what only such a binary needs", { optional: true }, undefined, false],
+  ])("%s", async (_, wanted, listed, isRepaired) => {
+    writeProgram(".cache/node/bin/node", NODE);
+    write("package-lock.json", lockOf(wanted));
+    write("node_modules/.package-lock.json", lockOf(listed));
+    const { stdout, stderr } = await install();
+    expect(stdout.includes("npm install ran")).toBe(isRepaired);
+    // The script that stands in for npm installs nothing.
+    expect(stderr.includes("npm left out any")).toBe(isRepaired);
+  });
+
+  test("is left alone if it is whole, and repaired if npm's list is cut off", async () => {
+    writeProgram(".cache/node/bin/node", NODE);
+    write("node_modules/any/package.json", "{}");
+    write("node_modules/.package-lock.json", lockOf({}));
+    expect(await install()).toEqual({ status: 0, stdout: "", stderr: "" });
+    write("node_modules/.package-lock.json", "{");
+    expect((await install()).stdout).toContain("npm install ran");
+  });
 });

@@ -1,37 +1,79 @@
-// Finds a Node.js that runs TypeScript by itself; 22.18 is the first that does.
+// Finds a Node.js that runs TypeScript by itself, or installs one in .cache/node.
 // `node src/tools/install/node.mjs PROGRAM ARGS` runs a program with it. Plain JavaScript: it starts on Node.js 20.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { main, PlainError, root } from "../run.mjs";
+import { removePath } from "../../disk/files.mjs";
+import { main, PlainError, root, run } from "../run.mjs";
+import { withoutPassword } from "./download.mjs";
+import { findLibc } from "./libc.mjs";
+import { hasNode, installRelease, nodeIn, releaseUrl, VERSION } from "./official-node.mjs";
 
 /** The root package.json cannot have a `type`, so Node.js would warn about every module below it. */
 export const NODE_FLAGS = ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON"];
 
 const localNodeDirectory = join(root, ".cache/node");
-const localNode = join(localNodeDirectory, process.platform === "win32" ? "node.exe" : "bin/node");
+const [MAJOR] = VERSION.split(".");
 
-const PROBLEM = `Node.js ${process.versions.node} cannot run this project's TypeScript.`;
-const ADVICE = "Install Node.js 22.18 or newer: https://nodejs.org";
-
-/** @returns {string} this Node.js when it is new enough, else the project's own, which micromamba fetches once */
+/** @returns {string} this Node.js if it runs TypeScript, or else the one that `ensureNode` has installed */
 export function findNode() {
-  if (process.features.typescript) return process.execPath;
-  if (existsSync(localNode)) return localNode;
-  checkNode();
-  console.error(`${PROBLEM} Installing Node.js 24 in .cache/node …`);
-  const args = ["create", "-y", "-q", "-p", localNodeDirectory, "-c", "conda-forge", "nodejs=24"];
-  // Sends the installer's output to stderr, so that it does not mix with the program's.
-  if (spawnSync("micromamba", args, { stdio: ["ignore", 2, 2] }).status === 0) return localNode;
-  throw new PlainError(`micromamba failed. ${ADVICE}`);
+  return process.features.typescript ? process.execPath : nodeIn(localNodeDirectory);
 }
 
-/** Throws if this Node.js is too old, and no other can be installed. */
-export function checkNode() {
-  if (process.features.typescript || existsSync(localNode)) return;
-  if (spawnSync("micromamba", ["--version"]).status !== 0) throw new PlainError(`${PROBLEM} ${ADVICE}`);
+/**
+ * Prints only to stderr, so that nothing mixes with the output of the program that follows.
+ * @returns {Promise<void>}
+ */
+export async function ensureNode() {
+  if (process.features.typescript) return;
+  // Any other Node.js would inherit this option.
+  const [option] = /--no-(?:experimental-)?strip-types/.exec(process.env["NODE_OPTIONS"] ?? "") ?? [];
+  if (option !== undefined)
+    throw new PlainError(`This project runs TypeScript, so remove ${option} from NODE_OPTIONS.`);
+  const exists = existsSync(localNodeDirectory);
+  if (exists && hasNode(localNodeDirectory)) return;
+  try {
+    if (exists) removePath(localNodeDirectory);
+    if (spawnSync("micromamba", ["--version"]).status === 0) await installWithMicromamba();
+    else await installByDownload(describeProblem());
+  } catch (error) {
+    const [cause] = /** @type {Error} */ (error).message.split(/\.?\r?\n/);
+    const source = findLibc() === "musl" ? "your system's packages" : "https://nodejs.org";
+    throw new PlainError(`Could not fetch Node.js: ${cause}. Install Node.js ${MAJOR} from ${source}, and try again.`);
+  }
+}
+
+/** @returns {string} why this Node.js does not run TypeScript */
+function describeProblem() {
+  const name = `Node.js ${process.versions.node}`;
+  const [major, minor] = process.versions.node.split(".").map(Number);
+  if (major < 22 || (major === 22 && minor < 18) || (major === 23 && minor < 6))
+    return `${name} is too old to run this project's TypeScript.`;
+  // Amaro is the part that strips the types, which some distributions leave out.
+  return process.config.variables.node_use_amaro
+    ? `${name} has its TypeScript support turned off.`
+    : `${name} was built without TypeScript support.`;
+}
+
+/** @returns {Promise<void>} */
+async function installWithMicromamba() {
+  console.error(`${describeProblem()} Installing Node.js ${MAJOR} in .cache/node with micromamba …`);
+  const args = ["create", "-y", "-q", "-p", localNodeDirectory, "-c", "conda-forge", `nodejs=${MAJOR}`];
+  if ((await run("micromamba", args, {}, process.stderr.fd)) === 0 && hasNode(localNodeDirectory)) return;
+  removePath(localNodeDirectory);
+  await installByDownload("micromamba failed.");
+}
+
+/**
+ * @param {string} reason
+ * @returns {Promise<void>}
+ */
+async function installByDownload(reason) {
+  const release = releaseUrl();
+  console.error(`${reason} Downloading Node.js ${VERSION} from ${withoutPassword(release)} into .cache/node …`);
+  await installRelease(release, localNodeDirectory);
 }
 
 /**
@@ -48,8 +90,10 @@ export function nodeEnv(node) {
 /**
  * Runs a program as `exec` would, forwarding its input, output, signals and exit code.
  * @param {readonly string[]} program its file, then its arguments
+ * @returns {Promise<void>}
  */
-export function becomeNode(program) {
+export async function becomeNode(program) {
+  await ensureNode();
   const node = findNode();
   const env = { ...process.env, ...nodeEnv(node) };
   const child = spawn(node, [...NODE_FLAGS, ...program], { stdio: "inherit", env });
@@ -64,4 +108,4 @@ export function becomeNode(program) {
 }
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
-  await main(async () => becomeNode(process.argv.slice(2)));
+  await main(() => becomeNode(process.argv.slice(2)));

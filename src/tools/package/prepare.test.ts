@@ -19,10 +19,11 @@ function cloneIn(name: string): (line: string) => string {
     ".npmrc",
     "src/tools/package/prepare.mjs",
     "src/tools/run.mjs",
-    "src/tools/install/node.mjs",
+    "src/tools/install",
+    "src/disk",
     "src/cli/assignment/origin.ts",
   ])
-    cpSync(join(ROOT, file), join(cwd, file));
+    cpSync(join(ROOT, file), join(cwd, file), { recursive: true });
   const files = {
     "package.json": JSON.stringify(manifest),
     "src/tools/install/install.mjs": "export const ensureInstalled = () => {};",

@@ -3,12 +3,13 @@ import { join } from "node:path";
 import { ensureInstalled } from "../install/install.mjs";
 import { findNode, nodeEnv } from "../install/node.mjs";
 import { main, root, run } from "../run.mjs";
-import { chosenPort } from "./serve-site.mjs";
+import { chosenHost, chosenPort } from "./serve-site.mjs";
 
 await main(async () => {
   await ensureInstalled();
   const node = findNode();
   const docusaurus = join(root, "node_modules/@docusaurus/core/bin/docusaurus.mjs");
   const env = { ...nodeEnv(node), SITE_LANGUAGES: process.env["SITE_LANGUAGES"]?.split(",")[0] || "en" };
-  process.exitCode = await run(node, [docusaurus, "start", "--port", String(chosenPort()), "--no-open"], env);
+  const address = ["--host", chosenHost() ?? "localhost", "--port", String(chosenPort())];
+  process.exitCode = await run(node, [docusaurus, "start", ...address, "--no-open"], env);
 });

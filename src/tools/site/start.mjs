@@ -1,10 +1,10 @@
 // `npm start`: prints the address at once, shows the progress there, and serves the book while its build is still running.
 import { join } from "node:path";
 import { inspect } from "node:util";
-import { checkNode } from "../install/node.mjs";
+import { ensureNode } from "../install/node.mjs";
 import { main, PlainError, root, runWithLines } from "../run.mjs";
 import { ensureBuilt } from "./build.mjs";
-import { chosenPort, serveSite } from "./serve-site.mjs";
+import { chosenHost, chosenPort, serveSite } from "./serve-site.mjs";
 import { unfinishedSite } from "./unfinished-site.mjs";
 
 /** The process of the build, once it has started. */
@@ -13,9 +13,12 @@ let build;
 const unfinished = unfinishedSite(join(root, "build"), (path) => build?.send(path, () => undefined));
 
 await main(async () => {
-  checkNode();
-  const site = await serveSite(chosenPort(), unfinished.intercept);
+  const site = await serveSite(chosenPort(), { host: chosenHost(), intercept: unfinished.intercept });
   console.log(`Open ${site.url} now. It shows the progress, and then the book.`);
+  await ensureNode().catch((error) => {
+    site.close();
+    throw error;
+  });
   try {
     await installAndBuild(site.url);
     unfinished.onEnd("finished");
@@ -32,7 +35,7 @@ await main(async () => {
 
 /** @param {string} url */
 async function installAndBuild(url) {
-  // The installation blocks its process, so it has its own.
+  // In a process of its own, so that npm's output reaches the page too.
   const code = await runWithLines(process.execPath, ["src/tools/install/install.mjs"], { onLine: print });
   if (code !== 0) throw new PlainError("The installation failed.");
   /** @param {import("./unfinished-site.d.mts").BuildMessage} message */

@@ -6,5 +6,5 @@ import { main, root } from "../run.mjs";
 
 await main(async () => {
   await ensureInstalled();
-  becomeNode([join(root, "src/tools/testing/run-tests.mjs"), ...process.argv.slice(2)]);
+  await becomeNode([join(root, "src/tools/testing/run-tests.mjs"), ...process.argv.slice(2)]);
 });
