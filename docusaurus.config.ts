@@ -15,6 +15,7 @@ import { defineTerms } from "./src/cards/glossary.ts";
 import { joinQuizzes } from "./src/tools/site/join-quizzes.ts";
 import { linkClaims, markSourceNotes } from "./src/tools/site/link-claims.ts";
 import { magicComments } from "./src/tools/site/code-lines.ts";
+import { oldBrowserScript } from "./src/tools/site/old-browser.ts";
 import { markOutputTables } from "./src/tools/site/output-tables.ts";
 import { makeRunnable } from "./src/tools/site/runnable-commands.ts";
 import {
@@ -122,7 +123,10 @@ const config: Config = {
       } satisfies Classic.Options,
     ],
   ],
-  headTags: [{ tagName: "script", attributes: {}, innerHTML: RESTORE_SOURCE_NOTES + RESTORE_DOCK }],
+  headTags: [
+    { tagName: "script", attributes: {}, innerHTML: oldBrowserScript(frameText.oldBrowser()) },
+    { tagName: "script", attributes: {}, innerHTML: RESTORE_SOURCE_NOTES + RESTORE_DOCK },
+  ],
   clientModules: [
     "./src/theme/site/empty-page.ts",
     "./src/theme/site/offline.ts",

@@ -50,6 +50,10 @@ translation:
   source: 8tg661
   linted: uer1nu
   text: 本译文由语言模型撰写，未经中文母语者审校。
+oldBrowser:
+  source: x38ra9
+  linted: giwymw
+  text: 浏览器版本太旧，无法运行实验和插图。至少需要 Chrome 117、Edge 117、Firefox 125 或 Safari 17.4。
 offlineTitle:
   source: 176vtw
   linted: wuooco
