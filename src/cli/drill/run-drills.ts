@@ -1,5 +1,4 @@
 // Runs the drills of all workloads, on every core. The results are the same for any number of threads.
-import { availableParallelism, totalmem } from "node:os";
 import {
   combinedPatch,
   type DrillId,
@@ -8,6 +7,7 @@ import {
   type PatchCheck,
   settlePatches,
 } from "@workbook/labs";
+import { countThreads } from "../threads/thread-count.ts";
 import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { drillReportText } from "../text.ts";
@@ -28,7 +28,7 @@ export async function runDrills(
   { workloads, drills, threads, onReplay }: RunOptions,
   terminal: Terminal,
 ): Promise<readonly DrillResult[]> {
-  const count = threads ?? (workloads.length < THREADED_MIN ? 1 : defaultThreads());
+  const count = threads ?? (workloads.length < THREADED_MIN ? 1 : countThreads(GIB));
   const perform = (step: Step, tasks: readonly DrillTask[], onOutcome: (outcome: DrillTaskOutcome) => void) =>
     performTasks(tasks, { threads: count, onOutcome, show: progressOf(step, tasks, terminal) });
   const byWorkload = new Map<string, readonly DrillResult[]>();
@@ -65,11 +65,6 @@ const GIB = 1024 * 1024 * 1024;
 const HEAP_BYTES_MAX = 0.75 * GIB;
 
 const SILENCE_MILLIS_MAX = 60 * 60 * 1000;
-
-function defaultThreads(): number {
-  const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  return Math.max(1, Math.min(availableParallelism(), Math.floor(memory / GIB)));
-}
 
 interface Performing {
   readonly threads: number;

@@ -1,7 +1,7 @@
 // Fills the cache of simulations on other threads. This module is also their program.
 import { once } from "node:events";
-import { availableParallelism, totalmem } from "node:os";
 import { parentPort, Worker, workerData } from "node:worker_threads";
+import { countThreads } from "../../cli/threads/thread-count.ts";
 import { JobQueue, type Thread } from "./job-queue.ts";
 import { isCached, type Simulation } from "./simulation-cache.ts";
 import { resultOf } from "./simulations.ts";
@@ -9,7 +9,7 @@ import { resultOf } from "./simulations.ts";
 /** A thread can need half of this, and the rest is left to the bundler and other programs. */
 const BYTES_PER_THREAD = 2 * 1024 ** 3;
 
-export const THREADS_MAX: number = Math.min(availableParallelism(), Math.floor(totalmem() / BYTES_PER_THREAD));
+export const THREADS_MAX: number = countThreads(BYTES_PER_THREAD);
 
 const ROLE = "simulation thread";
 
