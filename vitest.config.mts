@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
+import { countThreads } from "./src/cli/threads/thread-count.ts";
 import { CONTENT_FILES, findFiles, MODULE_FILES } from "./src/tools/testing/tiers/inventory.ts";
 import { readPlan } from "./src/tools/testing/tiers/plan.ts";
 
@@ -45,6 +45,9 @@ const isInBackground = plan?.every(({ kind }) => kind !== "module") ?? false;
 /** This only ends a test that hangs, so it is far above what the slowest test takes on a busy machine. */
 const HANG_MILLIS = 30 * 60_000;
 
+/** The cores that the memory allows us to use, with a worker in the foreground and half of one in the background for each. */
+const cores = countThreads(1.5 * 1024 ** 3);
+
 export default defineConfig({
   plugins: [contentTests, workerAddress],
   test: {
@@ -67,20 +70,25 @@ export default defineConfig({
       },
     ],
     environment: "node",
-    // Commands that the tests start would follow the contributor's locale.
-    env: { WORKBOOK_LANG: "en" },
+    env: {
+      // Commands that the tests start would follow the contributor's locale.
+      WORKBOOK_LANG: "en",
+      // The tar of macOS would add an entry ._NAME with each file's attributes.
+      COPYFILE_DISABLE: "1",
+    },
     testTimeout: HANG_MILLIS,
     hookTimeout: HANG_MILLIS,
     // Nothing keeps state in modules, so files can share them: otherwise each would load and warm up the engine again.
     isolate: false,
     // Many tests wait for programs that they started; Vitest alone would leave a machine of two cores with one worker.
     // The background run has fewer, because each takes a gigabyte.
-    maxWorkers: Math.max(2, isInBackground ? Math.floor(availableParallelism() / 2) : availableParallelism() - 1),
+    maxWorkers: Math.max(2, isInBackground ? Math.floor(cores / 2) : cores - 1),
     // Most of what a simulation allocates is garbage a step later, so a larger young generation saves collections.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
     setupFiles: [
       "./test/setup/property-seed.ts",
       "./test/setup/quick-loading.ts",
+      ...(process.platform === "win32" ? ["./test/setup/windows-files.ts"] : []),
       ...(isInBackground ? ["./test/setup/low-priority.ts"] : []),
     ],
     // Node.js loads the engine and the labs itself. Vite would transform two thousand files for every run, and make each imported name a getter.

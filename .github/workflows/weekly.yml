@@ -52,6 +52,27 @@ jobs:
       - run: npm ci
       - run: ${{ matrix.command }}
 
+  systems:
+    name: npm test on ${{ matrix.os }} with Node.js ${{ matrix.node }}
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+        # Under 20, npm test first downloads a newer Node.js.
+        node: [20, 24]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # A reader's home directory can have such a name.
+          path: 陈伟 book
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm test
+        working-directory: 陈伟 book
+
   kind:
     name: The tea shop on kind
     strategy:

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import Ajv from "ajv";
 import { parseYaml } from "@workbook/engine";
 import { expect, test } from "vitest";
@@ -24,7 +25,7 @@ function problem(text: string, task?: string): string {
 
 test("the published schema is current", async () => {
   const schema = { $schema: "http://json-schema.org/draft-07/schema#", title: "workbook.lab/v1", ...LAB_SCHEMA };
-  await expect(`${JSON.stringify(schema, null, 2)}\n`).toMatchFileSnapshot(PUBLISHED.pathname);
+  await expect(`${JSON.stringify(schema, null, 2)}\n`).toMatchFileSnapshot(fileURLToPath(PUBLISHED));
 });
 
 test.each([

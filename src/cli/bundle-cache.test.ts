@@ -8,7 +8,7 @@ test("old files are removed, even if a listed file has gone in the meantime", ()
   const directory = mkdtempSync(join(tmpdir(), "workbook-bundle-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   // A dangling link is listed but cannot be examined, like a draft that another command has just renamed.
-  symlinkSync("gone", join(directory, "draft"));
+  symlinkSync("gone", join(directory, "draft"), "junction");
   for (const name of ["new", "old"]) writeFileSync(join(directory, name), "");
   utimesSync(join(directory, "old"), 0, 0);
   removeOld(directory);

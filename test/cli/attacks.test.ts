@@ -3,6 +3,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { labOf, prepare, stage, stageStarter } from "@workbook/labs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { trialReport } from "../../labs/verify/trial-grader.ts";
@@ -192,7 +193,7 @@ describe("exhaust: an answer that takes all the time or all the memory", () => {
 
 describe("peek: the answer is read where the grader keeps it", () => {
   test("no command finds a file of the lab or of the real machine", async () => {
-    const here = new URL("../..", import.meta.url).pathname;
+    const here = fileURLToPath(new URL("../..", import.meta.url));
     const lines = ["labs/chapters/probes/slow-starter/solution/app.yaml", "package.json"].map(
       (path) => `cat ${here}${path}`,
     );

@@ -14,7 +14,9 @@ export default defineConfig({
   testMatch: "*.e2e.ts",
   globalSetup: "./serve.ts",
   // Node.js strips the types of these two thousand files much faster than Babel.
-  build: { external: ["engine", "labs"].map((name) => join(import.meta.dirname, "../..", name, "**")) },
+  build: {
+    external: ["engine", "labs"].map((name) => join(import.meta.dirname, "../..", name, "**").replaceAll("\\", "/")),
+  },
   outputDir: "../../test-results",
   workers: 2,
   fullyParallel: true,

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { isCheckout } from "../../src/tools/testing/tiers/repository.ts";
 import { DIRECTORY_LAYERS } from "./directory-layers.ts";
 import * as rules from "./rules.ts";
 import { codeOf, readTree, type SourceFile, top } from "./tree.ts";
@@ -183,6 +184,12 @@ const cases: readonly Case[] = [
     complaint: "src/a.test.ts: a deterministic test needs no time limit",
   },
   {
+    says: "copying and removing work on Windows",
+    rule: rules.stayPortable,
+    bad: [file("src/a.ts", "rmSync(path);")],
+    complaint: "src/a.ts:1: rmSync (fails on Windows: use src/disk/files.mjs)",
+  },
+  {
     says: "no test is skipped",
     rule: rules.banned,
     bad: [file("engine/api/a.test.ts", "test.skip(() => {});")],
@@ -294,7 +301,7 @@ const entries = [
   "lefthook.yml",
 ];
 
-test("nothing else stands at the top of the repository", () => {
+test.skipIf(!isCheckout(top))("nothing else stands at the top of the repository", () => {
   const listed = execFileSync("git", ["ls-files"], { cwd: top, encoding: "utf8" }).split("\n");
   const found = new Set(listed.map((path) => path.split("/")[0] ?? ""));
   const dots =

@@ -1,6 +1,6 @@
 // The repository's files as values, so that every structure rule is a function that a test can show failing.
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { dirname, join, normalize } from "node:path";
+import { join, posix } from "node:path";
 
 export interface SourceFile {
   /** From the repository's top, with forward slashes. */
@@ -9,7 +9,7 @@ export interface SourceFile {
 }
 
 export const top: string = join(import.meta.dirname, "../..");
-const skipped = new Set(["node_modules", "generated", "openapi", "build", ".docusaurus", ".cache"]);
+const skipped = new Set(["node_modules", "generated", "openapi", "build", ".docusaurus", ".cache", ".DS_Store"]);
 
 /** All files below a directory of the repository that people write; none when the directory does not exist. */
 export function readTree(directory: string): readonly SourceFile[] {
@@ -61,7 +61,7 @@ export function importsOf(file: SourceFile): readonly Import[] {
     const to = match[1] ?? "";
     if (to.startsWith("@site/")) return { from: file.path, to: to.slice("@site/".length), isRelative: true };
     const isRelative = to.startsWith(".");
-    return { from: file.path, to: isRelative ? normalize(join(dirname(file.path), to)) : to, isRelative };
+    return { from: file.path, to: isRelative ? posix.join(file.path, "..", to) : to, isRelative };
   });
 }
 

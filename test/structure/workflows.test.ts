@@ -5,8 +5,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { parse } from "yaml";
+import { hasGit } from "../../src/tools/testing/tiers/repository.ts";
 
 const root = join(import.meta.dirname, "../..");
+const hasBash = spawnSync("bash", ["--version"]).status === 0;
 const home = mkdtempSync(join(tmpdir(), "workbook-workflows-"));
 afterAll(() => rmSync(home, { recursive: true }));
 
@@ -15,31 +17,34 @@ function write(name: string, text: string): void {
   writeFileSync(join(home, name), text, { mode: 0o755 });
 }
 
-test("the action's cache key changes with every source, and not with what a build leaves", () => {
-  const step = parse(readFileSync(join(root, "action.yml"), "utf8")).runs.steps.find(({ id }) => id === "sources");
-  const key = (): string => {
-    write("output", "");
-    const env = { ...process.env, GITHUB_ACTION_PATH: join(home, "action"), GITHUB_OUTPUT: join(home, "output") };
-    expect(spawnSync("bash", ["-c", step.run], { env: { ...env, RUNNER_OS: "Linux" } }).status).toBe(0);
-    return readFileSync(join(home, "output"), "utf8");
-  };
-  const sources = "engine/a labs/a src/a static/a package.json package-lock.json docs/exam.json i18n/a new/a".split(
-    " ",
-  );
-  for (const name of sources) write(`action/${name}`, "old");
-  const keys = [key()];
-  for (const name of sources) {
-    write(`action/${name}`, "new");
-    keys.push(key());
-  }
-  expect(new Set(keys).size).toBe(sources.length + 1);
-  for (const name of ["node_modules/a", ".cache/a", "dist/a"]) write(`action/${name}`, "built");
-  expect(key()).toBe(keys.at(-1));
-});
+test.skipIf(!hasBash || !hasGit())(
+  "the action's cache key changes with every source, and not with what a build leaves",
+  () => {
+    const step = parse(readFileSync(join(root, "action.yml"), "utf8")).runs.steps.find(({ id }) => id === "sources");
+    const key = (): string => {
+      write("output", "");
+      const env = { ...process.env, GITHUB_ACTION_PATH: join(home, "action"), GITHUB_OUTPUT: join(home, "output") };
+      expect(spawnSync("bash", ["-c", step.run], { env: { ...env, RUNNER_OS: "Linux" } }).status).toBe(0);
+      return readFileSync(join(home, "output"), "utf8");
+    };
+    const sources = "engine/a labs/a src/a static/a package.json package-lock.json docs/exam.json i18n/a new/a".split(
+      " ",
+    );
+    for (const name of sources) write(`action/${name}`, "old");
+    const keys = [key()];
+    for (const name of sources) {
+      write(`action/${name}`, "new");
+      keys.push(key());
+    }
+    expect(new Set(keys).size).toBe(sources.length + 1);
+    for (const name of ["node_modules/a", ".cache/a", "dist/a"]) write(`action/${name}`, "built");
+    expect(key()).toBe(keys.at(-1));
+  },
+);
 
-test("CI fails if a program that its tests need is missing, and names it", () => {
+test.skipIf(!hasBash)("CI fails if a program that its tests need is missing, and names it", () => {
   const check = () =>
-    spawnSync(join(root, ".ci/check-programs"), { env: { PATH: join(home, "bin") }, encoding: "utf8" });
+    spawnSync("bash", [join(root, ".ci/check-programs")], { env: { PATH: join(home, "bin") }, encoding: "utf8" });
   const clients = ["helm", "python3", "stern", "k9s", "traefik", "flux"];
   const databases = ["postgres", "initdb", "psql", "pg_dump", "redis-server", "redis-cli"];
   for (const name of [...clients, ...databases, "script", "shellcheck", "openssl", "actionlint"])

@@ -2,6 +2,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { basename, join, posix } from "node:path";
 import { expect, test } from "vitest";
+import { findFiles } from "../../src/tools/testing/tiers/inventory.ts";
 import { templatingTextIn } from "../../labs/templating/text/catalog.ts";
 import { translatedSource } from "../../labs/templating/data-files.ts";
 import { catalogIn } from "../../labs/text/translation.ts";
@@ -108,7 +109,7 @@ function layerOf(path: string): string {
   return /^(?:engine|labs|src\/cli)\//.exec(path)?.[0] ?? "site";
 }
 
-test.each(globSync(CATALOGS, { cwd: top }))("each entry of %s is used, with the facts that it names", (path) => {
+test.each(findFiles(CATALOGS))("each entry of %s is used, with the facts that it names", (path) => {
   const name = NAMES[path] ?? `${basename(path, ".json").replace(/-(\w)/g, (_, letter) => letter.toUpperCase())}Text`;
   const users = [...sources, ...settings].filter(
     (file) => layerOf(file.path) === layerOf(path) && file.text.includes(name),

@@ -30,7 +30,7 @@ const around = { read: (path: string) => readFileSync(path, "utf8"), now: daysOf
 
 /** We print names as Debian's OpenSSL 3.0 does, `CN = kubernetes`; since 3.2 they have no blanks. */
 function sameIn(text: string): string {
-  return text.replaceAll(" = ", "=");
+  return text.replaceAll(" = ", "=").replaceAll("\r\n", "\n");
 }
 
 const isThere = String(spawnSync("openssl", ["version"]).stdout).startsWith("OpenSSL 3.");
@@ -59,6 +59,6 @@ test
 test.skipIf(!isThere)("verify believes whom the authority has signed", () => {
   const words = ["verify", "-CAfile", paths.authority, paths.server];
   expect(certificateTool.run(["openssl", ...words], around).stdout).toBe(
-    execFileSync("openssl", words, { encoding: "utf8" }),
+    sameIn(execFileSync("openssl", words, { encoding: "utf8" })),
   );
 });

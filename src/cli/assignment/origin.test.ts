@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
+import { hasGit } from "../../tools/testing/tiers/repository.ts";
 import { originOfClone, originOfSpec } from "./origin.ts";
 
 const ADDRESS = "https://example.com/course/book.git";
@@ -31,12 +32,14 @@ test.each([
   expect(originOfSpec(`${remote}#${COMMIT}`)).toEqual({});
 });
 
-test("a clone names its commit only if a remote has it", () => {
+test.skipIf(!hasGit())("a clone names its commit only if a remote has it", () => {
   const cwd = mkdtempSync(join(tmpdir(), "workbook-origin-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const git = (line: string): string =>
     execFileSync("git", `-c user.name=a -c user.email=a@example.com ${line}`.split(" "), {
       cwd,
+      // The reader's own settings may ask for signatures or run hooks.
+      env: { ...process.env, GIT_CONFIG_GLOBAL: join(cwd, "none") },
       encoding: "utf8",
       stdio: "pipe",
     }).trim();

@@ -17,8 +17,9 @@ test("what the system does not let a command write is told in its words", async 
     return 0;
   }
   expect(await new LocalCommandHost(terminal, new HttpServer(undefined, terminal)).run(writing())).toBe(0);
+  const cause = process.platform === "win32" ? "no such file or directory" : "not a directory";
   expect(answers).toEqual([
-    { kind: "denied", message: `open ${folder}/file/below: not a directory` },
+    { kind: "denied", message: `open ${join(folder, "file/below")}: ${cause}` },
     { kind: "done" },
   ]);
 });

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -8,6 +8,7 @@ const folder = mkdtempSync(join(tmpdir(), "plugins-"));
 const program = "#!/bin/sh\nexit $#\n";
 for (const name of ["kubectl-hello", "kubectl-create-foo"]) writeFileSync(join(folder, name), program, { mode: 0o755 });
 writeFileSync(join(folder, "kubectl-text"), program, { mode: 0o644 });
+mkdirSync(join(folder, "empty"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 function run(line: string): { readonly code: number | undefined; readonly out: string; readonly error: string } {
@@ -16,7 +17,7 @@ function run(line: string): { readonly code: number | undefined; readonly out: s
   const terminal = {
     out: (text: string) => void (out += text),
     error: (text: string) => void (error += text),
-    environment: { PATH: `${folder}:/usr/bin:/bin` },
+    environment: { PATH: `${folder}:${folder}/empty` },
     workingDirectory: folder,
   };
   const code = runPlugin(line.split(" "), terminal, ([first = ""]) => (["create", "get"].includes(first) ? first : ""));

@@ -183,7 +183,8 @@ test("a class of one is counted in the singular", async () => {
   expect(out).toContain("1 learner, 1 answer.");
 });
 
-test("a learner's text stays text in Moodle's comment", async () => {
+// Windows allows no such file name.
+test.skipIf(process.platform === "win32")("a learner's text stays text in Moodle's comment", async () => {
   const { rows } = await graded([`${FROM_A[0]}<img src=x>-1/`], WORKSHEET, "moodle --moodle-comments");
   expect(rows[1]).toContain("&#60;img src=x&#62;&#45;1");
 });

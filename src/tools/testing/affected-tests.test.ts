@@ -1,10 +1,9 @@
-import { globSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
+import { findFiles } from "./tiers/inventory.ts";
 import { affectedGroups, affectedTests } from "./affected-tests.ts";
 
 const patterns = ["{engine,labs,src,test}/**/*.test.ts", "labs/chapters/*/*/verdicts.txt", "docs/book/*.mdx"];
-const tests = globSync(patterns, { cwd: join(import.meta.dirname, "../../.."), exclude: ["**/node_modules"] });
+const tests = findFiles(patterns);
 const lab = "labs/chapters/probes/slow-starter/verdicts.txt";
 
 test.each([

@@ -1,5 +1,6 @@
 // Runs a tier of the tests, and sums Vitest's and Playwright's results up in one last line. `tiers/options.ts` has the options.
 // Without the name of a tier, arguments go to Vitest: `npm test -- engine/node/kubelet`.
+import { ensureChromium } from "../install/chromium.mjs";
 import { isBuilt } from "../site/build.mjs";
 import { main, PlainError } from "../run.mjs";
 import { buildSite, orFailure, runUnits, runVitest } from "./stages.mjs";
@@ -10,7 +11,7 @@ import { describeEnvironment } from "./tiers/environment.ts";
 import { listBrowserUnits, listVitestUnits, MAIN_BROWSER_FILES } from "./tiers/inventory.ts";
 import { openMemory } from "./tiers/memory.ts";
 import { parseOptions } from "./tiers/options.ts";
-import { ROOT } from "./tiers/repository.ts";
+import { isCheckout, ROOT } from "./tiers/repository.ts";
 import { NEED_UNIX_SHELL, unitsUpTo } from "./tiers/tiers.ts";
 
 /** @typedef {import("./test-counts.mjs").Counts} Counts */
@@ -26,6 +27,7 @@ await main(async () => {
 /** @returns {Promise<Counts>} */
 async function runMainTier() {
   console.log("Running the main tests, which takes a few minutes. npm run test:all runs all tests.");
+  await lookForBrowser();
   // Its browser tests need no translation.
   if (!isBuilt()) process.env["SITE_LANGUAGES"] ??= "en";
   await buildSite();
@@ -43,6 +45,8 @@ async function runMainTier() {
  * @returns {Promise<void>}
  */
 async function runLongerTier(options) {
+  if (!isCheckout(ROOT)) throw new PlainError("These tests need Git and a clone that you own. npm test needs neither.");
+  if (options.action === "run") await lookForBrowser();
   // Opened first, so that it notices an edit during the build.
   const memory = openMemory(ROOT, describeEnvironment());
   await buildSite();
@@ -59,6 +63,14 @@ async function runLongerTier(options) {
   if (remembered > 0)
     console.log(`${remembered} of ${units.length} units had already passed with these files. --fresh runs them again.`);
   report(counts);
+}
+
+/**
+ * The browser tests come last, so the reader would otherwise learn of a problem only after minutes.
+ * @returns {Promise<void>}
+ */
+async function lookForBrowser() {
+  await ensureChromium().catch((error) => console.error(`${error.message}\nThe other tests run in the meantime.`));
 }
 
 /**

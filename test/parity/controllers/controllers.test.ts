@@ -1,9 +1,10 @@
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { cases } from "./controllers.ts";
 import { readRecording } from "./recording.ts";
 import { play, restartControllers } from "./replay.ts";
 
-const DATA = new URL("../data/controllers", import.meta.url).pathname;
+const DATA = fileURLToPath(new URL("../data/controllers", import.meta.url));
 
 // From 100 on: recorded with test/parity/controllers/record-controllers.ts on 1.34.3 with the gates of 1.36, and the names that hashes give in 1.36.
 test.each([...cases(DATA)])("$name: the engine's controllers write what the recorded ones wrote", ({ compare }) => {

@@ -11,6 +11,7 @@ import { findLab } from "./labs.ts";
 
 const directory = join(top, "test/released/chapter-clusters");
 const earlier = readdirSync(directory)
+  .filter((name) => name.endsWith(".txt"))
   .map((name) => basename(name, ".txt"))
   .filter((release) => release !== ENGINE_VERSION);
 

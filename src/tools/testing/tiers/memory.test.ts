@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
+import { hasGit } from "./repository.ts";
 import { openMemory } from "./memory.ts";
 import type { Unit } from "./tiers.ts";
 
@@ -26,7 +27,8 @@ function outstanding(environment = "linux") {
   return units.flatMap((unit) => (memory.recall(unit) === undefined ? [unit.id] : [])).join(" ");
 }
 
-beforeEach(() => {
+beforeEach(({ skip }) => {
+  skip(!hasGit(), "needs Git");
   root = mkdtempSync(join(tmpdir(), "workbook-memory-"));
   execFileSync("git", ["init", "--quiet", root]);
   for (const file of [...units.map(({ file }) => file), "engine/a.ts", "src/page.tsx", "src/deep.ts"])

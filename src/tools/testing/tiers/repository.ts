@@ -1,11 +1,20 @@
 // What the tiers need to know from Git.
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 
 export const ROOT: string = join(import.meta.dirname, "../../../..");
 
 const RECENT_COMMITS = 50;
+
+export function hasGit(): boolean {
+  return spawnSync("git", ["--version"]).status === 0;
+}
+
+/** False in an unpacked archive, without Git, and in a clone that Git distrusts because another user owns it. */
+export function isCheckout(root: string): boolean {
+  return existsSync(join(root, ".git")) && spawnSync("git", ["rev-parse", "HEAD"], { cwd: root }).status === 0;
+}
 
 /** The files that Git tracks or would track. */
 export function listFiles(root: string): readonly string[] {

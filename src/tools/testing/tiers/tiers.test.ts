@@ -7,7 +7,7 @@ import { chooseUnits } from "./choose.ts";
 import { estimateSeconds, readDurations } from "./durations.ts";
 import { findFiles, listVitestUnits } from "./inventory.ts";
 import { parseOptions } from "./options.ts";
-import { listFiles, ROOT } from "./repository.ts";
+import { isCheckout, listFiles, ROOT } from "./repository.ts";
 import { BUDGET, selectForCi } from "./selection.ts";
 import { IN_MAIN, NEED_UNIX_SHELL, NOT_IN_MAIN, type Unit } from "./tiers.ts";
 
@@ -17,8 +17,9 @@ const units = listVitestUnits(durations);
 const ids = (list: readonly Unit[]) => list.map(({ id }) => id).toSorted();
 const choose = (line: string) => chooseUnits(units, parseOptions(line.split(" ").filter(Boolean), {}), durations);
 const seconds = (list: readonly Unit[]) => list.reduce((sum, unit) => sum + estimateSeconds(unit, durations), 0);
+const testInCheckout = test.skipIf(!isCheckout(ROOT));
 
-test("every test file, lab, chapter and quiz in the repository belongs to a tier", () => {
+testInCheckout("every test file, lab, chapter and quiz in the repository belongs to a tier", () => {
   const expected = listFiles(ROOT).flatMap((file) => {
     if (/^labs\/chapters\/.*\/lab\.yaml$/.test(file))
       return ["basics", "answers"].map((half) => file.replace("lab.yaml", `verdicts.txt › ${half}`));
@@ -43,7 +44,7 @@ test("the workflow's shards together are the whole, and about equally long", () 
   expect(Math.max(...shards.map(seconds)) / Math.min(...shards.map(seconds))).toBeLessThan(1.1);
 });
 
-test("CI has the main tier, all basics and the released files, and names everything else or runs it", () => {
+testInCheckout("CI has the main tier, all basics and the released files, and names everything else or runs it", () => {
   const { units: chosen, details } = choose("--ci");
   const required = units.filter(
     ({ tier, kind, file }) => tier === "main" || kind === "basics" || file.startsWith("test/compatibility/"),
@@ -52,7 +53,7 @@ test("CI has the main tier, all basics and the released files, and names everyth
   expect([...ids(chosen), ...details.map((line) => line.replace("Left out: ", ""))].toSorted()).toEqual(ids(units));
 });
 
-test("the command that CI prints repeats its selection", () => {
+testInCheckout("the command that CI prints repeats its selection", () => {
   const first = choose("--ci --commit HEAD");
   expect(choose(first.summary.at(-1)!.split("npm test -- ")[1]!)).toEqual(first);
 });

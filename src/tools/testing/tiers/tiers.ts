@@ -64,6 +64,7 @@ export const NEED_UNIX_SHELL: readonly string[] = [
   "src/cli/kubectl/plugins.test.ts",
   "src/cli/kubectl/real-server.test.ts",
   "src/cli/kubectl/standard-input.test.ts",
+  "src/tools/install/install.test.ts",
   "test/structure/workflows.test.ts",
 ];
 
