@@ -5,6 +5,7 @@ import type { Lab } from "../model/lab.ts";
 import type { Misconception } from "../model/misconception.ts";
 import type { Quiz } from "../model/quiz.ts";
 import { loadChapters } from "../chapters/index.ts";
+import { experimentsOfRuns } from "../kinds/quiz/run-experiments.ts";
 
 export const chapters: readonly Chapter[] = loadChapters();
 
@@ -12,6 +13,7 @@ export const chapters: readonly Chapter[] = loadChapters();
 export const labs: readonly Lab[] = chapters.flatMap((chapter) => chapter.labs);
 export const quizzes: readonly Quiz[] = chapters.map(({ quiz }) => quiz).filter(({ items }) => items.length > 0);
 export const misconceptions: readonly Misconception[] = chapters.flatMap((chapter) => chapter.misconceptions);
-export const experiments: Readonly<Record<string, Experiment>> = Object.fromEntries(
-  chapters.flatMap((chapter) => Object.entries(chapter.experiments)),
-);
+export const experiments: Readonly<Record<string, Experiment>> = Object.fromEntries([
+  ...quizzes.flatMap(experimentsOfRuns),
+  ...chapters.flatMap((chapter) => Object.entries(chapter.experiments)),
+]);

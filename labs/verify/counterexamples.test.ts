@@ -8,19 +8,22 @@ const questions = quizzes.flatMap(({ chapter, items, runs = {} }) =>
     .filter(({ id, key }) => key.from === "engine" || id in runs)
     .map(({ id, key }) => ({
       run: key.from === "engine" ? key.experiment : `${chapter}-${id}`,
-      hasScript: id in runs,
     })),
 );
 const withoutQuestion = misconceptions.filter(
   ({ counterexample }) => !questions.some(({ run }) => run === counterexample),
 );
 
-test("every experiment confirms a key or disproves a misconception", () => {
+// `experiments` is a published export, so it keeps those that the book no longer uses.
+test("an experiment that neither confirms a key nor disproves a misconception keeps its released result", async () => {
   const used = new Set([
-    ...questions.filter(({ hasScript }) => !hasScript).map(({ run }) => run),
+    ...questions.map(({ run }) => run),
     ...withoutQuestion.map(({ counterexample }) => counterexample),
   ]);
-  expect(Object.keys(experiments).filter((name) => !used.has(name))).toEqual([]);
+  const lines = Object.entries(experiments)
+    .filter(([name]) => !used.has(name))
+    .map(([name, run]) => `${name} → ${run({})}\n`);
+  await expect(lines.toSorted().join("")).toMatchFileSnapshot("./unused-experiments.txt");
 });
 
 test("a counterexample that no question runs still has the result that disproves its misconception", async () => {
