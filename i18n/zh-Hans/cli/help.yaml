@@ -82,6 +82,10 @@ commands.start.options.--hide-answers:
   source: kxayta
   linted: 8bp977
   text: 作业的反馈中不显示正确答案
+commands.start.options.--zero-untouched:
+  source: ulyrdb
+  linted: 61iwqc
+  text: 发下去之后未经改动的作业不得分
 commands.start.options.--seed N:
   source: 0x80tn
   linted: 4usrto
@@ -216,6 +220,10 @@ commands.grade.options.--newest:
   source: obkqe4
   linted: 234j39
   text: 同一个实验有两份不同的答案时，为较新的一份评分
+commands.grade.options.--zero-untouched:
+  source: ulyrdb
+  linted: 61iwqc
+  text: 发下去之后未经改动的作业不得分
 commands.grade.options.--weight ID=POINTS:
   source: yed5dj
   linted: s0nisn

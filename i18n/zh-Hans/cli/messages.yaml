@@ -529,9 +529,9 @@ wholeQuiz:
   linted: 4bun7o
   text: '{id} 包含该章的全部 {questions} 道题，本书中该章页面显示的题目可能较少。'
 needsAssignment:
-  source: vmm0b7
-  linted: tcmhei
-  text: '--hide-answers、--seed-per-learner 和 --weight 需要与 --assignment 一起使用'
+  source: 1lmwky
+  linted: o77l5y
+  text: '--hide-answers、--seed-per-learner、--zero-untouched 和 --weight 需要与 --assignment 一起使用'
 existsAlready:
   source: 91s6at
   linted: 89dmuf

@@ -406,6 +406,14 @@ gapHeading:
   source: 4usqp8
   linted: mib6ph
   text: 无法完整判定
+untouched:
+  source: 9ulicc
+  linted: 82eb5v
+  text: 未经改动
+untouchedEarnsNothing:
+  source: gb5kmw
+  linted: kybdo5
+  text: 这份作业发下来之后没有改动过，因此不得分。
 notAttempted:
   source: at5c33
   linted: v7qo96

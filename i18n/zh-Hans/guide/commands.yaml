@@ -63,8 +63,8 @@ new:
     | --- | --- |
     | `--example NAME` | 要复制的示例（默认：recover-from-a-hang） |
 start:
-  source: 4bapra
-  linted: j9j2pe
+  source: wtdesm
+  linted: vhqqc8
   text: |-
     ## start
 
@@ -77,6 +77,7 @@ start:
     | `--assignment DIR` | 在 DIR 中生成作业，此时每个位置参数都是章、实验或测验的 ID |
     | `--all` | 生成包含全部实验的作业，不接受 ID |
     | `--hide-answers` | 作业的反馈中不显示正确答案 |
+    | `--zero-untouched` | 发下去之后未经改动的作业不得分 |
     | `--seed N` | 决定抽到哪些故障演练和试卷（默认由目录名得出） |
     | `--seed-per-learner` | 为作业的每位学员分配不同的故障时序、故障演练和试卷 |
     | `--weight ID=POINTS` | 把 ID 所指的每个实验、测验、故障演练或试卷的满分设为 POINTS（可重复指定） |
@@ -145,8 +146,8 @@ incident:
     | `--level N` | 1 只有一个原因，2 加入干扰项，3 有两个原因（默认：1） |
     | `--solution` | 填入参考解法 |
 grade:
-  source: hk7s6s
-  linted: uk9vw4
+  source: uuyk1c
+  linted: yccsgd
   text: |-
     ## grade
 
@@ -165,6 +166,7 @@ grade:
     | `--shard I/N` | 把全班分成 N 份，只为第 I 份评分 |
     | `--learner NAME` | 把所有作答都算作这位学员的（默认名字：目录名） |
     | `--newest` | 同一个实验有两份不同的答案时，为较新的一份评分 |
+    | `--zero-untouched` | 发下去之后未经改动的作业不得分 |
     | `--weight ID=POINTS` | 把 ID 所指的每个实验、测验、故障演练或试卷的满分设为 POINTS（可重复指定） |
     | `--reporter NAME[=FILE]` | pretty（默认）、json、csv、canvas、moodle、junit、sarif、markdown、github 或 github-output；feedback=DIR 为每位学员各写一份报告（可重复指定） |
     | `--canvas-assignment NAME` | `canvas` 要填写的作业的标题或 ID（默认为锁文件所在目录的名称） |

@@ -8,8 +8,8 @@
 
     **内置实验和测验的解法是公开的**。它们就在本仓库中，用 `workbook start --solution` 即可生成。因此，成绩适合用于练习和跟踪进度，无法证明学员是独立完成的。[你自己编写的实验](write-a-lab.md)，解法则不会公开。
 write-an-assignment:
-  source: h4pvrh
-  linted: ve2aqc
+  source: juytpl
+  linted: jkucex
   text: |-
     ## 生成作业
 
@@ -27,13 +27,14 @@ write-an-assignment:
     | `.labs` | 你自己的实验，不含解法和错误答案 |
     | `grade.sh` | 用已安装的软件包或 `WORKBOOK` 指向的克隆仓库为作业评分 |
 
-    有三个参数会改变作业的评分方式：
+    有四个参数会改变作业的评分方式：
 
-    - `--hide-answers`：题目答错时，反馈只说明答案有误，不给出正确答案和解析。对清单和命令的反馈不变。这项设置只在用 `--locked` 评分时生效。
+    - `--hide-answers`：题目答错时，反馈只说明答案有误，不给出正确答案和解析。对清单和命令的反馈不变。带题目的实验不再附上最后一条提示，因为它会给出解法。书中仍会显示答案。
+    - `--zero-untouched`：原样交回的作业不得分。默认情况下，它能得到遵守实验规则的那部分分数。`workbook grade` 也有这个参数。
     - `--seed-per-learner`：给每位学员分配[不同的故障演练、试卷和故障时序](#give-each-learner-different-work)。
     - `--weight ID=POINTS`：改变[某一项的分值](#weight-the-work)。
 
-    给每位学员发一份 `week-1`，自己也留一份。学员可以修改自己那份中的锁文件和工作流，所以评分时要用你留的那份。除非传入 `--labs`，否则 `workbook grade` 会从指定锁文件旁的 `.labs` 目录读取你自己的实验。
+    给每位学员发一份 `week-1`，自己也留一份。学员可以修改自己那份中的锁文件和工作流，所以评分时要用你留的那份。在学员那份中直接运行 `workbook grade` 时，前两个参数同样生效。除非传入 `--labs`，否则 `workbook grade` 会从指定锁文件旁的 `.labs` 目录读取你自己的实验。
 weight-the-work:
   source: hr2krh
   linted: 9uee5z
@@ -104,8 +105,8 @@ add-a-roster:
 
     不在名单上的目录不参与评分，只在警告中列出。如果没有名单，就改用 `--class`，此时每个目录都算一位学员，空目录也不例外。
 grade:
-  source: lrlyvm
-  linted: im95mb
+  source: hj55zv
+  linted: 4e2wga
   text: |-
     ## 评分
 
@@ -116,7 +117,8 @@ grade:
     | 提交的作业 | 得分 | 成绩册中的备注 | 退出码 |
     | --- | --- | --- | --- |
     | 正确 | 满分 | | 0 |
-    | 有错或未经改动 | 实际得分 | | 1 |
+    | 未经改动 | 遵守规则的得分 | `untouched: LAB` | 1 |
+    | 有错 | 实际得分 | | 1 |
     | 缺交 | 0 | `missing: LAB` | 1 |
     | 缺交，但有对应不上任何实验的文件 | 0 | `missing: LAB` 及这些文件 | 2 |
     | 无法读取 | 0 | `invalid: LAB` 及文件和行号 | 2 |

@@ -14,11 +14,13 @@ import { idsMarkedBy } from "../grade/grade-targets.ts";
 import { cohortOf, type Learner, withLooseFiles } from "../grade/learners.ts";
 import { warnOfNestedWork, withNestedWork } from "../grade/nested-work.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
+import { withZeroIfUntouched } from "../grade/untouched-work.ts";
 import { postmortemText } from "../incident/postmortem-text.ts";
 import { formatInvalidInput, InvalidInput, withRelativePath } from "../invalid.ts";
 import { setTranslation, translation, translationForPrograms } from "../language.ts";
 import { assignedExercise } from "../lock/assigned-exercise.ts";
-import { type Lock, readLock, refuseChangedLabs } from "../lock/lock-file.ts";
+import { enclosingPolicy } from "../lock/enclosing-policy.ts";
+import { type Lock, type Policy, readLock, refuseChangedLabs } from "../lock/lock-file.ts";
 import { printable, shellWord } from "../output/printable.ts";
 import { withAssignedStages, withScorecard } from "../project/assigned-stage.ts";
 import { prepareYear } from "../project/year.ts";
@@ -82,7 +84,7 @@ async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Grad
   const weights = { ...lock?.weights, ...weightsFrom(options.weights, weighableIds(everyone, lock, options)) };
   const { entries } = collected;
   warnOfNestedWork(learners, entries, terminal);
-  const { seedPerLearner = false, hideAnswers = false } = lock ?? {};
+  const { seedPerLearner = false, hideAnswers = false, zeroUntouched } = policyOf(lock, options, terminal);
   const isNamed = isClass || options.learner !== undefined;
   const grading = isClass || hideAnswers ? options : withPostmortems(options);
   const draws = await drawsOf(entries, {
@@ -102,7 +104,7 @@ async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Grad
   const invalid = [...collected.invalid, ...(verdicts.invalid ?? [])];
   const labs = [...verdicts.results].map(([entry, result]) => {
     const counted = withScorecard(result, "work" in entry ? entry.work.exercise.id : undefined);
-    const lab = withWeight(counted, weights[counted.id]);
+    const lab = withWeight(zeroUntouched === true ? withZeroIfUntouched(counted) : counted, weights[counted.id]);
     const draw = draws.get(entry);
     return draw === undefined ? lab : { ...lab, draw };
   });
@@ -113,6 +115,12 @@ async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Grad
     postmortems: [...verdicts.graded.values()].flatMap(({ postmortem }) => postmortem ?? []),
     exitCode: verdicts.exitCode ?? exitCodeOf([...verdicts.graded.values(), ...stoppedWork(labs)], invalid),
   };
+}
+
+/** A class is graded only by a lock file that the teacher names. */
+function policyOf(lock: Lock | undefined, options: GradeOptions, { workingDirectory }: Terminal): Policy {
+  const policy = lock ?? (options.isClass ? {} : enclosingPolicy(options.paths, workingDirectory));
+  return options.zeroUntouched ? { ...policy, zeroUntouched: true } : policy;
 }
 
 /** Only a terminal shows them. */

@@ -4,6 +4,7 @@ import { chapterOf, CUSTOM, labs, taskOf } from "@workbook/labs";
 import { entriesFor, seedOfName } from "../assignment/generated-entries.ts";
 import { type Exercise, exerciseNamed, exercisesNamed } from "../assignment/exercise.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
+import { hintsWithoutAnswers } from "../assignment/hints-file.ts";
 import { sumOfPoints, type Weights, weightsFrom } from "../assignment/weights.ts";
 import { classTemplate, workflowsFor } from "../assignment/workflows.ts";
 import { type Files, writeNewFiles } from "../assignment/write-files.ts";
@@ -41,6 +42,7 @@ export function start(args: readonly string[], terminal: Terminal): number {
       stage: { type: "string" },
       "hide-answers": { type: "boolean", default: false },
       "seed-per-learner": { type: "boolean", default: false },
+      "zero-untouched": { type: "boolean", default: false },
       weight: { type: "string", multiple: true, default: [] },
     },
   });
@@ -109,10 +111,14 @@ function withStagesOfProjects(
   return ids.map((id) => (projects.includes(id) ? stageNumbered(id, numberIn(id)).id : id));
 }
 
-function policyOf(flags: Readonly<Record<"hide-answers" | "seed-per-learner", boolean>>, weights: Weights): Policy {
+function policyOf(
+  flags: Readonly<Record<"hide-answers" | "seed-per-learner" | "zero-untouched", boolean>>,
+  weights: Weights,
+): Policy {
   return {
     ...(flags["hide-answers"] ? { hideAnswers: true } : {}),
     ...(flags["seed-per-learner"] ? { seedPerLearner: true } : {}),
+    ...(flags["zero-untouched"] ? { zeroUntouched: true } : {}),
     ...(Object.keys(weights).length === 0 ? {} : { weights }),
   };
 }
@@ -143,8 +149,10 @@ function writeAssignment(path: string, exercises: readonly Exercise[], policy: P
     ({ id, title, points }) =>
       `| [${id}](${directoryOf(id)}/) | ${markdownTitle(title)} | ${policy.weights?.[id] ?? points} |\n`,
   );
-  const filesOf = (exercise: Exercise): Files =>
-    exerciseFiles(exercise, isSolution, `${directoryOf(exercise.id).replaceAll(/[^/]+/g, "..")}/${ASSIGNED_LABS}`);
+  const filesOf = (exercise: Exercise): Files => ({
+    ...exerciseFiles(exercise, isSolution, `${directoryOf(exercise.id).replaceAll(/[^/]+/g, "..")}/${ASSIGNED_LABS}`),
+    ...(policy.hideAnswers === true ? hintsWithoutAnswers(exercise) : {}),
+  });
   const work = exercises.flatMap((exercise) =>
     Object.entries(filesOf(exercise)).map(([name, text]) => [`${directoryOf(exercise.id)}/${name}`, text] as const),
   );

@@ -36,6 +36,7 @@ export interface GradeOptions {
   /** Whether the gradebook gets the lateness in Moodle's worksheet. */
   readonly hasMoodleLateness: boolean;
   readonly takesNewest: boolean;
+  readonly zeroUntouched: boolean;
   /** Whether a project's year follows the scorecard. */
   readonly playsYear: boolean;
   /** Each as `ID=POINTS`. */
@@ -53,6 +54,7 @@ export interface GradeOptions {
 }
 
 const REPEATED = ["locked", "labs", "lab", "seed", "seeds", "schedule-seed", "held-out", "timeout", "weight"] as const;
+const REPEATED_SWITCHES = ["newest", "zero-untouched"] as const;
 
 export function gradeOptionsOf(args: readonly string[], terminal: Terminal): GradeOptions {
   const { values, positionals } = parseArgs({
@@ -79,6 +81,7 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
       "moodle-comments": { type: "boolean", default: false },
       "moodle-lateness": { type: "boolean", default: false },
       newest: { type: "boolean", default: false },
+      "zero-untouched": { type: "boolean", default: false },
       weight: { type: "string", multiple: true, default: [] },
       learner: { type: "string" },
       shard: { type: "string" },
@@ -117,6 +120,7 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
     roster: lms.roster,
     hasMoodleLateness: values["moodle-lateness"],
     takesNewest: values.newest,
+    zeroUntouched: values["zero-untouched"],
     playsYear: values.year,
     weights: values.weight,
     outcomes: new Map(),
@@ -125,7 +129,7 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
     repeated:
       REPEATED.flatMap((name) => [values[name] ?? []].flat().map((value) => ` --${name} ${shellWord(value)}`)).join(
         "",
-      ) + (values.newest ? " --newest" : ""),
+      ) + REPEATED_SWITCHES.map((name) => (values[name] ? ` --${name}` : "")).join(""),
   };
 }
 

@@ -19,6 +19,8 @@ export interface Policy {
   readonly hideAnswers?: boolean;
   /** Each learner gets different fault schedules. */
   readonly seedPerLearner?: boolean;
+  /** Work that equals its starter earns nothing, not even the points for keeping the rules. */
+  readonly zeroUntouched?: boolean;
   readonly weights?: Weights;
 }
 
@@ -55,7 +57,7 @@ export function readLock(path: string): Lock {
     throw new InvalidInput(cliText.wrongLockSchema({ schema: SCHEMA, found }), { file: path });
   }
   const lock = value as Lock;
-  for (const name of ["hideAnswers", "seedPerLearner"] as const) {
+  for (const name of ["hideAnswers", "seedPerLearner", "zeroUntouched"] as const) {
     if (typeof (lock[name] ?? false) !== "boolean")
       throw new InvalidInput(cliText.notABoolean({ name }), { file: path });
   }

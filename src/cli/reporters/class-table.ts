@@ -6,6 +6,7 @@ import { formatLocation } from "../invalid.ts";
 import { printable, shellWord } from "../output/printable.ts";
 import { joinClauses, joinList, reportText } from "../text.ts";
 import { knownPoints, stopText } from "../grade/too-slow.ts";
+import { isUntouchedWork } from "../grade/untouched-work.ts";
 
 /** The terminal report for a class: each learner's totals, and the most often failed check of each lab. */
 export function classTable(
@@ -76,7 +77,10 @@ function summarizeFailures(labs: readonly GradedLab[], invalid: GradeDocument["i
   return printable(joinClauses([...failures.slice(0, LABS_SHOWN), ...more]));
 }
 
-function describeFailure({ id, checks, limit, notGraded }: GradedLab): string {
+function describeFailure(lab: GradedLab): string {
+  const { id, checks, limit, notGraded } = lab;
+  if (isUntouchedWork(lab) && limit === undefined)
+    return reportText.withDetail({ text: id, detail: reportText.untouched() });
   if (notGraded !== undefined)
     return reportText.withDetail({ text: id, detail: reportText[`notGraded.${notGraded}`]() });
   const names = checks.filter((check) => !check.passed).map((check) => check.id);

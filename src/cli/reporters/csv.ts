@@ -4,6 +4,7 @@ import { formatLocation } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
 import { joinClauses, reportText } from "../text.ts";
 import { plainLimit, isTooSlow } from "../grade/too-slow.ts";
+import { isUntouchedWork } from "../grade/untouched-work.ts";
 
 /** A gradebook (RFC 4180): a row for each learner and a column for each lab. */
 export function csv({ labs, invalid, learners }: GradeDocument): string {
@@ -47,8 +48,10 @@ export function csvText(rows: readonly (readonly (string | number)[])[]): string
   return /[\u0080-\uffff]/.test(text) ? `\ufeff${text}` : text;
 }
 
-function noteOn({ id, notGraded, limit }: GradedLab): readonly string[] {
+function noteOn(lab: GradedLab): readonly string[] {
+  const { id, notGraded, limit } = lab;
   if (limit !== undefined) return isTooSlow({ limit }) ? [] : [reportText.labStopped({ id, limit: plainLimit(limit) })];
+  if (isUntouchedWork(lab)) return [reportText.labeled({ label: reportText.untouched(), value: id })];
   return notGraded === undefined
     ? []
     : [reportText.labeled({ label: reportText[`notGraded.${notGraded}`](), value: id })];

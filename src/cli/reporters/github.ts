@@ -1,6 +1,7 @@
 import { fileOf, gapLines, type GradedLab, type GradeDocument } from "../grade/grade-document.ts";
 import { printable } from "../output/printable.ts";
 import { reportText } from "../text.ts";
+import { ownFailures } from "./own-failures.ts";
 
 /** GitHub shows ten error annotations for each step. */
 export const ERRORS_MAX = 10;
@@ -33,22 +34,20 @@ export function github(document: GradeDocument): string {
 }
 
 function annotations(lab: GradedLab): readonly string[] {
-  return lab.checks
-    .filter((check) => !check.passed)
-    .map((check, index) => {
-      const text = [
-        ...(index === 0 ? gapLines(lab) : []),
-        check.message,
-        reportText.expected({ expected: check.expected }),
-        reportText.observed({ observed: check.observed }),
-        ...(lab.failingSchedule?.check === check.id ? lab.failingSchedule.story : []),
-      ].join("\n");
-      return annotation(
-        "error",
-        { file: printable(fileOf(lab, check)), line: check.line ?? 1, title: `${lab.id}: ${check.title}` },
-        text,
-      );
-    });
+  return ownFailures(lab).map((check, index) => {
+    const text = [
+      ...(index === 0 ? gapLines(lab) : []),
+      check.message,
+      reportText.expected({ expected: check.expected }),
+      reportText.observed({ observed: check.observed }),
+      ...(lab.failingSchedule?.check === check.id ? lab.failingSchedule.story : []),
+    ].join("\n");
+    return annotation(
+      "error",
+      { file: printable(fileOf(lab, check)), line: check.line ?? 1, title: `${lab.id}: ${check.title}` },
+      text,
+    );
+  });
 }
 
 export function annotation(

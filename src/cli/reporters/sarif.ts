@@ -7,8 +7,9 @@ import {
   type InvalidSubmission,
 } from "../grade/grade-document.ts";
 import { reportText } from "../text.ts";
+import { ownFailures } from "./own-failures.ts";
 
-/** SARIF 2.1.0 (OASIS): a rule for each check, a result for each that failed in an attempted lab. */
+/** SARIF 2.1.0 (OASIS): a rule for each check, a result for each that failed for a reason of its own in an attempted lab. */
 export function sarif(document: GradeDocument): string {
   const labs = document.labs.filter((lab) => lab.attempted !== false);
   const rules = [...new Map(labs.flatMap(rulesOf).map((rule) => [rule.id, rule])).values(), invalidRule()];
@@ -64,21 +65,19 @@ function rulesOf(lab: GradedLab): readonly Rule[] {
 }
 
 function resultsOf(lab: GradedLab): readonly unknown[] {
-  return lab.checks
-    .filter((check) => !check.passed)
-    .map((check, index) => ({
-      ruleId: ruleId(lab, check),
-      level: "error",
-      message: {
-        text: [
-          ...(index === 0 ? gapLines(lab) : []),
-          reportText.finding({ message: check.message, expected: check.expected, observed: check.observed }),
-        ].join(" "),
-      },
-      locations: [location(fileOf(lab, check), check.line ?? 1, 1)],
-      partialFingerprints: { "workbookCheck/v1": ruleId(lab, check) },
-      properties: { points: check.points, maxPoints: check.maxPoints, digest: lab.digest },
-    }));
+  return ownFailures(lab).map((check, index) => ({
+    ruleId: ruleId(lab, check),
+    level: "error",
+    message: {
+      text: [
+        ...(index === 0 ? gapLines(lab) : []),
+        reportText.finding({ message: check.message, expected: check.expected, observed: check.observed }),
+      ].join(" "),
+    },
+    locations: [location(fileOf(lab, check), check.line ?? 1, 1)],
+    partialFingerprints: { "workbookCheck/v1": ruleId(lab, check) },
+    properties: { points: check.points, maxPoints: check.maxPoints, digest: lab.digest },
+  }));
 }
 
 function invalidResult(invalid: InvalidSubmission): unknown {
