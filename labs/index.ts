@@ -128,7 +128,8 @@ export { resourceNamed } from "./format/cluster.ts";
 // Turning ids and facts into sentences.
 export { type Complaint, complaintAbout } from "./text/answer-form.ts";
 export { describeFailure } from "./text/failure.ts";
-export { explainSlip } from "./text/slip.ts";
+export { literalFacts, literalFinding, literalGap } from "./text/literal.ts";
+export { explainSlip, explainSlipInPage } from "./text/slip.ts";
 export { lookalikeHint, lookalikeIn } from "./text/lookalike.ts";
 export { itemWordsFor } from "./text/item-words.ts";
 export {

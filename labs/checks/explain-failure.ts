@@ -34,7 +34,7 @@ function describeCommand(line: string, { fails, contains, cel }: ConditionSpec, 
   const output = typeof found === "string" ? asCode(found) : "";
   const [, file] = /^cat (\S+)$/.exec(line) ?? [];
   if (file !== undefined) {
-    if (output.endsWith("No such file or directory")) return phrase("does-not-exist", { object: `\`${file}\`` });
+    if (output.endsWith("No such file or directory")) return phrase("file-absent", { file });
     return output === "" ? phrase("file-empty", { file }) : phrase("file-contains", { file, output });
   }
   const command = formatCommand(line);

@@ -32,7 +32,11 @@ test.each([
   [{}, 2, "The task requires 3 replicas, but the check found 2."],
   [{}, "", "The task requires 3 replicas, but the check found nothing."],
   [{}, "after 5 s, one left", "The task requires 3 replicas, but after 5 s, one left."],
-  [{}, "`ls` printed nothing", "The task requires 3 replicas, but `ls` printed nothing."],
+  [
+    {},
+    { phrase: "command-silent", facts: { command: "ls" } },
+    "The task requires 3 replicas, but `ls` printed nothing.",
+  ],
   [{}, "two failed Pods", "The task requires 3 replicas, but the check found two failed Pods."],
   [{}, MISSING, "The task requires 3 replicas, but pods/web does not exist."],
   [{ expected: "web is unreachable" }, "it responds", "The task requires that web is unreachable, but it responds."],

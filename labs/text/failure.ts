@@ -1,10 +1,12 @@
 import { phrase } from "../model/phrase.ts";
 import type { Finding } from "../model/report.ts";
+import { literalFinding } from "./literal.ts";
 import { factsOf, filledMessage } from "./sentence.ts";
 import { formatFact, type LabWords, type Message, type Phrases } from "./words.ts";
 
 /** What happened in a failed check, as one sentence of Markdown. `words` must include the common texts. */
-export function describeFailure(words: LabWords, finding: Finding, phrases: Phrases): string {
+export function describeFailure(words: LabWords, failure: Finding, phrases: Phrases): string {
+  const finding = literalFinding(failure);
   const message = filledMessage(words, finding, phrases);
   const text = message.happened ?? describeWrongAnswer(words, finding, phrases) ?? contrast(message, words, finding);
   return asSentence(text, words);

@@ -4,6 +4,7 @@ import { type Facts, phrase } from "../model/phrase.ts";
 import { EITHER } from "../model/prediction.ts";
 import type { Finding } from "../model/report.ts";
 import { describeLimit } from "./limit.ts";
+import { withoutEscapes } from "./literal.ts";
 import { fill, formatFact, type LabWords, type Message, type Phrases, type PredictionWords } from "./words.ts";
 
 /** A finding, formatted for display. */
@@ -68,7 +69,7 @@ function titleOf({ id, includesScope }: Finding, lab: LabWords | undefined): str
 }
 
 function withoutOwnError(observed: string, { stoppedPod }: Finding, lab: LabWords | undefined): string {
-  const quotesError = stoppedPod !== undefined && observed.includes(stoppedPod.error);
+  const quotesError = stoppedPod !== undefined && withoutEscapes(observed).includes(stoppedPod.error);
   return quotesError ? formatFact(stoppedPod.state, lab?.phrases) : observed;
 }
 
@@ -149,7 +150,8 @@ function labelOf(text: string, { lab, question, phrases }: LabelContext): string
 }
 
 function labelOfId(id: string, question: PredictionWords["options"] = {}, phrases: Phrases): string {
-  if (Object.hasOwn(question, id)) return question[id] ?? id;
+  const option = withoutEscapes(id);
+  if (Object.hasOwn(question, option)) return question[option] ?? id;
   if (id === "yes" || id === "no") return phrases[id];
   return id === "not-sure" ? phrases.notSure : quantityIn(id, phrases);
 }

@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode } from "react";
 import { InlineCode } from "./inline-code.tsx";
+import { hideEscaped, showEscaped } from "./literal-text.ts";
 
 /**
  * Renders the Markdown subset of labs and quizzes: paragraphs, headings, quotations, lists, tables, code and emphasis.
@@ -10,13 +11,13 @@ export function Prose({ text }: { readonly text: string }): ReactNode {
 
 /** Renders inline Markdown: `code`, **bold**, *emphasis*, _emphasis_ and links. */
 export function Inline({ text }: { readonly text: string }): ReactNode {
-  return text
+  return hideEscaped(text)
     .split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*\s][^*]*\*|(?<!\w)_[^_\s][^_]*_(?!\w)|\[[^\]]+\]\([^)\s]+\))/)
-    .map((part, index) => <Fragment key={index}>{index % 2 === 0 ? part : inlineOf(part)}</Fragment>);
+    .map((part, index) => <Fragment key={index}>{index % 2 === 0 ? showEscaped(part) : inlineOf(part)}</Fragment>);
 }
 
 function inlineOf(part: string): ReactNode {
-  if (part.startsWith("`")) return <InlineCode text={part.slice(1, -1)} />;
+  if (part.startsWith("`")) return <InlineCode text={showEscaped(part.slice(1, -1))} />;
   if (part.startsWith("**")) {
     return (
       <strong>
@@ -25,8 +26,8 @@ function inlineOf(part: string): ReactNode {
     );
   }
   const link = /^\[([^\]]+)\]\((https?:\/\/[^)\s]+|\/[^)\s]*|#[^)\s]*)\)$/.exec(part);
-  if (link !== null) return <a href={link[2]}>{link[1]}</a>;
-  return /^(\*[^*]+\*|_[^_]+_)$/.test(part) ? <em>{part.slice(1, -1)}</em> : part;
+  if (link !== null) return <a href={showEscaped(link[2] ?? "")}>{showEscaped(link[1] ?? "")}</a>;
+  return /^(\*[^*]+\*|_[^_]+_)$/.test(part) ? <em>{showEscaped(part.slice(1, -1))}</em> : showEscaped(part);
 }
 
 type ProseBlock =

@@ -654,6 +654,10 @@ phrases.file-contains:
   source: 7x6tib
   linted: d25dg9
   text: '`{file}` 的内容是 `{output}`'
+phrases.file-absent:
+  source: azxpl0
+  linted: y8lf1t
+  text: '`{file}` 不存在'
 phrases.file-empty:
   source: 7tge6y
   linted: ws0h0x

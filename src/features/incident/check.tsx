@@ -1,5 +1,5 @@
 // An incident is graded only on request, because a response to each command would help with the diagnosis.
-import { describeFailure, gapSentence, type Report } from "@workbook/labs";
+import { describeFailure, type Report } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { warmWorker } from "../../runtime/client/new-worker.ts";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
@@ -9,6 +9,7 @@ import { CheckRows } from "../../workbench/findings/check-rows.tsx";
 import {
   findingsOf,
   firstFailureOf,
+  gapLine,
   gapsIn,
   isForfeited,
   listedFindingsOf,
@@ -52,7 +53,7 @@ export function CheckResult({ card, report }: ResultProps): ReactNode {
   const [chosen, choose] = useState<string>();
   const findings = findingsOf(card, report);
   const failure = findings.find(({ id, passed }) => id === chosen && !passed) ?? firstFailureOf(card, report);
-  const gaps = gapsIn(card, report).map((gap) => gapSentence(gap, card.phrases));
+  const gaps = gapsIn(card, report).map((gap) => gapLine(card, gap));
   const warnings = [
     ...(gaps.length > 0 ? [card.phrases.notSimulated.head] : []),
     ...gaps,

@@ -1,17 +1,29 @@
-import { fill, type Finding, type Report, type Sentence, sentenceIn, type StoryEvent } from "@workbook/labs";
+import type { NotSimulated } from "@workbook/engine";
+import {
+  fill,
+  type Finding,
+  gapSentence,
+  literalFacts,
+  literalFinding,
+  literalGap,
+  type Report,
+  type Sentence,
+  sentenceIn,
+  type StoryEvent,
+} from "@workbook/labs";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { workbenchText } from "../text/workbench.ts";
 import { listedChecksOf } from "./listed-checks.ts";
 
 /** A failed check in the learner's language. */
 export function messageOf(card: BenchCard, finding: Finding): Sentence {
-  const sentence = sentenceIn(card.words, finding, card.phrases);
+  const sentence = sentenceIn(card.words, literalFinding(finding), card.phrases);
   // curl prints times with six decimals.
   return { ...sentence, observed: sentence.observed.replaceAll(/(\d\.\d{3})000 s\b/g, "$1 s") };
 }
 
 export function storyLine(card: BenchCard, event: StoryEvent): string {
-  return fill(card.words.story[event.told] ?? event.told, event.facts, card.words.phrases);
+  return fill(card.words.story[event.told] ?? event.told, literalFacts(event.facts), card.words.phrases);
 }
 
 /** A submission that the cluster refuses cannot be judged: every check would report the same error. */
@@ -60,4 +72,8 @@ export function advisesStartingOver(card: BenchCard, finding: Finding): boolean 
 export function gapsIn(card: BenchCard, report: Report | undefined): NonNullable<Report["notSimulated"]> {
   const hasFailed = refusalIn(report) !== undefined || findingsOf(card, report).some(({ passed }) => !passed);
   return hasFailed ? (report?.notSimulated ?? []) : [];
+}
+
+export function gapLine(card: BenchCard, gap: NotSimulated): string {
+  return gapSentence(literalGap(gap), card.phrases);
 }

@@ -64,7 +64,9 @@ export function remarksOnHarm(
 export function remarksOnReport(report: JudgedReport | undefined, translation?: Translation): readonly Remark[] {
   if (report === undefined) return [];
   const remarkText = textCatalog(catalogIn(translation, "labs/kinds/incidents/text/en.json", english));
-  const { object = "", value = "", expected, measured, isRightObject, isRightValue, isOtherMeasure } = report;
+  const { expected, measured, isRightObject, isRightValue, isOtherMeasure } = report;
+  const object = asInlineCode(report.object ?? "");
+  const value = asInlineCode(report.value ?? "");
   const onObject =
     object === ""
       ? remarkText["report.noObject"]({ expected })

@@ -1,6 +1,6 @@
 // What the worker does for mock exams. It loads this module on demand.
 import { drawPaper, type Lab, type Materials, openPaper, paperResult, prepare, quickReport } from "@workbook/labs";
-import { catalogIn, type Report, sheetOf, type Translation } from "@workbook/labs";
+import { catalogIn, literalFinding, literalGap, type Report, sheetOf, type Translation } from "@workbook/labs";
 import curricula from "../../../../docs/exam.json" with { type: "json" };
 import type { ExamResponse, ExamRequest } from "../../../runtime/protocol/exam.ts";
 import { createExamHost, type ExamHost } from "./exam-host.ts";
@@ -46,5 +46,10 @@ export function serveExam(
 }
 
 function reportOf(lab: Lab, commands: readonly string[]): Report {
-  return quickReport(lab, { files: {}, answers: {}, commands }, prepare(lab));
+  const report = quickReport(lab, { files: {}, answers: {}, commands }, prepare(lab));
+  return {
+    ...report,
+    findings: report.findings.map(literalFinding),
+    notSimulated: report.notSimulated.map(literalGap),
+  };
 }

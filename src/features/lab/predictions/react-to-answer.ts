@@ -1,4 +1,12 @@
-import { describeFailure, factsOf, filledMessage, type Finding, formatFact, isMatrix } from "@workbook/labs";
+import {
+  describeFailure,
+  factsOf,
+  filledMessage,
+  type Finding,
+  formatFact,
+  isMatrix,
+  literalFinding,
+} from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { hasWork, isRepair } from "../loop/is-solved.ts";
@@ -26,7 +34,7 @@ export function reactToAnswer({ card, state, position }: Scene): Reaction | unde
     case "right":
       return confirm(card, step, result);
     case "wrong":
-      return correct(card, step, result, verdict.findings[0]);
+      return correct(card, step, result, literalFinding(verdict.findings[0]));
   }
 }
 
@@ -37,7 +45,7 @@ export function canJudge({ result, grading, error }: LoopState): boolean {
 }
 
 function describeGoal({ words, phrases }: BenchCard, failure: Finding): Reaction {
-  const { next } = filledMessage(words, failure, phrases);
+  const { next } = filledMessage(words, literalFinding(failure), phrases);
   return { tone: "wait", lead: loopText.notYet(), text: describeFailure(words, failure, phrases), next };
 }
 

@@ -1,4 +1,4 @@
-import { fill, type JudgedRun } from "@workbook/labs";
+import { fill, type JudgedRun, literalFacts } from "@workbook/labs";
 import type { ReactNode } from "react";
 import { FREE_CLUSTER } from "../../../runtime/protocol/free-cluster.ts";
 import { quizText } from "../text/quiz.ts";
@@ -8,7 +8,7 @@ import { useBenchCard } from "../../../ui/loading/use-card.ts";
 /** What is still not so after a wrong answer. */
 export function ShortfallNotice({ shortfall }: { readonly shortfall: NonNullable<JudgedRun["shortfall"]> }): ReactNode {
   const { phrases } = useBenchCard(FREE_CLUSTER).words;
-  const text = quizText.stillFound({ found: fill("{found}", { found: shortfall.found }, phrases) });
+  const text = quizText.stillFound({ found: fill("{found}", literalFacts({ found: shortfall.found }), phrases) });
   return (
     <p className="quiz-notice">
       <Inline text={text} />
