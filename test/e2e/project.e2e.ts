@@ -1,35 +1,18 @@
 // A teacher's project on the page, served by `workbook read --labs`.
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { addInitScript } from "./support/init-script.ts";
-import { AXE, axe, confirmQuestion, expect, openMenu, screenOf, test as base, type, apply } from "./support/page.ts";
-import { freePort } from "./serve.ts";
+import { AXE, axe, confirmQuestion, expect, openMenu, screenOf, type, apply } from "./support/page.ts";
+import { testWithLabs } from "./support/teachers-labs.ts";
 import { workspaceProblems } from "./support/workspace.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const EXAMPLE = join(ROOT, "static/example-labs/small-project");
 const DEPLOYMENT = readFileSync(join(EXAMPLE, "cafe-open/solution/deploy/cafe.yaml"), "utf8");
 
-const test = base.extend({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern
-  baseURL: async ({}, use) => {
-    const port = await freePort();
-    const server = spawn(process.execPath, [
-      join(ROOT, "src/cli/bin.mjs"),
-      "read",
-      `--port=${port}`,
-      "--labs",
-      EXAMPLE,
-    ]);
-    await once(server.stdout, "data");
-    await use(`http://localhost:${port}`);
-    server.kill();
-  },
-});
+const test = testWithLabs(EXAMPLE);
 
 async function benchOf(page: Page, name: string): Promise<Locator> {
   const bench = page.locator(`[data-bench="custom/${name}"]`);

@@ -1,0 +1,21 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { freePort } from "../serve.ts";
+import { test } from "./page.ts";
+
+const WORKBOOK = join(import.meta.dirname, "../../../src/cli/bin.mjs");
+
+/** A `test` whose site is served by `workbook read --labs DIRECTORY`. */
+export function testWithLabs(directory: string): typeof test {
+  return test.extend({
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern
+    baseURL: async ({}, use) => {
+      const port = await freePort();
+      const server = spawn(process.execPath, [WORKBOOK, "read", `--port=${port}`, "--labs", directory]);
+      await once(server.stdout, "data");
+      await use(`http://localhost:${port}`);
+      server.kill();
+    },
+  });
+}
