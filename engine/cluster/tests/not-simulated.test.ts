@@ -49,6 +49,11 @@ describe("a gap in the simulation", () => {
     "kubectl exec box -- sh -c 'mount --bind a b; hexdump -x /etc/hosts 2>/dev/null; true'",
     "kubectl run job --image=busybox:1.36 -- sed e /dev/null; sleep 10",
     ...["cat", "grep 0A", "awk 1", "wc -l <"].map((tool) => `kubectl exec box -- sh -c '${tool} /proc/net/tcp'`),
+    ...["nslookup -debug box", "nslookup example.org", "busybox", "kill 0", "kill -TERM -7", "grep S /proc/1/stat"].map(
+      (line) => `kubectl exec box -- sh -c '${line} &>/dev/null'`,
+    ),
+    ...["curl -f", "wget"].map((client) => `ssh worker-1 ${client} localhost:10249/metrics`),
+    "kubectl run pi --image=perl:5.34 --command -- perl -e 1; sleep 20",
     "git init -q repo; cd repo; git revert :/Release",
     "kubectl apply -f https://example.com/app.yaml",
     "kubectl proxy --unix-socket=/tmp/s",
@@ -73,5 +78,31 @@ describe("a gap in the simulation", () => {
     "nonsense",
   ])("is neither a mistake nor a text that mentions it: %s", (line) => {
     expect(gapsOf(line)).toEqual([]);
+  });
+});
+
+describe("a gap inside a Pod", () => {
+  const gapsOfPod = (container: object, then = "true"): readonly string[] => {
+    const spec = { containers: [{ name: "app", image: "busybox:1.36", command: ["sleep", "99"], ...container }] };
+    const line = `kubectl run app --image=busybox --overrides='${JSON.stringify({ spec })}'; sleep 12; ${then}`;
+    return gapsOf(line).map(({ command }) => command);
+  };
+  const script = (text: string): object => ({ command: ["sh", "-c", `{ ${text}; } 2>/dev/null`] });
+
+  test.each(["startupProbe", "readinessProbe", "livenessProbe"])("is recorded from a %s that passes", (probe) => {
+    expect(gapsOfPod({ [probe]: { exec: script("ln a b; true") } })).toEqual(["ln a b"]);
+  });
+
+  test("is recorded from a probe that meets it only later", () => {
+    const livenessProbe = { exec: script("test ! -e /tmp/a || ln a b") };
+    expect(gapsOfPod({ livenessProbe }, "kubectl exec app -- touch /tmp/a; sleep 10")).toEqual(["ln a b"]);
+  });
+
+  test("is recorded after one that repeats", () => {
+    expect(gapsOfPod(script("ln a b; sleep 2; ln a b; sed e f; sleep 99"))).toEqual(["ln a b", "sed e f"]);
+  });
+
+  test("names the server, and not its Pod", () => {
+    expect(gapsOfPod({ image: "haproxy:3.0", command: ["haproxy", "-dM"] })).toEqual(["haproxy"]);
   });
 });

@@ -27,6 +27,23 @@ test("dnsmasq leases from every range, and a client keeps its lease in the secon
 });
 
 test.each([
+  ["/etc/dnsmasq.conf", "dnsmasq", "", /leased 10.7.0.10 for 7200/],
+  ["pool.conf", "dnsmasq --conf-file=pool.conf", "", /leased 10.7.0.10 for 7200/],
+  ["/etc/dnsmasq.conf", "dnsmasq -p0 -F 10.7.0.9,10.7.0.9", "enable-tftp", /simulated: enable-tftp in \/etc\/dnsmasq/],
+  ["pool.conf", "dnsmasq -C other.conf", "", /cannot read other.conf: No such file/],
+])("dnsmasq reads its configuration file: %s, %s", (path, server, extra, expected) => {
+  const text = `# DHCP only\\nport=0\\ndhcp-range = 10.7.0.10, 10.7.0.10, 2h # one host\\n${extra}`;
+  expect(run(`printf "${text}" > ${path}`, `${server} && ip netns exec a dhcpcd -1 eth0`)).toMatch(expected);
+});
+
+test("date -r prints the time of a file's last change", () => {
+  const later = exec(fresh, `${onNode("touch f; date +%s > then")}; sleep 5`).world;
+  expect(commandOutput(later, onNode("echo $(( $(date -r f +%s) - $(cat then) ))", "date -r g"))).toMatch(
+    /^0\n[^]*date: g: No such file or directory/,
+  );
+});
+
+test.each([
   ["ping -w 3 10.7.0.2", /3 packets transmitted, 3 received[^]*status 0/],
   ["ping -c 5 -w 2 10.7.0.2", /2 packets transmitted, 2 received[^]*status 1/],
   ["ping -c 2 -w 500 10.7.0.2", /2 packets transmitted, 2 received[^]*status 0/],

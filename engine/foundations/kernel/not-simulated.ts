@@ -28,3 +28,11 @@ export function gapIn(problem: string, command: string): NotSimulated | undefine
   const [, what, instead] = /(?:^|: |:\d+ )not simulated: (.+?)(?:; (.+))?$/m.exec(problem) ?? [];
   return what === undefined ? undefined : { command, what, ...(instead === undefined ? {} : { instead }) };
 }
+
+/** A simulated server reports a gap in the body of an error, which its client may never print. */
+export function gapInResponse(
+  { status = 0, body = "" }: { readonly kind: string; readonly status?: unknown; readonly body?: string },
+  client: string,
+): NotSimulated | undefined {
+  return Number(status) >= 500 ? gapIn(body, client) : undefined;
+}

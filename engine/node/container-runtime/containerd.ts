@@ -9,11 +9,12 @@ import type { ChrootMessage } from "../os/shell/chroot-message.ts";
 import type { PodOutput, SshKeepAlive } from "../../foundations/posix/remote.ts";
 import { nodeTools } from "../os/system/node-tools.ts";
 import { installation } from "../os/packages/index.ts";
-import { withGapNotes } from "./gaps.ts";
+import { withGapNotes, withGaps } from "./gaps.ts";
 import { commitExecProbe, notifyWatchers, evaluateProbe, retestPaths } from "./observe.ts";
 import { withTargetPorts } from "./placeholder-ports.ts";
 import { bootServices, retryKubelet } from "../os/system/kubelet-service.ts";
 import type { ToServerContainer } from "../../api/server-files.ts";
+import type { NotSimulated } from "../../foundations/kernel/not-simulated.ts";
 import { stream } from "../../foundations/kernel/prng.ts";
 import {
   type Birth,
@@ -346,10 +347,11 @@ function watch(
   const { now, from } = moment;
   const { id, container, ip, check, isRun } = message;
   const blocked = probeBlockage(state, message, pathTester(state, now));
-  const result = evaluateProbe(state, { container, ip, check, blocked }, now);
+  const gaps: NotSimulated[] = [];
+  const result = evaluateProbe(state, { container, ip, check, blocked }, now, gaps);
   const watches = set(state.watches, id, { id, container, ip, check, last: result, blocked });
   const effects = [{ kind: "send", to: from, message: { kind: "checked", id, result } }] as const;
-  const watched = { ...state, watches };
+  const watched = withGaps({ ...state, watches }, { gaps });
   return isRun === true && "hasWritten" in result
     ? finishStep(watched, { state: commitExecProbe(watched, message, now), effects }, moment)
     : { state: watched, effects };

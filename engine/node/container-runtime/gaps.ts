@@ -6,11 +6,14 @@ import type { TaskContext } from "../os/processes/task.ts";
 import { type Container, type ExecCommand, type RuntimeState, withLog } from "../state.ts";
 
 /** A container's own loop would flood the trace, so the same gap is recorded again only for a typed command or a new container. */
-export function withGaps(state: RuntimeState, { gaps, networks }: TaskContext): RuntimeState {
-  const [gap] = gaps;
-  if (gap === undefined || (networks?.isTraced !== true && state.recentGaps?.includes(gap.what) === true)) return state;
-  const recentGaps = [gap.what, ...(state.recentGaps ?? [])].slice(0, GAPS_MAX);
-  return { ...state, recentGaps, gaps: [...(state.gaps ?? []), ...gaps].slice(0, GAPS_MAX) };
+export function withGaps(
+  state: RuntimeState,
+  { gaps, networks }: Pick<TaskContext, "gaps" | "networks">,
+): RuntimeState {
+  const fresh = gaps.filter(({ what }) => networks?.isTraced === true || state.recentGaps?.includes(what) !== true);
+  if (fresh.length === 0) return state;
+  const recentGaps = [...new Set([...fresh.map(({ what }) => what), ...(state.recentGaps ?? [])])].slice(0, GAPS_MAX);
+  return { ...state, recentGaps, gaps: [...(state.gaps ?? []), ...fresh].slice(0, GAPS_MAX) };
 }
 
 /** The explanation of the latest gap that the programs of this step have met. */

@@ -1,12 +1,14 @@
 // Evaluates probes and observed requests, and notifies their subscribers when a result changes.
 import { withDisk } from "../os/files/container-disk.ts";
 import { type Container, type RuntimeState, sandboxOf, type ProbeWatch, withContainer, withLog } from "../state.ts";
+import { gapIn, gapInResponse, type NotSimulated } from "../../foundations/kernel/not-simulated.ts";
 import type { Effect, Millis, Outcome } from "../../foundations/kernel/process.ts";
 import { forChanged, forEach, get, set } from "../../foundations/kernel/sorted-map.ts";
 import { nextAt } from "../os/processes/advance.ts";
+import { recordGap } from "../os/processes/output.ts";
 import { responseAt, withClientAddress } from "../os/connections/response-at.ts";
 import type { ProbeAction, ProbeActionResult } from "./cri.ts";
-import { gapOf } from "./gaps.ts";
+import { gapOf, withGaps } from "./gaps.ts";
 import { execProblem } from "./main-process.ts";
 import { sendProbe } from "./network-probe.ts";
 import { textOf } from "./log-text.ts";
@@ -17,20 +19,30 @@ import { assumedProbeResult, withoutUnknownFailure } from "./placeholder-probe.t
 import { contextFor } from "./run.ts";
 import type { TaskContext, Task } from "../os/processes/task.ts";
 
-/** Returns a probe's current result. Unless it is marked `isMomentary`, it stays valid until the Pod changes. */
+/**
+ * Returns a probe's current result. Unless it is marked `isMomentary`, it stays valid until the Pod changes.
+ * @param gaps receives the gaps that the probe meets
+ */
 export function evaluateProbe(
   state: RuntimeState,
   watch: Omit<ProbeWatch, "id" | "last">,
   now: Millis,
+  gaps: NotSimulated[],
 ): ProbeActionResult {
   const container = get(state.containers, watch.container);
   const { check } = watch;
-  if (check.kind === "exchange")
-    return sendProbe(state, { ...watch, sandbox: container && sandboxOf(state, container), now }, check.exchange);
+  if (check.kind === "exchange") {
+    const sent = sendProbe(state, { ...watch, sandbox: container && sandboxOf(state, container), now }, check.exchange);
+    const gap = sent.kind === "answered" ? gapInResponse(sent.answer, "httpGet") : undefined;
+    if (gap !== undefined) gaps.push(gap);
+    return sent;
+  }
   if (container?.main === undefined) return { kind: "gone" };
   const assumed = assumedProbeResult(container, check.command, now);
   if (assumed !== undefined) return assumed;
   const { result, context } = dryRunProbe(state, container, check, now);
+  if (result.kind === "unstartable") recordGap(context, gapIn(result.problem, ""), check.command);
+  gaps.push(...context.gaps);
   return withoutUnknownFailure(container, result, context);
 }
 
@@ -147,10 +159,11 @@ export function retestPaths(state: RuntimeState, now: Millis): Outcome<RuntimeSt
 
 function refresh(state: RuntimeState, now: Millis, isTouched: ReturnType<typeof touchedBy>): Outcome<RuntimeState> {
   const effects: Effect[] = [];
+  const gaps: NotSimulated[] = [];
   let { watches, observers } = state;
   forEach(state.watches, (watch, id) => {
     if (isMomentary(watch.last) || !isTouched(watch)) return;
-    const result = withoutQueries(() => evaluateProbe(state, watch, now)) ?? asMomentary(watch.last);
+    const result = withoutQueries(() => evaluateProbe(state, watch, now, gaps)) ?? asMomentary(watch.last);
     if (result === undefined) return;
     if (isSameResult(result, watch.last)) return;
     watches = set(watches, id, { ...watch, last: result });
@@ -169,7 +182,7 @@ function refresh(state: RuntimeState, now: Millis, isTouched: ReturnType<typeof 
       message: { kind: "observed", id: observer.id, answer },
     });
   });
-  return { state: { ...state, watches, observers }, effects };
+  return { state: withGaps({ ...state, watches, observers }, { gaps }), effects };
 }
 
 function asMomentary(result: ProbeActionResult | undefined): ProbeActionResult | undefined {

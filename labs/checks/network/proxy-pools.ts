@@ -58,9 +58,11 @@ export function noticesWithin(reason: string, names: readonly string[], seconds:
   const inWorld = (world: World): Fact | undefined =>
     firstOf(poolsWith(world, names).flat(), ({ name, check }) => {
       if (check === undefined) return phrase("no-health-check", { name });
-      const worst = (check.intervalMillis * Math.max(check.fall, check.rise)) / 1000;
+      const failureMillis = check.intervalMillis + (check.fall - 1) * check.fastMillis;
+      const recoveryMillis = check.downMillis + (check.rise - 1) * check.fastMillis;
+      const worst = Math.max(failureMillis, recoveryMillis) / 1000;
       if (worst <= seconds) return undefined;
-      return check.fall >= check.rise
+      return failureMillis >= recoveryMillis
         ? phrase("slow-failure", { seconds: worst, name })
         : phrase("slow-recovery", { seconds: worst, name });
     });

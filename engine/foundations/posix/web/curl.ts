@@ -4,6 +4,7 @@ import type { TlsHandshake } from "../../formats/tls.ts";
 import { byteLength } from "../../kernel/byte-length.ts";
 import { CURL_UNKNOWN_CA_MESSAGE } from "../../../network/stack/http-messages.ts";
 import { type Options, optionsOf } from "../options.ts";
+import { gapInResponse } from "../../kernel/not-simulated.ts";
 import { notSimulated, type ToolResult } from "../tool.ts";
 import {
   TCP_CONNECT_TIMEOUT_MILLIS,
@@ -137,7 +138,10 @@ function* transfer(call: WebCall, options: Options, url: string, output: string)
     ? formatVerboseLog(last, request, result, { options, hasTerminal: call.hasTerminal })
     : "";
   const saved = yield* saveOutput(result, output, heads);
-  return formatOutput(saved, options, verboseLog, writeOut(options.value("w") ?? "", { ...saved, ...result, hops }));
+  return {
+    notSimulated: outcome.kind === "got" ? gapInResponse(outcome.answer, "curl") : undefined,
+    ...formatOutput(saved, options, verboseLog, writeOut(options.value("w") ?? "", { ...saved, ...result, hops })),
+  };
 }
 
 /** Whether a server has responded over TLS without describing the session. */

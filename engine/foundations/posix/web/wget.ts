@@ -1,6 +1,7 @@
 // Simulates wget of BusyBox 1.36 (networking/wget.c). Not modeled: progress meters.
 import { HTTP_REASON_PHRASES } from "../../../network/stack/http-messages.ts";
 import { type Options, optionsOf } from "../options.ts";
+import { gapInResponse } from "../../kernel/not-simulated.ts";
 import { notSimulated, type ToolResult } from "../tool.ts";
 import {
   fetchWithRedirects,
@@ -74,7 +75,8 @@ function* download(options: Options, url: string): WebSteps<ToolResult> {
   if (outcome.kind === "not-simulated") return notSimulated("wget", outcome.what);
   if (outcome.kind === "unknown") return fail(`wget: bad address '${target.host}'\n`);
   const result = bodyOrError(outcome.answer, outcome.ip, options.has("T"));
-  if ("problem" in result) return fail(`${head}wget: ${result.problem}\n`);
+  if ("problem" in result)
+    return { ...fail(`${head}wget: ${result.problem}\n`), notSimulated: gapInResponse(outcome.answer, "wget") };
   if (options.has(SPIDER)) return { code: 0, stdout: "", stderr: `${head}${isLoud ? "remote file exists\n" : ""}` };
   return yield* saveBody(result.body, options.value("O") ?? defaultFileName(target), { head, isLoud });
 }

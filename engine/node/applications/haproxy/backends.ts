@@ -67,7 +67,7 @@ const FORMS: ReadonlyMap<string, RegExp> = new Map([
   ["option redispatch", /^1?$/],
   ["option httpchk", /^(?:\/\S*|[A-Z]+ \/\S*(?: HTTP\/1\.[01])?)?$/],
   ["http-check send", /^(?:(?:meth [A-Z]+|uri \/\S*|ver HTTP\/1\.[01]|hdr [\w-]+ [\w.:/-]+)(?: |$))*$/],
-  ["http-check expect", /^status \d{3}$/],
+  ["http-check expect", /^status \d{3}(?:-\d{3})?(?:,\d{3}(?:-\d{3})?)*$/],
   ["default_backend", /^\S+$/],
 ]);
 
@@ -90,7 +90,7 @@ export function valueProblem({ keyword, words, location }: HaproxyLine): string 
 }
 
 const FLAGS = ["check", "backup", "disabled"];
-const NUMBERS = ["weight", "port", "inter", "rise", "fall"];
+const NUMBERS = ["weight", "port", "inter", "fastinter", "downinter", "rise", "fall"];
 
 function parseServerOptions(
   words: readonly string[],
@@ -145,13 +145,16 @@ function peerOf(
 
 function checkOf(section: HaproxySection, options: ReadonlyMap<string, number>, serverPort: number): HealthCheck {
   const port = options.get("port") ?? serverPort;
-  const status = lastOf(section, "http-check expect")?.words[1];
+  const statuses = lastOf(section, "http-check expect")?.words[1] ?? "200-399";
+  const intervalMillis = options.get("inter") ?? 2000;
   return {
     exchange: checkRequestOf(section, port),
-    intervalMillis: options.get("inter") ?? 2000,
+    intervalMillis,
+    fastMillis: options.get("fastinter") ?? intervalMillis,
+    downMillis: options.get("downinter") ?? intervalMillis,
     rise: options.get("rise") ?? 2,
     fall: options.get("fall") ?? 3,
-    ...(status === undefined ? {} : { status: Number(status) }),
+    statuses: statuses.split(",").map((range) => ({ from: Number(range.slice(0, 3)), to: Number(range.slice(-3)) })),
   };
 }
 

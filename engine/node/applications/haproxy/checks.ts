@@ -16,8 +16,9 @@ export function runHealthChecks(
     const state = before[index] ?? NEW_PEER;
     if (check === undefined) return state;
     const { isUp = true, streak = 0, at = -Infinity } = state.health ?? {};
-    const dueCount = Math.floor((now - at) / check.intervalMillis);
-    if (dueCount === 0) return state;
+    const dueAt = at + intervalOf(check, { isUp, streak });
+    if (now < dueAt) return state;
+    const dueCount = 1 + Math.floor((now - dueAt) / check.fastMillis);
     const [passes, reason] = verdictOf(send(peer, check, index), check);
     const isChange = passes !== isUp && streak + dueCount >= (isUp ? check.fall : check.rise);
     if (isChange)
@@ -32,15 +33,21 @@ export function runHealthChecks(
   return { states, lines };
 }
 
+/** Source: HAProxy's configuration manual, section 5.2, `inter`. */
+function intervalOf(check: HealthCheck, health: { readonly isUp: boolean; readonly streak: number }): Millis {
+  if (health.streak > 0) return check.fastMillis;
+  return health.isUp ? check.intervalMillis : check.downMillis;
+}
+
 function verdictOf(
   fetched: FetchResponse,
-  { exchange, status, intervalMillis }: HealthCheck,
+  { exchange, statuses, intervalMillis }: HealthCheck,
 ): readonly [passes: boolean, reason: string] {
   if (fetched.kind === "refused") return [false, 'Layer4 connection problem, info: "Connection refused"'];
   if (fetched.kind === "unreachable") return [false, 'Layer4 connection problem, info: "No route to host"'];
   if (fetched.kind === "dropped") return [false, "Layer4 timeout"];
   if (exchange.kind === "tcp") return [true, "Layer4 check passed"];
   if (fetched.kind !== "http" || fetched.latencyMillis > intervalMillis) return [false, "Layer7 timeout"];
-  const passes = status === undefined ? fetched.status >= 200 && fetched.status < 400 : fetched.status === status;
+  const passes = statuses.some(({ from, to }) => from <= fetched.status && fetched.status <= to);
   return [passes, `Layer7 ${passes ? "check passed" : "wrong status"}, code: ${fetched.status}`];
 }

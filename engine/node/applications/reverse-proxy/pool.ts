@@ -24,11 +24,14 @@ export interface Peer extends Endpoint {
 export interface HealthCheck {
   readonly exchange: Exchange;
   readonly intervalMillis: Millis;
+  /** The intervals while the server's state is about to change, and while it is down. */
+  readonly fastMillis: Millis;
+  readonly downMillis: Millis;
   /** How many checks in a row change the server's state. */
   readonly rise: number;
   readonly fall: number;
-  /** The only status that passes; by default 2xx and 3xx do. */
-  readonly status?: number;
+  /** The ranges of the statuses that pass. */
+  readonly statuses: readonly { readonly from: number; readonly to: number }[];
 }
 
 /** What a running proxy knows about one server. */

@@ -299,9 +299,11 @@ function readClock(context: TaskContext): number {
   return context.epochMillis + context.now;
 }
 
-function readDate({ words, environment }: AppletCall, context: TaskContext): AppletResult {
+function readDate({ words, environment, workingDirectory }: AppletCall, context: TaskContext): AppletResult {
   const dialect = isDebian(context.disk.layer) ? "gnu" : "busybox";
-  return date({ words, dialect }, readClock(context), new Map(environment).get("TZ"));
+  const modifiedAt = (path: string): number | undefined =>
+    runSynchronously(filesIn(context).status(absolutePath(workingDirectory, path), true))?.modifiedAt;
+  return date({ words, dialect, modifiedAt }, readClock(context), new Map(environment).get("TZ"));
 }
 
 function jq(call: AppletCall, context: TaskContext): AppletResult {

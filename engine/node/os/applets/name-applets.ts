@@ -6,6 +6,7 @@ import { type NameAnswer, type NameRecord, type RecordType, outsideGapOf } from 
 import { printDay, printTime } from "../../../foundations/formats/date-text.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import { candidatesOf, resolvConfOf, serverAt } from "../connections/resolver.ts";
+import { recordGapsIn } from "../processes/output.ts";
 import type { TaskContext } from "../processes/task.ts";
 import type { DnsQueryResult } from "../processes/container-network.ts";
 
@@ -201,6 +202,7 @@ function formatDigResponse(call: DigOptions, { server, reply, context }: DigResp
   }
   const gap = outsideGapOf(reply, call.name);
   const stderr = gap === undefined ? "" : `dig: not simulated: ${gap}\n`;
+  recordGapsIn(context, stderr);
   const isTruncated = !call.isTcp && sizeOf(call, reply, true) > Math.max(PLAIN_BYTES, call.bufferBytes ?? 0);
   const retried = isTruncated ? ";; Truncated, retrying in TCP mode.\n" : "";
   const finalCall = { ...call, isTcp: call.isTcp || isTruncated };

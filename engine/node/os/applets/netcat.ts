@@ -59,10 +59,8 @@ export function netcat(call: AppletCall, context: TaskContext): AppletResult {
   const printed = formatResult(answer, style);
   if (answer?.kind !== "accepted" || has("z")) return printed;
   if (answer.isReplyLeftOut !== true) return { ...printed, stdout: answer.reply ?? "" };
-  return {
-    ...printed,
-    stderr: `${printed.stderr}nc: not simulated: this server's reply; use its own client, or wget\n`,
-  };
+  const notice = notSimulated("nc", "this server's reply", { instead: "use its own client, or wget", code: 0 });
+  return { ...notice, stderr: printed.stderr + notice.stderr };
 }
 
 /** UDP has no handshake, so only an ICMP error tells the client that a datagram was lost, and only `-z` reports it. Its probe is one byte. */

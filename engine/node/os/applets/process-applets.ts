@@ -144,6 +144,7 @@ function resultWithErrors(problems: readonly string[]): ToolResult {
 /** Returns error messages. The PID -1 means every process except PID 1 and the sender. */
 function sendSignal(word: string, signal: string, context: TaskContext): readonly string[] {
   if (!/^-?\d+$/.test(word)) return [`invalid number '${word}'`];
+  if (Number(word) <= 0 && word !== "-1") return ["not simulated: a signal to a process group; give each PID"];
   const all = context.processes().map(({ pid }) => pid);
   const pids = word === "-1" ? all.filter((pid) => pid !== 1) : all.filter((pid) => pid === Number(word));
   if (pids.length === 0) return [`can't kill pid ${word}: No such process`];

@@ -119,7 +119,7 @@ function containerProcessFile(
     case "maps":
     case "limits":
     case "stat":
-      return { kind: "file", text: `workbook: not simulated: ${path}\n` };
+      return unreadableFile("not simulated: this file of a process");
     case "cgroup":
       // A container is the root of its own cgroup namespace.
       return { kind: "file", text: "0::/\n" };

@@ -1,9 +1,11 @@
-// dnsmasq 2.90 as a DHCP server on a node. Not modeled: DNS, configuration files, running in the foreground.
+// dnsmasq 2.90 as a DHCP server on a node. Not modeled: DNS, running in the foreground.
 import { parseIpv4 } from "../../../network/stack/address.ts";
 import { DHCP_LISTENER } from "../../../network/stack/dhcp.ts";
 import { type DhcpRange, type DhcpServer, type Fabric, withRows } from "../../../network/stack/fabric.ts";
 import { type Options, optionsOf } from "../../../foundations/posix/options.ts";
 import { fail, failWith, notSimulated, type ToolResult, stdoutResult } from "../../../foundations/posix/tool.ts";
+import { absolutePath } from "../../../foundations/formats/path.ts";
+import { fileAt } from "../files/file-system.ts";
 import type { AppletCall } from "../processes/applet-call.ts";
 import type { TaskContext } from "../processes/task.ts";
 import type { Networks } from "../connections/network-state.ts";
@@ -11,8 +13,14 @@ import { fabricOf, storeEdits, siteOf } from "./tables.ts";
 
 const LONG = { port: "p", interface: "i", "dhcp-range": "F", "dhcp-option": "O", "dhcp-host": "G" };
 
-export function dnsmasq({ words }: AppletCall, context: TaskContext): ToolResult {
-  const options = optionsOf(words, { letters: "p:i:F:O:G:", long: LONG });
+const OPTIONS = { letters: "p:i:F:O:G:C:", long: { ...LONG, "conf-file": "C" } };
+const DEFAULT_FILE = "/etc/dnsmasq.conf";
+
+export function dnsmasq(call: AppletCall, context: TaskContext): ToolResult {
+  const { words } = call;
+  const settings = readSettings(call, context);
+  if ("code" in settings) return settings;
+  const options = optionsOf([...words, ...settings], OPTIONS);
   const site = siteOf(context);
   const config = parseConfiguration(options);
   if (typeof config === "string") return failWith(`dnsmasq: ${config}`);
@@ -28,6 +36,25 @@ export function dnsmasq({ words }: AppletCall, context: TaskContext): ToolResult
   const pid = Math.max(context.nextPid++, ...context.detached.map((program) => program.pid + 1));
   context.detached.push({ pid, command: words.join(" "), startedAt: context.now, until: undefined, space });
   return stdoutResult("");
+}
+
+/** The lines of the configuration files, as long options. Source: dnsmasq(8), CONFIG FILE: they override the command line. */
+function readSettings({ words, workingDirectory }: AppletCall, { disk }: TaskContext): readonly string[] | ToolResult {
+  const given = optionsOf(words, OPTIONS).values("C");
+  const paths = given.length === 0 && fileAt(disk, DEFAULT_FILE) !== undefined ? [DEFAULT_FILE] : given;
+  const settings: string[] = [];
+  for (const path of paths.filter((name) => name !== "" && name !== "/dev/null")) {
+    if (path === "-") return notSimulated("dnsmasq", "a configuration from standard input");
+    const file = fileAt(disk, absolutePath(workingDirectory, path));
+    if (file === undefined) return fail(`\ndnsmasq: cannot read ${path}: No such file or directory`, 3);
+    const lines = file.text.split("\n").flatMap((line) => line.replace(/(?:^|\s)#.*/, "").trim() || []);
+    for (const line of lines.map((text) => text.replaceAll(/\s*([=,])\s*/g, "$1"))) {
+      const [name] = line.split("=");
+      if (!Object.hasOwn(LONG, name)) return notSimulated("dnsmasq", `${name} in ${path}`);
+      settings.push(`--${line}`);
+    }
+  }
+  return settings;
 }
 
 /** The leases outlive the process, as its lease file does. */
@@ -50,8 +77,8 @@ function parseConfiguration({ unknown, operands, value, values }: Options): Omit
     return "not simulated: this option; use --dhcp-option=option:router,ADDRESS";
   if (hosts.some(([, , ip = ""]) => parseIpv4(ip) === undefined))
     return "not simulated: this host; use --dhcp-host=MAC,ADDRESS";
-  if (value("p") !== "0" || ranges.length === 0)
-    return "not simulated: DNS; use --port=0 and --dhcp-range=FIRST,LAST[,TIME]";
+  if (value("p") !== "0") return "not simulated: DNS; use --port=0 and --dhcp-range=FIRST,LAST[,TIME]";
+  if (ranges.length === 0) return "not simulated: a server without a range; use --dhcp-range=FIRST,LAST[,TIME]";
   const router = routers.at(-1);
   return {
     ranges: ranges.filter((range) => typeof range !== "string"),

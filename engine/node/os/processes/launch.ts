@@ -20,7 +20,7 @@ import { shellArguments } from "../../../foundations/posix/shell/open.ts";
 import { busyTask } from "../shell/busy-loop.ts";
 import { remoteTask } from "../shell/remote.ts";
 import { STANDARD_DESCRIPTORS } from "../../../foundations/posix/shell/state.ts";
-import { emit, emitProblem, isCaptured, recordGap } from "./output.ts";
+import { attributeGaps, emit, emitProblem, isCaptured, recordGapOfResult } from "./output.ts";
 import type { AppletResult } from "./applet-call.ts";
 import { configureFromEnvironment } from "../../applications/images/configure.ts";
 import { openServer } from "./server.ts";
@@ -39,16 +39,24 @@ export function launch(words: readonly string[], pid: number, context: TaskConte
   if (script !== undefined) return launchScript(script, args, pid, context);
   const problem = programProblem(path, name, context);
   if (problem !== undefined) return launchPlaceholder(words, pid, context) ?? problem;
-  if (name === "busybox")
-    return launch(args.length === 0 ? ["echo", "not simulated: the help of BusyBox"] : args, pid, context);
+  if (name === "busybox") return launchBusybox(args, pid, context);
   if (SHELLS.includes(name)) return launchShell(words, pid, context);
   const started = launchImageServer(name, args, pid, context) ?? openSession(words, pid, context);
-  if (started !== undefined) return started;
+  if (started !== undefined) {
+    attributeGaps(context, context.servers[name]?.name ?? name);
+    return started;
+  }
   if (name === "timeout") return launchTimeout(args, pid, context);
   const bulk = isBulk(words, context, context.routes) ? nodeTools.launchBulk(name, args, pid, context) : undefined;
   if (bulk !== undefined) return bulk;
   const waiting = LONG_RUNNING_LAUNCHERS[name]?.(args, pid, context) ?? launchWait(name, args, pid, context);
   return waiting ?? launchApplet(name, words, pid, context);
+}
+
+function launchBusybox(args: readonly string[], pid: number, context: TaskContext): Task | LaunchProblem {
+  if (args.length > 0) return launch(args, pid, context);
+  emitProblem(context, "not simulated: the help of BusyBox\n", "stdout");
+  return exited(pid, 0);
 }
 
 function launchApplet(name: string, words: readonly string[], pid: number, context: TaskContext): Task {
@@ -73,8 +81,7 @@ function launchPlaceholder(words: readonly string[], pid: number, context: TaskC
   const isMain = !isCaptured(context.routes) && (pid === 1 || context.processes().length === 0);
   const skipped = `workbook: not simulated: ${words[0] ?? ""} ${SKIPPED_PROGRAM}`;
   // A step that runs to completion, unlike a server, is expected to leave a result.
-  if (isMain && words[0] !== PLACEHOLDER && program.exitAfterMillis !== undefined)
-    context.log.push({ at: context.now, stream: "stderr", text: skipped });
+  if (isMain && words[0] !== PLACEHOLDER && program.exitAfterMillis !== undefined) emitProblem(context, `${skipped}\n`);
   if (isMain)
     return openServer(
       {
@@ -90,7 +97,7 @@ function launchPlaceholder(words: readonly string[], pid: number, context: TaskC
 
 /** Emits an applet's output and returns its task, which may keep running or wait out the latency of its requests. */
 function finishApplet(words: readonly string[], pid: number, printed: AppletResult, context: TaskContext): Task {
-  recordGap(context, printed.notSimulated, words);
+  recordGapOfResult(context, printed, words);
   emit(context, "stdout", printed.stdout);
   emit(context, "stderr", printed.stderr);
   if (printed.script !== undefined)

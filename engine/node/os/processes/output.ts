@@ -1,7 +1,7 @@
 import { gapIn, type NotSimulated } from "../../../foundations/kernel/not-simulated.ts";
 import { pipeOf, writePipe } from "../../../foundations/posix/shell/pipes.ts";
 import type { DescriptorTable, DescriptorTarget } from "../../../foundations/posix/shell/state.ts";
-import { linesOf } from "../../../foundations/posix/tool.ts";
+import { linesOf, type ToolResult } from "../../../foundations/posix/tool.ts";
 import { appendFile } from "../files/host-files.ts";
 import type { TaskContext } from "./task.ts";
 
@@ -24,6 +24,19 @@ export function recordGapsIn(context: TaskContext, text: string): void {
 
 export function recordGap({ gaps }: TaskContext, gap: NotSimulated | undefined, words?: readonly string[]): void {
   if (gap !== undefined) gaps.push(words === undefined ? gap : { ...gap, command: words.join(" ") });
+}
+
+/** A program that fails with a notice has met a gap, unless its error only quotes an argument or a child. */
+export function recordGapOfResult(context: TaskContext, result: ToolResult, words: readonly string[]): void {
+  const hasOwnError = result.code !== 0 && !words.some((word) => word.includes("not simulated"));
+  const printed = hasOwnError ? gapIn(result.stderr, "") : undefined;
+  const isKnown = context.gaps.some(({ what }) => what === printed?.what);
+  recordGap(context, result.notSimulated ?? (isKnown ? undefined : printed), words);
+}
+
+/** A notice that names no program is recorded under the host's name, which differs between replicas. */
+export function attributeGaps({ gaps, hostname }: TaskContext, program: string): void {
+  for (const [index, gap] of gaps.entries()) if (gap.command === hostname) gaps[index] = { ...gap, command: program };
 }
 
 const MAIN_OUTPUTS: ReadonlyMap<string, "stdout" | "stderr"> = new Map([

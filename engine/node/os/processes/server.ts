@@ -32,8 +32,12 @@ export function openServer(program: ServerProgram, pid: number, context: TaskCon
     for (const line of program.logLines)
       context.log.push({ at: now, stream: "stdout", text: fillPlaceholders(line, program) });
   // The image's own lines are the same for every user; the others are about this container's configuration.
-  for (const line of program.logLines.filter((logLine) => logLine.startsWith("workbook:")))
-    if (!Object.values(context.servers).some(({ logLines }) => logLines.includes(line)))
+  // A program that runs to completion is expected to leave a result, so all of its notices count.
+  for (const line of program.logLines.filter((logLine) => logLine.includes("not simulated")))
+    if (
+      program.exitAfterMillis !== undefined ||
+      !Object.values(context.servers).some(({ logLines }) => logLines.includes(line))
+    )
       recordGap(context, gapIn(line, program.name));
   if (cannotBind) return failToBind(program, pid, context);
   const slowdown = slowdownOf(program.cpuMilli, context.cpuLimitMilli);

@@ -10,7 +10,7 @@ export function stopDetached(context: TaskContext, pid: number): boolean {
   const [stopped] = index < 0 ? [] : detached.splice(index, 1);
   if (stopped === undefined) return false;
   if (stopped.bird !== undefined) packetTools.updateRoutes(context);
-  if (stopped.command.startsWith("dnsmasq ") && networks !== undefined)
+  if (stopped.command.split(" ")[0] === "dnsmasq" && networks !== undefined)
     packetTools.stopDnsmasq(networks.open(), stopped.space);
   const socket = netcatSocket(stopped.command);
   if (socket.port > 0 && networks !== undefined) packetTools.listen(networks.open(), stopped.space, socket);
