@@ -53,3 +53,19 @@ export function isUnusedRead(
   // If no line has it, it is in a script or a Pod's specification, which may depend on it.
   return lines.length > 0 && !lines.some((line) => USES_OUTPUT.test(line) || IN_SPECIFICATION.test(line));
 }
+
+type Printed = Readonly<Record<"line" | "stderr", string>>;
+
+/**
+ * A command such as `lsmod` works, and says what its output leaves out. That is not in the trace, because it matters
+ * only to an answer that fails for want of this output.
+ */
+export function omissionsOf({ line, stderr }: Printed): readonly NotSimulated[] {
+  if (line.includes("not simulated")) return [];
+  const notices = stderr.matchAll(/^[\w-]+: not simulated(?:, and missing from this list)?: ([^;\n]+)/gm);
+  return [...notices].map(([, what = ""]) => ({ command: line, what }));
+}
+
+export function usesOutput({ line }: Printed): boolean {
+  return USES_OUTPUT.test(line);
+}

@@ -133,3 +133,14 @@ test.each([
   const gaps = grader(ROUTED, { object: undefined, command, contains })(ROUTE);
   expect(gaps.match(/\w+(?= has no effect)/g) ?? []).toEqual(fields);
 });
+
+test("a keyword is named once, however many lines have it", () => {
+  const servers = "server a 10.0.0.1:80 slowstart 1s\n server b 10.0.0.2:80 slowstart 1s\n";
+  const answer = configured("haproxy", "/usr/local/etc/haproxy", `haproxy.cfg=listen a\n bind :8080\n ${servers}`);
+  expect(gapsOf(answer)).toMatch(/^haproxy: 'slowstart' in \S+$/);
+});
+
+test("a list that says it is incomplete is a gap if its output is used", () => {
+  expect(gapsOf("ssh worker-1 lsmod")).toBe("");
+  expect(gapsOf("ssh worker-1 lsmod > modules.txt")).toMatch(/modules other than/);
+});

@@ -6,7 +6,7 @@ import { type Grading, isPrediction } from "../grading-state.ts";
 import { isUnrelatedField } from "./ignored-fields.ts";
 import { shortenToLine } from "./notes.ts";
 import { outcomeOf } from "../outcome.ts";
-import { isQuestion, isUnusedRead } from "../questions.ts";
+import { isQuestion, isUnusedRead, omissionsOf, usesOutput } from "../questions.ts";
 import type { ScheduleContext } from "../schedule.ts";
 import { killIdleProcesses, stage, starterOf } from "../stage.ts";
 
@@ -18,7 +18,7 @@ const GAPS_MAX = 10;
  */
 export function gapsOf(
   context: ScheduleContext,
-  { start, outcomes }: Grading,
+  { start, staged, outcomes }: Grading,
   findings: readonly Finding[],
 ): Required<Pick<Report, "notSimulated" | "notes">> {
   const { lab, submission, before } = context;
@@ -34,7 +34,12 @@ export function gapsOf(
     lab.id.startsWith("incident/")
       ? isQuestion(gap, submission.commands)
       : checks.length > 0 && isUnusedRead(gap, submission.commands) && checks.every(ignoresReads);
-  const encountered = [...notSimulatedSince(start, before), ...runs.flatMap((run) => run.notSimulated)];
+  const recorded = [...notSimulatedSince(start, before), ...runs.flatMap((run) => run.notSimulated)];
+  const omissions = failed.length === 0 ? [] : staged.ran.filter(usesOutput).flatMap(omissionsOf);
+  const encountered = [
+    ...recorded,
+    ...omissions.filter(({ what }) => !recorded.some((gap) => what.includes(gap.what))),
+  ];
   const gaps = ownGaps(
     context,
     start,
@@ -67,7 +72,12 @@ function ownGaps(
   const gaps = encountered
     .filter((gap) => !baseline.has(keyOf(gap)))
     .map((gap) => ({ ...gap, command: shortenToLine(gap.command), what: shortenToLine(gap.what) }));
-  return [...new Map(gaps.map((gap) => [JSON.stringify(gap), gap])).values()];
+  return [...new Map(gaps.map((gap) => [identityOf(gap), gap])).values()];
+}
+
+/** A gap is the same in every replica, and on every line of a file. */
+function identityOf({ command, what }: NotSimulated): string {
+  return `${command.replace(/^Pod .*/, "")}\n${what.replace(/( in \S+):\d+/, "$1")}`;
 }
 
 const baselineGaps = new WeakMap<World, ReadonlySet<string>>();

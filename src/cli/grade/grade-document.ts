@@ -272,12 +272,18 @@ export function gapLines({ passed, notSimulated = [] }: GradedLab): readonly str
   return [allWords().phrases.notSimulated.head, ...notSimulated.map(({ message }) => message)];
 }
 
-/** Why a lab could not be fully judged, in a few words for a teacher's overview, such as `not simulated: LAB (COMMAND)`. */
+/** Why a lab could not be fully judged, in a few words for a teacher's overview, such as `not simulated: LAB (COMMAND: FEATURE)`. */
 export function reviewFlags(lab: GradedLab): readonly string[] {
   if (isTooSlow(lab)) return [reportText.withDetail({ text: lab.id, detail: reportText.tooSlow() })];
-  const detail = joinList((lab.notSimulated ?? []).map(({ command }) => command));
+  const detail = joinList([...new Set(lab.notSimulated?.map(nameOfGap))]);
   const value = reportText.withDetail({ text: lab.id, detail });
   return gapLines(lab).length === 0 ? [] : [reportText.labeled({ label: allWords().phrases.notSimulated.flag, value })];
+}
+
+/** A Pod's generated name tells a teacher nothing, and a command line often shows the feature itself. */
+function nameOfGap({ command, what }: NotSimulated): string {
+  if (command.startsWith("Pod ")) return what;
+  return command.includes(what) ? command : reportText.labeled({ label: command, value: what });
 }
 
 /** Reasons to doubt that the right work was graded, or against the right draw. */

@@ -8,7 +8,13 @@ import Ajv04 from "ajv-draft-04";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { validateXML } from "xmllint-wasm";
-import type { GradeDocument, GradedCheck, GradedLab } from "../grade/grade-document.ts";
+import {
+  type GradeDocument,
+  type GradedCheck,
+  gradedGap,
+  type GradedLab,
+  reviewFlags,
+} from "../grade/grade-document.ts";
 import { github } from "./github.ts";
 import { json } from "./json.ts";
 import { githubOutput } from "./github-output.ts";
@@ -189,6 +195,16 @@ describe("a gap in the simulation", () => {
   test.each(Object.entries({ pretty, csv, markdown }))("is flagged for the teacher by %s", (_, reporter) => {
     const learners = classOfTwo.learners?.map((one) => ({ ...one, name: one.path.slice(-3) }));
     expect(reporter({ ...classOfTwo, learners })).toMatch(/^\W*ada\W.*not simulated: etcd\/quorum \(ip -j link\)/m);
+  });
+
+  test("is named in the teacher's note once, and without its Pods", () => {
+    const notSimulated = [
+      ...["Pod a-1", "Pod a-2"].map((command) => ({ command, what: "volumes of the type nfs" })),
+      { command: "haproxy", what: "'slowstart'" },
+    ].map(gradedGap);
+    expect(reviewFlags({ ...lab, notSimulated })).toEqual([
+      "not simulated: etcd/quorum (volumes of the type nfs, haproxy: 'slowstart')",
+    ]);
   });
 });
 
