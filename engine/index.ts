@@ -24,6 +24,7 @@ export {
   outcomeOf,
   requestsSince,
 } from "./cluster/commands/command.ts";
+export { accessesOf, type CommandAccesses } from "./cluster/commands/accesses.ts";
 export { letters, request, type Requested, say, send } from "./cluster/commands/request.ts";
 export { type HttpRequest, sendHttp } from "./cluster/commands/http-request.ts";
 export { processesOf } from "./cluster/queries/processes.ts";

@@ -30,7 +30,7 @@ export function forgetHistory(
   previousRevision: number,
 ): { readonly world: World; readonly revision: number } {
   const { residents, trace } = world.simulation;
-  let simulation = { ...world.simulation, trace: truncateTrace(trace) };
+  let simulation: World["simulation"] = { ...world.simulation, trace: truncateTrace(trace), accesses: { lists: null } };
   const member = etcdServers(world.topology.etcd).find((address) => get(residents, address)?.condition === "running");
   const store = (get(residents, member ?? "")?.state as EtcdState | undefined)?.machine.store;
   const revision = Math.min(previousRevision, (store?.revision ?? 0) - REVISIONS_KEPT);

@@ -131,5 +131,5 @@ function apply(world: World, input: Input): World {
 export function digest(world: World): string {
   const { simulation } = world;
   const residents = remove(simulation.residents, MAILBOX);
-  return sharedDigestOf({ ...simulation, residents, agenda: envelopesOf(simulation.agenda) });
+  return sharedDigestOf({ ...simulation, residents, agenda: envelopesOf(simulation.agenda), accesses: undefined });
 }

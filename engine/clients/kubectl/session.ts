@@ -123,7 +123,9 @@ function* roundTrip(session: Session, kind: "request" | "open", request: ApiRequ
   // On a real network, the limit is part of the `ServerAccess`.
   const timeoutMillis = session.config.access === undefined ? timeoutFlagMillis(session, "request-timeout") : undefined;
   const limit = timeoutMillis === undefined ? {} : { timeoutMillis: Math.ceil(timeoutMillis) };
-  const effect = { kind, request, ...limit, ...target(session) };
+  // Only the commands that write have --dry-run.
+  const isForWrite = session.memory.dryRun === "none" && !session.flags.given.has("list");
+  const effect = { kind, request, ...(isForWrite && { isForWrite }), ...limit, ...target(session) };
   if (!logsRequests(session)) return yield* handleReply(session, request, yield effect);
   const startedAt = yield* now();
   yield* printStderr(requestLines(session, request, startedAt));

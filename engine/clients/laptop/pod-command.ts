@@ -1,4 +1,5 @@
 // The process of a kubectl or etcdctl that a container has started. It has no identity but the credentials in the container's files, and reports to the container runtime.
+import { VISITOR } from "../../foundations/kernel/access-log.ts";
 import { commandHost, type CommandMessage, type CommandState } from "../library/command-host.ts";
 import { fileChangesOf } from "../library/command-jobs.ts";
 import type { CommandSettings } from "../library/command-settings.ts";
@@ -93,10 +94,15 @@ function reportOutput(
   return {
     state: { origin, reports: reports + 1, command: { ...state, printed: [] } },
     effects: [
-      // A grader would mistake `CommandEnded` for a line that the learner has typed.
-      ...effects.filter((effect) => effect.kind !== "note" || effect.note.reason !== "CommandEnded"),
+      ...effects.flatMap(asContainerEffect),
       ...report,
       ...(code === undefined ? [] : [{ kind: "exit" } as const]),
     ],
   };
+}
+
+function asContainerEffect(effect: Effect): readonly Effect[] {
+  if (effect.kind === "access") return effect.access.place === "laptop" ? [] : [{ ...effect, by: VISITOR }];
+  // A grader would mistake `CommandEnded` for a line that the learner has typed.
+  return effect.kind === "visit" || (effect.kind === "note" && effect.note.reason === "CommandEnded") ? [] : [effect];
 }

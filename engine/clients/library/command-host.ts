@@ -1,3 +1,4 @@
+import { beginVisit, describeExchange } from "./accesses.ts";
 import { gapNote } from "../../foundations/kernel/not-simulated.ts";
 import type { FromServer } from "../../api/wire.ts";
 import type { Birth, Effect, Millis, Moment, Outcome, Process } from "../../foundations/kernel/process.ts";
@@ -98,7 +99,7 @@ export function commandHost(
   const host: Host = { interpret, waiting: new WeakMap() };
   return {
     name: "command",
-    start: (birth) => sendWrites(undefined, go(host, running(host, initialState(birth), []), birth)),
+    start: (birth) => sendWrites(undefined, go(host, running(host, initialState(birth)), birth)),
     step: (state, message, moment) => {
       if (message.kind === "shared-writes")
         return sendWrites(state, { state: receiveWrites(state, message), effects: [] });
@@ -171,13 +172,21 @@ interface Running extends Standing<CommandAsk, CommandAnswer, number> {
   readonly state: CommandState;
 }
 
-/** Hands `more` answers to the script that has had those in the state. */
-function running({ interpret, waiting }: Host, state: CommandState, more: readonly CommandAnswer[]): Running {
+/** The script that has had the answers in the state. */
+function running({ interpret, waiting }: Host, state: CommandState): Running {
   const { line, environment, workingDirectory, server, memory, history } = state.settings;
   const remembered = { ...(memory === undefined ? {} : { memory }), ...(history === undefined ? {} : { history }) };
   const begin = (): Command => interpret(line, { argv: [], environment, workingDirectory, server, ...remembered });
-  const { answers: heard } = state;
-  return { state: { ...state, answers: [...heard, ...more] }, ...resume(waiting, { begin, heard, more }) };
+  return { state, ...resume(waiting, { begin, heard: state.answers, more: [] }) };
+}
+
+/** Hands the script the answer that it waits for, and logs the exchange. */
+function continueWith(host: Host, state: CommandState, answer: CommandAnswer, clock: Clock): Outcome<CommandState> {
+  const { script, at } = running(host, state);
+  const access = at.done === true ? undefined : describeExchange(at.value, answer);
+  const answered = { ...withLoggedResponse(state, answer), answers: [...state.answers, answer] };
+  const outcome = go(host, { state: answered, script, at: at.done === true ? at : script.next(answer) }, clock);
+  return access === undefined ? outcome : { ...outcome, effects: [...outcome.effects, { kind: "access", access }] };
 }
 
 /** Runs the script on until it asks something that takes time, or is over. */
@@ -191,7 +200,10 @@ function go(host: Host, { state: begun, script, at: first }: Running, clock: Clo
     effects.push(...asked.effects);
     if (asked.answer === undefined) {
       host.waiting.set(state.answers, { script, at });
-      return { state: { ...state, pendingRequest: requestIn(at.value) }, effects };
+      return {
+        state: { ...state, pendingRequest: requestIn(at.value) },
+        effects: [...effects, ...beginVisit(at.value)],
+      };
     }
     if (state.answers.length >= QUESTIONS_MAX) return end(print(state, tooMany, clock), 1, effects);
     state = { ...state, answers: [...state.answers, asked.answer] };
@@ -211,7 +223,10 @@ function end(state: CommandState, exitCode: number, before: readonly Effect[] = 
     kind: "note",
     note: { reason: "CommandEnded", facts: { line: state.settings.line, exitCode } },
   };
-  return { state: { ...state, exitCode, waitingFor: undefined, answers: [] }, effects: [...before, ...open, note] };
+  return {
+    state: { ...state, exitCode, waitingFor: undefined, answers: [] },
+    effects: [...before, ...open, { kind: "visit", isOver: true }, note],
+  };
 }
 
 interface Asked {
@@ -251,8 +266,10 @@ function ask(state: CommandState, question: CommandAsk, clock: Clock): Asked {
       const manual = question.kind === "read" ? manuals?.[question.path] : undefined;
       if (manual !== undefined) return { state, answer: { kind: "file", text: manual }, effects: [] };
       const { files, answer } = handleFileRequest(state.files, workingDirectory, question);
-      if (question.kind === "read") return { state, answer, effects: [] };
-      const fileTimes = set(state.fileTimes, absolutePath(workingDirectory, question.path), clock.now);
+      const name = absolutePath(workingDirectory, question.path);
+      if (question.kind === "read")
+        return { state, answer, effects: [{ kind: "access", access: { how: "read", place: "laptop", name } }] };
+      const fileTimes = set(state.fileTimes, name, clock.now);
       return { state: { ...logWrite(state, question, clock.now), files, fileTimes }, answer, effects: [] };
     }
     case "keep":
@@ -400,7 +417,7 @@ function hear(
   if (answer === undefined) return { state: filed, effects: [] };
   const cancel: Effect = { kind: "cancel", key: "timer" };
   const taken = take({ ...filed, waitingFor: undefined }, state.waitingFor, answer);
-  const outcome = go(host, running(host, withLoggedResponse(taken, answer), [answer]), moment);
+  const outcome = continueWith(host, taken, answer, moment);
   return { state: outcome.state, effects: [cancel, ...outcome.effects] };
 }
 

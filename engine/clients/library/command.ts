@@ -61,6 +61,8 @@ export type CommandAsk =
   | {
       readonly kind: "request";
       readonly request: ApiRequest;
+      /** For the access log: the program means to write, although it may stop after reading. */
+      readonly isForWrite?: boolean;
       /** After this long, the answer is `timeout`. */
       readonly timeoutMillis?: Millis;
       readonly to?: string;

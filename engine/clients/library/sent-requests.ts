@@ -48,7 +48,7 @@ export function withLoggedResponse<State extends RequestLog>(state: State, answe
   return { ...state, requests: [...requests.slice(1 - REQUESTS_MAX), completed], pendingRequest: undefined };
 }
 
-function resultOf(answer: CommandAnswer): Partial<SentRequest> {
+export function resultOf(answer: CommandAnswer): Partial<SentRequest> {
   if (answer.kind === "response") {
     const { code, body } = answer.response;
     const { message = "" } = (body ?? {}) as { readonly message?: unknown };

@@ -230,6 +230,6 @@ function hasEnded(state: unknown): boolean {
   return (state as CommandState | undefined)?.exitCode !== undefined;
 }
 
-function stateOf(world: World, command: number): CommandState | undefined {
+export function stateOf(world: World, command: number): CommandState | undefined {
   return get(world.simulation.residents, addressOf(command))?.state as CommandState | undefined;
 }

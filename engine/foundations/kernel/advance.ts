@@ -1,4 +1,5 @@
 // The simulation's event loop: delivers envelopes in time order, steps their processes, and applies the effects.
+import { logAccess } from "./access-log.ts";
 import { type AgendaNode, add, type Envelope, rest } from "./agenda.ts";
 import { epochAt, wakeTimeOf } from "./clock.ts";
 import { enqueue, refuse, resend } from "./delivery.ts";
@@ -172,6 +173,10 @@ function applyEffect(world: Draft, actor: Actor, effect: Effect, programs: Progr
       return;
     case "note":
       return note(world, { actor: address, cause, note: effect.note });
+    case "access":
+    case "visit":
+      world.accesses = logAccess(world.accesses, address, effect);
+      return;
     case "spawn":
       if (effect.ifAbsent === true && slotAt(world, effect.address).resident !== undefined) return;
       return startProcess(world, { ...effect, cause }, programs);

@@ -47,6 +47,7 @@ function worldOf(draft: Draft): World {
     attending: draft.attending,
     disturbances: draft.disturbances,
     trace: draft.trace,
+    accesses: draft.accesses,
   };
 }
 

@@ -1,3 +1,4 @@
+import type { AccessEffect } from "./access-log.ts";
 import type { Rule } from "./fabric-rule.ts";
 import type { Note } from "./note.ts";
 import type { Prng } from "./prng.ts";
@@ -71,6 +72,7 @@ export interface Outcome<State> {
 }
 
 export type Effect =
+  | AccessEffect
   /** Delivers `message` after the latency of the link, plus `delayMillis`. Order between two addresses is kept for equal delays. */
   | { readonly kind: "send"; readonly to: Address; readonly message: unknown; readonly delayMillis?: Millis }
   /** Delivers `{ kind: "wake", key }` to the process itself at `at`; a wake with the same key replaces the earlier one. */

@@ -1,3 +1,4 @@
+import type { AccessLog } from "./access-log.ts";
 import type { Agenda, Envelope } from "./agenda.ts";
 import type { Clocks } from "./clock.ts";
 import type { Rule } from "./fabric-rule.ts";
@@ -36,6 +37,7 @@ export interface World {
   readonly attending: SortedMap<Address, number>;
   readonly disturbances: number;
   readonly trace: Trace | null;
+  readonly accesses: AccessLog;
   /** Absent unless a process has asked to see the others. */
   readonly witness?: { readonly address: Address; readonly everyMillis: Millis };
 }
@@ -75,6 +77,7 @@ export function emptyWorld(seed: number, epochMillis: number): World {
     attending: null,
     disturbances: 0,
     trace: null,
+    accesses: { lists: null },
   };
 }
 

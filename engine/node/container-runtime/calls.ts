@@ -17,7 +17,7 @@ import { cniNote, networkProblem, type PodNetworkSetup } from "../os/connections
 import { resizeServer } from "../os/processes/server.ts";
 import { withServers } from "../os/connections/servers-in.ts";
 import { loadOf, withoutUnusedImages } from "../os/processes/node-load.ts";
-import { inContainer, enableTracing } from "./run.ts";
+import { inContainer, enableTracing, visitContainer } from "./run.ts";
 import { writtenLines } from "./log-text.ts";
 import { sandboxProblem } from "./start-problems.ts";
 import {
@@ -291,7 +291,8 @@ function exec(
     return { state, effects: [reply(moment.from, id, { kind: "error", reason: "Exited", message })] };
   }
   let problem = "";
-  const result = inContainer(state, container, moment.now, (context) => {
+  const runIn = isHook === true ? inContainer : visitContainer;
+  const result = runIn(state, container, moment.now, (context) => {
     if (call.call === "ExecSync") context.stdin = stdin;
     const launched = withContext(enableTracing(context), typing, (inner) =>
       inner.tools.launch(command, inner.nextPid++, inner),

@@ -5,7 +5,7 @@ import type { Effect, Millis, Moment, Outcome } from "../../foundations/kernel/p
 import { get, remove } from "../../foundations/kernel/sorted-map.ts";
 import { advance, nextAt, signal } from "../os/processes/advance.ts";
 import type { ContainerView, CriReply, ToWatch } from "./cri.ts";
-import { applySignals, inContainer, terminationMessageOf, enableTracing } from "./run.ts";
+import { applySignals, inContainer, terminationMessageOf, enableTracing, visitContainer } from "./run.ts";
 import { forwardSignals, type SignalMessage, routeSignals } from "../os/processes/process-table.ts";
 import { type ExecCommand, type Container, type RuntimeState, sandboxOf, withContainer, withLog } from "../state.ts";
 import { signalNamed } from "../../foundations/posix/signals.ts";
@@ -40,7 +40,7 @@ export function receiveTyped(
     return advanceContainer(state, { ...container, commands }, moment);
   }
   const { main } = container;
-  const result = inContainer(state, container, moment.now, (context) => {
+  const result = visitContainer(state, container, moment.now, (context) => {
     return applySignals(
       advance(feedTypedInput({ task: main, typed }, context), context),
       context,
@@ -117,7 +117,8 @@ function advanceCommand(
   readonly sent: TaskContext["sent"];
 } {
   const overrides = running.typing === "terminal" ? { typing: running.typing } : {};
-  const result = inContainer(state, container, now, (context) =>
+  const runIn = (running.isLeft ?? running.isHook) === true ? inContainer : visitContainer;
+  const result = runIn(state, container, now, (context) =>
     withContext(running.isLeft === true ? context : enableTracing(context), overrides, (inner) =>
       advance(feedTypedInput(running, inner), inner),
     ),

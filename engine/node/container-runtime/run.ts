@@ -1,4 +1,5 @@
 // Builds the context in which a container's processes run, and applies their side effects to the runtime.
+import { logContainerWrites } from "../accesses.ts";
 import { withOomKill } from "./oom-kills.ts";
 import { withGaps } from "./gaps.ts";
 import { hasKubeadmFiles } from "../os/files/host-paths.ts";
@@ -272,6 +273,12 @@ export function inContainer(
     context,
   };
 }
+
+/** Like `inContainer`, for what a learner's command may have started. It also logs the writes. */
+export const visitContainer: typeof inContainer = (state, container, now, run) => {
+  const result = inContainer(state, container, now, run);
+  return { ...result, state: withNetworkEffects(result.state, logContainerWrites({ state, container }, result)) };
+};
 
 const REQUESTS_MAX = 12;
 const SAMPLE_MILLIS: Millis = 100;

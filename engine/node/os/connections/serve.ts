@@ -5,7 +5,7 @@ import type { Answer } from "../../../network/stack/exchange.ts";
 import { isShopSession } from "../../applications/tea-shop/events.ts";
 import { serveShop } from "../../applications/tea-shop/serve.ts";
 import { applications } from "../../applications/web/index.ts";
-import { inContainer } from "../../container-runtime/run.ts";
+import { visitContainer } from "../../container-runtime/run.ts";
 import { fileAt } from "../files/file-system.ts";
 import { type TaskContext, exited, type ServerProgram } from "../processes/task.ts";
 import { type RuntimeState, withContainer, withLog } from "../../state.ts";
@@ -24,7 +24,7 @@ export function serve(state: RuntimeState, request: ApplicationRequest, moment: 
   if (server !== undefined && isShops) return serveShop(state, server.container, request, moment);
   const result =
     server &&
-    inContainer(state, server.container, now, (context) => {
+    visitContainer(state, server.container, now, (context) => {
       const view = changeableViewOf(server.program, context);
       const run = (): Answer => respond(server.program, request, context);
       answer = state.settings.isMonitored === true ? withCallsTimed(context, run) : run();

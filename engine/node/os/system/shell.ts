@@ -1,5 +1,7 @@
 // Runs a shell command line on the node itself, as typed in an ssh session. Not modeled: commands that run for more
 // than a minute.
+import { VISITOR } from "../../../foundations/kernel/access-log.ts";
+import { logNodeAccesses } from "../../accesses.ts";
 import { emitProblem } from "../processes/output.ts";
 import { explanationOf, gapNote } from "../../../foundations/kernel/not-simulated.ts";
 import { updateRoutes } from "./background.ts";
@@ -123,9 +125,12 @@ export function runInNodeContext<Result>(
     ? recheckKubeletAfterEdit(machine.failedIn ?? state, after, moment)
     : { state: after, effects: [] };
   const delayMillis = Math.max(0, context.now - actualMoment.now);
+  // The node sends itself the lines of a container that has used `chroot`.
+  const by = moment.from === moment.self ? VISITOR : moment.from;
+  const accesses = logNodeAccesses(state, { state: after, context, originalVolumes, orders }, by);
   return {
     state: edited.state,
-    effects: [...context.gaps.map(gapNote), ...orders, ...edited.effects],
+    effects: [...context.gaps.map(gapNote), ...orders, ...edited.effects, ...accesses],
     result,
     delayMillis,
   };

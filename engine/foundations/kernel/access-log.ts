@@ -1,0 +1,47 @@
+// What each of the learner's commands has read and written. No process can read this log, and a world's digest leaves it out.
+//
+// A container does not know whose command it runs. What happens there is logged for the *visitor*: the running command
+// that last entered a Pod or a node.
+import { get, set, type SortedMap } from "./sorted-map.ts";
+
+export interface Access {
+  /** `tried` is a write that the server did not accept, or a read that prepares a write. */
+  readonly how: "read" | "created" | "changed" | "deleted" | "tried";
+  readonly place: "api" | "etcd" | "git" | "registry" | "web" | "laptop" | "node" | "container";
+  /** A path or a key. On a node or in a container it follows their name, as in `worker-1 /etc/fstab` or `worker-1 network`. */
+  readonly name: string;
+}
+
+export type AccessEffect =
+  /** Logs an access for the process itself, unless `by` is another address or `VISITOR`. */
+  | { readonly kind: "access"; readonly access: Access; readonly by?: string }
+  | { readonly kind: "visit"; readonly isOver: boolean };
+
+export interface AccessLog {
+  /** By the command's address, oldest first. */
+  readonly lists: SortedMap<string, readonly Access[]>;
+  readonly visitor?: string;
+}
+
+export const VISITOR = "visitor";
+
+/** A list takes no more reads, and no more writes, at these lengths. */
+const LENGTH_MAX = { read: 300, write: 1000 };
+
+export function logAccess(log: AccessLog, actor: string, effect: AccessEffect): AccessLog {
+  const { lists, visitor } = log;
+  if (effect.kind === "visit" && !effect.isOver) return { lists, visitor: actor };
+  if (effect.kind === "visit") return visitor === actor ? { lists } : log;
+  const { access, by = actor } = effect;
+  const command = by === VISITOR ? visitor : by;
+  if (command === undefined) return log;
+  const list = get(lists, command) ?? [];
+  return accepts(list, access) ? { ...log, lists: set(lists, command, [...list, access]) } : log;
+}
+
+function accepts(list: readonly Access[], { how, place, name }: Access): boolean {
+  if (how !== "read" && how !== "tried") return list.length < LENGTH_MAX.write;
+  return (
+    list.length < LENGTH_MAX.read && !list.some((one) => one.name === name && one.place === place && one.how === how)
+  );
+}
