@@ -42,7 +42,8 @@ export function startLocal(
     interrupt: (terminal) => host.receive({ kind: "interrupt", terminal }),
     follow: (steps, block) => host.receive({ kind: "follow", steps, block }),
     settle: (checks) => host.receive({ kind: "settle", checks }),
-    undo: (line, note) => host.receive({ kind: "undo", line, note }),
+    undo: (request) => host.receive({ kind: "undo", request }),
+    rewind: (line, note) => host.receive({ kind: "rewind", line, note }),
     seen: () => {
       host.receive({ kind: "seen", id: 0 });
       return Promise.resolve(response?.kind === "seen" ? response.seen : []);

@@ -36,6 +36,7 @@ export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {},
     ...local,
     write: (...args) => void messages.push(() => local.write(...args)),
     undo: (...args) => void messages.push(() => local.undo(...args)),
+    rewind: (...args) => void messages.push(() => local.rewind(...args)),
     settle: (...args) => void messages.push(() => local.settle(...args)),
     check: (...args) => new Promise((resolve) => void grades.push(() => resolve(local.check(...args)))),
   };

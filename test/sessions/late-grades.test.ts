@@ -48,8 +48,10 @@ test.each(Object.entries(LABS))(
           live.type(line);
         },
         undo: () => {
-          const last = commands.findLastIndex((line) => line !== LOOK);
-          commands = last < 0 ? commands : commands.slice(0, last);
+          const { lastChange = "", commands: known } = live.loop.state();
+          const undone = known.findLastIndex(({ line, effect }) => line === lastChange && effect === "changed");
+          const isKept = (at: number) => at < undone || (at > undone && known[at]?.effect === "changed");
+          commands = undone < 0 ? commands : commands.filter((_, at) => isKept(at));
           live.loop.undo();
         },
         reload: () => {

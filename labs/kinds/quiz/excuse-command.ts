@@ -1,6 +1,6 @@
 // On the page, only a wrong idea is a mistake. A command that is not right costs nothing if it is a look, which changes
 // nothing and does not attempt the task, or a slip, which fails on its spelling or syntax.
-import { type Manuals, requestsSince } from "@workbook/engine";
+import { type Manuals, requestsSince, accessesOf } from "@workbook/engine";
 import { withNames } from "../../format/names.ts";
 import { objectsWrittenByLearner } from "../../grading/scope.ts";
 import { answerOfSample, type QuestionRun } from "../../model/question-run.ts";
@@ -20,8 +20,6 @@ interface Excuse {
 interface RefusedCommand {
   readonly answer: string;
   readonly verdict: WrongAnswer;
-  /** Whether it reads like a change. One that fails, or stays within a node or a container, writes no object. */
-  readonly seemsToChange: boolean;
   readonly manuals: Manuals | undefined;
 }
 
@@ -35,17 +33,22 @@ export function excuseCommand(run: QuestionRun, refused: RefusedCommand): Excuse
 /** One command that asks for help, perhaps with filters. */
 const HELP = /^(?:[^;&|\n]* )?(?:--help|-h|help(?: [a-z-]+)*)['"]?(?: 2>&1)? *(?:\|[^;&\n]*)?$/;
 
-/** A Pod or container that is removed afterwards is a way to look. */
-const TEMPORARY = /\s--rm\b/;
-
 function classify(run: QuestionRun, typed: TypedCommand, refused: RefusedCommand): Excuse["kind"] | undefined {
-  const { verdict, seemsToChange } = refused;
+  const { verdict } = refused;
   if (isRightButForTypo(run, typed.line)) return "slip";
   if (verdict.reason === "out-of-scope" || hasChangedObjects(typed)) return undefined;
   if (HELP.test(typed.line)) return "look";
   if (isMistyped(run, typed)) return isForeseen(run, typed) ? undefined : "slip";
-  if (seemsToChange && !TEMPORARY.test(typed.line)) return undefined;
+  if (hasTriedToWrite(typed)) return undefined;
   return attemptsTask(run, typed, verdict) ? undefined : "look";
+}
+
+/** A change that is refused, or stays within a node or a container, writes no object. */
+function hasTriedToWrite({ before, world }: TypedCommand): boolean {
+  const commands = Array.from({ length: world.visitors - before.visitors }, (_, at) =>
+    accessesOf(world, before.visitors + at + 1),
+  );
+  return commands.some(({ writes, hasOnlyTried }) => writes.length > 0 || hasOnlyTried);
 }
 
 function hasChangedObjects({ before, world }: TypedCommand): boolean {

@@ -84,7 +84,8 @@ export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSess
     interrupt: (terminal) => send({ kind: "interrupt", terminal }),
     follow: (steps, block) => send({ kind: "follow", steps, block }),
     settle: (checks) => send({ kind: "settle", checks }),
-    undo: (line, note) => send({ kind: "undo", line, note }),
+    undo: (request) => send({ kind: "undo", request }),
+    rewind: (line, note) => send({ kind: "rewind", line, note }),
     seen: () => call((id) => ({ kind: "seen", id })).then((message) => (message.kind === "seen" ? message.seen : [])),
     expect: (lines) => (expected = lines),
     typed: () => {

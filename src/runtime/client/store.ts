@@ -67,6 +67,7 @@ function reuseUnchanged(before: Frame | undefined, frame: Frame): Frame {
     files: isSame(before.files, frame.files) ? before.files : frame.files,
     unsavedFiles: frame.unsavedFiles ?? before.unsavedFiles,
     typed: isSame(before.typed, frame.typed) ? before.typed : frame.typed,
+    commands: isSame(before.commands, frame.commands) ? before.commands : frame.commands,
   };
 }
 

@@ -18,10 +18,12 @@ export function filesOf(world: World): Readonly<Record<string, string>> {
 
 /** The files below the learner's home, by the path that the page uses. Git's own files are part of the world's history instead. */
 export function homeFilesOf(world: World): Readonly<Record<string, string>> {
-  const homeFiles = Object.entries(filesOf(world)).filter(
-    ([path]) => path.startsWith(HOME) && !path.startsWith(`${HOME}.`) && !path.includes("/.git/"),
-  );
+  const homeFiles = Object.entries(filesOf(world)).filter(([path]) => isHomeFile(path));
   return Object.fromEntries(homeFiles.map(([path, text]) => [path.slice(HOME.length), text]));
+}
+
+export function isHomeFile(path: string): boolean {
+  return path.startsWith(HOME) && !path.startsWith(`${HOME}.`) && !path.includes("/.git/");
 }
 
 /** The world with these files in the learner's home. Null deletes one. */

@@ -7,14 +7,22 @@ export function writeFileCommand(path: string, text: string): string {
   return `cat > ${path} <<'END OF FILE'\n${text}${end}END OF FILE`;
 }
 
+/** Whether a line ends as those of `writeFileCommand` do, which stand for an editor in the history. */
+export function isWriteFileCommand(line: string): boolean {
+  return line.endsWith("\nEND OF FILE");
+}
+
 /**
  * Returns commands that reproduce the page's file edits since the last command, so that grading sees the same files.
- * Returns none inside an ssh or container session, which cannot reach those files.
+ * Returns none inside an ssh or container session, which cannot reach those files. The edits then wait until it has
+ * ended, and `remoteCount` says how many of the latest commands ran there.
  */
-export function pendingWriteCommands({ inputs, shell }: World): readonly string[] {
+export function pendingWriteCommands({ inputs, shell }: World, remoteCount: number): readonly string[] {
   const texts = new Map<string, string>();
-  for (let link = inputs; link !== null && link.input.kind !== "command"; link = link.before) {
+  let passed = 0;
+  for (let link = inputs; link !== null && passed <= remoteCount; link = link.before) {
     const { input } = link;
+    if (input.kind === "command") passed += 1;
     if (input.kind === "file" && input.text !== null && !texts.has(input.path)) texts.set(input.path, input.text);
   }
   const homeFiles = [...texts].filter(([path]) => path.startsWith(HOME));

@@ -42,20 +42,24 @@ const PAUSE_MILLIS_MIN = 100;
  * command interrupted with Ctrl-C is wrapped in `timeout`.
  */
 export function commandLines(log: CommandLog, origin: number): readonly string[] {
-  const lines: string[] = [];
-  let previousEnd = origin;
-  for (const { line, from, to = from, isInterrupted } of log) {
-    const pause = from - previousEnd;
-    if (pause >= PAUSE_MILLIS_MIN) lines.push(`sleep ${secondsOf(pause)}`);
-    lines.push(isInterrupted === true ? `timeout ${secondsOf(to - from)} ${line}` : line);
-    previousEnd = to;
-  }
-  return lines;
+  return groupLines(log, origin).flat();
 }
 
-/** The commands that precede a line of `commandLines`, which counts from 0. */
-export function commandsBeforeLine(log: CommandLog, origin: number, line: number): CommandLog {
-  return log.filter((_, index) => commandLines(log.slice(0, index + 1), origin).length <= line);
+/** Where each command is among `commandLines`, counted from 0. */
+export function commandIndexes(log: CommandLog, origin: number): readonly number[] {
+  let index = -1;
+  return groupLines(log, origin).map((lines) => (index += lines.length));
+}
+
+/** Each command's line, after that of its pause. */
+function groupLines(log: CommandLog, origin: number): readonly (readonly string[])[] {
+  let previousEnd = origin;
+  return log.map(({ line, from, to = from, isInterrupted }) => {
+    const pause = from - previousEnd;
+    const own = isInterrupted === true ? `timeout ${secondsOf(to - from)} ${line}` : line;
+    previousEnd = to;
+    return pause >= PAUSE_MILLIS_MIN ? [`sleep ${secondsOf(pause)}`, own] : [own];
+  });
 }
 
 function secondsOf(millis: number): string {

@@ -1,5 +1,6 @@
 // The messages between the page and the engine's worker. A response has the `id` of its request. `Session` documents
 // most of them.
+import type { UndoRequest } from "./command-summary.ts";
 import type { Fault, Manuals } from "@workbook/engine";
 import type { FailureTarget, PlayedSchedule, QuestionRun, Report, SpreadPlan, Submission } from "@workbook/labs";
 import type { DrillAnswer, DrillRequest } from "./drill.ts";
@@ -68,7 +69,8 @@ export type ToWorker =
     }
   | { readonly kind: "follow"; readonly steps: readonly ChapterStep[]; readonly block: number | undefined }
   | { readonly kind: "settle"; readonly checks: readonly string[] }
-  | { readonly kind: "undo"; readonly line: number; readonly note: string }
+  | { readonly kind: "undo"; readonly request: UndoRequest }
+  | { readonly kind: "rewind"; readonly line: number; readonly note: string }
   | { readonly kind: "seen"; readonly id: number }
   /** Long texts for the commands that follow. */
   | { readonly kind: "manuals"; readonly manuals: Manuals }

@@ -1,3 +1,4 @@
+import type { CommandSummary, UndoRequest } from "./command-summary.ts";
 import type { ClusterView, Fault, Message, ObjectReference, Outages, SchedulingDecision } from "@workbook/engine";
 import type {
   Answer,
@@ -34,7 +35,9 @@ export interface Session {
   /** Lets time pass until these checks, which a grade has found to hold, hold in this cluster too. */
   settle(checks: readonly string[]): void;
   /** Returns to just before this line of the frame's `typed`, and prints the note. The files stay as they are. */
-  undo(line: number, note: string): void;
+  rewind(line: number, note: string): void;
+  /** Takes back one command with all that it wrote, and repeats the later work. */
+  undo(request: UndoRequest): void;
   /** What the learner's commands have printed. */
   seen(): Promise<readonly Sighting[]>;
   /** Declares the lines that were typed ahead during a command, and will be sent when it ends. */
@@ -169,6 +172,7 @@ export interface Frame {
   readonly unsavedFiles?: Readonly<Record<string, string>> | undefined;
   /** The commands that have begun, as `commands.sh` has them. A check asks for `Session.typed`: a frame may be late. */
   readonly typed: readonly string[];
+  readonly commands: readonly CommandSummary[];
   /** The state of the last of them, in any terminal. */
   readonly lastCommand?: "running" | "ended" | "failed" | undefined;
   /** Only in the frame in which a command has ended, so that it is stored before the prompt is back. */

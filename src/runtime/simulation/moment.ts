@@ -1,5 +1,6 @@
 // Saves a running lab as a moment, and restores a lab from a moment or from its commands.
 import {
+  accessesOf,
   digest,
   ENGINE_VERSION,
   exec,
@@ -14,6 +15,7 @@ import {
 import { FIRST_ENGINE, HISTORY_MILLIS_MAX, type Moment, MOMENT_SCHEMA } from "../protocol/moment.ts";
 import type { MomentOptions } from "../protocol/session.ts";
 import type { LabState } from "./lab-state.ts";
+import { asJob } from "./run.ts";
 import { replayDigest } from "./recording.ts";
 import { saveStory, restoreStory } from "../protocol/story.ts";
 import { withMark, worldAt } from "./timeline.ts";
@@ -109,9 +111,16 @@ function alignWithReplay(
     const world = replayed.get(entry);
     if (world?.inputs) delay = world.inputs.input.at - entry.from;
     const end = entry.to === undefined ? {} : { to: entry.to + delay };
-    return { ...entry, command: world?.visitors ?? 0, from: entry.from + delay, ...end };
+    return { ...entry, command: world === undefined ? 0 : numberOf(entry, world), from: entry.from + delay, ...end };
   });
   return backwards.toReversed();
+}
+
+/** The line of a further terminal is the job before the command that has just started it. */
+function numberOf({ line }: TypedCommand, opened: World): number {
+  const { visitors, inputs } = opened;
+  const isWrapped = inputs?.input.kind === "command" && inputs.input.line === asJob(line);
+  return isWrapped && accessesOf(opened, visitors - 1).isJob ? visitors - 1 : visitors;
 }
 
 /** Stops a command that was still running, since no terminal is attached to it any more. */

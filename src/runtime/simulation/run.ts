@@ -1,5 +1,5 @@
 // Runs terminal commands and advances time in a lab. The functions here mutate its `LabState`.
-import { advance, collected, interrupt, open, outcomeOf, type World, writeFile } from "@workbook/engine";
+import { accessesOf, advance, collected, interrupt, open, outcomeOf, type World, writeFile } from "@workbook/engine";
 import { HOME } from "@workbook/labs";
 import { editingOf } from "../console/editing.ts";
 import { homeFilesOf, withHomeFiles } from "../console/files.ts";
@@ -9,9 +9,9 @@ import { manualsOf } from "./manuals.ts";
 import { writesAfterRewind } from "./project-files.ts";
 import { isOver, nextMoveAt, storyAt, withNextMove } from "../protocol/story.ts";
 import type { Frame } from "../protocol/session.ts";
-import { cutAfter, withMark, worldAt } from "./timeline.ts";
+import { cutAfter, cutBeforeCommand, withMark, worldAt } from "./timeline.ts";
 import {
-  commandsBeforeLine,
+  commandIndexes,
   commandsUntil,
   withEnd,
   withInterrupt,
@@ -34,12 +34,12 @@ export function fork(state: LabState): void {
   state.typed = commandsUntil(state.typed, past);
 }
 
-/** Discards the history from a line of `commands.sh` on. It goes by the command's number, because several can begin at one time. */
-export function undo(state: LabState, line: number, note: string): void {
-  const kept = commandsBeforeLine(state.typed, state.origin, line);
+/** Discards the history from a line of `commands.sh` on. The files stay as they are. */
+export function rewind(state: LabState, line: number, note: string): void {
+  const kept = state.typed.slice(0, commandIndexes(state.typed, state.origin).filter((index) => index < line).length);
   const undone = state.typed.slice(kept.length).find(({ command }) => command > 0);
   if (undone === undefined) return;
-  state.timeline = { marks: state.timeline.marks.filter(({ visitors }) => visitors < undone.command) };
+  state.timeline = cutBeforeCommand(state.timeline, undone.command);
   continueFrom(state, worldAt(state.timeline, undone.from));
   state.typed = kept;
   state.output += `# ${note}\n`;
@@ -52,7 +52,12 @@ function continueFrom(state: LabState, earlier: World): void {
   const earlierFiles = homeFilesOf(earlier);
   const files = Object.fromEntries(Object.entries(kept).filter(([path, text]) => earlierFiles[path] !== text));
   // The cluster goes back in time; what the learner has written does not.
-  state.head = withHomeFiles(earlier, state.lab.stage === undefined ? files : writesAfterRewind(state, earlier));
+  returnTo(state, withHomeFiles(earlier, state.lab.stage === undefined ? files : writesAfterRewind(state, earlier)));
+}
+
+/** Makes a world the head, after the timeline has been cut there. */
+export function returnTo(state: LabState, earlier: World): void {
+  state.head = earlier;
   state.timeline = withMark(state.timeline, state.head);
   state.logKept = Math.min(state.logKept, lastTraceId(state.head));
   state.lastSentLogId = Math.min(state.lastSentLogId, lastTraceId(state.head));
@@ -123,7 +128,12 @@ export function saveEdited(state: LabState, line: string, edited: string): void 
   state.isChanged = true;
 }
 
-function startCommand(state: LabState, line: string, options: { readonly edited?: string }, isScripted = false): void {
+export function startCommand(
+  state: LabState,
+  line: string,
+  options: { readonly edited?: string },
+  isScripted = false,
+): void {
   const { editing } = state;
   const isEdited = editing !== undefined && options.edited !== undefined;
   const typed = isEdited ? withoutEditor(editing, options.edited) : line;
@@ -142,7 +152,11 @@ function startCommand(state: LabState, line: string, options: { readonly edited?
 }
 
 function recordFileWrites(state: LabState): void {
-  for (const written of state.lab.takesCommands === true ? pendingWriteCommands(state.head) : [])
+  if (state.lab.takesCommands !== true) return;
+  const lastOnLaptop = state.typed.findLastIndex(
+    ({ command }) => accessesOf(state.head, command).shell?.inside === undefined,
+  );
+  for (const written of pendingWriteCommands(state.head, state.typed.length - 1 - lastOnLaptop))
     state.typed = withFileWrite(state.typed, written, state.head.simulation.now);
 }
 
@@ -252,13 +266,17 @@ export function startInSideTerminal(state: LabState, terminal: number, line: str
   }
   const from = state.head.simulation.now;
   recordFileWrites(state);
-  const opened = open(state.head, `{ ${line}\n} &`, { manuals: state.manuals ?? manualsOf([line]) });
+  const opened = open(state.head, asJob(line), { manuals: state.manuals ?? manualsOf([line]) });
   // A line that does not parse starts no job, and prints the error itself.
   const command = opened.jobs?.[0] ?? opened.command;
   state.sides = { ...state.sides, [terminal]: { ...side, running: { command, printed: 0 } } };
   state.typed = withStart(state.typed, { command, line, from });
   setHead(state, opened.world);
   runWhileBusy(state, () => state.sides[terminal]?.running !== undefined, from + COMMAND_AT_ONCE_MILLIS);
+}
+
+export function asJob(line: string): string {
+  return `{ ${line}\n} &`;
 }
 
 /**

@@ -49,3 +49,14 @@ export function cutAfter({ marks }: Timeline, at: Millis): Timeline {
   const earlier = marks.filter((mark) => mark.simulation.now <= at);
   return { marks: earlier.length > 0 ? earlier : marks.slice(0, 1) };
 }
+
+/** The timeline until a command was entered. It goes by the command's number, because several can begin at one time. */
+export function cutBeforeCommand({ marks }: Timeline, command: number): Timeline {
+  return { marks: marks.filter(({ visitors }) => visitors < command) };
+}
+
+export function worldBeforeCommand({ marks }: Timeline, command: number): World {
+  const mark = marks.findLast(({ visitors }) => visitors < command);
+  if (mark === undefined) throw new Error("a timeline begins before its commands");
+  return mark;
+}

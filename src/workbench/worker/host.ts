@@ -39,9 +39,11 @@ import {
   startInSideTerminal,
   startNext,
   step,
-  undo,
+  rewind,
   write,
 } from "../../runtime/simulation/run.ts";
+import { summarizeCommands } from "../../runtime/simulation/summarize-commands.ts";
+import { undo } from "../../runtime/simulation/undo.ts";
 import { advanceClock, fastForwardOf } from "../../runtime/simulation/speed.ts";
 import { isOver, nextMoveAt } from "../../runtime/protocol/story.ts";
 import { worldAt } from "../../runtime/simulation/timeline.ts";
@@ -208,8 +210,8 @@ function handle(
       settle(state, message.checks);
       return state;
     case "undo":
-      if (typeof state.lab.picture === "object") state.seenBeforeUndo = listSightings(state);
-      undo(state, message.line, message.note);
+    case "rewind":
+      takeBack(state, message);
       return state;
     case "reset":
       dropCommands(state);
@@ -218,6 +220,12 @@ function handle(
       respond(state, message, post);
       return state;
   }
+}
+
+function takeBack(state: LabState, message: Extract<ToWorker, { kind: "undo" | "rewind" }>): void {
+  if (typeof state.lab.picture === "object") state.seenBeforeUndo = listSightings(state);
+  if (message.kind === "undo") undo(state, message.request);
+  else rewind(state, message.line, message.note);
 }
 
 function enter(state: LabState, { line, edited, terminal }: Extract<ToWorker, { kind: "command" }>): void {
@@ -347,6 +355,7 @@ function frameOf(state: LabState, shown: World): Frame {
     files: savedFilesOf(state),
     unsavedFiles: state.unsavedFiles === state.publishedUnsavedFiles ? undefined : state.unsavedFiles,
     typed: commandLines(state.typed, state.origin),
+    commands: summarizeCommands(state),
     lastCommand: readLastCommand(state),
     isReplayDifferent: state.isReplayDifferent,
     prompt: promptOf(state.head),

@@ -50,6 +50,7 @@ const ON_BASE: Frame = {
   story: "none",
   files: {},
   typed: [],
+  commands: [],
   prompt: BASE_PROMPT,
 };
 

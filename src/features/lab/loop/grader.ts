@@ -1,8 +1,7 @@
 import type { Report, Submission } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { Session } from "../../../runtime/protocol/session.ts";
+import type { Frame, Session } from "../../../runtime/protocol/session.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
-import { seemsToChange } from "../../../runtime/console/command-effects.ts";
 import { isSolvedBy } from "./is-solved.ts";
 import type { Action, LoopState, Result } from "./state.ts";
 import { hasStarterFiles, isSame } from "./submission.ts";
@@ -19,7 +18,7 @@ export interface Grader {
 
 const OPENING: Action = { number: 0, kind: "opening", before: undefined };
 
-export function createGrader(card: BenchCard, check: Session["check"], onChange: () => void): Grader {
+export function createGrader(card: BenchCard, session: Pick<Session, "check" | "state">, onChange: () => void): Grader {
   let state: Grades = { result: undefined, grading: undefined, error: undefined };
   let action = OPENING;
   let newest: symbol | undefined;
@@ -43,7 +42,8 @@ export function createGrader(card: BenchCard, check: Session["check"], onChange:
       final,
       observed,
       isSolved: final === undefined ? isAnswer && isSolved : isSolvedBy(card, final),
-      isTouched: action.kind === "change" || (isAnswer && isTouched) || showsWork(card, submission),
+      isTouched:
+        action.kind === "change" || (isAnswer && isTouched) || showsWork(card, submission, session.state().frame),
     };
   };
   const grade = async (submission: Submission, kind: Action["kind"] | "look"): Promise<void> => {
@@ -54,7 +54,7 @@ export function createGrader(card: BenchCard, check: Session["check"], onChange:
     const standing = state.result?.action === action ? state.result.final : undefined;
     let shown: Report | undefined;
     update({ grading: { action, share: 0, runs: [] }, error: undefined });
-    const checked = await check(submission, (share, runs, interim) => {
+    const checked = await session.check(submission, (share, runs, interim) => {
       if (newest !== request) return;
       shown = interim ?? shown;
       const result = interim === undefined || standing !== undefined ? state.result : toResult(submission, interim);
@@ -80,8 +80,11 @@ export function createGrader(card: BenchCard, check: Session["check"], onChange:
   };
 }
 
-function showsWork(card: BenchCard, submission: Submission): boolean {
-  return card.stage !== undefined || !hasStarterFiles(card, submission) || submission.commands.some(seemsToChange);
+function showsWork(card: BenchCard, submission: Submission, frame: Frame | undefined): boolean {
+  const hasActed = frame?.commands.some(
+    ({ index, effect }) => index < submission.commands.length && effect !== "looked",
+  );
+  return card.stage !== undefined || !hasStarterFiles(card, submission) || hasActed === true;
 }
 
 function failsAlike(one: Report, other: Report): boolean {

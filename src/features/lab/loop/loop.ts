@@ -5,16 +5,18 @@ import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { loopText } from "../text/loop.ts";
-import { appliesFiles, seemsToChange } from "../../../runtime/console/command-effects.ts";
+import { undoText } from "../text/undo.ts";
+import { type CommandSummary, isLook } from "../../../runtime/protocol/command-summary.ts";
 import { createGrader, type Grader } from "./grader.ts";
 import type { Action, LoopState, Result } from "./state.ts";
 import { listGainedSteps } from "./steps.ts";
 import { isSame, selectSubmission } from "./submission.ts";
+import { createUndoTarget, type FindUndoTarget } from "./undo-target.ts";
 import { type EndedCommands, watchCommands } from "./watch-commands.ts";
 
 export interface LoopOptions {
   readonly card: BenchCard;
-  readonly session: Pick<Session, "state" | "subscribe" | "check" | "settle" | "undo">;
+  readonly session: Pick<Session, "state" | "subscribe" | "check" | "settle" | "undo" | "rewind">;
   readonly sync: Pick<FileSync, "files" | "subscribe">;
   readonly answers: Submission["answers"];
   /** Enters a line in the terminal. */
@@ -24,9 +26,12 @@ export interface LoopOptions {
 /** Gets each whole grade once, and only while it is that of the learner's present work. */
 export type OnGraded = (result: Result, final: Report) => void;
 
+const NO_COMMANDS: readonly CommandSummary[] = [];
+
 export class Loop {
   readonly #options: LoopOptions;
   readonly #grader: Grader;
+  readonly #findUndoTarget: FindUndoTarget;
   readonly #listeners = new Set<() => void>();
   #state: LoopState;
   /** What was last sent to be graded. */
@@ -37,14 +42,13 @@ export class Loop {
   #refusedSince: number | undefined;
   #hasOwnChanges = false;
   #hasChangeFailed = false;
-  /** The lines that changed the grade, although they did not seem to change anything. */
-  readonly #hiddenChanges = new Set<string>();
   #followed: Result | undefined;
   #onGraded: OnGraded | undefined;
 
   constructor(options: LoopOptions) {
     this.#options = options;
-    this.#grader = createGrader(options.card, options.session.check, this.#publish);
+    this.#grader = createGrader(options.card, options.session, this.#publish);
+    this.#findUndoTarget = createUndoTarget(options.card, options.session.check, this.#publish);
     this.#sent = selectSubmission(options.card, {
       files: options.sync.files(),
       answers: options.answers,
@@ -92,10 +96,15 @@ export class Loop {
   readonly retry = (): void => this.#send("look", {});
 
   readonly undo = (): void => {
-    const { lastChange } = this.#state;
-    if (lastChange === undefined) return;
-    const note = loopText.undone({ line: lastChange.replace(/\n.*/s, " …") });
-    this.#options.session.undo(this.#lines().lastIndexOf(lastChange), note);
+    const target = this.#findUndoTarget(this.#state, this.#state.commands);
+    if (target === undefined) return;
+    const blank = { line: "{line}" };
+    const notes = {
+      undone: loopText.undone(blank),
+      alsoUndone: undoText.alsoUndone(blank),
+      repeated: undoText.repeated(blank),
+    };
+    this.#options.session.undo({ index: target.index, line: target.line, notes });
   };
 
   /** Follows a reset of the cluster and the files. */
@@ -111,10 +120,14 @@ export class Loop {
     return this.#options.session.state().frame?.typed ?? [];
   }
 
+  #commands(): readonly CommandSummary[] {
+    return this.#options.session.state().frame?.commands ?? NO_COMMANDS;
+  }
+
   /** A command that is still running counts only if it changes something, so that a watch outdates nothing. */
   #present(): Submission {
     const { answers, commands } = this.#sent;
-    const isChanging = this.#lines().slice(commands.length).some(seemsToChange);
+    const isChanging = this.#commands().some((command) => command.index >= commands.length && !isLook(command));
     const work = { files: this.#options.sync.files(), answers, commands: isChanging ? this.#lines() : commands };
     return selectSubmission(this.#options.card, work);
   }
@@ -140,39 +153,42 @@ export class Loop {
   readonly #onEnded = (ended: EndedCommands): void => {
     const { card, sync } = this.#options;
     if (!card.takesCommands) return this.#onEndedBesideFiles(ended);
-    const kind = ended.added.some(seemsToChange) ? "change" : "look";
-    this.#hasChangeFailed = kind === "change" && ended.hasFailed;
+    const kind = ended.added.every(isLook) ? "look" : "change";
+    this.#hasChangeFailed = kind === "change" && ended.added.at(-1)?.hasFailed === true;
     this.#send(ended.isRewound ? "undo" : kind, { files: sync.files(), commands: ended.lines });
   };
 
-  #onEndedBesideFiles({ lines, added, hasFailed }: EndedCommands): void {
+  #onEndedBesideFiles({ lines, added }: EndedCommands): void {
     const { card, sync } = this.#options;
-    const line = added.at(-1);
-    if (line === undefined || Object.keys(this.#present().files).length === 0) return;
+    const command = added.at(-1);
+    if (command === undefined || Object.keys(this.#present().files).length === 0) return;
+    const { index, hasFailed, appliesFiles, changesCluster } = command;
+    const line = lines[index] ?? command.line;
     const handIn = handInFor(card, sync.files());
     const isOwn = this.#applying.includes(line);
     const isHandIn = isOwn || line === handIn.at(-1);
     this.#applying = isOwn ? this.#applying.slice(this.#applying.indexOf(line) + 1) : this.#applying;
-    if (!isOwn && (isHandIn || (!hasFailed && appliesFiles(line)))) this.#tryFiles();
-    else if (!isOwn && !hasFailed && !this.#state.isEdited && seemsToChange(line)) this.#hasOwnChanges = true;
-    if (isHandIn && hasFailed) this.#refusedSince = findEarlierChange(lines, handIn);
+    if (!isOwn && (isHandIn || (!hasFailed && appliesFiles))) this.#tryFiles();
+    else if (!isOwn && !hasFailed && !this.#state.isEdited && changesCluster) this.#hasOwnChanges = true;
+    if (isHandIn && hasFailed) this.#refusedSince = findEarlierChange(this.#commands(), handIn);
   }
 
   #read(): LoopState {
     const grades = this.#grader.state();
     const present = this.#present();
+    const target = this.#findUndoTarget(grades, this.#commands());
     return {
       ...grades,
       isOutdated: grades.result !== undefined && !isSame(grades.result.submission, present),
       isEdited: !isSame(this.#sent.files, present.files),
       hasOwnChanges: this.#hasOwnChanges,
       hasChangeFailed: this.#hasChangeFailed,
-      lastChange: this.#sent.commands.findLast((line) => seemsToChange(line) || this.#hiddenChanges.has(line)),
+      commands: this.#commands(),
+      lastChange: target && this.#lines()[target.index],
     };
   }
 
   readonly #publish = (): void => {
-    this.#noteEffect();
     const before: Readonly<Record<string, unknown>> = { ...this.#state };
     const state = this.#read();
     if (Object.entries(state).some(([key, value]) => value !== before[key])) {
@@ -182,14 +198,6 @@ export class Loop {
     if (state.result !== undefined && !state.isOutdated) this.#follow(state.result);
   };
 
-  /** The grader begins an action of its own when a look has changed the outcome. */
-  #noteEffect(): void {
-    const { result } = this.#grader.state();
-    const line = result?.submission.commands.at(-1);
-    const isNew = result?.action !== this.#state.result?.action && result?.action !== this.#state.grading?.action;
-    if (isNew && line !== undefined && result?.action.kind === "change") this.#hiddenChanges.add(line);
-  }
-
   /** Stores a current result, and makes the learner's cluster agree with it. */
   #follow(result: Result): void {
     const { card, session } = this.#options;
@@ -198,7 +206,7 @@ export class Loop {
       this.#refusedSince = undefined;
       // The grade starts from the untouched lab, where no earlier attempt has set a field that cannot be changed.
       if (card.stage === undefined && refusalIn(result.report) === undefined) {
-        session.undo(since, loopText.reapplied());
+        session.rewind(since, loopText.reapplied());
         this.#handIn();
       }
     }
@@ -213,7 +221,7 @@ export class Loop {
 }
 
 /** The first line that changed the cluster, if that was before the last hand-in. */
-function findEarlierChange(lines: readonly string[], handIn: readonly string[]): number | undefined {
-  const first = lines.findIndex((line) => handIn.includes(line) || seemsToChange(line));
-  return first < lines.findLastIndex((line) => line === handIn[0]) ? first : undefined;
+function findEarlierChange(commands: readonly CommandSummary[], handIn: readonly string[]): number | undefined {
+  const first = commands.findIndex(({ line, changesCluster }) => handIn.includes(line) || changesCluster);
+  return first < commands.findLastIndex(({ line }) => line === handIn[0]) ? commands[first]?.index : undefined;
 }

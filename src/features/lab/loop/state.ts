@@ -1,4 +1,5 @@
 import type { Answer, Report, Submission } from "@workbook/labs";
+import type { CommandSummary } from "../../../runtime/protocol/command-summary.ts";
 import type { RunResults } from "../../../runtime/protocol/session.ts";
 
 /** What a result responds to. A command that only looks is graded too, but continues the action before it. */
@@ -34,9 +35,11 @@ export interface LoopState {
   readonly isEdited: boolean;
   /** In a lab about files: whether a command has changed the cluster since they were applied. */
   readonly hasOwnChanges: boolean;
-  /** The command that Undo takes back. */
+  /** What each command has done, oldest first. */
+  readonly commands: readonly CommandSummary[];
+  /** The command that Undo takes back. While a rule is broken, it is the one that broke it. */
   readonly lastChange: string | undefined;
-  /** Whether that command is the latest one, and ended with an error. */
+  /** Whether the latest command tried to change something, and ended with an error. */
   readonly hasChangeFailed: boolean;
   /** Why the last grade could not run. */
   readonly error: string | undefined;

@@ -1,14 +1,13 @@
+import type { CommandSummary } from "../../../runtime/protocol/command-summary.ts";
 import type { Frame, Session } from "../../../runtime/protocol/session.ts";
 import { isSame } from "./submission.ts";
 
 export interface EndedCommands {
   /** The whole history, as `commands.sh` has it. */
   readonly lines: readonly string[];
-  readonly added: readonly string[];
-  /** Whether earlier lines are gone. */
+  readonly added: readonly CommandSummary[];
+  /** Whether earlier commands are gone. */
   readonly isRewound: boolean;
-  /** Whether the last line ended with an error. */
-  readonly hasFailed: boolean;
 }
 
 /** Reports each change of the history once the prompt is back, until the result is called. */
@@ -16,16 +15,21 @@ export function watchCommands(
   session: Pick<Session, "state" | "subscribe">,
   onEnded: (commands: EndedCommands) => void,
 ): () => void {
-  let known = session.state().frame?.typed ?? [];
+  let known: Pick<Frame, "typed" | "commands"> = session.state().frame ?? { typed: [], commands: [] };
   return session.subscribe(() => {
     const { frame } = session.state();
-    if (frame === undefined || frame.typed === known || isNewestRunning(frame) || isSame(frame.typed, known)) return;
-    const lines = frame.typed;
-    const differsAt = lines.findIndex((line, index) => line !== known[index]);
-    const added = differsAt < 0 ? [] : lines.slice(differsAt);
-    const isRewound = lines.length < known.length;
-    known = lines;
-    onEnded({ lines, added, isRewound, hasFailed: frame.lastCommand === "failed" });
+    if (
+      frame === undefined ||
+      frame.typed === known.typed ||
+      isNewestRunning(frame) ||
+      isSame(frame.typed, known.typed)
+    )
+      return;
+    const { typed: lines, commands } = frame;
+    const differsAt = known.commands.findIndex(({ line }, at) => line !== commands[at]?.line);
+    const added = commands.slice(differsAt < 0 ? known.commands.length : differsAt);
+    known = frame;
+    onEnded({ lines, added, isRewound: differsAt >= 0 });
   });
 }
 

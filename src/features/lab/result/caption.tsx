@@ -7,6 +7,7 @@ import type { LoopState } from "../loop/state.ts";
 import { reveal } from "../reveal.ts";
 import { loopText } from "../text/loop.ts";
 import type { Reaction } from "./reaction.ts";
+import { UndoButton } from "./undo-button.tsx";
 
 interface Props {
   readonly card: BenchCard;
@@ -111,23 +112,14 @@ interface RemedyProps extends Pick<Props, "loop" | "state" | "reaction"> {
   readonly onPress: (action: () => void) => void;
 }
 
-function Remedy({ loop, state: { error, lastChange, result }, reaction, onPress }: RemedyProps): ReactNode {
+function Remedy({ loop, state, reaction, onPress }: RemedyProps): ReactNode {
+  const { error, result } = state;
   if (error !== undefined)
     return (
       <button type="button" onClick={() => onPress(loop.retry)}>
         {loopText.tryAgain()}
       </button>
     );
-  if (lastChange === undefined || result?.isSolved === true || reaction.isInterim === true) return null;
-  return (
-    <button
-      type="button"
-      className={reaction.tone === "bad" ? "button-main" : undefined}
-      title={loopText.undoLine({ line: lastChange })}
-      onClick={() => onPress(loop.undo)}
-    >
-      <span aria-hidden="true">↶ </span>
-      {loopText.undo()}
-    </button>
-  );
+  if (result?.isSolved === true || reaction.isInterim === true) return null;
+  return <UndoButton state={state} isMain={reaction.tone === "bad"} onClick={() => onPress(loop.undo)} />;
 }

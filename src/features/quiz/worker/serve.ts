@@ -13,7 +13,6 @@ import { vocabularyOf } from "../../../runtime/console/vocabulary.ts";
 import type { Completion } from "../../../runtime/protocol/session.ts";
 import type { JudgedAnswer } from "../../../runtime/protocol/quiz-run.ts";
 import { manualsOf } from "../../../runtime/simulation/manuals.ts";
-import { seemsToChange } from "../../../runtime/console/command-effects.ts";
 import { drawAnswer } from "./draw-run.ts";
 
 export function serveJudge(run: QuestionRun, answer: string): JudgedAnswer {
@@ -25,7 +24,6 @@ export function serveJudge(run: QuestionRun, answer: string): JudgedAnswer {
     const excuse = excuseCommand(run, {
       answer,
       verdict,
-      seemsToChange: answer.split(/;|&&|\n/).some(seemsToChange),
       manuals: manualsOf([answer]),
     });
     if (excuse !== undefined) return excuse;

@@ -1,0 +1,73 @@
+// Chooses the command that Undo takes back: the one that broke a rule, or else the last one that wrote something.
+import type { Report } from "@workbook/labs";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { type CommandSummary, isUndoable } from "../../../runtime/protocol/command-summary.ts";
+import type { Session } from "../../../runtime/protocol/session.ts";
+import type { Grades } from "./grader.ts";
+import { findPosition } from "./position.ts";
+import type { Result } from "./state.ts";
+import { holdsIn } from "./steps.ts";
+
+export type FindUndoTarget = (grades: Grades, commands: readonly CommandSummary[]) => CommandSummary | undefined;
+
+interface GradedHistory {
+  readonly lines: readonly string[];
+  readonly report: Report;
+}
+
+/**
+ * Each command is graded, so the grades so far usually tell which one broke a rule. After a reload they do not. The history is
+ * then bisected with further grades, and `onChange` is called after each.
+ */
+export function createUndoTarget(card: BenchCard, check: Session["check"], onChange: () => void): FindUndoTarget {
+  /** The grades of beginnings of the present history. */
+  let graded: readonly GradedHistory[] = [];
+  let followed: Result | undefined;
+  let rule: string | undefined;
+  let askedLength: number | undefined;
+  const follow = (result: Result): void => {
+    const { commands } = result.submission;
+    const { isRuleBroken, failure } = findPosition(card, result, { chosen: undefined, skipped: [] });
+    graded = [
+      ...graded.filter(({ lines }) => isBeginningOf(lines, commands)),
+      { lines: commands, report: result.report },
+    ];
+    followed = result;
+    rule = isRuleBroken ? failure?.id : undefined;
+    askedLength = undefined;
+  };
+  const gradeBeginning = async (result: Result, length: number): Promise<void> => {
+    if (askedLength === length) return;
+    askedLength = length;
+    const lines = result.submission.commands.slice(0, length);
+    const checked = await check({ ...result.submission, commands: lines });
+    if (checked.kind !== "report" || followed !== result) return;
+    graded = [...graded, { lines, report: checked.report }];
+    onChange();
+  };
+  return ({ result, grading }, commands) => {
+    if (!card.takesCommands) return undefined;
+    if (result !== undefined && result !== followed) follow(result);
+    if (result === undefined || rule === undefined) return commands.findLast(isUndoable);
+    const { held, broken } = findBreak(graded, rule);
+    const suspects = commands.filter(({ index }) => index >= held && index < broken);
+    const middle = suspects[suspects.length >> 1];
+    if (middle !== undefined && suspects.length > 1 && grading === undefined) void gradeBeginning(result, middle.index);
+    // A rule can forbid a look too.
+    return (
+      suspects.findLast(isUndoable) ??
+      suspects.findLast(({ effect }) => effect !== "edited") ??
+      commands.findLast(isUndoable)
+    );
+  };
+}
+
+/** The longest history that is known to keep the rule, and the next one, which breaks it, as numbers of lines. */
+function findBreak(graded: readonly GradedHistory[], rule: string): Readonly<Record<"held" | "broken", number>> {
+  const held = Math.max(-1, ...graded.filter(({ report }) => holdsIn(report, [rule])).map(({ lines }) => lines.length));
+  return { held, broken: Math.min(...graded.map(({ lines }) => lines.length).filter((length) => length > held)) };
+}
+
+function isBeginningOf(lines: readonly string[], whole: readonly string[]): boolean {
+  return lines.length < whole.length && lines.every((line, index) => line === whole[index]);
+}
