@@ -54,6 +54,10 @@ commands.read.options.--port N:
   source: nftfx0
   linted: fngqd6
   text: 监听的端口，0 表示自动选择空闲端口（默认：3000）
+commands.read.options.--host ADDRESS:
+  source: zhdpmu
+  linted: qg6ou9
+  text: 监听的 IP 地址，例如在容器中用 0.0.0.0（默认：只监听回环地址）
 commands.read.options.--labs DIR:
   source: mcaii0
   linted: xlq9em

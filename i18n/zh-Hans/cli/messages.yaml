@@ -268,6 +268,10 @@ noBuiltSite:
   source: d41snb
   linted: 51y7xm
   text: '{root} 中没有构建好的网站，在克隆的仓库中运行“npm run build”即可构建'
+notOwnAddress:
+  source: suddoo
+  linted: plvc9d
+  text: '--host：应为 0.0.0.0 或本机的 IP 地址，实际为“{host}”'
 cannotListen:
   source: piydwc
   linted: 87jxnm

@@ -36,8 +36,8 @@ list:
     | --- | --- |
     | `--json` | 以 JSON 格式输出列表 |
 read:
-  source: l018qe
-  linted: ryng26
+  source: 7yz6jo
+  linted: k60so7
   text: |-
     ## read
 
@@ -48,6 +48,7 @@ read:
     | 参数 | 作用 |
     | --- | --- |
     | `--port N` | 监听的端口，0 表示自动选择空闲端口（默认：3000） |
+    | `--host ADDRESS` | 监听的 IP 地址，例如在容器中用 0.0.0.0（默认：只监听回环地址） |
     | `--labs DIR` | 加载此目录中的自定义实验，其 ID 为 custom/NAME |
 new:
   source: cinpi9

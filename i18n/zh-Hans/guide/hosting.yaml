@@ -6,8 +6,8 @@
 
     本书是静态网站。模拟器在读者的浏览器中运行，学习进度也保存在浏览器里，所以服务器既不需要数据库，也不需要运行服务端代码。
 on-one-computer:
-  source: n09p6r
-  linted: pj9x06
+  source: 1tlm4a
+  linted: qblyg0
   text: |-
     ## 在本机运行
 
@@ -15,7 +15,7 @@ on-one-computer:
 
     在克隆的仓库中，`npm start` 会一边构建本书，一边提供服务。在它输出“is ready”之前，实验或插图可能要等几秒才显示，搜索和离线功能也还不能使用。
 
-    在容器中，映射出去的端口连不到 `localhost`，所以要运行 `HOST=0.0.0.0 npm start`。`HOST` 是要监听的 IP 地址，能访问这个地址的人都可以打开本书。
+    在容器中，映射出去的端口连不到 `localhost`，所以要运行 `HOST=0.0.0.0 npm start` 或 `workbook read --host 0.0.0.0`。两者都用来指定监听的 IP 地址，能访问这个地址的人都可以打开本书。
 
     命令停止后，借助 Service Worker，访问过的页面仍然可以打开。它只处理本站的文件；一旦该端口改由其他应用响应，它就会自行注销并清除缓存。
 on-a-web-server:

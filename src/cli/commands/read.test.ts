@@ -45,3 +45,9 @@ test.each([
   const labs = await textAt(new URL(`/${CUSTOM_LABS_FILE}`, urls[0]));
   expect(labs.includes("cafe-open")).toBe(line.includes("--labs"));
 });
+
+test("--host chooses the address, and takes no name", async () => {
+  expect((await runWorkbook(ROOT, ["read", "--host", "127.0.0.1"])).out).toContain("http://127.0.0.1:");
+  const error = expect.stringContaining('found "laptop"');
+  expect(await runWorkbook(ROOT, ["read", "--host", "laptop"])).toMatchObject({ code: 2, error });
+});

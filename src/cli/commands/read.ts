@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import { isIP } from "node:net";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { CUSTOM_LABS_FILE } from "../../runtime/protocol/custom-labs.ts";
@@ -13,13 +14,19 @@ import { integerOption } from "../input/whole-number.ts";
 
 /** `workbook read`: serves the built book. The open server keeps the process running until it is interrupted. */
 export async function read(args: readonly string[], terminal: Terminal): Promise<number> {
-  const { values } = parseArgs({ args: [...args], options: { port: { type: "string" }, labs: { type: "string" } } });
+  const { values } = parseArgs({
+    args: [...args],
+    options: { port: { type: "string" }, host: { type: "string" }, labs: { type: "string" } },
+  });
   const port = integerOption("--port", values.port, { from: 0, to: 65_535 }) ?? 3000;
   const directory = join(ROOT, "build");
   if (!existsSync(join(directory, "index.html"))) throw new InvalidInput(cliText.noBuiltSite({ root: ROOT }));
-  const { labs } = values;
+  const { host, labs } = values;
+  if (host !== undefined && isIP(host) === 0) throw new InvalidInput(cliText.notOwnAddress({ host }));
   const files = labs === undefined ? {} : { [CUSTOM_LABS_FILE]: await servedLabs(labs, terminal) };
-  const site = await serveStaticSite({ directory, baseUrl: "/", port, files }).catch((error: unknown) => {
+  const site = await serveStaticSite({ directory, baseUrl: "/", port, host, files }).catch((error: unknown) => {
+    if (host !== undefined && (error as NodeJS.ErrnoException).code === "EADDRNOTAVAIL")
+      throw new InvalidInput(cliText.notOwnAddress({ host }));
     throw new InvalidInput(cliText.cannotListen({ port, cause: systemErrorMessage(error) }));
   });
   const language = translation()?.language;
