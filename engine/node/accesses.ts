@@ -32,7 +32,7 @@ export function logNodeAccesses(
   const changes = [
     ...compareVolumes(originalVolumes, hostVolumesOf(context.disk)),
     ...listParts({
-      network: context.networks?.networks?.isEdited === true,
+      network: context.networks?.networks?.isEdited === true && !isEqual(before.networks, state.networks),
       system: !isEqual(before.system, state.system),
       services:
         before.kubelet !== state.kubelet ||

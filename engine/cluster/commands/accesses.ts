@@ -24,6 +24,9 @@ export interface CommandAccesses {
   readonly isComplete: boolean;
 }
 
+/** Any kubectl command may refresh its discovery cache, and create the directories for it. */
+const DISCOVERY_CACHE = /\/\.kube(?:$|\/cache\b)/;
+
 /** The accesses of a command and of its background jobs so far. */
 export function accessesOf(world: World, command: number): CommandAccesses {
   const state = stateOf(world, command);
@@ -32,7 +35,7 @@ export function accessesOf(world: World, command: number): CommandAccesses {
     ...(get(world.simulation.accesses.lists, addressOf(pid)) ?? []),
     ...listFileWrites(stateOf(world, pid)),
   ]);
-  const writes = all.filter(({ how }) => how !== "read" && how !== "tried");
+  const writes = all.filter(({ how, name }) => how !== "read" && how !== "tried" && !DISCOVERY_CACHE.test(name));
   const isJob = settings?.job !== undefined;
   return {
     reads: all.filter(({ how }) => how === "read"),

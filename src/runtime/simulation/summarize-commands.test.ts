@@ -10,7 +10,8 @@ const { world } = exec(
   stageStarter(lab).world,
   `kubectl create deployment web --image=nginx:1.27; kubectl run db --image=redis:7; sleep 20
    for name in old new; do kubectl create configmap $name --dry-run=client -o yaml > $name.yaml; done
-   kubectl apply -f old.yaml; echo FROM nginx:1.27 > Dockerfile; docker build -t menu .; helm create chart`,
+   kubectl apply -f old.yaml; echo FROM nginx:1.27 > Dockerfile; docker build -t menu .; helm create chart
+   rm -r .kube/cache`,
 );
 
 const summaryOf = (line: string) => summarizeCommands(restoreFromCommands(createLabState(lab, 0, world), [line]))[0]!;
@@ -28,6 +29,8 @@ const LINES = {
     "kubectl exec shop -- sh -c 'ls / | head -1'",
     "diff <(echo a) <(echo a)",
     "docker images",
+    "ssh worker-1 unshare --net ip addr",
+    "ssh worker-1 kubectl get pods || true",
     "ssh worker-1 'iptables -t nat -L > /dev/null; ip route; ping -c1 worker-1; crictl ps; systemctl status kubelet; journalctl -u kubelet'",
   ],
   saved: ["kubectl get pods -o yaml > pods.yaml"],
