@@ -7,6 +7,7 @@ import type { Truth } from "../model/run.ts";
 import type { LabCode } from "../model/lab-code.ts";
 import { checkOf, diagnosisOf } from "./checks.ts";
 import { topologyOf } from "./cluster.ts";
+import { withLimits } from "./pictures/with-limits.ts";
 import { buildRuns } from "./runs.ts";
 import { scenarioOf } from "./scenario.ts";
 import type { LabSpec } from "../model/spec.ts";
@@ -63,7 +64,10 @@ export function buildLab({ id, spec, start, solution }: LabDefinition, code: Lab
     kind: spec.kind ?? KINDS[answer],
     ...omitUndefined({ mustKeep, mustSurvive, mayUse, prerequisites, simulatedOnly, standing, prepare: code.prepare }),
     ...omitUndefined({ views: spec.views, replayPictures: spec.replayPictures, foundInCluster: spec.foundInCluster }),
-    ...omitUndefined({ picture: spec.picture, testDays: code.testDays }),
+    ...omitUndefined({
+      picture: typeof spec.picture === "object" ? withLimits(spec.picture, code) : spec.picture,
+      testDays: code.testDays,
+    }),
     ...answerOf(spec),
     ...gradingTopologyOf(spec),
     cluster: topologyOf(spec.cluster),

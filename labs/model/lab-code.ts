@@ -9,6 +9,8 @@ export interface LabCode extends Partial<
 > {
   /** The checks that have `code: true`, by id. */
   readonly checks?: Readonly<Record<string, Evaluator>>;
+  /** The limits that the checks apply, under the names that the lab's drawing has for them. */
+  readonly limits?: Readonly<Record<string, number | object>>;
   /** The parts of checks that can run against a real cluster, by id. */
   readonly onApi?: Readonly<Record<string, ApiRule | undefined>>;
   /** Rewords what a failed condition has found. Its check can then no longer run on a real cluster. */

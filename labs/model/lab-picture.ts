@@ -5,5 +5,7 @@ export interface LabPicture {
   readonly view: string;
   /** Whether the lab opens with its first view, and uses the picture only for its checks. */
   readonly checksOnly?: boolean;
+  /** The checks whose failures it draws, where a lab has several pictures. */
+  readonly for?: readonly string[];
   readonly [option: string]: unknown;
 }

@@ -73,7 +73,7 @@ export function startLocal(
         observed: observedIn(lab),
         millis: 0,
       }),
-    drawCheck: (submission, report, seen) => Promise.resolve(drawCheck(submission, report, seen)),
+    drawCheck: (request, seen) => Promise.resolve(drawCheck(lab, request, seen)),
     cancelCheck: () => {},
     lendChecker: () => {},
     reset: () => host.receive({ kind: "reset" }),

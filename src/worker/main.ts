@@ -60,7 +60,7 @@ function receive(message: ToWorker): void {
     return post({
       kind: "drawn",
       id: message.id,
-      drawing: drawCheck(message.submission, message.report, message.seen),
+      drawing: drawCheck(message.lab, message.request, message.seen),
     });
   if (message.kind === "judge") return post({ kind: "judged", judged: serveJudge(message.run, message.answer) });
   if (message.kind === "complete-answer")

@@ -1,7 +1,7 @@
 import { grade, labOf, prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { phraseText } from "../../src/pictures/text/sketch.ts";
-import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import { drawReport } from "../labs/drawn-report.ts";
 import type { Chart, Sketch } from "../../src/pictures/drawings/sketch/model.ts";
 import { run } from "./play.ts";
 
@@ -25,7 +25,7 @@ test("a failed check shows a version that ran only while the learner was typing"
   const submission = { ...lab.solution, commands: [...lab.solution.commands.slice(0, -2), resume!, fetch!] };
   const prepared = prepare(lab);
   const report = grade(lab, submission, { prepared, count: 1 });
-  const result = checkedDrawing(lab, beginForPicture(lab, prepared.start), submission, report);
+  const result = drawReport(lab, prepared, submission, report);
   const { charts } = (result?.kind === "failed" ? result.drawing.snapshot.pictures[0] : {}) as Sketch;
   expect(barsOf(charts![0]!)[2]).toBe("catalog:1.4, catalog:1.5, catalog:1.4");
 });

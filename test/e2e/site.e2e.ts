@@ -58,7 +58,7 @@ test("axe finds nothing in a lab in use", AXE, async ({ page }) => {
   await waitForGrade(lab);
   await expect(captionOf(lab)).toHaveAttribute("data-tone", "bad");
   // The failure plays first, and axe would measure its labels halfway.
-  await expect(lab.locator('.lab-run[data-outdated="false"] .wb-clip')).toHaveAttribute("data-held", "true");
+  await expect(lab.locator('.lab-run[data-outdated="false"] .wb-clip').last()).toHaveAttribute("data-held", "true");
   await expectAccessible();
   await showView(lab, "Cluster");
   await lab.locator(".map-pod .map-name").first().click();
@@ -233,7 +233,7 @@ test("probes/slow-starter and its replay keep the engine's size budget", FIRST_V
   for (const line of [...handIn, "kubectl get pods"]) await type(lab, line);
   await expect(screenOf(lab)).toContainText("RESTARTS");
   await expectSolved(lab);
-  await expect(lab.getByRole("button", { name: "Compare with the start" })).toBeVisible();
+  await expect(lab.locator(".lab-ending")).toBeVisible();
   await expect(lab.locator(".lab-run .wb-clip svg").first()).toBeAttached();
   expect([...urls].join(" ")).not.toContain("engine-explorables");
   const engine = await gzippedBytes(page, urls);

@@ -178,6 +178,7 @@ test("a failure moves nothing, an edit dims it, and Ctrl+Enter leads to before a
   await expect(captionOf(bench)).toHaveAttribute("data-tone", "bad");
   await expect(captionOf(bench)).toHaveAttribute("data-failure", "frontend");
   await expect(picture).toHaveAttribute("data-trouble", "true");
+  await expect(run.getByText("Test run in a separate cluster")).toBeVisible();
   await expect(screenOf(bench)).toContainText("pod/database created");
   await expect(bench.locator(".lab-guide")).not.toContainText(/Nothing else was changed|points/);
   expect(await placesIn(bench)).toEqual(places);
@@ -189,12 +190,11 @@ test("a failure moves nothing, an edit dims it, and Ctrl+Enter leads to before a
   await page.keyboard.press("Control+Enter");
   await expectSolved(bench);
   for (const part of [captionOf(bench), run]) await expect(part).toHaveCSS("filter", "none");
-  await expect(picture).toHaveAttribute("data-trouble", "false");
-  await expect(bench.locator(".lab-measure > :is(b, small)")).toHaveText([/^(\d) of \1$/, /^was (\d) of (?!\1)\d$/]);
+  await expect(run.locator("figcaption")).toHaveText([/^Before (\d) of (?!\1)\d/, /^Now (\d) of \1/]);
+  await expect(picture.first()).toHaveAttribute("data-trouble", "true");
+  await expect(picture.last()).toHaveAttribute("data-trouble", "false");
   await expect(bench.getByRole("link", { name: /Continue reading/ })).toBeInViewport({ ratio: 1 });
   expect(await axe(page)).toEqual([]);
-  await run.getByRole("button", { name: "Compare with the start" }).click();
-  await expect(picture).toHaveAttribute("data-trouble", "true");
 });
 
 test("a question mark offers a command, which uncovers it", async ({ page }) => {
@@ -326,8 +326,8 @@ test("a slow repair shows in its test run, and later in the learner's own cluste
   await type(bench, `kubectl patch deployment metrics -p '${JSON.stringify(patch)}'`);
   await waitForPrompt(bench);
   await expectSolved(bench);
-  await expect(bench.locator(".lab-measure > b")).toHaveText("0");
-  await expect(bench.locator(".lab-run .lab-picture")).toHaveAttribute("data-trouble", "false");
+  await expect(bench.locator('[data-side="now"] .lab-measure > b')).toHaveText("0");
+  await expect(bench.locator('[data-side="now"] .lab-picture')).toHaveAttribute("data-trouble", "false");
   await setPace(bench, 20);
   await showView(bench, "Cluster");
   await expect(bench.locator(".map-pod")).toHaveAttribute("data-tone", "good");

@@ -8,9 +8,10 @@ import { casesOf } from "../../labs/verify/cases.ts";
 import type { Mistake } from "../../labs/format/mistake.ts";
 import { createSharedStarter } from "../../labs/verify/shared-work.ts";
 import { PlainError } from "../../src/tools/run.mjs";
-import { beginForPicture, checkedDrawing, repairedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import { checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import type { Photograph } from "./photograph-page.tsx";
+import { requestFor } from "./drawn-report.ts";
 
 /** Without names, it goes through the wrong answers until the picture has a mark for one. */
 export function photographsOf(lab: Lab, names: readonly string[] | undefined): readonly Photograph[] {
@@ -18,23 +19,22 @@ export function photographsOf(lab: Lab, names: readonly string[] | undefined): r
   const { world: start, remember } = sharedSteps(startOf(lab));
   const seeds = { seed: lab.seed, count: lab.play.schedules };
   const begin = createSharedStarter(lab, seeds, { start, truth: truthOf(lab, start) });
-  const apply = lab.play.idle.length === 0 ? begin : beginForPicture(lab, start);
   const isDrawn = typeof lab.picture === "object";
   const photographOf = (mistake: Mistake): Photograph => {
     const { id: title, submission } = mistake;
     const refuse = (): Report => refusalOf(begin(submission), mistake);
     if (!isDrawn) return { title, submission, report: refuse(), drawing: undefined };
     const report = remember(refuse);
-    const checked = checkedDrawing(lab, apply, submission, report);
+    const checked = checkedDrawing(lab, begin, requestFor(lab, submission, report));
     return { title, submission, report, drawing: checked?.kind === "failed" ? checked.drawing : undefined };
   };
   const mistakes: Photograph[] = [];
   for (const mistake of mistakesOf(lab, names)) {
     mistakes.push(photographOf(mistake));
-    if (names === undefined && (!isDrawn || mistakes.at(-1)?.drawing !== undefined)) break;
+    if (names === undefined && (!isDrawn || mistakes.at(-1)?.drawing?.showsTrouble === true)) break;
   }
   if (!isDrawn) return mistakes;
-  const repair = repairedDrawing(lab, apply, lab.solution);
+  const repair = checkedDrawing(lab, begin, { submission: lab.solution });
   const { before, after } = repair?.kind === "passed" ? repair : {};
   return [
     { title: "start", drawing: liveDrawing(lab, [wholeStartOf(lab, start)]) },

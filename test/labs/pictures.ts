@@ -1,18 +1,114 @@
-import { expect } from "vitest";
+// Checks that a lab's picture draws what its sentence tells. Both come from the function that the page uses.
+import { trace, type World } from "@workbook/engine";
+import * as workbook from "@workbook/labs";
+import type { Finding, Submission } from "@workbook/labs";
+import { expect, vi } from "vitest";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
-import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import { benchCard } from "../../src/cards/lab-cards.ts";
+import { findPosition } from "../../src/features/lab/loop/position.ts";
+import type { LoopState } from "../../src/features/lab/loop/state.ts";
+import { toDrawnRun } from "../../src/features/lab/result/clips.ts";
+import { drawingOf, findOpening, present } from "../../src/features/lab/result/presentation.ts";
+import { findNewGap } from "../../src/features/lab/result/reaction.ts";
+import { READERS } from "../../src/pictures/drawings/readers.ts";
+import { checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import type { LabDrawing } from "../../src/runtime/protocol/lab-picture.ts";
+import { refusalIn } from "../../src/workbench/findings/findings.ts";
 import { coverProblems } from "./covers.ts";
+import { listFaults } from "./drawn-faults.ts";
+import type { KnownAnswer } from "./known-answers.ts";
 
-/** A pass is drawn only if the starter's run shows trouble and the answer's run shows none. */
-export function expectPictures({ lab, prepared, begin, grade, wholeStart }: TrialGrader) {
+const { describeFailure, drawParameters, givenBy, labs, SCOPE_REASONS, starterOf, words } = workbook;
+
+/** The book's labs are repairs, so their endings go from trouble to none. */
+export function expectPictures(grader: TrialGrader) {
+  const { lab, begin, wholeStart } = grader;
   const advice = `Look at it with: npm run pictures -- ${lab.id}`;
-  const apply = lab.play.idle.length === 0 ? begin : beginForPicture(lab, prepared.start);
-  const repair = checkedDrawing(lab, apply, lab.solution, grade(lab.solution));
-  expect(repair, advice).toMatchObject({
-    before: { showsTrouble: true },
-    after: { showsTrouble: false },
-  });
+  const opening = findOpening(sceneAfter(grader, starterOf(lab), false));
+  const repair = checkedDrawing(lab, begin, { submission: lab.solution, opening });
+  expect(repair, advice).toMatchObject({ before: { showsTrouble: true }, after: { showsTrouble: false } });
   if (repair?.kind === "passed" && repair.after.measure !== undefined)
     expect(repair.after.measure.count, "The repair must change the number.").not.toBe(repair.before.measure?.count);
   expect(coverProblems(lab, wholeStart()), advice).toEqual([]);
+}
+
+/** The learner's cluster shows some trouble or other, which must not be taken for the one that is told. */
+const LIVE = { showsTrouble: true } as LabDrawing;
+
+export function expectOneJudge(grader: TrialGrader, { name, submission }: Pick<KnownAnswer, "name" | "submission">) {
+  const { lab, begin, grade } = grader;
+  const scene = { ...sceneAfter(grader, submission, true), live: LIVE };
+  const { card, state, position } = scene;
+  const { failure } = position;
+  if (failure === undefined || card.picture !== "drawn") return;
+  const { request } = present(scene);
+  const hasNoRun = (refusalIn(grade(submission)) ?? findNewGap(card, state.result!)) !== undefined;
+  if (hasNoRun || SCOPE_REASONS.includes(failure.reason)) return expect.soft(request, name).toBeUndefined();
+  if (request === undefined) {
+    const isOwnCluster = lab.takesCommands === true && (failure.drawn ?? failure.unreplayed) === undefined;
+    expect.soft(isOwnCluster, `${name}: the learner's cluster is shown for a run that did more`).toBe(true);
+    return;
+  }
+
+  const read = vi.spyOn(READERS[(lab.picture as workbook.LabPicture).view], "read");
+  const drawn = { key: request.key, run: toDrawnRun(checkedDrawing(lab, begin, request)) };
+  const worlds = read.mock.calls.map(([{ world }]) => world);
+  read.mockRestore();
+  const { run, reaction } = present({ ...scene, drawn });
+  const sentence = describeFailure(card.words, failure, card.phrases);
+  expect.soft(`${reaction.text} ${reaction.advice?.text}`, name).toContain(sentence);
+  const { failedSchedules: _failed, schedules: _run, ...facts } = failure.facts;
+  const judged = worlds.map((world) => judgeIn(world, begin(submission), failure));
+  expect.soft(judged, `${name}: the one world that is drawn has the sentence's facts`).toEqual([facts]);
+  const drawing = drawingOf(run, undefined);
+  expect.soft(drawing, `${name}: the run is drawn`).toBeDefined();
+  if (drawing) expectSubject(drawing, sentence, name);
+}
+
+function sceneAfter({ lab, grade }: TrialGrader, submission: Submission, isTouched: boolean) {
+  const card = benchCard(lab, words, 0, labs);
+  const report = grade(submission);
+  const action = { number: 1, kind: isTouched ? "change" : "opening", before: grade(starterOf(lab)) } as const;
+  const result = { action, submission, report, final: report, isSolved: false, isTouched, observed: {} };
+  const { failure, steps } = findPosition(card, result, { chosen: undefined, skipped: [] });
+  // An open question would hold back both the run and the sentence.
+  const goals = steps.filter(({ question }) => question === undefined);
+  const step = goals.find(({ checks }) => checks.some((id) => id === failure?.id)) ?? goals[0];
+  return {
+    card,
+    state: { result } as LoopState,
+    position: findPosition(card, result, { chosen: step?.id, skipped: [] }),
+  };
+}
+
+/** The facts with which the finding's check fails in this world. */
+function judgeIn(world: World, grading: workbook.Grading, { id, schedule = 0 }: Finding) {
+  const context = givenBy(grading);
+  const { lab, before } = context;
+  const drawn = drawParameters(lab, lab.seed, schedule);
+  const forkedAt = before.simulation.now;
+  const isOver = world.simulation.now >= forkedAt + lab.play.lengthMillis(drawn);
+  const lines = trace(world, before.simulation.trace?.line.id);
+  const check = lab.checks.find((candidate) => candidate.id === id)!;
+  const judged = check.judge({ ...context, world, drawn, forkedAt, isOver, lines });
+  if (judged.kind === "failed") return judged.facts;
+  return judged.kind === "undecided" && isOver ? {} : judged.kind;
+}
+
+/** The sentence names no fault more fully than the one that is marked. */
+function expectSubject(drawing: LabDrawing, sentence: string, name: string) {
+  const quoted = new Set(sentence.split("`").filter((_, index) => index % 2 === 1));
+  const faults = listFaults(drawing).map((fault) => ({
+    ...fault,
+    named: [...new Set(fault.names)].filter((one) => quoted.has(one)),
+  }));
+  const marked = faults.find(({ isMarked }) => isMarked);
+  if (marked === undefined) return;
+  const better = faults.filter(({ named }) => named.length > marked.named.length);
+  expect
+    .soft(
+      better.map(({ names }) => names.join(" ")),
+      `${name}: ${marked.names.join(" ")} is marked for: ${sentence}`,
+    )
+    .toEqual([]);
 }

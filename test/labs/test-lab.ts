@@ -28,7 +28,14 @@ import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
 import { failuresIn } from "./failures.ts";
 import { combinedHarmless } from "./harmless.ts";
-import { daysToTest, otherAnswers, referenceAndStarter, untilRecorded, verdictsOn } from "./known-answers.ts";
+import {
+  daysToTest,
+  type KnownAnswer,
+  otherAnswers,
+  referenceAndStarter,
+  untilRecorded,
+  verdictsOn,
+} from "./known-answers.ts";
 import { loadLab } from "./load.ts";
 import { expectRulesOnApi } from "./on-api.ts";
 import { readRecorded } from "./verdicts.ts";
@@ -96,11 +103,7 @@ export function testLab(id: string) {
           (await replays()).expectPredictionReplays(grader));
       test("the numbers in each failure's message are those of its replay", async () => {
         const { expectFailureReplays } = await replays();
-        // Answers that differ only in their predictions have the same replays.
-        const byWork = new Map(
-          others().map((answer) => [JSON.stringify([answer.submission.files, answer.submission.commands]), answer]),
-        );
-        for (const { name, submission } of lab.stage === undefined ? byWork.values() : [])
+        for (const { name, submission } of lab.stage === undefined ? distinctWork(others()) : [])
           expectFailureReplays(grader, name, submission, grader.grade(submission));
         // The other grades skip the search for the simplest failing scenario, which replaces the numbers.
         const isSearched = Object.keys(lab.play.parameters).length > 0;
@@ -116,6 +119,19 @@ export function testLab(id: string) {
       if (typeof lab.picture === "object")
         test("the picture shows trouble for the starter, and none after the reference", async () =>
           (await import("./pictures.ts")).expectPictures(grader));
+      if (typeof lab.picture === "object" && lab.stage === undefined)
+        test("the picture and the sentence of each wrong answer have the same run and subject", async () => {
+          const { expectOneJudge } = await import("./pictures.ts");
+          const wrong = distinctWork(
+            otherAnswers(lab, {
+              ...cases,
+              alternatives: [],
+              harmless: [],
+              blind: cases.blind.filter(({ isRight }) => !isRight),
+            }),
+          );
+          for (const answer of [...first.slice(1), ...wrong]) expectOneJudge(grader, answer);
+        });
       if (simulatedOnlyReason(lab) === undefined)
         test("a real cluster accepts the right answers, and refuses the wrong ones", () =>
           expectRulesOnApi(grader, cases));
@@ -127,6 +143,11 @@ export function testLab(id: string) {
           (await import("./typing.ts")).expectAnySpeed(grader));
     }
   });
+}
+
+/** Answers that differ only in their predictions have the same runs. */
+function distinctWork(answers: readonly KnownAnswer[]) {
+  return new Map(answers.map((one) => [JSON.stringify([one.submission.files, one.submission.commands]), one])).values();
 }
 
 let book: string | undefined;

@@ -3,14 +3,14 @@ import { expect, test } from "vitest";
 import { daysOfChecks, withOnlyDays } from "../../labs/grading/bad-days.ts";
 import { grade, prepare } from "../../labs/grading/grade.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
-import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import { drawReport } from "../labs/drawn-report.ts";
 
 function pictureOf(stage, mistakeId) {
   const lab = labOf(`project/${stage}`);
   const prepared = prepare(lab);
   const { submission, refusedBy } = casesOf(lab).mistakes.find(({ id }) => id === mistakeId);
   const report = grade(withOnlyDays(lab, daysOfChecks(lab, [refusedBy])), submission, { prepared, count: 1 });
-  return JSON.stringify(checkedDrawing(lab, beginForPicture(lab, prepared.start), submission, report));
+  return JSON.stringify(drawReport(lab, prepared, submission, report));
 }
 
 test.for([

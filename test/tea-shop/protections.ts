@@ -5,6 +5,7 @@ import { sentenceOf, words } from "@workbook/labs";
 import { trialGrader } from "../../labs/verify/trial-grader.ts";
 import { checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
 import { lab, protections, withoutProtection } from "./without-protection.ts";
+import { requestFor } from "../labs/drawn-report.ts";
 
 const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(protections);
 const trials = names.map((name) => ({ name, ...withoutProtection(name) }));
@@ -20,7 +21,7 @@ for (const { name, files, red } of trials) {
     `${isRight ? "ok" : "WRONG"} ${name}: ${found.join(" ")}${isRight ? "" : ` (expected ${red.join(" ")})`}`,
   );
   for (const failure of failures) console.log(`  ${failure.id}: ${sentenceOf(lab.id, failure, words).observed}`);
-  const picture = checkedDrawing(lab, grader.begin, submission, report);
+  const picture = checkedDrawing(lab, grader.begin, requestFor(lab, submission, report));
   console.log(`  picture: ${picture?.kind === "failed" ? picture.drawing.options.view : "none"}`);
   if (!isRight) process.exitCode = 1;
 }

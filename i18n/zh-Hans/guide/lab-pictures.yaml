@@ -18,18 +18,18 @@
 
     选项说明要看什么，以及任务在那里要求什么。每个标记都从集群中读取，每条命令都在集群的副本上运行。名称和标签不会被翻译。
 applications-and-requests:
-  source: 88dwf2
-  linted: h1aek9
+  source: o9k8v3
+  linted: 89fyln
   text: |-
     ## 应用与请求
 
     | `view` | 展示 | 字段 |
     | --- | --- | --- |
     | `apps` | 应用及其 Pod，以及属于它们的东西 | `apps`、`call`、`history`、`staysUp`、`owners`、`after`、`diagnosis` |
-    | `requests` | 每个请求经过 Ingress 或路由、再经过 Service 到达 Pod 的路径 | `apps`、`requests`、`traffic`、`maxFailed`、`diagnosis`、`rehearsals` |
+    | `requests` | 每个请求经过 Ingress 或路由、再经过 Service 到达 Pod 的路径 | `apps`、`requests`、`traffic`、`maxFailed`、`diagnosis` |
     | `trials` | 每次尝试一条道路，穿过名为 `gate` 的墙，以及起决定作用的规则 | `trials`、`gate`、`after`、`hiddenUntil`、`diagnosis` |
 
-    设置 `diagnosis: true` 后，图示显示现象，每个细节在被命令输出之前都显示为问号。点击问号会给出一条这样的命令，第三条提示则会揭示全部细节。`traffic` 指定实验的一个客户端，它的请求最多允许失败 `maxFailed` 个。`rehearsals` 是若干组命令，例如一次滚动更新；如果未通过的检查看不出问题，图示就会试着运行它们。
+    设置 `diagnosis: true` 后，图示显示现象，每个细节在被命令输出之前都显示为问号。点击问号会给出一条这样的命令，第三条提示则会揭示全部细节。`traffic` 指定实验的一个客户端，它的请求最多允许失败 `maxFailed` 个。如果某个条件在执行完 `after` 中的命令（例如一次滚动更新）和 `sleep` 之后不成立，`requests` 会画出这些命令的效果。用来重复这些命令的选项 `rehearsals` 已弃用。
 
     **应用**用 `name` 指定一个工作负载或 Pod，其 Pod 必须就绪。它可以有 `namespace`，任务要求的 `replicas`、`image` 和 `labels`，或者 `absent: true`。设置 `diagnosis: true` 后，图示 `apps` 在命令显示它之前不画出它。它的 `parts` 是各项设置，或者它需要或产生的东西：
 
@@ -63,7 +63,7 @@ applications-and-requests:
     | `findings` | 每条 `command` 输出一个事实，学习者看到符合 `shows` 的输出后才画出 |
     | `from`、`to`、`label`、`gate`、`portName` | 图中的名称 |
 
-    图示只解释第一个出错的尝试，所以要按步骤的顺序排列。下例要求前端能访问 API，但不能访问它的指标：
+    在出错的尝试中，图示解释未通过的检查所指的那一个；如果没有，就解释第一个，所以要按步骤的顺序排列。下例要求前端能访问 API，但不能访问它的指标：
 
     [[2]]
 

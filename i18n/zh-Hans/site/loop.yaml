@@ -174,14 +174,26 @@ openTerminal:
   source: 09gpkd
   linted: 1pwfps
   text: 在这次运行中打开终端
-showBefore:
-  source: nq9i7s
-  linted: rl33na
-  text: 与初始状态比较
-was:
-  source: z99h84
-  linted: 7ichkp
-  text: 原为 {value}
+notYourCluster:
+  source: ubc39w
+  linted: tfbsz2
+  text: 在另一个集群中
+notDrawn:
+  source: gk3a7u
+  linted: wkmyxw
+  text: 测试中未通过的部分没有画在图里。
+cannotDraw:
+  source: 61u5cr
+  linted: vl4qut
+  text: 无法绘制图示：{why}
+before:
+  source: 7akor9
+  linted: 9be6fs
+  text: 之前
+now:
+  source: yr393m
+  linted: 6ybgog
+  text: 现在
 discardAnswers:
   source: abe6rh
   linted: 8t0nfc

@@ -1287,6 +1287,10 @@ noPolicy:
   source: mqwywj
   linted: 9vxj7d
   text: 没有策略
+noBinding:
+  source: it8e8m
+  linted: 2skl01
+  text: '{name}：未绑定'
 onlyActions:
   source: kh4eym
   linted: nc6ve9

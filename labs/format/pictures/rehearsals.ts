@@ -1,4 +1,4 @@
-// What a picture tries if a failed check is about something that has yet to happen.
+// A deprecated option of three drawings, which show a failed check's own `after` without it.
 import type { Schema } from "../schema/json-schema.ts";
 import { commandList } from "../schema/schema-condition.ts";
 import { list } from "../schema/schema-parts.ts";
@@ -8,6 +8,6 @@ export interface Rehearsals {
 }
 
 export const REHEARSALS: Schema = list(
-  "If a failed check shows nothing wrong, the picture tries each of these on a copy of the cluster.",
+  "Deprecated. If a failed check shows nothing wrong, the picture tries each of these on a copy of the cluster.",
   commandList("The commands of one rehearsal."),
 );

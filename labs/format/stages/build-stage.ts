@@ -5,6 +5,7 @@ import { applyLineOf, DAY, isBelow } from "../../model/project.ts";
 import { buildLab, type LabDefinition } from "../build.ts";
 import { checkOf } from "../checks.ts";
 import { omitUndefined } from "../omit-undefined.ts";
+import { withLimits } from "../pictures/with-limits.ts";
 import { scenarioOf } from "../scenario.ts";
 import { daysToPlay, specOfDay, type StageDefinition } from "./stage-definition.ts";
 import { yearPlanOf } from "./year-plan.ts";
@@ -43,7 +44,8 @@ export function buildStage(
     ...lab,
     stage: { ...place, ...omitUndefined({ year: yearPlanOf(spec, stage) }) },
     checks,
-    projectPictures: pictures,
+    projectPictures: pictures.map((picture) => codes.reduceRight(withLimits, picture)),
+    ...(typeof spec.picture === "object" && { picture: codes.reduceRight(withLimits, spec.picture) }),
     simulatedOnly: lab.simulatedOnly ?? "whole-cluster",
     diagnoses: [...lab.diagnoses, ...codes.slice(0, -1).flatMap((code) => code.diagnoses ?? [])],
     dangers: (world) => codes.flatMap((code) => code.dangers?.(world) ?? []),

@@ -70,10 +70,14 @@ export function topLevelDay({ faults, durationSeconds, schedules, parameters, wh
   return omitUndefined({ faults, durationSeconds, schedules, parameters, whenPaged, cleanUp });
 }
 
-/** A picture replaces an earlier one with the same drawing. Trials add up, because each stage has its own. */
-function picturesOf({ picture }: LabSpec, earlier: StageDefinition["pictures"]): typeof earlier {
+/** A picture replaces an earlier one with the same drawing, and takes over its checks. Trials add up, because each stage has its own. */
+function picturesOf({ picture, checks }: LabSpec, earlier: StageDefinition["pictures"]): typeof earlier {
   if (typeof picture !== "object") return earlier;
-  return [...new Map([...earlier, picture].map((one) => [one.view === "trials" ? one : one.view, one])).values()];
+  const replaced = earlier.find(({ view }) => view === picture.view && view !== "trials");
+  // Trials have no time axis, so they leave the other days of their stage to the project's first picture.
+  const drawn = checks.filter(({ day }) => picture.view !== "trials" || day === checks[0]?.day);
+  const own = { ...picture, for: [...(replaced?.for ?? []), ...drawn.map(({ id }) => id)] };
+  return replaced === undefined ? [...earlier, own] : earlier.with(earlier.indexOf(replaced), own);
 }
 
 /** An amended check keeps its place, and its day unless it names another. */

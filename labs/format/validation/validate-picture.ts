@@ -13,7 +13,8 @@ export function validatePicture(spec: LabSpec): readonly LabFieldError[] {
   if (typeof spec.picture !== "object") return [];
   const { checksOnly: _checksOnly, ...picture } = spec.picture;
   const views = Object.keys(PICTURE_FORMATS);
-  if (views.includes(picture.view)) return pictureErrors(picture, { traffic: clientNamesOf(spec) }, ["picture"]);
+  const names = { traffic: clientNamesOf(spec), hasCode: spec.checks.some(({ code }) => code === true) };
+  if (views.includes(picture.view)) return pictureErrors(picture, names, ["picture"]);
   return validateSchema(picture.view, choice("The drawing.", [...views, ...REPLAY_VIEWS]), ["picture", "view"]);
 }
 
@@ -25,8 +26,9 @@ export function pictureErrors(
 ): readonly LabFieldError[] {
   const unknown = validateSchema(view, choice("The drawing.", Object.keys(listDrawings())), [...at, "view"]);
   if (unknown.length > 0) return unknown;
-  const { description, required, fields, validate } = formatOf(view);
-  const errors = validateSchema(options, mapping(description, required, fields), at);
+  const { description, required, limits = [], fields, validate } = formatOf(view);
+  const needed = required.filter((name) => names.hasCode !== true || !limits.includes(name));
+  const errors = validateSchema(options, mapping(description, needed, fields), at);
   if (errors.length > 0) return errors;
   return (validate?.(options, names) ?? []).map(({ path, message }) => ({ path: [...at, ...path], message }));
 }

@@ -9,11 +9,11 @@ import type { Sight } from "./reading/sight.ts";
 
 export interface Reader<View extends string, Content> {
   readonly read: (run: Run, options: OptionsOf<View>) => PictureResult<Content>;
-  /** Whether something is not as the task wants it. A drawing for labs needs this, and `measures`. */
+  /** Whether something is drawn as a fault. It decides no verdict. A drawing for labs needs this, and `measures`. */
   readonly showsTrouble?: (content: Content) => boolean;
   /** From the most to the least telling. A pass shows the first one whose count the repair has changed. */
   readonly measures?: (content: Content) => readonly Measure[];
-  /** A passing run goes on, for up to two minutes, until it shows no trouble and is at rest. */
+  /** A passing run goes on, for up to two minutes, until it is at rest. */
   readonly isAtRest?: (content: Content) => boolean;
   /** Adapts the two sides of a repair to each other, for example to one scale. */
   readonly pair?: (before: Content, after: Content) => readonly [before: Content, after: Content];
@@ -39,10 +39,27 @@ export interface PictureRun {
   readonly worlds: readonly World[];
   /** `live` is the learner's cluster, `failed` a run until a check failed, whose picture has a ring, and `passed` any other run. */
   readonly moment: "live" | "failed" | "passed";
-  /** When the check that is told failed, on the worlds' clock, if it names a time. */
-  readonly failedAt?: number | undefined;
-  /** Decides whether a fact that the learner must find is drawn. The moment never does. */
+  /** Set in a failed run of a lab. */
+  readonly told?: Told | undefined;
+  /** Whether the cluster also has faults that have nothing to do with what is told. */
+  readonly hasOtherFaults?: boolean | undefined;
+  /** Decides whether a fact that the learner must find is drawn. */
   readonly hasSeen: Sight;
+}
+
+/** The failure that the sentence tells. `reading/told.ts` finds it in a picture. */
+export interface Told {
+  /** When it happened, on the worlds' clock, if it has a time. */
+  readonly at: number | undefined;
+  /** What its check has looked at: the names of objects and hosts, and the command whose output it judged. */
+  readonly subject: readonly string[];
+  readonly experiment: Experiment | undefined;
+}
+
+/** What a check did to the run's last world before it judged, such as a rollout. */
+export interface Experiment {
+  readonly command: string;
+  readonly worlds: readonly World[];
 }
 
 /** A run as its steps, with their commands and requests. */

@@ -105,7 +105,7 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
       checker.postMessage({ ...request, cores: usableCores() } satisfies ToWorker);
     });
 
-  const draw: Session["drawCheck"] = (submission, report, seen) =>
+  const draw: Session["drawCheck"] = (request, seen) =>
     new Promise((resolve) => {
       const listeners = new AbortController();
       lastDrawingId += 1;
@@ -121,7 +121,7 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
         if (data.kind === "drawn" && data.id === id) finish(data.drawing);
       };
       checker.addEventListener("message", onMessage, listeners);
-      checker.postMessage({ kind: "draw", id, submission, report, seen } satisfies ToWorker);
+      checker.postMessage({ kind: "draw", id, lab, request, seen } satisfies ToWorker);
     });
 
   return {

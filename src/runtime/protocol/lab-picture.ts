@@ -1,4 +1,5 @@
 // What the page and the worker exchange about a lab's picture. docs/contributing/drawings.md describes it.
+import type { Finding, Submission } from "@workbook/labs";
 import type { MeasureKind } from "../../text/measures.ts";
 import type { Picture, Snapshot } from "./explorable.ts";
 
@@ -34,12 +35,25 @@ export interface Measure {
   readonly value?: string | undefined;
 }
 
+/** Which test run to draw. */
+export interface RunRequest {
+  readonly submission: Submission;
+  /** The finding that the sentence tells. Without one, the answer has passed. */
+  readonly failure?: Finding | undefined;
+  /** Whether the cluster also has faults that have nothing to do with that finding. */
+  readonly hasOtherFaults?: boolean | undefined;
+  /** For a pass: the failure that the learner was shown for the untouched lab. */
+  readonly opening?: Finding | undefined;
+}
+
 /** The picture of a graded submission. */
 export type CheckedDrawing =
-  /** The test run up to its first failure, with a ring around the first fault that is uncovered. */
+  /** The test run of a failure, with a ring on its subject. */
   | { readonly kind: "failed"; readonly drawing: LabDrawing }
   /** The untouched lab and the repaired one, with the same layout and the same kind of measure. */
-  | { readonly kind: "passed"; readonly before: LabDrawing; readonly after: LabDrawing };
+  | { readonly kind: "passed"; readonly before: LabDrawing; readonly after: LabDrawing }
+  /** The reader has thrown an exception. */
+  | { readonly kind: "error"; readonly message: string };
 
 /** How long a drawing takes to play from 0 to its `hold`. */
 export const PLAY_MILLIS = 3500;

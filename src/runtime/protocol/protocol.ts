@@ -7,7 +7,7 @@ import type { DrillAnswer, DrillRequest } from "./drill.ts";
 import type { ExamResponse, ExamRequest, TaskWork } from "./exam.ts";
 import type { ExplorableRequest, Snapshot } from "./explorable.ts";
 import type { IncidentResponse, IncidentRequest } from "./incident.ts";
-import type { CheckedDrawing, Sighting } from "./lab-picture.ts";
+import type { CheckedDrawing, RunRequest, Sighting } from "./lab-picture.ts";
 import type { Moment } from "./moment.ts";
 import type {
   ExplanationSubject,
@@ -96,8 +96,8 @@ export type ToWorker =
   | {
       readonly kind: "draw";
       readonly id: number;
-      readonly submission: Submission;
-      readonly report: Report;
+      readonly lab: string;
+      readonly request: RunRequest;
       readonly seen: readonly Sighting[];
     }
   /** Requests the lab's history, to save or share it. The response is `kept`. */

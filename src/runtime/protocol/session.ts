@@ -15,7 +15,7 @@ import type {
   TranscriptLine,
 } from "@workbook/labs";
 import type { Picture, Snapshot } from "./explorable.ts";
-import type { CheckedDrawing, Sighting } from "./lab-picture.ts";
+import type { CheckedDrawing, RunRequest, Sighting } from "./lab-picture.ts";
 import type { Moment } from "./moment.ts";
 import type { ViewRequest } from "./view-request.ts";
 
@@ -62,8 +62,8 @@ export interface Session {
   demonstrate(how: DemonstrationCommand): void;
   /** Grades a submission, and cancels the check before it. */
   check(submission: Submission, onProgress?: CheckProgress): Promise<CheckOutcome>;
-  /** Draws the test run behind a report. Undefined if the lab has no picture, or if its picture would contradict the report. */
-  drawCheck(submission: Submission, report: Report, seen: readonly Sighting[]): Promise<CheckedDrawing | undefined>;
+  /** Draws a test run. Undefined if the lab has no picture for it. */
+  drawCheck(request: RunRequest, seen: readonly Sighting[]): Promise<CheckedDrawing | undefined>;
   cancelCheck(): void;
   /** Lets the next request for a worker have the idle checker's, which has already simulated the lab's set-up. */
   lendChecker(): void;

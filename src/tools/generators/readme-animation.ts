@@ -69,6 +69,6 @@ async function solveTheLab(page: Page): Promise<void> {
 
   await page.getByRole("button", { name: "Apply", exact: true }).click();
   await page.locator('.lab-guide[data-solved="true"]').waitFor();
-  await page.locator('.wb-clip[data-held="true"]').waitFor();
+  await page.locator(':not([data-side="before"]) > .wb-clip[data-held="true"]').waitFor();
   await page.waitForTimeout(3000);
 }

@@ -12,6 +12,8 @@ import { mailingTimes, queueUpdates, queueLengthIn, workersIn } from "./queue.ts
 /** Limits on the queue length. The second is lower, because the workers from the first mailing can still be running. */
 const FIRST_BACKLOG_MAX = 50;
 const SECOND_BACKLOG_MAX = 25;
+/** No schedule starts the second burst sooner. */
+const SECOND_BURST_SECONDS_MIN = 135;
 /** The Deployment must have scaled down this soon after the second mailing. */
 const SCALE_DOWN_SECONDS = 150;
 /** The cost limit: the running time of all workers together. */
@@ -47,6 +49,12 @@ const RUNS: readonly Run[] = [
 export const code: LabCode = {
   isSettled: (world) => areReady(world, "worker", 1) && workersIn(world).available >= 1,
   faults: queueUpdates,
+  limits: {
+    queue: {
+      limits: [{ most: FIRST_BACKLOG_MAX }, { most: SECOND_BACKLOG_MAX, fromSeconds: SECOND_BURST_SECONDS_MIN }],
+      idleReplicas: IDLE_WORKERS_MAX,
+    },
+  },
   checks: {
     first: always((evidence) => {
       return elapsedSeconds(evidence) > mailingTimes(evidence.drawn).second

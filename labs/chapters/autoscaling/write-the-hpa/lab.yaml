@@ -24,8 +24,6 @@ picture:
   app: worker
   queue:
     metric: queue_length
-    limits: [{ most: 50 }, { most: 25, fromSeconds: 135 }]
-    idleReplicas: 2
 
 checks:
   - id: cpu

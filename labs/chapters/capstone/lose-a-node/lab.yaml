@@ -33,9 +33,6 @@ picture:
   apps: [{ name: ferry, ready: 1, runs: spread, maxUnavailable: 1 }]
   losesPower: worker-2
   traffic: passengers
-  rehearsals:
-    - [kubectl delete hpa ferry, kubectl scale deployment ferry --replicas=4, sleep 5]
-    - [kubectl create deployment other --image=workbook.example/web-app:1.0 --replicas=3, sleep 5]
 
 checks:
   - id: survives

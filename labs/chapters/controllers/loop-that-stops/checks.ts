@@ -55,6 +55,7 @@ export const code: LabCode = {
     ];
   },
   durationMillis: (drawn) => timesOf(drawn).stray + REPAIR_MILLIS,
+  limits: { withinSeconds: REPAIR_MILLIS / 1000 },
   checks: {
     replaces: atMoment(
       ({ drawn }) => timesOf(drawn).resized,

@@ -21,7 +21,7 @@ storyEvents: [CommandEnded]
 predictions:
   - { id: after-return, kind: choice, options: [repairs, nothing, late] }
 
-picture: { view: reconcile, program: controller.ts, configMap: herd, key: replicas, app: herd, withinSeconds: 20 }
+picture: { view: reconcile, program: controller.ts, configMap: herd, key: replicas, app: herd }
 
 checks:
   - id: after-return

@@ -14,7 +14,7 @@ import type { Evidence, Failure } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Run } from "../../../model/run.ts";
 import type { Seen } from "../../../scenario/step.ts";
-import { onApi } from "./on-api.ts";
+import { DEADLINE_SECONDS, onApi } from "./on-api.ts";
 
 /** The node comes back after this time, or never. */
 const OUTAGE_MILLIS = 100_000;
@@ -47,6 +47,7 @@ export const code: LabCode = {
       ? [{ atMillis: SETTLED_MILLIS + OUTAGE_MILLIS, told: "back", steps: [() => [hostFault(world, "boot-host")]] }]
       : []),
   ],
+  limits: { within: { replace: DEADLINE_SECONDS } },
   checks: {
     sooner: atTheEnd(({ world, before, drawn }) => {
       const isAvailable =

@@ -30,7 +30,7 @@ predictions:
   - { id: replaced, kind: number, unit: s }
   - { id: how, kind: choice, options: [moved, new, both] }
 
-picture: { view: probes, app: web, within: { replace: 200 } }
+picture: { view: probes, app: web }
 
 checks:
   - id: noticed

@@ -9,7 +9,7 @@ import type { ApiRule, Failure } from "../../../model/lab.ts";
 const DETECTION_SECONDS = { from: 40, to: 56 };
 const DEFAULT_TOLERATION_SECONDS = 300;
 /** Source: the task: a new Pod within 200 s, and a node that is back after 100 s keeps its Pod. */
-const DEADLINE_SECONDS = 200;
+export const DEADLINE_SECONDS = 200;
 const OUTAGE_SECONDS = 100;
 
 const UNREACHABLE = "node.kubernetes.io/unreachable";

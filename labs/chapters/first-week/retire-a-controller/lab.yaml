@@ -96,7 +96,6 @@ picture:
     - { name: kiosk-v1, namespace: visits, absent: true }
   requests:
     - { service: kiosk, to: kiosk }
-  rehearsals: [[kubectl rollout restart deployment/kiosk -n visits, sleep 30]]
 
 checks:
   - id: deployment

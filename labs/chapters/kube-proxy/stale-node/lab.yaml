@@ -62,13 +62,14 @@ picture:
   gate: iptables
   diagnosis: true
   hiddenUntil: kubectl get pods -n kube-system --field-selector=spec.nodeName=worker-1 | grep -q kube-proxy
+  # The number of lost connections is random, so only the sentence has it.
   trials:
     - from: worker-1
       to: shop
       look: ssh worker-1 'for i in $(seq 12); do curl -s -m 1 -o /dev/null -w "%{http_code} " 10.96.0.80; done'
       otherLooks: (?=.*(kube-system|-A\b|all-namespaces)).*\b(get|describe|logs)\b|worker-1.*(curl|iptables(-save|.* -\w*[SL]))
       label: 12 × GET
-      command: echo $(ssh worker-1 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l) lost
+      command: echo $(ssh worker-1 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l | sed 's/12/all/; s/^[1-9].*/some/') lost
       matches: ^0 lost
       findings:
         - command: >-
@@ -82,7 +83,7 @@ picture:
       look: ssh worker-2 'for i in $(seq 12); do curl -s -m 1 -o /dev/null -w "%{http_code} " 10.96.0.80; done'
       otherLooks: (?=.*(kube-system|-A\b|all-namespaces)).*\b(get|describe|logs)\b|worker-2.*iptables(-save|.* -\w*[SL])
       label: 12 × GET
-      command: echo $(ssh worker-2 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l) lost
+      command: echo $(ssh worker-2 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l | sed 's/12/all/; s/^[1-9].*/some/') lost
       matches: ^0 lost
 
 checks:

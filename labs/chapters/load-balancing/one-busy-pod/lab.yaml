@@ -38,7 +38,6 @@ picture:
   service: prices
   app: prices
   proxy: proxy
-  thenAfter: [kubectl rollout restart deployment/prices, sleep 45]
 
 checks:
   - id: spread

@@ -18,7 +18,6 @@ durationSeconds: 8
 picture:
   view: nodes
   apps: [{ name: web, runs: spread }]
-  rehearsals: [[kubectl drain worker-2, sleep 4]]
 
 checks:
   - id: rule

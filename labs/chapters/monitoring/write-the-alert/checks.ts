@@ -49,6 +49,7 @@ export function code(startFile: StartFiles): LabCode {
             ...day,
             result: { samples: day.samples, epochMillis: MIDNIGHT, alerts: day.alerts },
           })),
+    limits: { firesWithinMinutes: FIRES_WITHIN / MINUTE, endsWithinMinutes: ENDS_WITHIN / MINUTE },
     checks: {
       outages: {
         ...outages,

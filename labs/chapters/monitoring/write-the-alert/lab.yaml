@@ -26,7 +26,7 @@ setUp:
   - sleep 360
 settleSeconds: 16
 
-picture: { view: paging, firesWithinMinutes: 6, endsWithinMinutes: 15 }
+picture: { view: paging }
 
 checks:
   - { id: outages, points: 3, code: true }

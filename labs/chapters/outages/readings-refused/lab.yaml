@@ -63,7 +63,6 @@ picture:
   apps: [{ name: recorder, ready: 4 }]
   resources: [cpu]
   diagnosis: true
-  rehearsals: [[kubectl delete pods -l app=recorder --wait=false, sleep 25]]
 
 checks:
   - id: ready

@@ -51,13 +51,13 @@ picture:
   server: { name: coredns, namespace: kube-system }
   optional: reviews
   traffic: customers
-  maxFailed: 8
+  maxFailed: &max-failed 8
 
 checks:
   - id: pages
     points: 3
     conditions:
-      - { traffic: customers, maxFailed: 8 }
+      - { traffic: customers, maxFailed: *max-failed }
   - id: platform
     conditions:
       - object: deployment/coredns

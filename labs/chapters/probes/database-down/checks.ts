@@ -68,6 +68,9 @@ export const code: LabCode = {
     ];
   },
   durationMillis: (drawn) => faultTimesOf(drawn).hang + DEADLOCK_MILLIS + 2000,
+  limits: {
+    within: { unready: REMOVAL_MILLIS / 1000, recovery: RECOVERY_MILLIS / 1000, kill: DEADLOCK_MILLIS / 1000 },
+  },
   checks: {
     "no-restarts": behavior(withSettingsRule(checkNoRestarts, checkStartupSurvivesOutage)),
     withheld: behavior(withSettingsRule(checkEndpointsRemoved, onApi["withheld"]?.judge)),

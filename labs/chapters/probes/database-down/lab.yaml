@@ -38,7 +38,6 @@ picture:
   manifest: api.yaml
   probes: [liveness, readiness]
   dependency: database
-  within: { unready: 30, recovery: 10, kill: 60 }
 
 checks:
   - { id: predict-restarted, prediction: restarted }

@@ -58,6 +58,7 @@ export const code: LabCode = {
   // The schedule ends just before the second startup completes, because a container that survives that long would
   // survive the rest.
   durationMillis: (drawn) => hangAt(drawn) + EARLIEST_RESTART_MILLIS + drawnMillis(drawn, "secondStartSeconds"),
+  limits: { within: { restart: REPLACED_SECONDS_MAX, ready: SERVED_SECONDS_MAX } },
   checks: {
     "survives-start": never(killedWhileStarting),
     "hang-replaced": behavior(checkHangReplaced),

@@ -36,7 +36,6 @@ picture:
   app: app
   manifest: app.yaml
   probes: [startup, liveness]
-  within: { restart: 30, ready: 30 }
 
 checks:
   - id: prediction

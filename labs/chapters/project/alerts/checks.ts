@@ -16,6 +16,7 @@ const PASSED: Judgement = { kind: "passed" };
 const UNDECIDED: Judgement = { kind: "undecided" };
 
 export const code: LabCode = {
+  limits: { limits: { memoryMi: MEMORY_MAX / MEBIBYTE } },
   checks: {
     paged: behavior(judgeOutage),
     quiet: atTheEnd((evidence) => findUselessRules(evidence.world) ?? findFalsePage(evidence)),

@@ -48,7 +48,7 @@ picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
   public: true
-  limits: { drainSeconds: 3, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 120, memoryMi: 256 }
+  limits: { drainSeconds: 3, pageSeconds: 120 }
 
 checks:
   - { id: paged, day: no-orders, points: 2, code: true }

@@ -44,7 +44,7 @@ days:
 picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
-  limits: { drainSeconds: 3, receiptSeconds: 45, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
+  limits: { drainSeconds: 3, pageSeconds: 300 }
 
 amends: [orders]
 checks:

@@ -72,7 +72,7 @@ picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
   flux: true
-  limits: { drainSeconds: 3, receiptSeconds: 75, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
+  limits: { drainSeconds: 3, pageSeconds: 300 }
 
 checks:
   - { id: git, day: new-commit, points: 3, code: true }

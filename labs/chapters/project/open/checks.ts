@@ -23,6 +23,7 @@ const CALM_MILLIS = 2000;
 
 export const code: LabCode = {
   isSettled: (world) => isCalm(world) && isRunning(world),
+  limits: { limits: { failedVisits: FAILED_VISITS_MAX } },
   checks: {
     open: fromTheStart(({ world }) => findClosedShop(world)),
     "pod-deleted": atTheEnd(findHarmOfDeletion),

@@ -24,7 +24,6 @@ picture:
   view: shop
   parts: [web]
   public: true
-  limits: { failedVisits: 5 }
 
 checks:
   - { id: open, points: 2, code: true }

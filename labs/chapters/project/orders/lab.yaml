@@ -30,7 +30,6 @@ picture:
   view: shop
   parts: [web, api, database]
   public: true
-  limits: { failedVisits: 5 }
 
 checks:
   - { id: orders, day: first-orders, points: 2, code: true }

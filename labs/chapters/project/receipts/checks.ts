@@ -7,9 +7,11 @@ import { allPodsIn, SERVERS, shopFailure } from "../shop.ts";
 
 /** Two minutes, and the time that a report takes to start and to finish. */
 const REPORT_SECONDS = 135;
+const RECEIPT_SECONDS = 30;
 const WAREHOUSE = "http://192.0.2.25/reports";
 
 export const code: LabCode = {
+  limits: { limits: { receiptSeconds: RECEIPT_SECONDS, reportSeconds: REPORT_SECONDS } },
   checks: {
     receipts: always(findMissingReceipt),
     "report-hangs": always(findHungReport),
@@ -21,7 +23,7 @@ function findMissingReceipt({ world, isOver }: Evidence): Failure | undefined {
   const { orders, receipts } = shopHealthOf(world);
   if (orders.accepted === 0 && !isOver) return undefined;
   const reason = receipts.lost > 0 ? "receipts/lost" : "receipts";
-  return shopFailure(world, reason, { receipts: { maxSeconds: 30 } }, SERVERS);
+  return shopFailure(world, reason, { receipts: { maxSeconds: RECEIPT_SECONDS } }, SERVERS);
 }
 
 function findHungReport(evidence: Evidence): Failure | undefined {

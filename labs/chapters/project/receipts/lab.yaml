@@ -23,7 +23,6 @@ picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
   public: true
-  limits: { failedVisits: 5, receiptSeconds: 30, reportSeconds: 135 }
 
 checks:
   - { id: receipts, day: hung-report, points: 2, code: true }

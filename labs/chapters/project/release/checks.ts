@@ -11,11 +11,13 @@ import { SERVERS, shopFailure } from "../shop.ts";
 const LAG_MILLIS = 3000;
 /** A grace period that leaves enough time for the largest receipt. */
 const ENOUGH_GRACE_SECONDS = 40;
+const RECEIPT_SECONDS = 45;
 
 /** The programs that get requests. */
 const CALLED: ReadonlySet<string> = new Set(["web", "api"]);
 
 export const code: LabCode = {
+  limits: { limits: { failedVisits: 0, receiptSeconds: RECEIPT_SECONDS } },
   checks: {
     "slow-start": behavior(judgeRelease),
     "broken-release": always(
@@ -79,6 +81,6 @@ function findBrokenButReady(world: World): Failure | undefined {
 function findHalfSent(world: World): Failure | undefined {
   const grace = podsOf(world, "worker")[0]?.spec.terminationGracePeriodSeconds ?? 30;
   const reason = grace < ENOUGH_GRACE_SECONDS ? "half-sent" : "half-sent/other";
-  const failure = shopFailure(world, reason, { receipts: { maxSeconds: 45 } }, []);
+  const failure = shopFailure(world, reason, { receipts: { maxSeconds: RECEIPT_SECONDS } }, []);
   return failure && { ...failure, facts: { ...failure.facts, grace } };
 }

@@ -35,7 +35,7 @@ picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
   public: true
-  limits: { drainSeconds: 3, receiptSeconds: 45, reportSeconds: 135 }
+  limits: { drainSeconds: 3 }
 
 checks:
   - { id: slow-start, day: good-release, points: 3, code: true }

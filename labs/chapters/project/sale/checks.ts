@@ -22,6 +22,7 @@ const PASSED: Judgement = { kind: "passed" };
 const UNDECIDED: Judgement = { kind: "undecided" };
 
 export const code: LabCode = {
+  limits: { limits: { receiptSeconds: RECEIPT_SECONDS } },
   diagnoses: [
     {
       reason: "unscheduled",

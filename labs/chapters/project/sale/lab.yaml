@@ -58,7 +58,7 @@ year:
 picture:
   view: shop
   parts: [web, api, database, queue, worker, report]
-  limits: { drainSeconds: 3, receiptSeconds: 75, reportSeconds: 135, pageSeconds: 300, memoryMi: 256 }
+  limits: { drainSeconds: 3, pageSeconds: 300 }
 
 checks:
   - { id: sale, day: rush, points: 3, code: true }

@@ -68,7 +68,6 @@ picture:
       matches: ^Hello, world!
       fails: true
       spare: true
-  rehearsals: [[kubectl rollout restart deployment/catalog, sleep 40]]
 
 checks:
   - id: endpoints

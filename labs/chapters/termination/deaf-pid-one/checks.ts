@@ -63,6 +63,7 @@ export const code: LabCode = {
     },
   ],
   durationMillis: (drawn) => deletedAt(drawn) + 40_000,
+  limits: { drainSeconds: DRAIN_MILLIS / 1000, withinSeconds: EXIT_MILLIS_MAX / 1000 },
   checks: {
     "in-time": behavior(checkExitsInTime),
     drained: behavior(checkDrained),

@@ -29,7 +29,7 @@ predictions:
 replayPictures:
   - { view: lanes, show: shutdown, for: [in-time, drained] }
 
-picture: { view: shutdown, pod: app, process: web-app, drainSeconds: 4, withinSeconds: 8 }
+picture: { view: shutdown, pod: app, process: web-app }
 
 checks:
   - id: predict-first

@@ -43,6 +43,7 @@ export const code: LabCode = {
       steps: [{ background: "kubectl rollout restart deployment/web" }],
     },
   ],
+  limits: { endpoints: REPLICAS },
   checks: {
     "no-lost": behavior(checkNoneLost),
     "in-time": eventually({

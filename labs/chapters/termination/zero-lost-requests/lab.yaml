@@ -27,7 +27,7 @@ predictions:
 replayPictures:
   - { view: lanes, for: [no-lost] }
 
-picture: { view: rollout, app: web, service: web, endpoints: 4 }
+picture: { view: rollout, app: web, service: web }
 
 checks:
   - id: predict-first

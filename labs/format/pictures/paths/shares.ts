@@ -41,7 +41,9 @@ export const sharesFormat: PictureFormat<SharesOptions> = {
     service: text("The Service that it calls, or with splits whatever else distributes the requests."),
     app: name("The application that responds."),
     proxy: name("An nginx Deployment that can distribute the requests."),
-    thenAfter: commandList("If all is well, a failed check runs these commands and sends the requests again."),
+    thenAfter: commandList(
+      "Deprecated. If all is well, a failed check runs these commands and sends the requests again.",
+    ),
     among: choice(
       "What the splits name. Directors are network namespaces with IPVS, and are covered until inspected. Defaults to pods.",
       ["pods", "directors", "links"],

@@ -57,6 +57,7 @@ export interface ShutdownOptions {
 export const shutdownFormat: PictureFormat<ShutdownOptions> = {
   description: "The way of SIGTERM through a container's processes, and the time until it exits.",
   required: ["pod", "process", "drainSeconds", "withinSeconds"],
+  limits: ["drainSeconds", "withinSeconds"],
   fields: {
     pod: APP,
     manifest: { ...MANIFEST, description: "Has no effect, because only a running Pod has processes to draw." },
@@ -75,6 +76,7 @@ export interface RolloutOptions {
 export const rolloutFormat: PictureFormat<RolloutOptions> = {
   description: "When the first old and new Pod of a rollout get requests, and when they can serve them.",
   required: ["app", "service", "endpoints"],
+  limits: ["endpoints"],
   fields: {
     app: APP,
     service: name("Its Service."),

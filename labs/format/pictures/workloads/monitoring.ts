@@ -70,6 +70,7 @@ export interface PagingOptions {
 export const pagingFormat: PictureFormat<PagingOptions> = {
   description: "An alerting rule against its threshold, on the test days of the lab's code.",
   required: ["firesWithinMinutes", "endsWithinMinutes"],
+  limits: ["firesWithinMinutes", "endsWithinMinutes"],
   fields: {
     firesWithinMinutes: limit("How soon after the start of an outage it must fire."),
     endsWithinMinutes: limit("How soon after the end of an outage it must end."),

@@ -16,7 +16,7 @@ export interface AutoscalerOptions {
   readonly vpa?: boolean;
   readonly queue?: {
     readonly metric: string;
-    readonly limits: readonly { readonly most: number; readonly fromSeconds?: number }[];
+    readonly limits?: readonly { readonly most: number; readonly fromSeconds?: number }[];
     readonly idleReplicas?: number;
   };
 }
@@ -35,7 +35,7 @@ export const autoscalerFormat: PictureFormat<AutoscalerOptions> = {
     storm: text("A command that makes the Pods busy, after which there must be more of them."),
     hasMemoryLimit: flag("The container must have a memory limit."),
     vpa: flag("Adds the VPA of the same name, and the request and the replicas over time."),
-    queue: mapping("An external metric, which is drawn over time.", ["metric", "limits"], {
+    queue: mapping("An external metric, which is drawn over time.", ["metric"], {
       metric: text("Its name."),
       limits: upTo(
         3,
@@ -61,6 +61,7 @@ export interface ReconcileOptions {
 export const reconcileFormat: PictureFormat<ReconcileOptions> = {
   description: "A learner's controller, and how the number of Pods follows the desired one.",
   required: ["program", "configMap", "key", "app", "withinSeconds"],
+  limits: ["withinSeconds"],
   fields: {
     program: text("The file that node runs."),
     configMap: name("The ConfigMap with the desired number."),

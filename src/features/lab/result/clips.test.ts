@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { benchCard } from "../../../cards/lab-cards.ts";
 import { firstFailureOf } from "../../../workbench/findings/findings.ts";
 import { startLocal } from "../../../worker/local.ts";
-import { drawRun, failureClip } from "./clips.ts";
+import { failureClip, toDrawnRun } from "./clips.ts";
 import { showsTrouble } from "./cluster-facts.ts";
 
 function recordStarter(id: string) {
@@ -15,12 +15,7 @@ function recordStarter(id: string) {
 
 async function drawReference(id: string) {
   const lab = labOf(id)!;
-  const run = await drawRun(
-    startLocal(id),
-    { submission: lab.solution, report: grade(lab, lab.solution) },
-    undefined,
-    [],
-  );
+  const run = toDrawnRun(await startLocal(id).drawCheck({ submission: lab.solution }, []));
   return [run?.before, run?.clip.kind === "picture" ? run.clip.drawing : undefined];
 }
 

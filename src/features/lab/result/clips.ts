@@ -2,9 +2,8 @@
 import type { ClusterView } from "@workbook/engine";
 import type { Finding, Submission } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { LabDrawing, Sighting } from "../../../runtime/protocol/lab-picture.ts";
+import type { CheckedDrawing, LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import type { DemonstrationTarget, Session } from "../../../runtime/protocol/session.ts";
-import type { Result } from "../loop/state.ts";
 import { failedRequestsIn, showsTrouble } from "./cluster-facts.ts";
 
 export type Clip =
@@ -25,16 +24,9 @@ export interface DrawnRun {
   readonly before?: LabDrawing;
 }
 
-/** The run of this failure in the lab's own picture, or without a failure the repaired lab. */
-export async function drawRun(
-  session: Session,
-  { submission, report }: Pick<Result, "submission" | "report">,
-  failure: Finding | undefined,
-  seen: readonly Sighting[],
-): Promise<DrawnRun | undefined> {
-  const findings = failure === undefined ? [] : [failure];
-  const drawn = await session.drawCheck(submission, { ...report, findings, passed: failure === undefined }, seen);
-  if (drawn?.kind !== "passed") return drawn && { clip: { kind: "picture", drawing: drawn.drawing } };
+export function toDrawnRun(drawn: CheckedDrawing | undefined): DrawnRun | undefined {
+  if (drawn === undefined || drawn.kind === "error") return undefined;
+  if (drawn.kind === "failed") return { clip: { kind: "picture", drawing: drawn.drawing } };
   return { clip: { kind: "picture", drawing: drawn.after }, before: drawn.before };
 }
 

@@ -1,25 +1,18 @@
 import { canStepInto } from "@workbook/labs";
-import { type ReactNode, useMemo } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { LabPicture } from "../../../pictures/drawings/picture.tsx";
-import { mainActivityOf } from "../../../runtime/protocol/card.ts";
-import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Stage } from "../../../workbench/cluster/stage.tsx";
 import { type ViewChoice, ViewSelect } from "../../../workbench/cluster/view-choice.tsx";
-import { refusalIn } from "../../../workbench/findings/findings.ts";
-import type { Result } from "../loop/state.ts";
-import { isQuestion, type QuestionStep } from "../loop/steps.ts";
+import { useSession } from "../../../workbench/session/use-session.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
-import { findDrawnFailure } from "../predictions/answering-run.ts";
-import { answerIn } from "../predictions/parts.ts";
-import { reactToAnswer } from "../predictions/react-to-answer.ts";
 import { HintButton } from "../hint-button.tsx";
+import { loopText } from "../text/loop.ts";
 import { Caption } from "./caption.tsx";
-import { chooseReaction, findNewGap } from "./reaction.ts";
-import { RepairedMeasure, RunPicture } from "./run-picture.tsx";
-import { type ShownRun, useDrawnRun } from "./use-drawn-run.ts";
+import type { Presentation, Sources } from "./presentation.ts";
+import { RunPicture } from "./run-picture.tsx";
 import { useLiveDrawing } from "./use-live-drawing.ts";
-import { useLook } from "./use-look.ts";
+import { usePresentation } from "./use-presentation.ts";
 
 interface Props {
   readonly lab: RunningLab;
@@ -36,71 +29,52 @@ interface Props {
 
 /** The one picture, which is the learner's cluster or a test run of their answer, and the sentence about it. */
 export function Outcome(props: Props): ReactNode {
-  const { lab, hasPicture } = props;
-  const { card, loop, state, position } = lab;
-  const { live, run, isDrawing } = usePictures(props);
-  const drawing = run?.clip.kind === "picture" ? run.clip.drawing : live;
-  const look = useLook(lab, drawing);
-  const scene = {
-    look,
-    card,
-    state,
-    position,
-    showsRun: run !== undefined || isDrawing,
-    isCovered: drawing?.hasQuestionMark === true && props.choice.view === "picture",
-  };
-  const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
+  const { lab, choice, hasPicture, hasFirstFrame } = props;
+  const { card, session, attempt, loop, state, position } = lab;
+  const hints = useMemo(() => card.words.hints.slice(0, attempt.hints), [card, attempt.hints]);
+  const first = hasFirstFrame ? card.firstPicture : undefined;
+  const { live, error } = useLiveDrawing({ session, hints, first, isNeeded: card.picture === "drawn" });
+  const otherView = choice.view === "picture" ? undefined : "another view";
+  const shown = usePresentation(lab, { hints, live, instead: hasPicture ? otherView : "nothing" });
+  const remark = shown.run === undefined && error !== undefined ? loopText.cannotDraw({ why: error }) : shown.remark;
   return (
-    <div className="wb-panel lab-outcome" data-drawn={hasPicture} data-drawing={isDrawing}>
-      {hasPicture ? (props.replacement ?? <Picture {...props} live={live} run={run} />) : null}
+    <div className="wb-panel lab-outcome" data-drawn={hasPicture} data-drawing={shown.isDrawing}>
+      {hasPicture ? (props.replacement ?? <Picture {...props} {...shown} live={live} />) : null}
+      {remark === undefined || props.replacement ? null : <p className="lab-remark">{remark}</p>}
       <Caption
         card={card}
         loop={loop}
         state={state}
-        reaction={reaction}
+        reaction={shown.reaction}
         failure={position.failure?.id}
         hint={<HintButton lab={lab} />}
-      >
-        {run !== undefined && reaction.tone === "good" ? <RepairedMeasure run={run} /> : null}
-      </Caption>
+      />
     </div>
   );
 }
 
-interface Pictures {
-  readonly live: LabDrawing | null | undefined;
-  readonly run: ShownRun | undefined;
-}
+const LONG_COMMAND_MILLIS = 1000;
 
-function usePictures({ lab, hasPicture, hasFirstFrame }: Props): Pictures & { readonly isDrawing: boolean } {
-  const { card, session, attempt, state } = lab;
-  const hints = useMemo(() => card.words.hints.slice(0, attempt.hints), [card, attempt.hints]);
-  const first = hasFirstFrame ? card.firstPicture : undefined;
-  const live = useLiveDrawing({ session, hints, first, isNeeded: card.picture === "drawn" });
-  const result = hasPicture && needsRun(lab, live) ? state.result : undefined;
-  return { live, ...useDrawnRun({ card, session, hints, result, failure: findDrawnFailure(lab) }) };
-}
-
-/** Applied files are shown in their test run. Otherwise the run is needed only for what the learner's cluster does not show. */
-function needsRun({ card, state, position }: RunningLab, live: Pictures["live"]): boolean {
-  const { result, hasOwnChanges } = state;
-  if (result === undefined || hasOwnChanges || mainActivityOf(card) === "answers") return false;
-  if (refusalIn(result.report) !== undefined || findNewGap(card, result) !== undefined) return false;
-  if (position.failure === undefined) return result.isTouched;
-  const { current } = position;
-  if (isQuestion(current) && isSpoiledByRun(card, current, result)) return false;
-  if (!card.takesCommands && (result.isTouched || card.hasStory)) return true;
-  return live?.showsTrouble === false;
-}
-
-/** The test run would answer a prediction, and its numbers would be taken for those of a calculation. */
-function isSpoiledByRun(card: RunningLab["card"], step: QuestionStep, { submission, action }: Result): boolean {
-  return answerIn(submission.answers, step) === undefined || (card.kind === "calculation" && action.kind !== "change");
+/** Whether a command of the answer takes its time, as a drain does. The learner then watches their own cluster. */
+function useIsWatching({ card, session }: RunningLab): boolean {
+  const running = useSession(session, ({ frame }) =>
+    frame?.lastCommand === "running" ? frame.typed.length : undefined,
+  );
+  const [long, setLong] = useState<number>();
+  useEffect(() => {
+    const timer = setTimeout(() => setLong(running), LONG_COMMAND_MILLIS);
+    return () => clearTimeout(timer);
+  }, [running]);
+  return card.takesCommands && running !== undefined && long === running;
 }
 
 /** A run without faults or trials has nothing that the learner's own cluster lacks. */
 function canOpenTerminal({ card, state, position: { failure } }: RunningLab): boolean {
   return failure?.drawn !== undefined && canStepInto(card.id, failure) && !state.isOutdated;
+}
+
+function isOwnView({ card }: RunningLab, { view, isChosen }: ViewChoice): boolean {
+  return !isChosen || view === (card.picture === "drawn" ? "picture" : card.view);
 }
 
 function Picture({
@@ -110,17 +84,20 @@ function Picture({
   hasFirstFrame,
   live,
   run,
+  drawn,
+  isDrawing,
   onLook,
   onOpenTerminal,
-}: Props & Pictures): ReactNode {
+}: Props & Presentation & Pick<Sources, "live" | "drawn">): ReactNode {
   const { card, session, state } = lab;
-  const ownView = card.picture === "drawn" ? "picture" : card.view;
-  const showsRun = run !== undefined && (choice.view === ownView || !choice.isChosen);
+  const isWatching = useIsWatching(lab);
+  const showsRun = run !== undefined && !isWatching && isOwnView(lab, choice);
   const picture = showsRun ? (
     <RunPicture
-      key={run.key}
+      key={drawn?.key}
       run={run}
-      isOutdated={state.isOutdated || run.isOutdated}
+      isOutdated={state.isOutdated || isDrawing}
+      isSolved={state.result?.isSolved === true}
       onLook={onLook}
       onOpenTerminal={canOpenTerminal(lab) ? onOpenTerminal : undefined}
     />

@@ -1,37 +1,41 @@
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { measureText } from "../../../pictures/drawings/measure.ts";
 import { PLAY_MILLIS } from "../../../runtime/protocol/lab-picture.ts";
 import { Player } from "../../../ui/player/player.tsx";
 import { usePlayback } from "../../../ui/player/use-playback.ts";
 import { loopText } from "../text/loop.ts";
 import { ClipView } from "./clip-view.tsx";
-import type { DrawnRun } from "./clips.ts";
+import type { Clip, DrawnRun } from "./clips.ts";
 
 interface Props {
   readonly run: DrawnRun;
   readonly isOutdated: boolean;
+  readonly isSolved: boolean;
   readonly onLook: (command: string) => void;
   /** Absent if the run has no failure to step into. */
   readonly onOpenTerminal: (() => void) | undefined;
 }
 
-/** Plays a test run once, and holds its last frame. */
-export function RunPicture({ run: { clip, before }, isOutdated, onLook, onOpenTerminal }: Props): ReactNode {
+/** Plays a test run once, and holds its last frame. A solved lab has the untouched one above it. */
+export function RunPicture({ run: { clip, before }, isOutdated, isSolved, onLook, onOpenTerminal }: Props): ReactNode {
   const playback = usePlayback(PLAY_MILLIS);
-  const [showsBefore, setShowsBefore] = useState(false);
-  const shown = showsBefore && before !== undefined ? ({ kind: "picture", drawing: before } as const) : clip;
   return (
     <div className="lab-run" role="group" aria-label={loopText.testRun()} data-outdated={isOutdated}>
-      <ClipView clip={shown} share={playback.share} onLook={onLook} />
+      {isSolved && before !== undefined ? (
+        <div className="lab-ending">
+          <Side side="before" clip={{ kind: "picture", drawing: before }} share={1} onLook={onLook} />
+          <Side side="now" clip={clip} share={playback.share} onLook={onLook} />
+        </div>
+      ) : (
+        <ClipView clip={clip} share={playback.share} onLook={onLook} />
+      )}
       <Player playback={playback}>
+        <span className="lab-run-label">
+          <b>{loopText.testRun()}</b> <span>{loopText.notYourCluster()}</span>
+        </span>
         {onOpenTerminal === undefined ? null : (
           <button type="button" className="button-text" onClick={onOpenTerminal}>
             {loopText.openTerminal()}
-          </button>
-        )}
-        {before === undefined ? null : (
-          <button type="button" aria-pressed={showsBefore} onClick={() => setShowsBefore(!showsBefore)}>
-            {loopText.showBefore()}
           </button>
         )}
       </Player>
@@ -39,14 +43,22 @@ export function RunPicture({ run: { clip, before }, isOutdated, onLook, onOpenTe
   );
 }
 
-/** The number that the repair has changed. */
-export function RepairedMeasure({ run: { clip, before } }: Pick<Props, "run">): ReactNode {
+interface SideProps extends Pick<Props, "onLook"> {
+  readonly side: "before" | "now";
+  readonly clip: Clip;
+  readonly share: number;
+}
+
+/** One half of the ending, with the number that the repair has changed. */
+function Side({ side, clip, share, onLook }: SideProps): ReactNode {
   const measure = clip.kind === "picture" ? clip.drawing.measure : undefined;
-  if (measure === undefined || before?.measure === undefined) return null;
-  const { value, label } = measureText(measure);
+  const text = measure && measureText(measure);
   return (
-    <p className="lab-measure">
-      <b>{value}</b> <span>{label}</span> <small>{loopText.was({ value: measureText(before.measure).value })}</small>
-    </p>
+    <figure data-side={side}>
+      <figcaption className="lab-measure">
+        <strong>{loopText[side]()}</strong> {text && <b>{text.value}</b>} {text?.label}
+      </figcaption>
+      <ClipView clip={clip} share={share} onLook={onLook} />
+    </figure>
   );
 }

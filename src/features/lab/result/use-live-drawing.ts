@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useState } from "react";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
+import { isLoadFailure } from "../../../runtime/protocol/load-failure.ts";
 import type { Session, ViewResult } from "../../../runtime/protocol/session.ts";
 import { useViewData } from "../../../workbench/cluster/use-view-data.ts";
 
@@ -13,8 +14,15 @@ interface Options {
 
 const NOTHING: ViewResult = { kind: "data", json: "null", millis: 0 };
 
-/** A lab's own picture of its running cluster. Null if there has been nothing to draw so far, and undefined until that is known. */
-export function useLiveDrawing({ session, hints, first, isNeeded }: Options): LabDrawing | null | undefined {
+interface LiveDrawing {
+  /** Null if there has been nothing to draw so far, and undefined until that is known. */
+  readonly live: LabDrawing | null | undefined;
+  /** Why the latest moment could not be drawn. */
+  readonly error: string | undefined;
+}
+
+/** A lab's own picture of its running cluster. */
+export function useLiveDrawing({ session, hints, first, isNeeded }: Options): LiveDrawing {
   const request = useCallback(async () => (isNeeded ? session.picture(hints) : NOTHING), [session, hints, isNeeded]);
   const result = useViewData(session, request, first);
   const latest = useMemo(
@@ -23,5 +31,7 @@ export function useLiveDrawing({ session, hints, first, isNeeded }: Options): La
   );
   const [drawing, setDrawing] = useState(latest);
   if (latest !== null && latest !== drawing) setDrawing(latest);
-  return result === undefined ? undefined : drawing;
+  // A failed download is tried again.
+  const error = result?.kind === "failed" && !isLoadFailure(result.message) ? result.message : undefined;
+  return { live: result === undefined ? undefined : drawing, error };
 }

@@ -33,3 +33,8 @@ export function keep<Item>(items: readonly Item[], count: number, rankOf: (item:
   const kept = items.toSorted((one, other) => rankOf(other) - rankOf(one)).slice(0, Math.max(1, Math.floor(count)));
   return items.filter((item) => kept.includes(item));
 }
+
+/** For `keep`: the subject of the failure, and then the other lanes that go wrong. */
+export function rankLane({ isGood, isSubject }: { readonly isGood: boolean; readonly isSubject?: boolean }): number {
+  return Number(!isGood) + Number(isSubject === true);
+}

@@ -1,4 +1,4 @@
-// Names the command that a picture has tried on a copy of the cluster.
+// Names the command that a check has tried on a copy of the cluster.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
 import { widthOf } from "./fit.ts";

@@ -2,7 +2,7 @@ import { grade, labOf, prepare, type Submission } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { casesOf } from "../../../../labs/verify/cases.ts";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
-import { beginForPicture, checkedDrawing } from "../../worker/lab-picture/checked.ts";
+import { drawReport } from "../../../../test/labs/drawn-report.ts";
 import { liveDrawing } from "../../worker/lab-picture/live.ts";
 import type { Placement } from "../scheduling/nodes/model.ts";
 import type { Packets } from "../network/packets/model.ts";
@@ -29,7 +29,7 @@ function filmsOf<View extends keyof ClusterContents>(view: View, id: string, ans
   const lab = labOf(id)!;
   const prepared = prepare(lab);
   const report = grade(lab, answer, { prepared, count: 1 });
-  const result = checkedDrawing(lab, beginForPicture(lab, prepared.start), answer, { ...report, hasSeen });
+  const result = drawReport(lab, prepared, answer, { ...report, hasSeen });
   const filmOf = (drawing: LabDrawing | undefined) => {
     expect(drawing?.options.view).toBe(view);
     return drawing?.snapshot.pictures[0] as ClusterContents[View];

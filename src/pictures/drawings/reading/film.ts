@@ -3,8 +3,8 @@ import type { World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../../runtime/protocol/lab-picture.ts";
 import type { PictureRun, Reader } from "../contract.ts";
-import { worldAfter } from "./commands.ts";
 import { statesOf, untilChanged } from "./sampling.ts";
+import { hasRing, withExperiment } from "./told.ts";
 
 export interface Judged {
   /** Whether it is as the task wants it. */
@@ -15,12 +15,12 @@ export interface Film<State> {
   readonly states: readonly State[];
   /** Whether the part that went wrong gets a ring, as the cause of a failed check. */
   readonly marksCause: boolean;
-  /** The command that the picture ran to bring out a fault. The last state follows it. */
+  /** The command that the failed check ran. The last state follows it. */
   readonly rehearsal?: string | undefined;
 }
 
 /** One moment of a lab. */
-export interface Look extends Pick<PictureRun, "start" | "world" | "hasSeen"> {
+export interface Look extends Pick<PictureRun, "start" | "world" | "hasSeen" | "told"> {
   /** Whether it is of a test run, whose picture also judges the learner's own settings. */
   readonly isChecked: boolean;
 }
@@ -32,8 +32,8 @@ interface StateReader<Options, State> {
   readonly isCostly?: boolean;
   /** The states to play, if those of the run's usual samples would miss something. */
   readonly statesOf?: (run: PictureRun, stateOf: (world: World) => State) => readonly State[];
-  /** Lists of commands, which a failed check tries on a copy of the cluster if its own state shows nothing wrong. */
-  readonly rehearsalsOf?: (options: Options) => readonly (readonly string[])[] | undefined;
+  /** Whether the film ends with the state after a failed check's experiment. */
+  readonly playsExperiment?: boolean;
   readonly isAtRest?: (state: State) => boolean;
 }
 
@@ -54,20 +54,15 @@ function filmOf<Options extends object, State extends Judged>(
   run: PictureRun,
   options: Options,
 ): Film<State> {
-  const { start, moment } = run;
+  const { start, moment, told } = run;
   const stateIn = ({ world, hasSeen }: PictureRun): State =>
-    reader.stateOf({ start, world, hasSeen, isChecked: moment !== "live" }, options);
+    reader.stateOf({ start, world, hasSeen, told, isChecked: moment !== "live" }, options);
   const stateOf = (world: World): State => stateIn({ ...run, world });
   const states =
     reader.isCostly === true ? [untilChanged(run, options, stateIn)] : (reader.statesOf ?? statesOf)(run, stateOf);
-  const marksCause = moment === "failed";
-  if (!marksCause || states.at(-1)?.isGood === false) return { states, marksCause };
-  for (const commands of reader.rehearsalsOf?.(options) ?? []) {
-    const state = stateOf(worldAfter(run.world, commands));
-    const rehearsal = commands.findLast((line) => !line.startsWith("sleep "));
-    if (!state.isGood) return { states: [...states, state], marksCause, rehearsal };
-  }
-  return { states, marksCause };
+  const rehearsal = reader.playsExperiment === true ? told?.experiment?.command : undefined;
+  const later = rehearsal === undefined ? [] : [stateIn(withExperiment(run))];
+  return { states: [...states, ...later], marksCause: hasRing(run), rehearsal };
 }
 
 export function countOf(kind: Measure["kind"], parts: readonly Judged[]): Measure {

@@ -4,6 +4,7 @@ import type { PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../../runtime/protocol/lab-picture.ts";
 import type { Phrase, PhraseKey } from "../../text/sketch.ts";
 import type { PictureRun, Reader } from "../contract.ts";
+import { hasRing } from "../reading/told.ts";
 import type { Chart, Link, Note, Part, Row, Sketch, Span, Tone } from "./model.ts";
 
 export type Reading = Omit<Sketch, "marksCause">;
@@ -14,7 +15,7 @@ export function sketchReader<View extends keyof PictureOptions>(
   return {
     read: (run, options) => {
       const reading = markFailure(read(run, options as PictureOptions[View]), run);
-      return { data: { ...reading, marksCause: run.moment === "failed" } };
+      return { data: { ...reading, marksCause: hasRing(run) } };
     },
     showsTrouble: (sketch) => hasTone(sketch, "bad"),
     isAtRest: (sketch) => !hasTone(sketch, "wait"),
@@ -26,7 +27,8 @@ export function sketchReader<View extends keyof PictureOptions>(
 /** A check may notice a fault this long after its note ends. */
 const NOTICE_MILLIS = 1000;
 
-function markFailure(reading: Reading, { failedAt }: PictureRun): Reading {
+function markFailure(reading: Reading, { told }: PictureRun): Reading {
+  const failedAt = told?.at;
   if (failedAt === undefined) return reading;
   const markNote = (note: Note): Note =>
     note.tone === "bad" && note.from <= failedAt && failedAt <= note.to + NOTICE_MILLIS

@@ -3,7 +3,7 @@ import { grade, type Lab, labOf, prepare, type Submission } from "@workbook/labs
 import { expect, test } from "vitest";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { phraseText } from "../../text/sketch.ts";
-import { beginForPicture, checkedDrawing } from "../../worker/lab-picture/checked.ts";
+import { drawReport } from "../../../../test/labs/drawn-report.ts";
 import { liveDrawing } from "../../worker/lab-picture/live.ts";
 import { layOutDiagram } from "./diagram-layout.ts";
 import type { Sketch } from "./model.ts";
@@ -39,7 +39,7 @@ test.each([
   const lab = labOf(id)!;
   const [prepared, submission] = [prepare(lab), edited(lab, from, to)];
   const report = grade(lab, submission, { prepared, count: 1 });
-  const result = checkedDrawing(lab, beginForPicture(lab, prepared.start), submission, report);
+  const result = drawReport(lab, prepared, submission, report);
   expect(faultsIn(result?.kind === "failed" ? result.drawing : undefined)[0]).toContain(fault);
 });
 

@@ -1,11 +1,13 @@
 import { grade, labOf, starterOf, type Submission } from "@workbook/labs";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
 import { groupText } from "../../drawings/kit/pod-group.tsx";
 import type { AppsContent } from "../../drawings/workloads/apps/model.ts";
 import { reachOf, type RequestsContent } from "../../drawings/traffic/requests/model.ts";
 import type { Sketch } from "../../drawings/sketch/model.ts";
+import { READERS } from "../../drawings/readers.ts";
 import { drawCheck } from "./serve.ts";
+import { requestFor } from "../../../../test/labs/drawn-report.ts";
 
 function edited(id: string, path: string, edit: (text: string) => string): Submission {
   const starter = starterOf(labOf(id)!);
@@ -16,7 +18,8 @@ function edited(id: string, path: string, edit: (text: string) => string): Submi
 function draw(id: string, answer: Submission, check?: string, seen: Parameters<typeof drawCheck>[2] = []) {
   const report = grade(labOf(id)!, answer, { prepared: prepareLab(id), count: 1 });
   const findings = report.findings.filter((finding) => check === undefined || finding.id === check);
-  const drawn = drawCheck(answer, { ...report, findings }, seen)!;
+  const drawn = drawCheck(id, requestFor(labOf(id)!, answer, { ...report, findings }), seen)!;
+  if (drawn.kind === "error") throw new Error(drawn.message);
   return drawn.kind === "failed" ? drawn.drawing : drawn.after;
 }
 
@@ -82,4 +85,13 @@ test("the label of a deleted Pod does not deny that it was created", () => {
   const answer = { files: {}, answers: {}, commands: ["kubectl delete pod shop"] };
   const { apps } = draw("first-steps/run-a-pod", answer).snapshot.pictures[0] as AppsContent;
   expect(groupText(apps.find(({ name }) => name === "shop")!)).toBe("missing");
+});
+
+test("a reader's exception reaches the page", () => {
+  const read = vi.spyOn(READERS["apps"], "read").mockImplementation(() => {
+    throw new TypeError("no Pods");
+  });
+  onTestFinished(() => read.mockRestore());
+  const { id, solution } = labOf("first-steps/run-a-pod")!;
+  expect(drawCheck(id, { submission: solution })).toEqual({ kind: "error", message: "no Pods" });
 });

@@ -8,8 +8,8 @@ export function figureDrawing(recording: Recording, options: LabPicture): LabDra
   try {
     return drawRecording(recording, options);
   } catch (error) {
-    if (hasLoadFailed()) throw error;
-    // The learner's cluster may lack an object that the picture names.
+    // A reader throws a plain Error if the cluster lacks an object that the picture names. Any other is a bug.
+    if (hasLoadFailed() || !(error instanceof Error) || error.name !== "Error") throw error;
     return undefined;
   }
 }

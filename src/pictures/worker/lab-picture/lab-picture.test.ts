@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { startLocal } from "../../../worker/local.ts";
 import { beginForPicture, checkedDrawing } from "./checked.ts";
+import { requestFor } from "../../../../test/labs/drawn-report.ts";
 import { liveDrawing } from "./live.ts";
 import type { RequestsContent } from "../../drawings/traffic/requests/model.ts";
 import type { TrialsContent } from "../../drawings/security/trials/model.ts";
@@ -13,7 +14,10 @@ const typed = (...commands: string[]): Submission => ({ files: {}, answers: {}, 
 
 function checked(lab: Lab, submission: Submission) {
   const prepared = prepare(lab);
-  return checkedDrawing(lab, beginForPicture(lab, prepared.start), submission, grade(lab, submission, { prepared }));
+  const request = (answer: Submission) => requestFor(lab, answer, grade(lab, answer, { prepared }));
+  const own = request(submission);
+  const opening = own.failure === undefined ? request(starterOf(lab)).failure : undefined;
+  return checkedDrawing(lab, beginForPicture(lab, prepared), { ...own, opening });
 }
 
 function compiled(conditions: string, more = "") {
@@ -57,14 +61,34 @@ describe("a teacher's lab", () => {
     expect(measure?.total).toBeGreaterThan(40);
   });
 
-  test("can rehearse a rollout, which a failed check draws if nothing else is wrong", () => {
-    const rollout = "[kubectl rollout restart deployment/web, sleep 20]";
-    const picture = `picture: { view: requests, apps: [{ name: web }], requests: [{ service: web, to: web }], rehearsals: [${rollout}] }`;
-    const lab = teachersLab(`{ after: ${rollout}, endpoints: { service: web, pods: 1 } }`, `${WEB}\n${picture}`);
+  const ROLLOUT = "[kubectl rollout restart deployment/web, sleep 20]";
+
+  test.each([
+    ["its check", `{ after: ${ROLLOUT}, endpoints: { service: web, pods: 1 } }`, ""],
+    ["the deprecated `rehearsals`", "{ object: configmap/missing }", `, rehearsals: [${ROLLOUT}]`],
+  ])("draws the rollout of %s", (_, condition, option) => {
+    const picture = `picture: { view: requests, apps: [{ name: web }], requests: [{ service: web, to: web }]${option} }`;
+    const lab = teachersLab(
+      condition,
+      `${WEB}
+${picture}`,
+    );
     const result = checked(lab, typed("kubectl expose $(kubectl get replicasets -o name) --name=web --port=80"));
     expect(result?.kind === "failed" && result.drawing.snapshot.pictures[0]).toMatchObject({
       rehearsal: "kubectl rollout restart deployment/web",
       lanes: [{ fault: { kind: "selector", at: "web" } }],
+    });
+  });
+
+  test("can ask for an outage, whose picture is that of a pass", () => {
+    const lab = teachersLab(
+      "{ object: deployment/web, absent: true }",
+      `${WEB}\nmayChange: anything\npicture: { view: apps, apps: [{ name: web }] }`,
+    );
+    expect(checked(lab, typed())).toMatchObject({ kind: "failed", drawing: { showsTrouble: false } });
+    expect(checked(lab, typed("kubectl delete deployment web"))).toMatchObject({
+      before: { measure: { count: 1 } },
+      after: { showsTrouble: true, measure: { count: 0 } },
     });
   });
 

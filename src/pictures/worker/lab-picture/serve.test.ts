@@ -4,6 +4,7 @@ import { createLabState } from "../../../runtime/simulation/lab-state.ts";
 import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
 import { restoreFromCommands } from "../../../runtime/simulation/moment.ts";
 import { drawCheck, listSightings, servePicture } from "./serve.ts";
+import { requestFor } from "../../../../test/labs/drawn-report.ts";
 
 function stateAfter(id: string, ...lines: string[]) {
   return restoreFromCommands(createLabState(labOf(id)!, 0, prepareLab(id).start), lines);
@@ -32,7 +33,7 @@ test("the tunnel's MTU is uncovered by looking, and not by a blind repair", () =
   expect(liveAfter(lab.id, "ssh worker-1 ip link show vxlan0").tunnel).toBe(1350);
   const guess = { ...starterOf(lab), commands: ["kubectl rollout restart deployment client"] };
   const report = grade(lab, guess, { prepared: prepareLab(lab.id), count: 1 });
-  const drawn = drawCheck(guess, report, listSightings(stateAfter(lab.id, ...guess.commands)));
+  const drawn = drawCheck(lab.id, requestFor(lab, guess, report), listSightings(stateAfter(lab.id, ...guess.commands)));
   expect(drawn).toMatchObject({ drawing: { isCovered: true } });
   expect(JSON.stringify(drawn)).not.toContain("1350");
 });
@@ -44,7 +45,7 @@ test("a failed run has the status of its finding, and names the policy once the 
   const answer = { ...starter, files: { ...starter.files, "doors.yaml": doors } };
   const report = grade(lab, answer, { prepared: prepareLab(lab.id), count: 1 });
   const drawnAfter = (line: string) =>
-    JSON.stringify(drawCheck(answer, report, listSightings(stateAfter(lab.id, line))));
+    JSON.stringify(drawCheck(lab.id, requestFor(lab, answer, report), listSightings(stateAfter(lab.id, line))));
   const covered = drawnAfter("kubectl get netpol");
   expect(covered).toContain("502");
   expect(covered).not.toContain('"kind":"policy"');

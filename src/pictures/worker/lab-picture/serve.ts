@@ -1,7 +1,7 @@
-// The worker's answers about a lab's picture. A picture that cannot be computed never stops the lab or a check.
+// The worker's answers about a lab's picture. A picture that cannot be computed is reported, and stops neither the lab nor a check.
 import type { World } from "@workbook/engine";
-import type { Lab, Report, Submission } from "@workbook/labs";
-import type { CheckedDrawing, Sighting } from "../../../runtime/protocol/lab-picture.ts";
+import type { Lab } from "@workbook/labs";
+import type { CheckedDrawing, RunRequest, Sighting } from "../../../runtime/protocol/lab-picture.ts";
 import type { ViewResult } from "../../../runtime/protocol/session.ts";
 import type { LabState } from "../../../runtime/simulation/lab-state.ts";
 import { findLab, prepareLab } from "../../../runtime/simulation/labs/labs.ts";
@@ -28,17 +28,13 @@ export function servePicture(state: LabState, shown: World, hints: readonly stri
 
 let latest: { readonly lab: Lab; readonly apply: Begin } | undefined;
 
-export function drawCheck(
-  submission: Submission,
-  report: Report,
-  seen: readonly Sighting[] = [],
-): CheckedDrawing | undefined {
+export function drawCheck(id: string, request: RunRequest, seen: readonly Sighting[] = []): CheckedDrawing | undefined {
   try {
-    const lab = findLab(report.id);
-    if (latest?.lab !== lab) latest = { lab, apply: beginForPicture(lab, prepareLab(lab.id).start) };
-    return checkedDrawing(lab, latest.apply, submission, { ...report, hasSeen: createSight(seen) });
+    const lab = findLab(id);
+    if (latest?.lab !== lab) latest = { lab, apply: beginForPicture(lab, prepareLab(id)) };
+    return checkedDrawing(lab, latest.apply, request, createSight(seen));
   } catch (error) {
     if (hasLoadFailed()) throw error;
-    return undefined;
+    return { kind: "error", message: error instanceof Error ? error.message : String(error) };
   }
 }

@@ -5,6 +5,7 @@ import { valueAt } from "../../../../runtime/protocol/series.ts";
 import { worldAt } from "../../../../runtime/simulation/timeline.ts";
 import type { PictureRun, Reader } from "../../contract.ts";
 import { findObject, listObjects } from "../../reading/lookup.ts";
+import { withExperiment } from "../../reading/told.ts";
 import type { Sketch, Span } from "../../sketch/model.ts";
 import { lookOf } from "../../sketch/pods.ts";
 import { sketchReader } from "../../sketch/reading.ts";
@@ -14,7 +15,7 @@ import { type Facts, type History, layOut } from "./layout.ts";
 type Options = PictureOptions["reconcile"];
 
 export const reconcileReader: Reader<"reconcile", Sketch> = sketchReader((run, options) =>
-  layOut(read(withChanges(run), options), options),
+  layOut(read(withChanges(withExperiment(run)), options), options),
 );
 
 const SAMPLES_MAX = 40;

@@ -8,7 +8,7 @@ import { Glyph } from "../../kit/glyph.tsx";
 import { Icon } from "../../kit/icons.tsx";
 import { Tint } from "../../kit/marks.tsx";
 import { PodInState } from "../../kit/parts.tsx";
-import { keep } from "../../kit/phases.ts";
+import { keep, rankLane } from "../../kit/phases.ts";
 import { around } from "../../kit/seats.ts";
 import { type Frame, Stage } from "../../kit/stage.tsx";
 import { Cable, INK } from "../../kit/strokes.tsx";
@@ -41,9 +41,9 @@ const ADDRESS_OVERHANG = 6;
 
 function Scene({ state: { lanes }, width, height, travel, ring }: Frame<State>): ReactNode {
   // A low picture keeps the lanes that go wrong.
-  const shown = keep(dueLanes(lanes), height / LANE_HEIGHT.min, ({ isGood }) => Number(!isGood));
+  const shown = keep(dueLanes(lanes), height / LANE_HEIGHT.min, rankLane);
   const rows = laneBoxes(shown, { width, height });
-  const culprit = shown.find(({ isGood }) => !isGood);
+  const culprit = shown.find(({ isSubject }) => isSubject);
   return shown.map((lane, index) => {
     const box = rows[index];
     return box && <LaneRoad key={index} lane={lane} box={box} travel={travel} ring={lane === culprit ? ring : 0} />;

@@ -46,6 +46,8 @@ export interface Lane extends Judged {
   readonly from: End;
   readonly to: End;
   readonly label: string;
+  /** Whether the failure that is told is about it. */
+  readonly isSubject?: boolean;
   readonly mustPass: boolean;
   readonly hasReply: boolean;
   /** Whether a router joins the nodes. */

@@ -7,6 +7,7 @@ import { outputLinesOf, withSpare, worldAfter } from "../../reading/commands.ts"
 import { countOf, type Film, filmReader } from "../../reading/film.ts";
 import { nodeObjectsIn, podsIn } from "../../reading/objects.ts";
 import { SEES_ALL } from "../../reading/sight.ts";
+import { findSubject } from "../../reading/told.ts";
 import { coverLane, type Hosts } from "./covers.ts";
 import { type Call, follow } from "./follow.ts";
 import type { End, Fault, Lane, Packets, Vtep } from "./model.ts";
@@ -15,7 +16,7 @@ type Options = PictureOptions["packets"];
 type Observation = Omit<Lane, "isGood" | "fault"> & { readonly fault: Fault | undefined };
 
 export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packets", Packets>({
-  stateOf: ({ world, isChecked, hasSeen }, options) => {
+  stateOf: ({ world, isChecked, hasSeen, told }, options) => {
     const calls = options.calls.filter(({ spare }) => isChecked || spare !== true);
     const found = withSpare(calls, (call) => laneOf(worldAfter(world, call.after), call, options));
     const isGood = found.every((lane) => lane.isGood);
@@ -26,12 +27,14 @@ export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packe
     // Where several hosts send the same ping, what differs is their address and its prefix length.
     const comparesSenders =
       diagnosis && new Set(calls.map(({ from }) => from)).size > 1 && found.every(({ label }) => label === "ping");
-    const firstFault = found.findIndex((lane) => !lane.isGood);
+    const faulty = found.filter((lane) => !lane.isGood);
+    const subject = findSubject(told, faulty, ({ from, to, label }) => [from.name, to.name, to.address, label]);
     const lanes = found.map((lane, index): Lane => {
-      if (lane.isWaiting === true && !isGood && index > firstFault) return { ...lane, fault: lane.fault && "hidden" };
+      if (lane.isWaiting === true && subject !== undefined && index > found.indexOf(subject))
+        return { ...lane, fault: lane.fault && "hidden" };
       const { cidr } = lane.from;
       const label = comparesSenders && cidr !== undefined && hasSeen([printed(cidr)]) ? cidr : lane.label;
-      return coverLane(sight, { ...lane, label, isWaiting: false }, hosts);
+      return coverLane(sight, { ...lane, label, isWaiting: false, isSubject: lane === subject }, hosts);
     });
     return { lanes, isGood };
   },

@@ -68,7 +68,7 @@ const NODES_MAX = 2;
 
 const requestsReader = filmReader<"capacity", Capacity>({
   stateOf: capacityOf,
-  rehearsalsOf: ({ rehearsals }) => rehearsals,
+  playsExperiment: true,
   isAtRest: ({ pods }) => pods.every(({ state }) => state !== "stopping" && state !== "starting"),
   measures: ({ ready, wanted }) => [{ kind: "pods", count: ready, total: wanted }],
 });

@@ -19,7 +19,7 @@ type Options = PictureOptions["nodes"];
 const placementReader = filmReader<"nodes", Placement>({
   stateOf: placementOf,
   statesOf: podByPod,
-  rehearsalsOf: ({ rehearsals }) => rehearsals,
+  playsExperiment: true,
   isAtRest: ({ pods }) => pods.every(({ state }) => state !== "stopping" && state !== "starting"),
   measures: measuresOf,
 });

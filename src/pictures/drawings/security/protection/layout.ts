@@ -13,7 +13,8 @@ export interface Facts {
   readonly canRelease: boolean;
   /** Another namespace, which the user should be able to create and delete, but is not. */
   readonly refusedOther: string | undefined;
-  readonly policy: { readonly name: string | undefined; readonly actions: readonly string[] } | undefined;
+  /** The actions are those of its binding, if it has one. */
+  readonly policy: { readonly name: string; readonly actions: readonly string[] | undefined } | undefined;
 }
 
 interface Command {
@@ -65,6 +66,8 @@ function harmless(part: Unplaced, passes: boolean): Command {
 function policyPart({ policy, canDelete }: Facts): Unplaced {
   const part = { id: "policy", shape: "shield", name: say("admission"), color: "violet" } as const;
   if (policy === undefined) return { ...part, look: "dashed", note: say("noPolicy") };
+  if (policy.actions === undefined)
+    return { ...part, note: say("noBinding", { name: policy.name }), tone: canDelete ? "bad" : undefined };
   const actions = policy.actions.join(", ");
   return canDelete && !policy.actions.includes("Deny")
     ? { ...part, note: say("onlyActions", { actions }), tone: "bad" }

@@ -6,6 +6,7 @@ import { outputLinesOf } from "../../reading/commands.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
 import { SEES_ALL, type Sight } from "../../reading/sight.ts";
+import { findSubject } from "../../reading/told.ts";
 import { type Evidence, findingClue, otherClues, POLICY_EVIDENCE, replyEvidence, roleEvidence } from "./covers.ts";
 import type { Decision, Road, TrialsContent } from "./model.ts";
 import { policyDecision } from "./policies.ts";
@@ -43,7 +44,9 @@ function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent
     return { ...mark, outcome, decider, sign: isKnown ? sign : undefined };
   });
   // A later trial belongs to a later step, and is explained only in place of its "?".
-  const explained = roads.findIndex(({ isGood, sign }) => !isGood && (sign !== undefined || !isDiagnosis));
+  const faulty = roads.filter(({ isGood, sign }) => !isGood && (sign !== undefined || !isDiagnosis));
+  const subject = findSubject(run.told, faulty, ({ from, to, label }) => [from.name, to.name, label]);
+  const explained = roads.findIndex((road) => road === subject);
   const culprit = run.moment === "passed" || roads[explained]?.sign === undefined ? undefined : tried[explained];
   const trials = roads.map(({ sign, ...road }, index) =>
     culprit && index === explained

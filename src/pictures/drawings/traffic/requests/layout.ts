@@ -1,6 +1,6 @@
 // Places routers, Services, backends and clients in turn, each as level as possible with what it is connected to.
 import { type Box, centerOf, clamp } from "../../../views/geometry.ts";
-import { keep, MARGIN } from "../../kit/phases.ts";
+import { keep, rankLane, MARGIN } from "../../kit/phases.ts";
 import { type Grid, gridOf } from "../../kit/pod-group.tsx";
 import type { Columns } from "./columns.ts";
 import {
@@ -30,7 +30,8 @@ export function layOut(data: RequestsContent, columns: Columns, area: Box): Layo
   const routers = placeRouters(paths.routers, area);
   const rules = routers.flatMap(placeRules);
   const services = placeServices(paths, rows, rules);
-  const culprit = paths.lanes.find((lane): lane is FaultyLane => lane.fault !== undefined);
+  const faulty = paths.lanes.filter((lane): lane is FaultyLane => lane.fault !== undefined);
+  const culprit = faulty.find(({ isSubject }) => isSubject) ?? faulty[0];
   return {
     columns,
     lanes: placeLanes(paths.lanes, area, { routers, rules, services }),
@@ -47,7 +48,7 @@ export function layOut(data: RequestsContent, columns: Columns, area: Box): Layo
 /** A picture without room for everything prefers the failing lanes, and has only what its lanes use. */
 function pathsThatFit(data: RequestsContent, height: number): Paths {
   const lanesMax = data.isFailed && data.routers.length > ROUTERS_BESIDE_CAUSE ? ROUTERS_BESIDE_CAUSE : Infinity;
-  const lanes = keep(data.lanes, Math.min(lanesMax, height / HEIGHTS.lane), ({ isGood }) => Number(!isGood));
+  const lanes = keep(data.lanes, Math.min(lanesMax, height / HEIGHTS.lane), rankLane);
   const rowCount = Math.max(data.services.length, data.backends.length);
   const needed = Math.max(sumOf(data.routers.map(leastHeightOf)), rowCount * HEIGHTS.lane);
   if (lanes.length === data.lanes.length && needed <= height) return data;

@@ -15,7 +15,7 @@ export interface RequestsContent extends Paths {
   readonly isDiagnosis: boolean;
   /** Whether the first fault gets a ring. */
   readonly isFailed: boolean;
-  /** The command that the picture has tried, if only that shows the fault. */
+  /** The command that the failed check ran before it judged. */
   readonly rehearsal?: string | undefined;
 }
 
@@ -30,6 +30,8 @@ export interface Lane {
   readonly header?: string | undefined;
   /** Undefined if no request was sent, and the path is only read from the objects. */
   readonly reply?: Reply | undefined;
+  /** Whether the failure that is told is about it. */
+  readonly isSubject?: boolean;
   readonly mustFail: boolean;
   /** The router and rule that take it. Without a matching rule, they are the nearest ones. */
   readonly router?: string | undefined;

@@ -4,11 +4,12 @@ import type { Measure } from "../../../../runtime/protocol/lab-picture.ts";
 import type { PictureRun, Reader } from "../../contract.ts";
 import { checkOf } from "../../security/gates/connection.ts";
 import { isTroubled, partsOf, seenParts } from "../../reading/app-parts.ts";
-import { forksOf, withSpare, worldAfter } from "../../reading/commands.ts";
+import { forksOf, withSpare } from "../../reading/commands.ts";
 import { allPodsOf, groupOf, isLasting, isOfApp, isSettled, labelsOf, socketsOf } from "../../reading/groups.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
 import { lostRequests, stoppedInUse, streamOf } from "../../reading/stream.ts";
+import { findSubject, hasRing, withExperiment } from "../../reading/told.ts";
 import { coverPaths } from "./covers.ts";
 import { follow } from "./lanes.ts";
 import type { Backend, Lane, Paths, RequestsContent, Target } from "./model.ts";
@@ -23,23 +24,11 @@ export const requestsReader: Reader<"requests", RequestsContent> = {
   isAtRest: ({ backends }) => backends.every((backend) => isSettled(backend)),
 };
 
-/** If a check has failed although nothing looks wrong, it tries the lab's rehearsals until one shows the fault. */
-function read(run: PictureRun, options: Options): RequestsContent {
-  const content = contentOf(run, options);
-  if (run.moment !== "failed" || failsRequests(content) || content.backends.some(({ isGood }) => !isGood))
-    return content;
-  for (const commands of options.rehearsals ?? []) {
-    const later = contentOf({ ...run, world: worldAfter(run.world, commands) }, options);
-    if (failsRequests(later)) return { ...later, rehearsal: commands.findLast((line) => !line.startsWith("sleep ")) };
-  }
-  return content;
-}
-
-function failsRequests({ lanes, stream }: RequestsContent): boolean {
-  return lanes.some(({ isGood }) => !isGood) || stream?.isGood === false;
-}
-
-function contentOf(run: PictureRun, options: Options): RequestsContent {
+function read(given: PictureRun, options: Options): RequestsContent {
+  const command = given.told?.experiment?.command;
+  // An experiment that one request makes for itself must not affect the others.
+  const rehearsal = options.requests.some(({ after }) => after?.some((line) => line === command)) ? undefined : command;
+  const run = rehearsal === undefined ? given : withExperiment(given);
   const found = untilChanged(run, options.requests, () => pathsIn(run, options));
   const isDiagnosis = run.moment !== "passed" && options.diagnosis === true && isInTrouble(found);
   const paths = isDiagnosis ? untilChanged(run, found, (current) => coverPaths(current, found)) : found;
@@ -51,7 +40,10 @@ function contentOf(run: PictureRun, options: Options): RequestsContent {
     parts: seenParts(run.hasSeen, backend.parts, backend),
     ...(backend === blamed && { wasStoppedInUse: true }),
   }));
-  return { ...paths, backends, stream, isDiagnosis, isFailed: run.moment === "failed" };
+  const faulty = paths.lanes.filter(({ isGood }) => !isGood);
+  const subject = run.told && findSubject(run.told, faulty, ({ from, services, label }) => [from, ...services, label]);
+  const lanes = paths.lanes.map((lane) => (lane === subject ? { ...lane, isSubject: true } : lane));
+  return { ...paths, lanes, backends, stream, isDiagnosis, rehearsal, isFailed: hasRing(run) };
 }
 
 function pathsIn({ world, moment }: PictureRun, { apps, requests }: Options): Paths {

@@ -6,6 +6,7 @@ import { allPodsOf, groupOf, isLasting, labelsOf, workloadOf } from "../../readi
 import { findObject } from "../../reading/lookup.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
+import { hasRing, withExperiment } from "../../reading/told.ts";
 import { serviceOf } from "../requests/read-services.ts";
 import type { ProxyMark, SharesContent, SplitContent } from "./model.ts";
 import { splitIn } from "./read-split.ts";
@@ -30,12 +31,13 @@ function showsTrouble({ pods }: SharesContent): boolean {
   return pods.length === 0 || pods.some(({ requests }) => requests === 0);
 }
 
-/** If a check has failed although every Pod is busy, the fault may show only after the commands of `thenAfter`. */
-function read({ world, moment }: PictureRun, options: Options): SharesContent {
-  const isFailed = moment === "failed";
-  const first = { ...contentIn(worldAfter(world), options), isFailed };
-  if (!isFailed || showsTrouble(first) || options.thenAfter === undefined) return first;
-  return { ...contentIn(worldAfter(world, options.thenAfter), options), isFailed, isRepeated: true };
+function read(run: PictureRun, options: Options): SharesContent {
+  const content = contentIn(worldAfter(withExperiment(run).world), options);
+  return {
+    ...content,
+    isFailed: hasRing(run) && showsTrouble(content),
+    isRepeated: run.told?.experiment !== undefined,
+  };
 }
 
 function contentIn(world: World, options: Options): SharesContent {

@@ -1,7 +1,7 @@
 import { objectAt, type World } from "@workbook/engine";
 import type { AppOptions, PictureOptions } from "@workbook/labs";
 import type { Measure } from "../../../../runtime/protocol/lab-picture.ts";
-import type { PictureRun, Reader } from "../../contract.ts";
+import type { PictureRun, Reader, Told } from "../../contract.ts";
 import { isTroubled, partsOf, seenParts } from "../../reading/app-parts.ts";
 import { printed } from "../../reading/clues.ts";
 import { outputLinesOf, replyTo, worldAfter } from "../../reading/commands.ts";
@@ -24,6 +24,7 @@ import type { PartMark } from "../../reading/marks.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { statesOf, untilChanged } from "../../reading/sampling.ts";
 import { SEES_ALL, type Sight } from "../../reading/sight.ts";
+import { findSubject, hasRing } from "../../reading/told.ts";
 import { readComplaint } from "./complaint.ts";
 import { coverApps } from "./covers.ts";
 import { historyOf, uptimeOf } from "./history.ts";
@@ -52,7 +53,7 @@ function read(run: PictureRun, options: Options): AppsContent {
   const apps = untilChanged(run, found, (current) => seenApps({ ...current, world }, found.apps, options));
   const seen = { ...found, apps, earlier: apps.length < found.apps.length ? [] : earlier, uptime };
   const content = options.diagnosis === true ? coverApps(run.hasSeen, seen) : seen;
-  return isLive ? content : { ...content, culprit: culpritOf(content) };
+  return hasRing(run) ? { ...content, culprit: culpritOf(content, run.told) } : content;
 }
 
 /** Without the apps and parts that the learner has yet to find, and with the complaints that they have read. */
@@ -141,19 +142,19 @@ function isHidden({ state }: PartMark): boolean {
 }
 
 /** A wrong setting comes before the Pods that it breaks, but after their number. */
-function culpritOf({ apps, call, uptime }: AppsContent): Culprit | undefined {
+function culpritOf({ apps, call, uptime }: AppsContent, told?: Told): Culprit | undefined {
   const stray = apps.findIndex(({ role }) => role === "misplaced" || role === "misnamed");
   if (stray >= 0) return { kind: "pods", app: stray };
   if (call?.hasPassed === false) return { kind: "call" };
-  for (const [app, { parts, isGood, wantedPods, replicas = wantedPods }] of apps.entries()) {
-    const isCountWrong = !isGood && replicas !== wantedPods;
-    const part = parts.findIndex(
-      ({ state, isDiagnosis }) => state === "wrong" && (isDiagnosis === true || !isCountWrong),
-    );
-    if (part >= 0) return { kind: "part", app, part };
-    if (!isGood || parts.some(isTroubled)) return { kind: "pods", app };
-  }
-  return uptime !== undefined && uptime.outages.length > 0 ? { kind: "uptime" } : undefined;
+  const faulty = apps.filter(({ isGood, parts }) => !isGood || parts.some(isTroubled));
+  const subject = findSubject(told, faulty, ({ name, namespace }) => [name, namespace]);
+  if (subject === undefined) return uptime !== undefined && uptime.outages.length > 0 ? { kind: "uptime" } : undefined;
+  const { parts, isGood, wantedPods, replicas = wantedPods } = subject;
+  const isCountWrong = !isGood && replicas !== wantedPods;
+  const wrong = parts.filter(({ state, isDiagnosis }) => state === "wrong" && (isDiagnosis === true || !isCountWrong));
+  const part = findSubject(told, wrong, ({ name, kind }) => [name ?? kind]);
+  const app = apps.indexOf(subject);
+  return part === undefined ? { kind: "pods", app } : { kind: "part", app, part: parts.indexOf(part) };
 }
 
 function measures({ apps }: AppsContent): readonly Measure[] {

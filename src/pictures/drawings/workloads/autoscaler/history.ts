@@ -81,10 +81,10 @@ function requestRow(samples: readonly Sample[]): Row {
 }
 
 function queueRow(samples: readonly Sample[], queue: Queue, window: Span): Row {
-  const limits = queue.limits.map(({ most, fromSeconds = 0 }, index) => ({
+  const limits = (queue.limits ?? []).map(({ most, fromSeconds = 0 }, index, all) => ({
     value: most,
     from: window.from + fromSeconds * 1000,
-    to: window.from + (queue.limits[index + 1]?.fromSeconds ?? LAST_LIMIT_SECONDS) * 1000,
+    to: window.from + (all[index + 1]?.fromSeconds ?? LAST_LIMIT_SECONDS) * 1000,
     text: say("atMost", { count: most }),
   }));
   const limitAt = (time: number): number => limits.findLast(({ from }) => from <= time)?.value ?? Infinity;

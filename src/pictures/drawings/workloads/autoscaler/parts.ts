@@ -51,7 +51,7 @@ export function queueGauge({ hpa, load = 0 }: Loop, queue: Queue): Unplaced {
   const part = { id: "metric", shape: "gauge", color: "orange", name: queue.metric } as const;
   if (hpa !== undefined && hpa.spec.metrics?.some(({ external }) => external?.metric.name === queue.metric) !== true)
     return { ...part, note: say("notRead"), tone: "bad" };
-  const limit = queue.limits[0]?.most ?? 1;
+  const limit = queue.limits?.[0]?.most ?? 1;
   return { ...part, note: say("waitingCount", { count: load }), level: { value: load / limit } };
 }
 

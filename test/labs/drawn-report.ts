@@ -1,0 +1,17 @@
+import { isPrediction, type Lab, type Prepared, type Report, type Submission } from "@workbook/labs";
+import type { Sight } from "../../src/pictures/drawings/reading/sight.ts";
+import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import type { RunRequest } from "../../src/runtime/protocol/lab-picture.ts";
+
+/** For the tests of single drawings: the run of a report's first failure, or else of its pass. */
+export function requestFor(lab: Lab, submission: Submission, { findings }: Report): RunRequest {
+  const failure = findings.find(
+    ({ id, passed, blockedBy }) =>
+      !passed && blockedBy === undefined && !isPrediction(lab.checks.find((check) => check.id === id)),
+  );
+  return { submission, failure };
+}
+
+export function drawReport(lab: Lab, prepared: Prepared, submission: Submission, report: Report & { hasSeen?: Sight }) {
+  return checkedDrawing(lab, beginForPicture(lab, prepared), requestFor(lab, submission, report), report.hasSeen);
+}
