@@ -38,7 +38,7 @@ export function logNodeAccesses(
         before.kubelet !== state.kubelet ||
         before.containerd !== state.containerd ||
         orders.some(({ kind }) => kind === "service"),
-      processes: orders.some(({ kind }) => kind === "send") || !isEqual(listPids(before), listPids(state)),
+      processes: orders.some(({ kind }) => kind === "send") || !isEqual(listDaemons(before), listDaemons(state)),
     }),
   ];
   const accesses: readonly Change[] = [
@@ -72,8 +72,12 @@ function listParts(hasChanged: Readonly<Record<string, boolean>>): readonly Chan
   return Object.keys(hasChanged).flatMap((name) => (hasChanged[name] ? [{ how: "changed", name }] : []));
 }
 
-function listPids({ detached = [] }: RuntimeState): readonly number[] {
-  return detached.map(({ pid }) => pid);
+/** A BGP session changes by itself, so only BIRD's configuration counts. */
+function listDaemons({ detached = [] }: RuntimeState): readonly unknown[] {
+  return detached.map(({ pid, bird }) => [
+    pid,
+    bird?.protocols.map((one) => ({ ...one, since: 0, session: undefined })),
+  ]);
 }
 
 function compareVolumes(before: SortedMap<string, Volume>, after: SortedMap<string, Volume>): readonly Change[] {
