@@ -124,8 +124,8 @@ test("a watch in another terminal ends with Undo, also in the download", async (
 test("an edit made during a remote shell reaches the download", async () => {
   const live = await open(PODS);
   await run(live, "ssh worker-1");
-  live.sync.write("name.txt", "greeter\n");
-  await run(live, "exit", "kubectl run $(cat name.txt) --image=httpd:2.4", "kubectl delete pod leftover");
+  live.sync.write("pod's name.txt", "greeter\n");
+  await run(live, "exit", "kubectl run $(cat *name.txt) --image=httpd:2.4", "kubectl delete pod leftover");
   expect(live.loop.state().result?.isSolved).toBe(true);
 });
 

@@ -26,5 +26,11 @@ export function pendingWriteCommands({ inputs, shell }: World, remoteCount: numb
     if (input.kind === "file" && input.text !== null && !texts.has(input.path)) texts.set(input.path, input.text);
   }
   const homeFiles = [...texts].filter(([path]) => path.startsWith(HOME));
-  return shell?.inside === undefined ? homeFiles.map(([path, text]) => writeFileCommand(path, text)).toReversed() : [];
+  return shell?.inside === undefined
+    ? homeFiles.map(([path, text]) => writeFileCommand(quote(path), text)).toReversed()
+    : [];
+}
+
+function quote(path: string): string {
+  return /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", String.raw`'\''`)}'`;
 }
