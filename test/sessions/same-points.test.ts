@@ -14,6 +14,7 @@ import {
   isWorthOffering,
   listOpenQuestions,
   presentWorkOf,
+  restoredAnswers,
   workToKeep,
 } from "../../src/features/lab/score/standing.ts";
 import { mainActivityOf } from "../../src/runtime/protocol/card.ts";
@@ -126,7 +127,7 @@ async function expectStatedPoints(lab: Lab, work: BestWork) {
 async function play(lab: Lab, actions: readonly Action[]): Promise<boolean> {
   let live = openLiveLab(lab);
   let progress = noProgress;
-  let most = 0;
+  const grades: BestWork[] = [];
   for (const [name, choice] of actions) {
     ACTIONS[name](live, lab, choice);
     if (name === "reload") {
@@ -139,22 +140,25 @@ async function play(lab: Lab, actions: readonly Action[]): Promise<boolean> {
     const state = live.loop.state();
     const graded = workToKeep(state.result);
     if (graded !== undefined) progress = withBest(progress, live.card, graded);
-    most = Math.max(most, graded?.points ?? 0);
+    if (graded !== undefined) grades.push(graded);
     const present = presentWorkOf(state);
     if (present?.passed === true)
       expect(listOpenQuestions(state.result, live.position()).length > 0).toBe(present.points < present.maxPoints);
   }
   apply(live);
   await live.finish();
-  live.close();
   const present = presentWorkOf(live.loop.state())!;
+  live.close();
   await expectStatedPoints(lab, present);
   const best = findBest(progress, live.card);
+  const solved = grades.filter(({ passed }) => passed);
+  const most = Math.max(0, ...(solved.length > 0 ? solved : grades).map(({ points }) => points));
   expect(best?.points ?? 0).toBe(most);
   if (best === undefined) return false;
   await expectStatedPoints(lab, best);
-  expect(isWorthOffering(best, present)).toBe(present.points < most);
-  if (present.points >= most) return false;
+  const isWorse = present.passed === best.passed ? present.points < most : best.passed;
+  expect(isWorthOffering(best, present)).toBe(isWorse);
+  if (!isWorse) return false;
   expect(await startLocal(lab.id, best.files, undefined, best.commands).typed(), "restored").toEqual(best.commands);
   return true;
 }
@@ -210,7 +214,7 @@ test("a download earns the same in a class and in a bulk download, also for a te
     expect(await gradeOnCommandLine(path, "--class", "--locked", "week/workbook.lock.json")).toEqual([full, full]);
 });
 
-test("a solved lab counts its skipped and wrong predictions as open", async () => {
+test("a solved lab counts its skipped and wrong predictions as open, and a restore keeps the right ones", async () => {
   const lab = labOf("controllers-tour/relabel-a-pod")!;
   const live = openLiveLab(lab);
   const sentenceAfter = async (name: Action[0], choice: number) => {
@@ -222,5 +226,10 @@ test("a solved lab counts its skipped and wrong predictions as open", async () =
   expect(await sentenceAfter("detour", 1)).toContain("not solved yet");
   expect(await sentenceAfter("solve", 0)).toContain(`points: ${lab.predictions.length} questions are open.`);
   expect(await sentenceAfter("guess", 0)).toContain("points: one question is open.");
+
+  const present = presentWorkOf(live.loop.state())!;
+  const earlier = Object.fromEntries(Object.keys(present.answers).map((id) => [id, "earlier"]));
+  const restored = restoredAnswers(live.card, { ...present, answers: earlier }, present.answers, live.position());
+  expect(Object.values(restored)).toEqual([...Object.values(present.answers).slice(0, -1), "earlier"]);
   live.close();
 });

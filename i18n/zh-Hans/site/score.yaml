@@ -18,6 +18,10 @@ best:
   source: da3z79
   linted: nsidwh
   text: 你的最佳作答得了 {points} 分，满分 {maxPoints} 分。
+solution:
+  source: y06g5e
+  linted: 3ak9qs
+  text: 你之前完成过本实验，得了 {points} 分，满分 {maxPoints} 分。恢复那份作答时，你答对的题会保留。
 earlierBest:
   source: pqkgfo
   linted: 0aefgb

@@ -11,6 +11,7 @@ import { workArchive } from "../../workbench/files/work-archive.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { directoryAt } from "../grade/directory-at.ts";
+import { labHandout } from "../lock/handout.ts";
 import { readSubmissionDirectory } from "./submission-directory.ts";
 import { parseSubmission } from "./submission.ts";
 
@@ -89,6 +90,14 @@ test.each([
   ["pod-to-service/scale-chart", { walk: { ipvs: { later: "no idea" } } }],
 ])("the answers of %s stay as they were typed", (id, answers) => {
   expect(download(id, { answers }).read()).toMatchObject({ submission: { answers }, unreadableAnswers: [] });
+});
+
+test("a lab's own file is not taken for a misspelled script", () => {
+  const lab = labOf(EDITED)!;
+  const files = { "commands.txt": "ls\n" };
+  const handout = { ...labHandout(lab), files: [{ path: "commands.txt", text: "", isEditable: true }] };
+  const { submission } = parseSubmission({ path: "work", files, unreadable: new Map() }, EDITED, handout);
+  expect(submission).toEqual({ files, answers: {}, commands: [] });
 });
 
 test("what the page could not apply is named in a note", () => {

@@ -36,6 +36,7 @@ test.each([
   ["an experiment", [SOLVED, BROKEN], SOLVED],
   ["a look", [SOLVED, graded(5, "repair", "look")], SOLVED],
   ["starting over", [SOLVED, graded(0)], SOLVED],
+  ["answering questions in a broken lab", [{ ...BROKEN, passed: true }, graded(3)], { ...BROKEN, passed: true }],
   ["better work", [BROKEN, SOLVED], SOLVED],
   ["better work that is too large", [BROKEN, graded(5, "a".repeat(BEST_LENGTH_MAX))], BROKEN],
   ["a corrected grade", [SOLVED, graded(3, "repair")], graded(3, "repair")],

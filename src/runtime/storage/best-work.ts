@@ -29,9 +29,5 @@ export function findBest(progress: Progress, lab: CurrentLab): VersionedWork | u
   const versions = [current, ...(current?.best?.passed === true ? [] : earlierWork(progress, lab))];
   return versions
     .flatMap((work) => (work?.best === undefined ? [] : [{ ...work.best, version: work.version }]))
-    .toSorted((one, other) => shareOf(other) - shareOf(one))[0];
-}
-
-export function shareOf({ points, maxPoints }: Pick<BestWork, "points" | "maxPoints">): number {
-  return points / Math.max(1, maxPoints);
+    .toSorted((one, other) => scoreOf(other) - scoreOf(one))[0];
 }

@@ -43,9 +43,9 @@ export interface BestWork extends Pick<LabWork, "passed" | "points" | "maxPoints
   readonly commands: readonly string[];
 }
 
-/** Orders by points. Solving the lab only breaks a tie. */
-export function scoreOf({ points, passed }: BestWork): number {
-  return points + (passed ? 0.5 : 0);
+/** Solved work comes first. Other work can earn more only with its answers to questions, which a restore keeps. */
+export function scoreOf({ points, maxPoints, passed }: BestWork): number {
+  return points / Math.max(1, maxPoints) + (passed ? 2 : 0);
 }
 
 type Work = Pick<LabWork, "files" | "answers" | "commands">;

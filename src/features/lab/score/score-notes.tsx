@@ -5,7 +5,7 @@ import { DownloadWork } from "../../../workbench/files/download-work.tsx";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { loopText } from "../text/loop.ts";
 import { scoreText } from "../text/score.ts";
-import { describeBest, describePoints, isWorthOffering, listOpenQuestions } from "./standing.ts";
+import { describeBest, describePoints, isWorthOffering, listOpenQuestions, presentWorkOf } from "./standing.ts";
 import type { Offer, Score } from "./use-score.ts";
 
 interface Props {
@@ -64,10 +64,10 @@ function Points({ lab, work }: Pick<Props, "lab"> & { readonly work: BestWork | 
   );
 }
 
-function BestOffer({ lab: { card }, best }: Pick<Props, "lab"> & { readonly best: Offer }): ReactNode {
+function BestOffer({ lab: { card, state }, best }: Pick<Props, "lab"> & { readonly best: Offer }): ReactNode {
   return (
     <p className="lab-score" data-best={best.points}>
-      <span>{describeBest(card, best)}</span>
+      <span>{describeBest(card, best, presentWorkOf(state))}</span>
       <span>
         <button type="button" onClick={closingMenu(best.restore)}>
           {scoreText.restore()}

@@ -1,11 +1,11 @@
 // What the learner's present work earns, and whether their best work earns more.
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import { shareOf, type VersionedWork } from "../../../runtime/storage/best-work.ts";
-import { type BestWork, isSameWork } from "../../../runtime/storage/progress.ts";
+import type { VersionedWork } from "../../../runtime/storage/best-work.ts";
+import { type BestWork, isSameWork, scoreOf } from "../../../runtime/storage/progress.ts";
 import { labText } from "../../../text/lab.ts";
 import type { Position } from "../loop/position.ts";
 import type { LoopState, Result } from "../loop/state.ts";
-import { isQuestion, type QuestionStep } from "../loop/steps.ts";
+import { isOptional, isQuestion, type QuestionStep } from "../loop/steps.ts";
 import { scoreText } from "../text/score.ts";
 
 /** Undefined until all runs have been played. */
@@ -30,7 +30,7 @@ export function workToKeep(result: Result | undefined): BestWork | undefined {
 
 /** Work without a grade may earn less. */
 export function isWorthOffering(best: VersionedWork, present: BestWork | undefined): boolean {
-  return present === undefined || (shareOf(best) > shareOf(present) && !isSameWork(best, present));
+  return present === undefined || (scoreOf(best) > scoreOf(present) && !isSameWork(best, present));
 }
 
 /** For each question that was skipped or answered wrongly, the first step that costs points. */
@@ -50,6 +50,23 @@ export function describePoints(work: BestWork | undefined, open: readonly Questi
   return scoreText.pointsAndOpen({ points, maxPoints, count: open.length });
 }
 
-export function describeBest(card: BenchCard, { points, maxPoints, version }: VersionedWork): string {
-  return scoreText[version === card.version ? "best" : "earlierBest"]({ points, maxPoints });
+export function describeBest(
+  card: BenchCard,
+  { points, maxPoints, version }: VersionedWork,
+  present: BestWork | undefined,
+): string {
+  if (version !== card.version) return scoreText.earlierBest({ points, maxPoints });
+  return scoreText[points < (present?.points ?? 0) ? "solution" : "best"]({ points, maxPoints });
+}
+
+/** A prediction keeps its present answer if that is right, or if the best work has none. */
+export function restoredAnswers(
+  card: BenchCard,
+  best: BestWork,
+  present: BestWork["answers"],
+  { steps }: Position,
+): BestWork["answers"] {
+  const isRight = (id: string): boolean =>
+    steps.every((step) => !isQuestion(step) || step.question.id !== id || (step.isDone && isOptional(card, step)));
+  return { ...present, ...best.answers, ...Object.fromEntries(Object.entries(present).filter(([id]) => isRight(id))) };
 }

@@ -18,7 +18,7 @@ import type { ManagedSession } from "../../../workbench/session/use-managed-sess
 import type { RunningLab } from "../loop/use-loop.ts";
 import { scoreText } from "../text/score.ts";
 import { findLimitWarning } from "./limit-warning.ts";
-import { gradedWorkOf, presentWorkOf, workToKeep } from "./standing.ts";
+import { gradedWorkOf, presentWorkOf, restoredAnswers, workToKeep } from "./standing.ts";
 
 export interface Score {
   /** The latest whole grade. It stays while the next one runs, so that the guide does not flicker. */
@@ -69,11 +69,14 @@ function findWarning(work: BestWork | undefined): string | undefined {
   return findLimitWarning(work) ?? (isAtRisk ? scoreText.notKept({ max }) : undefined);
 }
 
-function offerBest({ card, attempt }: RunningLab, managed: ManagedSession, progress: Progress): Offer | undefined {
+function offerBest(
+  { card, attempt, position }: RunningLab,
+  managed: ManagedSession,
+  progress: Progress,
+): Offer | undefined {
   const best = findBest(progress, card);
   if (best === undefined) return undefined;
-  // Questions that were answered only later keep their answers.
-  const answers = { ...attempt.answers, ...best.answers };
+  const answers = restoredAnswers(card, best, attempt.answers, position);
   const replace = (): void => managed.replaceWork({ files: best.files, answers, commands: best.commands });
   return { ...best, restore: () => confirmThen(scoreText.restoreSure(), scoreText.restore(), replace) };
 }
