@@ -26,7 +26,11 @@ const SUBJECTS: Readonly<Record<string, (data: never) => readonly Subject[]>> = 
   packets: ({ states }: Film<Packets>) =>
     states
       .at(-1)!
-      .lanes.map(({ from, to, isGood, isSubject }) => ({ names: [from.name, to.name], isGood, isMarked: isSubject })),
+      .lanes.map(({ from, to, label, isGood, isSubject }) => ({
+        names: [from.name, to.name, ...label.split(" ")],
+        isGood,
+        isMarked: isSubject,
+      })),
   requests: ({ lanes }: RequestsContent) =>
     lanes.map(({ from = "", services, label, isGood, isSubject }) => ({
       names: [from, ...services, label],
