@@ -46,11 +46,11 @@ function hasTone({ diagram, charts = [] }: Sketch, tone: Tone): boolean {
   return [...(diagram?.parts ?? []), ...notes].some((mark) => mark.tone === tone);
 }
 
-/** Widens the axes to those of the other sketch. */
+/** Widens the axes to those of the other sketch. A run that ends at its failure keeps its time axis, or it would be a sliver. */
 function onScaleOf(sketch: Sketch, other: Sketch): Sketch {
   const widened = (chart: Chart, partner: Chart = chart): Chart => ({
     ...chart,
-    to: chart.from + Math.max(chart.to - chart.from, partner.to - partner.from),
+    to: sketch.marksCause ? chart.to : chart.from + Math.max(chart.to - chart.from, partner.to - partner.from),
     rows: chart.rows.map((row, index) => {
       const max = partner.rows[index]?.plot?.max ?? 0;
       return row.plot === undefined ? row : { ...row, plot: { ...row.plot, max: Math.max(row.plot.max, max) } };
