@@ -1,3 +1,5 @@
+import { isRecordedPause } from "../runtime/protocol/submission-limits.ts";
+
 /** How many files one submission may hold. */
 export const FILES_MAX = 64;
 
@@ -44,6 +46,17 @@ const CPU_SECONDS_PER_SCHEDULE = 0.1;
 
 export function cpuSecondsFor(schedules: number): number {
   return CPU_SECONDS_MAX + Math.ceil(schedules * CPU_SECONDS_PER_SCHEDULE);
+}
+
+const CPU_SECONDS_PER_LINE = 0.05;
+const CPU_SECONDS_PER_PAUSED_MINUTE = 0.2;
+const SCRIPT_CPU_SECONDS_MAX = 300;
+
+/** Extra CPU time for `commands.sh`. The page grades a session one command at a time, and here all of it runs at once. */
+export function cpuSecondsForScript(lines: readonly string[]): number {
+  const paused = lines.filter(isRecordedPause).reduce((sum, line) => sum + Number(line.split(" ")[1]), 0);
+  const seconds = lines.length * CPU_SECONDS_PER_LINE + (paused / 60) * CPU_SECONDS_PER_PAUSED_MINUTE;
+  return Math.min(Math.floor(seconds), SCRIPT_CPU_SECONDS_MAX);
 }
 
 /** A custom lab runs in the whole cluster, and its checks may look at it every simulated second. */

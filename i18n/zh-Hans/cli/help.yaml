@@ -273,9 +273,9 @@ commands.grade.options.--held-out FILE:
   linted: 5o351f
   text: 额外运行这些保密的随机种子：以空格、逗号或换行分隔的整数
 commands.grade.options.--timeout SECONDS:
-  source: 698ro4
-  linted: yhju70
-  text: 每个实验的 CPU 时间上限（默认：5，每种时序再加 0.1；自定义实验或项目为其六倍，每个故障场景再加 8）
+  source: lvldbm
+  linted: 6jigw9
+  text: 每个实验的 CPU 时间上限（默认：5，每种时序再加 0.1；自定义实验或项目为其六倍，每个故障场景再加 8；较长的脚本最多再加 300）
 commands.grade.options.--threads N:
   source: 5m8svb
   linted: dz5nw1

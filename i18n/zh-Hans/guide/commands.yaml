@@ -147,8 +147,8 @@ incident:
     | `--level N` | 1 只有一个原因，2 加入干扰项，3 有两个原因（默认：1） |
     | `--solution` | 填入参考解法 |
 grade:
-  source: uuyk1c
-  linted: yccsgd
+  source: ijywbo
+  linted: vxagct
   text: |-
     ## grade
 
@@ -179,7 +179,7 @@ grade:
     | `--seeds N` | 对于有故障时序的实验，要运行多少种时序 |
     | `--schedule-seed N` | 改用其他故障时序，集群保持不变 |
     | `--held-out FILE` | 额外运行这些保密的随机种子：以空格、逗号或换行分隔的整数 |
-    | `--timeout SECONDS` | 每个实验的 CPU 时间上限（默认：5，每种时序再加 0.1；自定义实验或项目为其六倍，每个故障场景再加 8） |
+    | `--timeout SECONDS` | 每个实验的 CPU 时间上限（默认：5，每种时序再加 0.1；自定义实验或项目为其六倍，每个故障场景再加 8；较长的脚本最多再加 300） |
     | `--threads N` | 工作线程数（默认：每个 CPU 核心一个） |
     | `--year` | 在项目的记分卡之后，一次连续运行所有故障场景，并与早期阶段的文件对比 |
     | `--kubeconfig FILE` | 在真实集群的临时命名空间中，运行只读取对象的检查项 |

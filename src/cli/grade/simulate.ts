@@ -1,7 +1,13 @@
 import { familyOf, type Lab, planSpread, type Report, reportOfStopped } from "@workbook/labs";
 import { idForLearner } from "../assignment/generated-entries.ts";
 import { customLabOf, labsOptionFor } from "../custom-labs/loaded-labs.ts";
-import { CPU_SECONDS_PER_BAD_DAY, cpuSecondsFor, CUSTOM_CPU_FACTOR, WALL_SECONDS_PER_CPU_SECOND } from "../limits.ts";
+import {
+  CPU_SECONDS_PER_BAD_DAY,
+  cpuSecondsFor,
+  cpuSecondsForScript,
+  CUSTOM_CPU_FACTOR,
+  WALL_SECONDS_PER_CPU_SECOND,
+} from "../limits.ts";
 import { printable, shellWord } from "../output/printable.ts";
 import { progressOn } from "../output/progress.ts";
 import type { ParsedSubmission } from "../submission/submission.ts";
@@ -98,7 +104,8 @@ function tasksOf(
   // The grade of an incident repeats every request that the customers sent while the learner worked.
   const isCostly = source !== undefined || isIncident || lab.stage !== undefined;
   const forDays = (lab.play.days?.length ?? 0) * CPU_SECONDS_PER_BAD_DAY;
-  const { cpuSeconds = cpuSecondsFor(count) * (isCostly ? CUSTOM_CPU_FACTOR : 1) + forDays } = options;
+  const forScript = cpuSecondsForScript(submission.commands);
+  const { cpuSeconds = cpuSecondsFor(count) * (isCostly ? CUSTOM_CPU_FACTOR : 1) + forDays + forScript } = options;
   const task = {
     kind: "grade",
     lab: idForLearner(lab.id, scheduleSeed),
