@@ -65,8 +65,8 @@ give-each-learner-different-work:
 
     其他实验的任务和正确答案保持不变，只有故障时序不同。时序由记录的名字决定，没有记录则由成绩册的 `learner` 列决定。用 `workbook grade --learner NAME` 可以复现。
 collect-the-work:
-  source: xtd4sc
-  linted: flcxs3
+  source: yjdcd3
+  linted: 9bccoq
   text: |-
     ## 收取作业
 
@@ -88,7 +88,18 @@ collect-the-work:
     | `.rar`、`.7z` 或 `.tar.gz` 文件 | 如果有作业缺交或未经改动，就在报告中列出。解压后重新评分即可。 |
     | 损坏或加密的 zip 文件，或者链接 | 按同样的方式列出。含有越界条目（如 `../ben/app.yaml`）的 zip 文件也是如此 |
 
-    每位学员的 zip 文件解压后最多 256 MiB，最多嵌套四层（批量下载的压缩包也算一层）。内层的 zip 文件最大 128 MiB，答案中的单个文件最大 1 MiB。
+    每位学员的 zip 文件解压后最多 256 MiB，最多嵌套四层（批量下载的压缩包也算一层）。内层的 zip 文件最大 128 MiB，答案本身[另有上限](progress.md#points-and-your-best-work)。
+points-in-the-page:
+  source: 82ru0k
+  linted: tnyr7h
+  text: |-
+    ## 页面上的得分
+
+    只要评分时用的是同一版本的实验及其自带的种子，下载的作答就会得到页面在“**下载我的作答**”旁标明的分数。在页面上失败的命令，评分时也会以同样的方式失败。
+
+    “**已完成**”表示修复有效。跳过或答错的预测题仍然不得分，这时页面会给出提示，例如“得 8 分，满分 9 分：还有 1 道题没有答对”，并引导学员去答题。如果你希望学员回答这些题，请要求他们拿到满分。学员看到结果后可以改正预测；如果后来的尝试破坏了实验，也可以提交自己的[最佳作答](progress.md#points-and-your-best-work)。
+
+    在手写的 `commands.sh` 中，不换行空格或指向作业之外的路径只会让那一条命令失败，报告会指出所在的行。在用文件作答的实验中，这样的路径会使整份作业无效。评分不会读取作业之外的任何内容。
 add-a-roster:
   source: n4aawb
   linted: 62mqts
