@@ -81,7 +81,7 @@ function mayUse(home: string, path: string, to: string): boolean {
 /** The packages' other entry points, and the files that may import each. They let kubectl and the tests load only what they need. */
 const entryPoints: Readonly<Record<string, string>> = {
   "@workbook/labs/format": "src/lab-files/chapters.ts",
-  "@workbook/labs/complete-line": "src/cli/submission/typed-commands.ts",
+  "@workbook/labs/complete-line": "src/cli/submission/split-script.ts",
   "@workbook/engine/edit-distance": "src/cli/input/closest-match.ts",
   "@workbook/engine/go-regexp": "src/cli/kubectl/http-proxy.ts",
   "@workbook/engine/kubectl": "src/cli/kubectl/run-kubectl.ts",

@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
-import { isComplete } from "@workbook/labs/complete-line";
+import { isComplete } from "@workbook/labs";
 import { filesOf } from "../../runtime/console/files.ts";
 import { commandLines } from "../../runtime/protocol/command-log.ts";
 import { rebaseEdit, withoutEditor } from "../../runtime/console/without-editor.ts";
