@@ -173,11 +173,13 @@ function runTool(tool: FileTool, call: AppletCall, context: TaskContext): Applet
 
 /** The file is only a marker, so a search in it would suggest that etcd does not store what was sought. */
 function readsEtcdDatabase({ words: [name = "", ...args], workingDirectory }: AppletCall): boolean {
+  // Only grep searches a directory.
+  const path = name.endsWith("grep")
+    ? /^\/var\/lib\/etcd(?:\/member(?:\/snap(?:\/db)?)?)?$/
+    : /^\/var\/lib\/etcd\/member\/snap\/db$/;
   return (
     /^(?:[ef]?grep|strings|hexdump|xxd|cat)$/.test(name) &&
-    args.some((word) =>
-      /^\/var\/lib\/etcd(?:\/member(?:\/snap(?:\/db)?)?)?$/.test(absolutePath(workingDirectory, word)),
-    )
+    args.some((word) => path.test(absolutePath(workingDirectory, word)))
   );
 }
 
