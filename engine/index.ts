@@ -81,7 +81,7 @@ export { proxyPools } from "./cluster/queries/proxy-pools.ts";
 export { imagesInRegistries, imagesOnNode } from "./cluster/queries/stored-images.ts";
 export { auditRules, encryptionKeys, matchingAuditRule, storedSecrets } from "./cluster/queries/server-files.ts";
 export type { AuditRule } from "./api/server-files.ts";
-export { machineChanges } from "./cluster/queries/machine-changes.ts";
+export { machineChanges, movedFiles } from "./cluster/queries/machine-changes.ts";
 export { hostedFiles } from "./cluster/queries/hosted-files.ts";
 export { rulesOf, rulesProblemOf, samplesOf } from "./cluster/queries/monitoring.ts";
 export { type DashboardPanel, dashboardPanels } from "./addons/prometheus/dashboard.ts";

@@ -37,6 +37,7 @@ export {
   type Unit,
 } from "./model/prediction.ts";
 export type { FailingSchedule, Finding, Report, SeedRange, StoryEvent } from "./model/report.ts";
+export type { ProgressPart } from "./model/progress.ts";
 export type { Note } from "./model/report.ts";
 
 // Grading a lab.

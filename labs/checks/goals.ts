@@ -33,13 +33,27 @@ export interface ConditionResult {
 
 /** A check that reports the first of its conditions that does not hold at the end. */
 export function goal(...conditions: readonly Condition[]): Evaluator {
-  const check = atTheEnd(({ world }) => firstUnmet(world, ...conditions));
+  const check = { ...atTheEnd(({ world }) => firstUnmet(world, ...conditions)), measure: countUnmet(conditions) };
   const reads = conditions.flatMap((condition) => ("place" in condition ? [condition.place] : []));
   const judge = (read: ObjectReader): Failure | undefined =>
     firstFailure(conditions, (condition) =>
       "place" in condition ? condition.inObject(read(condition.place)) : undefined,
     );
   return reads.length === 0 ? check : { ...check, onApi: apiRule(reads, judge) };
+}
+
+/**
+ * Counts the conditions from the first unmet one on. A later one may hold only because something is missing, so it is
+ * evaluated only if it is another case of the same message, such as the second of two nodes.
+ */
+export function countUnmet(conditions: readonly Condition[]): NonNullable<Evaluator["measure"]> {
+  return ({ world, ran }, { reason }) => {
+    const reported = conditions.filter((condition) => condition.reason === reason);
+    const unmet = reported.filter((one) => reported.length === 1 || evaluateCondition(one, world, ran) !== undefined);
+    const rest = conditions.slice(conditions.findIndex((one) => one === unmet[0]));
+    const other = rest.findIndex((one) => one.reason !== reason);
+    return [{ remaining: rest.filter((one, index) => unmet.includes(one) || (other >= 0 && index >= other)).length }];
+  };
 }
 
 /** The first condition that does not hold, for checks that are not made with `goal`. */

@@ -67,6 +67,7 @@ export function buildLab({ id, spec, start, solution }: LabDefinition, code: Lab
     ...omitUndefined({
       picture: typeof spec.picture === "object" ? withLimits(spec.picture, code) : spec.picture,
       testDays: code.testDays,
+      replies: spec.replies,
     }),
     ...answerOf(spec),
     ...gradingTopologyOf(spec),

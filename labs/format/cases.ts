@@ -14,7 +14,7 @@ import { errorIf, requireOneOf, type Parsed, parseFile } from "./yaml-file.ts";
 
 type ByName<Value> = Readonly<Record<string, Value>>;
 
-interface CaseSpec {
+interface CaseSpec extends Pick<Mistake, "move"> {
   readonly says?: string;
   readonly from?: "start";
   readonly edits?: ByName<string>;
@@ -65,6 +65,10 @@ export const CASES_SCHEMA: Schema = mapping("The answers that test a lab's grade
       ...CASE_FIELDS,
       fails: text("The check that must fail."),
       message: text("The message that it must give. Defaults to the check's id."),
+      move: choice("In the book's labs: the tests require that the page replies to it as such.", [
+        "half-repair",
+        "harmful",
+      ]),
       needsRun: flag("No field of an object shows this mistake, so a grade on a real cluster misses it."),
     }),
   ),
@@ -91,8 +95,8 @@ export function parseCases(lab: Lab, source: string): Parsed<{ readonly cases: C
     submission: submissionOf(baseOf(lab, spec), spec),
   });
   const mistake = ([id, spec]: readonly [string, CaseSpec]): Mistake => {
-    const { fails = "", message = fails, needsRun = false } = spec;
-    return { ...variant([id, spec]), refusedBy: fails, reason: message, needsRun };
+    const { fails = "", message = fails, needsRun = false, move } = spec;
+    return { ...variant([id, spec]), refusedBy: fails, reason: message, needsRun, ...omitUndefined({ move }) };
   };
   const blindCases = (["right", "wrong"] as const).flatMap((side) =>
     (parsed.value.blind?.[side] ?? []).map((spec) => ({ ...variant(["blind", spec]), isRight: side === "right" })),

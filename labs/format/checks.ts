@@ -1,11 +1,12 @@
 // Builds a lab's checks and diagnoses from their definitions in `lab.yaml`.
-import { type Condition, evaluateCondition, goal, firstUnmetAfter } from "../checks/goals.ts";
+import { type Condition, evaluateCondition, goal, firstUnmetAfter, countUnmet } from "../checks/goals.ts";
 import { always, atTheEnd, never } from "../checks/temporal.ts";
 import type { Check, Diagnosis, Evaluator, Evidence, Failure } from "../model/lab.ts";
 import type { LabCode } from "../model/lab-code.ts";
 import { type Fact, phrase } from "../model/phrase.ts";
 import { conditionOf } from "./conditions.ts";
 import { forEachCase } from "./each.ts";
+import { measureMilestone } from "./milestones.ts";
 import { predictionCheck } from "./predictions.ts";
 import { lastFaultAt } from "./scenario.ts";
 import type { CauseSpec, CheckSpec, LabSpec } from "../model/spec.ts";
@@ -19,12 +20,17 @@ interface LabContext {
 
 export function checkOf(lab: LabContext, check: CheckSpec): Check {
   const { id, points = 1, scope: isScope, guard: isInvariant = isScope, critical: isCritical, conditions } = check;
-  const { kind, judge, onApi } = evaluatorOf(lab, check);
+  const { kind, judge, measure, onApi } = evaluatorOf(lab, check);
+  const milestones = lab.spec.replies?.milestones?.filter((milestone) => milestone.check === id) ?? [];
   return {
     id,
     kind,
     points,
     judge,
+    measure: (evidence, failure) => [
+      ...(measure?.(evidence, failure) ?? []),
+      ...milestones.flatMap((milestone) => measureMilestone(milestone, evidence)),
+    ],
     ...omitUndefined({
       isInvariant,
       isScope,
@@ -78,12 +84,13 @@ function conditionsEvaluator(spec: LabSpec, check: CheckSpec, { explain }: LabCo
     case "end":
       return { ...goal(...conditions), ...atTheEnd(findFailure) };
     case "always":
-      return always(withTimestamp(findFailure));
+      return { ...always(withTimestamp(findFailure)), measure: countUnmet(conditions) };
     case "eventually":
       // The state must last: just after a fault, the cluster often still looks healthy.
       return {
         ...always(withTimestamp((evidence) => (isDue(evidence) ? findFailure(evidence) : undefined))),
         kind: "eventually",
+        measure: countUnmet(conditions),
       };
     case "never":
       return never(withTimestamp((evidence) => failIfAllHold(conditions, evidence)));

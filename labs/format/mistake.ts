@@ -11,6 +11,8 @@ export interface Mistake {
   readonly reason: string;
   /** Whether a grade on a real cluster misses it, because no field of an object shows it. */
   readonly needsRun: boolean;
+  /** How the page must reply if this answer follows the untouched lab. */
+  readonly move?: "half-repair" | "harmful";
 }
 
 /** Another right answer, or a change that alters nothing that was asked for. */

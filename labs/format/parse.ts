@@ -73,6 +73,7 @@ function rulesIn(spec: LabSpec): object {
     replayPictures: _replayPictures,
     foundInCluster: _foundInCluster,
     picture: _picture,
+    replies: _replies,
     ...rules
   } = spec;
   return rules;

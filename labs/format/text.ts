@@ -3,6 +3,7 @@ import type { CheckWords, LabWords, Message } from "../text/words.ts";
 import shared from "../text/en.json" with { type: "json" };
 import type { LabFieldError } from "./source.ts";
 import type { CheckSpec, LabSpec } from "../model/spec.ts";
+import { forEachCase } from "./each.ts";
 import { omitUndefined } from "./omit-undefined.ts";
 import { requireOneOf, errorIf } from "./yaml-file.ts";
 import { validateSteps } from "./steps.ts";
@@ -15,7 +16,7 @@ export interface LabText extends Partial<Omit<LabWords, "title" | "task" | "chec
 }
 
 export function messagesOf(spec: LabSpec, text: LabText, heading: Pick<LabWords, "title" | "task">): LabWords {
-  const { terms = [], predictions = {}, story = {}, hints = [], simplified = [], phrases, steps } = text;
+  const { terms = [], predictions = {}, story = {}, hints = [], simplified = [], phrases, steps, milestones } = text;
   const checks = spec.checks.map(({ id }) => [id, { proves: "", ...(text.checks[id] ?? shared.scopeCheck) }] as const);
   const messages = Object.entries(text.messages ?? {}).map(
     ([id, { expected, observed = "{found}", happened, next = "" }]) =>
@@ -28,7 +29,7 @@ export function messagesOf(spec: LabSpec, text: LabText, heading: Pick<LabWords,
     story,
     hints,
     simplified,
-    ...omitUndefined({ phrases, steps }),
+    ...omitUndefined({ phrases, steps, milestones }),
     checks: Object.fromEntries(checks),
     messages: Object.fromEntries(messages),
   };
@@ -40,18 +41,25 @@ export function messagesOf(spec: LabSpec, text: LabText, heading: Pick<LabWords,
 export function validateLabText(spec: LabSpec, text: LabText): readonly LabFieldError[] {
   const { checks, predictions = [], faults = [], diagnoses = [] } = spec;
   const idsOf = (items: readonly { readonly id: string }[]): readonly string[] => items.map(({ id }) => id);
+  const { milestones = [], harms = [], mayBreak = [] } = spec.replies ?? {};
+  // An entry with a space is a change to an object or a file.
+  const tolerated = mayBreak.filter((entry) => !entry.includes(" ") && !idsOf(checks).includes(entry));
   const needed = {
+    milestones: milestones.flatMap(forEachCase).map(({ message }) => message),
     checks: idsOf(checks.filter(({ scope }) => scope !== true)),
     predictions: idsOf(predictions),
-    messages: [...checks.flatMap(messageIdsOf), ...diagnoses.map(({ message }) => message)].filter(
-      (id) => !Object.hasOwn(shared.messages, id),
-    ),
+    messages: [
+      ...checks.flatMap(messageIdsOf),
+      ...diagnoses.map(({ message }) => message),
+      ...harms,
+      ...tolerated,
+    ].filter((id) => !Object.hasOwn(shared.messages, id)),
     phrases: checks
       .flatMap(({ conditions = [] }) => conditions.flatMap(({ phrase }) => phrase ?? []))
       .filter((id) => !Object.hasOwn(shared.phrases, id)),
     story: faults.flatMap(({ id }) => id ?? []),
   };
-  const missing = (["checks", "predictions", "messages", "phrases", "story"] as const).flatMap((part) =>
+  const missing = (["checks", "predictions", "messages", "milestones", "phrases", "story"] as const).flatMap((part) =>
     needed[part].flatMap((id) =>
       errorIf(!Object.hasOwn(text[part] ?? {}, id), [part], labFormatText.needsEntry({ id })),
     ),

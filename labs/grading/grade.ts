@@ -3,6 +3,7 @@ import { answerAmong } from "./answer-files.ts";
 import { countDays } from "./bad-days.ts";
 import { withBlocked } from "./findings/blocked.ts";
 import { withBrokenRules } from "./findings/broken-rules.ts";
+import { withSeverity } from "./findings/severity.ts";
 import { unappliedFiles } from "./findings/unapplied.ts";
 import { digest, ENGINE_VERSION, type World } from "@workbook/engine";
 import { decisionOf, type DecisionSummary, summarizeDecision } from "./decision.ts";
@@ -183,7 +184,7 @@ function runNextSchedule(grading: Grading): Grading {
 
 /** Plays one schedule without counting it. */
 export function playSchedule(grading: Grading, schedule: number): PlayedSchedule {
-  const context = givenBy(grading);
+  const context = { ...givenBy(grading), reportsProgress: grading.reportsProgress };
   const drawn = drawParameters(grading.lab, grading.seeds.seed, schedule);
   const outcome = outcomeOf(context, drawn, grading.outcomes);
   // The first schedule runs twice to detect nondeterminism. Copying the world bypasses the caches that are keyed by it.
@@ -225,11 +226,12 @@ function shrinkFirstFailure(grading: Grading): Grading {
     smallest: smallest.drawn,
     ...storyOf(run, index),
   };
-  // Every check that fails in the same way in this run reports this run's numbers. Its points stay as they were.
+  // Every check that fails in the same way in this run reports this run's numbers. Its points and progress stay as they were.
   const shrunkFailures = failures.map((previous, at) => {
     const decision = decisionOf(run, at);
     if (previous === undefined || decision?.failure.reason !== previous.failure.reason) return previous;
-    const failure = { ...decision.failure, earnedPercent: previous.failure.earnedPercent ?? 0 };
+    const { earnedPercent = 0, progress } = previous.failure;
+    const failure = { ...decision.failure, earnedPercent, ...(progress && { progress }) };
     return { ...previous, ...summarizeDecision(decision), failure, drawn: run.drawn };
   });
   return { ...grading, isShrunk: true, failingSchedule, failures: shrunkFailures };
@@ -243,7 +245,8 @@ function isShrinkable(check: Check | undefined): boolean {
 /** Builds the report from the schedules that have run so far. */
 export function reportOf(grading: Grading): Report {
   const { lab, seeds, staged, failingSchedule, limit } = grading;
-  const findings = withBrokenRules(lab, withBlocked(lab, findingsOf(grading)));
+  const graded = withBrokenRules(lab, withBlocked(lab, findingsOf(grading)));
+  const findings = grading.reportsProgress === true ? withSeverity(grading, graded) : graded;
   const isComplete = grading.run >= seeds.count && limit === undefined;
   const passed = isComplete && findings.every((finding) => finding.passed);
   const isWorkDone = findings.every((finding, index) => finding.passed || isPrediction(lab.checks[index]));

@@ -36,6 +36,8 @@ export interface Grading {
   readonly isShrunk: boolean;
   /** Takes the story and the findings' numbers from a clear failure instead of the smallest one. */
   readonly prefersClearFailure?: boolean;
+  /** Adds `progress` and `severity` to the findings. */
+  readonly reportsProgress?: boolean;
   /** Set if the submission changed something outside its task. */
   readonly outOfScope?: Failure | undefined;
   /** Skips running the first schedule twice. Set by a caller that checks determinism itself, or does not need to. */

@@ -60,5 +60,6 @@ function summarizeRun(run: ScheduleRun): ScheduleOutcome {
 function signatureOf({ drawn, judgements, evidence }: ScheduleRun): string {
   const { steps, sent, now } = evidence.world.simulation;
   const lines = evidence.lines.map((line) => `${line.at}${line.reason}`).join();
-  return JSON.stringify([drawn, judgements, steps, sent, now]) + lines;
+  const graded = judgements.map((judgement) => ({ ...judgement, progress: undefined }));
+  return JSON.stringify([drawn, graded, steps, sent, now]) + lines;
 }

@@ -53,6 +53,7 @@ export interface ScheduleContext {
   readonly truth: Truth;
   /** The commands that applied the submission, with their output. */
   readonly ran: readonly CommandObservation[];
+  readonly reportsProgress?: boolean | undefined;
 }
 
 /** Runs one schedule to its end, ignoring the lab's checks. */
@@ -79,7 +80,7 @@ export function runSchedule(context: ScheduleContext, drawn: Drawn): ScheduleRun
     evidence = { ...evidence, world, lines: appendNewLines(evidence.lines, world, before), isOver: at >= endAt };
     for (const [index, check] of lab.checks.entries()) {
       if (judgements[index]?.kind !== "undecided") continue;
-      const { judgement, steps } = judge(check, evidence);
+      const { judgement, steps } = judge(check, evidence, context);
       judgements[index] = judgement;
       checkSteps[index] = steps;
       decidedIn[index] = evidence;
@@ -123,10 +124,13 @@ function appendNewLines(lines: readonly TraceLine[], world: World, before: World
 function judge(
   check: Check,
   evidence: Evidence,
+  { reportsProgress }: ScheduleContext,
 ): { readonly judgement: Judgement; readonly steps: readonly Frame[] | undefined } {
   const { value, log } = withLog(() => check.judge(evidence));
   const judgement = diagnose(evidence, check.id, value.kind === "failed" ? withStoppedPod(value, log) : value);
-  return { judgement, steps: judgement.kind === "failed" ? stepsToReplay(log, evidence) : undefined };
+  if (judgement.kind !== "failed") return { judgement, steps: undefined };
+  const progress = reportsProgress === true && value.kind === "failed" ? check.measure?.(evidence, value) : undefined;
+  return { judgement: { ...judgement, ...(progress && { progress }) }, steps: stepsToReplay(log, evidence) };
 }
 
 /** Gives a failure the reason of the first matching diagnosis. A check that is still undecided at the end fails. */

@@ -6,6 +6,7 @@ import type { LabPicture } from "./lab-picture.ts";
 import type { LabView, ReplayPicture } from "./lab-view.ts";
 import type { Fact, Facts } from "./phrase.ts";
 import type { Prediction } from "./prediction.ts";
+import type { ProgressPart, ReplyRules } from "./progress.ts";
 import type { BadDay, Stage } from "./project.ts";
 import type { Run, Truth } from "./run.ts";
 import type { TestDays } from "./test-days.ts";
@@ -79,6 +80,7 @@ export interface Lab {
    * On either side, `CHECK:REASON` means only the failure with that message.
    */
   readonly prerequisites?: Readonly<Record<string, readonly string[]>>;
+  readonly replies?: ReplyRules;
   /** The reasons of the trace lines that may appear in the story of a failing schedule. */
   readonly tells: readonly string[];
   /** The runs in which the truth of the predictions is observed. The learner watches these same runs. */
@@ -212,6 +214,8 @@ export interface Check {
   /** A guard that the task does not list. */
   readonly isQuiet?: boolean;
   readonly judge: (evidence: Evidence) => Judgement;
+  /** How far a failed check is from passing: see `progress.ts`. */
+  readonly measure?: (evidence: Evidence, failure: Failure) => readonly ProgressPart[];
   /** A version of the check that reads only API objects, and so can run against a real cluster. */
   readonly onApi?: ApiRule;
   /** Its conditions as `lab.yaml` has them, which show what it looks at. Absent if it is code. */
@@ -219,7 +223,7 @@ export interface Check {
 }
 
 /** How a check is decided. Its id and points are in `lab.yaml`. */
-export type Evaluator = Pick<Check, "kind" | "judge" | "onApi">;
+export type Evaluator = Pick<Check, "kind" | "judge" | "measure" | "onApi">;
 
 export interface ApiRule {
   /** The objects that it looks at. */
@@ -309,6 +313,8 @@ export interface Failure {
   /** Graphs that show the failure, if no replay can. */
   readonly graphs?: MetricsView;
   readonly stoppedPod?: StoppedPod;
+  /** The grader adds this from `Check.measure`. */
+  readonly progress?: readonly ProgressPart[];
 }
 
 /** A message that would quote this `error` of the check's own command shows the Pod's `state` instead. */

@@ -1,6 +1,7 @@
 import { type MetricsView, type Millis, type NotSimulated } from "@workbook/engine";
 import type { Cell, Drawn, StoppedPod } from "./lab.ts";
 import type { Facts } from "./phrase.ts";
+import type { ProgressPart } from "./progress.ts";
 
 /** The result of a grade, shared by the page, the command line and every reporter. */
 export interface Report {
@@ -69,6 +70,10 @@ export interface Finding {
   readonly despite?: string;
   /** The check's own conditions hold. It fails because the answer went out of scope, and the lab has no scope check. */
   readonly includesScope?: true;
+  /** Only in the page's grade: the parts of a failed check. */
+  readonly progress?: readonly ProgressPart[];
+  /** Only in the page's grade: set if `Lab.replies` declares this failure. One that is `set aside` ends when a file or a field is put back. */
+  readonly severity?: "harm" | "temporary" | "set aside";
   readonly stoppedPod?: StoppedPod;
   readonly cells?: readonly Cell[];
   readonly graphs?: MetricsView;

@@ -2,6 +2,7 @@ import type { ShopCustomers, Fault, NodeSpec, PolicyPeer, Topology } from "@work
 import type { PermissionLimit } from "./permissions.ts";
 import type { Lab, Play } from "./lab.ts";
 import type { Prediction } from "./prediction.ts";
+import type { ReplyRules } from "./progress.ts";
 import type { TruthValue } from "../scenario/recording.ts";
 import type { DataStep } from "../scenario/step.ts";
 
@@ -36,6 +37,7 @@ export interface LabSpec
   readonly runs?: readonly RunSpec[];
   readonly checks: readonly CheckSpec[];
   readonly diagnoses?: readonly CauseSpec[];
+  readonly replies?: ReplyRules & { readonly milestones?: readonly MilestoneSpec[] };
   readonly project?: string;
   readonly continues?: string;
   readonly checkpoint?: "public" | "private";
@@ -172,6 +174,12 @@ export interface CauseSpec extends ConditionSpec {
   readonly message: string;
   readonly checks: Names;
   readonly misconception?: string;
+}
+
+/** An ungraded condition, which is evaluated when its check fails. */
+export interface MilestoneSpec extends ConditionSpec {
+  readonly check: string;
+  readonly message: string;
 }
 
 export interface ConditionSpec {

@@ -41,6 +41,8 @@ export interface LabWords {
   readonly checks: Readonly<Record<string, CheckWords>>;
   /** By reason: why an answer fails. Names in braces are facts. */
   readonly messages: Readonly<Record<string, Message>>;
+  /** By id: see `ProgressPart`. */
+  readonly milestones?: Readonly<Record<string, MilestoneWords>>;
   /** The texts of facts that need words, by the id of their phrase. */
   readonly phrases?: Readonly<Record<string, string>>;
   /** What happened in a schedule, by the `told` of a move or the reason of a line. */
@@ -49,6 +51,14 @@ export interface LabWords {
   readonly hints: readonly string[];
   /** What this lab leaves out or simplifies. */
   readonly simplified: readonly string[];
+}
+
+/** Whole sentences, which may use the facts `name`, `count` and `before`. */
+interface MilestoneWords {
+  readonly gained: string;
+  readonly open?: string;
+  /** Without it, losing the milestone is no setback. */
+  readonly lost?: string;
 }
 
 export interface Term {

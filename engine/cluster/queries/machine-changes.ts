@@ -32,6 +32,17 @@ export function machineChanges(start: World, end: World): readonly MachineChange
   });
 }
 
+/** Those of the deleted files whose contents are still somewhere on their node. */
+export function movedFiles(start: World, end: World): readonly MachineChange[] {
+  return machineChanges(start, end).filter(({ node, name, how }) => {
+    const before = runtimeIn(start, node);
+    const after = runtimeIn(end, node);
+    if (how !== "deleted" || before === undefined || after === undefined) return false;
+    const original = originalContentsOf(before, after).get(name);
+    return [...fileContentsOf(after).values()].some((text) => text === original);
+  });
+}
+
 function runtimeIn({ simulation }: World, node: string): RuntimeState | undefined {
   return get(simulation.residents, runtimeOf(node))?.state as RuntimeState | undefined;
 }
@@ -42,14 +53,18 @@ function isRunning({ simulation }: World, address: string): boolean {
 
 function changedFiles(node: string, before: RuntimeState, after: RuntimeState): readonly MachineChange[] {
   if (before.hostVolumes === after.hostVolumes) return [];
-  // A node's own files are generated at the first login, so both sides need the same ones.
-  const hasGeneratedFiles = hasKubeadmFiles(after) && !hasKubeadmFiles(before);
-  const isGenerated = hasGeneratedFiles && before.settings.daemons !== undefined;
-  const old = fileContentsOf(isGenerated ? pki.withKubeadmFiles(before) : before);
+  const old = originalContentsOf(before, after);
   const current = fileContentsOf(after);
   return [...old].flatMap(([name, text]) =>
     current.get(name) === text ? [] : [{ node, name, how: current.has(name) ? "changed" : "deleted" }],
   );
+}
+
+/** A node's own files are generated at the first login, so both sides need the same ones. */
+function originalContentsOf(before: RuntimeState, after: RuntimeState): ReadonlyMap<string, string> {
+  const hasGeneratedFiles = hasKubeadmFiles(after) && !hasKubeadmFiles(before);
+  const isGenerated = hasGeneratedFiles && before.settings.daemons !== undefined;
+  return fileContentsOf(isGenerated ? pki.withKubeadmFiles(before) : before);
 }
 
 function fileContentsOf(state: RuntimeState): ReadonlyMap<string, string> {

@@ -199,6 +199,18 @@ const cause = mapping("A condition that explains why a check failed.", ["checks"
   misconception: text("The misconception that leads to it."),
 });
 
+const milestone = mapping("An ungraded condition. Its observed counts what is still wrong.", ["check", "message"], {
+  ...condition.properties,
+  check: text("The check that it leads to."),
+  message: { ...MESSAGE, description: "Its entry under milestones in text/en.yaml." },
+});
+
+const replies = mapping("How the page replies to an action. It changes no grade.", [], {
+  milestones: list("Progress on the way to a goal.", exactlyOne(Object.keys(SUBJECTS), milestone)),
+  harms: texts("The messages that report damage, which is told at once."),
+  mayBreak: texts("What a repair may break on the way: checks, messages, and changes as in mayChange."),
+});
+
 const parameter = mapping("A whole number that each schedule draws.", ["from", "to", "step", "simplest"], {
   ...Object.fromEntries(["from", "to", "step", "simplest"].map((field) => [field, { type: "integer" } as const])),
 });
@@ -324,6 +336,7 @@ export const LAB_SCHEMA_V2: Schema = mapping("A kube-workbook lab.", ["schema", 
   runs: list("The experiments that answer the questions.", run),
   diagnoses: list("Known causes. The first that holds is reported.", exactlyOne(Object.keys(SUBJECTS), cause)),
   prerequisites: byName("For a check, the earlier checks without which it cannot pass.", texts("Ids of checks.")),
+  replies,
   checks: list("What is graded.", exactlyOne(["conditions", "prediction", "code", "scope"], check), 1),
 });
 
@@ -354,6 +367,14 @@ export const TEXT_SCHEMA: Schema = mapping("The texts of a lab.", ["checks"], {
       observed: text("What was observed. Defaults to {found}."),
       happened: text("One whole sentence, which the page shows in place of expected and observed."),
       next: text("The next step."),
+    }),
+  ),
+  milestones: byName(
+    "By id. A sentence may use {name} for the case of each, and {count} and {before} for a count.",
+    mapping("The sentences of a milestone.", ["gained"], {
+      gained: text("An action has reached it, or lowered its count."),
+      open: text("An action has made other progress, and this remains."),
+      lost: text("An action has undone it, or raised its count. Without this sentence, that is no setback."),
     }),
   ),
   phrases: textsById("Parts of messages that a condition or checks.ts chooses, by id."),

@@ -66,6 +66,7 @@ export function validateLabSpec(spec: LabSpec, { files, hasCode }: Directory): r
       ...cause.checks.flatMap((id) => requireOneOf(["diagnoses", index, "checks"], id, ids)),
       ...validateCondition(spec, cause, ["diagnoses", index]),
     ]),
+    ...validateMilestones(spec),
     ...validateExpression(spec.settledWhen, CLUSTER_VARIABLES, ["settledWhen"], true),
     ...errorIf("settledWhen" in spec && !("settleSeconds" in spec), ["settledWhen"], needs("settleSeconds")),
     ...Object.entries(spec.prerequisites ?? {}).flatMap(([check, earlier]) =>
@@ -238,6 +239,14 @@ function validateCheck(spec: LabSpec, check: CheckSpec, path: YamlFieldPath): re
       forEachCase(condition).flatMap((copy) => validateCondition(spec, copy, [...path, "conditions", index])),
     ),
   ];
+}
+
+function validateMilestones(spec: LabSpec): readonly LabFieldError[] {
+  const checks = spec.checks.flatMap(({ id, prediction, scope }) => ((prediction ?? scope) === undefined ? id : []));
+  return (spec.replies?.milestones ?? []).flatMap((milestone, index) => [
+    ...requireOneOf(["replies", "milestones", index, "check"], milestone.check, checks),
+    ...forEachCase(milestone).flatMap((copy) => validateCondition(spec, copy, ["replies", "milestones", index])),
+  ]);
 }
 
 export function validateCondition(

@@ -1,5 +1,5 @@
 // Turns what the schedules have shown into one finding for each check.
-import type { Check } from "../../model/lab.ts";
+import type { Check, Failure } from "../../model/lab.ts";
 import type { Finding } from "../../model/report.ts";
 import { countTurns } from "../bad-days.ts";
 import { drawParameters } from "../draw.ts";
@@ -47,7 +47,7 @@ function findingOf(grading: Grading, index: number): Finding {
       ...passingGraphsOf(grading, index),
     };
   const { failure, schedule, times } = first;
-  const { reason, facts, object, misconception, cells, graphs, stoppedPod } = failure;
+  const { reason, facts } = failure;
   const { days } = grading.lab.play;
   const schedules = days === undefined ? grading.run : countTurns(days, grading.run, id);
   return {
@@ -58,12 +58,19 @@ function findingOf(grading: Grading, index: number): Finding {
     reason,
     facts: { ...facts, failedSchedules: times, schedules },
     ...locateFailure(grading, check, first),
+    ...detailsOf(failure),
+    schedule,
+  };
+}
+
+function detailsOf({ object, misconception, cells, graphs, stoppedPod, progress }: Failure): Partial<Finding> {
+  return {
     ...(object === undefined ? {} : { object }),
     ...(misconception === undefined ? {} : { misconception }),
     ...(cells === undefined ? {} : { cells }),
     ...(graphs === undefined ? {} : { graphs }),
     ...(stoppedPod === undefined ? {} : { stoppedPod }),
-    schedule,
+    ...(progress === undefined ? {} : { progress }),
   };
 }
 

@@ -66,8 +66,10 @@ export function* runCheck(begun: Grading, onProgress?: CheckProgress): Generator
   const { count } = begun.seeds;
   const batch = Math.ceil(count / PROGRESS_REPORTS_MAX);
   const runs: boolean[] = [];
+  // Stages, incidents and exam tasks list their checks instead of replying to each action.
+  const reportsProgress = begun.lab.stage === undefined && familyOf(begun.lab.id) === undefined;
   // The labs' own tests show that a run is repeatable.
-  let grading: Grading = { ...begun, prefersClearFailure: true, isRunAgain: true };
+  let grading: Grading = { ...begun, reportsProgress, prefersClearFailure: true, isRunAgain: true };
   while (!isFinished(grading)) {
     const before = grading;
     grading = step(before, 1);
