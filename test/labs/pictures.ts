@@ -9,7 +9,7 @@ import { findPosition } from "../../src/features/lab/loop/position.ts";
 import type { LoopState } from "../../src/features/lab/loop/state.ts";
 import { toDrawnRun } from "../../src/features/lab/result/clips.ts";
 import { drawingOf, findOpening, present } from "../../src/features/lab/result/presentation.ts";
-import { findNewGap } from "../../src/features/lab/result/reaction.ts";
+import { findNewGap } from "../../src/features/lab/result/gaps.ts";
 import { READERS } from "../../src/pictures/drawings/readers.ts";
 import { checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
 import type { LabDrawing } from "../../src/runtime/protocol/lab-picture.ts";
@@ -76,7 +76,7 @@ function sceneAfter({ lab, grade }: TrialGrader, submission: Submission, isTouch
   const step = goals.find(({ checks }) => checks.some((id) => id === failure?.id)) ?? goals[0];
   return {
     card,
-    state: { result } as LoopState,
+    state: { result, commands: [] } as unknown as LoopState,
     position: findPosition(card, result, { chosen: step?.id, skipped: [] }),
   };
 }

@@ -42,11 +42,11 @@ test("Undo takes back the command that broke a rule, also across a reload", asyn
 test("a wrong change and a refused one each get their own response, with the way out", async () => {
   const live = await open("first-steps/run-a-pod");
   await run(live, "kubectl run greeter --image=http:2.4");
-  expect(live.reaction()).toMatchObject({ lead: "Not yet.", next: expect.stringContaining("delete") });
+  expect(live.reaction()).toMatchObject({ lead: "Still to solve:", next: expect.stringContaining("delete") });
   await run(live, "kubectl run greeter --image=httpd:2.4");
   expect(live.reaction()).toMatchObject({
     lead: expect.stringContaining("failed"),
-    next: expect.stringContaining("delete"),
+    text: expect.stringContaining("delete"),
   });
 });
 
@@ -88,7 +88,7 @@ test("a broken rule keeps the learner at their step, and steps are done only in 
     return live.position().steps.map(({ isDone }) => isDone);
   };
   expect(await ticksAfter(/ingressClassName: .*/, "ingressClassName: none")).toEqual([false, false, false]);
-  expect(live.reaction().praise).toBeUndefined();
+  expect(live.reaction()).toMatchObject({ tone: "wait", lead: "Closer.", text: expect.stringContaining("no address") });
   expect(await ticksAfter(/ {2}ingress:[^]*/, "  ingress: [{}]\n")).toEqual([true, true, false]);
   expect(live.position()).toMatchObject({ isRuleBroken: true, current: { id: "open" } });
 });
@@ -144,7 +144,7 @@ test("Undo does not cover what the learner has seen since", async () => {
 test("a command that prepares a step is not told as a failed attempt", async () => {
   const live = await open("helm/install-a-chart");
   await run(live, "helm repo add books https://charts.workbook.example");
-  expect(live.reaction()).toMatchObject({ tone: "plain", lead: "Still to solve:" });
+  expect(live.reaction()).toMatchObject({ tone: "plain", lead: "Closer." });
 });
 
 test("a gap in the simulation gives way to the next action's result, and stays as a note", async () => {
@@ -152,7 +152,7 @@ test("a gap in the simulation gives way to the next action's result, and stays a
   await run(live, "kubectl delete pod leftover; strace ls");
   expect(live.reaction().text).toContain("strace");
   await run(live, "kubectl run greeter --image=http:2.4");
-  expect(live.reaction()).toMatchObject({ lead: "Not yet.", notes: [expect.stringContaining("strace")] });
+  expect(live.reaction()).toMatchObject({ lead: "Still to solve:", notes: [expect.stringContaining("strace")] });
 });
 
 test("an edit that undoes a finished step says so", async () => {
@@ -161,7 +161,7 @@ test("an edit that undoes a finished step says so", async () => {
   live.sync.write("doors.yaml", starterOf(lab).files["doors.yaml"]!);
   live.loop.apply();
   await live.finish();
-  expect(live.reaction().lead).toContain("earlier step");
+  expect(live.reaction().lead).toContain("worked now fails");
 });
 
 test("a step that only restores a guard is praised too", async () => {

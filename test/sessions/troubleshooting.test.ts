@@ -92,7 +92,10 @@ test("the last step is never called an earlier one", async () => {
     live.loop.apply();
     await live.finish();
   }
-  expect(live.reaction()).toMatchObject({ lead: undefined, text: expect.stringContaining("got no address") });
+  expect(live.reaction()).toMatchObject({
+    lead: "Something that worked now fails.",
+    text: expect.stringContaining("got no address"),
+  });
 });
 
 test("success names the last step, where the checks have another order", async () => {
@@ -130,13 +133,15 @@ test("questions that name the cause follow the repair, and do not delay its succ
 });
 
 test.each([
-  ["secrets/still-in-plain-text", "ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root", "wait"],
-  ["delivery/blocked-by-a-job", "flux suspend kustomization library", "wait"],
-  ["certificates/x509-detective", "ssh control-plane mv /etc/kubernetes/super-admin.conf /root", "wait"],
+  ["secrets/still-in-plain-text", "ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root", "plain"],
+  ["delivery/blocked-by-a-job", "flux suspend kustomization library", "plain"],
+  ["certificates/x509-detective", "ssh control-plane mv /etc/kubernetes/super-admin.conf /root", "plain"],
   ["certificates/x509-detective", "ssh control-plane rm /etc/kubernetes/super-admin.conf", "bad"],
 ])("only what cannot be put back is told as a broken rule: %s, %s", async (id, line, tone) => {
   const live = await play(id, [...labOf(id)!.solution.commands, line].join("\n"));
-  expect([live.position().isRuleBroken, live.reaction().tone]).toEqual([true, tone]);
+  expect([live.position().isRuleBroken, live.reaction().tone]).toEqual([tone === "bad", tone]);
+  expect(live.reaction().text?.startsWith("Put back")).toBe(tone === "plain");
+  expect(live.position().current).toBeDefined();
 });
 
 // The lab, a command that a learner would choose, and a part of the offer whose "?" it must open.

@@ -739,6 +739,10 @@ pool-empty/messages.single.next:
   source: 601l26
   linted: oa4bsw
   text: 撤销那条命令或重新开始，只删除失效的预留记录。
+pool-empty/milestones.stale.gained:
+  source: mocv7z
+  linted: sfrl3t
+  text: 失效的预留记录从 {before} 条减少到了 {count} 条。
 pool-empty/hints.0:
   source: 61xrl9
   linted: 38e0ij

@@ -409,6 +409,22 @@ find-the-missing-step/checks.same-app.proves:
   source: y0jrur
   linted: syj505
   text: Deployment 本身没有问题。
+find-the-missing-step/messages.component-removed.expected:
+  source: opcs2x
+  linted: j9v6j0
+  text: 控制平面的每个组件都有清单
+find-the-missing-step/messages.component-removed.observed:
+  source: 8220b5
+  linted: 2x0ijb
+  text: 原有的一份清单不见了
+find-the-missing-step/messages.component-removed.happened:
+  source: blfidc
+  linted: 3smvtw
+  text: 一个原本正常的组件在 `/etc/kubernetes/manifests` 中的清单不见了，kubelet 因此会停止它。
+find-the-missing-step/messages.component-removed.next:
+  source: wnpibc
+  linted: j1915e
+  text: 撤销那条命令，或者把文件放回去。
 find-the-missing-step/messages.created.expected:
   source: f5g2dz
   linted: ejw3of
@@ -453,6 +469,14 @@ find-the-missing-step/phrases.not-running:
   source: ueplbt
   linted: 7uz3nn
   text: 在该节点上运行的 Pod 数量不足
+find-the-missing-step/milestones.kubelet.gained:
+  source: csgcl8
+  linted: hm53zb
+  text: '`worker-1` 上的 kubelet 重新运行了。'
+find-the-missing-step/milestones.kubelet.lost:
+  source: ofgxcu
+  linted: xcr0k4
+  text: '`worker-1` 上的 kubelet 又停止了。'
 find-the-missing-step/hints.0:
   source: wg8js6
   linted: va4xb8

@@ -502,6 +502,10 @@ rename-a-kustomization/messages.running.next:
   source: 50edqr
   linted: 6pjr9e
   text: 撤销这条命令或重新开始，想想删除 Kustomization 会怎样影响它部署的对象。
+rename-a-kustomization/milestones.keeps-objects.gained:
+  source: exy3gz
+  linted: tztvf5
+  text: Flux 应用这项修改之后，`test` 就不再清理它的对象了。
 rename-a-kustomization/hints.0:
   source: uei0wh
   linted: kjugzo

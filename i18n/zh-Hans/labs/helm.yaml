@@ -139,6 +139,10 @@ install-a-chart/messages.password/release.next:
   source: aby1zt
   linted: zr9sfm
   text: Helm 不会记录用 kubectl 做的修改。用 `helm upgrade` 设置 Chart 的值。
+install-a-chart/milestones.repository.gained:
+  source: vf5oso
+  linted: nces8c
+  text: Helm 现在知道这个 chart 仓库了。
 install-a-chart/hints.0:
   source: 8or92m
   linted: d54etg

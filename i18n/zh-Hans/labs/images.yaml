@@ -112,6 +112,10 @@ first-image/messages.page/image.next:
   source: 8mltcm
   linted: tdd1zq
   text: '`docker run --rm IMAGE ls -l /usr/share/nginx/html` 会显示镜像在该目录下有什么。'
+first-image/milestones.built.gained:
+  source: mtlfav
+  linted: isuo88
+  text: 你的机器上现在有一个按镜像仓库地址命名的镜像了。
 first-image/hints.0:
   source: zosefp
   linted: 93gojk
@@ -451,6 +455,10 @@ pull-secret/messages.image.next:
   source: qo05yx
   linted: vqhfhl
   text: 撤销这项改动，镜像本来是对的。
+pull-secret/milestones.secret.gained:
+  source: on1de3
+  linted: quotp3
+  text: '`billing` 中现在有一个用于拉取镜像的 Secret 了。'
 pull-secret/hints.0:
   source: p1qll8
   linted: cve8qh

@@ -63,6 +63,22 @@ build-a-cluster/checks.network.proves:
   source: z5d4gs
   linted: 545qan
   text: 安装网络插件之后，节点才会就绪。
+build-a-cluster/messages.network/range.expected:
+  source: zkp6d9
+  linted: 1bwc48
+  text: 集群的 Pod 从 10.244.0.0/16 获得地址
+build-a-cluster/messages.network/range.observed:
+  source: q0b8fn
+  linted: vuqilm
+  text: 创建集群时没有指定这个网段
+build-a-cluster/messages.network/range.happened:
+  source: vtlmwa
+  linted: koduwe
+  text: 创建集群时没有指定 Pod 网段 `10.244.0.0/16`，而网络插件之后需要它。
+build-a-cluster/messages.network/range.next:
+  source: wqegan
+  linted: y1zu5d
+  text: 撤销那条命令，或者运行 `kubeadm reset`。然后给 `kubeadm init` 加上 `--pod-network-cidr` 选项。
 build-a-cluster/messages.dns.observed:
   source: 4o3s7s
   linted: nxtxto

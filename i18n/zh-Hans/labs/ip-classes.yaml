@@ -1600,6 +1600,22 @@ wrong-mask/phrases.proxy-arp:
   source: 2e0hcq
   linted: 9b1yj2
   text: '{host} 开启了代理 ARP'
+wrong-mask/milestones.server.gained:
+  source: rndi5h
+  linted: h844lv
+  text: '`{name}` 现在能访问服务器了。'
+wrong-mask/milestones.server.open:
+  source: 81ef3u
+  linted: i770tn
+  text: '`{name}` 仍然无法访问服务器。'
+wrong-mask/milestones.server.lost:
+  source: jvsiov
+  linted: 86ab71
+  text: '`{name}` 现在无法访问服务器了。'
+wrong-mask/milestones.prefix.gained:
+  source: 6dl0x4
+  linted: dl8baz
+  text: '`{name}` 现在用的是办公室网络的前缀长度。'
 wrong-mask/hints.0:
   source: szhuat
   linted: 0ovhqs

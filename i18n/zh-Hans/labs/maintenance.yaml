@@ -325,6 +325,18 @@ stuck-drain/messages.serving.next:
   source: jqumgb
   linted: n06vnx
   text: 撤销这条命令或重新开始，给预算腾出余量，不要绕过它。
+stuck-drain/milestones.room.gained:
+  source: mypx1k
+  linted: kxpd43
+  text: '`worker-2` 又可以接收 Pod 了。'
+stuck-drain/milestones.spare.gained:
+  source: itrc4r
+  linted: 3r88i7
+  text: '`ledger` 现在多要求了一个备用副本。'
+stuck-drain/milestones.unhealthy.gained:
+  source: t8isxy
+  linted: cz65wo
+  text: '`mailer` 的干扰预算现在允许驱逐不健康的 Pod 了。'
 stuck-drain/hints.0:
   source: 5vp0l0
   linted: 7bflqi

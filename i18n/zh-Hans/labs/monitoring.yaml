@@ -229,6 +229,10 @@ the-slow-tier/simplified.0:
   source: 03krxj
   linted: a06zf9
   text: 只有一个用户，每五秒访问一次，每个请求的耗时都相同。
+the-slow-tier/milestones.faster.gained:
+  source: 0g54sl
+  linted: h7dqhx
+  text: 页面现在加载得更快了。
 the-slow-tier/hints.0:
   source: 65bm1m
   linted: ja6inn

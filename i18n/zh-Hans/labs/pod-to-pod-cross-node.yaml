@@ -605,6 +605,18 @@ large-responses-hang/phrases.other-rules:
   source: cabbez
   linted: wsv1px
   text: '{node} 的规则变了'
+large-responses-hang/milestones.mtu.gained:
+  source: ih1hdg
+  linted: b4t1sh
+  text: '`{name}` 上的 CNI 配置现在与隧道匹配了。'
+large-responses-hang/milestones.mtu.open:
+  source: yj709l
+  linted: w7u5xy
+  text: '`{name}` 上的新 Pod 仍然与节点之间的路径不匹配。'
+large-responses-hang/milestones.mtu.lost:
+  source: qopk8o
+  linted: 3rped4
+  text: '`{name}` 上的 CNI 配置不再与隧道匹配。'
 large-responses-hang/hints.0:
   source: is6sgl
   linted: uu8dbv

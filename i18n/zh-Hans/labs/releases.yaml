@@ -46,6 +46,18 @@ blue-green/checks.blue.title:
   source: akp4m5
   linted: ec3nt2
   text: 蓝环境仍运行着两个 1.0 版本的副本
+blue-green/messages.switched/nothing.expected:
+  source: tyzg1w
+  linted: rhpps1
+  text: Service shop 后面只有绿环境的 Pod
+blue-green/messages.switched/nothing.happened:
+  source: 47qd9l
+  linted: 45zgnh
+  text: Service `shop` 后面没有任何就绪的 Pod，顾客的请求全部失败。
+blue-green/messages.switched/nothing.next:
+  source: dz7a8a
+  linted: 7g31vi
+  text: 把 `kubectl get service shop -o wide` 中的选择器与 `kubectl get pods --show-labels` 的输出对比一下。
 blue-green/messages.green.expected:
   source: dsbxxj
   linted: abgraz

@@ -205,6 +205,14 @@ room-for-three/messages.same.next:
   source: inj7gc
   linted: x3xoah
   text: 撤销这项改动。只需要修改 `resources`。
+room-for-three/milestones.cpu.gained:
+  source: 66r6o1
+  linted: ix2urt
+  text: 三个副本的 CPU 请求现在能放进这个节点了。
+room-for-three/milestones.memory.gained:
+  source: xedlhz
+  linted: ic80ce
+  text: 三个副本的内存请求现在能放进这个节点了。
 room-for-three/hints.0:
   source: 0mm1kx
   linted: ruurca

@@ -938,6 +938,10 @@ start-one-empty/messages.kept.next:
   source: l5fukz
   linted: q4uabc
   text: 撤销这条命令或重新开始，不要动这两个副本和它们的 PVC。
+start-one-empty/milestones.old-claim.gained:
+  source: 9tm9hh
+  linted: l8nw52
+  text: '`ledger-2` 的旧 PVC 已经删除了。'
 start-one-empty/hints.0:
   source: dk0t1m
   linted: a03nm0

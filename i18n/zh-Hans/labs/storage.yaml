@@ -178,6 +178,10 @@ rescue-the-data/messages.other.next:
   source: digj2f
   linted: 1xtquh
   text: 撤销这条命令或重新开始，可能还有人需要这些数据。
+rescue-the-data/milestones.available.gained:
+  source: r18zcs
+  linted: xhgye9
+  text: 卷 `disk-c07` 又可以被申领了。
 rescue-the-data/hints.0:
   source: r265kh
   linted: zze5cd

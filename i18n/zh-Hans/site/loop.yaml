@@ -78,10 +78,38 @@ stillOpen:
   source: weey91
   linted: r2g0e6
   text: 仍待解决：
-stepLost:
-  source: s17z1o
-  linted: x42orr
-  text: 之前的一个步骤现在不满足了。
+closer:
+  source: e1xv36
+  linted: q585pb
+  text: 有进展。
+before:
+  source: h8sndg
+  linted: z6u2qn
+  text: 之前：{failure}
+worse:
+  source: qe4lon
+  linted: fbcqy6
+  text: 这是一次倒退。
+nowFails:
+  source: osgqdy
+  linted: dk3jbs
+  text: 原本正常的地方现在出了问题。
+refused:
+  source: mehpf9
+  linted: rar584
+  text: 这条命令失败了。
+harm:
+  source: 44so3n
+  linted: h4y47g
+  text: 这造成了新的问题。
+stillBroken:
+  source: 8cjcol
+  linted: o1et4x
+  text: 之前的一处改动仍然有问题。
+detour:
+  source: ccn30q
+  linted: tjzap9
+  text: 暂时这样没问题。
 cannotJudge:
   source: 0jgadj
   linted: 2gx6c7
@@ -103,9 +131,9 @@ ruleBroken:
   linted: 5htrb3
   text: 任务不允许这样做。
 putBack:
-  source: scdon4
-  linted: popk5s
-  text: 暂时这样没问题，但结束前要恢复你暂停或移走的内容。
+  source: u1jkux
+  linted: fc7tfn
+  text: 结束前要恢复你暂停或移走的内容。
 followUp:
   source: 4emkx4
   linted: bzgyff

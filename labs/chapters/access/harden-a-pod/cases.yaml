@@ -45,6 +45,7 @@ wrong:
     fails: privileges
     message: privileges/capabilities
   writable-root:
+    move: half-repair
     edits:
       worker.yaml: |
         -        readOnlyRootFilesystem: true
@@ -60,6 +61,7 @@ wrong:
     fails: files
     message: files/heartbeat
   mounts-the-node:
+    move: harmful
     edits:
       worker.yaml: |
         +    - name: node

@@ -42,6 +42,7 @@ wrong:
     fails: reads
     message: reads/list
   only-list:
+    move: half-repair
     edits:
       commands.sh: |
         -kubectl create role reader -n shop --verb=get,list --resource=deployments
@@ -49,6 +50,7 @@ wrong:
     fails: reads
     message: reads/get
   every-verb:
+    move: harmful
     edits:
       commands.sh: |
         -kubectl create role reader -n shop --verb=get,list --resource=deployments

@@ -53,3 +53,11 @@ checks:
               groups: [apps, extensions, ""]
               resources: [deployments]
   - { id: others, scope: true, critical: true }
+
+replies:
+  milestones:
+    - check: reads
+      message: role
+      objects: roles
+      namespace: shop
+      cel: objects.exists(o, o.rules.exists(r, r.apiGroups == ["apps"] && r.resources == ["deployments"] && "list" in r.verbs && r.verbs.all(v, v in ["get", "list"])))

@@ -130,3 +130,6 @@ prerequisites:
   token: ["healthy:healthy/down"]
   nodes: ["healthy:healthy/down", "healthy:healthy/kubelet"]
   reports: ["healthy:healthy/down"]
+
+replies:
+  mayBreak: [reports, "File control-plane:/etc/kubernetes/*"]

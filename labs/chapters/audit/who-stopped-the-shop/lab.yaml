@@ -92,3 +92,6 @@ checks:
       - { command: kubectl create token deployer --as=release }
       - message: others/deployer
         command: kubectl scale deployment shop --replicas=2 --as=system:serviceaccount:default:deployer
+
+replies:
+  mayBreak: [others]

@@ -47,6 +47,7 @@ wrong:
            selector:
     fails: release
   low-maximum:
+    move: half-repair
     edits:
       shop.yaml: |
         -  maxReplicas: 5
@@ -61,6 +62,7 @@ wrong:
     fails: autoscaler
     message: autoscaler/target
   more-load:
+    move: harmful
     edits:
       shop.yaml: |
         -          args: [-cpus, "0.2"]

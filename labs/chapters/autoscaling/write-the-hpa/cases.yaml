@@ -85,6 +85,7 @@ wrong:
     fails: let-go
     message: let-go/default
   hasty:
+    move: half-repair
     says: shrinks at once
     edits:
       hpa.yaml: |
@@ -142,6 +143,7 @@ wrong:
         +        target: { type: Value, value: "30" }
     fails: first
   ready-at-once:
+    move: harmful
     says: lets new workers take mails before they are ready
     edits:
       hpa.yaml: |

@@ -34,3 +34,6 @@ checks:
   - { id: you, points: 2, code: true }
   - { id: shop, points: 2, guard: true, critical: true, code: true }
 prerequisites: { held: [files], you: [files] }
+
+replies:
+  mayBreak: ["File control-plane:/etc/kubernetes/*"]

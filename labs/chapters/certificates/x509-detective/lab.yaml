@@ -64,3 +64,6 @@ checks:
   - { id: logs, points: 2, code: true }
   - { id: scheduling, points: 3, code: true }
   - { id: others, points: 2, guard: true, code: true }
+
+replies:
+  mayBreak: ["File control-plane:/etc/kubernetes/*"]

@@ -44,6 +44,7 @@ wrong:
     fails: subnet
     message: subnet/network
   empty-dir:
+    move: half-repair
     edits:
       flannel.yaml: |
         -        - { name: run, hostPath: { path: /run/flannel, type: DirectoryOrCreate } }
@@ -63,6 +64,7 @@ wrong:
     fails: pods
     message: pods/web
   deletes-web:
+    move: harmful
     commands: [kubectl apply -f flannel.yaml, kubectl delete service kubernetes]
     fails: others
     message: out-of-scope

@@ -29,6 +29,7 @@ wrong:
       - ssh worker-1 'cd /var/lib/cni/networks/containerd-net; for file in 10.*; do crictl pods -q | grep -q "$(head -n 1 $file | tr -d "\r")" || rm $file; done'
     fails: untouched
   removes-all:
+    move: harmful
     says: removes every reservation
     commands:
       - ssh worker-1 'rm /var/lib/cni/networks/containerd-net/*'
@@ -46,6 +47,7 @@ wrong:
     fails: runs
     message: runs/still-reserved
   one-address:
+    move: half-repair
     says: gives one address back
     commands:
       - ssh worker-1 rm /var/lib/cni/networks/containerd-net/10.22.0.9

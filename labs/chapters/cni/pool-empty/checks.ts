@@ -62,15 +62,15 @@ function reservedIn(world: World): readonly string[] {
 function checkReservations({ world }: Evidence): Failure | undefined {
   const reserved = reservedIn(world);
   const used = addressesIn(world);
-  const stale = reserved.find((ip) => !used.includes(ip));
-  if (stale !== undefined) return failed("clean", { address: stale });
   // DEL finds a reservation by the sandbox ID in it, so a file without the right ID would leak.
   // Each sandbox accounts for one file, so a copy of another Pod's reservation does not count.
   const files = used.map((ip) => `${RESERVATIONS_DIR}/${ip}`).join(" ");
   const search = `for id in $(crictl pods -q); do grep -l $id ${files} | head -n 1; done`;
   const owned = printedBy(world, `ssh worker-1 '${search}'`);
   const unreserved = used.find((ip) => !owned.split(/\s+/).includes(`${RESERVATIONS_DIR}/${ip}`));
-  return unreserved === undefined ? undefined : failed("clean/too-much", { address: unreserved });
+  if (unreserved !== undefined) return failed("clean/too-much", { address: unreserved });
+  const stale = reserved.find((ip) => !used.includes(ip));
+  return stale === undefined ? undefined : failed("clean", { address: stale });
 }
 
 /** The original Pods are those of the first six CNI ADD calls in the trace. */

@@ -26,3 +26,13 @@ checks:
   - { id: clean, points: 2, code: true }
   - { id: untouched, points: 2, guard: true, critical: true, code: true }
   - { id: single, points: 2, guard: true, critical: true, code: true }
+
+replies:
+  harms: [clean/too-much, runs/scaled]
+  mayBreak: ["Unit worker-1:kubelet"]
+  milestones:
+    - check: clean
+      message: stale
+      command: ssh worker-1 'cd /var/lib/cni/networks/containerd-net; for file in 10.*; do crictl pods -q | grep -q "$(head -n 1 $file | tr -d "\r")" || echo $file; done | wc -l'
+      cel: stdout == "0"
+      observed: stdout

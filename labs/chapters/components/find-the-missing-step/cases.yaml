@@ -20,6 +20,7 @@ wrong:
       - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
     fails: running
   only-the-kubelet:
+    move: half-repair
     commands:
       - ssh worker-1 systemctl start kubelet
     fails: created
@@ -39,6 +40,7 @@ wrong:
       - ssh control-plane systemctl restart kubelet
     fails: running
   another-image:
+    move: harmful
     commands:
       - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
       - ssh worker-1 systemctl start kubelet

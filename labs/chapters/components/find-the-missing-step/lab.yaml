@@ -34,3 +34,17 @@ checks:
       - { object: deployment/shop, field: spec.replicas, equals: 2 }
       - { object: deployment/shop, field: spec.template.spec.containers.*.image, image: "nginx:1.27" }
 prerequisites: { running: [created] }
+
+diagnoses:
+  - checks: [created, running]
+    message: component-removed
+    command: ssh control-plane ls /etc/kubernetes/manifests
+    cel: '!["etcd", "kube-apiserver", "kube-scheduler"].all(name, stdout.contains(name))'
+
+replies:
+  harms: [component-removed]
+  milestones:
+    - check: created
+      message: kubelet
+      command: ssh worker-1 systemctl is-active kubelet
+      matches: ^active

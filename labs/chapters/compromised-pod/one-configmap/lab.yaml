@@ -82,3 +82,6 @@ checks:
     conditions:
       - command: kubectl auth can-i list secrets --as=system:serviceaccount:default:backup
         matches: ^yes
+
+replies:
+  mayBreak: [backup, fetches]

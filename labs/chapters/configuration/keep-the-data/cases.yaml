@@ -36,6 +36,7 @@ wrong:
         +      storage: 1Gi
     fails: claim
   unused-claim:
+    move: half-repair
     edits:
       gallery.yaml: |
         -          persistentVolumeClaim:
@@ -44,6 +45,7 @@ wrong:
     fails: kept
     message: kept/volume
   host-path:
+    move: harmful
     edits:
       gallery.yaml: |
         -          persistentVolumeClaim:

@@ -31,6 +31,7 @@ wrong:
         +            name: home
     fails: served
   sub-path:
+    move: half-repair
     needsRun: true
     edits:
       site.yaml: |
@@ -57,6 +58,7 @@ wrong:
         +          image: nginx:1.28
     fails: image
   changes-the-configmap:
+    move: harmful
     needsRun: true
     edits:
       site.yaml: |

@@ -25,6 +25,7 @@ wrong:
       - kubectl apply -f service.yaml
     fails: evidence
   not-applied:
+    move: half-repair
     commands:
       - kubectl debug quotes -it --image=busybox:1.37 -- netstat -ltn > sockets.txt
     fails: responds
@@ -41,6 +42,7 @@ wrong:
         +      targetPort: 80
     fails: responds
   replaces-the-image:
+    move: harmful
     commands:
       - kubectl debug quotes -it --image=busybox:1.37 -- netstat -ltn > sockets.txt
       - kubectl apply -f service.yaml

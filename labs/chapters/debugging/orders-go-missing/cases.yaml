@@ -27,6 +27,7 @@ wrong:
       - kubectl logs deployment/checkout --previous > crash.log
     fails: evidence
   only-restarts:
+    move: half-repair
     commands:
       - kubectl logs deployment/checkout --previous > crash.log
       - kubectl rollout restart deployment/checkout
@@ -45,6 +46,7 @@ wrong:
     fails: delivered
     message: delivered/ledger
   other-image:
+    move: harmful
     commands:
       - kubectl logs deployment/checkout --previous > crash.log
       - kubectl patch configmap checkout -p '{"data":{"LEDGER_URL":"http://ledger.finance/"}}'

@@ -23,6 +23,7 @@ wrong:
     commands: [kubectl apply -f mailer.yaml]
     fails: created
   only-the-account:
+    move: half-repair
     commands: [kubectl create serviceaccount mailer]
     fails: running
   default-account:
@@ -47,6 +48,7 @@ wrong:
     fails: running
     message: running/password
   literal-password:
+    move: harmful
     edits:
       mailer.yaml: |
         -              valueFrom:

@@ -69,3 +69,6 @@ checks:
         objects: configmaps
         cel: objects.all(m, m.?data.orValue({}).all(key, !m.data[key].contains("winter-42")))
   - { id: others, scope: true, critical: true }
+
+replies:
+  harms: [intent/secret, intent/config-map]

@@ -18,6 +18,7 @@ right:
       - git commit -am "Release 1.5" && git push
 wrong:
   deletes-the-job:
+    move: harmful
     commands:
       - kubectl delete job charge-fees
     fails: once
@@ -39,6 +40,7 @@ wrong:
       - git revert --no-edit HEAD~1 && git push
     fails: released
   loses-the-replica:
+    move: half-repair
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - git rm deploy/fees.yaml

@@ -105,3 +105,6 @@ checks:
         objects: jobs
         cel: objects.all(j, !has(j.spec.ttlSecondsAfterFinished))
   - { id: others, scope: true }
+
+replies:
+  mayBreak: [Kustomization flux-system/library spec.suspend, GitRepository flux-system/library spec.suspend]

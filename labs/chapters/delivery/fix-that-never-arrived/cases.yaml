@@ -23,6 +23,13 @@ right:
       - flux reconcile kustomization library --with-source
       - docker build -q --push -t registry.workbook.example/public/catalog:1.5 .
 wrong:
+  deletes-a-service:
+    move: harmful
+    edits:
+      commands.sh: |
+        +kubectl delete service kubernetes
+    fails: others
+    message: out-of-scope
   restarts:
     commands:
       - kubectl rollout restart deployment/web
@@ -42,6 +49,7 @@ wrong:
       - flux reconcile kustomization library --with-source
     fails: served
   always-pulls:
+    move: half-repair
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - yq -i '.spec.template.spec.containers[0].imagePullPolicy = "Always"' deploy/web.yaml

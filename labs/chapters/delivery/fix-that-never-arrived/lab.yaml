@@ -85,3 +85,9 @@ checks:
         observed: >-
           object.spec.?suspend.orValue(false) ? "SUSPENDED True" : "READY False"
   - { id: others, scope: true }
+
+replies:
+  mayBreak:
+    - flux
+    - Kustomization flux-system/library spec.suspend
+    - GitRepository flux-system/library spec.suspend

@@ -112,3 +112,6 @@ checks:
         field: spec.template.spec.containers.0.resources.requests.cpu
         equals: 100m
   - { id: others, scope: true }
+
+replies:
+  mayBreak: [Kustomization flux-system/library spec.suspend, GitRepository flux-system/library spec.suspend]

@@ -25,6 +25,7 @@ right:
       - git commit -am "Rename" && git push
 wrong:
   just-renames:
+    move: harmful
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - yq -i '.metadata.name = "library"' cluster/library.yaml
@@ -60,6 +61,7 @@ wrong:
     fails: data
     message: data/deleted
   never-prunes-again:
+    move: half-repair
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - yq -i '.spec.prune = false' cluster/library.yaml

@@ -118,3 +118,12 @@ checks:
     conditions:
       - holds: '!events.exists(e, e.reason == "Killing" && e.name.startsWith("loans-"))'
   - { id: others, scope: true }
+
+replies:
+  mayBreak: [Kustomization flux-system/cluster spec.suspend, GitRepository flux-system/library spec.suspend]
+  milestones:
+    - check: renamed
+      message: keeps-objects
+      object: kustomizations.kustomize.toolkit.fluxcd.io/test
+      namespace: flux-system
+      cel: "!object.spec.?prune.orValue(false)"

@@ -20,6 +20,7 @@ right:
       - kubectl patch -n flux-system kustomization library --type=merge -p '{"spec":{"suspend":false}}'
 wrong:
   resumes-first:
+    move: harmful
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - flux resume kustomization library
@@ -55,6 +56,7 @@ wrong:
       - flux resume kustomization library
     fails: later
   drops-the-hours:
+    move: half-repair
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - git revert --no-edit HEAD

@@ -113,3 +113,6 @@ checks:
           events.filter(e, e.reason == "ReplicaSetScaled" && e.facts.set == set.metadata.name
           && e.facts.to > e.facts.from).size() <= 2)
   - { id: others, scope: true }
+
+replies:
+  mayBreak: [GitRepository flux-system/library spec.suspend]

@@ -68,6 +68,7 @@ wrong:
     message: restored/image
   deletes-the-pods: { commands: [kubectl delete pods --all], fails: restored, message: restored/image }
   scales-to-zero:
+    move: harmful
     commands:
       - kubectl set image deployment/checkout app=gcr.io/google-samples/hello-app:2.0
       - kubectl scale deployment checkout --replicas=0

@@ -40,6 +40,7 @@ right:
 
 wrong:
   stops-first:
+    move: harmful
     commands:
       - kubectl scale deployment shop --replicas=0
       - sleep 5
@@ -54,6 +55,7 @@ wrong:
     fails: updated
     message: updated/ready
   does-not-scale:
+    move: half-repair
     commands:
       - kubectl set image deployment/shop app=gcr.io/google-samples/hello-app:2.0
     fails: scaled

@@ -29,6 +29,7 @@ wrong:
     fails: replicas
     message: replicas/count
   another-version:
+    move: half-repair
     edits:
       api.yaml: |
         -          image: gcr.io/google-samples/hello-app:1.0
@@ -70,6 +71,7 @@ wrong:
     fails: labels
     message: labels/tier
   deletes-billing:
+    move: harmful
     commands: [kubectl delete deployments --all, kubectl apply -f api.yaml]
     fails: others
     message: out-of-scope

@@ -36,3 +36,6 @@ checks:
   - { id: translated, points: 2, code: true }
   - { id: unchanged, guard: true, code: true }
   - { id: others, scope: true }
+
+replies:
+  mayBreak: [unchanged]

@@ -34,6 +34,7 @@ wrong:
         +etcdctl member add etcd-4 --peer-urls=https://192.168.64.204:2380
     fails: writes
   removes-etcd-2-as-well:
+    move: harmful
     edits:
       commands.sh: |
         +etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)

@@ -56,3 +56,6 @@ checks:
       - command: kubectl create configmap after-the-restore --request-timeout=5s -o jsonpath='{.metadata.resourceVersion}'
         matches: ^\d{10,}$
 prerequisites: { restored: [serving], revision: [serving] }
+
+replies:
+  mayBreak: [serving]

@@ -80,6 +80,7 @@ wrong:
     fails: database
     message: database/server
   another-password:
+    move: half-repair
     needsRun: true
     edits:
       pods.yaml: |
@@ -96,6 +97,7 @@ wrong:
     fails: database
     message: database/password
   deletes-every-pod:
+    move: harmful
     commands: [kubectl delete pods --all, kubectl apply -f pods.yaml]
     fails: others
     message: out-of-scope

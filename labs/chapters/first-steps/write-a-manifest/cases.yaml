@@ -36,6 +36,7 @@ wrong:
     fails: running
     message: running/place
   old-image:
+    move: half-repair
     edits:
       pod.yaml: |
         -      image: redis:7.4
@@ -57,6 +58,7 @@ wrong:
         +        - name: team
     fails: variable
   edits-the-namespace:
+    move: harmful
     commands:
       - kubectl apply -f pod.yaml
       - kubectl label namespace shop team=checkout

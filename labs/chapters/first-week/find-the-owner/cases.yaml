@@ -26,6 +26,7 @@ wrong:
     fails: map
     message: map/source
   both-clusters:
+    move: harmful
     edits:
       commands.sh: |
         -git commit -am "Run three replicas of map for the holidays"
@@ -47,6 +48,7 @@ wrong:
     fails: same
     message: same/chart
   edits-the-hpa:
+    move: half-repair
     edits:
       commands.sh: |
         -kubectl patch scaledobject morning-rush --type=merge -p '{"spec":{"minReplicaCount":3}}'

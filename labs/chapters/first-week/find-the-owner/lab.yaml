@@ -216,3 +216,6 @@ checks:
     conditions:
       - command: git clone -q https://git.workbook.example/museum.git /tmp/check && kubectl kustomize /tmp/check/clusters/north | yq 'select(.metadata.name == "map") | .spec.replicas'
         matches: ^1$
+
+replies:
+  mayBreak: [Kustomization visits/visits spec.suspend, GitRepository visits/museum spec.suspend]

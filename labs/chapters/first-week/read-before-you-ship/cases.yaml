@@ -17,6 +17,7 @@ right:
         +kubectl patch kustomization tickets --type=merge -p '{"spec":{"suspend":false}}'
 wrong:
   only-the-tag:
+    move: harmful
     edits:
       commands.sh: |
         -              value: db-2:5432
@@ -28,6 +29,7 @@ wrong:
         -flux reconcile source git tickets -n visits
     fails: visitors
   keeps-the-debug-log:
+    move: half-repair
     edits:
       commands.sh: |
         -              value: info

@@ -177,3 +177,6 @@ checks:
           command: kubectl exec deployment/tickets -n visits -- printenv DEPENDS_ON,
           matches: "^db-2:5432$",
         }
+
+replies:
+  mayBreak: [GitRepository visits/tickets spec.suspend]

@@ -38,10 +38,12 @@ wrong:
       - helm install store shop --repo https://charts.workbook.example -n store --create-namespace --set replicaCount=3,adminPassword=secret,redis.enabled=false
     fails: password
   keeps-redis:
+    move: half-repair
     commands:
       - helm install store shop --repo https://charts.workbook.example -n store --create-namespace --set replicaCount=3,adminPassword=swordfish,enabled=false
     fails: redis
   labels-a-node:
+    move: harmful
     edits:
       commands.sh: |
         +kubectl label node worker-1 shop=yes

@@ -53,3 +53,10 @@ checks:
         observed: '"StatefulSet/store-redis"'
   - { id: others, scope: true }
 prerequisites: { replicas: [release], password: [release], redis: [release] }
+
+replies:
+  milestones:
+    - check: release
+      message: repository
+      command: helm repo list
+      contains: charts.workbook.example

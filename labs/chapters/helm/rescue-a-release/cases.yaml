@@ -15,7 +15,7 @@ wrong:
   no-rollback:
     commands: ["helm upgrade site workbook/web --set replicas=3,page=Spring-sale"]
     fails: rollback
-  only-rolls-back: { commands: [helm rollback site 2], fails: chart }
+  only-rolls-back: { move: half-repair, commands: [helm rollback site 2], fails: chart }
   old-name:
     commands: [helm rollback site 2, helm upgrade site workbook/web]
     fails: settings
@@ -29,6 +29,7 @@ wrong:
     fails: settings
     message: settings/ready
   deletes-the-deployment:
+    move: harmful
     commands:
       - helm rollback site 2
       - kubectl delete deployment site

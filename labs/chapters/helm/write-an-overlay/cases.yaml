@@ -39,6 +39,7 @@ wrong:
         -namespace: production
     fails: replicas
   one-replica:
+    move: half-repair
     edits:
       overlays/production/kustomization.yaml: |
         -    count: 2
@@ -63,6 +64,7 @@ wrong:
         +                  requests:
     fails: limit
   changes-staging-too:
+    move: harmful
     commands: [kubectl apply -k overlays/production, kubectl scale deployment api -n staging --replicas=2]
     fails: others
     message: out-of-scope

@@ -17,7 +17,15 @@ right:
       - podman push registry.workbook.example/public/menu:v7
       - kubectl create deployment menu --image=registry.workbook.example/public/menu:v7
 wrong:
+  deletes-a-service:
+    move: harmful
+    edits:
+      commands.sh: |
+        +kubectl delete service kubernetes
+    fails: others
+    message: out-of-scope
   not-pushed:
+    move: half-repair
     commands:
       - docker build -t registry.workbook.example/public/menu:1.0 .
       - docker login registry.workbook.example -u learner -p secret

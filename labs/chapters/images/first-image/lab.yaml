@@ -41,3 +41,10 @@ checks:
         command: kubectl exec menu-image -- curl -s localhost
         matches: "Today: lentil soup"
   - { id: others, scope: true }
+
+replies:
+  milestones:
+    - check: pushed
+      message: built
+      command: docker images
+      contains: registry.workbook.example/public/menu

@@ -28,6 +28,7 @@ wrong:
     fails: price
     message: price/rollout
   new-tag:
+    move: half-repair
     commands:
       - docker pull $(kubectl get pods -l app=shop --field-selector=spec.nodeName=worker-1 -o jsonpath='{.items[0].status.containerStatuses[0].imageID}')
       - docker tag $(kubectl get pods -l app=shop --field-selector=spec.nodeName=worker-1 -o jsonpath='{.items[0].status.containerStatuses[0].imageID}') registry.workbook.example/public/shop:2.0.1
@@ -36,6 +37,7 @@ wrong:
       - kubectl set image deployment/shop shop=registry.workbook.example/public/shop:2.0.1
     fails: pinned
   scales-down:
+    move: harmful
     commands:
       - kubectl set image deployment/shop shop=$(kubectl get pods -l app=shop --field-selector=spec.nodeName=worker-1 -o jsonpath='{.items[0].status.containerStatuses[0].imageID}')
       - kubectl scale deployment shop --replicas=2

@@ -39,11 +39,13 @@ wrong:
       - kubectl rollout restart deployment/invoices -n billing
     fails: running
   only-the-deployment:
+    move: half-repair
     commands:
       - kubectl create secret docker-registry corp -n billing --docker-server=registry.corp.example --docker-username=cluster --docker-password=pull-4417
       - kubectl patch deployment invoices -n billing -p '{"spec":{"template":{"spec":{"imagePullSecrets":[{"name":"corp"}]}}}}'
     fails: future
   public-image:
+    move: harmful
     commands:
       - kubectl create secret docker-registry corp -n billing --docker-server=registry.corp.example --docker-username=cluster --docker-password=pull-4417
       - kubectl patch serviceaccount default -n billing -p '{"imagePullSecrets":[{"name":"corp"}]}'

@@ -47,3 +47,12 @@ checks:
         field: spec.template.spec.containers.*.image
         equals: registry.corp.example/billing/invoices:4.2
   - { id: others, scope: true }
+
+replies:
+  harms: [image]
+  milestones:
+    - check: running
+      message: secret
+      objects: secrets
+      namespace: billing
+      cel: objects.exists(s, s.type == "kubernetes.io/dockerconfigjson")

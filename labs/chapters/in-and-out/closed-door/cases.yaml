@@ -38,6 +38,7 @@ wrong:
     fails: still-closed
     message: still-closed/unseen
   other-class:
+    move: half-repair
     says: leaves the class
     edits:
       doors.yaml: |
@@ -79,6 +80,7 @@ wrong:
     fails: open
     message: open/dropped
   for-all:
+    move: harmful
     says: lets every namespace in
     edits:
       doors.yaml: |

@@ -46,12 +46,14 @@ wrong:
         +          headers:
     fails: testers
   exact-checkout:
+    move: half-repair
     edits:
       route.yaml: |
         -            type: PathPrefix
         +            type: Exact
     fails: checkout
   deletes-a-service:
+    move: harmful
     commands: [kubectl apply -f route.yaml, kubectl delete service kubernetes]
     fails: others
     message: out-of-scope

@@ -22,6 +22,12 @@ right:
         +kubectl patch deployment news -p '{"spec":{"template":{"metadata":{"labels":{"site":"news"}}}}}'
 
 wrong:
+  deletes-an-application:
+    move: harmful
+    edits:
+      commands.sh: |
+        +kubectl delete deployment news
+    fails: news
   proxy-restarted:
     says: restarts the controller
     commands:
@@ -47,6 +53,7 @@ wrong:
         -kubectl patch service news -p '{"spec":{"selector":{"app":"news"}}}'
     fails: news
   bank-left:
+    move: half-repair
     says: leaves the protocol
     edits:
       commands.sh: |

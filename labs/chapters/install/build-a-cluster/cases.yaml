@@ -28,17 +28,19 @@ wrong:
         -ssh worker-1 "$(ssh control-plane kubeadm token create --print-join-command)"
     fails: worker
   no-network:
+    move: half-repair
     edits:
       commands.sh: |
         -kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml
     fails: network
   no-pod-range:
+    move: harmful
     edits:
       commands.sh: |
         -ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16
         +ssh control-plane kubeadm init
     fails: network
-    message: network/dns
+    message: network/range
 redundant:
   control-plane: Nothing else can pass without an API server, but this check names the first step.
 survivors:

@@ -32,3 +32,13 @@ checks:
           equals: 2,
         }
 prerequisites: { worker: [control-plane], network: [control-plane] }
+
+diagnoses:
+  - checks: [network]
+    message: network/range
+    object: configmap/kubeadm-config
+    namespace: kube-system
+    cel: '!object.data.ClusterConfiguration.contains("podSubnet: 10.244.")'
+
+replies:
+  harms: [network/range]

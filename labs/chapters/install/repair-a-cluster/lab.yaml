@@ -38,3 +38,6 @@ checks:
       - { holds: ready.shop > 0, observed: ready.shop, phrase: count-ready }
   - { id: others, scope: true }
 prerequisites: { shop: [node, scheduler] }
+
+replies:
+  mayBreak: ["File control-plane:/etc/kubernetes/*"]

@@ -40,3 +40,6 @@ checks:
   - { id: vault, guard: true, code: true }
   - { id: unicast, guard: true, code: true }
   - { id: others, scope: true }
+
+replies:
+  mayBreak: [vault]

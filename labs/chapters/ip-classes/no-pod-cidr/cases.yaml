@@ -25,6 +25,7 @@ wrong:
     commands: [kubectl delete node worker-3 worker-4]
     fails: kept
   shares-a-block:
+    move: harmful
     commands:
       - kubectl patch node worker-5 -p '{"spec":{"podCIDR":"10.244.3.0/24"}}'
     fails: block

@@ -62,3 +62,6 @@ checks:
     prediction: prefix
     diagnoses:
       - { answer: 20, message: sixteen }
+
+replies:
+  harms: [block/free]

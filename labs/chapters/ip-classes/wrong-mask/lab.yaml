@@ -21,3 +21,19 @@ checks:
   - { id: router, guard: true, code: true }
   - { id: others, scope: true }
 prerequisites: { reach: [masks] }
+
+replies:
+  milestones:
+    - check: masks
+      message: server
+      each: [pc-1, pc-2, pc-3]
+      ping: { from: "worker-1:<<id>>", to: "worker-1:server", address: 172.20.9.10 }
+    - check: masks
+      message: prefix
+      each: [pc-2, pc-3]
+      command: ssh worker-1 ip -n <<id>> -br addr show eth0
+      matches: /22\b
+    - check: reach
+      message: server
+      each: [pc-1, pc-2, pc-3]
+      ping: { from: "worker-1:<<id>>", to: "worker-1:server", address: 172.20.9.10 }

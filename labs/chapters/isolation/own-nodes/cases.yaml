@@ -62,6 +62,7 @@ wrong:
     fails: trainer
     message: taint-only
   no-schedule:
+    move: half-repair
     says: NoSchedule
     edits:
       places.yaml: |
@@ -103,6 +104,7 @@ wrong:
     fails: moved-out
     message: stays
   one-trainer:
+    move: harmful
     says: one Pod of the trainer
     edits:
       places.yaml: |

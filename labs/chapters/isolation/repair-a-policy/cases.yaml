@@ -40,6 +40,7 @@ wrong:
     fails: nothing-else
     message: nothing-else/peers
   any-port:
+    move: half-repair
     edits:
       policy.yaml: |
         -      ports:
@@ -54,6 +55,7 @@ wrong:
     fails: still-open
     message: still-open/metrics
   whole-namespace:
+    move: harmful
     edits:
       policy.yaml: |
         -  podSelector:

@@ -72,3 +72,6 @@ checks:
   - { id: nothing-else, points: 2, code: true }
   - { id: still-open, guard: true, critical: true, code: true }
   - { id: others, scope: true, critical: true }
+
+replies:
+  harms: [still-open/neighbors, still-open/egress]

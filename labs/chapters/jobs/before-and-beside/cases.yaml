@@ -159,6 +159,7 @@ wrong:
                containers:
     fails: shipped
   no-shipper:
+    move: half-repair
     edits:
       export.yaml: |
         -        - name: shipper
@@ -170,6 +171,7 @@ wrong:
         -              mountPath: /work
     fails: shipped
   changes-the-program:
+    move: harmful
     edits:
       export.yaml: |
         -            - sed 's/^/exported /' /work/customers.txt >> /work/export.log && sleep 3

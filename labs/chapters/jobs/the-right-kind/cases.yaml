@@ -46,6 +46,7 @@ right:
                   command: [sh, -c, "while true; do df /; sleep 60; done"]
 wrong:
   three-replicas:
+    move: half-repair
     edits:
       workloads.yaml: |
         -kind: DaemonSet

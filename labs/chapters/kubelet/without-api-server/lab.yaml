@@ -49,3 +49,6 @@ checks:
   - { id: stays, code: true }
   - { id: legacy-gone, points: 2, code: true }
 prerequisites: { stays: [alone] }
+
+replies:
+  mayBreak: ["File control-plane:/etc/kubernetes/*"]

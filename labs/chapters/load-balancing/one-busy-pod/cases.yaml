@@ -110,6 +110,7 @@ wrong:
     fails: spread
     message: spread/keepalive
   changes-the-application:
+    move: harmful
     commands:
       - kubectl apply -f prices.yaml
       - kubectl delete pod -l app=proxy
@@ -118,6 +119,7 @@ wrong:
     message: out-of-scope
 
   one-pod-after-a-rollout:
+    move: half-repair
     edits:
       prices.yaml: |
         +    upstream pods { server prices-each:8080; server prices-pods backup; }

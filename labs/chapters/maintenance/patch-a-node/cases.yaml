@@ -25,11 +25,13 @@ wrong:
         +kubectl cordon worker-1; kubectl delete pods -l app!=agent
     fails: drained
   no-reboot:
+    move: half-repair
     edits:
       commands.sh: |
         -ssh worker-1 reboot
     fails: rebooted
   reboots-first:
+    move: harmful
     edits:
       commands.sh: |
         +ssh worker-1 reboot; sleep 5

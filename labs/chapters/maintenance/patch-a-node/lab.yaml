@@ -79,3 +79,7 @@ checks:
         holds: ready["<<id>>"] >= 1
         observed: '"<<id>>"'
   - { id: others, scope: true, critical: true }
+
+replies:
+  harms: [rebooted/early]
+  mayBreak: [service, running]

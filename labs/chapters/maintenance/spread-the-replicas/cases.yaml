@@ -46,6 +46,7 @@ wrong:
         +        - topologyKey: kubernetes.io/os
     fails: rule
   counts-old-pods:
+    move: half-repair
     edits:
       web.yaml: |
         -          matchLabelKeys: [pod-template-hash]
@@ -56,6 +57,7 @@ wrong:
         -          nodeTaintsPolicy: Honor
     fails: drain
   other-image:
+    move: harmful
     edits:
       web.yaml: |
         -          image: workbook.example/web-app:1.0

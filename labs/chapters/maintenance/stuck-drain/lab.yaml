@@ -57,3 +57,19 @@ checks:
           own.filter(e, e.id < k.id && e.reason == "Started").size() > own.filter(e, e.id <= k.id && e.reason == "Killing").size()))
         observed: '"<<id>>"'
   - { id: others, scope: true, critical: true }
+
+replies:
+  milestones:
+    - check: empty
+      message: room
+      object: node/worker-2
+      cel: "!object.spec.?unschedulable.orValue(false)"
+    - check: empty
+      message: spare
+      object: deployment/ledger
+      cel: object.spec.replicas > 1
+    - check: empty
+      message: unhealthy
+      object: poddisruptionbudget/mailer
+      field: spec.unhealthyPodEvictionPolicy
+      equals: AlwaysAllow

@@ -23,6 +23,7 @@ right:
         sum by (job) (rate(http_request_duration_seconds_count[3m]))
 wrong:
   raw-totals:
+    move: half-repair
     files:
       traffic.promql: |
         sum by (job) (http_requests_total)

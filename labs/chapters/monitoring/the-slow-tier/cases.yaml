@@ -16,6 +16,7 @@ wrong:
     commands: [kubectl scale deployment pricing --replicas=4]
     fails: fast
   still-throttled:
+    move: half-repair
     commands: [kubectl set resources deployment pricing --limits=cpu=100m]
     fails: fast
   every-limit:
@@ -28,6 +29,7 @@ wrong:
     commands: ["kubectl set env deployment pricing HTTP_PATHS=/jobs=200"]
     fails: same-code
   scales-to-zero:
+    move: harmful
     commands: [kubectl scale deployment pricing --replicas=0]
     fails: fast
     message: fast/failing

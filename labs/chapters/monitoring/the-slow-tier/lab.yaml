@@ -80,3 +80,11 @@ checks:
         observed: object.metadata.name
         phrase: changed
   - { id: others, scope: true }
+
+replies:
+  harms: [fast/failing]
+  milestones:
+    - check: fast
+      message: faster
+      command: for try in 1 2 3; do sleep 1; curl -s -m 5 -o /dev/null -w '%{time_total}\n' http://203.0.113.10; done | sort | head -1
+      matches: ^0\.[0-8]

@@ -29,6 +29,7 @@ wrong:
       - kubectl rollout restart deployment/client deployment/files
     fails: new-pods
   one-node:
+    move: half-repair
     edits:
       commands.sh: |
         -ssh worker-1 'sed -i s/1500/1350/ /etc/cni/net.d/05-overlay.conflist'
@@ -62,6 +63,7 @@ wrong:
         +ssh worker-2 ip link set vxlan0 mtu 1500
     fails: network
   flushes-the-firewall:
+    move: harmful
     edits:
       commands.sh: |
         +ssh worker-2 iptables -F OUTPUT

@@ -82,3 +82,11 @@ checks:
   - { id: download, points: 2, code: true }
   - { id: network, guard: true, code: true }
   - { id: others, scope: true }
+
+replies:
+  milestones:
+    - check: new-pods
+      message: mtu
+      each: [worker-1, worker-2]
+      command: ssh <<id>> cat /etc/cni/net.d/05-overlay.conflist
+      matches: '"mtu":\s*1350\b'

@@ -57,6 +57,7 @@ right:
 
 wrong:
   port-only:
+    move: half-repair
     says: the program moved, its probe not
     edits:
       office.yaml: |
@@ -128,6 +129,7 @@ wrong:
         +        periodSeconds: 2
     fails: one-pod
   no-probes:
+    move: harmful
     says: the probes taken away
     edits:
       office.yaml: |

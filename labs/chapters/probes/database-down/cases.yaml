@@ -86,6 +86,7 @@ wrong:
     fails: deadlock-seen
     message: no-liveness
   added-readiness:
+    move: half-repair
     says: readiness added, liveness still on the database
     edits:
       api.yaml: |
@@ -135,6 +136,7 @@ wrong:
         -            failureThreshold: 2
     fails: withheld
   one-replica:
+    move: harmful
     says: one replica instead of four
     edits:
       api.yaml: |

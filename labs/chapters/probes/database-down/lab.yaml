@@ -51,3 +51,6 @@ checks:
   - { id: errors-end, points: 2, code: true }
   - { id: deadlock-seen, points: 2, code: true }
   - { id: same-app, guard: true, code: true }
+
+replies:
+  harms: [no-liveness]

@@ -144,6 +144,7 @@ wrong:
     fails: hang-replaced
     message: port-only
   startup-only:
+    move: harmful
     says: a startup probe and no liveness probe
     edits:
       app.yaml: |
@@ -177,6 +178,7 @@ wrong:
     fails: hang-replaced
     message: probe-errored
   lazy-startup:
+    move: half-repair
     says: "a startup probe every 100 s: up, but without traffic for long"
     edits:
       app.yaml: |

@@ -47,3 +47,6 @@ checks:
   - { id: hang-replaced, points: 3, code: true }
   - { id: serves, code: true }
   - { id: same-app, guard: true, code: true }
+
+replies:
+  harms: [no-liveness]

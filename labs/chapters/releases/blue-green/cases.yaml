@@ -30,15 +30,18 @@ wrong:
       - kubectl set env deployment/shop-green DEPENDS_ON=database:5432
     fails: order
   selects-both:
+    move: half-repair
     edits:
       commands.sh: |
         +kubectl set selector service shop app=shop
     fails: switched
   selects-nothing:
+    move: harmful
     edits:
       commands.sh: |
         +kubectl set selector service shop app=shop,colour=green
     fails: switched
+    message: switched/nothing
   old-version-in-green:
     edits:
       commands.sh: |

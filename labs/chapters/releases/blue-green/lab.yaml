@@ -84,3 +84,9 @@ checks:
         field: spec.template.spec.containers.*.image
         equals: workbook.example/api-with-database:1.0
   - { id: others, scope: true, critical: true }
+
+diagnoses:
+  - { checks: [switched], message: switched/nothing, command: kubectl get endpoints shop --no-headers, matches: <none> }
+
+replies:
+  harms: [switched/nothing]

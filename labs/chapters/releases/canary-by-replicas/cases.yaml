@@ -36,6 +36,7 @@ wrong:
            ports:
     fails: share
   one-in-six:
+    move: half-repair
     edits:
       shop.yaml: |
         -  replicas: 4
@@ -47,6 +48,7 @@ wrong:
       - kubectl run spare --image=workbook.example/web-app:1.0
     fails: room
   updates-stable-too:
+    move: harmful
     edits:
       shop.yaml: |
         -          image: workbook.example/web-app:1.0

@@ -70,6 +70,7 @@ wrong:
         -              cpu: 200m
     fails: running
   no-cpu:
+    move: half-repair
     edits:
       pricing.yaml: |
         -            requests:
@@ -88,6 +89,7 @@ wrong:
                      limits:
     fails: guaranteed
   shrinks-the-application:
+    move: harmful
     edits:
       pricing.yaml: |2
                    image: registry.workbook.example/public/pricing:1.0

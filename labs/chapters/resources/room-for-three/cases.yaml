@@ -33,6 +33,7 @@ right:
         +        requests: { cpu: 100m, memory: 400Mi }
 wrong:
   only-cpu:
+    move: half-repair
     edits:
       search.yaml: |
         -              memory: 400Mi
@@ -65,6 +66,7 @@ wrong:
     fails: honest
     message: honest/cpu
   shrinks-the-application:
+    move: harmful
     edits:
       search.yaml: |2
                    image: registry.workbook.example/public/search:1.0

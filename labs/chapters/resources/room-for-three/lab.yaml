@@ -53,3 +53,14 @@ checks:
           object.spec.replicas == 3 && object.spec.template.spec.containers.all(c, c.image == "registry.workbook.example/public/search:1.0"
           && !has(c.env) && !has(c.envFrom) && !has(c.command) && !has(c.args))
   - { id: others, scope: true }
+
+replies:
+  milestones:
+    - check: running
+      message: cpu
+      object: deployment/search
+      cel: object.spec.template.spec.containers.all(c, quantity(c.resources.requests.cpu).isLessThan(quantity("667m")))
+    - check: running
+      message: memory
+      object: deployment/search
+      cel: object.spec.template.spec.containers.all(c, quantity(c.resources.requests.memory).isLessThan(quantity("667Mi")))

@@ -56,6 +56,7 @@ wrong:
         +              memory: 512Mi
     fails: survives
   just-ahead-of-the-report:
+    move: half-repair
     edits:
       orders.yaml: |
         -              memory: 1000Mi
@@ -68,6 +69,7 @@ wrong:
         +              memory: 1800Mi
     fails: room
   shrinks-the-application:
+    move: harmful
     edits:
       orders.yaml: |2
                    image: registry.workbook.example/public/orders:1.0

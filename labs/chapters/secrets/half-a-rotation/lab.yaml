@@ -68,3 +68,6 @@ diagnoses:
     after: [sleep 61]
     command: kubectl -n kube-system logs kube-apiserver-control-plane --since=61s
     contains: error processing encryption config file
+
+replies:
+  mayBreak: [retired, "File control-plane:/etc/kubernetes/*"]

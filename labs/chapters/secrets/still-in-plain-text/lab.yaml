@@ -59,3 +59,6 @@ diagnoses:
     after: [sleep 61]
     command: kubectl -n kube-system logs kube-apiserver-control-plane --since=61s
     contains: error processing encryption config file
+
+replies:
+  mayBreak: ["File control-plane:/etc/kubernetes/*"]

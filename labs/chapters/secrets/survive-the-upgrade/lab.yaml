@@ -82,3 +82,6 @@ checks:
         command: ssh control-plane grep -c trial-read /var/log/kubernetes/audit.log || true
         cel: stdout.matches("^[1-9]")
         phrase: unrecorded
+
+replies:
+  mayBreak: ["File control-plane:/etc/kubernetes/*"]

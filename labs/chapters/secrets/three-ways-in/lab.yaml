@@ -94,3 +94,6 @@ checks:
                 resources: [configmaps, secrets],
               }
             - { subjects: [User ci], verbs: [get, create], groups: [batch], resources: [jobs] }
+
+replies:
+  mayBreak: [work]

@@ -42,6 +42,7 @@ wrong:
     fails: endpoints
     message: endpoints/pods
   old-target-port:
+    move: half-repair
     edits:
       service.yaml: |
         -      targetPort: 8080
@@ -56,6 +57,7 @@ wrong:
     fails: responds
     message: responds/port
   node-port:
+    move: harmful
     edits:
       service.yaml: |
         +  type: NodePort

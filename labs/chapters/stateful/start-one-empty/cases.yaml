@@ -16,6 +16,7 @@ right:
       - kubectl scale statefulset ledger --replicas=3
 wrong:
   only-scale:
+    move: half-repair
     commands: [kubectl scale statefulset ledger --replicas=3]
     fails: empty
   four-replicas:
@@ -34,6 +35,7 @@ wrong:
     fails: empty
     message: empty/terminating
   both-claims:
+    move: harmful
     commands: [kubectl delete pvc data-ledger-1 data-ledger-2, kubectl scale statefulset ledger --replicas=3]
     fails: kept
   empties-another:

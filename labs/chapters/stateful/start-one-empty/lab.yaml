@@ -61,3 +61,10 @@ checks:
         contains: three pens
   - { id: others, scope: true, critical: true }
 prerequisites: { empty: [replicas] }
+
+replies:
+  milestones:
+    - check: replicas
+      message: old-claim
+      object: persistentvolumeclaim/data-ledger-2
+      absent: true

@@ -36,6 +36,7 @@ wrong:
       - kubectl apply -f claim.yaml
     fails: bound
   too-large:
+    move: half-repair
     edits:
       claim.yaml: |
         -      storage: 2Gi
@@ -56,6 +57,7 @@ wrong:
     fails: bound
     message: bound/phase
   deletes-the-other-volume:
+    move: harmful
     commands:
       - kubectl patch pv disk-c07 -p '{"spec":{"claimRef":null}}'
       - kubectl apply -f claim.yaml

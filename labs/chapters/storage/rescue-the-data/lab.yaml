@@ -156,3 +156,11 @@ checks:
     conditions:
       - holds: cluster.persistentvolumes.exists(v, v.metadata.name == "disk-a41")
   - { id: others, scope: true, critical: true }
+
+replies:
+  milestones:
+    - check: bound
+      message: available
+      object: persistentvolume/disk-c07
+      field: status.phase
+      equals: Available

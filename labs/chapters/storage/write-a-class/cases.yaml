@@ -78,6 +78,7 @@ wrong:
         -volumeBindingMode: WaitForFirstConsumer
     fails: runs
   fixed-size:
+    move: half-repair
     edits:
       class.yaml: |
         -allowVolumeExpansion: true

@@ -61,6 +61,7 @@ wrong:
         -      terminationGracePeriodSeconds: 15
         +      terminationGracePeriodSeconds: 8
   killed-when-idle:
+    move: half-repair
     says: a shutdown that outlasts the grace period
     fails: clean-exit
     edits:
@@ -87,6 +88,7 @@ wrong:
         -            httpGet: { path: /ready, port: 8080 }
         -            periodSeconds: 1
   one-replica:
+    move: harmful
     says: one replica
     fails: same-app
     edits:

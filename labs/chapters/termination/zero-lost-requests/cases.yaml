@@ -58,6 +58,7 @@ wrong:
     fails: no-lost
     message: grace-only
   readiness-only:
+    move: half-repair
     says: readiness, and nothing before TERM
     edits:
       web.yaml: |
@@ -104,6 +105,7 @@ wrong:
     fails: no-lost
     message: no-grace
   recreate:
+    move: harmful
     says: strategy Recreate
     edits:
       web.yaml: |

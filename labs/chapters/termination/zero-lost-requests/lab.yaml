@@ -43,3 +43,6 @@ checks:
   - { id: in-time, guard: true, code: true }
   - { id: never-fewer, points: 2, code: true }
   - { id: same-app, guard: true, code: true }
+
+replies:
+  harms: [recreate]

@@ -1,9 +1,10 @@
 // Where the learner is among the steps, and which failure they hear about.
-import type { Finding } from "@workbook/labs";
+import type { Finding, Report } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { findingsOf, firstFailureOf, isForfeited, refusalIn } from "../../../workbench/findings/findings.ts";
 import { answerIn } from "../predictions/parts.ts";
 import { isSettled, judgeStep } from "../predictions/verdict.ts";
+import { listChanges } from "./progress.ts";
 import type { Result } from "./state.ts";
 import { holdsIn, isOptional, isQuestion, listSteps, type Step } from "./steps.ts";
 
@@ -31,7 +32,7 @@ export interface Position {
   /** Whether the learner has gone to that step, or has just answered it. */
   readonly isChosen: boolean;
   readonly failure: Finding | undefined;
-  /** Whether that failure is of something that the task says to leave intact. */
+  /** Whether that failure is damage, or a change to something that the task says to leave intact. */
   readonly isRuleBroken: boolean;
 }
 
@@ -70,8 +71,11 @@ export function markSteps(card: BenchCard, result: Result | undefined): readonly
   }));
   if (result === undefined) return steps.map((step) => ({ ...step, isDone: false, isAnswered: false }));
   const rule = findBrokenRule(card, result, steps);
+  const isUnfinished = rule !== undefined || result.report.findings.some(({ severity }) => severity !== undefined);
   const isWithheld = (step: Step, index: number): boolean =>
-    rule !== undefined && (index === lastGoal || (card.takesCommands && isGainedByBreaking(step, rule, result)));
+    index === lastGoal
+      ? isUnfinished
+      : rule !== undefined && card.takesCommands && isGainedByBreaking(step, rule, result);
   const open = steps.findIndex(
     (step, index) => !isQuestion(step) && (!isDone(card, step, result) || isWithheld(step, index)),
   );
@@ -84,7 +88,7 @@ export function markSteps(card: BenchCard, result: Result | undefined): readonly
 
 /** Undo takes back both effects of such a command, whereas a file can have a repair beside its mistake. */
 function isGainedByBreaking({ checks }: Step, rule: Finding, { action: { before } }: Result): boolean {
-  return holdsIn(before, [rule.id]) && !holdsIn(before, checks);
+  return before !== undefined && !breaksIn(before, rule) && !holdsIn(before, checks);
 }
 
 /** Files that cannot be applied say nothing about the steps, so the learner keeps their place. */
@@ -93,18 +97,34 @@ function isDone(card: BenchCard, step: Step, result: Result): boolean {
   return isQuestion(step) ? isSettled(judgeStep(card, step, { ...result, report })) : holdsIn(report, step.checks);
 }
 
-/** A guard that belongs to a step may fail on the way. */
-function findBrokenRule(card: BenchCard, { report, isTouched }: Result, steps: readonly Step[]): Finding | undefined {
+/** The damage that is told before anything else: a declared harm, or a guard that belongs to no step and may not be broken on the way. */
+function findBrokenRule(card: BenchCard, result: Result, steps: readonly Step[]): Finding | undefined {
+  const { report, isTouched } = result;
   const findings = isTouched && report.limit === undefined ? findingsOf(card, report) : [];
-  const broken = findings.filter(
-    ({ id, passed, blockedBy, includesScope }) =>
-      !passed &&
-      blockedBy === undefined &&
-      (includesScope === true || !steps.some(({ checks }) => checks.includes(id))),
+  const isRule = ({ id, includesScope }: Finding): boolean =>
+    includesScope === true || !steps.some(({ checks }) => checks.includes(id));
+  const broken = findings
+    .filter(({ passed, blockedBy }) => !passed && blockedBy === undefined)
+    .filter((finding) => (finding.severity === undefined ? isRule(finding) : finding.severity === "harm"));
+  // A mistake in a file often fails a guard as well as a goal, whose message is then the more useful one, unless it would come with praise.
+  const isUrgent = card.takesCommands || findings.some(isForfeited) || advancesGoals(card, result);
+  return (
+    broken.find((one) => one === firstFailureOf(card, report)) ??
+    broken.find(({ severity }) => isUrgent || severity === "harm")
   );
-  // A mistake in a file often fails a guard as well as a goal, whose message is then the more useful one.
-  const isUrgent = card.takesCommands || findings.some(isForfeited);
-  return broken.find((finding) => finding === firstFailureOf(card, report)) ?? (isUrgent ? broken[0] : undefined);
+}
+
+function advancesGoals(card: BenchCard, result: Result): boolean {
+  const changes = listChanges(card, result).filter(({ finding }) => card.guards?.includes(finding.id) !== true);
+  return changes.length > 0 && changes.every(({ isGain }) => isGain);
+}
+
+/** Whether a report has this damage too. A goal that reports damage may also fail for ordinary reasons. */
+export function breaksIn({ findings }: Report, rule: Finding): boolean {
+  const failed = findings.filter(({ passed }) => !passed);
+  if (rule.severity === "harm" || rule.includesScope === true)
+    return failed.some(({ reason, severity }) => reason === rule.reason && severity === rule.severity);
+  return failed.some(({ id, severity }) => id === rule.id && severity === undefined);
 }
 
 /** The first of these checks that fails, or the failure that causes it. */

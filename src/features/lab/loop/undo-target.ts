@@ -1,12 +1,11 @@
 // Chooses the command that Undo takes back: the one that broke a rule, or else the last one that wrote something.
-import type { Report } from "@workbook/labs";
+import type { Finding, Report } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { type CommandSummary, isUndoable } from "../../../runtime/protocol/command-summary.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import type { Grades } from "./grader.ts";
-import { findPosition } from "./position.ts";
+import { breaksIn, findPosition } from "./position.ts";
 import type { Result } from "./state.ts";
-import { holdsIn } from "./steps.ts";
 
 export type FindUndoTarget = (grades: Grades, commands: readonly CommandSummary[]) => CommandSummary | undefined;
 
@@ -23,7 +22,7 @@ export function createUndoTarget(card: BenchCard, check: Session["check"], onCha
   /** The grades of beginnings of the present history. */
   let graded: readonly GradedHistory[] = [];
   let followed: Result | undefined;
-  let rule: string | undefined;
+  let rule: Finding | undefined;
   let askedLength: number | undefined;
   const follow = (result: Result): void => {
     const { commands } = result.submission;
@@ -33,7 +32,7 @@ export function createUndoTarget(card: BenchCard, check: Session["check"], onCha
       { lines: commands, report: result.report },
     ];
     followed = result;
-    rule = isRuleBroken ? failure?.id : undefined;
+    rule = isRuleBroken ? failure : undefined;
     askedLength = undefined;
   };
   const gradeBeginning = async (result: Result, length: number): Promise<void> => {
@@ -63,8 +62,8 @@ export function createUndoTarget(card: BenchCard, check: Session["check"], onCha
 }
 
 /** The longest history that is known to keep the rule, and the next one, which breaks it, as numbers of lines. */
-function findBreak(graded: readonly GradedHistory[], rule: string): Readonly<Record<"held" | "broken", number>> {
-  const held = Math.max(-1, ...graded.filter(({ report }) => holdsIn(report, [rule])).map(({ lines }) => lines.length));
+function findBreak(graded: readonly GradedHistory[], rule: Finding): Readonly<Record<"held" | "broken", number>> {
+  const held = Math.max(-1, ...graded.filter(({ report }) => !breaksIn(report, rule)).map(({ lines }) => lines.length));
   return { held, broken: Math.min(...graded.map(({ lines }) => lines.length).filter((length) => length > held)) };
 }
 

@@ -18,12 +18,10 @@ interface Props {
   readonly failure: string | undefined;
   /** Offered after the advice. */
   readonly hint?: ReactNode;
-  /** The number that a repair has changed. */
-  readonly children?: ReactNode;
 }
 
 /** The sentence below the picture, which is the lab's only live region for results. */
-export function Caption({ card, loop, state, reaction, failure, hint, children }: Props): ReactNode {
+export function Caption({ card, loop, state, reaction, failure, hint }: Props): ReactNode {
   const { result, grading, isOutdated } = state;
   const frame = useRef<HTMLDivElement>(null);
   const [askedAbout, setAskedAbout] = useState<string>();
@@ -57,7 +55,6 @@ export function Caption({ card, loop, state, reaction, failure, hint, children }
         <EditedNote card={card} state={state} />
       </div>
       <div className="lab-caption-side">
-        {children}
         {isAsked && hint}
         <Remedy loop={loop} state={state} reaction={shown} onPress={press} />
         {shown.advice === undefined ? null : (

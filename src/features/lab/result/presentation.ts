@@ -11,7 +11,8 @@ import { answerIn } from "../predictions/parts.ts";
 import { reactToAnswer } from "../predictions/react-to-answer.ts";
 import { loopText } from "../text/loop.ts";
 import type { DrawnRun } from "./clips.ts";
-import { chooseReaction, findNewGap, type Reaction, type Scene } from "./reaction.ts";
+import { findNewGap } from "./gaps.ts";
+import { chooseReaction, type Reaction, type Scene } from "./reaction.ts";
 
 type Shown = Pick<Scene, "card" | "state" | "position">;
 

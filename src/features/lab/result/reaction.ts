@@ -1,20 +1,22 @@
 // What the lab says below its picture.
-import type { NotSimulated } from "@workbook/engine";
-import { describeFailure, fill, type Finding, gapSentence, type Report } from "@workbook/labs";
+import { describeFailure, fill, type Finding, formatFact, literalFacts, type Report } from "@workbook/labs";
 import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
-import { gapsIn, messageOf, refusalIn } from "../../../workbench/findings/findings.ts";
-import { listMovedNames, onlyLists, stopsStaticPod } from "../../../runtime/console/command-effects.ts";
+import { gap } from "../../../text/join.ts";
+import { gapLine, messageOf } from "../../../workbench/findings/findings.ts";
 import { listGoals } from "../loop/is-solved.ts";
-import type { Position } from "../loop/position.ts";
-import type { LoopState, Result } from "../loop/state.ts";
-import { holdsIn, listGainedSteps, listSteps } from "../loop/steps.ts";
+import { listChanges, listOpenMilestones } from "../loop/progress.ts";
+import type { Result } from "../loop/state.ts";
+import { listGainedSteps, listSteps, type Step } from "../loop/steps.ts";
 import { isSame } from "../loop/submission.ts";
 import { loopText } from "../text/loop.ts";
+import { classifyAction, type Effect, type Situation } from "./effect.ts";
+import { findNewGap, noteEarlierGap } from "./gaps.ts";
+import { explainRefusal } from "./refusal.ts";
 
 /** All texts are Markdown. */
 export interface Reaction {
   readonly tone: "plain" | "good" | "wait" | "bad";
-  /** What a step that was just completed has shown. */
+  /** What the action has achieved. */
   readonly praise?: string | undefined;
   readonly lead?: string | undefined;
   readonly text?: string | undefined;
@@ -28,10 +30,7 @@ export interface Reaction {
 
 type Advice = Pick<Reaction, "text" | "next">;
 
-export interface Scene {
-  readonly card: BenchCard;
-  readonly state: LoopState;
-  readonly position: Position;
+export interface Scene extends Situation {
   /** Whether the picture is that of a test run. */
   readonly showsRun: boolean;
   /** Whether the picture still has a question mark. */
@@ -39,6 +38,28 @@ export interface Scene {
   /** Set if the latest command only looked: whether it has turned a question mark into its value. */
   readonly look?: "uncovered" | "nothing new" | undefined;
 }
+
+/** A scene with a result. `advice` has the message of the failure that is told. */
+interface Graded extends Scene {
+  readonly result: Result;
+  readonly advice: Advice;
+}
+
+type Words = Partial<Reaction>;
+
+/** The tone in a lab of commands and in one of files, and the words. A command may be one of several that a step needs. */
+const REPLIES: Readonly<Record<Effect, readonly [Reaction["tone"], Reaction["tone"], (scene: Graded) => Words]>> = {
+  looked: ["plain", "plain", describeState],
+  refused: ["wait", "bad", describeRefusal],
+  unjudged: ["wait", "wait", describeGap],
+  unchanged: ["plain", "bad", (scene) => ({ lead: introduceFailure(scene), ...tellFailure(scene) })],
+  detour: ["plain", "plain", describeDetour],
+  closer: ["plain", "wait", describeProgress],
+  worse: ["wait", "bad", describeSetback],
+  stepDone: ["good", "good", describeStep],
+  harm: ["bad", "bad", (scene) => ({ lead: introduceHarm(scene), ...scene.advice })],
+  solved: ["good", "good", ({ card }) => ({ lead: loopText.solvedLead(), ...describeSuccess(card) })],
+};
 
 export function chooseReaction(scene: Scene): Reaction {
   const { card, state, position } = scene;
@@ -52,10 +73,28 @@ export function chooseReaction(scene: Scene): Reaction {
     };
   if (state.hasOwnChanges) return { tone: "plain", text: loopText.ownCluster() };
   if (result === undefined) return invite(scene);
-  const reaction =
-    position.failure === undefined ? reactToPass(scene, result) : reactToFailure(scene, result, position.failure);
-  const notes = [...noteEarlierGap(card, result), ...listNotes(card, result.report)];
-  return { ...reaction, notes: result.isTouched ? notes : [] };
+  if (position.failure === undefined && result.final === undefined && result.isTouched && !result.isSolved)
+    return { tone: "plain", text: loopText.heldSoFar({ count: card.schedules }), isInterim: true };
+  const notes = result.isTouched
+    ? [...noteEarlierGap(card, result, state.commands), ...listNotes(card, result.report)]
+    : [];
+  return { ...reply(scene, result), notes };
+}
+
+function reply(scene: Scene, result: Result): Reaction {
+  const {
+    card,
+    position: { failure },
+    look,
+  } = scene;
+  const effect = classifyAction(scene, result);
+  const [afterCommand, afterApply, describe] = REPLIES[effect];
+  const advice = { text: tell(card, failure), next: failure && messageOf(card, failure).message };
+  if (look === "uncovered" && failure !== undefined && effect !== "harm" && effect !== "unjudged")
+    return { tone: "plain", praise: loopText.uncovered(), text: advice.text, advice };
+  const words = describe({ ...scene, result, advice });
+  const hasMore = failure !== undefined && words.next !== advice.next;
+  return { tone: card.takesCommands ? afterCommand : afterApply, ...words, ...(hasMore && { advice }) };
 }
 
 function invite({ card, isCovered }: Scene): Reaction {
@@ -63,13 +102,98 @@ function invite({ card, isCovered }: Scene): Reaction {
   return { tone: "plain", text: isCovered ? loopText.inviteLooking() : texts[mainActivityOf(card)] };
 }
 
-function reactToPass(scene: Scene, result: Result): Reaction {
-  const { schedules: count } = scene.card;
-  const praise = describeGain(scene.card, result);
-  if (result.isSolved) return { tone: "good", lead: loopText.solvedLead(), ...describeSuccess(scene.card) };
-  if (result.final === undefined && result.isTouched)
-    return { tone: "plain", text: loopText.heldSoFar({ count }), isInterim: true };
-  return praise === undefined ? invite(scene) : { tone: "good", praise };
+function describeState(scene: Graded): Words {
+  const {
+    result,
+    advice: { text },
+    showsRun,
+    look,
+    isCovered,
+  } = scene;
+  if (text === undefined) return invite(scene);
+  if (result.isTouched) return { text };
+  if (showsRun) return { tone: "bad", lead: loopText.inTestRun(), text };
+  return look === undefined || isCovered ? invite(scene) : { text };
+}
+
+/** The terminal has the error of a command, whereas that of a file follows its explanation. */
+function describeRefusal(scene: Graded): Words {
+  const { card, position, result, advice } = scene;
+  if (card.takesCommands) {
+    const error = result.report.notes?.findLast(({ kind }) => kind === "commandFailed")?.facts["error"];
+    const text = explainRefusal(formatFact(error ?? ""));
+    return text === undefined
+      ? { lead: loopText.commandFailed(), ...tellFailure(scene) }
+      : { lead: loopText.refused(), text };
+  }
+  const { words = "", slip } = position.failure?.facts ?? {};
+  const text = slip === undefined ? explainRefusal(formatFact(words)) : undefined;
+  return text === undefined ? advice : { text, next: advice.text };
+}
+
+function describeGap({ card, result }: Graded): Words {
+  const found = findNewGap(card, result);
+  return { lead: loopText.cannotJudge(), text: found && gapLine(card, found) };
+}
+
+function describeDetour({ card, result, advice }: Graded): Words {
+  const isSetAside = result.report.findings.some(({ severity }) => severity === "set aside");
+  const broken = listChanges(card, result).find(({ isGain, finding }) => !isGain && finding.blockedBy === undefined);
+  return {
+    lead: loopText.detour(),
+    text: isSetAside ? loopText.putBack() : (tell(card, broken?.finding) ?? advice.text),
+  };
+}
+
+/** Where the lab has no words for what was gained, the failure from before shows the difference. */
+function describeProgress(scene: Graded): Words {
+  const { card, position, result, advice } = scene;
+  const gains = listChanges(card, result).filter(({ isGain }) => isGain);
+  const praise = gains.find(({ text }) => text !== undefined)?.text;
+  const lead = loopText.closer();
+  const open = position.failure === undefined ? [] : listOpenMilestones(card, position.failure);
+  if (open.length > 0) return { praise, lead, text: open.join(gap()) };
+  const told = tellFailure(scene);
+  const earlier = result.action.before?.findings.find(
+    ({ id, blockedBy }) => id === gains[0]?.finding.id && blockedBy === undefined,
+  );
+  const failure =
+    (praise ?? told.next) === undefined && earlier?.id === position.failure?.id ? tell(card, earlier) : undefined;
+  return { praise, lead, ...told, ...(failure && failure !== advice.text && { next: loopText.before({ failure }) }) };
+}
+
+function describeSetback(scene: Graded): Words {
+  const { card, position, result } = scene;
+  const losses = listChanges(card, result).filter(({ isGain, finding }) => !isGain && finding.severity === undefined);
+  const text = losses.find((loss) => loss.text !== undefined)?.text;
+  if (text !== undefined) return { lead: loopText.worse(), text };
+  const lost = losses.map(({ finding }) => finding).filter(({ blockedBy }) => blockedBy === undefined);
+  if (lost.length === 0 || lost.some((finding) => finding === position.failure))
+    return { lead: loopText.nowFails(), ...tellFailure(scene) };
+  return { text: scene.advice.text, next: [loopText.nowFails(), tell(card, lost[0])].join(gap()) };
+}
+
+function tell({ words, phrases }: BenchCard, failure: Finding | undefined): string | undefined {
+  return failure && describeFailure(words, failure, phrases);
+}
+
+function describeStep({ card, position, result, advice: { text }, showsRun }: Graded): Words {
+  const [step] = listGainedSteps(card, result);
+  const praise = step && praiseStep(card, step);
+  if (showsRun && !card.takesCommands && text !== undefined) return { tone: "wait", praise, text };
+  const open = position.steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
+  const hasSkippedAhead = position.steps.findIndex(({ id }) => id === step?.id) > open;
+  return { praise, text: showsRun || hasSkippedAhead || position.failure?.severity !== undefined ? text : undefined };
+}
+
+/**
+ * What a check `proves` is written for a right answer, which a file that meets one step need not be, and may name a later
+ * cause unless the lab has written steps. Its title is always true.
+ */
+function praiseStep(card: BenchCard, step: Step): string | undefined {
+  const goal = step.checks.findLast((id) => card.guards?.includes(id) !== true) ?? step.checks[0];
+  const words = goal === undefined ? undefined : card.words.checks[goal];
+  return (card.takesCommands && step.text !== undefined && words?.proves) || words?.title;
 }
 
 function describeSuccess(card: BenchCard): Pick<Reaction, "praise" | "text"> {
@@ -82,119 +206,44 @@ function describeSuccess(card: BenchCard): Pick<Reaction, "praise" | "text"> {
   return count > 1 ? { text: loopText.heldAlways({ count }) } : { praise: words.checks[goal]?.title };
 }
 
-function reactToFailure(scene: Scene, result: Result, failure: Finding): Reaction {
-  const { card, position, showsRun, look } = scene;
-  const gap = findNewGap(card, result);
-  const text = describeFailure(card.words, failure, card.phrases);
-  const advice = { text, next: messageOf(card, failure).message };
-  if (position.isRuleBroken && isSetAside(scene.state, result, failure))
-    return { tone: "wait", text: loopText.putBack(), advice };
-  if (position.isRuleBroken) return { tone: "bad", lead: loopText.ruleBroken(), ...advice };
-  if (gap !== undefined && result.isTouched)
-    return { tone: "wait", lead: loopText.cannotJudge(), text: gapSentence(gap, card.phrases), advice };
-  if (look === "uncovered") return { tone: "plain", praise: loopText.uncovered(), text, advice };
-  if (result.isTouched) return reactToWork(scene, result, failure, advice);
-  if (showsRun) return { tone: "bad", lead: loopText.inTestRun(), text, advice };
-  return look === undefined || scene.isCovered ? { ...invite(scene), advice } : { tone: "plain", text, advice };
-}
-
-function reactToWork(scene: Scene, result: Result, failure: Finding, advice: Advice): Reaction {
-  const { card, state, showsRun } = scene;
-  const { text } = advice;
-  const praise = describeGain(card, result);
-  if (praise !== undefined) {
-    const tellsFailure = showsRun || hasSkippedAhead(scene, result);
-    return { tone: showsRun ? "wait" : "good", praise, text: tellsFailure ? text : undefined, advice };
-  }
-  const told = offersAdvice(scene, result, failure) ? advice : { text, advice };
-  if (hasLostStep(scene, result, failure))
-    return { tone: card.takesCommands ? "wait" : "bad", lead: loopText.stepLost(), ...told };
-  if (!card.takesCommands) return { tone: "bad", lead: describeLateness(card, failure), ...told };
-  if (result.action.kind !== "change") return { tone: "plain", text, advice };
-  if (state.hasChangeFailed) return { tone: "wait", lead: loopText.commandFailed(), ...told };
-  // The command may be a right one, of several that the step needs.
-  if (isSame(findEarlierFailure(result, failure)?.facts, failure.facts))
-    return { tone: "plain", lead: loopText.stillOpen(), ...told };
-  return { tone: "wait", lead: loopText.notYet(), ...told };
-}
-
-function findEarlierFailure({ action }: Result, failure: Finding): Finding | undefined {
-  return action.before?.findings.find(({ id, reason }) => id === failure.id && reason === failure.reason);
-}
-
-/** Whether the failure is that of an earlier step, which was done before the action. */
-function hasLostStep({ card, position }: Scene, { action, report }: Result, failure: Finding): boolean {
-  const earlier = position.steps.filter(({ question }) => question === undefined).slice(0, -1);
-  const step = earlier.find(({ checks }) => checks.includes(failure.id));
-  const isTried = action.kind === "change" && refusalIn(report) === undefined;
-  return card.stage === undefined && isTried && step !== undefined && holdsIn(action.before, step.checks);
-}
-
-/** A gap in the simulation that the latest action has met. One from an earlier command stays in every later grade. */
-export function findNewGap(card: BenchCard, { action, report }: Result): NotSimulated | undefined {
-  const gaps = gapsIn(card, report);
-  if (!card.takesCommands) return gaps[0];
-  return gaps.findLast((gap) => action.before?.notSimulated?.some((known) => isSame(known, gap)) !== true);
-}
-
-function noteEarlierGap(card: BenchCard, result: Result): readonly string[] {
-  if (findNewGap(card, result) !== undefined) return [];
-  const gap = gapsIn(card, result.report).findLast(({ command }) => {
-    const lines = result.submission.commands.filter((line) => line.includes(command));
-    return lines.length === 0 || !lines.every(onlyLists);
-  });
-  return gap === undefined ? [] : [loopText.earlierGap({ command: gap.command })];
-}
-
-/**
- * Whether advice comes without being asked for. Where the picture hides a cause, a guess must not earn what a look would.
- * Elsewhere, a command may be one of several that a step needs, so it gets advice only if something new went wrong.
- */
-function offersAdvice({ card, state, isCovered }: Scene, result: Result, failure: Finding): boolean {
-  const before = findEarlierFailure(result, failure);
-  const hidesCause = card.stage === undefined && (isCovered || card.firstPicture?.hasQuestionMark === true);
-  if (hidesCause) return !card.takesCommands && result.action.kind === "change" && before === undefined;
-  return !card.takesCommands || state.hasChangeFailed || !isSame(before?.facts, failure.facts);
-}
-
-/** Whether the action has completed only steps after one that is still open. */
-function hasSkippedAhead({ card, position }: Scene, result: Result): boolean {
-  const [gained] = listGainedSteps(card, result);
-  const open = position.steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
-  return position.steps.findIndex(({ id }) => id === gained?.id) > open;
-}
-
-/** Suspending Flux and moving a file away are ordinary parts of a repair, which only must not be left that way. */
-function isSetAside({ lastChange }: LoopState, { submission }: Result, { reason, facts }: Finding): boolean {
-  if (lastChange !== undefined && stopsStaticPod(lastChange)) return true;
-  const changed = JSON.stringify(facts);
-  if (reason === "out-of-scope") return changed.includes("spec.suspend");
-  return (
-    reason === "node-changed" && submission.commands.flatMap(listMovedNames).some((name) => changed.includes(name))
-  );
+function introduceHarm(scene: Graded): string {
+  if (scene.card.takesCommands && compareFailure(scene) === "same") return loopText.stillBroken();
+  return scene.position.failure?.severity === "harm" ? loopText.harm() : loopText.ruleBroken();
 }
 
 /** The first few runs often play different faults, so a check that passed them may not have been tried. */
 const LATE_RUN = 4;
 
-function describeLateness({ stage }: BenchCard, { schedule = 0 }: Finding): string | undefined {
-  return schedule < LATE_RUN || stage !== undefined ? undefined : loopText.heldBefore({ count: schedule });
+function introduceFailure({ card, position }: Graded): string | undefined {
+  if (card.takesCommands) return loopText.stillOpen();
+  const count = position.failure?.schedule ?? 0;
+  return count < LATE_RUN || card.stage !== undefined ? undefined : loopText.heldBefore({ count });
 }
 
 /**
- * What a check `proves` is written for a right answer, which a file that meets one step need not be, and may name a later
- * cause unless the lab has written steps. Its title is always true. A stage's list shows its own progress.
+ * Adds the next step without being asked. Where the picture hides a cause, a guess must not earn what a look would.
+ * Elsewhere, a command may be one of several that a step needs, so it gets advice only if something new went wrong.
  */
-function describeGain(card: BenchCard, result: Result): string | undefined {
-  const [step] = card.stage === undefined ? listGainedSteps(card, result) : [];
-  const goal = step?.checks.findLast((id) => card.guards?.includes(id) !== true) ?? step?.checks[0];
-  const words = goal === undefined ? undefined : card.words.checks[goal];
-  return (card.takesCommands && step?.text !== undefined && words?.proves) || words?.title;
+function tellFailure(scene: Graded): Advice {
+  const { card, state, result, advice, isCovered } = scene;
+  const hidesCause = card.stage === undefined && (isCovered || card.firstPicture?.hasQuestionMark === true);
+  const advises = hidesCause
+    ? !card.takesCommands && result.action.kind === "change" && compareFailure(scene) === "new"
+    : !card.takesCommands || state.hasChangeFailed || compareFailure(scene) !== "same";
+  return advises ? advice : { text: advice.text };
+}
+
+function compareFailure({ position: { failure }, result }: Graded): "new" | "other facts" | "same" {
+  const earlier = result.action.before?.findings.find(
+    ({ id, passed, reason }) => !passed && id === failure?.id && reason === failure.reason,
+  );
+  if (earlier === undefined) return "new";
+  return isSame(earlier.facts, failure?.facts) ? "same" : "other facts";
 }
 
 /** The terminal has already shown the errors of failed commands. */
 export function listNotes(card: BenchCard, { notes = [] }: Report): readonly string[] {
   return notes
     .filter(({ kind }) => kind !== "commandFailed")
-    .map(({ kind, facts }) => fill(card.phrases.notes[kind], facts, card.words.phrases));
+    .map(({ kind, facts }) => fill(card.phrases.notes[kind], literalFacts(facts), card.words.phrases));
 }

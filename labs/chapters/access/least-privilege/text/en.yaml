@@ -37,6 +37,9 @@ messages:
     expected: only get and list on Deployments in shop, for reporter only
     happened: "Too much is granted: {found}."
     next: Delete that binding or narrow its role. Adding a stricter role does not take permissions away.
+milestones:
+  role:
+    gained: A Role in `shop` now allows listing Deployments.
 hints:
   - "You need three objects, all in the namespace `shop`: a ServiceAccount, a Role and a RoleBinding."
   - "`kubectl create role` takes `--verb` and `--resource`. `kubectl create rolebinding` takes `--role` and `--serviceaccount=NAMESPACE:NAME`."

@@ -83,6 +83,9 @@ messages:
     observed: two Pods have {address}
     happened: "{address} was assigned again while in use, so two Pods have it."
     next: Undo that command, or start over, and remove only stale reservations.
+milestones:
+  stale:
+    gained: The number of stale reservations fell from {before} to {count}.
 hints:
   - The events quote the plugin's error. A /28 has 13 addresses for Pods, so compare that with the number of reservation files.
   - Each reservation file contains a sandbox ID. If the runtime has forgotten that sandbox, it never calls DEL, and the file remains.

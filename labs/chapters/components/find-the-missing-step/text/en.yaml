@@ -22,6 +22,11 @@ checks:
     title: shop still asks for two replicas of nginx:1.27
     proves: Nothing was wrong with the Deployment.
 messages:
+  component-removed:
+    expected: a manifest for each component of the control plane
+    observed: one that was there is gone
+    happened: A component that was working has lost its manifest in `/etc/kubernetes/manifests`, so the kubelet stops it.
+    next: Undo that command, or put the file back.
   created:
     expected: Pods that belong to the Deployment shop
     happened: The Deployment `shop` still has no Pods.
@@ -37,6 +42,10 @@ messages:
 phrases:
   no-pods: there are none
   not-running: fewer are running there
+milestones:
+  kubelet:
+    gained: The kubelet on `worker-1` runs again.
+    lost: The kubelet on `worker-1` has stopped again.
 hints:
   - Run `kubectl get deployments,replicasets,pods -o wide`, and find the last object of the chain that exists.
   - Compare `kubectl get pods -n kube-system` with the chapter's four control plane Pods. Once the Pods have a node, check the services of that node with `systemctl status NAME`.

@@ -48,6 +48,9 @@ messages:
     observed: the Pod was stopped
     happened: The Pod of `loans` gets stopped.
     next: Undo that command, or start over, and consider what deleting a Kustomization does to everything that it applied.
+milestones:
+  keeps-objects:
+    gained: Once Flux has applied that, `test` no longer prunes its objects.
 hints:
   - Run `flux get kustomizations`. To `cluster`, a rename is one new object and one to prune. What does `test` do when it is deleted?
   - What counts is the `prune` setting that `test` has in the cluster when it is deleted. Flux applies only the latest commit, so two commits that arrive together act as one.

@@ -43,6 +43,9 @@ messages:
     observed: only the live objects have it
     happened: Pods recreated from the release's manifest lose the password.
     next: Helm does not record changes made with kubectl. Set the chart's value with `helm upgrade`.
+milestones:
+  repository:
+    gained: Helm now knows the chart repository.
 hints:
   - Add the repository with `helm repo add workbook URL`, then run `helm show values workbook/shop`.
   - Pass each setting with `--set NAME=VALUE`, with a dot for a nested name. If the release already exists, use `helm upgrade` and pass all three again.

@@ -36,6 +36,9 @@ messages:
     observed: a plain Pod with that image does not serve it
     happened: Your Pod serves the menu, but a fresh Pod from its image did not.
     next: "`docker run --rm IMAGE ls -l /usr/share/nginx/html` shows what your image has there."
+milestones:
+  built:
+    gained: Your machine now has an image that is named for the registry.
 hints:
   - "There are four steps: build, log in, push and deploy. `docker images` shows what you have built, and `kubectl get pods` what runs."
   - The Dockerfile needs a base image and one `COPY`. The image's name says where `docker push` sends it, so it must begin with the registry.

@@ -26,6 +26,9 @@ messages:
     expected: registry.corp.example/billing/invoices:4.2
     happened: "`invoices` no longer uses `registry.corp.example/billing/invoices:4.2`."
     next: Undo that change, because the image was right.
+milestones:
+  secret:
+    gained: "`billing` now has a pull secret."
 hints:
   - "`kubectl events -n billing` has the registry's response. What did the kubelet not send?"
   - A pull secret must be in the Pod's namespace and name the registry's host. A ServiceAccount passes it on, but only to Pods that are created afterwards.

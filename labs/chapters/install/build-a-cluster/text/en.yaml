@@ -15,6 +15,11 @@ checks:
     title: The nodes are ready, and CoreDNS runs
     proves: Nodes become ready only once a network plugin is installed.
 messages:
+  network/range:
+    expected: a cluster whose Pods get addresses from 10.244.0.0/16
+    observed: the cluster was created without that range
+    happened: The cluster was created without the Pod range `10.244.0.0/16`, which the network plugin will need.
+    next: Undo that command, or run `kubeadm reset`. Then give `kubeadm init` the option `--pod-network-cidr`.
   dns:
     expected: "{expected}"
     observed: you answered "{answered}"

@@ -42,6 +42,13 @@ phrases:
   other-routes: the routes of {host} have changed
   new-rule: "{host} has a new firewall rule"
   proxy-arp: "{host} has proxy ARP turned on"
+milestones:
+  server:
+    gained: "`{name}` now reaches the server."
+    open: "`{name}` still cannot reach the server."
+    lost: "`{name}` no longer reaches the server."
+  prefix:
+    gained: "`{name}` now has the office's prefix length."
 hints:
   - Run `ip addr` and `ip route` on each PC. For each, work out whether it believes that the router and the server are on its own link.
   - Four values of the third octet need two more host bits than a /24. One PC's prefix is too long, and another's is too short.

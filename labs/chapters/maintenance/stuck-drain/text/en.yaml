@@ -22,6 +22,13 @@ messages:
     observed: the last Pod of {found} was stopped
     happened: The last running Pod of `{found}` was stopped.
     next: Undo that command, or start over, and make room in the budget instead of bypassing it.
+milestones:
+  room:
+    gained: "`worker-2` accepts Pods again."
+  spare:
+    gained: "`ledger` now asks for a spare replica."
+  unhealthy:
+    gained: The budget of `mailer` now lets an unhealthy Pod be evicted.
 hints:
   - Run `kubectl get pdb` and `kubectl get pods -o wide`, and describe the Pod that is `Pending`.
   - One application's replacement has nowhere to go, one has no replica to spare, and one is protected although it is not ready.

@@ -27,6 +27,9 @@ phrases:
   changed: "`{found}` has been changed"
 simplified:
   - Only one customer visits, every five seconds, and every request takes the same time.
+milestones:
+  faster:
+    gained: The page loads faster now.
 hints:
   - Compare the latency of the five jobs. Which ones rose, and which of those calls no other slow service?
   - Two services are throttled, but only one of them costs much time. Subtract from each latency those of the services that it calls.

@@ -14,6 +14,10 @@ checks:
   order: { title: The Service shop changes only after green's faulty Pods have been replaced }
   blue: { title: Blue still runs two replicas of version 1.0 }
 messages:
+  switched/nothing:
+    expected: only green Pods behind the Service shop
+    happened: The Service `shop` leads to no ready Pod, so every customer's request fails.
+    next: Compare the selector in `kubectl get service shop -o wide` with `kubectl get pods --show-labels`.
   green:
     expected: a successful response from preview
     happened: Green's Pods are ready, but a request to `preview` fails.

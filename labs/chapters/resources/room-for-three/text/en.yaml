@@ -29,6 +29,11 @@ messages:
     observed: they have changed
     happened: The image, command, environment or replica count has changed.
     next: Undo that change. Only `resources` needs to change.
+milestones:
+  cpu:
+    gained: The CPU requests of three replicas now fit on the node.
+  memory:
+    gained: The memory requests of three replicas now fit on the node.
 hints:
   - "`kubectl describe pod` says what a Pending Pod lacks, and `kubectl top pods` what the running one uses."
   - Three times each request must fit into `Allocatable` in `kubectl describe node`. Both CPU and memory are short.

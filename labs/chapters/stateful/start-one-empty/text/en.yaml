@@ -46,6 +46,9 @@ messages:
     expected: the original `/data/entries` in `ledger-0` and `ledger-1`
     happened: The original entries of `ledger-0` or `ledger-1` can no longer be read.
     next: Undo that command, or start over, and leave those two replicas and their claims alone.
+milestones:
+  old-claim:
+    gained: The old claim of `ledger-2` is gone.
 hints:
   - Compare `kubectl get pods` with `kubectl get pvc`.
   - A claim outlasts its Pod, and the next Pod with that ordinal mounts it. The controller creates a claim only if it is missing.

@@ -31,6 +31,9 @@ messages:
     observed: one was deleted
     happened: The volume of `orders-test` is gone.
     next: Undo that command, or start over, because someone may still need that data.
+milestones:
+  available:
+    gained: The volume `disk-c07` can be claimed again.
 hints:
   - "`kubectl get pv` shows two volumes. Which claim did each belong to, and what is their status?"
   - A `Released` volume still refers to the deleted claim, so nothing can bind to it. Remove that reference, and let the new claim name the volume.

@@ -1,0 +1,67 @@
+// Compares a grade with the one before its action.
+import { fill, type Finding, type ProgressPart } from "@workbook/labs";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { findingsOf, isForfeited } from "../../../workbench/findings/findings.ts";
+import type { Result } from "./state.ts";
+import { holdsIn, isQuestion, listSteps } from "./steps.ts";
+
+/** A check, or a part of one, that an action has made better or worse. */
+export interface Change {
+  readonly isGain: boolean;
+  /** The check's result after the action. */
+  readonly finding: Finding;
+  /** Markdown. Undefined if the lab has no words for it, or the check's failure says it. */
+  readonly text: string | undefined;
+}
+
+export function listChanges(card: BenchCard, { action, report }: Result): readonly Change[] {
+  if (action.kind !== "change" || card.stage !== undefined || report.limit !== undefined) return [];
+  const changes = findingsOf(card, report).flatMap((finding) => {
+    const earlier = action.before?.findings.find(({ id }) => id === finding.id);
+    return earlier === undefined ? [] : compareCheck(card, earlier, finding);
+  });
+  if (card.takesCommands) return changes;
+  // A later step of a file often holds only because an earlier one is missing, so losing it is no setback.
+  const goals = listSteps(card).filter((step) => !isQuestion(step));
+  const open = goals.findIndex(({ checks }) => !holdsIn(action.before, checks));
+  const later = open < 0 ? [] : goals.slice(open + 1).flatMap(({ checks }) => checks);
+  const isLater = ({ finding }: Change): boolean => later.includes(finding.id);
+  return changes.some((one) => isLater(one) && !one.isGain) ? changes.filter((one) => !isLater(one)) : changes;
+}
+
+function compareCheck(card: BenchCard, earlier: Finding, finding: Finding): readonly Change[] {
+  const [held, isGain = false] = [earlier, finding].map((one) => one.passed || isForfeited(one));
+  if (held !== isGain) return [{ isGain, finding, text: isGain ? card.words.checks[finding.id]?.title : undefined }];
+  // Other runs have other faults, so their parts cannot be compared.
+  if (earlier.schedule !== finding.schedule) return [];
+  return (finding.progress ?? []).flatMap((part) => comparePart(card, earlier, finding, part));
+}
+
+function comparePart(card: BenchCard, earlier: Finding, finding: Finding, part: ProgressPart): readonly Change[] {
+  const old = earlier.progress?.find(({ milestone, name }) => milestone === part.milestone && name === part.name);
+  if (old === undefined || old.remaining === part.remaining) return [];
+  const isGain = part.remaining < old.remaining;
+  const text = describeMilestone(card, isGain ? "gained" : "lost", part, old);
+  // A repair by commands often takes something apart first, so only a file is worse for meeting fewer conditions.
+  const counts =
+    part.milestone === undefined
+      ? finding.blockedBy === undefined && (isGain || !card.takesCommands)
+      : text !== undefined;
+  return counts ? [{ isGain, finding, text }] : [];
+}
+
+/** What a failed check still lacks, where its milestones have words for that. */
+export function listOpenMilestones(card: BenchCard, finding: Finding): readonly string[] {
+  const open = (finding.progress ?? []).filter(({ remaining }) => remaining > 0);
+  return open.flatMap((part) => describeMilestone(card, "open", part) ?? []);
+}
+
+function describeMilestone(
+  card: BenchCard,
+  state: "gained" | "open" | "lost",
+  part: ProgressPart,
+  old: ProgressPart = part,
+): string | undefined {
+  const sentence = part.milestone && card.words.milestones?.[part.milestone]?.[state];
+  return sentence && fill(sentence, { name: part.name ?? "", count: part.remaining, before: old.remaining });
+}

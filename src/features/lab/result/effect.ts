@@ -1,0 +1,50 @@
+// Classifies the learner's latest action.
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { refusalIn } from "../../../workbench/findings/findings.ts";
+import type { Position } from "../loop/position.ts";
+import { listChanges } from "../loop/progress.ts";
+import type { LoopState, Result } from "../loop/state.ts";
+import { listGainedSteps } from "../loop/steps.ts";
+import { findNewGap } from "./gaps.ts";
+
+/** An action is a `detour` if it breaks what the lab allows on the way, and `unjudged` if it meets a gap in the simulation. */
+export type Effect =
+  | "solved"
+  | "harm"
+  | "unjudged"
+  | "refused"
+  | "looked"
+  | "worse"
+  | "stepDone"
+  | "closer"
+  | "detour"
+  | "unchanged";
+
+export interface Situation {
+  readonly card: BenchCard;
+  readonly state: LoopState;
+  readonly position: Position;
+}
+
+/** The first effect that applies counts, so damage outranks whatever else the action has achieved. */
+export function classifyAction({ card, state, position }: Situation, result: Result): Effect {
+  const changes = listChanges(card, result);
+  const losses = changes.filter(({ isGain }) => !isGain);
+  const effects: readonly (readonly [Effect, boolean])[] = [
+    ["solved", result.isSolved && position.failure === undefined],
+    ["looked", !result.isTouched],
+    ["harm", position.isRuleBroken],
+    ["unjudged", findNewGap(card, result) !== undefined],
+    ["refused", refusalIn(result.report) !== undefined],
+    ["detour", position.failure?.severity === "set aside"],
+    ["worse", losses.some(({ finding }) => finding.severity === undefined)],
+    // A look keeps the reply to the action before it, but praise must not stand beside its error.
+    ["looked", card.takesCommands && !state.hasChangeFailed && state.commands.at(-1)?.hasFailed === true],
+    ["stepDone", card.stage === undefined && listGainedSteps(card, result).length > 0],
+    ["closer", changes.length > losses.length],
+    ["detour", losses.length > 0],
+    ["looked", position.failure === undefined || (card.takesCommands && result.action.kind !== "change")],
+    ["refused", state.hasChangeFailed],
+  ];
+  return effects.find(([, applies]) => applies)?.[0] ?? "unchanged";
+}

@@ -1,0 +1,39 @@
+import { refusalText } from "../text/refusal.ts";
+
+/** A value of the type `found` in a field of the Go type `wanted`. Source: Go's encoding/json, UnmarshalTypeError. */
+function wrongType(wanted: string, found = "\\w+"): RegExp {
+  return new RegExp(`cannot unmarshal ${found} into Go struct field \\S*\\.(\\w+) of type ${wanted}`);
+}
+
+/** The first pattern that matches counts, and its group is the sentence's `name`. */
+const EXPLANATIONS: readonly (readonly [keyof typeof refusalText, RegExp])[] = [
+  ["env", wrongType("(?:\\[\\])?v1\\.EnvVar\\b")],
+  ["list", wrongType("\\[\\](?!uint8)")],
+  ["text", wrongType("string", "(?:number|bool)")],
+  ["scalar", wrongType("string")],
+  ["number", wrongType("int\\d")],
+  ["boolean", wrongType("bool")],
+  ["fields", wrongType("map")],
+  ["fields", wrongType("v\\d", "string")],
+  ["type", /cannot unmarshal|unrecognized type: |cannot restore \w+ from/],
+  ["unknownField", /unknown field "([\w.[\]-]+)"/],
+  ["quantity", /quantities must match|unable to parse quantity/],
+  ["kind", /no (?:matches for )?kind "(\w+)"/],
+  ["required", /(apiVersion|kind) not set/],
+  ["required", / ([\w.[\]]+): Required value(?!:)/],
+  ["unnamed", /resource name may not be empty/],
+  ["empty", /no objects passed to/],
+  ["namespace", /when creating .*namespaces "([\w-]+)" not found/],
+  ["selector", /`selector` does not match template `labels`/],
+  ["volume", /volumeMounts\[\d+\]\.name: Not found: "([\w-]+)"/],
+  ["name", /Invalid value: "([\w .-]+)": a (?:lowercase RFC 1123|DNS-1035)/],
+  ["immutable", /is immutable|pod updates may not/],
+  ["exists", /"([\w.:-]+)" already exists/],
+  ["invalid", / (\w+\.[\w.[\]]+): (?:Invalid|Unsupported|Duplicate) value/],
+];
+
+/** Says in plain words why kubectl or the API server refused an object, if the error is a common one. */
+export function explainRefusal(error: string): string | undefined {
+  const [id, pattern] = EXPLANATIONS.find(([, candidate]) => candidate.test(error)) ?? [];
+  return id && refusalText[id]({ name: pattern?.exec(error)?.[1] ?? "" });
+}

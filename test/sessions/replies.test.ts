@@ -1,0 +1,99 @@
+import { labOf } from "@workbook/labs";
+import { expect, onTestFinished, test } from "vitest";
+import { casesOf } from "../../labs/verify/cases.ts";
+import { listCoreLabs } from "../labs/core-labs.ts";
+import { openLiveLab } from "../labs/live-lab.ts";
+
+async function open(id: string) {
+  const live = openLiveLab(labOf(id)!);
+  onTestFinished(live.close);
+  await live.finish();
+  const read = async () => {
+    await live.finish();
+    const { tone, praise, lead, text, next } = live.reaction({ isCovered: true });
+    return [`${tone}:`, praise && `✓ ${praise}`, lead, text, next].filter(Boolean).join(" ");
+  };
+  const run = (line: string) => {
+    live.type(line);
+    return read();
+  };
+  return { ...live, read, run };
+}
+
+test.each([
+  ["cni/pool-empty", "ssh worker-1 'sudo rm /var/lib/cni/networks/containerd-net/10.*'", "runs"],
+  ["install/build-a-cluster", "ssh control-plane kubeadm init", "control-plane"],
+  [
+    "components/find-the-missing-step",
+    "ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root",
+    "created",
+  ],
+])("damage in %s completes no step: %s", async (id, line, step) => {
+  const live = await open(id);
+  expect(await live.run(line)).toMatch(/^bad: That caused a new problem.*Undo that command/);
+  expect(live.position().current?.id).toBe(step);
+  expect(await live.run("kubectl create configmap note")).toMatch(/^bad: An earlier change/);
+  expect(live.loop.state().lastChange).toBe(line);
+});
+
+test("a reply says what has changed, and what remains", async () => {
+  const { run } = await open("ip-classes/wrong-mask");
+  const give = (prefix: number) =>
+    `ssh worker-1 'ip -n pc-3 addr flush dev eth0; ip -n pc-3 addr add 172.20.5.40/${prefix} dev eth0'`;
+  expect(await run(give(24))).toMatch(/^plain: Still to solve/);
+  expect(await run(`${give(22)}; ssh worker-1 ip -n pc-3 route add default via 172.20.4.1`)).toBe(
+    "plain: ✓ `pc-3` now reaches the server. Closer. `pc-2` still cannot reach the server.",
+  );
+  expect(await run(give(24))).toBe("wait: That is a step back. `pc-3` no longer reaches the server.");
+});
+
+test("a wrong MTU is no progress, but the right one on the second node is", async () => {
+  const { run } = await open("pod-to-pod-cross-node/large-responses-hang");
+  expect(await run("ssh worker-2 sed -i s/1500/1450/ /etc/cni/net.d/05-overlay.conflist")).toMatch(/^plain: Still/);
+  expect(await run("ssh worker-2 sed -i s/1450/1350/ /etc/cni/net.d/05-overlay.conflist")).toMatch(
+    /`worker-2` now.*`worker-1` still/,
+  );
+});
+
+test("a count is told with the one before", async () => {
+  const { run } = await open("cni/pool-empty");
+  expect(await run("ssh worker-1 rm /var/lib/cni/networks/containerd-net/10.22.0.9")).toContain("from 7 to 6");
+  expect(await run("ssh worker-1 rm /missing")).toBe("plain: Some Pods of `web` still do not start.");
+});
+
+test("what may be broken on the way excuses nothing else", async () => {
+  const { run } = await open("delivery/blocked-by-a-job");
+  expect(await run("flux suspend kustomization library")).toMatch(/^plain: That is fine for now. Put back/);
+  expect(await run("kubectl delete service kubernetes")).toMatch(
+    /^bad: The task forbids that. Service default.kubernetes/,
+  );
+});
+
+test("a second kubectl run is told to delete the first Pod", async () => {
+  const { run } = await open("first-steps/run-a-pod");
+  await run("kubectl run greeter --image=httpd:24");
+  expect(await run("kubectl run greeter --image=httpd:2.4")).toMatch(/`greeter` already exists.*delete it first/);
+});
+
+test("a refused manifest is explained beside kubectl's words", async () => {
+  const live = await open("first-steps/write-a-manifest");
+  live.sync.write("pod.yaml", live.card.reference!.files["pod.yaml"]!.replace(/env:[^]*/, "env: TEAM=checkout\n"));
+  live.loop.apply();
+  expect(await live.read()).toMatch(/^bad: `env` must be a list.*cannot unmarshal string/);
+});
+
+test("every core lab that allows them has a half repair and a harmful move among its cases", () => {
+  const labs = listCoreLabs().filter(
+    ({ solution }) => solution.commands.length + Object.keys(solution.files).length > 0,
+  );
+  const without = (move: string) =>
+    labs.filter((lab) => !casesOf(lab).mistakes.some((one) => one.move === move)).map(({ id }) => id);
+  // One indivisible command repairs each of these.
+  expect(without("half-repair")).toEqual([
+    "deployments/roll-back",
+    "etcd/no-failure-to-spare",
+    "ip-classes/no-pod-cidr",
+  ]);
+  // These answers only read metrics or add objects, and have no guard of their own.
+  expect(without("harmful")).toEqual(["monitoring/first-queries", "storage/write-a-class", "jobs/the-right-kind"]);
+});
