@@ -82,7 +82,7 @@ closer:
   source: e1xv36
   linted: q585pb
   text: 有进展。
-before:
+failureBefore:
   source: h8sndg
   linted: z6u2qn
   text: 之前：{failure}

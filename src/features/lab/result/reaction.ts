@@ -159,7 +159,12 @@ function describeProgress(scene: Graded): Words {
   );
   const failure =
     (praise ?? told.next) === undefined && earlier?.id === position.failure?.id ? tell(card, earlier) : undefined;
-  return { praise, lead, ...told, ...(failure && failure !== advice.text && { next: loopText.before({ failure }) }) };
+  return {
+    praise,
+    lead,
+    ...told,
+    ...(failure && failure !== advice.text && { next: loopText.failureBefore({ failure }) }),
+  };
 }
 
 function describeSetback(scene: Graded): Words {
