@@ -8,7 +8,6 @@ setUp: |
   REVISION=$(etcdctl put a 3 -w json | jq .header.revision)
   etcdctl put a 2
   etcdctl put ab 1 --lease=$LEASE
-  etcdctl snapshot save old.db
   sleep 6
 
 shared: |
@@ -22,7 +21,7 @@ noEffect:
   Connections and compactions take no time: |
     .*: keepalive-time keepalive-timeout physical
   The command contacts no server: |
-    version|snapshot status: command-timeout endpoints
+    version: command-timeout endpoints
   The command's simple format has nothing that the real one encodes: |
     (alarm|check|snapshot) .*|compaction|defrag|move-leader|version|lease .*|endpoint health: hex
   The real command has only one format: |
@@ -88,8 +87,6 @@ commands:
       run [[--lease=$LEASE]]; etcdctl get a -w json
   snapshot save:
     target: new.db
-  snapshot status:
-    target: old.db
   txn:
     prefix: printf '\nget a\n\n\n' |
     cases: --interactive

@@ -40,9 +40,13 @@ function* callOnce<Kind extends FromEtcd["kind"]>(
   request: EtcdRequest,
   expected: Kind,
 ): EtcdctlSteps<EtcdCallResult<Kind> & { readonly detail: string }> {
+  let rejection: string | undefined;
   for (const endpoint of context.endpoints) {
     const response = yield callEffect(context, endpoint, request);
-    if (response.kind === "unreachable") continue;
+    if (response.kind === "unreachable") {
+      if (response.message === "not authenticated") rejection ??= yield* handshakeError(context, endpoint);
+      continue;
+    }
     if (response.kind !== "reply") return { kind: "failed", error: "context deadline exceeded", detail: DEADLINE };
     const message = response.message as FromEtcd;
     if (message.kind === "failed") {
@@ -61,7 +65,17 @@ function* callOnce<Kind extends FromEtcd["kind"]>(
     }
   }
   yield { kind: "sleep", millis: context.timeoutMillis };
-  return { kind: "failed", error: "context deadline exceeded", detail: unreachableError(context.endpoints[0] ?? "") };
+  return { kind: "failed", error: "context deadline exceeded", detail: unreachableError(context, rejection) };
+}
+
+/** Returns undefined if the member is down, because the connection then fails before any handshake. */
+function* handshakeError(context: EtcdctlContext, endpoint: string): EtcdctlSteps<string | undefined> {
+  const trusted = { ...context, tls: { isConfigured: true } };
+  const response = yield callEffect(trusted, hostPortOf(endpoint), { kind: "status" });
+  if (response.kind === "reply")
+    return urlOf(context, endpoint).startsWith("https:") ? context.tls.problem : "error reading server preface: EOF";
+  const lacksTls = response.kind === "unreachable" && response.message === "not authenticated";
+  return lacksTls ? "transport: authentication handshake failed: EOF" : undefined;
 }
 
 function* clock(): EtcdctlSteps<number> {
@@ -70,9 +84,20 @@ function* clock(): EtcdctlSteps<number> {
 }
 
 function callEffect(context: EtcdctlContext, endpoint: string, message: object): CommandAsk {
+  const { tls, timeoutMillis } = context;
+  return {
+    kind: "call",
+    url: urlOf(context, endpoint),
+    hasCertificate: tls.problem === undefined,
+    message,
+    timeoutMillis,
+  };
+}
+
+function urlOf({ tls }: EtcdctlContext, endpoint: string): string {
+  const scheme = tls.isConfigured && !endpoint.includes("://") ? "https://" : "";
   // Go takes brackets off any host, and many guides write https://[127.0.0.1]:2379.
-  const url = endpoint.replace(/\[([\d.]+)\]/, "$1");
-  return { kind: "call", url, hasCertificate: context.hasCertificate, message, timeoutMillis: context.timeoutMillis };
+  return scheme + endpoint.replace(/\[([\d.]+)\]/, "$1");
 }
 
 /** Opens a stream to the first reachable endpoint, and returns whether there was one. Streams are numbered from 0. */
@@ -94,9 +119,10 @@ export function callEndpoint<Kind extends FromEtcd["kind"]>(
 
 const DEADLINE = "rpc error: code = DeadlineExceeded desc = context deadline exceeded";
 
-function unreachableError(endpoint: string): string {
-  const hostPort = hostPortOf(endpoint);
-  const dial = `connection error: desc = \\"transport: Error while dialing: dial tcp ${hostPort}: connect: connection refused\\"`;
+function unreachableError({ endpoints: [endpoint = ""] }: EtcdctlContext, rejection: string | undefined): string {
+  const reason =
+    rejection ?? `transport: Error while dialing: dial tcp ${hostPortOf(endpoint)}: connect: connection refused`;
+  const dial = `connection error: desc = \\"${reason}\\"`;
   return `rpc error: code = DeadlineExceeded desc = latest balancer error: ${dial}`;
 }
 

@@ -13,9 +13,16 @@ export interface EtcdctlContext extends EtcdctlArguments {
   readonly endpoints: readonly string[];
   readonly format: Format;
   readonly isHex: boolean;
-  readonly hasCertificate: boolean;
+  readonly tls: ClientTls;
   /** `--command-timeout`. */
   readonly timeoutMillis: number;
+}
+
+export interface ClientTls {
+  /** With any certificate file, an endpoint without a scheme uses TLS. */
+  readonly isConfigured: boolean;
+  /** Why a handshake with etcd would fail. */
+  readonly problem?: string | undefined;
 }
 
 /** Exit codes. Source: etcd pkg/cobrautl/error.go. */

@@ -12,9 +12,12 @@ import {
   printOut,
   type EtcdctlContext,
   type EtcdctlSteps,
+  type ClientTls,
 } from "./context.ts";
 import { globalFlags, groups, type Verb, verbs } from "./verbs.ts";
 import { warnOfIgnored } from "./ignored-flags.ts";
+import { pointToOtherTool } from "./moved-commands.ts";
+import { loadTls } from "./tls.ts";
 
 /** The administrator's tool for etcd. */
 export function* etcdctl(invocation: Invocation): Command {
@@ -37,16 +40,16 @@ function* runVerb(verb: Verb, words: readonly string[], invocation: Invocation):
   const inherited = inheritedFlags(verb);
   const flags = [...inherited, ...(verb.flags ?? [])];
   const parsed = parseFlags(words, flags);
-  if (typeof parsed === "string") {
-    yield* printOut(verbHelp(verb));
-    yield* printErr(`Error: ${parsed}\n\nError: ${parsed}\n`);
-    return exitCodes.error;
-  }
+  if (typeof parsed === "string")
+    return yield* printUsage(verbHelp(verb), { path: verb.words, words, problem: parsed });
   const unsimulated = flags.find(({ name, isModelled }) => isModelled === false && parsed.given.includes(name));
   if (unsimulated !== undefined) return yield* badArgs(`not simulated: --${unsimulated.name}`);
   const fromEnvironment = yield* environmentFlags(invocation, inherited, parsed.given);
   if (typeof fromEnvironment === "number") return fromEnvironment;
-  const context = createContext({ args: parsed.args, flags: { ...parsed.flags, ...fromEnvironment } }, invocation);
+  const values = { ...parsed.flags, ...fromEnvironment };
+  const tls = yield* loadTls(verb.words === "version" ? {} : values, invocation);
+  if (typeof tls === "string") return yield* badArgs(tls);
+  const context = createContext({ args: parsed.args, flags: values }, invocation, tls);
   if (context.flags["write-out"] === "protobuf") return yield* badArgs("not simulated: --write-out=protobuf");
   const problem = formatProblem(verb, context.format);
   if (problem !== undefined) {
@@ -57,16 +60,14 @@ function* runVerb(verb: Verb, words: readonly string[], invocation: Invocation):
   return yield* verb.run(context);
 }
 
-function createContext(parsed: EtcdctlArguments, invocation: Invocation): EtcdctlContext {
+function createContext(parsed: EtcdctlArguments, invocation: Invocation, tls: ClientTls): EtcdctlContext {
   return {
     ...parsed,
     invocation,
     endpoints: endpointsIn(parsed.flags["endpoints"]),
     format: (parsed.flags["write-out"] ?? "simple") as Format,
     isHex: parsed.flags["hex"] === "true",
-    hasCertificate:
-      ["cert", "key"].every((name) => parsed.flags[name] !== "") &&
-      (parsed.flags["cacert"] !== "" || parsed.flags["insecure-skip-tls-verify"] === "true"),
+    tls,
     timeoutMillis: durationMillis(parsed.flags["command-timeout"] ?? "5s") ?? 5000,
   };
 }
@@ -99,13 +100,28 @@ function endpointsIn(text: string | undefined): readonly string[] {
 function* printHelpOrUnknown(path: string, words: readonly string[]): EtcdctlSteps<number> {
   const first = words.find((word, at) => /^[^-]/.test(word) && !/^-[^=]*$/.test(words[at - 1] ?? ""));
   const group = groups.find(({ word }) => word === path);
-  if (first === undefined || group !== undefined) {
-    yield* printOut(group === undefined ? rootHelp() : groupHelp(group));
+  if (group !== undefined) {
+    const parsed = parseFlags(words, [...globalFlags, ...(group.flags ?? [])]);
+    return yield* printUsage(groupHelp(group), { path, words, ...(typeof parsed === "string" && { problem: parsed }) });
+  }
+  if (first === undefined) {
+    yield* printOut(rootHelp());
     return exitCodes.ok;
   }
   const error = `Error: unknown command ${JSON.stringify(first)} for "etcdctl"\n`;
   yield* printErr(`${error}Run 'etcdctl --help' for usage.\n${error}`);
   return exitCodes.error;
+}
+
+/** Prints a command's help, followed by the problem with its flags, if any. */
+function* printUsage(
+  help: string,
+  { path, words, problem }: { readonly path: string; readonly words: readonly string[]; readonly problem?: string },
+): EtcdctlSteps<number> {
+  yield* printOut(help);
+  if (problem !== undefined) yield* printErr(`Error: ${problem}\n\nError: ${problem}\n`);
+  yield* pointToOtherTool(`etcdctl ${path}`, words);
+  return problem === undefined ? exitCodes.ok : exitCodes.error;
 }
 
 function inheritedFlags(verb: Verb): readonly DocumentedFlag[] {

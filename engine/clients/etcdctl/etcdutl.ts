@@ -22,6 +22,7 @@ import {
 import { readSnapshot, readWholeSnapshot } from "./snapshot-file.ts";
 import { framedTable } from "./table.ts";
 import { humanBytes } from "./values.ts";
+import { pointToOtherTool } from "./moved-commands.ts";
 
 const globalFlags: readonly DocumentedFlag[] = [
   {
@@ -123,6 +124,7 @@ export function* etcdutl(invocation: Invocation): Command {
   const command = commands[path];
   if (command === undefined) return yield* badArgs(`not simulated: etcdutl ${path}`);
   const parsed = parseFlags(rest, [...globalFlags, ...command.flags]);
+  if (path === "snapshot") yield* pointToOtherTool("etcdutl snapshot", rest);
   const [unknownName] = typeof parsed === "string" || path !== "" ? [] : parsed.args;
   if (unknownName !== undefined) return yield* unknownCommand(unknownName);
   if (
@@ -145,7 +147,7 @@ export function* etcdutl(invocation: Invocation): Command {
     endpoints: [],
     format,
     isHex: false,
-    hasCertificate: false,
+    tls: { isConfigured: false },
     timeoutMillis: 0,
   };
   return yield* path === "snapshot status" ? snapshotStatus(context) : restore(context);
@@ -157,7 +159,7 @@ function* unknownCommand(first: string): EtcdctlSteps<number> {
   return exitCodes.error;
 }
 
-export function* snapshotStatus(context: EtcdctlContext): EtcdctlSteps<number> {
+function* snapshotStatus(context: EtcdctlContext): EtcdctlSteps<number> {
   const [path] = context.args;
   if (path === undefined || context.args.length > 1) {
     return yield* badArgs("snapshot status requires exactly one argument");

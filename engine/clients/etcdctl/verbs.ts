@@ -2,13 +2,12 @@
 import { delFlags, getFlags, putFlags } from "./key-flags.ts";
 import { elect, lock } from "./elections.ts";
 import { health, status } from "./endpoints.ts";
-import { snapshotStatus } from "./etcdutl.ts";
 import type { DocumentedFlag } from "./flags.ts";
 import { compaction, del, get, put } from "./keys.ts";
 import { grant, keepAlive, list as leaseList, revoke, timeToLive } from "./leases.ts";
 import { alarmDisarm, alarmList, checkPerf, defrag, snapshotSave } from "./maintenance.ts";
 import { add, list as memberList, moveLeader, promote, remove, update } from "./members.ts";
-import { printErr, exitCodes, printOut, type EtcdctlContext, type EtcdctlSteps } from "./context.ts";
+import { exitCodes, printOut, type EtcdctlContext, type EtcdctlSteps } from "./context.ts";
 import { txn } from "./txn.ts";
 import { watch } from "./watch.ts";
 import { ETCD_VERSION, CLUSTER_VERSION } from "../../control-plane/etcd/status.ts";
@@ -90,15 +89,7 @@ export const verbs: readonly Verb[] = [
   {
     words: "defrag",
     summary: "Shrink the database file of each endpoint",
-    flags: [
-      { name: "cluster", kind: "bool", usage: "Contact every member, instead of only --endpoints" },
-      {
-        name: "data-dir",
-        kind: "string",
-        isModelled: false,
-        usage: "Work on this directory of a stopped member instead",
-      },
-    ],
+    flags: [{ name: "cluster", kind: "bool", usage: "Contact every member, instead of only --endpoints" }],
     run: defrag,
   },
   {
@@ -208,14 +199,6 @@ export const verbs: readonly Verb[] = [
     run: snapshotSave,
   },
   {
-    words: "snapshot status",
-    use: "<filename>",
-    summary: "Describe a snapshot file (deprecated)",
-    description: ["Prints the file's hash, revision, number of keys and size. Use etcdutl snapshot status instead."],
-    hasTable: true,
-    run: deprecatedStatus,
-  },
-  {
     words: "txn",
     use: "[options]",
     summary: "Compare and write atomically, reading the steps from standard input",
@@ -255,7 +238,6 @@ export const verbs: readonly Verb[] = [
   { words: "role grant-permission", summary: "Let a role read or write keys" },
   { words: "role list", summary: "Show the roles" },
   { words: "role revoke-permission", summary: "Take a permission from a role" },
-  { words: "snapshot restore", summary: "Build a data directory from a snapshot" },
   { words: "user add", summary: "Create a user" },
   { words: "user delete", summary: "Remove a user" },
   { words: "user get", summary: "Show a user's roles" },
@@ -337,9 +319,4 @@ export const globalFlags: readonly DocumentedFlag[] = [
 function* version(): EtcdctlSteps<number> {
   yield* printOut(`etcdctl version: ${ETCD_VERSION}\nAPI version: ${CLUSTER_VERSION}\n`);
   return exitCodes.ok;
-}
-
-function* deprecatedStatus(context: EtcdctlContext): EtcdctlSteps<number> {
-  yield* printErr("Deprecated: Use `etcdutl snapshot status` instead.\n\n");
-  return yield* snapshotStatus(context);
 }

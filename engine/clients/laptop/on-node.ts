@@ -1,6 +1,5 @@
 // kubectl and etcdctl on a node. ssh runs them for the node's shell, with the node's files and environment.
 import { DOWNLOADS } from "./downloads.ts";
-import { etcdCredentialsOf } from "./etcd-credentials.ts";
 import type { CommandAnswer, CommandAsk, Invocation } from "../library/command.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";
 import { PAUSE, type RemoteProgram } from "../../foundations/posix/remote.ts";
@@ -34,8 +33,6 @@ export function* runForNode(node: Node, program: RemoteProgram, runChild: LineRu
     ...Object.fromEntries(program.environment),
   };
   const tool = node.tools.get(argv[0] ?? "");
-  const { failure, isTrusted = true } = yield* etcdCredentialsOf(program, (path) => readOn(node, path));
-  if (failure !== undefined) return failure;
   invariant(tool !== undefined, "a node asks only for programs of the laptop");
   const invocation = { ...node.invocation, argv, environment, workingDirectory, server: "" };
   const running = withChildPrograms(tool(invocation, node.tools), invocation, runChild);
@@ -49,12 +46,7 @@ export function* runForNode(node: Node, program: RemoteProgram, runChild: LineRu
     if (request.kind === "next" || request.kind === "feed")
       response = yield { ...request, stream: firstStream + request.stream };
     else if (request.kind === "proxy") response = yield { ...request, ...routeFrom(node.name, request) };
-    else if (request.kind !== "print")
-      response = yield* handleOnNode(
-        node,
-        program,
-        request.kind === "call" && !isTrusted ? { ...request, hasCertificate: false } : request,
-      );
+    else if (request.kind !== "print") response = yield* handleOnNode(node, program, request);
     else if (route === "stdout" || route === "stderr") yield { ...request, to: route };
     else captured[request.to] += request.text;
     if (opensStream(request, response)) node.streams.opened += 1;
@@ -73,11 +65,6 @@ function* versionOn({ run }: Node, argv: readonly string[]): Steps<Readonly<Reco
   if (argv[0] !== "kubectl" || !argv.includes("version")) return {};
   const [version] = /[\d.]+/.exec((yield* run("dpkg-query -W kubectl")).stdout) ?? [];
   return version === undefined ? {} : { WORKBOOK_KUBECTL: `v${version}` };
-}
-
-function* readOn({ run }: Node, path: string): Steps<string | undefined> {
-  const { code, stdout } = yield* run(`cat ${quotedWords([path])}`);
-  return code === 0 ? stdout : undefined;
 }
 
 /** Root has the administrator's kubeconfig unless it has one of its own, as on the nodes of kind. */
@@ -141,7 +128,5 @@ function* callFromNode(
 ): Steps<CommandAnswer> {
   const [, host = ""] = /([^/]+):2379\/?$/.exec(request.url) ?? [];
   if (refusedHosts.includes(host)) return { kind: "unreachable", message: "connection refused" };
-  // An endpoint without a scheme uses TLS if the client has a certificate.
-  const scheme = request.hasCertificate && !request.url.includes("://") ? "https://" : "";
-  return yield { ...request, url: scheme + request.url.replace(/(?:127\.0\.0\.1|localhost)(?=:2379)/, name) };
+  return yield { ...request, url: request.url.replace(/(?:127\.0\.0\.1|localhost)(?=:2379)/, name) };
 }

@@ -3,9 +3,7 @@ import { VISITOR } from "../../foundations/kernel/access-log.ts";
 import { commandHost, type CommandMessage, type CommandState } from "../library/command-host.ts";
 import { fileChangesOf } from "../library/command-jobs.ts";
 import type { CommandSettings } from "../library/command-settings.ts";
-import type { Command, CommandAsk, Invocation } from "../library/command.ts";
-import { etcdCredentialsOf } from "./etcd-credentials.ts";
-import type { Steps } from "./io.ts";
+import type { Command, Invocation } from "../library/command.ts";
 import type { Effect, Outcome, Process } from "../../foundations/kernel/process.ts";
 import type { PodCommand, PodOutput, RemoteProgram } from "../../foundations/posix/remote.ts";
 
@@ -26,15 +24,10 @@ export function podCommand(
     const program = JSON.parse(line) as RemoteProgram;
     const { words: argv, stdin } = program;
     yield { kind: "sleep", millis: START_MILLIS };
-    const { failure, isTrusted = true } = yield* etcdCredentialsOf(program, readFile);
-    if (failure !== undefined) {
-      yield { kind: "print", to: "stderr", text: failure.stderr };
-      return failure.code;
-    }
     const script = toolNamed(argv[0] ?? "")({ ...invocation, argv, server: "" });
     let step = script.next();
     while (step.done !== true) {
-      const request = step.value.kind === "call" ? callWith(step.value, isTrusted) : step.value;
+      const request = step.value;
       step = script.next(request.kind === "stdin" ? { kind: "file", text: stdin } : yield request);
     }
     return step.value;
@@ -60,17 +53,6 @@ export function podCommand(
     },
     step: (state, message, moment) => reportOutput(state, host.step(state.command, message, moment)),
   };
-}
-
-function* readFile(path: string): Steps<string | undefined> {
-  const answer = yield { kind: "read", path };
-  return answer.kind === "file" ? answer.text : undefined;
-}
-
-/** An endpoint without a scheme uses TLS if the client has a certificate. */
-function callWith(call: Extract<CommandAsk, { readonly kind: "call" }>, isTrusted: boolean): CommandAsk {
-  const scheme = call.hasCertificate && !call.url.includes("://") ? "https://" : "";
-  return { ...call, url: scheme + call.url, hasCertificate: call.hasCertificate && isTrusted };
 }
 
 function reportOutput(

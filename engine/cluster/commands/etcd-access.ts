@@ -11,6 +11,7 @@ export function etcdEnvironment(topology: Topology): Readonly<Record<string, str
   const servers = etcdServers(topology.etcd);
   const members = etcdMemberLocations(topology.etcd, controlPlaneIpOf(topology));
   const urls = members.filter((member) => servers.includes(member.address)).map((member) => member.clientUrl);
+  if (urls.every((url) => url.startsWith("http:"))) return { ETCDCTL_ENDPOINTS: urls.join(",") };
   return {
     ETCDCTL_ENDPOINTS: urls.join(","),
     ETCDCTL_CACERT: `${PKI}/ca.crt`,

@@ -5,7 +5,7 @@ import { parseBool } from "../../foundations/formats/pflag.ts";
 import { parseCidr, parseIpv4 } from "../../network/stack/address.ts";
 import { type Disk, fileAt } from "../os/files/file-system.ts";
 import { acceptsFlag, type Flags, parseFlags, findPositionalArgument } from "./component-flags.ts";
-import { keyPairProblem } from "./pem-files.ts";
+import { keyPairProblem } from "../../api/x509/pem-pair.ts";
 
 /** Flags that name a file which is read at startup. Those of server-files have errors of their own. */
 const FILE_FLAG =

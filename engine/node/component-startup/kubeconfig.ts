@@ -6,8 +6,9 @@ import { parseYaml } from "../../api/yaml/yaml.ts";
 import { decodeBase64Text } from "../../foundations/formats/encoding/base64.ts";
 import { absolutePath } from "../../foundations/formats/path.ts";
 import { type Disk, fileAt } from "../os/files/file-system.ts";
-import { isCaCertificate, isIssuedBy, keyPairProblem } from "./pem-files.ts";
+import { isCaCertificate, isIssuedBy } from "./pem-files.ts";
 import { connectionProblem } from "./server-address.ts";
+import { keyPairProblem } from "../../api/x509/pem-pair.ts";
 
 type Settings = Readonly<Record<string, unknown>>;
 type Part = "cluster" | "context" | "user";

@@ -10,6 +10,7 @@ const known: readonly (readonly [string, string])[] = [
   ["ETCDCTL_API=2 etcdctl ls /", VERSION],
   ["ETCDCTL_API=2 etcdctl set a b", VERSION],
   ["ETCDCTL_API=3 etcdctl get foo", VERSION],
+  ["etcdctl snapshot status s.db", "the recording is of 3.5, and 3.6 has this command only in etcdutl"],
   ["etcdctl alarm list -w json", PAGES],
   ["etcdctl endpoint status", PAGES],
   ["etcdctl compact REVISION", PAGES],

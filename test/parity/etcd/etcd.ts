@@ -28,6 +28,9 @@ export interface Difference {
   readonly found: string;
 }
 
+/** The lines of etcdctl's help that 3.6 no longer has. */
+const REMOVED_COMMANDS = /^\tsnapshot (?:restore|status)\t.*\n/gm;
+
 /** What differs between the recording and our own tools, and how much was compared. */
 export function compare(): { readonly compared: number; readonly differences: readonly Difference[] } {
   const path = join(import.meta.dirname, "recording-3.5.30.json");
@@ -41,7 +44,9 @@ export function compare(): { readonly compared: number; readonly differences: re
     for (const [at, step] of recorded.steps.entries()) {
       const ours = replayed[at];
       compared += 1;
-      const expected = sortMemberLines(maskOutput(`${step.exitCode}\n${withoutProse(step.stdout)}${step.stderr}`));
+      const expected = sortMemberLines(
+        maskOutput(`${step.exitCode}\n${withoutProse(step.stdout.replaceAll(REMOVED_COMMANDS, ""))}${step.stderr}`),
+      );
       const found = sortMemberLines(
         maskOutput(`${ours?.exitCode}\n${withoutProse(ours?.stdout ?? "")}${ours?.stderr}`),
       );
