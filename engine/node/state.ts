@@ -148,6 +148,8 @@ export interface Sandbox {
   readonly containers: readonly string[];
   /** The network configuration by which it was set up, where that was not a plain one. */
   readonly conflist?: string;
+  /** The indexes of the node's interfaces that it uses, by name. They must survive when the network is derived again. */
+  readonly indexes?: Readonly<Record<string, number>> | undefined;
 }
 
 export interface Container {

@@ -1,5 +1,6 @@
 // What commands and traffic have changed in a node's tables. The tables themselves are derived from the node's Pods and kube-proxy, and only the difference is stored.
 import type { Chain, Fabric, Hits, NetNamespace, TableName } from "./fabric.ts";
+import { withUniqueIndexes } from "./indexes.ts";
 
 export interface FabricChanges {
   /** Namespaces that were created, in full. */
@@ -95,6 +96,8 @@ function applyTableChange(before: Rows, { table, added, edited }: TableChange): 
     if (row === undefined) delete rows[key];
     else rows[key] = table === "chains" ? mergeChain(base as Chain, row as Chain, current as Chain) : row;
   }
+  if (table === "devices")
+    return withUniqueIndexes(rows as NetNamespace["devices"], (name) => rows[name] !== before[name]);
   // A built-in chain may have been edited before any component wrote to it.
   if (table === "chains")
     for (const key in added)

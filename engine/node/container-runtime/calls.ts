@@ -1,7 +1,14 @@
 // The runtime's handlers for CRI calls.
 import type { Effect, Moment, Outcome } from "../../foundations/kernel/process.ts";
 import { get, set, values } from "../../foundations/kernel/sorted-map.ts";
-import type { CriCall, CriReply, SandboxConfig, SandboxView, ToRuntime } from "./cri.ts";
+import {
+  type CriCall,
+  type CriReply,
+  type SandboxConfig,
+  type SandboxView,
+  type ToRuntime,
+  holdsNetwork,
+} from "./cri.ts";
 import { describedImage, imageOn, needsDescription, withImage, withoutImages } from "./image-store.ts";
 import { pull } from "./pull.ts";
 import { beginStop, commandReply, deliverSignals, reply, settleContainer, wakeFor } from "./lifecycle.ts";
@@ -12,7 +19,14 @@ import { execFailure } from "./exec-failure.ts";
 import { prepareHostPath, withGeneratedFiles } from "../os/system/generated-files.ts";
 import { callNote } from "./call-notes.ts";
 import { createContainer, generateRuntimeId } from "./create-container.ts";
-import { joinNetwork, leaveNetwork, withBridge, withoutCachedNeighbor } from "../os/connections/join-network.ts";
+import {
+  joinNetwork,
+  leaveNetwork,
+  withBridge,
+  withoutCachedNeighbor,
+  attachmentOf,
+  teardownProblem,
+} from "../os/connections/join-network.ts";
 import { cniNote, networkProblem, type PodNetworkSetup } from "../os/connections/pod-network.ts";
 import { resizeServer } from "../os/processes/server.ts";
 import { withServers } from "../os/connections/servers-in.ts";
@@ -203,7 +217,7 @@ function runSandbox(start: RuntimeState, id: number, config: SandboxConfig, mome
     config,
     volumes: withNewIpc(previousSandbox?.volumes ?? volumesOf(config.volumes, moment.now, state.settings.aliases)),
     containers: [],
-    ...(cniResult?.conflist === undefined ? {} : { conflist: cniResult.conflist }),
+    ...(config.isHostNetwork ? {} : attachmentOf(state, view, cniResult)),
   };
   const next = {
     ...(config.isHostNetwork ? state : withoutCachedNeighbor(withBridge(state), address.ip)),
@@ -252,10 +266,29 @@ function stopSandbox(start: RuntimeState, id: number, sandboxId: string, moment:
   }
   const sandbox = get(state.sandboxes, sandboxId);
   if (sandbox === undefined) return { state, effects: [...effects, reply(moment.from, id, { kind: "ok" })] };
-  const wasReady = sandbox.view.state === "ready";
-  const view: SandboxView = { ...sandbox.view, state: "notready" };
-  const delayMillis = wasReady ? durationOf(state, "StopPodSandbox", sandbox.config) : 0;
-  if (wasReady && !sandbox.config.isHostNetwork) effects.push(cniNote(state, "DEL", sandbox.view));
+  const message = teardownProblem(state, sandbox);
+  const stopped = message === undefined ? detachSandbox(state, id, sandbox, moment) : keepAttached(state, sandbox);
+  const refusal =
+    message === undefined ? [] : [reply(moment.from, id, { kind: "error", reason: "NetworkTeardown", message })];
+  return { state: stopped.state, effects: [...effects, ...stopped.effects, ...refusal] };
+}
+
+function keepAttached(state: RuntimeState, sandbox: Sandbox): Outcome<RuntimeState> {
+  if (sandbox.view.isStillAttached === true) return { state, effects: [] };
+  const view: SandboxView = { ...sandbox.view, state: "notready", isStillAttached: true };
+  return {
+    state: { ...state, sandboxes: set(state.sandboxes, view.id, { ...sandbox, view }) },
+    effects: [{ kind: "send", to: state.settings.kubelet, message: { kind: "sandbox-changed", sandbox: view } }],
+  };
+}
+
+function detachSandbox(state: RuntimeState, id: number, sandbox: Sandbox, moment: Moment): Outcome<RuntimeState> {
+  const effects: Effect[] = [];
+  const wasAttached = holdsNetwork(sandbox.view);
+  const { isStillAttached: _, ...rest } = sandbox.view;
+  const view: SandboxView = { ...rest, state: "notready" };
+  const delayMillis = wasAttached ? durationOf(state, "StopPodSandbox", sandbox.config) : 0;
+  if (wasAttached && !sandbox.config.isHostNetwork) effects.push(cniNote(state, "DEL", sandbox.view));
   const teardown = leaveNetwork(state, sandbox, moment.now);
   effects.push(...(teardown?.notes ?? []));
   effects.push({
@@ -265,11 +298,11 @@ function stopSandbox(start: RuntimeState, id: number, sandboxId: string, moment:
     delayMillis,
   });
   const { kubelet } = state.settings;
-  if (wasReady && moment.from !== kubelet)
+  if (wasAttached && moment.from !== kubelet)
     effects.push({ kind: "send", to: kubelet, message: { kind: "sandbox-changed", sandbox: view } });
   const { hostVolumes } = teardown ?? state;
   return {
-    state: { ...state, hostVolumes, sandboxes: set(state.sandboxes, sandboxId, { ...sandbox, view }) },
+    state: { ...state, hostVolumes, sandboxes: set(state.sandboxes, view.id, { ...sandbox, view }) },
     effects,
   };
 }

@@ -295,6 +295,8 @@ export interface SandboxView {
   readonly attempt: number;
   readonly ip: string;
   readonly state: "ready" | "notready";
+  /** It has stopped, but CNI DEL failed, so it still has its address and interfaces. */
+  readonly isStillAttached?: true;
   readonly createdAt: Millis;
 }
 
@@ -438,3 +440,8 @@ export type ToWatch =
   /** Streams a container's log until it exits or `unfollow` arrives. */
   | { readonly kind: "follow"; readonly id: number; readonly container: string }
   | { readonly kind: "unfollow"; readonly id: number };
+
+/** Whether StopPodSandbox still has a network to tear down. */
+export function holdsNetwork({ state, isStillAttached }: SandboxView): boolean {
+  return state === "ready" || isStillAttached === true;
+}

@@ -8,6 +8,7 @@ import type { RuntimeState } from "../../state.ts";
 import { type InstalledNetworkRows, NOTHING_INSTALLED, type EniPool } from "./agent-state.ts";
 import { type AgentReport, type AgentInput, environmentVariable, writeAgentFile } from "./agent.ts";
 import { awsRules } from "./aws-rules.ts";
+import { holdsNetwork } from "../../container-runtime/cri.ts";
 
 const CONFLIST = `{
   "cniVersion": "1.0.0",
@@ -69,9 +70,7 @@ function isUnsupportedSetting(name: string): boolean {
 }
 
 export function podAddresses({ sandboxes }: RuntimeState): readonly string[] {
-  return values(sandboxes).flatMap(({ view, config }) =>
-    view.state === "ready" && !config.isHostNetwork ? view.ip : [],
-  );
+  return values(sandboxes).flatMap(({ view, config }) => (holdsNetwork(view) && !config.isHostNetwork ? view.ip : []));
 }
 
 function countAddresses(enis: Enis): number {

@@ -6,10 +6,11 @@ import type { Address, Effect } from "../../../foundations/kernel/process.ts";
 import { set, values } from "../../../foundations/kernel/sorted-map.ts";
 import { type Options, optionsIn } from "../../../foundations/posix/options.ts";
 import { fail, joinLines, notSimulated, type ToolResult, stdoutResult } from "../../../foundations/posix/tool.ts";
-import type { CriCall, CriReply } from "../cri.ts";
+import { type CriCall, type CriReply, holdsNetwork } from "../cri.ts";
 import { awaitReply } from "../../queries.ts";
 import { type Container, type RuntimeState, type Sandbox, withoutContainer, withoutSandbox } from "../../state.ts";
 import { FLAGS } from "./flags.ts";
+import { teardownProblem } from "../../os/connections/join-network.ts";
 
 /** crictl's connection to the runtime, for the duration of one command line. */
 export interface CriClient {
@@ -184,6 +185,8 @@ function stopPod(id: string, client: CriClient): ToolResult {
   if (found === undefined) return notFoundError("sandbox", id);
   const { view } = found;
   sendCriCall(client, { call: "StopPodSandbox", sandbox: view.id });
+  const problem = teardownProblem(client.state, found);
+  if (problem !== undefined) return fatal(`stopping the pod sandbox "${id}": ${problem}`);
   client.state = {
     ...client.state,
     sandboxes: set(client.state.sandboxes, view.id, { ...found, view: { ...view, state: "notready" } }),
@@ -197,7 +200,8 @@ function removePod(id: string, isForced: boolean, client: CriClient): ToolResult
   const { id: sandbox, state } = found.view;
   const isReady = state === "ready";
   if (isReady && !isForced) return fatal(`pod sandbox "${id}" is running, please stop it first`);
-  if (isReady) sendCriCall(client, { call: "StopPodSandbox", sandbox });
+  if (teardownProblem(client.state, found) !== undefined) return stopPod(id, client);
+  if (holdsNetwork(found.view)) sendCriCall(client, { call: "StopPodSandbox", sandbox });
   sendCriCall(client, { call: "RemovePodSandbox", sandbox });
   client.state = withoutSandbox(client.state, sandbox);
   return stdoutResult(`${isReady ? `Stopped sandbox ${id}\n` : ""}Removed sandbox ${id}\n`);

@@ -3,7 +3,7 @@ import type { Container } from "../../../api/generated/stored.ts";
 import type { Pod } from "../pod-type.ts";
 import { limitsOf } from "../containers/config.ts";
 import { printDuration } from "../../../foundations/formats/time.ts";
-import type { CriReply, SandboxView, VolumeContent } from "../../container-runtime/cri.ts";
+import { type CriReply, type SandboxView, type VolumeContent, holdsNetwork } from "../../container-runtime/cri.ts";
 import { type PodActions, computeActions, type ContainerToKill } from "./actions.ts";
 import type { JobResponse, JobRequest, JobInput, JobScript, KillCommand } from "./job.ts";
 import { reconcileMirror } from "../static-pods/mirror-pods.ts";
@@ -12,7 +12,7 @@ import { containerNamed, formatPod } from "../pod-spec.ts";
 import { sandboxConfigOf } from "../containers/sandbox-config.ts";
 import { completedMessage } from "./resize-rules.ts";
 import { type ContainerStartResult, startContainer } from "../containers/start.ts";
-import { killCommands, probeGrace } from "./termination.ts";
+import { killCommands, probeGrace, stopSandboxes } from "./termination.ts";
 import { networkSyncError } from "../node/network.ts";
 import { podEvent } from "./job-events.ts";
 import type { PodRuntime } from "../pod-runtime.ts";
@@ -54,8 +54,8 @@ function* executeActions(input: JobInput, actions: PodActions, volumes: readonly
     yield podEvent(pod, "Normal", "SandboxChanged", "Pod sandbox changed, it will be killed and re-created.");
   let hasActed = false;
   if (actions.killsPod) {
-    hasActed = (yield* killAll(input, runtime, actions)) || hasActed;
-    if (actions.newSandbox === undefined) return { failed: false, hasActed, backOffUntil: undefined };
+    const killed = yield* killAll(input, runtime, actions);
+    if (killed.failed || actions.newSandbox === undefined) return killed;
   }
   if (actions.restartsAll) {
     const orders = killCommands(pod, runtime, 0).map((order) => ({ ...order, message: "killing" }));
@@ -97,15 +97,15 @@ function* updateResources(pod: Pod, runtime: PodRuntime, container: Container): 
   yield { kind: "actuated", name: container.name };
 }
 
-/** Stops every container and the sandbox. True when there was something to stop. */
-function* killAll(input: JobInput, runtime: PodRuntime, actions: PodActions): Steps<boolean> {
+/** Stops every container and the sandbox. */
+function* killAll(input: JobInput, runtime: PodRuntime, actions: PodActions): Steps<Outcome> {
   const orders = killCommands(input.pod, runtime, undefined);
   if (orders.length > 0) yield { kind: "kill", orders };
   const ready = runtime.sandboxes.filter(
-    (sandbox) => sandbox.state === "ready" || (actions.newSandbox !== undefined && orders.length > 0),
+    (sandbox) => holdsNetwork(sandbox) || (actions.newSandbox !== undefined && orders.length > 0),
   );
-  for (const sandbox of ready) yield { kind: "call", call: { call: "StopPodSandbox", sandbox: sandbox.id } };
-  return orders.length > 0 || ready.length > 0;
+  const failed = (yield* stopSandboxes(ready)) !== undefined;
+  return { failed, hasActed: orders.length > 0 || ready.length > 0, backOffUntil: undefined };
 }
 
 function killCommandOf(pod: Pod, kill: ContainerToKill): KillCommand {

@@ -7,8 +7,9 @@ import { GRACE_SECONDS_MIN } from "../constants.ts";
 import { runHook } from "../containers/hooks.ts";
 import type { JobResponse, JobRequest, JobInput, JobScript, KillInput, KillCommand, WaitForContainers } from "./job.ts";
 import { containerNamed, initContainersOf, isSidecar } from "../pod-spec.ts";
-import { containerEvents, gracePeriodOf } from "./job-events.ts";
+import { containerEvents, gracePeriodOf, podEvent } from "./job-events.ts";
 import type { PodRuntime } from "../pod-runtime.ts";
+import { holdsNetwork, type SandboxView } from "../../container-runtime/cri.ts";
 
 /** Returns the grace period for a kill. A failed probe may override the Pod's. */
 export function probeGrace(pod: Pod, kill: ContainerToKill): number {
@@ -44,10 +45,22 @@ export function killCommands(pod: Pod, runtime: PodRuntime, graceSeconds: number
 export function* terminatePod(input: JobInput): JobScript {
   const orders = killCommands(input.pod, input.runtime, input.graceSeconds);
   if (orders.length > 0) yield { kind: "kill", orders };
-  for (const sandbox of input.runtime.sandboxes) {
-    if (sandbox.state === "ready") yield { kind: "call", call: { call: "StopPodSandbox", sandbox: sandbox.id } };
+  const problem = yield* stopSandboxes(input.runtime.sandboxes.filter(holdsNetwork));
+  if (problem === undefined) return { kind: "done", hasActed: true };
+  const failure = `failed to "KillPodSandbox" for "${input.pod.metadata.uid}" with KillPodSandboxError: ${JSON.stringify(problem)}`;
+  yield podEvent(input.pod, "Warning", "FailedKillPod", `error killing pod: ${failure}`);
+  return { kind: "failed", backOffUntil: undefined };
+}
+
+/** Returns the runtime's error, if any. */
+export function* stopSandboxes(
+  sandboxes: readonly SandboxView[],
+): Generator<JobRequest, string | undefined, JobResponse> {
+  for (const { id } of sandboxes) {
+    const response = yield { kind: "call", call: { call: "StopPodSandbox", sandbox: id } };
+    if (response.kind === "reply" && response.reply.kind === "error") return response.reply.message;
   }
-  return { kind: "done", hasActed: true };
+  return undefined;
 }
 
 /** Cleans up after a terminated Pod. Removing its volumes and cgroups takes no time here. */

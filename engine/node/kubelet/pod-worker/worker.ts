@@ -228,7 +228,7 @@ function endJob(turn: KubeletTurn, uid: string, result: JobResult): void {
   if (kind === "sync" && result.kind === "done" && result.hasActed) {
     turn.effects.push({ kind: "wake", key: `look ${uid}`, at: turn.now + POD_RELIST_MILLIS });
   }
-  if (kind === "terminate") return afterTermination(turn, ended);
+  if (kind === "terminate" && result.kind === "done") return afterTermination(turn, ended);
   if (kind === "finish") return afterFinish(turn, ended);
   if (ended.isPending) processUpdate(turn, { ...ended, isPending: false });
   else queueWork(turn, ended, result);

@@ -1,11 +1,12 @@
 import type { Millis } from "../../../foundations/kernel/process.ts";
-import type { NeighborEntry, RouteEntry } from "../../../network/stack/fabric.ts";
-import type { SandboxConfig } from "../../container-runtime/cri.ts";
+import type { NeighborEntry, RouteEntry, Device } from "../../../network/stack/fabric.ts";
+import { type SandboxConfig, holdsNetwork, type SandboxView } from "../../container-runtime/cri.ts";
 import { packetTools } from "../network-tools/tools.ts";
 import { deletedPlugins, hasReservations } from "../files/plugin-files.ts";
 import { networkOf } from "./network-configuration.ts";
-import { type CniSideEffects, type PodNetworkSetup, setUpNetwork } from "./pod-network.ts";
+import { type CniSideEffects, type PodNetworkSetup, setUpNetwork, defaultVethOf } from "./pod-network.ts";
 import type { RuntimeState, Sandbox } from "../../state.ts";
+import { values } from "../../../foundations/kernel/sorted-map.ts";
 
 /** CNI ADD for a sandbox. Runs the plugins only if their result is not known in advance. */
 export function joinNetwork(
@@ -54,6 +55,34 @@ export function withBridge(state: RuntimeState): RuntimeState {
     return { ...change, edited: change.edited.filter((edit) => edit !== deletion && !isRoute(edit.base)) };
   });
   return { ...state, networks: { ...networks, tables } };
+}
+
+/**
+ * Why CNI DEL cannot run. It needs the configuration that is loaded now, and all of its plugins. Source: containerd
+ * internal/cri/server/sandbox_stop.go.
+ */
+export function teardownProblem(state: RuntimeState, { view, config }: Sandbox): string | undefined {
+  if (config.isHostNetwork || !holdsNetwork(view)) return undefined;
+  const network = networkOf(state);
+  if (network?.isPlain === true && deletedPlugins(state).length === 0) return undefined;
+  const reason = network === undefined ? "cni plugin not initialized" : packetTools.detachProblem(state);
+  return reason && `rpc error: code = Unknown desc = failed to destroy network for sandbox "${view.id}": ${reason}`;
+}
+
+/** What a new sandbox must store about its network. In the default one, its address usually gives a high enough index. */
+export function attachmentOf(
+  { networks, sandboxes, settings }: RuntimeState,
+  view: SandboxView,
+  made: CniSideEffects | undefined,
+): Pick<Sandbox, "conflist" | "indexes"> {
+  if (made?.conflist !== undefined) return { conflist: made.conflist, indexes: made.indexes };
+  const added = networks?.tables.find(({ space, table }) => space === settings.node.name && table === "devices")?.added;
+  const highest = Math.max(
+    ...Object.values(added ?? {}).map((device) => (device as Device).index),
+    ...values(sandboxes).flatMap(({ indexes = {} }) => Object.values(indexes)),
+  );
+  const { name, index } = defaultVethOf(view);
+  return index > highest ? {} : { indexes: { [name]: highest + 1 } };
 }
 
 /** CNI DEL. Returns undefined if the plugins have nothing to clean up. */

@@ -4,9 +4,9 @@
 import { forEach, get, set } from "../../../foundations/kernel/sorted-map.ts";
 import type { Effect, Millis } from "../../../foundations/kernel/process.ts";
 import { type Cidr, formatIpv4, parseCidr, sizeOf } from "../../../network/stack/address.ts";
-import type { SandboxView } from "../../container-runtime/cri.ts";
+import { type SandboxView, holdsNetwork } from "../../container-runtime/cri.ts";
 import { EMPTY_VOLUME } from "../files/file-system.ts";
-import type { RuntimeState } from "../../state.ts";
+import type { RuntimeState, Sandbox } from "../../state.ts";
 import type { RuntimeSettings } from "../../runtime-settings.ts";
 import { networkOf } from "./network-configuration.ts";
 
@@ -51,6 +51,12 @@ export interface CniSideEffects {
   readonly notes: readonly Effect[];
   /** The configuration that they followed, where it is not a plain one. */
   readonly conflist?: string;
+  readonly indexes?: Sandbox["indexes"];
+}
+
+/** The node's end of a Pod's veth pair in the default network. Its index follows those of lo, eth0 and cni0. */
+export function defaultVethOf({ id, ip }: SandboxView): { readonly name: string; readonly index: number } {
+  return { name: `veth${id.slice(0, 8)}`, index: 3 + Number(ip.slice(ip.lastIndexOf(".") + 1)) };
 }
 
 const NONE: ReadonlySet<string> = new Set();
@@ -58,7 +64,7 @@ const NONE: ReadonlySet<string> = new Set();
 function usedAddresses(state: RuntimeState): ReadonlySet<string> {
   const used = new Set<string>();
   forEach(state.sandboxes, (sandbox) => {
-    if (sandbox.view.state === "ready") used.add(sandbox.view.ip);
+    if (holdsNetwork(sandbox.view)) used.add(sandbox.view.ip);
   });
   return used;
 }

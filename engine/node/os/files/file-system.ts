@@ -124,6 +124,8 @@ export interface Volume {
   readonly isInMemory: boolean;
   /** The kubelet replaces the contents atomically, as for a ConfigMap. */
   readonly isReplaced: boolean;
+  /** Its derived files are included, so one that is missing has been deleted. */
+  readonly isComplete?: true;
   /** Set on /dev/mqueue, whose files are the POSIX message queues of an IPC namespace: that namespace's System V objects. */
   readonly ipc?: IpcTable;
 }

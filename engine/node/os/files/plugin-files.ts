@@ -6,6 +6,7 @@ import { EMPTY_VOLUME, type File, type Files, type Volume } from "./file-system.
 import { CNI_DIRECTORY, DEFAULT_CONFLIST, networkOf } from "../connections/network-configuration.ts";
 import { podCidrOf } from "../connections/pod-network.ts";
 import type { RuntimeState } from "../../state.ts";
+import { holdsNetwork } from "../../container-runtime/cri.ts";
 
 type Volumes = RuntimeState["hostVolumes"];
 
@@ -40,6 +41,7 @@ export const PLUGINS: readonly string[] = Object.keys(PROGRAM_BYTES);
 
 const PROGRAMS: Volume = {
   ...EMPTY_VOLUME,
+  isComplete: true,
   files: Object.entries(PROGRAM_BYTES).reduce<Files>(
     (files, [name, sizeBytes]) => set(files, `/${name}`, { ...fileOf("", 0), sizeBytes, mode: 0o755 }),
     null,
@@ -79,8 +81,8 @@ export function withPluginFiles(state: RuntimeState): Volumes {
 
 /** The reference plugins, beside those that a Pod has copied into their directory. */
 function withPrograms(volumes: Volumes): Volumes {
-  const stored = get(volumes, PLUGIN_DIRECTORY)?.files ?? null;
-  if (PLUGINS.some((name) => get(stored, `/${name}`) !== undefined)) return volumes;
+  const { files: stored = null, isComplete } = get(volumes, PLUGIN_DIRECTORY) ?? {};
+  if (isComplete === true || PLUGINS.some((name) => get(stored, `/${name}`) !== undefined)) return volumes;
   let { files } = PROGRAMS;
   forEach(stored, (file, name) => {
     files = set(files, name, file);
@@ -137,7 +139,7 @@ function conflistText({ settings }: RuntimeState): string {
 function reservationFiles(state: RuntimeState): Files {
   let files: Files = set(null, "/lock", fileOf("", 0));
   forEach(state.sandboxes, ({ view, config }, id) => {
-    if (view.state === "ready" && !config.isHostNetwork)
+    if (holdsNetwork(view) && !config.isHostNetwork)
       files = set(files, `/${view.ip}`, fileOf(`${id}\r\neth0`, view.createdAt));
   });
   const { first, prefixLength } = podCidrOf(state.settings);

@@ -5,19 +5,20 @@ import type { Effect, Millis } from "../../../foundations/kernel/process.ts";
 import { withChanges } from "../../../network/stack/changes.ts";
 import type { Fabric } from "../../../network/stack/fabric.ts";
 import { addSpace } from "../../../network/stack/netlink.ts";
-import { type CniHost, isRefused } from "../../../network/cni/call.ts";
+import { type CniHost, isRefused, type Config } from "../../../network/cni/call.ts";
 import { pluginNotFoundError } from "../../../network/cni/ipam.ts";
 import { addNetwork, removeNetwork, withLoopback } from "../../../network/cni/list.ts";
 import { resolveConflist } from "../../applications/network-agents/delegate.ts";
 import type { SandboxConfig, SandboxView } from "../../container-runtime/cri.ts";
 import { netnsName } from "../system/namespaces.ts";
-import { deletedPlugins, withoutPluginFiles, withPluginFiles } from "../files/plugin-files.ts";
+import { deletedPlugins, withoutPluginFiles, withPluginFiles, PLUGIN_DIRECTORY } from "../files/plugin-files.ts";
 import { configurationOf, networkOf } from "../connections/network-configuration.ts";
 import type { CniSideEffects, PodNetworkSetup } from "../connections/pod-network.ts";
 import type { RuntimeState, Sandbox } from "../../state.ts";
 import { nodeFabric, podSpace } from "./node-fabric.ts";
 import { cniCallFor, parseConfigList } from "./custom-networks.ts";
 import { reservationsIn, withReservations } from "./reservations.ts";
+import { get, has } from "../../../foundations/kernel/sorted-map.ts";
 
 function hostOf(state: RuntimeState, now: Millis): CniHost {
   const derived: Fabric = nodeFabric(state, now);
@@ -38,7 +39,7 @@ export function attach(
   const text = resolveConflist(state, activeConflistText(state));
   const errorPrefix = `rpc error: code = Unknown desc = failed to setup network for sandbox "${id}":`;
   if (typeof text !== "string") return { kind: "problem", message: `${errorPrefix} ${text.refusal}` };
-  const missing = missingPluginError(state, text);
+  const missing = missingPluginError(parseConfigList(text).plugins, "add", deletedPlugins(state));
   if (missing !== undefined) return { kind: "problem", message: `${errorPrefix} ${missing}` };
   const before = hostOf(state, now);
   const call = cniCallFor(podSpace(before.machine, id), id, config);
@@ -51,17 +52,49 @@ export function attach(
     return { kind: "problem", message: `${errorPrefix} ${reason}`, notes };
   }
   const hostVolumes = volumesWithReservations(state, added.host, now);
-  const made = { hostVolumes, notes, ...(networkOf(state)?.isPlain === true ? {} : { conflist: text }) };
+  const made = {
+    hostVolumes,
+    notes,
+    ...(networkOf(state)?.isPlain === true ? {} : { conflist: text, indexes: indexesAfter(before, added.host) }),
+  };
   return { kind: "address", ip, nextHost: state.nextHost, hasWrapped: state.hasWrapped, made };
 }
 
-function missingPluginError(state: RuntimeState, conflist: string): string | undefined {
-  const deleted = deletedPlugins(state);
-  for (const { type = "", ipam } of parseConfigList(conflist).plugins) {
-    const missing = deleted.includes(type) ? type : deleted.find((name) => name === ipam?.type);
-    if (missing !== undefined) return `plugin type="${type}" failed (add): ${pluginNotFoundError(missing)}`;
+/** Leaves out the veth pairs of other Pods. */
+function indexesAfter(before: CniHost, { fabric, machine }: CniHost): Sandbox["indexes"] {
+  const earlier = before.fabric.spaces[machine]?.devices ?? {};
+  const used = Object.entries(fabric.spaces[machine]?.devices ?? {}).filter(
+    ([name, { kind }]) => kind !== "veth" || earlier[name] === undefined,
+  );
+  return Object.fromEntries(used.map(([name, { index }]) => [name, index]));
+}
+
+/** containerd's own network for loopback comes before the configured one. */
+function missingPluginError(
+  plugins: readonly Config[],
+  verb: "add" | "delete",
+  absent: readonly string[],
+): string | undefined {
+  const loopback: Config = { type: "loopback" };
+  for (const { type = "", ipam } of [loopback, ...plugins]) {
+    const missing = absent.includes(type) ? type : absent.find((name) => name === ipam?.type);
+    if (missing !== undefined) return `plugin type="${type}" failed (${verb}): ${pluginNotFoundError(missing)}`;
   }
   return undefined;
+}
+
+/** The error for the first plugin that DEL cannot find. */
+export function detachProblem(state: RuntimeState): string | undefined {
+  const installed = get(withPluginFiles(state), PLUGIN_DIRECTORY)?.files ?? null;
+  const { plugins } = parseConfigList(activeConflistText(state));
+  // The simulated agent of the VPC CNI copies no file.
+  const absent = plugins.flatMap(({ type = "" }) => (type === "aws-cni" || has(installed, `/${type}`) ? [] : [type]));
+  const deleted = deletedPlugins(state);
+  const delegate = ["bridge", "host-local"].find((name) => plugins[0]?.type === "flannel" && deleted.includes(name));
+  return (
+    missingPluginError(plugins.toReversed(), "delete", [...absent, ...deleted]) ??
+    (delegate && `plugin type="flannel" failed (delete): ${pluginNotFoundError(delegate)}`)
+  );
 }
 
 export function detach(state: RuntimeState, { view, config, conflist }: Sandbox, now: Millis): CniSideEffects {

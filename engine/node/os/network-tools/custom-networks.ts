@@ -6,6 +6,7 @@ import { addNetwork, type ConfigList, type ListCall, withLoopback } from "../../
 import type { SandboxConfig } from "../../container-runtime/cri.ts";
 import { netnsName } from "../system/namespaces.ts";
 import type { Sandbox } from "../../state.ts";
+import { withUniqueIndexes } from "../../../network/stack/indexes.ts";
 
 /** How containerd calls the plugins for a sandbox. */
 export function cniCallFor(space: string, id: string, { bandwidth }: Pick<SandboxConfig, "bandwidth">): ListCall {
@@ -26,10 +27,10 @@ export interface CustomNetworkPod {
   readonly space: NetNamespace;
 }
 
-/** Adds the oldest Pod first, because its call created the shared devices. Each Pod keeps its address. */
+/** Adds the oldest Pod first, because its call created the shared devices. Each Pod keeps its address and indexes. */
 export function withCustomNetworks(fabric: Fabric, machine: string, pods: readonly CustomNetworkPod[]): Fabric {
   const oldestFirst = pods.toSorted((a, b) => a.pod.view.createdAt - b.pod.view.createdAt);
-  return oldestFirst.reduce((current, { pod: { view, config, conflist = "{}" }, id, space }) => {
+  const { spaces } = oldestFirst.reduce((current, { pod: { view, config, conflist = "{}" }, id, space }) => {
     const before: CniHost = {
       fabric: { spaces: { ...current.spaces, [id]: space } },
       machine,
@@ -39,4 +40,12 @@ export function withCustomNetworks(fabric: Fabric, machine: string, pods: readon
     const call = { ...cniCallFor(id, view.id, config), ip: view.ip };
     return addNetwork(withLoopback(before, call), parseConfigList(conflist), call).host.fabric;
   }, fabric);
+  const node = spaces[machine];
+  if (node === undefined) return { spaces };
+  const stored = new Map(pods.flatMap(({ pod }) => Object.entries(pod.indexes ?? {})));
+  const restored = Object.entries(node.devices).map(
+    ([name, device]) => [name, { ...device, index: stored.get(name) ?? device.index }] as const,
+  );
+  const devices = withUniqueIndexes(Object.fromEntries(restored), (name) => stored.has(name));
+  return { spaces: { ...spaces, [machine]: { ...node, devices } } };
 }

@@ -25,13 +25,14 @@ import { withInstalled } from "../../applications/network-agents/installed.ts";
 import { netnsName } from "../system/namespaces.ts";
 import { proxyTablesOf } from "../system/packet-rules.ts";
 import { networkOf } from "../connections/network-configuration.ts";
-import { podCidrOf } from "../connections/pod-network.ts";
+import { podCidrOf, defaultVethOf } from "../connections/pod-network.ts";
 import { API_PORT, CLUSTER_DNS, ETCD_PORTS, KUBELET_HEALTH_PORT, KUBELET_PORT } from "../connections/well-known.ts";
 import { listensOn } from "../processes/server.ts";
 import { serversOf } from "../connections/servers-in.ts";
 import { type CustomNetworkPod, withCustomNetworks } from "./custom-networks.ts";
 import { withPolicies } from "./policy-chains.ts";
 import { containersIn, type RuntimeState, type Sandbox } from "../../state.ts";
+import { holdsNetwork } from "../../container-runtime/cri.ts";
 
 /** The switch that all machines are plugged into. */
 export const SWITCH = "switch";
@@ -92,7 +93,7 @@ function wiredFabric(state: RuntimeState, proxy: ProxyTables): Fabric {
   const cached = fabricCache.get(proxy);
   if (cached?.inputs.every((input, index) => input === inputs[index]) === true) return cached.fabric;
   const { name } = state.settings.node;
-  const all = values(state.sandboxes).filter(({ view, config }) => !config.isHostNetwork && view.state === "ready");
+  const all = values(state.sandboxes).filter(({ view, config }) => !config.isHostNetwork && holdsNetwork(view));
   const pods = all.filter(({ conflist }) => conflist === undefined);
   const spaces = pods.map((pod) => [podSpace(name, pod.view.id), spaceOfPod(state, pod)]);
   const root = withInstalled(spaceOfNode(state, { pods, all }, proxy), state.agent?.installed);
@@ -214,10 +215,11 @@ function bootSettings({ system }: RuntimeState, pods: readonly Sandbox[]): Table
 
 /** The node's end of each Pod's veth pair. */
 function hostVeths(pods: readonly Sandbox[]): Table<Device> {
-  const ends = pods.map(({ view: { id, ip } }): readonly [string, Device] => [
-    `veth${id.slice(0, 8)}`,
-    {
-      index: 3 + Number(ip.slice(ip.lastIndexOf(".") + 1)),
+  const ends = pods.map(({ view, indexes }): readonly [string, Device] => {
+    const { id, ip } = view;
+    const { name, index } = defaultVethOf(view);
+    const device: Device = {
+      index: indexes?.[name] ?? index,
       kind: "veth",
       mac: macOf(`${ip} node`),
       mtu: 1500,
@@ -226,8 +228,9 @@ function hostVeths(pods: readonly Sandbox[]): Table<Device> {
       master: "cni0",
       isHairpin: true,
       wire: `veth ${id}`,
-    },
-  ]);
+    };
+    return [name, device];
+  });
   return Object.fromEntries(ends.toSorted(([, a], [, b]) => a.index - b.index));
 }
 

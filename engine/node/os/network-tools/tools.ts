@@ -15,7 +15,7 @@ import type { Capture, Networks } from "../connections/network-state.ts";
 import { bird, birdc, updateRoutes } from "../../applications/bird/bird.ts";
 import { converge } from "../../applications/bird/converge.ts";
 import { arping } from "./arping.ts";
-import { attach, detach } from "./attach.ts";
+import { attach, detach, detachProblem } from "./attach.ts";
 import { blockageOn, connect, transferData } from "./connect.ts";
 import { conntrack } from "./conntrack.ts";
 import { dhcpcd } from "./dhcpcd.ts";
@@ -150,6 +150,7 @@ interface PacketTools {
   readonly conntrack: typeof conntrack;
   readonly crossings: typeof sampleTraffic;
   readonly detach: typeof detach;
+  readonly detachProblem: typeof detachProblem;
   readonly dhcpcd: typeof dhcpcd;
   readonly dnsmasq: typeof dnsmasq;
   readonly stopDnsmasq: typeof stopDnsmasq;
@@ -198,6 +199,7 @@ export const packetTools: PacketTools = {
   conntrack,
   crossings: sampleTraffic,
   detach,
+  detachProblem,
   dhcpcd,
   dnsmasq,
   stopDnsmasq,
