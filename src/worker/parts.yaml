@@ -163,6 +163,8 @@ query-load:
 
 # Other programs
 
+usage-pages:
+  modules: [engine/clients/laptop/help.ts, engine/foundations/posix/usage/help.ts]
 etcdctl:
   modules: [engine/clients/etcdctl/etcd-tools.ts]
   preloadFor: etcdctl etcdutl

@@ -5,6 +5,7 @@ import { entriesOf, entryFor, type Line, parseLine, type OptionError } from "../
 import { exitError, failureOf, messageOf } from "../library/failure.ts";
 import { dockerError, type Gap, notSimulatedError, printLines, type DockerSteps } from "./context.ts";
 import { COMMANDS, GROUPS, OTHER_COMMANDS, type Subcommand } from "./commands.ts";
+import { withHelpAsFlag } from "../../foundations/formats/cobra.ts";
 
 /** A separate entry point, so that the page loads it only when a learner runs docker or podman. */
 export const docker: { readonly run: (invocation: Invocation) => Command } = { run };
@@ -25,21 +26,27 @@ function* run(invocation: Invocation): Command {
 }
 
 function* dispatch(invocation: Invocation): DockerSteps<void> {
-  const [program = "", first = "help", ...rest] = invocation.argv;
+  const [program = "", ...typed] = invocation.argv;
+  const [first = "help", ...rest] = withHelpAsFlag(typed);
   const isPodman = program === "podman";
   if (/^(?:-v|--version)$/.test(first))
     return yield* printLines([isPodman ? "podman version 4.3.1" : "Docker version 28.5.1, build e180ab8"]);
-  if (/^(?:help|-h|--help)$/.test(first)) return yield* printLines(overviewHelp(program));
+  if (/^(?:help|-h|--help)$/.test(Object.hasOwn(GROUPS, first) ? (rest[0] ?? "help") : first))
+    return yield* printLines(overviewHelp(program));
   const { name, words } = resolveSubcommand(program, first, rest);
   const command = COMMANDS[name];
   if (command === undefined) throw notSimulatedError(`${program} ${name}`);
   const usage = `${program} ${name} ${command.usage}`;
   // pflag accepts `=true` after a boolean flag.
   const args = words.map((word) => word.replace(/^(--[\w-]+)=true$/, "$1"));
-  const line = parseLine(`help ${isPodman ? `${command.podman ?? ""} ` : ""}${command.flags}`, args, {
-    syntax: "getopt",
-    stopsAtOperand: name === "run",
-  });
+  const line = parseLine(
+    `help${name === "run" ? "" : "|h"} ${isPodman ? `${command.podman ?? ""} ` : ""}${command.flags}`,
+    args,
+    {
+      syntax: "getopt",
+      stopsAtOperand: name === "run",
+    },
+  );
   if (line.has("help")) return yield* printLines(helpOf(usage, command));
   const footer = `\n\nUsage:  ${usage}\n\nRun 'docker ${name} --help' for more information`;
   if (line.refusal !== undefined) throw flagFailure(line.refusal, isPodman || !command.flags.includes("!"), footer);

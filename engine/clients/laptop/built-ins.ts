@@ -7,17 +7,6 @@ import { failBuiltIn, print, reportNotSimulated } from "../../foundations/posix/
 import type { HostSteps } from "../../foundations/posix/tool.ts";
 import { CLEAR_SCREEN, WATCH_USAGE, watchOrderOf } from "../../foundations/posix/watch.ts";
 
-/** `history [COUNT]`: the lines typed so far, including this one. After `history -c`, the world passes only the later ones. */
-export function historyOf(lines: readonly string[]): BuiltIn {
-  return (call) => {
-    const [count = String(lines.length)] = call.args;
-    if (count === "-c") return print(call, "");
-    if (!/^\d+$/.test(count)) return reportNotSimulated(call, count);
-    const numbered = lines.map((line, index) => `${String(index + 1).padStart(5)}  ${line}\n`);
-    return print(call, numbered.slice(Math.max(0, lines.length - Number(count))).join(""));
-  };
-}
-
 /** Each call of `watch` runs the command once, and arranges the next call. */
 function* watch(call: BuiltInCall): HostSteps<BuiltInOutcome> {
   const { shell, machine, args } = call;

@@ -31,6 +31,7 @@ import { sClient } from "../../foundations/posix/web/s-client.ts";
 import { readEntry } from "./file-tree.ts";
 import { now, print, type Steps } from "./io.ts";
 import type { Tool } from "./tool.ts";
+import { listedAddress } from "./hosts-file.ts";
 
 /** Source: etcd --listen-client-urls, as kubeadm sets it. */
 const ETCD_PORT = /^(?:https?:\/\/)?[\w.-]+:2379(?:\/|$)/;
@@ -143,7 +144,7 @@ function* timedFetch(target: WebTarget, options: WebRequestOptions): Steps<Fetch
 }
 
 function* fetch(target: WebTarget, options: WebRequestOptions): Steps<FetchOutcome> {
-  const host = target.ip ?? target.host;
+  const host = target.ip ?? (yield* listedAddress(target.host)) ?? target.host;
   if (/^(?:localhost$|127\.)/i.test(host)) return yield* fetchFromLocalhost(target, options);
   const startedAt = yield* now();
   const answer =

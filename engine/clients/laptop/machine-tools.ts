@@ -5,6 +5,7 @@ import type { Command, Invocation } from "../library/command.ts";
 import { now, print, printResult, type Steps } from "./io.ts";
 import { timeout } from "./timeout.ts";
 import type { Tool, Tools } from "./tool.ts";
+import { optionsOf } from "../../foundations/posix/options.ts";
 
 function* date({ argv, environment }: Invocation): Command {
   return yield* printResult(runDate({ words: argv, dialect: "gnu" }, yield* now(), environment["TZ"]));
@@ -45,9 +46,9 @@ const UNAME_FIELDS: Readonly<Record<string, string>> = {
 
 /** `uname [-snrmo]` always prints in this order. Not modeled: -a and -v, which include the kernel's build date. */
 function* uname(invocation: Invocation): Command {
-  const letters = invocation.argv.slice(1).join("").replaceAll("-", "") || "s";
-  const unsupported = [...letters].find((letter) => !Object.hasOwn(UNAME_FIELDS, letter));
-  if (unsupported !== undefined) return yield* refuseUnsimulated("uname", `-${unsupported}`);
+  const { given, unknown } = optionsOf(invocation.argv, { letters: Object.keys(UNAME_FIELDS).join(""), most: 0 });
+  if (unknown !== undefined) return yield* refuseUnsimulated("uname", unknown);
+  const letters = given.map(([letter]) => letter).join("") || "s";
   const chosen = Object.entries({ ...UNAME_FIELDS, n: hostOf(invocation) }).filter(([letter]) =>
     letters.includes(letter),
   );
@@ -66,6 +67,7 @@ function* which({ argv }: Invocation, tools: Tools): Command {
 function* help(_: Invocation, tools: Tools): Command {
   yield* print("Programs on this machine:\n");
   yield* printWrapped([...tools.keys()].filter((name) => /^[a-z]/.test(name)).toSorted());
+  yield* print("`NAME --help` lists the simulated options of a program.\n");
   yield* print("`ssh NODE` opens a shell on a node, `kubectl exec -it POD -- sh` one in a container.\n");
   return 0;
 }

@@ -11,6 +11,7 @@ import type { SshResult } from "./ssh.ts";
 import { REPORT_STATE, restoreStatus, splitStateReport } from "../../foundations/posix/session-state.ts";
 import { commandsToReplay, computedNamesIn } from "./session-state.ts";
 import { quotedWords } from "../../foundations/posix/tool.ts";
+import { HISTORY_SEPARATOR, HISTORY_VARIABLE } from "../../foundations/posix/shell/built-ins/history.ts";
 
 export const EXIT_COMMAND: RegExp = /^\s*(?:exit|logout)(?:\s+(\d+))?\s*$/;
 
@@ -54,13 +55,19 @@ function remoteCommandLine(line: string, inside: Inside, status: number): string
   return `${containerId === undefined ? "" : `WORKBOOK_CONTAINER=${containerId} `}${quotedWords([...words, script])}`;
 }
 
+interface SessionContext {
+  readonly memory: ShellMemory;
+  readonly inside: Inside;
+  readonly history: readonly string[] | undefined;
+}
+
 /**
  * Runs a line typed in the session. Each line gets a new remote shell, which first replays the state-changing commands
  * of earlier lines.
  */
 export function* runSessionLine(
   line: string,
-  { memory, inside }: { readonly memory: ShellMemory; readonly inside: Inside },
+  { memory, inside, history }: SessionContext,
   run: (line: string) => Command,
 ): Command {
   const { inside: _left, ...outside } = memory;
@@ -90,7 +97,7 @@ export function* runSessionLine(
     capturedOutput: client === undefined ? undefined : "",
   };
   const status = yield* relayCommand(
-    run(remoteCommandLine(nested === undefined ? script : ":", nested ?? inside, memory.status)),
+    run(remoteCommandLine(nested === undefined ? script : ":", nested ?? withHistory(inside, history), memory.status)),
     observed,
     inside,
   );
@@ -102,6 +109,14 @@ export function* runSessionLine(
   return yield* next === undefined
     ? returnToLaptop(status)
     : saveSession(observed.isDisconnected ? undefined : next, status);
+}
+
+function withHistory(inside: Inside, history: SessionContext["history"]): Inside {
+  if (history === undefined) return inside;
+  return {
+    ...inside,
+    lines: [...inside.lines, `${HISTORY_VARIABLE}=${quotedWords([history.join(HISTORY_SEPARATOR)])}`],
+  };
 }
 
 function withStateReport(line: string): string {

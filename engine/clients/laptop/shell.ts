@@ -1,6 +1,6 @@
 // The laptop as a host of the shell in engine/foundations/posix/shell.
 import { gapIn } from "../../foundations/kernel/not-simulated.ts";
-import { reportGap } from "../library/not-simulated.ts";
+import { reportGap, refuseUnsimulated } from "../library/not-simulated.ts";
 import type { Command, Invocation, Job, ShellMemory } from "../library/command.ts";
 import type { Host, ProgramLaunch, Machine } from "../../foundations/posix/shell/host.ts";
 import { createInterpreter } from "../../foundations/posix/shell/machine.ts";
@@ -18,7 +18,7 @@ import type { NodeOf } from "../../foundations/posix/shell/syntax.ts";
 import { setText } from "../../foundations/posix/shell/variables.ts";
 import { codeOfSignal } from "../../foundations/posix/signals.ts";
 import { completedSteps } from "../../foundations/posix/tool.ts";
-import { historyOf, LAPTOP_BUILT_INS, withoutCompletion } from "./built-ins.ts";
+import { LAPTOP_BUILT_INS, withoutCompletion } from "./built-ins.ts";
 import { laptopFiles, textAt } from "./files.ts";
 import { runSessionLine } from "./remote-session.ts";
 import { awaitPort, jobBuiltIns, startJob } from "./jobs.ts";
@@ -28,6 +28,8 @@ import { advanceProgram, type Program, type Programs, waitForOne } from "./progr
 import { printError, now, type Steps } from "./io.ts";
 import { IDENTITY, type Laptop, start } from "./start.ts";
 import type { Tools } from "./tool.ts";
+import { history } from "../../foundations/posix/shell/built-ins/history.ts";
+import { historyReference } from "./history-expansion.ts";
 
 /** The state of the command line that is running. */
 interface RunningLine extends Laptop {
@@ -44,9 +46,12 @@ interface RunningLine extends Laptop {
 /** Runs a line of shell input, or a whole script, with the given tools. */
 export function* shell(line: string, invocation: Invocation, tools: Tools): Command {
   const { memory } = invocation;
+  const reference = historyReference(line, memory?.inside);
+  if (reference !== undefined)
+    return yield* refuseUnsimulated("bash", `history expansion (${reference}); press the Up key to recall a line`);
   if (memory?.inside !== undefined) {
     const { inside, ...outside } = memory;
-    return yield* runSessionLine(line, { memory, inside }, (remoteLine) =>
+    return yield* runSessionLine(line, { memory, inside, history: invocation.history }, (remoteLine) =>
       shell(remoteLine, { ...invocation, memory: outside }, tools),
     );
   }
@@ -143,7 +148,7 @@ function hostOf(line: RunningLine, machine: () => Machine): Host {
   return {
     files,
     seed: 1,
-    builtIns: { ...LAPTOP_BUILT_INS, ...jobBuiltIns(line.jobs), history: historyOf(invocation.history ?? []) },
+    builtIns: { ...LAPTOP_BUILT_INS, ...jobBuiltIns(line.jobs), history: (call) => history(call, invocation.history) },
     moment: () => programs.waits,
     newPid: () => line.nextPid++,
     locate: (name) => (tools.has(name) ? `/usr/bin/${name}` : undefined),

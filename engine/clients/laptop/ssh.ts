@@ -8,6 +8,7 @@ import { type Node, runForNode } from "./on-node.ts";
 import { printError, type Steps } from "./io.ts";
 import type { Tools } from "./tool.ts";
 import { quotedWords } from "../../foundations/posix/tool.ts";
+import { listedAddress } from "./hosts-file.ts";
 
 /** How long ssh tries to connect. Source: Linux tcp(7), tcp_syn_retries 6: 127 s. */
 const CONNECT_TIMEOUT_MILLIS = 127_000;
@@ -127,7 +128,8 @@ function sshError(text: string): SshResult {
 /** Runs a line in the node's shell, or resumes a suspended one. */
 export function* runOverSsh(host: string, line: string, resumed?: ResumedLine): Steps<SshResult> {
   const message = { kind: "node-shell", line, ...(resumed === undefined ? {} : { resumed }) };
-  const call = { kind: "call", url: `ssh://${host.toLowerCase()}`, hasCertificate: true } as const;
+  const destination = (yield* listedAddress(host)) ?? host.toLowerCase();
+  const call = { kind: "call", url: `ssh://${destination}`, hasCertificate: true } as const;
   const keepAlive = (waitMillis: number): CommandAsk => ({
     ...call,
     isFollowUp: true,

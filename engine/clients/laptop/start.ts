@@ -11,13 +11,21 @@ import { newShell, type ShellArguments, shellArguments } from "../../foundations
 import { isIncompleteInput, readAll, takeAll, write } from "../../foundations/posix/shell/pipes.ts";
 import { exited, type Process } from "../../foundations/posix/shell/state.ts";
 import { envWith } from "../../foundations/posix/text/xargs.ts";
-import { failWith, completedSteps, type ToolResult, type HostSteps } from "../../foundations/posix/tool.ts";
+import {
+  failWith,
+  completedSteps,
+  type ToolResult,
+  type HostSteps,
+  stdoutResult,
+} from "../../foundations/posix/tool.ts";
 import { type Disk, laptopFiles } from "./files.ts";
 import type { Program } from "./programs.ts";
 import { inputText } from "./io.ts";
 import { missingProgramProblem } from "./missing-programs.ts";
 import type { Tools } from "./tool.ts";
 import { type LineRunner, withChildPrograms } from "./child-programs.ts";
+import { mayAskForHelp } from "../../foundations/posix/usage/help-request.ts";
+import { laptopHelp } from "./help.ts";
 
 export interface Laptop {
   readonly invocation: Invocation;
@@ -35,13 +43,18 @@ export function* start(
 ): HostSteps<Process | NotStarted | "blocked"> {
   const { words, environment, workingDirectory } = launch;
   const name = (words[0] ?? "").replace(/^(?:\/usr(?:\/local)?)?\/bin\//, "");
+  const argv = [name, ...words.slice(1)];
+  const help =
+    mayAskForHelp(argv) && laptop.tools.has(name)
+      ? laptopHelp({ ...laptop.invocation, argv }, laptop.tools)
+      : undefined;
+  if (help !== undefined) return yield* finishTool(machine, launch, stdoutResult(help));
   if (name === "sh" || name === "bash") return yield* startShell(machine, launch);
   if (name === "env" && words.length > 1) return yield* finishTool(machine, launch, envWith({ words, dialect: "gnu" }));
   const fileTool = toolNamed(name);
   if (fileTool !== undefined) return yield* runFileTool(fileTool, laptop, machine, launch);
   const tool = laptop.tools.get(name);
   if (tool === undefined) return yield* startScript(laptop, machine, launch);
-  const argv = [name, ...words.slice(1)];
   const invocation = {
     ...laptop.invocation,
     environment: Object.fromEntries(environment),

@@ -4,8 +4,11 @@ import { refuseUnsimulated } from "../library/not-simulated.ts";
 import { codeOfSignal, signalNamed } from "../../foundations/posix/signals.ts";
 import type { Command, CommandAnswer, CommandAsk, Invocation } from "../library/command.ts";
 import { optionsOf } from "../../foundations/posix/options.ts";
-import { printError, now } from "./io.ts";
-import type { Tools } from "./tool.ts";
+import { printError, now, printResult } from "./io.ts";
+import type { Tools, Tool } from "./tool.ts";
+import { mayAskForHelp } from "../../foundations/posix/usage/help-request.ts";
+import { laptopHelp } from "./help.ts";
+import { stdoutResult } from "../../foundations/posix/tool.ts";
 
 /** Source: timeout(1), EXIT STATUS. */
 const TIMED_OUT = 124;
@@ -32,8 +35,13 @@ export function* timeout(invocation: Invocation, tools: Tools): Command {
   if (tool === undefined)
     return yield* printError(`timeout: failed to run command '${name}': No such file or directory`, NOT_FOUND);
   const millis = Math.trunc(Number(number) * (SECONDS[unit === "" ? "s" : unit] ?? 1) * 1000);
-  const code = yield* runWithDeadline(tool({ ...invocation, argv: words }, tools), millis);
+  const code = yield* runWithDeadline(runOrExplain(tool, { ...invocation, argv: words }, tools), millis);
   return code === TIMED_OUT && signalNamed(value("s") ?? "") === "KILL" ? codeOfSignal("KILL") : code;
+}
+
+function runOrExplain(tool: Tool, invocation: Invocation, tools: Tools): Command {
+  const help = mayAskForHelp(invocation.argv) ? laptopHelp(invocation, tools) : undefined;
+  return help === undefined ? tool(invocation, tools) : printResult(stdoutResult(help));
 }
 
 function* runWithDeadline(command: Command, millis: number): Command {

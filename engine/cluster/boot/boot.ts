@@ -48,6 +48,7 @@ import {
 } from "./topology.ts";
 import { advance, advanceWhen } from "../time.ts";
 import type { World } from "../world.ts";
+import { HOSTS_PATH, LOOPBACK_HOSTS } from "../../foundations/formats/hosts.ts";
 
 /** After this much virtual time, `boot` returns the world even if it is not up. */
 export const BOOT_MILLIS_MAX: Millis = 60_000;
@@ -79,7 +80,7 @@ export function boot(topology: Topology, options: { readonly seed: number }): Wo
 }
 
 function initialFiles(topology: Topology): World["files"] {
-  return set(null, KUBECONFIG, kubeconfigOf(topology));
+  return set(set<string, string>(null, HOSTS_PATH, LOOPBACK_HOSTS), KUBECONFIG, kubeconfigOf(topology));
 }
 
 /**

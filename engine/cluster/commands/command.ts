@@ -119,10 +119,18 @@ function memoryOf({ shell, simulation }: World): Pick<CommandSettings, "memory" 
   return { memory: { ...(shell ?? emptyShell), jobs }, peers: jobs.map(({ pid }) => pid) };
 }
 
-/** Returns the command lines typed since the last `history -c`, oldest first. */
+/** The lines that were typed on the machine or in the container that has the prompt, oldest first. */
 function historyOf(world: World): readonly string[] {
   const lines = inputsOf(world).flatMap((input) => (input.kind === "command" ? [input.line] : []));
-  return lines.slice(lines.findLastIndex((line) => /\bhistory +-c\b/.test(line)) + 1);
+  const typed = Array.from({ length: world.visitors }, (_, at) => stateOf(world, at + 1)?.settings).filter(
+    (settings) => settings !== undefined && settings.job === undefined,
+  );
+  return lines.filter((_, at) => placeOf(typed.at(at - lines.length)?.memory) === placeOf(world.shell));
+}
+
+function placeOf(memory: World["shell"]): string {
+  const { words = [], client } = memory?.inside ?? {};
+  return [...words, client?.command].join(" ");
 }
 
 /** Lists the API servers of a multi-cluster world, and the local ports that other commands listen on. */

@@ -39,28 +39,29 @@ import { promtool } from "../monitoring/promtool.ts";
 import { prometheusServer } from "../monitoring/server.ts";
 import { shopCustomers } from "../tea-shop/customers.ts";
 import { shopLedger } from "../tea-shop/ledger.ts";
+import { withHostsFile } from "../../clients/laptop/hosts-file.ts";
 
 export const KUBECTL_AGENT = "kubectl/v1.36.2 (linux/amd64) kubernetes/1c33ad4";
 
 /** What the learner's shell can run. */
 const tools: Tools = new Map([
   ...laptopTools,
-  ["kubectl", withUrlFetching(kubectl)],
-  ["k", withUrlFetching(kubectl)],
+  ["kubectl", withUrlFetching(withHostsFile(kubectl))],
+  ["k", withUrlFetching(withHostsFile(kubectl))],
   ["kustomize", (invocation) => kustomize.run(invocation)],
   ["node", (invocation) => learnerProgram.run(invocation)],
-  ["flux", (invocation) => flux.run(invocation)],
+  ["flux", withHostsFile((invocation) => flux.run(invocation))],
   ["git", (invocation) => git.run(invocation)],
-  ["helm", (invocation) => helm.run(invocation)],
+  ["helm", withHostsFile((invocation) => helm.run(invocation))],
   ["docker", (invocation) => docker.run(invocation)],
   ["podman", (invocation) => docker.run(invocation)],
   ["promtool", withUrlFetching((invocation) => promtool(invocation))],
   ["scp", scp],
   ["ssh", ssh],
   ["wget", wget],
-  ["etcdctl", (invocation) => etcdTools.etcdctl(invocation)],
+  ["etcdctl", withHostsFile((invocation) => etcdTools.etcdctl(invocation))],
   ["etcdutl", (invocation) => etcdTools.etcdutl(invocation)],
-  ["curl", curl((invocation) => etcdTools.curl(invocation))],
+  ["curl", curl(withHostsFile((invocation) => etcdTools.curl(invocation)))],
 ]);
 
 const command = commandHost((line, invocation) => shell(line, invocation, tools));

@@ -49,7 +49,7 @@ describe("a gap in the simulation", () => {
     "kubectl exec box -- sh -c 'mount --bind a b; hexdump -x /etc/hosts 2>/dev/null; true'",
     "kubectl run job --image=busybox:1.36 -- sed e /dev/null; sleep 10",
     ...["cat", "grep 0A", "awk 1", "wc -l <"].map((tool) => `kubectl exec box -- sh -c '${tool} /proc/net/tcp'`),
-    ...["nslookup -debug box", "nslookup example.org", "busybox", "kill 0", "kill -TERM -7", "grep S /proc/1/stat"].map(
+    ...["nslookup -debug box", "nslookup example.org", "kill 0", "kill -TERM -7", "grep S /proc/1/stat"].map(
       (line) => `kubectl exec box -- sh -c '${line} &>/dev/null'`,
     ),
     ...["curl -f", "wget"].map((client) => `ssh worker-1 ${client} localhost:10249/metrics`),

@@ -31,3 +31,8 @@ export function findCommand(
   }
   return { path, rest };
 }
+
+/** `help COMMAND` means `COMMAND --help`. */
+export function withHelpAsFlag(args: readonly string[]): readonly string[] {
+  return args[0] === "help" ? [...args.slice(1), "--help"] : args;
+}

@@ -93,6 +93,8 @@ export function parseLine(
   const { remaining, given } = reader;
   const operands: string[] = [];
   for (let word = remaining.pop(); word !== undefined; word = remaining.pop()) {
+    if (word === GRAMMAR_QUERY)
+      throw Object.assign(new Error("a query for the grammar"), { accepted: { grammar, syntax } });
     const isEnd = word === "--";
     if (!isEnd && (syntax === "words" ? takeWord : takeOption)(reader, word)) continue;
     if (!isEnd) operands.push(word);
@@ -103,6 +105,28 @@ export function parseLine(
   const has = (name: string): boolean => given.some(([optionName]) => optionName === name);
   const value = (name: string): string | undefined => values(name).at(-1);
   return { has, value, values, given, operands, rest: reader.rest, refusal: reader.refusal };
+}
+
+/** What a program parses its command line with. */
+export interface AcceptedOptions extends Pick<Style, "syntax"> {
+  readonly grammar: Grammar;
+}
+
+/** Unicode reserves this code point for internal use, so no typed argument has it. */
+const GRAMMAR_QUERY = "-\uFFFFhelp";
+
+/**
+ * Learns a program's options from the program itself, so that its help cannot differ from them. `run` must start it with
+ * the given argument, at which `parseLine` stops it. Undefined if the program reads its arguments in another way.
+ */
+export function acceptedOptionsOf(run: (argument: string) => unknown): AcceptedOptions | undefined {
+  try {
+    run(GRAMMAR_QUERY);
+    return undefined;
+  } catch (error) {
+    if (error instanceof Error && "accepted" in error) return error.accepted as AcceptedOptions;
+    throw error;
+  }
 }
 
 /** False for an operand. */

@@ -1,4 +1,5 @@
 // The flags that the control plane components accept. Checked against `--help` of the 1.34.3 binaries and of etcd 3.5; the families also cover later flags.
+import { usageText } from "../../foundations/formats/usage-text.ts";
 
 const SERVING =
   "allow-metric-labels allow-metric-labels-manifest bind-address cert-dir client-ca-file contention-profiling disable-http2-serving disabled-metrics emulated-version " +
@@ -62,6 +63,18 @@ const FLAGS: Readonly<Record<string, string>> = {
   etcd: ETCD,
   kubelet: KUBELET,
 };
+
+export function helpOf(component: string): string {
+  return usageText({
+    usage: [`${component} [OPTION]...`],
+    about:
+      "It accepts these flags, but not all have an effect here, and their defaults are not shown. A * covers several.",
+    options: (FLAGS[component] ?? "")
+      .split(" ")
+      .toSorted()
+      .map((flag) => `--${flag}`),
+  });
+}
 
 export function acceptsFlag(component: string, flag: string): boolean {
   return (FLAGS[component] ?? "")

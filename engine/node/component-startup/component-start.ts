@@ -10,7 +10,7 @@ import { emit, emitProblem } from "../os/processes/output.ts";
 import { openServer } from "../os/processes/server.ts";
 import { type TaskContext, exited, type ServerProgram, type ServerTask, type Task } from "../os/processes/task.ts";
 import { ACCESS_FLAGS, readAccess, withProbeAccess } from "./access-flags.ts";
-import { acceptsFlag, type Flags, parseFlags } from "./component-flags.ts";
+import { acceptsFlag, type Flags, parseFlags, helpOf } from "./component-flags.ts";
 import { canBind, socketsOfFlags } from "../os/connections/bound-addresses.ts";
 import { disabledControllers } from "./controller-names.ts";
 import { openDataDirectory } from "./etcd-data.ts";
@@ -102,8 +102,8 @@ function printVersionOrHelp(
   context: TaskContext,
 ): number | undefined {
   if (flags.has("help") || flags.has("h")) {
-    emitProblem(context, `workbook: not simulated: the help of ${name}\n`);
-    return 1;
+    emit(context, "stdout", helpOf(name));
+    return 0;
   }
   if (!flags.has("version")) return undefined;
   const number = version.replace(/^v|-\d+$/g, "");

@@ -88,7 +88,7 @@ function createConfigured(
     },
     image,
     servers: serversOf(image, { ...config, environment }, sandbox.config.hostname),
-    root: rootOf({ ...config, workingDirectory }, { image, built: root }, sandbox, moment.now),
+    root: rootOf({ ...config, workingDirectory }, { image, built: root }, systemFiles(sandbox, state), moment.now),
     main: undefined,
     commands: [],
     log: [],
@@ -150,10 +150,10 @@ function catalogImage({ image: name, placeholder }: ContainerConfig, { settings 
 function rootOf(
   { terminationMessagePath, workingDirectory }: ContainerConfig,
   { image, built }: { readonly image: Image; readonly built: Files | undefined },
-  sandbox: Sandbox,
+  system: Readonly<Record<string, string>>,
   now: Millis,
 ): Files {
-  const texts = { ...systemFiles(sandbox), [terminationMessagePath]: "" };
+  const texts = { ...system, [terminationMessagePath]: "" };
   const imageFiles = built === undefined ? filesOf(image.files, now) : built;
   const root = filesOf(texts, now, { [terminationMessagePath]: 0o666 }, imageFiles);
   const disk = { root, volumes: null, mounts: [], layer: image.layer };

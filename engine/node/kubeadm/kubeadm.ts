@@ -1,14 +1,7 @@
 // The command line of kubeadm. Its commands and flags are those of 1.34.3, the newest version that could be run.
 import { ENDPOINT_NAME } from "../../api/x509/host-names.ts";
-import { findCommand } from "../../foundations/formats/cobra.ts";
-import {
-  entriesOf,
-  entryFor,
-  type Grammar,
-  type Line,
-  parseLine,
-  type OptionError,
-} from "../../foundations/formats/grammar.ts";
+import { findCommand, withHelpAsFlag } from "../../foundations/formats/cobra.ts";
+import { entryFor, type Grammar, type Line, parseLine, type OptionError } from "../../foundations/formats/grammar.ts";
 import { parseIpv4 } from "../../network/stack/address.ts";
 import { notSimulated, type ToolResult, stdoutResult } from "../../foundations/posix/tool.ts";
 import { fileAt } from "../os/files/file-system.ts";
@@ -37,6 +30,7 @@ import {
   renew,
 } from "./kubeadm-certs.ts";
 import { certsPhase, kubeconfigPhase } from "./kubeadm-phases.ts";
+import { optionRows, usageText } from "../../foundations/formats/usage-text.ts";
 
 interface Command {
   /** Separated by spaces. If the command has `run`, that receives the name of the chosen subcommand. */
@@ -165,27 +159,43 @@ const COMMANDS_WITH_PHASES: readonly string[] = ["init", "join", "reset", "upgra
 
 /** The log level changes no result. */
 const GLOBAL_FLAGS =
-  "v= !vmodule= !rootfs= !h|help? !add-dir-header|log-file|log-file-max-size|one-output|skip-headers|skip-log-headers?";
+  "v= !vmodule= !rootfs= h|help? !add-dir-header|log-file|log-file-max-size|one-output|skip-headers|skip-log-headers?";
 
 export function kubeadm(context: TaskContext, host: KubeadmHost): ToolResult {
-  const { words } = host.call;
+  const words = withHelpAsFlag(host.call.words.slice(1));
   const child = (path: string, word: string): string | undefined =>
     (COMMANDS[path]?.subcommands ?? (COMMANDS_WITH_PHASES.includes(path) ? "phase" : "")).split(" ").includes(word)
       ? `${path} ${word}`.trim()
       : undefined;
   const isSwitch = (path: string, name: string): boolean =>
     entryFor(path === "token" ? "dry-run?" : (COMMANDS[path]?.flags ?? ""), name)?.takes === "?";
-  const { path, rest } = findCommand({ child, isSwitch }, words.slice(1));
+  const { path, rest } = findCommand({ child, isSwitch }, words);
   const [, parent = "", name = ""] = /^(.*?) ?(\S*)$/.exec(path) ?? [];
   const isLeaf = COMMANDS[parent]?.run !== undefined && name !== "phase";
   const command = COMMANDS[isLeaf ? parent : path];
   const line = parseLine(`${GLOBAL_FLAGS} ${command?.flags ?? ""}`, rest, { syntax: "getopt" });
   if (command === undefined) return notSimulated("kubeadm", `kubeadm ${path}`);
+  if (line.has("h")) return helpOf(path, command);
   const problem = usageProblem(path, command, line) ?? mixedFlagsProblem(path, line);
   if (problem !== undefined) return problem;
   if (command.run === undefined || (command.subcommands !== undefined && !isLeaf))
-    return notSimulated("kubeadm", "its help", { instead: `add one of ${command.subcommands?.replaceAll(" ", ", ")}` });
+    return { ...helpOf(path, command), code: Number(path !== "") };
   return runOnMachine(path, command, { ...line, ...host, name, context });
+}
+
+function helpOf(path: string, { flags = "", run, takesOperands }: Command): ToolResult {
+  const isSimulated = (name: string): boolean =>
+    (run !== undefined && name !== "phase") || `${path} ${name}`.trim() in COMMANDS;
+  const subcommands = (COMMANDS[path]?.subcommands ?? "phase").split(" ").filter(isSimulated);
+  const form = [
+    "kubeadm",
+    path,
+    COMMANDS[path]?.subcommands && "SUBCOMMAND",
+    "[OPTION]...",
+    takesOperands && "[ARGUMENT]",
+  ];
+  const options = optionRows({ grammar: `${GLOBAL_FLAGS} ${flags}`, syntax: "getopt" });
+  return stdoutResult(usageText({ usage: [form.filter(Boolean).join(" ")], subcommands, options }));
 }
 
 function runOnMachine(
@@ -230,11 +240,6 @@ function usageProblem(
 function flagProblem(path: string, { kind, word }: OptionError): ToolResult {
   const flag = word.replace(/=[^]*/, "");
   if (kind === "no-value") return kubeadmError(`flag needs an argument: ${flag}`);
-  const known = entriesOf(COMMANDS[path]?.flags ?? "").flatMap(({ names, isSimulated }) =>
-    isSimulated ? [`--${names.find((name) => name.length > 1)}`] : [],
-  );
-  if (/^(?:-h|--help)$/.test(flag) && known.length > 0)
-    return notSimulated("kubeadm", "its help", { instead: `the simulated flags are ${known.toSorted().join(", ")}` });
   if (kind !== "unknown" || COMMANDS[path]?.subcommands !== undefined)
     return notSimulated("kubeadm", `${`kubeadm ${path}`.trim()} ${flag}`, { instead: "leave out the flag" });
   return kubeadmError(

@@ -29,16 +29,17 @@ images:
     - **Perl、Python 和 Node.js 程序**。只有官方文档中计算圆周率的 Job 会输出结果。其他程序不会运行，日志中会有说明。
     - **自行转入后台的服务端程序**。在脚本中，它会留在前台并输出一条提示；可以在这一行末尾加上 `&`。
 shells:
-  source: e2djg1
-  linted: t5bcyj
+  source: 97m7mw
+  linted: 0k4lix
   text: |-
     ## shell
 
-    - **许多程序、参数和 shell 功能，例如 `adduser`、`socat`、`ip -j`、awk 的管道、`shopt`、`fg`、`trap ERR`、`umask 077`、`kill -STOP` 和时区**。命令会提示该功能未模拟。较冷门的程序即使真实镜像里有，也可能报 `not found`。`cp -i` 只从管道读取回答。`~user` 保持原样，不会展开；`SHLVL` 没有设置；`env` 不会列出 `PWD`。
+    - **许多程序、参数和 shell 功能，例如 `adduser`、`socat`、`ip -j`、awk 的管道、`shopt`、`fg`、`trap ERR`、`umask 077`、`kill -STOP` 和时区**。命令会提示该功能未模拟，`NAME --help` 会列出已模拟的用法。较冷门的程序即使真实镜像里有，也可能报 `not found`。`cp -i` 只从管道读取回答。`~user` 保持原样，不会展开；`SHLVL` 没有设置；`env` 不会列出 `PWD`。
     - **用到这类命令的钩子、探针或容器的结果**。钩子视为执行成功，并有事件说明这一点。如果探针或容器失败，会有事件指出遇到的限制。即使脚本丢弃了提示消息，容器日志中也会有说明。
     - **正则表达式中的反向引用和未定义的转义，例如 `sed` 中的 `\d`**。命令会提示该功能未模拟。`grep -P` 支持 `\d`、`\K` 和简单的环视断言。
     - **`jq` 中数字的写法和数字键的顺序**。`1.0` 会输出为 `1`，`80` 这样的键会排在最前面。整数丢失精度时会有提示。
     - **`curl -w` 中 TCP 和 TLS 握手的耗时**。两者合计按 1 ms 计算。总耗时来自模拟时钟和服务器的延迟。在笔记本电脑上，DNS 查询的耗时为 0，而且 `time` 不计入低于 100 ms 的延迟。
+    - **历史展开，例如 `!!` 和 `!$`**。bash 会拒绝执行这一行。在单词中间或引号内，`!` 只是普通字符。`history` 和向上方向键可以正常使用。
     - **容器内或节点上会话的终端**。容器结束后，会话要到执行下一行命令时才会发现。`sudo -i`、`bash`、`nsenter` 和 `ip netns exec NAME bash` 只有单独占一行时才会打开 shell。在 `ps` 的输出中，所有进程都没有终端。
     - **向简单的行过滤器以外的程序流式输入**。shell 循环、`head`、`tee`、`cat`、`grep`、`cut`、`tr` 以及简单的 `sed` 和 `awk` 程序，每来一行就能收到一行。其他程序要等输入结束才启动。
     - **从不等待的循环全速运行**。在容器中，这种循环会一直运行并占用一个 CPU 核心，但很快就会降到每秒几次迭代，日志中会有说明。在笔记本电脑上，循环会被终止，并给出提示。
@@ -71,8 +72,8 @@ kubernetes-objects-and-kubectl:
     - **延迟的波动，以及实验中持续流量占用的 CPU 时间**。发给同一个 Pod 的相同请求耗时相同。实验中的持续流量在相同的 Pod 之间平均分配，不占用 CPU 时间，也不会传到其他层。统计 CPU 周期数时，假定程序的后台工作每次持续 5 毫秒。
     - **PromQL 和告警模板中较少用到的部分**。选择器、子查询、运算符、聚合和常用函数的行为与 Prometheus 3 一致。`@` 修饰符、对数、三角函数、`days_in_month`、`day_of_year`、`first_over_time`、时长表达式、原生直方图和实验性功能会被拒绝，查询结果也不附带警告。模板中可以使用 `$labels`、`$value`、`printf "%.2f"`、`humanize`、`humanize1024`、`humanizePercentage` 和 `humanizeDuration`。规则不能读取自己的结果，也不能读取同组中排在它后面的规则的结果。所有规则合计最多产生 5,000 个序列，记录三百万个样本。
 nodes-and-the-laptop:
-  source: tnhxl9
-  linted: nlajr0
+  source: qiv3mx
+  linted: c8mu76
   text: |-
     ## 节点与笔记本电脑
 
@@ -96,6 +97,7 @@ nodes-and-the-laptop:
     - **程序文件的内容、inode 编号，以及其他用户的登录**。`sha256sum` 和 `sha512sum` 可以校验普通文件，但不能校验 kubelet、kubeadm 和 kubectl。`stat` 会省略它无法填写的行。`useradd` 和 `groupadd` 创建的账号可以作为节点上文件的属主。
     - **内核日志和内核参数的大部分内容**。`sysctl -a` 会列出已模拟的网络参数，并说明其余参数没有列出。每发生一次 OOM 终止，`dmesg` 和 `journalctl -k` 会显示两行，其中进程的全部内存都算作常驻的匿名内存。
     - **在容器中用 `chroot` 和 `nsenter` 进入节点以外的位置**。以可写方式挂载节点根目录后可以使用 `chroot /host`；在启用了 `hostPID` 的特权 Pod 中可以使用 `nsenter -t 1 -m`。kubectl、kubeadm、etcdctl 和编辑器要通过 `ssh` 使用。特权容器能列出节点的部分设备，但不能读取或挂载它们。任何容器都不能向节点的守护进程发送信号。
+    - **`/etc/hosts` 对部分客户端的影响**。`git`、`docker`、kubeadm、镜像拉取、集群组件以及容器内的 `kubectl` 不读取这个文件。其他网络工具会读取其中的 IPv4 地址。
     - **监听地址对部分客户端的影响**。`curl`、`nc`、`ss`、节点上的 `etcdctl` 以及带有 `host: 127.0.0.1` 的探针遵循 `--bind-address` 和 etcd 的监听 URL。其他探针、笔记本电脑上的 `etcdctl` 和已在运行的 API 服务器通过任何地址都能访问到组件。绑定到回环地址的 API 服务器不处理任何请求。
     - **Cluster Autoscaler 移除未就绪的节点**。它只会移除就绪的节点。
     - **Kubernetes 组件的日志和指标**。组件无法启动时，会在日志中记录原因。CoreDNS 启用 `log` 插件后会记录查询。kubelet 会记录出错的 Pod、驱逐，以及运行时、网络或 API 服务器不可用的情况。kube-proxy 在 `metricsBindAddress` 指定的地址上提供 `/proxyMode`。kubelet、kube-proxy 和控制平面都没有真实的 `/metrics` 和性能分析数据。

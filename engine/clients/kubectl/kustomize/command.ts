@@ -19,6 +19,7 @@ import {
 } from "../session.ts";
 import { rewriteKustomization, SETTERS } from "./edit.ts";
 import { resolvePath, FILES } from "../../kustomize/kustomization.ts";
+import { usageText } from "../../../foundations/formats/usage-text.ts";
 
 type Build = (session: Session, path: string) => CommandSteps<string>;
 
@@ -48,13 +49,16 @@ const COMMANDS: readonly Subcommand[] = [
 
 export function* kustomizeCommand(invocation: Invocation, build: Build): Command {
   const words = invocation.argv.slice(1);
+  if (words.length === 0 || words[0] === "help" || words.some((word) => /^(?:-h|--help)$/.test(word))) {
+    yield* print(helpOf(words.filter((word) => !/^(?:-|help$)/.test(word)).join(" ")));
+    return 0;
+  }
   const command = COMMANDS.find(({ path }) => path.split(" ").every((word, index) => words[index] === word));
   const instead = `use ${COMMANDS.map(({ path }) => path).join(", ")}, or edit the file`;
   if (command === undefined)
     return yield* refuseUnsimulated("kustomize", ["kustomize", ...words.slice(0, 3)].join(" "), { instead });
   try {
     const parsed = parseFlags(flagsOf(command.flags), words.slice(command.path.split(" ").length));
-    if (parsed.flags.given.has("help")) return yield* refuseUnsimulated("kustomize", "its help", { instead });
     yield* command.run(offlineSession(invocation, command.path, parsed), build);
     return 0;
   } catch (caught) {
@@ -64,6 +68,16 @@ export function* kustomizeCommand(invocation: Invocation, build: Build): Command
     yield* printProblem(`Error: ${message}\n`);
     return 1;
   }
+}
+
+function helpOf(topic: string): string {
+  const command = COMMANDS.find(({ path }) => `${topic} `.startsWith(`${path} `));
+  if (command === undefined)
+    return usageText({ usage: ["kustomize SUBCOMMAND"], subcommands: COMMANDS.map(({ path }) => path) });
+  const options = flagsOf(command.flags).map(
+    ({ name, shorthand }) => `${shorthand && `-${shorthand}, `}--${name} VALUE`,
+  );
+  return usageText({ usage: [`kustomize ${command.path} [OPTION]... [ARGUMENT]...`], options });
 }
 
 function* runBuild(session: Session, build: Build): CommandSteps<void> {

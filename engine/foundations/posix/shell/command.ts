@@ -1,7 +1,7 @@
 // Simple commands. Source: POSIX.1-2024, 2.9.1.
 import { get } from "../../kernel/sorted-map.ts";
 import { quotedWords, type HostSteps } from "../tool.ts";
-import { builtInNamed } from "./built-ins/index.ts";
+import { builtInNamed, printBuiltInHelp } from "./built-ins/index.ts";
 import { expandAssignment, expandFields } from "./expand.ts";
 import { pushCommand, finishCommand, unwind } from "./frames.ts";
 import type { BuiltInCall, Machine, BuiltInOutcome } from "./host.ts";
@@ -14,6 +14,7 @@ import { type EnteredCommand, runExpansion } from "./substitute.ts";
 import type { Simple, Syntax } from "./syntax.ts";
 import { assign, exportName, type Scope } from "./variables.ts";
 import { failBuiltIn, report } from "./messages.ts";
+import { mayAskForHelp } from "../usage/help-request.ts";
 
 interface ExpandedCommand {
   readonly words: readonly string[];
@@ -100,6 +101,11 @@ function* callFunction(
 export function* runCommand(shell: MutableShell, machine: Machine, frame: RunFrame): HostSteps<FrameOutcome> {
   const [name = "", ...args] = frame.words;
   const call: BuiltInCall = { shell, machine, name, args, declared: frame.declared ?? [] };
+  const help = mayAskForHelp(frame.words) ? yield* printBuiltInHelp(call) : undefined;
+  if (help !== undefined) {
+    finishCommand(shell, machine, help);
+    return undefined;
+  }
   if (name === "exec") return yield* runExec(call);
   let outcome: BuiltInOutcome = "declined";
   const { builtIns = {} } = machine.host;

@@ -60,7 +60,7 @@ const LAZY_APPLETS: readonly string[] =
  * programs (`sh`) is in launch.ts.
  */
 const APPLETS: Readonly<Record<string, Program>> = {
-  ...Object.fromEntries(UNSIMULATED_APPLETS.map((name) => [name, unsimulatedProgram(name)])),
+  ...Object.fromEntries(UNSIMULATED_APPLETS.map((name) => [name, unsimulatedProgram])),
   ...DATABASE_APPLETS,
   ...PACKAGE_MANAGERS,
   ...Object.fromEntries(
@@ -111,7 +111,7 @@ function unconfinedApplet(name: string, context?: TaskContext): Program | undefi
   for (const programs of [context?.programs, context?.formerPrograms])
     if (programs !== undefined && Object.hasOwn(programs, name)) return ifInstalled(programs, name, context);
   if (name !== ":" && context?.disk.layer?.programs.includes(name) === false)
-    return isUnsimulated(name, context) ? unsimulatedProgram(name) : undefined;
+    return isUnsimulated(name, context) ? unsimulatedProgram : undefined;
   const installed = installedProgram(name, context) ?? procpsProgram(name, context);
   if (installed !== undefined) return installed;
   if (Object.hasOwn(APPLETS, name)) return APPLETS[name];
@@ -132,9 +132,10 @@ function procpsProgram(name: string, context: TaskContext | undefined): Program 
   return ({ words }, callContext) => nodeTools.procps(name, words, callContext);
 }
 
-function unsimulatedProgram(name: string): Program {
+function unsimulatedProgram({ words: [path = ""] }: AppletCall): AppletResult {
+  const name = path.slice(path.lastIndexOf("/") + 1);
   const advice = name === "ssh" ? { instead: "leave this shell with exit, and log in from there" } : {};
-  return () => notSimulated(name, "this program, although the real system has it", advice);
+  return notSimulated(name, "this program, although the real system has it", advice);
 }
 
 function isUnsimulated(name: string, context: TaskContext): boolean {
@@ -202,6 +203,16 @@ export function hasProgram(name: string, context: TaskContext): boolean {
   const isLaunched =
     [...SHELLS, ...LONG_RUNNING].includes(name) && context.disk.layer?.programs.includes(name) !== false;
   return isLaunched || Object.hasOwn(context.servers, name) || appletNamed(name, context) !== undefined;
+}
+
+/** These have no applet, because launch.ts starts them. */
+const WITHOUT_APPLET: readonly string[] = [...SHELLS, "chroot", "nsenter", "unshare"];
+
+/** Whether there is a program of that name that does more than say that it is not simulated. */
+export function isSimulatedProgram(name: string, context: TaskContext): boolean {
+  return (
+    hasProgram(name, context) && (WITHOUT_APPLET.includes(name) || appletNamed(name, context) !== unsimulatedProgram)
+  );
 }
 
 /** Where a shell finds a program: in Debian, where /bin is /usr/bin, the PATH names that first. */

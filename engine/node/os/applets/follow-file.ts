@@ -27,9 +27,10 @@ done`;
 
 /** Starts `tail -f`. Returns undefined for any other use of tail, and for /dev/null, which never grows. */
 export function followFile(args: readonly string[], pid: number, context: TaskContext): Task | undefined {
+  if (!isFollowing(args)) return undefined;
   const options = optionsOf(["tail", ...args], { letters: "fFqn:", number: "n", long: { lines: "n", follow: "f" } });
   const [path = "/dev/null", ...more] = options.operands;
-  if (!isFollowing(args) || options.unknown !== undefined || more.length > 0 || path === "/dev/null") return undefined;
+  if (options.unknown !== undefined || more.length > 0 || path === "/dev/null") return undefined;
   // A node's `sleep` stays within one step, in which no other process can write to the file.
   const pause = context.programs?.[PAUSE] === undefined ? "sleep" : PAUSE;
   const positional = [path, options.value("n") ?? "10", options.has("F") ? "retry" : "once", pause];

@@ -6,6 +6,7 @@ import { parseIpv4 } from "../../../network/stack/address.ts";
 import { fileAt } from "../files/file-system.ts";
 import type { TaskContext } from "../processes/task.ts";
 import type { DnsQueryResult } from "../processes/container-network.ts";
+import { addressInHosts, HOSTS_PATH } from "../../../foundations/formats/hosts.ts";
 
 /** The parsed /etc/resolv.conf. */
 export interface ResolvConf {
@@ -42,11 +43,8 @@ export function resolve(host: string, context: TaskContext): HostResolution {
   if (parseIpv4(host) !== undefined) return { kind: "address", ip: host };
   if (inside === undefined) return { kind: "unknown" };
   if (host === hostname) return { kind: "address", ip: inside.ip };
-  const hostsEntry = (fileAt(context.disk, "/etc/hosts")?.text ?? "")
-    .split("\n")
-    .map((line) => line.split(/\s+/))
-    .find(([first = "#", ...names]) => !first.startsWith("#") && names.includes(host));
-  if (hostsEntry?.[0] !== undefined) return { kind: "address", ip: hostsEntry[0] };
+  const listed = addressInHosts(fileAt(context.disk, HOSTS_PATH)?.text ?? "", host);
+  if (listed !== undefined) return { kind: "address", ip: listed.startsWith("127.") ? LOOPBACK : listed };
   if (inside.query === undefined) return { kind: "not-simulated", what: `the name ${host} from inside a container` };
   return lookUp(host, context);
 }

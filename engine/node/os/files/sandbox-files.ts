@@ -7,6 +7,7 @@ import type { Mount, VolumeContent } from "../../container-runtime/cri.ts";
 import { imageNamed } from "../../container-runtime/image-store.ts";
 import { EMPTY_VOLUME, type File, type Files, type Volume } from "./file-system.ts";
 import type { Container, RuntimeState, Sandbox } from "../../state.ts";
+import { HOSTS_PATH, LOOPBACK_HOSTS } from "../../../foundations/formats/hosts.ts";
 
 /** The file systems of a new IPC namespace. A Pod keeps its own under names that no volume of a Pod can have. Source: containerd internal/cri, sandbox /dev/shm. */
 export const IPC_VOLUMES: readonly (readonly [path: string, name: string, volume: Volume])[] = [
@@ -70,19 +71,21 @@ export function filesOf(
 }
 
 /** Files that the kubelet and the runtime make. Source: test/parity/data/kubelet/28-inside-a-pod. */
-export function systemFiles(sandbox: Sandbox): Readonly<Record<string, string>> {
+export function systemFiles(sandbox: Sandbox, { hostVolumes }: RuntimeState): Readonly<Record<string, string>> {
   const { hostname, domain, isHostNetwork } = sandbox.config;
   const short = hostname.split(".")[0];
   const names = domain === undefined ? hostname : `${short}.${domain}\t${short}`;
-  const head = isHostNetwork
-    ? "# Kubernetes-managed hosts file (host network).\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n"
-    : "# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n";
+  const nodeRoot = get(hostVolumes, "/")?.files ?? null;
+  const own = `${sandbox.view.ip}\t${names}\n`;
+  const hosts = isHostNetwork
+    ? `# Kubernetes-managed hosts file (host network).\n${get(nodeRoot, HOSTS_PATH)?.text ?? LOOPBACK_HOSTS + own}`
+    : `# Kubernetes-managed hosts file.\n${LOOPBACK_HOSTS}fe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n${own}`;
   const aliases =
     sandbox.config.hostAliases.length === 0
       ? ""
       : `\n# Entries added by HostAliases.\n${sandbox.config.hostAliases.join("\n")}\n`;
   return {
-    "/etc/hosts": `${head}${sandbox.view.ip}\t${names}\n${aliases}`,
+    [HOSTS_PATH]: hosts + aliases,
     "/etc/hostname": `${hostname}\n`,
     "/etc/resolv.conf": sandbox.config.resolvConf,
   };

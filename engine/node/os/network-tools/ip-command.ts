@@ -1,5 +1,11 @@
 // Argument parsing and table updates that ip(8), bridge(8) and tc(8) share.
-import { entryFor, type Grammar, type Line, parseLine } from "../../../foundations/formats/grammar.ts";
+import {
+  entryFor,
+  type Grammar,
+  type Line,
+  parseLine,
+  acceptedOptionsOf,
+} from "../../../foundations/formats/grammar.ts";
 import { parseIpv4, parseNetmask } from "../../../network/stack/address.ts";
 import { EMPTY_NAMESPACE, type Fabric, type NetNamespace } from "../../../network/stack/fabric.ts";
 import { isNetlinkError, type NetlinkResult } from "../../../network/stack/netlink.ts";
@@ -7,6 +13,7 @@ import { fail, notSimulated, type ToolResult, stdoutResult } from "../../../foun
 import type { TaskContext } from "../processes/task.ts";
 import type { Dialect } from "./show-devices.ts";
 import { fabricOf, storeEdits, type Site } from "./tables.ts";
+import { optionRows, usageText } from "../../../foundations/formats/usage-text.ts";
 
 export interface IpCall {
   readonly program: string;
@@ -33,7 +40,8 @@ export interface IpVerbs {
 export function dispatch(call: IpCall, { grammar, run }: IpVerbs): ToolResult {
   const { program, command: object } = call;
   const [word = "show", ...words] = call.words;
-  const verb = entryFor(`${grammar} help*`, word)?.name;
+  const verb = entryFor(`${grammar} help*|--help|-h`, word)?.name;
+  if (verb === "help" || (object !== "netns" && /^(?:--)?help$/.test(words[0] ?? ""))) return helpOf(call, run);
   if (verb === undefined)
     return fail(
       `Command "${word}" is unknown, try "${program} ${object === "neighbor" ? "neigh" : object} help".`,
@@ -44,6 +52,27 @@ export function dispatch(call: IpCall, { grammar, run }: IpVerbs): ToolResult {
   return (
     reservedNameError(call) ?? run[verb]?.({ ...call, command, words }) ?? notSimulated(program, command, { instead })
   );
+}
+
+const NETNS_OPERANDS: Readonly<Record<string, readonly string[]>> = {
+  show: [],
+  identify: ["PID"],
+  exec: ["NAME COMMAND"],
+};
+
+/** Lists each verb with the keywords that it parses. Those of `ip netns` take only names. */
+function helpOf(call: IpCall, verbs: IpVerbs["run"]): ToolResult {
+  const context = { ...call.context, isNetworkAdmin: false };
+  const usage = Object.entries(verbs).map(([verb, run]) => {
+    const command = `${call.command} ${verb}`;
+    const accepted =
+      call.command === "netns"
+        ? undefined
+        : acceptedOptionsOf((word) => run({ ...call, context, command, words: [word] }));
+    const keywords = accepted === undefined ? (NETNS_OPERANDS[verb] ?? ["NAME"]) : optionRows(accepted);
+    return [call.program, command, ...keywords.map((keyword) => `[${keyword.replaceAll(", ", "|")}]`)].join(" ");
+  });
+  return stdoutResult(usageText({ usage }));
 }
 
 /** The tables are plain objects, in which a name such as `constructor` is always found. */

@@ -1,6 +1,6 @@
 // ip(8) and bridge(8) of iproute2 6.1, as on a node, and the ip of BusyBox 1.36 in a container. test/parity/packets and test/parity/commands compare them with the real ones.
-import { entryFor, type Grammar, parseLine, type OptionError } from "../../../foundations/formats/grammar.ts";
-import { fail, notSimulated } from "../../../foundations/posix/tool.ts";
+import { entryFor, type Grammar, parseLine, type Line } from "../../../foundations/formats/grammar.ts";
+import { fail, notSimulated, stdoutResult } from "../../../foundations/posix/tool.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import type { TaskContext } from "../processes/task.ts";
 import { type IpCall, dispatch, spaceNamed, type IpVerbs } from "./ip-command.ts";
@@ -14,6 +14,7 @@ import { RULE } from "./ip-rule.ts";
 import type { Dialect } from "./show-devices.ts";
 import { siteOf } from "./tables.ts";
 import { QDISC } from "./traffic-control.ts";
+import { optionRows, usageText } from "../../../foundations/formats/usage-text.ts";
 
 type Name = "ip" | "bridge" | "tc";
 
@@ -60,7 +61,7 @@ export function ip(call: AppletCall, context: TaskContext, dialect: Dialect, pro
   const flags = parseLine(tool.flags, normalized, { syntax: "words", stopsAtOperand: true });
   const { refusal, operands, value, given } = flags;
   const [object, ...words] = args.slice(args.length - operands.length);
-  if (refusal !== undefined || object === undefined) return flagProblem(program, refusal);
+  if (refusal !== undefined || object === undefined || object === "help") return helpOrProblem(program, flags);
   const command = entryFor(tool.objects, object)?.name;
   if (command === undefined) return fail(`Object "${object}" is unknown, try "${program} help".`);
   const verbs = tool.verbs[command];
@@ -89,8 +90,16 @@ export function ip(call: AppletCall, context: TaskContext, dialect: Dialect, pro
     : dispatch(ipCall, verbs);
 }
 
-function flagProblem(program: Name, refusal: OptionError | undefined): AppletResult {
-  if (refusal?.kind !== "unknown") return notSimulated(program, refusal?.word ?? "its help");
+function helpOrProblem(program: Name, { refusal, operands }: Line): AppletResult {
+  const { flags, verbs } = TOOLS[program];
+  // `ip -h` is short for -human-readable, but without an object it prints the usage too.
+  if (refusal === undefined || ("-help".startsWith(refusal.word) && operands.length === 0)) {
+    const options = optionRows({ grammar: flags, syntax: "words" });
+    return stdoutResult(
+      usageText({ usage: [`${program} [OPTION]... SUBCOMMAND`], subcommands: Object.keys(verbs), options }),
+    );
+  }
+  if (refusal.kind !== "unknown") return notSimulated(program, refusal.word);
   return fail(`Option "${refusal.word}" is unknown, try "${program} ${program === "bridge" ? "" : "-"}help".`, 255);
 }
 

@@ -30,6 +30,7 @@ import { type TaskContext, exited, type LaunchProblem, type Task } from "./task.
 import { inputOf } from "./pending-input.ts";
 import { launchImageServer } from "./launch-server.ts";
 import { sessionKindOf } from "../../../foundations/posix/session-state.ts";
+import { helpIn } from "./help.ts";
 
 /** Starts a program in a container, or returns the reason why it cannot be executed. */
 export function launch(words: readonly string[], pid: number, context: TaskContext): Task | LaunchProblem {
@@ -39,7 +40,18 @@ export function launch(words: readonly string[], pid: number, context: TaskConte
   if (script !== undefined) return launchScript(script, args, pid, context);
   const problem = programProblem(path, name, context);
   if (problem !== undefined) return launchPlaceholder(words, pid, context) ?? problem;
-  if (name === "busybox") return launchBusybox(args, pid, context);
+  const help = helpIn(words, context);
+  return help === undefined ? launchInstalled(name, words, pid, context) : finishApplet([], pid, help, context);
+}
+
+function launchInstalled(
+  name: string,
+  words: readonly string[],
+  pid: number,
+  context: TaskContext,
+): Task | LaunchProblem {
+  const args = words.slice(1);
+  if (name === "busybox") return launch(args.length === 0 ? ["busybox", "--help"] : args, pid, context);
   if (SHELLS.includes(name)) return launchShell(words, pid, context);
   const started = launchImageServer(name, args, pid, context) ?? openSession(words, pid, context);
   if (started !== undefined) {
@@ -51,12 +63,6 @@ export function launch(words: readonly string[], pid: number, context: TaskConte
   if (bulk !== undefined) return bulk;
   const waiting = LONG_RUNNING_LAUNCHERS[name]?.(args, pid, context) ?? launchWait(name, args, pid, context);
   return waiting ?? launchApplet(name, words, pid, context);
-}
-
-function launchBusybox(args: readonly string[], pid: number, context: TaskContext): Task | LaunchProblem {
-  if (args.length > 0) return launch(args, pid, context);
-  emitProblem(context, "not simulated: the help of BusyBox\n", "stdout");
-  return exited(pid, 0);
 }
 
 function launchApplet(name: string, words: readonly string[], pid: number, context: TaskContext): Task {

@@ -39,6 +39,7 @@ import { pause, collapseIdleLoop, stepsMax } from "./busy-loop.ts";
 import { attachedTask, takesTime, latencyTask } from "./latency.ts";
 import { remoteTask } from "./remote.ts";
 import { readNextCommand, shellIdentityOf } from "./interactive-shell.ts";
+import { helpIn } from "../processes/help.ts";
 
 interface ShellSettings {
   readonly positional?: readonly string[];
@@ -245,6 +246,8 @@ function launchCommand(launch: ProgramLaunch, context: TaskContext, session: Ses
   // A program that takes over a shell's PID replaces that shell.
   if (launch.pid !== undefined)
     context.newShells = context.newShells?.filter(({ pid, isSession }) => isSession || pid !== launch.pid) ?? [];
+  const help = launch.isExec === true ? undefined : helpIn(words, context);
+  if (help !== undefined) return runApplet(() => help, launch, context, session);
   const entersNamespaces = context.client !== undefined && /(?:^|\/)(?:nsenter|unshare)$/.test(words[0] ?? "");
   const needsOwnTask = launch.isExec === true || entersNamespaces || takesTime(words) || isBulk(words, context, routes);
   const applet = needsOwnTask ? undefined : appletAt(words[0] ?? "", context);

@@ -9,6 +9,7 @@ import { filesOf } from "../files/sandbox-files.ts";
 import { KUBELET_BYTES, KUBELET_ENVIRONMENT, KUBELET_PROGRAM, KUBELET_UNITS } from "./kubelet-unit.ts";
 import type { RuntimeState } from "../../state.ts";
 import type { TaskContext } from "../processes/task.ts";
+import { HOSTS_PATH, LOOPBACK_HOSTS } from "../../../foundations/formats/hosts.ts";
 
 const GRUB_DEFAULTS = "/etc/default/grub";
 const GRUB_MENU = "/boot/grub/grub.cfg";
@@ -51,7 +52,13 @@ export function withBootFiles(state: RuntimeState): RuntimeState {
   }
   let root = get(hostVolumes, "/")?.files ?? null;
   for (const [path, file] of ROOT_FILES) root = set(root, path, file);
-  root = filesOf({ "/etc/hostname": `${state.settings.node.name}\n` }, 0, {}, root);
+  const { node } = state.settings;
+  root = filesOf(
+    { "/etc/hostname": `${node.name}\n`, [HOSTS_PATH]: `${LOOPBACK_HOSTS}${node.ip}\t${node.name}\n` },
+    0,
+    {},
+    root,
+  );
   return { ...state, hostVolumes: set(hostVolumes, "/", { ...EMPTY_VOLUME, files: root }) };
 }
 

@@ -10,8 +10,11 @@ import { DECLARATIONS } from "./declarations.ts";
 import { INPUT } from "./input.ts";
 import { PROCESSES } from "./processes.ts";
 import { UTILITIES } from "./utilities.ts";
+import { history } from "./history.ts";
+import { helpFor } from "../../usage/help.ts";
 
-const NOT_SIMULATED = "bg fg times pushd popd dirs shopt compgen enable caller".split(" ");
+const RARE_IN_BASH = "pushd popd dirs shopt compgen complete compopt enable caller fc bind suspend";
+const NOT_SIMULATED = `bg fg times ${RARE_IN_BASH}`.split(" ");
 
 const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
   ...CONTROL,
@@ -22,23 +25,54 @@ const BUILT_INS: Readonly<Record<string, BuiltIn>> = {
   ...Object.fromEntries(
     NOT_SIMULATED.map((name) => [name, (call: BuiltInCall) => reportNotSimulated(call, "this built-in")]),
   ),
+  help,
+  history,
   command,
   builtin: command,
   type: describe,
 };
 
-const ONLY_IN_BASH = "declare typeset mapfile readarray builtin disown pushd popd dirs shopt compgen enable caller";
+const ONLY_IN_BASH = `declare typeset mapfile readarray builtin disown ${RARE_IN_BASH}`;
 
 const ABSENT_BY_DIALECT: Readonly<Record<ShellDialect, readonly string[]>> = {
   bash: [],
   ash: ONLY_IN_BASH.split(" "),
-  dash: [...ONLY_IN_BASH.split(" "), "let", "source"],
+  dash: [...ONLY_IN_BASH.split(" "), "let", "source", "help", "history"],
 };
 
 export function builtInNamed(name: string, { shellIdentity }: Shell): BuiltIn | undefined {
   return Object.hasOwn(BUILT_INS, name) && !ABSENT_BY_DIALECT[shellIdentity.dialect].includes(name)
     ? BUILT_INS[name]
     : undefined;
+}
+
+/** Returns the exit code if the call asks a built-in for its help. A host's other built-ins stand in for programs. */
+export function* printBuiltInHelp(call: BuiltInCall): HostSteps<number | undefined> {
+  const { shell, machine, name, args } = call;
+  const isOfShell = name === "exec" || builtInNamed(name, shell) !== undefined;
+  const hasHelp = isOfShell ? shell.shellIdentity.dialect === "bash" : Object.hasOwn(machine.host.builtIns ?? {}, name);
+  const text = hasHelp ? helpFor([name, ...args]) : undefined;
+  if (text === undefined) return undefined;
+  yield* print(call, text);
+  return isOfShell ? 2 : 0;
+}
+
+/** `help [NAME]`. The laptop has a program of that name, which lists its programs instead of the built-ins. */
+function* help(call: BuiltInCall): HostSteps<BuiltInOutcome> {
+  const {
+    shell,
+    machine,
+    args: [topic],
+  } = call;
+  const names = Object.keys(BUILT_INS).filter(
+    (name) => builtInNamed(name, shell) !== undefined && !NOT_SIMULATED.includes(name),
+  );
+  const text = topic !== undefined && names.includes(topic) ? helpFor([topic, "--help"]) : undefined;
+  if (text === undefined && machine.host.locate("help") !== undefined) return "declined";
+  return yield* print(
+    call,
+    text ?? `Simulated built-ins: ${names.toSorted().join(" ")}\nFor a program, run NAME --help.\n`,
+  );
 }
 
 /** `command NAME…` skips functions; `command -v NAME…` says what would run. */
