@@ -483,10 +483,6 @@ keepsExiting:
   source: dv1tki
   linted: b2kzo0
   text: 反复退出
-missesHang:
-  source: imkcg1
-  linted: ahrsc8
-  text: 发现不了卡死
 itsNode:
   source: joica9
   linted: wrjlsj

@@ -21,10 +21,11 @@ const RESOURCES = {
 
 const ANY_COMMAND = /\S/;
 
-/** `kubectl get` or `kubectl describe` of one of the resources, in any format. */
+/** `kubectl get` or `kubectl describe` of one of the resources, in any format, or `kubectl events`. */
 export function reading(...resources: readonly (keyof typeof RESOURCES)[]): RegExp {
   const names = resources.map((resource) => RESOURCES[resource]).join("|");
-  return new RegExp(String.raw`\b(?:get|describe)\b[^|;&]*[\s,/](?:${names})(?![\w-])`, "i");
+  const ownVerb = resources.includes("events") ? String.raw`|\sevents\b` : "";
+  return new RegExp(String.raw`\b(?:get|describe)\b[^|;&]*[\s,/](?:${names})(?![\w-])${ownVerb}`, "i");
 }
 
 /** A command that has all of these, in any order. */

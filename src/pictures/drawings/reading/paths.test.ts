@@ -64,7 +64,7 @@ describe("apps", () => {
     const [live, failed] = (["live", "failed"] as const).map((moment) =>
       read<"apps">("first-steps/fix-two-pods", moment),
     );
-    expect(live.apps[0].parts[0]).toMatchObject({ kind: "image", value: "", state: "hidden" });
+    expect(live.apps[0].parts[0]).toMatchObject({ kind: "image", state: "plain", wanted: undefined });
     expect(live.apps[0].pods[0].version).toBeUndefined();
     expect(failed.culprit).toEqual({ kind: "part", app: 0, part: 0 });
     expect(failed.apps[1].complaint).toMatch(/password/);

@@ -91,7 +91,7 @@ function isExplained(agent: DrawnPod | undefined, cover: Cover | undefined): boo
 
 function agentCover(hasSeen: Look["hasSeen"], { app, state }: DrawnPod): Cover | undefined {
   if (state === "ready")
-    return coverOf(hasSeen, "kubectl describe pods", [{ command: reading("pods", "events"), shows: [FILE] }]);
+    return coverOf(hasSeen, "kubectl events --types=Warning", [{ command: reading("pods", "events"), shows: [FILE] }]);
   return coverOf(hasSeen, `kubectl logs -n kube-system daemonset/${app}`, [{ command: /\blogs\b.*flannel/ }]);
 }
 

@@ -13,9 +13,8 @@ export interface Facts {
   readonly binds: readonly ContainerPort[];
   readonly containers: readonly Container[];
   readonly servicePorts: readonly ServicePort[];
-  /** The learner must find out why a container crashes, and which server a probe reaches instead of its own. */
+  /** The learner must find out why a container crashes. */
   readonly coverCrash: (container: string) => Cover | undefined;
-  readonly coverProbe: () => Cover | undefined;
 }
 
 interface Container {
@@ -54,7 +53,7 @@ export function layOut(facts: Facts, name: string): Reading {
     ...grid.stack("ports", ports),
   ];
   const links = [
-    ...callers.filter(({ cover }) => cover === undefined).map((caller) => callerLink(caller, facts)),
+    ...callers.map((caller) => callerLink(caller, facts)),
     ...binds.map((bind) => linkOf(`container ${bind.container}`, String(bind.port), !bind.isRefused, { kind: "line" })),
   ];
   const title = hasPod ? `Pod ${name}` : say("plannedPod", { name });
@@ -87,8 +86,6 @@ function probeCaller({ name, probedPort: port }: Container, facts: Facts): Calle
   if (!facts.binds.some(({ container }) => container === name)) return caller;
   const holder = holderOf(port, facts);
   if (holder === name) return { ...caller, tone: "good" };
-  const cover = holder === undefined ? undefined : facts.coverProbe();
-  if (cover !== undefined) return { ...caller, cover, note: say("missesHang"), tone: "bad" };
   return { ...caller, note: holder ? say("testsOther", { name: holder }) : say("port", { port }), tone: "bad" };
 }
 

@@ -2,7 +2,7 @@
 import { type Api, containerPorts } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../../contract.ts";
-import { printed, reading } from "../../reading/clues.ts";
+import { printed } from "../../reading/clues.ts";
 import { findObject } from "../../reading/lookup.ts";
 import { coverOf } from "../../reading/sight.ts";
 import type { Sketch } from "../../sketch/model.ts";
@@ -29,10 +29,6 @@ function read(run: PictureRun, options: PictureOptions["sockets"]): Facts {
     binds: pod === undefined ? [] : containerPorts(world, pod.spec.nodeName ?? "", pod.metadata.uid),
     coverCrash: (container) =>
       coverOf(run.hasSeen, `kubectl logs ${podName} -c ${container}`, [printed(/Address already in use/i)]),
-    coverProbe: () =>
-      coverOf(run.hasSeen, `kubectl describe pod ${podName}`, [
-        { command: reading("pods"), shows: [/readiness|Port"?:/i] },
-      ]),
     containers: containers.map((container) => ({
       name: container.name,
       // Which ports a planned Pod wants is for the learner to predict, and a probe's target would tell.

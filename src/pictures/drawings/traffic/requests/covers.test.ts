@@ -22,13 +22,23 @@ test.each([
   expect(known.map(({ name }) => name)).toEqual(names);
 });
 
+test.each([SERVICE, DOORS])("%s covers no value of its file, but does not say yet which is wrong", (id) => {
+  const { routers, services, backends, lanes } = drawnAfter(id, "date");
+  expect(JSON.stringify([routers, services, backends])).not.toMatch(/(?:rules|ports|selector|policy)Cover/);
+  expect(lanes.flatMap(({ fault }) => fault ?? [])).toEqual([]);
+});
+
 test("a list of Services tells the port, but not the target port", () => {
-  expect(drawnAfter(SERVICE, "kubectl get svc").services[0]).toMatchObject({ showsPort: true, portsCover: {} });
+  expect(drawnAfter(SERVICE, "rm service.yaml; kubectl get svc").services[0]).toMatchObject({
+    showsPort: true,
+    portsCover: {},
+  });
 });
 
 test.each([
   [SERVICE, "kubectl describe svc payments", undefined],
   [SERVICE, "kubectl describe svc payments; kubectl get pods --show-labels", "selector"],
+  [SERVICE, "kubectl get pods --show-labels", "selector"],
   [DOORS, "kubectl get ingress shop", undefined],
   [DOORS, "sed s/nginx/traefik/ doors.yaml | kubectl apply -f -", undefined],
   [DOORS, "kubectl get ingressclass", "notTaken"],

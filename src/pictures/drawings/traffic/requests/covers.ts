@@ -5,6 +5,7 @@ import { coverPart } from "../../reading/app-parts.ts";
 import { about, allOf, namespaceFlag, pairPattern, POLICY_RULES, printed, reading } from "../../reading/clues.ts";
 import { outputOf } from "../../reading/commands.ts";
 import { type Clue, type Cover, coverOf, SEES_ALL, type Sight, wordPattern } from "../../reading/sight.ts";
+import { isStated } from "../../reading/stated.ts";
 import type { Backend, Lane, Paths, Router, ServiceMark } from "./model.ts";
 import { routersIn } from "./read-routers.ts";
 import { serviceOf } from "./read-services.ts";
@@ -22,12 +23,42 @@ export function coverPaths(run: PictureRun, paths: Paths): Paths {
     services: paths.services.map((service) => coverService(run, service, backends, namespace)),
     backends,
   };
+  const drawn = uncoverStated(run.world, covered);
+  // A fault always takes a look. Where the file disagrees with the Pods, one at the Pods is enough.
+  const isAtPods = ({ fault }: Lane): boolean => fault?.kind === "selector" || fault?.kind === "target";
   // The requests are in the order of the lab's steps, so a later fault waits until those before it are found.
-  const unknown = paths.lanes.findIndex((lane) => !isFaultShown(lane, covered));
+  const unknown = paths.lanes.findIndex((lane) => !isFaultShown(lane, isAtPods(lane) ? drawn : covered));
   const lanes = paths.lanes.map((lane, index) =>
     unknown < 0 || index < unknown ? lane : { ...lane, fault: undefined },
   );
-  return { ...covered, lanes };
+  return { ...drawn, lanes };
+}
+
+/** The values of the learner's files are drawn at once. */
+function uncoverStated(world: World, { routers, services, backends, lanes }: Paths): Paths {
+  const statesRules = (router: Router): boolean =>
+    isStated(
+      world,
+      router,
+      router.rules.flatMap(({ path }) => path || []),
+    );
+  const statesService = ({ name, type, port, targetPort, selector }: ServiceMark): boolean =>
+    type !== undefined &&
+    isStated(world, { kind: "Service", name }, [port, targetPort, ...selector.flatMap((pair) => pair.split("="))]);
+  const hidesLabels = backends.some(({ labelsCover }) => labelsCover !== undefined);
+  const uncover = (service: ServiceMark): ServiceMark => ({
+    ...service,
+    portsCover: undefined,
+    selectorCover: undefined,
+    hidesLinks: service.hidesLinks === true && hidesLabels,
+  });
+  const statesPolicy = isStated(world, { kind: "NetworkPolicy" });
+  return {
+    lanes,
+    routers: routers.map((router) => (statesRules(router) ? { ...router, rulesCover: undefined } : router)),
+    services: services.map((service) => (statesService(service) ? uncover(service) : service)),
+    backends: backends.map((backend) => (statesPolicy ? { ...backend, policyCover: undefined } : backend)),
+  };
 }
 
 /** The learner knows a setting that they have changed. */

@@ -1,21 +1,24 @@
 // Leaves the symptoms of each app that is in trouble, and the details that the learner has seen.
+import type { PictureRun } from "../../contract.ts";
 import { coverPart, isPageWithoutLook, isTroubled, partClues } from "../../reading/app-parts.ts";
 import { printed, namespaceFlag } from "../../reading/clues.ts";
 import type { PartMark, PodMark } from "../../reading/marks.ts";
 import { type Clue, coverOf, type Sight } from "../../reading/sight.ts";
+import { isStated } from "../../reading/stated.ts";
 import type { AppMark, AppsContent, CallMark, Revision } from "./model.ts";
 
 /** The parts whose mere presence gives no cause away. */
 const UNSUSPICIOUS: ReadonlySet<string> = new Set(["image", "page", "file", "database"]);
 const ACCOUNTS: Clue = { command: /\b(?:get|describe)\b.*\b(?:sa|serviceaccounts?)\b/ };
 
-export function coverApps(hasSeen: Sight, content: AppsContent): AppsContent {
+export function coverApps(run: PictureRun, content: AppsContent): AppsContent {
+  const { hasSeen } = run;
   const { call, history } = content;
   const [first, called] = content.apps;
   if (first === undefined) return content;
   const apps = content.apps.map((app) => {
     if (app !== called || call?.hasPassed !== false)
-      return coverApp(hasSeen, history === undefined ? app : withoutWantedImage(app));
+      return coverApp(run, history === undefined ? app : withoutWantedImage(app));
     // The namespace of the app that is called may be why the call fails.
     const isFound = hasSeen([
       printed(app.name, app.namespace),
@@ -41,7 +44,7 @@ function isWell({ isGood, parts }: AppMark): boolean {
   return isGood && !parts.some(isTroubled);
 }
 
-function coverApp(hasSeen: Sight, app: AppMark): AppMark {
+function coverApp({ hasSeen, world }: PictureRun, app: AppMark): AppMark {
   if (isWell(app) || app.role !== "wanted") return app;
   const pods = app.pods.map((pod) =>
     pod.image === undefined || hasSeen([printed(pod.image, ...tagsOf(pod))])
@@ -59,8 +62,17 @@ function coverApp(hasSeen: Sight, app: AppMark): AppMark {
       (part) =>
         isKnown(part) || (UNSUSPICIOUS.has(part.kind) && !isPageWithoutLook(part)) || hasSeen(partClues(part, app)),
     )
-    .map((part) => (isKnown(part) ? part : coverPart(hasSeen, part, app)));
+    .map((part) => {
+      const covered = isKnown(part) ? part : coverPart(hasSeen, part, app);
+      return part.kind === "image" && isStated(world, app, [part.value]) ? showImage(hasSeen, part, covered) : covered;
+    });
   return { ...app, pods, parts };
+}
+
+/** An image of the learner's file is drawn at once. That it is wrong takes a look, and which one is right another. */
+function showImage(hasSeen: Sight, part: PartMark, { cover }: PartMark): PartMark {
+  if (cover !== undefined) return { ...part, state: "plain", wanted: undefined };
+  return part.wanted === undefined || hasSeen([printed(part.wanted)]) ? part : { ...part, wanted: undefined };
 }
 
 /** The tag `latest` may be implied, and is then not printed. */

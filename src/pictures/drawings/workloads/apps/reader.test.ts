@@ -63,3 +63,12 @@ test("an image has no ? while its Pod is labeled with it", () => {
   expect(pods[0].version).toBe("latest");
   expect(parts.find(({ kind }) => kind === "image")).toMatchObject({ value: "nginx:latest" });
 });
+
+test.each([
+  ["date", "plain", undefined],
+  ["kubectl describe pod frontend", "wrong", undefined],
+  ["kubectl describe pod frontend reports", "wrong", "nginx:1.27"],
+])("after %j, the image in the learner's file is drawn as %s, and the right one as %s", (command, state, wanted) => {
+  const [image] = readAfter("first-steps/fix-two-pods", command).apps[0].parts;
+  expect([image.cover, image.state, image.wanted]).toEqual([undefined, state, wanted]);
+});

@@ -52,7 +52,7 @@ function read(run: PictureRun, options: Options): AppsContent {
   if (moment === "passed") return { ...found, apps: withOwners(world, found.apps, options, SEES_ALL), earlier, uptime };
   const apps = untilChanged(run, found, (current) => seenApps({ ...current, world }, found.apps, options));
   const seen = { ...found, apps, earlier: apps.length < found.apps.length ? [] : earlier, uptime };
-  const content = options.diagnosis === true ? coverApps(run.hasSeen, seen) : seen;
+  const content = options.diagnosis === true ? coverApps(run, seen) : seen;
   return hasRing(run) ? { ...content, culprit: culpritOf(content, run.told) } : content;
 }
 
