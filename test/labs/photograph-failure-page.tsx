@@ -54,6 +54,7 @@ function stateAfter(submission: Submission, report: Report): LoopState {
     isOutdated: false,
     isEdited: false,
     hasOwnChanges: false,
+    commands: [],
     lastChange: submission.commands.at(-1),
     hasChangeFailed: false,
     error: undefined,

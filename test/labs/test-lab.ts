@@ -138,6 +138,7 @@ export function testLab(id: string) {
       if (isInChapter(id))
         test("acting alone leads from a wrong answer to the reference's score", async () =>
           (await import("./walk-lab.ts")).expectWalk(id, cases));
+      testReplies(() => grader, cases);
       if (lab.takesCommands === true)
         test("the reference passes at any speed of typing", async () =>
           (await import("./typing.ts")).expectAnySpeed(grader));
@@ -148,6 +149,12 @@ export function testLab(id: string) {
 /** Answers that differ only in their predictions have the same runs. */
 function distinctWork(answers: readonly KnownAnswer[]) {
   return new Map(answers.map((one) => [JSON.stringify([one.submission.files, one.submission.commands]), one])).values();
+}
+
+function testReplies(grader: () => TrialGrader, cases: Cases) {
+  if (cases.mistakes.some(({ move }) => move !== undefined))
+    test("the page replies to a half repair as progress, and to a harmful move as damage", async () =>
+      (await import("./replies.ts")).expectReplies(grader(), cases));
 }
 
 let book: string | undefined;

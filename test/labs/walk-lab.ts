@@ -10,6 +10,7 @@ import { prepareLab } from "../../src/runtime/simulation/labs/labs.ts";
 import { givenFilesOf } from "../../src/workbench/files/lab-files.ts";
 import { workArchive } from "../../src/workbench/files/work-archive.ts";
 import { type LiveLab, openLiveLab } from "./live-lab.ts";
+import { effectIn } from "./replies.ts";
 import { chooseWrongAnswer } from "./wrong-answer.ts";
 
 export async function expectWalk(id: string, cases: Cases) {
@@ -33,8 +34,8 @@ export async function expectWalk(id: string, cases: Cases) {
     async (line) => {
       await live.finish();
       expectOneTruth(live);
-      const { isRuleBroken, failure } = live.position();
-      expect.soft(isRuleBroken, `a step must name the guard ${failure?.id}, which fails after: ${line}`).toBe(false);
+      const advice = `replies.mayBreak must name what fails after: ${line}\n${JSON.stringify(live.reaction())}`;
+      expect.soft(["harm", "worse", "refused", "unjudged"], advice).not.toContain(effectIn(live));
     },
   );
   expect(live.position()).toMatchObject({ current: undefined, failure: undefined });

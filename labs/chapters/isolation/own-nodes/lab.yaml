@@ -34,3 +34,6 @@ checks:
   - { id: alone, points: 2, code: true }
   - { id: moved-out, points: 2, code: true }
   - { id: same-trainer, guard: true, code: true }
+
+replies:
+  harms: [same-trainer]

@@ -1,0 +1,53 @@
+// How the page replies to a lab's known answers.
+import { isFinished, pointsOf, reportOf, starterOf, step, type Submission, words } from "@workbook/labs";
+import { expect } from "vitest";
+import type { Cases } from "../../labs/format/mistake.ts";
+import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
+import { benchCard } from "../../src/cards/lab-cards.ts";
+import { findPosition } from "../../src/features/lab/loop/position.ts";
+import type { LoopState, Result } from "../../src/features/lab/loop/state.ts";
+import { classifyAction } from "../../src/features/lab/result/effect.ts";
+import { chooseReaction } from "../../src/features/lab/result/reaction.ts";
+import type { LiveLab } from "./live-lab.ts";
+
+export function effectIn({ card, loop, position }: LiveLab) {
+  return classifyAction({ card, state: loop.state(), position: position() }, loop.state().result!);
+}
+
+/** Each case with a `move` is taken as one action in the untouched lab. */
+export function expectReplies(grader: TrialGrader, { mistakes }: Cases) {
+  const card = benchCard(grader.lab, words, pointsOf(grader.lab));
+  const action = { number: 1, kind: "change", before: gradeAsPage(grader, starterOf(grader.lab)) } as const;
+  for (const { id, move, submission } of mistakes.filter((one) => one.move !== undefined)) {
+    const report = gradeAsPage(grader, submission);
+    const result: Result = {
+      action,
+      submission,
+      report,
+      final: report,
+      isSolved: false,
+      isTouched: true,
+      observed: {},
+    };
+    const position = findPosition(card, result, { chosen: undefined, skipped: [] });
+    const state = { result, commands: [] } as unknown as LoopState;
+    const scene = { card, state, position, showsRun: false, isCovered: false };
+    const reply = chooseReaction(scene);
+    const isHarmful = move === "harmful";
+    expect.soft(isHarmful ? ["harm"] : ["closer", "stepDone"], id).toContain(classifyAction(scene, result));
+    expect.soft(reply.tone === "bad", id).toBe(isHarmful);
+    expect.soft(JSON.stringify(reply), id).not.toMatch(/\{(?:name|count|before)\}/);
+    if (isHarmful) expect.soft(reply.praise, id).toBeUndefined();
+  }
+}
+
+function gradeAsPage({ begin, grade }: TrialGrader, submission: Submission) {
+  const graded = grade(submission);
+  const begun = begin(submission);
+  const seeds = { ...begun.seeds, count: graded.schedules.run };
+  let grading: typeof begun = { ...begun, seeds, reportsProgress: true, isShrunk: true, isRunAgain: true };
+  while (!isFinished(grading)) grading = step(grading, seeds.count);
+  const report = reportOf(grading);
+  expect([report.points, report.digest], "progress is not graded").toEqual([graded.points, graded.digest]);
+  return report;
+}
