@@ -9,7 +9,7 @@
 // parameter on every function that a check calls. The stack is safe because checks are synchronous, and `withLog`
 // closes its log even after an error. A cached result must log its steps again for each check that uses it, so cache
 // with `memoizeByWorld`.
-import type { World } from "@workbook/engine";
+import { type NotSimulated, notSimulatedSince, type World } from "@workbook/engine";
 import type { Evidence } from "../model/lab.ts";
 import type { Frame, Recording } from "../scenario/recording.ts";
 
@@ -17,6 +17,8 @@ interface Entry {
   readonly from: World;
   /** Absent if the check continued the world in a way that no replay can show. */
   readonly frame?: Frame;
+  /** Where such a step ended, if that is known. */
+  readonly to?: World | undefined;
 }
 
 /** A result, with the steps that were taken to compute it. */
@@ -50,8 +52,8 @@ export function logRecording({ start, frames }: Recording): void {
 }
 
 /** Declares that the check continues this world without the runner, so that its failure gets no replay. */
-export function logUnrecorded(from: World): void {
-  openLogs.at(-1)?.push({ from });
+export function logUnrecorded(from: World, to?: World): void {
+  openLogs.at(-1)?.push({ from, to });
 }
 
 /** Looks for one problem. If there is none, the steps that this took are left out of the replay. */
@@ -67,6 +69,11 @@ export function keepStepsLeadingTo(world: World): void {
   for (const { from, frame } of log.toReversed())
     if (frame !== undefined && ancestors.has(frame.world)) ancestors.add(from);
   log.splice(0, log.length, ...log.filter(({ frame }) => frame === undefined || ancestors.has(frame.world)));
+}
+
+/** The gaps in the simulation that the logged steps met, whether or not they can be replayed. */
+export function gapsInLog(log: readonly Entry[]): readonly NotSimulated[] {
+  return log.flatMap(({ from, frame, to = frame?.world }) => (to === undefined ? [] : notSimulatedSince(from, to)));
 }
 
 /** The logged steps as one sequence from `world`. Undefined if they branch, start from `before`, or were not all recorded. */

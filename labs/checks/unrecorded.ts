@@ -17,11 +17,16 @@ export const inject: typeof engineInject = unrecorded(engineInject);
 export const open: typeof engineOpen = unrecorded(engineOpen);
 export const writeFile: typeof engineWriteFile = unrecorded(engineWriteFile);
 
-function unrecorded<Rest extends unknown[], Result>(
+function unrecorded<Rest extends unknown[], Result extends World | { readonly world: World }>(
   operation: (world: World, ...rest: Rest) => Result,
 ): typeof operation {
   return (world, ...rest) => {
-    logUnrecorded(world);
-    return operation(world, ...rest);
+    const result = operation(world, ...rest);
+    logUnrecorded(world, worldOf(result));
+    return result;
   };
+}
+
+function worldOf(result: World | { readonly world: World }): World {
+  return "world" in result ? result.world : result;
 }

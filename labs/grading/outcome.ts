@@ -43,11 +43,7 @@ export function outcomeOf(context: ScheduleContext, drawn: Drawn, cache: Outcome
 function summarizeRun(run: ScheduleRun): ScheduleOutcome {
   const { judgements, events, evidence } = run;
   const decisions = judgements.map((_, index) => decisionOf(run, index));
-  const finalWorlds = new Set([
-    evidence.world,
-    ...decisions.flatMap((decision) => decision?.steps?.at(-1)?.world ?? []),
-  ]);
-  const notSimulated = [...finalWorlds].flatMap((world) => notSimulatedSince(evidence.before, world));
+  const notSimulated = [...notSimulatedSince(evidence.before, evidence.world), ...run.checkGaps];
   const summaries = decisions.map((decision) => decision && summarizeDecision(decision));
   const failsBehindIngress = decisions.some((decision, index) => {
     if (decision === undefined) return false;

@@ -1,5 +1,5 @@
-import { trace, type TraceLine, type World } from "@workbook/engine";
-import { stepsToReplay, withLog } from "../checks/step-log.ts";
+import { type NotSimulated, trace, type TraceLine, type World } from "@workbook/engine";
+import { gapsInLog, stepsToReplay, withLog } from "../checks/step-log.ts";
 import { stepsOfMove } from "../model/aliases.ts";
 import type {
   Check,
@@ -28,6 +28,8 @@ export interface ScheduleRun {
   readonly decidedIn: readonly Evidence[];
   /** For each check that failed, the steps that it took itself. Undefined if no replay can show them. */
   readonly checkSteps: readonly (readonly Frame[] | undefined)[];
+  /** The gaps in the simulation that the failed checks met in their own steps. */
+  readonly checkGaps: readonly NotSimulated[];
   readonly evidence: Evidence;
   readonly moves: readonly Move[];
   /** Those that happened before every check had decided. */
@@ -71,6 +73,7 @@ export function runSchedule(context: ScheduleContext, drawn: Drawn): ScheduleRun
   const judgements = lab.checks.map((): Judgement => ({ kind: "undecided" }));
   const decidedIn: Evidence[] = [];
   const checkSteps: (readonly Frame[] | undefined)[] = [];
+  const checkGaps: NotSimulated[] = [];
   const madeMoves: Move[] = [];
   let execution = startExecution(before);
   let evidence: Evidence = { ...context, world: before, lines: [], drawn, forkedAt, isOver: false };
@@ -80,9 +83,10 @@ export function runSchedule(context: ScheduleContext, drawn: Drawn): ScheduleRun
     evidence = { ...evidence, world, lines: appendNewLines(evidence.lines, world, before), isOver: at >= endAt };
     for (const [index, check] of lab.checks.entries()) {
       if (judgements[index]?.kind !== "undecided") continue;
-      const { judgement, steps } = judge(check, evidence, context);
+      const { judgement, steps, gaps } = judge(check, evidence, context);
       judgements[index] = judgement;
       checkSteps[index] = steps;
+      checkGaps.push(...gaps);
       decidedIn[index] = evidence;
     }
     if (judgements.every((judgement) => judgement.kind !== "undecided")) break;
@@ -95,6 +99,7 @@ export function runSchedule(context: ScheduleContext, drawn: Drawn): ScheduleRun
     judgements,
     decidedIn,
     checkSteps,
+    checkGaps,
     evidence,
     moves,
     madeMoves,
@@ -125,12 +130,20 @@ function judge(
   check: Check,
   evidence: Evidence,
   { reportsProgress }: ScheduleContext,
-): { readonly judgement: Judgement; readonly steps: readonly Frame[] | undefined } {
+): {
+  readonly judgement: Judgement;
+  readonly steps: readonly Frame[] | undefined;
+  readonly gaps: readonly NotSimulated[];
+} {
   const { value, log } = withLog(() => check.judge(evidence));
   const judgement = diagnose(evidence, check.id, value.kind === "failed" ? withStoppedPod(value, log) : value);
-  if (judgement.kind !== "failed") return { judgement, steps: undefined };
+  if (judgement.kind !== "failed") return { judgement, steps: undefined, gaps: [] };
   const progress = reportsProgress === true && value.kind === "failed" ? check.measure?.(evidence, value) : undefined;
-  return { judgement: { ...judgement, ...(progress && { progress }) }, steps: stepsToReplay(log, evidence) };
+  return {
+    judgement: { ...judgement, ...(progress && { progress }) },
+    steps: stepsToReplay(log, evidence),
+    gaps: gapsInLog(log),
+  };
 }
 
 /** Gives a failure the reason of the first matching diagnosis. A check that is still undecided at the end fails. */

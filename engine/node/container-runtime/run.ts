@@ -7,6 +7,7 @@ import { textOf } from "./log-text.ts";
 import type { Effect, Millis } from "../../foundations/kernel/process.ts";
 import { get, set } from "../../foundations/kernel/sorted-map.ts";
 import { signal, TOOLS } from "../os/processes/advance.ts";
+import { attributeGaps, emitProblem } from "../os/processes/output.ts";
 import { afterConnection, recordRequest } from "../os/connections/access-log.ts";
 import { diskOf, withDisk } from "../os/files/container-disk.ts";
 import { networkAccess, withNetworks } from "../os/connections/network-access.ts";
@@ -220,12 +221,12 @@ export function enableTracing(context: TaskContext): TaskContext {
  * A background capture ends with the step that started it. If the script continues, a warning says that packets may be
  * missing.
  */
-function endCaptures({ networks, log, now }: TaskContext, task: Task): void {
+function endCaptures(context: TaskContext, task: Task): void {
   const text =
     "tcpdump: not simulated: capturing while a container's script waits; send the packets before any sleep or wait";
-  for (const capture of networks?.networks?.captures ?? []) {
+  for (const capture of context.networks?.networks?.captures ?? []) {
     capture.end();
-    if (task.kind !== "exited" && !capture.hasEnough()) log.push({ at: now, stream: "stderr", text });
+    if (task.kind !== "exited" && !capture.hasEnough()) emitProblem(context, `${text}\n`);
   }
 }
 
@@ -248,6 +249,7 @@ export function inContainer(
   const result = run(context);
   const task = (context.visits ?? []).filter((visit) => visit.ip === ip).reduce(afterConnection, result);
   endCaptures(context, task);
+  attributeGaps(context, container.view.name);
   const written = withDisk(state, container, context.disk);
   const visited = (context.visits ?? []).reduce(recordRequest, written);
   const updated = withGaps(withNetworks(withNetworkEffects(visited, orders), context.networks), context);

@@ -1,4 +1,8 @@
 import { expect, test } from "vitest";
+import type { World } from "@workbook/engine";
+import { fork } from "../../checks/fork.ts";
+import { atTheEnd } from "../../checks/temporal.ts";
+import { exec } from "../../checks/unrecorded.ts";
 import { compileLab, type CustomLab } from "../../format/compile.ts";
 import { labOf } from "../../index.ts";
 import type { Lab } from "../../model/lab.ts";
@@ -143,4 +147,17 @@ test("a keyword is named once, however many lines have it", () => {
 test("a list that says it is incomplete is a gap if its output is used", () => {
   expect(gapsOf("ssh worker-1 lsmod")).toBe("");
   expect(gapsOf("ssh worker-1 lsmod > modules.txt")).toMatch(/modules other than/);
+});
+
+test.each([
+  ["branch", (world: World, line: string) => [line, "true"].map((step) => fork(world, [step]))],
+  ["are not recorded", exec],
+])("a gap is found in a failed check whose steps %s", (_, run) => {
+  const check = atTheEnd(({ world }) => {
+    run(world, "sh script");
+    return { kind: "failed", reason: "running", facts: {} };
+  });
+  const lab = { ...labOf("first-steps/run-a-pod"), checks: [{ id: "running", points: 1, ...check }] } as Lab;
+  const { notSimulated } = grade(lab, { files: {}, answers: {}, commands: ["echo ln a b > script"] });
+  expect(notSimulated).toMatchObject([{ command: "ln a b" }]);
 });
