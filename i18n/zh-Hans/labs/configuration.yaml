@@ -858,6 +858,10 @@ quiz.rejected-secret.explanations.wrong:
   source: 5vq8vz
   linted: tibjsx
   text: API 服务器要求 `data` 下的值经过编码。Secret 的哪个字段接受明文？
+quiz.rejected-secret.explanations.value:
+  source: 7b8ir6
+  linted: d2u614
+  text: Secret 已被接受，但里面的值不对。`data` 会按 base64 解码，`stringData` 则原样保存，末尾的换行符也算在内。
 quiz.container-not-created.stem:
   source: 0ek1f1
   linted: l06uud

@@ -62,6 +62,10 @@ unchanged:
   source: rov8ac
   linted: xo15ik
   text: 文件还没有改动。
+unhealthy:
+  source: q3zibp
+  linted: njpnun
+  text: 使用这个文件，Pod `{subject}` 无法一直保持运行和就绪。
 unmet:
   source: eiepcm
   linted: s6a6nw

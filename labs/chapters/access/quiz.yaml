@@ -189,12 +189,19 @@ change-the-context:
     given: [kubectl config get-contexts]
     steps: [kubectl config get-contexts]
     marks: [^\* +<<context>> .*<<namespace>>]
-  limits: [{ command: kubectl config get-contexts live }]
+  limits:
+    [
+      {
+        command: "kubectl config get-contexts --no-headers | grep -v '^[*]'",
+        matches: ^live +kubernetes +kubernetes-admin$,
+      },
+    ]
   right: [kubectl config use-context <<context>>, kubectl config use <<context>>]
   wrong:
     - kubectl config set-context <<context>>
     - kubectl --context=<<context>> get pods
     - kubectl config use-context <<context>>; kubectl config delete-context live
+    - kubectl config set-context --current --namespace=<<namespace>>; kubectl config use-context <<context>>
 
 grant-a-role:
   kind: command

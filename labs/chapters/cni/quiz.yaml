@@ -308,22 +308,29 @@ add-the-route:
   conditions:
     - { each: [254, 77, 130], command: ssh <<node>> ip route get <<missing>>.<<id>>, contains: via <<via>> }
   limits:
-    - command: ssh <<node>> ip route | grep 'via <<via>>'
-      cel: stdout.split('\n').all(route, route.matches('^<<missing>>[.][0-9]+/2[4-9] '))
+    - command: ssh <<node>> ip route | grep ' via '
+      cel: stdout.split('\n').all(route, route.matches('^(default via 192.168.64.1|<<missing>>[.][0-9]+/2[4-9]) '))
       message: too-wide
-    - { command: ssh <<node>> ip route get 198.51.100.7, contains: via 192.168.64.1, message: too-wide }
+    - {
+        each: [198.51.100.7, 10.244.200.7],
+        command: ssh <<node>> ip route get <<id>>,
+        contains: via 192.168.64.1,
+        message: too-wide,
+      }
   right:
     - ssh <<node>> ip route add <<missing>>.0/24 via <<via>>
     - ssh <<node>> 'sudo ip r replace <<missing>>.0/24 via <<via>> dev eth0'
     - ssh <<node>> ip route add <<missing>>.0/24 via <<via>> dev eth0 onlink metric 10 proto static
     - ssh <<node>> route add -net <<missing>>.0/24 gw <<via>>
     - ssh <<node>> ip -4 route add to <<missing>>.0/24 nexthop via <<via>>
+    - ssh <<node>> 'ip route add <<missing>>.0/24 via <<via>> table 7; ip rule add to <<missing>>.0/24 table 7'
   wrong:
     - ssh <<node>> ip route add <<missing>>.0/24 via 192.168.64.1
     - ssh <<node>> ip route add <<missing>>.2 via <<via>>
     - ssh <<node>> ip route replace default via <<via>>
     - ssh <<node>> ip route add 10.0.0.0/8 via <<via>>
     - ssh <<node>> 'for n in 2 254; do ip route add <<missing>>.$n via <<via>>; done'
+    - ssh <<node>> 'ip route add <<missing>>.0/24 via <<via>>; ip route add 10.244.0.0/16 via 192.168.64.2'
 
 stuck-on-its-node:
   kind: fix
@@ -369,12 +376,15 @@ stuck-on-its-node:
     - command: *routed-ranges
       cel: stdout.split('\n').exists(to, to == 'default' || isCIDR(to) && cidr(to).containsCIDR('10.244.1.0/24'))
       message: every-pod
-    - { command: kubectl exec a -- ip route, contains: <<subnet>>.0/24 dev, message: subnet }
+    - { command: kubectl exec a -- ip address, matches: inet <<subnet>>\.\d+/24, message: subnet }
+    - command: kubectl exec a -- ip route | awk '/ via / {print $3}' | xargs -n 1 kubectl exec a -- ping -c 1 -W 1
+      message: lost
   right:
     - { <<routed>>: 0.0.0.0/0 }
     - { isGateway: isDefaultGateway }
     - { <<routed>>: '<<routed>>" }, { "dst": "10.244.0.0/16' }
     - { <<routed>>: '<<routed>>" }, { "gw": "<<subnet>>.1", "dst": "10.244.1.0/24' }
+    - { "<<routed>>": "0.0.0.0/0", "bridge": "ptp" }
   wrong:
     - { <<routed>>: 10.244.0.0/16 }
     - { <<routed>>: 0.0.0.0/24 }
@@ -382,3 +392,4 @@ stuck-on-its-node:
     - { <<routed>>: '<<routed>>" }, { "dst": "10.244.1.2/32' }
     - { <<routed>>: '<<kept>>/32" }, { "dst": "10.244.0.0/16' }
     - { <<routed>>: 0.0.0.0/0, <<subnet>>.0/24: 10.99.0.0/24, '"isGateway"': '"ipMasq": true, "isGateway"' }
+    - { "<<routed>>": '<<routed>>", "gw": "<<subnet>>.99" }, { "dst": "10.244.0.0/16' }

@@ -300,11 +300,16 @@ bring-it-back:
     givenPicture: *stations
   mayChange: ["File control-plane:/etc/kubernetes/manifests/<<missing>>.yaml"]
   conditions: [{ object: pod/<<missing>>-control-plane, namespace: kube-system }]
+  limits: [{ object: pod/<<missing>>-control-plane, namespace: kube-system, cel: "!json.contains('admin.conf')" }]
   right:
     - ssh control-plane mv /root/<<missing>>.yaml /etc/kubernetes/manifests
     - ssh control-plane 'sudo cp /root/*.yaml /etc/kubernetes/manifests/'
     - ssh control-plane ln -s /root/<<missing>>.yaml /etc/kubernetes/manifests/
-  wrong: [ssh control-plane mv /root/<<missing>>.yaml /etc/kubernetes]
+  wrong:
+    [
+      ssh control-plane mv /root/<<missing>>.yaml /etc/kubernetes,
+      "ssh control-plane 'sed -i /path:/s/[a-z-]*[.]conf/admin.conf/ /root/*.yaml; mv /root/*.yaml /etc/kubernetes/manifests'",
+    ]
 
 without-a-scheduler:
   kind: fix
@@ -337,3 +342,4 @@ without-a-scheduler:
     - { "spec:": "spec:\n  nodeName: worker-1", <<pod>>: other }
     - { "spec:": "spec:\n  nodeName: control-plane" }
     - { "spec:": "spec:\n  nodeName: worker-1\n  activeDeadlineSeconds: 30" }
+    - { "spec:": "spec:\n  nodeName: worker-1\n  activeDeadlineSeconds: 900" }

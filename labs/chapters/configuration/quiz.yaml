@@ -402,12 +402,14 @@ rejected-secret:
     steps: ["kubectl get secret <<secret>> -o jsonpath='{.data.password}' | base64 -d"]
     marks: [^<<password>>$]
   conditions: [{ object: secret/<<secret>>, field: data.password, equals: <<encoded>> }]
+  diagnoses: { value: secret/<<secret>> created }
   right:
     - { "data:\n  password": "stringData:\n  password" }
     - { "password: <<password>>": "password: <<encoded>>" }
   wrong:
     - { "password: <<password>>": "password: '<<password>>'" }
     - { "password: <<password>>": "password: open" }
+    - { "data:\n  password: ": "stringData:\n  password: |\n    " }
 
 container-not-created:
   kind: fix

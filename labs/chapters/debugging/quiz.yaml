@@ -262,12 +262,14 @@ list-the-sockets:
   prints: [":<<port>> .*LISTEN|LISTEN.*:<<port>>"]
   mayChange: [Pod default/<<pod>> spec.ephemeralContainers]
   mustSurvive: [Pod default/<<pod>>]
-  conditions: [{ object: pod/<<pod>>, cel: has(object.spec.ephemeralContainers) }]
+  conditions:
+    - holds: events.all(e, e.reason != 'ObjectCreated' || e.kind != 'Pod' || e.name.matches('^(<<pod>>$|node-debugger)'))
   diagnoses: { copy: --copy-to, detached: "kubectl debug(?!.* (-[tq]*i|--stdin|--attach)).* -- " }
   right:
     - kubectl debug <<pod>> -it -q --image=busybox -- netstat -ltn
     - kubectl debug <<pod>> -it --image=busybox -- netstat -ltn
     - kubectl debug -i pod/<<pod>> --image=nicolaka/netshoot --target=<<pod>> -- ss -ltn
+    - ssh worker-1 'nsenter -t $(pgrep http-echo) -n ss -ltn'
   wrong:
     - kubectl exec <<pod>> -- netstat -ltn
     - kubectl debug <<pod>> --image=busybox -- netstat -ltn

@@ -325,13 +325,14 @@ return-to-a-revision:
       - kubectl set image deployment/<<app>> nginx=nginx:1.82; sleep 2; cause "Try to fix orders"; sleep 1
     given: [kubectl rollout history deployment/<<app>>]
     steps: [sleep 5, kubectl rollout history deployment/<<app>>]
-    marks: [^5\b]
+    marks: ['^([5-9]|\d\d)\b']
   mayChange: [Deployment default/<<app>> spec.template.spec.containers.0.image]
   conditions: [{ object: deployment/<<app>>, field: spec.template.spec.containers.*.image, equals: <<image>> }]
   right:
     - kubectl rollout undo deployment/<<app>> --to-revision=<<revision>>
     - kubectl set image deploy <<app>> nginx=<<image>>
     - kubectl rollout undo deploy <<app>> --to-revision <<revision>> && kubectl rollout status deploy <<app>>
+    - for to in <<revision>> 0 0; do kubectl rollout undo deploy <<app>> --to-revision $to; sleep 1; done
   wrong:
     - kubectl rollout undo deployment/<<app>>
     - kubectl rollout history deployment/<<app>> --revision=<<revision>>

@@ -296,8 +296,14 @@ take-a-snapshot:
     setup: [kubectl create configmap mine]
     steps: [etcdutl snapshot status <<file>>]
     marks: ['^[0-9a-f]+, \d+']
-  right: [etcdctl snapshot save <<file>>, etcdctl snapshot save ~/<<file>>]
-  wrong: [etcdctl get / --prefix > <<file>>, kubectl get configmaps -A -o yaml > <<file>>]
+  right:
+    [etcdctl snapshot save <<file>>, etcdctl snapshot save ~/<<file>>, "cd /tmp && etcdctl snapshot save ~/<<file>>"]
+  wrong:
+    [
+      etcdctl get / --prefix > <<file>>,
+      kubectl get configmaps -A -o yaml > <<file>>,
+      "cd /tmp && etcdctl snapshot save <<file>>",
+    ]
 
 nightly-reset:
   kind: fix

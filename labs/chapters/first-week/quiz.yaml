@@ -191,8 +191,14 @@ read-the-values:
       - helm repo add workbook https://charts.workbook.example
       - helm install <<release>> workbook/web --version 1.1.0 --set page="<<page>>"
     given: [kubectl describe deployment <<release>> | grep -o 'meta.helm.*']
-  prints: ['page"?: ?"?<<page>>']
-  right: [helm get values <<release>>, helm get values <<release>> --all -o json]
+  prints: ['(page"?: ?|^)"?<<page>>']
+  sends: [/secrets]
+  right:
+    [
+      helm get values <<release>>,
+      helm get values <<release>> --all -o json,
+      "helm get values <<release>> -o json | jq -r .page",
+    ]
   wrong: [helm show values workbook/web, helm history <<release>>]
 
 find-the-reason:

@@ -277,4 +277,9 @@ nest-the-value:
   apply: [helm install site workbook/web --version 1.1.0 -f site.yaml > /dev/null]
   conditions: [{ object: deployment/site, field: spec.replicas, equals: 2 }]
   right: [{ service.port: "service:\n  port" }, { "service.port: <<port>>": "service: { port: <<port>> }" }]
-  wrong: [{ service.port: port }, { service.port: "service:\n  port", "replicaCount: 2": "" }]
+  wrong:
+    [
+      { service.port: port },
+      { service.port: "service:\n  port", "replicaCount: 2": "" },
+      { "service.port": "image: { tag: '9.99' }\nservice:\n  port" },
+    ]

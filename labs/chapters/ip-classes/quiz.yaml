@@ -277,23 +277,29 @@ which-route:
   run:
     cluster: { workers: 2 }
     picture: *database
-  prints: ["^(<<address>>|10.244.1.0/24) via 192.168.64.4"]
-  omits: [^default, ^192\.168, ^10\.244\.0\.]
+  prints: ['^(((<<address>>|10.244.1.0/24) )?via | ?1 +)?192\.168\.64\.4\b']
+  omits: [^default, '^192\.168\.64\.(?!4\b)', ^10\.244\.0\.]
   linesMax: 2
   again:
-    after: ["ssh worker-1 'ip route del 10.244.1.0/24; ip route add 10.128.0.0/9 via 192.168.64.4'"]
-    prints: [via 192.168.64.4]
+    after:
+      [
+        "ssh worker-1 'ip route del 10.244.1.0/24; ip route add 10.128.0.0/9 via 192.168.64.1; ip route add 10.244.1.0/26 via 192.168.64.4'",
+      ]
+    prints: [192.168.64.1]
   right:
     - ssh worker-1 ip route get <<address>>
     - ssh worker-1 'ip r get <<address>>'
     - ssh worker-1 ip -o route get to <<address>>
     - ssh worker-1 ip route get <<address>>/32
     - ssh worker-1 'ip -4 route show to match <<address>> | tail -1'
+    - ssh worker-1 ip route get <<address>> | awk '/via/ {print $3}'
+    - ssh worker-1 traceroute -n -m 1 <<address>>
   wrong:
     - ssh worker-1 ip route show match <<address>>
     - ssh worker-1 ip route
     - ssh worker-2 ip route get <<address>>
     - ssh worker-1 ip route | grep 10.244.1
+    - ssh worker-1 ip route get 10.244.1.5 | grep -o 'via [0-9.]*'
 
 show-the-block:
   kind: command
@@ -333,5 +339,18 @@ highest-service-address:
     given: [kubectl get servicecidr]
     steps: [kubectl get service <<name>>]
     marks: ['10\.111\.0\.<<host>> ']
-  right: [{ 10.<<second>>.: 10.111. }]
-  wrong: [{ 10.<<second>>.: 10.112. }, { 10.<<second>>.: 10.108. }]
+  conditions: [{ object: service/<<name>>, field: spec.clusterIP, equals: 10.111.0.<<host>> }]
+  right:
+    [
+      { 10.<<second>>.: 10.111. },
+      { "clusterIP: 10.<<second>>.": "clusterIP: 10.111.", "port: 80": "name: web, port: 80" },
+    ]
+  wrong:
+    [
+      { 10.<<second>>.: 10.112. },
+      { 10.<<second>>.: 10.108. },
+      { "clusterIP: 10.<<second>>.0.<<host>>": "externalIPs: [10.111.0.<<host>>]" },
+      { "10.<<second>>.": "10.111.", "selector": "# selector" },
+      { "10.<<second>>.": "10.111.", "spec:": "spec:\n  type: LoadBalancer" },
+      { "10.<<second>>.": "10.111.", "port: 80": "port: 80, protocol: UDP" },
+    ]

@@ -294,6 +294,7 @@ once-a-day:
     - { "* 12": "12 <<minute>>" }
     - { "* 12": "<<minute>> *" }
     - { "* 12": <<minute>> 12, Etc/UTC: Europe/London }
+    - { "* 12": "<<minute>> 12", "      template:": "      completions: 2\n      template:" }
 
 never-gives-up:
   kind: fix

@@ -421,7 +421,7 @@ name-the-pods:
     - { object: service/<<name>>, field: spec.clusterIP, equals: None }
     - { object: service/<<name>>, cel: "object.spec.selector == {'app': 'api'}", message: selector }
     - object: service/<<name>>
-      cel: "!has(object.spec.ports) || object.spec.ports.exists(port, port.targetPort == 8080)"
+      cel: "!has(object.spec.ports) || object.spec.ports.exists(port, port.targetPort == 8080 && port.protocol == 'TCP')"
       message: port
   right:
     - kubectl expose deployment api --name=<<name>> --port=8080 --cluster-ip=None
@@ -433,6 +433,7 @@ name-the-pods:
     - kubectl create service clusterip <<name>> --clusterip=None --tcp=8080
     - kubectl expose $(kubectl get rs -o name) --name=<<name>> --port=8080 --cluster-ip=None
     - kubectl expose deployment api --name=<<name>> --port=80 --cluster-ip=None
+    - kubectl expose deployment api --name=<<name>> --port=8080 --protocol=UDP --cluster-ip=None
 
 take-turns:
   kind: fix
@@ -462,7 +463,10 @@ take-turns:
     picture: &proxied { view: spread, proxy: nginx, service: Service, servers: [{ name: api }] }
     givenPicture: *proxied
   apply: [kubectl create configmap proxy --from-file=default.conf, kubectl apply -f proxy.yaml]
-  conditions: [{ command: cat default.conf, cel: "!stdout.matches('(?m)^[^#\\\\n]*10[.]244[.]')", message: addresses }]
+  conditions:
+    - { command: cat default.conf, cel: "!stdout.matches('(?m)^[^#\\\\n]*10[.-]244[.-]')", message: addresses }
+    - command: kubectl exec client -- curl -s -d item=1 "$(kubectl get pod proxy -o jsonpath={.status.podIP})/cart/[1-6]"
+      matches: ^(api-.+)\n(?!\1)(.+)\n(?!\1|\2)(.+)\n\1\n\2\n\3$
   right:
     - { "//api;": "//<<name>>:8080;" }
     - { "//api;": "//<<name>>.default.svc.cluster.local:8080/;" }
@@ -475,3 +479,4 @@ take-turns:
     - {
         "server {": "upstream api { server 10.244.0.2:8080; server 10.244.0.3:8080; server 10.244.0.4:8080; }\nserver {",
       }
+    - { "//api;": "//<<name>>:8080;", "location /": "location = /" }

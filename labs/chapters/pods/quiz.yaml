@@ -307,6 +307,10 @@ share-the-log:
       }
     - { "<<other>>, mountPath: /in": "<<one>>, subPath: log, mountPath: /in/log" }
     - { "<<other>>, mountPath": "<<one>>, subPath: in, mountPath" }
+    - {
+        "<<other>>, mountPath": "<<one>>, mountPath",
+        "      command:": "      livenessProbe: { tcpSocket: { port: 81 } }\n      command:",
+      }
 
 what-init-waits-for:
   kind: command
@@ -361,12 +365,15 @@ call-the-neighbor:
         [{ name: <<pod>>, label: Pod <<pod>>, at: [0, 0.41], inside: { client: client, server: "server :<<port>>" } }]
     givenPicture: { view: rooms }
   prints: ["Hostname: <<pod>>"]
-  sends: [/pods/<<pod>>/exec$, ^tcp .*:<<port>>$]
+  sends: [^tcp .*:<<port>>$]
+  conditions:
+    - holds: commands[0].requests.exists(request, request.path.endsWith('/pods/<<pod>>/exec')) || commands[0].line.matches('crictl .*exec')
   right:
     - kubectl exec <<pod>> -c side -- wget -qO- localhost:<<port>>
     - kubectl exec -it <<pod>> -c side -- wget -O - http://127.0.0.1:<<port>>/
     - kubectl exec <<pod>> --container=side -- wget -qO- <<pod>>:<<port>>
     - kubectl exec <<pod>> -c side -- wget -qO- 0.0.0.0:<<port>>
+    - ssh worker-1 'crictl exec $(crictl ps -q --name side) wget -qO- localhost:<<port>>'
   wrong:
     - kubectl exec <<pod>> -c side -- wget -qO- server:<<port>>
     - kubectl exec <<pod>> -c side -- wget -qO- localhost

@@ -435,13 +435,18 @@ time-to-start:
     marks: [1/1 +Running +0]
     picture: { view: lifelines }
     givenPicture: { view: lifelines }
-  mustKeep: [spec.containers.*.env, spec.terminationGracePeriodSeconds]
+  mustKeep:
+    - spec.containers.*.env
+    - spec.containers.*.readinessProbe
+    - spec.containers.*.lifecycle
+    - spec.initContainers
+    - spec.terminationGracePeriodSeconds
   limits:
     - command: kubectl describe pod app | grep 'Liveness:'
       matches: "http://:8080/ delay=0s timeout=1s period=5s #success=1 #failure=3$"
       message: liveness
   conditions:
-    - after: ['yq ''.spec.containers[0].env[0].value = "999"'' pod.yaml | kubectl replace --force -f -', sleep 75]
+    - after: ['yq ''.spec.containers[0].env[0].value = "999"'' pod.yaml | kubectl replace --force -f -', sleep 150]
       holds: "!cluster.events.exists(event, event.message.startsWith('Liveness probe failed'))"
       message: blind
   right:
@@ -455,6 +460,14 @@ time-to-start:
     - {
         "startupProbe:\n        httpGet: { port: 8080 }": "startupProbe:\n        exec: { command: ['true'] }",
         "timeoutSeconds: 20": "initialDelaySeconds: 45",
+      }
+    - {
+        "Threshold: <<failures>>": "Threshold: 20",
+        "livenessProbe:": "readinessProbe: { tcpSocket: { port: 8080 } }\n      livenessProbe:",
+      }
+    - {
+        "startupProbe:\n        httpGet: { port: 8080 }": "startupProbe:\n        exec: { command: [sleep, '65'] }",
+        "timeoutSeconds: 20": "timeoutSeconds: 99",
       }
 
 why-unready:
@@ -476,7 +489,7 @@ why-unready:
     given: [kubectl get pods]
   prints: ['(statuscode|error):\s+404|" 404 |404 Not Found|^404$']
   conditions:
-    - holds: commands[0].stdout.matches('statuscode|kube-probe') || commands[0].line.matches('/<<path>>\\b|httpGet|kubectl logs')
+    - holds: commands[0].stdout.matches('statuscode|kube-probe') || commands[0].line.matches('/<<path>>\\b|httpGet| logs ')
   right:
     - kubectl events --for pod/<<pod>> --types=Warning
     - kubectl describe pod <<pod>>
@@ -485,6 +498,7 @@ why-unready:
     - kubectl get events --field-selector reason=Unhealthy -o yaml
     - kubectl exec <<pod>> -- curl -s -o /dev/null -w '%{http_code}' localhost/<<path>>
     - kubectl exec <<pod>> -- curl -fsS localhost/<<path>>
+    - kubectl -n default logs <<pod>> --tail=9 | grep -ow 404
   wrong:
     - kubectl get pod <<pod>> -o yaml
     - kubectl exec <<pod>> -- curl -si localhost/other

@@ -280,13 +280,24 @@ widen-the-canary:
       apps: [{ name: stable }, { name: canary }]
       requests: [{ service: shop }]
   mayChange: [Deployment default/canary spec.replicas]
-  conditions: [{ object: deployment/canary, field: status.readyReplicas, equals: <<pods>> }]
+  conditions:
+    - { object: deployment/canary, field: status.readyReplicas, equals: <<pods>> }
+    - { after: [sleep 30], holds: ready.shop == <<pods+3>> }
+    - { objects: horizontalpodautoscalers, cel: "objects.all(hpa, hpa.spec.minReplicas == hpa.spec.maxReplicas)" }
   mustSurvive: [Pod default/stable-*]
-  right: [kubectl scale deployment canary --replicas=<<pods>>, kubectl scale --replicas <<pods>> deploy/canary]
+  right:
+    [
+      kubectl scale deployment canary --replicas=<<pods>>,
+      kubectl scale --replicas <<pods>> deploy/canary,
+      "kubectl autoscale deploy canary --min=<<pods>> --max=<<pods>>",
+    ]
   wrong:
     - kubectl scale deployment canary --replicas=4
     - kubectl scale deployment stable --replicas=1
     - kubectl scale deploy canary --replicas=<<pods>>; kubectl rollout restart deploy stable
+    - kubectl scale deploy canary --replicas=<<pods>>; kubectl run extra --image=nginx:1.27 -l app=shop
+    - kubectl scale deploy canary --replicas=<<pods>>; kubectl autoscale deploy stable --min=5 --max=5
+    - kubectl autoscale deploy canary --min=<<pods>> --max=9; sleep 30
 
 canary-gets-most:
   kind: fix

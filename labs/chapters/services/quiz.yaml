@@ -374,3 +374,4 @@ refused-connection:
     - { "port: 80": "port: <<port>>" }
     - { "8080": "80" }
     - { "targetPort: 8080": "targetPort: <<port>>\n  type: NodePort" }
+    - { "targetPort: 8080": "targetPort: <<port>>", "spec:": "spec:\n  externalIPs: [203.0.113.9]" }

@@ -378,5 +378,10 @@ name-the-members:
   conditions:
     - { object: service/<<service>>, field: spec.clusterIP, equals: None }
     - { command: kubectl exec db-0 -- redis-cli -h db-1.<<service>> ping, contains: PONG }
-  right: [{ "name: db": "name: <<service>>" }, { "name: db": 'name: "<<service>>"' }]
+  right:
+    [
+      { "name: db": "name: <<service>>" },
+      { "name: db": 'name: "<<service>>"' },
+      { "name: db": "name: <<service>>", "port: 6379": "{ name: redis, port: 6379, protocol: TCP }" },
+    ]
   wrong: [{ "app: db": "app: <<service>>" }, { "clusterIP: None": "type: ClusterIP" }]

@@ -420,7 +420,10 @@ find-pid-one:
     given: [kubectl get pods]
   prints: ['sh[ \0\n]?-c[ \0\n]?web-app|^(?: *1 (?:.* )?|Name:\s+)?\(?sh\b']
   diagnoses: { spec: kubectl.* (describe|-o) }
-  sends: [/pods/<<pod>>/(exec|ephemeralcontainers)$]
+  conditions:
+    - holds: >-
+        commands[0].requests.exists(request, request.path.matches('/pods/<<pod>>/(exec|ephemeralcontainers)$')) ||
+        commands[0].line.matches('crictl .*exec|nsenter')
   again:
     after:
       - kubectl delete pod <<pod>> --now
@@ -433,6 +436,7 @@ find-pid-one:
     - kubectl debug <<pod>> -i --image=busybox --target=<<pod>> -- ps
     - kubectl exec <<pod>> -- top -bn1
     - kubectl exec <<pod>> -- ps -o pid,comm
+    - ssh worker-1 'crictl exec $(crictl ps -q --name <<pod>>) ps'
   wrong:
     - kubectl logs <<pod>>
     - kubectl describe pod <<pod>>
@@ -454,7 +458,9 @@ one-slow-deletion:
   mayChange: [Pod default/<<pod>>]
   conditions:
     - { object: pod/<<pod>>, absent: true }
-    - holds: events.exists(e, e.reason == 'ContainerExited' && e.facts.container == '<<pod>>' && e.facts.exitCode == 0)
+    - holds: >-
+        events.exists(e, e.reason == 'ContainerExited' && e.facts.container == '<<pod>>' && e.facts.exitCode == 0 &&
+        events.exists(gone, gone.reason == 'ObjectDeleted' && gone.name == '<<pod>>' && gone.id > e.id))
       message: killed
   right:
     - kubectl delete pod <<pod>> --grace-period=90

@@ -11,8 +11,17 @@ export function findBypassed(run: QuestionRun, answer: string): string | undefin
   const file = faultyFileOf(run);
   if (file === undefined || !file.path.endsWith(".yaml")) return undefined;
   const samples = (run.task?.right ?? []).map((sample) => essentialsOf(answerOfSample(run, sample)));
-  const kept = essentialsOf(answer);
-  return essentialsOf(file.text).find((part) => !kept.includes(part) && samples.every((parts) => parts.includes(part)));
+  const kept = essentialsOf(answer).map(meaningOf);
+  return essentialsOf(file.text).find(
+    (part) => !kept.includes(meaningOf(part)) && samples.every((parts) => parts.includes(part)),
+  );
+}
+
+/** A command that only keeps its container running. */
+const IDLE_COMMAND = /^(\S+) (?:sh -c (?:exec )?)?(?:sleep (?:\d{4,}s?|\d+[hd]|inf|infinity)|tail -[fF] [\w./-]+)$/;
+
+function meaningOf(part: string): string {
+  return part.replaceAll(/ (?:\/usr)?\/bin\//g, " ").replace(IDLE_COMMAND, "$1 (idle)");
 }
 
 function essentialsOf(manifest: string): readonly string[] {

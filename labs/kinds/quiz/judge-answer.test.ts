@@ -205,3 +205,47 @@ test("a gap counts although a later step cannot be taken", () => {
   const run = { ...fix, steps: ["ssh worker-1 strace ls", "curl <<pod/none>>"] };
   expect(verdictOf(run, FILE.replace("teal", "blue"))).toMatch(/^unjudged not-simulated/);
 });
+
+test("a repair may start more slowly than the reference, unless the question is about that delay", () => {
+  const ready = POD.replace("8080", "80");
+  expect(verdictOf(probe, `${ready}  initContainers: [{ name: a, image: busybox, command: [sleep, "20"] }]`)).toBe(
+    "right",
+  );
+  expect(verdictOf(probe, ready.replace("80 }", "80 }, initialDelaySeconds: 30"))).toBe("wrong unmet");
+});
+
+test("a command gets time to take effect, but no credit for what happens anyway", () => {
+  const late = `{ sleep 30; kubectl patch cm theme -p '{"data":{"color":"red"}}'; } &`;
+  const run = { ...fix, task: { mayChange: ["ConfigMap default/theme"], right: [late], wrong: [] } };
+  expect(verdictOf(run, late)).toBe("right");
+  expect(verdictOf(run, late.replace("30;", "30; kubectl delete cm other;"))).toMatch(/^wrong/);
+  expect(verdictOf({ ...run, given: [late] }, "kubectl create cm own")).toBe("wrong unmet");
+});
+
+test("an idle container may idle in another way", () => {
+  const files = { "pod.yaml": `${POD}    - { name: side, image: busybox, command: [sleep, "3600"] }\n` };
+  const run = { ...probe, files, marks: ["2/2"] };
+  const withCommand = (words: string): string => answerOfSample(run, { 8080: 80, 'sleep, "3600"': words });
+  expect(verdictOf(run, withCommand("/bin/sh, -c, sleep infinity"))).toBe("right");
+  expect(verdictOf(run, withCommand("sh, -c, touch a; sleep 3600"))).toMatch(/^wrong bypassed/);
+});
+
+test("a gap counts in the second trial, and in a list that may have left the answer out", () => {
+  const run = withTask(command, { again: { after: ["kubectl delete cm other"], prints: ["teal"] } });
+  expect(verdictOf(run, `kubectl get cm other && ${GET} -o yaml || ln a b`)).toMatch(/^unjudged not-simulated/);
+  expect(verdictOf(command, "ssh worker-1 lsmod")).toMatch(/^unjudged not-simulated/);
+  expect(verdictOf(command, `ssh worker-1 lsmod; ${GET} -o yaml`)).toBe("right");
+});
+
+test.each([
+  ["type: ClusterIP", "right"],
+  ["type: NodePort", "wrong out-of-scope Service default/web spec.type"],
+])("a repaired Service with %s is %s, unless the author gives that answer", (field, verdict) => {
+  const files = {
+    "a.yaml": "{ apiVersion: v1, kind: Service, metadata: { name: web }, spec: { ports: [{ port: 0 }] } }",
+  };
+  const run = { files, task: { file: "a.yaml", right: [{ 0: 80 }], wrong: [] } };
+  const sample = { 0: 80, ports: `${field}, ports` };
+  expect(verdictOf(run, answerOfSample(run, sample))).toBe(verdict);
+  expect(verdictOf(withTask(run, { right: [{ 0: 80 }, sample] }), answerOfSample(run, sample))).toBe("right");
+});

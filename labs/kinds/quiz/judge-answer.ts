@@ -1,6 +1,6 @@
 // Judges a typed command or a repaired file by what it does, with the labs' conditions and their limits on an answer.
 import { editorOf, type NotSimulated, notSimulatedSince, requestsSince, type World, writeFile } from "@workbook/engine";
-import { withLog } from "../../checks/step-log.ts";
+import { gapsInLog, withLog } from "../../checks/step-log.ts";
 import { isComplete } from "../../grading/complete-line.ts";
 import { isUnusedRead } from "../../grading/questions.ts";
 import type { ExecutedCommand } from "../../model/lab.ts";
@@ -10,11 +10,12 @@ import { findOutOfScope } from "./answer-scope.ts";
 import { findBypassed } from "./bypass.ts";
 import { type JudgedRun, judgeFollowUp } from "./follow-up.ts";
 import { findMatch, linePatternOf, withMarks } from "./marks.ts";
-import { probeGapsSince } from "./probe-gaps.ts";
+import { judgeOnceSettled } from "./settle.ts";
+import { findSideEffect } from "./side-effects.ts";
 import { faultyFileOf, type QuestionRun, referenceAnswerOf } from "../../model/question-run.ts";
 import { commandEntry, secondsBetween, stageQuestion, transcribe, type Transcribed } from "./transcribe.ts";
 import { type Transcript, transcriptText } from "./transcript.ts";
-import { findOutputProblem, typeCommand, withoutOwnDefinitions } from "./typed-command.ts";
+import { findOutputProblem, gapsBehind, typeCommand, withoutOwnDefinitions } from "./typed-command.ts";
 import type { AnswerVerdict, WrongAnswer } from "./verdict.ts";
 
 export type { JudgedRun };
@@ -22,10 +23,15 @@ export type { JudgedRun };
 /** What an answer did, before it is compared with the right ones. */
 interface Outcome extends JudgedRun {
   readonly gaps?: readonly NotSimulated[];
+  /** The cluster before the answer, and directly after it. */
+  readonly worlds?: readonly [World, World];
 }
 
 /** The cluster directly after the answer. */
 interface Answered {
+  readonly text: string;
+  /** Those that are not in the trace of `world`. */
+  readonly gaps: readonly NotSimulated[];
   readonly world: World;
   readonly transcript: Transcript;
   readonly ran: readonly ExecutedCommand[];
@@ -59,14 +65,22 @@ export function commandLineOf(answer: string): string {
 }
 
 /** An answer may have failed or passed only because a part of it had no effect. The author vouches for the parts of the reference. */
-function finalVerdictOf(run: QuestionRun, text: string, { verdict, gaps = [] }: Outcome): AnswerVerdict {
+function finalVerdictOf(run: QuestionRun, text: string, { verdict, gaps = [], worlds }: Outcome): AnswerVerdict {
   const bypassed = verdict.kind === "right" ? findBypassed(run, text) : undefined;
   if (bypassed !== undefined) return { kind: "wrong", reason: "bypassed", subject: bypassed };
   const isHarmless = (gap: NotSimulated): boolean =>
     (faultyFileOf(run) === undefined && isUnusedRead(gap, [text])) ||
     referenceOutcomeOf(run).gaps?.some(({ what }) => what === gap.what) === true;
   const gap = gaps.find((candidate) => verdict.kind !== "right" || !isHarmless(candidate));
-  return gap === undefined ? verdict : verdictOfGap(gap);
+  if (gap !== undefined) return verdictOfGap(gap);
+  return (verdict.kind === "right" && worlds !== undefined ? sideEffectOf(run, worlds) : undefined) ?? verdict;
+}
+
+function sideEffectOf(run: QuestionRun, [start, answer]: readonly [World, World]): WrongAnswer | undefined {
+  const reference = faultyFileOf(run) && referenceOutcomeOf(run).worlds?.[1];
+  return reference === undefined || reference === answer
+    ? undefined
+    : findSideEffect(run, { start, answer, reference });
 }
 
 const referenceOutcomes = new Map<string, Outcome>();
@@ -91,11 +105,7 @@ function tryAnswer(run: QuestionRun, text: string): Outcome {
   // The log has the copies of the cluster in which conditions ran their commands.
   const { value: outcome, log } = withLog(() => judgeOutcome(run, start, answered));
   const { execution, transcript } = outcome;
-  const gaps = [
-    ...notSimulatedSince(start, execution.world),
-    ...probeGapsSince(start, execution.world),
-    ...log.flatMap(({ from, frame }) => (frame === undefined ? [] : notSimulatedSince(from, frame.world))),
-  ];
+  const gaps = [...notSimulatedSince(start, execution.world), ...answered.gaps, ...gapsInLog(log)];
   // A drawing shows the command too, because it may take as long as its effect.
   const frames = [{ kind: "command", line: text, world: answered.world } as const, ...execution.frames];
   const hasSkippedSteps = run.steps !== undefined && execution.frames.length === 0;
@@ -103,6 +113,7 @@ function tryAnswer(run: QuestionRun, text: string): Outcome {
     ...outcome,
     execution: isFix || hasSkippedSteps ? execution : { ...execution, start, frames },
     transcript: transcript.map(shorten),
+    worlds: [start, answered.world],
     gaps: withoutGapsOfSetup(gaps, start, isFix ? "" : text),
   };
 }
@@ -126,7 +137,9 @@ function answerWithCommand(run: QuestionRun, start: World, line: string): Answer
   const problem = findOutputProblem(run, typed);
   const matches = (run.task?.prints ?? []).flatMap((pattern) => findMatch(transcript, pattern) ?? []);
   return {
-    world: withoutOwnDefinitions(typed),
+    text: line,
+    gaps: gapsBehind(problem, run, typed),
+    world: withoutOwnDefinitions(run, typed),
     transcript: problem === undefined ? withMarks(transcript, matches) : transcript,
     ran: [{ line, stdout, stderr, exitCode, requests: requestsSince(start, world) }],
     hasFailed: exitCode !== 0 && stderr !== "",
@@ -137,6 +150,8 @@ function answerWithCommand(run: QuestionRun, start: World, line: string): Answer
 function answerWithFile(run: QuestionRun, start: World, text: string): Answered {
   const { execution, transcript, isRefused } = applyFile(run, start, text);
   return {
+    text,
+    gaps: [],
     world: execution.world,
     transcript,
     ran: [],
@@ -166,7 +181,8 @@ function judgeOutcome(run: QuestionRun, start: World, answered: Answered): Outco
   const violation = problem === "error" ? undefined : findOutOfScope(run, [start, world]);
   if (violation !== undefined) return atOnce(violation);
   if (problem !== undefined) return atOnce({ kind: "wrong", reason: hasFailed ? "error" : problem });
-  const outcome = judgeFollowUp(run, world, answered.ran);
+  const first = judgeFollowUp(run, world, answered.ran);
+  const outcome = (first.verdict.kind === "right" ? undefined : judgeOnceSettled(run, start, answered)) ?? first;
   if (outcome.verdict.kind !== "right" && hasFailed) return atOnce({ kind: "wrong", reason: "error" });
   return { ...outcome, transcript: [...answered.transcript, ...outcome.transcript] };
 }

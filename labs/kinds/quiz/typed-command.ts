@@ -5,12 +5,16 @@ import {
   collected,
   interrupt,
   type Manuals,
+  type NotSimulated,
+  notSimulatedSince,
   open,
   outcomeOf,
   requestsSince,
   type World,
 } from "@workbook/engine";
 import { withoutOwnOutput } from "../../grading/own-output.ts";
+import { omissionsOf } from "../../grading/questions.ts";
+import { HOME } from "../../scenario/environment.ts";
 import type { CommandResult } from "../../scenario/step.ts";
 import { linePatternOf } from "./marks.ts";
 import { type QuestionRun, referenceAnswerOf } from "../../model/question-run.ts";
@@ -44,10 +48,14 @@ export function typeCommand(before: World, line: string, manuals?: Manuals): Typ
   return { line, before, world: collected(ended, command), stdout, stderr, terminal, exitCode };
 }
 
-/** The steps that follow an answer must not call its functions and aliases. They keep its variables, such as KUBECONFIG. */
-export function withoutOwnDefinitions({ before, world }: TypedCommand): World {
+/**
+ * The steps that follow an answer must not call its functions and aliases. They keep its variables, such as KUBECONFIG,
+ * but its directory only if the reference changes that too.
+ */
+export function withoutOwnDefinitions(run: QuestionRun, { before, world }: TypedCommand): World {
   const functions = before.shell?.functions ?? [];
-  return world.shell === undefined ? world : { ...world, shell: { ...world.shell, functions } };
+  const { workingDirectory = HOME.slice(0, -1) } = (/\bcd\b/.test(referenceAnswerOf(run)) ? world : before).shell ?? {};
+  return world.shell === undefined ? world : { ...world, shell: { ...world.shell, functions, workingDirectory } };
 }
 
 export function findOutputProblem(run: QuestionRun, typed: TypedCommand): WrongAnswer["reason"] | undefined {
@@ -56,8 +64,23 @@ export function findOutputProblem(run: QuestionRun, typed: TypedCommand): WrongA
   if (problem !== undefined) return problem;
   if (sends !== undefined && !matchesAll(describeRequests(typed.before, typed.world), sends)) return "wrong-path";
   if (again === undefined) return undefined;
-  const output = textOf(typeCommand(transcribe(typed.before, again.after).execution.world, typed.line));
+  const output = textOf(typeAgain(run, typed));
   return matchesAll(output, again.prints) && !matchesAny(output, again.omits ?? []) ? undefined : "by-chance";
+}
+
+function typeAgain({ task }: QuestionRun, { before, line }: TypedCommand): TypedCommand {
+  return typeCommand(transcribe(before, task?.again?.after).execution.world, line);
+}
+
+/** The gaps that may have caused a problem with the output, although the command did not record them when it first ran. */
+export function gapsBehind(
+  problem: WrongAnswer["reason"] | undefined,
+  run: QuestionRun,
+  typed: TypedCommand,
+): readonly NotSimulated[] {
+  if (problem !== "by-chance") return problem === "not-shown" ? omissionsOf(typed) : [];
+  const { before, world } = typeAgain(run, typed);
+  return notSimulatedSince(before, world);
 }
 
 function findTextProblem(run: QuestionRun, typed: TypedCommand): WrongAnswer["reason"] | undefined {

@@ -20,6 +20,7 @@ export interface WrongAnswer {
     | "own-output"
     | "out-of-scope"
     | "bypassed"
+    | "unhealthy"
     | "unmet"
     | "wrong-path"
     | "by-chance"

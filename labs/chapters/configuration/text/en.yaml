@@ -223,6 +223,7 @@ quiz:
     explanations:
       right: "`data` takes only base64. `stringData` takes plain text, which the API server encodes for you."
       wrong: The API server expects encoded values under `data`. Which field of a Secret takes plain text?
+      value: The Secret is accepted, but holds another value. `data` is decoded from base64, `stringData` is stored as written, and a final newline counts.
   container-not-created:
     stem: The container does not start. Fix the Pod, so that its variable `PASSWORD` gets the value in the Secret.
     explanations:
