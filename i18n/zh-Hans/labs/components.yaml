@@ -461,6 +461,22 @@ find-the-missing-step/messages.same-app.next:
   source: ri292n
   linted: fj6o8q
   text: 撤销这处改动，Deployment 必须保持原样。
+find-the-missing-step/messages.running/lasting.expected:
+  source: i82q5b
+  linted: 8yoqg7
+  text: 集群也能完成下一次变更
+find-the-missing-step/messages.running/lasting.observed:
+  source: l4isdt
+  linted: iqcnd8
+  text: shop 扩容后没有达到三个就绪副本
+find-the-missing-step/messages.running/lasting.happened:
+  source: v1ohwz
+  linted: okfi9f
+  text: Pod 已经在运行，但 `shop` 扩容后没有达到三个就绪副本。
+find-the-missing-step/messages.running/lasting.next:
+  source: q18xl7
+  linted: v2y2im
+  text: 检查 `kubectl get pods -A` 和 `kubectl get nodes`。每个组件都必须保持运行。
 find-the-missing-step/phrases.no-pods:
   source: dsfmwy
   linted: 3joq4v

@@ -168,6 +168,22 @@ healthy-and-unreachable/messages.responds/pod.next:
   source: qnzjae
   linted: a7rzly
   text: 对比 `kubectl describe service quotes` 中的端点和 `kubectl get pods -o wide` 的输出。
+healthy-and-unreachable/messages.evidence/copy.expected:
+  source: v2rw45
+  linted: 9x1qga
+  text: 正在运行的那个 Pod 的套接字
+healthy-and-unreachable/messages.evidence/copy.observed:
+  source: 1ztf47
+  linted: bwtttr
+  text: 你检查的是复制出来的 Pod
+healthy-and-unreachable/messages.evidence/copy.happened:
+  source: 5wqm5k
+  linted: xutvvu
+  text: 复制出来的 Pod 有自己的进程和套接字，说明不了原 Pod 的情况。
+healthy-and-unreachable/messages.evidence/copy.next:
+  source: n7nrzm
+  linted: kh7hax
+  text: 直接给 `quotes` 添加一个容器，再重新保存列表。
 healthy-and-unreachable/hints.0:
   source: m2irv4
   linted: 7sz3e5

@@ -392,6 +392,22 @@ repair-a-cluster/messages.node/overridden.next:
   source: wegwth
   linted: bfhda3
   text: 在 worker-1 上，到 kubelet 的配置文件中搜索日志里提到的那个套接字。
+repair-a-cluster/messages.scheduler/identity.expected:
+  source: 9sipo9
+  linted: 3r1e78
+  text: 调度器使用自己的凭据
+repair-a-cluster/messages.scheduler/identity.observed:
+  source: acuf5h
+  linted: uhdtr4
+  text: 它用的是别的 kubeconfig
+repair-a-cluster/messages.scheduler/identity.happened:
+  source: ma3m5h
+  linted: t0zlyx
+  text: 调度器在运行，但用的不是它自己的凭据。
+repair-a-cluster/messages.scheduler/identity.next:
+  source: uefl6t
+  linted: 3ct133
+  text: 每个组件都有自己的 kubeconfig，只带它所需的权限。到 control-plane 的 `/etc/kubernetes` 里找一找。
 repair-a-cluster/hints.0:
   source: k9y8wl
   linted: n42cgf

@@ -1649,9 +1649,9 @@ spread-with-ecmp/messages.spread/unchanged.expected:
   linted: 1fsnk0
   text: 数据包从 198.51.100.2 发往 203.0.113.80
 spread-with-ecmp/messages.spread/unchanged.next:
-  source: d7nsqw
-  linted: u5hzn6
-  text: ECMP 只负责选择下一跳。删掉你在 `office` 或 `router` 上添加的所有 NAT 规则和地址。
+  source: 1lvw1k
+  linted: wyyqbk
+  text: ECMP 只负责选择下一跳。删掉你在各台主机上添加的 NAT 规则，以及 `office` 上新增的地址。每台机器都必须把 203.0.113.80 当作自己的地址来接收。
 spread-with-ecmp/messages.spread.expected:
   source: gr0h7e
   linted: ic9q9j
@@ -1672,6 +1672,10 @@ spread-with-ecmp/phrases.three-weights:
   source: 6k3uc3
   linted: tb90pb
   text: 权重分别为 {first}、{second} 和 {third}
+spread-with-ecmp/phrases.other-hop:
+  source: k6nd1i
+  linted: i1tv4t
+  text: 多出一个下一跳 {address}
 spread-with-ecmp/phrases.changed-packet:
   source: gzhhyh
   linted: g1w89j

@@ -824,6 +824,22 @@ shared-memory/messages.programs.next:
   source: wetrjs
   linted: lzi35o
   text: 恢复两个容器的名称和命令。
+shared-memory/messages.programs/twice.expected:
+  source: oer75u
+  linted: 53azo8
+  text: recorder 和 encoder 各一个
+shared-memory/messages.programs/twice.observed:
+  source: 20q4ub
+  linted: yezifb
+  text: 另一个 Pod 也在运行其中之一
+shared-memory/messages.programs/twice.happened:
+  source: j3ri53
+  linted: 9w15ph
+  text: 还有另一个 Pod 在单独运行其中一个程序。
+shared-memory/messages.programs/twice.next:
+  source: xk37nb
+  linted: fl3azr
+  text: 运行 `kubectl get pods`，再从文件中删掉那个 Pod。
 shared-memory/phrases.changed:
   source: r0pxom
   linted: xbkk8x

@@ -1177,6 +1177,30 @@ four-mechanisms/messages.other-mechanism.next:
   source: 778g5b
   linted: 04w5w8
   text: 探针与应用的协议或端口不符。把它与任务中的表格对照一下。
+four-mechanisms/messages.too-late.expected:
+  source: 3aqt2m
+  linted: m1zrnb
+  text: '{app} 在故障后 60 秒内被杀死'
+four-mechanisms/messages.too-late.observed:
+  source: a0exo4
+  linted: 66yh8p
+  text: 到那时探针失败的次数还不够
+four-mechanisms/messages.too-late.next:
+  source: 365aus
+  linted: qwp1my
+  text: 把容器被杀死之前的各段时间加起来，包括启动探针的延迟，以及你的命令允许文件多久不更新。
+four-mechanisms/messages.unready.expected:
+  source: 6e0uzw
+  linted: fymcql
+  text: '{app} 健康时处于就绪状态'
+four-mechanisms/messages.unready.observed:
+  source: 8lmd8y
+  linted: 63n8pj
+  text: 它一直没有就绪
+four-mechanisms/messages.unready.next:
+  source: 5nlx82
+  linted: 57pv21
+  text: 在 `kubectl describe pod` 中查看就绪探针或启动探针的报错。
 four-mechanisms/phrases.on-port:
   source: 4jnevo
   linted: 1gmop2

@@ -46,6 +46,13 @@ wrong:
       - ssh worker-1 systemctl start kubelet
       - kubectl set image deployment/shop nginx=httpd:2.4
     fails: same-app
+  stops-the-controllers-again:
+    edits:
+      commands.sh: |
+        +sleep 45
+        +ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+    fails: running
+    message: running/lasting
 
 survivors:
   swap:1,2: the two components can return in either order

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 25
 answer: commands
 kind: fault injection
@@ -28,6 +29,9 @@ checks:
           size(cluster.pods.filter(p, has(p.metadata.ownerReferences) && p.spec.?nodeName.orValue("") == "worker-1" &&
           p.metadata.name.startsWith("shop-") && p.status.phase == "Running")) >= 2
         phrase: not-running
+      - message: running/lasting
+        after: [kubectl scale deployment shop --replicas=3, kubectl rollout status deployment/shop --timeout=45s]
+        holds: ready.shop == 3
   - id: same-app
     guard: true
     conditions:

@@ -81,6 +81,14 @@ wrong:
       - kubectl delete storageclass standard
     fails: others
     message: out-of-scope
+  another-application:
+    edits:
+      gallery.yaml: |
+        -          image: nginx:1.27
+        +          image: httpd:2.4
+    fails: others
+    message: not-kept
+    needsRun: true
 
 blind:
   right:

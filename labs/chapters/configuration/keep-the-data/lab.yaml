@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 413
 answer: files
 simulatedOnly: add-ons
@@ -8,6 +8,7 @@ reducedCluster: everyday
 editable: [gallery.yaml]
 setUp: [kubectl apply -f gallery.yaml, sleep 45]
 mayChange: [Deployment default/gallery]
+mustKeep: [Deployment default/gallery spec.template.spec.containers.*.image]
 durationSeconds: 60
 
 picture:

@@ -13,6 +13,11 @@ right:
     commands:
       - kubectl debug quotes -it --image=busybox:1.37 -- netstat -ltn > sockets.txt
       - kubectl patch service quotes -p '{"spec":{"ports":[{"port":80,"targetPort":9311}]}}'
+  from-the-node:
+    edits:
+      commands.sh: |
+        -kubectl debug quotes -it --image=busybox:1.37 -- netstat -ltn > sockets.txt
+        +ssh $(kubectl get pod quotes -o jsonpath={.spec.nodeName}) 'nsenter -t $(pgrep http-echo) -n ss -ltn' > sockets.txt
 wrong:
   exec-without-tools:
     commands:
@@ -56,6 +61,19 @@ wrong:
       - kubectl set selector service quotes run=copy
     fails: responds
     message: responds/pod
+  sockets-of-a-copy:
+    edits:
+      commands.sh: |
+        -kubectl debug quotes -it --image=busybox:1.37 -- netstat -ltn > sockets.txt
+        +kubectl debug quotes -it --copy-to=copy --image=busybox:1.37 -- netstat -ltn > sockets.txt
+    fails: evidence
+    message: evidence/copy
+  publishes-the-service:
+    edits:
+      service.yaml: |
+        +  type: NodePort
+    fails: others
+    message: out-of-scope
 survivors:
   twice:*: repeating a command changes nothing
 redundant:

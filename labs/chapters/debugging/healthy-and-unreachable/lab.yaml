@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 473
 answer: commands
 simulatedOnly: process
@@ -20,7 +20,13 @@ setUp:
   - kubectl run client --image=busybox:1.37 -- sleep 86400
   - kubectl apply -f service.yaml
   - sleep 8
-mayChange: [Pod default/*, Service default/*]
+mayChange:
+  - Pod default/*
+  - Service default/quotes spec.ports
+  - Service default/quotes spec.selector
+  - Service default/quotes metadata.labels
+  - Service default/quotes spec.clusterIP*
+  - Service default/quotes deleted
 mustSurvive: [Pod default/quotes]
 durationSeconds: 5
 
@@ -46,6 +52,10 @@ checks:
     conditions:
       - command: cat sockets.txt
         matches: LISTEN.*:9311|:9311.*LISTEN
+      - message: evidence/copy
+        holds: >-
+          cluster.pods.exists(p, p.metadata.name == "quotes" && has(p.spec.ephemeralContainers)) ||
+          !events.exists(e, e.reason == "Pulled" && e.name != "quotes" && e.facts.message.contains("/quotes:2.0"))
   - id: responds
     points: 2
     conditions:

@@ -59,6 +59,12 @@ wrong:
       - kubectl run ledger --image=nginx:1.27 --port=80 --expose
     fails: delivered
     message: delivered/ledger
+  loses-the-currency:
+    edits:
+      commands.sh: |
+        +kubectl create configmap checkout --from-literal=LEDGER_URL=http://ledger.finance/ --dry-run=client -o yaml | kubectl replace -f -
+    fails: others
+    message: out-of-scope
 survivors:
   drop:3: the next crash restarts the container with the new value
   word:3/*: the next crash restarts the container with the new value

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 472
 answer: commands
 cluster:
@@ -43,7 +43,7 @@ setUp:
   - sleep 48
 mayChange:
   - Deployment default/*
-  - ConfigMap default/*
+  - ConfigMap default/checkout data.LEDGER_URL
   - Secret default/*
   - Service default/*
 durationSeconds: 100

@@ -74,6 +74,12 @@ wrong:
         +          image: nginx:1.27
     fails: running
     message: running/image
+  loses-the-user:
+    edits:
+      commands.sh: |
+        +kubectl create secret generic smtp --from-literal=smtp-password=winter-42 --dry-run=client -o yaml | kubectl replace -f -
+    fails: others
+    message: out-of-scope
 survivors:
   swap:1,2: the ReplicaSet retries
   twice:*: repeating a command changes nothing

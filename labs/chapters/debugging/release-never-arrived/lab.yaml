@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 471
 answer: commands
 simulatedOnly: process
@@ -14,7 +14,8 @@ setUp:
 mayChange:
   - Deployment default/*
   - ConfigMap default/*
-  - Secret default/*
+  - Secret default/smtp data.password
+  - Secret default/smtp data.smtp-password
   - Service default/*
 durationSeconds: 30
 

@@ -32,6 +32,10 @@ right:
         -                  limits:
         -                    memory: 128Mi
         +            resources: { limits: { memory: 128Mi } }
+  ready-later:
+    edits:
+      overlays/production/kustomization.yaml: |
+        +                readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 20 }
 wrong:
   no-namespace:
     edits:

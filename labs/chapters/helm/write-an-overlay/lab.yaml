@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 484
 answer: files
 simulatedOnly: own-nodes
@@ -11,7 +11,7 @@ setUp:
   - kubectl apply -k overlays/staging
   - sleep 3
 apply: [kubectl apply -k overlays/production]
-durationSeconds: 8
+durationSeconds: 60
 
 picture:
   view: apps

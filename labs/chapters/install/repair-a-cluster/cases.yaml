@@ -47,6 +47,19 @@ wrong:
         +kubectl cordon control-plane
     fails: others
     message: out-of-scope
+  scheduler-as-administrator:
+    edits:
+      commands.sh: |
+        +ssh control-plane 'sed -i /path:/s/scheduler.conf/admin.conf/ /etc/kubernetes/manifests/kube-scheduler.yaml'
+    fails: scheduler
+    message: scheduler/identity
+  removes-the-controllers:
+    edits:
+      commands.sh: |
+        +sleep 45
+        +ssh control-plane rm /etc/kubernetes/manifests/kube-controller-manager.yaml
+    fails: others
+    message: node-changed
 redundant:
   others: It reports changes beyond the task, which would otherwise fail an unrelated check.
   node: The shop cannot run without the node, but this check names the cause.

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 515
 answer: commands
 cluster: { kubeadm: true, workers: 1, nodes: { worker-1: { images: all } } }
@@ -12,7 +13,7 @@ setUp:
   - kubectl create deployment shop --image=workbook.example/web-app:1.0
   - sleep 1
 mayChange:
-  - File control-plane:/etc/kubernetes/manifests/*
+  - File control-plane:/etc/kubernetes/manifests/kube-scheduler.yaml
   - File control-plane:/var/lib/kubelet/config.yaml
   - File worker-1:/var/lib/kubelet/config.yaml
   - File worker-1:/etc/default/kubelet
@@ -33,6 +34,10 @@ checks:
     conditions:
       - command: kubectl -n kube-system get pod kube-scheduler-control-plane --no-headers
         matches: " Running "
+      - message: scheduler/identity
+        object: pod/kube-scheduler-control-plane
+        namespace: kube-system
+        cel: '!json.matches("(admin|controller-manager|kubelet)[.]conf")'
   - id: shop
     conditions:
       - { holds: ready.shop > 0, observed: ready.shop, phrase: count-ready }

@@ -31,6 +31,12 @@ right:
         @@
                option httpchk GET /ready
         +      http-check expect status 200
+  faster-when-in-doubt:
+    edits:
+      proxy.yaml: |2
+               option httpchk GET /ready
+        +      http-check expect status 200-299,304
+        +      default-server inter 6s fastinter 1s
 
 wrong:
   unknown-backend:
@@ -98,6 +104,19 @@ wrong:
       - kubectl delete service kubernetes
     fails: others
     message: out-of-scope
+  slow-while-down:
+    edits:
+      proxy.yaml: |2
+               option httpchk GET /ready
+        +      default-server downinter 10s fastinter 1s
+    fails: health
+    message: health/slow
+  accepts-every-status:
+    edits:
+      proxy.yaml: |2
+               option httpchk GET /ready
+        +      http-check expect status 200-599
+    fails: health
 
 blind:
   right:

@@ -137,6 +137,14 @@ wrong:
         +spec: { clusterIP: None, selector: { app: prices }, ports: [{ port: 8080 }] }
     fails: spread
     message: spread/later
+  publishes-the-service:
+    edits:
+      prices.yaml: |2
+             app: proxy
+        +  type: NodePort
+    fails: others
+    message: out-of-scope
+    needsRun: true
 redundant:
   others: without it, the answer would lose a check that it has earned; this one names the cause
 blind:

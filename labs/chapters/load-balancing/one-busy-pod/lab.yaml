@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 812
 answer: files
 views: [cluster, network, timeline]
@@ -29,7 +29,14 @@ setUp:
     EOF
   - sleep 10
 apply: [kubectl apply -f prices.yaml, kubectl delete pod -l app=proxy]
-mayChange: [Service default/prices, ConfigMap default/proxy, Deployment default/proxy]
+mayChange:
+  - Service default/prices spec.selector
+  - Service default/prices spec.ports
+  - Service default/prices spec.clusterIP*
+  - Service default/prices spec.sessionAffinity*
+  - Service default/prices metadata.labels
+  - ConfigMap default/proxy
+  - Deployment default/proxy
 durationSeconds: 15
 
 picture:

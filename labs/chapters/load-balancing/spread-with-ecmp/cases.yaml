@@ -54,6 +54,11 @@ wrong:
         +kubectl delete service kubernetes
     fails: others
     message: out-of-scope
+  fourth-next-hop:
+    edits:
+      commands.sh: |
+        +ssh worker-1 ip -n router route replace 203.0.113.80/32 nexthop via 10.40.0.11 weight 100 nexthop via 10.40.0.12 weight 100 nexthop via 10.40.0.13 weight 200 nexthop via 10.40.0.14
+    fails: weights
 
 blind:
   right:

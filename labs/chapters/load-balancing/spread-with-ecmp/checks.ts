@@ -13,6 +13,8 @@ const weights: Condition = {
   reason: "weights",
   inWorld: (world) => {
     const route = outputOf(world, [onHost("router", `ip route show ${VIP}/32`)]);
+    const [, stray] = /nexthop via (?!10\.40\.0\.1[123] )(\S+)/.exec(route) ?? [];
+    if (stray !== undefined) return phrase("other-hop", { address: stray });
     const hops = [...route.matchAll(/via 10\.40\.0\.1(\d) dev br0 weight (\d+)/g)];
     const [first = 0, second = 0, third = 0] = BALANCERS.map((number) =>
       hops.reduce((sum, [, balancer, weight]) => sum + (Number(balancer) === number ? Number(weight) : 0), 0),

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 808
 answer: commands
 cluster: { workers: 1 }

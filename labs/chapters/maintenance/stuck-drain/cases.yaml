@@ -13,6 +13,14 @@ right:
     edits:
       commands.sh: |
         +kubectl scale deployment ledger --replicas=1
+  drains-in-the-background:
+    edits:
+      commands.sh: |
+        -kubectl scale deployment ledger --replicas=2
+        +kubectl autoscale deployment ledger --min=2 --max=2
+        @@
+        -kubectl drain worker-1 --timeout=20s
+        +kubectl drain worker-1 &
 wrong:
   only-forces:
     commands: [kubectl drain worker-1 --force --timeout=6s]

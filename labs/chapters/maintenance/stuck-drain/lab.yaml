@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 503
 answer: commands
 cluster: { nodes: [{ name: worker-1, images: all }, { name: worker-2, images: all }] }
@@ -31,7 +31,7 @@ mayChange:
   - Deployment default/search spec.replicas
   - Deployment default/ledger spec.replicas
   - PodDisruptionBudget default/mailer
-durationSeconds: 5
+durationSeconds: 60
 
 picture:
   view: nodes

@@ -31,6 +31,15 @@ right:
       camera.yaml: |
         +  hostIPC: false
            containers:
+  script-in-args:
+    edits:
+      camera.yaml: |2
+               image: busybox:1.37
+        -      command:
+        -        - sh
+        -        - -c
+        +      command: [/bin/sh, -c]
+        +      args:
 
 wrong:
   host-ipc-in-two-pods:
@@ -181,6 +190,26 @@ wrong:
   restart-empties-it:
     answers: { segments: 1 }
     fails: segments
+  encoder-left-behind:
+    edits:
+      camera.yaml: |
+        +---
+        +apiVersion: v1
+        +kind: Pod
+        +metadata: { name: encoder }
+        +spec:
+        +  containers:
+        +    - name: encoder
+        +      image: busybox:1.37
+        +      command: [sh, -c, 'until test -e /dev/mqueue/frames; do echo "no queue yet"; sleep 5; done; echo "found the queue"; sleep 86400']
+    fails: programs
+    message: programs/twice
+  recorder-stops-later:
+    edits:
+      camera.yaml: |
+        -        - trap exit TERM; ipcmk -M 65536; touch /dev/mqueue/frames; while true; do sleep 5; done
+        +        - trap exit TERM; ipcmk -M 65536; touch /dev/mqueue/frames; sleep 300
+    fails: programs
 
 redundant:
   queue: it is the test that the task gives, and covers message queues as well as memory

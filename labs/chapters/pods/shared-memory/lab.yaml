@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 66
 answer: files
 claims: [000-46]
@@ -12,7 +12,7 @@ apply:
   - kubectl delete pods camera encoder --ignore-not-found
   - kubectl apply -f camera.yaml
 mayChange: [Pod default/camera, Pod default/encoder]
-durationSeconds: 20
+durationSeconds: 45
 
 predictions:
   - { id: segments, kind: number, unit: count }
@@ -54,11 +54,22 @@ checks:
   - id: programs
     guard: true
     conditions:
-      - objects: pods
+      - each:
+          recorder: { script: "ipcmk -M 65536 touch /dev/mqueue/frames while true do sleep 5 done" }
+          encoder:
+            {
+              script: "until test -e /dev/mqueue/frames do echo no queue yet sleep 5 done echo found the queue sleep (86400|infinity)",
+            }
+        objects: pods
+        # Only the words count, so a script may be in `args`, or have a line for each command.
         cel: >-
-          objects.exists(p, (p.spec.containers + p.spec.?initContainers.orValue([])).exists(c, c.name == "recorder" &&
-          c.command.join(" ").contains("ipcmk -M 65536; touch /dev/mqueue/frames;"))) &&
-          objects.exists(p, (p.spec.containers + p.spec.?initContainers.orValue([])).exists(c, c.name == "encoder" &&
-          c.command.join(" ").startsWith("sh -c until test -e /dev/mqueue/frames;")))
+          objects.exists(p, (p.spec.containers + p.spec.?initContainers.orValue([])).exists(c, c.name == "<<id>>" &&
+          (c.?command.orValue([]) + c.?args.orValue([])).join(" ").findAll("[A-Za-z0-9/-]+").join(" ")
+          .matches("^[a-z/]*sh -[a-z]*c (trap exit TERM )?<<script>>$")))
         phrase: changed
+      - message: programs/twice
+        objects: pods
+        cel: >-
+          ["recorder", "encoder"].all(name, objects.exists_one(p,
+          (p.spec.containers + p.spec.?initContainers.orValue([])).exists(c, c.name == name)))
 prerequisites: { memory: [queue] }

@@ -46,6 +46,16 @@ right:
         +                - -c
         +                - "[ $(expr $(date +%s) - $(stat -c %Y /tmp/heartbeat)) -lt 25 ]"
         +            initialDelaySeconds: 15
+  age-by-date:
+    edits:
+      apps.yaml: |
+        -              command: [sh, -c, "test $(( $(date +%s) - $(stat -c %Y /tmp/heartbeat) )) -lt 20"]
+        +              command: [sh, -c, "test $(( $(date +%s) - $(date -r /tmp/heartbeat +%s) )) -lt 20"]
+  ready-path-without-dependencies:
+    edits:
+      apps.yaml: |
+        -            httpGet: { path: /healthz, port: 8080 }
+        +            httpGet: { path: /ready, port: 8080 }
 
 wrong:
   tcp-for-http:
@@ -153,6 +163,39 @@ wrong:
         -          image: workbook.example/batch-job:1.0
         +          image: workbook.example/web-app:1.0
     fails: same-apps
+  long-delay:
+    edits:
+      apps.yaml: |
+        +            initialDelaySeconds: 90
+                     httpGet: { path: /healthz, port: 8080 }
+    fails: web
+    message: worst-case
+    needsRun: true
+  always-fails-but-late:
+    edits:
+      apps.yaml: |
+        -            httpGet: { path: /healthz, port: 8080 }
+        +            httpGet: { path: /health-check, port: 8080 }
+        +            initialDelaySeconds: 65
+    fails: web
+    message: web/false-alarm
+    needsRun: true
+  never-ready:
+    edits:
+      apps.yaml: |2
+                     httpGet: { path: /healthz, port: 8080 }
+        +          readinessProbe: { tcpSocket: { port: 80 } }
+    fails: web
+    message: unready
+    needsRun: true
+  long-startup-delay:
+    edits:
+      apps.yaml: |2
+                     httpGet: { path: /healthz, port: 8080 }
+        +          startupProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 120 }
+    fails: web
+    message: too-late
+    needsRun: true
 
 standard: [manifest, apply-commands]
 

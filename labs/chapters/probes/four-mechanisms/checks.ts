@@ -1,9 +1,11 @@
-import type { Fault, World } from "@workbook/engine";
+import { type Fault, trace, type World } from "@workbook/engine";
 import { podAt } from "../../../authoring/small-world.ts";
 import { applyFile, observe, show } from "../../../authoring/steps.ts";
 import { behavior, checksFor } from "../../../checks/temporal.ts";
-import { areRunning, hasProbeError, killsIn, podNamesOf } from "../../../checks/pod-lines.ts";
+import { areReady, areRunning, hasProbeError, killsIn, podNamesOf } from "../../../checks/pod-lines.ts";
 import { maxDetectionSeconds, probesOf } from "../../../checks/probe-settings.ts";
+import { memoizeByWorld } from "../../../checks/network/pings.ts";
+import { advance } from "../../../checks/unrecorded.ts";
 import { sameApps } from "../../../checks/same-app.ts";
 import type { Diagnosis, Drawn, Evaluator, Evidence, Failure, Judgement, TimedSteps } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
@@ -127,8 +129,21 @@ function judgeDetection(evidence: Evidence, app: App): Judgement {
   if (liveness === undefined) return { kind: "passed" };
   const computed = detectionSeconds(liveness, FAULT_SECONDS.from, app !== "queue");
   const seconds = Math.max(computed, Math.ceil((end - faultyAt) / 1000)) + extraGraceSeconds(liveness.graceSeconds);
-  if (seconds * 1000 <= DETECTION_MILLIS) return { kind: "passed" };
+  if (seconds * 1000 <= DETECTION_MILLIS) return judgeWhileHealthy(evidence, app);
   return { kind: "failed", reason: "worst-case", facts: { app, seconds } };
+}
+
+/** Longer than any probe takes that detects the latest fault in time. */
+const HEALTHY_MILLIS = 150_000;
+
+const withoutFaults = memoizeByWorld((world) => advance(world, { for: HEALTHY_MILLIS }));
+
+/** A probe that always fails seems to detect a fault, if its first kill happens to follow one. */
+function judgeWhileHealthy(evidence: Evidence, app: App): Judgement {
+  const world = withoutFaults(evidence.before);
+  const [kill] = killsIn(trace(world), `${app}-`);
+  if (kill !== undefined) return falseAlarm(evidence, app, { ...kill, at: kill.line.at });
+  return areReady(world, app, 1) ? { kind: "passed" } : { kind: "failed", reason: "unready", facts: { app } };
 }
 
 function falseAlarm(
@@ -142,7 +157,11 @@ function falseAlarm(
 
 function undetectedFaultFailure(evidence: Evidence, app: App, at: number): Failure {
   const { liveness } = probesOf(evidence.before, app);
-  const facts = { patienceSeconds: liveness === undefined ? 0 : maxDetectionSeconds(liveness) };
+  const facts = {
+    app,
+    patienceSeconds: liveness === undefined ? 0 : maxDetectionSeconds(liveness),
+    seconds: liveness === undefined ? 0 : detectionSeconds(liveness, FAULT_SECONDS.from, app !== "queue"),
+  };
   return { kind: "failed", reason: app, facts, at };
 }
 
@@ -171,6 +190,27 @@ function diagnosesOf(app: App): readonly Diagnosis[] {
       const liveness = livenessIn(evidence);
       return liveness !== undefined && maxDetectionSeconds(liveness) > DETECTION_MILLIS / 1000;
     }),
+    {
+      reason: "worst-case",
+      checks: [app],
+      fits: (_, { reason, facts }) => reason === app && Number(facts["seconds"]) * 1000 > DETECTION_MILLIS,
+    },
+    {
+      reason: "too-late",
+      checks: [app],
+      fits: (evidence, { reason }) => reason === app && hasNoticedOrNotBegun(evidence, app),
+    },
     diagnosis("blind", "probes/repairs-everything", () => true),
   ];
+}
+
+/** Whether the liveness probe did anything but succeed after the fault. A startup probe may have held it back. */
+function hasNoticedOrNotBegun({ before, lines, drawn, forkedAt }: Evidence, app: App): boolean {
+  const { initialDelaySeconds = 0 } = probesOf(before, app).startup ?? {};
+  const isFailure = ({ reason, at, object, facts }: (typeof lines)[number]): boolean =>
+    reason === "Unhealthy" &&
+    at >= forkedAt + faultAt(drawn, app) &&
+    object?.name.startsWith(`${app}-`) === true &&
+    !String(facts?.["message"]).startsWith("Readiness");
+  return initialDelaySeconds * 1000 > faultAt(drawn, app) || lines.some(isFailure);
 }

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 244
 answer: files
 claims: [002-50, 002-52, 002-55]

@@ -16,6 +16,10 @@ right:
     edits:
       canary.yaml: |
         -  replicas: 1
+  ready-later:
+    edits:
+      canary.yaml: |
+        +          readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 20 }
 wrong:
   old-version:
     edits:

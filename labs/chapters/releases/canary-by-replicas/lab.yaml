@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 492
 answer: files
 cluster: { nodes: [{ name: worker-1, images: all }] }
@@ -11,7 +11,7 @@ apply:
   - kubectl delete -f canary.yaml --ignore-not-found
   - kubectl apply -f canary.yaml
 mayChange: [Deployment default/shop spec.replicas, Service default/shop spec.selector]
-durationSeconds: 8
+durationSeconds: 60
 
 picture:
   view: requests

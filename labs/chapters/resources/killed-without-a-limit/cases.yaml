@@ -34,6 +34,10 @@ right:
         +            limits:
         +              cpu: 200m
         +              memory: 450M
+  ready-later:
+    edits:
+      pricing.yaml: |
+        +          readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 20 }
 wrong:
   still-too-low:
     edits:

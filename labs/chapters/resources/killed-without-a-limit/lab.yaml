@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 452
 answer: files
 simulatedOnly: own-nodes
@@ -37,7 +37,7 @@ setUp:
   - kubectl apply -f pricing.yaml
   - sleep 20
 mayChange: [Deployment default/pricing]
-durationSeconds: 15
+durationSeconds: 60
 
 picture: { view: limits, app: pricing, qosClass: Guaranteed, headroomPercent: 50 }
 

@@ -31,6 +31,10 @@ right:
         -              memory: 400Mi
         +      resources:
         +        requests: { cpu: 100m, memory: 400Mi }
+  ready-later:
+    edits:
+      search.yaml: |
+        +          readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 20 }
 wrong:
   only-cpu:
     move: half-repair

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 451
 answer: files
 simulatedOnly: own-nodes
@@ -25,7 +25,7 @@ setUp:
   - kubectl apply -f search.yaml
   - sleep 35
 mayChange: [Deployment default/search]
-durationSeconds: 15
+durationSeconds: 60
 
 picture:
   view: capacity

@@ -39,6 +39,11 @@ messages:
     expected: the Deployment shop with two replicas of nginx:1.27
     happened: "`shop` no longer asks for two replicas of `nginx:1.27`."
     next: Undo that change, because the Deployment must stay as it was.
+  running/lasting:
+    expected: a cluster that carries out the next change too
+    observed: shop did not reach three ready replicas when it was scaled up
+    happened: The Pods run, but `shop` did not reach three ready replicas when it was scaled up.
+    next: Check `kubectl get pods -A` and `kubectl get nodes`. Every component must stay running.
 phrases:
   no-pods: there are none
   not-running: fewer are running there

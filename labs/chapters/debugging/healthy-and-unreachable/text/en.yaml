@@ -34,6 +34,11 @@ messages:
     observed: another Pod responds
     happened: A Pod other than `quotes` responds to the client.
     next: Compare the endpoints in `kubectl describe service quotes` with `kubectl get pods -o wide`.
+  evidence/copy:
+    expected: the sockets of the running Pod
+    observed: you examined a copy
+    happened: A copy has its own processes and sockets, so it proves nothing about the running Pod.
+    next: Add a container to `quotes` itself, and save the list again.
 hints:
   - "`kubectl describe service quotes` shows an endpoint, so the selector is right. Does anything listen at that address and port?"
   - "`containerPort` is only a declaration. The image has no shell, so bring `netstat` into the Pod with `kubectl debug`."

@@ -30,6 +30,11 @@ messages:
     observed: the node works, but the wrong setting is still there
     happened: The node works, but the wrong setting is still there.
     next: On worker-1, search the kubelet's configuration file for the socket that its log named.
+  scheduler/identity:
+    expected: the scheduler uses its own credentials
+    observed: it uses another kubeconfig
+    happened: The scheduler runs, but with credentials that are not its own.
+    next: Each component has a kubeconfig with only the permissions that it needs. Look in `/etc/kubernetes` on control-plane.
 hints:
   - For the node, read `journalctl -u kubelet` on worker-1. For the pending Pod, ask which component should have written its first event, and read that component's log.
   - The kubelet is looking for a container runtime that this machine does not have; containerd listens on `/run/containerd/containerd.sock`. The other log names a file that does not exist.

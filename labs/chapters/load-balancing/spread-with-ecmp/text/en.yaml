@@ -13,7 +13,7 @@ messages:
     next: Follow a failed connection in the Network view (under ⋯). Then compare `ip addr` in the three machines.
   spread/unchanged:
     expected: packets from 198.51.100.2 to 203.0.113.80
-    next: ECMP chooses only a next hop. Remove any NAT rule or address that you added to `office` or `router`.
+    next: ECMP chooses only a next hop. Remove any NAT rule that you added on any host, and any new address of `office`. Each machine must accept 203.0.113.80 as its own address.
   spread:
     expected: connections at lb-1, lb-2 and lb-3
     next: Check the next hops in `ip -n router route`. If all three are there, which header fields differ between these connections?
@@ -22,6 +22,7 @@ messages:
     next: Check `ip -n router route`. `weight` follows the `via` to which it applies.
 phrases:
   three-weights: the weights {first}, {second} and {third}
+  other-hop: a further next hop, {address}
   changed-packet: a packet from {source} to {destination} in {host}
 hints:
   - "Three things decide: the route's next hops, the fields that the router hashes, and whether each machine accepts packets for the address."

@@ -44,6 +44,11 @@ messages:
     expected: the containers recorder and encoder with their original commands
     happened: "`recorder` or `encoder` is missing, or has another command."
     next: Restore both containers' names and commands.
+  programs/twice:
+    expected: one recorder and one encoder
+    observed: a second Pod runs one of them too
+    happened: A second Pod still runs one of the two programs on its own.
+    next: Run `kubectl get pods`, and remove that Pod from the file.
 phrases:
   changed: one is missing or has another command
 hints:

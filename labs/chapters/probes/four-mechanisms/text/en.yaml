@@ -144,6 +144,14 @@ messages:
     expected: a probe mechanism that suits {app}
     observed: "{asked}"
     next: The probe does not match the application's protocol or port. Compare it with the table in the task.
+  too-late:
+    expected: "{app} is killed within 60 s of its fault"
+    observed: the probe had not failed often enough by then
+    next: Add up everything that comes before the kill, including a startup probe's delay and any age that your command tolerates.
+  unready:
+    expected: "{app} is ready while it is healthy"
+    observed: it did not become ready
+    next: Read the error of its readiness or startup probe in `kubectl describe pod`.
 phrases:
   on-port: "{mechanism} on port {port}"
 story:
