@@ -138,8 +138,8 @@ whole-shop:
 
     `local/run.sh` 用新集群的 kubeconfig 执行命令。**不加它，kubectl 和 `provided/` 中的脚本就会使用当前上下文**。
 bad-day:
-  source: qfkfll
-  linted: 1rd089
+  source: e3m0rx
+  linted: rzqbj4
   text: |-
     ## 制造一次故障
 
@@ -151,7 +151,7 @@ bad-day:
 
     [[2]]
 
-    正如模拟所料，新 Pod 就绪之前，顾客都进不了店。但同样的故障，第一遍有 13 次访问失败，第二遍是 10 次。模拟每次都分毫不差，真实的容器却要争抢 CPU，只成功一遍可能是运气。
+    正如模拟所料，新 Pod 就绪之前，顾客都进不了店。但两遍的时间点并不相同。模拟每次都分毫不差，真实的容器却要争抢 CPU，只成功一遍可能是运气。
 
     `local/bad-day.sh --help` 会列出其他场景。不妨试试 `dropped-table`，把你的备份恢复到真正的 PostgreSQL 里。
 bad-day/figure1.caption:

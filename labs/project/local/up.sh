@@ -72,13 +72,13 @@ if [ -n "$context" ]; then
 fi
 if [ "$stage" -lt 7 ]; then
   echo "Visit:       http://$address:30080"
-  if [ "$stage" -ge 2 ]; then echo "Order:       curl -d tea=sencha http://$address:30080/orders"; fi
+  if [ "$stage" -ge 2 ]; then echo "Order:       curl --noproxy '*' -d tea=sencha http://$address:30080/orders"; fi
 elif [ "$url" = https://tea.example ]; then
   hosts_file=/etc/hosts
   # Under WSL, the browser runs on Windows.
   if [ -n "${WSL_DISTRO_NAME:-}" ]; then hosts_file='C:\Windows\System32\drivers\etc\hosts (edit it as an administrator)'; fi
   echo "Visit:       $url:30443, with the line '$address tea.example staging.tea.example' in $hosts_file"
-  echo "Order:       curl --cacert '$state/tea.crt' --resolve tea.example:30443:$address -d tea=sencha $url:30443/orders"
+  echo "Order:       curl --noproxy '*' --cacert '$state/tea.crt' --resolve tea.example:30443:$address -d tea=sencha $url:30443/orders"
 else
   echo "Your files have no HTTPRoute yet, so it can be reached only from inside the cluster."
 fi
