@@ -35,7 +35,10 @@ const FILE: FileFormat = {
 };
 
 export function readAuthentication(flags: Flags, disk: Disk, { modes }: ServerAccess): AccessPart | string {
-  const configuration = configurationAt(flags.get("authentication-config") ?? "", disk);
+  const path = flags.get("authentication-config") ?? "";
+  if (path !== "" && [...flags.keys()].some((name) => name.startsWith("oidc-")))
+    return "authentication-config file and oidc-* flags are mutually exclusive";
+  const configuration = configurationAt(path, disk);
   if (typeof configuration === "string") return configuration;
   const { anonymous, jwt = [] } = configuration;
   const access = anonymous === undefined ? anonymousByFlag(flags, modes) : anonymousByFile(flags, anonymous);
