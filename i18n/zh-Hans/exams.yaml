@@ -1053,9 +1053,9 @@
   linted: vnaiud
   text: 其他证书没有改动
 048-renew-a-certificate/explanation:
-  source: e1ybsz
-  linted: uumbcm
-  text: API 服务器的清单中写明了各证书对应的文件。`kubeadm certs check-expiration` 会列出到期日期，`openssl x509` 还能显示签发者。etcd 有自己的 CA。
+  source: dp0stm
+  linted: er3gc4
+  text: API 服务器的清单中写明了各证书对应的文件。`kubeadm certs check-expiration` 会列出到期日期，`openssl x509` 还能显示签发者。etcd 有自己的 CA。在真实集群中，每个控制平面节点都要续期，并重启相应的组件。
 049-user-certificate/title:
   source: b1bzew
   linted: ctpua5
@@ -2991,9 +2991,9 @@
   linted: kvi57q
   text: 该用户组保留了原有权限
 108-anonymous-access/explanation:
-  source: jblvzr
-  linted: qky89p
-  text: kubelet 的探针是匿名请求，所以 `--anonymous-auth=false` 会让探针失败。改用 `AuthenticationConfiguration`，就能把匿名访问限制在部分路径。用令牌执行 `kubeadm join` 时，还需要开放 ConfigMap `cluster-info` 的路径，负载均衡器可能还需要 `/healthz`。准入插件 `NodeRestriction` 会限制 kubelet 能修改的内容。
+  source: ap8758
+  linted: 60x7im
+  text: kubelet 的探针是匿名请求，所以 `--anonymous-auth=false` 会让探针失败。改用 `AuthenticationConfiguration`，就能把匿名访问限制在部分路径，但如果同时带有上述参数或任何 `--oidc-*` 参数，API 服务器就无法启动。用令牌执行 `kubeadm join` 时，还需要开放 ConfigMap `cluster-info` 的路径，负载均衡器可能还需要 `/healthz`。准入插件 `NodeRestriction` 会限制 kubelet 能修改的内容。
 109-exposed-ports/title:
   source: 38djh1
   linted: mi84sx
@@ -3078,9 +3078,9 @@
   linted: uc0nbv
   text: 在两个 Pod 中，这些调用失败，其他调用正常
 111-seccomp-profile/explanation:
-  source: x20w8v
-  linted: 7x5q6j
-  text: '`localhostProfile` 是相对于 `/var/lib/kubelet/seccomp` 的路径，节点上缺少该文件，容器就无法启动。`SCMP_ACT_ERRNO` 会让调用失败，而 `SCMP_ACT_LOG` 会让调用成功。'
+  source: 0q3ell
+  linted: vbzttq
+  text: '`localhostProfile` 是相对于 `/var/lib/kubelet/seccomp` 的路径，节点上缺少该文件，容器就无法启动。`SCMP_ACT_ERRNO` 会让调用失败，而 `SCMP_ACT_LOG` 会让调用成功。配置文件会取代 `RuntimeDefault`，像本题这样默认放行的写法过于宽松，不能用于生产环境。'
 112-seccomp-by-default/title:
   source: aw1zhx
   linted: 2txu0s
@@ -3135,9 +3135,9 @@
   linted: qtu7i6
   text: 各个 Secret 的值保持不变
 113-encrypt-secrets/explanation:
-  source: 5aqd07
-  linted: 772rcv
-  text: 写入时用第一个提供程序加密，读取时则逐个尝试，所以 `identity` 要放在最后。已存储的 Secret 只有重新写入才会改变。此前的备份中仍然是明文。Kubernetes 不建议使用 `aescbc`；没有自动轮换时，也不建议使用 `aesgcm`。在真实集群中，还要把参数和卷加到 ConfigMap `kubeadm-config` 里，否则下一次升级会把它们去掉。
+  source: bdlvba
+  linted: wjzkn4
+  text: 写入时用第一个提供程序加密，读取时则逐个尝试，所以 `identity` 要放在最后。有多个 API 服务器时，先把它留在第一位，等它们都拿到密钥再调整。已存储的 Secret 只有重新写入才会改变。此前的备份中仍然是明文。Kubernetes 不建议使用 `aescbc`；没有自动轮换时，也不建议使用 `aesgcm`。在真实集群中，还要把参数和卷加到 ConfigMap `kubeadm-config` 里，否则下一次升级会把它们去掉。
 114-rotate-an-encryption-key/title:
   source: t1sqjg
   linted: 1d0898

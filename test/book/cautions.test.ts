@@ -4,6 +4,7 @@ import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { blocksOf, stepOf } from "../../src/tools/site-data/chapter-blocks.ts";
 import { openChapter, takeStep } from "../../src/features/book/worker/read-along.ts";
+import { foldedWaits } from "../../src/tools/site/folded-waits.ts";
 import { top } from "../structure/tree.ts";
 
 const read = (chapter: string): string => readFileSync(`${top}/docs/book/${chapter}.mdx`, "utf8");
@@ -30,6 +31,28 @@ test("the book shows a kubectl debug that works under the level restricted", () 
   expect(exec(world, `sleep 5; ${ended}`).stdout).toBe("Completed");
 });
 
+test("preparing a machine disables swap entries with spaces or tabs", () => {
+  const entries = String.raw`/a none swap sw 0 0\n/b\tnone\tswap\tsw\t0\t0\n/c /swapped ext4 defaults 0 0\n`;
+  const edit = /^(sed .*) \/etc\/fstab$/m.exec(read("install"))![1];
+  const line = `printf '${entries}' > fstab; ${edit} fstab; grep -v '^#' fstab`;
+  expect(exec(openChapter("install").world, line).terminal).toBe("/c /swapped ext4 defaults 0 0\n");
+});
+
+test("the sample conflist does not masquerade packets to other nodes' Pods", () => {
+  expect(read("cni-plugins")).not.toMatch(/^ +"ipMasq": true/m);
+});
+
+test.each([
+  ["jobs", "--for=condition=Complete job/now"],
+  ["maintenance", "deployment/api\nkubectl drain"],
+  ["storage", "=Available\nkubectl apply"],
+  ["crds", "--for=condition=Established"],
+])("%s shows the wait that makes the next command safe", (chapter, wait) => {
+  const blocks = blocksOf(read(chapter)).filter(({ language, text }) => language === "sh" && text.includes(wait));
+  expect(blocks).not.toEqual([]);
+  expect(blocks.flatMap((block) => foldedWaits(block))).toEqual([]);
+});
+
 test.each([
   // In test/parity/data/keys/pitfalls.txt, a real scheduler keeps a Guaranteed Pod away, whatever kubernetes.io says.
   ["resources", /`MemoryPressure`.*even those with requests/],
@@ -38,6 +61,26 @@ test.each([
   ["debugging", /`restricted`.*pod-security\.mdx#debug/],
   ["autoscaling", /scale to zero.*1\.37/],
   ["kube-proxy", /deprecated.*1\.40.*1\.43/],
+  // test/parity/encryption.sh runs this recipe on two real API servers.
+  ["secrets", /title="keys.yaml"[^`]*providers:\s+- identity/],
+  ["certificates", /every control plane node/],
+  ["audit", /refuses to start.*`--oidc-\*`/],
+  ["install", /before you upgrade any kubelet/],
+  ["disaster-recovery", /same snapshot[^]*title="restore.sh"/],
+  ["compromised-pod", /replaces `RuntimeDefault`/],
+  ["ingress-l4", /`loadBalancerClass`.*`NodePort` and back/],
+  ["aws-pod-networking", /`MINIMUM_IP_TARGET`.*also a maximum/],
+  ["load-balancing", /`round_robin`.*maximum connection age/],
+  ["etcd", /add its replacement/],
 ])("%s says %s", (chapter, caution) => {
   expect(caution.test(read(chapter))).toBe(true);
+});
+
+test.each(["docs/book/real-cluster.mdx", "labs/project/local/up.sh"])("the orders of %s bypass a proxy", (path) => {
+  const orders = readFileSync(`${top}/${path}`, "utf8").match(/curl .*\/orders/g);
+  expect(orders?.filter((order) => !order.includes("--noproxy '*'"))).toEqual([]);
+});
+
+test("the real shop's waits outlast a progress deadline", () => {
+  expect(read("real-cluster").match(/rollout status deployment\/(?:api|postgres)/g)).toBeNull();
 });

@@ -68,3 +68,24 @@ test("install, Secrets, audit, backup, upgrade and restore lose and expose nothi
   expectProtected(restored);
   expectProtected(follow(restored, commands("ssh control-plane kubeadm upgrade apply v1.36.2 --yes")));
 });
+
+test("the settings and their files reach every control plane node", () => {
+  const { world } = follow(
+    openChapter("install"),
+    sections("install", "prepare-the-machines", "reconfigure"),
+    commands(
+      "ssh worker-2 bash < prepare.sh",
+      "key=$(ssh control-plane kubeadm init phase upload-certs --upload-certs | tail -1)",
+      `${JOIN} --control-plane --certificate-key $key`,
+    ),
+    sections("install", "reconfigure", "upgrade"),
+    sections("secrets", "in-the-manifest", "through-the-api"),
+    sections("secrets", "in-etcd", "short-lived-tokens"),
+    sections("audit", "follow-a-change-back", "troubleshooting"),
+  );
+  const flags = "grep -E 'profiling|encryption|audit|authentication' /etc/kubernetes/manifests/kube-apiserver.yaml";
+  const settingsOf = (node: string): string =>
+    exec(world, `ssh ${node} "${flags}; cat /etc/encryption/* /etc/kubernetes/config/*"`).terminal;
+  expect(settingsOf("control-plane")).toContain("name: summer");
+  expect(settingsOf("worker-2")).toBe(settingsOf("control-plane"));
+});

@@ -21,9 +21,9 @@ if [ ${#missing[@]} -gt 0 ]; then
   apt-get update -qq
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"
 fi
-if [ ! -x "$programs/bin/kubelet" ]; then
+if [ ! -x "$programs/bin/kubelet" ] || [ ! -x "$programs/bin/yq" ]; then
   command -v micromamba >/dev/null || fail "needs micromamba"
-  micromamba create -q -y -p "$programs" -c conda-forge kubernetes=1.34.3 kubernetes-helm etcd coredns \
+  micromamba create -q -y -p "$programs" -c conda-forge kubernetes=1.34.3 kubernetes-helm etcd coredns go-yq \
     nodejs=24 postgresql=17 redis-server=8 traefik=3.7.1 prometheus
 fi
 [ "${1:-}" != --install ] || exit 0

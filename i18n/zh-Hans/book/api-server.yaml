@@ -80,8 +80,8 @@ meta.description:
   linted: jdkglt
   text: '**已保存**。请求通过了所有阶段。'
 the-stages-of-a-request:
-  source: t81bo3
-  linted: gr1wm0
+  source: 0lre7z
+  linted: fj4uij
   text: |-
     ## 请求的各个阶段
 
@@ -96,7 +96,7 @@ the-stages-of-a-request:
     剩下的就是**准入**（admission），这两个阶段可以由你扩展，而且对管理员同样有效：
 
     - **变更准入**（mutating admission）可以修改对象（004-35）。LimitRange 的资源请求就是这样进入 Pod 的，你也可以用 MutatingAdmissionPolicy 加上自己的修改。再加上 `restartPolicy: Always` 之类的默认值，读回来的字段就比提交的多（004-28）。
-    - **验证准入**（validating admission）只能拒绝，[配额和 Pod 安全](./pod-security.mdx)就属于这一类。它排在所有修改之后，所以检查的是真正要保存的对象。我们的规则应该放在这里。
+    - **验证准入**（validating admission）只能拒绝，[配额](./tenancy.mdx)和 [Pod 安全](./pod-security.mdx)就属于这一类。它排在所有修改之后，所以检查的是真正要保存的对象。我们的规则应该放在这里。
 
     请求通过后会得到 `created`，这只表示对象已保存。后续动作由[控制器](./controllers.mdx)负责（004-36、004-37）。
 the-stages-of-a-request/figure1.caption:

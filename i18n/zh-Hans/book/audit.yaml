@@ -10,8 +10,8 @@ meta.description:
 
     API 服务器可以写**审计日志**（audit log），记下每个请求以及发请求的用户。这项功能默认关闭，好在这个集群开着。我们先把人找出来，再确保下一次日志也能指出是谁。
 follow-a-change-back:
-  source: d378ks
-  linted: h85cck
+  source: 6rqx0g
+  linted: pdpjm7
   text: |-
     ## 追查一次变更
 
@@ -19,7 +19,7 @@ follow-a-change-back:
 
     [[1]]
 
-    日志的每一行是一个 JSON 对象，可以用 `jq` 搜索：`select(…)` 留下符合条件的行，`|` 后面的部分选出要打印的字段。从现象查起，先看是谁删除了 Pod：
+    每个 API 服务器只记录自己处理的请求，有多个时要把日志收集齐。日志的每一行是一个 JSON 对象，可以用 `jq` 搜索：`select(…)` 留下符合条件的行，`|` 后面的部分选出要打印的字段。从现象查起，先看是谁删除了 Pod：
 
     [[2]]
 
@@ -165,8 +165,8 @@ follow-a-change-back/explorable1.results.4.text:
   linted: f4pye1
   text: '**唯一成功的读取留下了名字**。它经过 API 服务器，所以有记录。'
 give-every-caller-a-name:
-  source: 0ag5u5
-  linted: 5gp63u
+  source: nvkig1
+  linted: sujzsd
   text: |-
     ## 让每个调用方都有名字
 
@@ -184,7 +184,9 @@ give-every-caller-a-name:
 
     [[3]]
 
-    脚本会重新生成清单，所以在接手的集群上，要先用 `kubeadm upgrade diff` 查看有没有手工修改。随后 kubelet 会重启 API 服务器，最多需要一分钟：
+    在接手的集群上，先看看已有的参数。**这个文件如果与 `--anonymous-auth` 或任何 `--oidc-*` 参数同时使用，API 服务器会拒绝启动**，所以要[把这些设置移到文件里](https://kubernetes.io/docs/reference/access-authn-authz/authentication/#using-authentication-configuration)。如果已经有这样的文件，就把 `anonymous` 加到原文件里，再逐个重启 API 服务器。
+
+    脚本会重新生成每个 API 服务器的清单，所以运行之前，先用 `kubeadm upgrade diff` 查看有没有手工修改：
 
     [[4]]
 
@@ -216,8 +218,8 @@ close-the-kubelet:
     | `authorization.mode` | `Webhook` | 凭任何一个 Pod 的令牌，就能在容器里执行命令。 |
     | `readOnlyPort` | `0` | **只读端口**（read-only port）会把 Pod 的 spec 提供给任何人。 |
 write-an-audit-policy:
-  source: ci7te5
-  linted: y0o1u6
+  source: y23zbe
+  linted: pd8hj5
   text: |-
     ## 记录访问，不记录机密
 
@@ -244,11 +246,11 @@ write-an-audit-policy:
 
     [[3]]
 
-    在控制平面节点上有 root 权限的人都能修改这份日志，所以要把它发送到集群之外的系统。对于 `kubectl exec`，即使级别是 `Metadata`，日志也会记下命令及其参数，但不记录在 shell 里输入的内容。观察进程的行为要靠 [Falco](https://falco.org/docs/) 这类工具。
+    在控制平面节点上有 root 权限的人都能修改这份日志，所以要把它发送到集群之外的系统。
 
     :::info[模拟说明]
 
-    这里的日志不含 API 服务器自己的请求、探测和领导者选举，真实的日志要繁忙得多。把事件发往其他服务器的审计 Webhook 没有模拟。真实的 kubelet 会缓存鉴权结果，所以收回的权限可能还能再用五分钟。
+    这里的日志不含 API 服务器自己的请求、探测和领导者选举，真实的日志要繁忙得多。把事件发往其他服务器的审计 Webhook 没有模拟。
 
     :::
 write-an-audit-policy/explorable1.title:

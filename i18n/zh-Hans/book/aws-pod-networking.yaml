@@ -66,8 +66,8 @@ method-3-the-clouds-own-network/figure1.arrows.2.step:
   linted: 61prp2
   text: 这个 Pod 的路由指向它的 veth pair。
 tune-the-warm-pool:
-  source: wp5ygu
-  linted: anste2
+  source: g1trs9
+  linted: 7chd78
   text: |-
     ## 预热地址池
 
@@ -79,7 +79,7 @@ tune-the-warm-pool:
     | `WARM_IP_TARGET` | 这么多个空闲地址 |
     | `MINIMUM_IP_TARGET` | 至少这么多个地址，已用的和空闲的合并计算 |
 
-    如果每个 ENI 有 5 个 Pod 地址，按默认配置，只运行一个 Pod 的节点也会占用 10 个：第一个 ENI 只剩 4 个，节点就会再挂一个。设置 `WARM_IP_TARGET=1` 后则只占 2 个。
+    设置 `MINIMUM_IP_TARGET` 时，必须同时把 `WARM_IP_TARGET` 设为正数。单独设置的话，它也会成为上限，超出的 Pod 就分不到地址。
 
     [[1]]
 leave-through-the-right-eni:

@@ -111,8 +111,8 @@ build-the-image:
 
     [[3]]
 release-it:
-  source: 8sgttg
-  linted: 3tm9x2
+  source: zgy2oc
+  linted: 3tmtyq
   text: |-
     ## 发布
 
@@ -122,7 +122,7 @@ release-it:
 
     路由还要挂到一个 [Gateway](./ingress-l7.mdx) 上，这也由你来写。
 
-    不过，能打开页面只满足了第二项要求的一半。实验的场景会在有流量时替换你的 Pod。评分之前先运行一遍，看看请求去了哪里。
+    不过，能打开页面只满足了第二项要求的一半。实验的场景会在有流量时替换你的 Pod。运行一遍，看看请求去了哪里。
 
     [[2]]
 release-it/figure1.caption:

@@ -76,16 +76,14 @@ meta.description:
   linted: 2iqtb1
   text: '**双方互相信任**。服务端从你的证书中读取用户名。'
 what-a-certificate-proves:
-  source: irskrg
-  linted: zksknl
+  source: 39z190
+  linted: yebazb
   text: |-
     ## 证书能证明什么
 
-    你已经给网站配置过 [TLS](./ingress-l7.mdx) 证书。集群识别自身组件的身份，用的也是这套机制。
+    **证书**（certificate）声明某个公钥属于某个名称，与之配对的**私钥**（private key）只有持有者才有。在集群内部，签发证书的是集群自己的 CA。证书的格式叫作 **X.509**，报错里的 `x509` 就是这么来的。
 
-    **证书**（certificate）声明某个公钥属于某个名称，与之配对的**私钥**（private key）只有持有者才有。在集群内部，签发证书的是集群自己的 CA。证书的格式叫作 **X.509**，报错里的 `x509` 就是这么来的。按照惯例，`.crt` 文件存放公开的证书，`.key` 文件存放对应的私钥。
-
-    发起连接的一方是**客户端**（client）。浏览网页时，通常只有服务端出示证书；在集群里，客户端往往也要出示，这叫作**双向 TLS**（mutual TLS）。
+    发起 [TLS](./ingress-l7.mdx) 连接的一方是**客户端**（client）。浏览网页时，通常只有服务端出示证书；在集群里，客户端往往也要出示，这叫作**双向 TLS**（mutual TLS）。
 
     双方还要证明自己持有私钥，所以光复制一张证书，是冒充不了持有者的。kubectl 需要的三样东西都在你的 kubeconfig 里：CA 的证书、你的客户端证书和你的私钥。
 
@@ -118,8 +116,8 @@ read-the-error:
 
     证书过期后，组件不一定会崩溃。调度器如果带着过期的证书启动，就会不停重试，于是它自己的 Pod 显示 `Running`，新建的 Pod 却一直处于 `Pending` 状态。只有看它的日志才能知道原因。
 renew-and-replace-certificates:
-  source: 7c3lg5
-  linted: gtfzau
+  source: fniap5
+  linted: vhhkee
   text: |-
     ## 续期与更换证书
 
@@ -131,6 +129,8 @@ renew-and-replace-certificates:
 
     [[2]]
 
+    kubeadm 只管它所在的节点，所以前两步要在**每个控制平面节点**上逐台执行。
+
     **第一步，续期证书文件**。把上面第一列中的某个名称传给 kubeadm，也可以传 `all`：
 
     [[3]]
@@ -139,7 +139,7 @@ renew-and-replace-certificates:
 
     [[4]]
 
-    可以看到 `RESTARTS` 增加了，调度器也要照此重启。内层的 `crictl ps` 输出容器 ID，加单引号是为了让它在节点上执行。`kubectl logs` 用不了的时候，也可以把这个 ID 传给 `crictl logs`，查看组件的日志。
+    可以看到 `RESTARTS` 增加了，调度器、API 服务器和 etcd 也要照此重启。等它们都就绪，再处理下一个节点。内层的 `crictl ps` 输出容器 ID，加单引号是为了让它在节点上执行。
 
     **第三步，更新你自己的 kubeconfig**。它是从 `admin.conf` 复制来的，kubeadm 并不知道有这份拷贝。下面的 `>` 不在引号里，所以覆盖的是你本机上的文件。如果这个文件里还配置了其他集群，就不要覆盖，而要[合并两个文件](https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/#merging-kubeconfig-files)：
 
@@ -189,8 +189,8 @@ renew-and-replace-certificates/figure1.arrows.2.step:
   linted: igbxh9
   text: 如果续期了 admin.conf，就重新复制一份。
 when-the-names-are-wrong:
-  source: s428vb
-  linted: ilq8ik
+  source: hj2i4l
+  linted: 75mrge
   text: |-
     ### 证书里的名称不对怎么办
 
@@ -200,11 +200,11 @@ when-the-names-are-wrong:
 
     [[1]]
 
-    核对这份列表，确认客户端用到的名称和地址都在其中。不要用这个办法更换 CA，否则它签发过的所有证书都会失效。
+    核对这份列表，确认客户端用到的名称和地址都在其中。如果是负载均衡器域名这类共用的名称，每个控制平面节点都要这样处理。不要用这个办法更换 CA，否则它签发过的所有证书都会失效。
 
     :::info[模拟说明]
 
-    模拟器不做真正的密码学运算。API 服务器和 etcd 会自动加载续期后的文件。在真实集群中，应按照 kubeadm 的建议把它们也重启一遍。
+    模拟器不做真正的密码学运算。API 服务器和 etcd 会自动加载续期后的文件。
 
     :::
 the-certificates-of-a-cluster:
@@ -339,15 +339,15 @@ troubleshooting:
     | `x509: certificate signed by unknown authority` | 客户端信任的是另一个 CA，比如旧集群的 CA | `kubectl config view` |
     | `x509: certificate is valid for …, not …`，或 `doesn't contain any IP SANs` | 服务端证书里没有你访问的名称或地址 | `openssl x509 -in FILE -noout -text` |
 summary:
-  source: mtvjnb
-  linted: bbif77
+  source: v2o1cu
+  linted: m2w819
   text: |-
     ## 小结
 
     - 证书把名称和公钥绑定在一起，它之所以可信，是因为有 CA 的签名。
     - etcd 有自己的 CA，所以凭集群里的其他证书都访问不了它。Pod 不用客户端证书，而用令牌。
     - kubectl 报 `x509` 错误，问题在服务端的证书；报 `Unauthorized`，问题在客户端的凭据。
-    - 续期要更新文件、重启组件，再更新 `admin.conf` 的各份拷贝。名称变了，就需要新证书。
+    - 续期要在每个控制平面节点上更新文件、重启组件，再更新 `admin.conf` 的各份拷贝。名称变了，就需要新证书。
     - 节点用引导令牌换取自己的证书，此后自行续期。
 quiz:
   source: blfc9b

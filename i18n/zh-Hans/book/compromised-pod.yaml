@@ -271,8 +271,8 @@ the-kernel:
 
     只有顾客的请求还能通过。最后三行是内核对这个进程的记录：它没有任何 capability，不能靠运行别的程序提权，并且处于 seccomp 模式 2，也就是带有过滤器。
 seccomp:
-  source: 3ygqe8
-  linted: 023y5m
+  source: gsnasm
+  linted: 3q3act
   text: |-
     ### 用 seccomp 过滤系统调用
 
@@ -280,7 +280,7 @@ seccomp:
 
     [[1]]
 
-    想要更严格的规则，可以自己写 `Localhost` 类型的配置文件。下面这份禁止创建目录，能创建目录的两个调用都列上了：
+    想自己定规则，可以写 `Localhost` 类型的配置文件。**它会取代 `RuntimeDefault`，而不是在其基础上追加**。下面这份仅作演示，只禁止创建目录，能创建目录的两个调用都列上了：
 
     [[2]]
 
@@ -288,7 +288,7 @@ seccomp:
 
     [[3]]
 
-    连 root 也被拒绝了。不过同一份配置文件会让网店起不来，因为 nginx 启动时要创建目录。生产环境的配置文件则是列出允许的调用，而任何一次更新都可能让这份列表不够用，所以优先用 `RuntimeDefault`。完全不可信的代码，要放进 [gVisor](https://gvisor.dev/docs/) 这样的沙箱。
+    连 root 也被拒绝了。不过这份配置文件比 `RuntimeDefault` 更宽松，其他调用一律放行，包括 `unshare`。它还会让网店起不来，因为 nginx 启动时要创建目录。生产环境的配置文件则是列出允许的调用，而任何一次更新都可能让这份列表不够用，所以优先用 `RuntimeDefault`。完全不可信的代码，要放进 [gVisor](https://gvisor.dev/docs/) 这样的沙箱。
 
     :::info[模拟说明]
 
@@ -298,8 +298,8 @@ seccomp:
 
     [[4]]
 keep-the-openings-closed:
-  source: dctp1o
-  linted: zj5n11
+  source: fv22o3
+  linted: gsukc6
   text: |-
     ## 不让缺口再打开
 
@@ -307,19 +307,15 @@ keep-the-openings-closed:
 
     [[1]]
 
-    网店的命名空间已经达标，`backend` 还没有。在那里强制执行这个级别，不会停掉任何正在运行的 Pod，所以看起来一切顺利，直到某个 Pod 需要重建。只给 `default` 加标签，再试着把 `hostPID` 加回来：
+    网店的命名空间已经达标，`backend` 还没有。在那里强制执行这个级别，不会停掉任何正在运行的 Pod，所以看起来一切顺利，直到某个 Pod 需要重建。只给 `default` 加标签：
 
     [[2]]
 
-    Deployment 被接受了，只是带了一条警告，但新的 ReplicaSet 创建不了 Pod，所以加固过的 Pod 继续提供服务。撤销这次修改：
+    `baseline` 拒绝通向节点的那三项配置，`restricted` 进一步约束用户、capability 和 seccomp。两者都不要求根文件系统只读，也不检查令牌、RBAC 和 NetworkPolicy，所以这些方面要保留 `check` 这样的测试。需要 `hostPath` 的日志收集器两个级别都不符合，应该给它单独的命名空间，只允许少数人在里面创建 Pod。
 
     [[3]]
 
-    `baseline` 拒绝通向节点的那三项配置，`restricted` 进一步约束用户、capability 和 seccomp。两者都不要求根文件系统只读，也不检查令牌、RBAC 和 NetworkPolicy，所以这些方面要保留 `check` 这样的测试。需要 `hostPath` 的日志收集器两个级别都不符合，应该给它单独的命名空间，只允许少数人在里面创建 Pod。
-
-    [[4]]
-
-    网店自己需要的东西，入侵者仍然拿得到：顾客的请求、`stock` 和 DNS。就连 DNS 也能把数据带走：数据可以藏在域名里，由集群的 DNS 服务器到互联网上去查询。所以漏洞还是要修。[Trivy](https://trivy.dev/) 这样的扫描器能找出镜像里的已知漏洞，[Falco](https://falco.org/docs/) 能报告运行中容器的可疑活动。
+    网店自己需要的东西，入侵者仍然拿得到：顾客的请求、`stock` 和 DNS。就连 DNS 也能把数据带走：数据可以藏在域名里，由集群的 DNS 服务器到互联网上去查询。所以漏洞还是要修。
 
     堵上缺口，收不回已经泄露的东西。如果入侵者可能来过，就要更换他够得着的每一份凭据，首先是银行密钥。节点也要换掉，因为节点上的 root 留下的东西，改 Pod 的清单是清除不掉的。
 keep-the-openings-closed/explorable1.title:

@@ -3,12 +3,12 @@ meta.description:
   linted: 9x0gtm
   text: 失去一栋楼、一座城市或全部数据之后，靠什么恢复集群：跨站点部署、故障转移到第二个集群，以及从备份恢复 etcd。
 (top):
-  source: g9sj9g
-  linted: qnhebk
+  source: hujvvb
+  linted: b2b0tb
   text: |-
     你的集群有三个控制平面节点，每个应用都有多个副本。可是一场火灾切断了数据中心的供电，它们全都同时停了。只有故障不会同时波及所有副本时，多副本才起作用。
 
-    所以对每一项保障措施都要问一句：它和原件还有什么是共用的？我们会问三次，每个答案都引出下一项措施。第一项是把集群分散到多个数据中心，也就是多个**站点**（site）。用五个 etcd 成员试一试：两个中心在同一座城市，第三个在远处。
+    所以对每一项保障措施都要问一句：它和原件还有什么是共用的？第一项措施是把集群分散到多个数据中心，也就是多个**站点**（site）。用五个 etcd 成员试一试：两个中心在同一座城市，第三个在远处。
 
     [[1]]
 (top)/explorable1.title:
@@ -178,12 +178,14 @@ back-up:
 
     两个文件都要复制到这台机器之外，并像 root 密码一样妥善保管。它们都不包含存储卷里的数据。如果[加密了 Secret](./secrets.mdx#in-etcd)，恢复时还需要加密密钥，它必须放在 `/etc/kubernetes` 之外，并备份到另一个地方。
 restore:
-  source: 7cuiy0
-  linted: p0qoe6
+  source: pbh9gi
+  linted: jlowlx
   text: |-
     ### 恢复
 
-    现在假设 etcd 的数据损坏了。运行中的 etcd 无法加载快照。etcd 发布包中的另一个工具 `etcdutl` 能把快照文件转换成新的**数据目录**（data directory）。所以先把快照复制回节点，停掉 etcd 和 API 服务器，再把旧目录挪开：
+    现在假设 etcd 的数据损坏了。**下面的命令只适用于单个成员**。如果有多个成员，且多数派仍然正常，[替换损坏的成员](./etcd.mdx#members-and-quorum)即可。否则就要停掉所有成员和所有 API 服务器，在每个成员上恢复同一份快照，并[用参数指明其他成员](https://etcd.io/docs/v3.6/op-guide/recovery/)。
+
+    运行中的 etcd 无法加载快照。etcd 发布包中的另一个工具 `etcdutl` 能把快照文件转换成新的**数据目录**（data directory）。所以先把快照复制回节点，停掉 etcd 和 API 服务器，再把旧目录挪开：
 
     [[1]]
 
@@ -196,8 +198,6 @@ restore:
     [[3]]
 
     ConfigMap 还在，而这个数据目录完全是从快照生成的。一切都回到了那一刻，包括已删除的权限、`kubeadm-config`，以及 kube-proxy 和 CoreDNS 的版本。所以每次升级或修改配置后都要重新做快照。如果不得不恢复更早的快照，先编辑这个 ConfigMap，直到 `kubeadm upgrade diff` 不再显示差异，再重新执行 `kubeadm upgrade apply`。确定旧目录里没有需要的东西后，再删除它。
-
-    如果有多个成员，就要停掉所有成员和所有 API 服务器，在每个成员上分别恢复，并[用参数指明其他成员](https://etcd.io/docs/v3.6/op-guide/recovery/)。
 
     要定期演练恢复并计时。没演练过，就既不知道备份能不能用，也不知道能不能达到 RTO。
 

@@ -121,8 +121,8 @@ look-inside-etcd:
 
     :::
 members-and-quorum:
-  source: r1ftv2
-  linted: w7nqc6
+  source: gg4ukg
+  linted: buvk0i
   text: |-
     ## 机器故障：多数派
 
@@ -156,7 +156,7 @@ members-and-quorum:
 
     成员数为偶数也能工作，但与少一个成员时相比，容错能力并没有提高。集群之所以采用三个或五个成员，原因就在这里。
 
-    如果崩溃的成员再也回不来，就用 `etcdctl member list` 查出它的 ID，赶在下一次故障之前移除它，因为移除本身也需要多数派。
+    如果崩溃的成员再也回不来，就用 `etcdctl member list` 查出它的 ID，赶在下一次故障之前移除它，因为移除本身也需要多数派。然后[补上新成员](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#replacing-a-failed-etcd-member)，因为只剩两个成员时，一个都不能再坏。
 
     [[5]]
 members-and-quorum/explorable1.title:
@@ -220,8 +220,8 @@ how-members-agree-raft/explorable1.results.0.text:
   linted: 57tcpo
   text: '**保存 <<copies>> 份就确认了**。`etcd-2` 已经回复，较慢的 `etcd-3` 稍后会跟上。'
 electing-a-new-leader:
-  source: 06u87g
-  linted: 1fg21b
+  source: xoqwa6
+  linted: a18ytu
   text: |-
     ### 选举新的领导者
 
@@ -231,7 +231,7 @@ electing-a-new-leader:
 
     [[1]]
 
-    只写到旧领导者上的条目没有这层保护，会被新领导者的日志覆盖。你看到的是超时；可如果写入已经提交，只是响应丢了，看到的同样是超时。**超时表示结果未知，不表示失败**。这也是脚本里该用 `kubectl apply` 的一个理由：它和 `create` 不同，两种情况下都能重复执行。
+    只写到旧领导者上的条目没有这层保护，会被新领导者的日志覆盖。你看到的是超时；可如果写入已经提交，只是响应丢了，看到的同样是超时。**超时表示结果未知，不表示失败**。
 
     [[2]]
 

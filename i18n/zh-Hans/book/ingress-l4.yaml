@@ -283,14 +283,14 @@ more-practice:
 
     [[1]]
 troubleshooting:
-  source: o217od
-  linted: hyp8ra
+  source: yu74g7
+  linted: gjesqj
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
-    | `<pending>`，没有事件 | 没有控制器，或没有控制器负责它的 `loadBalancerClass`；要去掉该字段，只能重建 Service，集群 IP 和节点端口会随之改变。 | `kubectl get service NAME -o yaml` |
+    | `<pending>`，没有事件 | 没有控制器，或没有控制器负责它的 `loadBalancerClass`。把类型改为 `NodePort` 再改回来，就能清除该字段，集群 IP 不变。 | `kubectl get service NAME -o yaml` |
     | `<pending>`，有警告 | 云厂商拒绝了 | `kubectl describe service NAME` |
     | 有地址，但没有响应 | 没有就绪的 Pod，或所有节点都带有标签 `node.kubernetes.io/exclude-from-external-load-balancers` | `kubectl get nodes --show-labels` |
     | NodePort 在部分节点上无法访问，连接超时 | 策略为 `Local`，而这些节点上没有 Pod | `curl -i http://NODE:HEALTH_PORT/healthz` |

@@ -71,8 +71,8 @@ prepare-the-machines:
 
     此时 kubelet 每隔几秒就会失败重启一次，这是正常的，因为要等 kubeadm 写入之后，它才有配置。
 create-the-cluster:
-  source: emzuww
-  linted: 1mgfhs
+  source: iipc3n
+  linted: l4d9cf
   text: |-
     ## 创建集群
 
@@ -95,8 +95,6 @@ create-the-cluster:
     装好 [Pod 网络](./cni.mdx)之前，两个节点都是 `NotReady`：
 
     [[5]]
-
-    如果 `init` 或 `join` 中途失败，先排除原因，在那台机器上执行 `kubeadm reset`，然后再重试。先确认自己在哪台机器上：在正常工作的控制平面节点上，这条命令会清除密钥和 etcd 的数据。
 
     生产环境还要在这个端点后面再加两个控制平面节点。每个节点都运行一个 etcd 成员（即堆叠式 etcd），要有三个成员，坏掉一个之后才能保住[多数派](./etcd.mdx#members-and-quorum)。各个 API 服务器同时工作，调度器和控制器管理器则各自选出一个来干活。`kubeadm init phase upload-certs --upload-certs` 会打印一个密钥，在加入集群的命令后面加上 `--control-plane --certificate-key KEY` 即可。
 
@@ -134,8 +132,8 @@ create-the-cluster/figure1.messages.4.label:
   linted: x67wiv
   text: 令牌、CoreDNS、kube-proxy
 reconfigure:
-  source: u8243i
-  linted: wq7114
+  source: 3c6mkk
+  linted: edophk
   text: |-
     ## 让配置修改长期有效
 
@@ -147,14 +145,16 @@ reconfigure:
 
     [[2]]
 
-    下面的脚本用 `yq` 把这样的文件合并到当前配置中，用 `kubectl edit` 也能做到。它会向列表追加内容，所以每个文件只能运行一次。接着它保存结果并生成清单，所有手工修改都会因此丢失。如果有多个控制平面节点，要逐个在每个节点上执行最后一条命令。如果节点有多个地址，文件里还需要一个 `InitConfiguration` 来[指明用哪一个](https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-APIEndpoint)。
+    这里的条目会覆盖 kubeadm 为同名参数设置的值，所以设置 `enable-admission-plugins` 时，要把 `NodeRestriction` 也写上。
+
+    下面的脚本用 `yq` 把这样的文件合并到当前配置中。它只会向列表追加内容，所以已有的同名参数或卷，要先用 `kubectl edit` 删掉。脚本在控制平面节点上逐台生成清单，手工修改都会因此丢失；只要有 API 服务器没能恢复，它就会停下。如果节点有多个地址，文件里还需要一个 `InitConfiguration` 来[指明用哪一个](https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-APIEndpoint)。
 
     [[3]]
 
     现在没有差异了。升级还会用 ConfigMap `kubelet-config` 覆盖每个节点的 `/var/lib/kubelet/config.yaml`。要修改 kubelet 的配置，先编辑这个 ConfigMap，再到每个节点上执行 `kubeadm upgrade node phase kubelet-config` 并重启 kubelet。
 upgrade:
-  source: z3umvv
-  linted: f7z3an
+  source: q8rppp
+  linted: zzqqiz
   text: |-
     ## 升级
 
@@ -162,13 +162,15 @@ upgrade:
 
     kubelet 最多可以比 API 服务器旧三个次版本，但绝不能比它新。因此要先升级控制平面，节点可以按你的节奏陆续跟上。控制平面本身不能跳过次版本：从 1.34 到 1.36 要升级两次。
 
-    动手之前，先[做好备份](./disaster-recovery.mdx#back-up)，检查清单中有没有[已移除的 API](./maintenance.mdx)，并确认 `kubeadm upgrade diff` 没有显示差异。然后在每个节点上把 apt 指向下一个版本的软件源，只升级 kubeadm：
+    动手之前，先[做好备份](./disaster-recovery.mdx#back-up)，检查清单中有没有[已移除的 API](#removed-apis)，并确认 `kubeadm upgrade diff` 在每个控制平面节点上都没有显示差异。然后在每个节点上把 apt 指向下一个版本的软件源，只升级 kubeadm：
 
     [[1]]
 
     在第一个控制平面节点上，用 `kubeadm upgrade plan` 查看可以怎样升级。接着执行 `kubeadm upgrade apply`，它会逐个替换静态 Pod，并为它们的证书续期。CoreDNS 和 kube-proxy 则随最后一个控制平面节点一起更新，所以要先保存你对这两者的修改，升级后再核对：
 
     [[2]]
+
+    在其余控制平面节点上，升级 kubeadm 之后改用 `kubeadm upgrade node`。要逐台操作，全部完成后才能升级 kubelet。
 
     :::note[常见误区：kubeadm upgrade 会升级节点]
 
@@ -178,7 +180,7 @@ upgrade:
 
     :::
 
-    每个 kubelet 都要你自己升级，而且要先[排空](./maintenance.mdx)所在的节点。除第一个节点外，其余节点都要事先执行 `kubeadm upgrade node`，获取 kubelet 的新配置。
+    每个 kubelet 都要你自己升级，而且要先[排空](./maintenance.mdx)所在的节点。在工作节点上，要事先执行 `kubeadm upgrade node`，获取 kubelet 的新配置。
 
     [[4]]
 
@@ -215,8 +217,8 @@ repair-a-node:
 
     [[3]]
 removed-apis:
-  source: gigwlw
-  linted: fhygaj
+  source: mqbcoe
+  linted: 6aik0n
   text: |-
     ## 升级之后：被移除的 API
 
@@ -242,7 +244,7 @@ removed-apis:
 
     [[3]]
 
-    CronJob 这样就改好了。有些类型连字段也变了，试运行会指出未知或缺少的字段。`kubectl explain KIND.FIELD --recursive` 能显示新的写法，[迁移指南](https://kubernetes.io/docs/reference/using-api/deprecation-guide/)列出了各版本的变化。插件 `kubectl convert` 可以自动改写许多旧清单，它需要单独安装，这里未模拟。
+    CronJob 这样就改好了。有些类型连字段也变了，试运行会指出未知或缺少的字段。`kubectl explain KIND.FIELD --recursive` 能显示新的写法，[迁移指南](https://kubernetes.io/docs/reference/using-api/deprecation-guide/)列出了各版本的变化。
 
     这些工作最好在集群升级之前完成。先读指南中新版本的部分，部署时再加上 `kubectl --warnings-as-errors`，这样趁旧版本还能用，弃用警告就会让流水线停下来。
 

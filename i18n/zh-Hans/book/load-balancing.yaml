@@ -285,12 +285,12 @@ choose-the-pods-directly/explorable1.results.1.text:
   linted: upigho
   text: '**每个 Pod 收到 <<most>> 个请求**，因为 nginx 轮流选择它们。'
 client-side-balancing:
-  source: au44wj
-  linted: iqqnit
+  source: 0yb13k
+  linted: 6iu27w
   text: |-
     ## 或者让客户端来选
 
-    如果客户端由你控制，它也可以自己完成代理的工作：解析无头 Service，连上每个 Pod，再轮流使用这些连接。这叫**客户端负载均衡**（client-side load balancing），可以少走一跳。gRPC 库选用 `round_robin` 策略后就是这样做的，而默认的 `pick_first` 只用一个地址。
+    如果客户端由你控制，它也可以自己完成代理的工作：解析无头 Service，连上每个 Pod，再轮流使用这些连接。这叫**客户端负载均衡**（client-side load balancing），可以少走一跳。gRPC 库选用 `round_robin` 策略后就是这样做的，而默认的 `pick_first` 只用一个地址。多数库只在连接关闭时才重新解析域名，所以还要在服务端设置连接的最长存活时间，否则新副本会一直闲着。
 
     :::note[常见误区：无头 Service 自己就能分散请求]
 
@@ -305,7 +305,7 @@ client-side-balancing:
     | 办法 | 适用场景 | 代价 |
     | --- | --- | --- |
     | 达到一定时长或请求数后关闭连接 | 任何协议，只要你能控制其中一端 | 握手变多，恢复均衡较慢 |
-    | 让客户端从无头 Service 的 Pod 中选择 | 支持轮询的 gRPC 库 | 每个客户端都要配置 |
+    | 让客户端从无头 Service 的 Pod 中选择 | 支持轮询的 gRPC 库 | 每个客户端都要配置，连接也要定期重建 |
     | 在中间加七层代理 | HTTP 和 gRPC，尤其是外部流量 | 多一跳 |
 
     如果相互调用的服务很多，可以用一种叫**服务网格**（service mesh）的附加组件统一为它们运行代理。

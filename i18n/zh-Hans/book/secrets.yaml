@@ -147,8 +147,8 @@ on-the-node:
 
     所以要限制谁能登录节点，并用 [Pod 安全](./pod-security.mdx#limit-privileges-pod-security)拒绝特权 Pod 和 `hostPath` 卷，它们同样能访问这些文件。
 in-etcd:
-  source: jd0mk3
-  linted: nyf3ms
+  source: a4hp86
+  linted: zlqvui
   text: |-
     ## 在 etcd 及其备份中
 
@@ -162,9 +162,9 @@ in-etcd:
 
     [[2]]
 
-    顺序很重要。**所有写入都由第一个提供程序的第一个密钥加密，而每个密钥都可用于解密**。`identity` 表示明文，把它列在这里，现有的 Secret 才能继续读取。其他提供程序中，`aescbc` 已不再推荐，`aesgcm` 则每写入 200,000 次就要换一个密钥。
+    顺序很重要。**所有写入都由第一个提供程序的第一个密钥加密，而每个密钥都可用于解密**。`identity` 表示明文，暂时排在第一位，因为只要还有 API 服务器没拿到密钥，就不能用这个密钥写入。
 
-    填入 32 字节的随机密钥，把文件放在只有 root 能读取的地方。不要放进 `/etc/kubernetes`，因为这个目录会[和快照一起备份](./disaster-recovery.mdx#back-up)，而密钥和密文放在一起就起不到保护作用。另找地方保存一份副本，比如密码管理器，因为没有它，任何 Secret 都无法恢复。
+    如果 API 服务器已经带有 `--encryption-provider-config`，就保留原文件，改为[轮换其中的密钥](#rotate-a-key)。否则，填入 32 字节的随机密钥，把同一份文件放到每个控制平面节点上，只允许 root 读取。不要放进 `/etc/kubernetes`，因为这个目录会[和快照一起备份](./disaster-recovery.mdx#back-up)，而密钥和密文放在一起就起不到保护作用。另找地方保存一份副本，比如密码管理器，因为没有它，任何 Secret 都无法恢复。新的控制平面节点在加入之前也要有这个文件。
 
     [[3]]
 
@@ -176,26 +176,24 @@ in-etcd:
 
     [[5]]
 
-    没有任何变化，因为还没有发生写入。把每个 Secret 按原内容重写一遍，再看一次：
+    等所有节点都执行成功，才能把 `secretbox` 移到第一位。`identity` 要保留，现有的 Secret 才能继续读取：
 
     [[6]]
 
-    现在，值的开头是提供程序和密钥的名称，其余部分是密文。等所有 Secret 都变成这样，就可以去掉 `identity`。不过，周一的快照里仍然有密码。所有更早的备份、恢复时挪开的数据目录，以及升级时留在 `/etc/kubernetes/tmp` 中的 etcd 副本里也有。有了更新的备份之后，就把它们删除；如果副本可能已经外流，还要更换密码。快照还包含以前的修订版本，所以要先对 etcd 做[压缩和碎片整理](https://etcd.io/docs/v3.6/op-guide/maintenance/)：
+    没有任何变化，因为还没有发生写入。把每个 Secret 按原内容重写一遍，再看一次：
 
     [[7]]
 
-    :::note[常见误区：静态加密能对集群用户隐藏 Secret]
-
-    API 服务器会为每个通过鉴权的请求解密，所以通过 API 和节点能读到的内容与之前一样：
+    现在，值的开头是提供程序和密钥的名称，其余部分是密文。等所有 Secret 都变成这样，就可以去掉 `identity`。不过，周一的快照里仍然有密码。所有更早的备份、恢复时挪开的数据目录，以及升级时留在 `/etc/kubernetes/tmp` 中的 etcd 副本里也有。有了更新的备份之后，就把它们删除；如果副本可能已经外流，还要更换密码。快照还包含以前的修订版本，所以要先对 etcd 做[压缩和碎片整理](https://etcd.io/docs/v3.6/op-guide/maintenance/)：
 
     [[8]]
 
-    :::
+    API 服务器会为每个通过鉴权的请求解密，所以通过 API 和节点能读到的内容与之前一样。
 
     [[9]]
 rotate-a-key:
-  source: sx6ogn
-  linted: yxb99u
+  source: 1bzuhn
+  linted: 2ydmft
   text: |-
     ## 轮换密钥而不丢失数据
 
@@ -207,20 +205,16 @@ rotate-a-key:
 
     [[2]]
 
-    安全的轮换要保证每一步中所有已存储的值都能读取。每次修改文件后，都要等待重新加载，或者重启 API 服务器。
+    安全的轮换要保证每一步中所有已存储的值都能读取。每次修改文件后，都要分发出去，并等每个 API 服务器重新加载或重启完毕。
 
-    1. 在每个 API 服务器上，把新密钥加在第二位，你保存的文件副本也要加。如果只有一个 API 服务器，可以直接进入下一步。
+    1. 把新密钥加在第二位，你保存的文件副本也要加。如果只有一个 API 服务器，可以直接进入下一步。
     2. 把它移到第一位，让新的写入使用它。
     3. 重写所有命名空间中的全部 Secret。
     4. 创建快照，然后从文件中删除旧密钥。
 
-    快照需要创建时的密钥；如果它早于第一次重写，则需要 `identity`。只要还保留这些快照，就要保留已停用的密钥，并把它和快照分开存放。
+    快照需要创建时的密钥；如果它早于第一次重写，则需要 `identity`。只要还保留这些快照，就要保留已停用的密钥，并把它和快照分开存放。然后删除本机上的工作副本。
 
     [[3]]
-
-    接手的集群里，加密配置可能只写在清单中。
-
-    [[4]]
 
     :::info[模拟说明]
 
@@ -299,8 +293,8 @@ short-lived-tokens/explorable1.results.3.text:
   linted: q1vslu
   text: '**Unauthorized**。令牌绑定的 Pod 已经不存在。'
 kms-and-external-stores:
-  source: ytc8r4
-  linted: 6ksaz6
+  source: h3czhe
+  linted: w05rl8
   text: |-
     ## KMS 和外部存储的作用
 
@@ -311,11 +305,9 @@ kms-and-external-stores:
     | [`kms` 提供程序](https://kubernetes.io/docs/tasks/administer-cluster/kms-provider/) | 由外部的**密钥管理服务**（KMS）保护加密密钥，文件中不再有密钥 | 通过 API 或在节点上仍能读到 Secret |
     | [External Secrets Operator](https://external-secrets.io/latest/) | 把外部存储中的值复制到 Secret 中，Git 里只保存引用 | 各个位置上的 Secret |
     | [Secrets Store CSI Driver](https://secrets-store-csi-driver.sigs.k8s.io/) | 把外部存储中的值挂载到 Pod 中，不需要 Secret | 节点上的文件，以及任何有权挂载它的 Pod 中的文件 |
-
-    外部存储需要知道是谁在请求，而投射令牌可以证明身份，不必再用另一个密码。这些工具都不能代替 RBAC，也不能代替命名空间的划分。
 troubleshooting:
-  source: m2r15c
-  linted: vy1fta
+  source: afqrtq
+  linted: 2tnv5w
   text: |-
     ## 故障排查
 
@@ -324,7 +316,7 @@ troubleshooting:
     | 没有 `get` 权限的用户知道了 Secret 的内容 | `list`、`watch`、`pods/exec` 或工作负载 | `kubectl auth can-i --list --as=USER -n NAMESPACE` |
     | 新的 Secret 以明文存储 | `identity` 是第一个提供程序，或文件还没有重新加载 | `etcdctl get /registry/secrets/NAMESPACE/NAME` |
     | 添加参数后 API 服务器退出 | 文件无效，或所在目录没有挂载 | 在控制平面节点上运行 `crictl logs ID` |
-    | 读取 Secret 时报 `InternalError` | 重写之前就删除了密钥或 `identity` | 对比已存储的前缀和文件 |
+    | 读取 Secret 时报 `InternalError` | 某个 API 服务器缺少密钥或 `identity` | 对比已存储的前缀和文件 |
     | 升级后所有 Secret 都读不出来 | 参数只写在清单里 | 把参数加到 `kubeadm-config` 中。不要删除任何 Secret。 |
     | 使用令牌时报 `Unauthorized` | 令牌已过期、受众不符，或它的 Pod 已不存在 | 解码令牌，查看 `exp` 和 `aud` |
 summary:

@@ -49,12 +49,14 @@ sit-the-paper:
 
     使用命令行时，你在主机上输入的内容会追加到该题的脚本（如 `task-03.sh`）中，所以可以中途停下，以后再继续。要重做某道题，清空它的脚本即可。
 read-the-result:
-  source: fmaxp8
-  linted: dfetp4
+  source: e4powz
+  linted: go0762
   text: |-
     ## 查看成绩
 
     评分时会在新集群中重放每道题的命令，再检查最终状态，所以任何有效的方法都能得分。成绩中会列出各小题和各考查领域的得分、失分题目的解法，以及接下来建议阅读的章节。如果违反了题目中写明的规则，例如“不要修改 Deployment”，整道题都不得分。达到及格线时，`workbook grade` 的退出码为 0；CKA 和 CKAD 的及格线为 66%。
+
+    这些解法只修改一个控制平面节点的清单。实际工作中，[每个控制平面节点和 kubeadm 的配置都要修改](../book/install.mdx#reconfigure)。
 cks-papers-are-partial:
   source: d7pwsv
   linted: unryrg

@@ -222,6 +222,10 @@ open-api-server/hints.2:
   source: kzszor
   linted: zxbe2s
   text: 设置 `--authorization-mode=Node,RBAC`，添加 `--enable-admission-plugins=NodeRestriction`，去掉 `--token-auth-file`。删除 ClusterRoleBinding `status-page`，再给 `reports` 绑定能列出 Pod 的 Role。
+open-api-server/simplified.0:
+  source: 5niy0y
+  linted: xxr0lu
+  text: 在真实集群中，要逐台修改每个 API 服务器，还要修改 `kubeadm-config`，否则下次升级时改动就会丢失。
 open-kubelet/task:
   source: 4c5ylw
   linted: bmmrjz
@@ -329,6 +333,10 @@ open-kubelet/hints.2:
   source: gvgk2a
   linted: a9gn97
   text: 关闭 `anonymous`，把模式设为 `Webhook`，恢复 `x509.clientCAFile`，去掉 `/etc/default/kubelet` 里的参数，然后重启 kubelet。给 `meter` 绑定对 `nodes/stats` 有 `get` 权限的 ClusterRole。
+open-kubelet/simplified.0:
+  source: tth0ye
+  linted: 86wi50
+  text: 真实的 kubelet 会缓存鉴权结果，所以收回的权限可能还能再用五分钟。
 who-stopped-the-shop/task:
   source: 3yg8bo
   linted: il75kl

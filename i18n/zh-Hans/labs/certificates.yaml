@@ -161,6 +161,10 @@ a-year-passes/hints.2:
   linted: i1dmsz
   text: 续期之后执行 `ssh control-plane 'crictl stop $(crictl ps --name kube-scheduler -q)'`，对 kube-controller-manager 也照做一遍。然后执行 `ssh control-plane cat /etc/kubernetes/admin.conf > ~/.kube/config`。
 a-year-passes/simplified.0:
+  source: frmqmc
+  linted: xp21wo
+  text: 这个集群只有一个控制平面节点。有多个时，要逐台续期并重启组件。
+a-year-passes/simplified.1:
   source: 97spk0
   linted: 9ht8do
   text: 模拟的 API 服务器和 etcd 会自动重新加载证书。在真实集群中，应按照 kubeadm 的建议把它们也重启一遍。

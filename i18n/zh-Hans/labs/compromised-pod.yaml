@@ -495,9 +495,9 @@ profile-on-every-node/hints.2:
   linted: zr9wrl
   text: 在 `worker-2` 上创建 `/var/lib/kubelet/seccomp`，把 `no-mkdir.json` 复制到两个节点的这个目录，再运行 `kubectl rollout restart daemonset resizer`。
 profile-on-every-node/simplified.0:
-  source: z2omxn
-  linted: omz7gj
-  text: 这份配置文件只拒绝一类调用。生产环境的配置文件会列出允许的调用。
+  source: rda4r1
+  linted: 094apq
+  text: 这份配置文件只拒绝一类调用，其余一律放行，所以比 `RuntimeDefault` 更宽松。生产环境的配置文件会列出允许的调用。
 quiz.read-only-mount.stem:
   source: v6uc1h
   linted: otg8j3

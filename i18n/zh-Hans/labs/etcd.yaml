@@ -983,6 +983,10 @@ restore-a-snapshot/hints.2:
   linted: 2m7w9g
   text: 把两个清单移到 `/root`，稍等片刻，再给 `/var/lib/etcd` 改名。用 `/backups/tuesday.db` 执行本章的 `etcdutl snapshot restore`，最后把清单移回去。
 restore-a-snapshot/simplified.0:
+  source: kbx95i
+  linted: 1bwuly
+  text: 这里的 etcd 只有一个成员。有多个时，要停掉所有成员和所有 API 服务器，在每个成员上恢复同一份快照。
+restore-a-snapshot/simplified.1:
   source: bofa0g
   linted: nwhf90
   text: 这三份“每晚一次”的快照其实只间隔了几秒，所以要比较修订号，不要比较日期。

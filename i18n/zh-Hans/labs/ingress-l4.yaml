@@ -904,9 +904,9 @@ still-pending/hints.1:
   linted: yjocbv
   text: 有个标签把节点排除在负载均衡器之外，两个旧 Service 占着地址，`shop` 则指定了 `loadBalancerClass`。
 still-pending/hints.2:
-  source: h2e6cs
-  linted: o9jrj5
-  text: 执行 `kubectl label nodes --all node.kubernetes.io/exclude-from-external-load-balancers-`。删除 `beta`、`summer-sale` 和 `shop` 这三个 Service。然后执行 `sed /loadBalancerClass/d shop.yaml > new.yaml`，再提交 `new.yaml`。
+  source: qwqs4g
+  linted: xbn5iv
+  text: 执行 `kubectl label nodes --all node.kubernetes.io/exclude-from-external-load-balancers-`。删除 `beta` 和 `summer-sale` 这两个 Service。用 `kubectl patch service shop -p '{"spec":{"type":"NodePort"}}'` 清除负载均衡器类别，再把类型改回 `LoadBalancer`。
 still-pending/simplified.0:
   source: i1qf81
   linted: tj209b

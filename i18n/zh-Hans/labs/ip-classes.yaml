@@ -372,12 +372,12 @@ cidr-plan/simplified.0:
   linted: qkb8fm
   text: 有些网络插件从节点所在的子网中逐个给 Pod 分配地址。这类集群没有按节点划分的 Pod CIDR。
 classify-twenty/task:
-  source: mvlgt0
-  linted: pm9hom
+  source: ou9sn4
+  linted: ld4jmc
   text: |-
     # 给 20 个地址分类
 
-    你正在审查防火墙日志中的 20 个地址。对照本章的两张表，为每个地址填写：
+    你正在审查防火墙日志中的 20 个地址。对照附录“子网、DHCP 与特殊地址”中的两张表，为每个地址填写：
 
     - 它在历史上属于哪一类；
     - 它位于哪个特殊地址段，都不在则选“无”（如果同时位于两个网段中，选较小的那个）；

@@ -751,6 +751,10 @@ no-network-no-cluster/hints.2:
   linted: 3z2m7k
   text: '在 Pod 模板的 `spec` 中加上 `hostNetwork: true`，与 `tolerations` 同级。把 hostPath 改为 `/etc/cni/net.d`。'
 no-network-no-cluster/simplified.0:
+  source: b9nanq
+  linted: cc2w6i
+  text: 开启 `ipMasq` 后，其他节点上的 Pod 也看不到源 Pod 的地址。真实的网络插件会把所有 Pod 地址排除在外。
+no-network-no-cluster/simplified.1:
   source: 54zukd
   linted: yqx0fd
   text: 插件的可执行文件和节点之间的路由都已经就位。真实的安装程序还要负责准备这些。

@@ -131,6 +131,10 @@ half-a-rotation/hints.2:
   source: cnvzd6
   linted: lfsqj3
   text: 把 `/root/keys.yaml.old` 中 `spring` 那一行加到 `summer` 那一行下面，运行 `sleep 61`。重写所有命名空间的 Secret，再删掉这一行。
+half-a-rotation/simplified.0:
+  source: botu48
+  linted: rxia8b
+  text: 这个集群只有一个 API 服务器。有多个时，要等它们全都加载了密钥，才能把这个密钥移到第一位。
 still-in-plain-text/task:
   source: 30my1e
   linted: zf997k
@@ -252,6 +256,10 @@ still-in-plain-text/hints.2:
   source: 3ttuxf
   linted: tdelnv
   text: 把 `identity` 移到列表末尾，运行 `sleep 61`，再运行 `kubectl get secrets -A -o json | kubectl replace -f -`。
+still-in-plain-text/simplified.0:
+  source: botu48
+  linted: rxia8b
+  text: 这个集群只有一个 API 服务器。有多个时，要等它们全都加载了密钥，才能把这个密钥移到第一位。
 survive-the-upgrade/task:
   source: s5tjhf
   linted: gylwo3

@@ -77,3 +77,5 @@ hints:
   - Compare the manifest's flags with the table in this section, and read the files in `/etc/kubernetes/config`.
   - Once roles count again, `reports` has too few permissions, and an old binding gives anonymous requests too many.
   - Set `--authorization-mode=Node,RBAC`, add `--enable-admission-plugins=NodeRestriction`, and remove `--token-auth-file`. Delete the ClusterRoleBinding `status-page`, and bind `reports` to a Role that lists Pods.
+simplified:
+  - On a real cluster, change every API server, one at a time, and also `kubeadm-config`, or the next upgrade undoes your edits.

@@ -33,3 +33,5 @@ hints:
   - The kubelet on `control-plane` still has kubeadm's settings. Compare `/var/lib/kubelet/config.yaml` and `/etc/default/kubelet` on both nodes.
   - The API server has been calling this kubelet anonymously, and the agent has never needed a role. Each needs something before you close the port to them.
   - Turn `anonymous` off, set the mode `Webhook`, restore `x509.clientCAFile`, remove the flag in `/etc/default/kubelet`, and restart the kubelet. Give `meter` a ClusterRole with `get` on `nodes/stats`.
+simplified:
+  - A real kubelet caches its decisions, so a permission that you remove can work for five more minutes.

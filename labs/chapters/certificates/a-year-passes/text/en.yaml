@@ -57,4 +57,5 @@ hints:
   - Run `kubeadm certs renew all` on the node. Then restart the containers of the scheduler and the controller manager, and copy admin.conf to your machine.
   - After renewing, run `ssh control-plane 'crictl stop $(crictl ps --name kube-scheduler -q)'`, and the same for kube-controller-manager. Then run `ssh control-plane cat /etc/kubernetes/admin.conf > ~/.kube/config`.
 simplified:
+  - This cluster has one control plane node. With several, renew and restart on each, one at a time.
   - The simulated API server and etcd reload their certificates by themselves. On a real cluster, restart them too, as kubeadm advises.

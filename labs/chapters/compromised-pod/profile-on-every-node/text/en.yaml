@@ -36,4 +36,4 @@ hints:
   - Two files with the same name need not have the same rules. And a running container keeps the filter with which it was created.
   - Create `/var/lib/kubelet/seccomp` on `worker-2`, copy `no-mkdir.json` there on both nodes, and run `kubectl rollout restart daemonset resizer`.
 simplified:
-  - The profile refuses one kind of call. A profile for production lists the calls that it allows.
+  - The profile refuses one kind of call and allows all others, so it is weaker than `RuntimeDefault`. A profile for production lists the calls that it allows.

@@ -60,4 +60,5 @@ hints:
   - To stop etcd and the API server, move their manifests out of `/etc/kubernetes/manifests`. Then replace etcd's data directory, and keep its path.
   - Move both manifests to `/root`, wait, and rename `/var/lib/etcd`. Run the chapter's `etcdutl snapshot restore` with `/backups/tuesday.db`, and move the manifests back.
 simplified:
+  - This etcd has one member. With several, stop all of them and every API server, and restore the same snapshot on each member.
   - The three nightly snapshots were taken seconds apart, so compare their revisions and not their dates.

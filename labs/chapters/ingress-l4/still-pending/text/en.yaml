@@ -64,6 +64,6 @@ phrases:
 hints:
   - "The three Services show different symptoms: an address that does not respond, a warning, and no events at all."
   - A label excludes the nodes from load balancers, two old Services hold addresses, and `shop` has a `loadBalancerClass`.
-  - Run `kubectl label nodes --all node.kubernetes.io/exclude-from-external-load-balancers-`. Delete the Services `beta`, `summer-sale` and `shop`. Then run `sed /loadBalancerClass/d shop.yaml > new.yaml` and apply `new.yaml`.
+  - Run `kubectl label nodes --all node.kubernetes.io/exclude-from-external-load-balancers-`. Delete the Services `beta` and `summer-sale`. Clear the class with `kubectl patch service shop -p '{"spec":{"type":"NodePort"}}'`, and then patch the type back to `LoadBalancer`.
 simplified:
   - A real cloud has more addresses and more reasons to refuse, such as missing permissions, quotas or subnet settings.

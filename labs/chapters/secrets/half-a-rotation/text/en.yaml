@@ -45,3 +45,5 @@ hints:
   - Each stored value begins with the name of its key. Do all Secrets use the same one?
   - Restoring the old file would lose the Secret that was written today. For a while, the API server needs both keys, with the new one first.
   - Add the line for `spring` from `/root/keys.yaml.old` below that for `summer`, and run `sleep 61`. Rewrite the Secrets of all namespaces, and then remove the line again.
+simplified:
+  - This cluster has one API server. With several, all of them must have loaded a key before you put it first on any.

@@ -41,3 +41,5 @@ hints:
   - Find the file's path in `/etc/kubernetes/manifests/kube-apiserver.yaml` on `control-plane`, and read the list of providers.
   - The first provider writes, and all of them read. Changing the file changes nothing that is already stored.
   - Move `identity` to the end of the list, run `sleep 61`, and then `kubectl get secrets -A -o json | kubectl replace -f -`.
+simplified:
+  - This cluster has one API server. With several, all of them must have loaded a key before you put it first on any.

@@ -11,4 +11,4 @@ checks:
   renewed: <<certificate.name>>.crt is renewed
   others: The other certificates are unchanged
 explanation: |
-  The API server's manifest names each certificate's file. `kubeadm certs check-expiration` lists the dates, and `openssl x509` also shows the issuer. etcd has its own CA.
+  The API server's manifest names each certificate's file. `kubeadm certs check-expiration` lists the dates, and `openssl x509` also shows the issuer. etcd has its own CA. On a real cluster, renew on every control plane node, and restart the component.

@@ -12,4 +12,4 @@ checks:
   probes: The health checks work without credentials
   team: The group keeps its permissions
 explanation: |
-  The kubelet's probes are anonymous, so `--anonymous-auth=false` makes them fail. An `AuthenticationConfiguration` can limit anonymous access to some paths instead. `kubeadm join` with a token also needs the path of the ConfigMap `cluster-info`, and a load balancer may need `/healthz`. The admission plugin `NodeRestriction` limits what a kubelet may change.
+  The kubelet's probes are anonymous, so `--anonymous-auth=false` makes them fail. An `AuthenticationConfiguration` can limit anonymous access to some paths instead, but the API server does not start if it also has that flag or any `--oidc-*` flag. `kubeadm join` with a token also needs the path of the ConfigMap `cluster-info`, and a load balancer may need `/healthz`. The admission plugin `NodeRestriction` limits what a kubelet may change.

@@ -6,4 +6,4 @@ checks:
   installed: Both nodes have the profile
   confined: In both Pods, those calls fail and others work
 explanation: |
-  `localhostProfile` is relative to `/var/lib/kubelet/seccomp`, and a container cannot start on a node that lacks the file. `SCMP_ACT_ERRNO` makes a call fail, whereas `SCMP_ACT_LOG` lets it succeed.
+  `localhostProfile` is relative to `/var/lib/kubelet/seccomp`, and a container cannot start on a node that lacks the file. `SCMP_ACT_ERRNO` makes a call fail, whereas `SCMP_ACT_LOG` lets it succeed. The profile replaces `RuntimeDefault`, so one that allows calls by default, as here, is too weak for production.

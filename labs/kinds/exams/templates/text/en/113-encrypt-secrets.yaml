@@ -11,4 +11,4 @@ checks:
   old: The existing Secrets are stored encrypted
   readable: The Secrets keep their values
 explanation: |
-  The first provider encrypts, and all of them are tried for reading, so `identity` comes last. A stored Secret changes only when it is written again. Backups from before still hold the plain values. Kubernetes advises against `aescbc`, and against `aesgcm` without automatic rotation. On a real cluster, also add the flag and its volume to the ConfigMap `kubeadm-config`, or the next upgrade removes them.
+  The first provider encrypts, and all of them are tried for reading, so `identity` comes last. With several API servers, keep it first until all of them have the key. A stored Secret changes only when it is written again. Backups from before still hold the plain values. Kubernetes advises against `aescbc`, and against `aesgcm` without automatic rotation. On a real cluster, also add the flag and its volume to the ConfigMap `kubeadm-config`, or the next upgrade removes them.
