@@ -44,8 +44,12 @@ const ESCAPERS: Readonly<Record<string, (text: string) => string>> = {
         (character) => `\\u${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`,
       ),
   urlquery: (text) =>
-    encodeURIComponent(text)
-      .replaceAll(/[!'()*]/g, (character) => `%${(character.codePointAt(0) ?? 0).toString(16).toUpperCase()}`)
+    text
+      .replaceAll(/[^\w.~-]/gu, (character) =>
+        utf8(character)
+          .map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, "0")}`)
+          .join(""),
+      )
       .replaceAll("%20", "+"),
 };
 

@@ -1,5 +1,5 @@
 // After Go's text/template (exec.go, funcs.go) and cli-runtime pkg/printers/template.go.
-import { decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
+import { base64ErrorOffset, decodeBase64Text } from "../../../foundations/formats/encoding/base64.ts";
 import { goQuote } from "../../../api/go/quote.ts";
 import { failureOf, messageOf, commandError } from "../../library/failure.ts";
 import { at, isFields, sortedKeys } from "../../library/json.ts";
@@ -42,7 +42,11 @@ const STEPS_MAX = 5_000_000;
 const DEPTH_MAX = 100;
 
 const KUBECTL_FUNCTIONS: TemplateFunctions = {
-  base64decode: templateFunction("a", (text: unknown) => decodeBase64Text(String(text))),
+  base64decode: templateFunction("s", (text: string) => {
+    const offset = base64ErrorOffset(text);
+    if (offset !== undefined) throw commandError(`base64 decode failed: illegal base64 data at input byte ${offset}`);
+    return decodeBase64Text(text);
+  }),
   exists: templateFunction("aa*", (value: unknown, ...keys: (string | number)[]) => at(value, ...keys) !== undefined),
 };
 

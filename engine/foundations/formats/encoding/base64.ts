@@ -1,6 +1,6 @@
 // After Go 1.26 encoding/base64, StdEncoding.DecodeString; RFC 4648, section 4.
 import { memoizeByText } from "../../kernel/memoize.ts";
-import { utf8 } from "./utf8.ts";
+import { textOfBytes, utf8 } from "./utf8.ts";
 
 const alphabet = /^[A-Za-z0-9+/]$/;
 
@@ -119,12 +119,7 @@ export function encodeBytes(bytes: readonly number[]): string {
   return encoded;
 }
 
-/** Decodes base64 as UTF-8. Falls back to one character per byte if that is invalid. */
-export const decodeBase64Text: (text: string) => string = memoizeByText((text) => {
-  const percent = (byte: string): string => `%${byte.charCodeAt(0).toString(16).padStart(2, "0")}`;
-  try {
-    return decodeURIComponent(decodeBase64(text).replaceAll(/[%\u0080-\u00FF]/g, percent));
-  } catch {
-    return decodeBase64(text);
-  }
-});
+/** Decodes base64 as UTF-8. Invalid bytes are kept, so that `encodeBase64` gives the same data back. */
+export const decodeBase64Text: (text: string) => string = memoizeByText((text) =>
+  textOfBytes(Uint8Array.from(base64Bytes(text))),
+);

@@ -3,6 +3,10 @@ import { formatCompact } from "./print.ts";
 import type { Json } from "./syntax.ts";
 import { jqError, notSimulatedError, isArray, isObject, describeValue } from "./values.ts";
 
+/** jq's strings hold only UTF-8. It replaces a leading byte together with its continuation, or with a rest that is too short. */
+const INVALID_SEQUENCE =
+  /[\uDCE0-\uDCEF](?:.?$|[\uDC80-\uDCBF]{0,2})|[\uDCF0-\uDCF4](?:.{0,2}$|[\uDC80-\uDCBF]{0,3})|[\uDC80-\uDCFF]/gsu;
+
 /** `tostring`: returns a string unchanged, and anything else as JSON. */
 export function textOf(value: Json): string {
   return typeof value === "string" ? value : formatCompact(value);
@@ -45,7 +49,7 @@ const FORMATS: Readonly<Record<string, (value: Json) => string>> = {
   base64: (value) => encodeBase64(textOf(value)),
   base64d: (value) => {
     if (!/^[\dA-Za-z+/]*(?:=|$)/.test(textOf(value))) throw jqError(`${describeValue(value)} is not valid base64 data`);
-    return decodeBase64Text(textOf(value));
+    return decodeBase64Text(textOf(value)).replaceAll(INVALID_SEQUENCE, "\uFFFD");
   },
 };
 
