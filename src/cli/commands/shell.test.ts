@@ -84,10 +84,13 @@ test.each([
 const hasTerminals = spawnSync("script", ["--version"]).status === 0;
 
 /** Types at a terminal: each text once the one before it was answered by a prompt. Gives what stood on the screen, and the exit code. */
-async function typedAt(texts: readonly string[]): Promise<{ readonly screen: string; readonly code: unknown }> {
+async function typedAt(
+  texts: readonly string[],
+  environment: NodeJS.ProcessEnv = {},
+): Promise<{ readonly screen: string; readonly code: unknown }> {
   const command = `"${process.execPath}" "${program}" shell`;
   const terminal = spawn("script", ["-qfec", command, "/dev/null"], {
-    env: { ...process.env, EDITOR: "sed -i 's/replicas: 1/replicas: 3/'", SHELL: "/bin/sh" },
+    env: { ...process.env, EDITOR: "sed -i 's/replicas: 1/replicas: 3/'", SHELL: "/bin/sh", ...environment },
   });
   const waiting = [...texts];
   let screen = "";
@@ -121,6 +124,29 @@ test.skipIf(!hasTerminals)("at a terminal keys do what they do in any shell", { 
   expect(screen).toContain("Connection to worker-1 closed.");
   expect(screen).toContain("3 wanted");
   expect(code).toBe(1);
+});
+
+test.skipIf(!hasTerminals)("without EDITOR, a learner who asks for nano gets nano", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "workbook-shell-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  for (const name of ["nano", "vi"])
+    writeFileSync(join(directory, name), `#!/bin/sh\necho opened ${name}\n`, { mode: 0o755 });
+  const lines = [
+    "nano notes",
+    "vi nano",
+    "ssh worker-1 'sudo nano /etc/hosts'",
+    "KUBE_EDITOR='nano' kubectl edit namespace default",
+    "kubectl edit namespace default",
+    "export EDITOR=nano",
+    "kubectl edit namespace default",
+    "vi notes",
+    "exit",
+  ];
+  const { screen } = await typedAt(
+    lines.map((line) => `${line}\r`),
+    { EDITOR: "", KUBE_EDITOR: "", PATH: `${directory}:${process.env["PATH"]}` },
+  );
+  expect(screen.match(/(?<=opened )\w+/g)).toEqual(["nano", "vi", "nano", "nano", "vi", "nano", "vi"]);
 });
 
 test("--files copies a directory into the home, and never writes back", () => {

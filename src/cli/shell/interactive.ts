@@ -7,6 +7,7 @@ import { allWords } from "../custom-labs/loaded-labs.ts";
 import { edit } from "../kubectl/editor.ts";
 import type { Terminal } from "../terminal.ts";
 import type { SavedEdit, Shell, ShellOptions } from "./real-time-shell.ts";
+import { requestedEditor } from "./requested-editor.ts";
 
 export type OpenShell = (output: Pick<ShellOptions, "out" | "error">) => Shell;
 
@@ -68,9 +69,10 @@ export function parseExit(line: string): { readonly code: number | undefined } |
 /** If the line opens an editor, runs the learner's editor and returns the saved text. */
 function editIfNeeded(world: World | undefined, line: string, terminal: Terminal): SavedEdit | undefined {
   const opened = world && editingOf(world, line);
-  if (opened === undefined) return undefined;
+  if (world === undefined || opened === undefined) return undefined;
+  const EDITOR = terminal.environment["EDITOR"] || requestedEditor(world, line);
   process.stdin.setRawMode(false);
-  const result = edit(opened.path, opened.text, terminal);
+  const result = edit(opened.path, opened.text, { ...terminal, environment: { ...terminal.environment, EDITOR } });
   process.stdin.setRawMode(true);
   if (result.kind === "unreachable") terminal.error(`error: ${result.message}\n`);
   return result.kind === "file" ? { editing: opened, text: result.text } : undefined;

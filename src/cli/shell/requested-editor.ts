@@ -1,0 +1,9 @@
+import { exec, type World } from "@workbook/engine";
+
+const EDITOR_IN_LINE = /(?:^|[\s;&|='"]|\/bin\/)(vim?|nano)['"]?[\s;]/;
+
+/** The editor that a line names, or else that the simulated shell has exported. `vim` gives vi, which more machines have. */
+export function requestedEditor(world: World, line: string): "nano" | "vi" {
+  const name = EDITOR_IN_LINE.exec(line)?.[1] ?? exec(world, 'echo "${KUBE_EDITOR:-$EDITOR}"').stdout.trim();
+  return name.endsWith("nano") ? "nano" : "vi";
+}
