@@ -42,6 +42,7 @@ export type { Note } from "./model/report.ts";
 
 // Grading a lab.
 export { SCOPE_REASONS } from "./grading/findings/blocked.ts";
+export { withLog } from "./checks/step-log.ts";
 export { runSchedule } from "./grading/schedule.ts";
 export {
   begin,

@@ -9,6 +9,7 @@ import {
   keyframesOf,
   type Recording,
   runSchedule,
+  withLog,
 } from "@workbook/labs";
 import type { World } from "@workbook/engine";
 import type { Experiment, PictureRun } from "../../drawings/contract.ts";
@@ -20,14 +21,16 @@ export function replayFailure(grading: Grading, finding: Finding): PictureRun {
   const { id, at, drawn, unreplayed, schedule = 0 } = finding;
   const checks = lab.checks.filter((check) => check.id === id);
   const parameters = drawn ?? unreplayed ?? drawParameters(lab, seeds.seed, schedule);
-  const { frames, checkSteps } = runSchedule({ ...givenBy(grading), lab: { ...lab, checks } }, parameters);
+  const { frames, checkSteps, evidence } = runSchedule({ ...givenBy(grading), lab: { ...lab, checks } }, parameters);
   const run = runOf(grading, frames);
-  const [steps = []] = checkSteps;
+  const [steps] = checkSteps;
+  // Steps that branch have no replay, but the last of them still names the subject.
+  const tried = steps ?? withLog(() => checks[0]?.judge(evidence)).log.flatMap(({ frame }) => frame ?? []);
   const conditions: readonly Condition[] = checks[0]?.conditions ?? [];
   const told = {
     at: at === undefined ? undefined : staged.world.simulation.now + at,
-    subject: [...namesInFinding(finding), ...namesInConditions(conditions, finding), ...linesOf(steps).slice(-1)],
-    experiment: experimentIn(run.world, steps),
+    subject: [...namesInFinding(finding), ...namesInConditions(conditions, finding), ...linesOf(tried).slice(-1)],
+    experiment: steps && experimentIn(run.world, steps),
   };
   return { ...run, moment: "failed", told };
 }
