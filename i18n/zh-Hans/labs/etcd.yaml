@@ -966,6 +966,18 @@ restore-a-snapshot/messages.serving.next:
   source: 4vpldp
   linted: fcbt36
   text: 如果恢复完它仍没起来，就在节点上对比 `crictl ps -a` 和 `ls /etc/kubernetes/manifests`。
+restore-a-snapshot/messages.restored/components.expected:
+  source: 2trc70
+  linted: k310ri
+  text: 控制平面能够替换 shop 的 Pod
+restore-a-snapshot/messages.restored/components.happened:
+  source: r8dw2w
+  linted: 7xrhe7
+  text: '`shop` 恢复了，但它新的一次滚动更新没能完成。'
+restore-a-snapshot/messages.restored/components.next:
+  source: 8vp6yu
+  linted: d9s794
+  text: 快照也恢复了各个 Pod 当时的状态。在 control-plane 上用 `crictl ps` 确认每个组件确实在运行。
 restore-a-snapshot/phrases.recreated:
   source: b3e5b3
   linted: rqfl64

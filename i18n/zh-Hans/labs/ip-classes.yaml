@@ -650,6 +650,18 @@ dhcp-pool/messages.guests/gateway.next:
   source: 1ueb5b
   linted: anwbk3
   text: 在一台 PC 上重新申请租约，然后执行 `ip route`。服务器现在下发的是哪个网关？
+dhcp-pool/messages.leased/others.expected:
+  source: mvvhis
+  linted: tv9bwz
+  text: 每台 PC 都能经路由器访问 web
+dhcp-pool/messages.leased/others.happened:
+  source: xjw8nm
+  linted: cbxxyx
+  text: 有一台 PC 不能直接经路由器访问 198.51.100.10。
+dhcp-pool/messages.leased/others.next:
+  source: 1qvfli
+  linted: 5o5038
+  text: 比较三台 PC 上的 `ip route`，在网关不同的那台上重新申请租约。
 dhcp-pool/phrases.outside-pool:
   source: raqhxf
   linted: 90mdp2

@@ -62,6 +62,12 @@ wrong:
     answers: { later: kept }
     fails: later
     message: later/kept
+  leaves-the-scheduler-out:
+    edits:
+      commands.sh: |
+        +ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+    fails: restored
+    message: restored/components
 
 survivors:
   drop:1: &running stopping the API server is a precaution that the task does not require, and the restore succeeds without it

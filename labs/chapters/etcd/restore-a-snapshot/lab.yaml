@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 2
+version: 3
 seed: 37
 answer: commands
 claims: [004-16]
@@ -51,6 +51,10 @@ checks:
       - message: restored/ready
         command: kubectl rollout status deployment/shop --watch=false --request-timeout=5s
         matches: successfully rolled out
+      # The status above may come from the snapshot.
+      - message: restored/components
+        after: [kubectl rollout restart deployment/shop]
+        command: kubectl rollout status deployment/shop --timeout=60s
   - id: revision
     conditions:
       - command: kubectl create configmap after-the-restore --request-timeout=5s -o jsonpath='{.metadata.resourceVersion}'

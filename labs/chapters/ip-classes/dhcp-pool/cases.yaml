@@ -25,6 +25,12 @@ right:
       commands.sh: |
         +ssh worker-1 ip netns exec pc-1 dhcpcd -1 eth0
         +ssh worker-1 ip netns exec pc-2 dhcpcd -1 eth0
+  configuration-file:
+    edits:
+      commands.sh: |
+        -ssh worker-1 ip netns exec dhcp dnsmasq --port=0 --dhcp-range=10.30.0.100,10.30.0.199,12h --dhcp-option=option:router,10.30.0.1
+        +ssh worker-1 'printf "port=0\ndhcp-range=10.30.0.100,10.30.0.199,12h\ndhcp-option=3,10.30.0.1\n" > /etc/dnsmasq.conf'
+        +ssh worker-1 ip netns exec dhcp dnsmasq
 
 wrong:
   does-not-ask-again:
@@ -85,6 +91,12 @@ wrong:
         +kubectl delete service kubernetes
     fails: others
     message: out-of-scope
+  first-pc-loses-its-gateway:
+    edits:
+      commands.sh: |
+        +ssh worker-1 ip -n pc-1 route del default
+    fails: leased
+    message: leased/others
 
 blind:
   right:

@@ -15,6 +15,7 @@ import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 
 const WEB = "198.51.100.10";
+const PCS = ["pc-1", "pc-2", "pc-3"];
 const GUESTS = [1, 2, 3, 4, 5].map((number) => `guest-${number}`);
 const LEASED = /inet 10\.30\.0\.1\d\d\/24 .*dynamic/;
 
@@ -51,7 +52,7 @@ const guestsLeased: Condition = {
 const onlyLeased: Condition = {
   reason: "leased",
   inWorld: (world) =>
-    ["pc-1", "pc-2", "pc-3"].flatMap((name) => {
+    PCS.flatMap((name) => {
       const lines = outputOf(world, [inHost(name, "ip addr show eth0")]).match(/inet .*/g) ?? [];
       const isRight = allAddressesOf(world, name).length === 1 && LEASED.test(lines[0] ?? "");
       return isRight ? [] : [describeHostAddresses(name, allAddressesOf(world, name))];
@@ -63,13 +64,19 @@ export const code: LabCode = {
     leased: goal(
       onlyLeased,
       allPings("leased/gateway", (world) => [hostPing(world, "pc-3", "web", WEB)], getsReply),
+      allPings(
+        "leased/others",
+        (world) => PCS.map((name) => hostPing(world, name, "web", WEB)),
+        getsReply,
+        throughRouters(1),
+      ),
     ),
     guests: goal(
       insideThePool,
       guestsLeased,
       allPings(
         "guests/gateway",
-        (world) => [hostPing(withGuests(world), "guest-5", "web", WEB)],
+        (world) => GUESTS.map((name) => hostPing(withGuests(world), name, "web", WEB)),
         getsReply,
         throughRouters(1),
       ),

@@ -53,6 +53,10 @@ messages:
     expected: the API server reports that it is ready
     happened: The API server is down, which is normal during a restore.
     next: If it stays down afterward, compare `crictl ps -a` with `ls /etc/kubernetes/manifests` on the node.
+  restored/components:
+    expected: a control plane that can replace the Pod of shop
+    happened: "`shop` is back, but a new rollout of it did not finish."
+    next: The snapshot also restored each Pod's old status. Check with `crictl ps` on control-plane that every component really runs.
 phrases:
   recreated: an object that was created again by hand
 hints:

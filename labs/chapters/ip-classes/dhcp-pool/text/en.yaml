@@ -36,6 +36,10 @@ messages:
     expected: a guest to reach web through the router
     happened: A guest got a lease, but did not reach 198.51.100.10 directly through the router.
     next: Ask for a new lease on a PC and run `ip route` there. Which gateway does the server announce now?
+  leased/others:
+    expected: every PC to reach web through the router
+    happened: One of the PCs does not reach 198.51.100.10 directly through the router.
+    next: Compare `ip route` on the three PCs, and ask for a new lease where the gateway differs.
 phrases:
   outside-pool: the server may give out {address}
   no-lease: the fifth guest got no address
