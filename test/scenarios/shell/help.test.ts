@@ -30,7 +30,9 @@ const HOSTS = ["env", "ssh control-plane env", ...pods.map((pod) => `kubectl exe
 
 test.each(HOSTS)("every program has help: %s", (host) => {
   const results = PROGRAMS.map((name) => ({ name, ...exec(world, `${host} ${name} --help`) })).filter(({ stderr }) => !ABSENT.test(stderr));
-  const wrong = results.filter(({ exitCode, stdout, stderr }) => exitCode !== 0 || stderr !== "" || !/usage:|commands:|^kubectl/i.test(stdout));
+  const wrong = results.filter(
+    ({ name, exitCode, terminal }) => exitCode !== (["ip", "bridge"].includes(name) ? 255 : 0) || !/usage:|commands:|^kubectl/i.test(terminal),
+  );
   expect(wrong.map(({ name, terminal }) => `${name}: ${terminal.slice(0, 80)}`)).toEqual([]);
   expect(results.length).toBeGreaterThan(60);
 });
@@ -79,9 +81,6 @@ test.each([
   ["kubeadm help token create", /--print-join-command/],
   ["kubeadm certs renew all -h", /--cert-dir/],
   ["systemctl restart kubelet --help", /^Usage: systemctl/],
-  ["ip help", /netns/],
-  ["ip r help", /ip route add .*via VALUE/],
-  ["ip link set help", /mtu VALUE/],
   ["apt-mark hold --help", /showhold/],
   ["df -h", /^Filesystem/],
 ])("%s on a node", (line, expected) => {
@@ -100,4 +99,12 @@ test.each([
   ["kubectl -n kube-system exec kube-apiserver-control-plane -- kube-apiserver -h", /--enable-admission-plugins/],
 ])("%s", (line, expected) => {
   expect(exec(world, line)).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(expected) });
+});
+
+test.each([
+  ["ip help", /netns/],
+  ["ip r help", /ip route add .*via VALUE/],
+  ["ip link set help", /mtu VALUE/],
+])("%s fails, as the real one does", (line, expected) => {
+  expect(exec(world, `ssh worker-1 ${line}`)).toMatchObject({ exitCode: 255, stderr: expect.stringMatching(expected) });
 });

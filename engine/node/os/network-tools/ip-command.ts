@@ -13,7 +13,7 @@ import { fail, notSimulated, type ToolResult, stdoutResult } from "../../../foun
 import type { TaskContext } from "../processes/task.ts";
 import type { Dialect } from "./show-devices.ts";
 import { fabricOf, storeEdits, type Site } from "./tables.ts";
-import { optionRows, usageText } from "../../../foundations/formats/usage-text.ts";
+import { optionRows, usageText, type UsagePage } from "../../../foundations/formats/usage-text.ts";
 
 export interface IpCall {
   readonly program: string;
@@ -72,7 +72,12 @@ function helpOf(call: IpCall, verbs: IpVerbs["run"]): ToolResult {
     const keywords = accepted === undefined ? (NETNS_OPERANDS[verb] ?? ["NAME"]) : optionRows(accepted);
     return [call.program, command, ...keywords.map((keyword) => `[${keyword.replaceAll(", ", "|")}]`)].join(" ");
   });
-  return stdoutResult(usageText({ usage }));
+  return usageResult(call.program, { usage });
+}
+
+/** ip and bridge treat a request for help like a usage error. */
+export function usageResult(program: string, page: UsagePage): ToolResult {
+  return { code: program === "tc" ? 0 : 255, stdout: "", stderr: usageText(page) };
 }
 
 /** The tables are plain objects, in which a name such as `constructor` is always found. */

@@ -1,9 +1,9 @@
 // ip(8) and bridge(8) of iproute2 6.1, as on a node, and the ip of BusyBox 1.36 in a container. test/parity/packets and test/parity/commands compare them with the real ones.
 import { entryFor, type Grammar, parseLine, type Line } from "../../../foundations/formats/grammar.ts";
-import { fail, notSimulated, stdoutResult } from "../../../foundations/posix/tool.ts";
+import { fail, notSimulated } from "../../../foundations/posix/tool.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import type { TaskContext } from "../processes/task.ts";
-import { type IpCall, dispatch, spaceNamed, type IpVerbs } from "./ip-command.ts";
+import { type IpCall, dispatch, spaceNamed, type IpVerbs, usageResult } from "./ip-command.ts";
 import { BRIDGE_LINK, FDB } from "./bridge.ts";
 import { ADDRESS } from "./ip-address.ts";
 import { LINK } from "./ip-link.ts";
@@ -14,7 +14,7 @@ import { RULE } from "./ip-rule.ts";
 import type { Dialect } from "./show-devices.ts";
 import { siteOf } from "./tables.ts";
 import { QDISC } from "./traffic-control.ts";
-import { optionRows, usageText } from "../../../foundations/formats/usage-text.ts";
+import { optionRows } from "../../../foundations/formats/usage-text.ts";
 
 type Name = "ip" | "bridge" | "tc";
 
@@ -95,9 +95,11 @@ function helpOrProblem(program: Name, { refusal, operands }: Line): AppletResult
   // `ip -h` is short for -human-readable, but without an object it prints the usage too.
   if (refusal === undefined || ("-help".startsWith(refusal.word) && operands.length === 0)) {
     const options = optionRows({ grammar: flags, syntax: "words" });
-    return stdoutResult(
-      usageText({ usage: [`${program} [OPTION]... SUBCOMMAND`], subcommands: Object.keys(verbs), options }),
-    );
+    return usageResult(program, {
+      usage: [`${program} [OPTION]... SUBCOMMAND`],
+      subcommands: Object.keys(verbs),
+      options,
+    });
   }
   if (refusal.kind !== "unknown") return notSimulated(program, refusal.word);
   return fail(`Option "${refusal.word}" is unknown, try "${program} ${program === "bridge" ? "" : "-"}help".`, 255);
