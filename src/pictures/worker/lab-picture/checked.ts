@@ -75,11 +75,11 @@ function recallFailure(grading: Grading, failure: Finding): PictureRun {
 /** How much longer a passing run may go on until it is at rest. */
 const EXTRA_MILLIS = [5000, 25_000, 90_000];
 
-/** Both sides play the same schedule, which is the one that the learner saw the untouched lab fail in. */
+/** The answer plays the simplest schedule, because in a harder one even a right answer may leave Pods pending. */
 function repairedRun(reader: LabReader, apply: Begin, { submission, opening }: RunRequest): CheckedDrawing {
   const grading = apply(submission);
   const { lab } = grading;
-  const drawn = opening?.drawn ?? simplestOf(lab);
+  const drawn = simplestOf(lab);
   const starter = apply(starterOf(lab));
   const untouched = reader.read(
     opening === undefined ? replaySchedule(starter, drawn) : replayFailure(starter, opening),
