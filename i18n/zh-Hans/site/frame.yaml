@@ -51,9 +51,9 @@ translation:
   linted: uer1nu
   text: 本译文由语言模型撰写，未经中文母语者审校。
 oldBrowser:
-  source: x38ra9
-  linted: giwymw
-  text: 浏览器版本太旧，无法运行实验和插图。至少需要 Chrome 117、Edge 117、Firefox 125 或 Safari 17.4。
+  source: du500i
+  linted: etlvxe
+  text: 浏览器版本太旧。本书至少需要 Chrome 117、Edge 117、Firefox 125 或 Safari 17.4。
 offlineTitle:
   source: 176vtw
   linted: wuooco
