@@ -1,4 +1,4 @@
-// Follows every "?" in the picture of an untouched lab.
+// Follows every "?" in a lab's picture.
 import { exec, notSimulatedSince, type World } from "@workbook/engine";
 import type { Lab } from "@workbook/labs";
 import { drawRun, readerOf } from "../../src/pictures/drawings/read.ts";
@@ -24,15 +24,23 @@ export function coverProblems(lab: Lab, start: World): readonly string[] {
     command,
     output: exec(start, command).terminal,
   }));
-  const problems = [
+  return [
     ...lostBy("a failed run", looksIn(drawRun(reader, run))),
     ...lostBy("an irrelevant command", looksAfter(irrelevant)),
+    ...followCovers(lab, start, start),
   ];
+}
+
+/** Runs the command of each "?" in the picture of `now`, and those of the ones that appear after it. */
+export function followCovers(lab: Lab, start: World, now: World): readonly string[] {
+  const worlds = [...new Set([start, now])];
+  const looksAfter = (seen: readonly Sighting[]): readonly string[] => looksIn(liveDrawing(lab, worlds, seen));
+  const problems: string[] = [];
   const seen: Sighting[] = [];
-  const offered = new Set(first);
+  const offered = new Set(looksAfter([]));
   for (const command of offered) {
-    const { world, terminal: output } = exec(start, command);
-    if (notSimulatedSince(start, world).length > 0 || /command not found/.test(output))
+    const { world, terminal: output } = exec(now, command);
+    if (notSimulatedSince(now, world).length > 0 || /command not found/.test(output))
       problems.push(`"${command}" does not run: ${output}`);
     seen.push({ command, output });
     const left = looksAfter(seen);

@@ -135,9 +135,12 @@ export function testLab(id: string) {
       if (simulatedOnlyReason(lab) === undefined)
         test("a real cluster accepts the right answers, and refuses the wrong ones", () =>
           expectRulesOnApi(grader, cases));
-      if (isInChapter(id))
+      if (isInChapter(id)) {
         test("acting alone leads from a wrong answer to the reference's score", async () =>
           (await import("./walk-lab.ts")).expectWalk(id, cases));
+        test("each command that a step or a ? offers works at that step", async () =>
+          expect((await import("./offers.ts")).offerProblems(grader, cases)).toEqual([]));
+      }
       testReplies(() => grader, cases);
       if (lab.takesCommands === true)
         test("the reference passes at any speed of typing", async () =>

@@ -35,7 +35,7 @@ export function describeExchange(question: CommandAsk, answer: CommandAnswer): A
 }
 
 /** These are posted, but store nothing. */
-const REVIEW = /^\/apis\/auth(?:entication|orization)\.k8s\.io\//;
+const REVIEW = /^\/apis\/(?:authentication|authorization)\.k8s\.io\//;
 const CONNECTION = /\/namespaces\/[^/]+\/(?:pods|serviceaccounts)\/[^/]+\/(?:exec|attach|portforward|token)$/;
 
 function describeRequest(request: ApiRequest, response: ApiResponse | undefined): Access | undefined {

@@ -402,12 +402,12 @@ install-flannel/steps.agent:
   linted: 6j0hp5
   text: 两个节点都是 `NotReady`，`flannel.yaml` 本应为它们装好 Pod 网络，集群 CIDR 是一个 /16。点击“**提交配置**”后排查并修复文件，让 `flanneld` 在两个节点上持续运行。
 install-flannel/steps.subnet, pods:
-  source: kr9us7
-  linted: 11aj05
+  source: 1vk1i6
+  linted: hg0hfk
   text: |-
     `flanneld` 下次重启就会恢复。让 `web` 运行起来，并让不同节点上的 Pod 不经 NAT 就能互相 ping 通。
 
-    `kubectl describe pods -l app=web`
+    `kubectl events --types=Warning`
 install-flannel/checks.agent.title:
   source: hfz23l
   linted: 3ixuwq
@@ -493,9 +493,9 @@ install-flannel/messages.pods.next:
   linted: qrnnmj
   text: 文件原本只有两处错误。你是不是还改了别的地方？
 install-flannel/hints.0:
-  source: uvuvp4
-  linted: yybkhu
-  text: 执行 `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`。等 flanneld 能稳定运行了，再执行 `kubectl describe pods -l app=web`。
+  source: jp6zpk
+  linted: cc2sb4
+  text: 执行 `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`。等 flanneld 能稳定运行了，再执行 `kubectl events --types=Warning`。
 install-flannel/hints.1:
   source: ci587y
   linted: vak2ui

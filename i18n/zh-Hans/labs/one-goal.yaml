@@ -687,9 +687,9 @@ no-network-no-cluster/messages.web-runs.expected:
   linted: 6frh3t
   text: web 有 3 个就绪的 Pod
 no-network-no-cluster/messages.web-runs.next:
-  source: ui0lfl
-  linted: y152pn
-  text: 先让节点就绪。如果还有 Pod 启动不了，用 `kubectl describe pod` 查看它的事件。
+  source: qppx6g
+  linted: 3ls6zd
+  text: 先让节点就绪。如果还有 Pod 启动不了，用 `kubectl describe pod NAME` 查看它的事件。
 no-network-no-cluster/messages.no-range.expected:
   source: 2l92sa
   linted: 6frh3t

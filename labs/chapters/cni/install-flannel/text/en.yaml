@@ -7,7 +7,7 @@ steps:
   subnet, pods: |-
     `flanneld` recovers at its next restart. Get `web` running, and let Pods on different nodes ping each other without NAT.
 
-    `kubectl describe pods -l app=web`
+    `kubectl events --types=Warning`
 checks:
   agent:
     title: flanneld can run
@@ -40,7 +40,7 @@ messages:
     happened: "In a test, {found}."
     next: The file had only two mistakes. Did you change anything else?
 hints:
-  - Run `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`. Once flanneld stays up, run `kubectl describe pods -l app=web`.
+  - Run `kubectl -n kube-system logs daemonset/kube-flannel -c flanneld`. Once flanneld stays up, run `kubectl events --types=Warning`.
   - The log names a Pod CIDR that `Network` does not contain. The event names a file that is missing on the node, although flanneld says that it wrote it.
   - "Set `Network` to `10.32.0.0/16`. Change the volume `run` from an `emptyDir` to `hostPath: { path: /run/flannel, type: DirectoryOrCreate }`."
 simplified:

@@ -70,7 +70,7 @@ messages:
   web-runs:
     expected: 3 ready Pods of web
     observed: "{ready}"
-    next: Make the nodes ready first. If a Pod still does not start, read its events with `kubectl describe pod`.
+    next: Make the nodes ready first. If a Pod still does not start, read its events with `kubectl describe pod NAME`.
   no-range:
     expected: 3 ready Pods of web
     observed: "the plugin reports: no IP ranges specified"
