@@ -78,7 +78,10 @@ function experimentIn(start: World, steps: Recording["frames"]): Experiment | un
   );
   const frames = steps.slice(0, last + 1);
   const command = linesOf(frames).findLast((line) => !WAITS.test(line));
-  return command === undefined ? undefined : { command, worlds: keyframesOf({ start, frames }) };
+  // A manifest of the check's own fits no caption, and its objects would appear without an explanation.
+  return command === undefined || command.includes("\n")
+    ? undefined
+    : { command, worlds: keyframesOf({ start, frames }) };
 }
 
 function linesOf(steps: Recording["frames"]): readonly string[] {
