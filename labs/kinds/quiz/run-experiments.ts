@@ -27,5 +27,5 @@ function answerIn({ found, lastMarked = "" }: PlayedQuestion, item: Item): Retur
   if (item.kind === "multiple" || item.kind === "order") return parts;
   if (item.kind !== "number") return parts.join();
   const measured = Number(parts.join());
-  return Number.isInteger(item.right) ? Math.round(measured) : measured;
+  return Number.isInteger(item.right) ? Math.floor(measured + 0.5) : measured;
 }
