@@ -116,8 +116,8 @@ add-a-roster:
 
     不在名单上的目录不参与评分，只在警告中列出。如果没有名单，就改用 `--class`，此时每个目录都算一位学员，空目录也不例外。
 grade:
-  source: hj55zv
-  linted: 4e2wga
+  source: 8j2j7s
+  linted: f7t4pp
   text: |-
     ## 评分
 
@@ -145,7 +145,7 @@ grade:
 
     学员把一个实验下载了两次，就可能把两个文件都交上来。`--newest` 会为较新的答案评分；如果不是满分，还会列出较旧的那份。新旧按两个 zip 文件内部的日期判断，其次按文件名中的编号判断，例如 `app (1).yaml` 或 `app-1.yaml`。两种办法都无法判断时，仍按重复提交处理。
 
-    如果答案可能是因为[未模拟的功能](not-simulated.md)才没有通过，它在真实集群上也许是正确的。这样的答案会保留已得的分数，全班汇总表和成绩册中会标注 `not simulated: LAB (COMMAND)`，方便你复核。详情见 JSON 报告中该实验的 `notSimulated`。
+    如果答案可能是因为[未模拟的功能](not-simulated.md)才没有通过，它在真实集群上也许是正确的。这样的答案会保留已得的分数，全班汇总表和成绩册中会标注 `not simulated: LAB (COMMAND: FEATURE)`，方便你复核。详情见 JSON 报告中该实验的 `notSimulated`。
 
     `gradebook.csv` 中每位学员占一行，各列依次是 `learner`、名单中的各列、各个实验和测验（每个一列，按字母顺序排列）、`points`、`max points` 和 `notes`。以 `=`、`+`、`-` 或 `@` 开头的文本前面会加一个单引号，以免电子表格把它当作公式执行。
 return-feedback:
