@@ -24,13 +24,11 @@ const SUBJECTS: Readonly<Record<string, (data: never) => readonly Subject[]>> = 
       // An app with the wrong name is marked in place of the missing one.
       .filter(({ role }) => role !== "misnamed"),
   packets: ({ states }: Film<Packets>) =>
-    states
-      .at(-1)!
-      .lanes.map(({ from, to, label, isGood, isSubject }) => ({
-        names: [from.name, to.name, ...label.split(" ")],
-        isGood,
-        isMarked: isSubject,
-      })),
+    states.at(-1)!.lanes.map(({ from, to, label, isGood, isSubject }) => ({
+      names: [from.name, to.name, ...label.split(" ")],
+      isGood,
+      isMarked: isSubject,
+    })),
   requests: ({ lanes }: RequestsContent) =>
     lanes.map(({ from = "", services, label, isGood, isSubject }) => ({
       names: [from, ...services, label],

@@ -147,8 +147,8 @@ on-the-node:
 
     所以要限制谁能登录节点，并用 [Pod 安全](./pod-security.mdx#limit-privileges-pod-security)拒绝特权 Pod 和 `hostPath` 卷，它们同样能访问这些文件。
 in-etcd:
-  source: a4hp86
-  linted: zlqvui
+  source: jymca9
+  linted: c6ih4a
   text: |-
     ## 在 etcd 及其备份中
 
@@ -164,7 +164,7 @@ in-etcd:
 
     顺序很重要。**所有写入都由第一个提供程序的第一个密钥加密，而每个密钥都可用于解密**。`identity` 表示明文，暂时排在第一位，因为只要还有 API 服务器没拿到密钥，就不能用这个密钥写入。
 
-    如果 API 服务器已经带有 `--encryption-provider-config`，就保留原文件，改为[轮换其中的密钥](#rotate-a-key)。否则，填入 32 字节的随机密钥，把同一份文件放到每个控制平面节点上，只允许 root 读取。不要放进 `/etc/kubernetes`，因为这个目录会[和快照一起备份](./disaster-recovery.mdx#back-up)，而密钥和密文放在一起就起不到保护作用。另找地方保存一份副本，比如密码管理器，因为没有它，任何 Secret 都无法恢复。新的控制平面节点在加入之前也要有这个文件。
+    如果 API 服务器已经带有 `--encryption-provider-config`，就保留原文件，改为[轮换其中的密钥](./secrets.mdx#rotate-a-key)。否则，填入 32 字节的随机密钥，把同一份文件放到每个控制平面节点上，只允许 root 读取。不要放进 `/etc/kubernetes`，因为这个目录会[和快照一起备份](./disaster-recovery.mdx#back-up)，而密钥和密文放在一起就起不到保护作用。另找地方保存一份副本，比如密码管理器，因为没有它，任何 Secret 都无法恢复。新的控制平面节点在加入之前也要有这个文件。
 
     [[3]]
 
