@@ -1,4 +1,4 @@
-// While a sentence is parsed as Markdown, each escaped character is replaced by one of Unicode's noncharacters.
+// While a sentence is parsed as Markdown, each escaped character is replaced by a code point that Unicode reserves for internal use.
 
 const MARKUP = "`*_[]";
 const STAND_INS = "\uFDD0\uFDD1\uFDD2\uFDD3\uFDD4";

@@ -10,6 +10,7 @@ import {
   expectSolved,
   openLab,
   openMenu,
+  screenOf,
   test,
   type,
   waitForPrompt,
@@ -49,6 +50,8 @@ test("the ending leads to an open question, and the best work outlasts experimen
   await confirmQuestion(page);
   await expectSolved(bench);
   await expect(guide.locator(".lab-score")).toHaveText("9 of 9 points");
+  await type(bench, "kubectl get all -o yaml | grep startupProbe: | tr a-z A-Z");
+  await expect(screenOf(bench)).toContainText("STARTUPPROBE:");
 });
 
 test("the best commands come back after starting over", async ({ page }) => {

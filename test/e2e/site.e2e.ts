@@ -233,7 +233,7 @@ test("probes/slow-starter and its replay keep the engine's size budget", FIRST_V
   for (const line of [...handIn, "kubectl get pods"]) await type(lab, line);
   await expect(screenOf(lab)).toContainText("RESTARTS");
   await expectSolved(lab);
-  await expect(lab.locator(".lab-ending")).toBeVisible();
+  await expect(lab.locator(".lab-comparison")).toBeVisible();
   await expect(lab.locator(".lab-run .wb-clip svg").first()).toBeAttached();
   expect([...urls].join(" ")).not.toContain("engine-explorables");
   const engine = await gzippedBytes(page, urls);

@@ -60,7 +60,7 @@ for (const viewport of [
     expect(await overflowOf(lab.locator(".player"))).toBe(0);
     for (const [path, text] of Object.entries(solution.files)) await write(lab, path, text);
     await lab.getByRole("button", { name: "Apply", exact: true }).click();
-    await expect(lab.locator(".lab-ending")).toBeVisible();
+    await expect(lab.locator(".lab-comparison")).toBeVisible();
     await expect(lab.getByRole("button", OPEN_TERMINAL)).toHaveCount(0);
     await expect(lab.locator(".player")).toHaveCount(1);
   });

@@ -193,6 +193,7 @@ test("a failure moves nothing, an edit dims it, and Ctrl+Enter leads to before a
   await expect(run.locator("figcaption")).toHaveText([/^Before (\d) of (?!\1)\d/, /^Now (\d) of \1/]);
   await expect(picture.first()).toHaveAttribute("data-trouble", "true");
   await expect(picture.last()).toHaveAttribute("data-trouble", "false");
+  for (const side of await picture.all()) expect((await side.boundingBox())?.width).toBeGreaterThan(400);
   await expect(bench.getByRole("link", { name: /Continue reading/ })).toBeInViewport({ ratio: 1 });
   expect(await axe(page)).toEqual([]);
 });

@@ -35,8 +35,11 @@ test.each(["ada.yaml", "probes/quiz/ada_answers.yaml"])("%s is named beside unto
   for (const reporter of ["csv", "pretty"]) expect(await report({ [name]: solved }, reporter)).toContain(name);
 });
 
+test("the note on an untouched assignment names no file", async () => {
+  expect(await report({})).toMatch(/\d,untouched: probes\/quiz\r\n$/);
+});
+
 test.each([
-  ["an untouched assignment", {}],
   ["a draft beside work with full points", { [GRADED]: solved, "answers.yaml": draft }],
   ["an identical copy", { [GRADED]: draft, "answers.yaml": draft }],
 ])("%s gets no note", async (_, files) => expect(await report(files)).toMatch(/\d,\r\n$/));

@@ -130,7 +130,7 @@ export function useManagedSession(
       autosave.current?.stop();
       momentStore().forget(card.id);
       saveLab(card, card.takesCommands ? { ...work, commands } : work);
-      setStartState(startFromCommands(savedCommands(card)));
+      setStartState(startFromCommands(commands));
     },
     isRestored: currentStart.moment !== undefined || currentStart.commands !== undefined,
     isGuest: currentStart.isGuest,

@@ -153,8 +153,9 @@ function start({
     const state = { ...restoreFromMoment(createLabState(lab, setUp, world), moment), editing, unsavedFiles };
     return isEchoed === true ? { ...state, output: transcriptOf(state) } : state;
   }
-  if (commands !== undefined) return restoreFromCommands(createLabState(lab, setUp, world), commands);
-  return { ...createLabState(lab, setUp, withHomeFiles(world, files)), start: world };
+  // Where commands are the answer, they include the edits.
+  const first = commands !== undefined && lab.takesCommands === true ? world : withHomeFiles(world, files);
+  return restoreFromCommands({ ...createLabState(lab, setUp, first), start: world }, commands ?? []);
 }
 
 /** A cluster that was restored from an older version starts over as the current one. */

@@ -97,7 +97,7 @@ export function measurePicture(bench: Element): number | undefined {
   const pane = bench.querySelector(".lab-outcome > :not(.lab-caption)");
   if (pane === null) return undefined;
   const { width, height } = (
-    pane.querySelector(".lab-ending, .wb-clip") ??
+    pane.querySelector(".lab-comparison, .wb-clip") ??
     pane.querySelector(".wb-view") ??
     pane
   ).getBoundingClientRect();

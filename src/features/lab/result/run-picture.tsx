@@ -22,7 +22,7 @@ export function RunPicture({ run: { clip, before }, isOutdated, isSolved, onLook
   return (
     <div className="lab-run" role="group" aria-label={loopText.testRun()} data-outdated={isOutdated}>
       {isSolved && before !== undefined ? (
-        <div className="lab-ending">
+        <div className="lab-comparison">
           <Side side="before" clip={{ kind: "picture", drawing: before }} share={1} onLook={onLook} />
           <Side side="now" clip={clip} share={playback.share} onLook={onLook} />
         </div>

@@ -16,8 +16,10 @@ export function UndoButton({ state: { lastChange, commands }, isMain, onClick }:
   const title = loopText.undoLine({ line });
   return (
     <button type="button" className={isMain ? "lab-undo button-main" : "lab-undo"} title={title} onClick={onClick}>
-      <span aria-hidden="true">↶ </span>
-      {commands.findLast(isUndoable)?.line === line ? loopText.undo() : title}
+      <span>
+        <span aria-hidden="true">↶ </span>
+        {commands.findLast(isUndoable)?.line === line ? loopText.undo() : title}
+      </span>
     </button>
   );
 }

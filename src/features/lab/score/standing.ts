@@ -33,13 +33,13 @@ export function isWorthOffering(best: VersionedWork, present: BestWork | undefin
   return present === undefined || (scoreOf(best) > scoreOf(present) && !isSameWork(best, present));
 }
 
-/** For each question that was skipped or answered wrongly, the first step that costs points. */
+/** The steps that cost points, because they were skipped or answered wrongly. Each row of a table is one. */
 export function listOpenQuestions(result: Result | undefined, { steps }: Position): readonly QuestionStep[] {
   const lacking = result?.report.findings.filter(({ points, maxPoints }) => points < maxPoints) ?? [];
   return steps
     .toSorted((one, other) => Number(one.isDone) - Number(other.isDone))
     .flatMap((step) => (isQuestion(step) && lacking.some(({ id }) => step.checks.includes(id)) ? [step] : []))
-    .filter((step, _, all) => all.find(({ question }) => question === step.question) === step);
+    .filter((step, _, all) => !step.isDone || all.find(({ question }) => question === step.question) === step);
 }
 
 export function describePoints(work: BestWork | undefined, open: readonly QuestionStep[]): string {

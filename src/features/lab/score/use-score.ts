@@ -1,4 +1,4 @@
-import type { Submission } from "@workbook/labs";
+import { handInFor, type Submission } from "@workbook/labs";
 import { useEffect, useMemo, useState } from "react";
 import {
   BEST_LENGTH_MAX,
@@ -77,7 +77,9 @@ function offerBest(
   const best = findBest(progress, card);
   if (best === undefined) return undefined;
   const answers = restoredAnswers(card, best, attempt.answers, position);
-  const replace = (): void => managed.replaceWork({ files: best.files, answers, commands: best.commands });
+  const isApplied = !card.takesCommands && Object.keys(best.files).length > 0;
+  const commands = isApplied ? handInFor(card, best.files) : best.commands;
+  const replace = (): void => managed.replaceWork({ files: best.files, answers, commands });
   return { ...best, restore: () => confirmThen(scoreText.restoreSure(), scoreText.restore(), replace) };
 }
 
