@@ -71,6 +71,6 @@ test("a spare trial does not wait for the trials after it", () => {
   expect(roadsAfter("secrets/three-ways-in", patch).find(({ isGood }) => !isGood)?.label).toBe("watch db");
 });
 
-test("a road that loses some requests says how many", () => {
-  expect(outcomeText(roadsAfter("kube-proxy/stale-node", "kubectl get pods -A")[0])).toMatch(/^\d+ lost$/);
+test("a road that loses some requests says so, and leaves their number to the sentence", () => {
+  expect(outcomeText(roadsAfter("kube-proxy/stale-node", "kubectl get pods -A")[0])).toBe("some lost");
 });
