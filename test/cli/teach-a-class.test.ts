@@ -67,7 +67,7 @@ test("the gradebook has every learner's points, and identical work runs once", a
     `ada,1001,5,5,${QUESTIONS},${all},${all},`,
     `ben,1002,0,0,${QUESTIONS},${QUESTIONS},${all},"missing: ${LAB}; missing: ${OWN}"`,
     `wrong,1003,3,4,0,7,${all},`,
-    `untouched,1004,1,0,0,1,${all},`,
+    `untouched,1004,1,0,0,1,${all},"untouched: ${OWN}; untouched: ${LAB}; untouched: ${QUIZ}"`,
     `empty,1005,${nothing}`,
     `absent,1006,${nothing}`,
     expect.stringContaining(
