@@ -203,7 +203,10 @@ describe("work without a record", () => {
   test("never scores zero silently, unless it is untouched", async () => {
     const files = { ...under("c/ben/", withoutRecords()), ...under("c/cy/", handedOut) };
     const { rows } = await graded(files, `c --class ${LOCKED}`);
-    expect(rows).toEqual([expect.stringMatching(/^ben,0,0,.*no name is recorded/), "cy,0,0,0,110,"]);
+    expect(rows).toEqual([
+      expect.stringMatching(/^ben,0,0,.*no name is recorded/),
+      expect.stringMatching(/^cy,0,0,0,110,"untouched: incident\/\w+; untouched: paper\/[\w-]+"$/),
+    ]);
   });
 });
 
