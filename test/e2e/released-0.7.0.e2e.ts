@@ -63,8 +63,8 @@ test("a link of 0.7.0 with a history after Undo opens whole", async ({ page }) =
 
 const teachersTest = testWithLabs(join(import.meta.dirname, "../released", STORED, "labs"));
 
-teachersTest("a teacher's labs of 0.7.0 keep their steps and looks", async ({ page }) => {
-  const queue = await labAt(page, "custom/queue");
+teachersTest("a teacher's labs of 0.7.0 keep their steps and looks", async ({ page, baseURL }) => {
+  const queue = await benchAt(page, `${baseURL}/embed/?lab=custom/queue`);
   await expect(queue.locator(".lab-steps button")).toHaveCount(3);
   await expect(queue.locator(".lab-picture")).not.toContainText("1/1");
   await type(queue, "kubectl get pods");
@@ -75,7 +75,7 @@ teachersTest("a teacher's labs of 0.7.0 keep their steps and looks", async ({ pa
   await expect(queue).toContainText("Give the Pods a Service");
   await expect(queue.locator(".lab-picture")).toContainText("exists");
 
-  const owners = await labAt(page, "custom/owners");
+  const owners = await benchAt(page, `${baseURL}/embed/?lab=custom/owners`);
   await expect(owners.locator(".lab-picture")).not.toContainText("none");
   await type(owners, "kubectl set env deploy/menu --list");
   await expect(owners.locator(".lab-picture")).toContainText("none");
