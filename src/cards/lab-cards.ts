@@ -7,6 +7,7 @@ import { minutesForLab } from "./estimates.ts";
 import { listDemonstrations } from "./demonstration-cards.ts";
 import { definitionsIn, type GlossaryFile } from "./glossary.ts";
 import { levelCardOf } from "./level-cards.ts";
+import { placeInBook } from "./series-order.ts";
 
 /** A file of data that pages fetch, or import from `@generated/workbook/default/<name>`. */
 export interface DataFile {
@@ -24,12 +25,21 @@ export async function makeCards(
   const { beliefsOf, labs, misconceptions, pointsOf, quizzes, variantsOf } = await import("@workbook/labs");
   const definitionOf = definitionsIn(glossary);
   const nameOf = definitionsIn(glossary, "name");
+  const allSeries = new Map(
+    labs.flatMap((lab) => {
+      const page = lab.level?.number === 1 ? pageOf(lab.id) : undefined;
+      const level = page && levelCardOf(lab, labs, words).level;
+      if (page === undefined || level === undefined) return [];
+      return [[level.series, { chapter: { path: page.path, title: page.title }, levels: level.levels }] as const];
+    }),
+  );
   const cardOf = (lab: Lab): BenchCard => {
     const card = benchCard(lab, words, pointsOf(lab), labs);
     const defined = card.words.terms.map(({ term }) => [term, definitionOf(term)] as const);
     const named = card.words.terms.map(({ term }) => [term, nameOf(term)] as const);
     return {
       ...withPages(card, pageOf),
+      ...(card.level && { level: placeInBook(card.level, allSeries) }),
       example: exampleFor(lab.id, pageOf(lab.id)),
       definitions: recordOf(defined),
       termNames: recordOf(named),
@@ -52,9 +62,6 @@ export async function makeCards(
 type PageOf = (lab: string) => Readonly<Record<"path" | "title" | "text", string>> | undefined;
 
 function withPages(card: BenchCard, pageOf: PageOf): BenchCard {
-  const path = pageOf(card.id)?.path;
-  if (card.level?.section !== undefined && path !== undefined)
-    return { ...card, level: { ...card.level, explainedAt: `${path}#${card.level.section}` } };
   if (card.stage === undefined) return card;
   const scorecard = card.stage.scorecard.map((entry) => {
     const page = pageOf(entry.id);

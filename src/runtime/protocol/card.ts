@@ -101,7 +101,17 @@ export interface LevelCard extends Level {
   readonly levels: readonly ListedLevel[];
   /** The address of the text that explains it, without the site's base. */
   readonly explainedAt?: string;
+  readonly chapter?: SeriesChapter;
+  /** The book's other series, beginning with the one that this leads to. */
+  readonly otherSeries?: readonly BookSeries[];
 }
+
+export interface BookSeries {
+  readonly chapter: SeriesChapter;
+  readonly levels: readonly ListedLevel[];
+}
+
+export type SeriesChapter = Readonly<Record<"path" | "title", string>>;
 
 export interface ListedLevel extends Pick<LabCard, "id" | "version"> {
   /** It names the level's problem. */

@@ -44,12 +44,13 @@ export function TextEditor({ isEarly = false, phrases, openingLine, markedLine, 
   const showsMonaco = isWanted && !isEarly && monaco !== undefined;
   const marks = useMarks(props.text, markedLine);
   const slip = useSlip(props.path, props.text, phrases);
+  useLayoutEffect(() => showLine(frame.current, slip?.line), [slip?.line]);
   return (
     <div ref={frame} className="wb-editor">
       {showsMonaco ? (
         <monaco.Editor {...props} caret={monaco.caret} slip={slip} />
       ) : (
-        <CodeArea {...props} markedLines={marks} />
+        <CodeArea {...props} markedLines={slip === undefined ? marks : [slip.line]} />
       )}
       {showsMonaco ? null : <Problems path={props.path} slip={slip} />}
       {showsMonaco || (isOffered && hasChosen) ? (
@@ -62,6 +63,16 @@ export function TextEditor({ isEarly = false, phrases, openingLine, markedLine, 
       ) : null}
     </div>
   );
+}
+
+/** The explanation of a slip takes the place of the editor's last lines, and must not hide the one that it is about. */
+function showLine(container: HTMLElement | null, line: number | undefined): void {
+  const editor = container?.querySelector(".wb-code");
+  const row = line === undefined ? undefined : editor?.querySelectorAll(".wb-row")[line - 1];
+  if (!editor || row === undefined) return;
+  const hidden = row.getBoundingClientRect().bottom + LINE_HEIGHT - editor.getBoundingClientRect().bottom;
+  // A line that is further down would take the cursor out of view.
+  if (hidden > 0 && hidden < 5 * LINE_HEIGHT) editor.scrollTop += hidden;
 }
 
 /** The mark goes with the first edit, because a later step has another place. */

@@ -1,4 +1,5 @@
-import { type ReactNode, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffectEvent, useLayoutEffect, useMemo, useState } from "react";
+import { useSize } from "../../../pictures/views/use-size.ts";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { CodeArea } from "../../../workbench/editor/code-area.tsx";
 import { SizeLimit } from "../../../workbench/editor/size-limit.tsx";
@@ -19,7 +20,7 @@ export function pathOfLevel({ files }: BenchCard): string | undefined {
 
 /** A level's file, with its marked lines. The editor is the plain one, because Monaco would underline half-typed text. */
 export function LevelFile({ card, path, text, onEdit }: Props): ReactNode {
-  const frame = useRef<HTMLElement>(null);
+  const [frame, size] = useSize();
   const found = useMemo(() => (card.level === undefined ? "" : listMarkedLines(card.level, text).join()), [card, text]);
   // The marks stay while the file is not valid.
   const [marked, setMarked] = useState(found);
@@ -34,9 +35,10 @@ export function LevelFile({ card, path, text, onEdit }: Props): ReactNode {
     // A phone's keyboard would cover the task.
     const takesFocus = !card.takesCommands && matchMedia("(pointer: fine)").matches;
     if (takesFocus || document.activeElement === early) area?.focus({ preventScroll: true });
-    showMark(frame.current);
   });
   useLayoutEffect(() => begin(), []);
+  // A hint or the win takes some of the pane's height.
+  useLayoutEffect(() => showMark(frame.current), [frame, size?.height]);
   return (
     <section ref={frame} className="wb-panel wb-files level-file" aria-label={workbenchText.files()}>
       <header className="wb-panel-head">

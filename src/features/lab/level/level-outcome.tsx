@@ -17,6 +17,7 @@ import { Conditions, useDrawnResult } from "./conditions.tsx";
 import { LevelPicture } from "./level-picture.tsx";
 import { Sparks } from "./sparks.tsx";
 import type { Moves } from "./use-moves.ts";
+import { useOnward } from "./use-onward.ts";
 import { Win } from "./win.tsx";
 
 interface Props {
@@ -37,6 +38,7 @@ export function LevelOutcome(props: Props): ReactNode {
   const reaction = useSteadyReply(shown, moves.unfinished);
   const result = useDrawnResult(state, shown);
   const remark = error === undefined ? shown.remark : loopText.cannotDraw({ why: error });
+  const onward = useOnward(card);
   const isWon = useIsWon(lab, moves.unfinished === undefined && !shown.isDrawing);
   return (
     <div
@@ -50,7 +52,7 @@ export function LevelOutcome(props: Props): ReactNode {
       {remark === undefined ? null : <p className="lab-remark">{remark}</p>}
       {isWon ? <Sparks /> : null}
       {isWon ? (
-        <Win lab={lab} />
+        <Win lab={lab} onward={onward} />
       ) : (
         <Caption card={card} loop={loop} state={state} reaction={reaction} failure={position.failure?.id} />
       )}

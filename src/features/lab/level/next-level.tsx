@@ -1,49 +1,70 @@
-import { type ReactNode, useEffect } from "react";
-import { loadDrawing } from "../../../pictures/drawings/picture.tsx";
+import Link from "@docusaurus/Link";
+import { useLocation } from "@docusaurus/router";
+import { type ReactNode, useEffect, useState } from "react";
+import { LabPicture, loadDrawing } from "../../../pictures/drawings/picture.tsx";
 import { bootCluster, preloadParts } from "../../../runtime/client/new-worker.ts";
-import type { BenchCard, ListedLevel } from "../../../runtime/protocol/card.ts";
-import type { Progress } from "../../../runtime/storage/progress.ts";
-import { hasSolved } from "../../../ui/contents/series.ts";
-import { useProgress } from "../../../ui/use-progress.ts";
+import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
+import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { loadBenchCard } from "../../../ui/loading/use-card.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { NextStep } from "../task/next-step.tsx";
 import { levelText } from "../text/level.ts";
 import { LevelLink } from "./level-link.tsx";
+import type { Offer } from "./onward.ts";
+
+interface Props {
+  readonly lab: RunningLab;
+  readonly next: Offer | undefined;
+}
 
 /** Leads on from a win. It takes the focus, so that Enter follows it. */
-export function NextLevel({ lab: { card, session } }: { readonly lab: RunningLab }): ReactNode {
-  const next = findNextLevel(card, useProgress().progress);
-  const id = next?.id;
-  // A failure is reported when that level is opened.
-  useEffect(() => (id === undefined ? undefined : void prepare(id).catch(() => undefined)), [id]);
-  if (next === undefined)
+export function NextLevel({ lab: { card, session }, next }: Props): ReactNode {
+  const { pathname } = useLocation();
+  if (next === undefined) return <NextStep lab={card.id} />;
+  const link = { ref: takeFocus, className: "level-next" };
+  const teaser = <Teaser key={next.id} next={next} />;
+  if (next.chapter === undefined)
     return (
-      <>
-        <p className="level-complete">★ {levelText.allSolved({ count: card.level?.levels.length ?? 0 })}</p>
-        <NextStep lab={card.id} />
-      </>
+      <LevelLink {...link} level={next.id} onLeave={() => session.lendChecker()}>
+        {teaser}
+      </LevelLink>
     );
-  return (
-    <LevelLink ref={takeFocus} level={next.id} className="level-next" onLeave={() => session.lendChecker()}>
-      {levelText[next.isFinale ? "nextFinale" : "next"]({ title: next.title })}
-      <kbd aria-hidden="true">Enter</kbd>
-    </LevelLink>
+  // An embedded series stays in its frame, which reads its address only when it loads.
+  return pathname.endsWith("/embed/") ? (
+    <a {...link} href={`${pathname}?lab=${next.id}`}>
+      {teaser}
+    </a>
+  ) : (
+    <Link {...link} to={`${next.chapter.path}?lab=${next.id}`}>
+      {teaser}
+    </Link>
   );
 }
 
-/** After the last level, that is the first one that was skipped. */
-function findNextLevel({ id, level }: BenchCard, progress: Progress): ListedLevel | undefined {
-  const levels = level?.levels ?? [];
-  const index = levels.findIndex((other) => other.id === id);
-  return levels[index + 1] ?? levels.slice(0, index).find((other) => !hasSolved(progress, other.id));
+function Teaser({ next: { id, title, number, isFinale, chapter } }: { readonly next: Offer }): ReactNode {
+  const [drawing, setDrawing] = useState<LabDrawing>();
+  // A failure is reported when that level is opened.
+  useEffect(() => void prepare(id).then(setDrawing, () => undefined), [id]);
+  const place = isFinale ? levelText.nextFinale() : levelText.next({ number });
+  return (
+    <>
+      <div className="level-preview" aria-hidden="true" inert>
+        <LoadBoundary>{drawing ? <LabPicture drawing={drawing} /> : <b>{isFinale ? "★" : number}</b>}</LoadBoundary>
+      </div>
+      <span>
+        <small>{chapter === undefined ? place : levelText.nextSeries({ title: chapter.title })}</small> <b>{title}</b>
+      </span>
+      <kbd aria-hidden="true">Enter</kbd>
+    </>
+  );
 }
 
-async function prepare(id: string): Promise<void> {
+async function prepare(id: string): Promise<LabDrawing | undefined> {
   bootCluster(id);
   const { parts, firstPicture } = await loadBenchCard(id);
   preloadParts(parts);
   if (firstPicture !== undefined) await loadDrawing(firstPicture);
+  return firstPicture;
 }
 
 function takeFocus(link: HTMLElement | null): void {

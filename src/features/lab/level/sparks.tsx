@@ -1,13 +1,18 @@
+import "./win.lazy.css";
 import type { ReactNode } from "react";
 
-const SPARKS = Array.from({ length: 18 }, (_, index) => index);
+const COUNTS = { burst: 40, rain: 70 };
 
-/** A short burst of confetti over a level's picture. */
-export function Sparks(): ReactNode {
+/** Its multiples scatter evenly between two whole numbers. */
+const GOLDEN_RATIO = 1.618;
+
+/** Confetti, which bursts from the corners of a level's picture, or rains on the window at the end of a series. */
+export function Sparks({ kind = "burst" }: { readonly kind?: keyof typeof COUNTS }): ReactNode {
+  const count = COUNTS[kind];
   return (
-    <span className="level-sparks" aria-hidden="true">
-      {SPARKS.map((index) => (
-        <i key={index} style={{ "--index": index } as object} />
+    <span className="level-sparks" data-kind={kind} aria-hidden="true">
+      {Array.from({ length: count }, (_, index) => (
+        <i key={index} style={{ "--share": index / count, "--scatter": (index * GOLDEN_RATIO) % 1 } as object} />
       ))}
     </span>
   );

@@ -1,18 +1,71 @@
+import "./win.lazy.css";
+import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
+import { seriesText } from "../../../text/series.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { reveal } from "../reveal.ts";
 import { SolvedHeading } from "../task/solved-heading.tsx";
+import { levelText } from "../text/level.ts";
+import { LevelLink } from "./level-link.tsx";
 import { NextLevel } from "./next-level.tsx";
+import type { Onward } from "./onward.ts";
+import { Sparks } from "./sparks.tsx";
+import { useOnward } from "./use-onward.ts";
 
-/** What the level has shown, and the next problem. */
-export function Win({ lab }: { readonly lab: RunningLab }): ReactNode {
+interface Props {
+  readonly lab: RunningLab;
+  readonly onward: Onward;
+}
+
+/** What the level has shown, how far the series has come, and the next problem. */
+export function Win({ lab, onward }: Props): ReactNode {
   return (
-    <div ref={reveal} className="lab-ending level-win" data-digest={lab.state.result?.final?.digest}>
-      <SolvedHeading />
-      <NextLevel lab={lab} />
+    <div ref={reveal} className="level-win" data-digest={lab.state.result?.final?.digest}>
+      <Achievement lab={lab} onward={onward} />
+      <NextLevel lab={lab} next={onward.next} />
+    </div>
+  );
+}
+
+/** The same for a finale, in its guide. `children` are its points. */
+export function FinaleWin({ lab, children }: Pick<Props, "lab"> & { readonly children: ReactNode }): ReactNode {
+  const onward = useOnward(lab.card);
+  const { chapter, explainedAt } = lab.card.level ?? {};
+  const skipped = onward.levels.find(({ isSolved }) => !isSolved);
+  return (
+    <div ref={reveal} className="level-finish" data-outdated={lab.state.isEdited}>
+      <Achievement lab={lab} onward={onward} />
+      <NextLevel lab={lab} next={onward.next} />
+      <p className="wb-next">
+        {skipped === undefined || skipped === onward.next ? null : (
+          <LevelLink level={skipped.id}>{levelText.playSkipped()}</LevelLink>
+        )}
+        {chapter && <Link to={`${chapter.path}#quiz`}>{levelText.quiz()}</Link>}
+        {explainedAt && <Link to={explainedAt}>{levelText.read()}</Link>}
+      </p>
+      {children}
+    </div>
+  );
+}
+
+function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): ReactNode {
+  const solved = levels.filter(({ isSolved }) => isSolved).length;
+  const isComplete = isEnding && solved === levels.length;
+  return (
+    <div className="lab-ending level-achievement" data-ending={isEnding}>
+      {isEnding ? <Sparks kind="rain" /> : null}
+      {isEnding ? <h3>{isComplete ? levelText.complete() : levelText.finaleSolved()}</h3> : <SolvedHeading />}
+      <span className="level-stars" aria-hidden="true">
+        {levels.map(({ id, number, isSolved }) => (
+          <i key={id} data-earned={isSolved} data-new={id === card.id} style={{ "--index": number } as object} />
+        ))}
+      </span>
+      <span className="level-count">
+        {isComplete ? levelText.allSolved({ count: solved }) : seriesText.solvedOf({ solved, of: levels.length })}
+      </span>
       <p role="alert" className="lab-step-text">
-        <Inline text={lab.card.words.level?.learned ?? ""} />
+        <Inline text={card.words.level?.learned ?? ""} />
       </p>
     </div>
   );

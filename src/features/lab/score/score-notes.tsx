@@ -6,7 +6,14 @@ import { DownloadWork } from "../../../workbench/files/download-work.tsx";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { loopText } from "../text/loop.ts";
 import { scoreText } from "../text/score.ts";
-import { describeBest, describePoints, isWorthOffering, listOpenQuestions, presentWorkOf } from "./standing.ts";
+import {
+  describeBest,
+  describeBonus,
+  describePoints,
+  isWorthOffering,
+  listOpenQuestions,
+  presentWorkOf,
+} from "./standing.ts";
 import type { Offer, Score } from "./use-score.ts";
 
 interface Props {
@@ -29,7 +36,7 @@ export function DownloadNotes({ lab, score: { present, best } }: Props): ReactNo
 export function EndingPoints({ lab, score: { latest } }: Props): ReactNode {
   const { isEdited, grading } = lab.state;
   return latest?.passed !== true || isEdited || grading?.action.kind === "answer" ? null : (
-    <Points lab={lab} work={latest} />
+    <Points lab={lab} work={latest} isFinale={lab.card.level !== undefined} />
   );
 }
 
@@ -50,16 +57,24 @@ export function GuideNotes({ lab, score: { latest, best, warning } }: Props): Re
   );
 }
 
-function Points({ lab, work }: Pick<Props, "lab"> & { readonly work: BestWork | undefined }): ReactNode {
+interface PointsProps extends Pick<Props, "lab"> {
+  readonly work: BestWork | undefined;
+  /** The end of a series offers its open questions as a bonus. */
+  readonly isFinale?: boolean;
+}
+
+function Points({ lab, work, isFinale = false }: PointsProps): ReactNode {
   const { state, position, choose } = lab;
   const open = work?.passed === true ? listOpenQuestions(state.result, position) : [];
   const next = position.followUp ?? open[0];
+  const bonus = isFinale ? describeBonus(work, open) : undefined;
+  const invitation = next === position.followUp ? loopText.followUp() : scoreText.goToQuestion();
   return (
     <p className="lab-score" data-points={work?.points} data-open={open.length}>
-      <span>{describePoints(work, open)}</span>
+      <span>{bonus?.earned ?? describePoints(work, open)}</span>
       {next === undefined ? null : (
         <button type="button" onClick={closingMenu(() => choose(next.id))}>
-          {next === position.followUp ? loopText.followUp() : scoreText.goToQuestion()}
+          {bonus?.offer ?? invitation}
         </button>
       )}
     </p>

@@ -50,6 +50,18 @@ export function describePoints(work: BestWork | undefined, open: readonly Questi
   return scoreText.pointsAndOpen({ points, maxPoints, count: open.length });
 }
 
+export function describeBonus(
+  work: BestWork | undefined,
+  open: readonly QuestionStep[],
+): Readonly<Record<"earned" | "offer", string>> | undefined {
+  if (work === undefined || open.length === 0) return undefined;
+  const { points, maxPoints } = work;
+  return {
+    earned: scoreText.earned({ count: points }),
+    offer: scoreText.bonus({ count: open.length, points: Number((maxPoints - points).toFixed(2)), maxPoints }),
+  };
+}
+
 export function describeBest(
   card: BenchCard,
   { points, maxPoints, version }: VersionedWork,

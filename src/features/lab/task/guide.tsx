@@ -7,7 +7,7 @@ import { findingsOf } from "../../../workbench/findings/findings.ts";
 import { listedChecksOf } from "../../../workbench/findings/listed-checks.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { LazyScorecard } from "../../project/stage/lazy-project.tsx";
-import { NextLevel } from "../level/next-level.tsx";
+import { FinaleWin } from "../level/win.tsx";
 import { listGoals } from "../loop/is-solved.ts";
 import { isQuestion } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
@@ -91,16 +91,21 @@ function CurrentStep({ lab, onRun }: Props): ReactNode {
 /** What the lab has shown, and where to go from here. */
 function Solved({ lab, score }: Omit<ScoreProps, "onRun">): ReactNode {
   const { card, state } = lab;
+  const points = (
+    <>
+      <EndingPoints lab={lab} score={score} />
+      <GuideNotes lab={lab} score={score} />
+    </>
+  );
+  if (card.level !== undefined) return <FinaleWin lab={lab}>{points}</FinaleWin>;
   const proofs = card.stage === undefined ? listGoals(card).flatMap((id) => card.words.checks[id]?.proves || []) : [];
-  const lessons = card.words.level === undefined ? proofs : [card.words.level.learned];
   return (
     <div ref={reveal} className="lab-ending" data-outdated={state.isEdited}>
       <SolvedHeading />
-      {card.level === undefined ? <NextStep lab={card.id} stage={card.stage} /> : <NextLevel lab={lab} />}
-      <EndingPoints lab={lab} score={score} />
-      <GuideNotes lab={lab} score={score} />
+      <NextStep lab={card.id} stage={card.stage} />
+      {points}
       <ul>
-        {lessons.map((lesson) => (
+        {proofs.map((lesson) => (
           <li key={lesson}>
             <Inline text={lesson} />
           </li>
