@@ -44,7 +44,11 @@ test("a drag edits the file, wins when it ends, and Enter opens the next level",
   await expect(file).toHaveValue(solution);
   await expect(bench.locator('.level-goal li:not([data-state="met"])')).toHaveCount(0);
   await expect(bench.locator('.level-win, .level-list [data-done="true"]')).toHaveCount(0);
+  const stage = await bench.locator(".level-stage").boundingBox();
   await page.mouse.up();
+  await expect(bench.locator(".level-preview svg").first()).toBeInViewport();
+  await expect(bench.locator('.level-stars [data-earned="true"]')).toHaveCount(1);
+  expect(await bench.locator(".level-stage").boundingBox()).toEqual(stage);
   await expect(bench.locator(".level-next")).toBeFocused();
   await page.keyboard.press("Enter");
   const next = await waitForLab(page, second!.id);
@@ -80,6 +84,7 @@ for (const [series, levels] of allSeries) {
     }
     const bench = await waitForLab(page, levels.at(-1)!.id);
     await expect(bench).toContainText(`You have solved all ${levels.length} levels.`);
+    await expect(bench.locator(".level-next")).toContainText("Next series");
     await openMenu(bench);
     const button = bench.getByRole("button", { name: "Download all levels" });
     const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);

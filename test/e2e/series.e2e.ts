@@ -1,10 +1,12 @@
 // The ways into a series and out of it.
 import type { Locator, Page } from "@playwright/test";
+import { labs as allLabs } from "@workbook/labs";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { readLevels } from "../../src/lab-files/level-files.ts";
 import { top } from "../structure/tree.ts";
 import { addInitScript } from "./support/init-script.ts";
 import { AXE, axe, closeLab, embedPath, expect, labOf, openMenu, startLab, test } from "./support/page.ts";
+import { solveLab } from "./support/solve-lab.ts";
 import { testWithLabs } from "./support/teachers-labs.ts";
 
 const chapter = readPages(top).find(({ id }) => id === "etcd")!.path;
@@ -66,6 +68,23 @@ for (const path of [embedPath, "/labs/"])
     await benchOf(page, finale.id);
     await closeLab(await moveTo(page, second.id));
     await expectBackAt(page.locator(".series .lab-open"));
+  });
+
+for (const path of [embedPath, chapter])
+  test(`a finale at ${path} leads to the next series, and offers the skipped levels`, AXE, async ({ page }) => {
+    await page.goto(`${path}?lab=${finale.id}`);
+    const bench = await benchOf(page, finale.id);
+    await solveLab(
+      bench,
+      allLabs.find(({ id }) => id === finale.id)!,
+    );
+    await expect(bench.getByRole("heading", { name: "You beat the finale!" })).toBeInViewport();
+    await expect(bench.locator(`.level-finish a[href$="${first.id}"]`)).toBeInViewport();
+    expect(await axe(page, ".studio")).toEqual([]);
+    await expect(bench.locator(".level-next")).toBeFocused();
+    await page.keyboard.press("Enter");
+    const [next] = ["pods", "cni", "ip-classes", "load-balancing", "probes", "termination"].flatMap(readLevels);
+    await benchOf(page, next.id);
   });
 
 test("the map has one item for a series, whose box offers the first open level", async ({ page }) => {

@@ -8,6 +8,7 @@ import { findPosition } from "../../src/features/lab/loop/position.ts";
 import type { LoopState, Result } from "../../src/features/lab/loop/state.ts";
 import { classifyAction } from "../../src/features/lab/result/effect.ts";
 import { chooseReaction } from "../../src/features/lab/result/reaction.ts";
+import { isAidedLevel } from "../../src/runtime/protocol/card.ts";
 import type { LiveLab } from "./live-lab.ts";
 
 export function effectIn({ card, loop, position }: LiveLab) {
@@ -35,7 +36,7 @@ export function expectReplies(grader: TrialGrader, { mistakes }: Cases) {
     const reply = chooseReaction(scene);
     const isHarmful = move === "harmful";
     expect.soft(isHarmful ? ["harm"] : ["closer", "stepDone"], id).toContain(classifyAction(scene, result));
-    expect.soft(reply.tone === "bad", id).toBe(isHarmful);
+    expect.soft(reply.tone === (isAidedLevel(card) ? "wait" : "bad"), id).toBe(isHarmful);
     expect.soft(JSON.stringify(reply), id).not.toMatch(/\{(?:name|count|before)\}/);
     if (isHarmful) expect.soft(reply.praise, id).toBeUndefined();
   }

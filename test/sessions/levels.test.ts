@@ -39,3 +39,10 @@ test("half-typed text is not scolded, and a wrong value gets its run and advice"
     reaction: { next: expect.stringContaining("SIGTERM") },
   });
 });
+
+test("a worse move does not sound like no change", async () => {
+  const { edit } = await open();
+  await edit(solution);
+  expect((await edit(starter)).reaction).toMatchObject({ tone: "wait", lead: "That is a step back." });
+  expect((await edit(`${starter}\n`)).reaction.lead).toBeUndefined();
+});

@@ -6,7 +6,7 @@ import { earlyEditor } from "../terminal/handover.ts";
 import { usePreference } from "../../ui/use-preference.ts";
 import type { Caret, loadMonacoEditor } from "./monaco-editor.tsx";
 import { CodeArea } from "./code-area.tsx";
-import { Problems } from "./problems.tsx";
+import { type Problem, Problems } from "./problems.tsx";
 import { supportsMonaco } from "./screen.ts";
 import { useSlip } from "./use-slip.ts";
 
@@ -42,15 +42,15 @@ export function TextEditor({ isEarly = false, phrases, openingLine, markedLine, 
   useLayoutEffect(() => (early === undefined ? undefined : restoreCaret(frame.current, early)), [early]);
   const monaco = useMonaco(isWanted && !isEarly, frame, early);
   const showsMonaco = isWanted && !isEarly && monaco !== undefined;
-  const marks = useMarks(props.text, markedLine);
   const slip = useSlip(props.path, props.text, phrases);
-  useLayoutEffect(() => showLine(frame.current, slip?.line), [slip?.line]);
+  const marks = useMarks(props.text, markedLine, slip);
+  useLayoutEffect(() => showLine(frame.current, slip?.line), [slip]);
   return (
     <div ref={frame} className="wb-editor">
       {showsMonaco ? (
         <monaco.Editor {...props} caret={monaco.caret} slip={slip} />
       ) : (
-        <CodeArea {...props} markedLines={slip === undefined ? marks : [slip.line]} />
+        <CodeArea {...props} markedLines={marks} />
       )}
       {showsMonaco ? null : <Problems path={props.path} slip={slip} />}
       {showsMonaco || (isOffered && hasChosen) ? (
@@ -76,8 +76,9 @@ function showLine(container: HTMLElement | null, line: number | undefined): void
 }
 
 /** The mark goes with the first edit, because a later step has another place. */
-function useMarks(text: string, line: number | undefined): readonly number[] | undefined {
+function useMarks(text: string, line: number | undefined, slip: Problem | undefined): readonly number[] | undefined {
   const [first] = useState(text);
+  if (slip !== undefined) return [slip.line];
   return line === undefined || text !== first ? undefined : [line];
 }
 

@@ -14,6 +14,7 @@ const level: Level = {
       { when: "name != 'b'", command: "stop <<name>> <<count>>" },
     ],
     Client: [{ when: "missing == 1", command: "put" }],
+    Pod: [{ command: "delete <<kind>> <<title>>" }],
     Site: [{ field: "site", value: "<<name>>" }],
   },
 };
@@ -59,6 +60,13 @@ test("a click with an unknown value is reported", () => {
   const { handles, report } = bind("");
   handles.onClick({ kind: "Client", name: "a" });
   expect(report.mock.calls).toEqual([[expect.stringMatching(/level.clicks.Client: .*missing/)]]);
+});
+
+test("a click with an unknown placeholder is reported, and types nothing", () => {
+  const { handles, report, type } = bind("");
+  handles.onClick({ kind: "Pod", name: "a" });
+  expect(report.mock.calls).toEqual([[expect.stringMatching(/level.clicks.Pod: <<title>>.*count, isUp, kind, name/)]]);
+  expect(type).not.toHaveBeenCalled();
 });
 
 test("the marks follow their fields", () => {

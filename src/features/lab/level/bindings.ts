@@ -5,6 +5,7 @@ import { chooseClick } from "../../../pictures/explorable/clicks.ts";
 import { fillTemplate } from "../../../pictures/explorable/explorable-rules.ts";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Values } from "../../../runtime/protocol/explorable.ts";
+import { levelText } from "../text/level.ts";
 import { findNumber, findValue, lineOf, replaceSpan, type Span } from "./fields.ts";
 
 /** What a picture acts on. */
@@ -59,6 +60,9 @@ function findMove(level: Level | undefined, values: Values & Target, place: Work
   const click = chooseClick(level?.clicks, values);
   if (click === undefined) return undefined;
   const { command, waits = false, field = "", value = "" } = fillTemplate(click, values);
+  const [placeholder] = /<<[^<>]*>>/.exec(command ?? `${field} ${value}`) ?? [];
+  if (placeholder !== undefined)
+    throw new Error(levelText.unknownValue({ placeholder, names: Object.keys(values).join(", ") }));
   if (command !== undefined) return { label: command, make: () => (waits ? place.offer : place.type)(command) };
   const span = findValue(place.text, field);
   const label = `${field.split(".").at(-1)}: ${value}`;

@@ -3,7 +3,6 @@ import { type Finding, SCOPE_REASONS } from "@workbook/labs";
 import { drawsRun, isAidedLevel, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import type { LabDrawing, RunRequest } from "../../../runtime/protocol/lab-picture.ts";
 import { findingsOf, refusalIn } from "../../../workbench/findings/findings.ts";
-import { adaptToLevel } from "../level/reply.ts";
 import type { Result } from "../loop/state.ts";
 import { isQuestion, type QuestionStep } from "../loop/steps.ts";
 import { hasStarterFiles } from "../loop/submission.ts";
@@ -55,7 +54,7 @@ export function present(sources: Sources): Presentation {
   const scene = { card, state, position, found, isCovered, showsRun: run !== undefined || isDrawing };
   const remark = request === undefined || isDrawing ? undefined : remarkOn(card, request, drawn);
   const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
-  return { request, run, isDrawing, remark, reaction: isAidedLevel(card) ? adaptToLevel(reaction, scene) : reaction };
+  return { request, run, isDrawing, remark, reaction };
 }
 
 /** A check may also judge what no drawing has, such as a setting that would fail with other timings. A level may fail for a lack of trouble. */

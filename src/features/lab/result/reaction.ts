@@ -1,14 +1,16 @@
 // What the lab says below its picture.
 import { describeFailure, fill, type Finding, formatFact, literalFacts, type Report } from "@workbook/labs";
-import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
+import { type BenchCard, isAidedLevel, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { isLook } from "../../../runtime/protocol/command-summary.ts";
 import { gap } from "../../../text/join.ts";
-import { gapLine, messageOf } from "../../../workbench/findings/findings.ts";
+import { gapLine, messageOf, refusalIn } from "../../../workbench/findings/findings.ts";
+import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { listGoals } from "../loop/is-solved.ts";
 import { listChanges, listOpenMilestones } from "../loop/progress.ts";
 import type { Result } from "../loop/state.ts";
 import { listGainedSteps, listSteps, type Step } from "../loop/steps.ts";
 import { isSame } from "../loop/submission.ts";
+import { levelText } from "../text/level.ts";
 import { loopText } from "../text/loop.ts";
 import { classifyAction, type Effect, type Situation } from "./effect.ts";
 import { findNewGap, noteEarlierGap } from "./gaps.ts";
@@ -62,6 +64,21 @@ const REPLIES: Readonly<Record<Effect, readonly [Reaction["tone"], Reaction["ton
   solved: ["good", "good", ({ card }) => ({ lead: loopText.solvedLead(), ...describeSuccess(card) })],
 };
 
+/** A level has nothing to diagnose, and tries text that may be half typed. So it advises at once, and never scolds. */
+const LEVEL_REPLIES: Readonly<Record<Effect, readonly [Reaction["tone"], (scene: Graded) => Words]>> = {
+  // A write that timed out has changed nothing, but was an attempt.
+  looked: ["plain", ({ result, advice }) => (result.submission.commands.length > 0 ? advice : { text: advice.text })],
+  refused: ["wait", describeRefusal],
+  unjudged: ["wait", describeGap],
+  unchanged: ["wait", ({ advice }) => advice],
+  detour: ["plain", ({ advice }) => advice],
+  closer: ["plain", (scene) => ({ ...describeProgress(scene), ...scene.advice })],
+  worse: ["wait", (scene) => ({ lead: introduceLoss(scene), ...scene.advice })],
+  stepDone: ["plain", (scene) => ({ praise: describeStep(scene).praise, ...scene.advice })],
+  harm: ["wait", (scene) => ({ lead: introduceLoss(scene), ...scene.advice })],
+  solved: ["good", REPLIES.solved[2]],
+};
+
 export function chooseReaction(scene: Scene): Reaction {
   const { card, state, position } = scene;
   const { result, grading, error } = state;
@@ -73,13 +90,14 @@ export function chooseReaction(scene: Scene): Reaction {
       isInterim: true,
     };
   if (state.hasOwnChanges) return { tone: "plain", text: loopText.ownCluster() };
-  if (result === undefined) return invite(scene);
+  if (result === undefined)
+    return isAidedLevel(card) ? { tone: "plain", text: workbenchText.starting() } : invite(scene);
   if (position.failure === undefined && result.final === undefined && result.isTouched && !result.isSolved)
     return { tone: "plain", text: loopText.heldSoFar({ count: card.schedules }), isInterim: true };
   const notes = result.isTouched
     ? [...noteEarlierGap(card, result, state.commands), ...listNotes(card, result.report)]
     : [];
-  return { ...reply(scene, result), notes };
+  return { notes, ...reply(scene, result) };
 }
 
 function reply(scene: Scene, result: Result): Reaction {
@@ -88,12 +106,27 @@ function reply(scene: Scene, result: Result): Reaction {
   const effect = classifyAction(scene, result);
   const [afterCommand, afterApply, describe] = REPLIES[effect];
   const advice = { text: tell(card, failure), next: failure && messageOf(card, failure).message };
+  if (isAidedLevel(card)) return replyInLevel({ ...scene, result, advice }, effect);
   const finding = found !== undefined && hasLooked(scene) ? card.words.facts?.[found] : undefined;
   if (finding !== undefined && failure !== undefined && effect !== "harm" && effect !== "unjudged")
     return { tone: "plain", lead: loopText.found(), text: finding, advice };
   const words = describe({ ...scene, result, advice });
   const hasMore = failure !== undefined && words.next !== advice.next;
   return { tone: card.takesCommands ? afterCommand : afterApply, ...words, ...(hasMore && { advice }) };
+}
+
+function replyInLevel(scene: Graded, effect: Effect): Reaction {
+  if (refusalIn(scene.result.report) !== undefined)
+    return { tone: "plain", lead: levelText.notValidYet(), text: describeRefusal(scene).text, notes: [] };
+  const [tone, describe] = LEVEL_REPLIES[effect];
+  return { tone, ...describe(scene) };
+}
+
+/** Damage from an earlier move is no new loss. */
+function introduceLoss({ card, result }: Graded): string | undefined {
+  const changes = listChanges(card, result);
+  if (changes.every(({ isGain }) => isGain)) return undefined;
+  return changes.some(({ isGain }) => isGain) ? levelText.tradeOff() : loopText.worse();
 }
 
 function hasLooked({ state }: Scene): boolean {
