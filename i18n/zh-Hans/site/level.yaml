@@ -42,14 +42,42 @@ notValidYet:
   source: yd9ay2
   linted: y7u1w2
   text: 文件写完整后，图会随之更新。
+unknownValue:
+  source: 9yjtjz
+  linted: r7cab9
+  text: '{placeholder} 没有对应的值。可用的名称有 {names}。'
+tradeOff:
+  source: i0jzf5
+  linted: mhrty2
+  text: 修好了一处，却弄坏了另一处。
 next:
-  source: 7mirql
-  linted: s97bej
-  text: 下一关：{title}
+  source: uzsf79
+  linted: g1rd7x
+  text: 接下来：第 {number} 关
 nextFinale:
-  source: fakhw7
-  linted: zsmg8f
-  text: 最终关：{title}
+  source: 0grojk
+  linted: vs1n6j
+  text: 接下来：最终关
+nextSeries:
+  source: e99zcd
+  linted: 6pxy7s
+  text: 下一个系列：{title}
+complete:
+  source: su0mku
+  linted: wevjxs
+  text: 全部通关！
+finaleSolved:
+  source: u2wlrl
+  linted: brt96o
+  text: 你拿下了最终关！
+playSkipped:
+  source: zmc3ze
+  linted: dy596w
+  text: 挑战剩余关卡
+quiz:
+  source: od2rpe
+  linted: ha4rlv
+  text: 做测验
 allSolved:
   source: vakz8g
   linted: j8qo3d

@@ -14,6 +14,14 @@ goToQuestion:
   source: 65wb2z
   linted: df77gb
   text: 去答题
+earned:
+  source: nj241f
+  linted: 8nz1l6
+  text: 你已获得 {count} 分。
+bonus:
+  source: 6f2co3
+  linted: simjiv
+  text: 加分题：再得 {points} 分即满分（{maxPoints} 分）
 best:
   source: da3z79
   linted: nsidwh

@@ -4,16 +4,12 @@ import { lazyComponent } from "../../ui/loading/lazy-component.tsx";
 import { usePreference } from "../../ui/use-preference.ts";
 import { Clock, Stepper } from "../../workbench/cluster/time-control.tsx";
 import { useLabViewChoice } from "../../workbench/cluster/view-choice.tsx";
-import { EditDialog } from "../../workbench/editor/edit-dialog.tsx";
 import { Files } from "../../workbench/editor/files.tsx";
 import { filesInTask } from "../../workbench/files/lab-files.ts";
-import { Menu } from "../../workbench/menu.tsx";
-import { Notices } from "../../workbench/notices.tsx";
-import { StudioFrame, Title } from "../../workbench/studio-frame.tsx";
 import { handoverOf } from "../../workbench/terminal/handover.ts";
 import { LazyManageFiles, LazyStageNotice } from "../project/stage/lazy-project.tsx";
+import { BenchFrame } from "./bench-frame.tsx";
 import { Layout, needsCluster, type TerminalUse } from "./layout.tsx";
-import { LevelList } from "./level/level-list.tsx";
 import type { Action } from "./loop/state.ts";
 import type { RunningLab } from "./loop/use-loop.ts";
 import { findQuestionPicture } from "./predictions/question-picture.tsx";
@@ -21,7 +17,6 @@ import { linesToRun, lineToLook } from "./result/remote-shell.ts";
 import { Outcome } from "./result/outcome.tsx";
 import { useReward } from "./result/use-reward.tsx";
 import { reveal } from "./reveal.ts";
-import { DownloadNotes } from "./score/score-notes.tsx";
 import { Guide } from "./task/guide.tsx";
 import { loopText } from "./text/loop.ts";
 import { TerminalStack } from "./terminal-stack.tsx";
@@ -31,7 +26,7 @@ const LazyRunTerminal = lazyComponent(async () => (await import("./step-into/run
 
 /** A lab whose cluster is ready. */
 export function Bench(props: BenchProps): ReactNode {
-  const { card, open, managed, session } = props;
+  const { card, managed, session } = props;
   const [handover] = useState(() => handoverOf(card.id));
   const [tools, setTools] = usePreference("lab.tools");
   const hasTools = tools === "shown";
@@ -79,25 +74,27 @@ export function Bench(props: BenchProps): ReactNode {
       onOpenTerminal={() => enterRun(lab.state.result?.action)}
     />
   );
+  const clock = (
+    <>
+      <Stepper session={session} />
+      <Clock session={session} />
+    </>
+  );
+  const toggle = (
+    <button type="button" onClick={() => setTools(hasTools ? "hidden" : "shown")}>
+      {hasTools ? loopText.hideTools() : loopText.showTools()}
+    </button>
+  );
   return (
-    <StudioFrame id={card.id} open={open}>
-      <header className="studio-bar lab-bar" data-ready>
-        <Title card={card} onBack={open.hide} />
-        {hasTools ? (
-          <>
-            <Stepper session={session} />
-            <Clock session={session} />
-          </>
-        ) : null}
-        <LevelList card={card} />
-        <Menu card={card} session={session} work={score.work} view={choice.view} onReset={startOver} isFolded>
-          <DownloadNotes lab={lab} score={score} />
-          <button type="button" onClick={() => setTools(hasTools ? "hidden" : "shown")}>
-            {hasTools ? loopText.hideTools() : loopText.showTools()}
-          </button>
-        </Menu>
-      </header>
-      <Notices card={card} managed={managed} session={session} />
+    <BenchFrame
+      {...props}
+      lab={lab}
+      score={score}
+      view={choice.view}
+      onReset={startOver}
+      tools={hasTools ? clock : null}
+      menuItem={toggle}
+    >
       <ProjectNotice lab={lab} />
       <Layout
         card={card}
@@ -109,8 +106,7 @@ export function Bench(props: BenchProps): ReactNode {
         hasTools={hasTools}
         terminalUse={runTerminal === null ? terminalUse : "active"}
       />
-      {open.isShown ? <EditDialog session={session} drafts={managed.drafts} /> : null}
-    </StudioFrame>
+    </BenchFrame>
   );
 }
 

@@ -1,16 +1,11 @@
 import { type ReactNode, useState } from "react";
-import { EditDialog } from "../../../workbench/editor/edit-dialog.tsx";
-import { Menu } from "../../../workbench/menu.tsx";
-import { Notices } from "../../../workbench/notices.tsx";
-import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
+import { BenchFrame } from "../bench-frame.tsx";
 import { Layout } from "../layout.tsx";
 import { linesToRun } from "../result/remote-shell.ts";
-import { DownloadNotes } from "../score/score-notes.tsx";
 import { type BenchProps, useBench } from "../use-bench.ts";
 import type { Workplace } from "./bindings.ts";
 import { LevelFile, pathOfLevel } from "./level-file.tsx";
 import { LevelHelp } from "./level-help.tsx";
-import { LevelList } from "./level-list.tsx";
 import { LevelOutcome } from "./level-outcome.tsx";
 import { LevelTask } from "./level-task.tsx";
 import { useClock } from "./use-clock.ts";
@@ -18,7 +13,7 @@ import { useMoves } from "./use-moves.ts";
 
 /** A level before the finale. It has a lab's loop and layout, with less in each pane. */
 export function LevelBench(props: BenchProps): ReactNode {
-  const { card, open, managed, session } = props;
+  const { card, open, session } = props;
   const { lab, score, terminal, type, offer, resetCount, startOver } = useBench(props, {
     canSplit: false,
     takesFocus: card.takesCommands,
@@ -47,15 +42,7 @@ export function LevelBench(props: BenchProps): ReactNode {
     <LevelFile key={resetCount} card={card} path={path} text={text} onEdit={(next) => moves.onType(path, next)} />
   );
   return (
-    <StudioFrame id={card.id} open={open}>
-      <header className="studio-bar lab-bar" data-ready>
-        <Title card={card} onBack={open.hide} />
-        <LevelList card={card} onLeave={() => session.lendChecker()} />
-        <Menu card={card} session={session} work={score.work} view="picture" onReset={startOver} isFolded>
-          <DownloadNotes lab={lab} score={score} />
-        </Menu>
-      </header>
-      <Notices card={card} managed={managed} session={session} />
+    <BenchFrame {...props} lab={lab} score={score} view="picture" onReset={startOver}>
       <Layout
         card={card}
         guide={task}
@@ -64,7 +51,6 @@ export function LevelBench(props: BenchProps): ReactNode {
         outcome={<LevelOutcome lab={lab} moves={moves} place={place} />}
         hasPicture
       />
-      {open.isShown ? <EditDialog session={session} drafts={managed.drafts} /> : null}
-    </StudioFrame>
+    </BenchFrame>
   );
 }

@@ -8,6 +8,7 @@ import type { RunningLab } from "../loop/use-loop.ts";
 import { Caption } from "../result/caption.tsx";
 import { drawingOf, type Presentation } from "../result/presentation.ts";
 import type { Reaction } from "../result/reaction.ts";
+import { useKept } from "../result/use-kept.ts";
 import { useLiveDrawing } from "../result/use-live-drawing.ts";
 import { usePresentation } from "../result/use-presentation.ts";
 import { levelText } from "../text/level.ts";
@@ -67,8 +68,7 @@ interface StageProps extends Props, Pick<Presentation, "isDrawing"> {
 /** The last picture stays, dimmed, while the file is not valid or its run is not drawn yet. */
 function LevelStage({ lab: { card, state }, moves, place, latest, isDrawing }: StageProps): ReactNode {
   const { result, grading } = state;
-  const [drawing, setDrawing] = useState(card.firstPicture);
-  if (latest && latest !== drawing && !isSame(latest, drawing)) setDrawing(latest);
+  const drawing = useKept(latest, () => card.firstPicture, isSame);
   const isRun = drawsRun(card);
   const isPending = isDrawing || (grading !== undefined && result !== undefined);
   const isOutdated = (isRun && isPending && moves.hasMoved) || refusalIn(result?.report) !== undefined;

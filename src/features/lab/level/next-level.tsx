@@ -1,6 +1,6 @@
 import Link from "@docusaurus/Link";
 import { useLocation } from "@docusaurus/router";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { LabPicture, loadDrawing } from "../../../pictures/drawings/picture.tsx";
 import { bootCluster, preloadParts } from "../../../runtime/client/new-worker.ts";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
@@ -20,8 +20,10 @@ interface Props {
 /** Leads on from a win. It takes the focus, so that Enter follows it. */
 export function NextLevel({ lab: { card, session }, next }: Props): ReactNode {
   const { pathname } = useLocation();
+  const ref = useRef<HTMLAnchorElement>(null);
+  useLayoutEffect(() => ref.current?.focus(), []);
   if (next === undefined) return <NextStep lab={card.id} />;
-  const link = { ref: takeFocus, className: "level-next" };
+  const link = { ref, className: "level-next" };
   const teaser = <Teaser key={next.id} next={next} />;
   if (next.chapter === undefined)
     return (
@@ -65,8 +67,4 @@ async function prepare(id: string): Promise<LabDrawing | undefined> {
   preloadParts(parts);
   if (firstPicture !== undefined) await loadDrawing(firstPicture);
   return firstPicture;
-}
-
-function takeFocus(link: HTMLElement | null): void {
-  link?.focus();
 }

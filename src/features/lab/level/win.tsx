@@ -55,10 +55,19 @@ function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): Re
   return (
     <div className="lab-ending level-achievement" data-ending={isEnding}>
       {isEnding ? <Sparks kind="rain" /> : null}
-      {isEnding ? <h3>{isComplete ? levelText.complete() : levelText.finaleSolved()}</h3> : <SolvedHeading />}
+      {isEnding ? (
+        <h3>
+          <Trophy />
+          {isComplete ? levelText.complete() : levelText.finaleSolved()}
+        </h3>
+      ) : (
+        <SolvedHeading />
+      )}
       <span className="level-stars" aria-hidden="true">
         {levels.map(({ id, number, isSolved }) => (
-          <i key={id} data-earned={isSolved} data-new={id === card.id} style={{ "--index": number } as object} />
+          <i key={id} data-earned={isSolved} data-new={id === card.id} style={{ "--index": number } as object}>
+            {isSolved ? null : number}
+          </i>
         ))}
       </span>
       <span className="level-count">
@@ -68,5 +77,14 @@ function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): Re
         <Inline text={card.words.level?.learned ?? ""} />
       </p>
     </div>
+  );
+}
+
+function Trophy(): ReactNode {
+  return (
+    <svg className="level-trophy" viewBox="0 0 80 80" aria-hidden="true">
+      <path d="M22 16H6q0 22 20 24M58 16h16q0 22-20 24M40 50v16" pathLength="1" />
+      <path d="M22 8h36v22a18 20 0 0 1-36 0zM27 67h26v5H27z" pathLength="1" fill="currentcolor" />
+    </svg>
   );
 }

@@ -15,6 +15,7 @@ import { Caption } from "./caption.tsx";
 import { toDrawnRun } from "./clips.ts";
 import type { Presentation, Sources } from "./presentation.ts";
 import { RunPicture } from "./run-picture.tsx";
+import { useKept } from "./use-kept.ts";
 import { useLiveDrawing } from "./use-live-drawing.ts";
 import { usePresentation } from "./use-presentation.ts";
 
@@ -90,9 +91,8 @@ function offersViews({ card }: RunningLab, { view }: ViewChoice, showsRun: boole
 
 /** A finale without a live picture shows its last run while it has none: at first, and while a file is refused. */
 function useKeptRun({ card, state }: RunningLab, latest: Presentation["run"]): Presentation["run"] {
-  const [kept, keep] = useState(() => card.firstPicture && toDrawnRun({ kind: "failed", drawing: card.firstPicture }));
-  if (latest !== undefined && latest !== kept) keep(latest);
-  return keepsRun(card) && !state.hasOwnChanges ? (latest ?? kept) : latest;
+  const kept = useKept(latest, () => card.firstPicture && toDrawnRun({ kind: "failed", drawing: card.firstPicture }));
+  return keepsRun(card) && !state.hasOwnChanges ? kept : latest;
 }
 
 function Picture({

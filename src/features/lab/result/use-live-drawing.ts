@@ -1,8 +1,9 @@
-import { useCallback, useMemo, useState } from "react";
+import { useCallback, useMemo } from "react";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { isLoadFailure } from "../../../runtime/protocol/load-failure.ts";
 import type { Session, ViewResult } from "../../../runtime/protocol/session.ts";
 import { useViewData } from "../../../workbench/cluster/use-view-data.ts";
+import { useKept } from "./use-kept.ts";
 
 interface Options {
   readonly session: Session;
@@ -29,8 +30,7 @@ export function useLiveDrawing({ session, hints, first, isNeeded }: Options): Li
     () => (result?.kind === "data" ? (JSON.parse(result.json) as LabDrawing | null) : null),
     [result],
   );
-  const [drawing, setDrawing] = useState(latest);
-  if (latest !== null && latest !== drawing) setDrawing(latest);
+  const drawing = useKept(latest) ?? null;
   // A failed download is tried again.
   const error = result?.kind === "failed" && !isLoadFailure(result.message) ? result.message : undefined;
   return { live: result === undefined ? undefined : drawing, error };
