@@ -21,19 +21,30 @@ test.each(["save-the-requests", "get-it-killed", "slow-proxy", "past-the-shell",
     const lab = labOf(`termination/${name}`)!;
     for (const { id, submission } of [{ id: "solution", submission: lab.solution }, ...casesOf(lab).mistakes]) {
       const { passed, lost, picture } = play(lab, submission);
-      expect.soft([picture.goal?.isMet ?? false, picture.service?.story?.lost], id).toEqual([passed, lost]);
+      expect.soft([picture.goal?.isMet ?? false, picture.shop?.lost], id).toEqual([passed, lost]);
     }
   },
 );
 
-test("open connections lose as many requests in the picture as in the grade", () => {
-  const lab = labOf("termination/hang-up")!;
-  for (const submission of [starterOf(lab), lab.solution]) {
-    const { passed, lost, picture } = play(lab, submission);
-    expect([picture.isMet, picture.service?.story?.lost]).toEqual([passed, lost]);
-    // Both exit cleanly, so neither exit gets a cross.
-    expect(picture.lanes[1]?.bars.map(({ endsWell }) => endsWell)).not.toContain(false);
-  }
+test.each([
+  ["get-it-killed", [0, 4]],
+  ["past-the-shell", [8, 0]],
+])("%s loses the orders that its shutdown did not reach", (name, counts) => {
+  const lab = labOf(`termination/${name}`)!;
+  const shops = [starterOf(lab), lab.solution].map((answer) => play(lab, answer).picture.shop);
+  expect(shops.map((shop) => shop?.orders?.filter(({ isOk }) => !isOk).length)).toEqual(counts);
+});
+
+test("the stacks of a rollout cross the limit that its grade names", () => {
+  const lab = labOf("termination/beat-the-clock")!;
+  const drawn = [{ id: "solution", submission: lab.solution }, ...casesOf(lab).mistakes].map(({ id, submission }) => {
+    const { passed, picture } = play(lab, submission);
+    expect(picture.isMet, id).toBe(passed);
+    const { columns } = picture.fleet!;
+    const totals = columns.map(({ pods }) => pods.filter(({ state }) => state !== "deleted").length);
+    return [id, [Math.min(...columns.map(({ ready }) => ready)), Math.max(...totals)]];
+  });
+  expect(Object.fromEntries(drawn)).toMatchObject({ solution: [3, 7], "all-extra": [4, 8], "few-left": [1, 5] });
 });
 
 test.each([
@@ -42,22 +53,24 @@ test.each([
 ])("a Pod of %s that gets no requests is not drawn as serving", (name, state) => {
   const lab = labOf(`termination/${name}`)!;
   const { picture } = play(lab, casesOf(lab).mistakes.find(({ id }) => id === "copied")!.submission);
-  expect(picture.service?.story?.routedAt).toBeUndefined();
-  expect(picture.service?.story?.states.at(-1)?.state).toBe(state);
+  expect(picture.shop?.routedAt).toBeUndefined();
+  expect(picture.shop?.states.at(-1)?.state).toBe(state);
   expect(picture.lanes[1]?.bars.map(({ tone }) => tone)).not.toContain("good");
 });
 
 const rollout = labOf("termination/zero-lost-requests")!;
 
 test.each([
-  ["short-pause", "oldPod"],
+  ["short-pause", "deleted"],
   ["pause-only", "newPod"],
-  ["default-strategy", "readyEndpoints"],
-])("a rollout with the mistake %s draws its harm at the lane %s", (name, key) => {
+  ["default-strategy", "shortage"],
+])("a rollout with the mistake %s draws its harm as %s", (name, harm) => {
   const { lost, picture } = play(rollout, casesOf(rollout).mistakes.find(({ id }) => id === name)!.submission);
-  expect(picture.lanes.at(-1)?.title).toEqual({ key });
-  expect(picture.harm?.spans.length).toBeGreaterThan(0);
-  expect(picture.service?.story?.lost ?? 0).toBe(lost);
+  const harms = picture.fleet?.columns.flatMap(({ ready, pods }) =>
+    ready < 4 ? ["shortage"] : pods.filter(({ isLosing }) => isLosing).map(({ state }) => state),
+  );
+  expect(harms).toContain(harm);
+  expect(picture.fleet?.lost).toBe(lost);
 });
 
 test("a teacher's lab can draw the same run with `rollout`", () => {

@@ -1,3 +1,90 @@
+beat-the-clock/task:
+  source: l05kol
+  linted: 90m90i
+  text: |-
+    # 限时替换四个 Pod
+
+    紧急修复必须在 6 秒内上线。`maxSurge` 决定能多出几个 Pod，`maxUnavailable` 决定能缺几个。**拖动它们，赶在时限前完成**。
+beat-the-clock/level.learned:
+  source: e37cw6
+  linted: op1e4t
+  text: '`maxSurge` 加 `maxUnavailable` 就是能同时启动的 Pod 数。接下来是实战：每秒 200 位顾客，一个 Pod 都不能少。'
+beat-the-clock/level.controls.surge:
+  source: uilvpe
+  linted: ddhxd9
+  text: maxSurge：可多出的 Pod 数
+beat-the-clock/level.controls.unavailable:
+  source: ba0slp
+  linted: 8vkm54
+  text: maxUnavailable：可缺少的 Pod 数
+beat-the-clock/checks.in-time.title:
+  source: rpofbc
+  linted: y7oh5u
+  text: 6 秒内全部换新
+beat-the-clock/checks.enough.title:
+  source: bnzl5f
+  linted: slrkby
+  text: 始终有 3 个就绪
+beat-the-clock/checks.room.title:
+  source: vr49fv
+  linted: 47vcb4
+  text: 最多 7 个 Pod
+beat-the-clock/messages.in-time.expected:
+  source: hebyk1
+  linted: epz50z
+  text: 6 秒内换上四个新 Pod
+beat-the-clock/messages.in-time.observed:
+  source: aqyg5x
+  linted: 2kmuj6
+  text: 用时更长
+beat-the-clock/messages.in-time.happened:
+  source: 68dzas
+  linted: o3j2fj
+  text: 太慢了。有些新 Pod 得等其他 Pod 就绪后才能启动。
+beat-the-clock/messages.in-time.next:
+  source: yib5et
+  linted: ox1x99
+  text: 时间只够启动一批。怎样才能让四个一起启动？
+beat-the-clock/messages.enough.expected:
+  source: hxkyju
+  linted: uy7ip6
+  text: 至少 3 个 Pod 就绪
+beat-the-clock/messages.enough.observed:
+  source: fvu7vo
+  linted: hn73ma
+  text: '{ready} 个就绪'
+beat-the-clock/messages.enough.happened:
+  source: tcyuwk
+  linted: ycufbh
+  text: 新 Pod 还没就绪，旧 Pod 就退出了，Service 只剩 {ready} 个可用。
+beat-the-clock/messages.enough.next:
+  source: zaq5nb
+  linted: qro2wl
+  text: '`maxUnavailable` 是用容量换速度。'
+beat-the-clock/messages.room.expected:
+  source: pqnuy0
+  linted: s8gn3q
+  text: 最多 7 个 Pod
+beat-the-clock/messages.room.observed:
+  source: ktaq2x
+  linted: x4d4wg
+  text: '{pods} 个 Pod'
+beat-the-clock/messages.room.happened:
+  source: 4t1qhw
+  linted: ct012r
+  text: 发布期间同时有 {pods} 个 Pod，超出了预算。
+beat-the-clock/messages.room.next:
+  source: q7rlq9
+  linted: ldcead
+  text: 能不能让一个旧 Pod 提前让出位置？
+beat-the-clock/hints.0:
+  source: ahcqcr
+  linted: v9fmm0
+  text: 只靠一个设置不够。两者加起来，要给四个新 Pod 腾出位置。
+beat-the-clock/simplified.0:
+  source: 74qy5t
+  linted: u8umbm
+  text: 这个测试不发送请求，所以 Pod 退出前不等待。和 `maxSurge` 的算法一样，已删除的 Pod 不计入总数，但它们退出前仍占用资源。
 deaf-pid-one/task:
   source: ijibob
   linted: ban6q6
@@ -322,32 +409,32 @@ deaf-pid-one/simplified.0:
   linted: uuqhf4
   text: 模拟的 shell 以 BusyBox ash 为准。有些 shell 会用 `-c` 的最后一条命令取代自己，但这个脚本在应用之后还有一条命令，所以哪种 shell 都做不到。
 get-it-killed/task:
-  source: ci9na2
-  linted: baml31
+  source: 3yp8va
+  linted: m8wzi3
   text: |-
-    # 这次让它被强制终止
+    # 烧掉订单
 
-    现在关闭需要 4 秒，而 10 秒的宽限期过后才有 SIGKILL。时间很充裕？**拖动 SIGTERM，让关闭过程撞上 SIGKILL。**
+    收到 SIGTERM 后，商店需要 4 秒保存订单，而 Kubernetes 等 10 秒才发 SIGKILL。万无一失？**拖动 SIGTERM，毁掉订单**，但别惹恼顾客。
 get-it-killed/level.learned:
-  source: zjbafl
-  linted: ygudvg
-  text: 休眠会占用宽限期，所以 SIGKILL 打断了关闭过程。可要是真得休眠这么久呢？
+  source: 38sf00
+  linted: pcuzqp
+  text: 等待也消耗宽限期，所以 SIGKILL 毁掉了订单，顾客却没看到任何报错。可要是高峰期就得等这么久呢？
 get-it-killed/level.controls.pause:
   source: ipfaiq
   linted: 1gtt58
   text: 距 SIGTERM 的秒数
 get-it-killed/checks.killed.title:
-  source: v9mbjn
-  linted: f0ho5r
-  text: SIGKILL 打断关闭过程
+  source: v7pv3l
+  linted: nf1kii
+  text: 有订单丢失
 get-it-killed/checks.no-lost.title:
-  source: dumwjv
-  linted: 8euwt4
-  text: 不丢任何请求
+  source: me6r4s
+  linted: s1ggm2
+  text: 每位顾客都得到服务
 get-it-killed/checks.same-grace.title:
-  source: 6x4lpl
-  linted: th233u
-  text: 宽限期保持 10 秒
+  source: ivio3v
+  linted: b9yu1q
+  text: SIGKILL 保持在第 10 秒
 get-it-killed/messages.killed.expected:
   source: 4g7e1z
   linted: m3vn5v
@@ -357,13 +444,13 @@ get-it-killed/messages.killed.observed:
   linted: wmg89h
   text: 它没有被强制终止
 get-it-killed/messages.killed.happened:
-  source: 9km5ex
-  linted: o95p58
-  text: 关闭过程仍在 SIGKILL 之前结束。
+  source: xwoly1
+  linted: on6vs2
+  text: 商店赶在 SIGKILL 之前保存了全部订单。
 get-it-killed/messages.killed.next:
-  source: cyk53r
-  linted: 7lmd8j
-  text: 继续向右拖动 SIGTERM，直到剩余时间不足 4 秒。
+  source: ptgmhp
+  linted: gmotue
+  text: 宽限期从什么时候开始计时？
 get-it-killed/messages.no-lost.expected:
   source: 0ti1uj
   linted: 8j5jus
@@ -373,9 +460,9 @@ get-it-killed/messages.no-lost.observed:
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
 get-it-killed/messages.no-lost.happened:
-  source: jdqq2b
-  linted: fjnox1
-  text: 请求还在到达，SIGTERM 就来了：丢失 {lost} 个。
+  source: qivl5x
+  linted: 46cpne
+  text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
 get-it-killed/messages.no-lost.next:
   source: yq9hkm
   linted: rhcdes
@@ -420,133 +507,10 @@ get-it-killed/simplified.0:
   source: yh5vjz
   linted: b9nugw
   text: ConfigMap 代表应用的信号处理函数：先停止监听，再工作 3.8 秒。
-hang-up/task:
-  source: 76zufb
-  linted: q1lsrs
-  text: |-
-    # 从不挂断的用户
-
-    这些用户一直保持连接，休眠多久都不会离开。`DRAIN_MODE` 是这个应用自己的设置，与 Kubernetes 无关。**把 `serve` 改成另一种模式**，让他们重新连接。
-hang-up/level.learned:
-  source: e7te9z
-  linted: fkq0a6
-  text: 已建立的连接会一直保持，直到应用关闭它们。旧 Pod 终于安全了，那接替它的呢？
-hang-up/checks.no-lost.title:
-  source: dumwjv
-  linted: 8euwt4
-  text: 不丢任何请求
-hang-up/checks.finishes.title:
-  source: 20v35s
-  linted: sp33kf
-  text: 关闭过程顺利完成
-hang-up/messages.no-lost.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
-hang-up/messages.no-lost.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
-hang-up/messages.no-lost.happened:
-  source: gj4d8b
-  linted: qyk8f7
-  text: 直到退出时，已有连接还在送来请求：丢失 {lost} 个。
-hang-up/messages.no-lost.next:
-  source: jyxoot
-  linted: stnb8t
-  text: 应用必须通知用户重新连接。请完整输入两种模式之一。
-hang-up/messages.stop-listening.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
-hang-up/messages.stop-listening.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
-hang-up/messages.stop-listening.happened:
-  source: h22ix5
-  linted: 1ib6dh
-  text: Pod 拒绝了新连接，但已有连接仍在继续：丢失 {lost} 个。
-hang-up/messages.stop-listening.next:
-  source: 37h7rd
-  linted: pl7elr
-  text: 它在等从不挂断的用户。试试另一种模式。
-hang-up/messages.close-connections.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
-hang-up/messages.close-connections.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
-hang-up/messages.close-connections.happened:
-  source: mbcujc
-  linted: b69qjd
-  text: Pod 还没发出最后的响应就结束了：丢失 {lost} 个。
-hang-up/messages.close-connections.next:
-  source: b39xcp
-  linted: dw9kx8
-  text: 模式对了，但休眠和宽限期仍然不能少。
-hang-up/messages.no-lost/unused.expected:
-  source: daiioq
-  linted: 3i33a8
-  text: Pod 在被删除前一直提供服务
-hang-up/messages.no-lost/unused.observed:
-  source: w7toa4
-  linted: 166l0w
-  text: 它没有收到请求
-hang-up/messages.no-lost/unused.happened:
-  source: g7hckg
-  linted: i7662h
-  text: Service 没有向 `web` 发送任何请求。
-hang-up/messages.no-lost/unused.next:
-  source: opp85f
-  linted: iltx4q
-  text: Pod 必须正在运行且已就绪，并保留原来的名称和标签。
-hang-up/messages.finishes.expected:
-  source: sljzet
-  linted: yimvsg
-  text: 完整的关闭过程
-hang-up/messages.finishes.observed:
-  source: 9cyfq9
-  linted: 6uwf4t
-  text: 它被打断了
-hang-up/messages.finishes.happened:
-  source: 6fk08k
-  linted: fvsycx
-  text: SIGKILL 打断了关闭过程。
-hang-up/messages.finishes.next:
-  source: dfpqna
-  linted: 2zdrxz
-  text: 宽限期必须容纳休眠和 4 秒的关闭过程。
-hang-up/messages.finishes/no-signal.expected:
-  source: sljzet
-  linted: yimvsg
-  text: 完整的关闭过程
-hang-up/messages.finishes/no-signal.observed:
-  source: qiekc3
-  linted: wyjwoq
-  text: 它从未开始
-hang-up/messages.finishes/no-signal.happened:
-  source: n7drl8
-  linted: txr07o
-  text: 测试期间，应用没有收到 SIGTERM。
-hang-up/messages.finishes/no-signal.next:
-  source: dpeg9o
-  linted: bbhn4z
-  text: 休眠再久也移不走已有连接，请缩短它。
-hang-up/hints.0:
-  source: h0n01e
-  linted: 7840rv
-  text: '收到带有 `Connection: close` 头的响应后，客户端会新建连接，从而连到另一个 Pod。'
-hang-up/simplified.0:
-  source: mu3wog
-  linted: tszj67
-  text: '`DRAIN_MODE` 代表应用的信号处理函数。在你自己的应用中，这需要修改代码或 Web 服务器的配置。'
-hang-up/simplified.1:
-  source: sl1a7i
-  linted: f2bd9e
-  text: 这些连接始终繁忙。真实的服务端还必须关闭空闲连接。
+get-it-killed/simplified.1:
+  source: bkw0k7
+  linted: 2nrg8t
+  text: 订单用来示意关闭流程的进度，每个订单代表八分之一的工作。
 kept-connections/task:
   source: nop6dh
   linted: uc5vld
@@ -739,20 +703,20 @@ kept-connections/simplified.1:
   linted: los3t5
   text: '`billing` 的连接始终繁忙，而且从不重试。访客的请求只要被接受，就算处理成功。'
 not-ready-yet/task:
-  source: g0yxac
-  linted: 35pe3k
+  source: 5xjfpe
+  linted: 3inahe
   text: |-
-    # 接替者也会丢请求
+    # 新 Pod 还没睡醒
 
-    新 Pod 还在启动就收到了流量。**在标出的行输入就绪探针**，等 8080 端口的 `/ready` 有响应后再放行流量。
+    它还没启动完，顾客就来了。醒来后，它会在 8080 端口响应 `/ready`。**在标记的行写一个探针**，让顾客及时进门。
 not-ready-yet/level.learned:
-  source: sx5aow
-  linted: 6r8vxa
-  text: 探针保护 Pod 的最初几秒，休眠保护最后几秒。现在每秒有 200 个请求，你能换掉四个 Pod 吗？
+  source: 6mwby3
+  linted: zndwj6
+  text: 探针保护 Pod 的最初几秒，等待保护最后几秒。不过发布现在要等每个探针通过，替换四个 Pod 最快要多久？
 not-ready-yet/checks.no-lost.title:
-  source: dumwjv
-  linted: 8euwt4
-  text: 不丢任何请求
+  source: me6r4s
+  linted: s1ggm2
+  text: 每位顾客都得到服务
 not-ready-yet/checks.in-time.title:
   source: is8a2b
   linted: w17ojh
@@ -766,9 +730,9 @@ not-ready-yet/messages.no-lost.observed:
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
 not-ready-yet/messages.no-lost.happened:
-  source: 3x0ni7
-  linted: fa0fuc
-  text: Pod 还没开始监听，请求就到了：丢失 {lost} 个。
+  source: te1bq1
+  linted: mvt1nn
+  text: Pod 还没开始监听，请求就到了。
 not-ready-yet/messages.no-lost.next:
   source: q3qbd9
   linted: htg1uo
@@ -782,9 +746,9 @@ not-ready-yet/messages.no-lost/liveness.observed:
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
 not-ready-yet/messages.no-lost/liveness.happened:
-  source: axvl62
-  linted: h6gfkv
-  text: 存活探针没有挡住流量：丢失 {lost} 个。
+  source: cda2yr
+  linted: vpd9ut
+  text: 存活探针没有挡住任何流量。
 not-ready-yet/messages.no-lost/liveness.next:
   source: ho7efa
   linted: zqe2xx
@@ -822,13 +786,13 @@ not-ready-yet/messages.in-time/never.next:
   linted: 6j6wyf
   text: 探针必须及时成功。它请求的是 8080 端口的 `/ready` 吗？
 not-ready-yet/milestones.fewer.gained:
-  source: 9a1rpj
-  linted: io9h3f
-  text: 更近了：丢失 {count} 个，之前是 {before} 个。
+  source: afcxd1
+  linted: fqzbzp
+  text: 更接近了：进门的顾客多了，但还不是全部。
 not-ready-yet/hints.0:
-  source: vwyj1a
-  linted: ej78wz
-  text: 把示例写在空行处，与 `lifecycle` 对齐，再修改路径和端口。
+  source: 84ge7z
+  linted: vbkbrq
+  text: 把示例写在空行上，缩进与 `lifecycle` 对齐，再修改路径、端口和周期。
 not-ready-yet/simplified.0:
   source: f6hh40
   linted: vburx8
@@ -1109,28 +1073,28 @@ order-it/simplified.0:
   linted: bbkowv
   text: 这个集群只有一个 kube-proxy。在真实集群中，每个节点都有一个，延迟各不相同。
 past-the-shell/task:
-  source: 7dp1ki
-  linted: qwfvl0
+  source: fcvql9
+  linted: v7x8gf
   text: |-
     # 谁吞掉了信号？
 
-    只有容器的第一个进程会收到 SIGTERM，这里是 `sh`，而它会忽略这个信号。**改写选中的命令**，让 `/web-app` 取代 shell。
+    时间分毫不差，订单却全烧光了！只有容器的第一个进程会收到 SIGTERM。**修改选中的命令**，让信号到达 `/web-app`。
 past-the-shell/level.learned:
-  source: q7yiz7
-  linted: u3gywo
-  text: 有了 `exec`，应用就是 PID 1，能收到 SIGTERM。它准备好离开了，有些用户却不肯放手。
+  source: 4u4o69
+  linted: y362rm
+  text: 用了 `exec`，应用就是 PID 1，能收到 SIGTERM。旧 Pod 终于安全了，可接班的 Pod 醒了吗？
 past-the-shell/checks.finishes.title:
-  source: 20v35s
-  linted: sp33kf
-  text: 关闭过程顺利完成
+  source: gwweoa
+  linted: nli45k
+  text: 每个订单都已保存
 past-the-shell/checks.in-time.title:
   source: i3w1ys
   linted: 3yd61d
   text: 11 秒内退出
 past-the-shell/checks.no-lost.title:
-  source: fdygwi
-  linted: a9dj8s
-  text: 正常服务，不丢请求
+  source: me6r4s
+  linted: s1ggm2
+  text: 每位顾客都得到服务
 past-the-shell/messages.finishes/no-signal.expected:
   source: sljzet
   linted: yimvsg
@@ -1140,9 +1104,9 @@ past-the-shell/messages.finishes/no-signal.observed:
   linted: wyjwoq
   text: 它从未开始
 past-the-shell/messages.finishes/no-signal.happened:
-  source: 8g59cl
-  linted: sjl8qs
-  text: SIGTERM 没有到达 `/web-app`，所以关闭过程从未开始。
+  source: 35210a
+  linted: m532um
+  text: SIGTERM 没有到达 `/web-app`，所以它根本没开始保存订单。
 past-the-shell/messages.finishes/no-signal.next:
   source: 0wroch
   linted: gv2ghn
@@ -1188,9 +1152,9 @@ past-the-shell/messages.no-lost.observed:
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
 past-the-shell/messages.no-lost.happened:
-  source: jdqq2b
-  linted: fjnox1
-  text: 请求还在到达，SIGTERM 就来了：丢失 {lost} 个。
+  source: qivl5x
+  linted: 46cpne
+  text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
 past-the-shell/messages.no-lost.next:
   source: ad2fuu
   linted: pq032v
@@ -1235,13 +1199,17 @@ past-the-shell/simplified.0:
   source: yh5vjz
   linted: b9nugw
   text: ConfigMap 代表应用的信号处理函数：先停止监听，再工作 3.8 秒。
+past-the-shell/simplified.1:
+  source: bkw0k7
+  linted: 2nrg8t
+  text: 订单用来示意关闭流程的进度，每个订单代表八分之一的工作。
 save-the-requests/task:
-  source: oumcje
-  linted: rp3bnu
+  source: z8cxtx
+  linted: 6zpzpt
   text: |-
-    # 救回丢失的请求
+    # 商店关门太早
 
-    被删除的 Pod 收到 SIGTERM 信号就退出了，请求却还在到来。**把 SIGTERM 拖进目标区域**，救回它们。
+    这个已删除的 Pod 收到 SIGTERM 信号就退出，可顾客还在路上。**拖动 SIGTERM，让每个人都露出笑脸**。
 save-the-requests/level.learned:
   source: g5naej
   linted: hpoy60
@@ -1251,9 +1219,9 @@ save-the-requests/level.controls.pause:
   linted: 1gtt58
   text: 距 SIGTERM 的秒数
 save-the-requests/checks.no-lost.title:
-  source: dumwjv
-  linted: 8euwt4
-  text: 不丢任何请求
+  source: me6r4s
+  linted: s1ggm2
+  text: 每位顾客都得到服务
 save-the-requests/checks.in-time.title:
   source: na2fo4
   linted: 6ddlm6
@@ -1267,9 +1235,9 @@ save-the-requests/messages.no-lost.observed:
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
 save-the-requests/messages.no-lost.happened:
-  source: jdqq2b
-  linted: fjnox1
-  text: 请求还在到达，SIGTERM 就来了：丢失 {lost} 个。
+  source: qivl5x
+  linted: 46cpne
+  text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
 save-the-requests/messages.no-lost.next:
   source: it75ij
   linted: a4gd7v
@@ -1299,9 +1267,9 @@ save-the-requests/messages.longer-grace.observed:
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
 save-the-requests/messages.longer-grace.happened:
-  source: fphdos
-  linted: 0ient7
-  text: Pod 没用上更长的宽限期就退出了：丢失 {lost} 个。
+  source: 4aiysh
+  linted: g8l83s
+  text: Pod 直接退出了，没有用到更长的宽限期。
 save-the-requests/messages.longer-grace.next:
   source: 0kgpp3
   linted: kqrgq7
@@ -1323,9 +1291,9 @@ save-the-requests/messages.in-time.next:
   linted: cba7mr
   text: 空闲的 Pod 会拖慢节点排空，请缩短休眠。
 save-the-requests/milestones.fewer.gained:
-  source: 9a1rpj
-  linted: io9h3f
-  text: 更近了：丢失 {count} 个，之前是 {before} 个。
+  source: afcxd1
+  linted: fqzbzp
+  text: 更接近了：进门的顾客多了，但还不是全部。
 save-the-requests/hints.0:
   source: h5qxkt
   linted: tpzf4z
@@ -1558,12 +1526,12 @@ sidecar-last/simplified.0:
   linted: zf41le
   text: 模拟的 kubelet 在 20 毫秒内就能察觉容器退出，真实的 kubelet 可能需要更久。
 slow-proxy/task:
-  source: avjbpd
-  linted: dczx6x
+  source: 9y1lv9
+  linted: 96mxf0
   text: |-
-    # 它能挺过高峰期吗？
+    # 扛得住高峰期吗？
 
-    高峰期的流量要更久才能移走。**把 SIGTERM 拖过黄色条。**再拖开 SIGKILL，给关闭过程让路。
+    高峰期，顾客持续涌来的时间长了一倍。**拖动信号，服务好每位顾客，保存好每个订单**。
 slow-proxy/level.learned:
   source: wj0wl4
   linted: aa9u46
@@ -1577,13 +1545,13 @@ slow-proxy/level.controls.grace:
   linted: raey55
   text: 距 SIGKILL 的秒数
 slow-proxy/checks.no-lost.title:
-  source: dumwjv
-  linted: 8euwt4
-  text: 不丢任何请求
+  source: me6r4s
+  linted: s1ggm2
+  text: 每位顾客都得到服务
 slow-proxy/checks.finishes.title:
-  source: 20v35s
-  linted: sp33kf
-  text: 关闭过程顺利完成
+  source: gwweoa
+  linted: nli45k
+  text: 每个订单都已保存
 slow-proxy/checks.in-time.title:
   source: rcm9qn
   linted: 1orkq5
@@ -1597,9 +1565,9 @@ slow-proxy/messages.no-lost.observed:
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
 slow-proxy/messages.no-lost.happened:
-  source: jdqq2b
-  linted: fjnox1
-  text: 请求还在到达，SIGTERM 就来了：丢失 {lost} 个。
+  source: qivl5x
+  linted: 46cpne
+  text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
 slow-proxy/messages.no-lost.next:
   source: 5keyej
   linted: kc93o6
@@ -1629,9 +1597,9 @@ slow-proxy/messages.finishes.observed:
   linted: 6uwf4t
   text: 它被打断了
 slow-proxy/messages.finishes.happened:
-  source: 6fk08k
-  linted: fvsycx
-  text: SIGKILL 打断了关闭过程。
+  source: 5i309g
+  linted: tkkc3b
+  text: 商店还在保存订单，SIGKILL 就来了。
 slow-proxy/messages.finishes.next:
   source: n9v42i
   linted: 4xefx2
@@ -1669,9 +1637,9 @@ slow-proxy/messages.in-time.next:
   linted: 734lpu
   text: 缩短休眠。没用完的宽限期不会造成延迟。
 slow-proxy/milestones.fewer.gained:
-  source: 9a1rpj
-  linted: io9h3f
-  text: 更近了：丢失 {count} 个，之前是 {before} 个。
+  source: afcxd1
+  linted: fqzbzp
+  text: 更接近了：进门的顾客多了，但还不是全部。
 slow-proxy/hints.0:
   source: mt2eec
   linted: fnqpvy
@@ -1680,6 +1648,10 @@ slow-proxy/simplified.0:
   source: cyns7l
   linted: cldeek
   text: 这里故意延迟了 kube-proxy。空闲的集群用时更短，外部负载均衡器往往更长，所以请实测并留出余量。
+slow-proxy/simplified.1:
+  source: bkw0k7
+  linted: 2nrg8t
+  text: 订单用来示意关闭流程的进度，每个订单代表八分之一的工作。
 when-does-it-die/task:
   source: jk94w9
   linted: 1sc7qt
@@ -2151,9 +2123,9 @@ zero-lost-requests/messages.no-lost.happened:
   linted: 1detyr
   text: 滚动更新丢了 {lost} 个请求。
 zero-lost-requests/messages.no-lost.next:
-  source: 4iywet
-  linted: bfx7ev
-  text: 图中是丢失请求最多的 Pod。它当时在启动还是在停止？
+  source: dmgttt
+  linted: 5l9xwg
+  text: 在图中找到生气的顾客。他们遇到的是新 Pod，还是已删除的 Pod？
 zero-lost-requests/messages.grace-only.expected:
   source: 0ti1uj
   linted: 8j5jus

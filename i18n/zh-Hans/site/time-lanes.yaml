@@ -418,18 +418,6 @@ newPod:
   source: fgkhio
   linted: 4evbb2
   text: 新 Pod
-oldPods:
-  source: 2e9dun
-  linted: e60viz
-  text: 旧 Pod
-newPods:
-  source: 180ybl
-  linted: 0ffkqa
-  text: 新 Pod
-readyEndpoints:
-  source: ghno96
-  linted: s7ggy8
-  text: 就绪端点
 podCreated:
   source: z72iy8
   linted: q2hqei
@@ -462,6 +450,46 @@ lostInAll:
   source: du51cu
   linted: jiukwu
   text: 共丢失 {value} 个
+customers:
+  source: 9xeb58
+  linted: ak0ydn
+  text: 顾客
+noCustomers:
+  source: of1bn1
+  linted: 4pi05y
+  text: 没有顾客
+turnedAway:
+  source: h6b45b
+  linted: uvejmp
+  text: '{value} 人被拒'
+savesOrders:
+  source: uixbnn
+  linted: 2f9d10
+  text: 保存订单
+ordersSaved:
+  source: 6cgzp7
+  linted: snua4j
+  text: 订单已保存
+ordersUnsaved:
+  source: yuraq1
+  linted: iukk28
+  text: 订单未保存
+ordersLost:
+  source: qwqmn6
+  linted: drixo7
+  text: 丢失 {value} 个订单
+readyMin:
+  source: ko97hc
+  linted: gt3w6f
+  text: 保持 {value} 个就绪
+replacedIn:
+  source: 3e3htk
+  linted: 94oo2v
+  text: 用时 {value} 秒
+goalReplaced:
+  source: v4y54f
+  linted: ntmu4s
+  text: 目标：此前全部换新
 goalExit:
   source: nkx8zt
   linted: 6tgafo

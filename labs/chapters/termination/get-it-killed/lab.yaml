@@ -30,7 +30,7 @@ faults:
   - { atSeconds: 1, delay: { from: control-plane/kube-apiserver, to: worker-1/kube-proxy, millis: 3500 } }
   - { atSeconds: 2, steps: [{ background: kubectl delete pod web --wait=false }] }
 
-picture: { view: lanes, show: handover, drag: pause, axisSeconds: 13, checksOnly: true }
+picture: { view: lanes, show: handover, orders: 8, drag: pause, axisSeconds: 13, checksOnly: true }
 
 checks:
   - { id: killed, code: true }

@@ -4,13 +4,13 @@ kind: fault injection
 claims: [002-31]
 level:
   series: termination
-  number: 6
+  number: 5
   section: count-the-lost-requests
   begin: { line: 11 }
   example: |
     readinessProbe:
       httpGet: { path: /status, port: 80 }
-      periodSeconds: 1
+      periodSeconds: 10
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 simulatedOnly: whole-cluster

@@ -30,7 +30,7 @@ faults:
   - { atSeconds: 1, delay: { from: control-plane/kube-apiserver, to: worker-1/kube-proxy, millis: 3500 } }
   - { atSeconds: 2, steps: [{ background: kubectl delete pod web --wait=false }] }
 
-picture: { view: lanes, show: handover, axisSeconds: 17, checksOnly: true }
+picture: { view: lanes, show: handover, orders: 8, axisSeconds: 17, checksOnly: true }
 
 checks:
   - { id: finishes, code: true }

@@ -24,14 +24,14 @@ mustKeep:
   - Pod default/web spec.containers.*.command
   - Pod default/web spec.containers.*.env
   - Pod default/web spec.containers.*.envFrom
-traffic: [{ name: users, service: web, port: 8080, requestsPerSecond: 5 }]
+traffic: [{ name: users, service: web, port: 8080, requestsPerSecond: 8 }]
 settleSeconds: 12
 durationSeconds: 21
 faults:
   - { atSeconds: 1, delay: { from: control-plane/kube-apiserver, to: worker-1/kube-proxy, millis: 7500 } }
   - { atSeconds: 2, steps: [{ background: kubectl delete pod web --wait=false }] }
 
-picture: { view: lanes, show: handover, drag: pause, dragGrace: grace, axisSeconds: 18, checksOnly: true }
+picture: { view: lanes, show: handover, orders: 8, drag: pause, dragGrace: grace, axisSeconds: 18, checksOnly: true }
 
 checks:
   - { id: no-lost, code: true }

@@ -37,7 +37,7 @@ predictions:
 replayPictures:
   - { view: lanes, for: [no-lost] }
 
-picture: { view: lanes, show: handover, axisSeconds: 8, checksOnly: true }
+picture: { view: lanes, show: handover, axisSeconds: 5, checksOnly: true }
 
 checks:
   - id: predict-first

@@ -34,7 +34,11 @@ export interface LanesOptions {
   readonly withinSeconds?: number;
   readonly shutdownSeconds?: number;
   readonly killSeconds?: number;
+  readonly orders?: number;
   readonly endpoints?: number;
+  readonly podsMax?: number;
+  readonly dragSurge?: string;
+  readonly dragUnavailable?: string;
 }
 
 const row = mapping("A lane.", [], {
@@ -59,6 +63,10 @@ export const lanesFormat: PictureFormat<LanesOptions> = {
     withinSeconds: number("In a handover, the time by which an old Pod must exit, or a new one get traffic."),
     shutdownSeconds: number("In a handover, how long the application needs after its last request."),
     killSeconds: number("In a handover, the task asks for SIGKILL after a grace period of this length."),
-    endpoints: integer("In a handover, how many Pods must always be ready.", 1, 300),
+    orders: integer("In a handover, draws the shutdown's progress as this many orders to save.", 2, 12),
+    endpoints: integer("Makes a handover draw a whole rollout, in which this many Pods must always be ready.", 1, 300),
+    podsMax: integer("With endpoints, how many Pods may exist, apart from deleted ones.", 1, 300),
+    dragSurge: text("With endpoints, the control that sets maxSurge."),
+    dragUnavailable: text("With endpoints, the control that sets maxUnavailable."),
   },
 };

@@ -1,20 +1,20 @@
 level:
-  learned: The pause uses up the grace period, so SIGKILL cut the shutdown off. But what if you need a pause that long?
+  learned: The pause uses up the grace period, so SIGKILL destroyed orders, and no customer saw an error. But what if rush hour needs a pause that long?
   controls: { pause: Seconds until SIGTERM }
 checks:
-  killed: { title: SIGKILL cuts the shutdown off }
-  no-lost: { title: No request is lost }
-  same-grace: { title: Grace period stays 10 s }
+  killed: { title: Orders are lost }
+  no-lost: { title: Every customer is served }
+  same-grace: { title: SIGKILL stays at 10 s }
 messages:
   killed:
     expected: exit code 137
     observed: it was not killed
-    happened: The shutdown still ends before SIGKILL.
-    next: Drag SIGTERM further right, until less than 4 seconds remain.
+    happened: The shop saved every order before SIGKILL was due.
+    next: When does the grace period start counting?
   no-lost:
     expected: 0 lost requests
     observed: "{lost} lost"
-    happened: "SIGTERM came while requests were still arriving: {lost} lost."
+    happened: "The shop closed at SIGTERM, while customers were still being sent to it."
     next: That is the damage of the previous level. Go the other way.
   no-lost/unused:
     expected: the Pod serves until its deletion
@@ -30,3 +30,4 @@ hints:
   - SIGKILL stays where it is when SIGTERM moves. Leave less than 4 seconds between them.
 simplified:
   - The ConfigMap stands for the application's signal handler, which stops listening and then works for 3.8 seconds.
+  - The orders illustrate how far the shutdown got. Each stands for an eighth of its work.

@@ -1,14 +1,14 @@
 level:
-  learned: With `exec`, the application is PID 1 and gets SIGTERM. It is ready to leave, but some users will not let go.
+  learned: With `exec`, the application is PID 1 and gets SIGTERM. The old Pod is safe at last, but is its replacement awake?
 checks:
-  finishes: { title: The shutdown finishes }
+  finishes: { title: Every order is saved }
   in-time: { title: Exits within 11 s }
-  no-lost: { title: Serves without losing a request }
+  no-lost: { title: Every customer is served }
 messages:
   finishes/no-signal:
     expected: a complete shutdown
     observed: it never began
-    happened: SIGTERM never reached `/web-app`, so its shutdown never began.
+    happened: SIGTERM never reached `/web-app`, so it never began to save its orders.
     next: More time would not help. `/web-app` must take the place of the shell.
   finishes:
     expected: a complete shutdown
@@ -23,7 +23,7 @@ messages:
   no-lost:
     expected: 0 lost requests
     observed: "{lost} lost"
-    happened: "SIGTERM came while requests were still arriving: {lost} lost."
+    happened: "The shop closed at SIGTERM, while customers were still being sent to it."
     next: The Pod still needs its pause.
   no-lost/unused:
     expected: the Pod serves until its deletion
@@ -39,3 +39,4 @@ hints:
   - Put `exec` in front of `/web-app`. Nothing after it runs, because the shell is gone.
 simplified:
   - The ConfigMap stands for the application's signal handler, which stops listening and then works for 3.8 seconds.
+  - The orders illustrate how far the shutdown got. Each stands for an eighth of its work.

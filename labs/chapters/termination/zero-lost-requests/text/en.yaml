@@ -57,7 +57,7 @@ messages:
     expected: 0 lost requests
     observed: "{lost} lost"
     happened: The rollout lost {lost} of the requests.
-    next: The picture shows the Pod that lost the most. Was it starting or stopping?
+    next: Find the angry customers in the picture. Are their Pods new or deleted?
   grace-only:
     expected: 0 lost requests
     observed: "{lost} lost, with a grace period of {graceSeconds} s"

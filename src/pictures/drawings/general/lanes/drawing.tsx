@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { lazy, type ReactNode } from "react";
 import { formatPhrase, timeLanesText } from "../../../text/time-lanes.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { mix } from "../../kit/motion.ts";
@@ -11,9 +11,13 @@ import { FallingRequests, GrowingArrow } from "./crossings.tsx";
 import { GoalFrame, KillLine } from "./goal.tsx";
 import { EndHandle, Handle, SignalHandles } from "./handle.tsx";
 import { layOutLanes, type RowOf } from "./layout.ts";
-import type { Bar, LanesPicture, Mark } from "./model.ts";
+import { type Bar, type LanesPicture, type Mark, SHOP_HEIGHT } from "./model.ts";
 import { bottomOf, GrowingBar, Label, LINE_PITCH, type Row, Title } from "./parts.tsx";
-import { sceneHeightOf, ServiceScene } from "./service-scene.tsx";
+import { ServiceScene } from "./service-scene.tsx";
+
+// Only labs need these.
+const ShopScene = lazy(async () => ({ default: (await import("./shop-scene.tsx")).ShopScene }));
+const FleetChart = lazy(async () => ({ default: (await import("./fleet-chart.tsx")).FleetChart }));
 
 interface Options {
   readonly show?: string;
@@ -24,6 +28,8 @@ interface Options {
   readonly drag?: string;
   /** The slider that the end of the grace period sets. */
   readonly dragGrace?: string;
+  readonly dragSurge?: string;
+  readonly dragUnavailable?: string;
   /** Fixes the axis of a run whose length depends on a control. */
   readonly axisSeconds?: number;
   readonly rows?: readonly { readonly label: string }[];
@@ -39,17 +45,24 @@ const AFTER_BAR = { text: 13, badge: 41 };
 /** After a quick exit, this keeps the badge clear of the signal's line. */
 const BADGE_AFTER_SIGTERM = 16;
 /** A lab's box loses the scene before its chart gets lower than this. */
-const CHART_HEIGHT_MIN = 205;
+const CHART_HEIGHT_MIN = 184;
 const POD = { radiusMax: 14, shareOfBar: 0.45 };
 
-/** Bars on a fixed time axis, with the harmful gap or overlap in red. */
 export function Drawing(props: DrawingProps<LanesPicture, Options>): ReactNode {
+  const { data, options, share, size } = props;
+  if (data.fleet === undefined) return <Lanes {...props} />;
+  const now = mix(data.window.from, data.window.to, share);
+  const sliders = { surge: sliderOf(props, options.dragSurge), unavailable: sliderOf(props, options.dragUnavailable) };
+  return <FleetChart data={data} fleet={data.fleet} now={now} size={size} {...sliders} />;
+}
+
+/** Bars on a fixed time axis, with the harmful gap or overlap in red. */
+function Lanes(props: DrawingProps<LanesPicture, Options>): ReactNode {
   const { data, options, share, size } = props;
   const { axisSeconds, chartHeight = options.height } = options;
   const fillsBox = options.show === "handover";
-  const belowScene = size.height - (data.service ? sceneHeightOf(data.service) : 0);
-  const hasScene = !fillsBox || belowScene >= CHART_HEIGHT_MIN;
-  const room = hasScene ? belowScene : size.height;
+  const shop = size.height - SHOP_HEIGHT >= CHART_HEIGHT_MIN ? data.shop : undefined;
+  const room = size.height - (shop ? SHOP_HEIGHT : 0);
   const slider = sliderOf(props, options.drag);
   const window = axisSeconds === undefined || fillsBox ? data.window : { from: 0, to: axisSeconds * 1000 };
   const now = mix(data.window.from, data.window.to, share);
@@ -64,10 +77,11 @@ export function Drawing(props: DrawingProps<LanesPicture, Options>): ReactNode {
   const grips = slider && (fillsBox ? <SignalHandles data={data} pause={slider} grace={graceSlider} /> : figureGrips);
   return (
     <div className="drawing-stack">
-      {hasScene && data.service && <ServiceScene service={data.service} now={now} />}
+      {shop && <ShopScene shop={shop} now={now} isMet={data.isMet === true} />}
+      {data.service && <ServiceScene service={data.service} now={now} />}
       <Chart window={window} now={now} height={fillsBox ? room : chartHeight} controls={grips}>
         <Content
-          data={data}
+          data={shop ? withoutCount(data) : data}
           options={options}
           isDraggable={slider !== undefined}
           hasGraceGrip={graceSlider !== undefined}
@@ -76,6 +90,11 @@ export function Drawing(props: DrawingProps<LanesPicture, Options>): ReactNode {
       </Chart>
     </div>
   );
+}
+
+/** The shop shows the count. */
+function withoutCount(data: LanesPicture): LanesPicture {
+  return { ...data, harm: { spans: data.harm?.spans ?? [], text: "" } };
 }
 
 function LaneHandle({ data, slider }: { readonly data: LanesPicture; readonly slider: Slider | undefined }): ReactNode {

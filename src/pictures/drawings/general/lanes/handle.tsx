@@ -11,7 +11,7 @@ import { bottomOf, Label, type Row } from "./parts.tsx";
 
 /** From the bottom of the lane to the middle of a label that hangs below it. */
 const LABEL_DROP = 19;
-const SIGKILL_Y = 34;
+const SIGKILL_Y = 44;
 const LABEL_GAP = { stem: 8, knob: 4 };
 
 interface Props extends Row {

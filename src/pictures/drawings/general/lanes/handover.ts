@@ -1,14 +1,21 @@
 // A lab's test run, told by the one Pod that fares worst as it leaves or joins a Service.
 import { type RequestView, view } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
-import { livesOf, mostAffected, type PodLife, requestsOf, SIGKILL_EXIT_CODE } from "../../reading/pod-life.ts";
+import {
+  livesOf,
+  mostAffected,
+  outcomeOfRequest,
+  type PodLife,
+  requestsOf,
+  SIGKILL_EXIT_CODE,
+} from "../../reading/pod-life.ts";
 import { countFrom, type SampledRun } from "../../reading/samples.ts";
+import { fleetLanes } from "./fleet.ts";
 import { joiningLanes } from "./joining.ts";
 import { leavingLanes } from "./leaving.ts";
-import { FLIGHT_MILLIS, type LanesResult } from "./model.ts";
-import { shortageLanes } from "./shortage.ts";
+import type { LanesResult } from "./model.ts";
 import { noLanes } from "./termination.ts";
-import { routingOf, serviceOf } from "./traffic.ts";
+import { routingOf } from "./traffic.ts";
 
 /** Each counts for less than one lost request. */
 const SCORES = {
@@ -25,30 +32,22 @@ export function handoverLanes(whole: SampledRun, options: PictureOptions["lanes"
   if (worst === undefined || end === undefined) return noLanes(whole);
   // The requests may be a sample, so the count is the one that the checks see.
   const lost = view(end.world).traffic.reduce((sum, { failed }) => sum + failed, 0);
-  const shortage = shortageLanes(whole, options.endpoints ?? 0, lost);
-  if (shortage !== undefined) return { data: shortage };
+  if (options.endpoints !== undefined) return { data: fleetLanes(whole, options, lost) };
 
   const zero = worst.grace?.from ?? whole.samples.find(worst.activityAt)?.at ?? 0;
   const run = countFrom(whole, zero);
   const life = livesOf(run).find(({ name }) => name === worst.name) ?? worst;
   const sent = allSent.map((request) => ({ ...request, at: request.at - zero }));
   const routing = routingOf(run, life);
-  // The scene has room for one other Pod, which is one that stays.
-  const other = sent.findLast(({ ip }) => ip !== life.ip)?.ip;
-  const drawn = sent.filter(({ ip }) => ip === life.ip || ip === other);
-  const service = serviceOf(run, life, routing, drawn);
-  const own = service.requests.filter(({ pod }) => pod === service.pods.length - 1);
+  const own = sent.filter(({ ip }) => ip !== undefined && ip === life.ip).map(outcomeOfRequest);
   const handover = { run, life, routing, options, lost, losses: own.filter(({ isOk }) => !isOk) };
   const { story, harmed, ...picture } = life.grace ? leavingLanes(handover, life.grace) : joiningLanes(handover);
   const isShown = ({ at }: { readonly at: number }): boolean => at >= picture.window.from && at <= picture.window.to;
-  // The last frame still has requests on their way to the other Pod.
-  const isInScene = (request: (typeof own)[number]): boolean =>
-    isShown(request) || (request.pod === 0 && isShown({ at: request.at - FLIGHT_MILLIS }));
   const count = lost === handover.losses.length ? "lost" : "lostInAll";
   return {
     data: {
       ...picture,
-      service: { ...service, story, requests: service.requests.filter(isInScene) },
+      shop: { ...story, customers: own.filter((request) => isShown(request) && (request.at >= 0 || !request.isOk)) },
       requests: own.filter(isShown),
       harm: { spans: harmed, text: { key: routing.isKept ? "lostAtExit" : count, value: lost } },
     },

@@ -5,7 +5,7 @@ import type { Row } from "./parts.tsx";
 
 export type RowOf = (lane: number) => Row;
 
-const ROOM_ABOVE = { plain: 8, marks: 34, narrowTitle: 12, graceKnob: 14 };
+const ROOM_ABOVE = { plain: 8, marks: 34, narrowTitle: 12, graceKnob: 14, signalKnob: 20 };
 const ROOM_BELOW = { plain: 14, harm: 34 };
 const LANE_HEIGHT_MAX = 48;
 /** A wide gap has room for a title, or for requests. */
@@ -14,13 +14,14 @@ const GAP_MIN = { plain: 14, wide: 24 };
 const SHARE_ABOVE_PILE = 0.72;
 
 export function layOutLanes(
-  { lanes, marks, harm, requests, service }: LanesPicture,
+  { lanes, marks, harm, requests, service, shop }: LanesPicture,
   { bottom, isNarrow }: Scale,
 ): RowOf {
   const top =
     (marks === undefined ? ROOM_ABOVE.plain : ROOM_ABOVE.marks) +
     (isNarrow ? ROOM_ABOVE.narrowTitle : 0) +
-    (service === undefined ? 0 : ROOM_ABOVE.graceKnob);
+    (service === undefined ? 0 : ROOM_ABOVE.graceKnob) +
+    (shop === undefined ? 0 : ROOM_ABOVE.signalKnob);
   const space = bottom - top - (harm === undefined ? ROOM_BELOW.plain : ROOM_BELOW.harm);
   const used = requests === undefined ? space : space * SHARE_ABOVE_PILE;
   const gaps = Math.max(1, lanes.length - 1);

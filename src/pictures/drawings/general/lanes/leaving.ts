@@ -19,7 +19,14 @@ export function leavingLanes(handover: Handover, grace: Span): HandoverLanes {
   const isRunning = run.samples.some((sample) => sample.at === 0 && life.activityAt(sample)?.container !== undefined);
   const kill = isRunning ? killOf(shutdown, window) : undefined;
   const idle: Bar = { ...window, tone: "bad", isHollow: true, text: { key: "failing" } };
-  const bars = isRunning ? processBars(shutdown, window, goal === undefined && isMet) : [idle];
+  const bars = isRunning
+    ? processBars(
+        shutdown,
+        window,
+        goal === undefined && isMet,
+        options.orders === undefined ? "shutdown" : "savesOrders",
+      )
+    : [idle];
   return {
     window,
     goal,
@@ -40,11 +47,21 @@ export function leavingLanes(handover: Handover, grace: Span): HandoverLanes {
     harmed: losses.slice(0, 1).map(({ at }) => ({ from: Math.min(at, end), to: Math.max(at, routing.keptUntil) })),
     story: {
       lost,
+      sigtermAt,
+      orders: isRunning ? ordersOf(shutdown, options.orders) : undefined,
       routedAt: routing.routed[0]?.from,
       wrapper: child !== undefined && finishesAt === undefined ? first : undefined,
       states: isRunning ? statesOf(shutdown, window) : [{ at: window.from, state: "failing" }],
     },
   };
+}
+
+function ordersOf({ sigtermAt, end, finishesAt = Infinity }: Shutdown, count: number | undefined): PodStory["orders"] {
+  if (count === undefined) return undefined;
+  return Array.from({ length: count }, (_, index) => {
+    const at = sigtermAt + ((finishesAt - sigtermAt) * (index + 1)) / count;
+    return { at: Math.min(at, end), isOk: at <= end };
+  });
 }
 
 function endsAsWanted(
@@ -73,7 +90,12 @@ function killOf({ grace, end, endsWell }: Shutdown, window: Span): HandoverLanes
   return grace.to <= window.to ? { at: grace.to, isSent: false } : undefined;
 }
 
-function processBars(shutdown: Shutdown, window: Span, hasTick: boolean): readonly Bar[] {
+function processBars(
+  shutdown: Shutdown,
+  window: Span,
+  hasTick: boolean,
+  key: "shutdown" | "savesOrders",
+): readonly Bar[] {
   const verdict = hasTick ? true : undefined;
   const { sigtermAt, end, endsWell, finishesAt } = shutdown;
   const bars: readonly Bar[] = [
@@ -81,7 +103,7 @@ function processBars(shutdown: Shutdown, window: Span, hasTick: boolean): readon
     { from: 0, to: sigtermAt, tone: "good", text: { key: sigtermAt > window.to ? "longPause" : "pauseOf" } },
     finishesAt === undefined
       ? { from: sigtermAt, to: end, tone: "wait", text: { key: "notSignaled" }, endsWell: verdict }
-      : { from: sigtermAt, to: end, tone: "leave", text: { key: "shutdown" }, endsWell: verdict },
+      : { from: sigtermAt, to: end, tone: "leave", text: { key }, endsWell: verdict },
   ];
   if (endsWell === undefined || finishesAt === undefined) return bars;
   return [...bars, { from: end, to: finishesAt, tone: "bad", isHollow: true, text: { key: "cutOff" } }];

@@ -68,7 +68,6 @@ export interface ServicePicture {
   readonly reroutedAt: number;
   /** Later than that if open connections still bring it requests. */
   readonly keptUntil: number;
-  readonly story?: PodStory;
 }
 
 export type PodState =
@@ -83,7 +82,7 @@ export type PodState =
   | "exited"
   | "killedWithCode";
 
-/** What a lab tells about the last Pod, which there may be a new one. */
+/** What a lab tells about its Pod, which may be a new one. */
 export interface PodStory {
   readonly isNew?: boolean;
   readonly states: readonly { readonly at: number; readonly state: PodState }[];
@@ -93,6 +92,35 @@ export interface PodStory {
   readonly wrapper?: string | undefined;
   /** The requests that all Pods have lost. */
   readonly lost: number;
+  readonly sigtermAt?: number;
+  /** Equal shares of the shutdown's work, each of which is finished or lost at its time. */
+  readonly orders?: readonly Outcome[] | undefined;
+}
+
+export const SHOP_HEIGHT = 136;
+
+export interface Shop extends PodStory {
+  readonly customers: readonly Outcome[];
+}
+
+/** From the bottom of a stack. */
+export const FLEET_STATES = ["newPod", "oldPod", "notReady", "deleted"] as const;
+export type FleetState = (typeof FLEET_STATES)[number];
+
+export interface FleetColumn extends Span {
+  readonly ready: number;
+  readonly pods: readonly { readonly state: FleetState; readonly isLosing: boolean }[];
+}
+
+/** A rollout, with the limits that its task sets. */
+export interface Fleet {
+  readonly columns: readonly FleetColumn[];
+  readonly replicas: number;
+  readonly lost: number;
+  readonly doneAt: number | undefined;
+  readonly endpoints: number;
+  readonly podsMax: number | undefined;
+  readonly withinSeconds: number | undefined;
 }
 
 /** Where a lab wants something to happen. */
@@ -107,6 +135,9 @@ export type LanesResult = PictureResult<LanesPicture>;
 export interface LanesPicture {
   /** Drawn above the lanes. */
   readonly service?: ServicePicture | undefined;
+  readonly shop?: Shop;
+  /** Drawn instead of the lanes. */
+  readonly fleet?: Fleet;
   /** The part of the run that is shown. */
   readonly window: Span;
   readonly lanes: readonly Lane[];

@@ -39,7 +39,11 @@ export const lanesReader: Reader<"lanes", LanesPicture> = {
             ? totalSeconds("harmSeconds", harm?.spans ?? [])
             : countWhere("lost", requests, ({ isOk }) => !isOk),
         ],
-  replay: ({ lanes, requests, window }) => ({ isEmpty: lanes.length === 0, isSample: requests !== undefined, window }),
+  replay: ({ lanes, fleet, requests, window }) => ({
+    isEmpty: lanes.length === 0 && fleet === undefined,
+    isSample: requests !== undefined,
+    window,
+  }),
 };
 
 function showsHarm({ lanes, harm }: LanesPicture): boolean {

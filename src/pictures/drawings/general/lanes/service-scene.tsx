@@ -8,7 +8,7 @@ import { during, mix, progress } from "../../kit/motion.ts";
 import { Badge, Laptop, placeAt, Pod, Request } from "../../kit/shapes.tsx";
 import { Sheet } from "../../kit/sheet.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
-import { FLIGHT_MILLIS, type PodState, type ServicePicture } from "./model.ts";
+import { FLIGHT_MILLIS, type ServicePicture } from "./model.ts";
 
 const HEIGHT = 158;
 const ROWS = { first: 21, pitch: 35, service: 56, deleted: 103, rule: 122, pile: 146 } as const;
@@ -17,7 +17,7 @@ const SERVICE = { width: 84, height: 40 } as const;
 const CLIENT_X = 26;
 /** The room to the right of the Pods, for their state. */
 const NOTE_WIDTH = { wide: 170, narrow: 142 } as const;
-const PILE = { pitch: 15, crossScale: 0.72, countMax: 22 };
+const PILE = { pitch: 15, crossScale: 0.72 };
 /** The shares of the way to the Pods at which the Service stands, and at which a road from it bends. */
 const ROAD = { fork: 0.4, bend: 0.6, width: 15 };
 /** From the center of a shape to its label. */
@@ -26,10 +26,6 @@ const LABEL = { besidePod: RADIUS.deleted + 6, belowClient: 31, halfLine: 9 };
 const FALL_MILLIS = 500;
 /** A Pod's outline glows after it has served a request. */
 const GLOW = { millis: 250, width: 3, opacity: 0.3 };
-/** In a lab, the scene has only one other Pod, and loses that row. */
-const COMPACT = { crop: 43, service: 80, other: 61 };
-const WRAPPER = { radius: 14, boltShift: 0.85 };
-const CLOSED_STATES: ReadonlySet<PodState> = new Set(["starting", "failing", "signaled", "exited", "killedWithCode"]);
 const BOLT = "M3-12-6 2H-1L-3 12 6-3H1Z";
 
 interface Props {
@@ -46,28 +42,14 @@ interface Layout {
 type PartProps = Props & { readonly layout: Layout };
 
 export function ServiceScene(props: Props): ReactNode {
-  const height = sceneHeightOf(props.service);
-  return (
-    <Sheet height={height}>
-      {(width) => (
-        <g transform={`translate(0 ${height - HEIGHT})`}>
-          <Scene {...props} layout={layOut(props.service, width)} />
-        </g>
-      )}
-    </Sheet>
-  );
+  return <Sheet height={HEIGHT}>{(width) => <Scene {...props} layout={layOut(props.service, width)} />}</Sheet>;
 }
 
-export function sceneHeightOf({ story }: ServicePicture): number {
-  return story === undefined ? HEIGHT : HEIGHT - COMPACT.crop;
-}
-
-function layOut({ pods, story }: ServicePicture, width: number): Layout {
+function layOut({ pods }: ServicePicture, width: number): Layout {
   const podX = width - (width < NARROW ? NOTE_WIDTH.narrow : NOTE_WIDTH.wide);
-  const fork = { x: Math.max(CLIENT_X + SERVICE.width, podX * ROAD.fork), y: story ? COMPACT.service : ROWS.service };
-  const first = story ? COMPACT.other : ROWS.first;
+  const fork = { x: Math.max(CLIENT_X + SERVICE.width, podX * ROAD.fork), y: ROWS.service };
   const isDeleted = (pod: number): boolean => pod === pods.length - 1;
-  const podAt = (pod: number): Point => ({ x: podX, y: isDeleted(pod) ? ROWS.deleted : first + pod * ROWS.pitch });
+  const podAt = (pod: number): Point => ({ x: podX, y: isDeleted(pod) ? ROWS.deleted : ROWS.first + pod * ROWS.pitch });
   const routeTo = (pod: number): readonly Curve[] => {
     const end = { x: podX - (isDeleted(pod) ? RADIUS.deleted : RADIUS.other), y: podAt(pod).y };
     const bend = mix(fork.x, end.x, ROAD.bend);
@@ -83,7 +65,7 @@ function Scene(props: PartProps): ReactNode {
   const { service, now, layout } = props;
   const { fork, podAt } = layout;
   const last = service.pods.length - 1;
-  const isStale = now >= service.deletedAt && (service.story === undefined || service.story.routedAt !== undefined);
+  const isStale = now >= service.deletedAt;
   const isRerouted = now >= service.keptUntil;
   const staleText = now >= service.reroutedAt ? timeLanesText.stillConnected() : timeLanesText.stillRouted();
   return (
@@ -119,8 +101,7 @@ function Scene(props: PartProps): ReactNode {
           </Label>
         </g>
       ))}
-      <LastPod {...props} />
-      <LostCount {...props} />
+      <DeletedPod {...props} />
     </>
   );
 }
@@ -129,13 +110,9 @@ function Scene(props: PartProps): ReactNode {
 function RoadTo({ service, now, layout, pod }: PartProps & { readonly pod: number }): ReactNode {
   const path = pathOf(layout.routeTo(pod).slice(pod === 0 ? 0 : 1));
   const isLast = pod === service.pods.length - 1;
-  if (isLast && !isRoutedAt(service, now)) return <path className="sheet-dashed" d={path} fill="none" />;
+  if (isLast && now >= service.keptUntil) return <path className="sheet-dashed" d={path} fill="none" />;
   const ink = isLast && now >= service.deletedAt ? "var(--wait-line)" : "var(--act-soft)";
   return <path d={path} fill="none" stroke={ink} strokeWidth={ROAD.width} />;
-}
-
-function isRoutedAt({ story, keptUntil }: ServicePicture, now: number): boolean {
-  return now < keptUntil && (story === undefined || now >= (story.routedAt ?? Infinity));
 }
 
 function Glow({ service, now, layout, ...own }: PartProps & Readonly<Record<"pod" | "radius", number>>): ReactNode {
@@ -145,22 +122,19 @@ function Glow({ service, now, layout, ...own }: PartProps & Readonly<Record<"pod
   return <circle cx={x} cy={y} r={own.radius + GLOW.width} fill={INK.good} opacity={GLOW.opacity * (1 - age)} />;
 }
 
-function stateOf({ deletedAt, sigtermAt, closedAt, story }: ServicePicture, now: number): PodState {
-  if (story !== undefined) return story.states.findLast(({ at }) => at <= now)?.state ?? "serving";
+function stateOf({ deletedAt, sigtermAt, closedAt }: ServicePicture, now: number): "serving" | "hook" | "signaled" {
   if (now >= closedAt) return "signaled";
   return now >= deletedAt && now < sigtermAt ? "hook" : "serving";
 }
 
-function LastPod(props: PartProps): ReactNode {
+function DeletedPod(props: PartProps): ReactNode {
   const { service, now, layout } = props;
   const pod = service.pods.length - 1;
   const { x, y } = layout.podAt(pod);
   const state = stateOf(service, now);
   const isDeleted = now >= service.deletedAt;
-  const { isNew = false, wrapper } = service.story ?? {};
-  const isKilled = state === "killedWithCode";
-  const strike = isNew ? 0 : during(now, service.sigtermAt - FALL_MILLIS, service.sigtermAt);
-  const boltShift = RADIUS.deleted * Math.max(1 - strike, wrapper === undefined ? 0 : WRAPPER.boltShift);
+  const lost = service.requests.filter(({ at, isOk }) => !isOk && at <= now).length;
+  const strike = during(now, service.sigtermAt - FALL_MILLIS, service.sigtermAt);
   const note = { x: x + LABEL.besidePod, anchor: "start" } as const;
   return (
     <>
@@ -169,84 +143,51 @@ function LastPod(props: PartProps): ReactNode {
         x={x}
         y={y}
         radius={RADIUS.deleted}
-        look={CLOSED_STATES.has(state) ? "dashed" : "solid"}
+        look={state === "signaled" ? "dashed" : "solid"}
         color={isDeleted ? "var(--leave)" : undefined}
       />
-      {wrapper === undefined ? null : (
-        <>
-          <circle cx={x} cy={y} r={WRAPPER.radius} fill={INK.paper} stroke={INK.wait} strokeWidth={2} />
-          <Label x={x} y={y} font="bold" ink={INK.wait}>
-            {wrapper}
-          </Label>
-        </>
-      )}
       {strike === 0 ? null : (
         <path
           d={BOLT}
-          transform={placeAt({ x: x + boltShift, y: y - boltShift }, 1.25)}
-          fill={isKilled ? INK.bad : INK.act}
+          transform={placeAt({ x: x + (1 - strike) * RADIUS.deleted, y: y - (1 - strike) * RADIUS.deleted }, 1.25)}
+          fill={INK.act}
           stroke={INK.paper}
         />
       )}
-      <Label {...note} y={y - LABEL.halfLine} font="bold" ink="var(--leave)" opacity={Number(isDeleted || isNew)}>
-        {isNew ? timeLanesText.replaces() : timeLanesText.deleted()}
+      <Label {...note} y={y - LABEL.halfLine} font="bold" ink="var(--leave)" opacity={Number(isDeleted)}>
+        {timeLanesText.deleted()}
       </Label>
-      <Label {...note} y={isDeleted || isNew ? y + LABEL.halfLine : y} ink={isKilled ? INK.bad : INK.quiet}>
+      <Label {...note} y={isDeleted ? y + LABEL.halfLine : y} ink={INK.quiet}>
         {timeLanesText[state]()}
+      </Label>
+      <Label
+        {...note}
+        y={ROWS.pile}
+        font="bold"
+        ink={lost > 0 ? INK.bad : INK.good}
+        opacity={Number(lost > 0 || now >= service.reroutedAt)}
+      >
+        {timeLanesText.lost({ value: lost })}
       </Label>
     </>
   );
 }
 
-/** A lab may draw only a sample of the requests, and of the Pods. The count is then that of its whole run. */
-function LostCount({ service: { requests, story, reroutedAt }, now, layout }: PartProps): ReactNode {
-  const losses = requests.filter(({ isOk }) => !isOk);
-  const isSample = story !== undefined && story.lost !== losses.length;
-  const lost = isSample ? story.lost : losses.filter(({ at }) => at <= now).length;
-  // Losing nothing is no success for an old Pod that never got a request.
-  if (story?.lost === 0 && story.isNew !== true && story.routedAt === undefined) return null;
-  return (
-    <Label
-      x={layout.podAt(0).x + LABEL.besidePod}
-      anchor="start"
-      y={ROWS.pile}
-      font="bold"
-      ink={lost > 0 ? INK.bad : INK.good}
-      opacity={Number(lost > 0 || now >= reroutedAt || story !== undefined)}
-    >
-      {timeLanesText[isSample ? "lostInAll" : "lost"]({ value: lost })}
-    </Label>
-  );
-}
-
-/** In a lab, a request that is saved keeps its place, where its cross becomes a check. Crosses get the room first. */
-function pileOf({ requests, pods, story }: ServicePicture): ServicePicture["requests"] {
-  if (story === undefined) return requests.filter(({ isOk }) => !isOk);
-  return requests
-    .filter(({ at, pod, isOk }) => pod === pods.length - 1 && (at >= 0 || !isOk))
-    .toSorted((a, b) => Number(a.isOk) - Number(b.isOk))
-    .slice(0, PILE.countMax)
-    .toSorted((a, b) => a.at - b.at);
-}
-
 /** A request arrives at its own time, so it meets the Pod in the state that decided its outcome. */
-function Requests({ service, now, layout }: PartProps): ReactNode {
-  const { requests, story } = service;
-  const piled = pileOf(service);
+function Requests({ service: { requests }, now, layout }: PartProps): ReactNode {
+  const lost = requests.filter(({ isOk }) => !isOk);
   return requests.map((request, index) => {
     const { at, pod, isOk } = request;
-    if (now <= at - FLIGHT_MILLIS || (now >= at && !piled.includes(request))) return null;
+    if (now <= at - FLIGHT_MILLIS || (isOk && now >= at)) return null;
     const { x, y } = pointAlong(layout.routeTo(pod), progress(now, at - FLIGHT_MILLIS, at));
     if (now < at) return <Request key={index} x={x} y={y} radius={RADIUS.request} color={INK.act} />;
     const fall = progress(now, at, at + FALL_MILLIS);
     const right = layout.podAt(pod).x + PILE.pitch;
-    const place = piled.indexOf(request);
-    const pileX =
-      right - (story ? piled.length - 1 - place : place) * Math.min(PILE.pitch, (right - PILE.pitch) / piled.length);
+    const pileX = right - lost.indexOf(request) * Math.min(PILE.pitch, (right - PILE.pitch) / lost.length);
     return (
       <Badge
         key={index}
-        kind={isOk ? "check" : "cross"}
+        kind="cross"
         x={mix(x, pileX, fall)}
         y={mix(y, ROWS.pile, fall ** 2)}
         scale={PILE.crossScale}

@@ -102,12 +102,7 @@ function keptLosses(requests: readonly Outcome[], { isKept, keptUntil }: Routing
   return isKept && first !== undefined ? [{ from: first.at, to: Math.max(first.at, keptUntil) }] : [];
 }
 
-export function serviceOf(
-  run: SampledRun,
-  life: PodLife,
-  routing: Routing,
-  sent: readonly RequestView[],
-): ServicePicture {
+function serviceOf(run: SampledRun, life: PodLife, routing: Routing, sent: readonly RequestView[]): ServicePicture {
   const others = livesOf(run).filter(({ ip }) => ip !== life.ip && sent.some((request) => request.ip === ip));
   const pods = [...others.slice(0, OTHER_PODS_MAX), life];
   return {

@@ -1,0 +1,38 @@
+right:
+  percentages:
+    says: the same limits as percentages
+    edits:
+      web.yaml: |
+        -      maxSurge: 3
+        -      maxUnavailable: 1
+        +      maxSurge: 75%
+        +      maxUnavailable: 25%
+
+wrong:
+  two-waves:
+    says: starts only three at once
+    edits:
+      web.yaml: |
+        -      maxSurge: 3
+        -      maxUnavailable: 1
+        +      maxSurge: 3
+        +      maxUnavailable: 0
+    fails: in-time
+  all-extra:
+    says: doubles the Pods
+    edits:
+      web.yaml: |
+        -      maxSurge: 3
+        -      maxUnavailable: 1
+        +      maxSurge: 4
+        +      maxUnavailable: 0
+    fails: room
+  few-left:
+    says: deletes three at once
+    edits:
+      web.yaml: |
+        -      maxSurge: 3
+        -      maxUnavailable: 1
+        +      maxSurge: 1
+        +      maxUnavailable: 3
+    fails: enough

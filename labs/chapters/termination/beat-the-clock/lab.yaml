@@ -1,0 +1,37 @@
+schema: workbook.lab/v2
+answer: files
+kind: fault injection
+claims: [002-31]
+level:
+  series: termination
+  number: 6
+  section: rolling-out-without-losing-requests
+  begin: { field: spec.strategy.rollingUpdate.maxSurge }
+  controls:
+    surge: { field: spec.strategy.rollingUpdate.maxSurge, min: 1, max: 4 }
+    unavailable: { field: spec.strategy.rollingUpdate.maxUnavailable, min: 0, max: 3 }
+cluster: { nodes: [{ name: worker-1, images: all }] }
+reducedCluster: true
+simulatedOnly: whole-cluster
+editable: [web.yaml]
+setUp:
+  - kubectl create service clusterip web --tcp=8080
+  - kubectl create configmap web --from-literal=START_SECONDS=2.5
+mustKeep:
+  - Deployment default/web spec.replicas
+  - Deployment default/web spec.template.spec.containers.*.image
+  - Deployment default/web spec.template.spec.containers.*.env
+  - Deployment default/web spec.template.spec.containers.*.envFrom
+  - Deployment default/web spec.template.spec.containers.*.readinessProbe
+settleSeconds: 8
+durationSeconds: 22
+faults:
+  - { atSeconds: 1, steps: [{ background: kubectl rollout restart deployment/web }] }
+
+picture:
+  { view: lanes, show: handover, dragSurge: surge, dragUnavailable: unavailable, axisSeconds: 20, checksOnly: true }
+
+checks:
+  - { id: in-time, code: true }
+  - { id: enough, guard: true, code: true }
+  - { id: room, guard: true, code: true }

@@ -1,0 +1,187 @@
+// A handover's Pod as a shop, between its customers and the orders that its shutdown saves.
+import type { ReactNode } from "react";
+import { timeLanesText } from "../../../text/time-lanes.ts";
+import { Expression, Face, type Mood } from "../../kit/face.tsx";
+import { during, mix } from "../../kit/motion.ts";
+import { placeAt, Pod } from "../../kit/shapes.tsx";
+import { Sheet } from "../../kit/sheet.tsx";
+import { INK, Label } from "../../kit/strokes.tsx";
+import { Confetti } from "./confetti.tsx";
+import { type PodState, type Shop, SHOP_HEIGHT } from "./model.ts";
+
+const ROWS = { middle: 60, label: 120 };
+const POD = { radius: 40, face: 25, shell: 52, room: 66 };
+const CROWD_HEIGHT = 100;
+const ORDERS = { pitchMax: 44, rowPitch: 50 };
+/** How long a customer takes to arrive, the signal to strike, or an order to catch fire. */
+const MOVE_MILLIS = 500;
+const BOLT = "M3-12-6 2H-1L-3 12 6-3H1Z";
+const RECEIPT = "M-13-17H13V17l-4.3-3-4.4 3-4.3-3-4.3 3-4.4-3-4.3 3Z";
+const FLAME = "M0 15C-17 15-19-1-11-12Q-10-5-6-4Q-8-17 3-26Q2-15 9-9Q12-11 12-15C21-1 17 15 0 15Z";
+const HALVES = ["M0-40-35-20V20L0 40-6 22 5 8-5-8 6-24Z", "M0-40 35-20V20L0 40-6 22 5 8-5-8 6-24Z"];
+const MOODS: Readonly<Record<PodState, Mood>> = {
+  starting: "asleep",
+  failing: "dead",
+  serving: "happy",
+  hook: "happy",
+  noTraffic: "waiting",
+  notSignaled: "happy",
+  stopping: "waiting",
+  signaled: "asleep",
+  exited: "asleep",
+  killedWithCode: "dead",
+};
+
+interface Props {
+  readonly shop: Shop;
+  readonly now: number;
+  readonly isMet: boolean;
+}
+
+/** The horizontal room of a part. */
+type PartProps = Props & Readonly<Record<"left" | "right", number>>;
+
+export function ShopScene(props: Props): ReactNode {
+  return (
+    <Sheet height={SHOP_HEIGHT}>
+      {(width) => {
+        const x = width * (props.shop.orders === undefined ? 0.8 : 0.5);
+        return (
+          <>
+            <Crowd {...props} left={4} right={x - POD.room} />
+            <g transform={placeAt({ x, y: ROWS.middle }, 1)}>
+              <Keeper {...props} />
+              <Signal {...props} />
+            </g>
+            <Orders {...props} left={x + POD.room} right={width - 4} />
+          </>
+        );
+      }}
+    </Sheet>
+  );
+}
+
+function Crowd({ shop: { customers, lost }, now, isMet, left, right }: PartProps): ReactNode {
+  const room = right - left;
+  const rows = Math.max(2, Math.round(Math.sqrt((customers.length * CROWD_HEIGHT) / room)));
+  const columns = Math.ceil(customers.length / rows);
+  const pitch = Math.min(CROWD_HEIGHT / rows, room / columns);
+  const middle = (left + right) / 2;
+  const lostSoFar = lost - customers.filter(({ at, isOk }) => !isOk && at > now).length;
+  const served = isMet ? "delighted" : "happy";
+  const calm = customers.length === 0 ? timeLanesText.noCustomers() : timeLanesText.customers();
+  return (
+    <>
+      {customers.map(({ at, isOk }, index) => {
+        const outcome = isOk ? served : "angry";
+        const hop = 8 * Math.sin(Math.PI * during(now, at - MOVE_MILLIS, at));
+        const x = middle + (Math.floor(index / rows) - (columns - 1) / 2) * pitch;
+        const y = ROWS.middle + ((index % rows) - (rows - 1) / 2) * pitch - hop;
+        return <Face key={index} x={x} y={y} radius={pitch * 0.44} mood={now < at ? "waiting" : outcome} />;
+      })}
+      <Label x={middle} y={ROWS.label} font="bold" ink={lostSoFar > 0 ? INK.bad : INK.plain}>
+        {lostSoFar > 0 ? timeLanesText.turnedAway({ value: lostSoFar }) : calm}
+      </Label>
+    </>
+  );
+}
+
+function Keeper({ shop: { states, isNew }, now, isMet }: Props): ReactNode {
+  const current = states.findLast(({ at }) => at <= now);
+  const { state = "serving", at = 0 } = current ?? {};
+  const age = during(now, at, at + MOVE_MILLIS);
+  const isKilled = state === "killedWithCode";
+  const isCheering = isMet && !isKilled && current === states.at(-1);
+  const mood = isCheering ? "delighted" : MOODS[state];
+  const color = isNew === true ? INK.good : "var(--leave)";
+  const isClosed = mood === "asleep";
+  return (
+    <>
+      {isKilled ? (
+        HALVES.map((half, side) => (
+          <path
+            key={half}
+            d={half}
+            fill={INK.bad}
+            stroke="none"
+            transform={`rotate(${(side - 0.5) * 14 * age} 0 40)`}
+          />
+        ))
+      ) : (
+        <Pod x={0} y={0} radius={POD.radius} color={color} look={isClosed ? "dashed" : "solid"} isLabeled />
+      )}
+      <Expression
+        x={0}
+        y={0}
+        radius={isKilled ? POD.radius : POD.face}
+        mood={mood}
+        ink={isClosed ? color : INK.paper}
+      />
+      {isCheering ? <Confetti x={0} y={0} radius={mix(POD.radius, ROWS.middle - 2, age)} /> : null}
+      <Label x={0} y={ROWS.label - ROWS.middle} ink={isKilled ? INK.bad : INK.quiet}>
+        {timeLanesText[state]()}
+      </Label>
+    </>
+  );
+}
+
+/** SIGTERM disappears into the Pod, or sticks in the program that wraps it. */
+function Signal({ shop: { wrapper, sigtermAt = Infinity }, now }: Props): ReactNode {
+  const strike = during(now, sigtermAt - MOVE_MILLIS, sigtermAt);
+  const shift = mix(POD.shell, wrapper === undefined ? 0 : POD.radius, strike);
+  const isShown = strike > 0 && (strike < 1 || wrapper !== undefined);
+  return (
+    <>
+      {wrapper === undefined ? null : (
+        <>
+          <circle r={POD.shell - 4} fill="none" stroke="var(--wait-line)" strokeWidth={7} />
+          <circle cx={-POD.radius} cy={-POD.radius} r={15} fill={INK.paper} stroke={INK.wait} strokeWidth={2} />
+          <Label x={-POD.radius} y={-POD.radius} font="bold" ink={INK.wait}>
+            {wrapper}
+          </Label>
+        </>
+      )}
+      {isShown ? (
+        <path d={BOLT} transform={placeAt({ x: shift, y: -shift }, 1.6)} fill={INK.act} stroke={INK.paper} />
+      ) : null}
+    </>
+  );
+}
+
+function Orders({ shop: { orders }, now, left, right }: PartProps): ReactNode {
+  if (orders === undefined) return null;
+  const columns = Math.ceil(orders.length / 2);
+  const pitch = Math.min(ORDERS.pitchMax, (right - left) / columns);
+  const middle = (left + right) / 2;
+  const destroyed = orders.filter(({ at, isOk }) => !isOk && at <= now).length;
+  const calm = orders.every(({ at }) => at <= now) ? timeLanesText.ordersSaved() : timeLanesText.ordersUnsaved();
+  return (
+    <>
+      {orders.map(({ at, isOk }, index) => {
+        const x = middle + (Math.floor(index / 2) - (columns - 1) / 2) * pitch;
+        const y = ROWS.middle + ((index % 2) - 0.5) * ORDERS.rowPitch;
+        return (
+          <g key={index} transform={placeAt({ x, y }, pitch / ORDERS.pitchMax)}>
+            <Order isSaved={isOk && at <= now} fire={isOk ? 0 : during(now, at, at + MOVE_MILLIS)} />
+          </g>
+        );
+      })}
+      <Label x={middle} y={ROWS.label} font="bold" ink={destroyed > 0 ? INK.bad : INK.plain}>
+        {destroyed > 0 ? timeLanesText.ordersLost({ value: destroyed }) : calm}
+      </Label>
+    </>
+  );
+}
+
+function Order({ isSaved, fire }: { readonly isSaved: boolean; readonly fire: number }): ReactNode {
+  return (
+    <>
+      <g stroke={isSaved ? INK.good : INK.quiet} strokeWidth={1.8} transform={`rotate(${18 * fire})`}>
+        <path d={RECEIPT} fill={isSaved ? "var(--good-soft)" : INK.paper} />
+        <path d={isSaved ? "M-7-10H7M-6 2l4 5 8-10" : "M-7-10H7M-7-3H7M-7 4H2"} fill="none" />
+      </g>
+      <path d={FLAME} fill={INK.bad} stroke="none" transform={placeAt({ x: 2, y: -4 }, fire * 0.9)} />
+      <path d={FLAME} fill="gold" stroke="none" transform={placeAt({ x: 2, y: 2 }, fire * 0.45)} />
+    </>
+  );
+}
