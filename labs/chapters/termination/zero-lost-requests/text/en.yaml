@@ -5,7 +5,7 @@ terms:
 level:
   learned: "A safe rollout needs a readiness probe for new Pods, a pause for old ones, and `maxUnavailable: 0` to keep its capacity."
 steps:
-  no-lost: "**Make the rollout lose no requests,** then press Apply. The unchanged application serves `/ready` on port 8080, and traffic takes up to 3 seconds to move."
+  no-lost: "**Roll out without one angry customer:** edit the file, then press Apply. The shop serves `/ready` on port 8080, and traffic takes up to 3 seconds to move."
   never-fewer, in-time: "**Keep four Pods ready throughout,** and finish within 3 minutes. Beside `replicas`, `strategy: {rollingUpdate: {maxUnavailable: 1}}` lets one be missing."
   first: Think back to the rollout before your repair.
   lost: The application takes a moment to start, and exits 0.1 seconds after SIGTERM.

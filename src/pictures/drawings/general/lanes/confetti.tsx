@@ -3,7 +3,7 @@ import type { Point } from "../../../views/geometry.ts";
 
 const COLORS = ["var(--act)", "var(--good)", "var(--wait-line)", "var(--leave)"];
 const PIECES = 17;
-const FAN_DEGREES = 220;
+const FAN_DEGREES = 180;
 
 /** A fan above a point, whose outermost pieces are `radius` away. */
 export function Confetti({ x, y, radius }: Point & { readonly radius: number }): ReactNode {

@@ -4,6 +4,7 @@ import { timeLanesText } from "../../../text/time-lanes.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { NARROW } from "../../kit/canvas.tsx";
 import { Expression, Face, type Mood } from "../../kit/face.tsx";
+import { widthOf } from "../../kit/fit.ts";
 import { Grip, Knob } from "../../kit/grip.tsx";
 import { during } from "../../kit/motion.ts";
 import { Pod } from "../../kit/shapes.tsx";
@@ -148,12 +149,25 @@ function Bounds({ fleet }: Props): ReactNode {
   const { x, left, right, bottom } = useScale();
   const { y } = useHeights(fleet);
   const line = (path: string): ReactNode => <path className="lane-line lane-strong" d={path} strokeDasharray="6 5" />;
-  const bound = (count: number, key: "readyMin" | "maximum"): ReactNode => (
-    <>
-      {line(`M${left} ${y(count)}H${right}`)}
-      <Label x={right} y={y(count)} text={timeLanesText[key]({ value: count })} align={1} />
-    </>
-  );
+  const bound = (count: number, key: "readyMin" | "maximum"): ReactNode => {
+    const text = timeLanesText[key]({ value: count });
+    const width = widthOf(text, "bold", "large") + 16;
+    return (
+      <>
+        {line(`M${left} ${y(count)}H${right}`)}
+        <rect
+          x={right - width}
+          y={y(count) - 10}
+          width={width}
+          height={20}
+          rx={10}
+          fill="var(--surface)"
+          stroke="var(--ink)"
+        />
+        <Label x={right - width / 2} y={y(count)} text={text} />
+      </>
+    );
+  };
   return (
     <>
       {bound(endpoints, "readyMin")}
@@ -185,7 +199,7 @@ function Result({ data, fleet, now }: Props): ReactNode {
   return (
     <>
       <Label x={right} y={ROWS.result} text={text} tone={data.isMet === true ? "good" : undefined} align={1} />
-      {data.isMet === true ? <Confetti x={right - 2 * pitch} y={y(replicas + 0.6)} radius={radius} /> : null}
+      {data.isMet === true ? <Confetti x={right - 3 * pitch} y={y(replicas + 0.5)} radius={radius} /> : null}
     </>
   );
 }
