@@ -15,6 +15,8 @@ export interface KeyCall {
   readonly verb: "get" | "put" | "txn";
   /** What it writes, or has read. */
   readonly value: string | undefined;
+  /** The revision of the value that it has read. */
+  readonly revision?: number | undefined;
   /** A transaction is `refused` if its comparison is false. */
   readonly outcome: "waiting" | "confirmed" | "refused" | "failed";
   /** Whether no member has been stopped or started since. */
@@ -58,7 +60,7 @@ function callOf(world: World, member: string, call: ReceivedCall, key: string): 
   if (request.kind === "range") {
     const found = response?.kind === "ranged" ? response.entries.find((entry) => entry.key === key) : undefined;
     if (found === undefined && request.key !== key) return undefined;
-    return { at, member, verb: "get", value: found && textOfValue(found.value), outcome };
+    return { at, member, verb: "get", value: found && textOfValue(found.value), revision: found?.modRevision, outcome };
   }
   const value = valueWrittenBy(request, key);
   const isGuarded = request.compare.some(

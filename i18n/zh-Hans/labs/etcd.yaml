@@ -1,14 +1,14 @@
 crash-the-leader/task:
-  source: gyns4i
-  linted: lp2fpl
+  source: bjg6c1
+  linted: snn4go
   text: |-
-    # 领导者崩溃了怎么办？
+    # 领导者崩溃了会怎样？
 
-    每次 `kubectl apply` 都离不开 etcd 的领导者，它用心跳不断重置其他成员的计时器。**点击领导者**让它崩溃，观察计时器，再完成一次**写入**。
+    每笔销售都要经过戴皇冠的成员。**点击它**让它崩溃，看着其他成员的计时器走完。你还能**卖出**茶壶吗？
 crash-the-leader/level.learned:
-  source: et66pp
-  linted: cmh7nr
-  text: 心跳一停，多数派就会选出新的领导者，写入只是暂停片刻。可要是某个成员漏记了一笔销售，它会不会当选，把这笔记录抹掉？
+  source: 1mnwwl
+  linted: 6631fr
+  text: 心跳一停，多数派就会选出新的领导者，写入只是暂停一下。崩溃的成员至少不会出声，被隔离的成员却还在应答。
 crash-the-leader/checks.crash.title:
   source: vok2qo
   linted: k0pu52
@@ -18,9 +18,9 @@ crash-the-leader/checks.crash.proves:
   linted: 20mzg7
   text: 领导者一旦崩溃，就来不及交接。
 crash-the-leader/checks.write.title:
-  source: s2ptci
-  linted: xxon01
-  text: 随后写入返回 OK
+  source: j5ungi
+  linted: ang3p2
+  text: 随后卖出一把茶壶
 crash-the-leader/checks.write.proves:
   source: angnw4
   linted: dcegsc
@@ -86,9 +86,9 @@ crash-the-leader/messages.write.happened:
   linted: bdzmc3
   text: 哪个成员的计时器先走完，它就先拉票。
 crash-the-leader/messages.write.next:
-  source: b7hlp1
-  linted: 5y67cr
-  text: 在有成员戴着皇冠时点击“写入”。
+  source: 0yagbt
+  linted: s9bz9l
+  text: 等商店重新开门，点击“卖出”。
 crash-the-leader/messages.timed-out.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -102,9 +102,9 @@ crash-the-leader/messages.timed-out.happened:
   linted: nc96ip
   text: 没有领导者及时确认这次写入，不过超时的写入仍可能生效，让库存减少。
 crash-the-leader/messages.timed-out.next:
-  source: s18vfn
-  linted: sa5v4h
-  text: 在有成员戴着皇冠时再写一次。
+  source: lecjo7
+  linted: ffoxi5
+  text: 在商店营业时再卖一次。
 crash-the-leader/messages.no-quorum.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -122,9 +122,9 @@ crash-the-leader/messages.no-quorum.next:
   linted: 10p1ee
   text: 点击一个已停止的成员来启动它。之前超时的写入届时仍可能生效，让库存减少。
 crash-the-leader/hints.0:
-  source: jlkdah
-  linted: rhbtdp
-  text: 戴皇冠的就是领导者。点击它，等新皇冠出现，再点击“写入”。
+  source: 00fyw4
+  linted: 1pe3c0
+  text: 戴皇冠的就是领导者。点击它，等新的皇冠出现，再点击“卖出”。
 four-members/task:
   source: wzje7k
   linted: 3q7tj0
@@ -612,14 +612,10 @@ no-failure-to-spare/task:
     查明原因，用 `etcdctl` 让集群在 `etcd-2` 关机期间仍能接受写入。然后算一算它原先能容忍几个故障。
 
     测试时，执行 `ssh etcd-2 systemctl stop etcd` 和 `etcdctl put teapots 4`。动手修改前，记得先把它重新启动。
-no-failure-to-spare/level.learned:
-  source: kskvtb
-  linted: s0mvkq
-  text: 法定人数按列表里的全部成员计算，从未启动的也算在内，所以维护前要先看一眼 `etcdctl member list`。
 no-failure-to-spare/steps.writes:
-  source: b2szg2
-  linted: 2sgtim
-  text: '`etcd-2` 今晚要打补丁，可是它一关机，写入就会超时。**按 Enter** 列出成员，然后修复 etcd，三台机器都要保留。'
+  source: tjkmtf
+  linted: 7yhstj
+  text: '`etcd-2` 今晚要打补丁，可它一关机，写入就超时。运行 `etcdctl member list`，然后修好 etcd，三台机器都要保留。'
 no-failure-to-spare/steps.spare:
   source: 1wq6v7
   linted: pyfsfe
@@ -764,6 +760,189 @@ no-failure-to-spare/hints.2:
   source: 9uwsz8
   linted: c7vgi1
   text: 复制状态为 `unstarted` 的成员的 ID，执行 `etcdctl member remove ID`。在此之前，etcd 一个故障也容忍不了。
+patch-night/task:
+  source: aihi19
+  linted: i5v91m
+  text: |-
+    # 闹鬼的集群
+
+    每次 `etcd-2` 停机打补丁，商店就得关门。找出原因并修好 etcd，然后关掉 `etcd-2`，卖出最后一把茶壶。
+patch-night/level.learned:
+  source: kka0ue
+  linted: r4llib
+  text: 停了一台机器，照样卖光！法定人数按列表中的所有成员计算，从未启动的也算，所以维护之前先看 `etcdctl member list`。
+patch-night/steps.spare:
+  source: rfit4y
+  linted: n5dbwc
+  text: '`etcd-2` 需要打补丁，可它一停，商店就关门。**按 Enter** 看看是谁在集群里作怪，再把它赶走。'
+patch-night/steps.stopped:
+  source: ywi29n
+  linted: 4apfer
+  text: 现在动真格的：**关掉 `etcd-2`**。
+patch-night/steps.sold:
+  source: p76vzo
+  linted: lrozrq
+  text: '**卖出最后一把茶壶**，这次自己敲命令。'
+patch-night/checks.spare.title:
+  source: 8wr2ar
+  linted: t06kk7
+  text: etcd 少一台机器也能工作
+patch-night/checks.spare.proves:
+  source: 2652jt
+  linted: i18so6
+  text: 同样是两个成员在线，总数为 3 时过半，为 4 时就不过半。
+patch-night/checks.stopped.title:
+  source: b07t27
+  linted: 4wv5s5
+  text: etcd-2 已关闭
+patch-night/checks.stopped.proves:
+  source: ctqw49
+  linted: nskc1j
+  text: 已停止的成员仍在列表中。
+patch-night/checks.sold.title:
+  source: c0qrcm
+  linted: g8nham
+  text: 卖出最后一把茶壶
+patch-night/checks.sold.proves:
+  source: 0dahic
+  linted: odxldm
+  text: 写入不会等待已停止的成员。
+patch-night/messages.spare.expected:
+  source: qutbu0
+  linted: u32ew1
+  text: 没有 etcd-2 也能构成多数派
+patch-night/messages.spare.observed:
+  source: 120k7h
+  linted: 9ltqfx
+  text: 没有
+patch-night/messages.spare.happened:
+  source: ujgfmj
+  linted: bfqnwl
+  text: 三台机器中的两台本该是多数派，etcd 却不这么认为。
+patch-night/messages.spare.next:
+  source: 7zfuzr
+  linted: atph1h
+  text: 执行 `etcdctl member list`。一次写入需要几个成员？
+patch-night/messages.ghost.expected:
+  source: qutbu0
+  linted: u32ew1
+  text: 没有 etcd-2 也能构成多数派
+patch-night/messages.ghost.observed:
+  source: 120k7h
+  linted: 9ltqfx
+  text: 没有
+patch-night/messages.ghost.happened:
+  source: 1na3ov
+  linted: brrgyq
+  text: 有幽灵！第四个成员从未启动，却仍被计入，所以每次写入都离不开全部三台机器。
+patch-night/messages.ghost.next:
+  source: wxzeoh
+  linted: 1t6r2t
+  text: 按 ID 把它从列表中移除。
+patch-night/messages.bad-id.expected:
+  source: qutbu0
+  linted: u32ew1
+  text: 没有 etcd-2 也能构成多数派
+patch-night/messages.bad-id.observed:
+  source: 120k7h
+  linted: 9ltqfx
+  text: 没有
+patch-night/messages.bad-id.happened:
+  source: vkycz2
+  linted: wv7sr6
+  text: 什么都没变，因为 `etcdctl` 只认准确的成员 ID，不认名称。
+patch-night/messages.bad-id.next:
+  source: 4eirk2
+  linted: 6pxaoc
+  text: 执行 `etcdctl member list`，每行开头就是 ID。
+patch-night/messages.no-quorum.expected:
+  source: qutbu0
+  linted: u32ew1
+  text: 没有 etcd-2 也能构成多数派
+patch-night/messages.no-quorum.observed:
+  source: 120k7h
+  linted: 9ltqfx
+  text: 没有
+patch-night/messages.no-quorum.happened:
+  source: 30c7rn
+  linted: q4iy7q
+  text: 商店关门了：运行的成员没有超过列表的一半，etcd 连成员列表都改不了。
+patch-night/messages.no-quorum.next:
+  source: bsjo8g
+  linted: 0isu1r
+  text: 用 `ssh MACHINE systemctl start etcd` 恢复那台机器。
+patch-night/messages.removed.expected:
+  source: 3bxf40
+  linted: wle26k
+  text: etcd-1、etcd-2 和 etcd-3 都在成员列表中
+patch-night/messages.removed.observed:
+  source: 4jesrx
+  linted: 5iwrhh
+  text: 其中一个被移除了
+patch-night/messages.removed.happened:
+  source: th22kr
+  linted: wwztg4
+  text: 三个正常成员中有一个被移除了。
+patch-night/messages.removed.next:
+  source: jglttc
+  linted: xspcp3
+  text: 成员移除后会永久关闭，只能重新开始。
+patch-night/messages.stopped.expected:
+  source: 3h5n1w
+  linted: 11vkdq
+  text: etcd-2 已停止
+patch-night/messages.stopped.observed:
+  source: qdk5fl
+  linted: z9fvmk
+  text: 它仍在运行
+patch-night/messages.stopped.happened:
+  source: ciujd9
+  linted: szhgt9
+  text: 幽灵走了，两个成员又能构成多数派了。
+patch-night/messages.stopped.next:
+  source: q9vtxp
+  linted: ztzczu
+  text: 停止 `etcd-2` 上的 etcd。
+patch-night/messages.sold.expected:
+  source: 3zwsuv
+  linted: i3hhgo
+  text: 写入得到确认
+patch-night/messages.sold.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+patch-night/messages.sold.happened:
+  source: h6pjsh
+  linted: oboa45
+  text: '`etcd-2` 睡着了，最后一位顾客还在等。'
+patch-night/messages.sold.next:
+  source: kt7ty6
+  linted: i3aace
+  text: 用 `etcdctl put` 写入新的库存。
+patch-night/messages.miscounted.expected:
+  source: jrgiwx
+  linted: qkpifu
+  text: 库存为 0
+patch-night/messages.miscounted.observed:
+  source: q1zkrs
+  linted: kxnpwa
+  text: 是别的值
+patch-night/messages.miscounted.happened:
+  source: 6yxzj9
+  linted: pp3h81
+  text: etcd 确认了写入，但货架还没空。
+patch-night/messages.miscounted.next:
+  source: 41s09e
+  linted: 60brzl
+  text: 写入卖掉最后一把茶壶之后的库存。
+patch-night/hints.0:
+  source: kpk0iz
+  linted: grodnz
+  text: 执行 `etcdctl member list -w table`，查看 STATUS 列。
+patch-night/hints.1:
+  source: b3ku1p
+  linted: 5zc9t9
+  text: 按 ID 移除 `unstarted` 的成员，然后运行 `ssh etcd-2 systemctl stop etcd` 和 `etcdctl put teapots 0`。
 quorum-table/task:
   source: 94guac
   linted: frzjwu
@@ -1181,116 +1360,132 @@ restore-a-snapshot/simplified.1:
   source: bofa0g
   linted: nwhf90
   text: 这三份“每晚一次”的快照其实只间隔了几秒，所以要比较修订号，不要比较日期。
-rig-the-election/task:
-  source: zoh55v
-  linted: vdtdmg
+sell-it-twice/task:
+  source: hnywzn
+  linted: gujiew
   text: |-
-    # 你能操纵选举吗？
+    # 一把茶壶卖两次
 
-    停电了！**点击 `etcd-2`**，再点一个会投票给它的成员，然后**写入**。成员不会投票给**日志**（那排方框）比自己落后的候选者。虚线框是未经确认的写入。
-rig-the-election/level.learned:
-  source: 1cjzw6
-  linted: hok47w
-  text: 漏掉已确认写入的成员无法当选，所以选举不会抹掉这些写入。不过，客户端仍然可以向这样的成员查库存……
-rig-the-election/checks.leads.title:
-  source: rcgyxp
-  linted: xsmjcm
-  text: etcd-2 当选并确认写入
-rig-the-election/checks.leads.proves:
-  source: 9nfwzy
-  linted: qg727i
-  text: 日志落后的成员得不到选票。
-rig-the-election/messages.leads.expected:
-  source: jur29l
-  linted: 0qqh61
-  text: etcd-2 成为领导者
-rig-the-election/messages.leads.observed:
-  source: ywjyfj
-  linted: eifxx1
-  text: 运行的成员不足两个
-rig-the-election/messages.leads.happened:
-  source: 7jo7h2
-  linted: 8n1xoq
-  text: 算上自己那一票，候选者需要两票。
-rig-the-election/messages.leads.next:
-  source: pj23sf
-  linted: z280el
-  text: 对比日志，再点击成员，让其中两个运行起来。
-rig-the-election/messages.voting.expected:
-  source: jur29l
-  linted: 0qqh61
-  text: etcd-2 成为领导者
-rig-the-election/messages.voting.observed:
-  source: oex6l5
-  linted: 018uqg
-  text: 选举还没结束
-rig-the-election/messages.voting.happened:
-  source: izf117
-  linted: wyjmnm
-  text: 运行的成员已经足够选出领导者。
-rig-the-election/messages.voting.next:
-  source: 8b1nok
-  linted: yfi898
-  text: 在 `etcd-2` 戴着皇冠时点击“写入”。
-rig-the-election/messages.rival.expected:
-  source: jur29l
-  linted: 0qqh61
-  text: etcd-2 成为领导者
-rig-the-election/messages.rival.observed:
-  source: jrs6br
-  linted: 4wnp5f
-  text: '{name} 当选'
-rig-the-election/messages.rival.happened:
-  source: 80ltga
-  linted: 3cdqir
-  text: 皇冠归 `{name}`，因为运行中的成员里，没有谁的日志比它更长。
-rig-the-election/messages.rival.next:
-  source: 02bdoj
-  linted: v3ofm6
-  text: 重新开始，给 `etcd-2` 找一个日志更短的搭档。
-rig-the-election/messages.write.expected:
-  source: 3zwsuv
-  linted: i3hhgo
-  text: 写入得到确认
-rig-the-election/messages.write.observed:
-  source: 9t8weh
-  linted: memin7
-  text: 上次变动后还没有写入
-rig-the-election/messages.write.happened:
-  source: txuqm3
-  linted: wnqem7
-  text: '`etcd-2` 戴上了皇冠。'
-rig-the-election/messages.write.next:
-  source: yb2n8b
-  linted: dszam7
-  text: 点击“写入”。
-rig-the-election/messages.timed-out.expected:
-  source: 3zwsuv
-  linted: i3hhgo
-  text: 写入得到确认
-rig-the-election/messages.timed-out.observed:
-  source: q39498
-  linted: a3tq11
-  text: 写入超时
-rig-the-election/messages.timed-out.happened:
-  source: vsvwxp
-  linted: nc96ip
-  text: 没有领导者及时确认这次写入，不过超时的写入仍可能生效，让库存减少。
-rig-the-election/messages.timed-out.next:
-  source: s18vfn
-  linted: sa5v4h
-  text: 在有成员戴着皇冠时再写一次。
-rig-the-election/hints.0:
-  source: w1rj76
-  linted: 3vzo4q
-  text: '`etcd-1` 的日志比 `etcd-2` 长，不会投票给它。启动 `etcd-2` 和 `etcd-3`。'
+    Ann 和 Bob 都是先**读取**库存，**卖出**时再减一写回。找出一种点击顺序，让两位顾客为同一把茶壶付钱。
+sell-it-twice/level.learned:
+  source: 4hla2i
+  linted: a2ywnl
+  text: 这就是丢失更新：两次写入都得到了 OK，后一次却抹掉了前一次。Kubernetes 的控制器整天都在这样竞争，靠什么避免出错呢？
+sell-it-twice/checks.twice.title:
+  source: 6ufvbd
+  linted: fbfncc
+  text: 两位顾客为同一把茶壶付钱
+sell-it-twice/checks.twice.proves:
+  source: di8g0f
+  linted: 53hrjf
+  text: 普通写入会覆盖读取之后发生的修改。
+sell-it-twice/messages.twice.expected:
+  source: j06485
+  linted: s2vmzx
+  text: 一次丢失更新
+sell-it-twice/messages.twice.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+sell-it-twice/messages.twice.happened:
+  source: bab0vk
+  linted: ej7hj6
+  text: 两位店员都还不知道库存。
+sell-it-twice/messages.twice.next:
+  source: dsu6pj
+  linted: d7v9s5
+  text: 在任意一家店点击“读取”。
+sell-it-twice/messages.one.expected:
+  source: j06485
+  linted: s2vmzx
+  text: 一次丢失更新
+sell-it-twice/messages.one.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+sell-it-twice/messages.one.happened:
+  source: 3ggzu4
+  linted: 2d825m
+  text: 一位店员读到了库存，从此就认准这个数。
+sell-it-twice/messages.one.next:
+  source: 79apjo
+  linted: nv4w50
+  text: 决定下一步轮到谁。
+sell-it-twice/messages.both.expected:
+  source: j06485
+  linted: s2vmzx
+  text: 一次丢失更新
+sell-it-twice/messages.both.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+sell-it-twice/messages.both.happened:
+  source: b7wb9h
+  linted: 49cmhm
+  text: 两位店员盯上了同一把茶壶。
+sell-it-twice/messages.both.next:
+  source: vjn9pi
+  linted: ywt818
+  text: 点击“卖出”。
+sell-it-twice/messages.outdated.expected:
+  source: j06485
+  linted: s2vmzx
+  text: 一次丢失更新
+sell-it-twice/messages.outdated.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+sell-it-twice/messages.outdated.happened:
+  source: a3hsm9
+  linted: f00wam
+  text: 茶壶少了一把，另一位店员却没发现。
+sell-it-twice/messages.outdated.next:
+  source: 5ffkz6
+  linted: 0tr1ab
+  text: 比较两个货架。
+sell-it-twice/messages.honest.expected:
+  source: j06485
+  linted: s2vmzx
+  text: 一次丢失更新
+sell-it-twice/messages.honest.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+sell-it-twice/messages.honest.happened:
+  source: 3wsc18
+  linted: 2bd1d2
+  text: 这笔买卖没有问题：读取和写入之间，库存没有变过。
+sell-it-twice/messages.honest.next:
+  source: ymashu
+  linted: wtv7j2
+  text: 让另一位店员插到中间。
+sell-it-twice/messages.sold-out.expected:
+  source: j06485
+  linted: s2vmzx
+  text: 一次丢失更新
+sell-it-twice/messages.sold-out.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+sell-it-twice/messages.sold-out.happened:
+  source: dz836r
+  linted: hc5my7
+  text: 卖光了，每一笔都记上了。
+sell-it-twice/messages.sold-out.next:
+  source: l92r6l
+  linted: db5lt3
+  text: 重新开始，让两人都先读取，再卖出。
+sell-it-twice/hints.0:
+  source: fu8lrj
+  linted: d52c06
+  text: 让两人都先读取，再卖出。
 spare-members/task:
-  source: yvhl36
-  linted: tz212w
+  source: 9ci9ay
+  linted: 0hfshc
   text: |-
-    # etcd 最多能少几个成员？
+    # etcd 能少几个成员？
 
-    五个 etcd 成员保存着店里的茶壶库存，现在要给它们打补丁。**点击成员**把它关掉，只要 etcd 撑得住，关得越多越好。然后点击“**写入**”，卖出一把茶壶。
+    五个 etcd 成员保存着商店的库存。**点击成员**把它关掉，敢关几个就关几个，然后**卖出**一把茶壶。
 spare-members/level.learned:
   source: 6kjfqt
   linted: g6ukxs
@@ -1304,9 +1499,9 @@ spare-members/checks.fewest.proves:
   linted: q0pns6
   text: 五个成员中，三个就是多数派。
 spare-members/checks.write.title:
-  source: s2ptci
-  linted: xxon01
-  text: 随后写入返回 OK
+  source: j5ungi
+  linted: ang3p2
+  text: 随后卖出一把茶壶
 spare-members/checks.write.proves:
   source: 0dahic
   linted: odxldm
@@ -1324,9 +1519,9 @@ spare-members/messages.too-easy.happened:
   linted: efjfxs
   text: 卖出去了，不过 5 个成员有 {count} 个在运行，这太轻松了：还可以再关。
 spare-members/messages.too-easy.next:
-  source: ebnwar
-  linted: dq4q2c
-  text: 点击一个成员把它关掉，再写一次。
+  source: 74sk7l
+  linted: hgmud3
+  text: 点击一个成员把它关掉，再卖一次。
 spare-members/messages.fewest.expected:
   source: 6w2zbf
   linted: x2x4bv
@@ -1388,9 +1583,9 @@ spare-members/messages.write.happened:
   linted: 5n0ee3
   text: 还剩三个成员，够不够用，写一次才知道。
 spare-members/messages.write.next:
-  source: yb2n8b
-  linted: dszam7
-  text: 点击“写入”。
+  source: vjn9pi
+  linted: ywt818
+  text: 点击“卖出”。
 spare-members/messages.timed-out.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -1404,9 +1599,9 @@ spare-members/messages.timed-out.happened:
   linted: nc96ip
   text: 没有领导者及时确认这次写入，不过超时的写入仍可能生效，让库存减少。
 spare-members/messages.timed-out.next:
-  source: s18vfn
-  linted: sa5v4h
-  text: 在有成员戴着皇冠时再写一次。
+  source: lecjo7
+  linted: ffoxi5
+  text: 在商店营业时再卖一次。
 spare-members/messages.no-quorum.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -1424,9 +1619,9 @@ spare-members/messages.no-quorum.next:
   linted: 10p1ee
   text: 点击一个已停止的成员来启动它。之前超时的写入届时仍可能生效，让库存减少。
 spare-members/hints.0:
-  source: ll1fox
-  linted: rhvxyy
-  text: 五个要过半，就得有三个。任意停掉两个成员，再点击“写入”。
+  source: 6b7v1v
+  linted: u9er58
+  text: 五个成员过半是三个。停止任意两个成员，再点击“卖出”。
 speak-v3/task:
   source: c2xssa
   linted: 9dkqmg
@@ -1639,16 +1834,16 @@ speak-v3/simplified.1:
   linted: et4wlx
   text: 本实验不涉及 etcd 的 JSON 网关（/v3/kv/range）。
 stale-read/task:
-  source: roi75m
-  linted: bd6f69
+  source: k9841v
+  linted: djvj1c
   text: |-
-    # 让 etcd 说一次谎
+    # 让 etcd 说谎
 
-    配错一条防火墙规则就够了。**点击剪刀**隔离一个成员，向其余成员**写入**。再输入一条读取命令，从它那里读出旧库存。
+    **点击剪刀**隔离一个成员，背着它**卖出**一把茶壶，再设法让它报出旧库存。
 stale-read/level.learned:
-  source: nc8v59
-  linted: f1phww
-  text: 除非你接受过时的数据，否则少数派连读取都会拒绝。控制器的缓存同样可能过时，要是它把读到的值写回去呢？
+  source: qp7avc
+  linted: wk5x05
+  text: 少数派连读取都会拒绝，除非你接受过期数据。不过正确的答案也会过期，而你刚雇了第二位店员。
 stale-read/checks.cut.title:
   source: 5kpmb4
   linted: rbw54y
@@ -1658,9 +1853,9 @@ stale-read/checks.cut.proves:
   linted: fepb4m
   text: 成员之间通过 2380 端口通信，客户端则连接 2379 端口。
 stale-read/checks.write.title:
-  source: 28csyw
-  linted: j9s43q
-  text: 写入返回 OK
+  source: n7s2td
+  linted: 2m3m3d
+  text: 卖出一把茶壶
 stale-read/checks.write.proves:
   source: e2itrg
   linted: 426sj0
@@ -1702,9 +1897,9 @@ stale-read/messages.write.happened:
   linted: y2dxev
   text: 一个成员落了单，另外两个仍是多数派。
 stale-read/messages.write.next:
-  source: khtrc4
-  linted: pz531l
-  text: 这两个中有一个戴上皇冠后，点击“写入”。
+  source: z6xx9t
+  linted: bjp8r7
+  text: 等这两个成员之一戴上皇冠，点击“卖出”。
 stale-read/messages.timed-out.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -1718,9 +1913,9 @@ stale-read/messages.timed-out.happened:
   linted: l136t0
   text: 写入没能到达有多数派支持的领导者，所以超时了。
 stale-read/messages.timed-out.next:
-  source: wq4sgk
-  linted: 1lizia
-  text: 互相连通的两个成员中有一个戴着皇冠时，再写一次。
+  source: lecjo7
+  linted: ffoxi5
+  text: 在商店营业时再卖一次。
 stale-read/messages.no-quorum.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -1750,9 +1945,9 @@ stale-read/messages.stale.happened:
   linted: f3uk5s
   text: '`{name}` 漏掉了这笔销售，存的仍是 {value}。'
 stale-read/messages.stale.next:
-  source: 3jmdwe
-  linted: ldkd0g
-  text: 输入一条命令，从 `{name}` 读取。
+  source: 27yiat
+  linted: cnrbo1
+  text: 点击 `{name}` 下方的“询问”。
 stale-read/messages.same.expected:
   source: qyoszq
   linted: 1t77ee
@@ -1766,9 +1961,9 @@ stale-read/messages.same.happened:
   linted: dyq4ko
   text: 被隔离的成员已经有最新的库存了。
 stale-read/messages.same.next:
-  source: kz9pha
-  linted: v79ewn
-  text: 点击“写入”，让它漏掉一笔销售。
+  source: 2zjkec
+  linted: o9z6c2
+  text: 点击“卖出”，让它错过一笔销售。
 stale-read/messages.refused.expected:
   source: qyoszq
   linted: 1t77ee
@@ -1782,9 +1977,9 @@ stale-read/messages.refused.happened:
   linted: ympj4b
   text: '`{name}` 宁可超时也不说谎：普通读取会先向多数派确认。'
 stale-read/messages.refused.next:
-  source: i88p65
-  linted: iho6vh
-  text: 加上 `--consistency=s`，跳过这一步确认。
+  source: 4fb34u
+  linted: goszyi
+  text: 在终端里按 ↑，加上 `--consistency=s` 来跳过这项检查。
 stale-read/messages.fresh.expected:
   source: qyoszq
   linted: 1t77ee
@@ -1802,20 +1997,20 @@ stale-read/messages.fresh.next:
   linted: s61cxv
   text: 改从 `{name}` 读取。
 stale-read/hints.0:
-  source: 0qbdhe
-  linted: czrxzl
-  text: 隔离 `etcd-3`，点击“写入”，再执行 `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`。
+  source: 5gjoep
+  linted: jehxrj
+  text: 隔离 `etcd-3`，点击“卖出”，再运行 `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`。
 three-sites/task:
-  source: vge79v
-  linted: ans5sr
+  source: qsrbl7
+  linted: 3bdvib
   text: |-
-    # 让整个机房停电
+    # 让整个数据中心停电
 
-    **点击 `east`** 切断电源，看看会出什么问题。恢复供电后调整成员，做到任何一个机房出故障都不怕，再让它停一次电。
+    暴风雨要来了，哪个机房都可能停电。**点击一个成员**把它迁到 north，然后**切断一个机房的电源**，再**卖出**一把茶壶。
 three-sites/level.learned:
-  source: vzc36x
-  linted: 2yoqz6
-  text: 每个机房的成员都必须少于总数的一半，所以控制平面要跨三个可用区。下一个集群有三台机器，却照样出问题。
+  source: 4rrau3
+  linted: 0h0caj
+  text: 每个机房的成员都必须少于一半，所以控制平面要跨三个可用区。还剩最后一项任务，而那个集群闹鬼。
 three-sites/checks.sites.title:
   source: v7iqdd
   linted: gnwxte
@@ -1825,9 +2020,9 @@ three-sites/checks.sites.proves:
   linted: 711u74
   text: 每个机房的成员都不到总数的一半。
 three-sites/checks.blackout.title:
-  source: pe8ahs
-  linted: 6wt57k
-  text: 停电期间 etcd 照常工作
+  source: z7o6ki
+  linted: 22x7zd
+  text: 停电期间卖出一把茶壶
 three-sites/checks.blackout.proves:
   source: umjjiz
   linted: 3uj7lw
@@ -1861,9 +2056,9 @@ three-sites/messages.lucky.happened:
   linted: 49k9qw
   text: 这次停电 etcd 撑住了，换成 `{site}` 就不行。
 three-sites/messages.lucky.next:
-  source: 0eodu5
-  linted: gng2cz
-  text: 点击停电的机房恢复供电，再试试 `{site}`。
+  source: 7e7yyq
+  linted: 9l4dbe
+  text: 点击停电的机房恢复供电，再从 `{site}` 迁出一个成员。
 three-sites/messages.blackout.expected:
   source: 3u30gq
   linted: nee1dc
@@ -1877,9 +2072,9 @@ three-sites/messages.blackout.happened:
   linted: 5jnjxc
   text: 理论上，现在哪个机房出故障都不怕了。
 three-sites/messages.blackout.next:
-  source: q40w1d
-  linted: af4izx
-  text: 点击 `east` 验证一下。
+  source: ni7ok6
+  linted: ubd37g
+  text: 验证一下：点击 `east` 的电源开关。
 three-sites/messages.sites.expected:
   source: suxxlc
   linted: rwfon1
@@ -1893,9 +2088,9 @@ three-sites/messages.sites.happened:
   linted: e58t1v
   text: 测试中停掉 `{site}` 后，{total} 个成员只剩 {left} 个，写入超时了。
 three-sites/messages.sites.next:
-  source: ovokzt
-  linted: opeotn
-  text: 两个机房怎么分都不够。点击 `north` 的备用机器。
+  source: 1g9pb9
+  linted: njxohr
+  text: 从成员最多的机房迁出一个。
 three-sites/messages.too-early.expected:
   source: nfafbb
   linted: q1wzce
@@ -1912,22 +2107,6 @@ three-sites/messages.too-early.next:
   source: zr91bc
   linted: 7luxy8
   text: 稍等片刻再试。
-three-sites/messages.bad-id.expected:
-  source: nfafbb
-  linted: q1wzce
-  text: 成员变更成功
-three-sites/messages.bad-id.observed:
-  source: tezmvu
-  linted: aiwb0t
-  text: 没有成员使用这个 ID
-three-sites/messages.bad-id.happened:
-  source: vkycz2
-  linted: wv7sr6
-  text: 什么都没变，因为 `etcdctl` 只认准确的成员 ID，不认名称。
-three-sites/messages.bad-id.next:
-  source: 4eirk2
-  linted: 6pxaoc
-  text: 执行 `etcdctl member list`，每行开头就是 ID。
 three-sites/messages.crowded.expected:
   source: suxxlc
   linted: rwfon1
@@ -1941,9 +2120,9 @@ three-sites/messages.crowded.happened:
   linted: d6uyy0
   text: 测试中停掉 `{site}` 后，{total} 个成员只剩 {left} 个，没有过半，所以写入超时了。
 three-sites/messages.crowded.next:
-  source: dze11w
-  linted: 1umxgo
-  text: 列出成员，从 `{site}` 移除一个。
+  source: 5xl0m2
+  linted: axumtr
+  text: 从 `{site}` 迁出一个成员；如果 `north` 已满，就重新开始。
 three-sites/messages.stopped.expected:
   source: suxxlc
   linted: rwfon1
@@ -1960,26 +2139,26 @@ three-sites/messages.stopped.next:
   source: lh2j40
   linted: 7vhc0s
   text: 执行 `ssh {name} systemctl start etcd`，或者把它从列表中移除。
-three-sites/messages.lost.expected:
-  source: suxxlc
-  linted: rwfon1
-  text: 没有 {site} 也能写入
-three-sites/messages.lost.observed:
-  source: jm2kuq
-  linted: br2tmj
-  text: 写入超时
-three-sites/messages.lost.happened:
-  source: c4gu0q
-  linted: ilja9l
-  text: '`{empty}` 已经没有成员了，所以测试中一停掉 `{site}`，写入就超时了。'
-three-sites/messages.lost.next:
-  source: jglttc
-  linted: xspcp3
-  text: 成员移除后会永久关闭，只能重新开始。
+three-sites/messages.write.expected:
+  source: 3zwsuv
+  linted: i3hhgo
+  text: 写入得到确认
+three-sites/messages.write.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+three-sites/messages.write.happened:
+  source: z1rlut
+  linted: tk9v88
+  text: 灯灭了，还有一位顾客在等。
+three-sites/messages.write.next:
+  source: cgdhm9
+  linted: 5rk49r
+  text: 在商店营业时点击“卖出”。如果超时，就再试一次。
 three-sites/hints.0:
-  source: m8v39y
-  linted: rirndq
-  text: 先添加 `etcd-6`，再执行 `etcdctl member list`，用行首的 ID 移除 `etcd-3`。最后点击 `east`。
+  source: 706cfl
+  linted: kltogo
+  text: 点击 `etcd-3`，再点击 `east` 的电源开关，等商店重新开门后点击“卖出”。
 two-clients/task:
   source: chhe13
   linted: 2wdja7
@@ -2216,116 +2395,148 @@ two-clients/phrases.no-total:
   linted: fu0ifu
   text: ConfigMap 中没有 total
 two-sales/task:
-  source: r90l7i
-  linted: r3z8kx
+  source: el1g18
+  linted: nkya1w
   text: |-
-    # 两个店员，一个货架
+    # 故技重施试试看
 
-    你读到库存有 5 把茶壶，卖出了一把，可同事抢先卖了两把。你的写入已经过时，被 etcd 拒绝了。**修改这两个数字**，把每笔销售都算上。
+    每次写入都会增大库存的修订版本，现在卖出时会核对它。Ann 和 Bob 都已读取。**在两家店都点击“卖出”**，让两位顾客都满意而归。
 two-sales/level.learned:
-  source: c3oh7t
-  linted: lsqxtz
-  text: 遇到冲突，就重新读取，再改一次。Kubernetes 靠 `resourceVersion` 做到这一点。现在库存安全了，前提是机房别出事。
-two-sales/checks.accepted.title:
-  source: htomdm
-  linted: fvfrl5
-  text: 比较条件成立
-two-sales/checks.accepted.proves:
+  source: 7ghcyr
+  linted: oz0gy1
+  text: 这就是乐观锁：冲突之后重新读取再重试，Kubernetes 客户端用 `resourceVersion` 做的正是这件事。库存现在安全了，只要机房不出事。
+two-sales/checks.caught.title:
+  source: lq06l0
+  linted: 6ljbcw
+  text: etcd 拦下重复销售
+two-sales/checks.caught.proves:
   source: ww8b37
   linted: kyvjxv
   text: 有了比较条件，更新就不会悄悄丢失，而是会报错。
-two-sales/checks.counted.title:
-  source: ls1wk5
-  linted: h0zjt6
-  text: 每笔销售都计入库存
-two-sales/checks.counted.proves:
+two-sales/checks.served.title:
+  source: s7xouv
+  linted: d5zwlq
+  text: 两位顾客都拿到茶壶
+two-sales/checks.served.proves:
   source: '593919'
   linted: 10nw94
   text: 遇到冲突后，客户端会重新读取，再改一次。
-two-sales/messages.accepted.expected:
-  source: ugeevr
-  linted: 1xqo6z
-  text: 比较条件成立
-two-sales/messages.accepted.observed:
-  source: 9trk7m
-  linted: uc9iez
-  text: 条件不成立
-two-sales/messages.accepted.happened:
-  source: nbx1fj
-  linted: 80a0zu
-  text: 写入被拒绝了，就像 Kubernetes 的 409 Conflict：同事那笔销售已把键的修订号变成了 {revision}。
-two-sales/messages.accepted.next:
-  source: 25sb91
-  linted: ylgnhg
-  text: 在第一行改用这个修订号。
-two-sales/messages.no-write.expected:
-  source: zy6n2w
-  linted: zwhwaa
-  text: 写入库存
-two-sales/messages.no-write.observed:
+two-sales/messages.caught.expected:
+  source: o89iy6
+  linted: l5n8vt
+  text: 一个被拒绝的事务
+two-sales/messages.caught.observed:
   source: d4gjjx
   linted: ib6zv8
   text: 没有写入
-two-sales/messages.no-write.happened:
-  source: r5xnfr
-  linted: tjcm56
-  text: 比较条件成立时，这个事务并不会写入 `teapots`。
-two-sales/messages.no-write.next:
-  source: xpgak1
-  linted: w1j9ll
-  text: 在比较条件和 `put teapots` 之间保留一个空行。
+two-sales/messages.caught.happened:
+  source: b7wb9h
+  linted: 49cmhm
+  text: 两位店员盯上了同一把茶壶。
+two-sales/messages.caught.next:
+  source: vjn9pi
+  linted: ywt818
+  text: 点击“卖出”。
+two-sales/messages.first.expected:
+  source: o89iy6
+  linted: l5n8vt
+  text: 一个被拒绝的事务
+two-sales/messages.first.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+two-sales/messages.first.happened:
+  source: ardd87
+  linted: kkufvd
+  text: 卖出了，etcd 中的修订版本也变了。
+two-sales/messages.first.next:
+  source: q986c4
+  linted: 5zou08
+  text: 现在到另一家店卖出。
+two-sales/messages.no-race.expected:
+  source: o89iy6
+  linted: l5n8vt
+  text: 一个被拒绝的事务
+two-sales/messages.no-race.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+two-sales/messages.no-race.happened:
+  source: cr0pa3
+  linted: 671ls5
+  text: 两位店员轮流操作，etcd 没什么可拦的。
+two-sales/messages.no-race.next:
+  source: r6enh7
+  linted: mdmg62
+  text: 重新开始，让两人直接卖出，不再读取。
+two-sales/messages.served.expected:
+  source: 1lm5fv
+  linted: r3dvus
+  text: 一次安全的重试
+two-sales/messages.served.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+two-sales/messages.served.happened:
+  source: 4fndgt
+  linted: c4w4p9
+  text: 拦住了！这位店员的修订版本已过期，所以 etcd 什么也没写。Kubernetes 把这叫作 409 Conflict。
+two-sales/messages.served.next:
+  source: ip1wg3
+  linted: qmb0da
+  text: 顾客还在等。店员需要知道什么？
+two-sales/messages.fresh.expected:
+  source: 1lm5fv
+  linted: r3dvus
+  text: 一次安全的重试
+two-sales/messages.fresh.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+two-sales/messages.fresh.happened:
+  source: ilo7hq
+  linted: sxi0lm
+  text: 店员已经拿到最新的库存。
+two-sales/messages.fresh.next:
+  source: vjn9pi
+  linted: ywt818
+  text: 点击“卖出”。
 two-sales/messages.blind.expected:
-  source: pjh3um
-  linted: jvq1k1
-  text: 只在键没有变化时写入
+  source: 1lm5fv
+  linted: r3dvus
+  text: 一次安全的重试
 two-sales/messages.blind.observed:
-  source: 702zjy
-  linted: oscrse
-  text: 写入不带这个条件
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
 two-sales/messages.blind.happened:
-  source: fed6tb
-  linted: 3yex0i
-  text: 这样即使键变了也照写不误，可能抹掉下一笔销售。
+  source: q721vx
+  linted: 7nac66
+  text: 数字没错，但普通的 `put` 有可能抹掉另一笔销售。
 two-sales/messages.blind.next:
-  source: 7pruxf
-  linted: 56r2h9
-  text: 在第一行用 `=` 比较 `teapots` 的修订号。
+  source: p77k5f
+  linted: c76uyj
+  text: 重新读取，再点击“卖出”。
 two-sales/messages.erased.expected:
-  source: d5is14
-  linted: 3mj0wb
-  text: 库存为 2
+  source: jcj88l
+  linted: yan7lr
+  text: 库存计入了每一笔销售
 two-sales/messages.erased.observed:
-  source: ttq4ad
-  linted: djnf6d
-  text: 库存为 4
+  source: uj0m4p
+  linted: rym7x4
+  text: 少了一笔
 two-sales/messages.erased.happened:
-  source: 3myrc6
-  linted: mg5hiz
-  text: 你写入的 4 抹掉了同事那笔销售，店里在售的茶壶有两把根本不存在。
+  source: 5g2k25
+  linted: us5l65
+  text: 这次写入无视了另一笔销售，库存又错了。
 two-sales/messages.erased.next:
-  source: 9b64dp
-  linted: 3zvpti
-  text: 同事卖完还剩 3 把，从中减去你卖的。
-two-sales/messages.counted.expected:
-  source: d5is14
-  linted: 3mj0wb
-  text: 库存为 2
-two-sales/messages.counted.observed:
-  source: gjnaqu
-  linted: g8dfho
-  text: 库存为 {value}
-two-sales/messages.counted.happened:
-  source: 6c73yo
-  linted: 43346j
-  text: etcd 里记的是 {value}，可五把茶壶同事卖了两把，你卖了一把。
-two-sales/messages.counted.next:
-  source: 9b64dp
-  linted: 3zvpti
-  text: 同事卖完还剩 3 把，从中减去你卖的。
+  source: jq9dg6
+  linted: hvq95f
+  text: 重新开始，冲突之后先重新读取。
 two-sales/hints.0:
-  source: 2c2gl9
-  linted: cu9len
-  text: 修订号现在是 18，3 减 1 等于 2。
+  source: ed93he
+  linted: 4xjxcy
+  text: 在两家店都卖出。哪家被 etcd 拒绝，就在那家点击“读取”，再点击“卖出”。
 quiz.four-run.stem:
   source: phk8c5
   linted: xi86ld

@@ -90,18 +90,6 @@ waits:
   source: jore98
   linted: xdft71
   text: 等待中……
-key:
-  source: yv6p4r
-  linted: twd1rq
-  text: 键：{key}
-colleague:
-  source: dlf5wk
-  linted: l6uq9q
-  text: 同事
-unnamed:
-  source: vdo7gu
-  linted: 5o75c0
-  text: 无名称
 leader:
   source: pcq6hu
   linted: af9zru
@@ -110,10 +98,6 @@ candidate:
   source: qukyi6
   linted: j12u4h
   text: 候选者
-voteCount:
-  source: c32a9u
-  linted: nmz5ao
-  text: 得票：{count}/{quorum}
 'off':
   source: fiir5y
   linted: u7icld
@@ -162,3 +146,47 @@ holds:
   source: bkswok
   linted: n8nb5k
   text: '{name} 上 {key} = {value}。'
+sell:
+  source: jrmnuu
+  linted: htgonc
+  text: 卖出
+read:
+  source: s9cdf0
+  linted: qnjmp1
+  text: 读取
+force:
+  source: t0f2r5
+  linted: ka9eo7
+  text: 强行写入
+ask:
+  source: ujctee
+  linted: qpmllq
+  text: 询问
+closed:
+  source: 2q2pzv
+  linted: 6221ad
+  text: 暂停营业
+wish:
+  source: yyxe42
+  linted: 6a2sli
+  text: 来一把茶壶！
+thanks:
+  source: 695xfz
+  linted: owjulo
+  text: 谢谢！
+cheated:
+  source: cu02ju
+  linted: xxf4zv
+  text: 我的茶壶呢？
+conflict:
+  source: h13ryy
+  linted: 1p7va7
+  text: 冲突！
+misled:
+  source: 0tcemz
+  linted: ukijih
+  text: 剩 {value} 把？骗人！
+told:
+  source: 7lz088
+  linted: oe2l1y
+  text: 还剩 {value} 把

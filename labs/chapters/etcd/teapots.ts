@@ -18,3 +18,9 @@ export function requireWrite(world: World, setUpWrites?: number): ReturnType<typ
   if (!stockIn(world).members.some(({ hasQuorum }) => hasQuorum)) return ruleFailure("no-quorum");
   return ruleFailure(writes.length === 0 ? "write" : "timed-out");
 }
+
+/** The confirmed writes after the set-up's one. Each comes with the stock that it has overwritten. */
+export function salesIn(world: World): readonly (KeyCall & { readonly before: number })[] {
+  const writes = stockIn(world).calls.filter(({ verb, outcome }) => verb !== "get" && outcome === "confirmed");
+  return writes.slice(1).map((sale, index) => ({ ...sale, before: Number(writes[index]?.value) }));
+}

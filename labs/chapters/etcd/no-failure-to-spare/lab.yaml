@@ -3,13 +3,6 @@ version: 4
 seed: 36
 answer: commands
 claims: [004-26]
-level:
-  series: etcd
-  number: 7
-  finale: true
-  draws: cluster
-  section: members-and-quorum
-  begin: { prompt: etcdctl member list }
 cluster: { workers: 1, etcd: { members: 3, machines: true } }
 setUp:
   - etcdctl put teapots 5

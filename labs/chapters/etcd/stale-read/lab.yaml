@@ -3,15 +3,14 @@ seed: 3
 answer: commands
 level:
   series: etcd
-  number: 4
+  number: 3
   section: when-quorum-is-lost
-  example: |-
-    etcdctl get teapots --endpoints=etcd-N:2379
-    # if it refuses, add --consistency=s
+  example: "etcdctl get KEY --consistency=s  # accept stale data"
   clicks:
     Cable:
       - { when: isUp == true, command: ssh <<name>> iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP }
       - { command: ssh <<name>> iptables -F }
+    Question: [{ command: "etcdctl get teapots --endpoints=<<name>>:2379 --command-timeout=2s" }]
     Client: [{ command: "etcdctl put teapots <<nextValue>> --endpoints=<<reachable>>:2379" }]
 cluster:
   nodes: []

@@ -1,19 +1,26 @@
 right:
-  removes-first:
-    commands:
-      - etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)
-      - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380
-      - ssh etcd-6 systemctl start etcd
-      - sleep 3
-      - for m in etcd-1 etcd-3; do ssh $m systemctl kill -s KILL etcd; done
-  removes-the-leader:
+  moves-the-leader:
     commands:
       - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380
       - ssh etcd-6 systemctl start etcd
-      - sleep 8
       - etcdctl member remove $(etcdctl member list | grep etcd-1 | cut -d, -f1)
-      - sleep 3
+      - sleep 1
       - for m in etcd-2 etcd-3; do ssh $m systemctl kill -s KILL etcd; done
+      - sleep 6
+      - etcdctl put teapots 4
+  moves-two:
+    commands:
+      - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380
+      - ssh etcd-6 systemctl start etcd
+      - etcdctl member remove $(etcdctl member list | grep etcd-4 | cut -d, -f1)
+      - sleep 6
+      - etcdctl member add etcd-7 --peer-urls=https://192.168.64.207:2380
+      - ssh etcd-7 systemctl start etcd
+      - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
+      - sleep 3
+      - for m in etcd-1 etcd-2; do ssh $m systemctl kill -s KILL etcd; done
+      - sleep 6
+      - etcdctl put teapots 4
   blacks-out-first:
     commands:
       - for m in etcd-1 etcd-2 etcd-3; do ssh $m systemctl kill -s KILL etcd; done
@@ -22,8 +29,9 @@ right:
       - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380
       - ssh etcd-6 systemctl start etcd
       - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
-      - sleep 3
       - for m in etcd-1 etcd-2; do ssh $m systemctl kill -s KILL etcd; done
+      - sleep 6
+      - etcdctl put teapots 4
 
 wrong:
   blacks-out-east:
@@ -42,21 +50,26 @@ wrong:
       - ssh etcd-6 systemctl start etcd
       - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
     fails: blackout
+  sells-nothing:
+    commands:
+      - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380
+      - ssh etcd-6 systemctl start etcd
+      - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
+      - for m in etcd-1 etcd-2; do ssh $m systemctl kill -s KILL etcd; done
+    fails: blackout
+    message: write
   adds-too-early:
     commands:
       - for m in etcd-1 etcd-2 etcd-3; do ssh $m systemctl kill -s KILL etcd; done
       - for m in etcd-1 etcd-2 etcd-3; do ssh $m systemctl start etcd; done
-      - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380 && ssh etcd-6 systemctl start etcd
+      - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380
     fails: sites
     message: too-early
-  removes-by-name:
-    commands: [etcdctl member remove etcd-3]
-    fails: sites
-    message: bad-id
-  only-adds:
+  moves-from-the-west:
     commands:
       - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380
       - ssh etcd-6 systemctl start etcd
+      - etcdctl member remove $(etcdctl member list | grep etcd-4 | cut -d, -f1)
     fails: sites
     message: crowded
   only-removes:
@@ -70,9 +83,3 @@ wrong:
       - ssh etcd-3 systemctl stop etcd
     fails: sites
     message: stopped
-  empties-a-site:
-    commands:
-      - etcdctl member remove $(etcdctl member list | grep etcd-4 | cut -d, -f1)
-      - etcdctl member remove $(etcdctl member list | grep etcd-5 | cut -d, -f1)
-    fails: sites
-    message: lost

@@ -5,7 +5,7 @@ import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Diagnosis } from "../../../model/lab.ts";
-import { stockIn } from "../teapots.ts";
+import { requireWrite, stockIn } from "../teapots.ts";
 
 export const code: LabCode = {
   checks: {
@@ -28,22 +28,14 @@ export const code: LabCode = {
       if (dark.length > 0) return ruleFailure(members.some(({ hasQuorum }) => hasQuorum) ? "lucky" : "dark", facts);
       const stopped = voters.find(({ state }) => state === "stopped");
       if (stopped !== undefined) return ruleFailure("stopped", { ...facts, name: stopped.name });
-      const empty = sites.find(({ hosts }) => voters.every(({ name }) => !hosts.includes(name)));
-      if (empty === undefined) return ruleFailure("crowded", facts);
-      const hasSpare = members.some(
-        ({ name, role }) => empty.hosts.includes(name) && (role === "none" || role === "learner"),
-      );
-      return ruleFailure(hasSpare ? "sites" : "lost", { ...facts, empty: empty.name });
+      return ruleFailure(voters.some(({ name }) => name === "etcd-6") ? "crowded" : "sites", facts);
     }),
     blackout: atTheEnd(({ world }) => {
       if (listDarkMembers(world).length === 0) return ruleFailure("blackout");
-      return writesWithout(world, []) ? undefined : ruleFailure("dark");
+      return requireWrite(world) === undefined ? undefined : ruleFailure("write");
     }),
   },
-  diagnoses: [
-    explainError("too-early", /etcdserver: unhealthy cluster/, ["sites", "crowded"]),
-    explainError("bad-id", /bad member ID|member ID is not provided|member not found/, ["sites", "crowded", "stopped"]),
-  ],
+  diagnoses: [explainError("too-early", /etcdserver: unhealthy cluster/, ["sites", "crowded"])],
 };
 
 /** While the error is the terminal's latest output, its message replaces the more general ones. */

@@ -1,45 +1,50 @@
-# The file is not a manifest.
-standard: [two-detours]
-
 right:
-  compares-the-value:
-    edits:
-      sale.txt: |
-        -mod("teapots") = "18"
-        +value("teapots") = "3"
+  bob-is-first:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - etcdctl get teapots --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "18"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
 
 wrong:
-  changes-only-the-revision:
-    move: harmful
-    edits:
-      sale.txt: |
-        -put teapots 2
-        +put teapots 4
-    fails: counted
+  one-sells:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+    fails: caught
+    message: first
+  takes-turns:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - etcdctl get teapots --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "18"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+    fails: caught
+    message: no-race
+  retries-without-reading:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+    fails: served
+  only-reads:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - etcdctl get teapots --endpoints=etcd-2:2379
+    fails: served
+    message: fresh
+  forces:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - etcdctl put teapots 4 --endpoints=etcd-2:2379
+    fails: served
     message: erased
-  changes-only-the-value:
-    edits:
-      sale.txt: |
-        -mod("teapots") = "18"
-        +mod("teapots") = "17"
-    fails: accepted
-  forgets-the-own-sale:
-    edits:
-      sale.txt: |
-        -put teapots 2
-        +put teapots 3
-    fails: counted
-  accepts-any-revision:
-    edits:
-      sale.txt: |
-        -mod("teapots") = "18"
-        +mod("teapots") > "0"
-    fails: accepted
+    move: harmful
+  drops-the-comparison:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - etcdctl get teapots --endpoints=etcd-2:2379
+      - etcdctl put teapots 3 --endpoints=etcd-2:2379
+    fails: served
     message: blind
-  writes-another-key:
-    edits:
-      sale.txt: |
-        -put teapots 2
-        +put teapot 2
-    fails: accepted
-    message: no-write

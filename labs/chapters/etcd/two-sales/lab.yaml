@@ -1,34 +1,32 @@
 schema: workbook.lab/v2
 seed: 3
-answer: files
-editable: [sale.txt]
-# An empty line ends each of a transaction's three parts.
-apply: ["(cat sale.txt; echo; echo) | etcdctl txn"]
-durationSeconds: 1
-simulatedOnly: whole-cluster
+answer: commands
 level:
   series: etcd
+  draws: cluster
   number: 5
   section: concurrent-writes-and-resourceversion
-  begin: { line: 1 }
-  example: |-
-    mod("KEY") = "REVISION"  # if still at this revision,
-    put KEY VALUE            # then write
+  clicks:
+    Read: [{ command: "etcdctl get teapots --endpoints=<<name>>:2379 -w fields | grep -E 'ModRevision|Value'" }]
+    Client:
+      - command: printf 'mod("teapots") = "<<revision>>"\n\nput teapots <<nextValue>>\n\n\n' | etcdctl txn --endpoints=<<name>>:2379
+    Force: [{ command: "etcdctl put teapots <<nextValue>> --endpoints=<<name>>:2379" }]
 cluster:
   nodes: []
   controllers: [service-account]
   bootstrap: minimal
-  etcd: { members: 3, machines: true, lagMillis: 300, heartbeatMillis: 400, electionMillis: 2000 }
+  etcd: { members: 3, machines: true, lagMillis: 150, heartbeatMillis: 400, electionMillis: 2000 }
 setUp:
   - etcdctl put teapots 5
-  - etcdctl put teapots 3
+  - etcdctl get teapots --endpoints=etcd-1:2379
+  - etcdctl get teapots --endpoints=etcd-2:2379
   - sleep 1
 
-picture: { view: raft, key: teapots, show: [revisions, rival], goals: [transaction], value: "2" }
+picture: { view: raft, key: teapots, sellers: [Ann, Bob], show: [revisions], goals: [retry] }
 
 checks:
-  - { id: accepted, code: true }
-  - { id: counted, code: true }
+  - { id: caught, code: true }
+  - { id: served, code: true }
 
 replies:
   harms: [erased]

@@ -1,15 +1,14 @@
 import { choice, flag, integer, list, name, text } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 
-const PARTS = ["quorum", "timers", "votes", "logs", "terms", "revisions", "rival"] as const;
-const GOALS = ["crash", "write", "stale-read", "transaction", "blackout"] as const;
+const PARTS = ["quorum", "timers", "revisions"] as const;
+const GOALS = ["crash", "write", "stale-read", "lost-update", "retry", "blackout"] as const;
 
 export interface RaftOptions {
   readonly key?: string;
   readonly show?: readonly (typeof PARTS)[number][];
   readonly goals?: readonly (typeof GOALS)[number][];
-  readonly value?: string;
-  readonly leader?: string;
+  readonly sellers?: readonly string[];
   readonly without?: readonly string[];
   readonly flightMillis?: number;
   readonly votes?: boolean;
@@ -26,8 +25,7 @@ export const raftFormat: PictureFormat<RaftOptions> = {
       "What the learner must cause. With any goal, the client is drawn from the start.",
       choice("A goal.", GOALS),
     ),
-    value: text("What the transaction must write."),
-    leader: name("The member that must lead."),
+    sellers: list("The names of two clients, which call the first and the second member.", text("A name.")),
     without: list("The members or sites whose loss must leave a quorum.", name("One of them.")),
     flightMillis: integer("In a figure, how long a message takes.", 1, 10_000),
     votes: flag("In a figure, counts the votes."),

@@ -1,11 +1,11 @@
 level:
-  learned: "When the heartbeats stop, a majority elects a new leader, and writes only pause. But could a member that has missed a sale win, and erase it?"
+  learned: "When the heartbeats stop, a majority elects a new leader, and writes only pause. A crashed member is at least silent, but one that is cut off keeps talking."
 checks:
   crash:
     title: The leader crashes
     proves: A crashed leader cannot hand its role over.
   write:
-    title: A write then gets its OK
+    title: Then a teapot is sold
     proves: The remaining majority elects a leader by itself.
 messages:
   crash:
@@ -27,16 +27,16 @@ messages:
     expected: a confirmed write
     observed: no write since the last change
     happened: The first member whose timer runs out asks for votes.
-    next: Click Write while a member has the crown.
+    next: Click Sell when the shop reopens.
   timed-out:
     expected: a confirmed write
     observed: the write timed out
     happened: No leader confirmed the write in time, but a write that times out may still lower the stock.
-    next: Write again while a member has the crown.
+    next: Sell again while the shop is open.
   no-quorum:
     expected: a confirmed write
     observed: there is no quorum
     happened: No majority is left to elect a leader or confirm a write.
     next: Click a stopped member to start it. A write that timed out may then still lower the stock.
 hints:
-  - The leader has the crown. Click it, wait for the new crown, and click Write.
+  - The leader has the crown. Click it, wait for the new crown, and click Sell.

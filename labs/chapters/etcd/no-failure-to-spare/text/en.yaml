@@ -1,10 +1,8 @@
 terms:
   - { term: member, chinese: 成员 }
   - { term: majority (quorum), chinese: 多数派 }
-level:
-  learned: The quorum counts every listed member, even one that never started, so read `etcdctl member list` before any maintenance.
 steps:
-  writes: "`etcd-2` gets patched tonight, but writes time out whenever it is off. **Press Enter** to list the members, and then repair etcd, keeping all three machines."
+  writes: "`etcd-2` gets patched tonight, but writes time out whenever it is off. Run `etcdctl member list`, and then repair etcd, keeping all three machines."
   spare: The list had four members, of which three were running.
 predictions:
   spare:

@@ -5,14 +5,14 @@ checks:
     title: Just enough members are running
     proves: Three of five members are a quorum.
   write:
-    title: A write then gets its OK
+    title: Then a teapot is sold
     proves: A write does not wait for stopped members.
 messages:
   too-easy:
     expected: no member to spare
     observed: a write with {count} running
     happened: "Sold, but with {count} of 5 running that was easy: etcd can spare more."
-    next: Click a member to switch it off, and write again.
+    next: Click a member to switch it off, and sell again.
   fewest:
     expected: no member to spare
     observed: "{count} are running"
@@ -32,16 +32,16 @@ messages:
     expected: a confirmed write
     observed: no write since the last change
     happened: Three members are left, and only a write can show that they are enough.
-    next: Click Write.
+    next: Click Sell.
   timed-out:
     expected: a confirmed write
     observed: the write timed out
     happened: No leader confirmed the write in time, but a write that times out may still lower the stock.
-    next: Write again while a member has the crown.
+    next: Sell again while the shop is open.
   no-quorum:
     expected: a confirmed write
     observed: there is no quorum
     happened: No majority is left to elect a leader or confirm a write.
     next: Click a stopped member to start it. A write that timed out may then still lower the stock.
 hints:
-  - More than half of five is three. Stop any two members, and then click Write.
+  - More than half of five is three. Stop any two members, and then click Sell.

@@ -1,11 +1,11 @@
 level:
-  learned: "A minority refuses even reads, unless you accept stale data. A controller's cache can be just as stale. What if it writes back what it read?"
+  learned: "A minority refuses even reads, unless you accept stale data. But even a true answer goes stale, and you have just hired a second seller."
 checks:
   cut:
     title: A member is cut off
     proves: Members reach each other on port 2380, and clients reach them on 2379.
   write:
-    title: A write gets its OK
+    title: A teapot is sold
     proves: The side with the majority carries on.
   stale:
     title: A read returns the old stock
@@ -20,12 +20,12 @@ messages:
     expected: a confirmed write
     observed: no write since the last change
     happened: One member is alone, and the other two are still a majority.
-    next: Once one of those two has the crown, click Write.
+    next: Once one of those two has the crown, click Sell.
   timed-out:
     expected: a confirmed write
     observed: the write timed out
     happened: The write timed out, because it reached no leader with a majority.
-    next: Write again while one of the connected two has the crown.
+    next: Sell again while the shop is open.
   no-quorum:
     expected: a confirmed write
     observed: there is no quorum
@@ -35,21 +35,21 @@ messages:
     expected: an outdated value
     observed: no read
     happened: "`{name}` has missed the sale, and still holds {value}."
-    next: Type a read that asks `{name}`.
+    next: Click Ask below `{name}`.
   same:
     expected: an outdated value
     observed: no member holds one
     happened: The isolated member already has the latest stock.
-    next: Click Write, so that it misses a sale.
+    next: Click Sell, so that it misses a sale.
   refused:
     expected: an outdated value
     observed: the read timed out
     happened: "`{name}` would rather time out than lie: a normal read checks with the quorum first."
-    next: Add `--consistency=s`, which skips that check.
+    next: Press ↑ in the terminal, and add `--consistency=s`, which skips that check.
   fresh:
     expected: an outdated value
     observed: the current one
     happened: That member is in the majority, so it told the truth.
     next: Ask `{name}`.
 hints:
-  - Cut off `etcd-3`, click Write, and run `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`.
+  - Cut off `etcd-3`, click Sell, and run `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`.

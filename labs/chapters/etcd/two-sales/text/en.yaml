@@ -1,37 +1,47 @@
 level:
-  learned: "After a conflict, read again and redo your change. Kubernetes does this with `resourceVersion`. The stock is now safe, as long as the building is."
+  learned: "That is optimistic locking: after a conflict, read again and retry, as Kubernetes clients do with `resourceVersion`. The stock is now safe, as long as the building is."
 checks:
-  accepted:
-    title: The comparison holds
+  caught:
+    title: etcd stops a double sale
     proves: A comparison turns a lost update into an error.
-  counted:
-    title: The stock counts every sale
+  served:
+    title: Both customers get a teapot
     proves: After a conflict, a client reads again and redoes its change.
 messages:
-  accepted:
-    expected: a comparison that holds
-    observed: it failed
-    happened: "Refused, like a 409 Conflict in Kubernetes: your colleague's sale moved the key to revision {revision}."
-    next: Expect that revision in the first line.
-  no-write:
-    expected: a write of the stock
+  caught:
+    expected: a refused transaction
     observed: there was none
-    happened: "This transaction does not write `teapots` when its comparison holds."
-    next: Keep one empty line between the comparison and `put teapots`.
+    happened: "Both sellers have their eye on the same teapot."
+    next: "Click Sell."
+  first:
+    expected: a refused transaction
+    observed: there was none
+    happened: "Sold, and the revision in etcd has moved on."
+    next: "Now sell in the other shop."
+  no-race:
+    expected: a refused transaction
+    observed: there was none
+    happened: "The sellers took turns, so etcd had nothing to stop."
+    next: "Start over, and let both sell without reading again."
+  served:
+    expected: a safe second attempt
+    observed: there was none
+    happened: "Caught! That seller's revision is outdated, so etcd wrote nothing. Kubernetes calls this 409 Conflict."
+    next: "The customer is still waiting. What does the seller need to know?"
+  fresh:
+    expected: a safe second attempt
+    observed: there was none
+    happened: "The seller has caught up with the stock."
+    next: "Click Sell."
   blind:
-    expected: a write only if the key is unchanged
-    observed: a write without that condition
-    happened: "That writes even if the key has changed, so it could erase the next sale."
-    next: Compare the revision of `teapots` with `=` in the first line.
+    expected: a safe second attempt
+    observed: there was none
+    happened: "The number was right, but a plain `put` could have erased another sale."
+    next: "Read again, and click Sell."
   erased:
-    expected: a stock of 2
-    observed: it is 4
-    happened: "Your 4 erased your colleague's sale, so the shop offers two teapots that it does not have."
-    next: Take your sale from the 3 that your colleague left.
-  counted:
-    expected: a stock of 2
-    observed: it is {value}
-    happened: "etcd says {value}, but of five teapots your colleague sold two, and you one."
-    next: Take your sale from the 3 that your colleague left.
+    expected: a stock that counts every sale
+    observed: a sale is missing
+    happened: "That write ignored the other sale, so the stock is wrong again."
+    next: "Start over, and read again after the conflict."
 hints:
-  - The revision is now 18, and one less than 3 is 2.
+  - "Sell in both shops. Where etcd refuses, click Read, and then Sell."

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { DrawingProps, Target } from "../../contract.ts";
 import { pressable } from "../../kit/pressable.ts";
+import { INK, Label } from "../../kit/strokes.tsx";
 
 export type Clicks = Pick<DrawingProps<unknown>, "onClick" | "clickOf">;
 
@@ -26,5 +27,21 @@ export function KeyControl({ target, clicks: { onClick, clickOf }, text = "", ch
       <title>{command}</title>
       {children}
     </g>
+  );
+}
+
+interface ButtonProps extends Required<Omit<Props, "children">> {
+  readonly y: number;
+  readonly fill?: string;
+}
+
+export function KeyButton({ y, fill = INK.act, ...control }: ButtonProps): ReactNode {
+  return (
+    <KeyControl {...control}>
+      <rect className="drawing-knob" x={-42} y={y - 13} width={84} height={26} rx={13} fill={fill} />
+      <Label x={0} y={y} font="bold" ink="var(--on-act)">
+        {control.text}
+      </Label>
+    </KeyControl>
   );
 }

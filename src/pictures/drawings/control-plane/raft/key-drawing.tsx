@@ -6,28 +6,19 @@ import type { DrawingProps } from "../../contract.ts";
 import { Svg } from "../../kit/canvas.tsx";
 import { placeAt } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
-import {
-  CALL_INKS,
-  Caller,
-  laptopIn,
-  Losses,
-  QuorumCount,
-  responseOf,
-  resultOf,
-  Rival,
-  rivalIn,
-  WriteButton,
-} from "./key-goals.tsx";
+import { Losses, QuorumCount, resultOf } from "./key-goals.tsx";
 import { type KeyLayout, layOutKey } from "./key-layout.ts";
 import { KeyHolder, shortValue, statusOf, Switches } from "./key-member.tsx";
 import type { KeyScene } from "./key-reader.ts";
 import { SiteSwitch, SiteTray } from "./key-site.tsx";
+import { speechOf, Stall, StallButtons, windowOf } from "./key-stall.tsx";
 
 interface Props {
   readonly scene: KeyScene;
   readonly layout: KeyLayout;
 }
 
+const CALL_INKS = { waiting: INK.act, confirmed: INK.cable, refused: INK.wait, failed: INK.bad } as const;
 const VOTES = {
   ask: { ink: INK.wait, sign: "?" },
   yes: { ink: INK.good, sign: "✓" },
@@ -37,14 +28,15 @@ const VOTES = {
 /** The members of a lab's cluster, each with its copy of one key. */
 export function KeyDrawing({ data: scene, size, ...clicks }: DrawingProps<KeyScene, unknown>): ReactNode {
   const layout = layOutKey(scene, size);
-  const { client, footer, isFlat, pointOf } = layout;
+  const { shops, footer, isFlat, pointOf } = layout;
   return (
     <div>
       <Svg className="drawing-sheet" width={size.width} height={size.height} isNarrow>
         <g role="img" aria-label={describe(scene)}>
           {isFlat ? null : <Network scene={scene} layout={layout} />}
-          {client && !isFlat && <Caller scene={scene} box={client} />}
-          {client && !isFlat && <Rival scene={scene} box={client} />}
+          {shops.map((stall) => (
+            <Stall key={stall.shop.name} {...stall} scene={scene} />
+          ))}
           {scene.members.map((member) => (
             <g key={member.name} transform={placeAt(pointOf(member.name))}>
               <KeyHolder member={member} scene={scene} layout={layout} />
@@ -61,25 +53,27 @@ export function KeyDrawing({ data: scene, size, ...clicks }: DrawingProps<KeySce
             <Switches member={member} scene={scene} layout={layout} clicks={clicks} />
           </g>
         ))}
-        {client && (
-          <WriteButton at={{ x: client.width / 2, y: isFlat ? 18 : laptopIn(client).y + 40 }} clicks={clicks} />
-        )}
+        {shops.map((stall) => (
+          <StallButtons key={stall.shop.name} {...stall} clicks={clicks} />
+        ))}
       </Svg>
     </div>
   );
 }
 
 function describe(scene: KeyScene): string {
-  const { members, key, call, losses, show } = scene;
+  const { members, key, shops, losses, show } = scene;
   return [
     ...members.flatMap((member) => [
       raftText.holds({ name: member.name, key, value: shortValue(member.value) }),
-      statusOf(member, scene),
-      show.includes("logs") ? `${raftText.logs()}: ${member.writes?.map(({ value }) => value).join(", ") ?? ""}` : "",
+      statusOf(member),
       show.includes("revisions") ? raftText.revision({ revision: member.revision ?? 0 }) : "",
     ]),
     ...losses.map((loss) => `${raftText.without({ name: loss.name })}: ${resultOf(loss, scene)}`),
-    call === undefined ? "" : `${call.verb}: ${responseOf(call)}`,
+    scene.isOpen ? "" : raftText.closed(),
+    ...shops.map(
+      (shop) => `${raftText.holds({ name: shop.name, key, value: shortValue(shop.stock) })} ${speechOf(shop)}`,
+    ),
   ].join(" ");
 }
 
@@ -87,14 +81,9 @@ function lineOf(from: Point, to: Point): string {
   return `M${from.x} ${from.y}L${to.x} ${to.y}`;
 }
 
-/** In a triangle, a straight line from a client would pass through the nearest member. */
-function routeOf(from: Point, to: Point, turnX: number): string {
-  return `M${from.x} ${from.y}H${turnX}V${to.y}H${to.x}`;
-}
-
 function Network({ scene, layout }: Props): ReactNode {
-  const { members, links, call, rival } = scene;
-  const { sites, client, pointOf } = layout;
+  const { members, links } = scene;
+  const { sites, shops, pointOf } = layout;
   const isPresent = (name: string): boolean => members.some((one) => one.name === name && one.absence === undefined);
   return (
     <>
@@ -117,26 +106,17 @@ function Network({ scene, layout }: Props): ReactNode {
             </g>
           ),
         )}
-      {client && rival && (
-        <path
-          d={routeOf(rivalIn(client), pointOf(rival.member), client.width)}
-          fill="none"
-          stroke={INK.cable}
-          strokeWidth={2.5}
-        />
-      )}
-      {client && call && (
-        <path
-          d={
-            members.length > 3
-              ? lineOf(laptopIn(client), pointOf(call.member))
-              : routeOf(laptopIn(client), pointOf(call.member), client.width)
-          }
-          fill="none"
-          stroke={CALL_INKS[call.outcome]}
-          strokeWidth={2.5}
-          strokeDasharray={call.outcome === "confirmed" ? undefined : "5 6"}
-        />
+      {shops.map(
+        ({ shop, box }) =>
+          shop.call && (
+            <path
+              key={shop.name}
+              d={lineOf(windowOf(shop, box), pointOf(shop.call.member))}
+              stroke={CALL_INKS[shop.call.outcome]}
+              strokeWidth={2.5}
+              strokeDasharray={shop.call.outcome === "confirmed" ? undefined : "5 6"}
+            />
+          ),
       )}
       {scene.lagMillis > 0 && <Messages scene={scene} layout={layout} />}
     </>
@@ -171,7 +151,7 @@ function Payload({
   if (value !== undefined) return <Token ink={INK.act} sign={shortValue(value)} />;
   if (kind === "ask" || kind === "yes" || kind === "no")
     return scene.show.includes("timers") && <Token {...VOTES[kind]} />;
-  if (kind === "ack") return scene.call?.outcome === "waiting" && <circle r={6} fill={INK.good} />;
+  if (kind === "ack") return scene.shops.some(({ mood }) => mood === "waits") && <circle r={6} fill={INK.good} />;
   const isHeartbeat = scene.members.some(({ name, role }) => name === from && role === "leader");
   return isHeartbeat && scene.show.includes("timers") && <circle r={3.5} fill={INK.act} />;
 }

@@ -1,14 +1,11 @@
-// The clients with their latest responses, and the counts that must reach the quorum.
-import type { KeyCall } from "@workbook/engine";
+// The counts that must reach the quorum.
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
-import type { Box, Point } from "../../../views/geometry.ts";
-import { Laptop, placeAt } from "../../kit/shapes.tsx";
+import type { Box } from "../../../views/geometry.ts";
+import { placeAt } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
-import { type Clicks, KeyControl } from "./key-control.tsx";
 import { columnOf } from "./key-layout.ts";
-import { shortValue } from "./key-member.tsx";
 import type { KeyScene, Loss } from "./key-reader.ts";
 
 interface Props {
@@ -16,74 +13,7 @@ interface Props {
   readonly box: Box;
 }
 
-export const CALL_INKS: Readonly<Record<KeyCall["outcome"], string>> = {
-  waiting: INK.act,
-  confirmed: INK.plain,
-  refused: INK.wait,
-  failed: INK.bad,
-};
-const PILL = { x: -46, y: -14, width: 92, height: 28, rx: 14 };
 const MARK_SPACING = 24;
-
-export function laptopIn({ width, height }: Box): Point {
-  return { x: width / 2, y: Math.max(62, 0.26 * height) };
-}
-
-export function rivalIn({ width, height }: Box): Point {
-  return { x: width / 2, y: 0.78 * height };
-}
-
-export function responseOf({ verb, outcome, value }: KeyCall): string {
-  if (outcome === "waiting") return raftText.waits();
-  if (outcome === "failed") return raftText.timedOut();
-  if (outcome === "refused") return "FAILURE";
-  return { get: shortValue(value), put: "OK", txn: "SUCCESS" }[verb];
-}
-
-export function Caller({ scene: { call, key }, box }: Props): ReactNode {
-  const request = call && [call.verb, key, ...(call.verb === "get" ? [] : [shortValue(call.value)])].join(" ");
-  return (
-    <g transform={placeAt(laptopIn(box))}>
-      <Laptop x={0} y={0} />
-      <Text x={0} y={call ? -50 : -31} room={box.width} text={request ?? raftText.key({ key })} ink={INK.plain} />
-      {call && (
-        <Label x={0} y={-31} font="bold" ink={CALL_INKS[call.outcome]}>
-          {responseOf(call)}
-        </Label>
-      )}
-    </g>
-  );
-}
-
-export function WriteButton({ at, clicks }: { readonly at: Point; readonly clicks: Clicks }): ReactNode {
-  return (
-    <KeyControl target={{ kind: "Client", name: "etcdctl" }} clicks={clicks} text={raftText.clickToWrite()}>
-      <g transform={placeAt(at)}>
-        <rect className="drawing-knob" {...PILL} rx={6} fill={INK.act} />
-        <Label x={0} y={0} font="bold" ink="var(--on-act)">
-          {raftText.clickToWrite()}
-        </Label>
-      </g>
-    </KeyControl>
-  );
-}
-
-export function Rival({ scene: { rival, key }, box }: Props): ReactNode {
-  return (
-    rival && (
-      <g transform={placeAt(rivalIn(box))}>
-        <Text x={0} y={-50} room={box.width} text={`${rival.verb} ${key} ${shortValue(rival.value)}`} ink={INK.plain} />
-        <Label x={0} y={-31} font="bold" ink={INK.plain}>
-          {responseOf(rival)}
-        </Label>
-        <Laptop x={0} y={0} />
-        <Label x={0} y={32} font="bold" ink={INK.cable}>
-          {raftText.colleague()}
-        </Label>
-      </g>
-    )
-  );
-}
 
 /** A mark for each voter, and a frame around those that make a quorum. */
 export function QuorumCount({ scene: { running, voters = 0, quorum }, box }: Props): ReactNode {

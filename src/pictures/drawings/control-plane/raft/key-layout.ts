@@ -1,12 +1,13 @@
-// The client is on the left, the members stand in a ring or in their sites, and the counts are below them.
+// The shops are at the sides, the members stand in a ring or in their sites, and the counts are below them.
 import type { Box, Point, Size } from "../../../views/geometry.ts";
 import type { KeyScene, Site } from "./key-reader.ts";
+import type { Shop } from "./key-shops.ts";
 
 export interface KeyLayout {
   /** In a low box, the members stand in a row, without their details. */
   readonly isFlat: boolean;
   readonly radius: number;
-  readonly client: Box | undefined;
+  readonly shops: readonly { readonly shop: Shop; readonly box: Box }[];
   readonly footer: Box;
   readonly sites: readonly (Box & Site)[];
   readonly pointOf: (name: string) => Point;
@@ -14,28 +15,26 @@ export interface KeyLayout {
 
 const FLAT_BELOW = 240;
 const NARROW_BELOW = 480;
-const CLIENT_WIDTH = { narrow: 100, wide: 140 };
+const SHOP_WIDTH = { narrow: 104, wide: 140 };
 const FOOTER_HEIGHT = 44;
 /** For the crown above a member, and for each line below it. */
 export const LINE_HEIGHT = 18;
 const GAP = 4;
 
 export function layOutKey(scene: KeyScene, { width, height }: Size): KeyLayout {
-  const { members, goals, losses, show } = scene;
+  const { members, shops, losses, show } = scene;
   const isFlat = height < FLAT_BELOW;
   const isNarrow = width < NARROW_BELOW;
-  const x = goals.length === 0 && scene.call === undefined ? 0 : CLIENT_WIDTH[isNarrow ? "narrow" : "wide"];
-  const left = scene.sites.length === 0 ? x : 0;
+  const left = SHOP_WIDTH[isNarrow ? "narrow" : "wide"];
   const footerHeight = losses.length > 0 || show.includes("quorum") ? FOOTER_HEIGHT : 0;
-  const area = { x: left, y: 0, width: width - left, height: height - footerHeight };
-  const footerX = losses.length > 0 ? 0 : left;
-  const roomy = members.length > 3 ? 32 : 40;
+  const area = { x: left, y: 0, width: width - left * shops.length, height: height - footerHeight };
+  const roomy = members.length > 3 ? 33 : 40;
   const radius = isFlat || isNarrow ? 25 : roomy;
   const sites = (isFlat ? [] : scene.sites).map((site, index, all) => ({
     ...site,
     ...columnOf(area, index, all.length),
   }));
-  const lines = show.some((part) => ["logs", "terms", "revisions"].includes(part)) ? 2 : 1;
+  const lines = show.includes("revisions") || scene.goals.some(({ kind }) => kind === "stale-read") ? 2 : 1;
   const inner = {
     x: area.x + radius + LINE_HEIGHT,
     y: radius + LINE_HEIGHT + GAP,
@@ -54,8 +53,8 @@ export function layOutKey(scene: KeyScene, { width, height }: Size): KeyLayout {
   return {
     isFlat,
     radius,
-    client: left === 0 ? undefined : { x: 0, y: 0, width: left, height },
-    footer: { x: footerX, y: area.height, width: width - footerX, height: footerHeight },
+    shops: shops.map((shop, index) => ({ shop, box: { x: index * (width - left), y: 0, width: left, height } })),
+    footer: { x: left, y: area.height, width: width - left, height: footerHeight },
     sites,
     pointOf,
   };
@@ -81,9 +80,8 @@ function onRing(box: Box, index: number, count: number): Point {
 }
 
 function inSite(box: Box, index: number, count: number): Point {
-  const side = index % 2 === 0 ? 0.73 : 0.27;
   return {
-    x: box.x + box.width * (count < 3 ? 0.5 : side),
-    y: box.y + 2 * LINE_HEIGHT + ((box.height - 3 * LINE_HEIGHT) * (index + 0.5)) / count,
+    x: box.x + box.width / 2,
+    y: box.y + 2.5 * LINE_HEIGHT + ((box.height - 3 * LINE_HEIGHT) * (index + 0.5)) / count,
   };
 }

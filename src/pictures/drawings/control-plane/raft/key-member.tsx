@@ -1,10 +1,10 @@
 // One member with its copy of the key. It is drawn around the origin.
 import type { ReactNode } from "react";
-import { etcdViewText } from "../../../text/etcd-view.ts";
 import { raftText } from "../../../text/raft.ts";
 import { placeAt } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
-import { type Clicks, KeyControl } from "./key-control.tsx";
+import { type Clicks, KeyButton, KeyControl } from "./key-control.tsx";
+import { Teapot } from "./key-figures.tsx";
 import { type KeyLayout, LINE_HEIGHT } from "./key-layout.ts";
 import type { KeyScene, Seat } from "./key-reader.ts";
 
@@ -20,14 +20,19 @@ const SCISSORS = "M-4-7 2.5 2.5M4-7-2.5 2.5M-4 2a2.2 2.2 0 1 0 .01 0M4 2a2.2 2.2
 const RECONNECT = "M-6 0H6M0-6V6";
 /** A site without power, in either theme. */
 export const NIGHT = { fill: "#08090f", ink: "#e4e6ee" };
-const LOG = { slots: 4, width: 21 };
+const ARROW = "M-6 0H6M1-5 6 0 1 5";
+const GHOST = "M-26 30V-6a26 26 0 0 1 52 0V30l-9-8-8 8-9-8-9 8-8-8Z";
+const EYES = {
+  open: "M-7-2v3M7-2v3",
+  asleep: "M-12 0q4 5 8 0M4 0q4 5 8 0",
+  crashed: "M-11-3l6 6m0-6-6 6M5-3l6 6m0-6-6 6",
+};
 const DETAILS_WIDTH = 80;
 
-export function statusOf({ absence, role, voters = 0 }: Seat, { show, quorum }: KeyScene): string {
+export function statusOf({ absence, role }: Seat): string {
   if (absence !== undefined) return raftText[absence]();
   if (role === "leader" || role === "learner") return raftText[role]();
-  if (role?.endsWith("candidate") !== true) return "";
-  return show.includes("votes") ? raftText.voteCount({ count: voters, quorum }) : raftText.candidate();
+  return role?.endsWith("candidate") === true ? raftText.candidate() : "";
 }
 
 export function shortValue(value = "–"): string {
@@ -46,8 +51,11 @@ export function KeyHolder({ member, scene, layout }: Props): ReactNode {
   const tone = toneOf(member);
   const isLeader = tone === "act";
   const ink = isLeader ? "var(--on-act)" : "var(--tone)";
+  if (member.state === undefined) return <Ghost radius={radius} />;
+  if (scene.sites.length > 0 && member.id === undefined)
+    return absence === "spare" && <circle r={radius} fill="none" stroke={INK.edge} strokeDasharray="4 5" />;
   return (
-    <g data-tone={tone}>
+    <g data-tone={tone} className="raft-pop">
       <circle
         r={radius}
         fill={isLeader ? INK.act : "var(--tone-soft)"}
@@ -70,20 +78,22 @@ export function KeyHolder({ member, scene, layout }: Props): ReactNode {
       )}
       <g transform={`translate(0 ${-radius - 4})`} strokeWidth={1.5}>
         {isLeader && <path className="raft-pop" d={CROWN} fill="#f2b91f" stroke={INK.wait} />}
-        {!isLeader && scene.wantedLeader === name && (
-          <path d={CROWN} fill="none" stroke={INK.good} strokeDasharray="3 3" />
-        )}
       </g>
-      <Label x={0} y={-0.36 * radius} ink={ink} font="bold">
-        {member.state === undefined ? raftText.unnamed() : name}
+      <Eyes absence={absence} radius={radius} ink={ink} />
+      <Label x={0} y={-0.1 * radius} ink={ink} font="bold">
+        {name}
       </Label>
+      <g transform={`scale(${radius / 52}) translate(-14 26)`}>
+        <Teapot ink={ink} />
+      </g>
       <text
         key={value}
         className="raft-pop drawing-bold"
-        y={0.62 * radius}
+        x={0.25 * radius}
+        y={0.68 * radius}
         textAnchor="middle"
         color={ink}
-        style={{ fontSize: 0.7 * radius }}
+        style={{ fontSize: 0.56 * radius }}
       >
         {shortValue(value)}
       </text>
@@ -92,77 +102,71 @@ export function KeyHolder({ member, scene, layout }: Props): ReactNode {
   );
 }
 
-function Details({ member, scene, layout: { radius } }: Props): ReactNode {
-  const { term = 0, revision = 0, writes = [] } = member;
-  const isInTheDark = scene.sites.some(({ isDark, hosts }) => isDark && hosts.includes(member.name));
-  const hasLog = scene.show.includes("logs");
-  const entries = hasLog ? writes.slice(-LOG.slots) : [];
-  const lines = [
-    ...(scene.show.includes("terms") ? [etcdViewText.term({ term })] : []),
-    ...(scene.show.includes("revisions") ? [raftText.revision({ revision })] : []),
-    statusOf(member, scene),
-  ];
-  const rows = lines.filter((line) => line !== "").length + Number(hasLog);
-  const top = radius + 14;
+function Eyes({
+  absence,
+  radius,
+  ink,
+}: Pick<Seat, "absence"> & { readonly radius: number; readonly ink: string }): ReactNode {
+  const shut = absence === "crashed" ? EYES.crashed : EYES.asleep;
   return (
-    <>
-      {/* Links pass behind the text. */}
-      {scene.sites.length === 0 && (
-        <rect
-          x={-DETAILS_WIDTH / 2}
-          y={top - LINE_HEIGHT / 2}
-          width={DETAILS_WIDTH}
-          height={rows * LINE_HEIGHT}
-          fill={INK.paper}
-        />
-      )}
-      {entries.map(({ index, value, isCommitted }, slot) => (
-        <g key={`${index} ${value}`} transform={placeAt({ x: (slot - (entries.length - 1) / 2) * LOG.width, y: top })}>
-          <rect
-            className="raft-pop"
-            x={-9}
-            y={-9}
-            width={18}
-            height={18}
-            rx={4}
-            fill={isCommitted ? INK.good : "var(--wait-soft)"}
-            stroke={isCommitted ? "none" : INK.wait}
-            strokeDasharray="3 2"
-          />
-          <Label x={0} y={0} ink={isCommitted ? INK.paper : INK.wait}>
-            {shortValue(value)}
-          </Label>
-        </g>
-      ))}
-      {lines.map((line, index) => (
-        <Label
-          key={line}
-          x={0}
-          y={top + (index + Number(hasLog)) * LINE_HEIGHT}
-          ink={isInTheDark ? NIGHT.ink : "var(--tone)"}
-        >
-          {line}
-        </Label>
-      ))}
-    </>
+    <path
+      d={absence ? shut : EYES.open}
+      transform={`scale(${radius / 34}) translate(0 -19)`}
+      fill="none"
+      stroke={ink}
+      strokeWidth={absence ? 2 : 5}
+      strokeLinecap="round"
+    />
   );
 }
 
-/** Either switch takes a click on the whole member, the power switch first. */
+/** A listed member that has no machine. */
+function Ghost({ radius }: Pick<KeyLayout, "radius">): ReactNode {
+  return (
+    <g className="raft-pop">
+      <g transform={`scale(${radius / 32})`} stroke={INK.plain} strokeLinecap="round">
+        <path d={GHOST} fill={INK.paper} strokeWidth={2} />
+        <path d="M-9-10v3M9-10v3M0 4v6" strokeWidth={7} />
+      </g>
+      <Label x={0} y={radius + 12} ink={INK.plain}>
+        {raftText.unstarted()}
+      </Label>
+    </g>
+  );
+}
+
+function Details({ member, scene, layout: { radius } }: Props): ReactNode {
+  const revisions = scene.show.includes("revisions") ? [raftText.revision({ revision: member.revision ?? 0 })] : [];
+  const lines = scene.sites.length > 0 ? [] : [...revisions, statusOf(member)].filter((line) => line !== "");
+  return lines.map((line, index) => (
+    <g key={line} transform={placeAt({ x: 0, y: radius + 14 + index * LINE_HEIGHT })}>
+      {/* Links pass behind the text. */}
+      <rect x={-DETAILS_WIDTH / 2} y={-LINE_HEIGHT / 2} width={DETAILS_WIDTH} height={LINE_HEIGHT} fill={INK.paper} />
+      <Label x={0} y={0} ink="var(--tone)">
+        {line}
+      </Label>
+    </g>
+  ));
+}
+
+/** Each switch takes a click on the whole member, the last one first. */
 export function Switches({
   member,
   scene,
   layout: { radius },
   clicks,
 }: Props & { readonly clicks: Clicks }): ReactNode {
-  const { name, state } = member;
+  const { name, state, id } = member;
   const isConnected = scene.links.some(({ between, cutBy }) => between.includes(name) && cutBy.length === 0);
   const switches = [
     { target: { kind: "Cable", name, isUp: isConnected }, side: -1, icon: isConnected ? SCISSORS : RECONNECT },
     { target: { kind: "Member", name, isUp: state !== "stopped" }, side: 1, icon: POWER },
+    ...(id !== undefined && scene.running === scene.voters
+      ? [{ target: { kind: "Move", name, id }, side: 1, icon: ARROW }]
+      : []),
   ];
   if (state === undefined) return null;
-  return switches.map(({ target, side, icon }) => (
+  const controls = switches.map(({ target, side, icon }) => (
     <KeyControl key={target.kind} target={target} clicks={clicks}>
       <circle className="sheet-switch" r={radius} />
       <g transform={placeAt({ x: side * radius, y: 0.45 * radius })} stroke={INK.act} strokeWidth={1.8}>
@@ -171,4 +175,12 @@ export function Switches({
       </g>
     </KeyControl>
   ));
+  return (
+    <>
+      {controls}
+      {!isConnected && (
+        <KeyButton y={radius + 36} target={{ kind: "Question", name }} clicks={clicks} text={raftText.ask()} />
+      )}
+    </>
+  );
 }

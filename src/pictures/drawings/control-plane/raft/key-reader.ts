@@ -1,7 +1,8 @@
 // A lab's cluster at one moment: each member's copy of a key, and how far the goals are met.
-import { type KeyCall, type KeyMember, type KeyView, majorityOf, requestsSince, viewFacts } from "@workbook/engine";
+import { type KeyMember, type KeyView, majorityOf, requestsSince, viewFacts } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureResult, PictureRun } from "../../contract.ts";
+import { latestValue, listSellers, type Shop, singleShop } from "./key-shops.ts";
 
 type Options = PictureOptions["raft"];
 
@@ -11,12 +12,10 @@ export interface KeyScene extends Pick<KeyView, "links" | "flights"> {
   readonly members: readonly Seat[];
   readonly sites: readonly Site[];
   readonly lagMillis: number;
-  /** The learner's latest, until a member is stopped or started. */
-  readonly call: KeyCall | undefined;
-  /** The set-up's last write. */
-  readonly rival: KeyCall | undefined;
+  readonly shops: readonly Shop[];
+  /** Whether a leader has a quorum. */
+  readonly isOpen: boolean;
   readonly goals: readonly Goal[];
-  readonly wantedLeader: string | undefined;
   readonly losses: readonly Loss[];
   readonly running: number;
   /** Undefined until the learner has seen all members. */
@@ -54,7 +53,7 @@ const FULL_STOCK = 5;
 
 export function readKeyScene(given: PictureRun, key: string, options: Options): PictureResult<KeyScene> {
   const run = options.without === undefined ? given : beforeFaults(given);
-  const { show = [], without = [], leader: wantedLeader } = options;
+  const { show = [], without = [], sellers } = options;
   const { etcd } = run.world.topology;
   const view = viewFacts.etcdKey(run.world, key);
   const sites = (run.world.topology.sites ?? []).map((site) => siteOf(site, view));
@@ -65,7 +64,8 @@ export function readKeyScene(given: PictureRun, key: string, options: Options): 
   const isListKnown =
     view.absent.length === 0 ||
     requestsSince(run.start, run.world).some(({ verb, code }) => verb.startsWith("member-") && code === 200);
-  const goals = (options.goals ?? []).map((kind) => ({ kind, isMet: isMet(kind, { ...view, calls }, sites, options) }));
+  const shops = sellers ? listSellers(view, sellers.slice(0, 2), calls) : [singleShop(view, key, calls)];
+  const goals = (options.goals ?? []).map((kind) => ({ kind, isMet: isMet(kind, { ...view, calls }, sites, shops) }));
   const available = [...running.map(({ name }) => name), ...sites.flatMap((site) => (site.isDark ? site.voters : []))];
   const losses = without.map((name) => {
     const lost = sites.find((site) => site.name === name)?.hosts ?? [name];
@@ -79,10 +79,9 @@ export function readKeyScene(given: PictureRun, key: string, options: Options): 
     links: view.links,
     flights: run.moment === "live" ? withoutRepeats(view) : [],
     lagMillis: etcd?.lagMillis ?? 0,
-    call: calls.findLast(({ isCurrent }) => isCurrent),
-    rival: show.includes("rival") ? view.calls.findLast((call) => !calls.includes(call)) : undefined,
+    shops,
+    isOpen: view.members.some(({ role, hasQuorum }) => hasQuorum && role === "leader"),
     goals,
-    wantedLeader,
     losses,
     running: running.length,
     voters: isListKnown ? voters : undefined,
@@ -91,13 +90,11 @@ export function readKeyScene(given: PictureRun, key: string, options: Options): 
   return { data, facts: factsOf(view) };
 }
 
-export function isWon({ goals, losses, show, running, quorum, members, wantedLeader }: KeyScene): boolean {
-  const wanted = members.find(({ name }) => name === wantedLeader);
+export function isWon({ goals, losses, show, running, quorum }: KeyScene): boolean {
   return (
     goals.every((goal) => goal.isMet) &&
     losses.every(({ left }) => left >= quorum) &&
-    (!show.includes("quorum") || running === quorum) &&
-    (wantedLeader === undefined || (wanted?.role === "leader" && wanted.absence === undefined))
+    (!show.includes("quorum") || running === quorum)
   );
 }
 
@@ -125,16 +122,17 @@ function withoutRepeats({ flights, members }: KeyView): KeyView["flights"] {
   });
 }
 
-function factsOf({ members }: KeyView): Readonly<Record<string, string | number>> {
-  const latest = Number(members.toSorted((a, b) => (b.revision ?? 0) - (a.revision ?? 0))[0]?.value);
+function factsOf(view: KeyView): Readonly<Record<string, string | number>> {
+  const { members } = view;
+  const latest = Number(latestValue(view));
   return {
     nextValue: latest > 0 ? latest - 1 : FULL_STOCK,
     reachable: (members.find(({ hasQuorum }) => hasQuorum) ?? members[0])?.name ?? "",
-    spares: members.filter(({ id, role }) => id === undefined && role === "none").length,
+    spare: members.findIndex(({ id, role }) => id === undefined && role === "none") + 1,
   };
 }
 
-function isMet(kind: Goal["kind"], { calls, stops }: KeyView, sites: readonly Site[], { value }: Options): boolean {
+function isMet(kind: Goal["kind"], { calls, stops }: KeyView, sites: readonly Site[], shops: readonly Shop[]): boolean {
   const confirmed = calls.findLast(({ verb, outcome }) => verb !== "get" && outcome === "confirmed");
   switch (kind) {
     case "crash":
@@ -145,8 +143,10 @@ function isMet(kind: Goal["kind"], { calls, stops }: KeyView, sites: readonly Si
       return calls.some(({ isStale }) => isStale);
     case "blackout":
       return sites.some(({ isDark }) => isDark);
-    case "transaction":
-      return confirmed?.verb === "txn" && (value === undefined || confirmed.value === value);
+    case "lost-update":
+      return shops.some(({ mood }) => mood === "cheated");
+    case "retry":
+      return calls.some(({ outcome }) => outcome === "refused") && shops.every(({ mood }) => mood === "thanks");
   }
 }
 

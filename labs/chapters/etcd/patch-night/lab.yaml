@@ -1,0 +1,35 @@
+schema: workbook.lab/v2
+seed: 3
+answer: commands
+claims: [004-26]
+level:
+  series: etcd
+  draws: cluster
+  number: 7
+  finale: true
+  replaces: etcd/no-failure-to-spare
+  section: members-and-quorum
+  begin: { prompt: etcdctl member list }
+  example: |-
+    etcdctl member remove ID
+    ssh MACHINE systemctl stop etcd
+    etcdctl put teapots NUMBER
+cluster:
+  nodes: []
+  controllers: [service-account]
+  bootstrap: minimal
+  etcd: { members: 3, machines: true, lagMillis: 300, heartbeatMillis: 400, electionMillis: 2000 }
+setUp:
+  - etcdctl put teapots 1
+  - etcdctl member add etcd-4 --peer-urls=https://192.168.64.204:2380
+  - sleep 6
+
+picture: { view: raft, key: teapots, goals: [write] }
+
+checks:
+  - { id: spare, code: true }
+  - { id: stopped, code: true }
+  - { id: sold, code: true }
+
+replies:
+  harms: [removed, no-quorum]

@@ -1,0 +1,24 @@
+schema: workbook.lab/v2
+seed: 3
+answer: commands
+level:
+  series: etcd
+  draws: cluster
+  number: 4
+  section: concurrent-writes-and-resourceversion
+  clicks:
+    Read: [{ command: "etcdctl get teapots --endpoints=<<name>>:2379" }]
+    Client: [{ command: "etcdctl put teapots <<nextValue>> --endpoints=<<name>>:2379" }]
+cluster:
+  nodes: []
+  controllers: [service-account]
+  bootstrap: minimal
+  etcd: { members: 3, machines: true, lagMillis: 150, heartbeatMillis: 400, electionMillis: 2000 }
+setUp:
+  - etcdctl put teapots 5
+  - sleep 1
+
+picture: { view: raft, key: teapots, sellers: [Ann, Bob], goals: [lost-update] }
+
+checks:
+  - { id: twice, code: true }

@@ -1,0 +1,66 @@
+// The teapot and the customer. Each is drawn around the origin.
+import type { ReactNode } from "react";
+import { INK } from "../../kit/strokes.tsx";
+import type { Shop } from "./key-shops.ts";
+
+const GLAZES = ["#e2683c", "#2a9d8f", "#d99a14", "#9b6bd3", "#e0609a"];
+const FACE = { calm: "#ffd9a0", angry: "#ff9482", ink: "#33261c" };
+const FROWN = "M-6 10Q0 3 6 10M-10-10-3-7M10-10 3-7";
+const GASP = "M0 5a3 3.5 0 1 0 .01 0M-9-8-4-10M9-8 4-10";
+const SMILE = "M-5 6Q0 10 5 6";
+const EXPRESSIONS: Readonly<Record<Shop["mood"], string>> = {
+  wish: SMILE,
+  told: SMILE,
+  waits: "M-4 8H4",
+  thanks: "M-8 4Q0 18 8 4Z",
+  conflict: GASP,
+  misled: GASP,
+  cheated: FROWN,
+  timedOut: FROWN,
+};
+const CONFETTI = 14;
+
+export function glazeOf(index: number): string {
+  return GLAZES[index % GLAZES.length] ?? INK.edge;
+}
+
+export function Teapot({ ink, isMissing = false }: { readonly ink: string; readonly isMissing?: boolean }): ReactNode {
+  return (
+    <g
+      stroke={ink}
+      strokeWidth={isMissing ? 1 : 2}
+      strokeLinejoin="round"
+      strokeDasharray={isMissing ? "2 1.5" : undefined}
+    >
+      <path d="M-5 8Q-10 5-13-4L-8-1Q-6-7 0-7C10-7 11 4 5 8ZM0-11a1 1 0 1 0 .01 0" fill={isMissing ? "none" : ink} />
+      <path d="M7-4C16-6 15 5 8 4" fill="none" />
+      <path d="M-5-3H5" stroke="#fff" strokeWidth={1} />
+    </g>
+  );
+}
+
+export function Shopper({ shop: { mood, call } }: { readonly shop: Shop }): ReactNode {
+  const isServed = mood === "thanks";
+  return (
+    <g key={mood} className="raft-shopper" data-mood={mood}>
+      {Array.from({ length: isServed ? CONFETTI : 0 }, (_, index) => (
+        <g key={index} transform={`translate(6 18) scale(1.4 0.9) rotate(${(360 * index) / CONFETTI})`}>
+          <rect className="raft-pop" x={32 + 5 * (index % 2)} width={5} height={3} fill={glazeOf(index)} />
+        </g>
+      ))}
+      <path d="M-20 44C-22 8 22 8 20 44Z" fill={INK.cable} />
+      <circle r={18} fill={EXPRESSIONS[mood] === FROWN ? FACE.angry : FACE.calm} stroke={FACE.ink} />
+      <g fill="none" stroke={FACE.ink} strokeLinecap="round">
+        <path d="M-6-3v1M6-3v1" strokeWidth={3.5} />
+        <path d={EXPRESSIONS[mood]} strokeWidth={1.8} />
+      </g>
+      {(isServed || mood === "cheated") && (
+        <g transform="translate(29 26) scale(1.5)">
+          <g className="raft-handover">
+            <Teapot ink={isServed ? glazeOf(Number(call?.value)) : INK.bad} isMissing={!isServed} />
+          </g>
+        </g>
+      )}
+    </g>
+  );
+}

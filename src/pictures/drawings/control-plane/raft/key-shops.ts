@@ -1,0 +1,45 @@
+// The clients as shops: what each knows of the stock, and how its latest call has ended for the customer.
+import type { KeyCall, KeyView } from "@workbook/engine";
+
+export interface Shop {
+  readonly name: string;
+  /** The member that a seller always calls. A single shop has none. */
+  readonly member: string | undefined;
+  readonly stock: string | undefined;
+  /** The revision that a seller has read, until it has sold from it. */
+  readonly revision: number | undefined;
+  /** The learner's latest, until a member is stopped or started. */
+  readonly call: KeyCall | undefined;
+  readonly mood: "wish" | "waits" | "thanks" | "cheated" | "conflict" | "timedOut" | "misled" | "told";
+}
+
+const MOODS = { waiting: "waits", failed: "timedOut", refused: "conflict" } as const;
+
+export function latestValue({ members }: KeyView): string | undefined {
+  return members.toSorted((a, b) => (b.revision ?? 0) - (a.revision ?? 0))[0]?.value;
+}
+
+export function singleShop(view: KeyView, name: string, calls: readonly KeyCall[]): Shop {
+  const call = calls.findLast(({ isCurrent }) => isCurrent);
+  return { name, member: undefined, stock: latestValue(view), revision: undefined, call, mood: moodOf(call) };
+}
+
+export function listSellers(view: KeyView, names: readonly string[], calls: readonly KeyCall[]): readonly Shop[] {
+  const confirmed = view.calls.filter(({ outcome }) => outcome === "confirmed");
+  return names.map((name, index) => {
+    const member = view.members[index]?.name;
+    const known = confirmed.findLast((one) => one.member === member && (one.verb === "get" || calls.includes(one)));
+    const call = calls.findLast((one) => one.member === member);
+    const overwritten = confirmed.findLast(({ at, verb }) => verb !== "get" && at < (call?.at ?? 0));
+    const mood = call?.verb === "get" && call.outcome !== "failed" ? "wish" : moodOf(call);
+    const isCheated = mood === "thanks" && Number(call?.value) >= Number(overwritten?.value);
+    return { name, member, stock: known?.value, revision: known?.revision, call, mood: isCheated ? "cheated" : mood };
+  });
+}
+
+function moodOf(call: KeyCall | undefined): Shop["mood"] {
+  if (call === undefined) return "wish";
+  if (call.outcome !== "confirmed") return MOODS[call.outcome];
+  if (call.verb !== "get") return "thanks";
+  return call.isStale ? "misled" : "told";
+}
