@@ -2400,7 +2400,7 @@ two-sales/task:
   text: |-
     # 故技重施试试看
 
-    每次写入都会增大库存的修订版本，现在卖出时会核对它。Ann 和 Bob 都已读取。**在两家店都点击“卖出”**，让两位顾客都满意而归。
+    每次写入都会增大库存的修订号，现在卖出时会核对它。Ann 和 Bob 都已读取。**在两家店都点击“卖出”**，让两位顾客都满意而归。
 two-sales/level.learned:
   source: 7ghcyr
   linted: oz0gy1
@@ -2448,7 +2448,7 @@ two-sales/messages.first.observed:
 two-sales/messages.first.happened:
   source: ardd87
   linted: kkufvd
-  text: 卖出了，etcd 中的修订版本也变了。
+  text: 卖出了，etcd 中的修订号也变了。
 two-sales/messages.first.next:
   source: q986c4
   linted: 5zou08
@@ -2480,7 +2480,7 @@ two-sales/messages.served.observed:
 two-sales/messages.served.happened:
   source: 4fndgt
   linted: c4w4p9
-  text: 拦住了！这位店员的修订版本已过期，所以 etcd 什么也没写。Kubernetes 把这叫作 409 Conflict。
+  text: 拦住了！这位店员的修订号已过期，所以 etcd 什么也没写。Kubernetes 把这叫作 409 Conflict。
 two-sales/messages.served.next:
   source: ip1wg3
   linted: qmb0da

@@ -1,22 +1,19 @@
 // The teapot and the customer. Each is drawn around the origin.
 import type { ReactNode } from "react";
+import { Face, type Mood } from "../../kit/face.tsx";
 import { INK } from "../../kit/strokes.tsx";
 import type { Shop } from "./key-shops.ts";
 
 const GLAZES = ["#e2683c", "#2a9d8f", "#d99a14", "#9b6bd3", "#e0609a"];
-const FACE = { calm: "#ffd9a0", angry: "#ff9482", ink: "#33261c" };
-const FROWN = "M-6 10Q0 3 6 10M-10-10-3-7M10-10 3-7";
-const GASP = "M0 5a3 3.5 0 1 0 .01 0M-9-8-4-10M9-8 4-10";
-const SMILE = "M-5 6Q0 10 5 6";
-const EXPRESSIONS: Readonly<Record<Shop["mood"], string>> = {
-  wish: SMILE,
-  told: SMILE,
-  waits: "M-4 8H4",
-  thanks: "M-8 4Q0 18 8 4Z",
-  conflict: GASP,
-  misled: GASP,
-  cheated: FROWN,
-  timedOut: FROWN,
+const FACES: Readonly<Record<Shop["mood"], Mood>> = {
+  wish: "happy",
+  told: "happy",
+  waits: "waiting",
+  thanks: "delighted",
+  conflict: "waiting",
+  misled: "angry",
+  cheated: "angry",
+  timedOut: "angry",
 };
 const CONFETTI = 14;
 
@@ -49,11 +46,7 @@ export function Shopper({ shop: { mood, call } }: { readonly shop: Shop }): Reac
         </g>
       ))}
       <path d="M-20 44C-22 8 22 8 20 44Z" fill={INK.cable} />
-      <circle r={18} fill={EXPRESSIONS[mood] === FROWN ? FACE.angry : FACE.calm} stroke={FACE.ink} />
-      <g fill="none" stroke={FACE.ink} strokeLinecap="round">
-        <path d="M-6-3v1M6-3v1" strokeWidth={3.5} />
-        <path d={EXPRESSIONS[mood]} strokeWidth={1.8} />
-      </g>
+      <Face x={0} y={0} radius={19} mood={FACES[mood]} />
       {(isServed || mood === "cheated") && (
         <g transform="translate(29 26) scale(1.5)">
           <g className="raft-handover">
