@@ -1983,9 +1983,9 @@ zero-lost-requests/level.learned:
   linted: 56w8zc
   text: '安全的发布需要用就绪探针保护新 Pod，用休眠保护旧 Pod，再用 `maxUnavailable: 0` 保持容量。'
 zero-lost-requests/steps.no-lost:
-  source: xjglht
-  linted: dkn5pt
-  text: '**让滚动更新不丢任何请求**，改好后点击“提交配置”。应用保持不变，在 8080 端口提供 `/ready`，流量最多需要 3 秒才能移走。'
+  source: os1za1
+  linted: 7nxy3y
+  text: '**完成发布，不惹恼任何顾客**：修改文件，再点击“提交配置”。商店在 8080 端口提供 `/ready`，流量最多需要 3 秒才能移走。'
 zero-lost-requests/steps.never-fewer, in-time:
   source: 9shnfl
   linted: 6rw284

@@ -463,8 +463,8 @@ turnedAway:
   linted: uvejmp
   text: '{value} 人被拒'
 savesOrders:
-  source: uixbnn
-  linted: 2f9d10
+  source: g5i2ct
+  linted: dnxyqv
   text: 保存订单
 ordersSaved:
   source: 6cgzp7
