@@ -1,5 +1,5 @@
 // Stacks of Pods on a time axis, between the fewest that must be ready and the most that may exist.
-import type { ReactNode } from "react";
+import type { KeyboardEvent, ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { NARROW } from "../../kit/canvas.tsx";
@@ -16,7 +16,7 @@ import { Label } from "./parts.tsx";
 
 const TOP = 54;
 const ROWS = { legend: 12, result: 38 };
-const GUTTER = { plain: 14, knobs: 34, namedKnobs: 152 };
+const GUTTER = { plain: 14, knobs: 34, namedKnobs: 162 };
 const KNOB_OFFSET = 13;
 const LOOKS: Readonly<Record<FleetState, { readonly color: string; readonly isReady: boolean }>> = {
   newPod: { color: "var(--good)", isReady: true },
@@ -74,11 +74,21 @@ function Limit({ fleet, slider, name, sign }: LimitProps): ReactNode {
   const { left } = useScale();
   const { pitch, y } = useHeights(fleet);
   const valueAt = (position: number): number => (sign * (y(fleet.replicas) - position)) / pitch;
+  // The vertical arrows move the grip their own way, even where its value grows downward.
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.key !== "ArrowUp" && event.key !== "ArrowDown") return;
+    event.preventDefault();
+    event.stopPropagation();
+    slider.set(slider.value + (event.key === "ArrowUp" ? sign : -sign));
+  };
   return (
-    <Grip slider={slider} axis="y" x={2} y={y(fleet.replicas + sign * slider.value)} valueAt={valueAt}>
-      <path d={`M0 0H${left}`} stroke="var(--act)" strokeWidth={2} />
-      <Knob x={0} y={-sign * KNOB_OFFSET} axis="y" text={left < GUTTER.namedKnobs ? "" : name} />
-    </Grip>
+    <g onKeyDownCapture={onKey}>
+      {" "}
+      <Grip slider={slider} axis="y" x={2} y={y(fleet.replicas + sign * slider.value)} valueAt={valueAt}>
+        <path d={`M0 0H${left}`} stroke="var(--act)" strokeWidth={2} />
+        <Knob x={0} y={-sign * KNOB_OFFSET} axis="y" text={left < GUTTER.namedKnobs ? "" : name} />
+      </Grip>
+    </g>
   );
 }
 

@@ -86,13 +86,13 @@ function Crowd({ shop: { customers, lost }, now, isMet, left, right }: PartProps
   );
 }
 
-function Keeper({ shop: { states, isNew }, now, isMet }: Props): ReactNode {
+function Keeper({ shop: { states, isNew, lost }, now, isMet }: Props): ReactNode {
   const current = states.findLast(({ at }) => at <= now);
   const { state = "serving", at = 0 } = current ?? {};
   const age = during(now, at, at + MOVE_MILLIS);
   const isKilled = state === "killedWithCode";
   const isCheering = isMet && !isKilled && current === states.at(-1);
-  const mood = isCheering ? "delighted" : MOODS[state];
+  const mood = isCheering ? "delighted" : moodOf(state, isNew === true && lost > 0);
   const color = isNew === true ? INK.good : "var(--leave)";
   const isClosed = mood === "asleep";
   return (
@@ -123,6 +123,10 @@ function Keeper({ shop: { states, isNew }, now, isMet }: Props): ReactNode {
       </Label>
     </>
   );
+}
+
+function moodOf(state: PodState, hasOverslept: boolean): Mood {
+  return hasOverslept && state === "serving" ? "waiting" : MOODS[state];
 }
 
 /** SIGTERM disappears into the Pod, or sticks in the program that wraps it. */
