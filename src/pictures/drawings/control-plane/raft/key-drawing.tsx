@@ -81,9 +81,15 @@ function lineOf(from: Point, to: Point): string {
   return `M${from.x} ${from.y}L${to.x} ${to.y}`;
 }
 
+/** In a triangle, a straight line from the shop would pass through the nearest member. */
+function routeOf(from: Point, to: Point, turnX: number): string {
+  return `M${from.x} ${from.y}H${turnX}V${to.y}H${to.x}`;
+}
+
 function Network({ scene, layout }: Props): ReactNode {
   const { members, links } = scene;
   const { sites, shops, pointOf } = layout;
+  const isTriangle = members.length === 3 && shops.length === 1;
   const isPresent = (name: string): boolean => members.some((one) => one.name === name && one.absence === undefined);
   return (
     <>
@@ -111,7 +117,12 @@ function Network({ scene, layout }: Props): ReactNode {
           shop.call && (
             <path
               key={shop.name}
-              d={lineOf(windowOf(shop, box), pointOf(shop.call.member))}
+              d={
+                isTriangle
+                  ? routeOf(windowOf(shop, box), pointOf(shop.call.member), box.width + 2)
+                  : lineOf(windowOf(shop, box), pointOf(shop.call.member))
+              }
+              fill="none"
               stroke={CALL_INKS[shop.call.outcome]}
               strokeWidth={2.5}
               strokeDasharray={shop.call.outcome === "confirmed" ? undefined : "5 6"}

@@ -132,7 +132,12 @@ function factsOf(view: KeyView): Readonly<Record<string, string | number>> {
   };
 }
 
-function isMet(kind: Goal["kind"], { calls, stops }: KeyView, sites: readonly Site[], shops: readonly Shop[]): boolean {
+function isMet(
+  kind: Goal["kind"],
+  { calls, stops, members }: KeyView,
+  sites: readonly Site[],
+  shops: readonly Shop[],
+): boolean {
   const confirmed = calls.findLast(({ verb, outcome }) => verb !== "get" && outcome === "confirmed");
   switch (kind) {
     case "crash":
@@ -146,7 +151,14 @@ function isMet(kind: Goal["kind"], { calls, stops }: KeyView, sites: readonly Si
     case "lost-update":
       return shops.some(({ mood }) => mood === "cheated");
     case "retry":
-      return calls.some(({ outcome }) => outcome === "refused") && shops.every(({ mood }) => mood === "thanks");
+      return (
+        calls.some(({ outcome }) => outcome === "refused") &&
+        shops.every(({ mood, call }) => mood === "thanks" && call?.verb === "txn")
+      );
+    case "maintenance":
+      return members.some(({ isVoter, state }) => isVoter && state === "stopped");
+    case "sold-out":
+      return confirmed?.value === "0";
   }
 }
 
