@@ -11,7 +11,7 @@ import { FallingRequests, GrowingArrow } from "./crossings.tsx";
 import { GoalFrame, KillLine } from "./goal.tsx";
 import { EndHandle, Handle, SignalHandles } from "./handle.tsx";
 import { layOutLanes, type RowOf } from "./layout.ts";
-import { type Bar, type LanesPicture, type Mark, SHOP_HEIGHT } from "./model.ts";
+import type { Bar, LanesPicture, Mark } from "./model.ts";
 import { bottomOf, GrowingBar, Label, LINE_PITCH, type Row, Title } from "./parts.tsx";
 import { ServiceScene } from "./service-scene.tsx";
 
@@ -45,7 +45,8 @@ const AFTER_BAR = { text: 13, badge: 41 };
 /** After a quick exit, this keeps the badge clear of the signal's line. */
 const BADGE_AFTER_SIGTERM = 16;
 /** A lab's box loses the scene before its chart gets lower than this. */
-const CHART_HEIGHT_MIN = 184;
+const CHART_HEIGHT_MIN = 210;
+const SHOP_HEIGHT = { min: 64, max: 136 };
 const POD = { radiusMax: 14, shareOfBar: 0.45 };
 
 export function Drawing(props: DrawingProps<LanesPicture, Options>): ReactNode {
@@ -61,8 +62,9 @@ function Lanes(props: DrawingProps<LanesPicture, Options>): ReactNode {
   const { data, options, share, size } = props;
   const { axisSeconds, chartHeight = options.height } = options;
   const fillsBox = options.show === "handover";
-  const shop = size.height - SHOP_HEIGHT >= CHART_HEIGHT_MIN ? data.shop : undefined;
-  const room = size.height - (shop ? SHOP_HEIGHT : 0);
+  const shopHeight = Math.min(SHOP_HEIGHT.max, size.height - CHART_HEIGHT_MIN);
+  const shop = shopHeight >= SHOP_HEIGHT.min ? data.shop : undefined;
+  const room = size.height - (shop ? shopHeight : 0);
   const slider = sliderOf(props, options.drag);
   const window = axisSeconds === undefined || fillsBox ? data.window : { from: 0, to: axisSeconds * 1000 };
   const now = mix(data.window.from, data.window.to, share);
@@ -77,7 +79,7 @@ function Lanes(props: DrawingProps<LanesPicture, Options>): ReactNode {
   const grips = slider && (fillsBox ? <SignalHandles data={data} pause={slider} grace={graceSlider} /> : figureGrips);
   return (
     <div className="drawing-stack">
-      {shop && <ShopScene shop={shop} now={now} isMet={data.isMet === true} />}
+      {shop && <ShopScene shop={shop} height={shopHeight} now={now} isMet={data.isMet === true} />}
       {data.service && <ServiceScene service={data.service} now={now} />}
       <Chart window={window} now={now} height={fillsBox ? room : chartHeight} controls={grips}>
         <Content

@@ -97,8 +97,6 @@ export interface PodStory {
   readonly orders?: readonly Outcome[] | undefined;
 }
 
-export const SHOP_HEIGHT = 136;
-
 export interface Shop extends PodStory {
   readonly customers: readonly Outcome[];
 }

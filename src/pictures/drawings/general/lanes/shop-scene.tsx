@@ -1,5 +1,5 @@
 // A handover's Pod as a shop, between its customers and the orders that its shutdown saves.
-import type { ReactNode } from "react";
+import type { ComponentProps, ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import { Expression, Face, type Mood } from "../../kit/face.tsx";
 import { during, mix } from "../../kit/motion.ts";
@@ -7,9 +7,10 @@ import { placeAt, Pod } from "../../kit/shapes.tsx";
 import { Sheet } from "../../kit/sheet.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
 import { Confetti } from "./confetti.tsx";
-import { type PodState, type Shop, SHOP_HEIGHT } from "./model.ts";
+import type { PodState, Shop } from "./model.ts";
 
-const ROWS = { middle: 60, label: 120 };
+const ROWS = { middle: 60, floor: 110 };
+const CAPTION = { height: 26, drop: 11, stateFromScale: 0.7 };
 const POD = { radius: 40, face: 25, shell: 52, room: 66 };
 const CROWD_HEIGHT = 100;
 const ORDERS = { pitchMax: 44, rowPitch: 50 };
@@ -36,32 +37,44 @@ interface Props {
   readonly shop: Shop;
   readonly now: number;
   readonly isMet: boolean;
+  /** The shapes shrink in a low box, but not their captions. */
+  readonly scale: number;
 }
 
 /** The horizontal room of a part. */
 type PartProps = Props & Readonly<Record<"left" | "right", number>>;
 
-export function ShopScene(props: Props): ReactNode {
+export function ShopScene({ height, ...rest }: Omit<Props, "scale"> & { readonly height: number }): ReactNode {
+  const props = { ...rest, scale: (height - CAPTION.height) / ROWS.floor };
   return (
-    <Sheet height={SHOP_HEIGHT}>
-      {(width) => {
+    <Sheet height={height}>
+      {(room) => {
+        const width = room / props.scale;
         const x = width * (props.shop.orders === undefined ? 0.8 : 0.5);
         return (
-          <>
+          <g transform={`scale(${props.scale})`}>
             <Crowd {...props} left={4} right={x - POD.room} />
             <g transform={placeAt({ x, y: ROWS.middle }, 1)}>
               <Keeper {...props} />
               <Signal {...props} />
             </g>
             <Orders {...props} left={x + POD.room} right={width - 4} />
-          </>
+          </g>
         );
       }}
     </Sheet>
   );
 }
 
-function Crowd({ shop: { customers, lost }, now, isMet, left, right }: PartProps): ReactNode {
+function Caption({ x, y, scale, ...label }: ComponentProps<typeof Label> & Pick<Props, "scale">): ReactNode {
+  return (
+    <g transform={placeAt({ x, y }, 1 / scale)}>
+      <Label {...label} x={0} y={CAPTION.drop} />
+    </g>
+  );
+}
+
+function Crowd({ shop: { customers, lost }, now, isMet, scale, left, right }: PartProps): ReactNode {
   const room = right - left;
   const rows = Math.max(2, Math.round(Math.sqrt((customers.length * CROWD_HEIGHT) / room)));
   const columns = Math.ceil(customers.length / rows);
@@ -79,14 +92,14 @@ function Crowd({ shop: { customers, lost }, now, isMet, left, right }: PartProps
         const y = ROWS.middle + ((index % rows) - (rows - 1) / 2) * pitch - hop;
         return <Face key={index} x={x} y={y} radius={pitch * 0.44} mood={now < at ? "waiting" : outcome} />;
       })}
-      <Label x={middle} y={ROWS.label} font="bold" ink={lostSoFar > 0 ? INK.bad : INK.plain}>
+      <Caption x={middle} y={ROWS.floor} scale={scale} font="bold" ink={lostSoFar > 0 ? INK.bad : INK.plain}>
         {lostSoFar > 0 ? timeLanesText.turnedAway({ value: lostSoFar }) : calm}
-      </Label>
+      </Caption>
     </>
   );
 }
 
-function Keeper({ shop: { states, isNew, lost }, now, isMet }: Props): ReactNode {
+function Keeper({ shop: { states, isNew, lost }, now, isMet, scale }: Props): ReactNode {
   const current = states.findLast(({ at }) => at <= now);
   const { state = "serving", at = 0 } = current ?? {};
   const age = during(now, at, at + MOVE_MILLIS);
@@ -118,9 +131,15 @@ function Keeper({ shop: { states, isNew, lost }, now, isMet }: Props): ReactNode
         ink={isClosed ? color : INK.paper}
       />
       {isCheering ? <Confetti x={0} y={0} radius={mix(POD.radius, ROWS.middle - 2, age)} /> : null}
-      <Label x={0} y={ROWS.label - ROWS.middle} ink={isKilled ? INK.bad : INK.quiet}>
+      <Caption
+        x={0}
+        y={ROWS.floor - ROWS.middle}
+        scale={scale}
+        opacity={Number(scale >= CAPTION.stateFromScale)}
+        ink={isKilled ? INK.bad : INK.quiet}
+      >
         {timeLanesText[state]()}
-      </Label>
+      </Caption>
     </>
   );
 }
@@ -130,7 +149,7 @@ function moodOf(state: PodState, hasOverslept: boolean): Mood {
 }
 
 /** SIGTERM disappears into the Pod, or sticks in the program that wraps it. */
-function Signal({ shop: { wrapper, sigtermAt = Infinity }, now }: Props): ReactNode {
+function Signal({ shop: { wrapper, sigtermAt = Infinity }, now, scale }: Props): ReactNode {
   const strike = during(now, sigtermAt - MOVE_MILLIS, sigtermAt);
   const shift = mix(POD.shell, wrapper === undefined ? 0 : POD.radius, strike);
   const isShown = strike > 0 && (strike < 1 || wrapper !== undefined);
@@ -139,10 +158,12 @@ function Signal({ shop: { wrapper, sigtermAt = Infinity }, now }: Props): ReactN
       {wrapper === undefined ? null : (
         <>
           <circle r={POD.shell - 4} fill="none" stroke="var(--wait-line)" strokeWidth={7} />
-          <circle cx={-POD.radius} cy={-POD.radius} r={15} fill={INK.paper} stroke={INK.wait} strokeWidth={2} />
-          <Label x={-POD.radius} y={-POD.radius} font="bold" ink={INK.wait}>
-            {wrapper}
-          </Label>
+          <g transform={placeAt({ x: -POD.radius, y: -POD.face }, 1 / scale)}>
+            <circle r={13} fill={INK.paper} stroke={INK.wait} strokeWidth={2} />
+            <Label x={0} y={0} font="bold" ink={INK.wait}>
+              {wrapper}
+            </Label>
+          </g>
         </>
       )}
       {isShown ? (
@@ -152,7 +173,7 @@ function Signal({ shop: { wrapper, sigtermAt = Infinity }, now }: Props): ReactN
   );
 }
 
-function Orders({ shop: { orders }, now, left, right }: PartProps): ReactNode {
+function Orders({ shop: { orders }, now, scale, left, right }: PartProps): ReactNode {
   if (orders === undefined) return null;
   const columns = Math.ceil(orders.length / 2);
   const pitch = Math.min(ORDERS.pitchMax, (right - left) / columns);
@@ -170,9 +191,9 @@ function Orders({ shop: { orders }, now, left, right }: PartProps): ReactNode {
           </g>
         );
       })}
-      <Label x={middle} y={ROWS.label} font="bold" ink={destroyed > 0 ? INK.bad : INK.plain}>
+      <Caption x={middle} y={ROWS.floor} scale={scale} font="bold" ink={destroyed > 0 ? INK.bad : INK.plain}>
         {destroyed > 0 ? timeLanesText.ordersLost({ value: destroyed }) : calm}
-      </Label>
+      </Caption>
     </>
   );
 }
