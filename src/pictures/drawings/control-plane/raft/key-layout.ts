@@ -22,10 +22,12 @@ export const LINE_HEIGHT = 18;
 const GAP = 4;
 
 export function layOutKey(scene: KeyScene, { width, height }: Size): KeyLayout {
-  const { members, shops, losses, show } = scene;
+  const { members, losses, show } = scene;
   const isFlat = height < FLAT_BELOW;
   const isNarrow = width < NARROW_BELOW;
-  const left = SHOP_WIDTH[isNarrow ? "narrow" : "wide"];
+  // A row of all the sites' members needs the whole width.
+  const shops = isFlat && scene.sites.length > 0 ? [] : scene.shops;
+  const left = shops.length === 0 ? 0 : SHOP_WIDTH[isNarrow ? "narrow" : "wide"];
   const footerHeight = losses.length > 0 || show.includes("quorum") ? FOOTER_HEIGHT : 0;
   const area = { x: left, y: 0, width: width - left * shops.length, height: height - footerHeight };
   const roomy = members.length > 3 ? 33 : 40;

@@ -34,7 +34,8 @@ const INKS: Partial<Record<Shop["mood"], string>> = {
 
 /** The shapes shrink with the box, but the texts and the buttons keep their size. */
 function measure({ shop, box }: Omit<Props, "scene">): Point & Record<"scale" | "speech" | "buttons", number> {
-  const fixed = TEXT_HEIGHT + ROW * (shop.member === undefined ? 1 : 3);
+  const sellerRows = box.height < 2 * FULL.shelf ? 2 : 3;
+  const fixed = TEXT_HEIGHT + ROW * (shop.member === undefined ? 1 : sellerRows);
   const shapes = FULL.shelf + FULL.customer;
   const scale = Math.max(0, Math.min(box.width / FULL.width, (box.height - fixed) / shapes));
   return {
@@ -71,7 +72,7 @@ export function Stall({ shop, scene, box }: Props): ReactNode {
       <g transform={`scale(${scale})`}>
         <Showcase stock={shop.stock} isOpen={scene.isOpen} />
       </g>
-      {(!scene.isOpen || shop.stock === undefined) && (
+      {(!scene.isOpen || shop.stock === undefined) && scale > 0.5 && (
         <Label x={0} y={scale * 56} font="bold" ink={scene.isOpen ? INK.plain : NIGHT.ink}>
           {scene.isOpen ? "?" : raftText.closed()}
         </Label>
