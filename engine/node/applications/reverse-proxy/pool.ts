@@ -2,6 +2,7 @@
 import { stream } from "../../../foundations/kernel/prng.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import type { Endpoint, Exchange } from "../../../network/stack/exchange.ts";
+import type { OpenConnection } from "../../os/connections/connection.ts";
 
 /** An nginx upstream or an HAProxy backend. */
 export interface Pool {
@@ -45,6 +46,8 @@ export interface PeerState {
   readonly busyUntil: readonly Millis[];
   /** The kept-alive connections that lead to it. */
   readonly connections?: readonly string[];
+  /** For each of those, the proxy's own connection to the server. */
+  readonly upstreams?: Readonly<Record<string, OpenConnection>>;
   /** `streak` counts the latest checks that disagree with `isUp`. */
   readonly health?: { readonly isUp: boolean; readonly streak: number; readonly at: Millis };
 }

@@ -21,7 +21,8 @@ import {
 } from "../../state.ts";
 import { recordRequest } from "../../os/connections/access-log.ts";
 import { networkAccess } from "../../os/connections/network-access.ts";
-import { fetchFrom } from "../../os/connections/fetch.ts";
+import type { ConnectResult } from "../../os/connections/connection.ts";
+import { connectionKey, fetchFrom } from "../../os/connections/fetch.ts";
 import { serversOf, withServers } from "../../os/connections/servers-in.ts";
 import { networkNamespaceAt, waitForTimeout } from "../../os/connections/sockets.ts";
 import type { ProxyDialect, Failure, Forwarding, ProxiedRequest } from "./dialect.ts";
@@ -164,7 +165,7 @@ function chooseNextPeer(
 
 function forwardToPeer(before: RuntimeState, proxy: Proxy, step: RelayStep): Outcome<RuntimeState> {
   const { message, moment } = step;
-  const { pool, exchange, connectMillis, readMillis, retriesOn, triesMax } = proxy.forwarding;
+  const { pool, exchange, connectMillis, readMillis, retriesOn, triesMax, connection } = proxy.forwarding;
   const { now } = moment;
   const tried = message.progress?.tried ?? [];
   const index = tried.at(-1) ?? 0;
@@ -177,6 +178,9 @@ function forwardToPeer(before: RuntimeState, proxy: Proxy, step: RelayStep): Out
     number: message.id,
     isTraced: message.isTraced === true,
   };
+  const nodeNetwork = networkAccess(before, now);
+  const key = connectionKey({ ...opening, exchange });
+  nodeNetwork.keptAlive = { [key]: keptUpstream(proxy, index) };
   const fetched = fetchFrom(before, {
     ...opening,
     exchange: { ...exchange, port },
@@ -184,7 +188,7 @@ function forwardToPeer(before: RuntimeState, proxy: Proxy, step: RelayStep): Out
     visits,
     timeLimitMillis: connectMillis,
     responseMillis: readMillis,
-    nodeNetwork: networkAccess(before, now),
+    nodeNetwork,
   });
   const result = resultOf(fetched, proxy.forwarding);
   if (result === "read-timeout" && !("hasWaited" in fetched))
@@ -193,7 +197,9 @@ function forwardToPeer(before: RuntimeState, proxy: Proxy, step: RelayStep): Out
   const isRetried = retriesOn.includes(name);
   const isFailure = typeof result === "string" || (isRetried && !["http_403", "http_404"].includes(name));
   const states = statesOf(proxy).map((peerState, at) =>
-    at === index ? afterRequest(peerState, result, isFailure, now) : peerState,
+    at === index
+      ? withUpstream(afterRequest(peerState, result, isFailure, now), connection, nodeNetwork.keptAlive?.[key])
+      : peerState,
   );
   const line = typeof result === "string" ? proxy.errorLogLine?.(result, peer) : undefined;
   const attemptState = { states, lines: line === undefined ? [] : [line], result };
@@ -248,6 +254,21 @@ function afterRequest(state: PeerState, result: Answer | Failure, isFailure: boo
     pending: Math.max(0, state.pending - 1),
     busyUntil: [...state.busyUntil, ...(latency < SLOW_MILLIS ? [] : [now + latency])].filter((at) => at > now),
   };
+}
+
+function keptUpstream(proxy: Proxy, index: number): ConnectResult | undefined {
+  return statesOf(proxy)[index]?.upstreams?.[proxy.forwarding.connection ?? ""];
+}
+
+/** A layer 4 proxy keeps its connection to the server for as long as the client keeps its own. */
+function withUpstream(
+  state: PeerState,
+  connection: string | undefined,
+  upstream: ConnectResult | undefined,
+): PeerState {
+  if (connection === undefined) return state;
+  const { [connection]: _closed, ...others } = state.upstreams ?? {};
+  return { ...state, upstreams: upstream?.kind === "opened" ? { ...others, [connection]: upstream } : others };
 }
 
 /** Stores what the proxy has learned about its servers, and its log lines. */

@@ -55,7 +55,7 @@ export function fetchFrom(state: RuntimeState, request: Request): FetchResponse 
   return fetched;
 }
 
-function connectionKey({ space, exchange }: Request): string {
+export function connectionKey({ space, exchange }: Pick<Request, "space" | "exchange">): string {
   return `${space} ${exchange.kind === "http" ? exchange.connection : undefined}`;
 }
 
