@@ -56,6 +56,7 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   [ENGINE_MODULE, ["$1/"]],
   [/^src\/cli\/(?:(?:commands|input|output)\/)?[^/]+$/, ["src/cli/", "test/cli/"]],
   [/^(src\/runtime\/[^/]+|src\/worker)\/.*/, ["$1/", "test/sessions/"]],
+  [/^(src\/features\/lab)\/(?:loop|result|score)\/.*\.ts$/, ["$1/", "test/sessions/"]],
   [/^(src\/(?:cli|features)\/[^/]+|(?:src|test)\/[^/]+)\/.*/, ["$1/"]],
 ];
 
@@ -72,6 +73,7 @@ const BROWSER_SUBJECTS: Readonly<Record<string, RegExp>> = {
   geometry: /drawings/,
   guide: /lab\/task|hint/,
   input: /editor|terminal/,
+  levels: /lab\/level/,
   practice: /incident|exam/,
   storage: /stor(?:e|age)/,
   watch: /replay|watch/,
