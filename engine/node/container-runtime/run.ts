@@ -182,12 +182,13 @@ function listenersIn(
   const found: { port: number; pid: number; name: string; isUdp: boolean; address?: string }[] = [];
   for (const other of containersIn(state, sandboxOf(state, container)))
     for (const { program, pid, listensAt } of serversOf(other))
-      for (const { port, protocol, isLoopback } of listensAt <= now ? program.ports : [])
+      for (const { port, protocol, isLoopback, address } of listensAt <= now ? program.ports : [])
         found.push({
           port,
           pid,
           name: program.name.split(" ")[0],
           isUdp: protocol === "udp",
+          ...(address !== undefined && { address }),
           ...(isLoopback && { address: "127.0.0.1" }),
         });
   return found.toSorted((a, b) => a.port - b.port);

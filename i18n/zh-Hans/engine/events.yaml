@@ -230,6 +230,14 @@ OwnerGone:
   source: khgme2
   linted: wjzhqz
   text: '{actor}：{object} 的属主已不存在（{owners}）。'
+AddressRefused:
+  source: 7uxba5
+  linted: ig2hk6
+  text: 内核拒绝把组播地址 {address} 配给 {device}。
+MaskDerived:
+  source: fl4qvv
+  linted: bvcygy
+  text: '{device} 获得地址 {address}，前缀长度 {prefixLength} 由地址类别决定。'
 PacketPassed:
   source: 7nwxv8
   linted: dksg0j

@@ -14,7 +14,7 @@ import { serversOf } from "./servers-in.ts";
 import { completeResponse } from "./web-responses.ts";
 import { awaitReply } from "../../queries.ts";
 import { TCP_CONNECT_TIMEOUT_MILLIS, type FetchResponse } from "../../../foundations/posix/web/request.ts";
-import type { LoggedRequest } from "../processes/task.ts";
+import type { ListenedPort, LoggedRequest } from "../processes/task.ts";
 import { type Container, containersIn, type RuntimeState, type Sandbox, sandboxesAt, sandboxOf } from "../../state.ts";
 
 /** Returns the response that a client would get from an address of this node now. */
@@ -150,10 +150,9 @@ function containerResponse(
   for (const task of serversOf(container)) {
     const server = isPooled(exchange) ? asSeenByPool(task) : task;
     if (!accepts(server, exchange, now)) continue;
-    const isLocal = "client" in exchange && exchange.client.startsWith("127.");
-    if (!isLocal && server.program.ports.some(({ port, isLoopback }) => port === exchange.port && isLoopback === true))
-      continue;
-    const disk = diskOf(state, container, sandboxOf(state, container));
+    const sandbox = sandboxOf(state, container);
+    if (server.program.ports.some((port) => hasOtherAddress(port, exchange, sandbox))) continue;
+    const disk = diskOf(state, container, sandbox);
     const answer = serverResponse(server, disk, exchange, now);
     if (answer.kind !== "http" || exchange.kind !== "http") return answer;
     const signed = state.settings.isMonitored === true ? { ...answer, servedBy: container.view.id } : answer;
@@ -162,6 +161,13 @@ function containerResponse(
     return isPooled(exchange) ? pooledResponse(server, response) : response;
   }
   return drainingResponse(container, exchange.port);
+}
+
+/** A client has a loopback address exactly if it connects to one. Any other has connected to the Pod's address. */
+function hasOtherAddress({ port, isLoopback, address }: ListenedPort, exchange: Exchange, sandbox?: Sandbox): boolean {
+  if (port !== exchange.port) return false;
+  if ("client" in exchange && exchange.client.startsWith("127.")) return address !== undefined;
+  return isLoopback === true || (address !== undefined && address !== sandbox?.view.ip);
 }
 
 /** A described server that drains refuses new requests, and works on the others until it is done or killed. */

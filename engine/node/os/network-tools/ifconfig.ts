@@ -1,6 +1,7 @@
 // ifconfig of net-tools 2.10 and of BusyBox. An alias such as `eth0:1` is an address with that label.
 import { type Line, parseLine } from "../../../foundations/formats/grammar.ts";
 import { type Device, type DeviceAddress, type Fabric, hasCarrier } from "../../../network/stack/fabric.ts";
+import { isMulticast, LIMITED_BROADCAST } from "../../../network/stack/groups.ts";
 import { addAddress, changeDevice, type DeviceChange, type NetlinkResult } from "../../../network/stack/netlink.ts";
 import { joinLines, notSimulated, type ToolResult, stdoutResult } from "../../../foundations/posix/tool.ts";
 import { type IpCall, applyChanges, parseMac, tablesOf } from "./ip-command.ts";
@@ -46,7 +47,7 @@ export const ifconfig: NetTool = netTool("ifconfig", "a", (call) => {
           255,
         );
   if (first !== undefined && words.length > 0)
-    return configure(call, first, parseLine(KEYWORDS, words, { syntax: "words" }));
+    return configureByClass(call, first, parseLine(KEYWORDS, words, { syntax: "words" }));
   return stdoutResult(
     found
       .map((entry) => joinLines([...(call.dialect === "busybox" ? busyBoxLines : netToolsLines)(call, entry), ""]))
@@ -55,6 +56,26 @@ export const ifconfig: NetTool = netTool("ifconfig", "a", (call) => {
 });
 
 const KEYWORDS = "inet up down promisc -promisc mtu= netmask= broadcast= hw ether=";
+
+/** The kernel refuses class D. The trace tells what it made of an address without a mask. */
+function configureByClass(call: IpCall, target: Interface, line: Line): ToolResult {
+  const [text = ""] = line.operands;
+  const [address] = text.split("/");
+  const hasMask = line.has("netmask") || address !== text;
+  const facts = { device: target.label, address };
+  const { orders } = call.site.networks;
+  if (isMulticast(address)) {
+    // net-tools would go on, and apply the mask to the old address.
+    if (hasMask) return notSimulated("ifconfig", "a multicast address with a mask");
+    orders.push({ kind: "note", note: { reason: "AddressRefused", facts } });
+    return toolError(call, "SIOCSIFADDR: Invalid argument", 1);
+  }
+  const result = configure(call, target, line);
+  const set = tablesOf(call).netns.devices[target.name]?.addresses.findLast(({ ip }) => ip === address);
+  if (result.code === 0 && set !== undefined && !hasMask)
+    orders.push({ kind: "note", note: { reason: "MaskDerived", facts: { ...facts, prefixLength: set.prefixLength } } });
+  return result;
+}
 
 function configure(call: IpCall, { label, name, address: previous }: Interface, line: Line): ToolResult {
   const change = parseDeviceChange(line);
@@ -110,13 +131,15 @@ function parseAddress(
   if ([operands[0], mask, broadcast].every((arg) => arg === undefined)) return "same";
   const [text = `${previous?.ip}/${previous?.prefixLength}`, other] = operands;
   if (text === "0.0.0.0" || text === "0") return "none";
-  const prefix = parseAddressAndMask(text, mask, classfulPrefixLength(Number.parseInt(text, 10)));
+  const prefix = parseAddressAndMask(text, mask, classfulPrefixLength(text));
   if (prefix === undefined || other !== undefined || !areAddresses(broadcast)) return undefined;
   return broadcast === undefined ? prefix : { ...prefix, broadcast };
 }
 
-/** Without a mask, the class of the address decides. */
-function classfulPrefixLength(firstOctet: number): number {
+/** Without a mask, the class of the address decides. Source: net/ipv4/devinet.c, inet_abc_len. */
+function classfulPrefixLength(ip: string): number {
+  const firstOctet = Number.parseInt(ip, 10);
+  if (firstOctet >= 240) return ip === LIMITED_BROADCAST ? 0 : 32;
   if (firstOctet < 128) return 8;
   return firstOctet < 192 ? 16 : 24;
 }

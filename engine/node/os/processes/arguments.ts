@@ -1,11 +1,12 @@
 // How a server starts: its entrypoint script, its flags and its PID file.
 import { optionsOf } from "../../../foundations/posix/options.ts";
+import { parseIpv4 } from "../../../network/stack/address.ts";
 import { entryProblem, errorNumber } from "../files/permissions.ts";
 import { settingOf } from "../../applications/nginx/configure.ts";
 import { emit, emitProblem } from "./output.ts";
 import { piDigits } from "./pi.ts";
 import type { FlagRole } from "./server-program.ts";
-import { type TaskContext, exited, type ServerProgram, type Task, withContext } from "./task.ts";
+import { type TaskContext, exited, type ListenedPort, type ServerProgram, type Task, withContext } from "./task.ts";
 
 type Change = (value: string, program: ServerProgram) => Partial<ServerProgram> | undefined;
 
@@ -15,18 +16,19 @@ function ifNumber(text: string, change: (value: number) => Partial<ServerProgram
   return /^\d+$/.test(text) ? change(Number(text)) : undefined;
 }
 
+/** `[ADDRESS:]PORT`. Only httpd takes any address, because each program has its own words for one that it cannot bind. */
+function listenOn(value: string, { name, ports }: ServerProgram): Partial<ServerProgram> | undefined {
+  const [, address = "", number = ""] = /^(?:(.*):)?(\d+)$/.exec(value) ?? [];
+  const listen = (binding: Partial<ListenedPort>): Partial<ServerProgram> | undefined =>
+    ifNumber(number, (port) => ({ ports: [{ port, protocol: ports[0]?.protocol ?? "http", ...binding }] }));
+  if (["", "0.0.0.0"].includes(address)) return listen({});
+  if (["127.0.0.1", "localhost"].includes(address)) return listen({ isLoopback: true });
+  return name === "httpd" && parseIpv4(address) !== undefined ? listen({ address }) : undefined;
+}
+
 /** How each kind of flag changes the program. Returns undefined for an invalid value. */
 const CHANGES: Readonly<Record<FlagRole, Change>> = {
-  port: (value, { ports }) =>
-    ifNumber(value.replace(/^(?:0\.0\.0\.0|127\.0\.0\.1|localhost)?:/, ""), (port) => ({
-      ports: [
-        {
-          port,
-          protocol: ports[0]?.protocol ?? "http",
-          ...(/^(?:127\.|localhost)/.test(value) ? { isLoopback: true } : {}),
-        },
-      ],
-    })),
+  port: listenOn,
   root: (documentRoot) => ({ documentRoot }),
   text: (text) => ({ onlyResponse: `${text}\n` }),
   status: (value) => ifNumber(value, (otherStatus) => ({ otherStatus })),

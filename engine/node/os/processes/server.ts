@@ -11,6 +11,7 @@ import { type Disk, withFile } from "../files/file-system.ts";
 import { PLACEHOLDER } from "../../applications/images/placeholder.ts";
 import { RELAYED } from "../../applications/reverse-proxy/dialect.ts";
 import { failNginxBind } from "../../applications/nginx/bind-failure.ts";
+import { exitIfAddressForeign } from "./bind-address.ts";
 import { refusedServer } from "./seccomp.ts";
 import { slowdownOf } from "./throttling.ts";
 import { type TaskContext, exited, type ServerProgram, type ServerTask, type Task } from "./task.ts";
@@ -26,6 +27,8 @@ export function openServer(program: ServerProgram, pid: number, context: TaskCon
   const refused =
     typeof context.seccomp === "object" ? refusedServer(program, pid, context, context.seccomp) : undefined;
   if (refused !== undefined) return refused;
+  const unbound = exitIfAddressForeign(program, pid, context);
+  if (unbound !== undefined) return unbound;
   const cannotBind = isPortTaken(program, context);
   // The nginx image's entrypoint scripts log before nginx tries to bind.
   if (!cannotBind || program.software === "nginx")

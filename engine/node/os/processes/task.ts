@@ -165,6 +165,8 @@ export interface ListenedPort {
   readonly protocol: "http" | "tcp" | "udp" | "grpc";
   /** It is bound to 127.0.0.1, so only its own Pod can connect. */
   readonly isLoopback?: true;
+  /** It is bound to this one address, which is not a loopback address. */
+  readonly address?: string;
   /** It accepts TLS. Its certificate is not modeled. */
   readonly hasTls?: true;
   /** The process of the world that answers requests in the program's place. */

@@ -76,8 +76,8 @@ export function socketsOfContainer(process: HostProcess): readonly Listener[] {
   if (bound !== undefined) return bound.map((socket) => ({ ...socket, process }));
   const anyAddress = process.name === "kube-proxy" ? ANY_ADDRESS : ANY_IPV4;
   const ports = serversIn(process.within.container.main).flatMap((server) => server.program.ports);
-  return ports.map(({ port, protocol, isLoopback }) => ({
-    address: isLoopback === true ? LOOPBACK : anyAddress,
+  return ports.map(({ port, protocol, isLoopback, address = anyAddress }) => ({
+    address: isLoopback === true ? LOOPBACK : address,
     port,
     isUdp: protocol === "udp",
     process,
