@@ -109,8 +109,11 @@ proxies:
   modules: [engine/node/applications/haproxy/start.ts, engine/node/applications/reverse-proxy/relay.ts]
   preloadFor: haproxy proxy_pass
 network:
-  modules: [engine/node/os/network-tools/tools.ts, engine/cluster/queries/node-network.ts]
-  preloadFor: iptables iptables-save ipvsadm conntrack ping tcpdump traceroute sysctl bridge netns veth cni enforced
+  modules:
+    - engine/node/os/network-tools/tools.ts
+    - engine/cluster/queries/node-network.ts
+    - engine/node/os/processes/bind-address.ts
+  preloadFor: iptables iptables-save ipvsadm conntrack ping tcpdump traceroute ifconfig sysctl bridge netns veth cni enforced
 kubeadm:
   modules: [engine/node/component-startup/index.ts, engine/api/x509/openssl.ts]
   preloadFor: kubeadm openssl crictl systemctl etcdctl host-local cluster-autoscaler

@@ -27,7 +27,7 @@ export function openServer(program: ServerProgram, pid: number, context: TaskCon
   const refused =
     typeof context.seccomp === "object" ? refusedServer(program, pid, context, context.seccomp) : undefined;
   if (refused !== undefined) return refused;
-  const unbound = exitIfAddressForeign(program, pid, context);
+  const unbound = program.ports[0]?.address === undefined ? undefined : exitIfAddressForeign(program, pid, context);
   if (unbound !== undefined) return unbound;
   const cannotBind = isPortTaken(program, context);
   // The nginx image's entrypoint scripts log before nginx tries to bind.
