@@ -1,4 +1,5 @@
 // The register of the drawings in src/pictures/drawings, with the options of each. docs/contributing/drawings.md says how to add one.
+import { addressMapFormat, type AddressMapOptions } from "./cluster/address-map.ts";
 import { poolFormat, type PoolOptions, flannelFormat, type FlannelOptions } from "./cluster/addresses.ts";
 import { componentsFormat, type ComponentsOptions, quorumFormat, type QuorumOptions } from "./cluster/control-plane.ts";
 import { raftFormat, type RaftOptions } from "./cluster/raft.ts";
@@ -136,6 +137,7 @@ export interface PictureOptions {
   readonly overload: OverloadOptions;
   readonly packets: PacketsOptions;
   readonly paging: PagingOptions;
+  readonly "address-map": AddressMapOptions;
   readonly pool: PoolOptions;
   readonly privileges: PrivilegesOptions;
   readonly probes: ProbesOptions;
@@ -195,6 +197,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   overload: overloadFormat,
   packets: packetsFormat,
   paging: pagingFormat,
+  "address-map": addressMapFormat,
   pool: poolFormat,
   privileges: privilegesFormat,
   probes: probesFormat,

@@ -6,6 +6,7 @@ type Load = () => Promise<{ readonly Drawing: (props: DrawingProps<never, never>
 
 export const COMPONENTS: Readonly<Record<string, Load>> = {
   "address-files": () => import("./addresses/address-files/drawing.tsx"),
+  "address-map": () => import("./addresses/address-map/drawing.tsx"),
   alert: () => import("./monitoring/alert/drawing.tsx"),
   apps: () => import("./workloads/apps/drawing.tsx"),
   blocks: () => import("./addresses/blocks/drawing.tsx"),

@@ -1,0 +1,124 @@
+className:
+  source: x1zxu6
+  linted: 5yemxt
+  text: '{letter} 类'
+private:
+  source: ofudb6
+  linted: hqkvym
+  text: 私有：{cidr}
+linkLocal:
+  source: ie9qk6
+  linted: zheszq
+  text: 链路本地
+neighbors:
+  source: 4k1yan
+  linted: noajnj
+  text: 邻居
+pods:
+  source: gs85zb
+  linted: 0e1nnd
+  text: Pod
+podsOn:
+  source: posgl6
+  linted: t4w1mo
+  text: '{name} 上的 Pod'
+pool:
+  source: 000obq
+  linted: nykh4f
+  text: DHCP 地址池
+router:
+  source: uvn5tg
+  linted: pjzrsq
+  text: 路由器
+shared:
+  source: sjktsk
+  linted: mzx52m
+  text: 邻居之间相同的位
+mask:
+  source: ivl2tp
+  linted: gueds2
+  text: 掩码 {mask}
+firstNumber:
+  source: k89z95
+  linted: rjku6e
+  text: 第一个数的二进制位
+bit:
+  source: w7oia4
+  linted: p7eetc
+  text: 第 {number} 位是 {value}：{move}
+beginsWith:
+  source: f26n2k
+  linted: m1tr9p
+  text: 开头几位
+refused:
+  source: r2spl7
+  linted: bwjb94
+  text: 被拒绝
+groups:
+  source: 6k6x57
+  linted: ljjg88
+  text: 组播
+reserved:
+  source: q7pluo
+  linted: xdwvli
+  text: 保留
+millions:
+  source: uzj5o5
+  linted: vpz6oq
+  text: 1600 万
+hosts:
+  source: 7qm508
+  linted: fgmg7m
+  text: 台主机
+customers:
+  source: ilwu1g
+  linted: y9upvn
+  text: 顾客
+server:
+  source: qffygr
+  linted: xw2whd
+  text: 服务器
+listensOn:
+  source: 3u223n
+  linted: 24ika6
+  text: 监听 {address}
+notListening:
+  source: r46whv
+  linted: p5ru1w
+  text: 没有监听
+any:
+  source: iqt1pd
+  linted: gccrdp
+  text: 任意地址
+loopback:
+  source: srq5gx
+  linted: iej9o0
+  text: 回环
+broadcast:
+  source: x93a5e
+  linted: 73li7v
+  text: 广播
+idle:
+  source: hk8jnh
+  linted: zrfz4z
+  text: '{name} 的地址是 {address}。'
+replied:
+  source: a60fy3
+  linted: y0b12a
+  text: '{name} 从 {address} 发回应答。'
+silent:
+  source: fvdq3s
+  linted: ap5xx0
+  text: '{name}（{address}）没有应答。'
+describeRange:
+  source: fl1yvi
+  linted: jjyk09
+  text: '{name}：{first} 到 {last}。'
+describeClasses:
+  source: jqaq1w
+  linted: gxn667
+  text: 当前地址是 {address}。已试过的类别：{classes}。
+describeListener:
+  source: 69j17j
+  linted: n4z5k9
+  text: Pod 的地址是 {pod} 和 127.0.0.1，其中的服务器监听 {address}。0.0.0.0 表示任意地址。

@@ -1,0 +1,56 @@
+import { byName, choice, flag, integer, list, mapping, matching, name, text } from "../../schema/schema-parts.ts";
+import type { PictureFormat } from "../format.ts";
+
+interface HostOptions {
+  readonly name: string;
+  readonly icon: "screen" | "printer" | "phone" | "database" | "bank" | "node";
+  readonly address?: string;
+  readonly far?: boolean;
+  readonly unknown?: boolean;
+  readonly wanted?: string;
+}
+
+export interface AddressMapOptions {
+  readonly scene: "pings" | "latest-ping" | "classes" | "listener";
+  readonly node: string;
+  readonly pod?: string;
+  readonly device?: string;
+  readonly port?: number;
+  readonly hosts?: readonly HostOptions[];
+  readonly zoom?: readonly string[];
+  readonly networks?: Readonly<Record<string, string>>;
+  readonly bits?: number;
+  readonly drag?: string;
+}
+
+const ADDRESS = "^\\d{1,3}(\\.\\d{1,3}){3}";
+const BLOCK = matching("A block of addresses.", `${ADDRESS}/([12]?\\d|3[01])$`, "10.0.0.0/8");
+
+const HOST = mapping("A host.", ["name", "icon"], {
+  name: name("A network namespace of the node, another node, or a host outside."),
+  icon: choice("Its shape. A node is not pinged.", ["screen", "printer", "phone", "database", "bank", "node"]),
+  address: matching("The address of a host outside.", `${ADDRESS}$`, "192.0.2.10"),
+  far: flag("It is behind the router. List these hosts last."),
+  unknown: flag("Its address is drawn only once it has replied."),
+  wanted: { ...BLOCK, description: "The block of `zoom` in which the task wants it." },
+});
+
+export const addressMapFormat: PictureFormat<AddressMapOptions> = {
+  description: "Hosts, and where their addresses lie among the classes and ranges.",
+  required: ["scene", "node"],
+  fields: {
+    scene: choice(
+      "A ping to each host, the learner's latest ping, the classes that ifconfig was given, or the callers of a Pod.",
+      ["pings", "latest-ping", "classes", "listener"],
+    ),
+    node: name("The node that sends, or that runs the Pod."),
+    pod: name("The Pod that sends or listens."),
+    device: text("The sender's interface, by default eth0."),
+    port: integer("With listener: the port, by default 80.", 1, 65_535),
+    hosts: { ...list("The other hosts, from left to right.", HOST), maxItems: 4 },
+    zoom: { ...list("The blocks that are magnified, in ascending order.", BLOCK), maxItems: 3 },
+    networks: byName("The blocks that the task says are taken, by their labels.", BLOCK),
+    bits: integer("Which of the address's four numbers is drawn as bits.", 1, 4),
+    drag: name("In a level: the control that moves the end of the prefix."),
+  },
+};

@@ -1,0 +1,146 @@
+// An address with one of its four numbers in binary. Its bits can be flipped, and the end of its prefix dragged.
+import type { ReactNode } from "react";
+import { addressMapText } from "../../../text/address-map.ts";
+import { type Box, clamp } from "../../../views/geometry.ts";
+import type { DrawingProps } from "../../contract.ts";
+import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
+import { pressable } from "../../kit/pressable.ts";
+import { sliderOf } from "../../kit/slider.ts";
+import { INK, Label } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { classAt, octetsOf } from "./layout.ts";
+import type { Address, AddressMap } from "./model.ts";
+
+/** A decimal number is as wide as this many bits. */
+const DECIMAL_WIDTH = 1.5;
+const GAP = 3;
+const LABEL_DISTANCE = 12;
+const DIGIT_SIZE = 17;
+
+interface Props extends DrawingProps<AddressMap> {
+  readonly box: Box;
+  readonly address: Address;
+}
+
+export function BitRow(props: Props): ReactNode {
+  const { data, box, address } = props;
+  const { y, height } = box;
+  const opened = (data.bits ?? 1) - 1;
+  const pitch = box.width / (8 + 3 * DECIMAL_WIDTH);
+  const edgeOf = (bit: number): number => {
+    const shown = clamp(bit - 8 * opened, 0, 8);
+    return box.x + pitch * (shown + ((bit - shown) / 8) * DECIMAL_WIDTH);
+  };
+  const cellOf = (from: number, to: number): Box => ({
+    ...box,
+    x: edgeOf(from) + GAP / 2,
+    width: edgeOf(to) - edgeOf(from) - GAP,
+  });
+  const slider = sliderOf(props, data.drag);
+  const prefixLength = clamp(slider?.value ?? address.prefixLength ?? 0, 0, 32);
+  const own = opened === 0 ? classAt(address.position) : undefined;
+  const marked = own?.leadingBits.length ?? prefixLength;
+  const octets = octetsOf(address.position);
+  const knob = `/${prefixLength}`;
+  return (
+    <g className="sheet-named" data-color={own?.color ?? "blue"}>
+      {octets.map(
+        (octet, index) =>
+          index !== opened &&
+          own === undefined && (
+            <Cell
+              key={index}
+              box={cellOf(8 * index, 8 * index + 8)}
+              text={`${index > opened ? "." : ""}${octet}${index < opened ? "." : ""}`}
+              isMarked={8 * index < marked}
+            />
+          ),
+      )}
+      {Array.from({ length: 8 }, (_, index) => 8 * opened + index).map((bit) => (
+        <Bit key={bit} {...props} box={cellOf(bit, bit + 1)} bit={bit} isMarked={bit < marked} />
+      ))}
+      {own === undefined ? (
+        <>
+          <Text
+            x={box.x}
+            y={y - LABEL_DISTANCE}
+            anchor="start"
+            text={addressMapText.shared()}
+            room={box.width / 2}
+            font="bold"
+          />
+          <Text
+            x={box.x + box.width}
+            y={y - LABEL_DISTANCE}
+            anchor="end"
+            text={addressMapText.mask({ mask: octetsOf(2 ** 32 - 2 ** (32 - prefixLength)).join(".") })}
+            room={box.width / 2}
+            ink={INK.quiet}
+          />
+        </>
+      ) : (
+        <>
+          <Label x={box.x} y={y + height + LABEL_DISTANCE + GAP} anchor="start" ink={INK.quiet}>
+            {addressMapText.firstNumber()}
+          </Label>
+          <g fontSize={Math.min(DIGIT_SIZE, (7 * pitch) / (address.text.length + 2))}>
+            <Label x={edgeOf(8) + 2 * GAP} y={y + height / 2 + 1} anchor="start" font="code" ink={INK.plain}>
+              {`= ${address.text}`}
+            </Label>
+          </g>
+        </>
+      )}
+      {slider && (
+        <Grip
+          slider={{ ...slider, text: knob }}
+          axis="x"
+          x={edgeOf(prefixLength)}
+          y={y + height + LABEL_DISTANCE}
+          valueAt={(x) => 8 * opened + (x - edgeOf(8 * opened)) / pitch}
+        >
+          <path d={`M0 0V${-height - LABEL_DISTANCE - GAP}`} stroke={INK.act} strokeWidth={3} />
+          <Knob x={-knobWidth(knob) / 2} y={0} axis="x" text={knob} />
+        </Grip>
+      )}
+    </g>
+  );
+}
+
+function Bit(props: Props & { readonly bit: number; readonly isMarked: boolean }): ReactNode {
+  const { box, address, bit, isMarked, clickOf, onClick } = props;
+  const value = (address.position >>> (31 - bit)) & 1;
+  const target = { kind: "Bit", name: octetsOf(address.position ^ (1 << (31 - bit))).join(".") };
+  const move = clickOf?.(target);
+  const cell = <Cell box={box} text={String(value)} isMarked={isMarked} />;
+  if (move === undefined) return cell;
+  const flip = (): void => onClick(target);
+  return (
+    <g {...pressable(addressMapText.bit({ number: bit + 1, value, move }), value === 1, flip)} onClick={flip}>
+      <rect {...box} y={box.y + GAP} rx={6} fill={INK.plain} />
+      {cell}
+      <rect className="sheet-switch" {...box} rx={6} stroke={INK.plain} strokeWidth={1.5} />
+    </g>
+  );
+}
+
+interface CellProps {
+  readonly box: Box;
+  readonly text: string;
+  readonly isMarked: boolean;
+}
+
+function Cell({ box, text, isMarked }: CellProps): ReactNode {
+  return (
+    <g fontSize={Math.min(DIGIT_SIZE, (1.5 * box.width) / text.length)} aria-hidden>
+      <rect {...box} rx={6} fill={isMarked ? "currentColor" : "var(--sunken)"} />
+      <Label
+        x={box.x + box.width / 2}
+        y={box.y + box.height / 2 + 1}
+        font="code"
+        ink={isMarked ? INK.paper : INK.plain}
+      >
+        {text}
+      </Label>
+    </g>
+  );
+}

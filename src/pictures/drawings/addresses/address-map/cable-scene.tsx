@@ -1,0 +1,158 @@
+// Hosts hang from a cable, and a thread leads from each to its address on the ruler.
+import type { ReactNode } from "react";
+import { addressMapText } from "../../../text/address-map.ts";
+import { type Box, clamp, type Point } from "../../../views/geometry.ts";
+import type { Mood } from "../../kit/face.tsx";
+import { LINE, widthOf } from "../../kit/fit.ts";
+import { Icon } from "../../kit/icons.tsx";
+import { progress } from "../../kit/motion.ts";
+import { Cable, INK, Label } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { HOST_RADIUS, HostShape, Packets } from "./host-shape.tsx";
+import { includes, type PlacedBlock, REVEAL, xOf } from "./layout.ts";
+import type { Cable as CableFacts, Host } from "./model.ts";
+
+const CABLE = { y: 34, width: 12, labelY: 9, dropMin: 14, lostLane: 11 };
+const ROUTER = { width: 30, reach: 20 };
+const SCALE = { min: 0.7, max: 1.6, goal: 0.7 };
+const MOODS: Readonly<Record<Host["state"], Mood>> = { idle: "asleep", replied: "delighted", silent: "dead" };
+
+interface Props {
+  readonly cable: CableFacts;
+  readonly box: Box;
+  readonly blocks: readonly PlacedBlock[];
+  readonly share: number;
+}
+
+interface PlacedHost extends Host, Point {
+  readonly scale: number;
+  readonly room: number;
+  readonly lines: readonly string[];
+}
+
+export function CableScene({ cable, box, blocks, share }: Props): ReactNode {
+  const { hosts, router } = placeHosts(cable.hosts, box);
+  const [sender] = hosts;
+  if (sender === undefined) return null;
+  const travel = progress(share, 0, REVEAL);
+  const onCable = (x: number): Point => ({ x, y: CABLE.y });
+  const pathTo = (...points: readonly Point[]): readonly Point[] => [sender, onCable(sender.x), ...points];
+  const endOf = (name: string): number => {
+    if (name === sender.name) return sender.x + (sender.icon === "screen" ? sender.room / 2 : 0);
+    return hosts.find((host) => host.name === name)?.x ?? router.x - ROUTER.reach;
+  };
+  const moodOf = (host: Host): Mood => {
+    if (host !== sender) return travel < 1 ? "asleep" : MOODS[host.state];
+    return travel < 1 || hosts.some(({ state }) => state === "silent") ? "waiting" : "delighted";
+  };
+  return (
+    <>
+      {[...hosts, router].map((end) => (
+        <Cable key={end.x} points={[onCable(sender.x), onCable(end.x), end]} width={CABLE.width} />
+      ))}
+      {cable.losses.map((name) => (
+        <Packets
+          key={name}
+          points={pathTo(onCable(endOf(name))).map(({ x, y }) => ({ x: x - CABLE.lostLane, y: y - CABLE.lostLane }))}
+          share={travel}
+          isLost
+        />
+      ))}
+      {hosts.map(
+        (host) =>
+          host.state === "replied" && <Packets key={host.name} points={pathTo(onCable(host.x), host)} share={travel} />,
+      )}
+      <Icon kind="router" {...router} ink={INK.quiet} />
+      <Label x={router.x} y={CABLE.labelY} ink={INK.quiet}>
+        {addressMapText.router()}
+      </Label>
+      {blocks.map((block) => (
+        <Threads key={block.cidr} block={block} hosts={hosts} />
+      ))}
+      {hosts.map((host) => (
+        <g key={host.name}>
+          <HostShape {...host} mood={moodOf(host)} />
+          <Text x={host.x} y={lineY(host, 0)} text={host.name} room={host.room} font="bold" />
+          {host.lines.map((line, index) => (
+            <Label key={index} x={host.x} y={lineY(host, index + 1)} font="code">
+              {line}
+            </Label>
+          ))}
+        </g>
+      ))}
+    </>
+  );
+}
+
+function placeHosts(
+  hosts: readonly Host[],
+  box: Box,
+): { readonly hosts: readonly PlacedHost[]; readonly router: Point } {
+  const hasFar = hosts.some(({ isFar }) => isFar);
+  const room = (box.width - (hasFar ? 0 : ROUTER.width)) / hosts.length;
+  const linesOf = ({ address }: Host): readonly string[] => {
+    const text = address?.text ?? "?";
+    return widthOf(text, "code", "large") < room ? [text] : text.split(/(?<=^\d+\.\d+\.)/);
+  };
+  const textHeight = LINE * (1 + Math.max(...hosts.map((host) => linesOf(host).length)));
+  const free = box.height - CABLE.y - CABLE.dropMin - textHeight;
+  const scale = clamp(Math.min(free / 2.4, room / 3) / HOST_RADIUS, SCALE.min, SCALE.max);
+  const y = CABLE.y + CABLE.dropMin + free / 2 - 4;
+  return {
+    hosts: hosts.map((host, index) => ({
+      ...host,
+      x: box.x + room * (index + 0.5),
+      y,
+      scale,
+      room,
+      lines: linesOf(host),
+    })),
+    router: {
+      x: box.x + room * hosts.filter(({ isFar }) => !isFar).length + (hasFar ? 0 : ROUTER.width / 2),
+      y: CABLE.y,
+    },
+  };
+}
+
+function lineY({ y, scale }: PlacedHost, line: number): number {
+  return y + HOST_RADIUS * scale + LINE * (line + 0.7);
+}
+
+function Threads({ block, hosts }: { readonly block: PlacedBlock; readonly hosts: readonly PlacedHost[] }): ReactNode {
+  const inside = hosts.flatMap((host) =>
+    host.address && includes(block, host.address.position)
+      ? [{ host, x: xOf(block, host.address.position + 0.5) }]
+      : [],
+  );
+  const { wants, y } = block;
+  const arrived = inside.find(({ host }) => host.name === wants?.name);
+  return (
+    <>
+      {inside.map(({ host, x }) => {
+        const top = lineY(host, host.lines.length + 0.6);
+        const ink = { idle: INK.act, replied: INK.good, silent: INK.bad }[host.state];
+        return (
+          <g key={host.name}>
+            <path
+              className="address-move"
+              d={`M${host.x} ${top}C${host.x} ${y} ${x} ${top} ${x} ${y}`}
+              fill="none"
+              stroke={ink}
+              strokeWidth={1.5}
+            />
+            <circle className="address-move" cx={x} cy={y} r={5.5} fill={ink} stroke={INK.paper} strokeWidth={1.5} />
+          </g>
+        );
+      })}
+      {wants && (
+        <HostShape
+          icon={wants.icon}
+          x={arrived?.x ?? block.x + block.width / 2}
+          y={y + block.height / 2}
+          scale={SCALE.goal}
+          {...(arrived && { mood: MOODS[arrived.host.state] })}
+        />
+      )}
+    </>
+  );
+}

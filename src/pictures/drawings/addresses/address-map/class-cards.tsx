@@ -1,0 +1,132 @@
+// A card for each class, which is turned over once the kernel has been given one of its addresses.
+import type { ClassTrial } from "@workbook/labs";
+import type { ReactNode } from "react";
+import { addressMapText } from "../../../text/address-map.ts";
+import type { Box } from "../../../views/geometry.ts";
+import { LINE } from "../../kit/fit.ts";
+import { INK, Label } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { HOST_RADIUS, HostShape } from "./host-shape.tsx";
+import { type AddressClass, ALL_ADDRESSES, CLASSES, xOf } from "./layout.ts";
+
+const GAP = 6;
+const HEAD = 30;
+const FOOT = 3 * LINE + GAP;
+/** The side of a square of dots, by the number of free octets. It only suggests the network's size. */
+const CROWDS = [1, 3, 7, 16, 20];
+
+interface Props {
+  readonly trials: readonly ClassTrial[];
+  readonly box: Box;
+  readonly bar: Box | undefined;
+}
+
+export function ClassCards({ trials, box, bar }: Props): ReactNode {
+  const pitch = (box.width + GAP) / CLASSES.length;
+  return CLASSES.map((one, index) => {
+    const card = { x: box.x + index * pitch, y: GAP, width: pitch - GAP, height: box.height - GAP - 2 };
+    const edge = (position: number): string => (bar ? `L${xOf({ ...bar, ...ALL_ADDRESSES }, position)} ${bar.y}` : "");
+    const funnel = `M${card.x + GAP} ${card.y + card.height}h${card.width - 2 * GAP}${edge(one.first + one.size)}${edge(one.first)}Z`;
+    return (
+      <g key={one.letter} className="sheet-named" data-color={one.color}>
+        <path d={funnel} fill="currentColor" opacity={0.08} />
+        <Card {...one} box={card} trial={trials.find(({ letter }) => letter === one.letter)} />
+      </g>
+    );
+  });
+}
+
+function Card({
+  letter,
+  leadingBits,
+  box,
+  trial,
+}: AddressClass & { readonly box: Box; readonly trial: ClassTrial | undefined }): ReactNode {
+  const x = box.x + box.width / 2;
+  const side = Math.min(box.width - 3 * GAP, box.height - HEAD - FOOT - GAP);
+  const y = box.y + (HEAD + box.height - FOOT) / 2;
+  const lines = trial === undefined ? [addressMapText.beginsWith()] : describeTrial(trial);
+  const lineY = (line: number): number => box.y + box.height - FOOT + LINE * (line + 0.5);
+  return (
+    <>
+      <rect
+        className={trial && "sheet-tint"}
+        {...box}
+        rx={10}
+        fill={INK.paper}
+        stroke="currentColor"
+        strokeWidth={trial ? 2 : 1.25}
+        strokeDasharray={trial ? undefined : "4 5"}
+      />
+      <g fontSize={18}>
+        <Label x={x} y={box.y + HEAD * 0.65} font="bold">
+          {letter}
+        </Label>
+        {trial === undefined && (
+          <Label x={x} y={lineY(1.6)} font="code">
+            {leadingBits}
+          </Label>
+        )}
+      </g>
+      <g transform={`translate(${x} ${y})`}>
+        <Network trial={trial} side={side} />
+      </g>
+      {lines.map((line, index) => (
+        <Text
+          key={line}
+          x={x}
+          y={lineY(index)}
+          text={line}
+          room={box.width}
+          ink={index === 0 ? undefined : INK.plain}
+          font={trial && index === 0 ? "bold" : "sans"}
+        />
+      ))}
+    </>
+  );
+}
+
+function describeTrial({ prefixLength }: ClassTrial): readonly string[] {
+  if (prefixLength === undefined) return [addressMapText.refused(), addressMapText.groups()];
+  if (prefixLength % 32 === 0) return [`/${prefixLength}`, addressMapText.reserved()];
+  const hosts = 2 ** (32 - prefixLength) - 2;
+  return [
+    `/${prefixLength}`,
+    hosts > 1e6 ? addressMapText.millions() : hosts.toLocaleString("en"),
+    addressMapText.hosts(),
+  ];
+}
+
+function Network({ trial, side }: { readonly trial: ClassTrial | undefined; readonly side: number }): ReactNode {
+  if (trial === undefined)
+    return (
+      <text y={side / 4} fontSize={side * 0.7} textAnchor="middle" aria-hidden>
+        ?
+      </text>
+    );
+  const { prefixLength } = trial;
+  const count = CROWDS[4 - (prefixLength ?? 32) / 8] ?? 1;
+  if (count === 1)
+    return (
+      <HostShape
+        icon="screen"
+        x={0}
+        y={0}
+        scale={side / HOST_RADIUS / 2.6}
+        mood={prefixLength === undefined ? "angry" : "asleep"}
+      />
+    );
+  const pitch = side / count;
+  const rows = Array.from(
+    { length: count },
+    (_, row) => `M${(pitch - side) / 2} ${pitch * (row + 0.5) - side / 2}h${side - pitch / 2}`,
+  );
+  return (
+    <path
+      d={rows.join("")}
+      stroke="currentColor"
+      strokeWidth={Math.min(9, pitch * 0.7)}
+      strokeDasharray={`0 ${pitch}`}
+    />
+  );
+}

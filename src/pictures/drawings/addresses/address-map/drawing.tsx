@@ -1,0 +1,41 @@
+import "../../kit/sheet.css";
+import "./address-map.css";
+import { lazy, type ReactNode } from "react";
+import { addressMapText } from "../../../text/address-map.ts";
+import type { DrawingProps } from "../../contract.ts";
+import { Svg } from "../../kit/canvas.tsx";
+import { CableScene } from "./cable-scene.tsx";
+import { layOut } from "./layout.ts";
+import type { AddressMap } from "./model.ts";
+import { ClassBar, describeRange, Ruler } from "./rulers.tsx";
+
+const LevelParts = lazy(async () => ({ default: (await import("./level-parts.tsx")).LevelParts }));
+
+export function Drawing(props: DrawingProps<AddressMap>): ReactNode {
+  const { data, size, share } = props;
+  const { scene, ranges, bits } = data;
+  const { blocks, classes, scene: box } = layOut(data, size);
+  const levelParts = scene.kind !== "cable" || bits !== undefined ? <LevelParts {...props} /> : undefined;
+  return (
+    <div role={bits === undefined ? "img" : "group"} aria-label={describe(data)}>
+      <Svg className="drawing-sheet" {...size} controls={levelParts} isNarrow aria-hidden>
+        {classes && <ClassBar box={classes} blocks={blocks} map={data} />}
+        {blocks.map((block) => (
+          <Ruler key={block.cidr} block={block} ranges={ranges} />
+        ))}
+        {scene.kind === "cable" && <CableScene cable={scene} box={box} blocks={blocks} share={share} />}
+      </Svg>
+    </div>
+  );
+}
+
+function describe({ scene, subject, ranges }: AddressMap): string {
+  const address = subject?.text ?? "?";
+  if (scene.kind === "listener") return addressMapText.describeListener({ address, pod: scene.podAddress });
+  if (scene.kind === "classes")
+    return addressMapText.describeClasses({ address, classes: scene.trials.map(({ letter }) => letter).join(", ") });
+  const hosts = scene.hosts.map((host) =>
+    addressMapText[host.state]({ name: host.name, address: host.address?.text ?? "?" }),
+  );
+  return [...hosts, ...ranges.map(describeRange)].join(" ");
+}

@@ -1,0 +1,132 @@
+// A Pod's two addresses are gates to its server: one for customers, and one for its own containers.
+import type { ReactNode } from "react";
+import { addressMapText } from "../../../text/address-map.ts";
+import { type Box, clamp } from "../../../views/geometry.ts";
+import { Face } from "../../kit/face.tsx";
+import { LINE } from "../../kit/fit.ts";
+import { Barrier } from "../../kit/marks.tsx";
+import { progress } from "../../kit/motion.ts";
+import { Cable, INK, Label } from "../../kit/strokes.tsx";
+import { HOST_RADIUS, HostShape, Packets } from "./host-shape.tsx";
+import { REVEAL } from "./layout.ts";
+import type { Address, Listener } from "./model.ts";
+
+/** Shares of the width. */
+const COLUMNS = { customers: 0.08, wall: 0.19, outer: 0.33, server: 0.53, inner: 0.73, sidecar: 0.9 };
+const GATE = { length: 40, stop: 16, openDegrees: 100, labelY: -44 };
+const PADDING = 4;
+
+interface Props {
+  readonly listener: Listener;
+  readonly bound: Address | undefined;
+  readonly box: Box;
+  readonly share: number;
+}
+
+export function ListenerScene({ listener, bound, box, share }: Props): ReactNode {
+  const { podAddress, acceptsOutside, acceptsInside } = listener;
+  const at = (column: keyof typeof COLUMNS): number => box.x + box.width * COLUMNS[column];
+  const y = box.height / 2;
+  const scale = clamp(Math.min(box.width / 320, box.height / 160), 0.8, 1.7);
+  const radius = 12 * scale;
+  const nameY = y + HOST_RADIUS * scale + LINE;
+  const travel = progress(share, 0, REVEAL);
+  const moodIf = (isServed: boolean) => (travel < 1 ? "waiting" : isServed ? "delighted" : "angry");
+  const gates = [
+    { address: podAddress, isOpen: acceptsOutside, from: at("customers"), x: at("outer"), side: -1 },
+    { address: "127.0.0.1", isOpen: acceptsInside, from: at("sidecar"), x: at("inner"), side: 1 },
+  ];
+  return (
+    <>
+      <rect
+        x={at("wall")}
+        y={PADDING}
+        width={box.x + box.width - at("wall")}
+        height={box.height - 2 * PADDING}
+        rx={18}
+        fill="none"
+        stroke={INK.act}
+        strokeWidth={2}
+      />
+      <Label x={at("server")} y={PADDING + LINE} font="bold" ink={INK.act}>
+        Pod
+      </Label>
+      {gates.map(({ address, isOpen, from, x, side }) => (
+        <g key={side}>
+          <Cable
+            points={[
+              { x: from, y },
+              { x: at("server"), y },
+            ]}
+          />
+          <Packets
+            points={[
+              { x: from, y },
+              { x: isOpen ? at("server") : x + side * GATE.stop, y },
+            ]}
+            share={travel}
+            isLost={!isOpen}
+          />
+          <Barrier
+            x={x}
+            y={y - GATE.length / 2}
+            length={GATE.length}
+            degrees={isOpen ? -side * GATE.openDegrees : 0}
+            ink={isOpen ? INK.good : INK.bad}
+          />
+          <Label x={x} y={y + GATE.labelY} font="code">
+            {address}
+          </Label>
+        </g>
+      ))}
+      {[-1, 0, 1].map((row) => (
+        <Face key={row} x={at("customers")} y={y + row * 2.2 * radius} radius={radius} mood={moodIf(acceptsOutside)} />
+      ))}
+      <Label x={at("customers")} y={y + 3.2 * radius + LINE} font="bold">
+        {addressMapText.customers()}
+      </Label>
+      <HostShape
+        icon="node"
+        x={at("server")}
+        y={y}
+        scale={scale}
+        mood={bound === undefined ? "dead" : acceptsOutside ? "delighted" : "asleep"}
+      />
+      <Label x={at("server")} y={nameY} font="bold">
+        {addressMapText.server()}
+      </Label>
+      <Label x={at("server")} y={nameY + LINE}>
+        {bound === undefined ? addressMapText.notListening() : addressMapText.listensOn({ address: bound.text })}
+      </Label>
+      <HostShape icon="screen" x={at("sidecar")} y={y} scale={scale * 0.7} mood={moodIf(acceptsInside)} />
+      <Label x={at("sidecar")} y={nameY} font="bold">
+        sidecar
+      </Label>
+    </>
+  );
+}
+
+const LANDMARKS = [
+  { address: "0.0.0.0", name: "any", share: 0, anchor: "start" },
+  { address: "127.0.0.1", name: "loopback", share: 127 / 256, anchor: "middle" },
+  { address: "255.255.255.255", name: "broadcast", share: 1, anchor: "end" },
+] as const;
+
+/** The special addresses, below the bar of the classes. */
+export function Landmarks({ box }: { readonly box: Box }): ReactNode {
+  const y = box.y + box.height;
+  return LANDMARKS.map(({ address, name, share, anchor }) => {
+    const x = box.x + box.width * share;
+    return (
+      <g key={name}>
+        <path d={`M${x} ${box.y}V${y + PADDING}`} stroke={INK.plain} strokeWidth={2} />
+        <Label x={x} y={y + LINE} anchor={anchor} font="code">
+          {address}
+        </Label>
+        <Label x={x} y={y + 2 * LINE} anchor={anchor} ink={INK.quiet}>
+          {addressMapText[name]()}
+        </Label>
+      </g>
+    );
+  });
+}

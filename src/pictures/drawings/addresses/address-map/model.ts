@@ -1,0 +1,66 @@
+// What the reader finds. A `position` is an address as a number.
+import type { ClassTrial, PictureOptions } from "@workbook/labs";
+
+export type Options = PictureOptions["address-map"];
+export type HostOptions = NonNullable<Options["hosts"]>[number];
+
+export interface Address {
+  readonly text: string;
+  readonly position: number;
+  readonly prefixLength?: number | undefined;
+}
+
+export interface Span {
+  readonly first: number;
+  readonly size: number;
+}
+
+export interface Block extends Span {
+  readonly cidr: string;
+  readonly prefixLength: number;
+  /** The host that the task wants in it. */
+  readonly wants: Pick<HostOptions, "name" | "icon"> | undefined;
+}
+
+export interface Range extends Span {
+  readonly kind: "neighbors" | "pods" | "pool" | "taken";
+  readonly name: string;
+}
+
+export interface Host {
+  readonly name: string;
+  readonly icon: HostOptions["icon"] | "pod";
+  readonly address: Address | undefined;
+  readonly isFar: boolean;
+  readonly state: "idle" | "replied" | "silent";
+}
+
+export interface Cable {
+  readonly kind: "cable";
+  /** The first one sends. */
+  readonly hosts: readonly Host[];
+  /** For each ping without a reply, the host at which it ended. Any other name is the router. */
+  readonly losses: readonly string[];
+}
+
+export interface Classes {
+  readonly kind: "classes";
+  readonly trials: readonly ClassTrial[];
+}
+
+export interface Listener {
+  readonly kind: "listener";
+  readonly podAddress: string;
+  readonly acceptsOutside: boolean;
+  readonly acceptsInside: boolean;
+}
+
+export interface AddressMap {
+  readonly scene: Cable | Classes | Listener;
+  /** The address that is marked among the classes, and drawn as bits. */
+  readonly subject: Address | undefined;
+  readonly zoom: readonly Block[];
+  readonly ranges: readonly Range[];
+  readonly bits: number | undefined;
+  readonly drag: string | undefined;
+}

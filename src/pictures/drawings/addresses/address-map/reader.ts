@@ -1,0 +1,155 @@
+import { exec, type NodeNetwork, nodeNetwork, parseCidr, parseIpv4, sizeOf, trace, type World } from "@workbook/engine";
+import { addressOf, listClassTrials, listPingTrials, type PingTrial } from "@workbook/labs";
+import type { PictureResult, Reader } from "../../contract.ts";
+import { outputOf, replyTo, worldAfter } from "../../reading/commands.ts";
+import { listObjects } from "../../reading/lookup.ts";
+import { countWhere } from "../../reading/measures.ts";
+import { untilChanged } from "../../reading/sampling.ts";
+import { CLASSES, overlapsAnother, REVEAL } from "./layout.ts";
+import type { Address, AddressMap, Block, Host, HostOptions, Options, Range, Span } from "./model.ts";
+
+export const addressMapReader: Reader<"address-map", AddressMap> = {
+  read: (run, options) => untilChanged(run, options, ({ world }) => readMap(world, options)),
+  showsTrouble: (map) =>
+    listOutcomes(map).includes(false) || map.ranges.some((range) => overlapsAnother(range, map.ranges)),
+  measures: (map) => [countWhere(map.scene.kind === "cable" ? "arrived" : "trials", listOutcomes(map), Boolean)],
+};
+
+type Space = NodeNetwork["spaces"][string];
+type Reading = Pick<AddressMap, "scene" | "subject" | "ranges"> & Pick<PictureResult<AddressMap>, "facts">;
+
+const SCENES: Readonly<Record<Options["scene"], (world: World, options: Options) => Reading>> = {
+  pings: readCable,
+  "latest-ping": readCable,
+  classes: readClasses,
+  listener: readListener,
+};
+
+function readMap(world: World, options: Options): PictureResult<AddressMap> {
+  const { facts = {}, ...reading } = SCENES[options.scene](world, options);
+  const zoom = (options.zoom ?? []).map((cidr): Block => {
+    const wants = options.hosts?.find(({ wanted }) => wanted === cidr);
+    return { cidr, ...spanOf(cidr), prefixLength: parseCidr(cidr)?.prefixLength ?? 0, wants };
+  });
+  return { data: { ...reading, zoom, bits: options.bits, drag: options.drag }, facts, reveal: REVEAL };
+}
+
+function listOutcomes({ scene }: AddressMap): readonly boolean[] {
+  if (scene.kind === "listener") return [scene.acceptsOutside, scene.acceptsInside];
+  if (scene.kind === "classes") return CLASSES.map(({ letter }) => scene.trials.some((one) => one.letter === letter));
+  return scene.hosts
+    .slice(1)
+    .filter(({ icon }) => icon !== "node")
+    .map(({ state }) => state === "replied");
+}
+
+function readClasses(world: World): Reading {
+  const all = listClassTrials(trace(world));
+  const trials = CLASSES.flatMap(({ letter }) => all.findLast((one) => one.letter === letter) ?? []);
+  const latest = all.at(-1);
+  return { scene: { kind: "classes", trials }, subject: toAddress(latest?.address, latest?.prefixLength), ranges: [] };
+}
+
+function readListener(world: World, { node, pod = "", port = 80 }: Options): Reading {
+  const podAddress =
+    listObjects(world, "pods", "default").find(({ metadata }) => metadata.name === pod)?.status?.podIP ?? "";
+  const inPod = `kubectl exec ${pod} --`;
+  const bound = new RegExp(`(\\S+):${port} `).exec(outputOf(world, `${inPod} netstat -ltn`))?.[1];
+  const acceptsOutside = replyTo(world, `ssh ${node} nc -z -w 1 ${podAddress} ${port}`).hasPassed;
+  const acceptsInside = replyTo(world, `${inPod} nc -z -w 1 127.0.0.1 ${port}`).hasPassed;
+  return {
+    scene: { kind: "listener", podAddress, acceptsOutside, acceptsInside },
+    subject: toAddress(bound),
+    ranges: [],
+  };
+}
+
+function readCable(world: World, options: Options): Reading {
+  const { spaces } = nodeNetwork(world, options.node);
+  const all = Object.values(spaces);
+  const sender = readSender(spaces, options);
+  const isLatest = options.scene === "latest-ping";
+  const earlier = isLatest ? listPingTrials(trace(world), sender.name) : [];
+  const readings = (options.hosts ?? []).map((host) => {
+    const address = findAddress(world, all, host);
+    const isPinged = !isLatest && host.icon !== "node";
+    const ping = isPinged ? sendPing(world, options, address) : earlier.at(-1);
+    const isKnown = host.unknown !== true || [...earlier, ping].some((one) => one?.responders.includes(host.name));
+    const isMissed = isPinged || !isKnown;
+    const state = ping?.responders.includes(host.name) === true ? "replied" : isMissed ? "silent" : "idle";
+    const { name, icon, far: isFar = false } = host;
+    return { ping, host: { name, icon, isFar, state, address: isKnown ? address : undefined } satisfies Host };
+  });
+  const pings = readings.flatMap(({ ping }) => ping ?? []);
+  const hosts = [sender, ...readings.map(({ host }) => host)];
+  const losses = new Set(pings.filter(({ responders }) => responders.length === 0).map(({ routedBy }) => routedBy));
+  return {
+    scene: { kind: "cable", hosts, losses: [...losses] },
+    subject: isLatest ? toAddress(earlier.at(-1)?.destination) : sender.address,
+    ranges: [
+      ...Object.entries(options.networks ?? {}).map(([name, cidr]): Range => ({
+        kind: "taken",
+        name,
+        ...spanOf(cidr),
+      })),
+      ...listRanges(world, all, sender),
+    ],
+    facts: { route: pings.at(-1)?.route ?? "", lost: hosts.filter(({ state }) => state === "silent").length },
+  };
+}
+
+/** A node among other nodes is drawn as one, and otherwise as an ordinary computer. */
+function readSender(spaces: NodeNetwork["spaces"], { node, pod, device, hosts = [] }: Options): Host {
+  const space = pod === undefined ? spaces[node] : Object.values(spaces).find(({ owner }) => owner === pod);
+  const machine = hosts.some(({ icon }) => icon === "node") ? "node" : "screen";
+  const icon = pod === undefined ? machine : "pod";
+  return { name: pod ?? node, icon, address: addressIn(space, device), isFar: false, state: "idle" };
+}
+
+function findAddress(
+  world: World,
+  spaces: readonly Space[],
+  { name, icon, address }: HostOptions,
+): Address | undefined {
+  if (icon === "node") return toAddress(addressOf(world, name));
+  return toAddress(address) ?? addressIn(spaces.find((space) => space.name === name));
+}
+
+function sendPing(world: World, { node, pod }: Options, to: Address | undefined): PingTrial | undefined {
+  if (to === undefined) return undefined;
+  const shell = pod === undefined ? `ssh ${node}` : `kubectl exec ${pod} --`;
+  const after = exec(worldAfter(world), `${shell} ping -c 1 -W 1 ${to.text}`).world;
+  return listPingTrials(trace(after, world.simulation.trace?.line.id), pod ?? node)[0];
+}
+
+function listRanges(world: World, spaces: readonly Space[], { icon, address }: Host): readonly Range[] {
+  if (icon === "node")
+    return listObjects(world, "nodes").flatMap(({ metadata: { name }, spec }) =>
+      spec?.podCIDR === undefined ? [] : [{ kind: "pods", name, ...spanOf(spec.podCIDR) }],
+    );
+  const pools = spaces.flatMap(({ dhcp }) => dhcp["server"]?.ranges ?? []);
+  if (pools.length > 0 || address === undefined)
+    return pools.map((pool) => {
+      const [first = 0, last = 0] = [pool.first, pool.last].map(parseIpv4);
+      return { kind: "pool", name: "", first, size: last - first + 1 };
+    });
+  return [
+    { kind: icon === "pod" ? "pods" : "neighbors", name: "", ...spanOf(`${address.text}/${address.prefixLength}`) },
+  ];
+}
+
+function addressIn(space: Space | undefined, device = "eth0"): Address | undefined {
+  const [own] = space?.devices[device]?.addresses ?? [];
+  return toAddress(own?.ip, own?.prefixLength);
+}
+
+function toAddress(text = "", prefixLength?: number): Address | undefined {
+  const position = parseIpv4(text);
+  return position === undefined ? undefined : { text, position, prefixLength };
+}
+
+function spanOf(cidr: string): Span {
+  const block = parseCidr(cidr);
+  if (block === undefined) throw new Error(`${cidr} is not a block of addresses`);
+  return { first: block.first, size: sizeOf(block) };
+}

@@ -1,0 +1,190 @@
+// The bar of all addresses, and the blocks that are magnified from it.
+import type { ReactNode } from "react";
+import { addressMapText } from "../../../text/address-map.ts";
+import { type Box, clamp } from "../../../views/geometry.ts";
+import { widthOf } from "../../kit/fit.ts";
+import { INK, Label } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import {
+  ALL_ADDRESSES,
+  classAt,
+  CLASSES,
+  includes,
+  octetsOf,
+  overlapsAnother,
+  type PlacedBlock,
+  xOf,
+} from "./layout.ts";
+import type { AddressMap, Range } from "./model.ts";
+
+/** Distances below a bar. */
+const BELOW = { ticks: 10, caption: 25, funnel: 34 };
+const CELLS_MAX = 16;
+const RANGE_WIDTH_MIN = 4;
+const TICK_GAP = 6;
+const PRIVATE = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"];
+
+interface ClassBarProps {
+  readonly box: Box;
+  readonly blocks: readonly PlacedBlock[];
+  readonly map: AddressMap;
+}
+
+export function ClassBar({ box, blocks, map: { scene, subject } }: ClassBarProps): ReactNode {
+  const bar = { ...box, ...ALL_ADDRESSES };
+  const { y, height } = box;
+  // Beside magnified blocks, only a Pod that is in none of them needs a mark.
+  const isPod = scene.kind === "cable" && scene.hosts[0]?.icon === "pod";
+  const isMarked = blocks.length === 0 || (isPod && !blocks.some((block) => includes(block, subject?.position ?? 0)));
+  const marked = isMarked ? subject : undefined;
+  return (
+    <>
+      {CLASSES.map((one) => {
+        const x = xOf(bar, one.first);
+        const width = xOf(bar, one.first + one.size) - x - 2;
+        const isCurrent = marked !== undefined && includes(one, marked.position);
+        const text = [addressMapText.className({ letter: one.letter }), one.letter];
+        return (
+          <g key={one.letter} className="sheet-named" data-color={one.color}>
+            <rect
+              className="address-move"
+              {...box}
+              x={x}
+              width={width}
+              rx={4}
+              fill="currentColor"
+              opacity={isCurrent ? 1 : 0.14}
+            />
+            <Text
+              x={x + width / 2}
+              y={y + height / 2}
+              text={text}
+              room={width}
+              font="bold"
+              ink={isCurrent ? INK.paper : undefined}
+            />
+            <Label
+              x={x}
+              y={y + height + BELOW.ticks}
+              anchor={one.first === 0 || one.letter === "E" ? "start" : "middle"}
+              opacity={Number(scene.kind !== "listener")}
+            >
+              {octetsOf(one.first)[0]}
+            </Label>
+          </g>
+        );
+      })}
+      {blocks.map((block) => (
+        <g key={block.cidr} className="sheet-named" data-color={classAt(block.first)?.color} fill="currentColor">
+          <path
+            d={`M${block.x} ${block.y + block.height}h${block.width}v${BELOW.funnel}L${xOf(bar, block.first)} ${y}L${block.x} ${block.y + block.height + BELOW.funnel}Z`}
+            opacity={0.1}
+          />
+          <circle cx={xOf(bar, block.first)} cy={y} r={3} />
+        </g>
+      ))}
+      {marked && (
+        <path
+          className="address-move"
+          style={{ translate: `${xOf(bar, marked.position)}px ${y}px` }}
+          d="M0 3-7-9a8 8 0 1 1 14 0Z"
+          fill={INK.plain}
+          stroke={INK.paper}
+          strokeWidth={1.5}
+        />
+      )}
+    </>
+  );
+}
+
+export function Ruler({
+  block,
+  ranges,
+}: {
+  readonly block: PlacedBlock;
+  readonly ranges: readonly Range[];
+}): ReactNode {
+  const { x, y, width, height, first, size, prefixLength } = block;
+  const octets = Math.floor(prefixLength / 8) + 1;
+  const cells = Math.min(CELLS_MAX, 2 ** (8 * octets - prefixLength));
+  const labelAt = (position: number): string =>
+    octets === 4 ? String(position % 256) : octetsOf(position).slice(0, octets).join(".");
+  const room = width / (widthOf(labelAt(first + size - 1), "code") + TICK_GAP);
+  const ticks = clamp(2 ** Math.floor(Math.log2(room)), 2, cells);
+  const lines = Array.from({ length: cells - 1 }, (_, index) => `M${x + ((index + 1) * width) / cells} ${y}v${height}`);
+  return (
+    <>
+      <rect className="sheet-tray" x={x} y={y} width={width} height={height} rx={4} />
+      <path d={lines.join("")} stroke="var(--line)" />
+      {ranges.map((range, index) => (
+        <RangeBar key={index} block={block} range={range} ranges={ranges} />
+      ))}
+      {Array.from({ length: ticks }, (_, index) => first + (index * size) / ticks).map((position) => (
+        <g key={position}>
+          <path d={`M${xOf(block, position)} ${y + height}v${BELOW.ticks}`} stroke={INK.edge} />
+          <Label x={xOf(block, position) + 3} y={y + height + BELOW.ticks} anchor="start" font="code" ink={INK.quiet}>
+            {room < 2 ? labelAt(position).replace(/.*\./, ".") : labelAt(position)}
+          </Label>
+        </g>
+      ))}
+      <Text x={x + width / 2} y={y + height + BELOW.caption} text={captionsOf(block)} room={width} />
+    </>
+  );
+}
+
+function captionsOf({ cidr, first, prefixLength }: PlacedBlock): readonly string[] {
+  if (PRIVATE.includes(cidr)) return [addressMapText.private({ cidr }), cidr];
+  if (cidr === "169.254.0.0/16") return [addressMapText.linkLocal()];
+  return prefixLength < 24 ? [] : [`${octetsOf(first).slice(0, 3).join(".")}.x`];
+}
+
+interface RangeProps {
+  readonly block: PlacedBlock;
+  readonly range: Range;
+  readonly ranges: readonly Range[];
+}
+
+/** A range that is alone on its ruler has its name beside it, if that does not fit inside. */
+function RangeBar({ block, range, ranges }: RangeProps): ReactNode {
+  const x = xOf(block, range.first);
+  const width = xOf(block, range.first + range.size) - x;
+  if (width === 0) return null;
+  const isTaken = range.kind === "taken";
+  const ink = overlapsAnother(range, ranges) ? INK.bad : isTaken ? INK.quiet : INK.act;
+  const box = { x, y: block.y, width: Math.max(RANGE_WIDTH_MIN, width), height: block.height };
+  const name = nameOf(range);
+  const label =
+    ranges.length === 1 && widthOf(name, "bold") > width
+      ? ({ x: x + width + TICK_GAP, anchor: "start", room: block.x + block.width - x - width - TICK_GAP } as const)
+      : { x: x + width / 2, room: width };
+  return (
+    <>
+      <rect
+        className="address-move"
+        {...box}
+        rx={4}
+        fill={`color-mix(in srgb, ${ink} 18%, var(--surface))`}
+        stroke={ink}
+        strokeWidth={isTaken ? 1 : 2}
+      />
+      <Text
+        {...label}
+        y={block.y + block.height / 2 + 2}
+        text={[name, range.name]}
+        font="bold"
+        ink={isTaken ? INK.plain : ink}
+      />
+    </>
+  );
+}
+
+function nameOf({ kind, name }: Range): string {
+  if (kind === "taken") return name;
+  return name === "" ? addressMapText[kind]() : addressMapText.podsOn({ name });
+}
+
+export function describeRange(range: Range): string {
+  const first = octetsOf(range.first).join(".");
+  const last = octetsOf(range.first + range.size - 1).join(".");
+  return addressMapText.describeRange({ name: nameOf(range), first, last });
+}
