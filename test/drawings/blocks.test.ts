@@ -10,6 +10,8 @@ test.each([
   ["longest-prefix-wins", {}, { route: "10.244.0.0/24" }],
   ["longest-prefix-wins", { address: "10.244.1.80" }, { route: "10.244.1.0/24" }],
   ["longest-prefix-wins", { address: "10.245.0.80" }, { route: "default" }],
+  ["longest-prefix-wins", { address: "10.244.2.80" }, { route: "default", lost: 0 }],
+  ["longest-prefix-wins", { address: "10.244.2.80", nodes: 3 }, { route: "10.244.2.0/24", lost: 1 }],
 ])("%s with %j", (id, settings, facts) => {
   expect(run(id, settings).values).toMatchObject(facts);
 });

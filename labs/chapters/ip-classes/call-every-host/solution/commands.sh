@@ -1,0 +1,1 @@
+ssh checkout ping -c 2 224.0.0.1

@@ -1,0 +1,27 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [000-93, 000-94, 000-95, 000-96, 000-97, 000-98, 000-99, 000-100, 000-101]
+level:
+  series: ip-classes
+  number: 1
+  section: classes-are-history
+  clicks:
+    Bit: [{ command: ssh checkout ifconfig lan <<name>> }]
+cluster: { nodes: [{ name: checkout }], controllers: [service-account], bootstrap: minimal, heartbeats: once }
+setUp:
+  - ssh checkout 'ip link add lan type dummy; ifconfig lan 42.0.0.7'
+
+picture: { view: address-map, scene: classes, node: checkout, bits: 1 }
+
+checks:
+  - { id: classes, code: true }
+
+replies:
+  milestones:
+    - check: classes
+      message: found
+      each: { B: 16, C: 24, E: 32 }
+      holds: events.exists(e, e.reason == "MaskDerived" && e.facts.prefixLength == <<value>>)
+    - check: classes
+      message: refused
+      holds: events.exists(e, e.reason == "AddressRefused")

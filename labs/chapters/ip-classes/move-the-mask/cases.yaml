@@ -1,0 +1,31 @@
+# The file is not a manifest.
+standard: [two-detours]
+
+right:
+  one-bit-wider:
+    edits:
+      netplan.yaml: |
+        -        - 192.168.0.10/22
+        +        - 192.168.0.10/21
+
+wrong:
+  one-bit-short:
+    fails: printer
+    edits:
+      netplan.yaml: |
+        -        - 192.168.0.10/22
+        +        - 192.168.0.10/23
+  class-b:
+    move: harmful
+    fails: stock
+    edits:
+      netplan.yaml: |
+        -        - 192.168.0.10/22
+        +        - 192.168.0.10/16
+  only-itself:
+    fails: printer
+    message: no-router
+    edits:
+      netplan.yaml: |
+        -        - 192.168.0.10/22
+        +        - 192.168.0.10/30

@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { drawnAfter } from "../../../../../test/labs/drawn-after.ts";
+import { layOut } from "./layout.ts";
+import type { AddressMap, Cable } from "./model.ts";
+
+const mapAfter = (lab: string, ...commands: string[]) => drawnAfter(`ip-classes/${lab}`, ...commands) as AddressMap;
+
+test("a refused address turns its card over, and one with a mask of its own does not", () => {
+  const commands = ["234.0.0.7", "138.0.0.7/24"].map((address) => `ssh checkout ifconfig lan ${address}`);
+  expect(mapAfter("five-classes", ...commands).scene).toMatchObject({
+    trials: [
+      { letter: "A", prefixLength: 8 },
+      { letter: "D", prefixLength: undefined },
+    ],
+  });
+});
+
+test("a low picture keeps the bits, which are its buttons", () => {
+  expect(layOut(mapAfter("five-classes"), { width: 358, height: 220 }).bits).toBeDefined();
+});
+
+test.each([
+  ["224.0.0.1", ["phone-1", "phone-2", "printer"], []],
+  ["-b 192.168.3.255", ["phone-1", "phone-2"], []],
+  ["169.254.1.1", [], ["router"]],
+  ["192.168.0.99", [], ["checkout"]],
+])("a ping to %s gets replies from %j, or ends at %j", (target, responders, ends) => {
+  const { hosts, losses } = mapAfter("call-every-host", `ssh checkout ping -c 2 ${target}`).scene as Cable;
+  expect(hosts.filter(({ state }) => state === "replied").map(({ name }) => name)).toEqual(responders);
+  expect(losses).toEqual(ends);
+  expect(hosts.at(-1)?.address !== undefined).toBe(responders.length === 3);
+});
