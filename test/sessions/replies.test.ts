@@ -93,8 +93,8 @@ test("every core lab that allows them has a half repair and a harmful move among
   );
   const without = (move: string) =>
     labs.filter((lab) => !casesOf(lab).mistakes.some((one) => one.move === move)).map(({ id }) => id);
-  // One indivisible command repairs each of these.
-  expect(without("half-repair")).toEqual(["deployments/roll-back", "ip-classes/no-pod-cidr"]);
+  // One indivisible command repairs it.
+  expect(without("half-repair")).toEqual(["deployments/roll-back"]);
   // These answers only read metrics or add objects, and have no guard of their own.
   expect(without("harmful")).toEqual(["monitoring/first-queries", "storage/write-a-class", "jobs/the-right-kind"]);
 });

@@ -55,6 +55,7 @@ wrong:
         -    "subnet": "192.168.128.0/17"
         +    "subnet": "192.168.128.0"
   too-small:
+    move: harmful
     fails: size
     edits:
       pods.json: |
