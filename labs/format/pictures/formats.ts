@@ -36,6 +36,7 @@ import {
 import { lookupsFormat, type LookupsOptions } from "./paths/lookups.ts";
 import { overloadFormat, type OverloadOptions } from "./paths/overload.ts";
 import { requestsFormat, type RequestsOptions } from "./paths/requests.ts";
+import { loadsFormat, type LoadsOptions } from "./paths/loads.ts";
 import { sharesFormat, type SharesOptions } from "./paths/shares.ts";
 import { trialsFormat, type TrialsOptions } from "./paths/trials.ts";
 import { webhooksFormat, type WebhooksOptions } from "./paths/webhooks.ts";
@@ -129,6 +130,7 @@ export interface PictureOptions {
   readonly layers: LayersOptions;
   readonly lifelines: LifelinesOptions;
   readonly limits: LimitsOptions;
+  readonly loads: LoadsOptions;
   readonly lookups: LookupsOptions;
   readonly machine: MachineOptions;
   readonly mtu: MtuOptions;
@@ -189,6 +191,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   layers: layersFormat,
   lifelines: lifelinesFormat,
   limits: limitsFormat,
+  loads: loadsFormat,
   lookups: lookupsFormat,
   machine: machineFormat,
   mtu: mtuFormat,

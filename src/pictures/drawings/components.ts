@@ -24,6 +24,7 @@ export const COMPONENTS: Readonly<Record<string, Load>> = {
   lifelines: () => import("./pods/lifelines/drawing.tsx"),
   limits: () => import("./scheduling/limits/drawing.tsx"),
   linked: () => import("./general/linked/drawing.tsx"),
+  loads: () => import("./traffic/loads/drawing.tsx"),
   lookups: () => import("./network/lookups/drawing.tsx"),
   machine: () => import("./control-plane/machine/drawing.tsx"),
   memory: () => import("./scheduling/memory/drawing.tsx"),

@@ -28,6 +28,7 @@ import { layersReader } from "./releases/layers/reader.ts";
 import { lifelinesReader } from "./pods/lifelines/reader.ts";
 import { limitsReader } from "./scheduling/limits/reader.ts";
 import { linkedReader } from "./general/linked/reader.ts";
+import { loadsReader } from "./traffic/loads/reader.ts";
 import { lookupsReader } from "./network/lookups/reader.ts";
 import { machineReader } from "./control-plane/machine/reader.ts";
 import { memoryReader } from "./scheduling/memory/reader.ts";
@@ -116,6 +117,7 @@ export const READERS: Readonly<Record<string, object>> = {
   lifelines: lifelinesReader,
   limits: limitsReader,
   linked: linkedReader,
+  loads: loadsReader,
   lookups: lookupsReader,
   machine: machineReader,
   memory: memoryReader,

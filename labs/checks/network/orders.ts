@@ -1,0 +1,71 @@
+// A client's requests to a Service, and the Pod that served each. Checks and the drawing `loads` read the same test.
+import { objectAt, type World } from "@workbook/engine";
+import { valuesAt } from "../goals.ts";
+import { exec } from "../unrecorded.ts";
+
+export interface OrderTest {
+  /** A Pod with curl. It opens one connection, or as many as `connections` in the ConfigMap of its name. */
+  readonly client: string;
+  readonly service: string;
+  readonly count?: number;
+  /** The paths that the requests take in turn, each with the app that must serve it. */
+  readonly paths?: Readonly<Record<string, string>>;
+  /** The most requests that one Pod may get. */
+  readonly limit?: number;
+  /** The most time that one Pod may spend on its requests. */
+  readonly limitSeconds?: number;
+}
+
+export interface SentOrder {
+  readonly path: string;
+  readonly connection: number;
+  /** Empty if no Pod served it. */
+  readonly pod: string;
+  /** 0 without a response. */
+  readonly status: number;
+  /** Its whole seconds if the test limits those, and otherwise 1. */
+  readonly work: number;
+}
+
+const DEFAULT_COUNT = 12;
+const TIMEOUT_SECONDS = 5;
+const RESPONSE = /(?:Hostname: (\S+)\n)?=(\d{3}) (\d+)/g;
+
+/** The servers must name their Pod as hello-app does. */
+export function sendOrders(world: World, test: OrderTest): readonly SentOrder[] {
+  const { client, service, count = DEFAULT_COUNT, limitSeconds } = test;
+  const connections = Math.min(count, connectionsOf(world, client));
+  if (connections === 0) return [];
+  const paths = Object.keys(test.paths ?? {});
+  const planned = Array.from({ length: count }, (_, index) => ({
+    path: paths[index % paths.length] ?? "/",
+    connection: Math.floor((index * connections) / count),
+  }));
+  const work = limitSeconds === undefined ? "1" : "%{time_total}";
+  const calls = Array.from({ length: connections }, (_, number) => {
+    const urls = planned.filter(({ connection }) => connection === number).map(({ path }) => service + path);
+    return `kubectl exec ${client} -- curl -s -m ${TIMEOUT_SECONDS} -w '=%{http_code} ${work} ' ${urls.join(" ")}`;
+  });
+  const responses = [...exec(world, calls.join("; ")).stdout.matchAll(RESPONSE)];
+  return planned.map((order, index) => {
+    const [, pod = "", status = 0, amount = 0] = responses[index] ?? [];
+    return { ...order, pod, status: Number(status), work: Number(amount) };
+  });
+}
+
+function connectionsOf(world: World, name: string): number {
+  const settings = objectAt(world, { plural: "configmaps", namespace: "default", name });
+  if (settings === undefined) return 1;
+  const text = String(valuesAt(settings, "data.connections")[0]);
+  return /^\d+$/.test(text) ? Number(text) : 0;
+}
+
+export function workOf(orders: readonly SentOrder[], pod: string): number {
+  return orders.reduce((sum, order) => sum + (order.pod === pod ? order.work : 0), 0);
+}
+
+/** A Pod has the name of its app, or begins with it. */
+export function isMisrouted({ path, pod }: SentOrder, { paths }: OrderTest): boolean {
+  const app = paths?.[path];
+  return app !== undefined && pod !== "" && !`${pod}-`.startsWith(`${app}-`);
+}

@@ -1,0 +1,27 @@
+import type { OrderTest } from "../../../checks/network/orders.ts";
+import { byName, choice, integer, list, name } from "../../schema/schema-parts.ts";
+import type { PictureFormat } from "../format.ts";
+
+export interface LoadsOptions extends OrderTest {
+  readonly apps: readonly string[];
+  readonly proxies?: readonly string[];
+  readonly goal?: "overload";
+}
+
+const REQUESTS_MAX = 24;
+
+export const loadsFormat: PictureFormat<LoadsOptions> = {
+  description: "A client's connections through a Service and a proxy, and the requests that pile up at each Pod.",
+  required: ["client", "service", "apps"],
+  fields: {
+    client: name("A Pod with curl. It opens one connection, or as many as connections in the ConfigMap of its name."),
+    service: name("The Service that it calls."),
+    apps: list("The Pods that respond, which must run hello-app.", name("Their label app."), 1),
+    proxies: list("Up to two proxies, which run nginx or HAProxy.", name("A proxy's label app.")),
+    count: integer("The number of requests. Defaults to 12.", 1, REQUESTS_MAX),
+    paths: byName("The paths that the requests take in turn.", name("The app that must serve this path.")),
+    limit: integer("The most requests that one Pod may get. Without a limit, each must get some.", 1, REQUESTS_MAX),
+    limitSeconds: integer("The most time that one Pod may spend on its requests.", 1, REQUESTS_MAX),
+    goal: choice("The task asks for a Pod above the limit.", ["overload"]),
+  },
+};

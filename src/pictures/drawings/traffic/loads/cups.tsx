@@ -1,0 +1,130 @@
+// The Pods, and the cup in which each collects its orders.
+import type { ReactNode } from "react";
+import { loadsText } from "../../../text/loads.ts";
+import { spreadText } from "../../../text/spread.ts";
+import { Expression, type Mood } from "../../kit/face.tsx";
+import { LINE } from "../../kit/fit.ts";
+import { Pod } from "../../kit/shapes.tsx";
+import { INK } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { podX, type Scene } from "./layout.ts";
+import type { Loads, OrderMark, PodMark } from "./model.ts";
+
+const COLORS = ["violet", "teal", "orange", "pink"];
+const WALL = 3;
+
+/** An order has the color of the Pod that must serve its path. */
+export function colorOf({ pods }: Loads, path = ""): string {
+  return COLORS[pods.findIndex(({ wantedPaths }) => wantedPaths.includes(path))] ?? "blue";
+}
+
+interface Props extends Scene {
+  readonly pod: PodMark;
+  /** The orders that have reached it so far. */
+  readonly own: readonly OrderMark[];
+}
+
+export function PodCup(props: Props): ReactNode {
+  const { loads, layout, pod, own } = props;
+  const { cup, floor, podRadius, column } = layout;
+  const half = cup.width / 2 + WALL;
+  const center = { x: 0, y: floor + WALL + podRadius };
+  const nameY = center.y + podRadius + LINE / 2;
+  const mood = moodOf(own);
+  const inks: Partial<Record<Mood, string>> = loads.unit === "paths" ? {} : { asleep: INK.quiet, dead: INK.bad };
+  const ink = inks[mood] ?? "var(--name-color)";
+  return (
+    <g transform={`translate(${podX(props, pod.name)})`} data-color={colorOf(loads, pod.wantedPaths[0])}>
+      <path
+        d={`M${-half} ${floor - cup.height}V${floor - 5}q0 8 8 8H${half - 8}q8 0 8-8V${floor - cup.height}`}
+        fill={ink === INK.bad ? "var(--bad-soft)" : "var(--sunken)"}
+        stroke={ink}
+        strokeWidth={2}
+      />
+      <Pod {...center} radius={podRadius} color={ink} isLabeled />
+      <Expression {...center} radius={podRadius * 0.75} mood={mood} ink={INK.paper} />
+      <Text
+        x={podRadius + 1}
+        y={center.y}
+        text={totalsOf(props)}
+        room={column / 2 - podRadius + 4}
+        anchor="start"
+        font="bold"
+        ink={ink}
+      />
+      <Text x={0} y={nameY} text={pod.label} room={column} font="code" />
+      <Text x={0} y={nameY + LINE} text={noteOf(loads, pod)} room={column} font="bold" ink={ink} />
+    </g>
+  );
+}
+
+function moodOf(own: readonly OrderMark[]): Mood {
+  if (own.length === 0) return "asleep";
+  return own.some(({ isBad }) => isBad) ? "dead" : "happy";
+}
+
+function totalsOf({ loads: { unit }, own }: Props): readonly string[] {
+  const count = own.reduce((sum, { work }) => sum + work, 0);
+  if (count === 0) return [spreadText.idle(), "0"];
+  return [unit === "seconds" ? loadsText.seconds({ count }) : String(count)];
+}
+
+export function noteOf({ unit, orders }: Loads, { name, port, wantedPaths }: PodMark): string {
+  if (unit === "paths") return loadsText.wants({ paths: wantedPaths.join(", ") });
+  const count = orders.find(({ pod }) => pod === name)?.work;
+  if (unit === "seconds" && count !== undefined) return loadsText.secondsEach({ count });
+  return port === undefined ? "" : loadsText.listens({ port: String(port) });
+}
+
+/** The empty places above the fullest cup, in a task that asks for an overload. */
+export function OverflowGoal(scene: Scene): ReactNode {
+  const { loads, layout } = scene;
+  const [fullest] = loads.pods.toSorted((one, other) => other.work - one.work);
+  const { pitch, height, capacity } = layout.cup;
+  if (!loads.wantsOverload || fullest === undefined || fullest.work > capacity) return null;
+  const x = podX(scene, fullest.name);
+  const y = layout.floor - height - 0.55 * pitch;
+  const side = x > layout.width / 2 ? 1 : -1;
+  return (
+    <>
+      {[-1, 0, 1].map((seat) => (
+        <circle
+          key={seat}
+          cx={x + seat * pitch}
+          cy={y}
+          r={0.45 * pitch}
+          fill={INK.paper}
+          stroke={INK.bad}
+          strokeDasharray="3 3"
+        />
+      ))}
+      <Text
+        x={x + side * (1.5 * pitch + 17)}
+        y={y}
+        text={loadsText.goal()}
+        room={layout.column}
+        font="bold"
+        ink={INK.bad}
+      />
+    </>
+  );
+}
+
+export function LimitLine({ loads: { limit, unit }, layout: { floor, cup, width, column } }: Scene): ReactNode {
+  if (limit === undefined) return null;
+  const y = floor - cup.height;
+  const amount = unit === "seconds" ? loadsText.seconds({ count: limit }) : String(limit);
+  return (
+    <>
+      <path d={`M2 ${y}H${width - 2}`} stroke={INK.bad} strokeWidth={1.5} strokeDasharray="5 5" />
+      <Text
+        x={width > column ? column : width / 4}
+        y={y + 11}
+        text={[loadsText.limit({ amount }), amount]}
+        room={column - cup.width - 2 * WALL}
+        font="bold"
+        ink={INK.bad}
+      />
+    </>
+  );
+}

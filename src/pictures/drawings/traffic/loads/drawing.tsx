@@ -1,0 +1,77 @@
+import "../../kit/sheet.css";
+import "./loads.css";
+import type { ReactNode } from "react";
+import { loadsText } from "../../../text/loads.ts";
+import { spreadText } from "../../../text/spread.ts";
+import type { DrawingProps } from "../../contract.ts";
+import { Svg } from "../../kit/canvas.tsx";
+import { widthOf } from "../../kit/fit.ts";
+import { around } from "../../kit/seats.ts";
+import { INK, Label } from "../../kit/strokes.tsx";
+import { Balancers } from "./balancers.tsx";
+import { Connections } from "./connections.tsx";
+import { LoadControls } from "./controls.tsx";
+import { LimitLine, noteOf, OverflowGoal, PodCup } from "./cups.tsx";
+import { failureY, layOut } from "./layout.ts";
+import type { Loads } from "./model.ts";
+import { Orders, wayOf } from "./orders.tsx";
+
+export function Drawing({ data: loads, size, share, ...handles }: DrawingProps<Loads, unknown>): ReactNode {
+  const layout = layOut(loads, size);
+  const scene = { loads, layout };
+  const arrived = loads.orders.filter((_, index) => wayOf(loads, index, share) === 1);
+  const failure = failureOf({ ...loads, orders: arrived });
+  const sign = { x: size.width / 2, y: failureY(layout) + 24 };
+  return (
+    <div>
+      <Svg className="drawing-sheet" width={size.width} height={size.height} isNarrow>
+        <g role="img" aria-label={describe(loads)}>
+          {layout.isFlat ? null : <Connections {...scene} />}
+          {loads.pods.map((pod) => (
+            <PodCup key={pod.name} {...scene} pod={pod} own={arrived.filter((order) => order.pod === pod.name)} />
+          ))}
+          {failure === "" && <LimitLine {...scene} />}
+          <OverflowGoal {...scene} />
+          <Orders {...scene} share={share} />
+          {layout.isFlat ? null : <Balancers {...scene} />}
+          {failure !== "" && (
+            <>
+              <rect {...around(sign, widthOf(failure, "bold") + 12, 20)} rx={10} fill={INK.paper} stroke={INK.bad} />
+              <Label {...sign} font="bold" ink={INK.bad}>
+                {failure}
+              </Label>
+            </>
+          )}
+        </g>
+        <LoadControls {...scene} handles={handles} />
+      </Svg>
+    </div>
+  );
+}
+
+const BAD_GATEWAY = 502;
+
+function failureOf({ orders, upstream }: Loads): string {
+  const status = orders.find(({ pod }) => pod === "")?.status;
+  if (status === undefined) return "";
+  if (upstream?.kind === "loop") return loadsText.callsItself();
+  if (upstream?.kind === "gone") return loadsText.callsOld();
+  if (upstream !== undefined && "port" in upstream && [0, BAD_GATEWAY].includes(status))
+    return loadsText.calls({ port: String(upstream.port) });
+  return status === 0 ? loadsText.noResponse() : `HTTP ${status}`;
+}
+
+function describe(loads: Loads): string {
+  const { orders, pods, proxies } = loads;
+  return [
+    spreadText.connections({ count: new Set(orders.map(({ connection }) => connection)).size }),
+    ...proxies.map(({ name, layer }) => `app: ${name}, ${loadsText.proxy({ layer })}`),
+    ...pods.flatMap((pod) => [
+      loadsText.load({ name: pod.label, count: orders.filter((order) => order.pod === pod.name).length }),
+      noteOf(loads, pod),
+    ]),
+    failureOf(loads),
+  ]
+    .filter((part) => part !== "")
+    .join("; ");
+}

@@ -1,0 +1,121 @@
+// The client and its Service are in the first row, the proxies in the second, and each Pod carries a cup of orders.
+import { type Box, clamp, type Point, type Size } from "../../../views/geometry.ts";
+import { LINE } from "../../kit/fit.ts";
+import { around } from "../../kit/seats.ts";
+import type { Loads, OrderMark } from "./model.ts";
+
+export interface Scene {
+  readonly loads: Loads;
+  readonly layout: Layout;
+}
+
+export interface Layout extends Size {
+  /** Only the Pods and their cups fit. */
+  readonly isFlat: boolean;
+  readonly client: Point;
+  readonly service: Box;
+  /** The middle of the second row, below which the connections fan out. */
+  readonly hub: Box;
+  readonly proxies: readonly Box[];
+  readonly column: number;
+  readonly podRadius: number;
+  readonly floor: number;
+  readonly cup: Cup;
+}
+
+interface Cup extends Size {
+  /** The height of a face, or of one unit of work. */
+  readonly pitch: number;
+  readonly across: number;
+  readonly capacity: number;
+}
+
+const FLAT_BELOW = 220;
+const ROOMY_FROM = 300;
+const BOX_WIDTH_MAX = 132;
+const BLOCK_WIDTH = 84;
+const PITCH_MAX = 28;
+const CUP_ROWS = 3;
+/** The faces in the lowest row of a heap that lies on a full cup. */
+const HEAP_BASE = 5;
+
+export function layOut(loads: Loads, { width, height }: Size): Layout {
+  const isFlat = height < FLAT_BELOW;
+  const isRoomy = height >= ROOMY_FROM;
+  const boxAt = (x: number, y: number): Box => around({ x, y }, Math.min(BOX_WIDTH_MAX, width * 0.3), 38);
+  const row = isRoomy ? 92 : 76;
+  const hub = boxAt(width / 2, row);
+  const side = hub.width / 2 + (width - 3 * hub.width) / 12;
+  const isCentral = loads.proxies.length === 1 && loads.upstream?.kind !== "service";
+  const podRadius = isRoomy ? 24 : 16;
+  const hasNotes = loads.unit !== "orders" || loads.pods.some(({ port }) => port !== undefined);
+  const floor = height - LINE * (hasNotes ? 2 : 1) - 2 * podRadius - 6;
+  const column = width / Math.max(1, loads.pods.length);
+  const top = isFlat ? 2 : hub.y + hub.height + (isRoomy ? 22 : 6);
+  return {
+    width,
+    height,
+    isFlat,
+    client: { x: 34, y: 20 },
+    service: boxAt(width / 2, 20),
+    hub,
+    proxies: loads.proxies.map(({ isSelected }, index) =>
+      isCentral && isSelected ? hub : boxAt(index < loads.proxies.length - 1 ? side : width - side, row),
+    ),
+    column,
+    podRadius,
+    floor,
+    cup: cupOf(loads, { width: column, height: floor - top }),
+  };
+}
+
+function cupOf({ unit, limit, orders, pods }: Loads, room: Size): Cup {
+  if (unit === "orders") {
+    const capacity = limit ?? CUP_ROWS * Math.ceil((orders.length + 1) / 2 / CUP_ROWS);
+    const across = Math.max(2, Math.ceil(capacity / CUP_ROWS));
+    const rows = Math.ceil(capacity / across);
+    const pitch = clamp(Math.min(room.height / (rows + 1.3), room.width / (across + 0.7)), 1, PITCH_MAX);
+    return { width: across * pitch, height: rows * pitch, pitch, across, capacity };
+  }
+  const capacity = limit ?? Math.ceil(orders.length * 0.66);
+  const highest = Math.max(limit === undefined ? capacity : 1.8 * limit, ...pods.map(({ work }) => work));
+  const pitch = Math.min(PITCH_MAX, room.height / highest);
+  return { width: Math.min(BLOCK_WIDTH, room.width * 0.6), height: capacity * pitch, pitch, across: 1, capacity };
+}
+
+export function podX({ loads, layout }: Scene, pod: string): number {
+  return layout.column * (loads.pods.findIndex(({ name }) => name === pod) + 0.5);
+}
+
+/** The middle of an order that has arrived. Failed ones lie in a row above the cups. */
+export function seatOf(scene: Scene, order: OrderMark): Point {
+  const { floor, cup, width } = scene.layout;
+  const { pitch, across, capacity } = cup;
+  const { pod, below, work } = order;
+  if (pod === "") {
+    const failed = scene.loads.orders.filter((other) => other.pod === "");
+    const step = Math.min(22, width / (failed.length + 1));
+    return { x: width / 2 + (failed.indexOf(order) - (failed.length - 1) / 2) * step, y: failureY(scene.layout) };
+  }
+  const x = podX(scene, pod);
+  if (scene.loads.unit !== "orders") return { x, y: floor - (below + work / 2) * pitch };
+  if (below < capacity)
+    return {
+      x: x + ((below % across) - (across - 1) / 2) * pitch,
+      y: floor - (Math.floor(below / across) + 0.5) * pitch,
+    };
+  const heap = heapSeatOf(below - capacity);
+  const spacing = Math.min(pitch, scene.layout.column / (HEAP_BASE + 0.5));
+  return { x: x + heap.x * spacing, y: floor - cup.height - (heap.y + 0.55) * pitch };
+}
+
+export function failureY({ isFlat, hub }: Layout): number {
+  return isFlat ? 12 : hub.y + hub.height + 22;
+}
+
+/** Each row fills from its middle. The result is in faces. */
+function heapSeatOf(index: number, row = 0): Point {
+  const length = HEAP_BASE - (row % 2);
+  if (index >= length) return heapSeatOf(index - length, row + 1);
+  return { x: Math.ceil(index / 2) * (index % 2 === 0 ? 1 : -1) + (row % 2) / 2, y: row * 0.85 };
+}

@@ -1,0 +1,49 @@
+import type { World } from "@workbook/engine";
+import { isMisrouted, type PictureOptions, sendOrders, workOf } from "@workbook/labs";
+import type { Reader } from "../../contract.ts";
+import { worldAfter } from "../../reading/commands.ts";
+import { countWhere } from "../../reading/measures.ts";
+import { untilChanged } from "../../reading/sampling.ts";
+import { withExperiment } from "../../reading/told.ts";
+import type { Loads, PodMark } from "./model.ts";
+import { podsLabeled, readRoute } from "./read-route.ts";
+
+type Options = PictureOptions["loads"];
+
+export const loadsReader: Reader<"loads", Loads> = {
+  read: (run, options) => ({
+    data: untilChanged(run, options, () => readLoads(worldAfter(withExperiment(run).world), options)),
+  }),
+  showsTrouble: ({ orders, wantsOverload }) =>
+    orders.length === 0 || orders.some(({ pod }) => pod === "") || orders.some(({ isBad }) => isBad) !== wantsOverload,
+  measures: ({ pods }) => [countWhere("busy", pods, ({ work }) => work > 0)],
+};
+
+function readLoads(world: World, options: Options): Loads {
+  const { client, service, apps, paths = {}, limitSeconds, limit = limitSeconds } = options;
+  const sent = sendOrders(world, options);
+  const pods = apps.flatMap((app) =>
+    podsLabeled(world, app).map(({ metadata: { name, generateName }, spec }): PodMark => ({
+      name,
+      label: generateName === undefined ? name : app,
+      work: workOf(sent, name),
+      port: spec.containers[0]?.ports?.[0]?.containerPort,
+      wantedPaths: Object.keys(paths).filter((path) => paths[path] === app),
+    })),
+  );
+  const unit = unitOf(options);
+  // Without a limit, more than an even share is too much only while another Pod is idle.
+  const isLopsided = unit === "orders" && pods.some(({ work }) => work === 0);
+  const most = limit ?? (isLopsided ? sent.length / pods.length : Infinity);
+  const orders = sent.map((order, index) => {
+    const below = workOf(sent.slice(0, index), order.pod);
+    return { ...order, below, isBad: below + order.work > most || isMisrouted(order, options) };
+  });
+  const wantsOverload = options.goal === "overload";
+  return { ...readRoute(world, options), client, service, orders, pods, unit, limit, wantsOverload };
+}
+
+function unitOf({ paths, limitSeconds }: Options): Loads["unit"] {
+  if (paths !== undefined) return "paths";
+  return limitSeconds === undefined ? "orders" : "seconds";
+}

@@ -1,0 +1,48 @@
+import { exec, writeFile } from "@workbook/engine";
+import { expect, test } from "vitest";
+import { stageStarter } from "../../labs/grading/stage.ts";
+import { HOME } from "../../labs/scenario/environment.ts";
+import { casesOf } from "../../labs/verify/cases.ts";
+import type { Loads } from "../../src/pictures/drawings/traffic/loads/model.ts";
+import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
+import { loadLab } from "../labs/load.ts";
+
+const { lab } = loadLab("load-balancing/one-busy-pod");
+const { world: start } = stageStarter(lab);
+const PICTURE = { view: "loads", client: "checkout", service: "prices", apps: ["prices"], proxies: ["proxy"] };
+
+function draw(world = start, options = {}) {
+  const { snapshot, showsTrouble } = liveDrawing({ ...lab, picture: { ...PICTURE, ...options } }, [start, world])!;
+  return { ...(snapshot.pictures[0] as Loads), showsTrouble };
+}
+
+test.each([
+  [{}, 8, true],
+  [{ limit: 9 }, 3, true],
+  [{ limit: 12 }, 0, false],
+  [{ limit: 9, goal: "overload" }, 3, false],
+  [{ paths: { "/a": "prices", "/b": "price" } }, 6, true],
+])("with %j, %i of the orders on one connection are marked", (options, marked, isTrouble) => {
+  const { orders, showsTrouble } = draw(start, options);
+  expect([orders.filter(({ isBad }) => isBad).length, showsTrouble]).toEqual([marked, isTrouble]);
+});
+
+test("the client opens the connections that its ConfigMap asks for, and each stays with its Pod", () => {
+  const { orders } = draw(exec(start, "kubectl create configmap checkout --from-literal=connections=6").world);
+  expect(new Set(orders.map(({ connection, pod }) => `${connection} ${pod}`)).size).toBe(6);
+  expect(new Set(orders.map(({ pod }) => pod)).size).toBeGreaterThan(1);
+});
+
+test.each([
+  ["proxy-unused", "true", undefined, 12],
+  ["session-affinity", "true", "service", 12],
+  ["calls-itself", "true", "loop", 0],
+  ["old-addresses", "true", "pods", 12],
+  ["old-addresses", "kubectl rollout restart deployment prices; sleep 45", "gone", 0],
+])("after the answer %s and `%s`, the proxy leads to: %s", (name, line, kind, served) => {
+  const { files } = casesOf(lab).mistakes.find(({ id }) => id === name)!.submission;
+  const edited = writeFile(start, `${HOME}prices.yaml`, files["prices.yaml"]!);
+  const { world } = exec(edited, `kubectl apply -f prices.yaml; kubectl delete pod -l app=proxy; sleep 15; ${line}`);
+  const { upstream, orders } = draw(world);
+  expect([upstream?.kind, orders.filter(({ pod }) => pod !== "").length]).toEqual([kind, served]);
+});
