@@ -46,3 +46,10 @@ test("a worse move does not sound like no change", async () => {
   expect((await edit(starter)).reaction).toMatchObject({ tone: "wait", lead: "That is a step back." });
   expect((await edit(`${starter}\n`)).reaction.lead).toBeUndefined();
 });
+
+test("a partial repair gets no tick, and is called closer once", async () => {
+  const { edit } = await open();
+  const { praise, lead, text } = (await edit(starter.replace("seconds: 0", "seconds: 2"))).reaction;
+  expect(praise).toBeUndefined();
+  expect(`${lead} ${text}`.match(/Closer/g)).toHaveLength(1);
+});

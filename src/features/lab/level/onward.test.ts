@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ListedLevel } from "../../../runtime/protocol/card.ts";
-import { findOnward } from "./onward.ts";
+import { findOnward, withoutNextProblem } from "./onward.ts";
 
 function levelsOf(ids: string): readonly ListedLevel[] {
   return ids.split("").map((id) => ({ id, version: 1, title: id, isFinale: ids.endsWith(id) }));
@@ -23,4 +23,8 @@ test.for([
   const hasSolved = (other: string): boolean => solved.includes(other);
   const { next, isEnding } = findOnward(level, { won, isReplay: hasSolved(won), hasSolved });
   expect([next?.id, isEnding]).toEqual([id, ends]);
+});
+
+test.for(["It took 1.5 s.", "It took 1.5 s. One job is left."])("an ending poses no problem: %s", (learned) => {
+  expect(withoutNextProblem(learned)).toBe("It took 1.5 s.");
 });

@@ -34,3 +34,8 @@ export function findOnward(level: LevelCard | undefined, { won, isReplay, hasSol
     .find(({ isSolved }) => !isSolved);
   return { levels, isEnding: true, next: other ?? own };
 }
+
+/** The last of several sentences in `learned` leads to the next level. */
+export function withoutNextProblem(learned: string): string {
+  return /^.*(?:[.!?](?=\s)|[\u3002\uff01\uff1f](?=.))/s.exec(learned.trim())?.[0] ?? learned;
+}

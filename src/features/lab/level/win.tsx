@@ -9,7 +9,7 @@ import { SolvedHeading } from "../task/solved-heading.tsx";
 import { levelText } from "../text/level.ts";
 import { LevelLink } from "./level-link.tsx";
 import { NextLevel } from "./next-level.tsx";
-import type { Onward } from "./onward.ts";
+import { type Onward, withoutNextProblem } from "./onward.ts";
 import { Sparks } from "./sparks.tsx";
 import { useOnward } from "./use-onward.ts";
 
@@ -51,6 +51,7 @@ export function FinaleWin({ lab, children }: Pick<Props, "lab"> & { readonly chi
 
 function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): ReactNode {
   const solved = levels.filter(({ isSolved }) => isSolved).length;
+  const learned = card.words.level?.learned ?? "";
   const isComplete = isEnding && solved === levels.length;
   return (
     <div className="lab-ending level-achievement" data-ending={isEnding}>
@@ -74,7 +75,7 @@ function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): Re
         {isComplete ? levelText.allSolved({ count: solved }) : seriesText.solvedOf({ solved, of: levels.length })}
       </span>
       <p role="alert" className="lab-step-text">
-        <Inline text={card.words.level?.learned ?? ""} />
+        <Inline text={isEnding && card.level?.finale !== true ? withoutNextProblem(learned) : learned} />
       </p>
     </div>
   );

@@ -95,6 +95,11 @@ function useKeptRun({ card, state }: RunningLab, latest: Presentation["run"]): P
   return keepsRun(card) && !state.hasOwnChanges ? kept : latest;
 }
 
+/** A finale's first picture is the starter's run, so it is up to date before the first grade. */
+function isOpening({ card, state: { isEdited, grading, result } }: RunningLab): boolean {
+  return keepsRun(card) && !isEdited && result?.isTouched !== true && grading?.action.kind !== "change";
+}
+
 function Picture({
   lab,
   choice,
@@ -115,7 +120,7 @@ function Picture({
     <RunPicture
       key={drawn?.key}
       run={run}
-      isOutdated={state.isOutdated || isDrawing || run !== latest}
+      isOutdated={!isOpening(lab) && (state.isOutdated || isDrawing || run !== latest)}
       startsAtEnd={keepsRun(card)}
       isSolved={state.result?.isSolved === true}
       onLook={onLook}

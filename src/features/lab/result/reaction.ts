@@ -72,9 +72,9 @@ const LEVEL_REPLIES: Readonly<Record<Effect, readonly [Reaction["tone"], (scene:
   unjudged: ["wait", describeGap],
   unchanged: ["wait", ({ advice }) => advice],
   detour: ["plain", ({ advice }) => advice],
-  closer: ["plain", (scene) => ({ ...describeProgress(scene), ...scene.advice })],
+  closer: ["plain", describeLevelProgress],
   worse: ["wait", (scene) => ({ lead: introduceLoss(scene), ...scene.advice })],
-  stepDone: ["plain", (scene) => ({ praise: describeStep(scene).praise, ...scene.advice })],
+  stepDone: ["plain", ({ advice }) => advice],
   harm: ["wait", (scene) => ({ lead: introduceLoss(scene), ...scene.advice })],
   solved: ["good", REPLIES.solved[2]],
 };
@@ -120,6 +120,13 @@ function replyInLevel(scene: Graded, effect: Effect): Reaction {
     return { tone: "plain", lead: levelText.notValidYet(), text: describeRefusal(scene).text, notes: [] };
   const [tone, describe] = LEVEL_REPLIES[effect];
   return { tone, ...describe(scene) };
+}
+
+/** Only the goal has ticks, because a move that gains one thing may do damage too. */
+function describeLevelProgress(scene: Graded): Words {
+  const { advice } = scene;
+  const { praise, lead } = describeProgress(scene);
+  return praise === undefined ? { lead, ...advice } : { ...advice, text: [praise, advice.text].join(gap()) };
 }
 
 /** Damage from an earlier move is no new loss. */

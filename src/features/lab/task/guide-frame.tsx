@@ -5,7 +5,7 @@ import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { Example } from "../level/example.tsx";
-import { listSteps, type Step } from "../loop/steps.ts";
+import type { Step } from "../loop/steps.ts";
 import { loopText } from "../text/loop.ts";
 import { Brief, TaskText } from "./brief.tsx";
 
@@ -73,7 +73,7 @@ export function StepText({ card, step, onRun }: Pick<Props, "card" | "onRun"> & 
     return (
       <>
         <TaskText text={step.text} onRun={onRun} />
-        {step.id === listSteps(card)[0]?.id ? <Example card={card} /> : null}
+        {step.question === undefined ? <Example card={card} /> : null}
       </>
     );
   const [check = step.id] = step.checks;
