@@ -17,6 +17,8 @@ export interface ProbeView {
 
 export interface TypedProbe extends ProbeView {
   readonly type: ProbeWorker["type"];
+  /** When it gets its response, or times out. */
+  readonly until: Millis;
 }
 
 export function latestProbe(world: World, pod: Pod): ProbeView | undefined {
@@ -44,9 +46,10 @@ function lastTick(
   const spec = container && probeOf(container, probe.type);
   if (!container || !spec || !status?.state?.running || !probe.observed || !isActive(probe, status.started))
     return undefined;
-  const at = tickFrom(probe, now + 1, periodOf(spec)) - periodOf(spec);
+  const at = probe.running?.since ?? tickFrom(probe, now + 1, periodOf(spec)) - periodOf(spec);
   if (at < Math.max(probe.tickAt, delayEnd(spec, status, epochMillis))) return undefined;
-  return { at, type: probe.type, isOk: evaluateProbe(spec, container, podIP, probe.observed).result === "success" };
+  const { result, millis } = evaluateProbe(spec, container, podIP, probe.observed);
+  return { at, until: probe.running?.until ?? at + millis, type: probe.type, isOk: result === "success" };
 }
 
 /** A startup probe runs until its container has started, and the others only afterward. */

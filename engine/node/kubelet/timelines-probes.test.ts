@@ -102,6 +102,19 @@ describe("from the fault to the verdict", () => {
   });
 });
 
+// Source: prober worker.go, run: one loop makes every probe, and its ticker keeps at most one tick meanwhile.
+test.each([
+  ["every", 5],
+  ["every", 10],
+  ["when-noticed", 3],
+  ["when-noticed", 10],
+])("probes that time out after 10 s never overlap (heartbeats %s, period %i s)", (heartbeats, periodSeconds) => {
+  const livenessProbe = { httpGet: { path: "/healthz", port: 8080 }, periodSeconds, timeoutSeconds: 10 };
+  const spec = { containers: [{ name: "c", image: "workbook.example/web-app:1", livenessProbe }] };
+  const hung = disturb(run(withPod(oneNode({ heartbeats }), spec), 29_000), "hang");
+  expect(first(run(hung, 120_000), "Killing")).toBeCloseTo(30 + 3 * 10, 0);
+});
+
 // Source: pod lifecycle docs, "When should you use a startup probe?".
 describe("the startup probe", () => {
   const up = (second: number): string => `sleep ${second}; touch /tmp/ok; sleep 3600`;

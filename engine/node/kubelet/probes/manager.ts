@@ -180,6 +180,7 @@ function skippableTicks(
   if (
     turn.state.settings.heartbeats === "every" ||
     outcome.result !== "failure" ||
+    outcome.millis > periodOf(spec) ||
     probe.lastResult !== "failure" ||
     probe.resultRun === 0
   )
@@ -232,7 +233,8 @@ export function wakeProbe(turn: KubeletTurn, key: string): void {
         ? undefined
         : evaluateProbe(target.spec, target.container, target.ip, probe.observed);
     const { since } = probe.running;
-    applyOutcome(turn, { ...probe, running: undefined }, { outcome, since });
+    // The ticks that passed meanwhile made no probes. If there was one, the next probe begins now.
+    applyOutcome(turn, { ...probe, running: undefined, countedUntil: turn.now }, { outcome, since });
     return;
   }
   doProbe(turn, countSkippedTicks(turn, probe), turn.now);
@@ -263,6 +265,7 @@ function logSkippedTicks(turn: KubeletTurn, probe: ProbeWorker): void {
 
 /** Counts the ticks since `countedUntil` as executed. */
 function countSkippedTicks(turn: KubeletTurn, probe: ProbeWorker): ProbeWorker {
+  if (probe.running !== undefined) return probe;
   logSkippedTicks(turn, probe);
   const target = targetOf(turn, probe);
   const status = statusOf(turn, probe);
