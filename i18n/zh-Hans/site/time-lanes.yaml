@@ -82,26 +82,6 @@ slow:
   source: 2ms14r
   linted: 252m66
   text: 变慢但可用
-dependencyDown:
-  source: ejr31d
-  linted: yn3taj
-  text: '{value} 不可用'
-goalProbeKill:
-  source: cbaaqo
-  linted: 7oph8u
-  text: 目标：在此杀死
-goalSurvive:
-  source: p7c83m
-  linted: o8woha
-  text: 目标：正常服务
-goalDivert:
-  source: itwvhb
-  linted: 7esdpv
-  text: 目标：无流量
-goalRoute:
-  source: 1uzoom
-  linted: nmzbzh
-  text: 目标：有流量
 failing:
   source: djbsxp
   linted: 0ofhpc

@@ -69,6 +69,7 @@ import {
   socketsFormat,
   type SocketsOptions,
 } from "./workloads/inside.ts";
+import { vitalsFormat, type VitalsOptions } from "./workloads/vitals.ts";
 import { wallsFormat, type WallsOptions } from "./workloads/walls.ts";
 import { lanesFormat, type LanesOptions } from "./workloads/lanes.ts";
 import { lifelinesFormat, type LifelinesOptions } from "./workloads/lifelines.ts";
@@ -167,6 +168,7 @@ export interface PictureOptions {
   readonly trials: TrialsOptions;
   readonly upgrade: UpgradeOptions;
   readonly versions: VersionsOptions;
+  readonly vitals: VitalsOptions;
   readonly volumes: VolumesOptions;
   readonly webhooks: WebhooksOptions;
   readonly writers: WritersOptions;
@@ -228,6 +230,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   trials: trialsFormat,
   upgrade: upgradeFormat,
   versions: versionsFormat,
+  vitals: vitalsFormat,
   volumes: volumesFormat,
   webhooks: webhooksFormat,
   writers: writersFormat,

@@ -80,6 +80,7 @@ import { terminalReader } from "./general/terminal/reader.ts";
 import { trialsReader } from "./security/trials/reader.ts";
 import { upgradeReader } from "./control-plane/upgrade/reader.ts";
 import { versionsReader } from "./control-plane/versions/reader.ts";
+import { vitalsReader } from "./pods/vitals/reader.ts";
 import { volumesReader } from "./storage/volumes/reader.ts";
 import { wallsReader } from "./security/walls/reader.ts";
 import { webhooksReader } from "./security/webhooks/reader.ts";
@@ -169,6 +170,7 @@ export const READERS: Readonly<Record<string, object>> = {
   trials: trialsReader,
   upgrade: upgradeReader,
   versions: versionsReader,
+  vitals: vitalsReader,
   volumes: volumesReader,
   walls: wallsReader,
   webhooks: webhooksReader,

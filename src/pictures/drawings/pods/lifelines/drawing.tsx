@@ -1,4 +1,3 @@
-import type { PictureOptions } from "@workbook/labs";
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import type { DrawingProps } from "../../contract.ts";
@@ -8,9 +7,8 @@ import { sliderOf } from "../../kit/slider.ts";
 import { Chart, useScale } from "../../general/lanes/chart.tsx";
 import { GrowingBar, Label, type Row, Title } from "../../general/lanes/parts.tsx";
 import type { Outcome } from "../../reading/pod-life.ts";
-import { LifelineGoal } from "./goals.tsx";
-import { LifelineGrips } from "./grips.tsx";
-import { type Layout, layOut, type LifelineSliders, ROW_HEIGHT } from "./layout.ts";
+import { LifelineGrips, type LifelineSliders } from "./grips.tsx";
+import { type Layout, layOut, ROW_HEIGHT } from "./layout.ts";
 import { ProbeLane } from "./probe-lane.tsx";
 import { CurrentPod, FinishLine, KilledPods, Phases, UnfinishedSlopes } from "./ramp.tsx";
 import type { LifelinesPicture } from "./reader.ts";
@@ -21,25 +19,29 @@ const KILL_LABEL = { width: 56, gap: 5 };
 const TITLED_RAMP_MIN = 3 * ROW_HEIGHT;
 const NOT_READY = { tone: "plain", isHollow: true, text: { key: "notReady" } } as const;
 
+interface Options {
+  readonly height?: number;
+  /** The sliders that the two lines set. */
+  readonly drag?: Readonly<Record<keyof LifelineSliders, string>>;
+}
+
 interface ContentProps {
   readonly data: LifelinesPicture;
-  readonly sliders: LifelineSliders;
+  readonly sliders: LifelineSliders | undefined;
 }
 
 /** A container climbs a ramp while it starts. Its probes are above it, and its requests below. */
-export function Drawing(props: DrawingProps<LifelinesPicture, PictureOptions["lifelines"]>): ReactNode {
-  const { data, options, share, size } = props;
-  const sliders = {
-    finish: sliderOf(props, options.drag?.finish),
-    kill: sliderOf(props, options.drag?.kill),
-    period: sliderOf(props, options.drag?.period),
-  };
+export function Drawing(props: DrawingProps<LifelinesPicture, Options>): ReactNode {
+  const { data, options, share } = props;
+  const finish = sliderOf(props, options.drag?.finish);
+  const kill = sliderOf(props, options.drag?.kill);
+  const sliders = finish && kill && { finish, kill };
   return (
     <Chart
       window={{ from: 0, to: data.length }}
       now={share * data.length}
-      height={data.goals ? size.height : options.height}
-      controls={(sliders.finish ?? sliders.kill ?? sliders.period) && <LifelineGrips data={data} sliders={sliders} />}
+      height={options.height}
+      controls={sliders && <LifelineGrips data={data} sliders={sliders} />}
     >
       <Content data={data} sliders={sliders} />
     </Chart>
@@ -49,26 +51,22 @@ export function Drawing(props: DrawingProps<LifelinesPicture, PictureOptions["li
 /** Grips have their own labels, which replace those of the kills, the liveness threshold and the finish line. */
 function Content({ data, sliders }: ContentProps): ReactNode {
   const scale = useScale();
-  const layout = layOut(data, sliders, scale);
+  const layout = layOut(data, sliders?.finish, scale);
   const { probeRow, ramp, traffic, trafficRow } = layout;
-  const hasGrips = Object.values(sliders).some(Boolean);
-  const { goals } = data;
+  const hasGrips = sliders !== undefined;
   const coloredName = useNames()(data.name)["data-name"];
-  const subject = data.phases[0]?.state === "starting" && !goals ? "progress" : "application";
+  const subject = data.phases[0]?.state === "starting" ? "progress" : "application";
   const hasTitle = !scale.isNarrow && (!hasGrips || ramp.height >= TITLED_RAMP_MIN);
-  // The Pod's row of requests has gaps to explain only if other Pods take over. A goal takes the same place.
-  const unready = traffic.length > 1 && !goals ? data.unready : [];
+  // The Pod's row of requests has gaps to explain only if other Pods take over.
+  const unready = traffic.length > 1 ? data.unready : [];
   return (
     <>
-      {goals?.map((goal, index) => (
-        <LifelineGoal key={index} goal={goal} layout={layout} />
-      ))}
       {data.probes.length === 0 ? <Title text={timeLanesText.noProbe()} {...probeRow(0)} /> : null}
       {hasTitle ? <Title text={coloredName ?? timeLanesText[subject]()} {...ramp} /> : null}
       <Phases data={data} ramp={ramp} />
       <Kills times={data.kills} hasLabels={!hasGrips} {...layout} />
       {data.probes.map((probe, index) => {
-        const showsThreshold = probe.type === "startup" || (probe.type === "liveness" && !sliders.kill);
+        const showsThreshold = probe.type === "startup" || (probe.type === "liveness" && !hasGrips);
         return <ProbeLane key={probe.type} probe={probe} showsThreshold={showsThreshold} {...probeRow(index)} />;
       })}
       {unready.map((span) => (
@@ -77,9 +75,9 @@ function Content({ data, sliders }: ContentProps): ReactNode {
       {traffic.map((key, index) => (
         <Requests key={key} title={timeLanesText[key]()} requests={data[key]} {...trafficRow(index)} />
       ))}
-      {hasGrips || goals ? <KilledPods data={data} ramp={ramp} /> : null}
+      {hasGrips ? <KilledPods data={data} ramp={ramp} /> : null}
       <UnfinishedSlopes data={data} ramp={ramp} />
-      {hasGrips || goals ? null : <FinishLine data={data} ramp={ramp} />}
+      {hasGrips ? null : <FinishLine data={data} ramp={ramp} />}
       <CurrentPod data={data} ramp={ramp} />
     </>
   );

@@ -9,19 +9,6 @@ export const ROW_HEIGHT = 22;
 const ROW_GAP = { wide: 14, narrow: 20 };
 const RAMP_GAP = { above: 28, aboveWithKnob: 50, below: 8 };
 const AXIS_GAP = 4;
-/** The room for the goals' labels, above the axis. */
-export const GOAL_LABELS = 24;
-/** A lower chart leaves out the requests to other Pods in favor of its goals. */
-const ROOMY_BOTTOM = 290;
-
-export interface LifelineSliders {
-  /** The start-up time in seconds. */
-  readonly finish: Slider | undefined;
-  /** The liveness probe's failure threshold. */
-  readonly kill: Slider | undefined;
-  /** The liveness probe's period in seconds. */
-  readonly period: Slider | undefined;
-}
 
 export interface Layout {
   readonly probeRow: (index: number) => Row;
@@ -36,17 +23,15 @@ export interface Layout {
 }
 
 /** With a slider for the start-up time, height stands for seconds, so every ramp has the same slope. */
-export function layOut(data: LifelinesPicture, { finish, kill, period }: LifelineSliders, scale: Scale): Layout {
-  const { isNarrow } = scale;
-  const bottom = scale.bottom - (data.goals ? GOAL_LABELS : 0);
+export function layOut(data: LifelinesPicture, finish: Slider | undefined, { bottom, isNarrow }: Scale): Layout {
   const pitch = ROW_HEIGHT + (isNarrow ? ROW_GAP.narrow : ROW_GAP.wide);
   const rowAbove = (y: number): Row => ({ y: y - ROW_HEIGHT, height: ROW_HEIGHT });
-  const traffic = trafficRowsOf(data, scale);
+  const traffic = (["requests", "elsewhere"] as const).filter((key) => data[key].length > 0);
   const probesEnd = Math.max(1, data.probes.length) * pitch;
-  const top = probesEnd + ((finish ?? kill ?? period) === undefined ? RAMP_GAP.above : RAMP_GAP.aboveWithKnob);
+  const top = probesEnd + (finish === undefined ? RAMP_GAP.above : RAMP_GAP.aboveWithKnob);
   const floor = bottom - traffic.length * pitch - RAMP_GAP.below;
   const startSeconds = (data.phases[0]?.startMillis ?? 0) / 1000;
-  const height = Math.max(ROW_HEIGHT, floor - top) * (finish === undefined ? 1 : startSeconds / finish.max);
+  const height = (floor - top) * (finish === undefined ? 1 : startSeconds / finish.max);
   return {
     probeRow: (index) => rowAbove((index + 1) * pitch),
     probesEnd,
@@ -56,13 +41,4 @@ export function layOut(data: LifelinesPicture, { finish, kill, period }: Lifelin
     traffic,
     trafficRow: (index) => rowAbove(bottom - AXIS_GAP - (traffic.length - 1 - index) * pitch),
   };
-}
-
-/** A goal needs the Pod's own row even if that is empty. */
-function trafficRowsOf(data: LifelinesPicture, { bottom }: Scale): Layout["traffic"] {
-  const rows = ["requests", "elsewhere"] as const;
-  if (data.goals === undefined) return rows.filter((key) => data[key].length > 0);
-  if (data.elsewhere.length > 0 && bottom >= ROOMY_BOTTOM) return rows;
-  const hasGoal = data.goals.some(({ kind }) => kind === "divert" || kind === "route");
-  return hasGoal || data.requests.length > 0 ? ["requests"] : [];
 }

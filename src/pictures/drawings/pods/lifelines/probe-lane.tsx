@@ -54,7 +54,7 @@ export function ProbeLane({ probe, showsThreshold, ...row }: Props): ReactNode {
 }
 
 /** The latest result, the last of each series of failures, and a startup probe's success. Of two that overlap, the later one stays. */
-function endsOfSeries({ type, results }: ProbeRow, x: Scale["x"]): ProbeRow["results"] {
+export function endsOfSeries({ type, results }: ProbeRow, x: Scale["x"]): ProbeRow["results"] {
   const ends = results.filter(({ failures }, index) => {
     const next = results[index + 1];
     return next === undefined || next.failures < failures || (type === "startup" && failures === 0);
@@ -63,7 +63,7 @@ function endsOfSeries({ type, results }: ProbeRow, x: Scale["x"]): ProbeRow["res
 }
 
 /** A check, or the number of failures in a row. */
-function ProbeBadge({ x, y, failures }: Point & { readonly failures: number }): ReactNode {
+export function ProbeBadge({ x, y, failures }: Point & { readonly failures: number }): ReactNode {
   if (failures === 0) return <Badge kind="check" x={x} y={y} />;
   return (
     <g className="lane-badge" transform={placeAt({ x, y })}>

@@ -15,7 +15,6 @@ const STYLES: Readonly<Record<Phase["state"], { readonly tone: Tone; readonly lo
   starting: { tone: "wait", look: "outline" },
   serving: { tone: "good", look: "solid" },
   slow: { tone: "act", look: "solid" },
-  dependencyDown: { tone: "wait", look: "solid" },
   hung: { tone: "bad", look: "failing" },
   failing: { tone: "bad", look: "failing" },
   backOff: { tone: "plain", look: "failing" },
@@ -29,7 +28,7 @@ const LEVEL = { complete: 0.99, far: 0.5 };
 const FALL = 0.025;
 
 interface Props {
-  readonly data: LifelinesPicture;
+  readonly data: Pick<LifelinesPicture, "name" | "length" | "phases" | "kills">;
   readonly ramp: Row;
 }
 
@@ -38,7 +37,7 @@ function hasExited(state: Phase["state"]): boolean {
 }
 
 /** How far up the ramp the container is at the end of the phase, from 0 to 1. */
-function levelOf({ state, from, to, startMillis }: Phase): number {
+export function levelOf({ state, from, to, startMillis }: Phase): number {
   if (state === "starting") return progress(to, from, from + startMillis);
   return hasExited(state) ? 0 : 1;
 }
@@ -53,14 +52,17 @@ export function Phases({ data, ramp }: Props): ReactNode {
   return past.map((phase) => {
     const { state, from, to } = phase;
     if (state === "starting") return <Slope key={from} phase={phase} hasLabel={phase === firstStart} {...ramp} />;
-    const text = state === "dependencyDown" ? { key: state, value: data.dependency ?? "" } : { key: state };
-    const bar = { from, to, tone: STYLES[state].tone, text, isHollow: hasExited(state) };
+    const bar = { from, to, tone: STYLES[state].tone, text: { key: state }, isHollow: hasExited(state) };
     const height = hasExited(state) ? ROW_HEIGHT : ramp.height;
     return <GrowingBar key={from} bar={bar} y={bottomOf(ramp) - height} height={height} />;
   });
 }
 
-function Slope({ phase, hasLabel, ...ramp }: Row & { readonly phase: Phase; readonly hasLabel: boolean }): ReactNode {
+export function Slope({
+  phase,
+  hasLabel,
+  ...ramp
+}: Row & { readonly phase: Phase; readonly hasLabel: boolean }): ReactNode {
   const { x } = useScale();
   const floor = bottomOf(ramp);
   const rise = levelOf(phase) * ramp.height;
@@ -90,7 +92,7 @@ export function KilledPods({ data: { name, phases, kills }, ramp }: Props): Reac
     .map((phase) => <Pod key={phase.from} {...pod} x={x(phase.to)} y={yAt(levelOf(phase), ramp)} />);
 }
 
-function cutStarts({ phases }: LifelinesPicture, now: number): readonly Phase[] {
+function cutStarts({ phases }: Props["data"], now: number): readonly Phase[] {
   return phases.filter((phase) => phase.state === "starting" && phase.to < now && levelOf(phase) < LEVEL.complete);
 }
 

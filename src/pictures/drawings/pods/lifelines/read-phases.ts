@@ -4,26 +4,20 @@ import { type SampledRun, spansOf } from "../../reading/samples.ts";
 import type { Span } from "../../sketch/model.ts";
 
 export interface Phase extends Span {
-  readonly state: "starting" | "serving" | "slow" | "dependencyDown" | "hung" | "failing" | "backOff" | "ended";
+  readonly state: "starting" | "serving" | "slow" | "hung" | "failing" | "backOff" | "ended";
   /** How long this container needs to start. */
   readonly startMillis: number;
+  readonly slownessMillis: number;
 }
 
-export function phasesOf(
-  run: SampledRun,
-  { activityAt, exits }: PodLife,
-  dependency: string | undefined,
-): readonly Phase[] {
+export function phasesOf(run: SampledRun, { activityAt, exits }: PodLife): readonly Phase[] {
   const hasEnded = run.samples.some((sample) => {
     const phase = activityAt(sample)?.pod.status.phase;
     return phase === "Failed" || phase === "Succeeded";
   });
   const spans = spansOf<Phase["state"]>(run, (sample) => {
     const activity = activityAt(sample);
-    if (activity?.container?.state === "serving") {
-      if (isDownAt(run, dependency, sample.at)) return "dependencyDown";
-      return activity.container.slownessMillis > 0 ? "slow" : "serving";
-    }
+    if (activity?.container?.state === "serving" && activity.container.slownessMillis > 0) return "slow";
     if (activity?.container !== undefined) return activity.container.state;
     const hasExited = exits.some(({ at }) => at <= sample.at);
     if (activity === undefined || !hasExited) return undefined;
@@ -32,13 +26,7 @@ export function phasesOf(
   return spans.map(({ from, to, value }) => {
     // A lab changes the startup time just after the container has started.
     const last = run.samples.findLast(({ at }) => at < to);
-    return { from, to, state: value, startMillis: (last && activityAt(last)?.container?.startMillis) ?? 0 };
+    const { startMillis = 0, slownessMillis = 0 } = (last && activityAt(last)?.container) ?? {};
+    return { from, to, state: value, startMillis, slownessMillis };
   });
-}
-
-function isDownAt({ lines }: SampledRun, host: string | undefined, time: number): boolean {
-  const change = lines.findLast(
-    ({ at, reason, actor }) => at <= time && reason === "OutsideHostChanged" && actor === `outside/${host}`,
-  );
-  return change !== undefined && change.facts?.["condition"] !== "up";
 }

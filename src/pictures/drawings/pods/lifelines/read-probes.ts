@@ -3,6 +3,8 @@ import type { Bar } from "../../general/lanes/model.ts";
 import type { Outcome, PodLife } from "../../reading/pod-life.ts";
 import type { SampledRun } from "../../reading/samples.ts";
 
+/** The first probe of a container waits for the runtime, so it ends a little after its tick. */
+const TRACE_LAG_MILLIS = 100;
 const PROBE_TYPES = ["startup", "readiness", "liveness"] as const;
 type ProbeType = (typeof PROBE_TYPES)[number];
 
@@ -15,8 +17,17 @@ export interface ProbeRow {
   readonly waits: readonly Bar[];
   /** The times of the attempts that a startup probe has for the first start. */
   readonly allowance: readonly number[];
-  /** `failures` counts those in a row, so it is 0 for a success. */
-  readonly results: readonly { readonly at: number; readonly failures: number }[];
+  readonly results: readonly ProbeResult[];
+}
+
+interface ProbeResult {
+  /** When the probe was sent. */
+  readonly since: number;
+  readonly at: number;
+  /** Counts those in a row, so it is 0 for a success. */
+  readonly failures: number;
+  /** The kubelet's Event, if it has recorded one. */
+  readonly message?: string;
 }
 
 /** `starts` are the times at which the container was started. */
@@ -76,40 +87,56 @@ function allowanceOf(run: SampledRun, life: PodLife, row: Omit<ProbeRow, "allowa
 function resultsOf(run: SampledRun, life: PodLife, type: ProbeType): ProbeRow["results"] {
   const attempts = attemptsOf(run, life, type);
   const failed = failuresOf(run, life, type, attempts);
-  const passed = attempts.filter(({ at, isOk }) => isOk && !failed.includes(at));
+  const passed = attempts.filter(({ since, isOk }) => isOk && !failed.some((other) => other.since === since));
   const resets = [...passed, ...life.exits].map(({ at }) => at);
-  const counted = failed.map((at) => {
-    const lastReset = Math.max(...resets.filter((time) => time < at));
-    return { at, failures: failed.filter((time) => time > lastReset && time <= at).length };
+  const counted = failed.map((result) => {
+    const lastReset = Math.max(...resets.filter((time) => time < result.at));
+    return { ...result, failures: failed.filter(({ at }) => at > lastReset && at <= result.at).length };
   });
-  return [...passed.map(({ at }) => ({ at, failures: 0 })), ...counted].toSorted((a, b) => a.at - b.at);
+  return [...passed.map(({ since, at }) => ({ since, at, failures: 0 })), ...counted].toSorted((a, b) => a.at - b.at);
 }
 
-function attemptsOf(run: SampledRun, life: PodLife, type: ProbeType): readonly Outcome[] {
-  const isOkAt = new Map<number, boolean>();
-  // Only the first sample after a probe sees the application as the probe did.
-  for (const probe of run.samples.flatMap((sample) => life.activityAt(sample)?.probes ?? [])) {
-    const at = probe.at - run.origin;
-    if (probe.type === type && at >= 0 && !isOkAt.has(at)) isOkAt.set(at, probe.isOk);
+interface Attempt extends Outcome {
+  readonly since: number;
+}
+
+function attemptsOf(run: SampledRun, life: PodLife, type: ProbeType): readonly Attempt[] {
+  const attempts: Attempt[] = [];
+  for (const sample of run.samples) {
+    const probe = life.activityAt(sample)?.probes.find((one) => one.type === type);
+    if (probe === undefined) continue;
+    const since = probe.at - run.origin;
+    const last = attempts.at(-1);
+    // Once a probe has ended, later samples no longer see the application as it did.
+    if (last?.since === since && sample.at < last.at) attempts[attempts.length - 1] = { ...last, isOk: probe.isOk };
+    else if (last?.since !== since && since >= (last?.at ?? 0))
+      attempts.push({ since, at: probe.until - run.origin, isOk: probe.isOk });
   }
   // A startup probe stops at its success, which therefore appears only in the trace.
   const successes = run.lines
     .filter(({ reason, object }) => reason === "ProbeResultChanged" && object?.name === life.name)
-    .filter(({ facts }) => facts?.["probe"] === "startup" && facts["result"] === "success");
-  if (type === "startup") for (const { at } of successes) isOkAt.set(at, true);
-  return [...isOkAt].map(([at, isOk]) => ({ at, isOk }));
+    .filter(({ facts }) => facts?.["probe"] === "startup" && facts["result"] === "success")
+    .map(({ at }) => ({ since: at, at, isOk: true }));
+  return type === "startup" ? [...attempts.filter(({ isOk }) => !isOk), ...successes] : attempts;
 }
 
-/** The reduced cluster of a grade traces only the first and the last of a series, so the attempts supply the rest. */
-function failuresOf(run: SampledRun, life: PodLife, type: ProbeType, attempts: readonly Outcome[]): readonly number[] {
+/** A reduced cluster traces only the first and the last of a series, so the attempts supply the rest. */
+function failuresOf(
+  run: SampledRun,
+  life: PodLife,
+  type: ProbeType,
+  attempts: readonly Attempt[],
+): readonly Omit<ProbeResult, "failures">[] {
   const traced = unhealthyLines(run, life)
-    .filter(({ facts }) => String(facts?.["message"]).toLowerCase().startsWith(type))
-    .map(({ at }) => at);
+    .map(({ at, facts }) => ({
+      since: attempts.find((attempt) => attempt.since <= at && at <= attempt.at + TRACE_LAG_MILLIS)?.since ?? at,
+      at,
+      message: String(facts?.["message"]),
+    }))
+    .filter(({ message }) => message.toLowerCase().startsWith(type));
   const isReduced = run.samples[0]?.world.topology.events === "traced";
   if (!isReduced) return traced;
-  const timeoutMillis = (life.pod.spec.containers[0]?.[`${type}Probe`]?.timeoutSeconds ?? 1) * 1000;
-  const isTraced = (at: number): boolean => traced.some((time) => time >= at && time <= at + timeoutMillis);
-  return [...traced, ...attempts.filter(({ at, isOk }) => !isOk && !isTraced(at)).map(({ at }) => at)];
+  return [...traced, ...attempts.filter(({ since, isOk }) => !isOk && !traced.some((other) => other.since === since))];
 }
 
 export function unhealthyLines({ lines }: SampledRun, { pod }: PodLife): SampledRun["lines"] {

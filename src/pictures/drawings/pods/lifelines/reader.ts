@@ -1,11 +1,9 @@
 // One Pod's container as it starts, serves and is killed, with its probes and requests.
-import type { PictureOptions } from "@workbook/labs";
 import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
 import { totalSeconds } from "../../reading/measures.ts";
 import { livesOf, mostAffected, type Outcome, outcomeOfRequest, requestsOf } from "../../reading/pod-life.ts";
 import { sampleRun, secondsOf, spansOf } from "../../reading/samples.ts";
 import type { Span } from "../../sketch/model.ts";
-import { type Goal, goalOf } from "./read-goals.ts";
 import { type Phase, phasesOf } from "./read-phases.ts";
 import { type ProbeRow, probeRowsOf, unhealthyLines } from "./read-probes.ts";
 
@@ -20,8 +18,6 @@ export interface LifelinesPicture {
   readonly elsewhere: readonly Outcome[];
   /** When a readiness probe kept the Pod out of its Services. */
   readonly unready: readonly Span[];
-  readonly dependency?: string | undefined;
-  readonly goals?: readonly Goal[] | undefined;
 }
 
 /** The share of the run that passes between the outcome and the verdict. */
@@ -30,8 +26,7 @@ const NO_POD = { name: "", phases: [], kills: [], probes: [], requests: [], else
 
 export const lifelinesReader: Reader<"lifelines", LifelinesPicture> = {
   read: lifelinesOf,
-  showsTrouble: ({ goals, kills, phases }) =>
-    goals?.some(({ isMet }) => !isMet) ?? (kills.length > 0 || phases.some(({ state }) => state !== "serving")),
+  showsTrouble: ({ kills, phases }) => kills.length > 0 || phases.some(({ state }) => state !== "serving"),
   measures: ({ phases }) => {
     const outages = phases.filter(({ state }) => state !== "serving" && state !== "slow");
     return [totalSeconds("notServingSeconds", outages)];
@@ -39,16 +34,13 @@ export const lifelinesReader: Reader<"lifelines", LifelinesPicture> = {
   replay: ({ phases, length }) => ({ isEmpty: phases.length === 0, window: { from: 0, to: length } }),
 };
 
-function lifelinesOf(
-  recorded: RecordedRun,
-  { pod, dependency, goals }: PictureOptions["lifelines"],
-): PictureResult<LifelinesPicture> {
+/** Shows the Pod with the most failed probes. */
+function lifelinesOf(recorded: RecordedRun): PictureResult<LifelinesPicture> {
   const run = sampleRun(recorded);
   const { length } = run;
-  const lives = livesOf(run).filter(({ name }) => pod === undefined || name === pod);
-  const life = mostAffected(lives, (candidate) => unhealthyLines(run, candidate).length);
+  const life = mostAffected(livesOf(run), (candidate) => unhealthyLines(run, candidate).length);
   if (life === undefined) return { data: { ...NO_POD, length } };
-  const phases = phasesOf(run, life, dependency);
+  const phases = phasesOf(run, life);
   const requests = requestsOf(run);
   const starts = phases.filter(({ state }) => state === "starting").map(({ from }) => from);
   const probes = probeRowsOf(run, life, starts);
@@ -73,8 +65,6 @@ function lifelinesOf(
       requests: requests.filter(({ ip = life.ip }) => ip === life.ip).map(outcomeOfRequest),
       elsewhere: requests.filter(({ ip = life.ip }) => ip !== life.ip).map(outcomeOfRequest),
       unready: probes.some(({ type }) => type === "readiness") ? unready : [],
-      dependency,
-      goals: goals?.map((goal) => goalOf(run, life, phases, goal)),
     },
     facts: {
       sigterms: life.sigterms.length,

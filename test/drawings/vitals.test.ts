@@ -2,8 +2,8 @@ import { compileLab, grade, prepare, starterOf } from "@workbook/labs";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { Drawing } from "../../src/pictures/drawings/pods/lifelines/drawing.tsx";
-import type { LifelinesPicture } from "../../src/pictures/drawings/pods/lifelines/reader.ts";
+import { Drawing } from "../../src/pictures/drawings/pods/vitals/drawing.tsx";
+import { type VitalsPicture, vitalsReader } from "../../src/pictures/drawings/pods/vitals/reader.ts";
 import { drawReport } from "../labs/drawn-report.ts";
 
 const definition = `
@@ -13,21 +13,21 @@ editable: [wiki.yaml]
 level: { series: wiki, number: 1 }
 cluster: { nodes: [{ name: worker-1, images: all }], outside: [{ name: cache, ports: [6379] }] }
 setUp: [kubectl create service clusterip wiki --tcp=8080, sleep 5]
-durationSeconds: 60
+traffic: [{ name: users, service: wiki, port: 8080, requestsPerSecond: 4, timeoutSeconds: 5 }]
+reducedCluster: true
+durationSeconds: 70
 faults:
   - { atSeconds: 6, forSeconds: 3, outside: { name: cache, condition: down } }
   - { atSeconds: 12, container: { selector: { app: wiki }, change: slow 2500 } }
   - { atSeconds: 29, container: { selector: { app: wiki }, change: heal } }
   - { atSeconds: 33, container: { selector: { app: wiki }, change: hang } }
 picture:
-  view: lifelines
-  pod: wiki
-  dependency: cache
+  view: vitals
+  app: wiki
   goals:
-    - { kind: survive, fromSeconds: 12, toSeconds: 29 }
-    - { kind: kill, fromSeconds: 33, toSeconds: 53 }
-    - { kind: divert, fromSeconds: 42, toSeconds: 45 }
-    - { kind: route, fromSeconds: 58, toSeconds: 60 }
+    - { kind: serve, fromSeconds: 12, toSeconds: 29 }
+    - { kind: kill, after: hang, fromSeconds: 0, toSeconds: 20 }
+    - { kind: divert, fromSeconds: 44, toSeconds: 45 }
 checks: [{ id: exists, conditions: [{ object: pod/wiki }] }]
 `;
 const text = `
@@ -36,7 +36,7 @@ checks: { exists: { title: It exists } }
 messages: { exists: { expected: a Pod } }
 `;
 const HTTP = "httpGet: { path: /healthz, port: 8080 }";
-const READINESS = `{ ${HTTP}, periodSeconds: 2 }`;
+const READINESS = `{ ${HTTP}, periodSeconds: 3, timeoutSeconds: 3, failureThreshold: 1 }`;
 
 function manifestWith(liveness: string, readiness = "null"): string {
   return `
@@ -63,22 +63,34 @@ function draw(manifest: string) {
   const submission = { ...starterOf(lab), files: { "wiki.yaml": manifest } };
   const drawn = drawReport(lab, prepared, submission, grade(lab, submission, { prepared }));
   if (drawn?.kind !== "passed") throw new Error("the run is not drawn");
-  return { ...drawn.after, data: drawn.after.snapshot.pictures[0] as LifelinesPicture };
+  return { ...drawn.after, data: drawn.after.snapshot.pictures[0] as VitalsPicture };
 }
 
 test.each([
   ["timeoutSeconds: 3", [], READINESS],
-  ["timeoutSeconds: 1", ["survive", "divert"], undefined],
-  ["failureThreshold: 9", ["kill", "route"], READINESS],
+  ["timeoutSeconds: 1", ["serve", "divert"], undefined],
+  ["failureThreshold: 9", ["kill"], READINESS],
 ])("a liveness probe with %s misses the goals %j", (liveness, missed, readiness) => {
   const { data, showsTrouble } = draw(manifestWith(liveness, readiness));
-  expect(data.goals?.filter(({ isMet }) => !isMet).map(({ kind }) => kind)).toEqual(missed);
+  const unmet = data.goals.filter((goal) =>
+    vitalsReader.showsTrouble!({ ...data, goals: [goal], kills: goal.kind === "kill" ? data.kills.slice(-1) : [] }),
+  );
+  expect(unmet.map(({ kind }) => kind)).toEqual(missed);
   expect(showsTrouble).toBe(missed.length > 0);
 });
 
-test("an outage, a slowdown and a hang are different phases", () => {
-  const states = draw(manifestWith("failureThreshold: 9")).data.phases.map(({ state }) => state);
-  expect(states.filter((state) => state !== "serving")).toEqual(["starting", "dependencyDown", "slow", "hung"]);
+test("an outage, a slowdown and a hang are told apart", () => {
+  const { phases, outage } = draw(manifestWith("failureThreshold: 9")).data;
+  expect(phases.map(({ state }) => state).filter((state) => state !== "serving")).toEqual(["starting", "slow", "hung"]);
+  expect(outage?.name).toBe("cache");
+});
+
+test.each([3, 5, 10])("with a timeout of %i s, three failures of that length lead to the kill", (seconds) => {
+  const { probes, kills } = draw(manifestWith(`timeoutSeconds: ${seconds}`)).data;
+  const failed = probes[0]!.results.filter(({ at, failures }) => failures > 0 && at <= kills[0]!);
+  expect(failed.map(({ since, at, failures }) => [failures, (at - since) / 1000])).toEqual(
+    [1, 2, 3].map((count) => [count, seconds]),
+  );
 });
 
 test.each(["kill", "period"])("the handle `%s` follows its setting before the run does", (handle) => {
@@ -87,7 +99,7 @@ test.each(["kill", "period"])("the handle `%s` follows its setting before the ru
     const drawing = createElement(Drawing, {
       data,
       snapshot,
-      options: { drag: { [handle]: "number" } },
+      options: { app: "wiki", drag: { [handle]: "number" } },
       controls: { number: { label: "Number", min: 1, max: 9, value: 3 } },
       settings: { number: value },
       size: { width: 540, height: 352 },

@@ -1,0 +1,38 @@
+import { choice, list, mapping, number, text } from "../../schema/schema-parts.ts";
+import type { PictureFormat } from "../format.ts";
+
+const GOAL_KINDS = ["serve", "kill", "divert"] as const;
+const EVENTS = ["outage", "recovery", "hang"] as const;
+
+interface VitalsGoal {
+  readonly kind: (typeof GOAL_KINDS)[number];
+  readonly after?: (typeof EVENTS)[number];
+  readonly fromSeconds: number;
+  readonly toSeconds?: number;
+}
+
+export interface VitalsOptions {
+  readonly app: string;
+  readonly goals?: readonly VitalsGoal[];
+  readonly drag?: Readonly<Partial<Record<"kill" | "period", string>>>;
+}
+
+const goal = mapping("A part of the run, and what the task wants in it.", ["kind", "fromSeconds"], {
+  kind: choice("Every customer is served, the container is killed, or the Pod is not ready.", GOAL_KINDS),
+  after: choice("The fault from which its times count. By default, they count from the start of the run.", EVENTS),
+  fromSeconds: number("Its start."),
+  toSeconds: number("Its end. By default, it is the next of those faults."),
+});
+
+export const vitalsFormat: PictureFormat<VitalsOptions> = {
+  description: "One container's health during a test run, with its probes above it and its customers below.",
+  required: ["app"],
+  fields: {
+    app: text("The name of a Pod, or of its workload."),
+    goals: list("The times that the task is about, which get dashed frames.", goal),
+    drag: mapping("The controls that can be dragged.", [], {
+      kill: text("The liveness probe's failureThreshold, in a run with a hang."),
+      period: text("The liveness probe's periodSeconds, in a run that begins with the Pod."),
+    }),
+  },
+};

@@ -1,0 +1,42 @@
+// The customers, each with a line to the Pods that got its requests.
+import type { ReactNode } from "react";
+import { timeLanesText } from "../../../text/time-lanes.ts";
+import { vitalsText } from "../../../text/vitals.ts";
+import { useScale } from "../../general/lanes/chart.tsx";
+import { bottomOf, GrowingBar } from "../../general/lanes/parts.tsx";
+import { Face, type Mood } from "../../kit/face.tsx";
+import { widthOf } from "../../kit/fit.ts";
+import type { PartProps } from "./layout.ts";
+
+export function Customers({ data, layout }: PartProps): ReactNode {
+  const { x, now } = useScale();
+  const { faces, body, gate, isLow } = layout;
+  const radius = faces.height / 2;
+  const y = faces.y + radius;
+  const spare = isLow ? undefined : data.spare;
+  const { outage } = data;
+  // No setting can serve a customer during an outage, but it can keep them from a Pod that fails.
+  const unserved = (at: number, hasPod: boolean): Mood =>
+    !hasPod && outage && outage.from < at && at < outage.to ? "waiting" : "angry";
+  const past = data.customers.filter(({ at }) => at <= now);
+  return (
+    <>
+      {past.map(({ at, isServed, comesHere, goesElsewhere }) => (
+        <g key={at} data-tone={isServed ? "good" : "bad"}>
+          {comesHere ? <path className="lane-line" d={`M${x(at)} ${y}V${bottomOf(body) + 2}m-3 4 3-4 3 4`} /> : null}
+          {spare && goesElsewhere && isServed ? (
+            <path className="lane-line" d={`M${x(at)} ${y}V${layout.spare.y - 1}m-3-4 3 4 3-4`} />
+          ) : null}
+          <Face x={x(at)} y={y} radius={radius} mood={isServed ? "happy" : unserved(at, comesHere || goesElsewhere)} />
+        </g>
+      ))}
+      {(isLow ? [] : data.unready).map(({ from, to }) => {
+        if (x(to) - x(from) < faces.height) return null;
+        const isWide = x(to) - x(from) > widthOf(vitalsText.notReady(), "bold", "large");
+        const text = isWide ? vitalsText.notReady() : timeLanesText.notReady();
+        return <GrowingBar key={from} bar={{ from, to, tone: "act", text }} {...gate} />;
+      })}
+      {spare ? <GrowingBar bar={{ from: 0, to: data.length, tone: "good", text: spare }} {...layout.spare} /> : null}
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+// The times that the task is about. Their frames give no verdict, because the lab's conditions do.
+import type { ReactNode } from "react";
+import { vitalsText } from "../../../text/vitals.ts";
+import { useScale } from "../../general/lanes/chart.tsx";
+import { Label, LINE_PITCH } from "../../general/lanes/parts.tsx";
+import { widthOf } from "../../kit/fit.ts";
+import type { PartProps } from "./layout.ts";
+import type { Goal } from "./reader.ts";
+
+const MARGIN = 4;
+
+export function Goals({ data, layout }: PartProps): ReactNode {
+  const { x, left } = useScale();
+  const title = vitalsText.customers();
+  const titleEnd = left + widthOf(title, "bold", "large");
+  const hasRoom = data.goals.every(
+    ({ kind, from, to }) =>
+      kind !== "serve" || x((from + to) / 2) - widthOf(vitalsText.serve(), "bold", "large") / 2 > titleEnd,
+  );
+  return (
+    <>
+      {hasRoom && data.spare === undefined ? <Label x={left} y={layout.captionY} text={title} align={0} /> : null}
+      {data.goals.map((goal, index) => (
+        <Frame key={index} goal={goal} data={data} layout={layout} />
+      ))}
+    </>
+  );
+}
+
+function Frame({ goal: { kind, from, to }, data, layout }: PartProps & { readonly goal: Goal }): ReactNode {
+  const { x } = useScale();
+  const { faces, body, gate, captionY, isLow } = layout;
+  if (kind === "divert" && isLow) return null;
+  const { labelY, ...row } = {
+    serve: { y: faces.y - MARGIN, height: faces.height + 2 * MARGIN, labelY: captionY },
+    kill: { ...body, labelY: body.y - LINE_PITCH / 2 - 1 },
+    divert: { ...gate, labelY: gate.y + gate.height / 2 },
+  }[kind];
+  const isCovered = kind === "divert" && data.unready.some((span) => span.from < to && span.to > from);
+  return (
+    <g data-tone="act">
+      <path
+        className="lane-line lane-strong"
+        d={`M${x(from)} ${row.y}H${x(to)}v${row.height}H${x(from)}Z`}
+        strokeDasharray="6 5"
+      />
+      {isCovered ? null : <Label x={x((from + to) / 2)} y={labelY} text={vitalsText[kind]()} />}
+    </g>
+  );
+}

@@ -1,0 +1,65 @@
+// The handles of the liveness probe. Each hangs from one of its attempts, and follows its setting before the run does.
+import type { ReactNode } from "react";
+import { clamp } from "../../../views/geometry.ts";
+import { timeAt, useScale } from "../../general/lanes/chart.tsx";
+import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
+import type { Slider } from "../../kit/slider.ts";
+import { layOut } from "./layout.ts";
+import type { VitalsPicture } from "./reader.ts";
+
+const STEM = 16;
+/** The period's knob hangs from the fifth attempt, so that a step is wide enough for a finger. */
+const PERIOD_STEP_MILLIS = 5000;
+
+interface Props {
+  readonly data: VitalsPicture;
+  readonly kill: Slider | undefined;
+  readonly period: Slider | undefined;
+}
+
+export function LivenessGrips({ data, kill, period }: Props): ReactNode {
+  const y = layOut(data, useScale()).sky.y + STEM;
+  const liveness = data.probes.find(({ type }) => type === "liveness");
+  if (liveness === undefined) return null;
+  const { results, periodMillis, timeoutMillis } = liveness;
+  const tick = results[0]?.since ?? 0;
+  const firstFailure = tick + Math.ceil(((data.hangAt ?? tick) - tick) / periodMillis) * periodMillis + timeoutMillis;
+  const interval = Math.max(periodMillis, timeoutMillis);
+  return (
+    <>
+      {kill && <FieldGrip field="failureThreshold" slider={kill} y={y} first={firstFailure} stepMillis={interval} />}
+      {period && (
+        <FieldGrip
+          field="periodSeconds"
+          slider={period}
+          y={y}
+          first={PERIOD_STEP_MILLIS}
+          stepMillis={PERIOD_STEP_MILLIS}
+        />
+      )}
+    </>
+  );
+}
+
+interface FieldGripProps {
+  readonly field: string;
+  readonly slider: Slider;
+  readonly y: number;
+  /** The time at which it stands for the value 1. */
+  readonly first: number;
+  readonly stepMillis: number;
+}
+
+function FieldGrip({ field, slider, y, first, stepMillis }: FieldGripProps): ReactNode {
+  const scale = useScale();
+  const x = scale.x(first + (slider.value - 1) * stepMillis);
+  const text = `${field}: ${slider.value}`;
+  const width = knobWidth(text);
+  const valueAt = (position: number): number => 1 + (timeAt(scale, position) - first) / stepMillis;
+  return (
+    <Grip slider={slider} axis="x" x={x} y={y} valueAt={valueAt}>
+      <path d={`M0 0V${-STEM - 4}`} stroke="var(--act)" strokeWidth={2} />
+      <Knob x={clamp(-width / 2, -x, scale.width - x - width)} y={0} axis="x" text={text} />
+    </Grip>
+  );
+}

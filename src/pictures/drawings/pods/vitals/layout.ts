@@ -1,0 +1,54 @@
+// From the top: the probes, the sky that a bolt crosses, the container, its customers, and a spare Pod.
+import type { Scale } from "../../general/lanes/chart.tsx";
+import type { Row } from "../../general/lanes/parts.tsx";
+import type { VitalsPicture } from "./reader.ts";
+
+export const BAR_HEIGHT = 20;
+const PROBE_PITCH = 44;
+const SKY = { full: 46, low: 20 };
+const BODY = { min: 40, max: 140 };
+/** The way from a customer to a Pod, which a bar closes while the Pod is not ready. */
+const WAY = { full: 28, low: 6, spare: 6 };
+const FACE_SHARE = 1 / 45;
+const CAPTION = 26;
+
+export interface Layout {
+  /** A low picture has room only for the container and its customers. */
+  readonly isLow: boolean;
+  /** The middle of a probe's results, which have its title above them. */
+  readonly probeY: (index: number) => number;
+  readonly sky: Row;
+  readonly body: Row;
+  readonly gate: Row;
+  readonly faces: Row;
+  readonly captionY: number;
+  readonly spare: Row;
+}
+
+export function layOut({ probes, spare }: VitalsPicture, { bottom, left, right }: Scale): Layout {
+  const faceHeight = 2 * FACE_SHARE * (right - left);
+  const probesHeight = Math.max(1, probes.length) * PROBE_PITCH;
+  const spareHeight = spare === undefined ? 0 : BAR_HEIGHT + WAY.spare;
+  const room = bottom - CAPTION - faceHeight;
+  const free = room - probesHeight - spareHeight - WAY.full;
+  const isLow = free < SKY.low + BODY.min;
+  const facesY = isLow ? room : room - spareHeight;
+  const floor = facesY - (isLow ? WAY.low : WAY.full);
+  const skyY = isLow ? 0 : probesHeight;
+  const height = Math.min(BODY.max, floor - skyY - (free < SKY.full + 2 * BODY.min ? SKY.low : SKY.full));
+  return {
+    isLow,
+    probeY: (index) => (index + 1) * PROBE_PITCH - BAR_HEIGHT / 2 - 2,
+    sky: { y: skyY, height: floor - height - skyY },
+    body: { y: floor - height, height },
+    gate: { y: floor + 2, height: BAR_HEIGHT },
+    faces: { y: facesY, height: faceHeight },
+    captionY: facesY + faceHeight + CAPTION / 2 + 2,
+    spare: { y: bottom - BAR_HEIGHT - 2, height: BAR_HEIGHT },
+  };
+}
+
+export interface PartProps {
+  readonly data: VitalsPicture;
+  readonly layout: Layout;
+}

@@ -1,0 +1,88 @@
+// A row for each probe: its results, how long each one waited, and why a series of them failed.
+import type { ReactNode } from "react";
+import { timeLanesText } from "../../../text/time-lanes.ts";
+import { vitalsText } from "../../../text/vitals.ts";
+import { type Scale, useScale } from "../../general/lanes/chart.tsx";
+import { GrowingBar, Label } from "../../general/lanes/parts.tsx";
+import { widthOf } from "../../kit/fit.ts";
+import { endsOfSeries, ProbeBadge } from "../lifelines/probe-lane.tsx";
+import type { ProbeRow } from "../lifelines/read-probes.ts";
+import { BAR_HEIGHT, type PartProps } from "./layout.ts";
+
+const TITLE_LIFT = 21;
+const BADGE_SPACING = 16;
+const DIGIT_WIDTH = 9;
+const NOTE_GAP = 8;
+const HEART = "m0 7c-13-8-6-18 0-11c6-7 13 3 0 11";
+
+export function Probes({ data: { probes }, layout: { probeY } }: PartProps): ReactNode {
+  const { left } = useScale();
+  if (probes.length === 0) return <Label x={left} y={probeY(0)} text={timeLanesText.noProbe()} align={0} />;
+  return probes.map((probe, index) => <Probe key={probe.type} probe={probe} y={probeY(index)} />);
+}
+
+function Probe({ probe, y }: { readonly probe: ProbeRow; readonly y: number }): ReactNode {
+  const scale = useScale();
+  const { x, now, left, right } = scale;
+  const past = { ...probe, results: probe.results.filter(({ at }) => at <= now) };
+  const spacing = x(probe.periodMillis) - left;
+  const size = Math.min(1, spacing / BADGE_SPACING);
+  const isCrowded = (at: number, next?: number): boolean => next !== undefined && x(next) - x(at) < DIGIT_WIDTH;
+  const failed = (size < 1 ? endsOfSeries(past, x) : past.results).filter(
+    ({ at, failures }, index, all) => failures > 0 && !isCrowded(at, all[index + 1]?.at),
+  );
+  const title = timeLanesText[probe.type]();
+  return (
+    <>
+      <Label x={left} y={y - TITLE_LIFT} text={title} align={0} />
+      <path className="lane-axis" d={`M${left} ${y}H${right}`} />
+      {probe.waits.map((bar) => (
+        <GrowingBar key={bar.from} bar={bar} y={y - BAR_HEIGHT / 2} height={BAR_HEIGHT} isBlank />
+      ))}
+      {past.results.map(({ since, at, failures }, index) => (
+        <g key={index} data-tone={failures > 0 ? "bad" : "good"}>
+          <path className="lane-bar" d={`M${x(since)} ${y - 3}H${x(at)}v6H${x(since)}Z`} />
+          <g className="lane-solid" transform={`translate(${x(at)} ${y}) scale(${size})`}>
+            {failures > 0 ? <circle r={7} /> : <path d={HEART} />}
+          </g>
+        </g>
+      ))}
+      {failed.map(({ at, failures }) => (
+        <ProbeBadge key={at} x={x(at)} y={y} failures={failures} />
+      ))}
+      {placeReasons(past, scale, left + widthOf(title, "bold", "large")).map((note) => (
+        <text key={note.x} className="lane-tick" x={note.x} y={y - TITLE_LIFT}>
+          {note.text}
+        </text>
+      ))}
+    </>
+  );
+}
+
+interface Note {
+  readonly x: number;
+  readonly text: string;
+}
+
+/** Each reason is told once, above the first failure that has room for it. */
+function placeReasons({ results, timeoutMillis }: ProbeRow, scale: Scale, titleEnd: number): readonly Note[] {
+  const notes: Note[] = [];
+  let free = titleEnd + NOTE_GAP;
+  for (const { at, message = "" } of results) {
+    const text = reasonOf(message, timeoutMillis);
+    if (text === undefined || notes.some((note) => note.text === text)) continue;
+    const width = widthOf(text, "sans", "large");
+    const x = Math.max(free, scale.x(at) - NOTE_GAP);
+    if (x > scale.x(at) + BADGE_SPACING || x + width > scale.width) continue;
+    notes.push({ x, text });
+    free = x + width + NOTE_GAP;
+  }
+  return notes;
+}
+
+function reasonOf(message: string, timeoutMillis: number): string | undefined {
+  if (message.includes("deadline exceeded")) return vitalsText.timedOut({ seconds: timeoutMillis / 1000 });
+  if (message.includes("connection refused")) return vitalsText.refused();
+  const status = /statuscode: (\d+)/.exec(message)?.[1];
+  return status && `HTTP ${status}`;
+}
