@@ -46,10 +46,11 @@ function lastTick(
   const spec = container && probeOf(container, probe.type);
   if (!container || !spec || !status?.state?.running || !probe.observed || !isActive(probe, status.started))
     return undefined;
-  const at = probe.running?.since ?? tickFrom(probe, now + 1, periodOf(spec)) - periodOf(spec);
-  if (at < Math.max(probe.tickAt, delayEnd(spec, status, epochMillis))) return undefined;
   const { result, millis } = evaluateProbe(spec, container, podIP, probe.observed);
-  return { at, until: probe.running?.until ?? at + millis, type: probe.type, isOk: result === "success" };
+  const tick = tickFrom(probe, now + 1, periodOf(spec)) - periodOf(spec);
+  const { since: at, until } = probe.running ?? { since: tick, until: tick + millis };
+  if (at < Math.max(probe.tickAt, delayEnd(spec, status, epochMillis))) return undefined;
+  return { at, until, type: probe.type, isOk: result === "success" };
 }
 
 /** A startup probe runs until its container has started, and the others only afterward. */

@@ -4,6 +4,12 @@ seed: 243
 answer: files
 kind: fault injection
 claims: [002-48, 002-50, 002-53, 003-75]
+level:
+  series: probes
+  number: 6
+  finale: true
+  section: what-probes-cannot-repair
+  begin: { line: 20 }
 cluster: { outside: [{ name: database, ports: [5432] }] }
 reducedCluster: true
 editable: [api.yaml]
@@ -32,12 +38,7 @@ predictions:
 replayPictures:
   - { view: lifelines, for: [no-restarts, withheld, errors-end] }
 
-picture:
-  view: probes
-  app: api
-  manifest: api.yaml
-  probes: [liveness, readiness]
-  dependency: database
+picture: { view: vitals, app: api, checksOnly: true }
 
 checks:
   - { id: predict-restarted, prediction: restarted }

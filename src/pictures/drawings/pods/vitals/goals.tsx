@@ -8,6 +8,8 @@ import type { PartProps } from "./layout.ts";
 import type { Goal } from "./reader.ts";
 
 const MARGIN = 4;
+/** Its frame is where a bolt lands, above the face and the words of a block. */
+const KILL_HEIGHT = 27;
 
 export function Goals({ data, layout }: PartProps): ReactNode {
   const { x, left } = useScale();
@@ -33,7 +35,7 @@ function Frame({ goal: { kind, from, to }, data, layout }: PartProps & { readonl
   if (kind === "divert" && isLow) return null;
   const { labelY, ...row } = {
     serve: { y: faces.y - MARGIN, height: faces.height + 2 * MARGIN, labelY: captionY },
-    kill: { ...body, labelY: body.y - LINE_PITCH / 2 - 1 },
+    kill: { y: body.y, height: KILL_HEIGHT, labelY: body.y - LINE_PITCH / 2 - 1 },
     divert: { ...gate, labelY: gate.y + gate.height / 2 },
   }[kind];
   const isCovered = kind === "divert" && data.unready.some((span) => span.from < to && span.to > from);

@@ -1,0 +1,84 @@
+right:
+  longer-period:
+    says: makes five attempts last longer
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+               startupProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 3
+        +        periodSeconds: 5
+        -        failureThreshold: 10
+        +        failureThreshold: 5
+
+wrong:
+  delay:
+    says: postpones the liveness probe instead
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+        +        initialDelaySeconds: 25
+        -      startupProbe:
+        -        httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 3
+        -        failureThreshold: 10
+    fails: killed
+  too-few:
+    says: allows 15 seconds
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+               startupProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+        -        failureThreshold: 10
+        +        failureThreshold: 5
+    fails: served
+    message: served/budget
+  rare:
+    says: probes every ten seconds
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+               startupProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 3
+        +        periodSeconds: 10
+        -        failureThreshold: 10
+        +        failureThreshold: 5
+    fails: served
+    message: served/late
+  wrong-path:
+    says: asks for a missing path
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+               startupProbe:
+        -        httpGet: { path: /healthz, port: 8080 }
+        +        httpGet: { path: /status, port: 8080 }
+                 periodSeconds: 3
+                 failureThreshold: 10
+    fails: killed
+    message: killed/path
+  patient:
+    says: makes the liveness probe patient
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+        -      startupProbe:
+        -        httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 3
+                 failureThreshold: 10
+    fails: killed

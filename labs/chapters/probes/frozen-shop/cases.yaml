@@ -1,0 +1,43 @@
+right:
+  two:
+    says: allows one failure
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 4
+        -        failureThreshold: 3
+        +        failureThreshold: 2
+  more-often:
+    says: probes more often instead
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 4
+        +        periodSeconds: 1
+        -        failureThreshold: 3
+        +        failureThreshold: 9
+
+wrong:
+  still-patient:
+    says: lowers the threshold too little
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 4
+        -        failureThreshold: 3
+        +        failureThreshold: 4
+    fails: served
+  no-mercy:
+    says: kills at the first failure
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 4
+        -        failureThreshold: 3
+        +        failureThreshold: 1
+    fails: spared
+    move: harmful

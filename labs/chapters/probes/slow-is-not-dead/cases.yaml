@@ -1,0 +1,60 @@
+right:
+  five:
+    says: waits five seconds
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+                 failureThreshold: 3
+        -        timeoutSeconds: 3
+        +        timeoutSeconds: 5
+
+wrong:
+  two:
+    says: waits a little too briefly
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+                 failureThreshold: 3
+        -        timeoutSeconds: 3
+        +        timeoutSeconds: 2
+    fails: served
+  ten:
+    says: waits far too long
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+                 failureThreshold: 3
+        -        timeoutSeconds: 3
+        +        timeoutSeconds: 10
+    fails: killed
+    message: killed/timeout
+  threshold:
+    says: allows more failures
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+        -        failureThreshold: 3
+        +        failureThreshold: 8
+        -        timeoutSeconds: 3
+        +        timeoutSeconds: 1
+    fails: killed
+  period:
+    says: probes less often
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 3
+        +        periodSeconds: 10
+                 failureThreshold: 3
+        -        timeoutSeconds: 3
+        +        timeoutSeconds: 1
+    fails: killed

@@ -1,0 +1,44 @@
+right:
+  more-often:
+    says: probes every second
+    edits:
+      shop.yaml: |2
+               readinessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 4
+        +        periodSeconds: 1
+        -        failureThreshold: 1
+        +        failureThreshold: 4
+
+wrong:
+  renamed:
+    says: only changes the kind
+    edits:
+      shop.yaml: |2
+               readinessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 4
+        -        failureThreshold: 1
+        +        failureThreshold: 4
+    fails: served
+    move: half-repair
+  stricter:
+    says: kills sooner
+    edits:
+      shop.yaml: |2
+        -      readinessProbe:
+        +      livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 4
+                 failureThreshold: 1
+    fails: spared
+  never-ready:
+    says: is never ready
+    edits:
+      shop.yaml: |2
+               readinessProbe:
+        -        httpGet: { path: /healthz, port: 8080 }
+        +        httpGet: { path: /healthz, port: 80 }
+                 periodSeconds: 4
+                 failureThreshold: 1
+    fails: returns
