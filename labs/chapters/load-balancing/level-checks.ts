@@ -1,0 +1,98 @@
+// The checks of the series, in whose test the Pod `checkout` sends orders to the Service `shop`.
+import { objectAt, objectsIn, proxyPools, type World } from "@workbook/engine";
+import { valuesAt } from "../../checks/goals.ts";
+import { isMisrouted, type OrderTest, sendOrders, type SentOrder, workOf } from "../../checks/network/orders.ts";
+import { ruleFailure } from "../../checks/objects.ts";
+import { atTheEnd } from "../../checks/temporal.ts";
+import type { LabCode } from "../../model/lab-code.ts";
+
+interface Outcome {
+  readonly orders: readonly SentOrder[];
+  readonly connections: number;
+  /** The numbers of the shop's Pods, and of those that served an order. */
+  readonly pods: number;
+  readonly busy: number;
+  /** The Pod with the most work, and that work. */
+  readonly busiest: string;
+  readonly most: number;
+  /** The Pod that served more orders than any other. */
+  readonly favorite: string | undefined;
+  /** The label `app` that the Service selects. */
+  readonly selected: unknown;
+  /** The ports on which a proxy calls the Pods' own addresses. */
+  readonly directPorts: readonly number[];
+  readonly methods: readonly string[];
+}
+
+type Goal = "served" | "overloads" | "fits" | "takes-turns" | "routes";
+
+const GOALS: Readonly<Record<Goal, (outcome: Outcome, test: OrderTest) => boolean>> = {
+  served: () => true,
+  overloads: ({ most }, test) => most > limitOf(test),
+  fits: ({ most }, test) => most <= limitOf(test),
+  // Random picks can give even shares too, but hardly in this order.
+  "takes-turns": ({ orders, pods, most }, test) =>
+    most <= limitOf(test) && orders.every(({ pod }, index) => pod === orders[index % pods]?.pod),
+  routes: ({ orders }, test) => !orders.some((order) => isMisrouted(order, test)),
+};
+
+/** Each goal also needs every order served. The first of the `causes` that holds is a failure's message: one that begins with `served/` if orders failed, and otherwise another. */
+export function levelCode(
+  limits: Omit<OrderTest, "client" | "service">,
+  goals: readonly Goal[],
+  causes: Readonly<Record<string, (outcome: Outcome) => boolean>>,
+): LabCode {
+  const test = { ...limits, client: "checkout", service: "shop" };
+  const outcomes = new WeakMap<World, Outcome>();
+  const checks = goals.map((goal) => {
+    const check = atTheEnd(({ world }) => {
+      const outcome = outcomes.get(world) ?? outcomeIn(world, test);
+      outcomes.set(world, outcome);
+      const { orders, most, busiest, pods } = outcome;
+      if (orders.length === 0) return ruleFailure("no-connection", {});
+      const failed = orders.filter(({ pod }) => pod === "").length;
+      const holding = Object.keys(causes).filter((name) => causes[name]?.(outcome));
+      if (failed > 0) return ruleFailure(holding.find((name) => name.startsWith("served/")) ?? "served", { failed });
+      if (GOALS[goal](outcome, test)) return undefined;
+      const { path = "", pod = "" } = orders.findLast((order) => isMisrouted(order, test)) ?? {};
+      return ruleFailure(holding.find((name) => !name.startsWith("served/")) ?? goal, {
+        most,
+        busiest,
+        pods,
+        path,
+        pod,
+      });
+    });
+    return [goal, check] as const;
+  });
+  return { limits, checks: Object.fromEntries(checks) };
+}
+
+function limitOf({ limit, limitSeconds }: OrderTest): number {
+  return limit ?? limitSeconds ?? Infinity;
+}
+
+function outcomeIn(world: World, test: OrderTest): Outcome {
+  const orders = sendOrders(world, test);
+  const names = [...new Set(orders.map(({ pod }) => pod))];
+  const countOf = (name: string): number => orders.filter(({ pod }) => pod === name).length;
+  const [busiest = ""] = names.toSorted((one, other) => workOf(orders, other) - workOf(orders, one));
+  const pods = objectsIn(world, { plural: "pods", namespace: "default" }).filter(
+    ({ metadata }) => metadata.labels?.["app"] === "shop",
+  );
+  const addresses = new Set(pods.flatMap((pod) => valuesAt(pod, "status.podIP")));
+  const service = objectAt(world, { plural: "services", namespace: "default", name: test.service });
+  const pools = proxyPools(world);
+  return {
+    orders,
+    connections: new Set(orders.map(({ connection }) => connection)).size,
+    pods: pods.length,
+    busy: names.length,
+    busiest,
+    most: workOf(orders, busiest),
+    favorite: names.find((name) => names.every((other) => other === name || countOf(other) < countOf(name))),
+    selected: valuesAt(service, "spec.selector.app")[0],
+    directPorts: pools.flatMap(({ peers }) => peers.filter(({ ip }) => addresses.has(ip)).map(({ port }) => port)),
+    methods: pools.map(({ method }) => method),
+  };
+}

@@ -1,0 +1,64 @@
+right:
+  upstream:
+    from: start
+    edits:
+      pods.yaml: |2
+         spec:
+        -  clusterIP: 10.96.0.50
+        +  clusterIP: None
+           selector: { app: shop }
+        @@
+           default.conf: |
+        +    upstream all { server pods:8080; }
+             server {
+        -      location / { proxy_pass http://pods:80; }
+        +      location / { proxy_pass http://all; }
+             }
+
+wrong:
+  only-headless:
+    from: start
+    edits:
+      pods.yaml: |2
+         spec:
+        -  clusterIP: 10.96.0.50
+        +  clusterIP: None
+           selector: { app: shop }
+    fails: served
+    message: served/port
+  service-port:
+    from: start
+    edits:
+      pods.yaml: |2
+         spec:
+        -  clusterIP: 10.96.0.50
+        +  clusterIP: None
+           selector: { app: shop }
+        -  ports: [{ port: 80, targetPort: 8080 }]
+        +  ports: [{ port: 8080, targetPort: 8080 }]
+         ---
+    fails: served
+    message: served/port
+  only-the-port:
+    from: start
+    edits:
+      pods.yaml: |2
+             server {
+        -      location / { proxy_pass http://pods:80; }
+        +      location / { proxy_pass http://pods:8080; }
+             }
+    fails: served
+  both-ports:
+    from: start
+    edits:
+      pods.yaml: |2
+           selector: { app: shop }
+        -  ports: [{ port: 80, targetPort: 8080 }]
+        +  ports: [{ port: 8080, targetPort: 8080 }]
+         ---
+        @@
+             server {
+        -      location / { proxy_pass http://pods:80; }
+        +      location / { proxy_pass http://pods:8080; }
+             }
+    fails: takes-turns
