@@ -77,3 +77,12 @@ test("a teacher's lab can draw the same run with `rollout`", () => {
   const lab = { ...rollout, picture: { view: "rollout", app: "web", service: "web", endpoints: 4 } };
   expect([starterOf(lab), lab.solution].map((answer) => play(lab, answer).showsTrouble)).toEqual([true, false]);
 });
+
+test("the customers and the goal of two releases agree with their grade", () => {
+  const lab = labOf("termination/friday-release")!;
+  for (const { id, submission } of [{ id: "solution", submission: lab.solution }, ...casesOf(lab).mistakes]) {
+    const { passed, lost, picture } = play(lab, submission);
+    const hasAngry = picture.fleet!.columns.some(({ lostShare = 0 }) => lostShare > 0);
+    expect.soft([picture.isMet, hasAngry], id).toEqual([passed, lost !== 0]);
+  }
+});

@@ -1,5 +1,13 @@
 // The checks of the series, in whose test runs the Pod `web` leaves or joins its Service while `users` send requests.
-import { drainEndsOn, isProxiedTo, objectAt, type Stored, trafficOf, type World } from "@workbook/engine";
+import {
+  drainEndsOn,
+  isProxiedTo,
+  objectAt,
+  type Stored,
+  type TraceLine,
+  trafficOf,
+  type World,
+} from "@workbook/engine";
 import { ruleFailure } from "../../checks/objects.ts";
 import { atTheEnd } from "../../checks/temporal.ts";
 import { advance, advanceWhen, exec } from "../../checks/unrecorded.ts";
@@ -54,4 +62,8 @@ export function webIn(world: World): Stored.Pod | undefined {
 
 export function isRouted(world: World): boolean {
   return isProxiedTo(world, webIn(world)?.status.podIP);
+}
+
+export function readyCounts(lines: readonly TraceLine[]): readonly number[] {
+  return lines.filter(({ reason }) => reason === "EndpointsWritten").map(({ facts }) => Number(facts?.["ready"]));
 }

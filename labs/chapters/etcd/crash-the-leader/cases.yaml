@@ -36,3 +36,6 @@ wrong:
       - ssh etcd-1 systemctl kill -s KILL etcd
     fails: write
     message: no-quorum
+
+redundant:
+  crash: a sale counts only after the crash, but this check tells what went down instead

@@ -12,6 +12,9 @@ export const code: LabCode = {
       if (last === undefined) return ruleFailure("crash");
       return ruleFailure(last.wasLeader ? "handed-over" : "follower", { name: last.name });
     }),
-    write: atTheEnd(({ world }) => requireWrite(world)),
+    write: atTheEnd(({ world }) => {
+      const hasCrashed = stockIn(world).stops.some(({ isCrash, wasLeader }) => isCrash && wasLeader);
+      return hasCrashed ? requireWrite(world) : ruleFailure("write");
+    }),
   },
 };

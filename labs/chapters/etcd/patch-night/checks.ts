@@ -12,7 +12,9 @@ export const code: LabCode = {
       return absent.some(({ isVoter }) => isVoter) ? ruleFailure("spare") : undefined;
     }),
     stopped: atTheEnd(({ world }) => {
-      const patched = stockIn(world).members.find(({ name }) => name === "etcd-2");
+      const { members } = stockIn(world);
+      if (!members.some(({ hasQuorum }) => hasQuorum)) return ruleFailure("no-quorum");
+      const patched = members.find(({ name }) => name === "etcd-2");
       return patched?.state === "stopped" ? undefined : ruleFailure("stopped");
     }),
     sold: atTheEnd(({ world }) => {

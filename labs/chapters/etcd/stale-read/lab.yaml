@@ -5,7 +5,9 @@ level:
   series: etcd
   number: 3
   section: when-quorum-is-lost
-  example: "etcdctl get KEY --consistency=s  # accept stale data"
+  example: |-
+    # --consistency=s accepts stale data
+    etcdctl get KEY --endpoints=HOST:2379 --consistency=s
   clicks:
     Cable:
       - { when: isUp == true, command: ssh <<name>> iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP }

@@ -20,22 +20,25 @@ export const code: LabCode = {
       if (fatal === undefined) return undefined;
       const { members, absent } = stockIn(world);
       const voters = members.filter(({ isVoter }) => isVoter);
+      const empty = sites.find(({ hosts }) => !voters.some(({ name }) => hosts.includes(name)));
+      if (empty !== undefined) return ruleFailure("emptied", { site: empty.name });
       const facts = {
         site: fatal.name,
+        held: voters.filter(({ name }) => fatal.hosts.includes(name)).length,
         left: voters.filter(({ name, state }) => state !== "stopped" && !fatal.hosts.includes(name)).length,
         total: voters.length + absent.filter(({ isVoter }) => isVoter).length,
       };
       if (dark.length > 0) return ruleFailure(members.some(({ hasQuorum }) => hasQuorum) ? "lucky" : "dark", facts);
       const stopped = voters.find(({ state }) => state === "stopped");
       if (stopped !== undefined) return ruleFailure("stopped", { ...facts, name: stopped.name });
-      return ruleFailure(voters.some(({ name }) => name === "etcd-6") ? "crowded" : "sites", facts);
+      return ruleFailure(2 * facts.held === facts.total ? "half" : "sites", facts);
     }),
     blackout: atTheEnd(({ world }) => {
       if (listDarkMembers(world).length === 0) return ruleFailure("blackout");
       return requireWrite(world) === undefined ? undefined : ruleFailure("write");
     }),
   },
-  diagnoses: [explainError("too-early", /etcdserver: unhealthy cluster/, ["sites", "crowded"])],
+  diagnoses: [explainError("too-early", /etcdserver: unhealthy cluster/, ["sites", "half"])],
 };
 
 /** While the error is the terminal's latest output, its message replaces the more general ones. */

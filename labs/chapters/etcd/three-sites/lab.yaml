@@ -10,29 +10,22 @@ level:
     Site:
       - { when: isUp == false, command: "for m in <<hosts>>; do ssh $m systemctl start etcd; done" }
       - { command: "for m in <<hosts>>; do ssh $m systemctl kill -s KILL etcd; done" }
-    Move:
-      - when: spare > 0 && name != 'etcd-6'
-        command: >-
-          etcdctl member add etcd-<<spare>> --peer-urls=https://192.168.64.20<<spare>>:2380 &&
-          ssh etcd-<<spare>> systemctl start etcd && etcdctl member remove <<id>>
+    Remove: [{ command: etcdctl member remove <<id>> }]
     Client: [{ command: etcdctl put teapots <<nextValue>> }]
 cluster:
   nodes: []
   controllers: [service-account]
   bootstrap: minimal
-  etcd:
-    { members: 5, spares: [etcd-6, etcd-7], machines: true, lagMillis: 150, heartbeatMillis: 400, electionMillis: 2000 }
+  etcd: { members: 5, machines: true, lagMillis: 150, heartbeatMillis: 400, electionMillis: 2000 }
   sites:
     - { name: east, hosts: [etcd-1, etcd-2, etcd-3] }
-    - { name: west, hosts: [etcd-4, etcd-5] }
-    - { name: north, hosts: [etcd-6, etcd-7] }
+    - { name: west, hosts: [etcd-4] }
+    - { name: north, hosts: [etcd-5] }
 setUp:
-  - ssh etcd-6 systemctl stop etcd
-  - ssh etcd-7 systemctl stop etcd
   - etcdctl put teapots 5
-  - sleep 1
+  - sleep 6
 
-picture: { view: raft, key: teapots, goals: [blackout, write] }
+picture: { view: raft, key: teapots, show: [quorum], goals: [blackout, write] }
 
 checks:
   - { id: sites, code: true }

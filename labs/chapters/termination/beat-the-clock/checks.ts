@@ -2,6 +2,7 @@ import type { TraceLine } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
+import { readyCounts } from "../level-checks.ts";
 
 const REPLICAS = 4;
 const LIMITS = { withinSeconds: 6, endpoints: 3, podsMax: 7 };
@@ -35,8 +36,4 @@ function writes(lines: readonly TraceLine[], verb: string): readonly TraceLine[]
 
 function countPods(lines: readonly TraceLine[], verb: string): number {
   return new Set(writes(lines, verb).map(({ object }) => object?.name)).size;
-}
-
-function readyCounts(lines: readonly TraceLine[]): readonly number[] {
-  return lines.filter(({ reason }) => reason === "EndpointsWritten").map(({ facts }) => Number(facts?.["ready"]));
 }

@@ -23,10 +23,12 @@ mustKeep:
   - Deployment default/web spec.template.spec.containers.*.env
   - Deployment default/web spec.template.spec.containers.*.envFrom
   - Deployment default/web spec.template.spec.containers.*.readinessProbe
+  - Deployment default/web spec.template.spec.containers.*.lifecycle
+traffic: [{ name: users, service: web, port: 8080, requestsPerSecond: 2 }]
 settleSeconds: 8
-durationSeconds: 22
+durationSeconds: 24
 faults:
-  - { atSeconds: 1, steps: [{ background: kubectl rollout restart deployment/web }] }
+  - { atSeconds: 3, steps: [{ background: kubectl rollout restart deployment/web }] }
 
 picture:
   { view: lanes, show: handover, dragSurge: surge, dragUnavailable: unavailable, axisSeconds: 20, checksOnly: true }

@@ -1,3 +1,4 @@
+import { trafficOf } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
@@ -8,7 +9,11 @@ const GRACE_SECONDS = 10;
 export const code: LabCode = {
   limits: { killSeconds: GRACE_SECONDS },
   checks: {
-    killed: atTheEnd((evidence) => (exitOf(evidence)?.isKilled === true ? undefined : ruleFailure("killed", {}))),
+    killed: atTheEnd((evidence) => {
+      if (exitOf(evidence)?.isKilled === true) return undefined;
+      const lost = trafficOf(evidence.world, "users")?.failed ?? 0;
+      return lost > 0 ? ruleFailure("no-lost", { lost }) : ruleFailure("killed", {});
+    }),
     "no-lost": losesNothing,
     "same-grace": atTheEnd(({ before }) => {
       const seconds = webIn(before)?.spec.terminationGracePeriodSeconds ?? GRACE_SECONDS;

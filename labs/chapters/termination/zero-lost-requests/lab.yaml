@@ -5,16 +5,6 @@ answer: files
 kind: fault injection
 views: [cluster, charts, timeline]
 claims: [002-25, 002-26, 002-31]
-level:
-  series: termination
-  number: 7
-  finale: true
-  draws: run
-  section: rolling-out-without-losing-requests
-  begin: { line: 15 }
-  example: |
-    readinessProbe: {httpGet: {path: /, port: 80}}
-    lifecycle: {preStop: {sleep: {seconds: 1}}}
 reducedCluster: true
 editable: [web.yaml]
 setUp: [kubectl apply -f service.yaml]

@@ -96,8 +96,9 @@ function useKeptRun({ card, state }: RunningLab, latest: Presentation["run"]): P
 }
 
 /** A finale's first picture is the starter's run, so it is up to date before the first grade. */
-function isOpening({ card, state: { isEdited, grading, result } }: RunningLab): boolean {
-  return keepsRun(card) && !isEdited && result?.isTouched !== true && grading?.action.kind !== "change";
+function isRunOutdated({ card, state }: RunningLab, isAwaited: boolean): boolean {
+  const isOpening = !state.isEdited && state.result?.isTouched !== true && state.grading?.action.kind !== "change";
+  return !(keepsRun(card) && isOpening) && (state.isOutdated || isAwaited);
 }
 
 function Picture({
@@ -120,7 +121,7 @@ function Picture({
     <RunPicture
       key={drawn?.key}
       run={run}
-      isOutdated={!isOpening(lab) && (state.isOutdated || isDrawing || run !== latest)}
+      isOutdated={isRunOutdated(lab, isDrawing || run !== latest)}
       startsAtEnd={keepsRun(card)}
       isSolved={state.result?.isSolved === true}
       onLook={onLook}

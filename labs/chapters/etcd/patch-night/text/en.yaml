@@ -9,7 +9,7 @@ checks:
     title: etcd can spare a machine
     proves: Two running members are a majority of three, but not of four.
   stopped:
-    title: etcd-2 is off
+    title: Open without etcd-2
     proves: A stopped member remains on the list.
   sold:
     title: The last teapot is sold

@@ -1,5 +1,5 @@
 level:
-  learned: "Every site must hold fewer than half of the members, which is why control planes span three zones. One job is left, and that cluster is haunted."
+  learned: "Three members survived what five could not, because no site holds half of them. One job is left, and that cluster is haunted."
 checks:
   sites:
     title: Any one site may fail
@@ -11,13 +11,13 @@ messages:
   dark:
     expected: a quorum during the blackout
     observed: there is none
-    happened: "The quorum went out with the lights, so nobody can write, or even change the members."
-    next: Click a dark site to restore its power.
+    happened: "`{site}` holds {held} of the {total} members, and a write needs more than half. The shop is closed."
+    next: Restore the power, because even removing a member needs a quorum.
   lucky:
     expected: a write without {site}
     observed: it timed out
     happened: "etcd survives this blackout, but would not survive one in `{site}`."
-    next: Click the dark site to restore its power, and move a member out of `{site}`.
+    next: Click the dark site to restore its power.
   blackout:
     expected: a site without power
     observed: every site has power
@@ -26,18 +26,23 @@ messages:
   sites:
     expected: a write without {site}
     observed: it timed out
-    happened: In a test without `{site}`, {left} of {total} members were left, and the write timed out.
-    next: Move a member out of the fullest site.
+    happened: "`{site}` holds {held} of the {total} members, so the quorum depends on it."
+    next: Which members could go, so that the other sites have a majority?
   too-early:
     expected: a change of the members
     observed: etcd refused it
     happened: "Too early: etcd reports `unhealthy cluster` until its members have been connected for five seconds."
     next: Give them a moment, and try again.
-  crowded:
+  half:
     expected: a write without {site}
     observed: it timed out
-    happened: In a test without `{site}`, {left} of {total} members were left, which is not more than half, so the write timed out.
-    next: Move a member out of `{site}`, or start over if `north` is full.
+    happened: "`{site}` now holds exactly half of the members."
+    next: Would the other half be a quorum?
+  emptied:
+    expected: a member in every site
+    observed: "{site} has none"
+    happened: "`{site}` is empty. Of two sites, one always holds at least half of the members."
+    next: Undo that, or start over.
   stopped:
     expected: a write without {site}
     observed: it timed out
@@ -49,4 +54,4 @@ messages:
     happened: The lights are out, and a customer is waiting.
     next: Click Sell while the shop is open. After a timeout, try again.
 hints:
-  - Click `etcd-3`, then the power switch of `east`, and then Sell when the shop reopens.
+  - Leave one member in each site. Then click the power switch of `east`, and Sell when the shop reopens.

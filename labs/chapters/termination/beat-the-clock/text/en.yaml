@@ -1,5 +1,5 @@
 level:
-  learned: "`maxSurge` plus `maxUnavailable` is how many Pods start at once. Now for the real thing: 200 customers a second, and no Pod to spare."
+  learned: "`maxSurge` plus `maxUnavailable` is how many Pods start at once. But what if the release that you rush out is broken?"
   controls: { surge: "maxSurge: extra Pods", unavailable: "maxUnavailable: missing Pods" }
 checks:
   in-time: { title: All new within 6 s }
@@ -24,4 +24,4 @@ messages:
 hints:
   - Neither setting is enough alone. Together, they must make room for four new Pods.
 simplified:
-  - This test sends no requests, so the Pods have no pause. As for `maxSurge`, deleted Pods do not count, although they use resources until they exit.
+  - As for `maxSurge`, deleted Pods do not count, although they use resources until they exit.

@@ -2,8 +2,6 @@ terms:
   - { term: preStop hook, chinese: 终止前钩子 }
   - { term: endpoint, chinese: 端点 }
   - { term: rolling update, chinese: 滚动更新 }
-level:
-  learned: "A safe rollout needs a readiness probe for new Pods, a pause for old ones, and `maxUnavailable: 0` to keep its capacity."
 steps:
   no-lost: "**Roll out without one angry customer:** edit the file, then press Apply. The shop serves `/ready` on port 8080, and traffic takes up to 3 seconds to move."
   never-fewer, in-time: "**Keep four Pods ready throughout,** and finish within 3 minutes. Beside `replicas`, `strategy: {rollingUpdate: {maxUnavailable: 1}}` lets one be missing."

@@ -1,14 +1,16 @@
-import type { ReactNode } from "react";
+import { lazy, type ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { mix } from "../../kit/motion.ts";
-import { KeyDrawing } from "./key-drawing.tsx";
 import type { KeyScene } from "./key-reader.ts";
 import { Logs } from "./logs.tsx";
 import { Members } from "./members.tsx";
 import type { RaftFrame, RaftPicture } from "./reader.ts";
 import "../../../views/etcd/etcd.css";
 import "./raft.css";
+
+// Only labs need it.
+const KeyDrawing = lazy(async () => ({ default: (await import("./key-drawing.tsx")).KeyDrawing }));
 
 interface Options {
   /** How long a message usually takes in the cluster. */

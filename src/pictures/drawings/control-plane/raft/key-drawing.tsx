@@ -42,7 +42,7 @@ export function KeyDrawing({ data: scene, size, ...clicks }: DrawingProps<KeySce
               <KeyHolder member={member} scene={scene} layout={layout} />
             </g>
           ))}
-          {scene.show.includes("quorum") && <QuorumCount scene={scene} box={footer} />}
+          {scene.show.includes("quorum") && scene.voters !== undefined && <QuorumCount scene={scene} box={footer} />}
           <Losses scene={scene} box={footer} />
         </g>
         {layout.sites.map((site) => (

@@ -20,7 +20,7 @@ const SCISSORS = "M-4-7 2.5 2.5M4-7-2.5 2.5M-4 2a2.2 2.2 0 1 0 .01 0M4 2a2.2 2.2
 const RECONNECT = "M-6 0H6M0-6V6";
 /** A site without power, in either theme. */
 export const NIGHT = { fill: "#08090f", ink: "#e4e6ee" };
-const ARROW = "M-6 0H6M1-5 6 0 1 5";
+const MINUS = "M-6 0H6";
 const GHOST = "M-26 30V-6a26 26 0 0 1 52 0V30l-9-8-8 8-9-8-9 8-8-8Z";
 const EYES = {
   open: "M-7-2v3M7-2v3",
@@ -53,7 +53,7 @@ export function KeyHolder({ member, scene, layout }: Props): ReactNode {
   const ink = isLeader ? "var(--on-act)" : "var(--tone)";
   if (member.state === undefined) return <Ghost radius={radius} />;
   if (scene.sites.length > 0 && member.id === undefined)
-    return absence === "spare" && <circle r={radius} fill="none" stroke={INK.edge} strokeDasharray="4 5" />;
+    return <circle r={radius} fill="none" stroke={INK.edge} strokeDasharray="4 5" />;
   return (
     <g data-tone={tone} className="raft-pop">
       <circle
@@ -161,8 +161,9 @@ export function Switches({
   const switches = [
     { target: { kind: "Cable", name, isUp: isConnected }, side: -1, icon: isConnected ? SCISSORS : RECONNECT },
     { target: { kind: "Member", name, isUp: state !== "stopped" }, side: 1, icon: POWER },
-    ...(id !== undefined && scene.running === scene.voters
-      ? [{ target: { kind: "Move", name, id }, side: 1, icon: ARROW }]
+    // A new leader refuses its own removal for some seconds, so only followers offer it.
+    ...(id !== undefined && member.role === "follower" && scene.isOpen && scene.running === scene.voters
+      ? [{ target: { kind: "Remove", name, id }, side: 1, icon: MINUS }]
       : []),
   ];
   if (state === undefined) return null;

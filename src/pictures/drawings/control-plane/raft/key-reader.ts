@@ -128,7 +128,6 @@ function factsOf(view: KeyView): Readonly<Record<string, string | number>> {
   return {
     nextValue: latest > 0 ? latest - 1 : FULL_STOCK,
     reachable: (members.find(({ hasQuorum }) => hasQuorum) ?? members[0])?.name ?? "",
-    spare: members.findIndex(({ id, role }) => id === undefined && role === "none") + 1,
   };
 }
 

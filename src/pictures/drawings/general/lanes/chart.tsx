@@ -26,6 +26,8 @@ interface Props {
   readonly height: number | undefined;
   /** The space to the left of the axis. By default, it fits the lanes' titles. */
   readonly gutter?: number;
+  /** The space to its right. */
+  readonly margin?: number;
   /** By default, ticks are labeled in seconds. */
   readonly formatTick?: (at: number) => string;
   /** The grips, which can use the scale too. */
@@ -46,11 +48,12 @@ export function useScale(): Scale {
 }
 
 /** A fixed time axis whose elapsed part is darker. The figure around it has the description for screen readers. */
-export function Chart({ window, now, height = HEIGHT, gutter, formatTick, controls, children }: Props): ReactNode {
+export function Chart(props: Props): ReactNode {
+  const { window, now, height = HEIGHT, gutter, margin = MARGIN.right, formatTick, controls, children } = props;
   const [element, width] = useWidth();
   const isNarrow = width < NARROW;
   const left = gutter ?? (isNarrow ? MARGIN.narrowLeft : MARGIN.titles);
-  const right = width - MARGIN.right;
+  const right = width - margin;
   const bottom = height - MARGIN.bottom;
   const x = (time: number): number => Math.round(10 * mix(left, right, progress(time, window.from, window.to))) / 10;
   return (

@@ -8,8 +8,7 @@ import { widthOf } from "../../kit/fit.ts";
 import type { Span } from "../../sketch/model.ts";
 import { Chart, elapsed, useScale } from "./chart.tsx";
 import { FallingRequests, GrowingArrow } from "./crossings.tsx";
-import { GoalFrame, KillLine } from "./goal.tsx";
-import { EndHandle, Handle, SignalHandles } from "./handle.tsx";
+import { EndHandle, Handle } from "./handle.tsx";
 import { layOutLanes, type RowOf } from "./layout.ts";
 import type { Bar, LanesPicture, Mark } from "./model.ts";
 import { bottomOf, GrowingBar, Label, LINE_PITCH, type Row, Title } from "./parts.tsx";
@@ -17,6 +16,9 @@ import { ServiceScene } from "./service-scene.tsx";
 
 // Only labs need these.
 const ShopScene = lazy(async () => ({ default: (await import("./shop-scene.tsx")).ShopScene }));
+const GoalFrame = lazy(async () => ({ default: (await import("./goal.tsx")).GoalFrame }));
+const KillLine = lazy(async () => ({ default: (await import("./goal.tsx")).KillLine }));
+const SignalHandles = lazy(async () => ({ default: (await import("./goal.tsx")).SignalHandles }));
 const FleetChart = lazy(async () => ({ default: (await import("./fleet-chart.tsx")).FleetChart }));
 
 interface Options {
@@ -45,7 +47,7 @@ const AFTER_BAR = { text: 13, badge: 41 };
 /** After a quick exit, this keeps the badge clear of the signal's line. */
 const BADGE_AFTER_SIGTERM = 16;
 /** A lab's box loses the scene before its chart gets lower than this. */
-const CHART_HEIGHT_MIN = 210;
+const CHART_HEIGHT_MIN = 222;
 const SHOP_HEIGHT = { min: 64, max: 136 };
 const POD = { radiusMax: 14, shareOfBar: 0.45 };
 

@@ -4,7 +4,6 @@ import { timeLanesText } from "../../../text/time-lanes.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { NARROW } from "../../kit/canvas.tsx";
 import { Expression, Face, type Mood } from "../../kit/face.tsx";
-import { widthOf } from "../../kit/fit.ts";
 import { Grip, Knob } from "../../kit/grip.tsx";
 import { during } from "../../kit/motion.ts";
 import { Pod } from "../../kit/shapes.tsx";
@@ -12,10 +11,18 @@ import type { Slider } from "../../kit/slider.ts";
 import { Chart, useScale } from "./chart.tsx";
 import { Confetti } from "./confetti.tsx";
 import { type Fleet, FLEET_STATES, type FleetColumn, type FleetState, type LanesPicture } from "./model.ts";
-import { Label } from "./parts.tsx";
+import { Label, LINE_PITCH } from "./parts.tsx";
 
-const TOP = 54;
-const ROWS = { legend: 12, result: 38 };
+/** A low chart has no legend, and half of the crowd. */
+const ROWS = {
+  full: { result: 56, crowd: 68, crowdRows: 2, stacks: 114 },
+  low: { result: 10, crowd: 22, crowdRows: 1, stacks: 46 },
+};
+const LOW_BELOW = 230;
+const LEGEND = { states: 12, columns: 34 };
+const CROWD = { columns: 2, pitch: 21 };
+/** For the labels to the right of the columns. */
+const MARGIN = 84;
 const GUTTER = { plain: 14, knobs: 34, namedKnobs: 162 };
 const KNOB_OFFSET = 13;
 const LOOKS: Readonly<Record<FleetState, { readonly color: string; readonly isReady: boolean }>> = {
@@ -44,10 +51,20 @@ export function FleetChart(props: Props): ReactNode {
     </>
   );
   return (
-    <Chart window={data.window} now={now} height={size.height} gutter={grips ? knobs : GUTTER.plain} controls={grips}>
-      <Legend />
+    <Chart
+      window={data.window}
+      now={now}
+      height={size.height}
+      gutter={grips ? knobs : GUTTER.plain}
+      margin={MARGIN}
+      controls={grips}
+    >
+      <Legend fleet={fleet} />
       {fleet.columns.map((column) => (
-        <Stack key={column.from} {...props} column={column} />
+        <g key={column.from}>
+          <Moment {...props} column={column} />
+          <Stack {...props} column={column} />
+        </g>
       ))}
       <Bounds {...props} />
       <Result {...props} />
@@ -55,10 +72,14 @@ export function FleetChart(props: Props): ReactNode {
   );
 }
 
+function useRows(): typeof ROWS.full {
+  return useScale().bottom < LOW_BELOW ? ROWS.low : ROWS.full;
+}
+
 /** `y` is the top of a stack of so many Pods. */
-function useHeights({ replicas }: Fleet): { readonly pitch: number; readonly y: (count: number) => number } {
+function useHeights({ replicas, columns }: Fleet): { readonly pitch: number; readonly y: (count: number) => number } {
   const { bottom } = useScale();
-  const pitch = (bottom - TOP) / (2 * Math.max(1, replicas));
+  const pitch = (bottom - useRows().stacks) / Math.max(2, 2 * replicas, ...columns.map(({ pods }) => pods.length));
   return { pitch, y: (count) => bottom - count * pitch };
 }
 
@@ -83,7 +104,6 @@ function Limit({ fleet, slider, name, sign }: LimitProps): ReactNode {
   };
   return (
     <g onKeyDownCapture={onKey}>
-      {" "}
       <Grip slider={slider} axis="y" x={2} y={y(fleet.replicas + sign * slider.value)} valueAt={valueAt}>
         <path d={`M0 0H${left}`} stroke="var(--act)" strokeWidth={2} />
         <Knob x={0} y={-sign * KNOB_OFFSET} axis="y" text={left < GUTTER.namedKnobs ? "" : name} />
@@ -92,14 +112,46 @@ function Limit({ fleet, slider, name, sign }: LimitProps): ReactNode {
   );
 }
 
-function Legend(): ReactNode {
-  const pitch = useScale().width / FLEET_STATES.length;
-  return FLEET_STATES.map((state, index) => (
-    <g key={state} transform={`translate(${index * pitch} ${ROWS.legend})`}>
-      <Member x={10} y={0} radius={10} state={state} mood="happy" />
-      <text x={22}>{timeLanesText[state]()}</text>
+function Legend({ fleet }: Pick<Props, "fleet">): ReactNode {
+  const { width } = useScale();
+  if (useRows() === ROWS.low) return null;
+  return (
+    <>
+      {FLEET_STATES.map((state, index) => (
+        <g key={state} transform={`translate(${(index * width) / FLEET_STATES.length} ${LEGEND.states})`}>
+          <Member x={10} y={0} radius={10} state={state} mood="happy" />
+          <text x={22}>{timeLanesText[state]()}</text>
+        </g>
+      ))}
+      <text className="lane-tick" y={LEGEND.columns}>
+        {timeLanesText.eachColumn({ value: (fleet.columns[1]?.to ?? 0) / 1000 })}
+      </text>
+    </>
+  );
+}
+
+/** The frame of one column, and a few faces that stand for its customers. */
+function Moment({ data, now, column: { from, to, lostShare } }: Props & { readonly column: FleetColumn }): ReactNode {
+  const { x, bottom } = useScale();
+  const { crowd, crowdRows } = useRows();
+  const width = x(to) - x(from) - 4;
+  const pitch = Math.min(CROWD.pitch, width / CROWD.columns);
+  const count = lostShare === undefined || now <= from ? 0 : CROWD.columns * crowdRows;
+  const served = data.isMet === true ? "delighted" : "happy";
+  return (
+    <g transform={`translate(${x((from + to) / 2)} ${crowd})`}>
+      <rect x={-width / 2} width={width} height={bottom - crowd} rx={6} fill="var(--sunken)" />
+      {Array.from({ length: count }, (_, index) => (
+        <Face
+          key={index}
+          x={((index % CROWD.columns) - 0.5) * pitch}
+          y={(Math.floor(index / CROWD.columns) + 0.6) * pitch}
+          radius={pitch * 0.44}
+          mood={index < (lostShare ?? 0) * count ? "angry" : served}
+        />
+      ))}
     </g>
-  ));
+  );
 }
 
 interface MemberProps extends Point {
@@ -109,7 +161,8 @@ interface MemberProps extends Point {
 }
 
 function Member({ state, mood, ...shape }: MemberProps): ReactNode {
-  const { color, isReady } = LOOKS[state];
+  const { isReady } = LOOKS[state];
+  const color = mood === "dead" ? "var(--bad)" : LOOKS[state].color;
   return (
     <>
       <Pod {...shape} color={color} look={isReady ? "solid" : "outline"} isLabeled />
@@ -128,26 +181,19 @@ function Stack({ data, fleet, now, column }: Props & { readonly column: FleetCol
   const { x } = useScale();
   const { pitch, y } = useHeights(fleet);
   if (now <= from) return null;
-  const radius = (Math.min(pitch, x(to) - x(from)) / 2) * during(now, from, to);
+  const radius = (Math.min(pitch, 0.85 * (x(to) - x(from))) / 2) * during(now, from, to);
   const middle = x((from + to) / 2);
   const total = pods.filter(({ state }) => state !== "deleted").length;
   const calm = data.isMet === true ? "delighted" : "happy";
   const shade = (low: number, high: number): ReactNode =>
-    low < high && <path d={`M${x(from)} ${y(low)}H${x(to)}V${y(high)}H${x(from)}Z`} fill="var(--bad)" opacity={0.6} />;
+    low < high && <path d={`M${x(from)} ${y(low)}H${x(to)}V${y(high)}H${x(from)}Z`} fill="var(--bad)" opacity={0.35} />;
   return (
     <>
       {shade(ready, fleet.endpoints)}
       {shade(fleet.podsMax ?? total, total)}
       {pods.map(({ state, isLosing }, row) => (
         <g key={row} transform={`translate(${middle} ${y(row + 0.5)})`}>
-          <Member
-            x={0}
-            y={0}
-            radius={radius}
-            state={state}
-            mood={isLosing || ready < fleet.endpoints ? "angry" : calm}
-          />
-          {isLosing ? <Face x={radius * 0.75} y={-radius * 0.2} radius={radius * 0.7} mood="angry" /> : null}
+          <Member x={0} y={0} radius={radius} state={state} mood={isLosing ? "dead" : calm} />
         </g>
       ))}
     </>
@@ -158,23 +204,16 @@ function Bounds({ fleet }: Props): ReactNode {
   const { endpoints, podsMax, withinSeconds } = fleet;
   const { x, left, right, bottom } = useScale();
   const { y } = useHeights(fleet);
+  const rows = useRows();
   const line = (path: string): ReactNode => <path className="lane-line lane-strong" d={path} strokeDasharray="6 5" />;
   const bound = (count: number, key: "readyMin" | "maximum"): ReactNode => {
-    const text = timeLanesText[key]({ value: count });
-    const width = widthOf(text, "bold", "large") + 16;
+    const lines = timeLanesText[key]({ value: count }).split(/(?<=\d) /);
     return (
       <>
         {line(`M${left} ${y(count)}H${right}`)}
-        <rect
-          x={right - width}
-          y={y(count) - 10}
-          width={width}
-          height={20}
-          rx={10}
-          fill="var(--surface)"
-          stroke="var(--ink)"
-        />
-        <Label x={right - width / 2} y={y(count)} text={text} />
+        {lines.map((text, index) => (
+          <Label key={text} x={right + 4} y={y(count) + index * LINE_PITCH} text={text} align={0} />
+        ))}
       </>
     );
   };
@@ -184,8 +223,8 @@ function Bounds({ fleet }: Props): ReactNode {
       {podsMax === undefined ? null : bound(podsMax, "maximum")}
       {withinSeconds === undefined ? null : (
         <g data-tone="act">
-          {line(`M${x(withinSeconds * 1000)} ${TOP - 6}V${bottom}`)}
-          <Label x={x(withinSeconds * 1000)} y={ROWS.result} text={timeLanesText.goalReplaced()} />
+          {line(`M${x(withinSeconds * 1000)} ${rows.crowd}V${bottom}`)}
+          <Label x={x(withinSeconds * 1000)} y={rows.result} text={timeLanesText.goalReplaced()} />
         </g>
       )}
     </>
@@ -194,22 +233,24 @@ function Bounds({ fleet }: Props): ReactNode {
 
 function Result({ data, fleet, now }: Props): ReactNode {
   const { lost, doneAt = Infinity, replicas } = fleet;
-  const { right } = useScale();
+  const { right, width } = useScale();
+  const { result, crowd } = useRows();
   const { pitch, y } = useHeights(fleet);
-  if (lost > 0)
-    return (
-      <>
-        <Face x={right - 11} y={ROWS.result} radius={11} mood="angry" />
-        <Label x={right - 28} y={ROWS.result} text={timeLanesText.turnedAway({ value: lost })} tone="bad" align={1} />
-      </>
-    );
-  if (now < doneAt) return null;
+  const customers = lost > 0 ? timeLanesText.lost({ value: lost }) : timeLanesText.customers();
   const text = timeLanesText.replacedIn({ value: Math.ceil(doneAt / 100) / 10 });
-  const radius = 2 * pitch * during(now, doneAt, data.window.to);
+  const isDone = lost === 0 && now >= doneAt;
+  const isMet = isDone && data.isMet === true;
   return (
     <>
-      <Label x={right} y={ROWS.result} text={text} tone={data.isMet === true ? "good" : undefined} align={1} />
-      {data.isMet === true ? <Confetti x={right - 3 * pitch} y={y(replicas + 0.5)} radius={radius} /> : null}
+      <Label x={right + 4} y={crowd + CROWD.pitch / 2} text={customers} tone={lost > 0 ? "bad" : undefined} align={0} />
+      {isDone ? <Label x={width} y={result} text={text} tone={isMet ? "good" : undefined} align={1} /> : null}
+      {isMet ? (
+        <Confetti
+          x={right - 2 * pitch}
+          y={y(replicas + 0.5)}
+          radius={2 * pitch * during(now, doneAt, data.window.to)}
+        />
+      ) : null}
     </>
   );
 }

@@ -1,4 +1,4 @@
-// A rollout, as the Pods that exist in each tenth of it.
+// A rollout, as the Pods that exist at a few moments of it.
 import type { RequestView } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import { hasCondition } from "../../reading/groups.ts";
@@ -7,7 +7,7 @@ import { countFrom, type Sample, type SampledRun } from "../../reading/samples.t
 import type { Span } from "../../sketch/model.ts";
 import { FLEET_STATES, type FleetColumn, type FleetState, type LanesPicture } from "./model.ts";
 
-const COLUMNS = 10;
+const COLUMNS = 7;
 const STEP_MILLIS = 500;
 
 interface Census {
@@ -25,12 +25,19 @@ export function fleetLanes(whole: SampledRun, options: PictureOptions["lanes"], 
   const old = lives.filter((life) => whole.samples.slice(0, 1).some(life.activityAt));
   const run = countFrom(whole, changesOf(whole, lives, old)[1]?.at ?? 0);
   const changes = changesOf(run, lives, old);
-  const doneAt = changes.find(({ states, ready }) => !states.includes("oldPod") && ready >= old.length)?.at;
+  // A second release may replace the Pods of the first.
+  const final = changes.at(-1)?.states ?? [];
+  const doneAt = changes.find(
+    ({ states, ready }) =>
+      !states.includes("oldPod") &&
+      ready >= old.length &&
+      final.every((state, index) => state !== "newPod" || states[index] === state),
+  )?.at;
   const needed = Math.max((axisSeconds * 1000) / COLUMNS, (changes.at(-1)?.at ?? 0) / (COLUMNS - 1));
   const step = Math.ceil(needed / STEP_MILLIS) * STEP_MILLIS;
-  const losses = requestsOf(run).filter(({ outcome }) => outcome !== "served");
+  const requests = requestsOf(run);
   const columns = Array.from({ length: COLUMNS + 1 }, (_, index) =>
-    columnOf({ from: (index - 1) * step, to: index * step }, changes, lives, losses),
+    columnOf({ from: (index - 1) * step, to: index * step }, changes, lives, requests),
   );
   const isInTime = doneAt !== undefined && doneAt <= (withinSeconds ?? Infinity) * 1000;
   const isInBounds = changes.every(({ ready, total }) => ready >= endpoints && total <= (podsMax ?? Infinity));
@@ -65,16 +72,19 @@ function columnOf(
   { from, to }: Span,
   changes: readonly Census[],
   lives: readonly PodLife[],
-  losses: readonly RequestView[],
+  requests: readonly RequestView[],
 ): FleetColumn {
+  const sent = requests.filter(({ at }) => at >= from && at < to);
+  const losses = sent.filter(({ outcome }) => outcome !== "served");
+  const lostShare = sent.length === 0 ? undefined : losses.length / sent.length;
   const within = changes.filter(({ at }, index) => at < to && (changes[index + 1]?.at ?? Infinity) > from);
   const [worst] = within.toSorted((a, b) => a.ready - b.ready || b.total - a.total || b.at - a.at);
   const pods = lives.flatMap((life, index) => {
-    const isLosing = losses.some(({ at, ip }) => ip === life.ip && at >= from && at < to);
+    const isLosing = losses.some(({ ip }) => ip !== undefined && ip === life.ip);
     const absent = life.grace === undefined ? "notReady" : "deleted";
     const state = worst?.states[index] ?? (isLosing ? absent : undefined);
     return state === undefined ? [] : [{ state, isLosing }];
   });
   const stacked = FLEET_STATES.flatMap((state) => pods.filter((pod) => pod.state === state));
-  return { from, to, ready: worst?.ready ?? 0, pods: stacked };
+  return { from, to, lostShare, ready: worst?.ready ?? 0, pods: stacked };
 }

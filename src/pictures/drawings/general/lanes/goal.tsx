@@ -1,13 +1,19 @@
-// What a lab adds to the lanes: the place to reach, and the deadline that can get in the way.
+// What a lab adds to the lanes: the place to reach, the deadline that can get in the way, and their grips.
 import type { ReactNode } from "react";
 import { formatPhrase } from "../../../text/time-lanes.ts";
+import { clamp } from "../../../views/geometry.ts";
 import { widthOf } from "../../kit/fit.ts";
+import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
 import { ResultBadge } from "../../kit/shapes.tsx";
+import type { Slider } from "../../kit/slider.ts";
 import { useScale } from "./chart.tsx";
+import { gripOn } from "./handle.tsx";
+import { layOutLanes } from "./layout.ts";
 import type { Goal, LanesPicture } from "./model.ts";
 import { bottomOf, Label, type Row } from "./parts.tsx";
 
 const FRAME = { rise: 7, lift: 24, labelLift: 12, labelInset: 4 };
+const KNOBS = { sigtermDrop: 15, sigkillY: 44 };
 const KILL = { top: 22, labelGap: 5, labelY: 36 };
 
 /** It reaches below its lane, where no bar hides it, and is dashed until the run has met it. */
@@ -50,5 +56,38 @@ export function KillLine({ at, isSent, row, hasGrip }: KillProps): ReactNode {
       />
       {hasGrip ? null : <Label x={x(at) + KILL.labelGap} y={KILL.labelY} text="SIGKILL" align={0} />}
     </g>
+  );
+}
+
+interface SignalProps {
+  readonly data: LanesPicture;
+  readonly pause: Slider;
+  readonly grace: Slider | undefined;
+}
+
+/** A level's grips stand where its file says, so they do not wait for the run. */
+export function SignalHandles({ data, pause, grace }: SignalProps): ReactNode {
+  const scale = useScale();
+  if (data.handle === undefined) return null;
+  const row = layOutLanes(data, scale)(data.handle.lane);
+  const deadline = grace === undefined ? (data.grace?.to ?? Infinity) : grace.value * 1000;
+  const sigtermAt = Math.min(pause.value * 1000, deadline);
+  const knobOf = (text: string, at: number, color: string): ReactNode => {
+    const width = knobWidth(text);
+    const left = clamp(scale.x(at) - width / 2, 0, scale.width - width);
+    return <Knob x={left - scale.x(at)} y={0} axis="x" text={text} color={color} />;
+  };
+  return (
+    <>
+      <Grip {...gripOn(scale, { from: 0, to: sigtermAt }, pause, bottomOf(row) + KNOBS.sigtermDrop)}>
+        <path d={`M0 0V${-row.height - KNOBS.sigtermDrop}`} stroke="var(--act)" strokeWidth={2.5} />
+        {knobOf("SIGTERM", sigtermAt, "var(--act)")}
+      </Grip>
+      {grace && (
+        <Grip {...gripOn(scale, { from: 0, to: deadline }, grace, KNOBS.sigkillY)}>
+          {knobOf("SIGKILL", deadline, "var(--leave)")}
+        </Grip>
+      )}
+    </>
   );
 }

@@ -1,17 +1,13 @@
 import type { ReactNode } from "react";
-import { clamp } from "../../../views/geometry.ts";
 import { Grip, type GripProps, Knob, knobWidth } from "../../kit/grip.tsx";
 import type { Slider } from "../../kit/slider.ts";
 import { widthOf } from "../../kit/fit.ts";
 import type { Span } from "../../sketch/model.ts";
 import { type Scale, timeAt, useScale } from "./chart.tsx";
-import { layOutLanes } from "./layout.ts";
-import type { LanesPicture } from "./model.ts";
-import { bottomOf, Label, type Row } from "./parts.tsx";
+import { Label, type Row } from "./parts.tsx";
 
 /** From the bottom of the lane to the middle of a label that hangs below it. */
 const LABEL_DROP = 19;
-const SIGKILL_Y = 44;
 const LABEL_GAP = { stem: 8, knob: 4 };
 
 interface Props extends Row {
@@ -65,40 +61,7 @@ export function EndHandle({ span, slider, y }: Pick<Props, "span" | "y"> & { rea
   );
 }
 
-interface SignalProps {
-  readonly data: LanesPicture;
-  readonly pause: Slider;
-  readonly grace: Slider | undefined;
-}
-
-/** A level's grips stand where its file says, so they do not wait for the run. */
-export function SignalHandles({ data, pause, grace }: SignalProps): ReactNode {
-  const scale = useScale();
-  if (data.handle === undefined) return null;
-  const row = layOutLanes(data, scale)(data.handle.lane);
-  const deadline = grace === undefined ? (data.grace?.to ?? Infinity) : grace.value * 1000;
-  const sigtermAt = Math.min(pause.value * 1000, deadline);
-  const knobOf = (text: string, at: number, color: string): ReactNode => {
-    const width = knobWidth(text);
-    const left = clamp(scale.x(at) - width / 2, 0, scale.width - width);
-    return <Knob x={left - scale.x(at)} y={0} axis="x" text={text} color={color} />;
-  };
-  return (
-    <>
-      <Grip {...gripOn(scale, { from: 0, to: sigtermAt }, pause, bottomOf(row) + LABEL_DROP)}>
-        <path d={`M0 0V${-row.height - LABEL_DROP}`} stroke="var(--act)" strokeWidth={2.5} />
-        {knobOf("SIGTERM", sigtermAt, "var(--act)")}
-      </Grip>
-      {grace && (
-        <Grip {...gripOn(scale, { from: 0, to: deadline }, grace, SIGKILL_Y)}>
-          {knobOf("SIGKILL", deadline, "var(--leave)")}
-        </Grip>
-      )}
-    </>
-  );
-}
-
-function gripOn(scale: Scale, span: Span, slider: Slider, y: number): Omit<GripProps, "children"> {
+export function gripOn(scale: Scale, span: Span, slider: Slider, y: number): Omit<GripProps, "children"> {
   return {
     slider,
     axis: "x",

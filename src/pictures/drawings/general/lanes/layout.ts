@@ -6,7 +6,7 @@ import type { Row } from "./parts.tsx";
 export type RowOf = (lane: number) => Row;
 
 const ROOM_ABOVE = { plain: 8, marks: 34, narrowTitle: 12, graceKnob: 14, signalKnob: 20 };
-const ROOM_BELOW = { plain: 14, harm: 34 };
+const ROOM_BELOW = { plain: 14, harm: 34, signalKnob: 32 };
 const LANE_HEIGHT_MAX = 48;
 /** A wide gap has room for a title, or for requests. */
 const GAP_MIN = { plain: 14, wide: 24 };
@@ -23,7 +23,8 @@ export function layOutLanes(
     (service === undefined ? 0 : ROOM_ABOVE.graceKnob) +
     (shop === undefined ? 0 : ROOM_ABOVE.signalKnob);
   const space = bottom - top - (harm === undefined ? ROOM_BELOW.plain : ROOM_BELOW.harm);
-  const used = requests === undefined ? space : space * SHARE_ABOVE_PILE;
+  const knobRoom = shop === undefined ? 0 : ROOM_BELOW.signalKnob;
+  const used = requests === undefined ? space : Math.min(space * SHARE_ABOVE_PILE, space - knobRoom);
   const gaps = Math.max(1, lanes.length - 1);
   const gapMin = isNarrow || requests !== undefined ? GAP_MIN.wide : GAP_MIN.plain;
   const height = Math.min(LANE_HEIGHT_MAX, (used - gaps * gapMin) / lanes.length);

@@ -107,6 +107,8 @@ export type FleetState = (typeof FLEET_STATES)[number];
 
 export interface FleetColumn extends Span {
   readonly ready: number;
+  /** The share of its requests that failed, if it has any. */
+  readonly lostShare: number | undefined;
   readonly pods: readonly { readonly state: FleetState; readonly isLosing: boolean }[];
 }
 

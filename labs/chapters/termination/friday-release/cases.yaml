@@ -1,0 +1,66 @@
+right:
+  percentages:
+    says: a percentage and a longer pause
+    edits:
+      web.yaml: |
+        -          lifecycle: { preStop: { sleep: { seconds: 3 } } }
+        +          lifecycle: { preStop: { sleep: { seconds: 5 } } }
+        @@
+        -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
+        +    rollingUpdate: { maxSurge: 100%, maxUnavailable: 0 }
+
+wrong:
+  no-probe:
+    says: trusts every new Pod
+    edits:
+      web.yaml: |
+        -          readinessProbe: { httpGet: { path: /ready, port: 8080 }, periodSeconds: 1 }
+    fails: no-lost
+  wrong-port:
+    says: copies the example's port
+    edits:
+      web.yaml: |
+        -          readinessProbe: { httpGet: { path: /ready, port: 8080 }, periodSeconds: 1 }
+        +          readinessProbe: { httpGet: { path: /ready, port: 80 }, periodSeconds: 1 }
+    fails: no-lost
+    message: never-ready
+  probe-only:
+    says: keeps the short pause
+    edits:
+      web.yaml: |
+        -          lifecycle: { preStop: { sleep: { seconds: 3 } } }
+        +          lifecycle: { preStop: { sleep: { seconds: 1 } } }
+        @@
+        -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
+        +    rollingUpdate: { maxSurge: 1, maxUnavailable: 2 }
+    fails: no-lost
+    message: short-pause
+  all-at-once:
+    says: lets every Pod be missing
+    edits:
+      web.yaml: |
+        -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
+        +    rollingUpdate: { maxSurge: 3, maxUnavailable: 3 }
+    fails: no-lost
+    message: none-left
+  one-left:
+    says: keeps the hasty strategy
+    edits:
+      web.yaml: |
+        -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
+        +    rollingUpdate: { maxSurge: 1, maxUnavailable: 2 }
+    fails: enough
+  one-by-one:
+    says: replaces one Pod at a time
+    edits:
+      web.yaml: |
+        -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
+        +    rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
+    fails: in-time
+  two-waves:
+    says: starts only two at once
+    edits:
+      web.yaml: |
+        -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
+        +    rollingUpdate: { maxSurge: 2, maxUnavailable: 0 }
+    fails: in-time
