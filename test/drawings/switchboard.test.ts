@@ -14,7 +14,7 @@ const { lab } = loadLab("components/find-the-missing-step");
 const { world: start } = stageStarter(lab);
 const MANAGER = "ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests";
 const REPAIR = `${MANAGER}; ssh worker-1 systemctl start kubelet; sleep 15`;
-const GOALS = ["running", "unscheduled", "missing", "dead", "misrouted", "stopped"];
+const GOALS = ["running", "unscheduled", "missing", "dead", "served", "stopped"];
 
 const draw = (goal: string, world = start) =>
   liveDrawing({ ...lab, picture: { view: "switchboard", app: "shop", node: "worker-1", goal } }, [start, world])!;
@@ -45,10 +45,10 @@ test("each wanted Pod has a target, and only a part with a command is a button",
       clickOf,
     }),
   );
-  expect(markup.match(/>Goal</g)).toHaveLength(2);
+  expect(markup.match(/switchboard-stall/g)).toHaveLength(2);
   expect(markup.match(/(?<=role="button"[^>]*aria-label=")[^"]+/g)).toEqual([
     "start StaticPod kube-controller-manager",
     "start Kubelet kubelet",
   ]);
-  expect(snapshot.values).toEqual({ oneMore: 3 });
+  expect(snapshot.values).toEqual({ awake: "kube-scheduler" });
 });

@@ -47,3 +47,12 @@ test.each([
   const { world } = exec(start, `${outage}; sleep 1; ${change}; sleep 3`);
   expect(relayView(world, { app: "shop", node: "worker-1" })).toMatchObject({ stopped: [name], ...expected });
 });
+
+test("a static Pod is due until its node's kubelet starts it", () => {
+  const restore = "ssh control-plane 'systemctl stop kubelet; mv /root/kube-scheduler.yaml /etc/kubernetes/manifests'";
+  const away = exec(start, `${stop("kube-scheduler")}; sleep 3`).world;
+  const back = exec(away, `${restore}; sleep 3`).world;
+  const started = exec(back, "ssh control-plane systemctl start kubelet; sleep 3").world;
+  const due = [away, back, started].map((world) => relayView(world, { app: "shop", node: "worker-1" }).due);
+  expect(due).toEqual([[], ["kube-scheduler"], []]);
+});

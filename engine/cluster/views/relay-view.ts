@@ -3,7 +3,11 @@ import type { Deployment } from "../../api/generated/stored.ts";
 import { isReady, isTerminating, podStatusCell } from "../../api/pod.ts";
 import { get } from "../../foundations/kernel/sorted-map.ts";
 import type { ProxyState } from "../../network/kube-proxy/kube-proxy.ts";
-import { kubeletOf, proxyOf } from "../addresses.ts";
+import { totalRequestsOf } from "../../node/kubelet/admission.ts";
+import { manifestsOn } from "../../node/os/files/manifest-directory.ts";
+import type { RuntimeState } from "../../node/state.ts";
+import { kubeletOf, proxyOf, runtimeOf } from "../addresses.ts";
+import { CONTROL_PLANE, DEFAULT_NODE } from "../boot/topology.ts";
 import { objectAt } from "../queries/objects.ts";
 import type { World } from "../world.ts";
 import { podActivities, type PodActivity } from "./pod-activity.ts";
@@ -12,6 +16,10 @@ import { componentsOf, type ComponentView } from "./signal-view.ts";
 
 export interface RelayView {
   readonly stopped: readonly (ComponentView["name"] | "kubelet" | "kube-proxy")[];
+  /** The stopped components whose static Pod manifest is in place. */
+  readonly due: RelayView["stopped"];
+  /** The node's CPUs, and how many the other applications in `default` request. */
+  readonly cpus: Readonly<Record<"total" | "taken", number>>;
   readonly desired: number;
   /** How many of the desired Pods do not exist. */
   readonly missing: number;
@@ -29,6 +37,7 @@ interface RelayPod {
   readonly status: string;
   readonly isReady: boolean;
   readonly restarts: number;
+  readonly cpus: number;
 }
 
 interface Route {
@@ -47,11 +56,19 @@ export function relayView(world: World, { app, node }: Readonly<Record<"app" | "
   ] as const;
   const deployment = objectAt(world, { group: "apps", plural: "deployments", namespace: "default", name: app });
   const desired = (deployment as Deployment | undefined)?.spec.replicas ?? 0;
-  const pods = podActivities(world, "default")
-    .filter(({ pod }) => pod.metadata.labels?.["app"] === app)
-    .map(describePod);
+  const all = podActivities(world, "default");
+  const isOwn = ({ pod }: PodActivity): boolean => pod.metadata.labels?.["app"] === app;
+  const pods = all.filter(isOwn).map(describePod);
+  const others = all.filter((one) => !isOwn(one) && one.pod.spec.nodeName === node).map(describePod);
+  const stopped = components.filter(({ isUp }) => !isUp).map(({ name }) => name);
+  const machine = get(world.simulation.residents, runtimeOf(CONTROL_PLANE))?.state as RuntimeState | undefined;
   return {
-    stopped: components.filter(({ isUp }) => !isUp).map(({ name }) => name),
+    stopped,
+    due: stopped.filter((name) => machine !== undefined && manifestsOn(machine).has(`${name}.yaml`)),
+    cpus: {
+      total: (world.topology.nodes.find(({ name }) => name === node)?.cpuMilli ?? DEFAULT_NODE.cpuMilli) / 1000,
+      taken: others.reduce((sum, { cpus }) => sum + cpus, 0),
+    },
     desired,
     missing: Math.max(0, desired - pods.filter(({ stage }) => stage !== "terminating").length),
     pods,
@@ -69,6 +86,7 @@ function describePod(activity: PodActivity): RelayPod {
     status: podStatusCell(pod),
     isReady: isReady(pod),
     restarts: pod.status.containerStatuses?.[0]?.restartCount ?? 0,
+    cpus: totalRequestsOf(pod).cpuMilli / 1000,
   };
 }
 

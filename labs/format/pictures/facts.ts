@@ -25,7 +25,6 @@ const PLACES = {
   quarantine: ["file"],
   requests: ["rules", "class", "service", "labels", "sockets", "policy", "part", "value"],
   shares: ["directors"],
-  switchboard: ["component"],
   trials: ["trial"],
   upgrade: ["setting", "records"],
   volumes: ["claims", "released", "namespace", "finalizer"],

@@ -1,12 +1,14 @@
 import { choice, name } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 
-const GOALS = ["running", "unscheduled", "missing", "dead", "misrouted", "stopped"] as const;
+const GOALS = ["running", "unscheduled", "missing", "dead", "served", "stopped"] as const;
+const EXTRAS = ["battery", "workers", "sunglasses"] as const;
 
 export interface SwitchboardOptions {
   readonly app: string;
   readonly node: string;
   readonly goal?: (typeof GOALS)[number];
+  readonly show?: (typeof EXTRAS)[number];
 }
 
 export const switchboardFormat: PictureFormat<SwitchboardOptions> = {
@@ -16,8 +18,12 @@ export const switchboardFormat: PictureFormat<SwitchboardOptions> = {
     app: name("The Pods' label `app`, and the name of their Deployment."),
     node: name("The worker that is drawn."),
     goal: choice(
-      "What the task wants: running Pods (the default), a Pod in another state, misrouted requests, or all components stopped.",
+      "What the task wants: running Pods (the default), a Pod in another state, served customers, or all components stopped.",
       GOALS,
+    ),
+    show: choice(
+      "Batteries in place of switches, up to three workers with their CPUs, or sunglasses that hide which components are stopped.",
+      EXTRAS,
     ),
   },
 };

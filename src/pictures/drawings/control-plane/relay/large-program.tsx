@@ -8,6 +8,7 @@ import { placeAt } from "../../kit/shapes.tsx";
 import type { Moment } from "./change.tsx";
 import type { Station } from "./layout.ts";
 import type { Component } from "./components.ts";
+import { Robot } from "./robot.tsx";
 import { type Status, statusOf } from "./status.ts";
 
 const STEPS: Readonly<Record<Component, number>> = {
@@ -29,13 +30,13 @@ const LONG_NOTES: Readonly<Partial<Record<Component, () => string>>> = {
 const RADIUS = 27;
 const NUMBER_RADIUS = 13;
 const SWITCH = { radius: 11, x: 25 };
-/** From a disc's middle to its name, which is above it in the control plane and below it on a node. */
+/** From a robot's middle to its name, which is above it in the control plane and below it on a node. */
 const NAME_OFFSET = { above: -51, below: 42 } as const;
 const LINE_HEIGHT = 17;
 const BAR_PADDING = 22;
 const BAR_TEXT = { baseline: 5, noteGap: 8 };
 const NAME_SIZE = { wide: 15, narrow: 13 };
-/** How far a disc swells while its step finishes. */
+/** How far a robot swells while its step finishes. */
 const PULSE = 4;
 
 interface Props extends Moment {
@@ -56,7 +57,7 @@ export function LargeProgram({ station, isChosen, onPress, ...moment }: Props): 
   const nameSize = isNarrow ? NAME_SIZE.narrow : NAME_SIZE.wide;
   const reach = RADIUS + NUMBER_RADIUS;
   const isBar = component === "kube-apiserver";
-  const Shape = isBar ? Bar : Disc;
+  const Shape = isBar ? Bar : Head;
   const area = isBar ? bar : { x: x - reach, y: y - RADIUS, width: 2 * reach, height: 2 * RADIUS };
   return (
     <g data-component={component} data-clickable="" onClick={onPress}>
@@ -95,17 +96,20 @@ function Bar({ station: { component, y }, layout: { bar }, status, note, nameSiz
   );
 }
 
-/** Every other component is a disc with an icon. */
-function Disc({ station: { component, node, x, y }, status, note, nameSize }: ShapeProps): ReactNode {
+/** Every other component is a robot. */
+function Head({ station: { component, node, x, y }, status, note, nameSize }: ShapeProps): ReactNode {
   const { name, isStopped, done: progress } = status;
-  const { ink, ...body } = lookOf(status);
+  const { ink } = lookOf(status);
   const nameY = y + (node === undefined ? NAME_OFFSET.above : NAME_OFFSET.below);
   return (
     <>
-      <g data-ink={ink}>
-        <circle {...body} cx={x} cy={y} r={RADIUS + PULSE * Math.sin(progress * Math.PI)} />
-        <Icon name={component} x={x} y={y} scale={1.8} />
-      </g>
+      <Robot
+        name={component}
+        x={x}
+        y={y}
+        radius={RADIUS + PULSE * Math.sin(progress * Math.PI)}
+        mood={isStopped ? "asleep" : "happy"}
+      />
       <StepNumber x={x - RADIUS} y={y - RADIUS / 2} component={component} status={status} />
       <PowerSwitch x={x + SWITCH.x} y={y + RADIUS / 2} isOff={isStopped} />
       <text className="drawing-bold" x={x} y={nameY} fontSize={nameSize}>

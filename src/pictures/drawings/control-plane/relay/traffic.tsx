@@ -3,8 +3,9 @@ import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
 import { interpolate, type Point } from "../../../views/geometry.ts";
 import { GrowingPod, Icon } from "../../security/gates/marks.tsx";
+import { Face } from "../../kit/face.tsx";
 import { during, mix } from "../../kit/motion.ts";
-import { Badge, Request } from "../../kit/shapes.tsx";
+import { Badge } from "../../kit/shapes.tsx";
 import { BASELINE, leadingPart } from "../../kit/strokes.tsx";
 import { isDone, type Moment } from "./change.tsx";
 import { pathThrough } from "./layout.ts";
@@ -96,11 +97,7 @@ export function Traffic({ data, layout, now }: Moment): ReactNode {
         const routeLength = pod.x - users.x + (users.y - pod.y);
         if (covered >= routeLength) return null;
         const { x, y } = leadingPart(routeTo(pod), covered / routeLength).at(-1) ?? pod;
-        return request.isServed ? (
-          <Request key={number} x={x} y={y} radius={4} color="var(--good)" />
-        ) : (
-          <Badge key={number} x={x} y={y} kind="cross" scale={0.75} />
-        );
+        return <Face key={number} x={x} y={y} radius={8} mood={request.isServed ? "happy" : "angry"} />;
       })}
       <Icon name="users" x={USERS.iconX} y={users.y} scale={1.1} />
       <text className="drawing-bold" x={USERS.nameX} y={users.y + BASELINE} textAnchor="start">

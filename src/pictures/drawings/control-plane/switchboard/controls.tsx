@@ -3,76 +3,65 @@ import type { ReactNode } from "react";
 import { switchboardText } from "../../../text/switchboard.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { around } from "../../kit/seats.ts";
-import { Badge } from "../../kit/shapes.tsx";
+import { Badge, placeAt } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
 import { type Clicks, KeyControl } from "../raft/key-control.tsx";
 import type { Component } from "../relay/components.ts";
-import type { Layout, Scene } from "./layout.ts";
+import type { Scene } from "./layout.ts";
 
 /** Each kind is stopped in its own way. */
 const KINDS: Readonly<Partial<Record<Component, string>>> = { kubelet: "Kubelet", "kube-proxy": "Proxy" };
-const BADGE_SCALE = 1.2;
-
-export function switchPlaceOf({ stations, bar, radius, isFlat }: Layout, name: Component): Point {
-  const { x, y } = stations[name];
-  return name === "kube-apiserver" && !isFlat ? { x: bar.x + bar.width - 18, y } : { x: x + radius + 4, y: y + 5 };
-}
 
 export function BoardControls({ board, layout, clicks }: Scene & { readonly clicks: Clicks }): ReactNode {
-  const { stations, bar, radius, kubectl, seats, isFlat } = layout;
-  const areaAround = (point: Point): ReactNode => (
-    <rect className="sheet-switch" {...around(point, 2 * radius, 2 * radius)} rx={radius} />
-  );
+  const { stations, bar, radius, seats, isFlat } = layout;
+  const seat = seats.at(-1);
+  const pod = seat?.pod ?? board.pods[0];
+  const buttons = { Pod: switchboardText.delete(), Process: switchboardText.crash() };
   return (
     <>
-      {board.components.map(({ name, state }) => (
-        <KeyControl
-          key={name}
-          target={{ kind: KINDS[name] ?? "StaticPod", name, isUp: state !== "down" }}
-          clicks={clicks}
-        >
-          {name === "kube-apiserver" && !isFlat ? (
-            <rect className="sheet-switch" {...bar} rx={10} />
-          ) : (
-            areaAround(stations[name])
-          )}
-          <Badge
-            kind="power"
-            {...switchPlaceOf(layout, name)}
-            scale={BADGE_SCALE}
-            color={state === "down" ? INK.quiet : INK.act}
-          />
-        </KeyControl>
-      ))}
-      <KeyControl target={{ kind: "Client", name: "kubectl" }} clicks={clicks}>
-        <PushButton x={kubectl.x} y={isFlat ? 76 : kubectl.y - 34} text={switchboardText.addPod()} />
-      </KeyControl>
-      {seats.map(({ pod, x, y }) =>
-        pod === undefined || pod.stage === "terminating" ? null : (
-          <g key={pod.name} className={board.firstPods.includes(pod.name) ? undefined : "switchboard-late"}>
-            <KeyControl target={{ kind: "Pod", name: pod.name }} clicks={clicks}>
-              {areaAround({ x, y })}
-              <Badge kind="trash" x={x + radius} y={y + radius * 0.7} scale={BADGE_SCALE} />
-            </KeyControl>
-            {pod.stage === "running" && (
-              <KeyControl target={{ kind: "Process", name: pod.name }} clicks={clicks}>
-                <PushButton x={x + radius + 40} y={y} text={switchboardText.crash()} />
-              </KeyControl>
+      {stations.map(({ name, worker, state, x, y }) => {
+        const isBar = name === "kube-apiserver" && !isFlat;
+        const isUp = state !== "down";
+        const corner = isBar ? { x: bar.x + bar.width - 18, y } : { x: x + radius + 8, y: y + radius * 0.5 };
+        return (
+          <KeyControl key={name + worker} target={{ kind: KINDS[name] ?? "StaticPod", name, isUp }} clicks={clicks}>
+            <rect className="sheet-switch" {...(isBar ? bar : around({ x, y }, 2.5 * radius, 2.1 * radius))} rx={10} />
+            {board.show === "battery" ? (
+              <Battery {...corner} isIn={isUp} />
+            ) : (
+              <Badge kind="power" {...corner} scale={1.15} color={isUp ? INK.act : INK.quiet} />
             )}
-          </g>
-        ),
-      )}
+          </KeyControl>
+        );
+      })}
+      {seat &&
+        pod &&
+        Object.entries(buttons).map(([kind, text]) => {
+          const middle = { x: seat.x + radius * 1.4 + 34, y: seat.y + radius };
+          return (
+            <KeyControl key={kind} target={{ kind, name: pod.name }} clicks={clicks} text={text}>
+              <rect className="sheet-switch" {...around(seat, 2.8 * radius, 2 * radius)} rx={10} />
+              <rect className="drawing-knob" {...around(middle, 64, 28)} rx={14} fill={INK.act} />
+              <Label {...middle} font="bold" ink="var(--on-act)">
+                {text}
+              </Label>
+            </KeyControl>
+          );
+        })}
     </>
   );
 }
 
-function PushButton({ text, ...middle }: Point & { readonly text: string }): ReactNode {
+function Battery({ isIn, ...point }: Point & { readonly isIn: boolean }): ReactNode {
   return (
-    <>
-      <rect className="drawing-knob" {...around(middle, 68, 28)} rx={6} fill={INK.act} />
-      <Label {...middle} font="bold" ink={INK.paper}>
-        {text}
-      </Label>
-    </>
+    <g transform={placeAt(point)} strokeWidth={1.6}>
+      <path
+        d="M-9-12h5v-3h8v3h5v26H-9Z"
+        fill={isIn ? "#ffcf33" : INK.paper}
+        stroke={isIn ? INK.plain : INK.act}
+        strokeDasharray={isIn ? undefined : "3 3"}
+      />
+      <path d="M2-8-5 3h4l-1 8 7-12H1Z" fill={isIn ? "#222838" : "var(--line)"} />
+    </g>
   );
 }

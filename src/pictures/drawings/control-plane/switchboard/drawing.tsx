@@ -1,22 +1,24 @@
 import "../../kit/sheet.css";
 import "./switchboard.css";
 import type { ReactNode } from "react";
-import { gatesText } from "../../../text/gates.ts";
 import { switchboardText } from "../../../text/switchboard.ts";
 import { clamp } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { Svg } from "../../kit/canvas.tsx";
-import { CoverBadge } from "../../kit/covered.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { Face } from "../../kit/face.tsx";
+import { LINE, widthOf } from "../../kit/fit.ts";
 import { NodeTray } from "../../kit/node-tray.tsx";
-import { Laptop } from "../../kit/shapes.tsx";
+import { Laptop, Pod } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
-import { Icon } from "../../security/gates/marks.tsx";
-import { BoardControls, switchPlaceOf } from "./controls.tsx";
-import { layOut, LINE, type Scene } from "./layout.ts";
-import { BoardPods, GoalPads } from "./pods.tsx";
-import type { ComponentMark, Switchboard } from "./reader.ts";
-import { captionOf, describe, serviceOf } from "./words.ts";
+import { Robot } from "../relay/robot.tsx";
+import { BoardControls } from "./controls.tsx";
+import { layOut, type Scene, type Station } from "./layout.ts";
+import { BoardPods, CpuSlots, PodFigure } from "./pods.tsx";
+import type { Switchboard } from "./reader.ts";
+import { Customers, Stall } from "./shop.tsx";
+import { captionOf, describe } from "./words.ts";
+
+const MOODS = { up: "happy", down: "asleep", due: "asleep", unknown: "disguised" } as const;
 
 export function Drawing({ data: board, size, ...clicks }: DrawingProps<Switchboard, unknown>): ReactNode {
   const layout = layOut(board, size);
@@ -26,11 +28,14 @@ export function Drawing({ data: board, size, ...clicks }: DrawingProps<Switchboa
       <Svg className="drawing-sheet" width={size.width} height={size.height} isNarrow>
         <g role="img" aria-label={describe(board)}>
           {layout.isFlat ? null : <Machines {...scene} />}
-          {layout.isFlat || board.routes === undefined ? null : <UserRequests {...scene} />}
-          {board.components.map((mark) => (
-            <Program key={mark.name} mark={mark} {...scene} />
+          {layout.isFlat ? null : <GoalCard goal={board.goal} />}
+          {board.routes === undefined ? null : <Customers {...scene} />}
+          {layout.stations.map((station) => (
+            <Program key={station.name + station.worker} station={station} {...scene} />
           ))}
-          <GoalPads {...scene} />
+          {layout.seats.map((seat) => (
+            <Stall key={seat.x} seat={seat} {...scene} />
+          ))}
           <BoardPods {...scene} />
         </g>
         <BoardControls {...scene} clicks={clicks} />
@@ -39,36 +44,37 @@ export function Drawing({ data: board, size, ...clicks }: DrawingProps<Switchboa
   );
 }
 
-function Machines({ board, layout: { controlPlane, worker, bar, kubectl, stations } }: Scene): ReactNode {
-  const bus = stations["kube-apiserver"].y;
+function Machines({ board, layout: { controlPlane, trays, bar, kubectl, stations, radius } }: Scene): ReactNode {
   return (
     <>
       <NodeTray {...controlPlane} />
-      <NodeTray {...worker} />
-      {gatesText
-        .controlPlane()
-        .split(" ")
-        .map((word, line) => (
-          <Label key={word} x={controlPlane.x - 6} y={11 + line * LINE} anchor="end" ink={INK.quiet}>
-            {word}
-          </Label>
-        ))}
-      <Label
-        x={worker.x + 8}
-        y={worker.y + worker.height - Math.min(13, worker.height / 10)}
-        anchor="start"
-        font="bold"
-        ink={INK.quiet}
-      >
-        {board.node}
+      <Label x={bar.x + bar.width * 0.43} y={controlPlane.height - 11} font="bold" ink={INK.quiet}>
+        control-plane
       </Label>
+      {board.workers.map(({ name, cpus }, index) => {
+        const tray = trays[index] ?? controlPlane;
+        const y = tray.y + tray.height - 13;
+        return (
+          <g key={name}>
+            <NodeTray {...tray} />
+            <Label x={tray.x + 8} y={y} anchor="start" font="bold" ink={INK.quiet}>
+              {name}
+            </Label>
+            {board.show === "workers" && (
+              <CpuSlots x={tray.x + 8} y={y - radius * 0.9} size={radius * 0.56} {...cpus} />
+            )}
+          </g>
+        );
+      })}
       <g stroke={INK.edge} strokeWidth={2.5} opacity={0.5} fill="none">
-        <path d={`M${kubectl.x} ${bus}H${bar.x}`} />
-        {board.components.map(({ name, state }) => {
-          const { x, y } = stations[name];
-          const path = `M${clamp(x, bar.x + 20, bar.x + bar.width - 20)} ${bus}V${y}H${x}`;
-          return <path key={name} d={path} strokeDasharray={state === "down" ? "1 6" : undefined} />;
-        })}
+        <path d={`M${kubectl.x} ${kubectl.y}H${bar.x}`} />
+        {stations.map(({ name, worker, state, x, y }) => (
+          <path
+            key={name + worker}
+            d={`M${clamp(x, bar.x + 12, bar.x + bar.width - 12)} ${kubectl.y}V${Math.min(y, controlPlane.height + 5)}H${x}V${y}`}
+            strokeDasharray={MOODS[state] === "asleep" ? "1 6" : undefined}
+          />
+        ))}
       </g>
       <Laptop {...kubectl} scale={0.75} />
       <Label x={kubectl.x} y={kubectl.y + 22} font="bold">
@@ -78,84 +84,84 @@ function Machines({ board, layout: { controlPlane, worker, bar, kubectl, station
   );
 }
 
-function Program({ mark, board, layout }: Scene & { readonly mark: ComponentMark }): ReactNode {
-  const { bar, radius, isFlat, stations } = layout;
-  const { x, y, nameY } = stations[mark.name];
-  const [name, note] = captionOf(mark);
-  const isDown = mark.state === "down";
-  const tone = board.goal === "stopped" ? "good" : "bad";
-  const ink = isDown ? INK[tone] : "var(--ink)";
-  const noteInk = isDown ? ink : INK.quiet;
-  const body = {
-    fill: isDown ? `var(--${tone}-soft)` : INK.paper,
-    stroke: ink,
-    strokeWidth: 1.5,
-    strokeDasharray: isDown ? "4 4" : undefined,
+function Program({
+  station,
+  board,
+  layout: { bar, radius, isFlat },
+}: Scene & { readonly station: Station }): ReactNode {
+  const { x, y, nameY, state } = station;
+  const [name, note] = captionOf(station);
+  const robot = { name: station.name, x, y, mood: MOODS[state] };
+  const isAsleep = robot.mood === "asleep";
+  const ink = isAsleep ? INK.wait : INK.quiet;
+  if (station.name === "kube-apiserver" && !isFlat)
+    return (
+      <>
+        <rect
+          {...bar}
+          rx={10}
+          fill={isAsleep ? "var(--sunken)" : "var(--act-soft)"}
+          stroke={isAsleep ? INK.edge : INK.act}
+          strokeWidth={1.5}
+          strokeDasharray={isAsleep ? "4 4" : undefined}
+        />
+        <Robot {...robot} radius={radius * 0.72} />
+        <Label x={x + radius * 1.5} y={y} anchor="start" font="bold">
+          {name}
+        </Label>
+        <Label x={x + radius * 1.8 + widthOf(name, "bold")} y={y} anchor="start" ink={ink}>
+          {note}
+        </Label>
+      </>
+    );
+  const hasNote = !isFlat && (board.show !== "workers" || station.name !== "kubelet");
+  // A robot hops when it wakes or falls asleep, and when it has created or restarted a Pod.
+  const work: Readonly<Record<string, unknown>> = {
+    "kube-controller-manager": board.pods.at(-1)?.name,
+    kubelet: board.pods.at(-1)?.restarts,
   };
   return (
     <>
-      {mark.name === "kube-apiserver" && !isFlat ? (
-        <>
-          <rect {...bar} {...body} rx={10} />
-          <Label x={bar.x + 12} y={y} anchor="start" font="bold">
-            {name}
-          </Label>
-          <Label x={bar.x + 22 + widthOf(name, "bold")} y={y} anchor="start" ink={noteInk}>
-            {note}
-          </Label>
-        </>
-      ) : (
-        <>
-          <circle cx={x} cy={y} r={radius} {...body} />
-          <g color={ink} opacity={isDown ? 0.35 : 1}>
-            <Icon name={mark.name} x={x} y={y} scale={radius / 15} />
-          </g>
-          <Label x={x} y={nameY} font="bold">
-            {name}
-          </Label>
-          <Label x={x} y={nameY + LINE} ink={noteInk} opacity={isFlat ? 0 : 1}>
-            {note}
-          </Label>
-        </>
-      )}
-      <CoverBadge cover={mark.cover} {...switchPlaceOf(layout, mark.name)} />
+      <g key={state === "up" ? String(work[station.name]) : state} className="switchboard-hop">
+        <Robot {...robot} radius={radius} />
+      </g>
+      <Label x={x} y={nameY} font="bold">
+        {name}
+      </Label>
+      <Label x={x} y={nameY + LINE} ink={ink} opacity={hasNote ? 1 : 0}>
+        {note}
+      </Label>
     </>
   );
 }
 
-/** A road for each of the node's rules. */
-function UserRequests({ board, layout: { users, seats, worker } }: Scene): ReactNode {
-  const service = serviceOf(board);
-  const roads = seats.flatMap(({ x, y, route }) =>
-    route ? { ...route, path: `M${users.x} ${users.y}H${x}V${y}` } : [],
-  );
-  const deadEnd = { ip: "", fails: true, path: `M${users.x} ${users.y}h40` };
-  const isGoal = board.goal === "misrouted";
-  const text = isGoal ? switchboardText.wanted({ state: switchboardText.allFail() }) : switchboardText[service]();
-  const width = widthOf(text, "bold") + 16;
-  const left = worker.width - width;
+const GOALS: Readonly<Record<Switchboard["goal"], () => readonly [figure: ReactNode, caption: string]>> = {
+  running: () => [<PodFigure key="goal" stage="running" radius={18} />, "Running"],
+  unscheduled: () => [<PodFigure key="goal" stage="unscheduled" radius={18} />, "Pending"],
+  missing: () => [<Pod key="goal" x={0} y={0} radius={18} look="dashed" />, switchboardText.missing()],
+  dead: () => [<PodFigure key="goal" stage="dead" radius={18} />, "Running"],
+  served: () => [<Face key="goal" x={0} y={0} radius={17} mood="delighted" />, switchboardText.served()],
+  stopped: () => [
+    <g key="goal">
+      <Robot name="kubelet" x={-10} y={-3} radius={15} mood="asleep" />
+      <Face x={16} y={8} radius={11} mood="delighted" />
+    </g>,
+    switchboardText.allOff(),
+  ],
+};
+
+function GoalCard({ goal }: Pick<Switchboard, "goal">): ReactNode {
+  const [figure, caption] = GOALS[goal]();
   return (
-    <>
-      {(roads.length === 0 ? [deadEnd] : roads.toReversed()).map(({ ip, fails, path }) => (
-        <g key={ip} fill="none">
-          <path d={path} stroke={fails ? "var(--bad-line)" : "var(--good-line)"} strokeWidth={12} />
-          <path
-            className="switchboard-flow"
-            d={path}
-            stroke={fails ? INK.bad : INK.good}
-            strokeWidth={7}
-            strokeDasharray="0 24"
-          />
-        </g>
-      ))}
-      <Icon name="users" x={10} y={users.y} scale={1.1} />
-      <Label x={22} y={users.y} anchor="start" font="bold">
-        {gatesText.users()}
+    <g transform="translate(34 44)">
+      <rect x={-33} y={-43} width={66} height={86} rx={10} fill="none" stroke={INK.good} strokeDasharray="4 4" />
+      <Label x={0} y={-31} font="bold" ink={INK.good}>
+        {switchboardText.goal()}
       </Label>
-      {isGoal && <rect className="switchboard-goal" x={left} y={users.y - 10} width={width} height={20} rx={10} />}
-      <Label x={left + width / 2} y={users.y} font="bold" ink={isGoal || service === "served" ? INK.good : INK.bad}>
-        {text}
+      {figure}
+      <Label x={0} y={30}>
+        {caption}
       </Label>
-    </>
+    </g>
   );
 }

@@ -1,7 +1,10 @@
-// The control plane is above the API server's bar, and the worker below it. A flat picture has one row of components, and one of Pods.
+// The control plane is above the API server's bar, and the workers below it. A flat picture has one row of components, and the shop below.
 import type { Box, Point, Size } from "../../../views/geometry.ts";
-import { type Component, COMPONENTS } from "../relay/components.ts";
-import type { Switchboard } from "./reader.ts";
+import { columnsOf } from "../../kit/seats.ts";
+import { COMPONENTS } from "../relay/components.ts";
+import type { ComponentMark, Switchboard } from "./reader.ts";
+
+export type BoardPod = Switchboard["pods"][number];
 
 export interface Scene {
   readonly board: Switchboard;
@@ -10,115 +13,110 @@ export interface Scene {
 
 export interface Layout {
   readonly isFlat: boolean;
+  readonly width: number;
+  /** Of a robot. The other figures are measured in it. */
   readonly radius: number;
   readonly kubectl: Point;
   readonly controlPlane: Box;
   readonly bar: Box;
-  readonly worker: Box;
-  readonly stations: Readonly<Record<Component, Station>>;
-  /** Where Pods wait for the controllers, for the scheduler, and on a node that is not drawn. */
-  readonly queues: Readonly<Record<"missing" | "unscheduled" | "elsewhere", Point>>;
+  readonly trays: readonly Box[];
+  readonly stations: readonly Station[];
+  /** Where a Pod is created, where it waits for the scheduler, and where it is on a node that is not drawn. */
+  readonly queues: Readonly<Record<"created" | "unscheduled" | "elsewhere", Point>>;
   readonly seats: readonly Seat[];
-  readonly pitch: number;
-  /** The seats for which there is no room. */
-  readonly hidden: number;
-  readonly users: Point;
+  readonly roadY: number;
 }
 
-interface Station extends Point {
+export interface Station extends Point, ComponentMark {
   readonly nameY: number;
 }
 
-/** A place on the worker: for a Pod, for a rule whose Pod is gone, or for a Pod that the task wants. */
-interface Occupant {
-  readonly pod?: Switchboard["pods"][number] | undefined;
-  readonly route?: NonNullable<Switchboard["routes"]>[number] | undefined;
+/** A stall on a worker, for a Pod that is there or wanted. */
+export interface Seat extends Point {
+  readonly pod: BoardPod | undefined;
+  /** Where its Pod waits for the kubelet. */
+  readonly door: Point;
+  /** The width that its labels may take. */
+  readonly room: number;
 }
 
-export interface Seat extends Point, Occupant {}
-
-export const LINE = 15;
-const FLAT_BELOW = 240;
-/** The rows are those of a picture of this height, and stretch with it. */
-const HEIGHT = 260;
-const ROWS = { deciders: 51, queues: 86, bus: 117, planeEnd: 137, worker: 143, agents: 168, pods: 192, end: 234 };
-const FLAT_ROWS = { components: 33, pods: 108 };
-const RADIUS = { flat: 16, base: 17, max: 25 };
+const FLAT_BELOW = 270;
+/** As shares of the height. */
+const ROWS = { bar: 0.365, barHeight: 0.08, trays: 0.525, seats: 0.745, trayEnd: 0.885, road: 0.945 };
+const FLAT = { radius: 15, components: 33, nameOffset: 25, podRise: 18 };
+const CAPTION_HEIGHT = 36;
+const NAME_HEIGHT = 20;
 const CLIENT_WIDTH = 74;
-const AGENT_SHARE = 0.125;
-const PITCH = { min: 40, max: 96 };
+/** As shares of a tray's width. */
+const ALONE = { kubelet: 0.125, door: 0.32, seats: 0.5, room: 0.5 };
+const BESIDE_OTHERS = { kubelet: 0.25, door: 0.73, seats: 0.73, room: 0.54 };
+const SEATS_MAX = 3;
 
 export function layOut(board: Switchboard, { width, height }: Size): Layout {
   const isFlat = height < FLAT_BELOW;
-  const stretch = height / HEIGHT;
-  const row = (name: keyof typeof ROWS): number => ROWS[name] * stretch;
-  const radius = isFlat ? RADIUS.flat : Math.min(RADIUS.base * stretch, RADIUS.max);
-  const controlPlane = { x: CLIENT_WIDTH, y: 1, width: width - CLIENT_WIDTH - 1, height: row("planeEnd") };
+  const radius = isFlat ? FLAT.radius : Math.min(height / 15, width / 19);
   const bar = {
     x: CLIENT_WIDTH + 8,
-    y: row("bus") - 13 * stretch,
-    width: controlPlane.width - 16,
-    height: 26 * stretch,
+    y: ROWS.bar * height,
+    width: width - CLIENT_WIDTH - 17,
+    height: ROWS.barHeight * height,
   };
+  const controlPlane = {
+    x: CLIENT_WIDTH,
+    y: 1,
+    width: width - CLIENT_WIDTH - 1,
+    height: bar.y + bar.height + NAME_HEIGHT,
+  };
+  const floor = { x: 1, y: ROWS.trays * height, width: width - 2, height: (ROWS.trayEnd - ROWS.trays) * height };
+  const trays = columnsOf(floor, board.workers.length, 6);
+  const shares = trays.length === 1 ? ALONE : BESIDE_OTHERS;
   const column = (index: number): number => controlPlane.x + (controlPlane.width * (index + 0.5)) / 3;
-  const decider = (index: number): Station => ({
-    x: column(index),
-    y: row("deciders"),
-    nameY: row("deciders") - radius - LINE - 8 * stretch,
-  });
-  const agent = (share: number): Station => ({
-    x: width * share,
-    y: row("agents"),
-    nameY: row("agents") + radius + 12,
-  });
-  const stations = {
-    "kube-apiserver": { x: bar.x + bar.width / 2, y: row("bus"), nameY: row("bus") },
-    etcd: decider(0),
-    "kube-controller-manager": decider(1),
-    "kube-scheduler": decider(2),
-    kubelet: agent(AGENT_SHARE),
-    "kube-proxy": agent(1 - AGENT_SHARE),
+  const bus = bar.y + bar.height / 2;
+  const agentY = floor.y + radius + 7;
+  const place = (mark: ComponentMark): Station => {
+    const { name, worker } = mark;
+    if (name === "kube-apiserver") return { ...mark, x: bar.x + radius, y: bus, nameY: bus };
+    if (name !== "kubelet" && name !== "kube-proxy")
+      return { ...mark, x: column(COMPONENTS.indexOf(name) - 1), y: CAPTION_HEIGHT + radius, nameY: 12 };
+    const tray = trays[worker] ?? floor;
+    const share = name === "kubelet" ? shares.kubelet : 1 - shares.kubelet;
+    return { ...mark, x: tray.x + tray.width * share, y: agentY, nameY: agentY + radius + 11 };
   };
-  const queue = (index: number): Point =>
-    isFlat ? { x: 70 + 90 * (index - 1), y: FLAT_ROWS.pods } : { x: column(index), y: row("queues") };
-  const middle = isFlat ? { x: width * 0.75, y: FLAT_ROWS.pods } : { x: width / 2, y: row("pods") };
-  const occupants = occupantsOf(board);
-  const shown = occupants.slice(-Math.floor(width / 2 / PITCH.min));
-  const pitch = Math.min(PITCH.max, width / 2 / shown.length);
+  const seatY = isFlat ? height - FLAT.podRise : ROWS.seats * height;
+  const queue = (index: number): Point => ({ x: column(index), y: isFlat ? seatY : bar.y - radius * 0.8 });
+  const seatsOn = (tray: Box, worker: number): readonly Seat[] => {
+    const own = board.pods.filter(({ node }) => node === board.workers[worker]?.name);
+    const lasting = own.filter(({ stage }) => stage !== "terminating");
+    const pods = [...lasting, ...own.filter((pod) => !lasting.includes(pod))];
+    const length = Math.min(SEATS_MAX, Math.max(1, board.desired, lasting.length));
+    const room = (tray.width * shares.room) / length;
+    return Array.from({ length }, (_, index) => {
+      const x = tray.x + tray.width * shares.seats + (index - (length - 1) / 2) * room;
+      const door = { x: length === 1 ? tray.x + tray.width * shares.door : x, y: seatY };
+      return { pod: pods[index], x, y: seatY, door, room };
+    });
+  };
   return {
     isFlat,
+    width,
     radius,
-    kubectl: { x: CLIENT_WIDTH / 2 - 2, y: row("bus") - 6 },
+    kubectl: { x: CLIENT_WIDTH / 2 - 2, y: bus },
     controlPlane,
     bar,
-    worker: { x: 1, y: row("worker"), width: width - 2, height: row("end") - row("worker") + 2 },
-    stations: isFlat ? flatStations(width) : stations,
-    queues: { missing: queue(1), unscheduled: queue(2), elsewhere: queue(isFlat ? 2 : 0) },
-    seats: shown.map((one, index) => ({ ...one, ...middle, x: middle.x + (index - (shown.length - 1) / 2) * pitch })),
-    pitch,
-    hidden: occupants.length - shown.length,
-    users: { x: CLIENT_WIDTH - 4, y: (row("end") + height) / 2 + 1 },
+    trays,
+    stations: isFlat ? flatStations(board, width) : board.components.map(place),
+    queues: { created: queue(1), unscheduled: queue(2), elsewhere: queue(1) },
+    seats: trays.flatMap(seatsOn),
+    roadY: isFlat ? seatY : ROWS.road * height,
   };
 }
 
 /** The names are above and below in turn. */
-function flatStations(width: number): Layout["stations"] {
-  const y = FLAT_ROWS.components;
-  const entries = COMPONENTS.map((name, index) => [
-    name,
-    { x: (width * (index + 1)) / (COMPONENTS.length + 1), y, nameY: index % 2 === 0 ? y - 25 : y + 26 },
-  ]);
-  return Object.fromEntries(entries) as Layout["stations"];
-}
-
-/** In the order of their addresses, so that a rule stays where its Pod was. */
-function occupantsOf({ pods, routes = [], node, goal, desired }: Switchboard): readonly Occupant[] {
-  const own = pods.filter((pod) => pod.node === node);
-  const taken: readonly Occupant[] = [
-    ...own.map((pod) => ({ pod, route: routes.find(({ ip }) => ip === pod.ip) })),
-    ...routes.filter(({ ip }) => !pods.some((pod) => pod.ip === ip)).map((route) => ({ route })),
-  ];
-  const rank = ({ pod, route }: Occupant): number => Number((pod ?? route)?.ip?.split(".").at(-1) ?? 256);
-  const wanted = goal === "running" ? Math.max(1, desired) - own.length : 0;
-  return [...taken.toSorted((a, b) => rank(a) - rank(b)), ...Array.from({ length: wanted }, () => ({}))];
+function flatStations({ components }: Switchboard, width: number): readonly Station[] {
+  return components.map((mark, index) => ({
+    ...mark,
+    x: (width * (index + 1)) / (components.length + 1),
+    y: FLAT.components,
+    nameY: FLAT.components + (index % 2 === 0 ? -1 : 1) * FLAT.nameOffset,
+  }));
 }

@@ -1,62 +1,89 @@
-// Which components run, where each Pod has got to, and whether that is what the task wants.
+// Which components run, where each Pod has got to, and whether customers are served.
 import { type RelayView, viewFacts } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../../contract.ts";
-import type { Cover } from "../../reading/sight.ts";
 import { type Component, COMPONENTS } from "../relay/components.ts";
 
-export interface Switchboard extends Omit<RelayView, "stopped"> {
-  readonly node: string;
+type Options = PictureOptions["switchboard"];
+
+export interface Switchboard extends Pick<RelayView, "pods" | "desired" | "routes"> {
+  readonly workers: readonly { readonly name: string; readonly cpus: RelayView["cpus"] }[];
   readonly components: readonly ComponentMark[];
   /** The Pods that the lab began with, which do not travel to their places. */
   readonly firstPods: readonly string[];
-  readonly goal: NonNullable<PictureOptions["switchboard"]["goal"]>;
+  readonly service: "served" | "failing" | "noRoute";
+  readonly goal: NonNullable<Options["goal"]>;
+  readonly show: Options["show"];
   readonly isReached: boolean;
 }
 
 export interface ComponentMark {
   readonly name: Component;
-  readonly state: "up" | "down" | "unknown";
-  readonly cover?: Cover;
+  /** The index of a kubelet's worker, and otherwise 0. */
+  readonly worker: number;
+  readonly state: "up" | "down" | "due" | "unknown";
 }
 
-const GOALS: Readonly<Record<Switchboard["goal"], (view: RelayView, node: string) => boolean>> = {
-  running: ({ pods, desired }, node) =>
-    pods.filter((pod) => pod.stage === "running" && pod.node === node).length >= Math.max(1, desired),
+const WORKERS_MAX = 3;
+const POD_MOVERS: readonly Component[] = ["kube-controller-manager", "kube-scheduler", "kubelet"];
+const GOALS: Readonly<Record<Switchboard["goal"], (view: RelayView) => boolean>> = {
+  running: ({ pods, desired }) => pods.filter(({ stage }) => stage === "running").length >= Math.max(1, desired),
   unscheduled: ({ pods }) => pods.some(({ stage }) => stage === "unscheduled"),
   missing: ({ pods, missing }) => pods.length === 0 && missing > 0,
-  dead: ({ pods, stopped }) =>
-    stopped.includes("kubelet") && pods.some(({ stage, status }) => stage === "dead" && status === "Running"),
-  misrouted: ({ pods, routes = [], stopped }) =>
-    stopped.length > 0 &&
-    pods.some(({ stage, isReady }) => stage === "running" && isReady) &&
-    routes.length > 0 &&
-    routes.every(({ fails }) => fails),
-  stopped: ({ stopped, routes = [] }) =>
-    stopped.length === COMPONENTS.length && routes.length > 0 && routes.every(({ fails }) => !fails),
+  dead: ({ pods }) => pods.some(({ stage, status }) => stage === "dead" && status === "Running"),
+  served: (view) => serviceOf(view) === "served",
+  stopped: (view) => view.stopped.length === COMPONENTS.length && serviceOf(view) === "served",
 };
 
 export const switchboardReader: Reader<"switchboard", Switchboard> = {
-  read: ({ start, world, sight }, { app, node, goal = "running" }) => {
+  read: ({ start, world }, { app, node, show, goal = "running" }) => {
     const view = viewFacts.relay(world, { app, node });
-    const { stopped, ...shown } = view;
-    const components = COMPONENTS.map((name): ComponentMark => {
-      const cover = sight.coverOf("component", name);
-      if (cover !== undefined) return { name, state: "unknown", cover };
-      return { name, state: stopped.includes(name) ? "down" : "up" };
-    });
+    const first = viewFacts.relay(start, { app, node });
+    const others = world.topology.nodes
+      .filter(({ name }) => show === "workers" && name !== node && name !== "control-plane")
+      .slice(0, WORKERS_MAX - 1)
+      .map(({ name }) => ({ name, ...viewFacts.relay(world, { app, node: name }) }));
+    // The sunglasses come off as soon as the learner has switched any component.
+    const isDisguised =
+      show === "sunglasses" && COMPONENTS.every((name) => stateOf(view, name) === stateOf(first, name));
+    const components = [
+      ...COMPONENTS.filter((name) => show !== "workers" || name !== "kube-proxy").map((name): ComponentMark => ({
+        name,
+        worker: 0,
+        state: isDisguised ? "unknown" : stateOf(view, name),
+      })),
+      ...others.map((other, index): ComponentMark => ({
+        name: "kubelet",
+        worker: index + 1,
+        state: stateOf(other, "kubelet"),
+      })),
+    ];
     return {
       data: {
-        ...shown,
-        node,
+        pods: view.pods,
+        desired: view.desired,
+        routes: view.routes,
+        workers: [{ name: node, ...view }, ...others].map(({ name, cpus }) => ({ name, cpus })),
         components,
-        firstPods: viewFacts.relay(start, { app, node }).pods.map(({ name }) => name),
+        firstPods: first.pods.map(({ name }) => name),
+        service: serviceOf(view),
         goal,
-        isReached: GOALS[goal](view, node),
+        show,
+        isReached: GOALS[goal](view),
       },
-      facts: { oneMore: view.desired + 1 },
+      facts: { awake: POD_MOVERS.find((name) => stateOf(view, name) !== "down") ?? "none" },
     };
   },
   showsTrouble: ({ isReached }) => !isReached,
   measures: () => [],
 };
+
+function stateOf({ stopped, due }: RelayView, name: Component): ComponentMark["state"] {
+  if (due.includes(name)) return "due";
+  return stopped.includes(name) ? "down" : "up";
+}
+
+function serviceOf({ routes = [] }: RelayView): Switchboard["service"] {
+  if (routes.length === 0) return "noRoute";
+  return routes.some(({ fails }) => fails) ? "failing" : "served";
+}

@@ -4,7 +4,7 @@ import type { Component } from "../relay/components.ts";
 import type { ComponentMark, Switchboard } from "./reader.ts";
 
 const WORDS: Readonly<Record<Component, () => readonly [name: string, job: string]>> = {
-  "kube-apiserver": () => [gatesText.apiServer(), switchboardText.takesChanges()],
+  "kube-apiserver": () => [gatesText.apiServer(), ""],
   etcd: () => ["etcd", switchboardText.stores()],
   "kube-controller-manager": () => [gatesText.controllers(), switchboardText.creates()],
   "kube-scheduler": () => [gatesText.scheduler(), switchboardText.schedules()],
@@ -14,22 +14,24 @@ const WORDS: Readonly<Record<Component, () => readonly [name: string, job: strin
 
 export function captionOf({ name, state }: ComponentMark): readonly [name: string, note: string] {
   const [title, job] = WORDS[name]();
-  return [title, state === "down" ? gatesText.stopped() : job];
-}
-
-export function serviceOf({ routes = [] }: Switchboard): "served" | "someFail" | "allFail" {
-  if (routes.every(({ fails }) => fails)) return "allFail";
-  return routes.some(({ fails }) => fails) ? "someFail" : "served";
+  const notes = { up: job, unknown: job, down: gatesText.stopped(), due: switchboardText.due() };
+  return [title, notes[state]];
 }
 
 export function describe(board: Switchboard): string {
-  const { components, pods, missing, routes } = board;
+  const { components, pods, routes, service, workers, show } = board;
   return [
-    ...components.map((one) => captionOf(one).join(": ") + (one.state === "unknown" ? "?" : "")),
+    ...components.map(
+      (one) =>
+        (one.name === "kubelet" ? `${workers[one.worker]?.name} ` : "") +
+        captionOf(one).join(": ") +
+        (one.state === "unknown" ? "?" : ""),
+    ),
     ...pods.map(({ name, node = switchboardText.noNode(), status, stage }) =>
       [name, node, status, ...(stage === "dead" ? [switchboardText.dead()] : [])].join(", "),
     ),
-    ...(missing > 0 ? [`${switchboardText.missing()}: ${missing}`] : []),
-    ...(routes === undefined ? [] : [`${gatesText.users()}: ${switchboardText[serviceOf(board)]()}`]),
+    ...(pods.length === 0 ? [switchboardText.missing()] : []),
+    ...(show === "workers" ? workers.map(({ name, cpus }) => `${name}: ${cpus.taken}/${cpus.total} CPU`) : []),
+    ...(routes === undefined ? [] : [`${gatesText.users()}: ${switchboardText[service]()}`]),
   ].join("; ");
 }

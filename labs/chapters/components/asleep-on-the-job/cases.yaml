@@ -1,0 +1,34 @@
+right:
+  kubelet-first:
+    commands:
+      - ssh control-plane systemctl start kubelet
+      - ssh control-plane cp /root/kube-scheduler.yaml /etc/kubernetes/manifests
+
+wrong:
+  deletes-the-pod:
+    commands:
+      - kubectl delete pod -l app=shop --wait=false
+    fails: manifest
+  only-the-manifest:
+    commands:
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+    fails: served
+    move: half-repair
+  wrong-kubelet:
+    commands:
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - ssh worker-1 systemctl restart kubelet
+    fails: served
+  stops-the-worker:
+    commands:
+      - ssh worker-1 systemctl stop kubelet
+    fails: manifest
+    message: another
+    move: harmful
+  deletes-the-shop:
+    commands:
+      - kubectl delete deployment shop
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - ssh control-plane systemctl start kubelet
+    fails: served
+    message: no-shop

@@ -1,0 +1,43 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [000-11, 000-15, 004-03]
+level:
+  series: components
+  number: 6
+  section: what-happens-when-a-component-stops
+  finale: true
+  draws: cluster
+  replaces: components/find-the-missing-step
+  begin: { prompt: kubectl get pods -n kube-system -o name }
+  example: |-
+    ssh NODE mv /root/kube-NAME.yaml /etc/kubernetes/manifests
+    ssh NODE systemctl start COMPONENT
+cluster:
+  workers: 1
+  kubeadm: true
+  nodes: { worker-1: { images: all } }
+  flows:
+    - name: customers
+      node: worker-1
+      to: { serviceIp: 10.96.0.80 }
+      exchange: { kind: http, port: 80, path: / }
+      ratePerSecond: 10
+setUp:
+  - kubectl create service clusterip shop --tcp=80 --clusterip=10.96.0.80
+  - sleep 5
+  - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+  - sleep 2
+  - ssh control-plane systemctl stop kubelet
+  - kubectl create deployment shop --image=nginx:1.27
+  - sleep 55
+mayChange: anything
+durationSeconds: 5
+
+picture: { view: switchboard, app: shop, node: worker-1, goal: served, show: sunglasses }
+
+checks:
+  - { id: manifest, code: true }
+  - { id: served, code: true }
+
+replies:
+  harms: [another]

@@ -1,0 +1,36 @@
+level:
+  learned: "The control plane runs in static Pods, which its own node's kubelet starts from files. Whenever a change is stuck, find the first step that did not happen."
+steps:
+  manifest: "One component is asleep behind its sunglasses, because its manifest was left in `/root` on `control-plane`. **Press Enter** for a roll call, then **move that file back**."
+  served: "Unmasked, but still asleep! The scheduler is itself a Pod on `control-plane`, so **start whatever runs Pods there**."
+checks:
+  manifest:
+    title: The missing manifest is back
+    proves: A Pod without a node waits for the scheduler.
+  served:
+    title: Customers are served
+    proves: A static Pod needs its node's kubelet.
+messages:
+  manifest:
+    expected: served customers
+    observed: a Pending Pod
+    happened: "The Pod exists, but it has no node."
+    next: "Whose job is that? `ssh control-plane ls /root` shows what was put aside."
+  another:
+    expected: served customers
+    observed: another stopped component
+    happened: "A component that was working is now asleep too."
+    next: "Start it again, or start over."
+  served:
+    expected: served customers
+    observed: a Pending Pod
+    happened: "The manifest is in place, but nothing on `control-plane` starts its Pod."
+    next: "Run `kubectl get nodes`. Which component runs the Pods of a node?"
+  no-shop:
+    expected: served customers
+    observed: no endpoints
+    happened: "All components run, but the Service leads to no ready Pod."
+    next: "Start over, and leave the Deployment and the Service as they are."
+hints:
+  - "The scheduler picks nodes. Its own Pod is started by the kubelet on `control-plane`."
+  - "Run `ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests`, and then `ssh control-plane systemctl start kubelet`."

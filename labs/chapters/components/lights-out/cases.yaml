@@ -1,0 +1,29 @@
+right:
+  all-manifests:
+    commands:
+      - ssh control-plane 'mv /etc/kubernetes/manifests/* /root'
+      - ssh worker-1 systemctl stop kubelet
+      - ssh worker-1 pkill kube-proxy
+
+wrong:
+  proxy-first:
+    commands:
+      - ssh worker-1 pkill kube-proxy
+    fails: dark
+    message: revived
+  only-etcd:
+    commands:
+      - ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root
+    fails: dark
+    message: more
+  kubelet-first:
+    commands:
+      - ssh worker-1 systemctl stop kubelet
+    fails: dark
+    message: watched
+  kubelet-is-missed:
+    commands:
+      - ssh worker-1 systemctl stop kubelet
+      - sleep 65
+    fails: served
+    move: harmful

@@ -1,0 +1,37 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [000-13, 004-02, 004-04]
+level:
+  series: components
+  number: 3
+  section: what-keeps-working
+  clicks:
+    StaticPod:
+      - { when: isUp == false, command: ssh control-plane mv /root/<<name>>.yaml /etc/kubernetes/manifests }
+      - { command: ssh control-plane mv /etc/kubernetes/manifests/<<name>>.yaml /root }
+    Kubelet:
+      - { when: isUp == false, command: ssh worker-1 systemctl start kubelet }
+      - { command: ssh worker-1 systemctl stop kubelet }
+    Proxy: [{ when: isUp == true, command: ssh worker-1 pkill kube-proxy }]
+cluster:
+  workers: 1
+  kubeadm: true
+  nodes: { worker-1: { images: all } }
+  flows:
+    - name: customers
+      node: worker-1
+      to: { serviceIp: 10.96.0.80 }
+      exchange: { kind: http, port: 80, path: / }
+      ratePerSecond: 10
+setUp:
+  - kubectl create service clusterip shop --tcp=80 --clusterip=10.96.0.80
+  - kubectl create deployment shop --image=nginx:1.27
+  - sleep 5
+mayChange: anything
+durationSeconds: 2
+
+picture: { view: switchboard, app: shop, node: worker-1, goal: stopped }
+
+checks:
+  - { id: dark, code: true }
+  - { id: served, guard: true, code: true }

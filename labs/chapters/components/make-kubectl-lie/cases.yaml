@@ -1,0 +1,47 @@
+right:
+  second-attempt:
+    commands:
+      - ssh worker-1 pkill -9 nginx
+      - sleep 3
+      - ssh worker-1 systemctl stop kubelet
+      - ssh worker-1 pkill -9 nginx
+
+wrong:
+  only-crashes:
+    commands:
+      - ssh worker-1 pkill -9 nginx
+    fails: lie
+    message: restarted
+  crashes-twice:
+    commands:
+      - ssh worker-1 pkill -9 nginx
+      - sleep 3
+      - ssh worker-1 pkill -9 nginx
+    fails: lie
+    message: back-off
+  only-stops:
+    commands:
+      - ssh worker-1 systemctl stop kubelet
+    fails: lie
+    message: unwatched
+  stops-afterwards:
+    commands:
+      - ssh worker-1 pkill -9 nginx
+      - sleep 3
+      - ssh worker-1 pkill -9 nginx
+      - sleep 2
+      - ssh worker-1 systemctl stop kubelet
+    fails: lie
+    message: too-late
+  other-kubelet:
+    commands:
+      - ssh control-plane systemctl stop kubelet
+      - ssh worker-1 pkill -9 nginx
+    fails: lie
+    message: wrong-node
+  stops-the-api:
+    commands:
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root
+      - ssh worker-1 pkill -9 nginx
+    fails: lie
+    message: silent

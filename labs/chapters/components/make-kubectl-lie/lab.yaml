@@ -1,0 +1,31 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [000-15, 000-16]
+level:
+  series: components
+  number: 5
+  section: what-keeps-working
+  example: ssh NODE systemctl stop COMPONENT
+  clicks:
+    Process: [{ command: ssh worker-1 pkill -9 nginx }]
+cluster:
+  workers: 1
+  kubeadm: true
+  nodes: { worker-1: { images: all } }
+  flows:
+    - name: customers
+      node: worker-1
+      to: { serviceIp: 10.96.0.80 }
+      exchange: { kind: http, port: 80, path: / }
+      ratePerSecond: 10
+setUp:
+  - kubectl create service clusterip shop --tcp=80 --clusterip=10.96.0.80
+  - kubectl create deployment shop --image=nginx:1.27
+  - sleep 5
+mayChange: anything
+durationSeconds: 2
+
+picture: { view: switchboard, app: shop, node: worker-1, goal: dead }
+
+checks:
+  - { id: lie, code: true }

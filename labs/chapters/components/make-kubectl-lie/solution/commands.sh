@@ -1,0 +1,2 @@
+ssh worker-1 systemctl stop kubelet
+ssh worker-1 pkill -9 nginx

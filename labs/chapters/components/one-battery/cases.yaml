@@ -1,0 +1,69 @@
+right:
+  kubelet-first:
+    commands:
+      - ssh worker-1 systemctl start kubelet
+      - sleep 2
+      - ssh worker-1 systemctl stop kubelet
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+      - ssh worker-1 systemctl start kubelet
+      - sleep 2
+      - ssh worker-1 systemctl stop kubelet
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+
+wrong:
+  scheduler-first:
+    commands:
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - sleep 2
+    fails: running
+    message: idle
+  skips-the-scheduler:
+    commands:
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh worker-1 systemctl start kubelet
+      - sleep 2
+    fails: running
+    message: pending
+  skips-the-kubelet:
+    commands:
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - sleep 2
+    fails: running
+    message: bound
+  one-turn-each:
+    commands:
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+      - ssh worker-1 systemctl start kubelet
+      - sleep 2
+    fails: served
+    move: half-repair
+  waits-too-long:
+    commands:
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 65
+    fails: running
+    message: node-lost
+  all-at-once:
+    commands:
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - ssh worker-1 systemctl start kubelet
+      - sleep 3
+    fails: served
+    message: overload

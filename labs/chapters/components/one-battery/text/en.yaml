@@ -1,0 +1,49 @@
+level:
+  learned: "Components never call each other: each finds its work in the API server, even much later. Two are asleep and the shop sells, so how many does it need?"
+simplified:
+  - A restarted scheduler or controller manager works at once. A real one first waits about 15 seconds for its Lease.
+checks:
+  running:
+    title: A Pod runs
+    proves: Each component found its work when it started.
+  served:
+    title: Customers reach it, on one battery
+    proves: A controller lists the ready Pods of a Service.
+messages:
+  running:
+    expected: served customers
+    observed: no Pod
+    happened: "The Deployment asks for a Pod, but none exists yet."
+    next: "Click a component with an empty battery slot."
+  idle:
+    expected: served customers
+    observed: no Pod
+    happened: "It wakes up and finds nothing to do, because no Pod exists yet."
+    next: "Which component has to go first?"
+  pending:
+    expected: served customers
+    observed: a Pending Pod
+    happened: "A Pod exists! It is Pending, because it has no node."
+    next: "Pass the battery on."
+  bound:
+    expected: served customers
+    observed: a Pending Pod
+    happened: "The Pod has a node, but nothing has started its container."
+    next: "Pass the battery on."
+  served:
+    expected: served customers
+    observed: no endpoints
+    happened: "The Pod runs, yet no customer finds it! It is not on the Service's list of ready Pods."
+    next: "One component needs a second turn. Which one keeps objects up to date?"
+  node-lost:
+    expected: served customers
+    observed: a failed node
+    happened: "The kubelet was silent for so long that the controllers marked its node as failed."
+    next: "Wake the kubelet, and then the controllers."
+  overload:
+    expected: served customers
+    observed: several components run
+    happened: "One battery powers only one of the three."
+    next: "Click the others to switch them off."
+hints:
+  - "Create, place, start. Then the controllers must add the ready Pod to the Service."

@@ -1,0 +1,106 @@
+// The stalls in which Pods run, and the street with their customers.
+import type { CSSProperties, ReactNode } from "react";
+import { gatesText } from "../../../text/gates.ts";
+import { switchboardText } from "../../../text/switchboard.ts";
+import { Face } from "../../kit/face.tsx";
+import { placeAt } from "../../kit/shapes.tsx";
+import { INK, Label } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { glazeOf, Teapot } from "../raft/key-figures.tsx";
+import type { Scene, Seat } from "./layout.ts";
+
+const STRIPES = [-25, -15, -5, 5, 15];
+
+/** The stall shows what is true, and the sign above it what kubectl says. */
+export function Stall({ seat, board, layout: { radius, isFlat } }: Scene & { readonly seat: Seat }): ReactNode {
+  const { pod, x, y, room } = seat;
+  const isOpen = pod?.stage === "running";
+  const isBlind = board.components.some(
+    ({ name, state }) => ["etcd", "kube-apiserver"].includes(name) && state === "down",
+  );
+  const status = isBlind ? gatesText.error() : pod?.status;
+  const stripe = isOpen ? glazeOf(0) : INK.edge;
+  return (
+    <>
+      <g className="switchboard-stall" transform={placeAt(seat, radius / 19)} strokeWidth={2}>
+        <path d="M-22-24V19H22V-24" fill={isOpen ? "#ffe9ad" : "var(--line)"} stroke={stripe} />
+        {!isOpen && <path d="M-22-13h44m0 8h-44m0 8h44m0 8h-44" stroke={stripe} strokeWidth={0.6} />}
+        {STRIPES.map((left, index) => (
+          <path key={left} d={`M${left} -32h10v8a5 5 0 0 1-10 0Z`} fill={index % 2 === 0 ? stripe : "#f6e3cd"} />
+        ))}
+        <path d="M-25 19H25" stroke={stripe} strokeWidth={3} />
+      </g>
+      {status !== undefined && !isFlat && (
+        <Text
+          x={x}
+          y={y - radius * 1.7 - 13}
+          text={[`kubectl: ${status}`, status]}
+          room={room}
+          font="bold"
+          ink={status === "Running" ? INK.good : INK.bad}
+        />
+      )}
+      {pod !== undefined && pod.restarts > 0 && !isFlat && (
+        <Text
+          x={x + radius * 1.5}
+          y={y - radius}
+          anchor="start"
+          text={[switchboardText.restarts({ count: pod.restarts }), ""]}
+          room={room / 2 - radius * 1.5}
+        />
+      )}
+    </>
+  );
+}
+
+/** Served customers walk past the stall and leave with a teapot. The others pile up before it. */
+export function Customers({ board: { service, routes = [] }, layout }: Scene): ReactNode {
+  const { width, radius, roadY: y, seats, isFlat } = layout;
+  const size = radius * 0.62;
+  const isServed = service === "served";
+  if (isFlat) return <Face x={2 * radius} y={y} radius={radius} mood={isServed ? "delighted" : "angry"} />;
+  const routed = seats.find(({ pod }) => routes.some(({ ip }) => ip === pod?.ip));
+  const stall = routed?.x ?? width / 2;
+  const pitch = size * (isServed ? 4.6 : 2.4);
+  const places = (room: number): readonly number[] =>
+    Array.from({ length: Math.floor((room - size) / pitch) }, (_, index) => index);
+  return (
+    <g style={{ "--pitch": `${pitch}px` } as CSSProperties}>
+      <rect
+        x={1}
+        y={y - size - 2}
+        width={width - 2}
+        height={2 * size + 4}
+        rx={size}
+        fill={isServed ? "var(--good-soft)" : "var(--bad-soft)"}
+      />
+      {routes.length > 0 && (
+        <path
+          d={`M${stall} ${y - size - 2}V${seats[0]?.y}`}
+          stroke={isServed ? "var(--good-line)" : "var(--bad-line)"}
+          strokeWidth={radius}
+          strokeLinecap="butt"
+        />
+      )}
+      {places(stall).map((index) => (
+        <g key={service + index} className={isServed ? "switchboard-walk" : "switchboard-stamp"}>
+          <Face x={stall - (index + 1) * pitch} y={y} radius={size} mood={isServed ? "happy" : "angry"} />
+        </g>
+      ))}
+      {isServed ? (
+        places(width - stall - size).map((index) => (
+          <g key={index} className="switchboard-walk">
+            <Face x={stall + index * pitch} y={y} radius={size} mood="delighted" />
+            <g transform={placeAt({ x: stall + index * pitch + size * 1.6, y: y + 3 }, size / 15)}>
+              <Teapot ink={glazeOf(0)} />
+            </g>
+          </g>
+        ))
+      ) : (
+        <Label x={stall} y={y} anchor="start" font="bold" ink={INK.bad}>
+          {switchboardText[service]()}
+        </Label>
+      )}
+    </g>
+  );
+}
