@@ -172,6 +172,7 @@ export {
   specialBlockOf,
   specialBlocks,
 } from "./network/stack/special-registry.ts";
+export { defaultPodSpec } from "./control-plane/apiserver/registry/pod/defaults.ts";
 export { majorityOf } from "./control-plane/raft/quorum.ts";
 export { albRules, matchesAlbRule } from "./addons/aws-load-balancer/rules.ts";
 export { openPorts, type PolicyPeer } from "./addons/network-policy/open-ports.ts";

@@ -1,5 +1,5 @@
 import { isSameValue, normalizeContainers } from "../checks/equivalent.ts";
-import { builtInKinds, objectsIn, parseYaml, type World } from "@workbook/engine";
+import { builtInKinds, defaultPodSpec, objectsIn, parseYaml, type World } from "@workbook/engine";
 import type { Failure, Lab } from "../model/lab.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -70,14 +70,20 @@ function changedPaths(
 ): readonly string[] {
   const [step, ...rest] = steps;
   if (step === undefined && !isFields(starter)) {
-    const isEmpty = live === undefined || (isFields(live) && Object.keys(live).length === 0);
-    const isUnchanged = starter === undefined ? isEmpty : isSameValue(String(live), String(starter), path.join("."));
+    const isUnchanged =
+      starter === undefined ? isUnset(live, path) : isSameValue(String(live), String(starter), path.join("."));
     return isUnchanged ? [] : [path.join(".")];
   }
   const keys = step === undefined || step === "*" ? Object.keys(isFields(starter) ? starter : {}) : [step];
   return keys.flatMap((key) =>
     changedPaths(fieldOf(starter, key), liveCounterpartOf(fieldOf(starter, key), live, key), rest, [...path, key]),
   );
+}
+
+/** The API server fills in some fields of a Pod's spec, such as `restartPolicy`. */
+function isUnset(live: unknown, path: readonly string[]): boolean {
+  if (live === undefined || (isFields(live) && Object.keys(live).length === 0)) return true;
+  return path.at(-2) === "spec" && live === fieldOf(defaultPodSpec({ containers: [] }), path.at(-1) ?? "");
 }
 
 /** Items of a list are matched by name where they have one, so that their order is free. */

@@ -143,3 +143,10 @@ test("`mustKeep` covers a kind with an irregular plural", () => {
   const line = `kubectl patch ingress a -p '{"spec":{"ingressClassName":"b"}}'`;
   expect(beyond(line, { files, mustKeep: ["Ingress default/a spec.ingressClassName"] })).toMatch(/has a changed/);
 });
+
+test("`mustKeep` lets an absent field of a Pod have its default, and no other value", () => {
+  const files = [{ path: "a.yaml", text: "{apiVersion: v1, kind: Pod, metadata: {name: a}}", isEditable: true }];
+  const rules = { files, mustKeep: ["Pod default/a spec.restartPolicy"] };
+  expect(beyond("kubectl run a --image=nginx", rules)).toBeUndefined();
+  expect(beyond("kubectl run a --image=nginx --restart=Never", rules)).toMatch(/has a changed/);
+});
