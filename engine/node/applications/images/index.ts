@@ -1,4 +1,5 @@
 import { applicationImages } from "./applications.ts";
+import { bakeryImages } from "./bakery.ts";
 import { controlPlaneImages } from "./control-plane.ts";
 import { mariadb, mysql, postgres, redis } from "./databases.ts";
 import {
@@ -82,6 +83,7 @@ export const images: readonly Image[] = [
   teaShopImage,
   orderStoreImage,
   orderToolsImage,
+  ...bakeryImages,
   stress,
   burner,
   goproxy,
