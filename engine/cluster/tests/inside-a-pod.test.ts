@@ -70,6 +70,30 @@ describe("two containers of a pod", () => {
     expect(restarts).toBe("1");
   });
 
+  test("with it no PID is listed twice", () => {
+    expect(inside(shared, "side", "sh -c 'for i in $(seq 30); do ps -o pid | sort | uniq -d; done'")).toBe("");
+  });
+
+  test("with it a main process knows that it is not PID 1", () => {
+    const text = pair("shareProcessNamespace: true, ").replace('sleep, "3600"', () => 'sh, -c, "echo $$$$; sleep 1d"');
+    const { world } = exec(shared, `echo '${text}' | kubectl replace --force -f -; sleep 5`);
+    expect(exec(world, "kubectl logs p -c side").stdout).toBe("13\n");
+    expect(inside(world, "app", "cat /run/nginx.pid")).toBe("7\n");
+  });
+
+  test.each([
+    ["TERM", "137 137"],
+    ["INT", "137 137"],
+    ["HUP", ""],
+    ["KILL", ""],
+  ])("SIG%s to pause ends the containers with [%s] (pause.c; pid_namespaces(7))", (signal, codes) => {
+    const { world } = exec(shared, `kubectl exec p -c side -- kill -${signal} 1; sleep 20`);
+    const path = "{.status.containerStatuses[*].lastState.terminated.exitCode}";
+    expect(exec(world, `kubectl get pod p -o jsonpath='${path}'`).stdout).toBe(codes);
+    expect(exec(world, "kubectl get events").stdout.includes("SandboxChanged")).toBe(codes !== "");
+    expect(inside(world, "side", "wget -qO- localhost")).toContain("nginx");
+  });
+
   test.each([
     ["{runAsUser: 4242}", "Operation not permitted"],
     ["{runAsUser: 0, capabilities: {drop: [KILL]}}", "sent"],

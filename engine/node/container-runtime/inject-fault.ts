@@ -3,7 +3,7 @@ import type { Moment, Outcome } from "../../foundations/kernel/process.ts";
 import { set, values } from "../../foundations/kernel/sorted-map.ts";
 import { signal } from "../os/processes/advance.ts";
 import { fullImageName } from "./image-store.ts";
-import { isInit, settleContainer, wakeFor } from "./lifecycle.ts";
+import { isInit, loseSandbox, settleContainer, wakeFor } from "./lifecycle.ts";
 import { inContainer } from "./run.ts";
 import { withServers } from "../os/connections/servers-in.ts";
 import { type Container, type RuntimeState, sandboxOf, withContainer, withLog } from "../state.ts";
@@ -37,7 +37,7 @@ export function injectContainerFault(
       state: { ...start, brokenImages: set(start.brokenImages, fullImageName(rest[0] ?? ""), "broken by a fault") },
       effects: [],
     };
-  if (word === "sandbox") return killSandbox(start, fault, moment);
+  if (word === "sandbox") return killSandbox(start, fault);
   let state = start;
   const effects: Outcome<RuntimeState>["effects"][number][] = [
     {
@@ -61,7 +61,7 @@ function isTargeted(state: RuntimeState, container: Container, fault: ContainerF
 }
 
 /** Kills the pod's pause process: its sandbox is gone, and with it every container. */
-function killSandbox(start: RuntimeState, fault: ContainerFault, moment: Moment): Outcome<RuntimeState> {
+function killSandbox(start: RuntimeState, fault: ContainerFault): Outcome<RuntimeState> {
   let state = start;
   const effects: Outcome<RuntimeState>["effects"][number][] = [];
   for (const sandbox of values(start.sandboxes)) {
@@ -71,11 +71,10 @@ function killSandbox(start: RuntimeState, fault: ContainerFault, moment: Moment)
       sandbox.view.state !== "ready"
     )
       continue;
-    const view = { ...sandbox.view, state: "notready" as const };
-    state = { ...state, sandboxes: set(state.sandboxes, view.id, { ...sandbox, view }) };
-    effects.push({ kind: "send", to: state.settings.kubelet, message: { kind: "sandbox-changed", sandbox: view } });
+    const lost = loseSandbox(state, sandbox);
+    state = lost.state;
+    effects.push(...lost.effects);
   }
-  void moment;
   return { state, effects };
 }
 

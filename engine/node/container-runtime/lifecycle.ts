@@ -2,12 +2,21 @@
 import { withOomKill } from "./oom-kills.ts";
 import { cgroupVersionOf } from "../os/system/machine-boot.ts";
 import type { Effect, Millis, Moment, Outcome } from "../../foundations/kernel/process.ts";
-import { get, remove } from "../../foundations/kernel/sorted-map.ts";
+import { get, remove, set } from "../../foundations/kernel/sorted-map.ts";
 import { advance, nextAt, signal } from "../os/processes/advance.ts";
 import type { ContainerView, CriReply, ToWatch } from "./cri.ts";
 import { applySignals, inContainer, terminationMessageOf, enableTracing, visitContainer } from "./run.ts";
 import { forwardSignals, type SignalMessage, routeSignals } from "../os/processes/process-table.ts";
-import { type ExecCommand, type Container, type RuntimeState, sandboxOf, withContainer, withLog } from "../state.ts";
+import {
+  type ExecCommand,
+  type Container,
+  containersIn,
+  type RuntimeState,
+  type Sandbox,
+  sandboxOf,
+  withContainer,
+  withLog,
+} from "../state.ts";
 import { signalNamed } from "../../foundations/posix/signals.ts";
 import { type TaskContext, exited, type Task, withContext } from "../os/processes/task.ts";
 import { commandOutputOf, flushCommandOutput, adoptOrphansAndOutput, feedTypedInput } from "./exec-streams.ts";
@@ -182,6 +191,7 @@ export function deliverSignals(
  */
 export function receiveSignal(state: RuntimeState, request: SignalMessage, moment: Moment): Outcome<RuntimeState> {
   const container = get(state.containers, request.container);
+  if (container !== undefined && request.isForPause === true) return signalPause(state, container, request, moment);
   if (container?.main === undefined) return { state, effects: [] };
   const { main } = container;
   const result = inContainer(state, container, moment.now, (context) => {
@@ -189,6 +199,33 @@ export function receiveSignal(state: RuntimeState, request: SignalMessage, momen
     return applySignals(main, context, request.isFromNode === true && isInit(state, container));
   });
   return settleContainer(result.state, withLog({ ...result.container, main: result.task }, result.context.log), moment);
+}
+
+/** pause exits on INT and TERM, and the kernel then kills the rest of its namespace. Source: pause.c, pid_namespaces(7). */
+function signalPause(
+  start: RuntimeState,
+  sender: Container,
+  request: SignalMessage,
+  moment: Moment,
+): Outcome<RuntimeState> {
+  const sandbox = sandboxOf(start, sender);
+  if (sandbox?.view.state !== "ready" || !["INT", "TERM"].includes(request.signal))
+    return { state: start, effects: [] };
+  let outcome = loseSandbox(start, sandbox);
+  for (const container of containersIn(start, sandbox).filter(({ main }) => main !== undefined)) {
+    const { state, effects } = settleContainer(outcome.state, { ...container, main: exited(1, 137) }, moment);
+    outcome = { state, effects: [...outcome.effects, ...effects] };
+  }
+  return outcome;
+}
+
+/** Records that a sandbox's pause process has ended, and tells the kubelet. */
+export function loseSandbox(state: RuntimeState, sandbox: Sandbox): Outcome<RuntimeState> {
+  const view = { ...sandbox.view, state: "notready" as const };
+  return {
+    state: { ...state, sandboxes: set(state.sandboxes, view.id, { ...sandbox, view }) },
+    effects: [{ kind: "send", to: state.settings.kubelet, message: { kind: "sandbox-changed", sandbox: view } }],
+  };
 }
 
 export function commandReply(

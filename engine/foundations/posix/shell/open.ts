@@ -9,6 +9,8 @@ import { DEFAULT_IFS, SECONDS_ORIGIN } from "./variables.ts";
 export interface NewShellOptions {
   readonly script: string;
   readonly pid: number;
+  /** `$$`, if the shell sees itself under another PID. */
+  readonly leader?: number;
   readonly shellIdentity: ShellIdentity;
   readonly environment: readonly (readonly [string, string])[];
   readonly workingDirectory: string;
@@ -31,7 +33,7 @@ export function newShell(setup: NewShellOptions): Shell | SyntaxProblem {
   return {
     kind: "shell",
     pid,
-    leader: pid,
+    leader: setup.leader ?? pid,
     frames: [{ kind: "enter", node, outputs: [] }],
     variables,
     exported: [...new Set(environment.map(([name]) => name))],

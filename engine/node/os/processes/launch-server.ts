@@ -27,6 +27,7 @@ import { configureFromEnvironment } from "../../applications/images/configure.ts
 import { pki } from "../../component-startup/index.ts";
 import { startCoreDns } from "../system/coredns-start.ts";
 import { startKubeProxy } from "../system/proxy-start.ts";
+import { visiblePid } from "./new-shells.ts";
 import { openServer } from "./server.ts";
 import { type TaskContext, exited, type ServerProgram, type Task } from "./task.ts";
 import { inputOf } from "./pending-input.ts";
@@ -138,8 +139,9 @@ function startServer(server: ServerProgram, args: readonly string[], pid: number
 
 const COMPONENTS: readonly string[] = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
 
-function startNginx(program: ServerProgram, pid: number, context: TaskContext): Task {
-  const task = openServer(program, pid, context);
+function startNginx(program: ServerProgram, ownPid: number, context: TaskContext): Task {
+  const task = openServer(program, ownPid, context);
+  const pid = visiblePid(ownPid, context);
   const pidFile = realPath(context.disk, "/run/nginx.pid");
   if (task.kind === "server") writeFile(context, pidFile, `${pid}\n`);
   const failures = task.kind === "server" ? workerFailures(pid, context) : [];

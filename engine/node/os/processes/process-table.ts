@@ -43,10 +43,11 @@ export function mainPidOf(state: RuntimeState, container: Container): number {
   return isShared ? sharedPid(container.place ?? 0, 1) : 1;
 }
 
-/** Returns the index of a sandbox's next container, from which its PIDs in a shared namespace are derived. */
-export function nextPlace(state: RuntimeState, sandbox: Sandbox): Pick<Container, "place"> {
+/** Returns the index of a sandbox's next container, and the range of 1000 PIDs that it gets in a shared namespace. */
+export function nextPlace(state: RuntimeState, sandbox: Sandbox): Partial<Pick<Container, "place" | "nextPid">> {
   if (!sandbox.config.isProcessNamespaceShared) return {};
-  return { place: Math.max(-1, ...containersIn(state, sandbox).map(({ place = 0 }) => place)) + 1 };
+  const place = Math.max(-1, ...containersIn(state, sandbox).map((other) => other.place ?? 0)) + 1;
+  return sandbox.config.isHostPid === true ? { place } : { place, nextPid: (place + 1) * 1000 + 7 };
 }
 
 /** The container whose process namespace this one has joined. */
@@ -78,12 +79,10 @@ function membersOf(state: RuntimeState, container: Container): readonly Containe
   return containersIn(state, sandboxOf(state, container)).filter((other) => other.main !== undefined);
 }
 
-/**
- * In this model, main processes get PIDs 7, 13, 19 and so on, and each container has a range of 1000 for its other
- * processes.
- */
+/** In this model, the first four main processes get PIDs 7 to 25, which are below those of nginx's workers. */
 function sharedPid(index: number, pid: number): number {
-  return pid === 1 ? 7 + 6 * index : (index + 1) * 1000 + pid;
+  if (pid !== 1) return pid;
+  return index < 4 ? 7 + 6 * index : (index + 1) * 1000;
 }
 
 interface OwnProcess {
@@ -154,6 +153,8 @@ export interface SignalMessage extends SentSignal {
   readonly container: string;
   /** The sender runs on the node, so the container's main process still counts as PID 1 of its namespace. */
   readonly isFromNode?: boolean;
+  /** It goes to the pause process of the container's sandbox. */
+  readonly isForPause?: boolean;
 }
 
 /**
@@ -174,8 +175,10 @@ export function routeSignals(
   const foreign: SignalMessage[] = [];
   for (const { pid, signal } of sent) {
     const target = visible.find((entry) => entry.pid === pid);
-    if (target?.container === undefined) continue;
-    if (target.container.view.id === container.view.id) own.push({ pid: target.ownPid, signal });
+    if (target === undefined) continue;
+    if (target.container === undefined)
+      foreign.push({ kind: "signal", container: container.view.id, pid, signal, isForPause: true });
+    else if (target.container.view.id === container.view.id) own.push({ pid: target.ownPid, signal });
     else {
       const message = { kind: "signal", container: target.container.view.id, pid: target.ownPid, signal } as const;
       // The first process of the target is the first of the namespace too.

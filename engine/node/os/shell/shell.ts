@@ -1,4 +1,5 @@
 // Containers and nodes as hosts of the shell in engine/foundations/posix/shell.
+import { visiblePid } from "../processes/new-shells.ts";
 import { nodeTools } from "../system/node-tools.ts";
 import { type TaskContext, exited, type Program, type ShellTask, type Task, withContext } from "../processes/task.ts";
 import { ADOPT } from "../../../foundations/posix/remote.ts";
@@ -61,6 +62,7 @@ export function openShell(script: string, pid: number, context: TaskContext, set
   const shell = newShell({
     script,
     pid,
+    leader: visiblePid(pid, context),
     environment,
     workingDirectory,
     hostname,

@@ -65,6 +65,11 @@ function listSignals(call: BuiltInCall): HostSteps<BuiltInOutcome> {
   return print(call, joinLines(numbers.length === 0 ? all : numbers));
 }
 
+/** In a shared PID namespace, the first process of a container is not PID 1. */
+function pidOf({ pid, leader }: BuiltInCall["shell"]): number {
+  return pid === 1 ? leader : pid;
+}
+
 /** `kill $$`. The host decides what happens to the first process of a container. */
 function signalItself({ shell, machine }: BuiltInCall, signal: string): BuiltInOutcome {
   if (get(shell.traps, signal) !== undefined) {
@@ -72,7 +77,7 @@ function signalItself({ shell, machine }: BuiltInCall, signal: string): BuiltInO
     return 0;
   }
   if (
-    shell.pid === 1 ||
+    pidOf(shell) === 1 ||
     machine.host.isForeign?.(shell.pid) === true ||
     ["CHLD", "CONT", "URG", "WINCH"].includes(signal)
   )
@@ -96,7 +101,7 @@ function* kill(call: BuiltInCall): HostSteps<BuiltInOutcome> {
   if (args[0] === "-l") return yield* listSignals(call);
   const problem = signalProblem(signal);
   if (problem !== undefined) return yield* failBuiltIn(call, problem, 1);
-  if (words.join(" ") === String(shell.pid) && signal !== "0") return signalItself(call, signal);
+  if (words.join(" ") === String(pidOf(shell)) && signal !== "0") return signalItself(call, signal);
   const targets = words.map((word) => findJob(shell, word));
   if (targets.length === 0 || targets.includes(undefined)) return "declined";
   const finished = targets.find((process) => process !== undefined && isExited(process));
