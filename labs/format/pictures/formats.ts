@@ -70,7 +70,7 @@ import {
   type SocketsOptions,
 } from "./workloads/inside.ts";
 import { vitalsFormat, type VitalsOptions } from "./workloads/vitals.ts";
-import { wallsFormat, type WallsOptions } from "./workloads/walls.ts";
+import { bakeryFormat, type BakeryOptions } from "./workloads/bakery.ts";
 import { lanesFormat, type LanesOptions } from "./workloads/lanes.ts";
 import { lifelinesFormat, type LifelinesOptions } from "./workloads/lifelines.ts";
 import {
@@ -162,7 +162,7 @@ export interface PictureOptions {
   readonly shop: ShopOptions;
   readonly shutdown: ShutdownOptions;
   readonly sidecars: SidecarsOptions;
-  readonly walls: WallsOptions;
+  readonly bakery: BakeryOptions;
   readonly sockets: SocketsOptions;
   readonly subnets: SubnetsOptions;
   readonly trials: TrialsOptions;
@@ -224,7 +224,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   shop: shopFormat,
   shutdown: shutdownFormat,
   sidecars: sidecarsFormat,
-  walls: wallsFormat,
+  bakery: bakeryFormat,
   sockets: socketsFormat,
   subnets: subnetsFormat,
   trials: trialsFormat,
@@ -265,6 +265,7 @@ export const OPTION_NAMES: Readonly<Record<string, readonly string[]>> = {
   sites: ["cities", "control", "lost"],
   spread: ["proxy", "service", "notes", "servers", "only"],
   terminal: ["lines", "from"],
+  walls: ["from", "to", "path", "switches"],
   wiring: ["compact"],
   zones: ["control"],
 };

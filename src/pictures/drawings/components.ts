@@ -9,6 +9,7 @@ export const COMPONENTS: Readonly<Record<string, Load>> = {
   "address-map": () => import("./addresses/address-map/drawing.tsx"),
   alert: () => import("./monitoring/alert/drawing.tsx"),
   apps: () => import("./workloads/apps/drawing.tsx"),
+  bakery: () => import("./pods/bakery/drawing.tsx"),
   blocks: () => import("./addresses/blocks/drawing.tsx"),
   capacity: () => import("./scheduling/capacity/drawing.tsx"),
   cards: () => import("./general/cards/drawing.tsx"),

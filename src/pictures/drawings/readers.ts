@@ -6,6 +6,7 @@ import { alertReader } from "./monitoring/alert/reader.ts";
 import { appsReader } from "./workloads/apps/reader.ts";
 import { auditReader } from "./security/audit/reader.ts";
 import { autoscalerReader } from "./workloads/autoscaler/reader.ts";
+import { bakeryReader } from "./pods/bakery/reader.ts";
 import { blocksReader } from "./addresses/blocks/reader.ts";
 import { buildsReader } from "./releases/builds/reader.ts";
 import { capacityReader } from "./scheduling/capacity/reader.ts";
@@ -96,6 +97,7 @@ export const READERS: Readonly<Record<string, object>> = {
   apps: appsReader,
   audit: auditReader,
   autoscaler: autoscalerReader,
+  bakery: bakeryReader,
   blocks: blocksReader,
   builds: buildsReader,
   capacity: capacityReader,

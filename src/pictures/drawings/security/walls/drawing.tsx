@@ -10,8 +10,6 @@ import { ResultBadge } from "../../kit/shapes.tsx";
 import { Sheet } from "../../kit/sheet.tsx";
 import { INK, Label, Switch } from "../../kit/strokes.tsx";
 import { widthOf } from "../../kit/fit.ts";
-import type { GoalScene } from "./goals/model.ts";
-import { GoalDrawing } from "./goals/scene.tsx";
 import { HEIGHT, type Kind, type Layout, layOut, POD, ROWS } from "./layout.ts";
 import type { Side, WallsPicture } from "./reader.ts";
 import { Network } from "./socket.tsx";
@@ -40,9 +38,8 @@ interface Options {
 
 interface Stage extends DrawingProps<WallsPicture, Options>, Layout {}
 
-export function Drawing({ data, ...props }: DrawingProps<WallsPicture | GoalScene, Options>): ReactNode {
-  if ("goal" in data) return <GoalDrawing {...props} data={data} />;
-  return <Sheet height={HEIGHT}>{(width) => <Scene {...props} data={data} {...layOut(data, width)} />}</Sheet>;
+export function Drawing(props: DrawingProps<WallsPicture, Options>): ReactNode {
+  return <Sheet height={HEIGHT}>{(width) => <Scene {...props} {...layOut(props.data, width)} />}</Sheet>;
 }
 
 function Scene(stage: Stage): ReactNode {

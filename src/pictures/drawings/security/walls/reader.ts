@@ -1,10 +1,8 @@
 // What one container can reach of another: its port, its processes and its files.
 import { exec, viewFacts, type World } from "@workbook/engine";
-import type { PictureOptions } from "@workbook/labs";
+import type { Picture } from "../../../../runtime/protocol/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
-import { untilChanged } from "../../reading/sampling.ts";
-import type { GoalScene } from "./goals/model.ts";
-import { readGoal } from "./goals/read-goal.ts";
+import { textOption } from "../../reading/options.ts";
 
 export interface Side {
   readonly container: string;
@@ -22,21 +20,12 @@ export interface WallsPicture {
   readonly open: Readonly<Record<"network" | "processes" | "files", boolean>>;
 }
 
-export const wallsReader: Reader<"walls", WallsPicture | GoalScene> = {
-  read: (run, options) => {
-    const { goal } = options;
-    if (goal === undefined) return wallsOf(run, options);
-    return { data: untilChanged(run, options, (latest) => readGoal(latest, goal, options)) };
-  },
-  showsTrouble: (content) => "goal" in content && !content.goal.isWon,
-  measures: () => [],
-};
+export const wallsReader: Reader<"walls", WallsPicture> = { read: wallsOf };
 
-function wallsOf({ execution: { world } }: RecordedRun, options: PictureOptions["walls"]): PictureResult<WallsPicture> {
-  const { path } = options;
-  if (path === undefined) throw new Error('the walls picture needs the option "goal" or "path"');
-  const from = sideOf(world, options.from, path);
-  const to = sideOf(world, options.to, path);
+function wallsOf({ execution: { world } }: RecordedRun, picture: Picture): PictureResult<WallsPicture> {
+  const path = textOption(picture, "path");
+  const from = sideOf(world, textOption(picture, "from"), path);
+  const to = sideOf(world, textOption(picture, "to"), path);
   const outputOf = ({ pod, container }: Side, command: string): string =>
     exec(world, `kubectl exec ${pod} -c ${container} -- ${command}`).stdout.trim();
   const file = outputOf(to, `ls ${path}`);

@@ -117,26 +117,25 @@ function Socket({ x, width, side, name }: SocketProps): ReactNode {
 }
 
 interface PlugProps {
-  readonly side: Pick<Side, "container">;
+  readonly side: Side;
   readonly points: readonly Point[];
   /** The side of the socket that its plug enters, and whether it enters to the right. */
   readonly edge: number;
   readonly direction: 1 | -1;
 }
 
-export function Plug({ side, points, edge, direction }: PlugProps): ReactNode {
+function Plug({ side, points, edge, direction }: PlugProps): ReactNode {
   const { width, height } = PLUG;
-  const y = points.at(-1)?.y ?? AXIS_Y;
   return (
     <Named name={side.container}>
       <g strokeLinecap="butt">
         <Cable
-          points={[...points, { x: edge - direction * width, y }]}
+          points={[...points, { x: edge - direction * width, y: AXIS_Y }]}
           width={CABLE_WIDTH}
           ink="color-mix(in srgb, currentcolor 22%, var(--surface))"
         />
       </g>
-      <g transform={`translate(${edge} ${y}) scale(${direction} 1)`} stroke="currentColor">
+      <g transform={`translate(${edge} ${AXIS_Y}) scale(${direction} 1)`} stroke="currentColor">
         <path
           d={`M0 ${-height / 2}v${height}H${-width / 2}l${-width / 2} -6V${6 - height / 2}l${width / 2} -6Z`}
           fill="color-mix(in srgb, currentcolor 40%, var(--surface))"

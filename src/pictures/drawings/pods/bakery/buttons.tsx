@@ -1,37 +1,13 @@
-// What the pictures of all goals share.
+// The parts that a level can make clickable.
 import type { ReactNode } from "react";
-import type { Point, Size } from "../../../../views/geometry.ts";
-import type { Handles, Target } from "../../../contract.ts";
-import { widthOf } from "../../../kit/fit.ts";
-import { pressable } from "../../../kit/pressable.ts";
-import { around } from "../../../kit/seats.ts";
-import { INK, Label } from "../../../kit/strokes.tsx";
+import type { Point } from "../../../views/geometry.ts";
+import type { Handles, Target } from "../../contract.ts";
+import { widthOf } from "../../kit/fit.ts";
+import { pressable } from "../../kit/pressable.ts";
+import { around } from "../../kit/seats.ts";
+import { INK, Label } from "../../kit/strokes.tsx";
 
-/** The share of the run from which its outcome shows. */
-export const OUTCOME = 0.7;
-const BUTTON = { height: 26, padding: 11, reach: 40 };
-
-interface RingProps extends Point {
-  readonly isWon: boolean;
-  readonly radius?: number;
-}
-
-/** Dashed until the goal is reached. It has no check mark, because the page ticks off the conditions. */
-export function GoalRing({ x, y, isWon, radius = 28 }: RingProps): ReactNode {
-  return (
-    <g color={isWon ? INK.good : INK.act}>
-      <circle
-        cx={x}
-        cy={y}
-        r={radius}
-        fill={isWon ? "color-mix(in srgb, currentcolor 25%, var(--surface))" : INK.paper}
-        stroke="currentColor"
-        strokeWidth={2.5}
-        strokeDasharray={isWon ? undefined : "6 6"}
-      />
-    </g>
-  );
-}
+const BUTTON = { height: 24, padding: 11, reach: 34 };
 
 interface ButtonProps extends Point {
   readonly text: string;
@@ -80,10 +56,4 @@ export function NameTag({ name, noun = "", handles, x, y }: NameProps): ReactNod
       <MoveButton x={buttonX} y={y} text={name} target={target} handles={handles} />
     </>
   );
-}
-
-/** Something that belongs to the Pod, and not to a container. */
-export function Deck({ x, y, width, height }: Point & Size): ReactNode {
-  const box = around({ x, y }, width, height);
-  return <rect className="sheet-tint" {...box} rx={14} color={INK.cable} stroke="currentColor" strokeWidth={2.5} />;
 }

@@ -1,0 +1,19 @@
+import { choice, list } from "../../schema/schema-parts.ts";
+import type { PictureFormat } from "../format.ts";
+
+const GOODS = ["coffee", "cake", "bread"] as const;
+const PARTS = ["ports", "race", "volume", "restarts", "processes", "memory"] as const;
+
+export interface BakeryOptions {
+  readonly orders: readonly (typeof GOODS)[number][];
+  readonly show: readonly (typeof PARTS)[number][];
+}
+
+export const bakeryFormat: PictureFormat<BakeryOptions> = {
+  description: "The containers `shop` and `baker`, the wall between them, and what their customers get.",
+  required: ["orders", "show"],
+  fields: {
+    orders: list("What the three customers request from port 80, in turn.", choice("A path.", GOODS)),
+    show: list("The parts to draw. With `race`, the goal is that `shop` loses its port.", choice("A part.", PARTS)),
+  },
+};

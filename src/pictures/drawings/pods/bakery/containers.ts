@@ -1,0 +1,63 @@
+// Finds a container by its name, in whichever Pod the learner has put it.
+import { type Api, containerPorts, type PodInside, type Stored, viewFacts, type World } from "@workbook/engine";
+import { listObjects } from "../../reading/lookup.ts";
+import type { Neighbor, Side } from "./model.ts";
+
+export interface Found {
+  readonly name: Side;
+  readonly pod: Stored.Pod;
+  readonly spec: Api.Container;
+  readonly inside: PodInside["containers"][number];
+  readonly hostname: string;
+}
+
+const ABSENT: Neighbor = {
+  pod: undefined,
+  hostname: "",
+  state: "stopped",
+  restarts: 0,
+  port: undefined,
+  startSeconds: 0,
+  process: undefined,
+  hasNodeMemory: false,
+};
+
+export function findContainer(world: World, name: Side): Found | undefined {
+  for (const pod of listObjects(world, "pods", "default")) {
+    const spec = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find((one) => one.name === name);
+    const view = spec && viewFacts.pod(world, pod.metadata.name).pod;
+    const inside = view?.containers.find((one) => one.name === name);
+    if (spec && view && inside) return { name, pod, spec, inside, hostname: view.hostname };
+  }
+  return undefined;
+}
+
+export function neighborOf(world: World, found: Found | undefined): Neighbor {
+  if (found === undefined) return ABSENT;
+  const { name, pod, inside, hostname } = found;
+  const main = inside.processes.at(0);
+  const binds = containerPorts(world, pod.spec.nodeName ?? "", pod.metadata.uid);
+  const own = binds.find(({ container }) => container === name);
+  const wanted = Number(variableIn(found, "PORT") ?? (name === "shop" ? 80 : 81));
+  // A restarted container has not asked for its port again yet.
+  const isRefused = own?.isRefused ?? (inside.restarts > 0 && binds.some(({ port }) => port === wanted));
+  const state = main === undefined ? "stopped" : "running";
+  return {
+    pod: pod.metadata.name,
+    hostname,
+    state: isRefused ? "refused" : state,
+    restarts: inside.restarts,
+    port: isRefused ? wanted : own?.port,
+    startSeconds: Number(variableIn(found, "START_SECONDS")) || 0,
+    process: main && { pid: main.pid, name: main.command.split(" ")[0] ?? "" },
+    hasNodeMemory: pod.spec.hostIPC === true,
+  };
+}
+
+export function within({ pod, name }: Found, command: string): string {
+  return `kubectl exec ${pod.metadata.name} -c ${name} -- ${command}`;
+}
+
+export function variableIn(found: Found | undefined, variable: string): string | undefined {
+  return found?.spec.env?.findLast(({ name }) => name === variable)?.value;
+}

@@ -1,0 +1,60 @@
+// The figure's two containers, with a street for the customers on their left. What a Pod gives both lies on a deck below.
+import type { Point, Size } from "../../../views/geometry.ts";
+import type { Handles } from "../../contract.ts";
+import { mix } from "../../kit/motion.ts";
+import { type Layout, layOut } from "../../security/walls/layout.ts";
+import type { Bakery, Pair } from "./model.ts";
+
+/** The street has negative coordinates. */
+export const STREET = 84;
+export const ROWS = { title: 21, top: 38, name: 55 };
+/** The share of the run at which the goods reach the shop. */
+export const DELIVERY = 0.55;
+const BELOW = { bare: 32, deck: 100 };
+
+export interface Stage extends Size, Pick<Layout, "middle" | "isOnePod" | "pods" | "walls"> {
+  readonly floor: number;
+  readonly deckY: number;
+  /** The middle of the goods on the shelf and in the oven. */
+  readonly shelfY: number;
+  /** Each container's main process, in the middle of its width. */
+  readonly heads: Pair<Point>;
+  readonly headRadius: number;
+  /** The line of text below a head. */
+  readonly noteY: number;
+  /** A container's width. */
+  readonly room: number;
+}
+
+export interface PartProps {
+  readonly data: Bakery;
+  readonly stage: Stage;
+  readonly share: number;
+  readonly handles: Handles;
+}
+
+export function stageOf({ shop, baker, show }: Bakery, { width, height }: Size): Stage {
+  const sides = { from: { pod: shop.pod ?? baker.pod ?? "" }, to: { pod: baker.pod ?? shop.pod ?? "" } };
+  const { middle, isOnePod, pods, walls, rooms } = layOut(sides, width);
+  const hasDeck = show.includes("ports") || show.includes("memory");
+  const floor = height - (hasDeck ? BELOW.deck : BELOW.bare);
+  const shelfY = floor - (hasDeck ? 38 : 46);
+  const room = rooms.from.width;
+  const y = mix(ROWS.name, shelfY, 0.42);
+  const headRadius = Math.min(28, (shelfY - ROWS.name) / 6);
+  return {
+    width,
+    height,
+    middle,
+    isOnePod,
+    pods,
+    walls,
+    floor,
+    deckY: floor + 50,
+    shelfY,
+    heads: { shop: { x: rooms.from.x + room / 2, y }, baker: { x: rooms.to.x + room / 2, y } },
+    headRadius,
+    noteY: y + headRadius + 12,
+    room,
+  };
+}

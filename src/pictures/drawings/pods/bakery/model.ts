@@ -1,0 +1,54 @@
+// What the picture knows of the shop, the baker and their customers.
+import type { PictureOptions } from "@workbook/labs";
+
+export const SIDES = ["shop", "baker"] as const;
+
+export type Side = (typeof SIDES)[number];
+export type Pair<Value> = Readonly<Record<Side, Value>>;
+export type Good = PictureOptions["bakery"]["orders"][number];
+export type Quality = "fresh" | "burnt" | "missing";
+
+export interface Bakery extends Pair<Neighbor> {
+  readonly show: PictureOptions["bakery"]["show"];
+  readonly orders: readonly Order[];
+  readonly isNewPod: boolean;
+  readonly call: Call | undefined;
+  readonly bread: Bread | undefined;
+  readonly signal: Signal | undefined;
+}
+
+export interface Neighbor {
+  /** Undefined if no Pod has this container. */
+  readonly pod: string | undefined;
+  readonly hostname: string;
+  readonly state: "running" | "refused" | "stopped";
+  readonly restarts: number;
+  /** The port that it holds or was refused. */
+  readonly port: number | undefined;
+  readonly startSeconds: number;
+  readonly process: { readonly pid: number; readonly name: string } | undefined;
+  readonly hasNodeMemory: boolean;
+}
+
+export interface Order {
+  readonly good: Good;
+  readonly quality: Quality;
+}
+
+export interface Call {
+  /** The port of its own Pod at which it has arrived. */
+  readonly port: number | undefined;
+  readonly error: string | undefined;
+}
+
+export interface Bread extends Pair<{ readonly directory: string; readonly quality: Quality }> {
+  /** The volume that is mounted at the oven. */
+  readonly volume: string | undefined;
+  /** Where the shop mounts that volume. */
+  readonly mountPath: string | undefined;
+}
+
+export interface Signal {
+  readonly isShared: boolean;
+  readonly addressee: Side | "pause" | undefined;
+}

@@ -1,0 +1,129 @@
+// The Pod's ports as a power strip. The second server to reach for a port bounces off, and the shop's call passes under the wall.
+import type { ReactNode } from "react";
+import { interpolate, type Point } from "../../../views/geometry.ts";
+import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
+import { Icon, Named } from "../../kit/icons.tsx";
+import { during } from "../../kit/motion.ts";
+import { around } from "../../kit/seats.ts";
+import { ResultBadge } from "../../kit/shapes.tsx";
+import { sliderOf } from "../../kit/slider.ts";
+import { INK, Label, leadingPart, Wire } from "../../kit/strokes.tsx";
+import { Arrowhead } from "../../kit/trail.tsx";
+import { NameTag } from "./buttons.tsx";
+import { Goods } from "./goods.tsx";
+import { DELIVERY, type PartProps, STREET } from "./layout.ts";
+import { type Side, SIDES } from "./model.ts";
+
+const PORTS = [80, 81, 82];
+const STRIP = { margin: 30, height: 38 };
+/** How far a plug without a socket hangs from it. */
+const LOOSE = { x: 26, y: 28 };
+
+/** The ports in use replace the spare ones. */
+function portsOf({ data }: PartProps): readonly number[] {
+  const used = [PORTS[0], data.baker.port, data.call?.port].filter((port) => port !== undefined);
+  return [...new Set([...used, ...PORTS])].slice(0, PORTS.length).toSorted((one, other) => one - other);
+}
+
+function pitchOf({ stage }: PartProps): number {
+  return (stage.width - 2 * STRIP.margin) / PORTS.length;
+}
+
+function socketOf(props: PartProps, port: number): Point {
+  return { x: props.stage.middle + (portsOf(props).indexOf(port) - 1) * pitchOf(props), y: props.stage.deckY };
+}
+
+export function Ports(props: PartProps): ReactNode {
+  const { middle, deckY, floor } = props.stage;
+  const strip = around({ x: middle, y: deckY }, pitchOf(props) * PORTS.length, STRIP.height);
+  const entry = { x: socketOf(props, 80).x - 16, y: deckY };
+  const street = 22 - STREET;
+  return (
+    <g color={INK.cable}>
+      <rect className="sheet-tint" {...strip} rx={14} stroke="currentColor" strokeWidth={2.5} />
+      <Wire points={[{ x: street, y: floor }, { x: street, y: deckY }, entry]} ink={INK.quiet} isDashed />
+      <Arrowhead to={entry} ink={INK.quiet} />
+      {portsOf(props).map((port) => (
+        <g key={port}>
+          <Icon kind="port" {...socketOf(props, port)} look="outline" scale={0.9} />
+          <Label x={socketOf(props, port).x + 17} y={deckY} anchor="start" font="bold">
+            {port}
+          </Label>
+        </g>
+      ))}
+      {SIDES.map((side) => (
+        <Plug key={side} {...props} side={side} />
+      ))}
+      {props.data.show.includes("race") ? (
+        <PortGrip {...props} />
+      ) : (
+        <NameTag x={middle} y={deckY + 30} name="localhost" handles={props.handles} />
+      )}
+      <Call {...props} />
+    </g>
+  );
+}
+
+function cordOf({ x, y }: Point, plug: Point): readonly Point[] {
+  return [{ x, y }, { x, y: y + 15 }, { x: plug.x, y: y + 15 }, plug];
+}
+
+function Plug(props: PartProps & { readonly side: Side }): ReactNode {
+  const { data, stage, share, side } = props;
+  const { port, state } = data[side];
+  if (port === undefined) return null;
+  const socket = socketOf(props, port);
+  const outlet = { x: side === "shop" ? socket.x - LOOSE.x : stage.heads.baker.x, y: stage.floor };
+  const loose = { x: socket.x + (side === "shop" ? -LOOSE.x : LOOSE.x), y: socket.y - LOOSE.y };
+  const bounced = state === "refused" ? during(share, 0.3, DELIVERY) : 0;
+  const plug = interpolate(socket, loose, bounced);
+  return (
+    <Named name={side}>
+      <g opacity={0.45}>
+        <Wire points={cordOf(outlet, plug)} width={7} />
+      </g>
+      <Icon kind="port" {...plug} scale={0.9} degrees={35 * bounced} ink={bounced === 1 ? INK.bad : undefined} />
+    </Named>
+  );
+}
+
+function Call(props: PartProps): ReactNode {
+  const {
+    data: { call, shop },
+    stage: { heads, room, floor, headRadius },
+    share,
+  } = props;
+  if (call === undefined || shop.state !== "running") return null;
+  const { x, y } = heads.shop;
+  const socket = call.port === undefined ? undefined : socketOf(props, call.port);
+  const end = socket ? { x: socket.x - 9, y: socket.y - 14 } : { x: x + room / 2, y };
+  const way = socket ? cordOf({ x: x + 16, y: floor }, end) : [{ x: x + headRadius + 6, y }, end];
+  const sent = during(share, 0, 0.2);
+  const back = [...cordOf({ x: heads.baker.x, y: floor }, end), ...way.toReversed()];
+  const cake = leadingPart(back, 0.82 * during(share, 0.2, DELIVERY)).at(-1) ?? end;
+  const result =
+    call.error === undefined ? (
+      <Goods {...cake} good="cake" quality="fresh" scale={0.8} />
+    ) : (
+      <ResultBadge {...end} isGood={false} />
+    );
+  return (
+    <>
+      <Wire points={way} share={sent} ink={INK.act} width={3.5} />
+      {sent === 1 ? result : null}
+    </>
+  );
+}
+
+function PortGrip(props: PartProps): ReactNode {
+  const slider = sliderOf(props.handles, "port");
+  if (slider === undefined) return null;
+  const socket = socketOf(props, portsOf(props).includes(slider.value) ? slider.value : slider.min);
+  const valueAt = (x: number): number => slider.min + (x - socketOf(props, slider.min).x) / pitchOf(props);
+  return (
+    <Grip slider={slider} axis="x" {...socket} valueAt={valueAt}>
+      <circle r={22} fill="transparent" />
+      <Knob x={-knobWidth("PORT") / 2} y={27} axis="x" text="PORT" />
+    </Grip>
+  );
+}

@@ -1,0 +1,83 @@
+// Places the customers' orders, and tries each way from the baker to the shop.
+import type { World } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
+import type { PictureRun, Reader } from "../../contract.ts";
+import { outputOf, replyTo } from "../../reading/commands.ts";
+import { untilChanged } from "../../reading/sampling.ts";
+import { findContainer, type Found, neighborOf, variableIn, within } from "./containers.ts";
+import { type Bakery, type Bread, type Call, type Pair, type Quality, SIDES, type Signal } from "./model.ts";
+
+type Containers = Pair<Found | undefined>;
+
+export const bakeryReader: Reader<"bakery", Bakery> = {
+  read: (run, options) => ({ data: untilChanged(run, options, (latest) => readBakery(latest, options)) }),
+  showsTrouble: ({ show, shop, baker, orders }) => {
+    if (show.includes("race")) return shop.state !== "refused";
+    return shop.hasNodeMemory || baker.state === "refused" || orders.some(({ quality }) => quality !== "fresh");
+  },
+  measures: () => [],
+};
+
+function readBakery({ start, world }: PictureRun, { show, orders }: PictureOptions["bakery"]): Bakery {
+  const shop = findContainer(world, "shop");
+  const baker = findContainer(world, "baker");
+  const qualityOf = (good: string): Quality =>
+    qualityIn(world, shop && `ssh ${shop.pod.spec.nodeName} curl -s -m 1 ${shop.pod.status.podIP}/${good}`);
+  return {
+    show,
+    shop: neighborOf(world, shop),
+    baker: neighborOf(world, baker),
+    orders: orders.map((good) => ({ good, quality: qualityOf(good) })),
+    isNewPod: show.includes("restarts") && findContainer(start, "shop")?.pod.metadata.uid !== shop?.pod.metadata.uid,
+    call: shop && readCall(world, shop),
+    bread: orders.includes("bread") ? readBread(world, { shop, baker }) : undefined,
+    signal: show.includes("processes") ? readSignal({ shop, baker }) : undefined,
+  };
+}
+
+function qualityIn(world: World, command: string | undefined): Quality {
+  const text = command && outputOf(world, command);
+  return text === "fresh" || text === "burnt" ? text : "missing";
+}
+
+function readCall(world: World, shop: Found): Call | undefined {
+  const address = variableIn(shop, "BAKER");
+  if (!address) return undefined;
+  const { hasPassed, text } = replyTo(world, within(shop, `sh -c 'wget -T 1 -qO- "$BAKER"'`));
+  const [host, port = "80"] = address.replace(/^http:\/\//, "").split(/[:/]/);
+  const isOwn = hasPassed || ["localhost", "127.0.0.1", shop.hostname, shop.pod.status.podIP].includes(host);
+  return { port: isOwn ? Number(port) || 80 : undefined, error: hasPassed ? undefined : text };
+}
+
+function readBread(world: World, { shop, baker }: Containers): Bread {
+  const placeIn = (found: Found | undefined, directory: string): Bread["shop"] => ({
+    directory,
+    quality: qualityIn(world, found && within(found, `cat '${directory}/bread'`)),
+  });
+  const oven = placeIn(baker, variableIn(baker, "OVEN") ?? "/oven");
+  const volume = baker?.inside.mounts.find(({ path }) => normalize(path) === oven.directory)?.volume;
+  const mount = shop?.pod === baker?.pod ? shop?.inside.mounts.findLast((one) => one.volume === volume) : undefined;
+  return {
+    shop: placeIn(shop, variableIn(shop, "SHELF") ?? "/shelf"),
+    baker: oven,
+    volume,
+    mountPath: mount && normalize(mount.path),
+  };
+}
+
+function normalize(path: string): string {
+  return `/${path.split("/").filter(Boolean).join("/")}`;
+}
+
+/** An ignored signal leaves no trace, so its target is looked up among the processes that the baker sees. */
+function readSignal(containers: Containers): Signal {
+  const { pod, spec } = containers.baker ?? {};
+  const isShared = pod?.spec.shareProcessNamespace === true;
+  const script = [spec?.command, spec?.args].flat().join(" ");
+  const pid = Number(/\bkill [^\n;]*?(?<= )(\d+)/.exec(script)?.[1]);
+  const name = /\b(?:pkill|killall|pidof|pgrep)(?: -\w+)* (\w+)/.exec(script)?.[1];
+  const addressee = SIDES.filter((side) => isShared || side === "baker").find((side) =>
+    containers[side]?.inside.processes.some((one) => one.pid === pid || (name && one.command.startsWith(name))),
+  );
+  return { isShared, addressee: isShared && pid === 1 ? "pause" : addressee };
+}

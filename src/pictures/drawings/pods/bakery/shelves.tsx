@@ -1,0 +1,129 @@
+// What each container has, and the two ways for a file: a volume through the wall, and shared memory under it.
+import type { ReactNode } from "react";
+import { bakeryText } from "../../../text/bakery.ts";
+import { placesText } from "../../../text/places.ts";
+import type { Point } from "../../../views/geometry.ts";
+import { Icon, Named } from "../../kit/icons.tsx";
+import { during } from "../../kit/motion.ts";
+import { around } from "../../kit/seats.ts";
+import { Cable, INK, leadingPart, Wire } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { Goods } from "./goods.tsx";
+import { DELIVERY, type PartProps } from "./layout.ts";
+import { type Bakery, type Order, type Side, SIDES } from "./model.ts";
+
+const BELT = "color-mix(in srgb, var(--sheet-teal) 30%, var(--surface))";
+const PITCH = 44;
+
+export function Shelves({ data, stage: { heads, shelfY, room }, share }: PartProps): ReactNode {
+  return SIDES.map((side) => {
+    const stock = stockOf(data, side);
+    const { x } = heads[side];
+    const half = (stock.length * PITCH) / 2 + 8;
+    const isAwaited = side === "shop" && share < DELIVERY;
+    return stock.length === 0 ? null : (
+      <Named key={side} name={side}>
+        <Wire points={[-half, half].map((shift) => ({ x: x + shift, y: shelfY + 16 }))} width={4} />
+        {stock.map(({ good, quality }, index) => {
+          const center = { x: x + (index - (stock.length - 1) / 2) * PITCH, y: shelfY };
+          return (
+            <g key={good}>
+              <Goods
+                {...center}
+                good={good}
+                quality={isAwaited ? "missing" : quality}
+                scale={stock.length === 1 ? 1.2 : 1}
+              />
+              <Text
+                x={center.x}
+                y={shelfY + 28}
+                text={captionOf(data, side, { good, quality })}
+                font="code"
+                room={room}
+              />
+            </g>
+          );
+        })}
+      </Named>
+    );
+  });
+}
+
+/** The bread lies next to the wall. */
+function stockOf({ orders, bread, baker, signal }: Bakery, side: Side): readonly Order[] {
+  const stock = orders.map((order): Order => {
+    if (order.good === "bread" && bread) return { ...order, quality: bread[side].quality };
+    return side === "shop" ? order : { ...order, quality: baker.state === "running" ? "fresh" : "missing" };
+  });
+  return side === "shop" ? stock : stock.filter(({ good }) => good !== "coffee" && !signal).toReversed();
+}
+
+function captionOf({ bread, signal }: Bakery, side: Side, { good, quality }: Order): string {
+  if (signal) return bakeryText[quality === "fresh" ? "newMenu" : "oldMenu"]();
+  return good === "bread" && bread ? bread[side].directory : "";
+}
+
+export function Volume({ data: { bread, show }, stage, share }: PartProps): ReactNode {
+  if (bread?.volume === undefined) return null;
+  const { heads, middle, shelfY: y, room, floor } = stage;
+  const { shop, baker, mountPath } = bread;
+  const quality = baker.quality === "missing" ? shop.quality : baker.quality;
+  const hatch = { x: middle, y };
+  const isStray = mountPath !== undefined && mountPath !== shop.directory && shop.quality === "missing";
+  const stray = { x: heads.shop.x + room / 2 - 28, y: heads.shop.y + 4 };
+  const onward = isStray ? [stray] : [{ x: heads.shop.x, y }];
+  const way = [{ x: heads.baker.x, y }, hatch, ...(mountPath === undefined ? [] : onward)];
+  const moved = during(share, 0, DELIVERY);
+  const loaf = moved === 1 && !isStray ? { ...hatch, y: y + 5 } : (leadingPart(way, moved).at(-1) ?? hatch);
+  return (
+    <g color={INK.cable}>
+      <Cable points={way} ink={BELT} width={30} />
+      <Icon kind="disk" {...hatch} look="outline" scale={1.1} />
+      <Goods {...loaf} good="bread" quality={quality} scale={0.9} />
+      {show.includes("ports") ? null : (
+        <Text x={middle} y={floor + 11} text={placesText.volume({ name: bread.volume })} font="bold" room={room} />
+      )}
+      {isStray ? (
+        <Text x={middle - 16} y={stage.noteY} anchor="end" text={mountPath} font="code" ink={INK.bad} room={room - 8} />
+      ) : null}
+    </g>
+  );
+}
+
+export function Memory({ data, stage }: PartProps): ReactNode {
+  const { heads, middle, deckY, floor, isOnePod, room } = stage;
+  const isOne = isOnePod || SIDES.every((side) => data[side].hasNodeMemory);
+  const deckOf = (side: Side): Point => ({ x: isOne ? middle : heads[side].x, y: deckY - 6 });
+  return (
+    <>
+      {SIDES.map((side) => {
+        const { x } = heads[side];
+        return <Cable key={side} points={[{ x, y: floor + 8 }, { ...deckOf(side), x }, deckOf(side)]} ink={BELT} />;
+      })}
+      {SIDES.slice(isOne ? 1 : 0).map((side) => {
+        const { x, y } = deckOf(side);
+        const { hasNodeMemory } = data[side];
+        return (
+          <g key={side} color={hasNodeMemory ? INK.bad : INK.cable}>
+            <rect
+              className="sheet-tint"
+              {...around({ x, y }, 136, 58)}
+              rx={14}
+              stroke="currentColor"
+              strokeWidth={2.5}
+            />
+            <Icon kind="memory" x={x - 25} y={y - 9} scale={0.85} />
+            <Goods x={x + 32} y={y - 10} good="bread" quality={data.bread?.[side].quality ?? "missing"} scale={0.9} />
+            <Text
+              x={x}
+              y={y + 16}
+              text={bakeryText[hasNodeMemory ? "nodeMemory" : "memory"]()}
+              font="bold"
+              room={room}
+            />
+          </g>
+        );
+      })}
+    </>
+  );
+}
