@@ -10,7 +10,7 @@ ln -s "\${SHELF:-/shelf}/bread" bread
 if [ -n "$BAKER" ]; then
   (until wget -T 1 -qO /tmp/cake "$BAKER"; do sleep 1; done; mv /tmp/cake cake) &
 fi
-sleep "\${START_SECONDS:-1}"
+sleep "\${DELAY:-1}"
 httpd -f -p 80 &
 wait $!
 `;
@@ -19,7 +19,7 @@ const BAKER = `trap exit TERM
 mkdir -p /www "\${OVEN:=/oven}"
 [ -f "$OVEN/bread" ] || echo fresh > "$OVEN/bread"
 echo fresh > /www/index.html
-sleep "\${START_SECONDS:-0}"
+sleep "\${DELAY:-0}"
 httpd -f -p "\${PORT:-81}" -h /www &
 wait $!
 `;

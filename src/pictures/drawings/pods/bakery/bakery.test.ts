@@ -68,7 +68,7 @@ test.each([
   ["0", "shop"],
   ["5", "baker"],
 ])("if the baker asks for port 80 after %s s, %s is refused", (seconds, loser) => {
-  const containers = [withEnv(SHOP, { START_SECONDS: "4" }), withEnv(BAKER, { PORT: "80", START_SECONDS: seconds })];
+  const containers = [withEnv(SHOP, { DELAY: "4" }), withEnv(BAKER, { PORT: "80", DELAY: seconds })];
   const drawn = draw([started(podOf({ containers }))], RACE);
   expect(drawn).toMatchObject({ isWon: loser === "shop", [loser]: { state: "refused", port: 80 } });
 });

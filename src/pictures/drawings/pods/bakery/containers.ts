@@ -48,7 +48,7 @@ export function neighborOf(world: World, found: Found | undefined): Neighbor {
     state: isRefused ? "refused" : state,
     restarts: inside.restarts,
     port: isRefused ? wanted : own?.port,
-    startSeconds: Number(variableIn(found, "START_SECONDS")) || 0,
+    startSeconds: Number(variableIn(found, "DELAY")) || 0,
     process: main && { pid: main.pid, name: main.command.split(" ")[0] ?? "" },
     hasNodeMemory: pod.spec.hostIPC === true,
   };

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import { placesText } from "../../../text/places.ts";
-import { Expression, type Mood } from "../../kit/face.tsx";
+import { Expression, Face, type Mood } from "../../kit/face.tsx";
 import { Named, PodOutline, Wall } from "../../kit/icons.tsx";
 import { during, mix } from "../../kit/motion.ts";
 import { placeAt } from "../../kit/shapes.tsx";
@@ -15,6 +15,8 @@ import { type Bakery, type Side, SIDES } from "./model.ts";
 
 /** The share of the wall that stays when processes are shared, because files remain private. */
 const FILES_SHARE = 0.3;
+/** How many earlier containers pile up beside the present one. */
+const DEATHS_MAX = 3;
 /** For a head with a radius of 20. */
 const HATS = {
   shop: "M-17-12C-15-29 15-29 17-12H-28q2-5 12-5",
@@ -71,6 +73,7 @@ export function Workers({ data, stage, share, handles }: PartProps): ReactNode {
     const isOver = share >= DELIVERY;
     const mood = isOver ? moodOf(data, side) : "waiting";
     const problem = isOver ? problemOf(data, side) : undefined;
+    const deaths = data.show.includes("restarts") ? Math.min(DEATHS_MAX, data[side].restarts) : 0;
     const isDead = mood === "dead";
     const target = { kind: "Container", name: side, isUp: data[side].state === "running" };
     return (
@@ -91,6 +94,9 @@ export function Workers({ data, stage, share, handles }: PartProps): ReactNode {
           ink={problem && INK.bad}
           room={stage.room - 4}
         />
+        {Array.from({ length: deaths }, (_, index) => (
+          <Face key={index} x={head.x + stage.headRadius + 22} y={head.y + 14 - index * 24} radius={14} mood="dead" />
+        ))}
         <MoveButton x={head.x} y={stage.noteY + 23} text={bakeryText.restart()} target={target} handles={handles} />
       </Named>
     );

@@ -1,0 +1,26 @@
+right:
+  rollout:
+    commands:
+      - kubectl rollout restart statefulset bakery
+  removes-and-restarts:
+    commands:
+      - kubectl exec bakery-0 -c baker -- rm /oven/bread
+      - kubectl exec bakery-0 -c baker -- kill 1
+
+wrong:
+  restarts-both:
+    commands:
+      - kubectl exec bakery-0 -c baker -- kill 1
+      - kubectl exec bakery-0 -c shop -- kill 1
+    fails: bread
+    message: bread/survived
+  only-removes:
+    commands:
+      - kubectl exec bakery-0 -c baker -- rm /oven/bread
+    fails: bread
+    message: bread/empty
+  deletes-the-controller:
+    commands:
+      - kubectl delete statefulset bakery
+    fails: bread
+    message: bread/closed

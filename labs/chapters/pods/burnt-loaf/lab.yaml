@@ -1,0 +1,35 @@
+schema: workbook.lab/v2
+answer: commands
+cluster: { nodes: [{ name: worker-1, images: all }] }
+claims: [000-38, 003-70]
+level:
+  series: pods
+  number: 4
+  section: the-sandbox-holds-the-pod-together
+  clicks:
+    Container: [{ command: kubectl exec bakery-0 -c <<name>> -- kill 1 }]
+  example: kubectl delete KIND NAME
+  draws: run
+setUp:
+  - kubectl apply -f bakery.yaml
+  - sleep 5
+  - kubectl exec bakery-0 -c baker -- sh -c 'echo burnt > /oven/bread'
+mayChange: [Pod default/bakery-0, StatefulSet default/bakery]
+settleSeconds: 5
+
+picture: { view: bakery, orders: [bread], show: [volume, restarts] }
+
+checks:
+  - id: bread
+    conditions:
+      - { object: statefulset/bakery, message: bread/closed }
+      - { command: kubectl exec bakery-0 -c shop -- wget -qO- localhost/bread, contains: fresh }
+diagnoses:
+  - message: bread/empty
+    checks: [bread]
+    command: kubectl exec bakery-0 -c shop -- cat /shelf/bread
+    matches: No such file
+  - message: bread/survived
+    checks: [bread]
+    object: pod/bakery-0
+    cel: object.status.containerStatuses.exists(c, c.restartCount > 0)

@@ -1,0 +1,36 @@
+schema: workbook.lab/v2
+answer: files
+editable: [bakery.yaml]
+simulatedOnly: process
+reducedCluster: true
+cluster: { nodes: [{ name: worker-1, images: all }] }
+claims: [000-36, 000-42, 001-76]
+level:
+  series: pods
+  number: 1
+  section: a-pod-is-a-small-host
+  clicks:
+    Name: [{ field: spec.containers.0.env.0.value, value: '"<<name>>:81"' }]
+mustKeep:
+  - Pod default/bakery spec.containers.*.image spec.containers.*.command
+settleSeconds: 5
+
+picture: { view: bakery, orders: [cake], show: [ports] }
+
+checks:
+  - id: cake
+    conditions:
+      - { command: kubectl exec bakery -c shop -- wget -qO- localhost/cake, contains: fresh }
+diagnoses:
+  - message: cake/name
+    checks: [cake]
+    command: kubectl logs bakery -c shop --tail=1
+    matches: bad address
+  - message: cake/port
+    checks: [cake]
+    command: kubectl logs bakery -c shop --tail=1
+    matches: refused
+  - message: cake/itself
+    checks: [cake]
+    command: kubectl logs bakery -c shop --tail=1
+    matches: 404 Not Found

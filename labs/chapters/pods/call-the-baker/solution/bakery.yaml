@@ -1,0 +1,13 @@
+apiVersion: v1
+kind: Pod
+metadata: { name: bakery }
+spec:
+  containers:
+    - name: shop
+      image: workbook.example/bakery-shop:1.0
+      env:
+        - { name: BAKER, value: "localhost:81" }
+    - name: baker
+      image: workbook.example/baker:1.0
+      env:
+        - { name: PORT, value: "81" }

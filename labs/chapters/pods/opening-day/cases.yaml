@@ -1,0 +1,65 @@
+right:
+  another-port:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: BAKER, value: "localhost:81" }]
+        +      env: [{ name: BAKER, value: "localhost:9000" }]
+        @@
+        -      env: [{ name: PORT, value: "81" }]
+        +      env: [{ name: PORT, value: "9000" }]
+  pod-name:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: BAKER, value: "localhost:81" }]
+        +      env: [{ name: BAKER, value: "bakery:81" }]
+  read-only:
+    edits:
+      bakery.yaml: |
+        -      volumeMounts: [{ name: tray, mountPath: /shelf }]
+        +      volumeMounts: [{ name: tray, mountPath: /shelf, readOnly: true }]
+
+wrong:
+  same-port:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: BAKER, value: "localhost:81" }]
+        +      env: [{ name: BAKER, value: "localhost:80" }]
+        @@
+        -      env: [{ name: PORT, value: "81" }]
+        +      env: [{ name: PORT, value: "80" }]
+    fails: coffee
+    message: coffee/taken
+  container-name:
+    move: half-repair
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: BAKER, value: "localhost:81" }]
+        +      env: [{ name: BAKER, value: "baker:81" }]
+    fails: cake
+    message: cake/name
+  old-port:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: BAKER, value: "localhost:81" }]
+        +      env: [{ name: BAKER, value: "localhost:80" }]
+    fails: cake
+    message: cake/itself
+  unused-port:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: BAKER, value: "localhost:81" }]
+        +      env: [{ name: BAKER, value: "localhost:82" }]
+    fails: cake
+    message: cake/port
+  same-path:
+    edits:
+      bakery.yaml: |
+        -      volumeMounts: [{ name: tray, mountPath: /shelf }]
+        +      volumeMounts: [{ name: tray, mountPath: /oven }]
+    fails: bread
+    message: bread/elsewhere
+  no-mount:
+    edits:
+      bakery.yaml: |
+        -      volumeMounts: [{ name: tray, mountPath: /shelf }]
+    fails: bread

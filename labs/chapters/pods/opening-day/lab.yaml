@@ -1,0 +1,58 @@
+schema: workbook.lab/v2
+answer: files
+editable: [bakery.yaml]
+simulatedOnly: process
+reducedCluster: true
+cluster: { nodes: [{ name: worker-1, images: all }] }
+claims: [000-42, 000-45, 000-48, 001-75, 001-76, 003-14]
+level:
+  series: pods
+  number: 7
+  section: volumes-are-shared-by-choice
+  finale: true
+  draws: run
+  begin: { line: 12 }
+  replaces: pods/two-servers-one-port
+setUp: [kubectl apply -f bakery.yaml, sleep 8]
+apply: [kubectl replace --force -f bakery.yaml]
+mayChange: [Pod default/bakery]
+mustKeep:
+  - Pod default/bakery spec.containers.*.image spec.containers.*.command
+settleSeconds: 8
+
+picture: { view: bakery, orders: [coffee, cake, bread], show: [ports, volume] }
+
+checks:
+  - id: coffee
+    conditions:
+      - { command: kubectl exec bakery -c shop -- wget -qO- localhost/coffee, contains: fresh }
+  - id: cake
+    conditions:
+      - { command: kubectl exec bakery -c shop -- wget -qO- localhost/cake, contains: fresh }
+  - id: bread
+    conditions:
+      - { command: kubectl exec bakery -c shop -- wget -qO- localhost/bread, contains: fresh }
+prerequisites: { cake: [coffee], bread: [coffee] }
+diagnoses:
+  - message: coffee/taken
+    checks: [coffee]
+    command: kubectl logs bakery -c shop --previous; kubectl logs bakery -c shop
+    matches: Address already in use
+  - message: cake/name
+    checks: [cake]
+    command: kubectl logs bakery -c shop --tail=1
+    matches: bad address
+  - message: cake/port
+    checks: [cake]
+    command: kubectl logs bakery -c shop --tail=1
+    matches: refused
+  - message: cake/itself
+    checks: [cake]
+    command: kubectl logs bakery -c shop --tail=1
+    matches: 404 Not Found
+  - message: bread/elsewhere
+    checks: [bread]
+    object: pod/bakery
+    cel: >-
+      object.spec.containers.exists(c, c.name == "shop" &&
+      c.?volumeMounts.orValue([]).exists(m, m.name == "tray" && m.mountPath != "/shelf"))

@@ -1,0 +1,54 @@
+level:
+  learned: A Pod's containers always share their network, hostname and shared memory. They share files only through a volume, and processes only on request.
+checks:
+  coffee:
+    title: Coffee is served
+  cake:
+    title: Cake is served
+  bread:
+    title: Bread is served
+messages:
+  coffee:
+    expected: coffee for the customers
+    observed: there was none
+    happened: The shop does not respond on port 80.
+    next: The Pod `bakery` needs a running container `shop`.
+  coffee/taken:
+    expected: coffee for the customers
+    observed: there was none
+    happened: "`shop` crashes with `Address already in use`."
+    next: See which container holds its port.
+  cake:
+    expected: cake for the customers
+    observed: there was none
+    happened: "`shop` has no cake, because no call reaches `baker`."
+    next: Put an address into `BAKER`.
+  cake/name:
+    expected: cake for the customers
+    observed: there was none
+    happened: That name leads nowhere. Containers have no addresses of their own.
+    next: Both are plugged into one network, like two programs on one machine.
+  cake/port:
+    expected: cake for the customers
+    observed: there was none
+    happened: The call was refused, because nothing listens on that port.
+    next: Follow the cable of `baker` to its port.
+  cake/itself:
+    expected: cake for the customers
+    observed: there was none
+    happened: The shop called itself, because port 80 is its own.
+    next: Follow the cable of `baker` to its port.
+  bread:
+    expected: fresh bread for the customers
+    observed: there was none
+    happened: The shelf is empty, because each container has its own files.
+    next: The volume must be mounted at the oven, and at the shelf.
+  bread/elsewhere:
+    expected: fresh bread for the customers
+    observed: there was none
+    happened: The volume reaches the shop, but in a directory from which it sells nothing.
+    next: Each container picks its own `mountPath`. Read the path under the empty shelf.
+hints:
+  - Follow the cables, the call and the bread in the picture.
+  - The containers share one address and its ports, but not their files.
+  - Set `PORT` to 81 and `BAKER` to `localhost:81`, and mount `tray` at `/shelf` in `shop`.

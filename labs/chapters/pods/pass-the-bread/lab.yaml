@@ -1,0 +1,30 @@
+schema: workbook.lab/v2
+answer: files
+editable: [bakery.yaml]
+simulatedOnly: process
+reducedCluster: true
+cluster: { nodes: [{ name: worker-1, images: all }] }
+claims: [000-48, 001-77]
+level:
+  series: pods
+  number: 3
+  section: volumes-are-shared-by-choice
+  begin: { line: 11 }
+  example: "- { name: VOLUME, mountPath: /DIRECTORY }"
+mustKeep:
+  - Pod default/bakery spec.containers.*.image spec.containers.*.command
+settleSeconds: 5
+
+picture: { view: bakery, orders: [bread], show: [volume] }
+
+checks:
+  - id: bread
+    conditions:
+      - { command: kubectl exec bakery -c shop -- wget -qO- localhost/bread, contains: fresh }
+diagnoses:
+  - message: bread/elsewhere
+    checks: [bread]
+    object: pod/bakery
+    cel: >-
+      object.spec.containers.exists(c, c.name == "shop" &&
+      c.?volumeMounts.orValue([]).exists(m, m.name == "tray" && m.mountPath != "/shelf"))

@@ -1,0 +1,44 @@
+schema: workbook.lab/v2
+answer: files
+editable: [bakery.yaml]
+simulatedOnly: process
+reducedCluster: true
+cluster: { nodes: [{ name: worker-1, images: all }] }
+claims: [000-43, 000-44]
+level:
+  series: pods
+  number: 5
+  section: a-pod-is-a-small-host
+  begin: { line: 16 }
+  clicks:
+    Wall:
+      - { when: isUp == true, field: spec.shareProcessNamespace, value: "true" }
+      - { field: spec.shareProcessNamespace, value: "false" }
+  example: |-
+    kill -HUP PID    # signals a process by its number
+    pkill -HUP NAME  # or by its name
+mustKeep:
+  - Pod default/bakery spec.containers.*.image
+settleSeconds: 3
+durationSeconds: 6
+faults:
+  - atSeconds: 0
+    steps:
+      - background: kubectl exec bakery -c shop -- sh -c 'echo "server { return 200 fresh; }" > /etc/nginx/conf.d/default.conf'
+
+picture: { view: bakery, orders: [cake], show: [processes] }
+
+checks:
+  - id: sees
+    conditions:
+      - { object: pod/bakery, field: spec.shareProcessNamespace, equals: true }
+  - id: menu
+    conditions:
+      - message: menu/killed
+        object: pod/bakery
+        cel: object.status.containerStatuses.all(c, c.name != "shop" || c.restartCount == 0)
+      - { command: kubectl exec bakery -c shop -- curl -s localhost/cake, contains: fresh }
+prerequisites: { menu: [sees] }
+
+replies:
+  harms: [menu/killed]

@@ -1,0 +1,25 @@
+level:
+  learned: With `shareProcessNamespace`, containers can signal each other, best by name, because PIDs change. The baker misses its privacy, and moves out.
+checks:
+  sees:
+    title: The baker can see nginx
+  menu:
+    title: nginx loads the new menu
+messages:
+  sees:
+    expected: one process list
+    observed: each container has its own
+    happened: "`baker` sees only its own processes, and among those it is PID 1 itself."
+    next: No signal crosses the wall until the Pod shares its processes.
+  menu:
+    expected: cake for the customers
+    observed: there was none
+    happened: nginx sleeps on. With the wall down, PID 1 is `pause`, which only holds the Pod together.
+    next: Aim the marked line at nginx.
+  menu/killed:
+    expected: cake for the customers
+    observed: there was none
+    happened: That killed the shop! Its new container has the old menu again.
+    next: Send `-HUP`. The default signal, TERM, ends a process.
+hints:
+  - With the wall down, replace `kill -HUP 1` with `pkill -HUP nginx`.
