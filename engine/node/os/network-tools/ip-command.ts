@@ -167,6 +167,11 @@ export function tablesOf({ site: { networks, space } }: Pick<IpCall, "site">): {
   return { fabric, space, netns: fabric.spaces[space] ?? EMPTY_NAMESPACE };
 }
 
+/** BusyBox does not ask the kernel for an explanation, and prints the text of the error number. */
+const BUSYBOX_REFUSALS: Readonly<Record<string, string>> = {
+  "Error: Nexthop has invalid gateway.": "RTNETLINK answers: Network is unreachable",
+};
+
 /**
  * Stores the changed tables, or prints why the change was refused. A change needs NET_ADMIN, which a container lacks
  * even as root.
@@ -178,7 +183,8 @@ export function commitChange({ site, dialect, context }: IpCall, change: Netlink
     return stdoutResult("");
   }
   const { refusal } = result;
-  return fail(`${dialect === "busybox" ? "ip: " : ""}${refusal}`, refusal.startsWith("Cannot find") ? 1 : 2);
+  const message = dialect === "busybox" ? `ip: ${BUSYBOX_REFUSALS[refusal] ?? refusal}` : refusal;
+  return fail(message, refusal.startsWith("Cannot find") ? 1 : 2);
 }
 
 /** Applies changes one after another, until one is refused. */
