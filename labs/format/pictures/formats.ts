@@ -2,6 +2,7 @@
 import { addressMapFormat, type AddressMapOptions } from "./cluster/address-map.ts";
 import { poolFormat, type PoolOptions, flannelFormat, type FlannelOptions } from "./cluster/addresses.ts";
 import { componentsFormat, type ComponentsOptions, quorumFormat, type QuorumOptions } from "./cluster/control-plane.ts";
+import { plugboardFormat, type PlugboardOptions } from "./cluster/plugboard.ts";
 import { raftFormat, type RaftOptions } from "./cluster/raft.ts";
 import { switchboardFormat, type SwitchboardOptions } from "./cluster/switchboard.ts";
 import {
@@ -141,6 +142,7 @@ export interface PictureOptions {
   readonly packets: PacketsOptions;
   readonly paging: PagingOptions;
   readonly "address-map": AddressMapOptions;
+  readonly plugboard: PlugboardOptions;
   readonly pool: PoolOptions;
   readonly privileges: PrivilegesOptions;
   readonly probes: ProbesOptions;
@@ -203,6 +205,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   packets: packetsFormat,
   paging: pagingFormat,
   "address-map": addressMapFormat,
+  plugboard: plugboardFormat,
   pool: poolFormat,
   privileges: privilegesFormat,
   probes: probesFormat,

@@ -34,6 +34,7 @@ export const COMPONENTS: Readonly<Record<string, Load>> = {
   overload: () => import("./traffic/overload/drawing.tsx"),
   packets: () => import("./network/packets/drawing.tsx"),
   placement: () => import("./scheduling/placement/drawing.tsx"),
+  plugboard: () => import("./network/plugboard/drawing.tsx"),
   plugging: () => import("./network/plugging/drawing.tsx"),
   "plugin-calls": () => import("./network/plugin-calls/drawing.tsx"),
   pool: () => import("./addresses/pool/drawing.tsx"),

@@ -40,6 +40,7 @@ import { overloadReader } from "./traffic/overload/reader.ts";
 import { packetsReader } from "./network/packets/reader.ts";
 import { pagingReader } from "./monitoring/paging/reader.ts";
 import { placementReader } from "./scheduling/placement/reader.ts";
+import { plugboardReader } from "./network/plugboard/reader.ts";
 import { pluggingReader } from "./network/plugging/reader.ts";
 import { pluginCallsReader } from "./network/plugin-calls/reader.ts";
 import { poolReader } from "./addresses/pool/reader.ts";
@@ -131,6 +132,7 @@ export const READERS: Readonly<Record<string, object>> = {
   packets: packetsReader,
   paging: pagingReader,
   placement: placementReader,
+  plugboard: plugboardReader,
   plugging: pluggingReader,
   "plugin-calls": pluginCallsReader,
   pool: poolReader,

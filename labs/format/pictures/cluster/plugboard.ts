@@ -1,0 +1,27 @@
+import { choice, list, name } from "../../schema/schema-parts.ts";
+import type { PictureFormat } from "../format.ts";
+
+const DETAILS = ["parts", "cidrs", "routes", "plugins", "files"] as const;
+const GOALS = ["replies", "stuck", "duplicate"] as const;
+
+export interface PlugboardOptions {
+  readonly client: string;
+  readonly show?: readonly (typeof DETAILS)[number][];
+  readonly goal?: (typeof GOALS)[number];
+}
+
+export const plugboardFormat: PictureFormat<PlugboardOptions> = {
+  description: "How the first node's Pods are connected to its bridge, and how far a ping to each gets.",
+  required: ["client"],
+  fields: {
+    client: name("The Pod on the second node that sends the pings."),
+    show: list(
+      "What is drawn too: the parts of a single Pod's network, the nodes' Pod CIDRs and routes, and either the plugins or the files of host-local.",
+      choice("A detail.", DETAILS),
+    ),
+    goal: choice(
+      "What the task wants: a reply from each Pod (the default), a Pod that cannot start, or a duplicate address.",
+      GOALS,
+    ),
+  },
+};

@@ -1,0 +1,59 @@
+import "../../kit/sheet.css";
+import "./plugboard.lazy.css";
+import type { ReactNode } from "react";
+import { placesText } from "../../../text/places.ts";
+import { plugboardText } from "../../../text/plugboard.ts";
+import type { DrawingProps } from "../../contract.ts";
+import { Svg } from "../../kit/canvas.tsx";
+import { layOut } from "./layout.ts";
+import type { Plugboard } from "./model.ts";
+import { Nodes, Routes } from "./nodes.tsx";
+import { LooseParts, PartPlaces } from "./parts.tsx";
+import { Losses, Pings } from "./pings.tsx";
+import { NewPod, Pods } from "./pods.tsx";
+import { Shelf, ShelfControls } from "./shelf.tsx";
+
+export function Drawing({ data: board, size, share, onClick, clickOf }: DrawingProps<Plugboard>): ReactNode {
+  const scene = { board, layout: layOut(board, size) };
+  const clicks = { onClick, clickOf };
+  const { show, seats } = scene.layout;
+  const single = show.includes("parts") ? seats.find(({ side }) => side === "home") : undefined;
+  const controls = (
+    <>
+      {single && <LooseParts {...scene} seat={single} clicks={clicks} />}
+      <ShelfControls {...scene} clicks={clicks} />
+      <NewPod {...scene} clicks={clicks} />
+    </>
+  );
+  return (
+    <div role="group" aria-label={describe(board)}>
+      <Svg className="drawing-sheet" {...size} isNarrow aria-hidden controls={controls}>
+        <Nodes {...scene} />
+        <Pods {...scene} />
+        {single && <PartPlaces {...scene} seat={single} />}
+        <Shelf {...scene} />
+        <Pings {...scene} share={share} />
+        <Routes {...scene} />
+        {share === 1 && <Losses {...scene} />}
+      </Svg>
+    </div>
+  );
+}
+
+function describe({ nodes, pods, installation: { directory, reservations } }: Plugboard): string {
+  const lines = [
+    ...Object.values(nodes).map(({ name, address, podCidr, route }) => [
+      name,
+      address,
+      plugboardText.pods({ cidr: podCidr }),
+      route === undefined ? placesText.noRoute() : `${route.to} via ${route.via}`,
+    ]),
+    ...pods.map(({ name, address, status, ping }) => [
+      name,
+      address,
+      ping ? plugboardText[`ending.${ping.ending}`]() : status,
+    ]),
+    [directory, ...reservations.filter(({ exists }) => exists).map(({ name }) => name)],
+  ];
+  return lines.map((words) => words.filter(Boolean).join(", ")).join(". ");
+}

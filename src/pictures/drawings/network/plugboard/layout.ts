@@ -1,0 +1,146 @@
+// Places two nodes side by side. Pods stand above their bridge, and the link between the nodes runs below the bridges.
+import type { Box, Point, Size } from "../../../views/geometry.ts";
+import { NARROW } from "../../kit/canvas.tsx";
+import { NAMEPLATE } from "../../kit/node-tray.tsx";
+import { type BoardPod, type Place, type Plugboard, PODS_MAX, type Side } from "./model.ts";
+
+type Row = "cidr" | "name" | "pod" | "cable" | "bridge" | "link" | "shelf";
+
+export interface Seat extends Point {
+  readonly pod: BoardPod;
+  readonly side: Side;
+  readonly room: number;
+}
+
+export interface Layout {
+  /** A flat picture has only the Pods, the bridges and the pings. */
+  readonly isFlat: boolean;
+  readonly show: Plugboard["show"];
+  /** The middle of each row. */
+  readonly rows: Readonly<Record<Row, number>>;
+  readonly trays: Readonly<Record<Side, Box>>;
+  /** The vertical line from each bridge to the link. */
+  readonly spines: Readonly<Record<Side, number>>;
+  readonly signs: Readonly<Record<Side, number>>;
+  readonly router: Point;
+  readonly radius: number;
+  readonly pitch: number;
+  readonly seats: readonly Seat[];
+  /** The place of a Pod that the task still needs. */
+  readonly vacancy: Point | undefined;
+}
+
+export interface Scene {
+  readonly board: Plugboard;
+  readonly layout: Layout;
+}
+
+const FLAT_BELOW = 230;
+const WIDE = { away: 134, awayWithSign: 134, gap: 14, gapWithRouter: 50 };
+const PHONE = { away: 84, awayWithSign: 110, gap: 8, gapWithRouter: 26 };
+const RADIUS_MAX = 36;
+const SPINE_INSET = 30;
+const SIGN_INSET = 56;
+const ROUTER_DROP = 58;
+/** A single Pod leaves room for the places of its parts on its right. */
+const SINGLE_POD_SHARE = 0.22;
+
+export function layOut(board: Plugboard, size: Size): Layout {
+  const { pods, client, goal } = board;
+  const isFlat = size.height < FLAT_BELOW;
+  const show = isFlat ? [] : board.show;
+  const { rows, podHeight } = rowsOf(show, size.height);
+  const hasVacancy = goal !== "replies" && pods.length < PODS_MAX;
+  const count = Math.max(1, pods.length + Number(hasVacancy));
+  const { home, away } = traysOf(show, count, size);
+  const pitch = home.width / count;
+  const offset = show.includes("parts") ? SINGLE_POD_SHARE : 0.5;
+  const placeAt = (index: number): Point => ({ x: home.x + (index + offset) * pitch, y: rows.pod });
+  const spines = {
+    home: home.x + home.width - (show.includes("parts") ? SPINE_INSET : pitch / 2),
+    away: away.x + away.width / 2,
+  };
+  const seats = pods.map((pod, index): Seat => ({ ...placeAt(index), pod, side: "home", room: pitch }));
+  if (client !== undefined) seats.push({ x: spines.away, y: rows.pod, pod: client, side: "away", room: away.width });
+  return {
+    isFlat,
+    show,
+    rows,
+    trays: { home, away },
+    spines,
+    signs: { ...spines, home: Math.min(spines.home, home.width - SIGN_INSET) },
+    router: { x: (home.x + home.width + away.x) / 2, y: Math.min(rows.link + ROUTER_DROP, size.height - 28) },
+    radius: Math.min(RADIUS_MAX, podHeight / 2, pitch / 2 - 2),
+    pitch,
+    seats,
+    vacancy: hasVacancy ? placeAt(pods.length) : undefined,
+  };
+}
+
+function rowsOf(show: Layout["show"], height: number): Pick<Layout, "rows"> & { readonly podHeight: number } {
+  const hasShelf = show.some((detail) => ["parts", "plugins", "files"].includes(detail));
+  const weights = {
+    cidr: show.includes("cidrs") ? 22 : 4,
+    name: 36,
+    pod: 54,
+    cable: 40,
+    bridge: 26,
+    link: show.includes("routes") ? 76 : 54,
+    shelf: hasShelf ? 76 : 22,
+  };
+  const scale = (height - NAMEPLATE) / Object.values(weights).reduce((sum, weight) => sum + weight);
+  const rows = { ...weights };
+  let top = 0;
+  for (const row of Object.keys(weights) as readonly Row[]) {
+    rows[row] = (top + weights[row] / 2) * scale;
+    top += weights[row];
+  }
+  return { rows, podHeight: weights.pod * scale * (show.length > 0 ? Math.min(1, scale) : 1) };
+}
+
+function traysOf(show: Layout["show"], count: number, { width, height }: Size): Layout["trays"] {
+  const sizes = width < NARROW ? PHONE : WIDE;
+  const hasSigns = show.includes("routes");
+  const gap = hasSigns ? sizes.gapWithRouter : sizes.gap;
+  const away = hasSigns ? Math.max(sizes.awayWithSign, (width - gap) / (count + 1)) : sizes.away;
+  return {
+    home: { x: 1, y: 1, width: width - away - gap - 2, height: height - 2 },
+    away: { x: width - away - 1, y: 1, width: away, height: height - 2 },
+  };
+}
+
+/** The cables form a tree, so a packet's two ends determine its way. A packet that ends on a bridge stops below `seat`. */
+export function wayBetween(layout: Layout, ends: readonly [Place, Place], seat: Seat): readonly Point[] {
+  const [out = [], back = []] = ends.map((place) => wayFromLink(layout, place, seat));
+  const shared = out.filter((point, index) => isSame(point, back[index])).length;
+  const points = [...out.slice(shared - 1).toReversed(), ...back.slice(shared)];
+  return points.filter((point, index) => !isSame(point, points[index - 1]));
+}
+
+function isSame({ x, y }: Point, other: Point | undefined): boolean {
+  return x === other?.x && y === other.y;
+}
+
+function wayFromLink({ rows, spines, router, seats, radius }: Layout, place: Place, seat: Seat): readonly Point[] {
+  const middle = { x: router.x, y: rows.link };
+  const toBridge = (side: Side, x: number): readonly Point[] => [
+    middle,
+    { x: spines[side], y: rows.link },
+    { x: spines[side], y: rows.bridge },
+    { x, y: rows.bridge },
+  ];
+  switch (place.kind) {
+    case "link":
+      return [middle];
+    case "router":
+      return [middle, { x: router.x, y: Math.max(rows.link, router.y - 22) }];
+    case "node":
+      return [middle, { x: spines[place.side], y: rows.link }];
+    case "bridge":
+      return toBridge(place.side, place.side === "home" ? seat.x : spines.away);
+    case "pod": {
+      const { side, x, y } = seats.find(({ pod }) => pod.name === place.name) ?? seat;
+      return [...toBridge(side, x), { x, y: y + radius + 4 }];
+    }
+  }
+}

@@ -1,0 +1,74 @@
+import type { PictureOptions } from "@workbook/labs";
+import type { Part } from "../plugging/reader.ts";
+
+export const PODS_MAX = 5;
+
+export type Side = "home" | "away";
+
+export interface Plugboard extends Required<Omit<PictureOptions["plugboard"], "client">> {
+  readonly nodes: Readonly<Record<Side, BoardNode>>;
+  /** It is away, and the other Pods are at home. */
+  readonly client: BoardPod | undefined;
+  readonly pods: readonly BoardPod[];
+  readonly installation: Installation;
+}
+
+export interface BoardNode {
+  readonly name: string;
+  readonly isReady: boolean;
+  readonly address: string;
+  readonly podCidr: string;
+  /** The first Pod's plugin creates it. */
+  readonly hasBridge: boolean;
+  readonly gateway: string;
+  /** Its most specific route to the other node's Pods, besides the default route. */
+  readonly route: Readonly<Record<"to" | "via", string>> | undefined;
+}
+
+export interface BoardPod {
+  readonly name: string;
+  readonly status: string;
+  /** The address in its status, which its interface may lack. */
+  readonly address: string | undefined;
+  readonly isDuplicate: boolean;
+  /** The node's end of its veth pair. */
+  readonly veth: string;
+  readonly has: Readonly<Record<Part, boolean>>;
+  readonly ping: Ping | undefined;
+}
+
+/** Where a packet ends. */
+export type Place =
+  | { readonly kind: "pod"; readonly name: string }
+  | { readonly kind: "node" | "bridge"; readonly side: Side }
+  | { readonly kind: "link" | "router" };
+
+export interface Ping {
+  readonly request: Place;
+  readonly reply: Place | undefined;
+  readonly ending: "replied" | "unplugged" | "unowned" | "lost" | "misdelivered" | "unanswered" | "replyLost";
+}
+
+export interface NodeFile {
+  readonly name: string;
+  readonly exists: boolean;
+}
+
+export interface Installation {
+  /** The conflist, its first plugin, and that one's IPAM plugin. */
+  readonly chain: readonly NodeFile[];
+  readonly directory: string;
+  /** One for each address from `rangeStart` to `rangeEnd`. */
+  readonly reservations: readonly NodeFile[];
+}
+
+export function replies({ ping }: BoardPod): boolean {
+  return ping?.ending === "replied";
+}
+
+export function isGoalReached({ goal, pods, nodes }: Plugboard): boolean {
+  if (goal === "stuck")
+    return nodes.home.isReady && pods.some(({ status, has }) => status === "ContainerCreating" && !has.veth);
+  if (goal === "duplicate") return pods.some(({ isDuplicate }) => isDuplicate);
+  return pods.length > 0 && pods.every(replies);
+}

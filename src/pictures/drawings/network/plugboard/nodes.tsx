@@ -1,0 +1,116 @@
+// The nodes with their bridges, the link between them, and their routes.
+import type { ReactNode } from "react";
+import { placesText } from "../../../text/places.ts";
+import { plugboardText } from "../../../text/plugboard.ts";
+import { Icon } from "../../kit/icons.tsx";
+import { vertical } from "../../kit/lines.ts";
+import { NodeTray } from "../../kit/node-tray.tsx";
+import { around } from "../../kit/seats.ts";
+import { Cable, INK, Label } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import type { Scene } from "./layout.ts";
+import type { Side } from "./model.ts";
+
+const SIDES: readonly Side[] = ["home", "away"];
+const BRIDGE = { height: 26, flatHeight: 16, inset: 6, labelDrop: 23 };
+const SIGN = { outline: "M-54-19H47L56 0 47 19H-54Z", room: 104, halfPitch: 8, addressDrop: 30 };
+
+export function Nodes({ board, layout }: Scene): ReactNode {
+  const { rows, spines, trays, router, show, isFlat } = layout;
+  const link = [...vertical(spines.home, rows.bridge, rows.link), ...vertical(spines.away, rows.link, rows.bridge)];
+  const height = isFlat ? BRIDGE.flatHeight : BRIDGE.height;
+  return (
+    <>
+      {SIDES.map((side) => (
+        <Tray key={side} board={board} layout={layout} side={side} />
+      ))}
+      <Cable points={link} />
+      {show.includes("routes") && <Cable points={vertical(router.x, rows.link, router.y)} />}
+      {SIDES.map((side) => (
+        <rect
+          key={side}
+          className="sheet-tint"
+          {...around(
+            { x: trays[side].x + trays[side].width / 2, y: rows.bridge },
+            trays[side].width - 2 * BRIDGE.inset,
+            height,
+          )}
+          rx={8}
+          color={board.nodes[side].hasBridge ? INK.cable : INK.edge}
+          stroke="currentColor"
+          strokeWidth={1.8}
+          strokeDasharray={board.nodes[side].hasBridge ? undefined : "4 5"}
+        />
+      ))}
+      {!isFlat && board.nodes.home.hasBridge && (
+        <Label x={2 * BRIDGE.inset} y={rows.bridge + BRIDGE.labelDrop} anchor="start" ink={INK.cable}>
+          {placesText.bridge()} {show.includes("parts") ? board.nodes.home.gateway : ""}
+        </Label>
+      )}
+    </>
+  );
+}
+
+function Tray({ board, layout: { trays, rows, show }, side }: Scene & { readonly side: Side }): ReactNode {
+  const { name, isReady, podCidr: cidr } = board.nodes[side];
+  const { x, width } = trays[side];
+  const ready = board.goal === "stuck" && side === "home" ? "Ready" : undefined;
+  return (
+    <>
+      <NodeTray {...trays[side]} name={name} note={isReady ? ready : "NotReady"} tone={isReady ? undefined : "bad"} />
+      {show.includes("cidrs") && (
+        <Text
+          x={x + width / 2}
+          y={rows.cidr + 2}
+          text={[plugboardText.pods({ cidr }), cidr]}
+          room={width}
+          ink={INK.cable}
+        />
+      )}
+    </>
+  );
+}
+
+/** Each node's route to the other's Pods is a signpost. Without one, packets go to the router. */
+export function Routes({ board, layout: { rows, signs, router, show } }: Scene): ReactNode {
+  if (!show.includes("routes")) return null;
+  const y = rows.link;
+  return (
+    <>
+      <Icon kind="router" {...router} ink={INK.quiet} scale={0.8} />
+      <Label x={router.x} y={router.y + 22} ink={INK.quiet}>
+        {placesText.router()}
+      </Label>
+      {SIDES.map((side) => {
+        const { route, address } = board.nodes[side];
+        const x = signs[side];
+        return (
+          <g key={side} color={route === undefined ? INK.quiet : INK.cable}>
+            <path
+              d={SIGN.outline}
+              transform={`translate(${x} ${y}) scale(${side === "home" ? 1 : -1} 1)`}
+              fill={route === undefined ? INK.paper : "currentColor"}
+              stroke="currentColor"
+              strokeDasharray={route === undefined ? "4 4" : undefined}
+            />
+            {route === undefined ? (
+              <Text x={x} y={y} text={placesText.noRoute()} room={SIGN.room} />
+            ) : (
+              <g color={INK.paper}>
+                <Text x={x} y={y - SIGN.halfPitch} text={route.to} room={SIGN.room} />
+                <Text x={x} y={y + SIGN.halfPitch} text={[`via ${route.via}`, route.via]} room={SIGN.room} />
+              </g>
+            )}
+            <Text
+              x={x}
+              y={y + SIGN.addressDrop}
+              text={[placesText.node({ name: address }), address]}
+              room={SIGN.room + 10}
+              ink={INK.plain}
+            />
+          </g>
+        );
+      })}
+    </>
+  );
+}

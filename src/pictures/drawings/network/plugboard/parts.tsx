@@ -1,0 +1,104 @@
+// The three parts of one Pod's network: their places, and those that still lie on the shelf.
+import type { ReactNode } from "react";
+import { placesText } from "../../../text/places.ts";
+import { plugboardText } from "../../../text/plugboard.ts";
+import type { Point } from "../../../views/geometry.ts";
+import type { Target } from "../../contract.ts";
+import type { Clicks } from "../../control-plane/raft/key-control.tsx";
+import { around } from "../../kit/seats.ts";
+import { INK, Wire } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { PARTS } from "../plugging/layout.ts";
+import { LoosePart } from "../plugging/loose-part.tsx";
+import type { Part } from "../plugging/reader.ts";
+import type { Scene, Seat } from "./layout.ts";
+
+type Props = Scene & { readonly seat: Seat };
+
+const TAG = { width: 148, height: 26, gap: 12, halfPitch: 16 };
+const TILE = { height: 58, gap: 10 };
+const ORIGIN = { x: 0, y: 0 };
+/** A cable with two plugs, a label and a signpost, in the upper half of a tile. */
+const SYMBOLS: Readonly<Record<Part, string>> = {
+  veth: "M-24-15h9v10h-9ZM15-15h9v10h-9ZM-15-10C-4-28 4 8 15-10",
+  address: "M-18-10l9-9h26v18h-26ZM-8-10h.1M0-10h10",
+  gateway: "M-15-20h24l7 6-7 6h-24ZM-2-8v9",
+};
+
+function placeOf({ layout: { radius, rows }, seat: { x, y } }: Props, part: Part): Point {
+  if (part === "veth") return { x, y: rows.cable };
+  return { x: x + radius + TAG.gap + TAG.width / 2, y: y + (part === "address" ? -TAG.halfPitch : TAG.halfPitch) };
+}
+
+export function PartPlaces(props: Props): ReactNode {
+  const { seat, layout } = props;
+  const { has, address = "" } = seat.pod;
+  const texts = { address, gateway: plugboardText["part.gateway"]() };
+  const cable = placeOf(props, "veth");
+  return (
+    <g color={INK.quiet}>
+      {!has.veth && (
+        <>
+          <rect
+            {...around(cable, 20, 2 * (cable.y - seat.y - layout.radius))}
+            fill="none"
+            stroke="currentColor"
+            strokeDasharray="4 4"
+          />
+          <Text x={cable.x + 20} y={cable.y} anchor="start" text={plugboardText.unplugged()} room={TAG.width} />
+        </>
+      )}
+      {(["address", "gateway"] as const).map((part) => {
+        const place = placeOf(props, part);
+        return (
+          <g key={part} className={has[part] ? "plugboard-new" : undefined} color={has[part] ? INK.cable : undefined}>
+            <Wire points={[{ x: seat.x + layout.radius * 0.9, y: place.y }, place]} width={1.5} />
+            <rect
+              {...around(place, TAG.width, TAG.height)}
+              rx={5}
+              fill={has[part] ? "currentColor" : INK.paper}
+              stroke="currentColor"
+              strokeDasharray={has[part] ? undefined : "4 4"}
+            />
+            <Text
+              {...place}
+              text={has[part] ? texts[part] : placesText[`missing.${part}`]()}
+              room={TAG.width}
+              ink={has[part] ? INK.paper : undefined}
+            />
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+export function LooseParts({ clicks, ...props }: Props & { readonly clicks: Clicks }): ReactNode {
+  const { has, veth, address = "" } = props.seat.pod;
+  const { trays, rows } = props.layout;
+  const pitch = (trays.home.width - TILE.gap) / PARTS.length;
+  const targets: Readonly<Record<Part, Target>> = {
+    veth: { kind: "Cable", name: veth },
+    address: { kind: "Address", name: address },
+    gateway: { kind: "Gateway", name: props.board.nodes.home.gateway },
+  };
+  return PARTS.map((part, index) => {
+    const command = clicks.clickOf?.(targets[part]);
+    const text = plugboardText[`part.${part}`]();
+    const loose = { x: trays.home.x + TILE.gap / 2 + (index + 0.5) * pitch, y: rows.shelf };
+    return has[part] || command === undefined ? null : (
+      <LoosePart
+        key={part}
+        label={`${text} ${command}`}
+        places={{ loose, fitted: placeOf(props, part) }}
+        isFitted={false}
+        onFit={(isFitted) => (isFitted ? clicks.onClick(targets[part]) : undefined)}
+        glow={<circle r={TAG.height} fill={INK.act} opacity={0.25} />}
+      >
+        <rect className="drawing-knob" {...around(ORIGIN, pitch - TILE.gap / 2, TILE.height)} rx={8} fill={INK.act} />
+        <path d={SYMBOLS[part]} fill="none" stroke={INK.paper} strokeWidth={2} />
+        <Text x={0} y={16} text={text} room={pitch} ink={INK.paper} />
+      </LoosePart>
+    );
+  });
+}

@@ -1,0 +1,36 @@
+// Sends a ping in a copy of the cluster, and finds where it and its reply end.
+import { exec, type HopView, type HostView, viewFacts, type World } from "@workbook/engine";
+import { worldAfter } from "../../reading/commands.ts";
+import type { BoardPod, Ping, Place } from "./model.ts";
+
+export function sendPing(world: World, client: string, pod: BoardPod): Ping | undefined {
+  if (pod.address === undefined) return undefined;
+  const later = exec(worldAfter(world), `kubectl exec ${client} -- ping -c 1 -W 1 ${pod.address}`).world;
+  const { hosts, exchanges } = viewFacts.network(later, world.simulation.trace?.line.id);
+  const hops = exchanges.flatMap((exchange) => exchange.hops);
+  const [request, reply] = ["echo request", "echo reply"].map((kind) => {
+    const last = hops.findLast(({ after }) => after.summary.includes(kind));
+    return last && placeOf(last, hosts);
+  });
+  return request && { request, reply, ending: endingOf({ request, reply }, client, pod) };
+}
+
+/** A packet whose next hop does not answer ARP is drawn where that question was asked. */
+function placeOf(hop: HopView, hosts: readonly HostView[]): Place {
+  const host = hosts.find(({ isNode, namespaces }) => isNode && namespaces.some(({ id }) => id === hop.namespace));
+  const namespace = host?.namespaces.find(({ id }) => id === hop.namespace);
+  if (namespace === undefined) return { kind: "router" };
+  const side = host === hosts[0] ? "home" : "away";
+  if (hop.step !== "neighbour")
+    return namespace.kind === "root" ? { kind: "node", side } : { kind: "pod", name: namespace.name };
+  const device = namespace.interfaces.find(({ name }) => name === hop.interface);
+  return device?.kind === "ethernet" ? { kind: "link" } : { kind: "bridge", side };
+}
+
+function endingOf({ request, reply }: Omit<Ping, "ending">, client: string, pod: BoardPod): Ping["ending"] {
+  if (request.kind === "bridge") return pod.has.veth ? "unowned" : "unplugged";
+  if (request.kind !== "pod") return "lost";
+  if (request.name !== pod.name) return "misdelivered";
+  if (reply?.kind !== "pod") return "replyLost";
+  return reply.name === client ? "replied" : "unanswered";
+}

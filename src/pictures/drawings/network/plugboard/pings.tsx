@@ -1,0 +1,98 @@
+// The way of each ping and its reply, and where they are lost.
+import type { ReactNode } from "react";
+import { plugboardText } from "../../../text/plugboard.ts";
+import type { Point } from "../../../views/geometry.ts";
+import { progress } from "../../kit/motion.ts";
+import { Badge } from "../../kit/shapes.tsx";
+import { INK } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import { Trail } from "../../kit/trail.tsx";
+import { type Scene, wayBetween } from "./layout.ts";
+import type { Ping, Place } from "./model.ts";
+
+interface Trip extends Pick<Ping, "ending"> {
+  readonly name: string;
+  readonly request: readonly Point[];
+  readonly reply: readonly Point[];
+}
+
+const WORDS = { inset: 12, drop: 41 };
+
+function tripsOf({ board, layout }: Scene): readonly Trip[] {
+  const source: Place = { kind: "pod", name: board.client?.name ?? "" };
+  return layout.seats.flatMap((seat) => {
+    const { name, ping } = seat.pod;
+    if (ping === undefined) return [];
+    const { ending, request, reply } = ping;
+    // The question about the address's owner travels up a cable that is plugged in.
+    const isAsked = ending === "unowned" && request.kind === "bridge" && request.side === "home";
+    return {
+      name,
+      ending,
+      request: wayBetween(layout, [source, isAsked ? { kind: "pod", name } : request], seat),
+      reply: reply === undefined || ending === "misdelivered" ? [] : wayBetween(layout, [request, reply], seat),
+    };
+  });
+}
+
+export function Pings({ share, ...scene }: Scene & { readonly share: number }): ReactNode {
+  const trips = tripsOf(scene);
+  return (
+    <>
+      {trips.map(({ name, request, reply }) => (
+        <g key={name}>
+          <Trail points={request} share={progress(share, 0, 0.5)} hasArrows={trips.length === 1} />
+          <Trail points={reply} share={progress(share, 0.5, 1)} hasArrows={trips.length === 1} isReply />
+        </g>
+      ))}
+      {(share === 1 ? trips : []).map(({ name, ending, request, reply }) => (
+        <g key={`${name} ${ending}`}>
+          <Packet points={request} leg="request" />
+          <Packet points={reply} leg="reply" />
+        </g>
+      ))}
+    </>
+  );
+}
+
+function Packet({ points, leg }: { readonly points: readonly Point[]; readonly leg: "request" | "reply" }): ReactNode {
+  if (points.length < 2) return null;
+  const offsetPath = `path("M${points.map(({ x, y }) => `${x} ${y}`).join("L")}")`;
+  const fill = leg === "reply" ? INK.good : INK.act;
+  return (
+    <circle
+      className="plugboard-packet"
+      data-leg={leg}
+      r={9}
+      fill={fill}
+      stroke={INK.paper}
+      strokeWidth={2}
+      style={{ offsetPath }}
+    />
+  );
+}
+
+export function Losses(scene: Scene): ReactNode {
+  const { rows, spines, signs, show, isFlat } = scene.layout;
+  const failed = tripsOf(scene).filter(({ ending }) => ending !== "replied");
+  const [first] = failed;
+  return (
+    <>
+      {failed.map(({ name, request, reply }) => {
+        const end = reply.at(-1) ?? request.at(-1);
+        return end && <Badge key={name} kind="cross" {...end} />;
+      })}
+      {first && !isFlat && (
+        <Text
+          x={WORDS.inset}
+          y={rows.bridge + WORDS.drop}
+          anchor="start"
+          text={[plugboardText[`ending.${first.ending}`](), ""]}
+          room={show.includes("routes") ? signs.home - 66 : spines.home - 24}
+          font="bold"
+          ink={INK.bad}
+        />
+      )}
+    </>
+  );
+}

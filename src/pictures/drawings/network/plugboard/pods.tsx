@@ -1,0 +1,136 @@
+// The Pods with their cables. A Pod's face says whether its pings get through.
+import type { ReactNode } from "react";
+import { plugboardText } from "../../../text/plugboard.ts";
+import type { Point } from "../../../views/geometry.ts";
+import { type Clicks, KeyControl } from "../../control-plane/raft/key-control.tsx";
+import { Expression, type Mood } from "../../kit/face.tsx";
+import { LINE, wrap } from "../../kit/fit.ts";
+import { around } from "../../kit/seats.ts";
+import { Pod, type PodLook } from "../../kit/shapes.tsx";
+import { INK, Label } from "../../kit/strokes.tsx";
+import { Text } from "../../kit/text.tsx";
+import type { Scene, Seat } from "./layout.ts";
+import { isGoalReached, type Plugboard, replies } from "./model.ts";
+
+const LOOKS = {
+  delighted: { look: "solid", color: INK.act, ink: INK.paper },
+  waiting: { look: "outline", color: INK.act, ink: INK.act },
+  asleep: { look: "outline", color: INK.wait, ink: INK.wait },
+  angry: { look: "failing", color: INK.bad, ink: INK.bad },
+} as const satisfies Partial<Record<Mood, { look: PodLook; color: string; ink: string }>>;
+const CABLE = { width: 20, plugWidth: 28, plugHeight: 9, plugRise: 15 };
+
+/** An address, and its last number for where it does not fit. */
+export function wordingsOf(address: string): readonly string[] {
+  return [address, address.replace(/.*\./, ".")];
+}
+
+export function Pods(scene: Scene): ReactNode {
+  const { seats, vacancy } = scene.layout;
+  return (
+    <>
+      {seats.map((seat) => (
+        <SeatedPod key={seat.pod.name} {...scene} seat={seat} />
+      ))}
+      {vacancy && !isGoalReached(scene.board) && <Goal {...scene} {...vacancy} />}
+    </>
+  );
+}
+
+function moodOf({ pods }: Plugboard, { pod, side }: Seat): keyof typeof LOOKS {
+  if (pod.address === undefined) return "asleep";
+  if (side === "away") return pods.every(replies) ? "delighted" : "waiting";
+  if (replies(pod)) return "delighted";
+  return pod.ping?.ending === "unanswered" || pod.ping?.ending === "replyLost" ? "waiting" : "angry";
+}
+
+function SeatedPod({ board, layout, seat }: Scene & { readonly seat: Seat }): ReactNode {
+  const { rows, radius, isFlat, show } = layout;
+  const { pod, x, y, room } = seat;
+  const mood = moodOf(board, seat);
+  const { ink, ...look } = LOOKS[mood];
+  const hasAddressLine = !isFlat && !show.includes("parts");
+  const above = y - radius - (isFlat ? 7 : 11);
+  const status = isFlat || pod.has.veth || pod.status === "Running" ? [] : wrap(pod.status, room, 2);
+  return (
+    <>
+      {pod.has.veth && (
+        <g className="plugboard-new" color={INK.cable} stroke="currentColor">
+          <rect
+            className="sheet-tint"
+            x={x - CABLE.width / 2}
+            y={y}
+            width={CABLE.width}
+            height={rows.bridge - CABLE.plugRise - y}
+          />
+          <rect
+            {...around({ x, y: rows.bridge - CABLE.plugRise }, CABLE.plugWidth, CABLE.plugHeight)}
+            rx={2}
+            fill="currentColor"
+          />
+        </g>
+      )}
+      <g key={mood} className="plugboard-new">
+        <Pod x={x} y={y} radius={radius} {...look} isLabeled />
+        <Expression x={x} y={y} radius={radius * 0.8} mood={mood} ink={ink} />
+      </g>
+      <Text
+        x={x}
+        y={hasAddressLine ? above - LINE : above}
+        text={[pod.name, pod.name.replace(/.*-/, "")]}
+        room={room}
+        font="bold"
+      />
+      {hasAddressLine && <Address {...seat} y={above} />}
+      {status.map((line, index) => (
+        <Label key={line} x={x} y={y + radius + 9 + index * LINE} ink={INK.wait}>
+          {line}
+        </Label>
+      ))}
+    </>
+  );
+}
+
+function Address({ pod: { address = "", isDuplicate }, x, y, room }: Seat): ReactNode {
+  return (
+    <>
+      {isDuplicate && <rect {...around({ x, y }, Math.min(room - 2, 76), LINE + 1)} rx={4} fill={INK.bad} />}
+      <Text x={x} y={y} text={wordingsOf(address)} room={room} ink={isDuplicate ? INK.paper : INK.quiet} />
+    </>
+  );
+}
+
+function Goal({ board: { goal }, layout: { radius, pitch, isFlat }, x, y }: Scene & Point): ReactNode {
+  const above = y - radius - 11;
+  return (
+    <g color={INK.good}>
+      <Pod x={x} y={y} radius={radius} look="dashed" color={INK.good} />
+      <g opacity={0.4}>
+        <Expression x={x} y={y} radius={radius * 0.8} mood={goal === "stuck" ? "asleep" : "angry"} ink={INK.good} />
+      </g>
+      {isFlat || goal === "replies" ? null : (
+        <>
+          <Text x={x} y={above - LINE} text={plugboardText.goal()} room={pitch} font="bold" />
+          <Text x={x} y={above} text={[plugboardText[`goal.${goal}`](), ""]} room={pitch} />
+        </>
+      )}
+    </g>
+  );
+}
+
+export function NewPod({ board, layout, clicks }: Scene & { readonly clicks: Clicks }): ReactNode {
+  const { vacancy, rows, radius, pitch } = layout;
+  if (vacancy === undefined) return null;
+  const numbers = board.pods.map(({ name }) => Number(/\d+$/.exec(name)?.[0] ?? 0));
+  const middle = { x: vacancy.x, y: rows.cable };
+  const text = plugboardText.addPod();
+  return (
+    <KeyControl target={{ kind: "NewPod", name: String(Math.max(0, ...numbers) + 1) }} clicks={clicks} text={text}>
+      <rect className="sheet-switch" {...around(vacancy, 2 * radius, 2 * radius)} rx={radius} />
+      <rect className="drawing-knob" {...around(middle, Math.min(64, pitch - 4), 26)} rx={6} fill={INK.act} />
+      <Label {...middle} font="bold" ink={INK.paper}>
+        {text}
+      </Label>
+    </KeyControl>
+  );
+}
