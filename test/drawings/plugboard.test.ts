@@ -6,14 +6,13 @@ import { isGoalReached, type Plugboard } from "../../src/pictures/drawings/netwo
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { loadLab } from "../labs/load.ts";
 
-const { lab } = loadLab("first-steps/run-a-pod");
+const { lab } = loadLab("cni/silent-sabotage");
 const ipam = { type: "host-local", subnet: "10.244.0.0/24", rangeStart: "10.244.0.2", rangeEnd: "10.244.0.2" };
 const conflist = { cniVersion: "1.0.0", name: "pods", plugins: [{ type: "bridge", isDefaultGateway: true, ipam }] };
-const run = (name: string, node = "worker-1") =>
-  `kubectl run ${name} --image=nginx:alpine --privileged --overrides='{"spec":{"nodeName":"${node}"}}'; sleep 90`;
+const run = (name: string) => `kubectl run ${name} --image=nginx:alpine --privileged; sleep 3`;
 const INSTALL = `echo '${JSON.stringify(conflist)}' | ssh worker-1 'cat > /etc/cni/net.d/00.conflist'`;
 const FORGET = "ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.2";
-const { world: start } = exec(stageStarter(lab).world, `${INSTALL}; ${run("web")}; ${run("api", "worker-2")}`);
+const { world: start } = exec(stageStarter(lab).world, `kubectl delete pod web-1 web-2; ${INSTALL}; ${run("web")}`);
 
 function boardAfter(line: string): Plugboard {
   const picture = { view: "plugboard", client: "api", show: ["files"] };

@@ -193,6 +193,121 @@ add-by-hand/simplified.0:
   source: 9z2uda
   linted: jul53j
   text: containerd 可以并发配置 loopback 和 Pod 网络，所以 loopback 排在网络命名空间与容器之间的任何位置都算对。
+after-the-crash/task:
+  source: gbe5yt
+  linted: x5mvxh
+  text: |-
+    # 宕机后的早晨
+
+    `worker-1` 宕机后恢复了，但换了地址。让它的 Pod 重新应答 `api`，并在不影响其他 Pod 的前提下启动 `web-4`。
+after-the-crash/level.learned:
+  source: g4h4yh
+  linted: ghgle6
+  text: 症状会告诉你该查哪里。`NotReady` 查配置；`ContainerCreating` 查插件及其地址；在运行却连不上，查路由。
+after-the-crash/steps.replies:
+  source: 19p6qw
+  linted: dl92ex
+  text: '`worker-1` 宕机恢复后换了地址，它的 Pod 都连不上了。用 `ssh` 和 `ip route replace` **修复错误的路由**。'
+after-the-crash/steps.starts:
+  source: 64kspc
+  linted: 60zd6i
+  text: '`web-4` 仍卡在 `no IP addresses available`。用 `ssh worker-1 rm` **清除宕机的残留**。'
+after-the-crash/checks.replies.title:
+  source: o5k9w9
+  linted: c71rri
+  text: Pod 有应答
+after-the-crash/checks.replies.proves:
+  source: seau47
+  linted: uhw62r
+  text: 节点地址变了，路由也得跟着变。
+after-the-crash/checks.starts.title:
+  source: up4rsm
+  linted: jwjzbz
+  text: web-4 启动
+after-the-crash/checks.starts.proves:
+  source: 110yys
+  linted: 59qrpm
+  text: 删除文件后，泄漏的地址就空出来了。
+after-the-crash/checks.reserved.title:
+  source: 4pge0p
+  linted: 5wu53v
+  text: 在用的地址保持预留
+after-the-crash/checks.reserved.proves:
+  source: rbsgq7
+  linted: lkitkn
+  text: 文件可以防止地址被重复分配。
+after-the-crash/messages.old-address.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+after-the-crash/messages.old-address.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+after-the-crash/messages.old-address.happened:
+  source: ijztj9
+  linted: xv0aq5
+  text: ping 离开了 `worker-2`，但没有节点接收。
+after-the-crash/messages.old-address.next:
+  source: xyoi7c
+  linted: 7v17eo
+  text: 把每个路标与另一个节点的地址对比一下。
+after-the-crash/messages.replies.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+after-the-crash/messages.replies.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+after-the-crash/messages.replies.happened:
+  source: 274e9q
+  linted: l4q39f
+  text: ping 或应答仍然走错了路。
+after-the-crash/messages.replies.next:
+  source: 85bmls
+  linted: o14kc7
+  text: 每个节点都需要一条去对方 Pod 网段的路由，经由对方节点的地址。
+after-the-crash/messages.starts.expected:
+  source: klk98p
+  linted: mbtmza
+  text: web-4 在运行
+after-the-crash/messages.starts.observed:
+  source: upwd7a
+  linted: z411dq
+  text: 它没有运行
+after-the-crash/messages.starts.happened:
+  source: fhjnhh
+  linted: x2afaw
+  text: 四个地址只有三个 Pod 在用，`web-4` 却没有地址。
+after-the-crash/messages.starts.next:
+  source: 47rf0k
+  linted: so7lrg
+  text: 哪个文件不属于任何 Pod？
+after-the-crash/messages.reserved.expected:
+  source: e8ka5y
+  linted: 6px8jm
+  text: 每个运行中的 Pod 都有文件
+after-the-crash/messages.reserved.observed:
+  source: 7aob8w
+  linted: mqvew3
+  text: 少了一个
+after-the-crash/messages.reserved.happened:
+  source: i21go1
+  linted: 8pzvnv
+  text: 你释放了运行中 Pod 的地址，所以 `host-local` 会再次分配它。
+after-the-crash/messages.reserved.next:
+  source: 88fw0n
+  linted: tj2cai
+  text: 重新开始，只删除没有 Pod 使用的那个文件。
+after-the-crash/hints.0:
+  source: re9hbl
+  linted: 1dovx6
+  text: 用 `ssh NODE ip route replace POD_SUBNET via NODE_ADDRESS` 设置路由。
+after-the-crash/hints.1:
+  source: 0sfb00
+  linted: r7klqx
+  text: 用 `ssh worker-1 rm /var/lib/cni/networks/pods/ADDRESS` 释放地址。
 be-the-runtime/task:
   source: 499ixa
   linted: 5afwcl
@@ -386,6 +501,133 @@ be-the-runtime/hints.2:
   source: hwz1p3
   linted: 76qy6g
   text: 执行 `CNI_COMMAND=DEL CNI_CONTAINERID=b94f CNI_NETNS=/run/netns/job CNI_IFNAME=eth0 CNI_PATH=/opt/cni/bin /opt/cni/bin/bridge < /root/apps.json`。然后换成 `ADD`、`e52a` 和 `/run/netns/api`，再执行一次。
+four-at-once/task:
+  source: k8g6z9
+  linted: jfd1w5
+  text: |-
+    # 一次接好四个 Pod
+
+    CNI 插件可以按 `worker-1` 上的这个文件来接线。**填写 `subnet`**，即该节点的 Pod 网段。再找出应答还缺什么。
+four-at-once/level.learned:
+  source: gf1z1d
+  linted: fieoje
+  text: 每个新 Pod 都由插件 `bridge` 接线，由 `host-local` 分配地址。那么，如果插件不见了，这些 Pod 会怎样？
+four-at-once/checks.addresses.title:
+  source: oiomz5
+  linted: 6ij9dx
+  text: 四个 Pod 获得本节点的地址
+four-at-once/checks.addresses.proves:
+  source: roy7ac
+  linted: q0qd8d
+  text: 每个节点都有自己的 Pod CIDR。
+four-at-once/checks.replies.title:
+  source: bv0jbk
+  linted: 1zn982
+  text: 它们应答 api
+four-at-once/checks.replies.proves:
+  source: 1f7f0b
+  linted: ge7et8
+  text: 插件还会添加默认路由。
+four-at-once/messages.addresses.expected:
+  source: lbqhdm
+  linted: jon8f3
+  text: 四个 Pod 都有 worker-1 的地址
+four-at-once/messages.addresses.observed:
+  source: ftqs5f
+  linted: ayf7ld
+  text: 没有 Pod 启动
+four-at-once/messages.addresses.happened:
+  source: n0i9o5
+  linted: zpzsnf
+  text: 插件无法分配地址，所以容器都没有启动。
+four-at-once/messages.addresses.next:
+  source: etrt42
+  linted: jw5cz2
+  text: 图中每个节点顶部都标有网段。别漏掉 `/24`。
+four-at-once/messages.too-small.expected:
+  source: lbqhdm
+  linted: jon8f3
+  text: 四个 Pod 都有 worker-1 的地址
+four-at-once/messages.too-small.observed:
+  source: jaomdg
+  linted: orvmd1
+  text: 网段太小
+four-at-once/messages.too-small.happened:
+  source: 7i6jto
+  linted: nwkmjt
+  text: 这个网段的地址用完了。
+four-at-once/messages.too-small.next:
+  source: 69px8u
+  linted: v0j7xc
+  text: 斜杠后的数字越小，地址越多。
+four-at-once/messages.taken.expected:
+  source: lbqhdm
+  linted: jon8f3
+  text: 四个 Pod 都有 worker-1 的地址
+four-at-once/messages.taken.observed:
+  source: 0evfku
+  linted: 6scbsc
+  text: worker-2 的地址
+four-at-once/messages.taken.happened:
+  source: djv8p3
+  linted: 4ettp2
+  text: 这些地址属于 `worker-2`，所以 ping 根本不会离开那个节点。插件不会检查这一点。
+four-at-once/messages.taken.next:
+  source: 8uhaq3
+  linted: mxmyk3
+  text: 请使用 `worker-1` 的网段。
+four-at-once/messages.foreign.expected:
+  source: lbqhdm
+  linted: jon8f3
+  text: 四个 Pod 都有 worker-1 的地址
+four-at-once/messages.foreign.observed:
+  source: 9m1vh5
+  linted: 5gfs97
+  text: 其他地址
+four-at-once/messages.foreign.happened:
+  source: ktpxyp
+  linted: 3y6uup
+  text: Pod 运行了，但 `worker-2` 没有去这些地址的路由。
+four-at-once/messages.foreign.next:
+  source: 8uhaq3
+  linted: mxmyk3
+  text: 请使用 `worker-1` 的网段。
+four-at-once/messages.too-wide.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+four-at-once/messages.too-wide.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+four-at-once/messages.too-wide.happened:
+  source: dec339
+  linted: y2ftjl
+  text: 这个网段包含了 `api`，所以 Pod 会在自己的网桥上找它。
+four-at-once/messages.too-wide.next:
+  source: 8uhaq3
+  linted: mxmyk3
+  text: 请使用 `worker-1` 的网段。
+four-at-once/messages.replies.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+four-at-once/messages.replies.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+four-at-once/messages.replies.happened:
+  source: rtyn8d
+  linted: cnjz9h
+  text: 四个 Pod 都有了网线和地址，但没有应答返回。
+four-at-once/messages.replies.next:
+  source: ig0jbi
+  linted: k2i7vi
+  text: 文件中的哪一行能给它们默认路由？
+four-at-once/hints.0:
+  source: khbt49
+  linted: gsacbp
+  text: 把 `subnet` 设为 `"10.244.0.0/24"`，把 `isDefaultGateway` 设为 `true`。
 install-flannel/task:
   source: abk377
   linted: uqhles
@@ -516,6 +758,208 @@ install-flannel/simplified.0:
   source: it032x
   linted: 2d2oke
   text: 与上游的清单相比，这份清单省略了一些内容，比如专用的命名空间、资源请求和 portmap 插件。flanneld 的日志只记录主要步骤。
+one-address-twice/task:
+  source: nsgvan
+  linted: f5hxsr
+  text: |-
+    # 让两个 Pod 用同一个地址
+
+    插件 `host-local` 有四个地址可分配。**添加一个 Pod**，看它如何记录。然后骗它把同一个地址分配两次。
+one-address-twice/level.learned:
+  source: ihj9o6
+  linted: 9ey13x
+  text: '`host-local` 只认这些文件，所以一个 Pod 收到了另一个 Pod 的流量。既然插件只看得到本节点，ping 又怎么找到另一个节点？'
+one-address-twice/checks.duplicate.title:
+  source: fhz00n
+  linted: s1u84w
+  text: 两个 Pod 的地址相同
+one-address-twice/checks.duplicate.proves:
+  source: 58l3if
+  linted: b4tkzw
+  text: host-local 把没有文件的地址视为空闲。
+one-address-twice/messages.duplicate.expected:
+  source: r3i1pk
+  linted: 13hall
+  text: 两个 Pod 使用同一个地址
+one-address-twice/messages.duplicate.observed:
+  source: caktfu
+  linted: avdmj8
+  text: 地址各不相同
+one-address-twice/messages.duplicate.happened:
+  source: iuwee1
+  linted: ibzyyj
+  text: 每个 Pod 都有自己的地址，每个地址都有一个文件。
+one-address-twice/messages.duplicate.next:
+  source: joad3y
+  linted: 5ga30n
+  text: 添加一个 Pod，观察这些文件。
+one-address-twice/messages.last-address.expected:
+  source: r3i1pk
+  linted: 13hall
+  text: 两个 Pod 使用同一个地址
+one-address-twice/messages.last-address.observed:
+  source: caktfu
+  linted: avdmj8
+  text: 地址各不相同
+one-address-twice/messages.last-address.happened:
+  source: dzsgmr
+  linted: 8kavgz
+  text: 新 Pod 拿到了最后一个地址，`host-local` 为它写了一个文件。
+one-address-twice/messages.last-address.next:
+  source: bzqvlt
+  linted: ovv8yd
+  text: 下一个 Pod 会拿到什么？
+one-address-twice/messages.exhausted.expected:
+  source: r3i1pk
+  linted: 13hall
+  text: 两个 Pod 使用同一个地址
+one-address-twice/messages.exhausted.observed:
+  source: caktfu
+  linted: avdmj8
+  text: 地址各不相同
+one-address-twice/messages.exhausted.happened:
+  source: jrv03p
+  linted: r3capt
+  text: 每个地址都有文件，所以新 Pod 卡在了 `no IP addresses available`。
+one-address-twice/messages.exhausted.next:
+  source: 5lu3w5
+  linted: 0vlq15
+  text: 你能让某个地址看起来空闲吗？
+one-address-twice/messages.forgotten.expected:
+  source: r3i1pk
+  linted: 13hall
+  text: 两个 Pod 使用同一个地址
+one-address-twice/messages.forgotten.observed:
+  source: caktfu
+  linted: avdmj8
+  text: 地址各不相同
+one-address-twice/messages.forgotten.happened:
+  source: slhegd
+  linted: wnjkx1
+  text: Pod 仍在使用它的地址，但 `host-local` 已认为该地址空闲。
+one-address-twice/messages.forgotten.next:
+  source: gqpm9v
+  linted: w83scp
+  text: 接下来谁会拿到它？
+one-address-twice/messages.in-turn.expected:
+  source: r3i1pk
+  linted: 13hall
+  text: 两个 Pod 使用同一个地址
+one-address-twice/messages.in-turn.observed:
+  source: caktfu
+  linted: avdmj8
+  text: 地址各不相同
+one-address-twice/messages.in-turn.happened:
+  source: tut0e5
+  linted: kiwx76
+  text: '`host-local` 按顺序分配地址，现在只剩被遗忘的地址了。'
+one-address-twice/messages.in-turn.next:
+  source: bzqvlt
+  linted: ovv8yd
+  text: 下一个 Pod 会拿到什么？
+one-address-twice/hints.0:
+  source: pieicn
+  linted: lfrv8o
+  text: 删除某个运行中 Pod 的地址文件，再添加两个 Pod。
+one-address-twice/simplified.0:
+  source: goy1od
+  linted: p9dush
+  text: 这里总是较早的 Pod 收到数据包。在真实节点上，两者都有可能。
+plug-it-in/task:
+  source: ziuhll
+  linted: nakier
+  text: |-
+    # 没有网络的 Pod
+
+    `api` 一直在 ping `web`，但 Pod 刚创建时没有网络。**点击蓝色部件**为它接线，看看 ping 能走多远。
+plug-it-in/level.learned:
+  source: bqlxg5
+  linted: t16cg8
+  text: 每个 Pod 都需要一根虚拟网线（veth pair）、一个地址和一条路由。又来了四个 Pod：难道要敲十二条命令？
+plug-it-in/checks.arrives.title:
+  source: 2lpsx7
+  linted: 6g61dd
+  text: ping 到达 web
+plug-it-in/checks.arrives.proves:
+  source: yphp4b
+  linted: 8cerrt
+  text: 有了 veth pair 和地址，数据包才能进来。
+plug-it-in/checks.replies.title:
+  source: m3ddie
+  linted: lyg6xv
+  text: 应答返回
+plug-it-in/checks.replies.proves:
+  source: 6mjpae
+  linted: 885liq
+  text: 有了默认路由，数据包才能发往其他网络。
+plug-it-in/messages.unplugged.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+plug-it-in/messages.unplugged.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+plug-it-in/messages.unplugged.happened:
+  source: 91u7kl
+  linted: ulflz0
+  text: ping 停在了网桥，也就是节点的虚拟交换机。
+plug-it-in/messages.unplugged.next:
+  source: nllzc3
+  linted: kplxcp
+  text: 从那里到 `web` 还没有连接。
+plug-it-in/messages.no-address.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+plug-it-in/messages.no-address.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+plug-it-in/messages.no-address.happened:
+  source: ot2whn
+  linted: 1t6k5s
+  text: 节点询问“谁是 10.244.0.2？”，`web` 没有回应。
+plug-it-in/messages.no-address.next:
+  source: gkigw2
+  linted: ldmhby
+  text: 哪个部件能让它回应？
+plug-it-in/messages.route-too-early.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+plug-it-in/messages.route-too-early.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+plug-it-in/messages.route-too-early.happened:
+  source: oze68d
+  linted: zj435a
+  text: Linux 拒绝了这条路由：`web` 没有地址，不属于任何网络，也就到不了网桥。
+plug-it-in/messages.route-too-early.next:
+  source: clgxgu
+  linted: tgqc6k
+  text: 先给它一个地址。
+plug-it-in/messages.replies.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+plug-it-in/messages.replies.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+plug-it-in/messages.replies.happened:
+  source: 8cwucz
+  linted: wom9db
+  text: ping 到了，但 `api` 在另一个网络，`web` 没有去那里的路由。
+plug-it-in/messages.replies.next:
+  source: lh2crx
+  linted: r61lym
+  text: 告诉它这类数据包该发往哪里。
+plug-it-in/hints.0:
+  source: t8t1k2
+  linted: ddzkhy
+  text: 依次点击网线、地址和默认路由。
 pool-empty/task:
   source: 171p8s
   linted: etzoan
@@ -771,6 +1215,101 @@ pool-empty/simplified.0:
   source: zguu8l
   linted: yexqwe
   text: 丢失的沙箱在实验开始之前就已存在，所以不会出现在事件日志中。
+silent-sabotage/task:
+  source: kjhp69
+  linted: vzf4wt
+  text: |-
+    # 悄悄弄坏节点
+
+    来搞点破坏。**点击一个文件**，把它从 `worker-1` 移走。让一个 Pod 因没有网络而卡住，而节点仍然显示 `Ready`。
+silent-sabotage/level.learned:
+  source: bwrny2
+  linted: baz8gl
+  text: 插件接完线就退出，所以插件坏了要等下一个 Pod 才会暴露。可是插件既然退出了，又怎么记得哪些地址已被占用？
+silent-sabotage/checks.stuck.title:
+  source: 9paav3
+  linted: rf3qt6
+  text: 一个 Pod 卡住
+silent-sabotage/checks.stuck.proves:
+  source: 99qvmu
+  linted: 8rprv3
+  text: 插件成功之前，容器不会启动。
+silent-sabotage/checks.ready.title:
+  source: vo7u8i
+  linted: d6q524
+  text: worker-1 保持 Ready
+silent-sabotage/checks.ready.proves:
+  source: 42m8h0
+  linted: z6e5xn
+  text: Ready 的节点有配置，但未必有插件。
+silent-sabotage/messages.stuck.expected:
+  source: xrig6a
+  linted: an27gk
+  text: 一个没有网络的 Pod
+silent-sabotage/messages.stuck.observed:
+  source: jhsioe
+  linted: cru42p
+  text: 所有 Pod 都在运行
+silent-sabotage/messages.stuck.happened:
+  source: j1sglr
+  linted: mqogac
+  text: 到目前为止，插件接好了每个 Pod。
+silent-sabotage/messages.stuck.next:
+  source: xt428g
+  linted: opq5u7
+  text: 拿走接线所需的某样东西。
+silent-sabotage/messages.unharmed.expected:
+  source: xrig6a
+  linted: an27gk
+  text: 一个没有网络的 Pod
+silent-sabotage/messages.unharmed.observed:
+  source: jhsioe
+  linted: cru42p
+  text: 所有 Pod 都在运行
+silent-sabotage/messages.unharmed.happened:
+  source: 3loowz
+  linted: p9eunc
+  text: 插件没了，ping 却照样通！Linux 转发数据包用不着它。
+silent-sabotage/messages.unharmed.next:
+  source: a4uxfu
+  linted: csjwdf
+  text: 什么时候才需要插件？
+silent-sabotage/messages.crowded.expected:
+  source: xrig6a
+  linted: an27gk
+  text: 一个没有网络的 Pod
+silent-sabotage/messages.crowded.observed:
+  source: jhsioe
+  linted: cru42p
+  text: 所有 Pod 都在运行
+silent-sabotage/messages.crowded.happened:
+  source: yo9hsi
+  linted: cbdxyq
+  text: 这些 Pod 都已接好，图里也放不下了。
+silent-sabotage/messages.crowded.next:
+  source: ta5hf1
+  linted: wutdcf
+  text: 重新开始，先移走文件，再添加 Pod。
+silent-sabotage/messages.ready.expected:
+  source: 404y3v
+  linted: sctl4l
+  text: 节点处于 Ready 状态
+silent-sabotage/messages.ready.observed:
+  source: wk1wab
+  linted: zmctzm
+  text: 节点为 NotReady
+silent-sabotage/messages.ready.happened:
+  source: 08cz3u
+  linted: bfcu78
+  text: 被发现了！没有网络配置，节点会报告 `NotReady`。
+silent-sabotage/messages.ready.next:
+  source: s4i6i4
+  linted: xghbtt
+  text: 点击该文件把它放回去，再换一个试试。
+silent-sabotage/hints.0:
+  source: x8y6kv
+  linted: 08m6ny
+  text: 移走插件 `bridge`，然后添加一个 Pod。
 six-plugins/task:
   source: n0j4tj
   linted: 4arol1
@@ -1012,6 +1551,117 @@ six-plugins/simplified.0:
   source: 3ahm4w
   linted: 38fvqh
   text: macvlan 以 bridge 模式运行，ipvlan 以 l2 模式运行，都是插件的默认模式。
+there-and-back/task:
+  source: j7cibt
+  linted: 5y0d9n
+  text: |-
+    # 迷失在节点之间
+
+    两个 Pod 都接好了，但节点丢了路由。用 `web` 所在节点的地址**补全命令**，再让应答回来。
+there-and-back/level.learned:
+  source: yktzfg
+  linted: rvrpha
+  text: 应答需要自己的路由，Flannel 等网络插件会维护这两条路由。你没有装，而 `worker-1` 刚刚断电了。
+there-and-back/checks.arrives.title:
+  source: cst7av
+  linted: xhd7sb
+  text: ping 到达 worker-1
+there-and-back/checks.arrives.proves:
+  source: benvmm
+  linted: dx3uko
+  text: 路由指明某个 Pod CIDR 在哪个节点上。
+there-and-back/checks.replies.title:
+  source: m3ddie
+  linted: lyg6xv
+  text: 应答返回
+there-and-back/checks.replies.proves:
+  source: 22flil
+  linted: ykum1b
+  text: 每个方向都需要自己的路由。
+there-and-back/messages.arrives.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+there-and-back/messages.arrives.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+there-and-back/messages.arrives.happened:
+  source: 08e38l
+  linted: 2unep2
+  text: '`worker-2` 把 ping 发给了路由器，而路由器根本不知道 Pod。'
+there-and-back/messages.arrives.next:
+  source: ke7fla
+  linted: l3aptt
+  text: 让 `10.244.0.0/24` 经由 `worker-1` 的地址。
+there-and-back/messages.no-neighbor.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+there-and-back/messages.no-neighbor.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+there-and-back/messages.no-neighbor.happened:
+  source: h80g4z
+  linted: 2q5vk1
+  text: 路由被拒绝了：`via` 后面必须是本节点已能直达的邻居地址。
+there-and-back/messages.no-neighbor.next:
+  source: a8gfts
+  linted: hswig4
+  text: 请使用另一个节点的地址，就在它的路标下方。
+there-and-back/messages.wrong-node.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+there-and-back/messages.wrong-node.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+there-and-back/messages.wrong-node.happened:
+  source: 17b6y7
+  linted: 95nsld
+  text: 路由有了，但没有指向另一个节点。
+there-and-back/messages.wrong-node.next:
+  source: a8gfts
+  linted: hswig4
+  text: 请使用另一个节点的地址，就在它的路标下方。
+there-and-back/messages.own-pods.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+there-and-back/messages.own-pods.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+there-and-back/messages.own-pods.happened:
+  source: c4ao40
+  linted: j29tt6
+  text: 有个节点现在把发给自己 Pod 的数据包送走了。
+there-and-back/messages.own-pods.next:
+  source: no42zi
+  linted: 3viu3p
+  text: 重新开始，给每个节点一条去对方网段的路由。
+there-and-back/messages.replies.expected:
+  source: 8bpjbs
+  linted: kkxy7l
+  text: ping 收到应答
+there-and-back/messages.replies.observed:
+  source: nye0kp
+  linted: js5dgl
+  text: 没有应答
+there-and-back/messages.replies.happened:
+  source: 2y647q
+  linted: wxh5a3
+  text: '`web` 收到了 ping，但这回应答丢在了路由器。'
+there-and-back/messages.replies.next:
+  source: e1pi8t
+  linted: a9mx6t
+  text: '`worker-1` 需要一条反向的路由。按 ↑ 修改命令。'
+there-and-back/hints.0:
+  source: ygui66
+  linted: ed51ms
+  text: 在 `worker-2` 上，让 `10.244.0.0/24` 经由 `192.168.64.3`。在 `worker-1` 上，让 `10.244.1.0/24` 经由 `192.168.64.4`。
 write-the-conflist/task:
   source: 4kx504
   linted: 9ixc1b

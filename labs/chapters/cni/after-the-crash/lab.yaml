@@ -1,0 +1,58 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [000-55, 003-190]
+level:
+  series: cni
+  number: 6
+  section: when-addresses-run-out
+  finale: true
+  replaces: cni/pool-empty
+  begin: { prompt: ssh worker- }
+  draws: run
+cluster:
+  nodes:
+    - { name: worker-1, images: all }
+    - { name: worker-2, images: all, taints: [{ key: dedicated, value: api, effect: NoSchedule }] }
+setUp:
+  - kubectl run api --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
+  - |-
+    ssh worker-1 'rm /etc/cni/net.d/*; cat > /etc/cni/net.d/pods.conflist' <<'EOF'
+    {
+      "cniVersion": "1.0.0",
+      "name": "pods",
+      "plugins": [{
+        "type": "bridge",
+        "isDefaultGateway": true,
+        "ipam": { "type": "host-local", "subnet": "10.244.0.0/24", "rangeStart": "10.244.0.2", "rangeEnd": "10.244.0.5" }
+      }]
+    }
+    EOF
+  - ssh worker-1 'mkdir -p /var/lib/cni/networks/pods; printf "5d0c4f1b79d3b60ea45fc2172b8e90fdc81e7a300fb2946de6a1d85c03a7e18c\r\neth0" > /var/lib/cni/networks/pods/10.244.0.4'
+  - for n in 1 2 3 4; do kubectl run web-$n --image=nginx:alpine; sleep 1; done
+  - sleep 2
+  - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.9
+mustSurvive: [Pod default/web-1, Pod default/web-2, Pod default/web-3]
+mayChange: [Pod default/web-4]
+durationSeconds: 18
+
+picture: { view: plugboard, client: api, show: [routes, files] }
+
+checks:
+  - id: replies
+    conditions:
+      - ping: { from: default/api, to: default/web-1 }
+  - id: starts
+    conditions:
+      - { object: pod/web-4, field: status.phase, equals: Running }
+  - id: reserved
+    guard: true
+    critical: true
+    conditions:
+      - each: [web-1, web-2, web-3]
+        command: ssh worker-1 'grep -r "$(crictl pods -q --name <<id>>)" /var/lib/cni/networks/pods'
+
+diagnoses:
+  - checks: [replies]
+    message: old-address
+    command: ssh worker-2 ip route get 10.244.0.2
+    contains: via 192.168.64.9

@@ -1,0 +1,35 @@
+right:
+  cable-last:
+    commands:
+      - kubectl exec web -- ip addr add 10.244.0.2/24 dev eth0
+      - kubectl exec web -- ip route add default via 10.244.0.1
+      - ssh worker-1 ip link set veth9b2c5659 master cni0
+  route-to-one-node:
+    commands:
+      - ssh worker-1 ip link set veth9b2c5659 master cni0
+      - kubectl exec web -- ip addr add 10.244.0.2/24 dev eth0
+      - kubectl exec web -- ip route add 10.244.1.0/24 via 10.244.0.1
+
+wrong:
+  no-cable:
+    commands:
+      - kubectl exec web -- ip addr add 10.244.0.2/24 dev eth0
+      - kubectl exec web -- ip route add default via 10.244.0.1
+    fails: arrives
+    message: unplugged
+  only-the-cable:
+    commands:
+      - ssh worker-1 ip link set veth9b2c5659 master cni0
+    fails: arrives
+    message: no-address
+  route-first:
+    commands:
+      - kubectl exec web -- ip route add default via 10.244.0.1
+    fails: arrives
+    message: route-too-early
+  no-route:
+    commands:
+      - ssh worker-1 ip link set veth9b2c5659 master cni0
+      - kubectl exec web -- ip addr add 10.244.0.2/24 dev eth0
+    fails: replies
+    move: half-repair

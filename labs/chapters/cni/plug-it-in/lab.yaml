@@ -1,0 +1,40 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [003-39, 003-59]
+level:
+  series: cni
+  number: 1
+  section: what-has-to-happen-for-each-pod
+  draws: run
+  clicks:
+    Cable: [{ command: ssh worker-1 ip link set <<name>> master cni0 }]
+    Address: [{ command: kubectl exec web -- ip addr add <<name>>/24 dev eth0 }]
+    Gateway: [{ command: kubectl exec web -- ip route add default via <<name>> }]
+cluster:
+  nodes:
+    - { name: worker-1, images: all }
+    - { name: worker-2, images: all, taints: [{ key: dedicated, value: api, effect: NoSchedule }] }
+setUp:
+  - kubectl run api --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
+  - kubectl run web --image=nginx:alpine --privileged
+  - sleep 3
+  - ssh worker-1 'ip link set $(ip -o link show master cni0 | grep -o "veth[0-9a-f]*") nomaster'
+  - kubectl exec web -- ip addr flush dev eth0
+mustSurvive: [Pod default/web]
+
+picture: { view: plugboard, client: api, show: [parts] }
+
+checks:
+  - id: arrives
+    conditions:
+      - { message: unplugged, command: ssh worker-1 ip link show master cni0, contains: veth }
+      - { message: no-address, command: kubectl exec web -- ip addr, contains: inet 10.244.0.2/ }
+  - id: replies
+    conditions:
+      - ping: { from: default/api, to: default/web }
+prerequisites: { replies: [arrives] }
+
+diagnoses:
+  - checks: [arrives]
+    message: route-too-early
+    holds: size(commands) > 0 && commands[size(commands) - 1].stderr.contains("Network is unreachable")

@@ -1,0 +1,58 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [000-55, 002-14]
+level:
+  series: cni
+  number: 3
+  section: who-calls-whom
+  draws: run
+  clicks:
+    Conflist:
+      - { when: isUp == false, command: ssh worker-1 mv /tmp/<<name>> /etc/cni/net.d }
+      - { command: ssh worker-1 mv /etc/cni/net.d/<<name>> /tmp }
+    Plugin:
+      - { when: isUp == false, command: ssh worker-1 mv /tmp/<<name>> /opt/cni/bin }
+      - { command: ssh worker-1 mv /opt/cni/bin/<<name>> /tmp }
+    NewPod: [{ command: "kubectl run web-<<name>> --image=nginx:alpine" }]
+cluster:
+  nodes:
+    - { name: worker-1, images: all }
+    - { name: worker-2, images: all, taints: [{ key: dedicated, value: api, effect: NoSchedule }] }
+setUp:
+  - kubectl run api --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
+  - |-
+    ssh worker-1 'rm /etc/cni/net.d/*; cat > /etc/cni/net.d/pods.conflist' <<'EOF'
+    {
+      "cniVersion": "1.0.0",
+      "name": "pods",
+      "plugins": [{
+        "type": "bridge",
+        "isDefaultGateway": true,
+        "ipam": { "type": "host-local", "subnet": "10.244.0.0/24" }
+      }]
+    }
+    EOF
+  - for n in 1 2; do kubectl run web-$n --image=nginx:alpine; sleep 1; done
+  - sleep 2
+mayChange: anything
+durationSeconds: 18
+
+picture: { view: plugboard, client: api, show: [plugins], goal: stuck }
+
+checks:
+  - id: stuck
+    conditions:
+      - { message: ready, command: kubectl get node worker-1, contains: " Ready" }
+      - holds: cluster.pods.exists(p, has(p.spec.nodeName) && !has(p.status.podIP))
+  - id: ready
+    guard: true
+    conditions:
+      - { command: kubectl get node worker-1, contains: " Ready" }
+
+diagnoses:
+  - { checks: [stuck], message: ready, command: kubectl get node worker-1, contains: NotReady }
+  - { checks: [stuck], message: crowded, holds: size(cluster.pods) > 5 }
+  - checks: [stuck]
+    message: unharmed
+    command: ssh worker-1 ls /opt/cni/bin
+    cel: '!stdout.contains("bridge") || !stdout.contains("host-local")'

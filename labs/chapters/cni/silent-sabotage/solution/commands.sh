@@ -1,0 +1,2 @@
+ssh worker-1 mv /opt/cni/bin/bridge /tmp
+kubectl run web-3 --image=nginx:alpine

@@ -1,0 +1,28 @@
+right:
+  with-add:
+    commands:
+      - ssh worker-1 ip route add 10.244.1.0/24 via 192.168.64.4
+      - ssh worker-2 ip route add 10.244.0.0/24 via 192.168.64.3
+
+wrong:
+  one-way:
+    commands:
+      - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.3
+    fails: replies
+    move: half-repair
+  via-the-pod:
+    commands:
+      - ssh worker-2 ip route replace 10.244.0.0/24 via 10.244.0.2
+    fails: arrives
+    message: no-neighbor
+  via-no-node:
+    commands:
+      - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.9
+    fails: arrives
+    message: wrong-node
+  same-subnet-twice:
+    commands:
+      - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.3
+      - ssh worker-1 ip route replace 10.244.0.0/24 via 192.168.64.4
+    fails: replies
+    message: own-pods

@@ -1,0 +1,42 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [001-18, 004-10]
+level:
+  series: cni
+  number: 5
+  section: between-nodes-routes-or-tunnels
+  draws: run
+  begin: { prompt: "ssh worker-2 ip route replace 10.244.0.0/24 via " }
+  example: ssh NODE ip route replace POD_SUBNET via NODE_ADDRESS
+cluster:
+  nodes:
+    - { name: worker-1, images: all }
+    - { name: worker-2, images: all, taints: [{ key: dedicated, value: api, effect: NoSchedule }] }
+setUp:
+  - kubectl run api --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
+  - kubectl run web --image=nginx:alpine
+  - sleep 3
+  - ssh worker-1 ip route del 10.244.1.0/24
+  - ssh worker-2 ip route del 10.244.0.0/24
+
+picture: { view: plugboard, client: api, show: [cidrs, routes] }
+
+checks:
+  - id: arrives
+    conditions:
+      - { command: ssh worker-2 ip route get 10.244.0.2, contains: "via 192.168.64.3 " }
+  - id: replies
+    conditions:
+      - ping: { from: default/api, to: default/web }
+prerequisites: { replies: [arrives] }
+
+diagnoses:
+  - checks: [arrives, replies]
+    message: no-neighbor
+    holds: size(commands) > 0 && commands[size(commands) - 1].stderr.matches("invalid gateway|address is expected")
+  - checks: [arrives, replies]
+    message: own-pods
+    command: ssh worker-1 ip route get 10.244.0.2; ssh worker-2 ip route get 10.244.1.2
+    contains: via
+  - { checks: [arrives], message: wrong-node, command: ssh worker-2 ip route, contains: 10.244.0.0/24 via }
+  - { checks: [replies], message: wrong-node, command: ssh worker-1 ip route, contains: 10.244.1.0/24 via }
