@@ -75,3 +75,8 @@ test("the marks follow their fields", () => {
   expect(findBeginning(level, text)).toEqual({ start: 12, end: 16 });
   expect(findBeginning({ ...level, begin: { line: 1 } }, text)).toEqual({ start: 5, end: 5 });
 });
+
+test("a level begins between the quotes of an empty string", () => {
+  const level = { series: "any", number: 1, begin: { field: "a" } };
+  expect(findBeginning(level, '{"a":""}')).toEqual({ start: 6, end: 6 });
+});

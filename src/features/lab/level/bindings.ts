@@ -71,7 +71,11 @@ function findMove(level: Level | undefined, values: Values & Target, place: Work
 
 /** What is selected when the level opens. */
 export function findBeginning({ begin: { field, line } = {} }: Level, text: string): Span | undefined {
-  if (field !== undefined) return findValue(text, field);
+  if (field !== undefined) {
+    const value = findValue(text, field);
+    // The cursor goes between empty quotes, which JSON cannot do without.
+    return value && text.startsWith('""', value.start) ? { start: value.start + 1, end: value.start + 1 } : value;
+  }
   const end = text.split("\n", line).join("\n").length;
   return line === undefined ? undefined : { start: end, end };
 }
