@@ -3,16 +3,18 @@ meta.description:
   linted: hn8h1a
   text: 手工搭建 Pod 网络，看清 Pod 如何获得网卡和地址、如何访问其他节点，再把这些工作交给网络插件。
 (top):
-  source: zrda2p
-  linted: 2g29dm
+  source: ehdkzw
+  linted: ui0dnt
   text: |-
     同事手工添加了一个节点，茶叶店的 `web` 在上面却跑不起来。Pod 先是 `Pending`；修好之后，又卡在 `ContainerCreating`；终于运行了，却连不上 `api`。清单自始至终都没错：每种现象都对应节点网络里缺的一块。
+
+    [[1]]
 
     新建的 [Pod 沙箱](./pods.mdx)要发送数据包，需要三样东西：接好线的网卡、空闲的 IP 地址和默认路由。
 
     这些设备 Linux 都能用软件提供。**veth pair** 是一根虚拟网线，一头在 Pod 里，另一头在节点上。节点这一头都插在**网桥**（bridge）上，由网桥在各根网线之间转发数据包。图中最新的 Pod 还缺这三样东西。把它们逐个装上，看看 **ping**（一种要求对方应答的数据包）能走多远。
 
-    [[1]]
+    [[2]]
 (top)/explorable1.title:
   source: 6jgc6f
   linted: 61buq8
