@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { AddressMap, Cable } from "../../src/pictures/drawings/addresses/address-map/model.ts";
 import type { BlocksPicture } from "../../src/pictures/drawings/addresses/blocks/blocks.ts";
 import type { RangesPicture } from "../../src/pictures/drawings/addresses/ranges/reader.ts";
 import { play, run, specs } from "./play.ts";
@@ -14,6 +15,11 @@ test.each([
   ["longest-prefix-wins", { address: "10.244.2.80", nodes: 3 }, { route: "10.244.2.0/24", lost: 1 }],
 ])("%s with %j", (id, settings, facts) => {
   expect(run(id, settings).values).toMatchObject(facts);
+});
+
+test("the lead figure shows the address of every host", () => {
+  const { hosts } = (run("longest-prefix-wins").pictures[0] as AddressMap).scene as Cable;
+  expect(hosts.map(({ address }) => address?.text)).toEqual(["192.168.64.3", "192.168.64.4", "10.244.0.80"]);
 });
 
 test("the nodes have the blocks that kubectl lists", () => {

@@ -3,34 +3,36 @@ meta.description:
   linted: nihbay
   text: 外部网络与集群的网段重叠时，Pod 为什么访问不了它；如何从 CIDR 和路由中找出重叠，以及如何选择网段来避免。
 (top):
-  source: e096rs
-  linted: sb5tj1
+  source: jyudlw
+  linted: mjfuvl
   text: |-
     店主想让茶叶店到办公网的数据库里查库存，地址是 `10.244.0.80`。办公网已经通过 VPN 连上了节点网络，Pod 能访问那里的其他服务器，唯独这一台不行。数据库运行正常，没有 NetworkPolicy 阻拦，办公网的防火墙连一次连接尝试都没记录到。
 
+    [[1]]
+
     集群会把成段的地址留给自己用，而办公网恰好也用了其中一段。看看节点把数据包发到了哪里，再给数据库换一个能用的地址。
 
-    [[1]]
+    [[2]]
 (top)/explorable1.title:
   source: j1197g
   linted: 9650mv
   text: 最具体的路由接住数据包
 (top)/explorable1.caption:
-  source: fmuvve
-  linted: l7fucx
-  text: 给数据库选一个 `worker-1` 访问得到的地址。
+  source: y29kb0
+  linted: 19aq7p
+  text: 给数据库选一个地址，让 `worker-1` 在第三个节点加入后也访问得到。
 (top)/explorable1.alt:
-  source: rms15p
-  linted: hqy1jo
-  text: 两个 Pod CIDR 的路由位于默认路由上方，默认路由通向数据库。目的地址在 Pod CIDR 内的数据包落到 Pod 之间，其他数据包才会到达默认路由。
+  source: a63wbz
+  linted: 0tsv13
+  text: 标尺上是数据库的地址和各节点的 Pod CIDR。目的地址在 Pod CIDR 内的数据包止步于那个节点，其他数据包经过路由器到达数据库。
 (top)/explorable1.controls.address.label:
   source: 8hwlqe
   linted: hvr52k
   text: 数据库地址
-(top)/explorable1.pictures.0.label:
-  source: ivs63t
-  linted: y55d3n
-  text: 数据库
+(top)/explorable1.controls.nodes.label:
+  source: rhxcpr
+  linted: z6mkh9
+  text: 节点数
 (top)/explorable1.results.0.text:
   source: 1p1akt
   linted: 4r49x8
@@ -55,12 +57,12 @@ nodes-pods-and-services:
 
     `web` 的地址和数据库几乎一样。原因就在 `POD-CIDR` 这一列。
 networks-masks-and-cidr:
-  source: b5ze9y
-  linted: opa02o
+  source: 9z11vp
+  linted: he8eqq
   text: |-
     ### 看懂网段
 
-    IPv4 地址共 32 位，四段数字各占 8 位。`10.244.0.0/24` 是网段的 **CIDR**（无类别域间路由）写法：前 24 位固定，称为**前缀**（prefix），其余各位任意（003-185、003-186、003-187、003-188）。24 位正好是三段，所以可以读作“`10.244.0.` 加任意数”，共 256 个地址。同理，/16 固定两段，/8 固定一段。早期的[地址分类](./addressing.mdx#the-five-classes)只有这几种大小，而前缀可以是任意长度。
+    IPv4 地址共 32 位，四段数字各占 8 位。`10.244.0.0/24` 是网段的 **CIDR**（无类别域间路由）写法：前 24 位固定，称为**前缀**（prefix），其余各位任意（003-185、003-186、003-187、003-188）。24 位正好是三段，所以可以读作“`10.244.0.` 加任意数”，共 256 个地址。同理，/16 固定两段，/8 固定一段。早期的[地址分类](#classes-are-history)只有这几种大小，而前缀可以是任意长度。
 
     [[1]]
 
@@ -112,8 +114,8 @@ networks-masks-and-cidr/explorable2.results.0.text:
   linted: r255vm
   text: '**Pod 的地址来自所在节点的网段**。Service 的地址不属于任何节点。'
 routes-where-a-packet-goes-next:
-  source: 7lw9iq
-  linted: 1r14le
+  source: ngoich
+  linted: ulv324
   text: |-
     ### 跟着数据包走
 
@@ -128,32 +130,24 @@ routes-where-a-packet-goes-next:
     - 本节点的 Pod 接在另一个网络接口 `cni0` 上。
     - 其余数据包都交给 `192.168.64.1`，这是通往其他网络的路由器，也称**网关**（gateway）。
 
-    `default` 是 `0.0.0.0/0` 的简写，能匹配所有地址（000-104）。所以有两条路由匹配数据库的地址，这时不论先后顺序，都以更具体的那条为准。这条规则称为**最长前缀匹配**（longest prefix match）。可以直接问节点会怎么选：
-
-    [[2]]
-
-    发往办公网另一个地址 `10.245.0.80` 的包经由（`via`）网关发出。发往数据库的包却去了 `cni0`，那里没有 Pod 应答，而 Linux 不会再试次优的路由。所以连节点也访问不了数据库。
+    `default` 是 `0.0.0.0/0` 的简写，能匹配所有地址（000-104）。所以有两条路由匹配数据库的地址，这时不论先后顺序，都以更具体的那条为准。这条规则称为**最长前缀匹配**（longest prefix match）。`ip route get ADDRESS` 可以查看选路结果。发往数据库的包去了 `cni0`，那里没有 Pod 应答，而 Linux 不会再试次优的路由。
 
     回包也按这些路由走。如果 VPN 给你的笔记本分配了 Pod CIDR 里的地址，请求也许能到达集群，响应却出不来。
 plan-a-clusters-addresses:
-  source: 3zqrfd
-  linted: s3dz6i
+  source: pkjh56
+  linted: ad5qos
   text: |-
     ## 消除重叠
 
-    既然前缀最长的优先，加一条更长的不就行了？/32 只有一个地址，比任何网段都优先。先从节点试，再从 Pod 试：
+    在节点上加一条前缀更长的路由，比如只含这个地址的 /32，就能优先于 Pod CIDR。但 Pod 仍然不通，因为还有另一道障碍：
 
     [[1]]
-
-    节点连通了，说明 VPN 没问题。Pod 仍然不通，因为还有另一道障碍：
-
-    [[2]]
 
     按第二行，数据库是同一条链路上的邻居，Pod 根本不会请节点转发，防火墙自然什么也看不到。这里也可以再打个补丁，但总有一天，节点会把 `10.244.0.80` 分给某个新 Pod。改用域名也没用，解析出来还是那个地址。**总得有一方挪走**。
 
     挪数据库比较快。向办公网申请一个集群网段之外的地址，或者在这样的地址上放一个代理。你拿到了 `10.245.0.80`，它不需要特殊的路由：
 
-    [[3]]
+    [[2]]
 
     茶叶店可以查库存了。要是挪集群，通常得替换每一个节点，因为 Node 的 Pod CIDR 一经设置就不能修改。
 where-does-a-block-end:
@@ -180,16 +174,44 @@ where-does-a-block-end/View1.alt:
   linted: 85vrxg
   text: 10.96.0.0/12 的二进制位、掩码和地址范围，并与不在该网段内的 10.112.0.1 对比。
 the-node-that-gets-no-pod-cidr:
-  source: qmr66c
-  linted: d8wuk7
+  source: qjepm4
+  linted: 7dqpo7
   text: |-
     ## 下次把网段选好
 
-    这类冲突很常见，因为办公网、VPN 和集群都从同样三个不在互联网上路由的**私有**（private）网段里取地址：`10.0.0.0/8`、`172.16.0.0/12`（到 `172.31` 为止）和 `192.168.0.0/16`（000-110、000-111、000-112）。接受安装工具的默认值之前，先问清哪些已经在用。**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。
+    这类冲突很常见，因为办公网、VPN 和集群都从同样三个[私有网段](#special-addresses)里取地址。接受安装工具的默认值之前，先问清哪些已经在用。**三个网段既不能相互重叠，也不能与集群需要访问的任何网络重叠**（000-113）。
 
     也别为了躲冲突把集群 CIDR 设得很小，因为不管 Pod 多么少，每个节点都要取走一整段。前缀每短一位，网段就大一倍，所以 /23 容得下两个节点的 /24，我们的 /22 容得下四个。第五个节点只会得到 `CIDRNotAvailable` 事件，直到 `kubectl delete node` 释放出一段。[每段小一些](./addressing.mdx#size-the-cluster-cidr)，节点就能多些，每个节点的 Pod 则少些；但只要有条件，就选一个没人用的 /16，可以容纳 256 个节点。
 
     [[1]]
+classes-are-history:
+  source: 7mimyt
+  linted: dl6iid
+  text: |-
+    ## 五类地址
+
+    在 CIDR 出现之前，地址的开头几位决定了前缀，当时写作**子网掩码**（subnet mask）：
+
+    | 类别 | 开头几位 | 第一个数 | 掩码或用途 |
+    | --- | --- | --- | --- |
+    | A | `0` | 0–127 | `255.0.0.0`（/8） |
+    | B | `10` | 128–191 | `255.255.0.0`（/16） |
+    | C | `110` | 192–223 | `255.255.255.0`（/24） |
+    | D | `1110` | 224–239 | **组播**（multicast） |
+    | E | `1111` | 240–255 | 保留 |
+special-addresses:
+  source: 2zlr45
+  linted: t2rzxs
+  text: |-
+    ### 特殊地址
+
+    | 地址 | 含义 |
+    | --- | --- |
+    | `0.0.0.0` | 服务器监听时，表示它的所有地址 |
+    | `127.0.0.1` | **回环**（loopback）：本机或本 Pod |
+    | `169.254.0.0/16` | **链路本地**（link-local）：[DHCP](./addressing.mdx#dhcp-addresses-from-a-server) 没给地址时，主机自选一个 |
+    | `224.0.0.1`、`255.255.255.255` | 链路上的所有主机，分别为组播和广播 |
+    | `10.0.0.0/8`、`172.16.0.0/12`（到 `172.31` 为止）、`192.168.0.0/16` | **私有**（private）：不在互联网上路由（000-110、000-111、000-112） |
 
     :::source
 
@@ -217,8 +239,8 @@ troubleshooting:
     | 访问外部机器，响应的却是 Pod | 某个 Service 或 Pod 占用了那台机器的地址 | `kubectl get services,pods -A -o wide` |
     | 新节点没有 Pod CIDR：`CIDRNotAvailable`，或 `pod cidr not assigned` | 集群 CIDR 中没有空闲的网段，或者没有设置集群 CIDR | `kubectl describe node NAME` |
 summary:
-  source: y2hjwp
-  linted: jqduqw
+  source: fiyes6
+  linted: iy91qa
   text: |-
     ## 小结
 
@@ -227,7 +249,7 @@ summary:
     - 多条路由同时匹配时，前缀最长的优先，所以落在 Pod CIDR 里的外部地址都会被遮住。
     - 每个节点都要占用一整个 Pod CIDR，所以集群 CIDR 与 Pod CIDR 的前缀长度共同决定了节点数和每节点 Pod 数的上限。
 
-    查看节点的路由，就能发现与 Pod CIDR 的重叠。不过，`cni0` 和刚才那些路由都不是 Kubernetes 自己创建的，而是出自[网络插件](./cni.mdx)。节点缺了它们，就跑不了茶叶店。
+    `cni0` 和刚才那些路由都不是 Kubernetes 自己创建的，而是出自[网络插件](./cni.mdx)。节点缺了它们，就跑不了茶叶店。
 quiz:
   source: blfc9b
   linted: u92yi1

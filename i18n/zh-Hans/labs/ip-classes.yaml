@@ -138,6 +138,109 @@ all-hosts/hints.2:
   source: bk9ibm
   linted: 3yzbfn
   text: 在 `monitor` 上执行 `ip route add 224.0.0.0/4 dev eth0`。把两个摄像头的 `net.ipv4.icmp_echo_ignore_broadcasts` 设为 0，`vault` 的设为 1。
+call-every-host/task:
+  source: do5fkm
+  linted: 9fa951
+  text: |-
+    # 一次 ping 找到它
+
+    打印机藏在 65,000 个地址里。好在每台主机都会加入同一个组，组地址是 D 类的起点加一。**ping 这个组**。
+call-every-host/level.learned:
+  source: ayst5l
+  linted: wnllg7
+  text: 224.0.0.1 和广播地址 255.255.255.255 都能到达同一链路上的所有主机。打印机找到了，网店却把顾客全挡在了门外。
+call-every-host/checks.found.title:
+  source: ela2zo
+  linted: ea0dup
+  text: 打印机报出自己的地址
+call-every-host/messages.found.expected:
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
+call-every-host/messages.found.observed:
+  source: d4gjjx
+  linted: h1uc41
+  text: 没有应答
+call-every-host/messages.found.happened:
+  source: wajo8s
+  linted: soucav
+  text: 打印机在 169.254 里另选了一个地址。
+call-every-host/messages.found.next:
+  source: kzv4ki
+  linted: xttsyt
+  text: 色条上标着 D 类从哪个数开始。从 `checkout` 发 ping，带上 `-c 2`。
+call-every-host/messages.other-group.expected:
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
+call-every-host/messages.other-group.observed:
+  source: d4gjjx
+  linted: h1uc41
+  text: 没有应答
+call-every-host/messages.other-group.happened:
+  source: oltv1j
+  linted: i3g2ze
+  text: '{address} 是组地址，但这里没有主机加入这个组。'
+call-every-host/messages.other-group.next:
+  source: 8awuhf
+  linted: mn3oam
+  text: 用 D 类的第一个数，后面接 .0.0.1。
+call-every-host/messages.subnet.expected:
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
+call-every-host/messages.subnet.observed:
+  source: d4gjjx
+  linted: h1uc41
+  text: 没有应答
+call-every-host/messages.subnet.happened:
+  source: 8a605r
+  linted: yb5f0a
+  text: 广播叫醒了手机，但打印机已经不在它们的网段里了。
+call-every-host/messages.subnet.next:
+  source: 17vgc0
+  linted: plnv1i
+  text: 试试 D 类的组地址。
+call-every-host/messages.guess.expected:
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
+call-every-host/messages.guess.observed:
+  source: d4gjjx
+  linted: h1uc41
+  text: 没有应答
+call-every-host/messages.guess.happened:
+  source: dj2e9i
+  linted: ok69x5
+  text: 65,000 个地址只猜了一个，还被路由器丢弃了。
+call-every-host/messages.guess.next:
+  source: lxovjx
+  linted: jw8loy
+  text: 用 D 类的组地址，一次呼叫所有主机。
+call-every-host/messages.one-host.expected:
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
+call-every-host/messages.one-host.observed:
+  source: d4gjjx
+  linted: h1uc41
+  text: 没有应答
+call-every-host/messages.one-host.happened:
+  source: a8y2uf
+  linted: u9dj3o
+  text: '{address} 属于 {letter} 类，不是组地址。'
+call-every-host/messages.one-host.next:
+  source: 6xu50c
+  linted: 6vhyyk
+  text: 看看色条上 D 类从哪个数开始。
+call-every-host/hints.0:
+  source: s85tlq
+  linted: wfusac
+  text: D 类从 224.0.0.0 开始，把最后一个数加一。
+call-every-host/simplified.0:
+  source: uzbfaz
+  linted: i2x7gf
+  text: 这些设备会应答发给组的 ping。Linux（比如这台路由器）则会忽略，除非 `net.ipv4.icmp_echo_ignore_broadcasts` 为 0。
 cidr-plan/task:
   source: w5exn5
   linted: mmbcyo
@@ -710,6 +813,168 @@ dhcp-pool/simplified.1:
   source: wqfis8
   linted: hqnkqo
   text: dhcpcd 只运行一次，不会续租。
+five-classes/task:
+  source: h3gaww
+  linted: wu49oh
+  text: |-
+    # Linux 会拒绝哪种地址？
+
+    收银机需要一个 IP 地址。开头几位决定地址的类别，其中有一类不能用。**点击二进制位**，把五类都试一遍。
+five-classes/level.learned:
+  source: qxhj0x
+  linted: oa4jow
+  text: A、B、C 类曾决定网络的大小，D 类用于组播，E 类保留。店里选了 C 类，打印机却没了动静。
+five-classes/checks.classes.title:
+  source: npoc83
+  linted: eu3hmx
+  text: 翻开全部五张卡片
+five-classes/messages.classes.expected:
+  source: nk3f8z
+  linted: fwf81x
+  text: 每类各一个地址
+five-classes/messages.classes.observed:
+  source: cvse5n
+  linted: wyjcjg
+  text: 还缺 {missing} 类
+five-classes/messages.classes.happened:
+  source: l2r7fi
+  linted: w9to1v
+  text: '{address} 属于 {letter} 类，前 {prefixLength} 位表示网络，其余表示主机。'
+five-classes/messages.classes.next:
+  source: la40gb
+  linted: if4713
+  text: '{missing} 类的开头几位是 {bits}。'
+five-classes/messages.same.expected:
+  source: nk3f8z
+  linted: fwf81x
+  text: 每类各一个地址
+five-classes/messages.same.observed:
+  source: cvse5n
+  linted: wyjcjg
+  text: 还缺 {missing} 类
+five-classes/messages.same.happened:
+  source: axb5r5
+  linted: 9sbtgr
+  text: '{address} 仍是 {letter} 类，因为类别只看带颜色的位。'
+five-classes/messages.same.next:
+  source: la40gb
+  linted: if4713
+  text: '{missing} 类的开头几位是 {bits}。'
+five-classes/messages.multicast.expected:
+  source: nk3f8z
+  linted: fwf81x
+  text: 每类各一个地址
+five-classes/messages.multicast.observed:
+  source: cvse5n
+  linted: wyjcjg
+  text: 还缺 {missing} 类
+five-classes/messages.multicast.happened:
+  source: uebu0a
+  linted: gqeugd
+  text: '{address} 属于 D 类，即组播地址：它代表一组主机，`ifconfig` 不能把它配给某一台。'
+five-classes/messages.multicast.next:
+  source: la40gb
+  linted: if4713
+  text: '{missing} 类的开头几位是 {bits}。'
+five-classes/messages.reserved.expected:
+  source: nk3f8z
+  linted: fwf81x
+  text: 每类各一个地址
+five-classes/messages.reserved.observed:
+  source: cvse5n
+  linted: wyjcjg
+  text: 还缺 {missing} 类
+five-classes/messages.reserved.happened:
+  source: l0p8m2
+  linted: jlbsg0
+  text: '{address} 属于保留的 E 类。Linux 接受它，但很多路由器会丢弃。'
+five-classes/messages.reserved.next:
+  source: la40gb
+  linted: if4713
+  text: '{missing} 类的开头几位是 {bits}。'
+five-classes/milestones.found.gained:
+  source: b2pz7w
+  linted: 9u3kto
+  text: 找到了 {name} 类。
+five-classes/milestones.refused.gained:
+  source: xzjmfa
+  linted: nncb2p
+  text: 被拒绝了！
+five-classes/hints.0:
+  source: slx7q5
+  linted: ke30iq
+  text: 每张卡片都写着这一类的开头几位。只有最左边四位起作用。
+five-classes/simplified.0:
+  source: k3xtc4
+  linted: iyvegn
+  text: 只有 `ifconfig` 这类老工具才按类别推导掩码。`ip address` 不会，所以在这里不算数。
+move-the-mask/task:
+  source: 7dxlyz
+  linted: p1tfyy
+  text: |-
+    # 隔壁的打印机
+
+    收银机与邻居直接通信，其余的都交给路由器。**拖动 /24**，让打印机成为邻居。
+move-the-mask/level.learned:
+  source: grg9hv
+  linted: ngt2v2
+  text: 前缀每短一位，网段就大一倍，所以前缀任选的 CIDR 取代了地址分类。现在容得下客人的手机了，而它们都想要地址。
+move-the-mask/level.controls.prefix:
+  source: 7htp3y
+  linted: 9wgbo2
+  text: 前缀长度
+move-the-mask/checks.printer.title:
+  source: zybla4
+  linted: 43x1pm
+  text: 打印机有应答
+move-the-mask/checks.stock.title:
+  source: pxaswv
+  linted: nc5acd
+  text: 库存数据库有应答
+move-the-mask/messages.printer.expected:
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
+move-the-mask/messages.printer.happened:
+  source: l17cun
+  linted: 7eof9q
+  text: 打印机在同一链路上，却不在邻居的网段里。发给它的包去了路由器，被丢弃了。
+move-the-mask/messages.printer.next:
+  source: 22ijxk
+  linted: 4wls7l
+  text: 前缀越短，网段越大。
+move-the-mask/messages.stock.expected:
+  source: qxi6a2
+  linted: wa02s5
+  text: 库存数据库应答
+move-the-mask/messages.stock.happened:
+  source: c86wrp
+  linted: 4qkvf5
+  text: 太大了：收银机现在只在自己的链路上找 `stock`，不再经过路由器。
+move-the-mask/messages.stock.next:
+  source: z8ebai
+  linted: ql9fx3
+  text: 加长前缀，直到 `stock` 落在网段之外。
+move-the-mask/messages.no-router.expected:
+  source: j40w43
+  linted: u6ovme
+  text: 一条经过路由器的路由
+move-the-mask/messages.no-router.happened:
+  source: y796is
+  linted: 0r5sgv
+  text: 收银机找不到路由器了，路由器也必须是邻居。
+move-the-mask/messages.no-router.next:
+  source: axidim
+  linted: svirah
+  text: 两个地址保持原样，前缀取 /16 到 /24。
+move-the-mask/hints.0:
+  source: eszx78
+  linted: 15ytw9
+  text: 网段要包含 192.168.3，但不能包含 192.168.12。/22 覆盖 192.168.0 到 192.168.3。
+move-the-mask/simplified.0:
+  source: 1avkyu
+  linted: 5ko6h1
+  text: 未模拟 Netplan。实验只把 `addresses` 和 `routes` 传给 `ip`。
 no-pod-cidr/task:
   source: m3lmto
   linted: 5je030
@@ -844,6 +1109,93 @@ no-pod-cidr/simplified.0:
   source: uj3gz9
   linted: 7bn73j
   text: worker-3、worker-4 和 worker-5 只是 Node 对象，背后没有运行中的机器，所以永远不会变为 Ready。
+open-the-shop/task:
+  source: 5ilpi0
+  linted: c8zh7p
+  text: |-
+    # 只对自己营业
+
+    顾客访问 Pod 的地址，sidecar 访问 127.0.0.1，而服务器只监听一个。**输入一个地址**，让大家都进得来。
+open-the-shop/level.learned:
+  source: 0m94rd
+  linted: rzqbjp
+  text: 127.0.0.1 出不了自己的 Pod，监听 0.0.0.0 则覆盖 Pod 的所有地址。订单涌了进来，Pod 却查不了库存。
+open-the-shop/checks.customers.title:
+  source: xmud18
+  linted: 3kswc6
+  text: 顾客进得来
+open-the-shop/checks.sidecar.title:
+  source: w73qnl
+  linted: hjiiez
+  text: sidecar 进得来
+open-the-shop/messages.customers.expected:
+  source: 0da261
+  linted: u32nqm
+  text: 能连接 Pod 的地址
+open-the-shop/messages.customers.happened:
+  source: nvrw6t
+  linted: 1qnimo
+  text: 连接被拒绝：服务器监听的是回环地址 127.0.0.1，只有本 Pod 能访问。
+open-the-shop/messages.customers.next:
+  source: vtdw7a
+  linted: levqn0
+  text: 试试图中的其他地址。
+open-the-shop/messages.sidecar.expected:
+  source: bo7gf1
+  linted: cw8fc7
+  text: 能连接 127.0.0.1
+open-the-shop/messages.sidecar.happened:
+  source: a1m0u1
+  linted: d42scc
+  text: 顾客进来了，sidecar 却被拒绝了。而且下一个 Pod 的地址还会变。
+open-the-shop/messages.sidecar.next:
+  source: 7xl1yx
+  linted: m5zcgf
+  text: 有一个特殊地址，能代表 Pod 的任意地址。
+open-the-shop/messages.foreign.expected:
+  source: 92n27x
+  linted: b5r4ts
+  text: 服务器在运行
+open-the-shop/messages.foreign.happened:
+  source: mn6ak0
+  linted: p751kf
+  text: 服务器报 `Cannot assign requested address` 后崩溃了，因为 Pod 没有这个地址。
+open-the-shop/messages.foreign.next:
+  source: 7xl1yx
+  linted: m5zcgf
+  text: 有一个特殊地址，能代表 Pod 的任意地址。
+open-the-shop/messages.group.expected:
+  source: y57a9o
+  linted: tbqx8a
+  text: 能接受连接的地址
+open-the-shop/messages.group.happened:
+  source: svve3h
+  linted: cyr4e5
+  text: 这个地址用来向多台主机发包，不会有连接到达，所以谁都进不来。
+open-the-shop/messages.group.next:
+  source: h6bz2d
+  linted: crxg3f
+  text: 看看色条的另一端。
+open-the-shop/messages.silent.expected:
+  source: kcizn0
+  linted: 5zzh5q
+  text: 有服务器监听 8080 端口
+open-the-shop/messages.silent.happened:
+  source: udc4ql
+  linted: aa0pk7
+  text: 没有服务器监听 8080 端口。
+open-the-shop/messages.silent.next:
+  source: vpng5q
+  linted: vgs9t3
+  text: 给 `LISTEN` 填一个图中的完整地址。
+open-the-shop/hints.0:
+  source: w83rnl
+  linted: qb7a7e
+  text: 对服务器来说，0.0.0.0 表示“我的任意地址”。
+open-the-shop/simplified.0:
+  source: pkzsmz
+  linted: pftt1e
+  text: 实验只从节点和 sidecar 建立连接。
 repair-the-table/task:
   source: esx6hv
   linted: c5nmsf
@@ -1149,6 +1501,149 @@ repair-the-table/simplified.0:
   source: rf03cy
   linted: fzca5l
   text: 地址分类已成为历史。从 1993 年起，路由器改用每条路由自带的前缀长度。
+room-for-pods/task:
+  source: ekv4ni
+  linted: bx23kt
+  text: |-
+    # 最后的空闲地址
+
+    把 Pod 的 `subnet` 挪到空闲的私有网段，要容得下 1,000 个 Pod。`10.0.0.0/8`、`172.16.0.0/12` 和 `192.168.0.0/17` 已被占用。
+room-for-pods/level.learned:
+  source: 5fhcj7
+  linted: 02mg2q
+  text: 办公网、VPN 和集群共用三个私有网段，所以安装集群前先问清哪些已被占用。
+room-for-pods/steps.reach:
+  source: 4tfkkj
+  linted: 0agjsd
+  text: Pod 的网段遮住了库存数据库。**把 `subnet` 挪到**三个私有网段的空当里，要容得下 1,000 个 Pod。
+room-for-pods/steps.free:
+  source: dakr2m
+  linted: e3mfro
+  text: 眼下所有主机都有应答。**把 `subnet` 挪到**没有其他网络使用的私有网段，要容得下 1,000 个 Pod。
+room-for-pods/checks.reach.title:
+  source: rxq1o1
+  linted: qcr57e
+  text: 所有主机都有应答
+room-for-pods/checks.free.title:
+  source: 5indc3
+  linted: ivcie5
+  text: 私有且未被占用
+room-for-pods/checks.size.title:
+  source: 2j6fpu
+  linted: i6mjq5
+  text: 容得下 1,000 个 Pod
+room-for-pods/messages.reach.expected:
+  source: fw9jej
+  linted: b0q0sf
+  text: 所有主机都应答
+room-for-pods/messages.reach.observed:
+  source: d11vwp
+  linted: n7r61u
+  text: '{host} 没有应答'
+room-for-pods/messages.reach.happened:
+  source: fbcbcr
+  linted: njimxb
+  text: Pod 收不到 `{host}`（{address}）的应答。
+room-for-pods/messages.reach.next:
+  source: 9rhdex
+  linted: trl19h
+  text: 凡是本子网的地址，Pod 都只在 Pod 之间找，所以要选没有其他主机的网段。
+room-for-pods/messages.free.expected:
+  source: n3hga5
+  linted: a8zjrf
+  text: 没有其他网络使用的网段
+room-for-pods/messages.free.observed:
+  source: 5mp8nn
+  linted: vrjksg
+  text: 与 {cidr} 重叠
+room-for-pods/messages.free.happened:
+  source: tvz1qk
+  linted: ghu5gb
+  text: '`{network}` 占用了整个 {cidr}，它的下一台机器就可能被你的 Pod 遮住。'
+room-for-pods/messages.free.next:
+  source: qk510c
+  linted: vm42jy
+  text: 找找私有网段里不是灰色的部分。
+room-for-pods/messages.public.expected:
+  source: kqiiog
+  linted: g41s4s
+  text: 私有网段
+room-for-pods/messages.public.observed:
+  source: jqyed7
+  linted: e2hizx
+  text: Pod 的地址是 {address}
+room-for-pods/messages.public.happened:
+  source: ehfz4n
+  linted: 8jyixi
+  text: '{address} 不是私有地址，你的 Pod 会遮住它真正的使用者。'
+room-for-pods/messages.public.next:
+  source: 9e4li2
+  linted: ftzltm
+  text: 不要超出放大的三个网段。
+room-for-pods/messages.size.expected:
+  source: ix4afq
+  linted: wuqly1
+  text: 容得下 1,000 个 Pod
+room-for-pods/messages.size.observed:
+  source: l6fqf5
+  linted: m1496l
+  text: 只容得下 {count} 个
+room-for-pods/messages.size.happened:
+  source: iyglul
+  linted: pik37d
+  text: /{prefixLength} 只容得下 {count} 个 Pod。
+room-for-pods/messages.size.next:
+  source: iiinzj
+  linted: eec04o
+  text: 前缀每短一位，容量就翻一倍。
+room-for-pods/messages.host-bits.expected:
+  source: y7p9ei
+  linted: gkbwid
+  text: Pod 拿到地址
+room-for-pods/messages.host-bits.observed:
+  source: ifckwc
+  linted: 4m7okv
+  text: 子网的主机位不为零
+room-for-pods/messages.host-bits.happened:
+  source: fchbb3
+  linted: qz8n8z
+  text: Pod 没拿到地址，因为 /{prefixLength} 不能从那里开始，它的起点会是 {first}。
+room-for-pods/messages.host-bits.next:
+  source: 3gt0ii
+  linted: g2gwg4
+  text: 前缀越长，网段越小，可选的起点也越多。
+room-for-pods/messages.no-address.expected:
+  source: y7p9ei
+  linted: gkbwid
+  text: Pod 拿到地址
+room-for-pods/messages.no-address.observed:
+  source: ixr68r
+  linted: 34m3i3
+  text: worker-5 没有 Pod CIDR
+room-for-pods/messages.no-address.happened:
+  source: v3z2jj
+  linted: dap5np
+  text: 网络插件无法按这个文件给 Pod 分配地址。
+room-for-pods/messages.no-address.next:
+  source: ax6ld4
+  linted: vqku8j
+  text: 只改 `subnet`，写成私有地址加前缀长度，形如 `10.1.0.0/20`。
+room-for-pods/hints.0:
+  source: tpgasf
+  linted: mgwqda
+  text: 只有 192.168.0.0/16 的后一半空闲。它从哪里开始？
+room-for-pods/hints.1:
+  source: 65gpl0
+  linted: 9cyzqo
+  text: /16 的一半是 /17。
+room-for-pods/hints.2:
+  source: mrmibg
+  linted: iozy59
+  text: 用 `192.168.128.0/17`。
+room-for-pods/simplified.0:
+  source: p0bwyi
+  linted: i6k9lb
+  text: 整个网段都归一个节点，每次应用都会重建网桥和 Pod。真实集群换网段通常得替换节点。
 split-a-block/task:
   source: 11jdej
   linted: fxb2os
@@ -1270,6 +1765,57 @@ split-a-block/hints.2:
   source: vp3hls
   linted: tslh8h
   text: 给路由器的 `eth1` 配上 192.168.40.1/25，`eth2` 配上 192.168.40.129/27。再给每台主机配上所在子网中的另一个地址，并添加默认路由，指向路由器在该子网中的地址。
+starve-the-printer/task:
+  source: 971ryc
+  linted: 54lg76
+  text: |-
+    # 让打印机分不到地址
+
+    路由器用 DHCP 出租地址，先到先得。分不到的主机会怎么办？**缩小地址池**，只让打印机落空。
+starve-the-printer/level.learned:
+  source: z6il0c
+  linted: evt7a0
+  text: 收不到 DHCP 应答时，主机会随机选一个 169.254 地址，只在本链路上可用。可这台打印机没有屏幕，没法告诉你选了哪个。
+starve-the-printer/checks.printer.title:
+  source: 9ss4gl
+  linted: 247nr6
+  text: 打印机落入 169.254
+starve-the-printer/checks.phones.title:
+  source: 0uhwqm
+  linted: g36i07
+  text: 两部手机都分到地址
+starve-the-printer/messages.printer.expected:
+  source: ofjwhp
+  linted: jazwdw
+  text: 169.254.0.0/16 里的地址
+starve-the-printer/messages.printer.happened:
+  source: 0p3mdp
+  linted: 7lb2a2
+  text: 打印机最后申请，地址池里还有 {found} 可以给它。
+starve-the-printer/messages.printer.next:
+  source: u1s5g4
+  linted: fd12i4
+  text: 把最后一个数改小。首尾两个地址都属于地址池。
+starve-the-printer/messages.phones.expected:
+  source: x1kcfz
+  linted: 4z0smw
+  text: 每部手机都有租约
+starve-the-printer/messages.phones.happened:
+  source: jpdwia
+  linted: a451aj
+  text: 客人的手机也没分到地址，和打印机一起落入了 169.254。
+starve-the-printer/messages.phones.next:
+  source: 4ci3zv
+  linted: 8cqjak
+  text: 在 192.168.0 里给每部手机留一个地址。
+starve-the-printer/hints.0:
+  source: 3mrar2
+  linted: geyshl
+  text: 两部手机需要两个地址，比如 .201 和 .202。
+starve-the-printer/simplified.0:
+  source: c09bw5
+  linted: mm1lpd
+  text: 每次尝试开始时都没有租约。真实的 dnsmasq 按哈希从地址池选地址，而不是按顺序。
 three-ways-of-zero/task:
   source: 45y9an
   linted: e1vb11

@@ -6,7 +6,7 @@ level:
   number: 4
   section: special-addresses
   begin: { prompt: "ssh checkout ping -c 2 " }
-  example: "ping -c 2 239.0.0.9  # another group"
+  example: "ssh checkout ping -c 2 239.0.0.9  # another group"
 cluster: { nodes: [{ name: checkout }], controllers: [service-account], bootstrap: minimal, heartbeats: once }
 setUp:
   - |-
@@ -23,7 +23,7 @@ setUp:
     ip addr add 192.168.0.10/22 dev lan
     ip route replace default via 192.168.0.1
     ip -n printer link set eth0 address 02:00:00:00:00:09
-    ip netns exec router dnsmasq --port=0 --dhcp-range=192.168.0.201,192.168.0.202
+    ip netns exec router dnsmasq --port=0 --dhcp-range=192.168.0.3,192.168.0.4
     for host in phone-1 phone-2 printer; do
       ip netns exec $host dhcpcd -1 eth0
       ip netns exec $host sysctl -w net.ipv4.icmp_echo_ignore_broadcasts=0 net.ipv4.ip_forward=0

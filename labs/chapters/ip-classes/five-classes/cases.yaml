@@ -13,7 +13,6 @@ wrong:
     fails: classes
     message: same
   stops-at-c:
-    move: half-repair
     commands:
       - ssh checkout ifconfig lan 138.0.0.7
       - ssh checkout ifconfig lan 202.0.0.7

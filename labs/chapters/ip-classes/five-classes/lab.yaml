@@ -15,13 +15,3 @@ picture: { view: address-map, scene: classes, node: checkout, bits: 1 }
 
 checks:
   - { id: classes, code: true }
-
-replies:
-  milestones:
-    - check: classes
-      message: found
-      each: { B: 16, C: 24, E: 32 }
-      holds: events.exists(e, e.reason == "MaskDerived" && e.facts.prefixLength == <<value>>)
-    - check: classes
-      message: refused
-      holds: events.exists(e, e.reason == "AddressRefused")

@@ -37,7 +37,7 @@ picture:
     - { name: phone-1, icon: phone }
     - { name: phone-2, icon: phone }
     - { name: printer, icon: printer, wanted: 169.254.0.0/16 }
-  zoom: [169.254.0.0/16, 192.168.0.200/29]
+  zoom: [169.254.0.0/16, 192.168.0.0/29]
 
 checks:
   - id: printer

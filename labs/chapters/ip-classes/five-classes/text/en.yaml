@@ -23,9 +23,6 @@ messages:
     observed: none of class {missing}
     happened: "{address} is in the reserved class E. Linux takes it, but many routers drop it."
     next: Class {missing} begins with the bits {bits}.
-milestones:
-  found: { gained: "You found class {name}." }
-  refused: { gained: Refused! }
 hints:
   - Each card shows the first bits of its class. Only the four on the left matter.
 simplified:

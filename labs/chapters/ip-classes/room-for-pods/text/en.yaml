@@ -17,7 +17,7 @@ messages:
     expected: a range that no other network uses
     observed: it overlaps {cidr}
     happened: "`{network}` uses all of {cidr}, so its next machine may vanish behind your Pods."
-    next: Look for the part of a private block that is not gray.
+    next: Look for the empty part of a private block.
   public:
     expected: a private range
     observed: the Pod has {address}

@@ -1,5 +1,5 @@
 // An address with one of its four numbers in binary. Its bits can be flipped, and the end of its prefix dragged.
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { addressMapText } from "../../../text/address-map.ts";
 import { type Box, clamp } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
@@ -23,7 +23,8 @@ interface Props extends DrawingProps<AddressMap> {
 }
 
 export function BitRow(props: Props): ReactNode {
-  const { data, box, address } = props;
+  const { data, box } = props;
+  const [address, onFlip] = useFlipped(props.address);
   const { y, height } = box;
   const opened = (data.bits ?? 1) - 1;
   const pitch = box.width / (8 + 3 * DECIMAL_WIDTH);
@@ -57,7 +58,15 @@ export function BitRow(props: Props): ReactNode {
           ),
       )}
       {Array.from({ length: 8 }, (_, index) => 8 * opened + index).map((bit) => (
-        <Bit key={bit} {...props} box={cellOf(bit, bit + 1)} bit={bit} isMarked={bit < marked} />
+        <Bit
+          key={bit}
+          {...props}
+          address={address}
+          onFlip={onFlip}
+          box={cellOf(bit, bit + 1)}
+          bit={bit}
+          isMarked={bit < marked}
+        />
       ))}
       {own === undefined ? (
         <>
@@ -106,14 +115,32 @@ export function BitRow(props: Props): ReactNode {
   );
 }
 
-function Bit(props: Props & { readonly bit: number; readonly isMarked: boolean }): ReactNode {
-  const { box, address, bit, isMarked, clickOf, onClick } = props;
+/** The bits run ahead of the engine, so that a quick second click builds on the first. */
+function useFlipped(actual: Address): readonly [Address, (next: Address) => void] {
+  const [trail, setTrail] = useState<readonly Address[]>([]);
+  const index = trail.findLastIndex(({ position }) => position === actual.position);
+  if (trail.length > 0 && (index < 0 || index === trail.length - 1)) setTrail([]);
+  return [trail.at(-1) ?? actual, (next) => setTrail([actual, ...trail, next])];
+}
+
+interface BitProps extends Props {
+  readonly bit: number;
+  readonly isMarked: boolean;
+  readonly onFlip: (next: Address) => void;
+}
+
+function Bit(props: BitProps): ReactNode {
+  const { box, address, bit, isMarked, clickOf, onClick, onFlip } = props;
   const value = (address.position >>> (31 - bit)) & 1;
-  const target = { kind: "Bit", name: octetsOf(address.position ^ (1 << (31 - bit))).join(".") };
+  const position = (address.position ^ (1 << (31 - bit))) >>> 0;
+  const target = { kind: "Bit", name: octetsOf(position).join(".") };
   const move = clickOf?.(target);
   const cell = <Cell box={box} text={String(value)} isMarked={isMarked} />;
   if (move === undefined) return cell;
-  const flip = (): void => onClick(target);
+  const flip = (): void => {
+    onFlip({ position, text: target.name });
+    onClick(target);
+  };
   return (
     <g {...pressable(addressMapText.bit({ number: bit + 1, value, move }), value === 1, flip)} onClick={flip}>
       <rect {...box} y={box.y + GAP} rx={6} fill={INK.plain} />

@@ -42,6 +42,7 @@ export function CableScene({ cable, box, blocks, share }: Props): ReactNode {
     return hosts.find((host) => host.name === name)?.x ?? router.x - ROUTER.reach;
   };
   const moodOf = (host: Host): Mood => {
+    if (sender.address === undefined) return host === sender ? "dead" : "asleep";
     if (host !== sender) return travel < 1 ? "asleep" : MOODS[host.state];
     return travel < 1 || hosts.some(({ state }) => state === "silent") ? "waiting" : "delighted";
   };

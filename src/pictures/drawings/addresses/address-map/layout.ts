@@ -42,7 +42,7 @@ const BLOCK_GAP = 12;
 const SCENE_HEIGHT_MIN = 104;
 const TIERS = {
   zoom: { above: 20, height: 34, below: 34 },
-  zoomAboveBits: { above: 12, height: 30, below: 18 },
+  zoomAboveBits: { above: 12, height: 30, below: 24 },
   classes: { above: 24, height: 24, below: 20 },
   landmarks: { above: 24, height: 24, below: 42 },
   bits: { above: 22, height: 34, below: 24 },

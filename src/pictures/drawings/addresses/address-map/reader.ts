@@ -1,5 +1,5 @@
 import { exec, type NodeNetwork, nodeNetwork, parseCidr, parseIpv4, sizeOf, trace, type World } from "@workbook/engine";
-import { addressOf, listClassTrials, listPingTrials, type PingTrial } from "@workbook/labs";
+import { listClassTrials, listPingTrials, type PingTrial } from "@workbook/labs";
 import type { PictureResult, Reader } from "../../contract.ts";
 import { outputOf, replyTo, worldAfter } from "../../reading/commands.ts";
 import { listObjects } from "../../reading/lookup.ts";
@@ -111,7 +111,7 @@ function findAddress(
   spaces: readonly Space[],
   { name, icon, address }: HostOptions,
 ): Address | undefined {
-  if (icon === "node") return toAddress(addressOf(world, name));
+  if (icon === "node") return addressIn(nodeNetwork(world, name).spaces[name]);
   return toAddress(address) ?? addressIn(spaces.find((space) => space.name === name));
 }
 

@@ -127,14 +127,17 @@ export function Ruler({
           </Label>
         </g>
       ))}
-      <Text x={x + width / 2} y={y + height + BELOW.caption} text={captionsOf(block)} room={width} />
+      <Text x={x + width / 2} y={y + height + BELOW.caption} text={captionsOf(block, ranges)} room={width} />
     </>
   );
 }
 
-function captionsOf({ cidr, first, prefixLength }: PlacedBlock): readonly string[] {
+function captionsOf(block: PlacedBlock, ranges: readonly Range[]): readonly string[] {
+  const { cidr, first, prefixLength } = block;
   if (PRIVATE.includes(cidr)) return [addressMapText.private({ cidr }), cidr];
   if (cidr === "169.254.0.0/16") return [addressMapText.linkLocal()];
+  if (ranges.some((range) => range.kind === "pods" && includes(block, range.first)))
+    return [addressMapText.podRanges()];
   return prefixLength < 24 ? [] : [`${octetsOf(first).slice(0, 3).join(".")}.x`];
 }
 
