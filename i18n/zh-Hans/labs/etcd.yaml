@@ -1,10 +1,10 @@
 crash-the-leader/task:
-  source: bjg6c1
-  linted: snn4go
+  source: 5imyrp
+  linted: 9dqqcr
   text: |-
     # 领导者崩溃了会怎样？
 
-    每笔销售都要经过戴皇冠的成员。**点击它**让它崩溃，看着其他成员的计时器走完。你还能**卖出**茶壶吗？
+    每笔销售都要由戴皇冠的成员批准。**点击它**让它崩溃，看着其他成员的计时器走完。你还能**卖出**茶壶吗？
 crash-the-leader/level.learned:
   source: 1mnwwl
   linted: 6631fr
@@ -792,9 +792,9 @@ patch-night/checks.spare.proves:
   linted: i18so6
   text: 同样是两个成员在线，总数为 3 时过半，为 4 时就不过半。
 patch-night/checks.stopped.title:
-  source: b07t27
-  linted: 4wv5s5
-  text: etcd-2 已关闭
+  source: meuk7a
+  linted: sktabj
+  text: 关掉 etcd-2 照常营业
 patch-night/checks.stopped.proves:
   source: ctqw49
   linted: nskc1j
@@ -2001,16 +2001,16 @@ stale-read/hints.0:
   linted: jehxrj
   text: 隔离 `etcd-3`，点击“卖出”，再运行 `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`。
 three-sites/task:
-  source: qsrbl7
-  linted: 3bdvib
+  source: 1muk2t
+  linted: x4unzz
   text: |-
-    # 让整个数据中心停电
+    # 缩容求生
 
-    暴风雨要来了，哪个机房都可能停电。**点击一个成员**把它迁到 north，然后**切断一个机房的电源**，再**卖出**一把茶壶。
+    暴风雨逼近 `east`，而你没法加机器。**点击成员把它移除**，直到 etcd 能扛过去。然后**切断 east 的电源**，再**卖出**一把茶壶。
 three-sites/level.learned:
-  source: 4rrau3
-  linted: 0h0caj
-  text: 每个机房的成员都必须少于一半，所以控制平面要跨三个可用区。还剩最后一项任务，而那个集群闹鬼。
+  source: jztccb
+  linted: qj11yj
+  text: 五个成员扛不住的停电，三个却扛住了，因为没有哪个机房占到一半。还剩最后一项任务，而那个集群闹鬼。
 three-sites/checks.sites.title:
   source: v7iqdd
   linted: gnwxte
@@ -2036,13 +2036,13 @@ three-sites/messages.dark.observed:
   linted: 9ltqfx
   text: 没有
 three-sites/messages.dark.happened:
-  source: 0jel37
-  linted: yt8cpv
-  text: 电一停，多数派也没了，不但无法写入，连成员都改不了。
+  source: dxla2g
+  linted: mo587t
+  text: '{total} 个成员中有 {held} 个在 `{site}`，而写入需要过半成员。商店关门了。'
 three-sites/messages.dark.next:
-  source: 4u9wb3
-  linted: smnms4
-  text: 点击停电的机房，恢复供电。
+  source: solqel
+  linted: yli8vc
+  text: 先恢复供电，因为移除成员也需要多数派。
 three-sites/messages.lucky.expected:
   source: suxxlc
   linted: rwfon1
@@ -2056,9 +2056,9 @@ three-sites/messages.lucky.happened:
   linted: 49k9qw
   text: 这次停电 etcd 撑住了，换成 `{site}` 就不行。
 three-sites/messages.lucky.next:
-  source: 7e7yyq
-  linted: 9l4dbe
-  text: 点击停电的机房恢复供电，再从 `{site}` 迁出一个成员。
+  source: r8y5u3
+  linted: hcnsba
+  text: 点击停电的机房，恢复供电。
 three-sites/messages.blackout.expected:
   source: 3u30gq
   linted: nee1dc
@@ -2084,13 +2084,13 @@ three-sites/messages.sites.observed:
   linted: br2tmj
   text: 写入超时
 three-sites/messages.sites.happened:
-  source: xz1brm
-  linted: e58t1v
-  text: 测试中停掉 `{site}` 后，{total} 个成员只剩 {left} 个，写入超时了。
+  source: drg09w
+  linted: 356xkl
+  text: '{total} 个成员中有 {held} 个在 `{site}`，少了它就凑不齐多数派。'
 three-sites/messages.sites.next:
-  source: 1g9pb9
-  linted: njxohr
-  text: 从成员最多的机房迁出一个。
+  source: m1fm1b
+  linted: rymrzy
+  text: 去掉哪些成员，其他机房就能占多数？
 three-sites/messages.too-early.expected:
   source: nfafbb
   linted: q1wzce
@@ -2107,22 +2107,38 @@ three-sites/messages.too-early.next:
   source: zr91bc
   linted: 7luxy8
   text: 稍等片刻再试。
-three-sites/messages.crowded.expected:
+three-sites/messages.half.expected:
   source: suxxlc
   linted: rwfon1
   text: 没有 {site} 也能写入
-three-sites/messages.crowded.observed:
+three-sites/messages.half.observed:
   source: jm2kuq
   linted: br2tmj
   text: 写入超时
-three-sites/messages.crowded.happened:
-  source: 9klt90
-  linted: d6uyy0
-  text: 测试中停掉 `{site}` 后，{total} 个成员只剩 {left} 个，没有过半，所以写入超时了。
-three-sites/messages.crowded.next:
-  source: 5xl0m2
-  linted: axumtr
-  text: 从 `{site}` 迁出一个成员；如果 `north` 已满，就重新开始。
+three-sites/messages.half.happened:
+  source: uirrnl
+  linted: t5uht9
+  text: 现在 `{site}` 正好占一半成员。
+three-sites/messages.half.next:
+  source: 5fe7y2
+  linted: c60bwv
+  text: 剩下的一半算多数派吗？
+three-sites/messages.emptied.expected:
+  source: 0udft2
+  linted: 6upeyi
+  text: 每个机房都有成员
+three-sites/messages.emptied.observed:
+  source: g996ne
+  linted: tw1h5x
+  text: '{site} 没有成员'
+three-sites/messages.emptied.happened:
+  source: bee2xm
+  linted: ga0mux
+  text: '`{site}` 空了。只有两个机房时，总有一个至少占一半成员。'
+three-sites/messages.emptied.next:
+  source: tf28e2
+  linted: iityy2
+  text: 撤销这一步，或者重新开始。
 three-sites/messages.stopped.expected:
   source: suxxlc
   linted: rwfon1
@@ -2156,9 +2172,9 @@ three-sites/messages.write.next:
   linted: 5rk49r
   text: 在商店营业时点击“卖出”。如果超时，就再试一次。
 three-sites/hints.0:
-  source: 706cfl
-  linted: kltogo
-  text: 点击 `etcd-3`，再点击 `east` 的电源开关，等商店重新开门后点击“卖出”。
+  source: 676bc1
+  linted: wx4cki
+  text: 每个机房只留一个成员。再点击 `east` 的电源开关，等商店重新开门后点击“卖出”。
 two-clients/task:
   source: chhe13
   linted: 2wdja7

@@ -6,9 +6,9 @@ beat-the-clock/task:
 
     紧急修复必须在 6 秒内上线。`maxSurge` 决定能多出几个 Pod，`maxUnavailable` 决定能缺几个。**拖动它们，赶在时限前完成**。
 beat-the-clock/level.learned:
-  source: e37cw6
-  linted: op1e4t
-  text: '`maxSurge` 加 `maxUnavailable` 就是能同时启动的 Pod 数。接下来是实战：每秒 200 位顾客，一个 Pod 都不能少。'
+  source: uglu1r
+  linted: r5nxpp
+  text: '`maxSurge` 加 `maxUnavailable` 就是能同时启动的 Pod 数。可要是赶着上线的版本本身就是坏的呢？'
 beat-the-clock/level.controls.surge:
   source: uilvpe
   linted: ddhxd9
@@ -82,9 +82,9 @@ beat-the-clock/hints.0:
   linted: v9fmm0
   text: 只靠一个设置不够。两者加起来，要给四个新 Pod 腾出位置。
 beat-the-clock/simplified.0:
-  source: 74qy5t
-  linted: u8umbm
-  text: 这个测试不发送请求，所以 Pod 退出前不等待。和 `maxSurge` 的算法一样，已删除的 Pod 不计入总数，但它们退出前仍占用资源。
+  source: 1suq1v
+  linted: f79ve8
+  text: 和 `maxSurge` 的算法一样，已删除的 Pod 不计入总数，但它们退出前仍占用资源。
 deaf-pid-one/task:
   source: ijibob
   linted: ban6q6
@@ -408,6 +408,149 @@ deaf-pid-one/simplified.0:
   source: e9tqyx
   linted: uuqhf4
   text: 模拟的 shell 以 BusyBox ash 为准。有些 shell 会用 `-c` 的最后一条命令取代自己，但这个脚本在应用之后还有一条命令，所以哪种 shell 都做不到。
+friday-release/task:
+  source: bq6eum
+  linted: i9ycdc
+  text: |-
+    # 周五上线
+
+    `web` 的新版本一启动就卡住，修复版 9 秒后才发布。请接待好每位顾客，始终保持三个 Pod 就绪，并在 15 秒内让修复版上线。健康的 Pod 在 8080 端口提供 `/ready`。
+friday-release/level.learned:
+  source: 0unm54
+  linted: zae00k
+  text: '你发布了一个坏版本，顾客却毫无察觉。有了就绪探针和 `maxUnavailable: 0`，旧 Pod 要等新 Pod 能用了才会退出。'
+friday-release/steps.no-lost:
+  source: z6r8u6
+  linted: bo2mcp
+  text: 这个版本会卡住，修复版 9 秒后才到。**让每位顾客都满意**，改好后点击“应用”。健康的 Pod 在 8080 端口提供 `/ready`。
+friday-release/steps.enough:
+  source: ltsz9w
+  linted: o7zwgu
+  text: 顾客没有察觉，但正常的 Pod 被删掉，换成了坏的。**始终保持三个就绪**。
+friday-release/steps.in-time:
+  source: mz4a58
+  linted: 6vssc9
+  text: 商店安全了，就等着过周末。**在 15 秒内让修复版上线**。
+friday-release/checks.no-lost.title:
+  source: me6r4s
+  linted: s1ggm2
+  text: 每位顾客都得到服务
+friday-release/checks.enough.title:
+  source: bnzl5f
+  linted: slrkby
+  text: 始终有 3 个就绪
+friday-release/checks.in-time.title:
+  source: j8zhwq
+  linted: th51uk
+  text: 15 秒内全部换新
+friday-release/messages.no-lost.expected:
+  source: 0ti1uj
+  linted: 8j5jus
+  text: 没有请求丢失
+friday-release/messages.no-lost.observed:
+  source: im5546
+  linted: q7sqh8
+  text: 丢失了 {lost} 个请求
+friday-release/messages.no-lost.happened:
+  source: 9cotga
+  linted: rloz7a
+  text: 卡住的 Pod 也被算作就绪，于是顶替了正常的 Pod。
+friday-release/messages.no-lost.next:
+  source: h6xqct
+  linted: u3osc3
+  text: Kubernetes 怎样才能知道新 Pod 不能用？
+friday-release/messages.never-ready.expected:
+  source: 0ti1uj
+  linted: 8j5jus
+  text: 没有请求丢失
+friday-release/messages.never-ready.observed:
+  source: im5546
+  linted: q7sqh8
+  text: 丢失了 {lost} 个请求
+friday-release/messages.never-ready.happened:
+  source: 9rqfya
+  linted: fpzqud
+  text: 连健康的 Pod 都没能就绪。
+friday-release/messages.never-ready.next:
+  source: ugjvjn
+  linted: wgehxl
+  text: 检查探针的路径和端口。
+friday-release/messages.none-left.expected:
+  source: 0ti1uj
+  linted: 8j5jus
+  text: 没有请求丢失
+friday-release/messages.none-left.observed:
+  source: im5546
+  linted: q7sqh8
+  text: 丢失了 {lost} 个请求
+friday-release/messages.none-left.happened:
+  source: mk5grg
+  linted: aqyypw
+  text: 新 Pod 还没就绪，正常的 Pod 就全被删除了。
+friday-release/messages.none-left.next:
+  source: fec21l
+  linted: 1r5e4e
+  text: 减少允许不可用的 Pod 数。
+friday-release/messages.short-pause.expected:
+  source: 0ti1uj
+  linted: 8j5jus
+  text: 没有请求丢失
+friday-release/messages.short-pause.observed:
+  source: im5546
+  linted: q7sqh8
+  text: 丢失了 {lost} 个请求
+friday-release/messages.short-pause.happened:
+  source: 0rj8oz
+  linted: f8os3c
+  text: 仍有顾客被转发到了没在监听的 Pod。
+friday-release/messages.short-pause.next:
+  source: pflgaj
+  linted: una8mk
+  text: 红色的是已删除的 Pod 吗？流量要 2 秒多才能切走。
+friday-release/messages.enough.expected:
+  source: hxkyju
+  linted: uy7ip6
+  text: 至少 3 个 Pod 就绪
+friday-release/messages.enough.observed:
+  source: fvu7vo
+  linted: hn73ma
+  text: '{ready} 个就绪'
+friday-release/messages.enough.happened:
+  source: 7kyj2p
+  linted: bddvbh
+  text: Service 的 3 个 Pod 一度只剩 {ready} 个。
+friday-release/messages.enough.next:
+  source: siopuz
+  linted: oq0dzg
+  text: 哪个设置允许旧 Pod 在新 Pod 就绪前退出？
+friday-release/messages.in-time.expected:
+  source: t5xrvp
+  linted: qop5qr
+  text: 15 秒内有三个新 Pod
+friday-release/messages.in-time.observed:
+  source: aqyg5x
+  linted: 2kmuj6
+  text: 用时更长
+friday-release/messages.in-time.happened:
+  source: 3it15j
+  linted: 4c22ri
+  text: 修复版替换全部 Pod 花的时间太长。
+friday-release/messages.in-time.next:
+  source: h9sv1n
+  linted: ckx7da
+  text: 同时启动更多 Pod，并缩短探测间隔。
+friday-release/hints.0:
+  source: t907hj
+  linted: cq1m6z
+  text: 在空行处加上就绪探针，并延长退出前的等待。
+friday-release/hints.1:
+  source: bteaan
+  linted: fe1vd5
+  text: 一个 Pod 都不许少，额外的 Pod 要够一批换完。
+friday-release/simplified.0:
+  source: qy085f
+  linted: bl58bj
+  text: 两个版本只有 `START_SECONDS` 不同，它决定应用多久之后开始监听。
 get-it-killed/task:
   source: 3yp8va
   linted: m8wzi3
@@ -1978,10 +2121,6 @@ zero-lost-requests/task:
     找出请求丢在哪个环节，之后有两个问题会问到。修改 `web.yaml`，使 `kubectl rollout restart deployment/web` 不丢任何请求，并且始终有四个端点就绪。
 
     点击“**提交配置**”启动 Pod。测试会在有负载时执行一次滚动更新。
-zero-lost-requests/level.learned:
-  source: ogba3u
-  linted: 56w8zc
-  text: '安全的发布需要用就绪探针保护新 Pod，用休眠保护旧 Pod，再用 `maxUnavailable: 0` 保持容量。'
 zero-lost-requests/steps.no-lost:
   source: os1za1
   linted: 7nxy3y

@@ -458,6 +458,10 @@ ordersLost:
   source: qwqmn6
   linted: drixo7
   text: 丢失 {value} 个订单
+eachColumn:
+  source: 236bjm
+  linted: 1f4u2b
+  text: 每一列都是同一个 Deployment，依次相隔 {value} 秒。
 readyMin:
   source: ko97hc
   linted: gt3w6f
@@ -467,9 +471,9 @@ replacedIn:
   linted: 94oo2v
   text: 用时 {value} 秒
 goalReplaced:
-  source: v4y54f
-  linted: ntmu4s
-  text: 目标：此前全部换新
+  source: a0rv04
+  linted: k0d52a
+  text: 目标：全部换新
 goalExit:
   source: nkx8zt
   linted: 6tgafo
