@@ -45,7 +45,8 @@ export function servesDuring({ fromSeconds, toSeconds }: Goal): Evaluator {
 export function killsDuring({ fromSeconds, toSeconds }: Goal): Evaluator {
   return atTheEnd(({ lines, forkedAt }) => {
     const times = killsIn(lines, "shop").map(({ line }) => (line.at - forkedAt) / 1000);
-    return times.some((at) => at >= fromSeconds && at <= toSeconds) ? undefined : ruleFailure("killed", {});
+    if (times.some((at) => at < fromSeconds)) return ruleFailure("killed/early", {});
+    return times.some((at) => at <= toSeconds) ? undefined : ruleFailure("killed", {});
   });
 }
 

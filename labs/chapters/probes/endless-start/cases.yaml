@@ -14,6 +14,22 @@ right:
         +        failureThreshold: 5
 
 wrong:
+  one-try:
+    says: allows one second
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+               startupProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 3
+        +        periodSeconds: 1
+        -        failureThreshold: 10
+        +        failureThreshold: 1
+    fails: killed
+    message: killed/early
+    move: harmful
   delay:
     says: postpones the liveness probe instead
     edits:

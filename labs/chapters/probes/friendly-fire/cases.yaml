@@ -39,5 +39,5 @@ wrong:
         -        periodSeconds: 3
         +        periodSeconds: 2
                  failureThreshold: 3
-    fails: spared
-    move: harmful
+    fails: killed
+    message: killed/early

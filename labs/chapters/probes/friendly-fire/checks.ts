@@ -1,5 +1,5 @@
 import type { LabCode } from "../../../model/lab-code.ts";
-import { disturbAt, killsDuring, openAt, sparesUntil } from "../level-checks.ts";
+import { disturbAt, killsDuring, openAt } from "../level-checks.ts";
 
 const RUSH = { kind: "kill", fromSeconds: 19, toSeconds: 35 };
 
@@ -8,6 +8,5 @@ export const code: LabCode = {
   limits: { goals: [RUSH] },
   checks: {
     killed: killsDuring(RUSH),
-    spared: sparesUntil(RUSH.fromSeconds),
   },
 };

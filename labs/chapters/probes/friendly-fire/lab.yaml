@@ -28,4 +28,3 @@ picture: { view: vitals, app: shop, drag: { period: period }, checksOnly: true }
 
 checks:
   - { id: killed, code: true }
-  - { id: spared, guard: true, code: true }

@@ -8,7 +8,7 @@ export const code: LabCode = {
   faults: () => [openAt(6), disturbAt(10, "slow 2500"), disturbAt(15, "heal"), disturbAt(HANG_SECONDS, "hang")],
   limits: { goals: [REOPENED] },
   checks: {
-    served: servesDuring(REOPENED),
     spared: sparesUntil(HANG_SECONDS),
+    served: servesDuring(REOPENED),
   },
 };

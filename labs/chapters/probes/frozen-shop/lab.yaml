@@ -27,5 +27,5 @@ durationSeconds: 60
 picture: { view: vitals, app: shop, drag: { kill: kill }, checksOnly: true }
 
 checks:
-  - { id: served, code: true }
   - { id: spared, guard: true, code: true }
+  - { id: served, code: true }

@@ -11,6 +11,19 @@ right:
         +        timeoutSeconds: 5
 
 wrong:
+  no-mercy:
+    says: kills at the first failure
+    edits:
+      shop.yaml: |2
+               livenessProbe:
+                 httpGet: { path: /healthz, port: 8080 }
+                 periodSeconds: 3
+        -        failureThreshold: 3
+        +        failureThreshold: 1
+                 timeoutSeconds: 3
+    fails: killed
+    message: killed/early
+    move: harmful
   two:
     says: waits a little too briefly
     edits:

@@ -4,6 +4,11 @@ checks:
   killed: { title: The freeze ends by 23 s }
   served: { title: Customers are served from 48 s }
 messages:
+  killed/early:
+    expected: the first kill is within the goal
+    observed: it was not
+    happened: "Too deadly: the shop is killed before it has even started."
+    next: Leave it time to start.
   served:
     expected: every customer in the goal is served
     observed: some requests failed
@@ -20,13 +25,13 @@ messages:
     happened: The shop was up, but customers had to wait for a probe to notice.
     next: Probe more often, with more tries.
   killed/path:
-    expected: a kill within the goal
-    observed: there was none
+    expected: the first kill is within the goal
+    observed: it was not
     happened: The probe got 404, which counts as a failure.
     next: The shop responds at `/healthz`.
   killed:
-    expected: a kill within the goal
-    observed: there was none
+    expected: the first kill is within the goal
+    observed: it was not
     happened: Now the freeze goes unnoticed for too long.
     next: A strict liveness probe must take over as soon as the shop is up.
 hints:

@@ -1,19 +1,18 @@
 level:
-  learned: Three slow replies in a row look like a freeze, so your probe caused an outage. Can it tell the two apart?
+  learned: To an impatient probe, slow replies look like a freeze, so yours caused an outage. Can it tell the two apart?
   controls: { period: Seconds between probes }
 checks:
-  killed: { title: Killed during the rush }
-  spared: { title: Alive until then }
+  killed: { title: The first kill is in the rush }
 messages:
   killed:
-    expected: a kill within the goal
-    observed: there was none
+    expected: the first kill is within the goal
+    observed: it was not
     happened: The shop survives, because a success resets the count.
     next: Squeeze three failures into the rush.
-  spared:
-    expected: no needless kill
-    observed: the container was killed
-    happened: "Too deadly: the shop was killed before the rush had begun."
+  killed/early:
+    expected: the first kill is within the goal
+    observed: it was not
+    happened: "Too deadly: the shop is killed before it has even started."
     next: Leave it time to start.
 hints:
   - The rush lasts 16 seconds, and three probes must fail within it.

@@ -2,13 +2,13 @@ level:
   learned: A liveness probe restarts a frozen container, and forgives a single failure. Could it kill a healthy one?
   controls: { kill: Failures until the kill }
 checks:
-  served: { title: Customers are served from 39 s }
   spared: { title: No kill before the freeze }
+  served: { title: Customers are served from 39 s }
 messages:
   served:
     expected: every customer in the goal is served
     observed: some requests failed
-    happened: The restart comes too late for the customers in the goal.
+    happened: The shop stays frozen for too long, and its customers get no reply.
     next: Allow fewer failures.
   spared:
     expected: no needless kill

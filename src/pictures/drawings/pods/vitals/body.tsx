@@ -44,6 +44,7 @@ export function Body({ data, layout }: PartProps): ReactNode {
           y={body.y - LINE_PITCH / 2}
           text={vitalsText.needs({ seconds: Math.round(start.startMillis / 1000) })}
           tone="wait"
+          align={0}
         />
       ) : null}
       {outage && !isLow ? (

@@ -32,7 +32,9 @@ export function Goals({ data, layout }: PartProps): ReactNode {
 function Frame({ goal: { kind, from, to }, data, layout }: PartProps & { readonly goal: Goal }): ReactNode {
   const { x } = useScale();
   const { faces, body, gate, captionY, isLow } = layout;
-  if (kind === "divert" && isLow) return null;
+  // The bar of a Pod that is not ready takes this goal's place.
+  const isFilled = data.unready.some((span) => span.from <= from && span.to >= to);
+  if (kind === "divert" && (isLow || isFilled)) return null;
   const { labelY, ...row } = {
     serve: { y: faces.y - MARGIN, height: faces.height + 2 * MARGIN, labelY: captionY },
     kill: { y: body.y, height: KILL_HEIGHT, labelY: body.y - LINE_PITCH / 2 - 1 },
