@@ -3,14 +3,16 @@ meta.description:
   linted: dhsph0
   text: 就绪探针、存活探针和启动探针如何工作，多久才能发现故障，以及如何避免探针本身造成服务中断。
 (top):
-  source: ekpc17
-  linted: 3051yc
+  source: vrqkxq
+  linted: tjsa9w
   text: |-
     茶叶店的员工把笔记记在一个 wiki 里，它由你运维，却不是你写的。它以前时不时卡死，而 Kubernetes 毫无反应，因为默认情况下，它只知道进程还在不在。于是同事加了一个**探针**（probe），即 kubelet 定期对容器执行的健康检查（002-47、004-72）。今天，wiki 却根本起不来了。
 
+    [[1]]
+
     这个**存活探针**（liveness probe）每 10 秒（`periodSeconds`）检查一次，连续失败三次（`failureThreshold`）就杀死容器，可 wiki 现在启动要 40 秒。
 
-    [[1]]
+    [[2]]
 (top)/explorable1.title:
   source: 3cehh4
   linted: k6hd9t

@@ -142,8 +142,8 @@ nodes-and-the-network:
 
     [[4]]
 the-figures-drawings:
-  source: uuiog3
-  linted: evyfs2
+  source: vku0c4
+  linted: 2r95ms
   text: |-
     ## 插图所用的图
 
@@ -154,6 +154,8 @@ the-figures-drawings:
     设置 `checksOnly: true` 后，实验打开时显示它的第一个视图，图示只用于检查。
 
     `lanes` 配合 `show: handover`，会画出离开或加入 Service 时情况最糟的 Pod，它需要 `traffic`。`withinSeconds` 画出目标：旧 Pod 退出或新 Pod 收到流量的时限。在关卡中，`drag` 和 `dragGrace` 指定用来移动 SIGTERM 和 SIGKILL 的控件。
+
+    `vitals` 画出 `app` 的容器及其探针和顾客，并框出 `goals` 的时间段。`drag` 指定存活探针的控件。
 more-fields-and-drawings:
   source: bgsdd9
   linted: qnaajp

@@ -1,43 +1,47 @@
 database-down/task:
-  source: ct7bbn
-  linted: t0y9d5
+  source: k8xssm
+  linted: xjxlge
   text: |-
     # 扛过数据库故障
 
     `api` 的四个副本依赖同一个数据库，而这个数据库即将宕机，最长 150 秒。在 8080 端口上，`/livez` 只检查进程，`/ready`、`/healthz` 和 `/` 还会检查数据库。
 
-    先预测现有的探针会造成什么结果，再修改 `api.yaml` 中的探针，做到：
+    修改 `api.yaml` 中的探针，做到：
 
     - 数据库宕机不会导致任何容器重启，包括宕机期间启动的容器；
     - 数据库宕机后 30 秒内，所有 Pod 都变为未就绪；
     - 数据库恢复后，请求在 10 秒内恢复正常；
     - 卡死的容器仍会在 60 秒内被杀死。
 
-    测试会触发这些故障，并显示结果。
+    测试会触发这些故障。之后请回答两个关于最初探针的问题。
+database-down/level.learned:
+  source: l8bybf
+  linted: gs8wgw
+  text: 存活探针只应检查重启能解决的问题，就绪探针则检查 Pod 现在能否提供服务。
+database-down/steps.no-restarts:
+  source: hnisci
+  linted: aim255
+  text: 数据库宕机了，健康的容器却被杀死，因为 `/healthz` 也会检查数据库。**别再让容器被杀，然后点击“提交配置”**：`/livez` 只检查进程。
+database-down/steps.withheld:
+  source: 8epxet
+  linted: cxqn8m
+  text: Pod 活下来了，但顾客仍会访问到它们并收到错误。**宕机期间别让顾客进来**：`/ready` 会检查数据库。
+database-down/steps.errors-end:
+  source: fww49z
+  linted: '388e14'
+  text: 数据库恢复了，顾客却还没回来。**在 10 秒内恢复服务**。
+database-down/steps.deadlock-seen:
+  source: 26jqp6
+  linted: th14l4
+  text: 故障过后，有一个容器卡死了，连 `/livez` 都不再响应。**让它在 60 秒内被杀死**。
 database-down/steps.restarted:
-  source: eleqm0
-  linted: kt27hr
-  text: '`api` 的四个副本依赖同一个数据库，而它即将宕机。这些副本的存活探针访问 `/healthz`，这个路径也会检查数据库。'
+  source: trx55s
+  linted: h7ohvu
+  text: 回想一下最初的探针：它检查的是所有副本共用的数据库。
 database-down/steps.recovery:
   source: t4rgrj
   linted: gi9uz7
   text: 数据库会在 90 到 150 秒后恢复。
-database-down/steps.no-restarts:
-  source: jnpbqb
-  linted: 4r82ne
-  text: 修改 `api.yaml` 并点击“**提交配置**”，让最长 150 秒的故障不会导致任何容器重启。`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
-database-down/steps.withheld:
-  source: 5eruvo
-  linted: ub5diu
-  text: 用户的请求仍会发到无法提供服务的 Pod。在 30 秒内把这些 Pod 从 Service 中摘除：8080 端口的 `/ready` 会检查数据库，`/livez` 不会。
-database-down/steps.errors-end:
-  source: ln3sh8
-  linted: l4nf7f
-  text: Pod 还要能尽快恢复服务。让错误在数据库恢复后 10 秒内停止。
-database-down/steps.deadlock-seen:
-  source: 3vgu8w
-  linted: eia3vx
-  text: 故障过后，有一个容器卡死了，连 `/livez` 都不再响应。让它在 60 秒内被杀死。
 database-down/predictions.restarted.ask:
   source: qmj56z
   linted: 9ry03f
@@ -75,41 +79,41 @@ database-down/checks.predict-recovery.proves:
   linted: zu1hom
   text: 由于重启退避，故障原因消除后，服务中断还会持续一段时间。
 database-down/checks.no-restarts.title:
-  source: 3bznlr
-  linted: r6su7c
-  text: 没有容器因数据库故障被杀死
+  source: ma6frr
+  linted: 79woen
+  text: 宕机期间不杀容器
 database-down/checks.no-restarts.proves:
   source: jmm7fh
   linted: f6n144
   text: 存活探针只检查重启能解决的问题。
 database-down/checks.withheld.title:
-  source: wnrwz9
-  linted: i4bek3
-  text: 数据库宕机 30 秒后，所有 Pod 都已变为未就绪
+  source: 7d2sf5
+  linted: y4w8yg
+  text: 30 秒内变为未就绪
 database-down/checks.withheld.proves:
   source: hxjci6
   linted: aul31l
   text: 就绪探针让流量避开无法提供服务的 Pod。
 database-down/checks.errors-end.title:
-  source: 784lcd
-  linted: 7o1jcs
-  text: 数据库恢复后 10 秒内不再出现错误
+  source: 0md4gp
+  linted: 36tcrv
+  text: 10 秒内恢复
 database-down/checks.errors-end.proves:
   source: 5w4vv3
   linted: lj97tk
   text: 容器一直在运行，就绪探针的探测也足够频繁。
 database-down/checks.deadlock-seen.title:
-  source: qzqy2v
-  linted: 55bpvj
-  text: 卡死的容器在 60 秒内被杀死
+  source: sm3sie
+  linted: i3ripn
+  text: 卡死在 60 秒内结束
 database-down/checks.deadlock-seen.proves:
   source: 2rqv6c
   linted: lsha6n
   text: 存活探针仍然能发现卡死的进程。
 database-down/checks.same-app.title:
-  source: gaib78
-  linted: 4r6k5v
-  text: 副本数（4 个）、镜像、参数、环境变量和 Service 保持不变
+  source: lcmb74
+  linted: k3oyvd
+  text: 只修改探针
 database-down/checks.same-app.proves:
   source: lm3jek
   linted: ern2cp
@@ -755,6 +759,137 @@ detection-time/simplified.0:
   source: ey73zp
   linted: lqfu8o
   text: 模拟的 kubelet 严格按时探测。在真实节点上，第一次探测可能发生在第一个周期内的任何时刻，所以答案才允许这样的误差。
+endless-start/task:
+  source: skhapf
+  linted: nqnx5w
+  text: |-
+    # 永远完不成的启动
+
+    这次重启很慢，还没起来就被杀死了。**添加一个启动探针**，它会让存活探针暂停，直到商店有响应。给它足够的尝试次数。
+endless-start/level.learned:
+  source: tfycf8
+  linted: tzqk5e
+  text: 启动慢就需要单独的时限：启动探针的周期 × 阈值。可要是重启根本没用呢？
+endless-start/checks.killed.title:
+  source: q1b6j2
+  linted: 392hxw
+  text: 卡死在第 23 秒前结束
+endless-start/checks.served.title:
+  source: udjr86
+  linted: h7952n
+  text: 从第 48 秒起正常接待顾客
+endless-start/messages.killed/early.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+endless-start/messages.killed/early.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+endless-start/messages.killed/early.happened:
+  source: py5r8w
+  linted: elgtok
+  text: 下手太狠了：商店还没启动完就被杀死。
+endless-start/messages.killed/early.next:
+  source: nxrnmd
+  linted: kpxuph
+  text: 给它留出启动的时间。
+endless-start/messages.served.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+endless-start/messages.served.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+endless-start/messages.served.happened:
+  source: ikibp2
+  linted: bkblwj
+  text: 商店还没启动完，就一次次被存活探针杀死。
+endless-start/messages.served.next:
+  source: grc311
+  linted: fttsu7
+  text: 启动期间先别让这个探针运行。
+endless-start/messages.served/budget.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+endless-start/messages.served/budget.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+endless-start/messages.served/budget.happened:
+  source: r68ndp
+  linted: 07rfv0
+  text: 启动探针用完了尝试次数，自己把商店杀死了。
+endless-start/messages.served/budget.next:
+  source: 34bw20
+  linted: 49s7yu
+  text: '`periodSeconds` × `failureThreshold` 必须覆盖整个启动过程，端口是 8080。'
+endless-start/messages.served/late.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+endless-start/messages.served/late.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+endless-start/messages.served/late.happened:
+  source: 36e84x
+  linted: gomqq0
+  text: 商店已经起来了，顾客却还得等探针发现这一点。
+endless-start/messages.served/late.next:
+  source: mxdcm7
+  linted: brdlnh
+  text: 探测得更频繁些，并增加尝试次数。
+endless-start/messages.killed/path.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+endless-start/messages.killed/path.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+endless-start/messages.killed/path.happened:
+  source: 87dacj
+  linted: k9gwzv
+  text: 探针收到了 404，这算作失败。
+endless-start/messages.killed/path.next:
+  source: 0dwwxt
+  linted: o1bqi0
+  text: 商店在 `/healthz` 上响应。
+endless-start/messages.killed.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+endless-start/messages.killed.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+endless-start/messages.killed.happened:
+  source: icxugs
+  linted: yc0dam
+  text: 现在卡死太久都没被发现。
+endless-start/messages.killed.next:
+  source: 8kawea
+  linted: iqftnh
+  text: 商店一起来，就得由严格的存活探针接手。
+endless-start/hints.0:
+  source: xsm2ve
+  linted: yhy0pm
+  text: 每 3 秒一次，共五次，只有 15 秒。商店需要 20 秒。
+endless-start/simplified.0:
+  source: ys8biz
+  linted: bq6xy2
+  text: ConfigMap 设定了应用启动所需的时间。
+endless-start/simplified.1:
+  source: gp4oiv
+  linted: ywyt12
+  text: 第一次启动很快，就像只在崩溃后才需要修复数据的应用。
+endless-start/simplified.2:
+  source: 2m98af
+  linted: ujy3bi
+  text: Kubernetes 1.35 引入了一个 bug：容器重启后，存活探针可能先于启动探针运行。这里的 kubelet 没有这个 bug。
 four-mechanisms/task:
   source: gqdvwf
   linted: zhm3gw
@@ -1261,6 +1396,136 @@ four-mechanisms/simplified.2:
   source: as9e1s
   linted: uyk4va
   text: 模拟的容器只有少量命令，包括 sh、test、find、stat、date 和 cat。
+friendly-fire/task:
+  source: 64c2eu
+  linted: hlimiq
+  text: |-
+    # 杀死健康的商店
+
+    高峰期到了：商店响应很慢，但每位顾客都能得到服务。来搞点破坏。**拖动 `periodSeconds`**（探测间隔），直到 Kubernetes 在高峰期杀死它。
+friendly-fire/level.learned:
+  source: p8ir5s
+  linted: cgdm69
+  text: 在没耐心的探针看来，响应慢就像卡死，所以你的探针造成了故障。它能分清两者吗？
+friendly-fire/level.controls.period:
+  source: gf5lgz
+  linted: djuui3
+  text: 探测间隔的秒数
+friendly-fire/checks.killed.title:
+  source: ud6ewh
+  linted: d4wo69
+  text: 第一次被杀发生在高峰期
+friendly-fire/messages.killed.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+friendly-fire/messages.killed.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+friendly-fire/messages.killed.happened:
+  source: 5xzwp3
+  linted: 08qc2x
+  text: 商店活了下来，因为一次成功就会让计数清零。
+friendly-fire/messages.killed.next:
+  source: 2zf3l0
+  linted: uhhfyy
+  text: 把三次失败挤进高峰期。
+friendly-fire/messages.killed/early.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+friendly-fire/messages.killed/early.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+friendly-fire/messages.killed/early.happened:
+  source: py5r8w
+  linted: elgtok
+  text: 下手太狠了：商店还没启动完就被杀死。
+friendly-fire/messages.killed/early.next:
+  source: nxrnmd
+  linted: kpxuph
+  text: 给它留出启动的时间。
+friendly-fire/hints.0:
+  source: c03zv9
+  linted: 0fex8a
+  text: 高峰期持续 16 秒，其间必须有三次探测失败。
+friendly-fire/simplified.0:
+  source: ys8biz
+  linted: bq6xy2
+  text: ConfigMap 设定了应用启动所需的时间。
+friendly-fire/simplified.1:
+  source: n2vrb1
+  linted: 2n3m0u
+  text: 繁忙期间，每个响应多花 2.5 秒。
+frozen-shop/task:
+  source: 2rpog5
+  linted: eiwkab
+  text: |-
+    # 救活卡死的商店
+
+    Kubernetes 不断询问商店是否还活着，连续失败 9 次才重启它。太有耐心了！**拖动 `failureThreshold`**，把顾客赢回来。
+frozen-shop/level.learned:
+  source: 6wbtp6
+  linted: 9f536w
+  text: 存活探针会重启卡死的容器，也能容忍偶尔一次失败。它会不会杀死健康的容器？
+frozen-shop/level.controls.kill:
+  source: dit5lm
+  linted: 1iaqjh
+  text: 杀死容器前的失败次数
+frozen-shop/checks.spared.title:
+  source: rwbcro
+  linted: xamh0v
+  text: 卡死之前不被杀
+frozen-shop/checks.served.title:
+  source: s91qnp
+  linted: 4720hp
+  text: 从第 39 秒起正常接待顾客
+frozen-shop/messages.served.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+frozen-shop/messages.served.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+frozen-shop/messages.served.happened:
+  source: vjg1ai
+  linted: h8xgim
+  text: 商店卡死得太久，顾客得不到响应。
+frozen-shop/messages.served.next:
+  source: kst5qc
+  linted: 7g0z6d
+  text: 减少允许的失败次数。
+frozen-shop/messages.spared.expected:
+  source: fx58mz
+  linted: 2pzeop
+  text: 没有误杀
+frozen-shop/messages.spared.observed:
+  source: 698q9a
+  linted: z5brd9
+  text: 容器被杀死了
+frozen-shop/messages.spared.happened:
+  source: 1eipld
+  linted: 9gi49n
+  text: 商店还没卡死，明明能用，却被杀死了。
+frozen-shop/messages.spared.next:
+  source: bwk6vn
+  linted: t8t2mi
+  text: 一次响应慢不该致命。
+frozen-shop/hints.0:
+  source: ixf0nt
+  linted: hlgw8r
+  text: 向左拖，直到虚线框里都是笑脸，但别拖到 1。
+frozen-shop/simplified.0:
+  source: ys8biz
+  linted: bq6xy2
+  text: ConfigMap 设定了应用启动所需的时间。
+frozen-shop/simplified.1:
+  source: n2vrb1
+  linted: 2n3m0u
+  text: 繁忙期间，每个响应多花 2.5 秒。
 not-ready-not-unreachable/task:
   source: l2cizy
   linted: v6zxjz
@@ -1512,6 +1777,101 @@ not-ready-not-unreachable/simplified.0:
   source: t4y8n4
   linted: 0gypm5
   text: 本实验以整条连接为单位来模拟。讲网络的各章会跟踪单个数据包。
+slow-is-not-dead/task:
+  source: i7kll8
+  linted: yjmmi0
+  text: |-
+    # 慢不等于死
+
+    今天先有一次真正的卡死，然后是高峰期。**修改探针三个数字中的一个**，让它照样杀死卡死的商店，却放过繁忙的商店。
+slow-is-not-dead/level.learned:
+  source: dxn8ez
+  linted: jcawms
+  text: 超时时间比最慢的响应长，就能分清繁忙和卡死。可要是重启本身就很慢呢？
+slow-is-not-dead/checks.killed.title:
+  source: vj1iqu
+  linted: xa99ja
+  text: 卡死在第 25 秒前结束
+slow-is-not-dead/checks.served.title:
+  source: jnvzp5
+  linted: 6v5jhv
+  text: 高峰期人人得到服务
+slow-is-not-dead/messages.killed/early.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+slow-is-not-dead/messages.killed/early.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+slow-is-not-dead/messages.killed/early.happened:
+  source: py5r8w
+  linted: elgtok
+  text: 下手太狠了：商店还没启动完就被杀死。
+slow-is-not-dead/messages.killed/early.next:
+  source: nxrnmd
+  linted: kpxuph
+  text: 给它留出启动的时间。
+slow-is-not-dead/messages.served.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+slow-is-not-dead/messages.served.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+slow-is-not-dead/messages.served.happened:
+  source: rq79kr
+  linted: f7bkgx
+  text: 繁忙的商店还没响应，探针就放弃了。
+slow-is-not-dead/messages.served.next:
+  source: 1fkrkn
+  linted: ko4zda
+  text: 一次响应要多久？
+slow-is-not-dead/messages.killed.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+slow-is-not-dead/messages.killed.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+slow-is-not-dead/messages.killed.happened:
+  source: xnqmdu
+  linted: hhefe0
+  text: 现在卡死的商店迟迟不被杀死。
+slow-is-not-dead/messages.killed.next:
+  source: kyarkg
+  linted: 6j3096
+  text: 让探针保持灵敏，但把慢响应算作成功。
+slow-is-not-dead/messages.killed/timeout.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+slow-is-not-dead/messages.killed/timeout.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+slow-is-not-dead/messages.killed/timeout.happened:
+  source: xlmekb
+  linted: pmfmy6
+  text: 现在每次探测都等得太久，卡死迟迟不结束。
+slow-is-not-dead/messages.killed/timeout.next:
+  source: b3yrf8
+  linted: efarcs
+  text: 比繁忙时的响应时间多等一点就够了。
+slow-is-not-dead/hints.0:
+  source: rv8hex
+  linted: lk0u9j
+  text: 繁忙时一次响应要 2.5 秒，而 `timeoutSeconds` 是每次探测等待响应的时间。
+slow-is-not-dead/simplified.0:
+  source: ys8biz
+  linted: bq6xy2
+  text: ConfigMap 设定了应用启动所需的时间。
+slow-is-not-dead/simplified.1:
+  source: n2vrb1
+  linted: 2n3m0u
+  text: 繁忙期间，每个响应多花 2.5 秒。
 slow-starter/task:
   source: izimtv
   linted: 48l644
@@ -1933,6 +2293,89 @@ slow-starter/simplified.2:
   source: tp1sop
   linted: dlqfum
   text: 卡死的应用收到退出通知也不退出，所以要到宽限期结束才被杀死。
+step-aside/task:
+  source: tzt6bg
+  linted: qb0y5y
+  text: |-
+    # 杀了也没用
+
+    商店在报错，重启也治不好。`readinessProbe` 不杀容器，而是让顾客转到备用 Pod。**更改探针的类型**，并让它及时反应。
+step-aside/level.learned:
+  source: hjuuqf
+  linted: z7zll5
+  text: 就绪探针只是把顾客引开，所以可以严格一些。接下来，所有 Pod 背后的数据库要宕机了。
+step-aside/checks.spared.title:
+  source: dgtib9
+  linted: u0uw7y
+  text: 不杀容器
+step-aside/checks.served.title:
+  source: 1hmait
+  linted: nuh4ah
+  text: 从第 21 秒起人人得到服务
+step-aside/checks.returns.title:
+  source: o6r8fe
+  linted: aob3b9
+  text: 商店重新营业
+step-aside/messages.spared.expected:
+  source: fx58mz
+  linted: 2pzeop
+  text: 没有误杀
+step-aside/messages.spared.observed:
+  source: 698q9a
+  linted: z5brd9
+  text: 容器被杀死了
+step-aside/messages.spared.happened:
+  source: 9ykj05
+  linted: 926v4d
+  text: 商店被杀死了，重启后还是同样的错误。
+step-aside/messages.spared.next:
+  source: bilqva
+  linted: jlnea4
+  text: 哪种探针会让它继续运行？
+step-aside/messages.served.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+step-aside/messages.served.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+step-aside/messages.served.happened:
+  source: nu7fhc
+  linted: 7uvsbd
+  text: 顾客迟迟没有从报错的商店转走。
+step-aside/messages.served.next:
+  source: 86ohkr
+  linted: 81erd7
+  text: 就绪探针要失败 `failureThreshold` 次才会把顾客引开。
+step-aside/messages.returns.expected:
+  source: xkj3c7
+  linted: izojl6
+  text: Pod 最终就绪
+step-aside/messages.returns.observed:
+  source: pi9cg7
+  linted: zbiwh0
+  text: 它未就绪
+step-aside/messages.returns.happened:
+  source: cyx10m
+  linted: gmbdxg
+  text: 商店已经恢复，却没有顾客。
+step-aside/messages.returns.next:
+  source: 5l4g8s
+  linted: sh1q4y
+  text: 错误结束后，探针必须很快再次成功。
+step-aside/hints.0:
+  source: 2nmtbo
+  linted: zircy0
+  text: 把 `liveness` 换成 `readiness`，再调低两个数字中的一个。
+step-aside/simplified.0:
+  source: ys8biz
+  linted: bq6xy2
+  text: ConfigMap 设定了应用启动所需的时间。
+step-aside/simplified.1:
+  source: m2w4ol
+  linted: 0s3z6k
+  text: 这些错误代表容器之外、只影响这个 Pod 的原因，比如它的磁盘故障。
 quiz.startup-how-often.stem:
   source: ko3nzf
   linted: h51oi5

@@ -57,7 +57,7 @@ serve:
 kill:
   source: cbaaqo
   linted: n3j9vx
-  text: 目标：在此杀掉
+  text: 目标：在此杀死
 divert:
   source: o9zpys
   linted: 5s277p
