@@ -58,7 +58,8 @@ test.each([
   expect(picture.lanes[1]?.bars.map(({ tone }) => tone)).not.toContain("good");
 });
 
-const rollout = labOf("termination/zero-lost-requests")!;
+// Outside a series, its picture for lost requests would take the place of the stacks.
+const rollout = { ...labOf("termination/zero-lost-requests")!, replayPictures: [] };
 
 test.each([
   ["short-pause", "deleted"],

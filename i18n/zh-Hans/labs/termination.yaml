@@ -2262,9 +2262,9 @@ zero-lost-requests/messages.no-lost.happened:
   linted: 1detyr
   text: 滚动更新丢了 {lost} 个请求。
 zero-lost-requests/messages.no-lost.next:
-  source: dmgttt
-  linted: 5l9xwg
-  text: 在图中找到生气的顾客。他们遇到的是新 Pod，还是已删除的 Pod？
+  source: ldf5iu
+  linted: 8e8wwc
+  text: 找到第一个丢失的请求。它的 Pod 当时正在启动还是正在停止？
 zero-lost-requests/messages.grace-only.expected:
   source: 0ti1uj
   linted: 8j5jus

@@ -462,6 +462,10 @@ eachColumn:
   source: 236bjm
   linted: 1f4u2b
   text: 每一列都是同一个 Deployment，依次相隔 {value} 秒。
+losing:
+  source: kxhbft
+  linted: 64vi1l
+  text: 丢失请求
 readyMin:
   source: ko97hc
   linted: gt3w6f

@@ -36,4 +36,4 @@ picture: { view: lanes, show: handover, axisSeconds: 21, checksOnly: true }
 checks:
   - { id: no-lost, code: true }
   - { id: enough, code: true }
-  - { id: in-time, code: true }
+  - { id: in-time, guard: true, code: true }

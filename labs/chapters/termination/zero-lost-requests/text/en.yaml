@@ -55,7 +55,7 @@ messages:
     expected: 0 lost requests
     observed: "{lost} lost"
     happened: The rollout lost {lost} of the requests.
-    next: Find the angry customers in the picture. Are their Pods new or deleted?
+    next: Find the first lost request. Was its Pod starting or stopping?
   grace-only:
     expected: 0 lost requests
     observed: "{lost} lost, with a grace period of {graceSeconds} s"

@@ -10,6 +10,9 @@ interface Props {
   readonly site: KeyLayout["sites"][number];
 }
 
+/** Only the head cuts the power, so that a click on the leader does not. */
+const HEAD_HEIGHT = 38;
+
 export function SiteTray({ site: { name, isDark, x, y, width, height } }: Props): ReactNode {
   return (
     <g transform={placeAt({ x, y })}>
@@ -33,7 +36,7 @@ export function SiteSwitch({ site, clicks }: Props & { readonly clicks: Clicks }
   return voters.length === 0 ? null : (
     <KeyControl target={target} clicks={clicks}>
       <g transform={placeAt(site)}>
-        <rect width={width} height={height} rx={10} fill="transparent" />
+        <rect width={width} height={isDark ? height : HEAD_HEIGHT} rx={10} fill="transparent" />
         <circle className="drawing-knob" cx={19} cy={19} r={13} fill={INK.act} />
         <path d={POWER} transform="translate(19 19)" fill="none" stroke="var(--on-act)" strokeWidth={1.8} />
       </g>

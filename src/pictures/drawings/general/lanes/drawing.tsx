@@ -48,7 +48,7 @@ const AFTER_BAR = { text: 13, badge: 41 };
 const BADGE_AFTER_SIGTERM = 16;
 /** A lab's box loses the scene before its chart gets lower than this. */
 const CHART_HEIGHT_MIN = 222;
-const SHOP_HEIGHT = { min: 64, max: 136 };
+const SHOP_HEIGHT = { min: 52, max: 136 };
 const POD = { radiusMax: 14, shareOfBar: 0.45 };
 
 export function Drawing(props: DrawingProps<LanesPicture, Options>): ReactNode {

@@ -123,6 +123,12 @@ function Legend({ fleet }: Pick<Props, "fleet">): ReactNode {
           <text x={22}>{timeLanesText[state]()}</text>
         </g>
       ))}
+      {fleet.lost === 0 ? null : (
+        <g transform={`translate(0 ${ROWS.full.result - 2})`}>
+          <Member x={10} y={0} radius={10} state="newPod" mood="dead" />
+          <text x={22}>{timeLanesText.losing()}</text>
+        </g>
+      )}
       <text className="lane-tick" y={LEGEND.columns}>
         {timeLanesText.eachColumn({ value: (fleet.columns[1]?.to ?? 0) / 1000 })}
       </text>

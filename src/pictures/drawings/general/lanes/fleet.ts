@@ -23,7 +23,8 @@ export function fleetLanes(whole: SampledRun, options: PictureOptions["lanes"], 
   const { endpoints = 0, podsMax, withinSeconds, axisSeconds = 1 } = options;
   const lives = livesOf(whole);
   const old = lives.filter((life) => whole.samples.slice(0, 1).some(life.activityAt));
-  const run = countFrom(whole, changesOf(whole, lives, old)[1]?.at ?? 0);
+  const zero = changesOf(whole, lives, old)[1]?.at ?? 0;
+  const run = countFrom(whole, zero);
   const changes = changesOf(run, lives, old);
   // A second release may replace the Pods of the first.
   const final = changes.at(-1)?.states ?? [];
@@ -35,7 +36,7 @@ export function fleetLanes(whole: SampledRun, options: PictureOptions["lanes"], 
   )?.at;
   const needed = Math.max((axisSeconds * 1000) / COLUMNS, (changes.at(-1)?.at ?? 0) / (COLUMNS - 1));
   const step = Math.ceil(needed / STEP_MILLIS) * STEP_MILLIS;
-  const requests = requestsOf(run);
+  const requests = requestsOf(whole).map((request) => ({ ...request, at: request.at - zero }));
   const columns = Array.from({ length: COLUMNS + 1 }, (_, index) =>
     columnOf({ from: (index - 1) * step, to: index * step }, changes, lives, requests),
   );
