@@ -3,14 +3,16 @@ meta.description:
   linted: yl58w5
   text: 用 Web 服务进程和辅助程序组成 Pod，了解容器之间共享什么、重启后保留什么，以及 Init 容器和边车容器如何按顺序启动。
 (top):
-  source: oec7tr
-  linted: jv35r2
+  source: y8ngzo
+  linted: prexf5
   text: |-
     一家面包房的价目表是一个文件，由 nginx 对外提供。价格全天都在变，所以还有一个更新程序 updater 不断下载最新的价目表。你不想改动 nginx 官方镜像，打算让 updater 用自己的镜像。可是容器之间相互隔离，这两个容器却要操作同一个文件。
 
+    [[1]]
+
     正因如此，Kubernetes 部署的是 Pod，而不是单个容器。Pod 可以包含多个容器，它们总是运行在同一个节点上，彼此之间去掉了一部分隔离（000-35、003-13、003-15）。来看看去掉的是哪一部分。图中，`server` 写入一个文件并对外提供，`client` 则去找这个文件。
 
-    [[1]]
+    [[2]]
 (top)/explorable1.title:
   source: p4925n
   linted: zcik9j
@@ -69,8 +71,8 @@ a-pod-is-a-small-host:
 
     第二，刚刚在 updater 里看到的文件，nginx 却找不到。**每个容器都有自己的文件系统**，来自各自的镜像，所以路径相同，目录却是两个。容器也只能看到自己的进程，除非 Pod 设置了 `shareProcessNamespace: true`。
 one-address-means-one-set-of-ports:
-  source: ycxx4i
-  linted: 2vuppt
+  source: dqednd
+  linted: 2b9skt
   text: |-
     ### 一个地址只有一套端口
 
@@ -79,8 +81,6 @@ one-address-means-one-set-of-ports:
     [[1]]
 
     健康的那个容器也会受牵连。只有所有容器都就绪，Pod 才算就绪，所以显示 `READY 1/2` 的 Pod 收不到 Service 的流量。
-
-    [[2]]
 one-address-means-one-set-of-ports/explorable1.title:
   source: 77rkmo
   linted: 2tug1d

@@ -241,6 +241,259 @@ a-name-others-can-use/simplified.0:
   source: dpxgqh
   linted: 99hcay
   text: 模拟的 DNS 服务器没有缓存。真实的 DNS 服务器可能继续返回旧地址，最长 30 秒。
+burnt-loaf/task:
+  source: gq3xrt
+  linted: xs8h60
+  text: |-
+    # 赶不走的焦面包
+
+    一个烤焦的面包占着 `emptyDir` 卷，而 `baker` 只有在启动时发现卷是空的，才会烤新的。**先试试重启**，不行再想别的办法。
+burnt-loaf/level.learned:
+  source: bes9u3
+  linted: 17sx3a
+  text: 容器无论怎么重启，`emptyDir` 都还在，它只随 Pod 一起消失。不重启，能让店里换上新菜单吗？
+burnt-loaf/checks.bread.title:
+  source: czm5qr
+  linted: 2ojlvc
+  text: 顾客拿到新鲜面包
+burnt-loaf/messages.bread.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+burnt-loaf/messages.bread.observed:
+  source: 5zh2wa
+  linted: 4197ye
+  text: 面包是焦的
+burnt-loaf/messages.bread.happened:
+  source: 12oy6m
+  linted: jlg6v4
+  text: 每位顾客拿到的都是焦面包。
+burnt-loaf/messages.bread.next:
+  source: npkadj
+  linted: t8k9l6
+  text: 试试看，这个卷能挺过哪些操作。
+burnt-loaf/messages.bread/survived.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+burnt-loaf/messages.bread/survived.observed:
+  source: 5zh2wa
+  linted: 4197ye
+  text: 面包是焦的
+burnt-loaf/messages.bread/survived.happened:
+  source: sxetzw
+  linted: klc75e
+  text: 容器换了，焦面包还在！卷不属于某个容器。
+burnt-loaf/messages.bread/survived.next:
+  source: ewls6r
+  linted: 1uawrn
+  text: 它属于谁，就删除谁。控制器会补上一个新的。
+burnt-loaf/messages.bread/empty.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+burnt-loaf/messages.bread/empty.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+burnt-loaf/messages.bread/empty.happened:
+  source: ubk1eh
+  linted: 57935c
+  text: 焦面包没了，但还没有新的。
+burnt-loaf/messages.bread/empty.next:
+  source: wxxwt7
+  linted: xsskbq
+  text: '`baker` 只在启动时烤面包。'
+burnt-loaf/messages.bread/closed.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+burnt-loaf/messages.bread/closed.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+burnt-loaf/messages.bread/closed.happened:
+  source: 1h6o7z
+  linted: xfp5op
+  text: 你删除了 Pod 的控制器，所以不会有新 Pod 了。
+burnt-loaf/messages.bread/closed.next:
+  source: bu4tvl
+  linted: smccup
+  text: 用 `kubectl apply -f bakery.yaml` 恢复它。
+burnt-loaf/hints.0:
+  source: i0e5c2
+  linted: c3vr6v
+  text: '`emptyDir` 的寿命与 Pod 相同，所以请删除 Pod `bakery-0`。'
+call-the-baker/task:
+  source: m99arm
+  linted: 0kack5
+  text: |-
+    # 墙那边的蛋糕
+
+    顾客想要蛋糕，但 `shop` 找不到同一个 Pod 里的另一个容器 `baker`。`shop` 该访问哪个名称？**点击它**。
+call-the-baker/level.learned:
+  source: pmy1kf
+  linted: zjb20p
+  text: Pod 里的容器共用一个网络，所以用 `localhost` 或 Pod 的名称就能访问邻居。但这个网络只有一个 80 端口。
+call-the-baker/checks.cake.title:
+  source: bj0191
+  linted: ausxp7
+  text: 顾客拿到蛋糕
+call-the-baker/messages.cake.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+call-the-baker/messages.cake.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+call-the-baker/messages.cake.happened:
+  source: 1qulyr
+  linted: ei2pw4
+  text: '`shop` 没有蛋糕，因为请求到不了 `baker`。'
+call-the-baker/messages.cake.next:
+  source: oxtkmw
+  linted: cyepkj
+  text: 在 `BAKER` 中填一个地址。
+call-the-baker/messages.cake/name.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+call-the-baker/messages.cake/name.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+call-the-baker/messages.cake/name.happened:
+  source: f2b5ak
+  linted: nv70ry
+  text: 这个名称解析不了。容器没有自己的地址。
+call-the-baker/messages.cake/name.next:
+  source: qwikyq
+  linted: p43oh4
+  text: 两个容器接在同一个网络上，就像同一台机器上的两个程序。
+call-the-baker/messages.cake/port.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+call-the-baker/messages.cake/port.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+call-the-baker/messages.cake/port.happened:
+  source: vvxqko
+  linted: 28m9nt
+  text: 连接被拒绝，因为没有进程监听这个端口。
+call-the-baker/messages.cake/port.next:
+  source: n00d7z
+  linted: 91mcug
+  text: 顺着 `baker` 的连线找到它的端口。
+call-the-baker/messages.cake/itself.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+call-the-baker/messages.cake/itself.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+call-the-baker/messages.cake/itself.happened:
+  source: jlti0c
+  linted: k92f8u
+  text: 商店访问到了自己，因为 80 是它自己的端口。
+call-the-baker/messages.cake/itself.next:
+  source: n00d7z
+  linted: 91mcug
+  text: 顺着 `baker` 的连线找到它的端口。
+call-the-baker/hints.0:
+  source: i1t0gf
+  linted: 4dqsw1
+  text: 同一台机器上的两个程序通过 `localhost` 互相访问。
+move-back-in/task:
+  source: o9vjxw
+  linted: 7yi2xl
+  text: |-
+    # 面包师搬走了
+
+    两个容器通过共享内存 `/dev/shm` 传递面包。节点相同，路径相同，面包却送不到。**删掉那几行**把它们隔开的内容。
+move-back-in/level.learned:
+  source: 93ftiw
+  linted: lqjens
+  text: Pod 里的容器共用主机名和共享内存，其他 Pod 即使在同一个节点上，也各用各的。现在让整家面包房开张吧。
+move-back-in/checks.bread.title:
+  source: z4t2s4
+  linted: fgs0or
+  text: 顾客拿到面包
+move-back-in/checks.hostname.title:
+  source: m5f7qb
+  linted: hqyyqr
+  text: 两者主机名相同
+move-back-in/messages.bread.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+move-back-in/messages.bread.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+move-back-in/messages.bread.happened:
+  source: qbujz5
+  linted: qedoxw
+  text: 每个 Pod 都有自己的共享内存，商店的那份是空的。
+move-back-in/messages.bread.next:
+  source: 0waaog
+  linted: n60etw
+  text: 让 `baker` 成为第一个 Pod 的 `containers` 下的第二项。
+move-back-in/messages.bread/gone.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+move-back-in/messages.bread/gone.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+move-back-in/messages.bread/gone.happened:
+  source: meohfb
+  linted: 5n6vup
+  text: 有一个容器不见了。
+move-back-in/messages.bread/gone.next:
+  source: 7y5w3j
+  linted: l7h4zj
+  text: 两项都要保留，放在同一个 `spec` 的同一个 `containers` 下。
+move-back-in/messages.bread/node.expected:
+  source: 98ut1r
+  linted: 9iu3h2
+  text: Pod 私有的内存
+move-back-in/messages.bread/node.observed:
+  source: 7n86ah
+  linted: fulw3h
+  text: 用的是节点的内存
+move-back-in/messages.bread/node.happened:
+  source: i6e0ke
+  linted: 2izx9j
+  text: '`hostIPC` 用的是节点的共享内存，其他程序也能从那里拿走面包。'
+move-back-in/messages.bread/node.next:
+  source: nibq3e
+  linted: kehhwb
+  text: 同一个 Pod 里的容器不需要它。
+move-back-in/messages.hostname.expected:
+  source: oi2njc
+  linted: fgkr43
+  text: 同一个主机名
+move-back-in/messages.hostname.observed:
+  source: 1o6reh
+  linted: ya87v1
+  text: 两者不同
+move-back-in/messages.hostname.happened:
+  source: y7pjo2
+  linted: lzcnn9
+  text: '`shop` 和 `baker` 的主机名不同。'
+move-back-in/messages.hostname.next:
+  source: rp8uau
+  linted: 3i0sas
+  text: 容器的主机名来自它的 Pod。
+move-back-in/hints.0:
+  source: c26ut3
+  linted: f5305f
+  text: 删除从 `---` 到第二个 `containers:` 的六行。
 one-pod-or-two/task:
   source: hjuas4
   linted: 1nvrop
@@ -450,6 +703,220 @@ one-pod-or-two/simplified.0:
   source: w3bm3n
   linted: 7uih92
   text: 两个容器运行的是同一个示例应用，只靠端口来区分哪个是数据库。
+opening-day/task:
+  source: 5o5pyl
+  linted: 1es1hd
+  text: |-
+    # 开张之日
+
+    三位顾客在 80 端口等着咖啡、蛋糕和面包，商店却不断崩溃。**修改文件并点击“应用”**，逐个满足他们。
+opening-day/level.learned:
+  source: 4su2tp
+  linted: rsqcot
+  text: Pod 里的容器总是共用网络、主机名和共享内存。文件要通过卷才能共享，进程则要显式开启才共享。
+opening-day/checks.coffee.title:
+  source: hxayco
+  linted: tll0q8
+  text: 供应咖啡
+opening-day/checks.cake.title:
+  source: xe7gy0
+  linted: 97f9j3
+  text: 供应蛋糕
+opening-day/checks.bread.title:
+  source: mcutcz
+  linted: x3dbk7
+  text: 供应面包
+opening-day/messages.coffee.expected:
+  source: i7dgmw
+  linted: m3bbo9
+  text: 顾客拿到咖啡
+opening-day/messages.coffee.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+opening-day/messages.coffee.happened:
+  source: 6gxm92
+  linted: hcurxr
+  text: 商店在 80 端口没有响应。
+opening-day/messages.coffee.next:
+  source: o7w0ws
+  linted: wpfvy2
+  text: Pod `bakery` 中需要有正在运行的容器 `shop`。
+opening-day/messages.coffee/taken.expected:
+  source: i7dgmw
+  linted: m3bbo9
+  text: 顾客拿到咖啡
+opening-day/messages.coffee/taken.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+opening-day/messages.coffee/taken.happened:
+  source: w0n84f
+  linted: oq4wnq
+  text: '`shop` 崩溃了，报错 `Address already in use`。'
+opening-day/messages.coffee/taken.next:
+  source: 8yine4
+  linted: 58bgk4
+  text: 看看是哪个容器占了它的端口。
+opening-day/messages.cake.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+opening-day/messages.cake.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+opening-day/messages.cake.happened:
+  source: 1qulyr
+  linted: ei2pw4
+  text: '`shop` 没有蛋糕，因为请求到不了 `baker`。'
+opening-day/messages.cake.next:
+  source: oxtkmw
+  linted: cyepkj
+  text: 在 `BAKER` 中填一个地址。
+opening-day/messages.cake/name.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+opening-day/messages.cake/name.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+opening-day/messages.cake/name.happened:
+  source: f2b5ak
+  linted: nv70ry
+  text: 这个名称解析不了。容器没有自己的地址。
+opening-day/messages.cake/name.next:
+  source: qwikyq
+  linted: p43oh4
+  text: 两个容器接在同一个网络上，就像同一台机器上的两个程序。
+opening-day/messages.cake/port.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+opening-day/messages.cake/port.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+opening-day/messages.cake/port.happened:
+  source: vvxqko
+  linted: 28m9nt
+  text: 连接被拒绝，因为没有进程监听这个端口。
+opening-day/messages.cake/port.next:
+  source: n00d7z
+  linted: 91mcug
+  text: 顺着 `baker` 的连线找到它的端口。
+opening-day/messages.cake/itself.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+opening-day/messages.cake/itself.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+opening-day/messages.cake/itself.happened:
+  source: jlti0c
+  linted: k92f8u
+  text: 商店访问到了自己，因为 80 是它自己的端口。
+opening-day/messages.cake/itself.next:
+  source: n00d7z
+  linted: 91mcug
+  text: 顺着 `baker` 的连线找到它的端口。
+opening-day/messages.bread.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+opening-day/messages.bread.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+opening-day/messages.bread.happened:
+  source: ula4qw
+  linted: xwh5o2
+  text: 货架是空的，因为每个容器的文件各自独立。
+opening-day/messages.bread.next:
+  source: o6u4eq
+  linted: qp60rg
+  text: 烤箱和货架这两个目录都要挂载这个卷。
+opening-day/messages.bread/elsewhere.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+opening-day/messages.bread/elsewhere.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+opening-day/messages.bread/elsewhere.happened:
+  source: w0hatf
+  linted: 9i1vdg
+  text: 卷挂进了商店，但商店不从那个目录取货。
+opening-day/messages.bread/elsewhere.next:
+  source: c8uawm
+  linted: cmnw02
+  text: 每个容器自己选择 `mountPath`。看看空货架下面的路径。
+opening-day/hints.0:
+  source: zlx335
+  linted: ihkp3c
+  text: 在图中顺着连线、请求和面包找一找。
+opening-day/hints.1:
+  source: 4bbnt9
+  linted: sgecw2
+  text: 容器共用一个地址及其端口，但不共用文件。
+opening-day/hints.2:
+  source: x1yxi7
+  linted: a9kmh9
+  text: 把 `PORT` 设为 81，`BAKER` 设为 `localhost:81`，再把 `tray` 挂载到 `shop` 的 `/shelf`。
+pass-the-bread/task:
+  source: h9qtk9
+  linted: 9bg241
+  text: |-
+    # 卡在墙里的面包
+
+    面包是一个文件，而容器看不到彼此的文件。`baker` 把它放在卷 `tray` 上。**把这个卷挂载到 `shop` 中**缺面包的位置。
+pass-the-bread/level.learned:
+  source: w1jmw5
+  linted: n3hzte
+  text: 卷只出现在挂载了它的容器里，路径各自决定。面包师放进去什么，它就保存什么，烤坏的也不例外。
+pass-the-bread/checks.bread.title:
+  source: z4t2s4
+  linted: fgs0or
+  text: 顾客拿到面包
+pass-the-bread/messages.bread.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+pass-the-bread/messages.bread.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+pass-the-bread/messages.bread.happened:
+  source: ula4qw
+  linted: xwh5o2
+  text: 货架是空的，因为每个容器的文件各自独立。
+pass-the-bread/messages.bread.next:
+  source: o6u4eq
+  linted: qp60rg
+  text: 烤箱和货架这两个目录都要挂载这个卷。
+pass-the-bread/messages.bread/elsewhere.expected:
+  source: ezlaok
+  linted: 5yfp1a
+  text: 顾客拿到新鲜面包
+pass-the-bread/messages.bread/elsewhere.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+pass-the-bread/messages.bread/elsewhere.happened:
+  source: w0hatf
+  linted: 9i1vdg
+  text: 卷挂进了商店，但商店不从那个目录取货。
+pass-the-bread/messages.bread/elsewhere.next:
+  source: c8uawm
+  linted: cmnw02
+  text: 每个容器自己选择 `mountPath`。看看空货架下面的路径。
+pass-the-bread/hints.0:
+  source: x1chm8
+  linted: lddx9h
+  text: 把文件的最后一行复制到标记的那一行，再把路径改成 `/shelf`。
 share-the-pids/task:
   source: pec1xk
   linted: jcpj12
@@ -1097,6 +1564,65 @@ shared-or-private/simplified.0:
   source: kcsyek
   linted: 4zaxab
   text: '设置 `hostUsers: false` 可以让 Pod 拥有自己的用户命名空间。本实验只涉及默认情况。'
+steal-the-port/task:
+  source: 72hy47
+  linted: 7ydsql
+  text: |-
+    # 从隔壁搞垮商店
+
+    面包师想独占顾客。**把它的插头拖到商店的端口上**，并确保崩溃的是 `shop`。
+steal-the-port/level.learned:
+  source: 2vjgko
+  linted: d9q1sz
+  text: 一个 Pod 只有一套端口，后来的进程会得到 `Address already in use`。容器之间也共用文件吗？
+steal-the-port/level.controls.port:
+  source: oygfyd
+  linted: 7bkfpm
+  text: baker 的 PORT
+steal-the-port/level.controls.start:
+  source: vzcm4x
+  linted: arwanj
+  text: baker 开始监听前的秒数
+steal-the-port/checks.crash.title:
+  source: nbyngc
+  linted: 7dw1lu
+  text: 商店因端口被占用而崩溃
+steal-the-port/messages.crash.expected:
+  source: dwkk7l
+  linted: 5tf21e
+  text: '`shop` 发现端口被占用'
+steal-the-port/messages.crash.observed:
+  source: p8r1pl
+  linted: 3wbec1
+  text: 没有发生
+steal-the-port/messages.crash.happened:
+  source: 7ga5t6
+  linted: yj525b
+  text: 没有进程争抢 80 端口，商店照常卖咖啡。
+steal-the-port/messages.crash.next:
+  source: rdicqq
+  linted: v1xugr
+  text: 两个容器使用同一个端口才会冲突。
+steal-the-port/messages.crash/baker.expected:
+  source: dwkk7l
+  linted: 5tf21e
+  text: '`shop` 发现端口被占用'
+steal-the-port/messages.crash/baker.observed:
+  source: 270bac
+  linted: i8wmhm
+  text: 遇到冲突的是 `baker`
+steal-the-port/messages.crash/baker.happened:
+  source: vesy3b
+  linted: 33ckf0
+  text: 倒下的不对！崩溃的是 `baker`，因为 `shop` 已经占了 80 端口。
+steal-the-port/messages.crash/baker.next:
+  source: 6qype9
+  linted: hplbw3
+  text: 谁先监听，端口就归谁。
+steal-the-port/hints.0:
+  source: k3atny
+  linted: pqytlm
+  text: 把 `baker` 放到 80 端口，再把它的启动时间拖到 1 秒。
 two-servers-one-port/task:
   source: cgblpo
   linted: vmbyg3
@@ -1468,6 +1994,77 @@ two-servers-one-port/simplified.0:
   source: kbi7kl
   linted: a1jkq8
   text: 示例应用从变量中读取端口，而 nginx 这类服务端程序是从配置文件中读取的。
+wake-the-shop/task:
+  source: itrxyo
+  linted: 3zwpqw
+  text: |-
+    # 叫醒商店，但别下手太重
+
+    nginx 收到 HUP 信号就会加载新菜单，可面包师总是打中自己。**拆掉这堵墙**，再帮它瞄准。
+wake-the-shop/level.learned:
+  source: lz4d81
+  linted: ep6mlv
+  text: 开启 `shareProcessNamespace` 后，容器可以互发信号；PID 会变，所以最好按名称发送。面包师觉得没了隐私，搬了出去。
+wake-the-shop/checks.sees.title:
+  source: brnzjr
+  linted: rzcj7h
+  text: 面包师能看到 nginx
+wake-the-shop/checks.menu.title:
+  source: kgtog5
+  linted: xdbxjc
+  text: nginx 加载新菜单
+wake-the-shop/messages.sees.expected:
+  source: 4cfa6p
+  linted: eva3n4
+  text: 同一份进程列表
+wake-the-shop/messages.sees.observed:
+  source: uykr4q
+  linted: mgablf
+  text: 每个容器各有一份
+wake-the-shop/messages.sees.happened:
+  source: 3gyizh
+  linted: rdkn8z
+  text: '`baker` 只能看到自己的进程，其中的 PID 1 就是它自己。'
+wake-the-shop/messages.sees.next:
+  source: s4r1uz
+  linted: wuyr9t
+  text: Pod 不共享进程，信号就过不了这堵墙。
+wake-the-shop/messages.menu.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+wake-the-shop/messages.menu.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+wake-the-shop/messages.menu.happened:
+  source: e9bpsu
+  linted: z6yrbt
+  text: nginx 还在睡。墙拆掉后，PID 1 是 `pause`，它只负责维持 Pod。
+wake-the-shop/messages.menu.next:
+  source: xhfll7
+  linted: y8rwg3
+  text: 修改标记的那一行，把信号发给 nginx。
+wake-the-shop/messages.menu/killed.expected:
+  source: 71xdhc
+  linted: rbmk2m
+  text: 顾客拿到蛋糕
+wake-the-shop/messages.menu/killed.observed:
+  source: d4gjjx
+  linted: h6q5hy
+  text: 没有拿到
+wake-the-shop/messages.menu/killed.happened:
+  source: krln5v
+  linted: ftoc77
+  text: 商店被终止了！新容器用的又是旧菜单。
+wake-the-shop/messages.menu/killed.next:
+  source: id468x
+  linted: p85uld
+  text: 请发送 `-HUP`。默认信号 TERM 会结束进程。
+wake-the-shop/hints.0:
+  source: bra9be
+  linted: xhgu0n
+  text: 拆墙之后，把 `kill -HUP 1` 换成 `pkill -HUP nginx`。
 quiz.special-container.stem:
   source: xzt8w1
   linted: ul0cyd
