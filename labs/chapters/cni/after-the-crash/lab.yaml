@@ -8,6 +8,9 @@ level:
   finale: true
   replaces: cni/pool-empty
   begin: { prompt: ssh worker- }
+  example: |-
+    ssh NODE ip route replace POD_SUBNET via NODE_ADDRESS
+    ssh NODE rm /var/lib/cni/networks/pods/ADDRESS
   draws: run
 cluster:
   nodes:

@@ -38,3 +38,6 @@ checks:
       - { message: too-wide, command: ssh worker-1 ip route, cel: '!stdout.matches(r"/(1?\d|2[0-3]) dev cni0")' }
       - ping: { from: default/api, to: default/web-4 }
 prerequisites: { replies: [addresses] }
+
+replies:
+  harms: [taken, foreign]

@@ -1,8 +1,8 @@
 level:
   learned: "The symptom tells you where to look. `NotReady`: the configuration; `ContainerCreating`: the plugins and their addresses; running but unreachable: the routes."
 steps:
-  replies: "`worker-1` is back from a crash with a new address, and its Pods are unreachable. **Repair the wrong route**, with `ssh` and `ip route replace`."
-  starts: "`web-4` is still stuck with `no IP addresses available`. **Remove what the crash left behind**, with `ssh worker-1 rm`."
+  replies: "`worker-1` is back from a crash with a new address, and its Pods are unreachable. **Repair the wrong route**."
+  starts: "`web-4` is still stuck with `no IP addresses available`. **Remove what the crash left behind**."
 checks:
   replies:
     title: The Pods reply
@@ -33,7 +33,7 @@ messages:
     expected: a file for each running Pod
     observed: one is missing
     happened: You freed a running Pod's address, so `host-local` hands it out again.
-    next: Start over, and remove only the file that no Pod uses.
+    next: Undo that, and remove only the file that no Pod uses.
 hints:
   - A route is set with `ssh NODE ip route replace POD_SUBNET via NODE_ADDRESS`.
   - An address is freed with `ssh worker-1 rm /var/lib/cni/networks/pods/ADDRESS`.

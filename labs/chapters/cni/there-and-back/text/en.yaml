@@ -27,7 +27,7 @@ messages:
     expected: a reply to the ping
     observed: no reply
     happened: A node now sends away the packets for its own Pods.
-    next: Start over, and give each node a route to the other's subnet.
+    next: Undo that, and give each node a route to the other's subnet.
   replies:
     expected: a reply to the ping
     observed: no reply
