@@ -6,7 +6,6 @@ level:
   series: load-balancing
   number: 1
   section: one-pod-gets-everything
-  begin: { field: data.connections }
   controls:
     connections: { field: data.connections, min: 1, max: 12 }
 cluster: { nodes: [{ name: worker-1, images: all }] }

@@ -2,7 +2,7 @@ level:
   learned: Weights that match the speeds give each Pod equal work. But what if each Pod sells something else?
 checks:
   fits: { title: No Pod has over 9 s of work }
-  served: { title: Every order is served }
+  served: { title: Every order reaches a Pod }
 messages:
   fits:
     expected: no Pod above the limit

@@ -2,7 +2,7 @@ level:
   learned: A layer 7 proxy reads each request, and forwards it separately. But the Service behind it still picks at random.
 checks:
   fits: { title: No Pod overflows }
-  served: { title: Every order is served }
+  served: { title: Every order reaches a Pod }
 messages:
   fits:
     expected: no Pod above the limit

@@ -2,7 +2,7 @@ level:
   learned: A headless Service gives nginx the Pods' own addresses, which it takes in turn. That is fair, until one Pod is slow.
 checks:
   takes-turns: { title: The Pods take turns }
-  served: { title: Every order is served }
+  served: { title: Every order reaches a Pod }
 messages:
   takes-turns:
     expected: each Pod in turn

@@ -2,7 +2,7 @@ level:
   learned: Layer 7 can route by URL, and in nginx the longest matching prefix wins. But will a proxy survive a release?
 checks:
   routes: { title: Each order reaches the Pod that sells it }
-  served: { title: Every order is served }
+  served: { title: No order is lost }
 messages:
   routes:
     expected: each order at the Pod that sells it

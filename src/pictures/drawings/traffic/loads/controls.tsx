@@ -9,11 +9,11 @@ import { Label } from "../../kit/strokes.tsx";
 import type { Scene } from "./layout.ts";
 
 const SLIDERS = ["connections", "replicas"] as const;
-const TRACK = { margin: 28, gap: 58 };
+const TRACK = { margin: 34, gap: 58 };
 
 export function LoadControls({ layout, handles }: Scene & { readonly handles: Handles }): ReactNode {
   const length = layout.width / 2 - TRACK.margin - TRACK.gap;
-  const y = layout.hub.y + 8;
+  const y = layout.client.y + 52;
   return SLIDERS.map((name, index) => {
     const slider = sliderOf(handles, name);
     if (slider === undefined) return null;

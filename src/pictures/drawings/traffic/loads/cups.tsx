@@ -120,7 +120,7 @@ export function LimitLine({ loads: { limit, unit }, layout: { floor, cup, width,
       <Text
         x={width > column ? column : width / 4}
         y={y + 11}
-        text={[loadsText.limit({ amount }), amount]}
+        text={[loadsText.limit({ amount }), ""]}
         room={column - cup.width - 2 * WALL}
         font="bold"
         ink={INK.bad}
