@@ -3,14 +3,16 @@ meta.description:
   linted: 12hv0e
   text: 介绍 Service 的流量为什么会全部落到一个 Pod 上，四层和七层负载均衡器各能看到什么，以及如何分散一条长连接上的请求。
 (top):
-  source: 4etapn
-  linted: ek89i9
+  source: sx5028
+  linted: wxd5m0
   text: |-
     某个 API 服务过载了，于是你把它从一个副本扩容到三个。新 Pod 已经就绪，也加入了 Service，可所有请求仍然由原来那个 Pod 处理。这并不是故障，再加多少副本也无济于事。
 
+    [[1]]
+
     **负载均衡**（load balancing）就是把流量分散到多个服务端，它们称为**后端**（backend）。图中的客户端通过负载均衡器一阵一阵地发送请求。负载均衡器和 Service 一样，为每条连接选一次 Pod，而客户端会复用连接（keep-alive）。试着找出两种不同的办法，让三个 Pod 都能收到请求，再给慢的那个减负。
 
-    [[1]]
+    [[2]]
 (top)/explorable1.title:
   source: hxeh91
   linted: h2olkf
@@ -193,8 +195,8 @@ four-layers-in-every-request/explorable1.results.1.text:
   linted: xktw6u
   text: '**连接止于代理**，代理按路径转发每个请求。'
 part-3-a-server-for-each-request:
-  source: qlk08d
-  linted: 7hpqaq
+  source: 5423ya
+  linted: 666sxr
   text: |-
     ## 用代理解决
 
@@ -212,9 +214,7 @@ part-3-a-server-for-each-request:
 
     nginx 只在启动时解析一次 `proxy_pass` 中的名称，所以那时 Service 必须已经存在。解析出的地址会一直沿用；ClusterIP 不会变，所以这里没有问题。
 
-    这个办法要求客户端改用新的 URL，即 `http://front`。而在下面的实验中，你不能修改客户端。
-
-    [[4]]
+    这个办法要求客户端改用新的 URL，即 `http://front`。要避免这一点，可以让原来的 Service 选中代理。
 part-3-a-server-for-each-request/explorable1.title:
   source: 6s7i1i
   linted: 6hayn2

@@ -456,6 +456,121 @@ haproxy-checks/simplified.0:
   source: cc7mvv
   linted: 7xoxmh
   text: 这里的 HAProxy 要等请求到来时才补发已到期的健康检查，所以日志到那时才会报告状态变化。
+idle-replicas/task:
+  source: cqat4m
+  linted: vmnm3f
+  text: |-
+    # 多加几个 Pod 试试
+
+    高峰期来了 20 个订单，而一个 Pod 只能接 9 个。**把副本数拖大**，再让新 Pod 也忙起来。
+idle-replicas/level.learned:
+  source: aeq42u
+  linted: mn54d1
+  text: 新 Pod 只能从新连接得到请求。可要是客户端改不了呢？
+idle-replicas/level.controls.connections:
+  source: xzpyuj
+  linted: wf8joi
+  text: 客户端的连接数
+idle-replicas/level.controls.replicas:
+  source: hes5iu
+  linted: cqinky
+  text: 商店的副本数
+idle-replicas/checks.fits.title:
+  source: bsc8m2
+  linted: bf1mx7
+  text: 20 个订单都在红线以下
+idle-replicas/messages.fits.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+idle-replicas/messages.fits.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+idle-replicas/messages.fits.happened:
+  source: 67pbug
+  linted: icm9e1
+  text: 仍有一个 Pod 分到了 {most} 个订单。
+idle-replicas/messages.fits.next:
+  source: oyhizl
+  linted: k6c0hc
+  text: Service 是随机选择的，连接可能挤到同一个 Pod 上。连接多一些就会更均匀。
+idle-replicas/messages.few-pods.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+idle-replicas/messages.few-pods.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+idle-replicas/messages.few-pods.happened:
+  source: d6ykua
+  linted: pjl3fz
+  text: 一个 Pod 分到了 {most} 个订单，而它只能接 9 个。
+idle-replicas/messages.few-pods.next:
+  source: xsbvox
+  linted: e6mqvg
+  text: 即使完全平分，两个 Pod 也只能接 18 个。
+idle-replicas/messages.pinned.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+idle-replicas/messages.pinned.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+idle-replicas/messages.pinned.happened:
+  source: 84lltg
+  linted: 43rukb
+  text: 你为 {pods} 个 Pod 付费，干活的却只有一个。
+idle-replicas/messages.pinned.next:
+  source: ltckpi
+  linted: 32spxr
+  text: 不管有多少个 Pod，一条连接只通向其中一个。
+idle-replicas/messages.served.expected:
+  source: f8e681
+  linted: n4q35w
+  text: 每个订单都有响应
+idle-replicas/messages.served.observed:
+  source: sr95p5
+  linted: uhw6w3
+  text: '{failed} 个失败'
+idle-replicas/messages.served.happened:
+  source: 9ofhsn
+  linted: 84aqnr
+  text: '{failed} 个订单找不到 Pod 来处理。'
+idle-replicas/messages.served.next:
+  source: uaxla9
+  linted: btlggd
+  text: 'Service 需要带有标签 `app: shop` 且正在运行的 Pod。'
+idle-replicas/messages.no-connection.expected:
+  source: 7xbmqo
+  linted: 6k9n80
+  text: 至少一条连接
+idle-replicas/messages.no-connection.observed:
+  source: takjbm
+  linted: 47zz3q
+  text: 没有连接
+idle-replicas/messages.no-connection.happened:
+  source: 90ph35
+  linted: ncwb97
+  text: 没有连接，`checkout` 一个订单也发不出去。
+idle-replicas/messages.no-connection.next:
+  source: htvnci
+  linted: ij7nng
+  text: 把 `connections` 设为不小于 1 的整数。
+idle-replicas/hints.0:
+  source: eurb5d
+  linted: qvlv0v
+  text: 两者缺一不可：Pod 要接得下 20 个订单，连接也要多到能用上这些 Pod。
+idle-replicas/simplified.0:
+  source: p8hrg7
+  linted: aes5t7
+  text: '`connections` 代表客户端连接池的大小。测试会读取它，并为每条连接运行一次 curl。'
+idle-replicas/simplified.1:
+  source: xypal2
+  linted: 1p1r4w
+  text: 上限代表一个 Pod 的处理能力。模拟的 Pod 超过上限也不会变慢。
 lvs-modes/task:
   source: 1n6nrg
   linted: bgkl8h
@@ -1060,6 +1175,85 @@ one-busy-pod/simplified.0:
   source: fhgdnb
   linted: m3e0w0
   text: nginx 1.27 会为每个请求新建连接。如果代理复用连接，就得自己在 Pod 之间做选择。
+overload-a-pod/task:
+  source: 9s3x2s
+  linted: i0ydce
+  text: |-
+    # 压垮一个 Pod
+
+    三个 Pod 分担 12 个订单，毫不费力。一个订单也不加，让其中一个溢出：**拖动连接数**。
+overload-a-pod/level.learned:
+  source: qtliec
+  linted: x48npu
+  text: Service 为每条连接选一个 Pod，这条连接上的订单全都跟着去。多加几个 Pod 总能解决吧？
+overload-a-pod/level.controls.connections:
+  source: xzpyuj
+  linted: wf8joi
+  text: 客户端的连接数
+overload-a-pod/checks.overloads.title:
+  source: 4agdys
+  linted: 07skn2
+  text: 有一个 Pod 溢出
+overload-a-pod/messages.overloads.expected:
+  source: h6hyw2
+  linted: zizcuz
+  text: 有 Pod 超过上限
+overload-a-pod/messages.overloads.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+overload-a-pod/messages.overloads.happened:
+  source: ziokf1
+  linted: 7s990n
+  text: 最忙的 Pod 有 {most} 个订单，而它能接 9 个。
+overload-a-pod/messages.overloads.next:
+  source: gsqsye
+  linted: xhrgp0
+  text: 每条连接都会单独选一次 Pod。怎样让 Service 少选几次？
+overload-a-pod/messages.two.expected:
+  source: h6hyw2
+  linted: zizcuz
+  text: 有 Pod 超过上限
+overload-a-pod/messages.two.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+overload-a-pod/messages.two.happened:
+  source: om8a9j
+  linted: v8pkh2
+  text: 只有两条连接，已经有一个 Pod 睡着了。
+overload-a-pod/messages.two.next:
+  source: eutxmh
+  linted: kgbawt
+  text: 另外两个仍在分担订单。
+overload-a-pod/messages.no-connection.expected:
+  source: 7xbmqo
+  linted: 6k9n80
+  text: 至少一条连接
+overload-a-pod/messages.no-connection.observed:
+  source: takjbm
+  linted: 47zz3q
+  text: 没有连接
+overload-a-pod/messages.no-connection.happened:
+  source: 90ph35
+  linted: ncwb97
+  text: 没有连接，`checkout` 一个订单也发不出去。
+overload-a-pod/messages.no-connection.next:
+  source: htvnci
+  linted: ij7nng
+  text: 把 `connections` 设为不小于 1 的整数。
+overload-a-pod/hints.0:
+  source: 37uhp9
+  linted: iyh6ee
+  text: 同一条连接上的订单都会到达同一个 Pod。
+overload-a-pod/simplified.0:
+  source: p8hrg7
+  linted: aes5t7
+  text: '`connections` 代表客户端连接池的大小。测试会读取它，并为每条连接运行一次 curl。'
+overload-a-pod/simplified.1:
+  source: xypal2
+  linted: 1p1r4w
+  text: 上限代表一个 Pod 的处理能力。模拟的 Pod 超过上限也不会变慢。
 racks-and-hops/task:
   source: pp5kli
   linted: 9sj8a3
@@ -1311,6 +1505,111 @@ racks-and-hops/simplified.0:
   source: r8hnr0
   linted: 8t0zgo
   text: 现代数据中心通常用多台脊（spine）交换机代替单台核心交换机，并通过 ECMP 在它们之间分担流量。
+release-day/task:
+  source: nyskfk
+  linted: 6ahscb
+  text: |-
+    # 发布日
+
+    `checkout` 通过一条连接把所有订单发往 `http://shop`。有一个带标签 `app: nginx` 的代理闲置着，它会把请求转发到 `http://pods:8080`。
+
+    编辑 `shop.yaml`，让**三个 Pod 都收到订单**，执行 `kubectl rollout restart deployment shop` 之后也是如此。**应用**会重建两个 Service，并重启 nginx。
+release-day/level.learned:
+  source: 8ienvr
+  linted: hexccl
+  text: ClusterIP 不随 Pod 改变，代价是只能随机选择。既要轮询又要经得起发布，代理就得像 Ingress 控制器那样跟踪 Pod 的变化。
+release-day/steps.spread:
+  source: wrffv4
+  linted: hkz4cv
+  text: 今天要发布，可一条连接快把一个 Pod 压垮了。**让三个 Pod 都收到订单**，然后点击“应用”。
+release-day/steps.release:
+  source: j6y0sj
+  linted: xfnvz1
+  text: 本来已经好了，可发布替换了所有 Pod。**给 nginx 一个不随 Pod 改变的地址**。
+release-day/checks.spread.title:
+  source: ndlrry
+  linted: ehz3hv
+  text: 三个 Pod 都收到订单
+release-day/checks.release.title:
+  source: f5xj2f
+  linted: v9u1iz
+  text: 发布之后依然如此
+release-day/messages.spread.expected:
+  source: hsz0ao
+  linted: s7k0dw
+  text: 三个 Pod 都有订单
+release-day/messages.spread.happened:
+  source: 703smx
+  linted: chh8fd
+  text: 三个 Pod 中只有 {found} 个收到订单。
+release-day/messages.spread.next:
+  source: 97fzfz
+  linted: xyz3dq
+  text: Service 无法拆分一条连接。图中哪个组件可以？
+release-day/messages.served.expected:
+  source: nqfpt1
+  linted: j3wpfx
+  text: 商店返回响应
+release-day/messages.served.happened:
+  source: 3zb9k2
+  linted: ad2ldb
+  text: 没有订单到达商店的 Pod。
+release-day/messages.served.next:
+  source: 6w9p4c
+  linted: xcnmin
+  text: 顺着选择器和端口查一遍：从 `shop` 到 nginx，再从 `pods` 到各个 Pod。
+release-day/messages.loop.expected:
+  source: jh6k35
+  linted: smrof7
+  text: 有一个 Service 从 nginx 通向商店
+release-day/messages.loop.happened:
+  source: i0xg4x
+  linted: zf3n68
+  text: '`pods` 现在选中的是 nginx 自己，所以 nginx 找不到商店。'
+release-day/messages.loop.next:
+  source: 9mlgq1
+  linted: 5arg2h
+  text: 客户端访问的是两个 Service 中的哪一个？
+release-day/messages.port.expected:
+  source: d7bvu0
+  linted: e1e637
+  text: Service 接受 8080 端口
+release-day/messages.port.happened:
+  source: blbmlq
+  linted: ygl2rh
+  text: '`pods` 有了固定地址，但它的 8080 端口没有响应。'
+release-day/messages.port.next:
+  source: 8b2xdx
+  linted: h89dt2
+  text: ClusterIP 只接受发往 Service 的 `port` 的连接。
+release-day/messages.release.expected:
+  source: 5uir68
+  linted: r5pm9d
+  text: 三个新 Pod 都有订单
+release-day/messages.release.happened:
+  source: hub3vr
+  linted: bm9n0q
+  text: nginx 只解析过一次 Pod 的地址，现在仍在访问旧 Pod。
+release-day/messages.release.next:
+  source: suvkcx
+  linted: r0uw1v
+  text: 是哪一行让 `pods` 没有自己的地址？
+release-day/hints.0:
+  source: m6vm7k
+  linted: gwg302
+  text: 客户端的连接必须终止于 nginx。Service 通向哪里由选择器决定。
+release-day/hints.1:
+  source: d5ts0s
+  linted: 95llkw
+  text: '去掉 `clusterIP: None`，Service 就会得到一个 ClusterIP，发布不会改变它。'
+release-day/hints.2:
+  source: 8zfcs9
+  linted: wu3dva
+  text: '让 `shop` 选择 `app: nginx`。在 `pods` 中删除 `clusterIP: None`，并把 `port` 设为 8080。'
+release-day/simplified.0:
+  source: fhgdnb
+  linted: m3e0w0
+  text: nginx 1.27 会为每个请求新建连接。如果代理复用连接，就得自己在 Pod 之间做选择。
 repair-data-center/task:
   source: ndkuhu
   linted: 4lseu4
@@ -1633,6 +1932,196 @@ repair-lvs-dr/simplified.1:
   source: oe3o4j
   linted: v5kity
   text: 这里总是 `web-1` 最先应答 ARP。在真实网络中，谁抢先并不固定，所以故障会时有时无。
+slow-pod/task:
+  source: kecy8f
+  linted: yumyek
+  text: |-
+    # 救救慢 Pod
+
+    平均分配压垮了慢的那个 Pod。`weight` 翻倍，订单也翻倍。**调整权重**，让每一堆都不超过红线。
+slow-pod/level.learned:
+  source: akc4wb
+  linted: z2hrkv
+  text: 权重与速度相称，各个 Pod 的工作量就相同。可要是每个 Pod 卖的东西不一样呢？
+slow-pod/checks.fits.title:
+  source: hdi9xn
+  linted: mlsp2w
+  text: 每个 Pod 的工作量不超过 9 秒
+slow-pod/checks.served.title:
+  source: y1bovz
+  linted: ln2ue4
+  text: 每个订单都到达 Pod
+slow-pod/messages.fits.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+slow-pod/messages.fits.observed:
+  source: 0zzk4t
+  linted: m0lw8y
+  text: 一个 Pod 有 {most} 秒的工作量
+slow-pod/messages.fits.happened:
+  source: myf809
+  linted: k1fsop
+  text: '`{busiest}` 有 {most} 秒的工作量。'
+slow-pod/messages.fits.next:
+  source: e0xksy
+  linted: 6bgyg8
+  text: 提高其他 Pod 的权重。速度快一倍，就能多接一倍的订单。
+slow-pod/messages.backward.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+slow-pod/messages.backward.observed:
+  source: 0zzk4t
+  linted: m0lw8y
+  text: 一个 Pod 有 {most} 秒的工作量
+slow-pod/messages.backward.happened:
+  source: hh52hu
+  linted: 31u3w0
+  text: 最慢的 Pod 反而订单最多，工作量达 {most} 秒。
+slow-pod/messages.backward.next:
+  source: 8ezfir
+  linted: slv18m
+  text: 权重越高，订单越多，所以高权重应该给快的 Pod。
+slow-pod/messages.left-out.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+slow-pod/messages.left-out.observed:
+  source: 0zzk4t
+  linted: m0lw8y
+  text: 一个 Pod 有 {most} 秒的工作量
+slow-pod/messages.left-out.happened:
+  source: he7ouc
+  linted: c54z9f
+  text: 一个 Pod 闲着，而 `{busiest}` 有 {most} 秒的工作量。
+slow-pod/messages.left-out.next:
+  source: 9c23mg
+  linted: mtvyay
+  text: 慢的 Pod 也得接一两个订单。
+slow-pod/messages.least-connections.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+slow-pod/messages.least-connections.observed:
+  source: 0zzk4t
+  linted: m0lw8y
+  text: 一个 Pod 有 {most} 秒的工作量
+slow-pod/messages.least-connections.happened:
+  source: 5l81ni
+  linted: sabwhl
+  text: '`least_conn` 没有用：`{busiest}` 有 {most} 秒的工作量。'
+slow-pod/messages.least-connections.next:
+  source: f5280t
+  linted: zv05he
+  text: 它统计的是正在处理的订单，而这个客户端一次只发一个。请改用权重。
+slow-pod/messages.served.expected:
+  source: f8e681
+  linted: n4q35w
+  text: 每个订单都有响应
+slow-pod/messages.served.observed:
+  source: sr95p5
+  linted: uhw6w3
+  text: '{failed} 个失败'
+slow-pod/messages.served.happened:
+  source: j8he8v
+  linted: igy0er
+  text: 有 {failed} 个订单，nginx 没能交给任何 Pod。
+slow-pod/messages.served.next:
+  source: z9dk6r
+  linted: 22hekx
+  text: 不要改动后端的名称和 `proxy_pass` 这一行。
+slow-pod/hints.0:
+  source: 2wnyv9
+  linted: um9z8x
+  text: '`shop-2` 处理一个订单的时间里，`shop-3` 能处理两个。`shop-1` 能处理几个？'
+slow-pod/simplified.0:
+  source: v1kyfg
+  linted: 8g9hk3
+  text: 权重适合速度已知的后端。如果速度会变，且请求是并发的，`least_conn` 能自动适应。
+slow-pod/simplified.1:
+  source: xypal2
+  linted: 1p1r4w
+  text: 上限代表一个 Pod 的处理能力。模拟的 Pod 超过上限也不会变慢。
+split-the-connection/task:
+  source: xlap8s
+  linted: doxh79
+  text: |-
+    # 从不断开的客户端
+
+    这个客户端只肯用一条连接。**让选择器指向能拆分它的代理**。四层只看到字节流，七层能看到 HTTP 请求。
+split-the-connection/level.learned:
+  source: qty8hm
+  linted: d1kxsb
+  text: 七层代理读取每个请求，并分别转发。但它后面的 Service 仍在随机选择。
+split-the-connection/checks.fits.title:
+  source: uh6f4o
+  linted: ty0c2o
+  text: 没有 Pod 溢出
+split-the-connection/checks.served.title:
+  source: y1bovz
+  linted: ln2ue4
+  text: 每个订单都到达 Pod
+split-the-connection/messages.fits.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+split-the-connection/messages.fits.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+split-the-connection/messages.fits.happened:
+  source: f2spw8
+  linted: bt0i3t
+  text: 这条连接把 {most} 个订单送到了同一个 Pod。
+split-the-connection/messages.fits.next:
+  source: hxvju8
+  linted: oz3l41
+  text: 每个代理的标签都在图中。
+split-the-connection/messages.layer-4.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+split-the-connection/messages.layer-4.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+split-the-connection/messages.layer-4.happened:
+  source: qb3pkm
+  linted: q1gcmp
+  text: 进来一条连接，出去还是一条，订单照样堆在一起。
+split-the-connection/messages.layer-4.next:
+  source: t8t0a1
+  linted: d4o9kf
+  text: 在 `mode tcp` 下，HAProxy 和 Service 一样工作在四层，看不出一个订单在哪里结束。
+split-the-connection/messages.served.expected:
+  source: f8e681
+  linted: n4q35w
+  text: 每个订单都有响应
+split-the-connection/messages.served.observed:
+  source: sr95p5
+  linted: uhw6w3
+  text: '{failed} 个失败'
+split-the-connection/messages.served.happened:
+  source: nz0lyl
+  linted: gn1bmd
+  text: Service 没有可用的后端，{failed} 个订单失败了。
+split-the-connection/messages.served.next:
+  source: 6a6p57
+  linted: g56zcp
+  text: 照着图输入代理的标签，端口保持不变。
+split-the-connection/hints.0:
+  source: 5lnmo8
+  linted: 8a5dmc
+  text: 只有理解 HTTP 的代理才能区分订单。在 `app:` 后面输入它的标签。
+split-the-connection/simplified.0:
+  source: 6e7jmx
+  linted: gwa7dw
+  text: 这两个程序都能工作在四层或七层。这里 HAProxy 使用 `mode tcp`，而 nginx 1.27 为每个请求新建一条连接。
+split-the-connection/simplified.1:
+  source: xypal2
+  linted: 1p1r4w
+  text: 上限代表一个 Pod 的处理能力。模拟的 Pod 超过上限也不会变慢。
 spread-with-ecmp/task:
   source: ouknrh
   linted: 5t4his
@@ -1720,6 +2209,164 @@ spread-with-ecmp/simplified.0:
   source: u5p5sc
   linted: j1i3sd
   text: 这里用的是静态路由。在生产环境中，每台机器都通过 BGP 通告这个地址，机器一出故障，对应的下一跳就会撤销。
+take-turns/task:
+  source: l7ucc8
+  linted: tak2wo
+  text: |-
+    # 别再掷骰子
+
+    18 个订单，18 个位置，随机选择就会溢出。nginx 本可以轮询，但 ClusterIP 挡住了 Pod。**把它设为 `None`**，再修好随之出现的问题。
+take-turns/level.learned:
+  source: 71v76k
+  linted: jppqjn
+  text: 无头 Service 把 Pod 自己的地址交给 nginx，由它轮询。这很公平，除非有个 Pod 特别慢。
+take-turns/checks.takes-turns.title:
+  source: rajkmm
+  linted: dlzo1q
+  text: 各个 Pod 轮流接单
+take-turns/checks.served.title:
+  source: y1bovz
+  linted: ln2ue4
+  text: 每个订单都到达 Pod
+take-turns/messages.takes-turns.expected:
+  source: 493gzw
+  linted: 5mv8d5
+  text: 每个 Pod 轮流接单
+take-turns/messages.takes-turns.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+take-turns/messages.takes-turns.happened:
+  source: 9shayc
+  linted: 3nbgc9
+  text: Service 随机选择，给了一个 Pod {most} 个订单。
+take-turns/messages.takes-turns.next:
+  source: frolzn
+  linted: 78gz5c
+  text: 没有 ClusterIP 时，名称 `pods` 会解析为各个 Pod 自己的地址。
+take-turns/messages.served.expected:
+  source: f8e681
+  linted: n4q35w
+  text: 每个订单都有响应
+take-turns/messages.served.observed:
+  source: sr95p5
+  linted: uhw6w3
+  text: '{failed} 个失败'
+take-turns/messages.served.happened:
+  source: w5sxst
+  linted: u0rx2z
+  text: nginx 连不上任何 Pod，{failed} 个订单失败了。
+take-turns/messages.served.next:
+  source: yjc6kl
+  linted: 4gcsf5
+  text: ClusterIP 只接受发往 Service 的 `port` 的连接，而且选择器必须匹配 Pod。
+take-turns/messages.served/port.expected:
+  source: f8e681
+  linted: n4q35w
+  text: 每个订单都有响应
+take-turns/messages.served/port.observed:
+  source: sr95p5
+  linted: uhw6w3
+  text: '{failed} 个失败'
+take-turns/messages.served/port.happened:
+  source: jh76sl
+  linted: 29sx5z
+  text: nginx 现在直接访问 Pod 了，但端口不对。
+take-turns/messages.served/port.next:
+  source: k8j8h8
+  linted: 5ms5fl
+  text: 之前是 ClusterIP 在转换端口。现在 `proxy_pass` 该用哪个端口？
+take-turns/hints.0:
+  source: fuouku
+  linted: 9pfj7l
+  text: '设置 `clusterIP: None` 之后，80 端口不再被转换为 8080。请修改 `proxy_pass` 中的端口。'
+take-turns/simplified.0:
+  source: hkm4r8
+  linted: cv8h34
+  text: ClusterIP 不可修改，所以每次测试都会重建 Service，并重新加载 nginx。
+take-turns/simplified.1:
+  source: uv8ry5
+  linted: aliwiw
+  text: nginx 只解析一次名称，所以这些地址在滚动更新后就会失效。
+take-turns/simplified.2:
+  source: xypal2
+  linted: 1p1r4w
+  text: 上限代表一个 Pod 的处理能力。模拟的 Pod 超过上限也不会变慢。
+tea-or-teapot/task:
+  source: ikwjib
+  linted: xnmhi6
+  text: |-
+    # 到礼品店买茶
+
+    `/tea` 的订单送错了 Pod。Service 读不到 URL，但 nginx 可以。**为它们添加一个 `location`**，同时留意茶壶。
+tea-or-teapot/level.learned:
+  source: ztrkin
+  linted: zme6rc
+  text: 七层可以按 URL 路由，在 nginx 中最长的匹配前缀优先。可代理经得起一次发布吗？
+tea-or-teapot/checks.routes.title:
+  source: ubpfhm
+  linted: 8a7d1e
+  text: 每个订单都到达出售该商品的 Pod
+tea-or-teapot/checks.served.title:
+  source: snnjf1
+  linted: uerowm
+  text: 没有订单丢失
+tea-or-teapot/messages.routes.expected:
+  source: 2z4j9q
+  linted: os22nv
+  text: 每个订单都在出售该商品的 Pod
+tea-or-teapot/messages.routes.observed:
+  source: rue0pu
+  linted: hhobxj
+  text: '`{path}` 到了 `{pod}`'
+tea-or-teapot/messages.routes.happened:
+  source: ezul2o
+  linted: vhi7on
+  text: '`{path}` 的订单到了 `{pod}`，可它不卖这个。'
+tea-or-teapot/messages.routes.next:
+  source: nbawji
+  linted: 60dcwe
+  text: 仿照 `/cake` 那一行：先写路径，再写出售它的 Pod。
+tea-or-teapot/messages.prefix.expected:
+  source: 2z4j9q
+  linted: os22nv
+  text: 每个订单都在出售该商品的 Pod
+tea-or-teapot/messages.prefix.observed:
+  source: rue0pu
+  linted: hhobxj
+  text: '`{path}` 到了 `{pod}`'
+tea-or-teapot/messages.prefix.happened:
+  source: lsv94q
+  linted: lzbdks
+  text: 茶送对了，可茶壶的订单也跟着去了茶吧。
+tea-or-teapot/messages.prefix.next:
+  source: 88ta7y
+  linted: aps6ex
+  text: '`location` 会匹配所有以它开头的路径。最长的匹配优先，所以给 `/teapot` 单独写一个。'
+tea-or-teapot/messages.served.expected:
+  source: f8e681
+  linted: n4q35w
+  text: 每个订单都有响应
+tea-or-teapot/messages.served.observed:
+  source: sr95p5
+  linted: uhw6w3
+  text: '{failed} 个失败'
+tea-or-teapot/messages.served.happened:
+  source: zw0xf1
+  linted: 5mmyrv
+  text: '{failed} 个订单没有到达任何 Pod。'
+tea-or-teapot/messages.served.next:
+  source: 2gjm19
+  linted: 14dq0e
+  text: 路径末尾不要加斜杠，并在 `proxy_pass` 中写上图里的 Pod 名称。
+tea-or-teapot/hints.0:
+  source: 0di9r7
+  linted: k81n8n
+  text: '`/teapot` 以 `/tea` 开头。为两者各加一行，或者用 `location = /tea` 精确匹配。'
+tea-or-teapot/simplified.0:
+  source: 3dj73l
+  linted: oo3fkx
+  text: 每个 Pod 都有一个同名的无头 Service，并且响应任何路径。真实的应用会对错误的路径返回 404。
 who-decides/task:
   source: 6kyztu
   linted: o49sgk
