@@ -53,12 +53,6 @@ wrong:
       - sleep 2
     fails: served
     move: half-repair
-  waits-too-long:
-    commands:
-      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
-      - sleep 65
-    fails: running
-    message: node-lost
   all-at-once:
     commands:
       - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests

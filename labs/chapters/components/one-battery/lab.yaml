@@ -25,6 +25,8 @@ level:
 cluster:
   workers: 1
   kubeadm: true
+  # Without node-lifecycle, the learner can think for longer than a kubelet may be silent.
+  controllers: [deployment, replica-set, daemon-set, endpoint-slice, garbage-collector, service-account]
   nodes: { worker-1: { images: all } }
   flows:
     - name: customers
@@ -34,6 +36,8 @@ cluster:
       ratePerSecond: 10
 setUp:
   - kubectl create service clusterip shop --tcp=80 --clusterip=10.96.0.80
+  - sleep 1
+  - kubectl taint nodes --all node.kubernetes.io/not-ready-
   - sleep 5
   - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
   - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root

@@ -2,6 +2,7 @@ level:
   learned: "Components never call each other: each finds its work in the API server, even much later. Two are asleep and the shop sells, so how many does it need?"
 simplified:
   - A restarted scheduler or controller manager works at once. A real one first waits about 15 seconds for its Lease.
+  - No controller watches the nodes here. A real cluster gives up on a node whose kubelet is silent for 50 seconds.
 checks:
   running:
     title: A Pod runs
@@ -35,11 +36,6 @@ messages:
     observed: no endpoints
     happened: "The Pod runs, yet no customer finds it! It is not on the Service's list of ready Pods."
     next: "One component needs a second turn. Which one keeps objects up to date?"
-  node-lost:
-    expected: served customers
-    observed: a failed node
-    happened: "The kubelet was silent for so long that the controllers marked its node as failed."
-    next: "Wake the kubelet, and then the controllers."
   overload:
     expected: served customers
     observed: several components run
