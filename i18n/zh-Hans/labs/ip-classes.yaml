@@ -892,14 +892,6 @@ five-classes/messages.reserved.next:
   source: la40gb
   linted: if4713
   text: '{missing} 类的开头几位是 {bits}。'
-five-classes/milestones.found.gained:
-  source: b2pz7w
-  linted: 9u3kto
-  text: 找到了 {name} 类。
-five-classes/milestones.refused.gained:
-  source: xzjmfa
-  linted: nncb2p
-  text: 被拒绝了！
 five-classes/hints.0:
   source: slx7q5
   linted: ke30iq
@@ -1561,9 +1553,9 @@ room-for-pods/messages.free.happened:
   linted: ghu5gb
   text: '`{network}` 占用了整个 {cidr}，它的下一台机器就可能被你的 Pod 遮住。'
 room-for-pods/messages.free.next:
-  source: qk510c
-  linted: vm42jy
-  text: 找找私有网段里不是灰色的部分。
+  source: b7k0ec
+  linted: 1oyx83
+  text: 找找私有网段里空着的部分。
 room-for-pods/messages.public.expected:
   source: kqiiog
   linted: g41s4s
@@ -1773,17 +1765,17 @@ starve-the-printer/task:
 
     路由器用 DHCP 出租地址，先到先得。分不到的主机会怎么办？**缩小地址池**，只让打印机落空。
 starve-the-printer/level.learned:
-  source: z6il0c
-  linted: evt7a0
-  text: 收不到 DHCP 应答时，主机会随机选一个 169.254 地址，只在本链路上可用。可这台打印机没有屏幕，没法告诉你选了哪个。
+  source: 8zuo9b
+  linted: x5iqom
+  text: 收不到 DHCP 应答时，很多主机会随机选一个 169.254 地址，路由器不转发这种地址。这样的打印机该怎么找？
 starve-the-printer/checks.printer.title:
   source: 9ss4gl
   linted: 247nr6
   text: 打印机落入 169.254
 starve-the-printer/checks.phones.title:
-  source: 0uhwqm
-  linted: g36i07
-  text: 两部手机都分到地址
+  source: 45zr05
+  linted: 5t5qu2
+  text: 两部手机都留在地址池里
 starve-the-printer/messages.printer.expected:
   source: ofjwhp
   linted: jazwdw
@@ -1793,9 +1785,9 @@ starve-the-printer/messages.printer.happened:
   linted: 7lb2a2
   text: 打印机最后申请，地址池里还有 {found} 可以给它。
 starve-the-printer/messages.printer.next:
-  source: u1s5g4
-  linted: fd12i4
-  text: 把最后一个数改小。首尾两个地址都属于地址池。
+  source: 1yvv0b
+  linted: lfu6ih
+  text: 让最后一个数靠近第一个。首尾两个地址都属于地址池。
 starve-the-printer/messages.phones.expected:
   source: x1kcfz
   linted: 4z0smw
@@ -1809,9 +1801,9 @@ starve-the-printer/messages.phones.next:
   linted: 8cqjak
   text: 在 192.168.0 里给每部手机留一个地址。
 starve-the-printer/hints.0:
-  source: 3mrar2
-  linted: geyshl
-  text: 两部手机需要两个地址，比如 .201 和 .202。
+  source: oppv5p
+  linted: otp6y1
+  text: 两部手机需要两个地址，比如 .3 和 .4。
 starve-the-printer/simplified.0:
   source: c09bw5
   linted: mm1lpd

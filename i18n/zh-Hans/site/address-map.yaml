@@ -22,6 +22,10 @@ podsOn:
   source: posgl6
   linted: t4w1mo
   text: '{name} 上的 Pod'
+podRanges:
+  source: njodbo
+  linted: cgbqq7
+  text: 各节点留给 Pod 的地址
 pool:
   source: 000obq
   linted: nykh4f
