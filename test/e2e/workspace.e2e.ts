@@ -303,14 +303,18 @@ test("a reloaded lab never shows a step that is done", async ({ page }) => {
   expect(await page.evaluate("[...shownSteps]")).toEqual(["deleted"]);
 });
 
+test("the help has the chapter's example", async ({ page }) => {
+  const bench = await openLab(page, embedPath, "first-steps/run-a-pod");
+  await openHelp(bench);
+  await bench.getByText("The chapter's example").click();
+  await expect(bench.locator(".wb-listings[open]")).toContainText("kubectl");
+});
+
 test("a task's command runs, and a broken rule comes without praise and goes with Start over", async ({ page }) => {
   const bench = await openLab(page, embedPath, "ip-classes/no-pod-cidr");
   await bench.getByRole("button", { name: "Whole task" }).click();
   await bench.locator(".lab-drawer").getByRole("button", { name: "Run" }).click();
   await expect(screenOf(bench)).toContainText("<none>");
-  await openHelp(bench);
-  await bench.getByText("The chapter's example").click();
-  await expect(bench.locator(".wb-listings[open]")).toContainText("kubectl");
   await type(bench, "kubectl delete node worker-3");
   await expect(captionOf(bench)).toContainText("The task forbids that.");
   await expect(bench.locator(".lab-praise")).toHaveCount(0);
