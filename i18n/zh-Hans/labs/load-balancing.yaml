@@ -1527,13 +1527,13 @@ release-day/steps.release:
   linted: xfnvz1
   text: 本来已经好了，可发布替换了所有 Pod。**给 nginx 一个不随 Pod 改变的地址**。
 release-day/checks.spread.title:
-  source: ndlrry
-  linted: ehz3hv
-  text: 三个 Pod 都收到订单
+  source: jli1y8
+  linted: oiakr8
+  text: 旧 Pod 分担订单
 release-day/checks.release.title:
-  source: f5xj2f
-  linted: v9u1iz
-  text: 发布之后依然如此
+  source: fr35rh
+  linted: dh7afy
+  text: 新 Pod 也一样
 release-day/messages.spread.expected:
   source: hsz0ao
   linted: s7k0dw
@@ -1587,9 +1587,9 @@ release-day/messages.release.expected:
   linted: r5pm9d
   text: 三个新 Pod 都有订单
 release-day/messages.release.happened:
-  source: hub3vr
-  linted: bm9n0q
-  text: nginx 只解析过一次 Pod 的地址，现在仍在访问旧 Pod。
+  source: auzcae
+  linted: jsfs2c
+  text: 发布之前，订单是分摊开的。nginx 只解析过一次 Pod 的地址，现在仍在访问旧 Pod。
 release-day/messages.release.next:
   source: suvkcx
   linted: r0uw1v
@@ -1603,9 +1603,9 @@ release-day/hints.1:
   linted: 95llkw
   text: '去掉 `clusterIP: None`，Service 就会得到一个 ClusterIP，发布不会改变它。'
 release-day/hints.2:
-  source: 8zfcs9
-  linted: wu3dva
-  text: '让 `shop` 选择 `app: nginx`。在 `pods` 中删除 `clusterIP: None`，并把 `port` 设为 8080。'
+  source: o9vjhl
+  linted: p9qgkb
+  text: '让 `shop` 选择 `app: nginx`。在 `pods` 中删除 `clusterIP: None`。'
 release-day/simplified.0:
   source: fhgdnb
   linted: m3e0w0

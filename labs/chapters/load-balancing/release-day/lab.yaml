@@ -61,4 +61,4 @@ diagnoses:
     holds: >-
       cluster.services.exists(s, s.metadata.name == "shop" && s.spec.selector.app == "nginx") &&
       cluster.services.exists(s, s.metadata.name == "pods" && s.spec.clusterIP != "None" && s.spec.ports.all(p, p.port != 8080))
-replies: { harms: [served], mayBreak: [port] }
+replies: { harms: [served] }

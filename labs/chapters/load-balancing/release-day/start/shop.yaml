@@ -13,4 +13,4 @@ metadata: { name: pods }
 spec:
   clusterIP: None
   selector: { app: shop }
-  ports: [{ port: 80, targetPort: 8080 }]
+  ports: [{ port: 8080, targetPort: 8080 }]

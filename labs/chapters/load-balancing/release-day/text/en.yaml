@@ -4,8 +4,8 @@ steps:
   spread: It is release day, and one connection is drowning one Pod. **Get orders to all three,** and press Apply.
   release: That worked, until the release replaced every Pod. **Give nginx an address that outlives them.**
 checks:
-  spread: { title: All three Pods get orders }
-  release: { title: They still do after a release }
+  spread: { title: The old Pods share the orders }
+  release: { title: So do the new ones }
 messages:
   spread:
     expected: orders at all three Pods
@@ -25,11 +25,11 @@ messages:
     next: A cluster IP accepts only the `port` of its Service.
   release:
     expected: orders at all three new Pods
-    happened: nginx looked the Pods up once, and still calls the old ones.
+    happened: The orders were shared until the release. nginx looked the Pods up once, and still calls the old ones.
     next: Which line keeps `pods` from having an address of its own?
 hints:
   - The client's connection must end at nginx. A selector decides where a Service leads.
   - "Without `clusterIP: None`, a Service gets a cluster IP, which a release does not change."
-  - "Let `shop` select `app: nginx`. In `pods`, delete `clusterIP: None`, and set `port` to 8080."
+  - "Let `shop` select `app: nginx`. In `pods`, delete `clusterIP: None`."
 simplified:
   - nginx 1.27 opens a new connection for each request. A proxy that reuses its connections would have to choose among the Pods itself.

@@ -30,6 +30,7 @@ export function PodCup(props: Props): ReactNode {
   const half = cup.width / 2 + WALL;
   const center = { x: 0, y: floor + WALL + podRadius };
   const nameY = center.y + podRadius + LINE / 2;
+  const isNew = loads.earlier?.pods.every(({ name }) => name !== pod.name) === true;
   const mood = moodOf(own);
   const inks: Partial<Record<Mood, string>> = loads.unit === "paths" ? {} : { asleep: INK.quiet, dead: INK.bad };
   const ink = inks[mood] ?? "var(--name-color)";
@@ -52,7 +53,13 @@ export function PodCup(props: Props): ReactNode {
         font="bold"
         ink={ink}
       />
-      <Text x={0} y={nameY} text={pod.label} room={column} font="code" />
+      <Text
+        x={0}
+        y={nameY}
+        text={isNew ? `${pod.label} (${spreadText.created()})` : pod.label}
+        room={column}
+        font="code"
+      />
       <Text x={0} y={nameY + LINE} text={noteOf(loads, pod)} room={column} font="bold" ink={ink} />
     </g>
   );

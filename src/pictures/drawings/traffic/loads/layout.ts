@@ -74,7 +74,8 @@ function cupOf({ unit, limit, orders, pods }: Loads, room: Size): Cup {
     const capacity = limit ?? CUP_ROWS * Math.ceil((orders.length + 1) / 2 / CUP_ROWS);
     const across = Math.max(2, Math.ceil(capacity / CUP_ROWS));
     const rows = Math.ceil(capacity / across);
-    const pitch = clamp(Math.min(room.height / (rows + 1.3), room.width / (across + 0.7)), 1, PITCH_MAX);
+    const heapRows = orders.length - capacity > HEAP_BASE ? 2 : 1;
+    const pitch = clamp(Math.min(room.height / (rows + heapRows), room.width / (across + 0.7)), 1, PITCH_MAX);
     return { width: across * pitch, height: rows * pitch, pitch, across, capacity };
   }
   const capacity = limit ?? Math.ceil(orders.length * 0.66);

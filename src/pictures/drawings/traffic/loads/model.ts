@@ -9,6 +9,8 @@ export interface Loads extends Route {
   readonly unit: "orders" | "seconds" | "paths";
   readonly limit: number | undefined;
   readonly wantsOverload: boolean;
+  /** The same test before what the failed check has done, such as a rollout. */
+  readonly earlier?: Loads | undefined;
 }
 
 export interface OrderMark extends SentOrder {

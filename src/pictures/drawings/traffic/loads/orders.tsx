@@ -1,7 +1,7 @@
 // The orders, on their way and in the cups.
 import type { ReactNode } from "react";
 import { interpolate, type Point, pointAlong } from "../../../views/geometry.ts";
-import { Face, type Mood } from "../../kit/face.tsx";
+import { Expression, Face, type Mood } from "../../kit/face.tsx";
 import { progress } from "../../kit/motion.ts";
 import { around } from "../../kit/seats.ts";
 import { INK, Label } from "../../kit/strokes.tsx";
@@ -54,7 +54,13 @@ function Order({ loads, layout: { cup }, order, hasArrived }: OrderProps): React
   if (hasArrived && pod === "") return <Face {...ORIGIN} radius={10} mood="dead" />;
   if (unit === "orders") return <Face {...ORIGIN} radius={cup.pitch * 0.45} mood={mood} />;
   const block = around(ORIGIN, cup.width - 2, Math.max(1, work * cup.pitch - 1.5));
-  if (unit === "seconds") return <rect {...block} rx={3} fill={isBad ? INK.bad : INK.act} />;
+  if (unit === "seconds")
+    return (
+      <>
+        <rect {...block} rx={3} fill={isBad ? INK.bad : INK.act} />
+        <Expression {...ORIGIN} radius={Math.min(14, 0.7 * block.height)} mood={mood} ink={INK.paper} />
+      </>
+    );
   return (
     <g data-color={colorOf(loads, path)}>
       <rect {...block} rx={5} fill="var(--name-color)" />

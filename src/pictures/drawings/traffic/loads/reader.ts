@@ -12,7 +12,10 @@ type Options = PictureOptions["loads"];
 
 export const loadsReader: Reader<"loads", Loads> = {
   read: (run, options) => ({
-    data: untilChanged(run, options, () => readLoads(worldAfter(withExperiment(run).world), options)),
+    data: untilChanged(run, options, () => ({
+      ...readLoads(worldAfter(withExperiment(run).world), options),
+      earlier: run.told?.experiment && readLoads(worldAfter(run.world), options),
+    })),
   }),
   showsTrouble: ({ orders, wantsOverload }) =>
     orders.length === 0 || orders.some(({ pod }) => pod === "") || orders.some(({ isBad }) => isBad) !== wantsOverload,
