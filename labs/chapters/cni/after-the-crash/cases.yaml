@@ -26,10 +26,12 @@ wrong:
     commands:
       - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.3
       - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.5
-    fails: reserved
+    fails: starts
+    message: reserved
     move: harmful
   all-files:
     commands:
       - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.3
       - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.*
-    fails: reserved
+    fails: starts
+    message: reserved

@@ -46,13 +46,13 @@ checks:
       - ping: { from: default/api, to: default/web-1 }
   - id: starts
     conditions:
-      - { object: pod/web-4, field: status.phase, equals: Running }
-  - id: reserved
-    guard: true
-    critical: true
-    conditions:
-      - each: [web-1, web-2, web-3]
+      - message: reserved
+        each: [web-1, web-2, web-3]
         command: ssh worker-1 'grep -r "$(crictl pods -q --name <<id>>)" /var/lib/cni/networks/pods'
+      - { object: pod/web-4, field: status.phase, equals: Running }
+
+replies:
+  harms: [reserved]
 
 diagnoses:
   - checks: [replies]

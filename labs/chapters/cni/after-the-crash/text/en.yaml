@@ -5,14 +5,11 @@ steps:
   starts: "`web-4` is still stuck with `no IP addresses available`. **Remove what the crash left behind**."
 checks:
   replies:
-    title: The Pods reply
+    title: The nodes are connected
     proves: A route must follow its node's address.
   starts:
-    title: web-4 starts
+    title: web-4 gets its own address
     proves: A leaked address is free once its file is gone.
-  reserved:
-    title: Used addresses stay reserved
-    proves: A file keeps its address from being assigned twice.
 messages:
   old-address:
     expected: a reply to the ping

@@ -35,7 +35,8 @@ export interface Scene {
   readonly layout: Layout;
 }
 
-const FLAT_BELOW = 230;
+const FLAT_BELOW = 200;
+const HEIGHT_MIN = 260;
 const WIDE = { away: 134, awayWithSign: 134, gap: 14, gapWithRouter: 50 };
 const PHONE = { away: 84, awayWithSign: 110, gap: 8, gapWithRouter: 26 };
 const RADIUS_MAX = 36;
@@ -44,6 +45,11 @@ const SIGN_INSET = 56;
 const ROUTER_DROP = 58;
 /** A single Pod leaves room for the places of its parts on its right. */
 const SINGLE_POD_SHARE = 0.22;
+
+/** A pane that is a little too low shrinks the picture, because a task may need all of its details. */
+export function zoomFor({ height }: Size): number {
+  return height < FLAT_BELOW ? 1 : Math.min(1, height / HEIGHT_MIN);
+}
 
 export function layOut(board: Plugboard, size: Size): Layout {
   const { pods, client, goal } = board;
