@@ -15,7 +15,8 @@ setUp:
   - sleep 5
   - kubectl exec bakery-0 -c baker -- sh -c 'echo burnt > /oven/bread'
 mayChange: [Pod default/bakery-0, StatefulSet default/bakery]
-settleSeconds: 5
+# A container that was restarted several times waits out its back-off.
+settleSeconds: 60
 
 picture: { view: bakery, orders: [bread], show: [volume, restarts] }
 

@@ -9,6 +9,7 @@ level:
   series: pods
   number: 1
   section: a-pod-is-a-small-host
+  begin: { field: spec.containers.0.env.0.value }
   clicks:
     Name: [{ field: spec.containers.0.env.0.value, value: '"<<name>>:81"' }]
 mustKeep:
