@@ -99,6 +99,7 @@ test.each([
   [false, "pkill -HUP nginx", undefined, false],
   [true, "kill -HUP 1", "pause", false],
   [true, "kill -1 7", "shop", true],
+  [true, "kill 7", "shop", false],
   [true, "pkill nginx", "shop", false],
   [true, "pkill -HUP nginx", "shop", true],
 ])("with shareProcessNamespace: %s, `%s` reaches %s", (shareProcessNamespace, command, addressee, isWon) => {

@@ -79,5 +79,7 @@ function readSignal(containers: Containers): Signal {
   const addressee = SIDES.filter((side) => isShared || side === "baker").find((side) =>
     containers[side]?.inside.processes.some((one) => one.pid === pid || (name && one.command.startsWith(name))),
   );
-  return { isShared, addressee: isShared && pid === 1 ? "pause" : addressee };
+  // A process that the signal has ended has another PID by now.
+  const victim = SIDES.find((side) => (containers[side]?.inside.restarts ?? 0) > 0);
+  return { isShared, addressee: isShared && pid === 1 ? "pause" : (addressee ?? victim) };
 }

@@ -41,6 +41,7 @@ export function Signal({ data, stage, share, handles }: PartProps): ReactNode {
       {isShared ? (
         <g opacity={during(share, 0.1, 0.2)}>
           <Face {...pause} radius={17} mood={isPauseKilled ? "dead" : "asleep"} />
+          <rect x={pause.x - 44} y={pause.y + 19} width={88} height={19} rx={9} fill={INK.paper} />
           <Label x={pause.x} y={pause.y + 28} font="bold">
             PID 1: pause
           </Label>
