@@ -3,14 +3,16 @@ meta.description:
   linted: ealo0d
   text: 集群由哪些组件构成，它们各自负责什么、如何通信，以及某个组件出故障后哪些功能不受影响。
 (top):
-  source: sez9eq
-  linted: 6axe9v
+  source: eheebe
+  linted: xz3wvr
   text: |-
     你给茶叶店加了一个副本，它却迟迟不启动；或者 `kubectl` 没了响应，店主来问顾客是否也受到了影响。这两种情况，排查思路其实一样：哪一步没有执行，这一步又由哪个组件负责？
 
+    [[1]]
+
     图中的组件，除了集群的数据库 etcd，你都已经见过。停掉其中一个，看看少了它，变更会卡在哪一步。
 
-    [[1]]
+    [[2]]
 (top)/explorable1.title:
   source: f9hg2i
   linted: y1kc7i

@@ -1,3 +1,229 @@
+asleep-on-the-job/task:
+  source: 9m5r5d
+  linted: rjsq5z
+  text: |-
+    # 谁在上班时睡觉？
+
+    昨晚维护之后，商店的 Pod 卡住了。找出它在等哪个组件，把它叫醒。该组件的清单在 `control-plane` 的 `/root` 下。
+asleep-on-the-job/level.learned:
+  source: 72o4oa
+  linted: 46zwde
+  text: 控制面以静态 Pod 运行，由所在节点的 kubelet 根据文件启动。变更卡住时，先找第一个没有执行的步骤。
+asleep-on-the-job/steps.manifest:
+  source: qfv1yw
+  linted: vthpi0
+  text: 有个组件戴着墨镜在睡觉，因为它的清单被落在了 `control-plane` 的 `/root` 下。**按回车**点名，再**把文件移回去**。
+asleep-on-the-job/steps.served:
+  source: wwohym
+  linted: uljuih
+  text: 墨镜摘了，可它还在睡！调度器本身也是 `control-plane` 上的 Pod，请**启动那里负责运行 Pod 的组件**。
+asleep-on-the-job/checks.manifest.title:
+  source: me7pzq
+  linted: szoqxp
+  text: 缺失的清单已放回
+asleep-on-the-job/checks.manifest.proves:
+  source: e80mii
+  linted: pq8hsj
+  text: 没有节点的 Pod 在等调度器。
+asleep-on-the-job/checks.served.title:
+  source: 1rl07p
+  linted: csf6lr
+  text: 顾客得到服务
+asleep-on-the-job/checks.served.proves:
+  source: 3u8kg8
+  linted: 1n7wan
+  text: 静态 Pod 离不开所在节点的 kubelet。
+asleep-on-the-job/messages.manifest.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+asleep-on-the-job/messages.manifest.observed:
+  source: kktv7j
+  linted: ku5doj
+  text: Pod 处于 Pending
+asleep-on-the-job/messages.manifest.happened:
+  source: qvacbb
+  linted: w79h8q
+  text: Pod 已创建，但还没有节点。
+asleep-on-the-job/messages.manifest.next:
+  source: mtrcr9
+  linted: eloeb3
+  text: 这一步归谁管？用 `ssh control-plane ls /root` 看看什么被移走了。
+asleep-on-the-job/messages.another.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+asleep-on-the-job/messages.another.observed:
+  source: e4u6hm
+  linted: luic9t
+  text: 又停了一个组件
+asleep-on-the-job/messages.another.happened:
+  source: oh2mxt
+  linted: 2e917g
+  text: 一个原本正常的组件也睡着了。
+asleep-on-the-job/messages.another.next:
+  source: 6o6z95
+  linted: cstdkt
+  text: 再次启动它，或者重新开始。
+asleep-on-the-job/messages.served.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+asleep-on-the-job/messages.served.observed:
+  source: kktv7j
+  linted: ku5doj
+  text: Pod 处于 Pending
+asleep-on-the-job/messages.served.happened:
+  source: c36anq
+  linted: yvvikd
+  text: 清单已就位，但 `control-plane` 上没有组件来启动它的 Pod。
+asleep-on-the-job/messages.served.next:
+  source: 2422oz
+  linted: 1ll24m
+  text: 运行 `kubectl get nodes`。节点上的 Pod 由哪个组件运行？
+asleep-on-the-job/messages.no-shop.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+asleep-on-the-job/messages.no-shop.observed:
+  source: 2lox40
+  linted: w7j11e
+  text: 没有端点
+asleep-on-the-job/messages.no-shop.happened:
+  source: t5nm76
+  linted: ovxi8m
+  text: 组件都在运行，但 Service 后面没有就绪的 Pod。
+asleep-on-the-job/messages.no-shop.next:
+  source: j329p3
+  linted: 9t8rbz
+  text: 重新开始，不要改动 Deployment 和 Service。
+asleep-on-the-job/hints.0:
+  source: 23chrg
+  linted: kkqunq
+  text: 调度器负责选节点，它自己的 Pod 则由 `control-plane` 上的 kubelet 启动。
+asleep-on-the-job/hints.1:
+  source: i506cd
+  linted: 96nv6t
+  text: 先运行 `ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests`，再运行 `ssh control-plane systemctl start kubelet`。
+be-the-scheduler/task:
+  source: 9i8x5b
+  linted: ll5x5l
+  text: |-
+    # 你来当调度器
+
+    调度器睡着了，你来顶班：在 `nodeName` 后面**输入工作节点的名称**。Pod 需要两个 CPU，每个空方格代表一个空闲 CPU。
+be-the-scheduler/level.learned:
+  source: laml6t
+  linted: hvraw5
+  text: 调度器只是找到合适的节点，再写入 `nodeName`。剩下的由 kubelet 完成并上报，可它最后上报的状态可信吗？
+be-the-scheduler/checks.served.title:
+  source: ox5kld
+  linted: remru5
+  text: 商店在工作节点上开张，分到两个 CPU
+be-the-scheduler/checks.served.proves:
+  source: 7lc2r5
+  linted: j0zek9
+  text: 无论节点是不是调度器选的，kubelet 都会运行 Pod。
+be-the-scheduler/messages.served.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+be-the-scheduler/messages.served.observed:
+  source: kktv7j
+  linted: ku5doj
+  text: Pod 处于 Pending
+be-the-scheduler/messages.served.happened:
+  source: r76uog
+  linted: pjmhoq
+  text: Pod 没有节点，所以没有 kubelet 启动它。
+be-the-scheduler/messages.served.next:
+  source: p6ib3c
+  linted: rngqtf
+  text: 在 `nodeName` 后面输入工作节点的名称。
+be-the-scheduler/messages.no-such-node.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+be-the-scheduler/messages.no-such-node.observed:
+  source: kktv7j
+  linted: ku5doj
+  text: Pod 处于 Pending
+be-the-scheduler/messages.no-such-node.happened:
+  source: 5n15d0
+  linted: 6cj5xf
+  text: 没有叫这个名字的节点，所以没有 kubelet 接手这个 Pod。
+be-the-scheduler/messages.no-such-node.next:
+  source: 6330ns
+  linted: 0ov0iz
+  text: 名称写在三个工作节点的底部。
+be-the-scheduler/messages.full.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+be-the-scheduler/messages.full.observed:
+  source: vuz18b
+  linted: wtbvn7
+  text: Pod 被拒绝
+be-the-scheduler/messages.full.happened:
+  source: dy0dd7
+  linted: zqanto
+  text: OutOfcpu！该节点的空闲 CPU 不够，kubelet 拒绝了这个 Pod。
+be-the-scheduler/messages.full.next:
+  source: gcayve
+  linted: hafd0t
+  text: 数一数空方格。
+be-the-scheduler/messages.no-kubelet.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+be-the-scheduler/messages.no-kubelet.observed:
+  source: kktv7j
+  linted: ku5doj
+  text: Pod 处于 Pending
+be-the-scheduler/messages.no-kubelet.happened:
+  source: tx3tmm
+  linted: vqurab
+  text: 资源很充足，但 `worker-2` 的 kubelet 睡着了，Pod 只能一直 Pending。
+be-the-scheduler/messages.no-kubelet.next:
+  source: pwuqoo
+  linted: dcd7kf
+  text: 找一个能启动它的节点。
+be-the-scheduler/messages.control-plane.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+be-the-scheduler/messages.control-plane.observed:
+  source: akd280
+  linted: 7c6z8k
+  text: Pod 在控制面上
+be-the-scheduler/messages.control-plane.happened:
+  source: xvlmmu
+  linted: qs9xyb
+  text: 跑是跑起来了，却在和 etcd 抢 CPU。调度器不会把它放到这个节点上。
+be-the-scheduler/messages.control-plane.next:
+  source: 56bsm0
+  linted: xg6eek
+  text: 选一个工作节点。
+be-the-scheduler/messages.changed.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+be-the-scheduler/messages.changed.observed:
+  source: ucf8pb
+  linted: zfjopu
+  text: Pod 被改动了
+be-the-scheduler/messages.changed.happened:
+  source: gdnr50
+  linted: 3o9s4b
+  text: Pod 有了节点，但已经不是顾客需要的那个商店了。
+be-the-scheduler/messages.changed.next:
+  source: fvahyw
+  linted: sff0x7
+  text: 保留它的标签、镜像和两个 CPU。
+be-the-scheduler/hints.0:
+  source: mgaeib
+  linted: go1dud
+  text: 找一个醒着的 kubelet，它下面至少要有两个空方格。
 connection-matrix/task:
   source: 4rqtga
   linted: 5b0s7g
@@ -513,6 +739,252 @@ find-the-missing-step/hints.2:
   source: 50kd84
   linted: u09kzy
   text: 先执行 `ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests`，再执行 `ssh worker-1 systemctl start kubelet`。
+lights-out/task:
+  source: rif8e3
+  linted: fdl7qk
+  text: |-
+    # 关掉 Kubernetes
+
+    完全没有 Kubernetes，商店还能营业吗？**把六个组件全部关掉**，先试试 kube-proxy 肯不肯停。
+lights-out/level.learned:
+  source: ne8apy
+  linted: sjpy9t
+  text: 请求不经过这六个组件：它们停了，容器和内核的转发规则还在。但现在什么都改不了，除非你亲自替组件干活。
+lights-out/checks.dark.title:
+  source: p182d6
+  linted: a66c1z
+  text: 六个组件全部关闭
+lights-out/checks.dark.proves:
+  source: 4kkdrx
+  linted: i235vc
+  text: 没有 kubelet，kube-proxy 就不会被重启。
+lights-out/checks.served.title:
+  source: wr0wf7
+  linted: 7u9vvz
+  text: 顾客仍能得到服务
+lights-out/checks.served.proves:
+  source: l3ukcw
+  linted: w2wegr
+  text: 请求不经过任何组件。
+lights-out/messages.dark.expected:
+  source: 4oxakc
+  linted: qypmgp
+  text: 六个组件都已停止
+lights-out/messages.dark.observed:
+  source: rjg638
+  linted: 1w3d8u
+  text: 还有组件在运行
+lights-out/messages.dark.happened:
+  source: kgh4mj
+  linted: 1r36fk
+  text: 六个组件都在运行，顾客很满意。少了哪个他们会察觉？
+lights-out/messages.dark.next:
+  source: l5ovd7
+  linted: yxdjxz
+  text: 点击一个组件。
+lights-out/messages.more.expected:
+  source: 4oxakc
+  linted: qypmgp
+  text: 六个组件都已停止
+lights-out/messages.more.observed:
+  source: rjg638
+  linted: 1w3d8u
+  text: 还有组件在运行
+lights-out/messages.more.happened:
+  source: 2ej74q
+  linted: g15o5x
+  text: 顾客毫无察觉。
+lights-out/messages.more.next:
+  source: j7eiar
+  linted: mwno0w
+  text: 再关一个试试。
+lights-out/messages.revived.expected:
+  source: 4oxakc
+  linted: qypmgp
+  text: 六个组件都已停止
+lights-out/messages.revived.observed:
+  source: rjg638
+  linted: 1w3d8u
+  text: 还有组件在运行
+lights-out/messages.revived.happened:
+  source: 59i5dk
+  linted: 8npq5u
+  text: kube-proxy 又起来了！它运行在 Pod 里，有组件在重启它的容器。
+lights-out/messages.revived.next:
+  source: 5sey6c
+  linted: 9e7qno
+  text: 哪个组件负责运行 Pod？
+lights-out/messages.watched.expected:
+  source: 4oxakc
+  linted: qypmgp
+  text: 六个组件都已停止
+lights-out/messages.watched.observed:
+  source: rjg638
+  linted: 1w3d8u
+  text: 还有组件在运行
+lights-out/messages.watched.happened:
+  source: u6rf9o
+  linted: lnnsoj
+  text: 小心：控制器如果 50 秒收不到 kubelet 的心跳，就会把它的 Pod 从 Service 中摘除。
+lights-out/messages.watched.next:
+  source: pic5j0
+  linted: odzdl6
+  text: 别让控制器发现。
+lights-out/messages.served.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+lights-out/messages.served.observed:
+  source: uotnnv
+  linted: o1buq7
+  text: 请求失败
+lights-out/messages.served.happened:
+  source: jilbjq
+  linted: rw3ipz
+  text: 顾客进不来了，因为 Service 后面已经没有就绪的 Pod。
+lights-out/messages.served.next:
+  source: lxegg0
+  linted: hlasye
+  text: 重新开始，赶在控制器发现 kubelet 失联之前停掉控制器。
+lights-out/hints.0:
+  source: sns160
+  linted: 9magft
+  text: 依次停掉控制器、kubelet、kube-proxy，再停其余组件。
+make-kubectl-lie/task:
+  source: yco8hm
+  linted: u2lvjs
+  text: |-
+    # 让 kubectl 说谎
+
+    来一次完美犯罪：让商店**崩溃**，而 kubectl 仍显示 `Running`。现场有个目击者，这次没有开关：**输入**命令让它闭嘴。
+make-kubectl-lie/level.learned:
+  source: xu6hjc
+  linted: z0xvk9
+  text: kubectl 显示的是 kubelet 最后上报的状态，所以 `Running` 可能早已过时。接下来，轮到你当侦探。
+make-kubectl-lie/checks.lie.title:
+  source: b4f3hb
+  linted: k8ix3c
+  text: 商店已崩溃，kubectl 却显示 Running
+make-kubectl-lie/checks.lie.proves:
+  source: 6l1gap
+  linted: z2pgjz
+  text: Pod 的状态来自 kubelet 的最后一次上报。
+make-kubectl-lie/messages.lie.expected:
+  source: 1ukeoh
+  linted: 7x74gr
+  text: Pod 已崩溃，却显示为 Running
+make-kubectl-lie/messages.lie.observed:
+  source: qgaauc
+  linted: 22h4bv
+  text: Pod 在运行
+make-kubectl-lie/messages.lie.happened:
+  source: roid56
+  linted: hpc5kz
+  text: kubectl 显示 Running，目前这是实话。
+make-kubectl-lie/messages.lie.next:
+  source: xwtgkv
+  linted: rtc1ao
+  text: 点击“使其崩溃”，看看 `worker-1` 上哪个组件有反应。
+make-kubectl-lie/messages.restarted.expected:
+  source: 1ukeoh
+  linted: 7x74gr
+  text: Pod 已崩溃，却显示为 Running
+make-kubectl-lie/messages.restarted.observed:
+  source: qgaauc
+  linted: 22h4bv
+  text: Pod 在运行
+make-kubectl-lie/messages.restarted.happened:
+  source: kbofro
+  linted: edhdcl
+  text: 被发现了！`worker-1` 上有个组件上报了崩溃，还重启了容器。
+make-kubectl-lie/messages.restarted.next:
+  source: ii8e56
+  linted: okx9mg
+  text: 先用任务下方的命令停掉那个组件。
+make-kubectl-lie/messages.back-off.expected:
+  source: 1ukeoh
+  linted: 7x74gr
+  text: Pod 已崩溃，却显示为 Running
+make-kubectl-lie/messages.back-off.observed:
+  source: 1owa0b
+  linted: vceekg
+  text: 崩溃已被上报
+make-kubectl-lie/messages.back-off.happened:
+  source: n2jb1e
+  linted: wthrlr
+  text: 又被发现了！反复崩溃后，kubelet 每次重启前会等得更久。
+make-kubectl-lie/messages.back-off.next:
+  source: mr8e37
+  linted: 7f2tj6
+  text: 等它回到 Running，或者重新开始。然后先让目击者闭嘴。
+make-kubectl-lie/messages.unwatched.expected:
+  source: 1ukeoh
+  linted: 7x74gr
+  text: Pod 已崩溃，却显示为 Running
+make-kubectl-lie/messages.unwatched.observed:
+  source: qgaauc
+  linted: 22h4bv
+  text: Pod 在运行
+make-kubectl-lie/messages.unwatched.happened:
+  source: 8jsg14
+  linted: qeaa43
+  text: 目击者睡着了，容器照常运行。
+make-kubectl-lie/messages.unwatched.next:
+  source: v5oxjj
+  linted: i4l2si
+  text: 机会来了。
+make-kubectl-lie/messages.too-late.expected:
+  source: 1ukeoh
+  linted: 7x74gr
+  text: Pod 已崩溃，却显示为 Running
+make-kubectl-lie/messages.too-late.observed:
+  source: 1owa0b
+  linted: vceekg
+  text: 崩溃已被上报
+make-kubectl-lie/messages.too-late.happened:
+  source: rab6ll
+  linted: suo2qj
+  text: 晚了一步：kubelet 已经上报了崩溃。
+make-kubectl-lie/messages.too-late.next:
+  source: l1wz6x
+  linted: ruy35d
+  text: 重新开始，趁 Pod 还是 Running 时停掉 kubelet。
+make-kubectl-lie/messages.wrong-node.expected:
+  source: 1ukeoh
+  linted: 7x74gr
+  text: Pod 已崩溃，却显示为 Running
+make-kubectl-lie/messages.wrong-node.observed:
+  source: qgaauc
+  linted: 22h4bv
+  text: Pod 在运行
+make-kubectl-lie/messages.wrong-node.happened:
+  source: glhss2
+  linted: db29u7
+  text: 每个节点都有自己的 kubelet，你停的是 `control-plane` 上的那个。
+make-kubectl-lie/messages.wrong-node.next:
+  source: s4w38j
+  linted: ti07ij
+  text: 商店在哪个节点上？
+make-kubectl-lie/messages.silent.expected:
+  source: 1ukeoh
+  linted: 7x74gr
+  text: Pod 已崩溃，却显示为 Running
+make-kubectl-lie/messages.silent.observed:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+make-kubectl-lie/messages.silent.happened:
+  source: loy2da
+  linted: if8xpg
+  text: 现在 kubectl 根本查不到这个 Pod，这不算说谎。
+make-kubectl-lie/messages.silent.next:
+  source: wtx8l9
+  linted: hczfkk
+  text: 重新开始，到 `worker-1` 上找目击者。
+make-kubectl-lie/hints.0:
+  source: knsoa4
+  linted: hjnryi
+  text: 运行 `ssh worker-1 systemctl stop kubelet`，再点击“使其崩溃”。
 modernise/task:
   source: tr930z
   linted: 9lm8l2
@@ -738,6 +1210,133 @@ modernise/simplified.0:
   source: ltbw2v
   linted: whe1gr
   text: 这个集群里没有可供查看的 DNS 或 Dashboard Pod。CoreDNS 已取代 kube-dns，Dashboard 也已归档。
+one-battery/task:
+  source: x886ez
+  linted: v4kvz4
+  text: |-
+    # 三个组件，一块电池
+
+    停电了！三个睡着的组件只能共用一块电池。**点击组件**来传递电池，找出能让顾客得到服务的顺序。
+one-battery/simplified.0:
+  source: 5v12g9
+  linted: sqnjwc
+  text: 这里的调度器和控制器管理器重启后立即工作。真实环境中，它们要先等约 15 秒才能拿到 Lease。
+one-battery/checks.running.title:
+  source: h4yxnn
+  linted: scdpz2
+  text: 有 Pod 在运行
+one-battery/checks.running.proves:
+  source: k4fa9q
+  linted: tfdffh
+  text: 每个组件启动后都找到了自己的工作。
+one-battery/checks.served.title:
+  source: k3kqd1
+  linted: ecf283
+  text: 只用一块电池，顾客就能访问它
+one-battery/checks.served.proves:
+  source: 5prle6
+  linted: audp8t
+  text: Service 的就绪 Pod 列表由控制器维护。
+one-battery/messages.running.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+one-battery/messages.running.observed:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+one-battery/messages.running.happened:
+  source: un5ft8
+  linted: fwjvdx
+  text: Deployment 需要一个 Pod，但现在还没有。
+one-battery/messages.running.next:
+  source: 7tqydv
+  linted: 9n0vrt
+  text: 点击一个电池槽空着的组件。
+one-battery/messages.idle.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+one-battery/messages.idle.observed:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+one-battery/messages.idle.happened:
+  source: q63hnd
+  linted: zye8xo
+  text: 它醒来后发现无事可做，因为还没有 Pod。
+one-battery/messages.idle.next:
+  source: s2fbwt
+  linted: euuwic
+  text: 哪个组件得先上场？
+one-battery/messages.pending.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+one-battery/messages.pending.observed:
+  source: kktv7j
+  linted: ku5doj
+  text: Pod 处于 Pending
+one-battery/messages.pending.happened:
+  source: o55rju
+  linted: qzv9re
+  text: Pod 创建出来了！它还没有节点，所以处于 Pending。
+one-battery/messages.pending.next:
+  source: ns2f9m
+  linted: dl92lm
+  text: 把电池传下去。
+one-battery/messages.bound.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+one-battery/messages.bound.observed:
+  source: kktv7j
+  linted: ku5doj
+  text: Pod 处于 Pending
+one-battery/messages.bound.happened:
+  source: hf22ev
+  linted: x81byv
+  text: Pod 有了节点，但容器还没启动。
+one-battery/messages.bound.next:
+  source: ns2f9m
+  linted: dl92lm
+  text: 把电池传下去。
+one-battery/messages.served.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+one-battery/messages.served.observed:
+  source: 2lox40
+  linted: w7j11e
+  text: 没有端点
+one-battery/messages.served.happened:
+  source: s8qwl0
+  linted: t95c52
+  text: Pod 在运行，顾客却找不到它！它还不在 Service 的就绪 Pod 列表里。
+one-battery/messages.served.next:
+  source: l1djyl
+  linted: f9syr7
+  text: 有个组件得再上场一次。谁负责持续更新对象？
+one-battery/messages.overload.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+one-battery/messages.overload.observed:
+  source: 1mdg96
+  linted: wihllx
+  text: 多个组件同时运行
+one-battery/messages.overload.happened:
+  source: iz9rz4
+  linted: feu48z
+  text: 一块电池只够给其中一个供电。
+one-battery/messages.overload.next:
+  source: 79ekt1
+  linted: ssdzy5
+  text: 点击其余组件，把它们关掉。
+one-battery/hints.0:
+  source: vfjz0w
+  linted: nl29w3
+  text: 创建、调度、启动。最后还要由控制器把就绪的 Pod 加入 Service。
 stop-one-thing/task:
   source: lgnney
   linted: 7gkkng
@@ -1067,6 +1666,137 @@ stop-one-thing/simplified.1:
   source: 31izrq
   linted: rami76
   text: 这里的每个控制器都是独立的进程。在真实集群中，它们都运行在 kube-controller-manager 里。
+undying-pod/task:
+  source: pmd21a
+  linted: 69klej
+  text: |-
+    # 删不掉的 Pod
+
+    打烊了！**删除**商店的 Pod。如果它又回来了，就**关掉**让它复活的组件，再试一次。
+undying-pod/level.learned:
+  source: 9umpwb
+  linted: 3zwjze
+  text: 控制器会补上缺少的 Pod，所以平时关店应该用 `kubectl scale --replicas=0`。现在，试试在停电时重新开张。
+undying-pod/checks.gone.title:
+  source: p1f3ma
+  linted: 472cew
+  text: Pod 已删除，且不再出现
+undying-pod/checks.gone.proves:
+  source: 1fxs2q
+  linted: ob54qp
+  text: 只有控制器会创建替代的 Pod。
+undying-pod/messages.gone.expected:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+undying-pod/messages.gone.observed:
+  source: qgaauc
+  linted: 22h4bv
+  text: Pod 在运行
+undying-pod/messages.gone.happened:
+  source: g73knu
+  linted: s28ikb
+  text: 商店是 Deployment 的一个 Pod，背后有六个组件。
+undying-pod/messages.gone.next:
+  source: tqpj1l
+  linted: s8keos
+  text: 点击“删除”。
+undying-pod/messages.replaced.expected:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+undying-pod/messages.replaced.observed:
+  source: ug1o6i
+  linted: q6gpmn
+  text: 出现了新 Pod
+undying-pod/messages.replaced.happened:
+  source: c8ctug
+  linted: 3a23x3
+  text: 它又回来了！Deployment 仍然需要一个 Pod，所以有组件新建了一个。
+undying-pod/messages.replaced.next:
+  source: 18pd1h
+  linted: xb5b0x
+  text: 看看新 Pod 从哪里冒出来，关掉那个组件。
+undying-pod/messages.untested.expected:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+undying-pod/messages.untested.observed:
+  source: 4cmyrn
+  linted: czbpk9
+  text: Pod 还在
+undying-pod/messages.untested.happened:
+  source: xfn1ue
+  linted: cc576f
+  text: 关掉组件并不会删除 Pod。
+undying-pod/messages.untested.next:
+  source: coudxi
+  linted: zaz4ds
+  text: 点击“删除”。它还会回来吗？
+undying-pod/messages.pending.expected:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+undying-pod/messages.pending.observed:
+  source: kktv7j
+  linted: ku5doj
+  text: Pod 处于 Pending
+undying-pod/messages.pending.happened:
+  source: rk804n
+  linted: kc66jo
+  text: 新 Pod 还是创建了。没有调度器，它分不到节点，只能一直 Pending。
+undying-pod/messages.pending.next:
+  source: mivta0
+  linted: a3arxp
+  text: 停掉创建它的组件，再删一次。
+undying-pod/messages.terminating.expected:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+undying-pod/messages.terminating.observed:
+  source: yodezm
+  linted: x2orww
+  text: Pod 处于 Terminating
+undying-pod/messages.terminating.happened:
+  source: jliekl
+  linted: voh900
+  text: Pod 卡在 Terminating，因为容器要由 kubelet 来停止。
+undying-pod/messages.terminating.next:
+  source: uqowwi
+  linted: rtvuiv
+  text: 重新打开 kubelet。
+undying-pod/messages.no-api.expected:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+undying-pod/messages.no-api.observed:
+  source: pxwt2t
+  linted: r2ntgx
+  text: kubectl 报错
+undying-pod/messages.no-api.next:
+  source: aamflq
+  linted: t21dd8
+  text: 让这两个保持运行，换个组件试试。
+undying-pod/messages.unwanted.expected:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+undying-pod/messages.unwanted.observed:
+  source: 34lt5f
+  linted: svffyj
+  text: 期望副本数为零
+undying-pod/messages.unwanted.happened:
+  source: wggcq2
+  linted: 35q4ep
+  text: 这才是正规的关店方法！不过本关要求 Deployment 仍然需要一个 Pod。
+undying-pod/messages.unwanted.next:
+  source: rg90e0
+  linted: v6s7vz
+  text: 重新开始，停掉一个组件。
+undying-pod/hints.0:
+  source: fgnm7n
+  linted: kucolh
+  text: Pod 由控制器创建。点击控制器，再点击“删除”。
 without-kubectl/task:
   source: ap61uk
   linted: h1wds9

@@ -1,14 +1,10 @@
-takesChanges:
-  source: sbwudg
-  linted: t4664f
-  text: 接收所有变更
 stores:
   source: 71dyk0
   linted: bfb3vi
   text: 存储对象
 creates:
-  source: 8kg8v3
-  linted: rlohqg
+  source: 55f098
+  linted: e26bca
   text: 创建 Pod
 schedules:
   source: bwbp4a
@@ -22,10 +18,14 @@ routes:
   source: 2fvtaz
   linted: 4xx5vg
   text: 写入规则
-addPod:
-  source: dhqlr1
-  linted: ooh48j
-  text: 添加 Pod
+due:
+  source: twr62c
+  linted: fzzev3
+  text: 等待启动
+delete:
+  source: 8f22ne
+  linted: m13kdj
+  text: 删除
 crash:
   source: 2j9iii
   linted: mrak02
@@ -35,9 +35,9 @@ goal:
   linted: 77wequ
   text: 目标
 missing:
-  source: nk2pwm
-  linted: wylktg
-  text: 缺失
+  source: eycted
+  linted: a45lcg
+  text: 没有 Pod
 noNode:
   source: 4zx4nu
   linted: qf0cp1
@@ -51,18 +51,18 @@ dead:
   linted: vp08zv
   text: 已退出
 served:
-  source: bfd11r
-  linted: phf0ye
-  text: 全部成功
-someFail:
-  source: qj769i
-  linted: lojniq
-  text: 部分失败
-allFail:
-  source: faz22e
-  linted: ag5zkb
-  text: 全部失败
-wanted:
-  source: lyhzpb
-  linted: ya43wx
-  text: 目标：{state}
+  source: dfa75h
+  linted: dnaeaa
+  text: 正常服务
+allOff:
+  source: u4r1ax
+  linted: l3c0vf
+  text: 全部关闭
+noRoute:
+  source: yz3j9w
+  linted: 9zundn
+  text: Service 没有 Pod
+failing:
+  source: pj1itc
+  linted: dkhuau
+  text: 没有响应！

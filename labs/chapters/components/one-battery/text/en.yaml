@@ -1,5 +1,5 @@
 level:
-  learned: "Components never call each other: each finds its work in the API server, even much later. Two are asleep and the shop sells, so how many does it need?"
+  learned: "These three never call each other: each finds its work in the API server, even much later. Two are asleep and the shop sells, so how many does it need?"
 simplified:
   - A restarted scheduler or controller manager works at once. A real one first waits about 15 seconds for its Lease.
   - No controller watches the nodes here. A real cluster gives up on a node whose kubelet is silent for 50 seconds.
