@@ -205,37 +205,29 @@ after-the-crash/level.learned:
   linted: ghgle6
   text: 症状会告诉你该查哪里。`NotReady` 查配置；`ContainerCreating` 查插件及其地址；在运行却连不上，查路由。
 after-the-crash/steps.replies:
-  source: 19p6qw
-  linted: dl92ex
-  text: '`worker-1` 宕机恢复后换了地址，它的 Pod 都连不上了。用 `ssh` 和 `ip route replace` **修复错误的路由**。'
+  source: kp24l8
+  linted: c5bj29
+  text: '`worker-1` 宕机恢复后换了地址，它的 Pod 都连不上了。**修复错误的路由**。'
 after-the-crash/steps.starts:
-  source: 64kspc
-  linted: 60zd6i
-  text: '`web-4` 仍卡在 `no IP addresses available`。用 `ssh worker-1 rm` **清除宕机的残留**。'
+  source: u3y4dd
+  linted: ding27
+  text: '`web-4` 仍卡在 `no IP addresses available`。**清除宕机的残留**。'
 after-the-crash/checks.replies.title:
-  source: o5k9w9
-  linted: c71rri
-  text: Pod 有应答
+  source: fpb3ca
+  linted: 74gvi2
+  text: 节点互通
 after-the-crash/checks.replies.proves:
   source: seau47
   linted: uhw62r
   text: 节点地址变了，路由也得跟着变。
 after-the-crash/checks.starts.title:
-  source: up4rsm
-  linted: jwjzbz
-  text: web-4 启动
+  source: dnksnn
+  linted: 1w9j6q
+  text: web-4 获得独有的地址
 after-the-crash/checks.starts.proves:
   source: 110yys
   linted: 59qrpm
   text: 删除文件后，泄漏的地址就空出来了。
-after-the-crash/checks.reserved.title:
-  source: 4pge0p
-  linted: 5wu53v
-  text: 在用的地址保持预留
-after-the-crash/checks.reserved.proves:
-  source: rbsgq7
-  linted: lkitkn
-  text: 文件可以防止地址被重复分配。
 after-the-crash/messages.old-address.expected:
   source: 8bpjbs
   linted: kkxy7l
@@ -297,9 +289,9 @@ after-the-crash/messages.reserved.happened:
   linted: 8pzvnv
   text: 你释放了运行中 Pod 的地址，所以 `host-local` 会再次分配它。
 after-the-crash/messages.reserved.next:
-  source: 88fw0n
-  linted: tj2cai
-  text: 重新开始，只删除没有 Pod 使用的那个文件。
+  source: x94qur
+  linted: bgh5s6
+  text: 撤销这一步，只删除没有 Pod 使用的那个文件。
 after-the-crash/hints.0:
   source: re9hbl
   linted: 1dovx6
@@ -1639,9 +1631,9 @@ there-and-back/messages.own-pods.happened:
   linted: j29tt6
   text: 有个节点现在把发给自己 Pod 的数据包送走了。
 there-and-back/messages.own-pods.next:
-  source: no42zi
-  linted: 3viu3p
-  text: 重新开始，给每个节点一条去对方网段的路由。
+  source: 5z8w29
+  linted: j0cgyo
+  text: 撤销这一步，给每个节点一条去对方网段的路由。
 there-and-back/messages.replies.expected:
   source: 8bpjbs
   linted: kkxy7l
