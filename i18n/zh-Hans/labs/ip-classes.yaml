@@ -139,104 +139,108 @@ all-hosts/hints.2:
   linted: 3yzbfn
   text: 在 `monitor` 上执行 `ip route add 224.0.0.0/4 dev eth0`。把两个摄像头的 `net.ipv4.icmp_echo_ignore_broadcasts` 设为 0，`vault` 的设为 1。
 call-every-host/task:
-  source: do5fkm
-  linted: 9fa951
+  source: 255lbu
+  linted: 9cr8lf
   text: |-
-    # 一次 ping 找到它
+    # 不知道地址也能找到它
 
-    打印机藏在 65,000 个地址里。好在每台主机都会加入同一个组，组地址是 D 类的起点加一。**ping 这个组**。
+    打印机选了一个未知的地址。不过，主机还会接收画在下方的共用地址。**ping 其中一个**，只叫醒手机；再换一个，找到打印机。
 call-every-host/level.learned:
-  source: ayst5l
-  linted: wnllg7
-  text: 224.0.0.1 和广播地址 255.255.255.255 都能到达同一链路上的所有主机。打印机找到了，网店却把顾客全挡在了门外。
+  source: 7ikn5o
+  linted: shp4t0
+  text: 组播地址 224.0.0.1 能到达同一链路上的所有主机，不过很多主机会忽略这种 ping。与此同时，网店把顾客全挡在了门外。
+call-every-host/checks.phones.title:
+  source: r4hf5z
+  linted: paau1v
+  text: 一次 ping 只叫醒两部手机
 call-every-host/checks.found.title:
-  source: ela2zo
-  linted: ea0dup
-  text: 打印机报出自己的地址
+  source: zybla4
+  linted: 43x1pm
+  text: 打印机有应答
 call-every-host/messages.found.expected:
-  source: za2rvr
-  linted: 73cn5o
-  text: 打印机应答
+  source: ny06ln
+  linted: 62cb4i
+  text: 一次 ping 叫醒手机，另一次找到打印机
 call-every-host/messages.found.observed:
-  source: d4gjjx
-  linted: h1uc41
-  text: 没有应答
+  source: 7aob8w
+  linted: w4yr3l
+  text: 还没凑齐
 call-every-host/messages.found.happened:
   source: wajo8s
   linted: soucav
   text: 打印机在 169.254 里另选了一个地址。
 call-every-host/messages.found.next:
-  source: kzv4ki
-  linted: xttsyt
-  text: 色条上标着 D 类从哪个数开始。从 `checkout` 发 ping，带上 `-c 2`。
-call-every-host/messages.other-group.expected:
-  source: za2rvr
-  linted: 73cn5o
-  text: 打印机应答
-call-every-host/messages.other-group.observed:
-  source: d4gjjx
-  linted: h1uc41
-  text: 没有应答
-call-every-host/messages.other-group.happened:
-  source: oltv1j
-  linted: i3g2ze
-  text: '{address} 是组地址，但这里没有主机加入这个组。'
-call-every-host/messages.other-group.next:
-  source: 8awuhf
-  linted: mn3oam
-  text: 用 D 类的第一个数，后面接 .0.0.1。
+  source: 1h45bh
+  linted: hg0plz
+  text: 用示例中的命令，填上某条色带的地址。
 call-every-host/messages.subnet.expected:
-  source: za2rvr
-  linted: 73cn5o
-  text: 打印机应答
+  source: ny06ln
+  linted: 62cb4i
+  text: 一次 ping 叫醒手机，另一次找到打印机
 call-every-host/messages.subnet.observed:
-  source: d4gjjx
-  linted: h1uc41
-  text: 没有应答
+  source: 7aob8w
+  linted: w4yr3l
+  text: 还没凑齐
 call-every-host/messages.subnet.happened:
   source: 8a605r
   linted: yb5f0a
   text: 广播叫醒了手机，但打印机已经不在它们的网段里了。
 call-every-host/messages.subnet.next:
-  source: 17vgc0
-  linted: plnv1i
-  text: 试试 D 类的组地址。
-call-every-host/messages.guess.expected:
-  source: za2rvr
-  linted: 73cn5o
-  text: 打印机应答
-call-every-host/messages.guess.observed:
-  source: d4gjjx
-  linted: h1uc41
-  text: 没有应答
-call-every-host/messages.guess.happened:
-  source: dj2e9i
-  linted: ok69x5
-  text: 65,000 个地址只猜了一个，还被路由器丢弃了。
-call-every-host/messages.guess.next:
-  source: lxovjx
-  linted: jw8loy
-  text: 用 D 类的组地址，一次呼叫所有主机。
-call-every-host/messages.one-host.expected:
-  source: za2rvr
-  linted: 73cn5o
-  text: 打印机应答
-call-every-host/messages.one-host.observed:
-  source: d4gjjx
-  linted: h1uc41
-  text: 没有应答
-call-every-host/messages.one-host.happened:
-  source: a8y2uf
-  linted: u9dj3o
-  text: '{address} 属于 {letter} 类，不是组地址。'
-call-every-host/messages.one-host.next:
-  source: 6xu50c
-  linted: 6vhyyk
-  text: 看看色条上 D 类从哪个数开始。
+  source: cef628
+  linted: 3ocjlx
+  text: 按 ↑，换一条色带试试。
+call-every-host/messages.everyone.expected:
+  source: ny06ln
+  linted: 62cb4i
+  text: 一次 ping 叫醒手机，另一次找到打印机
+call-every-host/messages.everyone.observed:
+  source: 7aob8w
+  linted: w4yr3l
+  text: 还没凑齐
+call-every-host/messages.everyone.happened:
+  source: ahw9ol
+  linted: jhra46
+  text: 打印机在这儿！这次 ping 叫醒了所有设备。
+call-every-host/messages.everyone.next:
+  source: i2dx4i
+  linted: dkc10w
+  text: 按 ↑，试试不含打印机的色带。
+call-every-host/messages.foreign.expected:
+  source: ny06ln
+  linted: 62cb4i
+  text: 一次 ping 叫醒手机，另一次找到打印机
+call-every-host/messages.foreign.observed:
+  source: 7aob8w
+  linted: w4yr3l
+  text: 还没凑齐
+call-every-host/messages.foreign.happened:
+  source: fpmadq
+  linted: 5bzioh
+  text: '{address} 不在收银机的网段里，所以 ping 去了路由器，被丢弃了。'
+call-every-host/messages.foreign.next:
+  source: 18u5j3
+  linted: som2lm
+  text: 按 ↑，试试也包含收银机的色带。
+call-every-host/messages.unshared.expected:
+  source: ny06ln
+  linted: 62cb4i
+  text: 一次 ping 叫醒手机，另一次找到打印机
+call-every-host/messages.unshared.observed:
+  source: 7aob8w
+  linted: w4yr3l
+  text: 还没凑齐
+call-every-host/messages.unshared.happened:
+  source: kdc1fx
+  linted: 1t3k5d
+  text: '{address} 不是这些主机共用的地址。'
+call-every-host/messages.unshared.next:
+  source: cef628
+  linted: 3ocjlx
+  text: 按 ↑，换一条色带试试。
 call-every-host/hints.0:
-  source: s85tlq
-  linted: wfusac
-  text: D 类从 224.0.0.0 开始，把最后一个数加一。
+  source: emxovq
+  linted: kksf17
+  text: 色带要同时位于收银机和目标主机的下方才行。
 call-every-host/simplified.0:
   source: uzbfaz
   linted: i2x7gf
@@ -814,20 +818,20 @@ dhcp-pool/simplified.1:
   linted: hqnkqo
   text: dhcpcd 只运行一次，不会续租。
 five-classes/task:
-  source: h3gaww
-  linted: wu49oh
+  source: nexxq9
+  linted: p59q1i
   text: |-
     # Linux 会拒绝哪种地址？
 
-    收银机需要一个 IP 地址。开头几位决定地址的类别，其中有一类不能用。**点击二进制位**，把五类都试一遍。
+    收银机需要一个 IP 地址。老工具按开头几位给地址分类，并拒绝其中一类。**点击二进制位**，把五类都试一遍。
 five-classes/level.learned:
-  source: qxhj0x
-  linted: oa4jow
+  source: 0h3vwv
+  linted: dslqrd
   text: A、B、C 类曾决定网络的大小，D 类用于组播，E 类保留。店里选了 C 类，打印机却没了动静。
 five-classes/checks.classes.title:
-  source: npoc83
-  linted: eu3hmx
-  text: 翻开全部五张卡片
+  source: ptw7js
+  linted: upr54e
+  text: 用二进制位拼出全部五类
 five-classes/messages.classes.expected:
   source: nk3f8z
   linted: fwf81x
@@ -837,9 +841,9 @@ five-classes/messages.classes.observed:
   linted: wyjcjg
   text: 还缺 {missing} 类
 five-classes/messages.classes.happened:
-  source: l2r7fi
-  linted: w9to1v
-  text: '{address} 属于 {letter} 类，前 {prefixLength} 位表示网络，其余表示主机。'
+  source: 72kxgw
+  linted: va4xac
+  text: '{address} 属于 {letter} 类，所以 `ifconfig` 认为前 {prefixLength} 位表示网络。'
 five-classes/messages.classes.next:
   source: la40gb
   linted: if4713
@@ -928,9 +932,9 @@ move-the-mask/messages.printer.expected:
   linted: 73cn5o
   text: 打印机应答
 move-the-mask/messages.printer.happened:
-  source: l17cun
-  linted: 7eof9q
-  text: 打印机在同一链路上，却不在邻居的网段里。发给它的包去了路由器，被丢弃了。
+  source: uh23m2
+  linted: vdygek
+  text: 打印机不在邻居的网段里，收银机只好交给路由器，而路由器没有去那里的路由。
 move-the-mask/messages.printer.next:
   source: 22ijxk
   linted: 4wls7l
@@ -1504,14 +1508,10 @@ room-for-pods/level.learned:
   source: 5fhcj7
   linted: 02mg2q
   text: 办公网、VPN 和集群共用三个私有网段，所以安装集群前先问清哪些已被占用。
-room-for-pods/steps.reach:
-  source: 4tfkkj
-  linted: 0agjsd
-  text: Pod 的网段遮住了库存数据库。**把 `subnet` 挪到**三个私有网段的空当里，要容得下 1,000 个 Pod。
-room-for-pods/steps.free:
-  source: dakr2m
-  linted: e3mfro
-  text: 眼下所有主机都有应答。**把 `subnet` 挪到**没有其他网络使用的私有网段，要容得下 1,000 个 Pod。
+room-for-pods/steps.reach, free, size:
+  source: n08xxk
+  linted: o3tz43
+  text: 库存数据库搬到了办公网，被 Pod 的网段遮住了。**修改 `subnet`**，挪到私有网段的空当里，要容得下 1,000 个 Pod。
 room-for-pods/checks.reach.title:
   source: rxq1o1
   linted: qcr57e
@@ -1758,12 +1758,12 @@ split-a-block/hints.2:
   linted: tslh8h
   text: 给路由器的 `eth1` 配上 192.168.40.1/25，`eth2` 配上 192.168.40.129/27。再给每台主机配上所在子网中的另一个地址，并添加默认路由，指向路由器在该子网中的地址。
 starve-the-printer/task:
-  source: 971ryc
-  linted: 54lg76
+  source: 7wrw3k
+  linted: sl13kj
   text: |-
     # 让打印机分不到地址
 
-    路由器用 DHCP 出租地址，先到先得。分不到的主机会怎么办？**缩小地址池**，只让打印机落空。
+    路由器用 DHCP 出租地址，先到先得。**修改地址池的最后一个数**，只让打印机落空。
 starve-the-printer/level.learned:
   source: 8zuo9b
   linted: x5iqom

@@ -58,7 +58,11 @@ refused:
   source: r2spl7
   linted: bwjb94
   text: 被拒绝
-groups:
+capacity:
+  source: c3f6kw
+  linted: 4zsqv4
+  text: 容得下 {pods} 个 Pod
+multicast:
   source: 6k6x57
   linted: ljjg88
   text: 组播

@@ -1,21 +1,29 @@
 right:
-  broadcasts:
-    commands: [ssh checkout ping -c 2 -b 255.255.255.255]
+  broadcasts-to-all:
+    commands:
+      - ssh checkout ping -b -c 2 255.255.255.255
+      - ssh checkout ping -b -c 2 192.168.3.255
 
 wrong:
-  group-zero:
-    commands: [ssh checkout ping -c 2 224.0.0.0]
-    fails: found
-    message: other-group
-  own-subnet:
-    commands: [ssh checkout ping -c 2 -b 192.168.3.255]
+  only-the-subnet:
+    commands:
+      - ssh checkout ping -b -c 2 192.168.3.255
+    move: half-repair
     fails: found
     message: subnet
-  guesses:
-    commands: [ssh checkout ping -c 2 169.254.1.1]
+  only-the-group:
+    commands:
+      - ssh checkout ping -b -c 2 224.0.0.1
+    fails: phones
+    message: everyone
+  foreign-broadcast:
+    commands:
+      - ssh checkout ping -b -c 2 192.168.3.255
+      - ssh checkout ping -b -c 2 169.254.255.255
     fails: found
-    message: guess
-  class-e:
-    commands: [ssh checkout ping -c 2 240.0.0.1]
-    fails: found
-    message: one-host
+    message: foreign
+  one-phone:
+    commands:
+      - ssh checkout ping -b -c 2 192.168.0.3
+    fails: phones
+    message: unshared

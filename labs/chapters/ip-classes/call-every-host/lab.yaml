@@ -5,8 +5,8 @@ level:
   series: ip-classes
   number: 4
   section: special-addresses
-  begin: { prompt: "ssh checkout ping -c 2 " }
-  example: "ssh checkout ping -c 2 239.0.0.9  # another group"
+  begin: { prompt: "ssh checkout ping -b -c 2 " }
+  example: "ssh checkout ping -b -c 2 ADDRESS  # -b allows broadcasts"
 cluster: { nodes: [{ name: checkout }], controllers: [service-account], bootstrap: minimal, heartbeats: once }
 setUp:
   - |-
@@ -40,4 +40,5 @@ picture:
     - { name: printer, icon: printer, unknown: true }
 
 checks:
+  - { id: phones, code: true }
   - { id: found, code: true }

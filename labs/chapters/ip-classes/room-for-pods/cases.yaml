@@ -40,7 +40,8 @@ wrong:
       pods.json: |
         -    "subnet": "192.168.128.0/17"
         +    "subnet": "11.0.0.0/16"
-  keeps-the-prefix:
+  too-wide:
+    move: harmful
     fails: reach
     message: host-bits
     edits:
@@ -55,7 +56,6 @@ wrong:
         -    "subnet": "192.168.128.0/17"
         +    "subnet": "192.168.128.0"
   too-small:
-    move: harmful
     fails: size
     edits:
       pods.json: |

@@ -23,7 +23,7 @@ setUp:
 mayChange: [Pod default/shop]
 apply:
   - kubectl delete pod shop --ignore-not-found --now
-  - ssh worker-1 'ip link del cni0 2>/dev/null; cat > /etc/cni/net.d/pods.json' < pods.json
+  - ssh worker-1 'ip link del cni0 2>/dev/null; rm -rf /var/lib/cni/networks/pods; cat > /etc/cni/net.d/pods.json' < pods.json
   - kubectl run shop --image=busybox:1.37 -- sleep infinity
 durationSeconds: 5
 
@@ -37,10 +37,14 @@ picture:
     - { name: bank, icon: bank, address: 172.32.0.9, far: true }
     - { name: printer, icon: printer, address: 192.168.3.9, far: true }
   zoom: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16]
+  podsMin: 1000
   networks: { office: 10.0.0.0/8, VPN: 172.16.0.0/12, store: 192.168.0.0/17 }
 
 checks:
   - { id: reach, code: true }
   - { id: free, code: true }
-  - { id: size, guard: true, code: true }
-prerequisites: { free: [reach], size: [reach] }
+  - { id: size, code: true }
+prerequisites: { free: [reach], size: ["reach:host-bits", "reach:no-address"] }
+
+replies:
+  harms: [host-bits]

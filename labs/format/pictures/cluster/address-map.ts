@@ -19,6 +19,7 @@ export interface AddressMapOptions {
   readonly hosts?: readonly HostOptions[];
   readonly zoom?: readonly string[];
   readonly networks?: Readonly<Record<string, string>>;
+  readonly podsMin?: number;
   readonly bits?: number;
   readonly drag?: string;
 }
@@ -50,6 +51,7 @@ export const addressMapFormat: PictureFormat<AddressMapOptions> = {
     hosts: { ...list("The other hosts, from left to right.", HOST), maxItems: 4 },
     zoom: { ...list("The blocks that are magnified, in ascending order.", BLOCK), maxItems: 3 },
     networks: byName("The blocks that the task says are taken, by their labels.", BLOCK),
+    podsMin: integer("How many Pods the sender's subnet must have room for.", 1, 1_000_000),
     bits: integer("Which of the address's four numbers is drawn as bits.", 1, 4),
     drag: name("In a level: the control that moves the end of the prefix."),
   },

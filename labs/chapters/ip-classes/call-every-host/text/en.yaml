@@ -1,34 +1,35 @@
 level:
-  learned: "224.0.0.1 and the broadcast 255.255.255.255 reach every host on one cable. The printer is found, but the web shop is turning every customer away."
+  learned: "The multicast group 224.0.0.1 reaches every host on a cable, though many ignore such pings. Meanwhile, the web shop is turning every customer away."
 checks:
-  found: { title: The printer reveals its address }
+  phones: { title: One ping wakes only the two phones }
+  found: { title: The printer replies }
 messages:
   found:
-    expected: a reply from the printer
-    observed: there was none
+    expected: one ping for the phones, and one that finds the printer
+    observed: one is missing
     happened: "The printer has picked a new address somewhere in 169.254."
-    next: The bar shows the first number of class D. Ping from `checkout`, with `-c 2`.
-  other-group:
-    expected: a reply from the printer
-    observed: there was none
-    happened: "{address} is a group, but no host here has joined it."
-    next: Take the first number of class D, followed by .0.0.1.
+    next: Use the command in the example, with an address from a band.
   subnet:
-    expected: a reply from the printer
-    observed: there was none
+    expected: one ping for the phones, and one that finds the printer
+    observed: one is missing
     happened: "That broadcast woke the phones, but the printer is no longer in their network."
-    next: Try a group in class D.
-  guess:
-    expected: a reply from the printer
-    observed: there was none
-    happened: "One guess of 65,000, and the router dropped it."
-    next: Call all hosts at once, with a group in class D.
-  one-host:
-    expected: a reply from the printer
-    observed: there was none
-    happened: "{address} is in class {letter}, so it is no group."
-    next: Read the first number of class D off the bar.
+    next: Press ↑, and try another band.
+  everyone:
+    expected: one ping for the phones, and one that finds the printer
+    observed: one is missing
+    happened: "There is the printer! That ping woke every device."
+    next: Press ↑, and try a band that leaves the printer out.
+  foreign:
+    expected: one ping for the phones, and one that finds the printer
+    observed: one is missing
+    happened: "{address} is outside the checkout's network, so the ping went to the router, which dropped it."
+    next: Press ↑, and try a band that the checkout is in too.
+  unshared:
+    expected: one ping for the phones, and one that finds the printer
+    observed: one is missing
+    happened: "These hosts do not share {address}."
+    next: Press ↑, and try another band.
 hints:
-  - Class D starts at 224.0.0.0. Add one to the last number.
+  - A band works if it lies below both the checkout and the hosts that you want.
 simplified:
   - These devices reply to a group's ping. Linux, like this router, ignores it unless `net.ipv4.icmp_echo_ignore_broadcasts` is 0.

@@ -1,12 +1,12 @@
 level:
-  learned: "Classes A, B and C implied a network's size, D is for groups, and E is reserved. The shop takes class C, and its printer goes silent."
+  learned: "Classes A, B and C once implied a network's size, D is for groups, and E is reserved. The shop takes class C, and its printer goes silent."
 checks:
-  classes: { title: All five cards are turned over }
+  classes: { title: The bits have spelled all five classes }
 messages:
   classes:
     expected: an address of each class
     observed: none of class {missing}
-    happened: "{address} is class {letter}, so its first {prefixLength} bits name the network, and the rest a host."
+    happened: "{address} is class {letter}, so `ifconfig` assumes that its first {prefixLength} bits name the network."
     next: Class {missing} begins with the bits {bits}.
   same:
     expected: an address of each class

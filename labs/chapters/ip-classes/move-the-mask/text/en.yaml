@@ -7,7 +7,7 @@ checks:
 messages:
   printer:
     expected: a reply from the printer
-    happened: The printer is on the same cable, but outside the neighbors' range. Its packets go to the router, which drops them.
+    happened: The printer is outside the neighbors' range, so the checkout asks the router, which has no route to it.
     next: A shorter prefix widens the range.
   stock:
     expected: a reply from the stock database

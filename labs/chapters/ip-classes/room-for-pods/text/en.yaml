@@ -1,8 +1,7 @@
 level:
   learned: Offices, VPNs and clusters share three private blocks, so ask which parts are taken before you install a cluster.
 steps:
-  reach: The Pods' range hides the stock database. **Move their `subnet`** into a gap in the three private blocks, with room for 1,000 Pods.
-  free: Every host replies today. **Move the `subnet`** into private space that no other network uses, with room for 1,000 Pods.
+  reach, free, size: The stock has moved to the office, where the Pods' range hides it. **Change `subnet`** to a gap in the private blocks, for 1,000 Pods.
 checks:
   reach: { title: Every host replies }
   free: { title: Private and unused }

@@ -9,11 +9,11 @@ import { progress } from "../../kit/motion.ts";
 import { Cable, INK, Label } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
 import { HOST_RADIUS, HostShape, Packets } from "./host-shape.tsx";
-import { includes, type PlacedBlock, REVEAL, xOf } from "./layout.ts";
+import { includes, isCramped, type PlacedBlock, REVEAL, ROUTER_WIDTH, xOf } from "./layout.ts";
 import type { Cable as CableFacts, Host } from "./model.ts";
 
 const CABLE = { y: 34, width: 12, labelY: 9, dropMin: 14, lostLane: 11 };
-const ROUTER = { width: 30, reach: 20 };
+const ROUTER_REACH = 20;
 const SCALE = { min: 0.7, max: 1.6, goal: 0.7 };
 const MOODS: Readonly<Record<Host["state"], Mood>> = { idle: "asleep", replied: "delighted", silent: "dead" };
 
@@ -39,11 +39,12 @@ export function CableScene({ cable, box, blocks, share }: Props): ReactNode {
   const pathTo = (...points: readonly Point[]): readonly Point[] => [sender, onCable(sender.x), ...points];
   const endOf = (name: string): number => {
     if (name === sender.name) return sender.x + (sender.icon === "screen" ? sender.room / 2 : 0);
-    return hosts.find((host) => host.name === name)?.x ?? router.x - ROUTER.reach;
+    return hosts.find((host) => host.name === name)?.x ?? router.x - ROUTER_REACH;
   };
   const moodOf = (host: Host): Mood => {
     if (sender.address === undefined) return host === sender ? "dead" : "asleep";
     if (host !== sender) return travel < 1 ? "asleep" : MOODS[host.state];
+    if (isCramped(cable)) return "angry";
     return travel < 1 || hosts.some(({ state }) => state === "silent") ? "waiting" : "delighted";
   };
   return (
@@ -67,6 +68,17 @@ export function CableScene({ cable, box, blocks, share }: Props): ReactNode {
       <Label x={router.x} y={CABLE.labelY} ink={INK.quiet}>
         {addressMapText.router()}
       </Label>
+      {cable.capacity && (
+        <Label
+          x={box.x + box.width}
+          y={CABLE.labelY}
+          anchor="end"
+          font="bold"
+          ink={isCramped(cable) ? INK.bad : INK.act}
+        >
+          {addressMapText.capacity({ pods: cable.capacity.count.toLocaleString("en") })}
+        </Label>
+      )}
       {blocks.map((block) => (
         <Threads key={block.cidr} block={block} hosts={hosts} />
       ))}
@@ -90,10 +102,11 @@ function placeHosts(
   box: Box,
 ): { readonly hosts: readonly PlacedHost[]; readonly router: Point } {
   const hasFar = hosts.some(({ isFar }) => isFar);
-  const room = (box.width - (hasFar ? 0 : ROUTER.width)) / hosts.length;
+  const room = (box.width - (hasFar ? 0 : ROUTER_WIDTH)) / hosts.length;
+  const isTight = hosts.some(({ address }) => widthOf(`${address?.text} `, "code", "large") > room);
   const linesOf = ({ address }: Host): readonly string[] => {
     const text = address?.text ?? "?";
-    return widthOf(text, "code", "large") < room ? [text] : text.split(/(?<=^\d+\.\d+\.)/);
+    return isTight ? text.split(/(?<=^\d+\.\d+\.)/) : [text];
   };
   const textHeight = LINE * (1 + Math.max(...hosts.map((host) => linesOf(host).length)));
   const free = box.height - CABLE.y - CABLE.dropMin - textHeight;
@@ -109,7 +122,7 @@ function placeHosts(
       lines: linesOf(host),
     })),
     router: {
-      x: box.x + room * hosts.filter(({ isFar }) => !isFar).length + (hasFar ? 0 : ROUTER.width / 2),
+      x: box.x + room * hosts.filter(({ isFar }) => !isFar).length + (hasFar ? 0 : ROUTER_WIDTH / 2),
       y: CABLE.y,
     },
   };

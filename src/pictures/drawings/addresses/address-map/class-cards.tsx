@@ -87,8 +87,8 @@ function Card({
 }
 
 function describeTrial({ prefixLength }: ClassTrial): readonly string[] {
-  if (prefixLength === undefined) return [addressMapText.refused(), addressMapText.groups()];
-  if (prefixLength % 32 === 0) return [`/${prefixLength}`, addressMapText.reserved()];
+  if (prefixLength === undefined) return [addressMapText.refused(), addressMapText.multicast()];
+  if (prefixLength % 32 === 0) return [addressMapText.reserved()];
   const hosts = 2 ** (32 - prefixLength) - 2;
   return [
     `/${prefixLength}`,

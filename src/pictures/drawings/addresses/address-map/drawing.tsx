@@ -15,9 +15,10 @@ export function Drawing(props: DrawingProps<AddressMap>): ReactNode {
   const { data, size, share } = props;
   const { scene, ranges, bits } = data;
   const { blocks, classes, scene: box } = layOut(data, size);
-  const levelParts = scene.kind !== "cable" || bits !== undefined ? <LevelParts {...props} /> : undefined;
+  const levelParts =
+    scene.kind !== "cable" || scene.groups.length > 0 || bits !== undefined ? <LevelParts {...props} /> : undefined;
   return (
-    <div role={bits === undefined ? "img" : "group"} aria-label={describe(data)}>
+    <div role={levelParts === undefined ? "img" : "group"} aria-label={describe(data)}>
       <Svg className="drawing-sheet" {...size} controls={levelParts} isNarrow aria-hidden>
         {classes && <ClassBar box={classes} blocks={blocks} map={data} />}
         {blocks.map((block) => (

@@ -5,6 +5,9 @@ import type { AddressMap, Block, Span } from "./model.ts";
 /** The share of the run at which the packets have arrived. */
 export const REVEAL = 0.6;
 
+/** What the router takes at the end of a cable. */
+export const ROUTER_WIDTH = 30;
+
 const PER_FIRST_OCTET = 2 ** 24;
 export const ALL_ADDRESSES: Span = { first: 0, size: 2 ** 32 };
 
@@ -33,6 +36,7 @@ interface Layout {
   readonly blocks: readonly PlacedBlock[];
   /** The bars themselves, without their labels. */
   readonly classes: Box | undefined;
+  readonly groups: Box | undefined;
   readonly bits: Box | undefined;
 }
 
@@ -41,6 +45,7 @@ const CROWDED_WEIGHT = 3.4;
 const BLOCK_GAP = 12;
 const SCENE_HEIGHT_MIN = 104;
 const TIERS = {
+  groups: { above: 4, height: 84, below: 0 },
   zoom: { above: 20, height: 34, below: 34 },
   zoomAboveBits: { above: 12, height: 30, below: 24 },
   classes: { above: 24, height: 24, below: 20 },
@@ -54,19 +59,21 @@ export function layOut({ scene, zoom, ranges, bits }: AddressMap, size: Size): L
   const width = size.width - 2 * MARGIN;
   const hasZoom = zoom.length > 0;
   const bitTier = bits === undefined ? undefined : TIERS.bits;
-  let sceneHeight = size.height - heightOf(bitTier);
+  const groupTier = scene.kind === "cable" && scene.groups.length > 0 ? TIERS.groups : undefined;
+  let sceneHeight = size.height - heightOf(bitTier) - heightOf(groupTier);
   const ifItFits = (tier: Tier): Tier | undefined => {
     if (sceneHeight - heightOf(tier) < SCENE_HEIGHT_MIN) return undefined;
     sceneHeight -= heightOf(tier);
     return tier;
   };
   const fitting = [
+    groupTier,
     hasZoom ? ifItFits(bitTier ? TIERS.zoomAboveBits : TIERS.zoom) : undefined,
     hasZoom && bitTier ? undefined : ifItFits(scene.kind === "listener" ? TIERS.landmarks : TIERS.classes),
     bitTier,
   ];
   let top = sceneHeight;
-  const [ruler, classes, bitRow] = fitting.map((tier) => {
+  const [groups, ruler, classes, bitRow] = fitting.map((tier) => {
     if (tier === undefined) return undefined;
     const y = top + tier.above;
     top = y + tier.height + tier.below;
@@ -86,6 +93,7 @@ export function layOut({ scene, zoom, ranges, bits }: AddressMap, size: Size): L
         ? []
         : [{ ...block, ...ruler, x: edgeOf(index), width: edgeOf(index + 1) - edgeOf(index) - BLOCK_GAP }],
     ),
+    groups,
     classes,
     bits: bitRow,
   };
@@ -93,6 +101,10 @@ export function layOut({ scene, zoom, ranges, bits }: AddressMap, size: Size): L
 
 function heightOf(tier: Tier | undefined): number {
   return tier === undefined ? 0 : tier.above + tier.height + tier.below;
+}
+
+export function isCramped(scene: AddressMap["scene"]): boolean {
+  return scene.kind === "cable" && scene.capacity !== undefined && scene.capacity.count < scene.capacity.wanted;
 }
 
 export function overlapsAnother(range: Span, all: readonly Span[]): boolean {

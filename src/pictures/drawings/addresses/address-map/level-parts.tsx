@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { DrawingProps } from "../../contract.ts";
 import { BitRow } from "./bit-row.tsx";
 import { ClassCards } from "./class-cards.tsx";
+import { GroupBands } from "./group-bands.tsx";
 import { layOut } from "./layout.ts";
 import { Landmarks, ListenerScene } from "./listener-scene.tsx";
 import type { AddressMap } from "./model.ts";
@@ -10,12 +11,13 @@ import type { AddressMap } from "./model.ts";
 export function LevelParts(props: DrawingProps<AddressMap>): ReactNode {
   const { data, size, share } = props;
   const { scene, subject } = data;
-  const { classes, bits, scene: box } = layOut(data, size);
+  const { classes, groups, bits, scene: box } = layOut(data, size);
   return (
     <>
       {scene.kind === "classes" && <ClassCards trials={scene.trials} box={box} bar={classes} />}
       {scene.kind === "listener" && <ListenerScene listener={scene} bound={subject} box={box} share={share} />}
       {scene.kind === "listener" && classes && <Landmarks box={classes} />}
+      {scene.kind === "cable" && groups && <GroupBands cable={scene} pinged={subject?.text} box={groups} />}
       {bits && subject && <BitRow {...props} box={bits} address={subject} />}
     </>
   );

@@ -41,6 +41,18 @@ export interface Cable {
   readonly hosts: readonly Host[];
   /** For each ping without a reply, the host at which it ended. Any other name is the router. */
   readonly losses: readonly string[];
+  readonly groups: readonly Group[];
+  /** How many Pods fit into the sender's subnet, and how many the task wants. */
+  readonly capacity: Readonly<Record<"count" | "wanted", number>> | undefined;
+}
+
+/** An address that several hosts receive. */
+export interface Group {
+  readonly address: string;
+  readonly kind: "broadcast" | "multicast";
+  /** The indexes of its first and last host. */
+  readonly from: number;
+  readonly to: number;
 }
 
 export interface Classes {

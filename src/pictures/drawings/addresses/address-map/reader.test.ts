@@ -19,6 +19,14 @@ test("a low picture keeps the bits, which are its buttons", () => {
   expect(layOut(mapAfter("five-classes"), { width: 358, height: 220 }).bits).toBeDefined();
 });
 
+test("the lost printer shares only the multicast group with the others", () => {
+  expect((mapAfter("call-every-host").scene as Cable).groups).toMatchObject([
+    { address: "192.168.3.255", from: 0, to: 2 },
+    { address: "169.254.255.255", from: 3, to: 3 },
+    { address: "224.0.0.1", from: 0, to: 3 },
+  ]);
+});
+
 test.each([
   ["224.0.0.1", ["phone-1", "phone-2", "printer"], []],
   ["-b 192.168.3.255", ["phone-1", "phone-2"], []],

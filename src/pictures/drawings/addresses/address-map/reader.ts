@@ -1,17 +1,29 @@
-import { exec, type NodeNetwork, nodeNetwork, parseCidr, parseIpv4, sizeOf, trace, type World } from "@workbook/engine";
+import {
+  exec,
+  formatIpv4,
+  type NodeNetwork,
+  nodeNetwork,
+  parseCidr,
+  parseIpv4,
+  sizeOf,
+  trace,
+  type World,
+} from "@workbook/engine";
 import { listClassTrials, listPingTrials, type PingTrial } from "@workbook/labs";
 import type { PictureResult, Reader } from "../../contract.ts";
 import { outputOf, replyTo, worldAfter } from "../../reading/commands.ts";
 import { listObjects } from "../../reading/lookup.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
-import { CLASSES, overlapsAnother, REVEAL } from "./layout.ts";
-import type { Address, AddressMap, Block, Host, HostOptions, Options, Range, Span } from "./model.ts";
+import { CLASSES, isCramped, overlapsAnother, REVEAL } from "./layout.ts";
+import type { Address, AddressMap, Block, Cable, Group, Host, HostOptions, Options, Range, Span } from "./model.ts";
 
 export const addressMapReader: Reader<"address-map", AddressMap> = {
   read: (run, options) => untilChanged(run, options, ({ world }) => readMap(world, options)),
   showsTrouble: (map) =>
-    listOutcomes(map).includes(false) || map.ranges.some((range) => overlapsAnother(range, map.ranges)),
+    listOutcomes(map).includes(false) ||
+    isCramped(map.scene) ||
+    map.ranges.some((range) => overlapsAnother(range, map.ranges)),
   measures: (map) => [countWhere(map.scene.kind === "cable" ? "arrived" : "trials", listOutcomes(map), Boolean)],
 };
 
@@ -78,13 +90,14 @@ function readCable(world: World, options: Options): Reading {
     const isMissed = isPinged || !isKnown;
     const state = ping?.responders.includes(host.name) === true ? "replied" : isMissed ? "silent" : "idle";
     const { name, icon, far: isFar = false } = host;
-    return { ping, host: { name, icon, isFar, state, address: isKnown ? address : undefined } satisfies Host };
+    return { ping, address, host: { name, icon, isFar, state, address: isKnown ? address : undefined } satisfies Host };
   });
   const pings = readings.flatMap(({ ping }) => ping ?? []);
   const hosts = [sender, ...readings.map(({ host }) => host)];
+  const groups = isLatest ? listGroups([sender, ...readings].map(({ address }) => address)) : [];
   const losses = new Set(pings.filter(({ responders }) => responders.length === 0).map(({ routedBy }) => routedBy));
   return {
-    scene: { kind: "cable", hosts, losses: [...losses] },
+    scene: { kind: "cable", hosts, losses: [...losses], groups, capacity: capacityOf(sender, options) },
     subject: isLatest ? toAddress(earlier.at(-1)?.destination) : sender.address,
     ranges: [
       ...Object.entries(options.networks ?? {}).map(([name, cidr]): Range => ({
@@ -96,6 +109,27 @@ function readCable(world: World, options: Options): Reading {
     ],
     facts: { route: pings.at(-1)?.route ?? "", lost: hosts.filter(({ state }) => state === "silent").length },
   };
+}
+
+/** A host receives its own subnet's last address, and 224.0.0.1. */
+function listGroups(addresses: readonly (Address | undefined)[]): readonly Group[] {
+  const broadcasts = addresses.map((address) => {
+    if (address?.prefixLength === undefined) return "";
+    const { first, size } = spanOf(`${address.text}/${address.prefixLength}`);
+    return formatIpv4(first + size - 1);
+  });
+  const subnets = broadcasts.flatMap((address, from): readonly Group[] => {
+    if (address === "" || address === broadcasts[from - 1]) return [];
+    const end = [...broadcasts, ""].findIndex((other, index) => index > from && other !== address);
+    return [{ address, kind: "broadcast", from, to: end - 1 }];
+  });
+  return [...subnets, { address: "224.0.0.1", kind: "multicast", from: 0, to: addresses.length - 1 }];
+}
+
+/** The first address, the last and the bridge's are not for Pods. */
+function capacityOf({ address }: Host, { podsMin: wanted }: Options): Cable["capacity"] {
+  if (wanted === undefined || address?.prefixLength === undefined) return undefined;
+  return { count: 2 ** (32 - address.prefixLength) - 3, wanted };
 }
 
 /** A node among other nodes is drawn as one, and otherwise as an ordinary computer. */

@@ -19,6 +19,8 @@ import type { AddressMap, Range } from "./model.ts";
 
 /** Distances below a bar. */
 const BELOW = { ticks: 10, caption: 25, funnel: 34 };
+/** Shares of a ruler's height. */
+const NAME_ROWS = { above: 0.28, middle: 0.55, taken: 0.74 };
 const CELLS_MAX = 16;
 const RANGE_WIDTH_MIN = 4;
 const TICK_GAP = 6;
@@ -147,7 +149,7 @@ interface RangeProps {
   readonly ranges: readonly Range[];
 }
 
-/** A range that is alone on its ruler has its name beside it, if that does not fit inside. */
+/** The range that the learner sets has its name beside it, if that does not fit inside. */
 function RangeBar({ block, range, ranges }: RangeProps): ReactNode {
   const x = xOf(block, range.first);
   const width = xOf(block, range.first + range.size) - x;
@@ -156,10 +158,14 @@ function RangeBar({ block, range, ranges }: RangeProps): ReactNode {
   const ink = overlapsAnother(range, ranges) ? INK.bad : isTaken ? INK.quiet : INK.act;
   const box = { x, y: block.y, width: Math.max(RANGE_WIDTH_MIN, width), height: block.height };
   const name = nameOf(range);
-  const label =
-    ranges.length === 1 && widthOf(name, "bold") > width
-      ? ({ x: x + width + TICK_GAP, anchor: "start", room: block.x + block.width - x - width - TICK_GAP } as const)
-      : { x: x + width / 2, room: width };
+  const roomAfter = block.x + block.width - x - width - TICK_GAP;
+  const beside =
+    roomAfter > widthOf(name, "bold")
+      ? ({ x: x + width + TICK_GAP, anchor: "start", room: roomAfter } as const)
+      : ({ x: x - TICK_GAP, anchor: "end", room: x - block.x } as const);
+  const isBeside = range.name === "" && widthOf(name, "bold") > width;
+  const label = isBeside ? beside : { x: x + width / 2, room: width };
+  const row = isTaken ? NAME_ROWS.taken : isBeside && ranges.length > 1 ? NAME_ROWS.above : NAME_ROWS.middle;
   return (
     <>
       <rect
@@ -172,7 +178,7 @@ function RangeBar({ block, range, ranges }: RangeProps): ReactNode {
       />
       <Text
         {...label}
-        y={block.y + block.height / 2 + 2}
+        y={block.y + block.height * row}
         text={[name, range.name]}
         font="bold"
         ink={isTaken ? INK.plain : ink}
