@@ -74,7 +74,7 @@ function cupOf({ unit, limit, orders, pods }: Loads, room: Size): Cup {
     const capacity = limit ?? CUP_ROWS * Math.ceil((orders.length + 1) / 2 / CUP_ROWS);
     const across = Math.max(2, Math.ceil(capacity / CUP_ROWS));
     const rows = Math.ceil(capacity / across);
-    const heapRows = orders.length - capacity > HEAP_BASE ? 2 : 1;
+    const heapRows = 1 + heapSeatOf(Math.max(0, orders.length - capacity - 1)).y;
     const pitch = clamp(Math.min(room.height / (rows + heapRows), room.width / (across + 0.7)), 1, PITCH_MAX);
     return { width: across * pitch, height: rows * pitch, pitch, across, capacity };
   }
