@@ -832,8 +832,8 @@ patch-night/messages.ghost.observed:
   linted: 9ltqfx
   text: 没有
 patch-night/messages.ghost.happened:
-  source: 1na3ov
-  linted: brrgyq
+  source: h56mfd
+  linted: et531y
   text: 有幽灵！第四个成员从未启动，却仍被计入，所以每次写入都离不开全部三台机器。
 patch-night/messages.ghost.next:
   source: wxzeoh
@@ -2036,8 +2036,8 @@ three-sites/messages.dark.observed:
   linted: 9ltqfx
   text: 没有
 three-sites/messages.dark.happened:
-  source: dxla2g
-  linted: mo587t
+  source: r971f9
+  linted: oazllh
   text: '{total} 个成员中有 {held} 个在 `{site}`，而写入需要过半成员。商店关门了。'
 three-sites/messages.dark.next:
   source: solqel
@@ -2132,8 +2132,8 @@ three-sites/messages.emptied.observed:
   linted: tw1h5x
   text: '{site} 没有成员'
 three-sites/messages.emptied.happened:
-  source: bee2xm
-  linted: ga0mux
+  source: 460gtz
+  linted: 44te5u
   text: '`{site}` 空了。只有两个机房时，总有一个至少占一半成员。'
 three-sites/messages.emptied.next:
   source: tf28e2
@@ -2494,8 +2494,8 @@ two-sales/messages.served.observed:
   linted: ib6zv8
   text: 没有写入
 two-sales/messages.served.happened:
-  source: 4fndgt
-  linted: c4w4p9
+  source: 3gfw7v
+  linted: 07zfu1
   text: 拦住了！这位店员的修订号已过期，所以 etcd 什么也没写。Kubernetes 把这叫作 409 Conflict。
 two-sales/messages.served.next:
   source: ip1wg3

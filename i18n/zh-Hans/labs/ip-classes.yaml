@@ -198,8 +198,8 @@ call-every-host/messages.everyone.observed:
   linted: w4yr3l
   text: 还没凑齐
 call-every-host/messages.everyone.happened:
-  source: ahw9ol
-  linted: jhra46
+  source: mm3txq
+  linted: ubwhlc
   text: 打印机在这儿！这次 ping 叫醒了所有设备。
 call-every-host/messages.everyone.next:
   source: i2dx4i
@@ -889,8 +889,8 @@ five-classes/messages.reserved.observed:
   linted: wyjcjg
   text: 还缺 {missing} 类
 five-classes/messages.reserved.happened:
-  source: l0p8m2
-  linted: jlbsg0
+  source: bnm2bk
+  linted: 84qavu
   text: '{address} 属于保留的 E 类。Linux 接受它，但很多路由器会丢弃。'
 five-classes/messages.reserved.next:
   source: la40gb
@@ -1141,8 +1141,8 @@ open-the-shop/messages.sidecar.expected:
   linted: cw8fc7
   text: 能连接 127.0.0.1
 open-the-shop/messages.sidecar.happened:
-  source: a1m0u1
-  linted: d42scc
+  source: a38xeq
+  linted: chdsjm
   text: 顾客进来了，sidecar 却被拒绝了。而且下一个 Pod 的地址还会变。
 open-the-shop/messages.sidecar.next:
   source: 7xl1yx
@@ -1165,8 +1165,8 @@ open-the-shop/messages.group.expected:
   linted: tbqx8a
   text: 能接受连接的地址
 open-the-shop/messages.group.happened:
-  source: svve3h
-  linted: cyr4e5
+  source: ogc1a6
+  linted: o6aqtv
   text: 这个地址用来向多台主机发包，不会有连接到达，所以谁都进不来。
 open-the-shop/messages.group.next:
   source: h6bz2d

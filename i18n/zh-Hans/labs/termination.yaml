@@ -38,8 +38,8 @@ beat-the-clock/messages.in-time.observed:
   linted: 2kmuj6
   text: 用时更长
 beat-the-clock/messages.in-time.happened:
-  source: 68dzas
-  linted: o3j2fj
+  source: 3akolx
+  linted: x1n01p
   text: 太慢了。有些新 Pod 得等其他 Pod 就绪后才能启动。
 beat-the-clock/messages.in-time.next:
   source: yib5et
@@ -420,8 +420,8 @@ friday-release/level.learned:
   linted: zae00k
   text: '你发布了一个坏版本，顾客却毫无察觉。有了就绪探针和 `maxUnavailable: 0`，旧 Pod 要等新 Pod 能用了才会退出。'
 friday-release/steps.no-lost:
-  source: z6r8u6
-  linted: bo2mcp
+  source: hhgip8
+  linted: ytctrx
   text: 这个版本会卡住，修复版 9 秒后才到。**让每位顾客都满意**，改好后点击“应用”。健康的 Pod 在 8080 端口提供 `/ready`。
 friday-release/steps.enough:
   source: ltsz9w

@@ -23,7 +23,7 @@ messages:
   ghost:
     expected: a quorum without etcd-2
     observed: there is none
-    happened: "A ghost! A fourth member never started but still counts, so every write needs all three machines."
+    happened: "The ghost is a fourth member that never started but still counts, so every write needs all three machines."
     next: "Take it off the list, by its ID."
   bad-id:
     expected: a quorum without etcd-2

@@ -11,7 +11,7 @@ messages:
   dark:
     expected: a quorum during the blackout
     observed: there is none
-    happened: "`{site}` holds {held} of the {total} members, and a write needs more than half. The shop is closed."
+    happened: "The shop is closed, because `{site}` holds {held} of the {total} members and a write needs more than half."
     next: Restore the power, because even removing a member needs a quorum.
   lucky:
     expected: a write without {site}
@@ -41,7 +41,7 @@ messages:
   emptied:
     expected: a member in every site
     observed: "{site} has none"
-    happened: "`{site}` is empty. Of two sites, one always holds at least half of the members."
+    happened: "`{site}` is empty, and of two sites, one always holds at least half of the members."
     next: Undo that, or start over.
   stopped:
     expected: a write without {site}

@@ -26,7 +26,7 @@ messages:
   served:
     expected: a safe second attempt
     observed: there was none
-    happened: "Caught! That seller's revision is outdated, so etcd wrote nothing. Kubernetes calls this 409 Conflict."
+    happened: "That seller's revision is outdated, so etcd wrote nothing, which Kubernetes reports as 409 Conflict."
     next: "The customer is still waiting. What does the seller need to know?"
   fresh:
     expected: a safe second attempt

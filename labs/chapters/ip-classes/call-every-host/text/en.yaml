@@ -17,7 +17,7 @@ messages:
   everyone:
     expected: one ping for the phones, and one that finds the printer
     observed: one is missing
-    happened: "There is the printer! That ping woke every device."
+    happened: "That ping woke every device, and there is the printer!"
     next: Press ↑, and try a band that leaves the printer out.
   foreign:
     expected: one ping for the phones, and one that finds the printer

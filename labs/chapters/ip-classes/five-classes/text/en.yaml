@@ -21,7 +21,7 @@ messages:
   reserved:
     expected: an address of each class
     observed: none of class {missing}
-    happened: "{address} is in the reserved class E. Linux takes it, but many routers drop it."
+    happened: "{address} is in the reserved class E, which Linux accepts but many routers drop."
     next: Class {missing} begins with the bits {bits}.
 hints:
   - Each card shows the first bits of its class. Only the four on the left matter.

@@ -10,7 +10,7 @@ messages:
     next: Try another address from the picture.
   sidecar:
     expected: a connection to 127.0.0.1
-    happened: Customers get in, but now the sidecar is refused. The next Pod will have another address, too.
+    happened: Customers get in, but now the sidecar is refused, and the next Pod will have another address.
     next: One special address stands for any that the Pod has.
   foreign:
     expected: a running server
@@ -18,7 +18,7 @@ messages:
     next: One special address stands for any that the Pod has.
   group:
     expected: an address that takes connections
-    happened: That address is for sending to many hosts. No connection arrives there, so everyone is refused.
+    happened: That address is for sending to many hosts, so no connection arrives there and everyone is refused.
     next: Look at the other end of the bar.
   silent:
     expected: a server on port 8080

@@ -9,7 +9,7 @@ messages:
   in-time:
     expected: four new Pods within 6 s
     observed: it took longer
-    happened: Too slow. Some new Pods had to wait for others to become ready.
+    happened: That was too slow, because some new Pods had to wait for others to become ready.
     next: There is time for only one wave. What would let all four start together?
   enough:
     expected: at least 3 ready Pods

@@ -1,7 +1,7 @@
 level:
   learned: "You shipped a broken release, and no customer noticed. With a readiness probe and `maxUnavailable: 0`, an old Pod leaves only when its replacement works."
 steps:
-  no-lost: "This release hangs, and its fix comes 9 seconds later. **Keep every customer happy**, then press Apply. Healthy Pods serve `/ready` on port 8080."
+  no-lost: "This release hangs before it serves `/ready` on port 8080, and its fix comes 9 seconds later. **Keep every customer happy**, then press Apply."
   enough: "No customer noticed, but working Pods were deleted for broken ones. **Keep all three ready.**"
   in-time: "The shop is safe, and the weekend is waiting. **Get the fix live by 15 seconds.**"
 checks:
