@@ -164,11 +164,12 @@ function testReplies(grader: () => TrialGrader, cases: Cases) {
 
 let book: string | undefined;
 
+/** Also true of a lab that a finale has replaced, because classes still assign it. */
 function isInChapter(id: string) {
-  book ??= globSync("docs/book/*.mdx")
+  book ??= globSync(["docs/book/*.mdx", "labs/chapters/*/*/lab.yaml"])
     .map((path) => readFileSync(path, "utf8"))
     .join("");
-  return book.includes(`<Lab id="${id}"`);
+  return book.includes(`<Lab id="${id}"`) || book.includes(`replaces: ${id}\n`);
 }
 
 function failedTrials(trials: readonly (() => Trial)[]) {
