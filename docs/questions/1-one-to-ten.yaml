@@ -124,7 +124,7 @@ questions:
       disproof: With two Pods, the same one responds several times in a row, because the rule selects at random in the default iptables mode.
     chapter: load-balancing
     figure: one-connection-one-pod
-    lab: load-balancing/release-day
+    lab: load-balancing/split-the-connection
     sources:
       - https://linkerd.io/2/features/load-balancing/
       - https://kubernetes.io/docs/reference/networking/virtual-ips/

@@ -1506,110 +1506,127 @@ racks-and-hops/simplified.0:
   linted: 8t0zgo
   text: 现代数据中心通常用多台脊（spine）交换机代替单台核心交换机，并通过 ECMP 在它们之间分担流量。
 release-day/task:
-  source: nyskfk
-  linted: 6ahscb
+  source: 5gja52
+  linted: 7btckt
   text: |-
     # 发布日
 
-    `checkout` 通过一条连接把所有订单发往 `http://shop`。有一个带标签 `app: nginx` 的代理闲置着，它会把请求转发到 `http://pods:8080`。
-
-    编辑 `shop.yaml`，让**三个 Pod 都收到订单**，执行 `kubectl rollout restart deployment shop` 之后也是如此。**应用**会重建两个 Service，并重启 nginx。
+    nginx 通过无头 Service 找到 `shop` 的 Pod。请发布镜像 `gcr.io/google-samples/hello-app:2.0`。新版本处理了**全部 18 个订单，且每个 Pod 不超过 6 个**，就算完成。
 release-day/level.learned:
-  source: 8ienvr
-  linted: hexccl
-  text: ClusterIP 不随 Pod 改变，代价是只能随机选择。既要轮询又要经得起发布，代理就得像 Ingress 控制器那样跟踪 Pod 的变化。
-release-day/steps.spread:
-  source: wrffv4
-  linted: hkz4cv
-  text: 今天要发布，可一条连接快把一个 Pod 压垮了。**让三个 Pod 都收到订单**，然后点击“应用”。
-release-day/steps.release:
-  source: j6y0sj
-  linted: xfnvz1
-  text: 本来已经好了，可发布替换了所有 Pod。**给 nginx 一个不随 Pod 改变的地址**。
-release-day/checks.spread.title:
-  source: jli1y8
-  linted: oiakr8
-  text: 旧 Pod 分担订单
-release-day/checks.release.title:
-  source: fr35rh
-  linted: dh7afy
-  text: 新 Pod 也一样
-release-day/messages.spread.expected:
-  source: hsz0ao
-  linted: s7k0dw
-  text: 三个 Pod 都有订单
-release-day/messages.spread.happened:
-  source: 703smx
-  linted: chh8fd
-  text: 三个 Pod 中只有 {found} 个收到订单。
-release-day/messages.spread.next:
-  source: 97fzfz
-  linted: xyz3dq
-  text: Service 无法拆分一条连接。图中哪个组件可以？
+  source: 5m6q8b
+  linted: n76hbt
+  text: 自己挑选 Pod 的代理，必须知道 Pod 的每一次变化。你刚才是手动做的，Ingress 控制器会替你完成。
+release-day/steps.released:
+  source: 2r47xo
+  linted: vass6f
+  text: |-
+    nginx 在两个拥挤的 Pod 之间轮询，而 2.0 版该上线了。**发布它**，同时留意订单。
+
+    `kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'`
+release-day/steps.served:
+  source: v7czax
+  linted: v9pkcn
+  text: 新 Pod 很健康，但 Deployment `nginx` 只在启动时解析地址。**让订单恢复**。
+release-day/steps.fits:
+  source: i48o4q
+  linted: hy3zxq
+  text: 商店恢复营业了。**现在让 18 个订单都装得下**。
+release-day/checks.released.title:
+  source: 06y68g
+  linted: f1mk51
+  text: 2.0 已发布
+release-day/checks.served.title:
+  source: 5kfftc
+  linted: erutvw
+  text: 新版本收到订单
+release-day/checks.fits.title:
+  source: 4gvs3z
+  linted: hyz1jm
+  text: 18 个都装得下
+release-day/messages.released.expected:
+  source: r7njol
+  linted: jue9xc
+  text: 商店的 2.0 版
+release-day/messages.released.happened:
+  source: nd5ro3
+  linted: icg99g
+  text: 商店运行的不是 2.0 版。
+release-day/messages.released.next:
+  source: iz3bl6
+  linted: tzst8b
+  text: 请设置 Deployment `shop` 的镜像。
 release-day/messages.served.expected:
-  source: nqfpt1
-  linted: j3wpfx
-  text: 商店返回响应
+  source: 6ghf88
+  linted: kj5c7u
+  text: 新 Pod 返回响应
+release-day/messages.served.observed:
+  source: m9um0a
+  linted: 5gei4f
+  text: 订单失败
 release-day/messages.served.happened:
-  source: 3zb9k2
-  linted: ad2ldb
-  text: 没有订单到达商店的 Pod。
+  source: slwibx
+  linted: u1gxli
+  text: nginx 知道的那些地址上，没有 Pod 响应。
 release-day/messages.served.next:
-  source: 6w9p4c
-  linted: xcnmin
-  text: 顺着选择器和端口查一遍：从 `shop` 到 nginx，再从 `pods` 到各个 Pod。
-release-day/messages.loop.expected:
-  source: jh6k35
-  linted: smrof7
-  text: 有一个 Service 从 nginx 通向商店
-release-day/messages.loop.happened:
-  source: i0xg4x
-  linted: zf3n68
-  text: '`pods` 现在选中的是 nginx 自己，所以 nginx 找不到商店。'
-release-day/messages.loop.next:
-  source: 9mlgq1
-  linted: 5arg2h
-  text: 客户端访问的是两个 Service 中的哪一个？
-release-day/messages.port.expected:
-  source: d7bvu0
-  linted: e1e637
-  text: Service 接受 8080 端口
-release-day/messages.port.happened:
-  source: blbmlq
-  linted: ygl2rh
-  text: '`pods` 有了固定地址，但它的 8080 端口没有响应。'
-release-day/messages.port.next:
-  source: 8b2xdx
-  linted: h89dt2
-  text: ClusterIP 只接受发往 Service 的 `port` 的连接。
-release-day/messages.release.expected:
-  source: 5uir68
-  linted: r5pm9d
-  text: 三个新 Pod 都有订单
-release-day/messages.release.happened:
-  source: auzcae
-  linted: jsfs2c
-  text: 发布之前，订单是分摊开的。nginx 只解析过一次 Pod 的地址，现在仍在访问旧 Pod。
-release-day/messages.release.next:
-  source: suvkcx
-  linted: r0uw1v
-  text: 是哪一行让 `pods` 没有自己的地址？
+  source: l7mwk9
+  linted: 85t3o2
+  text: 新 Pod 有新地址。等它们就绪后，怎样让 nginx 重新解析？
+release-day/messages.no-pods.expected:
+  source: m3whim
+  linted: zs1brk
+  text: 商店和 nginx 都有就绪的 Pod
+release-day/messages.no-pods.happened:
+  source: mmmnz1
+  linted: iafug4
+  text: 订单失败了，因为 `shop` 或 `nginx` 没有就绪的 Pod。
+release-day/messages.no-pods.next:
+  source: blwj7b
+  linted: rjvka8
+  text: 用 `kubectl get deploy` 检查这两者。
+release-day/messages.fits.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+release-day/messages.fits.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+release-day/messages.fits.happened:
+  source: g2sc06
+  linted: znvvhm
+  text: 一个 Pod 分到了 {most} 个订单，而它只能接 6 个。
+release-day/messages.fits.next:
+  source: e14rb8
+  linted: svhitl
+  text: 18 个订单需要几个 Pod？
+release-day/messages.unknown-pod.expected:
+  source: 9wyasj
+  linted: 9n24bg
+  text: 没有 Pod 超过上限
+release-day/messages.unknown-pod.observed:
+  source: mqgd6s
+  linted: j4c1f0
+  text: 一个 Pod 的负载为 {most}
+release-day/messages.unknown-pod.happened:
+  source: pb9g6v
+  linted: vxlc1u
+  text: 一个新 Pod 在睡觉，另一个却有 {most} 个订单。
+release-day/messages.unknown-pod.next:
+  source: ve36bl
+  linted: kj6s05
+  text: nginx 上次解析时，它还没有就绪。
 release-day/hints.0:
-  source: m6vm7k
-  linted: gwg302
-  text: 客户端的连接必须终止于 nginx。Service 通向哪里由选择器决定。
+  source: 8bomu7
+  linted: nqc5l3
+  text: 旧 Pod 的地址已经失效。哪个组件还存着这些地址，就重启哪个。
 release-day/hints.1:
-  source: d5ts0s
-  linted: 95llkw
-  text: '去掉 `clusterIP: None`，Service 就会得到一个 ClusterIP，发布不会改变它。'
-release-day/hints.2:
-  source: o9vjhl
-  linted: p9qgkb
-  text: '让 `shop` 选择 `app: nginx`。在 `pods` 中删除 `clusterIP: None`。'
+  source: ge1inz
+  linted: lecuv7
+  text: 把 `shop` 扩容到三个副本。等它们就绪后，运行 `kubectl rollout restart deploy nginx`。
 release-day/simplified.0:
-  source: fhgdnb
-  linted: m3e0w0
-  text: nginx 1.27 会为每个请求新建连接。如果代理复用连接，就得自己在 Pod 之间做选择。
+  source: xypal2
+  linted: 1p1r4w
+  text: 上限代表一个 Pod 的处理能力。模拟的 Pod 超过上限也不会变慢。
 repair-data-center/task:
   source: ndkuhu
   linted: 4lseu4
@@ -2044,10 +2061,10 @@ slow-pod/simplified.1:
   linted: 1p1r4w
   text: 上限代表一个 Pod 的处理能力。模拟的 Pod 超过上限也不会变慢。
 split-the-connection/task:
-  source: xlap8s
-  linted: doxh79
+  source: we3jcz
+  linted: vjn0c7
   text: |-
-    # 从不断开的客户端
+    # 只有一条连接
 
     这个客户端只肯用一条连接。**让选择器指向能拆分它的代理**。四层只看到字节流，七层能看到 HTTP 请求。
 split-the-connection/level.learned:
@@ -2091,9 +2108,9 @@ split-the-connection/messages.layer-4.happened:
   linted: q1gcmp
   text: 进来一条连接，出去还是一条，订单照样堆在一起。
 split-the-connection/messages.layer-4.next:
-  source: t8t0a1
-  linted: d4o9kf
-  text: 在 `mode tcp` 下，HAProxy 和 Service 一样工作在四层，看不出一个订单在哪里结束。
+  source: 30kgyb
+  linted: p2in5k
+  text: 这个代理和 Service 一样工作在四层，看不出一个订单在哪里结束。
 split-the-connection/messages.served.expected:
   source: f8e681
   linted: n4q35w
@@ -2273,9 +2290,9 @@ take-turns/messages.served/port.happened:
   linted: 29sx5z
   text: nginx 现在直接访问 Pod 了，但端口不对。
 take-turns/messages.served/port.next:
-  source: k8j8h8
-  linted: 5ms5fl
-  text: 之前是 ClusterIP 在转换端口。现在 `proxy_pass` 该用哪个端口？
+  source: my4h6m
+  linted: liaqbf
+  text: 没有 ClusterIP，Service 就不再转换端口。现在 `proxy_pass` 该用哪个端口？
 take-turns/hints.0:
   source: fuouku
   linted: 9pfj7l
@@ -2340,9 +2357,9 @@ tea-or-teapot/messages.prefix.happened:
   linted: lzbdks
   text: 茶送对了，可茶壶的订单也跟着去了茶吧。
 tea-or-teapot/messages.prefix.next:
-  source: 88ta7y
-  linted: aps6ex
-  text: '`location` 会匹配所有以它开头的路径。最长的匹配优先，所以给 `/teapot` 单独写一个。'
+  source: uwt5ig
+  linted: x90kua
+  text: '`location` 会匹配所有以它开头的路径，最长的匹配优先。'
 tea-or-teapot/messages.served.expected:
   source: f8e681
   linted: n4q35w

@@ -9,8 +9,8 @@ right:
            selector: { matchLabels: { app: shop } }
         @@
          metadata: { name: checkout }
-        -data: { connections: "1" }
-        +data: { connections: "20" }
+        -data: { connections: "1" } # reopened for each test
+        +data: { connections: "20" } # reopened for each test
 
 wrong:
   only-pods:
@@ -28,8 +28,8 @@ wrong:
     edits:
       shop.yaml: |2
          metadata: { name: checkout }
-        -data: { connections: "1" }
-        +data: { connections: "10" }
+        -data: { connections: "1" } # reopened for each test
+        +data: { connections: "10" } # reopened for each test
     fails: fits
     message: few-pods
   two-connections:
@@ -42,8 +42,8 @@ wrong:
            selector: { matchLabels: { app: shop } }
         @@
          metadata: { name: checkout }
-        -data: { connections: "1" }
-        +data: { connections: "2" }
+        -data: { connections: "1" } # reopened for each test
+        +data: { connections: "2" } # reopened for each test
     fails: fits
   no-pods:
     from: start
@@ -60,7 +60,7 @@ wrong:
     edits:
       shop.yaml: |2
          metadata: { name: checkout }
-        -data: { connections: "1" }
-        +data: { connections: "0" }
+        -data: { connections: "1" } # reopened for each test
+        +data: { connections: "0" } # reopened for each test
     fails: fits
     message: no-connection

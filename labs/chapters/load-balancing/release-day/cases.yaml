@@ -1,43 +1,54 @@
-standard: [manifest]
-
 right:
-  fixed-address:
-    edits:
-      shop.yaml: |
-        +  clusterIP: 10.96.0.50
+  reload:
+    commands:
+      - kubectl scale deploy shop --replicas=4
+      - kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'
+      - kubectl rollout status deploy shop
+      - sleep 2
+      - kubectl exec deploy/nginx -- nginx -s reload
+  step-by-step:
+    commands:
+      - kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'
+      - kubectl rollout status deploy shop
+      - kubectl rollout restart deploy nginx
+      - sleep 5
+      - kubectl scale deploy shop --replicas=3
+      - sleep 1
+      - kubectl rollout restart deploy nginx
 
 wrong:
-  old-addresses:
+  restarts-the-shop:
+    commands:
+      - kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'
+      - kubectl rollout status deploy shop
+      - kubectl rollout restart deploy shop
+    fails: served
+  two-pods:
+    commands:
+      - kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'
+      - kubectl rollout status deploy shop
+      - kubectl rollout restart deploy nginx
     move: half-repair
-    edits:
-      shop.yaml: |
-        +  clusterIP: None
-    fails: release
-  old-port:
-    edits:
-      shop.yaml: |
-        -  ports: [{ port: 8080, targetPort: 8080 }]
-        +  ports: [{ port: 80, targetPort: 8080 }]
-    fails: spread
-    message: port
-  proxy-unused:
-    edits:
-      shop.yaml: |
-        -  selector: { app: nginx }
-        +  selector: { app: shop }
-    fails: spread
-  both-selectors:
-    edits:
-      shop.yaml: |
-        -  selector: { app: shop }
-        +  selector: { app: nginx }
-    fails: spread
-    message: loop
-  no-such-label:
+    fails: fits
+  scales-last:
+    commands:
+      - kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'
+      - kubectl rollout status deploy shop
+      - kubectl rollout restart deploy nginx
+      - sleep 5
+      - kubectl scale deploy shop --replicas=3
+    fails: fits
+    message: unknown-pod
+  old-version:
+    commands:
+      - kubectl scale deploy shop --replicas=3
+      - kubectl rollout status deploy shop
+      - kubectl rollout restart deploy nginx
+    fails: released
+  no-proxy:
+    commands:
+      - kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'
+      - kubectl scale deploy nginx --replicas=0
     move: harmful
-    edits:
-      shop.yaml: |
-        -  selector: { app: nginx }
-        +  selector: { app: proxy }
-    fails: spread
-    message: served
+    fails: served
+    message: no-pods

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-answer: files
+answer: commands
 claims: [000-69, 000-71, 000-72]
 level:
   series: load-balancing
@@ -7,15 +7,17 @@ level:
   finale: true
   replaces: load-balancing/one-busy-pod
   section: choose-the-pods-directly
-  begin: { line: 6 }
+  example: |
+    kubectl rollout restart deploy NAME
+    kubectl scale deploy NAME --replicas=5
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
-simulatedOnly: whole-cluster
-editable: [shop.yaml]
 setUp:
   - kubectl run checkout --image=curlimages/curl:8.16.0 --command -- sleep 86400
-  - kubectl create deployment shop --image=gcr.io/google-samples/hello-app:1.0 --replicas=3
-  - kubectl apply -f shop.yaml
+  - kubectl create deployment shop --image=gcr.io/google-samples/hello-app:1.0 --replicas=0
+  # The old Pods must be gone by the time of the test.
+  - kubectl patch deployment shop -p '{"spec":{"replicas":2,"template":{"spec":{"terminationGracePeriodSeconds":1}}}}'
+  - kubectl expose deployment shop --name=pods --port=8080 --cluster-ip=None
   - sleep 5
   - kubectl create configmap nginx --from-literal='default.conf=server { listen 8080; location / { proxy_pass http://pods:8080; } }'
   - |-
@@ -31,34 +33,21 @@ setUp:
           containers: [{ name: nginx, image: "nginx:1.27", volumeMounts: [{ name: config, mountPath: /etc/nginx/conf.d }] }]
           volumes: [{ name: config, configMap: { name: nginx } }]
     EOF
+  - kubectl expose deployment nginx --name=shop --port=80 --target-port=8080
   - sleep 5
-apply: [kubectl replace --force -f shop.yaml, kubectl delete pod -l app=nginx]
-mayChange: [Service default/shop, Service default/pods, ConfigMap default/nginx]
-durationSeconds: 8
+mayChange: [Deployment default/shop, Deployment default/nginx, Service default/pods, ConfigMap default/nginx]
+durationSeconds: 15
 
-picture: { view: loads, client: checkout, service: shop, apps: [shop], proxies: [nginx], count: 18 }
+picture: { view: loads, client: checkout, service: shop, apps: [shop], proxies: [nginx] }
 
 checks:
-  - id: spread
+  - id: released
     conditions:
-      - { message: served, command: kubectl exec checkout -- curl -fsS -m 1 http://shop/, matches: Hostname }
-      - command: kubectl exec checkout -- curl -s -m 1 'http://shop/?[1-18]' | grep Hostname | sort -u | wc -l
-        matches: ^3$
-  - id: release
+      - { object: deployment/shop, field: spec.template.spec.containers.*.image, matches: 'hello-app:2\.0$' }
+  - id: served
     conditions:
-      - after: [kubectl rollout restart deployment/shop, sleep 45]
-        command: kubectl exec checkout -- curl -s -m 1 'http://shop/?[1-18]' | grep Hostname | sort -u | wc -l
-        matches: ^3$
-prerequisites: { release: [spread] }
-diagnoses:
-  - message: loop
-    checks: [spread]
-    object: service/pods
-    field: spec.selector.app
-    equals: nginx
-  - message: port
-    checks: [spread]
-    holds: >-
-      cluster.services.exists(s, s.metadata.name == "shop" && s.spec.selector.app == "nginx") &&
-      cluster.services.exists(s, s.metadata.name == "pods" && s.spec.clusterIP != "None" && s.spec.ports.all(p, p.port != 8080))
-replies: { harms: [served] }
+      - { message: no-pods, holds: "ready.shop > 0 && ready.nginx > 0" }
+      - { command: kubectl exec checkout -- curl -fsS -m 5 http://shop/, contains: "Version: 2.0" }
+  - { id: fits, code: true }
+prerequisites: { "served:served": [released], fits: [served] }
+replies: { harms: [no-pods] }

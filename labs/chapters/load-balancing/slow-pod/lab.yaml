@@ -6,7 +6,7 @@ level:
   series: load-balancing
   number: 5
   section: choose-the-pods-directly
-  begin: { line: 2 }
+  begin: { line: 3 }
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 simulatedOnly: whole-cluster

@@ -6,7 +6,7 @@ level:
   series: load-balancing
   number: 6
   section: four-layers-in-every-request
-  begin: { line: 4 }
+  begin: { line: 6 }
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 simulatedOnly: whole-cluster

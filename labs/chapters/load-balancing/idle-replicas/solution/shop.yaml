@@ -14,4 +14,4 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: checkout }
-data: { connections: "10" }
+data: { connections: "10" } # reopened for each test

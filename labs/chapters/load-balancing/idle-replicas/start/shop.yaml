@@ -14,4 +14,4 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: checkout }
-data: { connections: "1" }
+data: { connections: "1" } # reopened for each test

@@ -1,35 +1,42 @@
 level:
-  learned: A cluster IP outlives its Pods, at the price of random picks. To take turns and survive releases, a proxy must follow the Pods, as an Ingress controller does.
+  learned: A proxy that picks Pods must hear of every change to them. You did that by hand, and an Ingress controller does it for you.
 steps:
-  spread: It is release day, and one connection is drowning one Pod. **Get orders to all three,** and press Apply.
-  release: That worked, until the release replaced every Pod. **Give nginx an address that outlives them.**
+  released: |-
+    nginx takes turns between two crowded Pods, and version 2.0 is due. **Release it,** and watch the orders.
+
+    `kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'`
+  served: The new Pods are healthy, but the Deployment `nginx` looks up addresses only when it starts. **Bring the orders back.**
+  fits: The shop is open again. **Now make room for all 18 orders.**
 checks:
-  spread: { title: The old Pods share the orders }
-  release: { title: So do the new ones }
+  released: { title: 2.0 is released }
+  served: { title: It gets the orders }
+  fits: { title: All 18 fit }
 messages:
-  spread:
-    expected: orders at all three Pods
-    happened: The orders reach only {found} of the three Pods.
-    next: A Service cannot split a connection. What in the picture can?
+  released:
+    expected: version 2.0 of the shop
+    happened: The shop is not on version 2.0.
+    next: Set the image of the Deployment `shop`.
   served:
-    expected: a response from the shop
-    happened: No order reached a Pod of the shop.
-    next: Follow the selectors and ports, from `shop` to nginx, and from `pods` to the Pods.
-  loop:
-    expected: a Service that leads from nginx to the shop
-    happened: "`pods` now selects nginx itself, so nginx cannot find the shop."
-    next: Which of the two Services does the client call?
-  port:
-    expected: a Service that accepts port 8080
-    happened: "`pods` has a lasting address now, but nothing responds on its port 8080."
-    next: A cluster IP accepts only the `port` of its Service.
-  release:
-    expected: orders at all three new Pods
-    happened: The orders were shared until the release. nginx looked the Pods up once, and still calls the old ones.
-    next: Which line keeps `pods` from having an address of its own?
+    expected: responses from the new Pods
+    observed: failed orders
+    happened: No Pod responds at the addresses that nginx knows.
+    next: New Pods have new addresses. Once they are ready, what would make nginx look again?
+  no-pods:
+    expected: ready Pods of the shop and of nginx
+    happened: The orders fail, because `shop` or `nginx` has no ready Pod.
+    next: Check both with `kubectl get deploy`.
+  fits:
+    expected: no Pod above the limit
+    observed: a load of {most} on one Pod
+    happened: One Pod has {most} orders, and can take 6.
+    next: How many Pods do 18 orders need?
+  unknown-pod:
+    expected: no Pod above the limit
+    observed: a load of {most} on one Pod
+    happened: A new Pod sleeps, while another has {most} orders.
+    next: It was not ready yet when nginx last looked.
 hints:
-  - The client's connection must end at nginx. A selector decides where a Service leads.
-  - "Without `clusterIP: None`, a Service gets a cluster IP, which a release does not change."
-  - "Let `shop` select `app: nginx`. In `pods`, delete `clusterIP: None`."
+  - The old Pods took their addresses with them. Restart whatever still holds those.
+  - Scale `shop` to three replicas. When they are ready, run `kubectl rollout restart deploy nginx`.
 simplified:
-  - nginx 1.27 opens a new connection for each request. A proxy that reuses its connections would have to choose among the Pods itself.
+  - The limit stands for what one Pod can handle. A simulated Pod does not slow down above it.

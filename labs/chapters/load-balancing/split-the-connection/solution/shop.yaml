@@ -1,3 +1,4 @@
+# The client connects again for each test.
 apiVersion: v1
 kind: Service
 metadata:

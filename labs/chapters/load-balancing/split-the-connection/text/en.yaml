@@ -13,7 +13,7 @@ messages:
     expected: no Pod above the limit
     observed: a load of {most} on one Pod
     happened: "One connection in, one connection out: the same pile."
-    next: In `mode tcp`, HAProxy works at layer 4, like a Service. It cannot see where one order ends.
+    next: This proxy works at layer 4, like a Service. It cannot see where one order ends.
   served:
     expected: a response to every order
     observed: "{failed} failed"

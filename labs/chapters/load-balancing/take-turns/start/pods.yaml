@@ -1,3 +1,4 @@
+# Each test recreates this Service, and reloads nginx.
 apiVersion: v1
 kind: Service
 metadata: { name: pods }

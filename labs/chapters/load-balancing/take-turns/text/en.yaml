@@ -18,7 +18,7 @@ messages:
     expected: a response to every order
     observed: "{failed} failed"
     happened: nginx now calls the Pods directly, but on the wrong port.
-    next: The cluster IP used to translate it. Which port does `proxy_pass` need now?
+    next: Without a cluster IP, the Service's ports translate nothing. Which port does `proxy_pass` need now?
 hints:
   - "After `clusterIP: None`, nothing turns port 80 into 8080. Change the port in `proxy_pass`."
 simplified:

@@ -13,7 +13,7 @@ messages:
     expected: each order at the Pod that sells it
     observed: "`{path}` at `{pod}`"
     happened: The tea arrives, but now the teapots go to the bar too.
-    next: A `location` matches every path that begins with it. The longest match wins, so give `/teapot` its own.
+    next: A `location` matches every path that begins with it, and the longest match wins.
   served:
     expected: a response to every order
     observed: "{failed} failed"

@@ -30,7 +30,6 @@ export function PodCup(props: Props): ReactNode {
   const half = cup.width / 2 + WALL;
   const center = { x: 0, y: floor + WALL + podRadius };
   const nameY = center.y + podRadius + LINE / 2;
-  const isNew = loads.earlier?.pods.every(({ name }) => name !== pod.name) === true;
   const mood = moodOf(own);
   const inks: Partial<Record<Mood, string>> = loads.unit === "paths" ? {} : { asleep: INK.quiet, dead: INK.bad };
   const ink = inks[mood] ?? "var(--name-color)";
@@ -56,7 +55,7 @@ export function PodCup(props: Props): ReactNode {
       <Text
         x={0}
         y={nameY}
-        text={isNew ? `${pod.label} (${spreadText.created()})` : pod.label}
+        text={pod.isNew ? `${pod.label} (${spreadText.created()})` : pod.label}
         room={column}
         font="code"
       />
@@ -83,36 +82,14 @@ export function noteOf({ unit, orders }: Loads, { name, port, wantedPaths }: Pod
   return port === undefined ? "" : loadsText.listens({ port: String(port) });
 }
 
-/** The empty places above the fullest cup, in a task that asks for an overload. */
-export function OverflowGoal(scene: Scene): ReactNode {
-  const { loads, layout } = scene;
-  const [fullest] = loads.pods.toSorted((one, other) => other.work - one.work);
-  const { pitch, height, capacity } = layout.cup;
-  if (!loads.wantsOverload || fullest === undefined || fullest.work > capacity) return null;
-  const x = podX(scene, fullest.name);
-  const y = layout.floor - height - 0.55 * pitch;
-  const side = x > layout.width / 2 ? 1 : -1;
+/** The zone above the limit, in a task that asks for an overload. */
+export function OverflowGoal({ loads, layout: { floor, cup, width } }: Scene): ReactNode {
+  if (!loads.wantsOverload) return null;
+  const y = floor - cup.height - cup.pitch;
   return (
     <>
-      {[-1, 0, 1].map((seat) => (
-        <circle
-          key={seat}
-          cx={x + seat * pitch}
-          cy={y}
-          r={0.45 * pitch}
-          fill={INK.paper}
-          stroke={INK.bad}
-          strokeDasharray="3 3"
-        />
-      ))}
-      <Text
-        x={x + side * (1.5 * pitch + 17)}
-        y={y}
-        text={loadsText.goal()}
-        room={layout.column}
-        font="bold"
-        ink={INK.bad}
-      />
+      <rect x={2} y={y} width={width - 4} height={cup.pitch} rx={6} fill={INK.bad} opacity={0.1} />
+      <Text x={width / 3} y={y + cup.pitch / 2} text={loadsText.goal()} room={width} font="bold" ink={INK.bad} />
     </>
   );
 }

@@ -6,7 +6,6 @@ import { spreadText } from "../../../text/spread.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { Svg } from "../../kit/canvas.tsx";
 import { widthOf } from "../../kit/fit.ts";
-import { progress } from "../../kit/motion.ts";
 import { around } from "../../kit/seats.ts";
 import { INK, Label } from "../../kit/strokes.tsx";
 import { Balancers } from "./balancers.tsx";
@@ -17,18 +16,7 @@ import { failureY, layOut } from "./layout.ts";
 import type { Loads } from "./model.ts";
 import { Orders, wayOf } from "./orders.tsx";
 
-/** The shares of the run at which an earlier test has ended, and the later one begins. */
-const EARLIER = { end: 0.4, replaced: 0.6 };
-
-export function Drawing(props: DrawingProps<Loads, unknown>): ReactNode {
-  const { data, share } = props;
-  if (data.earlier === undefined) return <OneTest {...props} />;
-  if (share < EARLIER.replaced)
-    return <OneTest {...props} data={data.earlier} share={progress(share, 0, EARLIER.end)} />;
-  return <OneTest {...props} share={progress(share, EARLIER.replaced, 1)} />;
-}
-
-function OneTest({ data: loads, size, share, ...handles }: DrawingProps<Loads, unknown>): ReactNode {
+export function Drawing({ data: loads, size, share, ...handles }: DrawingProps<Loads, unknown>): ReactNode {
   const layout = layOut(loads, size);
   const scene = { loads, layout };
   const arrived = loads.orders.filter((_, index) => wayOf(loads, index, share) === 1);

@@ -9,8 +9,6 @@ export interface Loads extends Route {
   readonly unit: "orders" | "seconds" | "paths";
   readonly limit: number | undefined;
   readonly wantsOverload: boolean;
-  /** The same test before what the failed check has done, such as a rollout. */
-  readonly earlier?: Loads | undefined;
 }
 
 export interface OrderMark extends SentOrder {
@@ -24,6 +22,8 @@ export interface PodMark {
   readonly name: string;
   /** A generated name is replaced by that of the app. */
   readonly label: string;
+  /** Whether it has joined or replaced the Pods with which the lab began. */
+  readonly isNew: boolean;
   readonly work: number;
   readonly port: number | undefined;
   readonly wantedPaths: readonly string[];

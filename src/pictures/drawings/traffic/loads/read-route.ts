@@ -1,6 +1,7 @@
 // The load balancers between the client and the Pods.
 import { proxyPools, type Stored, type World } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
+import { isLasting } from "../../reading/groups.ts";
 import { findObject, listObjects } from "../../reading/lookup.ts";
 import type { ProxyMark, Route, Upstream } from "./model.ts";
 
@@ -9,7 +10,7 @@ const NAMESPACE = "default";
 export function readRoute(world: World, { service, proxies: names = [] }: PictureOptions["loads"]): Route {
   const selector = Object.entries(findObject(world, "services", service, NAMESPACE)?.spec.selector ?? {});
   const proxies = names.map((name): ProxyMark => {
-    const pod = podsLabeled(world, name).at(-1);
+    const pod = podsLabeled(world, name).findLast(isLasting);
     return {
       name,
       layer: pod !== undefined && isInTcpMode(world, pod) ? 4 : 7,
@@ -28,7 +29,7 @@ export function readRoute(world: World, { service, proxies: names = [] }: Pictur
 export function podsLabeled(world: World, app: string): readonly Stored.Pod[] {
   const createdAt = ({ metadata }: Stored.Pod): number => Date.parse(metadata.creationTimestamp ?? "");
   return listObjects(world, "pods", NAMESPACE)
-    .filter(({ metadata }) => metadata.labels?.["app"] === app && metadata.deletionTimestamp === undefined)
+    .filter(({ metadata }) => metadata.labels?.["app"] === app)
     .toSorted((one, other) => createdAt(one) - createdAt(other));
 }
 

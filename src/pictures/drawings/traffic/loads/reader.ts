@@ -1,7 +1,8 @@
 import type { World } from "@workbook/engine";
 import { isMisrouted, type PictureOptions, sendOrders, workOf } from "@workbook/labs";
-import type { Reader } from "../../contract.ts";
+import type { PictureRun, Reader } from "../../contract.ts";
 import { worldAfter } from "../../reading/commands.ts";
+import { isLasting } from "../../reading/groups.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
 import { withExperiment } from "../../reading/told.ts";
@@ -12,27 +13,28 @@ type Options = PictureOptions["loads"];
 
 export const loadsReader: Reader<"loads", Loads> = {
   read: (run, options) => ({
-    data: untilChanged(run, options, () => ({
-      ...readLoads(worldAfter(withExperiment(run).world), options),
-      earlier: run.told?.experiment && readLoads(worldAfter(run.world), options),
-    })),
+    data: untilChanged(run, options, () => readLoads(worldAfter(withExperiment(run).world), options, run)),
   }),
   showsTrouble: ({ orders, wantsOverload }) =>
     orders.length === 0 || orders.some(({ pod }) => pod === "") || orders.some(({ isBad }) => isBad) !== wantsOverload,
   measures: ({ pods }) => [countWhere("busy", pods, ({ work }) => work > 0)],
 };
 
-function readLoads(world: World, options: Options): Loads {
+function readLoads(world: World, options: Options, { start }: PictureRun): Loads {
   const { client, service, apps, paths = {}, limitSeconds, limit = limitSeconds } = options;
   const sent = sendOrders(world, options);
+  const first = apps.flatMap((app) => podsLabeled(start, app)).map(({ metadata }) => metadata.name);
   const pods = apps.flatMap((app) =>
-    podsLabeled(world, app).map(({ metadata: { name, generateName }, spec }): PodMark => ({
-      name,
-      label: generateName === undefined ? name : app,
-      work: workOf(sent, name),
-      port: spec.containers[0]?.ports?.[0]?.containerPort,
-      wantedPaths: Object.keys(paths).filter((path) => paths[path] === app),
-    })),
+    podsLabeled(world, app)
+      .filter((pod) => isLasting(pod) || workOf(sent, pod.metadata.name) > 0)
+      .map(({ metadata: { name, generateName }, spec }): PodMark => ({
+        name,
+        label: generateName === undefined ? name : app,
+        isNew: first.length > 0 && !first.includes(name),
+        work: workOf(sent, name),
+        port: spec.containers[0]?.ports?.[0]?.containerPort,
+        wantedPaths: Object.keys(paths).filter((path) => paths[path] === app),
+      })),
   );
   const unit = unitOf(options);
   // Without a limit, more than an even share is too much only while another Pod is idle.
