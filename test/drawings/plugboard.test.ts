@@ -70,3 +70,8 @@ test("a packet that stays on its node is not drawn on the link", () => {
   );
   expect(Math.max(...way.map(({ y }) => y))).toBe(layout.rows.bridge);
 });
+
+test("a route that sends away a node's own Pod CIDR is a stray one", () => {
+  const { home, away } = boardAfter("ssh worker-1 ip route replace 10.244.0.0/24 via 192.168.64.4").nodes;
+  expect([home.strayRoute?.to, away.strayRoute]).toEqual(["10.244.0.0/24", undefined]);
+});

@@ -201,17 +201,17 @@ after-the-crash/task:
 
     `worker-1` 宕机后恢复了，但换了地址。让它的 Pod 重新应答 `api`，并在不影响其他 Pod 的前提下启动 `web-4`。
 after-the-crash/level.learned:
-  source: g4h4yh
-  linted: ghgle6
-  text: 症状会告诉你该查哪里。`NotReady` 查配置；`ContainerCreating` 查插件及其地址；在运行却连不上，查路由。
+  source: by7eix
+  linted: 0k7hpr
+  text: 症状会告诉你先查哪里。`NotReady` 查配置；`ContainerCreating` 查插件及其地址；在运行却连不上，查地址和路由。
 after-the-crash/steps.replies:
   source: kp24l8
   linted: c5bj29
   text: '`worker-1` 宕机恢复后换了地址，它的 Pod 都连不上了。**修复错误的路由**。'
 after-the-crash/steps.starts:
-  source: u3y4dd
-  linted: ding27
-  text: '`web-4` 仍卡在 `no IP addresses available`。**清除宕机的残留**。'
+  source: d2yzpu
+  linted: gir4ay
+  text: 这个节点配置了四个地址，却没有一个留给 `web-4`。**清除宕机的残留**。
 after-the-crash/checks.replies.title:
   source: fpb3ca
   linted: 74gvi2
@@ -494,12 +494,12 @@ be-the-runtime/hints.2:
   linted: 76qy6g
   text: 执行 `CNI_COMMAND=DEL CNI_CONTAINERID=b94f CNI_NETNS=/run/netns/job CNI_IFNAME=eth0 CNI_PATH=/opt/cni/bin /opt/cni/bin/bridge < /root/apps.json`。然后换成 `ADD`、`e52a` 和 `/run/netns/api`，再执行一次。
 four-at-once/task:
-  source: k8g6z9
-  linted: jfd1w5
+  source: 2138oj
+  linted: 7r1i86
   text: |-
     # 一次接好四个 Pod
 
-    CNI 插件可以按 `worker-1` 上的这个文件来接线。**填写 `subnet`**，即该节点的 Pod 网段。再找出应答还缺什么。
+    容器网络接口（CNI）插件可以按 `worker-1` 上的这个文件来接线。**填写 `subnet`**，即该节点的 Pod 网段。再找出应答还缺什么。
 four-at-once/level.learned:
   source: gf1z1d
   linted: fieoje
@@ -751,12 +751,12 @@ install-flannel/simplified.0:
   linted: 2d2oke
   text: 与上游的清单相比，这份清单省略了一些内容，比如专用的命名空间、资源请求和 portmap 插件。flanneld 的日志只记录主要步骤。
 one-address-twice/task:
-  source: nsgvan
-  linted: f5hxsr
+  source: 4qtns0
+  linted: ph107m
   text: |-
     # 让两个 Pod 用同一个地址
 
-    插件 `host-local` 有四个地址可分配。**添加一个 Pod**，看它如何记录。然后骗它把同一个地址分配两次。
+    这里只给 `host-local` 配置了四个地址。**添加一个 Pod**，看它如何记录。然后骗它把同一个地址分配两次。
 one-address-twice/level.learned:
   source: ihj9o6
   linted: 9ey13x
@@ -1627,13 +1627,13 @@ there-and-back/messages.own-pods.observed:
   linted: js5dgl
   text: 没有应答
 there-and-back/messages.own-pods.happened:
-  source: c4ao40
-  linted: j29tt6
-  text: 有个节点现在把发给自己 Pod 的数据包送走了。
+  source: k5hx8b
+  linted: prv9ne
+  text: 红色的路由把发给该节点自己 Pod 的数据包送走了。
 there-and-back/messages.own-pods.next:
-  source: 5z8w29
-  linted: j0cgyo
-  text: 撤销这一步，给每个节点一条去对方网段的路由。
+  source: rtke6b
+  linted: s0l9hm
+  text: 一直撤销到它消失。每个节点需要的是去对方网段的路由。
 there-and-back/messages.replies.expected:
   source: 8bpjbs
   linted: kkxy7l
@@ -1647,9 +1647,9 @@ there-and-back/messages.replies.happened:
   linted: wxh5a3
   text: '`web` 收到了 ping，但这回应答丢在了路由器。'
 there-and-back/messages.replies.next:
-  source: e1pi8t
-  linted: a9mx6t
-  text: '`worker-1` 需要一条反向的路由。按 ↑ 修改命令。'
+  source: dmjznq
+  linted: r50y75
+  text: 哪个节点不知道回去的路？点击它的路标。
 there-and-back/hints.0:
   source: ygui66
   linted: ed51ms

@@ -14,7 +14,7 @@ level:
   draws: run
 cluster:
   nodes:
-    - { name: worker-1, images: all }
+    - { name: worker-1, ip: 192.168.64.7, images: all }
     - { name: worker-2, images: all, taints: [{ key: dedicated, value: api, effect: NoSchedule }] }
 setUp:
   - kubectl run api --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
@@ -33,7 +33,7 @@ setUp:
   - ssh worker-1 'mkdir -p /var/lib/cni/networks/pods; printf "5d0c4f1b79d3b60ea45fc2172b8e90fdc81e7a300fb2946de6a1d85c03a7e18c\r\neth0" > /var/lib/cni/networks/pods/10.244.0.4'
   - for n in 1 2 3 4; do kubectl run web-$n --image=nginx:alpine; sleep 1; done
   - sleep 2
-  - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.9
+  - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.3
 mustSurvive: [Pod default/web-1, Pod default/web-2, Pod default/web-3]
 mayChange: [Pod default/web-4]
 durationSeconds: 18
@@ -58,4 +58,4 @@ diagnoses:
   - checks: [replies]
     message: old-address
     command: ssh worker-2 ip route get 10.244.0.2
-    contains: via 192.168.64.9
+    contains: via 192.168.64.3

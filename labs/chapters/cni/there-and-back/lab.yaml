@@ -7,7 +7,10 @@ level:
   section: between-nodes-routes-or-tunnels
   draws: run
   begin: { prompt: "ssh worker-2 ip route replace 10.244.0.0/24 via " }
-  example: ssh NODE ip route replace POD_SUBNET via NODE_ADDRESS
+  clicks:
+    Route:
+      - { when: name == 'worker-1', command: "ssh worker-1 ip route replace 10.244.1.0/24 via ", waits: true }
+      - { command: "ssh worker-2 ip route replace 10.244.0.0/24 via ", waits: true }
 cluster:
   nodes:
     - { name: worker-1, images: all }

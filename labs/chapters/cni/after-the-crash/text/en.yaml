@@ -1,8 +1,8 @@
 level:
-  learned: "The symptom tells you where to look. `NotReady`: the configuration; `ContainerCreating`: the plugins and their addresses; running but unreachable: the routes."
+  learned: "The symptom tells you where to look first. `NotReady`: the configuration; `ContainerCreating`: the plugins and their addresses; running but unreachable: addresses and routes."
 steps:
   replies: "`worker-1` is back from a crash with a new address, and its Pods are unreachable. **Repair the wrong route**."
-  starts: "`web-4` is still stuck with `no IP addresses available`. **Remove what the crash left behind**."
+  starts: This node is configured with four addresses, yet none was left for `web-4`. **Remove what the crash left behind**.
 checks:
   replies:
     title: The nodes are connected

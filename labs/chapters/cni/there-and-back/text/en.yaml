@@ -26,12 +26,12 @@ messages:
   own-pods:
     expected: a reply to the ping
     observed: no reply
-    happened: A node now sends away the packets for its own Pods.
-    next: Undo that, and give each node a route to the other's subnet.
+    happened: The red route sends away the packets for that node's own Pods.
+    next: Undo until it is gone. Each node needs a route to the other's subnet.
   replies:
     expected: a reply to the ping
     observed: no reply
     happened: "`web` gets the ping, but now its reply is lost at the router."
-    next: "`worker-1` needs the mirror image of your route. Press ↑ to edit the command."
+    next: Which node does not know the way back? Click its signpost.
 hints:
   - On `worker-2`, route `10.244.0.0/24` via `192.168.64.3`. On `worker-1`, route `10.244.1.0/24` via `192.168.64.4`.

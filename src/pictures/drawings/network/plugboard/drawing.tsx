@@ -5,40 +5,37 @@ import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
 import type { DrawingProps } from "../../contract.ts";
 import { Svg } from "../../kit/canvas.tsx";
-import { layOut, zoomFor } from "./layout.ts";
+import { layOut } from "./layout.ts";
 import type { Plugboard } from "./model.ts";
-import { Nodes, Routes } from "./nodes.tsx";
+import { Nodes, RouteControls, Routes } from "./nodes.tsx";
 import { LooseParts, PartPlaces } from "./parts.tsx";
 import { Losses, Pings } from "./pings.tsx";
 import { NewPod, Pods } from "./pods.tsx";
 import { Shelf, ShelfControls } from "./shelf.tsx";
 
 export function Drawing({ data: board, size, share, onClick, clickOf }: DrawingProps<Plugboard>): ReactNode {
-  const zoom = zoomFor(size);
-  const transform = `scale(${zoom})`;
-  const scene = { board, layout: layOut(board, { width: size.width / zoom, height: size.height / zoom }) };
+  const scene = { board, layout: layOut(board, size) };
   const clicks = { onClick, clickOf };
   const { show, seats } = scene.layout;
   const single = show.includes("parts") ? seats.find(({ side }) => side === "home") : undefined;
   const controls = (
-    <g transform={transform}>
+    <>
       {single && <LooseParts {...scene} seat={single} clicks={clicks} />}
       <ShelfControls {...scene} clicks={clicks} />
+      <RouteControls {...scene} clicks={clicks} />
       <NewPod {...scene} clicks={clicks} />
-    </g>
+    </>
   );
   return (
     <div role="group" aria-label={describe(board)}>
       <Svg className="drawing-sheet" {...size} isNarrow aria-hidden controls={controls}>
-        <g transform={transform}>
-          <Nodes {...scene} />
-          <Pods {...scene} />
-          {single && <PartPlaces {...scene} seat={single} />}
-          <Shelf {...scene} />
-          <Pings {...scene} share={share} />
-          <Routes {...scene} />
-          {share === 1 && <Losses {...scene} />}
-        </g>
+        <Nodes {...scene} />
+        <Pods {...scene} />
+        {single && <PartPlaces {...scene} seat={single} />}
+        <Shelf {...scene} />
+        <Pings {...scene} share={share} />
+        <Routes {...scene} />
+        {share === 1 && <Losses {...scene} />}
       </Svg>
     </div>
   );

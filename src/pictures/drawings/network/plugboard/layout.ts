@@ -13,7 +13,7 @@ export interface Seat extends Point {
 }
 
 export interface Layout {
-  /** A flat picture has only the Pods, the bridges and the pings. */
+  /** A flat picture leaves out most labels. */
   readonly isFlat: boolean;
   readonly show: Plugboard["show"];
   /** The middle of each row. */
@@ -35,10 +35,16 @@ export interface Scene {
   readonly layout: Layout;
 }
 
-const FLAT_BELOW = 200;
-const HEIGHT_MIN = 260;
+const FLAT_BELOW = 235;
+/** A finale's pane on a phone is flat, but just has room for the routes and the files. */
+const TIGHT = {
+  heightMin: 215,
+  podHeight: 28,
+  rows: { cidr: 0, name: 18, pod: 49, cable: 68, bridge: 82, link: 111, shelf: 164 },
+};
 const WIDE = { away: 134, awayWithSign: 134, gap: 14, gapWithRouter: 50 };
 const PHONE = { away: 84, awayWithSign: 110, gap: 8, gapWithRouter: 26 };
+const FLOOR_MARGIN = 5;
 const RADIUS_MAX = 36;
 const SPINE_INSET = 30;
 const SIGN_INSET = 56;
@@ -46,16 +52,12 @@ const ROUTER_DROP = 58;
 /** A single Pod leaves room for the places of its parts on its right. */
 const SINGLE_POD_SHARE = 0.22;
 
-/** A pane that is a little too low shrinks the picture, because a task may need all of its details. */
-export function zoomFor({ height }: Size): number {
-  return height < FLAT_BELOW ? 1 : Math.min(1, height / HEIGHT_MIN);
-}
-
 export function layOut(board: Plugboard, size: Size): Layout {
   const { pods, client, goal } = board;
   const isFlat = size.height < FLAT_BELOW;
-  const show = isFlat ? [] : board.show;
-  const { rows, podHeight } = rowsOf(show, size.height);
+  const tight = size.height < TIGHT.heightMin || !board.show.includes("routes") ? [] : ["routes", "files"];
+  const show = board.show.filter((detail) => !isFlat || tight.includes(detail));
+  const { rows, podHeight } = isFlat && show.length > 0 ? TIGHT : rowsOf(show, size.height);
   const hasVacancy = goal !== "replies" && pods.length < PODS_MAX;
   const count = Math.max(1, pods.length + Number(hasVacancy));
   const { home, away } = traysOf(show, count, size);
@@ -94,7 +96,7 @@ function rowsOf(show: Layout["show"], height: number): Pick<Layout, "rows"> & { 
     link: show.includes("routes") ? 76 : 54,
     shelf: hasShelf ? 76 : 22,
   };
-  const scale = (height - NAMEPLATE) / Object.values(weights).reduce((sum, weight) => sum + weight);
+  const scale = (height - NAMEPLATE - FLOOR_MARGIN) / Object.values(weights).reduce((sum, weight) => sum + weight);
   const rows = { ...weights };
   let top = 0;
   for (const row of Object.keys(weights) as readonly Row[]) {

@@ -23,6 +23,8 @@ export interface BoardNode {
   readonly gateway: string;
   /** Its most specific route to the other node's Pods, besides the default route. */
   readonly route: Readonly<Record<"to" | "via", string>> | undefined;
+  /** A route that sends away the packets for its own Pods. */
+  readonly strayRoute: BoardNode["route"];
 }
 
 export interface BoardPod {

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
+import { type Clicks, KeyControl } from "../../control-plane/raft/key-control.tsx";
 import { Icon } from "../../kit/icons.tsx";
 import { vertical } from "../../kit/lines.ts";
 import { NodeTray } from "../../kit/node-tray.tsx";
@@ -72,23 +73,30 @@ function Tray({ board, layout: { trays, rows, show }, side }: Scene & { readonly
 }
 
 /** Each node's route to the other's Pods is a signpost. Without one, packets go to the router. */
-export function Routes({ board, layout: { rows, signs, router, show } }: Scene): ReactNode {
+export function Routes({ board, layout }: Scene): ReactNode {
+  const { rows, signs, router, show, trays } = layout;
   if (!show.includes("routes")) return null;
   const y = rows.link;
   return (
     <>
       <Icon kind="router" {...router} ink={INK.quiet} scale={0.8} />
-      <Label x={router.x} y={router.y + 22} ink={INK.quiet}>
-        {placesText.router()}
-      </Label>
+      <Text
+        x={router.x}
+        y={router.y + 22}
+        text={[placesText.router(), ""]}
+        room={trays.away.x - trays.home.width}
+        ink={INK.quiet}
+      />
       {SIDES.map((side) => {
-        const { route, address } = board.nodes[side];
+        const { strayRoute, address } = board.nodes[side];
+        const route = strayRoute ?? board.nodes[side].route;
+        const ink = strayRoute === undefined ? INK.cable : INK.bad;
         const x = signs[side];
         return (
-          <g key={side} color={route === undefined ? INK.quiet : INK.cable}>
+          <g key={side} color={route === undefined ? INK.quiet : ink}>
             <path
               d={SIGN.outline}
-              transform={`translate(${x} ${y}) scale(${side === "home" ? 1 : -1} 1)`}
+              transform={placeSign(layout, side)}
               fill={route === undefined ? INK.paper : "currentColor"}
               stroke="currentColor"
               strokeDasharray={route === undefined ? "4 4" : undefined}
@@ -113,4 +121,24 @@ export function Routes({ board, layout: { rows, signs, router, show } }: Scene):
       })}
     </>
   );
+}
+
+export function RouteControls({ board, layout, clicks }: Scene & { readonly clicks: Clicks }): ReactNode {
+  if (!layout.show.includes("routes")) return null;
+  return SIDES.map((side) => (
+    <KeyControl key={side} target={{ kind: "Route", name: board.nodes[side].name }} clicks={clicks}>
+      <path
+        className="sheet-switch"
+        d={SIGN.outline}
+        transform={placeSign(layout, side)}
+        stroke={INK.act}
+        strokeWidth={2.5}
+      />
+    </KeyControl>
+  ));
+}
+
+/** A signpost points to the other node. */
+function placeSign({ signs, rows }: Scene["layout"], side: Side): string {
+  return `translate(${signs[side]} ${rows.link}) scale(${side === "home" ? 1 : -1} 1)`;
 }

@@ -16,6 +16,7 @@ interface Trip extends Pick<Ping, "ending"> {
   readonly reply: readonly Point[];
 }
 
+const ABOVE_SIGN = 28;
 const WORDS = { inset: 12, drop: 41 };
 
 function tripsOf({ board, layout }: Scene): readonly Trip[] {
@@ -80,7 +81,9 @@ export function Losses(scene: Scene): ReactNode {
     <>
       {failed.map(({ name, request, reply }) => {
         const end = reply.at(-1) ?? request.at(-1);
-        return end && <Badge key={name} kind="cross" {...end} />;
+        if (end === undefined) return null;
+        const isOnSign = show.includes("routes") && end.y === rows.link && Object.values(spines).includes(end.x);
+        return <Badge key={name} kind="cross" x={end.x} y={isOnSign ? end.y - ABOVE_SIGN : end.y} />;
       })}
       {first && !isFlat && (
         <Text

@@ -49,8 +49,8 @@ function SeatedPod({ board, layout, seat }: Scene & { readonly seat: Seat }): Re
   const { pod, x, y, room } = seat;
   const mood = moodOf(board, seat);
   const { ink, ...look } = LOOKS[mood];
-  const hasAddressLine = !isFlat && !show.includes("parts");
-  const above = y - radius - (isFlat ? 7 : 11);
+  const hasAddressLine = (!isFlat || show.length > 0) && !show.includes("parts");
+  const above = y - radius - (isFlat ? 9 : 11);
   const status = isFlat || pod.has.veth || pod.status === "Running" ? [] : wrap(pod.status, room, 2);
   return (
     <>

@@ -61,15 +61,20 @@ function podOf({ pod: { name, status }, object }: FoundPod, host: HostView, all:
 function nodeOf(world: World, { name, namespaces: [root] }: HostView, other: string): BoardNode {
   const node = findObject(world, "nodes", name);
   const { interfaces = [], routes = [] } = root ?? {};
+  const podCidr = node?.spec?.podCIDR ?? "";
   const addressOn = (wanted: string): string =>
     interfaces.find(({ kind }) => kind === wanted)?.addresses[0]?.split("/")[0] ?? "";
   return {
     name,
     isReady: node !== undefined && hasCondition(node, "Ready"),
     address: addressOn("ethernet"),
-    podCidr: node?.spec?.podCIDR ?? "",
+    podCidr,
     hasBridge: interfaces.some(({ kind }) => kind === "bridge"),
     gateway: addressOn("bridge"),
+    strayRoute: findRoute(
+      routes.filter((route) => route.startsWith(`${podCidr} via `)),
+      podCidr,
+    ),
     route: findRoute(routes, findObject(world, "nodes", other)?.spec?.podCIDR ?? ""),
   };
 }

@@ -41,11 +41,11 @@ function roleOf({ kind, exists }: Item): string {
 }
 
 export function Shelf(scene: Scene): ReactNode {
-  const { trays, rows, show } = scene.layout;
+  const { trays, rows, show, isFlat } = scene.layout;
   const above = rows.shelf - LABEL_OFFSET - 1;
   return (
     <>
-      {show.includes("files") && (
+      {show.includes("files") && !isFlat && (
         <Text
           x={12}
           y={above}
