@@ -561,9 +561,9 @@ four-at-once/messages.taken.observed:
   linted: 6scbsc
   text: worker-2 的地址
 four-at-once/messages.taken.happened:
-  source: djv8p3
-  linted: 4ettp2
-  text: 这些地址属于 `worker-2`，所以 ping 根本不会离开那个节点。插件不会检查这一点。
+  source: n9516t
+  linted: 0sg0mf
+  text: 这些地址属于 `worker-2`，所以 ping 根本不会离开那个节点。
 four-at-once/messages.taken.next:
   source: 8uhaq3
   linted: mxmyk3
@@ -1259,9 +1259,9 @@ silent-sabotage/messages.unharmed.observed:
   linted: cru42p
   text: 所有 Pod 都在运行
 silent-sabotage/messages.unharmed.happened:
-  source: 3loowz
-  linted: p9eunc
-  text: 插件没了，ping 却照样通！Linux 转发数据包用不着它。
+  source: nis3bj
+  linted: m5t0bb
+  text: 插件没了，ping 却照样通，因为 Linux 转发数据包用不着它。
 silent-sabotage/messages.unharmed.next:
   source: a4uxfu
   linted: csjwdf
@@ -1291,9 +1291,9 @@ silent-sabotage/messages.ready.observed:
   linted: zmctzm
   text: 节点为 NotReady
 silent-sabotage/messages.ready.happened:
-  source: 08cz3u
-  linted: bfcu78
-  text: 被发现了！没有网络配置，节点会报告 `NotReady`。
+  source: jb0x6t
+  linted: jxf8lc
+  text: 被发现了：没有网络配置，节点会报告 `NotReady`。
 silent-sabotage/messages.ready.next:
   source: s4i6i4
   linted: xghbtt

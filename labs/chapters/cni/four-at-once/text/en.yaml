@@ -21,7 +21,7 @@ messages:
   taken:
     expected: four Pods with addresses of worker-1
     observed: addresses of worker-2
-    happened: Those addresses belong to `worker-2`, so the pings never leave that node. The plugin does not check.
+    happened: Those addresses belong to `worker-2`, so the pings never leave that node.
     next: Use the subnet of `worker-1`.
   foreign:
     expected: four Pods with addresses of worker-1

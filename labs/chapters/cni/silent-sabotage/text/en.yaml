@@ -16,7 +16,7 @@ messages:
   unharmed:
     expected: a Pod without a network
     observed: every Pod runs
-    happened: The plugin is gone, and the pings still flow! Linux carries them without it.
+    happened: The plugin is gone, yet the pings still flow, because Linux carries them without it.
     next: When is a plugin needed?
   crowded:
     expected: a Pod without a network
@@ -26,7 +26,7 @@ messages:
   ready:
     expected: a Ready node
     observed: it is NotReady
-    happened: Caught! Without a network configuration, the node reports `NotReady`.
+    happened: "You are caught: without a network configuration, the node reports `NotReady`."
     next: Click the file to put it back, and try another.
 hints:
   - Remove the plugin `bridge`, and then add a Pod.
