@@ -11,7 +11,7 @@ schema: workbook.lab/v2
 answer: files
 editable: [wiki.yaml]
 level: { series: wiki, number: 1 }
-cluster: { nodes: [{ name: worker-1, images: all }], outside: [{ name: cache, ports: [6379] }] }
+cluster: { nodes: [{ name: worker-1, images: all, kubelet: { startedAfterRestart: fixed } }], outside: [{ name: cache, ports: [6379] }] }
 setUp: [kubectl create service clusterip wiki --tcp=8080, sleep 5]
 traffic: [{ name: users, service: wiki, port: 8080, requestsPerSecond: 4, timeoutSeconds: 5 }]
 reducedCluster: true
@@ -26,8 +26,7 @@ picture:
   app: wiki
   goals:
     - { kind: serve, fromSeconds: 12, toSeconds: 29 }
-    - { kind: kill, after: hang, fromSeconds: 0, toSeconds: 20 }
-    - { kind: divert, fromSeconds: 44, toSeconds: 45 }
+    - { kind: kill, fromSeconds: 33, toSeconds: 53 }
 checks: [{ id: exists, conditions: [{ object: pod/wiki }] }]
 `;
 const text = `
@@ -68,7 +67,7 @@ function draw(manifest: string) {
 
 test.each([
   ["timeoutSeconds: 3", [], READINESS],
-  ["timeoutSeconds: 1", ["serve", "divert"], undefined],
+  ["timeoutSeconds: 1", ["serve"], undefined],
   ["failureThreshold: 9", ["kill"], READINESS],
 ])("a liveness probe with %s misses the goals %j", (liveness, missed, readiness) => {
   const { data, showsTrouble } = draw(manifestWith(liveness, readiness));
@@ -91,6 +90,12 @@ test.each([3, 5, 10])("with a timeout of %i s, three failures of that length lea
   expect(failed.map(({ since, at, failures }) => [failures, (at - since) / 1000])).toEqual(
     [1, 2, 3].map((count) => [count, seconds]),
   );
+});
+
+test("a startup probe's failures count from its first attempt on the new container", () => {
+  const startup = `startupProbe: { ${HTTP}, periodSeconds: 5 }\n      readinessProbe:`;
+  const { probes } = draw(manifestWith("timeoutSeconds: 3").replace("readinessProbe:", startup)).data;
+  expect(probes[0]!.results.map(({ failures }) => failures)).toEqual([0, 0]);
 });
 
 test.each(["kill", "period"])("the handle `%s` follows its setting before the run does", (handle) => {

@@ -1,6 +1,6 @@
 // Computes when the kubelet last probed a Pod. Probes that change nothing are not simulated as steps, so this repeats
 // the timing of engine/node/kubelet/probes/manager.ts.
-import type { Pod } from "../../api/generated/stored.ts";
+import type { ContainerStatus, Pod } from "../../api/generated/stored.ts";
 import type { Millis } from "../../foundations/kernel/process.ts";
 import { get, valuesWithPrefix } from "../../foundations/kernel/sorted-map.ts";
 import { evaluateProbe, periodOf } from "../../node/kubelet/probes/check.ts";
@@ -44,8 +44,7 @@ function lastTick(
   const status = containerStatuses.find(({ name }) => name === probe.container);
   const container = pod.spec.containers.find(({ name }) => name === probe.container);
   const spec = container && probeOf(container, probe.type);
-  if (!container || !spec || !status?.state?.running || !probe.observed || !isActive(probe, status.started))
-    return undefined;
+  if (!container || !spec || !status?.state?.running || !probe.observed || !isActive(probe, status)) return undefined;
   const { result, millis } = evaluateProbe(spec, container, podIP, probe.observed);
   const tick = tickFrom(probe, now + 1, periodOf(spec)) - periodOf(spec);
   const { since: at, until } = probe.running ?? { since: tick, until: tick + millis };
@@ -54,6 +53,8 @@ function lastTick(
 }
 
 /** A startup probe runs until its container has started, and the others only afterward. */
-function isActive({ isOnHold, isStopped, type }: ProbeWorker, hasStarted: boolean | undefined): boolean {
-  return !isOnHold && !isStopped && (hasStarted === true) !== (type === "startup");
+function isActive({ isOnHold, isStopped, type, containerId }: ProbeWorker, status: ContainerStatus): boolean {
+  // A worker learns of a new container only at its next tick.
+  if (status.containerID !== `containerd://${containerId}`) return false;
+  return !isOnHold && !isStopped && (status.started === true) !== (type === "startup");
 }

@@ -1,47 +1,43 @@
 database-down/task:
-  source: k8xssm
-  linted: xjxlge
+  source: ct7bbn
+  linted: t0y9d5
   text: |-
     # 扛过数据库故障
 
     `api` 的四个副本依赖同一个数据库，而这个数据库即将宕机，最长 150 秒。在 8080 端口上，`/livez` 只检查进程，`/ready`、`/healthz` 和 `/` 还会检查数据库。
 
-    修改 `api.yaml` 中的探针，做到：
+    先预测现有的探针会造成什么结果，再修改 `api.yaml` 中的探针，做到：
 
     - 数据库宕机不会导致任何容器重启，包括宕机期间启动的容器；
     - 数据库宕机后 30 秒内，所有 Pod 都变为未就绪；
     - 数据库恢复后，请求在 10 秒内恢复正常；
     - 卡死的容器仍会在 60 秒内被杀死。
 
-    测试会触发这些故障。之后请回答两个关于最初探针的问题。
-database-down/level.learned:
-  source: l8bybf
-  linted: gs8wgw
-  text: 存活探针只应检查重启能解决的问题，就绪探针则检查 Pod 现在能否提供服务。
-database-down/steps.no-restarts:
-  source: hnisci
-  linted: aim255
-  text: 数据库宕机了，健康的容器却被杀死，因为 `/healthz` 也会检查数据库。**别再让容器被杀，然后点击“提交配置”**：`/livez` 只检查进程。
-database-down/steps.withheld:
-  source: 8epxet
-  linted: cxqn8m
-  text: Pod 活下来了，但顾客仍会访问到它们并收到错误。**宕机期间别让顾客进来**：`/ready` 会检查数据库。
-database-down/steps.errors-end:
-  source: fww49z
-  linted: '388e14'
-  text: 数据库恢复了，顾客却还没回来。**在 10 秒内恢复服务**。
-database-down/steps.deadlock-seen:
-  source: 26jqp6
-  linted: th14l4
-  text: 故障过后，有一个容器卡死了，连 `/livez` 都不再响应。**让它在 60 秒内被杀死**。
+    测试会触发这些故障，并显示结果。
 database-down/steps.restarted:
-  source: trx55s
-  linted: h7ohvu
-  text: 回想一下最初的探针：它检查的是所有副本共用的数据库。
+  source: eleqm0
+  linted: kt27hr
+  text: '`api` 的四个副本依赖同一个数据库，而它即将宕机。这些副本的存活探针访问 `/healthz`，这个路径也会检查数据库。'
 database-down/steps.recovery:
   source: t4rgrj
   linted: gi9uz7
   text: 数据库会在 90 到 150 秒后恢复。
+database-down/steps.no-restarts:
+  source: jnpbqb
+  linted: 4r82ne
+  text: 修改 `api.yaml` 并点击“**提交配置**”，让最长 150 秒的故障不会导致任何容器重启。`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
+database-down/steps.withheld:
+  source: 5eruvo
+  linted: ub5diu
+  text: 用户的请求仍会发到无法提供服务的 Pod。在 30 秒内把这些 Pod 从 Service 中摘除：8080 端口的 `/ready` 会检查数据库，`/livez` 不会。
+database-down/steps.errors-end:
+  source: ln3sh8
+  linted: l4nf7f
+  text: Pod 还要能尽快恢复服务。让错误在数据库恢复后 10 秒内停止。
+database-down/steps.deadlock-seen:
+  source: 3vgu8w
+  linted: eia3vx
+  text: 故障过后，有一个容器卡死了，连 `/livez` 都不再响应。让它在 60 秒内被杀死。
 database-down/predictions.restarted.ask:
   source: qmj56z
   linted: 9ry03f
@@ -79,41 +75,41 @@ database-down/checks.predict-recovery.proves:
   linted: zu1hom
   text: 由于重启退避，故障原因消除后，服务中断还会持续一段时间。
 database-down/checks.no-restarts.title:
-  source: ma6frr
-  linted: 79woen
-  text: 宕机期间不杀容器
+  source: 3bznlr
+  linted: r6su7c
+  text: 没有容器因数据库故障被杀死
 database-down/checks.no-restarts.proves:
   source: jmm7fh
   linted: f6n144
   text: 存活探针只检查重启能解决的问题。
 database-down/checks.withheld.title:
-  source: 7d2sf5
-  linted: y4w8yg
-  text: 30 秒内变为未就绪
+  source: wnrwz9
+  linted: i4bek3
+  text: 数据库宕机 30 秒后，所有 Pod 都已变为未就绪
 database-down/checks.withheld.proves:
   source: hxjci6
   linted: aul31l
   text: 就绪探针让流量避开无法提供服务的 Pod。
 database-down/checks.errors-end.title:
-  source: 0md4gp
-  linted: 36tcrv
-  text: 10 秒内恢复
+  source: 784lcd
+  linted: 7o1jcs
+  text: 数据库恢复后 10 秒内不再出现错误
 database-down/checks.errors-end.proves:
   source: 5w4vv3
   linted: lj97tk
   text: 容器一直在运行，就绪探针的探测也足够频繁。
 database-down/checks.deadlock-seen.title:
-  source: sm3sie
-  linted: i3ripn
-  text: 卡死在 60 秒内结束
+  source: qzqy2v
+  linted: 55bpvj
+  text: 卡死的容器在 60 秒内被杀死
 database-down/checks.deadlock-seen.proves:
   source: 2rqv6c
   linted: lsha6n
   text: 存活探针仍然能发现卡死的进程。
 database-down/checks.same-app.title:
-  source: lcmb74
-  linted: k3oyvd
-  text: 只修改探针
+  source: gaib78
+  linted: 4r6k5v
+  text: 副本数（4 个）、镜像、参数、环境变量和 Service 保持不变
 database-down/checks.same-app.proves:
   source: lm3jek
   linted: ern2cp
@@ -771,9 +767,9 @@ endless-start/level.learned:
   linted: tzqk5e
   text: 启动慢就需要单独的时限：启动探针的周期 × 阈值。可要是重启根本没用呢？
 endless-start/checks.killed.title:
-  source: q1b6j2
-  linted: 392hxw
-  text: 卡死在第 23 秒前结束
+  source: yif6oo
+  linted: 8ly0dm
+  text: 第 23 秒前杀死卡死的商店
 endless-start/checks.served.title:
   source: udjr86
   linted: h7952n
@@ -823,9 +819,9 @@ endless-start/messages.served/budget.happened:
   linted: 07rfv0
   text: 启动探针用完了尝试次数，自己把商店杀死了。
 endless-start/messages.served/budget.next:
-  source: 34bw20
-  linted: 49s7yu
-  text: '`periodSeconds` × `failureThreshold` 必须覆盖整个启动过程，端口是 8080。'
+  source: 56zhkl
+  linted: couhw3
+  text: '`periodSeconds` × `failureThreshold` 必须覆盖整个启动过程。'
 endless-start/messages.served/late.expected:
   source: 8yh704
   linted: roabk3
@@ -1789,9 +1785,9 @@ slow-is-not-dead/level.learned:
   linted: jcawms
   text: 超时时间比最慢的响应长，就能分清繁忙和卡死。可要是重启本身就很慢呢？
 slow-is-not-dead/checks.killed.title:
-  source: vj1iqu
-  linted: xa99ja
-  text: 卡死在第 25 秒前结束
+  source: 371rg4
+  linted: 7sew3l
+  text: 第 25 秒前杀死卡死的商店
 slow-is-not-dead/checks.served.title:
   source: jnvzp5
   linted: 6v5jhv
@@ -2294,16 +2290,16 @@ slow-starter/simplified.2:
   linted: dlqfum
   text: 卡死的应用收到退出通知也不退出，所以要到宽限期结束才被杀死。
 step-aside/task:
-  source: tzt6bg
-  linted: qb0y5y
+  source: pxydis
+  linted: 3z813i
   text: |-
     # 杀了也没用
 
-    商店在报错，重启也治不好。`readinessProbe` 不杀容器，而是让顾客转到备用 Pod。**更改探针的类型**，并让它及时反应。
+    商店在报错，重启也治不好。`readinessProbe` 失败不会杀容器，Service 只是改用备用 Pod。**换成这种探针**，并让它反应更快。
 step-aside/level.learned:
-  source: hjuuqf
-  linted: z7zll5
-  text: 就绪探针只是把顾客引开，所以可以严格一些。接下来，所有 Pod 背后的数据库要宕机了。
+  source: iko1op
+  linted: r8220h
+  text: 就绪探针只是把顾客引开，所以可以严格一些。可要是没有备用 Pod 呢？
 step-aside/checks.spared.title:
   source: dgtib9
   linted: u0uw7y
@@ -2376,6 +2372,161 @@ step-aside/simplified.1:
   source: m2w4ol
   linted: 0s3z6k
   text: 这些错误代表容器之外、只影响这个 Pod 的原因，比如它的磁盘故障。
+worst-day/task:
+  source: x52135
+  linted: hqs4mg
+  text: |-
+    # 最糟糕的一天
+
+    先是卡死，再是数据库宕机，然后是高峰期。顾客浏览商店不需要数据库；`/healthz` 会检查数据库，`/livez` 不会。**让商店保持营业**。
+worst-day/level.learned:
+  source: 4arc95
+  linted: w9b1nf
+  text: 商店本来一直能接待这些顾客，是探针让它关了门。只探测重启或换个 Pod 能解决的问题。
+worst-day/steps.served:
+  source: s1271f
+  linted: wuh0q5
+  text: 数据库宕机了，但顾客浏览商店用不到它。`/healthz` 会检查数据库，`/livez` 不会，请**修正探针并点击“提交配置”**，让商店保持营业。
+worst-day/steps.rush:
+  source: kyqfus
+  linted: ue81vt
+  text: 数据库恢复了，大家同时下单。虽然响应变慢，也要**让商店在高峰期保持营业**。
+worst-day/checks.killed.title:
+  source: ahn2yh
+  linted: ngfntq
+  text: 卡死仍会被杀
+worst-day/checks.served.title:
+  source: mfj9t9
+  linted: 3mjitz
+  text: 宕机期间营业
+worst-day/checks.rush.title:
+  source: wk5nqj
+  linted: 6t6f3w
+  text: 高峰期营业
+worst-day/messages.killed.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+worst-day/messages.killed.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+worst-day/messages.killed.happened:
+  source: icxugs
+  linted: yc0dam
+  text: 现在卡死太久都没被发现。
+worst-day/messages.killed.next:
+  source: 5myqg7
+  linted: nzl8a9
+  text: 商店仍然需要灵敏的存活探针。
+worst-day/messages.killed/early.expected:
+  source: xkbrso
+  linted: hftebf
+  text: 第一次杀死容器发生在目标内
+worst-day/messages.killed/early.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+worst-day/messages.killed/early.happened:
+  source: py5r8w
+  linted: elgtok
+  text: 下手太狠了：商店还没启动完就被杀死。
+worst-day/messages.killed/early.next:
+  source: nxrnmd
+  linted: kpxuph
+  text: 给它留出启动的时间。
+worst-day/messages.served.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+worst-day/messages.served.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+worst-day/messages.served.happened:
+  source: 3iavir
+  linted: 9eze3n
+  text: 健康的商店不再被杀，但它未就绪，又没有备用 Pod。
+worst-day/messages.served.next:
+  source: ts5pkk
+  linted: irxe1q
+  text: 这些顾客需要数据库吗？
+worst-day/messages.served/killed.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+worst-day/messages.served/killed.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+worst-day/messages.served/killed.happened:
+  source: 6nhoz0
+  linted: 2cd3bb
+  text: 数据库宕机，存活探针却因此杀死了健康的商店。
+worst-day/messages.served/killed.next:
+  source: 3vjlby
+  linted: y5mslh
+  text: 重启修不好数据库。
+worst-day/messages.served/path.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+worst-day/messages.served/path.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+worst-day/messages.served/path.happened:
+  source: 87dacj
+  linted: k9gwzv
+  text: 探针收到了 404，这算作失败。
+worst-day/messages.served/path.next:
+  source: zv3g1f
+  linted: vgta5t
+  text: 商店提供 `/`、`/healthz` 和 `/livez`。
+worst-day/messages.rush.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+worst-day/messages.rush.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+worst-day/messages.rush.happened:
+  source: bg1us6
+  linted: vo9177
+  text: 繁忙的商店活了下来，但就绪探针把顾客全挡在了门外。
+worst-day/messages.rush.next:
+  source: 7u6hn2
+  linted: u6ff2x
+  text: 每个探针都有自己的 `timeoutSeconds`。
+worst-day/messages.rush/killed.expected:
+  source: 8yh704
+  linted: roabk3
+  text: 目标内的顾客都得到服务
+worst-day/messages.rush/killed.observed:
+  source: 5kprec
+  linted: ipfhoc
+  text: 有请求失败
+worst-day/messages.rush/killed.happened:
+  source: b2coya
+  linted: x9g768
+  text: 存活探针把繁忙当成卡死，杀死了商店。
+worst-day/messages.rush/killed.next:
+  source: qc6d1j
+  linted: 46rjaj
+  text: '`timeoutSeconds` 默认是 1。'
+worst-day/hints.0:
+  source: c3888b
+  linted: tiuxcs
+  text: 两个探针都需要不检查数据库的路径，以及大于 2.5 的 `timeoutSeconds`。
+worst-day/simplified.0:
+  source: ys8biz
+  linted: bq6xy2
+  text: ConfigMap 设定了应用启动所需的时间。
+worst-day/simplified.1:
+  source: n2vrb1
+  linted: 2n3m0u
+  text: 繁忙期间，每个响应多花 2.5 秒。
 quiz.startup-how-often.stem:
   source: ko3nzf
   linted: h51oi5

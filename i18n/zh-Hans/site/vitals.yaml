@@ -56,9 +56,5 @@ serve:
   text: 目标：顾客满意
 kill:
   source: cbaaqo
-  linted: n3j9vx
+  linted: 7oph8u
   text: 目标：在此杀死
-divert:
-  source: o9zpys
-  linted: 5s277p
-  text: 目标：未就绪

@@ -32,13 +32,13 @@ export function disturbFrom(seconds: number, untilSeconds: number, change: strin
   return Array.from({ length: untilSeconds - seconds }, (_, index) => disturbAt(seconds + index, change));
 }
 
-export function servesDuring({ fromSeconds, toSeconds }: Goal): Evaluator {
+export function servesDuring({ fromSeconds, toSeconds }: Goal, message = "served"): Evaluator {
   return atTheEnd(({ world, forkedAt }) => {
     const spans = trafficOf(world, CUSTOMERS.name)?.spans ?? [];
     const inside = spans.filter(
       ({ from, to }) => to > forkedAt + fromSeconds * 1000 && from < forkedAt + toSeconds * 1000,
     );
-    return inside.length > 0 && inside.every(({ failed }) => failed === 0) ? undefined : ruleFailure("served", {});
+    return inside.length > 0 && inside.every(({ failed }) => failed === 0) ? undefined : ruleFailure(message, {});
   });
 }
 

@@ -69,11 +69,7 @@ export const code: LabCode = {
   },
   durationMillis: (drawn) => faultTimesOf(drawn).hang + DEADLOCK_MILLIS + 2000,
   limits: {
-    goals: [
-      { kind: "divert", after: "outage", fromSeconds: REMOVAL_MILLIS / 1000 },
-      { kind: "serve", after: "recovery", fromSeconds: RECOVERY_MILLIS / 1000 },
-      { kind: "kill", after: "hang", fromSeconds: 0, toSeconds: DEADLOCK_MILLIS / 1000 },
-    ],
+    within: { unready: REMOVAL_MILLIS / 1000, recovery: RECOVERY_MILLIS / 1000, kill: DEADLOCK_MILLIS / 1000 },
   },
   checks: {
     "no-restarts": behavior(withSettingsRule(checkNoRestarts, checkStartupSurvivesOutage)),

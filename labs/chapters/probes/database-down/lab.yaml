@@ -4,12 +4,6 @@ seed: 243
 answer: files
 kind: fault injection
 claims: [002-48, 002-50, 002-53, 003-75]
-level:
-  series: probes
-  number: 6
-  finale: true
-  section: what-probes-cannot-repair
-  begin: { line: 20 }
 cluster: { outside: [{ name: database, ports: [5432] }] }
 reducedCluster: true
 editable: [api.yaml]
@@ -38,7 +32,12 @@ predictions:
 replayPictures:
   - { view: lifelines, for: [no-restarts, withheld, errors-end] }
 
-picture: { view: vitals, app: api, checksOnly: true }
+picture:
+  view: probes
+  app: api
+  manifest: api.yaml
+  probes: [liveness, readiness]
+  dependency: database
 
 checks:
   - { id: predict-restarted, prediction: restarted }

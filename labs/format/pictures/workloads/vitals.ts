@@ -1,14 +1,12 @@
 import { choice, list, mapping, number, text } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 
-const GOAL_KINDS = ["serve", "kill", "divert"] as const;
-const EVENTS = ["outage", "recovery", "hang"] as const;
+const GOAL_KINDS = ["serve", "kill"] as const;
 
 interface VitalsGoal {
   readonly kind: (typeof GOAL_KINDS)[number];
-  readonly after?: (typeof EVENTS)[number];
   readonly fromSeconds: number;
-  readonly toSeconds?: number;
+  readonly toSeconds: number;
 }
 
 export interface VitalsOptions {
@@ -17,11 +15,10 @@ export interface VitalsOptions {
   readonly drag?: Readonly<Partial<Record<"kill" | "period", string>>>;
 }
 
-const goal = mapping("A part of the run, and what the task wants in it.", ["kind", "fromSeconds"], {
-  kind: choice("Every customer is served, the container is killed, or the Pod is not ready.", GOAL_KINDS),
-  after: choice("The fault from which its times count. By default, they count from the start of the run.", EVENTS),
+const goal = mapping("A part of the run, and what the task wants in it.", ["kind", "fromSeconds", "toSeconds"], {
+  kind: choice("Every customer is served, or the container is killed.", GOAL_KINDS),
   fromSeconds: number("Its start."),
-  toSeconds: number("Its end. By default, it is the next of those faults."),
+  toSeconds: number("Its end."),
 });
 
 export const vitalsFormat: PictureFormat<VitalsOptions> = {

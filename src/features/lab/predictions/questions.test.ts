@@ -83,9 +83,7 @@ describe("the steps", () => {
 });
 
 test("a prediction can be skipped, and a wrong one is a surprise in the lab's own picture", () => {
-  const { level: _level, ...card } = cardOf("probes/database-down");
-  const steps = { restarted: "A", recovery: "B", ...card.words.steps };
-  const show = open(card.id, { ...card, words: { ...card.words, steps } });
+  const show = open("probes/database-down");
   expect(show({ restarted: "not-sure" })).toMatchObject({ current: "restarted", reaction: { tone: "plain" } });
   expect(show({}, undefined, ["restarted"]).current).toBe("recovery");
   expect(show({ restarted: "1" }, "restarted")).toMatchObject({

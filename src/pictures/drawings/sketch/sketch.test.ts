@@ -4,7 +4,6 @@ import { expect, test } from "vitest";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { phraseText } from "../../text/sketch.ts";
 import { drawReport } from "../../../../test/labs/drawn-report.ts";
-import { outageLab } from "../../../../test/labs/outage-lab.ts";
 import { liveDrawing } from "../../worker/lab-picture/live.ts";
 import { layOutDiagram } from "./diagram-layout.ts";
 import type { Sketch } from "./model.ts";
@@ -37,7 +36,7 @@ test.each([
   ["ingress-l7/repair-an-alb", /(?<=images\s+pathType: )Prefix/, "Exact", "1. shop.example: only /images"],
   ["ingress-l4/nlb-pod-targets", "enabled=true", "enabled=false", "NLB: sends as 192.168.64.254"],
 ])("%s draws the cause of a wrong answer", (id, from, to, fault) => {
-  const lab = id === outageLab.id ? outageLab : labOf(id)!;
+  const lab = labOf(id)!;
   const [prepared, submission] = [prepare(lab), edited(lab, from, to)];
   const report = grade(lab, submission, { prepared, count: 1 });
   const result = drawReport(lab, prepared, submission, report);

@@ -7,8 +7,7 @@ import { reachOf, type RequestsContent } from "../../drawings/traffic/requests/m
 import type { Sketch } from "../../drawings/sketch/model.ts";
 import { READERS } from "../../drawings/readers.ts";
 import { drawCheck } from "./serve.ts";
-import { outageLab } from "../../../../test/labs/outage-lab.ts";
-import { drawReport, requestFor } from "../../../../test/labs/drawn-report.ts";
+import { requestFor } from "../../../../test/labs/drawn-report.ts";
 
 function edited(id: string, path: string, edit: (text: string) => string): Submission {
   const starter = starterOf(labOf(id)!);
@@ -19,10 +18,7 @@ function edited(id: string, path: string, edit: (text: string) => string): Submi
 function draw(id: string, answer: Submission, check?: string, seen: Parameters<typeof drawCheck>[2] = []) {
   const report = grade(labOf(id)!, answer, { prepared: prepareLab(id), count: 1 });
   const findings = report.findings.filter((finding) => check === undefined || finding.id === check);
-  const drawn =
-    id === outageLab.id
-      ? drawReport(outageLab, prepareLab(id), answer, { ...report, findings, seen })!
-      : drawCheck(id, requestFor(labOf(id)!, answer, { ...report, findings }), seen)!;
+  const drawn = drawCheck(id, requestFor(labOf(id)!, answer, { ...report, findings }), seen)!;
   if (drawn.kind === "error") throw new Error(drawn.message);
   return drawn.kind === "failed" ? drawn.drawing : drawn.after;
 }

@@ -1,15 +1,13 @@
 terms:
   - { term: liveness probe, chinese: 存活探针 }
   - { term: readiness probe, chinese: 就绪探针 }
-level:
-  learned: Liveness should test only what a restart can cure, and readiness whether the Pod can serve now.
 steps:
-  no-restarts: The database fails, and healthy containers are killed, because `/healthz` tests it too. **Stop the killing and press Apply:** `/livez` tests only the process.
-  withheld: The Pods survive, but customers still reach them and get errors. **Keep customers away during the outage,** given that `/ready` tests the database.
-  errors-end: The database is back, but the customers are not. **Serve them again within 10 seconds.**
-  deadlock-seen: After the outage, one container freezes, and even `/livez` stops responding. **Have it killed within 60 seconds.**
-  restarted: Think back to the original probe, which tested the database that all replicas share.
+  restarted: Four replicas of `api` depend on a database that is about to go down. Their liveness probe calls `/healthz`, which also tests that database.
   recovery: The database returns after 90 to 150 seconds.
+  no-restarts: Change `api.yaml` and press **Apply**, so that an outage of up to 150 seconds restarts no container. `/livez` tests only the process, whereas `/ready` and `/healthz` also test the database.
+  withheld: Customers still reach Pods that cannot serve them. Take those Pods out of the Service within 30 seconds, given that `/ready` on port 8080 tests the database and `/livez` does not.
+  errors-end: The Pods must also come back quickly. Make the errors stop within 10 seconds of the database's return.
+  deadlock-seen: After the outage, one container hangs, and even `/livez` stops responding. Have it killed within 60 seconds.
 predictions:
   restarted:
     ask: With the original `api.yaml`, how many of the four Pods restart during the outage?
@@ -27,19 +25,19 @@ checks:
     title: "Prediction: when the errors stop"
     proves: Restart back-off makes the outage last longer than its cause.
   no-restarts:
-    title: No kill in the outage
+    title: No container is killed because of the database
     proves: The liveness probe tests only what a restart can repair.
   withheld:
-    title: Not ready within 30 s
+    title: No Pod is ready 30 seconds into the outage
     proves: The readiness probe keeps traffic away from Pods that cannot serve it.
   errors-end:
-    title: Back within 10 s
+    title: Errors stop within 10 seconds after the database returns
     proves: The containers kept running, and the readiness probe runs often enough.
   deadlock-seen:
-    title: A freeze ends within 60 s
+    title: A hung container is killed within 60 seconds
     proves: The liveness probe still detects a stuck process.
   same-app:
-    title: Only the probes change
+    title: The four replicas, image, arguments, environment and Service are unchanged
     proves: Only the probes changed.
 messages:
   predict-restarted:

@@ -1,7 +1,7 @@
 level:
   learned: "A slow start needs its own time limit: a startup probe's period × threshold. But what if no restart can help?"
 checks:
-  killed: { title: The freeze ends by 23 s }
+  killed: { title: Frozen shop killed by 23 s }
   served: { title: Customers are served from 48 s }
 messages:
   killed/early:
@@ -18,7 +18,7 @@ messages:
     expected: every customer in the goal is served
     observed: some requests failed
     happened: The startup probe ran out of tries, and killed the shop itself.
-    next: "`periodSeconds` × `failureThreshold` must cover the whole climb, on port 8080."
+    next: "`periodSeconds` × `failureThreshold` must cover the whole climb."
   served/late:
     expected: every customer in the goal is served
     observed: some requests failed

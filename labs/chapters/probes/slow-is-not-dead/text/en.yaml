@@ -1,7 +1,7 @@
 level:
   learned: A timeout longer than the slowest reply tells busy from frozen. But what if the restart itself is slow?
 checks:
-  killed: { title: The freeze ends by 25 s }
+  killed: { title: Frozen shop killed by 25 s }
   served: { title: Everyone is served in the rush }
 messages:
   killed/early:

@@ -4,16 +4,16 @@ import { sightingOf } from "../../../../../test/labs/drawn-after.ts";
 import { prepareLab } from "../../../../runtime/simulation/labs/labs.ts";
 import { phraseText } from "../../../text/sketch.ts";
 import { liveDrawing } from "../../../worker/lab-picture/live.ts";
+import { drawCheck } from "../../../worker/lab-picture/serve.ts";
 import type { Sketch } from "../../sketch/model.ts";
-import { outageLab } from "../../../../../test/labs/outage-lab.ts";
-import { drawReport } from "../../../../../test/labs/drawn-report.ts";
+import { requestFor } from "../../../../../test/labs/drawn-report.ts";
 
 /** The texts in the chart of the solution, after an edit. */
 function textsOf(id: string, from: string | RegExp, to: string): string {
-  const lab = id === outageLab.id ? outageLab : labOf(id)!;
+  const lab = labOf(id)!;
   const files = Object.entries(lab.solution.files).map(([path, text]) => [path, text.replace(from, to)] as const);
   const answer = { ...lab.solution, files: Object.fromEntries(files) };
-  const drawn = drawReport(lab, prepareLab(id), answer, grade(lab, answer, { prepared: prepareLab(id), count: 2 }))!;
+  const drawn = drawCheck(lab.id, requestFor(lab, answer, grade(lab, answer, { prepared: prepareLab(id), count: 2 })))!;
   if (drawn.kind === "error") throw new Error(drawn.message);
   const { charts } = (drawn.kind === "failed" ? drawn.drawing : drawn.after).snapshot.pictures[0] as Sketch;
   const marks = charts![0].rows.flatMap(({ bars = [], notes = [] }) => [...bars, ...notes]);
@@ -46,12 +46,10 @@ test("blank dashboards are not explained until the learner has looked", () => {
 });
 
 test("a container that has exited cannot hang", () => {
-  const lab = outageLab;
-  const drawn = drawReport(
-    lab,
-    prepareLab(lab.id),
-    lab.solution,
-    grade(lab, lab.solution, { prepared: prepareLab(lab.id), count: 1 }),
+  const lab = labOf("probes/database-down")!;
+  const drawn = drawCheck(
+    lab.id,
+    requestFor(lab, lab.solution, grade(lab, lab.solution, { prepared: prepareLab(lab.id), count: 1 })),
   );
   expect(drawn?.kind).toBe("passed");
   expect(JSON.stringify(drawn)).not.toContain('"seconds":-');

@@ -4,7 +4,7 @@ import { timeLanesText } from "../../../text/time-lanes.ts";
 import { vitalsText } from "../../../text/vitals.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
 import { bottomOf, GrowingBar } from "../../general/lanes/parts.tsx";
-import { Face, type Mood } from "../../kit/face.tsx";
+import { Face } from "../../kit/face.tsx";
 import { widthOf } from "../../kit/fit.ts";
 import type { PartProps } from "./layout.ts";
 
@@ -14,20 +14,16 @@ export function Customers({ data, layout }: PartProps): ReactNode {
   const radius = faces.height / 2;
   const y = faces.y + radius;
   const spare = isLow ? undefined : data.spare;
-  const { outage } = data;
-  // No setting can serve a customer during an outage, but it can keep them from a Pod that fails.
-  const unserved = (at: number, hasPod: boolean): Mood =>
-    !hasPod && outage && outage.from < at && at < outage.to ? "waiting" : "angry";
   const past = data.customers.filter(({ at }) => at <= now);
   return (
     <>
       {past.map(({ at, isServed, comesHere, goesElsewhere }) => (
         <g key={at} data-tone={isServed ? "good" : "bad"}>
           {comesHere ? <path className="lane-line" d={`M${x(at)} ${y}V${bottomOf(body) + 2}m-3 4 3-4 3 4`} /> : null}
-          {spare && goesElsewhere && isServed ? (
-            <path className="lane-line" d={`M${x(at)} ${y}V${layout.spare.y - 1}m-3-4 3 4 3-4`} />
+          {spare && goesElsewhere ? (
+            <path className="lane-line" data-tone="good" d={`M${x(at)} ${y}V${layout.spare.y - 1}m-3-4 3 4 3-4`} />
           ) : null}
-          <Face x={x(at)} y={y} radius={radius} mood={isServed ? "happy" : unserved(at, comesHere || goesElsewhere)} />
+          <Face x={x(at)} y={y} radius={radius} mood={isServed ? "happy" : "angry"} />
         </g>
       ))}
       {(isLow ? [] : data.unready).map(({ from, to }) => {

@@ -5,11 +5,10 @@ import { useScale } from "../../general/lanes/chart.tsx";
 import { Label, LINE_PITCH } from "../../general/lanes/parts.tsx";
 import { widthOf } from "../../kit/fit.ts";
 import type { PartProps } from "./layout.ts";
+import { Plate } from "./plate.tsx";
 import type { Goal } from "./reader.ts";
 
 const MARGIN = 4;
-/** Its frame is where a bolt lands, above the face and the words of a block. */
-const KILL_HEIGHT = 27;
 
 export function Goals({ data, layout }: PartProps): ReactNode {
   const { x, left } = useScale();
@@ -23,24 +22,19 @@ export function Goals({ data, layout }: PartProps): ReactNode {
     <>
       {hasRoom && data.spare === undefined ? <Label x={left} y={layout.captionY} text={title} align={0} /> : null}
       {data.goals.map((goal, index) => (
-        <Frame key={index} goal={goal} data={data} layout={layout} />
+        <Frame key={index} goal={goal} layout={layout} />
       ))}
     </>
   );
 }
 
-function Frame({ goal: { kind, from, to }, data, layout }: PartProps & { readonly goal: Goal }): ReactNode {
+function Frame({ goal: { kind, from, to }, layout }: Pick<PartProps, "layout"> & { readonly goal: Goal }): ReactNode {
   const { x } = useScale();
-  const { faces, body, gate, captionY, isLow } = layout;
-  // The bar of a Pod that is not ready takes this goal's place.
-  const isFilled = data.unready.some((span) => span.from <= from && span.to >= to);
-  if (kind === "divert" && (isLow || isFilled)) return null;
+  const { faces, body, captionY } = layout;
   const { labelY, ...row } = {
     serve: { y: faces.y - MARGIN, height: faces.height + 2 * MARGIN, labelY: captionY },
-    kill: { y: body.y, height: KILL_HEIGHT, labelY: body.y - LINE_PITCH / 2 - 1 },
-    divert: { ...gate, labelY: gate.y + gate.height / 2 },
+    kill: { ...body, labelY: body.y - LINE_PITCH / 2 - 1 },
   }[kind];
-  const isCovered = kind === "divert" && data.unready.some((span) => span.from < to && span.to > from);
   return (
     <g data-tone="act">
       <path
@@ -48,7 +42,7 @@ function Frame({ goal: { kind, from, to }, data, layout }: PartProps & { readonl
         d={`M${x(from)} ${row.y}H${x(to)}v${row.height}H${x(from)}Z`}
         strokeDasharray="6 5"
       />
-      {isCovered ? null : <Label x={x((from + to) / 2)} y={labelY} text={vitalsText[kind]()} />}
+      <Plate x={x((from + to) / 2)} y={labelY} text={vitalsText[kind]()} />
     </g>
   );
 }

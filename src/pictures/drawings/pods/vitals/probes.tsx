@@ -15,22 +15,28 @@ const DIGIT_WIDTH = 9;
 const NOTE_GAP = 8;
 const HEART = "m0 7c-13-8-6-18 0-11c6-7 13 3 0 11";
 
-export function Probes({ data: { probes }, layout: { probeY } }: PartProps): ReactNode {
+export function Probes({ data: { probes }, layout: { probeY, sky } }: PartProps): ReactNode {
   const { left } = useScale();
   if (probes.length === 0) return <Label x={left} y={probeY(0)} text={timeLanesText.noProbe()} align={0} />;
-  return probes.map((probe, index) => <Probe key={probe.type} probe={probe} y={probeY(index)} />);
+  return probes.map((probe, index) => <Probe key={probe.type} probe={probe} y={probeY(index)} skyY={sky.y} />);
 }
 
-function Probe({ probe, y }: { readonly probe: ProbeRow; readonly y: number }): ReactNode {
+interface ProbeProps {
+  readonly probe: ProbeRow;
+  readonly y: number;
+  /** Where the bolts begin. A line leads there from each failure that kills. */
+  readonly skyY: number;
+}
+
+function Probe({ probe, y, skyY }: ProbeProps): ReactNode {
   const scale = useScale();
   const { x, now, left, right } = scale;
   const past = { ...probe, results: probe.results.filter(({ at }) => at <= now) };
   const spacing = x(probe.periodMillis) - left;
   const size = Math.min(1, spacing / BADGE_SPACING);
-  const isCrowded = (at: number, previous?: number): boolean =>
-    previous !== undefined && x(at) - x(previous) < DIGIT_WIDTH;
+  const isCrowded = (at: number, next?: number): boolean => next !== undefined && x(next) - x(at) < DIGIT_WIDTH;
   const failed = (size < 1 ? endsOfSeries(past, x) : past.results).filter(
-    ({ at, failures }, index, all) => failures > 0 && failures <= probe.threshold && !isCrowded(at, all[index - 1]?.at),
+    ({ at, failures }, index, all) => failures > 0 && !isCrowded(at, all[index + 1]?.at),
   );
   const title = timeLanesText[probe.type]();
   return (
@@ -38,11 +44,14 @@ function Probe({ probe, y }: { readonly probe: ProbeRow; readonly y: number }): 
       <Label x={left} y={y - TITLE_LIFT} text={title} align={0} />
       <path className="lane-axis" d={`M${left} ${y}H${right}`} />
       {probe.waits.map((bar) => (
-        <GrowingBar key={bar.from} bar={bar} y={y - BAR_HEIGHT / 2} height={BAR_HEIGHT} isBlank />
+        <GrowingBar key={bar.from} bar={bar} isBlank y={y - BAR_HEIGHT / 2} height={BAR_HEIGHT} />
       ))}
-      {past.results.toReversed().map(({ since, at, failures }, index) => (
+      {past.results.map(({ since, at, failures }, index) => (
         <g key={index} data-tone={failures > 0 ? "bad" : "good"}>
           <path className="lane-bar" d={`M${x(since)} ${y - 3}H${x(at)}v6H${x(since)}Z`} />
+          {failures === probe.threshold && probe.type !== "readiness" ? (
+            <path className="lane-line lane-strong" d={`M${x(at)} ${y}V${skyY}`} />
+          ) : null}
           <g className="lane-solid" transform={`translate(${x(at)} ${y}) scale(${size})`}>
             {failures > 0 ? <circle r={7} /> : <path d={HEART} />}
           </g>

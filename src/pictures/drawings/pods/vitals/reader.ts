@@ -1,7 +1,6 @@
 // One container's health during a test run, with its probes, its customers and the task's goals.
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
-import { totalSeconds } from "../../reading/measures.ts";
 import { livesOf } from "../../reading/pod-life.ts";
 import { type SampledRun, sampleRun, spansOf } from "../../reading/samples.ts";
 import type { Span } from "../../sketch/model.ts";
@@ -37,10 +36,7 @@ const NO_POD = { phases: [], kills: [], probes: [], customers: [], unready: [], 
 export const vitalsReader: Reader<"vitals", VitalsPicture> = {
   read: vitalsOf,
   showsTrouble: (data) => data.goals.some((goal) => !isMet(goal, data)) || hasNeedlessKill(data),
-  measures: ({ phases }) => {
-    const outages = phases.filter(({ state }) => state !== "serving" && state !== "slow");
-    return [totalSeconds("notServingSeconds", outages)];
-  },
+  measures: () => [],
   replay: ({ phases, length }) => ({ isEmpty: phases.length === 0, window: { from: 0, to: length } }),
 };
 
@@ -56,13 +52,11 @@ function vitalsOf(recorded: RecordedRun, { app, goals: wanted = [] }: Options): 
   const starts = phases.filter(({ state }) => state === "starting").map(({ from }) => from);
   const probes = probeRowsOf(run, life, starts);
   const outage = outageOf(run);
-  const events = { outage: outage?.from, recovery: outage?.to, hang: hang?.at };
-  const goals = wanted.flatMap(({ kind, after, fromSeconds, toSeconds }) => {
-    const zero = after === undefined ? 0 : events[after];
-    if (zero === undefined) return [];
-    const next = Math.min(length, ...Object.values(events).map((at = 0) => (at > zero ? at : length)));
-    return { kind, from: zero + fromSeconds * 1000, to: toSeconds === undefined ? next : zero + toSeconds * 1000 };
-  });
+  const goals = wanted.map(({ kind, fromSeconds, toSeconds }) => ({
+    kind,
+    from: fromSeconds * 1000,
+    to: toSeconds * 1000,
+  }));
   const unready = spansOf(run, (sample) => {
     const { pod, container } = life.activityAt(sample) ?? {};
     return container && container.state !== "starting" && pod?.status.containerStatuses?.[0]?.ready === false;
@@ -92,14 +86,12 @@ function outageOf({ lines, length }: SampledRun): VitalsPicture["outage"] {
   return down && { name: down.actor.replace("outside/", ""), from: down.at, to: up?.at ?? length };
 }
 
-function isMet(goal: Goal, { kills, customers, unready }: VitalsPicture): boolean {
+function isMet(goal: Goal, { kills, customers }: VitalsPicture): boolean {
   switch (goal.kind) {
     case "serve":
       return customers.every(({ at, isServed }) => isServed || !isDuring(goal, at));
     case "kill":
       return kills.some((at) => isDuring(goal, at));
-    case "divert":
-      return unready.some(({ from, to }) => from <= goal.from && to >= goal.to);
   }
 }
 

@@ -1,0 +1,15 @@
+apiVersion: v1
+kind: Pod
+metadata: { name: shop, labels: { app: shop } }
+spec:
+  terminationGracePeriodSeconds: 2
+  containers:
+    - name: shop
+      image: workbook.example/web-app:1.0
+      envFrom: [configMapRef: { name: shop }]
+      readinessProbe:
+        httpGet: { path: /healthz, port: 8080 }
+        periodSeconds: 4
+      livenessProbe:
+        httpGet: { path: /healthz, port: 8080 }
+        periodSeconds: 4
