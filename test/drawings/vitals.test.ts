@@ -1,4 +1,4 @@
-import { compileLab, grade, prepare, starterOf } from "@workbook/labs";
+import { compileLab, grade, labOf, prepare, starterOf } from "@workbook/labs";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
@@ -11,7 +11,7 @@ schema: workbook.lab/v2
 answer: files
 editable: [wiki.yaml]
 level: { series: wiki, number: 1 }
-cluster: { nodes: [{ name: worker-1, images: all, kubelet: { startedAfterRestart: fixed } }], outside: [{ name: cache, ports: [6379] }] }
+cluster: { nodes: [{ name: worker-1, images: all }], outside: [{ name: cache, ports: [6379] }] }
 setUp: [kubectl create service clusterip wiki --tcp=8080, sleep 5]
 traffic: [{ name: users, service: wiki, port: 8080, requestsPerSecond: 4, timeoutSeconds: 5 }]
 reducedCluster: true
@@ -93,9 +93,13 @@ test.each([3, 5, 10])("with a timeout of %i s, three failures of that length lea
 });
 
 test("a startup probe's failures count from its first attempt on the new container", () => {
-  const startup = `startupProbe: { ${HTTP}, periodSeconds: 5 }\n      readinessProbe:`;
-  const { probes } = draw(manifestWith("timeoutSeconds: 3").replace("readinessProbe:", startup)).data;
-  expect(probes[0]!.results.map(({ failures }) => failures)).toEqual([0, 0]);
+  const level = labOf("probes/endless-start")!;
+  const manifest = level.solution.files["shop.yaml"]!.replace("failureThreshold: 10", "failureThreshold: 5");
+  const answer = { ...level.solution, files: { "shop.yaml": manifest } };
+  const drawn = drawReport(level, prepare(level), answer, grade(level, answer));
+  if (drawn?.kind !== "failed") throw new Error("the failure is not drawn");
+  const [startup] = (drawn.drawing.snapshot.pictures[0] as VitalsPicture).probes;
+  expect(Math.max(...startup!.results.map(({ failures }) => failures))).toBe(5);
 });
 
 test.each(["kill", "period"])("the handle `%s` follows its setting before the run does", (handle) => {

@@ -2444,9 +2444,9 @@ worst-day/messages.served.observed:
   linted: ipfhoc
   text: 有请求失败
 worst-day/messages.served.happened:
-  source: 3iavir
-  linted: 9eze3n
-  text: 健康的商店不再被杀，但它未就绪，又没有备用 Pod。
+  source: zm4wvx
+  linted: k6jahd
+  text: 商店扛过了宕机，但就绪探针把顾客全挡在了门外。
 worst-day/messages.served.next:
   source: ts5pkk
   linted: irxe1q

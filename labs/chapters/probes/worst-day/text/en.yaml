@@ -21,7 +21,7 @@ messages:
   served:
     expected: every customer in the goal is served
     observed: some requests failed
-    happened: Nothing kills the healthy shop now, but it is not ready, and there is no spare.
+    happened: The shop survives the outage, but its readiness probe turns everyone away.
     next: Do these customers need the database?
   served/killed:
     expected: every customer in the goal is served

@@ -19,6 +19,7 @@ const LOOKS = {
 } as const;
 const RADIUS = { min: 9, killed: 13, max: 27 };
 const FACE_SHARE = 0.8;
+const LATENCY_WIDTH_MIN = 44;
 const PADDING = 3;
 /** A shorter ramp has no room for its duration. */
 const LABELED_RAMP_MIN = 80;
@@ -69,8 +70,9 @@ function Block({ phase, ...row }: Row & { readonly phase: Phase }): ReactNode {
   const { tone, mood } = LOOKS[state];
   const width = x(to) - x(from);
   const middle = x(from) + width / 2;
-  const latency = state === "slow" ? vitalsText.latency({ seconds: phase.slownessMillis / 1000 }) : "";
-  const lines = [vitalsText[state](), ...wrap(latency, width - 4 * PADDING, 3)]
+  const latency =
+    state === "slow" && width > LATENCY_WIDTH_MIN ? vitalsText.latency({ seconds: phase.slownessMillis / 1000 }) : "";
+  const lines = [vitalsText[state](), ...wrap(latency, width - 2 * PADDING, 3)]
     .filter((line) => line !== "" && widthOf(line, "sans", "large") < width)
     .slice(0, row.height / LINE_PITCH);
   const fitting = Math.min(RADIUS.max, width / 2 - PADDING, (row.height - lines.length * LINE_PITCH) / 2 - 2 * PADDING);

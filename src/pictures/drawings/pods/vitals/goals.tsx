@@ -9,6 +9,8 @@ import { Plate } from "./plate.tsx";
 import type { Goal } from "./reader.ts";
 
 const MARGIN = 4;
+/** Its frame is where a bolt lands, above the face and the words of a block. */
+const KILL_HEIGHT = 27;
 
 export function Goals({ data, layout }: PartProps): ReactNode {
   const { x, left } = useScale();
@@ -33,7 +35,7 @@ function Frame({ goal: { kind, from, to }, layout }: Pick<PartProps, "layout"> &
   const { faces, body, captionY } = layout;
   const { labelY, ...row } = {
     serve: { y: faces.y - MARGIN, height: faces.height + 2 * MARGIN, labelY: captionY },
-    kill: { ...body, labelY: body.y - LINE_PITCH / 2 - 1 },
+    kill: { y: body.y, height: KILL_HEIGHT, labelY: body.y - LINE_PITCH / 2 - 1 },
   }[kind];
   return (
     <g data-tone="act">

@@ -34,9 +34,10 @@ function Probe({ probe, y, skyY }: ProbeProps): ReactNode {
   const past = { ...probe, results: probe.results.filter(({ at }) => at <= now) };
   const spacing = x(probe.periodMillis) - left;
   const size = Math.min(1, spacing / BADGE_SPACING);
-  const isCrowded = (at: number, next?: number): boolean => next !== undefined && x(next) - x(at) < DIGIT_WIDTH;
+  const isCrowded = (at: number, previous?: number): boolean =>
+    previous !== undefined && x(at) - x(previous) < DIGIT_WIDTH;
   const failed = (size < 1 ? endsOfSeries(past, x) : past.results).filter(
-    ({ at, failures }, index, all) => failures > 0 && !isCrowded(at, all[index + 1]?.at),
+    ({ at, failures }, index, all) => failures > 0 && failures <= probe.threshold && !isCrowded(at, all[index - 1]?.at),
   );
   const title = timeLanesText[probe.type]();
   return (
@@ -46,7 +47,7 @@ function Probe({ probe, y, skyY }: ProbeProps): ReactNode {
       {probe.waits.map((bar) => (
         <GrowingBar key={bar.from} bar={bar} isBlank y={y - BAR_HEIGHT / 2} height={BAR_HEIGHT} />
       ))}
-      {past.results.map(({ since, at, failures }, index) => (
+      {past.results.toReversed().map(({ since, at, failures }, index) => (
         <g key={index} data-tone={failures > 0 ? "bad" : "good"}>
           <path className="lane-bar" d={`M${x(since)} ${y - 3}H${x(at)}v6H${x(since)}Z`} />
           {failures === probe.threshold && probe.type !== "readiness" ? (
