@@ -364,9 +364,9 @@ call-the-baker/messages.cake/name.observed:
   linted: h6q5hy
   text: 没有拿到
 call-the-baker/messages.cake/name.happened:
-  source: f2b5ak
-  linted: nv70ry
-  text: 这个名称解析不了。容器没有自己的地址。
+  source: 63h45m
+  linted: n1rjms
+  text: '`BAKER` 中的名称解析不了。容器没有自己的地址。'
 call-the-baker/messages.cake/name.next:
   source: qwikyq
   linted: p43oh4
@@ -714,6 +714,18 @@ opening-day/level.learned:
   source: 4su2tp
   linted: rsqcot
   text: Pod 里的容器总是共用网络、主机名和共享内存。文件要通过卷才能共享，进程则要显式开启才共享。
+opening-day/steps.coffee:
+  source: 49tlz2
+  linted: 9dwvlt
+  text: 三位顾客在 80 端口等着，商店却不断崩溃。**修改文件并点击“应用”**。
+opening-day/steps.cake:
+  source: 97iuwd
+  linted: 2xcqwv
+  text: 商店开门了，下一位顾客想要蛋糕。**让商店的请求到达 `baker`**。
+opening-day/steps.bread:
+  source: moy6xq
+  linted: 8itge6
+  text: 还有一位顾客在等。**把面包送上货架**。
 opening-day/checks.coffee.title:
   source: hxayco
   linted: tll0q8
@@ -783,9 +795,9 @@ opening-day/messages.cake/name.observed:
   linted: h6q5hy
   text: 没有拿到
 opening-day/messages.cake/name.happened:
-  source: f2b5ak
-  linted: nv70ry
-  text: 这个名称解析不了。容器没有自己的地址。
+  source: 63h45m
+  linted: n1rjms
+  text: '`BAKER` 中的名称解析不了。容器没有自己的地址。'
 opening-day/messages.cake/name.next:
   source: qwikyq
   linted: p43oh4
