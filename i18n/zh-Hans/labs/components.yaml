@@ -10,21 +10,24 @@ asleep-on-the-job/level.learned:
   linted: 46zwde
   text: 控制面以静态 Pod 运行，由所在节点的 kubelet 根据文件启动。变更卡住时，先找第一个没有执行的步骤。
 asleep-on-the-job/steps.manifest:
-  source: qfv1yw
-  linted: vthpi0
-  text: 有个组件戴着墨镜在睡觉，因为它的清单被落在了 `control-plane` 的 `/root` 下。**按回车**点名，再**把文件移回去**。
+  source: rz6bfc
+  linted: f4e418
+  text: 有个组件戴着墨镜在睡觉：它的清单被落在了 `control-plane` 的 `/root` 下。**按回车**给 Pod 点名，再**把文件移回去**。
 asleep-on-the-job/steps.served:
-  source: wwohym
-  linted: uljuih
-  text: 墨镜摘了，可它还在睡！调度器本身也是 `control-plane` 上的 Pod，请**启动那里负责运行 Pod 的组件**。
+  source: qnwqcq
+  linted: ef4dli
+  text: |-
+    调度器还在睡，看来有同伙！它本身也是 Pod，要靠 kubelet 启动：**找出睡着的 kubelet，把它叫醒**。
+
+    `kubectl get nodes`
 asleep-on-the-job/checks.manifest.title:
   source: me7pzq
   linted: szoqxp
   text: 缺失的清单已放回
 asleep-on-the-job/checks.manifest.proves:
-  source: e80mii
-  linted: pq8hsj
-  text: 没有节点的 Pod 在等调度器。
+  source: xcvb8g
+  linted: 3k8d4u
+  text: 光有清单还不够，还要靠所在节点的 kubelet 来启动。
 asleep-on-the-job/checks.served.title:
   source: 1rl07p
   linted: csf6lr
@@ -81,6 +84,22 @@ asleep-on-the-job/messages.served.next:
   source: 2422oz
   linted: 1ll24m
   text: 运行 `kubectl get nodes`。节点上的 Pod 由哪个组件运行？
+asleep-on-the-job/messages.no-unit.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+asleep-on-the-job/messages.no-unit.observed:
+  source: 91l4mk
+  linted: 6puc62
+  text: 未知的单元
+asleep-on-the-job/messages.no-unit.happened:
+  source: 75nqka
+  linted: kgu2wt
+  text: systemd 不认识这个名字：控制面运行在 Pod 里。
+asleep-on-the-job/messages.no-unit.next:
+  source: rhnv43
+  linted: kc8x93
+  text: 这种 Pod 需要清单，也需要所在节点的 kubelet。
 asleep-on-the-job/messages.no-shop.expected:
   source: lbfsr4
   linted: 4icdvn
@@ -165,9 +184,9 @@ be-the-scheduler/messages.full.observed:
   linted: wtbvn7
   text: Pod 被拒绝
 be-the-scheduler/messages.full.happened:
-  source: dy0dd7
-  linted: zqanto
-  text: OutOfcpu！该节点的空闲 CPU 不够，kubelet 拒绝了这个 Pod。
+  source: u8d20d
+  linted: vyk0kx
+  text: OutOfcpu：该节点的空闲 CPU 不够，kubelet 拒绝了这个 Pod。
 be-the-scheduler/messages.full.next:
   source: gcayve
   linted: hafd0t
@@ -197,9 +216,9 @@ be-the-scheduler/messages.control-plane.observed:
   linted: 7c6z8k
   text: Pod 在控制面上
 be-the-scheduler/messages.control-plane.happened:
-  source: xvlmmu
-  linted: qs9xyb
-  text: 跑是跑起来了，却在和 etcd 抢 CPU。调度器不会把它放到这个节点上。
+  source: ogl1bj
+  linted: v5z5j9
+  text: 跑是跑起来了，却在和 etcd 抢 CPU，调度器可不会这样安排。
 be-the-scheduler/messages.control-plane.next:
   source: 56bsm0
   linted: xg6eek
@@ -740,12 +759,12 @@ find-the-missing-step/hints.2:
   linted: u09kzy
   text: 先执行 `ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests`，再执行 `ssh worker-1 systemctl start kubelet`。
 lights-out/task:
-  source: rif8e3
-  linted: fdl7qk
+  source: 8ga3jo
+  linted: fy110o
   text: |-
     # 关掉 Kubernetes
 
-    完全没有 Kubernetes，商店还能营业吗？**把六个组件全部关掉**，先试试 kube-proxy 肯不肯停。
+    没有这些组件，商店还能营业吗？**把六个全部关掉**，先试试 kube-proxy 肯不肯停。
 lights-out/level.learned:
   source: ne8apy
   linted: sjpy9t
@@ -775,9 +794,9 @@ lights-out/messages.dark.observed:
   linted: 1w3d8u
   text: 还有组件在运行
 lights-out/messages.dark.happened:
-  source: kgh4mj
-  linted: 1r36fk
-  text: 六个组件都在运行，顾客很满意。少了哪个他们会察觉？
+  source: sgwnm9
+  linted: ok2da4
+  text: 六个组件都在运行，顾客很满意。
 lights-out/messages.dark.next:
   source: l5ovd7
   linted: yxdjxz
@@ -807,9 +826,9 @@ lights-out/messages.revived.observed:
   linted: 1w3d8u
   text: 还有组件在运行
 lights-out/messages.revived.happened:
-  source: 59i5dk
-  linted: 8npq5u
-  text: kube-proxy 又起来了！它运行在 Pod 里，有组件在重启它的容器。
+  source: 94mact
+  linted: 9dehfm
+  text: kube-proxy 运行在 Pod 里，所以会被重启，只是每次等得更久。
 lights-out/messages.revived.next:
   source: 5sey6c
   linted: 9e7qno
@@ -894,9 +913,9 @@ make-kubectl-lie/messages.restarted.observed:
   linted: 22h4bv
   text: Pod 在运行
 make-kubectl-lie/messages.restarted.happened:
-  source: kbofro
-  linted: edhdcl
-  text: 被发现了！`worker-1` 上有个组件上报了崩溃，还重启了容器。
+  source: 6pu9py
+  linted: zbrdlq
+  text: 被发现了：`worker-1` 上有个组件上报了崩溃，还重启了容器。
 make-kubectl-lie/messages.restarted.next:
   source: ii8e56
   linted: okx9mg
@@ -910,9 +929,9 @@ make-kubectl-lie/messages.back-off.observed:
   linted: vceekg
   text: 崩溃已被上报
 make-kubectl-lie/messages.back-off.happened:
-  source: n2jb1e
-  linted: wthrlr
-  text: 又被发现了！反复崩溃后，kubelet 每次重启前会等得更久。
+  source: bd32kv
+  linted: 27h6v8
+  text: 又被发现了：反复崩溃后，kubelet 每次重启前会等得更久。
 make-kubectl-lie/messages.back-off.next:
   source: mr8e37
   linted: 7f2tj6
@@ -965,6 +984,22 @@ make-kubectl-lie/messages.wrong-node.next:
   source: s4w38j
   linted: ti07ij
   text: 商店在哪个节点上？
+make-kubectl-lie/messages.no-unit.expected:
+  source: 1ukeoh
+  linted: 7x74gr
+  text: Pod 已崩溃，却显示为 Running
+make-kubectl-lie/messages.no-unit.observed:
+  source: 91l4mk
+  linted: 6puc62
+  text: 未知的单元
+make-kubectl-lie/messages.no-unit.happened:
+  source: b4yvuw
+  linted: 9drrex
+  text: systemd 不认识这个名字：六个组件中有五个运行在 Pod 里。
+make-kubectl-lie/messages.no-unit.next:
+  source: 5sey6c
+  linted: 9e7qno
+  text: 哪个组件负责运行 Pod？
 make-kubectl-lie/messages.silent.expected:
   source: 1ukeoh
   linted: 7x74gr
@@ -1217,10 +1252,18 @@ one-battery/task:
     # 三个组件，一块电池
 
     停电了！三个睡着的组件只能共用一块电池。**点击组件**来传递电池，找出能让顾客得到服务的顺序。
+one-battery/level.learned:
+  source: x8mwjh
+  linted: raaywe
+  text: 这三个组件从不互相调用，而是各自从 API 服务器获取工作，晚一些也没关系。两个睡着了，商店照样营业，那它到底需要几个？
 one-battery/simplified.0:
   source: 5v12g9
   linted: sqnjwc
   text: 这里的调度器和控制器管理器重启后立即工作。真实环境中，它们要先等约 15 秒才能拿到 Lease。
+one-battery/simplified.1:
+  source: e587vb
+  linted: eioio5
+  text: 这里没有控制器检查节点。真实集群中，kubelet 失联 50 秒，节点就会被判定为故障。
 one-battery/checks.running.title:
   source: h4yxnn
   linted: scdpz2
@@ -1278,9 +1321,9 @@ one-battery/messages.pending.observed:
   linted: ku5doj
   text: Pod 处于 Pending
 one-battery/messages.pending.happened:
-  source: o55rju
-  linted: qzv9re
-  text: Pod 创建出来了！它还没有节点，所以处于 Pending。
+  source: 0qmnhb
+  linted: yccv19
+  text: Pod 创建出来了，但还没有节点，所以处于 Pending。
 one-battery/messages.pending.next:
   source: ns2f9m
   linted: dl92lm
@@ -1310,9 +1353,9 @@ one-battery/messages.served.observed:
   linted: w7j11e
   text: 没有端点
 one-battery/messages.served.happened:
-  source: s8qwl0
-  linted: t95c52
-  text: Pod 在运行，顾客却找不到它！它还不在 Service 的就绪 Pod 列表里。
+  source: 248rrq
+  linted: ozkpn1
+  text: Pod 在运行，顾客却找不到它：它还不在 Service 的就绪 Pod 列表里。
 one-battery/messages.served.next:
   source: l1djyl
   linted: f9syr7
@@ -1667,12 +1710,12 @@ stop-one-thing/simplified.1:
   linted: rami76
   text: 这里的每个控制器都是独立的进程。在真实集群中，它们都运行在 kube-controller-manager 里。
 undying-pod/task:
-  source: pmd21a
-  linted: 69klej
+  source: qd0qss
+  linted: ddgjq2
   text: |-
     # 删不掉的 Pod
 
-    打烊了！**删除**商店的 Pod。如果它又回来了，就**关掉**让它复活的组件，再试一次。
+    敢不敢让商店关门？**删除**它的 Pod。如果它又回来了，就**关掉**让它复活的组件，再试一次。
 undying-pod/level.learned:
   source: 9umpwb
   linted: 3zwjze
@@ -1710,9 +1753,9 @@ undying-pod/messages.replaced.observed:
   linted: q6gpmn
   text: 出现了新 Pod
 undying-pod/messages.replaced.happened:
-  source: c8ctug
-  linted: 3a23x3
-  text: 它又回来了！Deployment 仍然需要一个 Pod，所以有组件新建了一个。
+  source: 1m43e0
+  linted: anu83o
+  text: 它又回来了：Deployment 仍然需要一个 Pod，所以有组件新建了一个。
 undying-pod/messages.replaced.next:
   source: 18pd1h
   linted: xb5b0x
@@ -1742,9 +1785,9 @@ undying-pod/messages.pending.observed:
   linted: ku5doj
   text: Pod 处于 Pending
 undying-pod/messages.pending.happened:
-  source: rk804n
-  linted: kc66jo
-  text: 新 Pod 还是创建了。没有调度器，它分不到节点，只能一直 Pending。
+  source: nf0f0x
+  linted: 3rfkil
+  text: 新 Pod 还是创建了，但没有调度器，它分不到节点，只能一直 Pending。
 undying-pod/messages.pending.next:
   source: mivta0
   linted: a3arxp
@@ -1773,6 +1816,10 @@ undying-pod/messages.no-api.observed:
   source: pxwt2t
   linted: r2ntgx
   text: kubectl 报错
+undying-pod/messages.no-api.happened:
+  source: elraru
+  linted: uemorh
+  text: 现在什么都删不了：所有变更都要经 API 服务器写入 etcd。
 undying-pod/messages.no-api.next:
   source: aamflq
   linted: t21dd8
@@ -1786,9 +1833,9 @@ undying-pod/messages.unwanted.observed:
   linted: svffyj
   text: 期望副本数为零
 undying-pod/messages.unwanted.happened:
-  source: wggcq2
-  linted: 35q4ep
-  text: 这才是正规的关店方法！不过本关要求 Deployment 仍然需要一个 Pod。
+  source: 0et6n5
+  linted: fsj41w
+  text: 这才是正规的关店方法，不过本关要求 Deployment 仍然需要一个 Pod。
 undying-pod/messages.unwanted.next:
   source: rg90e0
   linted: v6s7vz

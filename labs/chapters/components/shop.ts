@@ -5,10 +5,10 @@ import { atTheEnd } from "../../checks/temporal.ts";
 import type { Evaluator } from "../../model/lab.ts";
 
 /** A check whose rule returns the id of a message if it fails. */
-export function shopCheck(rule: (shop: RelayView, world: World) => string | undefined): Evaluator {
-  return atTheEnd(({ world }) => {
+export function shopCheck(rule: (shop: RelayView, world: World, lastError: string) => string | undefined): Evaluator {
+  return atTheEnd(({ world, ran }) => {
     const shop = viewFacts.relay(world, { app: "shop", node: "worker-1" });
-    const message = rule(shop, world);
+    const message = rule(shop, world, ran.at(-1)?.stderr ?? "");
     return message === undefined ? undefined : ruleFailure(message);
   });
 }
@@ -23,4 +23,8 @@ export function isApiDown({ stopped }: RelayView): boolean {
 
 export function hasPod({ pods }: RelayView, stage: RelayView["pods"][number]["stage"]): boolean {
   return pods.some((pod) => pod.stage === stage);
+}
+
+export function isUnknownUnit(error: string): boolean {
+  return /Unit \S+ (?:not loaded|not found|could not be found)/.test(error);
 }

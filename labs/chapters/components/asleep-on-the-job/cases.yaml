@@ -5,6 +5,11 @@ right:
       - ssh control-plane cp /root/kube-scheduler.yaml /etc/kubernetes/manifests
 
 wrong:
+  starts-a-unit:
+    commands:
+      - ssh control-plane systemctl start kube-scheduler
+    fails: manifest
+    message: no-unit
   deletes-the-pod:
     commands:
       - kubectl delete pod -l app=shop --wait=false

@@ -1,14 +1,15 @@
 import type { LabCode } from "../../../model/lab-code.ts";
-import { isServing, shopCheck } from "../shop.ts";
+import { isServing, isUnknownUnit, shopCheck } from "../shop.ts";
 
 export const code: LabCode = {
   checks: {
-    manifest: shopCheck(({ stopped, due }) => {
+    manifest: shopCheck(({ stopped, due }, _, error) => {
       if (stopped.some((name) => name !== "kube-scheduler")) return "another";
-      return stopped.length === due.length ? undefined : "manifest";
+      if (stopped.length === due.length) return undefined;
+      return isUnknownUnit(error) ? "no-unit" : "manifest";
     }),
-    served: shopCheck((shop) => {
-      if (shop.stopped.length > 0) return "served";
+    served: shopCheck((shop, _, error) => {
+      if (shop.stopped.length > 0) return isUnknownUnit(error) ? "no-unit" : "served";
       return isServing(shop) ? undefined : "no-shop";
     }),
   },

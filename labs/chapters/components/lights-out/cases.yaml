@@ -16,6 +16,12 @@ wrong:
       - ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root
     fails: dark
     message: more
+  api-then-kubelet:
+    commands:
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root
+      - ssh worker-1 systemctl stop kubelet
+    fails: dark
+    message: more
   kubelet-first:
     commands:
       - ssh worker-1 systemctl stop kubelet

@@ -1,12 +1,14 @@
 import { trace } from "@workbook/engine";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { isServing, shopCheck } from "../shop.ts";
+import { isApiDown, isServing, shopCheck } from "../shop.ts";
 
 export const code: LabCode = {
   checks: {
-    dark: shopCheck(({ stopped }, world) => {
+    dark: shopCheck((shop, world) => {
+      const { stopped } = shop;
       if (stopped.length === 6) return undefined;
-      if (stopped.includes("kubelet")) return stopped.includes("kube-controller-manager") ? "more" : "watched";
+      if (stopped.includes("kubelet"))
+        return isApiDown(shop) || stopped.includes("kube-controller-manager") ? "more" : "watched";
       // The first five seconds are the set-up.
       const wasKilled = trace(world).some(
         ({ reason, actor, at }) =>

@@ -39,6 +39,11 @@ wrong:
       - ssh worker-1 pkill -9 nginx
     fails: lie
     message: wrong-node
+  stops-the-proxy:
+    commands:
+      - ssh worker-1 systemctl stop kube-proxy
+    fails: lie
+    message: no-unit
   stops-the-api:
     commands:
       - ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root

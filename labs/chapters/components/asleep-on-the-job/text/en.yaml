@@ -1,12 +1,12 @@
 level:
   learned: "The control plane runs in static Pods, which its own node's kubelet starts from files. Whenever a change is stuck, find the first step that did not happen."
 steps:
-  manifest: "One component is asleep behind its sunglasses, because its manifest was left in `/root` on `control-plane`. **Press Enter** for a roll call, then **move that file back**."
-  served: "Unmasked, but still asleep! The scheduler is itself a Pod on `control-plane`, so **start whatever runs Pods there**."
+  manifest: "Behind those sunglasses, a component sleeps: its manifest was left in `/root` on `control-plane`. **Press Enter** for a roll call of Pods, then **move that file back**."
+  served: "The scheduler still sleeps, so it has an accomplice! It is itself a Pod, which a kubelet must start: **find the sleeping kubelet, and wake it**.\n\n`kubectl get nodes`"
 checks:
   manifest:
     title: The missing manifest is back
-    proves: A Pod without a node waits for the scheduler.
+    proves: A manifest alone starts nothing, because it needs the kubelet of its own node.
   served:
     title: Customers are served
     proves: A static Pod needs its node's kubelet.
@@ -26,6 +26,11 @@ messages:
     observed: a Pending Pod
     happened: "The manifest is in place, but nothing on `control-plane` starts its Pod."
     next: "Run `kubectl get nodes`. Which component runs the Pods of a node?"
+  no-unit:
+    expected: served customers
+    observed: an unknown unit
+    happened: "systemd does not know that name: the control plane runs in Pods."
+    next: "Such a Pod needs its manifest, and the kubelet of its node."
   no-shop:
     expected: served customers
     observed: no endpoints

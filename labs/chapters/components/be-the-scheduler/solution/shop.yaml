@@ -1,3 +1,4 @@
+# Each edit is tried as a new Pod.
 apiVersion: v1
 kind: Pod
 metadata:

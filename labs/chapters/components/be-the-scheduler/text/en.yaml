@@ -18,7 +18,7 @@ messages:
   full:
     expected: served customers
     observed: a rejected Pod
-    happened: "OutOfcpu! That node has too few free CPUs, so its kubelet rejects the Pod."
+    happened: "OutOfcpu: that node has too few free CPUs, so its kubelet rejects the Pod."
     next: "Count the empty squares."
   no-kubelet:
     expected: served customers
@@ -28,7 +28,7 @@ messages:
   control-plane:
     expected: served customers
     observed: a Pod on the control plane
-    happened: "It runs, but now competes with etcd for CPU. The scheduler would have kept it off that node."
+    happened: "It runs, but now competes with etcd for CPU, which the scheduler would have prevented."
     next: "Choose a worker."
   changed:
     expected: served customers

@@ -11,7 +11,7 @@ messages:
   dark:
     expected: six stopped components
     observed: some are running
-    happened: "Six components run, and the customers are happy. Which one will they miss?"
+    happened: "Six components run, and the customers are happy."
     next: "Click a component."
   more:
     expected: six stopped components
@@ -21,7 +21,7 @@ messages:
   revived:
     expected: six stopped components
     observed: some are running
-    happened: "kube-proxy will not stay down! It runs in a Pod, and something restarts its container."
+    happened: "kube-proxy runs in a Pod, so something restarts it, with a longer wait after each kill."
     next: "Which component runs Pods?"
   watched:
     expected: six stopped components

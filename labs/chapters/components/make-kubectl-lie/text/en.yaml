@@ -13,12 +13,12 @@ messages:
   restarted:
     expected: a dead Pod that is reported as Running
     observed: the Pod runs
-    happened: "Caught! A component on `worker-1` reported the crash, and restarted the container."
+    happened: "Caught: a component on `worker-1` reported the crash, and restarted the container."
     next: "Stop that component first, with the command below the task."
   back-off:
     expected: a dead Pod that is reported as Running
     observed: a reported crash
-    happened: "Caught again! After repeated crashes, the kubelet waits longer before each restart."
+    happened: "Caught again: after repeated crashes, the kubelet waits longer before each restart."
     next: "Wait for Running, or start over. Then silence the witness first."
   unwatched:
     expected: a dead Pod that is reported as Running
@@ -35,6 +35,11 @@ messages:
     observed: the Pod runs
     happened: "Every node has its own kubelet, and you stopped the one on `control-plane`."
     next: "Which node is the shop on?"
+  no-unit:
+    expected: a dead Pod that is reported as Running
+    observed: an unknown unit
+    happened: "systemd does not know that name: five of the six components run in Pods."
+    next: "Which component runs Pods?"
   silent:
     expected: a dead Pod that is reported as Running
     observed: no Pod

@@ -24,7 +24,7 @@ messages:
   pending:
     expected: served customers
     observed: a Pending Pod
-    happened: "A Pod exists! It is Pending, because it has no node."
+    happened: "A Pod exists, but is Pending because it has no node."
     next: "Pass the battery on."
   bound:
     expected: served customers
@@ -34,7 +34,7 @@ messages:
   served:
     expected: served customers
     observed: no endpoints
-    happened: "The Pod runs, yet no customer finds it! It is not on the Service's list of ready Pods."
+    happened: "The Pod runs, yet no customer finds it: it is not on the Service's list of ready Pods."
     next: "One component needs a second turn. Which one keeps objects up to date?"
   overload:
     expected: served customers

@@ -13,7 +13,7 @@ messages:
   replaced:
     expected: no Pod
     observed: a replacement
-    happened: "It's back! The Deployment still asks for one Pod, so a component made a new one."
+    happened: "It's back: the Deployment still asks for one Pod, so a component made a new one."
     next: "Watch where the new Pod appears, and switch that component off."
   untested:
     expected: no Pod
@@ -23,7 +23,7 @@ messages:
   pending:
     expected: no Pod
     observed: a Pending Pod
-    happened: "A new Pod was still created. Without the scheduler it gets no node, so it stays Pending."
+    happened: "A new Pod was still created, but without the scheduler it gets no node and stays Pending."
     next: "Stop the component that created it, and delete again."
   terminating:
     expected: no Pod
@@ -38,7 +38,7 @@ messages:
   unwanted:
     expected: no Pod
     observed: no desired replica
-    happened: "That is the proper way to close! But the dare is to do it while the Deployment still asks for a Pod."
+    happened: "That is the proper way to close, but the dare is to do it while the Deployment still asks for a Pod."
     next: "Start over, and stop a component."
 hints:
   - "The controllers create Pods. Click them, and then click Delete."

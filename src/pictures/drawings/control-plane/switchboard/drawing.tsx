@@ -28,7 +28,7 @@ export function Drawing({ data: board, size, ...clicks }: DrawingProps<Switchboa
       <Svg className="drawing-sheet" width={size.width} height={size.height} isNarrow>
         <g role="img" aria-label={describe(board)}>
           {layout.isFlat ? null : <Machines {...scene} />}
-          {layout.isFlat ? null : <GoalCard goal={board.goal} />}
+          {layout.isFlat || board.show === "sunglasses" ? null : <GoalCard goal={board.goal} />}
           {board.routes === undefined ? null : <Customers {...scene} />}
           {layout.stations.map((station) => (
             <Program key={station.name + station.worker} station={station} {...scene} />
@@ -36,6 +36,7 @@ export function Drawing({ data: board, size, ...clicks }: DrawingProps<Switchboa
           {layout.seats.map((seat) => (
             <Stall key={seat.x} seat={seat} {...scene} />
           ))}
+          {layout.isFlat && board.show === "sunglasses" && <KubeletNodes {...scene} />}
           <BoardPods {...scene} />
         </g>
         <BoardControls {...scene} clicks={clicks} />
@@ -48,11 +49,19 @@ function Machines({ board, layout: { controlPlane, trays, bar, kubectl, stations
   return (
     <>
       <NodeTray {...controlPlane} />
+      {board.show === "sunglasses" && (
+        <path
+          d={`M${bar.x + 4} 1H11q-10 0-10 10V${bar.y - 20}q0 10 10 10H${controlPlane.x + 1}`}
+          fill="var(--sunken)"
+          stroke="var(--line)"
+        />
+      )}
       <Label x={bar.x + bar.width * 0.43} y={controlPlane.height - 11} font="bold" ink={INK.quiet}>
         control-plane
       </Label>
       {board.workers.map(({ name, cpus }, index) => {
         const tray = trays[index] ?? controlPlane;
+        const own = board.pods.find(({ node, stage }) => node === name && stage === "running")?.cpus ?? 0;
         const y = tray.y + tray.height - 13;
         return (
           <g key={name}>
@@ -61,7 +70,7 @@ function Machines({ board, layout: { controlPlane, trays, bar, kubectl, stations
               {name}
             </Label>
             {board.show === "workers" && (
-              <CpuSlots x={tray.x + 8} y={y - radius * 0.9} size={radius * 0.56} {...cpus} />
+              <CpuSlots x={tray.x + 8} y={y - radius * 0.9} size={radius * 0.56} {...cpus} own={own} />
             )}
           </g>
         );
@@ -133,6 +142,17 @@ function Program({
       </Label>
     </>
   );
+}
+
+/** A flat picture has no trays to tell the kubelets apart. */
+function KubeletNodes({ board, layout }: Scene): ReactNode {
+  return layout.stations
+    .filter(({ name }) => name === "kubelet")
+    .map(({ x, y, worker }) => (
+      <Label key={worker} x={x} y={y + 41} ink={INK.quiet}>
+        {board.workers[worker]?.name ?? "control-plane"}
+      </Label>
+    ));
 }
 
 const GOALS: Readonly<Record<Switchboard["goal"], () => readonly [figure: ReactNode, caption: string]>> = {

@@ -43,7 +43,7 @@ export interface Seat extends Point {
 const FLAT_BELOW = 270;
 /** As shares of the height. */
 const ROWS = { bar: 0.365, barHeight: 0.08, trays: 0.525, seats: 0.745, trayEnd: 0.885, road: 0.945 };
-const FLAT = { radius: 15, components: 33, nameOffset: 25, podRise: 18 };
+const FLAT = { radius: 15, components: 33, nameOffset: 25, podRise: 18, podsMax: 140 };
 const CAPTION_HEIGHT = 36;
 const NAME_HEIGHT = 20;
 const CLIENT_WIDTH = 74;
@@ -75,6 +75,7 @@ export function layOut(board: Switchboard, { width, height }: Size): Layout {
   const agentY = floor.y + radius + 7;
   const place = (mark: ComponentMark): Station => {
     const { name, worker } = mark;
+    if (worker < 0) return { ...mark, x: CLIENT_WIDTH / 2 + 2, y: CAPTION_HEIGHT + radius, nameY: 12 };
     if (name === "kube-apiserver") return { ...mark, x: bar.x + radius, y: bus, nameY: bus };
     if (name !== "kubelet" && name !== "kube-proxy")
       return { ...mark, x: column(COMPONENTS.indexOf(name) - 1), y: CAPTION_HEIGHT + radius, nameY: 12 };
@@ -82,8 +83,11 @@ export function layOut(board: Switchboard, { width, height }: Size): Layout {
     const share = name === "kubelet" ? shares.kubelet : 1 - shares.kubelet;
     return { ...mark, x: tray.x + tray.width * share, y: agentY, nameY: agentY + radius + 11 };
   };
-  const seatY = isFlat ? height - FLAT.podRise : ROWS.seats * height;
+  const seatY = isFlat ? Math.min(height - FLAT.podRise, FLAT.podsMax) : ROWS.seats * height;
   const queue = (index: number): Point => ({ x: column(index), y: isFlat ? seatY : bar.y - radius * 0.8 });
+  // Below a disguised scheduler, the Pod would give it away.
+  const isSecret = board.components.some(({ name, state }) => name === "kube-scheduler" && state === "unknown");
+  const unscheduled = isSecret && !isFlat ? { x: bar.x + bar.width - radius, y: bus } : queue(2);
   const seatsOn = (tray: Box, worker: number): readonly Seat[] => {
     const own = board.pods.filter(({ node }) => node === board.workers[worker]?.name);
     const lasting = own.filter(({ stage }) => stage !== "terminating");
@@ -105,7 +109,7 @@ export function layOut(board: Switchboard, { width, height }: Size): Layout {
     bar,
     trays,
     stations: isFlat ? flatStations(board, width) : board.components.map(place),
-    queues: { created: queue(1), unscheduled: queue(2), elsewhere: queue(1) },
+    queues: { created: queue(1), unscheduled, elsewhere: queue(1) },
     seats: trays.flatMap(seatsOn),
     roadY: isFlat ? seatY : ROWS.road * height,
   };

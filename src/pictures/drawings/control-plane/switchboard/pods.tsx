@@ -35,13 +35,13 @@ export function BoardPods({ board, layout: { queues, seats, radius, isFlat } }: 
         {note !== undefined && !isFlat && (
           <Text x={-radius} y={0} anchor="end" font="bold" ink={INK.act} text={note} room={NOTE_ROOM} />
         )}
-        {board.show === "workers" && !isFlat && (
+        {board.show === "workers" && pod.stage !== "running" && !isFlat && (
           <CpuSlots
             {...(note === undefined ? { x: -slot, y: radius * 1.5 } : { x: radius, y: 0 })}
             size={slot}
             total={pod.cpus}
-            taken={pod.cpus}
-            ink={INK.act}
+            taken={0}
+            own={pod.cpus}
           />
         )}
       </g>
@@ -77,13 +77,15 @@ interface SlotProps extends Point {
   readonly size: number;
   readonly total: number;
   readonly taken: number;
-  readonly ink?: string;
+  /** Those of the application's Pod. */
+  readonly own: number;
 }
 
 const SLOTS_MAX = 4;
 
 /** A square for each CPU, which is filled if it is requested. */
-export function CpuSlots({ x, y, size, total, taken, ink = INK.quiet }: SlotProps): ReactNode {
+export function CpuSlots({ x, y, size, total, taken, own }: SlotProps): ReactNode {
+  const inkOf = (index: number): string => (index < taken ? INK.quiet : INK.act);
   return Array.from({ length: Math.min(SLOTS_MAX, Math.ceil(total)) }, (_, index) => (
     <rect
       key={index}
@@ -92,8 +94,8 @@ export function CpuSlots({ x, y, size, total, taken, ink = INK.quiet }: SlotProp
       width={size}
       height={size}
       rx={2}
-      fill={index < taken ? ink : INK.paper}
-      stroke={ink}
+      fill={index < taken + own ? inkOf(index) : INK.paper}
+      stroke={INK.quiet}
     />
   ));
 }

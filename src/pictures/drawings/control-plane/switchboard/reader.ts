@@ -19,7 +19,7 @@ export interface Switchboard extends Pick<RelayView, "pods" | "desired" | "route
 
 export interface ComponentMark {
   readonly name: Component;
-  /** The index of a kubelet's worker, and otherwise 0. */
+  /** The index of a kubelet's worker, -1 for the control plane's kubelet, and otherwise 0. */
   readonly worker: number;
   readonly state: "up" | "down" | "due" | "unknown";
 }
@@ -43,21 +43,12 @@ export const switchboardReader: Reader<"switchboard", Switchboard> = {
       .filter(({ name }) => show === "workers" && name !== node && name !== "control-plane")
       .slice(0, WORKERS_MAX - 1)
       .map(({ name }) => ({ name, ...viewFacts.relay(world, { app, node: name }) }));
-    // The sunglasses come off as soon as the learner has switched any component.
-    const isDisguised =
-      show === "sunglasses" && COMPONENTS.every((name) => stateOf(view, name) === stateOf(first, name));
-    const components = [
-      ...COMPONENTS.filter((name) => show !== "workers" || name !== "kube-proxy").map((name): ComponentMark => ({
-        name,
-        worker: 0,
-        state: isDisguised ? "unknown" : stateOf(view, name),
-      })),
-      ...others.map((other, index): ComponentMark => ({
-        name: "kubelet",
-        worker: index + 1,
-        state: stateOf(other, "kubelet"),
-      })),
+    const marks = [
+      ...COMPONENTS.filter((name) => show !== "workers" || name !== "kube-proxy").map((name) => markOf(view, name, 0)),
+      ...others.map((other, index) => markOf(other, "kubelet", index + 1)),
     ];
+    const components =
+      show === "sunglasses" ? disguise(marks, first, viewFacts.relay(world, { app, node: "control-plane" })) : marks;
     return {
       data: {
         pods: view.pods,
@@ -77,6 +68,23 @@ export const switchboardReader: Reader<"switchboard", Switchboard> = {
   showsTrouble: ({ isReached }) => !isReached,
   measures: () => [],
 };
+
+/** Adds the control plane's kubelet. The kubelets are unmasked once it runs, and the others once any of them has changed. */
+function disguise(
+  marks: readonly ComponentMark[],
+  first: RelayView,
+  controlPlane: RelayView,
+): readonly ComponentMark[] {
+  const kubelet = markOf(controlPlane, "kubelet", -1);
+  const isAsFound = ({ name, state, worker }: ComponentMark): boolean => worker < 0 || state === stateOf(first, name);
+  const isHidden = (mark: ComponentMark): boolean =>
+    mark.name === "kubelet" ? kubelet.state === "down" && isAsFound(mark) : marks.every(isAsFound);
+  return [kubelet, ...marks].map((mark) => (isHidden(mark) ? { ...mark, state: "unknown" } : mark));
+}
+
+function markOf(view: RelayView, name: Component, worker: number): ComponentMark {
+  return { name, worker, state: stateOf(view, name) };
+}
 
 function stateOf({ stopped, due }: RelayView, name: Component): ComponentMark["state"] {
   if (due.includes(name)) return "due";

@@ -23,7 +23,7 @@ export function describe(board: Switchboard): string {
   return [
     ...components.map(
       (one) =>
-        (one.name === "kubelet" ? `${workers[one.worker]?.name} ` : "") +
+        (one.name === "kubelet" ? `${workers[one.worker]?.name ?? "control-plane"} ` : "") +
         captionOf(one).join(": ") +
         (one.state === "unknown" ? "?" : ""),
     ),
