@@ -12,7 +12,6 @@ import {
   type,
   showTools,
   enlargeTerminal,
-  waitForLab,
 } from "./support/page.ts";
 import { benchAt, expectClock, fill, readReleased as read, restore } from "./support/stored-work.ts";
 
@@ -21,9 +20,7 @@ const released = join(import.meta.dirname, "../released");
 async function expectScores(page: Page): Promise<void> {
   await expect(page.getByText(/^1 of \d+ labs solved/)).toBeVisible();
   await expect(labOf(page, "probes/slow-starter")).toContainText("solved, 9 of 9 points");
-  // This lab has left the chapter, so it has no card there.
-  const stored = JSON.parse((await page.evaluate(() => localStorage.getItem("workbook.progress")))!);
-  expect(stored.labs["probes/database-down"]).toMatchObject({ points: 1, maxPoints: 12 });
+  await expect(labOf(page, "probes/database-down")).toContainText("started, 1 of 12 points");
   await expect(page.locator('[data-quiz="probes"]')).toContainText(/\b1 of \d+/);
 }
 
@@ -53,8 +50,8 @@ test("stored progress, files and clusters open again", async ({ page }) => {
   await type(solved, "kubectl get pods -o name");
   await expect(screenOf(solved)).toContainText("pod/app-787c6dc6db-b654r");
 
-  await page.goto("/labs/?lab=probes/database-down");
-  const begun = await waitForLab(page, "probes/database-down");
+  await page.goto(chapter);
+  const begun = await startLab(labOf(page, "probes/database-down"));
   await expect(begun.getByLabel("api.yaml", { exact: true })).toHaveValue(/^# half done/);
   await expectClock(begun, 611);
   await type(begun, "echo count=$(kubectl get pods -o name | grep -c pod/api-58cf75f8ff-)");

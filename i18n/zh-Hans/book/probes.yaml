@@ -278,6 +278,13 @@ four-ways-to-check:
     | `exec` | `command` | 在容器中执行命令 | 退出码为 0 |
 
     要选必须由应用来响应的机制，比如用 `exec` 执行数据库自带的客户端。`tcpSocket` 和 `nc` 一样，发现不了 wiki 卡死。
+more-practice:
+  source: 9fdn2f
+  linted: j22son
+  text: |-
+    ## 更多练习
+
+    [[1]]
 troubleshooting:
   source: kemyx4
   linted: gkjsto
