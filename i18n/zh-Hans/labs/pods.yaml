@@ -281,9 +281,9 @@ burnt-loaf/messages.bread/survived.observed:
   linted: 4197ye
   text: 面包是焦的
 burnt-loaf/messages.bread/survived.happened:
-  source: sxetzw
-  linted: klc75e
-  text: 容器换了，焦面包还在！卷不属于某个容器。
+  source: k7xy00
+  linted: kc1inr
+  text: 容器换了，焦面包还在，因为卷不属于某个容器。
 burnt-loaf/messages.bread/survived.next:
   source: ewls6r
   linted: 1uawrn
@@ -364,9 +364,9 @@ call-the-baker/messages.cake/name.observed:
   linted: h6q5hy
   text: 没有拿到
 call-the-baker/messages.cake/name.happened:
-  source: 63h45m
-  linted: n1rjms
-  text: '`BAKER` 中的名称解析不了。容器没有自己的地址。'
+  source: seauot
+  linted: 0309hm
+  text: '`BAKER` 中的名称解析不了，因为容器没有自己的地址。'
 call-the-baker/messages.cake/name.next:
   source: qwikyq
   linted: p43oh4
@@ -408,12 +408,12 @@ call-the-baker/hints.0:
   linted: 4dqsw1
   text: 同一台机器上的两个程序通过 `localhost` 互相访问。
 move-back-in/task:
-  source: o9vjxw
-  linted: 7yi2xl
+  source: q3avld
+  linted: 5kzoz8
   text: |-
     # 面包师搬走了
 
-    两个容器通过共享内存 `/dev/shm` 传递面包。节点相同，路径相同，面包却送不到。**删掉那几行**把它们隔开的内容。
+    `baker` 有了自己的 Pod，主机名和共享内存都不同了，所以面包送不到。**删掉第二个 Pod 开头的几行**，让两个容器位于同一个列表中。
 move-back-in/level.learned:
   source: 93ftiw
   linted: lqjens
@@ -422,10 +422,6 @@ move-back-in/checks.bread.title:
   source: z4t2s4
   linted: fgs0or
   text: 顾客拿到面包
-move-back-in/checks.hostname.title:
-  source: m5f7qb
-  linted: hqyyqr
-  text: 两者主机名相同
 move-back-in/messages.bread.expected:
   source: ezlaok
   linted: 5yfp1a
@@ -451,13 +447,13 @@ move-back-in/messages.bread/gone.observed:
   linted: h6q5hy
   text: 没有拿到
 move-back-in/messages.bread/gone.happened:
-  source: meohfb
-  linted: 5n6vup
-  text: 有一个容器不见了。
+  source: 4i4h65
+  linted: 5m0p3a
+  text: 目前两个容器只创建了一个。
 move-back-in/messages.bread/gone.next:
-  source: 7y5w3j
-  linted: l7h4zj
-  text: 两项都要保留，放在同一个 `spec` 的同一个 `containers` 下。
+  source: llju2o
+  linted: kdzts2
+  text: 重复的键会覆盖前一个，所以只留一个 `spec` 和一个 `containers`，并保留两项。
 move-back-in/messages.bread/node.expected:
   source: 98ut1r
   linted: 9iu3h2
@@ -474,22 +470,6 @@ move-back-in/messages.bread/node.next:
   source: nibq3e
   linted: kehhwb
   text: 同一个 Pod 里的容器不需要它。
-move-back-in/messages.hostname.expected:
-  source: oi2njc
-  linted: fgkr43
-  text: 同一个主机名
-move-back-in/messages.hostname.observed:
-  source: 1o6reh
-  linted: ya87v1
-  text: 两者不同
-move-back-in/messages.hostname.happened:
-  source: y7pjo2
-  linted: lzcnn9
-  text: '`shop` 和 `baker` 的主机名不同。'
-move-back-in/messages.hostname.next:
-  source: rp8uau
-  linted: 3i0sas
-  text: 容器的主机名来自它的 Pod。
 move-back-in/hints.0:
   source: c26ut3
   linted: f5305f
@@ -711,13 +691,13 @@ opening-day/task:
 
     三位顾客在 80 端口等着咖啡、蛋糕和面包，商店却不断崩溃。**修改文件并点击“应用”**，逐个满足他们。
 opening-day/level.learned:
-  source: 4su2tp
-  linted: rsqcot
-  text: Pod 里的容器总是共用网络、主机名和共享内存。文件要通过卷才能共享，进程则要显式开启才共享。
+  source: rf6t3n
+  linted: hg7mto
+  text: Pod 里的容器总是共用网络、主机名和共享内存。共享其他文件需要卷，共享进程需要 `shareProcessNamespace`。
 opening-day/steps.coffee:
-  source: 49tlz2
-  linted: 9dwvlt
-  text: 三位顾客在 80 端口等着，商店却不断崩溃。**修改文件并点击“应用”**。
+  source: jbajfp
+  linted: ecofxw
+  text: 三位顾客在 80 端口等着，商店却不断崩溃。**修改文件并点击“应用”**，这会替换 Pod，因为它的 `env` 不可修改。
 opening-day/steps.cake:
   source: 97iuwd
   linted: 2xcqwv
@@ -795,9 +775,9 @@ opening-day/messages.cake/name.observed:
   linted: h6q5hy
   text: 没有拿到
 opening-day/messages.cake/name.happened:
-  source: 63h45m
-  linted: n1rjms
-  text: '`BAKER` 中的名称解析不了。容器没有自己的地址。'
+  source: seauot
+  linted: 0309hm
+  text: '`BAKER` 中的名称解析不了，因为容器没有自己的地址。'
 opening-day/messages.cake/name.next:
   source: qwikyq
   linted: p43oh4
@@ -1624,9 +1604,9 @@ steal-the-port/messages.crash/baker.observed:
   linted: i8wmhm
   text: 遇到冲突的是 `baker`
 steal-the-port/messages.crash/baker.happened:
-  source: vesy3b
-  linted: 33ckf0
-  text: 倒下的不对！崩溃的是 `baker`，因为 `shop` 已经占了 80 端口。
+  source: qxi3gi
+  linted: vs6zwa
+  text: 崩溃的却是 `baker`，因为 `shop` 已经占了 80 端口。
 steal-the-port/messages.crash/baker.next:
   source: 6qype9
   linted: hplbw3
@@ -2007,12 +1987,12 @@ two-servers-one-port/simplified.0:
   linted: a1jkq8
   text: 示例应用从变量中读取端口，而 nginx 这类服务端程序是从配置文件中读取的。
 wake-the-shop/task:
-  source: itrxyo
-  linted: 3zwpqw
+  source: l0kk7i
+  linted: 1ak6fc
   text: |-
     # 叫醒商店，但别下手太重
 
-    nginx 收到 HUP 信号就会加载新菜单，可面包师总是打中自己。**拆掉这堵墙**，再帮它瞄准。
+    nginx 收到 HUP 信号就会加载新菜单，可面包师的信号总被弹回来。**拆掉这堵墙**，再帮它瞄准。
 wake-the-shop/level.learned:
   source: lz4d81
   linted: ep6mlv
@@ -2050,13 +2030,13 @@ wake-the-shop/messages.menu.observed:
   linted: h6q5hy
   text: 没有拿到
 wake-the-shop/messages.menu.happened:
-  source: e9bpsu
-  linted: z6yrbt
-  text: nginx 还在睡。墙拆掉后，PID 1 是 `pause`，它只负责维持 Pod。
+  source: r4p4ce
+  linted: ab6ymw
+  text: 信号没有发到 nginx，它还在睡。
 wake-the-shop/messages.menu.next:
-  source: xhfll7
-  linted: y8rwg3
-  text: 修改标记的那一行，把信号发给 nginx。
+  source: 22ier7
+  linted: iwqty9
+  text: 请使用进程的 PID 或名称，而不是容器名。现在 PID 1 是 Pod 的 `pause` 进程。
 wake-the-shop/messages.menu/killed.expected:
   source: 71xdhc
   linted: rbmk2m
@@ -2066,9 +2046,9 @@ wake-the-shop/messages.menu/killed.observed:
   linted: h6q5hy
   text: 没有拿到
 wake-the-shop/messages.menu/killed.happened:
-  source: krln5v
-  linted: ftoc77
-  text: 商店被终止了！新容器用的又是旧菜单。
+  source: icwlv9
+  linted: y3qzt0
+  text: 商店被终止了，新菜单也随容器的文件一起丢失。
 wake-the-shop/messages.menu/killed.next:
   source: id468x
   linted: p85uld

@@ -7,7 +7,6 @@ right:
 
 wrong:
   same-hostname:
-    move: half-repair
     edits:
       bakery.yaml: |2
                env: [{ name: SHELF, value: /dev/shm }]
@@ -44,5 +43,12 @@ wrong:
         -    - name: baker
         -      image: workbook.example/baker:1.0
         -      env: [{ name: OVEN, value: /dev/shm }]
+    fails: bread
+    message: bread/gone
+  two-lists:
+    edits:
+      bakery.yaml: |
+        +  containers:
+             - name: baker
     fails: bread
     message: bread/gone

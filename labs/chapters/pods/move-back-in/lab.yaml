@@ -28,7 +28,6 @@ checks:
         cel: objects.all(p, !p.spec.?hostIPC.orValue(false))
       - command: for pod in $(kubectl get pods -o name); do kubectl exec $pod -c shop -- wget -qO- localhost/bread 2>/dev/null; done
         matches: fresh
-  - id: hostname
-    conditions:
-      - command: for name in shop baker; do for pod in $(kubectl get pods -o name); do kubectl exec $pod -c $name -- hostname 2>/dev/null; done; done
-        matches: ^(\S+)\n\1$
+
+replies:
+  mayBreak: [bread/gone]

@@ -15,8 +15,8 @@ level:
       - { when: isUp == true, field: spec.shareProcessNamespace, value: "true" }
       - { field: spec.shareProcessNamespace, value: "false" }
   example: |-
-    kill -HUP PID    # signals a process by its number
-    pkill -HUP NAME  # or by its name
+    kill -HUP PID    # by number
+    pkill -HUP NAME  # by name
 mustKeep:
   - Pod default/bakery spec.containers.*.image
 settleSeconds: 3

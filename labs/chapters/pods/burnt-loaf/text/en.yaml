@@ -12,7 +12,7 @@ messages:
   bread/survived:
     expected: fresh bread for the customers
     observed: it was burnt
-    happened: New container, same burnt loaf! The volume does not belong to a container.
+    happened: New container, same burnt loaf, because the volume does not belong to a container.
     next: Delete what it belongs to. A controller will replace that.
   bread/empty:
     expected: fresh bread for the customers

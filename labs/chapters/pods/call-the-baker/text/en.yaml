@@ -12,7 +12,7 @@ messages:
   cake/name:
     expected: cake for the customers
     observed: there was none
-    happened: The name in `BAKER` leads nowhere. Containers have no addresses of their own.
+    happened: The name in `BAKER` leads nowhere, because containers have no addresses of their own.
     next: Both are plugged into one network, like two programs on one machine.
   cake/port:
     expected: cake for the customers

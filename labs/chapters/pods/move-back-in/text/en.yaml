@@ -3,8 +3,6 @@ level:
 checks:
   bread:
     title: Customers get bread
-  hostname:
-    title: Both have one hostname
 messages:
   bread:
     expected: fresh bread for the customers
@@ -14,17 +12,12 @@ messages:
   bread/gone:
     expected: fresh bread for the customers
     observed: there was none
-    happened: One of the two containers has vanished.
-    next: Keep both entries, under a single `spec` with a single `containers`.
+    happened: Only one of the two containers is created so far.
+    next: A repeated key replaces the first, so leave one `spec` and one `containers`, with both entries.
   bread/node:
     expected: memory that is private to the Pod
     observed: it is the node's
     happened: "`hostIPC` uses the node's shared memory, where other programs can take the bread."
     next: Containers in one Pod do not need it.
-  hostname:
-    expected: one hostname
-    observed: they differ
-    happened: "`shop` and `baker` do not have the same hostname."
-    next: A container gets its hostname from its Pod.
 hints:
   - Delete the six lines from `---` to the second `containers:`.

@@ -1,7 +1,7 @@
 level:
-  learned: A Pod's containers always share their network, hostname and shared memory. They share files only through a volume, and processes only on request.
+  learned: A Pod's containers always share their network, hostname and shared memory. Other files need a volume, and processes need `shareProcessNamespace`.
 steps:
-  coffee: Three customers wait at port 80, but the shop keeps crashing. **Repair the file and press Apply.**
+  coffee: Three customers wait at port 80, but the shop keeps crashing. **Repair the file and press Apply,** which replaces the Pod, because its `env` cannot change.
   cake: The shop is open, and the next customer wants cake. **Get the shop's call through to `baker`.**
   bread: One customer is still waiting. **Get the bread onto the shelf.**
 checks:
@@ -30,7 +30,7 @@ messages:
   cake/name:
     expected: cake for the customers
     observed: there was none
-    happened: The name in `BAKER` leads nowhere. Containers have no addresses of their own.
+    happened: The name in `BAKER` leads nowhere, because containers have no addresses of their own.
     next: Both are plugged into one network, like two programs on one machine.
   cake/port:
     expected: cake for the customers

@@ -15,7 +15,7 @@ messages:
   crash/baker:
     expected: "`shop` finds its port taken"
     observed: "`baker` did"
-    happened: Wrong victim! `baker` crashed, because `shop` already held port 80.
+    happened: It was `baker` that crashed, because `shop` already held port 80.
     next: The first to listen keeps the port.
 hints:
   - Put `baker` on port 80, and drag its start to 1 second.

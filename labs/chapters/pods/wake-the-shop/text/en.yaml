@@ -14,12 +14,12 @@ messages:
   menu:
     expected: cake for the customers
     observed: there was none
-    happened: nginx sleeps on. With the wall down, PID 1 is `pause`, which only holds the Pod together.
-    next: Aim the marked line at nginx.
+    happened: The signal misses nginx, which sleeps on.
+    next: Use the PID or the name of the process, not of its container. PID 1 is now the Pod's `pause` process.
   menu/killed:
     expected: cake for the customers
     observed: there was none
-    happened: That killed the shop! Its new container has the old menu again.
+    happened: That killed the shop, and the new menu was lost with its container's files.
     next: Send `-HUP`. The default signal, TERM, ends a process.
 hints:
   - With the wall down, replace `kill -HUP 1` with `pkill -HUP nginx`.

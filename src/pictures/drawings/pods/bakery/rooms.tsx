@@ -43,6 +43,7 @@ export function Rooms({ data, stage, share, handles }: PartProps): ReactNode {
         </g>
       ))}
       {SIDES.map((side) => {
+        if (data[side].pod === undefined) return null;
         const { x } = heads[side];
         const look = isDown(data, side) ? { color: INK.bad, strokeDasharray: "6 6" } : { strokeOpacity: 0.4 };
         return (
@@ -69,6 +70,7 @@ export function Rooms({ data, stage, share, handles }: PartProps): ReactNode {
 
 export function Workers({ data, stage, share, handles }: PartProps): ReactNode {
   return SIDES.map((side) => {
+    if (data[side].pod === undefined) return null;
     const head = stage.heads[side];
     const isOver = share >= DELIVERY;
     const mood = isOver ? moodOf(data, side) : "waiting";

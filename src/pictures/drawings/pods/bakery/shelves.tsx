@@ -21,7 +21,7 @@ export function Shelves({ data, stage: { heads, shelfY, room }, share }: PartPro
     const { x } = heads[side];
     const half = (stock.length * PITCH) / 2 + 8;
     const isAwaited = side === "shop" && share < DELIVERY;
-    return stock.length === 0 ? null : (
+    return stock.length === 0 || data[side].pod === undefined ? null : (
       <Named key={side} name={side}>
         <Wire points={[-half, half].map((shift) => ({ x: x + shift, y: shelfY + 16 }))} width={4} />
         {stock.map(({ good, quality }, index) => {
@@ -74,11 +74,12 @@ export function Volume({ data: { bread, show }, stage, share }: PartProps): Reac
   const onward = isStray ? [stray] : [{ x: heads.shop.x, y }];
   const way = [{ x: heads.baker.x, y }, hatch, ...(mountPath === undefined ? [] : onward)];
   const moved = during(share, 0, DELIVERY);
-  const loaf = moved === 1 && !isStray ? { ...hatch, y: y + 5 } : (leadingPart(way, moved).at(-1) ?? hatch);
+  const loaf = moved === 1 ? { ...hatch, y: y + 5 } : (leadingPart(way, moved).at(-1) ?? hatch);
   return (
     <g color={INK.cable}>
       <Cable points={way} ink={BELT} width={30} />
       <Icon kind="disk" {...hatch} look="outline" scale={1.1} />
+      {isStray && moved === 1 ? <Goods {...stray} good="bread" quality={quality} scale={0.9} /> : null}
       <Goods {...loaf} good="bread" quality={quality} scale={0.9} />
       {show.includes("ports") ? null : (
         <Text x={middle} y={floor + 11} text={placesText.volume({ name: bread.volume })} font="bold" room={room} />
@@ -96,7 +97,7 @@ export function Memory({ data, stage }: PartProps): ReactNode {
   const deckOf = (side: Side): Point => ({ x: isOne ? middle : heads[side].x, y: deckY - 6 });
   return (
     <>
-      {SIDES.map((side) => {
+      {SIDES.filter((side) => data[side].pod !== undefined).map((side) => {
         const { x } = heads[side];
         return <Cable key={side} points={[{ x, y: floor + 8 }, { ...deckOf(side), x }, deckOf(side)]} ink={BELT} />;
       })}
