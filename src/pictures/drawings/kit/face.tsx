@@ -19,7 +19,10 @@ const MOODS: Readonly<Record<Mood, { readonly tone: string; readonly path: strin
   waiting: { tone: "wait", path: `${EYES}M-3 3.8H3` },
   asleep: { tone: "wait", path: "M-5.6-2Q-3.7.6-1.8-2M5.6-2Q3.7.6 1.8-2M-1.2 4.2H1.2" },
   angry: { tone: "bad", path: "M-5.4-4.6-2-2.8M5.4-4.6 2-2.8M-3.4-1.4v.6M3.4-1.4v.6M-4 5.2Q0 1 4 5.2" },
-  dead: { tone: "bad", path: "M-5.4-4.4l3.4 3.4m0-3.4-3.4 3.4M2-4.4l3.4 3.4m0-3.4-3.4 3.4M-4 4.8l2-1.4 2 1.4 2-1.4 2 1.4" },
+  dead: {
+    tone: "bad",
+    path: "M-5.4-4.4l3.4 3.4m0-3.4-3.4 3.4M2-4.4l3.4 3.4m0-3.4-3.4 3.4M-4 4.8l2-1.4 2 1.4 2-1.4 2 1.4",
+  },
 };
 
 export function Face(props: Props): ReactNode {
