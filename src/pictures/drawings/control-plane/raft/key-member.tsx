@@ -1,9 +1,10 @@
 // One member with its copy of the key. It is drawn around the origin.
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
+import { Clickable, type Clicks } from "../../kit/clickable.tsx";
 import { placeAt } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
-import { type Clicks, KeyButton, KeyControl } from "./key-control.tsx";
+import { KeyButton } from "./key-button.tsx";
 import { Teapot } from "./key-figures.tsx";
 import { type KeyLayout, LINE_HEIGHT } from "./key-layout.ts";
 import type { KeyScene, Seat } from "./key-reader.ts";
@@ -168,13 +169,13 @@ export function Switches({
   ];
   if (state === undefined) return null;
   const controls = switches.map(({ target, side, icon }) => (
-    <KeyControl key={target.kind} target={target} clicks={clicks}>
+    <Clickable key={target.kind} target={target} clicks={clicks}>
       <circle className="sheet-switch" r={radius} />
       <g transform={placeAt({ x: side * radius, y: 0.45 * radius })} stroke={INK.act} strokeWidth={1.8}>
         <circle className="drawing-knob" r={12} fill={INK.paper} />
         <path d={icon} fill="none" />
       </g>
-    </KeyControl>
+    </Clickable>
   ));
   return (
     <>

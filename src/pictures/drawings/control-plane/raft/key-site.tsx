@@ -1,8 +1,8 @@
 // A site, and the switch for its power.
 import type { ReactNode } from "react";
+import { Clickable, type Clicks } from "../../kit/clickable.tsx";
 import { placeAt } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
-import { type Clicks, KeyControl } from "./key-control.tsx";
 import type { KeyLayout } from "./key-layout.ts";
 import { NIGHT, POWER } from "./key-member.tsx";
 
@@ -34,12 +34,12 @@ export function SiteSwitch({ site, clicks }: Props & { readonly clicks: Clicks }
   const { name, isDark, voters, width, height } = site;
   const target = { kind: "Site", name, isUp: !isDark, hosts: voters.join(" ") };
   return voters.length === 0 ? null : (
-    <KeyControl target={target} clicks={clicks}>
+    <Clickable target={target} clicks={clicks}>
       <g transform={placeAt(site)}>
         <rect width={width} height={isDark ? height : HEAD_HEIGHT} rx={10} fill="transparent" />
         <circle className="drawing-knob" cx={19} cy={19} r={13} fill={INK.act} />
         <path d={POWER} transform="translate(19 19)" fill="none" stroke="var(--on-act)" strokeWidth={1.8} />
       </g>
-    </KeyControl>
+    </Clickable>
   );
 }

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { switchboardText } from "../../../text/switchboard.ts";
 import type { Point } from "../../../views/geometry.ts";
+import { Clickable, type Clicks } from "../../kit/clickable.tsx";
 import { around } from "../../kit/seats.ts";
 import { Badge, placeAt } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
-import { type Clicks, KeyControl } from "../raft/key-control.tsx";
 import type { Component } from "../relay/components.ts";
 import type { Scene } from "./layout.ts";
 
@@ -24,14 +24,14 @@ export function BoardControls({ board, layout, clicks }: Scene & { readonly clic
         const isUp = state !== "down";
         const corner = isBar ? { x: bar.x + bar.width - 18, y } : { x: x + radius + 8, y: y + radius * 0.5 };
         return (
-          <KeyControl key={name + worker} target={{ kind: KINDS[name] ?? "StaticPod", name, isUp }} clicks={clicks}>
+          <Clickable key={name + worker} target={{ kind: KINDS[name] ?? "StaticPod", name, isUp }} clicks={clicks}>
             <rect className="sheet-switch" {...(isBar ? bar : around({ x, y }, 2.5 * radius, 2.1 * radius))} rx={10} />
             {board.show === "battery" ? (
               <Battery {...corner} isIn={isUp} />
             ) : (
               <Badge kind="power" {...corner} scale={1.15} color={isUp ? INK.act : INK.quiet} />
             )}
-          </KeyControl>
+          </Clickable>
         );
       })}
       {seat &&
@@ -39,13 +39,13 @@ export function BoardControls({ board, layout, clicks }: Scene & { readonly clic
         Object.entries(buttons).map(([kind, text]) => {
           const middle = { x: seat.x + radius * 1.4 + 34, y: seat.y + radius };
           return (
-            <KeyControl key={kind} target={{ kind, name: pod.name }} clicks={clicks} text={text}>
+            <Clickable key={kind} target={{ kind, name: pod.name }} clicks={clicks} text={text}>
               <rect className="sheet-switch" {...around(seat, 2.8 * radius, 2 * radius)} rx={10} />
               <rect className="drawing-knob" {...around(middle, 64, 28)} rx={14} fill={INK.act} />
               <Label {...middle} font="bold" ink="var(--on-act)">
                 {text}
               </Label>
-            </KeyControl>
+            </Clickable>
           );
         })}
     </>

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
-import { type Clicks, KeyControl } from "../../control-plane/raft/key-control.tsx";
+import { Clickable, type Clicks } from "../../kit/clickable.tsx";
 import { Icon } from "../../kit/icons.tsx";
 import { vertical } from "../../kit/lines.ts";
 import { NodeTray } from "../../kit/node-tray.tsx";
@@ -126,7 +126,7 @@ export function Routes({ board, layout }: Scene): ReactNode {
 export function RouteControls({ board, layout, clicks }: Scene & { readonly clicks: Clicks }): ReactNode {
   if (!layout.show.includes("routes")) return null;
   return SIDES.map((side) => (
-    <KeyControl key={side} target={{ kind: "Route", name: board.nodes[side].name }} clicks={clicks}>
+    <Clickable key={side} target={{ kind: "Route", name: board.nodes[side].name }} clicks={clicks}>
       <path
         className="sheet-switch"
         d={SIGN.outline}
@@ -134,7 +134,7 @@ export function RouteControls({ board, layout, clicks }: Scene & { readonly clic
         stroke={INK.act}
         strokeWidth={2.5}
       />
-    </KeyControl>
+    </Clickable>
   ));
 }
 

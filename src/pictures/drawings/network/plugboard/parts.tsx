@@ -4,7 +4,7 @@ import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
 import type { Point } from "../../../views/geometry.ts";
 import type { Target } from "../../contract.ts";
-import type { Clicks } from "../../control-plane/raft/key-control.tsx";
+import type { Clicks } from "../../kit/clickable.tsx";
 import { around } from "../../kit/seats.ts";
 import { INK, Wire } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";

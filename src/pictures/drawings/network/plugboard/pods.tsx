@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { plugboardText } from "../../../text/plugboard.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { type Clicks, KeyControl } from "../../control-plane/raft/key-control.tsx";
+import { Clickable, type Clicks } from "../../kit/clickable.tsx";
 import { Expression, type Mood } from "../../kit/face.tsx";
 import { LINE, wrap } from "../../kit/fit.ts";
 import { around } from "../../kit/seats.ts";
@@ -125,12 +125,12 @@ export function NewPod({ board, layout, clicks }: Scene & { readonly clicks: Cli
   const middle = { x: vacancy.x, y: rows.cable };
   const text = plugboardText.addPod();
   return (
-    <KeyControl target={{ kind: "NewPod", name: String(Math.max(0, ...numbers) + 1) }} clicks={clicks} text={text}>
+    <Clickable target={{ kind: "NewPod", name: String(Math.max(0, ...numbers) + 1) }} clicks={clicks} text={text}>
       <rect className="sheet-switch" {...around(vacancy, 2 * radius, 2 * radius)} rx={radius} />
       <rect className="drawing-knob" {...around(middle, Math.min(64, pitch - 4), 26)} rx={6} fill={INK.act} />
       <Label {...middle} font="bold" ink={INK.paper}>
         {text}
       </Label>
-    </KeyControl>
+    </Clickable>
   );
 }

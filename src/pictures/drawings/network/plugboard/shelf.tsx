@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { plugboardText } from "../../../text/plugboard.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { type Clicks, KeyControl } from "../../control-plane/raft/key-control.tsx";
+import { Clickable, type Clicks } from "../../kit/clickable.tsx";
 import { LINE } from "../../kit/fit.ts";
 import { Icon } from "../../kit/icons.tsx";
 import { around } from "../../kit/seats.ts";
@@ -91,9 +91,9 @@ export function Shelf(scene: Scene): ReactNode {
 
 export function ShelfControls({ clicks, ...scene }: Scene & { readonly clicks: Clicks }): ReactNode {
   return itemsOf(scene).map(({ kind, name, exists, x, y, room }) => (
-    <KeyControl key={name} target={{ kind, name, isUp: exists }} clicks={clicks}>
+    <Clickable key={name} target={{ kind, name, isUp: exists }} clicks={clicks}>
       <rect className="sheet-switch" {...around({ x, y: y + 8 }, room - 8, 50)} rx={8} />
       <Badge kind={exists ? "trash" : "restart"} x={x + 19} y={y + 4} color={INK.act} />
-    </KeyControl>
+    </Clickable>
   ));
 }
