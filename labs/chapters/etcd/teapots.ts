@@ -6,6 +6,10 @@ export function stockIn(world: World): KeyView {
   return viewFacts.etcdKey(world, "teapots");
 }
 
+export function hasQuorumIn(world: World): boolean {
+  return stockIn(world).members.some(({ hasQuorum }) => hasQuorum);
+}
+
 /** The learner's reads and writes, which follow those of the set-up. */
 export function callsIn(world: World, setUpWrites = 1): readonly KeyCall[] {
   return stockIn(world).calls.slice(setUpWrites);
@@ -15,7 +19,7 @@ export function callsIn(world: World, setUpWrites = 1): readonly KeyCall[] {
 export function requireWrite(world: World, setUpWrites?: number): ReturnType<typeof ruleFailure> | undefined {
   const writes = callsIn(world, setUpWrites).filter(({ verb, isCurrent }) => verb !== "get" && isCurrent);
   if (writes.some(({ outcome }) => outcome === "confirmed")) return undefined;
-  if (!stockIn(world).members.some(({ hasQuorum }) => hasQuorum)) return ruleFailure("no-quorum");
+  if (!hasQuorumIn(world)) return ruleFailure("no-quorum");
   return ruleFailure(writes.length === 0 ? "write" : "timed-out");
 }
 

@@ -36,7 +36,10 @@ const GOALS: Readonly<Record<Goal, (outcome: Outcome, test: OrderTest) => boolea
   routes: ({ orders }, test) => !orders.some((order) => isMisrouted(order, test)),
 };
 
-/** Each goal also needs every order served. The first of the `causes` that holds is a failure's message: one that begins with `served/` if orders failed, and otherwise another. */
+/**
+ * Each goal also needs every order served. A failure's message is the first of the `causes` that holds.
+ * Causes that begin with `served/` explain failed orders, and the others explain a missed goal.
+ */
 export function levelCode(
   limits: Omit<OrderTest, "client" | "service">,
   goals: readonly Goal[],

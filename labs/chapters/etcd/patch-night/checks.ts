@@ -1,19 +1,19 @@
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { requireWrite, salesIn, stockIn } from "../teapots.ts";
+import { hasQuorumIn, requireWrite, salesIn, stockIn } from "../teapots.ts";
 
 export const code: LabCode = {
   checks: {
     spare: atTheEnd(({ world }) => {
       const { members, absent } = stockIn(world);
       if (members.some(({ isVoter }) => !isVoter)) return ruleFailure("removed");
-      if (!members.some(({ hasQuorum }) => hasQuorum)) return ruleFailure("no-quorum");
+      if (!hasQuorumIn(world)) return ruleFailure("no-quorum");
       return absent.some(({ isVoter }) => isVoter) ? ruleFailure("spare") : undefined;
     }),
     stopped: atTheEnd(({ world }) => {
       const { members } = stockIn(world);
-      if (!members.some(({ hasQuorum }) => hasQuorum)) return ruleFailure("no-quorum");
+      if (!hasQuorumIn(world)) return ruleFailure("no-quorum");
       const patched = members.find(({ name }) => name === "etcd-2");
       return patched?.state === "stopped" ? undefined : ruleFailure("stopped");
     }),

@@ -5,7 +5,7 @@ import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Diagnosis } from "../../../model/lab.ts";
-import { requireWrite, stockIn } from "../teapots.ts";
+import { hasQuorumIn, requireWrite, stockIn } from "../teapots.ts";
 
 export const code: LabCode = {
   checks: {
@@ -28,7 +28,7 @@ export const code: LabCode = {
         left: voters.filter(({ name, state }) => state !== "stopped" && !fatal.hosts.includes(name)).length,
         total: voters.length + absent.filter(({ isVoter }) => isVoter).length,
       };
-      if (dark.length > 0) return ruleFailure(members.some(({ hasQuorum }) => hasQuorum) ? "lucky" : "dark", facts);
+      if (dark.length > 0) return ruleFailure(hasQuorumIn(world) ? "lucky" : "dark", facts);
       const stopped = voters.find(({ state }) => state === "stopped");
       if (stopped !== undefined) return ruleFailure("stopped", { ...facts, name: stopped.name });
       return ruleFailure(2 * facts.held === facts.total ? "half" : "sites", facts);
