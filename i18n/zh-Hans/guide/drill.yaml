@@ -31,27 +31,21 @@ your-files:
 
     [对你自己的文件的上限](playground.md#your-own-files)只针对用得到的文件：清单、kustomization 读取的文件，以及 chart 中没有被 `.helmignore` 排除的文件。其他文件无论多大都会跳过。一个目录总共可以有 200,000 个条目，单个对象最大 1 MiB。`kind: List` 可以占满整个文件，由 kustomization 读取时除外。
 the-report:
-  source: bcqcdg
-  linted: j7ztsh
+  source: 59ogcm
+  linted: sru42f
   text: |-
     ## 报告
 
     有多个工作负载时，报告以一张表开头。表中的时间表示请求失败持续了多久，`≥` 表示测试运行先结束了。对于排空，这个时间是第一次中断的时长。
-
-    [[1]]
-
-    工作负载不超过三个时，随后会完整列出各自的结果和补丁。更多时，报告对每个原因只解释一次，并列出涉及的工作负载。`--details` 会补上其余内容。
 in-the-page:
-  source: qhwea0
-  linted: 22vusr
+  source: wwtlu3
+  linted: q2js57
   text: |-
     ## 在页面中使用
 
-    把清单、目录、zip 文件或 chart 压缩包拖到页面的任意位置，也可以用按钮选择，或者粘贴 YAML。对于 chart，可以填写你的 Release 名称，并勾选它的 values 文件或添加你自己的。如果有多个 chart 或 overlay，可以在“**演练范围**”中选择一个。
+    “**下载这些修改**”把已应用的所有补丁保存为一个文件，可供 `--patch` 读取；“**下载 Kustomize 或 Helm 格式**”则[按源文件的形式](#apply-a-patch-to-your-source)保存。你的文件中如果有[基线](#accept-a-known-failure)，页面会使用它。
 
-    点击一项结果，可以查看它的回放、原因和补丁。“**应用补丁**”会重新运行所有演练，并对比播放同一次测试运行在修复前后的情况。“**下载这些修改**”把已应用的所有补丁保存为一个文件，可供 `--patch` 读取；“**下载 Kustomize 或 Helm 格式**”则[按源文件的形式](#apply-a-patch-to-your-source)保存。你的文件中如果有[基线](#accept-a-known-failure)，页面会使用它。
-
-    结果旁边的控件用来设置假设，既可以针对所有镜像，也可以针对单个镜像。你的文件只留在标签页的内存中，刷新或关闭页面后即消失，也不会写入任何链接。
+    你的文件只留在标签页的内存中，刷新或关闭页面后即消失，也不会写入任何链接。
 assumptions:
   source: 4b6kve
   linted: jg271u

@@ -142,8 +142,8 @@ nodes-and-the-network:
 
     [[4]]
 the-figures-drawings:
-  source: vku0c4
-  linted: 2r95ms
+  source: 48j7t0
+  linted: 6e2kl1
   text: |-
     ## 插图所用的图
 
@@ -152,10 +152,26 @@ the-figures-drawings:
     [[1]]
 
     设置 `checksOnly: true` 后，实验打开时显示它的第一个视图，图示只用于检查。
+drawings-for-levels:
+  source: 4uhzuo
+  linted: ipmeia
+  text: |-
+    ## 关卡所用的图
 
-    `lanes` 配合 `show: handover`，会画出离开或加入 Service 时情况最糟的 Pod，它需要 `traffic`。`withinSeconds` 画出目标：旧 Pod 退出或新 Pod 收到流量的时限。在关卡中，`drag` 和 `dragGrace` 指定用来移动 SIGTERM 和 SIGKILL 的控件。
+    下列图为[关卡](lab-reference.md#levels)的 `controls` 提供拖动手柄，为 `clicks` 提供可点击的部件。示例见 `labs/chapters` 中的各个系列。
 
-    `vitals` 画出 `app` 的容器及其探针和顾客，并框出 `goals` 的时间段。`drag` 指定存活探针的控件。
+    | `view` | 系列 | 拖动手柄 | 可点击的部件 |
+    | --- | --- | --- | --- |
+    | `switchboard` | `components` | | `StaticPod`、`Kubelet`、`Proxy`、`Pod`、`Process` |
+    | `raft` | `etcd` | | `Member`、`Cable`、`Question`、`Remove`、`Site`、`Client`、`Read`、`Force` |
+    | `bakery` | `pods` | 控件 `port` 和 `start` | `Name`、`Container`、`Wall` |
+    | `plugboard` | `cni` | | `Cable`、`Address`、`Gateway`、`Conflist`、`Plugin`、`File`、`Route`、`NewPod` |
+    | `address-map` | `ip-classes` | `drag`（前缀长度） | `Bit` |
+    | `loads` | `load-balancing` | 控件 `connections` 和 `replicas` | |
+    | `vitals` | `probes` | `drag.kill`、`drag.period`（存活探针） | |
+    | `lanes` | `termination` | `drag`（SIGTERM）、`dragGrace`（SIGKILL）、`dragSurge`、`dragUnavailable` | |
+
+    以 `drag` 开头的选项用来指定你自己命名的控件。`lanes` 需要 `show: handover` 和实验的 `traffic`，`bakery` 需要所属系列的那些容器。
 more-fields-and-drawings:
   source: bgsdd9
   linted: qnaajp

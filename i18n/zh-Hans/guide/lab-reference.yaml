@@ -382,8 +382,8 @@ version-1:
     - 把 `hints`、每个检查项的 `title` 和 `proves`、每个条件的 `expected` 和 `hint`（现名 `next`），以及每个故障的 `says` 移到文本文件中。为故障加上 `id`，为条件加上 `message`。
     - 显式写出旧版的默认值：把 `sleep 45` 作为最后一条准备命令，设置 `settleSeconds: 60`，并用 `policies: enforced` 取代 `networkPolicies`。
 code:
-  source: fnr82z
-  linted: 4j1hf9
+  source: 3qge4e
+  linted: edwdtj
   text: |-
     ## 代码
 
@@ -392,25 +392,14 @@ code:
     [[1]]
 
     - 检查项由一条规则和包在外面的函数组成，外层函数决定何时调用规则。没有问题时，规则返回 `undefined`，否则返回 `ruleFailure(MESSAGE, FACTS)`。
-    - 辅助函数接收参数 `world: World`，类型用 `import type { World } from "@workbook/engine"` 导入。
     - 代码只返回事实，绝不返回英文句子。每项事实会填入消息中的同名占位符，消息的 `observed` 默认为 `{found}`。事实可以是字符串、数字、列表，或文本文件中的 `phrase`。
     - 检查项是纯函数，不使用时钟、随机数和 I/O。它只能导入 `@workbook/engine`、`labs` 的共用文件和本章的文件。
     - 每条消息都要配一个错误用例，因为只有用例才能证明消息的文本存在；消息名不是检查项的 ID 时，要写明 `message`。盲测答案和 `verdicts.txt` 的用法与[其他实验](write-a-lab.md#add-a-lab-to-the-book)相同。
     - 锁定哈希不涵盖代码，所以只要已发布实验的检查项对任何答案的评分有变，就要提高 `version`。
 
-    | `temporal.ts` 中的函数 | 何时调用规则 |
-    | --- | --- |
-    | `atTheEnd(rule)` | 测试结束时 |
-    | `always(rule)` | 每次发生故障时、每隔 20 秒以及结束时；如果 `lab.yaml` 中有检查项带 `when`，则每秒一次。以第一次失败为准。 |
-    | `fromTheStart(rule)` | 只在上述时刻中最早的那次调用 |
+    `labs/checks/temporal.ts` 中的函数决定何时调用规则。`always` 在每次发生故障时、每隔 20 秒以及结束时调用；如果有检查项带 `when`，则每秒调用。规则收到的参数是 `labs/model/lab.ts` 中的 `Evidence`。
 
-    | 规则收到的参数 | 值 |
-    | --- | --- |
-    | `world`、`before` | 当前的集群和测试开始时的集群。world 对象不可变，`world.simulation.now` 是它的时间，单位为毫秒。 |
-    | `lines` | 测试的跟踪记录。每行包含时间 `at`、`reason`、`object` 和 `facts`。 |
-    | `submission` | 答案中按名称索引的 `files`，以及 `answers` |
-    | `ran` | 答案中的每条命令，带有 `requests`、`stdout`、`stderr` 和 `exitCode`，但不含学员只是用 echo 打印的内容 |
-    | `drawn`、`forkedAt` | 本轮时序的参数，以及测试开始的时间 |
+    `labs/checks` 中还有共用的规则，例如针对数据包和策略的规则。准备阶段查看过节点的网络之后，才会跟踪数据包，执行一次 `ping` 就够了。
 
     | 查询 world 的函数 | 来源 | 结果 |
     | --- | --- | --- |
@@ -425,24 +414,7 @@ code:
 
     `code` 也可以是函数。它的参数是另一个函数，后者按名称返回 `start/` 中的文件。
 
-    | `code` 的字段 | 含义 |
-    | --- | --- |
-    | `checks` | 带 `code: true` 的检查项，按 ID 索引 |
-    | `faults`、`durationMillis` | 一种时序的故障和时长。所有变化都必须来自 `lab.yaml` 中的 `parameters`，因为评分器要靠缩减这些参数来找出导致失败的最简时序。 |
-    | `isSettled` | 部署答案后，不等 `settleSeconds` 用完就提前结束等待 |
-    | `runs`、`calculated` | 步骤需要用代码编写的演示（`labs/authoring/steps.ts`），以及不由演示观测的正确答案 |
-    | `prepare` | 在开始计算时间限制之前，完成与答案无关的耗时工作 |
-    | `dangers` | 对会在真实集群上造成损害的设计给出警告，不扣分。 |
-    | `diagnoses` | 预料到的错误答案。诊断只决定使用哪条消息，绝不改变判定结果。 |
-    | `onApi` | 用于真实集群的规则 |
-
-    | `labs/checks` 中的其他文件 | 提供的功能 |
-    | --- | --- |
-    | `goals.ts` | 把条件组合成检查项的 `goal`，以及 `field`、`prints` 和 `absent` |
-    | `equivalent.ts` | 解析清单的实际含义：`variableOf` 会追踪 `env`、`envFrom` 及其引用 |
-    | `connections.ts`、`pings.ts`、`tcp-packets.ts` | 在 Pod、节点和网络命名空间之间实际传输的数据包。初始化时查看过节点的网络之后，才会跟踪数据包，为此执行一次 `ping` 就够了。 |
-    | `policy-peers.ts`、`flows.ts`、`node-tables.ts`、`routing-samples.ts` | 对答案的规则能区分的每个 Pod、地址、端口或路径都成立的条件 |
-    | `truncate.ts` | 引用输出的末尾部分，错误的原因就写在那里 |
+    `faults`、`runs` 等其他字段见 `labs/model/lab-code.ts`。各时序之间的差异必须全部来自 `lab.yaml` 中的 `parameters`，因为评分器靠缩减这些参数来找出最简单的失败时序。
 grading-on-a-real-cluster:
   source: 80s9bb
   linted: gbdd0v

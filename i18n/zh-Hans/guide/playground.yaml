@@ -3,16 +3,14 @@ meta.description:
   linted: f0h3ia
   text: 在模拟集群中自由尝试，对比两个分支，或把实验嵌入你自己的页面。
 (top):
-  source: r6agap
-  linted: bwd1i1
+  source: kb30ql
+  linted: x8m333
   text: |-
     # 练习场与嵌入
 
     [练习场](/playground/)是一个模拟的 kubeadm 集群，有一个控制平面节点和两个工作节点。NetworkPolicy 在其中会实际生效；集群还配有 Ingress 控制器，能为 LoadBalancer 类型的 Service 分配地址，支持动态制备卷，并提供指标。打开时 `web.yaml` 已经部署好，可以直接执行 `curl 203.0.113.11`。“**试一试**”后面的按钮会替你输入几组示例命令。“**分屏**”可以打开第二个终端，这样就能一边修改，一边运行 `kubectl get pods -w`。
 
     通过“**⋯**”菜单可以切换到另一个集群“**3 个 etcd 成员**”。在它的 etcd 视图中，你可以让某个成员宕机，或切断两个成员之间的链路。这个集群的控制平面不以静态 Pod 的形式运行，所以能停止的组件只有 kubelet。两个集群各自保存状态和文件。
-
-    拖动分隔条可以调整窗格大小，点击“**放大视图**”可以让视图占满整个页面。
 files:
   source: heg2aa
   linted: zhqadx
@@ -37,8 +35,8 @@ your-own-files:
     - 只有链接指向该目录之内时，命令行才会跟随它。在页面中，拖入的目录包含哪些内容由浏览器决定。
     - 超出[上限](#limits)时，不复制任何文件。
 helm:
-  source: 2qzgup
-  linted: 64qjxk
+  source: ea3lvm
+  linted: fa1vqd
   text: |-
     ## Helm
 
@@ -47,8 +45,6 @@ helm:
     [[1]]
 
     你自己的 Chart 可以是目录，也可以是 `.tgz` 文件。Helm 会按照 `values.schema.json` 检查它的配置值。模拟环境无法访问其他仓库，所以如果 Chart 依赖这些仓库，请先运行真实的 `helm dependency build`，再把它导入。
-
-    `helm --help` 列出已模拟的命令，`helm COMMAND --help` 列出各命令的参数。
 images:
   source: pnt1w5
   linted: ckm7xl

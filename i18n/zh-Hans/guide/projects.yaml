@@ -16,8 +16,8 @@ meta.description:
 
     仓库的 `app/` 中还有茶叶店的源代码，`local/` 中则有[在真实集群上运行它](real-shop.md)的脚本。页面上的“**下载我的作答**”也包含它们。评分不会读取它们。
 work-in-a-directory:
-  source: rogj6b
-  linted: pquh06
+  source: vr0j5o
+  linted: gczw2p
   text: |-
     ## 在目录中做项目
 
@@ -25,16 +25,7 @@ work-in-a-directory:
 
     页面和命令行对同样的文件评分，并列出跳过的文件：二进制文件、超过 1 MiB 的文件，以及编辑器等工具留下的文件。`.env` 这样的隐藏文件，只要被 kustomization、Chart 或脚本引用，就参与评分；`.helmignore` 则总是参与。
 
-    | 命令 | 作用 |
-    | --- | --- |
-    | `./grade.sh` | 输出记分卡 |
-    | `workbook next` | 进入下一阶段，或用 `--stage N` 进入任意阶段，并添加该阶段的初始文件 |
-    | `workbook checkpoint` | 显示**存档点**（本阶段开始时的参考文件）与你的文件有何不同 |
-    | `workbook checkpoint --stage N` | 同上，对比另一个阶段 |
-    | `workbook checkpoint --saved N` | 同上，对比你以前的文件 |
-    | `workbook checkpoint --from ZIP` | 同上，对比从页面下载的文件，其中保存的各组文件也会一并带来 |
-    | `workbook start ID DIR --stage N` | 用该阶段的存档点写出新仓库 |
-    | `workbook start ID DIR --solution` | 写出带解法的仓库：最后一个阶段的解法，或 `--stage` 指定阶段的解法 |
+    `./grade.sh` 输出记分卡，`workbook next` 进入下一阶段。`workbook checkpoint` 显示**存档点**（本阶段开始时的参考解法）与你的文件有何不同。各命令的参数见[命令参考](commands.md)。
 
     不加 `--take` 时，`workbook checkpoint` 不做任何改动。加上后，它把你的文件移到 `saved/`，换用另一组文件，并进入它们所在的阶段。初始文件不会覆盖你的文件。
 work-on-the-page:

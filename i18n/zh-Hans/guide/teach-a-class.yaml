@@ -8,8 +8,8 @@
 
     **内置实验和测验的解法是公开的**。它们就在本仓库中，用 `workbook start --solution` 即可生成。因此，成绩适合用于练习和跟踪进度，无法证明学员是独立完成的。[你自己编写的实验](write-a-lab.md)，解法则不会公开。
 write-an-assignment:
-  source: 3nkcpk
-  linted: qknxuv
+  source: voysqb
+  linted: oz6azb
   text: |-
     ## 生成作业
 
@@ -17,15 +17,7 @@ write-an-assignment:
 
     [[1]]
 
-    | `week-1` 中的内容 | 用途 |
-    | --- | --- |
-    | 每个实验一个目录 | 存放 `task.md`、`hints.md`、实验的文件，以及用来作答的文件 |
-    | 每个测验一个目录 | 存放 `answers.yaml`，题目写在注释中，每题一分 |
-    | `README.md` | 给学员的说明，以及作业内容列表 |
-    | `workbook.lock.json` | 记录计分的实验和测验、它们的版本，以及下文的各项设置 |
-    | `.github/workflows/grade.yml`、`.gitlab-ci.yml` | [每次推送时评分](#grade-in-ci)的工作流 |
-    | `.labs` | 你自己的实验，不含解法和错误答案 |
-    | `grade.sh` | 用已安装的软件包或 `WORKBOOK` 指向的克隆仓库为作业评分 |
+    `week-1` 中每个实验和测验各有一个目录，另有给学员看的 README 和 `grade.sh`，后者使用已安装的软件包或 `WORKBOOK` 指向的克隆。锁文件 `workbook.lock.json` 记录计分的内容、版本以及下列设置。
 
     有四个参数会改变作业的评分方式：
 

@@ -78,8 +78,8 @@ write-the-texts:
 
     [[1]]
 divide-the-task-into-steps:
-  source: 3u57ft
-  linted: auj5wg
+  source: 3z8f78
+  linted: 7dxjmi
   text: |-
     ## 把任务分成步骤
 
@@ -90,7 +90,7 @@ divide-the-task-into-steps:
     - 键可以是检查项、题目，或写成 `QUESTION/ROW` 的题目中的一行。多个名称用逗号分隔，每个名称只能用一次。没有列出的题目排在最前，没有列出的目标排在最后。
     - 每步写一两句话，给出这一步需要的所有名称和数字，因为 `task.md` 要点击才能看到。最后一段如果只有一条命令，就会带上“**运行**”按钮。
     - 步骤完成后，会显示其中最后一个检查项的标题；如果是由命令完成的，则显示它的 `proves`。两者都不能泄露后续步骤的答案。
-    - 一旦违反防护检查项，页面会提示这一点，而不再提示进展，除非某一步的键里写了它。
+    - 一旦违反防护检查项，页面会提示这一点，而不再提示进展，除非某一步的键里写了它。如果文件中的错误同时导致某项目标未通过，页面可能先显示该目标的消息。
     - 如果一次操作让检查项按顺序满足了更多条件，页面会显示“有进展”。用 [`replies`](lab-reference.md#replies) 可以添加你自己的句子，并说明修复途中可以暂时破坏什么。
 
     步骤不影响评分，也不影响命令行的报告。项目的阶段没有步骤。
@@ -141,8 +141,8 @@ change-a-lab-that-is-assigned:
 
     这条命令还会更新作业中该实验的拷贝，它位于 `week-1/.labs`。
 add-a-lab-to-the-book:
-  source: zqzevw
-  linted: pz10gn
+  source: o1mwxr
+  linted: evalei
   text: |-
     ## 向本书添加实验
 
@@ -153,7 +153,7 @@ add-a-lab-to-the-book:
        - 如果具名条件或单个 CEL 表达式满足不了某个检查项的需要，就添加 [`checks.ts`](lab-reference.md#code)。
        - 可编辑的文件也可以放在 `start/chart/` 和 `start/overlays/` 下。
     2. 在 `docs/book` 的某一章中，把 `<Lab id="CHAPTER/NAME" />` 单独写成一行，位置要在讲完实验所需知识的正文之后，这些知识包括解法中用到的每一种清单。每章的第一个实验必须是动手操作的。在主线章节中，第六个实验，或者要作答六处以上（不含六处）的实验，应放在“更多练习”下。
-    3. 对每个预测，在 `cases.yaml` 中说明模拟器之外有什么能证实它的答案，写法见下文。
+    3. 对每个预测，在 `cases.yaml` 中说明模拟器之外[有什么能证实它的答案](lab-reference.md#evidence)，写法见下文。
     4. 运行 `node src/cli/bin.mjs verify --mutants --lab CHAPTER/NAME`。除了你的用例，它还会为**变异体**（mutant）评分，也就是根据解法自动生成的错误答案。每有一个变异体通过，就要收紧检查项，或者在 [`survivors`](lab-reference.md#cases) 下解释它为什么是对的。`scope` 检查项可能还需要在 `redundant` 下说明理由。每次修改检查项，都要重做这一步。
     5. 你自己写的用例带有你的思维定式，所以要找一个只看过任务和 `start/` 中文件的人，请对方给出两份正确、三份错误的**盲测答案**（blind answer）。把这些答案加入 `cases.yaml`，运行 `npm run blind -- --why CHAPTER/NAME`，并阅读输出的消息。凡是判定有误的，都要修改检查项或任务。
     6. 运行 `npm run verdicts -- CHAPTER/NAME`，它会在实验目录中生成 `verdicts.txt`。读一遍再提交，实验的测试以这个文件为基准，用 `npm test -- labs/chapters/CHAPTER/NAME` 运行。
@@ -164,8 +164,6 @@ add-a-lab-to-the-book:
     处理多个实验时，可以重复指定 `--lab`；传给 `blind` 和 `verdicts` 的多个 ID 用空格分隔。
 
     [[1]]
-
-    [证据](lab-reference.md#evidence)可以是出处 `source`、计算过程 `arithmetic`、真实软件的实测记录 `recording`，或者附带理由的 `nothing`。
 
     测试对本书的实验有以下要求：
 

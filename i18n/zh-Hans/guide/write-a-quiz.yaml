@@ -109,15 +109,15 @@ a-quiz-in-the-book:
 
     进度按题目的哈希值保存，哈希值不包含 `run`、`section` 和文字。已发布题目的其他字段都要保留，包括 `source` 或 `experiment`，即使添加了 `run` 也不例外。要撤下一道题，把它从页面的 `<Quiz only>` 中去掉即可。它会移到实验索引中，并继续留在作业里。
 what-counts-as-a-mistake:
-  source: lrcorh
-  linted: i6pp6c
+  source: k4xqsk
+  linted: w4nox8
   text: |-
     ## 什么算答错
 
     在本书的页面上，笔误和查看都不算一次作答。在 `answers.yaml` 中，两者都不得分。
 
-    - **笔误**是指答案有语法错误，或者用了题目和集群中都没有的名称，或者与正确答案只差一个打错的字母。
-    - **查看**是指既没有改动、也没有试图改动任何东西的命令，包括 `--help`。
+    - **笔误**是指 `kubectl get pdos` 这样的输入错误：答案有语法错误，或者用了题目和集群中都没有的名称，或者与正确答案只差一个打错的字母。
+    - **查看**是指既没有改动、也没有试图改动任何东西的命令，例如 `kubectl get pods` 或 `--help`。
 
     要让这样的答案算作答错，把它列入 `wrong`。对查看而言，这只在带有 `prints` 或 `sends` 的题目中有效，此时 `diagnoses` 也有同样的效果。像 `kubectl get pods -o wide` 这样的简单查看仍然不算答错。
 
