@@ -2,9 +2,6 @@
 import { addressMapFormat, type AddressMapOptions } from "./cluster/address-map.ts";
 import { poolFormat, type PoolOptions, flannelFormat, type FlannelOptions } from "./cluster/addresses.ts";
 import { componentsFormat, type ComponentsOptions, quorumFormat, type QuorumOptions } from "./cluster/control-plane.ts";
-import { plugboardFormat, type PlugboardOptions } from "./cluster/plugboard.ts";
-import { raftFormat, type RaftOptions } from "./cluster/raft.ts";
-import { switchboardFormat, type SwitchboardOptions } from "./cluster/switchboard.ts";
 import {
   packetsFormat,
   type PacketsOptions,
@@ -14,8 +11,11 @@ import {
   type SubnetsOptions,
 } from "./cluster/network.ts";
 import { nodesFormat, type NodesOptions } from "./cluster/nodes.ts";
+import { plugboardFormat, type PlugboardOptions } from "./cluster/plugboard.ts";
+import { raftFormat, type RaftOptions } from "./cluster/raft.ts";
 import { rankingFormat, type RankingOptions } from "./cluster/ranking.ts";
 import { capacityFormat, type CapacityOptions, limitsFormat, type LimitsOptions } from "./cluster/resources.ts";
+import { switchboardFormat, type SwitchboardOptions } from "./cluster/switchboard.ts";
 import {
   expiryFormat,
   type ExpiryOptions,
@@ -34,10 +34,10 @@ import {
   nlbFormat,
   type NlbOptions,
 } from "./paths/balancers.ts";
+import { loadsFormat, type LoadsOptions } from "./paths/loads.ts";
 import { lookupsFormat, type LookupsOptions } from "./paths/lookups.ts";
 import { overloadFormat, type OverloadOptions } from "./paths/overload.ts";
 import { requestsFormat, type RequestsOptions } from "./paths/requests.ts";
-import { loadsFormat, type LoadsOptions } from "./paths/loads.ts";
 import { sharesFormat, type SharesOptions } from "./paths/shares.ts";
 import { trialsFormat, type TrialsOptions } from "./paths/trials.ts";
 import { webhooksFormat, type WebhooksOptions } from "./paths/webhooks.ts";
@@ -51,6 +51,7 @@ import {
   upgradeFormat,
   type UpgradeOptions,
 } from "./workloads/api-server.ts";
+import { bakeryFormat, type BakeryOptions } from "./workloads/bakery.ts";
 import { gitopsFormat, type GitopsOptions } from "./workloads/gitops.ts";
 import {
   buildsFormat,
@@ -70,10 +71,7 @@ import {
   socketsFormat,
   type SocketsOptions,
 } from "./workloads/inside.ts";
-import { vitalsFormat, type VitalsOptions } from "./workloads/vitals.ts";
-import { bakeryFormat, type BakeryOptions } from "./workloads/bakery.ts";
 import { lanesFormat, type LanesOptions } from "./workloads/lanes.ts";
-import { lifelinesFormat, type LifelinesOptions } from "./workloads/lifelines.ts";
 import {
   probesFormat,
   type ProbesOptions,
@@ -86,6 +84,7 @@ import {
   sidecarsFormat,
   type SidecarsOptions,
 } from "./workloads/lifecycle.ts";
+import { lifelinesFormat, type LifelinesOptions } from "./workloads/lifelines.ts";
 import {
   latencyFormat,
   type LatencyOptions,
@@ -111,13 +110,16 @@ import {
   writersFormat,
   type WritersOptions,
 } from "./workloads/storage.ts";
+import { vitalsFormat, type VitalsOptions } from "./workloads/vitals.ts";
 
 /** The options of each drawing, by its `view`. */
 export interface PictureOptions {
+  readonly "address-map": AddressMapOptions;
   readonly alb: AlbOptions;
   readonly apps: AppsOptions;
   readonly audit: AuditOptions;
   readonly autoscaler: AutoscalerOptions;
+  readonly bakery: BakeryOptions;
   readonly builds: BuildsOptions;
   readonly capacity: CapacityOptions;
   readonly components: ComponentsOptions;
@@ -141,7 +143,6 @@ export interface PictureOptions {
   readonly overload: OverloadOptions;
   readonly packets: PacketsOptions;
   readonly paging: PagingOptions;
-  readonly "address-map": AddressMapOptions;
   readonly plugboard: PlugboardOptions;
   readonly pool: PoolOptions;
   readonly privileges: PrivilegesOptions;
@@ -160,13 +161,12 @@ export interface PictureOptions {
   readonly schedule: ScheduleOptions;
   readonly settings: SettingsOptions;
   readonly shares: SharesOptions;
-  readonly switchboard: SwitchboardOptions;
   readonly shop: ShopOptions;
   readonly shutdown: ShutdownOptions;
   readonly sidecars: SidecarsOptions;
-  readonly bakery: BakeryOptions;
   readonly sockets: SocketsOptions;
   readonly subnets: SubnetsOptions;
+  readonly switchboard: SwitchboardOptions;
   readonly trials: TrialsOptions;
   readonly upgrade: UpgradeOptions;
   readonly versions: VersionsOptions;
@@ -177,10 +177,12 @@ export interface PictureOptions {
 }
 
 export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
+  "address-map": addressMapFormat,
   alb: albFormat,
   apps: appsFormat,
   audit: auditFormat,
   autoscaler: autoscalerFormat,
+  bakery: bakeryFormat,
   builds: buildsFormat,
   capacity: capacityFormat,
   components: componentsFormat,
@@ -204,7 +206,6 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   overload: overloadFormat,
   packets: packetsFormat,
   paging: pagingFormat,
-  "address-map": addressMapFormat,
   plugboard: plugboardFormat,
   pool: poolFormat,
   privileges: privilegesFormat,
@@ -223,13 +224,12 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   schedule: scheduleFormat,
   settings: settingsFormat,
   shares: sharesFormat,
-  switchboard: switchboardFormat,
   shop: shopFormat,
   shutdown: shutdownFormat,
   sidecars: sidecarsFormat,
-  bakery: bakeryFormat,
   sockets: socketsFormat,
   subnets: subnetsFormat,
+  switchboard: switchboardFormat,
   trials: trialsFormat,
   upgrade: upgradeFormat,
   versions: versionsFormat,
