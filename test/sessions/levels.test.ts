@@ -53,3 +53,24 @@ test("a partial repair gets no tick, and is called closer once", async () => {
   expect(praise).toBeUndefined();
   expect(`${lead} ${text}`.match(/Closer/g)).toHaveLength(1);
 });
+
+async function sabotage(...moves: readonly string[]) {
+  const live = openLiveLab(labOf("cni/silent-sabotage")!);
+  onTestFinished(live.close);
+  await live.finish();
+  for (const move of moves) {
+    live.type(`ssh worker-1 mv ${move}`);
+    await live.finish();
+  }
+  return live.reaction();
+}
+
+test("the first of two right commands does not look like a mistake", async () => {
+  expect((await sabotage("/opt/cni/bin/bridge /tmp")).tone).toBe("plain");
+  expect((await sabotage("/etc/cni/net.d/pods.conflist /tmp")).tone).toBe("wait");
+});
+
+test("the title of a restored guard ends before the advice begins", async () => {
+  const { text } = await sabotage("/etc/cni/net.d/pods.conflist /tmp", "/tmp/pods.conflist /etc/cni/net.d");
+  expect(text).toMatch(/stays Ready\. \w/);
+});

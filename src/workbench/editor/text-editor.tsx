@@ -45,6 +45,7 @@ export function TextEditor({ isEarly = false, phrases, openingLine, markedLine, 
   const slip = useSlip(props.path, props.text, phrases);
   const marks = useMarks(props.text, markedLine, slip);
   useLayoutEffect(() => showLine(frame.current, slip?.line), [slip]);
+  useEffect(() => (markedLine === undefined ? undefined : keepCaretInView(frame.current)), [markedLine]);
   return (
     <div ref={frame} className="wb-editor">
       {showsMonaco ? (
@@ -73,6 +74,21 @@ function showLine(container: HTMLElement | null, line: number | undefined): void
   const hidden = row.getBoundingClientRect().bottom + LINE_HEIGHT - editor.getBoundingClientRect().bottom;
   // A line that is further down would take the cursor out of view.
   if (hidden > 0 && hidden < 5 * LINE_HEIGHT) editor.scrollTop += hidden;
+}
+
+/** A win takes most of the editor's height, and must not hide the line that earned it. */
+function keepCaretInView(container: HTMLElement | null): (() => void) | undefined {
+  const editor = container?.querySelector(".wb-code");
+  const area = editor?.querySelector("textarea");
+  if (!container || !editor || !area) return undefined;
+  const observer = new ResizeObserver(() => {
+    const line = area.value.slice(0, area.selectionStart).split("\n").length;
+    const bottom = editor.querySelectorAll(".wb-row")[line - 1]?.getBoundingClientRect().bottom;
+    const hidden = bottom === undefined ? 0 : bottom - editor.getBoundingClientRect().bottom;
+    if (hidden > 0) editor.scrollTop += Math.ceil(hidden / LINE_HEIGHT) * LINE_HEIGHT;
+  });
+  observer.observe(container);
+  return () => observer.disconnect();
 }
 
 /** The mark goes with the first edit, because a later step has another place. */
@@ -137,6 +153,7 @@ function restoreCaret(container: HTMLElement | null, { start, end, top, hasFocus
 /** The lines that fit into the editor of a laptop, and their height in pixels. */
 const VISIBLE_LINES = 14;
 const LINE_HEIGHT = 18;
+const TOP_PADDING = 10;
 
 /** Scrolls a line that is out of view to near the top, because the lines above it may wrap. */
 function caretAt(text: string, opening = 0, marked?: number): Caret | undefined {
@@ -144,7 +161,7 @@ function caretAt(text: string, opening = 0, marked?: number): Caret | undefined 
   const line = marked ?? opening;
   const hasFocus = marked !== undefined && matchMedia("(pointer: fine)").matches;
   const start = text.split("\n", line).join("\n").length;
-  return { start, end: start, top: (line - 5) * LINE_HEIGHT, hasFocus };
+  return { start, end: start, top: TOP_PADDING + (line - 5) * LINE_HEIGHT, hasFocus };
 }
 
 function caretIn(container: Element | undefined): Caret | undefined {

@@ -7,7 +7,17 @@ export function Example({ card: { level } }: { readonly card: BenchCard }): Reac
   return level?.example === undefined ? null : (
     <figure className="level-example">
       <figcaption>{levelText.example()}</figcaption>
-      <pre>{level.example.trimEnd()}</pre>
+      <pre>{level.example.trimEnd().split(/^/m).map(drawLine)}</pre>
     </figure>
+  );
+}
+
+/** A wrapped line continues further in than it began, so that it does not read as another field or command. */
+function drawLine(line: string, row: number): ReactNode {
+  const indent = line.search(/[^ ]/) + 2;
+  return (
+    <span key={row} style={{ display: "block", paddingLeft: `${indent}ch`, textIndent: `-${indent}ch` }}>
+      {line}
+    </span>
   );
 }

@@ -2,7 +2,7 @@
 import { describeFailure, fill, type Finding, formatFact, literalFacts, type Report } from "@workbook/labs";
 import { type BenchCard, isAidedLevel, mainActivityOf } from "../../../runtime/protocol/card.ts";
 import { isLook } from "../../../runtime/protocol/command-summary.ts";
-import { gap } from "../../../text/join.ts";
+import { gap, separator } from "../../../text/join.ts";
 import { gapLine, messageOf, refusalIn } from "../../../workbench/findings/findings.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { listGoals } from "../loop/is-solved.ts";
@@ -70,7 +70,8 @@ const LEVEL_REPLIES: Readonly<Record<Effect, readonly [Reaction["tone"], (scene:
   looked: ["plain", ({ result, advice }) => (result.submission.commands.length > 0 ? advice : { text: advice.text })],
   refused: ["wait", describeRefusal],
   unjudged: ["wait", describeGap],
-  unchanged: ["wait", ({ advice }) => advice],
+  // A command may be the first of several that the goal needs.
+  unchanged: ["wait", ({ card, advice }) => (card.takesCommands ? { tone: "plain", ...advice } : advice)],
   detour: ["plain", ({ advice }) => advice],
   closer: ["plain", describeLevelProgress],
   worse: ["wait", (scene) => ({ lead: introduceLoss(scene), ...scene.advice })],
@@ -126,7 +127,10 @@ function replyInLevel(scene: Graded, effect: Effect): Reaction {
 function describeLevelProgress(scene: Graded): Words {
   const { advice } = scene;
   const { praise, lead } = describeProgress(scene);
-  return praise === undefined ? { lead, ...advice } : { ...advice, text: [praise, advice.text].join(gap()) };
+  if (praise === undefined) return { lead, ...advice };
+  // A milestone has a sentence, whereas a check has only a title.
+  const between = /\p{Sentence_Terminal}$/u.test(praise) ? gap() : separator("period");
+  return { ...advice, text: [praise, advice.text].join(between) };
 }
 
 /** Damage from an earlier move is no new loss. */

@@ -18,8 +18,16 @@ export function UndoButton({ state: { lastChange, commands }, isMain, onClick }:
     <button type="button" className={isMain ? "lab-undo button-main" : "lab-undo"} title={title} onClick={onClick}>
       <span>
         <span aria-hidden="true">↶ </span>
-        {commands.findLast(isUndoable)?.line === line ? loopText.undo() : title}
+        {commands.findLast(isUndoable)?.line === line ? loopText.undo() : loopText.undoLine({ line: shorten(line) })}
       </span>
     </button>
   );
+}
+
+const KEPT_CHARACTERS = 20;
+
+/** Leaves out the middle, because similar commands usually differ in their last argument. */
+function shorten(line: string): string {
+  if (line.length <= 2 * KEPT_CHARACTERS + 10) return line;
+  return `${line.slice(0, KEPT_CHARACTERS)}…${line.slice(-KEPT_CHARACTERS)}`;
 }
