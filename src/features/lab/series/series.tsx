@@ -8,7 +8,7 @@ import { hasSolved } from "../../../ui/contents/series.ts";
 import { Island } from "../../../ui/loading/island.tsx";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { useLabCards } from "../../../ui/loading/use-card.ts";
-import { whenNear } from "../../../ui/loading/when-near.ts";
+import { whenIdle } from "../../../ui/loading/when-idle.ts";
 import { useOpenLab } from "../../../ui/use-open-lab.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { warmLab } from "../lazy-studio.tsx";
@@ -45,7 +45,12 @@ function SeriesBox({ levels: offered }: Props): ReactNode {
   }));
   const { card, number, isSolved } = levels.find((level) => !level.isSolved) ?? levels[0]!;
   const frame = useRef<HTMLDivElement>(null);
-  useEffect(() => whenNear(frame.current, () => preload(card)), [card]);
+  // The box is on the first screen, where loading at once would delay the chapter's own figure.
+  useEffect(() => whenIdle(() => preload(card)), [card]);
+  const warm = (): void => {
+    preload(card);
+    warmLab(card);
+  };
   const heading = seriesText.heading({ count: levels.length });
   return (
     <div
@@ -56,7 +61,7 @@ function SeriesBox({ levels: offered }: Props): ReactNode {
       data-solved={isSolved ? "" : undefined}
       data-pagefind-ignore=""
     >
-      <div className="series-offer" onPointerEnter={() => warmLab(card)}>
+      <div className="series-offer" onPointerEnter={warm}>
         <div>
           <p className="lab-kind">{heading}</p>
           <ol>
