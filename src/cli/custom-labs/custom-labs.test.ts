@@ -93,7 +93,7 @@ test("steps and failure sentences reach the page, and change neither a lock nor 
 test("a built-in lab is copied with its cases, and the reference's cluster starts", async () => {
   await typed("new mine/pod --example run-a-pod");
   expect(await typed("verify --labs mine")).toMatchObject({ code: 0, out: expect.stringContaining("keeps-leftover") });
-  const reference = readFileSync(join(ROOT, "docs/guide/lab-reference.md"), "utf8");
+  const [, reference] = readFileSync(join(ROOT, "docs/guide/lab-reference.md"), "utf8").split("## The cluster");
   write("mine/pod/lab.yaml", `${read("mine/pod/lab.yaml")}${/```yaml\n(cluster:[^`]*)/.exec(reference)?.[1]}`);
   expect(await typed("start custom/pod ada --labs mine --solution")).toMatchObject({ code: 0 });
   expect(await typed("grade ada --labs mine")).toMatchObject({ code: 0 });
