@@ -105,8 +105,10 @@ test("the map has one item for a series, whose box offers the first open level",
   expect((await download).suggestedFilename()).toBe("etcd.series.zip");
 });
 
-testWithLabs(`${top}/static/example-labs/small-series`)("a teacher's level is won by its handle", async ({ page }) => {
-  await page.goto("/custom-labs/");
+const teachersTest = testWithLabs(`${top}/static/example-labs/small-series`);
+
+teachersTest("a teacher's level is won by its handle", async ({ page, baseURL }) => {
+  await page.goto(`${baseURL}/custom-labs/`);
   const play = page.locator(".series .lab-open");
   await play.click();
   const bench = await benchOf(page, "custom/drag-the-pause");

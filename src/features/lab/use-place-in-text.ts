@@ -34,7 +34,10 @@ export function usePlaceInText(frame: RefObject<HTMLElement | null>, isShown: bo
 }
 
 function moveTo(place: HTMLElement, focused: HTMLElement | null): void {
-  focused?.focus({ preventScroll: true });
+  const focus = (): void => focused?.focus({ preventScroll: true });
+  focus();
+  // After going back to an address with an anchor, the browser clears the focus.
+  setTimeout(() => (document.activeElement === document.body ? focus() : undefined));
   const { top, bottom } = place.getBoundingClientRect();
   // A button has no margin that would keep it below the top bar.
   const block = place === focused ? "center" : "start";
