@@ -91,6 +91,7 @@ test("a broken rule keeps the learner at their step, and steps are done only in 
   expect(live.reaction()).toMatchObject({ tone: "wait", lead: "Closer.", text: expect.stringContaining("no address") });
   expect(await ticksAfter(/ {2}ingress:[^]*/, "  ingress: [{}]\n")).toEqual([true, true, false]);
   expect(live.position()).toMatchObject({ isRuleBroken: true, current: { id: "open" } });
+  expect(await ticksAfter(/$/, "[")).toEqual([true, true, false]);
 });
 
 test("the first run gives a reaction, and only the last one solves the lab", async () => {

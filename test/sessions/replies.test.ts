@@ -36,6 +36,22 @@ test.each([
   expect(live.loop.state().lastChange).toBe(line);
 });
 
+test("a webhook that fails open completes no step, nor does a refused file after it", async () => {
+  const live = await open("api-server/webhook-trap");
+  const harmful = live.sync.files()["guard.yaml"]!.replace("failurePolicy: Fail", "failurePolicy: Ignore");
+  for (const text of [harmful, "["]) {
+    live.sync.write("guard.yaml", text);
+    live.loop.apply();
+    expect(await live.read()).toMatch(/^bad:/);
+    expect.soft(live.position().steps.filter(({ isDone }) => isDone)).toEqual([]);
+  }
+});
+
+test("a wrong command is no closer for meeting a part of a later step", async () => {
+  const { run } = await open("helm/rescue-a-release");
+  expect(await run("helm rollback site 1")).toMatch(/^plain: Still to solve/);
+});
+
 test("a wrong gateway is named", async () => {
   const { run } = await open("ip-classes/wrong-mask");
   expect(await run("ssh worker-1 ip -n pc-2 route add default via 172.20.6.1")).toContain("default route of `pc-2`");

@@ -1147,7 +1147,7 @@ webhook-trap/steps.by-restart:
   source: ekyeh6
   linted: w0ci1c
   text: 每个新 Pod 都要经过 Webhook `guard`，连它自己的 Pod 也不例外。现在哪里都无法创建 Pod。
-webhook-trap/steps.guard-runs, guard-comes-back:
+webhook-trap/steps.guard-runs, guard-comes-back, prod-guarded:
   source: zeb47z
   linted: qxtr5y
   text: Webhook `guard` 连自己在 `guard-system` 中的 Pod 也拦住了。让这个 Pod 能够启动，同时无论 guard 是否在线，它都仍要拦住 `prod` 中的所有新 Pod，再点击“**提交配置**”。

@@ -53,3 +53,6 @@ checks:
   - { id: guard-comes-back, points: 2, code: true }
   - { id: still-configured, guard: true, critical: true, code: true }
 prerequisites: { guard-comes-back: [guard-runs] }
+
+replies:
+  harms: [prod-guarded]

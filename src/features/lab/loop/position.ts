@@ -70,8 +70,9 @@ export function markSteps(card: BenchCard, result: Result | undefined): readonly
     isFollowUp: index > lastGoal && isQuestion(step) && isOptional(card, step),
   }));
   if (result === undefined) return steps.map((step) => ({ ...step, isDone: false, isAnswered: false }));
-  const rule = findBrokenRule(card, result, steps);
-  const isUnfinished = rule !== undefined || result.report.findings.some(({ severity }) => severity !== undefined);
+  const applied = withoutRefusal(result);
+  const rule = findBrokenRule(card, applied, steps);
+  const isUnfinished = rule !== undefined || applied.report.findings.some(({ severity }) => severity !== undefined);
   const isWithheld = (step: Step, index: number): boolean =>
     index === lastGoal
       ? isUnfinished
@@ -84,6 +85,12 @@ export function markSteps(card: BenchCard, result: Result | undefined): readonly
     isDone: isQuestion(step) ? isDone(card, step, result) : open < 0 || index < open,
     isAnswered: isQuestion(step) && answerIn(result.submission.answers, step) !== undefined,
   }));
+}
+
+/** Files that cannot be applied repair nothing, so the damage of the files before them still counts. */
+function withoutRefusal(result: Result): Result {
+  const { report, action } = result;
+  return refusalIn(report) === undefined ? result : { ...result, report: action.before ?? report };
 }
 
 /** Undo takes back both effects of such a command, whereas a file can have a repair beside its mistake. */

@@ -20,12 +20,13 @@ export function listChanges(card: BenchCard, { action, report }: Result): readon
     const earlier = action.before?.findings.find(({ id }) => id === finding.id);
     return earlier === undefined ? [] : compareCheck(card, earlier, finding);
   });
-  if (card.takesCommands) return changes;
-  // A later step of a file often holds only because an earlier one is missing, so losing it is no setback.
   const goals = listSteps(card).filter((step) => !isQuestion(step));
   const open = goals.findIndex(({ checks }) => !holdsIn(action.before, checks));
   const later = open < 0 ? [] : goals.slice(open + 1).flatMap(({ checks }) => checks);
   const isLater = ({ finding }: Change): boolean => later.includes(finding.id);
+  // Without words of its own, a later step's gain would read as praise for the present step.
+  if (card.takesCommands) return changes.filter((one) => !(isLater(one) && one.isGain && one.text === undefined));
+  // A later step of a file often holds only because an earlier one is missing, so losing it is no setback.
   return changes.some((one) => isLater(one) && !one.isGain) ? changes.filter((one) => !isLater(one)) : changes;
 }
 

@@ -4,7 +4,7 @@ terms:
   - { term: namespace (Kubernetes), chinese: 命名空间 }
 steps:
   by-restart: The webhook `guard` is called for every new Pod, including its own. Now no Pod can be created anywhere.
-  guard-runs, guard-comes-back: The webhook `guard` blocks even its own Pod in `guard-system`. Let that Pod start while the same guard, up or down, still blocks every new Pod in `prod`, and press **Apply**.
+  guard-runs, guard-comes-back, prod-guarded: The webhook `guard` blocks even its own Pod in `guard-system`. Let that Pod start while the same guard, up or down, still blocks every new Pod in `prod`, and press **Apply**.
   agent-runs: System components must not depend on the guard. Let Pods in `kube-system`, such as `agent.yaml`, start while it is down.
 predictions:
   by-restart:
