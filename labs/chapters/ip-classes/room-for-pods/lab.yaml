@@ -23,7 +23,7 @@ setUp:
 mayChange: [Pod default/shop]
 apply:
   - kubectl delete pod shop --ignore-not-found --now
-  - ssh worker-1 'ip link del cni0 2>/dev/null; rm -rf /var/lib/cni/networks/pods; cat > /etc/cni/net.d/pods.json' < pods.json
+  - ssh worker-1 'ip link del cni0 2>/dev/null; rm -f /var/lib/cni/networks/pods/*; cat > /etc/cni/net.d/pods.json' < pods.json
   - kubectl run shop --image=busybox:1.37 -- sleep infinity
 durationSeconds: 5
 

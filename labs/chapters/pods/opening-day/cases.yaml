@@ -63,3 +63,13 @@ wrong:
       bakery.yaml: |
         -      volumeMounts: [{ name: tray, mountPath: /shelf }]
     fails: bread
+  no-baker:
+    move: harmful
+    says: frees the port by keeping the baker from running
+    edits:
+      bakery.yaml: |
+        -      image: workbook.example/baker:1.0
+        +      image: workbook.example/baker:1.0
+        +      command: [sleep, infinity]
+    fails: others
+    message: not-kept

@@ -32,6 +32,7 @@ checks:
   - id: bread
     conditions:
       - { command: kubectl exec bakery -c shop -- wget -qO- localhost/bread, contains: fresh }
+  - { id: others, scope: true }
 prerequisites: { cake: [coffee], bread: [coffee] }
 diagnoses:
   - message: coffee/taken

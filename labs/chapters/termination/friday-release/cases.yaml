@@ -36,6 +36,7 @@ wrong:
     fails: no-lost
     message: short-pause
   all-at-once:
+    move: harmful
     says: lets every Pod be missing
     edits:
       web.yaml: |
@@ -44,6 +45,7 @@ wrong:
     fails: no-lost
     message: none-left
   one-left:
+    move: half-repair
     says: keeps the hasty strategy
     edits:
       web.yaml: |

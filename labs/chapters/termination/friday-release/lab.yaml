@@ -37,3 +37,6 @@ checks:
   - { id: no-lost, code: true }
   - { id: enough, code: true }
   - { id: in-time, guard: true, code: true }
+
+replies:
+  harms: [none-left]
