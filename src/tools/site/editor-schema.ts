@@ -47,7 +47,7 @@ export function makeEditorSchema(root: string): Schema {
     .map((name) => ({ $ref: `#/definitions/${name}` }));
   return {
     $schema: "http://json-schema.org/draft-07/schema#",
-    if: { anyOf: [otherKind(document), patch, prometheusRules] },
+    if: { anyOf: [otherKind(document), patch, prometheusRules, netplan] },
     // Required here and not in the definitions, because a claim inside a StatefulSet has neither field.
     else: { required: ["apiVersion", "kind"], oneOf },
     definitions,
@@ -59,6 +59,9 @@ const patch: Schema = { required: ["spec"], maxProperties: 1 };
 
 /** A rule file of Prometheus, which is no manifest. */
 const prometheusRules: Schema = { required: ["groups"], maxProperties: 1 };
+
+/** A host's network configuration. */
+const netplan: Schema = { required: ["network"], maxProperties: 1 };
 
 /** Matches the other built-in kinds and custom resources. A misspelled kind is neither. */
 function otherKind(document: Readonly<Record<string, Schema>>): Schema {
