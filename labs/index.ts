@@ -6,6 +6,7 @@ export { chapterOf, quizOfChapter } from "./chapters/index.ts";
 export { CIDR_PLAN } from "./chapters/ip-classes/cidr-plan/requirements.ts";
 export type { Chapter } from "./model/chapter.ts";
 export { chapterIdOf, demonstrationsOf, labOf, pointsOf } from "./catalog/lab-of.ts";
+export { isRetired, replacementOf } from "./catalog/retired.ts";
 
 // Labs, answers and reports.
 export { isNotSure, normalizedAnswers } from "./model/typed-answer.ts";

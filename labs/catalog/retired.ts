@@ -1,0 +1,14 @@
+// A retired lab is no longer offered, but its id, links, stored work and grade keep working. The list is kept apart
+// from the labs, so that it changes no lab's hash. Importing it builds no lab.
+import retired from "./retired.json" with { type: "json" };
+
+const replacements: ReadonlyMap<string, string> = new Map(Object.entries(retired));
+
+export function isRetired(id: string): boolean {
+  return replacements.has(id);
+}
+
+/** The id of the offered lab that takes a retired lab's place, or else of the page that covers its subject. */
+export function replacementOf(id: string): string | undefined {
+  return replacements.get(id);
+}
