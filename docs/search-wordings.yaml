@@ -291,7 +291,7 @@ cni:
     - failed to set up sandbox container
   no IP addresses:
     - failed to allocate for range
-aws-pod-networking:
+aws-load-balancers:
   "#method-3-the-clouds-own-network":
     - failed to assign an IP address to container
 api-server:

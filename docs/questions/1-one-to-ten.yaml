@@ -160,7 +160,7 @@ questions:
     mistake:
       claim: The bridge `docker0` assigns a Pod's address.
       disproof: The node has no `docker0`. The Pod's address is in the records of the CNI plugin `host-local`.
-    chapter: network-model
+    chapter: pod-to-pod-same-node
     lab: network-model/break-a-rule
     sources:
       - https://kubernetes.io/docs/concepts/services-networking/

@@ -198,10 +198,6 @@ parts.9.title:
   source: 4ttviz
   linted: e2xiqm
   text: Pod 网络
-parts.9.chapters.network-model.title:
-  source: ecom12
-  linted: bnr92x
-  text: Kubernetes 网络模型
 parts.9.chapters.pod-to-pod-same-node.title:
   source: 2kbaah
   linted: 47e8zq
@@ -310,14 +306,10 @@ appendices.addressing.title:
   source: 972j7b
   linted: c17gl1
   text: 子网、DHCP 与特殊地址
-appendices.aws-pod-networking.title:
-  source: eigg9v
-  linted: 8xj8yq
-  text: AWS 上的 Pod 网络
 appendices.aws-load-balancers.title:
-  source: 3k3grx
-  linted: 3507hc
-  text: AWS 上的负载均衡器
+  source: ff8bcp
+  linted: hw7rgq
+  text: AWS 上的 Pod 网络与负载均衡器
 outages.outage-readings.title:
   source: 77pbh1
   linted: cau2iv
@@ -374,6 +366,14 @@ merged.container-to-container.title:
   source: 9uur3d
   linted: p6eqcy
   text: 容器间通信：网络命名空间
+merged.network-model.title:
+  source: ecom12
+  linted: bnr92x
+  text: Kubernetes 网络模型
+merged.aws-pod-networking.title:
+  source: eigg9v
+  linted: 8xj8yq
+  text: AWS 上的 Pod 网络
 merged.service-discovery.title:
   source: oid2tq
   linted: oytoix

@@ -69,7 +69,7 @@ test.each([
   ["disaster-recovery", /same snapshot[^]*title="restore.sh"/],
   ["compromised-pod", /replaces `RuntimeDefault`/],
   ["ingress-l4", /`loadBalancerClass`.*`NodePort` and back/],
-  ["aws-pod-networking", /`MINIMUM_IP_TARGET`.*also a maximum/],
+  ["aws-load-balancers", /`MINIMUM_IP_TARGET`.*also a maximum/],
   ["load-balancing", /`round_robin`.*maximum connection age/],
   ["etcd", /add its replacement/],
 ])("%s says %s", (chapter, caution) => {

@@ -294,8 +294,8 @@ the-cost-a-smaller-mtu/figure1.messages.4.label:
   linted: b09kbg
   text: 再发 1500 字节
 flannels-backends:
-  source: ybn85w
-  linted: j69v15
+  source: torqaa
+  linted: xzbxwx
   text: |-
     ## 路由、隧道，还是两者并用？
 
@@ -309,7 +309,7 @@ flannels-backends:
 
     选错了也不容易发现。内核拒绝某条路由时，Flannel 的守护进程 `flanneld` 只记一条错误日志，然后继续运行，所以节点和 Pod 看起来都正常。
 
-    在云上，两种方法可能都用不着，因为 Pod 可以直接使用云网络能路由的地址。选读附录 [AWS 上的 Pod 网络](./aws-pod-networking.mdx)给出了一个例子。
+    在云上，两种方法可能都用不着，因为 Pod 可以直接使用云网络能路由的地址。选读附录 [AWS 上的 Pod 网络](./aws-load-balancers.mdx)给出了一个例子。
 
     :::source
 

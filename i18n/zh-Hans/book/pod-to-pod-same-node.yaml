@@ -1,73 +1,145 @@
 meta.description:
-  source: guwsdj
-  linted: kgcrps
-  text: 网络命名空间、veth pair 和 Linux 网桥如何连通同一节点的 Pod，ARP 如何找到 MAC 地址，以及 Calico 等插件为什么可以不用网桥。
+  source: w4kv2y
+  linted: rjt01p
+  text: Kubernetes 网络模型的规则，以及网络命名空间、veth pair、Linux 网桥和 ARP 如何连通同一节点的 Pod。
 (top):
-  source: 26cfto
-  linted: r2dqg3
+  source: fe9him
+  linted: puiuxo
   text: |-
-    每个 Pod 都能通过 IP 地址访问同节点的其他 Pod（003-35）。可[网络插件](./cni.mdx)放在它们之间的网桥，转发时根本不看 IP 地址。数据包是怎么找到目标 Pod 的？找不到时又该查哪里？
+    你把数据库迁移到了新集群。所有 Pod 都已就绪，彼此也都能连通，可数据库的各个成员却互不相认，拒绝对方的连接。每个成员都认为请求应该来自其他成员的地址，而在这个网络里，它看到的却是节点的地址。问题出在数据库，还是网络？
 
-    答案在两张表里，一张在各个 Pod 中，一张在网桥中。它们起初都是空的，之后会自动填充。先看看表为空时 ping 会怎样，再从零搭起整个网络。
+    你已经见过[一种插件如何连通 Pod](./cni.mdx)，但换个集群可能就换了插件，所以应用需要一些不随插件而变的保证（003-01），这就是 **Kubernetes 网络模型**。我们先用它检验一个网络，再动手搭出符合模型的最小网络：同一节点上的两个 Pod。
+the-three-rules:
+  source: f9rsfu
+  linted: 046q9c
+  text: |-
+    ## 网络模型的九条规则
+
+    Kubernetes 对所有网络都有三条要求（003-18）：
+
+    1. **每个 Pod 都有自己的 IP 地址**，在集群内唯一（000-51、000-83）。
+    2. **每个 Pod 都能访问其他所有 Pod**，无论对方在哪个节点上，都是直接访问，不经过地址转换，除非你有意把它们隔开（000-91、003-19）。
+    3. **节点上的 Agent（如 kubelet）能访问该节点上的所有 Pod**（000-92）。
+
+    这些规则由网络插件实现，装上插件之前，节点一直是 `NotReady`（001-18）。用网桥、路由还是隧道都可以，只要 Pod 感觉不到差别。按这些规则检验下面三个网络。
 
     [[1]]
-(top)/explorable1.title:
-  source: d87lat
-  linted: j7xot6
-  text: 谁会收到 ping？
-(top)/explorable1.caption:
-  source: y6f4a4
-  linted: t2qsbb
-  text: '`red` 向 `green` 发起 ping。怎样设置，`blue` 才什么都收不到？'
-(top)/explorable1.alt:
-  source: hthdrq
-  linted: tgegvy
-  text: 一次 ping 期间 green 和 blue 收到的帧。不相干的 blue 可能收到 ARP 请求，可能收到 ping 本身，也可能什么都收不到。
-(top)/explorable1.controls.cached.label:
-  source: ly3uur
-  linted: 2m2yqe
-  text: red 知道 green 的 MAC 地址
-(top)/explorable1.controls.learned.label:
-  source: 776mb9
-  linted: 52n242
-  text: 网桥知道 green 的端口
-(top)/explorable1.pictures.0.map.1.label:
-  source: 6gzio3
-  linted: aj0sz5
-  text: 网桥
-(top)/explorable1.pictures.0.tables.0.label:
-  source: s8achk
-  linted: ec7pmv
-  text: green 的 MAC
-(top)/explorable1.pictures.0.tables.0.note:
-  source: lp26dc
-  linted: c1mky4
-  text: 未知
-(top)/explorable1.pictures.0.tables.1.label:
-  source: yymo4c
-  linted: i9r2ix
-  text: green 的端口
-(top)/explorable1.pictures.0.tables.1.note:
-  source: lp26dc
-  linted: c1mky4
-  text: 未知
-(top)/explorable1.results.0.text:
-  source: 1quasm
-  linted: 0ovoq9
-  text: '**大家都收到了询问**。`red` 必须先广播 ARP 请求，网桥再从应答中得知 `green` 在哪里。'
-(top)/explorable1.results.1.text:
-  source: qj1fai
-  linted: zp7z0f
-  text: '**`blue` 也收到了一份 ping**。网桥不知道目的地在哪里，只好把帧泛洪到其他所有端口。'
-(top)/explorable1.results.2.text:
-  source: 9w3nfa
-  linted: f73zxy
-  text: '**只有 `green` 收到**。两张表都已填好，只要 ping 过一次就是这个状态。'
-a-network-namespace-is-a-private-network-stack:
-  source: 0digj6
-  linted: ygjl90
+
+    这个模型常被总结成九条规则。官方并没有这样的清单，所以另外六条是本书归纳的，有的是前三条的推论，有的建立在它们之上：
+
+    4. Pod 内的容器共用 Pod 的地址，通过 `localhost` 互访（000-85、000-86、000-89）。
+    5. Pod 像虚拟机一样有自己的一套端口，所以同一节点上的两个 Pod 可以都用 80 端口（000-90）。
+    6. 网络是**扁平**的：Pod 的地址在每个节点上都有效，中间隔着路由器也一样（000-84）。
+    7. Pod 看到的自己的地址，就是其他 Pod 看到的地址（000-88、003-21）。
+    8. Service 为一组不断变化的 Pod 提供固定地址。
+    9. Pod 地址、Service 地址、节点地址和外部地址各成一层，外部客户端通常只用后两层。
+the-three-rules/explorable1.title:
+  source: szkfmp
+  linted: zy92da
+  text: 哪个网络是正确的？
+the-three-rules/explorable1.caption:
+  source: ne02ca
+  linted: i7omqb
+  text: 找出能让 `web` 看到 `client` 地址的网络。
+the-three-rules/explorable1.alt:
+  source: njzs1q
+  linted: 5xh632
+  text: 请求从另一个节点上的 Pod 或者从本节点发往 Pod web。它可能原样到达，可能到达时换了源地址，也可能丢失。
+the-three-rules/explorable1.controls.network.label:
+  source: 3iorsl
+  linted: 9rix78
+  text: 网络
+the-three-rules/explorable1.controls.from.label:
+  source: nu0gqt
+  linted: 9dr81b
+  text: 从哪里访问 web
+the-three-rules/explorable1.controls.from.options.0.label:
+  source: 2or8g8
+  linted: blodnv
+  text: Pod client
+the-three-rules/explorable1.controls.from.options.1.label:
+  source: zz5nz0
+  linted: ic4xcb
+  text: 所在节点
+the-three-rules/explorable1.pictures.0.map.2.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+the-three-rules/explorable1.pictures.0.tables.0.label:
+  source: labfx5
+  linted: mj9dzn
+  text: 到 web 的路由
+the-three-rules/explorable1.pictures.0.tables.0.note:
+  source: nk2pwm
+  linted: 02qzd7
+  text: 缺失
+the-three-rules/explorable1.pictures.0.tables.1.label:
+  source: ohd7li
+  linted: 7cmc70
+  text: 应为 client，实为
+the-three-rules/explorable1.results.0.text:
+  source: 2jud5o
+  linted: k90jth
+  text: '**请求丢失了**。`worker-2` 没有通往 `worker-1` 上各 Pod 的路由，违反了规则 2。'
+the-three-rules/explorable1.results.1.text:
+  source: f89nw3
+  linted: sl80w7
+  text: '**节点能访问自己的 Pod**，符合规则 3。三个网络都能通过这项测试，所以靠探针区分不了它们。'
+the-three-rules/explorable1.results.2.text:
+  source: amqn8u
+  linted: frms7o
+  text: '**服务端看到的是客户端自己的地址** <<seen>>。这个网络符合模型。'
+the-three-rules/explorable1.results.3.text:
+  source: b3f1jo
+  linted: vkjxld
+  text: '**有响应，但服务端看到的是 <<seen>>**，也就是客户端所在的节点。规则 2 禁止这种转换。'
+rule-2-no-translation-between-pods:
+  source: 9tgjlc
+  linted: wwxzbv
   text: |-
-    ## 从空的网络命名空间开始
+    ### 服务端看到的是哪个地址？
+
+    数据库的问题指向规则 2。**NAT**（网络地址转换）是指在途中改写数据包里的地址，并在回包中改回来（003-170）。源地址转换（SNAT）改的是数据包看起来从哪里来，目的地址转换（DNAT）改的是它往哪里去（003-175、003-176）。
+
+    模型禁止在 Pod 之间做这两种转换。为了复现故障，在 `worker-1` 上启动 `web`，在 `worker-2` 上启动 `client`：
+
+    [[1]]
+
+    访问 `web` 两次。两次之间，让 `worker-2` 把发往 `worker-1` 上 Pod 的数据包都换成自己的源地址，这种 SNAT 叫作**地址伪装**（masquerading）。nginx 每行日志的开头是客户端的地址：
+
+    [[2]]
+
+    第一次请求来自客户端自己的地址，第二次却来自 `192.168.64.4`，也就是 `worker-2`。所以数据库要求看到对端的地址并没有错，错的是网络。
+
+    事先毫无征兆，是因为两次请求都得到了 `200`，而探针只依赖规则 3。所以测试网络时，要从一个节点上的 Pod 访问另一个节点上的 Pod，然后**看服务端的日志**。清理现场：
+
+    [[3]]
+
+    :::source
+
+    课程笔记提到“九个网络模型原则”，其中几条随图片丢失了（000-82）。上面的清单调整了顺序，依据的是还原后的版本：四条基本原则（独立的 IP、扁平的网络空间、Pod 是最小单位、Pod 相当于一台机器），三条要求（Pod 之间不用 NAT、节点与 Pod 之间不用 NAT、内外看到的地址相同），以及关于 Service 和地址分层的两条。原文把“不用 NAT”误印为“不同 NAT”（000-92）。笔记说地址由 `docker0` 实际分配（见 000-87），但这些节点上没有这个网桥。所有节点都能访问所有 Pod 这条规则已在 2019 年放宽（003-20）。
+
+    :::
+where-addresses-are-translated:
+  source: 9g3ozr
+  linted: 9r66hs
+  text: |-
+    ### 数据包的一生
+
+    规则 2 只涉及 Pod 自身地址之间的流量。从本章起，我们跟着数据包一步步走远，看看哪些地方仍然会转换地址（003-22）：
+
+    | 流量 | 通常的转换 | 服务端看到的来源 |
+    | --- | --- | --- |
+    | 同一 Pod 的容器之间，通过 `localhost` | 无 | `127.0.0.1` |
+    | Pod 之间，同节点或[跨节点](./pod-to-pod-cross-node.mdx) | 无 | 客户端 Pod |
+    | [从 Pod 到 Service](./pod-to-service.mdx) | DNAT | 客户端 Pod |
+    | [离开集群](./egress.mdx) | SNAT | 节点或网关 |
+    | [进入集群](./ingress-l4.mdx) | DNAT，往往还有 SNAT | 不一定是客户端 |
+a-network-namespace-is-a-private-network-stack:
+  source: udsc9p
+  linted: iqjdta
+  text: |-
+    ## Pod 内部：同一个网络命名空间
 
     进程不直接与网络硬件打交道（003-23），而是把数据交给内核的**网络协议栈**（network stack），其中包括接口、地址、路由、防火墙规则和端口。每个**网络命名空间**（network namespace）都是一套独立的协议栈，进程只能看到自己所在的那一套（003-02、003-24）。节点启动时自带的称为**根网络命名空间**。
 
@@ -77,7 +149,7 @@ a-network-namespace-is-a-private-network-stack:
 
     新协议栈只有回环接口 `lo`，而且连它也处于 `DOWN` 状态（003-25）。节点的 `eth0` 无法共用，因为一个接口同一时刻只能属于一个命名空间（003-178）。
 
-    进程会继承父进程的命名空间（003-29、003-179），除非主动要求切换。`ip netns exec` 就是这么做的，运行时启动 [Pod 的各个容器](./containers.mdx)时也一样（003-30、003-33）。所以可以用这样的命名空间模拟 Pod，它只缺一根网线。
+    进程会继承父进程的命名空间（003-29、003-179），除非主动要求切换。`ip netns exec` 就是这么做的，运行时启动 [Pod 的各个容器](./containers.mdx)时也一样（003-30、003-33）。所以这些容器之间的数据包只经过 `lo`。要访问别的 Pod，命名空间还缺一根网线。
 
     :::source
 
@@ -150,8 +222,8 @@ veth-pairs-and-bridges/figure1.arrows.3.step:
   linted: ni8ba5
   text: 第二个 veth pair 把数据包送入 Pod B。
 build-it-by-hand:
-  source: 4uovd4
-  linted: z718p6
+  source: 7i7knp
+  linted: 2knkut
   text: |-
     ### 手动搭建
 
@@ -175,7 +247,7 @@ build-it-by-hand:
 
     [[3]]
 
-    后缀 `@if4` 表示另一端是节点上的 4 号接口。`NO-CARRIER` 表示这一端已启用，另一端却没有，所以两个方向都不通。清理现场：
+    `NO-CARRIER` 表示这一端已启用，另一端却没有，所以两个方向都不通。清理现场：
 
     [[4]]
 build-it-by-hand/View1.caption:
@@ -187,12 +259,12 @@ build-it-by-hand/View1.alt:
   linted: 8d5n5g
   text: worker-1 上的命名空间 red 和 green 通过 veth pair 接到网桥 demo0。一个 ping 从 red 发往 green。
 frames-mac-addresses-and-arp:
-  source: kzkhu1
-  linted: 0ghrja
+  source: tegb3p
+  linted: wug53d
   text: |-
     ## 帧、MAC 地址与 ARP
 
-    网桥不按 IP 地址选择端口。它工作在 IP 之下的二层，在这一层，以太网把每个 IP 数据包装进**帧**（frame），帧有自己的源地址和目的地址。这就是 **MAC 地址**，一个 48 位的数，如 `9e:5d:4d:13:f6:70`，用来标识链路上的接口。
+    Pod 之间用 IP 地址互访（003-35），网桥却不按 IP 地址选择端口。它工作在 IP 之下的二层，在这一层，以太网把每个 IP 数据包装进**帧**（frame），帧有自己的源地址和目的地址。这就是 **MAC 地址**，一个 48 位的数，如 `9e:5d:4d:13:f6:70`，用来标识链路上的接口。
 
     Pod 要发送数据包时，只知道对方的 IP 地址，MAC 地址得靠 **ARP**（地址解析协议）来查。Pod 发出 **ARP 请求**（ARP request），询问“这个 IP 地址是谁的？”请求发往广播 MAC 地址 `ff:ff:ff:ff:ff:ff`，链路上的每个接口都会收到。拥有该地址的一方直接向询问方发送 **ARP 应答**（ARP reply），其余各方则忽略这个请求。
 
@@ -222,8 +294,8 @@ frames-mac-addresses-and-arp/View1.alt:
   linted: eegkgl
   text: client 通过 cni0 广播 ARP 请求，web 作出应答，随后是回显请求和回显应答。
 how-a-bridge-learns:
-  source: 2i9kks
-  linted: ilpoyu
+  source: zy8wi9
+  linted: tdub8e
   text: |-
     ## 网桥如何学习
 
@@ -238,6 +310,8 @@ how-a-bridge-learns:
     | 已知，位于另一个端口 | **转发**（forward） | 只从那个端口发出 |
     | 未知，或者是广播地址 | **泛洪**（flood） | 从其他所有端口发出（003-44） |
     | 已知，就位于收到该帧的端口 | **过滤**（filter） | 不发出 |
+
+    可见一次 ping 要用到两张表，一张在 Pod 中，一张在网桥中。看看其中一张为空时会怎样。
 
     [[1]]
 
@@ -256,46 +330,58 @@ how-a-bridge-learns:
     相关术语有虚拟以太网对（veth pair）、网桥（bridge）、地址解析协议（ARP）和泛洪（flooding）。课程笔记说网桥根据目的地址建表（003-41），说“網橋實現 ARP 協議”（003-43、003-47），还说按 IP 地址查表（003-45）。其实网桥从源地址学习，ARP 由 Pod 执行，查表用的是 MAC 地址。也不是每一帧都会泛洪（003-44）。笔记还把网桥当作唯一的方案（003-39），并且没提每个节点的 Pod 数量上限（003-38），而 kubelet 的 `maxPods` 默认为 110。
 
     :::
-how-a-bridge-learns/figure1.caption:
-  source: m7bybe
-  linted: npdw9q
-  text: 网桥从每个源地址学习，所以只有第一个帧需要泛洪。
-how-a-bridge-learns/figure1.alt:
-  source: pgshjt
-  linted: 571tfs
-  text: client 广播 ARP 请求，网桥学到 client 的端口，并泛洪这个帧。web 作出应答，网桥学到它的端口，只把应答转发给 client。
-how-a-bridge-learns/figure1.lanes.0:
-  source: 086xb1
-  linted: hkvgjj
-  text: client
-how-a-bridge-learns/figure1.lanes.2:
-  source: apu627
-  linted: 1scpoc
-  text: web
-how-a-bridge-learns/figure1.messages.0.label:
-  source: er97xr
-  linted: ex6u6e
-  text: ARP 请求
-how-a-bridge-learns/figure1.messages.1.label:
-  source: 6s0ksp
-  linted: 1hjqsu
-  text: 学到 client 的端口
-how-a-bridge-learns/figure1.messages.2.label:
-  source: iulnbb
-  linted: h91t64
-  text: 泛洪
-how-a-bridge-learns/figure1.messages.3.label:
-  source: pxsx1x
-  linted: mvsrgo
-  text: ARP 应答
-how-a-bridge-learns/figure1.messages.4.label:
-  source: 27ghzq
-  linted: orpaim
-  text: 学到 web 的端口
-how-a-bridge-learns/figure1.messages.5.label:
-  source: ibt1qh
-  linted: 6mr0yy
-  text: 转发
+how-a-bridge-learns/explorable1.title:
+  source: d87lat
+  linted: j7xot6
+  text: 谁会收到 ping？
+how-a-bridge-learns/explorable1.caption:
+  source: y6f4a4
+  linted: t2qsbb
+  text: '`red` 向 `green` 发起 ping。怎样设置，`blue` 才什么都收不到？'
+how-a-bridge-learns/explorable1.alt:
+  source: hthdrq
+  linted: tgegvy
+  text: 一次 ping 期间 green 和 blue 收到的帧。不相干的 blue 可能收到 ARP 请求，可能收到 ping 本身，也可能什么都收不到。
+how-a-bridge-learns/explorable1.controls.cached.label:
+  source: ly3uur
+  linted: 2m2yqe
+  text: red 知道 green 的 MAC 地址
+how-a-bridge-learns/explorable1.controls.learned.label:
+  source: 776mb9
+  linted: 52n242
+  text: 网桥知道 green 的端口
+how-a-bridge-learns/explorable1.pictures.0.map.1.label:
+  source: 6gzio3
+  linted: aj0sz5
+  text: 网桥
+how-a-bridge-learns/explorable1.pictures.0.tables.0.label:
+  source: s8achk
+  linted: ec7pmv
+  text: green 的 MAC
+how-a-bridge-learns/explorable1.pictures.0.tables.0.note:
+  source: lp26dc
+  linted: c1mky4
+  text: 未知
+how-a-bridge-learns/explorable1.pictures.0.tables.1.label:
+  source: yymo4c
+  linted: i9r2ix
+  text: green 的端口
+how-a-bridge-learns/explorable1.pictures.0.tables.1.note:
+  source: lp26dc
+  linted: c1mky4
+  text: 未知
+how-a-bridge-learns/explorable1.results.0.text:
+  source: 1quasm
+  linted: 0ovoq9
+  text: '**大家都收到了询问**。`red` 必须先广播 ARP 请求，网桥再从应答中得知 `green` 在哪里。'
+how-a-bridge-learns/explorable1.results.1.text:
+  source: qj1fai
+  linted: zp7z0f
+  text: '**`blue` 也收到了一份 ping**。网桥不知道目的地在哪里，只好把帧泛洪到其他所有端口。'
+how-a-bridge-learns/explorable1.results.2.text:
+  source: 9w3nfa
+  linted: f73zxy
+  text: '**只有 `green` 收到**。两张表都已填好，只要 ping 过一次就是这个状态。'
 find-a-fault-on-a-bridge:
   source: fhfih6
   linted: uv7ktw
@@ -334,9 +420,18 @@ routing-instead-of-bridging:
     Flannel 使用网桥。Calico 和 AWS 的插件也给每个 Pod 一个 veth pair，但不接到任何设备上，而是由节点充当路由器（003-39）。节点为每个 Pod 保存一条路由，Pod 则把所有帧都发给网关，发往邻居的也不例外。在 Calico 中，网关是占位地址 `169.254.1.1`，节点用自己的 MAC 地址代答 ARP 请求。
 
     在 Pod 内部就能分辨这两种方案。IP 头部有个 **TTL**（生存时间）字段，Linux 设的初始值是 64。每经过一台路由器，TTL 就减一，减到零时数据包会被丢弃，这样即使出现路由环路，数据包也不会无休止地转下去。网桥不改动 TTL，所以前面的 ping 显示的都是 `ttl=64`。
+more-practice:
+  source: wvrqu4
+  linted: 12at26
+  text: |-
+    ## 更多练习
+
+    这个实验会用到[路由和插件配置](./cni.mdx)，外加一点新内容：只有 sysctl 参数 `net.ipv4.ip_forward` 为 1，节点才会为 Pod 转发数据包。
+
+    [[1]]
 troubleshooting:
-  source: pgodg3
-  linted: 6iuigh
+  source: kq53kg
+  linted: 3n727q
   text: |-
     ## 故障排查
 
@@ -347,13 +442,15 @@ troubleshooting:
     | ARP 请求得不到应答 | 网桥没有启用，或者某个 veth 没接到网桥上 | `bridge link` |
     | ping 超时，但不报错 | 邻居表里有错误的 `PERMANENT` 表项 | 在两端执行 `ip neigh` |
     | 节点上没有 `cni0` | 插件采用路由方案，或者节点上还没运行过 Pod | 在节点上执行 `ip route` |
+    | 请求成功了，服务端的日志里却没有记录 | 规则 1：两个 Pod 的地址相同 | `kubectl get pods -A -o wide` |
+    | 客户端是 Pod，服务端记录的却是节点地址 | 规则 2：节点对 Pod 之间的流量做了地址伪装 | `kubectl logs POD` |
 summary:
-  source: wa5497
-  linted: yzy2ge
+  source: gypb7o
+  linted: hqxbuh
   text: |-
     ## 小结
 
-    - 新的网络命名空间里只有 `lo`。
+    - 每个 Pod 都有唯一的 IP 地址，Pod 之间互访不经过 NAT，节点上的 Agent 能访问本节点的 Pod。
     - veth pair 把 Pod 的命名空间连到节点上，两端都必须启用。
     - 网桥把节点一侧的接口连成一条链路。它从源 MAC 地址学习，再根据目的地址转发、泛洪或过滤。
     - Pod 用 ARP 查找下一跳的 MAC 地址，并缓存结果。
@@ -366,11 +463,12 @@ quiz:
 
     [[1]]
 further-reading:
-  source: jvfpqg
-  linted: mqq3p0
+  source: 309t46
+  linted: b3sb1g
   text: |-
     ## 延伸阅读
 
-    - Kevin Sookocheff 的 [Kubernetes 网络模型指南](https://sookocheff.com/post/kubernetes/understanding-kubernetes-networking-model/)
+    - Kubernetes 文档中的 [Kubernetes 网络模型](https://kubernetes.io/docs/concepts/services-networking/#the-kubernetes-network-model)和[使用源 IP](https://kubernetes.io/docs/tutorials/services/source-ip/)
+    - Kevin Sookocheff 的 [Kubernetes 网络模型指南](https://sookocheff.com/post/kubernetes/understanding-kubernetes-networking-model/)，本书这一部分沿用了它的讲解顺序
     - Linux 文档中的 [veth(4)](https://man7.org/linux/man-pages/man4/veth.4.html) 和[以太网桥接](https://docs.kernel.org/networking/bridge.html)
     - 定义 ARP 的 [RFC 826](https://www.rfc-editor.org/rfc/rfc826)

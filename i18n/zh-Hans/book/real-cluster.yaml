@@ -228,8 +228,8 @@ summary:
     - 执行命令之前，先确认它发往哪个集群。
     - 真实环境的时序每次都不同，测试要多跑几遍才可信。
 the-end:
-  source: mna2mt
-  linted: ko7t61
+  source: vqedwe
+  linted: cstzju
   text: |-
     ## 主线到此结束
 
@@ -251,6 +251,6 @@ the-end:
     | 为值班做准备 | [故障演练](/incidents/)，以及真实发生过的故障 |
     | 考取认证（CKA 或 CKAD） | [模拟考试](/exam/) |
     | 理解或扩展 Kubernetes | [控制平面与节点](./containers.mdx) |
-    | 跟踪一个数据包 | [Pod 网络](./network-model.mdx)，然后是 [Service](./pod-to-service.mdx) |
+    | 跟踪一个数据包 | [Pod 网络](./pod-to-pod-same-node.mdx)，然后是 [Service](./pod-to-service.mdx) |
     | 运行自己的集群 | [运维集群](./install.mdx) |
     | 保护集群 | [安全](./secrets.mdx) |
