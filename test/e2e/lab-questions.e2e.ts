@@ -33,7 +33,7 @@ test("a prediction is skipped or answered by its run, and can be corrected", AXE
 test("each right row moves the packet, and the last one solves the lab", AXE, async ({ page }) => {
   await open(page, "pod-to-pod-cross-node/six-hops");
   const picture = page.locator(".lab-answer-picture");
-  await expect(page.locator(".wb-files, .wb-terminal").filter({ visible: true })).toHaveCount(0);
+  await expect(page.locator('.wb-files, .wb-stack[data-folded="false"]')).toHaveCount(0);
   await answerQuestions(page, {
     asks: "gateway",
     places: ["eth0-a", "cni0-1", "eth0-1", "eth0-2", "cni0-2", "eth0-b"],

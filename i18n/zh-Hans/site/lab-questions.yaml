@@ -2,10 +2,6 @@ invitePrediction:
   source: kfxnip
   linted: sw9il5
   text: 先做出预测，再看看会发生什么。
-inviteAnswer:
-  source: de1ma8
-  linted: whqmbb
-  text: 可以反复尝试，不限次数。
 inviteLooking:
   source: 1jxdmj
   linted: boamo8

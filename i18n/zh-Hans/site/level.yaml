@@ -18,6 +18,10 @@ broken:
   source: s4be5w
   linted: 255o64
   text: 不再满足
+showSyntax:
+  source: uihakv
+  linted: 8tenl1
+  text: 查看语法
 example:
   source: excku8
   linted: flhzjj

@@ -22,6 +22,10 @@ wholeTask:
   source: zxf0da
   linted: 8nwid5
   text: 完整任务
+more:
+  source: mtivi0
+  linted: 21clii
+  text: 更多
 help:
   source: 0m2xvv
   linted: i89tar
@@ -146,10 +150,6 @@ solvedLead:
   source: q73dxi
   linted: ab5isa
   text: 完成了。
-allHold:
-  source: kfj2md
-  linted: u67voe
-  text: 任务的各项要求都已满足。
 heldAlways:
   source: 160msr
   linted: ih3u6u

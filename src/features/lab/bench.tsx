@@ -19,7 +19,7 @@ import { useReward } from "./result/use-reward.tsx";
 import { reveal } from "./reveal.ts";
 import { Guide } from "./task/guide.tsx";
 import { loopText } from "./text/loop.ts";
-import { TerminalStack } from "./terminal-stack.tsx";
+import { needsTerminal, opensInTerminal, TerminalStack } from "./terminal-stack.tsx";
 import { type BenchProps, useBench } from "./use-bench.ts";
 
 const LazyRunTerminal = lazyComponent(async () => (await import("./step-into/run-terminal.tsx")).RunTerminal);
@@ -34,7 +34,7 @@ export function Bench(props: BenchProps): ReactNode {
   const [terminalUse, setTerminalUse] = useState<TerminalUse>("unused");
   const { lab, score, terminal, type, offer, startOver } = useBench(props, {
     canSplit: hasTools,
-    takesFocus: !handover.isEditing && mainActivityOf(card) === "commands",
+    takesFocus: !handover.isEditing && opensInTerminal(card),
     onFocus: () => setTerminalUse("active"),
   });
   const questionPicture = findQuestionPicture(lab, { hasTools });
@@ -53,12 +53,7 @@ export function Bench(props: BenchProps): ReactNode {
   const runStep = (commands: string): void => inOwnTerminal(type)(linesToRun(session, commands));
   const leaveTerminal = (): void => setTerminalUse((use) => (use === "active" ? "left" : use));
   const terminals = (
-    <TerminalStack
-      card={card}
-      cover={runTerminal}
-      isWanted={terminalUse !== "unused" || hasTools}
-      onOpen={() => offer("")}
-    >
+    <TerminalStack cover={runTerminal} isIdle={terminalUse === "unused" && !hasTools && isTerminalIdle(lab)}>
       {terminal}
     </TerminalStack>
   );
@@ -108,6 +103,10 @@ export function Bench(props: BenchProps): ReactNode {
       />
     </BenchFrame>
   );
+}
+
+function isTerminalIdle({ card, state, position }: RunningLab): boolean {
+  return state.commands.length === 0 && !needsTerminal(card, position.current);
 }
 
 /** A terminal in a failed run lasts until the learner's next action. */

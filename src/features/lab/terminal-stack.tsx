@@ -1,28 +1,41 @@
-import { type ReactNode, useState } from "react";
-import { flushSync } from "react-dom";
+import { type ReactNode, useRef, useState } from "react";
 import { type BenchCard, mainActivityOf } from "../../runtime/protocol/card.ts";
+import { isGuess, isQuestion, listSteps, type Step } from "./loop/steps.ts";
 import { labQuestionsText } from "./text/lab-questions.ts";
 
 interface Props {
-  readonly card: BenchCard;
-  /** The terminal of a test run, or null. */
-  readonly cover: ReactNode;
-  readonly isWanted: boolean;
-  /** Focuses the terminal. */
-  readonly onOpen: () => void;
+  /** The terminal of a test run. */
+  readonly cover?: ReactNode;
+  readonly isIdle: boolean;
   readonly children: ReactNode;
 }
 
-/** The learner's terminal. In a lab that has only questions, it waits behind a button. */
-export function TerminalStack({ card, cover, isWanted, onOpen, children }: Props): ReactNode {
+/** Neither a lab of questions nor a prediction needs commands. */
+export function needsTerminal(card: BenchCard, step: Step | undefined): boolean {
+  return mainActivityOf(card) !== "answers" && !(isQuestion(step) && isGuess(card, step));
+}
+
+export function opensInTerminal(card: BenchCard): boolean {
+  return mainActivityOf(card) === "commands" && needsTerminal(card, listSteps(card)[0]);
+}
+
+/** The learner's terminal. An idle one waits behind a button, and opens when it gets the focus. */
+export function TerminalStack({ cover = null, isIdle, children }: Props): ReactNode {
+  const stack = useRef<HTMLDivElement>(null);
   const [isOpened, setOpened] = useState(false);
-  const isFolded = mainActivityOf(card) === "answers" && !isWanted && !isOpened;
+  const isFolded = isIdle && !isOpened && cover === null;
   const open = (): void => {
-    flushSync(() => setOpened(true));
-    onOpen();
+    setOpened(true);
+    stack.current?.querySelector<HTMLElement>("textarea, input")?.focus({ preventScroll: true });
   };
   return (
-    <div className="wb-stack" data-covered={cover !== null || isFolded} data-folded={isFolded}>
+    <div
+      ref={stack}
+      className="wb-stack"
+      data-covered={cover !== null}
+      data-folded={isFolded}
+      onFocus={({ target }) => target.closest(".wb-terminal") && setOpened(true)}
+    >
       {children}
       {cover}
       {isFolded ? (

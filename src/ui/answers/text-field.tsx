@@ -31,7 +31,7 @@ export function TextField({ name, labelledBy, value, isLocked, onAnswer, unit }:
         value={text}
         onChange={(event) => onAnswer(event.target.value)}
       />{" "}
-      <span>{unit === undefined ? "" : labText[`unit.${unit}`]()}</span>
+      <span>{unit === undefined ? "" : labText[`unit.${unit === "number" ? "count" : unit}`]()}</span>
     </label>
   );
 }

@@ -1,7 +1,7 @@
 // The panes that a lab shows while its engine loads. They use the markup of the real panes, so that the layout does not
 // shift.
 import { createElement, type ReactNode, Suspense } from "react";
-import { type BenchCard, keepsRun, mainActivityOf } from "../../../runtime/protocol/card.ts";
+import { type BenchCard, keepsRun } from "../../../runtime/protocol/card.ts";
 import { EarlyPrompt } from "../../../workbench/terminal/early-prompt.tsx";
 import { useLoaded } from "../../../ui/loading/use-loaded.ts";
 import { initialOptionsOf } from "../../../pictures/views/initial-options.ts";
@@ -19,6 +19,7 @@ import { draftIn } from "../predictions/parts.ts";
 import { Question } from "../predictions/question.tsx";
 import { ANSWER_PICTURES, findSubjectFile, SubjectFile } from "../predictions/subject.tsx";
 import { loadStartState } from "../../../workbench/session/load-start-state.ts";
+import { needsTerminal, opensInTerminal, TerminalStack } from "../terminal-stack.tsx";
 import { Conditions } from "../level/conditions.tsx";
 
 interface Props {
@@ -126,19 +127,15 @@ function UntouchedPicture({ card: { id, view, firstFrame: data, firstPicture } }
 
 export function EarlyTerminal({ card }: Props): ReactNode {
   return (
-    <div className="wb-stack">
+    <TerminalStack isIdle={!needsTerminal(card, listSteps(card)[0])}>
       <section className="wb-panel wb-terminal" aria-label={workbenchText.terminal()}>
         <header className="wb-panel-head">
           <h3>{workbenchText.terminal()}</h3>
         </header>
         <div className="wb-screens">
-          <EarlyPrompt
-            id={card.id}
-            suggests={card.level === undefined}
-            takesFocus={mainActivityOf(card) === "commands"}
-          />
+          <EarlyPrompt id={card.id} suggests={card.level === undefined} takesFocus={opensInTerminal(card)} />
         </div>
       </section>
-    </div>
+    </TerminalStack>
   );
 }

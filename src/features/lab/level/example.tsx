@@ -12,6 +12,16 @@ export function Example({ card: { level } }: { readonly card: BenchCard }): Reac
   );
 }
 
+/** A finale is unaided, so the learner has to ask for its example. */
+export function FoldedExample({ card }: { readonly card: BenchCard }): ReactNode {
+  return card.level?.example === undefined ? null : (
+    <details className="level-reminder">
+      <summary>{levelText.showSyntax()}</summary>
+      <Example card={card} />
+    </details>
+  );
+}
+
 /** A wrapped line continues further in than it began, so that it does not read as another field or command. */
 function drawLine(line: string, row: number): ReactNode {
   const indent = line.search(/[^ ]/) + 2;

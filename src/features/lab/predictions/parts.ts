@@ -52,6 +52,13 @@ function takesMarks({ question, row }: Part): boolean {
   return question.kind === "many" || (question.kind === "table" && isMatrix(question) && row !== undefined);
 }
 
+/** Whether one of its own options already stands for an empty answer. */
+export function hasOptionForNone({ question }: Part): boolean {
+  const options = question.kind === "many" ? question.options : [];
+  const columns = question.kind === "table" ? question.columns.map(({ id }) => id) : [];
+  return [...options, ...columns].some((id) => id === "none" || id === "nothing");
+}
+
 /** Whether one click answers it. */
 export function isOneChoice({ question, row }: Part): boolean {
   if (row === undefined) return question.kind === "choice";

@@ -6,7 +6,7 @@ import { isSame } from "../loop/submission.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { loopText } from "../text/loop.ts";
 import { labQuestionsText } from "../text/lab-questions.ts";
-import { answerIn, draftIn, isComplete, isOneChoice, withPart } from "./parts.ts";
+import { answerIn, draftIn, hasOptionForNone, isComplete, isOneChoice, withPart } from "./parts.ts";
 import { keepFocus } from "./keep-focus.ts";
 import { Question } from "./question.tsx";
 import { canJudge } from "./react-to-answer.ts";
@@ -35,8 +35,6 @@ export function QuestionForm({ lab, step }: Props): ReactNode {
     if (step.checks.length === 0) goOn();
   };
   const edit = isOneChoice(step) ? send : (value: Answer): void => lab.draft(step.id, value);
-  const answerLabel =
-    isComplete(step, draft) && isEmptyAnswer(draft) ? labQuestionsText.noneOfThese() : loopText.answer();
   return (
     <form
       ref={keepFocus}
@@ -54,7 +52,7 @@ export function QuestionForm({ lab, step }: Props): ReactNode {
             data-action={canGoOn ? "continue" : "answer"}
             disabled={!isComplete(step, draft)}
           >
-            {canGoOn ? loopText.continue() : answerLabel}
+            {canGoOn ? loopText.continue() : labelAnswer(step, draft)}
           </button>
         )}
         {canSkip && !canGoOn ? (
@@ -65,6 +63,11 @@ export function QuestionForm({ lab, step }: Props): ReactNode {
       </div>
     </form>
   );
+}
+
+function labelAnswer(step: QuestionStep, draft: Answer): string {
+  const meansNone = isComplete(step, draft) && isEmptyAnswer(draft) && !hasOptionForNone(step);
+  return meansNone ? labQuestionsText.noneOfThese() : loopText.answer();
 }
 
 /** A verdict belongs to the answer that produced it. */

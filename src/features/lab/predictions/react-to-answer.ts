@@ -53,7 +53,7 @@ function describeGoal({ words, phrases }: BenchCard, failure: Finding): Reaction
 function invite(card: BenchCard, step: QuestionStep): Reaction {
   if (isGuess(card, step)) return { tone: "plain", text: labQuestionsText.invitePrediction() };
   const isInCluster = card.observations?.includes(step.question.id) === true;
-  return { tone: "plain", text: isInCluster ? labQuestionsText.inviteLooking() : labQuestionsText.inviteAnswer() };
+  return { tone: "plain", text: isInCluster ? labQuestionsText.inviteLooking() : undefined };
 }
 
 /** What a check proves could give its other rows away, so it waits for the last one. */

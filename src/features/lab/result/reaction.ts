@@ -255,7 +255,7 @@ function describeSuccess(card: BenchCard): Pick<Reaction, "praise" | "text"> {
   const goal = listSteps(card)
     .flatMap(({ checks }) => checks)
     .findLast((id) => goals.includes(id));
-  if (stage !== undefined || goal === undefined) return { text: loopText.allHold() };
+  if (stage !== undefined || goal === undefined) return {};
   return count > 1 ? { text: loopText.heldAlways({ count }) } : { praise: words.checks[goal]?.title };
 }
 

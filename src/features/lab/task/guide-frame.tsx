@@ -4,10 +4,11 @@ import { type ReactNode, useState } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { Example } from "../level/example.tsx";
+import { FoldedExample } from "../level/example.tsx";
 import type { Step } from "../loop/steps.ts";
 import { loopText } from "../text/loop.ts";
 import { Brief, TaskText } from "./brief.tsx";
+import { Scroller } from "./scroller.tsx";
 
 interface Props {
   readonly card: BenchCard;
@@ -49,19 +50,13 @@ export function GuideFrame({ card, head, help, onRun, isSolved = false, hints = 
           </button>
         ))}
       </div>
-      <div
-        className="lab-step"
-        tabIndex={0}
-        role="group"
-        aria-label={workbenchText.task()}
-        hidden={drawer === "wholeTask"}
-      >
+      <Scroller className="lab-step" label={workbenchText.task()} isHidden={drawer === "wholeTask"}>
         {children}
-      </div>
+      </Scroller>
       {drawer === undefined ? null : (
-        <div className="lab-drawer" tabIndex={0} role="group" aria-label={loopText[drawer]()}>
+        <Scroller className="lab-drawer" label={loopText[drawer]()}>
           {drawer === "help" ? help : <Brief card={card} onRun={onRun} />}
-        </div>
+        </Scroller>
       )}
     </section>
   );
@@ -73,7 +68,7 @@ export function StepText({ card, step, onRun }: Pick<Props, "card" | "onRun"> & 
     return (
       <>
         <TaskText text={step.text} onRun={onRun} />
-        {step.question === undefined ? <Example card={card} /> : null}
+        {step.question === undefined ? <FoldedExample card={card} /> : null}
       </>
     );
   const [check = step.id] = step.checks;
@@ -86,7 +81,7 @@ export function StepText({ card, step, onRun }: Pick<Props, "card" | "onRun"> & 
         </p>
       )}
       {card.words.steps === undefined ? (
-        <div className="lab-context" tabIndex={0} role="group" aria-label={loopText.wholeTask()} aria-live="off">
+        <div aria-live="off">
           <Brief card={card} onRun={onRun} />
         </div>
       ) : null}

@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { type ReactNode, type RefObject, useEffect, useRef } from "react";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { reveal } from "../reveal.ts";
@@ -65,11 +65,12 @@ export function Guide({ lab, score, onRun }: ScoreProps): ReactNode {
 
 function CurrentStep({ lab, onRun }: Props): ReactNode {
   const { current, steps } = lab.position;
+  const text = useRevealedStep(current?.text);
   if (current === undefined) return null;
   const isRevisited = current.question === undefined && steps.some((step) => step === current && step.isDone);
   return (
     <>
-      <div aria-live="polite" data-step={current.id}>
+      <div ref={text} aria-live="polite" data-step={current.id}>
         <div key={current.text} className="lab-step-text">
           <StepText card={lab.card} step={current} onRun={onRun} />
         </div>
@@ -86,6 +87,17 @@ function CurrentStep({ lab, onRun }: Props): ReactNode {
       ) : null}
     </>
   );
+}
+
+/** On a phone, the next step would otherwise open above the screen. */
+function useRevealedStep(text: string | undefined): RefObject<HTMLDivElement | null> {
+  const element = useRef<HTMLDivElement>(null);
+  const shown = useRef(text);
+  useEffect(() => {
+    if (shown.current !== text) reveal(element.current);
+    shown.current = text;
+  }, [text]);
+  return element;
 }
 
 /** What the lab has shown, and where to go from here. */

@@ -9,7 +9,9 @@ interface Props extends Pick<Position, "steps" | "current"> {
 /** One dot for each step. The goals after the first open one stay closed, because they could give its cause away. */
 export function StepList({ steps: all, current, onChoose }: Props): ReactNode {
   const open = all.findIndex(({ isDone, question }) => !isDone && question === undefined);
-  const steps = all.filter(({ isFollowUp }) => open < 0 || !isFollowUp);
+  // The ending offers the follow-up questions, which become steps once the learner takes them up.
+  const isFollowingUp = all.some(({ id, isFollowUp, isAnswered }) => isFollowUp && (isAnswered || id === current?.id));
+  const steps = all.filter(({ isFollowUp }) => !isFollowUp || (open < 0 && isFollowingUp));
   return steps.length < 2 ? null : (
     <div className="lab-steps" role="toolbar" aria-label={loopText.steps()}>
       {steps.map(({ id, checks, isAnswered, ...step }, index) => {

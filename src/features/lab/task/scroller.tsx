@@ -1,0 +1,65 @@
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { loopText } from "../text/loop.ts";
+
+interface Props {
+  readonly className: string;
+  readonly label: string;
+  readonly isHidden?: boolean;
+  readonly children: ReactNode;
+}
+
+type Side = "below" | "beside";
+
+/** In pixels. Less than this is only the padding after the text. */
+const HIDDEN_MIN = 8;
+const PAGE_SHARE = 0.75;
+
+/** A box that says when it has more text than fits, because many browsers hide their scrollbars. */
+export function Scroller({ className, label, isHidden = false, children }: Props): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const [side, setSide] = useState<Side>();
+  useEffect(() => (box.current === null ? undefined : watchRest(box.current, setSide)), []);
+  return (
+    <>
+      <div ref={box} className={className} tabIndex={0} role="group" aria-label={label} hidden={isHidden}>
+        {children}
+      </div>
+      {side === undefined ? null : (
+        <div className="lab-more">
+          <button type="button" tabIndex={-1} onClick={() => box.current && showRest(box.current, side)}>
+            {loopText.more()} <span aria-hidden="true">{side === "below" ? "↓" : "→"}</span>
+          </button>
+        </div>
+      )}
+    </>
+  );
+}
+
+function findRest(box: HTMLElement): Side | undefined {
+  if (box.scrollHeight - box.clientHeight - box.scrollTop >= HIDDEN_MIN) return "below";
+  return box.scrollWidth - box.clientWidth - box.scrollLeft >= HIDDEN_MIN ? "beside" : undefined;
+}
+
+function watchRest(box: HTMLElement, onChange: (side: Side | undefined) => void): () => void {
+  const measure = (): void => onChange(findRest(box));
+  const sizes = new ResizeObserver(measure);
+  const observeSizes = (): void => {
+    sizes.disconnect();
+    for (const element of [box, ...Array.from(box.children)]) sizes.observe(element);
+  };
+  const contents = new MutationObserver(observeSizes);
+  contents.observe(box, { childList: true, subtree: true });
+  observeSizes();
+  box.addEventListener("scroll", measure);
+  return () => {
+    sizes.disconnect();
+    contents.disconnect();
+    box.removeEventListener("scroll", measure);
+  };
+}
+
+/** The button goes away at the end, and would take the focus with it. */
+function showRest(box: HTMLElement, side: Side): void {
+  box.focus({ preventScroll: true });
+  box.scrollBy(side === "below" ? { top: box.clientHeight * PAGE_SHARE } : { left: box.clientWidth * PAGE_SHARE });
+}

@@ -1,0 +1,68 @@
+// What a learner sees on opening a lab, whether it is offered or retired.
+import type { Locator } from "@playwright/test";
+import { labs } from "@workbook/labs";
+import { listMissingThings, type Screen } from "../labs/named-things.ts";
+import { listClippedTexts } from "./support/clipped-text.ts";
+import { apply, embedPath, expect, openLab, test, waitForGrade, waitForLab, write } from "./support/page.ts";
+
+const LAPTOP = { width: 1280, height: 720 };
+const PHONE = { width: 390, height: 844 };
+const softly = expect.configure({ soft: true, timeout: 5000 });
+
+test.use({ viewport: LAPTOP, reducedMotion: "reduce" });
+
+async function expectWholeText(bench: Locator, id: string): Promise<void> {
+  for (const size of [PHONE, LAPTOP]) {
+    await bench.page().setViewportSize(size);
+    const message = `${id} at ${size.width} px`;
+    await softly.poll(() => bench.locator(".lab-guide").evaluate(listClippedTexts), { message }).toEqual([]);
+  }
+}
+
+async function readScreen(bench: Locator): Promise<Screen> {
+  const controls = bench.locator("button:visible, [role=button]:visible, select:visible option");
+  return { controls: await controls.allTextContents(), hasTable: (await bench.locator("table:visible").count()) > 0 };
+}
+
+for (const [chapter, own] of Map.groupBy(labs, ({ id }) => id.split("/")[0]))
+  test(`the labs of ${chapter} show their whole task, and have what it names`, async ({ page }) => {
+    test.setTimeout(60_000 * (own.length + 1));
+    for (const lab of own) {
+      await page.goto(`${embedPath}?lab=${lab.id}`);
+      const bench = await waitForLab(page, lab.id);
+      await expectWholeText(bench, lab.id);
+      const wholeTask = bench.getByRole("button", { name: "Whole task" });
+      if (await wholeTask.isVisible()) {
+        await wholeTask.click();
+        await expectWholeText(bench, lab.id);
+      }
+      await softly.poll(async () => listMissingThings(lab, await readScreen(bench)), { message: lab.id }).toEqual([]);
+    }
+  });
+
+test("a button leads to the end of a long task", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 560 });
+  const bench = await openLab(page, embedPath, "dns/write-the-zone");
+  const more = bench.locator(".lab-more > button");
+  await expect(more).toBeVisible();
+  await expect(async () => {
+    await more.click();
+    await expect(more).toBeHidden({ timeout: 1000 });
+  }).toPass();
+  await expect(bench.getByRole("checkbox").last()).toBeInViewport();
+  // One of its options is "no address".
+  await expect(bench.locator("[data-action=answer]")).toHaveText("Answer");
+});
+
+test("a prediction folds the terminal, and a phone shows the step after a repair", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  const bench = await openLab(page, embedPath, "probes/database-down");
+  await expect(bench.locator(".wb-stack")).toHaveAttribute("data-folded", "true");
+  const starter = await bench.getByLabel("api.yaml", { exact: true }).inputValue();
+  await write(bench, "api.yaml", starter.replace("path: /healthz", "path: /livez"));
+  await bench.getByRole("button", { name: "Open a terminal", exact: true }).click();
+  await bench.locator(".wb-terminal").evaluate((terminal) => terminal.scrollIntoView());
+  await apply(bench);
+  await waitForGrade(bench);
+  await expect(bench.locator('.lab-step [data-step*="withheld"]')).toBeInViewport({ ratio: 0.95 });
+});
