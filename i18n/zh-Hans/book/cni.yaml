@@ -86,6 +86,22 @@ what-has-to-happen-for-each-pod:
     ## 接线由插件完成
 
     Kubernetes 要求所有 Pod 都能互通，却不负责接线，因为没有哪种接法适合所有网络（001-18、004-10）。容器运行时会运行一个叫作**插件**（plugin）的小程序，告诉它要接入哪个沙箱。**CNI**（容器网络接口）就是这次调用的规范（000-53、000-56、003-59、003-189）。
+six-plugins-that-provide-an-interface:
+  source: 2ikq14
+  linted: 1om3jw
+  text: |-
+    ### 六个常用插件
+
+    官方并没有“六个常用插件”的清单，下面是本书从 CNI 项目自带的插件中选出的（000-57）。本章使用 `bridge`，[附录](./cni-plugins.mdx)中有它们的对比。
+
+    | 插件 | Pod 得到什么 |
+    | --- | --- |
+    | `bridge` | 接到节点网桥上的 veth pair |
+    | `ptp` | 直连节点的 veth pair，不用网桥 |
+    | `macvlan` | 直接接入节点所在链路的接口，有自己的硬件（MAC）地址 |
+    | `ipvlan` | 同上，但使用节点的 MAC 地址 |
+    | `vlan` | 接入某个 VLAN 的接口，VLAN 是共用节点链路的独立网络 |
+    | `loopback` | 供 `localhost` 使用的 `lo` 接口 |
 read-the-configuration:
   source: c8zrsr
   linted: cm24pg
@@ -331,11 +347,10 @@ quiz:
 
     [[1]]
 further-reading:
-  source: 8837gz
-  linted: s7pir8
+  source: jkbqvq
+  linted: frongw
   text: |-
     ## 延伸阅读
 
-    - 选读附录：[六种 CNI 插件](./cni-plugins.mdx)，介绍接入 Pod 的其他方式，以及如何手动调用插件
     - [CNI 规范](https://www.cni.dev/docs/spec/)和[官方插件](https://www.cni.dev/plugins/current/)
     - [Flannel](https://github.com/flannel-io/flannel)、[Calico 的架构](https://docs.tigera.io/calico/latest/reference/architecture/overview)和 [Cilium 的路由模式](https://docs.cilium.io/en/stable/network/concepts/routing/)

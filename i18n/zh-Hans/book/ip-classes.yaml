@@ -185,12 +185,12 @@ the-node-that-gets-no-pod-cidr:
 
     [[1]]
 classes-are-history:
-  source: 7mimyt
-  linted: dl6iid
+  source: m4ct8b
+  linted: i3bckq
   text: |-
     ## 五类地址
 
-    在 CIDR 出现之前，地址的开头几位决定了前缀，当时写作**子网掩码**（subnet mask）：
+    在 CIDR 出现之前，地址的开头几位决定了前缀，当时写作**子网掩码**（subnet mask）（000-94、000-95、000-96、000-97、000-98、000-99、000-100、000-101）：
 
     | 类别 | 开头几位 | 第一个数 | 掩码或用途 |
     | --- | --- | --- | --- |
@@ -199,6 +199,8 @@ classes-are-history:
     | C | `110` | 192–223 | `255.255.255.0`（/24） |
     | D | `1110` | 224–239 | **组播**（multicast） |
     | E | `1111` | 240–255 | 保留 |
+
+    A 类中的 0 和 127 有特殊用途，所以实际分配的只有 1 到 126。
 special-addresses:
   source: 2zlr45
   linted: t2rzxs
@@ -218,15 +220,6 @@ special-addresses:
     课程笔记列出了“十类 IP 地址”，即五种地址分类，加上五种特殊地址，而后者其实只是这些分类中的网段。路由器早已不看这些分类了（000-93）。笔记的私有地址列表漏掉了 172.16 与 172.31 之间的连接号（000-111），也没有提到共享地址段 `100.64.0.0/10` 和文档地址段（000-114）。每个节点一个 /24 只是惯例，就像每个机架一个 /24 一样（000-62）。AWS 上的默认插件就直接从节点所在的网络给 Pod 分配地址（003-65）。笔记中的“无类别域间路由”即 CIDR，“子网掩码”即 subnet mask，“缺省路由”即默认路由。
 
     :::
-more-practice:
-  source: pfik8s
-  linted: 2lv81x
-  text: |-
-    ## 更多练习
-
-    本实验要你[确定各网段的大小](./addressing.mdx#size-the-cluster-cidr)，也允许使用共享地址段 `100.64.0.0/10`。
-
-    [[1]]
 troubleshooting:
   source: iegxwg
   linted: o948m6
