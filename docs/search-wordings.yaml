@@ -333,7 +333,6 @@ crds:
     - conversion webhook failed
   ensure CRDs:
     - resource mapping not found for name
-programming:
   "#who-owns-which-field":
     - Apply failed with conflict
 pod-to-pod-cross-node:

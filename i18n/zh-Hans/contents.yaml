@@ -190,10 +190,6 @@ parts.8.chapters.crds.title:
   source: 28zzhf
   linted: fjvmf2
   text: 自定义资源与 Operator
-parts.8.chapters.programming.title:
-  source: ge6bnx
-  linted: loa81u
-  text: 面向 API 编程
 parts.9.title:
   source: 4ttviz
   linted: e2xiqm
@@ -274,10 +270,6 @@ parts.12.chapters.audit.title:
   source: 6etibb
   linted: lzdgwa
   text: 这是谁干的？
-appendices.shared-memory.title:
-  source: 831x51
-  linted: c39jj6
-  text: Pod 内的共享内存
 appendices.cni-plugins.title:
   source: 4cb9js
   linted: yxt6qc
@@ -298,10 +290,6 @@ appendices.tenancy.title:
   source: rjl7w8
   linted: xnq1xo
   text: 多个团队共用集群
-appendices.isolation-boundaries.title:
-  source: 66ps7v
-  linted: re9hwj
-  text: 八种隔离边界
 appendices.addressing.title:
   source: 972j7b
   linted: c17gl1
@@ -382,3 +370,15 @@ merged.in-and-out.title:
   source: 4o6etg
   linted: 3kc3hu
   text: 如何选择应用的暴露方式
+merged.programming.title:
+  source: ge6bnx
+  linted: loa81u
+  text: 面向 API 编程
+merged.shared-memory.title:
+  source: 831x51
+  linted: c39jj6
+  text: Pod 内的共享内存
+merged.isolation-boundaries.title:
+  source: 66ps7v
+  linted: re9hwj
+  text: 八种隔离边界

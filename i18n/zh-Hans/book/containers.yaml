@@ -151,8 +151,8 @@ a-container-is-a-process/figure1.rows.3.fields.0.label:
   linted: svvtgf
   text: Linux 内核
 namespaces-what-a-process-sees:
-  source: yfpvgv
-  linted: 44yi4v
+  source: s5xszv
+  linted: s4wiod
   text: |-
     ## 命名空间：进程能看到什么
 
@@ -171,6 +171,12 @@ namespaces-what-a-process-sees:
     [[2]]
 
     运行的是节点自己的 `ip` 程序，显示的却是 Pod 的地址。这样一来，即使镜像里没有网络工具，也能借用节点上的。而 `kubectl exec` 会进入容器的所有命名空间，因此只能找到容器里的程序。
+
+    Pod 内的容器也正是靠共用命名空间来协作的。两个程序传递视频帧时，可以用**共享内存**（shared memory）操作同一份数据，省去复制。Linux 把它放在 **IPC 命名空间**里，IPC 即进程间通信。在 Pod `duo` 的一个容器里创建内存段，再列出另一个容器能看到的内存段：
+
+    [[3]]
+
+    内存段属于命名空间，所以 `ipcmk` 退出后它还在。别的 Pod 即使在同一个节点上也看不到。`/dev/shm` 和 `/dev/mqueue` 中具名的内存段和消息队列也是如此。
 create-namespaces:
   source: 655hak
   linted: dggczr
@@ -364,6 +370,13 @@ one-kernel-for-all:
     副本成本低，正适合微服务：把系统拆成独立部署的小服务，每个服务有自己的镜像，按需运行若干 Pod（001-32、001-33、001-34）。
 
     :::
+more-practice:
+  source: 9fdn2f
+  linted: j22son
+  text: |-
+    ## 更多练习
+
+    [[1]]
 troubleshooting:
   source: svkjq8
   linted: r55hf1

@@ -97,13 +97,30 @@ define-a-kind:
     [[2]]
 
     不用重启任何组件，现在就可以查看、编辑、监听和删除 Bakery，也可以给它打标签（001-37）。`HOT` 列是空的，因为还没有程序写入过状态。
+the-schema-protects-your-data:
+  source: m8f7dj
+  linted: 03qlan
+  text: |-
+    ## Schema 保护数据
+
+    每次写入，API 服务器都会按 Schema 校验：
+
+    [[1]]
+
+    Schema 中没有列出的字段一律不会存储，除非 Schema 的相应部分设置了 `x-kubernetes-preserve-unknown-fields: true`。遇到这种字段，`kubectl apply` 通常会报错。如果加上 `--validate=false`，API 服务器就会悄悄丢弃该字段，只存储其余内容，这称为**字段剪裁**（pruning）。
+
+    :::source
+
+    课程笔记中的 CRD（自定义资源定义）没有缩进（001-42），没有 Schema（模式）（001-43），也没有 `names.kind`（001-45），任何一项都会导致 API 服务器拒绝。
+
+    :::
 write-the-controller:
-  source: 9jwg23
-  linted: psw679
+  source: qqg69b
+  linted: 04lo77
   text: |-
     ## 配上控制器
 
-    CRD 只描述数据（001-39），所以面包房还没有烤箱。Operator 就是处理这种资源的普通[控制器](./controllers.mdx)（002-85），几行 shell 就能写一个。下面的脚本为每个 Bakery 提交一个 Deployment，每台烤箱对应一个副本，并把就绪副本数写入 `status.hot`。它使用 ServiceAccount `baker` 的身份，与在 Pod 中运行时一样：
+    CRD 只描述数据（001-39），所以面包房还没有烤箱。Operator 就是处理这种资源的普通[控制器](./controllers.mdx)（002-85），几行 shell 就能写一个。下面的脚本为每个 Bakery 提交一个 Deployment，每台烤箱对应一个副本，属主设为该 Bakery，并把就绪副本数写入 `status.hot`。它使用 ServiceAccount `baker` 的身份，与在 Pod 中运行时一样：
 
     [[1]]
 
@@ -115,13 +132,45 @@ write-the-controller:
 
     [[3]]
 
-    Bakery 有了对应的 Deployment，`HOT` 列也有值了。现在试着给 Deployment 扩容来增加烤箱：
+    Bakery 有了对应的 Deployment，`HOT` 列也有值了。数据库的 Operator 也是同样的循环，只是包含更多运维知识，比如怎样把从库提升为主库、怎样备份。
+who-owns-which-field:
+  source: 87qyoa
+  linted: 67372q
+  text: |-
+    ### 字段归谁管
 
-    [[4]]
+    写入方从来不止 Operator 一个。假设同事想要五台烤箱，直接去改 Deployment：
 
-    Operator 又改了回去，因为 Bakery 里写的仍是 2。**要改就改自定义资源，不要改 Operator 据此生成的对象**。
+    [[1]]
 
-    数据库的 Operator 也是同样的循环，只是包含更多运维知识，比如怎样把从库提升为主库、怎样备份。另外，这个脚本靠轮询而不是监听，Bakery 删除后还会留下 Deployment。[下一章](./programming.mdx)会解决这两个问题。
+    同事和 Operator 用的都是 **Server-Side Apply**（服务端合并）：客户端只发送自己关心的字段，API 服务器据此创建对象，或者合并到已有的对象里。API 服务器还会为每个字段记录**字段管理器**（field manager），即最后修改它的客户端。用 `kubectl get -o yaml --show-managed-fields` 可以查看这些记录。
+
+    `replicas` 归 `baker` 管，只要有一处这样的**冲突**（conflict），整次 apply 就会失败。同事可以不写这个字段，也可以用 `--force-conflicts` 接管它。patch、update 和 `kubectl scale` 则不打招呼就接管：
+
+    [[2]]
+
+    Operator 又强行收回了这个字段，因为 Bakery 里写的仍是 2。**要改就改自定义资源，不要改 Operator 据此生成的对象**。
+write-an-operator:
+  source: ad83vh
+  linted: waqc03
+  text: |-
+    ### 用 watch 代替轮询
+
+    我们的脚本每 5 秒获取一遍所有 Bakery，响应却依然滞后。真正的 Operator 会等在 watch 上，通常借助 Go 语言的 **client-go**（官方客户端库）。本书的程序要在浏览器里运行，所以用 JavaScript 编写，并改用[一个小巧的替代品](../guide/lab-reference.md#programs-as-answers)，发出的 HTTP 请求是一样的。下面只看循环本身，`reconcile` 仅打印一行：
+
+    [[1]]
+
+    之所以有第二轮，是因为新建的 watch 会先报告已有的对象。第三轮则紧跟着你的修改。但 Pod 就绪或同事给 Deployment 扩缩容时，Bakery 并没有变，这个循环要等到超时才会发现。所以 Go 框架 **controller-runtime** 会同时监听这两类对象，并顺着 Deployment 的属主引用找到需要调谐的 Bakery。
+
+    完整的 `reconcile` 还要写入。与其他写入方并存时，有三种写法：
+
+    | 目的 | 调用 | 如果你读取之后有别的客户端写入过 |
+    | --- | --- | --- |
+    | 让 Deployment 保持期望的样子 | `api.apply(path, object, { fieldManager, force })` | 带上 `force` 就能收回自己的字段 |
+    | 设置某个字段，比如状态 | `api.patch(path + "/status", change, "merge")` | 其他字段保留，但你发送的列表会整个替换原列表 |
+    | 根据旧值计算新值 | 先 `api.get(path)`，再 `api.update(path, object)` | 抛出错误，其 `code` 为 409 |
+
+    遇到 [409 Conflict](./etcd.mdx#concurrent-writes-and-resourceversion)，要重新读取，从头再来。千万不要为了不报错而去掉 `resourceVersion`：对大多数内置类型，这会覆盖对方的修改，称为**更新丢失**（lost update）。每次调谐还要用 `try` 和 `catch` 包起来，免得一个错误就让 Operator 退出。
 install-in-the-right-order:
   source: k12rx3
   linted: 2co7eu
@@ -135,23 +184,6 @@ install-in-the-right-order:
     :::source
 
     课程笔记说使用 CRD 有几个步骤，却只给出了第一步（001-38）。笔记还说 CRD 定义了“模式、版本和行为”，但行为其实来自控制器（001-39）。
-
-    :::
-the-schema-protects-your-data:
-  source: kho5z3
-  linted: 59dcbh
-  text: |-
-    ## Schema 保护数据
-
-    每次写入，API 服务器都会按 Schema 校验：
-
-    [[1]]
-
-    Schema 中没有列出的字段一律不会存储，除非 Schema 的相应部分设置了 `x-kubernetes-preserve-unknown-fields: true`。遇到这种字段，`kubectl apply` 通常会报错。如果加上 `--validate=false`，API 服务器就会悄悄丢弃该字段，只存储其余内容，这称为**字段剪裁**（pruning）。
-
-    :::source
-
-    课程笔记中的 CRD（自定义资源定义）没有缩进（001-42），没有 Schema（模式）（001-43），也没有 `names.kind`（001-45），任何一项都会导致 API 服务器拒绝。实验索引中有一个实验可以练习修复它。
 
     :::
 change-the-api-without-losing-data:
@@ -192,25 +224,25 @@ change-the-api-without-losing-data/figure1.caption:
   linted: 7gitkv
   text: 存储版本的 Schema 中没有的字段，只能保留到对象下一次写入。
 change-the-api-without-losing-data/figure1.alt:
-  source: 9cxz9f
-  linted: wrnyvt
-  text: 一个对象以 v1 存储，ovens 为 2，v1 客户端读到的 ovens 也是 2。下一次写入把它存为 v2，而 v2 的 Schema 中没有 ovens。此后，同一个客户端读到的 spec 就是空的。
+  source: i48jf2
+  linted: ch8wrq
+  text: 一个对象以 v1 存储，ovens 为 3，v1 客户端读到的 ovens 也是 3。下一次写入把它存为 v2，而 v2 的 Schema 中没有 ovens。此后，同一个客户端读到的 spec 就是空的。
 change-the-api-without-losing-data/figure1.boxes.etcd.label:
   source: 1rcvow
   linted: cg6a56
   text: 以 v1 存储
 change-the-api-without-losing-data/figure1.boxes.etcd.note:
-  source: 889u89
-  linted: lhps34
-  text: 'ovens: 2'
+  source: v2tb12
+  linted: shavn5
+  text: 'ovens: 3'
 change-the-api-without-losing-data/figure1.boxes.before.label:
   source: vt261r
   linted: j0slaj
   text: v1 客户端
 change-the-api-without-losing-data/figure1.boxes.before.note:
-  source: 889u89
-  linted: lhps34
-  text: 'ovens: 2'
+  source: v2tb12
+  linted: shavn5
+  text: 'ovens: 3'
 change-the-api-without-losing-data/figure1.boxes.storage.label:
   source: khnpm7
   linted: othf5d
@@ -240,8 +272,8 @@ change-the-api-without-losing-data/figure1.arrows.2.step:
   linted: ny95k3
   text: 再转换回 v1，也找不回这个字段。
 deleting-a-crd-deletes-its-objects:
-  source: 9n3mc6
-  linted: gwlm0g
+  source: ioupdu
+  linted: ycwoeq
   text: |-
     ## 删除 CRD 会连带删除它的对象
 
@@ -249,10 +281,19 @@ deleting-a-crd-deletes-its-objects:
 
     [[1]]
 
-    接着，垃圾回收器还会删除以这些对象为属主的所有对象。所以，卸载 Operator 之前，先确认卸载程序会不会把 CRD 一并删掉。
+    Operator 没有处理删除的代码，Deployment 却也没了：它的属主是 Bakery，于是被垃圾回收器删掉了。所以，卸载 Operator 之前，先确认卸载程序会不会把 CRD 一并删掉。
+more-practice:
+  source: lx4urn
+  linted: 4z43y5
+  text: |-
+    ## 更多练习
+
+    这几个实验需要你会写一点 JavaScript。
+
+    [[1]]
 troubleshooting:
-  source: r82k97
-  linted: o94a33
+  source: e1qb9y
+  linted: '526085'
   text: |-
     ## 故障排查
 
@@ -262,16 +303,18 @@ troubleshooting:
     | `unknown field`，或者某个字段消失了 | Schema 中没有列出该字段 | `kubectl get crd NAME -o yaml` |
     | 对象存在，但毫无动静 | 控制器没有运行 | `kubectl get pods -A` |
     | 控制器的日志中出现 `forbidden` | 它的 ServiceAccount 权限不足 | `kubectl auth can-i VERB PLURAL --as=…` |
+    | 更新状态没有效果 | 请求发到了对象的主路径，而不是 `/status` | `kubectl patch … --subresource=status` |
     | `metadata.annotations: Too long` | CRD 太大，而 `kubectl apply` 会把它整个存进注解 | `kubectl apply --server-side -f FILE` |
 summary:
-  source: hysc95
-  linted: s6cjkp
+  source: 09mn9v
+  linted: bu1mun
   text: |-
     ## 小结
 
     - CRD 向 API 添加资源类型，包括名称、作用域和每个版本的 Schema。
     - 要等 CRD 生效后再创建对象，还要为控制器授予权限。
     - CRD 只描述数据，行为由控制器提供。
+    - Operator 提交自己期望的对象，设置属主引用，并上报状态。
     - 存储版本只有一个。没有转换 Webhook 时，写入会剪裁掉它的 Schema 中没有的字段。
     - 删除 CRD 会删除它的所有自定义资源。
 quiz:
@@ -282,11 +325,12 @@ quiz:
 
     [[1]]
 further-reading:
-  source: uemsuw
-  linted: alpvbw
+  source: th7nny
+  linted: cn5bun
   text: |-
     ## 延伸阅读
 
     - [使用 CustomResourceDefinition 扩展 API](https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/)
     - [CustomResourceDefinition 的版本](https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/)
     - [Operator 模式](https://kubernetes.io/docs/concepts/extend-kubernetes/operator/)
+    - [Kubebuilder 教程](https://book.kubebuilder.io/)，介绍如何用 controller-runtime 编写 Operator

@@ -191,8 +191,8 @@ rollback:
 
     [[4]]
 replicas:
-  source: hunuf7
-  linted: 1m1924
+  source: 7zx8ex
+  linted: p8luoy
   text: |-
     ## 自动伸缩与 Git 打架
 
@@ -204,7 +204,7 @@ replicas:
 
     [[2]]
 
-    解决办法是从清单里删掉 `replicas`，但要选对时机。API 服务器记录着[每个字段最后是谁改的](./programming.mdx#who-owns-which-field)，删除的结果就取决于此：
+    解决办法是从清单里删掉 `replicas`，但要选对时机。API 服务器记录着[每个字段最后是谁改的](./crds.mdx#who-owns-which-field)，删除的结果就取决于此：
 
     | `replicas` 的最后一次修改 | 从 Git 删掉这一行之后 |
     | --- | --- |

@@ -221,8 +221,8 @@ preview:
 
     [[3]]
 troubleshooting:
-  source: yw8zxg
-  linted: 7yef0k
+  source: 7fw5p4
+  linted: j8ycql
   text: |-
     ## 故障排查
 
@@ -231,7 +231,7 @@ troubleshooting:
     | `release: not found` | Release 在别的命名空间 | `helm list -A` |
     | 升级后某项设置消失 | 没有再次传入 | `helm get values NAME --revision N` |
     | 某个值不生效 | 拼写有误，或 Chart 给它改了名 | `helm show values CHART`、`helm get manifest` |
-    | 升级因 `conflict` 失败 | 有人用 kubectl 改过该字段，成了它的[所有者](./programming.mdx#who-owns-which-field) | `helm upgrade … --force-conflicts` 会覆盖对方的改动（Helm 4） |
+    | 升级因 `conflict` 失败 | 有人用 kubectl 改过该字段，成了它的[所有者](./crds.mdx#who-owns-which-field) | `helm upgrade … --force-conflicts` 会覆盖对方的改动（Helm 4） |
     | `another operation (install/upgrade/rollback) is in progress` | 另一条 Helm 命令还在运行，或中途被打断 | 先看 `helm history NAME`，确认没有命令在运行后再 `helm rollback` |
     | `cannot reuse a name that is still in use`，或 `has no deployed releases` | 同名 release 已存在，可能是某次没完成的安装留下的 | `helm history NAME` |
     | `exists and cannot be imported into the current release`：`invalid ownership metadata` | 这个对象是 kubectl 或别的 release 创建的 | `kubectl get KIND NAME -o yaml` |

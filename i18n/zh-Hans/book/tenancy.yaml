@@ -59,29 +59,35 @@ limit-privileges-pod-security:
 
     [[2]]
 choose-the-boundary:
-  source: jlrw9t
-  linted: 8ff8qh
+  source: o2ee07
+  linted: vkolvb
   text: |-
     ## 租户之间还共用什么
 
     双方共用的东西，隔离边界是保护不了的。有 `edit` 权限的负责人可以删除本队的 NetworkPolicy，所以蓝队不能依赖红队的策略。这位负责人还能为知识库主机名下的某个路径创建 Ingress，很多控制器都会把蓝队的读者转过去。要防止这种情况，就给每个团队[在 Gateway 上分配专用的监听器](./ingress-l7.mdx#admit-a-second-team)，并且不授予 Ingress 的权限。最后，同一节点上的容器共用内核，利用内核漏洞就能绕过资源限制和各种策略（001-22）。
 
-    因此，命名空间加策略适合红队和蓝队这样互相信任的团队。不可信的代码需要独立的内核，要放进单独的集群或虚拟机。Pod 通过 **RuntimeClass** 选择虚拟机，而 API 服务器需要[一条规则](./api-server.mdx)，拒绝没有这样选的 Pod。
+    因此，命名空间加策略适合红队和蓝队这样互相信任的团队。信任不足时，就从[八种边界](./isolation.mdx#eight-boundaries)中再加一种。[专用节点](./scheduling-methods.mdx#dedicate-nodes)让各队有自己的内核，但 API 服务器仍然共用。不可信的代码要放进单独的集群或虚拟机。Pod 通过 **RuntimeClass** 选择虚拟机，而 API 服务器需要[一条规则](./api-server.mdx)，拒绝没有这样选的 Pod。
 
     :::source
 
-    笔记把“网络策略”列为内外互通的方式之一，但策略只起限制作用，不会建立通路（002-05）。笔记中的八种隔离维度见[选读附录](./isolation-boundaries.mdx)。
+    笔记把“网络策略”列为内外互通的方式之一，但策略只起限制作用，不会建立通路（002-05）。
 
     :::
 troubleshooting:
-  source: qol2zy
-  linted: on6ai3
+  source: bwn7m9
+  linted: j2qb2o
   text: |-
     ## 故障排查
 
+    每种边界都由某个组件来执行，所以从现象就能看出租户撞上了哪一种。
+
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
+    | 请求立即得到 `Forbidden` | API 服务器在执行角色、配额或 Pod 安全准入的限制 | 阅读消息的其余部分 |
     | `must specify requests.cpu` | 有配额，却没有 LimitRange | `kubectl get limitrange -n NS` |
+    | Pod 一直处于 `Pending` | 调度器在允许使用的节点上找不到位置 | `kubectl describe pod POD -n NS` |
+    | 连接超时 | 网络插件在执行策略 | `kubectl get networkpolicies -A` |
+    | 运行中的进程被限流或杀死 | 内核在执行容器的资源限制 | `kubectl describe pod POD -n NS` |
 quiz:
   source: blfc9b
   linted: u92yi1

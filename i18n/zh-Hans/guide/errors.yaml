@@ -12,8 +12,8 @@ meta.description:
 
     长消息要从末尾读起，因为每个组件都会在收到的错误前面加上自己的说明。措辞因版本而异，表中给出的是常见原因，未必符合你的情况。其中许多故障和命令没有模拟。如果都对不上，先[找出失败的阶段](../book/debugging.mdx#find-the-stage)。
 kubectl:
-  source: r427ao
-  linted: a6fcg3
+  source: 4dz970
+  linted: qc9zm3
   text: |-
     ## kubectl
 
@@ -30,7 +30,7 @@ kubectl:
     | `cannot unmarshal … into Go struct field`；`invalid type for … got "map", expected "array"`；`cannot be handled as a` | 值的类型不对：列表少了短横线，或者字符串少了引号。 | `kubectl explain KIND.FIELD` [入门](../book/first-steps.mdx#describe-a-pod-in-a-manifest) |
     | `no objects passed to apply`；`the path "…" does not exist` | 输入为空或不存在，常见原因是管道中前一条命令失败了。 | 单独运行那条命令，并检查当前目录。[入门](../book/first-steps.mdx#describe-a-pod-in-a-manifest) |
     | `the namespace from the provided object … does not match the namespace` | 清单和 `-n` 指定了不同的命名空间。 | 去掉其中一个。[入门](../book/first-steps.mdx#namespaces) |
-    | `is missing the kubectl.kubernetes.io/last-applied-configuration annotation` | 对象不是用 `kubectl apply` 创建的，现在会自动补上注解。 | 确认没有其他工具在管理这个对象。[面向 API 编程](../book/programming.mdx#who-owns-which-field) |
+    | `is missing the kubectl.kubernetes.io/last-applied-configuration annotation` | 对象不是用 `kubectl apply` 创建的，现在会自动补上注解。 | 确认没有其他工具在管理这个对象。[自定义资源与 Operator](../book/crds.mdx#who-owns-which-field) |
     | `does not contain declared merge key`；`failed to create patch`；`The order in patch list` | 列表项缺少 `name` 之类的键，或者两项的键相同。 | 查找为空或重复的变量、端口和挂载。[Kustomize](../book/kustomize.mdx#patches) |
     | `a container name must be specified for pod`；`Defaulted container` | Pod 中有多个容器。 | 用 `-c` 指定一个。[Pod](../book/pods.mdx#a-pod-is-a-small-host) |
     | `unable to upgrade connection: container not found`；`cannot exec into a container in a completed pod` | 容器没有在运行。 | 查看日志，或用 `kubectl debug --copy-to` 复制一个 Pod。[排障](../book/debugging.mdx#it-does-not-stay-up-read-the-last-run) |
@@ -43,8 +43,8 @@ kubectl:
     | `unable to listen on any of the requested ports` | 端口转发的本地端口已被占用，或需要 root 权限。 | 换一个端口，例如 `8081:80`。[入门](../book/first-steps.mdx#open-its-web-page) |
     | `lost connection to pod`；`error creating error stream for port`；端口转发过一会儿就断开 | 隧道只通向一个 Pod，Pod 消失或连接中断后就会结束。 | 重新运行。长期访问应通过 Service 暴露。[Service](../book/services.mdx#reach-a-service-from-outside) |
 rejected-objects:
-  source: 61u5yp
-  linted: nqjtra
+  source: rtnw5l
+  linted: ac8swi
   text: |-
     ## 对象被拒绝
 
@@ -58,7 +58,7 @@ rejected-objects:
     | `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters`；`a DNS-1035 label must consist of`；`a valid config key must consist of`；`a valid label must be an empty string or consist of`；`must be no more than 63 characters`；`must be no more than 63 bytes` | 名称、键或标签太长，或含有不允许的字符。 | 只用小写字母、数字和连字符，并检查有没有未替换的变量。[入门](../book/first-steps.mdx#describe-a-pod-in-a-manifest) |
     | `quantities must match the regular expression`；`must be less than or equal to … limit` | 单位写错了，或者请求值超过了限制值，后者可能是默认值。 | 按 `500m`、`512Mi` 的格式书写，并同时设置两个值。[资源请求、资源限制、QoS 与驱逐](../book/resources.mdx#values-that-you-did-not-write) |
     | `volumeMounts[0].name: Not found` | 挂载引用了 Pod 没有声明的卷。 | 与 `spec.volumes` 对比。[Pod](../book/pods.mdx#volumes-are-shared-by-choice) |
-    | `may not specify more than 1 handler type`；`may not specify more than 1 volume type`；`valueFrom: … may not be specified when` | 两个互斥的字段同时存在，常因合并时保留了旧字段。 | 把旧字段设为 `null`。[面向 API 编程](../book/programming.mdx#who-owns-which-field) |
+    | `may not specify more than 1 handler type`；`may not specify more than 1 volume type`；`valueFrom: … may not be specified when` | 两个互斥的字段同时存在，常因合并时保留了旧字段。 | 把旧字段设为 `null`。[自定义资源与 Operator](../book/crds.mdx#who-owns-which-field) |
     | `spec.ports: Required value`；`spec.ports[0].name: Required value` | Service 需要端口，多个端口还需要各不相同的名称。 | `kubectl explain service.spec.ports` [Service](../book/services.mdx#create-a-service) |
     | `restartPolicy: Unsupported value` | Deployment 只允许 `Always`，Job 只允许 `OnFailure` 或 `Never`。 | 会结束的任务请用 Job。[Job 与 CronJob](../book/jobs.mdx#a-job-runs-a-pod-to-completion) |
     | `pathType must be specified`；`unknown field "serviceName"` | Ingress 沿用了已移除的 API 版本的写法。 | 设置 `pathType`、`backend.service.name` 和 `backend.service.port`。[七层入站流量](../book/ingress-l7.mdx#the-ingress-and-its-controller) |
@@ -70,8 +70,8 @@ rejected-objects:
     | `no PriorityClass with name … was found`；`RuntimeClass … not found` | Pod 引用的类在这个集群中不存在。 | 创建这个类，或删除该字段。[调度器](../book/scheduler.mdx#when-the-cluster-is-full) |
     | `status.storedVersions … must appear in spec.versions`；`must remain in spec.versions until a storage migration` | 新的 CRD 去掉了一个版本，但可能仍有对象以该版本存储。 | 保留两个版本，以新版本重新写入所有对象，之后再从 `status.storedVersions` 中去掉旧版本。删除 CRD 会连同其对象一起删除。[自定义资源与 Operator](../book/crds.mdx#change-the-api-without-losing-data) |
 the-api-server-and-its-clients:
-  source: 0acd29
-  linted: 2119is
+  source: 3at6mw
+  linted: drbgdg
   text: |-
     ## API 服务器及其客户端
 
@@ -87,7 +87,7 @@ the-api-server-and-its-clients:
     | `couldn't get resource list for metrics.k8s.io`；`FailedDiscoveryCheck`；`stale GroupVersion discovery` | 某个扩展 API 服务器不可达，这也会阻止删除命名空间。 | 用 `kubectl get apiservices` 找到不可用的条目，修复它的 Pod。只有对应的插件已卸载，才删除该条目。[控制器的工作原理](../book/controllers.mdx#finalizers-why-a-deletion-waits) |
     | `unable to load in-cluster configuration`；`serviceaccount/token: no such file or directory` | 客户端不在 Pod 中运行，或者没有挂载令牌。 | 提供 kubeconfig，或检查 `automountServiceAccountToken`。[访问控制](../book/access.mdx#an-applications-identity-the-serviceaccount) |
     | `failed to wait for … caches to sync`；`timed out waiting for cache to be synced`；`Failed to watch … failed to list` | 控制器无法列出某类对象：缺少权限或 CRD，或者连接不通。 | 查看日志中的第一条错误。[自定义资源与 Operator](../book/crds.mdx#install-in-the-right-order) |
-    | `no kind is registered for the type` | Go 客户端不认识这个类型。 | 调用所在包的 `AddToScheme`。[面向 API 编程](../book/programming.mdx#write-an-operator) |
+    | `no kind is registered for the type` | Go 客户端不认识这个类型。 | 调用所在包的 `AddToScheme`。[自定义资源与 Operator](../book/crds.mdx#write-an-operator) |
     | `cross-namespace owner references are disallowed`；`OwnerRefInvalidNamespace` | 属于命名空间的属主必须与从属对象在同一命名空间。 | 改用标签和 finalizer 来清理。[控制器的工作原理](../book/controllers.mdx#owners) |
     | `too old resource version`；`required revision has been compacted` | watch 想从已丢弃的历史位置继续。 | 重新 list 再 watch。informer 会自动完成。[控制器的工作原理](../book/controllers.mdx#follow-changes-with-list-and-watch) |
 etcd:
