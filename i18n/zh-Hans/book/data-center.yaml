@@ -186,17 +186,10 @@ when-a-node-leaves:
 
     [[2]]
 choose-a-mode:
-  source: 2nisxn
-  linted: j60u8u
+  source: bb3tun
+  linted: hs0um1
   text: |-
     ## 选择模式
-
-    | 问题 | 二层 | BGP |
-    | --- | --- | --- |
-    | 网络要提供什么？ | 节点子网内的空闲地址 | 接受 BGP 会话的路由器 |
-    | Service 的流量从哪里进入？ | 一个节点 | 所有通告它的节点 |
-    | 谁来发现节点宕机？ | 其他 speaker | 路由器 |
-    | 什么会拖慢故障转移？ | 过时的 ARP 缓存 | 过长的保持时间 |
 
     先用二层模式，它不需要改动路由器。单个节点的带宽不够，或者节点分属不同子网时，再换成 BGP。
 

@@ -42,8 +42,8 @@ meta.description:
   linted: 677sea
   text: '**查询一次**。域名以点结尾，或者至少有 `ndots` 个点时，会先按原样查询。'
 what-a-pod-asks-for:
-  source: hq8jud
-  linted: uf2hy0
+  source: t7kbgq
+  linted: zsec9i
   text: |-
     ## Pod 发出了哪些查询
 
@@ -67,19 +67,15 @@ what-a-pod-asks-for:
 
     [[3]]
 
-    下图列出了这一个请求所需的全部查询和各自的响应。挑一个播放，可以看到节点把 `10.96.0.10` 换成了某个 DNS 服务器 Pod 的地址。
+    下图列出了这一个请求所需的全部查询和各自的响应。
 
     [[4]]
 
-    末尾加一个点就能跳过搜索域列表。在 Pod 所在节点抓包，加上点再访问一次：
-
-    [[5]]
-
-    查询从四次减到了一次。如果域名改不了，可以在 Pod 的 `spec` 中调低 `ndots`，写法是 `dnsConfig: { options: [{ name: ndots, value: "2" }] }`。
+    末尾加一个点就能跳过搜索域列表。如果域名改不了，可以在 Pod 的 `spec` 中调低 `ndots`，写法是 `dnsConfig: { options: [{ name: ndots, value: "2" }] }`。
 
     这样，`api.example.com` 这类带两个点的域名就会先按原样查询。但不要调得太低：在 Alpine 镜像中，这个值已经会让 `api.default.svc` 无法解析，设为 `ndots:1` 则连 `api.default` 也不行。
 
-    [[6]]
+    [[5]]
 
     Pod 的另一个字段 `dnsPolicy` 用来选择域名服务器：
 
@@ -89,8 +85,6 @@ what-a-pod-asks-for:
     | `ClusterFirstWithHostNet` | 集群 DNS，即使启用了 `hostNetwork` 也一样 |
     | `Default` | 节点的配置。它虽然叫这个名字，却不是默认值。 |
     | `None` | 只使用 `dnsConfig` 中指定的配置 |
-
-    节点的域名服务器解析不了 Service 的域名，所以设置了 `hostNetwork: true` 的 Pod 如果要访问 Service，就需要使用 `ClusterFirstWithHostNet`。
 what-a-pod-asks-for/View1.caption:
   source: ia6s8q
   linted: ak6sh4
@@ -100,8 +94,8 @@ what-a-pod-asks-for/View1.alt:
   linted: jpp460
   text: Pod tools 发出四次 DNS 查询。带搜索域后缀的三次都得到 NXDOMAIN，最后一次返回 10.96.0.90。
 coredns-and-the-corefile:
-  source: lu7gxv
-  linted: a7t3f5
+  source: qs6mkj
+  linted: 2ex0g5
   text: |-
     ## CoreDNS 与 Corefile
 
@@ -122,7 +116,6 @@ coredns-and-the-corefile:
     | `kubernetes` | 根据 Service 和 EndpointSlice，在内存中生成 `cluster.local` 的记录 |
     | `forward` | 把其他域名转发给**上游**（upstream）服务器，这里是节点的 `/etc/resolv.conf` 中指定的服务器 |
     | `cache` | 缓存响应，包括 `success` 和 `denial`（域名或记录不存在）两类 |
-    | `health`、`ready` | 响应存活探针和就绪探针 |
     | `loop` | 发现 CoreDNS 把查询转发给了自己时，让它停止运行 |
     | `reload` | 让修改后的 Corefile 生效，通常不超过两分钟 |
 coredns-and-the-corefile/figure1.caption:
@@ -165,9 +158,30 @@ coredns-and-the-corefile/figure1.arrows.3.step:
   source: ecbetr
   linted: b3xruu
   text: 其他域名转发给上游。
+edit-the-corefile:
+  source: 00hysm
+  linted: 2w994y
+  text: |-
+    ### 修改 Corefile
+
+    再加两个插件，就能复现开头的问题。`log` 打印每一次查询。`hosts` 让我们的 Service 充当那个外部 API，其中的 `fallthrough` 把其他域名交给后面的插件，少了这一行，Service 就都解析不了了。
+
+    [[1]]
+
+    把它们插到第一行之后（也可以用 `kubectl edit`）。等配置重新加载后，调用一次 API：
+
+    [[2]]
+
+    这就是那四次查询，其中三次是白查的。在末尾加上点再调用一次，数数新增的查询：
+
+    [[3]]
+
+    一次查询就够了。在繁忙的集群里记录每次查询开销很大，所以恢复原来的配置：
+
+    [[4]]
 the-clusters-zone:
-  source: mzp02j
-  linted: u8x2eg
+  source: naz5oc
+  linted: t9stc8
   text: |-
     ### 区域里有什么
 
@@ -177,49 +191,47 @@ the-clusters-zone:
 
     `A` 是记录类型，表示 IPv4 地址。普通 Service 即使没有 Pod，也会解析到 ClusterIP；[无头 Service](./stateful.mdx) 则是每个就绪的 Pod 一条记录（003-74、003-107）。单独的 Pod 名称没有记录，不过 StatefulSet 的 Pod 在其无头 Service 之下有记录（000-52）。
 
+    记录里不只能存地址（003-202）。每个命名端口都有一条 **SRV 记录**，依次给出优先级、权重、端口号和要访问的域名（003-108）：
+
+    [[2]]
+
     :::info[模拟说明]
 
     这个镜像里的 `dig` 是模拟器加进去的。在真实集群里，要使用自带 DNS 工具的镜像。
 
     :::
 the-path-to-the-upstream:
-  source: n5aa7y
-  linted: n8pthk
+  source: h7ebj6
+  linted: 8u0pt3
   text: |-
     ### 通往上游的路径
 
     查询外部域名要经过两跳：先从客户端到 CoreDNS，再从 CoreDNS 到上游。第二跳是从 CoreDNS Pod 发出的，因此既受这个 Pod 的 NetworkPolicy 约束，也受所在节点的路由和防火墙影响。
 
-    第二跳发往哪里，要看 `forward` 这一行。如果写的是 `/etc/resolv.conf`，就去看节点上的这个文件，因为 CoreDNS Pod 设置了 `dnsPolicy: Default`：
+    这个集群的两个 CoreDNS Pod 都运行在 `control-plane` 上，该节点的 `/etc/resolv.conf` 指定的上游是 `172.18.0.1`。以 `.invalid` 结尾的域名都不存在，先查询一个这样的外部域名。然后阻断第二跳，再查询另一个同类域名和一个 Service：
 
     [[1]]
-
-    这个集群的两个 CoreDNS Pod 都运行在 `control-plane` 上。以 `.invalid` 结尾的域名都不存在，先查询一个这样的外部域名。然后阻断第二跳，再查询另一个同类域名和一个 Service：
-
-    [[2]]
 
     第一个状态 `NXDOMAIN` 来自上游。第二个是 `SERVFAIL`，表示 CoreDNS 没有等到响应，只好放弃。第三个是 `NOERROR`，表示成功，因为 Service 的记录就在 CoreDNS 的内存里。看到这样的组合，就知道问题出在第二跳，不必再检查客户端。
 
     上游不是 Pod，所以作用于 CoreDNS Pod 的 NetworkPolicy 必须用 `ipBlock` 来放行这一跳。
 
-    [[3]]
+    [[2]]
 
     :::source
 
     课程笔记介绍的是包含“三个容器”的 kube-dns Pod，它已经被 CoreDNS 及其插件取代（003-109、003-110、003-111、003-112）。笔记说 CoreDNS 从 1.11 起成为默认选择，这只对 kubeadm 成立（003-116）。笔记还说记录是根据“etcd 键值”生成的，但 kube-dns 监听的同样是 API 服务器（003-114）。为 kubelet 做配置的是安装程序，而不是 DNS 服务器（003-105）。术语方面，“域名”即 domain name，“区域”即 zone。
 
-    记录里不只能存地址（003-202）。Service 的每个命名端口都有一条 **SRV 记录**，如 `_http._tcp.api.default.svc.cluster.local`，其中给出了端口号（003-108）。
-
     在 kube-dns 的 Pod 中，容器 `kubedns` 监听 Service，`dnsmasq` 缓存响应，`sidecar` 报告健康状态。CoreDNS 从 1.13 起成为默认方案，包揽了这三项工作（000-30）。笔记说“DNS 是基于 UDP 的”，其实不只是 UDP（见 000-32）。把 ClusterIP 发布到公共 DNS，并不能让外部访问到它（002-06）。
 
     :::
 when-the-address-changes:
-  source: d58uww
-  linted: fpgel0
+  source: ptryml
+  linted: zcpi1j
   text: |-
     ## 客户端会把地址保留多久
 
-    要节省查询开销，最好是根本不查。上面 A 记录中的 `30` 是**生存时间**（TTL），表示客户端可以缓存 30 秒。许多应用没有缓存，所以繁忙的集群会加装 **NodeLocal DNSCache**，这个 DaemonSet 在 Pod 所在节点上直接应答重复的查询。这些查询还会跳过 DNAT 和 conntrack，否则每次查询都要留下一条表项。
+    要节省查询开销，最好是根本不查。上面 A 记录中的 `30` 是**生存时间**（TTL），表示客户端可以缓存 30 秒。许多应用没有缓存，所以繁忙的集群会加装 **NodeLocal DNSCache**，这个 DaemonSet 在 Pod 所在节点上直接应答重复的查询。
 
     凡是缓存都可能过时。ClusterIP 不能修改，但 Service 删除重建后会分到任意一个空闲地址，除非清单用 `clusterIP` 指定。这时客户端会怎样，取决于它上次是什么时候查询的：
 
@@ -315,8 +327,8 @@ when-lookups-fail:
 
     [[2]]
 troubleshooting:
-  source: 8ptl5h
-  linted: zv22at
+  source: vwed6k
+  linted: xtjcdg
   text: |-
     ## 故障排查
 
@@ -329,8 +341,6 @@ troubleshooting:
     | 查询 Service 得到 `NXDOMAIN`：`server can't find`、`no such host` 或 `Could not resolve host` | 命名空间或 `dnsPolicy` 不对 | `kubectl exec POD -- nslookup NAME.NAMESPACE.svc.cluster.local.` |
     | 外部域名解析很慢 | 先尝试了搜索域列表 | `kubectl exec POD -- cat /etc/resolv.conf` |
     | DNS 在一个节点上正常，在其他节点上超时 | Pod 跨节点不通，只有本节点的 CoreDNS 能响应 | `kubectl get pods -n kube-system -o wide` |
-
-    要查看 CoreDNS 收到的每一次查询，可以在 Corefile 中加上 `log` 插件。
 summary:
   source: 280x2k
   linted: 340cq9

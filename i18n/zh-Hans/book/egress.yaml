@@ -106,8 +106,8 @@ why-the-source-address-has-to-change:
 
     为什么不只在网关上转换一次？因为网关只认识云平台自己那些机器的地址，看不到这个集群的 Pod 网络（003-123）。它没有与 Pod 对应的公网地址，所以发往互联网的数据包如果仍以 Pod 的地址为源地址，就会被它丢弃（003-128）。
 the-nodes-translation:
-  source: lx74t7
-  linted: iiq1np
+  source: npxoxi
+  linted: 05trag
   text: |-
     ## 节点上的地址转换
 
@@ -115,7 +115,7 @@ the-nodes-translation:
 
     [[1]]
 
-    `-N` 这一行声明了这条链，`-A` 开头的各行是其中的规则。`RETURN` 表示不改动数据包，直接离开这条链，所以发往三个私有网段以及只在本链路有效的 `169.254.0.0/16` 的流量会保留源地址。Pod 之间能看到彼此的真实地址，原因就在这里（000-88）。其余流量都会走到 `MASQUERADE`，也就是用出接口的地址做 SNAT。出接口要等路由之后才能确定，所以这一步发生在 `POSTROUTING`。
+    `RETURN` 表示不改动数据包，直接离开这条链，所以发往三个私有网段以及只在本链路有效的 `169.254.0.0/16` 的流量会保留源地址。Pod 之间能看到彼此的真实地址，原因就在这里（000-88）。其余流量都会走到 `MASQUERADE`，也就是用出接口的地址做 SNAT。出接口要等路由之后才能确定，所以这一步发生在 `POSTROUTING`。
 
     回包不需要规则，因为 conntrack 已经记下了这次转换：
 
@@ -131,8 +131,8 @@ the-nodes-translation:
 
     :::
 which-address-does-the-server-see:
-  source: ley8i8
-  linted: 37cmng
+  source: yuvjqr
+  linted: b4g1fp
   text: |-
     ## 服务器看到的是哪个地址？
 
@@ -148,7 +148,7 @@ which-address-does-the-server-see:
 
     无论哪种方式，服务商放行的都是这些节点上的所有 Pod。要缩小范围，可以用[出站 NetworkPolicy](./isolation.mdx) 限制其他 Pod，或者选用能给指定 Pod 分配专用地址的网络插件，这种功能称为 egress IP 或出口网关。
 
-    有两种情况不经过节点上的转换（002-08）。一是设置了 `hostNetwork: true` 的 Pod，它本来就用节点的地址发包。二是发往私有网段的流量，比如访问通过专线连接的办公网，这种流量会匹配 `RETURN` 规则，网关也不会转换。这时办公网看到的是 Pod 自己的地址，因此需要有返回 Pod 网络的路由。
+    设置了 `hostNetwork: true` 的 Pod 本来就用节点的地址发包，所以不经过节点上的转换（002-08）。
 
     :::info[模拟说明]
 
@@ -227,8 +227,8 @@ choose-what-is-masqueraded:
 
     [[2]]
 nat-and-ports:
-  source: d9qeb1
-  linted: vxxykm
+  source: 9qv9qv
+  linted: nc4mn5
   text: |-
     ## 端口用完时
 
@@ -236,7 +236,11 @@ nat-and-ports:
 
     [[1]]
 
-    因此，连到同一服务器地址和端口的每条连接都要独占一个源端口，关闭后还可能再占用 2 分钟。繁忙的客户端可能把端口用光，规则用 `--to-ports` 缩小了范围时尤其如此。这就是 **SNAT 端口耗尽**：负载一高，访问支付服务商就超时，访问其他服务器却正常。复用连接可以避免这个问题。
+    因此，连到同一服务器地址和端口的每条连接都要独占一个源端口，关闭后还可能再占用 2 分钟。繁忙的客户端可能把端口用光。不必真的建立上万条连接，只给节点留三个端口，再访问五次就能看到：
+
+    [[2]]
+
+    这就是 **SNAT 端口耗尽**。分不到端口的包会被节点丢弃，并计入 `insert_failed`。所以负载一高，访问支付服务商就超时，访问其他服务器却正常。较新的内核可以提前回收已关闭连接的端口，但可靠的办法还是复用连接。
 nat-and-ports/figure1.caption:
   source: 6tmecf
   linted: jdlrqa
@@ -293,26 +297,6 @@ nat-and-ports/figure1.rows.2.fields.2.note:
   source: z06kuo
   linted: 1ywbxo
   text: 目的地址
-when-egress-fails:
-  source: 8wqi74
-  linted: ez52w7
-  text: |-
-    ## 出站失败时
-
-    连接互联网需要满足五个条件。其中四个不满足时，现象都是超时，所以要按数据包经过的顺序逐项检查。
-
-    1. **有默认路由**。没有默认路由时，节点会向客户端报错，所以只有这种故障会立即失败。可以与正常节点对比 `ip route` 的输出。
-    2. **允许转发**。节点 `FORWARD` 链中的 `DROP` 规则可能丢弃 Pod 的数据包。用 `iptables -S FORWARD` 可以列出这条链。
-    3. **有地址伪装规则**。缺少这条规则时，conntrack 表项中的第二个 `dst` 是 Pod 的地址，而不是节点的地址。
-    4. **有空闲的源端口**。检查 `conntrack -S` 中的 `insert_failed` 计数是否增长。
-    5. **有公网地址**。如果节点转换无误，表项却一直是 `[UNREPLIED]`，那么节点可能既没有公网地址，也没有 NAT 网关。
-more-practice:
-  source: 9fdn2f
-  linted: j22son
-  text: |-
-    ## 更多练习
-
-    [[1]]
 troubleshooting:
   source: 20e1vl
   linted: askkgl
@@ -326,8 +310,8 @@ troubleshooting:
     | 连接已做转换，却收不到回包 | 没有公网地址，或不在服务器的白名单中 | `ssh NODE conntrack -L -d ADDRESS` |
     | 负载高时连接失败 | SNAT 端口耗尽 | `ssh NODE conntrack -S` |
 summary:
-  source: dadjtu
-  linted: k10vxx
+  source: pd4vjb
+  linted: kynfqc
   text: |-
     ## 小结
 
@@ -336,6 +320,8 @@ summary:
     - 每次转换都会在回包上还原，不需要额外的规则。
     - 发往已豁免私有网段的流量会保留 Pod 的地址。
     - 共用地址且访问同一台服务器的连接需要不同的源端口，而端口可能耗尽。
+
+    还剩一个方向：[从外部进来](./ingress-l4.mdx)的连接。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -157,8 +157,8 @@ why-the-pod-sees-a-nodes-address/View1.alt:
   linted: 9ga0c1
   text: worker-3 发起的连接到达 worker-2 的节点端口，再转发给 worker-1 上的 Pod blog，回包经 worker-2 返回。
 keep-the-clients-address-externaltrafficpolicy:
-  source: gjl3c7
-  linted: 414ns3
+  source: u4axzd
+  linted: 3l3goe
   text: |-
     ## 保留客户端地址：externalTrafficPolicy
 
@@ -176,89 +176,26 @@ keep-the-clients-address-externaltrafficpolicy:
 
     `worker-2` 返回 503，通不过健康检查，也就收不到流量。`worker-3` 同样如此。
 
-    `Local` 是有代价的。一般的负载均衡器给每个健康节点分同样多的流量，不管上面有几个 Pod。假设有 1000 条连接，节点 A 有四个 Pod，节点 B 有一个，节点 C 没有。使用 `Cluster` 时，三个节点都向全部五个 Pod 转发，每个 Pod 约 200 条。使用 `Local` 时，A 和 B 各得 500 条，再分给各自的 Pod。图中每个方框是一个 Pod，并标出了所在的节点：
+    `Local` 是有代价的。一般的负载均衡器给每个健康节点分同样多的流量，不管上面有几个 Pod。在 `worker-2` 上再加三个 Pod，两种策略下各建立 120 条连接，再按日志计数：
 
     [[4]]
 
-    | 策略 | `Cluster` | `Local` |
-    | --- | --- | --- |
-    | Pod 看到的源地址 | 节点地址 | 到达节点时的源地址 |
-    | 跨节点转发 | 经常发生 | 没有 |
-    | 没有 Pod 的节点 | 照常转发 | 丢包，健康检查失败 |
-    | 各 Pod 的负载 | 大致均匀 | Pod 分布均匀时才均匀 |
-
-    所以选了 `Local`，还要[把 Pod 均匀分布到各个节点](./scheduling-methods.mdx)。
+    使用 `Cluster` 时，每个 Pod 大约分到四分之一。使用 `Local` 时，两个节点各得一半左右，`blog` 独自承担一半，另外三个 Pod 分担另一半。所以选了 `Local`，还要[把 Pod 均匀分布到各个节点](./scheduling-methods.mdx)。
 
     :::info[模拟说明]
 
     模拟的云负载均衡器直接透传连接，不改源地址。有些真实的负载均衡器是代理，会另建连接，这样即使用了 `Local`，Pod 看到的也是负载均衡器。它们可以通过 HTTP 请求头或 PROXY 协议另行传递客户端地址，后者是在连接开头加一小段标明客户端的数据。
 
     :::
-keep-the-clients-address-externaltrafficpolicy/figure1.caption:
-  source: 97xyv3
-  linted: tpdp43
-  text: 在 Local 策略下，流量先分给节点，再分给各节点的 Pod，所以独占一个节点的 Pod 分到的最多。
-keep-the-clients-address-externaltrafficpolicy/figure1.alt:
-  source: aq1cm3
-  linted: tzh2ff
-  text: 在 Cluster 策略下，五个 Pod 各分到 200 个连接。在 Local 策略下，节点 A 上的四个 Pod 各分到 125 个，节点 B 上唯一的 Pod 分到 500 个。
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.0.label:
-  source: lv8g1d
-  linted: 345r7d
-  text: Cluster：每个 Pod 的连接数
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.0.fields.0.note:
-  source: ytf3i8
-  linted: rtezs7
-  text: A 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.0.fields.1.note:
-  source: ytf3i8
-  linted: rtezs7
-  text: A 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.0.fields.2.note:
-  source: ytf3i8
-  linted: rtezs7
-  text: A 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.0.fields.3.note:
-  source: ytf3i8
-  linted: rtezs7
-  text: A 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.0.fields.4.note:
-  source: d6z2a6
-  linted: bztwcc
-  text: B 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.1.label:
-  source: qvxu69
-  linted: ps9lv6
-  text: Local：每个 Pod 的连接数
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.1.fields.0.note:
-  source: ytf3i8
-  linted: rtezs7
-  text: A 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.1.fields.1.note:
-  source: ytf3i8
-  linted: rtezs7
-  text: A 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.1.fields.2.note:
-  source: ytf3i8
-  linted: rtezs7
-  text: A 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.1.fields.3.note:
-  source: ytf3i8
-  linted: rtezs7
-  text: A 上
-keep-the-clients-address-externaltrafficpolicy/figure1.rows.1.fields.4.note:
-  source: d6z2a6
-  linted: bztwcc
-  text: B 上
 who-creates-the-load-balancer:
-  source: 3stqmr
-  linted: uslztq
+  source: jhhuji
+  linted: tj56hp
   text: |-
     ## 谁来创建负载均衡器
 
     Kubernetes 本身不含外部负载均衡器（001-68），所以得有组件把节点列表和健康检查端口告诉负载均衡器。在云上，**cloud-controller-manager** 中的 Service 控制器监听这类 Service，调用云厂商的 API 来创建和配置负载均衡器（003-133、004-62）。它还会传递 `loadBalancerSourceRanges`，即 Service 可选的客户端白名单；如果云厂商支持，白名单就能保护外部地址，但不保护节点端口。
 
-    控制器把结果写入 `status.loadBalancer.ingress`，也就是 kubectl 显示的 `EXTERNAL-IP`。它可能是 IP 地址，也可能像 AWS 那样是主机名（003-134）。自己往这里写一个地址，并不会创建出外部负载均衡器。
+    控制器把结果写入 `status.loadBalancer.ingress`，也就是 kubectl 显示的 `EXTERNAL-IP`。它可能是 IP 地址，也可能像 AWS 那样是主机名（003-134）。
 
     控制器写入结果之前，这一列显示 `<pending>`。原样重建 Service 没有用，因为根源没有消除。这个集群只有一个外部地址，我们再申请一个，看看事件：
 
@@ -275,13 +212,6 @@ who-creates-the-load-balancer:
     笔记说节点端口会绑定“minion 主机”的端口，其实节点用的是内核规则，没有套接字（000-74）。笔记说会得到“公共 IP 地址或端口”，实际只是现有地址上的一个端口（002-02）。“不支持容器”、使用全部节点的负载均衡器只是一种情况：它使用的是健康的目标，目标也可以是 Pod（003-135、003-137）。所谓“正确的 NAT”包括 DNAT 和地址伪装，由连接跟踪还原（003-141）。cloud controller 即云控制器。
 
     :::
-more-practice:
-  source: 9fdn2f
-  linted: j22son
-  text: |-
-    ## 更多练习
-
-    [[1]]
 troubleshooting:
   source: yu74g7
   linted: gjesqj

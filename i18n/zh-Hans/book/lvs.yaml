@@ -229,8 +229,8 @@ a-service-is-a-director-on-every-node:
 
     :::
 the-path-through-a-data-center:
-  source: d1fk44
-  linted: vciaot
+  source: rjtwym
+  linted: m8yabc
   text: |-
     ## 穿过数据中心的路径
 
@@ -246,6 +246,10 @@ the-path-through-a-data-center:
     [[1]]
 
     一台交换机还能承载多条互相隔离的链路，称为 **VLAN**。每个端口要么属于一个 VLAN，要么承载多个，并在每个帧上标明 VLAN 编号，即**标签**（tag）。交换机不会跨 VLAN 转发帧，所以不同 VLAN 的两台服务器即使在同一机架，也要经过路由器。
+
+    在实验中，机架的交换机就是[网桥](./pod-to-pod-same-node.mdx#find-a-fault-on-a-bridge)，网关则像节点一样做[地址伪装](./egress.mdx#choose-what-is-masqueraded)。
+
+    [[2]]
 the-path-through-a-data-center/figure1.caption:
   source: d534kz
   linted: phlh0c
@@ -310,31 +314,6 @@ the-path-through-a-data-center/figure1.groups.r2.label:
   source: qeukkz
   linted: fxcffk
   text: 机架 2
-build-one-rack:
-  source: nt01ez
-  linted: 3l9dxf
-  text: |-
-    ### 搭一个机架
-
-    这些设备 Linux 都能充当。这里服务器 `host` 接在交换机 `tor` 上，后者是一个网桥。它通往机架外的端口叫**上行口**（uplink），连着 NAT 网关 `gw`，再往外是 `net`：
-
-    [[1]]
-
-    交换机要把两个端口都加入网桥，服务器需要路由，网关需要一条针对机架地址的规则：
-
-    [[2]]
-
-    如果 `gw` 和机架之间还有核心交换机，`gw` 就还需要一条通往机架的路由，供回包使用。
-
-    [[3]]
-build-one-rack/View1.caption:
-  source: p3wb9w
-  linted: avqs7t
-  text: '`tor` 原样转发帧，`gw` 路由数据包并替换源地址。'
-build-one-rack/View1.alt:
-  source: duy1vz
-  linted: vmzykw
-  text: host 发出的 ping 经过交换机 tor 和 NAT 网关 gw 到达 net，回包原路返回。
 bond-two-links:
   source: m623ef
   linted: vsq0b4
@@ -374,13 +353,6 @@ all-four-layers-in-one-request:
     笔记把数据中心称为 IDC，把它的网络比作“桥梁”，三种设备分别叫接入交换机（ToR）、内网核心交换机和外网核心路由器（即边界路由器）。每个机架“掩码为 /24”只是惯例（000-62）。笔记说“MGW 即 LVS”，其实美团开发 MGW 正是为了取代 LVS（000-64）。
 
     :::
-more-practice:
-  source: 9fdn2f
-  linted: j22son
-  text: |-
-    ## 更多练习
-
-    [[1]]
 quiz:
   source: blfc9b
   linted: u92yi1

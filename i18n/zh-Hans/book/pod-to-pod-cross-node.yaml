@@ -129,25 +129,23 @@ method-1-routes/View1.alt:
   linted: ew23vz
   text: ping 从 Pod left 出发，经过 worker-1 的 cni0 和 eth0，再经过 worker-2 的 eth0 和 cni0，到达 Pod right。
 when-routing-fails:
-  source: 4bvyhp
-  linted: rullom
+  source: af5a09
+  linted: 8ryv3d
   text: |-
     ### 路由不通的情况
 
-    Linux 不会自己发现路由。这些路由要么由插件的 Agent 写到每个节点上，要么由节点通过 **BGP**（边界网关协议）之类的路由协议互相通告，要么由控制器添加到云的路由表里（003-55）。在此基础上，两个节点都满足下面两个条件，ping 才能成功。
+    Linux 不会自己发现路由。这些路由要么由插件的 Agent 写到每个节点上，要么由节点通过 **BGP**（边界网关协议）之类的路由协议互相通告，要么由控制器添加到云的路由表里（003-55）。回包是单独路由的，所以两个节点上都得有。
 
-    第一，每个节点都要有通往对方地址块的路由。回包是另一个数据包，所以缺了回程路由，即使请求已经到达，回包也会丢失。不走这条路由的流量则不受影响。
-
-    第二，必须开启 **IP 转发**（IP forwarding）。默认情况下，Linux 会丢弃不是发给本机的数据包，而 Pod 算是另一台主机。对应的内核设置是 `net.ipv4.ip_forward`，值为 1 表示开启。用 `sysctl -w net.ipv4.ip_forward=1` 可以开启它，`sysctl` 后面只写名字则是读取：
+    此外还必须开启 **IP 转发**（IP forwarding）。默认情况下，Linux 会丢弃不是发给本机的数据包，而 Pod 算是另一台主机。对应的内核设置是 `net.ipv4.ip_forward`，值为 1 表示开启。用 `sysctl -w net.ipv4.ip_forward=1` 可以开启它，`sysctl` 后面只写名字则是读取：
 
     [[1]]
 
-    在客户端看来，两种故障都是超时。`ip route get ADDRESS` 可以显示节点会选用哪条路由。
+    在客户端看来，缺少路由和未开启转发都表现为超时。`ip route get ADDRESS` 可以显示节点会选用哪条路由。
 
     [[2]]
 method-2-an-overlay-network:
-  source: m3evmq
-  linted: v5usey
+  source: 1osudz
+  linted: 1rue6w
   text: |-
     ## 方式二：覆盖网络
 
@@ -165,7 +163,7 @@ method-2-an-overlay-network:
 
     [[3]]
 
-    前三行创建隧道接口 `flannel.1`，它使用 UDP 8472 端口。`id 1` 是这个覆盖网络的标识，在所有节点上必须一致。接口的地址是 `10.244.0.0`，它属于本节点的地址块，但不会分给任何 Pod。之所以能用这个地址，是因为 `/32` 只包含一个地址，不用保留网络地址和广播地址。
+    前三行创建隧道接口 `flannel.1`，它使用 UDP 8472 端口。`id 1` 是这个覆盖网络的标识，在所有节点上必须一致。接口的地址是 `10.244.0.0`，它属于本节点的地址块，但不会分给任何 Pod。
 
     后三行告诉节点如何到达隧道的对端：
 
@@ -225,12 +223,12 @@ method-2-an-overlay-network/View1.alt:
   linted: bo4smg
   text: worker-1 把 left 发出的 ping 封装成发往 worker-2 的 UDP 数据包，worker-2 解封装后把它交给 right。
 the-cost-a-smaller-mtu:
-  source: z3cqgm
-  linted: jhj4by
+  source: twp1hm
+  linted: 7dqnjt
   text: |-
     ## 代价：MTU 变小
 
-    每条链路能传输的数据包都有大小上限，称为 **MTU**（最大传输单元），以太网上通常是 1500 字节。外层数据包不能超过这个上限，所以隧道的 MTU 要扣掉新增头部的大小。例如，在 MTU 为 9000 的网络上，使用 VXLAN 后还剩 8950 字节。
+    每条链路能传输的数据包都有大小上限，称为 **MTU**（最大传输单元），以太网上通常是 1500 字节。外层数据包不能超过这个上限，所以隧道的 MTU 要扣掉新增头部的大小。
 
     TCP 根据两端的接口来决定数据包的大小，并不知道中间还有隧道。对比一下 Pod 接口和隧道的 MTU：
 
@@ -250,9 +248,13 @@ the-cost-a-smaller-mtu:
 
     [[4]]
 
-    防火墙应当放行这种报文，但也不要依赖它：像覆盖网络插件那样，把 Pod 的 MTU 设成与隧道一致。`bridge` 插件从 [conflist](./cni.mdx) 的 `mtu` 字段读取该值，只对新 Pod 生效。不要想当然地填 1450，因为在 VPN 或云网络中，节点的 MTU 可能本来就不到 1500。
+    防火墙应当放行这种报文，但也不要依赖它：像覆盖网络插件那样，把 Pod 的 MTU 设成与隧道一致。`bridge` 插件从 [conflist](./cni.mdx) 的 `mtu` 字段读取该值，只对新 Pod 生效。在两个节点上都设置好，重建 Pod，再下载一次：
 
     [[5]]
+
+    防火墙仍在丢弃差错报文，文件却完整地收到了。换了环境不要想当然地填 1450，因为在 VPN 或云网络中，节点的 MTU 可能本来就不到 1500。
+
+    [[6]]
 the-cost-a-smaller-mtu/figure1.caption:
   source: kaat5m
   linted: umoc5h
@@ -294,8 +296,8 @@ the-cost-a-smaller-mtu/figure1.messages.4.label:
   linted: b09kbg
   text: 再发 1500 字节
 flannels-backends:
-  source: torqaa
-  linted: xzbxwx
+  source: gthid1
+  linted: rzlu8e
   text: |-
     ## 路由、隧道，还是两者并用？
 
@@ -307,8 +309,6 @@ flannels-backends:
     | `{ "Type": "vxlan" }` | 隧道 | 1450 | 能 |
     | `{ "Type": "vxlan", "DirectRouting": true }` | 同一链路上走路由，否则走隧道 | 1450 | 能 |
 
-    选错了也不容易发现。内核拒绝某条路由时，Flannel 的守护进程 `flanneld` 只记一条错误日志，然后继续运行，所以节点和 Pod 看起来都正常。
-
     在云上，两种方法可能都用不着，因为 Pod 可以直接使用云网络能路由的地址。选读附录 [AWS 上的 Pod 网络](./aws-load-balancers.mdx)给出了一个例子。
 
     :::source
@@ -317,16 +317,14 @@ flannels-backends:
 
     :::
 more-practice:
-  source: 8c6ka8
-  linted: 8wp8rr
+  source: a7w4ly
+  linted: 9bj6km
   text: |-
     ## 更多练习
 
-    [[1]]
-
     这个实验的节点之间隔着路由器，隧道两端的表项要由你来确定。
 
-    [[2]]
+    [[1]]
 troubleshooting:
   source: m3dtj1
   linted: gash9g
@@ -341,8 +339,8 @@ troubleshooting:
     | 使用 `host-gw` 时，某个子网的节点与其他节点不通 | 节点之间隔着路由器 | 用 `kubectl logs` 查看 flanneld |
     | 小请求正常，大请求卡住 | Pod 的 MTU 超过了隧道的上限 | `ping -M do -s SIZE` |
 summary:
-  source: nnlt69
-  linted: rc2ycm
+  source: x3y612
+  linted: 0xsmkh
   text: |-
     ## 小结
 
@@ -350,6 +348,8 @@ summary:
     - 每个节点都是一台路由器：它会构造新的帧并减小 TTL，但不改变 IP 地址。
     - 要让路由生效，需要开启 IP 转发，并且两个方向都有路由。
     - 覆盖网络把 Pod 的数据包封装在节点之间的数据包里。VXLAN 会占去 MTU 中的 50 字节，Pod 如果不知道这一点，大的响应就会卡住。
+
+    现在数据包能到达任何 Pod 了。但客户端访问的通常是 [Service](./pod-to-service.mdx)，它的地址不属于任何 Pod。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -222,8 +222,8 @@ veth-pairs-and-bridges/figure1.arrows.3.step:
   linted: ni8ba5
   text: 第二个 veth pair 把数据包送入 Pod B。
 build-it-by-hand:
-  source: 7i7knp
-  linted: 2knkut
+  source: cyzg5a
+  linted: 9wxfer
   text: |-
     ### 手动搭建
 
@@ -233,7 +233,7 @@ build-it-by-hand:
 
     对每个命名空间来说，真正起作用的是三条命令：
 
-    - `ip link add … type veth peer name eth0 netns red` 创建 veth pair，并把第二个接口放进 `red`。即使省略 `peer`，内核也会创建另一端，并自动命名。
+    - `ip link add … type veth peer name eth0 netns red` 创建 veth pair，并把第二个接口放进 `red`。
     - `master demo0` 让节点一端成为网桥的端口。端口不需要 IP 地址。
     - `addr add 10.5.0.2/24` 配置地址。其中的 `/24` 还会生成一条路由，表示整个 `10.5.0.0/24` 都在这条链路上。少了它，命名空间就没有通往邻居的路由。
 
@@ -383,8 +383,8 @@ how-a-bridge-learns/explorable1.results.2.text:
   linted: f73zxy
   text: '**只有 `green` 收到**。两张表都已填好，只要 ping 过一次就是这个状态。'
 find-a-fault-on-a-bridge:
-  source: fhfih6
-  linted: uv7ktw
+  source: ltcocu
+  linted: vc703v
   text: |-
     ## 排查网桥上的故障
 
@@ -392,17 +392,15 @@ find-a-fault-on-a-bridge:
 
     **接口都启用了吗**？`ip -br link` 会显示网桥以及每个 veth pair 节点一端的状态。用 `ip link set NAME up` 可以启用接口。
 
-    **两边接的是同一个网桥吗**？`bridge link` 会列出每个端口及其 `master`。如果某个 veth pair 不在列表里，或者 master 不一样，它就在另一条链路上。这两种情况都能用 `ip link set NAME master BRIDGE` 修复，因为这条命令也能把端口从别的网桥移过来。先列出端口：
-
-    [[1]]
+    **两边接的是同一个网桥吗**？`bridge link` 会列出每个端口及其 `master`。如果某个 veth pair 不在列表里，或者 master 不一样，它就在另一条链路上。这两种情况都能用 `ip link set NAME master BRIDGE` 修复，因为这条命令也能把端口从别的网桥移过来。
 
     **双方记录的 MAC 地址都对吗**？ARP 学到的表项过一段时间会重新验证，而手动添加的 `PERMANENT` 表项会一直沿用。下面给 `web` 添加一条关于 client 的错误表项，再用 `ip neigh` 查看它的邻居表（有名字的命名空间可以用 `ip -n NAME neigh`）：
 
-    [[2]]
+    [[1]]
 
     超时出现在 client 这边，故障却在另一个 Pod 里。删掉这条表项，ARP 就会重新找到正确的地址：
 
-    [[3]]
+    [[2]]
 find-a-fault-on-a-bridge/View1.caption:
   source: frjrkp
   linted: 4e47iu
@@ -445,12 +443,13 @@ troubleshooting:
     | 请求成功了，服务端的日志里却没有记录 | 规则 1：两个 Pod 的地址相同 | `kubectl get pods -A -o wide` |
     | 客户端是 Pod，服务端记录的却是节点地址 | 规则 2：节点对 Pod 之间的流量做了地址伪装 | `kubectl logs POD` |
 summary:
-  source: gypb7o
-  linted: hqxbuh
+  source: divc14
+  linted: dcq30d
   text: |-
     ## 小结
 
     - 每个 Pod 都有唯一的 IP 地址，Pod 之间互访不经过 NAT，节点上的 Agent 能访问本节点的 Pod。
+    - Pod 内的容器共用一个网络命名空间。
     - veth pair 把 Pod 的命名空间连到节点上，两端都必须启用。
     - 网桥把节点一侧的接口连成一条链路。它从源 MAC 地址学习，再根据目的地址转发、泛洪或过滤。
     - Pod 用 ARP 查找下一跳的 MAC 地址，并缓存结果。

@@ -283,14 +283,18 @@ read-kube-proxys-rules:
 
     这里没有集中式的负载均衡器，而是由客户端所在节点自行选择（003-98），范围是**就绪**的端点（003-72、003-75）。没有就绪的 Pod 时，kube-proxy 会改用正在终止但仍能服务的 Pod。如果连这样的也没有，就写入一条拒绝连接的规则，“connection refused”正是由此而来。
 when-a-pod-calls-itself:
-  source: yzdnbt
-  linted: u08tlp
+  source: bj8pz2
+  linted: ccmuze
   text: |-
     ### Pod 访问自己时
 
     输出的第一行针对这种情况：Pod 访问自己所属的 Service，又恰好被选为端点，这种路径称为**发夹**（hairpin）。DNAT 之后，源地址和目的地址相同，而对于从外部到达、源地址却是本机地址的包，Linux 会直接丢弃。
 
-    所以 `KUBE-MARK-MASQ` 给数据包打上**标记**（mark），也就是一个可供后续规则匹配的数值，再由 `POSTROUTING` 的规则对带标记的包做地址伪装。Pod 看到请求来自节点，就回包给节点，节点再还原两次转换。`!` 表示条件取反，所以第四行是给[来自 Pod 网络之外的流量](./ingress-l4.mdx)打同样的标记。
+    所以 `KUBE-MARK-MASQ` 给数据包打上**标记**（mark），也就是一个可供后续规则匹配的数值，再由 `POSTROUTING` 的规则对带标记的包做地址伪装。让一个 Web 服务访问自己的 Service，再看它的日志：
+
+    [[1]]
+
+    请求看起来发自节点的网桥，所以 Pod 回包给节点，节点再还原两次转换。`!` 表示条件取反，所以规则列表的第四行是给[来自 Pod 网络之外的流量](./ingress-l4.mdx)打同样的标记。
 
     :::source
 
@@ -319,8 +323,8 @@ a-rule-change-does-not-move-a-running-flow:
 
     [[3]]
 when-connection-tracking-fails:
-  source: elqcip
-  linted: kabda8
+  source: 96g313
+  linted: 45g7yj
   text: |-
     ## 连接跟踪出故障时
 
@@ -331,15 +335,6 @@ when-connection-tracking-fails:
     第二次的回包以 Pod 地址为源地址，所以被客户端拒绝了。回包没有经过 conntrack，这样的连接会显示为 `[UNREPLIED]`。恢复设置：
 
     [[2]]
-
-    如果访问失败后连表项都没有，可能是本节点的防火墙规则丢了包。也可能是表满了，这时内核会丢弃新连接的第一个包。
-more-practice:
-  source: 9fdn2f
-  linted: j22son
-  text: |-
-    ## 更多练习
-
-    [[1]]
 troubleshooting:
   source: stmwb7
   linted: o503pt
@@ -358,8 +353,8 @@ troubleshooting:
     | `nf_conntrack: table full, dropping packet` | 节点跟踪的连接数达到了 `nf_conntrack_max` | `conntrack -C` |
     | Service 的 ClusterIP ping 不通 | iptables 模式下这是正常的，规则只匹配 Service 的端口 | `curl IP:PORT` |
 summary:
-  source: pcqw6p
-  linted: s8tkja
+  source: zfwtqm
+  linted: srdkdi
   text: |-
     ## 小结
 
@@ -368,6 +363,8 @@ summary:
     - 每个端点的规则，都从前面规则剩下的连接中分走一份。
     - 后续的数据包和回包都由 conntrack 转换，所以 Service 均衡的是连接，而不是请求。
     - 修改规则只影响新的流。已有的流要等 conntrack 表项删除后才会切换。
+
+    这些规则靠 [kube-proxy](./kube-proxy.mdx) 更新，地址则由 [DNS](./dns.mdx) 提供。讲完这两章，数据包就要[离开集群](./egress.mdx)了。
 quiz:
   source: blfc9b
   linted: u92yi1
