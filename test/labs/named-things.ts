@@ -8,8 +8,8 @@ export interface Screen {
 }
 
 const CONTROLS = [
-  /\b(?:[Pp]ress|[Cc]lick|[Uu]se|[Oo]pen) (?:\*\*|“)([A-Z][a-z]+(?: [a-z]+)*)(?:\*\*|”)/g,
-  /\b[Pp]ress (Apply|Check|Run)\b/g,
+  /\b(?:Press|press|[Cc]lick|[Uu]se|[Oo]pen) (?:\*\*|“)([A-Z][a-z]+(?: [a-z]+)*)(?:\*\*|”)/g,
+  /\b(?:Press|press) (Apply|Check|Run)\b/g,
   /\b[Tt]he \**([A-Z][a-z]+)\** (?:view|button|tab)\b/g,
 ];
 const FILE = /(?<![\w/.*{}-])[\w-]+\.(?:ya?ml|ts|sh|txt|json|conflist|cfg)\b/g;

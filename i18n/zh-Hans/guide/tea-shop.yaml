@@ -104,8 +104,8 @@ what-a-real-cluster-lacks:
 
     你的文件引用了一些镜像、Secret、服务和控制器，它们由各阶段的准备步骤提供。`local/up.sh` 会[补齐它们](real-shop.md#what-the-cluster-provides)。
 measure-its-health-in-a-lab:
-  source: qsugtu
-  linted: frqjgy
+  source: 7c2t0h
+  linted: gyixlp
   text: |-
     ## 在实验中衡量健康程度
 
@@ -122,7 +122,7 @@ measure-its-health-in-a-lab:
     | `receipts` | 每张收据只发送一次，且在下单后 `maxSeconds` 内发出 | `maxLost`、`maxRepeated` |
     | `report` | 最近一份报表的生成时间距今不超过 `maxSeconds` | `url` 表示只统计发送到该地址的报表 |
 
-    各项数量默认为 0；如果没有可供判断的订单，前三项指标不成立。与这些指标并列的 `lastSeconds` 表示只统计最后这段时间内的订单。丢失要到下一个订单存入时才会显现。在代码中，`shopHealthOf` 给出某一时刻的指标，`shopHistoryOf` 给出指标随时间的变化。
+    各项数量默认为 0；如果没有可供判断的订单，前三项指标不成立。如果只想统计最后一分钟的订单，在这些指标旁加上 `lastSeconds: 60`。丢失要到下一个订单存入时才会显现。在代码中，`shopHealthOf` 给出某一时刻的指标，`shopHistoryOf` 给出指标随时间的变化。
 draw-it-in-a-lab:
   source: le06rs
   linted: rgh6b7
