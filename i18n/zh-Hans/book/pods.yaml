@@ -310,8 +310,8 @@ troubleshooting:
     | Pod 停在 `Init:0/1`，或显示 `Init:Error` | 某个 Init 容器在等待，或者失败了 | `kubectl logs POD -c CONTAINER` |
     | `Pod sandbox changed, it will be killed and re-created` | 沙箱停了或没有网络，比如节点重启之后 | `kubectl describe pod POD` |
 summary:
-  source: armwqa
-  linted: ia8596
+  source: ifawqr
+  linted: xekdox
   text: |-
     ## 小结
 
@@ -324,7 +324,7 @@ summary:
 
     :::source
 
-    课程笔记把 Pod 称为“逻辑宿主机”“部署单元”和“最小单位”，用来容纳“紧密耦合”的容器。笔记中还说容器“共享五种资源”，其基础是 [Linux 命名空间](./containers.mdx)：PID（进程）、网络、IPC（共享内存，见[选读附录](./shared-memory.mdx)）和 UTS（主机名），再加上卷。以下说法需要更正：
+    课程笔记把 Pod 称为“逻辑宿主机”“部署单元”和“最小单位”，用来容纳“紧密耦合”的容器。笔记中还说容器“共享五种资源”，其基础是 [Linux 命名空间](./containers.mdx)：PID（进程）、网络、IPC（共享内存）和 UTS（主机名），再加上卷。以下说法需要更正：
 
     - PID 命名空间默认并不共享（000-44）。
     - 每个 Pod 里都会运行的特殊组件是沙箱及其 pause 容器，而不是“Volume 挂载卷”。卷不会运行，而且可以没有，最初的 `prices.yaml` 就是例子（000-39）。
