@@ -1,7 +1,5 @@
 import type { BookSeries, LevelCard } from "../runtime/protocol/card.ts";
-
-/** The order in which one of the book's series leads to the next. */
-const ORDER = ["components", "etcd", "pods", "cni", "ip-classes", "load-balancing", "probes", "termination"];
+import { SUBJECTS } from "../ui/contents/subjects.ts";
 
 /** Adds a level's chapter, and the series that follow its own. */
 export function placeInBook(level: LevelCard, allSeries: ReadonlyMap<string, BookSeries>): LevelCard {
@@ -16,6 +14,6 @@ export function placeInBook(level: LevelCard, allSeries: ReadonlyMap<string, Boo
 }
 
 function listSeriesAfter(series: string): readonly string[] {
-  const next = ORDER.indexOf(series) + 1;
-  return [...ORDER.slice(next), ...ORDER.slice(0, next)].filter((other) => other !== series);
+  const next = SUBJECTS.findIndex((id) => id === series) + 1;
+  return [...SUBJECTS.slice(next), ...SUBJECTS.slice(0, next)].filter((other) => other !== series);
 }

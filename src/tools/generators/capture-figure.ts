@@ -9,7 +9,7 @@ export const SCHEMES = ["light", "dark"] as const;
 export type Frame = Readonly<Record<(typeof SCHEMES)[number], Buffer>>;
 
 const STAGE = ".explore-stage";
-const FRAMES_PER_SECOND = 12;
+export const FRAMES_PER_SECOND = 12;
 const LOOP_FRAMES = 5 * FRAMES_PER_SECOND;
 /** The playing time between two frames of a live figure. */
 const LIVE_STEP_MILLIS = 160;
@@ -42,7 +42,11 @@ export async function captureLoop(page: Page, spec: Explorable): Promise<readonl
     await show(index);
     frames.push(await captureFrame(page));
   }
-  return [...frames, ...Array.from({ length: FRAMES_PER_SECOND }, () => frames.slice(-1)).flat()];
+  return holdLast(frames, FRAMES_PER_SECOND);
+}
+
+export function holdLast(frames: readonly Frame[], count: number): readonly Frame[] {
+  return [...frames, ...Array.from({ length: count }, () => frames.at(-1)!)];
 }
 
 type ShowFrame = (index: number) => Promise<void>;
@@ -75,8 +79,8 @@ function actionsOf(page: Page, { buttons = {} }: Explorable): readonly (() => Pr
   return targets.map((target) => () => target.evaluateAll((all: HTMLElement[]) => all[0]?.click()));
 }
 
-async function captureFrame(page: Page): Promise<Frame> {
-  const clip = await page.locator(STAGE).boundingBox();
+export async function captureFrame(page: Page, drawing: string = STAGE): Promise<Frame> {
+  const clip = await page.locator(drawing).boundingBox();
   if (clip === null) throw new Error(`${page.url()} shows no drawing.`);
   const capture = async (scheme: string): Promise<Buffer> => {
     await page.evaluate((theme) => document.documentElement.setAttribute("data-theme", theme), scheme);

@@ -1,5 +1,6 @@
 // Makes images from the built site.
 //   npm run previews -- [ID… | --all]   the gallery's pictures, which are committed; without ids, the missing ones. Needs ffmpeg.
+//   npm run previews -- series-etcd     the same for a subject of the home page
 //   npm run previews -- --links         the link previews, which go only into build/
 import { chromium } from "@playwright/test";
 import { existsSync, readdirSync } from "node:fs";
@@ -7,10 +8,12 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { copyPath } from "../../disk/files.mjs";
 import type { ExplorableCard } from "../../runtime/protocol/explorable.ts";
+import { SUBJECTS, type SubjectId } from "../../ui/contents/subjects.ts";
 import { ensureChromium } from "../install/chromium.mjs";
 import { serveStaticSite } from "../../server/static-site.mjs";
 import { readSelection } from "../site-data/gallery.ts";
-import { captureLoop, captureStill, openFigure, SCHEMES, writeWebp } from "./capture-figure.ts";
+import { captureLoop, captureStill, type Frame, openFigure, SCHEMES, writeWebp } from "./capture-figure.ts";
+import { captureLevel } from "./capture-level.ts";
 import { addLinkPreviews } from "./link-previews.ts";
 import { publicUrlOf } from "./preview-tags.ts";
 
@@ -20,7 +23,9 @@ const PREVIEWS = join(ROOT, "static/img/previews");
 
 const built = join(BUILD, "explore");
 if (!existsSync(built)) throw new Error("There is no built site. Run `npm run build` first.");
-const known = readdirSync(built).filter((name) => !name.includes("."));
+const explorables = readdirSync(built).filter((name) => !name.includes("."));
+const subjects = new Map(SUBJECTS.map((subject) => [`series-${subject}`, subject]));
+const known = [...explorables, ...subjects.keys()];
 const { featured } = readSelection(ROOT);
 const { values, positionals } = parseArgs({
   options: { all: { type: "boolean" }, links: { type: "boolean" } },
@@ -30,22 +35,27 @@ const requested = values.all === true ? known : positionals;
 if (values.links === true && requested.length > 0) throw new Error("--links takes no other argument.");
 const unknown = requested.find((id) => !known.includes(id));
 if (unknown !== undefined)
-  throw new Error(`The built site has no explorable "${unknown}". It has ${known.join(", ")}.`);
+  throw new Error(`The built site has no explorable or series "${unknown}". It has ${known.join(", ")}.`);
 
 const browser = await chromium.launch({ executablePath: await ensureChromium(), args: ["--no-sandbox"] });
 const site = await serveStaticSite({ directory: BUILD, baseUrl: publicUrlOf(BUILD).pathname, port: 0 });
 if (values.links === true) {
-  await addLinkPreviews(browser, { directory: BUILD, url: site.url, explorables: known });
+  await addLinkPreviews(browser, { directory: BUILD, url: site.url, explorables });
   console.log(`Added link previews for ${publicUrlOf(BUILD).href} to build/.`);
 } else {
-  for (const id of requested.length > 0 ? requested : known.filter(isIncomplete)) await writeTiles(id);
+  for (const id of requested.length > 0 ? requested : known.filter(isIncomplete)) {
+    const subject = subjects.get(id);
+    await (subject === undefined ? writeTiles(id) : writeSubject(subject));
+  }
   copyPath(PREVIEWS, join(BUILD, "img/previews"));
 }
 await browser.close();
 site.close();
 
 function isIncomplete(id: string): boolean {
-  return !existsSync(join(PREVIEWS, featured.includes(id) ? `${id}-loop-dark.webp` : `${id}-dark.webp`));
+  return !existsSync(
+    join(PREVIEWS, featured.includes(id) || subjects.has(id) ? `${id}-loop-dark.webp` : `${id}-dark.webp`),
+  );
 }
 
 /** Writes a figure's stills, and its loops if it is featured. */
@@ -62,11 +72,22 @@ async function writeTiles(id: string): Promise<void> {
   const { spec } = (await (await card).json()) as ExplorableCard;
   const still = await captureStill(page, spec);
   const loop = featured.includes(id) ? await captureLoop(page, spec) : [];
+  await page.close();
+  writeImages(id, still, loop);
+}
+
+async function writeSubject(subject: SubjectId): Promise<void> {
+  const page = await browser.newPage({ reducedMotion: "reduce", serviceWorkers: "block", bypassCSP: true });
+  const { still, loop } = await captureLevel(page, { siteUrl: site.url, subject });
+  await page.close();
+  writeImages(`series-${subject}`, still, loop);
+}
+
+function writeImages(id: string, still: Frame, loop: readonly Frame[]): void {
   for (const scheme of SCHEMES) {
     const images = loop.map((frame) => frame[scheme]);
     writeWebp(join(PREVIEWS, `${id}-${scheme}.webp`), [still[scheme]]);
     if (images.length > 0) writeWebp(join(PREVIEWS, `${id}-loop-${scheme}.webp`), images);
   }
-  await page.close();
   console.log(`Wrote the previews of ${id}.`);
 }

@@ -1,0 +1,21 @@
+/** The chapters that have a series of levels, in the order in which one series leads to the next. */
+export const SUBJECTS = [
+  "components",
+  "etcd",
+  "pods",
+  "cni",
+  "ip-classes",
+  "load-balancing",
+  "probes",
+  "termination",
+] as const;
+
+export type SubjectId = (typeof SUBJECTS)[number];
+
+/** A series, as the home page offers it. */
+export interface Subject {
+  readonly id: SubjectId;
+  /** The address of its chapter. */
+  readonly path: string;
+  readonly levels: readonly string[];
+}
