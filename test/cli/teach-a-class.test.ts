@@ -16,7 +16,7 @@ vi.mock(import("../../src/cli/threads/pool.ts"), async () => {
   return { performAll: vi.fn<typeof performAll>(async (tasks) => tasks.map((task) => perform(task, () => {}))) };
 });
 
-const LAB = "probes/not-ready-not-unreachable";
+const LAB = "probes/slow-starter";
 const QUIZ = "probes/quiz";
 const OWN = "custom/greeter";
 const QUESTIONS = exerciseNamed(QUIZ).points;
@@ -47,9 +47,12 @@ beforeAll(async () => {
   copy(`solved/${QUIZ}`, `class/ben/homework/${QUIZ}`);
   copy("week-1", "class/untouched");
   copy(`solved/${LAB}`, "class/twice/backup");
-  write("class/twice/backup/answers.yaml", "open: not-sure\n");
+  write("class/twice/backup/answers.yaml", "restarts: not-sure\n");
   mkdirSync(join(home, "class/empty"));
-  write(`class/wrong/${LAB}/answers.yaml`, read(`solved/${LAB}/answers.yaml`).replace(/^open:.*/m, "open: not-sure"));
+  write(
+    `class/wrong/${LAB}/answers.yaml`,
+    read(`solved/${LAB}/answers.yaml`).replace(/^restarts:.*/m, "restarts: not-sure"),
+  );
   write(`class/wrong/${QUIZ}/answers.yaml`, "readiness-for-an-hour: 120\n");
   write(`class/wrong/${OWN}/commands.sh`, "kubectl delete pod leftover\n");
   write(`class/broken/${LAB}/workbook.yaml`, `lab: ${LAB}\nversion: fine\n`);
@@ -60,22 +63,22 @@ beforeAll(async () => {
 test("the gradebook has every learner's points, and identical work runs once", async () => {
   vi.mocked(performAll).mockClear();
   const { code, out, error } = await typed(gradeClass);
-  const all = 5 + QUESTIONS + 5;
+  const all = 9 + QUESTIONS + 5;
   const nothing = `0,0,0,0,${all},"missing: ${LAB}; missing: ${QUIZ}; missing: ${OWN}"`;
   expect(rows("gradebook.csv")).toEqual([
-    `learner,student id,${OWN},${LAB},${QUIZ},points,max points,notes`,
-    `ada,1001,5,5,${QUESTIONS},${all},${all},`,
-    `ben,1002,0,0,${QUESTIONS},${QUESTIONS},${all},"missing: ${LAB}; missing: ${OWN}"`,
-    `wrong,1003,3,4,0,7,${all},`,
-    `untouched,1004,1,0,0,1,${all},"untouched: ${OWN}; untouched: ${LAB}; untouched: ${QUIZ}"`,
+    `learner,student id,${OWN},${QUIZ},${LAB},points,max points,notes`,
+    `ada,1001,5,${QUESTIONS},9,${all},${all},`,
+    `ben,1002,0,${QUESTIONS},0,${QUESTIONS},${all},"missing: ${LAB}; missing: ${OWN}"`,
+    `wrong,1003,3,0,8,11,${all},`,
+    `untouched,1004,1,0,1,2,${all},"untouched: ${OWN}; untouched: ${QUIZ}; untouched: ${LAB}"`,
     `empty,1005,${nothing}`,
     `absent,1006,${nothing}`,
     expect.stringContaining(
-      `broken,1007,5,0,${QUESTIONS},${all - 5},${all},"invalid: ${LAB}; class/broken/${LAB}/workbook.yaml:2:1: `,
+      `broken,1007,5,${QUESTIONS},0,${all - 9},${all},"invalid: ${LAB}; class/broken/${LAB}/workbook.yaml:2:1: `,
     ),
-    expect.stringContaining(`twice,1008,5,0,${QUESTIONS},${all - 5},${all},"duplicate: ${LAB}; `),
-    `'=1+1,1009,5,5,${QUESTIONS},${all},${all},`,
-    ...others.map((name, index) => `${name},${1010 + index},5,5,${QUESTIONS},${all},${all},`),
+    expect.stringContaining(`twice,1008,5,${QUESTIONS},0,${all - 9},${all},"duplicate: ${LAB}; `),
+    `'=1+1,1009,5,${QUESTIONS},9,${all},${all},`,
+    ...others.map((name, index) => `${name},${1010 + index},5,${QUESTIONS},9,${all},${all},`),
   ]);
   expect(code).toBe(2);
   expect(out).toContain("30 learners");
@@ -107,7 +110,7 @@ test.each(["", " --class"])("without a roster, the learners are the directories 
 test("--hide-answers removes the correct answers from the feedback", async () => {
   const expected = async (args: string) =>
     (await report(`${args} --lab ${LAB},${QUIZ} --labs labs`)).labs.map(
-      ({ checks }) => checks.find(({ id }) => /^(?:open|readiness-for)/.test(id))?.expected,
+      ({ checks }) => checks.find(({ id }) => /^(?:prediction|readiness-for)/.test(id))?.expected,
     );
   expect(await expected("class/wrong")).toEqual([expect.not.stringContaining("the correct answer"), "0"]);
   expect(await expected(`class/wrong ${LOCKED}`)).toEqual(["the correct answer", "the correct answer"]);
@@ -127,7 +130,7 @@ test("only attempted work is annotated, at the line of the answer", async () => 
     (await typed(`workbook grade class/${name} ${LOCKED} --reporter github`)).out.match(
       /(?<=^::error )file=.*?line=\d+/gm,
     );
-  const line = read(`class/wrong/${LAB}/answers.yaml`).split("\n").indexOf("open: not-sure") + 1;
+  const line = read(`class/wrong/${LAB}/answers.yaml`).split("\n").indexOf("restarts: not-sure") + 1;
   expect(await annotated("wrong")).toContain(`file=class/wrong/${LAB}/answers.yaml,line=${line}`);
   expect(await annotated("untouched")).toBeNull();
   expect(await annotated("empty")).toBeNull();

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { words } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
-import { exercisesNamed } from "../../src/cli/assignment/exercise.ts";
+import { idsChosenBy } from "../../src/cli/grade/chosen-labs.ts";
 import { levelsNamed } from "../../src/cli/input/series-named.ts";
 import { mergeProgress, noProgress, type Progress, readProgress } from "../../src/runtime/storage/progress.ts";
 import { readPages } from "../../src/tools/site-data/book.ts";
@@ -37,8 +37,8 @@ describe.each(Object.entries(chapters))("%s", (chapter, lessons) => {
     for (const id of lessons) expect(countSolved(importSolved([id]), required).solved, id).toBe(1);
   });
 
-  test("names its released finales on the command line, and no new level", () => {
-    const named = exercisesNamed(chapter).map(({ id }) => id);
+  test("requires its released finales of a class without a lock file, and no new level", () => {
+    const named = idsChosenBy(chapter, { lockFile: undefined, isClass: true });
     for (const { id } of levelsNamed(`${chapter}/series`)) expect(named.includes(id), id).toBe(lessons.includes(id));
   });
 });

@@ -507,6 +507,10 @@ noCurrentContext:
   source: esfwvc
   linted: h3425f
   text: 没有指向服务器的当前上下文
+retiredLab:
+  source: iypkrm
+  linted: 3n9ao8
+  text: '{id} 已撤下，但仍可评分。相关内容现在见 {replacement}。'
 startUsage:
   source: wrmt9h
   linted: dy13nt

@@ -23,8 +23,8 @@ language:
 
     得分、ID、哈希值和随机种子在各语言中都相同，所以用一种语言开始的作业可以用另一种语言评分。模拟的输出仍是英文，自定义实验定义中的错误和 `verify` 的各项测试也是英文。
 list:
-  source: jymmxj
-  linted: n5c01h
+  source: x67dyb
+  linted: zm05nr
   text: |-
     ## list
 
@@ -34,7 +34,7 @@ list:
 
     | 参数 | 作用 |
     | --- | --- |
-    | `--json` | 以 JSON 格式输出列表 |
+    | `--json` | 以 JSON 格式输出列表，包括已撤下的实验 |
 read:
   source: 7yz6jo
   linted: k60so7
@@ -64,8 +64,8 @@ new:
     | --- | --- |
     | `--example NAME` | 要复制的示例（默认：recover-from-a-hang） |
 start:
-  source: ly55bj
-  linted: 15gije
+  source: 8e23nv
+  linted: y6flpj
   text: |-
     ## start
 
@@ -76,7 +76,7 @@ start:
     | 参数 | 作用 |
     | --- | --- |
     | `--assignment DIR` | 在 DIR 中生成作业，此时每个位置参数都是章、闯关系列、实验或测验的 ID |
-    | `--all` | 生成包含全部实验的作业，不接受 ID |
+    | `--all` | 生成包含全部实验（已撤下的除外）的作业，不接受 ID |
     | `--hide-answers` | 作业的反馈中不显示正确答案 |
     | `--zero-untouched` | 发下去之后未经改动的作业不得分 |
     | `--seed N` | 决定抽到哪些故障演练和试卷（默认由目录名得出） |

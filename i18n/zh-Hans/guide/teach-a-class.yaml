@@ -8,12 +8,14 @@
 
     **内置实验和测验的解法是公开的**。它们就在本仓库中，用 `workbook start --solution` 即可生成。因此，成绩适合用于练习和跟踪进度，无法证明学员是独立完成的。[你自己编写的实验](write-a-lab.md)，解法则不会公开。
 write-an-assignment:
-  source: voysqb
-  linted: oz6azb
+  source: sfcwqj
+  linted: p62h43
   text: |-
     ## 生成作业
 
-    `workbook list` 会列出所有 ID。章（`probes`）、闯关系列（`etcd/series`）、实验（`probes/slow-starter`）和测验（`probes/quiz`）可以任意组合；指定一章，就包含该章的实验和测验，但不含其闯关系列中的小关卡。作业中的测验包含该章的全部题目，可能比该章页面上显示的多。下面这份作业还有一个你自己的实验 `custom/greeter`，由第一条命令从示例复制而来。
+    `workbook list` 会列出所有 ID。章（`probes`）、闯关系列（`etcd/series`）、实验（`probes/slow-starter`）和测验（`probes/quiz`）可以任意组合；指定一章，就包含该章的实验和测验，但不含小关卡和已撤下的实验。已撤下的实验仍可单独指定，`list --json` 会把它标为 `retired`。不带 `--locked` 时，`grade --class --lab CHAPTER` 要求提交该章在 0.7.0 版中的实验，包括已撤下的。
+
+    作业中的测验包含该章的全部题目，可能比该章页面上显示的多。下面这份作业还有一个你自己的实验 `custom/greeter`，由第一条命令从示例复制而来。
 
     [[1]]
 

@@ -9,9 +9,7 @@ import { type Exercise, exercisesNamed } from "./exercise.ts";
 import { exerciseFiles } from "./exercise-files.ts";
 import { quizAnswersIn } from "./quiz-file.ts";
 
-const exercises = [...chapters, ...labs.filter(({ level }) => level !== undefined)].flatMap(({ id }) =>
-  exercisesNamed(id),
-);
+const exercises = chapters.flatMap(({ id }) => exercisesNamed(id, () => true));
 const home = mkdtempSync(join(tmpdir(), "workbook-exercises-"));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 

@@ -5,6 +5,7 @@ import {
   CUSTOM,
   hashOf,
   isProduced,
+  isRetired,
   type Lab,
   labOf,
   paperTitleOf,
@@ -17,7 +18,7 @@ import { examOf } from "../exam/paper-files.ts";
 import { generatedLabOf } from "../input/generated-labs.ts";
 import type { InputLocation } from "../invalid.ts";
 import { labNamed } from "../input/lab-named.ts";
-import { isOnlyInSeries, levelsNamed } from "../input/series-named.ts";
+import { levelsNamed } from "../input/series-named.ts";
 import { translation } from "../language.ts";
 import type { LabHandout } from "../lock/handout.ts";
 import { isPinnedBy, labHash } from "../lock/lab-hash.ts";
@@ -51,18 +52,20 @@ export function exerciseNamed(id: string, location?: InputLocation): Exercise {
 }
 
 /** The labs of a chapter followed by its quiz, the levels of a series, all custom labs for `custom`, or the one exercise with this id. A project counts as its last stage. */
-export function exercisesNamed(id: string): readonly Exercise[] {
+export function exercisesNamed(id: string, isInChapter: (lab: Lab) => boolean = isAssigned): readonly Exercise[] {
   const levels = levelsNamed(id);
   if (levels.length > 0) return levels.map((level) => exerciseNamed(level.id));
   const stages = stagesOf(id);
-  const group =
-    id === CUSTOM
-      ? customLabs().map(({ lab }) => lab)
-      : (chapterOf(id)?.labs.filter((lab) => !isOnlyInSeries(lab)) ?? []);
+  const group = id === CUSTOM ? customLabs().map(({ lab }) => lab) : (chapterOf(id)?.labs.filter(isInChapter) ?? []);
   const members = withoutEarlierStages(stages.length > 0 ? stages : group, (lab) => lab.id).map((lab) => lab.id);
   if (id === CUSTOM) members.push(...customQuizzes().map(({ quiz }) => quiz.chapter));
   if (members.length === 0 && chapterOf(id) === undefined) return [exerciseNamed(id)];
   return [...members, `${id}/quiz`].flatMap((exerciseId) => exerciseOf(exerciseId) ?? []);
+}
+
+/** A new assignment of a chapter has its offered labs, without the short levels of its series. */
+function isAssigned({ id, level }: Lab): boolean {
+  return !isRetired(id) && (level === undefined || level.finale === true);
 }
 
 /** Whether a hash from a lock file names the exercise as it is graded today. */

@@ -3,7 +3,7 @@ import { basename, join } from "node:path";
 import { parseArgs } from "node:util";
 import { CUSTOM } from "@workbook/labs";
 import { type Files, writeNewFiles } from "../assignment/write-files.ts";
-import { examples } from "../custom-labs/examples.ts";
+import { examples, offeredExamples } from "../custom-labs/examples.ts";
 import { readLabs, refuseLabName } from "../custom-labs/lab-directory.ts";
 import { seriesIdOf } from "../input/series-named.ts";
 import { InvalidInput } from "../invalid.ts";
@@ -21,12 +21,9 @@ export function newLab(args: readonly string[], terminal: Terminal): number {
   });
   const [directory, ...more] = positionals;
   if (directory === undefined || more.length > 0) throw new InvalidInput(cliText.newUsage());
-  const known = examples();
-  const example = known.get(values.example);
+  const example = examples().get(values.example);
   if (example === undefined)
-    throw new InvalidInput(
-      cliText.unknownExample({ known: joinList([...known.keys()].toSorted()), example: values.example }),
-    );
+    throw new InvalidInput(cliText.unknownExample({ known: joinList(offeredExamples()), example: values.example }));
   const path = resolveDirectory(directory, terminal.workingDirectory);
   refuseLabName(path);
   const files = readdirSync(example, { recursive: true, encoding: "utf8" })

@@ -1,6 +1,6 @@
 import { basename, relative, sep } from "node:path";
 import { parseArgs } from "node:util";
-import { chapterOf, CUSTOM, labs, taskOf } from "@workbook/labs";
+import { chapterIdOf, chapterOf, CUSTOM, isRetired, labs, replacementOf, taskOf } from "@workbook/labs";
 import { entriesFor, seedOfName } from "../assignment/generated-entries.ts";
 import { type Exercise, exerciseNamed, exercisesNamed } from "../assignment/exercise.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
@@ -57,7 +57,8 @@ export function start(args: readonly string[], terminal: Terminal): number {
   const ids = named.flatMap(entriesOf);
   if (values.seed !== undefined && ids.every((id) => named.includes(id)))
     throw new InvalidInput(cliText.seedNeedsDraw());
-  const exercises = withoutEarlierStages([...new Set(ids.flatMap(exercisesNamed))], (exercise) => exercise.id);
+  const members = [...ids, ...retiredWithWeight(ids, values)].flatMap((name) => exercisesNamed(name));
+  const exercises = withoutEarlierStages([...new Set(members)], (exercise) => exercise.id);
   for (const exercise of exercises) refuseBrokenSetUp(exercise.id);
   const weights = weightsFrom(
     values.weight,
@@ -77,7 +78,9 @@ export function start(args: readonly string[], terminal: Terminal): number {
   if (isAssignment) {
     const notices = writeAssignment(path, exercises, policy, values.solution);
     const points = sumOfPoints(exercises.map((exercise) => weights[exercise.id] ?? exercise.points));
-    terminal.out(`${cliText.wroteAssignment({ points, directory })}\n${quizNotes(exercises)}${notices}`);
+    terminal.out(
+      `${cliText.wroteAssignment({ points, directory })}\n${quizNotes(exercises)}${retirementNotes(exercises)}${notices}`,
+    );
     terminal.out(`${cliText.thenRun({ command: `${grade} --locked ${shellWord(`${directory}/${LOCK}`)}` })}\n`);
     return EXIT.passed;
   }
@@ -88,11 +91,30 @@ export function start(args: readonly string[], terminal: Terminal): number {
   const labsPath = relative(path, resolveDirectory(values.labs ?? ".", terminal.workingDirectory)).replaceAll(sep, "/");
   const files = exerciseFiles(exercise, values.solution, labsPath);
   writeNewFiles(path, files);
-  terminal.out(`${exercise.title}\n\n${"lab" in exercise ? `${taskOf(id, allWords(id))}\n\n` : ""}`);
+  terminal.out(
+    `${exercise.title}\n${retirementNotes([exercise])}\n${"lab" in exercise ? `${taskOf(id, allWords(id))}\n\n` : ""}`,
+  );
   terminal.out(
     `${cliText.wroteExercise({ directory, files: joinList(Object.keys(files)), command: grade + labsOptionFor(id) })}\n`,
   );
   return EXIT.passed;
+}
+
+/** A chapter and `--all` leave out a retired lab, unless `--weight` names it. */
+function retiredWithWeight(
+  ids: readonly string[],
+  { all, weight }: { readonly all: boolean; readonly weight: readonly string[] },
+): readonly string[] {
+  const names = weight.map((option) => option.replace(/=.*/, ""));
+  return names.filter((id) => isRetired(id) && (all || ids.includes(chapterIdOf(id))));
+}
+
+function retirementNotes(exercises: readonly Exercise[]): string {
+  const notes = exercises.map(({ id }) => {
+    const replacement = replacementOf(id);
+    return replacement === undefined ? "" : `${cliText.retiredLab({ id, replacement })}\n`;
+  });
+  return notes.join("");
 }
 
 interface StageOptions {
@@ -137,7 +159,8 @@ function parseSelection(
   positionals: readonly string[],
   { all, assignment }: { readonly all: boolean; readonly assignment?: string | undefined },
 ): { readonly ids: readonly string[]; readonly directory: string } {
-  const ids = all ? [...labs, ...customLabs().map(({ lab }) => lab)].map(({ id }) => id) : positionals.slice(0, 1);
+  const offered = labs.filter(({ id }) => !isRetired(id));
+  const ids = all ? [...offered, ...customLabs().map(({ lab }) => lab)].map(({ id }) => id) : positionals.slice(0, 1);
   const rest = positionals.slice(all ? 0 : 1);
   if (ids.length === 0 || (assignment === undefined && rest.length > 1)) throw new InvalidInput(cliText.startUsage());
   if (assignment !== undefined) return { ids: [...ids, ...rest], directory: assignment };

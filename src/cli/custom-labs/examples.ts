@@ -1,7 +1,7 @@
 // What `workbook new` can copy: the templates, and the built-in labs that have no code.
 import { existsSync, readdirSync } from "node:fs";
-import { basename, join } from "node:path";
-import { labs } from "@workbook/labs";
+import { basename, dirname, join } from "node:path";
+import { isRetired, labs } from "@workbook/labs";
 import { isOnlyInSeries } from "../input/series-named.ts";
 import { ROOT } from "../root.ts";
 
@@ -29,4 +29,10 @@ export function examples(): ReadonlyMap<string, string> {
     ...builtInExamples().map(([id, directory]) => [basename(id), directory] as const),
     ...readdirSync(TEMPLATES).map((name) => [name, join(TEMPLATES, name)] as const),
   ]);
+}
+
+/** The names to suggest. A retired lab can still be copied. */
+export function offeredExamples(): readonly string[] {
+  const offered = [...examples()].filter(([name, directory]) => !isRetired(`${basename(dirname(directory))}/${name}`));
+  return offered.map(([name]) => name).toSorted();
 }

@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { cliText } from "../text.ts";
 import { heldOutSeeds } from "./held-out.ts";
 import { hasMoodleColumn, readRoster, type Roster } from "./roster.ts";
-import { exercisesNamed } from "../assignment/exercise.ts";
+import { idsChosenBy } from "./chosen-labs.ts";
 import { loadCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { shellWord } from "../output/printable.ts";
@@ -90,8 +90,9 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
   });
   loadCustomLabs(values.labs, terminal, values.locked);
   const named = (values.lab ?? []).flatMap((ids) => ids.split(",")).map((id) => id.trim());
-  const labIds = named.flatMap((id) => (id === "" ? [] : exercisesNamed(id))).map(({ id }) => id);
   const isClass = values.class || values.roster !== undefined || values.shard !== undefined;
+  const lockFile = values.locked && resolve(terminal.workingDirectory, values.locked);
+  const labIds = named.flatMap((id) => (id === "" ? [] : idsChosenBy(id, { lockFile, isClass })));
   if (isClass && values.learner !== undefined) throw new InvalidInput(cliText.learnerAlone());
   if (values["roster-encoding"] !== undefined && values.roster === undefined)
     throw new InvalidInput(cliText.encodingNeedsRoster());

@@ -15,7 +15,7 @@ export function levelsNamed(id: string): readonly Lab[] {
     .toSorted((one, other) => (one.level?.number ?? 0) - (other.level?.number ?? 0));
 }
 
-/** A chapter's id leaves out the labs that its series has added, so that a course that grades by that id keeps its total. */
+/** Whether its series added the lab, so that the chapter's id did not include it in release 0.7.0. */
 export function isOnlyInSeries({ level }: Lab): boolean {
   return level !== undefined && (level.finale !== true || level.replaces !== undefined);
 }
