@@ -9,7 +9,7 @@ import { RESTORE_SOURCE_NOTES } from "./src/features/book/chapter/source-notes.t
 import { RESTORE_DOCK } from "./src/workbench/dock/root-attributes.ts";
 import { colorNames } from "./src/tools/site/color-names.ts";
 import { markErrorRows } from "./src/tools/site/error-rows.ts";
-import { endOutages, endParts } from "./src/tools/site/page-endings.ts";
+import { endOutages, endParts, listPractice } from "./src/tools/site/page-endings.ts";
 import { placeSeries } from "./src/tools/site/place-series.ts";
 import { placeFigures } from "./src/tools/site/figure-blocks.ts";
 import { defineTerms } from "./src/cards/glossary.ts";
@@ -96,6 +96,7 @@ const config: Config = {
           [defineTerms, { siteDir: sourceDir }],
           placeSeries,
           [endParts, { siteDir: sourceDir }],
+          [listPractice, { siteDir: sourceDir }],
           [endOutages, { siteDir: sourceDir }],
         ],
       } satisfies Docs.Options,

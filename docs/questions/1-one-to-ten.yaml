@@ -14,7 +14,7 @@ questions:
       claim: Kubernetes is a layer on top of Docker.
       disproof: This node runs a Pod with containerd, and has no Docker daemon. The kubelet works with any runtime that implements the Container Runtime Interface (CRI).
     chapter: first-steps
-    lab: one-goal/delete-and-watch
+    lab: components/undying-pod
     sources:
       - https://kubernetes.io/docs/concepts/architecture/self-healing/
 
@@ -33,7 +33,7 @@ questions:
       disproof: We cut kube-proxy off from etcd on `worker-1`, and from the API server on `worker-2`. A new Service works from the first node, but not from the second.
     chapter: components
     figure: The API server is the hub
-    lab: components/stop-one-thing
+    lab: components/lights-out
     sources:
       - https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/
       - https://kubernetes.io/docs/reference/networking/virtual-ips/
@@ -67,7 +67,7 @@ questions:
       disproof: The Pod has variables only for `early` and for the API server's Service, `kubernetes`. `late` was created after it started, and `other` is in another namespace.
     chapter: dns
     figure: CoreDNS responds
-    lab: service-discovery/order-matters
+    lab: service-discovery/use-names
     sources:
       - https://kubernetes.io/docs/concepts/containers/container-environment/
       - https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/kubelet_pods.go
@@ -87,7 +87,7 @@ questions:
       disproof: The helper reaches nginx on `localhost`, but its process list has no nginx.
     chapter: pods
     figure: one-volume
-    lab: pods/share-the-pids
+    lab: pods/wake-the-shop
     sources:
       - https://kubernetes.io/docs/concepts/workloads/pods/
 
@@ -179,7 +179,7 @@ questions:
       claim: An address in 169.254 always means that the network is broken.
       disproof: Two Pods on one link get such addresses, and a ping between those addresses succeeds. They are limited to their link, but they work.
     chapter: addressing
-    lab: ip-classes/classify-twenty
+    lab: ip-classes/five-classes
     sources:
       - https://www.rfc-editor.org/rfc/rfc3330
       - https://kubernetes.io/docs/tasks/administer-cluster/ip-masq-agent/

@@ -83,7 +83,7 @@ questions:
       disproof: The kubelet probes this Pod over plain HTTP. The Pod was given a token and the CA's certificate for calling the API server, but no certificate or key of its own.
     chapter: certificates
     figure: The API server has a certificate
-    lab: certificates/match-certificates
+    lab: certificates/x509-detective
     sources:
       - https://kubernetes.io/docs/setup/best-practices/certificates/
 

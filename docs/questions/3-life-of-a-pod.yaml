@@ -37,7 +37,7 @@ questions:
       disproof: "`web` is bound while the kubelet is stopped. We then stop the scheduler and start the kubelet. `web` starts all the same, while a later Pod stays `Pending` for lack of a scheduler."
     chapter: kubelet
     figure: The kubelet decides
-    lab: pod-creation/sequence
+    lab: components/one-battery
     sources:
       - https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/
       - https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
@@ -75,7 +75,7 @@ questions:
       disproof: A node's CPU is fully used for two minutes, and no node is added. Then an idle Pod's request does not fit, and a second node arrives.
     chapter: autoscaling
     figure: The two autoscalers
-    lab: autoscaling/will-a-node-come
+    lab: autoscaling/write-the-hpa
     sources:
       - https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
       - https://kubernetes.io/docs/concepts/cluster-administration/node-autoscaling/
@@ -118,7 +118,7 @@ questions:
       disproof: "`worker-1` is fully busy, and `worker-2` is idle but mostly reserved by requests. The new Pod fits on both, and goes to the busy one."
     chapter: scheduling-methods
     figure: To dedicate a node
-    lab: scheduling-methods/sentence-to-yaml
+    lab: isolation/own-nodes
     sources:
       - https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
       - https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/

@@ -15,7 +15,7 @@ questions:
       disproof: "We stop the controllers. The API server accepts a Deployment, but starts nothing: a minute later, there is still no ReplicaSet or Pod."
     chapter: api-server
     figure: A write passes
-    lab: api-server/five-refusals
+    lab: access/least-privilege
     sources:
       - https://kubernetes.io/docs/concepts/security/controlling-access/
       - https://kubernetes.io/docs/concepts/architecture/controller/
@@ -35,7 +35,7 @@ questions:
       disproof: In the capture, the request comes from the client Pod, `10.244.0.2`. The bridge, `10.244.0.1`, asks nothing.
     chapter: pod-to-pod-same-node
     figure: A packet between two Pods
-    lab: pod-to-pod-same-node/first-ping
+    lab: pod-to-pod-same-node/repair-the-bridge
     sources:
       - https://www.cni.dev/plugins/current/main/bridge/
 
@@ -54,7 +54,7 @@ questions:
       disproof: The only ARP request is for the gateway, `10.244.0.1`. The route is chosen first, so the Pod never asks for the remote address.
     chapter: pod-to-pod-cross-node
     figure: VXLAN adds
-    lab: pod-to-pod-cross-node/routes-by-hand
+    lab: cni/there-and-back
     sources:
       - https://github.com/flannel-io/flannel/blob/master/Documentation/backends.md
 
@@ -72,7 +72,7 @@ questions:
       disproof: The request succeeds, and the only ARP request is for the gateway, `10.244.0.1`.
     chapter: pod-to-service
     figure: A Pod's packet passes
-    lab: pod-to-service/there-and-back
+    lab: pod-to-service/service-by-hand
     sources:
       - https://kubernetes.io/docs/reference/networking/virtual-ips/
       - https://wiki.nftables.org/wiki-nftables/index.php/Performing_Network_Address_Translation_(NAT)
@@ -92,7 +92,7 @@ questions:
       disproof: kube-proxy refuses to start in userspace mode. In IPVS mode, it tells you to move to nftables.
     chapter: kube-proxy
     figure: kube-proxy configures
-    lab: kube-proxy/three-modes
+    lab: kube-proxy/rule-that-lasts
     sources:
       - https://kubernetes.io/docs/reference/networking/virtual-ips/
       - https://github.com/kubernetes/kubernetes/blob/master/cmd/kube-proxy/app/server_linux.go
@@ -124,7 +124,7 @@ questions:
       With `Local`, a node uses only its own Pods, and health checks exclude nodes that have none. The client's address is preserved, but the load can be uneven.
     chapter: ingress-l4
     figure: The load balancer may pick
-    lab: ingress-l4/wrong-node
+    lab: ingress-l4/own-load-balancer
     sources:
       - https://kubernetes.io/docs/tasks/access-application-cluster/create-external-load-balancer/
       - https://kubernetes.io/docs/concepts/services-networking/service/
@@ -155,7 +155,7 @@ questions:
 
       Only a connection's first packet goes through the NAT rules. Conntrack records the result, and it is applied to later packets and replies. So a changed rule does not move existing connections.
     chapter: glossary
-    lab: glossary/place-the-term
+    lab: glossary/grand-trace
     sources:
       - https://wiki.nftables.org/wiki-nftables/index.php/Performing_Network_Address_Translation_(NAT)
       - https://www.cni.dev/plugins/current/main/bridge/

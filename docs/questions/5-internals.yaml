@@ -17,7 +17,7 @@ questions:
       disproof: A cluster of four members accepts a write, and another after we stop one member.
     chapter: etcd
     figure: copies-for-a-write
-    lab: etcd/four-members
+    lab: etcd/spare-members
     sources:
       - https://etcd.io/docs/v3.6/faq/
       - https://kubernetes.io/docs/reference/using-api/api-concepts/

@@ -1,6 +1,6 @@
 import { type Answer, type Check, type Lab, type Quiz, type Words, wordsFrom } from "@workbook/labs";
 import { allowedChangesOf, hasSituation, isPrediction, requirementsOf, scorecardOf, turnsOf } from "@workbook/labs";
-import { type BenchCard, cardNameOf, type LabCard, type QuizCard } from "../runtime/protocol/card.ts";
+import { type BenchCard, cardNameOf, type LabCard, type LabLinks, type QuizCard } from "../runtime/protocol/card.ts";
 import { exampleFor } from "./lab-example.ts";
 import { openingLinesOf } from "./opening-lines.ts";
 import { minutesForLab } from "./estimates.ts";
@@ -20,7 +20,7 @@ export async function makeCards(
   glossary: GlossaryFile,
   apartIn: (quiz: string) => readonly string[] = () => [],
   words: Words = wordsFrom(undefined),
-  pageOf: PageOf = () => undefined,
+  { pageOf, linksOf }: Placement = { pageOf: () => undefined, linksOf: () => ({}) },
 ): Promise<readonly DataFile[]> {
   const { beliefsOf, labs, misconceptions, pointsOf, quizzes, variantsOf } = await import("@workbook/labs");
   const definitionOf = definitionsIn(glossary);
@@ -39,6 +39,7 @@ export async function makeCards(
     const named = card.words.terms.map(({ term }) => [term, nameOf(term)] as const);
     return {
       ...withPages(card, pageOf),
+      ...linksOf(lab.id),
       ...(card.level && { level: placeInBook(card.level, allSeries) }),
       example: exampleFor(lab.id, pageOf(lab.id)),
       definitions: recordOf(defined),
@@ -60,6 +61,11 @@ export async function makeCards(
 }
 
 type PageOf = (lab: string) => Readonly<Record<"path" | "title" | "text", string>> | undefined;
+
+interface Placement {
+  readonly pageOf: PageOf;
+  readonly linksOf: (lab: string) => LabLinks;
+}
 
 function withPages(card: BenchCard, pageOf: PageOf): BenchCard {
   if (card.stage === undefined) return card;

@@ -33,7 +33,8 @@ function Embedded(): ReactNode {
   // A frame with an opaque origin cannot start the worker that runs the cluster.
   if (window.origin === "null") return <Warning>{playgroundText.sandboxed()}</Warning>;
   if (isFreeCluster(id)) return <FreePlayground />;
-  if (!id.startsWith("custom/")) return <TitledLab id={id} labs={(index as Course).labs} />;
+  const { labs, retired } = index as Course;
+  if (!id.startsWith("custom/")) return <TitledLab id={id} labs={[...labs, ...retired]} />;
   return (
     <LoadBoundary>
       <Suspense>

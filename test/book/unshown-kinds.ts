@@ -3,12 +3,18 @@ import type { Page } from "../../src/tools/site-data/book.ts";
 import { withoutSourceNotes } from "../../src/tools/site-data/chapter-blocks.ts";
 
 /** The kinds of manifest in a lab's reference answer that no chapter has shown by the time the reader reaches the lab. */
-export function unshownKinds(lab: Lab, pages: readonly Pick<Page, "text">[]): readonly string[] {
-  const book = pages.map(({ text }) => withoutSourceNotes(text)).join("\n");
-  const before = book.slice(0, Math.max(0, book.indexOf(`<Lab id="${lab.id}"`)));
+export function unshownKinds(lab: Lab, pages: readonly Pick<Page, "text" | "practice">[]): readonly string[] {
+  const book = pages
+    .map(({ text, practice = [] }) => withoutSourceNotes(text) + practice.map(tagOf).join(""))
+    .join("\n");
+  const before = book.slice(0, Math.max(0, book.indexOf(tagOf(lab.id))));
   const shown = kindsIn([before]);
   const used = kindsIn([...Object.values(lab.solution.files), ...lab.solution.commands]);
   return [...used].filter((kind) => !shown.has(kind));
+}
+
+function tagOf(id: string): string {
+  return `<Lab id="${id}"`;
 }
 
 function kindsIn(texts: readonly string[]): ReadonlySet<string> {

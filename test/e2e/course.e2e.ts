@@ -1,5 +1,5 @@
 // What makes the book a course: resuming, the map, rules, hints, and links to what has moved.
-import { labs, quizzes } from "@workbook/labs";
+import { isRetired, labs, quizzes } from "@workbook/labs";
 import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { readChapters, readPages } from "../../src/tools/site-data/book.ts";
 import { labsIn, makeForwards, pageOfLab } from "../../src/tools/site-data/placement.ts";
@@ -68,11 +68,13 @@ test("old links lead to the index of labs, which has filters and shows a lab's t
   await page.goto(`${chapter}?lab=${id}#at=damaged`);
   await expect(page).toHaveURL(`/labs/?lab=${id}#at=damaged`);
   await page.locator("[data-bench]").getByRole("button", { name: "Back to all labs" }).click();
-  const rows = page.locator(".lab-rows > li");
-  await expect(rows).toHaveCount(new Set(labs.map(({ id, level }) => level?.series ?? id)).size);
+  const rows = page.locator(".lab-subject .lab-rows > li");
+  const offered = labs.filter((lab) => !isRetired(lab.id));
+  await expect(page.locator(".lab-index output")).toHaveText(`${offered.length} labs`);
+  await expect(rows).toHaveCount(new Set(offered.map(({ id, level }) => level?.series ?? id)).size);
   await page.getByLabel("Subject").selectOption("probes");
   await expect(page.locator(".lab-subject > h3")).toHaveText([/^Probes/]);
-  await rows.locator('a[href$="detection-time"]').click();
+  await page.locator('.retired-labs a[href$="detection-time"]').click();
   await expect(labOf(page, id).locator(".lab-task")).toBeVisible();
   expect(await axe(page)).toEqual([]);
   await page.getByLabel("Progress").selectOption("solved");
@@ -83,7 +85,7 @@ test("the index leads with the labs in lessons, and a link shows its lab's title
   await page.goto("/labs/");
   await expect(page.getByRole("link", { name: /^Next: / })).toHaveAttribute("href", /first-steps-run-a-pod$/);
   await expect(page.locator('.lab-rows a[href$="run-a-pod"]')).toBeVisible();
-  await expect(page.locator('.lab-rows a[href$="detection-time"]')).toBeHidden();
+  await expect(page.locator('.lab-rows a[href$="four-mechanisms"]')).toBeHidden();
   const expectAtLab = async (id: string) => {
     await page.waitForLoadState("networkidle");
     await expect(page.getByText("Loading…")).toHaveCount(0);

@@ -1,8 +1,6 @@
 // A lab's guide: the reference answer, the way onward and definitions.
 import { grade, labOf as findLab, type Lab } from "@workbook/labs";
 import type { Page } from "@playwright/test";
-import { readPages } from "../../src/tools/site-data/book.ts";
-import { pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { readGlossary } from "../../src/cards/glossary.ts";
 import { top } from "../structure/tree.ts";
 import {
@@ -25,10 +23,6 @@ function labWith(id: string): Lab {
   const lab = findLab(id);
   if (lab === undefined) throw new Error(`there is no lab ${id}`);
   return lab;
-}
-
-function pathOf(lab: string): string {
-  return pageOfLab(readPages(top), lab)?.path ?? "";
 }
 
 async function storedAnswers(page: Page, id: string): Promise<Record<string, unknown>> {
@@ -60,9 +54,9 @@ test("a calculation without an experiment opens a cluster only on request", asyn
   await expect(bench.locator(".wb-terminal")).toBeVisible();
 });
 
-test("a solved lab does not skip the text that teaches the next one", async ({ page }) => {
+test("a solved lab in a frame does not lead on to the book", async ({ page }) => {
   const lab = labWith("pod-to-pod-cross-node/six-hops");
-  const bench = await openLab(page, pathOf(lab.id), lab.id, { answers: lab.solution.answers });
+  const bench = await openLab(page, embedPath, lab.id, { answers: lab.solution.answers });
   await expect(bench.locator(".wb-next a")).toHaveText([/^Continue reading/]);
 });
 

@@ -6,11 +6,11 @@
 // In a stage, most answers play only some of the bad days: see `daysToTest`. Of its right cases only the first is graded,
 // and only its starter is replayed. `npm run verdicts` and `workbook verify` grade them all.
 // They run in the background at the lowest priority, so they must not depend on real time.
-import { globSync, readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { digest, exec, trace } from "@workbook/engine";
 import type { Lab, Report, Trial } from "@workbook/labs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { isRetired } from "../../labs/catalog/retired.ts";
 import { ownDaysOf, withOnlyDays } from "../../labs/grading/bad-days.ts";
 import { grade as gradeFully } from "../../labs/grading/grade.ts";
 import { simulatedOnlyReason } from "../../labs/model/simulated-only.ts";
@@ -23,6 +23,7 @@ import { sentenceOf } from "../../labs/text/lookup.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
 import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
+import released from "../../src/tools/site-data/required-0.7.0.json" with { type: "json" };
 import { isPlanned } from "../../src/tools/testing/tiers/plan.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
@@ -137,7 +138,7 @@ export function testLab(id: string) {
       if (simulatedOnlyReason(lab) === undefined)
         test("a real cluster accepts the right answers, and refuses the wrong ones", () =>
           expectRulesOnApi(grader, cases));
-      if (isInChapter(id)) {
+      if (isLesson(lab)) {
         test("acting alone leads from a wrong answer to the reference's score", async () =>
           (await import("./walk-lab.ts")).expectWalk(id, cases));
         test("each command that a step or a ? offers works at that step", async () =>
@@ -162,14 +163,10 @@ function testReplies(grader: () => TrialGrader, cases: Cases) {
       (await import("./replies.ts")).expectReplies(grader(), cases));
 }
 
-let book: string | undefined;
-
-/** Also true of a lab that a finale has replaced, because classes still assign it. */
-function isInChapter(id: string) {
-  book ??= globSync(["docs/book/*.mdx", "labs/chapters/*/*/lab.yaml"])
-    .map((path) => readFileSync(path, "utf8"))
-    .join("");
-  return book.includes(`<Lab id="${id}"`) || book.includes(`replaces: ${id}\n`);
+/** A level before a finale has no steps. A retired lab counts if a chapter required it, because classes still assign those. */
+function isLesson({ id, level }: Lab) {
+  if (isRetired(id)) return Object.values(released).some(({ labs }) => labs.split(" ").includes(id));
+  return level === undefined || level.finale === true;
 }
 
 function failedTrials(trials: readonly (() => Trial)[]) {

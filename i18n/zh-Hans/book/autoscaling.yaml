@@ -322,13 +322,6 @@ right-size-pods-the-vpa:
     笔记把按资源请求放置称为“静态调度”，理由是请求值不会变。原地调整自 Kubernetes 1.35 起进入稳定阶段，这个说法已经过时（002-68）。
 
     :::
-more-practice:
-  source: 9fdn2f
-  linted: j22son
-  text: |-
-    ## 更多练习
-
-    [[1]]
 troubleshooting:
   source: gq2dfw
   linted: jhwqtu

@@ -300,6 +300,13 @@ ship-only-what-the-application-needs:
     在实际项目中，编译器和源代码都放在第一个阶段，最后一个阶段基本上只有编译好的程序。镜像越小，在新节点上启动得越快，可供攻击者利用的程序也越少。
 
     不过，密码不能放在前面的阶段里，因为 Docker 会缓存这些阶段的镜像层。密码应该通过[构建密钥](https://docs.docker.com/build/building/secrets/)传入，由 `RUN --mount=type=secret` 读取，不会保存下来。另外，要把 `.git`、`.env` 列在 `.dockerignore` 里，免得随手一句 `COPY . .` 就把它们带进镜像。
+more-practice:
+  source: 9fdn2f
+  linted: j22son
+  text: |-
+    ## 更多练习
+
+    [[1]]
 troubleshooting:
   source: llsdhy
   linted: y2jrle

@@ -58,7 +58,7 @@ nodes-pods-and-services:
     `web` 的地址和数据库几乎一样。原因就在 `POD-CIDR` 这一列。
 networks-masks-and-cidr:
   source: 4a99c3
-  linted: he8eqq
+  linted: x5pd7i
   text: |-
     ### 看懂网段
 
@@ -175,7 +175,7 @@ where-does-a-block-end/View1.alt:
   text: 10.96.0.0/12 的二进制位、掩码和地址范围，并与不在该网段内的 10.112.0.1 对比。
 the-node-that-gets-no-pod-cidr:
   source: 2o7yek
-  linted: 7dqpo7
+  linted: oxy0dk
   text: |-
     ## 下次把网段选好
 

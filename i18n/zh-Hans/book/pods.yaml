@@ -289,13 +289,6 @@ one-pod-or-two:
     | 一方发生故障或被替换时，另一方是否必须继续工作？ | 不同的 Pod |
 
     如果两个容器在不同节点上也能工作，就各用一个 Pod，通过 Service 通信。正因如此，大多数 Pod 只有一个容器（001-34）。
-more-practice:
-  source: 9fdn2f
-  linted: j22son
-  text: |-
-    ## 更多练习
-
-    [[1]]
 troubleshooting:
   source: ane2z5
   linted: r8jlyd

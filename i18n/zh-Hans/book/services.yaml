@@ -291,6 +291,13 @@ your-shop:
     店主对预览版很满意，想开门迎客了。这是贯穿全书的项目的第一个阶段：你的文件会一直沿用，每个阶段都会增加一个茶叶店必须挺过去的故障场景。项目有自己的集群，你要从单个 Pod 起步。
 
     [[1]]
+more-practice:
+  source: 9fdn2f
+  linted: j22son
+  text: |-
+    ## 更多练习
+
+    [[1]]
 troubleshooting:
   source: 88a24t
   linted: 7oie3p

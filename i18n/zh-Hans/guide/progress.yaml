@@ -3,12 +3,12 @@ meta.description:
   linted: u9lksq
   text: 找到阅读位置，复习测验题，备份学习记录。
 (top):
-  source: 5894jv
-  linted: qd863f
+  source: uo490i
+  linted: vvlk3m
   text: |-
     # 进度与复习
 
-    在[进度页面](/progress/)可以导出或导入学习记录，也可以下载全书以便离线使用。每章的六边形按该章正文中的实验和测验填充，整份测验相当于一个实验，闯关系列只计最终关（★），选做实验不计入。
+    在[进度页面](/progress/)可以导出或导入学习记录，也可以下载全书以便离线使用。每章的六边形按该章正文中的实验和测验填充，整份测验相当于一个实验，闯关系列只计最终关（★），“更多练习”中的实验不计入。已撤下的实验仍可通过链接打开，但只有你做过的才会列出。
 points-and-your-best-work:
   source: o58dci
   linted: akhvmt

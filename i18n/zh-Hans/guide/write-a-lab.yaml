@@ -6,8 +6,8 @@
 
     一个实验就是一个目录，里面是 YAML、Markdown 和清单文件。本书的实验和你自己的实验格式相同，评分器也相同，区别是只有本书的实验可以包含代码。本指南先为课程编写一个实验，再介绍如何[向本书添加实验](#add-a-lab-to-the-book)。各字段的说明见[实验格式参考](lab-reference.md)。开始之前，需要安装 [`workbook` 命令](install.md)。
 start-from-an-example:
-  source: n1krb3
-  linted: ht2iui
+  source: wswxin
+  linted: o8t7gd
   text: |-
     ## 从示例开始
 
@@ -24,7 +24,7 @@ start-from-an-example:
     | `solution/` | 一份正确答案：修改后的文件或 `commands.sh`，有题目时还包括 `answers.yaml` |
     | `cases.yaml` | 其他正确答案和错误答案，用来测试检查项（可选） |
 
-    `workbook new --example NAME` 则改为复制本书的某个实验，例如 `run-a-pod`（命令）、`write-a-deployment`（清单）或 `fix-a-service`（防护检查项）。如果名称不存在，命令会列出所有可复制的实验。
+    `workbook new --example NAME` 则改为复制本书的某个实验，例如 `run-a-pod`（命令）、`write-a-deployment`（清单）或 `fix-a-service`（防护检查项）。如果名称不存在，命令会列出可选的实验。
 
     `workbook verify` 会执行初始化，再为解法和各个用例评分。它还要求：实验未经改动时，除防护检查项外的所有检查项都不能通过。文件中如果有错，它会指出具体位置：
 
@@ -141,8 +141,8 @@ change-a-lab-that-is-assigned:
 
     这条命令还会更新作业中该实验的拷贝，它位于 `week-1/.labs`。
 add-a-lab-to-the-book:
-  source: o1mwxr
-  linted: evalei
+  source: re3675
+  linted: 5yqjh2
   text: |-
     ## 向本书添加实验
 
@@ -152,7 +152,7 @@ add-a-lab-to-the-book:
        - 如果实验要用命令完成，就加上 `--example run-a-pod`，再删掉其中的 `version` 和 `seed`。
        - 如果具名条件或单个 CEL 表达式满足不了某个检查项的需要，就添加 [`checks.ts`](lab-reference.md#code)。
        - 可编辑的文件也可以放在 `start/chart/` 和 `start/overlays/` 下。
-    2. 在 `docs/book` 的某一章中，把 `<Lab id="CHAPTER/NAME" />` 单独写成一行，位置要在讲完实验所需知识的正文之后，这些知识包括解法中用到的每一种清单。每章的第一个实验必须是动手操作的。在主线章节中，第六个实验，或者要作答六处以上（不含六处）的实验，应放在“更多练习”下。
+    2. 在 `docs/book` 的某一章中，把 `<Lab id="CHAPTER/NAME" />` 单独写成一行，位置要在讲完实验所需知识的正文之后，这些知识包括解法中用到的每一种清单。每章的第一个实验必须是动手操作的。在主线章节中，第六个实验，或者要作答六处以上（不含六处）的实验，应放在“更多练习”下。如果只想在那里列出一行，就改为把 ID 加入 `docs/book.json` 中该页的 `practice`。
     3. 对每个预测，在 `cases.yaml` 中说明模拟器之外[有什么能证实它的答案](lab-reference.md#evidence)，写法见下文。
     4. 运行 `node src/cli/bin.mjs verify --mutants --lab CHAPTER/NAME`。除了你的用例，它还会为**变异体**（mutant）评分，也就是根据解法自动生成的错误答案。每有一个变异体通过，就要收紧检查项，或者在 [`survivors`](lab-reference.md#cases) 下解释它为什么是对的。`scope` 检查项可能还需要在 `redundant` 下说明理由。每次修改检查项，都要重做这一步。
     5. 你自己写的用例带有你的思维定式，所以要找一个只看过任务和 `start/` 中文件的人，请对方给出两份正确、三份错误的**盲测答案**（blind answer）。把这些答案加入 `cases.yaml`，运行 `npm run blind -- --why CHAPTER/NAME`，并阅读输出的消息。凡是判定有误的，都要修改检查项或任务。
@@ -162,6 +162,8 @@ add-a-lab-to-the-book:
     9. 在提交之前运行 `npm run format` 和 `npm run quick`，因为没有上游分支时，`quick` 只测试 `HEAD` 之后的改动。如果有 `checks.ts`，还要运行 `npm run check -- --static`。
 
     处理多个实验时，可以重复指定 `--lab`；传给 `blind` 和 `verdicts` 的多个 ID 用空格分隔。
+
+    要撤下一个实验，先把它从页面中移除，再连同替代它的实验或页面一起写入 `labs/catalog/retired.json`。它的链接和评分照常可用，测试则只在全量测试中运行。
 
     [[1]]
 

@@ -18,6 +18,10 @@ hideWaits:
   source: 0az7i3
   linted: q6wni8
   text: 隐藏 {count} 条等待命令
+morePractice:
+  source: etjmc1
+  linted: sbib1d
+  text: 更多练习
 finishChapter:
   source: ybvm4p
   linted: bz9sx2

@@ -63,7 +63,8 @@ function Item({ lab, page }: { readonly lab: ReportedLab; readonly page: BookPag
   return (
     <li data-lab={lab.id}>
       <Link to={pathOfLab(lab, page)}>{lab.title}</Link>
-      {lab.placement === "lesson" ? null : <small>{progressText.optional()}</small>}
+      {lab.placement === "practice" ? <small>{progressText.optional()}</small> : null}
+      {lab.placement === "index" ? <small>{progressText.retired()}</small> : null}
       <span>
         {lab.levels === undefined ? <LabState result={resultOf(progress, lab)} /> : <SeriesState series={lab} />}
       </span>

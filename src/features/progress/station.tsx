@@ -9,6 +9,7 @@ import { quizScore, solvedLessons } from "../../ui/contents/course.ts";
 import { shortTitle } from "../../ui/contents/short-title.ts";
 import { useProgress } from "../../ui/use-progress.ts";
 import { ChapterDetails } from "./chapter-details.tsx";
+import { completionOf } from "./completion.ts";
 import type { ReportedLab } from "./use-all-labs.ts";
 
 interface Props {
@@ -26,10 +27,8 @@ export function Station({ page, labs, isCurrent, isNeeded, onPoint }: Props): Re
   const { progress } = useProgress();
   const { solved, of } = solvedLessons(progress, labs);
   const quiz = quizScore(progress, page.id);
-  // The whole quiz weighs as much as one lab.
-  const graded = quiz.of === 0 ? solved / Math.max(1, of) : (solved + quiz.right / quiz.of) / (of + 1);
   const isMarked = isFinished(progress, page.id);
-  const share = isMarked ? 1 : graded;
+  const share = completionOf(progress, page.id, labs);
   const counts = [
     ...(isMarked ? [bookText.chapterFinished()] : []),
     ...(of === 0 ? [] : [bookText.solved({ solved, of })]),

@@ -37,8 +37,18 @@ export interface GivenFile {
   readonly text: string;
 }
 
+export type TitledPath = Readonly<Record<"title" | "path", string>>;
+
+/** Only the book's labs have these. */
+export interface LabLinks {
+  /** The next lab on its subject. */
+  readonly nextLab?: TitledPath;
+  /** The lab or page that takes the place of a retired lab. */
+  readonly replacement?: TitledPath;
+}
+
 /** The card of a started lab. It adds hints and messages that the chapter does not need to load. */
-export interface BenchCard extends LabCard {
+export interface BenchCard extends LabCard, LabLinks {
   readonly predictions: readonly Prediction[];
   /** The ids of the questions whose answer has to be found in the running cluster. */
   readonly observations?: readonly string[];

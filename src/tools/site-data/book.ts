@@ -36,6 +36,8 @@ interface PageEntry {
   readonly into?: string;
   /** Other chapters' quizzes from which a release showed questions here, so that their links are forwarded. */
   readonly formerQuizzes?: readonly string[];
+  /** The labs that are listed at its end. They do not count towards its completion. */
+  readonly practice?: readonly string[];
   /** Whether its commands run on the reader's computer. Such a chapter has no lab and no quiz. */
   readonly runsLocally?: boolean;
 }

@@ -1,8 +1,9 @@
 // The list of all labs and questions with their pages, which `src/ui/contents/course.ts` reads.
-import { chapterIdOf, type Lab, labs, pointsOf, quizzes, titleOf, type Words } from "@workbook/labs";
+import { chapterIdOf, isRetired, type Lab, labs, pointsOf, quizzes, titleOf, type Words } from "@workbook/labs";
 import type { Course, ListedLab } from "../../ui/contents/book.ts";
 import type { Page } from "./book.ts";
 import { difficultyOf, minutesForLab } from "../../cards/estimates.ts";
+import { findEarlierRequirements } from "./earlier-requirements.ts";
 import { labsIn, levelsIn, pageOfLab, questionsIn, unplacedQuestions } from "./placement.ts";
 
 export function makeCourse(pages: readonly Page[], words: Words): Course {
@@ -38,11 +39,13 @@ export function makeCourse(pages: readonly Page[], words: Words): Course {
     const shown = questionsIn(page, pages, quizzes).filter(({ isNotes }) => !isNotes);
     return shown.length === 0 ? [] : [[page.id, shown.map(({ chapter, item }) => `${chapter}/${item.id}`)] as const];
   });
-  return {
-    labs: listed,
+  const course = {
+    labs: listed.filter(({ id }) => !isRetired(id)),
+    retired: listed.filter(({ id }) => isRetired(id)),
     questions: Object.fromEntries(questions),
     furtherQuestions: unplacedQuestions(pages, quizzes).map(({ chapter, item }) => `${chapter}/${item.id}`),
   };
+  return { ...course, earlierRequirements: findEarlierRequirements(pages, course) };
 }
 
 /** Leaves out the aids, which only a running level needs. */

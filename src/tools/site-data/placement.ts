@@ -7,6 +7,7 @@ import { isLevel } from "../../lab-files/level-files.ts";
 
 interface Text {
   readonly text: string;
+  readonly practice?: readonly string[];
 }
 
 interface Page extends Text {
@@ -21,10 +22,14 @@ export interface PlacedLab {
   readonly isExtra: boolean;
 }
 
-/** The labs that have a box of their own. */
-export function labsIn({ text }: Text): readonly PlacedLab[] {
+/** The labs that have a box of their own, or a row in the list at the page's end. */
+export function labsIn({ text, practice = [] }: Text): readonly PlacedLab[] {
   const [section = ""] = /^## .*#more-practice \*\/\}$[^]*?(?=^## )/m.exec(text) ?? [];
-  return [...text.matchAll(/<Lab id="([^"]+)"/g)].map(([tag, id = ""]) => ({ id, isExtra: section.includes(tag) }));
+  const tags = [...text.matchAll(/<Lab id="([^"]+)"/g)];
+  return [
+    ...tags.map(([tag, id = ""]) => ({ id, isExtra: section.includes(tag) })),
+    ...practice.map((id) => ({ id, isExtra: true })),
+  ];
 }
 
 /** The levels of the page's series, in order. A finale may also have a box. */
@@ -36,10 +41,11 @@ export function levelsIn({ text }: Text, labs: readonly Lab[]): readonly Lab[] {
 
 export function pageOfLab<Found extends Text>(pages: readonly Found[], id: string): Found | undefined {
   const findTag = (tag: string): Found | undefined => pages.find(({ text }) => text.includes(tag));
-  return findTag(`<Lab id="${id}"`) ?? (isLevel(id) ? findTag(`<Series id="${id.split("/")[0]}"`) : undefined);
+  const page = findTag(`<Lab id="${id}"`) ?? pages.find(({ practice }) => practice?.includes(id));
+  return page ?? (isLevel(id) ? findTag(`<Series id="${id.split("/")[0]}"`) : undefined);
 }
 
-/** The address of a lab: on the page that shows it, or else in the index of labs. */
+/** The address of a lab: on the page that shows it, or else in the index of labs, which opens retired ones. */
 export function addressOfLab(pages: readonly Page[], id: string): string {
   return `${pageOfLab(pages, id)?.path ?? LAB_INDEX_PATH}#${anchorOf(id)}`;
 }

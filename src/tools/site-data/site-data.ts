@@ -1,5 +1,5 @@
 // Computes all the data that the site's pages need, for one language.
-import { hashOf, labs, quizzes, replayTextIn, titleOf, type Words, wordsFrom } from "@workbook/labs";
+import { hashOf, isRetired, labs, quizzes, replayTextIn, titleOf, type Words, wordsFrom } from "@workbook/labs";
 import { translationOf } from "../../lab-files/translation.ts";
 import { openEdition } from "../../translations/edition.ts";
 import type { Book } from "../../ui/contents/book.ts";
@@ -25,6 +25,7 @@ import { readApplication } from "../../lab-files/application.ts";
 import { type DataFile, makeCards } from "../../cards/lab-cards.ts";
 import { listedApart, makeForwards, pageOfLab } from "./placement.ts";
 import { makeCourse } from "./course-index.ts";
+import { linksOfLab } from "./lab-links.ts";
 import { makeQuestionIndex } from "./question-index.ts";
 import { makePlaygrounds } from "./playground-cards.ts";
 import { sourceDirOf } from "../site/site-languages.ts";
@@ -70,12 +71,11 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
   const words = wordsFrom(translationOf(language));
   const { book, notes, counts, glossary } = makeOverviews(siteDir, sourceDir, words);
   const pages = readPages(sourceDir);
-  const cards = await makeCards(
-    readGlossary(sourceDir),
-    (quiz) => listedApart(pages, quiz),
-    words,
-    (lab) => pageOfLab(pages, lab),
-  );
+  const course = makeCourse(pages, words);
+  const cards = await makeCards(readGlossary(sourceDir), (quiz) => listedApart(pages, quiz), words, {
+    pageOf: (lab) => pageOfLab(pages, lab),
+    linksOf: (lab) => linksOfLab(lab, course.labs, pages),
+  });
   const { files, simulated, digest, worker, editor, explorables: english } = await shared;
   const declared = language === "en" ? english : readExplorables(pages, english, simulateFigure);
   const explorables = declared.filter(({ spec }) => spec.inline !== true).map(({ entry }) => entry);
@@ -86,7 +86,7 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
     ...files,
     { name: "source-project.json", data: { ...readApplication(siteDir), "README.md": readme.text } },
     { name: "book.json", data: book },
-    { name: "labs.json", data: makeCourse(pages, words) },
+    { name: "labs.json", data: course },
     { name: "question-index.json", data: makeQuestionIndex(pages) },
     { name: "replay-text.json", data: replayTextIn(words) },
     { name: "tiles.json", data: makeTiles(readSelection(siteDir), explorables, book.parts) },
@@ -183,7 +183,7 @@ function makeOverviews(
   const pages = readPages(sourceDir);
   const notes = makeNotes(readClaims(sourceDir), {
     pages,
-    labs,
+    labs: labs.filter(({ id }) => !isRetired(id)),
     quizzes,
     english: readClaims(siteDir),
     titleOf: (id) => titleOf(id, words),

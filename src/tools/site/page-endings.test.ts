@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { readContents } from "../site-data/book.ts";
-import { endOutages, endParts } from "./page-endings.ts";
+import { endOutages, endParts, listPractice } from "./page-endings.ts";
 
 const siteDir = process.cwd();
 
@@ -27,4 +27,16 @@ test("the last incident of the core path comes before its ending, and announces 
 test("an outage leads on to the chapter after the one that it follows", () => {
   expect(ended(endOutages, "outage-dashboards").at(-1)).toContain('"/life-of-a-pod/termination/"');
   expect(ended(endOutages, "probes")).toHaveLength(2);
+});
+
+test.each([
+  ["quiz", ["heading", "Quiz", "heading", "div", "heading"]],
+  ["more-practice", ["heading", "Quiz", "div", "heading"]],
+])("further practice follows the section %s, under one heading", (id, expected) => {
+  const tree = {
+    children: [{ type: "heading", data: { id } }, { type: "element", name: "Quiz" }, { type: "heading" }],
+  };
+  listPractice({ siteDir })(tree, { path: "docs/book/jobs.mdx" });
+  expect(tree.children.map(({ name, type }) => name ?? type)).toEqual(expected);
+  expect(JSON.stringify(tree.children.at(-2))).toContain("jobs/limited-job");
 });

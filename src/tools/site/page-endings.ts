@@ -37,12 +37,7 @@ export function endParts({ siteDir }: { readonly siteDir: string }): Transformer
       ),
     ];
     const section = [
-      {
-        type: "heading",
-        depth: 2,
-        data: { hProperties: { id: "incident" } },
-        children: [text(isLast ? incidentsText.partTitle() : incidentsText.partTitleBeforeEnd())],
-      },
+      heading("incident", isLast ? incidentsText.partTitle() : incidentsText.partTitleBeforeEnd()),
       { type: "paragraph", children: [text(incidentsText.partLead())] },
       element("div", { className: ["pagination-nav"], "data-pagefind-ignore": "" }, links),
     ];
@@ -53,6 +48,29 @@ export function endParts({ siteDir }: { readonly siteDir: string }): Transformer
     );
   };
 }
+
+/**
+ * A remark plugin that lists a page's `practice` from docs/book.json under "More practice". A page without that section
+ * gets it after its quiz.
+ */
+export function listPractice({ siteDir }: { readonly siteDir: string }): Transformer {
+  const pages = readPages(siteDir);
+  const bookText = readCatalog(siteDir, "book");
+  return (tree, file) => {
+    const { practice = [] } = pages.find(({ id }) => isPage(file, id)) ?? {};
+    if (practice.length === 0) return;
+    const labs = practice.map((id) => component("Lab", { id }));
+    const list = component("div", { className: "lab-list" }, labs);
+    const nodes = tree.children;
+    const section = nodes.findIndex(({ data }) => (data as { id?: string } | undefined)?.id === PRACTICE);
+    const start = section >= 0 ? section : nodes.findLastIndex(({ name }) => name === "Quiz");
+    const end = start < 0 ? -1 : nodes.findIndex(({ type }, index) => index > start && type === "heading");
+    const added = section >= 0 ? [list] : [heading(PRACTICE, bookText.morePractice()), list];
+    tree.children = nodes.toSpliced(end < 0 ? nodes.length : end, 0, ...added);
+  };
+}
+
+const PRACTICE = "more-practice";
 
 /**
  * A remark plugin. Readers reach an outage from the chapter that it follows or from the list of outages, so its page
@@ -101,6 +119,15 @@ function link({ url, lead, title }: Destination, direction: "prev" | "next", pro
     element("div", { className: ["pagination-nav__label"] }, [text(title)]),
   ];
   return { type: "link", url, data: { hProperties: { className, ...properties } }, children };
+}
+
+function heading(id: string, title: string): Node {
+  return { type: "heading", depth: 2, data: { hProperties: { id } }, children: [text(title)] };
+}
+
+function component(tag: string, properties: Readonly<Record<string, string>>, children: readonly Node[] = []): Node {
+  const attributes = Object.entries(properties).map(([name, value]) => ({ type: "mdxJsxAttribute", name, value }));
+  return { type: "mdxJsxFlowElement", name: tag, attributes, children };
 }
 
 function element(hName: string, hProperties: object, children: readonly Node[]): Node {

@@ -62,7 +62,7 @@ export interface ListedLab {
   readonly points: number;
   /** The page that teaches its subject. */
   readonly page: string;
-  /** Whether it is in that page's text, under its "More practice", or only in the index of labs. */
+  /** Whether it is in that page's text, under its "More practice", or on no page, as a retired lab is. */
   readonly placement: "lesson" | "practice" | "index";
   readonly minutes: number;
   readonly difficulty: (typeof DIFFICULTIES)[number];
@@ -93,10 +93,16 @@ export interface ListedQuestion {
   readonly needsOptions?: boolean | undefined;
 }
 
+/** The ids of what completes a page. */
+export type Requirements = Readonly<Record<"labs" | "questions", readonly string[]>>;
+
 /** What the build knows of all labs and quizzes. */
 export interface Course {
-  /** In reading order. */
+  /** Those that are offered, in reading order. */
   readonly labs: readonly ListedLab[];
+  readonly retired: readonly ListedLab[];
+  /** By page, what completed it in an earlier release, and still does. */
+  readonly earlierRequirements: Readonly<Record<string, Requirements>>;
   /** The ids of the questions that each page shows. */
   readonly questions: Readonly<Record<string, readonly string[]>>;
   /** The ids of the questions that only the index of labs shows. */

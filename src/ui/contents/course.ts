@@ -7,8 +7,13 @@ import { countSolved, groupSeries, type LabItem } from "./series.ts";
 
 export const course = index as Course;
 
-/** All labs, with each series as one item. */
+/** The offered labs, with each series as one item. */
 export const labItems: readonly LabItem[] = groupSeries(course.labs);
+
+/** The retired labs that this learner has worked on, and therefore still sees. */
+export function retiredLabsIn({ labs }: Progress): readonly ListedLab[] {
+  return course.retired.filter(({ id }) => id in labs);
+}
 
 const corePages = new Set(book.parts.flatMap(({ isCore, chapters }) => (isCore ? chapters.map(({ id }) => id) : [])));
 

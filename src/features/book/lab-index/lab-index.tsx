@@ -3,10 +3,11 @@ import { bookText } from "../../../text/book.ts";
 import { labIndexText } from "../text/lab-index.ts";
 import { type BookPage, DIFFICULTIES } from "../../../ui/contents/book.ts";
 import { book } from "../../../ui/contents/contents.ts";
-import { labItems } from "../../../ui/contents/course.ts";
+import { furtherQuestionsOf, labItems } from "../../../ui/contents/course.ts";
 import { shortTitle } from "../../../ui/contents/short-title.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { LAB_STATES, stateOf } from "./lab-row.tsx";
+import { RetiredLabs } from "./retired-labs.tsx";
 import { Subject } from "./subject.tsx";
 import "./lab-index.css";
 
@@ -25,7 +26,7 @@ function groups(): readonly { readonly title: string; readonly pages: readonly B
   ];
 }
 
-/** All labs by subject, with filters. */
+/** The offered labs by subject, with filters. */
 export function LabIndex(): ReactNode {
   const { progress } = useProgress();
   const [subject, setSubject] = useState(ANY);
@@ -41,6 +42,8 @@ export function LabIndex(): ReactNode {
     .filter(({ id }) => labItems.some((lab) => lab.page === id));
   const byPage = new Map(subjects.map(({ id }) => [id, matches.filter((lab) => lab.page === id)]));
   const isFiltered = matches.length < labItems.length;
+  const isShown = ({ id }: BookPage): boolean =>
+    (byPage.get(id) ?? []).length > 0 || (!isFiltered && furtherQuestionsOf(id).length > 0);
   return (
     <div className="lab-index" data-pagefind-ignore="">
       <form className="claim-filter" role="search">
@@ -59,11 +62,11 @@ export function LabIndex(): ReactNode {
           options={LAB_STATES.map((id) => [id, labIndexText[id]()])}
           onChange={(state) => setStateFilter({ state, progress })}
         />
-        <output>{bookText.labs({ count: matches.length })}</output>
+        <output>{bookText.labs({ count: matches.flatMap((lab) => lab.levels ?? [lab]).length })}</output>
       </form>
       {matches.length === 0 ? <p>{labIndexText.noMatch()}</p> : null}
       {groups().map(({ title, pages }) => {
-        const shown = pages.filter(({ id }) => (byPage.get(id) ?? []).length > 0);
+        const shown = pages.filter(isShown);
         return shown.length === 0 ? null : (
           <section key={title}>
             <h2>{title}</h2>
@@ -75,6 +78,7 @@ export function LabIndex(): ReactNode {
           </section>
         );
       })}
+      <RetiredLabs />
     </div>
   );
 }

@@ -1,7 +1,10 @@
 import Link from "@docusaurus/Link";
 import { useLocation } from "@docusaurus/router";
 import { type ReactNode, useState } from "react";
-import { anchorOf, type StageCard } from "../../../runtime/protocol/card.ts";
+import { anchorOf, type StageCard, type TitledPath } from "../../../runtime/protocol/card.ts";
+import { loadBenchCard } from "../../../ui/loading/use-card.ts";
+import { useLoaded } from "../../../ui/loading/use-loaded.ts";
+import { useIsEmbedded } from "../../../ui/use-is-embedded.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { OWN_YEAR, StageLink, useProjectPage } from "../../project/stage/stage-link.tsx";
 import { useIsLabIndex } from "../../../workbench/use-is-lab-index.ts";
@@ -17,7 +20,7 @@ interface Props {
  */
 export function NextStep({ lab, stage }: Props): ReactNode {
   const { pathname } = useLocation();
-  const [next] = useState(() => labAfter(lab));
+  const next = useNextLab(lab);
   const [onward] = useState(() => document.querySelector(`[data-after-lab="${lab}"]`));
   const isLabIndex = useIsLabIndex();
   const label = isLabIndex ? workbenchText.backToLabs() : workbenchText.continueReading();
@@ -48,16 +51,22 @@ export function NextStep({ lab, stage }: Props): ReactNode {
       >
         {onward?.firstElementChild?.textContent ?? label} →
       </Link>
-      {next === undefined ? null : (
-        <Link to={`${pathname}?lab=${next.id}#${anchorOf(next.id)}`}>
-          {workbenchText.nextLab({ title: next.title })}
-        </Link>
-      )}
+      {next === undefined ? null : <Link to={next.path}>{workbenchText.nextLab({ title: next.title })}</Link>}
       {nextStage === undefined ? null : (
         <StageLink stage={nextStage}>{workbenchText.nextStage({ title: nextStage.title })}</StageLink>
       )}
     </p>
   );
+}
+
+/** The book's labs name the next one on their subject. A teacher's labs follow each other on their page. */
+function useNextLab(lab: string): TitledPath | undefined {
+  const { pathname } = useLocation();
+  const [adjacent] = useState(() => labAfter(lab));
+  const card = useLoaded(() => loadBenchCard(lab));
+  if (useIsEmbedded()) return undefined;
+  if (!lab.startsWith("custom/")) return card?.nextLab;
+  return adjacent && { title: adjacent.title, path: `${pathname}?lab=${adjacent.id}#${anchorOf(adjacent.id)}` };
 }
 
 /** The lab that follows with no text in between, because that text would teach it. */

@@ -31,6 +31,7 @@ export const FLOWS: Readonly<Record<string, readonly string[]>> = {
   "quiz-window": ["a started quiz has the window", "the run plays before"],
   "quiz-runs": ["a command shows its real output"],
   reader: ["a link shows somebody else the same cluster"],
+  retired: ["opens by its old link"],
   review: ["the review asks what is due"],
   search: ["finds a helpful page"],
   series: ["the map has one item for a series"],

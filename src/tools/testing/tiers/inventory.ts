@@ -1,7 +1,7 @@
 // Lists every unit of the tests.
 import { spawnSync } from "node:child_process";
-import { existsSync, globSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, globSync, readFileSync } from "node:fs";
+import { join, posix } from "node:path";
 import type { JSONReport, JSONReportSuite } from "@playwright/test/reporter";
 import { type Durations, estimateSeconds } from "./durations.ts";
 import { ROOT } from "./repository.ts";
@@ -30,7 +30,16 @@ export function listVitestUnits(durations: Durations): readonly Unit[] {
       tier: contentTier(chapterName(file), half),
     })),
   );
-  return [...modules, ...content];
+  const retired = listRetiredDirectories();
+  return [...modules, ...content].map((unit) =>
+    retired.includes(posix.dirname(unit.file)) ? { ...unit, tier: "exhaustive" } : unit,
+  );
+}
+
+/** Reads the list itself, because importing the labs would build them all. */
+function listRetiredDirectories(): readonly string[] {
+  const retired = JSON.parse(readFileSync(join(ROOT, "labs/catalog/retired.json"), "utf8")) as object;
+  return Object.keys(retired).map((id) => `labs/chapters/${id}`);
 }
 
 /** Needs the built site, because some tests are made from its pages. Without `files`, it lists all. */

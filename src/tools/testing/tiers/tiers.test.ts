@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { quizzes } from "@workbook/labs";
+import { isRetired, quizzes } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { chooseUnits } from "./choose.ts";
@@ -17,6 +17,7 @@ const units = listVitestUnits(durations);
 const ids = (list: readonly Unit[]) => list.map(({ id }) => id).toSorted();
 const choose = (line: string) => chooseUnits(units, parseOptions(line.split(" ").filter(Boolean), {}), durations);
 const seconds = (list: readonly Unit[]) => list.reduce((sum, unit) => sum + estimateSeconds(unit, durations), 0);
+const isOfRetiredLab = (file: string) => isRetired(file.split("/").slice(2, 4).join("/"));
 const testInCheckout = test.skipIf(!isCheckout(ROOT));
 
 testInCheckout("every test file, lab, chapter and quiz in the repository belongs to a tier", () => {
@@ -29,6 +30,11 @@ testInCheckout("every test file, lab, chapter and quiz in the repository belongs
   const answers = quizzes.map(({ chapter }) => `docs/book/${chapter}.mdx › answers`);
   expect(ids(choose("--all").units)).toEqual([...expected, ...answers].toSorted());
   expect(ids([...choose("").units, ...choose("--rest").units])).toEqual(ids(units));
+});
+
+test("a retired lab is tested only in the exhaustive tier", () => {
+  const tiers = units.filter(({ file }) => isOfRetiredLab(file)).map(({ tier }) => tier);
+  expect([...new Set(tiers)]).toEqual(["exhaustive"]);
 });
 
 test("the lists name no file that is gone", () => {
@@ -44,14 +50,18 @@ test("the workflow's shards together are the whole, and about equally long", () 
   expect(Math.max(...shards.map(seconds)) / Math.min(...shards.map(seconds))).toBeLessThan(1.1);
 });
 
-testInCheckout("CI has the main tier, all basics and the released files, and names everything else or runs it", () => {
-  const { units: chosen, details } = choose("--ci");
-  const required = units.filter(
-    ({ tier, kind, file }) => tier === "main" || kind === "basics" || file.startsWith("test/compatibility/"),
-  );
-  expect(ids(required.filter((unit) => !chosen.includes(unit)))).toEqual([]);
-  expect([...ids(chosen), ...details.map((line) => line.replace("Left out: ", ""))].toSorted()).toEqual(ids(units));
-});
+testInCheckout(
+  "CI has the main tier, the basics of offered labs and the released files, and names everything else or runs it",
+  () => {
+    const { units: chosen, details } = choose("--ci");
+    const required = units.filter(
+      ({ tier, kind, file }) =>
+        tier === "main" || (kind === "basics" && !isOfRetiredLab(file)) || file.startsWith("test/compatibility/"),
+    );
+    expect(ids(required.filter((unit) => !chosen.includes(unit)))).toEqual([]);
+    expect([...ids(chosen), ...details.map((line) => line.replace("Left out: ", ""))].toSorted()).toEqual(ids(units));
+  },
+);
 
 testInCheckout("the command that CI prints repeats its selection", () => {
   const first = choose("--ci --commit HEAD");

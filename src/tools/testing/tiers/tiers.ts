@@ -47,7 +47,7 @@ export const NOT_IN_MAIN: readonly string[] = [
 
 /** The exceptions in `test`. */
 export const IN_MAIN: readonly string[] = [
-  "test/book/{book,claims,competencies,glossary,not-simulated,run-chapter}.test.ts",
+  "test/book/{book,claims,competencies,glossary,not-simulated,offered-labs,run-chapter}.test.ts",
   "test/cli/addresses.test.ts",
   "test/labs/{constants,git-answers,lab-reference,lab-timelines}.test.ts",
   "test/sessions/{attempts,lab-loop,reload,restore,storage,terminals,typing}.test.ts",

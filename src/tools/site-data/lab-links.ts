@@ -1,0 +1,40 @@
+// Where a lab leads: an offered one to the next lab on its subject, and a retired one to its replacement.
+import { BOOK_PROJECT, chapterIdOf, replacementOf } from "@workbook/labs";
+import { anchorOf, type LabLinks, type TitledPath } from "../../runtime/protocol/card.ts";
+import type { ListedLab } from "../../ui/contents/book.ts";
+import type { Page } from "./book.ts";
+
+/** `offered` is in reading order. */
+export function linksOfLab(id: string, offered: readonly ListedLab[], pages: readonly Page[]): LabLinks {
+  const replacement = replacementOf(id);
+  if (replacement === undefined) {
+    const next = findNext(id, offered);
+    return next === undefined ? {} : { nextLab: linkToLab(next, pages) };
+  }
+  const lab = offered.find((candidate) => candidate.id === replacement);
+  return { replacement: lab === undefined ? linkToPage(replacement, pages) : linkToLab(lab, pages) };
+}
+
+/** After a page's last lab, its subject may continue in a deep dive. Stages and levels have their own order. */
+function findNext(id: string, offered: readonly ListedLab[]): ListedLab | undefined {
+  if (chapterIdOf(id) === BOOK_PROJECT) return undefined;
+  const position = offered.findIndex((lab) => lab.id === id);
+  const later = offered
+    .slice(position + 1)
+    .filter((lab) => chapterIdOf(lab.id) !== BOOK_PROJECT && (lab.level?.number ?? 1) === 1);
+  return (
+    later.find(({ page }) => page === offered[position]?.page) ??
+    later.find((lab) => chapterIdOf(lab.id) === chapterIdOf(id)) ??
+    later[0]
+  );
+}
+
+function linkToLab({ id, title, page }: ListedLab, pages: readonly Page[]): TitledPath {
+  return { title, path: `${linkToPage(page, pages).path}?lab=${id}#${anchorOf(id)}` };
+}
+
+function linkToPage(id: string, pages: readonly Page[]): TitledPath {
+  const page = pages.find((candidate) => candidate.id === id);
+  if (page === undefined) throw new Error(`labs/catalog/retired.json: ${id} is neither an offered lab nor a page`);
+  return page.into === undefined ? { title: page.title, path: page.path } : linkToPage(page.into, pages);
+}

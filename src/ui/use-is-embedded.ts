@@ -1,0 +1,7 @@
+import { useLocation } from "@docusaurus/router";
+import useBaseUrl from "@docusaurus/useBaseUrl";
+
+/** Whether this is the page for an iframe, which a link must not replace with the book. */
+export function useIsEmbedded(): boolean {
+  return useLocation().pathname.startsWith(useBaseUrl("/embed"));
+}
