@@ -286,6 +286,10 @@ paged:
   source: 7sbj1d
   linted: m7ei3e
   text: 告警！
+bothSides:
+  source: v7d9kt
+  linted: xbkpjw
+  text: 这一天，两家店看起来一样
 cost:
   source: be18t7
   linted: 28rtua

@@ -53,18 +53,19 @@ export function tellDays(year: ToldYear): readonly ToldDay[] {
     const lesson = lessonOf(year, account) ?? keptOn(year, account);
     const remark = remarkOn(year, account);
     const season = seasonOf(year, index);
+    const costs = { before: amountOf(year, before), after: amountOf(year, after) };
     return {
       season: season === seasonOf(year, index - 1) ? undefined : shopText(year, `season.${season}`),
       name: nameOfDay(year, day),
       text: paragraph(year, [
         sceneOfDay(year, day),
         account.isPaged ? year.yearStoryText.paged() : undefined,
-        costOf(year, account),
+        compareCosts(year, costs),
         remark,
       ]),
       remark,
       reason: account.isUnavoidable && !account.isBehind ? shopText(year, `why.${day.id}`) : undefined,
-      costs: [before, after].map((harm) => amountOf(year, harm)),
+      costs: [costs.before, costs.after],
       lesson,
       tone: toneOf(year, account, lesson),
     };
@@ -95,10 +96,10 @@ export function sceneOfDay(year: ToldYear, { id, events, check }: YearDay): stri
   return shopText(year, `scene.${id}`) ?? yearStoryText.happened({ text });
 }
 
-function costOf(year: ToldYear, account: DayAccount): string {
-  const { yearStoryText } = year;
-  const before = amountOf(year, account.before);
-  const after = amountOf(year, account.after);
+export function compareCosts(
+  { yearStoryText }: ToldYear,
+  { before, after }: Record<"before" | "after", string>,
+): string {
   if (before === after) return before === "" ? yearStoryText.costNone() : yearStoryText.costSame({ before });
   if (after === "") return yearStoryText.costBefore({ before });
   return before === "" ? yearStoryText.costAfter({ after }) : yearStoryText.costBoth({ before, after });

@@ -3,11 +3,11 @@ import type { ReactNode } from "react";
 import type { YearSide } from "../../../runtime/protocol/year.ts";
 import { gap } from "../../../text/join.ts";
 import { Inline } from "../../../ui/prose.tsx";
-import { nameOfDay, sceneOfDay, type ToldDay, type ToldYear } from "../story/year-story.ts";
+import { compareCosts, nameOfDay, sceneOfDay, type ToldDay, type ToldYear } from "../story/year-story.ts";
 import { yearText } from "../text/year.ts";
 import { sceneryOf } from "./scenery.tsx";
 import { ShopFront } from "./shop-front.tsx";
-import { momentsOfDay } from "./shop-moments.ts";
+import { lookAlike, momentsOfDay } from "./shop-moments.ts";
 import { distinctSides, sideTitle, standingText } from "./wording.ts";
 
 interface Props {
@@ -25,6 +25,7 @@ export function DayCard(props: Props): ReactNode {
   const { days } = year.plan;
   const proof = told?.tone === "quiet" ? year.words.checks[day.check]?.proves : undefined;
   const explanation = told?.remark ?? told?.reason ?? proof;
+  const sides = distinctSides(year.sides);
   return (
     <article className="year-card year-day" data-outcome={told?.tone} data-over={share === 1}>
       <header>
@@ -35,15 +36,34 @@ export function DayCard(props: Props): ReactNode {
         </p>
       </header>
       <div className="year-sides">
-        {distinctSides(year.sides).map((side) => (
-          <Side key={sideTitle(side)} {...props} side={side} />
-        ))}
+        {told !== undefined && sides[1] !== undefined && lookAlike(year, days.indexOf(day)) ? (
+          <BothSides {...props} side={sides[1]} />
+        ) : (
+          sides.map((side) => <Side key={sideTitle(side)} {...props} side={side} />)
+        )}
       </div>
       <p className="year-lesson">
         {explanation && <Inline text={explanation + gap()} />}
         {told?.lesson && <strong>{told.lesson}</strong>}
       </p>
     </article>
+  );
+}
+
+/** One shop stands for both, because two equal pictures would send the reader looking for a difference. */
+function BothSides({ year, day, told, share, side }: Props & { readonly side: YearSide }): ReactNode {
+  const index = year.plan.days.indexOf(day);
+  const [before = "", after = ""] = told?.costs ?? [];
+  return (
+    <figure>
+      <figcaption>
+        <b>{yearText.bothSides()}</b>
+      </figcaption>
+      <ShopFront moments={momentsOfDay(year, side, index)} share={share} scenery={sceneryOf(year, index)} />
+      <p className="year-cost" data-harmed={after !== ""}>
+        {compareCosts(year, { before, after })}
+      </p>
+    </figure>
   );
 }
 

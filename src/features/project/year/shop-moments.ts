@@ -37,6 +37,15 @@ export function momentsOfDay(year: ComparedYear, side: YearSide, day: number): r
   });
 }
 
+/** Whether a day ends with the same front and the same row of customers for all shops. */
+export function lookAlike(year: ComparedYear, day: number): boolean {
+  const endings = year.sides.map((side) => {
+    const moments = momentsOfDay(year, side, day);
+    return JSON.stringify([moments.at(-1), moments.map(({ customer }) => customer)]);
+  });
+  return new Set(endings).size === 1;
+}
+
 function customerOf(
   trouble: YearMeasure | undefined,
   tallyOf: (measure: YearMeasure) => Tally,
