@@ -50,22 +50,12 @@ setUp:
     EOF
   - sleep 60
 settleSeconds: 5
-faults:
-  - id: grows
-    atSeconds: 0
-    steps:
-      - background: ssh worker-1 'for n in 2 3 4 5 6 7 8 9; do sudo fallocate -l 256M /srv/metrics/wal/0000000$n; done'
-  - id: change
-    atSeconds: 2
-    steps: [{ background: kubectl set env deployment/metrics RETENTION=31d }]
-durationSeconds: 152
 storyEvents: [Killing]
 
 picture:
   view: probes
   app: metrics
   probes: [startup]
-  within: { back: 150 }
   dashboard:
     claim: metrics
     size: ssh worker-1 sudo du -sm /srv/metrics/wal | sed 's/\s.*/ MiB/'
