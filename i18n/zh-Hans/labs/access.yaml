@@ -12,17 +12,17 @@ harden-a-pod/task:
 
     点击“**提交配置**”会替换 Pod。即使应用出错，Pod 也可能处于 `Running` 状态，所以还要查看 `kubectl logs worker`。
 harden-a-pod/steps.user:
-  source: oltby5
-  linted: dsnam1
-  text: Pod `worker` 只是把时间写进文件，却以 root 身份运行。修改 `worker.yaml` 并点击“**提交配置**”，让它以用户 10001 运行同一条命令。
+  source: 76dfel
+  linted: lyut2i
+  text: Pod `worker` 只是把时间写进文件，却以 root 身份运行。在 `worker.yaml` 中改用用户 10001，然后点击“**提交配置**”。
 harden-a-pod/steps.privileges:
   source: dnks9g
   linted: sg0tqm
   text: 普通用户仍有可能提权。禁止提权，并去掉容器的全部 Linux capabilities。
 harden-a-pod/steps.files:
-  source: 9af4kn
-  linted: fl8py5
-  text: 把根文件系统设为只读。容器必须仍能写入 `/work/heartbeat`，而且不能访问所在节点。
+  source: b914x4
+  linted: a5i2st
+  text: 入侵者仍能往容器里放文件。把根文件系统设为只读，同时给 `/work/heartbeat` 留一个可写的位置。
 harden-a-pod/checks.user.title:
   source: zuf06o
   linted: m242en
@@ -140,9 +140,9 @@ harden-a-pod/messages.contained/command.next:
   linted: kiz6v7
   text: 恢复 `command` 这一行。要改的是容器的运行环境。
 harden-a-pod/hints.0:
-  source: ue7ti4
-  linted: f4djy7
-  text: 先仿照正文，给容器加上 `securityContext`。提交清单后，查看 Pod 的日志。
+  source: b35vwf
+  linted: 6m7pur
+  text: 先给容器加上 `securityContext`。提交后查看 Pod 的日志。
 harden-a-pod/hints.1:
   source: 6i9ij9
   linted: famfzg
@@ -165,10 +165,10 @@ least-privilege/steps.account:
   linted: c7fm2g
   text: 一个报表工具需要自己的身份。在命名空间 `shop` 中创建名为 `reporter` 的 ServiceAccount。
 least-privilege/steps.reads:
-  source: bmozvm
-  linted: z92lpx
+  source: wqyoxn
+  linted: jn95xh
   text: |-
-    允许 `reporter` 对 `shop` 中的 Deployment 执行 `get` 和 `list`。不要多给权限，也不要授权给其他人。
+    这个工具要统计 `shop` 中的 Deployment，需要 `get` 和 `list` 权限。给 `reporter` 授权，够用就好。
 
     `kubectl auth can-i list deployments -n shop --as=system:serviceaccount:shop:reporter`
 least-privilege/checks.account.title:

@@ -124,14 +124,14 @@ grow-the-pool/simplified.1:
   linted: hmfq74
   text: 模拟的云厂商为这个节点组准备了六台机器。
 hpa-by-hand/task:
-  source: 9nfhe3
-  linted: viqsvz
+  source: 68otdf
+  linted: nixow7
   text: |-
     # 手算 HPA 的决策
 
     给十个 Deployment 各新建一个 HPA，除非某一行另有说明，副本数范围都是 1 到 10。**预测 HPA 运行完第一轮后，各自的副本数是多少**。
 
-    除了本章的计算方法，还要用到三条细则：
+    除了 HPA 常规的计算方法，还要用到三条细则：
 
     - 新建的 HPA 会把当前副本数算作稳定窗口内的一次结果。
     - 伸缩策略限制每一步的幅度，第一步可以立即执行。
@@ -350,9 +350,12 @@ ready-for-noon/steps.autoscaler:
   linted: eeca3j
   text: 每天中午，同事都要手动给 Deployment `shop` 扩容。在 `shop.yaml` 中添加名为 `shop` 的 HPA：2 到 5 个副本，目标 CPU 利用率 50%，然后点击“**提交配置**”。
 ready-for-noon/steps.grows:
-  source: al4dx9
-  linted: 53txqg
-  text: 现在是中午，每个 Pod 使用 200m CPU，正是它应该预留的量。让 HPA 扩容到五个副本，镜像和参数不变。
+  source: v6xiyt
+  linted: n6at5y
+  text: |-
+    现在是中午，每个 Pod 使用 200m CPU，正是它应该预留的量。HPA 本该把 `shop` 扩到五个副本，查查还缺什么。
+
+    `kubectl describe hpa shop`
 ready-for-noon/steps.release:
   source: 3z44do
   linted: 3glnck
@@ -502,9 +505,9 @@ ready-for-noon/facts.request:
   linted: pbicz9
   text: 容器没有设置 CPU 请求量，所以无法算出利用率的百分比。
 ready-for-noon/hints.0:
-  source: 3dgxqn
-  linted: kypn2o
-  text: 加一行 `---`，在后面仿照本章写一个 HPA。提交后等一分钟，再查看 `kubectl describe hpa shop`。
+  source: vq78i3
+  linted: 7lmwpt
+  text: 在一行 `---` 之后添加 `autoscaling/v2` 的 HorizontalPodAutoscaler。提交后等一分钟，再查看 `kubectl describe hpa shop`。
 ready-for-noon/hints.1:
   source: zcs17i
   linted: g6gfh4
@@ -751,6 +754,18 @@ two-cooks/task:
     现在团队发布了一个新版本，工作量和以前一样。**预测** 4 分钟后的副本数。
 
     然后编辑 `autoscalers.yaml`，让这样的发布之后仍保持两个副本。测试方法：点击“**提交配置**”，等两分钟，再执行 `kubectl rollout restart deployment/render`。
+two-cooks/steps.replicas:
+  source: nb4mfw
+  linted: fg65e5
+  text: 两个 `render` Pod 各请求 400m，用量始终是 200m；HPA 的目标是 60%，副本数 2 到 8。现在 VPA 会把新 Pod 的请求设为比用量高约 25%，而团队正要发布新版本。
+two-cooks/steps.why:
+  source: 25k3fo
+  linted: pihita
+  text: 新版本的工作量和旧版本一样。
+two-cooks/steps.calm:
+  source: 9anc55
+  linted: iqiu4h
+  text: 两个自动扩缩器互相干扰，多出来的 Pod 都要花钱。修改 `autoscalers.yaml` 并点击“**提交配置**”，这样的发布之后应当仍是两个副本。
 two-cooks/predictions.replicas.ask:
   source: c1e2vr
   linted: lwipl4
@@ -867,6 +882,10 @@ two-cooks/messages.calm.observed:
   source: z0nlfq
   linted: 2v8d6z
   text: '{replicas} 个副本，每个申请 {request}'
+two-cooks/messages.calm.happened:
+  source: wuxmt5
+  linted: vhy88a
+  text: 发布后工作量没变，副本却成了 {replicas} 个，每个请求 {request}。
 two-cooks/messages.calm.next:
   source: qvpvpj
   linted: zve5tg
@@ -879,6 +898,10 @@ two-cooks/messages.calm/new-pods.observed:
   source: z0nlfq
   linted: 2v8d6z
   text: '{replicas} 个副本，每个申请 {request}'
+two-cooks/messages.calm/new-pods.happened:
+  source: wuxmt5
+  linted: vhy88a
+  text: 发布后工作量没变，副本却成了 {replicas} 个，每个请求 {request}。
 two-cooks/messages.calm/new-pods.next:
   source: mhsbtb
   linted: 2aa2hp
@@ -887,6 +910,10 @@ two-cooks/messages.follows.expected:
   source: tvawvo
   linted: wvbl90
   text: 每个 Pod 用到 350m 时，副本多于 2 个
+two-cooks/messages.follows.happened:
+  source: d45hr8
+  linted: l4qd6j
+  text: 新版本确实需要更多 CPU 时，也不再扩容了。
 two-cooks/messages.follows.next:
   source: kepkt2
   linted: hbg6sg
@@ -899,6 +926,10 @@ two-cooks/messages.both.observed:
   source: zj010r
   linted: gxvu2z
   text: 缺少：{missing}
+two-cooks/messages.both.happened:
+  source: 4t075y
+  linted: 2a6nbi
+  text: 两个自动扩缩器少了一个。
 two-cooks/messages.both.next:
   source: pwi335
   linted: mswj9q
@@ -911,6 +942,10 @@ two-cooks/messages.advice.observed:
   source: pjqgcf
   linted: dxdhe7
   text: 没有
+two-cooks/messages.advice.happened:
+  source: 1ep2bp
+  linted: kbkj11
+  text: VPA 不再为 `render` 给出任何建议。
 two-cooks/messages.advice.next:
   source: 6vbsos
   linted: zfsy3p
@@ -1165,21 +1200,13 @@ write-the-hpa/steps.cpu:
   linted: pnwb33
   text: Deployment `worker` 发送队列里的邮件，大部分时间都在等邮件服务器。
 write-the-hpa/steps.first:
-  source: knran7
-  linted: 32uty7
-  text: 只修改 HPA 并点击“**提交配置**”，让突发流量下排队的邮件不超过 50 封。这需要五个副本，而它们启动很慢，所以外部指标 `queue_length` 达到 25 时就要全部请求。
-write-the-hpa/steps.second:
-  source: mhvmbf
-  linted: tr7ljf
-  text: 间歇最多 75 秒后，又有一波持续一分钟的突发流量。在第一波和间歇期间留住副本，让这次排队的邮件不超过 25 封。
-write-the-hpa/steps.let-go:
-  source: grc7ev
-  linted: 09fpep
-  text: 副本要撑过一分钟的突发流量和 75 秒的间歇，但不要多留太久。第二波结束 150 秒后，最多只能剩两个。
-write-the-hpa/steps.bill:
-  source: 6415wl
-  linted: xk1hfo
-  text: 五个副本足以应付一波突发流量。处理完两波的总用量（副本数 × 分钟）不能超过 32。
+  source: uo3svu
+  linted: elpw46
+  text: 排队超过 50 封，邮件就会延误；一波突发流量需要五个副本，而它们启动很慢。修改 HPA，在外部指标 `queue_length` 达到 25 时就扩到五个，然后点击“**提交配置**”。
+write-the-hpa/steps.second, let-go, bill:
+  source: oz8na9
+  linted: jsw7xf
+  text: 空闲的副本也要花钱，可第一波之后还有第二波。五个副本要撑过一分钟的突发流量和最长 75 秒的间歇，之后尽快缩容。
 write-the-hpa/predictions.cpu.ask:
   source: xndzxs
   linted: fblvml
@@ -1417,9 +1444,9 @@ write-the-hpa/messages.bill/value.happened:
   linted: 8g9pym
   text: 这次运行的用量（副本数 × 分钟）是 {minutes}，预算只有 {most}。
 write-the-hpa/messages.bill/value.next:
-  source: ggexdk
-  linted: lfbsok
-  text: 观察副本数每一轮是怎样增长的。对比你的目标值的 `type` 和本章的写法，本章用的是每个 Pod 分摊的量。
+  source: 1iy65a
+  linted: uifz95
+  text: 副本数每一轮都在增加。目标的哪种 `type` 表示每个 Pod 的平均量？
 write-the-hpa/messages.same-worker.expected:
   source: 6i48q3
   linted: wfpzno
@@ -1493,9 +1520,9 @@ write-the-hpa/story.ReplicaSetScaled:
   linted: g5f6m8
   text: worker 的副本数从 {from} 变为 {to}
 write-the-hpa/hints.0:
-  source: nh5scd
-  linted: 8l51ts
-  text: 即使有积压，worker 的 CPU 用量也很低。参照本章的 orders.yaml，改为按队列伸缩。
+  source: u5poel
+  linted: 1xox57
+  text: 即使有积压，worker 的 CPU 用量也很低。改用 `External` 类型的指标，按队列长度扩缩。
 write-the-hpa/hints.1:
   source: x9vhyq
   linted: vgf573

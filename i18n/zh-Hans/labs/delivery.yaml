@@ -9,17 +9,13 @@ blocked-by-a-job/task:
     查出是什么挡住了它们，并**让 Flux 运行三个 1.5 版的 `web` Pod**。图书馆的会员已经交过今年的年费，不能再次扣费。先运行：
 
     [[1]]
-blocked-by-a-job/steps.unblocked:
-  source: qv0rbl
-  linted: 1y1ddw
+blocked-by-a-job/steps.unblocked, released:
+  source: 4bth0v
+  linted: 7d5zju
   text: |-
-    Bo 发布的 1.5 和 Chidi 添加的第三个副本一直没进入集群。让 Flux 部署这两项改动，但不能再向图书馆会员收一次年费。
+    图书馆的会员刚交完年费，而 Bo 发布的 1.5 和 Chidi 添加的第三个副本一直没进入集群。查出 Flux 卡在哪里，把这两项改动部署上去。
 
     `git clone https://git.workbook.example/library.git && cd library`
-blocked-by-a-job/steps.released:
-  source: fql3jt
-  linted: g2zo2l
-  text: Flux 恢复部署了。让它按照 Git 运行三个 1.5 版本的 `web` Pod，仍然不能重复收费。
 blocked-by-a-job/checks.unblocked.title:
   source: pgcg3w
   linted: 7uasg7
@@ -143,17 +139,13 @@ fix-that-never-arrived/task:
     查出原因，并**发布 Bo 的页面**，让 Git 准确写明运行的是哪次构建。你已经登录了镜像仓库。先运行：
 
     [[1]]
-fix-that-never-arrived/steps.served:
-  source: 0yndkj
-  linted: 3g3s4h
+fix-that-never-arrived/steps.served, recorded, flux:
+  source: 1i8cgl
+  linted: dwk3qg
   text: |-
-    Bo 提交了新的周日开放时间，也推送了镜像，`web` 却仍显示 `Closed on Sundays`。通过 Flux 发布 Bo 的页面；你已登录镜像仓库。
+    Bo 提交了新的周日开放时间，也推送了镜像，`web` 却仍显示 `Closed on Sundays`。发布 Bo 的页面，并在 Git 中写明运行的是哪次构建；你已登录镜像仓库。
 
     `git clone https://git.workbook.example/library.git && cd library`
-fix-that-never-arrived/steps.recorded, flux:
-  source: jh1ald
-  linted: ayc2ew
-  text: 新页面已经生效。让 Git 准确记录正在运行哪次构建，并让 Flux 保持调谐。
 fix-that-never-arrived/checks.served.title:
   source: fsmg0i
   linted: qiecqm
@@ -262,10 +254,10 @@ hand-over-replicas/task:
 
     [[1]]
 hand-over-replicas/steps.free, limits, flux:
-  source: cumjfb
-  linted: ib018s
+  source: hkiicx
+  linted: mldw9n
   text: |-
-    每天中午，Flux 都把 `web` 缩回四个 Pod。把副本数交给 HPA，全程不能少于四个；最终 HPA 的上下限不变，其余部分仍由 Flux 管理。
+    每天中午 HPA 刚给 `web` 扩容，Flux 就把它缩回四个 Pod。把副本数交给 HPA 管理，操作要小心：眼下这四个 Pod 都有访客在用。
 
     `git clone https://git.workbook.example/library.git && cd library`
 hand-over-replicas/checks.free.title:
@@ -371,17 +363,13 @@ rename-a-kustomization/task:
     在 Git 里**把它改名为 `library`**。完成后它必须仍然开启清理。`loans` 的 Pod 必须全程保持运行，卷里的 `/loans/open.txt` 没有备份。先运行：
 
     [[1]]
-rename-a-kustomization/steps.renamed:
-  source: fghb22
-  linted: prsiku
+rename-a-kustomization/steps.renamed, prunes:
+  source: crlfw8
+  linted: ngx8oj
   text: |-
-    在 Git 中把 Kustomization `test` 改名为 `library`，它的清单 `cluster/library.yaml` 由 Kustomization `cluster` 部署。`loans` 的 Pod 必须一直运行，它的卷没有备份。
+    同事差点删掉 Kustomization `test`，可它管着图书馆的 `loans` 和一个没有备份的卷。在 Git 的 `cluster/library.yaml` 中把它改名为 `library`，期间 `loans` 照常运行。
 
     `git clone https://git.workbook.example/library.git && cd library`
-rename-a-kustomization/steps.prunes:
-  source: bl92x8
-  linted: f8ribg
-  text: '`library` 已经接管。让它像最初的 `test` 一样，清理从 Git 中移除的对象。'
 rename-a-kustomization/checks.renamed.title:
   source: bqlsr3
   linted: 39ex87
@@ -541,17 +529,13 @@ resume-safely/task:
     **把集群交还给 Flux**，并带上 Chidi 的两处修改。1.5 版不能再次启动，哪怕只是片刻。先运行：
 
     [[1]]
-resume-safely/steps.resumed:
-  source: b1zbne
-  linted: sqjt1t
+resume-safely/steps.resumed, later:
+  source: nwy347
+  linted: 5odkwy
   text: |-
-    Bo 暂停了 Flux，手动把 `web` 从有故障的 1.5 回滚了。把它交还给 Flux，保留 Chidi 之后的两次提交，且绝不能再启动 1.5。
+    昨晚 Bo 暂停了 Flux，手动把 `web` 从有故障的 1.5 回滚了。Chidi 之后的两次提交一直没生效，把集群交还给 Flux，注意别重演故障。
 
     `git clone https://git.workbook.example/library.git && cd library`
-resume-safely/steps.later:
-  source: 4g8xcb
-  linted: 9mwjvs
-  text: Chidi 提交了第三个副本和 ConfigMap `hours`。让 Flux 从 Git 部署这两项改动，仍然不能启动 1.5。
 resume-safely/checks.resumed.title:
   source: rrsp9n
   linted: 7era29

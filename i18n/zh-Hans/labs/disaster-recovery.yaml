@@ -453,11 +453,11 @@ fail-over/task:
     [[1]]
 fail-over/steps.restored:
   source: k93oru
-  linted: 7enxfv
+  linted: ivd9tv
   text: 城市 A 已经烧毁，你连接的是城市 B。用 `backup.yaml` 恢复 `guestbook` 的 Deployment 和 Service；留言仅存的一份在 Pod `db` 中。
 fail-over/steps.promoted:
   source: 7x2gz3
-  linted: onwtrk
+  linted: p70af4
   text: |-
     城市 A 不会再启动。让 `db` 成为唯一接受写入的主库，且不丢失留言。
 
@@ -507,7 +507,7 @@ fail-over/messages.restored.expected:
   text: Deployment guestbook 有就绪的副本
 fail-over/messages.restored.happened:
   source: dela7p
-  linted: bc6qwl
+  linted: 3hrpq7
   text: '`guestbook` 在城市 B 没有就绪的 Pod。'
 fail-over/messages.restored.next:
   source: s48p5l
@@ -583,7 +583,7 @@ fail-over/messages.kept.expected:
   text: 留言为 ada,ben
 fail-over/messages.kept.happened:
   source: tfnri1
-  linted: vhtijp
+  linted: 4cn7sk
   text: 来自城市 A 的留言读不到了。
 fail-over/messages.kept.next:
   source: 3ms772

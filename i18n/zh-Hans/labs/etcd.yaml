@@ -7,7 +7,7 @@ crash-the-leader/task:
     每笔销售都要由戴皇冠的成员批准。**点击它**让它崩溃，看着其他成员的计时器走完。你还能**卖出**茶壶吗？
 crash-the-leader/level.learned:
   source: 1mnwwl
-  linted: 6631fr
+  linted: qtn8ot
   text: 心跳一停，多数派就会选出新的领导者，写入只是暂停一下。崩溃的成员至少不会出声，被隔离的成员却还在应答。
 crash-the-leader/checks.crash.title:
   source: vok2qo
@@ -123,7 +123,7 @@ crash-the-leader/messages.no-quorum.next:
   text: 点击一个已停止的成员来启动它。之前超时的写入届时仍可能生效，让库存减少。
 crash-the-leader/hints.0:
   source: 00fyw4
-  linted: 1pe3c0
+  linted: uo57qk
   text: 戴皇冠的就是领导者。点击它，等新的皇冠出现，再点击“卖出”。
 four-members/task:
   source: wzje7k
@@ -769,7 +769,7 @@ patch-night/task:
     每次 `etcd-2` 停机打补丁，商店就得关门。找出原因并修好 etcd，然后关掉 `etcd-2`，卖出最后一把茶壶。
 patch-night/level.learned:
   source: kka0ue
-  linted: r4llib
+  linted: j0o2rz
   text: 停了一台机器，照样卖光！法定人数按列表中的所有成员计算，从未启动的也算，所以维护之前先看 `etcdctl member list`。
 patch-night/steps.spare:
   source: rfit4y
@@ -955,9 +955,9 @@ quorum-table/task:
     2. 给出能容忍**两个**故障的最小规模。
     3. 预测三成员的集群加入第四个成员后，会有什么变化。
 quorum-table/predictions.table.ask:
-  source: z6nyul
-  linted: hugkin
-  text: 按不同的成员数填写表格。
+  source: e0fp45
+  linted: t1cx2h
+  text: 算出法定人数，以及能容忍几个成员故障。
 quorum-table/predictions.table.options.quorum:
   source: awdvw9
   linted: bzkweh
@@ -1099,9 +1099,9 @@ quorum-table/messages.survives.observed:
   linted: s7j1os
   text: '{size} 个成员只剩 {left} 个，而法定人数是 {quorum}'
 quorum-table/messages.survives.next:
-  source: dp8ec2
-  linted: q3qedx
-  text: 在你的表格里找到第一个能容忍两个故障的行。
+  source: l1g7et
+  linted: 2jymhq
+  text: 找出能容忍两个故障的最小规模。
 quorum-table/messages.survives/no-size.expected:
   source: a8dyva
   linted: fpsl2a
@@ -1115,9 +1115,9 @@ quorum-table/messages.survives/no-size.next:
   linted: c2uo5n
   text: 输入能容忍两个故障的最少成员数。
 quorum-table/messages.size.next:
-  source: dp8ec2
-  linted: q3qedx
-  text: 在你的表格里找到第一个能容忍两个故障的行。
+  source: l1g7et
+  linted: 2jymhq
+  text: 找出能容忍两个故障的最小规模。
 quorum-table/messages.size/four.next:
   source: srsx5e
   linted: 09qxht
@@ -1349,9 +1349,9 @@ restore-a-snapshot/hints.1:
   linted: igi8j7
   text: 要停掉 etcd 和 API 服务器，就把它们的清单移出 `/etc/kubernetes/manifests`。然后替换 etcd 的数据目录，路径保持不变。
 restore-a-snapshot/hints.2:
-  source: eyrvsg
-  linted: 2m7w9g
-  text: 把两个清单移到 `/root`，稍等片刻，再给 `/var/lib/etcd` 改名。用 `/backups/tuesday.db` 执行本章的 `etcdutl snapshot restore`，最后把清单移回去。
+  source: s38j0e
+  linted: g4c4mp
+  text: 把两个清单移到 `/root`，稍等片刻，再给 `/var/lib/etcd` 改名。执行 `etcdutl snapshot restore /backups/tuesday.db --data-dir=/var/lib/etcd --bump-revision=1000000000 --mark-compacted`，并带上 etcd 清单中的 `--name`、`--initial-cluster` 和 `--initial-advertise-peer-urls`，最后把清单移回去。
 restore-a-snapshot/simplified.0:
   source: kbx95i
   linted: 1bwuly
@@ -2395,9 +2395,9 @@ two-clients/hints.0:
   linted: vjx6iy
   text: 两个实例可能读到同一个总额。只有写入时说明自己依据的是哪个版本，API 服务器才能发现这种情况。
 two-clients/hints.1:
-  source: 04kbqb
-  linted: d0l99o
-  text: 把读到的对象传给 `api.update`，遇到错误码 409 就重新读取、重新累加。本章的 `sell.ts` 就是这种结构。
+  source: 8hmj63
+  linted: 2od8az
+  text: 把读到的对象传给 `api.update`，遇到错误码 409 就重新读取、重新累加。
 two-clients/hints.2:
   source: g4woda
   linted: 1odrdx
@@ -2412,7 +2412,7 @@ two-clients/phrases.no-total:
   text: ConfigMap 中没有 total
 two-sales/task:
   source: el1g18
-  linted: nkya1w
+  linted: ad43l2
   text: |-
     # 故技重施试试看
 
@@ -2463,7 +2463,7 @@ two-sales/messages.first.observed:
   text: 没有写入
 two-sales/messages.first.happened:
   source: ardd87
-  linted: kkufvd
+  linted: edypik
   text: 卖出了，etcd 中的修订号也变了。
 two-sales/messages.first.next:
   source: q986c4

@@ -10,17 +10,20 @@ find-the-owner/task:
 
     你以 `sam` 的身份登录，命名空间是 `visits`，团队的 Chart 仓库已经添加好。克隆仓库后，其中的文件会出现在编辑器里。你可以推送到 `main`。
 find-the-owner/steps.map:
-  source: z3jxb0
-  linted: nclhb8
-  text: '`map` 需要三个副本，而且仅限这个集群，可是 `kubectl scale` 的效果总是留不住。找出谁在管理它，到源头只修改这个数量。'
+  source: 5fm948
+  linted: zo4dya
+  text: |-
+    明天就放假了，这个集群的 `map` 需要三个副本，可 `kubectl scale` 的效果总是留不住。查出副本数由谁决定，到源头去改。
+
+    `kubectl describe deployment map`
 find-the-owner/steps.tours:
-  source: 3bmyt2
-  linted: 462j55
-  text: '`tours` 也要长期保持三个副本，但管理它的是另一个工具。它的版本和页面要保持不变。'
+  source: cqppwr
+  linted: qxq7w8
+  text: '`tours` 也需要三个副本，但管理它的是另一个工具。通过那个工具修改副本数。'
 find-the-owner/steps.cloakroom:
-  source: icd5mm
-  linted: fm9wup
-  text: 让 `cloakroom` 昼夜都有三个副本。早高峰时，它仍要扩容到四个。
+  source: fk0x8s
+  linted: zpc1os
+  text: '`cloakroom` 在早高峰会扩到四个副本。查出是谁在调整它，把其余时段改成三个。'
 find-the-owner/checks.map.title:
   source: sziw2l
   linted: hp6d49
@@ -228,18 +231,13 @@ read-before-you-ship/task:
     请通过 Git 发布新版本，并让 `tickets` 由 Flux 管理。凡是 Git 和集群不一致的地方，都要查明原因，保留同事们打算长期保留的内容。
 
     你操作期间，访客一直在买票。请求丢了就无法挽回，所以先看清再动手，否则只能重新开始。你可以推送到 `main`。
-read-before-you-ship/steps.released:
-  source: pxyupz
-  linted: e6ye4v
-  text: 通过 Git 的 `main` 分支发布 `tickets` 2.0，不能丢失任何访客请求。上次事故之后还没发布过，所以先看清再动手。
-read-before-you-ship/steps.flux:
-  source: doqpq8
-  linted: 4r39fe
-  text: 2.0 版本已在运行。把它交给 Flux 管理，仍然不能丢失请求。
-read-before-you-ship/steps.intended:
-  source: k591ro
-  linted: ndh88e
-  text: '`tickets` 的一些设置在 Git 和集群中曾经不一致。查明原因，保留同事打算长期使用的值。'
+read-before-you-ship/steps.released, flux, intended:
+  source: xsqghp
+  linted: xfnnag
+  text: |-
+    通过 Git 和 Flux 发布 `tickets` 2.0，期间访客还在买票。上次事故之后还没发布过，所以先查清 Git 和集群哪里不一致，哪些值应当长期保留。
+
+    `flux trace deployment tickets -n visits`
 read-before-you-ship/checks.released.title:
   source: 86843q
   linted: k17bfa
@@ -404,17 +402,17 @@ retire-a-controller/task:
 
     当 ReplicationController 及其 Pod 都已消失，并且以后滚动更新也不会丢请求时，任务就完成了。你操作期间请求不断。请求丢了就无法挽回，所以先想好步骤的顺序，否则只能重新开始。
 retire-a-controller/steps.deployment:
-  source: sa4ppq
-  linted: 56rx3c
-  text: 替换 ReplicationController `kiosk-v1` 期间，Service `kiosk` 不能丢失请求。完善并提交 `kiosk.yaml` 中的 Deployment：两个副本，运行访客正在使用的版本；应用通过 `/ready` 报告是否就绪。
+  source: hrjwy3
+  linted: 8w0ioi
+  text: Service `kiosk` 全天都有访客在用，后端却是一个老旧的 ReplicationController。补全并提交 `kiosk.yaml` 来接替它：两个副本，版本与正在运行的一致；应用通过 `/ready` 报告是否就绪。
 retire-a-controller/steps.retired:
-  source: izdokd
-  linted: 1jmqqh
-  text: 新 Pod 已就绪。移除 `kiosk-v1` 及其 Pod，仍然不能丢失请求。
+  source: 6ps0xr
+  linted: b8ujme
+  text: 新 Pod 已就绪，旧 Pod 却还在接收请求。下线 `kiosk-v1` 及其 Pod，做到访客无感知。
 retire-a-controller/steps.next-release:
-  source: knwyy2
-  linted: 88og04
-  text: 下次发布不该再这么费心。确保 `kiosk` 滚动更新时不丢失请求，修改过程中也不能丢。
+  source: ifdg0t
+  linted: bda62x
+  text: 下次发布不该再这么费心。调整 `kiosk`，做到普通的滚动更新也不丢请求。
 retire-a-controller/checks.deployment.title:
   source: wifpts
   linted: 9bgnz7

@@ -12,17 +12,17 @@ install-a-chart/task:
 
     完成标准：`kubectl get pods -n store` 显示这个 Release 有三个 Pod 在运行，并且没有 Redis。
 install-a-chart/steps.release, password:
-  source: eyyr47
-  linted: o7ud8k
-  text: 添加仓库 `https://charts.workbook.example`。把其中的 chart `shop` 安装到新的命名空间 `store`，release 名为 `store`，并设置 `adminPassword=swordfish`。
+  source: 2qpkyx
+  linted: 3h3wul
+  text: 仓库 `https://charts.workbook.example` 里有一套现成的书店应用，即 chart `shop`。添加这个仓库，把 chart 安装到新的命名空间 `store`，release 名为 `store`，并设置 `adminPassword=swordfish`。
 install-a-chart/steps.redis:
-  source: frydf2
-  linted: ipkcv6
-  text: 这个 chart 还安装了你不需要的 Redis。用 `helm show values` 找到它的开关，然后升级 release，并保留密码。
+  source: r6n8g5
+  linted: 5ecddk
+  text: 这个 chart 还安装了你不需要的 Redis。用 `helm show values` 找到它的开关，然后升级 release。
 install-a-chart/steps.replicas:
-  source: snxpps
-  linted: fi2qts
-  text: 让 release `store` 运行三个副本，同样要保留其他的值。
+  source: w6izj8
+  linted: fds8no
+  text: 书店明天开张，预计顾客不少。升级 release，扩到三个副本。
 install-a-chart/checks.release.title:
   source: wzrtb5
   linted: k5frmk
@@ -168,16 +168,16 @@ repair-a-chart/task:
     点击“**提交配置**”会安装或升级这两个 Release。要查看模板的渲染结果，执行 `helm template lunch ./chart -f lunch.yaml`。
 repair-a-chart/steps.limits:
   source: rz6aro
-  linted: wb9lax
-  text: 一家餐厅把同一个 chart 安装两次，分别叫 `lunch` 和 `dinner`。修复模板并点击“**提交配置**”，让两者都安装成功，并使用各自 values 中的内存限制。
+  linted: 796ty9
+  text: 一家餐厅把同一个 chart 安装两次，分别叫 `lunch` 和 `dinner`。修复模板并点击“**提交配置**”，两者都要装得上，内存限制取自各自的 values。
 repair-a-chart/steps.replicas:
   source: 3301eh
-  linted: kpkgs0
-  text: Helm 不再报错，但这不代表没有问题。让每个 release 使用各自 values 中的副本数：`lunch` 一个，`dinner` 两个。
+  linted: qtr4q0
+  text: Helm 不再报错，但这不代表没有问题。副本数也应取自各自的 values：`lunch` 一个，`dinner` 两个。
 repair-a-chart/steps.services:
   source: 5a19hj
-  linted: ao4hzc
-  text: 吃午餐的客人不该拿到晚餐菜单。让每个 Service 只指向自己 release 的 Pod。
+  linted: sb9bxj
+  text: 吃午餐的客人不该拿到晚餐菜单。把每个 Service 改成只指向自己 release 的 Pod。
 repair-a-chart/checks.limits.title:
   source: 7w4hu0
   linted: k61yze
@@ -397,16 +397,16 @@ write-an-overlay/steps.replicas:
   text: '`api` 已用 `base` 中的清单运行在预发布环境。补全生产环境的 overlay 并点击“**提交配置**”，在已有的命名空间 `production` 中运行两个副本。'
 write-an-overlay/steps.image:
   source: 2tikj6
-  linted: fj22bz
-  text: base 使用 `workbook.example/web-app:1.0`。让生产环境运行标签 `2.0`。
+  linted: 6ctlzg
+  text: base 使用 `workbook.example/web-app:1.0`。把生产环境的镜像标签改成 `2.0`。
 write-an-overlay/steps.settings:
   source: 5fornz
   linted: lma9h3
   text: 调试日志对生产环境来说太多了。设置 `LOG_LEVEL=warn`，保留 base 的其他设置。
 write-an-overlay/steps.limit:
-  source: mm0fre
-  linted: 2v6z2y
-  text: 最后，用补丁给容器 `server` 加上 128Mi 的内存限制。
+  source: 7whb54
+  linted: ezf7ju
+  text: '`api` 一旦内存泄漏，就会拖累同节点的应用。用补丁给容器 `server` 加上 128Mi 的内存限制。'
 write-an-overlay/checks.replicas.title:
   source: wa57gz
   linted: camsy7

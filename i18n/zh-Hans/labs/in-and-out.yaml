@@ -13,23 +13,23 @@ closed-door/task:
     前一处错误会掩盖后一处，所以要从外向内排查。每改一处就点击“**提交配置**”并测试：报错变了，说明请求又往里走了一步。
 closed-door/steps.taken:
   source: vlrgny
-  linted: py5zml
+  linted: vs38jr
   text: |-
-    用户访问不了一家书店的网站。从最外层查起：修改 `doors.yaml`，让 Ingress `shop` 获得地址，然后点击“**提交配置**”。
+    顾客打不开书店的网站。从最外层查起：Ingress `shop` 得先有地址，修改 `doors.yaml` 并点击“**提交配置**”。
 
     `kubectl get ingress shop`
 closed-door/steps.backed:
   source: 005o86
-  linted: sdxez4
+  linted: ua1oq7
   text: |-
-    下一跳是 Service `shop`，它连集群内的请求都不响应。让 Pod `client` 能访问它。
+    下一跳是 Service `shop`，它连集群内的请求都不响应。先把 Pod `client` 到它的访问调通。
 
     `kubectl exec client -- wget -qO- -T 2 http://shop`
 closed-door/steps.open:
-  source: 576i4q
-  linted: zvxeol
+  source: 2b06nt
+  linted: yie98g
   text: |-
-    `client` 能访问书店了，用户却还不行。让用户的请求返回 200，同时继续拦住其他命名空间里无关的 Pod。
+    `client` 能访问书店了，顾客却还不行。查出是什么拦住了他们，只放行这些请求。
 
     `curl -i --resolve shop.example:80:203.0.113.10 http://shop.example`
 closed-door/checks.taken.title:

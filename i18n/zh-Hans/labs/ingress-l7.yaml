@@ -327,15 +327,18 @@ forward-the-request/task:
     修改 `proxy.yaml` 后点击“**提交配置**”，代理会随之重启。用 `curl -H 'Host: shop.example' http://worker-1:30080/api/users` 测试。
 forward-the-request/steps.paths:
   source: cv8tx8
-  linted: o1o67c
+  linted: 8dr6ug
   text: |-
-    `api` 要的是 `/users`，nginx 发去的却是 `/api/users`。修改 `proxy.yaml` 并点击“**提交配置**”，让 `/api/` 下的路径去掉这个前缀，其他路径原样到达 `web`。
+    `api` 要的是 `/users`，nginx 发去的却是 `/api/users`。修改 `proxy.yaml` 并点击“**提交配置**”：`/api/` 下的路径去掉这个前缀，其他路径原样转发给 `web`。
 
     `curl -H 'Host: shop.example' http://worker-1:30080/api/users`
 forward-the-request/steps.headers:
-  source: v5l5kb
-  linted: n45kqn
-  text: '让两个后端都收到客户端请求的主机名，`X-Forwarded-For` 里只留客户端的真实地址，即使它伪造了这个请求头。`api` 仍须收到 `X-Api-Version: 2`。'
+  source: fcaeim
+  linted: 4h3oq8
+  text: |-
+    后端不知道请求来自谁、访问的是哪个网站。把客户端请求的主机名传给两个后端，并在 `X-Forwarded-For` 中写入客户端的真实地址，即使它伪造了这个请求头。
+
+    `curl -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' http://worker-1:30080/api/users`
 forward-the-request/checks.paths.title:
   source: k7xbkl
   linted: ic7ifu
@@ -373,9 +376,9 @@ forward-the-request/messages.paths/simulated.happened:
   linted: msddqy
   text: 这条指令未模拟：{found}。
 forward-the-request/messages.paths/simulated.next:
-  source: 4baebs
-  linted: 8a8z1p
-  text: 它的效果无法评分，改用本章介绍的指令。
+  source: 1zhnsn
+  linted: 7u9x8u
+  text: 它的效果无法评分，改用 `location`、`proxy_pass` 和 `proxy_set_header`。
 forward-the-request/messages.paths/backend.expected:
   source: rlvx0w
   linted: 4t9md4
@@ -466,9 +469,9 @@ repair-an-alb/task:
     从 `kubectl describe ingress shop` 入手。有了地址之后，用 `curl -H 'Host: shop.example' http://ADDRESS/images/cat.png` 测试。每个 Service 都会返回自己的名字。
 repair-an-alb/steps.targets:
   source: x3t7wo
-  linted: sv3f90
+  linted: 6qwrr7
   text: |-
-    Ingress `shop` 的类改成 `alb` 之后就没有地址了。修复 `ingress.yaml` 并点击“**提交配置**”，让它得到一个直接连接 Pod 的 ALB。
+    Ingress `shop` 的类改成 `alb` 之后就没有地址了。它需要一个直连 Pod 的 ALB，修复 `ingress.yaml` 并点击“**提交配置**”。
 
     `kubectl describe ingress shop`
 repair-an-alb/steps.routes:
@@ -577,20 +580,26 @@ two-kinds-of-targets/task:
 
     每次请求后，查看 `kubectl logs deployment/shop --tail=1`。行首是源地址，行尾是 `X-Forwarded-For`。
 two-kinds-of-targets/steps.ways/nodes:
-  source: ppj7wp
-  linted: pp2qiq
-  text: HTTP 负载均衡器选中了 `worker-2`，Pod 却在 `worker-1` 上。
-two-kinds-of-targets/steps.ways/pods:
-  source: x6f70s
-  linted: npos78
-  text: 现在由 Ingress 控制器充当负载均衡器。
-two-kinds-of-targets/steps.forged:
-  source: ev5vha
-  linted: vg7x23
+  source: jbdaax
+  linted: k260ea
   text: |-
-    各种代理在这一点上做法不同，试一试，再查看 `kubectl logs deployment/shop --tail=1`。
+    Pod 在 `worker-1` 上。你来扮演负载均衡器，把客户端 198.51.100.7 的请求发给 `worker-2`：Pod 的日志行以源地址开头，以 `X-Forwarded-For` 结尾。
 
-    `curl -I -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' http://203.0.113.10/`
+    `curl -sI -H 'X-Forwarded-For: 198.51.100.7' worker-2:30080; kubectl logs deploy/shop --tail=1`
+two-kinds-of-targets/steps.ways/pods:
+  source: gcu3eq
+  linted: tk8qyd
+  text: |-
+    现在你是客户端，Ingress 控制器充当负载均衡器。把新的日志行和上一条对比一下。
+
+    `curl -sI -H 'Host: shop.example' 203.0.113.10; kubectl logs deploy/shop --tail=1`
+two-kinds-of-targets/steps.forged:
+  source: wke8cn
+  linted: 6pcx2p
+  text: |-
+    客户端可以谎报地址。各种代理的处理方式不同，拿这个试一试。
+
+    `curl -sI -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' 203.0.113.10; kubectl logs deploy/shop --tail=1`
 two-kinds-of-targets/predictions.ways.ask:
   source: dy772a
   linted: zwb4j5
@@ -980,31 +989,31 @@ which-error/task:
 
     当前生效的配置见 `sites.yaml`。用 `kubectl edit` 修复 Ingress 和 Service，例如 `kubectl edit ingress menu`。
 which-error/steps.menu:
-  source: ybcra4
-  linted: abxwx0
+  source: 6emjy1
+  linted: xdhr9t
   text: |-
-    四个网站都出错了，但它们的 Pod 是健康的。先从 `menu.example/today` 开始：只用 `kubectl edit` 修改 Ingress 或 Service，让它返回 200 和“menu”。
+    四个网站都在报错，Pod 却是健康的。先查 `menu.example/today`：根据状态码判断问题出在 Ingress 还是 Service，再用 `kubectl edit` 修复。
 
     `curl -i -H 'Host: menu.example' http://203.0.113.10/today`
 which-error/steps.pay:
-  source: a2elzv
-  linted: as0eez
+  source: x7v9bc
+  linted: w8ypy6
   text: |-
-    `pay.example` 的错误不一样。让它返回 200 和“pay”。
+    `pay.example` 返回的是另一种状态码。查清请求走到了哪一步，把网站恢复。
 
     `curl -i -H 'Host: pay.example' http://203.0.113.10/`
 which-error/steps.news:
-  source: 0bpcgl
-  linted: lw382n
+  source: tiardo
+  linted: 0fixsy
   text: |-
-    `news.example` 返回的是第三种状态码。让它返回 200 和“news”，而且 Pod 更换后修复仍要有效。
+    `news.example` 返回的是第三种状态码。查出代理缺了什么，把它修好。
 
     `curl -i -H 'Host: news.example' http://203.0.113.10/`
 which-error/steps.bank:
-  source: xnvdkq
-  linted: ghv9vv
+  source: 9d0dd2
+  linted: exq1o4
   text: |-
-    `bank.example` 的错误很眼熟，原因却不同。让它返回 200 和“bank”。
+    `bank.example` 的错误很眼熟，原因却不同。把最后这个网站也修好。
 
     `curl -i -H 'Host: bank.example' http://203.0.113.10/`
 which-error/checks.menu.proves:
@@ -1180,6 +1189,21 @@ write-the-rules/task:
     点击“**提交配置**”，然后测试：
 
     [[1]]
+write-the-rules/steps.ingress:
+  source: 1urp2v
+  linted: jzy2kq
+  text: 在 `shop.example` 上发布网店：`/api` 及其下的路径发给 Service `api`，其余发给 `shop`，端口都是 80。补全 `ingress.yaml`，类名用 `workbook`，然后点击“**提交配置**”。
+write-the-rules/steps.ingress-certificate:
+  source: jljn6r
+  linted: jegnqj
+  text: |-
+    路由通了，浏览器却提示证书不可信。换上网店自己的证书，它在 Secret `shop-tls` 里。
+
+    `curl --cacert ca.crt --resolve shop.example:443:203.0.113.10 https://shop.example/api`
+write-the-rules/steps.gateway, gateway-certificate:
+  source: c3v3kt
+  linted: 5nxs70
+  text: 公司要迁移到 Gateway API。在 `gateway.yaml` 中配置同一个 HTTPS 网站，删掉 Ingress 后也要能访问。
 write-the-rules/checks.ingress.title:
   source: quxote
   linted: 2m4vb3
@@ -1212,10 +1236,18 @@ write-the-rules/checks.gateway-certificate.proves:
   source: 1l4a86
   linted: a2b5f5
   text: 在 Gateway API 中，证书配置在监听器上。
+write-the-rules/messages.ingress.happened:
+  source: fsl290
+  linted: y257ca
+  text: 通过 Ingress 访问 `{url}`，响应不对：{found}。
 write-the-rules/messages.ingress.next:
-  source: h810rp
-  linted: hbxzdb
-  text: 这个请求的结果不对。用 `kubectl describe ingress shop` 检查 `host`、`path` 和 `pathType`。
+  source: 1ey9li
+  linted: 9glz7m
+  text: 用 `kubectl describe ingress shop` 检查 `host`、`path` 和 `pathType`。
+write-the-rules/messages.no-class.happened:
+  source: q7fyod
+  linted: 0enyvg
+  text: Ingress 没有转发 `{url}`。
 write-the-rules/messages.no-class.next:
   source: 53p7x6
   linted: m7ufpy
@@ -1228,10 +1260,18 @@ write-the-rules/messages.ingress-certificate.observed:
   source: mz96e9
   linted: 725jos
   text: 证书不受信任
+write-the-rules/messages.ingress-certificate.happened:
+  source: e41lhs
+  linted: ghtfwh
+  text: Ingress 出示的证书不受客户端信任。
 write-the-rules/messages.ingress-certificate.next:
   source: s9vjuw
   linted: ebj9xx
   text: 执行 `kubectl describe ingress shop`。输出中有没有为这个主机名终止 TLS 的 Secret？
+write-the-rules/messages.gateway.happened:
+  source: y8i4a3
+  linted: go7gsb
+  text: 去掉 Ingress 后，`{url}` 的响应不对：{found}。
 write-the-rules/messages.gateway.next:
   source: r2b7g1
   linted: w4zrsz
@@ -1244,6 +1284,10 @@ write-the-rules/messages.gateway-certificate.observed:
   source: nikitj
   linted: 5mp2xo
   text: 没有证书，或者证书不受信任
+write-the-rules/messages.gateway-certificate.happened:
+  source: gyoby2
+  linted: rlqx2r
+  text: Gateway 没有为 `shop.example` 出示可信的证书。
 write-the-rules/messages.gateway-certificate.next:
   source: dc7cs0
   linted: 69g46h
@@ -1528,6 +1572,22 @@ quiz.groups.explanations.ingress-l7/group-per-path:
   source: u6kth3
   linted: 8wmzu3
   text: 这是规则的数量。多条规则可以指向同一个目标组。
+quiz.listeners.stem:
+  source: u9hhte
+  linted: ufptxw
+  text: 某个 AWS 负载均衡器的 Ingress 有五条路径，`listen-ports` 注解指定了 80 和 443 两个端口。不算默认规则，控制器会创建多少条规则？
+quiz.listeners.explanations.right:
+  source: 4brrou
+  linted: qbfkwg
+  text: 每个端口对应一个监听器，每个监听器上每条路径各有一条规则。
+quiz.listeners.explanations.wrong:
+  source: 92ee8o
+  linted: w9aprx
+  text: 每个端口对应一个监听器。先数一个监听器需要几条规则。
+quiz.listeners.explanations.ingress-l7/rule-stands-alone:
+  source: f7x9wx
+  linted: npmb2c
+  text: 这只够一个端口用。规则属于监听器，而每个端口都有自己的监听器。
 quiz.missing-service.stem:
   source: zcdyhn
   linted: q7icz1

@@ -207,17 +207,13 @@ own-nodes/task:
 
     点击“**提交配置**”，再用 `kubectl get pods -o wide` 检查。删掉这些 Pod，看看重建的 Pod 去了哪里。在真实集群上要改用 `kubectl taint`，因为提交 Node 清单会替换它的全部污点。
 own-nodes/steps.trainer:
-  source: tdmchl
-  linted: zwbkx4
-  text: '`trainer` 必须能用两个 GPU 节点，且不能去其他节点，包括将来新增的；测试封锁这两个节点时，它应当等待。在 `places.yaml` 中只改调度设置，然后点击“**提交配置**”。'
-own-nodes/steps.alone:
-  source: 8j61lm
-  linted: z2actm
-  text: 另一个团队的 Deployment `shop` 不需要 GPU。让它的新 Pod 进不了这两个 GPU 节点，但不能修改 `shop`，也不能挡住 `trainer`。
-own-nodes/steps.moved-out:
-  source: 7wk7bc
-  linted: qwpcft
-  text: 有些 `shop` Pod 早就在 GPU 节点上了。让它们离开，同时让 `trainer` 留下。
+  source: if78pl
+  linted: j8g4zg
+  text: '`trainer` 离不开 GPU，而只有 `gpu-1` 和 `gpu-2` 有 GPU。修改 `places.yaml`，把它限定在这两个节点上，然后点击“**提交配置**”。'
+own-nodes/steps.alone, moved-out:
+  source: jw050q
+  linted: 2mdtsw
+  text: 另一个团队的 Deployment `shop` 用不到 GPU，却占着这两个节点。把节点留给 `trainer` 专用：已有的 `shop` Pod 要迁走，新的也不能再进来。
 own-nodes/checks.trainer.title:
   source: cckh05
   linted: 9i9sem
@@ -441,13 +437,16 @@ repair-a-policy/task:
 
     点击“**提交配置**”，然后用 `kubectl exec -n NAMESPACE POD -- nc -zv -w 1 ADDRESS PORT` 测试。
 repair-a-policy/steps.frontend:
-  source: cd1zdr
-  linted: akkayb
-  text: '在 `shop` 中，`app: frontend` 访问 Service `api` 会超时。修改 `policy.yaml` 并点击“**提交配置**”来放行，不要限制其他 Pod 或出站连接。'
+  source: 23j9wf
+  linted: 4juxcm
+  text: |-
+    自从给 `api` 加了 NetworkPolicy，前端访问它就一直超时。改正 `policy.yaml` 中的错误，然后点击“**提交配置**”。
+
+    `kubectl describe service api -n shop`
 repair-a-policy/steps.nothing-else, still-open:
-  source: 5n4nsp
-  linted: 8f242d
-  text: '让 `api` 恰好接受两类客户端：`shop` 中的 `app: frontend` 访问 8080 端口，`monitoring` 中的 `app: prometheus` 访问 9090 端口。不要限制其他 Pod 或出站连接。'
+  source: yf3u8o
+  linted: sjnj0e
+  text: '这条策略还放得太宽：`grafana` 能打开调试控制台。除前端外，只允许 `monitoring` 中的 `app: prometheus` 访问 9090 端口的指标。'
 repair-a-policy/checks.frontend.title:
   source: jt5a1l
   linted: vdumzq
@@ -579,21 +578,21 @@ two-teams/task:
 
     可以用 `kubectl auth can-i --as=lead@team-red` 和 `kubectl run` 测试，并让 `apps.yaml` 中的 Pod 互相发送请求。
 two-teams/steps.rights:
-  source: sdv73y
-  linted: n18r4e
-  text: 在 `team.yaml` 中，允许用户 `lead@team-red` 仅在 `team-red` 内创建 Deployment、删除 Pod 和读取 Secret，且无法解除其限制。点击“**提交配置**”还会为蓝队安装一份。
+  source: nf26ls
+  linted: bxkp4q
+  text: 两个团队要入驻集群，点击“**提交配置**”会为红队安装 `team.yaml`，并给蓝队复制一份。先授权用户 `lead@team-red` 在 `team-red` 内创建 Deployment、删除 Pod 和读取 Secret。
 two-teams/steps.quota:
-  source: 8cm1t1
-  linted: uduc2a
-  text: 让团队的 Pod 总共最多请求 4 个 CPU。没有声明请求的 Pod 也必须能创建。
+  source: nakg5q
+  linted: 9ulqwm
+  text: 一个团队就可能占满整个集群。把它的请求总量限制为 4 个 CPU，注意它有很多 Pod 没有声明请求。
 two-teams/steps.privileged:
-  source: 3zrvev
-  linted: 47rrzl
-  text: 特权容器可以控制共用的节点。拒绝这类容器，但仍要接受普通的 nginx。
+  source: hvdv25
+  linted: y5xmd1
+  text: 特权容器可以控制共用的节点。在命名空间上禁止这类容器。
 two-teams/steps.apart, alive:
-  source: r80q4e
-  linted: c1is40
-  text: 除 DNS 外，禁止任何连接进出命名空间。在它内部，现有和将来的所有 Pod 都要能通过任意端口互访，也能使用 Service 名称。
+  source: zjpzox
+  linted: j31hzm
+  text: 红队仍能访问蓝队的 Pod。把命名空间的入站和出站都封住，只保留内部互访和 DNS。
 two-teams/checks.rights.title:
   source: ozngj8
   linted: zpob6z
@@ -839,9 +838,9 @@ two-teams/messages.alive.happened:
   linted: s5q40t
   text: 在 `{team}` 中，`client` 访问 `http://web` 没有得到响应。
 two-teams/messages.alive.next:
-  source: 72aw7u
-  linted: t8tkf0
-  text: 发送这个请求，并在“网络”视图中（见 ⋯ 菜单）跟踪。它是在离开客户端时被丢弃的，还是在到达服务端时？
+  source: yqrzuj
+  linted: hmz3h9
+  text: 查看 `kubectl describe networkpolicy -n {team}`。客户端的出站和服务端的入站都要放行这个请求。
 two-teams/messages.alive/names.expected:
   source: 6i71bn
   linted: 6doxws
@@ -855,17 +854,17 @@ two-teams/messages.alive/names.happened:
   linted: i02qqw
   text: 在 `{team}` 中，`client` 能通过地址访问 `web`，通过名称却不行。
 two-teams/messages.alive/names.next:
-  source: nd4qhc
-  linted: 68etat
-  text: 发送这个请求，并在“网络”视图中（见 ⋯ 菜单）选中它的 DNS 查询。查询发往哪里？是哪个策略丢弃了它？
+  source: 3uryaj
+  linted: 9n6n6o
+  text: 它的 DNS 查询要发往 `kube-system` 的 53 端口。哪条出站规则放行了它们？
 two-teams/story.PacketDropped:
   source: 6iso65
   linted: a0aqln
   text: 从 {from} 发往 {to} 的数据包被丢弃，相关策略：{policies}
 two-teams/hints.0:
-  source: z2fkwk
-  linted: ozmve3
-  text: 四项要求逐个解决。需要用到的每种对象，本页和它链接的章节里都有示例。
+  source: dtyvun
+  linted: uamdzs
+  text: 四项要求逐个完成。它们分别涉及 RBAC、配额、Pod 安全和网络。
 two-teams/hints.1:
   source: qtnkze
   linted: 1x4z51
@@ -879,12 +878,12 @@ two-teams/simplified.0:
   linted: nqy5zs
   text: 模拟的网络插件执行标准的 NetworkPolicy，不含 Calico 或 Cilium 的扩展。
 who-says-no/task:
-  source: 8gkbg4
-  linted: lsc641
+  source: 3i76rx
+  linted: zphqwv
   text: |-
     # 找出各种隔离边界的执行者
 
-    首先，像“八种隔离边界”中的表格那样，按粒度从粗到细**给八种隔离边界排序**。节点和命名空间互不包含，把物理边界排在前面。
+    首先，按粒度从粗到细**给八种隔离边界排序**。节点和命名空间互不包含，把物理边界排在前面。
 
     这个集群里还有一个配额、一个 NetworkPolicy、一个带污点的节点，以及一个设了内存限制的 Pod。**预测五种操作分别会被哪个组件拦下**。
 

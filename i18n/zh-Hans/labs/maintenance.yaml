@@ -22,12 +22,12 @@ patch-a-node/steps.rebooted:
     `ssh worker-1 reboot`
 patch-a-node/steps.service:
   source: ezt8uv
-  linted: jex4nn
-  text: '`worker-1` 已换上新内核。让它恢复服务，使两个节点都能接收 Pod。'
+  linted: 72tegp
+  text: '`worker-1` 已换上新内核。恢复它的调度，两个节点都要能接收 Pod。'
 patch-a-node/steps.running:
   source: 6y5mf7
-  linted: cdprfm
-  text: 排空之后，所有应用都还在吗？让 `web`、`cache` 和 `report` 都运行起来。
+  linted: 2lyjz4
+  text: 排空之后，所有应用都还在吗？检查 `web`、`cache` 和 `report`，缺了的就补上。
 patch-a-node/checks.drained.title:
   source: 87yee4
   linted: dezpbi
@@ -168,13 +168,13 @@ spread-the-replicas/task:
 
     用 `kubectl get pods -o wide` 检查。
 spread-the-replicas/steps.rule:
-  source: fe4ecg
-  linted: de1k70
-  text: '`web` 的三个副本全挤在 `worker-1` 上。只修复 `web.yaml` 中的分布约束，让副本均匀分布到各节点，然后点击“**提交配置**”。'
+  source: 0czjvl
+  linted: 3y9700
+  text: '`web` 的三个副本全挤在 `worker-1` 上，一次故障就会全部中断。`web.yaml` 中的分布约束本该把它们均匀分到各节点，修好它并点击“**提交配置**”。'
 spread-the-replicas/steps.even:
   source: wsctyn
-  linted: 6ubidh
-  text: 滚动更新开始时，`worker-1` 上有三个旧 Pod。让更新结束后三个节点各有一个副本。
+  linted: k1v8so
+  text: 滚动更新开始时，`worker-1` 上有三个旧 Pod。更新结束后，三个节点应当各有一个副本。
 spread-the-replicas/steps.drain:
   source: k22752
   linted: e6a6lb
@@ -267,10 +267,10 @@ stuck-drain/task:
 
     找出原因，**完成排空**。`search` 和 `ledger` 都有用户在使用，必须全程保持运行，两者也都可以增加副本。`mailer` 已经坏了好几周，不需要你修复。
 stuck-drain/steps.empty:
-  source: 9ro6db
-  linted: frmr37
+  source: 65ylu3
+  linted: bjlupr
   text: |-
-    完成 `worker-1` 卡住的排空。`search` 和 `ledger` 必须一直运行，预算也不能改；坏掉的 `mailer` 不需要你修复。
+    同事排空 `worker-1` 时卡在了三个 Pod 上，原因各不相同。你来完成排空：`search` 和 `ledger` 正在为用户服务，`mailer` 则已经坏了好几周。
 
     `kubectl drain worker-1 --timeout=20s`
 stuck-drain/checks.empty.title:
@@ -366,6 +366,14 @@ write-a-budget/task:
     `api` 的三个副本都运行在 `worker-1` 上，而这个节点今晚要排空。`api` **同一时间只能少一个副本**，不能再多。下个月扩容之后，这一点也必须成立。
 
     补全 `budget.yaml` 中的 PodDisruptionBudget，让排空能够完成，而且任何时候都不会同时少两个副本。点击“**提交配置**”，检查 `kubectl get pdb`。随后测试会排空节点。
+write-a-budget/steps.available:
+  source: 2puqiq
+  linted: r1232c
+  text: '`api` 的三个副本都在今晚要排空的 `worker-1` 上，而它同一时间最多只能少一个副本。修复 `budget.yaml`，点击“**提交配置**”演练一次排空。'
+write-a-budget/steps.scaled:
+  source: 3tflii
+  linted: c9izr0
+  text: 下个月 `api` 要扩到十二个副本，仍然最多只能少一个。改写预算，副本数怎么变都要适用。
 write-a-budget/checks.selector.title:
   source: ih2mf5
   linted: gies1u
@@ -402,6 +410,10 @@ write-a-budget/messages.available.observed:
   source: nc751n
   linted: 3sm249
   text: 只有 {found} 个就绪
+write-a-budget/messages.available.happened:
+  source: gphfv5
+  linted: kd5ls0
+  text: 排空期间，`api` 的就绪副本降到了 {found} 个。
 write-a-budget/messages.available.next:
   source: ezpgh6
   linted: 4n5b6n
@@ -410,10 +422,14 @@ write-a-budget/messages.scaled.expected:
   source: h7v141
   linted: q4p27m
   text: 有十二个副本时，允许 1 次干扰
+write-a-budget/messages.scaled.happened:
+  source: 7xinxx
+  linted: rffts2
+  text: 测试把 `api` 扩到了十二个副本：{found}。
 write-a-budget/messages.scaled.next:
-  source: 3w48vw
-  linted: 2jdei3
-  text: 把 `api` 扩容到十二个副本，查看 `kubectl get pdb` 的 ALLOWED DISRUPTIONS 列，然后再缩回去。
+  source: 7jcdtn
+  linted: b2gky6
+  text: 你的预算规定的是必须留下几个 Pod，还是最多能少几个？
 write-a-budget/messages.drained.expected:
   source: 4vfzhz
   linted: a1xuob
@@ -422,6 +438,10 @@ write-a-budget/messages.drained.observed:
   source: rzscqn
   linted: nnvj4c
   text: 排空仍在等待
+write-a-budget/messages.drained.happened:
+  source: fr4j1n
+  linted: zui37h
+  text: 预算挡住了排空，`worker-1` 没法打补丁。
 write-a-budget/messages.drained.next:
   source: 5u23a9
   linted: 4k276m
@@ -434,6 +454,10 @@ write-a-budget/messages.selector.observed:
   source: utjjqo
   linted: 7c6w8i
   text: 它还选中了其他应用的 Pod
+write-a-budget/messages.selector.happened:
+  source: ohu500
+  linted: ijl95t
+  text: 预算把其他应用的 Pod 也算进去了。
 write-a-budget/messages.selector.next:
   source: 3atdnn
   linted: 8m54ct

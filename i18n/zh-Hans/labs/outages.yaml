@@ -10,10 +10,10 @@ campus-day-before/task:
 
     可以这样演练，不会造成损害：`kubectl delete namespace prod --as=robin --dry-run=server`。
 campus-day-before/steps.survives, releases, previews:
-  source: vmr9jc
-  linted: 1xrkqe
+  source: 2p3r12
+  linted: 42bday
   text: |-
-    明天，Robin 会误删命名空间 `prod`。让其中的网站躲过这一劫，同时 Robin 仍要能发布网站，并能创建和删除其他任何命名空间。
+    Robin 负责发布网站，每天还要创建、删除不少测试用的命名空间。明天 Robin 会误删 `prod`，想办法保住网站。
 
     `kubectl delete namespace prod --as=robin --dry-run=server`
 campus-day-before/checks.survives.title:
@@ -95,20 +95,13 @@ campus-gone/task:
     网站用 `kubectl apply -f prod.yaml` 部署。把它连同学生的文件一起恢复，文件要放在不随 Pod 消失的存储上。下面的命令输出一篇论文的标题，就算完成：
 
     [[1]]
-campus-gone/steps.serves:
-  source: 5wk17y
-  linted: lj4bo3
+campus-gone/steps.serves, files:
+  source: s0ygen
+  linted: at64a3
   text: |-
-    用 `prod.yaml` 部署的课程网站 `campus` 在上课时突然消失了。让它在 `prod` 里重新运行，并且不能毁掉学生的作业。
+    用 `prod.yaml` 部署的课程网站 `campus` 在上课时突然消失了。恢复网站，并找回 `/coursework` 中的学生作业：今晚就要交，而且没有备份。
 
     `kubectl get all -n prod`
-campus-gone/steps.files:
-  source: x974v4
-  linted: g1xl7p
-  text: |-
-    网站恢复了，而作业今晚就要交。把学生的文件还给它，所用的存储在 Pod 删除后也要保留。
-
-    `kubectl exec -n prod deployment/campus -- cat /coursework/thesis.txt`
 campus-gone/checks.serves.title:
   source: 2evxef
   linted: xt93b9
@@ -249,10 +242,10 @@ dashboards-day-before/task:
 
     从存储的日志和 Pod 的状态条件，可以看出它上次重放了多少数据、用了多久。
 dashboards-day-before/steps.ready:
-  source: hpwtei
-  linted: o69wgh
+  source: wislml
+  linted: oaunmo
   text: |-
-    明天，Deployment `metrics` 会带着 2560 MiB 的预写日志重启。让它在 150 秒内就绪，保留镜像和测量数据；以后如果卡死，仍须在两分钟内重启。
+    明天，Deployment `metrics` 会带着 2560 MiB 的预写日志重启，恢复之前任何告警都发不出来。提前做好准备，确保它在 150 秒内就绪。
 
     `kubectl logs deployment/metrics`
 dashboards-day-before/steps.reserve:
@@ -421,10 +414,10 @@ dashboards-empty/task:
 
     让 Deployment `metrics` 重新就绪。检查最多会等它五分钟。
 dashboards-empty/steps.ready:
-  source: c0xbwh
-  linted: sdwk20
+  source: 33oz8k
+  linted: 16csne
   text: |-
-    Deployment `metrics` 改了一个变量后，所有仪表盘都显示“No data”。让它在五分钟内就绪，保留镜像、数据和卡死后自行恢复的能力。
+    Deployment `metrics` 只改了一个无关紧要的变量，所有仪表盘就都显示“No data”。查出它为什么起不来，把它恢复到就绪状态。
 
     `kubectl get pods`
 dashboards-empty/checks.ready.title:
@@ -548,14 +541,10 @@ publishing-day-before/task:
     `install.sh TEAM` 根据 `controller.yaml` 和 `webhook.yaml` 为团队安装 Ingress 控制器，并替换两个文件中的 `TEAM`。目前 `billing` 和 `search` 各有一个。每个团队都用自己的名称作为命名空间和 Ingress 类。
 
     明天，一个新团队的安装会中途失败，`search` 的控制器也会中断一阵。只编辑 `webhook.yaml`，让一个团队的故障不会挡住其他团队。即使一个团队的控制器中断，它的没有主机名的 Ingress 也必须被拒绝。“提交配置”会为这两个团队安装你的版本。
-publishing-day-before/steps.halfway:
-  source: 3hswj7
-  linted: m2rfwu
-  text: 每个团队都会安装 `webhook.yaml`，其中的 `TEAM` 会换成它的命名空间名，也就是它的 Ingress 类名。修改文件并点击“**提交配置**”，让中途失败的安装不再妨碍其他团队，同时始终拒绝没有主机名的 Ingress。
-publishing-day-before/steps.neighbor:
-  source: 9zgugx
-  linted: d0s3d8
-  text: 接下来，`search` 或 `billing` 的控制器会宕机。让另一个团队照常发布，同时仍然拒绝所有没有主机名的 Ingress。
+publishing-day-before/steps.halfway, neighbor:
+  source: 8dd41d
+  linted: 6ovn7b
+  text: 每个团队都会安装 `webhook.yaml` 来拒绝没有主机名的 Ingress，其中的 `TEAM` 是团队的命名空间名和 Ingress 类名。修改它并点击“**提交配置**”，明天某个团队的控制器出故障时，就不会连累其他团队。
 publishing-day-before/checks.halfway.title:
   source: zfxa47
   linted: orvj6m
@@ -660,10 +649,10 @@ publishing-fails/task:
 
     你负责运维这个平台，每个团队在上面都有自己的命名空间和 Ingress 控制器。让 `billing` 和 `search` 恢复发布。
 publishing-fails/steps.billing, search:
-  source: wr7ouw
-  linted: o4wi23
+  source: w77kdh
+  linted: dy576o
   text: |-
-    `billing` 和 `search` 两个团队都无法发布新网站。让它们重新能创建 Ingress，同时保留所有命名空间和已发布的网站；没有主机名的 Ingress 仍须拒绝。
+    `billing` 和 `search` 两个团队都发布不了新网站，又都说自己什么也没改。查出是谁拒绝了它们的 Ingress，恢复发布。
 
     `kubectl create ingress invoices -n billing --class=billing --rule='invoices.example.com/*=invoices:80'`
 publishing-fails/checks.billing.title:
@@ -742,9 +731,12 @@ readings-day-before/task:
 
     检查会在你的集群的副本中提交 `pilot.yaml`。你也可以自己试，之后再重新开始。
 readings-day-before/steps.undisturbed:
-  source: mvg61n
-  linted: fxs8x1
-  text: 明天，另一个团队会用 `pilot.yaml` 部署 `forecast`。让四个 `recorder` Pod 保持就绪，并让对方运行两个 Pod；可以添加对象、修改 PriorityClass，但不能改动双方的工作负载。
+  source: 5pm4q3
+  linted: wuh5xg
+  text: |-
+    你所在的平台团队刚引入 PriorityClass，明天另一个团队就要提交 `pilot.yaml`。四个 `recorder` Pod 本周不能重启，所以要确保对方只用空闲的资源。
+
+    `kubectl get priorityclasses`
 readings-day-before/checks.undisturbed.title:
   source: 6i2xqa
   linted: 60nmn3
@@ -812,17 +804,13 @@ readings-refused/task:
     Deployment `recorder` 负责接收观测数据，需要四个就绪的 Pod 才能承受负载。让它恢复到四个，并且 Pod 替换后也能保持。
 
     今天没有更多节点可用。集群里还有其他团队，他们的工作都没有这件事紧急。
-readings-refused/steps.ready:
-  source: 0pfjhz
-  linted: jx0tkx
+readings-refused/steps.ready, lasting:
+  source: he4ip1
+  linted: t6fs9u
   text: |-
-    气象站的上传有一半失败。让 `recorder` 恢复到四个就绪的 Pod，镜像和 CPU 请求不变；其他团队的工作没这么紧急，但不要改动它们的 Deployment。
+    气象站的上传有一半失败，这是共用集群里眼下最紧急的事。查清 `recorder` 出了什么问题，恢复到四个就绪的 Pod，并避免复发。
 
     `kubectl get pods`
-readings-refused/steps.lasting:
-  source: ykwj9h
-  linted: jw3wsr
-  text: 四个 recorder 暂时都就绪了。确保删除它们之后，25 秒内又有四个新 Pod 就绪。
 readings-refused/checks.ready.title:
   source: 3cpgu3
   linted: 1djvk4
@@ -927,10 +915,10 @@ shop-day-before/task:
 
     `kubectl top pods -n kube-system` 能看到 CoreDNS 今天的用量，storefront 启动时会把设置写入日志。要演练，就把 `reviews` 缩容到零，之后再重新开始。
 shop-day-before/steps.pages, dns:
-  source: d2cddj
-  linted: pgiiq7
+  source: txamsp
+  linted: 9bi6id
   text: |-
-    明天，`reviews` 会失去所有 Pod。只修改 Deployment `storefront`，让页面全部正常、CoreDNS 保持就绪；它的镜像、副本数、DNS 服务器和调用的域名都不能变。
+    明天 `reviews` 会失去所有 Pod，网店的重试将压垮 CoreDNS。这次你在网店团队：修改 Deployment `storefront`，保住页面和 CoreDNS。
 
     `kubectl logs deployment/storefront | head -3`
 shop-day-before/checks.pages.title:
@@ -1063,10 +1051,10 @@ shop-down/task:
 
     [[1]]
 shop-down/steps.pages, platform, same:
-  source: 1b7wnt
-  linted: fohszz
+  source: junnuk
+  linted: kzojwk
   text: |-
-    `reviews` 短暂中断后已经恢复，`storefront` 的大多数页面却仍在报错。让网店和集群都恢复稳定，最终网店自己的设置和副本数要保持原样。
+    `reviews` 短暂中断后已经恢复，`storefront` 的大多数页面却仍在报错。网店团队明天才能改自己的设置，只能由负责集群的你来恢复。
 
     `kubectl get --raw /api/v1/namespaces/default/services/storefront:8080/proxy/`
 shop-down/checks.pages.title:
@@ -1185,10 +1173,10 @@ sign-in-day-before/task:
 
     以前有人为此安装了 Deployment `fencer`，但从未测试过。要演练，就执行 `ssh NODE sudo poweroff -f`，之后再重新开始。
 sign-in-day-before/steps.serves, one-writer:
-  source: bqkk0v
-  linted: rb86bk
+  source: xcpoc7
+  linted: fhzvq4
   text: |-
-    今晚，`accounts` 所在的节点会断电，而为此安装的 Deployment `fencer` 从没测试过。让 `accounts` 在三分钟内自行恢复，仍用原来的磁盘，且只能有一个写入者。
+    今晚大家熟睡时，`accounts` 所在的节点会断电。Deployment `fencer` 就是为此安装的，却从没测试过；确保登录服务能在三分钟内自行恢复。
 
     `kubectl logs deployment/fencer`
 sign-in-day-before/checks.serves.title:
@@ -1311,10 +1299,10 @@ sign-in-down/task:
 
     你碰不到机器的电源开关，不过 `provider.txt` 里有托管商的状态页。
 sign-in-down/steps.serves, one-writer:
-  source: udul7n
-  linted: dd2wun
+  source: 4gqt2p
+  linted: vbxp87
   text: |-
-    所有人都无法登录。让 Deployment `accounts` 在一分钟内恢复服务，`/data` 仍用原来的磁盘，且只能有一个写入者；`provider.txt` 是托管商的状态页。
+    所有人都无法登录，等 Kubernetes 自动替换 Pod 也没等来结果。恢复 Deployment `accounts` 和它的数据库；`provider.txt` 是托管商的状态页。
 
     `kubectl get pods -o wide`
 sign-in-down/checks.serves.title:

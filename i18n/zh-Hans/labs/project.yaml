@@ -717,7 +717,7 @@ git/messages.git-replicas.observed:
   text: '在 Git 中，Deployment {name} 设置了 `replicas: {replicas}`'
 git/messages.git-replicas.happened:
   source: q4899c
-  linted: jlgn5e
+  linted: 7s823b
   text: '哪怕正在大促，Flux 也会把 `{name}` 改回 `replicas: {replicas}`。'
 git/messages.git-replicas.next:
   source: cb5zae
@@ -1293,8 +1293,8 @@ intruder/simplified.2:
   linted: 2ysxg5
   text: 这里允许对任何地址开放 53 端口。实际应只对集群的 DNS 开放，因为入侵者通过任何端口都能传出数据。
 open/task:
-  source: r25p18
-  linted: h7qff9
+  source: jkmhr7
+  linted: nwx9vs
   text: |-
     # 开张
 
@@ -1307,8 +1307,6 @@ open/task:
     1. 集群外的顾客能通过 Service `web` 的 80 端口访问页面。
     2. 删除一个 Pod 时，页面仍然可用。
     3. Pod 保留 `app: web` 标签，其他名称随你定。
-
-    在书中点击“**提交配置**”，再到“**浏览器**”视图里（在页面的 ⋯ 菜单中显示集群工具）逛逛你的店。
 open/checks.open.title:
   source: 9r7v9k
   linted: kmxcy9
@@ -2006,7 +2004,7 @@ sale/messages.sale.observed:
   text: '{found}。就绪的 worker 有 {count} 个。{cause}'
 sale/messages.sale.happened:
   source: d2y2s9
-  linted: n070y3
+  linted: 2ctfkl
   text: 茶叶店有 {count} 个就绪的 worker，没能扛住大促：{found}（{cause}）。
 sale/messages.sale.next:
   source: ickkwo
@@ -2038,7 +2036,7 @@ sale/messages.sale/stays.observed:
   text: HPA {name} 从不缩容
 sale/messages.sale/stays.happened:
   source: wu4obx
-  linted: qdzka7
+  linted: f3he5f
   text: HPA `{name}` 从不缩容，大促过后店主还得一直为这些 worker 付钱。
 sale/messages.sale/stays.next:
   source: ivn0xi

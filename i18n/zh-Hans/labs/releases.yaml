@@ -12,16 +12,16 @@ blue-green/task:
 
     如果有问题，先**修好绿环境**，**然后再切换** `shop`，让它指向绿环境。蓝环境要保持运行，以便需要时切回去。
 blue-green/steps.green:
-  source: 8qzn94
-  linted: yhnwjk
+  source: l3z127
+  linted: lunoch
   text: |-
-    同事说 2.0 版本的 `shop-green` 可以发布了。让它的两个副本能通过 Service `preview` 正常响应，顾客暂时留在蓝色版本。
+    同事说 2.0 版本的 `shop-green` 可以发布了，因为 Pod 都已就绪。趁顾客还没用上，先通过 Service `preview` 试一试，有问题就修好。
 
     `kubectl exec client -- wget -qO- preview`
 blue-green/steps.switched:
-  source: hy1n5s
-  linted: onwf6a
-  text: 等绿色版本的滚动更新完成，再用 `kubectl edit service shop` 把顾客切换过去。让蓝色版本继续运行，以便回退。
+  source: nyk0p7
+  linted: 4xsqxd
+  text: 绿色版本能正常响应了。等滚动更新完成，再用 `kubectl edit service shop` 把顾客切换过去。
 blue-green/checks.green.title:
   source: j4901e
   linted: 5f9m5a
@@ -161,12 +161,12 @@ canary-by-replicas/task:
     `canary.yaml` 是金丝雀 Deployment 的初稿。修改这两个文件，然后点击“**提交配置**”。对比 `kubectl get endpointslices` 和 `kubectl get pods -o wide`，就能看到结果。
 canary-by-replicas/steps.canary:
   source: z8dj2z
-  linted: i572sm
-  text: 五个 Pod 运行着书店的 1.0 版本，你想同时试用 2.0。让 `canary.yaml` 中的草稿运行这个版本，然后点击“**提交配置**”。
+  linted: iu7kew
+  text: 五个 Pod 运行着书店的 1.0 版本，你想同时试用 2.0。把 `canary.yaml` 中的草稿改成这个版本，然后点击“**提交配置**”。
 canary-by-replicas/steps.share, room:
-  source: cpnnkb
-  linted: k4cu71
-  text: 让金丝雀分到 Service `shop` 20% 的连接，Pod 总共五个。两个文件都要改，但不要动稳定版的 Pod 模板。
+  source: 881l71
+  linted: mq9qpb
+  text: 没有顾客访问，金丝雀就验证不了什么。修改两个文件，把 Service `shop` 20% 的连接分给它，Pod 总共五个。
 canary-by-replicas/checks.canary.title:
   source: wl0rvw
   linted: 8yz6mc
@@ -254,21 +254,13 @@ removed-apis/task:
     `kubectl apply -f catalog.yaml --dry-run=server` 会显示还有哪些问题。点击“**提交配置**”后，应该有两个副本在运行，每晚的定时任务已安排好，下面的命令也能输出页面：
 
     `curl -H 'Host: library.example' 203.0.113.10/books/42`
-removed-apis/steps.deployment:
-  source: 3n4fh3
-  linted: bj12yw
-  text: '`catalog.yaml` 是多年前写的，如今的集群会拒绝其中大部分内容。迁移所有对象并保持原意，然后点击“**提交配置**”，运行两个 `catalog` 副本。'
-removed-apis/steps.job:
-  source: ugiq81
-  linted: 2f15va
-  text: CronJob `reminders` 仍要按 `0 3 * * *` 每晚运行 `busybox:1.37`。
-removed-apis/steps.ingress:
-  source: 5i3ms3
-  linted: tzuxgo
+removed-apis/steps.deployment, job, ingress:
+  source: 85w88t
+  linted: kaafxd
   text: |-
-    让 Ingress 的路由和以前一样：只转发 `library.example` 上的 `/books` 及其下级路径。
+    图书馆要恢复 `library.example/books` 及其下的目录页面，可旧的 `catalog.yaml` 大部分都被如今的集群拒绝。对照报错逐个迁移，然后点击“**提交配置**”。
 
-    `curl -H 'Host: library.example' 203.0.113.10/books/42`
+    `kubectl apply -f catalog.yaml --dry-run=server`
 removed-apis/checks.deployment.title:
   source: um89ub
   linted: lzqt15

@@ -236,6 +236,10 @@ follow-the-store/task:
     Deployment `reader` 要从带有 `app=store` 标签的 Pod 获取大文件，所以两者必须在同一个节点上。store 目前运行在 `worker-2` 上，但以后可能在其他节点上重建。
 
     修改 `reader.yaml`，无论 store 在哪个节点上，都让新的 `reader` Pod 只能在那个节点上运行。用 `kubectl get pods -o wide` 验证。
+follow-the-store/steps.follows, only-there:
+  source: ersu7o
+  linted: fza2xy
+  text: '`reader` 要从带有标签 `app=store` 的 Pod 读取大文件，而这个 Pod 随时可能换节点。修改 `reader.yaml` 并点击“**提交配置**”，新的 reader 只能和 store 运行在同一个节点上。'
 follow-the-store/checks.ready.title:
   source: 5ebvjd
   linted: kmtcro
@@ -256,6 +260,10 @@ follow-the-store/messages.ready.expected:
   source: wd74qe
   linted: 2ylod7
   text: 1 个就绪的副本
+follow-the-store/messages.ready.happened:
+  source: n2asq3
+  linted: 2btni0
+  text: '`reader` 的就绪 Pod 不是恰好一个。'
 follow-the-store/messages.ready.next:
   source: 6a3pve
   linted: ghei83
@@ -264,6 +272,10 @@ follow-the-store/messages.ready/image.expected:
   source: 8leblb
   linted: 25tjej
   text: 镜像是 workbook.example/web-app:1.0
+follow-the-store/messages.ready/image.happened:
+  source: if54zf
+  linted: zr2c8f
+  text: '`reader` 运行的不再是 `workbook.example/web-app:1.0`。'
 follow-the-store/messages.ready/image.next:
   source: rijv1p
   linted: bakt0h
@@ -272,6 +284,10 @@ follow-the-store/messages.follows.expected:
   source: 2kvnnl
   linted: c7oiof
   text: store 换到 worker-1 后，新的 reader 也在 worker-1 上
+follow-the-store/messages.follows.happened:
+  source: xm3fqx
+  linted: 03rgl7
+  text: 测试把 store 移到了 `worker-1`，结果：{found}。
 follow-the-store/messages.follows.next:
   source: 012ruw
   linted: 7y88jq
@@ -280,6 +296,10 @@ follow-the-store/messages.only-there.expected:
   source: vff84n
   linted: jxqdgq
   text: store 所在的节点封锁期间，新的 reader 保持等待
+follow-the-store/messages.only-there.happened:
+  source: b69e93
+  linted: zr3iv8
+  text: store 所在的节点封锁后，新的 reader 没有等待，而是去了别的节点。
 follow-the-store/messages.only-there.next:
   source: ydu7t5
   linted: yu44kk
@@ -288,6 +308,10 @@ follow-the-store/messages.only-there/selector.expected:
   source: e7mcwd
   linted: 7tld4f
   text: store 所在的节点封锁期间，即使 worker-1 上有其他 Pod，新的 reader 也保持等待
+follow-the-store/messages.only-there/selector.happened:
+  source: e44p6j
+  linted: 51ai5a
+  text: 新的 reader 跟着别的 Pod 走了，而不是 store。
 follow-the-store/messages.only-there/selector.next:
   source: izhv6f
   linted: ahu3o0
@@ -301,9 +325,9 @@ follow-the-store/phrases.placed:
   linted: k46n8g
   text: 新的 reader 的位置：{nodes}
 follow-the-store/hints.0:
-  source: s43844
-  linted: 3uxwst
-  text: 看看调度规则的表格。这项需求针对的是节点，还是其他 Pod？
+  source: nz0zp8
+  linted: 8aynsc
+  text: store 换了节点，节点选择器可不会跟着变。哪种规则是参照其他 Pod 的？
 follow-the-store/hints.1:
   source: 8b6k5f
   linted: kudwbz
@@ -719,6 +743,14 @@ score-plugin/task:
     然后修改插件：统计各可用区中 `app` 标签与新 Pod 相同的 Pod，优先选择数量最少的可用区，使各可用区最多相差一个。插件应当适用于任何应用和任何可用区名称，支持每个可用区最多 8 个 Pod，而且要把已封锁节点上的 Pod 也算进去。
 
     点击“提交配置”，然后执行 `kubectl scale deployment web --replicas=9` 和 `kubectl get pods -o wide`。
+score-plugin/steps.zero:
+  source: vedarn
+  linted: pl0lxi
+  text: Deployment `web` 使用 `my-scheduler`，这个调度器只按你的插件 `zone-spread.ts` 打分。
+score-plugin/steps.spread:
+  source: gy216i
+  linted: iehv1e
+  text: 一个可用区出故障时，应用损失的 Pod 越少越好。修改插件：哪个可用区里与新 Pod 的 `app` 标签相同的 Pod 最少，就优先选它，然后点击“**提交配置**”。
 score-plugin/predictions.zero.ask:
   source: bm136u
   linted: luzpv8
@@ -795,6 +827,10 @@ score-plugin/messages.spread.expected:
   source: j2dztm
   linted: wjhnpr
   text: 各可用区的 Pod 数最多相差 1
+score-plugin/messages.spread.happened:
+  source: nllu07
+  linted: 7h8cqe
+  text: 测试扩容后，各可用区的 Pod 数不均匀：{counts}。
 score-plugin/messages.spread.next:
   source: xyhrkw
   linted: i73avr
@@ -803,6 +839,10 @@ score-plugin/messages.all-placed.expected:
   source: 5140n2
   linted: dfafe8
   text: web 的每个 Pod 都分配到节点
+score-plugin/messages.all-placed.happened:
+  source: 4cwlyt
+  linted: lwjjhh
+  text: 有 Pod 没分到节点：{said}。
 score-plugin/messages.all-placed.next:
   source: wfg5wl
   linted: 1x22qs
@@ -1083,9 +1123,9 @@ sentence-to-yaml/messages.same-apps.expected:
   linted: rtd3ce
   text: 八个 Deployment 都使用原来的镜像：web 有 3 个副本，其余各 1 个
 sentence-to-yaml/messages.same-apps.next:
-  source: ur3j59
-  linted: kj6f7o
-  text: 只能修改调度规则。撤销其他修改，或者点击“重置文件”恢复。
+  source: h43dwy
+  linted: ln0y7a
+  text: 只能修改调度规则。撤销其他修改。
 sentence-to-yaml/phrases.spread:
   source: 203ozr
   linted: sy3x1k
@@ -1111,9 +1151,9 @@ sentence-to-yaml/story.PodAssumed:
   linted: octrj5
   text: '{object} 分配到 {node}'
 sentence-to-yaml/hints.0:
-  source: b1up93
-  linted: 7orou4
-  text: 对每项需求都想一想：它针对的是节点标签还是其他 Pod？是不是硬性要求？然后查本章的规则表。
+  source: 3neqy1
+  linted: 20fkta
+  text: 对每项需求都想一想：它针对的是节点标签还是其他 Pod？是不是硬性要求？
 sentence-to-yaml/hints.1:
   source: e26yyx
   linted: veyg1t

@@ -1284,7 +1284,7 @@ past-the-shell/messages.in-time.happened:
   text: 11 秒后 Pod 仍在运行，而最后一个请求早已结束。
 past-the-shell/messages.in-time.next:
   source: sbusw2
-  linted: dnjzeg
+  linted: 5k3mm5
   text: 它只需要短暂的休眠，以及 SIGTERM 之后的 4 秒。
 past-the-shell/messages.no-lost.expected:
   source: 0ti1uj
@@ -1300,7 +1300,7 @@ past-the-shell/messages.no-lost.happened:
   text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
 past-the-shell/messages.no-lost.next:
   source: ad2fuu
-  linted: pq032v
+  linted: lgyd78
   text: Pod 仍然需要休眠。
 past-the-shell/messages.no-lost/unused.expected:
   source: daiioq
@@ -1355,7 +1355,7 @@ save-the-requests/task:
     这个已删除的 Pod 收到 SIGTERM 信号就退出，可顾客还在路上。**拖动 SIGTERM，让每个人都露出笑脸**。
 save-the-requests/level.learned:
   source: g5naej
-  linted: hpoy60
+  linted: g70yxc
   text: preStop 休眠让 Pod 继续服务，直到流量移走。那么，休眠越久就越安全吗？
 save-the-requests/level.controls.pause:
   source: ipfaiq
@@ -1431,7 +1431,7 @@ save-the-requests/messages.in-time.happened:
   text: 7.5 秒后 Pod 仍在运行，而最后一个请求早已结束。
 save-the-requests/messages.in-time.next:
   source: lt93ii
-  linted: cba7mr
+  linted: 13zvat
   text: 空闲的 Pod 会拖慢节点排空，请缩短休眠。
 save-the-requests/milestones.fewer.gained:
   source: afcxd1
@@ -1677,7 +1677,7 @@ slow-proxy/task:
     高峰期，顾客持续涌来的时间长了一倍。**拖动信号，服务好每位顾客，保存好每个订单**。
 slow-proxy/level.learned:
   source: wj0wl4
-  linted: aa9u46
+  linted: s9694e
   text: 宽限期必须覆盖休眠和关闭过程。时间安排好了，可要是 SIGTERM 根本送不到呢？
 slow-proxy/level.controls.pause:
   source: ipfaiq
@@ -1745,7 +1745,7 @@ slow-proxy/messages.finishes.happened:
   text: 商店还在保存订单，SIGKILL 就来了。
 slow-proxy/messages.finishes.next:
   source: n9v42i
-  linted: 4xefx2
+  linted: nwvrz9
   text: 宽限期必须容纳休眠和 4 秒的关闭过程。否则，SIGTERM 之后可能只过 2 秒就是 SIGKILL。
 slow-proxy/messages.finishes/no-signal.expected:
   source: sljzet
@@ -1761,7 +1761,7 @@ slow-proxy/messages.finishes/no-signal.happened:
   text: 测试期间，应用没有收到 SIGTERM。
 slow-proxy/messages.finishes/no-signal.next:
   source: g3r0u2
-  linted: ro1hy2
+  linted: 741n92
   text: 休眠只需持续到流量移走。
 slow-proxy/messages.in-time.expected:
   source: dwvvi4
@@ -1777,7 +1777,7 @@ slow-proxy/messages.in-time.happened:
   text: 13 秒后 Pod 仍在运行，而最后一个请求早已结束。
 slow-proxy/messages.in-time.next:
   source: ezx20r
-  linted: 734lpu
+  linted: n46064
   text: 缩短休眠。没用完的宽限期不会造成延迟。
 slow-proxy/milestones.fewer.gained:
   source: afcxd1
@@ -2339,11 +2339,11 @@ zero-lost-requests/messages.short-pause.observed:
   text: 丢失了 {lost} 个请求，preStop 休眠 {preStopSeconds} 秒
 zero-lost-requests/messages.short-pause.happened:
   source: 9sebw2
-  linted: pvuxi6
+  linted: 9n2l69
   text: 休眠 {preStopSeconds} 秒后仍有请求失败：丢失 {lost} 个。
 zero-lost-requests/messages.short-pause.next:
   source: lv8ois
-  linted: xf2ald
+  linted: wsc4d6
   text: 流量离开各个 Pod 的时间有早有晚，休眠必须比最慢的更久。
 zero-lost-requests/messages.no-grace.expected:
   source: 0ti1uj

@@ -98,7 +98,7 @@ version-step:
 
 stale-write:
   kind: predict-output
-  claims: [004-17, 004-20]
+  claims: [004-17, 004-18, 004-20]
   experiment: etcd-stale-write
   options: [overwrites, merges, conflict]
   right: conflict
@@ -143,7 +143,7 @@ acknowledged:
     picture: { view: raft, flightMillis: 100 }
 
 after-the-crash:
-  claims: [000-25]
+  claims: [000-25, 004-24]
   experiment: etcd-after-the-crash
   options: [at-once, after-an-election, when-it-returns]
   right: after-an-election

@@ -148,6 +148,15 @@ groups:
     - { facts: { paths: 8, services: 2 }, unit: count, right: 2, misconceptions: [[8, group-per-path]] }
     - { facts: { paths: 6, services: 4 }, unit: count, right: 4, misconceptions: [[6, group-per-path]] }
 
+listeners:
+  kind: number
+  claims: [003-156]
+  asks: reason
+  experiment: ingress-rules-in-all
+  unit: count
+  right: 10
+  misconceptions: [[5, rule-stands-alone]]
+
 missing-service:
   claims: [003-132]
   asksConfidence: true
@@ -181,7 +190,7 @@ retired:
   misconceptions: { default: object-is-enough, renamed: object-is-enough }
 
 alb:
-  claims: [003-152]
+  claims: [003-152, 003-153]
   asks: recall
   source: https://kubernetes-sigs.github.io/aws-load-balancer-controller/
   options: [aws-controller, alb-controller, cloud-manager]

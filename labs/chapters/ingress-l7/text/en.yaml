@@ -93,6 +93,12 @@ quiz:
       right: There is one target group per Service port, shared by all paths that lead to it.
       wrong: A target group lists the targets of one Service port. Count those.
       ingress-l7/group-per-path: That is the number of rules. Several rules can point to the same target group.
+  listeners:
+    stem: An Ingress for an AWS load balancer has five paths, and its `listen-ports` annotation names ports 80 and 443. How many rules does the controller create, apart from default rules?
+    explanations:
+      right: Each port gets a listener, and each listener gets a rule for every path.
+      wrong: Each port gets a listener. Count the rules that one listener needs.
+      ingress-l7/rule-stands-alone: That is enough for one port. A rule belongs to a listener, and each port has its own.
   missing-service:
     stem: An HTTPRoute names a Service that does not exist. How does the mistake show?
     options:

@@ -14,6 +14,10 @@ durationSeconds: 20
 faults:
   - { id: drain, atSeconds: 1, steps: [{ background: kubectl drain worker-1 }] }
 
+picture:
+  view: nodes
+  apps: [{ name: api, maxUnavailable: 1 }]
+
 checks:
   - id: available
     points: 2

@@ -2,9 +2,9 @@ terms:
   - { term: security context, chinese: 安全上下文 }
   - { term: emptyDir, chinese: 空目录卷 }
 steps:
-  user: "The Pod `worker` runs as root, just to write the time to a file. Make it run the same command as user 10001: edit `worker.yaml` and press **Apply**."
+  user: "The Pod `worker` runs as root, just to write the time to a file. Run it as user 10001 instead: edit `worker.yaml` and press **Apply**."
   privileges: An ordinary user can still gain privileges. Forbid privilege escalation, and leave the container no Linux capabilities.
-  files: Make the root file system read-only. The container must still write `/work/heartbeat`, without any access to its node.
+  files: An intruder could still leave files in the container. Make its root file system read-only, and give it somewhere to write `/work/heartbeat`.
 checks:
   user:
     title: The container runs as user 10001
@@ -48,6 +48,6 @@ messages:
     happened: "`worker` no longer runs its original command."
     next: Restore the `command` line. Change the container's surroundings instead.
 hints:
-  - Start with a `securityContext` on the container, like the one in the chapter. Apply it, then read the Pod's log.
+  - Start with a `securityContext` on the container. Apply it, then read the Pod's log.
   - A read-only root file system does not affect volumes. Which type of volume provides an empty, writable directory?
   - "Set `runAsUser: 10001`, `allowPrivilegeEscalation: false` and `readOnlyRootFilesystem: true`, and drop `ALL` capabilities. Then mount an `emptyDir` at `/work`."

@@ -5,7 +5,7 @@ terms:
 steps:
   account: A reporting tool needs an identity of its own. Create a ServiceAccount named `reporter` in the namespace `shop`.
   reads: |-
-    Let `reporter` `get` and `list` the Deployments in `shop`. Grant nothing more, and nothing to anyone else.
+    The tool reports on the Deployments in `shop`, so it needs to `get` and `list` them. Give `reporter` just that permission.
 
     `kubectl auth can-i list deployments -n shop --as=system:serviceaccount:shop:reporter`
 checks:

@@ -3,7 +3,10 @@ terms:
   - { term: requests, chinese: 资源请求 }
 steps:
   autoscaler: Every noon, a colleague scales the Deployment `shop` by hand. Add an HPA named `shop` to `shop.yaml`, for 2 to 5 replicas at 50% CPU utilization, and press **Apply**.
-  grows: It is noon, and each Pod uses the 200m of CPU that it is meant to reserve. Get the HPA to run five replicas, with the same image and arguments.
+  grows: |-
+    It is noon, and each Pod uses the 200m of CPU that it is meant to reserve. Find out what the HPA still needs to grow `shop` to five replicas.
+
+    `kubectl describe hpa shop`
   release: The team applies `shop.yaml` with every release. Make sure that this does not undo the HPA's work.
 checks:
   autoscaler:
@@ -58,7 +61,7 @@ phrases:
 facts:
   request: The container has no CPU request, so its utilization cannot be computed.
 hints:
-  - Add an HPA like the chapter's after a `---` line. Apply it, wait a minute, and read `kubectl describe hpa shop`.
+  - Add an `autoscaling/v2` HorizontalPodAutoscaler after a `---` line. Apply it, wait a minute, and read `kubectl describe hpa shop`.
   - Utilization is a percentage of something that this container does not have yet. And one field of the Deployment competes with the HPA.
   - "Give the container `resources.requests.cpu: 200m`, delete the line `replicas: 2`, and add an HPA with `minReplicas: 2`, `maxReplicas: 5` and `averageUtilization: 50`."
 simplified:

@@ -1,6 +1,10 @@
 terms:
   - { term: VerticalPodAutoscaler, chinese: 垂直自动伸缩 }
   - { term: HorizontalPodAutoscaler, chinese: 水平自动伸缩 }
+steps:
+  replicas: Two `render` Pods each request 400m and always use 200m, and their HPA targets 60%, with 2 to 8 replicas. A VPA now gives new Pods about 25% more than they use, and the team releases a version.
+  why: The new version does the same work as the old one.
+  calm: The two autoscalers work against each other, and you pay for the extra Pods. Edit `autoscalers.yaml` and press **Apply**, so that such a release stays at two replicas.
 predictions:
   replicas:
     ask: With the original autoscalers.yaml, how many replicas does `render` have four minutes after the release?
@@ -49,22 +53,27 @@ messages:
   calm:
     expected: 2 replicas for the same usage
     observed: "{replicas}, each requesting {request}"
+    happened: After the release, the same work ran on {replicas} replicas, each requesting {request}.
     next: Compare the new Pods' request with the 400m in `render.yaml`. Which autoscaler changed it, and what does the other one divide by?
   calm/new-pods:
     expected: 2 replicas for the same usage
     observed: "{replicas}, each requesting {request}"
+    happened: After the release, the same work ran on {replicas} replicas, each requesting {request}.
     next: Compare the request of a Pod from before the release with one from after it. Which Pods does your `updateMode` still change?
   follows:
     expected: more than 2 replicas when each Pod uses 350m
     observed: "{replicas}"
+    happened: A release that really needs more CPU no longer gets more replicas.
     next: Read the TARGETS and MAXPODS columns of `kubectl get hpa`. Can this HPA still react to CPU usage?
   both:
     expected: an HPA and a VPA named render
     observed: "missing: {missing}"
+    happened: One of the two autoscalers is gone.
     next: Keep both objects, and divide the resources between them instead of deleting one.
   advice:
     expected: a recommendation in the VPA’s status
     observed: none
+    happened: The VPA no longer recommends anything for `render`.
     next: Read `kubectl describe vpa render`. Which containers and resources does your policy leave to the VPA?
 story:
   release: a new version with the same usage is released

@@ -3,10 +3,8 @@ terms:
   - { term: stabilization window, chinese: 稳定窗口 }
 steps:
   cpu: The Deployment `worker` sends emails from a queue, and spends most of its time waiting for a mail server.
-  first: Change only the HPA and press **Apply**, so that a burst queues at most 50 emails. It takes five slow-starting workers, so request all five when the external metric `queue_length` reaches 25.
-  second: A second one-minute burst follows after a lull of up to 75 seconds. Keep your workers through the first burst and the lull, so that at most 25 emails wait this time.
-  let-go: Keep the workers through a one-minute burst and a 75-second lull, but not much longer. At most two may remain 150 seconds after the second burst.
-  bill: Five workers are enough for a burst. Handle both bursts with at most 32 worker-minutes (replicas × minutes).
+  first: Emails go out late once more than 50 are waiting, and a burst takes five slow-starting workers. Make the HPA ask for all five when the external metric `queue_length` reaches 25, and press **Apply**.
+  second, let-go, bill: Idle workers cost money, but a second burst follows the first. Keep five workers through a one-minute burst and a lull of up to 75 seconds, and let them go soon after that.
 predictions:
   cpu:
     ask: The original HPA scales on CPU. The queue grows to over 50 emails. How many replicas does it request?
@@ -91,7 +89,7 @@ messages:
     expected: at most {most} worker-minutes
     observed: "{minutes}, using the target type Value"
     happened: The run cost {minutes} worker-minutes, and the budget is {most}.
-    next: Watch how the replica count grows on every pass. Compare your target's `type` with the chapter's, which is an amount per Pod.
+    next: The replica count grows on every pass. Which `type` of target is an amount per Pod?
   same-worker:
     expected: "the original Deployment worker, with {field}: {expected}"
     observed: "{observed}"
@@ -117,7 +115,7 @@ story:
   second: the second burst starts, {gapSeconds} s after the first
   ReplicaSetScaled: worker goes from {from} to {to}
 hints:
-  - The worker's CPU stays low even with a backlog. Adapt the chapter's orders.yaml to follow the queue instead.
+  - The worker's CPU stays low even with a backlog. Follow the queue instead, with a metric of the type `External`.
   - The HPA divides the queue's length by the target, and 25 emails should give five replicas. The window is the length of a burst plus the longest lull.
   - Use the External metric queue_length with type AverageValue and averageValue "5". Set behavior.scaleDown.stabilizationWindowSeconds to 135.
 simplified:

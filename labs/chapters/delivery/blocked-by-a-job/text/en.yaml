@@ -1,9 +1,8 @@
 steps:
-  unblocked: |-
-    Bo's release 1.5 and Chidi's third replica never reached the cluster. Get Flux to apply both, without charging the library's members their fee again.
+  unblocked, released: |-
+    Bo's release 1.5 and Chidi's third replica never reached the cluster of the library, whose members have just paid their yearly fee. Find what is holding Flux up, and get both changes delivered.
 
     `git clone https://git.workbook.example/library.git && cd library`
-  released: Flux is applying commits again. Have it run three Pods of `web` with version 1.5 from Git, still without charging anyone twice.
 checks:
   unblocked:
     title: Flux applies the latest commit

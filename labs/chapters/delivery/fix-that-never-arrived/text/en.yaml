@@ -1,9 +1,8 @@
 steps:
-  served: |-
-    Bo committed new Sunday hours and pushed the image, yet `web` still says `Closed on Sundays`. Ship Bo's page through Flux; you are logged in to the registry.
+  served, recorded, flux: |-
+    Bo committed new Sunday hours and pushed the image, yet `web` still says `Closed on Sundays`. Ship Bo's page so that Git says exactly which build runs; you are logged in to the registry.
 
     `git clone https://git.workbook.example/library.git && cd library`
-  recorded, flux: The new page is up. Make Git say exactly which build is running, and leave Flux reconciling.
 checks:
   served:
     title: The new page is served after Flux's next run

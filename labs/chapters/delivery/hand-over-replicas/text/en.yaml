@@ -1,6 +1,6 @@
 steps:
   free, limits, flux: |-
-    Every noon, Flux cuts `web` back to four Pods. Leave the count to its HPA without ever dropping below four, and end with the HPA's limits unchanged and Flux managing the rest.
+    Every noon the HPA grows `web`, and Flux cuts it back to four Pods. Hand the count over to the HPA, with care: visitors need those four Pods right now.
 
     `git clone https://git.workbook.example/library.git && cd library`
 checks:

@@ -1,9 +1,8 @@
 steps:
-  renamed: |-
-    Rename the Kustomization `test` to `library` in Git, in `cluster/library.yaml`, which the Kustomization `cluster` applies. The Pod of `loans` must keep running, and its volume has no backup.
+  renamed, prunes: |-
+    A colleague nearly deleted the Kustomization `test`, which runs the library's `loans` and a volume with no backup. Rename it to `library` in Git, in `cluster/library.yaml`, while `loans` keeps running.
 
     `git clone https://git.workbook.example/library.git && cd library`
-  prunes: "`library` has taken over. Make it prune whatever leaves Git, as `test` did at first."
 checks:
   renamed:
     title: The Kustomization library has replaced test

@@ -1,9 +1,8 @@
 steps:
-  resumed: |-
-    Bo suspended Flux and rolled `web` back from the broken 1.5 by hand. Hand it back to Flux, keeping Chidi's two later commits, without ever starting 1.5 again.
+  resumed, later: |-
+    Last night, Bo suspended Flux and rolled `web` back from the broken 1.5 by hand. Chidi's two commits have been waiting since, so hand the cluster back to Flux without repeating the outage.
 
     `git clone https://git.workbook.example/library.git && cd library`
-  later: Chidi committed a third replica and the ConfigMap `hours`. Have Flux deliver both from Git, still without starting 1.5.
 checks:
   resumed:
     title: Flux is running again, and Git names a working version

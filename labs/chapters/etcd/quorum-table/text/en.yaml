@@ -2,7 +2,7 @@ terms:
   - { term: majority (quorum), chinese: 多数派 }
 predictions:
   table:
-    ask: Fill in the table for each number of members.
+    ask: Work out the quorum, and how many members can fail.
     options:
       quorum: Quorum
       tolerates: Failures tolerated
@@ -55,7 +55,7 @@ messages:
   survives:
     expected: a successful write after two failures
     observed: "{left} of {size} members were left, but the quorum is {quorum}"
-    next: Find the first row of your table that tolerates two failures.
+    next: Find the smallest size that tolerates two failures.
   survives/no-size:
     expected: a whole number from 1 to 9
     observed: no usable number
@@ -63,7 +63,7 @@ messages:
   size:
     expected: "{expected}"
     observed: "{answered}"
-    next: Find the first row of your table that tolerates two failures.
+    next: Find the smallest size that tolerates two failures.
   size/four:
     expected: "{expected}"
     observed: "{answered}"

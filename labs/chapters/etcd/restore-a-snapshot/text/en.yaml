@@ -62,7 +62,7 @@ phrases:
 hints:
   - On the node, `grep -l /registry/configmaps/default/prices /backups/*` names the snapshots that have the ConfigMap.
   - To stop etcd and the API server, move their manifests out of `/etc/kubernetes/manifests`. Then replace etcd's data directory, and keep its path.
-  - Move both manifests to `/root`, wait, and rename `/var/lib/etcd`. Run the chapter's `etcdutl snapshot restore` with `/backups/tuesday.db`, and move the manifests back.
+  - Move both manifests to `/root`, wait, and rename `/var/lib/etcd`. Run `etcdutl snapshot restore /backups/tuesday.db --data-dir=/var/lib/etcd --bump-revision=1000000000 --mark-compacted` with the `--name`, `--initial-cluster` and `--initial-advertise-peer-urls` from etcd's manifest, and move the manifests back.
 simplified:
   - This etcd has one member. With several, stop all of them and every API server, and restore the same snapshot on each member.
   - The three nightly snapshots were taken seconds apart, so compare their revisions and not their dates.

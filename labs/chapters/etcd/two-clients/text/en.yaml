@@ -82,7 +82,7 @@ story:
   ObjectUpdated: The API server stores a write.
 hints:
   - Both copies can read the same total. The API server can detect this only if the write says which version it was based on.
-  - Use `api.update` with the object that you read, and repeat the read and the addition after error code 409. The chapter's `sell.ts` has this structure.
+  - Use `api.update` with the object that you read, and repeat the read and the addition after error code 409.
   - Inside a `for` loop, call `api.get(path)` and set `account.data.total`. Then add `try { api.update(path, account); return; } catch (error) { if (error.code !== 409) throw error; }`.
 simplified:
   - "`node` runs a subset of TypeScript, and `api` takes the place of a client library."

@@ -1,7 +1,10 @@
 steps:
-  map: "`map` needs three replicas, in this cluster only, but `kubectl scale` never lasts. Find its owner, and change only that count at its source."
-  tours: "`tours` needs three lasting replicas too, and has a different owner. Keep its version and its page as they are."
-  cloakroom: Give `cloakroom` three replicas, day and night. It must still grow to four for the morning rush.
+  map: |-
+    The holidays start tomorrow, and this cluster's `map` needs three replicas, but `kubectl scale` never lasts. Find out where its count comes from, and change it there.
+
+    `kubectl describe deployment map`
+  tours: "`tours` needs three replicas too, but another tool manages it. Change its count through that tool."
+  cloakroom: "`cloakroom` grows to four replicas for the morning rush. Find what scales it, and give it three for the rest of the day and night."
 checks:
   map:
     title: map keeps three replicas

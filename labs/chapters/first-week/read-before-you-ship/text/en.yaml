@@ -1,7 +1,8 @@
 steps:
-  released: Ship version 2.0 of `tickets` through Git's `main` branch, without losing a visitor's request. Nothing has been released since an incident, so look before you act.
-  flux: Version 2.0 is running. Put Flux in charge of it, still without losing a request.
-  intended: Git and the cluster disagreed about some settings of `tickets`. Find out why, and keep the values that your colleagues meant to last.
+  released, flux, intended: |-
+    Ship version 2.0 of `tickets` through Git and Flux, while visitors keep buying. Nothing has been released since an incident, so first find where Git and the cluster disagree, and which values were meant to last.
+
+    `flux trace deployment tickets -n visits`
 checks:
   released: { title: Version 2.0 runs on both replicas }
   flux:

@@ -1,7 +1,7 @@
 steps:
-  deployment: "The Service `kiosk` must lose no request while you replace the ReplicationController `kiosk-v1`. Finish and apply the Deployment in `kiosk.yaml`: two replicas of the version that visitors use now, which reports readiness on `/ready`."
-  retired: The new Pods are ready. Remove `kiosk-v1` and its Pods, still without losing a request.
-  next-release: The next release should need no such care. Make sure that a rollout of `kiosk` loses no request, and lose none on the way.
+  deployment: "Visitors use the Service `kiosk` all day, and an old ReplicationController is behind it. Finish and apply its successor in `kiosk.yaml`: two replicas of the version that runs now, which reports readiness on `/ready`."
+  retired: The new Pods are ready, but the old ones still get requests. Retire `kiosk-v1` and its Pods so that no visitor notices.
+  next-release: The next release should need no such care. Prepare `kiosk` so that an ordinary rollout loses no request.
 checks:
   deployment:
     title: A Deployment runs two replicas of the version that visitors use

@@ -1,7 +1,7 @@
 steps:
-  release, password: Add the repository `https://charts.workbook.example`. Install its chart `shop` as the release `store`, in a new namespace `store`, with the value `adminPassword=swordfish`.
-  redis: The chart also installed Redis, which you do not need. Find its switch with `helm show values`, and upgrade the release, keeping your password.
-  replicas: Give the release `store` three replicas, again keeping your other values.
+  release, password: The repository `https://charts.workbook.example` has a ready-made bookstore, the chart `shop`. Add the repository, and install the chart as the release `store`, in a new namespace `store`, with the value `adminPassword=swordfish`.
+  redis: The chart also installed Redis, which you do not need. Find its switch with `helm show values`, and upgrade the release.
+  replicas: The store opens tomorrow, and expects a crowd. Upgrade the release to three replicas.
 checks:
   release:
     title: The release store is deployed in its namespace

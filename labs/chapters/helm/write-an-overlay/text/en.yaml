@@ -2,7 +2,7 @@ steps:
   replicas: "`api` runs in staging, from the manifests in `base`. Complete the production overlay and press **Apply**, to run two replicas in the existing namespace `production`."
   image: The base uses `workbook.example/web-app:1.0`. Make production run the tag `2.0`.
   settings: Debug logs are too noisy for production. Set `LOG_LEVEL=warn`, and keep the base's other settings.
-  limit: Finally, patch the container `server` with a memory limit of 128Mi.
+  limit: A memory leak in `api` could starve its neighbors. Patch the container `server` with a memory limit of 128Mi.
 checks:
   replicas: { title: Two replicas run in production }
   image: { title: They run version 2.0 }

@@ -12,7 +12,7 @@ steps:
 
     `kubectl exec client -- wget -qO- -T 2 http://shop`
   open: |-
-    `client` reaches the store, but customers still do not. Make their request return 200, while unrelated Pods in other namespaces stay blocked.
+    `client` reaches the store, but customers still do not. Find what stops their requests, and let just those through.
 
     `curl -i --resolve shop.example:80:203.0.113.10 http://shop.example`
 checks:

@@ -5,7 +5,10 @@ steps:
     `api` expects `/users`, but nginx sends it `/api/users`. Edit `proxy.yaml` and press **Apply**, so that paths under `/api/` lose that prefix, and all others reach `web` unchanged.
 
     `curl -H 'Host: shop.example' http://worker-1:30080/api/users`
-  headers: "Give both backends the host name that the client asked for, and only the client's real address in `X-Forwarded-For`, even if it forges that header. `api` must keep getting `X-Api-Version: 2`."
+  headers: |-
+    The backends cannot tell who is calling, or for which site. Pass both of them the host name that the client asked for, and its real address in `X-Forwarded-For`, even if it forges that header.
+
+    `curl -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' http://worker-1:30080/api/users`
 checks:
   paths:
     title: Each backend gets the path that it expects
@@ -21,7 +24,7 @@ messages:
   paths/simulated:
     expected: only directives that the simulation follows
     happened: "This directive is not simulated: {found}."
-    next: Its effect cannot be graded, so use the directives in the chapter.
+    next: Its effect cannot be graded, so use `location`, `proxy_pass` and `proxy_set_header`.
   paths/backend:
     expected: paths under /api/ at api, and all others at web
     happened: "A request missed its backend: {found}."

@@ -3,19 +3,19 @@ terms:
   - { term: backend, chinese: 后端 }
 steps:
   menu: |-
-    Four sites fail, although their Pods are healthy. Start with `menu.example/today`: make it return 200 and “menu”, using `kubectl edit` on Ingresses or Services only.
+    Four sites fail, although their Pods are healthy. Start with `menu.example/today`: let the status code lead you to its Ingress or its Service, and repair that with `kubectl edit`.
 
     `curl -i -H 'Host: menu.example' http://203.0.113.10/today`
   pay: |-
-    `pay.example` fails differently. Make it return 200 and “pay”.
+    `pay.example` fails with another status code. Find out how far its requests get, and bring the site back.
 
     `curl -i -H 'Host: pay.example' http://203.0.113.10/`
   news: |-
-    `news.example` shows a third status code. Make it return 200 and “news”, with a repair that outlasts its current Pod.
+    `news.example` shows a third status code. Find out what the proxy is missing, and repair it.
 
     `curl -i -H 'Host: news.example' http://203.0.113.10/`
   bank: |-
-    `bank.example` shows a familiar error, for a new reason. Make it return 200 and “bank”.
+    `bank.example` shows a familiar error, for a new reason. Bring this last site back too.
 
     `curl -i -H 'Host: bank.example' http://203.0.113.10/`
 checks:

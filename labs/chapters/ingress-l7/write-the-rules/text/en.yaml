@@ -1,6 +1,13 @@
 terms:
   - { term: Gateway API, chinese: 网关接口 }
   - { term: TLS termination, chinese: 终止 TLS }
+steps:
+  ingress: "Publish a shop at `shop.example`: `/api` and everything below it goes to the Service `api`, and the rest to `shop`, both on port 80. Finish `ingress.yaml` for the class `workbook`, and press **Apply**."
+  ingress-certificate: |-
+    The routing works, but browsers warn about the certificate. Serve the shop's own, from the Secret `shop-tls`.
+
+    `curl --cacert ca.crt --resolve shop.example:443:203.0.113.10 https://shop.example/api`
+  gateway, gateway-certificate: Your company is moving to Gateway API. Write the same HTTPS site in `gateway.yaml`, so that it keeps working when the Ingress is deleted.
 checks:
   ingress:
     title: The Ingress routes correctly
@@ -17,20 +24,25 @@ checks:
 messages:
   ingress:
     expected: "{url}: {wanted}"
-    next: This request got the wrong result. Check `host`, `path` and `pathType` with `kubectl describe ingress shop`.
+    happened: "Through the Ingress, `{url}` got the wrong response: {found}."
+    next: Check `host`, `path` and `pathType` with `kubectl describe ingress shop`.
   no-class:
     expected: "{url}: {wanted}"
+    happened: The Ingress did not route `{url}`.
     next: "`kubectl get ingress` shows no address, so no controller has accepted it. Compare its CLASS column with `kubectl get ingressclass`."
   ingress-certificate:
     expected: a certificate for shop.example
     observed: an untrusted certificate
+    happened: The Ingress presents a certificate that clients do not trust.
     next: Run `kubectl describe ingress shop`. Does it list a Secret that terminates TLS for this host?
   gateway:
     expected: "{url}: {wanted}"
+    happened: "Without the Ingress, `{url}` went astray: {found}."
     next: Run `kubectl describe httproute shop`. Has a Gateway accepted the route, and do its host and paths cover this request? Then check the ports in `kubectl describe gateway front`.
   gateway-certificate:
     expected: a certificate for shop.example
     observed: no certificate, or an untrusted one
+    happened: The Gateway presents no trusted certificate for `shop.example`.
     next: Read the listeners and their conditions in `kubectl describe gateway front`. Which of them serves port 443, and with which Secret?
 phrases:
   error: an error ({status})

@@ -3,9 +3,8 @@ terms:
   - { term: toleration, chinese: 容忍度 }
   - { term: node selector, chinese: 节点选择器 }
 steps:
-  trainer: "`trainer` must accept both GPU nodes and no other, present or future, waiting if the test cordons both. Change only placement in `places.yaml`, and press **Apply**."
-  alone: Another team's Deployment, `shop`, needs no GPU. Keep its new Pods off both GPU nodes, without changing `shop` or locking `trainer` out.
-  moved-out: Some `shop` Pods were on the GPU nodes before your change. Make them leave, while `trainer` stays.
+  trainer: "`trainer` is useless without a GPU, and only `gpu-1` and `gpu-2` have one. Edit `places.yaml` so that it can run on either of them and nowhere else, and press **Apply**."
+  alone, moved-out: Another team's Deployment, `shop`, needs no GPU, yet takes up room on both nodes. Reserve them for `trainer`, so that the `shop` Pods leave and no new ones arrive.
 checks:
   trainer:
     title: trainer runs only on GPU nodes

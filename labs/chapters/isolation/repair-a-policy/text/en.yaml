@@ -1,8 +1,11 @@
 terms:
   - { term: NetworkPolicy, chinese: 网络策略 }
 steps:
-  frontend: "In `shop`, requests from `app: frontend` to the Service `api` time out. Let them through: edit `policy.yaml` and press **Apply**, without restricting other Pods or outgoing connections."
-  nothing-else, still-open: "Make `api` accept exactly two clients: `app: frontend` in `shop` on port 8080, and `app: prometheus` in `monitoring` on 9090. Restrict no other Pods or outgoing connections."
+  frontend: |-
+    Since `api` got a NetworkPolicy, the frontend's requests to it time out. Find the mistake in `policy.yaml`, and press **Apply**.
+
+    `kubectl describe service api -n shop`
+  nothing-else, still-open: "The policy also lets too much in: `grafana` can open the debugging console. Besides the frontend, admit only `app: prometheus` from `monitoring`, to the metrics on port 9090."
 checks:
   frontend:
     title: The frontend reaches the application through the Service

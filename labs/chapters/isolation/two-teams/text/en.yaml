@@ -3,10 +3,10 @@ terms:
   - { term: ResourceQuota, chinese: 资源配额 }
   - { term: NetworkPolicy, chinese: 网络策略 }
 steps:
-  rights: In `team.yaml`, let the user `lead@team-red` create Deployments, delete Pods and read Secrets in `team-red` only, with no way to lift its limits. **Apply** also installs a copy for blue.
-  quota: Let the team's Pods request 4 CPUs in total, and no more. A Pod that states no request must still be accepted.
-  privileged: A privileged container could take over a shared node. Reject such containers, but keep accepting plain nginx.
-  apart, alive: Let no connection enter or leave the namespace, except for DNS. Inside it, all present and future Pods must reach each other on any port, also by Service name.
+  rights: Two teams are moving in, and **Apply** installs `team.yaml` for red and a copy for blue. First let the user `lead@team-red` create Deployments, delete Pods and read Secrets in `team-red`.
+  quota: One team could fill the whole cluster. Cap its requests at 4 CPUs in total, bearing in mind that many of its Pods state no request.
+  privileged: A privileged container could take over a shared node. Have the namespace reject such containers.
+  apart, alive: Red can still call blue's Pods. Close the namespace in both directions, so that its Pods reach only each other and DNS.
 checks:
   rights:
     title: Each lead has access only to their own namespace
@@ -89,16 +89,16 @@ messages:
     expected: client reaches http://web in {team}
     observed: no response
     happened: In `{team}`, `client` got no response from `http://web`.
-    next: Send that request and follow it in the Network view (under ⋯). Is it dropped as it leaves the client, or as it reaches the server?
+    next: Read `kubectl describe networkpolicy -n {team}`. The request must be allowed both out of the client and into the server.
   alive/names:
     expected: client reaches http://web in {team}
     observed: the IP address works, but the name does not resolve
     happened: In `{team}`, `client` reaches `web` by address, but not by name.
-    next: Send that request and select its DNS query in the Network view (under ⋯). Where is it going, and which policy drops it?
+    next: Its DNS queries go to port 53 in `kube-system`. Which egress rule lets them out?
 story:
   PacketDropped: a packet from {from} to {to} is dropped because of {policies}
 hints:
-  - Work through the four requirements one at a time. This page and the chapters that it links to show each kind of object that you need.
+  - Work through the four requirements one at a time. They concern RBAC, quotas, Pod Security and the network.
   - You need a RoleBinding, a ResourceQuota, a LimitRange, a label on the Namespace, and a NetworkPolicy for both directions. Put each object in the namespace team-red, and separate them with `---`.
   - "The policy needs `podSelector: {}` and both policyTypes. Allow ingress from `podSelector: {}`, egress to `podSelector: {}`, and egress to kube-system on port 53."
 simplified:

@@ -1,5 +1,5 @@
 steps:
-  rule: All three replicas of `web` sit on `worker-1`. Repair only the spread constraint in `web.yaml`, so that it keeps them level across nodes, and press **Apply**.
+  rule: All three replicas of `web` sit on `worker-1`, so one failure would stop them all. Repair the spread constraint in `web.yaml`, which should keep the nodes level, and press **Apply**.
   even: The rollout begins with three old Pods on `worker-1`. Make it end with one replica on each of the three nodes.
   drain: The constraint must also allow for maintenance. When a node is drained, have its replica start again on another.
 checks:

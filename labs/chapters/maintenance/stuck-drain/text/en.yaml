@@ -1,6 +1,6 @@
 steps:
   empty: |-
-    Finish the stuck drain of `worker-1`. `search` and `ledger` must keep running and keep their budgets; the broken `mailer` is not yours to repair.
+    A colleague's drain of `worker-1` is stuck on three Pods, each for a different reason. Finish it: `search` and `ledger` are serving customers, whereas `mailer` has been broken for weeks.
 
     `kubectl drain worker-1 --timeout=20s`
 checks:

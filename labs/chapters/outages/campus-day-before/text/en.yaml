@@ -1,6 +1,6 @@
 steps:
   survives, releases, previews: |-
-    Tomorrow, Robin will delete the namespace `prod` by mistake. Make its site survive, while Robin can still release it, and create and delete any other namespace.
+    Robin releases the site, and creates and deletes test namespaces all day. Tomorrow, Robin will delete `prod` by mistake, so make the site survive that command.
 
     `kubectl delete namespace prod --as=robin --dry-run=server`
 checks:

@@ -1,12 +1,8 @@
 steps:
-  serves: |-
-    The course site `campus`, deployed from `prod.yaml`, vanished in the middle of a class. Get it running in `prod` again, without destroying the students' coursework.
+  serves, files: |-
+    The course site `campus`, deployed from `prod.yaml`, vanished in the middle of a class. Bring it back with the students' files in `/coursework`, which are due tonight and have no backup.
 
     `kubectl get all -n prod`
-  files: |-
-    The site is back, and coursework is due tonight. Give it the students' files, on storage that outlives its Pod.
-
-    `kubectl exec -n prod deployment/campus -- cat /coursework/thesis.txt`
 checks:
   serves:
     title: The site runs in `prod`

@@ -1,6 +1,6 @@
 steps:
   ready: |-
-    Tomorrow, the Deployment `metrics` restarts with 2560 MiB of write-ahead log. Have it ready within 150 seconds, keeping its image and measurements; a later hang must still restart it within two minutes.
+    Tomorrow, the Deployment `metrics` restarts with 2560 MiB of write-ahead log, and no alert can fire until it is back. Prepare it to be ready within 150 seconds.
 
     `kubectl logs deployment/metrics`
   reserve: One day the log will be twice as large. Make sure that `metrics` also starts with 5120 MiB, within five minutes.

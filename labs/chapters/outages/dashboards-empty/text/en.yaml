@@ -1,6 +1,6 @@
 steps:
   ready: |-
-    Every dashboard has said “No data” since one variable of the Deployment `metrics` changed. Get it ready within five minutes, keeping its image, its data and its ability to recover from a hang.
+    Every dashboard has said “No data” since one harmless variable of the Deployment `metrics` changed. Find out why it does not come back, and get it ready.
 
     `kubectl get pods`
 checks:

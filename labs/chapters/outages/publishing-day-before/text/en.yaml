@@ -1,6 +1,5 @@
 steps:
-  halfway: Every team installs `webhook.yaml`, with its namespace and Ingress class as `TEAM`. Edit it and press **Apply**, so that a half-finished installation blocks no other team, while Ingresses without a host are always rejected.
-  neighbor: Next, the controller of `search` or `billing` goes down. Let the other team keep publishing, and still reject every Ingress without a host.
+  halfway, neighbor: Every team installs `webhook.yaml`, with its namespace and Ingress class as `TEAM`, to reject Ingresses without a host. Edit it and press **Apply**, so that one team's broken controller cannot block the others tomorrow.
 checks:
   halfway:
     title: A failed installation does not block `billing`

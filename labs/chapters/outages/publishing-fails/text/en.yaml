@@ -1,6 +1,6 @@
 steps:
   billing, search: |-
-    The teams `billing` and `search` cannot publish new sites. Let both create Ingresses again, keeping every namespace and published site; an Ingress without a host must still be rejected.
+    The teams `billing` and `search` cannot publish new sites, and both say that they changed nothing. Find what refuses their Ingresses, and get them publishing again.
 
     `kubectl create ingress invoices -n billing --class=billing --rule='invoices.example.com/*=invoices:80'`
 checks:

@@ -1,5 +1,8 @@
 steps:
-  undisturbed: Tomorrow, another team deploys `forecast` from `pilot.yaml`. Keep all four `recorder` Pods ready, and let two of theirs run; you may add objects and change PriorityClasses, but neither workload.
+  undisturbed: |-
+    Your platform team has just introduced PriorityClasses, and tomorrow another team applies `pilot.yaml`. Make sure that it gets only the free room, because the four `recorder` Pods cannot be restarted this week.
+
+    `kubectl get priorityclasses`
 checks:
   undisturbed:
     title: Four recorders stay ready when the pilot arrives

@@ -1,9 +1,8 @@
 steps:
-  ready: |-
-    Half of the weather stations' uploads fail. Get `recorder` back to four ready Pods, with its image and CPU request; other teams' work is less urgent, but leave their Deployments unchanged.
+  ready, lasting: |-
+    Half of the weather stations' uploads fail, and nothing else in this shared cluster is as urgent. Find out what happened to `recorder`, and get it back to four ready Pods for good.
 
     `kubectl get pods`
-  lasting: Four recorders are ready, for now. Make sure that when they are deleted, four new ones are ready within 25 seconds.
 checks:
   ready: { title: Four recorders are ready }
   lasting:

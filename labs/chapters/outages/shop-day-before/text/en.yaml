@@ -1,6 +1,6 @@
 steps:
   pages, dns: |-
-    Tomorrow, `reviews` loses its Pods. Change only the Deployment `storefront`, so that no page fails and CoreDNS stays ready; keep its image, replicas, DNS server and the names that it calls.
+    Tomorrow, `reviews` loses its Pods, and the shop's retries will flood CoreDNS. This time you are on the shop's team: change the Deployment `storefront` so that its pages and CoreDNS stay up.
 
     `kubectl logs deployment/storefront | head -3`
 checks:

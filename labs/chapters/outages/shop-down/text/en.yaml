@@ -1,6 +1,6 @@
 steps:
   pages, platform, same: |-
-    `reviews` is back after a short outage, but most pages of `storefront` still fail. Get the shop and the cluster steadily healthy, leaving the shop's own settings and replicas as you found them.
+    `reviews` is back after a short outage, but most pages of `storefront` still fail. The shop's team cannot change its settings before tomorrow, so it is up to you, who run the cluster, to bring it back.
 
     `kubectl get --raw /api/v1/namespaces/default/services/storefront:8080/proxy/`
 checks:

@@ -1,6 +1,6 @@
 steps:
   serves, one-writer: |-
-    Tonight, the node of `accounts` loses power, and the Deployment `fencer`, installed for this, has never been tested. Make `accounts` recover unaided within three minutes, with its disk and only one possible writer.
+    Tonight, the node of `accounts` loses power while everybody sleeps. The Deployment `fencer` was installed for this but never tested, so make sure that sign-in comes back by itself within three minutes.
 
     `kubectl logs deployment/fencer`
 checks:

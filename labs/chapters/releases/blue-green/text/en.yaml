@@ -1,9 +1,9 @@
 steps:
   green: |-
-    A colleague says that version 2.0, `shop-green`, is good to go. Get its two replicas responding through the Service `preview`, while customers stay on blue.
+    A colleague says that version 2.0, `shop-green`, is good to go because its Pods are ready. Try it through the Service `preview` before any customer does, and repair what you find.
 
     `kubectl exec client -- wget -qO- preview`
-  switched: Once green's rollout has finished, switch customers to it with `kubectl edit service shop`. Leave blue running, in case you must go back.
+  switched: Green responds now. Once its rollout has finished, switch the customers to it with `kubectl edit service shop`.
 checks:
   green:
     title: Version 2.0 responds through the preview Service

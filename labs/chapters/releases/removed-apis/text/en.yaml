@@ -1,10 +1,8 @@
 steps:
-  deployment: "`catalog.yaml` is years old, and today's cluster rejects most of it. Migrate all its objects without changing their meaning, and press **Apply** to run two replicas of `catalog`."
-  job: The CronJob `reminders` must still run `busybox:1.37` every night, on the schedule `0 3 * * *`.
-  ingress: |-
-    Make the Ingress route as before: `/books` and everything below it on `library.example`, and nothing else.
+  deployment, job, ingress: |-
+    The library needs its catalog back at `library.example/books` and below, but today's cluster rejects most of the old `catalog.yaml`. Migrate it one error at a time, and press **Apply**.
 
-    `curl -H 'Host: library.example' 203.0.113.10/books/42`
+    `kubectl apply -f catalog.yaml --dry-run=server`
 checks:
   deployment:
     title: The Deployment runs two replicas

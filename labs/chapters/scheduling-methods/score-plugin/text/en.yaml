@@ -1,6 +1,9 @@
 terms:
   - { term: scheduler plugin, chinese: 调度器插件 }
   - { term: score, chinese: 优选（打分） }
+steps:
+  zero: The Deployment `web` uses `my-scheduler`, which takes its scores only from your plugin, `zone-spread.ts`.
+  spread: Losing a zone should cost an application as few Pods as possible. Make the plugin prefer the zone with the fewest Pods that share the new Pod's `app` label, and press **Apply**.
 predictions:
   zero:
     ask: The unchanged plugin gives every node 0 points. What happens to new Pods?
@@ -34,10 +37,12 @@ messages:
   spread:
     expected: zone counts that differ by at most 1
     observed: "{counts}"
+    happened: "A test scaled up, and the zones ended up uneven: {counts}."
     next: Compare the counts with `nodes.txt`. Do you count per zone or per node? Which Pods do you count, and on which nodes?
   all-placed:
     expected: a node for every Pod of web
     observed: "{said}"
+    happened: "A Pod got no node: {said}."
     next: The plugin failed or rejected a node. Make score return a number from 0 to 100 for every node, whatever its zone is called.
 story:
   round-3-0: a Deployment with the label app=mail is scaled to 6 replicas

@@ -97,7 +97,7 @@ messages:
   same-apps:
     expected: "eight Deployments with the original image: web with 3 replicas, the others with 1"
     observed: "{what}"
-    next: Only placement rules may change. Undo the other change, or restore the file with “Reset file”.
+    next: Only placement rules may change. Undo the other change.
 phrases:
   spread: "{running} of {replicas} Pods on a node, neither zone two ahead"
 story:
@@ -107,7 +107,7 @@ story:
   round-3: every node except node-5 is cordoned, and the Pods are recreated
   PodAssumed: "{object} is assigned to {node}"
 hints:
-  - For each requirement, ask whether it concerns node labels or other Pods, and whether it is mandatory. Then use the chapter's table of rules.
+  - For each requirement, ask whether it concerns node labels or other Pods, and whether it is mandatory.
   - search, report and archive depend on node labels. ledger, cache and web depend on other Pods. trainer and agent need a toleration. Quote the label value "true".
   - "search: nodeSelector. report: preferred nodeAffinity. archive: required nodeAffinity with NotIn. ledger: podAntiAffinity. cache: podAffinity. trainer: selector and toleration. agent: toleration only. web: topologySpreadConstraints."
 simplified:
