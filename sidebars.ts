@@ -12,16 +12,19 @@ const page = (id: string, label: string) => ({ type: "doc" as const, id: `book/$
 
 const sidebars: SidebarsConfig = {
   book: [
-    ...parts.map(({ title, isCore, chapters }) => ({
+    ...parts.map(({ title, isCore, entrance, chapters }) => ({
       type: "category" as const,
       label: isCore ? title : bookText.deepDivePart({ part: title }),
       collapsed: !isCore,
-      items: chapters.flatMap((chapter) => [
-        page(chapter.id, `${order.indexOf(chapter) + 1}. ${shortTitle(chapter.title)}`),
-        ...outages
-          .filter(({ after }) => after === chapter.id)
-          .map((outage) => page(outage.id, incidentsText.outageInSidebar({ title: outage.title }))),
-      ]),
+      items: [
+        ...(entrance === undefined ? [] : [{ type: "link" as const, label: bookText.partEntrance(), href: entrance }]),
+        ...chapters.flatMap((chapter) => [
+          page(chapter.id, `${order.indexOf(chapter) + 1}. ${shortTitle(chapter.title)}`),
+          ...outages
+            .filter(({ after }) => after === chapter.id)
+            .map((outage) => page(outage.id, incidentsText.outageInSidebar({ title: outage.title }))),
+        ]),
+      ],
     })),
     { type: "category", label: bookText.appendices(), items: appendices.map(({ id }) => `book/${id}`) },
     { type: "link", label: bookText.allLabs(), href: "/labs/" },

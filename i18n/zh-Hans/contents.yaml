@@ -191,9 +191,9 @@ parts.8.chapters.crds.title:
   linted: fjvmf2
   text: 自定义资源与 Operator
 parts.9.title:
-  source: 4ttviz
-  linted: e2xiqm
-  text: Pod 网络
+  source: jpyqhq
+  linted: wo8v29
+  text: 数据包的一生
 parts.9.chapters.pod-to-pod-same-node.title:
   source: 2kbaah
   linted: 47e8zq
@@ -202,71 +202,67 @@ parts.9.chapters.pod-to-pod-cross-node.title:
   source: ifrpy4
   linted: 66wjx0
   text: 跨节点 Pod 通信：路由与覆盖网络
-parts.10.title:
-  source: 6wo54u
-  linted: 6i1zgh
-  text: Service 与流量
-parts.10.chapters.pod-to-service.title:
+parts.9.chapters.pod-to-service.title:
   source: bqu6rh
   linted: kqco9e
   text: 从 Pod 到 Service：netfilter、DNAT 与 conntrack
-parts.10.chapters.kube-proxy.title:
+parts.9.chapters.kube-proxy.title:
   source: uflsla
   linted: crnj57
   text: kube-proxy：iptables、IPVS 与 nftables
-parts.10.chapters.dns.title:
+parts.9.chapters.dns.title:
   source: vrozf9
   linted: d9ij4d
   text: 集群内的 DNS
-parts.10.chapters.egress.title:
+parts.9.chapters.egress.title:
   source: hpxjxg
   linted: g8qlew
   text: 出站流量：从 Pod 到互联网
-parts.10.chapters.ingress-l4.title:
+parts.9.chapters.ingress-l4.title:
   source: z311ed
   linted: ny0hps
   text: 四层入站流量：NodePort 与 LoadBalancer
-parts.10.chapters.data-center.title:
+parts.9.chapters.data-center.title:
   source: u4rce6
   linted: pi0mnl
   text: 裸金属上的 LoadBalancer Service
-parts.10.chapters.glossary.title:
+parts.9.chapters.glossary.title:
   source: b2fs39
   linted: o6q7hq
   text: 排查网络路径
-parts.11.title:
+parts.10.title:
   source: gfblg2
   linted: 5117gu
   text: 集群运维
-parts.11.chapters.install.title:
+parts.10.chapters.install.title:
   source: sxd42d
   linted: p9hy1n
   text: 集群的安装、升级与修复
-parts.11.chapters.certificates.title:
+parts.10.chapters.certificates.title:
   source: rum5r5
   linted: w1t3m3
   text: 证书与 TLS
-parts.11.chapters.failure-detection.title:
+parts.10.chapters.failure-detection.title:
   source: ub2q9h
   linted: 4euzy3
   text: 节点故障之后
-parts.11.chapters.disaster-recovery.title:
+parts.10.chapters.disaster-recovery.title:
   source: 70m22e
   linted: 5e4twp
   text: 跨站点灾难恢复
-parts.12.title:
+parts.11.title:
   source: y20gua
   linted: la8svl
   text: 安全
-parts.12.chapters.secrets.title:
+parts.11.chapters.secrets.title:
   source: 2kbp6g
   linted: x7uozz
   text: 哪里能读到 Secret
-parts.12.chapters.compromised-pod.title:
+parts.11.chapters.compromised-pod.title:
   source: wboyu5
   linted: j2zoxl
   text: 被攻破的 Pod 能触及什么
-parts.12.chapters.audit.title:
+parts.11.chapters.audit.title:
   source: 6etibb
   linted: lzdgwa
   text: 这是谁干的？

@@ -1,63 +1,32 @@
-import Link from "@docusaurus/Link";
-import notes from "@generated/workbook/default/notes.json";
+import generated from "@generated/workbook/default/notes.json";
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { type NoteCount, verdicts } from "../ui/contents/claim.ts";
+import { NoteContents } from "../features/book/claims/note-contents.tsx";
+import { VerdictTable } from "../features/book/claims/verdict-table.tsx";
 import { claimsText } from "../features/book/text/claims.ts";
+import type { NoteCount } from "../ui/contents/claim.ts";
 
-/** Summarizes the fact-check of the five source notes, with the number of claims for each verdict. */
+const notes = generated as readonly NoteCount[];
+
+/** The table of contents of the five source notes. */
 export default function ClaimsPage(): ReactNode {
-  const counts = notes as readonly NoteCount[];
-  const total = sumOf(counts, (note) => note.total);
-  const wrongOrOutdated = sumOf(counts, (note) => note.counts.wrong + note.counts.outdated);
   return (
-    <Layout title={claimsText.title()} description={claimsText.description()}>
-      <main className="plain-page">
+    <Layout title={claimsText.title()} description={claimsText.lead()}>
+      <main className="plain-page notes-page">
         <h1>{claimsText.title()}</h1>
-        <p>{claimsText.lead({ total, doubtful: wrongOrOutdated })}</p>
-        <div className="wide-table" tabIndex={0} role="region" aria-label={claimsText.title()}>
-          <table>
-            <thead>
-              <tr>
-                <th scope="col">{claimsText.note()}</th>
-                {verdicts.map((verdict) => (
-                  <th key={verdict} scope="col">
-                    {claimsText[`verdict.${verdict}`]()}
-                  </th>
-                ))}
-                <th scope="col">{claimsText.total()}</th>
-              </tr>
-            </thead>
-            <tbody>
-              {counts.map((note) => (
-                <tr key={note.id}>
-                  <th scope="row">
-                    <Link to={`/claims/${note.id}/`}>{claimsText.noteTitle({ id: note.id, title: note.title })}</Link> ·{" "}
-                    <span lang="zh-Hans">{note.chinese}</span>
-                  </th>
-                  {verdicts.map((verdict) => (
-                    <td key={verdict}>{note.counts[verdict]}</td>
-                  ))}
-                  <td>{note.total}</td>
-                </tr>
-              ))}
-            </tbody>
-            <tfoot>
-              <tr>
-                <th scope="row">{claimsText.all()}</th>
-                {verdicts.map((verdict) => (
-                  <td key={verdict}>{sumOf(counts, (note) => note.counts[verdict])}</td>
-                ))}
-                <td>{total}</td>
-              </tr>
-            </tfoot>
-          </table>
-        </div>
+        <p>{claimsText.lead()}</p>
+        <nav className="entrances" aria-label={claimsText.back()}>
+          {notes.map(({ id, title }) => (
+            <a key={id} href={`#note-${id}`}>
+              <b>{id}</b> {title}
+            </a>
+          ))}
+        </nav>
+        {notes.map((note) => (
+          <NoteContents key={note.id} note={note} />
+        ))}
+        <VerdictTable counts={notes} />
       </main>
     </Layout>
   );
-}
-
-function sumOf(notes: readonly NoteCount[], count: (note: NoteCount) => number): number {
-  return notes.reduce((sum, note) => sum + count(note), 0);
 }

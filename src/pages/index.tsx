@@ -1,13 +1,13 @@
 import Link from "@docusaurus/Link";
 import Layout from "@theme/Layout";
 import type { ReactNode } from "react";
-import { Featured } from "../features/book/gallery/gallery.tsx";
 import { Demo } from "../features/book/home/demo.tsx";
+import { Subjects } from "../features/book/home/subjects.tsx";
 import { Resume } from "../features/progress/resume.tsx";
 import { gap } from "../text/join.ts";
 import { homeText } from "../text/home.ts";
 
-/** The home page: an introduction beside a live cluster. */
+/** The home page: an introduction beside a live cluster, and the subjects to play. */
 export default function Home(): ReactNode {
   return (
     <Layout description={homeText.description()}>
@@ -21,6 +21,14 @@ export default function Home(): ReactNode {
               <Resume />
               <Link to="/start/">{homeText.ways()}</Link>
             </p>
+            <div className="entrances">
+              <Link to="/claims/">
+                <b>{homeText.notes()}</b> {homeText.notesText()}
+              </Link>
+              <Link to="/packet/">
+                <b>{homeText.packet()}</b> {homeText.packetText()}
+              </Link>
+            </div>
             <p className="home-practice">
               {homeText.practice() + gap()}
               <Link to="/questions/">{homeText.questions()}</Link> ·{" "}
@@ -30,8 +38,8 @@ export default function Home(): ReactNode {
           </div>
         </div>
         <section className="home-explore">
-          <h2>{homeText.explore()}</h2>
-          <Featured Heading="h3" />
+          <h2>{homeText.subjects()}</h2>
+          <Subjects />
           <Link to="/explore/">{homeText.exploreAll()}</Link>
         </section>
         <ul className="home-more">

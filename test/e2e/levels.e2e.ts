@@ -84,7 +84,7 @@ for (const [series, levels] of allSeries) {
     }
     const bench = await waitForLab(page, levels.at(-1)!.id);
     await expect(bench).toContainText(`You have solved all ${levels.length} levels.`);
-    await expect(bench.locator(".level-next")).toContainText("Next series");
+    await expect(bench.locator(".level-next")).toContainText("Next subject");
     await openMenu(bench);
     const button = bench.getByRole("button", { name: "Download all levels" });
     const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);

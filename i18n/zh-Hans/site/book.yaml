@@ -158,6 +158,10 @@ allLabs:
   source: 7q631j
   linted: hcq2gi
   text: 全部实验
+partEntrance:
+  source: a9hh8j
+  linted: eruyek
+  text: 路线总览
 deepDivePart:
   source: qpv7k4
   linted: ablgyv

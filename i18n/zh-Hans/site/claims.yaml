@@ -7,9 +7,33 @@ description:
   linted: 186ixg
   text: 对照 Kubernetes 1.36，逐条核查五份课程笔记中的说法，并给出更正和出处。
 lead:
-  source: 3aswlk
-  linted: 74pno9
-  text: 本书依据五份中文课程笔记编写。没有这些笔记也不影响学习，这几页是为学过笔记的读者准备的。笔记中的 {total} 条说法都已对照 Kubernetes 1.36 逐条核查，其中 {doubtful} 条有误或已过时。每条说法都附有链接，指向讲解相关内容的章节。
+  source: bio0q0
+  linted: 7ex6vv
+  text: 本书依据五份中文课程笔记编写。下面按笔记的顺序列出各个主题。
+checked:
+  source: hv01qq
+  linted: qj8mtf
+  text: 已对照 Kubernetes 1.36 核查 {total} 条说法，其中 {doubtful} 条有误或已过时
+corrections:
+  source: p45bed
+  linted: l2blf4
+  text: 勘误
+heading:
+  source: nuezoh
+  linted: bylzya
+  text: 笔记主题
+target.section:
+  source: s9cdf0
+  linted: 4obsm1
+  text: 讲解
+target.lab:
+  source: 7zlzyi
+  linted: ck5wdm
+  text: 练习
+target.question:
+  source: 60l0zm
+  linted: wmps4y
+  text: 面试题
 note:
   source: y17xo9
   linted: bngbml

@@ -110,10 +110,58 @@ noEditor:
   source: 891dtg
   linted: 3290o5
   text: 这个命令行没有编辑器，练习场里有。
-explore:
-  source: bxo3qq
-  linted: xmm69h
-  text: 十秒看懂一个概念
+subjects:
+  source: sw9mc5
+  linted: u51y80
+  text: 八个主题，动手闯关
+subject.components:
+  source: xie4ua
+  linted: t7efet
+  text: 集群组件
+subject.etcd:
+  source: vs4i5g
+  linted: ek53kc
+  text: etcd
+subject.pods:
+  source: gs85zb
+  linted: 0e1nnd
+  text: Pod
+subject.cni:
+  source: 7l6uue
+  linted: 67ofkd
+  text: CNI
+subject.ip-classes:
+  source: 8tvi6w
+  linted: 5817oc
+  text: IP 地址分类
+subject.load-balancing:
+  source: g4cokv
+  linted: 32t9sd
+  text: 负载均衡
+subject.probes:
+  source: 8th6lv
+  linted: d958o6
+  text: 探针
+subject.termination:
+  source: dw400h
+  linted: qak2r1
+  text: 优雅终止
+packet:
+  source: jpyqhq
+  linted: w4ysc3
+  text: 数据包的一生
+packetText:
+  source: 1tpm33
+  linted: yjptc3
+  text: 容器、Pod、节点、Service，再到进出集群
+notes:
+  source: m8dmmv
+  linted: 6iqn0c
+  text: 课程笔记
+notesText:
+  source: w5m6y6
+  linted: oli2ni
+  text: 按五份笔记的目录，查找讲解和练习
 exploreAll:
   source: xyx4ok
   linted: ulf8ir

@@ -63,9 +63,9 @@ nextFinale:
   linted: vs1n6j
   text: 接下来：最终关
 nextSeries:
-  source: e99zcd
-  linted: 6pxy7s
-  text: 下一个系列：{title}
+  source: t0i1dr
+  linted: qjlqwc
+  text: 下一个主题：{title}
 complete:
   source: su0mku
   linted: wevjxs

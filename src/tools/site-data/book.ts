@@ -19,6 +19,8 @@ interface PartEntry extends Omit<BookPart, "chapters"> {
   readonly chapters: readonly ChapterEntry[];
   /** The code of the incident that ends the part. */
   readonly incident: string;
+  /** The address of a page that introduces the part. */
+  readonly entrance?: string;
 }
 
 interface OutageEntry extends PageEntry {

@@ -9,7 +9,7 @@ const FILE = "docs/gallery.json";
 const FEATURED_COUNT = 6;
 
 interface Selection {
-  /** The figures that lead the home page and the gallery. */
+  /** The figures that lead the gallery. */
   readonly featured: readonly string[];
   /** The figures that keep their page, but are not in the gallery. */
   readonly unlisted: readonly string[];

@@ -11,6 +11,7 @@ import { bundleEditor, type EditorBundle } from "../site/editor-bundle.ts";
 import { makeBook, type Page, readPages } from "./book.ts";
 import { stepsOf } from "./chapter-blocks.ts";
 import { countNotes, makeNotes, readClaims } from "./claims.ts";
+import { makeEntrances } from "./entrances.ts";
 import { questionFiles } from "./question-runs.ts";
 import { disproofFiles, hashInterview, makeInterview } from "./interview.ts";
 import { FETCHED, type FetchedFiles, nameFetchedFiles, type SimulatedFile } from "./fetched-files.ts";
@@ -80,6 +81,7 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
   const declared = language === "en" ? english : readExplorables(pages, english, simulateFigure);
   const explorables = declared.filter(({ spec }) => spec.inline !== true).map(({ entry }) => entry);
   const readme = openEdition(siteDir, language).localize("static/class/tea-shop.md");
+  const interview = makeInterview(sourceDir, { pages, english: readPages(siteDir) }, words);
   const values = [
     ...cards,
     ...makePlaygrounds(pages, words.phrases, sourceDir),
@@ -90,7 +92,8 @@ export async function makeSiteData(siteDir: string, language: string): Promise<L
     { name: "question-index.json", data: makeQuestionIndex(pages) },
     { name: "replay-text.json", data: replayTextIn(words) },
     { name: "tiles.json", data: makeTiles(readSelection(siteDir), explorables, book.parts) },
-    { name: "interview.json", data: makeInterview(sourceDir, { pages, english: readPages(siteDir) }, words) },
+    { name: "interview.json", data: interview },
+    ...makeEntrances(siteDir, { pages, interview, words, sourceDir }),
     { name: "notes.json", data: counts },
     { name: "glossary.json", data: glossary },
     { name: "gallery.json", data: explorables },

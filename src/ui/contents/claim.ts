@@ -53,3 +53,19 @@ export interface NoteCount {
 export function claimPath(id: string): string {
   return `/claims/${id.slice(0, 3)}/#${id}`;
 }
+
+/** Where a subject is explained, and where it is practiced. */
+export interface Lesson {
+  readonly section: Link;
+  readonly lab: Link;
+}
+
+/** A heading of a source note. Every edition shows it in both languages. */
+export interface NoteHeading extends Lesson {
+  /** The first claim under it. */
+  readonly claim: string;
+  readonly isNested?: boolean;
+  readonly english: string;
+  readonly chinese: string;
+  readonly question: Link;
+}

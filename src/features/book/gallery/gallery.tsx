@@ -17,16 +17,24 @@ interface ListProps {
 
 /** The best figures, as large tiles that move. */
 export function Featured({ Heading }: Pick<ListProps, "Heading">): ReactNode {
-  const mayMove = useMayMove();
-  const [isPaused, setPaused] = useState(false);
+  const { isMoving, pauseButton } = usePreviewMotion();
   return (
     <div className="gallery-featured">
-      <TileList tiles={gallery.featured} Heading={Heading} isMoving={mayMove && !isPaused} />
-      <button type="button" className="gallery-pause" onClick={() => setPaused(!isPaused)}>
-        {isPaused ? exploreText.animatePreviews() : exploreText.stopPreviews()}
-      </button>
+      <TileList tiles={gallery.featured} Heading={Heading} isMoving={isMoving} />
+      {pauseButton}
     </div>
   );
+}
+
+export function usePreviewMotion(): { readonly isMoving: boolean; readonly pauseButton: ReactNode } {
+  const mayMove = useMayMove();
+  const [isPaused, setPaused] = useState(false);
+  const pauseButton = (
+    <button type="button" className="gallery-pause" onClick={() => setPaused(!isPaused)}>
+      {isPaused ? exploreText.animatePreviews() : exploreText.stopPreviews()}
+    </button>
+  );
+  return { isMoving: mayMove && !isPaused, pauseButton };
 }
 
 interface GalleryProps extends Pick<ListProps, "Heading"> {
@@ -47,16 +55,22 @@ export function TileList({ tiles, Heading, isMoving = false }: ListProps): React
       {tiles.map(({ id, title, chapter }) => (
         <li key={id}>
           <Link to={`/explore/${id}/`}>
-            <div className="gallery-picture">
-              <Preview name={id} />
-              {isMoving ? <Loop id={id} /> : null}
-            </div>
+            <TilePicture id={id} isMoving={isMoving} />
             <Heading>{title}</Heading>
             <span>{chapter}</span>
           </Link>
         </li>
       ))}
     </ul>
+  );
+}
+
+export function TilePicture({ id, isMoving }: { readonly id: string; readonly isMoving: boolean }): ReactNode {
+  return (
+    <div className="gallery-picture">
+      <Preview name={id} />
+      {isMoving ? <Loop id={id} /> : null}
+    </div>
   );
 }
 

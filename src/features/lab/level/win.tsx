@@ -1,6 +1,7 @@
 import "./win.lazy.css";
 import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
+import type { SeriesChapter } from "../../../runtime/protocol/card.ts";
 import { seriesText } from "../../../text/series.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import type { RunningLab } from "../loop/use-loop.ts";
@@ -38,10 +39,10 @@ export function FinaleWin({ lab, children }: Pick<Props, "lab"> & { readonly chi
       <Achievement lab={lab} onward={onward} />
       <NextLevel lab={lab} next={onward.next} />
       <p className="wb-next">
+        {chapter && <QuizLink chapter={chapter} />}
         {skipped === undefined || skipped === onward.next ? null : (
           <LevelLink level={skipped.id}>{levelText.playSkipped()}</LevelLink>
         )}
-        {chapter && <Link to={`${chapter.path}#quiz`}>{levelText.quiz()}</Link>}
         {explainedAt && <Link to={explainedAt}>{levelText.read()}</Link>}
       </p>
       {children}
@@ -52,6 +53,7 @@ export function FinaleWin({ lab, children }: Pick<Props, "lab"> & { readonly chi
 function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): ReactNode {
   const solved = levels.filter(({ isSolved }) => isSolved).length;
   const learned = card.words.level?.learned ?? "";
+  const { chapter, finale: isFinale = false } = card.level ?? {};
   const isComplete = isEnding && solved === levels.length;
   return (
     <div className="lab-ending level-achievement" data-ending={isEnding}>
@@ -74,10 +76,19 @@ function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): Re
       <span className="level-count">
         {isComplete ? levelText.allSolved({ count: solved }) : seriesText.solvedOf({ solved, of: levels.length })}
       </span>
+      {isEnding && chapter && !isFinale ? <QuizLink chapter={chapter} /> : null}
       <p role="alert" className="lab-step-text">
-        <Inline text={isEnding && card.level?.finale !== true ? withoutNextProblem(learned) : learned} />
+        <Inline text={isEnding && !isFinale ? withoutNextProblem(learned) : learned} />
       </p>
     </div>
+  );
+}
+
+function QuizLink({ chapter }: { readonly chapter: SeriesChapter }): ReactNode {
+  return (
+    <Link className="level-quiz" to={`${chapter.path}#quiz`}>
+      {levelText.quiz()}
+    </Link>
   );
 }
 

@@ -1,3 +1,4 @@
+import useBrokenLinks from "@docusaurus/useBrokenLinks";
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
 import { interviewMarkOf } from "../../../runtime/storage/work/interview-marks.ts";
 import { questionsText } from "../text/questions.ts";
@@ -16,6 +17,7 @@ interface Props {
 /** A question in the list. Marking it folds its answer away, which brings up the next one. */
 export function QuestionCard({ question, startsOpen }: Props): ReactNode {
   const { id, number, topic } = question;
+  useBrokenLinks().collectAnchor(id);
   const details = useRef<HTMLDetailsElement>(null);
   const [isOpen, setOpen] = useState(false);
   const mark = interviewMarkOf(useProgress().progress, id);

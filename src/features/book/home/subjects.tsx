@@ -1,0 +1,54 @@
+import Link from "@docusaurus/Link";
+import subjects from "@generated/workbook/default/subjects.json";
+import type { ReactNode } from "react";
+import { homeText } from "../../../text/home.ts";
+import { seriesText } from "../../../text/series.ts";
+import { hasSolved } from "../../../ui/contents/series.ts";
+import type { Subject } from "../../../ui/contents/subjects.ts";
+import { useProgress } from "../../../ui/use-progress.ts";
+import { TilePicture, usePreviewMotion } from "../gallery/gallery.tsx";
+import "./subjects.css";
+
+/** The series of levels, each of which opens at its first unsolved level. */
+export function Subjects(): ReactNode {
+  const { isMoving, pauseButton } = usePreviewMotion();
+  return (
+    <div className="subjects" data-pagefind-ignore="">
+      <ul className="gallery">
+        {(subjects as readonly Subject[]).map((subject) => (
+          <SubjectTile key={subject.id} subject={subject} isMoving={isMoving} />
+        ))}
+      </ul>
+      {pauseButton}
+    </div>
+  );
+}
+
+interface TileProps {
+  readonly subject: Subject;
+  readonly isMoving: boolean;
+}
+
+function SubjectTile({ subject: { id, path, levels }, isMoving }: TileProps): ReactNode {
+  const { progress } = useProgress();
+  const solved = levels.filter((level) => hasSolved(progress, level));
+  const next = levels.find((level) => !solved.includes(level));
+  return (
+    <li>
+      <Link to={`${path}?lab=${next ?? levels[0]}`}>
+        <TilePicture id={`series-${id}`} isMoving={isMoving} />
+        <h3>{homeText[`subject.${id}`]()}</h3>
+        <p>
+          <b className="series-play">
+            {next === undefined ? seriesText.playAgain() : seriesText.playLevel({ number: levels.indexOf(next) + 1 })}
+          </b>
+          <span role="img" aria-label={seriesText.solvedOf({ solved: solved.length, of: levels.length })}>
+            {levels.map((level) => (
+              <i key={level} data-done={solved.includes(level)} />
+            ))}
+          </span>
+        </p>
+      </Link>
+    </li>
+  );
+}
