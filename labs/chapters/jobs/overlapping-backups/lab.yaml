@@ -17,14 +17,6 @@ mayChange: [CronJob default/backup, Job default/backup-*]
 settleSeconds: 45
 durationSeconds: 100
 
-picture:
-  view: schedule
-  cronJob: backup
-  hang:
-    after:
-      - kubectl patch configmap database -p '{"data":{"DURATION":"86400"}}'
-    withinSeconds: 180
-
 checks:
   - id: alone
     points: 2
@@ -34,11 +26,12 @@ checks:
   - id: hang
     points: 2
     conditions:
-      - after:
+      - each: { limit: { seconds: &withinSeconds 180 } }
+        after:
           - kubectl patch cronjob backup -p '{"spec":{"suspend":true}}'
           - kubectl patch configmap database -p '{"data":{"DURATION":"86400"}}'
           - kubectl create job hung --from=cronjob/backup
-          - sleep 188
+          - sleep $((<<seconds>> + 8))
         command: kubectl get job hung --no-headers
         matches: Failed
   - id: finishes
@@ -50,3 +43,11 @@ checks:
         matches: ^\*(/1)? \* \* \* \*$
       - holds: cluster.jobs.exists(j, j.status.?succeeded.orValue(0) > 0)
   - { id: others, scope: true }
+
+picture:
+  view: schedule
+  cronJob: backup
+  hang:
+    after:
+      - kubectl patch configmap database -p '{"data":{"DURATION":"86400"}}'
+    withinSeconds: *withinSeconds

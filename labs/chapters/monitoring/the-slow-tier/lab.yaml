@@ -37,17 +37,6 @@ setUp:
 mayChange: [Deployment default/*]
 durationSeconds: 15
 
-picture:
-  view: latency
-  checksOnly: true
-  withinMillis: 500
-  services:
-    - { name: storefront, calls: [catalog, checkout] }
-    - { name: catalog }
-    - { name: checkout, calls: [stock, pricing] }
-    - { name: stock }
-    - { name: pricing, path: /jobs }
-
 checks:
   - id: fast
     points: 3
@@ -57,7 +46,9 @@ checks:
         matches: ^ok$
       # A request may wait behind the customer's request.
       - command: for try in 1 2 3; do sleep 1; curl -s -m 5 -o /dev/null -w '%{time_total}\n' http://203.0.113.10; done | sort | head -1 | sed -E 's/(\...).*/\1 s/'
-        matches: ^0\.[0-4]
+        each: { limit: { millis: &withinMillis 500 } }
+        cel: double(stdout.split(" ")[0]) * 1000.0 < double(<<millis>>)
+        observed: stdout.trim()
   - id: innocent
     guard: true
     conditions:
@@ -88,3 +79,14 @@ replies:
       message: faster
       command: for try in 1 2 3; do sleep 1; curl -s -m 5 -o /dev/null -w '%{time_total}\n' http://203.0.113.10; done | sort | head -1
       matches: ^0\.[0-8]
+
+picture:
+  view: latency
+  checksOnly: true
+  withinMillis: *withinMillis
+  services:
+    - { name: storefront, calls: [catalog, checkout] }
+    - { name: catalog }
+    - { name: checkout, calls: [stock, pricing] }
+    - { name: stock }
+    - { name: pricing, path: /jobs }

@@ -39,18 +39,6 @@ setUp:
 mayChange: [Deployment default/pricing]
 durationSeconds: 60
 
-picture:
-  view: limits
-  app: pricing
-  qosClass: Guaranteed
-  headroomPercent: 50
-  facts:
-    default:
-      source: [pods, limitranges]
-      value: [LimitRanger*memory limit, Container memory, type Container]
-      look: kubectl describe pods pricing
-      hides: [limit]
-
 checks:
   - id: running
     points: 2
@@ -64,7 +52,8 @@ checks:
   - id: tight
     guard: true
     conditions:
-      - holds: cluster.pods.filter(p, p.metadata.?labels.?app.orValue("") == "pricing" && p.status.phase != "Failed").all(p, p.spec.containers.all(c, !quantity(c.resources.?limits.?memory.orValue("1Ti")).isGreaterThan(quantity("510Mi"))))
+      - each: { limit: { used: 340, percent: &headroomPercent 50 } }
+        holds: cluster.pods.filter(p, p.metadata.?labels.?app.orValue("") == "pricing" && p.status.phase != "Failed").all(p, p.spec.containers.all(c, !quantity(c.resources.?limits.?memory.orValue("1Ti")).isGreaterThan(quantity(string(<<used>> * (100 + <<percent>>) / 100) + "Mi"))))
   - id: same
     guard: true
     conditions:
@@ -73,3 +62,15 @@ checks:
           object.spec.replicas == 1 && object.spec.template.spec.containers.all(c, c.image == "registry.workbook.example/public/pricing:1.0"
           && !has(c.env) && !has(c.envFrom) && !has(c.command) && !has(c.args))
   - { id: others, scope: true }
+
+picture:
+  view: limits
+  app: pricing
+  qosClass: Guaranteed
+  headroomPercent: *headroomPercent
+  facts:
+    default:
+      source: [pods, limitranges]
+      value: [LimitRanger*memory limit, Container memory, type Container]
+      look: kubectl describe pods pricing
+      hides: [limit]
