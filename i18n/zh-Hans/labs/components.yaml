@@ -1033,6 +1033,25 @@ modernise/task:
     - `kubectl top` 能否取到 CPU 和内存指标。
 
     再试试 wiki 页面推荐的健康检查命令，然后回答四道题。
+modernise/steps.asked-runtime:
+  source: cle4qb
+  linted: b8pw5h
+  text: 这个集群唯一的文档 `old-document.txt` 写于 2017 年，上面说节点用的是 Docker。查一查它们实际使用的容器运行时。
+modernise/steps.asked-health:
+  source: g5kc0h
+  linted: y6cqcg
+  text: |-
+    文档里的健康检查命令现在会打印警告。先试一下，再改用 API 服务器自己的健康检查端点。
+
+    `kubectl get componentstatuses`
+modernise/steps.asked-metrics:
+  source: rw86cl
+  linted: gn9k15
+  text: Heapster 和 Dashboard 都已停止维护。试试能不能用 kubectl 查看节点的 CPU 和内存用量。
+modernise/steps.runtime, deprecated, metrics, nodes:
+  source: hw5xj3
+  linted: 2g8f29
+  text: 根据查到的结果更新这份文档。
 modernise/predictions.runtime.ask:
   source: np1uo8
   linted: 3wnl0m
@@ -1189,6 +1208,10 @@ modernise/messages.asked-runtime.observed:
   source: kec7y6
   linted: gnn0c8
   text: 在你执行的命令中没有找到（目前已执行 {found} 条）
+modernise/messages.asked-runtime.happened:
+  source: ubyp4p
+  linted: hm0qjw
+  text: 还没有命令显示出容器运行时。
 modernise/messages.asked-runtime.next:
   source: brzrb9
   linted: va6msk
@@ -1201,10 +1224,14 @@ modernise/messages.asked-health.observed:
   source: kec7y6
   linted: gnn0c8
   text: 在你执行的命令中没有找到（目前已执行 {found} 条）
+modernise/messages.asked-health.happened:
+  source: 9xl5ca
+  linted: dbvu8k
+  text: 还没有命令请求过 `/readyz` 或 `/livez`。
 modernise/messages.asked-health.next:
-  source: vbbsov
-  linted: krt1sn
-  text: 本章向 API 服务器请求过其中一个路径，参见“故障排查”一节。
+  source: ey7fhr
+  linted: uo1jeb
+  text: '`kubectl get --raw PATH` 可以请求 API 服务器的任意路径。'
 modernise/messages.asked-health/componentstatuses.expected:
   source: ubql9u
   linted: 6ff8wv
@@ -1225,14 +1252,18 @@ modernise/messages.asked-metrics.observed:
   source: kec7y6
   linted: gnn0c8
   text: 在你执行的命令中没有找到（目前已执行 {found} 条）
+modernise/messages.asked-metrics.happened:
+  source: 13d0fv
+  linted: uunejl
+  text: 还没有命令查询过指标。
 modernise/messages.asked-metrics.next:
   source: crluld
   linted: wkplo1
   text: 执行 `kubectl top nodes`。即使报错，也同样能回答这个问题。
 modernise/hints.0:
-  source: ru7zxa
-  linted: zvu7ei
-  text: 本章的“故障排查”一节里有其中两条命令。
+  source: aeiy1z
+  linted: gm22z6
+  text: '`kubectl get` 加上 `-o wide` 会显示更多列，加上 `--raw` 可以请求任意路径。'
 modernise/hints.1:
   source: 07beto
   linted: h7cblu
@@ -2016,9 +2047,9 @@ without-kubectl/story.runs:
   linted: 5yc1i6
   text: node create.ts
 without-kubectl/hints.0:
-  source: l7p7kk
-  linted: 2jjv9v
-  text: 执行 `node create.ts`，看看报错，再对比脚本中的数据和 `by-kubectl` 的数据。
+  source: xcv7fs
+  linted: zrw7uc
+  text: 脚本可以直接使用对象 `api`，它的 `get`、`create`、`update` 和 `delete` 方法各发送一个请求。执行 `node create.ts` 看看报错，再把脚本中的数据与 `by-kubectl` 对比。
 without-kubectl/hints.1:
   source: zr4sq8
   linted: zt40tr

@@ -13,8 +13,8 @@ keep-the-data/steps.claim:
   text: '`gallery` 每次更换 Pod 都会丢失照片。在 `gallery.yaml` 中添加名为 `uploads` 的 PersistentVolumeClaim，向默认 StorageClass 申请 `2Gi`，再点击“**提交配置**”。'
 keep-the-data/steps.kept:
   source: pmabnl
-  linted: lb7rwo
-  text: 照片存放在 `/uploads`。把这个目录放到 PVC `uploads` 上，让新 Pod 也能找到照片。
+  linted: liezsj
+  text: 照片存放在 `/uploads`。把 PVC `uploads` 挂载到这个目录，这样换了 Pod 照片也还在。
 keep-the-data/checks.claim.title:
   source: nyyd2w
   linted: 698rs0
@@ -92,9 +92,9 @@ keep-the-data/hints.0:
   linted: ggrhq3
   text: 看看文件里的卷是什么类型。这种卷能保留多久？
 keep-the-data/hints.1:
-  source: oimqdu
-  linted: oxmlsu
-  text: 挂载部分不用动。仿照正文中的 `claim.yaml` 添加一个 PVC，但不要写 `storageClassName`，然后只修改卷 `data` 的来源。
+  source: w7piqo
+  linted: g85n87
+  text: 挂载不用改。添加一个不带 `storageClassName` 的 PVC，再修改卷 `data` 的来源即可。
 keep-the-data/hints.2:
   source: xp9326
   linted: p6b00h
@@ -114,17 +114,13 @@ mount-a-page/task:
     编辑 `site.yaml`，让 nginx 返回这个页面，并且以后修改 ConfigMap 时，不用重启就能生效。
 
     点击“**提交配置**”，等待滚动更新完成，再用 `kubectl exec deployment/site -- curl -s localhost` 测试。
-mount-a-page/steps.served:
-  source: ufksii
-  linted: nxy989
+mount-a-page/steps.served, updated:
+  source: aqplfe
+  linted: 9r3tkg
   text: |-
-    nginx 从 `/usr/share/nginx/html` 读取页面，而你的 `index.html` 在 ConfigMap `homepage` 中。修改 `site.yaml`，不换镜像就让它返回你的页面，再点击“**提交配置**”。
+    nginx 从 `/usr/share/nginx/html` 读取页面，团队却是在 ConfigMap `homepage` 里维护 `index.html`。修改 `site.yaml` 并点击“**提交配置**”：访客要能看到这个页面，以后的改动也要自动生效。
 
     `kubectl exec deployment/site -- curl -s localhost`
-mount-a-page/steps.updated:
-  source: t64giv
-  linted: xhnjhm
-  text: 页面以后还会改。让 ConfigMap `homepage` 的改动在两分钟内生效，而且无需重启。
 mount-a-page/checks.served.title:
   source: wnodx9
   linted: jb77a2
@@ -213,6 +209,17 @@ move-the-settings/task:
     - `DB_PASSWORD` 应来自已有的 Secret `shop-db`，密码不能出现在文件的任何地方。
 
     点击“**提交配置**”，再查看 `kubectl exec deployment/shop -- env` 的输出。
+move-the-settings/steps.currency:
+  source: u4qsjb
+  linted: 56o7w0
+  text: 这个 Deployment 要部署到多个国家，各用各的货币。在 `shop.yaml` 中添加 ConfigMap `shop-config`，键为 `CURRENCY`，改成从它读取环境变量，再点击“**提交配置**”。
+move-the-settings/steps.password:
+  source: yqnejv
+  linted: 9oc36a
+  text: |-
+    这个文件马上要提交到版本库，里面却还写着密码。改成从现有的 Secret `shop-db` 读取 `DB_PASSWORD`。
+
+    `kubectl describe secret shop-db`
 move-the-settings/checks.currency.title:
   source: 5g7pg9
   linted: 42qgsm
@@ -241,14 +248,22 @@ move-the-settings/messages.currency/stored.expected:
   source: 5v26u5
   linted: tkwiij
   text: 'ConfigMap shop-config 中有 CURRENCY: EUR'
+move-the-settings/messages.currency/stored.happened:
+  source: f584ll
+  linted: ntur5b
+  text: '没有包含 `CURRENCY: EUR` 的 ConfigMap `shop-config`。'
 move-the-settings/messages.currency/stored.next:
-  source: swz1re
-  linted: viessb
-  text: 点击“提交配置”，再对照正文中的 `settings.yaml`，检查 `kubectl get configmap shop-config -o yaml` 的输出。
+  source: 2i3his
+  linted: 45451w
+  text: 另起一行写 `---`，在后面添加它的清单，键写在 `data` 下。
 move-the-settings/messages.currency/read.expected:
   source: 6sfojc
   linted: u6gx35
   text: 修改 ConfigMap 中的 CURRENCY 后，新 Pod 读到新值
+move-the-settings/messages.currency/read.happened:
+  source: 4yyrw2
+  linted: io6k5u
+  text: 测试修改了 ConfigMap 中的 `CURRENCY`，新 Pod 却没有拿到新值。
 move-the-settings/messages.currency/read.next:
   source: wa6q8x
   linted: aibnu5
@@ -257,6 +272,10 @@ move-the-settings/messages.password.expected:
   source: 6q6txq
   linted: yxmrlp
   text: 修改 Secret 中的 DB_PASSWORD 后，新 Pod 读到新值
+move-the-settings/messages.password.happened:
+  source: s7iuvh
+  linted: upq34a
+  text: 测试修改了 Secret，新 Pod 却没有拿到新密码。
 move-the-settings/messages.password.next:
   source: wa6q8x
   linted: aibnu5
@@ -269,6 +288,10 @@ move-the-settings/messages.private.observed:
   source: kwgscs
   linted: ad4g5l
   text: 有 ConfigMap 包含密码
+move-the-settings/messages.private.happened:
+  source: zz0pu6
+  linted: uq6a51
+  text: 现在能读 ConfigMap 的人都能看到密码。
 move-the-settings/messages.private.next:
   source: 9210fg
   linted: ivqyum

@@ -300,9 +300,9 @@ ip-netns/messages.named.observed:
   linted: by3p5e
   text: '`ip netns` 没有列出它'
 ip-netns/messages.named.next:
-  source: 54oqkn
-  linted: jt7unj
-  text: 在 worker-1 上执行 `ip netns`，看看现在有哪些名字。正文演示过 `ns1` 的名字是怎么来的。
+  source: taf35l
+  linted: 1iajml
+  text: 在 worker-1 上执行 `ip netns` 查看现有的名称，用 `ip netns add NAME` 可以新建。
 ip-netns/messages.named/no-spaces.expected:
   source: v8en9c
   linted: s25kr7

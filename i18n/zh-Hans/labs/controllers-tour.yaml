@@ -229,9 +229,9 @@ binding-puzzle/hints.1:
   linted: xafajd
   text: PVC 的存储类要与这些卷相同，访问模式则要有足够大的卷能支持。先删除旧的 PVC，再创建新的。
 binding-puzzle/hints.2:
-  source: 6xx5ww
-  linted: 8ymhbj
-  text: '设置 `storageClassName: disks` 和 `accessModes: [ReadWriteOnce]`。表格中，notes 得到 middle，team 得到 shared，films 保持 Pending，cache 在有了 Pod 之后得到新建的卷。'
+  source: sl9bww
+  linted: rswl2p
+  text: '设置 `storageClassName: disks` 和 `accessModes: [ReadWriteOnce]`。其他 PVC 中，notes 绑定 middle，team 绑定 shared，films 保持 Pending，cache 在 Pod 创建后得到新卷。'
 binding-puzzle/simplified.0:
   source: 8ei849
   linted: 5nehpo
@@ -342,6 +342,32 @@ relabel-a-pod/task:
     它的 ReplicaSet 和 Service 都按 `app=web` 选择 Pod。三个 Pod 运行在同一个节点上，都已就绪好几分钟。
 
     **预测**先删除这个 Pod 的标签、之后再加回来，分别会发生什么。然后实际操作，每一步之后都执行 `kubectl get pods --show-labels`。
+relabel-a-pod/steps.running:
+  source: uns8t4
+  linted: 9ni8x2
+  text: 三个副本中的 `web-2` 返回了错误的响应。它的 ReplicaSet 和 Service 都按标签 `app=web` 选择 Pod。
+relabel-a-pod/steps.aside:
+  source: 3unxrq
+  linted: 51mytp
+  text: |-
+    你想趁 `web-2` 还在运行时排查问题。把它从流量中摘除，并脱离 ReplicaSet 的管理。
+
+    `kubectl get pods --show-labels`
+relabel-a-pod/steps.leaves:
+  source: kr8qe8
+  linted: 4hp6gj
+  text: ReplicaSet 补建了一个 Pod，现在又是三个了。
+relabel-a-pod/steps.back:
+  source: mb484h
+  linted: 1yd2tu
+  text: |-
+    原来故障出在别的服务。把 `web-2` 交还给 ReplicaSet，看看哪个 Pod 会被删掉。
+
+    `kubectl get pods --show-labels`
+relabel-a-pod/steps.traffic:
+  source: ynrm5m
+  linted: i4jrtl
+  text: 回想一下 `web-2` 没有标签的那段时间。
 relabel-a-pod/predictions.running.ask:
   source: zcb6gu
   linted: 6l51km
@@ -462,6 +488,10 @@ relabel-a-pod/messages.aside.observed:
   source: msaw4b
   linted: 1ws7df
   text: 没有释放
+relabel-a-pod/messages.aside.happened:
+  source: wsu4ig
+  linted: 3zk3wo
+  text: '`web-2` 仍然归 ReplicaSet 管理。'
 relabel-a-pod/messages.aside.next:
   source: d93nvc
   linted: 20wzhg
@@ -470,6 +500,10 @@ relabel-a-pod/messages.back.expected:
   source: j7s1b3
   linted: 50d2gn
   text: 三个 Pod 带有 app=web，其中包括 web-2
+relabel-a-pod/messages.back.happened:
+  source: k5ce7o
+  linted: phr6ph
+  text: '`web-2` 不在 ReplicaSet 的三个 Pod 之中。'
 relabel-a-pod/messages.back.next:
   source: jnvxph
   linted: bfaqhp
@@ -482,6 +516,10 @@ relabel-a-pod/messages.alive.observed:
   source: z5j7pu
   linted: 0mux8t
   text: 它被删除或重启过
+relabel-a-pod/messages.alive.happened:
+  source: wrouqp
+  linted: f99vvf
+  text: '`web-2` 被删除或重启了。'
 relabel-a-pod/messages.alive.next:
   source: lrvin7
   linted: 7b84q7
@@ -768,6 +806,24 @@ terminating-forever/task:
     网店通过一个自定义资源租用了存储，即名为 `photos` 的 `Bucket`。每笔租用都对应命名空间 `provider` 中的一个 ConfigMap。Bucket 的控制器上周已经关掉了，不过你可以用 `timeout 15 node bucket-operator.ts` 运行它。
 
     先回答两个问题，再妥善地完成删除：命名空间及其中的对象都不复存在，服务商也不再为 `photos` 计费。
+terminating-forever/steps.holds:
+  source: 3juw4t
+  linted: 57jryw
+  text: |-
+    命名空间 `shop` 已经执行了删除，看上去也是空的，却一直处于 `Terminating`。
+
+    `kubectl get namespace shop -o yaml`
+terminating-forever/steps.gone, nothing-left, rent:
+  source: j1o1oe
+  linted: r73bwt
+  text: |-
+    网店通过 `Bucket` 租了存储，对应的控制器后来停掉了。把 `shop` 彻底删除，并退掉租用的存储，租用记录是 `provider` 中的 ConfigMap。用 `timeout 15 node FILE` 可以临时运行程序。
+
+    `kubectl get buckets -n shop -o yaml`
+terminating-forever/steps.forced:
+  source: 8q5kbw
+  linted: 3ysxp7
+  text: 命名空间卡住时，网上常有人推荐一条捷径。
 terminating-forever/predictions.holds.ask:
   source: jnv530
   linted: z1ovc5
@@ -888,6 +944,10 @@ terminating-forever/messages.gone.observed:
   source: q11gs4
   linted: y72uwv
   text: 它仍然存在
+terminating-forever/messages.gone.happened:
+  source: d3lrjo
+  linted: 366es3
+  text: 命名空间 `shop` 还在。
 terminating-forever/messages.gone.next:
   source: dsq9es
   linted: dgr6o8
@@ -900,6 +960,10 @@ terminating-forever/messages.nothing-left.observed:
   source: k43l62
   linted: r61gm4
   text: 它仍然保存着
+terminating-forever/messages.nothing-left.happened:
+  source: hui90e
+  linted: mphyf9
+  text: Bucket `photos` 还留在存储中。
 terminating-forever/messages.nothing-left.next:
   source: a732tb
   linted: c2ed82
@@ -912,6 +976,10 @@ terminating-forever/messages.rent.observed:
   source: 1s1ub5
   linted: 7jovkz
   text: '`kubectl get configmaps -n provider` 仍会列出它'
+terminating-forever/messages.rent.happened:
+  source: q80a96
+  linted: hsgu2f
+  text: 供应商仍在对 `photos` 计费。
 terminating-forever/messages.rent.next:
   source: w7x01h
   linted: v35dwe
@@ -945,12 +1013,12 @@ terminating-forever/simplified.0:
   linted: 1f81tb
   text: 这里用一个命名空间代表服务商，Operator 也由你手动启动。真实的 Operator 以 Deployment 的形式运行。
 wake-them/task:
-  source: i4ipg0
-  linted: 3rf7lu
+  source: yo63m5
+  linted: acece8
   text: |-
     # 触发内置控制器
 
-    `shop.yaml` 已经部署到一个没有对接云厂商的集群中。对于表中的每项变更，**预测**哪个控制器最先响应，以及它最先写入什么。
+    `shop.yaml` 已经部署到一个没有对接云厂商的集群中。对于六项变更，**预测**哪个控制器最先响应，以及它最先写入什么。
 
     然后在终端里唤醒四个控制器：
 
@@ -960,6 +1028,29 @@ wake-them/task:
     - 让**命名空间控制器**处理一次删除。
 
     用 `kubectl get events` 可以看到它们的部分工作。
+wake-them/steps.daemon-set:
+  source: blkwnv
+  linted: 66c0fo
+  text: |-
+    只有集群偏离期望状态时，控制器才会行动。DaemonSet `agent` 一个 Pod 都没有，查明原因，触发它的控制器创建一个。
+
+    `kubectl get daemonsets`
+wake-them/steps.cron-job:
+  source: lja5uc
+  linted: eatgru
+  text: 还有一个控制器盯着时钟。用它每分钟自动创建一个 Job。
+wake-them/steps.garbage-collector:
+  source: c511ow
+  linted: h5kfw4
+  text: 垃圾回收器会删除失去属主的对象。创建一个用完即弃的对象，触发一次垃圾回收。
+wake-them/steps.namespace:
+  source: 35liog
+  linted: vkcasp
+  text: 有一个控制器能清掉整个团队的所有对象。自己建一个命名空间，触发命名空间控制器试试。
+wake-them/steps.reactions:
+  source: 12qj81
+  linted: prmv4y
+  text: 别的变更会触发别的控制器。这个集群没有接入云厂商。
 wake-them/predictions.reactions.ask:
   source: cb1rfe
   linted: n0i5m8
@@ -1204,6 +1295,10 @@ wake-them/messages.daemon-set.observed:
   source: drnzdj
   linted: f401ec
   text: 控制器还没有执行这项操作
+wake-them/messages.daemon-set.happened:
+  source: cdp01w
+  linted: djl1iy
+  text: DaemonSet 控制器还没有创建 `agent` 的 Pod。
 wake-them/messages.daemon-set.next:
   source: ichkv3
   linted: flhv2y
@@ -1216,6 +1311,10 @@ wake-them/messages.cron-job.observed:
   source: drnzdj
   linted: f401ec
   text: 控制器还没有执行这项操作
+wake-them/messages.cron-job.happened:
+  source: 9ftrqb
+  linted: omsqal
+  text: CronJob 控制器还没有创建 Job。
 wake-them/messages.cron-job.next:
   source: u0423m
   linted: qq0rx1
@@ -1252,6 +1351,10 @@ wake-them/messages.garbage-collector.observed:
   source: drnzdj
   linted: f401ec
   text: 控制器还没有执行这项操作
+wake-them/messages.garbage-collector.happened:
+  source: 1wt8w6
+  linted: omcfdv
+  text: 垃圾回收器还没有删除任何对象。
 wake-them/messages.garbage-collector.next:
   source: p43w9c
   linted: xircfn
@@ -1264,6 +1367,10 @@ wake-them/messages.namespace.observed:
   source: drnzdj
   linted: f401ec
   text: 控制器还没有执行这项操作
+wake-them/messages.namespace.happened:
+  source: zn257s
+  linted: 6djt43
+  text: 命名空间控制器还没有删除任何命名空间。
 wake-them/messages.namespace.next:
   source: yv2wj1
   linted: qlha2x
@@ -1276,6 +1383,10 @@ wake-them/messages.shop-open.observed:
   source: afyqnx
   linted: c31s70
   text: 数量不符
+wake-them/messages.shop-open.happened:
+  source: v12x0j
+  linted: b57szp
+  text: '`shop` 的就绪 Pod 不再是两个了。'
 wake-them/messages.shop-open.next:
   source: 69tjj9
   linted: hv74u7

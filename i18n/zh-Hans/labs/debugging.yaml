@@ -7,6 +7,13 @@ everything-is-slow/task:
     几个团队共用 `worker-1`，大家都抱怨它变卡了。可是没有 Pod 重启过，也没有任何警告。
 
     找出惹祸的那一个容器。负责它的团队正在睡觉，所以要让它继续运行，但把它的 CPU 限制在 0.5 核。这样处理之后，节点应该基本空闲。
+everything-is-slow/steps.calm, capped:
+  source: uyj7jz
+  linted: xqbcxx
+  text: |-
+    `worker-1` 上的各个团队都说变慢了，却没有任何应用崩溃。找出惹祸的那个容器，在它的团队起床之前，先把它限制到半个 CPU。
+
+    `kubectl top nodes`
 everything-is-slow/checks.calm.title:
   source: pzx1o5
   linted: mz2d9i
@@ -27,6 +34,10 @@ everything-is-slow/messages.calm.expected:
   source: 1p17e7
   linted: msftdo
   text: 用量不到一个 CPU
+everything-is-slow/messages.calm.happened:
+  source: ho1y4q
+  linted: h8r4r3
+  text: '`worker-1` 的负载仍然很高。'
 everything-is-slow/messages.calm.next:
   source: lhuopa
   linted: 6ci1q1
@@ -39,6 +50,10 @@ everything-is-slow/messages.capped.observed:
   source: 0k3zd5
   linted: e7352o
   text: 用量不是这个数，或者容器没有运行
+everything-is-slow/messages.capped.happened:
+  source: jlzy9i
+  linted: 8uqna2
+  text: 那个繁忙的容器没有以半个 CPU 运行，而它的团队还需要它。
 everything-is-slow/messages.capped.next:
   source: jn5ni7
   linted: x0s3cc
@@ -51,6 +66,10 @@ everything-is-slow/messages.innocent.observed:
   source: kif5gl
   linted: 7ppbdj
   text: 别的容器也设了
+everything-is-slow/messages.innocent.happened:
+  source: wbi8v2
+  linted: 9jtsgj
+  text: 一个与高负载无关的容器也被加上了 CPU 限制。
 everything-is-slow/messages.innocent.next:
   source: m6ywwb
   linted: ous7ld
@@ -87,9 +106,9 @@ healthy-and-unreachable/steps.evidence:
     `kubectl exec client -- wget -qO- -T 2 http://quotes/`
 healthy-and-unreachable/steps.responds:
   source: yvpb29
-  linted: 7sjx4h
+  linted: 52jkg2
   text: |-
-    根据你的发现，让 `client` 从这个 Pod 得到一句名言，仍然不能重启。
+    根据查到的结果修复问题：`client` 要能从这个 Pod 取到一句名言，Pod 仍然不能重启。
 
     `kubectl exec client -- wget -qO- -T 2 http://quotes/`
 healthy-and-unreachable/checks.evidence.title:
@@ -219,10 +238,10 @@ orders-go-missing/steps.evidence:
 
     `kubectl logs deployment/checkout`
 orders-go-missing/steps.delivered:
-  source: xrd3t4
-  linted: grbb2l
+  source: 6zcyfr
+  linted: ew6ut3
   text: |-
-    现在让订单送达财务；`checkout` 每 40 秒发送一次。保留它的镜像和命令，也不要改动财务的任何对象。
+    顺着这条错误找到根因，把订单送到财务那里。`checkout` 每 40 秒尝试发送一次。
 
     `cat crash.log`
 orders-go-missing/checks.evidence.title:
@@ -331,17 +350,17 @@ release-never-arrived/task:
 
     按照清单的本意，让 `mailer` 的两个副本都运行起来。可以修改并重新提交这个文件，也可以直接用命令处理。原因可能不止一个。
 release-never-arrived/steps.created, intent:
-  source: 39c6wv
-  linted: yktt28
+  source: t03uqv
+  linted: mglfjt
   text: |-
-    同事提交了 `mailer.yaml`，看到 `created` 就下班了，Pod 却始终没有出现。让 `mailer` 创建出 Pod，同时保留清单原有的意图。
+    同事提交了 `mailer.yaml`，看到 `created` 就下班了，Pod 却始终没有出现。查出 `mailer` 缺了什么，把它补上。
 
     `kubectl get deployments,pods`
 release-never-arrived/steps.running:
-  source: 2rt5ay
-  linted: 06ae0e
+  source: 9uqdgj
+  linted: 54f2l5
   text: |-
-    Pod 已经有了，但邮件还是发不出去。让两个副本按清单的本意运行，镜像不变，也不要明文写入机密信息。
+    Pod 已经有了，邮件还是发不出去。查明这次卡在哪里，把两个副本都跑起来。
 
     `kubectl get pods`
 release-never-arrived/checks.created.title:

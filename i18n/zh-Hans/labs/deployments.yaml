@@ -8,10 +8,10 @@ roll-back/task:
 
     找出**最近一个能正常工作的版本**，把 `checkout` 恢复到该版本。完成标准：滚动更新完成，且 `kubectl get pods` 中没有出错的 Pod。
 roll-back/steps.restored:
-  source: eal65c
-  linted: weqy1r
+  source: f89kcf
+  linted: o5muda
   text: |-
-    `checkout` 的一次发布卡住了，同事的修复也卡住了。把这个 Deployment 恢复到**最近一个正常的版本**，保留三个副本和所有 ReplicaSet。
+    `checkout` 的一次发布卡住了，同事的修复也卡住了。把这个 Deployment 回滚到**最近一个正常的版本**。
 
     `kubectl get pods`
 roll-back/checks.restored.title:

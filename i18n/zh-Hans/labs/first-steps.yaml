@@ -16,9 +16,9 @@ fix-two-pods/steps.frontend:
     `kubectl get pods`
 fix-two-pods/steps.database:
   source: 3k81co
-  linted: z5erdh
+  linted: oj6fup
   text: |-
-    `database` 应该运行 PostgreSQL 17，团队用 `correct-horse` 登录。找出它失败的原因，让它运行起来。
+    `database` 应该运行 PostgreSQL 17，团队的登录密码是 `correct-horse`。查明启动失败的原因并修复。
 
     `kubectl get pods`
 fix-two-pods/checks.frontend.title:
@@ -205,9 +205,9 @@ run-a-pod/messages.deleted.next:
   linted: bwgiia
   text: 在 `kubectl delete` 后面先写对象的类型，再写名称。
 run-a-pod/hints.0:
-  source: s8ltio
-  linted: paqiq8
-  text: 要用到上一节的三条命令：`kubectl run`、`kubectl get` 和 `kubectl delete`。
+  source: c0y4l6
+  linted: 6kek5j
+  text: 需要用到三条命令：`kubectl run`、`kubectl get` 和 `kubectl delete`。
 run-a-pod/hints.1:
   source: txakal
   linted: 36iati
@@ -318,9 +318,9 @@ write-a-manifest/hints.0:
   linted: sjilpg
   text: Pod 的名称和命名空间写在 `metadata` 下，镜像和变量则写在 `spec` 下的容器里。
 write-a-manifest/hints.1:
-  source: v9g8y7
-  linted: zp9fu9
-  text: 对照正文中的 `web.yaml` 检查你的文件：`env` 与 `image` 对齐，每个变量都以短横线开头。
+  source: ubzzb9
+  linted: asiixb
+  text: '`env` 与 `image` 对齐。它下面的每个变量以短横线开头，包含 `name` 和 `value`。'
 write-a-manifest/hints.2:
   source: 9l3gra
   linted: qqctou

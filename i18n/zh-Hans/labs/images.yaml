@@ -13,17 +13,10 @@ first-image/steps.pushed:
   source: 2n99wy
   linted: soa2jb
   text: 补全 `Dockerfile`，让 nginx 提供食堂的菜单 `index.html`。构建镜像并推送到 `registry.workbook.example/public/menu`，用户名为 `learner`，密码为 `secret`。
-first-image/steps.running:
-  source: 1ajqyz
-  linted: gb1gb5
-  text: 用名为 `menu` 的 Deployment 运行你在 `registry.workbook.example/public/menu` 中的镜像。
-first-image/steps.page:
-  source: j3dg2q
-  linted: 3e0tjo
-  text: |-
-    镜像本身必须能提供 `index.html` 中的菜单。改正镜像，用新标签推送，再更新 Deployment `menu`。
-
-    `kubectl exec deployment/menu -- curl -s localhost`
+first-image/steps.running, page:
+  source: 5r3ecf
+  linted: 6bsk51
+  text: 节点现在可以从 `registry.workbook.example/public/menu` 拉取你的镜像了。用它创建名为 `menu` 的 Deployment，把食堂的菜单页面跑起来。
 first-image/checks.pushed.title:
   source: klqlwr
   linted: 2oe41i
@@ -93,9 +86,9 @@ first-image/messages.page.happened:
   linted: xzlb8l
   text: '`menu` 没有返回今天的扁豆汤菜单。'
 first-image/messages.page.next:
-  source: 8mltcm
-  linted: tdd1zq
-  text: '`docker run --rm IMAGE ls -l /usr/share/nginx/html` 会显示镜像在该目录下有什么。'
+  source: 3dfygm
+  linted: vbjnps
+  text: 用 `docker run --rm IMAGE ls -l /usr/share/nginx/html` 看看镜像的这个目录里有什么。改正后用新标签推送，再更新 Deployment。
 first-image/messages.page/image.expected:
   source: ns3bcf
   linted: km5pvy
@@ -141,6 +134,17 @@ leave-the-key-behind/task:
     修改 `Dockerfile`，让镜像里的页面保持不变，但任何一层都不含 `license.key` 和 `prices.csv`。之后这条命令应该输出 0。**构建缓存里也不能留下密钥**，要从构建密钥中读取它。点击“**提交配置**”时会这样传入：
 
     [[2]]
+leave-the-key-behind/steps.key, costs:
+  source: rkut8z
+  linted: m04758
+  text: |-
+    这个镜像要交付给客户，但已删除的 `license.key` 和 `prices.csv` 仍能从中提取出来。修改 `Dockerfile`，只交付生成的页面，不带这两个文件，再点击“**提交配置**”。
+
+    `docker save prices:1.0 | grep -c KEY-7f3a9c`
+leave-the-key-behind/steps.secret:
+  source: pz6jb8
+  linted: ym0ya8
+  text: 镜像干净了，但各阶段复制过的文件都还留在构建缓存里。点击“**提交配置**”时已经传入了构建密钥 `license`，改用它给 `render.sh` 提供密钥。
 leave-the-key-behind/checks.key.title:
   source: wdqzck
   linted: m4nt5r
@@ -173,6 +177,10 @@ leave-the-key-behind/messages.key.observed:
   source: x0jf3t
   linted: 8iiifn
   text: 有一个镜像层包含它
+leave-the-key-behind/messages.key.happened:
+  source: ap8xa5
+  linted: sue08p
+  text: 镜像中仍有一层包含密钥。
 leave-the-key-behind/messages.key.next:
   source: o1a0t5
   linted: 0g3uy6
@@ -185,6 +193,10 @@ leave-the-key-behind/messages.costs.observed:
   source: x0jf3t
   linted: 8iiifn
   text: 有一个镜像层包含它
+leave-the-key-behind/messages.costs.happened:
+  source: rascf5
+  linted: d5hk0b
+  text: 镜像中仍有一层包含进货成本。
 leave-the-key-behind/messages.costs.next:
   source: wvd50j
   linted: ijed3s
@@ -197,6 +209,10 @@ leave-the-key-behind/messages.secret.observed:
   source: wu1k3i
   linted: xwsuol
   text: 可以从构建缓存中读出密钥
+leave-the-key-behind/messages.secret.happened:
+  source: 7yigzk
+  linted: 5wa52n
+  text: 从构建缓存里还能读到密钥。
 leave-the-key-behind/messages.secret.next:
   source: hw8nug
   linted: 5iirg4
@@ -229,6 +245,10 @@ leave-the-key-behind/messages.page.expected:
   source: pgo1o5
   linted: 9bcyg4
   text: 镜像中有生成的页面
+leave-the-key-behind/messages.page.happened:
+  source: eraigq
+  linted: 4k4fmb
+  text: 镜像里没有生成的页面了。
 leave-the-key-behind/messages.page.next:
   source: niopqf
   linted: c42g7j
@@ -288,9 +308,9 @@ one-tag-two-builds/task:
     让 Deployment 的所有 Pod 都运行原来的构建版本，并且以后无论怎么推送都不受影响。
 one-tag-two-builds/steps.price, pinned:
   source: 3tl9jt
-  linted: kjxy5p
+  linted: ejbmjo
   text: |-
-    茶的价格是 3 EUR，但有人用同一标签推送了测试版，茶成了免费的。让 `shop` 的四个副本都运行原来的构建，且不受以后任何推送的影响。
+    茶的价格是 3 EUR，但有人用同一标签推送了测试版，茶成了免费的。把 `shop` 的四个副本都固定到原来那次构建，以后无论谁再推送都不受影响。
 
     `for pod in $(kubectl get pods -o name); do echo $pod; kubectl exec $pod -- curl -s localhost; done`
 one-tag-two-builds/checks.price.title:
@@ -394,15 +414,15 @@ pull-secret/task:
     [[1]]
 pull-secret/steps.running, image:
   source: yyt8c1
-  linted: 3kzsrz
+  linted: afypua
   text: |-
-    命名空间 `billing` 中的 Deployment `invoices` 无法启动。用 `registry.corp.example` 的账号 `cluster` 和密码 `pull-4417`，让它现有的镜像运行起来。
+    命名空间 `billing` 中的 Deployment `invoices` 起不来。镜像仓库 `registry.corp.example` 的账号是 `cluster`，密码是 `pull-4417`，用它们把镜像跑起来。
 
     `kubectl get pods -n billing`
 pull-secret/steps.future:
   source: ntq3l3
-  linted: ufbfnc
-  text: 以后还会有更多工作负载。让 `billing` 中的新 Pod 无需在清单中添加任何内容，就能从 `registry.corp.example` 拉取镜像。
+  linted: gmt1tc
+  text: 以后还会有更多工作负载。`billing` 中的新 Pod 都要能从 `registry.corp.example` 拉取镜像，而且不用改各自的清单。
 pull-secret/checks.running.title:
   source: mvlksx
   linted: b0tl51

@@ -11,18 +11,14 @@ before-and-beside/task:
 
     两者都可以使用 `busybox:1.37`。完成标准：Job 的状态为 `Complete`，且 `kubectl logs job/export -c shipper` 列出了导出的客户。
 before-and-beside/steps.fetched:
-  source: sx8uer
-  linted: 86j0jx
-  text: Job 中的程序需要顾客名单，而你不能修改这个程序。添加 `busybox:1.37` 容器 `fetch`，在程序启动前执行完 `wget -O /work/customers.txt http://crm/`，再点击“**提交配置**”。
-before-and-beside/steps.shipped:
-  source: kaky4t
-  linted: hrm1nc
-  text: 程序只把导出的顾客记到文件里。添加 `busybox:1.37` 容器 `shipper`，在程序运行期间一直用 `tail -F /work/export.log` 输出这些记录。
-before-and-beside/steps.complete:
-  source: z3f2ff
-  linted: dfh0cj
+  source: h3mu8o
+  linted: 7et5se
+  text: Job 中的程序缺了顾客名单就会失败。添加 `busybox:1.37` 容器 `fetch`，在程序启动前执行完 `wget -O /work/customers.txt http://crm/`，再点击“**提交配置**”。
+before-and-beside/steps.shipped, complete:
+  source: cqyt3n
+  linted: pm3kcu
   text: |-
-    日志有了，但 Job `export` 还得结束。让它在程序运行完后变为 `Complete`。
+    程序只把日志写进文件，`kubectl logs` 看不到。添加 `busybox:1.37` 容器 `shipper`，在程序运行期间执行 `tail -F /work/export.log`，同时 Job 仍要能正常完成。
 
     `kubectl get jobs,pods`
 before-and-beside/checks.fetched.title:
@@ -178,6 +174,18 @@ limited-job/task:
     - 5 分钟后停止整个 Job。
 
     点击“**提交配置**”会替换这个 Job。用 `kubectl get pods --watch` 观察它的运行情况。
+limited-job/steps.batches:
+  source: a29rsz
+  linted: dr9jxe
+  text: 这个容器每运行一次就缩放一批照片，现在有六批要处理。把 `job.yaml` 改成名为 `thumbnails` 的 Job，每次并行处理两批，再点击“**提交配置**”。
+limited-job/steps.retries:
+  source: av4qta
+  linted: h3gvvf
+  text: 遇到损坏的照片，整批就会失败。总共允许重试三次，每次都用新的 Pod，这样失败的日志还能查到。
+limited-job/steps.deadline:
+  source: xeua22
+  linted: 83ht6b
+  text: 卡死的批次不会失败，也就不消耗重试次数。给整个 Job 加上五分钟的时限。
 limited-job/checks.batches.title:
   source: 6ry4ur
   linted: drc1xu
@@ -202,6 +210,10 @@ limited-job/messages.batches/parallel.expected:
   source: 8wo2jv
   linted: luksmv
   text: 有名为 thumbnails 的 Job，同时运行 2 个 Pod
+limited-job/messages.batches/parallel.happened:
+  source: himswh
+  linted: ovl9ix
+  text: 没有名为 `thumbnails` 且每次运行两个 Pod 的 Job。
 limited-job/messages.batches/parallel.next:
   source: 9dfw8s
   linted: fowy83
@@ -210,6 +222,10 @@ limited-job/messages.batches.expected:
   source: 78trvp
   linted: r8z1sx
   text: 6 个 Pod 成功
+limited-job/messages.batches.happened:
+  source: qthy3g
+  linted: vvstsj
+  text: Job 完成的批次不是恰好六个。
 limited-job/messages.batches.next:
   source: drj2bp
   linted: 9oleya
@@ -234,6 +250,10 @@ limited-job/messages.retries/pods.expected:
   source: zfqn9l
   linted: 7p3h9h
   text: 每次重试都用新的 Pod
+limited-job/messages.retries/pods.happened:
+  source: dh0sqn
+  linted: 4f74hn
+  text: 重试时会在同一个 Pod 里重启容器。
 limited-job/messages.retries/pods.next:
   source: khmmk1
   linted: 1ows2j
@@ -242,14 +262,18 @@ limited-job/messages.deadline.expected:
   source: hihyvw
   linted: 83r7nk
   text: Job 的时限为 300 秒
+limited-job/messages.deadline.happened:
+  source: l6dbsk
+  linted: 05ynfx
+  text: 整个 Job 没有设置 300 秒的时限。
 limited-job/messages.deadline.next:
   source: 9fcgxf
   linted: io883q
   text: 查看 `kubectl get job thumbnails -o yaml`。写在 `template` 里的时限是对每个 Pod 单独计算的。
 limited-job/hints.0:
-  source: khgv3s
-  linted: 42lzg1
-  text: 参照本章的 `migrate.yaml` 来写。Pod 的 `spec` 要移到 `spec.template.spec`。
+  source: rjhjdh
+  linted: hl3qb4
+  text: 'Job 使用 `apiVersion: batch/v1`。Pod 的 `spec` 要移到 `spec.template.spec`。'
 limited-job/hints.1:
   source: uszla9
   linted: 5a64fu
@@ -269,6 +293,17 @@ overlapping-backups/task:
     修改 `backup.yaml`，保证同一时间只有一个备份在运行。备份偶尔会卡死，不能让它一直挡着后面的备份，所以 Job 运行满 3 分钟就要判为失败。
 
     点击“**提交配置**”会重建 CronJob。执行 `sleep 240`，然后再次列出 Job。
+overlapping-backups/steps.alone:
+  source: kh1u8y
+  linted: k2wt3l
+  text: |-
+    备份每分钟启动一次，现在一次却要 80 秒，两个备份同时跑，拖慢了数据库。修改 `backup.yaml`，保证同一时间只有一个备份，再点击“**提交配置**”。
+
+    `kubectl get jobs`
+overlapping-backups/steps.hang:
+  source: g1g549
+  linted: 5vhpvt
+  text: 这样一来，只要有一个备份卡死，后面的就全被堵住了。给 Job 设置时限，最多三分钟就判定失败。
 overlapping-backups/checks.alone.title:
   source: lfdacm
   linted: qeednl
@@ -293,6 +328,10 @@ overlapping-backups/messages.alone.observed:
   source: w7wy89
   linted: t00jte
   text: 有两个同时运行
+overlapping-backups/messages.alone.happened:
+  source: c7pxug
+  linted: ktml5r
+  text: 有两个备份同时在运行。
 overlapping-backups/messages.alone.next:
   source: woe6oj
   linted: gi3f72
@@ -301,6 +340,10 @@ overlapping-backups/messages.hang.expected:
   source: 6p9yvb
   linted: byvjz0
   text: 3 分钟后，卡死的备份对应的 Job 已经失败
+overlapping-backups/messages.hang.happened:
+  source: uj20w9
+  linted: me5uqw
+  text: 三分钟过去了，卡死的备份 Job 还没有失败。
 overlapping-backups/messages.hang.next:
   source: panzw5
   linted: 1nqd7h
@@ -309,6 +352,10 @@ overlapping-backups/messages.finishes/schedule.expected:
   source: 9lkq9v
   linted: dmdmwr
   text: 原来的时间表
+overlapping-backups/messages.finishes/schedule.happened:
+  source: ta1zbm
+  linted: 7not81
+  text: 备份不再是每分钟一次了。
 overlapping-backups/messages.finishes/schedule.next:
   source: 9krair
   linted: c2fl7c
@@ -321,6 +368,10 @@ overlapping-backups/messages.finishes.observed:
   source: 4zj8xl
   linted: rnkvis
   text: 一个都没完成
+overlapping-backups/messages.finishes.happened:
+  source: 9v26xp
+  linted: uy81rw
+  text: 现在没有一个备份能跑完。
 overlapping-backups/messages.finishes.next:
   source: 9w76r9
   linted: kr7hcb
@@ -350,17 +401,17 @@ the-right-kind/task:
 
     点击“**提交配置**”会先删除旧的工作负载，再创建你写的。
 the-right-kind/steps.nodes:
-  source: eudhks
-  linted: 886w21
+  source: 4x0pbd
+  linted: wmg8tt
   text: |-
-    每个节点都需要恰好一个 `disk-watch`，以后加入的节点也一样。在 `workloads.yaml` 中给它换成合适的类型，保留名称和命令，再点击“**提交配置**”。
+    每个节点都需要恰好一个 `disk-watch`，以后加入的节点也一样。在 `workloads.yaml` 中给它换成合适的类型，再点击“**提交配置**”。
 
     `kubectl get pods -o wide`
 the-right-kind/steps.once:
-  source: 0o0wa4
-  linted: v4zbc5
+  source: 9f0a2n
+  linted: crz7t3
   text: |-
-    `migrate` 在一遍遍地修改数据库表结构。让它成功一次就结束，名称和命令不变。
+    `migrate` 在一遍遍地修改数据库表结构。把它改成成功一次就结束。
 
     `kubectl get pods`
 the-right-kind/checks.nodes.title:

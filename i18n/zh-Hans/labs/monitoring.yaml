@@ -11,17 +11,13 @@ first-queries/task:
 
     容器重启时，查询结果必须仍然正确；流量变化后，结果必须在五分钟内跟上。点击“**提交配置**”会执行这两条查询。
 first-queries/steps.traffic:
-  source: 3wmiuf
-  linted: uct1ey
-  text: 让 `traffic.promql` 返回 `catalog`、`cart` 和 `search` 的每秒请求数，即三条带 `job` 标签的序列，然后点击“**提交配置**”。
-first-queries/steps.missing:
-  source: atl74q
-  linted: wfhv13
-  text: 有些商品目录的链接失效了。让 `missing.promql` 返回一个数：`catalog` 每秒有多少请求返回 404。
-first-queries/steps.later:
-  source: 9zayzx
-  linted: fw7f8i
-  text: 接下来流量上涨，随后一个容器重启。两条查询都要在五分钟内跟上变化，重启时也要保持正确。
+  source: 44zxdn
+  linted: vfa0wb
+  text: 你想知道 `catalog`、`cart` 和 `search` 哪个最忙。在 `traffic.promql` 中查询它们的每秒请求数，结果应是三条带 `job` 标签的序列，然后点击“**提交配置**”。
+first-queries/steps.missing, later:
+  source: ugfukm
+  linted: 02pxf1
+  text: 有些链接失效了。在 `missing.promql` 中查出一个数：`catalog` 每秒有多少请求返回 404。随后两条查询还要经受流量上涨和容器重启的检验。
 first-queries/checks.traffic.title:
   source: xquj2x
   linted: s4w8s3
@@ -158,9 +154,9 @@ the-slow-tier/task:
 
     把 `curl http://203.0.113.10` 的耗时降到半秒以内，其余四个服务不要动。
 the-slow-tier/steps.fast:
-  source: la5za7
-  linted: o3kjxb
-  text: 打开页面要一秒：`storefront` 调用 `catalog` 和 `checkout`，后者再调用 `stock` 和 `pricing`。只改一个服务，不动它的镜像、命令和环境变量，让 `curl http://203.0.113.10` 的耗时低于半秒。
+  source: attxrw
+  linted: mmx6u6
+  text: 削减成本之后，打开页面要一秒：`storefront` 调用 `catalog` 和 `checkout`，后者再调用 `stock` 和 `pricing`。找出拖慢页面的那个服务，把 `curl http://203.0.113.10` 的耗时降到半秒以内。
 the-slow-tier/checks.fast.title:
   source: z9uyv2
   linted: r3mlhw
@@ -260,6 +256,14 @@ write-the-alert/task:
     - 夜里大约每分钟一个请求。书店会在夜里停业备份，不必为此叫醒你。
 
     请求经过代理（`job="ingress-controller"`）到达 Pod（`job="shop"`），两边都有请求计数。点击“**提交配置**”会校验并加载你的文件。
+write-the-alert/steps.outages:
+  source: ckimeq
+  linted: 0miz8u
+  text: 你要为一家网店（`job="shop"`）值班，它前面有一层代理（`job="ingress-controller"`），平时就有 6% 的请求返回 5xx。修改 `alerts.yaml`，每次故障都要在 6 分钟内发出紧急告警，再点击“**提交配置**”，用八天的数据测试。
+write-the-alert/steps.days, nights:
+  source: ba41tp
+  linted: cbbf6a
+  text: 接下来要消除误报。不超过 90 秒的错误尖峰不该告警，夜间备份也不该告警：白天每秒至少有 2 个请求，那时每分钟只有一个。
 write-the-alert/checks.outages.title:
   source: z93dyh
   linted: 3pa6y3

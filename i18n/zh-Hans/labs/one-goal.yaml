@@ -739,9 +739,9 @@ no-network-no-cluster/story.client:
   linted: 69brbz
   text: 客户端开始向 Service 发送请求。
 no-network-no-cluster/hints.0:
-  source: uy3acb
-  linted: 38oox5
-  text: 对照本章列出的三项设置，检查 DaemonSet。节点上没有 Pod 网络时，它的 Pod 能启动吗？
+  source: s2nsok
+  linted: 702ceo
+  text: 节点还没有 Pod 网络时，这个 DaemonSet 的 Pod 能启动吗？
 no-network-no-cluster/hints.1:
   source: aldizv
   linted: bepas6

@@ -1,14 +1,12 @@
 first-running/task:
-  source: yqsqlf
-  linted: 28skwh
+  source: rpzwts
+  linted: prf4qd
   text: |-
     # 一个镜像拉取很慢时，Pod 如何启动
 
     Pod `pair` 有两个容器，没有探针，两个镜像在节点上都还没有。`light` 排在前面，拉取它的镜像大约需要 3 秒，`heavy` 的镜像则需要大约 30 秒。其他步骤总共约一秒。
 
-    预测每个容器何时开始运行。然后针对 `kubectl apply` 之后的三个时刻填表，注意区分节点上的实际情况和 API 报告的状态。
-
-    点击“**提交配置**”，观察 Pod 的启动过程。
+    预测每个容器何时开始运行。然后描述 `kubectl apply` 之后三个时刻的状态，注意区分节点上的实际情况和 API 报告的状态。
 first-running/predictions.light-runs.ask:
   source: r6kqyh
   linted: lo9x3v
@@ -206,9 +204,9 @@ first-running/messages.shown/one-is-enough.next:
   linted: j1c1z2
   text: heavy 的镜像还在拉取，所以容器还没创建。想一想 kubelet 上一次写入状态是什么时候。
 first-running/hints.0:
-  source: dffs4x
-  linted: 65eta3
-  text: 仿照正文画一条时间线，两次拉取分别用时 3 秒和 30 秒。
+  source: z4b99v
+  linted: mqxh9l
+  text: 画一条时间线，两次拉取分别耗时 3 秒和 30 秒。
 first-running/hints.1:
   source: 8c9cmw
   linted: m8fanu
@@ -456,8 +454,8 @@ from-nothing/simplified.0:
   linted: 7bf5g5
   text: 无论限制值是多少，示例应用的内存用量都一样。
 sequence/task:
-  source: v33amo
-  linted: 2f46ir
+  source: tdh1v3
+  linted: 3597r6
   text: |-
     # 排出 Pod 的创建顺序
 
@@ -466,8 +464,6 @@ sequence/task:
     1. 把十二个步骤按发生的先后排序。
     2. 指出其中七个步骤分别由哪个组件执行。
     3. 同事为这个过程写了一篇 wiki 草稿，标出其中错误的说法。
-
-    点击“**提交配置**”并打开“**事件**”视图（在页面的 ⋯ 菜单中显示集群工具），把你的答案与实际过程对照一下。
 sequence/predictions.order.ask:
   source: woehv9
   linted: 1vpm93
@@ -681,9 +677,9 @@ sequence/messages.who.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 sequence/messages.who.next:
-  source: pvgymm
-  linted: a3f1dh
-  text: 每个控制器创建的都是比自己低一级的对象。点击“提交配置”，在“事件”视图中找到这一步。
+  source: 03mrg4
+  linted: bvt1r9
+  text: 每个控制器只创建比自己低一级的对象。
 sequence/messages.who/node-binds.expected:
   source: bd7x46
   linted: q0q7zh
@@ -783,6 +779,49 @@ ten-broken-pods/task:
     记下每个 Pod 卡在哪个阶段，然后改正有问题的配置，让十个 Pod 都运行各自的应用，并在一分钟内就绪。提交修改后的清单之前，要先删除对应的 Pod。
 
     镜像的启动命令是 `web-app`，它通过 `/ready` 报告是否就绪，不需要 Init 容器做任何准备。
+ten-broken-pods/steps.admission:
+  source: 4p6lv6
+  linted: dy486q
+  text: '`broken.yaml` 里有十个名为 `app` 的 Pod，各在一个命名空间，各有一处故障。点击“**提交配置**”，先修复被 API 服务器拒绝的那两个。'
+ten-broken-pods/steps.scheduling:
+  source: 3a1y1x
+  linted: zfgh36
+  text: |-
+    十个 Pod 都创建出来了，接下来要分配节点。找出没分到节点的那个，在文件中改正。
+
+    `kubectl get pods -A -o wide`
+ten-broken-pods/steps.volumes, network:
+  source: uu0x18
+  linted: y0t3dw
+  text: |-
+    启动容器之前，kubelet 要先准备好卷和网络。找出卡在这一步的两个 Pod 并修复。
+
+    `kubectl get pods -A -o wide`
+ten-broken-pods/steps.image:
+  source: 39ontx
+  linted: ztr83f
+  text: |-
+    接下来 kubelet 需要镜像。有两个 Pod 拿不到镜像，原因各不相同，把它们都修好。
+
+    `kubectl get pods -A -o wide`
+ten-broken-pods/steps.init, start:
+  source: 6s3seu
+  linted: q5ul1x
+  text: |-
+    有两个 Pod 拿到了镜像，应用却始终没有启动。把它跑起来：启动命令是 `web-app`，不依赖 Init 容器的任何结果。
+
+    `kubectl get pods -A -o wide`
+ten-broken-pods/steps.readiness:
+  source: 9zy8j3
+  linted: 0two31
+  text: |-
+    最后一个 Pod 在运行，却接不到流量。应用通过 `/ready` 报告就绪状态，查查问题出在哪里。
+
+    `kubectl get pods -A -o wide`
+ten-broken-pods/steps.stages:
+  source: vfr020
+  linted: p9s1q2
+  text: 回想一下最初的文件。
 ten-broken-pods/predictions.stages.ask:
   source: htvjpx
   linted: omhz1h
@@ -948,9 +987,9 @@ ten-broken-pods/messages.stages.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 ten-broken-pods/messages.stages.next:
-  source: ic40no
-  linted: 9isdly
-  text: 这不是该 Pod 最先失败的阶段。先确认它存在并且分到了节点，再把它的事件与本章的步骤表对照一下。
+  source: oc9zjo
+  linted: f83nr0
+  text: 这不是该 Pod 最先失败的阶段。它创建出来了吗？分到节点了吗？事件里说了什么？
 ten-broken-pods/messages.stages/scheduler.observed:
   source: o6bl3z
   linted: vqv34v
@@ -1124,9 +1163,9 @@ ten-broken-pods/hints.0:
   linted: hg2ejq
   text: 先看 `kubectl get pods -A` 的 STATUS 列。有两个 Pod 不在列表里，原因要看点击“提交配置”后的输出。
 ten-broken-pods/hints.1:
-  source: fybn2o
-  linted: 6sngh7
-  text: 把正文中列出各阶段的表从上往下过一遍。有四个故障是名称写错了：镜像标签、命令、路径和 ConfigMap 各一个。
+  source: gapb0d
+  linted: 3pzq75
+  text: '`kubectl describe pod app -n NAMESPACE` 的末尾是事件。有四处故障是名称写错了：镜像标签、命令、路径和 ConfigMap。'
 ten-broken-pods/hints.2:
   source: z7c49r
   linted: 2ensu6

@@ -9,6 +9,18 @@ a-name-others-can-use/task:
     在集群 DNS 中，单个 Pod 的域名格式是 `HOSTNAME.SUBDOMAIN.NAMESPACE.svc.cluster.local`，前两段分别取自 Pod `spec` 中的 `hostname` 和 `subdomain` 字段。subdomain 的值必须与某个**无头 Service**（即设置了 `clusterIP: None` 的 Service）同名，而且这个 Service 要选中该 Pod。
 
     把这些都写进 `web.yaml`，程序监听的端口是 8080。点击“**提交配置**”，然后用 `kubectl exec web-0 -- nslookup web-0.web.default.svc.cluster.local` 测试。
+a-name-others-can-use/steps.resolves:
+  source: o4swbu
+  linted: bn6duc
+  text: Pod `web-0` 每次重建都会换 IP 地址，所以另一个团队想用名称访问它。
+a-name-others-can-use/steps.has-a-record, record-follows:
+  source: 2ank1l
+  linted: t4mlwh
+  text: Pod 设置了 `hostname` 和 `subdomain`，又有与子域同名的无头 Service 选中它，集群 DNS 就会为它发布记录。修改 `web.yaml`，给这个 Pod 配上域名 `web-0.web.default.svc.cluster.local`，再点击“**提交配置**”。
+a-name-others-can-use/steps.service-gives:
+  source: 3opj4c
+  linted: eoifiq
+  text: 你用的是无头 Service，所以 DNS 返回 Pod 的地址。
 a-name-others-can-use/predictions.resolves.ask:
   source: phj7rz
   linted: oek2cw
@@ -125,6 +137,10 @@ a-name-others-can-use/messages.has-a-record.expected:
   source: taqzdo
   linted: rn10c4
   text: web-0.web 解析为：{ip}
+a-name-others-can-use/messages.has-a-record.happened:
+  source: hxfktq
+  linted: 7gy4mq
+  text: '`web-0.web` 没有解析到 Pod 的地址。'
 a-name-others-can-use/messages.has-a-record.next:
   source: ubz3yw
   linted: o2bhkt
@@ -149,6 +165,10 @@ a-name-others-can-use/messages.no-subdomain.observed:
   source: rqbb6p
   linted: 5lx3oa
   text: Service web 已经存在，查询结果却是：{record}
+a-name-others-can-use/messages.no-subdomain.happened:
+  source: 1e4kzi
+  linted: j2phym
+  text: Service `web` 已经有了，`web-0.web` 却无法解析。
 a-name-others-can-use/messages.no-subdomain.next:
   source: 7fxswk
   linted: tj68sf
@@ -475,12 +495,12 @@ move-back-in/hints.0:
   linted: f5305f
   text: 删除从 `---` 到第二个 `containers:` 的六行。
 one-pod-or-two/task:
-  source: hjuas4
-  linted: 1nvrop
+  source: svsx78
+  linted: wxgkk4
   text: |-
     # 一个 Pod 还是两个？
 
-    一家书店的 Deployment `shop` 把 Web 服务器和它的数据库放在同一个 Pod 里运行。阅读 `shop.yaml`，预测两种情况下会发生什么：Deployment 扩容到三个副本，以及数据库发生故障。你可以点击“**提交配置**”创建这个 Deployment，动手试一试。
+    一家书店的 Deployment `shop` 把 Web 服务器和它的数据库放在同一个 Pod 里运行。阅读 `shop.yaml`，预测两种情况下会发生什么：Deployment 扩容到三个副本，以及数据库发生故障。
 
     接下来有六对容器，逐一判断它们是否应该放进同一个 Pod，并选出最关键的理由。其中几对的正确理由不止一个。
 one-pod-or-two/steps.databases:
@@ -1176,9 +1196,9 @@ shared-memory/steps.segments:
   linted: 0nptqr
   text: Pod `camera` 中的容器 `recorder` 把视频帧写入一段共享内存。
 shared-memory/steps.queue, memory:
-  source: r8h1fp
-  linted: du88af
-  text: '`encoder` 找不到 `recorder` 的共享内存和消息队列。让它能看到这两者，但不暴露给节点；保留 Pod `camera` 以及容器的名称和命令，再点击“**提交配置**”。'
+  source: 3ijtyb
+  linted: no0tsc
+  text: '`encoder` 找不到 `recorder` 的共享内存和消息队列，所以收不到视频帧。修改文件，使它能访问这两者，再点击“**提交配置**”。'
 shared-memory/predictions.segments.ask:
   source: yh92jg
   linted: 38s3y5
@@ -1320,16 +1340,16 @@ shared-memory/simplified.0:
   linted: 930wx0
   text: 两个脚本会创建、查找内存和队列，但并不真正传递视频帧。
 shared-or-private/task:
-  source: zzl95o
-  linted: 9xsphr
+  source: ykj146
+  linted: 2k7ktc
   text: |-
     # 弄清两个容器共享什么
 
     `pods.yaml` 定义了同一节点上的两个 Pod。Pod `pair` 有两个容器：`app`（nginx，在 `/data` 挂载了卷）和 `side`（没有挂载）。Pod `other` 用作对照。
 
-    填写两张表：每种 Linux 命名空间的共享范围，以及 `side` 能看到 `app` 的哪些内容。
+    预测每种 Linux 命名空间的共享范围，以及 `side` 能看到 `app` 的哪些内容。
 
-    要验证答案，可以点击“**提交配置**”，等 Pod 启动后比较命名空间的编号，编号相同就是同一个命名空间。把 `net` 依次换成其他类型：
+    要验证答案，可以在 ⋯ 菜单中显示集群工具，执行 `kubectl apply -f pods.yaml`，等 Pod 启动后比较命名空间的编号，编号相同就是同一个命名空间。把 `net` 依次换成其他类型：
 
     [[1]]
 shared-or-private/predictions.namespaces.ask:

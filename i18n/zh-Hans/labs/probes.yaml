@@ -24,20 +24,12 @@ database-down/steps.recovery:
   text: 数据库会在 90 到 150 秒后恢复。
 database-down/steps.no-restarts:
   source: jnpbqb
-  linted: 4r82ne
-  text: 修改 `api.yaml` 并点击“**提交配置**”，让最长 150 秒的故障不会导致任何容器重启。`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
-database-down/steps.withheld:
-  source: 5eruvo
-  linted: ub5diu
-  text: 用户的请求仍会发到无法提供服务的 Pod。在 30 秒内把这些 Pod 从 Service 中摘除：8080 端口的 `/ready` 会检查数据库，`/livez` 不会。
-database-down/steps.errors-end:
-  source: ln3sh8
-  linted: l4nf7f
-  text: Pod 还要能尽快恢复服务。让错误在数据库恢复后 10 秒内停止。
-database-down/steps.deadlock-seen:
-  source: 3vgu8w
-  linted: eia3vx
-  text: 故障过后，有一个容器卡死了，连 `/livez` 都不再响应。让它在 60 秒内被杀死。
+  linted: 7a08hn
+  text: 修改 `api.yaml` 并点击“**提交配置**”：即使数据库宕机 150 秒，容器也不能重启。`/livez` 只检查进程，`/ready` 和 `/healthz` 还会检查数据库。
+database-down/steps.withheld, errors-end, deadlock-seen:
+  source: hc49qg
+  linted: 8ip286
+  text: '`/ready` 已经失败，请求却还在发往这些 Pod：在 30 秒内把它们从 Service 中摘除，数据库恢复后 10 秒内再加回来。之后还会有一个容器卡死，确保 kubelet 在 60 秒内终止它。'
 database-down/predictions.restarted.ask:
   source: qmj56z
   linted: 9ry03f
@@ -904,6 +896,26 @@ four-mechanisms/task:
     给每个应用配置存活探针：应用出故障后，要在 60 秒内杀死它；应用健康时则绝不能误杀，哪怕 `web` 的响应延迟短暂增加 600 毫秒。测试会触发这些故障。
 
     文件达到指定时长没有更新，shell 命令 `test $(( $(date +%s) - $(stat -c %Y FILE) )) -lt SECONDS` 就会失败。探针不经过 shell，除非你运行 `sh -c`。
+four-mechanisms/steps.web:
+  source: 4a7peq
+  linted: aq0dj0
+  text: 四个应用偶尔会出故障，却没人发现，每个都需要能在 60 秒内作出反应的存活探针。先配置 `web`：它在 8080 端口提供 HTTP 服务，健康检查路径是 `/healthz`。改完后点击“**提交配置**”。
+four-mechanisms/steps.queue:
+  source: 3rpu3k
+  linted: oeuqr9
+  text: '`queue` 在 9000 端口使用私有协议，不认 HTTP 请求。给它配一个存活探针，要能发现它不再接受连接。'
+four-mechanisms/steps.rpc:
+  source: il97wx
+  linted: xllzbe
+  text: '`rpc` 在 50051 端口提供 gRPC 服务，包括标准的健康检查服务。给它配一个连卡死也能发现的存活探针。'
+four-mechanisms/steps.batch:
+  source: so2aei
+  linted: n2po4v
+  text: '`batch` 没有端口，但正常工作时每 5 秒更新一次 `/tmp/heartbeat`。用 shell 命令 `test $(( $(date +%s) - $(stat -c %Y FILE) )) -lt SECONDS` 给它写一个探针。'
+four-mechanisms/steps.redirect:
+  source: 2ztuuq
+  linted: 2586kr
+  text: 同事给 `web` 配的探针还在用旧路径。
 four-mechanisms/predictions.redirect.ask:
   source: f2i32n
   linted: wyvy4d
@@ -1000,6 +1012,10 @@ four-mechanisms/messages.web/port-only.observed:
   source: 28reqt
   linted: ugqsu1
   text: tcpSocket 探针一直成功
+four-mechanisms/messages.web/port-only.happened:
+  source: 463uds
+  linted: 6k2hfb
+  text: '`web` 出了故障，`tcpSocket` 探针却照样成功。'
 four-mechanisms/messages.web/port-only.next:
   source: 7phz21
   linted: 2296ax
@@ -1012,6 +1028,10 @@ four-mechanisms/messages.rpc/port-only.observed:
   source: 28reqt
   linted: ugqsu1
   text: tcpSocket 探针一直成功
+four-mechanisms/messages.rpc/port-only.happened:
+  source: 8a1nvn
+  linted: 71ukfb
+  text: '`rpc` 出了故障，`tcpSocket` 探针却照样成功。'
 four-mechanisms/messages.rpc/port-only.next:
   source: 7phz21
   linted: 2296ax
@@ -1025,9 +1045,9 @@ four-mechanisms/messages.queue/port-only.observed:
   linted: 7mtewi
   text: 探针一直成功
 four-mechanisms/messages.queue/port-only.next:
-  source: z9ht27
-  linted: a4nys1
-  text: 在这轮测试中，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
+  source: k4iwgb
+  linted: 1sp3fq
+  text: 应用出故障时，探针检查的东西会跟着失效吗？
 four-mechanisms/messages.batch/port-only.expected:
   source: k9o40r
   linted: fou4uj
@@ -1037,9 +1057,9 @@ four-mechanisms/messages.batch/port-only.observed:
   linted: 04hxrk
   text: 探针检查的是端口
 four-mechanisms/messages.batch/port-only.next:
-  source: ncdrkh
-  linted: k8s5ii
-  text: 在任务的表格中找到 batch。靠什么才能判断它还在工作？
+  source: 0xew8g
+  linted: 70whu6
+  text: 这个应用没有端口。唯一能说明它还在工作的迹象是什么？
 four-mechanisms/messages.web.expected:
   source: 982reh
   linted: haxxcj
@@ -1060,10 +1080,14 @@ four-mechanisms/messages.web/no-liveness.observed:
   source: 9z0g38
   linted: 81v9pa
   text: web 没有存活探针
+four-mechanisms/messages.web/no-liveness.happened:
+  source: sx0ax7
+  linted: 2v31cm
+  text: '`web` 出了故障，但没有存活探针来发现。'
 four-mechanisms/messages.web/no-liveness.next:
-  source: est6t4
-  linted: gq3d08
-  text: 在 `kubectl describe deployment` 的输出中找找 `Liveness` 这一行。探针可以检查什么，任务的表格里有说明。
+  source: ftr55c
+  linted: 7ojio6
+  text: 给它的容器添加 `livenessProbe`，从 `httpGet`、`tcpSocket`、`grpc` 和 `exec` 中选一种。
 four-mechanisms/messages.web/late.expected:
   source: jo30sw
   linted: 9m7tlt
@@ -1085,9 +1109,9 @@ four-mechanisms/messages.web/blind.observed:
   linted: 7mtewi
   text: 探针一直成功
 four-mechanisms/messages.web/blind.next:
-  source: z9ht27
-  linted: a4nys1
-  text: 在这轮测试中，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
+  source: k4iwgb
+  linted: 1sp3fq
+  text: 应用出故障时，探针检查的东西会跟着失效吗？
 four-mechanisms/messages.web/false-alarm.expected:
   source: nm87dx
   linted: wjqkke
@@ -1096,6 +1120,10 @@ four-mechanisms/messages.web/false-alarm.observed:
   source: z7hbph
   linted: 2u5b09
   text: '{probe}探针失败，容器在第 {afterSeconds} 秒被杀死'
+four-mechanisms/messages.web/false-alarm.happened:
+  source: 8bmlre
+  linted: zerzez
+  text: '`web` 本来是健康的，却在 {afterSeconds} 秒后被探针误杀。'
 four-mechanisms/messages.web/false-alarm.next:
   source: j0lbmp
   linted: 7kdcp5
@@ -1120,10 +1148,14 @@ four-mechanisms/messages.queue/no-liveness.observed:
   source: vpu23o
   linted: g98d17
   text: queue 没有存活探针
+four-mechanisms/messages.queue/no-liveness.happened:
+  source: ri0mz0
+  linted: 6htdb0
+  text: '`queue` 出了故障，但没有存活探针来发现。'
 four-mechanisms/messages.queue/no-liveness.next:
-  source: est6t4
-  linted: gq3d08
-  text: 在 `kubectl describe deployment` 的输出中找找 `Liveness` 这一行。探针可以检查什么，任务的表格里有说明。
+  source: ftr55c
+  linted: 7ojio6
+  text: 给它的容器添加 `livenessProbe`，从 `httpGet`、`tcpSocket`、`grpc` 和 `exec` 中选一种。
 four-mechanisms/messages.queue/late.expected:
   source: 44q83k
   linted: fb2kw4
@@ -1145,9 +1177,9 @@ four-mechanisms/messages.queue/blind.observed:
   linted: 7mtewi
   text: 探针一直成功
 four-mechanisms/messages.queue/blind.next:
-  source: z9ht27
-  linted: a4nys1
-  text: 在这轮测试中，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
+  source: k4iwgb
+  linted: 1sp3fq
+  text: 应用出故障时，探针检查的东西会跟着失效吗？
 four-mechanisms/messages.queue/false-alarm.expected:
   source: qlxtfe
   linted: yq1qtf
@@ -1156,10 +1188,14 @@ four-mechanisms/messages.queue/false-alarm.observed:
   source: z7hbph
   linted: 2u5b09
   text: '{probe}探针失败，容器在第 {afterSeconds} 秒被杀死'
+four-mechanisms/messages.queue/false-alarm.happened:
+  source: uh87xu
+  linted: tn4fiu
+  text: '`queue` 本来是健康的，却在 {afterSeconds} 秒后被探针误杀。'
 four-mechanisms/messages.queue/false-alarm.next:
-  source: ti4wjq
-  linted: uv9q6i
-  text: 在 `kubectl describe pod` 中查看探针的报错，再把它的协议和端口与任务的表格对照。
+  source: w90wgy
+  linted: aclz9k
+  text: 在 `kubectl describe pod` 中查看探针的报错，核对协议和端口。
 four-mechanisms/messages.rpc.expected:
   source: fawxon
   linted: dsjzsu
@@ -1180,10 +1216,14 @@ four-mechanisms/messages.rpc/no-liveness.observed:
   source: jj50ul
   linted: 0c7jbr
   text: rpc 没有存活探针
+four-mechanisms/messages.rpc/no-liveness.happened:
+  source: auuoyf
+  linted: xhagj9
+  text: '`rpc` 出了故障，但没有存活探针来发现。'
 four-mechanisms/messages.rpc/no-liveness.next:
-  source: est6t4
-  linted: gq3d08
-  text: 在 `kubectl describe deployment` 的输出中找找 `Liveness` 这一行。探针可以检查什么，任务的表格里有说明。
+  source: ftr55c
+  linted: 7ojio6
+  text: 给它的容器添加 `livenessProbe`，从 `httpGet`、`tcpSocket`、`grpc` 和 `exec` 中选一种。
 four-mechanisms/messages.rpc/late.expected:
   source: wn0h5b
   linted: 1xjn1o
@@ -1205,9 +1245,9 @@ four-mechanisms/messages.rpc/blind.observed:
   linted: 7mtewi
   text: 探针一直成功
 four-mechanisms/messages.rpc/blind.next:
-  source: z9ht27
-  linted: a4nys1
-  text: 在这轮测试中，看看应用是怎样出故障的。再把探针检查的内容与任务表格中对应的那一行对照。
+  source: k4iwgb
+  linted: 1sp3fq
+  text: 应用出故障时，探针检查的东西会跟着失效吗？
 four-mechanisms/messages.rpc/false-alarm.expected:
   source: pks8pg
   linted: h8rw6j
@@ -1216,10 +1256,14 @@ four-mechanisms/messages.rpc/false-alarm.observed:
   source: z7hbph
   linted: 2u5b09
   text: '{probe}探针失败，容器在第 {afterSeconds} 秒被杀死'
+four-mechanisms/messages.rpc/false-alarm.happened:
+  source: z8ivof
+  linted: cvb8t8
+  text: '`rpc` 本来是健康的，却在 {afterSeconds} 秒后被探针误杀。'
 four-mechanisms/messages.rpc/false-alarm.next:
-  source: ti4wjq
-  linted: uv9q6i
-  text: 在 `kubectl describe pod` 中查看探针的报错，再把它的协议和端口与任务的表格对照。
+  source: w90wgy
+  linted: aclz9k
+  text: 在 `kubectl describe pod` 中查看探针的报错，核对协议和端口。
 four-mechanisms/messages.batch.expected:
   source: b5w0zb
   linted: 1rhycj
@@ -1240,10 +1284,14 @@ four-mechanisms/messages.batch/no-liveness.observed:
   source: ri860f
   linted: x08m2l
   text: batch 没有存活探针
+four-mechanisms/messages.batch/no-liveness.happened:
+  source: vscwy5
+  linted: pi04w9
+  text: '`batch` 出了故障，但没有存活探针来发现。'
 four-mechanisms/messages.batch/no-liveness.next:
-  source: est6t4
-  linted: gq3d08
-  text: 在 `kubectl describe deployment` 的输出中找找 `Liveness` 这一行。探针可以检查什么，任务的表格里有说明。
+  source: ftr55c
+  linted: 7ojio6
+  text: 给它的容器添加 `livenessProbe`，从 `httpGet`、`tcpSocket`、`grpc` 和 `exec` 中选一种。
 four-mechanisms/messages.batch/late.expected:
   source: k9o40r
   linted: fou4uj
@@ -1276,6 +1324,10 @@ four-mechanisms/messages.batch/false-alarm.observed:
   source: z7hbph
   linted: 2u5b09
   text: '{probe}探针失败，容器在第 {afterSeconds} 秒被杀死'
+four-mechanisms/messages.batch/false-alarm.happened:
+  source: 706gsg
+  linted: 7esqnj
+  text: '`batch` 本来是健康的，却在 {afterSeconds} 秒后被探针误杀。'
 four-mechanisms/messages.batch/false-alarm.next:
   source: 15erk9
   linted: 7ncjn4
@@ -1285,9 +1337,9 @@ four-mechanisms/messages.same-apps.expected:
   linted: pped0g
   text: web、queue、rpc 和 batch 四个 Deployment 保持原有的镜像、参数和环境变量
 four-mechanisms/messages.same-apps.next:
-  source: ckraqa
-  linted: xh0vwh
-  text: 探针以外的内容有改动。撤销这些改动，或者点击“重置文件”恢复文件。
+  source: n6dqu3
+  linted: e3c14o
+  text: 探针以外的内容也被改动了，撤销这处改动。
 four-mechanisms/messages.worst-case.expected:
   source: 3aqt2m
   linted: m1zrnb
@@ -1305,9 +1357,9 @@ four-mechanisms/messages.other-mechanism.expected:
   linted: s9zhiw
   text: 探测机制适合 {app}
 four-mechanisms/messages.other-mechanism.next:
-  source: 778g5b
-  linted: 04w5w8
-  text: 探针与应用的协议或端口不符。把它与任务中的表格对照一下。
+  source: 3y8ixy
+  linted: 8fr7h4
+  text: 探针与应用的协议或端口不符。
 four-mechanisms/messages.too-late.expected:
   source: 3aqt2m
   linted: m1zrnb
@@ -1523,8 +1575,8 @@ frozen-shop/simplified.1:
   linted: 2n3m0u
   text: 繁忙期间，每个响应多花 2.5 秒。
 not-ready-not-unreachable/task:
-  source: l2cizy
-  linted: v6zxjz
+  source: 2ffrnk
+  linted: 4ikns4
   text: |-
     # 未就绪的 Pod 会怎样
 
@@ -1532,7 +1584,7 @@ not-ready-not-unreachable/task:
 
     预测一分钟后的情况。
 
-    想亲眼看看的话，点击“**提交配置**”，等 Pod 就绪后执行 `kubectl exec web -- touch /tmp/closed`。
+    想亲眼看看的话，在 ⋯ 菜单中显示集群工具，执行 `kubectl apply -f web.yaml`，等 Pod 就绪后执行 `kubectl exec web -- touch /tmp/closed`。
 not-ready-not-unreachable/predictions.service.ask:
   source: 6q995y
   linted: 1dsdle
@@ -1758,9 +1810,9 @@ not-ready-not-unreachable/story.new-clients:
   linted: 6txd3y
   text: 新的客户端发起连接，一个连 Service，一个连 Pod 的 IP
 not-ready-not-unreachable/hints.0:
-  source: 1435si
-  linted: pgu5nr
-  text: 顺着本章图中的四个步骤走一遍。哪一步会涉及容器、它的地址或已建立的连接？
+  source: imv5wq
+  linted: n6sahu
+  text: kubelet 把 Pod 标记为未就绪，Service 的端点和规则随之更新。这些会影响容器、它的地址或已建立的连接吗？
 not-ready-not-unreachable/hints.1:
   source: hv2fkx
   linted: joxe7a
@@ -1885,18 +1937,14 @@ slow-starter/steps.restarts:
   source: af4kux
   linted: qyjwbj
   text: 这个应用启动很慢，只有一个存活探针，每 10 秒请求一次 `/healthz`。
-slow-starter/steps.survives-start:
-  source: o5p40q
-  linted: k72u4v
-  text: 应用启动需要 40 到 200 秒。只修改 `app.yaml` 中的探针，让容器在启动期间不被杀死，再点击“**提交配置**”。
+slow-starter/steps.survives-start, serves:
+  source: g9hdza
+  linted: hnnrl0
+  text: 应用启动需要 40 到 200 秒。修改 `app.yaml` 中的探针并点击“**提交配置**”：应用要能顺利启动完，并在此后 30 秒内就绪。
 slow-starter/steps.hang-replaced:
   source: ahbx3o
-  linted: e65juc
-  text: 应用启动后随时可能卡死。让新容器在卡死后 30 秒内运行起来，其中包括留给旧容器退出的 5 秒。
-slow-starter/steps.serves:
-  source: v9g7ji
-  linted: uf6chf
-  text: 应用已经启动，就不该再让用户等。让 Pod 在应用开始监听后 30 秒内就绪。
+  linted: 914fy1
+  text: 应用启动后随时可能卡死。一旦卡死，新容器须在 30 秒内运行起来，其中包括旧容器退出所用的 5 秒。
 slow-starter/predictions.restarts.ask:
   source: xezrn5
   linted: u2733h

@@ -8,23 +8,19 @@ killed-without-a-limit/task:
 
     查出原因，让它运行起来。这个服务很重要，所以要让它的 QoS 类成为 `Guaranteed`。内存又很贵，所以等它运行后要测一下用量，内存限制不要超过实测值的 1.5 倍。
 killed-without-a-limit/steps.running:
-  source: 7ka9ye
-  linted: ep8540
+  source: pr7xvs
+  linted: nlq6zy
   text: |-
-    节点内存充足，`pricing.yaml` 也没设限制，`pricing` 却一启动就被杀死。不改应用本身和其他对象，让它持续运行，再点击“**提交配置**”。
+    节点内存充足，`pricing.yaml` 也没设限制，`pricing` 却一启动就被杀死。查明原因，改正文件，再点击“**提交配置**”。
 
     `kubectl get pods`
-killed-without-a-limit/steps.tight:
-  source: 5ctivh
-  linted: diqrg9
+killed-without-a-limit/steps.tight, guaranteed:
+  source: jhdwgr
+  linted: c1ic4i
   text: |-
-    内存很贵。测量 `pricing` 的实际用量，最多允许它使用该值的 1.5 倍。
+    每笔交易都依赖 `pricing`，但内存很贵。测出它的实际用量，把 QoS 类调成 `Guaranteed`，内存最多给到用量的 1.5 倍。
 
     `sleep 30; kubectl top pods`
-killed-without-a-limit/steps.guaranteed:
-  source: qd0dx4
-  linted: dedz1a
-  text: 每笔交易都依赖 `pricing`。让它的 Pod 的 QoS 类成为 `Guaranteed`，内存最多为实际用量的 1.5 倍。
 killed-without-a-limit/checks.running.title:
   source: 0ow61h
   linted: '944e81'
@@ -135,10 +131,10 @@ room-for-three/task:
 
     修改 `search.yaml`，让三个副本都运行起来，并且每个副本实际用到的 CPU 和内存都有保障。
 room-for-three/steps.running, honest:
-  source: 63urfn
-  linted: edbzcn
+  source: tsfkd0
+  linted: pp5e6a
   text: |-
-    `search` 的三个副本有两个始终起不来。查明原因，改正 `search.yaml` 并点击“**提交配置**”，让三个副本都能运行，繁忙时也不例外。
+    节点基本空闲，`search` 的三个副本却有两个始终起不来。查明原因，改正 `search.yaml` 并点击“**提交配置**”：三个副本都要运行，各自实际用到的资源也要有保障。
 
     `kubectl get pods`
 room-for-three/checks.running.title:
@@ -244,14 +240,13 @@ the-wrong-victim/task:
     报表任务归另一个团队管。修改 `orders.yaml`，做到只要有别的 Pod 超出请求值，哪怕只超一点，也无论其优先级多高，先被驱逐的也不会是 `orders`。
 
     测试时，执行 `kubectl apply -f report.yaml` 和 `sleep 30`。发生驱逐后，节点在 5 分钟内不会接收新 Pod。
-the-wrong-victim/steps.survives, room:
-  source: r6x5yv
-  linted: vgxhs2
-  text: 另一个团队的报表任务导致节点内存不足，kubelet 却驱逐了 `orders`。修改 `orders.yaml` 中的 `resources`，让报表任务仍能调度，但被驱逐的换成它，再点击“**提交配置**”。
-the-wrong-victim/steps.covered:
-  source: 5q9g3k
-  linted: 1zq6u9
-  text: 同节点的下一个 Pod 可能优先级更高，或者只略微超出请求。确保那时 `orders` 仍不会最先被驱逐。
+the-wrong-victim/steps.survives, room, covered:
+  source: d0n9s4
+  linted: rq726x
+  text: |-
+    另一个团队的报表任务导致节点内存不足，kubelet 却驱逐了 `orders`。查明为什么选中的是 `orders`，修改 `orders.yaml` 中的 `resources`，避免它再被优先驱逐，然后点击“**提交配置**”。
+
+    `kubectl get pods`
 the-wrong-victim/checks.survives.title:
   source: jeruwu
   linted: vr1m7u

@@ -9,6 +9,13 @@ expose-an-app/task:
     编辑 `service.yaml`，让集群内的 Pod 能通过 `http://catalog` 的 80 端口访问 catalog，而且只有集群内的 Pod 能访问。任何请求都不能落到 `orders` 上。
 
     点击“**提交配置**”，再用 `kubectl exec client -- wget -qO- http://catalog` 多测试几次。
+expose-an-app/steps.endpoints, responds, internal:
+  source: yyvl23
+  linted: s060yj
+  text: |-
+    其他 Pod 需要一个固定地址来访问 `catalog`，不能每次发布都变。修改 `service.yaml`，把 `http://catalog` 转发到它的 Pod 的 8080 端口，再点击“**提交配置**”。
+
+    `kubectl get pods --show-labels`
 expose-an-app/checks.endpoints.title:
   source: ov0mgi
   linted: vp370z
@@ -33,10 +40,30 @@ expose-an-app/checks.internal.proves:
   source: ozmv7i
   linted: n80gny
   text: 默认类型 ClusterIP 不对外开放任何入口。
+expose-an-app/messages.endpoints/orders.expected:
+  source: syk7gt
+  linted: l8e4eu
+  text: 端点中只有 catalog 的 Pod
+expose-an-app/messages.endpoints/orders.observed:
+  source: b05lk0
+  linted: 70pz3c
+  text: Service 指向了 orders 的 Pod
+expose-an-app/messages.endpoints/orders.happened:
+  source: zihihk
+  linted: 484d48
+  text: 发给 `catalog` 的请求现在会落到 `orders` 上。
+expose-an-app/messages.endpoints/orders.next:
+  source: 3izikr
+  linted: 398xgz
+  text: 执行 `kubectl get pods --show-labels`。哪个标签能区分这两个应用？
 expose-an-app/messages.endpoints/service.expected:
   source: zib0bf
   linted: skwxo3
   text: 有一个名为 catalog 的 Service
+expose-an-app/messages.endpoints/service.happened:
+  source: w1dxkf
+  linted: oqr0v6
+  text: 没有名为 `catalog` 的 Service。
 expose-an-app/messages.endpoints/service.next:
   source: 4hgbi3
   linted: i02m29
@@ -45,6 +72,10 @@ expose-an-app/messages.endpoints/pods.expected:
   source: 0g3dvt
   linted: ru0j2k
   text: 端点是 catalog 的两个 Pod
+expose-an-app/messages.endpoints/pods.happened:
+  source: 3nvbd2
+  linted: z9hydo
+  text: Service 的端点不是恰好那两个 `catalog` Pod。
 expose-an-app/messages.endpoints/pods.next:
   source: 7m4x57
   linted: p5pjei
@@ -53,6 +84,10 @@ expose-an-app/messages.endpoints/rollout.expected:
   source: qscfce
   linted: iuxijg
   text: 重新发布后，端点是 catalog 的新 Pod
+expose-an-app/messages.endpoints/rollout.happened:
+  source: xjvy7i
+  linted: lj2joi
+  text: 滚动更新后，Service 找不到新的 Pod。
 expose-an-app/messages.endpoints/rollout.next:
   source: 5pu3nu
   linted: 3mtj5n
@@ -61,6 +96,10 @@ expose-an-app/messages.responds/port.expected:
   source: r8c6st
   linted: oxd4a2
   text: Service catalog 上有 80 端口
+expose-an-app/messages.responds/port.happened:
+  source: 20sb3b
+  linted: ug1ipl
+  text: '`http://catalog` 访问的是 80 端口，Service 却没有这个端口。'
 expose-an-app/messages.responds/port.next:
   source: kmenq9
   linted: 6kwbbt
@@ -69,6 +108,10 @@ expose-an-app/messages.responds/target.expected:
   source: cxvoho
   linted: od55w4
   text: targetPort 是 Pod 监听的端口
+expose-an-app/messages.responds/target.happened:
+  source: kc8u0u
+  linted: 0zw7hv
+  text: Service 把请求转发到 {found} 端口，但 Pod 没有监听它。
 expose-an-app/messages.responds/target.next:
   source: 6krcmq
   linted: krkq2b
@@ -93,6 +136,10 @@ expose-an-app/messages.internal.expected:
   source: nmb0v1
   linted: 2pk11k
   text: 有一个名为 catalog 的 Service，类型为 ClusterIP
+expose-an-app/messages.internal.happened:
+  source: gi2nme
+  linted: bp32f9
+  text: 商品目录只供内部使用，却没有 ClusterIP 类型的 Service。
 expose-an-app/messages.internal.next:
   source: 6uu62k
   linted: ri98zl
@@ -137,17 +184,17 @@ fix-a-service/task:
 
     顺着请求的路径，找出 `service.yaml` 中的两处错误。改正后点击“**提交配置**”，再发送同样的请求，每一次都应该收到 `payments` Pod 的响应。
 fix-a-service/steps.endpoints:
-  source: 9emro9
-  linted: la1jd9
+  source: 7w9dr4
+  linted: lr6h27
   text: |-
-    `payments` 的两个 Pod 都在运行，这个请求却失败了。修正 `service.yaml`，让它只指向这两个 Pod，滚动更新后也一样，并且仍只供内部访问；然后点击“**提交配置**”。
+    `payments` 的两个 Pod 都在运行，这个请求却失败了。查明 Service 为什么找不到它们，改正 `service.yaml`，再点击“**提交配置**”。
 
     `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
 fix-a-service/steps.responds:
   source: r1o4rj
-  linted: tlwnan
+  linted: vwo6pq
   text: |-
-    Service 找到 Pod 了。沿着请求再查一跳，让它每次都能得到响应。
+    Service 找到 Pod 了。沿着请求再往下查一跳，直到每次请求都有响应。
 
     `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
 fix-a-service/checks.endpoints.title:
@@ -174,6 +221,22 @@ fix-a-service/checks.internal.proves:
   source: 9e6hqh
   linted: jxet7y
   text: 对集群内的客户端来说，ClusterIP 就够了。
+fix-a-service/messages.endpoints/orders.expected:
+  source: azyloo
+  linted: noxl5j
+  text: 端点中只有 payments 的 Pod
+fix-a-service/messages.endpoints/orders.observed:
+  source: b05lk0
+  linted: 70pz3c
+  text: Service 指向了 orders 的 Pod
+fix-a-service/messages.endpoints/orders.happened:
+  source: vslbkw
+  linted: 34bgzl
+  text: 发给 `payments` 的请求现在会落到 `orders` 上。
+fix-a-service/messages.endpoints/orders.next:
+  source: 3izikr
+  linted: 398xgz
+  text: 执行 `kubectl get pods --show-labels`。哪个标签能区分这两个应用？
 fix-a-service/messages.endpoints/pods.expected:
   source: gad8bz
   linted: 9aslmi
@@ -310,6 +373,17 @@ open-to-the-outside/task:
     - `preview` 面向测试人员，在每个节点上开一个端口就够了，用负载均衡器是浪费钱。
 
     你的终端在集群之外，所以两个 Service 都可以用 `curl` 测试。
+open-to-the-outside/steps.storefront:
+  source: 77v98h
+  linted: erv9qr
+  text: |-
+    Deployment `storefront` 的 Pod 监听 8080 端口，顾客还访问不到。给它创建同名的 Service，通过外部 IP 地址的 80 端口提供服务。
+
+    `kubectl get deployments,services`
+open-to-the-outside/steps.preview:
+  source: nkzdwz
+  linted: xgh21b
+  text: 测试人员要访问 `preview`，它也监听 8080，但再开一个负载均衡器要多花钱。给它创建同名的 Service，在每个节点上开放一个端口。
 open-to-the-outside/checks.storefront.title:
   source: ntmotk
   linted: ldjw8i
@@ -338,14 +412,22 @@ open-to-the-outside/messages.storefront/type.expected:
   source: tog5ug
   linted: pv7xks
   text: 有一个名为 storefront 的 Service，类型为 LoadBalancer
+open-to-the-outside/messages.storefront/type.happened:
+  source: 3k3o9a
+  linted: k7lhau
+  text: 还没有名为 `storefront` 且带负载均衡器的 Service。
 open-to-the-outside/messages.storefront/type.next:
-  source: 29debb
-  linted: u04u1e
-  text: 对照正文中的表格，检查 `kubectl get services` 的 TYPE 列。如果不对，可以删掉 Service 重新创建。
+  source: nzu19z
+  linted: 1mgt9z
+  text: 查看 `kubectl get services` 的 TYPE 列。类型不对就删掉 Service 重建。
 open-to-the-outside/messages.storefront/pods.expected:
   source: w7zb49
   linted: g6v1k0
   text: 端点是 storefront 的两个 Pod
+open-to-the-outside/messages.storefront/pods.happened:
+  source: dqfel4
+  linted: 3g3kvi
+  text: Service 的端点不是恰好那两个 `storefront` Pod。
 open-to-the-outside/messages.storefront/pods.next:
   source: c470qr
   linted: hc7eih
@@ -362,6 +444,10 @@ open-to-the-outside/messages.storefront/responds.expected:
   source: c62w2l
   linted: ylgsl0
   text: 收到外部 IP 上 80 端口的响应
+open-to-the-outside/messages.storefront/responds.happened:
+  source: dqahdo
+  linted: oh7y2t
+  text: 外部 IP 地址的 80 端口没有响应。
 open-to-the-outside/messages.storefront/responds.next:
   source: k830cz
   linted: bbm7mo
@@ -370,14 +456,22 @@ open-to-the-outside/messages.preview/type.expected:
   source: mknza4
   linted: b36gog
   text: 有一个名为 preview 的 Service，类型为 NodePort
+open-to-the-outside/messages.preview/type.happened:
+  source: uiytwk
+  linted: 2ebndg
+  text: 没有名为 `preview` 的 NodePort Service。
 open-to-the-outside/messages.preview/type.next:
-  source: 29debb
-  linted: u04u1e
-  text: 对照正文中的表格，检查 `kubectl get services` 的 TYPE 列。如果不对，可以删掉 Service 重新创建。
+  source: nzu19z
+  linted: 1mgt9z
+  text: 查看 `kubectl get services` 的 TYPE 列。类型不对就删掉 Service 重建。
 open-to-the-outside/messages.preview/pods.expected:
   source: nfqgqt
   linted: ffqta1
   text: 端点是 preview 的两个 Pod
+open-to-the-outside/messages.preview/pods.happened:
+  source: o5hrpr
+  linted: wwfpxh
+  text: Service 的端点不是恰好那两个 `preview` Pod。
 open-to-the-outside/messages.preview/pods.next:
   source: c470qr
   linted: hc7eih
@@ -394,6 +488,10 @@ open-to-the-outside/messages.preview/responds.expected:
   source: 55uujp
   linted: av9i7x
   text: 收到 worker-1 上节点端口的响应
+open-to-the-outside/messages.preview/responds.happened:
+  source: apx2ru
+  linted: 7frm94
+  text: '`worker-1` 上的节点端口没有响应。'
 open-to-the-outside/messages.preview/responds.next:
   source: k830cz
   linted: bbm7mo
@@ -406,6 +504,10 @@ open-to-the-outside/messages.private.observed:
   source: ysa317
   linted: sjdzey
   text: Service {found} 指向了这些 Pod
+open-to-the-outside/messages.private.happened:
+  source: bbqwsy
+  linted: e6lqkk
+  text: Service {found} 把内部的 `admin` Pod 暴露到了集群外。
 open-to-the-outside/messages.private.next:
   source: 44fady
   linted: tq22dq
@@ -431,9 +533,9 @@ open-to-the-outside/messages.preview/every-node.next:
   linted: xslbhq
   text: 设为 `Local` 时，只有运行着 preview Pod 的节点才会响应。删掉这项设置。
 open-to-the-outside/hints.0:
-  source: 0t7bt9
-  linted: y6qxnb
-  text: 两个应用需要不同类型的 Service。每种类型提供什么，见上一节的表格。
+  source: bs8bn1
+  linted: zktqju
+  text: 两个应用需要不同的 Service 类型。哪种会分到外部 IP 地址，哪种只在节点上开端口？
 open-to-the-outside/hints.1:
   source: wzjsax
   linted: yisgc5

@@ -1,18 +1,30 @@
 in-or-out/task:
-  source: a1g1e2
-  linted: 083mws
+  source: jw5mpq
+  linted: ptp78s
   text: |-
     # 让每个副本拥有自己的存储
 
-    先**预测**哪些存储能保留数据，以及下面五个系统该如何运行或访问：
+    修复 `orders.yaml`：现在 Pod 一删，数据就丢了。有两个副本时，每个新 Pod 都应沿用对应旧 Pod 的名称，并且**只拿到自己的**数据。如果改了资源类型，记得删除旧对象。
+
+    然后**预测**哪些存储能保留数据，以及下面五个系统该如何运行或访问：
 
     - **nginx** 用完全相同的副本提供网页。
     - **ZooKeeper** 有三个成员，各有各的数据，靠名称找到彼此。
     - **日志采集器**必须在每个节点上运行。
     - **MySQL** 的许可证只限一台机器使用，地址是 `192.0.2.10`。
     - **Zabbix** 运行在 `monitor.example.com` 上，负责监控集群。
-
-    然后修复 `orders.yaml`：现在 Pod 一删，数据就丢了。有两个副本时，每个新 Pod 都应沿用对应旧 Pod 的名称，并且**只拿到自己的**数据。如果改了资源类型，记得删除旧对象。
+in-or-out/steps.remembers, own-book:
+  source: o39gld
+  linted: k7p7ls
+  text: '`orders` 一换 Pod 就会丢掉 `/data`，而且很快要扩到两个副本。修改 `orders.yaml`，使每个新 Pod 都沿用前一个的名称和数据，再点击“**提交配置**”。'
+in-or-out/steps.survives:
+  source: mb27sd
+  linted: jt7uef
+  text: '`orders` 可以把文件存在三种地方，PVC 只是其中之一。'
+in-or-out/steps.systems:
+  source: s9v2qi
+  linted: 67m9lv
+  text: nginx 的副本完全相同；ZooKeeper 的成员各有名称和数据；日志采集器要在每个节点上运行。MySQL 和 Zabbix 留在集群外，地址分别是 `192.0.2.10` 和 `monitor.example.com`。
 in-or-out/predictions.systems.ask:
   source: xkaa4v
   linted: 6tiuk1
@@ -221,6 +233,10 @@ in-or-out/messages.remembers.observed:
   source: v6isd4
   linted: q9g364
   text: 有 {forgetful} 个丢了数据
+in-or-out/messages.remembers.happened:
+  source: z9kqkv
+  linted: 6phxni
+  text: 测试替换了 Pod，其中 {forgetful} 个丢了数据。
 in-or-out/messages.remembers.next:
   source: mjnruw
   linted: ypryhu
@@ -317,6 +333,22 @@ move-the-database/task:
     - `move.sh` 会启动新数据库，标签为 `app: db`。在脚本中补充命令，让**每一条**新连接都到达新数据库，无论连接来自哪个节点，也无论数据库的 Pod 是否替换过。一分钟后，旧机器就会关机。
 
     可以用 `kubectl exec shop -- nc -z -w 2 db 3306 && echo reached` 测试。
+move-the-database/steps.by-alias:
+  source: 3d1pk8
+  linted: mpuf3y
+  text: Pod `shop` 连接的是 `db:3306`，但数据库还在集群外。同事写了 `connect.yaml`，想把两者接通。
+move-the-database/steps.connected:
+  source: i5oncf
+  linted: wxsm5a
+  text: 没有选择器的 Service 会使用你手写的 EndpointSlice。修改 `connect.yaml`，把 `db:3306` 指向 `192.0.2.10` 上的数据库，再点击“**提交配置**”。
+move-the-database/steps.moved:
+  source: tdjvak
+  linted: hfv9an
+  text: '今晚 `move.sh` 会在带 `app: db` 标签的 Pod 中启动新数据库，一分钟后旧机器关机。在脚本里补上命令，把所有新连接切到这个 Pod，再点击“**提交配置**”演练一遍。'
+move-the-database/steps.both-lists:
+  source: g2x8d5
+  linted: sdk2e2
+  text: 假设脚本只添加了选择器。
 move-the-database/predictions.by-alias.ask:
   source: 0hzykt
   linted: u3m1yx
@@ -417,6 +449,10 @@ move-the-database/messages.connected.observed:
   source: 4nwab7
   linted: xsy4uf
   text: shop 连接不上
+move-the-database/messages.connected.happened:
+  source: cxtn49
+  linted: 3wnc71
+  text: 网店连不上 `db:3306`。
 move-the-database/messages.connected.next:
   source: dg26ww
   linted: k9ysyk
@@ -429,6 +465,10 @@ move-the-database/messages.connected/alias.observed:
   source: j82kfl
   linted: kvxnyc
   text: 名称 db 无法解析
+move-the-database/messages.connected/alias.happened:
+  source: 5nv7v8
+  linted: 2snv5m
+  text: 名称 `db` 无法解析。
 move-the-database/messages.connected/alias.next:
   source: 38463f
   linted: o3q5pt
@@ -441,6 +481,10 @@ move-the-database/messages.moved.observed:
   source: y7ifwa
   linted: 34a6cs
   text: 旧机器关机后，没有一条连接成功
+move-the-database/messages.moved.happened:
+  source: dthpwm
+  linted: w9woul
+  text: 旧机器关机后，所有连接都失败了。
 move-the-database/messages.moved.next:
   source: n5rqml
   linted: q1o031
@@ -453,6 +497,10 @@ move-the-database/messages.moved/half.observed:
   source: fyqq5s
   linted: sfqe8i
   text: '{tries} 条中有 {reached} 条到达'
+move-the-database/messages.moved/half.happened:
+  source: 6e55os
+  linted: rqamru
+  text: 旧机器关机后，{tries} 个连接中只有 {reached} 个成功。
 move-the-database/messages.moved/half.next:
   source: 6g70c1
   linted: 8ej1su
@@ -562,9 +610,9 @@ one-at-a-time/task:
     用 `kubectl get pods -o wide` 可以查到 Pod 所在的节点，再用 `ssh` 就能登录上去。
 one-at-a-time/steps.runs:
   source: fugmr2
-  linted: 875y25
+  linted: 41osd7
   text: |-
-    `db-0` 已经卡住几分钟了，你可以 `ssh` 到各节点。让它重新就绪，但任何时候都不能有两个数据库进程使用它的卷。
+    `db-0` 已经卡住几分钟了，你可以 `ssh` 到各节点排查。把它恢复到就绪状态，注意同一个卷上绝不能同时运行两个数据库进程。
 
     `kubectl get pods -o wide`
 one-at-a-time/steps.waits:
@@ -815,9 +863,9 @@ start-one-empty/steps.finds:
   linted: izhfkg
   text: StatefulSet `ledger` 从三个副本缩到了一个。每个副本都写过 `/data/entries`，但 `ledger-2` 的文件已损坏。
 start-one-empty/steps.replicas, empty:
-  source: 9l2xps
-  linted: d5oe8h
-  text: 把 StatefulSet `ledger` 恢复到三个就绪副本，并让 `ledger-2` 使用全新的空卷。`ledger-0` 要保持运行，它和 `ledger-1` 的数据都要保留。
+  source: lntn6a
+  linted: pobck5
+  text: StatefulSet `ledger` 要恢复到三个副本。其中只有 `ledger-2` 的文件损坏了，给它换一个全新的空卷。
 start-one-empty/predictions.finds.ask:
   source: vk5rqc
   linted: lcbtod

@@ -9,6 +9,20 @@ grow-and-protect/task:
     在 `gallery` 保持运行的前提下，把它扩容到 5Gi。然后确保即使有人误删了 PVC，照片也不会丢。
 
     两项结果都可以用 `kubectl get pvc,pv` 查看。
+grow-and-protect/steps.size:
+  source: wkrf9u
+  linted: bh1hmp
+  text: |-
+    PVC `photos` 当初只是试用，申请了 1Gi，现在快被顾客的照片占满了。在 `gallery` 不停机的情况下把它扩容到 5Gi。
+
+    `kubectl get pvc,storageclass`
+grow-and-protect/steps.kept:
+  source: pwoi1c
+  linted: k3ho0a
+  text: |-
+    这些照片只在这个卷上存了一份。确保即使有人误删 PVC，卷也能保留下来。
+
+    `kubectl get pv`
 grow-and-protect/checks.size.title:
   source: vsztdd
   linted: 4p0r3e
@@ -33,6 +47,10 @@ grow-and-protect/messages.size.expected:
   source: 1dwqsr
   linted: cyvddw
   text: 容量为 5Gi
+grow-and-protect/messages.size.happened:
+  source: 3dorej
+  linted: 28z0go
+  text: PVC `photos` 的容量不是 5Gi。
 grow-and-protect/messages.size.next:
   source: vk97to
   linted: px9rf9
@@ -45,6 +63,10 @@ grow-and-protect/messages.kept.observed:
   source: 1a9p01
   linted: 7oj3iq
   text: 卷随 PVC 一起删除了
+grow-and-protect/messages.kept.happened:
+  source: dk8fo3
+  linted: olyagw
+  text: 测试删除 PVC 后，卷也跟着被删了。
 grow-and-protect/messages.kept.next:
   source: j7rwg4
   linted: msk708
@@ -53,6 +75,10 @@ grow-and-protect/messages.pictures.expected:
   source: 7wzc2v
   linted: kgoyvl
   text: /data 中是原来的文件
+grow-and-protect/messages.pictures.happened:
+  source: jruw6r
+  linted: cvqa7p
+  text: '`gallery` 读不到照片了。'
 grow-and-protect/messages.pictures.next:
   source: h6wmcl
   linted: 2dnunq
@@ -69,6 +95,10 @@ grow-and-protect/messages.pictures/deleted.next:
   source: 05yihp
   linted: o1xbdq
   text: 删除无法撤销。重新开始，改从 `kubectl get pv` 的输出判断结果。
+grow-and-protect/milestones.allowed.gained:
+  source: owguqt
+  linted: 0gcvqe
+  text: StorageClass `disk` 的 PVC 现在可以扩容了。
 grow-and-protect/hints.0:
   source: w7vgtp
   linted: w6mth2
@@ -96,20 +126,13 @@ rescue-the-data/task:
     `claim.yaml` 是原来的 PVC 清单，直接提交只会得到一个新的空卷。把 PVC 连同原有的数据一起找回来。完成标准：下面的命令能输出一条真实的订单。
 
     [[1]]
-rescue-the-data/steps.bound:
-  source: xug4e8
-  linted: gl98r3
+rescue-the-data/steps.bound, data:
+  source: 2dtf5d
+  linted: 6nk252
   text: |-
-    脚本删除了 PVC `orders` 和 `orders-test`。恢复 `orders` 及其原有数据，留下的两个卷都不能删；直接提交 `claim.yaml` 只会得到空卷。
+    脚本误删了 PVC `orders` 和 `orders-test`，好在卷都还在。用 `claim.yaml` 重建 PVC `orders`，把应用原来的数据找回来。
 
     `kubectl get pv`
-rescue-the-data/steps.data:
-  source: mtg1f3
-  linted: 5w5xro
-  text: |-
-    PVC 找回了原来的卷。让 Deployment `orders` 读到以前的订单。
-
-    `kubectl exec deployment/orders -- cat /data/orders.txt`
 rescue-the-data/checks.bound.title:
   source: d13f0d
   linted: kbsr16
@@ -209,6 +232,13 @@ scratch-for-each/task:
     Pod 删除之后，这些文件就没用了。修改 `transcoder.yaml`，让每个副本都从 StorageClass `disk` 得到一个专属的 200Gi 卷，并且卷会随 Pod 一起删除。`kubectl explain pod.spec.volumes.ephemeral` 介绍了一种能做到这一点的卷。
 
     删除一个 Pod，同时观察 `kubectl get pods,pvc` 的输出。
+scratch-for-each/steps.running, own:
+  source: 4xctl6
+  linted: hib2p0
+  text: |-
+    `transcoder` 的两个副本争用同一个 PVC，其中一个一直 `Pending`。给每个副本在 `/scratch` 挂一个独立的 200Gi 卷，来自 StorageClass `disk`，随 Pod 一起删除，再点击“**提交配置**”。
+
+    `kubectl explain pod.spec.volumes.ephemeral`
 scratch-for-each/checks.running.title:
   source: 19hgpo
   linted: 2v1odz
@@ -225,6 +255,10 @@ scratch-for-each/messages.running.expected:
   source: rdlfhx
   linted: jdssl1
   text: 2 个就绪的副本
+scratch-for-each/messages.running.happened:
+  source: jgl1qr
+  linted: x5ye0w
+  text: '`transcoder` 没有两个就绪副本。'
 scratch-for-each/messages.running.next:
   source: un1boi
   linted: cyumyn
@@ -237,6 +271,10 @@ scratch-for-each/messages.own.observed:
   source: lgwp44
   linted: lkszoz
   text: 用的是其他类型的卷，或者没有卷
+scratch-for-each/messages.own.happened:
+  source: 84z6hk
+  linted: b5fat0
+  text: '`/scratch` 没有放在各 Pod 自己的 PVC 上，而节点的磁盘装不下 200Gi。'
 scratch-for-each/messages.own.next:
   source: ebh06h
   linted: 0m8vdz
@@ -281,12 +319,12 @@ write-a-class/task:
     StorageClass 的大部分字段都不能修改，所以点击“**提交配置**”会重建 StorageClass、PVC 和 Pod。用 `kubectl get pods,pvc,pv` 检查结果。
 write-a-class/steps.runs:
   source: myc4gm
-  linted: 5b007m
-  text: Pod `ledger` 处于 `Pending`。查明原因，修改 `class.yaml` 并点击“**提交配置**”，让它带着卷在 `worker-2` 上运行。
+  linted: ndgc1q
+  text: Pod `ledger` 一直 `Pending`。查明原因，改正 `class.yaml` 并点击“**提交配置**”：它要能挂上卷，在 `worker-2` 上运行。
 write-a-class/steps.grows:
   source: zwmwl9
-  linted: juhyga
-  text: 账本迟早会超过 1Gi。让这个 StorageClass 的 PVC 以后可以扩容。
+  linted: fxlbit
+  text: 账本迟早会超过 1Gi。给这个 StorageClass 开启 PVC 扩容。
 write-a-class/steps.kept:
   source: bk0li8
   linted: vc089i

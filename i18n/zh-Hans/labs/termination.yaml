@@ -665,14 +665,10 @@ kept-connections/task:
     `quotes.yaml` 中的注释说明了应用停止时的各项设置。修改 Pod 的停止方式，使 `kubectl rollout restart deployment/quotes` 不丢任何请求，并且旧 Pod 在 90 秒内消失，不会收到 SIGKILL。
 
     测试会在有流量的情况下执行一次滚动更新。
-kept-connections/steps.billing:
-  source: ipnqz7
-  linted: 0222wj
-  text: 每次滚动更新，`billing` 都会丢请求，这个客户端只存在于测试运行中。点击“**提交配置**”观察，然后只修改 Pod 的停止方式，让它那些耗时 4 秒的请求一个都不丢。
-kept-connections/steps.visitors, clean-exit:
-  source: dpuzrb
-  linted: 7vy5pu
-  text: 旧 Pod 还必须在 90 秒内退出，且不能靠 SIGKILL。每个请求都新建连接的 `visitors` 也不能丢请求。
+kept-connections/steps.billing, visitors, clean-exit:
+  source: zrn5bd
+  linted: ht8y7v
+  text: 客户端 `billing` 的请求要耗时 4 秒，每次滚动更新都会断掉几个。先点击“**提交配置**”观察一次测试，再调整 Pod 的停止方式，做到正常退出、不丢请求。
 kept-connections/checks.billing.title:
   source: 9hclgz
   linted: auihkl
@@ -1156,9 +1152,9 @@ order-it/messages.pairs.observed:
   linted: uufuw9
   text: 你的答案：{answered}
 order-it/messages.pairs.next:
-  source: hdz545
-  linted: 9x6jqg
-  text: 两个步骤之间有依赖，顺序才有保证。看看在本章的图中，两者之间是否有一串箭头相连。
+  source: lc2yin
+  linted: mvrdc8
+  text: 只有一步要等另一步完成，顺序才有保证。kubelet 和 kube-proxy 会互相等待吗？
 order-it/messages.pairs/service-first.expected:
   source: nguf9v
   linted: q1ve0n

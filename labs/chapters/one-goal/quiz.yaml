@@ -1,6 +1,6 @@
 unit:
   kind: predict-run
-  claims: [000-07]
+  claims: [000-07, 003-15]
   asksConfidence: true
   experiment: goal-one-node
   options: [two, one, chosen]

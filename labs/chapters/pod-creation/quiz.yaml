@@ -91,7 +91,7 @@ over-quota:
 
 order:
   kind: order
-  claims: [002-13, 002-14, 002-22]
+  claims: [002-13, 002-14, 002-21, 002-22, 002-23]
   experiment: creation-order
   steps: [started, pulled, ip, bound, stored]
   before: [[stored, bound], [bound, ip], [ip, pulled], [pulled, started]]

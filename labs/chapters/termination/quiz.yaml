@@ -159,7 +159,7 @@ no-data-lost:
 
 order:
   kind: order
-  claims: [002-28, 002-35, 004-73]
+  claims: [002-23, 002-24, 002-28, 002-35, 004-73]
   experiment: termination-order
   steps: [object-gone, term, exit, hook, timestamp]
   before: [[timestamp, hook], [hook, term], [term, exit], [exit, object-gone]]

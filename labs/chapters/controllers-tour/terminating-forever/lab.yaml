@@ -77,4 +77,7 @@ checks:
       - { object: configmap/texts, namespace: provider }
       - namespace: blog
         holds: size(cluster["buckets.storage.example"]) == 1
-prerequisites: { nothing-left: [gone] }
+prerequisites: { nothing-left: [gone], rent: [gone] }
+
+replies:
+  harms: [nothing-left, rent]

@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 4
 seed: 392
 answer: commands
+claims: [000-02, 000-03, 000-04, 001-02, 001-03, 001-06, 001-14, 004-58, 004-59]
 setUp:
   - |-
     kubectl apply -f - <<'EOF'

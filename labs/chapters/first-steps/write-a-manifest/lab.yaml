@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 2
 seed: 382
 answer: files
+claims: [002-09]
 reducedCluster: everyday
 editable: [pod.yaml]
 setUp: [kubectl create namespace shop, sleep 45]

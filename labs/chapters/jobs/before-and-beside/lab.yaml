@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 2
 seed: 443
 answer: files
+claims: [000-35, 000-40, 000-41, 001-72, 001-73, 003-34]
 simulatedOnly: process
 cluster:
   nodes:

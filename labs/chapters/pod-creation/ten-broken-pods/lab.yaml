@@ -29,6 +29,7 @@ predictions:
         kind: choice
         options: [admission, scheduling, volumes, network, image, init, start, readiness]
 
+picture: none
 checks:
   - id: stages
     points: 5

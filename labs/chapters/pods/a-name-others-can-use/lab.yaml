@@ -17,6 +17,31 @@ predictions:
   - { id: resolves, kind: choice, options: [all-pods, same-node, itself] }
   - { id: service-gives, kind: choice, options: [pod-ip, virtual, node-ip] }
 
+picture:
+  view: apps
+  apps:
+    - name: web-0
+      parts:
+        - {
+            kind: variable,
+            name: hostname,
+            command: "kubectl get pod web-0 -o jsonpath='{.spec.hostname}'",
+            wanted: web-0,
+          }
+        - {
+            kind: variable,
+            name: subdomain,
+            command: "kubectl get pod web-0 -o jsonpath='{.spec.subdomain}'",
+            wanted: web,
+          }
+        - kind: server
+          name: Service
+          command: "kubectl get service web -o jsonpath='clusterIP: {.spec.clusterIP}'"
+          matches: None$
+        - kind: server
+          name: DNS
+          command: kubectl exec web-0 -- nslookup web-0.web.default.svc.cluster.local | tail -n +3 | grep -oE 'NXDOMAIN|10\.[0-9.]+'
+          matches: ^10\.
 checks:
   - id: predict-resolves
     prediction: resolves

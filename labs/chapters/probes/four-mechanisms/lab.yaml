@@ -32,6 +32,7 @@ storyEvents: [Unhealthy, Killing, Started]
 predictions:
   - { id: redirect, kind: choice, options: [success, failure, nothing] }
 
+picture: none
 checks:
   - id: redirect
     prediction: redirect

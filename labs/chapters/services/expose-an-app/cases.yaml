@@ -28,7 +28,8 @@ wrong:
         -    app: catalog
         +    tier: backend
     fails: endpoints
-    message: endpoints/pods
+    message: endpoints/orders
+    move: harmful
   selects-the-hash:
     commands:
       - kubectl expose $(kubectl get rs -l app=catalog -o name) --name=catalog --port=80 --target-port=8080

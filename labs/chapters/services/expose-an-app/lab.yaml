@@ -102,3 +102,13 @@ checks:
       - { message: internal/exposed, unexposed: catalog }
   - { id: others, scope: true }
 prerequisites: { responds: [endpoints] }
+
+diagnoses:
+  - message: endpoints/orders
+    checks: [endpoints]
+    objects: endpointslices
+    selector: { kubernetes.io/service-name: catalog }
+    cel: objects.exists(s, s.endpoints != null && s.endpoints.exists(e, e.targetRef.name.startsWith("orders-")))
+
+replies:
+  harms: [endpoints/orders]

@@ -40,7 +40,8 @@ wrong:
         -    app: payments
         +    tier: backend
     fails: endpoints
-    message: endpoints/pods
+    message: endpoints/orders
+    move: harmful
   old-target-port:
     move: half-repair
     edits:

@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 3
 seed: 402
 answer: files
+claims: [001-11]
 reducedCluster: everyday
 editable: [service.yaml]
 setUp:
@@ -111,3 +112,13 @@ checks:
       - { message: internal/exposed, unexposed: payments }
   - { id: others, scope: true, critical: true }
 prerequisites: { responds: [endpoints] }
+
+diagnoses:
+  - message: endpoints/orders
+    checks: [endpoints]
+    objects: endpointslices
+    selector: { kubernetes.io/service-name: payments }
+    cel: objects.exists(s, s.endpoints != null && s.endpoints.exists(e, e.targetRef.name.startsWith("orders-")))
+
+replies:
+  harms: [endpoints/orders]

@@ -79,6 +79,27 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+picture:
+  view: apps
+  apps:
+    - name: storefront
+      parts:
+        - kind: server
+          name: Service
+          command: kubectl get service storefront -o jsonpath='{.spec.type}'
+          matches: ^LoadBalancer$
+        - kind: page
+          command: curl -s -m 2 http://$(kubectl get service storefront -o jsonpath='{.status.loadBalancer.ingress[0].ip}:80')
+          matches: ^Hello, world!
+    - name: preview
+      parts:
+        - kind: server
+          name: Service
+          command: kubectl get service preview -o jsonpath='{.spec.type}'
+          matches: ^NodePort$
+        - kind: page
+          command: curl -s -m 2 http://$(kubectl get service preview -o jsonpath='worker-1:{.spec.ports[0].nodePort}')
+          matches: ^Hello, world!
 checks:
   - id: storefront
     points: 2

@@ -2,7 +2,6 @@ schema: workbook.lab/v2
 version: 2
 seed: 153
 answer: files
-kind: calculation
 claims: [001-66, 001-67, 001-69, 001-70]
 cluster: { addOns: [local-path-provisioner] }
 reducedCluster:
@@ -40,6 +39,15 @@ predictions:
       - { id: restart, kind: choice, options: [yes, no] }
       - { id: deletion, kind: choice, options: [yes, no] }
 
+picture:
+  view: apps
+  apps:
+    - name: orders
+      parts:
+        - kind: database
+          name: PVC
+          command: kubectl get pvc -o jsonpath='{.items[*].metadata.name}'
+          matches: -orders-\d
 checks:
   - id: systems
     points: 3

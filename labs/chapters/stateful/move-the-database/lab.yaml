@@ -19,6 +19,7 @@ predictions:
   - { id: by-alias, kind: choice, options: [yes, no] }
   - { id: both-lists, kind: choice, options: [inside, both, outside] }
 
+picture: none
 checks:
   - id: by-alias
     prediction: by-alias

@@ -53,6 +53,7 @@ durationSeconds: 5
 replayPictures:
   - { view: linked, for: [kept] }
 
+picture: { view: provisioning, pod: gallery, claim: photos, growsTo: 5Gi }
 checks:
   - id: size
     points: 2
@@ -78,3 +79,7 @@ checks:
         object: persistentvolumeclaim/photos
         cel: "!has(object.metadata.deletionTimestamp)"
   - { id: others, scope: true, critical: true }
+
+replies:
+  milestones:
+    - { check: size, message: allowed, object: storageclass/disk, field: allowVolumeExpansion, equals: true }

@@ -17,6 +17,7 @@ right:
         +      storage: 1Gi
 wrong:
   new-volume:
+    move: harmful
     edits:
       claim.yaml: |
         -  volumeName: disk-c07

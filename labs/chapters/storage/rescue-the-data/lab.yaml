@@ -160,6 +160,7 @@ checks:
   - { id: others, scope: true, critical: true }
 
 replies:
+  harms: [bound]
   milestones:
     - check: bound
       message: available

@@ -35,6 +35,16 @@ mayChange:
   - PersistentVolumeClaim default/scratch
   - PersistentVolume pvc-*
 durationSeconds: 20
+picture:
+  view: apps
+  apps:
+    - name: transcoder
+      replicas: 2
+      parts:
+        - kind: database
+          name: ephemeral
+          command: kubectl get pvc -o json | jq -r '[.items[] | select(.metadata.ownerReferences) | .status.capacity.storage // "Pending"] | join(" + ")'
+          wanted: 200Gi + 200Gi
 checks:
   - id: running
     conditions:

@@ -2,6 +2,14 @@ terms:
   - { term: container runtime, chinese: 容器运行时 }
   - { term: control plane, chinese: 控制面 }
   - { term: worker node, chinese: 工作节点 }
+steps:
+  asked-runtime: This cluster's only documentation, `old-document.txt`, dates from 2017 and says that the nodes run Docker. Ask the cluster which container runtime they really use.
+  asked-health: |-
+    The document's health command now prints a warning. Try it, then ask one of the API server's own health endpoints instead.
+
+    `kubectl get componentstatuses`
+  asked-metrics: Heapster and the Dashboard have both been retired. Find out whether kubectl can show you how much CPU and memory the nodes use.
+  runtime, deprecated, metrics, nodes: Use what you have found to bring the document up to date.
 predictions:
   runtime:
     ask: Which container runtime does worker-2 use?
@@ -73,11 +81,13 @@ messages:
   asked-runtime:
     expected: output that names a node's runtime
     observed: not found in your commands ({found} so far)
+    happened: No command has shown the container runtime yet.
     next: The default node list omits the runtime. Add `-o wide`, or describe a node.
   asked-health:
     expected: the response from /readyz or /livez
     observed: not found in your commands ({found} so far)
-    next: The chapter fetches one of these paths from the API server. Look at its section “Troubleshooting”.
+    happened: No command has asked `/readyz` or `/livez` yet.
+    next: "`kubectl get --raw PATH` fetches any path from the API server."
   asked-health/componentstatuses:
     expected: the response from /readyz or /livez
     observed: only the deprecated componentstatuses
@@ -85,9 +95,10 @@ messages:
   asked-metrics:
     expected: output that shows whether the Metrics API exists
     observed: not found in your commands ({found} so far)
+    happened: No command has asked for metrics yet.
     next: Run `kubectl top nodes`. An error message also answers the question.
 hints:
-  - The chapter's section “Troubleshooting” has two of the commands.
+  - "`kubectl get` shows more columns with `-o wide`, and fetches any path with `--raw`."
   - The wide node list shows the runtime, `/readyz` reports health, and `kubectl top` works only if the Metrics API is installed.
   - Run `kubectl get nodes -o wide`, `kubectl get --raw /readyz`, `kubectl top nodes` and `kubectl get componentstatuses`. Then copy the answers from their output.
 simplified:

@@ -63,7 +63,7 @@ phrases:
 story:
   runs: node create.ts
 hints:
-  - Run `node create.ts` and read the error. Then compare the script's data with that of `by-kubectl`.
+  - The script is given an object `api`, whose methods `get`, `create`, `update` and `delete` each send one request. Run `node create.ts` and read the error, then compare its data with that of `by-kubectl`.
   - "`api.update` sends a PUT, which replaces an existing object. Creating one takes a POST to the collection."
   - Call `api.create(path, object)` and set `colour` to `"blue"`. The objects then differ in name, UID and field manager.
 simplified:

@@ -34,7 +34,7 @@ phrases:
   other-volume: another volume
 hints:
   - Look at the type of the volume in the file. How long does that type of volume last?
-  - The mount can stay as it is. Add a claim like `claim.yaml` in the chapter, but without its `storageClassName`, and change only the source of the volume `data`.
+  - The mount can stay as it is. Add a claim without a `storageClassName`, and change only the source of the volume `data`.
   - "Replace `emptyDir: {}` with `persistentVolumeClaim:` and, indented below it, `claimName: uploads`. The claim needs the access mode `ReadWriteOnce` and `storage: 2Gi`."
 simplified:
   - The volume is a directory on one node, and its size is not enforced. In a cloud, it would usually be a network disk.

@@ -2,11 +2,10 @@ terms:
   - { term: volume, chinese: 数据卷 }
   - { term: ConfigMap, chinese: 配置映射 }
 steps:
-  served: |-
-    nginx serves `/usr/share/nginx/html`, but your `index.html` is in the ConfigMap `homepage`. Edit `site.yaml` so that the same image serves your page, and press **Apply**.
+  served, updated: |-
+    nginx serves `/usr/share/nginx/html`, but your team edits its `index.html` in the ConfigMap `homepage`. Change `site.yaml` so that visitors get that page, including later edits, and press **Apply**.
 
     `kubectl exec deployment/site -- curl -s localhost`
-  updated: The page will change again. Make edits to the ConfigMap `homepage` appear within two minutes, without a restart.
 checks:
   served:
     title: nginx serves the page

@@ -1,6 +1,12 @@
 terms:
   - { term: ConfigMap, chinese: 配置映射 }
   - { term: Secret, chinese: 密钥 }
+steps:
+  currency: Each country will run this Deployment with its own currency. In `shop.yaml`, add a ConfigMap `shop-config` with the key `CURRENCY`, take the variable from there, and press **Apply**.
+  password: |-
+    The file is about to go into version control, with a password in it. Take `DB_PASSWORD` from the existing Secret `shop-db` instead.
+
+    `kubectl describe secret shop-db`
 checks:
   currency:
     title: CURRENCY comes from the ConfigMap
@@ -14,16 +20,20 @@ checks:
 messages:
   currency/stored:
     expected: "a ConfigMap shop-config with CURRENCY: EUR"
-    next: Press Apply, and compare `kubectl get configmap shop-config -o yaml` with `settings.yaml` in the chapter.
+    happened: "No ConfigMap `shop-config` has `CURRENCY: EUR`."
+    next: Add its manifest after a line with `---`, and put the key under `data`.
   currency/read:
     expected: a new Pod follows a change to CURRENCY in the ConfigMap
+    happened: A test changed `CURRENCY` in the ConfigMap, but a new Pod did not get that value.
     next: Read `Environment` in `kubectl describe pods`. Is the variable a fixed value, or a reference? If the Pod does not start, read its events.
   password:
     expected: a new Pod follows a change to DB_PASSWORD in the Secret
+    happened: A test changed the Secret, but a new Pod did not get the new password.
     next: Read `Environment` in `kubectl describe pods`. Is the variable a fixed value, or a reference? If the Pod does not start, read its events.
   private:
     expected: the password in the Secret only
     observed: a ConfigMap contains it
+    happened: Anyone who can read ConfigMaps can now see the password.
     next: Remove it from the ConfigMap, and refer to the Secret instead.
   password/file:
     expected: shop.yaml without the password in it

@@ -32,7 +32,7 @@ messages:
   named:
     expected: a network namespace named blue on worker-1
     observed: "`ip netns` does not list it"
-    next: Run `ip netns` on worker-1 to see which names exist. The chapter shows how `ns1` got its name.
+    next: Run `ip netns` on worker-1 to see which names exist. `ip netns add NAME` creates one.
   named/no-spaces:
     expected: a network namespace named blue on worker-1
     observed: you ran a command that starts with ipnetns, which does not exist

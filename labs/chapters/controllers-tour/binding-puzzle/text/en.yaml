@@ -77,6 +77,6 @@ phrases:
 hints:
   - Apply the claim and run `kubectl describe pvc archive`. Compare its class and access mode with the four volumes.
   - The claim needs the class of the volumes, and an access mode that a large enough volume supports. Delete the old claim before you apply the new one.
-  - "Set `storageClassName: disks` and `accessModes: [ReadWriteOnce]`. In the table, notes gets middle, team gets shared, films stays Pending, and cache gets a new volume once the Pod exists."
+  - "Set `storageClassName: disks` and `accessModes: [ReadWriteOnce]`. Of the other claims, notes gets middle, team gets shared, films stays Pending, and cache gets a new volume once the Pod exists."
 simplified:
   - A real volume on a node's local disk also names that node, and Pods that use it must run there.

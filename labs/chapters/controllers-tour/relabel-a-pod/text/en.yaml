@@ -2,6 +2,18 @@ terms:
   - { term: ReplicaSet, chinese: 副本集 }
   - { term: selector, chinese: 选择器 }
   - { term: label, chinese: 标签 }
+steps:
+  running: "`web-2`, one of three replicas, returns wrong responses. Its ReplicaSet and its Service both select the label `app=web`."
+  aside: |-
+    You want to inspect `web-2` while it still runs. Take it away from its users and its ReplicaSet.
+
+    `kubectl get pods --show-labels`
+  leaves: The ReplicaSet has created a replacement, so it has three Pods again.
+  back: |-
+    The fault was in another service. Return `web-2` to its ReplicaSet, and see which Pod has to go.
+
+    `kubectl get pods --show-labels`
+  traffic: Think back to when `web-2` ran without its label.
 predictions:
   running:
     ask: You remove the label from `web-2`. How many Pods are running in the namespace a minute later?
@@ -56,14 +68,17 @@ messages:
   aside:
     expected: web-2 is released by the ReplicaSet
     observed: it was not released
+    happened: "`web-2` still belongs to its ReplicaSet."
     next: Run `kubectl get pods --show-labels`. A trailing minus sign in `kubectl label` removes a label.
   back:
     expected: three Pods with app=web, including web-2
     observed: "{found}"
+    happened: "`web-2` is not one of the ReplicaSet's three Pods."
     next: Run `kubectl get pods --show-labels`. Does web-2 match the selector again?
   alive:
     expected: web-2 keeps running throughout
     observed: it was deleted or restarted
+    happened: "`web-2` was deleted or restarted."
     next: That destroys the state that you wanted to inspect. Start over and change only the Pod's label.
 story:
   ObjectReleased: The ReplicaSet releases {name}.

@@ -1,6 +1,16 @@
 terms:
   - { term: finalizer, chinese: 终结器 }
   - { term: namespace (Kubernetes), chinese: 命名空间 }
+steps:
+  holds: |-
+    The namespace `shop` was deleted and looks empty, but it is still `Terminating`.
+
+    `kubectl get namespace shop -o yaml`
+  gone, nothing-left, rent: |-
+    The shop rented storage through a `Bucket`, whose controller has since been switched off. Finish deleting `shop`, and end its rental, which is a ConfigMap in `provider`; `timeout 15 node FILE` runs a program briefly.
+
+    `kubectl get buckets -n shop -o yaml`
+  forced: Many web pages recommend a shortcut for a stuck namespace.
 predictions:
   holds:
     ask: What is the namespace waiting for?
@@ -53,14 +63,17 @@ messages:
   gone:
     expected: the namespace shop is gone
     observed: it still exists
+    happened: The namespace `shop` still exists.
     next: Read the conditions in `kubectl describe namespace shop`. Which finalizer remains, and whose job is it?
   nothing-left:
     expected: the Bucket photos is gone
     observed: it is still stored
+    happened: The Bucket `photos` is still stored.
     next: Run `kubectl get buckets -A -o yaml`, and look at the finalizers. If you forced the namespace away, recreate it to reach the Bucket.
   rent:
     expected: the rental of photos is canceled
     observed: it is still listed by `kubectl get configmaps -n provider`
+    happened: The provider still charges for `photos`.
     next: The finalizer stood for a cleanup. Read `bucket-operator.ts` to see what that was.
   others:
     expected: the Bucket texts and its rental still exist

@@ -3,6 +3,15 @@ terms:
   - { term: StatefulSet, chinese: 有状态集 }
   - { term: garbage collection, chinese: 垃圾回收 }
   - { term: EndpointSlice, chinese: 端点切片 }
+steps:
+  daemon-set: |-
+    A controller acts only when the cluster differs from the desired state. The DaemonSet `agent` has no Pods, so find out why, and give its controller a reason to create one.
+
+    `kubectl get daemonsets`
+  cron-job: Another controller watches the clock. Get it to create a Job for you every minute.
+  garbage-collector: The garbage collector deletes objects whose owner is gone. Create something that you can spare, and give the collector work.
+  namespace: One controller can remove everything that a team owns. Try the namespace controller on a namespace of your own.
+  reactions: Other changes wake other controllers. This cluster has no cloud provider.
 predictions:
   reactions:
     ask: Which controller writes first after each change, and what does it write? If no controller writes anything, choose None and Nothing.
@@ -84,10 +93,12 @@ messages:
   daemon-set:
     expected: a Pod of the DaemonSet agent
     observed: the controller has not done this yet
+    happened: The DaemonSet controller has created no Pod of `agent`.
     next: Compare NODE SELECTOR in `kubectl get daemonset` with `kubectl get nodes --show-labels`.
   cron-job:
     expected: a Job created by the CronJob controller
     observed: the controller has not done this yet
+    happened: The CronJob controller has created no Job.
     next: Run `kubectl get cronjobs,jobs`. Is there a CronJob, and has its schedule been due yet?
   cron-job/schedule:
     expected: a schedule that is due every minute
@@ -100,14 +111,17 @@ messages:
   garbage-collector:
     expected: a deletion by the garbage collector
     observed: the controller has not done this yet
+    happened: The garbage collector has deleted nothing.
     next: The garbage collector acts when an owner disappears. Which objects own others, and which could you spare?
   namespace:
     expected: a deleted namespace
     observed: the controller has not done this yet
+    happened: The namespace controller has removed no namespace.
     next: Run `kubectl get namespaces`. This controller has nothing to do until one of them is terminating.
   shop-open:
     expected: two ready Pods of shop
     observed: a different number
+    happened: "`shop` no longer has its two ready Pods."
     next: Restore the Deployment shop to two replicas, or start over. Use separate objects for your experiments.
 hints:
   - These controllers react to an eligible node, a schedule, a deleted owner and a deleted namespace. Cause one such change for each of the four.

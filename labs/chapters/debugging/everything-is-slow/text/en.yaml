@@ -1,3 +1,8 @@
+steps:
+  calm, capped: |-
+    Every team on `worker-1` complains that it is slow, yet nothing has crashed. Find the one container that is responsible, and limit it to half a CPU until its team wakes up.
+
+    `kubectl top nodes`
 checks:
   calm:
     title: The node is mostly idle
@@ -7,14 +12,17 @@ checks:
 messages:
   calm:
     expected: less than one CPU in use
+    happened: "`worker-1` is still busy."
     next: Compare what the Pods of all namespaces use, not what they request. Measurements lag by up to half a minute.
   capped:
     expected: the busy container uses half a CPU
     observed: it uses another amount, or does not run
+    happened: The busy container is not running with half a CPU, which its team still needs.
     next: "`kubectl top pods -A --containers` shows each container's use."
   innocent:
     expected: a limit on one container
     observed: another container has one too
+    happened: A container that did not cause the load now has a CPU limit.
     next: "`kubectl describe node` lists the limits of all Pods. Without `-c`, `kubectl set resources` changes every container of a Pod."
 hints:
   - "`kubectl top nodes` tells you which resource is short. The Pods are in several namespaces."

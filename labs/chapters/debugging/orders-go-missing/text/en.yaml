@@ -4,7 +4,7 @@ steps:
 
     `kubectl logs deployment/checkout`
   delivered: |-
-    Now get the orders to accounting; `checkout` delivers every 40 seconds. Keep its image and command, and change nothing that belongs to accounting.
+    Follow that error to its cause, and get the orders to accounting. `checkout` tries to deliver them every 40 seconds.
 
     `cat crash.log`
 checks:

@@ -1,10 +1,10 @@
 steps:
   created, intent: |-
-    A colleague applied `mailer.yaml`, saw `created` and went home, but no Pod ever appeared. Get `mailer` to create its Pods, without giving up anything that the manifest intends.
+    A colleague applied `mailer.yaml`, saw `created` and went home, but no Pod ever appeared. Find out what `mailer` lacks, and provide it.
 
     `kubectl get deployments,pods`
   running: |-
-    The Pods exist now, but no mail goes out. Get both replicas running as the manifest intends, with the same image and nothing confidential in plain text.
+    The Pods exist now, but no mail goes out. Find out what stops them this time, and get both running.
 
     `kubectl get pods`
 checks:

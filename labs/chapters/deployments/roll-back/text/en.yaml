@@ -3,7 +3,7 @@ terms:
   - { term: ReplicaSet, chinese: 副本集 }
 steps:
   restored: |-
-    A release of `checkout` got stuck, and so did a colleague's fix. Return the Deployment to the **most recent version that worked**, keeping its three replicas and all its ReplicaSets.
+    A release of `checkout` got stuck, and so did a colleague's fix. Return the Deployment to the **most recent version that worked**.
 
     `kubectl get pods`
 checks:

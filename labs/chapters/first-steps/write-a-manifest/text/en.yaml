@@ -34,5 +34,5 @@ messages:
     next: Remove the other containers, including any under `initContainers`.
 hints:
   - The Pod's name and namespace belong under `metadata`. The image and the variable belong to the container under `spec`.
-  - "Compare your file with `web.yaml` in the chapter: `env` lines up with `image`, and each variable starts with a dash."
+  - "`env` lines up with `image`. Each variable below it starts with a dash, and has a `name` and a `value`."
   - "Under `metadata`, write `name: cache` and `namespace: shop`. Set `image: redis:7.4`, and add `env:` with the item `- name: TEAM` and its `value: checkout`."

@@ -1,10 +1,6 @@
 steps:
   pushed: Complete the `Dockerfile` so that nginx serves the canteen's menu, `index.html`. Build the image and push it to `registry.workbook.example/public/menu`, as the user `learner` with the password `secret`.
-  running: Run your image from `registry.workbook.example/public/menu` in a Deployment named `menu`.
-  page: |-
-    The image itself must serve the menu in `index.html`. Correct it, push it under a new tag, and update the Deployment `menu`.
-
-    `kubectl exec deployment/menu -- curl -s localhost`
+  running, page: The nodes can now pull your image from `registry.workbook.example/public/menu`. Run it in a Deployment named `menu`, so that the canteen gets its page.
 checks:
   pushed:
     title: The registry has the image
@@ -30,7 +26,7 @@ messages:
   page:
     expected: the menu
     happened: "`menu` did not serve today's lentil soup."
-    next: "`docker run --rm IMAGE ls -l /usr/share/nginx/html` shows what your image has there."
+    next: "`docker run --rm IMAGE ls -l /usr/share/nginx/html` shows what your image has there. Push the correction under a new tag, and update the Deployment."
   page/image:
     expected: the menu in the image itself
     observed: a plain Pod with that image does not serve it

@@ -1,3 +1,9 @@
+steps:
+  key, costs: |-
+    This image goes to a customer, who can still extract the deleted `license.key` and `prices.csv`. Change the `Dockerfile` so that it ships the generated page without them, and press **Apply**.
+
+    `docker save prices:1.0 | grep -c KEY-7f3a9c`
+  secret: The image is clean, but the build cache keeps whatever any stage copies. Give `render.sh` its key from the build secret `license`, which **Apply** already passes.
 checks:
   key:
     title: No layer contains the license key
@@ -13,14 +19,17 @@ messages:
   key:
     expected: an image without the key
     observed: a layer that contains it
+    happened: A layer of the image still contains the key.
     next: Run `docker history prices:1.0`, and find the instruction whose layer has the key.
   costs:
     expected: an image without prices.csv
     observed: a layer that contains it
+    happened: A layer of the image still contains your purchase costs.
     next: Run `docker history prices:1.0`, and compare what each `COPY` adds with what nginx needs.
   secret:
     expected: a build that leaves no key in the cache
     observed: the key can be read from the build cache
+    happened: The key can be read from the build cache.
     next: The cache keeps the layers of every stage. Copy only the other files, by name, and mount the key where `render.sh` reads it.
   secret/build:
     expected: a build that also works with a new key
@@ -32,6 +41,7 @@ messages:
     next: Add a mount with `type=secret` to the `RUN` that calls `render.sh`.
   page:
     expected: the generated page
+    happened: The image no longer has the generated page.
     next: Look at the image with `docker run --rm prices:1.0 ls -l /usr/share/nginx/html`.
   page/server:
     expected: nginx in the image

@@ -1,8 +1,7 @@
 steps:
-  fetched: The Job's program needs a customer list, and you cannot change it. Add a `busybox:1.37` container `fetch` that finishes `wget -O /work/customers.txt http://crm/` before the program starts, and press **Apply**.
-  shipped: The program logs its customers only to a file. Add a `busybox:1.37` container `shipper` that prints them with `tail -F /work/export.log`, for as long as the program runs.
-  complete: |-
-    The log appears, but the Job `export` must also end. Make it reach `Complete` when its program has finished.
+  fetched: The Job's program fails without its customer list. Add a `busybox:1.37` container `fetch` that finishes `wget -O /work/customers.txt http://crm/` before the program starts, and press **Apply**.
+  shipped, complete: |-
+    The program logs only to a file, which `kubectl logs` cannot show. Add a `busybox:1.37` container `shipper` that runs `tail -F /work/export.log` beside it, and still lets the Job complete.
 
     `kubectl get jobs,pods`
 checks:

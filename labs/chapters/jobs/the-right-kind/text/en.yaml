@@ -1,10 +1,10 @@
 steps:
   nodes: |-
-    Every node needs exactly one `disk-watch`, including nodes that join later. Give it a kind that fits in `workloads.yaml`, keeping its name and command, and press **Apply**.
+    Every node needs exactly one `disk-watch`, including nodes that join later. Give it a kind that fits in `workloads.yaml`, and press **Apply**.
 
     `kubectl get pods -o wide`
   once: |-
-    `migrate` changes the database's schema, again and again. Make it succeed once and stay finished, with the same name and command.
+    `migrate` changes the database's schema, again and again. Make it succeed once and stay finished.
 
     `kubectl get pods`
 checks:

@@ -1,7 +1,6 @@
 steps:
-  traffic: "Make `traffic.promql` return the requests per second of `catalog`, `cart` and `search`, as three series with the label `job`, and press **Apply**."
-  missing: "Some links to the catalog are broken. Make `missing.promql` return one number: the requests per second that `catalog` answers with 404."
-  later: Now traffic rises, and then a container restarts. Both queries must catch up within five minutes, and stay right through the restart.
+  traffic: You want to know whether `catalog`, `cart` or `search` is the busiest. Make `traffic.promql` return their requests per second, as three series with the label `job`, and press **Apply**.
+  missing, later: "Some links are broken, so make `missing.promql` return one number: the requests per second that `catalog` answers with 404. Both queries then face rising traffic and a restart."
 checks:
   traffic:
     title: One query gives each application's requests per second

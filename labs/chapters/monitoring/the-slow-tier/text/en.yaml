@@ -1,5 +1,5 @@
 steps:
-  fast: "Pages take a second: `storefront` calls `catalog` and `checkout`, which calls `stock` and `pricing`. Bring `curl http://203.0.113.10` below half a second by changing one service, but not its image, command or environment."
+  fast: "Since a round of cost cuts, pages take a second: `storefront` calls `catalog` and `checkout`, which calls `stock` and `pricing`. Find the one service that is responsible, and bring `curl http://203.0.113.10` below half a second."
 checks:
   fast:
     title: A page takes less than half a second

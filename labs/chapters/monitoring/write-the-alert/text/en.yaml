@@ -1,3 +1,6 @@
+steps:
+  outages: You are on call for a shop (`job="shop"`) behind a proxy (`job="ingress-controller"`), where 6% of requests normally get a 5xx. Make `alerts.yaml` page you within 6 minutes of each outage, and press **Apply** to test eight days.
+  days, nights: Now get some sleep. Keep the alert quiet during spikes of up to 90 seconds, and during the nightly backup, when traffic falls from at least 2 requests a second to one a minute.
 checks:
   outages:
     title: The alert fires within 6 minutes of every outage

@@ -92,7 +92,7 @@ story:
   NetworkNotReady: "{message}"
   CniCalled: "{plugin} {command}: {ip}"
 hints:
-  - Compare the DaemonSet with the three settings that the chapter lists. Can its Pods start on a node that has no Pod network?
+  - Can the DaemonSet's Pods start on a node that has no Pod network?
   - The installer must use the node's own network, and its hostPath volume must be the directory that the runtime reads.
   - "Add `hostNetwork: true` to the Pod template's `spec`, next to `tolerations`. Change the hostPath to `/etc/cni/net.d`."
 simplified:

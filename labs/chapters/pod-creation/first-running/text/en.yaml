@@ -86,7 +86,7 @@ messages:
     observed: "you answered: 2/2"
     next: heavy has not been created, because its image is still being pulled. Work out when the kubelet last wrote the status.
 hints:
-  - Draw a timeline like the one in the chapter, with pulls of 3 and 30 seconds.
+  - Draw a timeline with pulls of 3 and 30 seconds.
   - light runs after its own pull, and only then does the second pull begin. The API reports nothing new until that ends.
   - light runs after 4 seconds, and the Pod is ready after 34. At 15 seconds, light is running and heavy is waiting, but the API still shows Pending and 0/2.
 simplified:

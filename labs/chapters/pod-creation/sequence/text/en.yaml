@@ -73,7 +73,7 @@ messages:
   who:
     expected: "{row}: {expected}"
     observed: you answered {answered}
-    next: Each controller creates the objects one level below its own. Press Apply and find this step under Events.
+    next: Each controller creates the objects one level below its own.
   who/node-binds:
     expected: the scheduler writes the binding
     observed: "you answered: kubelet and runtime"

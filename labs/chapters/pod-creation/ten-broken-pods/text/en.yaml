@@ -2,6 +2,29 @@ terms:
   - { term: admission, chinese: 准入控制 }
   - { term: scheduler, chinese: 调度器 }
   - { term: init container, chinese: 初始化容器 }
+steps:
+  admission: "`broken.yaml` has ten Pods named `app`, each with its own namespace and its own fault. Press **Apply**, and begin with the two that the API server refuses to store."
+  scheduling: |-
+    All ten Pods exist now, and each needs a node. Find the one that has none, and correct it in the file.
+
+    `kubectl get pods -A -o wide`
+  volumes, network: |-
+    Before it starts any container, the kubelet prepares volumes and a network. Find the two Pods that are stuck there, and repair them.
+
+    `kubectl get pods -A -o wide`
+  image: |-
+    Next, the kubelet needs the image. Two Pods do not get theirs, for different reasons, so repair both.
+
+    `kubectl get pods -A -o wide`
+  init, start: |-
+    Two Pods have their image, but never start the application. Get it running: its command is `web-app`, and it needs nothing from an init container.
+
+    `kubectl get pods -A -o wide`
+  readiness: |-
+    The last Pod runs, but would get no traffic. Find out why, given that the application reports its readiness at `/ready`.
+
+    `kubectl get pods -A -o wide`
+  stages: Think back to the original file.
 predictions:
   stages:
     ask: At which stage does each Pod stop?
@@ -60,7 +83,7 @@ messages:
   stages:
     expected: "{row}: {expected}"
     observed: you answered {answered}
-    next: That is not the first stage that fails for this Pod. Check that it exists and has a node, and then compare its events with the chapter's table of steps.
+    next: That is not the first stage that fails for this Pod. Does it exist, does it have a node, and what do its events say?
   stages/scheduler:
     expected: "{row}: {expected}"
     observed: "you answered: scheduling"
@@ -121,7 +144,7 @@ phrases:
   no-init-container: juniper has no init container
 hints:
   - Start with the STATUS column of `kubectl get pods -A`. For the two Pods that are missing, read the output of Apply.
-  - "Go down the chapter's table of stages. Four faults are wrong names: an image tag, a command, a path and a ConfigMap."
+  - "`kubectl describe pod app -n NAMESPACE` ends with the events. Four faults are wrong names: an image tag, a command, a path and a ConfigMap."
   - "apple: tag 1.0. banana: add a CPU request. cherry: web-app. date: remove the nodeSelector. elder: /ready. fig: settings. grape: remove imagePullPolicy. hazel: worker-1. iris: 256Mi. juniper: an init command that succeeds, such as sleep 1."
 simplified:
   - Registry credentials are not simulated, although they are a common cause of real pull failures.

@@ -2,6 +2,10 @@ terms:
   - { term: headless Service, chinese: 无头服务 }
   - { term: DNS, chinese: 域名系统 }
   - { term: Pod IP, chinese: Pod 地址 }
+steps:
+  resolves: Another team wants to reach the Pod `web-0` by name, because its IP address changes whenever it is recreated.
+  has-a-record, record-follows: Cluster DNS publishes a Pod that sets `hostname` and `subdomain`, if a headless Service named after the subdomain selects it. Give this Pod the name `web-0.web.default.svc.cluster.local` in `web.yaml`, and press **Apply**.
+  service-gives: Your Service is headless, so DNS returns the address of the Pod.
 predictions:
   resolves:
     ask: With the original `web.yaml`, in which Pods can an application such as `wget` resolve the name `web-0`?
@@ -48,6 +52,7 @@ messages:
   has-a-record:
     expected: web-0.web resolves to {ip}
     observed: "{record}"
+    happened: "`web-0.web` does not resolve to the Pod's address."
     next: Run `kubectl get services` and `kubectl get pod web-0 -o yaml`. Which object or field supplies each part of the name?
   virtual-address:
     expected: web-0.web resolves to {ip}
@@ -56,6 +61,7 @@ messages:
   no-subdomain:
     expected: web-0.web resolves to {ip}
     observed: "{record}, although the Service web exists"
+    happened: The Service `web` exists, but `web-0.web` does not resolve.
     next: The Service and the Pod are not linked. Check that the selector matches the Pod's labels, that `hostname` is web-0 and that `subdomain` is the Service's name.
   record-follows:
     expected: web-0.web resolves to the new Pod's address, {ip}

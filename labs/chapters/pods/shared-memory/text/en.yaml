@@ -2,7 +2,7 @@ terms:
   - { term: IPC namespace, chinese: IPC 命名空间 }
 steps:
   segments: In the Pod `camera`, the container `recorder` puts video frames into a segment of shared memory.
-  queue, memory: "`encoder` cannot find the shared memory and message queue of `recorder`. Let it see both, hidden from the node, keeping the Pod `camera` and the containers' names and commands; then press **Apply**."
+  queue, memory: "`encoder` gets no frames, because it cannot find the shared memory and message queue of `recorder`. Change the file so that it sees both, and press **Apply**."
 predictions:
   segments:
     ask: "`recorder` creates one segment each time it starts. Its container exits once and is restarted. How many segments does `ipcs -m` list in it then?"

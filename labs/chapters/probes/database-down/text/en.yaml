@@ -5,9 +5,7 @@ steps:
   restarted: Four replicas of `api` depend on a database that is about to go down. Their liveness probe calls `/healthz`, which also tests that database.
   recovery: The database returns after 90 to 150 seconds.
   no-restarts: Change `api.yaml` and press **Apply**, so that an outage of up to 150 seconds restarts no container. `/livez` tests only the process, whereas `/ready` and `/healthz` also test the database.
-  withheld: Customers still reach Pods that cannot serve them. Take those Pods out of the Service within 30 seconds, given that `/ready` on port 8080 tests the database and `/livez` does not.
-  errors-end: The Pods must also come back quickly. Make the errors stop within 10 seconds of the database's return.
-  deadlock-seen: After the outage, one container hangs, and even `/livez` stops responding. Have it killed within 60 seconds.
+  withheld, errors-end, deadlock-seen: "Customers still reach Pods whose `/ready` fails: take those out of the Service within 30 seconds, and bring them back within 10 of the database's return. Afterwards, one container hangs, and must be killed within 60 seconds."
 predictions:
   restarted:
     ask: With the original `api.yaml`, how many of the four Pods restart during the outage?

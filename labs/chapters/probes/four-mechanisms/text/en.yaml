@@ -1,6 +1,12 @@
 terms:
   - { term: probe mechanism, chinese: 检查机制 }
   - { term: liveness probe, chinese: 存活探针 }
+steps:
+  web: Four applications sometimes fail unnoticed, and each needs a liveness probe that reacts within 60 seconds. Start with `web`, which serves HTTP on port 8080 and reports its health at `/healthz`, and press **Apply**.
+  queue: "`queue` speaks its own protocol on port 9000, so it would not understand an HTTP request. Give it a liveness probe that notices when it stops accepting connections."
+  rpc: "`rpc` serves gRPC on port 50051, including the standard health service. Give it a liveness probe that also notices a hang."
+  batch: "`batch` has no port, but updates `/tmp/heartbeat` every 5 seconds while it works. Build its probe from the shell command `test $(( $(date +%s) - $(stat -c %Y FILE) )) -lt SECONDS`."
+  redirect: A colleague's probe for `web` still uses an old path.
 predictions:
   redirect:
     ask: An `httpGet` probe requests `/old` and gets a 301 redirect to `/`, which returns 200. How does the kubelet count this probe?
@@ -39,19 +45,21 @@ messages:
   web/port-only:
     expected: web is killed within 60 s of its fault
     observed: the tcpSocket probe kept succeeding
+    happened: "`web` failed, but still passed its `tcpSocket` probe."
     next: "The port stays open after the fault. Which mechanism needs a real response from this kind of server?"
   rpc/port-only:
     expected: rpc is killed within 60 s of its fault
     observed: the tcpSocket probe kept succeeding
+    happened: "`rpc` failed, but still passed its `tcpSocket` probe."
     next: "The port stays open after the fault. Which mechanism needs a real response from this kind of server?"
   queue/port-only:
     expected: queue is killed within 60 s of its fault
     observed: the probe kept succeeding
-    next: In the test run, see how the application fails. Then compare what your probe tests with its row in the task's table.
+    next: Does your probe test something that stops working when this application fails?
   batch/port-only:
     expected: batch is killed within 60 s of its fault
     observed: the probe tests a port
-    next: Look up batch in the task's table. What is the only sign that it is working?
+    next: This application has no port. What is the only sign that it is working?
   web:
     expected: web is killed within 60 s of its fault, and at no other time
     observed: 60 s after the fault nothing had happened
@@ -59,7 +67,8 @@ messages:
   web/no-liveness:
     expected: web is killed within 60 s of its fault
     observed: web has no liveness probe
-    next: Look for a `Liveness` line in `kubectl describe deployment`. The task's table says what a probe could test.
+    happened: "`web` failed, and has no liveness probe to notice it."
+    next: Add a `livenessProbe` to its container, with `httpGet`, `tcpSocket`, `grpc` or `exec`.
   web/late:
     expected: web is killed within 60 s of its fault
     observed: the probe can take {patienceSeconds} s
@@ -67,10 +76,11 @@ messages:
   web/blind:
     expected: web is killed within 60 s of its fault
     observed: the probe kept succeeding
-    next: In the test run, see how the application fails. Then compare what your probe tests with its row in the task's table.
+    next: Does your probe test something that stops working when this application fails?
   web/false-alarm:
     expected: web keeps running while it is healthy
     observed: its {probe} probe killed it after {afterSeconds} s
+    happened: "`web` was healthy, but a probe got it killed after {afterSeconds} s."
     next: The probe failed against a healthy application. Read its error in `kubectl describe pod`, then check the path, port and timeout.
   queue:
     expected: queue is killed within 60 s of its fault, and at no other time
@@ -79,7 +89,8 @@ messages:
   queue/no-liveness:
     expected: queue is killed within 60 s of its fault
     observed: queue has no liveness probe
-    next: Look for a `Liveness` line in `kubectl describe deployment`. The task's table says what a probe could test.
+    happened: "`queue` failed, and has no liveness probe to notice it."
+    next: Add a `livenessProbe` to its container, with `httpGet`, `tcpSocket`, `grpc` or `exec`.
   queue/late:
     expected: queue is killed within 60 s of its fault
     observed: the probe can take {patienceSeconds} s
@@ -87,11 +98,12 @@ messages:
   queue/blind:
     expected: queue is killed within 60 s of its fault
     observed: the probe kept succeeding
-    next: In the test run, see how the application fails. Then compare what your probe tests with its row in the task's table.
+    next: Does your probe test something that stops working when this application fails?
   queue/false-alarm:
     expected: queue keeps running while it is healthy
     observed: its {probe} probe killed it after {afterSeconds} s
-    next: Read the probe's error in `kubectl describe pod`, and compare its protocol and port with the task's table.
+    happened: "`queue` was healthy, but a probe got it killed after {afterSeconds} s."
+    next: Read the probe's error in `kubectl describe pod`, and check its protocol and port.
   rpc:
     expected: rpc is killed within 60 s of its fault, and at no other time
     observed: 60 s after the fault nothing had happened
@@ -99,7 +111,8 @@ messages:
   rpc/no-liveness:
     expected: rpc is killed within 60 s of its fault
     observed: rpc has no liveness probe
-    next: Look for a `Liveness` line in `kubectl describe deployment`. The task's table says what a probe could test.
+    happened: "`rpc` failed, and has no liveness probe to notice it."
+    next: Add a `livenessProbe` to its container, with `httpGet`, `tcpSocket`, `grpc` or `exec`.
   rpc/late:
     expected: rpc is killed within 60 s of its fault
     observed: the probe can take {patienceSeconds} s
@@ -107,11 +120,12 @@ messages:
   rpc/blind:
     expected: rpc is killed within 60 s of its fault
     observed: the probe kept succeeding
-    next: In the test run, see how the application fails. Then compare what your probe tests with its row in the task's table.
+    next: Does your probe test something that stops working when this application fails?
   rpc/false-alarm:
     expected: rpc keeps running while it is healthy
     observed: its {probe} probe killed it after {afterSeconds} s
-    next: Read the probe's error in `kubectl describe pod`, and compare its protocol and port with the task's table.
+    happened: "`rpc` was healthy, but a probe got it killed after {afterSeconds} s."
+    next: Read the probe's error in `kubectl describe pod`, and check its protocol and port.
   batch:
     expected: batch is killed within 60 s of its fault, and at no other time
     observed: 60 s after the fault nothing had happened
@@ -119,7 +133,8 @@ messages:
   batch/no-liveness:
     expected: batch is killed within 60 s of its fault
     observed: batch has no liveness probe
-    next: Look for a `Liveness` line in `kubectl describe deployment`. The task's table says what a probe could test.
+    happened: "`batch` failed, and has no liveness probe to notice it."
+    next: Add a `livenessProbe` to its container, with `httpGet`, `tcpSocket`, `grpc` or `exec`.
   batch/late:
     expected: batch is killed within 60 s of its fault
     observed: the probe can take {patienceSeconds} s
@@ -131,11 +146,12 @@ messages:
   batch/false-alarm:
     expected: batch keeps running while it is healthy
     observed: its {probe} probe killed it after {afterSeconds} s
+    happened: "`batch` was healthy, but a probe got it killed after {afterSeconds} s."
     next: Read the probe's error in `kubectl describe pod`. The file does not exist at first, and then changes only every 5 seconds.
   same-apps:
     expected: Deployments web, queue, rpc and batch with their images, arguments and environment
     observed: "{what}"
-    next: Something other than the probes changed. Undo it, or press “Reset file” to restore the file.
+    next: Something other than the probes changed. Undo that change.
   worst-case:
     expected: "{app} is killed within 60 s of its fault"
     observed: these settings can take {seconds} s
@@ -143,7 +159,7 @@ messages:
   other-mechanism:
     expected: a probe mechanism that suits {app}
     observed: "{asked}"
-    next: The probe does not match the application's protocol or port. Compare it with the table in the task.
+    next: The probe does not match the application's protocol or port.
   too-late:
     expected: "{app} is killed within 60 s of its fault"
     observed: the probe had not failed often enough by then

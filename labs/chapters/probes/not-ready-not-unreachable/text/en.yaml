@@ -86,7 +86,7 @@ story:
   closes: /tmp/closed is created, so the readiness probe starts to fail
   new-clients: new clients connect, one to the Service, one to the Pod's IP
 hints:
-  - Follow the four steps in the chapter's figure. Which of them touches the container, its address or an open connection?
+  - The kubelet marks the Pod unready, and the Service's endpoints and rules follow. Does any of that touch the container, its address or an open connection?
   - The only change to the network is in the rules for new connections to the Service's address.
   - "The Service refuses new connections. The Pod's IP and the open connection still work. There are no restarts, and the endpoint is listed with ready: false."
 simplified:

@@ -3,9 +3,8 @@ terms:
   - { term: liveness probe, chinese: 存活探针 }
 steps:
   restarts: A slow application has only a liveness probe, which calls `/healthz` every 10 seconds.
-  survives-start: The application needs between 40 and 200 seconds to start. Change only the probes in `app.yaml`, so that no container is killed while it starts, and press **Apply**.
+  survives-start, serves: The application needs between 40 and 200 seconds to start. Change the probes in `app.yaml` so that it can finish starting, and is ready within 30 seconds after that; then press **Apply**.
   hang-replaced: Once it is up, the application may hang at any time. Get a new container running within 30 seconds of a hang, including the old one's 5 seconds to exit.
-  serves: Customers should not wait for an application that is already up. Make the Pod ready within 30 seconds after the application listens.
 predictions:
   restarts:
     ask: With the original `app.yaml`, the application needs at least 40 seconds to start. What happens in the first five minutes?

@@ -1,13 +1,12 @@
 steps:
   running: |-
-    `pricing` is killed as it starts, although the node has free memory and `pricing.yaml` sets no limit. Keep it running without changing the application or other objects, and press **Apply**.
+    `pricing` is killed as it starts, although the node has free memory and `pricing.yaml` sets no limit. Find out why, then correct the file and press **Apply**.
 
     `kubectl get pods`
-  tight: |-
-    Memory is expensive. Measure what `pricing` uses, and allow it at most 1.5 times that.
+  tight, guaranteed: |-
+    Every sale depends on `pricing`, but memory is expensive. Measure what it uses, and give it the QoS class `Guaranteed` with at most 1.5 times that much memory.
 
     `sleep 30; kubectl top pods`
-  guaranteed: Every sale depends on `pricing`. Give its Pod the QoS class `Guaranteed`, with at most 1.5 times the memory that it uses.
 checks:
   running:
     title: pricing keeps running

@@ -1,6 +1,6 @@
 steps:
   running, honest: |-
-    Two of three `search` replicas never start. Find out why, then correct `search.yaml` and press **Apply**, so that all three run, and would on a busy day too.
+    Two of three `search` replicas never start, on a node that is mostly idle. Find out why, then correct `search.yaml` and press **Apply**, so that all three run, each assured of what it really uses.
 
     `kubectl get pods`
 checks:

@@ -1,6 +1,8 @@
 steps:
-  survives, room: Another team's report ran the node short of memory, and the kubelet evicted `orders`. Change `resources` in `orders.yaml` so that the report still gets scheduled but is evicted instead, and press **Apply**.
-  covered: The next neighbor may have a higher priority, or barely exceed its request. Make sure that `orders` is still not the first choice for eviction.
+  survives, room, covered: |-
+    Another team's report ran the node short of memory, and the kubelet evicted `orders`. Find out why it chose `orders`, then change `resources` in `orders.yaml` so that it is no longer an early candidate, and press **Apply**.
+
+    `kubectl get pods`
 checks:
   survives:
     title: orders keeps running, and the report is evicted instead

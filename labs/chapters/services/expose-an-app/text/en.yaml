@@ -2,6 +2,11 @@ terms:
   - { term: Service, chinese: 服务 }
   - { term: targetPort, chinese: 目标端口 }
   - { term: ClusterIP, chinese: 集群 IP }
+steps:
+  endpoints, responds, internal: |-
+    Other Pods need an address for `catalog` that survives every release. Turn `service.yaml` into a Service that leads from `http://catalog` to port 8080 of its Pods, and press **Apply**.
+
+    `kubectl get pods --show-labels`
 checks:
   endpoints:
     title: The Service selects exactly the catalog Pods
@@ -13,20 +18,30 @@ checks:
     title: The Service is internal
     proves: The default type, ClusterIP, opens nothing to the outside.
 messages:
+  endpoints/orders:
+    expected: only catalog Pods as endpoints
+    observed: the Service leads to Pods of orders
+    happened: Requests for `catalog` now end up at `orders`.
+    next: Run `kubectl get pods --show-labels`. Which label tells the two applications apart?
   endpoints/service:
     expected: a Service named catalog
+    happened: There is no Service named `catalog`.
     next: Press Apply and read the NAME column of `kubectl get services`. That name is also the DNS name.
   endpoints/pods:
     expected: the two catalog Pods as endpoints
+    happened: The Service does not lead to exactly the two `catalog` Pods.
     next: Compare `Selector` and `Endpoints` in `kubectl describe service catalog` with `kubectl get pods --show-labels -o wide`.
   endpoints/rollout:
     expected: the new catalog Pods as endpoints after a rollout
+    happened: After a rollout, the Service did not find the new Pods.
     next: Compare `kubectl get pods --show-labels` before and after `kubectl rollout restart`. Which label of your selector changes?
   responds/port:
     expected: port 80 on the Service catalog
+    happened: "`http://catalog` calls port 80, which the Service does not have."
     next: Compare the PORT(S) column of `kubectl get service catalog` with the port that clients call.
   responds/target:
     expected: a targetPort on which the Pods listen
+    happened: The Service forwards to port {found}, on which the Pods do not listen.
     next: Compare `TargetPort` in `kubectl describe service catalog` with `kubectl logs deployment/catalog`.
   responds/local:
     expected: the internalTrafficPolicy Cluster, which is the default
@@ -36,6 +51,7 @@ messages:
     next: Check that `kubectl describe service catalog` lists endpoints.
   internal:
     expected: a Service named catalog of type ClusterIP
+    happened: The catalog is for internal use, but has no ClusterIP Service.
     next: Read the TYPE column of `kubectl get services`. Which type opens nothing to the outside?
   internal/exposed:
     expected: the catalog Pods are unreachable from outside the cluster

@@ -4,7 +4,7 @@ terms:
   - { term: targetPort, chinese: 目标端口 }
 steps:
   endpoints: |-
-    Both `payments` Pods run, but this request fails. Fix `service.yaml` so that it leads to them alone, even after a rollout, and stays internal; then press **Apply**.
+    Both `payments` Pods run, but this request fails. Find out why the Service does not lead to them, then correct `service.yaml` and press **Apply**.
 
     `kubectl exec client -- wget -qO- -T 2 http://payments:9000`
   responds: |-
@@ -22,6 +22,11 @@ checks:
     title: The payments Pods stay unreachable from outside the cluster
     proves: Clients inside the cluster need nothing more than ClusterIP.
 messages:
+  endpoints/orders:
+    expected: only payments Pods as endpoints
+    observed: the Service leads to Pods of orders
+    happened: Requests for `payments` now end up at `orders`.
+    next: Run `kubectl get pods --show-labels`. Which label tells the two applications apart?
   endpoints/pods:
     expected: the two payments Pods as endpoints
     happened: The Service does not lead to exactly the two `payments` Pods.

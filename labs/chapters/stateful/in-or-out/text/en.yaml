@@ -2,6 +2,10 @@ terms:
   - { term: StatefulSet, chinese: 有状态集 }
   - { term: emptyDir, chinese: 空目录卷 }
   - { term: PersistentVolumeClaim, chinese: 持久卷声明 }
+steps:
+  remembers, own-book: "`orders` loses `/data` with its Pod, and will soon have two replicas. Change `orders.yaml` so that each replacement gets its predecessor's name and data, and press **Apply**."
+  survives: A claim is one of three places where `orders` could have kept a file.
+  systems: nginx has identical replicas, ZooKeeper has named members with their own data, and the log reader belongs on every node. MySQL stays outside at `192.0.2.10`, and Zabbix at `monitor.example.com`.
 predictions:
   systems:
     ask: How should each system be run or reached?
@@ -77,6 +81,7 @@ messages:
   remembers:
     expected: "{copies} replicas that keep their data"
     observed: "{forgetful} lost it"
+    happened: A test replaced the Pods, and {forgetful} of them lost their data.
     next: Write a file to `/data`, delete the Pod, and look again. What does that volume belong to?
   own-book:
     expected: "{pod} finds only the data that {pod} wrote"

@@ -2,6 +2,11 @@ terms:
   - { term: Service, chinese: 服务 }
   - { term: EndpointSlice, chinese: 端点切片 }
   - { term: selector, chinese: 选择器 }
+steps:
+  by-alias: The Pod `shop` connects to `db:3306`, but its database is still outside the cluster. A colleague has written `connect.yaml` to link the two.
+  connected: A Service without a selector uses the EndpointSlices that you write for it. Change `connect.yaml` so that `db:3306` leads to the database at `192.0.2.10`, and press **Apply**.
+  moved: "Tonight, `move.sh` starts the new database in a Pod labeled `app: db`, and a minute later the old machine shuts down. Add commands that send every new connection to that Pod, and press **Apply** to rehearse."
+  both-lists: Suppose that the script had only added a selector.
 predictions:
   by-alias:
     ask: "The colleague's Service has `type: ExternalName` and `externalName: 192.0.2.10`. Can the shop reach the database through it?"
@@ -46,18 +51,22 @@ messages:
   connected:
     expected: db:3306 leads to 192.0.2.10
     observed: the shop cannot connect
+    happened: The shop cannot connect to `db:3306`.
     next: Run `kubectl get endpointslices -l kubernetes.io/service-name=db`. Does it list the database's address and port?
   connected/alias:
     expected: db:3306 leads to 192.0.2.10
     observed: the name db does not resolve
+    happened: The name `db` does not resolve.
     next: Run `kubectl exec shop -- nslookup db.default.svc.cluster.local`. What does this type of Service expect as its target?
   moved:
     expected: all {tries} connections reach the new database
     observed: none succeeds after the old machine is shut down
+    happened: After the old machine shut down, every connection failed.
     next: The Service does not lead to the new Pod. Run `sh move.sh` and check `kubectl get endpointslices`, then add the missing step to the script.
   moved/half:
     expected: all {tries} connections reach the new database
     observed: "{reached} of {tries}"
+    happened: After the old machine shut down, only {reached} of {tries} connections succeeded.
     next: Run `sh move.sh`, then `kubectl get endpointslices`. Which addresses does the Service have now?
   same-shop:
     expected: the original shop Pod

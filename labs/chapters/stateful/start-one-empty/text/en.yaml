@@ -1,6 +1,6 @@
 steps:
   finds: The StatefulSet `ledger` was scaled from three replicas to one. Each had written `/data/entries`, but the file of `ledger-2` was corrupt.
-  replicas, empty: Bring the StatefulSet `ledger` back to three ready replicas, with a new, empty volume for `ledger-2`. Keep `ledger-0` running, and keep its data and that of `ledger-1`.
+  replicas, empty: The StatefulSet `ledger` needs its three replicas again. Bring them back so that only `ledger-2`, whose file was corrupt, starts with a new, empty volume.
 predictions:
   finds:
     ask: If you only scaled up again, what would `ledger-2` find in `/data`?

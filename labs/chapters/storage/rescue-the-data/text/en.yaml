@@ -1,12 +1,8 @@
 steps:
-  bound: |-
-    A script deleted the claims `orders` and `orders-test`. Bring `orders` back with its old data, keeping both retained volumes; just applying `claim.yaml` would get an empty one.
+  bound, data: |-
+    A script deleted the claims `orders` and `orders-test`, but their volumes were retained. Bring the claim `orders` back from `claim.yaml`, so that the application finds its old data.
 
     `kubectl get pv`
-  data: |-
-    The claim has its volume back. Get the Deployment `orders` to read its old orders.
-
-    `kubectl exec deployment/orders -- cat /data/orders.txt`
 checks:
   bound:
     title: The claim orders is bound to its old volume

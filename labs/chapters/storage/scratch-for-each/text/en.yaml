@@ -1,3 +1,8 @@
+steps:
+  running, own: |-
+    One `transcoder` replica is `Pending`, because both want the same claim. Give each its own 200Gi at `/scratch`, from the class `disk` and deleted with its Pod, and press **Apply**.
+
+    `kubectl explain pod.spec.volumes.ephemeral`
 checks:
   running: { title: Both replicas run }
   own:
@@ -6,10 +11,12 @@ checks:
 messages:
   running:
     expected: 2 ready replicas
+    happened: "`transcoder` does not have two ready replicas."
     next: Read the events of the Pending Pod, and of its claim in `kubectl describe pvc`.
   own:
     expected: a claim for each Pod, mounted at /scratch
     observed: another kind of volume, or none
+    happened: "`/scratch` is not on a claim of each Pod's own, and 200Gi would not fit on the node's disk."
     next: Compare `Mounts` and `Volumes` in `kubectl describe pod` with `kubectl get pvc`. Does each Pod have a claim?
   own/size:
     expected: two bound claims of 200Gi that belong to Pods

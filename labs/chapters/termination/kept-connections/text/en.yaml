@@ -2,8 +2,7 @@ terms:
   - { term: keep-alive, chinese: 长连接 }
   - { term: grace period, chinese: 宽限期 }
 steps:
-  billing: Every rollout loses requests from `billing`, a client that exists only in the test run. Press **Apply** to watch, then change only how the Pods stop, so that none of its 4-second requests is lost.
-  visitors, clean-exit: The old Pods must also be gone within 90 seconds, without SIGKILL. And `visitors`, who open a connection for each request, must lose none.
+  billing, visitors, clean-exit: Every rollout cuts off some of the 4-second requests from the client `billing`. Press **Apply** to watch a test run, then change how the Pods stop, so that they exit cleanly and lose no request.
 checks:
   billing:
     title: The client that keeps its connections loses no request

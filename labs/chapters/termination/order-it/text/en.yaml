@@ -73,7 +73,7 @@ messages:
   pairs:
     expected: "{expected}"
     observed: you answered {answered}
-    next: An order is guaranteed only if one step waits for the other. Check whether a chain of arrows connects them in the chapter's figure.
+    next: An order is guaranteed only if one step waits for the other. Do the kubelet and kube-proxy wait for each other?
   pairs/service-first:
     expected: either can come first
     observed: "you answered: the rules always come first"
