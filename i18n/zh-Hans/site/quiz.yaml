@@ -147,9 +147,9 @@ chooseLine:
   linted: q41tpu
   text: 选中一行即可修改
 fixLimits:
-  source: ul9blv
-  linted: hy17ze
-  text: 只改修复所必需的内容。保留原有的程序和防护措施，不要增加对节点的访问权限。
+  source: qe1gqr
+  linted: wl0rwm
+  text: 只改修复所必需的内容。
 undo:
   source: ajaoao
   linted: xf8i50
