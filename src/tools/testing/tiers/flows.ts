@@ -11,6 +11,7 @@ export const FLOWS: Readonly<Record<string, readonly string[]>> = {
   dock: ["the first chapter's figure gives way to its commands"],
   drill: ["a dropped directory leads to a failure"],
   "every-lab": ["a button leads to the end"],
+  entrances: ["a subject opens its first open level"],
   explore: ["the gallery leads to an explorable", "the home page plays"],
   "first-frame": ["a queued command reads the edits"],
   geometry: ["one lab is tidy"],

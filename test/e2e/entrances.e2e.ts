@@ -1,0 +1,64 @@
+// The ways from the home page into the subjects, the source notes and the life of a packet.
+import { labOf } from "@workbook/labs";
+import type { Page } from "@playwright/test";
+import { readLevels } from "../../src/lab-files/level-files.ts";
+import { addInitScript } from "./support/init-script.ts";
+import { expect, overflowOf, test, waitForLab } from "./support/page.ts";
+import { solveLab } from "./support/solve-lab.ts";
+
+async function markSolved(page: Page, levels: readonly { readonly id: string }[]): Promise<void> {
+  const work = { version: 1, passed: true, points: 1, maxPoints: 1, attempts: 1, hints: 0, files: {}, answers: {} };
+  const labs = Object.fromEntries(levels.map(({ id }) => [id, { ...work, savedAt: 1 }]));
+  const progress = JSON.stringify({ schema: "workbook.progress/v1", labs, items: {} });
+  await addInitScript(page, (text) => localStorage.setItem("workbook.progress", text), progress);
+}
+
+test("a subject opens its first open level, and its end offers the quiz and the next subject", async ({ page }) => {
+  const levels = readLevels("pods");
+  const { id } = levels[2];
+  await markSolved(page, levels.toSpliced(2, 1));
+  await page.goto("/");
+  await expect(page.locator(".subjects a")).toHaveCount(8);
+  const name = new RegExp(`Pods.*Play level 3.*${levels.length - 1} of ${levels.length} levels`);
+  await page.getByRole("link", { name }).click();
+  const bench = await waitForLab(page, id);
+  await solveLab(bench, labOf(id)!);
+  await expect(bench.locator(".level-next")).toContainText(/Next subject.*CNI/);
+  await bench.getByRole("link", { name: "Take the quiz" }).click();
+  await expect(bench).toBeHidden();
+  await expect(page.locator("h2#quiz")).toBeInViewport();
+});
+
+test("the subjects move, except with reduced motion", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto("/");
+  await page.locator(".subjects").scrollIntoViewIfNeeded();
+  await expect(page.locator(".gallery-loop[data-loaded]")).toHaveCount(8);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await expect(page.locator(".gallery-loop")).toHaveCount(0);
+});
+
+for (const home of ["/", "/zh-Hans/"])
+  test(`a heading of the notes is two clicks from ${home}`, async ({ page }) => {
+    await page.goto(home);
+    await page.locator('main a[href$="/claims/"]').click();
+    const links = page.getByRole("row", { name: "Ten classes of IP address" }).getByRole("link");
+    await links.nth(0).click();
+    await expect(page.locator("#classes-are-history")).toBeInViewport();
+    await page.goBack();
+    await links.nth(2).click();
+    await expect(page.locator("details[open] #address-classes")).toBeInViewport();
+    await page.goBack();
+    await links.nth(1).click();
+    await waitForLab(page, "ip-classes/five-classes");
+  });
+
+test("the life of a packet has six stops, which fit a phone", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto("/");
+  await page.getByRole("link", { name: "The life of a packet" }).click();
+  await expect(page.locator("main h2")).toHaveText(["Container", "Pod", "Node", "Service", "Out", "In"]);
+  expect(await overflowOf(page.locator("html"))).toBe(0);
+  await page.getByRole("link", { name: "Where does a cluster IP lead?" }).click();
+  await expect(page.locator(".chapter-number")).toContainText("The life of a packet");
+});
