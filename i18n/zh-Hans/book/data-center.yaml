@@ -194,6 +194,13 @@ choose-a-mode:
     先用二层模式，它不需要改动路由器。单个节点的带宽不够，或者节点分属不同子网时，再换成 BGP。
 
     两种模式下，通告都起到了云上健康检查的作用。使用 `externalTrafficPolicy: Local` 时，只有运行着该 Service 就绪 Pod 的节点才会通告地址。
+more-practice:
+  source: 9fdn2f
+  linted: j22son
+  text: |-
+    ## 更多练习
+
+    [[1]]
 troubleshooting:
   source: 6vfisl
   linted: rw56vb
