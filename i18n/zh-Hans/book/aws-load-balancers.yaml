@@ -90,12 +90,12 @@ leave-through-the-right-eni:
 
     于是插件给每个附加的 ENI 单独建一张路由表：表 2 从 `eth1` 发出，表 3 从 `eth2` 发出，依此类推。再用规则按源地址选表，这称为**策略路由**（policy routing）。对图中的 Pod 来说，就是 `ip rule add from 10.0.3.12 lookup 2 pref 1536`。`ip rule` 可以列出规则，内核按 `pref` 从小到大依次尝试。
 pods-as-targets:
-  source: 1utj5u
-  linted: kfd7if
+  source: 7uol33
+  linted: pq8ndu
   text: |-
     ## Service 对应 NLB
 
-    在 AWS 上，[Service](./ingress-l4.mdx) 和 [Ingress](./ingress-l7.mdx) 的负载均衡器可以运行在集群之外。**AWS Load Balancer Controller** 自己不处理流量，只是监听这些对象，再调用 AWS API 配置负载均衡器。你主要需要决定的是：它的后端（即目标）用节点还是 Pod。
+    [Service](./ingress-l4.mdx) 和 [Ingress](./ingress-l7.mdx) 的负载均衡器可以运行在集群之外。**AWS Load Balancer Controller** 自己不处理流量，只是监听这些对象，再调用 AWS API 配置负载均衡器。你主要需要决定的是：它的后端（即目标）用节点还是 Pod。
 
     先启动一个要发布的 Web 服务：
 
@@ -135,8 +135,8 @@ pods-as-targets/View1.alt:
   linted: jitk6s
   text: 互联网访客的连接到达负载均衡器，经地址转换后，通过节点发往名为 blog 的 Pod。
 controllers-that-configure-a-cloud-load-balancer:
-  source: wd5jih
-  linted: ywhoaj
+  source: ty8w0f
+  linted: 0bpux8
   text: |-
     ## Ingress 对应 ALB
 
@@ -149,8 +149,6 @@ controllers-that-configure-a-cloud-load-balancer:
     | 规则 | 指向目标组的主机名和路径 | 每个监听器上，Ingress 的每条路径一条 |
 
     目标默认是节点，所以每个 Service 都需要节点端口（003-143、003-144、003-145、003-151）。节点像对待该端口的其他客户端一样，改写 ALB 发来的数据包，再转发给 Pod（003-146、003-147、003-159、003-160）。
-
-    [[1]]
 publish-a-service-through-an-alb:
   source: ojzfyh
   linted: 4tt49b
