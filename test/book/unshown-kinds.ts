@@ -8,7 +8,9 @@ export function unshownKinds(lab: Lab, pages: readonly Pick<Page, "text" | "prac
     .map(({ text, practice = [] }) => withoutSourceNotes(text) + practice.map(tagOf).join(""))
     .join("\n");
   const before = book.slice(0, Math.max(0, book.indexOf(tagOf(lab.id))));
-  const shown = kindsIn([before]);
+  // A lab may bring its own example, as a comment in a file.
+  const comments = lab.files.flatMap(({ text }) => text.match(/(?<=^# ).*/gm) ?? []);
+  const shown = kindsIn([before, ...comments]);
   const used = kindsIn([...Object.values(lab.solution.files), ...lab.solution.commands]);
   return [...used].filter((kind) => !shown.has(kind));
 }
