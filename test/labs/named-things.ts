@@ -19,12 +19,13 @@ const PART_OF_CHAPTER = /chapter's (?:\w+ )?(?:tables?|figure)|tables? in (?:“
 
 /** Keys, and the buttons that appear once there is something for them to do. */
 const ELSEWHERE = new Set(["Enter", "Tab", "Undo", "Run", "Continue"]);
+const ON_EVERY_NODE = ["10-containerd-net.conflist", "grub.cfg"];
 const WAY_TO_TOOLS = /cluster's tools|⋯/;
 
 export function listMissingThings(lab: Lab, { controls, hasTable }: Screen): readonly string[] {
   const { task, steps, predictions, messages, hints, facts } = words.labs[lab.id]!;
   const texts = listStrings([task, steps, predictions, messages, hints, facts]);
-  const known = JSON.stringify([lab.files, lab.setUp, lab.solution, lab.handIn, lab.cluster]);
+  const known = JSON.stringify([lab.files, lab.setUp, lab.solution, lab.handIn, lab.cluster, ON_EVERY_NODE]);
   const isThere = (control: string): boolean =>
     ELSEWHERE.has(control) || controls.some((label) => label.startsWith(control));
   const missing = texts.flatMap((text) => [

@@ -52,6 +52,12 @@ test("a wrong command is no closer for meeting a part of a later step", async ()
   expect(await run("helm rollback site 1")).toMatch(/^plain: Still to solve/);
 });
 
+test("a later step is no success while the present one fails", async () => {
+  const { run } = await open("ip-classes/split-a-block");
+  const line = labOf("ip-classes/split-a-block")!.solution.commands.join("; ").replaceAll("/27", "/28");
+  expect(await run(line)).toMatch(/^plain: ✓ .* Still to solve/);
+});
+
 test("a wrong gateway is named", async () => {
   const { run } = await open("ip-classes/wrong-mask");
   expect(await run("ssh worker-1 ip -n pc-2 route add default via 172.20.6.1")).toContain("default route of `pc-2`");
@@ -86,7 +92,7 @@ test("what may be broken on the way excuses nothing else", async () => {
   const { run } = await open("delivery/blocked-by-a-job");
   expect(await run("flux suspend kustomization library")).toMatch(/^plain: That is fine for now. Put back/);
   expect(await run("kubectl delete service kubernetes")).toMatch(
-    /^bad: The task forbids that. Service default.kubernetes/,
+    /^bad: This lab does not allow that. Service default.kubernetes/,
   );
 });
 

@@ -131,9 +131,9 @@ commandFailed:
   linted: kon22l
   text: 这条命令失败了，请阅读错误信息。
 ruleBroken:
-  source: men1co
-  linted: 5htrb3
-  text: 任务不允许这样做。
+  source: idcid2
+  linted: h1xs3t
+  text: 本实验不允许这样做。
 putBack:
   source: u1jkux
   linted: fc7tfn

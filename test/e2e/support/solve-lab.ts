@@ -12,7 +12,7 @@ export async function solveLab(bench: Locator, lab: Lab): Promise<void> {
   if (takesWork(lab)) await enterWork(bench, lab, lab.solution);
   await waitForGrade(bench);
   // A question behind a goal opens only now.
-  const followUp = bench.locator(".lab-ending").getByRole("button", { name: "Answer the follow-up questions" });
+  const followUp = bench.locator(".lab-ending").getByRole("button", { name: /follow-up|Bonus/ });
   if (await followUp.isVisible()) await followUp.click();
   if (hasQuestions && (await openSteps(bench).count()) > 0) await answerQuestions(bench.page(), lab.solution.answers);
   await expectSolved(bench);

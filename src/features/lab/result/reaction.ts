@@ -236,7 +236,8 @@ function describeStep({ card, position, result, advice: { text }, showsRun }: Gr
   if (showsRun && !card.takesCommands && text !== undefined) return { tone: "wait", praise, text };
   const open = position.steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
   const hasSkippedAhead = position.steps.findIndex(({ id }) => id === step?.id) > open;
-  return { praise, text: showsRun || hasSkippedAhead || position.failure?.severity !== undefined ? text : undefined };
+  if (hasSkippedAhead) return { tone: "plain", praise, lead: loopText.stillOpen(), text };
+  return { praise, text: showsRun || position.failure?.severity !== undefined ? text : undefined };
 }
 
 /**

@@ -36,7 +36,7 @@ export function DownloadNotes({ lab, score: { present, best } }: Props): ReactNo
 export function EndingPoints({ lab, score: { latest } }: Props): ReactNode {
   const { isEdited, grading } = lab.state;
   return latest?.passed !== true || isEdited || grading?.action.kind === "answer" ? null : (
-    <Points lab={lab} work={latest} isFinale={lab.card.level !== undefined} />
+    <Points lab={lab} work={latest} isEnding />
   );
 }
 
@@ -59,15 +59,16 @@ export function GuideNotes({ lab, score: { latest, best, warning } }: Props): Re
 
 interface PointsProps extends Pick<Props, "lab"> {
   readonly work: BestWork | undefined;
-  /** The end of a series offers its open questions as a bonus. */
-  readonly isFinale?: boolean;
+  /** An ending offers follow-up questions as a bonus, because the learner has not missed them. */
+  readonly isEnding?: boolean;
 }
 
-function Points({ lab, work, isFinale = false }: PointsProps): ReactNode {
+function Points({ lab, work, isEnding = false }: PointsProps): ReactNode {
   const { state, position, choose } = lab;
   const open = work?.passed === true ? listOpenQuestions(state.result, position) : [];
   const next = position.followUp ?? open[0];
-  const bonus = isFinale ? describeBonus(work, open) : undefined;
+  const isBonus = lab.card.level !== undefined || open[0]?.id === position.followUp?.id;
+  const bonus = isEnding && isBonus ? describeBonus(work, open) : undefined;
   const invitation = next === position.followUp ? loopText.followUp() : scoreText.goToQuestion();
   return (
     <p className="lab-score" data-points={work?.points} data-open={open.length}>

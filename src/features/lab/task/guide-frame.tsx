@@ -6,6 +6,7 @@ import { Inline } from "../../../ui/prose.tsx";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { FoldedExample } from "../level/example.tsx";
 import type { Step } from "../loop/steps.ts";
+import { RetiredNotice } from "../retired-notice.tsx";
 import { loopText } from "../text/loop.ts";
 import { Brief, TaskText } from "./brief.tsx";
 import { Scroller } from "./scroller.tsx";
@@ -51,6 +52,7 @@ export function GuideFrame({ card, head, help, onRun, isSolved = false, hints = 
         ))}
       </div>
       <Scroller className="lab-step" label={workbenchText.task()} isHidden={drawer === "wholeTask"}>
+        <RetiredNotice card={card} />
         {children}
       </Scroller>
       {drawer === undefined ? null : (
