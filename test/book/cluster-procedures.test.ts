@@ -30,7 +30,7 @@ const JOIN = 'ssh worker-2 "$(ssh control-plane kubeadm token create --print-joi
 /** Commands, and what each prints in a cluster that has lost and exposed nothing. */
 const PROTECTED: Readonly<Record<string, string>> = {
   "kubectl get secret db -o jsonpath='{.data.password}' | base64 -d": "marmalade",
-  "kubectl get configmap marker -o name": "configmap/marker",
+  "kubectl get configmap prices -o name": "configmap/prices",
   "kubectl create secret generic new > /dev/null; for name in db new; do sh etcd.sh get /registry/secrets/default/$name | grep -ao k8s:enc:; done":
     "k8s:enc:\nk8s:enc:",
   "kubectl get secret audited 2> /dev/null; ssh control-plane grep -c secrets/audited /var/log/kubernetes/audit.log":

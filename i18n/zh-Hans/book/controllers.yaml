@@ -56,6 +56,13 @@ controllers-compare-states-not-events:
     如果按照“删除了一个 Pod，就创建一个”这样的规则逐个响应事件，这种设计就叫**边沿触发**（edge-triggered）。只要漏掉一个事件，状态就会一直错下去。Kubernetes 的控制器则是**水平触发**（level-triggered）的：只看当前的状态，不管它是怎么形成的（004-54）。
 
     因此，控制器有一个核心函数，习惯上称为**调谐**（reconcile）。传给它的只有对象的名称，不说明发生了什么。它读取期望状态和实际状态，再消除差异（001-17、002-79）。启动、崩溃后恢复、响应变化，处理方式都一样。
+replication-controller:
+  source: aur2k9
+  linted: grpwzr
+  text: |-
+    ### 控制器不比较什么
+
+    控制器只修复它会检查的那些差异。ReplicaSet 和它的前身 **ReplicationController** 一样，只比较 Pod 的数量，不比较内容。所以修改模板只影响之后创建的 Pod，要滚动更新还得靠 Deployment。
 follow-changes-with-list-and-watch:
   source: zjynfs
   linted: guhz73
@@ -200,6 +207,26 @@ the-reconcile-loop/figure1.arrows.3.step:
   source: on2pmh
   linted: tap9sp
   text: 控制器按需写入。如果出错，这个名称会重新入队。
+built-in-controllers:
+  source: xtu2x0
+  linted: oxk0ez
+  text: |-
+    ### 同一个循环，多种控制器
+
+    kube-controller-manager 里运行着几十个这样的循环（000-10、002-84），彼此只通过写入和监听对象来协作（003-12）。区别在于各自调谐时做什么：
+
+    | 控制器 | 调谐时做什么 |
+    | --- | --- |
+    | ReplicaSet | 维持 Pod 的数量（002-18） |
+    | ReplicationController | 为这种旧资源做同样的事（004-55） |
+    | Deployment | 创建 ReplicaSet，并在它们之间转移副本（001-14、004-57、004-59） |
+    | DaemonSet、Job | 前者为每个符合条件的节点创建 Pod，后者创建 Pod 直到成功数达标（004-56） |
+    | StatefulSet | 创建带序号的 Pod 及其 PVC（004-60） |
+    | 节点生命周期 | 标记停止上报的节点（004-61） |
+    | EndpointSlice | 列出 Service 的 Pod（004-64） |
+    | Namespace | 清空已删除的命名空间 |
+    | PersistentVolume | 把 PVC 绑定到满足要求的最小的卷（004-66） |
+    | Service（位于 cloud-controller-manager） | 创建负载均衡器（004-62） |
 owners:
   source: j6jx9u
   linted: 65hy6v
@@ -214,21 +241,29 @@ owners:
 
     [[2]]
 controllers-that-clean-up:
-  source: 5lxsj4
-  linted: zeaz2d
+  source: i9tt1e
+  linted: 52jlhs
   text: |-
     ### 按属主关系级联删除
 
-    回到停机期间删除的那个 Deployment。它不在任何列表中，Deployment 控制器无从得知。但它的 ReplicaSet 还在，并且引用着不存在的属主，这种状态是控制器能发现的。**垃圾回收器**（garbage collector）会删除这类对象，先删 ReplicaSet，再删它们的 Pod。
-
-    要保留附属对象，删除属主时加上 `--cascade=orphan`，这会先移除指向它的引用：
+    现在来复现开头的故障。移走控制器管理器的[静态 Pod 清单](./components.mdx#what-happens-when-a-component-stops)，让它停下来，再趁这时删除一个 Deployment：
 
     [[1]]
 
+    任何列表里都没有这个 Deployment 了，Deployment 控制器永远不会知道它。但它的 ReplicaSet 还指向 `web` 这个已不存在的属主，而这是控制器查得到的状态。恢复控制器管理器：
+
+    [[2]]
+
+    **垃圾回收器**（garbage collector）删掉了属主已不存在的对象，先是 ReplicaSet，再是它的 Pod，而它从头到尾都没见过你那次删除。
+
+    要保留附属对象，删除属主时加上 `--cascade=orphan`，这会先移除指向它的引用：
+
+    [[3]]
+
     还是那两个 Pod 在运行。它们没有属主，垃圾回收器便不予理会（000-49）。新建的 ReplicaSet 只要选择器匹配，就会接管它们。这样不用停止应用就能重建属主，要修改不可变字段时就可以这么做。
 finalizers-why-a-deletion-waits:
-  source: nlhwot
-  linted: wuxvyq
+  source: s1b4je
+  linted: i69qqi
   text: |-
     ## Finalizer：删除为什么要等
 
@@ -259,10 +294,6 @@ finalizers-why-a-deletion-waits:
     笔记中的伪代码在两种状态相等时直接返回，这会让控制器退出（003-08）；“直到……匹配为止”的说法犯了同样的错误（002-83）。控制器由 watch 驱动，主要靠的不是“周期性地”检查。控制器并不“定义期望状态”，期望状态是用户写的（002-80）；它也不负责“调度 Pod 到正确的节点”（002-82）。“Controller Manager 收到通知，再通知……”这句话只写了一半，其实也没有下文，因为组件之间并不直接通知。
 
     有多个控制器管理器时，只有 Lease 中记录的那个在工作，这称为**领导者选举**（leader election）。
-
-    kube-controller-manager 中运行着几十个控制器（000-10、002-84），它们只通过写入和监听对象来协作（003-12）。Deployment 控制器创建 ReplicaSet（004-57），发布时在它们之间调配副本（001-14、004-59）。ReplicaSet 控制器创建 Pod（002-18），较早的 ReplicationController 也一样（004-55），再由调度器把 Pod 分配到节点（003-09）。
-
-    DaemonSet 控制器为每个符合条件的节点创建 Pod（004-56），StatefulSet 控制器创建带序号的 Pod 及其 PVC（004-60）。PersistentVolume 控制器把 PVC 绑定到满足要求的最小的卷（004-66），节点生命周期控制器标记停止上报的节点（004-61）。EndpointSlice 控制器列出 Service 的 Pod（004-64），而 cloud-controller-manager 中的 Service 控制器负责创建负载均衡器（004-62）。
 
     笔记列出了十个控制器。第一个 Replication Manager，是旧式资源 ReplicationController 的控制器（004-53）。笔记说“每次……修改后”都会触发滚动升级，这是错的，只有修改模板才会触发（004-58）。Endpoints 资源自 1.33 起已弃用；它的继任者 EndpointSlice 自 1.21 起就是稳定版了（004-63）。
 
@@ -361,67 +392,6 @@ finalizers-why-a-deletion-waits/explorable1.results.5.text:
   source: 2l6sc6
   linted: z1fcy7
   text: '**附属对象也一并删除了**。属主不存在的对象，会由垃圾回收器删除。'
-replication-controller:
-  source: 0fkwil
-  linted: rjn7n1
-  text: |-
-    ## 替换 ReplicationController
-
-    控制器只会修复它检查的那些差异。在老集群里，你可能遇到 ReplicaSet 的前身 **ReplicationController**。它只比较 Pod 的数量，不看内容，上面也没有 Deployment 负责滚动更新。改一下它的镜像试试：
-
-    [[1]]
-
-    模板只对以后创建的 Pod 生效，所以里面的镜像可能从来没运行过。编写 Deployment 来替换这种控制器时，要照着正在运行的 Pod 写，升级的事改天再说。
-
-    Deployment 会启动自己的 Pod，所以旧 Pod 必须在 Service 仍有流量时退出。它们没有 [preStop 等待](./termination.mdx#rolling-out-without-losing-requests)，而运行中的 Pod 又加不上。
-
-    [[2]]
-
-    所以这段等待要由你来提供：在通知旧 Pod 停止之前，先把它们移出 Service。
-
-    1. 创建 Deployment，带上 Service 选择的标签，再加一个旧 Pod 没有的标签。它的 Pod 马上就会收到请求，所以需要就绪探针。再给它们加上 preStop 等待，供以后的滚动更新使用。
-    2. 等它们就绪后，把那个标签加入 Service 的选择器，做法和[蓝绿发布](./releases.mdx)一样。
-    3. 留出几秒，让每个 kube-proxy 都得知这一变化，然后删除 ReplicationController。在此之前，[使用长连接](./termination.mdx#kept-connections)的客户端仍会访问旧 Pod。
-replication-controller/explorable1.title:
-  source: zqdia8
-  linted: t9tja9
-  text: 从 ReplicationController 换成 Deployment
-replication-controller/explorable1.caption:
-  source: dpopb6
-  linted: c8pf1i
-  text: 选择何时删除旧 Pod。
-replication-controller/explorable1.alt:
-  source: 8y1yfx
-  linted: z0q6t4
-  text: Service 把请求发给两个旧 Pod，同时 Deployment 启动两个新 Pod。先删除旧 Pod，或者在 Service 仍选中它们时删除，都会丢失请求。先修改选择器则一个也不丢。
-replication-controller/explorable1.controls.when.label:
-  source: qmhp13
-  linted: dva820
-  text: 删除时机
-replication-controller/explorable1.controls.when.options.0.label:
-  source: ycqwfn
-  linted: lx9vh9
-  text: 立即
-replication-controller/explorable1.controls.when.options.1.label:
-  source: topp7m
-  linted: 3ymtvr
-  text: 新 Pod 就绪后
-replication-controller/explorable1.controls.when.options.2.label:
-  source: 1ioxbr
-  linted: usyq7f
-  text: 没有流量后
-replication-controller/explorable1.results.0.text:
-  source: 632m9i
-  linted: zc5v4u
-  text: '**服务中断，丢失 <<lost>> 个请求**。新 Pod 还没就绪，旧 Pod 就没了。'
-replication-controller/explorable1.results.1.text:
-  source: t4kjsy
-  linted: r9jwr1
-  text: '**仍然丢失 <<lost>> 个请求**。kube-proxy 还在转发请求，旧 Pod 就退出了。'
-replication-controller/explorable1.results.2.text:
-  source: 8xn23a
-  linted: x536bn
-  text: '**一个也没丢**。旧 Pod 退出之前，选择器已经把请求切到了新 Pod。'
 more-practice:
   source: 9fdn2f
   linted: j22son
@@ -462,13 +432,12 @@ quiz:
 
     [[1]]
 further-reading:
-  source: 13g237
-  linted: hb94p9
+  source: sub7nc
+  linted: lvb7mw
   text: |-
     ## 延伸阅读
 
     - [控制器](https://kubernetes.io/docs/concepts/architecture/controller/)
-    - [属主与附属](https://kubernetes.io/docs/concepts/overview/working-with-objects/owners-dependents/)
+    - [属主与附属对象](https://kubernetes.io/docs/concepts/overview/working-with-objects/owners-dependents/)
     - [Finalizer](https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/)
-    - [ReplicationController](https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller/)
     - [Kubernetes API 概念](https://kubernetes.io/docs/reference/using-api/api-concepts/)

@@ -3,14 +3,16 @@ meta.description:
   linted: 9x0gtm
   text: 失去一栋楼、一座城市或全部数据之后，靠什么恢复集群：跨站点部署、故障转移到第二个集群，以及从备份恢复 etcd。
 (top):
-  source: hujvvb
-  linted: b2b0tb
+  source: 935mn9
+  linted: zcsjes
   text: |-
-    你的集群有三个控制平面节点，每个应用都有多个副本。可是一场火灾切断了数据中心的供电，它们全都同时停了。只有故障不会同时波及所有副本时，多副本才起作用。
+    你的集群有三个控制平面节点，每个应用也都有多个副本。结果一个清理脚本删掉了价目表，几毫秒之内，三个 etcd 成员就一致认定它没了。如果数据中心失火，这三个成员同样无一幸免。副本只能防住不会同时落到它们头上的故障。
 
-    所以对每一项保障措施都要问一句：它和原件还有什么是共用的？第一项措施是把集群分散到多个数据中心，也就是多个**站点**（site）。用五个 etcd 成员试一试：两个中心在同一座城市，第三个在远处。
+    要防火灾，可以把集群分布到多个数据中心，也就是**站点**（site）。用五个 etcd 成员试一试：两个中心在同一座城市，第三个远在异地。
 
     [[1]]
+
+    没有哪种布局能扛住所有灾难，也没有哪种能保住价目表。所以先解决数据丢失，再回头看失去一栋楼和一座城市的情况。
 (top)/explorable1.title:
   source: 4o73e6
   linted: p6sppo
@@ -79,18 +81,77 @@ meta.description:
   source: 09abzu
   linted: 8yex0z
   text: '**失去了多数派**。无论怎样分配成员，多数派总在某一个城市，一旦失去这个城市，所有写入都会停止。'
+restore-a-backup:
+  source: 7awfrs
+  linted: tdplla
+  text: |-
+    ## 失去数据：从备份恢复
+
+    不管写入是对是错，副本都会照样复制。只有备份管用，因为它**不会**跟着原件变。每个数据库都要用自己的工具备份，集群也需要备份。
+back-up:
+  source: leqg9q
+  linted: darbfe
+  text: |-
+    ### 备份
+
+    集群的对象都保存在 etcd 中，所以备份首先要做[快照](./etcd.mdx#snapshot-and-restore)。kubeadm 部署的 etcd 有自己的证书颁发机构（CA），只接受持有该 CA 所签发证书的客户端，所以下面的脚本在节点上执行 `etcdctl`。模拟的节点已经装好了这个程序；在真实节点上，要先安装 Debian 的 `etcd-client` 软件包。
+
+    [[1]]
+
+    创建价目表，然后运行脚本：
+
+    [[2]]
+
+    备份的另一半是那个归档文件，这一半常常被人忘记。`/etc/kubernetes/pki` 中保存着各个 CA 的密钥，以及为 ServiceAccount 令牌签名的密钥，没有它们，恢复出来的集群连自己的节点都不认。归档不包含 `tmp`，因为升级会把 etcd 数据的副本留在那里，直到你手动删除。
+
+    两个文件都要复制到这台机器之外，并像 root 密码一样妥善保管。它们都不包含存储卷里的数据。如果[加密了 Secret](./secrets.mdx#in-etcd)，恢复时还需要加密密钥，它必须放在 `/etc/kubernetes` 之外，并备份到另一个地方。
+restore:
+  source: 5p0h30
+  linted: qd0fhb
+  text: |-
+    ### 恢复
+
+    备份之后工作照常进行，又多了一个 ConfigMap `offers`。接着就出事了：
+
+    [[1]]
+
+    恢复会让整个集群回到过去，所以它是最后的手段，只用于无法重新提交的内容。
+
+    **下面的命令只适用于单个成员**。如果有多个成员，而损坏的只是少数，[替换它们](./etcd.mdx#members-and-quorum)即可。否则就要停掉所有成员和所有 API 服务器，在每个成员上恢复同一份快照，并[用参数指明其他成员](https://etcd.io/docs/v3.6/op-guide/recovery/)。
+
+    运行中的 etcd 无法加载快照。etcd 发布包中的另一个工具 `etcdutl` 能把快照文件转换成新的**数据目录**（data directory）。所以先把快照复制回节点，停掉 etcd 和 API 服务器，再把旧目录挪开：
+
+    [[2]]
+
+    要恢复到原来的路径。让清单指向别的目录只能维持到下一次升级，升级会让它重新指向旧数据。
+
+    [[3]]
+
+    中间几个参数沿用 `etcd.yaml` 中的成员名称和地址。不加的话，这个成员会登记为 `localhost`，其他成员就无法加入。最后两个参数会让控制器和 kubelet 重新读取全部数据，不再沿用缓存。只有恢复成功，脚本才会重新启动两个 Pod，否则 etcd 会以空数据启动：
+
+    [[4]]
+
+    等一分钟让控制平面启动，再看看它记得什么：
+
+    [[5]]
+
+    `prices` 回来了，`offers` 却丢了，因为它是快照之后才创建的。一切都回到了那一刻，包括已删除的权限、`kubeadm-config`，以及 kube-proxy 和 CoreDNS 的版本。所以每次升级或修改配置后都要重新做快照。如果不得不恢复更早的快照，先编辑这个 ConfigMap，直到 `kubeadm upgrade diff` 不再显示差异，再重新执行 `kubeadm upgrade apply`。确定旧目录里没有需要的东西后，再删除它。
+
+    要定期演练恢复，否则你既不知道备份能不能用，也不知道会停机多久。
+
+    [[6]]
 place-the-etcd-members:
-  source: 2acukd
-  linted: wo8p2o
+  source: jjetq5
+  linted: gl81k4
   text: |-
     ## 一栋楼出故障：跨站点部署
 
-    **跨站点集群**（stretched cluster）的节点分布在多个站点，失去其中一个也无需人工介入，前提是 API 服务器、Pod 和数据都[分散在各个站点](./scheduling-methods.mdx#topology-spread)，而且剩下的 etcd 成员仍能构成[多数派](./etcd.mdx)。因此，任何一个站点的成员数都不能达到总数的一半，这就至少需要三个站点。
+    火灾之后，要等新机器到位才能恢复备份。而**跨站点集群**（stretched cluster）的节点分布在多个站点，失去其中一个也无需人工介入，前提是 API 服务器、Pod 和数据都[分散在各个站点](./scheduling-methods.mdx#topology-spread)，而且剩下的 etcd 成员仍能构成[多数派](./etcd.mdx)。因此，任何一个站点的成员数都不能达到总数的一半，这就至少需要三个站点。
 
     常见的布局是同城两个站点、异地一个站点，分别放两个、两个和一个成员（000-18）。Kubernetes 没有表示这种布局的对象，只能看到节点的可用区标签（000-19）。每次写入都要等多数派确认，平时同城的四个成员几毫秒就能凑齐。一旦少了同城的一个站点，就得等异地的成员，每次写入要几十毫秒（000-24）。如果两地之间的链路断了（即网络分区），只有占多数派的一方才能选出领导者、做出修改。
 fail-over-to-another-city:
-  source: rg8ed1
-  linted: d0vnk9
+  source: 647v6e
+  linted: r8p64h
   text: |-
     ## 整个城市出故障：故障转移
 
@@ -113,6 +174,12 @@ fail-over-to-another-city:
     预案够不够好，要看两个指标。**RPO**（恢复点目标）是指最多允许丢失最近多长时间的数据，**RTO**（恢复时间目标）是指允许服务中断多久。假设从库落后一分钟，每一步用两分钟，客户端最多把旧的 DNS 响应缓存五分钟（即 TTL）：
 
     [[2]]
+
+    :::source
+
+    课程笔记把这种布局称为“两地三中心”，包括生产中心、同城灾备中心和异地灾备中心（000-18）。笔记预告了 Kubernetes 如何与之对应，却没有下文，所以本章是重新整理的（000-19）。笔记依靠的是 etcd 的“高可用、强一致性”，但这只能保障集群状态，保障不了应用数据（000-20）。split brain 即“脑裂”，snapshot 即“快照”。
+
+    :::
 fail-over-to-another-city/figure1.caption:
   source: g9chhg
   linted: j4f8gc
@@ -153,64 +220,9 @@ fail-over-to-another-city/figure1.rows.2.spans.0.label:
   source: qk2jy5
   linted: q1dqxv
   text: 三个步骤
-restore-a-backup:
-  source: hbg4vy
-  linted: r3b7qq
-  text: |-
-    ## 失去数据：从备份恢复
-
-    即使有两个集群，你犯的错误也是共用的，因为错误的写入同样会如实复制过去。这时只能靠备份，因为备份**不会**跟着原件变。每个数据库都要用自己的工具做备份，集群本身也一样。
-back-up:
-  source: s6ey3e
-  linted: 3uon62
-  text: |-
-    ### 备份
-
-    集群的对象都保存在 etcd 中，所以备份首先要做[快照](./etcd.mdx#snapshot-and-restore)。kubeadm 部署的 etcd 有自己的证书颁发机构（CA），只接受持有该 CA 所签发证书的客户端，所以下面的脚本在节点上执行 `etcdctl`。模拟的节点已经装好了这个程序；在真实节点上，要先安装 Debian 的 `etcd-client` 软件包。
-
-    [[1]]
-
-    创建一个 ConfigMap 用来验证备份，然后运行脚本：
-
-    [[2]]
-
-    备份的另一半是那个归档文件，这一半常常被人忘记。`/etc/kubernetes/pki` 中保存着各个 CA 的密钥，以及为 ServiceAccount 令牌签名的密钥，没有它们，恢复出来的集群连自己的节点都不认。归档不包含 `tmp`，因为升级会把 etcd 数据的副本留在那里，直到你手动删除。
-
-    两个文件都要复制到这台机器之外，并像 root 密码一样妥善保管。它们都不包含存储卷里的数据。如果[加密了 Secret](./secrets.mdx#in-etcd)，恢复时还需要加密密钥，它必须放在 `/etc/kubernetes` 之外，并备份到另一个地方。
-restore:
-  source: pbh9gi
-  linted: jlowlx
-  text: |-
-    ### 恢复
-
-    现在假设 etcd 的数据损坏了。**下面的命令只适用于单个成员**。如果有多个成员，且多数派仍然正常，[替换损坏的成员](./etcd.mdx#members-and-quorum)即可。否则就要停掉所有成员和所有 API 服务器，在每个成员上恢复同一份快照，并[用参数指明其他成员](https://etcd.io/docs/v3.6/op-guide/recovery/)。
-
-    运行中的 etcd 无法加载快照。etcd 发布包中的另一个工具 `etcdutl` 能把快照文件转换成新的**数据目录**（data directory）。所以先把快照复制回节点，停掉 etcd 和 API 服务器，再把旧目录挪开：
-
-    [[1]]
-
-    要恢复到原来的路径。让清单指向别的目录只能维持到下一次升级，升级会让它重新指向旧数据。
-
-    [[2]]
-
-    中间几个参数沿用 `etcd.yaml` 中的成员名称和地址。不加的话，这个成员会登记为 `localhost`，其他成员就无法加入。最后两个参数会让控制器和 kubelet 重新读取全部数据，不再沿用缓存。只有恢复成功，脚本才会重新启动两个 Pod，否则 etcd 会以空数据启动：
-
-    [[3]]
-
-    ConfigMap 还在，而这个数据目录完全是从快照生成的。一切都回到了那一刻，包括已删除的权限、`kubeadm-config`，以及 kube-proxy 和 CoreDNS 的版本。所以每次升级或修改配置后都要重新做快照。如果不得不恢复更早的快照，先编辑这个 ConfigMap，直到 `kubeadm upgrade diff` 不再显示差异，再重新执行 `kubeadm upgrade apply`。确定旧目录里没有需要的东西后，再删除它。
-
-    要定期演练恢复并计时。没演练过，就既不知道备份能不能用，也不知道能不能达到 RTO。
-
-    [[4]]
-
-    :::source
-
-    课程笔记把这种布局称为“两地三中心”，包括生产中心、同城灾备中心和异地灾备中心（000-18）。笔记预告了 Kubernetes 如何与之对应，却没有下文，所以本章是重新整理的（000-19）。笔记依靠的是 etcd 的“高可用、强一致性”，但这只能保障集群状态，保障不了应用数据（000-20）。split brain 即“脑裂”，snapshot 即“快照”。
-
-    :::
 troubleshooting:
-  source: h3uxcs
-  linted: tvdruh
+  source: lsk5pp
+  linted: r77nwj
   text: |-
     ## 故障排查
 
@@ -218,19 +230,18 @@ troubleshooting:
     | --- | --- | --- |
     | 失去一个站点后写入失败 | etcd 失去了多数派 | `etcdctl endpoint health --cluster` |
     | 写入突然变慢 | 领导者或它的多数派成员在远处 | `etcdctl endpoint status --cluster -w table` |
-    | 所有副本同时故障 | 它们都在同一个可用区 | `kubectl get nodes -L topology.kubernetes.io/zone` |
     | 备用集群缺少对象 | 清单只提交到了一个上下文 | `kubectl --context NAME diff -f FILE` |
     | 部分客户端仍在访问原来的城市 | 它们缓存了 DNS 响应 | `dig NAME`，可以看到 TTL |
 summary:
-  source: rbn1ik
-  linted: ebrlvw
+  source: w0j6f5
+  linted: 5a1xx8
   text: |-
     ## 小结
 
-    - 要扛住任意一个站点的故障，需要三个站点，且每个站点的 etcd 成员都不到总数的一半。
-    - 故障转移的顺序是强制隔离、提升、切换。复制延迟决定数据丢失量，各步骤的耗时加上 TTL 决定中断时长。
     - 复制不等于备份，etcd 快照也不包含应用数据。
     - 备份包括 etcd 快照和 `/etc/kubernetes`，要存放在另一台机器上。
+    - 要扛住任意一个站点的故障，需要三个站点，且每个站点的 etcd 成员都不到总数的一半。
+    - 故障转移的顺序是强制隔离、提升、切换。复制延迟决定数据丢失量，各步骤的耗时加上 TTL 决定中断时长。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -241,14 +241,23 @@ at-most-one-pod-per-identity/figure1.arrows.1.step:
   linted: fs7d1k
   text: 新 Pod 挂载了同一个 PVC。
 when-many-nodes-fail-at-once:
-  source: z8j3zz
-  linted: 6xlp9x
+  source: u986mt
+  linted: hehvov
   text: |-
     ## 大量节点同时故障
 
     只有一个节点停止上报，多半是它自己出了故障。如果所有节点同时停止上报，问题就更可能出在控制平面自己的网络连接上，这时把 Pod 全部驱逐，反而会毁掉一个本来正常的集群。因此，所有节点都失联时，节点控制器会停止驱逐；某个可用区的大部分节点失联时，则放慢或停止驱逐。
+cluster-health:
+  source: w7s6hs
+  linted: pznpgj
+  text: |-
+    ### 集群健康检查
 
-    所以，遇到大量节点同时变为 `NotReady`，别急着重启，先排查它们共同依赖的环节。没有哪条命令能检查整个集群（002-63），可以先用 `kubectl get --raw '/readyz?verbose'` 查看 API 服务器的自检报告，再测试它与节点之间的网络。
+    很多节点同时变成 `NotReady` 时，先别急着重启，要怀疑它们共用的东西。先看 API 服务器的自检报告，这里略去了启动任务：
+
+    [[1]]
+
+    失败的检查项会以 `[-]` 开头。`worker-2` 还没恢复，这些检查却全部通过，因为没有哪一条命令能检查整个集群（002-63）。所以下一步要测试 API 服务器与节点之间的网络。
 
     :::source
 

@@ -44,5 +44,12 @@ volumes() {
   done
 }
 
-# Stands in for `ssh worker-2 systemctl stop kubelet` and its `start`, the only uses of ssh that transcripts.ts keeps.
-ssh() { if [ "$3" = stop ]; then kill "$kubelet"; else nodes "$1"; fi; }
+# Stands in for the uses of ssh that transcripts.ts keeps, which stop and start a kubelet or the controller manager.
+ssh() {
+  case "$2 $3" in
+    "systemctl stop") kill "$kubelet" ;;
+    "systemctl start") nodes "$1" ;;
+    "mv /etc/"*) stop kube-controller-manager ;;
+    "mv /root/"*) start kube-controller-manager ;;
+  esac
+}

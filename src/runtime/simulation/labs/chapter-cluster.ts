@@ -3,6 +3,7 @@ import { advance, bareMachines, boot, kubeadmCluster, type Topology, workers, ty
 /** Chapters that need a visible control plane node. The others have only two workers. */
 const WITH_CONTROL_PLANE: readonly string[] = [
   "components",
+  "controllers",
   "service-discovery",
   "certificates",
   "audit",

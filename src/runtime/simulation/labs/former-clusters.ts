@@ -49,6 +49,9 @@ const RELEASES: readonly Release[] = [
       "ip-classes": { nodeIpam: { clusterCidr: "10.244.0.0/22", nodeMask: 24 } },
     },
   },
+  { engineVersion: "0.5.0", overrides: {} },
+  { engineVersion: "0.6.0", overrides: {} },
+  { engineVersion: "0.7.0", overrides: { controllers: {} } },
 ];
 
 /** A chapter's cluster in a release, or undefined if it is the same today. */
