@@ -156,14 +156,12 @@ the-stages-of-a-request/figure1.boxes.store.note:
   linted: gkelfq
   text: 是最新版本吗？拒绝时返回 409
 add-your-own-rules-with-an-admission-policy:
-  source: otpn9b
-  linted: mwrfwl
+  source: 09pw6s
+  linted: nqln8b
   text: |-
     ## 禁用这个标签：准入策略
 
-    RBAC 能规定谁可以创建 Pod，却管不了 Pod 里可以有什么。这要靠准入规则；只要没配置规则，几乎任何有效的 Pod 都会放行（001-08、001-09）。
-
-    最简单的办法是用 **ValidatingAdmissionPolicy**（验证准入策略）。它包含用 **CEL**（通用表达式语言，Common Expression Language）写的表达式，由 API 服务器自己求值。策略只是定义规则，还得由 **ValidatingAdmissionPolicyBinding**（策略绑定）指明在哪里生效、违规时怎么处理，它才会起作用。下面这两个对象会在命名空间 `prod` 中拒绝以 `:latest` 结尾的镜像名：
+    在你写下准入规则之前，几乎任何合法的 Pod 都会被接受（001-08、001-09）。最简单的办法是用 **ValidatingAdmissionPolicy**（验证准入策略）。它包含用 **CEL**（通用表达式语言，Common Expression Language）写的表达式，由 API 服务器自己求值。策略只是定义规则，还得由 **ValidatingAdmissionPolicyBinding**（策略绑定）指明在哪里生效、违规时怎么处理，它才会起作用。下面这两个对象会在命名空间 `prod` 中拒绝以 `:latest` 结尾的镜像名：
 
     [[1]]
 
@@ -174,8 +172,6 @@ add-your-own-rules-with-an-admission-policy:
     在创建策略之前先建一个 Pod，之后再试着建一个：
 
     [[2]]
-
-    即使你是管理员，也得遵守这条规则。报错中写明了策略及其绑定。
 objects-older-than-the-rule:
   source: pkixl6
   linted: ek1xek
@@ -229,17 +225,14 @@ admission-webhooks:
 
     :::
 troubleshooting:
-  source: 2w9fh6
-  linted: o6bsnf
+  source: seyn3d
+  linted: qfk6dy
   text: |-
     ## 故障排查
 
     | 消息 | 原因 | 命令 |
     | --- | --- | --- |
-    | `Unauthorized` | 凭据无效或已过期 | `kubectl auth whoami` |
-    | `User "…" cannot list resource` | 缺少 RBAC 权限 | `kubectl auth can-i --list` |
     | `is invalid`，并带有字段名：`Invalid value` 或 `Required value` | 对象写错了 | `kubectl explain KIND.FIELD` |
-    | `exceeded quota` | 受 ResourceQuota 限制 | `kubectl describe quota -n NAMESPACE` |
     | `ValidatingAdmissionPolicy … denied request` | 被准入策略拒绝 | `kubectl get validatingadmissionpolicies` |
     | `failed calling webhook` | 连不上某个 Webhook | `kubectl get validatingwebhookconfigurations` |
     | `admission webhook "…" denied the request` | 对象违反了这个 Webhook 的规则 | 看冒号后面给出的原因 |

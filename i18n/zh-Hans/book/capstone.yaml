@@ -182,26 +182,22 @@ release-it/figure1.arrows.3.step:
   linted: fnstae
   text: Pod 指定 Secret，kubelet 用它来拉取镜像。
 harden-it:
-  source: nlglwm
-  linted: b182c2
+  source: yo2k1x
+  linted: julkm7
   text: |-
     ## 加固
 
-    假设某天有人发现了 Web 服务的漏洞，能在容器里执行命令。他接下来能做什么？集群可以回答一部分。对 [Pod 安全准入](./pod-security.mdx)的 `restricted` 级别做一次试运行，就能列出不合规之处，而不改动任何东西：
+    假设某天有人发现了 Web 服务器的漏洞，能在它的容器里执行命令。[Pod 安全准入](./pod-security.mdx)的 `restricted` 级别能让他当不了 root，却管不到入侵者想要的另外三样东西。自己试一试：
 
     [[1]]
 
-    入侵者还会惦记三件事，而这个级别都不管。你可以自己试试：
+    他能篡改时刻表，拿得到访问 API 服务器的令牌，也没有策略阻止他连接其他 Pod。一个只提供静态文件的网站，这些能力都用不着。
 
     [[2]]
 
-    他能篡改时刻表，拿得到访问 API 服务器的令牌，也没有策略阻止他连接其他 Pod。一个只提供静态文件的网站，这些能力都用不着。
-
-    [[3]]
-
     收紧权限后，网站很可能出错，因为镜像可能会写入文档里没提到的位置。每次只改一项，新 Pod 崩溃时就看它的日志。有就绪探针在，这期间旧 Pod 会继续提供服务。
 
-    [[4]]
+    [[3]]
 harden-it/figure1.caption:
   source: 46zb0q
   linted: 644fjr
@@ -295,27 +291,25 @@ lose-a-node:
 
     [[2]]
 after-monday:
-  source: wkfcx9
-  linted: c9xv79
+  source: pa4qop
+  linted: axdvfq
   text: |-
     ## 周一之后
 
-    五项要求现在都满足了，这些实验里的文件可以当作任何无状态服务的模板。把它们纳入版本控制。轮渡公司需要预发布环境时，就改成 [base 加 overlay](./kustomize.mdx)；开发人员重写页面时，就先用[金丝雀](./releases.mdx)接待一小部分乘客。
+    五项要求现在都满足了，这些实验里的文件可以当作任何无状态服务的模板。
 
     网站仍有欠缺。它还没有 [HTTPS](./ingress-l7.mdx#https)。Gateway 的代理只有一个 Pod，也需要像网站一样加以保障。请求失败时还没有[告警](./monitoring.mdx)。等网站开始售票，还得考虑[数据库](./stateful.mdx)和备份。
 troubleshooting:
-  source: bcqnes
-  linted: aajen7
+  source: e0rnl0
+  linted: 3iyacr
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
-    | `ImagePullBackOff` | Pod 没有指定镜像拉取 Secret | `kubectl describe pod POD` |
     | Gateway 返回 404 | 路由的主机名或所属的 Gateway 写错了 | `kubectl describe httproute` |
     | Gateway 返回 502、503 或 504 | 没有就绪的端点、端口写错，或被策略拦截 | `kubectl get endpointslices` |
     | 加固后出现 `CrashLoopBackOff` | 服务器在往只读目录写文件 | `kubectl logs POD --previous` |
-    | 自动伸缩器显示 `<unknown>` | 某个容器没有设置 CPU 请求值 | `kubectl describe hpa` |
     | 重建的 Pod 一直处于 `Pending` 状态 | 分布约束把不可用的节点也算了进去 | `kubectl describe pod POD` |
 summary:
   source: dlr70w

@@ -116,8 +116,8 @@ read-the-error:
 
     证书过期后，组件不一定会崩溃。调度器如果带着过期的证书启动，就会不停重试，于是它自己的 Pod 显示 `Running`，新建的 Pod 却一直处于 `Pending` 状态。只有看它的日志才能知道原因。
 renew-and-replace-certificates:
-  source: fniap5
-  linted: vhhkee
+  source: bxvaog
+  linted: t6vrj7
   text: |-
     ## 续期与更换证书
 
@@ -139,7 +139,7 @@ renew-and-replace-certificates:
 
     [[4]]
 
-    可以看到 `RESTARTS` 增加了，调度器、API 服务器和 etcd 也要照此重启。等它们都就绪，再处理下一个节点。内层的 `crictl ps` 输出容器 ID，加单引号是为了让它在节点上执行。
+    可以看到 `RESTARTS` 增加了，调度器、API 服务器和 etcd 也要照此重启。等它们都就绪，再处理下一个节点。
 
     **第三步，更新你自己的 kubeconfig**。它是从 `admin.conf` 复制来的，kubeadm 并不知道有这份拷贝。下面的 `>` 不在引号里，所以覆盖的是你本机上的文件。如果这个文件里还配置了其他集群，就不要覆盖，而要[合并两个文件](https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/#merging-kubeconfig-files)：
 
@@ -324,8 +324,8 @@ how-a-new-node-gets-its-certificate/figure1.messages.6.label:
   linted: wq6nm1
   text: 心跳
 troubleshooting:
-  source: pwsvw5
-  linted: emof0b
+  source: q1ursj
+  linted: bvg0ea
   text: |-
     ## 故障排查
 
@@ -333,8 +333,6 @@ troubleshooting:
     | --- | --- | --- |
     | 安装约一年后 kubectl 报错：`x509: certificate has expired or is not yet valid` | 证书已过期 | `kubeadm certs check-expiration` |
     | 续期后 kubectl 被拒绝 | 你的 kubeconfig 还是旧的拷贝 | `kubectl auth whoami` |
-    | 只有 `logs` 和 `exec` 失败 | `apiserver-kubelet-client` 已过期 | `kubeadm certs check-expiration` |
-    | Pod 一直 `Pending`，而且没有事件 | 调度器出示的证书已过期 | `crictl logs ID` |
     | `kubeadm join` 失败：`could not find a JWS signature` | 令牌已过期 | `kubeadm token list` |
     | `x509: certificate signed by unknown authority` | 客户端信任的是另一个 CA，比如旧集群的 CA | `kubectl config view` |
     | `x509: certificate is valid for …, not …`，或 `doesn't contain any IP SANs` | 服务端证书里没有你访问的名称或地址 | `openssl x509 -in FILE -noout -text` |

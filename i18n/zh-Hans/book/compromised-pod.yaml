@@ -260,19 +260,19 @@ the-network:
 
     [[3]]
 the-kernel:
-  source: k1ftjv
-  linted: uztraw
+  source: rirj9g
+  linted: dlpval
   text: |-
     ## 内核
 
-    现在入侵者被困在容器里，但在容器内仍是 root，可以改写网店。root 攻击内核的手段也更多，而内核是节点上所有 Pod 共用的。用[安全上下文](./pod-security.mdx#restrict-the-container-security-contexts)收回这些权限，再用 `emptyDir` 给 nginx 留下它唯一必须写入的目录：
+    入侵者现在被困在容器里，但仍是容器里的 root，可以篡改网店，也可以攻击节点上所有 Pod 共用的内核。加上[前面学过的安全上下文](./pod-security.mdx#restrict-the-container-security-contexts)，这次直接问内核效果如何：
 
     [[1]]
 
     只有顾客的请求还能通过。最后三行是内核对这个进程的记录：它没有任何 capability，不能靠运行别的程序提权，并且处于 seccomp 模式 2，也就是带有过滤器。
 seccomp:
-  source: gsnasm
-  linted: 3q3act
+  source: zwgxgw
+  linted: mpehmd
   text: |-
     ### 用 seccomp 过滤系统调用
 
@@ -288,7 +288,7 @@ seccomp:
 
     [[3]]
 
-    连 root 也被拒绝了。不过这份配置文件比 `RuntimeDefault` 更宽松，其他调用一律放行，包括 `unshare`。它还会让网店起不来，因为 nginx 启动时要创建目录。生产环境的配置文件则是列出允许的调用，而任何一次更新都可能让这份列表不够用，所以优先用 `RuntimeDefault`。完全不可信的代码，要放进 [gVisor](https://gvisor.dev/docs/) 这样的沙箱。
+    连 root 也被拒绝了。不过这份配置文件比 `RuntimeDefault` 更宽松，其他调用一律放行，包括 `unshare`。它还会让网店起不来，因为 nginx 启动时要创建目录。生产环境的配置文件则是列出允许的调用，而任何一次更新都可能让这份列表不够用，所以优先用 `RuntimeDefault`。
 
     :::info[模拟说明]
 
@@ -298,22 +298,18 @@ seccomp:
 
     [[4]]
 keep-the-openings-closed:
-  source: fv22o3
-  linted: gsukc6
+  source: 5s6roa
+  linted: gsztt2
   text: |-
     ## 不让缺口再打开
 
-    下一次通宵调试就可能让这一切白费。[Pod 安全准入](./pod-security.mdx#limit-privileges-pod-security)会拒绝超出命名空间级别的 Pod，从而防止这种情况。先试运行一下加标签的命令，它会列出哪些正在运行的 Pod 将无法再次通过准入：
+    下一次熬夜调试就可能让这一切前功尽弃。[Pod 安全准入](./pod-security.mdx#limit-privileges-pod-security)能守住部分缺口，但只针对新建的 Pod，所以加标签前先用 `--dry-run=server` 试一下，找出那些将无法重建的 Pod。
 
     [[1]]
 
-    网店的命名空间已经达标，`backend` 还没有。在那里强制执行这个级别，不会停掉任何正在运行的 Pod，所以看起来一切顺利，直到某个 Pod 需要重建。只给 `default` 加标签：
-
-    [[2]]
-
     `baseline` 拒绝通向节点的那三项配置，`restricted` 进一步约束用户、capability 和 seccomp。两者都不要求根文件系统只读，也不检查令牌、RBAC 和 NetworkPolicy，所以这些方面要保留 `check` 这样的测试。需要 `hostPath` 的日志收集器两个级别都不符合，应该给它单独的命名空间，只允许少数人在里面创建 Pod。
 
-    [[3]]
+    [[2]]
 
     网店自己需要的东西，入侵者仍然拿得到：顾客的请求、`stock` 和 DNS。就连 DNS 也能把数据带走：数据可以藏在域名里，由集群的 DNS 服务器到互联网上去查询。所以漏洞还是要修。
 
@@ -359,20 +355,17 @@ keep-the-openings-closed/explorable1.results.1.text:
   linted: tj0i2h
   text: '**Pod 通过了准入**。Pod 安全的各个级别都不检查这项配置。'
 troubleshooting:
-  source: z1c75n
-  linted: jt2cia
+  source: kmdbl7
+  linted: ni18c3
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
-    | 日志里出现 `Read-only file system` | 某个目录需要 `emptyDir` | `kubectl logs POD --previous` |
     | `Operation not permitted` | 某项 capability 被去掉了，或者受 seccomp 配置文件限制 | `kubectl exec POD -- cat /proc/1/status` |
     | 部分节点上出现 `CreateContainerError` | 这些节点缺少 seccomp 配置文件 | `ssh NODE ls /var/lib/kubelet/seccomp` |
     | 调用 API 服务器超时 | 出站策略没有放行它的端点 | `kubectl get endpointslice kubernetes` |
     | 令牌的权限超出了它的 Role | 它所在的某个组有绑定 | `kubectl get rolebindings,clusterrolebindings -A -o wide` |
-    | 滚动更新没有创建 Pod | Pod 安全准入拒绝了它 | `kubectl describe replicaset NAME` |
-    | `container has runAsNonRoot and image will run as root` | 镜像和 `runAsUser` 都没有指定别的用户 | `kubectl describe pod POD` |
 summary:
   source: pqiuz3
   linted: pl8qz7

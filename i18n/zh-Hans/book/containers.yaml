@@ -281,8 +281,8 @@ cpu-is-divided-and-throttled/figure1.rows.2.fields.0.label:
   linted: 1scpoc
   text: web
 the-root-file-system:
-  source: qif9up
-  linted: odtocf
+  source: kbhm06
+  linted: iyxffn
   text: |-
     ## 根文件系统：进程有哪些文件
 
@@ -299,12 +299,6 @@ the-root-file-system:
     [[3]]
 
     修改文件也类似：内核先把整个文件复制到可写层，再修改这份拷贝。所以一百个容器只占一份镜像的磁盘空间，外加各自写入的内容。容器重启后文件丢失也是这个原因：可写层换成了新的。
-
-    :::info[模拟说明]
-
-    这里不能手动创建 cgroup 或切换根目录。在真实的 Linux 机器上，root 用普通命令就能做到：`mkdir /sys/fs/cgroup/demo` 创建 cgroup，向其中的 `memory.max` 写入 `64M` 设置限制，向 `cgroup.procs` 写入 PID 则把进程移入。`chroot DIRECTORY COMMAND` 以另一个目录为根目录运行命令，该目录中必须有这个程序及其依赖库。
-
-    :::
 the-root-file-system/figure1.caption:
   source: 2yeia9
   linted: 1tnsls

@@ -153,8 +153,8 @@ reconfigure:
 
     现在没有差异了。升级还会用 ConfigMap `kubelet-config` 覆盖每个节点的 `/var/lib/kubelet/config.yaml`。要修改 kubelet 的配置，先编辑这个 ConfigMap，再到每个节点上执行 `kubeadm upgrade node phase kubelet-config` 并重启 kubelet。
 upgrade:
-  source: qjvf4j
-  linted: q9uwe7
+  source: q8rppp
+  linted: zzqqiz
   text: |-
     ## 升级
 
@@ -162,7 +162,7 @@ upgrade:
 
     kubelet 最多可以比 API 服务器旧三个次版本，但绝不能比它新。因此要先升级控制平面，节点可以按你的节奏陆续跟上。控制平面本身不能跳过次版本：从 1.34 到 1.36 要升级两次。
 
-    动手之前，先[做好备份](./disaster-recovery.mdx#back-up)，检查清单中有没有[已移除的 API](./install.mdx#removed-apis)，并确认 `kubeadm upgrade diff` 在每个控制平面节点上都没有显示差异。然后在每个节点上把 apt 指向下一个版本的软件源，只升级 kubeadm：
+    动手之前，先[做好备份](./disaster-recovery.mdx#back-up)，检查清单中有没有[已移除的 API](#removed-apis)，并确认 `kubeadm upgrade diff` 在每个控制平面节点上都没有显示差异。然后在每个节点上把 apt 指向下一个版本的软件源，只升级 kubeadm：
 
     [[1]]
 
@@ -191,6 +191,29 @@ upgrade:
     然后逐个升级工作节点，让其余节点接收被驱逐的 Pod。这里只有一个工作节点，一排空，应用就会全部中断。每升级完一个，都要确认它处于 `Ready` 状态且版本已更新，再排空下一个：
 
     [[6]]
+removed-apis:
+  source: w3ttei
+  linted: yy8a2a
+  text: |-
+    ### 检查已移除的 API
+
+    升级之后，可能所有 Pod 都照常运行，下一次发布却失败了。下面这份清单多年来一直部署顺利，直到集群升级：
+
+    [[1]]
+
+    不用理会关于 CRD 的提示，原因在第一行：API 服务器不再提供 `batch/v1beta1`。Beta 版本会先被**弃用**（deprecated），这时还能用，只是 kubectl 会打印警告，再过几个版本才会移除。
+
+    移除版本不会删除对象。它们照常运行，有新版本的话，通过新版本就能读到。出问题的是仍在引用旧版本的清单、Chart 和脚本。
+
+    迁移清单时，先查集群提供哪个版本，改完后再用 `--dry-run=server` 试一下，API 服务器会做校验，但不保存：
+
+    [[2]]
+
+    CronJob 这样就改好了。有些类型连字段也变了，试运行会指出未知或缺少的字段。`kubectl explain KIND.FIELD --recursive` 能显示新的写法，[迁移指南](https://kubernetes.io/docs/reference/using-api/deprecation-guide/)列出了各版本的变化。
+
+    这些工作最好在集群升级之前完成。先读指南中新版本的部分，部署时再加上 `kubectl --warnings-as-errors`，这样趁旧版本还能用，弃用警告就会让流水线停下来。
+
+    [[3]]
 repair-a-node:
   source: v11xc9
   linted: rw83q0
@@ -216,67 +239,6 @@ repair-a-node:
     改正文件后，kubelet 会自动发现。如果错误来自 `kubeadm-config`，那里也要改正。备份文件要放在这个目录之外，因为目录中凡是文件名不以点开头的文件，kubelet 都会读取。
 
     [[3]]
-removed-apis:
-  source: mqbcoe
-  linted: 6aik0n
-  text: |-
-    ## 升级之后：被移除的 API
-
-    升级之后，可能所有 Pod 都照常运行，下一次发布却失败了。下面这份清单多年来一直部署顺利，直到集群升级：
-
-    [[1]]
-
-    不用理会关于 CRD（CustomResourceDefinition）的提示，那是附加组件用来定义自己的类型的。真正的原因在第一行：API 服务器不再提供 `batch/v1beta1`。从 API 版本的名称就能看出它可以用多久：
-
-    | 版本 | 例子 | Kubernetes 的承诺 |
-    | --- | --- | --- |
-    | Alpha | `v1alpha1` | 没有承诺，任何版本都可能移除。 |
-    | Beta | `v1beta1` | 弃用后再保留三个次版本或九个月，取较长者 |
-    | 稳定版，也叫 GA | `v1` | 可能弃用，但在 Kubernetes 1.x 中不会移除。 |
-
-    **弃用**（deprecated）的版本仍然能用，但 API 服务器会在每个响应中附带警告，kubectl 会把它打印出来。使用已**移除**（removed）的版本则会报错。
-
-    [[2]]
-
-    移除版本不会删除对象。它们照常运行，有新版本的话，通过新版本就能读到。出问题的是仍在引用旧版本的清单、Chart 和脚本。
-
-    迁移清单时，先查集群提供哪个版本，改完后再用 `--dry-run=server` 试一下，API 服务器会做校验，但不保存：
-
-    [[3]]
-
-    CronJob 这样就改好了。有些类型连字段也变了，试运行会指出未知或缺少的字段。`kubectl explain KIND.FIELD --recursive` 能显示新的写法，[迁移指南](https://kubernetes.io/docs/reference/using-api/deprecation-guide/)列出了各版本的变化。
-
-    这些工作最好在集群升级之前完成。先读指南中新版本的部分，部署时再加上 `kubectl --warnings-as-errors`，这样趁旧版本还能用，弃用警告就会让流水线停下来。
-
-    [[4]]
-removed-apis/figure1.caption:
-  source: qw2902
-  linted: dynlib
-  text: 有四个版本同时支持新旧两种 CronJob，清单应当在这期间改好。
-removed-apis/figure1.alt:
-  source: qs6wuf
-  linted: w2gtlt
-  text: Kubernetes 1.21 推出 CronJob 的 batch/v1，同时弃用 batch/v1beta1，后者在 1.25 中移除。
-removed-apis/figure1.unit:
-  source: qzyr82
-  linted: btudu7
-  text: Kubernetes 次版本号
-removed-apis/figure1.rows.0.spans.0.label:
-  source: 350lb7
-  linted: 7fm4iu
-  text: 可用
-removed-apis/figure1.rows.0.spans.1.label:
-  source: 51tkns
-  linted: oq8090
-  text: 警告
-removed-apis/figure1.rows.0.spans.2.label:
-  source: 9modp1
-  linted: v51r5x
-  text: 报错
-removed-apis/figure1.rows.1.spans.0.label:
-  source: 350lb7
-  linted: 7fm4iu
-  text: 可用
 more-practice:
   source: 9fdn2f
   linted: j22son
@@ -285,8 +247,8 @@ more-practice:
 
     [[1]]
 troubleshooting:
-  source: oeisv1
-  linted: mpuovm
+  source: 6mh82m
+  linted: j9onza
   text: |-
     ## 故障排查
 
@@ -295,10 +257,8 @@ troubleshooting:
     | `init` 或 `join` 一直在等 kubelet：`The kubelet is not healthy`、`running with swap on is not supported` | kubelet 无法启动，例如交换空间没有关闭 | `journalctl -u kubelet` |
     | 预检报告 `already exists`，或 `Port … is in use` | 之前的尝试留下了文件 | `kubeadm reset`，它会清除节点的密钥和 etcd 数据。先确认节点不属于任何集群。 |
     | 新节点一直 `NotReady`，或 CoreDNS 一直 `Pending` | 没有 Pod 网络，或者它的 Pod 运行失败 | `kubectl get pods -A` |
-    | 节点第一次重启后出故障 | 交换空间或某项内核设置没有持久化 | `swapon --show`、`sysctl net.ipv4.ip_forward` |
     | apt 找不到新版本 | 软件源还是旧版本的 | `apt-cache madison kubeadm` |
     | 升级后某个参数不见了 | 它只写在清单里 | 到 `/etc/kubernetes/tmp` 中找旧清单 |
-    | Pod 一直是 `Pending`，且没有事件 | 调度器没有运行 | `kubectl get pods -n kube-system` |
     | 写入失败，报 `database space exceeded` | 某个客户端不停写入，旧版本占满了 etcd | 先停掉它，再执行 `etcdctl compact REVISION`，逐个成员执行 `etcdctl defrag`，最后执行 `etcdctl alarm disarm` |
     | `no matches for kind … in version …` | 该版本已移除，或类型名拼错了 | `kubectl api-resources` |
     | `container runtime is not running` | containerd 没有启动，或禁用了 CRI 插件 | `systemctl status containerd` |

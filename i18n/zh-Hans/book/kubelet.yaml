@@ -52,8 +52,8 @@ meta.description:
   linted: 6r5xev
   text: '**已就绪**。选中这个 Pod 的 Service 开始把流量发给它。'
 on-the-node:
-  source: uhxuzl
-  linted: ko9bny
+  source: t6zwfl
+  linted: gu54gx
   text: |-
     ## 从 Pod 到容器
 
@@ -67,7 +67,7 @@ on-the-node:
 
     [[2]]
 
-    这个 Pod 从未有过容器，却已经有了地址。每一步都依赖前一步，可见卷和网络都已配置完成。[排查 Pod 故障](./debugging.mdx)靠的就是这个顺序。
+    这个 Pod 从未有过容器，却已经有了地址。每一步都依赖前一步，可见卷和网络都已配置完成。
 on-the-node/figure1.caption:
   source: x16zll
   linted: y2mail
@@ -369,8 +369,8 @@ more-practice:
 
     [[1]]
 troubleshooting:
-  source: gl8n0t
-  linted: x5iovu
+  source: 7kj0do
+  linted: 1jooi2
   text: |-
     ## 故障排查
 
@@ -380,7 +380,6 @@ troubleshooting:
     | 节点是 `Ready`，但 `logs` 和 `exec` 失败：`error dialing backend` | 10250 端口被封 | `kubectl logs POD`，查看报错中的地址 |
     | Pod 删除后又出现了，名称以节点名结尾 | 它是静态 Pod | `ls /etc/kubernetes/manifests` |
     | 删除的 Node 不再出现 | kubelet 只在启动时注册 | `systemctl restart kubelet` |
-    | Pod 一直处于 `Terminating` 状态 | 所在节点的 kubelet 没有运行 | `kubectl get nodes` |
     | Pod 的状态似乎已过时 | kubelet 正在拉取镜像，或已停止上报 | `crictl ps` |
     | `PLEG is not healthy` | 容器运行时列出容器太慢，或已卡死 | `crictl ps` |
     | `mount failed: exit status 32` | 节点缺少 `mount.nfs` 等挂载工具，或导出目录、设备有误或不可达 | `kubectl describe pod POD`：看事件中的 `Output` |

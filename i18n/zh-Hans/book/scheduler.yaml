@@ -259,8 +259,8 @@ bind-one-write-to-the-api-server:
 
     :::
 what-wakes-a-waiting-pod:
-  source: ub32wh
-  linted: gx3eur
+  source: rln0dx
+  linted: rhzqhw
   text: |-
     ## 队列：等待中的 Pod 何时重试
 
@@ -269,8 +269,6 @@ what-wakes-a-waiting-pod:
     对 `NodeResourcesFit` 来说，删除 Pod 就是这样的变化：
 
     [[1]]
-
-    所以原因消除后，不需要重启任何东西。
 
     :::source
 
@@ -313,6 +311,13 @@ pod-affinity:
     [[1]]
 
     `podAntiAffinity` 的字段与此相同，只是改为排除这些域。
+more-practice:
+  source: 9fdn2f
+  linted: j22son
+  text: |-
+    ## 更多练习
+
+    [[1]]
 troubleshooting:
   source: dq801b
   linted: fftjxx

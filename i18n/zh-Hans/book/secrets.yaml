@@ -221,6 +221,13 @@ rotate-a-key:
     加密后的值带有真实的前缀，也确实需要对应的密钥，但加密算法只是替代品，也没有 `kms` 提供程序。etcd 数据目录中的文件只是占位文件，而真实的文件暴露的内容和快照一样多。模拟的快照从不包含以前的修订版本。
 
     :::
+kms-and-external-stores:
+  source: ybodew
+  linted: cn5msg
+  text: |-
+    ## KMS 和外部存储的作用
+
+    还剩两个弱点。一是密钥放在控制平面节点的文件里，root 可以连同 etcd 一起读走。[`kms` 提供程序](https://kubernetes.io/docs/tasks/administer-cluster/kms-provider/)把密钥交给外部的**密钥管理服务**（KMS）保管。二是密码总得有个来源。[External Secrets Operator](https://external-secrets.io/latest/) 从外部存储把它复制进来，这样 Git 里不再有密码，但其他地方照样有。
 short-lived-tokens:
   source: 263q6p
   linted: aoexgr
@@ -292,19 +299,6 @@ short-lived-tokens/explorable1.results.3.text:
   source: u6e9sr
   linted: q1vslu
   text: '**Unauthorized**。令牌绑定的 Pod 已经不存在。'
-kms-and-external-stores:
-  source: h3czhe
-  linted: w05rl8
-  text: |-
-    ## KMS 和外部存储的作用
-
-    还剩两个弱点。密钥放在控制平面节点的文件里，root 既能读它，也能读 etcd。另外，密码总得有个来源。下面每种工具各解决其中一个问题：
-
-    | 工具 | 改变了什么 | 仍然能读到什么 |
-    | --- | --- | --- |
-    | [`kms` 提供程序](https://kubernetes.io/docs/tasks/administer-cluster/kms-provider/) | 由外部的**密钥管理服务**（KMS）保护加密密钥，文件中不再有密钥 | 通过 API 或在节点上仍能读到 Secret |
-    | [External Secrets Operator](https://external-secrets.io/latest/) | 把外部存储中的值复制到 Secret 中，Git 里只保存引用 | 各个位置上的 Secret |
-    | [Secrets Store CSI Driver](https://secrets-store-csi-driver.sigs.k8s.io/) | 把外部存储中的值挂载到 Pod 中，不需要 Secret | 节点上的文件，以及任何有权挂载它的 Pod 中的文件 |
 troubleshooting:
   source: afqrtq
   linted: 2tnv5w
