@@ -276,7 +276,7 @@
   english: Controllers
   chinese: 控制器
   section: controllers#controllers-compare-states-not-events
-  lab: controllers/missed-event
+  lab: controllers/quarantine-a-pod
   question: controllers
 
 - claim: 003-01
@@ -445,7 +445,7 @@
   english: NAT
   chinese: 网络地址转换（NAT）
   section: egress#the-nodes-translation
-  lab: egress/no-answer
+  lab: egress/masquerade-by-hand
   question: egress
 
 - claim: 003-185

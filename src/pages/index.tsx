@@ -22,6 +22,9 @@ export default function Home(): ReactNode {
               <Link to="/start/">{homeText.ways()}</Link>
             </p>
             <div className="entrances">
+              <a className="home-to-subjects" href="#subjects">
+                <b>{homeText.subjects()}</b>
+              </a>
               <Link to="/claims/">
                 <b>{homeText.notes()}</b> {homeText.notesText()}
               </Link>
@@ -37,7 +40,7 @@ export default function Home(): ReactNode {
             </p>
           </div>
         </div>
-        <section className="home-explore">
+        <section id="subjects" className="home-explore">
           <h2>{homeText.subjects()}</h2>
           <Subjects />
           <Link to="/explore/">{homeText.exploreAll()}</Link>

@@ -1,74 +1,91 @@
-// `npm run animation`: records a lab of the built site for the README. It needs ffmpeg and an idle machine.
-import { chromium, type Page } from "@playwright/test";
+// `npm run animation`: records a level of the built site for the README. It needs ffmpeg.
+// Each frame waits for the page, so a slow machine records the same animation.
+import { chromium } from "@playwright/test";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { removePath } from "../../disk/files.mjs";
 import { ensureChromium } from "../install/chromium.mjs";
 import { serveStaticSite } from "../../server/static-site.mjs";
 
 const ROOT = join(import.meta.dirname, "../../..");
-const LAB = "first-steps/fix-two-pods";
-const FRAMES_PER_SECOND = 8;
+const LEVEL = "termination/save-the-requests";
+const FRAMES_PER_SECOND = 10;
+const DRAG = { pixels: 12, stepsMax: 40 };
+/** A screenshot has no pointer, so the page draws one. */
+const STYLE = `
+  * { transition: none !important }
+  html::after {
+    content: ""; position: fixed; z-index: 9999; left: var(--pointer-x); top: var(--pointer-y);
+    width: 22px; height: 32px; background: #111; pointer-events: none;
+    clip-path: polygon(0 0, 100% 62%, 58% 64%, 80% 94%, 62% 100%, 40% 70%, 0 88%);
+  }`;
 
 const site = await serveStaticSite({ directory: join(ROOT, "build"), baseUrl: "/", port: 0 });
 const browser = await chromium.launch({ executablePath: await ensureChromium() });
-const directory = mkdtempSync(join(tmpdir(), "workbook-animation-"));
+const page = await browser.newPage({
+  viewport: { width: 1100, height: 660 },
+  serviceWorkers: "block",
+  bypassCSP: true,
+});
+const frames: Buffer[] = [];
 try {
-  const page = await browser.newPage({
-    viewport: { width: 1280, height: 720 },
-    serviceWorkers: "block",
-    permissions: ["clipboard-read", "clipboard-write"],
-  });
-  await page.goto(`${site.url}embed/?lab=${LAB}`);
-  await page.locator("[data-ready]").waitFor();
-  // Monaco loads on the first click in the editor.
-  await page.getByLabel("pods.yaml", { exact: true }).click();
-  await page.locator(".monaco-editor .view-line").first().waitFor();
-  await record(page);
+  page.setDefaultTimeout(120_000);
+  await page.goto(`${site.url}embed/?lab=${LEVEL}`);
+  await page.addStyleTag({ content: STYLE });
+  await page.locator('.level-outcome[data-graded][data-drawing="false"] [data-held="true"]').waitFor();
+  await dragToTheGoal();
+  await showTheWin();
 } finally {
   await browser.close();
   site.close();
-  removePath(directory);
+}
+const input = ["-f", "image2pipe", "-framerate", String(FRAMES_PER_SECOND), "-i", "-"];
+const filter = "split[a][b];[a]palettegen=128[colors];[b][colors]paletteuse=dither=none";
+execFileSync("ffmpeg", ["-y", "-v", "error", ...input, "-vf", filter, join(ROOT, "docs/contributing/demo.gif")], {
+  input: Buffer.concat(frames),
+});
+
+async function dragToTheGoal(): Promise<void> {
+  const knob = await page.locator(".lab-picture .drawing-knob").boundingBox();
+  if (knob === null) throw new Error(`${LEVEL} has nothing to drag.`);
+  const x = knob.x + knob.width / 2;
+  const y = knob.y + knob.height * 0.7;
+  await pointAt(x, y);
+  await capture(2 * FRAMES_PER_SECOND);
+  await page.mouse.down();
+  const file = page.locator(".wb-text");
+  const unmet = page.locator('.level-goal li:not([data-state="met"])');
+  for (let step = 1; step <= DRAG.stepsMax && (await unmet.count()) > 0; step++) {
+    const text = await file.inputValue();
+    const graded = await page.locator(".level-outcome").getAttribute("data-graded");
+    await pointAt(x + step * DRAG.pixels, y);
+    if ((await file.inputValue()) !== text)
+      await page.locator(`.level-outcome[data-drawing="false"]:not([data-graded="${graded}"])`).waitFor();
+    await capture(2);
+  }
 }
 
-async function record(page: Page): Promise<void> {
-  const devTools = await page.context().newCDPSession(page);
-  const startedAt = Date.now();
-  let count = 0;
-  devTools.on("Page.screencastFrame", ({ data, sessionId }) => {
-    // The browser sends frames at irregular times, so each one fills the slots that are due.
-    const due = ((Date.now() - startedAt) / 1000) * FRAMES_PER_SECOND;
-    for (; count < due; count++) writeFileSync(join(directory, `${count}.png`), data, "base64");
-    // The last frame can arrive while the browser is closing.
-    devTools.send("Page.screencastFrameAck", { sessionId }).catch(() => {});
-  });
-  await devTools.send("Page.startScreencast", { format: "png" });
-  await solveTheLab(page);
-  await devTools.send("Page.stopScreencast");
-
-  // A page that stands still sends no frames, so the last one is held.
-  const filter =
-    "tpad=stop_mode=clone:stop_duration=3,split[a][b];[a]palettegen=128[colors];[b][colors]paletteuse=dither=none";
-  const input = ["-framerate", String(FRAMES_PER_SECOND), "-i", join(directory, "%d.png")];
-  execFileSync("ffmpeg", ["-y", "-v", "error", ...input, "-vf", filter, join(ROOT, "docs/contributing/demo.gif")]);
+async function showTheWin(): Promise<void> {
+  await page.addStyleTag({ content: "* { animation-play-state: paused !important }" });
+  await page.mouse.up();
+  await page.locator(".level-preview svg").first().waitFor();
+  for (let frame = 0; frame < 2 * FRAMES_PER_SECOND; frame++) {
+    await page.evaluate(
+      (millis) => {
+        for (const animation of document.getAnimations()) animation.currentTime = millis;
+      },
+      (1000 * frame) / FRAMES_PER_SECOND,
+    );
+    await capture(1);
+  }
+  await capture(2 * FRAMES_PER_SECOND);
 }
 
-async function solveTheLab(page: Page): Promise<void> {
-  await page.locator(".xterm-helper-textarea").focus();
-  await page.keyboard.type("kubectl get pods\n", { delay: 70 });
-  await page.waitForTimeout(3000);
+async function pointAt(x: number, y: number): Promise<void> {
+  await page.mouse.move(x, y);
+  await page.addStyleTag({ content: `html::after { --pointer-x: ${x}px; --pointer-y: ${y}px }` });
+}
 
-  const solution = readFileSync(join(ROOT, "labs/chapters", LAB, "solution/pods.yaml"), "utf8");
-  await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(solution)})`);
-  await page.locator(".monaco-editor .view-line").first().click();
-  await page.keyboard.press("ControlOrMeta+A");
-  await page.keyboard.press("ControlOrMeta+V");
-  await page.waitForTimeout(1500);
-
-  await page.getByRole("button", { name: "Apply", exact: true }).click();
-  await page.locator('.lab-guide[data-solved="true"]').waitFor();
-  await page.locator(':not([data-side="before"]) > .wb-clip[data-held="true"]').waitFor();
-  await page.waitForTimeout(3000);
+async function capture(count: number): Promise<void> {
+  const image = await page.screenshot();
+  frames.push(...Array.from({ length: count }, () => image));
 }

@@ -76,10 +76,10 @@ function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): Re
       <span className="level-count">
         {isComplete ? levelText.allSolved({ count: solved }) : seriesText.solvedOf({ solved, of: levels.length })}
       </span>
-      {isEnding && chapter && !isFinale ? <QuizLink chapter={chapter} /> : null}
       <p role="alert" className="lab-step-text">
         <Inline text={isEnding && !isFinale ? withoutNextProblem(learned) : learned} />
       </p>
+      {isEnding && chapter && !isFinale ? <QuizLink chapter={chapter} /> : null}
     </div>
   );
 }
