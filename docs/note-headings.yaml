@@ -253,7 +253,7 @@
   isNested: true
   english: Cluster health
   chinese: 集群健康检查
-  section: failure-detection#when-many-nodes-fail-at-once
+  section: failure-detection#cluster-health
   lab: failure-detection/which-command
   question: probes
 
@@ -502,7 +502,7 @@
 - claim: 004-53
   english: Ten controllers
   chinese: 十种控制器
-  section: controllers#owners
+  section: controllers#built-in-controllers
   lab: controllers-tour/wake-them
   question: controllers
 
