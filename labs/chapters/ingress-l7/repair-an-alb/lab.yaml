@@ -2,7 +2,7 @@ schema: workbook.lab/v2
 version: 2
 seed: 3508
 answer: files
-claims: [003-154, 003-157]
+claims: [003-154, 003-157, 003-160]
 simulatedOnly: add-ons
 cluster: { workers: 1, addOns: [aws-load-balancer-controller], loadBalancers: [] }
 reducedCluster: everyday

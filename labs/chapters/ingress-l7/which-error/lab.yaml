@@ -3,7 +3,7 @@ version: 2
 seed: 355
 answer: commands
 kind: fault injection
-claims: [000-78, 003-142, 003-149, 004-08]
+claims: [000-78, 003-142, 003-147, 003-149, 004-08]
 simulatedOnly: commands
 cluster: { addOns: [ingress-controller], loadBalancers: [203.0.113.10] }
 setUp:
