@@ -112,7 +112,7 @@ test("--hide-answers removes the correct answers from the feedback", async () =>
     (await report(`${args} --lab ${LAB},${QUIZ} --labs labs`)).labs.map(
       ({ checks }) => checks.find(({ id }) => /^(?:prediction|readiness-for)/.test(id))?.expected,
     );
-  expect(await expected("class/wrong")).toEqual([expect.not.stringContaining("the correct answer"), "0"]);
+  expect(await expected("class/wrong")).toEqual(["0", expect.not.stringContaining("the correct answer")]);
   expect(await expected(`class/wrong ${LOCKED}`)).toEqual(["the correct answer", "the correct answer"]);
 });
 
@@ -131,7 +131,7 @@ test("only attempted work is annotated, at the line of the answer", async () => 
       /(?<=^::error )file=.*?line=\d+/gm,
     );
   const line = read(`class/wrong/${LAB}/answers.yaml`).split("\n").indexOf("restarts: not-sure") + 1;
-  expect(await annotated("wrong")).toContain(`file=class/wrong/${LAB}/answers.yaml,line=${line}`);
+  expect(await annotated(`wrong --lab ${LAB}`)).toContain(`file=class/wrong/${LAB}/answers.yaml,line=${line}`);
   expect(await annotated("untouched")).toBeNull();
   expect(await annotated("empty")).toBeNull();
 });
