@@ -3,7 +3,7 @@ import { bookText } from "../../../text/book.ts";
 import { labIndexText } from "../text/lab-index.ts";
 import { type BookPage, DIFFICULTIES } from "../../../ui/contents/book.ts";
 import { book } from "../../../ui/contents/contents.ts";
-import { furtherQuestionsOf, labItems } from "../../../ui/contents/course.ts";
+import { labItems } from "../../../ui/contents/course.ts";
 import { shortTitle } from "../../../ui/contents/short-title.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 import { LAB_STATES, stateOf } from "./lab-row.tsx";
@@ -42,8 +42,6 @@ export function LabIndex(): ReactNode {
     .filter(({ id }) => labItems.some((lab) => lab.page === id));
   const byPage = new Map(subjects.map(({ id }) => [id, matches.filter((lab) => lab.page === id)]));
   const isFiltered = matches.length < labItems.length;
-  const isShown = ({ id }: BookPage): boolean =>
-    (byPage.get(id) ?? []).length > 0 || (!isFiltered && furtherQuestionsOf(id).length > 0);
   return (
     <div className="lab-index" data-pagefind-ignore="">
       <form className="claim-filter" role="search">
@@ -66,7 +64,7 @@ export function LabIndex(): ReactNode {
       </form>
       {matches.length === 0 ? <p>{labIndexText.noMatch()}</p> : null}
       {groups().map(({ title, pages }) => {
-        const shown = pages.filter(isShown);
+        const shown = pages.filter(({ id }) => (byPage.get(id) ?? []).length > 0);
         return shown.length === 0 ? null : (
           <section key={title}>
             <h2>{title}</h2>
