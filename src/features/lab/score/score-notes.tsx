@@ -3,6 +3,7 @@ import type { MouseEvent, ReactNode } from "react";
 import type { BestWork } from "../../../runtime/storage/progress.ts";
 import { DownloadSeries } from "../../../workbench/files/download-series.tsx";
 import { DownloadWork } from "../../../workbench/files/download-work.tsx";
+import type { Step } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { loopText } from "../text/loop.ts";
 import { scoreText } from "../text/score.ts";
@@ -67,8 +68,7 @@ function Points({ lab, work, isEnding = false }: PointsProps): ReactNode {
   const { state, position, choose } = lab;
   const open = work?.passed === true ? listOpenQuestions(state.result, position) : [];
   const next = position.followUp ?? open[0];
-  const isBonus = lab.card.level !== undefined || open[0]?.id === position.followUp?.id;
-  const bonus = isEnding && isBonus ? describeBonus(work, open) : undefined;
+  const bonus = isEnding && isBonus(lab, open) ? describeBonus(work, open) : undefined;
   const invitation = next === position.followUp ? loopText.followUp() : scoreText.goToQuestion();
   return (
     <p className="lab-score" data-points={work?.points} data-open={open.length}>
@@ -80,6 +80,10 @@ function Points({ lab, work, isEnding = false }: PointsProps): ReactNode {
       )}
     </p>
   );
+}
+
+function isBonus({ card, position }: RunningLab, [first]: readonly Step[]): boolean {
+  return card.level !== undefined || first?.id === position.followUp?.id;
 }
 
 function BestOffer({ lab: { card, state }, best }: Pick<Props, "lab"> & { readonly best: Offer }): ReactNode {
