@@ -58,6 +58,12 @@ test("a later step is no success while the present one fails", async () => {
   expect(await run(line)).toMatch(/^plain: ✓ .* Still to solve/);
 });
 
+test("damage is new if its check was only blocked before", async () => {
+  const { run } = await open("controllers-tour/terminating-forever");
+  const line = `kubectl patch bucket photos -n shop --type=merge -p '{"metadata":{"finalizers":null}}'`;
+  expect(await run(line)).toMatch(/^bad: That caused a new problem/);
+});
+
 test("a wrong gateway is named", async () => {
   const { run } = await open("ip-classes/wrong-mask");
   expect(await run("ssh worker-1 ip -n pc-2 route add default via 172.20.6.1")).toContain("default route of `pc-2`");

@@ -27,7 +27,7 @@ apply:
 picture: { view: loads, client: checkout, service: shop, apps: [shop], proxies: [nginx], checksOnly: true }
 
 checks:
-  - { id: fits, code: true }
   - { id: served, guard: true, code: true }
+  - { id: fits, code: true }
 prerequisites: { fits: [served] }
 replies: { harms: [served] }

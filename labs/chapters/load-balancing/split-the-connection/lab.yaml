@@ -50,7 +50,7 @@ settleSeconds: 2
 picture: { view: loads, client: checkout, service: shop, apps: [shop], proxies: [haproxy, nginx], checksOnly: true }
 
 checks:
-  - { id: fits, code: true }
   - { id: served, guard: true, code: true }
+  - { id: fits, code: true }
 prerequisites: { fits: [served] }
 replies: { harms: [served] }

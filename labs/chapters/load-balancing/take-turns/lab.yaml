@@ -29,6 +29,6 @@ picture: { view: loads, client: checkout, service: shop, apps: [shop], proxies: 
 replies: { mayBreak: [served] }
 
 checks:
-  - { id: takes-turns, code: true }
   - { id: served, guard: true, code: true }
+  - { id: takes-turns, code: true }
 prerequisites: { takes-turns: [served] }

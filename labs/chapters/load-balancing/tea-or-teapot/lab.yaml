@@ -26,7 +26,7 @@ picture:
   { view: loads, client: checkout, service: shop, apps: [gifts, bakery, bar], proxies: [nginx], checksOnly: true }
 
 checks:
-  - { id: routes, code: true }
   - { id: served, guard: true, code: true }
+  - { id: routes, code: true }
 prerequisites: { routes: [served] }
 replies: { harms: [served] }

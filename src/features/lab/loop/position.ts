@@ -128,7 +128,7 @@ function advancesGoals(card: BenchCard, result: Result): boolean {
 
 /** Whether a report has this damage too. A goal that reports damage may also fail for ordinary reasons. */
 export function breaksIn({ findings }: Report, rule: Finding): boolean {
-  const failed = findings.filter(({ passed }) => !passed);
+  const failed = findings.filter(({ passed, blockedBy }) => !passed && blockedBy === undefined);
   if (rule.severity === "harm" || rule.includesScope === true)
     return failed.some(({ reason, severity }) => reason === rule.reason && severity === rule.severity);
   return failed.some(({ id, severity }) => id === rule.id && severity === undefined);

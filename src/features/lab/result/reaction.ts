@@ -6,6 +6,7 @@ import { gap, separator } from "../../../text/join.ts";
 import { gapLine, messageOf, refusalIn } from "../../../workbench/findings/findings.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { listGoals } from "../loop/is-solved.ts";
+import { breaksIn } from "../loop/position.ts";
 import { listChanges, listOpenMilestones } from "../loop/progress.ts";
 import type { Result } from "../loop/state.ts";
 import { listGainedSteps, listSteps, type Step } from "../loop/steps.ts";
@@ -261,8 +262,11 @@ function describeSuccess(card: BenchCard): Pick<Reaction, "praise" | "text"> {
 }
 
 function introduceHarm(scene: Graded): string {
-  if (scene.card.takesCommands && compareFailure(scene) === "same") return loopText.stillBroken();
-  return scene.position.failure?.severity === "harm" ? loopText.harm() : loopText.ruleBroken();
+  const { failure } = scene.position;
+  const { before } = scene.result.action;
+  const isOld = failure && before && breaksIn(before, failure) && compareFailure(scene) === "same";
+  if (scene.card.takesCommands && isOld) return loopText.stillBroken();
+  return failure?.severity === "harm" ? loopText.harm() : loopText.ruleBroken();
 }
 
 /** The first few runs often play different faults, so a check that passed them may not have been tried. */
