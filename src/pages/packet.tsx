@@ -33,7 +33,7 @@ function RouteStop({ stop: { id, figure, section, lab, further } }: { readonly s
   const chapters = further.flatMap((chapter) => currentPageOf(chapter) ?? []);
   return (
     <li>
-      <h2>{packetText[id]()}</h2>
+      <h2>{packetText[`stop.${id}`]()}</h2>
       <Link className="packet-read" to={section.url}>
         <div className="gallery-picture">
           <Preview name={figure} />

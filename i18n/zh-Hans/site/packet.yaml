@@ -6,27 +6,27 @@ lead:
   source: hq72lg
   linted: 9tuqsg
   text: 跟着数据包从容器走到互联网，再回到集群。
-container:
+stop.container:
   source: cm7wpl
   linted: 5k517t
   text: 容器
-pod:
+stop.pod:
   source: mo70f5
   linted: nghdsp
   text: Pod
-node:
+stop.node:
   source: tt6b76
   linted: lp3vys
   text: 节点
-service:
+stop.service:
   source: 8ta2zd
   linted: vd9cu4
   text: Service
-out:
+stop.out:
   source: rq3l0r
   linted: 7ydh7o
   text: 出集群
-in:
+stop.in:
   source: jwpy7w
   linted: p2hxym
   text: 进集群
