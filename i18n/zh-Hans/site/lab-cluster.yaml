@@ -590,6 +590,14 @@ elsewhere:
   source: g7nukr
   linted: lnqioq
   text: 却到了 {name}
+sentTo:
+  source: 58nm0n
+  linted: c4yykx
+  text: 发往 {address}
+subnetDiffers:
+  source: m3lmj3
+  linted: za4kx5
+  text: 有应答，但子网不对
 seenAs:
   source: cpgmub
   linted: 492r1l

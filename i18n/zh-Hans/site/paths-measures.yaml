@@ -10,6 +10,10 @@ requests:
   source: j4pgal
   linted: rcib4y
   text: 请求的处理符合预期
+currentRules:
+  source: n57f9l
+  linted: vyk1gl
+  text: 个节点的规则是最新的
 flows:
   source: 2s9pde
   linted: k0ql0n

@@ -12,6 +12,7 @@ const PLACES = {
   capacity: ["shelves", "priorities"],
   components: ["component"],
   encryption: ["providers", "key"],
+  endpoints: ["node"],
   flannel: ["agent"],
   gitops: ["refusal", "build"],
   limits: ["limit"],

@@ -5,6 +5,8 @@ import { componentsFormat, type ComponentsOptions, quorumFormat, type QuorumOpti
 import {
   packetsFormat,
   type PacketsOptions,
+  endpointsFormat,
+  type EndpointsOptions,
   mtuFormat,
   type MtuOptions,
   subnetsFormat,
@@ -126,6 +128,7 @@ export interface PictureOptions {
   readonly conntrack: ConntrackOptions;
   readonly delivery: DeliveryOptions;
   readonly encryption: EncryptionOptions;
+  readonly endpoints: EndpointsOptions;
   readonly expiry: ExpiryOptions;
   readonly flannel: FlannelOptions;
   readonly gitops: GitopsOptions;
@@ -189,6 +192,7 @@ export const PICTURE_FORMATS: PictureFormats<PictureOptions> = {
   conntrack: conntrackFormat,
   delivery: deliveryFormat,
   encryption: encryptionFormat,
+  endpoints: endpointsFormat,
   expiry: expiryFormat,
   flannel: flannelFormat,
   gitops: gitopsFormat,

@@ -17,6 +17,7 @@ import { copiesReader } from "./security/copies/reader.ts";
 import { deliveryReader } from "./releases/delivery/reader.ts";
 import { dutiesReader } from "./control-plane/duties/reader.ts";
 import { encryptionReader } from "./security/encryption/reader.ts";
+import { endpointsReader } from "./network/endpoints/reader.ts";
 import { expiryReader } from "./security/expiry/reader.ts";
 import { flannelReader } from "./network/flannel/reader.ts";
 import { gatesReader } from "./security/gates/reader.ts";
@@ -109,6 +110,7 @@ export const READERS: Readonly<Record<string, object>> = {
   delivery: deliveryReader,
   duties: dutiesReader,
   encryption: encryptionReader,
+  endpoints: endpointsReader,
   expiry: expiryReader,
   flannel: flannelReader,
   gates: gatesReader,

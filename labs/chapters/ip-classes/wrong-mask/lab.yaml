@@ -10,6 +10,7 @@ durationSeconds: 60
 
 picture:
   view: packets
+  link: { cidr: 172.20.4.0/22, gateway: 172.20.4.1 }
   calls:
     - { from: "worker-1:pc-1", via: router, to: "worker-1:server" }
     - { from: "worker-1:pc-2", via: router, to: "worker-1:server" }

@@ -3,7 +3,7 @@ version: 3
 seed: 223
 answer: commands
 kind: fault injection
-claims: [000-13, 003-79, 004-76]
+claims: [000-13, 003-71, 003-79, 003-82, 004-76]
 cluster: { addOns: [kubeadm] }
 setUp:
   - kubectl create deployment shop --image=workbook.example/web-app:1.0 --port=8080 --replicas=4
@@ -58,33 +58,20 @@ replayPictures:
   - { view: journey, for: [repaired] }
 
 picture:
-  view: trials
-  gate: iptables
-  # The number of lost connections is random, so only the test run has it.
-  trials:
-    - from: worker-1
-      to: shop
-      label: 12 × GET
-      command: echo $(ssh worker-1 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l | sed 's/12/all/; s/^[1-9].*/some/') lost
-      matches: ^0 lost
-      why: echo $(ssh worker-1 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l) of 12 lost
-    - from: worker-2
-      to: shop
-      label: 12 × GET
-      command: echo $(ssh worker-2 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l | sed 's/12/all/; s/^[1-9].*/some/') lost
-      matches: ^0 lost
+  view: endpoints
+  service: shop
+  nodes: [worker-1, worker-2]
   facts:
     proxy:
       source: pods
       value: kube-proxy*worker-2
       lacks: kube-proxy*worker-1
       look: kubectl get pods -n kube-system -o wide
-      hides: [trial 1]
+      hides: [node worker-1]
     selector:
       source: [daemonsets, pods]
       value: proxy=on
       look: kubectl get daemonsets -n kube-system
-      hides: [trial 1]
 
 checks:
   - id: fails
@@ -126,3 +113,6 @@ checks:
       - message: neighbour/stale
         after: *new-service
         connection: { from: worker-2, to: 10.96.200.81, port: 80 }
+
+replies:
+  harms: [repaired/all]

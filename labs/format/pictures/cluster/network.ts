@@ -12,6 +12,7 @@ interface Call {
   readonly count?: number;
   readonly takes?: number;
   readonly keepsSource?: boolean;
+  readonly source?: string;
   readonly label?: string;
   readonly fails?: boolean;
   readonly after?: readonly string[];
@@ -22,6 +23,7 @@ interface Call {
 export interface PacketsOptions {
   readonly calls: readonly Call[];
   readonly diagnosis?: boolean;
+  readonly link?: { readonly cidr: string; readonly gateway: string };
   readonly tunnel?: { readonly id: number; readonly port: number };
 }
 
@@ -32,6 +34,7 @@ const call = mapping("A packet that must arrive with its own source address, and
   count: integer("How often it is sent, if a load balancer chooses among the calls' destinations.", 1, 40),
   takes: integer("How many of these must reach this destination.", 1, 40),
   keepsSource: flag("It must keep its source address, although the destination is no Pod."),
+  source: text("The source address with which it must arrive after NAT."),
   command: text("Runs in the sender, with the destination's address for $IP. Defaults to a ping."),
   label: text("What is sent. It is not translated."),
   fails: flag("The task wants it to be stopped."),
@@ -48,10 +51,28 @@ export const packetsFormat: PictureFormat<PacketsOptions> = {
     diagnosis: flag(
       "Without facts: the learner must find where a packet is lost. Defaults to true, unless there is a tunnel.",
     ),
+    link: mapping("The link of the sending hosts. Their subnets are drawn against it.", ["cidr", "gateway"], {
+      cidr: matching("Its addresses.", "^(\\d{1,3}\\.){3}\\d{1,3}/\\d\\d?$", "172.20.4.0/22"),
+      gateway: matching("The address of its router.", "^(\\d{1,3}\\.){3}\\d{1,3}$", "172.20.4.1"),
+    }),
     tunnel: mapping("The VXLAN tunnel that they must take.", ["id", "port"], {
       id: integer("Its ID.", 0, 16_777_215),
       port: integer("Its UDP port.", 1, 65_535),
     }),
+  },
+};
+
+export interface EndpointsOptions {
+  readonly service: string;
+  readonly nodes: readonly string[];
+}
+
+export const endpointsFormat: PictureFormat<EndpointsOptions> = {
+  description: "The Pods to which the iptables rules of two nodes send a Service's connections.",
+  required: ["service", "nodes"],
+  fields: {
+    service: name("The Service, whose workload has the same name."),
+    nodes: { ...few("The nodes.", name("A node."), 2), minItems: 2 },
   },
 };
 

@@ -17,8 +17,10 @@ import type { Film } from "../../reading/film.ts";
 import { Enis } from "./enis.tsx";
 import { LANE_HEIGHT, laneBoxes, type LaneLayout, layOutLane, waysOf } from "./layout.ts";
 import type { End, Lane, Packets as State, Station } from "./model.ts";
+import { Ranges } from "./ranges.tsx";
 import { Result } from "./result.tsx";
 import { Title, Trails, WayCover } from "./trails.tsx";
+import { TranslatedAddress } from "./translation.tsx";
 import { Tunnel } from "./tunnel.tsx";
 import { describeLane } from "./words.ts";
 
@@ -39,7 +41,8 @@ const UNSCALED = { icon: 16, glyph: 11.5 };
 const ROUTER_LABEL = { indent: 6, nameRise: 18, wordRise: 24, headroom: 6 };
 const ADDRESS_OVERHANG = 6;
 
-function Scene({ state: { lanes }, width, height, travel, ring }: Frame<State>): ReactNode {
+function Scene({ state: { lanes, ruler }, width, height, travel, ring }: Frame<State>): ReactNode {
+  if (ruler !== undefined) return <Ranges lanes={dueLanes(lanes)} ruler={ruler} width={width} height={height} />;
   // A low picture keeps the lanes that go wrong.
   const shown = keep(dueLanes(lanes), height / LANE_HEIGHT.min, rankLane);
   const rows = laneBoxes(shown, { width, height });
@@ -72,6 +75,7 @@ function LaneRoad({ lane, box, travel, ring }: LaneProps): ReactNode {
       ))}
       <Tunnel lane={lane} layout={layout} ring={ring} />
       <Title lane={lane} layout={layout} />
+      <TranslatedAddress lane={lane} layout={layout} />
       <Trails lane={lane} layout={layout} travel={travel} />
       <Enis enis={layout.enis} sender={from.name} />
       {hasRouter ? <Router layout={layout} name={via} /> : null}

@@ -8,6 +8,8 @@ export interface Way {
   readonly to: End;
   /** Whether the receiver must see the sender's own address. */
   readonly keepsSource: boolean;
+  /** The source address that NAT must give the request. */
+  readonly source: string | undefined;
   readonly exchange: ExchangeView;
   readonly namespaces: readonly NamespaceView[];
 }
@@ -51,14 +53,17 @@ function wrongArrivalOf({ beats }: Trip, way: Way): Fault | undefined {
   if (end !== undefined && stationOf(end.at, way) === "sender")
     return { leg: "request", at: "sender", kind: "own", address: way.from.address };
   const rewrite = beats.filter((beat) => beat.kind === "rewrite").find(({ side }) => side === "source");
-  if (rewrite === undefined || !way.keepsSource) return undefined;
+  if (rewrite === undefined) return undefined;
+  if (way.source === undefined ? !way.keepsSource : way.source === ipOf(rewrite.value)) return undefined;
   return { leg: "request", at: stationOf(rewrite.at, way), kind: "rewritten", address: ipOf(rewrite.value) };
 }
 
 /** The station that stands for a network namespace. The sender's side comes first, because both ends may share a node. */
-function stationOf(id: string, { from, to, namespaces }: Way): Station {
+export function stationOf(id: string, { from, to, namespaces }: Way): Station {
   const { name, kind } = namespaces.find((namespace) => namespace.id === id) ?? {};
   if (id === from.node) return "senderNode";
+  // A Pod that calls itself through a Service is drawn at both ends.
+  if (name === from.name && name === to.name) return "receiver";
   if (name === from.name || id === from.name) return "sender";
   if (id === to.node) return "receiverNode";
   if (name === to.name) return "receiver";

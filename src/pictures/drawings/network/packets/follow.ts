@@ -1,10 +1,10 @@
 // Sends a packet in a copy of the cluster, and follows it and its reply.
 import { exec, viewFacts, type World } from "@workbook/engine";
 import { commandAt, type PictureOptions } from "@workbook/labs";
-import type { Trip } from "../journey/journey.ts";
+import { ipOf, type Trip } from "../journey/journey.ts";
 import { tripsOf } from "../journey/trips.ts";
-import { faultOf, type Way } from "./fault.ts";
-import type { End, Fault, Lane } from "./model.ts";
+import { faultOf, stationOf, type Way } from "./fault.ts";
+import type { End, Fault, Lane, Translation } from "./model.ts";
 
 export type Call = PictureOptions["packets"]["calls"][number];
 
@@ -14,7 +14,7 @@ interface Sending {
   readonly to: End;
 }
 
-interface Fate extends Pick<Lane, "hasReply" | "outer" | "portion" | "isDirectReturn"> {
+interface Fate extends Pick<Lane, "hasReply" | "outer" | "portion" | "isDirectReturn" | "translation"> {
   readonly fault: Fault | undefined;
   /** The interface through which the request leaves the sender's node. */
   readonly exit?: string | undefined;
@@ -40,7 +40,11 @@ export function follow(world: World, sending: Sending, calls: readonly Call[]): 
   const attempt = repeatWhile(otherServers.size > 0 ? wentElsewhere : ({ hasReply }) => hasReply, world, sending);
   if (wentElsewhere(attempt)) {
     const at = via === undefined ? "senderNode" : "router";
-    return { ...attempt, fault: { leg: "request", at, kind: "elsewhere", server: attempt.reached ?? "" } };
+    return {
+      ...attempt,
+      translation: undefined,
+      fault: { leg: "request", at, kind: "elsewhere", server: attempt.reached ?? "" },
+    };
   }
   return attempt.hasReply ? { ...attempt, portion: portionOf(world, sending) } : attempt;
 }
@@ -77,7 +81,8 @@ function send(world: World, { call, from, to }: Sending): Attempt {
   const trips = tripsOf(exchange, namespaces, false);
   const beats = trips[0]?.beats ?? [];
   const reached = namespaces.find(({ id }) => id === beats.at(-1)?.at)?.name;
-  const way = { from, to, keepsSource, exchange, namespaces };
+  const way = { from, to, keepsSource, source: call.source, exchange, namespaces };
+  const fault = bypassOf(call, way, reached) ?? faultOf(trips, way);
   return {
     later,
     hasReply,
@@ -87,8 +92,22 @@ function send(world: World, { call, from, to }: Sending): Attempt {
     )?.interface,
     reached,
     isDirectReturn: call.count !== undefined && returnsAround(call.via, trips, way),
-    fault: bypassOf(call, way, reached) ?? faultOf(trips, way),
+    fault,
+    translation: trips[0] && findTranslation(trips[0], way, fault),
   };
+}
+
+/** Of the first host that rewrites the request. A new source is left out if it is a fault, or only follows from one. */
+function findTranslation(request: Trip, way: Way, fault: Fault | undefined): Translation | undefined {
+  const omitsSource = fault?.kind === "astray" || fault?.kind === "rewritten";
+  const rewrites = request.beats.filter((beat) => beat.kind === "rewrite");
+  const rewrite = rewrites.findLast(({ at, side }) => at === rewrites[0]?.at && !(omitsSource && side === "source"));
+  if (rewrite === undefined) return undefined;
+  const { side, value } = rewrite;
+  const at = stationOf(rewrite.at, way);
+  if (at === "receiver" || at === "receiverNode") return undefined;
+  if (side === "source") return { side, at, before: ipOf(request.source), after: ipOf(value) };
+  return { side, at, before: request.destination, after: value };
 }
 
 /** A balanced request that a server has received, although it never passed the host `via`. */

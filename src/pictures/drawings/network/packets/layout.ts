@@ -15,6 +15,8 @@ export interface LaneLayout {
   /** Between the nodes. */
   readonly gap: Box;
   readonly nameY: number;
+  /** Undefined if there is no room above the road for a translated address. */
+  readonly translationY: number | undefined;
   /** The width for a name. */
   readonly room: number;
   /** The middle of the result's first line, its width, and how many lines fit. */
@@ -75,6 +77,7 @@ const WALL = { width: 12, heightMax: 34, behindStop: 18, rise: 4 };
 const RING_MARGIN = { x: 4, y: 1 };
 const WORDS_OVERHANG = 4;
 const NEW_SOURCE_RISE = 2;
+const TRANSLATION = { heightMin: 112, widthMin: 430, rise: 11 };
 
 /** The first lane is taller if it has ENIs, so that all of them fit. */
 export function laneBoxes(lanes: readonly Lane[], { width, height }: Size): readonly Box[] {
@@ -119,6 +122,7 @@ export function layOutLane(lane: Lane, box: Box): LaneLayout {
     gap,
     enis,
     nameY: y + radius + drop.station,
+    translationY: hasRoomForTranslation(box) ? y - RADIUS.max - TRANSLATION.rise : undefined,
     room: trayWidth / 2,
     result: {
       x: centerOf(gap).x,
@@ -130,6 +134,10 @@ export function layOutLane(lane: Lane, box: Box): LaneLayout {
     isTall,
     hasRouter,
   };
+}
+
+function hasRoomForTranslation({ width, height }: Size): boolean {
+  return width >= TRANSLATION.widthMin && height >= TRANSLATION.heightMin;
 }
 
 /** A low lane has only the ENI that is used. A fault of another kind needs the gap for its own marks. */

@@ -1,10 +1,28 @@
 // The data of the drawing `packets`.
-import type { Addresses, Outcome } from "../journey/journey.ts";
+import type { Addresses, Outcome, Side } from "../journey/journey.ts";
 import type { Judged } from "../../reading/film.ts";
 import type { Cover } from "../../reading/sight.ts";
 
 export interface Packets extends Judged {
   readonly lanes: readonly Lane[];
+  readonly ruler?: Ruler | undefined;
+}
+
+/** In shares of the ruler's width. */
+export type Span = Readonly<Record<"from" | "to", number>>;
+
+/** The addresses of the senders' link, and the places of their gateway and their destination. */
+export interface Ruler extends Span {
+  readonly title: string;
+  readonly pins: readonly { readonly name: string; readonly address: string; readonly place: number }[];
+}
+
+/** What NAT does to an address of the request. */
+export interface Translation {
+  readonly side: Side;
+  readonly at: Station;
+  readonly before: string;
+  readonly after: string;
 }
 
 export interface End {
@@ -58,6 +76,9 @@ export interface Lane extends Judged {
   readonly outer: Addresses | undefined;
   /** Those of the sender's node, if the packet must leave it. */
   readonly enis?: readonly Eni[] | undefined;
+  readonly translation?: Translation | undefined;
+  /** The addresses that the sender takes to be on its link. */
+  readonly subnet?: Span & Judged;
   readonly portion?: Portion | undefined;
   /** Whether it is left out, because it belongs to a later step. */
   readonly isWaiting?: boolean;

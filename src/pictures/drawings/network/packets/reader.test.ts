@@ -66,3 +66,18 @@ test.each([
   const lanes = lanesAfter(id, ...earlierRepairs, look);
   expect(lanes.find(({ from }) => from.name === name)?.fault).toMatchObject({ kind });
 });
+
+test.each([
+  ["pod-to-service/service-by-hand", "senderNode", "10.200.0.10:8080", "10.244.1.2:80"],
+  ["egress/masquerade-by-hand", "senderNode", "10.244.0.2", "192.168.64.3"],
+  ["load-balancing/build-lvs-nat", "router", "198.51.100.80:80", "10.20.0.11:8080"],
+])("%s draws the address before and after NAT", (id, at, before, after) => {
+  expect(lanesAfter(id)[0].translation).toBeUndefined();
+  expect(lanesAfter(id, ...labOf(id)!.solution.commands)[0].translation).toMatchObject({ at, before, after });
+});
+
+test("a subnet that is wider than its link is a fault, although the ping works", () => {
+  const id = "ip-classes/wrong-mask";
+  const [, lane] = lanesAfter(id, ...labOf(id)!.solution.commands.map((line) => line.replace("/22", "/21")));
+  expect(lane).toMatchObject({ hasReply: true, isGood: false, subnet: { from: 0, to: 2 / 3 } });
+});

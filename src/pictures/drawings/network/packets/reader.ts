@@ -9,6 +9,7 @@ import type { Cover } from "../../reading/sight.ts";
 import { findSubject } from "../../reading/told.ts";
 import { type Call, follow } from "./follow.ts";
 import type { End, Fault, Lane, Packets, Vtep } from "./model.ts";
+import { readRuler, withSubnet } from "./read-ranges.ts";
 
 type Options = PictureOptions["packets"];
 type Observation = Omit<Lane, "isGood" | "fault"> & { readonly fault: Fault | undefined };
@@ -22,7 +23,7 @@ export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packe
       new Set(calls.map(({ from }) => from)).size > 1 &&
       calls.every(({ command }) => !command);
     const found = withSpare(calls, (call) => {
-      const lane = laneOf(worldAfter(world, call.after), call, options);
+      const lane = withSubnet(laneOf(worldAfter(world, call.after), call, options), options.link);
       const cover = sight.coverOf("call", options.calls.indexOf(call) + 1);
       const label = comparesSenders && !cover ? lane.from.cidr : undefined;
       return coverLane({ ...lane, label: label ?? lane.label }, cover);
@@ -35,7 +36,7 @@ export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packe
         return { ...lane, fault: lane.fault && "hidden", cover: undefined };
       return { ...lane, isWaiting: false, isSubject: lane === subject };
     });
-    return { lanes, isGood };
+    return { lanes, isGood, ruler: readRuler(options.link, lanes[0]) };
   },
   isCostly: true,
   measures: ({ lanes }) => [countOf("connections", lanes)],
@@ -45,7 +46,8 @@ export const packetsReader: Reader<"packets", Film<Packets>> = filmReader<"packe
 function coverLane(lane: Lane, cover: Cover | undefined): Lane {
   const { fault, enis, via } = lane;
   if (fault === undefined || fault === "hidden" || fault.kind === "elsewhere") return lane;
-  if (cover && !lane.isGood) return { ...lane, fault: "hidden", cover, enis: enis?.map(({ name }) => ({ name })) };
+  if (cover && !lane.isGood)
+    return { ...lane, fault: "hidden", cover, translation: undefined, enis: enis?.map(({ name }) => ({ name })) };
   // A lane has room for one of the routers on its way, which is then the one that lost the packet.
   // A frame with a wrong MAC address is dropped by every host on its link instead.
   return fault.kind === "wrongMac" ? lane : { ...lane, via: via && (fault.place ?? via) };
@@ -55,7 +57,11 @@ function laneOf(world: World, call: Call, { tunnel, calls }: Options): Lane {
   const { label = call.command === undefined ? "ping" : "", fails = false, via } = call;
   const from = endOf(world, call.from, tunnel);
   const to = endOf(world, call.to, tunnel);
-  const { hasReply, fault, outer, exit, portion, isDirectReturn } = follow(world, { call, from, to }, calls);
+  const { hasReply, fault, outer, exit, portion, isDirectReturn, translation } = follow(
+    world,
+    { call, from, to },
+    calls,
+  );
   const subnets = new Set([from, to].flatMap(({ node }) => subnetOf(world, node) ?? []));
   const hasRouter = via !== undefined || subnets.size > 1;
   const enis = from.node === to.node ? undefined : enisOf(world, from, exit);
@@ -63,6 +69,7 @@ function laneOf(world: World, call: Call, { tunnel, calls }: Options): Lane {
   return {
     ...observed,
     isDirectReturn,
+    translation: enis === undefined ? translation : undefined,
     isWaiting: call.later === true,
     isBypass: fault?.kind === "bypassed",
     isGood: fails ? isStopped(observed) : isDelivered(observed, tunnel),

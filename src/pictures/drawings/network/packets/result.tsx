@@ -10,7 +10,7 @@ import { INK, Wire } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
 import { type LaneLayout, layOutFault, RESULT } from "./layout.ts";
 import type { Fault, Lane } from "./model.ts";
-import { resultLines } from "./words.ts";
+import { compactLines, resultLines } from "./words.ts";
 
 interface Props {
   readonly lane: Lane;
@@ -35,7 +35,7 @@ export function Result({ lane, layout, ring }: Props & { readonly ring: number }
 function Words({ lane, layout, ink }: Props & { readonly ink: string }): ReactNode {
   const { fault, isGood } = lane;
   const { x, y, room, linesMax } = layout.result;
-  const [result = "", ...details] = resultLines(lane);
+  const [result = "", ...details] = layout.translationY === undefined ? compactLines(lane) : resultLines(lane);
   const font = isGood ? undefined : "bold";
   // A low lane has no title, without which two lanes could look the same.
   const titled = `${lane.label} · ${result}`;

@@ -83,10 +83,10 @@ export function WayCover({ lane: { cover }, layout }: Props): ReactNode {
   return <CoverBadge x={mix(start.x, end.x, COVER_PLACE)} y={start.y} cover={cover} />;
 }
 
-/** The lane's label, unless ENIs or the word "router" take the room above the road. */
-export function Title({ lane: { label, hasRouter, via }, layout }: Props): ReactNode {
+/** The lane's label, unless a translated address, ENIs or the word "router" take the room above the road. */
+export function Title({ lane: { label, hasRouter, via, translation }, layout }: Props): ReactNode {
   const { xs, y, radius, gap, enis, isTall } = layout;
-  if (!isTall || enis.length > 0 || (hasRouter && via === undefined)) return null;
+  if (!isTall || translation !== undefined || enis.length > 0 || (hasRouter && via === undefined)) return null;
   if (!hasRouter)
     return <Text x={centerOf(gap).x} y={y - TITLE_RISE.centered} text={label} room={gap.width} ink={INK.act} />;
   const left = endsOf(layout).start.x;

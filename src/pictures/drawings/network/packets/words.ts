@@ -1,7 +1,9 @@
 import { journeyText } from "../../../text/journey.ts";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { sentence } from "../../kit/stage.tsx";
-import type { Fault, Lane, Portion } from "./model.ts";
+import type { Fault, Lane, Portion, Translation } from "./model.ts";
+
+export const NAT_NAMES = { source: "SNAT", destination: "DNAT" } as const;
 
 function faultLines(fault: Fault): readonly string[] {
   switch (fault.kind) {
@@ -40,11 +42,12 @@ export function resultLines(lane: Lane): readonly string[] {
   return [labClusterText.bypasses({ name: via }), ...(fault === "hidden" ? [] : fateLines(lane))];
 }
 
-function fateLines({ fault, hasReply, mustPass, outer, to, isGood, portion }: Lane): readonly string[] {
+function fateLines({ fault, hasReply, mustPass, outer, to, isGood, portion, subnet }: Lane): readonly string[] {
   if (fault === "hidden") return [hasReply ? labClusterText.oddReply() : labClusterText.noReply()];
   if (fault === undefined) {
     if (!mustPass) return [labClusterText.mustBeStopped()];
     if (!hasReply) return [labClusterText.noReply()];
+    if (subnet?.isGood === false) return [labClusterText.subnetDiffers()];
     if (portion !== undefined) return portionLines(portion);
     return [outer !== undefined ? labClusterText.repliedInTunnel() : labClusterText.replied()];
   }
@@ -54,9 +57,32 @@ function fateLines({ fault, hasReply, mustPass, outer, to, isGood, portion }: La
   return fault.leg === "reply" ? [labClusterText.replyLost(), ...lines] : lines;
 }
 
+/** For a lane that has no room to draw its translation. */
+export function compactLines(lane: Lane): readonly string[] {
+  const { translation, isGood, mustPass, portion } = lane;
+  if (translation === undefined) return resultLines(lane);
+  const isPlainReply = isGood && mustPass && portion === undefined;
+  return [...(isPlainReply ? [] : resultLines(lane)), describeTranslation(translation)];
+}
+
+export function describeAddress(side: Translation["side"], address: string): string {
+  return side === "source" ? labClusterText.seenAs({ address }) : labClusterText.sentTo({ address });
+}
+
+export function describeTranslation({ side, after }: Translation): string {
+  return `${NAT_NAMES[side]} → ${after}`;
+}
+
 export function describeLane(lane: Lane): string {
-  const { from, to, label, enis = [] } = lane;
+  const { from, to, label, enis = [], translation } = lane;
   const exits = enis.map(({ name, isUsed }) => isUsed === true && `ENI ${name}`);
   const devices = [from, to].map(({ node, vtep }) => vtep && `${node} ${vtep.settings || labClusterText.noVxlan()}`);
-  return sentence(`${from.name} → ${to.name}`, label, ...exits, ...resultLines(lane), ...devices);
+  return sentence(
+    `${from.name} → ${to.name}`,
+    label,
+    translation && describeTranslation(translation),
+    ...exits,
+    ...resultLines(lane),
+    ...devices,
+  );
 }

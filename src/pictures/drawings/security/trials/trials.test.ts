@@ -1,5 +1,5 @@
 import type { World } from "@workbook/engine";
-import { grade, labOf, prepare } from "@workbook/labs";
+import { grade, type Lab, labOf, prepare } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { sightIn, sightingOf } from "../../../../../test/labs/drawn-after.ts";
 import { drawReport } from "../../../../../test/labs/drawn-report.ts";
@@ -10,8 +10,9 @@ import { outcomeText } from "./words.ts";
 const starts = new Map<string, World>();
 
 /** The roads after a learner has run the commands. */
-function roadsAfter(id: string, ...commands: readonly string[]) {
-  const lab = labOf(id)!;
+function roadsAfter(which: string | Lab, ...commands: readonly string[]) {
+  const lab = typeof which === "string" ? labOf(which)! : which;
+  const { id } = lab;
   const start = starts.get(id) ?? prepare(lab).start;
   starts.set(id, start);
   let world = start;
@@ -39,7 +40,6 @@ test.each([
   ["dns/dns-down", "kubectl get deploy -A | grep dns", "coredns 0/0"],
   ["dns/dns-down", "kubectl describe cm -n kube-system coredns", "127.0.0.53"],
   ["dns/reach-the-upstream", "ssh worker-1 cat /etc/resolv.conf", "172.18.0.1"],
-  ["kube-proxy/stale-node", "kubectl get ds -n kube-system", "proxy=on"],
   ["secrets/three-ways-in", "kubectl auth can-i --list -n shop --as=dana", "pods/exec"],
 ])("in %s, the sign records what %j has shown", (id, command, text) => {
   expect(signAfter(id, "date")).toBe("[]");
@@ -71,14 +71,33 @@ test("a spare trial does not wait for the trials after it", () => {
   expect(roadsAfter("secrets/three-ways-in", patch).find(({ isGood }) => !isGood)?.label).toBe("watch db");
 });
 
+const COUNT_LOST =
+  "echo $(ssh worker-1 'for i in $(seq 12); do curl -s -m 1 -o /dev/null 10.96.0.80 || echo lost; done' | wc -l) of 12 lost";
+const LOSSY: Lab = {
+  ...labOf("kube-proxy/stale-node")!,
+  picture: {
+    view: "trials",
+    gate: "iptables",
+    trials: [
+      {
+        from: "worker-1",
+        to: "shop",
+        command: `${COUNT_LOST} | sed 's/^[1-9].* 12/some/'`,
+        matches: "^0",
+        why: COUNT_LOST,
+      },
+    ],
+  },
+};
+
 test("a road that loses some requests says so, and leaves their number to the sentence", () => {
-  expect(outcomeText(roadsAfter("kube-proxy/stale-node", "kubectl get pods -A -o wide")[0])).toBe("some lost");
+  expect(outcomeText(roadsAfter(LOSSY)[0])).toBe("some lost");
 });
 
 test.each(["date", "kubectl scale deployment shop --replicas=3"])(
   "after %j, a test run draws the judged number",
   (line) => {
-    const lab = labOf("kube-proxy/stale-node")!;
+    const lab = LOSSY;
     const prepared = prepare(lab);
     const answer = { ...lab.solution, commands: [line] };
     const report = grade(lab, answer, { prepared, count: 1 });
