@@ -315,10 +315,10 @@ be-the-runtime/task:
 
     先输入 `ssh worker-1`。完成标准：`api` 拿到 job 原来的地址，并且能 ping 通 `db`。
 be-the-runtime/steps.removed:
-  source: vg9sqq
-  linted: qk9x0t
+  source: 4ugjwq
+  linted: 8snedy
   text: |-
-    在 `worker-1` 上，插件 `/opt/cni/bin/bridge` 按 `/root/apps.json` 给命名空间 `db` 和 `job` 各配了一个 `eth0`。像运行时那样调用它，把 `job` 清理干净，`db` 要保持连接。
+    `job` 已经结束，却还占着 `worker-1` 上 `/root/apps.json` 仅有的两个地址之一。你来充当运行时：调用 `/opt/cni/bin/bridge`，断开这个命名空间并释放地址。
 
     `ssh worker-1 ip -n job addr`
 be-the-runtime/steps.added:
@@ -632,14 +632,14 @@ install-flannel/task:
 
     flanneld 只在启动时读取配置，所以修改配置后，要执行 `kubectl -n kube-system rollout restart daemonset/kube-flannel`。
 install-flannel/steps.agent:
-  source: fkqn56
-  linted: 6j0hp5
-  text: 两个节点都是 `NotReady`，`flannel.yaml` 本应为它们装好 Pod 网络，集群 CIDR 是一个 /16。点击“**提交配置**”后排查并修复文件，让 `flanneld` 在两个节点上持续运行。
+  source: zrec2z
+  linted: rszs0i
+  text: 集群给 Pod 留了一个 /16，却还没有网络插件，所以两个节点都是 `NotReady`。点击“**提交配置**”安装 Flannel，再查出 `flanneld` 为什么崩溃，修好 `flannel.yaml`。
 install-flannel/steps.subnet, pods:
-  source: 1vk1i6
-  linted: hg0hfk
+  source: t0ejwy
+  linted: 85kjd2
   text: |-
-    `flanneld` 下次重启就会恢复。让 `web` 运行起来，并让不同节点上的 Pod 不经 NAT 就能互相 ping 通。
+    `flanneld` 下次重启就会恢复，但 `web` 的 Pod 还是起不来。查出节点上缺了什么，一并修好。
 
     `kubectl events --types=Warning`
 install-flannel/checks.agent.title:
@@ -1667,12 +1667,12 @@ write-the-conflist/task:
     [[1]]
 write-the-conflist/steps.ready, addresses, each-other:
   source: ax3jli
-  linted: z8l70u
-  text: Pod `a` 和 `b` 正在等待网络。补全 `pods.conflist` 并点击“**提交配置**”，让它们从 `10.22.0.0/24` 获得地址，并通过名为 `cni0` 的网桥互通。
+  linted: twr9uy
+  text: Pod `a` 和 `b` 正在等待网络。补全 `pods.conflist` 并点击“**提交配置**”：把它们接到网桥 `cni0` 上实现互通，地址从 `10.22.0.0/24` 分配。
 write-the-conflist/steps.internet:
   source: t3e3jb
-  linted: whxapa
-  text: 接着让 Pod 能访问互联网，ping 203.0.113.10 要能收到回复。
+  linted: fyi2dz
+  text: 接着打通 Pod 到互联网的路径，ping 203.0.113.10 要有应答。
 write-the-conflist/steps.shaping:
   source: iu4e2j
   linted: 49xqph
@@ -1922,9 +1922,9 @@ write-the-conflist/messages.shaping.next:
   linted: fm2i0p
   text: 对照 `ssh worker-1 tc qdisc show`，检查限速的速率和方向。
 write-the-conflist/hints.0:
-  source: tidx1b
-  linted: wnfczi
-  text: plugins 列表需要两个对象，每个都要有 type。本章的 pods.conflist 就是同样的结构。
+  source: 5tgm0l
+  linted: z63a21
+  text: plugins 列表需要两个对象，各有一个 type。第一个创建接口，第二个给它限速。
 write-the-conflist/hints.1:
   source: 8yzwcd
   linted: f1ijmd

@@ -15,13 +15,16 @@ withdraw-a-route/task:
 
     要模拟断电，执行 `ip -n NAME link set eth0 down`，事后再设回 `up`。
 withdraw-a-route/steps.withdrawn:
-  source: eog995
-  linted: hqmcd7
-  text: '`lb-1`、`lb-2` 和 `lb-3` 中有一台不再转发 203.0.113.80:443，把它的路由从 `router` 上撤回。运行 `ssh worker-1` 后，每台主机都是一个网络命名空间，BIRD 的 `NAME.conf` 和 `NAME.ctl` 在 `/root` 中。'
+  source: p6chp8
+  linted: wzwby1
+  text: |-
+    三分之一的连接会失败，因为有一台机器还在宣告 203.0.113.80，却不再转发。找出它并撤回它的路由；每台主机都是 `worker-1` 上的网络命名空间，BIRD 的 `NAME.conf` 和 `NAME.ctl` 在 `/root` 中。
+
+    `ssh worker-1 birdc -s router.ctl show protocols`
 withdraw-a-route/steps.failover:
   source: t49d7r
-  linted: ak0vm0
-  text: 下次可能是某一台断电。让 `router` 在十秒内删除它的路由，并在它恢复后重新使用；BIRD 的文件在 `worker-1` 的 `/root` 中。
+  linted: s91s2s
+  text: 下次可能是某一台断电。`router` 须在十秒内删除它的路由，等它恢复后再重新使用；BIRD 的文件在 `worker-1` 的 `/root` 中。
 withdraw-a-route/checks.withdrawn.title:
   source: txhwdo
   linted: reu0do
@@ -106,6 +109,18 @@ withdraw-a-route/facts.empty:
   source: 60axgy
   linted: i1v3fd
   text: '`lb-2` 没有虚拟服务器，所以无法转发它收到的连接。'
+withdraw-a-route/milestones.healthy.gained:
+  source: e6e8qs
+  linted: xm2i1u
+  text: '`{name}` 恢复服务了。'
+withdraw-a-route/milestones.healthy.lost:
+  source: sxj72p
+  linted: md3t0d
+  text: '`{name}` 本来是正常的，现在却分不到连接了。'
+withdraw-a-route/milestones.hold.gained:
+  source: bjs75g
+  linted: zlgvji
+  text: '`router.conf` 里的保持时间已经缩短了。'
 withdraw-a-route/hints.0:
   source: 3fe6d4
   linted: 5sdeh4

@@ -16,30 +16,30 @@ dns-down/task:
 
     修改可能要过两分钟才能在终端里看到效果。
 dns-down/steps.inside:
-  source: 2qaqed
-  linted: hwu720
+  source: hsx2lc
+  linted: g7o1km
   text: |-
-    所有 Pod 都解析不了任何名称，而且故障一个掩盖着一个。用 `kubectl edit` 修复，直到 `web` 能解析 `shop`，只做 DNS 所需的改动。
+    所有 Pod 都解析不了域名，而且故障一个掩盖着一个。顺着报错排查，用 `kubectl edit` 修复，直到 `web` 能解析 `shop`。
 
     `kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local`
 dns-down/steps.outside:
-  source: pzvuab
-  linted: ibxf2l
+  source: 385j5t
+  linted: e1hlbe
   text: |-
-    让 `web` 能解析 `www.example.com`，它的域名服务器是 10.9.9.9。改动可能要两分钟才会在终端中体现。
+    集群内的域名恢复了，但 `web` 还要解析 `www.example.com`，它的域名服务器是 10.9.9.9。修复后可能要等两分钟，终端里才看得到效果。
 
     `kubectl exec deploy/web -- nslookup www.example.com`
 dns-down/steps.agent:
-  source: 7fbtzu
-  linted: jgmhgr
+  source: qnrpeq
+  linted: tlz8le
   text: |-
-    `agent` 仍然找不到 `shop`。让这个查询成功，Pod 替换后也不例外，同时它仍要能监控所在的节点。
+    监控节点网络的 `agent` 仍然找不到 `shop`。查出它问的是哪台服务器，再修复它的 Deployment。
 
     `kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local`
 dns-down/steps.new-name:
   source: fqg4hw
-  linted: c58usc
-  text: 如果 `web` 在 Service 创建之前查过它，创建之后这个名称仍会解析失败。让它在 30 秒内就能解析。
+  linted: 9cs9bl
+  text: 如果 `web` 在 Service 创建之前查过它，创建之后仍会一直解析失败。把恢复时间缩短到 30 秒以内。
 dns-down/checks.inside.title:
   source: e3f8yn
   linted: berssv
@@ -288,6 +288,14 @@ dns-down/facts.cache:
   source: o5ai93
   linted: wbcpcv
   text: CoreDNS 会把“名称不存在”的结果缓存一个小时。
+dns-down/milestones.replicas.gained:
+  source: r3hpmh
+  linted: nt3vae
+  text: CoreDNS 又有副本了。
+dns-down/milestones.loop.gained:
+  source: heoela
+  linted: o2yizp
+  text: Corefile 现在会转发给节点的域名服务器了。
 dns-down/hints.0:
   source: t21t6l
   linted: d0ogk7
@@ -317,18 +325,22 @@ how-many-queries/task:
     要查看发出了哪些查询，点击“**提交配置**”，等 Pod 启动后执行下面的命令，再打开“**事件**”视图（在页面的 ⋯ 菜单中显示集群工具）：
 
     `kubectl exec client -n shop -- curl -m 1 http://api.example.com`
-how-many-queries/steps.order:
-  source: hwnxcw
-  linted: mezzdw
-  text: 命名空间 `shop` 中的 Pod `client` 使用常规的搜索列表和 `ndots:5`。
-how-many-queries/steps.queries:
-  source: f87rnt
-  linted: y79nr1
-  text: '`client` 将在 `shop` 中运行。命名空间 `shop` 和 `ops` 各有一个名为 `db` 的 Service。'
+how-many-queries/steps.queries/outside:
+  source: rnkwja
+  linted: z8ivgc
+  text: 命名空间 `shop` 中的 Pod `client` 整天都在访问 `api.example.com`。它使用常规的搜索列表和 `ndots:5`。
 how-many-queries/steps.once:
-  source: g8ztz4
-  linted: aq3694
-  text: 修改 `client.yaml` 的 DNS 设置并点击“**提交配置**”，让 `api.example.com` 只需一次查询。`db.ops` 仍然最多查询两次，而且都不出集群。
+  source: k5ksm3
+  linted: 929qhp
+  text: 多余的查询拖慢了每次调用。修改 `client.yaml` 的 DNS 设置并点击“**提交配置**”，把 `api.example.com` 减到一次查询，`db.ops` 也不能变慢。
+how-many-queries/steps.queries/db, queries/db-ops, queries/full, queries/dotted:
+  source: 7doxqg
+  linted: jvhjy1
+  text: '`shop` 里的其他 Pod 仍然使用 `ndots:5`。命名空间 `shop` 和 `ops` 各有一个名为 `db` 的 Service。'
+how-many-queries/steps.order:
+  source: 50odxs
+  linted: senkcu
+  text: 回想一下使用 `ndots:5` 时的 `client`。
 how-many-queries/predictions.queries.ask:
   source: 7i8k51
   linted: 43gg6t
@@ -487,6 +499,18 @@ names-of-the-office/task:
     测试时，先点击“**提交配置**”，执行 `sleep 120` 等 CoreDNS 重新加载文件，再执行：
 
     `kubectl exec client -- nslookup git.corp.local`
+names-of-the-office/steps.office:
+  source: ja3cph
+  linted: syyckd
+  text: Pod 要访问 `git.corp.local`，但 `corp.local` 下的域名只有办公室的域名服务器 10.9.9.9 知道。把这个区域转发给它：修改 `coredns.yaml` 里的 Corefile，再点击“**提交配置**”。
+names-of-the-office/steps.source:
+  source: zz5a2d
+  linted: 8xqhfu
+  text: Corefile 里没有列出任何 Service，CoreDNS 却全都能解析。
+names-of-the-office/steps.parts:
+  source: 9yvfm4
+  linted: tgrs53
+  text: 早期的文章讲的是 kube-dns，如今它已由 CoreDNS 取代。
 names-of-the-office/predictions.parts.ask:
   source: qcr53b
   linted: ad803f
@@ -579,6 +603,10 @@ names-of-the-office/messages.internet/office.expected:
   source: wcjzh2
   linted: 9hjfgf
   text: 只有 corp.local 下的域名发往 10.9.9.9
+names-of-the-office/messages.internet/office.happened:
+  source: ri4z2j
+  linted: mshsnv
+  text: '`corp.local` 以外的查询也发到办公室的服务器了。'
 names-of-the-office/messages.internet/office.next:
   source: anevgz
   linted: v2f648
@@ -587,14 +615,18 @@ names-of-the-office/messages.office/all.expected:
   source: wgoijl
   linted: mhg5va
   text: corp.local 下的所有域名都发往 10.9.9.9
+names-of-the-office/messages.office/all.happened:
+  source: 90cn78
+  linted: hjlyqi
+  text: '`corp.local` 下的部分查询没有发给 10.9.9.9。'
 names-of-the-office/messages.office/all.next:
   source: fdmrzc
   linted: 7xtrxg
   text: 转发整个区域，并且只列出这一台服务器。如果 `forward` 行中有多台服务器，CoreDNS 会随机选择。
 names-of-the-office/messages.parts.next:
-  source: rqed1d
-  linted: ay4txm
-  text: 对照本章的插件表，看看这个容器的工作对应哪一项。
+  source: e0t4ou
+  linted: bdmezs
+  text: 看看 Corefile 里的插件，名字就说明了用途。
 names-of-the-office/messages.parts/cache.next:
   source: j64mv3
   linted: oy0hwl
@@ -631,6 +663,10 @@ names-of-the-office/messages.office.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+names-of-the-office/messages.office.happened:
+  source: p4w273
+  linted: imivn9
+  text: '`client` 没有解析出 {name} 的地址。'
 names-of-the-office/messages.office.next:
   source: xwvfj0
   linted: l6j0sc
@@ -643,6 +679,10 @@ names-of-the-office/messages.cluster.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+names-of-the-office/messages.cluster.happened:
+  source: 11p3zx
+  linted: ozmwrs
+  text: '{name} 解析不了了。'
 names-of-the-office/messages.cluster.next:
   source: iuwryc
   linted: 1bbhwt
@@ -655,6 +695,10 @@ names-of-the-office/messages.internet.observed:
   source: 1kccmw
   linted: zirza1
   text: 查询没有返回地址
+names-of-the-office/messages.internet.happened:
+  source: 11p3zx
+  linted: ozmwrs
+  text: '{name} 解析不了了。'
 names-of-the-office/messages.internet.next:
   source: 54fucd
   linted: vq0e4q
@@ -689,10 +733,10 @@ reach-the-upstream/task:
 
     从 `kube-system` 中名为 `coredns` 的 ConfigMap 入手，查出 CoreDNS 使用哪台上游服务器。然后改正策略并点击“**提交配置**”，让 **CoreDNS 通过 UDP 和 TCP 都能查询这台服务器**，并且 `dig` 能返回地址。
 reach-the-upstream/steps.resolves:
-  source: qcetpu
-  linted: 2c05ov
+  source: '192747'
+  linted: o0yrbj
   text: |-
-    Pod 能解析 Service 的域名，却解析不了外部域名。查出这些查询卡在哪里，让它们通过 UDP 和 TCP 都能成功：修改文件并点击“**提交配置**”，不要放行或阻断别的流量。
+    同事用这条策略限制 CoreDNS 之后，Pod 能解析 Service，却解析不了外部域名。查出这些查询要发往哪里，在 `policy.yaml` 里放行，再点击“**提交配置**”。
 
     `kubectl exec client -- dig api.example.com`
 reach-the-upstream/checks.resolves.title:
@@ -804,8 +848,8 @@ reach-the-upstream/hints.2:
   linted: pg4sy0
   text: '`ssh worker-1 cat /etc/resolv.conf` 显示的地址是 172.18.0.1。把第二条规则中的 `namespaceSelector` 换成 `ipBlock`，`cidr` 设为 `172.18.0.1/32`。'
 write-the-zone/task:
-  source: qtbl1k
-  linted: cxhpe9
+  source: 4hvxf9
+  linted: 1u269h
   text: |-
     # 预测五个 Service 的 DNS 记录
 
@@ -821,7 +865,7 @@ write-the-zone/task:
 
     每个命名端口都有一条 **SRV 记录** `_NAME._tcp.SERVICE`，给出要连接的端口；无头 Service 则是每个就绪端点各一条。PTR 记录用来从地址反查名称，AAAA 记录保存 IPv6 地址。
 
-    **预测 CoreDNS 的响应**。表格中的域名都以 `.shop.svc.cluster.local` 结尾。可以用类似下面的命令验证：
+    **预测 CoreDNS 的响应**。问题中的域名都以 `.shop.svc.cluster.local` 结尾。可以用类似下面的命令验证：
 
     `kubectl exec client -- dig +short db.shop.svc.cluster.local`
 write-the-zone/predictions.addresses.ask:

@@ -13,13 +13,20 @@ masquerade-by-hand/task:
     - `10.9.0.5` 位于办公网，应该看到 Pod 的地址。
     - `172.20.0.9` 位于另一个私有网络，应该看到 `192.168.64.3`。
     - `198.51.100.7` 位于互联网，应该看到 `203.0.113.11`。
-masquerade-by-hand/steps.translated, unchanged:
-  source: zjyc58
-  linted: qdypsk
+masquerade-by-hand/steps.translated:
+  source: tyfbm5
+  linted: c3a2xh
   text: |-
-    `worker-1` 上的 Pod 需要访问互联网。通过 `ssh` 填写它 `nat` 表里的 `IP-MASQ-AGENT` 链：发往 Pod（`10.244.0.0/16`）和办公室（`10.9.0.0/16`）的流量保留源地址，其余一律换成节点地址。
+    网关会丢弃源地址是 Pod 的数据包，所以 `worker-1` 上的 Pod 上不了网。通过 `ssh` 在 `nat` 表的空链 `IP-MASQ-AGENT` 里加规则，把源地址换成节点的。
 
     `kubectl exec client -- curl -sS -m 2 198.51.100.7`
+masquerade-by-hand/steps.unchanged:
+  source: zrzsb9
+  linted: tzh9qf
+  text: |-
+    能上网了，但其他 Pod（`10.244.0.0/16`）和办公网（`10.9.0.0/16`）需要知道是哪个 Pod 在访问。发往这两个网段的流量不要做地址伪装。
+
+    `kubectl exec client -- curl -sS -m 2 10.9.0.5`
 masquerade-by-hand/checks.translated.title:
   source: 34w4s8
   linted: w3f3e0
@@ -104,6 +111,10 @@ masquerade-by-hand/phrases.sees:
   source: 87gi43
   linted: nr0knu
   text: '{server} 看到的是 {seen}'
+masquerade-by-hand/milestones.exempt.gained:
+  source: ymiz1f
+  linted: 00toeb
+  text: 链里有 {name}/16 的豁免规则了。
 masquerade-by-hand/hints.0:
   source: mr741w
   linted: 7qwed0
@@ -113,9 +124,9 @@ masquerade-by-hand/hints.1:
   linted: 7hxfrs
   text: 需要两条 `RETURN` 规则，后面再跟一条 `MASQUERADE` 规则。
 masquerade-by-hand/hints.2:
-  source: h4p3b6
-  linted: fznz18
-  text: 执行三次 `ssh worker-1 iptables -t nat -A IP-MASQ-AGENT`，后面依次接 `-d 10.244.0.0/16 -j RETURN`、`-d 10.9.0.0/16 -j RETURN` 和 `-j MASQUERADE`。
+  source: tm0qyf
+  linted: c8b8w4
+  text: 执行 `ssh worker-1 iptables -t nat -A IP-MASQ-AGENT -j MASQUERADE`，再用 `-I` 在它前面插入 `-d 10.244.0.0/16 -j RETURN` 和 `-d 10.9.0.0/16 -j RETURN`。
 no-answer/task:
   source: oc5b5a
   linted: l7g6ey
@@ -129,6 +140,42 @@ no-answer/task:
     先发起一次访问，再对比各个节点：
 
     [[1]]
+no-answer/steps.worker-1:
+  source: ntgu9h
+  linted: 7z6zlc
+  text: |-
+    五个节点上的 Pod 都上不了网，原因各不相同。先从 `worker-1` 查起：通过 `ssh` 和别的节点对比，把它修好。
+
+    `kubectl exec client-1 -- curl -sS -m 2 198.51.100.7`
+no-answer/steps.worker-2:
+  source: t6aifn
+  linted: rhgr9z
+  text: |-
+    现在有正常的节点可以对照了。修复 `worker-2`。
+
+    `kubectl exec client-2 -- curl -sS -m 2 198.51.100.7`
+no-answer/steps.worker-3:
+  source: y39gyl
+  linted: eur87r
+  text: |-
+    `client-3` 能访问一些服务器，唯独这台不行。修复 `worker-3`。
+
+    `kubectl exec client-3 -- curl -sS -m 2 198.51.100.7`
+no-answer/steps.worker-5:
+  source: rkcyc5
+  linted: kmm6pf
+  text: |-
+    `client-5` 连上两次之后，接下来两分钟都会失败。查出 `worker-5` 耗尽了什么，把它修好。
+
+    `for i in 1 2 3; do kubectl exec client-5 -- curl -sS -m 2 198.51.100.7; done`
+no-answer/steps.causes/worker-4:
+  source: ohw9pr
+  linted: upnsc3
+  text: '`worker-4` 的路由和规则与修好的节点一样，却仍然收不到响应。'
+no-answer/steps.causes/worker-1, causes/worker-2, causes/worker-3, causes/worker-5:
+  source: j9kkxn
+  linted: yfnrzq
+  text: 该写故障报告了，说说你修的是什么问题。
 no-answer/predictions.causes.ask:
   source: tfu2w5
   linted: qbj622
@@ -209,6 +256,10 @@ no-answer/messages.inside/any.expected:
   source: to6h00
   linted: dapqwk
   text: Pod 之间不经过 NAT 就能互通
+no-answer/messages.inside/any.happened:
+  source: ealygk
+  linted: f0zuyl
+  text: Pod 之间的流量现在会丢失或被改写地址。
 no-answer/messages.inside/any.next:
   source: hnd8n7
   linted: 9wqc3c
@@ -217,6 +268,10 @@ no-answer/messages.everywhere.expected:
   source: 30buo4
   linted: v4xp7v
   text: 节点上的任何 Pod 都能访问任何互联网地址
+no-answer/messages.everywhere.happened:
+  source: 84tcuq
+  linted: 2uvhtp
+  text: 这个请求通了，但其他访问互联网的流量还不通。
 no-answer/messages.everywhere.next:
   source: hq99yg
   linted: r6nsx9
@@ -277,6 +332,10 @@ no-answer/messages.again.observed:
   source: pwf7wd
   linted: hzb70x
   text: 成功 {answered} 次后就失败了
+no-answer/messages.again.happened:
+  source: vx2d9s
+  linted: p33o95
+  text: '`client-5` 没能连续三次连接成功。'
 no-answer/messages.again.next:
   source: xb9384
   linted: tj52ye
@@ -289,6 +348,10 @@ no-answer/messages.worker-1.observed:
   source: mlbwov
   linted: 5xdg0y
   text: 没有响应
+no-answer/messages.worker-1.happened:
+  source: tqqei5
+  linted: 5irwo9
+  text: '`client-1` 没有收到响应。'
 no-answer/messages.worker-1.next:
   source: ovga31
   linted: itntj8
@@ -301,6 +364,10 @@ no-answer/messages.worker-2.observed:
   source: mlbwov
   linted: 5xdg0y
   text: 没有响应
+no-answer/messages.worker-2.happened:
+  source: tpkshr
+  linted: 7hy5r1
+  text: '`client-2` 没有收到响应。'
 no-answer/messages.worker-2.next:
   source: g0gooj
   linted: 3x3mjx
@@ -313,6 +380,10 @@ no-answer/messages.worker-3.observed:
   source: mlbwov
   linted: 5xdg0y
   text: 没有响应
+no-answer/messages.worker-3.happened:
+  source: 46w1uu
+  linted: dkraew
+  text: '`client-3` 没有收到响应。'
 no-answer/messages.worker-3.next:
   source: jzghod
   linted: 6mbxuq
@@ -325,6 +396,10 @@ no-answer/messages.worker-5.observed:
   source: mlbwov
   linted: 5xdg0y
   text: 没有响应
+no-answer/messages.worker-5.happened:
+  source: sk9lbg
+  linted: s5saxk
+  text: '`client-5` 没有收到响应。'
 no-answer/messages.worker-5.next:
   source: icixnx
   linted: yof58m
@@ -337,14 +412,34 @@ no-answer/messages.inside.observed:
   source: nye0kp
   linted: oe3k2l
   text: 没有回包
+no-answer/messages.inside.happened:
+  source: ijaowb
+  linted: 1jokys
+  text: '`client-1` ping 不通 `client-3` 了。'
 no-answer/messages.inside.next:
   source: a26odu
   linted: ednxqu
   text: 某项改动导致 Pod 之间不通了。在 worker-1 和 worker-3 上检查 `ip route` 和 `iptables -S FORWARD`。
+no-answer/facts.masquerade:
+  source: v5f9ij
+  linted: 2baueo
+  text: '`worker-1` 的 `IP-MASQ-AGENT` 链里只有豁免规则，没有地址伪装规则。'
+no-answer/facts.route:
+  source: 4zzkt5
+  linted: 4n4ho1
+  text: '`worker-2` 没有默认路由。'
+no-answer/facts.firewall:
+  source: cfdxqo
+  linted: 6kqltn
+  text: '`worker-3` 会丢弃 Pod 发往 198.51.100.0/24 的数据包。'
+no-answer/facts.ports:
+  source: f6fcl8
+  linted: 91nyxq
+  text: '`worker-5` 访问这台服务器时只有两个源端口可用。'
 no-answer/hints.0:
-  source: ygnb2e
-  linted: hkdej3
-  text: 把任务中的每条命令分别在两个节点上执行，找出差异。
+  source: 64keoi
+  linted: aytrgo
+  text: 对比两个节点的 `ip route`、`iptables -S FORWARD` 和 `iptables -t nat -S`。
 no-answer/hints.1:
   source: bgb7so
   linted: g1hds1
@@ -374,6 +469,13 @@ own-address/task:
     在 `nat` 表的 `POSTROUTING` 链中，`-j SNAT --to-source ADDRESS` 可以指定源地址；一条连接如何转换，由最先匹配的转换规则决定。节点必须应答该地址的 ARP 请求，才能收到回包。
 
     服务器会返回它看到的地址，所以可以用 `kubectl exec payments -- curl -s -m 2 198.51.100.7` 测试。再换成 Pod `blog` 和服务器 `198.51.100.8` 也试一试。
+own-address/steps.reserved:
+  source: xm3man
+  linted: 2did7i
+  text: |-
+    银行（198.51.100.7）将只放行 192.168.64.50，这是节点子网里的一个空闲地址。通过 `ssh worker-1`，用 `-j SNAT --to-source` 把 `payments` 访问银行的源地址换成它，并确保回包能回来。
+
+    `kubectl exec payments -- curl -sS -m 2 198.51.100.7`
 own-address/checks.reserved.title:
   source: 4s2gt5
   linted: h7k3lu
@@ -394,6 +496,10 @@ own-address/messages.reserved/all.expected:
   source: 7n6co4
   linted: ft2y23
   text: '`payments` 发往银行的所有连接都来自 192.168.64.50'
+own-address/messages.reserved/all.happened:
+  source: dzafla
+  linted: 0oylxw
+  text: '`payments` 发往银行的流量只有一部分来自 192.168.64.50。'
 own-address/messages.reserved/all.next:
   source: crag0j
   linted: 2nf3j0
@@ -402,14 +508,22 @@ own-address/messages.reserved/reply.expected:
   source: 0f5lwn
   linted: byk8zv
   text: '`payments` 能收到银行的回包'
+own-address/messages.reserved/reply.happened:
+  source: anved7
+  linted: q9h2q6
+  text: '`payments` 没有收到银行的回包。'
 own-address/messages.reserved/reply.next:
-  source: ex4epk
-  linted: xdb1wq
-  text: 在“网络”视图中（见 ⋯ 菜单）跟踪回包。网关会用 ARP 查询回包的目的地址，哪台机器会应答呢？
+  source: uvrsii
+  linted: dl05gm
+  text: 网关要用 ARP 查找回包的目的地址。哪台机器会应答？
 own-address/messages.reserved.expected:
   source: fjccu4
   linted: js9sz4
   text: 银行看到 192.168.64.50
+own-address/messages.reserved.happened:
+  source: hy5hnj
+  linted: 34ck8k
+  text: 银行看到的 `payments` 地址不是 192.168.64.50。
 own-address/messages.reserved.next:
   source: 9wj70w
   linted: ubz5sp
@@ -418,6 +532,10 @@ own-address/messages.rest/clients.expected:
   source: 49phgz
   linted: 1jturn
   text: 其他客户端对外的地址是 192.168.64.3
+own-address/messages.rest/clients.happened:
+  source: fj9cs1
+  linted: ib5f3x
+  text: 其他客户端的源地址不再是 192.168.64.3 了。
 own-address/messages.rest/clients.next:
   source: vdqj3m
   linted: oz62l6
@@ -426,6 +544,10 @@ own-address/messages.rest/servers.expected:
   source: kfqh7k
   linted: x9aoqk
   text: 其他服务器看到 192.168.64.3
+own-address/messages.rest/servers.happened:
+  source: 8pr83j
+  linted: z317o8
+  text: 其他服务器看到的 `payments` 地址不再是 192.168.64.3 了。
 own-address/messages.rest/servers.next:
   source: iu4gl9
   linted: jlyjw4
@@ -434,6 +556,10 @@ own-address/phrases.no-response-from:
   source: agh2vm
   linted: lk39ze
   text: '{from} 没有收到 {server} 的响应'
+own-address/milestones.address.gained:
+  source: vji1fv
+  linted: vwxtg2
+  text: '`worker-1` 现在持有 192.168.64.50 了。'
 own-address/hints.0:
   source: sxw8aw
   linted: 8qa99r

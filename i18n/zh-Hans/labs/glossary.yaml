@@ -10,24 +10,24 @@ broken-path/task:
 
     节点上和集群对象中一共有**五处故障**。修复它们，做到**所有带 `app: web` 标签的 Pod，而且只有这些 Pod**，能按名称调用 `orders`，并且对方看到的是它们自己的地址。Service 的地址 10.96.0.44 和端口都要保持不变。
 broken-path/steps.name:
-  source: m1dmyz
-  linted: x6tghg
+  source: h3iba0
+  linted: 9liz9e
   text: |-
-    维护之后，`worker-1` 上的 `web-1` 连 Service `orders` 的名称都解析不了。让解析恢复，同时继续封禁 198.51.100.7，并保留所有 Pod；你可以 `ssh` 到节点上。
+    一夜维护之后，web Pod 到 Service `orders` 的路径上留下了五处故障。先查域名，`web-1` 连解析都做不到；可以 `ssh` 到节点上排查。
 
     `kubectl exec web-1 -- curl -m 2 orders`
 broken-path/steps.pod:
-  source: 305n4q
-  linted: 2jzztb
+  source: oji72h
+  linted: x5tbn9
   text: |-
-    先不管 Service。让 `worker-1` 上任何带 `app: web` 标签的 Pod 都能通过 Pod `orders` 自己的 IP 地址访问它的 80 端口。
+    域名能解析了。先不管 Service，直接用 Pod IP，打通 `web-1` 到 Pod `orders` 的 80 端口。
 
     `kubectl get pods -o wide`
 broken-path/steps.service:
-  source: ldte61
-  linted: pj3zt5
+  source: qq63u2
+  linted: cyz58y
   text: |-
-    现在让两个节点都能访问 Service `orders`，地址仍是 10.96.0.44:80。只有带 `app: web` 标签的 Pod 可以访问，而且要保留它们自己的源地址。
+    Pod 网络通了，只剩 Service。继续排查，直到 `web-1` 和 `web-2` 都能收到 `orders` 的响应。
 
     `kubectl exec web-2 -- curl -m 2 orders`
 broken-path/checks.name.title:
@@ -186,6 +186,14 @@ broken-path/facts.bridge:
   source: h80172
   linted: h9tlzr
   text: 在 `worker-2` 上，经过网桥的数据包会绕过 iptables。
+broken-path/milestones.route.gained:
+  source: ltveb0
+  linted: h675u1
+  text: '`worker-2` 的回包现在能到达 `worker-1` 了。'
+broken-path/milestones.policy.gained:
+  source: cmzu2j
+  linted: 80fj1c
+  text: 策略里现在写的是 web Pod 的标签了。
 broken-path/hints.0:
   source: 61qed2
   linted: il3vex
@@ -801,9 +809,9 @@ grand-trace/messages.connections/one.next:
   linted: kcfn0y
   text: 控制器接受浏览器的连接后，会另外向 shop 发起一个。数据库连接也要算上。
 grand-trace/hints.0:
-  source: dxckx1
-  linted: 59cdkh
-  text: 每张表对应一个连接。先写下它最初的地址，再按顺序推演每次转换。
+  source: 3apyq2
+  linted: gy34j9
+  text: 一次只看一条连接。先写下它最初的地址，再依次做每一次转换。
 grand-trace/hints.1:
   source: f9svva
   linted: debceo
@@ -902,14 +910,14 @@ large-responses/hints.2:
   linted: sunsnc
   text: 在两个节点上都执行 `iptables -I OUTPUT -p icmp --icmp-type fragmentation-needed -j ACCEPT`。
 nat-tables/task:
-  source: qyykos
-  linted: n6buho
+  source: z7fsor
+  linted: n08fw2
   text: |-
     # 预测 NAT 何时修改端口
 
     某个家庭网络有三台主机：`desk`（10.9.0.2）、`phone`（10.9.0.3）和 `tablet`（10.9.0.4）。它们的路由器 `worker-1` 把出站流量的源地址伪装成 192.168.64.3。
 
-    这些主机依次发起表中的五个连接。**每个连接都从源端口 40009 发往 80 端口**，而且五个连接都一直留在路由器的连接表中。
+    这些主机依次发起五个连接。**每个连接都从源端口 40009 发往 80 端口**，而且五个连接都一直留在路由器的连接表中。
 
     **预测**路由器会保留还是替换每个源端口。再假设路由器给每台主机各配一个外部地址（一对一 NAT），重新预测一遍。
 

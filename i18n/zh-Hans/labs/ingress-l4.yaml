@@ -11,6 +11,14 @@ allow-one-network/task:
     `worker-1` 上的网络命名空间 `office` 和 `stranger` 充当客户端。分别从它们测试两个入口：
 
     [[1]]
+allow-one-network/steps.denied:
+  source: aed66p
+  linted: iyvxzw
+  text: 这个管理后台谁都能访问。把办公室（198.51.100.64 到 198.51.100.127）和 VPN 服务器（192.0.2.44）按 CIDR 写进 `spec.loadBalancerSourceRanges`，再点击“**提交配置**”。
+allow-one-network/steps.node-port:
+  source: y0j86y
+  linted: 5drqcn
+  text: 陌生人还能从节点端口进来。这个负载均衡器用不着节点端口，把它去掉，并关闭 `allocateLoadBalancerNodePorts`。
 allow-one-network/checks.denied.title:
   source: kl4dp1
   linted: n028kv
@@ -39,6 +47,10 @@ allow-one-network/messages.denied.expected:
   source: pkw5ep
   linted: a27gcd
   text: 只有列出的地址能连接
+allow-one-network/messages.denied.happened:
+  source: pd6jjr
+  linted: ky9p5a
+  text: 办公室和 VPN 以外的客户端也能连上。
 allow-one-network/messages.denied.next:
   source: 418sy2
   linted: zjyjrw
@@ -47,6 +59,10 @@ allow-one-network/messages.node-port.expected:
   source: ws8x4p
   linted: b41nd3
   text: 所有 Service 都没有节点端口
+allow-one-network/messages.node-port.happened:
+  source: dbgoiw
+  linted: 2m1vd7
+  text: 节点端口绕过了源地址限制。
 allow-one-network/messages.node-port.next:
   source: jso893
   linted: ftm5f0
@@ -55,6 +71,10 @@ allow-one-network/messages.node-port/external.expected:
   source: lve1lm
   linted: 25tjcu
   text: 除负载均衡器外没有其他入口
+allow-one-network/messages.node-port/external.happened:
+  source: cii2hp
+  linted: l8y31b
+  text: 外部 IP 绕过了源地址限制。
 allow-one-network/messages.node-port/external.next:
   source: 1l0zmd
   linted: x6pcud
@@ -63,6 +83,10 @@ allow-one-network/messages.allowed/selector.expected:
   source: a4vxz5
   linted: hh8yt8
   text: 'Service 仍然选择 `app: admin`'
+allow-one-network/messages.allowed/selector.happened:
+  source: a7v499
+  linted: sdbdbf
+  text: Service 不再选择管理后台的 Pod 了。
 allow-one-network/messages.allowed/selector.next:
   source: 5zel9f
   linted: wyvzto
@@ -71,6 +95,10 @@ allow-one-network/messages.allowed.expected:
   source: d504jg
   linted: eyz2ac
   text: 整个办公室和 VPN 服务器都能访问 203.0.113.10 上的控制台
+allow-one-network/messages.allowed.happened:
+  source: og9h9y
+  linted: 9ghqa8
+  text: VPN 服务器或办公室的部分地址被挡在了外面。
 allow-one-network/messages.allowed.next:
   source: 0ca7i2
   linted: 5yjpzt
@@ -289,14 +317,14 @@ any-node/simplified.0:
   linted: ce9bmu
   text: 防火墙未模拟，所以从这个终端可以访问所有端口。
 cluster-or-local/task:
-  source: c0hvhj
-  linted: 0d7efk
+  source: y23ho9
+  linted: 1uuesd
   text: |-
     # 比较 Cluster 和 Local 两种流量策略
 
     三个节点前面有一个云负载均衡器。`shop` 在 `worker-1` 上有三个 Pod，在 `worker-2` 上有一个，在 `worker-3` 上没有。
 
-    现在来了 **1200 个请求**，每个请求各用一个连接。负载均衡器把它们平分给通过健康检查的节点。针对 `externalTrafficPolicy` 的两个取值**填写表格**。
+    现在来了 **1200 个请求**，每个请求各用一个连接。负载均衡器把它们平分给通过健康检查的节点。针对 `externalTrafficPolicy` 的两个取值**预测结果**。
 
     要验证答案，可以用 `curl http://203.0.113.10/` 发一个请求，在 `kubectl logs -l app=shop` 中查看源地址，然后切换策略再试一次：
 
@@ -474,12 +502,12 @@ nlb-pod-targets/task:
     用 `curl -m 3 http://203.0.113.130/` 和 `kubectl logs game --tail=1` 测试。NetworkPolicy 也需要修改：`kubectl explain networkpolicy.spec.ingress.from.ipBlock` 说明了如何排除一个网段。
 nlb-pod-targets/steps.direct:
   source: no1695
-  linted: iroi7t
-  text: 玩家通过 AWS 网络负载均衡器访问游戏，连接却要绕道节点端口。修改 `game.yaml` 并点击“**提交配置**”，让它直接以 Pod 为目标。
+  linted: kbis7r
+  text: 玩家通过 AWS 网络负载均衡器访问游戏，连接却要绕道节点端口。修改 `game.yaml` 并点击“**提交配置**”，把目标直接改成 Pod。
 nlb-pod-targets/steps.client, isolated:
-  source: bplt76
-  linted: 1bztp9
-  text: 不论玩家从哪里连接，都要让 Pod 看到他们自己的地址。其他 Pod（`10.244.0.0/16`）和 TCP 80 以外的端口仍须挡住。
+  source: pl82bf
+  linted: h54the
+  text: 要封禁作弊者，游戏就得知道玩家的真实地址。保留源地址，并放行 Pod 网络 `10.244.0.0/16` 以外的所有玩家。
 nlb-pod-targets/checks.direct.title:
   source: vev6v9
   linted: 4ee09r
@@ -623,14 +651,13 @@ own-load-balancer/task:
     在 `proxy.yaml` 中补全配置并点击“**提交配置**”。它应当把连接平分到该 Service 在 `worker-1` 和 `worker-2` 上的**节点端口**，但**只使用有就绪 Pod 的节点**，并且在 Pod 换节点后 10 秒内察觉。
 
     地址和端口可以用 `kubectl get nodes -o wide` 和 `kubectl describe service shop` 查看。用 `curl -m 3 http://edge:8080/` 多测试几次。
-own-load-balancer/steps.serves:
-  source: 8xhgld
-  linted: zc97zm
-  text: 没有云平台，只能由 `edge:8080` 上的 HAProxy 充当 Service `shop` 的负载均衡器。补全 `proxy.yaml` 并点击“**提交配置**”，让它只把连接发往有就绪 Pod 的工作节点的节点端口。
-own-load-balancer/steps.follows:
-  source: gbotui
-  linted: wulh8s
-  text: Pod 会在 `worker-1` 和 `worker-2` 之间迁移。让 HAProxy 在十秒内察觉变化；两个节点都有 Pod 时，平分连接。
+own-load-balancer/steps.serves, follows:
+  source: wugkeb
+  linted: l7wq2z
+  text: |-
+    没有云平台，只能由 HAProxy 把 Service `shop` 的流量分到 `worker-1` 和 `worker-2` 的节点端口。补全 `proxy.yaml` 并点击“**提交配置**”：不论 Pod 怎么迁移，都只使用有就绪 Pod 的节点。
+
+    `kubectl get nodes -o wide; kubectl describe service shop`
 own-load-balancer/checks.serves.title:
   source: ddub8t
   linted: 99jllb
@@ -739,24 +766,24 @@ still-pending/task:
 
     清单文件是只读的，不过可以复制一份，修改后再提交。
 still-pending/steps.menu:
-  source: wk12so
-  linted: xalabz
+  source: tqnlov
+  linted: usoibl
   text: |-
-    团队仅存的三个应用 `menu`、`news` 和 `shop` 都访问不了。先从 `menu` 开始：让它在 `EXTERNAL-IP` 的 80 端口上响应任何客户端。
+    团队仅存的三个应用 `menu`、`news` 和 `shop`，顾客一个都访问不了。`menu` 明明有外部地址，查出它为什么没有响应，把它修好。
 
     `kubectl get services`
 still-pending/steps.news:
-  source: 9o15gz
-  linted: 8r0de9
+  source: e41510
+  linted: nt449s
   text: |-
-    让 `news` 在自己外部地址的 80 端口上响应。控制器重试很慢，测试前先执行 `sleep 60`。
+    `news` 还在等外部地址，想办法给它一个。控制器重试很慢，测试前先执行 `sleep 60`。
 
     `kubectl describe service news`
 still-pending/steps.shop:
-  source: ccr9dp
-  linted: alupdz
+  source: vjrs3o
+  linted: c611b8
   text: |-
-    让 `shop` 也在自己外部地址的 80 端口上响应。它的清单 `shop.yaml` 是只读的，但你可以复制一份，修改后提交。
+    `shop` 也在等，却连一条警告都没有。查出控制器为什么不理它，给它配上负载均衡器。
 
     `kubectl get service shop -o yaml`
 still-pending/checks.menu.title:
@@ -924,14 +951,14 @@ still-pending/simplified.0:
   linted: tj209b
   text: 真实的云有更多地址，拒绝的理由也更多，比如缺少权限、配额或子网设置。
 wrong-node/task:
-  source: u9zqy6
-  linted: pqc7n2
+  source: nessa6
+  linted: 7kr3m9
   text: |-
     # 跟踪途经无 Pod 节点的连接
 
     负载均衡器向 `worker-2` 的节点端口 30080 发起连接，但 `shop` 唯一的 Pod 运行在 `worker-1` 上。Service 使用默认的流量策略 `Cluster`。
 
-    **预测请求和回包在各处的源地址和目的地址**，第一行已经填好。然后回答表格下方的问题。
+    **预测请求和回包在各处的源地址和目的地址**，然后回答最后一个问题。
 
     要验证答案，可以发一个请求，在“**事件**”中（在页面的 ⋯ 菜单中显示集群工具）跟踪它：
 

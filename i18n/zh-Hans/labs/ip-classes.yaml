@@ -12,16 +12,16 @@ all-hosts/task:
 
     用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。
 all-hosts/steps.cameras:
-  source: uh4jrz
-  linted: 2lndqs
+  source: 7y5h9c
+  linted: z3i3p1
   text: |-
-    `monitor` 用下面的 ping 寻找 10.40.0.0/24 上的摄像头。让 `camera-1` 和 `camera-2` 回复，同时不影响它的默认路由和普通 ping；在其他主机上执行命令也用同样的写法。
+    `monitor` 用下面的 ping 寻找 10.40.0.0/24 上的摄像头，却一台也找不到。排查并修复，直到主机 `camera-1` 和 `camera-2` 都有应答。
 
     `ssh worker-1 ip netns exec monitor ping -c 2 224.0.0.1`
 all-hosts/steps.vault:
-  source: qux5hv
-  linted: tyx733
-  text: 主机 `vault` 不是摄像头，却也回复了。让它忽略发往 224.0.0.1 的 ping，但 ping 它自己的地址 10.40.0.50 时仍要回复。
+  source: 79mw8j
+  linted: 6j20bt
+  text: 主机 `vault` 不是摄像头，却也应答了。把它从这种搜索中隐藏起来。
 all-hosts/checks.cameras.title:
   source: hzcwfl
   linted: ksrrvp
@@ -126,6 +126,22 @@ all-hosts/facts.ignored:
   source: ahzfzx
   linted: 99o0rq
   text: '`icmp_echo_ignore_broadcasts` 为 1 时，主机会忽略发往组播地址的 ping。'
+all-hosts/milestones.route.gained:
+  source: 1jox9h
+  linted: in90nm
+  text: ping 现在从摄像头所在的链路发出了。
+all-hosts/milestones.route.lost:
+  source: qcfxa7
+  linted: ioyksk
+  text: ping 不再从摄像头所在的链路发出了。
+all-hosts/milestones.listens.gained:
+  source: 6n4ef9
+  linted: qclvmu
+  text: '`{name}` 不再忽略组播 ping 了。'
+all-hosts/milestones.listens.lost:
+  source: mmuhp8
+  linted: zay9i5
+  text: '`{name}` 又开始忽略组播 ping 了。'
 all-hosts/hints.0:
   source: 434uga
   linted: qwq233
@@ -487,12 +503,12 @@ cidr-plan/simplified.0:
   linted: qkb8fm
   text: 有些网络插件从节点所在的子网中逐个给 Pod 分配地址。这类集群没有按节点划分的 Pod CIDR。
 classify-twenty/task:
-  source: ou9sn4
-  linted: ld4jmc
+  source: bv8qq0
+  linted: gwzezx
   text: |-
     # 给 20 个地址分类
 
-    你正在审查防火墙日志中的 20 个地址。对照附录“子网、DHCP 与特殊地址”中的两张表，为每个地址填写：
+    你正在审查防火墙日志中的 20 个地址。为每个地址填写：
 
     - 它在历史上属于哪一类；
     - 它位于哪个特殊地址段，都不在则选“无”（如果同时位于两个网段中，选较小的那个）；
@@ -678,17 +694,13 @@ dhcp-pool/task:
     找出原因，让它拿到租约并能 ping 通。稍后还有**五台访客主机**也有同样的需求。DHCP 服务器可以使用的地址是 **10.30.0.100 到 10.30.0.199**。
 
     先输入 `ssh worker-1`，再用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。用 `ps -ef | grep dnsmasq` 可以查看 DHCP 服务器的启动命令，用 `dhcpcd -1 eth0` 可以申请租约。
-dhcp-pool/steps.leased:
-  source: uox0lb
-  linted: k7bq0b
+dhcp-pool/steps.leased, guests:
+  source: g4v4xm
+  linted: yb829v
   text: |-
-    `pc-3` 无法经网关 10.30.0.1 ping 通 198.51.100.10。让它从主机 `dhcp` 上的 `dnsmasq` 拿到可用的租约（`dhcpcd -1 eth0`），可分配的地址是 10.30.0.100 到 10.30.0.199；其他 PC 也要有租约。
+    `pc-3` 最后一个接入，却哪里都访问不了。主机 `dhcp` 上的 `dnsmasq` 可以使用 10.30.0.100 到 10.30.0.199，查出它为什么没发租约，修好后用 `dhcpcd -1 eth0` 重新申请。
 
     `ssh worker-1 ip netns exec pc-3 ip addr`
-dhcp-pool/steps.guests:
-  source: s88lzf
-  linted: l13hmi
-  text: 稍后还有五位访客。确保每位都能拿到 10.30.0.100 到 10.30.0.199 之间的地址，网关为 10.30.0.1。
 dhcp-pool/checks.leased.title:
   source: wwjnr1
   linted: itzbbm
@@ -746,9 +758,9 @@ dhcp-pool/messages.guests.expected:
   linted: djiup3
   text: 八台主机都能拿到 10.30.0.0/24 中的租约
 dhcp-pool/messages.guests.happened:
-  source: yk1sti
-  linted: fubqbv
-  text: 第五位访客没拿到 10.30.0.0/24 中的租约。
+  source: aughz6
+  linted: 4d143x
+  text: 稍后还有五位访客需要租约，第五位会拿不到。
 dhcp-pool/messages.guests.next:
   source: vyfn5o
   linted: elt9hs
@@ -1651,16 +1663,16 @@ split-a-block/task:
 
     先输入 `ssh worker-1`，再用 `ip netns exec HOST COMMAND` 在指定主机上执行命令。
 split-a-block/steps.subnets:
-  source: 9vo28m
-  linted: x323qi
+  source: nzkbvh
+  linted: qi1f1v
   text: |-
-    从 192.168.40.0/24 中给 `router` 的每条链路划出够用的最小子网：算上路由器，`eth1` 有 100 台主机，`eth2` 有 15 台。给链路两端都配上地址；对端分别是 `office` 和 `workshop` 的 `eth0`。
+    算上路由器，办公室有 100 台主机，车间有 15 台，两边要分用 192.168.40.0/24。各划一个够用的最小子网，再给 `router`（`eth1`、`eth2`）以及 `office` 和 `workshop` 的 `eth0` 配上地址。
 
     `ssh worker-1 ip netns exec router ip -br addr`
 split-a-block/steps.reach:
-  source: gerimc
-  linted: lyzm5h
-  text: 两条链路都有地址了。接着让 `office` 和 `workshop` 经路由器互相 ping 通，不要用 NAT。
+  source: qa5tkv
+  linted: 0kel7z
+  text: 每台主机目前只认识自己的子网。配好路由，使 `office` 和 `workshop` 能经路由器互相 ping 通。
 split-a-block/checks.subnets.title:
   source: u6o1zb
   linted: xd8sov
@@ -1745,6 +1757,14 @@ split-a-block/phrases.overlap:
   source: df6emx
   linted: dnsggu
   text: '{one} 与 {other} 重叠'
+split-a-block/milestones.office.gained:
+  source: y02rre
+  linted: psvwl6
+  text: '`eth1` 上的子网大小正适合办公室。'
+split-a-block/milestones.workshop.gained:
+  source: r6t713
+  linted: 5m57l0
+  text: '`eth2` 上的子网大小正适合车间。'
 split-a-block/hints.0:
   source: 4zc7rr
   linted: t3df3t
@@ -1809,8 +1829,8 @@ starve-the-printer/simplified.0:
   linted: mm1lpd
   text: 每次尝试开始时都没有租约。真实的 dnsmasq 按哈希从地址池选地址，而不是按顺序。
 three-ways-of-zero/task:
-  source: 45y9an
-  linted: e1vb11
+  source: m9b23k
+  linted: 1w7wkk
   text: |-
     # 路由、0.0.0.0 与 localhost
 
@@ -1824,7 +1844,7 @@ three-ways-of-zero/task:
     - `10.0.0.0/8` 经由 east
     - `10.1.0.0/16` 经由 north
 
-    **Pod**：在 `pods.yaml` 中，名为 `server` 的 Pod 运行着监听 80 端口的 nginx，以及另一个容器 `side`；名为 `other` 的 Pod 只有一个 `side` 容器。预测哪些请求能到达 nginx。想验证预测，可以点击“提交配置”，再执行 `kubectl exec other -c side -- wget -qO- localhost:80` 之类的命令。
+    **Pod**：在 `pods.yaml` 中，名为 `server` 的 Pod 运行着监听 80 端口的 nginx，以及另一个容器 `side`；名为 `other` 的 Pod 只有一个 `side` 容器。预测哪些请求能到达 nginx。想验证预测，可以先执行 `kubectl apply -f pods.yaml`，再执行 `kubectl exec other -c side -- wget -qO- localhost:80` 之类的命令。
 three-ways-of-zero/steps.meanings:
   source: r63br5
   linted: 44zeap
@@ -2076,20 +2096,13 @@ wrong-mask/task:
     先输入 `ssh worker-1`。改正它们的网络设置，IP 地址保持不变。完成标准：各台 PC 能直接互相 ping 通，并且下面的命令在每台 PC 上都能成功：
 
     [[1]]
-wrong-mask/steps.masks:
-  source: d742i3
-  linted: vltqt0
+wrong-mask/steps.masks, reach:
+  source: ky007e
+  linted: o1qxux
   text: |-
-    办公室链路的范围是 172.20.4.0 到 172.20.7.255，但有两台 PC 访问不了链路之外的服务器。对比并修正 `pc-1`、`pc-2` 和 `pc-3`，地址保持不变，也不要改动其他主机。
+    办公室链路的范围是 172.20.4.0 到 172.20.7.255，网关是 172.20.4.1。有两台 PC 的配置与此不符，访问不了服务器：查出各自错在哪里，并改正。
 
     `ssh worker-1 ip netns exec pc-2 ip addr`
-wrong-mask/steps.reach:
-  source: dpnq2l
-  linted: lie89v
-  text: |-
-    接着让每台 PC 都能直接访问另外两台，并经网关 172.20.4.1 访问所有其他网络。
-
-    `ssh worker-1 ip netns exec pc-2 ping -c 1 172.20.9.10`
 wrong-mask/checks.masks.title:
   source: xwb4af
   linted: sznp7a

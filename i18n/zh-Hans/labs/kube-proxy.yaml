@@ -242,13 +242,13 @@ node-local/task:
     Agent 会返回自己的 Pod 名称。对比 `kubectl exec client-3 -- curl -s -m 2 log-agent` 和 `kubectl get pods -o wide` 的输出，再用 `client-1` 和 `client-2` 也试一试。
 node-local/steps.never-leaves:
   source: n31bgg
-  linted: nymda7
-  text: 发给 Service `log-agent` 的日志一旦跨节点，就会归错档。修改 `agent.yaml` 并点击“**提交配置**”，让日志绝不跨节点，即使本节点的 agent 已经停了。
+  linted: o55v6k
+  text: 发给 Service `log-agent` 的日志一旦跨节点，就会归错档。修改 `agent.yaml` 并点击“**提交配置**”：即使本节点的 agent 停了，日志也不能跨节点。
 node-local/steps.own-agent:
   source: 1h7l5a
-  linted: ep94de
+  linted: 6eqzbt
   text: |-
-    日志不再跨节点了，但有些根本没送到。让 `client-1`、`client-2` 和 `client-3` 都能访问各自节点上的 agent。
+    日志不再跨节点了，但有些根本没送到。确保 `client-1`、`client-2` 和 `client-3` 在各自节点上都有 agent 可用。
 
     `kubectl exec client-3 -- curl -sS -m 2 log-agent`
 node-local/checks.own-agent.title:
@@ -519,6 +519,13 @@ rule-that-lasts/task:
     在 `worker-1` 上添加一条 iptables 规则，**禁止 `crawler` 访问 `search`**，而且在 kube-proxy 同步之后、Service 的 Pod 替换之后都依然有效。它还需要访问 Service `status`，而这个 Service 指向的是同一个 Pod 的同一个端口。
 
     用 `kubectl exec crawler -- curl -m 2 10.96.0.81` 测试，执行 `sleep 40` 之后再测一次。
+rule-that-lasts/steps.blocked:
+  source: e5kwnx
+  linted: r2312u
+  text: |-
+    `crawler` 快把 Service `search`（10.96.0.81）压垮了，同事加在 `KUBE-SERVICES` 里的拦截规则却自己消失了。在 `worker-1` 上写一条不会丢的 iptables 规则；它仍要访问指向同一个 Pod 的 `status`（10.96.0.82）。
+
+    `kubectl exec crawler -- curl -sS -m 2 10.96.0.81`
 rule-that-lasts/checks.blocked.title:
   source: lo8v3m
   linted: 68jaky
@@ -539,14 +546,22 @@ rule-that-lasts/messages.blocked.expected:
   source: omi9hd
   linted: l8f67n
   text: 经过同步、换了端点之后，`crawler` 仍被拦截
+rule-that-lasts/messages.blocked.happened:
+  source: x68xz1
+  linted: 5v6qes
+  text: 规则同步、端点更换之后，`crawler` 能访问 `search`。
 rule-that-lasts/messages.blocked.next:
-  source: cqk2wf
-  linted: crusl6
-  text: 执行 `sleep 40` 之后，在 `ssh worker-1 iptables-save` 的输出中找你的规则。如果规则还在，就到“网络”视图中（见 ⋯ 菜单）看看，数据包走到这条规则时目的地址是什么。
+  source: ee5kn0
+  linted: 0n3w3n
+  text: 执行 `sleep 40` 后，在 `ssh worker-1 iptables-save` 里找你的规则。如果还在，数据包经过它是在 DNAT 之前还是之后？
 rule-that-lasts/messages.open/clients.expected:
   source: l30q3s
   linted: hdqzv0
   text: 其他 Pod 能访问 `search`
+rule-that-lasts/messages.open/clients.happened:
+  source: fn2zue
+  linted: 2gadx2
+  text: 其他 Pod 访问不了 `search` 了。
 rule-that-lasts/messages.open/clients.next:
   source: xsi2t8
   linted: 9ecn0b
@@ -555,10 +570,14 @@ rule-that-lasts/messages.open/services.expected:
   source: d4b3nv
   linted: wyyq0x
   text: '`crawler` 能访问其他 Service'
+rule-that-lasts/messages.open/services.happened:
+  source: ayvwc1
+  linted: 89zhfs
+  text: '`crawler` 访问不了其他 Service 了。'
 rule-that-lasts/messages.open/services.next:
-  source: kwic7s
-  linted: 975uu5
-  text: 从 `crawler` 访问 10.96.0.82，在“网络”视图中（见 ⋯ 菜单）看看你的规则能否区分这两个 Service。
+  source: p6rl89
+  linted: 45lp0l
+  text: DNAT 之后，发往两个 Service 的数据包目的地址相同。规则放在哪里才能区分它们？
 rule-that-lasts/phrases.reaches:
   source: isay3f
   linted: h5sjup
@@ -591,10 +610,10 @@ stale-node/task:
 
     `kubectl get pods -n kube-system -o wide`
 stale-node/steps.repaired, neighbour:
-  source: ruqrk7
-  linted: wp9dnv
+  source: kswaos
+  linted: v78keo
   text: |-
-    一次清理之后，从 `worker-1` 到 Service `shop`（10.96.0.80）的连接时有失败。让两个节点发起的连接全部成功，Pod 和 Service 以后再变化也不受影响。
+    一次清理之后，从 `worker-1` 访问 Service `shop`（10.96.0.80）时有失败，从 `worker-2` 访问却一切正常。查出两个节点为什么不一致，从根上解决。
 
     `kubectl get pods -n kube-system -o wide`
 stale-node/steps.fails:

@@ -9,13 +9,20 @@ bond-two-links/task:
     在 `server` 中把 `eth0` 和 `eth1` 聚合成 **`bond0`**，并把地址移过去。连接要**分散到两条链路上**，每条连接固定走其中一条；链路出故障时，bond 要在一秒内发现。
 
     先输入 `ssh worker-1`。用 `ip netns exec server nc -zv -w 1 10.30.0.1 873` 多测几次，再对比 `ip -n server -s link` 中的计数器。
-bond-two-links/steps.spread, failover:
-  source: rqwvkb
-  linted: fcg5tk
+bond-two-links/steps.spread:
+  source: kyjvuk
+  linted: garzcl
   text: |-
-    在 `server` 里把 `eth0` 和 `eth1` 绑定为 `bond0`，并把 10.30.0.10/24 移过去。不改动 `storage`（10.30.0.1:873），让发往它的连接分散到两条链路上，每条连接只走一条，并在一秒内发现链路故障。
+    `storage` 已经绑定了通往 `server` 的两条链路，`server` 却还只用 `eth0`，所以一半连接会失败。在 `server` 上把 `eth0` 和 `eth1` 绑定为 `bond0`，地址用 10.30.0.10/24，把连接分散到两条链路上。
 
     `ssh worker-1 ip netns exec server ip -br addr`
+bond-two-links/steps.failover:
+  source: t4adv4
+  linted: owff1m
+  text: |-
+    网线总有被拔掉的一天。链路断开后，bond 须在一秒内发现。
+
+    `ssh worker-1 ip netns exec server cat /proc/net/bonding/bond0`
 bond-two-links/checks.spread.title:
   source: evao5i
   linted: bofycz
@@ -152,6 +159,14 @@ bond-two-links/phrases.one-link:
   source: 74ozsk
   linted: 58hhpr
   text: 16 条连接全在 {link} 上
+bond-two-links/milestones.created.gained:
+  source: ps8gh1
+  linted: rqjnei
+  text: '`bond0` 已创建。'
+bond-two-links/milestones.joined.gained:
+  source: fnsi5r
+  linted: i8vbv3
+  text: '`{name}` 已加入 bond。'
 bond-two-links/hints.0:
   source: zajzww
   linted: g5o41e
@@ -182,16 +197,16 @@ build-lvs-nat/task:
 
     [[1]]
 build-lvs-nat/steps.connects:
-  source: 4gp55x
-  linted: 4r7ddb
+  source: 7da6fq
+  linted: uj10ml
   text: |-
-    `web-1`（10.20.0.11）和 `web-2`（10.20.0.12）位于 `director`（10.20.0.1）后面，监听 8080 端口。用 IPVS 的 NAT 模式把它们发布到 198.51.100.80:80；这几台主机都可以配置，直到 `client` 每次都能连上。
+    `web-1`（10.20.0.11）和 `web-2`（10.20.0.12）在 `director`（10.20.0.1）后面监听 8080 端口，需要一个统一的入口。用 IPVS 的 NAT 模式把它们发布到 198.51.100.80:80，并打通回到 `client` 的路径。
 
     `ssh worker-1 ip netns exec client nc -zv -w 1 198.51.100.80 80`
 build-lvs-nat/steps.weights:
   source: pl97a0
-  linted: gcz070
-  text: '`web-1`（10.20.0.11）的配置更高。让它与 `web-2`（10.20.0.12）按三比一分配连接。'
+  linted: 5aumbq
+  text: '`web-1`（10.20.0.11）的配置更高。把它和 `web-2`（10.20.0.12）的连接数调成三比一。'
 build-lvs-nat/checks.connects.title:
   source: pcntty
   linted: h34uv4
@@ -300,6 +315,22 @@ build-lvs-nat/phrases.no-route:
   source: 5toe1d
   linted: g43ah6
   text: '{host} 没有通往客户端的路由'
+build-lvs-nat/milestones.virtual.gained:
+  source: shehfy
+  linted: vln8pf
+  text: IPVS 里已经有这个虚拟服务了。
+build-lvs-nat/milestones.real.gained:
+  source: 0b787w
+  linted: 7jte7g
+  text: '{name} 已成为 NAT 模式的真实服务器。'
+build-lvs-nat/milestones.return.gained:
+  source: gbbn2c
+  linted: 7c4qnk
+  text: '`{name}` 现在会把回包交给 `director`。'
+build-lvs-nat/milestones.forwards.gained:
+  source: yohxtf
+  linted: 8fbpnb
+  text: '`director` 现在会转发数据包了。'
 build-lvs-nat/hints.0:
   source: 7wgw8c
   linted: f42yfm
@@ -329,9 +360,9 @@ haproxy-checks/task:
 
     编辑 `proxy.yaml`，然后点击“**提交配置**”，代理会自动重启。用 `curl -i http://worker-1:30080/` 测试。
 haproxy-checks/steps.health:
-  source: bxlacs
-  linted: xdr50b
-  text: 服务器 `web-2` 出了故障，返回 500。修改 `proxy.yaml` 并点击“**提交配置**”，让 HAProxy 把请求平分给 `/ready` 正常的服务器，并在十秒内发现故障和恢复。
+  source: 5n7zut
+  linted: bnbz1i
+  text: '`web-2` 已经坏了，HAProxy 却还在用它，所以一半访客会遇到错误。给每台服务器加上对 `/ready` 的健康检查：修改 `proxy.yaml`，再点击“**提交配置**”。'
 haproxy-checks/steps.routes:
   source: j639oz
   linted: sqjac2
@@ -782,9 +813,9 @@ nginx-upstream/task:
 
     编辑 `proxy.yaml`，然后点击“**提交配置**”，代理会自动重启。用 `for i in 1 2 3 4 5; do curl -s http://worker-1:30080/; done` 测试。
 nginx-upstream/steps.weights:
-  source: gsqvkh
-  linted: 4macs5
-  text: '`large:5678` 和 `small:5678` 都正常时，nginx 应按四比一把请求分给它们，不发往别处。修改 `proxy.yaml` 并点击“**提交配置**”，代理会随之重启。'
+  source: mpdqse
+  linted: gftib9
+  text: 请求全压在 `large:5678` 上，配置较低的 `small:5678` 却闲着。按四比一分配请求：修改 `proxy.yaml`，再点击“**提交配置**”。
 nginx-upstream/steps.failover:
   source: sdrjp6
   linted: c4f8ly
@@ -826,9 +857,9 @@ nginx-upstream/messages.weights/simulated.happened:
   linted: msddqy
   text: 这条指令未模拟：{found}。
 nginx-upstream/messages.weights/simulated.next:
-  source: 4baebs
-  linted: 8a8z1p
-  text: 它的效果无法评分，改用本章介绍的指令。
+  source: vifdj7
+  linted: 8jycy6
+  text: 它的效果无法评分。这里只需要 `upstream`、`server` 和 `proxy_pass`。
 nginx-upstream/messages.weights/exact.expected:
   source: byeq2j
   linted: wkzbpy
@@ -916,6 +947,22 @@ nodeport-pain/task:
     先**预测**一下，如果再创建更多 Service 会怎样。然后补全 `ingress.yaml`，为每个主机名写一条规则，再点击“**提交配置**”。每家店都会返回自己的名称：
 
     [[1]]
+nodeport-pain/steps.wishes/port-80:
+  source: 31dbi7
+  linted: e23525
+  text: 四家网店都想通过 80 端口对外服务。同事建议用节点端口。
+nodeport-pain/steps.wishes/balancer:
+  source: x5o6yp
+  linted: 8m944s
+  text: 另一个想法是给每家店配一个负载均衡器。公司只有一个公网地址，Ingress 控制器正在用。
+nodeport-pain/steps.shops:
+  source: 2ljwtl
+  linted: 8svg6f
+  text: 看来几家店只能共用这个地址。补全 `ingress.yaml` 并点击“**提交配置**”，把 `tea.example`、`coffee.example`、`cake.example` 和 `bread.example` 分别转给同名的 Service。
+nodeport-pain/steps.wishes/tea-port, wishes/free-port:
+  source: j8av0v
+  linted: w8kwqi
+  text: '`tea` 仍然占着原来的节点端口 30080。'
 nodeport-pain/predictions.wishes.ask:
   source: 5xj5ky
   linted: 9mwmty
@@ -988,6 +1035,10 @@ nodeport-pain/messages.shops/host.observed:
   source: gn3n4s
   linted: mvmxdk
   text: 没有规则写明这个主机名
+nodeport-pain/messages.shops/host.happened:
+  source: 9p1y78
+  linted: 9swffu
+  text: 没有规则写明主机名 `{name}.example`。
 nodeport-pain/messages.shops/host.next:
   source: 3h5hbm
   linted: x1c7oq
@@ -1012,6 +1063,10 @@ nodeport-pain/messages.shops.observed:
   source: d57i3m
   linted: 2ahh1x
   text: '{said}（未正确响应的网店：{count} 家）'
+nodeport-pain/messages.shops.happened:
+  source: b3kcev
+  linted: rzhevm
+  text: 发往 `{name}.example` 的请求没有到达对应的网店。
 nodeport-pain/messages.shops.next:
   source: qm61vl
   linted: umdwhz
@@ -1024,6 +1079,10 @@ nodeport-pain/messages.no-class.observed:
   source: d57i3m
   linted: 2ahh1x
   text: '{said}（未正确响应的网店：{count} 家）'
+nodeport-pain/messages.no-class.happened:
+  source: s2n885
+  linted: 7wwih4
+  text: 控制器没有处理 `{name}.example`。
 nodeport-pain/messages.no-class.next:
   source: 53p7x6
   linted: 2w7m0t
@@ -1639,17 +1698,17 @@ repair-data-center/task:
 
     先输入 `ssh worker-1`。用 `ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）跟踪数据包。
 repair-data-center/steps.racks:
-  source: 1tlt7m
-  linted: u5aamz
+  source: qcks3e
+  linted: 9quajc
   text: |-
-    新服务器 `srv-2`（10.1.2.10）哪里都访问不了。利用经过 `tor-2`、`core` 和 `tor-1` 的现有链路，让它与 `srv-1`（10.1.1.10）能互相访问 22 端口，不要用 NAT。
+    2 号机架昨天刚接好线，上面的 `srv-2` 却哪里都访问不了。沿着 `tor-2`、`core` 和 `tor-1` 排查，打通它到 `srv-1` 的路径。
 
     `ssh worker-1 ip netns exec srv-2 nc -zv -w 1 10.1.1.10 22`
 repair-data-center/steps.internet:
-  source: mlq7yx
-  linted: 4c07ka
+  source: akayq1
+  linted: vqmczb
   text: |-
-    从 `core` 出发，经 `nat` 和 `border` 可到达 `internet`。让两台服务器都以 203.0.113.2 访问它，同时外部仍然访问不到它们的私有地址。
+    `srv-2` 还要经 `core`、`nat` 和 `border` 到 `internet` 下载更新。参照 `srv-1`，给它配好出口，对外地址同样用 203.0.113.2。
 
     `ssh worker-1 ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443`
 repair-data-center/checks.racks.title:
@@ -1815,10 +1874,10 @@ repair-lvs-dr/steps.arp:
 
     `ssh worker-1 'ip netns exec client nc -zv -w 1 172.30.5.100 80; ip netns exec director ipvsadm -Ln'`
 repair-lvs-dr/steps.balanced:
-  source: q83xq3
-  linted: zzuqbu
+  source: a7h267
+  linted: y112td
   text: |-
-    让发往 VIP 的连接全部通过直接路由成功建立，两台服务器各占一半。下面的测试先清空客户端的 ARP 缓存，再连接两次。
+    连接现在都先到 `director` 了，其他故障也随之暴露。继续修复，直到两台服务器通过直接路由各处理一半连接。
 
     `ssh worker-1 'ip -n client neigh flush all; for i in 1 2; do ip netns exec client nc -zv -w 1 172.30.5.100 80; done'`
 repair-lvs-dr/checks.arp.title:
@@ -2150,6 +2209,17 @@ spread-with-ecmp/task:
     在 `router` 上为 203.0.113.80/32 配置一条多路径路由，让 `office` 的连接**能到达全部三台机器**，且地址保持不变。`lb-3` 的**权重应为另外两台各自的两倍**。
 
     先输入 `ssh worker-1`。用 `ip netns exec office nc -zv -w 1 203.0.113.80 443` 多测几次，在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）看看是哪台机器在响应。
+spread-with-ecmp/steps.spread:
+  source: scwpmm
+  linted: b8na2v
+  text: |-
+    `router` 把发往 203.0.113.80 的流量全交给了已经过载的 `lb-1`。给它配一条多路径路由，把大客户 `office` 的连接也分给 `lb-2` 和还没配完的 `lb-3`。
+
+    `ssh worker-1 ip -n router route`
+spread-with-ecmp/steps.weights:
+  source: i5vo9e
+  linted: o0cock
+  text: '`lb-3` 的配置最高。把它的权重设为另外两台各自的两倍。'
 spread-with-ecmp/checks.spread.title:
   source: db8hs0
   linted: oayi5i
@@ -2170,14 +2240,22 @@ spread-with-ecmp/messages.spread/connects.expected:
   source: khfcqh
   linted: z9ciln
   text: 30 条连接都成功
+spread-with-ecmp/messages.spread/connects.happened:
+  source: iotwm2
+  linted: afu5f5
+  text: '`office` 有连接失败了。'
 spread-with-ecmp/messages.spread/connects.next:
-  source: bvej79
-  linted: 8bunji
-  text: 在“网络”视图中（见 ⋯ 菜单）跟踪一条失败的连接，然后对比三台机器中 `ip addr` 的输出。
+  source: y8z2zz
+  linted: andfmg
+  text: 对比三台机器的 `ip addr`。它们都会接收发往 203.0.113.80 的数据包吗？
 spread-with-ecmp/messages.spread/unchanged.expected:
   source: 4uwltt
   linted: 1fsnk0
   text: 数据包从 198.51.100.2 发往 203.0.113.80
+spread-with-ecmp/messages.spread/unchanged.happened:
+  source: 4w9qgp
+  linted: l5avkg
+  text: 数据包到达时地址变了。
 spread-with-ecmp/messages.spread/unchanged.next:
   source: 1lvw1k
   linted: wyyqbk
@@ -2186,6 +2264,10 @@ spread-with-ecmp/messages.spread.expected:
   source: gr0h7e
   linted: ic9q9j
   text: lb-1、lb-2 和 lb-3 上都有连接
+spread-with-ecmp/messages.spread.happened:
+  source: o3mn7b
+  linted: q221h9
+  text: 至少有一台机器没分到连接。
 spread-with-ecmp/messages.spread.next:
   source: ejn281
   linted: nnraz2
@@ -2194,6 +2276,10 @@ spread-with-ecmp/messages.weights.expected:
   source: n3beer
   linted: arh37p
   text: lb-1、lb-2 和 lb-3 的权重之比为 1:1:2
+spread-with-ecmp/messages.weights.happened:
+  source: aouvyf
+  linted: umrnto
+  text: 权重不是 1 比 1 比 2。
 spread-with-ecmp/messages.weights.next:
   source: 36aj3g
   linted: 0g9eqg
@@ -2210,6 +2296,18 @@ spread-with-ecmp/phrases.changed-packet:
   source: gzhhyh
   linted: g1w89j
   text: '{host} 中出现了从 {source} 发往 {destination} 的数据包'
+spread-with-ecmp/milestones.address.gained:
+  source: zgivmp
+  linted: kg8nqr
+  text: '`lb-3` 现在会接收发往 203.0.113.80 的数据包了。'
+spread-with-ecmp/milestones.hops.gained:
+  source: xq4mcx
+  linted: y2qw97
+  text: 路由的三个下一跳都齐了。
+spread-with-ecmp/milestones.hash.gained:
+  source: g6fglt
+  linted: yafn2o
+  text: '`router` 现在把端口也算进哈希了。'
 spread-with-ecmp/hints.0:
   source: ls7h4p
   linted: x8eb50

@@ -7,11 +7,11 @@ blocked-probes/task:
     自从 `worker-1` 上运行了一个安全加固脚本，Pod `web` 就一直无法就绪，可是 Pod `client` 却能获取它的页面。
 
     先从 `kubectl describe pod web` 查起。然后通过 `ssh worker-1` 排除故障。修复要适用于任意协议和端口，以及**该节点上的每个 Pod**，现有的和以后创建的都包括在内。完成标准：`web` 就绪。
-blocked-probes/steps.ready, private:
-  source: k00q0f
-  linted: 59qniw
+blocked-probes/steps.ready:
+  source: l0s6mn
+  linted: lwmp7e
   text: |-
-    `web` 能响应其他 Pod，却始终无法就绪。查明原因，通过 `ssh worker-1` 修复，要对该节点上的任何 Pod 都有效，并且只做必要的改动。
+    `worker-1` 跑过加固脚本后，`web` 能响应其他 Pod，却始终无法就绪。查明原因，通过 `ssh` 修复节点。
 
     `kubectl describe pod web`
 blocked-probes/checks.ready.title:
@@ -101,31 +101,31 @@ break-a-rule/task:
 
     [[1]]
 break-a-rule/steps.ann:
-  source: 5t4u5y
-  linted: gj2bx8
+  source: 5skojg
+  linted: owu798
   text: |-
-    `shop` 在正常的 `worker-4` 上，`ann` 访问它时，日志里记的却是节点地址。用 `ssh worker-1` 修复，让该节点的所有 Pod 都以自己的地址访问其他 Pod；`vault` 仍须保持隔离。
+    `ann` 访问时，`shop` 的日志里记的是节点地址，分不清客户端是谁。通过 `ssh` 对比 `worker-1` 和正常的 `worker-4`，把它修好。
 
     `kubectl exec ann -- curl -sI -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP}); kubectl logs shop --tail=1`
 break-a-rule/steps.ben:
-  source: nv6dwq
-  linted: c7jh2h
+  source: 618s80
+  linted: svns66
   text: |-
-    `ben` 访问 `shop` 会超时。修复 `worker-2`，让它上面的任何 Pod 都能不经 NAT 访问其他节点的 Pod。
+    `ben` 访问 `shop` 会超时。找出 `worker-2` 上的故障并修复。
 
     `kubectl exec ben -- curl -sS -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP})`
 break-a-rule/steps.cem:
   source: hvcbk5
-  linted: xne872
+  linted: jey0z7
   text: |-
-    `cem` 也会超时，原因却不同。修复 `worker-3`，让它上面的所有 Pod 都恢复正常。
+    `cem` 也会超时，原因却不同。修复 `worker-3`，恢复它上面所有 Pod 的通信。
 
     `kubectl exec cem -- curl -sS -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP})`
 break-a-rule/steps.dan:
   source: ro31lx
-  linted: 20862o
+  linted: 9sjod4
   text: |-
-    `dan` 收到了响应，`shop` 却从没收到请求。修复 `worker-5`，让 `dan` 和以后的 Pod 都能正常通信；你可以用 `pods.yaml` 在原节点上重建 Pod。
+    `dan` 收到了响应，`shop` 却从没收到请求。修复 `worker-5`，对 `dan` 和以后的 Pod 都要有效；可以用 `pods.yaml` 在原节点上重建 Pod。
 
     `kubectl get pods -o wide`
 break-a-rule/steps.troubles/ann:
@@ -455,6 +455,10 @@ break-a-rule/facts.range:
   source: slkuho
   linted: tv51n2
   text: '`dan` 运行在 `worker-5` 上，地址却来自 `worker-4` 的 Pod CIDR。'
+break-a-rule/milestones.range.gained:
+  source: fork7c
+  linted: mjwo2z
+  text: '`worker-5` 上的新 Pod 会从本节点的 Pod CIDR 获得地址了。'
 break-a-rule/hints.0:
   source: 771iqm
   linted: 6zt26c
@@ -569,6 +573,70 @@ nine-proofs/task:
     对九项测试，逐一**预测结果指向哪个 Pod 或节点**。然后选出唯一能证明 Pod 之间没有 NAT 的那个现象。
 
     作答之后，动手做一遍这些测试。用 `kubectl get pods,nodes -o wide` 可以查看地址。
+nine-proofs/steps.proofs/own-ip:
+  source: qxm1oe
+  linted: 1pci3i
+  text: |-
+    逐条检验网络模型的原则。`shop` 和 `cafe` 在 `worker-1` 上，`guest` 在 `worker-2` 上：Pod 用的是节点的地址吗？
+
+    `kubectl get pods,nodes -o wide; kubectl exec cafe -- hostname -i`
+nine-proofs/steps.proofs/flat:
+  source: n57a0w
+  linted: b0ky9n
+  text: |-
+    都说 Pod 网络是扁平的。看看这是否意味着 `worker-2` 上的 `guest` 与 `worker-1` 直连。
+
+    `ssh worker-1 ip route`
+nine-proofs/steps.proofs/shared:
+  source: ml7fta
+  linted: z8q41a
+  text: |-
+    `side` 是 Pod `shop` 里的第二个容器。
+
+    `kubectl exec shop -c side -- hostname -i`
+nine-proofs/steps.proofs/machine:
+  source: o8mxln
+  linted: ymvdg9
+  text: '`shop` 和 `cafe` 在同一个节点上，都监听 80 端口。'
+nine-proofs/steps.proofs/pods-see:
+  source: 9vx51s
+  linted: hts3jc
+  text: |-
+    这个请求会经过两个节点。服务端每行日志的开头，就是它看到的源地址。
+
+    `kubectl exec guest -- curl -so /dev/null $(kubectl get pod cafe -o jsonpath={.status.podIP}); kubectl logs cafe --tail=1`
+nine-proofs/steps.proofs/nodes-see:
+  source: kxwooi
+  linted: i3ajuv
+  text: |-
+    节点也必须能访问自己的 Pod，否则 kubelet 就无法探测。
+
+    `ssh worker-1 curl -so /dev/null $(kubectl get pod cafe -o jsonpath={.status.podIP}); kubectl logs cafe --tail=1`
+nine-proofs/steps.proofs/same-inside:
+  source: 9ac9c4
+  linted: j9c5ut
+  text: |-
+    应用常常要把自己的地址告诉对端。`guest` 自己看到的地址，和 `cafe` 日志里的一样吗？
+
+    `kubectl exec guest -- hostname -i`
+nine-proofs/steps.proofs/layers:
+  source: q6yrte
+  linted: 58qm4k
+  text: |-
+    Service 是 Pod 网络之上的一层。没有哪个 Pod 的地址是 10.96.0.50。
+
+    `kubectl get services,endpointslices`
+nine-proofs/steps.proofs/outside:
+  source: h8t3os
+  linted: u7k90h
+  text: |-
+    网络模型对集群外的客户端不作保证。这个请求从 `worker-2` 进入，`shop` 却在 `worker-1` 上。
+
+    `curl -so /dev/null worker-2:30080; kubectl logs shop -c web --tail=1`
+nine-proofs/steps.no-nat:
+  source: o9rbm7
+  linted: 2zo1vp
+  text: 同事不信 Pod 之间没有 NAT。选一条证据给他看。
 nine-proofs/predictions.proofs.ask:
   source: okmhpd
   linted: dtlf8j

@@ -13,10 +13,10 @@ build-a-tunnel/task:
 
     两个节点上的 Pod 必须能通过隧道、以真实地址互相访问，之后创建的 Pod 也不例外。用 `kubectl exec near -- ping -c 1 10.244.1.2` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）查看内外两层头部。
 build-a-tunnel/steps.reach, vxlan:
-  source: qhkauc
-  linted: mmxuyl
+  source: u6j9gh
+  linted: 6ox31k
   text: |-
-    路由器会丢弃 `worker-1`（192.168.64.3，Pod 网段 10.244.0.0/24）和 `worker-2`（192.168.70.3，Pod 网段 10.244.1.0/24）之间的 Pod 流量。通过 `ssh` 用 VXLAN 连通这两个网段：ID 为 42，UDP 端口为 4789，不做 NAT。
+    路由器会丢弃 `worker-1`（192.168.64.3，Pod 网段 10.244.0.0/24）和 `worker-2`（192.168.70.3，Pod 网段 10.244.1.0/24）之间的 Pod 流量。通过 `ssh` 手工完成 Flannel 的工作：建一条 VXLAN 隧道，ID 为 42，UDP 端口为 4789。
 
     `kubectl exec near -- ping -c 1 10.244.1.2`
 build-a-tunnel/checks.reach.title:
@@ -40,9 +40,9 @@ build-a-tunnel/messages.reach.expected:
   linted: xhfb84
   text: 新建的 Pod 之间能收到应答
 build-a-tunnel/messages.reach.happened:
-  source: xfi0yl
-  linted: zbowqk
-  text: 用新 Pod 测试的结果：{found}。
+  source: voej2g
+  linted: axruy0
+  text: 用新建的 Pod 测试时，{found}。
 build-a-tunnel/messages.reach.next:
   source: t2kwyp
   linted: hqbsc2
@@ -83,10 +83,26 @@ build-a-tunnel/phrases.tunnel:
   source: f7wd0v
   linted: 7mle45
   text: 端口为 {port}，VNI 为 {vni}
+build-a-tunnel/milestones.interface.gained:
+  source: nrwhov
+  linted: sd9d54
+  text: '`{name}` 这一端的隧道接口建好了。'
+build-a-tunnel/milestones.up.gained:
+  source: k5run9
+  linted: 9seq0g
+  text: '`{name}` 的隧道接口已启用。'
+build-a-tunnel/milestones.route.gained:
+  source: gkdytv
+  linted: dmhbau
+  text: '`{name}` 现在会把发往对端 Pod 的流量送进隧道。'
+build-a-tunnel/milestones.peer.gained:
+  source: li53en
+  linted: f3otye
+  text: '`{name}` 有指向对端节点的转发表项了。'
 build-a-tunnel/hints.0:
-  source: kzitvh
-  linted: bvmfub
-  text: 照着正文的两个脚本来做，并逐个判断每个值描述的是本节点还是对方节点。
+  source: sqvbeq
+  linted: rre9am
+  text: 每个节点都需要：一个已启用的 VXLAN 接口、一条到对端 Pod CIDR 的 `onlink` 路由、这条路由下一跳的 `ip neigh` 表项，以及一条 `bridge fdb` 表项。
 build-a-tunnel/hints.1:
   source: 6fg6b1
   linted: 2laj5k
@@ -285,6 +301,17 @@ choose-a-backend/task:
     通过 `kubectl get nodes -o wide` 和 flanneld 的日志找出原因。然后只修改 `net-conf.json` 中的 `Backend`，让**三个节点上的 Pod 都能互相访问**，并且只在必要的地方使用隧道。
 
     点击“**提交配置**”还会重启 Flannel。从 `pod-1` 分别 ping `pod-2` 和 `pod-3`，在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）对比两条路径。
+choose-a-backend/steps.reach:
+  source: iw0xya
+  linted: nkv5ci
+  text: |-
+    Flannel 一直正常，新加入的 `worker-3` 上的 Pod 却访问不了其他节点。查出这个节点有什么不同，换一个合适的 `Backend`，再点击“**提交配置**”。
+
+    `kubectl get nodes -o wide`
+choose-a-backend/steps.direct:
+  source: 7io0k7
+  linted: w4fxzs
+  text: '`worker-1` 和 `worker-2` 明明在同一条链路上，现在也背上了隧道的开销。改成只在必要时才走隧道。'
 choose-a-backend/checks.reach.title:
   source: 20kex8
   linted: pm57i4
@@ -305,6 +332,10 @@ choose-a-backend/messages.reach/agent.expected:
   source: 501k48
   linted: nupnij
   text: flanneld 正常运行，并以集群 CIDR 作为它的网络
+choose-a-backend/messages.reach/agent.happened:
+  source: cztrfa
+  linted: pyqcj6
+  text: '`flanneld` 没有以集群 CIDR 作为网络正常运行。'
 choose-a-backend/messages.reach/agent.next:
   source: rii6ji
   linted: fk4iuf
@@ -313,6 +344,10 @@ choose-a-backend/messages.reach.expected:
   source: 2cp9dx
   linted: 9gmnp9
   text: 任意两个节点上的 Pod 之间都能收到应答
+choose-a-backend/messages.reach.happened:
+  source: agltnk
+  linted: 2swtpj
+  text: 有两个节点上的 Pod 无法互通。
 choose-a-backend/messages.reach.next:
   source: qgkqzv
   linted: 1ybhuu
@@ -325,6 +360,10 @@ choose-a-backend/messages.reach/cni.observed:
   source: tczxf7
   linted: rncec0
   text: 文件已被改动
+choose-a-backend/messages.reach/cni.happened:
+  source: f8pmu3
+  linted: vw7wbk
+  text: '`cni-conf.json` 本来没有问题，却被改动了。'
 choose-a-backend/messages.reach/cni.next:
   source: 4bgh1z
   linted: nn8z1q
@@ -333,10 +372,14 @@ choose-a-backend/messages.direct.expected:
   source: mgoctj
   linted: klbnuj
   text: 同一条链路上的节点之间走普通路由
+choose-a-backend/messages.direct.happened:
+  source: jsb0f9
+  linted: gwwzjl
+  text: '`worker-1` 和 `worker-2` 之间的数据包不再直接路由了。'
 choose-a-backend/messages.direct.next:
-  source: 6gg8vk
-  linted: tr084n
-  text: 从 `pod-1` ping 一次 `pod-2`，在“网络”视图中（见 ⋯ 菜单）可以看到它走了隧道。正文的后端对照表列出了每种后端使用的路径。
+  source: setrmv
+  linted: 8539sp
+  text: 对于同一链路上的节点，`vxlan` 后端提供了 `DirectRouting` 选项。
 choose-a-backend/hints.0:
   source: 1s0ktp
   linted: j7wtj6
@@ -480,17 +523,17 @@ large-responses-hang/task:
 
     让这些 Pod 以及今后在两个节点上创建的所有 Pod 都能下载成功，并且**吞吐量的损失最小**。问题不在应用及其 Deployment，所以不要改动它们的设置。在节点上，可以用 `sed -i s/OLD/NEW/ FILE` 编辑文件。
 large-responses-hang/steps.new-pods:
-  source: 89yp07
-  linted: ne0rt9
+  source: 7f9cn4
+  linted: dbuovc
   text: |-
-    `worker-1` 和 `worker-2` 之间的大文件下载会卡住。通过 `ssh` 为今后的所有 Pod 解决这个问题，尽量少损失吞吐量，不要改动节点的网络接口和防火墙（可用 `sed -i` 编辑文件）。
+    `worker-1` 和 `worker-2` 之间，小文件能下载，大文件却会卡住。通过 `ssh` 查明原因，改正两个节点给新 Pod 的配置（可用 `sed -i` 编辑文件）。
 
     `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
 large-responses-hang/steps.download:
-  source: 62dk14
-  linted: yxjvjk
+  source: mr2k9v
+  linted: hsw25p
   text: |-
-    新 Pod 已经正常了。让同样的修复对 `client` 和 `files` 都生效，它们的 Deployment 设置保持不变。
+    新 Pod 已经正常了，但 `client` 和 `files` 是修复之前启动的。给它们也用上新配置。
 
     `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
 large-responses-hang/checks.new-pods.title:
@@ -651,27 +694,24 @@ one-way/steps.lost/b:
     `worker-1` 上的 Pod `a` ping `worker-2` 上的 `b`，没有回音。你可以 `ssh` 到节点上排查。
 
     `kubectl exec a -- ping -c 1 $(kubectl get pod b -o jsonpath='{.status.podIP}')`
-one-way/steps.lost/c:
-  source: cduco8
-  linted: hxrjwu
-  text: |-
-    ping `worker-3` 上的 `c` 也不通，但原因不同。
-
-    `kubectl exec a -- ping -c 1 $(kubectl get pod c -o jsonpath='{.status.podIP}')`
 one-way/steps.to-b:
-  source: yafmlk
-  linted: jgozg6
+  source: mhusot
+  linted: aprg0b
   text: |-
-    `worker-1` 上的 Pod `a` ping 不通 `worker-2` 上的 `b`。通过 `ssh` 修复 `worker-2`，让这两个节点上的任意 Pod 不经 NAT 就能互通。
+    ping 要通，去程和回程缺一不可。通过 `ssh` 修复 `worker-2`，直到 `a` 收到 `b` 的应答。
 
     `kubectl exec a -- ping -c 1 $(kubectl get pod b -o jsonpath='{.status.podIP}')`
 one-way/steps.to-c:
-  source: qh47cs
-  linted: 0sw4gr
+  source: xqildn
+  linted: cwei1z
   text: |-
-    `worker-3` 的故障不一样。修好它，让 `a` 能访问 `c` 和那里的其他任何 Pod，同样不做 NAT。
+    `c` 也没有应答，但 `worker-3` 的故障不一样。找出来并修复。
 
     `kubectl exec a -- ping -c 1 $(kubectl get pod c -o jsonpath='{.status.podIP}')`
+one-way/steps.lost/c:
+  source: 18xrlf
+  linted: qe8vhd
+  text: 回想一下修复之前的 `worker-3`。
 one-way/predictions.lost.ask:
   source: kuyg6e
   linted: g0s2zb
@@ -982,9 +1022,9 @@ overlay/messages.protocol.observed:
   linted: o68g74
   text: 答对 {right} 项；“{row}”一行你选了“{answered}”
 overlay/messages.protocol.next:
-  source: 3p6vkp
-  linted: bsbh3w
-  text: ping 使用 ICMP。至于 VXLAN 由什么协议承载，看看正文里的头部结构图。
+  source: j6m8qm
+  linted: x9wz00
+  text: ping 用的是 ICMP，VXLAN 则由 UDP 承载。
 overlay/messages.mtu.expected:
   source: a4hscn
   linted: 9d2c45
@@ -1121,16 +1161,16 @@ shrink-the-warm-pool/task:
     配置 `kube-system` 中的 DaemonSet `aws-node`，例如使用 `kubectl set env`。无论节点运行多少个 Pod，都应当保留 **2 个空闲地址**，总共持有**至少 6 个**地址，除此之外不多占。地址池需要几秒钟才能调整到位。
 shrink-the-warm-pool/steps.spare:
   source: zp6ceg
-  linted: yq65wi
+  linted: 03am31
   text: |-
-    两个节点只运行 11 个 Pod，却占着 45 个 VPC 地址。配置 `kube-system` 里的 DaemonSet `aws-node`，让繁忙的 `worker-1` 恰好保留 2 个空闲地址。
+    两个节点只运行 11 个 Pod，却占着 45 个 VPC 地址。配置 `kube-system` 里的 DaemonSet `aws-node`，把繁忙的 `worker-1` 的空闲地址减到正好 2 个。
 
     `ssh worker-1 curl -s localhost:61678/metrics`
 shrink-the-warm-pool/steps.minimum:
-  source: r1a6ho
-  linted: 51qrh8
+  source: 500p4v
+  linted: 8ai6oi
   text: |-
-    `worker-2` 只运行一个 Pod。让 `aws-node` 在那里总共持有 6 个地址，只在空闲地址不足 2 个时才增加。
+    `worker-2` 只运行一个 Pod，如果突然来一批新 Pod，就得等地址了。把每个节点持有的地址总数下限设为 6 个。
 
     `ssh worker-2 curl -s localhost:61678/metrics`
 shrink-the-warm-pool/checks.spare.title:
@@ -1158,9 +1198,9 @@ shrink-the-warm-pool/messages.spare.observed:
   linted: viyfn8
   text: worker-1 上的 aws-node 报告：{found}
 shrink-the-warm-pool/messages.spare.happened:
-  source: ou0dm8
-  linted: pimk2c
-  text: '`worker-1` 的空闲地址不是恰好 2 个：{found}。'
+  source: x1a6x0
+  linted: h5s1qi
+  text: '`worker-1` 的空闲地址不是正好 2 个。'
 shrink-the-warm-pool/messages.spare.next:
   source: br3ze5
   linted: ta9e0y
@@ -1174,13 +1214,13 @@ shrink-the-warm-pool/messages.minimum.observed:
   linted: xhkklb
   text: worker-2 上的 aws-node 报告：{found}
 shrink-the-warm-pool/messages.minimum.happened:
-  source: u65s8g
-  linted: cd4wfh
-  text: '`worker-2` 的地址池大小不对：{found}。'
+  source: snihib
+  linted: dqgnhw
+  text: '`worker-2` 的地址池大小不对。'
 shrink-the-warm-pool/messages.minimum.next:
-  source: zhk5el
-  linted: xzlkep
-  text: 本章表格里的哪个变量把已用地址也算在内？
+  source: 81r7r2
+  linted: wusmle
+  text: '`WARM_IP_TARGET` 只算空闲地址，`MINIMUM_IP_TARGET` 则把已用的也算在内。'
 shrink-the-warm-pool/messages.minimum/growth.expected:
   source: ao0ipp
   linted: 6s9hl3
@@ -1574,10 +1614,10 @@ wrong-eni/task:
 
     在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）找出这个 ping 是在哪里被丢弃的。然后修复节点，让 **`reports` 能用自己的地址访问整个 VPC**，包括它所在节点上的 Pod。
 wrong-eni/steps.reach:
-  source: 8eis1u
-  linted: orte3n
+  source: b2wp24
+  linted: u0k81g
   text: |-
-    `worker-1` 做过一次清理后，它最新的 Pod `reports` 就 ping 不通 `db` 了。通过 `ssh` 让它能用自己的地址访问整个 192.168.0.0/16，不要替换 Pod，也不要影响其他流量。
+    `worker-1` 做过一次清理后，最新的 Pod `reports` 就 ping 不通 `db` 了，同节点的其他 Pod 却没事。通过 `ssh` 查出它少了什么配置，补回来。
 
     `kubectl exec reports -- ping -c 1 $(kubectl get pod db -o jsonpath='{.status.podIP}')`
 wrong-eni/checks.reach.title:

@@ -553,23 +553,23 @@ repair-the-bridge/task:
     先执行 `ssh worker-1`。用 `ip netns exec api ping -c 1 10.6.0.3` 测试，并在“网络”视图中（在页面的 ⋯ 菜单中显示集群工具）追踪数据包。
 repair-the-bridge/steps.cache:
   source: jyuqe4
-  linted: rnwp8e
+  linted: wvk36c
   text: |-
-    `worker-1` 上的四个网络命名空间本应共用网桥 `br0`，它们的地址都没错。通过 `ssh` 修复，让 `api` 经这个网桥 ping 通 `cache`。
+    `worker-1` 上的四个网络命名空间本应共用网桥 `br0`，地址也都没错。通过 `ssh` 排查，直到 `api` 能经网桥 ping 通 `cache`。
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.3`
 repair-the-bridge/steps.db:
   source: fquva0
-  linted: kqbhmf
+  linted: slx32j
   text: |-
-    `db` 也没有应答，但原因不同。让 `api` 经 `br0` ping 通它。
+    `db` 也没有应答，但原因不同。打通 `api` 经 `br0` 到它的路径。
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.4`
 repair-the-bridge/steps.queue:
-  source: y0qzc7
-  linted: suix9a
+  source: fjpx3h
+  linted: ck7mn1
   text: |-
-    还剩 `queue`。让 `api` 能 ping 通它，所有 IP 地址保持不变，也不要写死任何内容。
+    `queue` 的接线没问题，`api` 却还是收不到应答。查明原因并修复。
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.5`
 repair-the-bridge/checks.cache.title:
@@ -687,6 +687,20 @@ route-two-pods/task:
     按 Calico 的方式把它们连起来。`front` 只配一个地址 **10.77.0.5/32**，`back` 只配 **10.77.3.9/32**。两者的默认路由都经过 **169.254.1.1**，由节点在它们之间路由，且不改写地址。
 
     先执行 `ssh worker-1`。完成标准：`ip netns exec front ping -c 1 10.77.3.9` 收到 `ttl=63` 的应答。
+route-two-pods/steps.pods:
+  source: w0hkd1
+  linted: pn7l10
+  text: |-
+    照 Calico 的做法，不用网桥连通 `worker-1` 上的两个命名空间。在 `eth0` 上给 `front` 配 10.77.0.5/32，给 `back` 配 10.77.3.9/32，默认路由都指向占位网关 169.254.1.1。
+
+    `ssh worker-1 ip -n front addr`
+route-two-pods/steps.routed:
+  source: 396jnp
+  linted: by0uir
+  text: |-
+    没有哪个接口持有这个网关地址，但打开内核参数 `net.ipv4.conf.NAME.proxy_arp` 后，节点就会代为应答。为 `veth-front` 和 `veth-back` 打开它，再在节点上配好两边的路由。
+
+    `ssh worker-1 ip netns exec front ping -c 1 10.77.3.9`
 route-two-pods/checks.pods.title:
   source: xet34g
   linted: mivwut
@@ -715,6 +729,10 @@ route-two-pods/messages.pods/address.expected:
   source: d3eck5
   linted: 1xrmm2
   text: 有且只有任务指定的 /32 地址
+route-two-pods/messages.pods/address.happened:
+  source: e07ib5
+  linted: dno8lh
+  text: 有命名空间的地址不对，应当只有指定的那一个 /32。
 route-two-pods/messages.pods/address.next:
   source: 0we4f4
   linted: an2rmy
@@ -723,14 +741,22 @@ route-two-pods/messages.pods/gateway.expected:
   source: vngohq
   linted: xpavyl
   text: 有一条经过 169.254.1.1 的默认路由
+route-two-pods/messages.pods/gateway.happened:
+  source: j8hxyn
+  linted: 5vfsif
+  text: 有命名空间缺少经 169.254.1.1 的默认路由。
 route-two-pods/messages.pods/gateway.next:
-  source: wofm9z
-  linted: 9a9n2k
-  text: 在两个命名空间里分别执行 `ip route`。如果内核不接受你指定的网关，检查有没有路由表明它位于某条链路上。
+  source: get8ny
+  linted: zyn0wg
+  text: 内核只接受直连链路上的网关。先用 `ip route add 169.254.1.1 dev eth0` 声明它是直连的。
 route-two-pods/messages.routed.expected:
   source: 3o93js
   linted: k1p6ie
   text: 经节点收到应答
+route-two-pods/messages.routed.happened:
+  source: qr5b05
+  linted: bu1tnz
+  text: ping 没有经节点收到应答。
 route-two-pods/messages.routed.next:
   source: qf8vo8
   linted: k11xo5
@@ -739,6 +765,10 @@ route-two-pods/messages.routed/nat.expected:
   source: ahnn4v
   linted: 4283of
   text: 任何协议的数据包都不改写地址
+route-two-pods/messages.routed/nat.happened:
+  source: q66jzy
+  linted: yd9s4p
+  text: 节点在途中改写了地址。
 route-two-pods/messages.routed/nat.next:
   source: zxrp7u
   linted: mjwsrj
@@ -747,10 +777,30 @@ route-two-pods/messages.bare.expected:
   source: psct8y
   linted: xvx1kv
   text: 节点一侧的接口不是网桥端口、没有地址，也没有接口使用 169.254.1.1
+route-two-pods/messages.bare.happened:
+  source: gg5wnl
+  linted: 0h70l7
+  text: 节点上多了 Calico 用不着的网桥端口或地址。
 route-two-pods/messages.bare.next:
   source: lxo6wy
   linted: dm9jum
   text: 去掉这项配置，让节点通过代理 ARP 替网关应答。
+route-two-pods/milestones.address.gained:
+  source: ci5qyx
+  linted: vrtrrg
+  text: '`{name}` 的地址配好了。'
+route-two-pods/milestones.gateway.gained:
+  source: fj7qwl
+  linted: b05hft
+  text: '`{name}` 的默认路由配好了。'
+route-two-pods/milestones.arp.gained:
+  source: 823atl
+  linted: 3v8xtx
+  text: 节点现在会应答 `{name}` 的 ARP 请求了。
+route-two-pods/milestones.route.gained:
+  source: a56pxo
+  linted: 9hnjv3
+  text: 节点有到 `{name}` 的路由了。
 route-two-pods/hints.0:
   source: rn3uoc
   linted: dunxba
@@ -1154,9 +1204,9 @@ wire-two-pods/hints.1:
   linted: wxn8cn
   text: '`ip link add veth1 type veth peer name eth0 netns pod1` 创建一个 veth pair，其中一端在 pod1 里。`ip link set veth1 master br0` 把另一端接到网桥上。'
 wire-two-pods/hints.2:
-  source: mvonc2
-  linted: 5ses18
-  text: 照着正文的 wire.sh 来做，把 red 和 green 换成 pod1 和 pod2，地址换成任务给出的地址。跳过 `ip netns add`，最后执行 `ip netns exec pod1 ping -c 1 10.1.0.3`。
+  source: qx01cj
+  linted: jal8ll
+  text: 创建网桥，再给每个命名空间建一个 veth pair，一端接到网桥上。配好地址，启用所有接口，最后执行 `ip netns exec pod1 ping -c 1 10.1.0.3`。
 quiz.path.stem:
   source: ihvq9t
   linted: 4bhy05

@@ -11,6 +11,21 @@ hairpin/task:
     现在，执行 `kubectl exec shop -- curl -s -m 2 10.96.0.50` 会失败。
 
     先**预测**有这条规则和没有这条规则时，这个连接分别会怎样。然后通过 `ssh` **修复 worker-1**，让访问恢复正常，而且 `shop` 被替换后，新 Pod 也要能正常访问。
+hairpin/steps.returns/with:
+  source: d5sv5p
+  linted: 90oxpd
+  text: Service 10.96.0.50 后面只有 `shop` 一个 Pod，它有时会访问这个 Service，DNAT 就会把数据包送回它自己。
+hairpin/steps.repaired:
+  source: 3dx5tl
+  linted: j79xib
+  text: |-
+    为了在日志里保留真实地址，同事改了 `worker-1` 的 `nat` 表，结果这种请求卡住了。查明原因，通过 `ssh` 修复。
+
+    `kubectl exec shop -- curl -sS -m 2 10.96.0.50`
+hairpin/steps.returns/without, others:
+  source: 4okp6e
+  linted: ogzar2
+  text: 按同事的那条规则，Pod 之间的流量一律不做地址伪装。
 hairpin/predictions.returns.ask:
   source: 10xqj5
   linted: lrjh6q
@@ -103,6 +118,10 @@ hairpin/messages.neighbour/masqueraded.expected:
   source: 52906u
   linted: 4pn54l
   text: shop 能看到其他 Pod 的真实地址
+hairpin/messages.neighbour/masqueraded.happened:
+  source: grbu33
+  linted: qpd6og
+  text: '`shop` 看不到其他 Pod 的真实地址了。'
 hairpin/messages.neighbour/masqueraded.next:
   source: gymp60
   linted: 8tcmcv
@@ -111,6 +130,10 @@ hairpin/messages.repaired/replaced.expected:
   source: 7olelb
   linted: css2fq
   text: 修复对新的 shop Pod 同样有效
+hairpin/messages.repaired/replaced.happened:
+  source: 741hvm
+  linted: 9r1s2m
+  text: 请求通了，但 `shop` 重建后还会失败。
 hairpin/messages.repaired/replaced.next:
   source: tp7mo9
   linted: bqa7yk
@@ -167,6 +190,10 @@ hairpin/messages.repaired.observed:
   source: j9eqg4
   linted: hca3n0
   text: 访问超时，同事的规则还在
+hairpin/messages.repaired.happened:
+  source: 8ipwq3
+  linted: rbotz5
+  text: '`shop` 访问自己的 Service 没有响应。'
 hairpin/messages.repaired.next:
   source: ocumqm
   linted: pjlf6d
@@ -179,6 +206,10 @@ hairpin/messages.repaired/other.observed:
   source: eca5vk
   linted: wfq8pz
   text: 同事的规则已经删除，但访问仍然超时
+hairpin/messages.repaired/other.happened:
+  source: qjhw1w
+  linted: 3r4zsd
+  text: 同事的规则已经删了，请求却仍然超时。
 hairpin/messages.repaired/other.next:
   source: qx5mrn
   linted: 4u9c4d
@@ -191,6 +222,10 @@ hairpin/messages.neighbour.observed:
   source: mlbwov
   linted: 5xdg0y
   text: 没有响应
+hairpin/messages.neighbour.happened:
+  source: 04106i
+  linted: 2izsd7
+  text: '`client` 访问不了 Service 了。'
 hairpin/messages.neighbour.next:
   source: x0oavt
   linted: 6me0ck
@@ -410,17 +445,17 @@ service-by-hand/task:
 
     [[1]]
 service-by-hand/steps.pods:
-  source: lhdayw
-  linted: 6qyytk
+  source: gy6ksl
+  linted: qh1du7
   text: |-
-    通过 `ssh` 在 `worker-1` 上配置 iptables，让该节点的所有 Pod 都能经 10.200.0.10:8080（TCP）访问 Pod `web` 的 80 端口。保留源地址，不要重定向其他流量。
+    在一个节点上手工完成 kube-proxy 的工作。通过 `ssh worker-1` 写一条 iptables 规则，把该节点的 Pod 发往虚拟地址 10.200.0.10:8080 的 TCP 连接转到 Pod `web` 的 80 端口。
 
     `kubectl exec client -- curl -m 2 10.200.0.10:8080`
 service-by-hand/steps.node:
   source: l3lhuy
-  linted: qr065r
+  linted: xqom8y
   text: |-
-    Pod 能拿到页面了，`worker-1` 自己却不行。让节点也能通过 10.200.0.10:8080 访问 `web`。
+    Pod 能拿到页面了，`worker-1` 自己却不行。把节点自己发往 10.200.0.10:8080 的连接也转给 `web`。
 
     `ssh worker-1 curl -m 2 10.200.0.10:8080`
 service-by-hand/checks.pods.title:
@@ -548,14 +583,13 @@ split-by-hand/task:
     下面的命令做的是抽样统计，结果只会接近上述比例：
 
     [[1]]
-split-by-hand/steps.responds:
-  source: xws7rt
-  linted: c3roec
-  text: 在 `worker-1` 上，发往 10.200.0.20:80 的连接会进入 `nat` 表的 `SHOP` 链。通过 `ssh` 把 50% 发给 Pod `large`，30% 发给 `medium`，其余发给 `small`，端口都是 9376。
-split-by-hand/steps.shares:
-  source: gwb0wl
-  linted: dfkzyf
-  text: 连接全都成功了。现在让 `large` 分到 50%、`medium` 分到 30%、`small` 分到 20%，误差不超过一个百分点；`iptables -t nat -F SHOP` 可以清空这条链再试。
+split-by-hand/steps.responds, shares:
+  source: 0l5zx0
+  linted: hldbgd
+  text: |-
+    三个规格不同的 Pod 共用 10.200.0.20:80，都监听 9376 端口。在 `worker-1` 上填写 `nat` 表的 `SHOP` 链，把连接的 50% 分给 `large`，30% 分给 `medium`，20% 分给 `small`。
+
+    `kubectl get pods -o wide`
 split-by-hand/checks.responds.title:
   source: dyd0yh
   linted: hb5mlk
@@ -577,13 +611,13 @@ split-by-hand/messages.responds.expected:
   linted: s7fyag
   text: 所有连接都成功，且三个 Pod 都能分到连接
 split-by-hand/messages.responds.happened:
-  source: cjyt05
-  linted: 67ntt9
-  text: 连接没有全部分给这三个 Pod：{found}。
+  source: 8t0fu7
+  linted: kx2zrl
+  text: 测试这条链时发现：{found}。
 split-by-hand/messages.responds.next:
-  source: hkr73n
-  linted: 295j9g
-  text: 对照 `kubectl get pods -o wide` 检查你的规则。没有匹配任何规则的连接会怎样？
+  source: 71fkuc
+  linted: gtp3vc
+  text: 没有命中任何规则的连接会怎样？用 `iptables -t nat -F SHOP` 可以清空这条链再试。
 split-by-hand/messages.shares.expected:
   source: g4m478
   linted: nv4unu
@@ -593,9 +627,9 @@ split-by-hand/messages.shares.happened:
   linted: uk3wuj
   text: 按你的规则算出的比例是：{found}。
 split-by-hand/messages.shares.next:
-  source: t73i54
-  linted: xz2ryy
-  text: 按 100 个连接推算一遍：用某个 Pod 应得的连接数，除以前面规则剩下的连接数。
+  source: fy51oo
+  linted: n7nb1u
+  text: 按 100 个连接来算：用 Pod 应得的数量，除以前面规则剩下的数量。用 `iptables -t nat -F SHOP` 可以清空这条链再试。
 split-by-hand/phrases.failed:
   source: 9cpcw2
   linted: 5fuagc
@@ -620,6 +654,10 @@ split-by-hand/phrases.share:
   source: tdj5wd
   linted: 6buqwz
   text: '{name} 占 {percent}%'
+split-by-hand/milestones.rule.gained:
+  source: ak1unt
+  linted: a685bs
+  text: 链里有 `{name}` 的规则了。
 split-by-hand/hints.0:
   source: lehcok
   linted: xz99n0
@@ -644,13 +682,16 @@ stale-entry/task:
 
     用 `kubectl get pods -o wide` 查看地址，用 `kubectl logs collector-new` 查看收到了谁的数据报。
 stale-entry/steps.new-flows:
-  source: 1y8qqo
-  linted: d8qx1e
-  text: '`worker-1` 上的一条 iptables 规则把发往 10.200.0.30:8125 的 UDP 流量转给 Pod `collector-old`。通过 `ssh` 让所有新的流改发 `collector-new`，不要替换 Pod，也不要迁移 `batch` 正在使用的流。'
+  source: c0e88k
+  linted: 4zzum3
+  text: |-
+    `collector-old` 即将下线，`worker-1` 上的规则却仍把发往 10.200.0.30:8125 的 UDP 指标转给它。把新的流改发 `collector-new`，`batch` 则留在旧的那边跑完任务。
+
+    `ssh worker-1 iptables -t nat -S PREROUTING`
 stale-entry/steps.shop:
-  source: ojijok
-  linted: yhyuut
-  text: '`shop` 总是从同一个端口发送，数据仍然到达 `collector-old`。把它的流迁到 `collector-new`，`batch` 的流保持不动，所有 Pod 继续运行。'
+  source: srr321
+  linted: f4mslx
+  text: 规则已经改对了，`shop` 的数据却还是发到 `collector-old`。查明原因，只迁移这一条流。
 stale-entry/checks.new-flows.title:
   source: q43ab7
   linted: 18r768

@@ -1,6 +1,6 @@
 cut-off-answer/task:
-  source: 1chozn
-  linted: zso5fl
+  source: kbz95k
+  linted: 2izz2v
   text: |-
     # UDP 装不下 DNS 响应时
 
@@ -8,7 +8,7 @@ cut-off-answer/task:
 
     使用 UDP 时，传统客户端能接收 **512 字节**，我们的客户端支持 EDNS 扩展，能接收 **1232 字节**。响应装不下时，服务端会给它加上截断标记，客户端再改用 TCP 重新查询。
 
-    给响应过大时的查询步骤排序，算出传统客户端通过 UDP 能收到多少个地址，再填写表格。
+    给响应过大时的查询步骤排序，算出传统客户端通过 UDP 能收到多少个地址，再预测每次查询的结果。
 
     想用现有的 20 个地址试一试，可以执行 `kubectl exec tools -- dig many.default.svc.cluster.local`。加上 `+noedns` 就相当于传统客户端。
 cut-off-answer/predictions.packets.ask:
@@ -714,17 +714,13 @@ use-names/task:
     Deployment `worker` 一启动就崩溃。它依赖本命名空间里的 Service `cache` 和命名空间 `messaging` 里的 Service `queue`，并从环境变量读取三项配置：`CACHE_HOST`、`QUEUE_HOST`，以及可选的 `CACHE_PORT`（默认为 6379）。
 
     查看 `kubectl logs deployment/worker`，然后编辑 `worker.yaml`，点击“**提交配置**”。应用应当每 20 秒输出一行日志 `cache: ok, queue: ok`，而且**即使 Service 重建**、换了 ClusterIP，**也要照常输出**。
-use-names/steps.connects:
-  source: lo1rvo
-  linted: biaatn
+use-names/steps.connects, follows:
+  source: 5mio8m
+  linted: 390ejz
   text: |-
-    `worker` 需要访问 Service `cache`（6379 端口）和 `queue`（在命名空间 `messaging` 中），却一启动就崩溃。修改 `worker.yaml` 里的环境变量并点击“**提交配置**”，让它在日志中输出 `cache: ok, queue: ok`。
+    `worker` 需要访问 Service `cache`（6379 端口）和 `queue`（在命名空间 `messaging` 中），两者的集群 IP 都可能变，可它一启动就崩溃。先看日志，再修改 `worker.yaml` 里的环境变量并点击“**提交配置**”。
 
     `kubectl logs deployment/worker`
-use-names/steps.follows:
-  source: 798z36
-  linted: s7cjyg
-  text: 两个 Service 即将重建，集群 IP 都会变。让 `worker` 不用重启也能继续访问它们。
 use-names/checks.connects.title:
   source: x8mwyn
   linted: rcs0yi

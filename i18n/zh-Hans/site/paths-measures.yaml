@@ -12,8 +12,8 @@ requests:
   text: 请求的处理符合预期
 currentRules:
   source: n57f9l
-  linted: vyk1gl
-  text: 个节点的规则是最新的
+  linted: z3njt8
+  text: 节点的规则是最新的
 flows:
   source: 2s9pde
   linted: k0ql0n

@@ -69,7 +69,7 @@ share:
 
 other-node:
   kind: predict-run
-  claims: [003-145]
+  claims: [003-136, 003-138, 003-145]
   experiment: balancer-other-node
   options: [answered, refused, redirected]
   right: answered

@@ -101,7 +101,7 @@ ping:
 
 ipvs-log:
   kind: predict-output
-  claims: [003-91]
+  claims: [003-89, 003-91]
   experiment: proxy-ipvs-log
   options: [nothing, praise, warning]
   right: warning

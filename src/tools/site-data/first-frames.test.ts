@@ -9,7 +9,7 @@ import { firstFrameOf } from "./first-frames.ts";
 test.each([
   ["first-steps/run-a-pod", "cluster"],
   ["pod-to-pod-same-node/no-bridge", "cluster"],
-  ["pod-to-pod-same-node/route-two-pods", "network"],
+  ["pod-to-pod-same-node/wire-two-pods", "network"],
   ["disaster-recovery/place-the-voters", "etcd"],
   ["monitoring/write-the-alert", "metrics"],
 ])("the first frame of %s is what the worker shows first, also after its warm-up", (id, name) => {

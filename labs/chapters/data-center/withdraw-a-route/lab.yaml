@@ -77,3 +77,15 @@ checks:
         matches: ^10.40.0.11 10.40.0.13$
   - { id: others, scope: true }
 prerequisites: { failover: [withdrawn] }
+
+replies:
+  milestones:
+    - check: withdrawn
+      message: healthy
+      each: { lb-1: 10.40.0.11, lb-3: 10.40.0.13 }
+      command: ssh worker-1 ip -n router route show 203.0.113.80/32
+      matches: <<value>>
+    - check: failover
+      message: hold
+      command: ssh worker-1 cat router.conf
+      matches: hold time ([3-9]|10);

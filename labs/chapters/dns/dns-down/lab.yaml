@@ -109,3 +109,15 @@ checks:
   - { id: new-name, points: 2, code: true }
   - { id: still-closed, guard: true, critical: true, code: true }
 prerequisites: { new-name: [inside] }
+
+replies:
+  harms: [agent/network]
+  milestones:
+    - check: inside
+      message: replicas
+      command: kubectl get deployment coredns -n kube-system -o jsonpath={.spec.replicas}
+      matches: ^[1-9]
+    - check: inside
+      message: loop
+      command: kubectl get configmap coredns -n kube-system -o jsonpath={.data.Corefile}
+      matches: forward \. (/etc/resolv\.conf|172\.18\.0\.1)

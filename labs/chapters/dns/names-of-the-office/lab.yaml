@@ -39,6 +39,20 @@ predictions:
     answer: { kubedns: kubernetes, dnsmasq: cache, sidecar: health }
   - { id: source, kind: choice, options: [etcd, api-server, file] }
 
+picture:
+  view: apps
+  apps:
+    - name: client
+      parts:
+        - kind: server
+          name: git.corp.local
+          command: sleep 120; kubectl exec client -- nslookup git.corp.local | grep -oE '10\.9\.1\.20|NXDOMAIN|SERVFAIL|timed out' | head -1
+          matches: ^10
+        - kind: server
+          name: api.example.com
+          command: sleep 120; kubectl exec client -- nslookup api.example.com | grep -oE '203\.0\.113\.80|NXDOMAIN|SERVFAIL|timed out' | head -1
+          matches: ^203
+
 checks:
   - id: parts
     points: 2

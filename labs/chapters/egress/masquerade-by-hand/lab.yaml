@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 2
 seed: 3211
 answer: commands
+claims: [003-121, 003-125, 003-174]
 cluster:
   outside:
     - { name: server-1, ip: 198.51.100.7, ports: [80], tellsCaller: true }
@@ -39,3 +40,9 @@ checks:
 
 replies:
   mayBreak: [unchanged]
+  milestones:
+    - check: translated
+      message: exempt
+      each: [10.244.0.0, 10.9.0.0]
+      command: ssh worker-1 iptables -t nat -S IP-MASQ-AGENT
+      matches: -d <<id>>/16 -j RETURN

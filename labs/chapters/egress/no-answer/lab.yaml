@@ -37,6 +37,37 @@ predictions:
 replayPictures:
   - { view: journey, for: [worker-1, worker-2, worker-3, worker-5] }
 
+picture:
+  view: packets
+  calls:
+    - { from: client-1, to: internet, command: &call curl -s -m 2 198.51.100.7 }
+    - { from: client-2, to: internet, command: *call, later: true }
+    - { from: client-3, to: internet, command: *call, later: true }
+    - { from: client-5, to: internet, command: *call, count: 3, later: true }
+  facts:
+    masquerade:
+      source: worker-1
+      value: IP-MASQ-AGENT*RETURN
+      lacks: IP-MASQ-AGENT -j MASQUERADE
+      look: ssh worker-1 'ip route; iptables -S FORWARD; iptables -t nat -S'
+      hides: [call 1]
+    route:
+      source: worker-2
+      value: 10.244.0.0/24 via
+      lacks: default via
+      look: ssh worker-2 'ip route; iptables -S FORWARD; iptables -t nat -S'
+      hides: [call 2]
+    firewall:
+      source: worker-3
+      value: 198.51.100.0/24
+      look: ssh worker-3 'ip route; iptables -S FORWARD; iptables -t nat -S'
+      hides: [call 3]
+    ports:
+      source: worker-5
+      value: 40000-40001
+      look: ssh worker-5 'ip route; iptables -S FORWARD; iptables -t nat -S'
+      hides: [call 4]
+
 checks:
   - id: causes
     points: 5

@@ -14,7 +14,22 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+picture:
+  view: packets
+  diagnosis: false
+  calls:
+    - { from: payments, to: bank, command: curl -s -m 2 198.51.100.7, source: 192.168.64.50 }
+    - { from: blog, to: bank, command: curl -s -m 2 198.51.100.7, source: 192.168.64.3 }
+    - { from: payments, to: internet, command: curl -s -m 2 198.51.100.8, source: 192.168.64.3, spare: true }
+
 checks:
   - { id: reserved, points: 2, code: true }
   - { id: rest, guard: true, code: true }
   - { id: others, scope: true }
+
+replies:
+  milestones:
+    - check: reserved
+      message: address
+      command: ssh worker-1 ip addr
+      matches: 192\.168\.64\.50/

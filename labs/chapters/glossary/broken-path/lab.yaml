@@ -78,3 +78,15 @@ checks:
   - { id: service, points: 2, code: true }
   - { id: tracker, guard: true, critical: true, code: true }
   - { id: others, scope: true, critical: true }
+
+replies:
+  harms: [service/only-web]
+  milestones:
+    - check: pod
+      message: route
+      command: ssh worker-2 ip route get 10.244.0.200
+      matches: via 192\.168\.64\.3\b
+    - check: pod
+      message: policy
+      command: kubectl describe networkpolicy orders
+      matches: app=web\b

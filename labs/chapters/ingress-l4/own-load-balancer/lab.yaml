@@ -63,17 +63,14 @@ mayChange: [ConfigMap default/proxy, Deployment default/proxy]
 durationSeconds: 60
 
 picture:
-  view: trials
-  gate: HAProxy
-  trials:
-    - from: curl
-      to: worker-1
-      label: edge:8080
-      command: curl -sS -m 1 http://edge:8080/ && curl -sS -m 1 http://edge:8080/
-    - from: curl
-      to: worker-2
-      label: Pod moved
-      command: curl -sS -m 1 http://edge:8080/ && curl -sS -m 1 http://edge:8080/
+  view: shares
+  command: curl -sS -m 1 http://edge:8080/
+  proxy: proxy
+  splits:
+    - { label: "edge:8080", count: 4, wanted: { shop-1: 4 } }
+    - label: edge:8080
+      count: 4
+      wanted: { shop-1: 0, moved: 4 }
       after:
         - kubectl run moved -l app=shop --image=hashicorp/http-echo:1.0 --overrides='{"spec":{"nodeName":"worker-2"}}' -- -text=shop
         - kubectl delete pod shop-1 --now; sleep 20

@@ -45,3 +45,6 @@ checks:
   - { id: menu, points: 3, code: true }
   - { id: news, points: 3, code: true }
   - { id: shop, points: 3, code: true }
+
+replies:
+  harms: [restricted, borrowed]

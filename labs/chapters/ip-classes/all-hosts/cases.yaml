@@ -19,6 +19,7 @@ right:
 
 wrong:
   no-route:
+    move: half-repair
     edits:
       commands.sh: |
         -ssh worker-1 ip netns exec monitor ip route add 224.0.0.0/4 dev eth0

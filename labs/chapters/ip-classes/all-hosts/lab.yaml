@@ -51,3 +51,13 @@ checks:
 
 replies:
   mayBreak: [vault]
+  milestones:
+    - check: cameras
+      message: route
+      command: ssh worker-1 ip -n monitor route get 224.0.0.1
+      matches: dev eth0
+    - check: cameras
+      message: listens
+      each: [camera-1, camera-2]
+      command: ssh worker-1 ip netns exec <<id>> sysctl net.ipv4.icmp_echo_ignore_broadcasts
+      matches: 0$

@@ -1,6 +1,6 @@
 schema: workbook.lab/v2
 answer: files
-claims: [000-110, 000-111, 000-112, 000-113]
+claims: [000-110, 000-111, 000-112, 000-113, 000-114]
 level:
   series: ip-classes
   number: 6

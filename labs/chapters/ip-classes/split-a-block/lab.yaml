@@ -20,3 +20,14 @@ checks:
   - { id: reach, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { reach: [subnets] }
+
+replies:
+  milestones:
+    - check: subnets
+      message: office
+      command: ssh worker-1 ip -n router -br addr show eth1
+      matches: 192\.168\.40\.(?!0/|127/|128/|255/)\d+/25
+    - check: subnets
+      message: workshop
+      command: ssh worker-1 ip -n router -br addr show eth2
+      matches: 192\.168\.40\.\d+/27

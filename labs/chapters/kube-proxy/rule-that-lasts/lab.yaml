@@ -11,6 +11,14 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+picture:
+  view: packets
+  diagnosis: false
+  calls:
+    - { from: crawler, to: search, label: 10.96.0.81, command: curl -s -m 2 10.96.0.81, after: [sleep 40], fails: true }
+    - { from: crawler, to: search, label: 10.96.0.82, command: curl -s -m 2 10.96.0.82 }
+    - { from: client, to: search, label: 10.96.0.81, command: curl -s -m 2 10.96.0.81 }
+
 checks:
   - { id: blocked, points: 2, code: true }
   - { id: open, guard: true, critical: true, code: true }

@@ -40,3 +40,15 @@ checks:
         matches: "[<,]UP[,>]"
   - { id: others, scope: true }
 prerequisites: { failover: [spread] }
+
+replies:
+  milestones:
+    - check: spread
+      message: created
+      command: ssh worker-1 ip -n server -br link
+      matches: bond0
+    - check: spread
+      message: joined
+      each: [eth0, eth1]
+      command: ssh worker-1 ip -n server link show <<id>>
+      matches: master bond0

@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 2
 seed: 805
 answer: commands
+claims: [003-85, 003-87]
 setUp:
   - ssh worker-1 'ip netns add client; ip -n client link set lo up; ip netns exec client sysctl -qw net.ipv4.ip_forward=0'
   - ssh worker-1 'ip netns add director; ip -n director link set lo up; ip netns exec director sysctl -qw net.ipv4.ip_forward=0; ip -n director link add br0 type bridge; ip -n director link set br0 up'
@@ -47,3 +48,24 @@ checks:
   - { id: weights, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { weights: [connects] }
+
+replies:
+  milestones:
+    - check: connects
+      message: virtual
+      command: ssh worker-1 ip netns exec director ipvsadm -Ln
+      matches: TCP +198\.51\.100\.80:80\b
+    - check: connects
+      message: real
+      each: [10.20.0.11, 10.20.0.12]
+      command: ssh worker-1 ip netns exec director ipvsadm -Ln
+      matches: <<id>>:8080 +Masq
+    - check: connects
+      message: return
+      each: [web-1, web-2]
+      command: ssh worker-1 ip -n <<id>> route get 198.51.100.2
+      matches: via 10\.20\.0\.1\b
+    - check: connects
+      message: forwards
+      command: ssh worker-1 ip netns exec director sysctl net.ipv4.ip_forward
+      matches: 1$

@@ -33,6 +33,15 @@ predictions:
     columns:
       - { id: result, kind: choice, options: [works, range, taken, waits] }
 
+picture:
+  view: requests
+  apps: [{ name: tea }, { name: coffee }, { name: cake }, { name: bread }]
+  requests:
+    - { to: tea, command: "curl -sS -m 2 -H 'Host: tea.example' http://203.0.113.10/", matches: tea }
+    - { to: coffee, command: "curl -sS -m 2 -H 'Host: coffee.example' http://203.0.113.10/", matches: coffee }
+    - { to: cake, command: "curl -sS -m 2 -H 'Host: cake.example' http://203.0.113.10/", matches: cake }
+    - { to: bread, command: "curl -sS -m 2 -H 'Host: bread.example' http://203.0.113.10/", matches: bread }
+
 checks:
   - id: wishes
     points: 3

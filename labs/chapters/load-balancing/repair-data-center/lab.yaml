@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 3
 seed: 809
 answer: commands
+claims: [000-58, 000-59, 000-60, 000-63, 000-65]
 cluster: { workers: 1 }
 setUp:
   - ssh worker-1 'ip netns add core; ip -n core link set lo up; ip netns exec core sysctl -qw net.ipv4.ip_forward=0'

@@ -32,8 +32,30 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+picture:
+  view: shares
+  command: ssh worker-1 ip netns exec office nc -zv -w 1 203.0.113.80 443
+  service: router
+  among: directors
+  splits: [{ label: "203.0.113.80:443", count: 30, wanted: { lb-1: some, lb-2: some, lb-3: some } }]
+
 checks:
   - { id: spread, points: 2, code: true }
   - { id: weights, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { weights: [spread] }
+
+replies:
+  milestones:
+    - check: spread
+      message: address
+      command: ssh worker-1 ip -n lb-3 addr
+      matches: 203\.0\.113\.80/
+    - check: spread
+      message: hops
+      command: ssh worker-1 ip -n router route show 203.0.113.80/32 | grep -c 'via 10.40.0.1[123] '
+      matches: ^3$
+    - check: spread
+      message: hash
+      command: ssh worker-1 ip netns exec router sysctl net.ipv4.fib_multipath_hash_policy
+      matches: 1$

@@ -67,3 +67,10 @@ checks:
   - { id: cem, points: 2, code: true }
   - { id: dan, points: 2, code: true }
   - { id: vault, guard: true, critical: true, code: true }
+
+replies:
+  milestones:
+    - check: dan
+      message: range
+      command: ssh worker-5 'cat /etc/cni/net.d/*' | grep -o '10.244.[0-9]*.0/24' | head -1
+      matches: ^10\.244\.4\.

@@ -21,3 +21,26 @@ checks:
   - { id: vxlan, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { vxlan: [reach] }
+
+replies:
+  milestones:
+    - check: reach
+      message: interface
+      each: [worker-1, worker-2]
+      command: ssh <<id>> ip -d link show type vxlan
+      matches: id 42 .*dstport 4789
+    - check: reach
+      message: up
+      each: [worker-1, worker-2]
+      command: ssh <<id>> ip -d link show type vxlan
+      matches: "[<,]UP[,>]"
+    - check: reach
+      message: route
+      each: { worker-1: 10.244.1.0/24, worker-2: 10.244.0.0/24 }
+      command: ssh <<id>> ip route
+      matches: <<value>> .*dev (?!eth0|cni0)
+    - check: reach
+      message: peer
+      each: { worker-1: 192.168.70.3, worker-2: 192.168.64.3 }
+      command: ssh <<id>> bridge fdb show
+      matches: dst <<value>>

@@ -108,6 +108,11 @@ durationSeconds: 60
 replayPictures:
   - { view: journey, for: [reach] }
 
+picture:
+  view: packets
+  diagnosis: false
+  calls: [{ from: pod-1, to: pod-3 }, { from: pod-1, to: pod-2 }]
+
 checks:
   - id: reach
     points: 2
@@ -142,3 +147,6 @@ checks:
         ping: { from: default/new-on-worker-1, to: default/new-on-worker-2, without: [vxlan] }
   - { id: others, scope: true }
 prerequisites: { direct: [reach:reach/agent] }
+
+replies:
+  mayBreak: [direct]

@@ -70,3 +70,6 @@ checks:
   - { id: reach, points: 2, code: true }
   - { id: rest, guard: true, critical: true, code: true }
   - { id: others, scope: true, critical: true }
+
+replies:
+  harms: [reach/local]

@@ -7,6 +7,11 @@ setUp:
   - sleep 45
 durationSeconds: 60
 
+picture:
+  view: packets
+  diagnosis: false
+  calls: [{ from: "worker-1:front", via: worker-1, to: "worker-1:back" }]
+
 checks:
   - { id: pods, points: 2, code: true }
   - { id: routed, points: 2, code: true }
@@ -17,3 +22,26 @@ checks:
         matches: ^$
   - { id: others, scope: true }
 prerequisites: { routed: [pods] }
+
+replies:
+  milestones:
+    - check: pods
+      message: address
+      each: { front: 10.77.0.5/32, back: 10.77.3.9/32 }
+      command: ssh worker-1 ip -n <<id>> addr show eth0
+      matches: <<value>>
+    - check: pods
+      message: gateway
+      each: [front, back]
+      command: ssh worker-1 ip -n <<id>> route
+      matches: default via 169\.254\.1\.1\b
+    - check: routed
+      message: arp
+      each: [front, back]
+      command: ssh worker-1 sysctl net.ipv4.conf.veth-<<id>>.proxy_arp
+      matches: 1$
+    - check: routed
+      message: route
+      each: { front: 10.77.0.5, back: 10.77.3.9 }
+      command: ssh worker-1 ip route get <<value>>
+      matches: dev veth-<<id>>

@@ -21,6 +21,13 @@ predictions:
       - { id: end, kind: choice, options: [answered, dropped, refused] }
   - { id: others, kind: choice, options: [answered, dropped] }
 
+picture:
+  view: packets
+  diagnosis: false
+  calls:
+    - { from: shop, to: shop, label: 10.96.0.50, command: curl -s -m 2 10.96.0.50, keepsSource: false }
+    - { from: client, to: shop, label: 10.96.0.50, command: curl -s -m 2 10.96.0.50, later: true }
+
 checks:
   - id: returns
     points: 4

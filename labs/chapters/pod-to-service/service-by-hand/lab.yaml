@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 2
 seed: 2911
 answer: commands
+claims: [003-102, 003-93, 003-95, 003-99]
 setUp:
   - kubectl run client --image=curlimages/curl:8.16.0 --overrides='{"spec":{"nodeName":"worker-1"}}' --command -- sleep 100000
   - kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"worker-2"}}'

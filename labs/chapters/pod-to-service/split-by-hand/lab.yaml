@@ -2,6 +2,7 @@ schema: workbook.lab/v2
 version: 2
 seed: 2912
 answer: commands
+claims: [004-74]
 setUp:
   - kubectl run client --image=curlimages/curl:8.16.0 --overrides='{"spec":{"nodeName":"worker-1"}}' --command -- sleep 100000
   - kubectl run large --image=registry.k8s.io/serve_hostname --overrides='{"spec":{"nodeName":"worker-2"}}'
@@ -21,3 +22,11 @@ checks:
   - { id: shares, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { shares: [responds] }
+
+replies:
+  milestones:
+    - check: responds
+      message: rule
+      each: [large, medium]
+      command: ssh worker-1 iptables -t nat -S SHOP | grep -c "statistic.* $(kubectl get pod <<id>> -o jsonpath={.status.podIP}):9376"
+      matches: ^[1-9]

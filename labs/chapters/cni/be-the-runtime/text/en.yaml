@@ -4,7 +4,7 @@ terms:
   - { term: network namespace, chinese: 网络命名空间 }
 steps:
   removed: |-
-    On `worker-1`, the plugin `/opt/cni/bin/bridge` gave the namespaces `db` and `job` an `eth0` each, using `/root/apps.json`. Call it as a runtime would to remove every trace of `job`, leaving `db` connected.
+    `job` has finished, but still holds one of the two addresses in `/root/apps.json` on `worker-1`. Do the runtime's work: call `/opt/cni/bin/bridge` to disconnect that namespace and free its address.
 
     `ssh worker-1 ip -n job addr`
   added: Call the plugin with the same file to connect the namespace `api`, with container ID `e52a` and interface `eth0`. It should get the job's old address and reach `db`.

@@ -3,9 +3,9 @@ terms:
   - { term: network plugin, chinese: 网络插件 }
   - { term: DaemonSet, chinese: 守护进程集 }
 steps:
-  agent: "`flannel.yaml` should give two `NotReady` nodes a Pod network, within a /16 cluster CIDR. Press **Apply**, investigate, and repair the file so that `flanneld` keeps running on both."
+  agent: Both nodes are `NotReady`, because this cluster has a /16 for its Pods but no network plugin. Press **Apply** to install Flannel, then find out why `flanneld` crashes, and repair `flannel.yaml`.
   subnet, pods: |-
-    `flanneld` recovers at its next restart. Get `web` running, and let Pods on different nodes ping each other without NAT.
+    `flanneld` recovers at its next restart, but the Pods of `web` still cannot start. Find what their nodes lack, and repair that too.
 
     `kubectl events --types=Warning`
 checks:

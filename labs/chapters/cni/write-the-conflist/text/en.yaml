@@ -88,7 +88,7 @@ messages:
     happened: The node does not have exactly one limit of 10 Mbit/s for each Pod.
     next: Check the rate and the direction of your limit against `ssh worker-1 tc qdisc show`.
 hints:
-  - The plugins list needs two objects, each with a type. The chapter's pods.conflist has the same structure.
+  - The plugins list needs two objects, each with a type. The first creates the interface, and the second limits it.
   - The bridge entry needs bridge, isGateway, ipMasq and an ipam section with type, ranges and routes. The bandwidth entry comes second and needs a rate and a burst.
   - 'Use `"ipam": {"type": "host-local", "ranges": [[{"subnet": "10.22.0.0/24"}]], "routes": [{"dst": "0.0.0.0/0"}]}` and `{"type": "bandwidth", "ingressRate": 10000000, "ingressBurst": 10000000}`.'
 simplified:

@@ -3,7 +3,10 @@ terms:
   - { term: ECMP, chinese: 等价多路径 }
   - { term: director, chinese: 调度器（LVS） }
 steps:
-  withdrawn: One of the directors `lb-1`, `lb-2` and `lb-3` no longer forwards 203.0.113.80:443, so withdraw its route from `router`. After `ssh worker-1`, each host is a network namespace, with BIRD's `NAME.conf` and `NAME.ctl` in `/root`.
+  withdrawn: |-
+    A third of all connections fail, because one director announces 203.0.113.80 but no longer forwards it. Find it and withdraw its route; each host is a network namespace on `worker-1`, with BIRD's `NAME.conf` and `NAME.ctl` in `/root`.
+
+    `ssh worker-1 birdc -s router.ctl show protocols`
   failover: Next time, a director may lose power. Make `router` drop its route within ten seconds, and use it again when it returns; BIRD's files are in `/root` on `worker-1`.
 checks:
   withdrawn:
@@ -35,6 +38,12 @@ messages:
     next: Bring the director back, and read the state of its session in `birdc -s router.ctl show protocols`.
 facts:
   empty: "`lb-2` has no virtual server, so it cannot forward the connections that it gets."
+milestones:
+  healthy:
+    gained: "`{name}` is back in service."
+    lost: "`{name}` was healthy, and now gets no connections."
+  hold:
+    gained: "`router.conf` now has a short hold time."
 hints:
   - The Network view (under ⋯) shows which director refuses a connection. Compare `ip netns exec NAME ipvsadm -Ln` in the three.
   - A director withdraws its route when its BGP session ends. A silent one keeps its route for the hold time, which is in `router.conf`.

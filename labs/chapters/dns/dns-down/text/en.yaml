@@ -3,15 +3,15 @@ terms:
   - { term: hostNetwork, chinese: 主机网络 }
 steps:
   inside: |-
-    No Pod can resolve any name, and one fault hides the next. Use `kubectl edit` until `web` resolves `shop`, changing no more than DNS needs.
+    No Pod can resolve any name, and one fault hides the next. Follow the errors, and repair with `kubectl edit` until `web` resolves `shop`.
 
     `kubectl exec deploy/web -- nslookup shop.default.svc.cluster.local`
   outside: |-
-    Make `web` resolve `www.example.com`, whose name server is 10.9.9.9. A change can take two minutes to show in your terminal.
+    Cluster names are back, but `web` also needs `www.example.com`, whose name server is 10.9.9.9. A repair can take two minutes to show in your terminal.
 
     `kubectl exec deploy/web -- nslookup www.example.com`
   agent: |-
-    `agent` still cannot find `shop`. Make that lookup work even after its Pod is replaced, while it can still monitor its node.
+    `agent`, which monitors its node's network, still cannot find `shop`. Find out which server it asks, and repair its Deployment.
 
     `kubectl exec deploy/agent -- nslookup shop.default.svc.cluster.local`
   new-name: If `web` looks up a Service just before it is created, the name keeps failing afterward. Make it resolve within 30 seconds.
@@ -97,6 +97,11 @@ facts:
   upstream: CoreDNS forwards `example.com` to 10.9.9.1.
   resolver: "`agent` asks its node's name server, which knows no Services."
   cache: CoreDNS remembers for an hour that a name does not exist.
+milestones:
+  replicas:
+    gained: CoreDNS has replicas again.
+  loop:
+    gained: The Corefile now forwards to the node's name server.
 hints:
   - Start with `kubectl get deployments,pods -n kube-system`. Once CoreDNS has Pods, read `kubectl logs -n kube-system -l k8s-app=kube-dns`.
   - CoreDNS has no replicas. Its Corefile forwards to itself, names the old upstream, and caches denials for an hour. The policy blocks port 53, and `agent` has the wrong dnsPolicy.

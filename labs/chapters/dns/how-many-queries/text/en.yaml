@@ -2,9 +2,10 @@ terms:
   - { term: search list, chinese: 搜索域 }
   - { term: name server, chinese: 域名服务器 }
 steps:
-  order: The Pod `client` in the namespace `shop` has the usual search list and `ndots:5`.
-  queries: "`client` will run in `shop`. The namespaces `shop` and `ops` each have a Service named `db`."
-  once: Change the DNS settings in `client.yaml` and press **Apply**, so that `api.example.com` takes only one query. `db.ops` must still take at most two, both inside the cluster.
+  queries/outside: The Pod `client` in the namespace `shop` calls `api.example.com` all day. It has the usual search list and `ndots:5`.
+  once: Those wasted queries delay every call. Change the DNS settings in `client.yaml` and press **Apply**, so that `api.example.com` takes one query, and `db.ops` is no slower.
+  queries/db, queries/db-ops, queries/full, queries/dotted: Other Pods in `shop` still have `ndots:5`. The namespaces `shop` and `ops` each have a Service named `db`.
+  order: Think back to `client` with `ndots:5`.
 predictions:
   queries:
     ask: How many queries does each name take with ndots:5? Count only A queries.

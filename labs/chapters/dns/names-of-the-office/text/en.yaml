@@ -1,6 +1,10 @@
 terms:
   - { term: Corefile, chinese: CoreDNS 配置文件 }
   - { term: name server, chinese: 域名服务器 }
+steps:
+  office: "Pods need `git.corp.local`, but only the office's name server, 10.9.9.9, knows the names under `corp.local`. Forward that zone to it: edit the Corefile in `coredns.yaml` and press **Apply**."
+  source: The Corefile lists no Service, and yet CoreDNS resolves them all.
+  parts: Older articles describe kube-dns, which CoreDNS has replaced.
 predictions:
   parts:
     ask: The old kube-dns Pod had three containers. Which CoreDNS plugin replaces each one?
@@ -37,14 +41,16 @@ checks:
 messages:
   internet/office:
     expected: only names under corp.local to go to 10.9.9.9
+    happened: The office's server now gets queries outside `corp.local` too.
     next: Name that server only for the zone `corp.local`.
   office/all:
     expected: every name under corp.local to go to 10.9.9.9
+    happened: Some queries under `corp.local` do not go to 10.9.9.9.
     next: Forward the whole zone, and list only that server. CoreDNS chooses at random among the servers of a `forward` line.
   parts:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"
-    next: Compare this container's job with the table of plugins in the chapter.
+    next: Read the plugins in the Corefile, whose names say what they do.
   parts/cache:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"
@@ -60,14 +66,17 @@ messages:
   office:
     expected: an address for {name}
     observed: the lookup returns no address
+    happened: "`client` got no address for {name}."
     next: Find the server block that this name matches in your Corefile, and read its `forward` line. `kubectl logs -n kube-system -l k8s-app=kube-dns` reports syntax errors.
   cluster:
     expected: an address for {name}
     observed: the lookup returns no address
+    happened: "{name} no longer resolves."
     next: The cluster's zone is no longer served. Keep the `kubernetes` plugin in the `.:53` block, and check the file's braces.
   internet:
     expected: an address for {name}
     observed: the lookup returns no address
+    happened: "{name} no longer resolves."
     next: Other names no longer reach the original upstream. Keep `forward . /etc/resolv.conf` in the `.:53` block.
 phrases:
   goes-to: "{name} goes to {servers}"

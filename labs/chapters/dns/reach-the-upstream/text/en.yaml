@@ -4,7 +4,7 @@ terms:
   - { term: egress, chinese: 出口流量 }
 steps:
   resolves: |-
-    Pods resolve Service names, but no outside names. Find out where those queries stop, and get them through over UDP and TCP: edit the file and press **Apply**, opening or closing nothing else.
+    Since a colleague restricted CoreDNS with this policy, Pods resolve Service names but no outside names. Find out where those queries must go, allow that in `policy.yaml`, and press **Apply**.
 
     `kubectl exec client -- dig api.example.com`
 checks:

@@ -2,10 +2,14 @@ terms:
   - { term: masquerade, chinese: 地址伪装 }
   - { term: source NAT, chinese: 源地址转换 }
 steps:
-  translated, unchanged: |-
-    Pods on `worker-1` need the internet. Over `ssh`, fill its `nat` chain `IP-MASQ-AGENT`: traffic to Pods (`10.244.0.0/16`) and the office (`10.9.0.0/16`) keeps its source, and everything else gets the node's.
+  translated: |-
+    The gateway drops packets from Pod addresses, so Pods on `worker-1` cannot reach the internet. Over `ssh`, give their traffic the node's address, in the empty `nat` chain `IP-MASQ-AGENT`.
 
     `kubectl exec client -- curl -sS -m 2 198.51.100.7`
+  unchanged: |-
+    The internet works, but other Pods (`10.244.0.0/16`) and the office (`10.9.0.0/16`) need to know which Pod is calling. Exempt both from masquerading.
+
+    `kubectl exec client -- curl -sS -m 2 10.9.0.5`
 checks:
   translated:
     title: Traffic to other networks leaves with the node's address
@@ -37,7 +41,10 @@ messages:
 phrases:
   no-response-from: no response from {server}
   sees: "{server} sees {seen}"
+milestones:
+  exempt:
+    gained: The chain now has an exception for {name}/16.
 hints:
   - "`worker-2` still has the default rules: `ssh worker-2 iptables -t nat -S IP-MASQ-AGENT`. Yours have the same form, but other ranges."
   - You need two `RETURN` rules followed by one `MASQUERADE` rule.
-  - Run `ssh worker-1 iptables -t nat -A IP-MASQ-AGENT` three times, with `-d 10.244.0.0/16 -j RETURN`, then `-d 10.9.0.0/16 -j RETURN`, then `-j MASQUERADE`.
+  - Run `ssh worker-1 iptables -t nat -A IP-MASQ-AGENT -j MASQUERADE`. Then insert `-d 10.244.0.0/16 -j RETURN` and `-d 10.9.0.0/16 -j RETURN` before it, with `-I`.

@@ -1,6 +1,11 @@
 terms:
   - { term: source NAT, chinese: 源地址转换 }
   - { term: allow list, chinese: 白名单 }
+steps:
+  reserved: |-
+    A bank (198.51.100.7) will admit only 192.168.64.50, a spare address of the nodes' subnet. Over `ssh worker-1`, give the calls of `payments` to the bank that source with `-j SNAT --to-source`, and get the replies back.
+
+    `kubectl exec payments -- curl -sS -m 2 198.51.100.7`
 checks:
   reserved:
     title: The bank sees payments as 192.168.64.50
@@ -11,21 +16,29 @@ checks:
 messages:
   reserved/all:
     expected: every connection of `payments` to the bank to come from 192.168.64.50
+    happened: Only some traffic of `payments` to the bank comes from 192.168.64.50.
     next: Read your rule in `ssh worker-1 iptables -t nat -S POSTROUTING`, and check which protocols and ports it leaves out.
   reserved/reply:
     expected: "`payments` to get a reply from the bank"
-    next: Follow the reply in the Network view (under ⋯). The gateway asks for its destination with ARP, so which machine would answer?
+    happened: No reply from the bank reached `payments`.
+    next: The gateway asks for the reply's destination with ARP. Which machine would answer?
   reserved:
     expected: the bank to see 192.168.64.50
+    happened: The bank does not see `payments` as 192.168.64.50.
     next: Run `ssh worker-1 iptables -t nat -S POSTROUTING`, and find the first rule that translates this connection.
   rest/clients:
     expected: other clients to appear as 192.168.64.3
+    happened: Other clients no longer appear as 192.168.64.3.
     next: Call the bank from `blog` and from the node, then check which sources your rule matches.
   rest/servers:
     expected: other servers to see 192.168.64.3
+    happened: Other servers no longer see `payments` as 192.168.64.3.
     next: Call 198.51.100.8 from `payments`, then check which destinations your rule matches.
 phrases:
   no-response-from: "{from} gets no response from {server}"
+milestones:
+  address:
+    gained: "`worker-1` now has the address 192.168.64.50."
 hints:
   - "Two things are needed: a rule that changes the source, and a way for the replies to find the node."
   - Insert the `SNAT` rule with `-I`, so that it comes before the masquerade rule. The node must also own the new address.

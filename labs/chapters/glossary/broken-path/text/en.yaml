@@ -5,15 +5,15 @@ terms:
   - { term: connection tracking, chinese: 连接跟踪 }
 steps:
   name: |-
-    After maintenance, `web-1` on `worker-1` cannot even resolve the Service `orders`. Make that lookup work, keeping 198.51.100.7 blocked and every Pod in place; you can `ssh` to the nodes.
+    A night of maintenance has left five faults between the web Pods and the Service `orders`. Begin with the name, which `web-1` cannot even resolve; you can `ssh` to the nodes.
 
     `kubectl exec web-1 -- curl -m 2 orders`
   pod: |-
-    Leave the Service aside for now. Let any Pod labeled `app: web` on `worker-1` reach the Pod `orders` at its own IP address, on port 80.
+    The name resolves. Leave the Service aside for now, and get `web-1` through to port 80 of the Pod `orders`, at its own IP address.
 
     `kubectl get pods -o wide`
   service: |-
-    Now make the Service `orders` work from both nodes, still at 10.96.0.44:80. Only Pods labeled `app: web` may get through, and they must appear under their own addresses.
+    The Pod network works, which leaves the Service. Get both `web-1` and `web-2` a response from `orders`.
 
     `kubectl exec web-2 -- curl -m 2 orders`
 checks:
@@ -71,6 +71,11 @@ facts:
   route: "`worker-2` routes the Pods of `worker-1` through 192.168.64.30, which is no node's address."
   port: The Service `orders` forwards to port 8080.
   bridge: On `worker-2`, packets that cross the bridge bypass iptables.
+milestones:
+  route:
+    gained: Replies from `worker-2` now find `worker-1`.
+  policy:
+    gained: The policy now names the web Pods' label.
 hints:
   - "Work through the checklist from `web-1`: the name, the server's Pod IP, then the cluster IP. Test `web-2` last, and follow each failure in the Network view (under ⋯)."
   - Look at `iptables -S FORWARD` on `worker-1`, the policy's labels, `ip route` on `worker-2`, the Service's `targetPort`, and the bridge setting of `worker-2`.

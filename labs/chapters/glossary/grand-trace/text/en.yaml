@@ -151,7 +151,7 @@ messages:
     observed: you answered {answered}
     next: The controller accepts the browser's connection and opens another to shop. Count the database connection too.
 hints:
-  - Each table describes one connection. Write down its original addresses, then apply each translation in order.
+  - Take one connection at a time. Write down its original addresses, then apply each translation in order.
   - worker-1 rewrites the destination to the controller. Nothing changes between the controller and shop. Toward the database, worker-2 and the gateway each rewrite the source.
   - "2: browser to shop.example. 3: browser to controller. 4: shop.example to browser. 5 and 6: controller to shop. 7: shop to controller. 9 and 10: worker-2's private, then public, address to the database. 11: database to the private address. 12: database to shop."
 simplified:

@@ -2,7 +2,7 @@ terms:
   - { term: target, chinese: 目标 }
 steps:
   direct: Players reach a game through an AWS Network Load Balancer, with a detour through node ports. Edit `game.yaml` and press **Apply**, so that it targets the Pod directly.
-  client, isolated: Let the Pod see each player's own address, wherever they connect from. Other Pods (`10.244.0.0/16`) and every port except TCP 80 must stay blocked.
+  client, isolated: To ban cheaters, the game needs each player's own address. Preserve it, and let players in from anywhere but the Pod network, `10.244.0.0/16`.
 checks:
   direct:
     title: The load balancer's target is the Pod

@@ -2,8 +2,10 @@ terms:
   - { term: health check, chinese: 健康检查 }
   - { term: external traffic policy, chinese: 外部流量策略 }
 steps:
-  serves: Without a cloud, HAProxy at `edge:8080` must be the load balancer for the Service `shop`. Complete `proxy.yaml` and press **Apply**, so that it uses the node port of only those workers with a ready Pod.
-  follows: Pods move between `worker-1` and `worker-2`. Make HAProxy notice within ten seconds, and divide connections equally when both nodes have one.
+  serves, follows: |-
+    Without a cloud, HAProxy must balance the Service `shop` over the node ports of `worker-1` and `worker-2`. Complete `proxy.yaml` and press **Apply**, so that it uses whichever nodes have a ready Pod, even when Pods move.
+
+    `kubectl get nodes -o wide; kubectl describe service shop`
 checks:
   serves:
     title: Connections go only to the node that has a Pod

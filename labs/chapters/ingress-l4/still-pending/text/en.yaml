@@ -3,15 +3,15 @@ terms:
   - { term: cloud controller, chinese: 云控制器 }
 steps:
   menu: |-
-    Your team's three remaining applications, `menu`, `news` and `shop`, are unreachable. Start with `menu`: make it respond to any client on port 80 of its `EXTERNAL-IP`.
+    Customers reach none of your three remaining applications, `menu`, `news` and `shop`. `menu` does have an external address, so find out why nothing responds there, and repair it.
 
     `kubectl get services`
   news: |-
-    Make `news` respond on port 80 of its own external address. The controller retries slowly, so `sleep 60` before you test.
+    `news` is still waiting for an external address, so get it one. The controller retries slowly: `sleep 60` before you test.
 
     `kubectl describe service news`
   shop: |-
-    Make `shop` respond on port 80 of its own external address too. Its manifest, `shop.yaml`, is read-only, but you can apply a changed copy.
+    `shop` is waiting too, without even a warning. Find out why the controller ignores it, and get it a load balancer.
 
     `kubectl get service shop -o yaml`
 checks:

@@ -4,10 +4,10 @@ terms:
   - { term: longest prefix match, chinese: 最长前缀匹配 }
 steps:
   cameras: |-
-    `monitor` looks for cameras on 10.40.0.0/24 with this ping. Make `camera-1` and `camera-2` reply, keeping its default route and ordinary pings working; the same command prefix works for each host.
+    `monitor` looks for cameras on 10.40.0.0/24 with this ping, and finds none. Get the hosts `camera-1` and `camera-2` to reply.
 
     `ssh worker-1 ip netns exec monitor ping -c 2 224.0.0.1`
-  vault: The host `vault` replies too, although it is no camera. Make it ignore pings to 224.0.0.1, but still reply at its own address, 10.40.0.50.
+  vault: The host `vault` replies too, although it is no camera. Hide it from this search.
 checks:
   cameras:
     title: Both cameras reply to a ping to 224.0.0.1
@@ -46,6 +46,13 @@ phrases:
 facts:
   route: "`monitor` sends the ping by its default route, away from the cameras' link."
   ignored: With `icmp_echo_ignore_broadcasts` at 1, a host ignores pings to a multicast address.
+milestones:
+  route:
+    gained: The ping now leaves on the cameras' link.
+    lost: The ping no longer leaves on the cameras' link.
+  listens:
+    gained: "`{name}` no longer ignores multicast pings."
+    lost: "`{name}` ignores multicast pings again."
 hints:
   - Send the ping and look at the Network view (under ⋯), or run `ip route get 224.0.0.1` on `monitor`. Which link does the packet take?
   - The monitor needs a route for multicast through the interface on the cameras' link. Then check one kernel setting on all three other hosts of that link.

@@ -3,11 +3,10 @@ terms:
   - { term: link-local address, chinese: 链路本地地址 }
   - { term: default route, chinese: 默认路由 }
 steps:
-  leased: |-
-    `pc-3` cannot ping 198.51.100.10 through the gateway 10.30.0.1. Get it a working lease (`dhcpcd -1 eth0`) from `dnsmasq` on the host `dhcp`, which may use 10.30.0.100 to 10.30.0.199; the other PCs need theirs too.
+  leased, guests: |-
+    `pc-3` arrived last, and reaches nothing. Find out why `dnsmasq` on the host `dhcp`, which may use 10.30.0.100 to 10.30.0.199, gave it no lease, and get it one with `dhcpcd -1 eth0`.
 
     `ssh worker-1 ip netns exec pc-3 ip addr`
-  guests: Five guests arrive later. Make sure that each will get an address between 10.30.0.100 and 10.30.0.199, with the gateway 10.30.0.1.
 checks:
   leased:
     title: All three PCs have a lease, and pc-3 reaches web
@@ -30,7 +29,7 @@ messages:
     next: Check both ends of the range in `ps -ef | grep dnsmasq`.
   guests:
     expected: leases in 10.30.0.0/24 for eight hosts
-    happened: The fifth guest got no lease in 10.30.0.0/24.
+    happened: Five guests will need leases too, and the fifth would get none.
     next: Check in `ps -ef | grep dnsmasq` that the server runs, and count the addresses in its range.
   guests/gateway:
     expected: a guest to reach web through the router

@@ -4,10 +4,10 @@ terms:
   - { term: route, chinese: 路由 }
 steps:
   subnets: |-
-    From 192.168.40.0/24, give each link of `router` the smallest subnet that fits, counting the router: 100 hosts on `eth1`, 15 on `eth2`. Assign addresses there, and on `eth0` in `office` and `workshop`, respectively.
+    An office with 100 hosts and a workshop with 15, counting the router, must share 192.168.40.0/24. Give each the smallest subnet that fits, with addresses on `router` (`eth1`, `eth2`) and on `eth0` of `office` and `workshop`.
 
     `ssh worker-1 ip netns exec router ip -br addr`
-  reach: Both links have their addresses. Now let `office` and `workshop` ping each other through the router, without NAT.
+  reach: Each host knows only its own subnet so far. Let `office` and `workshop` ping each other through the router.
 checks:
   subnets:
     title: Each link has its own subnet of the smallest size
@@ -39,6 +39,11 @@ messages:
 phrases:
   link-addresses: "{host} has {own} and the router {router}"
   overlap: "{one} overlaps {other}"
+milestones:
+  office:
+    gained: The subnet on `eth1` has the right size for the office.
+  workshop:
+    gained: The subnet on `eth2` has the right size for the workshop.
 hints:
   - Add two to each number of hosts, and round up to a power of two. Place the larger subnet first.
   - The office needs 128 addresses, and the workshop 32, because 16 addresses hold only 14 hosts. The router needs no extra routes, but each host does.

@@ -3,14 +3,10 @@ terms:
   - { term: default route, chinese: 默认路由 }
   - { term: CIDR, chinese: 无类别域间路由 }
 steps:
-  masks: |-
-    An office link spans 172.20.4.0 to 172.20.7.255, but two PCs cannot reach the server beyond it. Compare `pc-1`, `pc-2` and `pc-3` and correct them, keeping their addresses and changing no other host.
+  masks, reach: |-
+    The office's link spans 172.20.4.0 to 172.20.7.255, with the gateway 172.20.4.1. Two PCs disagree about that, and cannot reach the server: find out what each believes, and correct it.
 
     `ssh worker-1 ip netns exec pc-2 ip addr`
-  reach: |-
-    Now let every PC reach the other two directly, and all other networks through the gateway 172.20.4.1.
-
-    `ssh worker-1 ip netns exec pc-2 ping -c 1 172.20.9.10`
 checks:
   masks:
     title: Every PC has its address with the office's prefix length

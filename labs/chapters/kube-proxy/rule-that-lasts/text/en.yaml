@@ -1,6 +1,11 @@
 terms:
   - { term: chain, chinese: 链 }
   - { term: hook, chinese: 钩子 }
+steps:
+  blocked: |-
+    `crawler` overloads the Service `search` (10.96.0.81), and a colleague's rule against it vanished from `KUBE-SERVICES`. Block it with an iptables rule on `worker-1` that lasts; it still needs `status` (10.96.0.82), which leads to the same Pod.
+
+    `kubectl exec crawler -- curl -sS -m 2 10.96.0.81`
 checks:
   blocked:
     title: crawler cannot connect to search, even after a sync
@@ -11,13 +16,16 @@ checks:
 messages:
   blocked:
     expected: "`crawler` to stay blocked after a sync and a new endpoint"
-    next: After `sleep 40`, look for your rule in `ssh worker-1 iptables-save`. If it is still there, check in the Network view (under ⋯) which destination the packet has by then.
+    happened: After a sync and a new endpoint, `crawler` reaches `search`.
+    next: After `sleep 40`, look for your rule in `ssh worker-1 iptables-save`. If it is still there, does the packet meet it before or after DNAT?
   open/clients:
     expected: the other Pods to reach `search`
+    happened: Other Pods are now cut off from `search`.
     next: Read your rule in `ssh worker-1 iptables-save`, and check which sources it matches.
   open/services:
     expected: "`crawler` to reach the other Services"
-    next: Call 10.96.0.82 from `crawler`, and check in the Network view (under ⋯) whether your rule can tell the two Services apart.
+    happened: "`crawler` is now cut off from other Services."
+    next: After DNAT, packets for both Services have the same destination. Where can a rule still tell them apart?
 phrases:
   reaches: "{flow} reaches an endpoint at {address}"
 hints:

@@ -3,7 +3,7 @@ terms:
   - { term: node selector, chinese: 节点选择器 }
 steps:
   repaired, neighbour: |-
-    Since a cleanup, some connections from `worker-1` to the Service `shop` (10.96.0.80) fail. Make every connection from both nodes succeed, even after Pods and Services change again.
+    Since a cleanup, some connections from `worker-1` to the Service `shop` (10.96.0.80) fail, but none from `worker-2`. Find out why the nodes disagree, and remove the cause.
 
     `kubectl get pods -n kube-system -o wide`
   fails: Before your repair, kube-proxy ran on `worker-2`, but had stopped on `worker-1`. Two of the four Pods of `shop` were then replaced.

@@ -1,10 +1,14 @@
 terms:
   - { term: load balancing, chinese: 负载均衡 }
 steps:
-  spread, failover: |-
-    In `server`, combine `eth0` and `eth1` into `bond0`, and move 10.30.0.10/24 there. Without changing `storage` (10.30.0.1:873), spread connections to it over both links, each staying on one, and detect link failures within a second.
+  spread: |-
+    `storage` has bonded its two links to `server`, which still uses only `eth0`, so half of the connections fail. In `server`, combine `eth0` and `eth1` into `bond0` with 10.30.0.10/24, and spread connections over both.
 
     `ssh worker-1 ip netns exec server ip -br addr`
+  failover: |-
+    One day a cable will be pulled. Have the bond notice a dead link within a second.
+
+    `ssh worker-1 ip netns exec server cat /proc/net/bonding/bond0`
 checks:
   spread:
     title: The bond spreads connections over both links
@@ -53,6 +57,11 @@ phrases:
   address-on-link: the address is still on {link}
   both-links: a connection that uses both
   one-link: all 16 on {link}
+milestones:
+  created:
+    gained: "`bond0` now exists."
+  joined:
+    gained: "`{name}` has joined the bond."
 hints:
   - Which header fields differ between two connections from the same server to the same port? The bond has to hash those.
   - Use the mode `balance-xor` with the policy `layer3+4`. A link must be down when it joins a bond, and the address must leave `eth0`.

@@ -3,7 +3,7 @@ terms:
   - { term: director, chinese: 调度器（LVS） }
 steps:
   connects: |-
-    `web-1` (10.20.0.11) and `web-2` (10.20.0.12) listen on port 8080, behind `director` (10.20.0.1). Publish them at 198.51.100.80:80 with IPVS in NAT mode, configuring any of these hosts until `client` always connects.
+    Customers need one address for `web-1` (10.20.0.11) and `web-2` (10.20.0.12), which listen on port 8080 behind `director` (10.20.0.1). Publish both at 198.51.100.80:80 with IPVS in NAT mode, and get their replies back to `client`.
 
     `ssh worker-1 ip netns exec client nc -zv -w 1 198.51.100.80 80`
   weights: "`web-1` (10.20.0.11) is the larger server. Give it three connections for each one that `web-2` (10.20.0.12) gets."
@@ -46,6 +46,15 @@ messages:
 phrases:
   no-packet: no packet reaches the director
   no-route: "{host} has no route to the client"
+milestones:
+  virtual:
+    gained: IPVS now has the virtual server.
+  real:
+    gained: "{name} is now a real server in NAT mode."
+  return:
+    gained: "`{name}` now sends its replies to `director`."
+  forwards:
+    gained: "`director` now forwards packets."
 hints:
   - Follow one connection. The request must reach the director, IPVS must choose a server, and the reply must return through the director. The Network view (under ⋯) shows where a packet stops.
   - The director needs the VIP on `eth0`, a virtual server with the scheduler `wrr`, two real servers, and IP forwarding. Each server needs a default route.

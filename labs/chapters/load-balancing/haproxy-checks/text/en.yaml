@@ -2,7 +2,7 @@ terms:
   - { term: health check, chinese: 健康检查 }
   - { term: reverse proxy, chinese: 反向代理 }
 steps:
-  health: The server `web-2` is broken, and returns 500. Edit `proxy.yaml` and press **Apply**, so that HAProxy shares requests equally among servers whose `/ready` succeeds, noticing failures and recoveries within ten seconds.
+  health: "Every second visitor gets an error, because HAProxy still uses the broken `web-2`. Have it check each server's `/ready`: edit `proxy.yaml` and press **Apply**."
   routes: Send paths that begin with `/api/` to the Service `api`, on port 5678. Others, such as `/apiary`, stay with the web servers.
 checks:
   health:

@@ -1,7 +1,7 @@
 terms:
   - { term: reverse proxy, chinese: 反向代理 }
 steps:
-  weights: While both are up, nginx should send four requests to `large:5678` for each one to `small:5678`, and none elsewhere. Edit `proxy.yaml` and press **Apply**, which restarts the proxy.
+  weights: "`large:5678` does all the work, while the weaker `small:5678` is idle. Share the requests four to one: edit `proxy.yaml` and press **Apply**."
   failover: If `large` fails, `small` must take over without errors. Only when both have failed, serve the apology page from `sorry:5678`.
 checks:
   weights:
@@ -18,7 +18,7 @@ messages:
   weights/simulated:
     expected: only directives that the simulation follows
     happened: "This directive is not simulated: {found}."
-    next: Its effect cannot be graded, so use the directives in the chapter.
+    next: Its effect cannot be graded. You need only `upstream`, `server` and `proxy_pass`.
   weights/exact:
     expected: large and small alone in the rotation, in the ratio 4 to 1
     happened: Ten requests looked right, but over many the shares would drift from 4 to 1.

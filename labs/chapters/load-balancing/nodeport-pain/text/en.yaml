@@ -1,6 +1,11 @@
 terms:
   - { term: NodePort, chinese: 节点端口 }
   - { term: Ingress, chinese: 入口规则 }
+steps:
+  wishes/port-80: Four shops each want to be reachable on port 80. A colleague suggests node ports.
+  wishes/balancer: The next idea is a load balancer for each shop. The company has one public address, which the Ingress controller uses.
+  shops: So the shops must share that address. Complete `ingress.yaml` and press **Apply**, so that `tea.example`, `coffee.example`, `cake.example` and `bread.example` each reach the Service of that name.
+  wishes/tea-port, wishes/free-port: "`tea` still has its old node port, 30080."
 predictions:
   wishes:
     ask: What happens when you create each Service?
@@ -28,6 +33,7 @@ messages:
   shops/host:
     expected: a rule for the host {name}.example
     observed: no rule names that host
+    happened: No rule names the host `{name}.example`.
     next: Read the hosts in `kubectl describe ingress shops`. A default backend, or a rule without an exact host, would also serve other names.
   wishes:
     expected: "{row}: {expected}"
@@ -44,10 +50,12 @@ messages:
   shops:
     expected: “{name}” at {name}.example
     observed: "{said} (shops not responding correctly: {count})"
+    happened: A request for `{name}.example` did not reach its shop.
     next: “Not Found” means that no rule matches the host and the path `/`. “Service Unavailable” means that the rule names a Service or port without endpoints. Compare your rules with `shops.yaml`.
   no-class:
     expected: “{name}” at {name}.example
     observed: "{said} (shops not responding correctly: {count})"
+    happened: The controller does not serve `{name}.example`.
     next: "`kubectl get ingress` shows no address, so no controller has accepted it. Compare its CLASS column with `kubectl get ingressclass`."
   ports:
     expected: only ClusterIP Services, apart from tea

@@ -2,11 +2,11 @@ terms:
   - { term: NAT gateway, chinese: NAT 网关 }
 steps:
   racks: |-
-    The new server `srv-2` (10.1.2.10) reaches nothing. Connect it with `srv-1` (10.1.1.10) on port 22, in both directions and without NAT, over the existing links through `tor-2`, `core` and `tor-1`.
+    Rack 2 was cabled yesterday, but its server `srv-2` reaches nothing. Get it through to `srv-1`, by way of `tor-2`, `core` and `tor-1`.
 
     `ssh worker-1 ip netns exec srv-2 nc -zv -w 1 10.1.1.10 22`
   internet: |-
-    From `core`, the path leads through `nat` and `border` to `internet`. Let both servers connect there as 203.0.113.2, while their private addresses stay unreachable from outside.
+    `srv-2` also needs updates from `internet`, beyond `core`, `nat` and `border`. Let it connect there as 203.0.113.2, as `srv-1` does.
 
     `ssh worker-1 ip netns exec srv-2 nc -zv -w 1 198.51.100.7 443`
 checks:

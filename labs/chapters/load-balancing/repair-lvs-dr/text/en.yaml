@@ -7,7 +7,7 @@ steps:
 
     `ssh worker-1 'ip netns exec client nc -zv -w 1 172.30.5.100 80; ip netns exec director ipvsadm -Ln'`
   balanced: |-
-    Make every connection to the VIP succeed by direct routing, with half for each server. This test empties the client's ARP cache, and connects twice.
+    `director` now gets every connection, which uncovers more faults. Have each server handle half of them by direct routing.
 
     `ssh worker-1 'ip -n client neigh flush all; for i in 1 2; do ip netns exec client nc -zv -w 1 172.30.5.100 80; done'`
 checks:

@@ -2,8 +2,8 @@ terms:
   - { term: network model, chinese: 网络模型 }
   - { term: chain, chinese: 链 }
 steps:
-  ready, private: |-
-    `web` responds to other Pods, but never becomes ready. Find out why, and repair that over `ssh worker-1` for any Pod there, without undoing more than you must.
+  ready: |-
+    Since a hardening script ran on `worker-1`, `web` responds to other Pods but never becomes ready. Find out why, and repair the node over `ssh`.
 
     `kubectl describe pod web`
 checks:

@@ -4,11 +4,11 @@ terms:
   - { term: NetworkPolicy, chinese: 网络策略 }
 steps:
   ann: |-
-    `shop`, on the healthy `worker-4`, logs a node's address when `ann` calls. Use `ssh worker-1` to let all Pods there reach others under their own addresses; `vault` must stay isolated.
+    When `ann` calls, `shop` logs a node's address, so it cannot tell its clients apart. Compare `worker-1` with the healthy `worker-4` over `ssh`, and repair it.
 
     `kubectl exec ann -- curl -sI -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP}); kubectl logs shop --tail=1`
   ben: |-
-    `ben` times out when it calls `shop`. Repair `worker-2`, so that any Pod there reaches the Pods of other nodes, without NAT.
+    `ben` times out when it calls `shop`. Find the fault on `worker-2`, and repair it.
 
     `kubectl exec ben -- curl -sS -m 1 $(kubectl get pod shop -o jsonpath={.status.podIP})`
   cem: |-
@@ -129,6 +129,9 @@ facts:
   route: "`worker-2` has no route for 10.244.3.0/24, the Pod CIDR of `worker-4`."
   forwarding: IP forwarding is off on `worker-3`.
   range: "`dan` runs on `worker-5`, with an address from the Pod CIDR of `worker-4`."
+milestones:
+  range:
+    gained: New Pods on `worker-5` will get addresses from its own Pod CIDR.
 hints:
   - Start with `kubectl get pods -o wide` and `kubectl get networkpolicies`. On each client's node, run `iptables -t nat -S POSTROUTING`, `ip route`, `sysctl net.ipv4.ip_forward` and `head -n 20 /etc/cni/net.d/*`.
   - worker-1 has an extra NAT rule, worker-2 lacks a route, worker-3 does not forward, and worker-5 allocates from the range of worker-4.

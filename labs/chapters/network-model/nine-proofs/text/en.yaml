@@ -1,6 +1,41 @@
 terms:
   - { term: network model, chinese: 网络模型 }
   - { term: NAT, chinese: 网络地址转换 }
+steps:
+  proofs/own-ip: |-
+    Test the network model, one principle at a time. `shop` and `cafe` run on `worker-1`, and `guest` on `worker-2`: does a Pod use its node's address?
+
+    `kubectl get pods,nodes -o wide; kubectl exec cafe -- hostname -i`
+  proofs/flat: |-
+    The Pod network is called flat. Find out whether that puts `guest`, on `worker-2`, on a link of `worker-1`.
+
+    `ssh worker-1 ip route`
+  proofs/shared: |-
+    `side` is a second container in the Pod `shop`.
+
+    `kubectl exec shop -c side -- hostname -i`
+  proofs/machine: "`shop` and `cafe` both listen on port 80, on the same node."
+  proofs/pods-see: |-
+    This request passes both nodes. A line of the server's log begins with the source that arrived.
+
+    `kubectl exec guest -- curl -so /dev/null $(kubectl get pod cafe -o jsonpath={.status.podIP}); kubectl logs cafe --tail=1`
+  proofs/nodes-see: |-
+    A node must reach its Pods too, or the kubelet could not probe them.
+
+    `ssh worker-1 curl -so /dev/null $(kubectl get pod cafe -o jsonpath={.status.podIP}); kubectl logs cafe --tail=1`
+  proofs/same-inside: |-
+    Applications often tell their peers where to call them. Is the address that `guest` knows the one that `cafe` logged?
+
+    `kubectl exec guest -- hostname -i`
+  proofs/layers: |-
+    Services are a layer above the Pod network. No Pod has the address 10.96.0.50.
+
+    `kubectl get services,endpointslices`
+  proofs/outside: |-
+    The model promises nothing to clients outside the cluster. This one enters at `worker-2`, but `shop` runs on `worker-1`.
+
+    `curl -so /dev/null worker-2:30080; kubectl logs shop -c web --tail=1`
+  no-nat: A colleague doubts that there is no NAT between Pods. Choose your evidence.
 predictions:
   proofs:
     ask: Which Pod or node does each experiment identify?

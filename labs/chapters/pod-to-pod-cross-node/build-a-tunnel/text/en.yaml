@@ -4,7 +4,7 @@ terms:
   - { term: encapsulation, chinese: 封装 }
 steps:
   reach, vxlan: |-
-    A router drops Pod traffic between `worker-1` (192.168.64.3, Pods 10.244.0.0/24) and `worker-2` (192.168.70.3, Pods 10.244.1.0/24). Over `ssh`, connect both Pod CIDRs through VXLAN, with ID 42, UDP port 4789 and no NAT.
+    A router drops Pod traffic between `worker-1` (192.168.64.3, Pods 10.244.0.0/24) and `worker-2` (192.168.70.3, Pods 10.244.1.0/24). Do Flannel's job over `ssh`: carry it in a VXLAN tunnel, with ID 42 and UDP port 4789.
 
     `kubectl exec near -- ping -c 1 10.244.1.2`
 checks:
@@ -17,7 +17,7 @@ checks:
 messages:
   reach:
     expected: a reply between new Pods
-    happened: Between new Pods, {found}.
+    happened: In a test with new Pods, {found}.
     next: Does each node have an interface that is up, plus a route, neighbor entry and forwarding entry for the other's Pod CIDR?
   reach/nat:
     expected: unchanged Pod addresses
@@ -31,7 +31,16 @@ phrases:
   bypasses: "{node} bypasses that tunnel with {packet}"
   no-vxlan: no VXLAN packet
   tunnel: port {port}, VNI {vni}
+milestones:
+  interface:
+    gained: "`{name}` now has its end of the tunnel."
+  up:
+    gained: The tunnel interface of `{name}` is up.
+  route:
+    gained: "`{name}` now routes the other node's Pods into the tunnel."
+  peer:
+    gained: "`{name}` now has a forwarding entry for the other node."
 hints:
-  - Follow the chapter's two scripts, and decide for each value whether it describes this node or the other one.
+  - Each node needs a VXLAN interface that is up, an `onlink` route to the other Pod CIDR, an `ip neigh` entry for that route's next hop, and a `bridge fdb` entry.
   - "`local` is this node's address, and `dst` is the other node's. The neighbor entry and the forwarding entry both name the MAC address of the other node's tunnel interface."
   - On `worker-1`, begin with `ip link add vxlan0 address 02:00:00:00:00:01 type vxlan id 42 dstport 4789 local 192.168.64.3 dev eth0`, and end with `bridge fdb append 02:00:00:00:00:02 dev vxlan0 dst 192.168.70.3`.

@@ -4,11 +4,11 @@ terms:
   - { term: conflist, chinese: 网络配置列表 }
 steps:
   new-pods: |-
-    Large downloads hang between `worker-1` and `worker-2`. Over `ssh`, fix that for all future Pods at the least cost in throughput, leaving the nodes' interfaces and firewalls alone (`sed -i` edits files).
+    Small downloads work between `worker-1` and `worker-2`, but large ones hang. Find out why over `ssh`, and correct what each node gives its new Pods (`sed -i` edits files).
 
     `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
   download: |-
-    New Pods are right now. Get the same repair to both `client` and `files`, keeping the settings of their Deployments.
+    New Pods are right now, but `client` and `files` started before your repair. Get it to both of them.
 
     `kubectl exec deployment/client -- wget -qO- -T 2 files/large`
 checks:

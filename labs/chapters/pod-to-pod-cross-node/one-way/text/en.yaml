@@ -7,18 +7,15 @@ steps:
     Pod `a` on `worker-1` pings `b` on `worker-2`, and hears nothing. You can `ssh` to the nodes to investigate.
 
     `kubectl exec a -- ping -c 1 $(kubectl get pod b -o jsonpath='{.status.podIP}')`
-  lost/c: |-
-    A ping to `c` on `worker-3` fails too, for another reason.
-
-    `kubectl exec a -- ping -c 1 $(kubectl get pod c -o jsonpath='{.status.podIP}')`
   to-b: |-
-    Pod `a` on `worker-1` cannot ping `b` on `worker-2`. Repair `worker-2` over `ssh`, so that any Pods on these nodes reach each other without NAT.
+    A ping needs a working path in each direction. Repair `worker-2` over `ssh`, so that `a` hears from `b`.
 
     `kubectl exec a -- ping -c 1 $(kubectl get pod b -o jsonpath='{.status.podIP}')`
   to-c: |-
-    `worker-3` has a different fault. Repair it, so that `a` reaches `c` and any other Pod there, again without NAT.
+    `c` does not reply either, but `worker-3` has a different fault. Find it and repair it.
 
     `kubectl exec a -- ping -c 1 $(kubectl get pod c -o jsonpath='{.status.podIP}')`
+  lost/c: Think back to `worker-3` as you found it.
 predictions:
   lost:
     ask: Before your repair, which packet is lost?

@@ -65,7 +65,7 @@ messages:
   protocol:
     expected: all {total} correct
     observed: "{right} correct; you chose {answered} for {row}"
-    next: A ping uses ICMP. Check the chapter's header figure for the protocol that carries VXLAN.
+    next: A ping uses ICMP, and VXLAN travels in UDP.
   mtu:
     expected: "{expected} bytes"
     observed: "{answered}"

@@ -8,7 +8,7 @@ steps:
 
     `ssh worker-1 curl -s localhost:61678/metrics`
   minimum: |-
-    `worker-2` runs just one Pod. Have `aws-node` hold 6 addresses there in total, and take more only to keep 2 free.
+    `worker-2` runs just one Pod, so a burst of new ones would now wait for addresses. Have every node hold at least 6 in total.
 
     `ssh worker-2 curl -s localhost:61678/metrics`
 checks:
@@ -22,13 +22,13 @@ messages:
   spare:
     expected: two more addresses than Pods
     observed: "aws-node on worker-1 reports {found}"
-    happened: "`worker-1` does not have exactly 2 free addresses: {found}."
+    happened: "`worker-1` does not have exactly 2 free addresses."
     next: Use `kubectl -n kube-system set env daemonset/aws-node`. `WARM_ENI_TARGET` counts whole interfaces, so which variable counts addresses?
   minimum:
     expected: six addresses on the quiet node
     observed: "aws-node on worker-2 reports {found}"
-    happened: "The pool of `worker-2` has the wrong size: {found}."
-    next: Which variable in the chapter's table counts used addresses too?
+    happened: The pool of `worker-2` has the wrong size.
+    next: "`WARM_IP_TARGET` counts free addresses, whereas `MINIMUM_IP_TARGET` counts used ones too."
   minimum/growth:
     expected: two free addresses after more Pods start
     observed: "aws-node on worker-2 reports {found}"

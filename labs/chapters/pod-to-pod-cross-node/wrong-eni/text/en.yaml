@@ -4,7 +4,7 @@ terms:
   - { term: source NAT, chinese: 源地址转换 }
 steps:
   reach: |-
-    Since a cleanup on `worker-1`, its newest Pod, `reports`, cannot ping `db`. Over `ssh`, let it reach all of 192.168.0.0/16 with its own address, without replacing Pods or breaking other traffic.
+    Since a cleanup on `worker-1`, its newest Pod, `reports`, cannot ping `db`, although its neighbors can. Find out over `ssh` what they have that it lacks, and restore that.
 
     `kubectl exec reports -- ping -c 1 $(kubectl get pod db -o jsonpath='{.status.podIP}')`
 checks:

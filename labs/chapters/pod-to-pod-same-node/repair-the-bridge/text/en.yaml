@@ -12,7 +12,7 @@ steps:
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.4`
   queue: |-
-    That leaves `queue`. Get `api` to ping it, with every IP address unchanged and nothing hard-coded.
+    `queue` is wired correctly, and still `api` hears nothing from it. Find out why, and repair it.
 
     `ssh worker-1 ip netns exec api ping -c 1 10.6.0.5`
 checks:

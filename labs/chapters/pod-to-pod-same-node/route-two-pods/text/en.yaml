@@ -2,6 +2,15 @@ terms:
   - { term: veth pair, chinese: 虚拟以太网对 }
   - { term: ARP, chinese: 地址解析协议 }
   - { term: route, chinese: 路由 }
+steps:
+  pods: |-
+    Connect two namespaces on `worker-1` as Calico would, without a bridge. On `eth0`, give `front` 10.77.0.5/32 and `back` 10.77.3.9/32, and each a default route through the placeholder gateway 169.254.1.1.
+
+    `ssh worker-1 ip -n front addr`
+  routed: |-
+    No interface has that gateway's address, but the sysctl `net.ipv4.conf.NAME.proxy_arp` lets the node answer for it. Turn that on for `veth-front` and `veth-back`, and have the node route between them.
+
+    `ssh worker-1 ip netns exec front ping -c 1 10.77.3.9`
 checks:
   pods:
     title: Each namespace has its /32 and the placeholder gateway
@@ -15,19 +24,33 @@ checks:
 messages:
   pods/address:
     expected: exactly the /32 address from the task
+    happened: A namespace does not have exactly its one /32 address.
     next: Run `ip -n front addr` and `ip -n back addr`, and compare every address and prefix length with the task.
   pods/gateway:
     expected: a default route through 169.254.1.1
-    next: Run `ip route` in both namespaces. If the kernel refused your gateway, check whether any route puts it on a link.
+    happened: A namespace has no default route through 169.254.1.1.
+    next: The kernel accepts only a gateway that is on a link. `ip route add 169.254.1.1 dev eth0` puts it there.
   routed:
     expected: a reply through the node
+    happened: The ping gets no reply through the node.
     next: Ping, then run `ip -n front neigh`. If the gateway has no MAC address, the node is not answering ARP. Otherwise, try `ip route get` on the node for both addresses.
   routed/nat:
     expected: unchanged addresses for every protocol
+    happened: The node rewrites an address on the way.
     next: Remove your rule from the node's `nat` table. The routes are enough.
   bare:
     expected: no bridge port, no address on the node's ends, and no interface with 169.254.1.1
+    happened: The node now has a bridge port or an address that Calico would not need.
     next: Remove it, and let the node answer for the gateway with proxy ARP.
+milestones:
+  address:
+    gained: "`{name}` now has its address."
+  gateway:
+    gained: "`{name}` now has its default route."
+  arp:
+    gained: The node now answers ARP requests from `{name}`.
+  route:
+    gained: The node now has a route to `{name}`.
 hints:
   - Each namespace needs an address and two routes. For each of them, the node needs one setting and one route.
   - If ARP for 169.254.1.1 gets no reply, proxy ARP is off on that interface. If the packet leaves through the node's `eth0`, the node lacks a route to the namespace.

@@ -62,4 +62,4 @@ messages:
 hints:
   - You need one bridge and two veth pairs. That makes five interfaces, and each one must be brought up.
   - "`ip link add veth1 type veth peer name eth0 netns pod1` creates a pair with one end in pod1. `ip link set veth1 master br0` attaches the other end to a bridge."
-  - Follow wire.sh in the chapter, with pod1 and pod2 in place of red and green and the addresses from the task. Skip `ip netns add`, and finish with `ip netns exec pod1 ping -c 1 10.1.0.3`.
+  - Create a bridge, and for each namespace a veth pair with one end on it. Add the addresses, set every interface up, and finish with `ip netns exec pod1 ping -c 1 10.1.0.3`.

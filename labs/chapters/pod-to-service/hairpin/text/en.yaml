@@ -2,6 +2,13 @@ terms:
   - { term: hairpin, chinese: 发夹 }
   - { term: masquerade, chinese: 地址伪装 }
   - { term: martian packet, chinese: 火星包 }
+steps:
+  returns/with: "`shop` is the only Pod behind the Service 10.96.0.50, and sometimes calls that Service itself. DNAT then sends the packet back to it."
+  repaired: |-
+    To keep real addresses in the logs, a colleague has changed the `nat` table of `worker-1`, and now that call hangs. Find out why, and repair it over `ssh`.
+
+    `kubectl exec shop -- curl -sS -m 2 10.96.0.50`
+  returns/without, others: The colleague's rule exempted all traffic between Pods from masquerading.
 predictions:
   returns:
     ask: The packet returns to shop. What is its source, and what is the result?
@@ -37,9 +44,11 @@ checks:
 messages:
   neighbour/masqueraded:
     expected: shop to see the real addresses of other Pods
+    happened: "`shop` no longer sees the real addresses of other Pods."
     next: Only the connection from a Pod to itself needs masquerading, and kube-proxy has a rule for that. Delete your own rule.
   repaired/replaced:
     expected: the repair to work for a new shop Pod too
+    happened: The call works, but would fail for a Pod that replaces `shop`.
     next: A rule for one address stops working when the Pod is replaced. Let the packet reach kube-proxy's own masquerade rule.
   returns:
     expected: all {total} right
@@ -60,14 +69,17 @@ messages:
   repaired:
     expected: a response to shop from its own Service
     observed: a timeout, with the colleague's rule still in place
+    happened: "`shop` gets no response from its own Service."
     next: Run `ssh worker-1 iptables -t nat -S POSTROUTING`. Which rule does the packet match first, and which does it then never reach?
   repaired/other:
     expected: a response to shop from its own Service
     observed: a timeout, although the colleague's rule is gone
+    happened: The colleague's rule is gone, but the call still times out.
     next: The masquerade rule is not being reached. Check that POSTROUTING still jumps to KUBE-POSTROUTING.
   neighbour:
     expected: a response to client from the Service
     observed: no response
+    happened: "`client` no longer reaches the Service."
     next: A rule that the Service needs is missing. Start over and delete only the colleague's rule.
 phrases:
   new-pod-fails: the new Pod gets no response

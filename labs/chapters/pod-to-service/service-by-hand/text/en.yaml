@@ -3,7 +3,7 @@ terms:
   - { term: hook, chinese: 钩子 }
 steps:
   pods: |-
-    Over `ssh`, use iptables on `worker-1` to publish port 80 of the Pod `web` at 10.200.0.10:8080 (TCP), for all that node's Pods. Keep their source addresses, and redirect nothing else.
+    Do kube-proxy's job on one node. Over `ssh worker-1`, write an iptables rule that sends its Pods' TCP connections for the virtual address 10.200.0.10:8080 to port 80 of the Pod `web`.
 
     `kubectl exec client -- curl -m 2 10.200.0.10:8080`
   node: |-

@@ -2,8 +2,10 @@ terms:
   - { term: destination NAT, chinese: 目标地址转换 }
   - { term: chain, chinese: 链 }
 steps:
-  responds: On `worker-1`, connections to 10.200.0.20:80 enter the `nat` chain `SHOP`. Over `ssh`, send 50% to the Pod `large`, 30% to `medium` and the rest to `small`, all on port 9376.
-  shares: Every connection succeeds. Now give `large` 50%, `medium` 30% and `small` 20%, to within one point; `iptables -t nat -F SHOP` empties the chain for another try.
+  responds, shares: |-
+    Three Pods of different sizes share 10.200.0.20:80, and listen on port 9376. Fill the `nat` chain `SHOP` on `worker-1`, so that `large` gets 50% of the connections, `medium` 30% and `small` 20%.
+
+    `kubectl get pods -o wide`
 checks:
   responds:
     title: Every connection reaches one of the three Pods
@@ -14,12 +16,12 @@ checks:
 messages:
   responds:
     expected: every connection to succeed, and all three Pods to get some
-    happened: "The three Pods do not share all connections: {found}."
-    next: Compare your rules with `kubectl get pods -o wide`. What happens to a connection that no rule takes?
+    happened: A test of the chain found {found}.
+    next: What happens to a connection that no rule takes? `iptables -t nat -F SHOP` empties the chain for another try.
   shares:
     expected: 50% for large, 30% for medium and 20% for small
     happened: Your rules work out to {found}.
-    next: Work through 100 connections. Divide the number that a Pod should get by the number that the earlier rules have left.
+    next: Of 100 connections, divide a Pod's share by what the earlier rules have left. `iptables -t nat -F SHOP` empties the chain for another try.
 phrases:
   failed: a connection that failed
   no-rule: connections that match no rule of SHOP
@@ -27,6 +29,9 @@ phrases:
   can-fail: "{flow} can fail"
   never: "{flow} never goes to {endpoint}"
   share: "{percent}% for {name}"
+milestones:
+  rule:
+    gained: The chain now has a rule for `{name}`.
 hints:
   - You need three DNAT rules. Of 100 connections, how many reach the second rule, and how many of those should it take?
   - If the first rule takes 50 of 100, the second has to take 30 of the remaining 50. The third needs no `statistic` match.

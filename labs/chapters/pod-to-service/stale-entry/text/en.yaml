@@ -2,8 +2,11 @@ terms:
   - { term: connection tracking, chinese: 连接跟踪 }
   - { term: destination NAT, chinese: 目标地址转换 }
 steps:
-  new-flows: An iptables rule on `worker-1` sends UDP for 10.200.0.30:8125 to the Pod `collector-old`. Over `ssh`, send every new flow to `collector-new`, without replacing Pods or moving the running flow of `batch`.
-  shop: "`shop` always sends from the same port, and still reaches `collector-old`. Move its flow to `collector-new`, while that of `batch` stays and every Pod keeps running."
+  new-flows: |-
+    `collector-old` is being replaced, but a rule on `worker-1` still sends it the UDP metrics for 10.200.0.30:8125. Send new flows to `collector-new`, while `batch` finishes its job with the old one.
+
+    `ssh worker-1 iptables -t nat -S PREROUTING`
+  shop: The rule is right, and yet `shop` still reaches `collector-old`. Find out why, and move just that flow.
 checks:
   new-flows:
     title: New flows go to collector-new

@@ -2,11 +2,10 @@ terms:
   - { term: environment variable, chinese: 环境变量 }
   - { term: DNS, chinese: 域名系统 }
 steps:
-  connects: |-
-    `worker` crashes instead of reaching the Services `cache` (port 6379) and `queue` (in the namespace `messaging`). Change its environment in `worker.yaml` and press **Apply**, so that it logs `cache: ok, queue: ok`.
+  connects, follows: |-
+    `worker` crashes instead of reaching the Services `cache` (port 6379) and `queue` (in the namespace `messaging`), whose cluster IPs may change. Read its log, then repair its environment in `worker.yaml` and press **Apply**.
 
     `kubectl logs deployment/worker`
-  follows: Both Services are about to be recreated with other cluster IPs. Keep `worker` reaching them, without a restart.
 checks:
   connects:
     title: The worker starts and reaches both Services
