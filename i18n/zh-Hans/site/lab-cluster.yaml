@@ -598,6 +598,10 @@ subnetDiffers:
   source: m3lmj3
   linted: za4kx5
   text: 有应答，但子网不对
+wantedSource:
+  source: 71cym8
+  linted: 7y6rpm
+  text: 应为 {address}
 seenAs:
   source: cpgmub
   linted: 492r1l

@@ -111,7 +111,7 @@ replayPictures:
 picture:
   view: packets
   diagnosis: false
-  calls: [{ from: pod-1, to: pod-3 }, { from: pod-1, to: pod-2 }]
+  calls: [{ from: pod-1, to: pod-3 }, { from: pod-1, to: pod-2, direct: true }]
 
 checks:
   - id: reach

@@ -13,6 +13,7 @@ interface Call {
   readonly takes?: number;
   readonly keepsSource?: boolean;
   readonly source?: string;
+  readonly direct?: boolean;
   readonly label?: string;
   readonly fails?: boolean;
   readonly after?: readonly string[];
@@ -35,6 +36,7 @@ const call = mapping("A packet that must arrive with its own source address, and
   takes: integer("How many of these must reach this destination.", 1, 40),
   keepsSource: flag("It must keep its source address, although the destination is no Pod."),
   source: text("The source address with which it must arrive after NAT."),
+  direct: flag("It must take no tunnel."),
   command: text("Runs in the sender, with the destination's address for $IP. Defaults to a ping."),
   label: text("What is sent. It is not translated."),
   fails: flag("The task wants it to be stopped."),

@@ -55,7 +55,13 @@ function wrongArrivalOf({ beats }: Trip, way: Way): Fault | undefined {
   const rewrite = beats.filter((beat) => beat.kind === "rewrite").find(({ side }) => side === "source");
   if (rewrite === undefined) return undefined;
   if (way.source === undefined ? !way.keepsSource : way.source === ipOf(rewrite.value)) return undefined;
-  return { leg: "request", at: stationOf(rewrite.at, way), kind: "rewritten", address: ipOf(rewrite.value) };
+  return {
+    leg: "request",
+    at: stationOf(rewrite.at, way),
+    kind: "rewritten",
+    address: ipOf(rewrite.value),
+    wanted: way.source,
+  };
 }
 
 /** The station that stands for a network namespace. The sender's side comes first, because both ends may share a node. */

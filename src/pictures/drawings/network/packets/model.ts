@@ -96,8 +96,8 @@ export type Station = "sender" | "senderNode" | "router" | "receiverNode" | "rec
 export type Cause =
   /** A node had no route to the address, and sent the packet to its default router. */
   | { readonly kind: "astray"; readonly address: string }
-  /** It arrived with this source address instead of the sender's. */
-  | { readonly kind: "rewritten"; readonly address: string }
+  /** It arrived with this source address instead of the `wanted` one, which by default is the sender's. */
+  | { readonly kind: "rewritten"; readonly address: string; readonly wanted?: string | undefined }
   /** It never left, because the sender has the receiver's address too. */
   | { readonly kind: "own"; readonly address: string }
   /** It left through an ENI that does not have its source address. */

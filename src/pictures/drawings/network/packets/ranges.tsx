@@ -24,7 +24,7 @@ export function Ranges({ lanes, ruler, width, height }: Props): ReactNode {
   const head = 2 * LINE + BAR.margin;
   const used = Math.min(height, head + lanes.length * ROW_HEIGHT_MAX);
   const top = (height - used) / 2;
-  const link = { x: ruler.from * width, y: top, width: (ruler.to - ruler.from) * width, height: used };
+  const link = { x: ruler.from * width, y: top + head, width: (ruler.to - ruler.from) * width, height: used - head };
   const rows = rowsOf({ x: 0, y: top + head, width, height: used - head }, lanes.length, 0);
   return (
     <>

@@ -72,7 +72,9 @@ function laneOf(world: World, call: Call, { tunnel, calls }: Options): Lane {
     translation: enis === undefined ? translation : undefined,
     isWaiting: call.later === true,
     isBypass: fault?.kind === "bypassed",
-    isGood: fails ? isStopped(observed) : isDelivered(observed, tunnel),
+    isGood: fails
+      ? isStopped(observed)
+      : isDelivered(observed, tunnel) && !(call.direct === true && outer !== undefined),
   };
 }
 

@@ -2,7 +2,6 @@
 import type { ReactNode } from "react";
 import { Pill } from "../../kit/parts.tsx";
 import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
 import type { LaneLayout } from "./layout.ts";
 import type { Lane } from "./model.ts";
 import { describeAddress, NAT_NAMES } from "./words.ts";
@@ -28,7 +27,7 @@ export function TranslatedAddress({ lane: { translation }, layout: { xs, gap, tr
         room={left - ARROW_WIDTH}
         ink={INK.act}
       />
-      <Text x={x} y={y} text="→" room={2 * ARROW_WIDTH} font="bold" ink={INK.cable} />
+      <path d={`M${x - 6} ${y}h12m-5 -4l5 4l-5 4`} fill="none" stroke={INK.cable} strokeWidth={2} />
       <Pill
         x={x + gap.width / 2}
         y={y}

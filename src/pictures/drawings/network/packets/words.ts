@@ -10,7 +10,11 @@ function faultLines(fault: Fault): readonly string[] {
     case "astray":
       return [labClusterText.noRouteTo({ address: fault.address }), labClusterText.astray()];
     case "rewritten":
-      return [labClusterText.rewritten()];
+      return [
+        fault.wanted === undefined
+          ? labClusterText.rewritten()
+          : labClusterText.wantedSource({ address: fault.wanted }),
+      ];
     case "own":
       return [labClusterText.ownAddress(), labClusterText.bothHave({ address: fault.address })];
     case "elsewhere":
