@@ -769,14 +769,14 @@ sequence/simplified.0:
   linted: irknej
   text: 每次写入还要经过认证、鉴权和准入，这里的步骤省略了它们。
 ten-broken-pods/task:
-  source: jgwhft
-  linted: 0705kx
+  source: mbzkll
+  linted: 4zx39r
   text: |-
     # 诊断十个有故障的 Pod
 
     `broken.yaml` 在十个命名空间中各定义了一个名为 `app` 的 Pod，每个都有一处故障。点击“**提交配置**”并阅读输出，再用 `kubectl get pods -A -o wide` 和 `kubectl describe` 排查。
 
-    记下每个 Pod 卡在哪个阶段，然后改正有问题的配置，让十个 Pod 都运行各自的应用，并在一分钟内就绪。提交修改后的清单之前，要先删除对应的 Pod。
+    记下每个 Pod 卡在哪个阶段，然后改正有问题的配置，让十个 Pod 都运行各自的应用，并在一分钟内就绪。点击“**提交配置**”会重建这些 Pod。
 
     镜像的启动命令是 `web-app`，它通过 `/ready` 报告是否就绪，不需要 Init 容器做任何准备。
 ten-broken-pods/steps.admission:

@@ -1,5 +1,5 @@
 schema: workbook.lab/v2
-version: 3
+version: 4
 seed: 232
 answer: files
 kind: fault injection
@@ -15,6 +15,7 @@ setUp:
   - kubectl wait --for=condition=Ready node/worker-1 node/worker-2 --timeout=60s
 # The API server refuses some Pods of the starter, which must not end the grade.
 apply:
+  - kubectl delete pods -A --field-selector metadata.name=app --now
   - kubectl apply -f broken.yaml || true
 mayChange: [ConfigMap fig/settings, Node worker-*]
 durationSeconds: 60
@@ -29,7 +30,6 @@ predictions:
         kind: choice
         options: [admission, scheduling, volumes, network, image, init, start, readiness]
 
-picture: none
 checks:
   - id: stages
     points: 5
