@@ -214,12 +214,12 @@ move-the-settings/steps.currency:
   linted: 56o7w0
   text: 这个 Deployment 要部署到多个国家，各用各的货币。在 `shop.yaml` 中添加 ConfigMap `shop-config`，键为 `CURRENCY`，改成从它读取环境变量，再点击“**提交配置**”。
 move-the-settings/steps.password:
-  source: yqnejv
-  linted: 9oc36a
+  source: ze2y75
+  linted: ydrnkz
   text: |-
     这个文件马上要提交到版本库，里面却还写着密码。改成从现有的 Secret `shop-db` 读取 `DB_PASSWORD`。
 
-    `kubectl describe secret shop-db`
+    `kubectl get secret shop-db -o yaml`
 move-the-settings/checks.currency.title:
   source: 5g7pg9
   linted: 42qgsm

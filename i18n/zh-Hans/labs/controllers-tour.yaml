@@ -1168,33 +1168,33 @@ wake-them/checks.daemon-set.title:
   linted: dxn56p
   text: DaemonSet 控制器创建了 Pod
 wake-them/checks.daemon-set.proves:
-  source: toxnw7
-  linted: lz4yph
-  text: 它为每个符合条件的节点创建一个 Pod。
+  source: dtg33p
+  linted: aeptuj
+  text: DaemonSet 控制器为每个符合条件的节点创建一个 Pod。
 wake-them/checks.cron-job.title:
   source: ad9mic
   linted: arym75
   text: CronJob 控制器创建了 Job
 wake-them/checks.cron-job.proves:
-  source: zlstq5
-  linted: gz40f3
-  text: 每到时间表规定的时刻，它就创建一个 Job。
+  source: d8e8cs
+  linted: 6dvid3
+  text: 每到预定时间，CronJob 控制器就创建一个 Job。
 wake-them/checks.garbage-collector.title:
   source: tjmf9j
   linted: kklgv7
   text: 垃圾回收器删除了对象
 wake-them/checks.garbage-collector.proves:
-  source: kqqngu
-  linted: vnbokd
-  text: 它会删除属主已不存在的对象。
+  source: 563nka
+  linted: okdovq
+  text: 属主不存在的对象由垃圾回收器删除。
 wake-them/checks.namespace.title:
   source: a5zc4c
   linted: 9010ec
   text: 命名空间控制器处理了被删除的命名空间
 wake-them/checks.namespace.proves:
-  source: avi195
-  linted: nkc6gi
-  text: 它先删除其中的内容，之后命名空间才会移除。
+  source: ec3pcr
+  linted: 46irz6
+  text: 命名空间控制器先清空其中的对象，命名空间随后才会删除。
 wake-them/checks.shop-open.title:
   source: nhtkan
   linted: ncgso5

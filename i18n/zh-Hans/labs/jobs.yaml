@@ -293,7 +293,7 @@ overlapping-backups/task:
     修改 `backup.yaml`，保证同一时间只有一个备份在运行。备份偶尔会卡死，不能让它一直挡着后面的备份，所以 Job 运行满 3 分钟就要判为失败。
 
     点击“**提交配置**”会重建 CronJob。执行 `sleep 240`，然后再次列出 Job。
-overlapping-backups/steps.alone:
+overlapping-backups/steps.alone, finishes:
   source: kh1u8y
   linted: k2wt3l
   text: |-

@@ -665,10 +665,14 @@ kept-connections/task:
     `quotes.yaml` 中的注释说明了应用停止时的各项设置。修改 Pod 的停止方式，使 `kubectl rollout restart deployment/quotes` 不丢任何请求，并且旧 Pod 在 90 秒内消失，不会收到 SIGKILL。
 
     测试会在有流量的情况下执行一次滚动更新。
-kept-connections/steps.billing, visitors, clean-exit:
-  source: zrn5bd
-  linted: ht8y7v
-  text: 客户端 `billing` 的请求要耗时 4 秒，每次滚动更新都会断掉几个。先点击“**提交配置**”观察一次测试，再调整 Pod 的停止方式，做到正常退出、不丢请求。
+kept-connections/steps.billing:
+  source: eurjsl
+  linted: l21gdo
+  text: 客户端 `billing` 的请求要耗时 4 秒，每次滚动更新都会断掉几个。先点击“**提交配置**”观察一次测试，再调整 Pod 的停止方式，做到一个请求都不丢。
+kept-connections/steps.visitors, clean-exit:
+  source: dpuzrb
+  linted: 7vy5pu
+  text: 旧 Pod 还必须在 90 秒内退出，且不能靠 SIGKILL。每个请求都新建连接的 `visitors` 也不能丢请求。
 kept-connections/checks.billing.title:
   source: 9hclgz
   linted: auihkl

@@ -51,3 +51,6 @@ picture:
     after:
       - kubectl patch configmap database -p '{"data":{"DURATION":"86400"}}'
     withinSeconds: *withinSeconds
+
+replies:
+  harms: [finishes, finishes/schedule]

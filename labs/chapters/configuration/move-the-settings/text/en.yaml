@@ -6,7 +6,7 @@ steps:
   password: |-
     The file is about to go into version control, with a password in it. Take `DB_PASSWORD` from the existing Secret `shop-db` instead.
 
-    `kubectl describe secret shop-db`
+    `kubectl get secret shop-db -o yaml`
 checks:
   currency:
     title: CURRENCY comes from the ConfigMap

@@ -48,16 +48,16 @@ checks:
     proves: One controller's output is often another controller's input.
   daemon-set:
     title: The DaemonSet controller created a Pod
-    proves: It creates one Pod for each eligible node.
+    proves: The DaemonSet controller creates one Pod for each eligible node.
   cron-job:
     title: The CronJob controller created a Job
-    proves: It creates a Job whenever the schedule is due.
+    proves: The CronJob controller creates a Job whenever the schedule is due.
   garbage-collector:
     title: The garbage collector deleted an object
-    proves: It deletes objects whose owners no longer exist.
+    proves: The garbage collector deletes objects whose owners no longer exist.
   namespace:
     title: The namespace controller processed a deleted namespace
-    proves: It deletes the contents, after which the namespace is removed.
+    proves: The namespace controller deletes the contents, after which the namespace is removed.
   shop-open:
     title: The Deployment shop still has two ready Pods
     proves: Your experiments did not disturb the application.

@@ -1,5 +1,5 @@
 steps:
-  alone: |-
+  alone, finishes: |-
     A backup starts every minute, but now takes 80 seconds, so two at once slow the database down. Change `backup.yaml` so that they run one at a time, and press **Apply**.
 
     `kubectl get jobs`

@@ -2,7 +2,8 @@ terms:
   - { term: keep-alive, chinese: 长连接 }
   - { term: grace period, chinese: 宽限期 }
 steps:
-  billing, visitors, clean-exit: Every rollout cuts off some of the 4-second requests from the client `billing`. Press **Apply** to watch a test run, then change how the Pods stop, so that they exit cleanly and lose no request.
+  billing: Every rollout cuts off some of the 4-second requests from the client `billing`. Press **Apply** to watch a test run, then change how the Pods stop, so that it loses none.
+  visitors, clean-exit: The old Pods must also be gone within 90 seconds, without SIGKILL. And `visitors`, who open a connection for each request, must lose none.
 checks:
   billing:
     title: The client that keeps its connections loses no request
