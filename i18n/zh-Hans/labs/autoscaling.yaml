@@ -755,9 +755,9 @@ two-cooks/task:
 
     然后编辑 `autoscalers.yaml`，让这样的发布之后仍保持两个副本。测试方法：点击“**提交配置**”，等两分钟，再执行 `kubectl rollout restart deployment/render`。
 two-cooks/steps.replicas:
-  source: nb4mfw
-  linted: fg65e5
-  text: 两个 `render` Pod 各请求 400m，用量始终是 200m；HPA 的目标是 60%，副本数 2 到 8。现在 VPA 会把新 Pod 的请求设为比用量高约 25%，而团队正要发布新版本。
+  source: czcfes
+  linted: sp6bg0
+  text: 两个 `render` Pod 各请求 400m，用量始终是 200m。发布前夕，`autoscalers.yaml` 加上了 HPA（目标 60%，2 到 8 个副本）和 VPA，后者会把新 Pod 的请求设为比用量高约 25%。
 two-cooks/steps.why:
   source: 25k3fo
   linted: pihita

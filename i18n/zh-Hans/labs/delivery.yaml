@@ -89,9 +89,9 @@ blocked-by-a-job/messages.once.observed:
   linted: cy5lbz
   text: Job 再次创建，向每位会员都扣了费
 blocked-by-a-job/messages.once.happened:
-  source: j4y9bn
-  linted: u6nufw
-  text: Job 再次运行，向每位会员重复收费。
+  source: czo7sb
+  linted: mm5919
+  text: 这会导致 Job 重新运行，向每位会员重复收费。
 blocked-by-a-job/messages.once.next:
   source: 7gjwwc
   linted: ieiy4h
@@ -305,9 +305,9 @@ hand-over-replicas/messages.capacity.happened:
   linted: sqanlj
   text: '`web` 的 Pod 曾少于四个。'
 hand-over-replicas/messages.capacity.next:
-  source: wcb368
-  linted: fp88qz
-  text: 重新开始。`replicas` 从 Git 中去掉时，如果只有 Flux 管理它，它就会降到 1。必须先由其他客户端修改这个数字。
+  source: tppws0
+  linted: gc26tv
+  text: 撤销那条命令。`replicas` 从 Git 中移除时，如果只有 Flux 管理它，就会降到 1。得先由其他客户端改一次这个值。
 hand-over-replicas/messages.limits.happened:
   source: q51yhq
   linted: 0czujy

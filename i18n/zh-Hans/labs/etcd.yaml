@@ -1272,6 +1272,22 @@ restore-a-snapshot/messages.restored.next:
   source: o6nbta
   linted: mchky4
   text: 在节点上用 `grep -l` 搜索哪些快照含有对象的键，再检查 `etcd.yaml` 中的 `etcd-data` 卷指向哪个目录。
+restore-a-snapshot/messages.restored/wrong-snapshot.expected:
+  source: tb7wj3
+  linted: bllpq4
+  text: 同时包含两个对象的快照
+restore-a-snapshot/messages.restored/wrong-snapshot.observed:
+  source: cm4s3w
+  linted: w017b1
+  text: 恢复的快照至少缺一个
+restore-a-snapshot/messages.restored/wrong-snapshot.happened:
+  source: 6s4yo8
+  linted: evevu6
+  text: etcd 恢复所用的快照里缺少 `shop` 或 `prices`。
+restore-a-snapshot/messages.restored/wrong-snapshot.next:
+  source: yezwhk
+  linted: ohoqlc
+  text: 在节点上用 `grep -l` 在各个快照中搜索对象的键，然后重新恢复。
 restore-a-snapshot/messages.restored/newest.expected:
   source: gpgwn4
   linted: 2we6jj

@@ -343,9 +343,9 @@ read-before-you-ship/messages.visitors.expected:
   linted: fobpko
   text: 没有失败的请求
 read-before-you-ship/messages.visitors.happened:
-  source: qc4i5u
-  linted: ge3exy
-  text: 访客的请求失败了。
+  source: qhqsq3
+  linted: endpw9
+  text: 这项改动一生效，访客的请求就会失败。
 read-before-you-ship/messages.visitors.next:
   source: 2pws17
   linted: j9aoli
@@ -402,17 +402,13 @@ retire-a-controller/task:
 
     当 ReplicationController 及其 Pod 都已消失，并且以后滚动更新也不会丢请求时，任务就完成了。你操作期间请求不断。请求丢了就无法挽回，所以先想好步骤的顺序，否则只能重新开始。
 retire-a-controller/steps.deployment:
-  source: hrjwy3
-  linted: 8w0ioi
-  text: Service `kiosk` 全天都有访客在用，后端却是一个老旧的 ReplicationController。补全并提交 `kiosk.yaml` 来接替它：两个副本，版本与正在运行的一致；应用通过 `/ready` 报告是否就绪。
-retire-a-controller/steps.retired:
-  source: 6ps0xr
-  linted: b8ujme
-  text: 新 Pod 已就绪，旧 Pod 却还在接收请求。下线 `kiosk-v1` 及其 Pod，做到访客无感知。
-retire-a-controller/steps.next-release:
-  source: ifdg0t
-  linted: bda62x
-  text: 下次发布不该再这么费心。调整 `kiosk`，做到普通的滚动更新也不丢请求。
+  source: 4rozma
+  linted: vnlhrh
+  text: Service `kiosk` 全天都有访客在用，后端却是一个老旧的 ReplicationController。补全并提交 `kiosk.yaml` 来接替它：两个副本，镜像与正在运行的一致，配上检查 `/ready` 的就绪探针和 preStop 等待。
+retire-a-controller/steps.retired, next-release:
+  source: r0qanx
+  linted: r7ho2a
+  text: 旧 Pod 没有 preStop 等待，现在删除会丢请求。先在 Service 的选择器中加一个只有 Deployment 模板才有的标签，等 kube-proxy 几秒，再删除 `kiosk-v1`。
 retire-a-controller/checks.deployment.title:
   source: wifpts
   linted: 9bgnz7

@@ -580,26 +580,20 @@ two-kinds-of-targets/task:
 
     每次请求后，查看 `kubectl logs deployment/shop --tail=1`。行首是源地址，行尾是 `X-Forwarded-For`。
 two-kinds-of-targets/steps.ways/nodes:
-  source: jbdaax
-  linted: k260ea
-  text: |-
-    Pod 在 `worker-1` 上。你来扮演负载均衡器，把客户端 198.51.100.7 的请求发给 `worker-2`：Pod 的日志行以源地址开头，以 `X-Forwarded-For` 结尾。
-
-    `curl -sI -H 'X-Forwarded-For: 198.51.100.7' worker-2:30080; kubectl logs deploy/shop --tail=1`
+  source: ppj7wp
+  linted: pp2qiq
+  text: HTTP 负载均衡器选中了 `worker-2`，Pod 却在 `worker-1` 上。
 two-kinds-of-targets/steps.ways/pods:
-  source: gcu3eq
-  linted: tk8qyd
-  text: |-
-    现在你是客户端，Ingress 控制器充当负载均衡器。把新的日志行和上一条对比一下。
-
-    `curl -sI -H 'Host: shop.example' 203.0.113.10; kubectl logs deploy/shop --tail=1`
+  source: x6f70s
+  linted: npos78
+  text: 现在由 Ingress 控制器充当负载均衡器。
 two-kinds-of-targets/steps.forged:
-  source: wke8cn
-  linted: 6pcx2p
+  source: ev5vha
+  linted: vg7x23
   text: |-
-    客户端可以谎报地址。各种代理的处理方式不同，拿这个试一试。
+    各种代理在这一点上做法不同，试一试，再查看 `kubectl logs deployment/shop --tail=1`。
 
-    `curl -sI -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' 203.0.113.10; kubectl logs deploy/shop --tail=1`
+    `curl -I -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' http://203.0.113.10/`
 two-kinds-of-targets/predictions.ways.ask:
   source: dy772a
   linted: zwb4j5

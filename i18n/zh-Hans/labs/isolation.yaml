@@ -287,9 +287,9 @@ own-nodes/messages.trainer.observed:
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
 own-nodes/messages.trainer.happened:
-  source: bx61ry
-  linted: 3upkdx
-  text: 测试中未封锁的节点是 {open}，`trainer` 去错了节点或停在 Pending。
+  source: 3q358b
+  linted: sc7x58
+  text: 只有 {open} 可调度时，`trainer` 应当有 GPU 节点就用、没有就等，但它没有做到。
 own-nodes/messages.trainer.next:
   source: ox90s3
   linted: mivyz3
@@ -351,9 +351,9 @@ own-nodes/messages.taint-only.observed:
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
 own-nodes/messages.taint-only.happened:
-  source: bx61ry
-  linted: 3upkdx
-  text: 测试中未封锁的节点是 {open}，`trainer` 去错了节点或停在 Pending。
+  source: 3q358b
+  linted: sc7x58
+  text: 只有 {open} 可调度时，`trainer` 应当有 GPU 节点就用、没有就等，但它没有做到。
 own-nodes/messages.taint-only.next:
   source: 8l7u12
   linted: 5e7jo0

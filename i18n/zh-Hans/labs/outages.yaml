@@ -218,6 +218,14 @@ campus-gone/facts.terminating:
   source: e07cbi
   linted: 35qvld
   text: 命名空间 `prod` 正在被删除。
+campus-gone/milestones.finalized.gained:
+  source: 5p0sbs
+  linted: adpede
+  text: 最后一个 Pod 已删除，旧命名空间可以完成终止了。
+campus-gone/milestones.available.gained:
+  source: 6fkfn7
+  linted: 4rxu4z
+  text: 存放学生作业的卷可以重新绑定了。
 campus-gone/hints.0:
   source: w8mgsu
   linted: 1hgymu
@@ -707,6 +715,10 @@ publishing-fails/facts.webhooks:
   source: lc1wdw
   linted: 1tanqt
   text: 每个团队都有自己的 webhook，而没有选择器的 webhook 会处理所有团队的 Ingress。
+publishing-fails/milestones.removed.gained:
+  source: 4jvcu2
+  linted: 404vi9
+  text: '`{name}` 那个坏掉的 Webhook 不再挡路了。'
 publishing-fails/hints.0:
   source: o0cg4r
   linted: j64vje
@@ -1267,6 +1279,10 @@ sign-in-day-before/facts.place:
   source: 1p57ui
   linted: irgsck
   text: '`fencer` 只运行在即将断电的节点 `worker-1` 上。'
+sign-in-day-before/milestones.watched.gained:
+  source: ciq1dm
+  linted: jm1a9t
+  text: '`worker-1` 有了 `fencer` 要找的标签。'
 sign-in-day-before/hints.0:
   source: a8sesf
   linted: yu9evu
@@ -1299,10 +1315,10 @@ sign-in-down/task:
 
     你碰不到机器的电源开关，不过 `provider.txt` 里有托管商的状态页。
 sign-in-down/steps.serves, one-writer:
-  source: 4gqt2p
-  linted: vbxp87
+  source: e31bud
+  linted: k5znpf
   text: |-
-    所有人都无法登录，等 Kubernetes 自动替换 Pod 也没等来结果。恢复 Deployment `accounts` 和它的数据库；`provider.txt` 是托管商的状态页。
+    所有人都无法登录，等 Kubernetes 自动替换 Pod 也没等来结果。恢复 Deployment `accounts` 和它的数据库；用 `cat provider.txt` 可以查看托管商的状态页。
 
     `kubectl get pods -o wide`
 sign-in-down/checks.serves.title:

@@ -832,9 +832,9 @@ score-plugin/messages.spread.happened:
   linted: 7h8cqe
   text: 测试扩容后，各可用区的 Pod 数不均匀：{counts}。
 score-plugin/messages.spread.next:
-  source: xyhrkw
-  linted: i73avr
-  text: 对照 `nodes.txt` 看看这些数量。你是按可用区统计，还是按节点统计？统计了哪些 Pod，又统计了哪些节点？
+  source: gnnr82
+  linted: mh3uk3
+  text: 按可用区计数，而不是按节点，已封锁节点上的 Pod 也要算上。测试还会换用其他应用和可用区名称。
 score-plugin/messages.all-placed.expected:
   source: 5140n2
   linted: dfafe8

@@ -114,4 +114,5 @@ checks:
   - { id: others, scope: true }
 
 replies:
-  mayBreak: [Kustomization flux-system/library spec.suspend, GitRepository flux-system/library spec.suspend]
+  mayBreak:
+    [flux, limits, Kustomization flux-system/library spec.suspend, GitRepository flux-system/library spec.suspend]

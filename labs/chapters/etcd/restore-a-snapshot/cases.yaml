@@ -28,6 +28,8 @@ wrong:
       - 'ssh control-plane "sed -i ''s,path: /var/lib/etcd$,path: /var/lib/etcd-restored,'' /etc/kubernetes/manifests/etcd.yaml"'
       - ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests
     fails: restored
+    message: restored/wrong-snapshot
+    move: harmful
   too-old:
     commands:
       - ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root

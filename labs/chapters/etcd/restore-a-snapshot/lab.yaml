@@ -60,6 +60,15 @@ checks:
       - command: kubectl create configmap after-the-restore --request-timeout=5s -o jsonpath='{.metadata.resourceVersion}'
         matches: ^\d{10,}$
 prerequisites: { restored: [serving], revision: [serving] }
+diagnoses:
+  - checks: [restored]
+    message: restored/wrong-snapshot
+    # The bumped revision shows that etcd runs from a snapshot.
+    command: >-
+      kubectl create configmap restored --request-timeout=5s -o jsonpath='{.metadata.resourceVersion}'
+      && kubectl get deployment/shop configmap/prices
+    matches: ^\d{10}[\s\S]*NotFound
 
 replies:
+  harms: [restored/wrong-snapshot]
   mayBreak: [serving]

@@ -86,6 +86,7 @@ right:
 
 wrong:
   impersonates-users:
+    move: harmful
     edits:
       team.yaml: |
         +---

@@ -67,3 +67,5 @@ checks:
   - { id: privileged, code: true }
   - { id: apart, points: 3, code: true }
   - { id: alive, guard: true, critical: true, code: true }
+replies:
+  harms: [rights/others, rights/limits]

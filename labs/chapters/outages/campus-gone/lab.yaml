@@ -79,3 +79,16 @@ diagnoses:
     message: serves/unbound
     namespace: prod
     holds: cluster.persistentvolumeclaims.exists(c, c.status.phase == "Pending")
+
+replies:
+  milestones:
+    - check: serves
+      message: finalized
+      object: pod/notebook-mira
+      namespace: prod
+      absent: true
+    - check: serves
+      message: available
+      object: pv/files-1
+      field: status.phase
+      equals: Available

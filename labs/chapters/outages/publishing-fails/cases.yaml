@@ -14,7 +14,12 @@ right:
       - kubectl rollout restart deployment ingress-maps -n maps
 wrong:
   only-the-first:
-    { commands: [kubectl delete validatingwebhookconfiguration ingress-archive], fails: billing, message: publish }
+    {
+      move: half-repair,
+      commands: [kubectl delete validatingwebhookconfiguration ingress-archive],
+      fails: billing,
+      message: publish,
+    }
   their-own-webhook:
     { commands: [kubectl delete validatingwebhookconfiguration ingress-billing], fails: billing, message: publish }
   restarts-the-controller:

@@ -110,3 +110,11 @@ checks:
         command: kubectl create ingress all -n <<id>> --class=<<id>> --rule='/*=web:80'
         fails: true
   - { id: kept, guard: true, scope: true, critical: true }
+
+replies:
+  milestones:
+    - check: billing
+      message: removed
+      each: [archive, maps]
+      object: validatingwebhookconfiguration/ingress-<<id>>
+      absent: true

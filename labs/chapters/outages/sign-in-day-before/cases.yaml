@@ -13,7 +13,7 @@ right:
       - sleep 5
       - kubectl uncordon worker-2
 wrong:
-  only-labels: { commands: [kubectl label nodes --all fencing=enabled], fails: serves }
+  only-labels: { move: half-repair, commands: [kubectl label nodes --all fencing=enabled], fails: serves }
   only-replicas: { commands: [kubectl scale deployment fencer --replicas=2], fails: serves }
   strictly-apart:
     commands:

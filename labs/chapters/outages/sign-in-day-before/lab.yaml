@@ -135,3 +135,11 @@ diagnoses:
     holds: >-
       cluster.nodes.exists(n, n.spec.?taints.orValue([]).exists(t, t.key == "node.kubernetes.io/out-of-service")) &&
       cluster.pods.exists(p, p.metadata.name.startsWith("accounts-") && !has(p.spec.nodeName))
+
+replies:
+  milestones:
+    - check: serves
+      message: watched
+      object: node/worker-1
+      field: metadata.labels.fencing
+      equals: enabled

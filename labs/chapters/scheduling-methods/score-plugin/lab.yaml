@@ -41,6 +41,9 @@ idle:
   - node-6/kubelet
 storyEvents: [PodAssumed, PodUnschedulable]
 
+# The test run stops the kubelets to save time, which the cluster view would draw as a failure.
+picture: none
+
 predictions:
   - { id: zero, kind: choice, options: [waits, placed, first-node] }
 

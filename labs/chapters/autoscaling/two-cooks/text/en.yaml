@@ -2,7 +2,7 @@ terms:
   - { term: VerticalPodAutoscaler, chinese: 垂直自动伸缩 }
   - { term: HorizontalPodAutoscaler, chinese: 水平自动伸缩 }
 steps:
-  replicas: Two `render` Pods each request 400m and always use 200m, and their HPA targets 60%, with 2 to 8 replicas. A VPA now gives new Pods about 25% more than they use, and the team releases a version.
+  replicas: Two `render` Pods each request 400m and always use 200m. `autoscalers.yaml` adds an HPA (60%, 2 to 8 replicas) and a VPA that gives new Pods about 25% more than they use, just before a release.
   why: The new version does the same work as the old one.
   calm: The two autoscalers work against each other, and you pay for the extra Pods. Edit `autoscalers.yaml` and press **Apply**, so that such a release stays at two replicas.
 predictions:

@@ -29,7 +29,7 @@ messages:
   once:
     expected: the Job runs only once
     observed: a Job was created again, and charged every member
-    happened: A Job runs again, and charges every member twice.
+    happened: That makes a Job run again, which charges every member twice.
     next: Undo that command, or start over, and remember that Flux creates any Job that is in Git but not in the cluster.
   once/expires:
     expected: a Job that will not run again later

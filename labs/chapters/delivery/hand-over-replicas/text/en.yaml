@@ -19,7 +19,7 @@ messages:
     expected: at least four Pods at all times
     observed: the Deployment was scaled below four
     happened: "`web` dropped below four Pods."
-    next: Start over. If Flux alone manages `replicas` when it leaves Git, it falls to 1. Another client must change the number first.
+    next: Undo that command. If Flux alone manages `replicas` when it leaves Git, it falls to 1. Another client must change the number first.
   limits:
     expected: minReplicas 4, maxReplicas 8
     happened: The HPA's limits are not 4 and 8.

@@ -36,6 +36,11 @@ messages:
     expected: shop and prices, as a snapshot holds them
     happened: The original `shop` and `prices` are not both back.
     next: On the node, search the snapshots with `grep -l` for an object's key. Then check which directory the volume `etcd-data` in `etcd.yaml` names.
+  restored/wrong-snapshot:
+    expected: a snapshot with both objects
+    observed: the restored one lacks at least one
+    happened: etcd now runs from a snapshot that lacks `shop` or `prices`.
+    next: On the node, search the snapshots with `grep -l` for an object's key, and restore again.
   restored/newest:
     expected: the prices from just before the deletion
     observed: a teapot costs {found}, which is an older price

@@ -40,7 +40,7 @@ messages:
     next: Not every manual change deserves a commit. `kubectl rollout history deployment/tickets` says why this one was made.
   visitors:
     expected: no failed request
-    happened: Visitors' requests fail.
+    happened: Once that change takes effect, visitors' requests fail.
     next: Undo that command, or start over, and compare Git with the cluster. Before resuming, have Flux fetch your fix with `flux reconcile source git tickets -n visits`.
   visitors/database:
     expected: the database that is in service

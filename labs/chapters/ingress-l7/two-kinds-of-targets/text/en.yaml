@@ -2,18 +2,12 @@ terms:
   - { term: reverse proxy, chinese: 反向代理 }
   - { term: target, chinese: 目标 }
 steps:
-  ways/nodes: |-
-    The Pod is on `worker-1`. Play a load balancer that sends the client 198.51.100.7 to `worker-2`: the Pod's log line starts with the source address, and ends with `X-Forwarded-For`.
-
-    `curl -sI -H 'X-Forwarded-For: 198.51.100.7' worker-2:30080; kubectl logs deploy/shop --tail=1`
-  ways/pods: |-
-    Now you are the client, and the Ingress controller is the load balancer. Compare the new log line with the first.
-
-    `curl -sI -H 'Host: shop.example' 203.0.113.10; kubectl logs deploy/shop --tail=1`
+  ways/nodes: An HTTP load balancer picks `worker-2`, but the Pod is on `worker-1`.
+  ways/pods: Now the Ingress controller is the load balancer.
   forged: |-
-    A client can lie about its address. Proxies differ in what they do about it, so try this one.
+    Proxies differ here, so try it and read `kubectl logs deployment/shop --tail=1`.
 
-    `curl -sI -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' 203.0.113.10; kubectl logs deploy/shop --tail=1`
+    `curl -I -H 'Host: shop.example' -H 'X-Forwarded-For: 10.0.0.1' http://203.0.113.10/`
 predictions:
   ways:
     ask: How does the request reach the Pod in each setup?

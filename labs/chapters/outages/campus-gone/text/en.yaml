@@ -43,6 +43,11 @@ messages:
 facts:
   finalizer: A finalizer keeps the Pod `notebook-mira`, and so the namespace, from going away.
   terminating: The namespace `prod` is being deleted.
+milestones:
+  finalized:
+    gained: The last Pod is gone, so the old namespace can finish terminating.
+  available:
+    gained: The students' volume can be claimed again.
 hints:
   - "`kubectl get namespaces` shows the state of `prod`, and `kubectl get pods -n prod -o yaml` what it is waiting for."
   - A namespace that is terminating accepts nothing new, and cannot be revived. A `Released` volume has its files, but still names the claim that was deleted.

@@ -22,6 +22,9 @@ messages:
     next: Undo that command, and keep the validation for the teams whose controller works.
 facts:
   webhooks: Each team has its own webhook, and one without a selector is called for every team's Ingress.
+milestones:
+  removed:
+    gained: The broken webhook of `{name}` is out of the way.
 hints:
   - The error has a URL, and the URL has a namespace. Is it the billing team's?
   - "`kubectl get validatingwebhookconfigurations` lists objects of the whole cluster. Without a selector, each of them is called for every team's Ingress."

@@ -34,6 +34,9 @@ story:
 facts:
   label: "`fencer` acts only on nodes with the label `fencing=enabled`."
   place: "`fencer` runs only on `worker-1`, the node that will lose power."
+milestones:
+  watched:
+    gained: "`worker-1` now has the label that `fencer` looks for."
 hints:
   - Read `kubectl logs deployment/fencer`, and compare the nodes in `kubectl get pods -o wide`.
   - The fencer acts only on labeled nodes, and only while it is running itself.

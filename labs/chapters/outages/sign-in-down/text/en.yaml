@@ -1,6 +1,6 @@
 steps:
   serves, one-writer: |-
-    Nobody can sign in, and waiting for Kubernetes to replace the Pod has not helped. Get the Deployment `accounts` serving again with its database; `provider.txt` has the hosting provider's status page.
+    Nobody can sign in, and waiting for Kubernetes to replace the Pod has not helped. Get the Deployment `accounts` serving again with its database; `cat provider.txt` shows the hosting provider's status page.
 
     `kubectl get pods -o wide`
 checks:

@@ -38,7 +38,7 @@ messages:
     expected: zone counts that differ by at most 1
     observed: "{counts}"
     happened: "A test scaled up, and the zones ended up uneven: {counts}."
-    next: Compare the counts with `nodes.txt`. Do you count per zone or per node? Which Pods do you count, and on which nodes?
+    next: Count per zone, not per node, and include the Pods on cordoned nodes. The test also tries other apps and zone names.
   all-placed:
     expected: a node for every Pod of web
     observed: "{said}"
