@@ -71,6 +71,6 @@ test("a translation has its own wording and punctuation", () => {
 
 test("a translation has the same steps in the same order", () => {
   const keysIn = ({ labs }: typeof english) => Object.keys(labs["probes/database-down"]?.steps ?? {});
-  expect(keysIn(english)).toContain("withheld");
+  expect(keysIn(english)).toContain("withheld, errors-end, deadlock-seen");
   expect(keysIn(chinese)).toEqual(keysIn(english));
 });
