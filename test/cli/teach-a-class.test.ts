@@ -131,7 +131,7 @@ test("only attempted work is annotated, at the line of the answer", async () => 
       /(?<=^::error )file=.*?line=\d+/gm,
     );
   const line = read(`class/wrong/${LAB}/answers.yaml`).split("\n").indexOf("restarts: not-sure") + 1;
-  expect(await annotated(`wrong --lab ${LAB}`)).toContain(`file=class/wrong/${LAB}/answers.yaml,line=${line}`);
+  expect(await annotated("wrong")).toContain(`file=class/wrong/${LAB}/answers.yaml,line=${line}`);
   expect(await annotated("untouched")).toBeNull();
   expect(await annotated("empty")).toBeNull();
 });

@@ -158,7 +158,9 @@ function labWork(
     lineIn(directory, name, () => 0),
   );
   const locations = lab.checks.flatMap((check) => {
-    const question = answerLine(directory, check.id);
+    // The check of a lab's only question need not be named after it.
+    const only = isPrediction(check) && lab.predictions.length === 1 ? lab.predictions[0] : undefined;
+    const question = answerLine(directory, (only ?? check).id);
     const answers = isPrediction(check) && edits.length === 0 ? lineIn(directory, ANSWERS, () => 0) : [];
     return [...question, ...answers, ...edits, ...untouched].slice(0, 1).map((at) => [check.id, at] as const);
   });
