@@ -6,6 +6,7 @@ import { few, names } from "./fields.ts";
 
 interface PlacedApp {
   readonly name: string;
+  readonly namespace?: string;
   readonly replicas?: number;
   readonly ready?: number;
   readonly runs?: "spread" | "on-every-node" | "once";
@@ -26,6 +27,7 @@ export interface NodesOptions extends Rehearsals {
   readonly rebooted?: string;
   readonly losesPower?: string;
   readonly newNode?: string;
+  readonly joining?: readonly string[];
   readonly labels?: readonly string[];
   readonly owners?: boolean;
   readonly traffic?: string;
@@ -34,8 +36,9 @@ export interface NodesOptions extends Rehearsals {
   readonly diagnosis?: boolean;
 }
 
-const app = mapping("A workload or a single Pod in the namespace default.", ["name"], {
+const app = mapping("A workload or a single Pod.", ["name"], {
   name: name("Its name."),
+  namespace: name("Its namespace, if that is not default. Budgets, disks and timelines are read only from default."),
   replicas: integer("The number of Pods that it must have. Defaults to its own desired number.", 1, 12),
   ready: integer("How many of them must be ready. Defaults to all.", 0, 12),
   runs: choice("How it must run.", ["spread", "on-every-node", "once"]),
@@ -56,11 +59,12 @@ export const nodesFormat: PictureFormat<NodesOptions> = {
   description: "The nodes with their Pods, taints and disks.",
   required: ["apps"],
   fields: {
-    apps: few("The applications.", app, 4),
+    apps: few("The applications.", app, 6),
     drained: name("A node that must be cordoned and empty."),
     rebooted: name("A node that must be drained, rebooted and uncordoned."),
     losesPower: name("A node that the check will switch off."),
     newNode: name("A node that joins later, and needs the Pods that run on every node."),
+    joining: names("Machines that must join the cluster. Each is an outline until it has."),
     labels: texts("The keys of labels that the nodes need."),
     owners: flag("Draws each application's workload above its Pods."),
     traffic: name("The client under traffic whose requests must succeed in the end."),

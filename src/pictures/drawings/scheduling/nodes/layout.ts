@@ -40,7 +40,7 @@ export interface PartProps {
 /** The height of a sign or a label. */
 export const ROW = 22;
 export const TIMELINES_GAP = 4;
-const QUEUE = { width: 76, gap: 8 };
+const QUEUE = { width: 76, gap: 8, columnPodsMax: 4, wideShare: 0.25 };
 const HEIGHTS = { owners: 66, spread: 46, disk: 74, service: 26, steps: 72, budget: 30, timeline: 22 };
 const FLAT_HEIGHTS = { owners: 24, spread: 22, disk: 30, service: 26, steps: 42, budget: 22, timeline: 16 };
 const TRAY_PADDING = { top: 3, belowCounter: 14, bottom: 2 };
@@ -52,11 +52,13 @@ export function layOut(state: Placement, frame: Frame<Placement>): NodesLayout {
   const { last, width } = frame;
   const top = headerHeight(frame);
   const strips = stripsOf(frame);
-  const hasQueue = last.pods.some(({ node }) => node === undefined);
-  const floor = { x: 0, y: top, width: width - (hasQueue ? QUEUE.width + QUEUE.gap : 0), height: strips.steps.y - top };
+  const queued = last.pods.filter(({ node }) => node === undefined).length;
+  const hasQueue = queued > 0;
+  const queueWidth = Math.max(QUEUE.width, queued > QUEUE.columnPodsMax ? width * QUEUE.wideShare : 0);
+  const floor = { x: 0, y: top, width: width - (hasQueue ? queueWidth + QUEUE.gap : 0), height: strips.steps.y - top };
   const columns = columnsOf(floor, Math.max(state.nodes.length, last.nodes.length));
   const trays = arrange(state.nodes, columns).map(({ item, place }) => ({ ...place, node: item }));
-  const queue = hasQueue ? { ...floor, x: width - QUEUE.width, width: QUEUE.width } : undefined;
+  const queue = hasQueue ? { ...floor, x: width - queueWidth, width: queueWidth } : undefined;
   const seatsOn = (node: string | undefined, area: Box): readonly PodSeat[] => {
     const pods = state.pods.filter((pod) => pod.node === node);
     const callers = frame.isFlat ? [] : pods.filter(({ name }) => last.calls.some(({ from }) => from === name));

@@ -128,8 +128,13 @@ export function newcomerOf(
     );
     return [{ ...UNREMARKABLE, ...missingPod(app, 0, name), ...(isGood && { state: "starting" }), color, isGood }];
   });
+  return { node: { ...awaitedNode(name), isGood: true }, pods };
+}
+
+/** A machine that has not joined yet. */
+export function awaitedNode(name: string): NodeMark {
   const bare = { dedicatedTo: undefined, taints: [], labels: [], lackedLabel: undefined };
-  return { node: { ...bare, name, state: "ready", role: "joins", isGood: true }, pods };
+  return { ...bare, name, state: "ready", role: "joins", isGood: false };
 }
 
 function traitOf({ spec }: Stored.Pod, kind: string): PodMark["trait"] {
@@ -159,7 +164,7 @@ function isOnWrongNode({ app, node }: DrawnPod, apps: readonly App[]): boolean {
 
 function missingPodsOf(
   { world }: Look,
-  { name, runs, replicas, dedicated = [] }: App,
+  { name, namespace, runs, replicas, dedicated = [] }: App,
   pods: readonly DrawnPod[],
   nodes: readonly DrawnNode[],
 ): readonly DrawnPod[] {
@@ -168,6 +173,6 @@ function missingPodsOf(
     return nodes
       .filter((node) => node.state !== "cordoned" && !lasting.some((pod) => pod.node === node.name))
       .map((node) => missingPod(name, 0, node.name));
-  const count = Math.max(0, (replicas ?? desiredPods(world, name)) - lasting.length);
+  const count = Math.max(0, (replicas ?? desiredPods(world, name, namespace)) - lasting.length);
   return Array.from({ length: count }, (_, index) => missingPod(name, index, dedicated[index]));
 }

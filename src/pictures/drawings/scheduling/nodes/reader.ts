@@ -11,7 +11,7 @@ import { coverPlacement } from "./covers.ts";
 import { linesSince, maintenanceOf, requestsOf, uptimeOf } from "./history.ts";
 import { measuresOf } from "./measures.ts";
 import type { CallMark, NodeMark, OwnerMark, Placement, PodMark } from "./model.ts";
-import { newcomerOf, podMarksOf } from "./pods.ts";
+import { awaitedNode, newcomerOf, podMarksOf } from "./pods.ts";
 import { budgetOf, diskOf, serviceOf, spreadOf } from "./rules.ts";
 
 type Options = PictureOptions["nodes"];
@@ -46,20 +46,21 @@ export const nodesReader: Reader<"nodes", Film<Placement>> = {
 };
 
 function placementOf(look: Look, options: Options): Placement {
-  const { apps, rebooted, traffic } = options;
+  const { apps, rebooted, traffic, joining = [] } = options;
   const machines = nodesIn(look.world);
   const nodes = machines.map((node) => nodeMarkOf(look, node, options));
   const isOff = (name: string | undefined): boolean =>
     machines.some((node) => node.name === name && node.state === "off");
-  const found = podsIn(look.world, "default").map((one): FoundPod =>
+  const found = listPods(look.world, options).map((one): FoundPod =>
     isOff(one.pod.node) ? { ...one, pod: { ...one.pod, state: "lost" } } : one,
   );
   const podsOf = (app: string): readonly FoundPod[] => found.filter(({ pod }) => pod.app === app);
   const spreadApp = apps.find(({ runs }) => runs === "spread");
   const guarded = apps.find(({ maxUnavailable }) => maxUnavailable !== undefined);
   const pods = podMarksOf(look, options, found, nodes);
+  const awaited = joining.filter((name) => !nodes.some((node) => node.name === name)).map(awaitedNode);
   const parts = {
-    ...coverPlacement(look, { nodes, pods }),
+    ...coverPlacement(look, { nodes: [...nodes, ...awaited], pods }),
     owners: options.owners === true ? apps.flatMap((app) => ownerOf(app, podsOf(app.name))) : [],
     calls: [],
     spread: spreadApp && spreadOf(look, spreadApp.name, podsOf(spreadApp.name), nodes),
@@ -76,12 +77,21 @@ function placementOf(look: Look, options: Options): Placement {
   return { ...parts, service, isGood: judged.every((part) => part?.isGood !== false) };
 }
 
+/** All Pods of the namespace default, and only the applications' Pods of any other. */
+function listPods(world: World, { apps }: Options): readonly FoundPod[] {
+  const elsewhere = apps.flatMap(({ name, namespace = "default" }) =>
+    namespace === "default" ? [] : podsIn(world, namespace).filter(({ pod }) => pod.app === name),
+  );
+  return [...podsIn(world, "default"), ...elsewhere];
+}
+
 const STATE_TAINT = /^node\.kubernetes\.io\/(?:not-ready|unreachable|unschedulable)$/;
 
 function nodeMarkOf({ start, world }: Look, node: DrawnNode, options: Options): NodeMark {
   const { apps, labels: needed = [] } = options;
-  const before = findObject(start, "nodes", node.name);
   const object = findObject(world, "nodes", node.name);
+  // Only added labels are drawn, and not those with which a new node registers.
+  const before = findObject(start, "nodes", node.name) ?? object;
   const labels = object?.metadata.labels ?? {};
   const dedicatedTo = apps.find(({ dedicated }) => dedicated?.includes(node.name))?.name;
   const role = roleOf(node.name, options);

@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { drawnAfter } from "../../../../../test/labs/drawn-after.ts";
+import type { Film } from "../../reading/film.ts";
+import type { Placement } from "./model.ts";
+
+test("a half-built cluster has its system's named Pods, and an outline for the machine that has not joined", () => {
+  const init = "ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16; sleep 20";
+  const { states } = drawnAfter("install/build-a-cluster", init) as Film<Placement>;
+  expect(states.at(-1)).toMatchObject({
+    nodes: [
+      { name: "control-plane", state: "notReady", labels: [] },
+      { name: "worker-1", role: "joins", isGood: false },
+    ],
+    pods: [
+      { app: "coredns", state: "pending" },
+      { app: "coredns", state: "pending" },
+      { app: "kube-flannel-ds", state: "missing" },
+    ],
+  });
+});
