@@ -313,9 +313,9 @@ lost-update/steps.unversioned:
   linted: 4betkg
   text: 两个脚本更新同一个 ConfigMap。同事删掉了更新请求中的 `resourceVersion`，理由是“它只会报错”。
 lost-update/steps.nothing-lost, left, right:
-  source: eg3s6g
-  linted: jfpbdo
-  text: '`left.ts` 和 `right.ts` 各向 ConfigMap `board` 添加自己的五个条目，同时运行却会丢掉一些。修改两个脚本，让它们在 15 秒内结束，不报错也不丢数据，再点击“**提交配置**”。'
+  source: c1bd1f
+  linted: zozgm2
+  text: '`left.ts` 和 `right.ts` 各向 ConfigMap `board` 添加五个条目，同时运行却会丢掉一些。修改两个脚本，保证十个条目一个不少，再点击“**提交配置**”。'
 lost-update/predictions.unversioned.ask:
   source: f6dgkv
   linted: xda48l
@@ -501,9 +501,9 @@ lost-update/story.CommandEnded:
   linted: 66uowj
   text: '{line}：退出码 {exitCode}'
 lost-update/hints.0:
-  source: nata3b
-  linted: fga5g6
-  text: “面向 API 编程”一章的表格对比了更新对象的三种方式，其中两种能保留其他客户端的修改。
+  source: 19jv7e
+  linted: 0i6fv5
+  text: 更新会用你手里的那份替换整个对象。API 服务器怎样才能知道它已经过时？或者，能不能少发送一些内容？
 lost-update/hints.1:
   source: 4a3t6k
   linted: w8hrka
@@ -835,17 +835,17 @@ only-from-registry/story.CommandEnded:
   linted: 66uowj
   text: '{line}：退出码 {exitCode}'
 only-from-registry/hints.0:
-  source: cksvwi
-  linted: wyyf0c
-  text: 以本章的 `no-latest.yaml` 为起点。先加上绑定，再逐个处理这六个请求。
+  source: dzyrk3
+  linted: 8k93hb
+  text: '先写 ValidatingAdmissionPolicyBinding，它的 spec 包含 `policyName`、`validationActions: [Deny]` 和 `matchResources.namespaceSelector`。然后逐个试这些 Pod。'
 only-from-registry/hints.1:
   source: g6d6r4
   linted: il8scr
   text: 你需要加上 UPDATE 操作，豁免 `oldObject` 中已有的镜像，还要让镜像列表包含可选的 `initContainers`。
 only-from-registry/hints.2:
-  source: wu3rqs
-  linted: a0i1fc
-  text: '把 `images` 定义为 `object.spec.containers.map(c, c.image) + (has(object.spec.initContainers) ? object.spec.initContainers.map(c, c.image) : [])`，外面加上双引号。照抄本章的 `previous`，并要求满足 `variables.images.all(i, i.startsWith(''registry.local/'') || i in variables.previous)`。'
+  source: 0xdfmt
+  linted: 7npoo5
+  text: '在 `variables` 下把 `images` 定义为 `object.spec.containers.map(c, c.image) + (has(object.spec.initContainers) ? object.spec.initContainers.map(c, c.image) : [])`，把 `previous` 定义为 `oldObject == null ? [] : oldObject.spec.containers.map(c, c.image)`，都加上双引号。校验条件写成 `variables.images.all(i, i.startsWith(''registry.local/'') || i in variables.previous)`。'
 only-from-registry/simplified.0:
   source: psb3m9
   linted: 28p1sc
@@ -1148,13 +1148,13 @@ webhook-trap/steps.by-restart:
   linted: w0ci1c
   text: 每个新 Pod 都要经过 Webhook `guard`，连它自己的 Pod 也不例外。现在哪里都无法创建 Pod。
 webhook-trap/steps.guard-runs, guard-comes-back, prod-guarded:
-  source: zeb47z
-  linted: qxtr5y
-  text: Webhook `guard` 连自己在 `guard-system` 中的 Pod 也拦住了。让这个 Pod 能够启动，同时无论 guard 是否在线，它都仍要拦住 `prod` 中的所有新 Pod，再点击“**提交配置**”。
+  source: rxib58
+  linted: hbkm47
+  text: Webhook `guard` 本是用来保护 `prod` 的，却连自己在 `guard-system` 中的 Pod 也拦住了。修改 `guard.yaml` 解开这个死锁，再点击“**提交配置**”。
 webhook-trap/steps.agent-runs:
   source: c9o720
-  linted: 9hu25e
-  text: 系统组件不能依赖 guard。让 `kube-system` 中的 Pod（例如 `agent.yaml`）在它停机时也能启动。
+  linted: jrcy8o
+  text: 系统组件不能依赖 guard。即使它停机，`kube-system` 中的 Pod（例如 `agent.yaml`）也要能启动。
 webhook-trap/predictions.by-restart.ask:
   source: 8rrswt
   linted: tl1g3l
@@ -1368,9 +1368,9 @@ webhook-trap/hints.0:
   linted: 40uxbx
   text: guard 停止运行时，哪些命名空间里的 Pod 仍然必须能启动？
 webhook-trap/hints.1:
-  source: 5lqc5f
-  linted: fkup18
-  text: '`namespaceSelector` 可以限定 Webhook 作用于哪些命名空间。写在什么位置，见本章的 `checker.yaml`。'
+  source: dumni3
+  linted: qj99hm
+  text: 与 `rules` 同级的 `namespaceSelector` 可以限定 Webhook 作用于哪些命名空间。
 webhook-trap/hints.2:
   source: nxt6m9
   linted: kx92fu

@@ -15,31 +15,31 @@ open-api-server/task:
 
     修改清单后等一分钟。用 `curl -k` 和 `kubectl auth can-i --as=USER` 测试。
 open-api-server/steps.roles, healthy:
-  source: d869m1
-  linted: ggvahs
+  source: a164eg
+  linted: g0s3fb
   text: |-
-    前任管理员放宽了 `control-plane` 上的 `/etc/kubernetes/manifests/kube-apiserver.yaml`。让用户只能做角色允许的事，同时保证 kubelet 以及对 `/livez` 和 `/readyz` 的匿名访问正常；每次修改都会重启 API 服务器。
+    前任管理员放宽了 `control-plane` 上的 `/etc/kubernetes/manifests/kube-apiserver.yaml`，现在任何用户都能为所欲为。恢复按角色鉴权；每次修改都会重启 API 服务器。
 
     `kubectl auth can-i list pods --as=visitor`
 open-api-server/steps.reports:
-  source: 29si8e
-  linted: mtpyul
+  source: gnnwe1
+  linted: cq979f
   text: |-
-    ServiceAccount `reports` 之前依赖这种不设防的配置。允许它列出 `default` 中的 Pod，此外不给任何账号新权限。
+    ServiceAccount `reports` 之前依赖这种不设防的配置。给它补上唯一需要的权限：列出 `default` 中的 Pod。
 
     `kubectl get pods --as=system:serviceaccount:default:reports`
 open-api-server/steps.anonymous:
-  source: 2uk6xv
-  linted: p2c5q2
+  source: y56g9r
+  linted: xxwots
   text: |-
-    不带凭据的请求仍能读取对象。堵住这个漏洞，同时保持 `/livez` 和 `/readyz` 开放。
+    不带凭据的请求仍能读取对象。找出是什么放行了它，然后去掉。
 
     `curl -sk https://control-plane:6443/api/v1/namespaces/default/pods`
 open-api-server/steps.token:
   source: zngomi
-  linted: 3mdx6l
+  linted: j3aenl
   text: |-
-    知道令牌 `letmein` 的人仍然进得来。让 `control-plane` 上的 API 服务器拒绝所有静态令牌。
+    知道令牌 `letmein` 的人仍然进得来。在 `control-plane` 的 API 服务器上停用所有静态令牌。
 
     `curl -sk -H 'Authorization: Bearer letmein' https://control-plane:6443/api`
 open-api-server/steps.nodes:
@@ -227,9 +227,9 @@ open-api-server/facts.admission:
   linted: 0waw1h
   text: 没有准入插件限制 kubelet 可以修改其 Node 的哪些内容。
 open-api-server/hints.0:
-  source: lt5e34
-  linted: 1zggzm
-  text: 对照本节的表格检查清单里的参数，并阅读 `/etc/kubernetes/config` 中的文件。
+  source: 9z5dr8
+  linted: tdbgfq
+  text: 查看清单中与认证、鉴权和准入有关的参数，以及 `/etc/kubernetes/config` 中的文件。
 open-api-server/hints.1:
   source: 8hfn24
   linted: gnrmzq
@@ -257,6 +257,24 @@ open-kubelet/task:
     `kubectl logs shop` 必须照常可用。监控代理也一样，它用 ServiceAccount `meter` 的令牌读取 `https://worker-1:10250/stats/summary`，但不能让它读到日志。
 
     用 `curl -k` 测试，加上 `-H "Authorization: Bearer $(kubectl create token meter)"` 就能以代理的身份访问。
+open-kubelet/steps.anonymous:
+  source: gmpcoo
+  linted: i2pm7h
+  text: |-
+    `worker-1` 的 kubelet 对谁都返回 Pod 信息。修改节点上的 `/var/lib/kubelet/config.yaml`，要求提供凭据，再重启 kubelet；API 服务器仍要能访问它，`kubectl logs shop` 才能用。
+
+    `curl -sk https://worker-1:10250/pods | head -c 200`
+open-kubelet/steps.tokens:
+  source: s3cx0y
+  linted: 5ax31h
+  text: 任何 ServiceAccount 的令牌仍能访问全部接口。先给监控代理的账号 `meter` 授予访问 `/stats/summary` 的角色，再开启 kubelet 的鉴权。
+open-kubelet/steps.read-only:
+  source: myrb3t
+  linted: wayy4d
+  text: |-
+    kubelet 还监听着另一个端口，那里不做任何检查。找出是哪里开启的，把它关掉。
+
+    `curl -sS http://worker-1:10255/pods | head -c 200`
 open-kubelet/checks.anonymous.title:
   source: bg0zz0
   linted: ezjkcv
@@ -293,6 +311,10 @@ open-kubelet/messages.anonymous.expected:
   source: yno89p
   linted: xk1krq
   text: 10250 端口返回状态码 401
+open-kubelet/messages.anonymous.happened:
+  source: yrr4ck
+  linted: nyywtg
+  text: 10250 端口没有对匿名请求返回 401。
 open-kubelet/messages.anonymous.next:
   source: nkq7ns
   linted: xkra3u
@@ -301,6 +323,10 @@ open-kubelet/messages.tokens.expected:
   source: spiv6x
   linted: r6s9hp
   text: ServiceAccount `default` 遭到拒绝
+open-kubelet/messages.tokens.happened:
+  source: tz8t2x
+  linted: i3bzpe
+  text: ServiceAccount `default` 没有被拒绝。
 open-kubelet/messages.tokens.next:
   source: sm4g09
   linted: wcnl52
@@ -309,6 +335,10 @@ open-kubelet/messages.tokens/meter.expected:
   source: y3tc8a
   linted: 2kg8lo
   text: '`meter` 请求容器日志时遭到拒绝'
+open-kubelet/messages.tokens/meter.happened:
+  source: 8dbd17
+  linted: 9v2vzw
+  text: '`meter` 还能读取容器日志。'
 open-kubelet/messages.tokens/meter.next:
   source: h3p01d
   linted: jfmys9
@@ -317,6 +347,10 @@ open-kubelet/messages.read-only.expected:
   source: lm467z
   linted: geb1oj
   text: 10255 和其他端口上都没有只读端口
+open-kubelet/messages.read-only.happened:
+  source: sxv2md
+  linted: nz51rz
+  text: kubelet 的只读端口还开着。
 open-kubelet/messages.read-only.next:
   source: mbfpos
   linted: 8wn3dl
@@ -325,6 +359,10 @@ open-kubelet/messages.logs.expected:
   source: ola4hd
   linted: gscowc
   text: 得到 Pod `shop` 的日志
+open-kubelet/messages.logs.happened:
+  source: tp3bbm
+  linted: z8f8xd
+  text: '`kubectl logs shop` 不能用了。'
 open-kubelet/messages.logs.next:
   source: sh5dpf
   linted: ahn9zm
@@ -333,6 +371,10 @@ open-kubelet/messages.meter.expected:
   source: bggfs3
   linted: 5kbsv4
   text: '`meter` 访问 `/stats/summary` 得到状态码 200'
+open-kubelet/messages.meter.happened:
+  source: 6ov6zn
+  linted: w7apg2
+  text: '`meter` 读不到 `/stats/summary` 了。'
 open-kubelet/messages.meter.next:
   source: wqyko0
   linted: 1fzt3b
@@ -381,13 +423,13 @@ who-stopped-the-shop/steps.token, others:
   linted: lbk51z
   text: '`control-plane` 上的 `/var/log/kubernetes/audit.log` 记录了停掉 `shop` 的令牌。让它失效，同时其他人仍能申请该 ServiceAccount 的新令牌，并给 `shop` 扩缩容。'
 who-stopped-the-shop/steps.path:
-  source: zu55c3
-  linted: mj15oq
-  text: 申请那个令牌的人还可以再申请一个。收回此人的这项权限，不要影响其他人。
+  source: iel74n
+  linted: ejt3cj
+  text: 申请那个令牌的人还可以再申请一个。收回此人的这项权限。
 who-stopped-the-shop/steps.shop:
   source: 5w7vgi
-  linted: ae3eli
-  text: 现在恢复营业。让 Deployment `shop` 重新拥有一个就绪副本。
+  linted: t4gkt0
+  text: 现在恢复营业，把 Deployment `shop` 恢复到一个就绪副本。
 who-stopped-the-shop/predictions.account.ask:
   source: 7v6v48
   linted: nqgby7
@@ -616,9 +658,9 @@ write-a-policy/steps.access, quiet:
   linted: p6p00d
   text: 审计日志漏掉了一些读取 Secret 的请求。修改 `policy.yaml`，记录所有请求，但对 kubelet（`system:nodes` 组）只记录涉及 Secret 的请求，再点击“**提交配置**”。
 write-a-policy/steps.values, rest:
-  source: e6nd6d
-  linted: 2i3nyt
-  text: '`control-plane` 上的日志 `/var/log/kubernetes/audit.log` 会泄露凭据。不要让 Secret 的值和令牌写入日志，但 kubelet 以外的请求仍要全部记录。'
+  source: m1i3hx
+  linted: n6y09t
+  text: 现在只要能读 `control-plane` 上的 `/var/log/kubernetes/audit.log`，就能看到 Secret 的值和令牌。这些请求仍要记录，但不能带上内容。
 write-a-policy/steps.changes:
   source: 9gga1t
   linted: 9l99uv

@@ -11,18 +11,14 @@ build-the-image/task:
     - **不包含**这个目录里的**其他文件**。
 
     点击“**提交配置**”会构建镜像，并推送为 `registry.workbook.example/ferry:1.0`。想看看镜像里有什么，可以执行 `docker run --rm registry.workbook.example/ferry:1.0 ls -a /usr/share/nginx/html`。
-build-the-image/steps.page, user:
-  source: hb5fg2
-  linted: 1wlqh8
-  text: 重写 `Dockerfile`，以非 root 用户在 8080 端口提供 `index.html`，例如基于 `nginxinc/nginx-unprivileged:1.28`。点击“**提交配置**”会构建镜像并推送为 `registry.workbook.example/ferry:1.0`。
-build-the-image/steps.version:
-  source: 3anxu4
-  linted: 3b20ps
-  text: 下个月的构建也应该基于同一个版本。给每个基础镜像指定版本号。
+build-the-image/steps.page, user, version:
+  source: lrzubd
+  linted: rnngzs
+  text: 渡轮时刻表需要一个镜像。重写 `Dockerfile`，基于 `nginxinc/nginx-unprivileged:1.28` 这类带版本号的镜像，以非 root 用户在 8080 端口提供 `index.html`，再点击“**提交配置**”构建并推送。
 build-the-image/steps.contents:
-  source: uwxkh9
-  linted: vp1csi
-  text: 能拉取镜像的人就能读到它的每一层。除 `index.html` 外，任何一层都不能包含这个目录中的文件。
+  source: y7ck05
+  linted: 10mnje
+  text: 能拉取镜像的人就能读到它的每一层，而这个目录里不只有时刻表。只把 `index.html` 打进镜像。
 build-the-image/checks.page.title:
   source: j2fovt
   linted: 4r4mmc
@@ -143,24 +139,17 @@ harden-it/task:
 
     `curl -H 'Host: ferry.example' 203.0.113.10`
 harden-it/steps.restricted:
-  source: qu5hyq
-  linted: k3tqkt
-  text: 网站已经上线，必须继续用同一个镜像提供服务。修改 `ferry.yaml` 中 Pod 的 spec，使其符合 Pod 安全标准的 `restricted` 级别，再点击“**提交配置**”。
+  source: z3ratf
+  linted: qo8bmq
+  text: 网站已经上线，马上要做安全评审。修改 `ferry.yaml` 中 Pod 的 spec，使其符合 Pod 安全标准的 `restricted` 级别，再点击“**提交配置**”。
 harden-it/steps.container:
-  source: 5bpi6e
-  linted: mqibhe
-  text: 尽量少给入侵者留下可用的东西。把 Pod 的根文件系统设为只读，并且不提供 API 令牌。
-harden-it/steps.serving:
-  source: lubi9a
-  linted: k688iz
-  text: |-
-    乘客还要查时刻表。保留这些限制，同时让滚动更新完成、下面的请求成功。
-
-    `curl -m 2 -H 'Host: ferry.example' 203.0.113.10`
+  source: 1qmzjj
+  linted: cox6lb
+  text: 尽量少给入侵者留下可用的东西。把 Pod 的根文件系统设为只读，去掉 API 令牌，并确认服务进程仍能启动。
 harden-it/steps.network:
-  source: 1bi4yi
-  linted: 5ihvem
-  text: 修改 `policy.yaml`，让网站的 Pod 只接受来自 `kube-system`（Gateway 的代理在这里）的连接，自己不能发起连接。不要限制其他 Pod。
+  source: 48nel5
+  linted: x5rnk4
+  text: 入侵者仍能访问集群的其他部分。修改 `policy.yaml`：网站的 Pod 只接受来自 `kube-system`（Gateway 的代理在这里）的连接，自己不能发起连接。
 harden-it/checks.selector.title:
   source: wbyv82
   linted: dm9kz4
@@ -318,12 +307,12 @@ let-it-grow/steps.storm, idle:
   text: 一有暴风雨，人人都来查时刻表。修改自动扩缩容配置和容器的 `resources`，让网站空闲时有两个副本，繁忙时最多扩到四个，再点击“**提交配置**”。
 let-it-grow/steps.limit:
   source: lgnpr7
-  linted: 7d3zkv
-  text: 不能让一个副本占满节点。给 `ferry.yaml` 中的容器设置内存限制。
+  linted: b65rc0
+  text: 单个副本不能占满节点。给 `ferry.yaml` 中的容器设置内存限制。
 let-it-grow/steps.count:
   source: 38w98q
-  linted: 14gdh4
-  text: 总会有人在暴风雨期间提交 `ferry.yaml`。确保这不会让网站缩容。
+  linted: 1k8rzm
+  text: 总会有人在暴风雨期间提交 `ferry.yaml`，网站不能因此缩容。
 let-it-grow/checks.storm.title:
   source: gw0vlk
   linted: z36lsq
@@ -457,18 +446,14 @@ lose-a-node/task:
     - 如果 `worker-2` **断电**，网站能在一分钟内恢复服务。
 
     试试 `kubectl drain worker-2 --delete-emptydir-data`。检查时还会切断电源。
-lose-a-node/steps.survives:
-  source: xht9s8
-  linted: ul74lh
-  text: 两个副本都在即将断电的 `worker-2` 上。在 `ferry.yaml` 中添加调度规则把它们分开，保证断电一分钟后仍有一个在服务，再点击“**提交配置**”。
-lose-a-node/steps.replacement:
-  source: pp8l3w
-  linted: v2m521
-  text: 只剩一个可用节点时，你的规则也得行得通。让副本离开已排空或故障的节点后，能在另一个节点上启动。
-lose-a-node/steps.budget, selector:
-  source: wf2pcl
-  linted: iahxxb
-  text: 节点也会停机维护。补全 `budget.yaml`，无论 `ferry` 有多少副本，排空时每次都只驱逐一个，且不影响其他应用。
+lose-a-node/steps.survives, replacement:
+  source: pzqp7s
+  linted: db6yq1
+  text: 两个副本都在即将断电的 `worker-2` 上。在 `ferry.yaml` 中添加调度规则：两个节点都正常时副本要分开，只剩一个节点时可以放在一起。改好后点击“**提交配置**”。
+lose-a-node/steps.budget:
+  source: 3tzox8
+  linted: xygemq
+  text: 节点也会停机维护。补全 `budget.yaml`，无论 `ferry` 有多少副本，排空时每次都只驱逐一个。
 lose-a-node/checks.selector.title:
   source: ih2mf5
   linted: bfncwz
@@ -602,9 +587,9 @@ lose-a-node/messages.budget/scaled.next:
   linted: v293h6
   text: 副本数变化时，干扰预算的哪个字段含义保持不变？
 lose-a-node/hints.0:
-  source: ss0j0u
-  linted: 3089y8
-  text: 一处改在 Pod 模板里，另一处改在干扰预算里。参见“控制 Pod 的运行位置”和“节点维护”两章。
+  source: 41zmbl
+  linted: pq95xm
+  text: 一处是 Pod 模板中的 `topologySpreadConstraints`，另一处在中断预算里。
 lose-a-node/hints.1:
   source: dykrp9
   linted: ehhajm
@@ -637,8 +622,8 @@ release-it/steps.reachable:
     `curl -H 'Host: ferry.example' 203.0.113.10`
 release-it/steps.release:
   source: nf0ecy
-  linted: w3929u
-  text: 发布替换 Pod 时，乘客仍在访问 Service `ferry` 的 80 端口。kube-proxy 最多滞后三秒，要让发布在 50 秒内完成且不丢请求。
+  linted: nzm49h
+  text: 发布替换 Pod 时，乘客仍在访问 Service `ferry` 的 80 端口。即使 kube-proxy 最多滞后三秒，发布也要在 50 秒内完成，且不丢请求。
 release-it/checks.running.title:
   source: ayt7kz
   linted: pmr7gk

@@ -10,20 +10,20 @@ a-year-passes/task:
 
     检查时，时钟会快进到原过期时间之后两分钟。
 a-year-passes/steps.files:
-  source: erpthr
-  linted: lz4ss1
+  source: c7raz1
+  linted: 8qxy0o
   text: |-
-    现在是中午，控制平面的证书将在 13:00 过期。把它们续期一年，不要更换 CA，也不要影响 `shop` 的 Pod。
+    现在是中午，控制平面的证书将在 13:00 过期。把它们续期一年。
 
     `ssh control-plane kubeadm certs check-expiration`
 a-year-passes/steps.held:
   source: vxyxg8
-  linted: 4ouyc9
-  text: 证书已续期，但到了 13:00 仍会出故障。让 `control-plane` 上的每个组件届时都能继续工作。
+  linted: zyg6ak
+  text: 证书已续期，但到了 13:00 仍会出故障。确保 `control-plane` 上的每个组件届时都能继续工作。
 a-year-passes/steps.you:
   source: beopd8
-  linted: acbtox
-  text: 集群能撑过 13:00 了，你自己却会连不上。让你的 `kubectl` 也能继续使用。
+  linted: zjrmq8
+  text: 集群能撑过 13:00 了，你自己却会连不上。别忘了你的 `kubectl`，它也得能继续用。
 a-year-passes/checks.files.title:
   source: grqpa3
   linted: 7u6tgj
@@ -179,6 +179,17 @@ join-a-node/task:
     先**预测**节点加入的步骤，以及 kubelet 此后使用的凭据。
 
     然后**把 `worker-2` 加入集群**，但不能把控制平面的任何私钥交给它。可以用 `ssh control-plane` 和 `ssh worker-2` 登录机器。完成标准：`kubectl get nodes` 显示该节点为 `Ready`。
+join-a-node/steps.joined:
+  source: dj7rzs
+  linted: 7eduoy
+  text: |-
+    集群需要加入 `worker-2`，同事的工单记着几个月前加节点的做法。判断其中哪些建议还靠得住，再通过 `ssh` 把这台机器加入集群。
+
+    `cat ticket.txt`
+join-a-node/steps.identity, order:
+  source: 1wcuyw
+  linted: hqas88
+  text: '`worker-2` 起初只有一个引导令牌，现在已经是节点了。'
 join-a-node/predictions.order.ask:
   source: j8pkqy
   linted: h7g0pt
@@ -268,9 +279,9 @@ join-a-node/messages.order.observed:
   linted: s9ct3v
   text: 顺序相反
 join-a-node/messages.order.next:
-  source: r7iof4
-  linted: ihl7uj
-  text: 请求要经过提交、批准和签发，kubelet 才能以节点的身份工作。对照本章的时序图看看。
+  source: k9eeqq
+  linted: arx0u2
+  text: 请求要先提交、获批并签发，kubelet 才能以节点的身份工作。
 join-a-node/messages.order/node-first.expected:
   source: fw9c8k
   linted: dh818o
@@ -299,6 +310,10 @@ join-a-node/messages.joined.expected:
   source: 9fw0jy
   linted: 84a1eh
   text: worker-2 处于 Ready 状态
+join-a-node/messages.joined.happened:
+  source: 4m3nzk
+  linted: lxayq1
+  text: 集群中还没有处于 `Ready` 的 `worker-2`。
 join-a-node/messages.joined.next:
   source: 4xlt6j
   linted: 4kgzvr
@@ -307,10 +322,14 @@ join-a-node/messages.key.expected:
   source: dme81q
   linted: o2p7wl
   text: 新节点上没有控制平面的私钥
+join-a-node/messages.key.happened:
+  source: 916tnb
+  linted: tkhmne
+  text: '`worker-2` 上有控制平面的私钥。'
 join-a-node/messages.key.next:
-  source: kp3dld
-  linted: xmp74n
-  text: 谁拿到 CA 的私钥，谁就能签发管理员证书。删掉这个文件：加入集群只需要 CA 的公开证书，kubeadm 会自己获取。
+  source: fsxk8c
+  linted: tn1p4l
+  text: 拿到 CA 私钥就能签发管理员证书。撤销这条命令或重新开始：加入集群只需要令牌。
 join-a-node/messages.joined/object-only.expected:
   source: uyfzhi
   linted: tcg620
@@ -319,6 +338,10 @@ join-a-node/messages.joined/object-only.observed:
   source: nokwu8
   linted: xemrbu
   text: 只有一个 Node 对象
+join-a-node/messages.joined/object-only.happened:
+  source: 2lr4ww
+  linted: qeupl1
+  text: Node 对象有了，但 kubelet 并没有加入。
 join-a-node/messages.joined/object-only.next:
   source: mjq90z
   linted: 3riafi
@@ -331,6 +354,10 @@ join-a-node/messages.key/removed.observed:
   source: md6xep
   linted: ssz4pw
   text: 有一条命令把私钥复制了过去
+join-a-node/messages.key/removed.happened:
+  source: hgitko
+  linted: sryo9s
+  text: 控制平面的私钥曾被复制到 `worker-2`。
 join-a-node/messages.key/removed.next:
   source: t78zp3
   linted: kmcvv7
@@ -518,23 +545,23 @@ x509-detective/task:
 
     节点 `control-plane` 上有 `kubeadm`、`openssl` 和 `crictl`，各组件的文件在 `/etc/kubernetes` 下。
 x509-detective/steps.api:
-  source: zhvl8r
-  linted: phcepr
+  source: 2wrcgm
+  linted: h1z52w
   text: |-
-    正如 `complaints.txt` 所说，所有人的 kubectl 都用不了。找出原因，通过 `ssh control-plane` 只修复这一处；各组件的身份必须保持不变。
+    `complaints.txt` 的第一条反馈是所有人的 kubectl 都用不了。找出有问题的证书，通过 `ssh control-plane` 修好它。
 
     `kubectl get nodes`
 x509-detective/steps.logs:
-  source: 9rmjr8
-  linted: 1o4mlq
+  source: zhkkwp
+  linted: 5kclvq
   text: |-
-    下一条反馈：“所有 Pod 的日志都读不了。”还是在 `control-plane` 上，只修复导致它的那一处。
+    下一条反馈：“所有 Pod 的日志都读不了。”找出是哪段连接出了问题，并修好它。
 
     `kubectl logs -n kube-system etcd-control-plane`
 x509-detective/steps.scheduling:
   source: rvvziy
-  linted: n1wmjn
-  text: 最后一条反馈：“新建的 Pod 一直是 Pending。”找出原因，让它们得到调度。
+  linted: 8p5dvr
+  text: 最后一条反馈：“新建的 Pod 一直是 Pending。”找出原因，恢复调度。
 x509-detective/checks.api.title:
   source: xehevx
   linted: nh73c1
@@ -736,17 +763,17 @@ x509-detective/facts.scheduler:
   linted: s69dat
   text: 调度器的客户端证书已经过期。
 x509-detective/hints.0:
-  source: io0e8s
-  linted: 0tj4gu
-  text: 对照本章的报错表，逐个分析现象。三个故障中，有两个用 `kubeadm certs check-expiration` 就能发现。
+  source: 7i2fy3
+  linted: snxkb1
+  text: 每遇到一条报错，先想想是谁向谁出示了证书。`kubeadm certs check-expiration` 能查出三处故障中的两处。
 x509-detective/hints.1:
   source: 5bswg7
   linted: ieq30h
   text: apiserver 需要新的 SAN。apiserver-kubelet-client 和 scheduler.conf 已过期，其中调度器在续期后还必须重启。
 x509-detective/hints.2:
-  source: ylsv5t
-  linted: iev35i
-  text: 按本章的做法，把集群的配置保存为节点上的 kubeadm.yaml。在节点上把 apiserver.crt 和 apiserver.key 移出 /etc/kubernetes/pki，执行 `kubeadm init phase certs apiserver --config kubeadm.yaml`。再用 `kubeadm certs renew` 分别续期 apiserver-kubelet-client 和 scheduler.conf。最后执行 `crictl stop $(crictl ps --name kube-scheduler -q)`。
+  source: c0broi
+  linted: qpn8rt
+  text: 执行 `kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'`。在节点上把 apiserver.crt 和 apiserver.key 移出 /etc/kubernetes/pki，执行 `kubeadm init phase certs apiserver --config kubeadm.yaml`。用 `kubeadm certs renew` 续期 apiserver-kubelet-client 和 scheduler.conf，最后执行 `crictl stop $(crictl ps --name kube-scheduler -q)`。
 x509-detective/simplified.0:
   source: c1ijb5
   linted: zpwr0s

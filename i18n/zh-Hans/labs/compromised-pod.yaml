@@ -12,13 +12,13 @@ enforce-without-an-outage/task:
 
     `web.yaml` 是当初安装用的清单。可以用 `kubectl edit` 或 `kubectl patch` 修改，也可以提交一份改过的副本。
 enforce-without-an-outage/steps.running, survives:
-  source: ewjz7w
-  linted: lmdz5i
-  text: 让 `shop` 中不再有违反 Pod 安全级别 `restricted` 的 Pod。这里只该有 Deployment `web`，它的 Pod 重建后，`http://worker-1:30080/` 也必须能访问。
+  source: nkhr78
+  linted: 1ozqdh
+  text: 命名空间 `shop` 即将强制执行 Pod 安全级别 `restricted`，里面的 Pod 得先达标。这里只该有 Deployment `web`：把它改到达标，其余的清理掉。
 enforce-without-an-outage/steps.enforced:
   source: 9kemuy
-  linted: pbslyc
-  text: '`shop` 中的 Pod 都已达标。让命名空间拒绝违反 `restricted` 现行规则的新 Pod。'
+  linted: rsqj89
+  text: '`shop` 中的 Pod 都已达标。现在配置命名空间，拒绝违反 `restricted` 现行规则的新 Pod。'
 enforce-without-an-outage/checks.enforced.title:
   source: xv4l5d
   linted: km5o8u
@@ -91,6 +91,10 @@ enforce-without-an-outage/facts.stray:
   source: g35jzi
   linted: rfmuxa
   text: '`shop` 中还有一个名为 `debug` 的 Pod。'
+enforce-without-an-outage/milestones.stray.gained:
+  source: fqqpq5
+  linted: 3cihs5
+  text: 遗留的 Pod `debug` 已删除。
 enforce-without-an-outage/hints.0:
   source: v8uppf
   linted: 3ozu5z
@@ -116,14 +120,14 @@ one-configmap/task:
 
     `kubectl exec banner -- sh /app/fetch.sh` 必须仍能正常运行。不要改动 Pod。
 one-configmap/steps.token, backup:
-  source: 4hmbpc
-  linted: 1iturz
-  text: Pod `banner` 只需要 ConfigMap `banner`，它的令牌却能读取 Secret。收回这项权限，不要改动 Pod；ServiceAccount `backup` 必须仍能列出 Secret。
+  source: i8fclf
+  linted: e2s3ec
+  text: Pod `banner` 只需要 ConfigMap `banner`，它的令牌却能读取 Secret。这项权限本来是给 ServiceAccount `backup` 的，找到它的来源，缩小授权范围。
 one-configmap/steps.network, fetches:
-  source: vivk9i
-  linted: 6ru2zp
+  source: wffth8
+  linted: h5l2mo
   text: |-
-    以 `egress.yaml` 的副本为起点，让 `banner` 只能连接 DNS 和 API 服务器的端口。它必须仍能获取自己的 ConfigMap。
+    `banner` 里的入侵者仍能连接任何地址。复制一份 `egress.yaml` 来修改，只放行下面的脚本需要的 DNS 和 API 服务器端口。
 
     `kubectl exec banner -- sh /app/fetch.sh`
 one-configmap/checks.token.title:
@@ -277,21 +281,17 @@ one-directory/task:
 
     `kubectl logs daemonset/collector` 必须仍能显示新订单。保留容器的命令。如果日志一直是空的，用 `ssh worker-1 ls -l /var/log/shop` 看看那个文件。
 one-directory/steps.files:
-  source: jy2q1r
-  linted: lz410b
-  text: '`collector` 只需要读取节点的 `/var/log/shop`。修改 `collector.yaml` 并点击“**提交配置**”，让它看不到节点上的其他文件，也不能写入节点文件；命令保持不变。'
-one-directory/steps.collects:
-  source: cyjkyk
-  linted: 1kb4j5
-  text: 收集器仍要完成本职工作。让它用原来的命令输出 `/host/var/log/shop/orders.log` 中的新订单。
+  source: l4agpu
+  linted: x6rto5
+  text: '`collector` 只是从节点的 `/var/log/shop` 读取订单，可它一旦被入侵，整个节点就失守了。修改 `collector.yaml`，只允许它读取这个目录，再点击“**提交配置**”。'
 one-directory/steps.processes:
   source: qjlxk9
   linted: zijn12
   text: 容器里的入侵者仍能看到节点的进程。把它们隐藏起来。
 one-directory/steps.devices:
-  source: 7ti3nq
-  linted: 34wca3
-  text: 入侵者只要拿到磁盘设备，就又能读到所有文件。让容器无法使用节点的设备和网络。
+  source: bvtu4h
+  linted: 4ikwuf
+  text: 入侵者只要拿到磁盘设备，就又能读到所有文件。禁止容器访问节点的设备。
 one-directory/checks.files.title:
   source: aa2h06
   linted: x0bx0b
@@ -412,16 +412,16 @@ profile-on-every-node/task:
 
     可以用 `ssh` 和 `scp` 访问节点。
 profile-on-every-node/steps.runs:
-  source: 6ox0lz
-  linted: ssc5qg
+  source: 2tcto0
+  linted: 0t4f9j
   text: |-
-    DaemonSet `resizer` 在 `worker-2` 上启动不了。查明原因，在不降低安全性的前提下让它在两个节点上都运行起来；你可以用 `ssh` 登录节点。
+    DaemonSet `resizer` 在 `worker-2` 上启动不了。查明这个节点缺什么，用 `ssh` 和 `scp` 补上。
 
     `kubectl get pods -o wide`
 profile-on-every-node/steps.refuses, writes:
-  source: qtgjcn
-  linted: zjug9l
-  text: 两个 Pod 都在运行，但都遵守已批准的 `no-mkdir.json` 吗？让 seccomp 在这两个 Pod 及重建后的 Pod 中拒绝 `mkdir /tmp/tools`，同时仍允许在 `/tmp` 中写文件。
+  source: zhwmst
+  linted: fldt9t
+  text: 两个 Pod 都在运行，但都遵守已批准的 `no-mkdir.json` 吗？像入侵者那样在每个 Pod 中试试 `mkdir /tmp/tools`，确保 seccomp 都会拒绝。
 profile-on-every-node/checks.runs.title:
   source: 1fha3y
   linted: n8efwr
@@ -498,6 +498,10 @@ profile-on-every-node/facts.logging:
   source: mssmry
   linted: nqfs29
   text: '`worker-1` 上的配置文件只记录 `mkdir`，并不阻止它。'
+profile-on-every-node/milestones.copied.gained:
+  source: uqf5yt
+  linted: jhsemr
+  text: '`worker-1` 的磁盘上现在是已批准的配置文件了。'
 profile-on-every-node/hints.0:
   source: kcan7j
   linted: os4lje

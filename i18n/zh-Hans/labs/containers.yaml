@@ -9,6 +9,10 @@ build-a-container/task:
     **预测**每种情形下，命令还能看到节点的哪些资源。可以用 `ssh worker-1 unshare --net ip addr` 这样的命令验证某一格。
 
     然后用 `ssh worker-1` 登录，在 `unshare` 下运行 `sh -c "ps -e; ip link"`，让输出里既没有节点的进程，也没有节点的网络接口。
+build-a-container/steps.built:
+  source: 4l4eaw
+  linted: 0zw4fu
+  text: 容器就是拥有独立命名空间的进程，你也来做一个。执行 `ssh worker-1`，通过 `unshare` 运行 `sh -c "ps -e; ip link"`，用合适的选项隐藏节点的进程和网络接口。
 build-a-container/steps.seen/net, seen/pid, seen/proc, seen/mount:
   source: 9jkemz
   linted: fp0rsi
@@ -17,10 +21,6 @@ build-a-container/steps.seen/container:
   source: gllxzk
   linted: m5950y
   text: 再对比一个真正的容器，它的内存限制为 64 MiB。
-build-a-container/steps.built:
-  source: yzy2g6
-  linted: n48yyo
-  text: 自己动手隔离一个进程。用 `ssh worker-1` 登录，通过 `unshare` 运行 `sh -c "ps -e; ip link"`，让它既看不到节点的进程，也看不到节点的网络接口。
 build-a-container/predictions.seen.ask:
   source: ge7s85
   linted: yz6zfr
@@ -258,17 +258,17 @@ build-a-container/messages.built/interfaces.next:
   linted: r1d01p
   text: 进程已经隐藏了，再看看 `ip link` 的输出。这归哪种命名空间管？
 build-a-container/hints.0:
-  source: zmucx0
-  linted: gz9g2h
-  text: 每个参数只隔离一类资源，其余的照样可见。参考本章的参数表。
+  source: b9v1in
+  linted: dkusne
+  text: '`--net`、`--pid --fork`、`--mount` 等选项各隔离一类资源，其余资源仍然可见。'
 build-a-container/hints.1:
   source: qg23lf
   linted: mcjl0w
   text: '`--pid --fork` 不会换掉原来的 /proc，`--mount` 起初会复制节点的挂载点，所以在这里两者什么都隐藏不了。'
 build-a-container/hints.2:
-  source: 510sn5
-  linted: 8pmf74
-  text: '`--net` 只隐藏地址，带 `--mount-proc` 的那一行只隐藏进程。容器只能看到内存。运行 `unshare --net --pid --fork --mount-proc sh -c "ps -e; ip link"`。'
+  source: 9kvliw
+  linted: rk40md
+  text: 加上 `--mount-proc`，`ps` 读到的就是独立的 /proc。执行 `unshare --net --pid --fork --mount-proc sh -c "ps -e; ip link"`。
 build-a-container/simplified.0:
   source: 4ueg0x
   linted: f7gyp6
@@ -284,6 +284,18 @@ limits-bite/task:
     **预测**它们会怎样分这个核，以及容器超过内存限制时会怎样。
 
     然后编辑文件，让两者都繁忙时，`a` 得到约 75%，`b` 得到约 25%。点击“**提交配置**”，用 `ssh worker-1 crictl stats` 测量。每次重新尝试之前，先执行 `kubectl delete pod a b`。
+limits-bite/steps.three-quarters:
+  source: 6lwntc
+  linted: 9tjpqi
+  text: 两个繁忙的 Pod 在争用一个核，其中 `a` 的任务更紧急。修改 `pods.yaml`：争用时 `a` 约占 75%，`b` 约占 25%，单独运行时都能用满。改好后点击“**提交配置**”。
+limits-bite/steps.shares:
+  source: p5s1fo
+  linted: esa3s9
+  text: 节点只有一个核。最初 `a` 请求 600m，`b` 请求 300m，都没有设置限制。
+limits-bite/steps.memory, exit-code:
+  source: 4pdnvb
+  linted: uy8pkf
+  text: CPU 限制只会拖慢进程。再看看 `hungry.yaml` 中的内存限制。
 limits-bite/predictions.shares.ask:
   source: 7s93wg
   linted: 85gnll
@@ -428,6 +440,10 @@ limits-bite/messages.three-quarters.observed:
   source: jvbr5b
   linted: fuj6tz
   text: a 为 {a}%，b 为 {b}%
+limits-bite/messages.three-quarters.happened:
+  source: 8pjt93
+  linted: eonkce
+  text: '`a` 分到了这个核的 {a}%，`b` 分到了 {b}%。'
 limits-bite/messages.three-quarters.next:
   source: jw0kvz
   linted: fvjh2h
@@ -440,6 +456,10 @@ limits-bite/messages.three-quarters/waits.observed:
   source: p4k3gt
   linted: 7mp027
   text: 其中一个没有运行
+limits-bite/messages.three-quarters/waits.happened:
+  source: lswuma
+  linted: m7r5zz
+  text: 有一个 Pod 没有运行。
 limits-bite/messages.three-quarters/waits.next:
   source: i7bhw7
   linted: isa33q
@@ -452,6 +472,10 @@ limits-bite/messages.free.observed:
   source: u2uxbf
   linted: hw737z
   text: 它得到了 {share}%
+limits-bite/messages.free.happened:
+  source: jc9qnv
+  linted: myjpbn
+  text: 即使独占这个核，`{pod}` 也只用到了 {share}%。
 limits-bite/messages.free.next:
   source: ergrjp
   linted: pd6wxr
@@ -465,9 +489,9 @@ limits-bite/hints.1:
   linted: jkaxns
   text: 请求值 600m 和 300m 的比例是 2 比 1。要得到 75% 和 25%，比例得是 3 比 1。
 limits-bite/hints.2:
-  source: pmkwaa
-  linted: z65cn8
-  text: 份额依次是 67 和 33、20 和 80，最后是 100。hungry 的进程会被杀死，退出码为 137。在 pods.yaml 中把 b 的请求值改为 200m。
+  source: 1rdqqe
+  linted: zr1moc
+  text: 在 `pods.yaml` 中把 `b` 的请求改为 200m，不设置限制。
 limits-bite/simplified.0:
   source: xkvvlx
   linted: ifjw7b
@@ -485,6 +509,14 @@ no-cgroup-v1/task:
     内核启动参数在 `/etc/default/grub` 中设置，修改后要执行 `update-grub` 和 `reboot` 才会生效。
 
     在节点上可以用 `sed -i 's/OLD/NEW/' FILE` 编辑文件，或用 `echo 'LINE' >> FILE` 追加一行。
+no-cgroup-v1/steps.read:
+  source: mtsnjf
+  linted: 8lkpm8
+  text: '`worker-2` 一分钟前重启过，之后一直是 `NotReady`。用 `ssh worker-2` 登录，看看 kubelet 报了什么错。'
+no-cgroup-v1/steps.ready:
+  source: 5fxqwx
+  linted: espsdy
+  text: 这个节点仍以 cgroup v1 启动，而当初需要它的应用早已下线。彻底修好它：内核参数在 `/etc/default/grub` 中，执行 `update-grub` 和 `reboot` 后生效。
 no-cgroup-v1/checks.read.title:
   source: kkolvb
   linted: g48vfw
@@ -517,6 +549,10 @@ no-cgroup-v1/messages.read.observed:
   source: jo26fp
   linted: hloym0
   text: 没有哪条命令输出过这条信息
+no-cgroup-v1/messages.read.happened:
+  source: jpcs4x
+  linted: 85ph13
+  text: 还没有哪条命令显示出 kubelet 的报错。
 no-cgroup-v1/messages.read.next:
   source: gvpwos
   linted: dlt9wb
@@ -529,6 +565,10 @@ no-cgroup-v1/messages.ready.observed:
   source: wt5ado
   linted: 9pyh66
   text: 'Ready: {ready}'
+no-cgroup-v1/messages.ready.happened:
+  source: 4qx2d2
+  linted: 2ow8th
+  text: '`worker-2` 还不是 `Ready`。'
 no-cgroup-v1/messages.ready.next:
   source: yyr19j
   linted: zkuksw
@@ -541,6 +581,10 @@ no-cgroup-v1/messages.ready/not-in-menu.observed:
   source: wt5ado
   linted: 9pyh66
   text: 'Ready: {ready}'
+no-cgroup-v1/messages.ready/not-in-menu.happened:
+  source: 65z1a5
+  linted: 7rsoxv
+  text: 配置已改正，但启动菜单仍然选用 cgroup v1。
 no-cgroup-v1/messages.ready/not-in-menu.next:
   source: 2fj184
   linted: ar894u
@@ -553,6 +597,10 @@ no-cgroup-v1/messages.ready/not-booted.observed:
   source: wt5ado
   linted: 9pyh66
   text: 'Ready: {ready}'
+no-cgroup-v1/messages.ready/not-booted.happened:
+  source: fsc7df
+  linted: 53kd5b
+  text: 正在运行的内核仍在使用 cgroup v1。
 no-cgroup-v1/messages.ready/not-booted.next:
   source: 8qveab
   linted: 7yaegr
@@ -565,10 +613,14 @@ no-cgroup-v1/messages.untouched.observed:
   source: dcuzmr
   linted: 8tw5fy
   text: 它的容器被重启或删除了
+no-cgroup-v1/messages.untouched.happened:
+  source: ek0t85
+  linted: nwyez3
+  text: '`worker-1` 上的网店中断了。'
 no-cgroup-v1/messages.untouched.next:
-  source: 7mpva1
-  linted: 65gj03
-  text: 有命令影响到了 worker-1 或 shop。重新开始实验，只在 worker-2 上操作。
+  source: 49bou0
+  linted: sfx39o
+  text: 撤销这条命令或重新开始，只在 worker-2 上操作。
 no-cgroup-v1/messages.ready/until-reboot.expected:
   source: 7ghmdx
   linted: c6gi16
@@ -577,6 +629,10 @@ no-cgroup-v1/messages.ready/until-reboot.observed:
   source: ny95ne
   linted: 9ffpib
   text: kubelet 现在能运行，但节点重启后就启动不了
+no-cgroup-v1/messages.ready/until-reboot.happened:
+  source: lsvt2x
+  linted: 9t8oix
+  text: kubelet 现在能运行，但测试重启节点后就起不来了。
 no-cgroup-v1/messages.ready/until-reboot.next:
   source: tth7nt
   linted: vg7vph
@@ -589,10 +645,18 @@ no-cgroup-v1/messages.ready/temporary.observed:
   source: 3jzg82
   linted: sioloe
   text: /etc/default/grub 选用的仍是 cgroup v1
+no-cgroup-v1/messages.ready/temporary.happened:
+  source: l1u54m
+  linted: iijkog
+  text: 测试执行 `update-grub` 并重启后，kubelet 又失败了。
 no-cgroup-v1/messages.ready/temporary.next:
-  source: byqo9l
-  linted: 9gmuyk
-  text: '`grub.cfg` 是根据那个文件生成的。编辑 `/etc/default/grub`，再运行 `update-grub`。'
+  source: w3ui8p
+  linted: mfoyhv
+  text: '`/boot/grub/grub.cfg` 是自动生成的。先修改 `/etc/default/grub`，再执行 `update-grub`。'
+no-cgroup-v1/milestones.file.gained:
+  source: zydl7d
+  linted: 4kmztb
+  text: '{name} 已不再选用 cgroup v1。'
 no-cgroup-v1/hints.0:
   source: fw0luj
   linted: l8cl1f

@@ -319,18 +319,10 @@ loop-that-stops/steps.after-return:
   source: 63nx5n
   linted: n60p6g
   text: 阅读 `controller.ts`，它应当按 ConfigMap `herd` 的要求维持 Pod 数量。
-loop-that-stops/steps.replaces, no-busy-loop:
-  source: pw8d6g
-  linted: bhja1b
-  text: '`controller.ts` 会创建三个带 `app=herd` 标签的 Pod。让它在 20 秒内补上被删除的 Pod，且不向 API 服务器发送过多请求，再点击“**提交配置**”。'
-loop-that-stops/steps.grows:
-  source: 40a224
-  linted: 17h62f
-  text: ConfigMap `herd` 中的数量可能变成 0 到 8 之间的任何值。每次变化都要在 20 秒内跟上。
-loop-that-stops/steps.shrinks:
-  source: bepjtb
-  linted: u46zvg
-  text: 有人另外启动了一个带 `app=herd` 标签的 Pod。在 20 秒内恢复到期望数量。
+loop-that-stops/steps.replaces, grows, shrinks:
+  source: 82sm7t
+  linted: x1sda1
+  text: Pod 会被删除，也会凭空多出来，ConfigMap `herd` 中的数量还会变。修改 `controller.ts`，每次都要在 20 秒内恢复正确的 Pod 数量，再点击“**提交配置**”。
 loop-that-stops/predictions.after-return.ask:
   source: pe0a0h
   linted: v5ycem
@@ -544,9 +536,9 @@ loop-that-stops/hints.0:
   linted: sptzhz
   text: '`reconcile` 函数本身没有问题，看看它一共调用了几次。'
 loop-that-stops/hints.1:
-  source: e6dbv8
-  linted: zd2x18
-  text: 参照本章的 `keeper.ts`，在无限循环中调用 `reconcile`，两次调用之间在 watch 上等待。
+  source: 3b0bl3
+  linted: xfkwkx
+  text: 在无限循环中调用 `reconcile`。`api.watch(pods)` 建立监听，`api.next(watch, millis)` 则等到下一个事件或超时。
 loop-that-stops/hints.2:
   source: hg9k7x
   linted: lfh35w
@@ -830,17 +822,13 @@ quarantine-a-pod/task:
     ReplicaSet `shop` 中有一个 Pod 行为异常，还写出了 `/tmp/dump` 文件。用 `kubectl exec` 找到它，让它继续运行以便调试，但不能再有属主，也不能再收到 Service `shop` 的流量。
 
     另外两个 Pod 应当和补建的 Pod 一起继续提供服务。用 `kubectl get pods -o wide` 和 `kubectl get endpointslices` 验证。
-quarantine-a-pod/steps.released:
-  source: mo1nxa
-  linted: 9r0vem
-  text: ReplicaSet `shop` 有一个 Pod 行为异常，还写下了 `/tmp/dump`。用 `kubectl exec` 找到它，让它脱离属主并继续运行，只能改动这个 Pod。
-quarantine-a-pod/steps.no-traffic:
-  source: 5wbqv4
-  linted: uuizag
+quarantine-a-pod/steps.released, no-traffic:
+  source: kf5vk4
+  linted: 3y2law
   text: |-
-    顾客仍会访问到故障 Pod。把它从 Service `shop` 中摘除，同样只能改动这个 Pod。
+    `shop` 有一个 Pod 行为异常，开发人员想保留现场排查。用 `kubectl exec` 找到写下 `/tmp/dump` 的那个，把它从 ReplicaSet 和 Service 中都摘出来。
 
-    `kubectl get pods,endpointslices -o wide`
+    `kubectl get pods --show-labels`
 quarantine-a-pod/checks.released.title:
   source: 7xnupz
   linted: t97zas
@@ -971,6 +959,17 @@ who-owns-this-field/task:
     你就是 `team`。修改 `web.yaml`，给 Pod 加上标签 `tier: front`。下面这条命令不仅现在要能成功，在自动伸缩器下一次调整之后也要能成功：
 
     `kubectl apply --server-side --field-manager=team -f web.yaml`
+who-owns-this-field/steps.applies-twice, labelled:
+  source: 4cwlgb
+  linted: syuthe
+  text: |-
+    自从自动扩缩容器和发布机器人开始修改 `web`，流水线里的这条命令就一直失败。彻底修好 `web.yaml`，给 Pod 加上标签 `tier: front`，再点击“**提交配置**”。
+
+    `kubectl apply --server-side --field-manager=team -f web.yaml`
+who-owns-this-field/steps.owners, next-apply:
+  source: nkdinp
+  linted: cdr17k
+  text: 在你修改之前，`team` 创建了 `web`，`autoscaler` 调整了副本数，`release-bot` 更换了镜像，`portal` 添加了注解。
 who-owns-this-field/predictions.owners.ask:
   source: j8tcu9
   linted: csxe4q
@@ -1063,6 +1062,10 @@ who-owns-this-field/messages.labelled/pods.observed:
   source: y0e6ab
   linted: sfjyok
   text: 模板里有这个标签，但有些 Pod 没有
+who-owns-this-field/messages.labelled/pods.happened:
+  source: si9lhv
+  linted: 2ybqd2
+  text: 模板有了这个标签，但有些 Pod 还没有。
 who-owns-this-field/messages.labelled/pods.next:
   source: 30ifmp
   linted: hthtxo
@@ -1135,6 +1138,10 @@ who-owns-this-field/messages.labelled.expected:
   source: kltcam
   linted: tqzf9g
   text: 'Pod 模板的标签中有 tier: front'
+who-owns-this-field/messages.labelled.happened:
+  source: a3qn0y
+  linted: hnoolo
+  text: '集群中的 Pod 模板没有标签 `tier: front`。'
 who-owns-this-field/messages.labelled.next:
   source: doj0ux
   linted: a6e2q1
@@ -1147,6 +1154,10 @@ who-owns-this-field/messages.applies-twice.observed:
   source: 2h9xdi
   linted: 1i0vvg
   text: 第一次 apply 被拒绝
+who-owns-this-field/messages.applies-twice.happened:
+  source: grcz4u
+  linted: qfkouv
+  text: API 服务器拒绝了流水线的 apply。
 who-owns-this-field/messages.applies-twice.next:
   source: xfiniw
   linted: wiv60k
@@ -1159,6 +1170,10 @@ who-owns-this-field/messages.applies-twice/second.observed:
   source: d7b2f4
   linted: us9ln5
   text: 自动伸缩器调整副本数后，第二次 apply 被拒绝
+who-owns-this-field/messages.applies-twice/second.happened:
+  source: zq84e5
+  linted: mg2b7o
+  text: 第一次 apply 成功了，但自动扩缩容器再次调整后，apply 又被拒绝了。
 who-owns-this-field/messages.applies-twice/second.next:
   source: 1413o9
   linted: 9jzdsz
@@ -1167,6 +1182,10 @@ who-owns-this-field/messages.scale-kept.expected:
   source: yep1gg
   linted: 3r986t
   text: 保持自动伸缩器设置的 {wanted} 个副本
+who-owns-this-field/messages.scale-kept.happened:
+  source: 040t4a
+  linted: bes8hy
+  text: 自动扩缩容器设置了 {wanted} 个副本，`web` 最后却是 {replicas} 个。
 who-owns-this-field/messages.scale-kept.next:
   source: 6f8oys
   linted: wn11er
@@ -1175,6 +1194,10 @@ who-owns-this-field/messages.image-kept.expected:
   source: j2y6yy
   linted: mbxs2h
   text: 保持 release-bot 设置的镜像 web-app:2.0
+who-owns-this-field/messages.image-kept.happened:
+  source: uc0xg7
+  linted: 84fu10
+  text: '`web` 运行的已不是发布机器人设置的镜像。'
 who-owns-this-field/messages.image-kept.next:
   source: j41lzi
   linted: zfuobm

@@ -17,26 +17,18 @@ it-does-nothing/steps.alone:
   source: 5tf5qe
   linted: cgz49g
   text: '集群中有 `Website` 的 CRD，还有一个名为 `blog` 的 Website，设置了 `replicas: 2`。'
-it-does-nothing/steps.creates, follows:
-  source: 2fve5m
-  linted: umtzs4
-  text: 补全 `operator.ts`，让每个 Website 都有同名的 Deployment，并在 10 秒内跟上它的 `spec.replicas`。保留每轮之间的暂停，再点击“**提交配置**”。
-it-does-nothing/steps.repairs:
-  source: l7d16t
-  linted: ip5oxi
-  text: 有人手动调整了 Deployment 的副本数。在 10 秒内把它恢复为 Website 的 `spec.replicas`。
+it-does-nothing/steps.creates, follows, repairs, runs-on:
+  source: 04laos
+  linted: zsy821
+  text: 没有 Operator，Website 就不起任何作用。补全 `operator.ts`：每个 Website 都要有同名的 Deployment，副本数始终跟随 `spec.replicas`，有人手动改了也要恢复。改好后点击“**提交配置**”。
 it-does-nothing/steps.reports:
   source: rvzj8p
-  linted: oum3jj
-  text: 用户希望直接在 Website 上看到结果。让它的 `status.ready` 始终等于就绪 Pod 数，即使是 0。
+  linted: z8mak2
+  text: 用户希望直接在 Website 上看到结果。把就绪 Pod 数同步到 `status.ready`，即使是 0 也要写。
 it-does-nothing/steps.cleans-up:
   source: ep635q
-  linted: 9njy5p
-  text: 删除 Website 后不该有残留。让它的 Deployment 随之删除。
-it-does-nothing/steps.runs-on:
-  source: kli4hm
-  linted: ysbnne
-  text: 升级期间，你的 Operator 会有两个实例同时运行。确保两个都不退出。
+  linted: ldu15a
+  text: 删除 Website 后不该有残留，它的 Deployment 也要随之删除。
 it-does-nothing/predictions.alone.ask:
   source: jmlvgd
   linted: oah4ln
@@ -310,9 +302,9 @@ it-does-nothing/story.CommandEnded:
   linted: 66uowj
   text: '{line}：退出码 {exitCode}'
 it-does-nothing/hints.0:
-  source: xzrfst
-  linted: yori5s
-  text: 同一个 Website 会多次触发 reconcile，所以无论 Deployment 是不存在、正确还是有误，它都必须能处理。把它与正文中的 baker.ts 对照一下。
+  source: n9sv7a
+  linted: 1djzmx
+  text: reconcile 会对同一个 Website 运行很多次，所以无论 Deployment 是缺失、正确还是有误，它都得能处理。
 it-does-nothing/hints.1:
   source: 3msa2r
   linted: emkwpb
@@ -344,6 +336,17 @@ repair-the-yaml/task:
     然后修复它，让 `kubectl get mcr` 能列出 `MyCustomResource` 类型的对象。这些对象的 `spec.size` 是整数：`good.yaml` 应该连同 size 一起存储，`bad.yaml` 则应该被拒绝。
 
     `kubectl apply -f crd.yaml` 可以反复执行，顺着报错一步步改就行。
+repair-the-yaml/steps.established, short-name, keeps, refuses:
+  source: 30l4v8
+  linted: 8otp7c
+  text: |-
+    同事从博客上粘贴了 `crd.yaml`，缩进全丢了，必填字段也不全。修好它，做到 `good.yaml` 连同 size 一起保存、`bad.yaml` 被拒绝，再点击“**提交配置**”。
+
+    `kubectl apply -f crd.yaml`
+repair-the-yaml/steps.missing:
+  source: 5lh2af
+  linted: jja87h
+  text: 回想一下同事最初粘贴的文件。
 repair-the-yaml/predictions.missing.ask:
   source: phjqje
   linted: 2bfi3u
@@ -417,9 +420,9 @@ repair-the-yaml/messages.missing.observed:
   linted: 6sw2oi
   text: '{total} 项中答对 {right} 项'
 repair-the-yaml/messages.missing.next:
-  source: y7zeb9
-  linted: mh74w1
-  text: 把文件与正文中的字段表对照一下；或者改好缩进后提交它，看看“Required value”报错。
+  source: 38al0v
+  linted: kpbcn1
+  text: 给最初的文件补上缩进再提交，查看“Required value”报错。
 repair-the-yaml/messages.missing/kind.expected:
   source: j0jx4q
   linted: n3e1ly
@@ -452,6 +455,10 @@ repair-the-yaml/messages.established.observed:
   source: pjqgcf
   linted: dxdhe7
   text: 没有
+repair-the-yaml/messages.established.happened:
+  source: 97gmsh
+  linted: pyhxbs
+  text: API 服务器没有接受这个 CRD。
 repair-the-yaml/messages.established.next:
   source: 311ukh
   linted: 5r2cnf
@@ -464,10 +471,14 @@ repair-the-yaml/messages.established/flat.observed:
   source: 55660v
   linted: sj50rp
   text: YAML 的结构不正确
+repair-the-yaml/messages.established/flat.happened:
+  source: xuf5yh
+  linted: m49vvu
+  text: 文件的结构不符合 CRD 的要求。
 repair-the-yaml/messages.established/flat.next:
-  source: d9rir2
-  linted: 3dcop1
-  text: 仿照正文中的 bakeries.yaml，把属于 metadata、spec、versions 和 names 的字段缩进到各自的父级下面。
+  source: usmup6
+  linted: c15rfe
+  text: 把 `metadata`、`spec`、`versions` 和 `names` 的字段缩进到各自的上级之下。
 repair-the-yaml/messages.established/both.expected:
   source: ngapu2
   linted: bp1hem
@@ -476,6 +487,10 @@ repair-the-yaml/messages.established/both.observed:
   source: mo8ixv
   linted: 2nb8f2
   text: 缺少 names.kind 和 Schema
+repair-the-yaml/messages.established/both.happened:
+  source: yo521x
+  linted: r0w4mo
+  text: 结构对了，但还缺两个必填字段。
 repair-the-yaml/messages.established/both.next:
   source: 9mcb6s
   linted: 9gt998
@@ -488,6 +503,10 @@ repair-the-yaml/messages.established/schema.observed:
   source: 3xfwum
   linted: ar4dzh
   text: 该版本没有 Schema
+repair-the-yaml/messages.established/schema.happened:
+  source: cxbtzt
+  linted: swhby6
+  text: CRD 的版本没有 schema。
 repair-the-yaml/messages.established/schema.next:
   source: 9mcb6s
   linted: 9gt998
@@ -500,6 +519,10 @@ repair-the-yaml/messages.established/kind.observed:
   source: kdyund
   linted: ql11te
   text: 缺少 names.kind
+repair-the-yaml/messages.established/kind.happened:
+  source: e4uhi8
+  linted: 1xf807
+  text: CRD 没有指定 kind。
 repair-the-yaml/messages.established/kind.next:
   source: 9mcb6s
   linted: 9gt998
@@ -512,6 +535,10 @@ repair-the-yaml/messages.established/old.observed:
   source: 6vu099
   linted: dkmbpa
   text: 集群不提供 apiextensions.k8s.io/v1beta1
+repair-the-yaml/messages.established/old.happened:
+  source: vz1d3t
+  linted: zdf0w1
+  text: API 服务器不提供 `apiextensions.k8s.io/v1beta1`。
 repair-the-yaml/messages.established/old.next:
   source: 1bn5to
   linted: g4livh
@@ -524,6 +551,10 @@ repair-the-yaml/messages.established/top.observed:
   source: qtcir6
   linted: j9ui7z
   text: spec.preserveUnknownFields 不能为 true
+repair-the-yaml/messages.established/top.happened:
+  source: 6pxrix
+  linted: 1wz8mq
+  text: API 服务器拒绝了 `spec.preserveUnknownFields`。
 repair-the-yaml/messages.established/top.next:
   source: 321dsr
   linted: cfdllm
@@ -536,6 +567,10 @@ repair-the-yaml/messages.established/name.observed:
   source: sfx2cg
   linted: pt6prm
   text: 它的名称不合法
+repair-the-yaml/messages.established/name.happened:
+  source: j0puf4
+  linted: 3uqnme
+  text: API 服务器拒绝了 CRD 的名称。
 repair-the-yaml/messages.established/name.next:
   source: x6utgh
   linted: 3ekzol
@@ -544,6 +579,10 @@ repair-the-yaml/messages.short-name.expected:
   source: 6q4vd5
   linted: gy8zl3
   text: 输出对象列表
+repair-the-yaml/messages.short-name.happened:
+  source: gr0gn3
+  linted: i5hof5
+  text: '`kubectl get mcr` 失败了。'
 repair-the-yaml/messages.short-name.next:
   source: j0cdcv
   linted: xqzc73
@@ -556,6 +595,10 @@ repair-the-yaml/messages.keeps.observed:
   source: zt71y2
   linted: hb0oil
   text: 没有这个对象
+repair-the-yaml/messages.keeps.happened:
+  source: ieoixh
+  linted: vwzspf
+  text: 对象 `good` 没能连同 size 一起保存。
 repair-the-yaml/messages.keeps.next:
   source: lzl33q
   linted: 4r6qnn
@@ -568,6 +611,10 @@ repair-the-yaml/messages.refuses.observed:
   source: x17er2
   linted: edmv0v
   text: 没有校验错误
+repair-the-yaml/messages.refuses.happened:
+  source: 84vz4n
+  linted: ohdk1n
+  text: size 的值为“many”时，校验没有报错。
 repair-the-yaml/messages.refuses.next:
   source: 7o3tgl
   linted: u964ed
@@ -576,6 +623,10 @@ repair-the-yaml/messages.size-type.expected:
   source: p1s2ub
   linted: 35pmi7
   text: Schema 接受数字作为 size，拒绝单词
+repair-the-yaml/messages.size-type.happened:
+  source: fv1y9e
+  linted: 74n6gi
+  text: schema 没有做到 size 接受任意整数、拒绝其他值。
 repair-the-yaml/messages.size-type.next:
   source: h27idf
   linted: gcoff6
@@ -605,9 +656,9 @@ repair-the-yaml/story.CommandEnded:
   linted: 66uowj
   text: '{line}：退出码 {exitCode}'
 repair-the-yaml/hints.0:
-  source: b282cm
-  linted: vr1o5i
-  text: 先仿照正文中的 bakeries.yaml 恢复缩进，再提交文件，看看报错。
+  source: tyrh4t
+  linted: yvcqng
+  text: 顶层只有 `apiVersion`、`kind`、`metadata` 和 `spec`。`spec` 下面是 `group`、`versions`、`scope` 和 `names`。补好缩进后提交文件，查看报错。
 repair-the-yaml/hints.1:
   source: 902pql
   linted: 9ua4ju
@@ -830,18 +881,14 @@ two-versions/steps.renamed:
   source: zf3wgt
   linted: t1paz1
   text: 三个 Tank 以 `v1alpha1` 存储，没有转换 Webhook。
+two-versions/steps.storage, new-field:
+  source: hd1cey
+  linted: qo4jyr
+  text: 团队希望 Tank 像 `east.yaml` 那样使用 `volume`，而旧客户端仍通过 `v1alpha1` 读取 `litres`。在 `crd.yaml` 中添加 `v1` 作为存储版本，两边的数据都不能丢，再点击“**提交配置**”。
 two-versions/steps.stored:
   source: u33b51
   linted: lcr8yd
   text: '`v1` 取代 `v1alpha1` 成为存储版本，之后没有写入过任何 Tank。'
-two-versions/steps.storage, new-field:
-  source: 90lpya
-  linted: pvalxa
-  text: 团队希望 Tank 像 `east.yaml` 那样使用 `volume`，而旧客户端仍要读取 `litres`。在 `crd.yaml` 中添加 `v1`，对外提供并设为存储版本，不使用转换 Webhook，再点击“**提交配置**”。
-two-versions/steps.old-clients:
-  source: mk5e7u
-  linted: d2h1up
-  text: 旧客户端不能受影响。即使通过 `v1` 更新了 Tank 或它的 `litres`，它们仍要能通过 `v1alpha1` 读到每个 Tank 的 `litres`。
 two-versions/predictions.renamed.ask:
   source: rb8510
   linted: dw0ych

@@ -456,10 +456,10 @@ fail-over/steps.restored:
   linted: ivd9tv
   text: 城市 A 已经烧毁，你连接的是城市 B。用 `backup.yaml` 恢复 `guestbook` 的 Deployment 和 Service；留言仅存的一份在 Pod `db` 中。
 fail-over/steps.promoted:
-  source: 7x2gz3
-  linted: p70af4
+  source: yk1qjc
+  linted: 4mn9ct
   text: |-
-    城市 A 不会再启动。让 `db` 成为唯一接受写入的主库，且不丢失留言。
+    `db` 仍是城市 A 数据库的只读从库，而城市 A 不会再启动。把它提升为主库，访客才能继续留言。
 
     `kubectl exec db -- redis-cli set drill done`
 fail-over/steps.switched:
@@ -598,9 +598,9 @@ fail-over/hints.0:
   linted: cv22lw
   text: 先执行 `kubectl apply -f backup.yaml`，看看报错。文件中哪个值是属于旧集群的？
 fail-over/hints.1:
-  source: qdc48w
-  linted: 03pgy1
-  text: 去掉含有 `clusterIP` 的那一行，比如用 `sed`。停止复制的 Redis 命令和 ExternalDNS 的注解，本章正文中都有。
+  source: e9p35p
+  linted: k2qx41
+  text: 去掉带 `clusterIP` 的那一行，比如用 `sed`。Redis 命令 `replicaof no one` 可以停止复制，ExternalDNS 则会读取 Service 的注解。
 fail-over/hints.2:
   source: 6armqq
   linted: sgstxp

@@ -361,26 +361,22 @@ node-dies/task:
     - 如果节点在 **100 秒**后恢复，原来的 Pod 仍然保留。
 
     点击“提交配置”。检查时会分别制造这两种故障。
-node-dies/steps.noticed:
-  source: x3xkj2
-  linted: jzs8b6
-  text: Deployment `web` 只有一个 Pod，它所在的节点即将断电。kubelet 每 10 秒发送一次心跳，集群使用默认设置。
 node-dies/steps.replaced:
-  source: uaqhfz
-  linted: 4esn0m
-  text: 这个节点一直没有恢复，另一个节点还有空间。
+  source: fk179y
+  linted: yl595p
+  text: '`web` 只有一个 Pod，它所在的节点即将断电，而且不会恢复。另一个节点还有空间。'
+node-dies/steps.sooner, patient:
+  source: 8ex7h6
+  linted: 0fmq8j
+  text: 节点一宕机，`web` 就要中断好几分钟。在 `web.yaml` 中添加容忍度：替代的 Pod 须在 200 秒内就绪，但节点只是重启 100 秒时不换 Pod。改好后点击“**提交配置**”。
+node-dies/steps.noticed:
+  source: ydmmaq
+  linted: 7qs9nh
+  text: 集群发现故障后，容忍时间才开始计算。kubelet 每 10 秒发送一次心跳，集群使用默认设置。
 node-dies/steps.how:
   source: gtue0t
   linted: fmc898
   text: 最终，`web` 恢复了响应。
-node-dies/steps.sooner:
-  source: 22yo6n
-  linted: mceov4
-  text: 节点一断电，`web` 就要中断好几分钟。在 `web.yaml` 中添加容忍度并点击“**提交配置**”，让替代的 Pod 在 200 秒内就绪。
-node-dies/steps.patient:
-  source: faqt0p
-  linted: osacrl
-  text: 节点只是重启，就不该换掉 Pod。节点在 100 秒后恢复时要保留原来的 Pod，否则仍要在 200 秒内完成替换。
 node-dies/predictions.noticed.ask:
   source: 2k7of2
   linted: usk6ge
@@ -636,6 +632,25 @@ which-command/task:
     `note.txt` 里保存着一篇旧的 wiki 页面，其中推荐了三条诊断命令。先**预测**下面哪些命令真的存在。
 
     然后找到一条能显示原因的命令，并**修复集群**，让它重新接受写入。`etcdctl` 已经配置好了。
+which-command/steps.found:
+  source: 64xokf
+  linted: j79ahn
+  text: 节点都已就绪，`web` 也在运行，同事们却什么都部署不了。自己创建一个对象试试，看是哪个组件在拒绝。
+which-command/steps.writes-again:
+  source: bkpn5w
+  linted: sbajkt
+  text: |-
+    旧的修订版本占满了 etcd 的配额，触发了告警。用 `etcdctl` 恢复写入：`compact` 丢弃指定修订版本之前的历史，`defrag` 释放空闲空间，`alarm` 管理告警。
+
+    `etcdctl endpoint status -w json`
+which-command/steps.cause:
+  source: 1vll5b
+  linted: qx7v89
+  text: 向同事总结一下这次故障。
+which-command/steps.commands:
+  source: 9l4oik
+  linted: 3gu5a1
+  text: 旧的 wiki 页面 `note.txt` 推荐了几条排障命令。趁还没人照着做，先核实一下。
 which-command/predictions.commands.ask:
   source: 8bhk1l
   linted: d4cwzc
@@ -768,10 +783,14 @@ which-command/messages.found.observed:
   source: lj1grq
   linted: yaq62h
   text: 目前输入了 {found} 条命令，都没有显示原因
+which-command/messages.found.happened:
+  source: x9ol8d
+  linted: pi86q6
+  text: 还没有哪条命令显示出写入失败的原因。
 which-command/messages.found.next:
-  source: 42w9be
-  linted: 1o0bj9
-  text: 你执行的命令都没有显示原因。试着创建一个对象，或者执行 `etcdctl alarm list`。
+  source: urnit1
+  linted: 3xk4bu
+  text: 试着创建一个对象，或者执行 `etcdctl alarm list`。
 which-command/messages.writes-again.expected:
   source: zj2sy3
   linted: hjnnyk
@@ -780,6 +799,10 @@ which-command/messages.writes-again.observed:
   source: 138u81
   linted: j0ekxl
   text: 被拒绝：{found}
+which-command/messages.writes-again.happened:
+  source: vqz0n0
+  linted: ojng2w
+  text: 集群拒绝创建新的 ConfigMap。
 which-command/messages.writes-again.next:
   source: 72sxee
   linted: bt7q8g
@@ -792,6 +815,10 @@ which-command/messages.only-disarmed.observed:
   source: 138u81
   linted: j0ekxl
   text: 被拒绝：{found}
+which-command/messages.only-disarmed.happened:
+  source: 9joyqb
+  linted: 33q0om
+  text: 告警解除了，可一写入就又触发了。
 which-command/messages.only-disarmed.next:
   source: 95bc8o
   linted: ipnuva
@@ -804,6 +831,10 @@ which-command/messages.not-compacted.observed:
   source: 138u81
   linted: j0ekxl
   text: 被拒绝：{found}
+which-command/messages.not-compacted.happened:
+  source: 1981rn
+  linted: gwuruj
+  text: 数据库整理过碎片了，但仍然是满的。
 which-command/messages.not-compacted.next:
   source: njl6z2
   linted: lkckrw
@@ -816,6 +847,10 @@ which-command/messages.still-armed.observed:
   source: 138u81
   linted: j0ekxl
   text: 被拒绝：{found}
+which-command/messages.still-armed.happened:
+  source: smqdbk
+  linted: b5sw0x
+  text: 数据库已压缩并整理了碎片，但 etcd 仍然拒绝写入。
 which-command/messages.still-armed.next:
   source: wxysez
   linted: qug129
@@ -828,10 +863,18 @@ which-command/messages.nothing-lost.observed:
   source: 8e0c3v
   linted: 904vbn
   text: 它已被删除
+which-command/messages.nothing-lost.happened:
+  source: b2nn7w
+  linted: t4oyg2
+  text: Deployment `web` 被删除了。
 which-command/messages.nothing-lost.next:
   source: y084ra
   linted: krx3l3
   text: 删除对象并不会清除它们的历史版本。重新开始，改用压缩历史的办法。
+which-command/milestones.compacted.gained:
+  source: 2ftr9j
+  linted: u6qzw8
+  text: 该修订版本之前的历史已丢弃，但数据库文件并没有变小。
 which-command/hints.0:
   source: mgn099
   linted: tlrydn

@@ -17,16 +17,16 @@ build-a-cluster/steps.dns:
   text: 你即将在两台准备好的机器上创建集群。
 build-a-cluster/steps.control-plane:
   source: rnlpih
-  linted: 4d0m1q
-  text: 两台机器都已装好 Kubernetes 软件包。用 `ssh control-plane` 登录，通过 `kubeadm init` 创建集群，让 Pod 从 `10.244.0.0/16` 获得地址。
+  linted: ju51c4
+  text: 两台机器都已装好 Kubernetes 软件包。用 `ssh control-plane` 登录，通过 `kubeadm init` 创建集群，Pod 网段用 `10.244.0.0/16`。
 build-a-cluster/steps.worker:
   source: g5ac7c
   linted: dbfbj0
   text: API 服务器有响应了。用 `exit` 退出 `control-plane`，到 `worker-1` 上执行 kubeadm 输出的加入命令。
 build-a-cluster/steps.network:
-  source: epuqnw
-  linted: jetbtw
-  text: 让两个节点都变为 `Ready`，并让 CoreDNS 运行起来。Flannel 的清单位于 `https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml`。
+  source: r1mci3
+  linted: kd77uw
+  text: kubeadm 不安装 Pod 网络，所以两个节点一直是 `NotReady`，CoreDNS 也在等待。装上 Flannel，清单位于 `https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml`。
 build-a-cluster/predictions.dns.ask:
   source: 7a8b7u
   linted: p8zahp
@@ -194,8 +194,8 @@ prepare-a-machine/steps.joined:
     `ssh control-plane kubeadm token create --print-join-command`
 prepare-a-machine/steps.reboot:
   source: 4jyeiu
-  linted: fe5ixn
-  text: 节点现在能用了。通过 `/etc/fstab`、`/etc/modules-load.d` 和 `/etc/sysctl.d`，让这三项设置在重启后依然有效。
+  linted: t5xn0e
+  text: 节点现在能用了。把这三项设置写进 `/etc/fstab`、`/etc/modules-load.d` 和 `/etc/sysctl.d`，保证重启后依然有效。
 prepare-a-machine/checks.packages.title:
   source: nxj8es
   linted: 1d2jdw
@@ -289,9 +289,9 @@ prepare-a-machine/messages.reboot/kubelet.next:
   linted: 9fw3hu
   text: swap 开着时，kubelet 会拒绝启动。`/etc/fstab` 里还有它吗？
 prepare-a-machine/hints.0:
-  source: cedx47
-  linted: qk9k6l
-  text: 执行 `ssh worker-1` 后，照着本章的 `prepare.sh` 脚本操作，但要留意它安装的是哪个版本。
+  source: 1qfiov
+  linted: vy3xm4
+  text: 添加软件源后，用 `apt-get install -y kubelet kubeadm` 安装，再用 `apt-mark hold` 锁定。三项设置分别要用 `swapoff -a`、`modprobe` 和 `sysctl -w`。
 prepare-a-machine/hints.1:
   source: rhfx1d
   linted: gevpoj
@@ -310,16 +310,16 @@ repair-a-cluster/task:
 
     这里有**两个互不相关的故障**。通过日志找到它们，哪里改错了就在哪里改正。完成标准：两个节点都是 `Ready`，shop 的 Pod 正在运行。
 repair-a-cluster/steps.node:
-  source: hwjucy
-  linted: 70hlrq
+  source: 1wmum4
+  linted: u90kzi
   text: |-
-    昨晚维护之后，`worker-1` 一直处于 `NotReady`。用 `ssh` 登录，在出错的地方改正。
+    昨晚维护之后，`worker-1` 一直处于 `NotReady`。用 `ssh` 登录，找到出错的配置并改正。
 
     `kubectl get nodes,pods`
 repair-a-cluster/steps.scheduler, shop:
-  source: hbmtpy
-  linted: jubu6m
-  text: '`worker-1` 恢复了，但 `shop` 的 Pod 一直是 `Pending`，连一条事件都没有。在出错的地方改正第二个错误，让它运行起来。'
+  source: 85y6t3
+  linted: i7alh7
+  text: '`worker-1` 恢复了，但 `shop` 的 Pod 一直是 `Pending`，连一条事件都没有。找出昨晚的第二处错误，恢复网店。'
 repair-a-cluster/checks.node.title:
   source: e74ozk
   linted: fx6abz
@@ -439,6 +439,14 @@ second-control-plane/task:
     **把它作为控制平面节点加入集群**。当初 `kubeadm init` 的输出早就找不到了，所以你需要新的令牌，还得想办法把共用的证书传过去。
 
     完成标准：`kubectl get nodes` 显示两个控制平面节点，`etcdctl member list` 显示两个成员。
+second-control-plane/steps.failure:
+  source: qsk8fb
+  linted: yxxpnn
+  text: 这个集群全靠一台机器，所以你准备加入 `control-plane-2`，它会带来第二个 etcd 成员。
+second-control-plane/steps.node, etcd:
+  source: yojgev
+  linted: 04w9os
+  text: 通过 `ssh` 把 `control-plane-2` 加入集群，作为第二个控制平面节点。`kubeadm init` 的输出早就找不到了，所以你需要新的令牌，还得把共用的证书传过去。
 second-control-plane/predictions.failure.ask:
   source: h948q1
   linted: a1b0v9
@@ -471,6 +479,18 @@ second-control-plane/checks.etcd.proves:
   source: 5n6cmr
   linted: t28ata
   text: 使用堆叠式 etcd 时，每增加一个控制平面节点，就多一个有投票权的成员。
+second-control-plane/messages.node/worker.expected:
+  source: 48eeqm
+  linted: ubexa0
+  text: 存在节点 control-plane-2，且角色为 control-plane
+second-control-plane/messages.node/worker.happened:
+  source: 1qi70y
+  linted: ffauhd
+  text: '`control-plane-2` 以工作节点的身份加入了集群。'
+second-control-plane/messages.node/worker.next:
+  source: xxaumc
+  linted: dlxy3c
+  text: 撤销这条命令，或者在该机器上执行 `kubeadm reset` 并删除它的 Node。然后加上 `--control-plane` 重新加入。
 second-control-plane/messages.failure.observed:
   source: 4o3s7s
   linted: nxtxto
@@ -499,14 +519,22 @@ second-control-plane/messages.node.expected:
   source: 48eeqm
   linted: ubexa0
   text: 存在节点 control-plane-2，且角色为 control-plane
+second-control-plane/messages.node.happened:
+  source: g21xaw
+  linted: 2y1qhw
+  text: '`control-plane-2` 还不是控制平面节点。'
 second-control-plane/messages.node.next:
-  source: njk63h
-  linted: 0lv0an
-  text: 查看 `kubeadm join` 的报错，以及 `kubectl get nodes` 的 ROLES 列。如果机器已经作为工作节点加入，需要执行 `kubeadm reset`，并删除它的 Node 对象。
+  source: kzu8lt
+  linted: leq04p
+  text: 查看 `kubeadm join` 的报错。在 control-plane 上执行 `kubeadm init phase upload-certs --upload-certs`，可以得到解密证书用的密钥。
 second-control-plane/messages.node/api-server.expected:
   source: vsx6iq
   linted: 9hyav7
   text: control-plane-2 上的 API 服务器正在运行
+second-control-plane/messages.node/api-server.happened:
+  source: 98sx40
+  linted: be6pia
+  text: '`control-plane-2` 上没有运行 API 服务器。'
 second-control-plane/messages.node/api-server.next:
   source: 0sysla
   linted: ql9rev
@@ -515,6 +543,10 @@ second-control-plane/messages.etcd.expected:
   source: 6vtsmj
   linted: cilepn
   text: 名为 control-plane-2 的 etcd 成员已启动
+second-control-plane/messages.etcd.happened:
+  source: b9i3fl
+  linted: m3slbj
+  text: etcd 在 `control-plane-2` 上没有已启动的成员。
 second-control-plane/messages.etcd.next:
   source: y6e1ky
   linted: gnd9lp
@@ -545,9 +577,9 @@ upgrade-a-cluster/steps.column:
   linted: 2xhkcs
   text: 你即将把 `control-plane` 和 `worker-1` 从 1.35.6 升级到 1.36.2。
 upgrade-a-cluster/steps.control-plane:
-  source: eungz9
-  linted: ad8kiy
-  text: 用 `ssh control-plane` 登录，把 apt 指向 `v1.36` 软件源，安装 kubeadm 1.36.2。用它升级控制平面，kubelet 留到后面再升级。
+  source: 43xl2d
+  linted: 4k0kiv
+  text: kubelet 的版本不能高于控制平面，所以先升级控制平面。执行 `ssh control-plane`，把 apt 指向 `v1.36` 软件源，安装 kubeadm 1.36.2，再用它升级。
 upgrade-a-cluster/steps.kubelets, drained:
   source: z9r85q
   linted: 7qdks8
@@ -588,6 +620,22 @@ upgrade-a-cluster/checks.drained.title:
   source: i7dhbv
   linted: oirnzz
   text: 每个 kubelet 都在控制平面升级之后、节点排空期间重启
+upgrade-a-cluster/messages.control-plane/skew.expected:
+  source: grt4g9
+  linted: vjv3fn
+  text: API 服务器先于所有 kubelet 升级
+upgrade-a-cluster/messages.control-plane/skew.observed:
+  source: oiu20g
+  linted: w3c4pl
+  text: 有 kubelet 的版本高于 API 服务器
+upgrade-a-cluster/messages.control-plane/skew.happened:
+  source: 5a605v
+  linted: b50rk9
+  text: 有 kubelet 的版本已经高于 API 服务器，Kubernetes 不支持这种组合。
+upgrade-a-cluster/messages.control-plane/skew.next:
+  source: hym3me
+  linted: 3ai0y8
+  text: 撤销这一步或重新开始，先执行 `kubeadm upgrade apply`。
 upgrade-a-cluster/messages.column.observed:
   source: 4o3s7s
   linted: nxtxto
@@ -688,6 +736,14 @@ upgrade-a-cluster/messages.drained/order.next:
   source: snhhyk
   linted: rkeb2b
   text: kubelet 不能比 API 服务器新。撤销这一步或重新开始，先运行 `kubeadm upgrade apply`。
+upgrade-a-cluster/milestones.kubeadm.gained:
+  source: 0yawvp
+  linted: iuq68x
+  text: control-plane 已装上 kubeadm 1.36.2。
+upgrade-a-cluster/milestones.kubelet.gained:
+  source: tio9q4
+  linted: 7s5ogt
+  text: '{name} 的 kubelet 已升级到 1.36.2。'
 upgrade-a-cluster/hints.0:
   source: 92vd86
   linted: 9j19am
@@ -697,9 +753,9 @@ upgrade-a-cluster/hints.1:
   linted: 4kje1h
   text: 每个节点的步骤都一样：安装新版 kubeadm，执行 `kubeadm upgrade`，排空，安装新版 kubelet，重启，解除封锁。已锁定的软件包要先执行 `apt-mark unhold`。
 upgrade-a-cluster/hints.2:
-  source: arvvk3
-  linted: 7warse
-  text: 在每个节点上照着本章的两个脚本操作。在两个脚本之间，control-plane 上执行 `kubeadm upgrade apply v1.36.2`，worker-1 上则执行 `kubeadm upgrade node`，并排空该节点。
+  source: a3a78k
+  linted: 2c9ibp
+  text: 在每个节点上修改 `/etc/apt/sources.list.d/kubernetes.list` 中的版本，执行 `apt-get update` 和 `apt-get install -y --allow-change-held-packages kubeadm`。control-plane 上执行 `kubeadm upgrade apply v1.36.2`，worker-1 上则执行 `kubeadm upgrade node`。然后排空节点，安装并重启 kubelet，最后解除封锁。
 quiz.after-init.stem:
   source: qu3uf6
   linted: uns9pt

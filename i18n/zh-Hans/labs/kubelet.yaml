@@ -230,14 +230,14 @@ closed-port/simplified.1:
   linted: hhpoos
   text: 这里把 metrics-server 算作控制平面的一部分。在真实集群中，它通常运行在工作节点上的 Pod 里。
 heartbeats/task:
-  source: aucxvd
-  linted: ig8tlr
+  source: elo91i
+  linted: 4y678k
   text: |-
     # 算一算 kubelet 上报多少次
 
     一个健康的节点上运行着一个健康的 Pod，10 分钟内没有任何变化。计算这段时间里 kubelet 的每种上报各写入多少次，再预测 kubelet 停止后会发生什么。
 
-    要实际观察，点击“**提交配置**”，然后执行 `kubectl get lease -n kube-node-lease -w`。用 `ssh worker-1 systemctl stop kubelet` 可以停止 kubelet。
+    要实际观察，执行 `kubectl get lease -n kube-node-lease -w`。用 `ssh worker-1 systemctl stop kubelet` 可以停止 kubelet。
 heartbeats/predictions.leases.ask:
   source: nadzcz
   linted: 0trpz4
@@ -578,9 +578,9 @@ who-does-it/checks.around.proves:
   linted: 2vvfqk
   text: 删除由 kubelet 收尾，而 Service 和替换 Pod 由其他组件处理。
 who-does-it/messages.begin.next:
-  source: gekkue
-  linted: 92ntxt
-  text: 这一步由另一个组件执行。点击“提交配置”，在“事件”视图中找到这一步。
+  source: 4g2ecd
+  linted: u57qd2
+  text: 这一步由另一个组件执行。谁在真正做事，谁只是发出请求？
 who-does-it/messages.begin/kubelet-runs.next:
   source: rq0gnq
   linted: 3giybw
@@ -590,9 +590,9 @@ who-does-it/messages.begin/kubelet-pulls.next:
   linted: dfxwlo
   text: kubelet 只是在 PullImage 请求中给出镜像名称。选择接收这个请求的组件。
 who-does-it/messages.begin/kubelet-addresses.next:
-  source: 2l095b
-  linted: tqhx0u
-  text: kubelet 只是请求创建沙箱。顺着本章的第一张图，看看地址从哪里来。
+  source: gyi201
+  linted: j7a3w2
+  text: kubelet 只是请求创建沙箱。运行时要调用谁，沙箱才有地址？
 who-does-it/messages.live.next:
   source: 5hxc6y
   linted: zptqce
@@ -670,9 +670,9 @@ without-api-server/steps.alone, stays:
   text: 在 `worker-1` 上运行 `web.yaml`，即使 API 服务器宕机，节点重启后它也要能启动。可以用 `ssh worker-1 tee PATH < web.yaml` 把文件复制过去。
 without-api-server/steps.legacy-gone:
   source: nybpqo
-  linted: 475wyj
+  linted: iaohu6
   text: |-
-    现在让 `legacy` 彻底下线，使 `web` 成为 `worker-1` 上唯一的静态 Pod。
+    现在彻底下线 `legacy`，`worker-1` 上只留 `web` 一个静态 Pod。
 
     `ssh worker-1 crictl ps`
 without-api-server/predictions.reboot.ask:
@@ -848,9 +848,9 @@ without-api-server/messages.ordinary.happened:
   linted: rl83pv
   text: 在 API 服务器宕机时测试重启节点，`web` 没有启动。
 without-api-server/messages.ordinary.next:
-  source: 3cx6x8
-  linted: 44w175
-  text: 你是通过 API 服务器创建 web 的。如果 API 服务器宕机，节点重启后还能从哪里获取它的 spec？
+  source: k59wm5
+  linted: ih6aw2
+  text: 你是通过 API 服务器创建 `web` 的，先撤销这一步。节点重启后，还能从哪里拿到它的 spec？
 without-api-server/messages.legacy-gone.expected:
   source: mmfmyf
   linted: 7mrn5n

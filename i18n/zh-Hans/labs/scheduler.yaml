@@ -294,31 +294,34 @@ bind-trace/hints.2:
   linted: 9t7ptz
   text: 顺序是：保存、调度器的 watch、过滤、打分、预留、绑定、kubelet 的 watch、沙箱、拉取、启动、汇报。把 metadata.name 设为 web，target.name 设为 worker-2。
 filter-table/task:
-  source: 903jlq
-  linted: q355hb
+  source: y0rec6
+  linted: 1zsdw3
   text: |-
     # 过滤七个节点
 
-    `shop.yaml` 定义了一个副本。`nodes.txt` 描述了七个节点，`others.yaml` 里是这些节点上已有的 Pod。
+    `nodes.txt` 的七个节点中，只有一个能运行 `shop`。节点上已有的 Pod 见 `others.yaml`。
 
-    **预测**这个 Pod 能否调度到各个节点；如果不能，**最先**排除该节点的是哪个过滤插件。然后假设它已经运行起来，预测第二个副本的 `FailedScheduling` 消息中的两个数字。
+    修改 `shop.yaml`，使 Pod **也能**在 `node-b` 上运行，其他原本不合适的节点仍不能使用。想试一试，可以点击“提交配置”，封锁它所在的节点，再删除 Pod。
 
-    最后修改 `shop.yaml`，让 Pod **也能**在 `node-b` 上运行。想试一试，就点击“提交配置”，封锁 Pod 所在的节点，再删除 Pod。
-filter-table/steps.node-a, node-b, node-c, node-d, node-e, node-f, node-g:
-  source: 60gc6m
-  linted: pfubtv
-  text: '`shop` 需要 east 可用区、1 个 CPU 和主机端口 8080，没有设置容忍度。这个节点合适吗？如果不合适，**最先**排除它的是哪项过滤？'
-filter-table/steps.unschedulable, ports:
-  source: d6e1g6
-  linted: po50vn
+    后续问题针对的是最初的文件：每个节点**最先**被哪项过滤排除，第二个副本的 `FailedScheduling` 消息又会怎样统计。
+filter-table/steps.runs-on-b:
+  source: pk57m2
+  linted: in1mka
   text: |-
-    第一个副本已在运行，第二个收到了 `FailedScheduling` 消息，其中按原因统计了七个节点。
+    只有 `node-e` 能运行 `shop`，它一维护，网店就得停业。`node-b` 也归你们团队：查明它为什么不接受这个 Pod，修改 `shop.yaml`，做到两个节点都能用，再点击“**提交配置**”。
+
+    `kubectl describe node node-b | grep -A1 Taints`
+filter-table/steps.node-a, node-b, node-c, node-d, node-e, node-f, node-g:
+  source: dh1f8v
+  linted: 61908c
+  text: 最初的 `shop` 需要 east 可用区、1 个 CPU 和主机端口 8080，没有容忍度。当时这个节点合适吗？如果不合适，**最先**排除它的是哪项过滤？
+filter-table/steps.unschedulable, ports:
+  source: ge00sr
+  linted: jktm3k
+  text: |-
+    假设把最初的 `shop` 扩到两个副本，第二个会收到 `FailedScheduling` 消息，其中按原因统计了七个节点。
 
     `cat nodes.txt`
-filter-table/steps.runs-on-b:
-  source: z4oe3z
-  linted: fcqxf9
-  text: 补充 `shop.yaml`，让 Pod **也能**在 `node-b` 上运行，再点击“**提交配置**”。保留其他设置，已封锁的节点和其他原本不合适的节点仍不能使用。
 filter-table/predictions.node-a.ask:
   source: hgzped
   linted: fru2su
@@ -1152,28 +1155,30 @@ filter-table/story.PodAssumed:
   linted: octrj5
   text: '{object} 分配到 {node}'
 filter-table/hints.0:
-  source: hqassk
-  linted: 6hn40m
-  text: 按封锁、污点、标签、主机端口、资源请求的顺序检查每个节点，遇到第一个不满足的就停下。
+  source: fwep46
+  linted: zp2lkr
+  text: 过滤按封锁、污点、标签、主机端口、资源请求的顺序执行，一项不通过就停止。`node-b` 卡在哪一项？
 filter-table/hints.1:
-  source: 4w2ckg
-  linted: ddwd7n
-  text: 只看资源请求，不看用量。第一个副本会占用唯一合适的那个节点的 8080 端口。要允许使用 node-b，就在 Pod 模板中添加容忍度。
+  source: e5xpjv
+  linted: saeefm
+  text: 在 Pod 模板的 spec 中添加 `tolerations`，键、值和效果都与 `node-b` 的污点一致。
 filter-table/hints.2:
-  source: 8cenex
-  linted: eao67y
-  text: 'node-a 和 node-g 已封锁；node-b 卡在污点，node-c 卡在资源请求，node-d 卡在标签，node-f 卡在端口。两个数字都是 2。容忍度写成 { key: team, operator: Equal, value: web, effect: NoSchedule }。'
+  source: 1jg4gu
+  linted: l6635q
+  text: '在 `nodeSelector` 的同一级添加 `tolerations: [{ key: team, operator: Equal, value: web, effect: NoSchedule }]`。'
 score-table/task:
-  source: e71sh5
-  linted: s6jhr6
+  source: bjzm44
+  linted: w29xuj
   text: |-
     # 给四个节点打分
 
-    `nodes.txt` 列出了四个节点上的资源请求和污点。**预测**调度 `web.yaml` 时各节点的得分。这里只有 `NodeResourcesFit`（权重 1）和 `TaintToleration`（权重 3）会影响结果。
+    `web` 在固态硬盘上更快。修改 `web.yaml`：即使别的节点更空，也优先选择带 `disk=ssd` 的节点；该节点封锁时，仍能使用 `node-a` 或 `node-b`。各节点的资源请求和污点见 `nodes.txt`。
 
-    `web` 在固态硬盘上跑得更快。修改文件，让它调度到带有 `disk=ssd` 的节点上，不论那是哪个节点，也不论其他节点是否更空；而该节点封锁时，它仍能使用 `node-a` 或 `node-b`。
-
-    点击“提交配置”，在“**调度器**”视图中（在页面的 ⋯ 菜单中显示集群工具）查看得分。
+    后续问题要你按最初的文件计算得分，其中只有 `NodeResourcesFit`（权重 1）和 `TaintToleration`（权重 3）会影响结果。
+score-table/steps.prefers-c, not-chained:
+  source: rrbeu7
+  linted: sq9kpc
+  text: '`web` 在固态硬盘上更快，可 `node-c` 的得分不够。修改 `web.yaml`：带 `disk=ssd` 的节点即使更忙也要胜出，其他节点留作备选。改好后点击“**提交配置**”。'
 score-table/steps.fit-a:
   source: xz5792
   linted: jd7sks
@@ -1183,36 +1188,28 @@ score-table/steps.fit-b:
   linted: 7jsqcn
   text: '`node-b` 有 4 个 CPU 和 8092 MiB，其中已请求 2 个 CPU 和 4096 MiB。`web` 请求 1 个 CPU 和 2048 MiB。'
 score-table/steps.fit-c:
-  source: l138vx
-  linted: 5bf0mu
-  text: '`node-c` 的 4 个 CPU 和 8092 MiB 全部空闲。`web` 请求 1 个 CPU 和 2048 MiB。'
+  source: zduauj
+  linted: b28d53
+  text: 测试添加 Pod 之前，`node-c` 的 4 个 CPU 和 8092 MiB 全部空闲。`web` 请求 1 个 CPU 和 2048 MiB。
 score-table/steps.taint-a:
   source: hfd4cz
   linted: xfpmpl
   text: 插件 `TaintToleration` 的分数从 0 到 100，权重是 3。`node-a` 没有污点。
 score-table/steps.taint-c:
-  source: jysvn4
-  linted: qsp3mi
-  text: 只有 `node-c` 带有 `PreferNoSchedule` 污点，而 `web` 不容忍它。权重仍是 3。
+  source: xlf7fi
+  linted: ovnknf
+  text: 只有 `node-c` 带有 `PreferNoSchedule` 污点。按最初没有容忍度的 `web` 给它打分。
 score-table/steps.scored:
   source: 6jnsr4
   linted: etlju7
   text: 第四个节点 `node-d` 是空的，带有污点 `gpu:NoSchedule`。
 score-table/steps.winner:
-  source: m3r40l
-  linted: 74vn3f
+  source: 4db71s
+  linted: ag510g
   text: |-
-    这里只有 `NodeResourcesFit`（权重 1）和 `TaintToleration`（权重 3）会影响结果。
+    仍以最初的 `web` 为例。只有 `NodeResourcesFit`（权重 1）和 `TaintToleration`（权重 3）会影响结果。
 
     `cat nodes.txt`
-score-table/steps.prefers-c:
-  source: ulgs61
-  linted: u1f4ce
-  text: '`web` 在固态硬盘上更快。只修改 `web.yaml` 的调度规则，让它优先选择带 `disk=ssd` 的节点，即使那里又来了别的 Pod，再点击“**提交配置**”。'
-score-table/steps.not-chained:
-  source: w2dn0r
-  linted: 7nrbt4
-  text: SSD 节点不会一直可用。它封锁期间，要让 `web` 既能用 `node-a` 也能用 `node-b`，但不能用其他节点。
 score-table/predictions.fit-a.ask:
   source: utfni8
   linted: rte719
@@ -1642,17 +1639,17 @@ score-table/story.PodUnschedulable:
   linted: rokl2x
   text: '{object}：没有合适的节点'
 score-table/hints.0:
-  source: 3lvu18
-  linted: 8y88zs
-  text: 先排除未通过过滤的节点。对其余每个节点，从可分配资源中减去已有的资源请求，再减去 web 的资源请求。
+  source: 6sf3wq
+  linted: h6rm4z
+  text: 查看 `kubectl describe node node-c`。这个节点因为什么丢分？又能靠什么得分？
 score-table/hints.1:
-  source: 4yjiqt
-  linted: 29ax6j
-  text: 对于 node-a，取 (4 − 1 − 1) / 4 和 (8092 − 1024 − 2048) / 8092 的平均值。修改清单时要注意，偏好能加 200 分，污点却会扣 300 分。
+  source: kkoed1
+  linted: fvu1ky
+  text: 节点亲和性偏好值 200 分，未容忍的污点却要丢 300 分，所以得改两处。
 score-table/hints.2:
-  source: ylooba
-  linted: 4qvhnw
-  text: 资源得分是 56、24 和 74，污点得分是 300 和 0。有三个节点参与打分，node-a 胜出。用运算符 Exists 容忍 spot，再添加条件为 disk In [ssd] 的软性节点亲和性。
+  source: yiq01a
+  linted: 1avp2n
+  text: '用 `operator: Exists` 容忍 `spot`。在 `affinity.nodeAffinity` 下添加 `preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: { matchExpressions: [{ key: disk, operator: In, values: [ssd] }] } }]`。'
 score-table/simplified.0:
   source: f9dv6n
   linted: k1kg6k
@@ -1666,6 +1663,49 @@ stuck-pending/task:
     `pods.yaml` 中的六个 Pod 一直处于 `Pending` 状态，原因各不相同。点击“提交配置”，再用 `kubectl describe` 排查。为每个 Pod 选出原因，并回答关于重试的问题。
 
     然后修正文件，让六个 Pod 都能运行各自的程序，同时仍满足各自上方注释中的要求。可以用 `kubectl replace --force -f pods.yaml` 试验你的修改。
+stuck-pending/steps.big:
+  source: earxu3
+  linted: b2sjno
+  text: 六个 Pod 都调度不了，原因各不相同，`pods.yaml` 的注释写明了它们真正的需求。点击“**提交配置**”，用 `kubectl describe pod big` 查看第一个为什么在等待，再修好它。
+stuck-pending/steps.trainer:
+  source: cfz0dn
+  linted: isih3n
+  text: |-
+    `trainer` 要用 GPU 节点，那里明明空着。查明它为什么还在等，把它调度上去。
+
+    `kubectl describe pod trainer`
+stuck-pending/steps.ledger:
+  source: cpqmyl
+  linted: a52yq2
+  text: |-
+    财务还等着用 `ledger`。把它运行起来，而且要能读到原来的数据。
+
+    `kubectl describe pod ledger`
+stuck-pending/steps.exporter:
+  source: yyzyvl
+  linted: e5dxws
+  text: |-
+    监控要通过节点的 9100 端口访问 `exporter`。给它找个位置。
+
+    `kubectl describe pod exporter`
+stuck-pending/steps.release:
+  source: m3jqpo
+  linted: ec8qmx
+  text: |-
+    `release` 已经获批，调度器却根本没有尝试调度它。把它启动起来。
+
+    `kubectl get pod release`
+stuck-pending/steps.cache:
+  source: u9u9ah
+  linted: mdr91t
+  text: |-
+    `cache` 需要固态硬盘，集群里正好有。把它调度到那个节点上。
+
+    `kubectl describe pod cache`
+stuck-pending/steps.reasons, wake:
+  source: 2xc93g
+  linted: mvdflj
+  text: 回想一下最初的 `pods.yaml`。
 stuck-pending/predictions.reasons.ask:
   source: v30j83
   linted: 7og4x8
@@ -1862,6 +1902,10 @@ stuck-pending/messages.big.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.big.happened:
+  source: r90o3h
+  linted: zryggt
+  text: '`big` 没有运行。'
 stuck-pending/messages.big.next:
   source: dfcoqe
   linted: h8u2az
@@ -1870,6 +1914,10 @@ stuck-pending/messages.trainer.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.trainer.happened:
+  source: ihv6xc
+  linted: gtk7hg
+  text: '`trainer` 没有运行。'
 stuck-pending/messages.trainer.next:
   source: 0ymbl1
   linted: 784ixr
@@ -1878,6 +1926,10 @@ stuck-pending/messages.ledger.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.ledger.happened:
+  source: 8yyqgu
+  linted: 5zpvb4
+  text: '`ledger` 没有运行。'
 stuck-pending/messages.ledger.next:
   source: 1re3os
   linted: ml0e14
@@ -1886,6 +1938,10 @@ stuck-pending/messages.exporter.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.exporter.happened:
+  source: qdvicg
+  linted: 4grogd
+  text: '`exporter` 没有运行。'
 stuck-pending/messages.exporter.next:
   source: wvsmag
   linted: noqq9q
@@ -1894,6 +1950,10 @@ stuck-pending/messages.release.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.release.happened:
+  source: 9t4a9b
+  linted: wr6f5b
+  text: '`release` 没有运行。'
 stuck-pending/messages.release.next:
   source: rpb1dm
   linted: 8su6o8
@@ -1902,6 +1962,10 @@ stuck-pending/messages.cache.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.cache.happened:
+  source: qu7s9p
+  linted: g8dje8
+  text: '`cache` 没有运行。'
 stuck-pending/messages.cache.next:
   source: fyk3u4
   linted: 5zlg29
@@ -1910,6 +1974,10 @@ stuck-pending/messages.big/intent.expected:
   source: mdrln3
   linted: kxrx4d
   text: big 至少申请 1.6 个 CPU
+stuck-pending/messages.big/intent.happened:
+  source: nkklng
+  linted: alz5op
+  text: Pod 启动了，但还有问题：{what}。
 stuck-pending/messages.big/intent.next:
   source: nfup2c
   linted: 2f6bdb
@@ -1918,6 +1986,10 @@ stuck-pending/messages.trainer/intent.expected:
   source: o8grxg
   linted: r2tjy0
   text: trainer 在 node-c 上运行
+stuck-pending/messages.trainer/intent.happened:
+  source: nkklng
+  linted: alz5op
+  text: Pod 启动了，但还有问题：{what}。
 stuck-pending/messages.trainer/intent.next:
   source: 451jd6
   linted: h0ieen
@@ -1926,6 +1998,10 @@ stuck-pending/messages.ledger/intent.expected:
   source: pbq5ar
   linted: zy50lo
   text: ledger 正在运行，并使用 PVC ledger
+stuck-pending/messages.ledger/intent.happened:
+  source: nkklng
+  linted: alz5op
+  text: Pod 启动了，但还有问题：{what}。
 stuck-pending/messages.ledger/intent.next:
   source: 6ay2eg
   linted: 92oks4
@@ -1934,6 +2010,10 @@ stuck-pending/messages.exporter/intent.expected:
   source: 0cyzhp
   linted: ti9c6n
   text: exporter 占有主机端口 9100
+stuck-pending/messages.exporter/intent.happened:
+  source: nkklng
+  linted: alz5op
+  text: Pod 启动了，但还有问题：{what}。
 stuck-pending/messages.exporter/intent.next:
   source: xd694x
   linted: q264wy
@@ -1943,13 +2023,17 @@ stuck-pending/messages.release/intent.expected:
   linted: tfvk7y
   text: Pod 处于 Running 状态
 stuck-pending/messages.release/intent.next:
-  source: gff4bm
-  linted: qcwq40
-  text: 六个 Pod 都必须存在并运行。如果删掉了哪个，点击“重置文件”恢复。
+  source: 5ihalo
+  linted: oxpkdz
+  text: 六个 Pod 都必须存在并运行。删掉的或改了名的，都要恢复。
 stuck-pending/messages.cache/intent.expected:
   source: u5xyia
   linted: 5wykf3
   text: cache 在带有 disktype=ssd 的节点上运行
+stuck-pending/messages.cache/intent.happened:
+  source: nkklng
+  linted: alz5op
+  text: Pod 启动了，但还有问题：{what}。
 stuck-pending/messages.cache/intent.next:
   source: f7rj0z
   linted: xjxay3
@@ -1958,54 +2042,82 @@ stuck-pending/messages.big/gone.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.big/gone.happened:
+  source: 1nc8ac
+  linted: hfvh80
+  text: 六个 Pod 少了一个。
 stuck-pending/messages.big/gone.next:
-  source: gff4bm
-  linted: qcwq40
-  text: 六个 Pod 都必须存在并运行。如果删掉了哪个，点击“重置文件”恢复。
+  source: 5ihalo
+  linted: oxpkdz
+  text: 六个 Pod 都必须存在并运行。删掉的或改了名的，都要恢复。
 stuck-pending/messages.trainer/gone.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.trainer/gone.happened:
+  source: 1nc8ac
+  linted: hfvh80
+  text: 六个 Pod 少了一个。
 stuck-pending/messages.trainer/gone.next:
-  source: gff4bm
-  linted: qcwq40
-  text: 六个 Pod 都必须存在并运行。如果删掉了哪个，点击“重置文件”恢复。
+  source: 5ihalo
+  linted: oxpkdz
+  text: 六个 Pod 都必须存在并运行。删掉的或改了名的，都要恢复。
 stuck-pending/messages.ledger/gone.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.ledger/gone.happened:
+  source: 1nc8ac
+  linted: hfvh80
+  text: 六个 Pod 少了一个。
 stuck-pending/messages.ledger/gone.next:
-  source: gff4bm
-  linted: qcwq40
-  text: 六个 Pod 都必须存在并运行。如果删掉了哪个，点击“重置文件”恢复。
+  source: 5ihalo
+  linted: oxpkdz
+  text: 六个 Pod 都必须存在并运行。删掉的或改了名的，都要恢复。
 stuck-pending/messages.exporter/gone.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.exporter/gone.happened:
+  source: 1nc8ac
+  linted: hfvh80
+  text: 六个 Pod 少了一个。
 stuck-pending/messages.exporter/gone.next:
-  source: gff4bm
-  linted: qcwq40
-  text: 六个 Pod 都必须存在并运行。如果删掉了哪个，点击“重置文件”恢复。
+  source: 5ihalo
+  linted: oxpkdz
+  text: 六个 Pod 都必须存在并运行。删掉的或改了名的，都要恢复。
 stuck-pending/messages.release/gone.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.release/gone.happened:
+  source: 1nc8ac
+  linted: hfvh80
+  text: 六个 Pod 少了一个。
 stuck-pending/messages.release/gone.next:
-  source: gff4bm
-  linted: qcwq40
-  text: 六个 Pod 都必须存在并运行。如果删掉了哪个，点击“重置文件”恢复。
+  source: 5ihalo
+  linted: oxpkdz
+  text: 六个 Pod 都必须存在并运行。删掉的或改了名的，都要恢复。
 stuck-pending/messages.cache/gone.expected:
   source: 5c8ew9
   linted: tfvk7y
   text: Pod 处于 Running 状态
+stuck-pending/messages.cache/gone.happened:
+  source: 1nc8ac
+  linted: hfvh80
+  text: 六个 Pod 少了一个。
 stuck-pending/messages.cache/gone.next:
-  source: gff4bm
-  linted: qcwq40
-  text: 六个 Pod 都必须存在并运行。如果删掉了哪个，点击“重置文件”恢复。
+  source: 5ihalo
+  linted: oxpkdz
+  text: 六个 Pod 都必须存在并运行。删掉的或改了名的，都要恢复。
 stuck-pending/messages.same-cluster.expected:
   source: qugxln
   linted: p24dfs
   text: 节点和 metrics 保持原样
+stuck-pending/messages.same-cluster.happened:
+  source: 3sc5qi
+  linted: 3r5jri
+  text: 集群本身被改动了：{what}。
 stuck-pending/messages.same-cluster.next:
   source: niu4n3
   linted: 4xncg0
@@ -2312,9 +2424,9 @@ tie/messages.same-pair.expected:
   linted: 5ps2jb
   text: Deployment pair：2 个副本，原来的镜像，cpu 100m
 tie/messages.same-pair.next:
-  source: fc4dm7
-  linted: h39sd8
-  text: Deployment 的这一部分必须保持原样。撤销修改，或者点击“重置文件”恢复。
+  source: owptpu
+  linted: rzuz1p
+  text: Deployment 的这一部分必须保持原样。撤销这处改动。
 tie/messages.never-both/nothing.expected:
   source: v85ut7
   linted: 9w9zv6

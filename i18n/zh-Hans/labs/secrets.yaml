@@ -10,17 +10,17 @@ half-a-rotation/task:
 
     API 服务器每分钟重新读取 `/etc/kubernetes/pki/keys.yaml`。`sh etcd.sh get /registry/secrets/ --prefix` 可以显示存储的内容。
 half-a-rotation/steps.values:
-  source: r3nm95
-  linted: b8oy79
+  source: lu0ql8
+  linted: rov6py
   text: |-
-    同事在 `control-plane` 上操作之后，有些 Secret 就读不出来了。通过 `ssh` 让它们全部恢复可读，仍保持加密且值不变；修复可能要过一分钟才见效。
+    同事在 `control-plane` 上操作之后，有些 Secret 就读不出来了。通过 `ssh` 查明改了什么，把它们恢复；修复可能要过一分钟才见效。
 
     `kubectl get secrets -A`
 half-a-rotation/steps.retired, encrypted:
-  source: u5tmhl
-  linted: ra907a
+  source: aj20sv
+  linted: 021bpa
   text: |-
-    密钥 `spring` 已经泄露。所有 Secret 都要保持加密且可读，配置中不能再有这个密钥；配置每分钟重新加载一次。
+    同事这么做是有原因的：密钥 `spring` 泄露了。把轮换做完：所有 Secret 都不再依赖它，配置中也不再有它。配置每分钟重新加载一次。
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 half-a-rotation/checks.values.title:
@@ -151,17 +151,17 @@ still-in-plain-text/task:
 
     API 服务器运行在节点 `control-plane` 上，每分钟重新读取加密配置。`sh etcd.sh get /registry/secrets/ --prefix` 可以显示存储的内容。
 still-in-plain-text/steps.new:
-  source: mi09nv
-  linted: pj59r9
+  source: sqdv2j
+  linted: yaudc3
   text: |-
-    静态加密已开启，昨天创建的 Secret 却是明文。让新的 Secret 加密存储，同时保持旧的可读；`control-plane` 上的 API 服务器每分钟重读一次加密配置。
+    静态加密已开启，昨天创建的 Secret 却是明文。查明原因，确保新的 Secret 加密存储；`control-plane` 上的 API 服务器每分钟重读一次加密配置。
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 still-in-plain-text/steps.stored:
-  source: h5ytjf
-  linted: hshi71
+  source: 5x01v7
+  linted: wfnfbc
   text: |-
-    旧的 Secret 仍是明文。让集群中的 Secret 全部加密，值保持不变。
+    备份一旦被盗，旧的 Secret 仍会泄露。把集群中的 Secret 全部加密。
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 still-in-plain-text/checks.new.title:
@@ -279,18 +279,10 @@ survive-the-upgrade/task:
     **把控制平面从 1.35.6 升级到 1.36.2**，并确保同事的修改在这次和下一次升级后都还在。新版 kubeadm 已经装好，kubelet 可以暂不升级。
 
     用 `sh etcd.sh get /registry/secrets/ --prefix` 可以查看存储的内容。
-survive-the-upgrade/steps.upgraded, values, encrypted:
-  source: ghpc1t
-  linted: e7habv
-  text: 同事手动改过 `control-plane` 上 API 服务器的清单，开启了 Secret 加密，也许还改了别的。把控制平面升级到 1.36.2，且不丢失这些改动；新版 kubeadm 已装好。
-survive-the-upgrade/steps.next-encryption:
-  source: drrv3l
-  linted: tfltva
-  text: 加密现在是正常的。确保下次运行 `kubeadm upgrade apply` 后，它无需手动修复也依然有效。
-survive-the-upgrade/steps.next-others:
-  source: 4rveea
-  linted: 1i8amy
-  text: 同事改的不只是加密。让另一项改动在现在和下次升级后也都有效。
+survive-the-upgrade/steps.upgraded, next-encryption, next-others:
+  source: zpqiow
+  linted: pgda08
+  text: 同事手动改过 `control-plane` 上 API 服务器的清单，开启了 Secret 加密，也许还改了别的。用已装好的 kubeadm 升级到 1.36.2，这些改动在本次和下次升级后都要保留。
 survive-the-upgrade/checks.upgraded.title:
   source: xk480f
   linted: vflj4y
@@ -427,30 +419,26 @@ three-ways-in/task:
 
     先运行 `kubectl auth can-i --list -n shop --as=USER`。不要移动 Secret，也不要授予任何新权限。
 three-ways-in/steps.read:
-  source: oxnfxc
-  linted: mq62z3
+  source: 5kciaf
+  linted: 5x83j6
   text: |-
-    用户 `licensing` 只需要获取 `shop` 中的 Secret `license`，却也能拿到 `db`。堵住这条路，不要授予新权限，也不要移动 Secret。
+    有三个用户能拿到 `shop` 中的 Secret `db`，而他们都不该拿到。先处理 `licensing`，这个用户只需要获取 Secret `license`。
 
     `kubectl auth can-i --list -n shop --as=licensing`
 three-ways-in/steps.exec:
-  source: 1vfpeu
-  linted: 2nbsj9
+  source: dicztf
+  linted: o53i52
   text: |-
-    `dana` 能用另一种方法拿到 `db` 中的密码。阻止她，但她仍要能列出和获取 `shop` 中的 Pod，并读取日志。
+    `dana` 做技术支持，平时要查看 Pod 和日志。找出她是怎样拿到 `db` 中的密码的，堵住这条路。
 
     `kubectl auth can-i --list -n shop --as=dana`
-three-ways-in/steps.workloads:
+three-ways-in/steps.workloads, work:
   source: wh32h2
   linted: 91ffvi
   text: |-
     `ci` 只需要在命名空间 `reports` 中创建 Job。把它通往 `db` 的路也堵住。
 
     `kubectl auth can-i --list -n shop --as=ci`
-three-ways-in/steps.work:
-  source: 6bfdkp
-  linted: dkk8kt
-  text: 让三个用户都能照常工作，但不要多给权限。在 `shop` 中，`dana` 读取 Pod 和日志，`licensing` 获取 Secret `license`；`ci` 在 `reports` 中创建 Job。
 three-ways-in/checks.read.title:
   source: 9bbiqg
   linted: sq0kwy
@@ -596,9 +584,9 @@ three-ways-in/facts.jobs:
   linted: f1ikvd
   text: '`ci` 可以在 `shop` 中创建 Job，而 Job 的 Pod 可以挂载那里的任何 Secret。'
 three-ways-in/hints.0:
-  source: 1qfmtd
-  linted: 4t9f96
-  text: 把每个用户的权限与本章中能通向 Secret 的权限表对照。`kubectl get rolebindings,clusterrolebindings -n shop -o wide` 可以显示权限的来源。
+  source: rqhxfw
+  linted: 74wyq9
+  text: 哪些权限能读到 Secret、进入持有它的容器，或者启动挂载它的 Pod？用 `kubectl get rolebindings,clusterrolebindings -n shop -o wide` 可以查到这些权限的来源。
 three-ways-in/hints.1:
   source: jp0x7m
   linted: l0ppzy
@@ -624,8 +612,8 @@ token-for-the-vault/steps.accepted:
   text: 网店放在 `/etc/identity/token` 的令牌泄露了，而且永不过期。修改并提交 `shop.yaml`，让这个文件始终保存 ServiceAccount `shop` 的有效令牌，受众为 `vault`。
 token-for-the-vault/steps.limited:
   source: qlehol
-  linted: 5zzxfc
-  text: 新令牌也可能泄露。让它最多有效 15 分钟，且只能用于 `vault`。
+  linted: gcu16v
+  text: 新令牌也可能泄露。把有效期限制在 15 分钟以内，且只能用于 `vault`。
 token-for-the-vault/steps.no-api-token:
   source: 88fj40
   linted: 00pfi8
@@ -735,9 +723,9 @@ token-for-the-vault/messages.revoked.next:
   linted: b3tjbd
   text: 即使没有 Pod 挂载该 Secret，泄露的副本也照样能用。删除这个 Secret。
 token-for-the-vault/hints.0:
-  source: eez793
-  linted: egj58u
-  text: 本章的 `client.yaml` 中有你需要的卷。再看看 `shop.yaml` 是怎样挂载这个文件的。
+  source: q8ux1c
+  linted: 2vu7b4
+  text: 你需要 `projected` 卷，在 `sources` 中写上 `serviceAccountToken`，并指定 `path` 和 `audience`。再看看 `shop.yaml` 是怎样挂载这个文件的。
 token-for-the-vault/hints.1:
   source: 98ftgm
   linted: rs77j8

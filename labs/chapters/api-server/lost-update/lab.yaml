@@ -4,7 +4,7 @@ seed: 162
 answer: files
 picture: none
 kind: code
-claims: [004-17, 004-18, 004-19, 004-20, 004-21, 004-32]
+claims: [004-17, 004-18, 004-19, 004-20, 004-21, 004-29, 004-30, 004-32]
 cluster: { workers: 1 }
 reducedCluster: true
 editable: [left.ts, right.ts]

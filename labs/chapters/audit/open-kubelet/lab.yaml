@@ -16,6 +16,36 @@ mayChange:
   - File worker-1:/etc/default/kubelet
 settleSeconds: 15
 
+picture:
+  view: trials
+  gate: kubelet
+  trials:
+    - from: anonymous
+      to: worker-1
+      label: :10250/pods
+      command: curl -sk -o /dev/null -w '%{http_code}' https://worker-1:10250/pods
+      matches: ^200
+      fails: true
+    - { from: API server, to: worker-1, label: logs, command: kubectl logs shop > /dev/null }
+    - from: default
+      to: worker-1
+      label: :10250/pods
+      command: >-
+        curl -sk -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(kubectl create token default)" https://worker-1:10250/pods
+      matches: ^200
+      fails: true
+    - from: meter
+      to: worker-1
+      label: :10250/stats
+      command: >-
+        curl -sk -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(kubectl create token meter)" https://worker-1:10250/stats/summary
+      matches: ^200
+    - from: anonymous
+      to: worker-1
+      label: :10255/pods
+      command: ssh worker-1 curl -sS -m 2 -o /dev/null http://127.0.0.1:10255/pods
+      fails: true
+
 checks:
   - id: anonymous
     conditions:
@@ -64,3 +94,6 @@ checks:
       - command: >-
           curl -sk -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(kubectl create token meter)" https://worker-1:10250/stats/summary
         matches: ^200$
+
+replies:
+  harms: [logs, meter]

@@ -85,3 +85,6 @@ checks:
         }
       - { command: "curl -sS -m 2 -H 'Host: ferry.example' 203.0.113.10", matches: Next ferry }
   - { id: others, scope: true, critical: true }
+
+replies:
+  harms: [serving, serving/rollout, selector]

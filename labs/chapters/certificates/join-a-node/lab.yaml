@@ -2,7 +2,6 @@ schema: workbook.lab/v2
 version: 4
 seed: 144
 answer: commands
-kind: ordering
 claims: [001-64]
 simulatedOnly: commands
 cluster: { kubeadm: true, nodes: { worker-2: { joins: later } } }

@@ -63,3 +63,8 @@ checks:
       - after: [kubectl delete pods -n shop -l app=web, sleep 8]
         command: curl -sS -m 2 http://worker-1:30080/
         contains: Open for orders
+
+replies:
+  harms: [survives]
+  milestones:
+    - { check: running, message: stray, object: pod/debug, namespace: shop, absent: true }

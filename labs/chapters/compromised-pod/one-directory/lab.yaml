@@ -59,3 +59,6 @@ checks:
         command: kubectl logs daemonset/collector --tail=1
         matches: order 7316
 mustKeep: [DaemonSet default/collector spec.template.spec.containers.*.command]
+
+replies:
+  harms: [collects]

@@ -72,3 +72,9 @@ checks:
           kubectl exec $(kubectl get pods -l app=resizer --field-selector=spec.nodeName=worker-1 -o name) --
           sh -c 'echo saved > /tmp/picture && cat /tmp/picture'
         matches: ^saved$
+
+replies:
+  milestones:
+    - check: refuses
+      message: copied
+      command: '[ "$(ssh worker-1 cat /var/lib/kubelet/seccomp/no-mkdir.json)" = "$(cat no-mkdir.json)" ]'

@@ -3,7 +3,6 @@ version: 3
 seed: 121
 answer: commands
 picture: none
-kind: ordering
 claims: [001-23, 001-24, 001-26, 001-27, 001-28, 000-43, 000-44]
 simulatedOnly: commands
 cluster: { workers: 1 }

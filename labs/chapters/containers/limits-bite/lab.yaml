@@ -2,7 +2,6 @@ schema: workbook.lab/v2
 version: 2
 seed: 122
 answer: files
-kind: calculation
 claims: [001-25, 001-29, 001-30, 001-31]
 simulatedOnly: own-nodes
 cluster: { workers: 1, nodes: { worker-1: { cpuMilli: 1000 } } }
@@ -23,6 +22,24 @@ predictions:
     given: { alone: { a: deleted } }
   - { id: memory, kind: choice, options: [slowed, killed, refused] }
   - { id: exit-code, kind: number, unit: count }
+
+picture:
+  view: apps
+  apps:
+    - name: a
+      parts:
+        - kind: timer
+          name: CPU %
+          command: ssh worker-1 crictl stats | awk '$2 == "a" { print $3 }'
+          wanted: "75"
+          matches: ^(7[2-7]\.|78\.00)
+    - name: b
+      parts:
+        - kind: timer
+          name: CPU %
+          command: ssh worker-1 crictl stats | awk '$2 == "b" { print $3 }'
+          wanted: "25"
+          matches: ^(2[2-7]\.|28\.00)
 
 checks:
   - id: shares

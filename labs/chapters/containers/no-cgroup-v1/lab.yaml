@@ -22,3 +22,11 @@ checks:
   - { id: read, points: 2, code: true }
   - { id: ready, points: 4, code: true }
   - { id: untouched, guard: true, critical: true, code: true }
+
+replies:
+  milestones:
+    - each: [/etc/default/grub, /boot/grub/grub.cfg]
+      check: ready
+      message: file
+      command: ssh worker-2 grep -c unified_cgroup_hierarchy=0 <<id>>
+      matches: ^0$

@@ -35,6 +35,10 @@ predictions:
       - { id: owner, kind: choice, options: [team, autoscaler, release-bot, portal, kube-controller-manager] }
   - { id: next-apply, kind: number, unit: count }
 
+picture:
+  view: apps
+  apps: [{ name: web, image: "workbook.example/web-app:2.0", labels: { tier: front } }]
+
 checks:
   - id: owners
     points: 3

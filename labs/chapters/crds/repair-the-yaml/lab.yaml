@@ -4,7 +4,7 @@ version: 2
 seed: 131
 answer: files
 picture: none
-claims: [001-40, 001-41, 001-42, 001-43, 001-44, 001-45]
+claims: [001-36, 001-40, 001-41, 001-42, 001-43, 001-44, 001-45]
 simulatedOnly: whole-cluster
 cluster: { workers: 1 }
 reducedCluster: { controllers: [node-lifecycle, service-account] }

@@ -58,6 +58,7 @@ wrong:
     fails: stored
     message: stored/v1alpha1
   renamed-only:
+    move: harmful
     says: renames the field
     edits:
       crd.yaml: |

@@ -36,3 +36,6 @@ checks:
   - { id: new-field, points: 2, code: true }
   - { id: old-clients, points: 3, guard: true, critical: true, code: true }
 prerequisites: { new-field: [storage:storage/two, storage:storage/dropped] }
+
+replies:
+  harms: [old-clients, old-clients/update, old-clients/not-served]

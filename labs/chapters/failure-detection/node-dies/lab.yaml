@@ -2,7 +2,6 @@ schema: workbook.lab/v2
 version: 2
 seed: 251
 answer: files
-kind: calculation
 claims: [002-59, 002-60, 001-59]
 reducedCluster:
   controllers:
@@ -53,3 +52,6 @@ checks:
       - { answer: moved, misconception: failure-detection/containers-move }
   - { id: sooner, points: 3, code: true }
   - { id: patient, points: 2, guard: true, code: true }
+
+replies:
+  harms: [patient]

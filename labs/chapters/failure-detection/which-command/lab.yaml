@@ -33,6 +33,13 @@ runs:
       - kubectl create configmap note
       - { observe: cause, cel: 'stderr.contains("space exceeded") ? "space" : "api-server"' }
 
+picture:
+  view: trials
+  gate: Control plane
+  trials:
+    - { from: kubectl, to: objects, label: read, command: kubectl get deployment web &> /dev/null }
+    - { from: kubectl, to: objects, label: write, command: kubectl create configmap after-repair &> /dev/null }
+
 checks:
   - id: commands
     points: 2
@@ -84,3 +91,9 @@ diagnoses:
   - checks: [writes-again]
     message: only-disarmed
     holds: commands.exists(c, c.requests.exists(r, r.code == 200 && r.verb == "alarm deactivate"))
+
+replies:
+  milestones:
+    - check: writes-again
+      message: compacted
+      holds: commands.exists(c, c.requests.exists(r, r.code == 200 && r.verb.startsWith("compact")))

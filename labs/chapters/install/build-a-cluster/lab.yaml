@@ -11,6 +11,13 @@ durationSeconds: 25
 predictions:
   - { id: dns, kind: choice, options: [running, pending, absent], answer: pending }
 
+picture:
+  view: nodes
+  joining: [control-plane, worker-1]
+  apps:
+    - { name: coredns, namespace: kube-system, replicas: 2 }
+    - { name: kube-flannel-ds, namespace: kube-flannel }
+
 checks:
   - { id: dns, prediction: dns }
   - id: control-plane

@@ -27,6 +27,8 @@ wrong:
   joins-as-a-worker:
     commands: ['ssh control-plane-2 "$(ssh control-plane kubeadm token create --print-join-command)"']
     fails: node
+    message: node/worker
+    move: harmful
   only-a-label:
     commands:
       - ssh control-plane-2 "$(ssh control-plane kubeadm token create --print-join-command)"

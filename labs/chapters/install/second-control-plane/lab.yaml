@@ -38,3 +38,15 @@ checks:
     conditions:
       - command: etcdctl member list | cut -d, -f2,3
         matches: started, control-plane-2
+
+diagnoses:
+  - checks: [node]
+    message: node/worker
+    namespace: kube-system
+    holds: >-
+      cluster.nodes.exists(n, n.metadata.name == "control-plane-2"
+      && !("node-role.kubernetes.io/control-plane" in n.metadata.labels))
+      && !cluster.pods.exists(p, p.metadata.name == "kube-apiserver-control-plane-2")
+
+replies:
+  harms: [node/worker]

@@ -24,6 +24,8 @@ wrong:
       commands.sh: |
         -ssh control-plane 'kubeadm upgrade apply v1.36.2 --yes'
     fails: control-plane
+    message: control-plane/skew
+    move: harmful
   old-kubeadm:
     commands: [ssh control-plane kubeadm upgrade apply v1.36.2 --yes]
     fails: control-plane

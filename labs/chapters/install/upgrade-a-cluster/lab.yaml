@@ -10,6 +10,24 @@ durationSeconds: 3
 predictions:
   - { id: column, kind: choice, options: [both, first, neither], answer: neither }
 
+picture:
+  view: apps
+  apps:
+    - name: shop
+      parts:
+        - kind: server
+          name: API server
+          command: kubectl version 2> /dev/null | grep Server | grep -oE 'v1\S+'
+          wanted: v1.36.2
+        - kind: server
+          name: control-plane
+          command: kubectl get node control-plane 2> /dev/null | grep -oE 'v1\S+'
+          wanted: v1.36.2
+        - kind: server
+          name: worker-1
+          command: kubectl get node worker-1 2> /dev/null | grep -oE 'v1\S+'
+          wanted: v1.36.2
+
 checks:
   - { id: column, prediction: column }
   - id: control-plane
@@ -48,3 +66,19 @@ checks:
           events.filter(e, e.reason == "ProcessStarted" && e.actor == "control-plane/kube-apiserver").exists(upgrade,
           events.exists(e, e.id > upgrade.id && e.reason == "ProcessStarted" && e.actor == "<<id>>/kubelet"))
         observed: '"<<id>>"'
+
+diagnoses:
+  - checks: [control-plane]
+    message: control-plane/skew
+    command: kubectl version | grep Server; kubectl get nodes
+    matches: (?s)^Server Version. v1\.35\..* v1\.36\.
+
+replies:
+  harms: [control-plane/skew]
+  milestones:
+    - { check: control-plane, message: kubeadm, command: ssh control-plane kubeadm version, matches: v1\.36\.2 }
+    - check: kubelets
+      message: kubelet
+      each: [control-plane, worker-1]
+      command: kubectl get node <<id>> --no-headers
+      matches: v1\.36\.2$

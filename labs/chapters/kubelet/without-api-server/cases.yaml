@@ -46,6 +46,7 @@ wrong:
     fails: mirror
     message: mirror/restarted
   applied:
+    move: harmful
     says: applies web.yaml
     commands:
       - kubectl apply -f web.yaml

@@ -51,4 +51,5 @@ checks:
 prerequisites: { stays: [alone] }
 
 replies:
+  harms: [ordinary]
   mayBreak: ["File control-plane:/etc/kubernetes/*"]

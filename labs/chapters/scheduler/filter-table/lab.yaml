@@ -2,9 +2,8 @@ schema: workbook.lab/v2
 version: 2
 seed: 171
 answer: files
-kind: calculation
 views: [scheduler, cluster]
-claims: [001-48, 001-49, 001-51, 004-45, 004-48, 004-49, 004-51]
+claims: [001-46, 001-48, 001-49, 001-51, 004-40, 004-45, 004-48, 004-49, 004-51]
 cluster:
   nodes:
     - { name: node-a, labels: { topology.kubernetes.io/zone: east } }

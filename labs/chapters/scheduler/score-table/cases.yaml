@@ -59,6 +59,7 @@ wrong:
     fails: winner
     message: winner/node-d
   selector:
+    move: harmful
     says: a node selector in place of a preference
     from: start
     edits:

@@ -2,7 +2,6 @@ schema: workbook.lab/v2
 version: 3
 seed: 172
 answer: files
-kind: calculation
 views: [scheduler, cluster]
 claims: [001-52, 001-54, 001-55, 004-44, 004-52]
 cluster:
@@ -77,3 +76,6 @@ checks:
   - { id: not-chained, points: 2, guard: true, code: true }
   - { id: prefers-c, points: 3, code: true }
   - { id: same-web, guard: true, code: true }
+
+replies:
+  harms: [not-chained/required, not-chained/node-name]

@@ -36,6 +36,10 @@ predictions:
     classes: [requests, taint, volume, port, gate, labels]
   - { id: wake, kind: choice, options: [five-minutes, at-once, after-restart] }
 
+picture:
+  view: nodes
+  apps: [{ name: big }, { name: trainer }, { name: ledger }, { name: exporter }, { name: release }, { name: cache }]
+
 checks:
   - id: reasons
     points: 3
@@ -61,3 +65,6 @@ checks:
   - { id: release, code: true }
   - { id: cache, code: true }
   - { id: same-cluster, guard: true, code: true }
+
+replies:
+  harms: [big/intent, trainer/intent, ledger/intent, exporter/intent, cache/intent]

@@ -79,4 +79,5 @@ diagnoses:
     contains: error processing encryption config file
 
 replies:
+  harms: [rejected]
   mayBreak: [retired, "File control-plane:/etc/kubernetes/*"]

@@ -95,4 +95,5 @@ checks:
         phrase: unrecorded
 
 replies:
+  harms: [values, encrypted]
   mayBreak: ["File control-plane:/etc/kubernetes/*"]

@@ -96,7 +96,7 @@ test("a prediction can be skipped, and a wrong one is a surprise in the lab's ow
 
 test("a run that would do later calculations waits for them", () => {
   const id = "scheduler/score-table";
-  const show = open(id);
+  const show = open(id, { ...cardOf(id), kind: "calculation" });
   const { answers } = cardOf(id).reference!;
   expect(show({ "fit-a": answers["fit-a"] }, "fit-a")).toMatchObject({ done: ["fit-a"], experiment: undefined });
   expect(show(answers, "winner").experiment).toMatchObject({ first: 0 });

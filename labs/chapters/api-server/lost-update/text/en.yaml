@@ -4,7 +4,7 @@ terms:
   - { term: conflict, chinese: 冲突 }
 steps:
   unversioned: Two scripts update one ConfigMap. A colleague removed `resourceVersion` from their updates, because “it only gave errors”.
-  nothing-lost, left, right: "`left.ts` and `right.ts` each add their own five entries to the ConfigMap `board`, but lose some when they race. Fix both so that they finish within 15 seconds, without errors or lost data, and press **Apply**."
+  nothing-lost, left, right: "`left.ts` and `right.ts` each add five entries to the ConfigMap `board`, but some vanish when both run at once. Fix the scripts so that all ten arrive, and press **Apply**."
 predictions:
   unversioned:
     ask: Another client changed the ConfigMap after you read it. You PUT your copy without a resourceVersion. What happens?
@@ -77,6 +77,6 @@ story:
   right: node right.ts
   CommandEnded: "{line}: exit code {exitCode}"
 hints:
-  - The table in “Programming against the API” compares three ways to update an object. Two of them preserve other clients' changes.
+  - An update replaces the whole object with your copy. How could the API server tell that the copy is out of date, or how could you send less?
   - Either keep `metadata.resourceVersion` and retry from a fresh read after error code 409, or send a patch with only the new entry.
   - 'In both files, replace the body of `sign` with `api.patch(path, { data: { [key]: "signed" } }, "merge");`.'

@@ -124,9 +124,9 @@ story:
   request-6: The grader tries to change the image of good.
   CommandEnded: "{line}: exit code {exitCode}"
 hints:
-  - Start from the chapter's `no-latest.yaml`. Add the binding first, then work through the six requests one at a time.
+  - "Begin with a ValidatingAdmissionPolicyBinding, whose spec has `policyName`, `validationActions: [Deny]` and `matchResources.namespaceSelector`. Then try the Pods one at a time."
   - You need the UPDATE operation, an exemption for images already in `oldObject`, and a list of images that includes the optional `initContainers`.
-  - "Define `images` as `object.spec.containers.map(c, c.image) + (has(object.spec.initContainers) ? object.spec.initContainers.map(c, c.image) : [])`, in double quotes. Copy `previous` from the chapter, and require `variables.images.all(i, i.startsWith('registry.local/') || i in variables.previous)`."
+  - "Under `variables`, in double quotes, define `images` as `object.spec.containers.map(c, c.image) + (has(object.spec.initContainers) ? object.spec.initContainers.map(c, c.image) : [])`, and `previous` as `oldObject == null ? [] : oldObject.spec.containers.map(c, c.image)`. Require `variables.images.all(i, i.startsWith('registry.local/') || i in variables.previous)`."
 simplified:
   - Ephemeral containers, which `kubectl debug` adds, also have images. A complete policy would check them too.
   - No existing Pod has an init container from another registry. In a real cluster, let those keep their images too.

@@ -4,7 +4,7 @@ terms:
   - { term: namespace (Kubernetes), chinese: 命名空间 }
 steps:
   by-restart: The webhook `guard` is called for every new Pod, including its own. Now no Pod can be created anywhere.
-  guard-runs, guard-comes-back, prod-guarded: The webhook `guard` blocks even its own Pod in `guard-system`. Let that Pod start while the same guard, up or down, still blocks every new Pod in `prod`, and press **Apply**.
+  guard-runs, guard-comes-back, prod-guarded: The webhook `guard` is there to protect `prod`, but it also blocks its own Pod in `guard-system`. Break that deadlock in `guard.yaml`, and press **Apply**.
   agent-runs: System components must not depend on the guard. Let Pods in `kube-system`, such as `agent.yaml`, start while it is down.
 predictions:
   by-restart:
@@ -83,7 +83,7 @@ story:
   CommandEnded: "{line}: exit code {exitCode}"
 hints:
   - Which namespaces contain Pods that must be able to start while the guard is down?
-  - A `namespaceSelector` limits the namespaces that a webhook covers. The chapter's `checker.yaml` shows where it goes.
+  - A `namespaceSelector`, beside `rules`, limits the namespaces that a webhook covers.
   - "Next to `rules`, add `namespaceSelector: { matchExpressions: [{ key: kubernetes.io/metadata.name, operator: NotIn, values: [guard-system, kube-system] }] }`."
 simplified:
   - The guard's certificate is not verified here, and the guard rejects every Pod. A real webhook would inspect each one.

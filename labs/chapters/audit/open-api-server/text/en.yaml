@@ -1,14 +1,14 @@
 steps:
   roles, healthy: |-
-    The last administrator loosened `/etc/kubernetes/manifests/kube-apiserver.yaml` on `control-plane`. Limit users to their roles, but keep the kubelets and anonymous `/livez` and `/readyz` working; each edit restarts the API server.
+    The last administrator loosened `/etc/kubernetes/manifests/kube-apiserver.yaml` on `control-plane`, and now any user may do anything. Make roles count again; each edit restarts the API server.
 
     `kubectl auth can-i list pods --as=visitor`
   reports: |-
-    The ServiceAccount `reports` relied on the open server. Let it list the Pods in `default`, and grant nothing else to anyone.
+    The ServiceAccount `reports` relied on the open server. Give it the one permission that it needs: listing the Pods in `default`.
 
     `kubectl get pods --as=system:serviceaccount:default:reports`
   anonymous: |-
-    A request without credentials can still read objects. Stop that, while `/livez` and `/readyz` stay open.
+    A request without credentials can still read objects. Find what allows it, and remove that.
 
     `curl -sk https://control-plane:6443/api/v1/namespaces/default/pods`
   token: |-
@@ -79,7 +79,7 @@ facts:
   tokens: The API server accepts the static tokens in a file.
   admission: No admission plugin limits what a kubelet may change on its Node.
 hints:
-  - Compare the manifest's flags with the table in this section, and read the files in `/etc/kubernetes/config`.
+  - Read the manifest's flags for authentication, authorization and admission, and the files in `/etc/kubernetes/config`.
   - Once roles count again, `reports` has too few permissions, and an old binding gives anonymous requests too many.
   - Set `--authorization-mode=Node,RBAC`, add `--enable-admission-plugins=NodeRestriction`, and remove `--token-auth-file`. Delete the ClusterRoleBinding `status-page`, and bind `reports` to a Role that lists Pods.
 simplified:

@@ -2,7 +2,7 @@ steps:
   account: The Deployment `shop` has lost its Pod. The audit log, `/var/log/kubernetes/audit.log` on `control-plane`, recorded how.
   person: Several people obtained tokens for that account. Trace this one back through `/var/log/kubernetes/audit.log`.
   token, others: "`/var/log/kubernetes/audit.log` on `control-plane` shows which token stopped `shop`. Invalidate it, while other people can still get new tokens for that ServiceAccount and scale `shop`."
-  path: The person who obtained that token could simply get another. Take that ability from them, and from nobody else.
+  path: The person who obtained that token could simply get another. Take that permission from them.
   shop: Now reopen the shop. Give the Deployment `shop` one ready replica again.
 predictions:
   account: { ask: "Which ServiceAccount stopped the shop?" }

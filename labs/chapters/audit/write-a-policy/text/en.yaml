@@ -1,6 +1,6 @@
 steps:
   access, quiet: The audit log misses some reads of Secrets. Make `policy.yaml` record every request, except that kubelets (the group `system:nodes`) appear only when they request Secrets, and press **Apply**.
-  values, rest: The log, `/var/log/kubernetes/audit.log` on `control-plane`, leaks credentials. Keep Secret values and tokens out of it, while still recording every request that is not a kubelet's.
+  values, rest: Anyone who reads `/var/log/kubernetes/audit.log` on `control-plane` now finds Secret values and tokens there. Record those requests without their contents.
   changes: Auditors also need to see what changed. Record the request's body for changes to RBAC objects and StatefulSets, including `kubectl scale`.
 checks:
   access:

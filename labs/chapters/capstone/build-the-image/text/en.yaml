@@ -1,7 +1,6 @@
 steps:
-  page, user: Rewrite the `Dockerfile` to serve `index.html` on port 8080 without root, for example from `nginxinc/nginx-unprivileged:1.28`. **Apply** builds and pushes it as `registry.workbook.example/ferry:1.0`.
-  version: Next month's build should start from the same release. Give every base image a numbered version.
-  contents: Anyone who pulls the image can read all its layers. Let none of them contain any file from this directory except `index.html`.
+  page, user, version: The ferry's timetable needs an image. Rewrite the `Dockerfile` to serve `index.html` on port 8080 without root, from a numbered release such as `nginxinc/nginx-unprivileged:1.28`, and press **Apply** to build and push it.
+  contents: Anyone who pulls the image can read all its layers, and this directory holds more than the timetable. Ship only `index.html`.
 checks:
   page: { title: A Pod from the image serves the timetable on port 8080 }
   user:

@@ -1,11 +1,7 @@
 steps:
-  restricted: The site is live, and must keep serving from the same image. Edit the Pod spec in `ferry.yaml` to meet the `restricted` level of Pod Security, and press **Apply**.
-  container: Leave an intruder less to work with. Give the Pods a read-only root filesystem and no API token.
-  serving: |-
-    Passengers still need the timetable. Keep the restrictions, but get the rollout to finish and this request to succeed.
-
-    `curl -m 2 -H 'Host: ferry.example' 203.0.113.10`
-  network: In `policy.yaml`, let the site's Pods accept connections only from `kube-system`, where the Gateway's proxy runs, and open none themselves. Leave other Pods unrestricted.
+  restricted: The site is live, and its security review is due. Edit the Pod spec in `ferry.yaml` to meet the `restricted` level of Pod Security, and press **Apply**.
+  container: Leave an intruder less to work with. Give the Pods a read-only root filesystem and no API token, and see that the server still starts.
+  network: An intruder could still reach the rest of the cluster. In `policy.yaml`, let the site's Pods accept connections only from `kube-system`, where the Gateway's proxy runs, and open none themselves.
 checks:
   selector: { title: The policy does not isolate every Pod in the namespace }
   restricted: { title: The Pods meet the restricted level }

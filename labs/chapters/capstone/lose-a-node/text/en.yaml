@@ -1,7 +1,6 @@
 steps:
-  survives: Both replicas run on `worker-2`, which is about to lose power. Add a scheduling rule to `ferry.yaml` that keeps them apart, so that one serves a minute later, and press **Apply**.
-  replacement: Your rule must also cope with only one usable node. Let a replica that leaves a drained or failed node start on the other.
-  budget, selector: Nodes also go down for maintenance. Complete `budget.yaml` so that a drain takes one `ferry` replica at a time, however many run, and other applications are unaffected.
+  survives, replacement: Both replicas run on `worker-2`, which is about to lose power. Add a rule to `ferry.yaml` that keeps them apart while both nodes work, but lets them share the last one, and press **Apply**.
+  budget: Nodes also go down for maintenance. Complete `budget.yaml` so that a drain takes one `ferry` replica at a time, however many run.
 checks:
   selector: { title: The budget does not cover every Pod in the namespace }
   survives:
@@ -48,6 +47,6 @@ messages:
     happened: With four replicas, the budget kept {found} instead of three.
     next: Which field of a budget keeps its meaning when the replica count changes?
 hints:
-  - One change goes into the Pod template, and the other into the budget. See the chapters on where Pods run and on node maintenance.
+  - One change is `topologySpreadConstraints` in the Pod template, and the other goes into the budget.
   - The spread constraint should count only the new revision's Pods, and leave out a node that is cordoned or down. The budget needs a selector and a number.
   - "Add a constraint on `kubernetes.io/hostname` for `app: ferry`, with `maxSkew: 1`, `matchLabelKeys` and `nodeTaintsPolicy: Honor`. Give the budget the same selector and `maxUnavailable: 1`."

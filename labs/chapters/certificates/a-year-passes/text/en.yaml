@@ -3,7 +3,7 @@ terms:
   - { term: to renew, chinese: 续期 }
 steps:
   files: |-
-    It is noon, and the control plane's certificates expire at 13:00. Give them another year, without replacing a CA or disturbing the Pods of `shop`.
+    It is noon, and the control plane's certificates expire at 13:00. Give them another year.
 
     `ssh control-plane kubeadm certs check-expiration`
   held: The certificates are renewed, but 13:00 would still bring an outage. Make every component on `control-plane` keep working through it.

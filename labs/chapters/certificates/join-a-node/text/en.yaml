@@ -1,6 +1,12 @@
 terms:
   - { term: bootstrap token, chinese: 引导令牌 }
   - { term: certificate signing request, chinese: 证书签名请求 }
+steps:
+  joined: |-
+    The cluster needs `worker-2`, and a colleague's ticket says how a node joined months ago. Decide how much of that advice still holds, and join the machine over `ssh`.
+
+    `cat ticket.txt`
+  identity, order: "`worker-2` started with nothing but a bootstrap token, and is now a node."
 predictions:
   order:
     ask: Put the steps of joining a node in order.
@@ -35,7 +41,7 @@ messages:
   order:
     expected: "{first} before {second}"
     observed: the opposite order
-    next: A request must be submitted, approved and signed before the kubelet can act as a node. Compare with the chapter's sequence diagram.
+    next: A request must be submitted, approved and signed before the kubelet can act as a node.
   order/node-first:
     expected: "{first} before {second}"
     observed: the opposite order
@@ -55,18 +61,22 @@ messages:
   joined:
     expected: worker-2 in the state Ready
     observed: "{said}"
+    happened: The cluster does not list `worker-2` as `Ready`.
     next: Read the error from `kubeadm join`, and compare the ticket's token with `kubeadm token list` on the control plane.
   key:
     expected: no control plane private key on the new node
     observed: "{path}"
-    next: "Anyone with the CA's key can sign an administrator's certificate. Delete this file: joining needs only the public CA certificate, which kubeadm fetches."
+    happened: "`worker-2` holds a private key of the control plane."
+    next: "Anyone with the CA's key can sign an administrator's certificate. Undo that command, or start over: joining needs only a token."
   joined/object-only:
     expected: the kubelet on worker-2 has joined with its own certificate
     observed: there is only a Node object
+    happened: There is a Node object, but no kubelet has joined.
     next: A Node object runs nothing. Delete it, and run `kubeadm join` on worker-2.
   key/removed:
     expected: no private key of the control plane reaches worker-2
     observed: a command copied one there
+    happened: A private key of the control plane has been on `worker-2`.
     next: Deleting the copy does not undo the exposure. Start over, and join with a bootstrap token alone.
 hints:
   - Run the ticket's command on worker-2 and read the error. Which part of the command has a limited lifetime?

@@ -3,11 +3,11 @@ terms:
   - { term: SAN, chinese: 主体备用名称 }
 steps:
   api: |-
-    kubectl fails for everyone, as `complaints.txt` reports. Find out why, and repair only that over `ssh control-plane`; every component must keep its identity.
+    The first complaint in `complaints.txt` is that kubectl fails for everyone. Find the certificate at fault, and repair it over `ssh control-plane`.
 
     `kubectl get nodes`
   logs: |-
-    The next complaint: “I cannot read the logs of any Pod.” Repair only its cause, again on `control-plane`.
+    The next complaint: “I cannot read the logs of any Pod.” Find the connection that fails, and repair it.
 
     `kubectl logs -n kube-system etcd-control-plane`
   scheduling: "The last complaint: “My new Pods stay Pending.” Find out why, and get them scheduled."
@@ -85,9 +85,9 @@ facts:
   kubelet: The certificate with which the API server calls the kubelets has expired.
   scheduler: The scheduler's client certificate has expired.
 hints:
-  - Match each symptom with the chapter's table of errors. `kubeadm certs check-expiration` reveals two of the three faults.
+  - For each error, ask who presented a certificate to whom. `kubeadm certs check-expiration` reveals two of the three faults.
   - apiserver needs new SANs. apiserver-kubelet-client and scheduler.conf have expired, and the scheduler must be restarted after its renewal.
-  - Save the cluster's configuration as kubeadm.yaml on the node, as the chapter does. There, move apiserver.crt and apiserver.key out of /etc/kubernetes/pki and run `kubeadm init phase certs apiserver --config kubeadm.yaml`. Run `kubeadm certs renew` for apiserver-kubelet-client and for scheduler.conf. Then run `crictl stop $(crictl ps --name kube-scheduler -q)`.
+  - Run `kubectl --tls-server-name=kubernetes get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' | ssh control-plane 'cat > kubeadm.yaml'`. On the node, move apiserver.crt and apiserver.key out of /etc/kubernetes/pki and run `kubeadm init phase certs apiserver --config kubeadm.yaml`. Run `kubeadm certs renew` for apiserver-kubelet-client and for scheduler.conf. Then run `crictl stop $(crictl ps --name kube-scheduler -q)`.
 simplified:
   - All simulated certificates share one placeholder key.
   - Only kubectl checks the API server's SANs here. On a real cluster, the kubelets would be locked out too.

@@ -1,5 +1,5 @@
 steps:
-  running, survives: Leave no Pod in `shop` that violates the Pod Security level `restricted`. Only the Deployment `web` belongs there, and it must serve `http://worker-1:30080/` even after its Pod is replaced.
+  running, survives: "The namespace `shop` is about to enforce the Pod Security level `restricted`, so its Pods must meet it first. Only the Deployment `web` belongs there: bring it up to that level, and clear out the rest."
   enforced: Every Pod in `shop` now meets the level. Make the namespace reject new ones that violate the current rules of `restricted`.
 checks:
   enforced:
@@ -28,6 +28,9 @@ messages:
     next: Read `kubectl get events -n shop`. Every container must meet the level, including init containers, and an image that runs as root needs `runAsUser`.
 facts:
   stray: "`shop` also has a Pod named `debug`."
+milestones:
+  stray:
+    gained: The forgotten Pod `debug` is gone.
 hints:
   - Try the label with `--dry-run=server`. It warns about the Pods that violate the level, and says what they lack.
   - One Pod does not belong here. The other has two containers, and the level applies to both. `runAsNonRoot` only checks the user, and does not choose one.

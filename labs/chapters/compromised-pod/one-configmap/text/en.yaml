@@ -1,7 +1,7 @@
 steps:
-  token, backup: The Pod `banner` needs only the ConfigMap `banner`, yet its token can read Secrets. End that without changing any Pod; the ServiceAccount `backup` must still list Secrets.
+  token, backup: The Pod `banner` needs only the ConfigMap `banner`, yet its token can read Secrets. That permission was meant for the ServiceAccount `backup`, so find where it comes from and narrow it.
   network, fetches: |-
-    Starting from a copy of `egress.yaml`, let `banner` connect only to DNS and the API server's port. It must still fetch its ConfigMap.
+    An intruder in `banner` could still connect anywhere. Starting from a copy of `egress.yaml`, allow only what this script needs: DNS and the API server's port.
 
     `kubectl exec banner -- sh /app/fetch.sh`
 checks:

@@ -1,8 +1,7 @@
 steps:
-  files: "`collector` only needs to read the node's `/var/log/shop`. Edit `collector.yaml` and press **Apply**, so that it sees no other files of the node and can write none, with the same command."
-  collects: The collector must still do its job. Get it to print new orders from `/host/var/log/shop/orders.log`, with its original command.
+  files: "`collector` only reads orders from the node's `/var/log/shop`, but an intruder in it would own the whole node. Limit it to reading that directory in `collector.yaml`, and press **Apply**."
   processes: An intruder in the container could still watch the node's processes. Hide them.
-  devices: A raw disk would give an intruder every file again. Put the node's devices and its network out of reach.
+  devices: A raw disk would give an intruder every file again. Put the node's devices out of reach.
 checks:
   files:
     title: Only the shop's logs are mounted, read-only

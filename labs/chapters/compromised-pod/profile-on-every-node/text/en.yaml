@@ -2,10 +2,10 @@ terms:
   - { term: seccomp profile, chinese: seccomp 配置文件 }
 steps:
   runs: |-
-    The DaemonSet `resizer` does not start on `worker-2`. Find out why, and get it running on both nodes without weakening its security; you can `ssh` to them.
+    The DaemonSet `resizer` does not start on `worker-2`. Find out what that node lacks, and supply it with `ssh` and `scp`.
 
     `kubectl get pods -o wide`
-  refuses, writes: Both Pods run, but do both follow the approved `no-mkdir.json`? Make seccomp refuse `mkdir /tmp/tools` in both, and in their replacements, while they can still write files in `/tmp`.
+  refuses, writes: Both Pods run, but do both follow the approved `no-mkdir.json`? Try `mkdir /tmp/tools` in each, as an intruder would, and make seccomp refuse it.
 checks:
   runs:
     title: A Pod is ready on each node
@@ -34,6 +34,9 @@ messages:
 facts:
   missing: The runtime cannot load the seccomp profile from its node's disk.
   logging: The profile on `worker-1` only logs `mkdir`, and lets it succeed.
+milestones:
+  copied:
+    gained: The approved profile is now on the disk of `worker-1`.
 hints:
   - Read the events of the Pod on `worker-2`, and try `mkdir` in the Pod on `worker-1`. Then look below `/var/lib/kubelet/seccomp` on both nodes.
   - Two files with the same name need not have the same rules. And a running container keeps the filter with which it was created.

@@ -3,9 +3,9 @@ terms:
   - { term: container, chinese: 容器 }
   - { term: process, chinese: 进程 }
 steps:
+  built: A container is a process with namespaces of its own, so build one. After `ssh worker-1`, run `sh -c "ps -e; ip link"` under `unshare`, with options that hide the node's processes and interfaces.
   seen/net, seen/pid, seen/proc, seen/mount: On `worker-1`, `unshare` runs a command in new namespaces.
   seen/container: Now compare a real container, limited to 64 MiB of memory.
-  built: Isolate a process yourself. Log in with `ssh worker-1`, and run `sh -c "ps -e; ip link"` under `unshare`, so that it shows neither the node's processes nor its interfaces.
 predictions:
   seen:
     ask: Can the command still see this part of the node?
@@ -88,8 +88,8 @@ messages:
     happened: Your command could still see the node's interfaces.
     next: The processes are hidden, but look at what `ip link` printed. Which namespace covers that?
 hints:
-  - Each option isolates one kind of resource and leaves the rest visible. Use the table of options in the chapter.
+  - Each option, such as `--net`, `--pid --fork` or `--mount`, isolates one kind of resource and leaves the rest visible.
   - "`--pid --fork` leaves the old /proc in place, and `--mount` starts with a copy of the node's mounts, so neither hides anything here."
-  - '`--net` hides only the address, and the row with `--mount-proc` only the processes. The container sees only the memory. Run `unshare --net --pid --fork --mount-proc sh -c "ps -e; ip link"`.'
+  - '`--mount-proc` gives `ps` a /proc of its own. Run `unshare --net --pid --fork --mount-proc sh -c "ps -e; ip link"`.'
 simplified:
   - A real runtime also changes the root directory (pivot_root), creates a cgroup and drops capabilities. You do not do those steps here.

@@ -2,6 +2,10 @@ terms:
   - { term: requests, chinese: 资源请求 }
   - { term: limits, chinese: 资源上限 }
   - { term: cgroup, chinese: 控制组 }
+steps:
+  three-quarters: Two busy Pods compete for one core, and `a` does the urgent work. Edit `pods.yaml` so that `a` gets about 75% and `b` 25%, while either alone can use it all, and press **Apply**.
+  shares: Originally, `a` requested 600m and `b` 300m of the one core, and neither had a limit.
+  memory, exit-code: A CPU limit slows a process down. Now compare the memory limit in `hungry.yaml`.
 predictions:
   shares:
     ask: What percentage of the core does each Pod get?
@@ -63,18 +67,21 @@ messages:
   three-quarters:
     expected: about 75% for a and 25% for b
     observed: "{a}% for a and {b}% for b"
+    happened: "`a` got {a}% of the core, and `b` got {b}%."
     next: Compare the shares in `ssh worker-1 crictl stats` with the two requests. How are they related?
   three-quarters/waits:
     expected: both Pods run
     observed: one of them is not running
+    happened: One of the two Pods is not running.
     next: Read the events of the Pod that is not running. How much CPU does the node have?
   free:
     expected: "{pod} alone uses the whole core"
     observed: it gets {share}%
+    happened: With the core to itself, `{pod}` still got only {share}%.
     next: Delete the other Pod, then read `kubectl exec {pod} -- cat /sys/fs/cgroup/cpu.max`.
 hints:
   - Requests decide the shares when containers compete. A limit is a ceiling at all times.
   - Requests of 600m and 300m are in the ratio 2 to 1. For 75% and 25%, you need 3 to 1.
-  - The shares are 67 and 33, then 20 and 80, then 100. The hungry process is killed with code 137. In pods.yaml, change b's request to 200m.
+  - In `pods.yaml`, change the request of `b` to 200m, and set no limits.
 simplified:
   - The simulation calculates CPU shares, but a throttled application does not respond more slowly.

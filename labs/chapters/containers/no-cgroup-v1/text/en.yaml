@@ -2,6 +2,9 @@ terms:
   - { term: cgroup, chinese: 控制组 }
   - { term: kubelet, chinese: 节点代理 }
   - { term: node, chinese: 节点 }
+steps:
+  read: "`worker-2` has been `NotReady` since its reboot a minute ago. Log in with `ssh worker-2`, and find out what its kubelet complains about."
+  ready: "The node still boots with cgroup v1, for an application that is long gone. Bring it back for good: its kernel parameters are in `/etc/default/grub`, and take effect after `update-grub` and `reboot`."
 checks:
   read:
     title: You read the kubelet's error
@@ -16,31 +19,41 @@ messages:
   read:
     expected: the kubelet's error message
     observed: no command has printed it
+    happened: No command has shown the kubelet's error yet.
     next: A kubelet that is not running cannot report to the API server. Run `journalctl -u kubelet` on worker-2.
   ready:
     expected: worker-2 is Ready
     observed: "Ready: {ready}"
+    happened: "`worker-2` is not `Ready`."
     next: The kubelet still exits at startup, and restarting it does not remove the cause. Read the reason with `ssh worker-2 journalctl -u kubelet -n 5`.
   ready/not-in-menu:
     expected: worker-2 is Ready
     observed: "Ready: {ready}"
+    happened: The setting is corrected, but the boot menu still selects cgroup v1.
     next: Look for the parameter in `/etc/default/grub` and in `/boot/grub/grub.cfg`. Which of them does the node boot from?
   ready/not-booted:
     expected: worker-2 is Ready
     observed: "Ready: {ready}"
+    happened: The running kernel still uses cgroup v1.
     next: The boot menu is correct. Compare it with `/proc/cmdline`, which shows what the running kernel was given.
   untouched:
     expected: the shop on worker-1 keeps running
     observed: its container was restarted or removed
-    next: A command affected worker-1 or the shop. Start over, and work only on worker-2.
+    happened: The shop on `worker-1` was interrupted.
+    next: Undo that command, or start over, and work only on worker-2.
   ready/until-reboot:
     expected: a fix that survives a reboot
     observed: the kubelet runs now, but does not start after a reboot
+    happened: The kubelet runs now, but did not start after a test reboot.
     next: Reboot the node, and read `journalctl -u kubelet` again. Which part of your fix did not last?
   ready/temporary:
     expected: a fix that survives the next `update-grub`
     observed: /etc/default/grub still selects cgroup v1
-    next: "`grub.cfg` is generated from that file. Edit `/etc/default/grub`, then run `update-grub`."
+    happened: After a test ran `update-grub` and rebooted, the kubelet failed again.
+    next: "`/boot/grub/grub.cfg` is generated. Edit `/etc/default/grub`, then run `update-grub`."
+milestones:
+  file:
+    gained: "{name} no longer selects cgroup v1."
 hints:
   - The last lines of `journalctl -u kubelet` give the reason. Then look at `cat /etc/default/grub`.
   - "Either remove the kernel parameter that selects cgroup v1 and reboot, or set `failCgroupV1: false` in /var/lib/kubelet/config.yaml."

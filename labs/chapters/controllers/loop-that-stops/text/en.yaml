@@ -4,9 +4,7 @@ terms:
   - { term: reconcile, chinese: 调谐 }
 steps:
   after-return: Read `controller.ts`, which should keep as many Pods as the ConfigMap `herd` asks for.
-  replaces, no-busy-loop: "`controller.ts` creates three Pods labeled `app=herd`. Make it replace any deleted one within 20 seconds, without flooding the API server, and press **Apply**."
-  grows: The number in the ConfigMap `herd` can jump to anything from 0 to 8. Follow each change within 20 seconds.
-  shrinks: Someone else starts a Pod with the label `app=herd`. Get back to the desired number within 20 seconds.
+  replaces, grows, shrinks: Pods get deleted, strays appear, and the number in the ConfigMap `herd` changes. Make `controller.ts` restore the right number of Pods within 20 seconds each time, and press **Apply**.
 predictions:
   after-return:
     ask: The original script has created three Pods, and the counts match. One Pod is then deleted. What does the script do?
@@ -82,7 +80,7 @@ story:
   CommandEnded: "{line} exits."
 hints:
   - The function `reconcile` is correct. Look at how many times it is called.
-  - Call `reconcile` in an endless loop and wait on a watch between calls, as the chapter's `keeper.ts` does.
+  - Call `reconcile` in an endless loop. `api.watch(pods)` opens a watch, and `api.next(watch, millis)` waits for its next event or a timeout.
   - Replace the last line with `const changes = api.watch(pods); while (true) { reconcile(); api.next(changes, 10000); }`.
 simplified:
   - This controller lists the Pods in every round. A real one reads from an informer's cache and uses a work queue.

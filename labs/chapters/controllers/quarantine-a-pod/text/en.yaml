@@ -1,9 +1,8 @@
 steps:
-  released: One Pod of the ReplicaSet `shop` misbehaves, and has written `/tmp/dump`. Find it with `kubectl exec`, and keep it running without an owner, changing nothing but that Pod.
-  no-traffic: |-
-    Customers still reach the faulty Pod. Take it out of the Service `shop`, again changing only that Pod.
+  released, no-traffic: |-
+    One Pod of `shop` misbehaves, and its developers want to examine it alive. Use `kubectl exec` to find the one that wrote `/tmp/dump`, and take it out of both the ReplicaSet and the Service.
 
-    `kubectl get pods,endpointslices -o wide`
+    `kubectl get pods --show-labels`
 checks:
   released:
     title: Only the faulty Pod is released

@@ -2,6 +2,12 @@ terms:
   - { term: desired state, chinese: 期望状态 }
   - { term: managed fields, chinese: 字段管理者 }
   - { term: server-side apply, chinese: 服务端应用 }
+steps:
+  applies-twice, labelled: |-
+    Your pipeline runs the command below, which has failed since an autoscaler and a release bot began to change `web`. Fix `web.yaml` for good, give the Pods the label `tier: front`, and press **Apply**.
+
+    `kubectl apply --server-side --field-manager=team -f web.yaml`
+  owners, next-apply: Before your change, `team` created `web`, `autoscaler` scaled it, `release-bot` changed its image, and `portal` annotated it.
 predictions:
   owners:
     ask: Which manager owns each field?
@@ -42,6 +48,7 @@ messages:
   labelled/pods:
     expected: "every Pod has the label tier: front"
     observed: the template has it, but some Pods do not
+    happened: The template has the label, but some Pods do not.
     next: The rollout did not finish. Remove any setting that pauses or delays it, or that keeps the new Pods from becoming ready.
   owners:
     expected: all {total} correct
@@ -70,22 +77,27 @@ messages:
   labelled:
     expected: "tier: front among the labels of the Pod template"
     observed: "{labels}"
+    happened: "The stored Pod template has no label `tier: front`."
     next: Add the label under spec.template.metadata.labels. If it is already there, resolve the conflicts first, because a rejected apply stores nothing.
   applies-twice:
     expected: both applies succeed
     observed: the first apply was rejected
+    happened: The API server rejected the pipeline's apply.
     next: Run the command from the task, and read which fields conflict. Are they yours to decide?
   applies-twice/second:
     expected: both applies succeed
     observed: the second apply was rejected after the autoscaler scaled
+    happened: The apply worked once, but was rejected after the autoscaler's next change.
     next: Copying the current replica count works only until it changes. Does your file need an opinion on it?
   scale-kept:
     expected: "{wanted} replicas, as set by the autoscaler"
     observed: "{replicas}"
+    happened: The autoscaler set {wanted} replicas, but `web` ended up with {replicas}.
     next: Run `kubectl get deployment web -o yaml --show-managed-fields` after your apply. Who owns `replicas` now?
   image-kept:
     expected: the image web-app:2.0, as set by release-bot
     observed: "{image}"
+    happened: "`web` no longer runs the image that the release bot set."
     next: Compare the image in `web.yaml` with `kubectl get deployment web -o wide`.
 story:
   apply: team applies web.yaml.

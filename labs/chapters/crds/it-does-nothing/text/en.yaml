@@ -4,11 +4,9 @@ terms:
   - { term: owner reference, chinese: 属主引用 }
 steps:
   alone: "The cluster has a CRD for `Website`, and one Website, `blog`, with `replicas: 2`."
-  creates, follows: Finish `operator.ts`, so that every Website has a Deployment of the same name that follows its `spec.replicas` within 10 seconds. Keep the pause between passes, and press **Apply**.
-  repairs: Someone scales the Deployment by hand. Bring it back to the Website's `spec.replicas` within 10 seconds.
+  creates, follows, repairs, runs-on: A Website does nothing until an operator acts on it. Finish `operator.ts` so that each has a Deployment of the same name that follows its `spec.replicas`, even after someone scales it by hand, and press **Apply**.
   reports: Users want to see the result on the Website itself. Keep its `status.ready` at the number of ready Pods, even when that is 0.
   cleans-up: A deleted Website should leave nothing behind. Make its Deployment go with it.
-  runs-on: During an upgrade, two instances of your operator run side by side. Keep both running.
 predictions:
   alone:
     ask: Before any operator runs, what has the cluster created from `blog`?
@@ -108,7 +106,7 @@ story:
   deleted: the Website is deleted
   CommandEnded: "{line}: exit code {exitCode}"
 hints:
-  - reconcile runs many times for the same Website, so it must work whether the Deployment is missing, correct or wrong. Compare it with baker.ts in the chapter.
+  - reconcile runs many times for the same Website, so it must work whether the Deployment is missing, correct or wrong.
   - Replace api.create with api.apply, add an owner reference in deploymentFor, and patch the Website's /status path.
   - 'Call api.apply(deployments + "/" + site.metadata.name, deploymentFor(site), { fieldManager: "websites", force: true }). Read status?.readyReplicas ?? 0 from the result, and patch it into the Website as { status: { ready } }. Add ownerReferences too.'
 simplified:

@@ -1,6 +1,12 @@
 terms:
   - { term: custom resource, chinese: 自定义资源 }
   - { term: schema, chinese: 模式 }
+steps:
+  established, short-name, keeps, refuses: |-
+    A colleague pasted `crd.yaml` from a blog, without its indentation or all required fields. Repair it so that `good.yaml` is stored with its size and `bad.yaml` is rejected, and press **Apply**.
+
+    `kubectl apply -f crd.yaml`
+  missing: Think back to the file as your colleague pasted it.
 predictions:
   missing:
     ask: Once the file is correctly indented, which required parts are still missing?
@@ -30,7 +36,7 @@ messages:
   missing:
     expected: the two missing parts
     observed: "{right} of {total} right"
-    next: Compare the file with the chapter's table of fields, or indent it, apply it and read the “Required value” errors.
+    next: Indent the original file, apply it, and read the “Required value” errors.
   missing/kind:
     expected: kind and schema
     observed: your answer omits the kind
@@ -42,49 +48,61 @@ messages:
   established:
     expected: an established CRD
     observed: none
+    happened: The API server did not accept the CRD.
     next: Run `kubectl apply -f crd.yaml` and fix the field named in the error.
   established/flat:
     expected: an established CRD
     observed: the YAML structure is invalid
-    next: Indent the fields that belong to metadata, spec, versions and names under their parents, as in the chapter's bakeries.yaml.
+    happened: The file does not have the structure of a CRD.
+    next: Indent the fields of `metadata`, `spec`, `versions` and `names` under their parents.
   established/both:
     expected: an established CRD
     observed: names.kind and the schema are missing
+    happened: The structure is right, but two required fields are missing.
     next: Run `kubectl apply -f crd.yaml`. Each “Required value” gives the path of a missing part, and `good.yaml` shows what the kind must accept.
   established/schema:
     expected: an established CRD
     observed: the version has no schema
+    happened: The CRD's version has no schema.
     next: Run `kubectl apply -f crd.yaml`. Each “Required value” gives the path of a missing part, and `good.yaml` shows what the kind must accept.
   established/kind:
     expected: an established CRD
     observed: names.kind is missing
+    happened: The CRD does not name its kind.
     next: Run `kubectl apply -f crd.yaml`. Each “Required value” gives the path of a missing part, and `good.yaml` shows what the kind must accept.
   established/old:
     expected: an established CRD
     observed: apiextensions.k8s.io/v1beta1 is not served
+    happened: The API server does not serve `apiextensions.k8s.io/v1beta1`.
     next: That version was removed in 1.22. Use apiextensions.k8s.io/v1.
   established/top:
     expected: an established CRD
     observed: spec.preserveUnknownFields cannot be true
+    happened: The API server rejected `spec.preserveUnknownFields`.
     next: That setting belongs to the old v1beta1 API. Remove it and write a schema for spec.size.
   established/name:
     expected: an established CRD
     observed: its name is invalid
+    happened: The API server rejected the CRD's name.
     next: Run `kubectl apply -f crd.yaml`. The error says what the name must be made of.
   short-name:
     expected: a list of objects
     observed: "{words}"
+    happened: "`kubectl get mcr` failed."
     next: kubectl does not recognize mcr. Make sure that the CRD is accepted and lists it under names.shortNames.
   keeps:
     expected: the object good with spec.size 3
     observed: no such object
+    happened: The object `good` was not stored with its size.
     next: Run `kubectl apply -f good.yaml` and read the error. The schema must list spec, and size within it.
   refuses:
     expected: an error for the size “many”
     observed: no validation error
+    happened: Validation did not reject the size “many”.
     next: Run `kubectl apply -f bad.yaml`. What does your schema say about the values of size?
   size-type:
     expected: a schema that accepts a number as the size and rejects a word
+    happened: The schema does not accept every whole number as the size and reject everything else.
     next: Try an object with that size. Does every version's schema describe sizes in general?
 phrases:
   rejected: another object with the size {size} was rejected
@@ -95,7 +113,7 @@ story:
   bad: kubectl apply -f bad.yaml
   CommandEnded: "{line}: exit code {exitCode}"
 hints:
-  - Restore the indentation first, using the chapter's bakeries.yaml as a model. Then apply the file and read the errors.
+  - Only `apiVersion`, `kind`, `metadata` and `spec` belong at the top. `spec` holds `group`, `versions`, `scope` and `names`. Then apply the file and read the errors.
   - names needs the kind that good.yaml uses. The version needs schema.openAPIV3Schema, where each level has a type and each object has properties.
   - "Add `kind: MyCustomResource` under names. Under the version, add schema.openAPIV3Schema with type object, a property spec of type object, and within that a property size of type integer."
 simplified:

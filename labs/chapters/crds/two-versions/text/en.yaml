@@ -3,9 +3,8 @@ terms:
   - { term: schema, chinese: 模式 }
 steps:
   renamed: Three Tanks are stored as `v1alpha1`, and there is no conversion webhook.
+  storage, new-field: Your team wants Tanks with `volume`, as in `east.yaml`, while old clients still read `litres` through `v1alpha1`. Add `v1` to `crd.yaml` as the storage version, so that both keep their data, and press **Apply**.
   stored: "`v1` replaces `v1alpha1` as the storage version, and no Tank is written afterward."
-  storage, new-field: Your team wants Tanks with `volume`, as in `east.yaml`, while old clients still read `litres`. Add a served storage version `v1` to `crd.yaml`, without a conversion webhook, and press **Apply**.
-  old-clients: The old clients must not notice. Let them read every Tank's `litres` through `v1alpha1`, even after the Tank or its `litres` is updated through `v1`.
 predictions:
   renamed:
     ask: Suppose that the storage version `v1` lists only `volume`, and `v1alpha1` lists only `litres`. What does a `v1alpha1` client read from the Tank north, which has not been written since?

@@ -1,7 +1,7 @@
 steps:
   restored: City A has burned down, and you are connected to city B. Restore the Deployment and Service `guestbook` from `backup.yaml`; the Pod `db` holds the only copy of the entries.
   promoted: |-
-    City A will stay off. Make `db` the one primary that accepts writes, without losing its entries.
+    `db` is still a read-only replica of the database in city A, which will stay off. Promote it, so that visitors can sign the guestbook again.
 
     `kubectl exec db -- redis-cli set drill done`
   switched: |-
@@ -55,7 +55,7 @@ phrases:
   not-ready: it has no ready Pod
 hints:
   - Begin with `kubectl apply -f backup.yaml`, and read the error. Which value in the file belonged to the old cluster?
-  - Leave out the line with `clusterIP`, for example with `sed`. The chapter shows the Redis command that ends replication, and the annotation for ExternalDNS.
+  - Leave out the line with `clusterIP`, for example with `sed`. The Redis command `replicaof no one` ends replication, and ExternalDNS reads the Service's annotation.
   - Run `sed '/clusterIP/d' backup.yaml | kubectl apply -f -`, then `kubectl exec db -- redis-cli replicaof no one`, then `kubectl annotate service guestbook external-dns.alpha.kubernetes.io/hostname=guestbook.example`.
 simplified:
   - The DNS change takes effect at once here. Real clients keep the old address until its TTL expires.

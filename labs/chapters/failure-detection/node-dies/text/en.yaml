@@ -3,11 +3,10 @@ terms:
   - { term: taint, chinese: 污点 }
   - { term: eviction, chinese: 驱逐 }
 steps:
-  noticed: The Deployment `web` has one Pod, whose node is about to lose power. Its kubelet sends a heartbeat every 10 seconds, and the cluster has default settings.
-  replaced: The node stays down, and a second node has room.
+  replaced: The only Pod of `web` is on a node that is about to lose power for good. A second node has room.
+  sooner, patient: When its node dies, `web` is down for minutes. Add a toleration to `web.yaml` that gets a replacement ready within 200 seconds, yet sits out a reboot of 100 seconds, and press **Apply**.
+  noticed: Your toleration starts counting only once the failure is noticed. The kubelet sends a heartbeat every 10 seconds, and the cluster has default settings.
   how: Eventually, `web` responds again.
-  sooner: When its node loses power, `web` is down for minutes. Add a toleration to `web.yaml` and press **Apply**, so that a replacement is ready within 200 seconds.
-  patient: A reboot should not cost you the Pod. Keep the original if its node is back after 100 seconds, and still replace it within 200 otherwise.
 predictions:
   noticed:
     ask: How many seconds after the failure does the node become NotReady?

@@ -1,6 +1,14 @@
 terms:
   - { term: etcd, chinese: etcd 存储 }
   - { term: revision, chinese: 修订号 }
+steps:
+  found: The nodes are ready and `web` is running, yet your colleagues cannot deploy anything. Try to create something yourself, and find out which component refuses.
+  writes-again: |-
+    Old revisions have filled etcd's quota, so it has raised an alarm. Get writes working again with `etcdctl`: `compact` discards history up to a revision, `defrag` releases free space, and `alarm` manages alarms.
+
+    `etcdctl endpoint status -w json`
+  cause: Sum up the outage for your colleagues.
+  commands: An old wiki page, `note.txt`, recommends commands for the next outage. Check its advice before anyone relies on it.
 predictions:
   commands:
     ask: Which of these commands exist?
@@ -53,27 +61,36 @@ messages:
   found:
     expected: the reason in the output of a command
     observed: "commands typed so far: {found}; none showed it"
-    next: None of your commands showed the cause. Try to create an object, or run `etcdctl alarm list`.
+    happened: No command has shown why writes fail.
+    next: Try to create an object, or run `etcdctl alarm list`.
   writes-again:
     expected: a ConfigMap can be created
     observed: "refused: {found}"
+    happened: The cluster refuses a new ConfigMap.
     next: Run `etcdctl alarm list` and `etcdctl endpoint status -w table`. What fills the database, when there are so few objects?
   only-disarmed:
     expected: a ConfigMap can be created
     observed: "refused: {found}"
+    happened: You cleared the alarm, but the next write raised it again.
     next: Run `etcdctl alarm list` again, and check the size in `etcdctl endpoint status -w table`. Why has the alarm returned?
   not-compacted:
     expected: a ConfigMap can be created
     observed: "refused: {found}"
+    happened: The database is defragmented, but still full.
     next: Check the size in `etcdctl endpoint status -w table`. Defragmentation releases only space that is already free.
   still-armed:
     expected: a ConfigMap can be created
     observed: "refused: {found}"
+    happened: The database is compacted and defragmented, but etcd still refuses writes.
     next: There is space again. What does `etcdctl alarm list` say?
   nothing-lost:
     expected: the Deployment web
     observed: it was deleted
+    happened: The Deployment `web` was deleted.
     next: Deleting objects does not remove their old revisions. Start over and compact the history instead.
+milestones:
+  compacted:
+    gained: The history up to that revision is gone, but the database file keeps its size.
 hints:
   - Read the error from `kubectl create` to its end. Which component does it come from?
   - etcd keeps old revisions until they are compacted. After that, defragment the database and disarm the alarm.

@@ -2,7 +2,7 @@ steps:
   dns: You are about to create a cluster on two prepared machines.
   control-plane: Both machines have the Kubernetes packages. Log in with `ssh control-plane`, and use `kubeadm init` to start a cluster whose Pods get addresses from `10.244.0.0/16`.
   worker: The API server responds. Leave `control-plane` with `exit`, and run the join command that kubeadm printed on `worker-1`.
-  network: Get both nodes `Ready` and CoreDNS running. Flannel's manifest is at `https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml`.
+  network: Both nodes stay `NotReady`, and CoreDNS waits, because kubeadm installs no Pod network. Add Flannel, whose manifest is at `https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml`.
 predictions:
   dns:
     ask: Right after `kubeadm init`, what is the state of CoreDNS?

@@ -41,6 +41,6 @@ messages:
     happened: After a test reboot, the kubelet was not running.
     next: The kubelet refuses to start while swap is on. Does `/etc/fstab` still list it?
 hints:
-  - Follow the chapter's script `prepare.sh` after `ssh worker-1`, but check which version it installs.
+  - Once apt knows the repository, `apt-get install -y kubelet kubeadm` installs the packages, and `apt-mark hold` holds them. The settings need `swapoff -a`, `modprobe` and `sysctl -w`.
   - Each setting needs a command for now and a file for the next boot. A join command comes from `kubeadm token create --print-join-command` on control-plane.
   - Use the repository `v1.36`. Remove swap from `/etc/fstab`, and write files in `/etc/modules-load.d` and `/etc/sysctl.d`. Install and hold the packages, then run the join command.

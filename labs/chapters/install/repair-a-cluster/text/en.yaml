@@ -1,9 +1,9 @@
 steps:
   node: |-
-    `worker-1` has been `NotReady` since last night's maintenance. Log in with `ssh`, and correct the mistake where it was made.
+    `worker-1` has been `NotReady` since last night's maintenance. Log in with `ssh`, find the setting that broke it, and correct that.
 
     `kubectl get nodes,pods`
-  scheduler, shop: "`worker-1` is back, but the Pod of `shop` stays `Pending` without a single event. Get it running by correcting the second mistake where it was made."
+  scheduler, shop: "`worker-1` is back, but the Pod of `shop` stays `Pending` without a single event. Find last night's second mistake, and get the shop running."
 checks:
   node:
     title: worker-1 is ready

@@ -1,6 +1,6 @@
 steps:
   column: You are about to upgrade `control-plane` and `worker-1` from 1.35.6 to 1.36.2.
-  control-plane: Log in with `ssh control-plane`, point apt at the `v1.36` repository, and install kubeadm 1.36.2. Upgrade the control plane with it, leaving the kubelets for later.
+  control-plane: The control plane goes first, because no kubelet may be newer. After `ssh control-plane`, point apt at the `v1.36` repository, install kubeadm 1.36.2, and upgrade with it.
   kubelets, drained: Now upgrade the kubelets of `control-plane` and `worker-1` to 1.36.2, including their configuration. Drain each node while you replace its kubelet, and then put it back into service.
 predictions:
   column:
@@ -14,6 +14,11 @@ checks:
     proves: A kubelet is a package, which changes version only when you install and restart it.
   drained: { title: "Each kubelet was restarted on a drained node, after the control plane" }
 messages:
+  control-plane/skew:
+    expected: the API server is upgraded before any kubelet
+    observed: a kubelet is newer than the API server
+    happened: A kubelet is now newer than the API server, which Kubernetes does not support.
+    next: Undo that, or start over, and run `kubeadm upgrade apply` first.
   column:
     expected: "{expected}"
     observed: you answered "{answered}"
@@ -49,7 +54,12 @@ messages:
     observed: the kubelet of {found} was replaced first
     happened: The kubelet of `{found}` was replaced before the control plane.
     next: A kubelet must not be newer than the API server. Undo that, or start over, and run `kubeadm upgrade apply` first.
+milestones:
+  kubeadm:
+    gained: control-plane now has kubeadm 1.36.2.
+  kubelet:
+    gained: The kubelet of {name} now runs 1.36.2.
 hints:
   - On control-plane, run `apt-cache madison kubeadm`. If 1.36 is missing, look at `/etc/apt/sources.list.d/kubernetes.list`.
   - Each node takes the same steps, which are a new kubeadm, `kubeadm upgrade`, a drain, a new kubelet, a restart and an uncordon. Held packages need `apt-mark unhold` first.
-  - Follow the chapter's two scripts on each node. Between them, run `kubeadm upgrade apply v1.36.2` on control-plane, or `kubeadm upgrade node` on worker-1, and drain the node.
+  - On each node, change the version in `/etc/apt/sources.list.d/kubernetes.list`, and run `apt-get update` and `apt-get install -y --allow-change-held-packages kubeadm`. Run `kubeadm upgrade apply v1.36.2` on control-plane, or `kubeadm upgrade node` on worker-1. Drain the node, install and restart the kubelet, and uncordon it.

@@ -55,7 +55,7 @@ messages:
   begin:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"
-    next: Another component performs this step. Press Apply and find the step under Events.
+    next: Another component performs this step. Which one does the work, and which only asks for it?
   begin/kubelet-runs:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"
@@ -67,7 +67,7 @@ messages:
   begin/kubelet-addresses:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"
-    next: The kubelet only asks for a sandbox. Follow the chapter's first figure to see where the address comes from.
+    next: The kubelet only asks for a sandbox. What does the runtime call to give that sandbox an address?
   live:
     expected: "{row}: {expected}"
     observed: "{row}: {answered}"

@@ -76,7 +76,7 @@ messages:
     expected: web runs on worker-1
     observed: "running there: {running}"
     happened: After a test reboot without the API server, `web` did not start.
-    next: You created web through the API server. Where could a rebooted node get its spec if that is down?
+    next: You created `web` through the API server, so undo that. Where else could a rebooted node get its spec?
   legacy-gone:
     expected: legacy does not run
     observed: it is still running

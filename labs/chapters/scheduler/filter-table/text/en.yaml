@@ -3,12 +3,15 @@ terms:
   - { term: taint, chinese: 污点 }
   - { term: requests, chinese: 资源请求 }
 steps:
-  node-a, node-b, node-c, node-d, node-e, node-f, node-g: "`shop` needs the zone east, 1 CPU and host port 8080, and has no tolerations. Does it fit, or which filter rejects this node **first**?"
+  runs-on-b: |-
+    Only `node-e` accepts `shop`, so maintenance there closes the shop. Your team also owns `node-b`: find what rejects the Pod there, change `shop.yaml` so that it can use either node, and press **Apply**.
+
+    `kubectl describe node node-b | grep -A1 Taints`
+  node-a, node-b, node-c, node-d, node-e, node-f, node-g: The original `shop` needed the zone east, 1 CPU and host port 8080, and had no tolerations. Did it fit this node, or which filter rejected it **first**?
   unschedulable, ports: |-
-    The first replica now runs, and a second gets a `FailedScheduling` message that counts the seven nodes by reason.
+    Suppose that you had scaled the original `shop` to two replicas. The second would get a `FailedScheduling` message that counts the seven nodes by reason.
 
     `cat nodes.txt`
-  runs-on-b: Add to `shop.yaml` so that its Pod can **also** run on `node-b`, and press **Apply**. Keep its other settings, and keep it off cordoned nodes and the others that reject it.
 predictions:
   node-a:
     ask: "node-a: zone east, cordoned"
@@ -343,6 +346,6 @@ story:
   PodUnschedulable: "{object}: no node fits"
   PodAssumed: "{object} is assigned to {node}"
 hints:
-  - "Check each node in this order, and stop at the first failure: cordon, taints, labels, host port, requests."
-  - Only requests count, not usage. The first replica takes port 8080 on the one node that fits. To allow node-b, add a toleration to the Pod template.
-  - "node-a and node-g are cordoned; node-b fails on its taint, node-c on requests, node-d on labels and node-f on the port. Both counts are 2. Tolerate { key: team, operator: Equal, value: web, effect: NoSchedule }."
+  - "The filters run in this order, and stop at the first failure: cordon, taints, labels, host port, requests. Which one stops at `node-b`?"
+  - Add `tolerations` to the Pod template's spec, with the key, value and effect of the taint on `node-b`.
+  - "Beside `nodeSelector`, add `tolerations: [{ key: team, operator: Equal, value: web, effect: NoSchedule }]`."

@@ -3,18 +3,17 @@ terms:
   - { term: allocatable, chinese: 可分配资源 }
   - { term: affinity, chinese: 亲和性 }
 steps:
+  prefers-c, not-chained: "`web` is faster on a solid-state disk, but `node-c` loses on points. Change `web.yaml` so that the node with `disk=ssd` wins even when it is busier, with the others as a fallback, and press **Apply**."
   fit-a: "`NodeResourcesFit` averages the percentages of CPU and memory left once `web` adds its 1 CPU and 2048 MiB. Of the allocatable 4 CPUs and 8092 MiB on `node-a`, 1 CPU and 1024 MiB are already requested."
   fit-b: Of the 4 CPUs and 8092 MiB on `node-b`, 2 CPUs and 4096 MiB are already requested. `web` requests 1 CPU and 2048 MiB.
-  fit-c: All 4 CPUs and 8092 MiB on `node-c` are free. `web` requests 1 CPU and 2048 MiB.
+  fit-c: Before the test added Pods, all 4 CPUs and 8092 MiB on `node-c` were free. `web` requests 1 CPU and 2048 MiB.
   taint-a: The plugin `TaintToleration` scores from 0 to 100, with the weight 3. `node-a` has no taints.
-  taint-c: Only `node-c` has a `PreferNoSchedule` taint, and `web` does not tolerate it. The weight is still 3.
+  taint-c: Only `node-c` has a `PreferNoSchedule` taint. Score it for the original `web`, which had no toleration.
   scored: The fourth node, `node-d`, is empty and has the taint `gpu:NoSchedule`.
   winner: |-
-    Only `NodeResourcesFit` (weight 1) and `TaintToleration` (weight 3) make a difference here.
+    Take the original `web` again. Only `NodeResourcesFit` (weight 1) and `TaintToleration` (weight 3) make a difference for it.
 
     `cat nodes.txt`
-  prefers-c: "`web` is faster on a solid-state disk. Change only the scheduling rules in `web.yaml`, so that it prefers whichever node has `disk=ssd` even after other Pods arrive there, and press **Apply**."
-  not-chained: The SSD node will not always be available. While it is cordoned, let `web` use either of `node-a` and `node-b`, and no other node.
 predictions:
   fit-a:
     ask: NodeResourcesFit of node-a (0 to 100)
@@ -194,8 +193,8 @@ story:
   PodAssumed: "{object} is assigned to {node}"
   PodUnschedulable: "{object}: no node fits"
 hints:
-  - Rule out any node that fails a filter. For each of the others, subtract both the existing requests and web's requests from allocatable.
-  - For node-a, average (4 − 1 − 1) / 4 and (8092 − 1024 − 2048) / 8092. For the manifest, note that a preference is worth 200 points but the taint costs 300.
-  - The resource scores are 56, 24 and 74, and the taint scores 300 and 0. Three nodes are scored, and node-a wins. Tolerate spot with operator Exists, and add preferred node affinity for disk In [ssd].
+  - Read `kubectl describe node node-c`. What costs this node points, and what could earn it some?
+  - Preferred node affinity is worth 200 points, but the untolerated taint costs 300, so you need two changes.
+  - "Tolerate `spot` with `operator: Exists`. Under `affinity.nodeAffinity`, add `preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, preference: { matchExpressions: [{ key: disk, operator: In, values: [ssd] }] } }]`."
 simplified:
   - The simulation also scores topology spread and balanced allocation. They do not change the winner here, so the task leaves them out.

@@ -2,6 +2,29 @@ terms:
   - { term: Pending, chinese: 等待中 }
   - { term: scheduling gate, chinese: 调度门 }
   - { term: toleration, chinese: 容忍度 }
+steps:
+  big: Six Pods cannot be scheduled, each for its own reason, and the comments in `pods.yaml` say what they really need. Press **Apply**, ask `kubectl describe pod big` why the first one waits, and fix it.
+  trainer: |-
+    `trainer` asks for the GPU node, which is empty. Find out why it still waits, and get it running there.
+
+    `kubectl describe pod trainer`
+  ledger: |-
+    The accountants are waiting for `ledger`. Get it running with its data.
+
+    `kubectl describe pod ledger`
+  exporter: |-
+    Monitoring expects `exporter` on port 9100 of a node. Find it a place.
+
+    `kubectl describe pod exporter`
+  release: |-
+    `release` has been approved, yet the scheduler has not even tried to place it. Get it started.
+
+    `kubectl get pod release`
+  cache: |-
+    `cache` needs a solid-state disk, and the cluster has one. Bring the two together.
+
+    `kubectl describe pod cache`
+  reasons, wake: Think back to the original `pods.yaml`.
 predictions:
   reasons:
     ask: What keeps each Pod Pending?
@@ -76,78 +99,96 @@ messages:
   big:
     expected: the Pod is Running
     observed: "{what}"
+    happened: "`big` is not running."
     next: No node has more than 4 CPUs to allocate. Compare the request with the comment above the Pod.
   trainer:
     expected: the Pod is Running
     observed: "{what}"
+    happened: "`trainer` is not running."
     next: Find the node that trainer selects, and read `kubectl describe node` for it. What keeps the Pod off?
   ledger:
     expected: the Pod is Running
     observed: "{what}"
+    happened: "`ledger` is not running."
     next: Compare ledger's node selector with the node affinity in `kubectl describe pv`.
   exporter:
     expected: the Pod is Running
     observed: "{what}"
+    happened: "`exporter` is not running."
     next: Read exporter's event. Which nodes may it use, and who has its port there?
   release:
     expected: the Pod is Running
     observed: "{what}"
+    happened: "`release` is not running."
     next: This Pod has no FailedScheduling event. Read its STATUS in `kubectl get pods`, and then its spec.
   cache:
     expected: the Pod is Running
     observed: "{what}"
+    happened: "`cache` is not running."
     next: No node matches the selector. Compare its spelling with `kubectl get nodes --show-labels`.
   big/intent:
     expected: big requests at least 1.6 CPUs
     observed: "{what}"
+    happened: The Pod starts, but {what}.
     next: Compare the request with the comment above the Pod.
   trainer/intent:
     expected: trainer runs on node-c
     observed: "{what}"
+    happened: The Pod starts, but {what}.
     next: trainer needs the GPU node. Which part of its spec sent it there?
   ledger/intent:
     expected: ledger runs with the claim ledger
     observed: "{what}"
+    happened: The Pod starts, but {what}.
     next: Read the comment above ledger. Which does it need, its volume or its zone?
   exporter/intent:
     expected: exporter has the host port 9100
     observed: "{what}"
+    happened: The Pod starts, but {what}.
     next: Read the comment above exporter. Which does it need, its port or its node?
   release/intent:
     expected: the Pod is Running
     observed: "{what}"
-    next: All six Pods must exist and run. Use “Reset file” to restore any that you removed.
+    next: All six Pods must exist and run. Put back any that you removed or renamed.
   cache/intent:
     expected: cache runs on a node with disktype=ssd
     observed: "{what}"
+    happened: The Pod starts, but {what}.
     next: cache still needs an SSD. Compare its original selector with `kubectl get nodes --show-labels`.
   big/gone:
     expected: the Pod is Running
     observed: "{what}"
-    next: All six Pods must exist and run. Use “Reset file” to restore any that you removed.
+    happened: One of the six Pods is missing.
+    next: All six Pods must exist and run. Put back any that you removed or renamed.
   trainer/gone:
     expected: the Pod is Running
     observed: "{what}"
-    next: All six Pods must exist and run. Use “Reset file” to restore any that you removed.
+    happened: One of the six Pods is missing.
+    next: All six Pods must exist and run. Put back any that you removed or renamed.
   ledger/gone:
     expected: the Pod is Running
     observed: "{what}"
-    next: All six Pods must exist and run. Use “Reset file” to restore any that you removed.
+    happened: One of the six Pods is missing.
+    next: All six Pods must exist and run. Put back any that you removed or renamed.
   exporter/gone:
     expected: the Pod is Running
     observed: "{what}"
-    next: All six Pods must exist and run. Use “Reset file” to restore any that you removed.
+    happened: One of the six Pods is missing.
+    next: All six Pods must exist and run. Put back any that you removed or renamed.
   release/gone:
     expected: the Pod is Running
     observed: "{what}"
-    next: All six Pods must exist and run. Use “Reset file” to restore any that you removed.
+    happened: One of the six Pods is missing.
+    next: All six Pods must exist and run. Put back any that you removed or renamed.
   cache/gone:
     expected: the Pod is Running
     observed: "{what}"
-    next: All six Pods must exist and run. Use “Reset file” to restore any that you removed.
+    happened: One of the six Pods is missing.
+    next: All six Pods must exist and run. Put back any that you removed or renamed.
   same-cluster:
     expected: nodes and metrics as they were
     observed: "{what}"
+    happened: "The cluster itself was changed: {what}."
     next: The nodes and the Pod metrics must stay as they were. Undo that change and edit pods.yaml instead.
 phrases:
   requests: it requests {asked} CPU

@@ -92,7 +92,7 @@ messages:
   same-pair:
     expected: "Deployment pair: 2 replicas, its image, cpu 100m"
     observed: "{what}"
-    next: This part of the Deployment must stay as it was. Undo the change, or restore the file with “Reset file”.
+    next: This part of the Deployment must stay as it was. Undo that change.
   never-both/nothing:
     expected: the two Pods never share a node
     observed: nothing keeps them apart

@@ -1,10 +1,10 @@
 steps:
   values: |-
-    Some Secrets have been unreadable since a colleague worked on `control-plane`. Over `ssh`, make all readable again, still encrypted and with their values; a repair can take a minute to show.
+    Some Secrets have been unreadable since a colleague worked on `control-plane`. Find out over `ssh` what changed, and get them back; a repair can take a minute to show.
 
     `kubectl get secrets -A`
   retired, encrypted: |-
-    The key `spring` has leaked. Leave every Secret encrypted and readable, with that key gone from the configuration, which reloads every minute.
+    Your colleague had a reason: the key `spring` has leaked. Finish the rotation, so that no Secret needs that key and it is gone from the configuration, which reloads every minute.
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 checks:

@@ -1,10 +1,10 @@
 steps:
   new: |-
-    Encryption at rest is on, yet yesterday's Secrets are in plain text. Get new Secrets encrypted, keeping the old ones readable; the API server on `control-plane` rereads its encryption configuration every minute.
+    Encryption at rest is on, yet yesterday's Secrets are in plain text. Find out why, and get new ones encrypted; the API server on `control-plane` rereads its encryption configuration every minute.
 
     `sh etcd.sh get /registry/secrets/ --prefix`
   stored: |-
-    The old Secrets are still in plain text. Get every Secret in the cluster encrypted, with its value unchanged.
+    A stolen backup would still reveal the old Secrets. Get every Secret in the cluster encrypted.
 
     `sh etcd.sh get /registry/secrets/ --prefix`
 checks:

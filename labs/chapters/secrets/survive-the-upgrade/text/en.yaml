@@ -1,7 +1,5 @@
 steps:
-  upgraded, values, encrypted: A colleague edited the API server's manifest on `control-plane`, to encrypt Secrets and perhaps more. Upgrade the control plane to 1.36.2 without losing those changes; the new kubeadm is installed.
-  next-encryption: The encryption works today. Make sure that it survives the next `kubeadm upgrade apply` without any manual repair.
-  next-others: Encryption was not the colleague's only edit. Make the other one work too, both now and after the next upgrade.
+  upgraded, next-encryption, next-others: A colleague edited the API server's manifest on `control-plane`, to encrypt Secrets and perhaps more. Upgrade to 1.36.2 with the kubeadm installed there, so that those changes survive both this upgrade and the next.
 checks:
   upgraded: { title: The control plane runs version 1.36.2 }
   values: { title: "The Secret db can be read, and keeps its value" }

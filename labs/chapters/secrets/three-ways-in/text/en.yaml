@@ -1,17 +1,16 @@
 steps:
   read: |-
-    The user `licensing` needs only to get the Secret `license` in `shop`, but can obtain `db` too. Close that path, without granting anything new or moving a Secret.
+    Three users can obtain the Secret `db` in `shop`, and none should. Begin with `licensing`, who only needs to get the Secret `license`.
 
     `kubectl auth can-i --list -n shop --as=licensing`
   exec: |-
-    `dana` can reach the password in `db` another way. Stop that, while she can still list and get the Pods in `shop` and read their logs.
+    `dana` works in support, where she looks up Pods and reads their logs. Find how she can reach the password in `db`, and close that path.
 
     `kubectl auth can-i --list -n shop --as=dana`
-  workloads: |-
+  workloads, work: |-
     `ci` only needs to create Jobs in the namespace `reports`. Close its path to `db` too.
 
     `kubectl auth can-i --list -n shop --as=ci`
-  work: Let all three do their work again, and nothing new. In `shop`, `dana` reads Pods and logs and `licensing` gets the Secret `license`, while `ci` creates Jobs in `reports`.
 checks:
   read:
     title: None of them can read db through the API
@@ -63,6 +62,6 @@ facts:
   exec: "`dana` may run commands in the containers of `shop`."
   jobs: "`ci` may create Jobs in `shop`, whose Pods can mount any Secret there."
 hints:
-  - Compare each user's permissions with the chapter's table of permissions that lead to Secrets. `kubectl get rolebindings,clusterrolebindings -n shop -o wide` shows where they come from.
+  - Which permissions return a Secret, enter a container that has it, or start a Pod that mounts it? `kubectl get rolebindings,clusterrolebindings -n shop -o wide` shows where they come from.
   - One user can list, one can run commands in a container, and one can start Pods in every namespace. RBAC has no rule that denies, so you have to remove or narrow what grants these.
   - Remove the rule for `pods/exec` from the Role `support`, delete the RoleBinding `discovery`, and replace the ClusterRoleBinding `job-runner` with a RoleBinding in `reports`.

@@ -40,6 +40,6 @@ messages:
     happened: The cluster still holds a token that never expires.
     next: The leaked copy works even when no Pod mounts the Secret. Delete the Secret.
 hints:
-  - The chapter's `client.yaml` has the volume that you need. Also look at how `shop.yaml` mounts the file.
+  - You need a `projected` volume whose `sources` has a `serviceAccountToken`, with a `path` and an `audience`. Also look at how `shop.yaml` mounts the file.
   - A short-lived token is useful only if its renewals reach the container. The old token stays valid until its Secret is gone.
   - Use a projected token for `vault` with 600 seconds, and mount it at `/etc/identity` without `subPath`. Turn off `automountServiceAccountToken`, apply the file, and delete the Secret `shop-token`.
