@@ -137,6 +137,6 @@ questions:
       disproof: With the controllers stopped, the command still succeeds, because it only changes the stored object. Once we start them again, they read it and create the missing Pods.
     chapter: controllers
     figure: Events only wake
-    lab: controllers/missed-event
+    lab: controllers/loop-that-stops
     sources:
       - https://kubernetes.io/docs/concepts/architecture/controller/
