@@ -3,9 +3,12 @@ meta.description:
   linted: k541ik
   text: Amazon VPC CNI 插件如何给 Pod 分配云网络的地址，以及如何为 Service 创建 NLB、为 Ingress 创建 ALB。
 (top):
-  source: xz1haj
-  linted: 2tzukk
-  text: 凡是云网络自己分配的地址，它都能把包送到。Pod 如果使用这样的地址，就[既不需要隧道，也不需要节点间路由](./pod-to-pod-cross-node.mdx)。Amazon VPC CNI 插件正是这样做的（003-58）。这样做的代价是节点的地址可能用完，好处是负载均衡器可以把流量直接发给 Pod。
+  source: hlx63p
+  linted: nl1f05
+  text: |-
+    你的博客运行在 AWS 上，前面的负载均衡器只认识节点。连接由节点再转给 Pod，所以博客日志里记的是节点的地址，而不是访客的。负载均衡器能不能把流量直接发给 Pod？
+
+    可以，只要 Pod 的地址是云网络本身能送达的。Amazon VPC CNI 插件分配的正是这样的地址（003-58）。我们先看它的原理，再分别用 Service 和 Ingress 发布博客。
 method-3-the-clouds-own-network:
   source: yqvlhb
   linted: ofyetl
@@ -65,43 +68,17 @@ method-3-the-clouds-own-network/figure1.arrows.2.step:
   source: tt4ccu
   linted: 61prp2
   text: 这个 Pod 的路由指向它的 veth pair。
-tune-the-warm-pool:
-  source: txxoor
-  linted: pkt3vs
-  text: |-
-    ### 预热地址池
-
-    预热地址池太大会浪费地址；太小的话，突然新建一批 Pod 时就得等待。DaemonSet `aws-node` 从环境变量读取目标值。下表中后两个变量只要设置了任意一个，就会覆盖第一个：
-
-    | 变量 | 节点保留的地址 |
-    | --- | --- |
-    | `WARM_ENI_TARGET` | 相当于这么多个 ENI 的空闲地址，默认值为 1 |
-    | `WARM_IP_TARGET` | 这么多个空闲地址 |
-    | `MINIMUM_IP_TARGET` | 至少这么多个地址，已用的和空闲的合并计算 |
-
-    设置 `MINIMUM_IP_TARGET` 时，必须同时把 `WARM_IP_TARGET` 设为正数。单独设置的话，它也会成为上限，超出的 Pod 就分不到地址。
-leave-through-the-right-eni:
-  source: srd33r
-  linted: pnl4ez
-  text: |-
-    ### 从正确的 ENI 发出
-
-    如果源地址不属于发包的 ENI，VPC 就会丢包。所以在图中，即使访问同一台服务器，Pod `10.0.3.12` 也必须走 `eth1`，它的邻居则走 `eth0`。路由只看目的地址，一张路由表表达不了这种要求。
-
-    于是插件给每个附加的 ENI 单独建一张路由表：表 2 从 `eth1` 发出，表 3 从 `eth2` 发出，依此类推。再用规则按源地址选表，这称为**策略路由**（policy routing）。对图中的 Pod 来说，就是 `ip rule add from 10.0.3.12 lookup 2 pref 1536`。`ip rule` 可以列出规则，内核按 `pref` 从小到大依次尝试。
 pods-as-targets:
-  source: 7uol33
-  linted: pq8ndu
+  source: cm17ia
+  linted: mub0xi
   text: |-
     ## Service 对应 NLB
 
-    [Service](./ingress-l4.mdx) 和 [Ingress](./ingress-l7.mdx) 的负载均衡器可以运行在集群之外。**AWS Load Balancer Controller** 自己不处理流量，只是监听这些对象，再调用 AWS API 配置负载均衡器。你主要需要决定的是：它的后端（即目标）用节点还是 Pod。
-
-    先启动一个要发布的 Web 服务：
+    因此，VPC 里的负载均衡器可以直接用 Pod 作后端，也叫**目标**（target）。这由 **AWS Load Balancer Controller** 来配置。它自己不处理流量，只是监听 [Service](./ingress-l4.mdx) 和 [Ingress](./ingress-l7.mdx)，再调用 AWS API。先启动博客：
 
     [[1]]
 
-    控制器为每个指定由它负责的 Service 创建一个工作在四层的**网络负载均衡器**（NLB）。Pod 用的是 VPC 的地址，所以它能完全绕过节点上的规则。配置写在注解中：
+    控制器为每个指定由它负责的 Service 创建一个工作在四层的**网络负载均衡器**（NLB）。配置写在注解中：
 
     [[2]]
 
@@ -117,7 +94,7 @@ pods-as-targets:
 
     [[5]]
 
-    现在既能拿到客户端地址，各 Pod 的负载又均匀，单靠哪一种流量策略都做不到。只放行负载均衡器的 NetworkPolicy 此时可能会拦下客户端，所以要重新测试。
+    现在博客记下的是访客了。`externalTrafficPolicy: Local` 也能做到，但它按节点而不是按 Pod 分配负载。只放行负载均衡器的 NetworkPolicy 此时可能会拦下客户端，所以要重新测试。
 
     [[6]]
 
@@ -170,6 +147,37 @@ publish-a-service-through-an-alb:
     笔记的第一步是创建 NodePort Service，这只在以节点为目标时才需要（003-143、003-151）。ALB Ingress 控制器已于 2020 年更名（003-152）。target group 即目标组。
 
     :::
+when-the-blog-grows:
+  source: 1dfirc
+  linted: 5tsajg
+  text: |-
+    ## 博客规模变大之后
+
+    每个新副本都要占用一个 VPC 地址，Pod 多的节点还得为此增加 ENI。这两处都可能出问题。
+tune-the-warm-pool:
+  source: wpir31
+  linted: r2fja2
+  text: |-
+    ### 子网地址耗尽
+
+    即使 Pod 不多，各节点的预热地址池也可能占满子网。缩小地址池能释放地址，但突然新建一批 Pod 时就得等待。DaemonSet `aws-node` 从环境变量读取目标值：
+
+    | 变量 | 节点保留的地址 |
+    | --- | --- |
+    | `WARM_ENI_TARGET` | 相当于这么多个 ENI 的空闲地址，默认值为 1 |
+    | `WARM_IP_TARGET` | 这么多个空闲地址 |
+    | `MINIMUM_IP_TARGET` | 至少这么多个地址，已用的和空闲的合并计算 |
+
+    只要设置了另外两个变量之一，`WARM_ENI_TARGET` 就不再生效。设置 `MINIMUM_IP_TARGET` 时，必须同时把 `WARM_IP_TARGET` 设为正数。单独设置的话，它也会成为上限，超出的 Pod 就分不到地址。
+leave-through-the-right-eni:
+  source: v8oemi
+  linted: z0mfow
+  text: |-
+    ### 数据包走错了 ENI
+
+    如果源地址不属于发包的 ENI，VPC 就会丢包。所以在第一张图中，即使访问同一台服务器，Pod `10.0.3.12` 也必须走 `eth1`，它的邻居则走 `eth0`。路由只看目的地址，一张路由表表达不了这种要求。
+
+    于是插件给每个附加的 ENI 单独建一张路由表：表 2 从 `eth1` 发出，表 3 从 `eth2` 发出，依此类推。再用规则按源地址选表，这称为**策略路由**（policy routing）。对图中的 Pod 来说，就是 `ip rule add from 10.0.3.12 lookup 2 pref 1536`。`ip rule` 可以列出规则，内核按 `pref` 从小到大依次尝试，所以数字更小的规则可能抢先生效。
 more-practice:
   source: 9fdn2f
   linted: j22son

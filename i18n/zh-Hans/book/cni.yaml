@@ -86,22 +86,6 @@ what-has-to-happen-for-each-pod:
     ## 接线由插件完成
 
     Kubernetes 要求所有 Pod 都能互通，却不负责接线，因为没有哪种接法适合所有网络（001-18、004-10）。容器运行时会运行一个叫作**插件**（plugin）的小程序，告诉它要接入哪个沙箱。**CNI**（容器网络接口）就是这次调用的规范（000-53、000-56、003-59、003-189）。
-six-plugins-that-provide-an-interface:
-  source: 2ikq14
-  linted: 1om3jw
-  text: |-
-    ### 六个常用插件
-
-    官方并没有“六个常用插件”的清单，下面是本书从 CNI 项目自带的插件中选出的（000-57）。本章使用 `bridge`，[附录](./cni-plugins.mdx)中有它们的对比。
-
-    | 插件 | Pod 得到什么 |
-    | --- | --- |
-    | `bridge` | 接到节点网桥上的 veth pair |
-    | `ptp` | 直连节点的 veth pair，不用网桥 |
-    | `macvlan` | 直接接入节点所在链路的接口，有自己的硬件（MAC）地址 |
-    | `ipvlan` | 同上，但使用节点的 MAC 地址 |
-    | `vlan` | 接入某个 VLAN 的接口，VLAN 是共用节点链路的独立网络 |
-    | `loopback` | 供 `localhost` 使用的 `lo` 接口 |
 read-the-configuration:
   source: c8zrsr
   linted: cm24pg
@@ -130,8 +114,8 @@ read-the-configuration:
 
     [[4]]
 who-calls-whom:
-  source: qgy0uv
-  linted: 18nye7
+  source: xidiee
+  linted: 3so2xs
   text: |-
     ## ContainerCreating：插件失败
 
@@ -143,7 +127,7 @@ who-calls-whom:
 
     [[2]]
 
-    它来自 CNI 项目的插件压缩包，前面的准备命令把它挪到了 `/tmp`。放回原处，kubelet 下一次重试就成功了：
+    在真实节点上，要从 CNI 项目的插件压缩包安装 `bridge`。这里的准备命令只是把它挪到了 `/tmp`。放回原处，kubelet 下一次重试就成功了：
 
     [[3]]
 
@@ -259,14 +243,30 @@ install-a-network-add-on-flannel:
 
     [[3]]
 calico-and-cilium:
-  source: rhj07i
-  linted: c2ljlo
+  source: 3hkwaf
+  linted: nvqecg
   text: |-
     ### 你的集群可能用的是其他网络插件
 
     托管集群就用云厂商自带的网络插件，并确认它已启用网络策略（003-58）。自建集群跑茶叶店，要选 **Calico** 或 **Cilium**，因为 Flannel 本身并不执行 [NetworkPolicy](./isolation.mdx)。
 
     它们接入 Pod 的方式各不相同，但都有 conflist、CNI 插件和 Agent，定位故障也是同样三个问题：节点就绪了吗？Pod 拿到地址了吗？它能访问其他节点上的 Pod 吗？
+six-plugins-that-provide-an-interface:
+  source: yyqoxr
+  linted: t5eiso
+  text: |-
+    ### 如果 conflist 里是别的插件
+
+    如果最后一个问题的答案是不能，先看 conflist 的 `type`，别急着加路由，因为有些插件不经过节点的路由。下面是本书选出的六个常用插件（000-57）：
+
+    | 插件 | 把 Pod 接到哪里 | Pod 不通时检查什么 |
+    | --- | --- | --- |
+    | `bridge` | 节点上的网桥 | 像刚才那样检查两个节点的路由 |
+    | `ptp` | 节点本身，不用网桥 | 同样是这些路由 |
+    | `macvlan` | 节点所在的链路，用自己的硬件地址 | 网络是否接受额外的硬件地址 |
+    | `ipvlan` | 节点所在的链路，用节点的硬件地址 | 网络是否接受额外的 IP 地址 |
+    | `vlan` | VLAN，即节点链路上的独立网络 | 这个 VLAN 是否通到两个节点 |
+    | `loopback` | 只接到自己，即 `localhost` | 是否有别的插件为它提供 `eth0` |
 
     :::source
 
@@ -347,10 +347,11 @@ quiz:
 
     [[1]]
 further-reading:
-  source: jkbqvq
-  linted: frongw
+  source: 2k2hqy
+  linted: k475z6
   text: |-
     ## 延伸阅读
 
     - [CNI 规范](https://www.cni.dev/docs/spec/)和[官方插件](https://www.cni.dev/plugins/current/)
     - [Flannel](https://github.com/flannel-io/flannel)、[Calico 的架构](https://docs.tigera.io/calico/latest/reference/architecture/overview)和 [Cilium 的路由模式](https://docs.cilium.io/en/stable/network/concepts/routing/)
+    - 选读附录[六个 CNI 插件](./cni-plugins.mdx)，介绍接入 Pod 的其他方式，以及如何手动调用插件

@@ -260,12 +260,12 @@ the-network:
 
     [[3]]
 the-kernel:
-  source: rirj9g
-  linted: dlpval
+  source: glgj0u
+  linted: 9cs018
   text: |-
     ## 内核
 
-    入侵者现在被困在容器里，但仍是容器里的 root，可以篡改网店，也可以攻击节点上所有 Pod 共用的内核。加上[前面学过的安全上下文](./pod-security.mdx#restrict-the-container-security-contexts)，这次直接问内核效果如何：
+    入侵者现在被困在容器里，但仍是容器里的 root，可以篡改网店，也可以攻击节点上所有 Pod 共用的内核。[安全上下文](./pod-security.mdx#restrict-the-container-security-contexts)能收回 root 的特权，`emptyDir` 则给 nginx 留下它唯一必须写入的目录：
 
     [[1]]
 
@@ -298,18 +298,26 @@ seccomp:
 
     [[4]]
 keep-the-openings-closed:
-  source: 5s6roa
-  linted: gsztt2
+  source: el4b0c
+  linted: xnxk2a
   text: |-
     ## 不让缺口再打开
 
-    下一次熬夜调试就可能让这一切前功尽弃。[Pod 安全准入](./pod-security.mdx#limit-privileges-pod-security)能守住部分缺口，但只针对新建的 Pod，所以加标签前先用 `--dry-run=server` 试一下，找出那些将无法重建的 Pod。
+    下一次熬夜调试就可能让这一切前功尽弃。[Pod 安全准入](./pod-security.mdx#limit-privileges-pod-security)能防住一部分。用标签给命名空间指定级别，即 `baseline` 或更严格的 `restricted`，API 服务器就会拒绝超出该级别的新 Pod。加标签前先试运行，它会列出哪些运行中的 Pod 将无法再次通过准入：
 
     [[1]]
 
-    `baseline` 拒绝通向节点的那三项配置，`restricted` 进一步约束用户、capability 和 seccomp。两者都不要求根文件系统只读，也不检查令牌、RBAC 和 NetworkPolicy，所以这些方面要保留 `check` 这样的测试。需要 `hostPath` 的日志收集器两个级别都不符合，应该给它单独的命名空间，只允许少数人在里面创建 Pod。
+    网店的命名空间已经达标，`backend` 还没有。在那里强制执行这个级别，不会停掉任何正在运行的 Pod，所以看起来一切顺利，直到某个 Pod 需要重建。只给 `default` 加标签，再试着在其中启动特权 Pod：
 
     [[2]]
+
+    这条通向节点的路不会再打开了。再看看各级别还能守住哪些缺口。
+
+    [[3]]
+
+    `baseline` 拒绝通向节点的那三项配置，`restricted` 进一步约束用户、capability 和 seccomp。两者都不要求根文件系统只读，也不检查令牌、RBAC 和 NetworkPolicy，所以这些方面要保留 `check` 这样的测试。需要 `hostPath` 的日志收集器两个级别都不符合，应该给它单独的命名空间，只允许少数人在里面创建 Pod。
+
+    [[4]]
 
     网店自己需要的东西，入侵者仍然拿得到：顾客的请求、`stock` 和 DNS。就连 DNS 也能把数据带走：数据可以藏在域名里，由集群的 DNS 服务器到互联网上去查询。所以漏洞还是要修。
 
@@ -355,13 +363,15 @@ keep-the-openings-closed/explorable1.results.1.text:
   linted: tj0i2h
   text: '**Pod 通过了准入**。Pod 安全的各个级别都不检查这项配置。'
 troubleshooting:
-  source: kmdbl7
-  linted: ni18c3
+  source: 7hy2fz
+  linted: 6h7qdg
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
+    | 日志里出现 `Read-only file system` | 某个目录需要 `emptyDir` | `kubectl logs POD --previous` |
+    | 滚动更新没有创建 Pod | Pod 安全准入拒绝了它 | `kubectl describe replicaset NAME` |
     | `Operation not permitted` | 某项 capability 被去掉了，或者受 seccomp 配置文件限制 | `kubectl exec POD -- cat /proc/1/status` |
     | 部分节点上出现 `CreateContainerError` | 这些节点缺少 seccomp 配置文件 | `ssh NODE ls /var/lib/kubelet/seccomp` |
     | 调用 API 服务器超时 | 出站策略没有放行它的端点 | `kubectl get endpointslice kubernetes` |

@@ -151,8 +151,8 @@ a-container-is-a-process/figure1.rows.3.fields.0.label:
   linted: svvtgf
   text: Linux 内核
 namespaces-what-a-process-sees:
-  source: s5xszv
-  linted: s4wiod
+  source: nfqy74
+  linted: vmqacm
   text: |-
     ## 命名空间：进程能看到什么
 
@@ -163,7 +163,7 @@ namespaces-what-a-process-sees:
     `COMMAND` 是各命名空间中 PID 最小的进程，由此可以看出 `sleep` 在和谁共用：
 
     - **自己独有的**是进程 ID（`pid`）、挂载的文件系统（`mnt`）和 cgroup 视图。
-    - **属于 Pod 的**是网络（`net`）、主机名（`uts`）和共享内存（`ipc`），由 `/pause` 也就是 [Pod 的沙箱](./pods.mdx)持有（000-43、000-44、000-46、000-47）。
+    - **属于 Pod 的**是网络（`net`）、主机名（`uts`）和共享内存（`ipc`），由 `/pause` 也就是 [Pod 的沙箱](./pods.mdx)持有（000-43、000-44、000-46、000-47）。所以同一 Pod 的两个容器能操作内存中的同一份数据，别的 Pod 即使在同一节点上也看不到。
     - **属于节点的**是 `time` 和 `user`。所以这个容器里的 root 与节点上的 root 是同一个用户，只是 capability 少一些。
 
     各命名空间相互独立，所以可以用 `nsenter` 只进入其中一个：
@@ -171,12 +171,6 @@ namespaces-what-a-process-sees:
     [[2]]
 
     运行的是节点自己的 `ip` 程序，显示的却是 Pod 的地址。这样一来，即使镜像里没有网络工具，也能借用节点上的。而 `kubectl exec` 会进入容器的所有命名空间，因此只能找到容器里的程序。
-
-    Pod 内的容器也正是靠共用命名空间来协作的。两个程序传递视频帧时，可以用**共享内存**（shared memory）操作同一份数据，省去复制。Linux 把它放在 **IPC 命名空间**里，IPC 即进程间通信。在 Pod `duo` 的一个容器里创建内存段，再列出另一个容器能看到的内存段：
-
-    [[3]]
-
-    内存段属于命名空间，所以 `ipcmk` 退出后它还在。别的 Pod 即使在同一个节点上也看不到。`/dev/shm` 和 `/dev/mqueue` 中具名的内存段和消息队列也是如此。
 create-namespaces:
   source: 655hak
   linted: dggczr
@@ -207,8 +201,8 @@ create-namespaces:
 
     容器只能用 64 MiB，`free` 报告的却是节点的总量。应用要是按这个数字决定缓存大小，就会超出限制。
 cgroups-how-much-a-process-can-use:
-  source: 39xgp4
-  linted: zc93s5
+  source: qi79up
+  linted: ez44e2
   text: |-
     ## cgroup：进程能用多少
 
@@ -220,9 +214,13 @@ cgroups-how-much-a-process-can-use:
 
     这正是 `box.yaml` 里的限制：每 100,000 微秒可用 50,000 微秒的 CPU 时间，以及换算成字节的 64 MiB。没有限制时，文件里写的是 `max`。
 
-    这就是谜底的后一半。内核把容器用的内存记在它的 cgroup 上，一旦需求超过 `memory.max` 就杀死它，不管节点还剩多少。**cgroup 只限制进程，不改变进程看到的内容**。应用想知道自己真正能用多少，就得读这些文件。CPU 也是如此：
+    这就是谜底的后一半。内核把容器用的内存记在它的 cgroup 上，一旦需求超过 `memory.max` 就杀死它，不管节点还剩多少。**cgroup 只限制进程，不改变进程看到的内容**。`tail /dev/zero` 会把没有尽头的一行不断读入内存，用它来复现故障：
 
     [[2]]
+
+    节点还有好几 GB 空闲内存，容器却被杀死了。应用想知道自己真正能用多少，就得读 cgroup 的文件。CPU 也是如此：
+
+    [[3]]
 
     如果服务进程按 CPU 个数启动工作进程，就会有四个工作进程挤在半个核上。
 
@@ -365,10 +363,12 @@ one-kernel-for-all:
 
     :::
 more-practice:
-  source: 9fdn2f
-  linted: j22son
+  source: nwmxsy
+  linted: 8sj4q0
   text: |-
     ## 更多练习
+
+    这个实验涉及 `ipc` 命名空间，其中的共享内存可以用 `ipcs -m` 列出，消息队列则在 `/dev/mqueue` 里。
 
     [[1]]
 troubleshooting:

@@ -56,13 +56,6 @@ controllers-compare-states-not-events:
     如果按照“删除了一个 Pod，就创建一个”这样的规则逐个响应事件，这种设计就叫**边沿触发**（edge-triggered）。只要漏掉一个事件，状态就会一直错下去。Kubernetes 的控制器则是**水平触发**（level-triggered）的：只看当前的状态，不管它是怎么形成的（004-54）。
 
     因此，控制器有一个核心函数，习惯上称为**调谐**（reconcile）。传给它的只有对象的名称，不说明发生了什么。它读取期望状态和实际状态，再消除差异（001-17、002-79）。启动、崩溃后恢复、响应变化，处理方式都一样。
-replication-controller:
-  source: aur2k9
-  linted: grpwzr
-  text: |-
-    ### 控制器不比较什么
-
-    控制器只修复它会检查的那些差异。ReplicaSet 和它的前身 **ReplicationController** 一样，只比较 Pod 的数量，不比较内容。所以修改模板只影响之后创建的 Pod，要滚动更新还得靠 Deployment。
 follow-changes-with-list-and-watch:
   source: zjynfs
   linted: guhz73
@@ -207,26 +200,6 @@ the-reconcile-loop/figure1.arrows.3.step:
   source: on2pmh
   linted: tap9sp
   text: 控制器按需写入。如果出错，这个名称会重新入队。
-built-in-controllers:
-  source: xtu2x0
-  linted: oxk0ez
-  text: |-
-    ### 同一个循环，多种控制器
-
-    kube-controller-manager 里运行着几十个这样的循环（000-10、002-84），彼此只通过写入和监听对象来协作（003-12）。区别在于各自调谐时做什么：
-
-    | 控制器 | 调谐时做什么 |
-    | --- | --- |
-    | ReplicaSet | 维持 Pod 的数量（002-18） |
-    | ReplicationController | 为这种旧资源做同样的事（004-55） |
-    | Deployment | 创建 ReplicaSet，并在它们之间转移副本（001-14、004-57、004-59） |
-    | DaemonSet、Job | 前者为每个符合条件的节点创建 Pod，后者创建 Pod 直到成功数达标（004-56） |
-    | StatefulSet | 创建带序号的 Pod 及其 PVC（004-60） |
-    | 节点生命周期 | 标记停止上报的节点（004-61） |
-    | EndpointSlice | 列出 Service 的 Pod（004-64） |
-    | Namespace | 清空已删除的命名空间 |
-    | PersistentVolume | 把 PVC 绑定到满足要求的最小的卷（004-66） |
-    | Service（位于 cloud-controller-manager） | 创建负载均衡器（004-62） |
 owners:
   source: j6jx9u
   linted: 65hy6v
@@ -392,6 +365,33 @@ finalizers-why-a-deletion-waits/explorable1.results.5.text:
   source: 2l6sc6
   linted: z1fcy7
   text: '**附属对象也一并删除了**。属主不存在的对象，会由垃圾回收器删除。'
+built-in-controllers:
+  source: 5ho1b3
+  linted: 7jo901
+  text: |-
+    ## 本该由哪个控制器处理？
+
+    kube-controller-manager 里运行着几十个这样的循环（000-10、002-84），彼此只通过写入和监听对象来协作（003-12）。所以修改没有生效时，先找出第一个缺失或没有更新的对象，再找负责写它的控制器：
+
+    | 控制器 | 调谐时做什么 |
+    | --- | --- |
+    | ReplicaSet | 维持 Pod 的数量（002-18） |
+    | ReplicationController | 为 ReplicaSet 的前身做同样的事（004-55） |
+    | Deployment | 创建 ReplicaSet，并在它们之间转移副本（001-14、004-57、004-59） |
+    | DaemonSet、Job | 前者为每个符合条件的节点创建 Pod，后者创建 Pod 直到成功数达标（004-56） |
+    | StatefulSet | 创建带序号的 Pod 及其 PVC（004-60） |
+    | 节点生命周期 | 标记停止上报的节点（004-61） |
+    | EndpointSlice | 列出 Service 的 Pod（004-64） |
+    | Namespace | 清空已删除的命名空间 |
+    | PersistentVolume | 把 PVC 绑定到满足要求的最小的卷（004-66） |
+    | Service（位于 cloud-controller-manager） | 创建负载均衡器（004-62） |
+replication-controller:
+  source: wthhky
+  linted: 14hlmj
+  text: |-
+    ### 控制器不比较什么
+
+    这个控制器也可能一切正常，因为它只修复自己会检查的差异。ReplicaSet 和 **ReplicationController** 都只比较 Pod 的数量，不比较内容。所以修改模板只影响之后创建的 Pod，要滚动更新还得靠 Deployment。
 more-practice:
   source: 9fdn2f
   linted: j22son

@@ -3,12 +3,12 @@ meta.description:
   linted: ldizxt
   text: 如何向 Kubernetes API 添加自己的资源类型，安装处理它的控制器，并安全地修改它的 Schema。
 (top):
-  source: 8revy4
-  linted: tbhjce
+  source: q2x8dm
+  linted: 6ycj9c
   text: |-
     公司里每个团队部署的都是同一套组合：一个 Deployment、一个 Service 加一个 ConfigMap，可是 YAML 抄来抄去，每家都略有不同。你希望他们只写五行，说清楚自己要什么，剩下的交给集群去创建。
 
-    Kubernetes 允许向 API 添加自己的资源类型，所以你在集群里可能会见到 `Certificate`、`Prometheus` 这样的类型。本章以 `Bakery`（面包房）为例，从定义一直讲到下线。先看看只有定义时能得到什么。
+    Kubernetes 允许向 API 添加自己的资源类型，所以你在集群里可能会见到 `Certificate`、`Prometheus` 这样的类型。这需要一份定义，以及一个据此行动的程序。本章以 `Bakery`（面包房）为例，把两者都写出来。先看看只有定义时能得到什么。
 
     [[1]]
 (top)/explorable1.title:
@@ -115,12 +115,12 @@ the-schema-protects-your-data:
 
     :::
 write-the-controller:
-  source: qqg69b
-  linted: 04lo77
+  source: 707xn7
+  linted: 5anchh
   text: |-
     ## 配上控制器
 
-    CRD 只描述数据（001-39），所以面包房还没有烤箱。Operator 就是处理这种资源的普通[控制器](./controllers.mdx)（002-85），几行 shell 就能写一个。下面的脚本为每个 Bakery 提交一个 Deployment，每台烤箱对应一个副本，属主设为该 Bakery，并把就绪副本数写入 `status.hot`。它使用 ServiceAccount `baker` 的身份，与在 Pod 中运行时一样：
+    CRD 只描述数据（001-39），所以面包房还没有烤箱。Operator 就是处理这种资源的普通[控制器](./controllers.mdx)（002-85），几行 shell 就能写一个。下面的脚本为每个 Bakery 提交一个 Deployment，每台烤箱对应一个副本，并把就绪副本数写入 `status.hot`。它使用 ServiceAccount `baker` 的身份，与在 Pod 中运行时一样：
 
     [[1]]
 
@@ -132,45 +132,13 @@ write-the-controller:
 
     [[3]]
 
-    Bakery 有了对应的 Deployment，`HOT` 列也有值了。数据库的 Operator 也是同样的循环，只是包含更多运维知识，比如怎样把从库提升为主库、怎样备份。
-who-owns-which-field:
-  source: 87qyoa
-  linted: 67372q
-  text: |-
-    ### 字段归谁管
+    Bakery 有了对应的 Deployment，`HOT` 列也有值了。现在试着给这个 Deployment 扩容来增加烤箱：
 
-    写入方从来不止 Operator 一个。假设同事想要五台烤箱，直接去改 Deployment：
+    [[4]]
 
-    [[1]]
+    Operator 把它改了回去，因为 Bakery 里写的仍是 2。**要改就改自定义资源，不要改 Operator 据此生成的对象**。
 
-    同事和 Operator 用的都是 **Server-Side Apply**（服务端合并）：客户端只发送自己关心的字段，API 服务器据此创建对象，或者合并到已有的对象里。API 服务器还会为每个字段记录**字段管理器**（field manager），即最后修改它的客户端。用 `kubectl get -o yaml --show-managed-fields` 可以查看这些记录。
-
-    `replicas` 归 `baker` 管，只要有一处这样的**冲突**（conflict），整次 apply 就会失败。同事可以不写这个字段，也可以用 `--force-conflicts` 接管它。patch、update 和 `kubectl scale` 则不打招呼就接管：
-
-    [[2]]
-
-    Operator 又强行收回了这个字段，因为 Bakery 里写的仍是 2。**要改就改自定义资源，不要改 Operator 据此生成的对象**。
-write-an-operator:
-  source: ad83vh
-  linted: waqc03
-  text: |-
-    ### 用 watch 代替轮询
-
-    我们的脚本每 5 秒获取一遍所有 Bakery，响应却依然滞后。真正的 Operator 会等在 watch 上，通常借助 Go 语言的 **client-go**（官方客户端库）。本书的程序要在浏览器里运行，所以用 JavaScript 编写，并改用[一个小巧的替代品](../guide/lab-reference.md#programs-as-answers)，发出的 HTTP 请求是一样的。下面只看循环本身，`reconcile` 仅打印一行：
-
-    [[1]]
-
-    之所以有第二轮，是因为新建的 watch 会先报告已有的对象。第三轮则紧跟着你的修改。但 Pod 就绪或同事给 Deployment 扩缩容时，Bakery 并没有变，这个循环要等到超时才会发现。所以 Go 框架 **controller-runtime** 会同时监听这两类对象，并顺着 Deployment 的属主引用找到需要调谐的 Bakery。
-
-    完整的 `reconcile` 还要写入。与其他写入方并存时，有三种写法：
-
-    | 目的 | 调用 | 如果你读取之后有别的客户端写入过 |
-    | --- | --- | --- |
-    | 让 Deployment 保持期望的样子 | `api.apply(path, object, { fieldManager, force })` | 带上 `force` 就能收回自己的字段 |
-    | 设置某个字段，比如状态 | `api.patch(path + "/status", change, "merge")` | 其他字段保留，但你发送的列表会整个替换原列表 |
-    | 根据旧值计算新值 | 先 `api.get(path)`，再 `api.update(path, object)` | 抛出错误，其 `code` 为 409 |
-
-    遇到 [409 Conflict](./etcd.mdx#concurrent-writes-and-resourceversion)，要重新读取，从头再来。千万不要为了不报错而去掉 `resourceVersion`：对大多数内置类型，这会覆盖对方的修改，称为**更新丢失**（lost update）。每次调谐还要用 `try` 和 `catch` 包起来，免得一个错误就让 Operator 退出。
+    数据库的 Operator 也是同样的循环，只是包含更多运维知识，比如怎样把从库提升为主库、怎样备份。
 install-in-the-right-order:
   source: k12rx3
   linted: 2co7eu
@@ -272,8 +240,8 @@ change-the-api-without-losing-data/figure1.arrows.2.step:
   linted: ny95k3
   text: 再转换回 v1，也找不回这个字段。
 deleting-a-crd-deletes-its-objects:
-  source: ioupdu
-  linted: ycwoeq
+  source: v0p8hm
+  linted: pc8b15
   text: |-
     ## 删除 CRD 会连带删除它的对象
 
@@ -281,7 +249,52 @@ deleting-a-crd-deletes-its-objects:
 
     [[1]]
 
-    Operator 没有处理删除的代码，Deployment 却也没了：它的属主是 Bakery，于是被垃圾回收器删掉了。所以，卸载 Operator 之前，先确认卸载程序会不会把 CRD 一并删掉。
+    Bakery 没了。Deployment 还在，只是因为脚本没给它设置[属主引用](./controllers.mdx#owners)。大多数 Operator 都会设置，那样垃圾回收器就会连应用一起删掉。所以，卸载 Operator 之前，先确认卸载程序会不会把 CRD 一并删掉。
+write-an-operator:
+  source: zas17h
+  linted: zeabh5
+  text: |-
+    ## 从脚本到真正的 Operator
+
+    我们的脚本会遗留 Deployment，而且每 5 秒获取一遍所有 Bakery，响应却依然滞后。最后这一节解决这两个问题。如果你只安装现成的 Operator，可以跳过。
+
+    真正的 Operator 通过客户端库调用 API，通常是 Go 语言的 **client-go**。我们的程序要在浏览器里运行，所以用 JavaScript 编写，并改用[一个小巧的替代品](../guide/lab-reference.md#programs-as-answers) `api`。每次调用就是向某个路径发一个 HTTP 请求，路径表示某类对象的全体或其中一个。
+
+    新版本把 Bakery 设为 Deployment 的属主，并用 watch 代替休眠。写入用的是 **Server-Side Apply**（服务端合并）：客户端只发送自己关心的字段，API 服务器据此创建对象，或者合并到已有的对象里：
+
+    [[1]]
+
+    watch 在第一轮之前就已建立，所以不会漏掉两者之间的变化。Bakery 一有变化，`api.next` 就返回，否则等满 10 秒。删掉遗留的 Deployment，让面包房重新开张：
+
+    [[2]]
+
+    `HOT` 等满了这 10 秒才更新，因为 Pod 就绪时 Bakery 并没有变。所以 Go 框架 **controller-runtime** 还会监听 Deployment。它也会重试失败的调谐，而我们的循环要加上 `try` 和 `catch`，出错时才不会退出。
+who-owns-which-field:
+  source: rk9s51
+  linted: jpow16
+  text: |-
+    ### 字段归谁管
+
+    前面 Operator 一声不响就撤销了你的五个副本。Server-Side Apply 则能提醒你，因为 API 服务器为每个字段记录了**字段管理器**（field manager），即最后修改它的客户端。再要一次五个副本：
+
+    [[1]]
+
+    `replicas` 归 `baker` 管，只要有一处这样的**冲突**（conflict），整次 apply 就会失败。`--force-conflicts` 可以接管字段，patch 和 `kubectl scale` 则不打招呼就接管。Operator 传入 `force`，正是为了把它收回来。
+write-beside-other-writers:
+  source: eoaxzs
+  linted: bh4w1v
+  text: |-
+    ### 与其他写入方并存
+
+    所以，程序想加一台烤箱，就得修改 Bakery。这要经过读取、加一、写入三步，其间别的客户端也可能写入。API 服务器通过对象的 `resourceVersion` 发现这种情况，并返回 [409 Conflict](./etcd.mdx#concurrent-writes-and-resourceversion)。这时程序必须从头再来：
+
+    [[1]]
+
+    `api.get` 在循环里面，所以每次尝试用的都是最新的对象。千万不要为了不报冲突而去掉 `resourceVersion`。对大多数内置类型，这会覆盖对方的修改，称为**更新丢失**（lost update）。
+
+    最后关掉面包房。这一次，垃圾回收器会删掉它的 Deployment：
+
+    [[2]]
 more-practice:
   source: lx4urn
   linted: 4z43y5

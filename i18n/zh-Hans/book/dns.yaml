@@ -180,8 +180,8 @@ edit-the-corefile:
 
     [[4]]
 the-clusters-zone:
-  source: naz5oc
-  linted: t9stc8
+  source: ziooe6
+  linted: vuni9b
   text: |-
     ### 区域里有什么
 
@@ -191,7 +191,7 @@ the-clusters-zone:
 
     `A` 是记录类型，表示 IPv4 地址。普通 Service 即使没有 Pod，也会解析到 ClusterIP；[无头 Service](./stateful.mdx) 则是每个就绪的 Pod 一条记录（003-74、003-107）。单独的 Pod 名称没有记录，不过 StatefulSet 的 Pod 在其无头 Service 之下有记录（000-52）。
 
-    记录里不只能存地址（003-202）。每个命名端口都有一条 **SRV 记录**，依次给出优先级、权重、端口号和要访问的域名（003-108）：
+    这个响应没有告诉客户端该访问哪个端口。端口也能查，因为每个命名端口都有一条 **SRV 记录**（003-108、003-202）。第三个数字就是端口：
 
     [[2]]
 
@@ -201,14 +201,14 @@ the-clusters-zone:
 
     :::
 the-path-to-the-upstream:
-  source: h7ebj6
-  linted: 8u0pt3
+  source: 51qvvw
+  linted: 82j7rm
   text: |-
     ### 通往上游的路径
 
     查询外部域名要经过两跳：先从客户端到 CoreDNS，再从 CoreDNS 到上游。第二跳是从 CoreDNS Pod 发出的，因此既受这个 Pod 的 NetworkPolicy 约束，也受所在节点的路由和防火墙影响。
 
-    这个集群的两个 CoreDNS Pod 都运行在 `control-plane` 上，该节点的 `/etc/resolv.conf` 指定的上游是 `172.18.0.1`。以 `.invalid` 结尾的域名都不存在，先查询一个这样的外部域名。然后阻断第二跳，再查询另一个同类域名和一个 Service：
+    这个集群的两个 CoreDNS Pod 都运行在 `control-plane` 上，该节点的 `/etc/resolv.conf` 指定的上游是 `172.18.0.1`。先查询一个不存在的外部域名，比如 `one.invalid`。然后阻断第二跳，再查询另一个同类域名和一个 Service：
 
     [[1]]
 

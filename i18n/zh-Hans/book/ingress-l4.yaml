@@ -188,12 +188,12 @@ keep-the-clients-address-externaltrafficpolicy:
 
     :::
 who-creates-the-load-balancer:
-  source: jhhuji
-  linted: tj56hp
+  source: 4skwzs
+  linted: mjslz8
   text: |-
     ## 谁来创建负载均衡器
 
-    Kubernetes 本身不含外部负载均衡器（001-68），所以得有组件把节点列表和健康检查端口告诉负载均衡器。在云上，**cloud-controller-manager** 中的 Service 控制器监听这类 Service，调用云厂商的 API 来创建和配置负载均衡器（003-133、004-62）。它还会传递 `loadBalancerSourceRanges`，即 Service 可选的客户端白名单；如果云厂商支持，白名单就能保护外部地址，但不保护节点端口。
+    Kubernetes 本身不含外部负载均衡器（001-68），所以得有组件把节点列表和健康检查端口告诉负载均衡器。在云上，**cloud-controller-manager** 中的 Service 控制器监听这类 Service，调用云厂商的 API 来创建和配置负载均衡器（003-133、004-62）。它还会传递 `loadBalancerSourceRanges`，即 Service 可选的客户端白名单。如果云厂商支持，白名单就能保护外部地址。节点端口则始终是开放的。
 
     控制器把结果写入 `status.loadBalancer.ingress`，也就是 kubectl 显示的 `EXTERNAL-IP`。它可能是 IP 地址，也可能像 AWS 那样是主机名（003-134）。
 

@@ -132,8 +132,8 @@ create-the-cluster/figure1.messages.4.label:
   linted: x67wiv
   text: 令牌、CoreDNS、kube-proxy
 reconfigure:
-  source: 3c6mkk
-  linted: edophk
+  source: fjwm9d
+  linted: ksruyt
   text: |-
     ## 让配置修改长期有效
 
@@ -147,7 +147,9 @@ reconfigure:
 
     这里的条目会覆盖 kubeadm 为同名参数设置的值，所以设置 `enable-admission-plugins` 时，要把 `NodeRestriction` 也写上。
 
-    下面的脚本用 `yq` 把这样的文件合并到当前配置中。它只会向列表追加内容，所以已有的同名参数或卷，要先用 `kubectl edit` 删掉。脚本在控制平面节点上逐台生成清单，手工修改都会因此丢失；只要有 API 服务器没能恢复，它就会停下。如果节点有多个地址，文件里还需要一个 `InitConfiguration` 来[指明用哪一个](https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-APIEndpoint)。
+    下面的脚本用 `yq` 把这样的文件合并到当前配置中。脚本在控制平面节点上逐台生成清单，手工修改都会因此丢失；只要有 API 服务器没能恢复，它就会停下。
+
+    运行前要检查两点。合并只会向列表追加内容，所以已有的同名参数或卷，要先用 `kubectl edit` 删掉。另外，如果节点有多个地址，文件里还需要一个 `InitConfiguration` 来[指明用哪一个](https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-APIEndpoint)。
 
     [[3]]
 
@@ -192,8 +194,8 @@ upgrade:
 
     [[6]]
 removed-apis:
-  source: w3ttei
-  linted: yy8a2a
+  source: zu57sw
+  linted: 1yxhaj
   text: |-
     ### 检查已移除的 API
 
@@ -201,7 +203,7 @@ removed-apis:
 
     [[1]]
 
-    不用理会关于 CRD 的提示，原因在第一行：API 服务器不再提供 `batch/v1beta1`。Beta 版本会先被**弃用**（deprecated），这时还能用，只是 kubectl 会打印警告，再过几个版本才会移除。
+    不用理会第二行，原因在第一行：API 服务器不再提供 `batch/v1beta1`。Beta 版本会先被**弃用**（deprecated），这时还能用，只是 kubectl 会打印警告，再过几个版本才会移除。
 
     移除版本不会删除对象。它们照常运行，有新版本的话，通过新版本就能读到。出问题的是仍在引用旧版本的清单、Chart 和脚本。
 
@@ -215,12 +217,12 @@ removed-apis:
 
     [[3]]
 repair-a-node:
-  source: v11xc9
-  linted: rw83q0
+  source: 1is7un
+  linted: onc0xu
   text: |-
     ## 修复节点
 
-    这些文件迟早会有人写错。kubeadm 搭好的启动链很简单：`systemctl` 背后的服务管理器 systemd 启动 containerd 和 kubelet，kubelet 再启动 Pod。有组件停止工作时，就到节点上顺着这条链排查。
+    kubeadm 的文件迟早会有人写错。kubeadm 搭好的启动链很简单：`systemctl` 背后的服务管理器 systemd 启动 containerd 和 kubelet，kubelet 再启动 Pod。有组件停止工作时，就到节点上顺着这条链排查。
 
     | 故障组件 | 查看 | 修复 |
     | --- | --- | --- |

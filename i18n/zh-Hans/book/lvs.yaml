@@ -3,10 +3,10 @@ meta.description:
   linted: 8vxo7l
   text: Linux 的四层负载均衡器在 NAT、直接路由和隧道三种模式下如何转发连接，以及 Kubernetes 的 Service 为什么采用 NAT。
 (top):
-  source: v0f5zv
-  linted: q1t6mu
+  source: 2q40f3
+  linted: rimysl
   text: |-
-    视频网站的请求很小，响应却很大。如果每个响应都得经过负载均衡器，这一台机器就成了整个网站的瓶颈。能不能让服务器直接给客户端回包？
+    视频网站的请求很小，响应却很大。如果每个响应都得经过负载均衡器，这一台机器就成了整个网站的瓶颈。能不能让服务器直接给客户端回包，哪怕它们分布在好几个机架上？
 
     可以，但要遵守一条规则：**客户端连的是哪个地址，就只接受哪个地址发来的回包**。Linux 的四层负载均衡器 **LVS**（Linux 虚拟服务器）有三种模式，各用不同的办法满足这条规则。让服务器经路由器回包，把三种模式都试一遍。
 
@@ -213,28 +213,13 @@ tunnel-mode-wrap-the-packet:
     这里只有 `rr` 和 `wrr` 两种调度算法，所以必须指定 `-s`。在 TUN 模式下，真实服务器可能还需要设置 `rp_filter=0`。
 
     :::
-a-service-is-a-director-on-every-node:
-  source: 7vxhhh
-  linted: '832898'
-  text: |-
-    ## Service 让每个节点都成为 LVS 调度器
-
-    Service 的 ClusterIP 就是 VIP，它的 Pod 就是真实服务器。每个节点都充当这个地址及其[节点端口](./ingress-l4.mdx)的 LVS 调度器（000-73、000-74）。它使用 NAT 模式，因为 Pod 上没有 Service 的地址，而且 `targetPort` 可能与 `port` 不同。
-
-    [[1]]
-
-    :::source
-
-    笔记说 NodePort 会绑定“minion 主机”的端口。从 1.0 版起，minion 已改称节点，而且并不绑定端口（000-74）。director 即调度器。
-
-    :::
 the-path-through-a-data-center:
-  source: rjtwym
-  linted: m8yabc
+  source: kyv5o4
+  linted: sz4ihc
   text: |-
-    ## 穿过数据中心的路径
+    ## 哪些服务器在同一条链路上？
 
-    数据包到达 LVS 调度器之前，先得穿过整个机房。
+    视频网站会首选不增加头部的 DR，但它要求服务器与 LVS 调度器在同一条链路上。链路能延伸多远，取决于机房如何布线。
 
     **数据中心**（data center）的服务器放在一个个**机架**（rack）里（000-58）。网络把它们彼此连通，并接入互联网（000-59），各种设备各司其职（000-60）：
 
@@ -245,11 +230,9 @@ the-path-through-a-data-center:
 
     [[1]]
 
-    一台交换机还能承载多条互相隔离的链路，称为 **VLAN**。每个端口要么属于一个 VLAN，要么承载多个，并在每个帧上标明 VLAN 编号，即**标签**（tag）。交换机不会跨 VLAN 转发帧，所以不同 VLAN 的两台服务器即使在同一机架，也要经过路由器。
+    在这种布局中，链路到核心交换机为止。**所以 DR 只能到达 LVS 调度器所在的机架，其他机架的服务器要用 TUN**。
 
-    在实验中，机架的交换机就是[网桥](./pod-to-pod-same-node.mdx#find-a-fault-on-a-bridge)，网关则像节点一样做[地址伪装](./egress.mdx#choose-what-is-masqueraded)。
-
-    [[2]]
+    一台交换机还能承载多条互相隔离的链路，称为 **VLAN**。每个端口要么属于一个 VLAN，要么承载多个，并在每个帧上标明 VLAN 编号，即**标签**（tag）。交换机不会跨 VLAN 转发帧，所以 DR 到不了其他 VLAN 的服务器，即使它就在同一机架。
 the-path-through-a-data-center/figure1.caption:
   source: d534kz
   linted: phlh0c
@@ -314,13 +297,38 @@ the-path-through-a-data-center/figure1.groups.r2.label:
   source: qeukkz
   linted: fxcffk
   text: 机架 2
-bond-two-links:
-  source: m623ef
-  linted: vsq0b4
+build-one-rack:
+  source: ur4doi
+  linted: nn2arn
   text: |-
-    ## 两条链路：bond
+    ### 接入新机架
 
-    **bond**（链路聚合）在二层把两台设备之间的多条链路合成一条。主机 `pc` 和 `rt` 之间有两条链路，`rt` 已经配好了 bond：
+    网站新增机架时，服务器首先得能访问外部，比如去拉取视频。这里服务器 `host` 接在交换机 `tor` 上，后者是一个网桥。它通往机架外的端口叫**上行口**（uplink），连着 NAT 网关 `gw`，再往外是 `net`：
+
+    [[1]]
+
+    交换机要把两个端口都加入网桥，服务器需要路由，网关需要一条针对机架地址的规则：
+
+    [[2]]
+
+    如果 `gw` 和机架之间还有核心交换机，`gw` 就还需要一条通往机架的路由，供回包使用。
+
+    [[3]]
+build-one-rack/View1.caption:
+  source: p3wb9w
+  linted: avqs7t
+  text: '`tor` 原样转发帧，`gw` 路由数据包并替换源地址。'
+build-one-rack/View1.alt:
+  source: duy1vz
+  linted: vmzykw
+  text: host 发出的 ping 经过交换机 tor 和 NAT 网关 gw 到达 net，回包原路返回。
+bond-two-links:
+  source: wz0eai
+  linted: vsftcl
+  text: |-
+    ## 服务器的链路跑满时：bond
+
+    响应绕过 LVS 调度器之后，下一个瓶颈就是每台服务器自己的链路。**bond**（链路聚合）在二层把两台设备之间的多条链路合成一条。服务器 `pc` 和它的路由器 `rt` 之间有两条链路，`rt` 已经配好了 bond：
 
     [[1]]
 
@@ -328,16 +336,16 @@ bond-two-links:
 
     [[2]]
 
-    流量几乎全走了一条链路，因为 bond 默认对 MAC 地址做哈希（000-67）。路由器发出的帧都带着它自己的 MAC 地址，所以后面哪怕有一百万个客户端，看起来也只有一个。把 IP 地址和端口也算进去，两个计数就都增长了：
+    流量全走了一条链路，因为 bond 默认对 MAC 地址做哈希（000-67）。路由器收发的帧都带着它自己的 MAC 地址，所以后面哪怕有一百万个客户端，看起来也只有一个。把 IP 地址和端口也算进去，两个计数就都增长了：
 
     [[3]]
 all-four-layers-in-one-request:
-  source: vgajk2
-  linted: 2ixwd5
+  source: i29nqe
+  linted: dp4d4e
   text: |-
     ## 一个请求经过的四个层次
 
-    大型站点会把这些选择层层叠加，用开销小的一层，把开销大的下一层分摊到许多机器上：
+    到最后，光是请求，一台 LVS 调度器也处理不过来了。这时由多台调度器通过路由协议 BGP 通告同一个 VIP，路由器为每条连接选择一台，这称为[等价多路径（ECMP）](./data-center.mdx)。再用[反向代理](./reverse-proxies.mdx)充当真实服务器，一个请求就要在四个层次上做负载均衡：
 
     | 层 | 设备 | 选择什么 | 如何发现故障 |
     | --- | --- | --- | --- |
@@ -346,11 +354,24 @@ all-four-layers-in-one-request:
     | 4 | LVS 调度器 | 代理 | 独立的健康检查程序 |
     | 7 | 反向代理 | 服务器 | 健康检查、失败的请求 |
 
-    这些调度器运行 LVS，或美团 MGW 之类性能更高的替代品（000-64），并通过 [ECMP 和 BGP](./data-center.mdx) 共用 VIP。
+    这些调度器运行 LVS，或美团 MGW 之类性能更高的替代品（000-64）。
 
     :::source
 
     笔记把数据中心称为 IDC，把它的网络比作“桥梁”，三种设备分别叫接入交换机（ToR）、内网核心交换机和外网核心路由器（即边界路由器）。每个机架“掩码为 /24”只是惯例（000-62）。笔记说“MGW 即 LVS”，其实美团开发 MGW 正是为了取代 LVS（000-64）。
+
+    :::
+a-service-is-a-director-on-every-node:
+  source: fmht21
+  linted: fzxlzq
+  text: |-
+    ## Service 让每个节点都成为 LVS 调度器
+
+    如果网站的服务器是 Pod，请求还会再遇到一个 LVS 调度器。Service 的 ClusterIP 就是 VIP，它的 Pod 就是真实服务器。每个节点都充当这个地址及其[节点端口](./ingress-l4.mdx)的 LVS 调度器（000-73、000-74）。它使用 NAT 模式，因为 Pod 上没有 Service 的地址，而且 `targetPort` 可能与 `port` 不同。
+
+    :::source
+
+    笔记说 NodePort 会绑定“minion 主机”的端口。从 1.0 版起，minion 已改称节点，而且并不绑定端口（000-74）。director 即调度器。
 
     :::
 quiz:

@@ -129,12 +129,12 @@ method-1-routes/View1.alt:
   linted: ew23vz
   text: ping 从 Pod left 出发，经过 worker-1 的 cni0 和 eth0，再经过 worker-2 的 eth0 和 cni0，到达 Pod right。
 when-routing-fails:
-  source: af5a09
-  linted: 8ryv3d
+  source: 4jc5vu
+  linted: wna9fp
   text: |-
     ### 路由不通的情况
 
-    Linux 不会自己发现路由。这些路由要么由插件的 Agent 写到每个节点上，要么由节点通过 **BGP**（边界网关协议）之类的路由协议互相通告，要么由控制器添加到云的路由表里（003-55）。回包是单独路由的，所以两个节点上都得有。
+    Linux 不会自己发现路由。这些路由要么由插件的 Agent 写到每个节点上，要么由节点通过 **BGP**（边界网关协议）之类的路由协议互相通告，要么由控制器添加到云的路由表里（003-55）。回包是单独路由的，所以两个节点上都得有路由。
 
     此外还必须开启 **IP 转发**（IP forwarding）。默认情况下，Linux 会丢弃不是发给本机的数据包，而 Pod 算是另一台主机。对应的内核设置是 `net.ipv4.ip_forward`，值为 1 表示开启。用 `sysctl -w net.ipv4.ip_forward=1` 可以开启它，`sysctl` 后面只写名字则是读取：
 

@@ -3,138 +3,66 @@ meta.description:
   linted: rjt01p
   text: Kubernetes 网络模型的规则，以及网络命名空间、veth pair、Linux 网桥和 ARP 如何连通同一节点的 Pod。
 (top):
-  source: fe9him
-  linted: puiuxo
+  source: q95blb
+  linted: hsimh5
   text: |-
-    你把数据库迁移到了新集群。所有 Pod 都已就绪，彼此也都能连通，可数据库的各个成员却互不相认，拒绝对方的连接。每个成员都认为请求应该来自其他成员的地址，而在这个网络里，它看到的却是节点的地址。问题出在数据库，还是网络？
+    两个 Pod 运行在同一个节点上，都已就绪，可是一个 ping 另一个却收不到回包。数据包根本没离开这台机器，会丢在哪里？收到了回包，又能证明网络是正确的吗？
 
-    你已经见过[一种插件如何连通 Pod](./cni.mdx)，但换个集群可能就换了插件，所以应用需要一些不随插件而变的保证（003-01），这就是 **Kubernetes 网络模型**。我们先用它检验一个网络，再动手搭出符合模型的最小网络：同一节点上的两个 Pod。
-the-three-rules:
-  source: f9rsfu
-  linted: 046q9c
-  text: |-
-    ## 网络模型的九条规则
-
-    Kubernetes 对所有网络都有三条要求（003-18）：
-
-    1. **每个 Pod 都有自己的 IP 地址**，在集群内唯一（000-51、000-83）。
-    2. **每个 Pod 都能访问其他所有 Pod**，无论对方在哪个节点上，都是直接访问，不经过地址转换，除非你有意把它们隔开（000-91、003-19）。
-    3. **节点上的 Agent（如 kubelet）能访问该节点上的所有 Pod**（000-92）。
-
-    这些规则由网络插件实现，装上插件之前，节点一直是 `NotReady`（001-18）。用网桥、路由还是隧道都可以，只要 Pod 感觉不到差别。按这些规则检验下面三个网络。
+    我们从零搭出它们之间的网络，把它弄坏，再用 Kubernetes 对所有网络的要求来检验。数据包能否送达取决于两张表，一张在各个 Pod 里，一张在连接它们的[网桥](./cni.mdx)里。先看看表为空时 ping 会怎样。
 
     [[1]]
-
-    这个模型常被总结成九条规则。官方并没有这样的清单，所以另外六条是本书归纳的，有的是前三条的推论，有的建立在它们之上：
-
-    4. Pod 内的容器共用 Pod 的地址，通过 `localhost` 互访（000-85、000-86、000-89）。
-    5. Pod 像虚拟机一样有自己的一套端口，所以同一节点上的两个 Pod 可以都用 80 端口（000-90）。
-    6. 网络是**扁平**的：Pod 的地址在每个节点上都有效，中间隔着路由器也一样（000-84）。
-    7. Pod 看到的自己的地址，就是其他 Pod 看到的地址（000-88、003-21）。
-    8. Service 为一组不断变化的 Pod 提供固定地址。
-    9. Pod 地址、Service 地址、节点地址和外部地址各成一层，外部客户端通常只用后两层。
-the-three-rules/explorable1.title:
-  source: szkfmp
-  linted: zy92da
-  text: 哪个网络是正确的？
-the-three-rules/explorable1.caption:
-  source: ne02ca
-  linted: i7omqb
-  text: 找出能让 `web` 看到 `client` 地址的网络。
-the-three-rules/explorable1.alt:
-  source: njzs1q
-  linted: 5xh632
-  text: 请求从另一个节点上的 Pod 或者从本节点发往 Pod web。它可能原样到达，可能到达时换了源地址，也可能丢失。
-the-three-rules/explorable1.controls.network.label:
-  source: 3iorsl
-  linted: 9rix78
-  text: 网络
-the-three-rules/explorable1.controls.from.label:
-  source: nu0gqt
-  linted: 9dr81b
-  text: 从哪里访问 web
-the-three-rules/explorable1.controls.from.options.0.label:
-  source: 2or8g8
-  linted: blodnv
-  text: Pod client
-the-three-rules/explorable1.controls.from.options.1.label:
-  source: zz5nz0
-  linted: ic4xcb
-  text: 所在节点
-the-three-rules/explorable1.pictures.0.map.2.label:
-  source: uvn5tg
-  linted: r0ygyf
-  text: 路由器
-the-three-rules/explorable1.pictures.0.tables.0.label:
-  source: labfx5
-  linted: mj9dzn
-  text: 到 web 的路由
-the-three-rules/explorable1.pictures.0.tables.0.note:
-  source: nk2pwm
-  linted: 02qzd7
-  text: 缺失
-the-three-rules/explorable1.pictures.0.tables.1.label:
-  source: ohd7li
-  linted: 7cmc70
-  text: 应为 client，实为
-the-three-rules/explorable1.results.0.text:
-  source: 2jud5o
-  linted: k90jth
-  text: '**请求丢失了**。`worker-2` 没有通往 `worker-1` 上各 Pod 的路由，违反了规则 2。'
-the-three-rules/explorable1.results.1.text:
-  source: f89nw3
-  linted: sl80w7
-  text: '**节点能访问自己的 Pod**，符合规则 3。三个网络都能通过这项测试，所以靠探针区分不了它们。'
-the-three-rules/explorable1.results.2.text:
-  source: amqn8u
-  linted: frms7o
-  text: '**服务端看到的是客户端自己的地址** <<seen>>。这个网络符合模型。'
-the-three-rules/explorable1.results.3.text:
-  source: b3f1jo
-  linted: vkjxld
-  text: '**有响应，但服务端看到的是 <<seen>>**，也就是客户端所在的节点。规则 2 禁止这种转换。'
-rule-2-no-translation-between-pods:
-  source: 9tgjlc
-  linted: wwxzbv
-  text: |-
-    ### 服务端看到的是哪个地址？
-
-    数据库的问题指向规则 2。**NAT**（网络地址转换）是指在途中改写数据包里的地址，并在回包中改回来（003-170）。源地址转换（SNAT）改的是数据包看起来从哪里来，目的地址转换（DNAT）改的是它往哪里去（003-175、003-176）。
-
-    模型禁止在 Pod 之间做这两种转换。为了复现故障，在 `worker-1` 上启动 `web`，在 `worker-2` 上启动 `client`：
-
-    [[1]]
-
-    访问 `web` 两次。两次之间，让 `worker-2` 把发往 `worker-1` 上 Pod 的数据包都换成自己的源地址，这种 SNAT 叫作**地址伪装**（masquerading）。nginx 每行日志的开头是客户端的地址：
-
-    [[2]]
-
-    第一次请求来自客户端自己的地址，第二次却来自 `192.168.64.4`，也就是 `worker-2`。所以数据库要求看到对端的地址并没有错，错的是网络。
-
-    事先毫无征兆，是因为两次请求都得到了 `200`，而探针只依赖规则 3。所以测试网络时，要从一个节点上的 Pod 访问另一个节点上的 Pod，然后**看服务端的日志**。清理现场：
-
-    [[3]]
-
-    :::source
-
-    课程笔记提到“九个网络模型原则”，其中几条随图片丢失了（000-82）。上面的清单调整了顺序，依据的是还原后的版本：四条基本原则（独立的 IP、扁平的网络空间、Pod 是最小单位、Pod 相当于一台机器），三条要求（Pod 之间不用 NAT、节点与 Pod 之间不用 NAT、内外看到的地址相同），以及关于 Service 和地址分层的两条。原文把“不用 NAT”误印为“不同 NAT”（000-92）。笔记说地址由 `docker0` 实际分配（见 000-87），但这些节点上没有这个网桥。所有节点都能访问所有 Pod 这条规则已在 2019 年放宽（003-20）。
-
-    :::
-where-addresses-are-translated:
-  source: 9g3ozr
-  linted: 9r66hs
-  text: |-
-    ### 数据包的一生
-
-    规则 2 只涉及 Pod 自身地址之间的流量。从本章起，我们跟着数据包一步步走远，看看哪些地方仍然会转换地址（003-22）：
-
-    | 流量 | 通常的转换 | 服务端看到的来源 |
-    | --- | --- | --- |
-    | 同一 Pod 的容器之间，通过 `localhost` | 无 | `127.0.0.1` |
-    | Pod 之间，同节点或[跨节点](./pod-to-pod-cross-node.mdx) | 无 | 客户端 Pod |
-    | [从 Pod 到 Service](./pod-to-service.mdx) | DNAT | 客户端 Pod |
-    | [离开集群](./egress.mdx) | SNAT | 节点或网关 |
-    | [进入集群](./ingress-l4.mdx) | DNAT，往往还有 SNAT | 不一定是客户端 |
+(top)/explorable1.title:
+  source: d87lat
+  linted: j7xot6
+  text: 谁会收到 ping？
+(top)/explorable1.caption:
+  source: y6f4a4
+  linted: t2qsbb
+  text: '`red` 向 `green` 发起 ping。怎样设置，`blue` 才什么都收不到？'
+(top)/explorable1.alt:
+  source: hthdrq
+  linted: tgegvy
+  text: 一次 ping 期间 green 和 blue 收到的帧。不相干的 blue 可能收到 ARP 请求，可能收到 ping 本身，也可能什么都收不到。
+(top)/explorable1.controls.cached.label:
+  source: ly3uur
+  linted: 2m2yqe
+  text: red 知道 green 的 MAC 地址
+(top)/explorable1.controls.learned.label:
+  source: 776mb9
+  linted: 52n242
+  text: 网桥知道 green 的端口
+(top)/explorable1.pictures.0.map.1.label:
+  source: 6gzio3
+  linted: aj0sz5
+  text: 网桥
+(top)/explorable1.pictures.0.tables.0.label:
+  source: s8achk
+  linted: ec7pmv
+  text: green 的 MAC
+(top)/explorable1.pictures.0.tables.0.note:
+  source: lp26dc
+  linted: c1mky4
+  text: 未知
+(top)/explorable1.pictures.0.tables.1.label:
+  source: yymo4c
+  linted: i9r2ix
+  text: green 的端口
+(top)/explorable1.pictures.0.tables.1.note:
+  source: lp26dc
+  linted: c1mky4
+  text: 未知
+(top)/explorable1.results.0.text:
+  source: 1quasm
+  linted: 0ovoq9
+  text: '**大家都收到了询问**。`red` 必须先广播 ARP 请求，网桥再从应答中得知 `green` 在哪里。'
+(top)/explorable1.results.1.text:
+  source: qj1fai
+  linted: zp7z0f
+  text: '**`blue` 也收到了一份 ping**。网桥不知道目的地在哪里，只好把帧泛洪到其他所有端口。'
+(top)/explorable1.results.2.text:
+  source: 9w3nfa
+  linted: f73zxy
+  text: '**只有 `green` 收到**。两张表都已填好，只要 ping 过一次就是这个状态。'
 a-network-namespace-is-a-private-network-stack:
   source: udsc9p
   linted: iqjdta
@@ -294,8 +222,8 @@ frames-mac-addresses-and-arp/View1.alt:
   linted: eegkgl
   text: client 通过 cni0 广播 ARP 请求，web 作出应答，随后是回显请求和回显应答。
 how-a-bridge-learns:
-  source: zy8wi9
-  linted: tdub8e
+  source: stp0gf
+  linted: p1xsew
   text: |-
     ## 网桥如何学习
 
@@ -311,15 +239,11 @@ how-a-bridge-learns:
     | 未知，或者是广播地址 | **泛洪**（flood） | 从其他所有端口发出（003-44） |
     | 已知，就位于收到该帧的端口 | **过滤**（filter） | 不发出 |
 
-    可见一次 ping 要用到两张表，一张在 Pod 中，一张在网桥中。看看其中一张为空时会怎样。
-
-    [[1]]
-
     :::note[常见误区：网桥负责解析 IP 地址]
 
     常有人说，网桥用 ARP 来找到正确的 Pod。那就到它的表里找找，看有没有 IP 地址。（`grep` 滤掉了网桥自身接口的永久表项。）
 
-    [[2]]
+    [[1]]
 
     表里只有 MAC 地址和端口。IP 地址是 Pod 自己解析的，网桥只是传递它们的 ARP 帧（003-43、003-47）。假如某个 Pod 换了 MAC 地址而 IP 地址不变，网桥会再添加一条表项，旧表项则一直保留到过期（003-45）。
 
@@ -330,61 +254,9 @@ how-a-bridge-learns:
     相关术语有虚拟以太网对（veth pair）、网桥（bridge）、地址解析协议（ARP）和泛洪（flooding）。课程笔记说网桥根据目的地址建表（003-41），说“網橋實現 ARP 協議”（003-43、003-47），还说按 IP 地址查表（003-45）。其实网桥从源地址学习，ARP 由 Pod 执行，查表用的是 MAC 地址。也不是每一帧都会泛洪（003-44）。笔记还把网桥当作唯一的方案（003-39），并且没提每个节点的 Pod 数量上限（003-38），而 kubelet 的 `maxPods` 默认为 110。
 
     :::
-how-a-bridge-learns/explorable1.title:
-  source: d87lat
-  linted: j7xot6
-  text: 谁会收到 ping？
-how-a-bridge-learns/explorable1.caption:
-  source: y6f4a4
-  linted: t2qsbb
-  text: '`red` 向 `green` 发起 ping。怎样设置，`blue` 才什么都收不到？'
-how-a-bridge-learns/explorable1.alt:
-  source: hthdrq
-  linted: tgegvy
-  text: 一次 ping 期间 green 和 blue 收到的帧。不相干的 blue 可能收到 ARP 请求，可能收到 ping 本身，也可能什么都收不到。
-how-a-bridge-learns/explorable1.controls.cached.label:
-  source: ly3uur
-  linted: 2m2yqe
-  text: red 知道 green 的 MAC 地址
-how-a-bridge-learns/explorable1.controls.learned.label:
-  source: 776mb9
-  linted: 52n242
-  text: 网桥知道 green 的端口
-how-a-bridge-learns/explorable1.pictures.0.map.1.label:
-  source: 6gzio3
-  linted: aj0sz5
-  text: 网桥
-how-a-bridge-learns/explorable1.pictures.0.tables.0.label:
-  source: s8achk
-  linted: ec7pmv
-  text: green 的 MAC
-how-a-bridge-learns/explorable1.pictures.0.tables.0.note:
-  source: lp26dc
-  linted: c1mky4
-  text: 未知
-how-a-bridge-learns/explorable1.pictures.0.tables.1.label:
-  source: yymo4c
-  linted: i9r2ix
-  text: green 的端口
-how-a-bridge-learns/explorable1.pictures.0.tables.1.note:
-  source: lp26dc
-  linted: c1mky4
-  text: 未知
-how-a-bridge-learns/explorable1.results.0.text:
-  source: 1quasm
-  linted: 0ovoq9
-  text: '**大家都收到了询问**。`red` 必须先广播 ARP 请求，网桥再从应答中得知 `green` 在哪里。'
-how-a-bridge-learns/explorable1.results.1.text:
-  source: qj1fai
-  linted: zp7z0f
-  text: '**`blue` 也收到了一份 ping**。网桥不知道目的地在哪里，只好把帧泛洪到其他所有端口。'
-how-a-bridge-learns/explorable1.results.2.text:
-  source: 9w3nfa
-  linted: f73zxy
-  text: '**只有 `green` 收到**。两张表都已填好，只要 ping 过一次就是这个状态。'
 find-a-fault-on-a-bridge:
-  source: ltcocu
-  linted: vc703v
+  source: ul3hss
+  linted: kq9p51
   text: |-
     ## 排查网桥上的故障
 
@@ -398,7 +270,7 @@ find-a-fault-on-a-bridge:
 
     [[1]]
 
-    超时出现在 client 这边，故障却在另一个 Pod 里。删掉这条表项，ARP 就会重新找到正确的地址：
+    这就是本章开头丢失的那个 ping。超时出现在 client 这边，故障却在另一个 Pod 里。删掉这条表项，ARP 就会重新找到正确的地址：
 
     [[2]]
 find-a-fault-on-a-bridge/View1.caption:
@@ -410,21 +282,139 @@ find-a-fault-on-a-bridge/View1.alt:
   linted: qsmp2p
   text: client 发出的 ping 到达 web。回包由 cni0 泛洪，在 client 的接口上被丢弃。
 routing-instead-of-bridging:
-  source: b4ki2g
-  linted: qdzj6s
+  source: 730i4u
+  linted: aot3kh
   text: |-
     ## 用路由代替网桥
 
-    Flannel 使用网桥。Calico 和 AWS 的插件也给每个 Pod 一个 veth pair，但不接到任何设备上，而是由节点充当路由器（003-39）。节点为每个 Pod 保存一条路由，Pod 则把所有帧都发给网关，发往邻居的也不例外。在 Calico 中，网关是占位地址 `169.254.1.1`，节点用自己的 MAC 地址代答 ARP 请求。
+    Flannel 使用网桥。Calico 和 AWS 的插件也给每个 Pod 一个 veth pair，但不接到任何设备上，而是由节点充当路由器（003-39），前提是 Linux 的内核参数 `net.ipv4.ip_forward` 为 1。节点为每个 Pod 保存一条路由，Pod 则把所有帧都发给网关，发往邻居的也不例外。在 Calico 中，网关是占位地址 `169.254.1.1`，节点用自己的 MAC 地址代答 ARP 请求。
 
     在 Pod 内部就能分辨这两种方案。IP 头部有个 **TTL**（生存时间）字段，Linux 设的初始值是 64。每经过一台路由器，TTL 就减一，减到零时数据包会被丢弃，这样即使出现路由环路，数据包也不会无休止地转下去。网桥不改动 TTL，所以前面的 ping 显示的都是 `ttl=64`。
+the-three-rules:
+  source: y6s10e
+  linted: tcn343
+  text: |-
+    ## 所有方案都要满足的网络模型
+
+    应用不该关心节点用的是网桥还是路由，所以需要一些不随插件而变的保证（003-01）。这就是 **Kubernetes 网络模型**，它有三条规则（003-18）：
+
+    1. **每个 Pod 都有自己的 IP 地址**，在集群内唯一（000-51、000-83）。
+    2. **每个 Pod 都能访问其他所有 Pod**，无论对方在哪个节点上，都是直接访问，不经过地址转换，除非你有意把它们隔开（000-91、003-19）。
+    3. **节点上的 Agent（如 kubelet）能访问该节点上的所有 Pod**（000-92）。
+
+    这些规则由网络插件实现，装上插件之前，节点一直是 `NotReady`（001-18）。本书另外归纳了六条，说明配置应用时这个模型意味着什么：
+
+    4. 用 `localhost` 访问同一 Pod 的其他容器，因为它们共用一个网络命名空间（000-85、000-86、000-89）。
+    5. 监听惯用的端口即可，因为同一节点上的两个 Pod 可以都用 80 端口（000-90）。
+    6. 不必关心对端在哪个节点。网络是**扁平**的，它的地址处处有效（000-84）。
+    7. 把自己 `eth0` 的地址告诉对端，因为对端看到的正是它（000-88、003-21）。
+    8. 需要不随 Pod 消失的地址时，访问 Service。
+    9. 给外部客户端的应是节点或负载均衡器的地址，因为 Pod 和 Service 的地址通常只在内部有效。
+rule-2-no-translation-between-pods:
+  source: q149q8
+  linted: dkxlfw
+  text: |-
+    ### 服务端看到的是哪个地址？
+
+    即使每个 ping 都能送达，网络仍可能违反规则 2。**NAT**（网络地址转换）是指在途中改写数据包里的地址，并在回包中改回来（003-170）。源地址转换（SNAT）改的是数据包看起来从哪里来，目的地址转换（DNAT）改的是它往哪里去（003-175、003-176）。
+
+    为了看到这一点，从 `worker-2` 上的新 Pod `far` 访问 `web` 两次。两次之间，用一条 `iptables` 规则让该节点把发往 `worker-1` 上 Pod 的数据包都换成自己的源地址，这种 SNAT 叫作**地址伪装**（masquerading）。规则的语法留到[后面的章节](./egress.mdx)再讲。nginx 每行日志的开头是客户端的地址：
+
+    [[1]]
+
+    第一次请求来自客户端自己的地址，第二次却来自 `192.168.64.4`，也就是 `worker-2`。如果数据库靠地址识别成员，这时就会把它们当成陌生人拒绝。
+
+    事先毫无征兆，是因为两次请求都得到了 `200`，而探针只依赖规则 3。所以测试网络时，要从一个节点上的 Pod 访问另一个节点上的 Pod，然后**看服务端的日志**。删掉这条规则，再用这个方法检验图中的三个网络：
+
+    [[2]]
+
+    :::source
+
+    课程笔记提到“九个网络模型原则”，其中几条随图片丢失了（000-82）。上面的清单调整了顺序，依据的是还原后的版本：四条基本原则（独立的 IP、扁平的网络空间、Pod 是最小单位、Pod 相当于一台机器），三条要求（Pod 之间不用 NAT、节点与 Pod 之间不用 NAT、内外看到的地址相同），以及关于 Service 和地址分层的两条。原文把“不用 NAT”误印为“不同 NAT”（000-92）。笔记说地址由 `docker0` 实际分配（见 000-87），但这些节点上没有这个网桥。所有节点都能访问所有 Pod 这条规则已在 2019 年放宽（003-20）。
+
+    :::
+rule-2-no-translation-between-pods/explorable1.title:
+  source: szkfmp
+  linted: zy92da
+  text: 哪个网络是正确的？
+rule-2-no-translation-between-pods/explorable1.caption:
+  source: ne02ca
+  linted: i7omqb
+  text: 找出能让 `web` 看到 `client` 地址的网络。
+rule-2-no-translation-between-pods/explorable1.alt:
+  source: njzs1q
+  linted: 5xh632
+  text: 请求从另一个节点上的 Pod 或者从本节点发往 Pod web。它可能原样到达，可能到达时换了源地址，也可能丢失。
+rule-2-no-translation-between-pods/explorable1.controls.network.label:
+  source: 3iorsl
+  linted: 9rix78
+  text: 网络
+rule-2-no-translation-between-pods/explorable1.controls.from.label:
+  source: nu0gqt
+  linted: 9dr81b
+  text: 从哪里访问 web
+rule-2-no-translation-between-pods/explorable1.controls.from.options.0.label:
+  source: 2or8g8
+  linted: blodnv
+  text: Pod client
+rule-2-no-translation-between-pods/explorable1.controls.from.options.1.label:
+  source: zz5nz0
+  linted: ic4xcb
+  text: 所在节点
+rule-2-no-translation-between-pods/explorable1.pictures.0.map.2.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+rule-2-no-translation-between-pods/explorable1.pictures.0.tables.0.label:
+  source: labfx5
+  linted: mj9dzn
+  text: 到 web 的路由
+rule-2-no-translation-between-pods/explorable1.pictures.0.tables.0.note:
+  source: nk2pwm
+  linted: 02qzd7
+  text: 缺失
+rule-2-no-translation-between-pods/explorable1.pictures.0.tables.1.label:
+  source: ohd7li
+  linted: 7cmc70
+  text: 应为 client，实为
+rule-2-no-translation-between-pods/explorable1.results.0.text:
+  source: 2jud5o
+  linted: k90jth
+  text: '**请求丢失了**。`worker-2` 没有通往 `worker-1` 上各 Pod 的路由，违反了规则 2。'
+rule-2-no-translation-between-pods/explorable1.results.1.text:
+  source: f89nw3
+  linted: sl80w7
+  text: '**节点能访问自己的 Pod**，符合规则 3。三个网络都能通过这项测试，所以靠探针区分不了它们。'
+rule-2-no-translation-between-pods/explorable1.results.2.text:
+  source: amqn8u
+  linted: frms7o
+  text: '**服务端看到的是客户端自己的地址** <<seen>>。这个网络符合模型。'
+rule-2-no-translation-between-pods/explorable1.results.3.text:
+  source: b3f1jo
+  linted: vkjxld
+  text: '**有响应，但服务端看到的是 <<seen>>**，也就是客户端所在的节点。规则 2 禁止这种转换。'
+where-addresses-are-translated:
+  source: xcks83
+  linted: tsfuo8
+  text: |-
+    ### 数据包接下来去哪里
+
+    规则 2 只涉及 Pod 自身地址之间的流量。在后面几章，我们跟着数据包一步步走远，看看哪些地方仍然会转换地址（003-22）：
+
+    | 流量 | 通常的转换 | 服务端看到的来源 |
+    | --- | --- | --- |
+    | 同一 Pod 的容器之间，通过 `localhost` | 无 | `127.0.0.1` |
+    | Pod 之间，同节点或[跨节点](./pod-to-pod-cross-node.mdx) | 无 | 客户端 Pod |
+    | [从 Pod 到 Service](./pod-to-service.mdx) | DNAT | 客户端 Pod |
+    | [离开集群](./egress.mdx) | SNAT | 节点或网关 |
+    | [进入集群](./ingress-l4.mdx) | DNAT，往往还有 SNAT | 不一定是客户端 |
 more-practice:
-  source: wvrqu4
-  linted: 12at26
+  source: q6hoi1
+  linted: ug1vby
   text: |-
     ## 更多练习
 
-    这个实验会用到[路由和插件配置](./cni.mdx)，外加一点新内容：只有 sysctl 参数 `net.ipv4.ip_forward` 为 1，节点才会为 Pod 转发数据包。
+    排查这个实验的四个故障节点，还会用到[路由和插件配置](./cni.mdx)的知识。
 
     [[1]]
 troubleshooting:
@@ -443,17 +433,17 @@ troubleshooting:
     | 请求成功了，服务端的日志里却没有记录 | 规则 1：两个 Pod 的地址相同 | `kubectl get pods -A -o wide` |
     | 客户端是 Pod，服务端记录的却是节点地址 | 规则 2：节点对 Pod 之间的流量做了地址伪装 | `kubectl logs POD` |
 summary:
-  source: divc14
-  linted: dcq30d
+  source: jaumhr
+  linted: 06wtmw
   text: |-
     ## 小结
 
-    - 每个 Pod 都有唯一的 IP 地址，Pod 之间互访不经过 NAT，节点上的 Agent 能访问本节点的 Pod。
     - Pod 内的容器共用一个网络命名空间。
     - veth pair 把 Pod 的命名空间连到节点上，两端都必须启用。
     - 网桥把节点一侧的接口连成一条链路。它从源 MAC 地址学习，再根据目的地址转发、泛洪或过滤。
     - Pod 用 ARP 查找下一跳的 MAC 地址，并缓存结果。
     - 有些插件改用路由。路由器会构造新的帧并减小 TTL，这两件事网桥都不做。
+    - 每个 Pod 都有唯一的 IP 地址，Pod 之间互访不经过 NAT，节点上的 Agent 能访问本节点的 Pod。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -74,9 +74,9 @@ meta.description:
   linted: 5i3enq
   text: '**两笔都记上了，但只是碰巧**。B 读取库存时，A 已经结束了。'
 primer:
-  source: tvxgua
-  linted: ap96h0
+  source: rwmefs
+  linted: tsc95k
   text: |-
     ## API 的客户端
 
-    本书程序使用的客户端，现在见[用 watch 代替轮询](./crds.mdx#write-an-operator)。
+    本书程序使用的客户端，现在见[从脚本到真正的 Operator](./crds.mdx#write-an-operator)。

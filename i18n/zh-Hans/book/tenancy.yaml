@@ -59,14 +59,14 @@ limit-privileges-pod-security:
 
     [[2]]
 choose-the-boundary:
-  source: o2ee07
-  linted: vkolvb
+  source: ejx5cr
+  linted: d2igfg
   text: |-
     ## 租户之间还共用什么
 
     双方共用的东西，隔离边界是保护不了的。有 `edit` 权限的负责人可以删除本队的 NetworkPolicy，所以蓝队不能依赖红队的策略。这位负责人还能为知识库主机名下的某个路径创建 Ingress，很多控制器都会把蓝队的读者转过去。要防止这种情况，就给每个团队[在 Gateway 上分配专用的监听器](./ingress-l7.mdx#admit-a-second-team)，并且不授予 Ingress 的权限。最后，同一节点上的容器共用内核，利用内核漏洞就能绕过资源限制和各种策略（001-22）。
 
-    因此，命名空间加策略适合红队和蓝队这样互相信任的团队。信任不足时，就从[八种边界](./isolation.mdx#eight-boundaries)中再加一种。[专用节点](./scheduling-methods.mdx#dedicate-nodes)让各队有自己的内核，但 API 服务器仍然共用。不可信的代码要放进单独的集群或虚拟机。Pod 通过 **RuntimeClass** 选择虚拟机，而 API 服务器需要[一条规则](./api-server.mdx)，拒绝没有这样选的 Pod。
+    因此，命名空间加策略适合红队和蓝队这样互相信任的团队。信任不足时，可以用[专用节点](./scheduling-methods.mdx#dedicate-nodes)让各队有自己的内核，但 API 服务器仍然共用。不可信的代码要放进单独的集群或虚拟机。Pod 通过 **RuntimeClass** 选择虚拟机，而 API 服务器需要[一条规则](./api-server.mdx)，拒绝没有这样选的 Pod。
 
     :::source
 
