@@ -81,7 +81,8 @@ function labLine(lab: Lab, indent: string = ""): string {
 
 /** The position of a chapter in the reading order, from 1. Former chapters follow those of the book, and the outages come last. */
 function orderOf(id: string): number {
-  const entries = [...book.parts.flatMap((part) => part.chapters), ...book.appendices, ...book.merged];
+  const chapters = book.parts.flatMap<{ readonly id: string; readonly number: number }>((part) => part.chapters);
+  const entries = [...chapters, ...book.appendices, ...book.merged];
   const ids = entries.filter(({ number }) => number !== undefined).map((chapter) => chapter.id);
   return (ids.includes(id) ? ids.indexOf(id) : ids.length) + 1;
 }

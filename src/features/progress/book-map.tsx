@@ -76,8 +76,10 @@ interface RouteProps {
 
 function Route({ lines, renderStation }: RouteProps): ReactNode {
   const stops = lines.flatMap((line) => line.chapters.map((page) => ({ line, page })));
+  // A title is wider than one station.
+  const columns = Math.max(2, Math.min(stops.length, COLUMNS.wide));
   return (
-    <ol className="transit-route" style={{ "--columns": Math.min(stops.length, COLUMNS.wide) } as CSSProperties}>
+    <ol className="transit-route" style={{ "--columns": columns } as CSSProperties}>
       {stops.map(({ line, page }, index) => (
         <li key={page.id} style={{ ...colorOf(line), ...placeOf(index, "wide"), ...placeOf(index, "narrow") }}>
           {page === line.chapters[0] ? <h3>{line.title}</h3> : null}
