@@ -72,7 +72,7 @@ test("two levels with one number are refused", async () => {
 });
 
 test("the copy of a finale is a plain lab", async () => {
-  await typed("new plain --example friday-release");
+  await typed("new plain --example opening-day");
   const [served] = servedLabsIn("plain", { workingDirectory: home } as Terminal).labs;
   expect([served?.card.id, served?.card.level]).toEqual(["custom/plain", undefined]);
 });
