@@ -60,6 +60,7 @@ wrong:
         +    containerPolicies: [{ containerName: "*", controlledResources: [cpu] }]
     fails: calm
   two-at-most:
+    move: harmful
     says: two Pods at most
     from: start
     edits:

@@ -28,6 +28,7 @@ right:
       - flux reconcile kustomization library --with-source
 wrong:
   just-removes-the-field:
+    move: harmful
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - yq -i 'del(.spec.replicas)' deploy/web.yaml
@@ -59,6 +60,7 @@ wrong:
       - git commit -am "More" && git push
     fails: free
   keeps-the-higher-minimum:
+    move: half-repair
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - yq -i '.spec.minReplicas = 5' deploy/hpa.yaml

@@ -62,6 +62,7 @@ wrong:
         +    - http:
     fails: ingress
   no-tls:
+    move: half-repair
     says: no certificate
     edits:
       ingress.yaml: |

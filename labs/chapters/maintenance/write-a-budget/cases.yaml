@@ -36,6 +36,7 @@ wrong:
         +  minAvailable: 1
     fails: available
   fixed-minimum:
+    move: half-repair
     edits:
       budget.yaml: |
         -  maxUnavailable: 1
@@ -48,6 +49,7 @@ wrong:
         +  maxUnavailable: 33%
     fails: scaled
   allows-nothing:
+    move: harmful
     edits:
       budget.yaml: |
         -  maxUnavailable: 1
