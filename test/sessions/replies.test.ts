@@ -121,8 +121,13 @@ test("every core lab that allows them has a half repair and a harmful move among
   );
   const without = (move: string) =>
     labs.filter((lab) => !casesOf(lab).mistakes.some((one) => one.move === move)).map(({ id }) => id);
-  // One indivisible command repairs it.
-  expect(without("half-repair")).toEqual(["deployments/roll-back"]);
+  // One indivisible change repairs each.
+  expect(without("half-repair")).toEqual(["deployments/roll-back", "autoscaling/two-cooks"]);
   // These answers only read metrics or add objects, and have no guard of their own.
-  expect(without("harmful")).toEqual(["monitoring/first-queries", "storage/write-a-class", "jobs/the-right-kind"]);
+  expect(without("harmful")).toEqual([
+    "monitoring/first-queries",
+    "storage/write-a-class",
+    "jobs/the-right-kind",
+    "ingress-l7/write-the-rules",
+  ]);
 });
