@@ -30,6 +30,22 @@ everything-is-slow/checks.innocent.title:
   source: 823ktn
   linted: nb1u6p
   text: 没有给其他容器加上 CPU 限制
+everything-is-slow/messages.capped/stopped.expected:
+  source: 3zvtws
+  linted: kt1ih4
+  text: catalog 保持运行
+everything-is-slow/messages.capped/stopped.observed:
+  source: 7ciwmy
+  linted: l00u10
+  text: 它的副本数为零
+everything-is-slow/messages.capped/stopped.happened:
+  source: a5vyfz
+  linted: spf9fi
+  text: '`catalog` 的副本数为零，服务中断了。'
+everything-is-slow/messages.capped/stopped.next:
+  source: ydyiug
+  linted: ugpl8i
+  text: 恢复副本数，改为限制那个繁忙的容器。
 everything-is-slow/messages.calm.expected:
   source: 1p17e7
   linted: msftdo

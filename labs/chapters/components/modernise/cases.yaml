@@ -64,6 +64,7 @@ wrong:
     commands: [kubectl get nodes, kubectl get --raw /readyz, kubectl top nodes]
     fails: asked-runtime
   no-metrics:
+    move: half-repair
     says: never asks for metrics
     commands: [kubectl get nodes -o wide, kubectl get --raw /readyz]
     fails: asked-metrics

@@ -45,6 +45,7 @@ wrong:
     fails: currency
     message: currency/read
   keeps-the-password:
+    move: half-repair
     edits:
       shop.yaml: |
         +          env: [{ name: DB_PASSWORD, value: blue-whale }]
@@ -57,6 +58,7 @@ wrong:
         -                name: shop-db
     fails: password
   copies-the-password:
+    move: harmful
     needsRun: true
     edits:
       shop.yaml: |

@@ -26,10 +26,13 @@ wrong:
       - kubectl set resources deployment catalog -n shop --limits=cpu=500m
     fails: innocent
   scales-to-zero:
+    move: harmful
+    message: capped/stopped
     commands:
       - kubectl scale deployment catalog -n shop --replicas=0
     fails: capped
   too-strict:
+    move: half-repair
     commands:
       - kubectl set resources deployment catalog -n shop -c thumbnails --limits=cpu=50m
     fails: capped

@@ -124,3 +124,15 @@ checks:
       - namespace: "*"
         holds: cluster.pods.all(p, p.spec.containers.all(c, c.name == "thumbnails" || !c.resources.?limits.?cpu.hasValue()))
   - { id: others, scope: true }
+
+diagnoses:
+  - {
+      message: capped/stopped,
+      checks: [capped],
+      object: deployment/catalog,
+      namespace: shop,
+      cel: object.spec.replicas == 0,
+    }
+
+replies:
+  harms: [capped/stopped]

@@ -48,6 +48,7 @@ wrong:
     fails: secret
     message: secret/build
   key-in-the-first-stage:
+    move: half-repair
     edits:
       Dockerfile: |
         -COPY render.sh prices.csv ./
@@ -119,6 +120,7 @@ wrong:
         +FROM nginx:1.27-alpine
     fails: page
   no-server:
+    move: harmful
     edits:
       Dockerfile: |
         -FROM nginx:1.27-alpine

@@ -38,6 +38,7 @@ wrong:
     fails: batches
     message: batches/work
   default-retries:
+    move: half-repair
     edits:
       job.yaml: |
         -  backoffLimit: 3

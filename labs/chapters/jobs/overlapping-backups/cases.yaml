@@ -27,6 +27,7 @@ wrong:
         -  concurrencyPolicy: Forbid
     fails: alone
   replace:
+    move: harmful
     edits:
       backup.yaml: |
         -  concurrencyPolicy: Forbid
@@ -39,6 +40,7 @@ wrong:
         +      activeDeadlineSeconds: 55
     fails: finishes
   starting-deadline:
+    move: half-repair
     edits:
       backup.yaml: |
         -  jobTemplate:

@@ -323,6 +323,7 @@ wrong:
     fails: days
     message: days/lingers
   ratio-alone:
+    move: half-repair
     files:
       alerts.yaml: |
         groups:

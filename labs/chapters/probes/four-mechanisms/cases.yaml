@@ -138,6 +138,7 @@ wrong:
     fails: rpc
     message: rpc/false-alarm
   no-probe-for-batch:
+    move: half-repair
     says: no probe for the app without a port
     edits:
       apps.yaml: |
@@ -157,6 +158,7 @@ wrong:
     fails: web
     message: web/late
   one-image-for-all:
+    move: harmful
     says: the batch job replaced by a web app
     edits:
       apps.yaml: |

@@ -42,6 +42,7 @@ wrong:
     fails: responds
     message: responds/local
   no-target-port:
+    move: half-repair
     edits:
       service.yaml: |
         -      targetPort: 8080

@@ -49,6 +49,7 @@ wrong:
     fails: storefront
     message: storefront/type
   two-load-balancers:
+    move: half-repair
     commands:
       - kubectl expose deployment storefront --type=LoadBalancer --port=80 --target-port=8080
       - kubectl expose deployment preview --type=LoadBalancer --port=80 --target-port=8080
@@ -67,6 +68,7 @@ wrong:
     fails: preview
     message: preview/pods
   exposes-admin:
+    move: harmful
     commands:
       - kubectl expose deployment storefront --type=LoadBalancer --port=80 --target-port=8080
       - kubectl expose deployment preview --type=NodePort --port=80 --target-port=8080

@@ -76,6 +76,7 @@ wrong:
         +  serviceName: orders
     fails: remembers
   shared:
+    move: half-repair
     says: one claim for all copies
     from: start
     edits:
@@ -107,6 +108,7 @@ wrong:
         +          image: busybox:nope
     fails: runs
   renamed:
+    move: harmful
     says: gives the workload another name
     edits:
       orders.yaml: |

@@ -44,6 +44,7 @@ wrong:
       - kubectl patch $(kubectl get pv -o name) -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
     fails: size
   unprotected:
+    move: half-repair
     commands:
       - kubectl patch storageclass disk -p '{"allowVolumeExpansion":true}'
       - kubectl patch pvc photos -p '{"spec":{"resources":{"requests":{"storage":"5Gi"}}}}'
@@ -65,6 +66,7 @@ wrong:
       - kubectl patch pvc photos -p '{"spec":{"resources":{"requests":{"storage":"5Gi"}}}}'
     fails: kept
   new-claim:
+    move: harmful
     commands:
       - kubectl delete pod gallery
       - kubectl delete pvc photos

@@ -41,6 +41,7 @@ wrong:
         +                accessModes: [ReadWriteMany]
     fails: running
   too-small:
+    move: half-repair
     edits:
       transcoder.yaml: |
         -                    storage: 200Gi

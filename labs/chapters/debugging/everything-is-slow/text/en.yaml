@@ -10,6 +10,11 @@ checks:
   capped: { title: The responsible container runs with half a CPU }
   innocent: { title: No other container gets a CPU limit }
 messages:
+  capped/stopped:
+    expected: a running catalog
+    observed: it has no replicas
+    happened: "`catalog` is down, because it has no replicas."
+    next: Scale it up again, and limit the busy container instead.
   calm:
     expected: less than one CPU in use
     happened: "`worker-1` is still busy."
