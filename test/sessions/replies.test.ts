@@ -123,7 +123,7 @@ test("every core lab that allows them has a half repair and a harmful move among
     labs.filter((lab) => !casesOf(lab).mistakes.some((one) => one.move === move)).map(({ id }) => id);
   // One indivisible change repairs each.
   expect(without("half-repair")).toEqual(["deployments/roll-back", "autoscaling/two-cooks"]);
-  // These answers only read metrics or add objects, and have no guard of their own.
+  // These answers only read, add objects or replace scratch space, and have no guard of their own.
   expect(without("harmful")).toEqual([
     "monitoring/first-queries",
     "storage/write-a-class",
