@@ -125,8 +125,12 @@ test("every core lab that allows them has a half repair and a harmful move among
   expect(without("half-repair")).toEqual(["deployments/roll-back", "autoscaling/two-cooks"]);
   // These answers only read, add objects or replace scratch space, and have no guard of their own.
   expect(without("harmful")).toEqual([
+    "components/modernise",
+    "jobs/limited-job",
     "monitoring/first-queries",
+    "monitoring/write-the-alert",
     "storage/write-a-class",
+    "storage/scratch-for-each",
     "jobs/the-right-kind",
     "ingress-l7/write-the-rules",
   ]);
