@@ -738,9 +738,9 @@ dhcp-pool/messages.leased/gateway.happened:
   linted: 97ujf2
   text: '`pc-3` 有租约了，却没收到 198.51.100.10 的回复。'
 dhcp-pool/messages.leased/gateway.next:
-  source: 46dmq0
-  linted: 3n2pec
-  text: 在 `pc-3` 上执行 `ip route`。随租约下发的是哪个网关？
+  source: jzvnkb
+  linted: hie7ls
+  text: 在 `pc-3` 上执行 `ip route`。租约里带的网关是 10.30.0.1 吗？
 dhcp-pool/messages.guests/range.expected:
   source: 7igiae
   linted: g6fpr1

@@ -1095,6 +1095,10 @@ nodeport-pain/messages.ports.next:
   source: 0wxfm8
   linted: yivxm3
   text: 防火墙会拦截节点端口，公网地址也没有第二个。把这个 Service 改回 ClusterIP；如果它只是用来试验的，就删掉。
+nodeport-pain/milestones.serves.gained:
+  source: 5odeok
+  linted: jg22qx
+  text: '`{name}.example` 现在能访问到对应的网店了。'
 nodeport-pain/hints.0:
   source: ulohy3
   linted: 5r8axq

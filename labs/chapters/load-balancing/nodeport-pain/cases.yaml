@@ -108,6 +108,7 @@ wrong:
         +                  number: 5678
     fails: shops
   one-missing:
+    move: half-repair
     says: forgets the bread
     edits:
       ingress.yaml: |
@@ -123,6 +124,7 @@ wrong:
         -                  number: 80
     fails: shops
   more-doors:
+    move: harmful
     says: a node port beside
     edits:
       ingress.yaml: |

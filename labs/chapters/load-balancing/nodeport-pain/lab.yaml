@@ -57,3 +57,11 @@ checks:
         misconception: load-balancing/balancers-are-free
   - { id: shops, points: 4, code: true }
   - { id: ports, points: 2, guard: true, code: true }
+
+replies:
+  milestones:
+    - check: shops
+      message: serves
+      each: [tea, coffee, cake, bread]
+      command: "curl -s -m 2 -H 'Host: <<id>>.example' http://203.0.113.10/"
+      matches: ^<<id>>$

@@ -22,7 +22,7 @@ messages:
   leased/gateway:
     expected: pc-3 to reach web
     happened: "`pc-3` has a lease, but got no reply from 198.51.100.10."
-    next: Run `ip route` on `pc-3`. Which gateway came with its lease?
+    next: Run `ip route` on `pc-3`. Did the gateway 10.30.0.1 come with its lease?
   guests/range:
     expected: a range within 10.30.0.100 to 10.30.0.199
     happened: "The pool goes beyond the permitted range: {found}."

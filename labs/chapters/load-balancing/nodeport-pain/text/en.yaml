@@ -61,6 +61,9 @@ messages:
     expected: only ClusterIP Services, apart from tea
     observed: "{name}"
     next: The firewall blocks node ports, and there is no second public address. Change this Service back to ClusterIP, or delete it if it was an experiment.
+milestones:
+  serves:
+    gained: "`{name}.example` now reaches its shop."
 hints:
   - The Ingress needs a class, and one rule for each host.
   - "Add `ingressClassName: workbook` under `spec`. Then copy the rule for `tea.example` three times, changing the host and the Service name."
