@@ -146,8 +146,8 @@ replies:
 
     在本书的实验中，给一个错误[用例](#cases)标上 `move: half-repair`，再给另一个标上 `move: harmful`。测试会要求页面分别按“修好了一部分”和“造成了损害”来回应。
 levels:
-  source: ojubd8
-  linted: mpuftx
+  source: ex53tl
+  linted: 4xekk0
   text: |-
     ## 关卡
 
@@ -158,7 +158,7 @@ levels:
     | `series`、`number` | 所属系列，以及在其中的序号，从 1 到 12 |
     | `finale` | 设为 `true` 表示没有辅助的最终关，不能使用 `controls`、`clicks` 和 `begin.field` |
     | `begin` | 标出的起点：字段 `field`、行号 `line`，或者给出命令开头的 `prompt` |
-    | `example` | 显示在任务下方的几行代码 |
+    | `example` | 显示在任务下方的几行代码。最后一关默认将其折叠。 |
     | `controls` | 以图中手柄的名称为键，包含 `field`、`min`、`max` 和可选的 `step`。拖动会修改该字段中的最后一个数字。 |
     | `clicks` | 以图中部件的类型为键，值是列表，第一个匹配的条目生效。条目要么有 `command`（加上 `waits: true` 则只填入而不执行），要么有 `field` 和 `value`。 |
     | `draws` | 设为 `run` 时，画出所输入命令的测试运行，而不是学员的集群 |
