@@ -107,7 +107,7 @@
 - claim: 000-82
   english: Nine rules of the network model
   chinese: 九个网络模型原则
-  section: pod-to-pod-same-node#the-three-rules
+  section: pod-to-pod-same-node#what-to-rely-on
   lab: network-model/nine-proofs
   question: network-model
 
@@ -253,7 +253,7 @@
   isNested: true
   english: Cluster health
   chinese: 集群健康检查
-  section: failure-detection#cluster-health
+  section: failure-detection#when-many-nodes-fail-at-once
   lab: failure-detection/which-command
   question: probes
 

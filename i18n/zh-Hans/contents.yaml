@@ -195,9 +195,9 @@ parts.9.title:
   linted: wo8v29
   text: 数据包的一生
 parts.9.chapters.pod-to-pod-same-node.title:
-  source: 2kbaah
-  linted: 47e8zq
-  text: 同节点 Pod 通信：veth、网桥与 ARP
+  source: fclvjc
+  linted: fit55z
+  text: 网络模型与同节点 Pod 通信
 parts.9.chapters.pod-to-pod-cross-node.title:
   source: ifrpy4
   linted: 66wjx0

@@ -14,8 +14,8 @@ const verdictsIn = (played: ReturnType<typeof run>) =>
     .join(" ");
 
 test.each<[string, Values, string, RegExp]>([
-  ["who-may-connect", { out: "both", in: "any" }, "+ ++", /^$/],
-  ["who-may-connect", { out: "blue" }, "x ..", /Could not resolve/],
+  ["who-may-connect", { out: "both", in: "any" }, "+ ++", /:6379\) open/],
+  ["who-may-connect", { out: "blue" }, "x ..", /bad address/],
   ["who-may-connect", { out: "dns" }, "+ x.", /timed out/],
   ["who-may-connect", { in: "own" }, "+ +x", /timed out/],
   ["first-refusal", { who: "stranger" }, "x...", /Unauthorized/],
@@ -48,8 +48,8 @@ test.each(["who-may-connect", "first-refusal"])("the gates of %s need no options
 test("a gate shows the rules of the policies that isolate its Pod", () => {
   const rulesWith = (out: string) =>
     tripsIn(run("who-may-connect", { out, in: "own" }))[1]!.gates.map(({ rule }) => rule);
-  expect(rulesWith("both")).toEqual([["prod", "DNS"], ["prod"]]);
-  expect(rulesWith("any")).toEqual([undefined, ["prod"]]);
+  expect(rulesWith("both")).toEqual([["provider", "DNS"], ["provider"]]);
+  expect(rulesWith("any")).toEqual([undefined, ["provider"]]);
 });
 
 test("only the Pods behind an open gate are deleted", () => {

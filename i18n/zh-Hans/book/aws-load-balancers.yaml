@@ -3,10 +3,10 @@ meta.description:
   linted: k541ik
   text: Amazon VPC CNI 插件如何给 Pod 分配云网络的地址，以及如何为 Service 创建 NLB、为 Ingress 创建 ALB。
 (top):
-  source: hlx63p
-  linted: nl1f05
+  source: 7dww6a
+  linted: 08eovg
   text: |-
-    你的博客运行在 AWS 上，前面的负载均衡器只认识节点。连接由节点再转给 Pod，所以博客日志里记的是节点的地址，而不是访客的。负载均衡器能不能把流量直接发给 Pod？
+    你的博客运行在 AWS 上，前面有一个负载均衡器，日志里记的全是内网地址，而不是访客的地址。负载均衡器能不能把连接直接送到 Pod，同时保留访客的地址？
 
     可以，只要 Pod 的地址是云网络本身能送达的。Amazon VPC CNI 插件分配的正是这样的地址（003-58）。我们先看它的原理，再分别用 Service 和 Ingress 发布博客。
 method-3-the-clouds-own-network:
@@ -69,8 +69,8 @@ method-3-the-clouds-own-network/figure1.arrows.2.step:
   linted: 61prp2
   text: 这个 Pod 的路由指向它的 veth pair。
 pods-as-targets:
-  source: cm17ia
-  linted: mub0xi
+  source: h6znu4
+  linted: l5f7y6
   text: |-
     ## Service 对应 NLB
 
@@ -78,7 +78,7 @@ pods-as-targets:
 
     [[1]]
 
-    控制器为每个指定由它负责的 Service 创建一个工作在四层的**网络负载均衡器**（NLB）。配置写在注解中：
+    控制器为每个通过 `loadBalancerClass` 指定由它负责的 Service 创建一个工作在四层的**网络负载均衡器**（NLB）。配置写在注解中：
 
     [[2]]
 
@@ -112,12 +112,12 @@ pods-as-targets/View1.alt:
   linted: jitk6s
   text: 互联网访客的连接到达负载均衡器，经地址转换后，通过节点发往名为 blog 的 Pod。
 controllers-that-configure-a-cloud-load-balancer:
-  source: ty8w0f
-  linted: 0bpux8
+  source: ggr8ha
+  linted: d0p345
   text: |-
     ## Ingress 对应 ALB
 
-    对于指定由它负责的 Ingress，控制器会创建一个反向代理，即**应用负载均衡器** ALB（003-152、003-153、003-154），再依次添加三类组件（003-155、003-156、003-157）：
+    对于设置了 `ingressClassName: alb` 的 Ingress，控制器会创建一个反向代理，即**应用负载均衡器** ALB（003-152、003-153、003-154），再依次添加三类组件（003-155、003-156、003-157）：
 
     | 组件 | 是什么 | 数量 |
     | --- | --- | --- |
@@ -127,8 +127,8 @@ controllers-that-configure-a-cloud-load-balancer:
 
     目标默认是节点，所以每个 Service 都需要节点端口（003-143、003-144、003-145、003-151）。节点像对待该端口的其他客户端一样，改写 ALB 发来的数据包，再转发给 Pod（003-146、003-147、003-159、003-160）。
 publish-a-service-through-an-alb:
-  source: ojzfyh
-  linted: 4tt49b
+  source: vhewh8
+  linted: lrdwml
   text: |-
     ### 配置 ALB
 
@@ -138,7 +138,7 @@ publish-a-service-through-an-alb:
 
     `ADDRESS` 属于新建的 ALB，它有一个目标组、一个监听器和一条规则。
 
-    从别的控制器迁移 Ingress 时，要检查规则。ALB 采用第一条匹配的规则，主机名按清单中的顺序排列。它把 `ImplementationSpecific` 类型的路径当作通配模式，所以 `/docs` 不匹配 `/docs/intro`。
+    从别的控制器迁移 Ingress 时，要检查规则。ALB 采用第一条匹配的规则，并按清单中列出的顺序逐个尝试主机名。它还把 `ImplementationSpecific` 类型的路径当作通配模式，所以 `/docs` 不匹配 `/docs/intro`。
 
     [[2]]
 
@@ -148,19 +148,19 @@ publish-a-service-through-an-alb:
 
     :::
 when-the-blog-grows:
-  source: 1dfirc
-  linted: 5tsajg
+  source: 5xopjs
+  linted: fw97h5
   text: |-
     ## 博客规模变大之后
 
-    每个新副本都要占用一个 VPC 地址，Pod 多的节点还得为此增加 ENI。这两处都可能出问题。
+    每个新副本都要占用一个 VPC 地址，Pod 多的节点还得为此增加 ENI。
 tune-the-warm-pool:
-  source: wpir31
-  linted: r2fja2
+  source: zo61m1
+  linted: xqe740
   text: |-
     ### 子网地址耗尽
 
-    即使 Pod 不多，各节点的预热地址池也可能占满子网。缩小地址池能释放地址，但突然新建一批 Pod 时就得等待。DaemonSet `aws-node` 从环境变量读取目标值：
+    即使 Pod 不多，各节点的预热地址池也可能占满子网。缩小地址池能释放地址，但突然新建一批 Pod 时就得等待。DaemonSet `aws-node` 从环境变量读取配置：
 
     | 变量 | 节点保留的地址 |
     | --- | --- |
@@ -170,14 +170,18 @@ tune-the-warm-pool:
 
     只要设置了另外两个变量之一，`WARM_ENI_TARGET` 就不再生效。设置 `MINIMUM_IP_TARGET` 时，必须同时把 `WARM_IP_TARGET` 设为正数。单独设置的话，它也会成为上限，超出的 Pod 就分不到地址。
 leave-through-the-right-eni:
-  source: v8oemi
-  linted: z0mfow
+  source: lwdwoh
+  linted: vync2a
   text: |-
-    ### 数据包走错了 ENI
+    ### 从正确的 ENI 发出
 
     如果源地址不属于发包的 ENI，VPC 就会丢包。所以在第一张图中，即使访问同一台服务器，Pod `10.0.3.12` 也必须走 `eth1`，它的邻居则走 `eth0`。路由只看目的地址，一张路由表表达不了这种要求。
 
-    于是插件给每个附加的 ENI 单独建一张路由表：表 2 从 `eth1` 发出，表 3 从 `eth2` 发出，依此类推。再用规则按源地址选表，这称为**策略路由**（policy routing）。对图中的 Pod 来说，就是 `ip rule add from 10.0.3.12 lookup 2 pref 1536`。`ip rule` 可以列出规则，内核按 `pref` 从小到大依次尝试，所以数字更小的规则可能抢先生效。
+    于是插件给每个附加的 ENI 单独建一张路由表：表 2 从 `eth1` 发出，表 3 从 `eth2` 发出，依此类推。再用规则按源地址选表，这称为**策略路由**（policy routing）。本页的节点没有 ENI，但仍可以为那个 Pod 添加规则，看看它排在哪里：
+
+    [[1]]
+
+    内核按编号从小到大尝试规则，编号由 `pref` 指定，所以这个 Pod 的包会先查表 2，再查普通的 `main` 表。在 AWS 节点上，还有编号更小的规则，让发往本节点 Pod 的包和离开 VPC 的包仍然使用 `main`。
 more-practice:
   source: 9fdn2f
   linted: j22son

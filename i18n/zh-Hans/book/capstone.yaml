@@ -182,12 +182,12 @@ release-it/figure1.arrows.3.step:
   linted: fnstae
   text: Pod 指定 Secret，kubelet 用它来拉取镜像。
 harden-it:
-  source: yo2k1x
-  linted: julkm7
+  source: 3q0kfx
+  linted: wuxzno
   text: |-
     ## 加固
 
-    假设某天有人发现了 Web 服务器的漏洞，能在它的容器里执行命令。[Pod 安全准入](./pod-security.mdx)的 `restricted` 级别能让他当不了 root，却管不到入侵者想要的另外三样东西。自己试一试：
+    假设某天有人发现了 Web 服务器的漏洞，能在它的容器里执行命令。[Pod 安全准入](./pod-security.mdx)的 `restricted` 级别有多项限制，包括不让他当 root，却管不到入侵者想要的另外三样东西。自己试一试：
 
     [[1]]
 
@@ -312,15 +312,15 @@ troubleshooting:
     | 加固后出现 `CrashLoopBackOff` | 服务器在往只读目录写文件 | `kubectl logs POD --previous` |
     | 重建的 Pod 一直处于 `Pending` 状态 | 分布约束把不可用的节点也算了进去 | `kubectl describe pod POD` |
 summary:
-  source: dlr70w
-  linted: 6jl0eq
+  source: i3v50m
+  linted: zv9hig
   text: |-
     ## 小结
 
     - 选用版本固定、无特权的基础镜像，只复制应用需要的文件。
     - 要想发布时不丢请求，需要就绪探针，还要在停止之前稍等片刻，并且服务端要[关闭连接](./termination.mdx#kept-connections)。
     - 应用用不到的都去掉：root、capability、可写的文件、API 令牌和敞开的网络通路。
-    - 干扰预算应对排空，分散副本应对故障。每一条都要亲手制造故障来验证。
+    - [PodDisruptionBudget](./maintenance.mdx) 应对排空，分散副本应对故障。每一条都要亲手制造故障来验证。
 
     不靠指导，你也把轮渡网站从 Dockerfile 送上了生产环境。还想试试限时完成，就做一套[模拟考试](/exam/)。
 quiz:

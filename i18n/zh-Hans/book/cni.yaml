@@ -243,30 +243,14 @@ install-a-network-add-on-flannel:
 
     [[3]]
 calico-and-cilium:
-  source: 3hkwaf
-  linted: nvqecg
+  source: rhj07i
+  linted: c2ljlo
   text: |-
     ### 你的集群可能用的是其他网络插件
 
     托管集群就用云厂商自带的网络插件，并确认它已启用网络策略（003-58）。自建集群跑茶叶店，要选 **Calico** 或 **Cilium**，因为 Flannel 本身并不执行 [NetworkPolicy](./isolation.mdx)。
 
     它们接入 Pod 的方式各不相同，但都有 conflist、CNI 插件和 Agent，定位故障也是同样三个问题：节点就绪了吗？Pod 拿到地址了吗？它能访问其他节点上的 Pod 吗？
-six-plugins-that-provide-an-interface:
-  source: yyqoxr
-  linted: t5eiso
-  text: |-
-    ### 如果 conflist 里是别的插件
-
-    如果最后一个问题的答案是不能，先看 conflist 的 `type`，别急着加路由，因为有些插件不经过节点的路由。下面是本书选出的六个常用插件（000-57）：
-
-    | 插件 | 把 Pod 接到哪里 | Pod 不通时检查什么 |
-    | --- | --- | --- |
-    | `bridge` | 节点上的网桥 | 像刚才那样检查两个节点的路由 |
-    | `ptp` | 节点本身，不用网桥 | 同样是这些路由 |
-    | `macvlan` | 节点所在的链路，用自己的硬件地址 | 网络是否接受额外的硬件地址 |
-    | `ipvlan` | 节点所在的链路，用节点的硬件地址 | 网络是否接受额外的 IP 地址 |
-    | `vlan` | VLAN，即节点链路上的独立网络 | 这个 VLAN 是否通到两个节点 |
-    | `loopback` | 只接到自己，即 `localhost` | 是否有别的插件为它提供 `eth0` |
 
     :::source
 
@@ -312,15 +296,30 @@ when-addresses-run-out/explorable1.results.1.text:
   source: p70ky3
   linted: lr7d9s
   text: '**地址得到复用**。`DEL` 删除了它的文件，`ADD` 又写入了新文件。'
+six-plugins-that-provide-an-interface:
+  source: styf89
+  linted: vrbz5x
+  text: |-
+    ## 该选哪个插件？
+
+    通常网络插件已经替你选好了。如果还要自己写 conflist，就从 Pod 需要接到哪里入手。下面六个插件是本书选出的，[选读附录](./cni-plugins.mdx)里有它们的对比（000-57）：
+
+    | 要把 Pod 接到 | 选择 |
+    | --- | --- |
+    | 节点上的网桥，就像刚才的 `web` | `bridge` |
+    | 节点本身，不用网桥 | `ptp` |
+    | 节点所在的物理网络，就像多了一台机器 | `macvlan` 或 `ipvlan` |
+    | 该网络中独立的一段 | `vlan` |
+    | 只接到自己，即 `localhost` | `loopback` |
 troubleshooting:
-  source: ertro5
-  linted: 10h1hi
+  source: xqbaei
+  linted: y9vzsd
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
-    | 节点 `NotReady`，提示 `cni plugin not initialized`：`container runtime network not ready`、`NetworkPluginNotReady` | 没有 conflist，或第一个文件无效 | 在节点上执行 `crictl info`，查看 `lastCNILoadStatus` |
+    | 节点 `NotReady`，原因是 `NetworkPluginNotReady`，消息以 `cni plugin not initialized` 结尾 | 没有 conflist，或第一个文件无效 | 在节点上执行 `crictl info`，查看 `lastCNILoadStatus` |
     | 事件：`no IP addresses available` | 网段太小，或地址泄漏 | `ls /var/lib/cni/networks/NAME` |
     | 事件：`subnet.env: no such file or directory` | flanneld 已崩溃，或无法向节点写入文件 | 用 `kubectl logs` 查看 flanneld 的日志 |
     | 只有同一节点上的 Pod 能互通 | 缺少路由，或防火墙拦截了隧道 | 在节点上执行 `ip route` |
@@ -347,11 +346,10 @@ quiz:
 
     [[1]]
 further-reading:
-  source: 2k2hqy
-  linted: k475z6
+  source: jkbqvq
+  linted: frongw
   text: |-
     ## 延伸阅读
 
     - [CNI 规范](https://www.cni.dev/docs/spec/)和[官方插件](https://www.cni.dev/plugins/current/)
     - [Flannel](https://github.com/flannel-io/flannel)、[Calico 的架构](https://docs.tigera.io/calico/latest/reference/architecture/overview)和 [Cilium 的路由模式](https://docs.cilium.io/en/stable/network/concepts/routing/)
-    - 选读附录[六个 CNI 插件](./cni-plugins.mdx)，介绍接入 Pod 的其他方式，以及如何手动调用插件

@@ -241,8 +241,8 @@ the-token:
 
     确实要调用 API 的应用可以保留令牌，但要用自己的账号，Role 也只涵盖它用到的对象。创建 Pod 的权限要格外小心，因为新 Pod 可以挂载所在命名空间里的任何 Secret。
 the-network:
-  source: a5jxjj
-  linted: q63net
+  source: kjazji
+  linted: 80lauk
   text: |-
     ## 网络
 
@@ -250,7 +250,7 @@ the-network:
 
     [[1]]
 
-    策略列出的是允许的目标，所以你没想到的目标也一并挡住了，比如可能交出节点凭据的云平台元数据服务。API 服务器同样会被挡住。要放行它，就用 `ipBlock`，地址和端口取自 `kubectl get endpointslice kubernetes`。在这里，策略看到数据包时，Service 的地址已经被替换掉了，不过这个先后顺序取决于网络插件。
+    策略列出的是允许的目标，所以你没想到的目标也一并挡住了，比如可能交出节点凭据的云平台元数据服务。API 服务器同样会被挡住。要放行它，就用 `ipBlock`，地址和端口取自 `kubectl get endpointslice kubernetes`。在这里，写 Service 自己的地址是匹配不上的，因为节点先把它换成端点的地址，再检查策略。这个先后顺序取决于网络插件。
 
     策略有两个局限。多数插件不会对设置了 `hostNetwork: true` 的 Pod 执行策略。另外，策略不保证能把 Pod 和它所在的节点隔开，而 kubelet 就在节点的 10250 端口上监听：
 

@@ -151,8 +151,8 @@ a-container-is-a-process/figure1.rows.3.fields.0.label:
   linted: svvtgf
   text: Linux 内核
 namespaces-what-a-process-sees:
-  source: nfqy74
-  linted: vmqacm
+  source: l3gthe
+  linted: qgprbg
   text: |-
     ## 命名空间：进程能看到什么
 
@@ -162,9 +162,9 @@ namespaces-what-a-process-sees:
 
     `COMMAND` 是各命名空间中 PID 最小的进程，由此可以看出 `sleep` 在和谁共用：
 
-    - **自己独有的**是进程 ID（`pid`）、挂载的文件系统（`mnt`）和 cgroup 视图。
-    - **属于 Pod 的**是网络（`net`）、主机名（`uts`）和共享内存（`ipc`），由 `/pause` 也就是 [Pod 的沙箱](./pods.mdx)持有（000-43、000-44、000-46、000-47）。所以同一 Pod 的两个容器能操作内存中的同一份数据，别的 Pod 即使在同一节点上也看不到。
-    - **属于节点的**是 `time` 和 `user`。所以这个容器里的 root 与节点上的 root 是同一个用户，只是 capability 少一些。
+    - **容器**有自己的进程 ID（`pid`）、挂载的文件系统（`mnt`）和 cgroup 视图。
+    - **Pod** 提供网络（`net`）、主机名（`uts`）和共享内存（`ipc`），由 `/pause` 也就是 [Pod 的沙箱](./pods.mdx)持有（000-43、000-44、000-46、000-47）。
+    - **节点**提供 `time` 和 `user`。所以这个容器里的 root 与节点上的 root 是同一个用户，只是 capability 少一些。
 
     各命名空间相互独立，所以可以用 `nsenter` 只进入其中一个：
 
@@ -363,12 +363,10 @@ one-kernel-for-all:
 
     :::
 more-practice:
-  source: nwmxsy
-  linted: 8sj4q0
+  source: 9fdn2f
+  linted: j22son
   text: |-
     ## 更多练习
-
-    这个实验涉及 `ipc` 命名空间，其中的共享内存可以用 `ipcs -m` 列出，消息队列则在 `/dev/mqueue` 里。
 
     [[1]]
 troubleshooting:

@@ -3,12 +3,12 @@ meta.description:
   linted: ldizxt
   text: 如何向 Kubernetes API 添加自己的资源类型，安装处理它的控制器，并安全地修改它的 Schema。
 (top):
-  source: q2x8dm
-  linted: 6ycj9c
+  source: yoebdb
+  linted: 3ixwx5
   text: |-
-    公司里每个团队部署的都是同一套组合：一个 Deployment、一个 Service 加一个 ConfigMap，可是 YAML 抄来抄去，每家都略有不同。你希望他们只写五行，说清楚自己要什么，剩下的交给集群去创建。
+    公司里每个团队需要的 Deployment 都差不多，可是 YAML 抄来抄去，每家都略有不同。你希望他们只写几行，说清楚自己要什么，剩下的交给集群去创建。
 
-    Kubernetes 允许向 API 添加自己的资源类型，所以你在集群里可能会见到 `Certificate`、`Prometheus` 这样的类型。这需要一份定义，以及一个据此行动的程序。本章以 `Bakery`（面包房）为例，把两者都写出来。先看看只有定义时能得到什么。
+    Kubernetes 允许向 API 添加自己的资源类型，所以你在集群里可能会见到 `Certificate`、`Prometheus` 这样的类型。这需要一份定义，以及一个据此行动的程序。本章以 `Bakery`（面包房）为例，把两者都写出来，一直讲到它退役。先看看只有定义时能得到什么。
 
     [[1]]
 (top)/explorable1.title:
@@ -139,11 +139,59 @@ write-the-controller:
     Operator 把它改了回去，因为 Bakery 里写的仍是 2。**要改就改自定义资源，不要改 Operator 据此生成的对象**。
 
     数据库的 Operator 也是同样的循环，只是包含更多运维知识，比如怎样把从库提升为主库、怎样备份。
-install-in-the-right-order:
-  source: k12rx3
-  linted: 2co7eu
+write-an-operator:
+  source: meqzvb
+  linted: yvsufe
   text: |-
-    ### 按正确的顺序安装
+    ## 从脚本到真正的 Operator
+
+    我们的脚本有两个毛病：发现变化最多要晚 5 秒；删除 Bakery 后，它的 Deployment 还会留着。前者用 watch 解决，后者用[属主引用](./controllers.mdx#owners)解决。
+
+    真正的 Operator 通过客户端库调用 API，通常是 Go 语言的 **client-go**。我们的程序要在浏览器里运行，所以用 JavaScript 编写，并改用[一个小巧的替代品](../guide/lab-reference.md#programs-as-answers) `api`。它发送的 HTTP 请求和 kubectl 一样。所有 Bakery 共用一个**集合**（collection）路径，后面加上名称就是单个 Bakery 的路径。我们需要五个调用：
+
+    | 调用 | 作用 |
+    | --- | --- |
+    | `api.list(collection)` | 返回这些对象 |
+    | `api.watch(collection)` | 对它们建立 watch |
+    | `api.next(watch, milliseconds)` | 等待下一次变化，最多等这么久 |
+    | `api.patch(path, change, "merge")` | 修改对象的部分字段 |
+    | `api.apply(path, object, options)` | 创建对象，或把这些字段合并到已有对象里 |
+
+    最后一个调用是 **Server-Side Apply**（服务端合并）。API 服务器会记录每个字段是哪个客户端设置的，这个客户端称为**字段管理器**（field manager）。选项 `fieldManager` 是 Operator 报上的名字，`force` 让它能收回别的客户端改过的字段。
+
+    函数 `reconcile` 做的事和 shell 循环一样，另外还把 Bakery 设为 Deployment 的属主。数量要发到 `/status`，因为 API 服务器会忽略发往 Bakery 主路径的状态：
+
+    [[1]]
+
+    watch 在第一轮之前就已建立，所以不会漏掉两者之间的变化。删掉 shell 脚本创建的 Deployment，让新的 Operator 运行 25 秒：
+
+    [[2]]
+
+    现在关掉面包房。Operator 里没有处理删除的代码，但垃圾回收器会按属主引用清理：
+
+    [[3]]
+
+    让它重新开张，再比较 Deployment 的存在时长和你等待的时间：
+
+    [[4]]
+
+    两者相等，因为 watch 立刻唤醒了 Operator。`HOT` 仍可能滞后 10 秒，因为 Pod 就绪时 Bakery 并没有变。所以生产环境的 Operator 还会监听自己的 Deployment，并重试失败的调谐。这两项功能，Go 框架 **controller-runtime** 都有。
+who-owns-which-field:
+  source: k1fptv
+  linted: z4g73z
+  text: |-
+    ### 字段归谁管
+
+    前面 shell 脚本一声不响就撤销了你的五个副本。如果你也用 Server-Side Apply，API 服务器就会提醒你这个字段另有管理器。再要一次五个副本：
+
+    [[1]]
+
+    `replicas` 归 `baker` 管，只要有一处这样的**冲突**（conflict），整次 apply 就会失败。`--force-conflicts` 可以接管字段，patch 和 `kubectl scale` 则不打招呼就接管。但运行中的 Operator 还会把它收回去，所以应该修改 Bakery。
+install-in-the-right-order:
+  source: 622dre
+  linted: u6q0td
+  text: |-
+    ## 按正确的顺序安装
 
     通常你安装的是别人写的 Operator，组成部分也一样。先装 CRD 和权限（001-38）。之后先有控制器还是先有对象都无所谓，因为控制器启动时会列出所有已有对象。
 
@@ -155,14 +203,14 @@ install-in-the-right-order:
 
     :::
 change-the-api-without-losing-data:
-  source: 2vqx94
-  linted: 09d9o9
+  source: 4hscwe
+  linted: '431102'
   text: |-
     ## 修改 API 而不丢数据
 
     假设你想把 `ovens` 改名为 `ovenCount`。带有旧字段的对象已经存储了，别人的程序也在读取它们。于是，你在 `versions` 中添加第二个版本，同时继续提供第一个。
 
-    设置 `served: true` 的版本可以有任意多个，但设置 `storage: true` 的必须恰好一个。对象就以这个**存储版本**（storage version）写入 etcd。先试试最直接的改法：下面的补丁添加使用新字段名的 `v2`，并把它设为存储版本。这是 JSON Patch（`--type=json`），由一组操作构成，路径中的 `0` 表示列表的第一项，`-` 表示末尾。
+    设置 `served: true` 的版本可以有任意多个，但设置 `storage: true` 的必须恰好一个。对象就以这个**存储版本**（storage version）写入 etcd。先试试最直接的改法：下面的补丁添加使用新字段名的 `v2`，并把它设为存储版本。这是 JSON Patch（`--type=json`），由一组操作构成。路径中的 `/0` 表示第一个版本，`/-` 表示在末尾追加一个。
 
     [[1]]
 
@@ -192,25 +240,25 @@ change-the-api-without-losing-data/figure1.caption:
   linted: 7gitkv
   text: 存储版本的 Schema 中没有的字段，只能保留到对象下一次写入。
 change-the-api-without-losing-data/figure1.alt:
-  source: i48jf2
-  linted: ch8wrq
-  text: 一个对象以 v1 存储，ovens 为 3，v1 客户端读到的 ovens 也是 3。下一次写入把它存为 v2，而 v2 的 Schema 中没有 ovens。此后，同一个客户端读到的 spec 就是空的。
+  source: 9cxz9f
+  linted: wrnyvt
+  text: 一个对象以 v1 存储，ovens 为 2，v1 客户端读到的 ovens 也是 2。下一次写入把它存为 v2，而 v2 的 Schema 中没有 ovens。此后，同一个客户端读到的 spec 就是空的。
 change-the-api-without-losing-data/figure1.boxes.etcd.label:
   source: 1rcvow
   linted: cg6a56
   text: 以 v1 存储
 change-the-api-without-losing-data/figure1.boxes.etcd.note:
-  source: v2tb12
-  linted: shavn5
-  text: 'ovens: 3'
+  source: 889u89
+  linted: lhps34
+  text: 'ovens: 2'
 change-the-api-without-losing-data/figure1.boxes.before.label:
   source: vt261r
   linted: j0slaj
   text: v1 客户端
 change-the-api-without-losing-data/figure1.boxes.before.note:
-  source: v2tb12
-  linted: shavn5
-  text: 'ovens: 3'
+  source: 889u89
+  linted: lhps34
+  text: 'ovens: 2'
 change-the-api-without-losing-data/figure1.boxes.storage.label:
   source: khnpm7
   linted: othf5d
@@ -240,8 +288,8 @@ change-the-api-without-losing-data/figure1.arrows.2.step:
   linted: ny95k3
   text: 再转换回 v1，也找不回这个字段。
 deleting-a-crd-deletes-its-objects:
-  source: v0p8hm
-  linted: pc8b15
+  source: 7tzv7o
+  linted: mb1cpm
   text: |-
     ## 删除 CRD 会连带删除它的对象
 
@@ -249,59 +297,14 @@ deleting-a-crd-deletes-its-objects:
 
     [[1]]
 
-    Bakery 没了。Deployment 还在，只是因为脚本没给它设置[属主引用](./controllers.mdx#owners)。大多数 Operator 都会设置，那样垃圾回收器就会连应用一起删掉。所以，卸载 Operator 之前，先确认卸载程序会不会把 CRD 一并删掉。
-write-an-operator:
-  source: zas17h
-  linted: zeabh5
-  text: |-
-    ## 从脚本到真正的 Operator
-
-    我们的脚本会遗留 Deployment，而且每 5 秒获取一遍所有 Bakery，响应却依然滞后。最后这一节解决这两个问题。如果你只安装现成的 Operator，可以跳过。
-
-    真正的 Operator 通过客户端库调用 API，通常是 Go 语言的 **client-go**。我们的程序要在浏览器里运行，所以用 JavaScript 编写，并改用[一个小巧的替代品](../guide/lab-reference.md#programs-as-answers) `api`。每次调用就是向某个路径发一个 HTTP 请求，路径表示某类对象的全体或其中一个。
-
-    新版本把 Bakery 设为 Deployment 的属主，并用 watch 代替休眠。写入用的是 **Server-Side Apply**（服务端合并）：客户端只发送自己关心的字段，API 服务器据此创建对象，或者合并到已有的对象里：
-
-    [[1]]
-
-    watch 在第一轮之前就已建立，所以不会漏掉两者之间的变化。Bakery 一有变化，`api.next` 就返回，否则等满 10 秒。删掉遗留的 Deployment，让面包房重新开张：
-
-    [[2]]
-
-    `HOT` 等满了这 10 秒才更新，因为 Pod 就绪时 Bakery 并没有变。所以 Go 框架 **controller-runtime** 还会监听 Deployment。它也会重试失败的调谐，而我们的循环要加上 `try` 和 `catch`，出错时才不会退出。
-who-owns-which-field:
-  source: rk9s51
-  linted: jpow16
-  text: |-
-    ### 字段归谁管
-
-    前面 Operator 一声不响就撤销了你的五个副本。Server-Side Apply 则能提醒你，因为 API 服务器为每个字段记录了**字段管理器**（field manager），即最后修改它的客户端。再要一次五个副本：
-
-    [[1]]
-
-    `replicas` 归 `baker` 管，只要有一处这样的**冲突**（conflict），整次 apply 就会失败。`--force-conflicts` 可以接管字段，patch 和 `kubectl scale` 则不打招呼就接管。Operator 传入 `force`，正是为了把它收回来。
-write-beside-other-writers:
-  source: eoaxzs
-  linted: bh4w1v
-  text: |-
-    ### 与其他写入方并存
-
-    所以，程序想加一台烤箱，就得修改 Bakery。这要经过读取、加一、写入三步，其间别的客户端也可能写入。API 服务器通过对象的 `resourceVersion` 发现这种情况，并返回 [409 Conflict](./etcd.mdx#concurrent-writes-and-resourceversion)。这时程序必须从头再来：
-
-    [[1]]
-
-    `api.get` 在循环里面，所以每次尝试用的都是最新的对象。千万不要为了不报冲突而去掉 `resourceVersion`。对大多数内置类型，这会覆盖对方的修改，称为**更新丢失**（lost update）。
-
-    最后关掉面包房。这一次，垃圾回收器会删掉它的 Deployment：
-
-    [[2]]
+    Bakery 没了，属于它的 Deployment 也没了。所以，卸载 Operator 之前，先确认卸载程序会不会把 CRD 一并删掉。
 more-practice:
-  source: lx4urn
-  linted: 4z43y5
+  source: what5d
+  linted: ot1hu0
   text: |-
     ## 更多练习
 
-    这几个实验需要你会写一点 JavaScript。
+    这几个实验需要你会写一点 JavaScript，并且知道[写入冲突时如何重试](./etcd.mdx#concurrent-writes-and-resourceversion)。
 
     [[1]]
 troubleshooting:

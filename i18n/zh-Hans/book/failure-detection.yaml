@@ -144,12 +144,12 @@ from-notready-to-a-replacement/View1.alt:
   linted: k4afzr
   text: worker-2 处于 NotReady 状态，上面有一个正在终止的 web Pod。worker-1 上运行着两个 web Pod。
 shorten-the-delay:
-  source: gal5w1
-  linted: f25kpi
+  source: 5vrlkr
+  linted: d6hyfz
   text: |-
     ### 缩短延迟
 
-    宽限期是整个集群统一的设置，但每个 Pod 都可以声明自己的容忍度。下面这个 Deployment 的 Pod，会在故障发生约 50 + 20 = 70 秒后被驱逐：
+    宽限期是整个集群统一的设置，但每个 Pod 都可以声明自己的容忍度。你在第一张图里调整的就是它。在 Deployment 中，它写在 Pod 模板里：
 
     [[1]]
 
@@ -241,23 +241,18 @@ at-most-one-pod-per-identity/figure1.arrows.1.step:
   linted: fs7d1k
   text: 新 Pod 挂载了同一个 PVC。
 when-many-nodes-fail-at-once:
-  source: u986mt
-  linted: hehvov
+  source: 7o4jo9
+  linted: aetd1k
   text: |-
     ## 大量节点同时故障
 
     只有一个节点停止上报，多半是它自己出了故障。如果所有节点同时停止上报，问题就更可能出在控制平面自己的网络连接上，这时把 Pod 全部驱逐，反而会毁掉一个本来正常的集群。因此，所有节点都失联时，节点控制器会停止驱逐；某个可用区的大部分节点失联时，则放慢或停止驱逐。
-cluster-health:
-  source: w7s6hs
-  linted: pznpgj
-  text: |-
-    ### 集群健康检查
 
-    很多节点同时变成 `NotReady` 时，先别急着重启，要怀疑它们共用的东西。先看 API 服务器的自检报告，这里略去了启动任务：
+    所以，大量节点同时变成 `NotReady` 时，先排查它们共同依赖的部分，别急着重启。没有哪条命令能检查整个集群（002-63），但 API 服务器能告诉你，它是否连得上存放心跳的 etcd：
 
     [[1]]
 
-    失败的检查项会以 `[-]` 开头。`worker-2` 还没恢复，这些检查却全部通过，因为没有哪一条命令能检查整个集群（002-63）。所以下一步要测试 API 服务器与节点之间的网络。
+    如果像这里一样连得上，就去排查它与节点之间的网络。
 
     :::source
 

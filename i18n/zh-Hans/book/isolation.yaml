@@ -3,12 +3,12 @@ meta.description:
   linted: ncahfg
   text: 用 NetworkPolicy 决定哪些 Pod 可以互相连接，验证禁止的连接确实不通，同时保证 DNS 可用。
 (top):
-  source: hh8d7n
-  linted: npoyq5
+  source: qnaiw0
+  linted: vjvw8p
   text: |-
-    预发布环境有自己的命名空间和队列，在生产环境里没有任何权限。后来有人从它的 overlay 里删了一个补丁，它的 `worker` 就拿到了正式队列的地址。它能取走真实顾客的收据吗？
+    预发布环境有自己的命名空间和队列，在生产环境里没有任何权限。后来有人从它的 overlay 里删了一个补丁，它的 `worker` 就拿到了正式队列的地址，也就是命名空间 `provider` 中的 `redis`。它能取走真实顾客的收据吗？
 
-    能。只要没有策略限制，任何 Pod 都可以互相连接。生产环境的 `web` 也不例外，图中预发布环境的一个 Pod 就在访问它。找出策略能拦下这个请求的三个位置。
+    能。只要没有策略限制，任何 Pod 都可以互相连接。找出策略能拦下 worker 的三个位置。
 
     [[1]]
 (top)/explorable1.title:
@@ -16,13 +16,13 @@ meta.description:
   linted: lpn7cf
   text: 策略在哪里拦下请求？
 (top)/explorable1.caption:
-  source: cx7xf9
-  linted: v5fds5
-  text: 点击道闸。你能在三个不同的位置拦下 `client` 吗？
+  source: oilmcl
+  linted: 2dfdty
+  text: 点击道闸。你能在三个不同的位置拦下 `worker` 吗？
 (top)/explorable1.alt:
-  source: gesm4w
-  linted: tf236f
-  text: 两条路从客户端出发，穿过命名空间 staging 的出站道闸。一条通往 DNS，另一条经过入站道闸，通往命名空间 prod 中的 web。请求在拒绝它的道闸处被弹回。
+  source: u7jdfn
+  linted: 4vw5yx
+  text: 两条路从 worker 出发，穿过命名空间 staging 的出站道闸。一条通往 DNS，另一条经过入站道闸，通往命名空间 provider 中的 redis。请求在拒绝它的道闸处被弹回。
 (top)/explorable1.controls.out.label:
   source: eaacpi
   linted: zc4pk4
@@ -32,45 +32,45 @@ meta.description:
   linted: w4dgww
   text: 不限
 (top)/explorable1.controls.out.options.1.label:
-  source: a9bc0y
-  linted: 9fnu0r
-  text: prod
+  source: 5az28a
+  linted: tfvfo2
+  text: provider
 (top)/explorable1.controls.out.options.3.label:
-  source: z3vt1b
-  linted: 457fad
-  text: prod 和 DNS
+  source: d7whn7
+  linted: c1qvoo
+  text: provider 和 DNS
 (top)/explorable1.controls.in.label:
-  source: 72jugj
-  linted: ib83h3
-  text: prod 接受的来源
+  source: xtnk9l
+  linted: im96vg
+  text: provider 接受的来源
 (top)/explorable1.controls.in.options.0.label:
   source: jj4t4v
   linted: w4dgww
   text: 不限
 (top)/explorable1.controls.in.options.1.label:
-  source: g32k2x
-  linted: pbypfi
-  text: 仅 prod
+  source: k5ntxr
+  linted: y4re1c
+  text: 仅 provider
 (top)/explorable1.results.0.text:
-  source: lia6ac
-  linted: a1ycqp
-  text: '**staging 能访问 prod**。没有策略时，命名空间对数据包毫无影响。'
+  source: za6gum
+  linted: 8cgpdg
+  text: '**staging 能访问 provider**。没有策略时，命名空间对数据包毫无影响。'
 (top)/explorable1.results.1.text:
-  source: gb43wa
-  linted: a6ygsh
-  text: '**staging 能访问 prod**，因为它的策略既允许域名查询，也允许这条连接。'
+  source: boggef
+  linted: 12q5d6
+  text: '**staging 能访问 provider**，因为它的策略既允许域名查询，也允许这条连接。'
 (top)/explorable1.results.2.text:
-  source: vwrnri
-  linted: fqmojg
-  text: '**域名解析失败**。staging 可以连接 prod，但它的 DNS 查询被丢弃了。'
+  source: fswu13
+  linted: 6900ez
+  text: '**域名解析失败**。staging 可以连接 provider，但它的 DNS 查询被丢弃了。'
 (top)/explorable1.results.3.text:
-  source: 4440vx
-  linted: wfg7iy
-  text: '**离开客户端时被丢弃**。域名能解析，但除此之外，staging 的策略什么都不允许。'
+  source: f4q8md
+  linted: 9wr627
+  text: '**离开 worker 时被丢弃**。域名能解析，但除此之外，staging 的策略什么都不允许。'
 (top)/explorable1.results.4.text:
-  source: 388uve
-  linted: ssq418
-  text: '**到达服务器前被丢弃**。staging 可以发出请求，但 prod 的策略不接受。'
+  source: 9lzf26
+  linted: bd1kva
+  text: '**到达队列前被丢弃**。staging 可以发出请求，但 provider 的策略不接受。'
 namespaces-are-the-starting-point:
   source: nlpffk
   linted: r6851o
@@ -86,32 +86,6 @@ namespaces-are-the-starting-point:
     [[2]]
 
     预发布环境的 ServiceAccount 连 `provider` 里的 Pod 都列不出来，它的 Pod 却连上了其中一个。命名空间限定的是名称和权限的范围（001-10）。权限管的是发往 API 服务器的请求，而这条连接根本不经过那里。
-eight-boundaries:
-  source: rlkbtf
-  linted: 56beuy
-  text: |-
-    ### 哪种边界挡得住？
-
-    把预发布环境挪到别的节点或可用区，有用吗？每种隔离隔开的东西各不相同。本书归纳了八种，从粗到细排列（000-80、000-81）：
-
-    | 边界 | 隔开什么 | 能否阻止预发布环境访问队列 |
-    | --- | --- | --- |
-    | 站点或地域 | 区域性灾难 | 同一集群内不能 |
-    | 集群 | API 服务器、Service 和 DNS | **能**，那里没有它的 Service |
-    | 机架或可用区 | 电力和网络故障 | 不能 |
-    | 节点 | 内核和硬件 | 不能 |
-    | 命名空间 | 名称和权限 | 不能，刚才已经看到 |
-    | NetworkPolicy | 不该互连的 Pod | **能** |
-    | Pod | IP 地址和端口 | 不能 |
-    | 容器 | 进程和文件 | 不能 |
-
-    为一个写错的地址多维护一个集群，代价太大，而且也挡不住生产环境的其他 Pod 访问队列。策略则只要十来行。
-
-    :::source
-
-    笔记中“八种隔离维度”的图片已经丢失，上表是重建的（000-80）。笔记把“从粗粒度到细粒度”的隔离都归给调度器，其实它只负责放置（000-81）。笔记把容器比作独立的服务器，但容器是共用内核的（001-22）。笔记还说标签和选择器能把各类应用“隔离开”，实际上还需要污点（taint；002-71）。
-
-    :::
 limit-connections-networkpolicy:
   source: jbs6ca
   linted: 4y9aw6
@@ -277,6 +251,30 @@ your-shop:
     你已经拿一份 `worker` 练过手了，但更容易被盯上的是 `web`。它对整个互联网开放，而眼下它能连上数据库、队列和 API 服务器。假设有人拿到了它里面的 shell。
 
     [[1]]
+eight-boundaries:
+  source: r2b82o
+  linted: oq98qz
+  text: |-
+    ## 策略隔离不了什么
+
+    预发布环境再也取不走生产环境的收据了，但仍可能影响生产环境，比如压垮两者共用的节点。策略只限制连接。要防范其他风险，就得另选边界。本书归纳了八种，从细到粗排列（000-80、000-81）：
+
+    | 如果两个应用不能共有 | 就让它们各用各的 |
+    | --- | --- |
+    | 文件和进程 | 容器 |
+    | IP 地址及其端口 | Pod |
+    | 对队列等服务的访问权 | NetworkPolicy |
+    | 对象名称和权限 | 命名空间 |
+    | 内核和硬件 | 节点 |
+    | 电源 | 机架或可用区 |
+    | API 服务器 | 集群 |
+    | 遭遇同一场地震的风险 | 地域 |
+
+    :::source
+
+    笔记中“八种隔离维度”的图片已经丢失，上表是重建的（000-80）。笔记把“从粗粒度到细粒度”的隔离都归给调度器，其实它只负责放置（000-81）。笔记把容器比作独立的服务器，但容器是共用内核的（001-22）。笔记还说标签和选择器能把各类应用“隔离开”，实际上还需要污点（taint；002-71）。
+
+    :::
 more-practice:
   source: 9fdn2f
   linted: j22son

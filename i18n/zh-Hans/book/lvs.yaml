@@ -297,31 +297,6 @@ the-path-through-a-data-center/figure1.groups.r2.label:
   source: qeukkz
   linted: fxcffk
   text: 机架 2
-build-one-rack:
-  source: ur4doi
-  linted: nn2arn
-  text: |-
-    ### 接入新机架
-
-    网站新增机架时，服务器首先得能访问外部，比如去拉取视频。这里服务器 `host` 接在交换机 `tor` 上，后者是一个网桥。它通往机架外的端口叫**上行口**（uplink），连着 NAT 网关 `gw`，再往外是 `net`：
-
-    [[1]]
-
-    交换机要把两个端口都加入网桥，服务器需要路由，网关需要一条针对机架地址的规则：
-
-    [[2]]
-
-    如果 `gw` 和机架之间还有核心交换机，`gw` 就还需要一条通往机架的路由，供回包使用。
-
-    [[3]]
-build-one-rack/View1.caption:
-  source: p3wb9w
-  linted: avqs7t
-  text: '`tor` 原样转发帧，`gw` 路由数据包并替换源地址。'
-build-one-rack/View1.alt:
-  source: duy1vz
-  linted: vmzykw
-  text: host 发出的 ping 经过交换机 tor 和 NAT 网关 gw 到达 net，回包原路返回。
 bond-two-links:
   source: wz0eai
   linted: vsftcl
@@ -340,8 +315,8 @@ bond-two-links:
 
     [[3]]
 all-four-layers-in-one-request:
-  source: i29nqe
-  linted: dp4d4e
+  source: x0d2ed
+  linted: stbjnh
   text: |-
     ## 一个请求经过的四个层次
 
@@ -354,20 +329,18 @@ all-four-layers-in-one-request:
     | 4 | LVS 调度器 | 代理 | 独立的健康检查程序 |
     | 7 | 反向代理 | 服务器 | 健康检查、失败的请求 |
 
-    这些调度器运行 LVS，或美团 MGW 之类性能更高的替代品（000-64）。
-
     :::source
 
     笔记把数据中心称为 IDC，把它的网络比作“桥梁”，三种设备分别叫接入交换机（ToR）、内网核心交换机和外网核心路由器（即边界路由器）。每个机架“掩码为 /24”只是惯例（000-62）。笔记说“MGW 即 LVS”，其实美团开发 MGW 正是为了取代 LVS（000-64）。
 
     :::
 a-service-is-a-director-on-every-node:
-  source: fmht21
-  linted: fzxlzq
+  source: zlp839
+  linted: k3p4vi
   text: |-
     ## Service 让每个节点都成为 LVS 调度器
 
-    如果网站的服务器是 Pod，请求还会再遇到一个 LVS 调度器。Service 的 ClusterIP 就是 VIP，它的 Pod 就是真实服务器。每个节点都充当这个地址及其[节点端口](./ingress-l4.mdx)的 LVS 调度器（000-73、000-74）。它使用 NAT 模式，因为 Pod 上没有 Service 的地址，而且 `targetPort` 可能与 `port` 不同。
+    Service 的 ClusterIP 就是 VIP，它的 Pod 就是真实服务器。每个节点都充当这个地址及其[节点端口](./ingress-l4.mdx)的 LVS 调度器（000-73、000-74）。它使用 NAT 模式，因为 Pod 上没有 Service 的地址，而且 `targetPort` 可能与 `port` 不同。
 
     :::source
 

@@ -3,12 +3,14 @@ meta.description:
   linted: rjt01p
   text: Kubernetes 网络模型的规则，以及网络命名空间、veth pair、Linux 网桥和 ARP 如何连通同一节点的 Pod。
 (top):
-  source: q95blb
-  linted: hsimh5
+  source: lav6q6
+  linted: flbob8
   text: |-
-    两个 Pod 运行在同一个节点上，都已就绪，可是一个 ping 另一个却收不到回包。数据包根本没离开这台机器，会丢在哪里？收到了回包，又能证明网络是正确的吗？
+    Kubernetes 保证所有 Pod 都能互相访问。可是同一节点上有两个已就绪的 Pod，一个 ping 另一个却收不到回包。它究竟保证了什么？数据包没离开这台机器，又会丢在哪里？
 
-    我们从零搭出它们之间的网络，把它弄坏，再用 Kubernetes 对所有网络的要求来检验。数据包能否送达取决于两张表，一张在各个 Pod 里，一张在连接它们的[网桥](./cni.mdx)里。先看看表为空时 ping 会怎样。
+    我们先看保证的内容，在一个节点上搭出符合要求的网络，找到丢失的 ping，再从第二个节点检验这项保证。
+
+    在一个节点上，数据包能否送达取决于两张表，一张在各个 Pod 里，一张在连接它们的[网桥](./cni.mdx)里。先看看表为空时 ping 会怎样。
 
     [[1]]
 (top)/explorable1.title:
@@ -63,6 +65,19 @@ meta.description:
   source: 9w3nfa
   linted: f73zxy
   text: '**只有 `green` 收到**。两张表都已填好，只要 ping 过一次就是这个状态。'
+the-three-rules:
+  source: 949bum
+  linted: oem0i0
+  text: |-
+    ## 网络模型
+
+    下一个集群的网络插件可能根本不用网桥，所以应用需要一些不随插件而变的保证（003-01）。这就是 **Kubernetes 网络模型**，它有三条规则（003-18）：
+
+    1. **每个 Pod 都有自己的 IP 地址**，在集群内唯一（000-51、000-83）。
+    2. **每个 Pod 都能访问其他所有 Pod**，无论对方在哪个节点上，都是直接访问，不经过地址转换，除非你有意把它们隔开（000-91、003-19）。
+    3. **节点上的 Agent（如 kubelet）能访问该节点上的所有 Pod**（000-92）。
+
+    这些规则由网络插件实现，装上插件之前，节点一直是 `NotReady`（001-18）。它的工作从规则 1 开始：Pod 要有自己的地址，先得有自己的网络命名空间。
 a-network-namespace-is-a-private-network-stack:
   source: udsc9p
   linted: iqjdta
@@ -290,57 +305,31 @@ routing-instead-of-bridging:
     Flannel 使用网桥。Calico 和 AWS 的插件也给每个 Pod 一个 veth pair，但不接到任何设备上，而是由节点充当路由器（003-39），前提是 Linux 的内核参数 `net.ipv4.ip_forward` 为 1。节点为每个 Pod 保存一条路由，Pod 则把所有帧都发给网关，发往邻居的也不例外。在 Calico 中，网关是占位地址 `169.254.1.1`，节点用自己的 MAC 地址代答 ARP 请求。
 
     在 Pod 内部就能分辨这两种方案。IP 头部有个 **TTL**（生存时间）字段，Linux 设的初始值是 64。每经过一台路由器，TTL 就减一，减到零时数据包会被丢弃，这样即使出现路由环路，数据包也不会无休止地转下去。网桥不改动 TTL，所以前面的 ping 显示的都是 `ttl=64`。
-the-three-rules:
-  source: y6s10e
-  linted: tcn343
-  text: |-
-    ## 所有方案都要满足的网络模型
-
-    应用不该关心节点用的是网桥还是路由，所以需要一些不随插件而变的保证（003-01）。这就是 **Kubernetes 网络模型**，它有三条规则（003-18）：
-
-    1. **每个 Pod 都有自己的 IP 地址**，在集群内唯一（000-51、000-83）。
-    2. **每个 Pod 都能访问其他所有 Pod**，无论对方在哪个节点上，都是直接访问，不经过地址转换，除非你有意把它们隔开（000-91、003-19）。
-    3. **节点上的 Agent（如 kubelet）能访问该节点上的所有 Pod**（000-92）。
-
-    这些规则由网络插件实现，装上插件之前，节点一直是 `NotReady`（001-18）。本书另外归纳了六条，说明配置应用时这个模型意味着什么：
-
-    4. 用 `localhost` 访问同一 Pod 的其他容器，因为它们共用一个网络命名空间（000-85、000-86、000-89）。
-    5. 监听惯用的端口即可，因为同一节点上的两个 Pod 可以都用 80 端口（000-90）。
-    6. 不必关心对端在哪个节点。网络是**扁平**的，它的地址处处有效（000-84）。
-    7. 把自己 `eth0` 的地址告诉对端，因为对端看到的正是它（000-88、003-21）。
-    8. 需要不随 Pod 消失的地址时，访问 Service。
-    9. 给外部客户端的应是节点或负载均衡器的地址，因为 Pod 和 Service 的地址通常只在内部有效。
 rule-2-no-translation-between-pods:
-  source: q149q8
-  linted: dkxlfw
+  source: yx8fug
+  linted: hj6vpn
   text: |-
-    ### 服务端看到的是哪个地址？
+    ## 检验模型：服务端看到的是哪个地址？
 
-    即使每个 ping 都能送达，网络仍可能违反规则 2。**NAT**（网络地址转换）是指在途中改写数据包里的地址，并在回包中改回来（003-170）。源地址转换（SNAT）改的是数据包看起来从哪里来，目的地址转换（DNAT）改的是它往哪里去（003-175、003-176）。
+    无论哪种方案，收到回包都只证明了规则 2 的一半。数据包还必须不经地址转换就送达，而这一点通常是在节点之间出问题。**NAT**（网络地址转换）是指在途中改写数据包里的地址，并在回包中改回来（003-170）。源地址转换（SNAT）改的是数据包看起来从哪里来，目的地址转换（DNAT）改的是它往哪里去（003-175、003-176）。
 
     为了看到这一点，从 `worker-2` 上的新 Pod `far` 访问 `web` 两次。两次之间，用一条 `iptables` 规则让该节点把发往 `worker-1` 上 Pod 的数据包都换成自己的源地址，这种 SNAT 叫作**地址伪装**（masquerading）。规则的语法留到[后面的章节](./egress.mdx)再讲。nginx 每行日志的开头是客户端的地址：
 
     [[1]]
 
-    第一次请求来自客户端自己的地址，第二次却来自 `192.168.64.4`，也就是 `worker-2`。如果数据库靠地址识别成员，这时就会把它们当成陌生人拒绝。
+    第一次请求来自 `far` 的地址，第二次却来自 `192.168.64.4`，也就是 `worker-2`。如果数据库靠地址识别成员，这时就会把它们当成陌生人拒绝。
 
-    事先毫无征兆，是因为两次请求都得到了 `200`，而探针只依赖规则 3。所以测试网络时，要从一个节点上的 Pod 访问另一个节点上的 Pod，然后**看服务端的日志**。删掉这条规则，再用这个方法检验图中的三个网络：
+    事先毫无征兆。两次请求都得到了 `200`，探针也照样能通过，因为每个 kubelet 只访问本节点的 Pod。所以测试网络时，要从一个节点上的 Pod 访问另一个节点上的 Pod，然后**看服务端的日志**。删掉这条规则，再用这个方法检验图中的三个网络：
 
     [[2]]
-
-    :::source
-
-    课程笔记提到“九个网络模型原则”，其中几条随图片丢失了（000-82）。上面的清单调整了顺序，依据的是还原后的版本：四条基本原则（独立的 IP、扁平的网络空间、Pod 是最小单位、Pod 相当于一台机器），三条要求（Pod 之间不用 NAT、节点与 Pod 之间不用 NAT、内外看到的地址相同），以及关于 Service 和地址分层的两条。原文把“不用 NAT”误印为“不同 NAT”（000-92）。笔记说地址由 `docker0` 实际分配（见 000-87），但这些节点上没有这个网桥。所有节点都能访问所有 Pod 这条规则已在 2019 年放宽（003-20）。
-
-    :::
 rule-2-no-translation-between-pods/explorable1.title:
   source: szkfmp
   linted: zy92da
   text: 哪个网络是正确的？
 rule-2-no-translation-between-pods/explorable1.caption:
-  source: ne02ca
-  linted: i7omqb
-  text: 找出能让 `web` 看到 `client` 地址的网络。
+  source: j887bc
+  linted: 28m203
+  text: 找出能让 `web` 看到 `far` 地址的网络。
 rule-2-no-translation-between-pods/explorable1.alt:
   source: njzs1q
   linted: 5xh632
@@ -354,9 +343,9 @@ rule-2-no-translation-between-pods/explorable1.controls.from.label:
   linted: 9dr81b
   text: 从哪里访问 web
 rule-2-no-translation-between-pods/explorable1.controls.from.options.0.label:
-  source: 2or8g8
-  linted: blodnv
-  text: Pod client
+  source: 225pmn
+  linted: 69jcln
+  text: Pod far
 rule-2-no-translation-between-pods/explorable1.controls.from.options.1.label:
   source: zz5nz0
   linted: ic4xcb
@@ -374,9 +363,9 @@ rule-2-no-translation-between-pods/explorable1.pictures.0.tables.0.note:
   linted: 02qzd7
   text: 缺失
 rule-2-no-translation-between-pods/explorable1.pictures.0.tables.1.label:
-  source: ohd7li
-  linted: 7cmc70
-  text: 应为 client，实为
+  source: 4f5zhh
+  linted: 7n3hn1
+  text: 应为 far，实为
 rule-2-no-translation-between-pods/explorable1.results.0.text:
   source: 2jud5o
   linted: k90jth
@@ -393,11 +382,31 @@ rule-2-no-translation-between-pods/explorable1.results.3.text:
   source: b3f1jo
   linted: vkjxld
   text: '**有响应，但服务端看到的是 <<seen>>**，也就是客户端所在的节点。规则 2 禁止这种转换。'
-where-addresses-are-translated:
-  source: xcks83
-  linted: tsfuo8
+what-to-rely-on:
+  source: 87sn1t
+  linted: rbtcg6
   text: |-
-    ### 数据包接下来去哪里
+    ## 应用可以依赖什么
+
+    网络通过了这项检验，那个数据库该怎么配置？本书归纳了六条经验，加上[模型的三条规则](#the-three-rules)，一共九条：
+
+    - 每个成员都可以监听惯用的端口，即使两个成员在同一节点上（000-90）。
+    - 成员可以通告自己 `eth0` 的地址，因为对端看到的正是它（000-88、003-21）。
+    - 成员不必知道对端在哪个节点，因为网络是**扁平**的：地址在整个集群内都有效（000-84）。
+    - 同一 Pod 里的备份容器可以通过 `localhost` 访问它（000-85、000-86、000-89）。
+    - 客户端应该访问 Service，因为重建的 Pod 会得到新地址。
+    - 集群外的客户端通常要用节点或负载均衡器的地址。
+
+    :::source
+
+    课程笔记提到“九个网络模型原则”，其中几条随图片丢失了（000-82）。上面的清单调整了顺序，依据的是还原后的版本：四条基本原则（独立的 IP、扁平的网络空间、Pod 是最小单位、Pod 相当于一台机器），三条要求（Pod 之间不用 NAT、节点与 Pod 之间不用 NAT、内外看到的地址相同），以及关于 Service 和地址分层的两条。原文把“不用 NAT”误印为“不同 NAT”（000-92）。笔记说地址由 `docker0` 实际分配（见 000-87），但这些节点上没有这个网桥。所有节点都能访问所有 Pod 这条规则已在 2019 年放宽（003-20）。
+
+    :::
+where-addresses-are-translated:
+  source: chw9ll
+  linted: ctms1z
+  text: |-
+    ## 数据包接下来去哪里
 
     规则 2 只涉及 Pod 自身地址之间的流量。在后面几章，我们跟着数据包一步步走远，看看哪些地方仍然会转换地址（003-22）：
 
@@ -433,17 +442,17 @@ troubleshooting:
     | 请求成功了，服务端的日志里却没有记录 | 规则 1：两个 Pod 的地址相同 | `kubectl get pods -A -o wide` |
     | 客户端是 Pod，服务端记录的却是节点地址 | 规则 2：节点对 Pod 之间的流量做了地址伪装 | `kubectl logs POD` |
 summary:
-  source: jaumhr
-  linted: 06wtmw
+  source: rbz4gr
+  linted: sllavn
   text: |-
     ## 小结
 
+    - 每个 Pod 都有唯一的 IP 地址，Pod 之间互访不经过 NAT，节点上的 Agent 能访问本节点的 Pod。
     - Pod 内的容器共用一个网络命名空间。
     - veth pair 把 Pod 的命名空间连到节点上，两端都必须启用。
     - 网桥把节点一侧的接口连成一条链路。它从源 MAC 地址学习，再根据目的地址转发、泛洪或过滤。
     - Pod 用 ARP 查找下一跳的 MAC 地址，并缓存结果。
-    - 有些插件改用路由。路由器会构造新的帧并减小 TTL，这两件事网桥都不做。
-    - 每个 Pod 都有唯一的 IP 地址，Pod 之间互访不经过 NAT，节点上的 Agent 能访问本节点的 Pod。
+    - 有些插件改用路由。路由器会减小 TTL，网桥不会。
 quiz:
   source: blfc9b
   linted: u92yi1

@@ -54,8 +54,8 @@ meta.description:
   linted: dghdkz
   text: '**共用网络**。`client` 能通过 `localhost` 访问 Web 服务，但看不到它的进程和文件。'
 a-pod-is-a-small-host:
-  source: 4xfw2u
-  linted: 3gn4wl
+  source: q2ln4q
+  linted: j4hebw
   text: |-
     ## 网络共享，文件不共享
 
@@ -67,9 +67,11 @@ a-pod-is-a-small-host:
 
     [[2]]
 
-    这个 `404 Not Found` 说明了两件事。第一，你是在另一个容器里访问 `localhost` 的，nginx 却响应了。**`localhost` 指的是整个 Pod**，所以其中的容器就像同一台机器上的两个程序，不用 Service 就能互相访问（000-36、000-40、000-42、001-76）。它们的主机名也相同，就是 Pod 的名称（000-47）。
+    这个 `404 Not Found` 说明了两件事。第一，你是在另一个容器里访问 `localhost` 的，nginx 却响应了。**`localhost` 指的是整个 Pod**，所以其中的容器就像同一台机器上的两个程序，不用 Service 就能互相访问（000-36、000-40、000-42、001-76）。
 
-    第二，刚刚在 updater 里看到的文件，nginx 却找不到。**每个容器都有自己的文件系统**，来自各自的镜像，所以路径相同，目录却是两个。容器也只能看到自己的进程，除非 Pod 设置了 `shareProcessNamespace: true`。
+    第二，刚刚在 updater 里看到的文件，nginx 却找不到。**每个容器都有自己的文件系统**，来自各自的镜像，所以路径相同，目录却是两个。
+
+    总的来说，Pod 内的容器可以共享五种资源：网络、取自 Pod 名称的主机名（000-47）、共享内存、双方都挂载的卷，以及进程视图，最后一种需要设置 `shareProcessNamespace: true`。
 one-address-means-one-set-of-ports:
   source: dqednd
   linted: 2b9skt

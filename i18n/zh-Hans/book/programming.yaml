@@ -3,10 +3,10 @@ meta.description:
   linted: vt1xoa
   text: 本章已并入自定义资源与 Operator 一章。
 (top):
-  source: kxunfw
-  linted: 5izv7n
+  source: duc45m
+  linted: 8lwck4
   text: |-
-    watch、Server-Side Apply 和安全的更新，现在见[自定义资源与 Operator](./crds.mdx#write-the-controller) 一章。
+    watch 和 Server-Side Apply 现在见[自定义资源与 Operator](./crds.mdx#write-the-controller) 一章。
 
     [[1]]
 (top)/explorable1.title:

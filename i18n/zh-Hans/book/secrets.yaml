@@ -147,8 +147,8 @@ on-the-node:
 
     所以要限制谁能登录节点，并用 [Pod 安全](./pod-security.mdx#limit-privileges-pod-security)拒绝特权 Pod 和 `hostPath` 卷，它们同样能访问这些文件。
 in-etcd:
-  source: jymca9
-  linted: c6ih4a
+  source: qlp6mw
+  linted: 21qyil
   text: |-
     ## 在 etcd 及其备份中
 
@@ -164,9 +164,11 @@ in-etcd:
 
     顺序很重要。**所有写入都由第一个提供程序的第一个密钥加密，而每个密钥都可用于解密**。`identity` 表示明文，暂时排在第一位，因为只要还有 API 服务器没拿到密钥，就不能用这个密钥写入。
 
-    如果 API 服务器已经带有 `--encryption-provider-config`，就保留原文件，改为[轮换其中的密钥](./secrets.mdx#rotate-a-key)。否则，填入 32 字节的随机密钥，把同一份文件放到每个控制平面节点上，只允许 root 读取。不要放进 `/etc/kubernetes`，因为这个目录会[和快照一起备份](./disaster-recovery.mdx#back-up)，而密钥和密文放在一起就起不到保护作用。另找地方保存一份副本，比如密码管理器，因为没有它，任何 Secret 都无法恢复。新的控制平面节点在加入之前也要有这个文件。
+    如果 API 服务器已经带有 `--encryption-provider-config`，就保留原文件，改为[轮换其中的密钥](./secrets.mdx#rotate-a-key)。否则，填入 32 字节的随机密钥，把同一份文件放到每个控制平面节点上，只允许 root 读取：
 
     [[3]]
+
+    这个文件不放进 `/etc/kubernetes`，因为这个目录会[和快照一起备份](./disaster-recovery.mdx#back-up)，而密钥和密文放在一起就起不到保护作用。但要另找地方保存一份副本，比如密码管理器。恢复快照时，以及新的控制平面节点加入之前，都要用到它。
 
     API 服务器的[静态 Pod](./kubelet.mdx#static-pods) 需要挂载这个目录，并添加两个参数。第二个参数让它每分钟重新读取该文件，以后再修改就不用重启了。
 
@@ -222,15 +224,21 @@ rotate-a-key:
 
     :::
 kms-and-external-stores:
-  source: ybodew
-  linted: cn5msg
+  source: bn13u6
+  linted: cm4gjs
   text: |-
     ## KMS 和外部存储的作用
 
-    还剩两个弱点。一是密钥放在控制平面节点的文件里，root 可以连同 etcd 一起读走。[`kms` 提供程序](https://kubernetes.io/docs/tasks/administer-cluster/kms-provider/)把密钥交给外部的**密钥管理服务**（KMS）保管。二是密码总得有个来源。[External Secrets Operator](https://external-secrets.io/latest/) 从外部存储把它复制进来，这样 Git 里不再有密码，但其他地方照样有。
+    还剩两个弱点。加密密钥放在控制平面节点的文件里，root 既能读它，也能读 etcd。另外，密码总得有个来源。下面每种工具各解决其中一个问题：
+
+    | 工具 | 改变了什么 | 仍然能读到什么 |
+    | --- | --- | --- |
+    | [`kms` 提供程序](https://kubernetes.io/docs/tasks/administer-cluster/kms-provider/) | 由外部的**密钥管理服务**（KMS）保护加密密钥，文件中不再有密钥 | 通过 API 或在节点上仍能读到 Secret |
+    | [External Secrets Operator](https://external-secrets.io/latest/) | 把外部存储中的值复制到 Secret 中，Git 里只保存引用 | 各个位置上的 Secret |
+    | [Secrets Store CSI Driver](https://secrets-store-csi-driver.sigs.k8s.io/) | 把外部存储中的值挂载到 Pod 中，不需要 Secret | 节点上的文件，以及任何有权挂载它的 Pod 中的文件 |
 short-lived-tokens:
-  source: 263q6p
-  linted: aoexgr
+  source: jii9cx
+  linted: x2qxg7
   text: |-
     ## 会过期的凭据
 
@@ -242,7 +250,7 @@ short-lived-tokens:
 
     [[2]]
 
-    这个令牌不在任何清单、Secret 或备份中。令牌的有效期过去 80% 后，kubelet 会替换该文件，所以应用必须不时重新读取；用 `subPath` 挂载则收不到更新。接收方通过 TokenReview 验证令牌，并在其中声明自己是受众。它无法拿这个令牌去访问 API 服务器。
+    这个令牌不在任何清单、Secret 或备份中。令牌的有效期过去 80% 后，kubelet 会替换该文件，所以应用必须不时重新读取；用 `subPath` 挂载则收不到更新。接收方会询问 API 服务器，令牌是否有效、是否签发给 `vault`，这种请求叫作 **TokenReview**。它无法拿这个令牌向 API 服务器冒充该 Pod。
 
     较早的做法是把令牌放在类型为 `kubernetes.io/service-account-token` 的 Secret 中。这种令牌没有过期时间，要吊销它，就删除该 Secret。
 

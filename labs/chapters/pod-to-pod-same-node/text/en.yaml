@@ -1,4 +1,4 @@
-title: "Pod to Pod on one node: veth, bridge and ARP"
+title: "The network model, and Pod to Pod on one node"
 
 quiz:
   path:
