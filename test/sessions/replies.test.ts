@@ -52,7 +52,7 @@ test("a wrong command is no closer for meeting a part of a later step", async ()
   expect(await run("helm rollback site 1")).toMatch(/^plain: Still to solve/);
 });
 
-test("a later step is no success while the present one fails", async () => {
+test("a later step is no success if the same command gets the present one wrong", async () => {
   const { run } = await open("ip-classes/split-a-block");
   const line = labOf("ip-classes/split-a-block")!.solution.commands.join("; ").replaceAll("/27", "/28");
   expect(await run(line)).toMatch(/^plain: ✓ .* Still to solve/);

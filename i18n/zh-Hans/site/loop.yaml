@@ -151,8 +151,8 @@ solvedLead:
   linted: ab5isa
   text: 完成了。
 heldAlways:
-  source: 160msr
-  linted: ih3u6u
+  source: fgtvlh
+  linted: j2evef
   text: 你的答案通过了全部 {count} 次运行。
 edited:
   source: b614ib

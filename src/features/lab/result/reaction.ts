@@ -231,13 +231,16 @@ function tell({ words, phrases }: BenchCard, failure: Finding | undefined): stri
   return failure && describeFailure(words, failure, phrases);
 }
 
-function describeStep({ card, position, result, advice: { text }, showsRun }: Graded): Words {
+function describeStep(scene: Graded): Words {
+  const { card, position, result, showsRun } = scene;
+  const { text } = scene.advice;
   const [step] = listGainedSteps(card, result);
   const praise = step && praiseStep(card, step);
   if (showsRun && !card.takesCommands && text !== undefined) return { tone: "wait", praise, text };
   const open = position.steps.findIndex(({ isDone, question }) => !isDone && question === undefined);
   const hasSkippedAhead = position.steps.findIndex(({ id }) => id === step?.id) > open;
-  if (hasSkippedAhead) return { tone: "plain", praise, lead: loopText.stillOpen(), text };
+  if (hasSkippedAhead)
+    return { tone: compareFailure(scene) === "same" ? "good" : "plain", praise, lead: loopText.stillOpen(), text };
   return { praise, text: showsRun || position.failure?.severity !== undefined ? text : undefined };
 }
 
