@@ -350,12 +350,12 @@ ready-for-noon/steps.autoscaler:
   linted: eeca3j
   text: 每天中午，同事都要手动给 Deployment `shop` 扩容。在 `shop.yaml` 中添加名为 `shop` 的 HPA：2 到 5 个副本，目标 CPU 利用率 50%，然后点击“**提交配置**”。
 ready-for-noon/steps.grows:
-  source: v6xiyt
-  linted: n6at5y
+  source: f6pjqh
+  linted: 6h2ewa
   text: |-
     现在是中午，每个 Pod 使用 200m CPU，正是它应该预留的量。HPA 本该把 `shop` 扩到五个副本，查查还缺什么。
 
-    `kubectl describe hpa shop`
+    `sleep 60; kubectl describe hpa shop`
 ready-for-noon/steps.release:
   source: 3z44do
   linted: 3glnck
@@ -381,8 +381,8 @@ ready-for-noon/checks.release.title:
   linted: 02r9ek
   text: 再次提交文件不会改变副本数
 ready-for-noon/checks.release.proves:
-  source: oi5kty
-  linted: h8oy8s
+  source: rn1tu3
+  linted: gkv0qu
   text: 副本数只归 HPA 管。
 ready-for-noon/checks.same-app.title:
   source: yokgeg
@@ -437,9 +437,9 @@ ready-for-noon/messages.grows.happened:
   linted: vk4d67
   text: '`shop` 没有稳定在五个就绪副本。'
 ready-for-noon/messages.grows.next:
-  source: z831uj
-  linted: 6chpr5
-  text: 查看 `kubectl describe hpa shop` 中的状态条件。
+  source: rn8pwq
+  linted: l563n7
+  text: 等一分钟，再看 `kubectl describe hpa shop` 中的 `Metrics` 和 `Conditions`。其中的事件可能是修改之前留下的。
 ready-for-noon/messages.grows/request.expected:
   source: z7jkix
   linted: c7yaue
@@ -759,9 +759,9 @@ two-cooks/steps.replicas:
   linted: sp6bg0
   text: 两个 `render` Pod 各请求 400m，用量始终是 200m。发布前夕，`autoscalers.yaml` 加上了 HPA（目标 60%，2 到 8 个副本）和 VPA，后者会把新 Pod 的请求设为比用量高约 25%。
 two-cooks/steps.why:
-  source: 25k3fo
-  linted: pihita
-  text: 新版本的工作量和旧版本一样。
+  source: 1uezqk
+  linted: uksn48
+  text: 新版本的工作量没变，发布后 `render` 的副本却变多了。
 two-cooks/steps.calm:
   source: 9anc55
   linted: iqiu4h
@@ -883,9 +883,9 @@ two-cooks/messages.calm.observed:
   linted: 2v8d6z
   text: '{replicas} 个副本，每个申请 {request}'
 two-cooks/messages.calm.happened:
-  source: wuxmt5
-  linted: vhy88a
-  text: 发布后工作量没变，副本却成了 {replicas} 个，每个请求 {request}。
+  source: wevbbw
+  linted: lpuhx5
+  text: 发布后工作量没变，副本却没有保持在两个，每个请求 {request}。
 two-cooks/messages.calm.next:
   source: qvpvpj
   linted: zve5tg
@@ -899,9 +899,9 @@ two-cooks/messages.calm/new-pods.observed:
   linted: 2v8d6z
   text: '{replicas} 个副本，每个申请 {request}'
 two-cooks/messages.calm/new-pods.happened:
-  source: wuxmt5
-  linted: vhy88a
-  text: 发布后工作量没变，副本却成了 {replicas} 个，每个请求 {request}。
+  source: wevbbw
+  linted: lpuhx5
+  text: 发布后工作量没变，副本却没有保持在两个，每个请求 {request}。
 two-cooks/messages.calm/new-pods.next:
   source: mhsbtb
   linted: 2aa2hp

@@ -406,9 +406,9 @@ retire-a-controller/steps.deployment:
   linted: vnlhrh
   text: Service `kiosk` 全天都有访客在用，后端却是一个老旧的 ReplicationController。补全并提交 `kiosk.yaml` 来接替它：两个副本，镜像与正在运行的一致，配上检查 `/ready` 的就绪探针和 preStop 等待。
 retire-a-controller/steps.retired, next-release:
-  source: r0qanx
-  linted: r7ho2a
-  text: 旧 Pod 没有 preStop 等待，现在删除会丢请求。先在 Service 的选择器中加一个只有 Deployment 模板才有的标签，等 kube-proxy 几秒，再删除 `kiosk-v1`。
+  source: 0d9ma4
+  linted: 32bbyr
+  text: 旧 Pod 没有 preStop 等待，现在删除会丢请求。先给新 Pod 的模板加一个独有的标签并发布，再把它加进 Service 的选择器，等几秒后删除 `kiosk-v1`。
 retire-a-controller/checks.deployment.title:
   source: wifpts
   linted: 9bgnz7

@@ -160,9 +160,9 @@ canary-by-replicas/task:
 
     `canary.yaml` 是金丝雀 Deployment 的初稿。修改这两个文件，然后点击“**提交配置**”。对比 `kubectl get endpointslices` 和 `kubectl get pods -o wide`，就能看到结果。
 canary-by-replicas/steps.canary:
-  source: z8dj2z
-  linted: iu7kew
-  text: 五个 Pod 运行着书店的 1.0 版本，你想同时试用 2.0。把 `canary.yaml` 中的草稿改成这个版本，然后点击“**提交配置**”。
+  source: 2tka72
+  linted: 0n6wbw
+  text: 五个 Pod 运行着书店的 1.0 版本，你想同时试用 2.0。打开 `canary.yaml`，把草稿改成这个版本，然后点击“**提交配置**”。
 canary-by-replicas/steps.share, room:
   source: 881l71
   linted: mq9qpb

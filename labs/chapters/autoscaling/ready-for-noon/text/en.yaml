@@ -6,7 +6,7 @@ steps:
   grows: |-
     It is noon, and each Pod uses the 200m of CPU that it is meant to reserve. Find out what the HPA still needs to grow `shop` to five replicas.
 
-    `kubectl describe hpa shop`
+    `sleep 60; kubectl describe hpa shop`
   release: The team applies `shop.yaml` with every release. Make sure that this does not undo the HPA's work.
 checks:
   autoscaler:
@@ -17,7 +17,7 @@ checks:
     proves: With a request to divide by, the HPA sees 100% utilization and adds Pods.
   release:
     title: Applying the file again leaves the replica count alone
-    proves: The HPA is the only owner of that number.
+    proves: The HPA is the only owner of the replica count.
   same-app:
     title: The container keeps its image and its arguments
     proves: The application is the same, and only the number of replicas changed.
@@ -37,7 +37,7 @@ messages:
   grows:
     expected: 5 ready replicas
     happened: "`shop` did not settle at five ready replicas."
-    next: Read the conditions in `kubectl describe hpa shop`.
+    next: Wait a minute, then read `Metrics` and `Conditions` in `kubectl describe hpa shop`. Its events may be older than your change.
   grows/request:
     expected: a CPU request of 200m in every Pod
     happened: "`shop` grew, but its Pods do not reserve exactly 200m each."

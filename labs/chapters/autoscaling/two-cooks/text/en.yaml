@@ -3,7 +3,7 @@ terms:
   - { term: HorizontalPodAutoscaler, chinese: 水平自动伸缩 }
 steps:
   replicas: Two `render` Pods each request 400m and always use 200m. `autoscalers.yaml` adds an HPA (60%, 2 to 8 replicas) and a VPA that gives new Pods about 25% more than they use, just before a release.
-  why: The new version does the same work as the old one.
+  why: After the release, `render` gets more replicas, although the new version does the same work.
   calm: The two autoscalers work against each other, and you pay for the extra Pods. Edit `autoscalers.yaml` and press **Apply**, so that such a release stays at two replicas.
 predictions:
   replicas:
@@ -53,12 +53,12 @@ messages:
   calm:
     expected: 2 replicas for the same usage
     observed: "{replicas}, each requesting {request}"
-    happened: After the release, the same work ran on {replicas} replicas, each requesting {request}.
+    happened: After the release, the same work did not stay on two replicas, and each requested {request}.
     next: Compare the new Pods' request with the 400m in `render.yaml`. Which autoscaler changed it, and what does the other one divide by?
   calm/new-pods:
     expected: 2 replicas for the same usage
     observed: "{replicas}, each requesting {request}"
-    happened: After the release, the same work ran on {replicas} replicas, each requesting {request}.
+    happened: After the release, the same work did not stay on two replicas, and each requested {request}.
     next: Compare the request of a Pod from before the release with one from after it. Which Pods does your `updateMode` still change?
   follows:
     expected: more than 2 replicas when each Pod uses 350m

@@ -1,6 +1,6 @@
 steps:
   deployment: "Visitors use the Service `kiosk` all day, and an old ReplicationController is behind it. Finish and apply its successor in `kiosk.yaml`: two replicas of the image that runs now, with a readiness probe on `/ready` and a preStop pause."
-  retired, next-release: The old Pods have no preStop pause, so deleting them now would lose requests. Narrow the Service to a label that only the Deployment's template has, give kube-proxy a few seconds, and then delete `kiosk-v1`.
+  retired, next-release: The old Pods have no preStop pause, so deleting them now would lose requests. Roll out a label that only the new Pods have, add it to the Service's selector, wait a few seconds, and delete `kiosk-v1`.
 checks:
   deployment:
     title: A Deployment runs two replicas of the version that visitors use

@@ -1,5 +1,5 @@
 steps:
-  canary: Five Pods serve version 1.0 of a bookstore, and you want to try 2.0 beside them. Make the draft in `canary.yaml` run that version, and press **Apply**.
+  canary: Five Pods serve version 1.0 of a bookstore, and you want to try 2.0 beside them. Open `canary.yaml`, make its draft run that version, and press **Apply**.
   share, room: A canary proves nothing until customers reach it. Edit both files to give it 20% of the connections to the Service `shop`, with five Pods in all.
 checks:
   canary: { title: The canary runs version 2.0 }
