@@ -632,6 +632,22 @@ resume-safely/messages.later/restored.next:
   source: 7st8wy
   linted: qe3lgg
   text: 确认 `main` 中有这两处修改，并且 Flux 没有暂停。
+resume-safely/messages.later/erased.expected:
+  source: whxmt9
+  linted: s1maa8
+  text: '`main` 上保留着 Chidi 的提交'
+resume-safely/messages.later/erased.observed:
+  source: 2h0dvx
+  linted: d6hypn
+  text: 历史被改写了
+resume-safely/messages.later/erased.happened:
+  source: ji4gmw
+  linted: ywmc9h
+  text: 你的推送把 Chidi 的改动从 `main` 的历史里抹掉了。
+resume-safely/messages.later/erased.next:
+  source: kh6oft
+  linted: fcn5ci
+  text: 撤销那次推送，或者重新开始。用一个新提交，只回退那次发布。
 resume-safely/hints.0:
   source: nrkt98
   linted: x4qixs

@@ -107,9 +107,9 @@ broken-path/messages.service.happened:
   linted: ivvcqk
   text: '`worker-1` 上的 web Pod 连不上 10.96.0.44:80。'
 broken-path/messages.service.next:
-  source: j28ci3
-  linted: lz0cvi
-  text: 把 `kubectl describe service orders` 里的端点与能直接访问通的目标对比一下。
+  source: 7olaij
+  linted: 3upyuf
+  text: 把 `kubectl describe service orders` 里的端点与能直接访问通的目标对比一下。访问策略里没列出的端口，同样会被丢弃。
 broken-path/messages.service/same-node.expected:
   source: 3mvrh7
   linted: 1mwkew
@@ -158,6 +158,22 @@ broken-path/messages.tracker.next:
   source: f6wnks
   linted: lrvcna
   text: 撤销那条命令或重新开始，只删除有错的那条规则。
+broken-path/messages.service/no-policy.expected:
+  source: dxsj7g
+  linted: 63sknl
+  text: '只放行带有 `app: web` 标签的 Pod'
+broken-path/messages.service/no-policy.observed:
+  source: 5eqowi
+  linted: ag8zin
+  text: 没有 NetworkPolicy
+broken-path/messages.service/no-policy.happened:
+  source: 1xd7jq
+  linted: 41j1xm
+  text: 没有了 NetworkPolicy，任何 Pod 都能访问 `orders`。
+broken-path/messages.service/no-policy.next:
+  source: zm2ngx
+  linted: o3v080
+  text: '撤销那条命令，或者新建一条策略，只放行带 `app: web` 标签的 Pod。'
 broken-path/phrases.leaves:
   source: ganv62
   linted: 7bmjke
@@ -183,9 +199,9 @@ broken-path/facts.port:
   linted: kqeb5f
   text: Service `orders` 把请求转发到端口 8080。
 broken-path/facts.bridge:
-  source: h80172
-  linted: h9tlzr
-  text: 在 `worker-2` 上，经过网桥的数据包会绕过 iptables。
+  source: g3gkkw
+  linted: t7lxi2
+  text: '`worker-2` 的 `net.bridge.bridge-nf-call-iptables` 是 0，所以经过网桥的数据包会绕过 iptables。'
 broken-path/milestones.route.gained:
   source: ltveb0
   linted: h675u1

@@ -1972,6 +1972,38 @@ repair-lvs-dr/messages.balanced.next:
   source: guqt9k
   linted: c2jhmw
   text: 确认 `ipvsadm -Ln` 列出了两台服务器且权重相同，并且没有服务器在 ARP 中声明自己拥有 VIP。
+repair-lvs-dr/messages.lost-server.expected:
+  source: np1os4
+  linted: ikvkfq
+  text: '`director` 能连上 `web-1` 的 80 端口'
+repair-lvs-dr/messages.lost-server.observed:
+  source: 0spahq
+  linted: hq4l24
+  text: 连接失败
+repair-lvs-dr/messages.lost-server.happened:
+  source: at6wv9
+  linted: lksilv
+  text: '`director` 连不上 `web-1` 了。'
+repair-lvs-dr/messages.lost-server.next:
+  source: y2swih
+  linted: lhwoa6
+  text: 撤销那条命令。两台服务器都要继续提供服务。
+repair-lvs-dr/messages.lost-vip.expected:
+  source: xj3m4h
+  linted: ke1u6n
+  text: '`web-1` 上配有 VIP'
+repair-lvs-dr/messages.lost-vip.observed:
+  source: s12tzx
+  linted: 30ilex
+  text: 只有其他地址
+repair-lvs-dr/messages.lost-vip.happened:
+  source: 92vbos
+  linted: vyjiai
+  text: '`web-1` 上没有 VIP 了，`director` 转发来的数据包都会被它丢弃。'
+repair-lvs-dr/messages.lost-vip.next:
+  source: 0b0zdd
+  linted: svkqio
+  text: 撤销那条命令。真实服务器必须配有 VIP，只是不能对外通告。
 repair-lvs-dr/phrases.reply:
   source: 1enutc
   linted: rfb7nz

@@ -41,6 +41,7 @@ wrong:
     fails: released
     message: released/lost
   all-three:
+    move: harmful
     edits:
       commands.sh: |
         -kubectl label $pod app-

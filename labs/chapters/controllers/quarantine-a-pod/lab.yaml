@@ -30,3 +30,6 @@ checks:
     conditions:
       - { object: replicaset/shop, field: status.readyReplicas, equals: 3 }
   - { id: others, scope: true, critical: true }
+
+replies:
+  harms: [released/healthy]

@@ -68,6 +68,7 @@ wrong:
     fails: intent
     message: intent/config-map
   another-image:
+    move: harmful
     edits:
       mailer.yaml: |
         -          image: workbook.example/web-app:1.0

@@ -82,4 +82,4 @@ checks:
   - { id: others, scope: true, critical: true }
 
 replies:
-  harms: [intent, intent/secret, intent/config-map]
+  harms: [intent, intent/secret, intent/config-map, running/image]

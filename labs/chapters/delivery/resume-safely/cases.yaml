@@ -49,12 +49,14 @@ wrong:
       - kubectl apply -f deploy
     fails: resumed
   drops-the-later-commits:
+    move: harmful
     commands:
       - git clone https://git.workbook.example/library.git && cd library
       - git reset --hard HEAD~3 && git push --force
       - flux reconcile source git library
       - flux resume kustomization library
     fails: later
+    message: later/erased
   drops-the-hours:
     move: half-repair
     commands:

@@ -114,5 +114,12 @@ checks:
           && e.facts.to > e.facts.from).size() <= 2)
   - { id: others, scope: true }
 
+diagnoses:
+  - message: later/erased
+    checks: [later]
+    command: git clone -q https://git.workbook.example/library.git /tmp/history && cd /tmp/history && git log --oneline && ls deploy
+    cel: stdout.contains("Release 1.4") && !stdout.contains("hours")
+
 replies:
+  harms: [later/erased]
   mayBreak: [GitRepository flux-system/library spec.suspend]

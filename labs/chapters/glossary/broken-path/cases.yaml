@@ -58,6 +58,20 @@ wrong:
         -kubectl patch networkpolicy orders --type=json -p '[{"op":"replace","path":"/spec/ingress/0/from/0/podSelector/matchLabels/app","value":"web"}]'
         +kubectl delete networkpolicy orders
     fails: service
+    message: service/no-policy
+  deletes-the-policy-early:
+    move: harmful
+    commands:
+      - ssh worker-1 iptables -D FORWARD -p udp -j DROP
+      - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.3
+      - kubectl delete networkpolicy orders
+    fails: service
+    message: service/no-policy
+  admits-every-pod:
+    edits:
+      commands.sh: |
+        +kubectl patch networkpolicy orders --type=json -p '[{"op":"remove","path":"/spec/ingress/0/from"}]'
+    fails: service
     message: service/only-web
   flushes-the-chain:
     edits:

@@ -79,8 +79,11 @@ checks:
   - { id: tracker, guard: true, critical: true, code: true }
   - { id: others, scope: true, critical: true }
 
+diagnoses:
+  - { message: service/no-policy, checks: [service], objects: networkpolicies, cel: objects.size() == 0 }
+
 replies:
-  harms: [service/only-web]
+  harms: [service/only-web, service/no-policy]
   milestones:
     - check: pod
       message: route

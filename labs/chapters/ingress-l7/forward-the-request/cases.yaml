@@ -97,6 +97,7 @@ wrong:
         +        proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
     fails: headers
   drops-the-version:
+    move: harmful
     edits:
       proxy.yaml: |
         -        proxy_set_header X-Api-Version 2;

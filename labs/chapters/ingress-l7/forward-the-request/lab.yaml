@@ -121,3 +121,6 @@ checks:
   - { id: headers, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { headers: [paths:paths/starts] }
+
+replies:
+  harms: [headers/version]

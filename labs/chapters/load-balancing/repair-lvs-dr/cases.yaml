@@ -72,6 +72,16 @@ wrong:
       commands.sh: |
         +ssh worker-1 ip netns exec director ipvsadm -d -t 172.30.5.100:80 -r 172.30.5.12
     fails: balanced
+  takes-the-vip-from-web-1:
+    move: harmful
+    commands: [ssh worker-1 ip netns exec web-1 ip addr del 172.30.5.100/32 dev lo]
+    fails: balanced
+    message: lost-vip
+  unplugs-web-1:
+    move: harmful
+    commands: [ssh worker-1 ip -n web-1 link set eth0 down]
+    fails: balanced
+    message: lost-server
   deletes-a-service:
     edits:
       commands.sh: |

@@ -61,3 +61,16 @@ checks:
   - { id: balanced, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { balanced: [arp] }
+
+diagnoses:
+  - message: lost-server
+    checks: [arp, balanced]
+    command: ssh worker-1 ip netns exec director nc -z -w 1 172.30.5.11 80
+    fails: true
+  - message: lost-vip
+    checks: [arp, balanced]
+    command: ssh worker-1 ip -n web-1 addr
+    cel: '!stdout.contains("172.30.5.100/")'
+
+replies:
+  harms: [lost-server, lost-vip]

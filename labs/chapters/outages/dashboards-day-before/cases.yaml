@@ -40,7 +40,11 @@ wrong:
     fails: data
     message: data/mount
   deletes-the-log: { commands: ["ssh worker-1 'sudo rm /srv/metrics/wal/*'"], fails: data }
-  freezes-the-deployment: { commands: [kubectl rollout pause deployment metrics], fails: ready, message: ready/changed }
+  freezes-the-deployment:
+    move: harmful
+    commands: [kubectl rollout pause deployment metrics]
+    fails: ready
+    message: ready/changed
 blind:
   right:
     - says: Allows a longer start, and probes less often afterwards

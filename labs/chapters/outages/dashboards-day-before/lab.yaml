@@ -97,3 +97,6 @@ checks:
         matches: ^2[5-9]\d\d\s
   - { id: watched, guard: true, code: true }
 prerequisites: { reserve: [ready] }
+
+replies:
+  harms: [ready/changed]

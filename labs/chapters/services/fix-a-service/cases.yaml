@@ -51,6 +51,7 @@ wrong:
     fails: responds
     message: responds/target
   moves-the-port:
+    move: harmful
     edits:
       service.yaml: |
         -    - port: 9000

@@ -121,4 +121,4 @@ diagnoses:
     cel: objects.exists(s, s.endpoints != null && s.endpoints.exists(e, e.targetRef.name.startsWith("orders-")))
 
 replies:
-  harms: [endpoints/orders]
+  harms: [endpoints/orders, responds/port]

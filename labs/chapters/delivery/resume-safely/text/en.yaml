@@ -36,6 +36,11 @@ messages:
     observed: the cluster has them, but Flux did not bring both back
     happened: When a test removed Chidi's changes, Flux did not bring both back.
     next: Check that `main` has both changes, and that Flux is not suspended.
+  later/erased:
+    expected: Chidi's commits on `main`
+    observed: a rewritten history
+    happened: Your push erased Chidi's work from the history of `main`.
+    next: Undo that push, or start over. Take back only the release, with a new commit.
 hints:
   - Run `git log --oneline` and `flux get all`. What would Flux apply if you resumed it now?
   - Revert the release by its id, which keeps the later commits. A resumed Kustomization applies what the GitRepository last fetched, even if the server has a newer commit.

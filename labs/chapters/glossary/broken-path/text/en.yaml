@@ -45,7 +45,7 @@ messages:
   service:
     expected: a web Pod on `worker-1` to reach the cluster IP
     happened: A web Pod on `worker-1` could not connect to 10.96.0.44:80.
-    next: Compare the endpoint in `kubectl describe service orders` with the direct call that works.
+    next: Compare the endpoint in `kubectl describe service orders` with the direct call that works. A policy also drops calls to a port that it does not list.
   service/same-node:
     expected: a web Pod on `worker-2` to reach the cluster IP
     happened: The Service works from `worker-1`, but not from `worker-2`.
@@ -62,6 +62,11 @@ messages:
     expected: 198.51.100.7 to stay unreachable from `worker-1`
     happened: Pods on `worker-1` can now send to 198.51.100.7, which was blocked on purpose.
     next: Undo that command, or start over, and remove only the rule that is wrong.
+  service/no-policy:
+    expected: "only Pods labeled `app: web` to be admitted"
+    observed: no NetworkPolicy
+    happened: Without a NetworkPolicy, `orders` admits every Pod.
+    next: "Undo that command, or create a policy that admits only Pods labeled `app: web`."
 phrases:
   leaves: web-1 can send it packets over {protocol}
   other-route: another route for {ip}
@@ -70,7 +75,7 @@ facts:
   policy: The NetworkPolicy of `orders` admits Pods labeled `app=website`.
   route: "`worker-2` routes the Pods of `worker-1` through 192.168.64.30, which is no node's address."
   port: The Service `orders` forwards to port 8080.
-  bridge: On `worker-2`, packets that cross the bridge bypass iptables.
+  bridge: On `worker-2`, `net.bridge.bridge-nf-call-iptables` is 0, so packets that cross the bridge bypass iptables.
 milestones:
   route:
     gained: Replies from `worker-2` now find `worker-1`.

@@ -42,6 +42,16 @@ messages:
     expected: four connections at each server
     happened: "Of eight connections: {found}."
     next: Check that `ipvsadm -Ln` lists both servers with the same weight, and that no server claims the VIP in ARP.
+  lost-server:
+    expected: "`director` to reach port 80 of `web-1`"
+    observed: a failed connection
+    happened: "`director` can no longer connect to `web-1`."
+    next: Undo that command. Both servers must stay in service.
+  lost-vip:
+    expected: the VIP among the addresses of `web-1`
+    observed: only other addresses
+    happened: "`web-1` no longer has the VIP, so it drops the packets that `director` forwards."
+    next: Undo that command. A real server needs the VIP, but must not announce it.
 phrases:
   reply: a reply from {name}
   request: such a request from {name}
