@@ -80,8 +80,8 @@ meta.description:
   linted: f4ygut
   text: '**服务器看到的是 <<seen>>**，即节点的公网地址。源地址替换了两次。'
 why-the-source-address-has-to-change:
-  source: a1w6kj
-  linted: h3xho0
+  source: rrcxb8
+  linted: 77f3cd
   text: |-
     ## 为什么必须改写源地址
 
@@ -99,7 +99,7 @@ why-the-source-address-has-to-change:
 
     1. 经过 Pod 的 veth pair 和网桥，进入节点的网络协议栈。
     2. 没有更具体的路由匹配目的地址，于是节点选择默认路由（003-126）。
-    3. 在 `POSTROUTING`，节点执行**源地址转换**（source NAT，SNAT），把 Pod 的地址换成自己的地址（000-65、003-129）。
+    3. 在 `POSTROUTING`，节点执行**源地址转换**（source NAT，SNAT），把 Pod 的地址换成自己的地址（000-65、003-129、003-175）。
     4. 数据包从节点的 `eth0` 发出，前往云网关。
     5. 网关把节点的私有地址换成公网地址（003-122、003-130）。
     6. 服务器收到数据包，这时的源地址已经可以用来回包了。
@@ -212,8 +212,8 @@ which-address-does-the-server-see/figure1.boxes.one.note:
   linted: rh8s0g
   text: 看到一个地址
 choose-what-is-masqueraded:
-  source: lmz5qu
-  linted: irs07h
+  source: xa6kc5
+  linted: rtael1
   text: |-
     ## 选择对哪些流量做地址伪装
 
@@ -223,9 +223,76 @@ choose-what-is-masqueraded:
 
     [[1]]
 
-    结果由最先匹配的规则决定，所以范围小的规则要放在范围大的前面，不带条件的 `MASQUERADE` 放在最后。不管怎么改，整个 Pod 网络都要保持豁免，否则 Pod 看到的就不是彼此的地址，而是节点的地址了。
+    结果由最先匹配的规则决定，所以范围小的规则要放在范围大的前面，不带条件的 `MASQUERADE` 放在最后。
+rule-2-no-translation-between-pods:
+  source: qsozw0
+  linted: cie54w
+  text: |-
+    ### Pod 网络要保持豁免
 
-    [[2]]
+    规则的范围太大，就会连 Pod 之间的流量也做地址伪装，这违反了[网络模型](./pod-to-pod-same-node.mdx#the-three-rules)的规则 2。请求照样成功，所以不会有任何警告。因此改完之后，要从另一个节点上的 Pod 访问某个 Pod，再到服务端的日志里看客户端的地址。用这个方法检验三个网络：
+
+    [[1]]
+rule-2-no-translation-between-pods/explorable1.title:
+  source: szkfmp
+  linted: zy92da
+  text: 哪个网络是正确的？
+rule-2-no-translation-between-pods/explorable1.caption:
+  source: j887bc
+  linted: 28m203
+  text: 找出能让 `web` 看到 `far` 地址的网络。
+rule-2-no-translation-between-pods/explorable1.alt:
+  source: njzs1q
+  linted: 5xh632
+  text: 请求从另一个节点上的 Pod 或者从本节点发往 Pod web。它可能原样到达，可能到达时换了源地址，也可能丢失。
+rule-2-no-translation-between-pods/explorable1.controls.network.label:
+  source: 3iorsl
+  linted: 9rix78
+  text: 网络
+rule-2-no-translation-between-pods/explorable1.controls.from.label:
+  source: nu0gqt
+  linted: 9dr81b
+  text: 从哪里访问 web
+rule-2-no-translation-between-pods/explorable1.controls.from.options.0.label:
+  source: 225pmn
+  linted: 69jcln
+  text: Pod far
+rule-2-no-translation-between-pods/explorable1.controls.from.options.1.label:
+  source: zz5nz0
+  linted: ic4xcb
+  text: 所在节点
+rule-2-no-translation-between-pods/explorable1.pictures.0.map.2.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+rule-2-no-translation-between-pods/explorable1.pictures.0.tables.0.label:
+  source: labfx5
+  linted: mj9dzn
+  text: 到 web 的路由
+rule-2-no-translation-between-pods/explorable1.pictures.0.tables.0.note:
+  source: nk2pwm
+  linted: 02qzd7
+  text: 缺失
+rule-2-no-translation-between-pods/explorable1.pictures.0.tables.1.label:
+  source: 4f5zhh
+  linted: 7n3hn1
+  text: 应为 far，实为
+rule-2-no-translation-between-pods/explorable1.results.0.text:
+  source: 2jud5o
+  linted: k90jth
+  text: '**请求丢失了**。`worker-2` 没有通往 `worker-1` 上各 Pod 的路由，违反了规则 2。'
+rule-2-no-translation-between-pods/explorable1.results.1.text:
+  source: f89nw3
+  linted: sl80w7
+  text: '**节点能访问自己的 Pod**，符合规则 3。三个网络都能通过这项测试，所以靠探针区分不了它们。'
+rule-2-no-translation-between-pods/explorable1.results.2.text:
+  source: amqn8u
+  linted: frms7o
+  text: '**服务端看到的是客户端自己的地址** <<seen>>。这个网络符合模型。'
+rule-2-no-translation-between-pods/explorable1.results.3.text:
+  source: b3f1jo
+  linted: vkjxld
+  text: '**有响应，但服务端看到的是 <<seen>>**，也就是客户端所在的节点。规则 2 禁止这种转换。'
 nat-and-ports:
   source: 9qv9qv
   linted: nc4mn5
@@ -297,9 +364,18 @@ nat-and-ports/figure1.rows.2.fields.2.note:
   source: z06kuo
   linted: 1ywbxo
   text: 目的地址
+more-practice:
+  source: q6hoi1
+  linted: ug1vby
+  text: |-
+    ## 更多练习
+
+    排查这个实验的四个故障节点，还会用到[路由和插件配置](./cni.mdx)的知识。
+
+    [[1]]
 troubleshooting:
-  source: 20e1vl
-  linted: askkgl
+  source: x2cvei
+  linted: hmcwpo
   text: |-
     ## 故障排查
 
@@ -308,6 +384,7 @@ troubleshooting:
     | 某个节点上的 Pod 只能访问集群内部 | 没有默认路由 | `ssh NODE ip route` |
     | 节点能访问互联网，上面的 Pod 却不能 | 没有地址伪装规则，或存在 `DROP` 规则 | `ssh NODE iptables -t nat -S`、`ssh NODE iptables -S FORWARD` |
     | 连接已做转换，却收不到回包 | 没有公网地址，或不在服务器的白名单中 | `ssh NODE conntrack -L -d ADDRESS` |
+    | 客户端是 Pod，服务端记录的却是节点地址 | 节点对 Pod 之间的流量做了地址伪装 | `ssh NODE iptables -t nat -S` |
     | 负载高时连接失败 | SNAT 端口耗尽 | `ssh NODE conntrack -S` |
 summary:
   source: pd4vjb

@@ -93,8 +93,8 @@ a-virtual-ip:
 
     建立 TCP 连接时，客户端先发 **SYN** 包，服务端以 **SYN-ACK** 应答。客户端访问的是哪个地址和端口，就只接受从那里发来的回包，其他的一律用**重置包**（RST）拒绝，然后继续等待。所以 Service 要做两件事：把客户端的包转给 Pod，再让 Pod 的回包看起来发自 Service。
 the-request-netfilter-and-dnat:
-  source: dyc8tl
-  linted: 8wbbp1
+  source: 69zw6w
+  linted: a32m18
   text: |-
     ## 请求：netfilter 与 DNAT
 
@@ -104,7 +104,7 @@ the-request-netfilter-and-dnat:
 
     [[1]]
 
-    第一件事是改变数据包的去向，即**目的地址转换**（DNAT）。路由取决于目的地址，所以这一步必须在 `PREROUTING` 完成（003-95）。
+    第一件事是改变数据包的去向，即**目的地址转换**（DNAT）。路由取决于目的地址，所以这一步必须在 `PREROUTING` 完成（003-95、003-176）。
 the-request-netfilter-and-dnat/figure1.caption:
   source: 0vxpcy
   linted: xer1wh
@@ -283,14 +283,14 @@ read-kube-proxys-rules:
 
     这里没有集中式的负载均衡器，而是由客户端所在节点自行选择（003-98），范围是**就绪**的端点（003-72、003-75）。没有就绪的 Pod 时，kube-proxy 会改用正在终止但仍能服务的 Pod。如果连这样的也没有，就写入一条拒绝连接的规则，“connection refused”正是由此而来。
 when-a-pod-calls-itself:
-  source: bj8pz2
-  linted: ccmuze
+  source: 79gll3
+  linted: rj6tir
   text: |-
     ### Pod 访问自己时
 
     输出的第一行针对这种情况：Pod 访问自己所属的 Service，又恰好被选为端点，这种路径称为**发夹**（hairpin）。DNAT 之后，源地址和目的地址相同，而对于从外部到达、源地址却是本机地址的包，Linux 会直接丢弃。
 
-    所以 `KUBE-MARK-MASQ` 给数据包打上**标记**（mark），也就是一个可供后续规则匹配的数值，再由 `POSTROUTING` 的规则对带标记的包做地址伪装。让一个 Web 服务访问自己的 Service，再看它的日志：
+    所以 `KUBE-MARK-MASQ` 给数据包打上**标记**（mark），也就是一个可供后续规则匹配的数值，再由 `POSTROUTING` 的规则对带标记的包做**地址伪装**（masquerading），即把源地址换成节点自己的地址。让一个 Web 服务访问自己的 Service，再看它的日志：
 
     [[1]]
 
