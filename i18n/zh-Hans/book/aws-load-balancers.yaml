@@ -68,9 +68,20 @@ method-3-the-clouds-own-network/figure1.arrows.2.step:
   source: tt4ccu
   linted: 61prp2
   text: 这个 Pod 的路由指向它的 veth pair。
+leave-through-the-right-eni:
+  source: 0hh6wz
+  linted: e9vjz9
+  text: |-
+    ### 从正确的 ENI 发出
+
+    如果源地址不属于发包的 ENI，VPC 就会丢包。所以在上图中，即使访问同一台服务器，Pod `10.0.3.12` 也必须走 `eth1`，它的邻居则走 `eth0`。路由只看目的地址，一张路由表表达不了这种要求。
+
+    于是插件给每个附加的 ENI 单独建一张路由表：表 2 从 `eth1` 发出，表 3 从 `eth2` 发出，依此类推。再用规则按源地址选表，这称为**策略路由**（policy routing）。对这个 Pod，命令是 `ip rule add from 10.0.3.12 lookup 2 pref 1536`。
+
+    `ip rule` 可以列出规则。内核按编号从小到大尝试规则，编号由 `pref` 指定，所以这个 Pod 的包会先查表 2，再查编号为 32766 的规则所指的普通路由表 `main`。在 AWS 节点上，还有编号更小的规则，让发往本节点 Pod 的包和离开 VPC 的包仍然使用 `main`。
 pods-as-targets:
-  source: h6znu4
-  linted: l5f7y6
+  source: ne6w1y
+  linted: 9fiw7q
   text: |-
     ## Service 对应 NLB
 
@@ -94,7 +105,7 @@ pods-as-targets:
 
     [[5]]
 
-    现在博客记下的是访客了。`externalTrafficPolicy: Local` 也能做到，但它按节点而不是按 Pod 分配负载。只放行负载均衡器的 NetworkPolicy 此时可能会拦下客户端，所以要重新测试。
+    现在博客记下的是访客了。只放行负载均衡器的 NetworkPolicy 此时可能会拦下客户端，所以要重新测试。
 
     [[6]]
 
@@ -127,8 +138,8 @@ controllers-that-configure-a-cloud-load-balancer:
 
     目标默认是节点，所以每个 Service 都需要节点端口（003-143、003-144、003-145、003-151）。节点像对待该端口的其他客户端一样，改写 ALB 发来的数据包，再转发给 Pod（003-146、003-147、003-159、003-160）。
 publish-a-service-through-an-alb:
-  source: vhewh8
-  linted: lrdwml
+  source: uolt2w
+  linted: xeghn2
   text: |-
     ### 配置 ALB
 
@@ -136,9 +147,9 @@ publish-a-service-through-an-alb:
 
     [[1]]
 
-    `ADDRESS` 属于新建的 ALB，它有一个目标组、一个监听器和一条规则。
+    `ADDRESS` 属于新建的 ALB，它有一个目标组、一个监听器和一条规则。ALB 是代理，会自己发起连接，所以博客要从请求头 `X-Forwarded-For` 读取访客的地址。
 
-    从别的控制器迁移 Ingress 时，要检查规则。ALB 采用第一条匹配的规则，并按清单中列出的顺序逐个尝试主机名。它还把 `ImplementationSpecific` 类型的路径当作通配模式，所以 `/docs` 不匹配 `/docs/intro`。
+    从别的控制器迁移 Ingress 时，要检查规则。ALB 采用第一条匹配的规则，并按清单中列出的顺序逐个尝试主机名。它还把 `ImplementationSpecific` 类型的路径当作通配模式，所以 `/docs/intro` 匹配 `/docs/*`，却不匹配 `/docs`。
 
     [[2]]
 
@@ -147,20 +158,13 @@ publish-a-service-through-an-alb:
     笔记的第一步是创建 NodePort Service，这只在以节点为目标时才需要（003-143、003-151）。ALB Ingress 控制器已于 2020 年更名（003-152）。target group 即目标组。
 
     :::
-when-the-blog-grows:
-  source: 5xopjs
-  linted: fw97h5
-  text: |-
-    ## 博客规模变大之后
-
-    每个新副本都要占用一个 VPC 地址，Pod 多的节点还得为此增加 ENI。
 tune-the-warm-pool:
-  source: zo61m1
-  linted: xqe740
+  source: hp6rvz
+  linted: pb0ot4
   text: |-
-    ### 子网地址耗尽
+    ## 子网地址耗尽
 
-    即使 Pod 不多，各节点的预热地址池也可能占满子网。缩小地址池能释放地址，但突然新建一批 Pod 时就得等待。DaemonSet `aws-node` 从环境变量读取配置：
+    博客每增加一个副本，就需要一个 VPC 地址。但即使 Pod 不多，各节点的预热地址池也可能占满子网。缩小地址池能释放地址，但突然新建一批 Pod 时就得等待。DaemonSet `aws-node` 从环境变量读取配置：
 
     | 变量 | 节点保留的地址 |
     | --- | --- |
@@ -169,19 +173,6 @@ tune-the-warm-pool:
     | `MINIMUM_IP_TARGET` | 至少这么多个地址，已用的和空闲的合并计算 |
 
     只要设置了另外两个变量之一，`WARM_ENI_TARGET` 就不再生效。设置 `MINIMUM_IP_TARGET` 时，必须同时把 `WARM_IP_TARGET` 设为正数。单独设置的话，它也会成为上限，超出的 Pod 就分不到地址。
-leave-through-the-right-eni:
-  source: lwdwoh
-  linted: vync2a
-  text: |-
-    ### 从正确的 ENI 发出
-
-    如果源地址不属于发包的 ENI，VPC 就会丢包。所以在第一张图中，即使访问同一台服务器，Pod `10.0.3.12` 也必须走 `eth1`，它的邻居则走 `eth0`。路由只看目的地址，一张路由表表达不了这种要求。
-
-    于是插件给每个附加的 ENI 单独建一张路由表：表 2 从 `eth1` 发出，表 3 从 `eth2` 发出，依此类推。再用规则按源地址选表，这称为**策略路由**（policy routing）。本页的节点没有 ENI，但仍可以为那个 Pod 添加规则，看看它排在哪里：
-
-    [[1]]
-
-    内核按编号从小到大尝试规则，编号由 `pref` 指定，所以这个 Pod 的包会先查表 2，再查普通的 `main` 表。在 AWS 节点上，还有编号更小的规则，让发往本节点 Pod 的包和离开 VPC 的包仍然使用 `main`。
 more-practice:
   source: 9fdn2f
   linted: j22son

@@ -218,12 +218,12 @@ between-nodes-routes-or-tunnels/explorable1.results.2.text:
   linted: l3keux
   text: '**收到应答**。插件把 Pod 连到节点，你加的路由把节点连在一起。'
 install-a-network-add-on-flannel:
-  source: 9bl4t0
-  linted: lf0c1j
+  source: tls53m
+  linted: zalq0b
   text: |-
     ## 交给网络插件：Flannel
 
-    手工加的路由一重启就没了，下一个节点还得照样再修一遍。**网络插件**（network add-on）在每个节点上运行一个 **Agent**，替你完成这些工作，Flannel 是最简单的之一。它的 DaemonSet 通过 `hostPath: { path: /run/flannel }` 这样的卷访问节点上的目录，完成你刚才的大部分工作：
+    手工加的路由一重启就没了，下一个节点还得照样再修一遍。**网络插件**（network add-on）在每个节点上运行一个 **Agent**，替你完成这些工作，Flannel 是最简单的之一。它的 DaemonSet 会完成你刚才的大部分工作：
 
     1. 安装 conflist 和一个插件，该插件会调用 `bridge` 和 `host-local`。这两个必须事先装在节点上。
     2. 把节点的 Pod CIDR 写入 `/run/flannel/subnet.env`，供该插件读取。
@@ -233,7 +233,7 @@ install-a-network-add-on-flannel:
 
     在它的 ConfigMap 中，`Network` 必须是集群 CIDR，本章的集群用的是 `10.244.0.0/16`。`Backend` 为 `host-gw` 时像你刚才那样使用路由，为 `vxlan` 时使用隧道。
 
-    节点还没有 Pod 网络，Agent 的 Pod 怎么启动？它容忍 `NotReady` 节点的污点，又通过 `hostNetwork: true` 直接使用节点的网络，不需要调用插件。
+    节点还没有 Pod 网络，Agent 的 Pod 怎么启动？它容忍 `NotReady` 节点的污点，又通过 `hostNetwork: true` 直接使用节点的网络，不需要调用插件。它通过 `hostPath: { path: /run/flannel }` 这样的卷把文件写到节点上。
 
     删掉 Pod、conflist 和路由，让 Flannel 接手：
 
@@ -257,6 +257,21 @@ calico-and-cilium:
     课程笔记中的“容器网络接口”即 CNI，“网络插件”即 network plugin。笔记说用户必须自己开发插件（“用户需要……开发”，000-54），但这份规范其实是写给插件和运行时的作者的。笔记还说网络由 kubelet 配置（003-11）、地址由 `docker0` 分配（000-87），这充其量只符合 Docker 时代的集群。
 
     :::
+six-plugins-that-provide-an-interface:
+  source: hffefd
+  linted: hk0a9u
+  text: |-
+    ## 该选哪个插件？
+
+    通常网络插件已经替你选好了。如果还要自己写 conflist，就从 Pod 需要接到哪里入手。本书选了六个常用插件，[选读附录](./cni-plugins.mdx)里有它们的对比（000-57）：
+
+    | 要把 Pod 接到 | 选择 |
+    | --- | --- |
+    | 节点上的网桥，就像刚才的 `web` | `bridge` |
+    | 节点本身，不用网桥 | `ptp` |
+    | 节点所在的物理网络，就像多了一台机器 | `macvlan` 或 `ipvlan` |
+    | 该网络中独立的一段 | `vlan` |
+    | 只接到自己，即 `localhost` | `loopback` |
 when-addresses-run-out:
   source: i6tkht
   linted: b0pdlw
@@ -296,21 +311,6 @@ when-addresses-run-out/explorable1.results.1.text:
   source: p70ky3
   linted: lr7d9s
   text: '**地址得到复用**。`DEL` 删除了它的文件，`ADD` 又写入了新文件。'
-six-plugins-that-provide-an-interface:
-  source: styf89
-  linted: vrbz5x
-  text: |-
-    ## 该选哪个插件？
-
-    通常网络插件已经替你选好了。如果还要自己写 conflist，就从 Pod 需要接到哪里入手。下面六个插件是本书选出的，[选读附录](./cni-plugins.mdx)里有它们的对比（000-57）：
-
-    | 要把 Pod 接到 | 选择 |
-    | --- | --- |
-    | 节点上的网桥，就像刚才的 `web` | `bridge` |
-    | 节点本身，不用网桥 | `ptp` |
-    | 节点所在的物理网络，就像多了一台机器 | `macvlan` 或 `ipvlan` |
-    | 该网络中独立的一段 | `vlan` |
-    | 只接到自己，即 `localhost` | `loopback` |
 troubleshooting:
   source: xqbaei
   linted: y9vzsd

@@ -60,10 +60,10 @@ meta.description:
   linted: 11g3jh
   text: '**已存储，仅此而已**。要把 Bakery 变成 Pod，还得有控制器。'
 three-parts:
-  source: iug0yx
-  linted: ej3b68
+  source: 19htvf
+  linted: xw89w8
   text: |-
-    ## 三个组成部分
+    ## 定义、对象和控制器
 
     **CustomResourceDefinition**（自定义资源定义，CRD）是一种对象，用来告诉 API 服务器新增了一种资源类型（001-36）。这种类型的对象称为**自定义资源**（custom resource）。API 服务器会校验和存储它们，但不理解它们的含义。根据这些对象采取行动是控制器的事，而通过自定义资源来管理应用的控制器，就叫作 **Operator**。
 define-a-kind:
@@ -139,9 +139,24 @@ write-the-controller:
     Operator 把它改了回去，因为 Bakery 里写的仍是 2。**要改就改自定义资源，不要改 Operator 据此生成的对象**。
 
     数据库的 Operator 也是同样的循环，只是包含更多运维知识，比如怎样把从库提升为主库、怎样备份。
+install-in-the-right-order:
+  source: 622dre
+  linted: u6q0td
+  text: |-
+    ## 按正确的顺序安装
+
+    通常你安装的是别人写的 Operator，组成部分也一样。先装 CRD 和权限（001-38）。之后先有控制器还是先有对象都无所谓，因为控制器启动时会列出所有已有对象。
+
+    前面之所以要等待 `Established` 状态条件，是因为 API 服务器需要一点时间才能开始提供新类型。在此之前，kubectl 会报错 `no matches for kind`。它不会让对象排队，也不会重试，你只能再提交一次。把 CRD 和该类型的对象写在同一个文件里时，就经常遇到这种情况。
+
+    :::source
+
+    课程笔记说使用 CRD 有几个步骤，却只给出了第一步（001-38）。笔记还说 CRD 定义了“模式、版本和行为”，但行为其实来自控制器（001-39）。
+
+    :::
 write-an-operator:
-  source: meqzvb
-  linted: yvsufe
+  source: lmfgqp
+  linted: 3g8s75
   text: |-
     ## 从脚本到真正的 Operator
 
@@ -167,15 +182,15 @@ write-an-operator:
 
     [[2]]
 
-    现在关掉面包房。Operator 里没有处理删除的代码，但垃圾回收器会按属主引用清理：
+    现在删除这个 Bakery。Operator 里没有处理删除的代码，但垃圾回收器会按属主引用清理：
 
     [[3]]
 
-    让它重新开张，再比较 Deployment 的存在时长和你等待的时间：
+    趁 Operator 还在运行，重新创建它，再等 20 秒：
 
     [[4]]
 
-    两者相等，因为 watch 立刻唤醒了 Operator。`HOT` 仍可能滞后 10 秒，因为 Pod 就绪时 Bakery 并没有变。所以生产环境的 Operator 还会监听自己的 Deployment，并重试失败的调谐。这两项功能，Go 框架 **controller-runtime** 都有。
+    Deployment 已经存在 20 秒了，因为 watch 立刻唤醒了 Operator。`HOT` 仍可能滞后 10 秒，因为 Pod 就绪时 Bakery 并没有变。所以生产环境的 Operator 还会监听自己的 Deployment，并重试失败的调谐。这两项功能，Go 框架 **controller-runtime** 都有。
 who-owns-which-field:
   source: k1fptv
   linted: z4g73z
@@ -187,21 +202,6 @@ who-owns-which-field:
     [[1]]
 
     `replicas` 归 `baker` 管，只要有一处这样的**冲突**（conflict），整次 apply 就会失败。`--force-conflicts` 可以接管字段，patch 和 `kubectl scale` 则不打招呼就接管。但运行中的 Operator 还会把它收回去，所以应该修改 Bakery。
-install-in-the-right-order:
-  source: 622dre
-  linted: u6q0td
-  text: |-
-    ## 按正确的顺序安装
-
-    通常你安装的是别人写的 Operator，组成部分也一样。先装 CRD 和权限（001-38）。之后先有控制器还是先有对象都无所谓，因为控制器启动时会列出所有已有对象。
-
-    前面之所以要等待 `Established` 状态条件，是因为 API 服务器需要一点时间才能开始提供新类型。在此之前，kubectl 会报错 `no matches for kind`。它不会让对象排队，也不会重试，你只能再提交一次。把 CRD 和该类型的对象写在同一个文件里时，就经常遇到这种情况。
-
-    :::source
-
-    课程笔记说使用 CRD 有几个步骤，却只给出了第一步（001-38）。笔记还说 CRD 定义了“模式、版本和行为”，但行为其实来自控制器（001-39）。
-
-    :::
 change-the-api-without-losing-data:
   source: 4hscwe
   linted: '431102'
@@ -299,23 +299,24 @@ deleting-a-crd-deletes-its-objects:
 
     Bakery 没了，属于它的 Deployment 也没了。所以，卸载 Operator 之前，先确认卸载程序会不会把 CRD 一并删掉。
 more-practice:
-  source: what5d
-  linted: ot1hu0
+  source: v2em4q
+  linted: tw9lyb
   text: |-
     ## 更多练习
 
-    这几个实验需要你会写一点 JavaScript，并且知道[写入冲突时如何重试](./etcd.mdx#concurrent-writes-and-resourceversion)。
+    这几个实验需要一点 JavaScript，第一个要用 `api.get(path)` 和 `api.update(path, object)` 重试[发生冲突的写入](./etcd.mdx#concurrent-writes-and-resourceversion)。
 
     [[1]]
 troubleshooting:
-  source: e1qb9y
-  linted: '526085'
+  source: gd4n1j
+  linted: tbcne2
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
-    | `no matches for kind`：`ensure CRDs are installed first`，或 `the server doesn't have a resource type` | CRD 不存在或尚未生效，或者没有提供该版本 | `kubectl get crd` |
+    | `the server doesn't have a resource type` | CRD 不存在，或者名称拼错了 | `kubectl api-resources` |
+    | `no matches for kind`，后面跟着 `ensure CRDs are installed first` | CRD 不存在或尚未生效，或者没有提供该版本 | `kubectl get crd` |
     | `unknown field`，或者某个字段消失了 | Schema 中没有列出该字段 | `kubectl get crd NAME -o yaml` |
     | 对象存在，但毫无动静 | 控制器没有运行 | `kubectl get pods -A` |
     | 控制器的日志中出现 `forbidden` | 它的 ServiceAccount 权限不足 | `kubectl auth can-i VERB PLURAL --as=…` |

@@ -144,12 +144,12 @@ from-notready-to-a-replacement/View1.alt:
   linted: k4afzr
   text: worker-2 处于 NotReady 状态，上面有一个正在终止的 web Pod。worker-1 上运行着两个 web Pod。
 shorten-the-delay:
-  source: 5vrlkr
-  linted: d6hyfz
+  source: gal5w1
+  linted: sknkf6
   text: |-
     ### 缩短延迟
 
-    宽限期是整个集群统一的设置，但每个 Pod 都可以声明自己的容忍度。你在第一张图里调整的就是它。在 Deployment 中，它写在 Pod 模板里：
+    宽限期是整个集群统一的设置，但每个 Pod 都可以声明自己的容忍度。下面这个 Deployment 的 Pod 会在故障后约 50 + 20 = 70 秒被驱逐：
 
     [[1]]
 
@@ -169,8 +169,8 @@ which-pods-are-replaced:
     - **裸 Pod**（bare Pod）没有属主，永远不会重建，用 `kubectl run` 创建的 Pod 就是这种。
     - **StatefulSet** 必须沿用 Pod 的名称，而名称不能重复，所以不管要多久，它都会等到旧 Pod 消失。
 at-most-one-pod-per-identity:
-  source: 6325mh
-  linted: tqnahb
+  source: 52iku9
+  linted: xhj3hl
   text: |-
     ### 同一身份最多一个 Pod
 
@@ -191,7 +191,7 @@ at-most-one-pod-per-identity:
     稳妥的做法是先查明节点上的实际情况。如果还能登录，就用 `systemctl status kubelet` 查看 kubelet 是否在运行，用 `crictl ps` 列出运行中的容器。然后二选一：
 
     - **恢复 kubelet**：执行 `systemctl start kubelet`。它会停止旧容器并确认删除，StatefulSet 随后就会自行继续。
-    - **确保进程已彻底停止**：用 `poweroff` 关机。如果只用 `crictl stop ID`，就必须先执行 `systemctl stop kubelet`，因为 kubelet 即使连不上 API 服务器，也照样会重启容器。做完这一步，才能强制删除。
+    - **确保进程已彻底停止**：用 `poweroff` 关机。如果不能关机，就先执行 `systemctl stop kubelet`，因为 kubelet 即使连不上 API 服务器，也照样会重启容器。然后用 `crictl stop ID` 停止容器。确认进程已经退出，才能强制删除。
 
     对于已经关机的机器，打上 **out-of-service 污点**，就不必逐个删除 Pod 了：
 
@@ -241,8 +241,8 @@ at-most-one-pod-per-identity/figure1.arrows.1.step:
   linted: fs7d1k
   text: 新 Pod 挂载了同一个 PVC。
 when-many-nodes-fail-at-once:
-  source: 7o4jo9
-  linted: aetd1k
+  source: iil56s
+  linted: an4cov
   text: |-
     ## 大量节点同时故障
 
@@ -252,7 +252,7 @@ when-many-nodes-fail-at-once:
 
     [[1]]
 
-    如果像这里一样连得上，就去排查它与节点之间的网络。
+    如果 etcd 显示 `ok`，下一步就测试 API 服务器与节点之间的网络。
 
     :::source
 

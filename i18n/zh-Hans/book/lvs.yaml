@@ -3,10 +3,10 @@ meta.description:
   linted: 8vxo7l
   text: Linux 的四层负载均衡器在 NAT、直接路由和隧道三种模式下如何转发连接，以及 Kubernetes 的 Service 为什么采用 NAT。
 (top):
-  source: 2q40f3
-  linted: rimysl
+  source: v0f5zv
+  linted: q1t6mu
   text: |-
-    视频网站的请求很小，响应却很大。如果每个响应都得经过负载均衡器，这一台机器就成了整个网站的瓶颈。能不能让服务器直接给客户端回包，哪怕它们分布在好几个机架上？
+    视频网站的请求很小，响应却很大。如果每个响应都得经过负载均衡器，这一台机器就成了整个网站的瓶颈。能不能让服务器直接给客户端回包？
 
     可以，但要遵守一条规则：**客户端连的是哪个地址，就只接受哪个地址发来的回包**。Linux 的四层负载均衡器 **LVS**（Linux 虚拟服务器）有三种模式，各用不同的办法满足这条规则。让服务器经路由器回包，把三种模式都试一遍。
 
@@ -187,8 +187,8 @@ switch-to-direct-routing/View1.alt:
   linted: upncmq
   text: user 发起的连接经过路由器和调度器 lb，到达真实服务器 app-2，回包只经过路由器。
 tunnel-mode-wrap-the-packet:
-  source: riij2q
-  linted: j0vied
+  source: vmlir5
+  linted: w0ng6l
   text: |-
     ## 隧道模式：封装数据包
 
@@ -210,12 +210,12 @@ tunnel-mode-wrap-the-packet:
 
     :::info[模拟说明]
 
-    这里只有 `rr` 和 `wrr` 两种调度算法，所以必须指定 `-s`。在 TUN 模式下，真实服务器可能还需要设置 `rp_filter=0`。
+    这里只有 `rr` 和 `wrr` 两种调度算法，所以必须指定 `-s`。在 TUN 模式下，真实服务器可能还需要设置 `rp_filter=0`，否则请求从隧道进来、回包却要走别的路径时，Linux 会丢弃请求。
 
     :::
 the-path-through-a-data-center:
-  source: kyv5o4
-  linted: sz4ihc
+  source: 5cm4nr
+  linted: e573y9
   text: |-
     ## 哪些服务器在同一条链路上？
 
@@ -230,7 +230,7 @@ the-path-through-a-data-center:
 
     [[1]]
 
-    在这种布局中，链路到核心交换机为止。**所以 DR 只能到达 LVS 调度器所在的机架，其他机架的服务器要用 TUN**。
+    在这种布局中，核心交换机做的是路由，每个机架各是一条链路。**所以 DR 只能到达 LVS 调度器所在的机架，其他机架的服务器要用 TUN**。
 
     一台交换机还能承载多条互相隔离的链路，称为 **VLAN**。每个端口要么属于一个 VLAN，要么承载多个，并在每个帧上标明 VLAN 编号，即**标签**（tag）。交换机不会跨 VLAN 转发帧，所以 DR 到不了其他 VLAN 的服务器，即使它就在同一机架。
 the-path-through-a-data-center/figure1.caption:
@@ -298,12 +298,12 @@ the-path-through-a-data-center/figure1.groups.r2.label:
   linted: fxcffk
   text: 机架 2
 bond-two-links:
-  source: wz0eai
-  linted: vsftcl
+  source: ohkxot
+  linted: 0jfqsv
   text: |-
-    ## 服务器的链路跑满时：bond
+    ## 物理链路跑满时：bond
 
-    响应绕过 LVS 调度器之后，下一个瓶颈就是每台服务器自己的链路。**bond**（链路聚合）在二层把两台设备之间的多条链路合成一条。服务器 `pc` 和它的路由器 `rt` 之间有两条链路，`rt` 已经配好了 bond：
+    响应绕过 LVS 调度器之后，下一个瓶颈就是每台服务器接入网络的物理链路。**bond**（链路聚合）在二层把两台设备之间的多条物理链路合成一条。服务器 `pc` 和它的路由器 `rt` 之间有两条链路，`rt` 已经配好了 bond：
 
     [[1]]
 
@@ -315,8 +315,8 @@ bond-two-links:
 
     [[3]]
 all-four-layers-in-one-request:
-  source: x0d2ed
-  linted: stbjnh
+  source: s0q4pd
+  linted: ru6vxh
   text: |-
     ## 一个请求经过的四个层次
 
@@ -331,7 +331,7 @@ all-four-layers-in-one-request:
 
     :::source
 
-    笔记把数据中心称为 IDC，把它的网络比作“桥梁”，三种设备分别叫接入交换机（ToR）、内网核心交换机和外网核心路由器（即边界路由器）。每个机架“掩码为 /24”只是惯例（000-62）。笔记说“MGW 即 LVS”，其实美团开发 MGW 正是为了取代 LVS（000-64）。
+    笔记把数据中心称为 IDC，把它的网络比作“桥梁”，三种设备分别叫接入交换机（ToR）、内网核心交换机和外网核心路由器（即边界路由器）。每个机架“掩码为 /24”只是惯例（000-62）。MGW 是美团的负载均衡器。笔记说“MGW 即 LVS”，其实美团开发 MGW 正是为了取代 LVS（000-64）。
 
     :::
 a-service-is-a-director-on-every-node:

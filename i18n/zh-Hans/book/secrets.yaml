@@ -147,8 +147,8 @@ on-the-node:
 
     所以要限制谁能登录节点，并用 [Pod 安全](./pod-security.mdx#limit-privileges-pod-security)拒绝特权 Pod 和 `hostPath` 卷，它们同样能访问这些文件。
 in-etcd:
-  source: qlp6mw
-  linted: 21qyil
+  source: vz7hwm
+  linted: rcc8rc
   text: |-
     ## 在 etcd 及其备份中
 
@@ -186,7 +186,11 @@ in-etcd:
 
     [[7]]
 
-    现在，值的开头是提供程序和密钥的名称，其余部分是密文。等所有 Secret 都变成这样，就可以去掉 `identity`。不过，周一的快照里仍然有密码。所有更早的备份、恢复时挪开的数据目录，以及升级时留在 `/etc/kubernetes/tmp` 中的 etcd 副本里也有。有了更新的备份之后，就把它们删除；如果副本可能已经外流，还要更换密码。快照还包含以前的修订版本，所以要先对 etcd 做[压缩和碎片整理](https://etcd.io/docs/v3.6/op-guide/maintenance/)：
+    现在，值的开头是提供程序和密钥的名称，其余部分是密文。等所有 Secret 都变成这样，就可以去掉 `identity`。
+
+    不过，周一的快照里仍然有密码。所有更早的备份、恢复时挪开的数据目录，以及升级时留在 `/etc/kubernetes/tmp` 中的 etcd 副本里也有。有了更新的备份之后，就把它们删除；如果副本可能已经外流，还要更换密码。
+
+    快照还包含以前的修订版本，所以创建新快照之前，要先对 etcd 做[压缩和碎片整理](https://etcd.io/docs/v3.6/op-guide/maintenance/)：
 
     [[8]]
 
@@ -194,8 +198,8 @@ in-etcd:
 
     [[9]]
 rotate-a-key:
-  source: 1bzuhn
-  linted: 2ydmft
+  source: fdkzs0
+  linted: ocg3lw
   text: |-
     ## 轮换密钥而不丢失数据
 
@@ -220,7 +224,7 @@ rotate-a-key:
 
     :::info[模拟说明]
 
-    加密后的值带有真实的前缀，也确实需要对应的密钥，但加密算法只是替代品，也没有 `kms` 提供程序。etcd 数据目录中的文件只是占位文件，而真实的文件暴露的内容和快照一样多。模拟的快照从不包含以前的修订版本。
+    加密后的值带有真实的前缀，也确实需要对应的密钥，但加密算法只是替代品，密钥也只能来自文件。etcd 数据目录中的文件只是占位文件，而真实的文件暴露的内容和快照一样多。模拟的快照从不包含以前的修订版本。
 
     :::
 kms-and-external-stores:
@@ -237,8 +241,8 @@ kms-and-external-stores:
     | [External Secrets Operator](https://external-secrets.io/latest/) | 把外部存储中的值复制到 Secret 中，Git 里只保存引用 | 各个位置上的 Secret |
     | [Secrets Store CSI Driver](https://secrets-store-csi-driver.sigs.k8s.io/) | 把外部存储中的值挂载到 Pod 中，不需要 Secret | 节点上的文件，以及任何有权挂载它的 Pod 中的文件 |
 short-lived-tokens:
-  source: jii9cx
-  linted: x2qxg7
+  source: d65jwz
+  linted: bkvha1
   text: |-
     ## 会过期的凭据
 
@@ -246,11 +250,11 @@ short-lived-tokens:
 
     [[1]]
 
-    `projected` 卷可以向 kubelet 申请这样的令牌。下面的令牌供名为 `vault` 的服务使用，而且这个 Pod 不再挂载通常用于 API 服务器的令牌。在真实集群里，那个默认令牌只要 Pod 还在就可能一直有效，最长一年：
+    `projected` 卷可以向 kubelet 申请这样的令牌。下面的令牌供名为 `vault` 的服务使用。清单还关闭了通常用于 API 服务器的令牌，因为在真实集群里，那个令牌的有效期可长达一年：
 
     [[2]]
 
-    这个令牌不在任何清单、Secret 或备份中。令牌的有效期过去 80% 后，kubelet 会替换该文件，所以应用必须不时重新读取；用 `subPath` 挂载则收不到更新。接收方会询问 API 服务器，令牌是否有效、是否签发给 `vault`，这种请求叫作 **TokenReview**。它无法拿这个令牌向 API 服务器冒充该 Pod。
+    这个令牌不在任何清单、Secret 或备份中。令牌的有效期过去 80% 后，kubelet 会替换该文件，所以应用必须不时重新读取；用 `subPath` 挂载则收不到更新。接收方会询问 API 服务器，令牌是否有效、是否签发给 `vault`，这种请求叫作 **TokenReview**。`vault` 无法拿这个令牌向 API 服务器冒充该 Pod。
 
     较早的做法是把令牌放在类型为 `kubernetes.io/service-account-token` 的 Secret 中。这种令牌没有过期时间，要吊销它，就删除该 Secret。
 
