@@ -131,7 +131,7 @@ test("every core lab that allows them has a half repair and a harmful move among
     "monitoring/write-the-alert",
     "storage/write-a-class",
     "storage/scratch-for-each",
-    "jobs/the-right-kind",
     "ingress-l7/write-the-rules",
+    "jobs/the-right-kind",
   ]);
 });

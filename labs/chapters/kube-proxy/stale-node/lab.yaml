@@ -72,6 +72,7 @@ picture:
       source: [daemonsets, pods]
       value: proxy=on
       look: kubectl get daemonsets -n kube-system
+      hides: [node worker-1]
 
 checks:
   - id: fails
@@ -113,6 +114,3 @@ checks:
       - message: neighbour/stale
         after: *new-service
         connection: { from: worker-2, to: 10.96.200.81, port: 80 }
-
-replies:
-  harms: [repaired/all]

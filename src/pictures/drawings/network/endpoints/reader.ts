@@ -26,7 +26,8 @@ function readEndpoints({ world, sight }: PictureRun, { service, nodes }: Picture
   const rules = nodes.map((node) => {
     const addresses = listDestinations(world, node, service);
     const isGood = addresses.length > 0 && addresses.every((address) => pods.includes(address));
-    const cover = isGood ? undefined : sight.coverOf("node", node);
+    const isExplained = sight.foundAt("node", node).length > 0;
+    const cover = isGood || isExplained ? undefined : sight.coverOf("node", node);
     return { node, isGood, cover, addresses: cover === undefined ? addresses : [] };
   });
   const targets = [...new Set([...rules.flatMap(({ addresses }) => addresses), ...pods])].map((address): Target => ({
