@@ -107,7 +107,7 @@
 - claim: 000-82
   english: Nine rules of the network model
   chinese: 九个网络模型原则
-  section: pod-to-pod-same-node#what-to-rely-on
+  section: pod-to-pod-same-node#the-three-rules
   lab: network-model/nine-proofs
   question: network-model
 
@@ -361,7 +361,7 @@
 - claim: 003-69
   english: Pod to Service
   chinese: Pod 到 Service
-  section: pod-to-service#a-virtual-ip
+  section: pod-to-service#the-request-netfilter-and-dnat
   lab: pod-to-service/service-by-hand
   question: cluster-ip
 
@@ -386,7 +386,7 @@
   english: "Service to Pod: the reply"
   chinese: Service 到 Pod：回包
   section: pod-to-service#the-reply-connection-tracking
-  lab: pod-to-service/stale-entry
+  lab: pod-to-service/hairpin
   question: cluster-ip
 
 - claim: 003-103
@@ -482,7 +482,7 @@
   english: Optimistic concurrency
   chinese: 乐观并发控制
   section: etcd#concurrent-writes-and-resourceversion
-  lab: etcd/sell-it-twice
+  lab: etcd/two-sales
   question: etcd
 
 - claim: 004-28
