@@ -558,6 +558,10 @@ noRouteTo:
   source: az6w2b
   linted: 1g3l08
   text: 没有到 {address} 的路由
+droppedThere:
+  source: sdti01
+  linted: owhjju
+  text: 在那里被丢弃
 astray:
   source: n5c0e5
   linted: 4e0x6i

@@ -34,8 +34,11 @@ function lossOf(trip: Trip, way: Way): Fault | undefined {
 
   // The router between the nodes has no routes to Pods, so the node that sent it a bare packet is at fault.
   const lastMove = trip.beats.findLast((beat) => beat.kind === "move");
-  if (at === "router" && way.to.isHost !== true && lastMove?.isWrapped === false)
-    return { leg, at: stationOf(lastMove.from, way), kind: "astray", address: ipOf(finalAddress(trip, "destination")) };
+  if (at === "router" && way.to.isHost !== true && lastMove?.isWrapped === false) {
+    const address = ipOf(finalAddress(trip, "destination"));
+    const nextHop = findNextHop(lastMove.from, address, way);
+    return { leg, at: stationOf(lastMove.from, way), kind: "astray", address, nextHop };
+  }
 
   if (end.outcome === "notForwarded" && at === "receiver" && way.to.isHost === true)
     return { leg, at, kind: "foreign", address: ipOf(finalAddress(trip, "destination")) };
@@ -77,6 +80,14 @@ export function stationOf(id: string, { from, to, namespaces }: Way): Station {
   if (to.isHost === true) return "router";
   // A system Pod such as CoreDNS never forwards, and a receiver without a node stands for whatever gets the packet.
   return to.node === undefined || kind === "system-pod" ? "receiver" : "router";
+}
+
+/** Undefined if the packet took the default route. */
+function findNextHop(id: string, address: string, { exchange }: Way): string | undefined {
+  const route = exchange.hops.findLast(
+    ({ namespace, step, after }) => namespace === id && step === "route" && ipOf(after.destination) === address,
+  );
+  return /^\d\S* via (\S+)/.exec(route?.match ?? "")?.[1];
 }
 
 function droppingRule(id: string, { exchange }: Way): string {

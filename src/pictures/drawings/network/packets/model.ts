@@ -94,8 +94,8 @@ export interface Lane extends Judged {
 export type Station = "sender" | "senderNode" | "router" | "receiverNode" | "receiver";
 
 export type Cause =
-  /** A node had no route to the address, and sent the packet to its default router. */
-  | { readonly kind: "astray"; readonly address: string }
+  /** A node sent it to a host that cannot deliver it: the `nextHop` of its route, or without a route its default router. */
+  | { readonly kind: "astray"; readonly address: string; readonly nextHop?: string | undefined }
   /** It arrived with this source address instead of the `wanted` one, which by default is the sender's. */
   | { readonly kind: "rewritten"; readonly address: string; readonly wanted?: string | undefined }
   /** It never left, because the sender has the receiver's address too. */

@@ -81,3 +81,11 @@ test("a subnet that is wider than its link is a fault, although the ping works",
   const [, lane] = lanesAfter(id, ...labOf(id)!.solution.commands.map((line) => line.replace("/22", "/21")));
   expect(lane).toMatchObject({ hasReply: true, isGood: false, subnet: { from: 0, to: 2 / 3 } });
 });
+
+test("a route with a wrong next hop is not called missing", () => {
+  const add = "ssh worker-2 ip route add 10.244.0.0/24 via 192.168.64.5";
+  const linesAfter = (...commands: string[]) =>
+    resultLines(lanesAfter("pod-to-pod-cross-node/one-way", "ssh worker-2 ip route", ...commands)[0]);
+  expect(linesAfter()).toContain("no route to 10.244.0.2");
+  expect(linesAfter(add)).toEqual(["the reply is lost", "via 192.168.64.5", "dropped there"]);
+});

@@ -8,6 +8,7 @@ export const NAT_NAMES = { source: "SNAT", destination: "DNAT" } as const;
 function faultLines(fault: Fault): readonly string[] {
   switch (fault.kind) {
     case "astray":
+      if (fault.nextHop !== undefined) return [`via ${fault.nextHop}`, labClusterText.droppedThere()];
       return [labClusterText.noRouteTo({ address: fault.address }), labClusterText.astray()];
     case "rewritten":
       return [
