@@ -210,6 +210,10 @@ selectorFault:
   source: z09cyi
   linted: tby8bh
   text: Pod 没有这个标签
+imageFault:
+  source: j8echh
+  linted: 5599lx
+  text: 这些 Pod 的镜像不对
 strays:
   source: hczneh
   linted: 38z6do

@@ -45,10 +45,10 @@ function faultBox(layout: Layout): Box | undefined {
   const router = layout.routers.find(({ item }) => item.id === at);
   if (router !== undefined) return { ...layout.columns.routers, y: router.y, height: router.height };
   // A backend and a Service may have the same name, so the kind of fault tells them apart.
-  if (kind === "pods" || kind === "policy" || kind === "response") {
-    const backend = layout.backends.find(({ item }) => item.name === at);
+  const backend = layout.backends.find(({ item }) => item.name === at);
+  if (kind === "image") return backend && backendBox(backend, layout);
+  if (kind === "pods" || kind === "policy" || kind === "response")
     return backend && (wrongPartBox([backend], layout) ?? backendBox(backend, layout));
-  }
   const service = layout.services.find(({ item }) => item.name === at);
   if (service === undefined) return undefined;
   const closedPort = kind === "target" ? closedPortBox(service.item, layout) : undefined;

@@ -8,7 +8,7 @@ export function coverPaths({ coverOf }: Sight, { lanes, routers, services, backe
     const router = routers.find(({ id }) => id === fault.at);
     if (router !== undefined) return coverOf(fault.kind === "notTaken" ? "class" : "rules", router.name) !== undefined;
     if (fault.kind === "policy") return coverOf("policy", fault.at) !== undefined;
-    if (["noRouter", "pods", "response"].includes(fault.kind)) return false;
+    if (["noRouter", "pods", "image", "response"].includes(fault.kind)) return false;
     const hidesPods = (place: "labels" | "sockets"): boolean => Object.keys(wanted).some((app) => coverOf(place, app));
     return (
       coverOf("service", fault.at) !== undefined ||

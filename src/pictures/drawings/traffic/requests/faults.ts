@@ -54,7 +54,7 @@ export function faultBehindRouter(lane: Trace, services: readonly ServiceMark[],
   const podsFault: Fault | undefined = down && { kind: "pods", at: down.name };
   const [fault = podsFault] = services.flatMap((service) => serviceFault(service, podsFault) ?? []);
   if (fault !== undefined) return fault;
-  if (!hasWantedShares(lane) && Object.keys(lane.wanted).length > 0) return shareFault(lane, services);
+  if (!hasWantedShares(lane) && Object.keys(lane.wanted).length > 0) return shareFault(lane, services, wanted);
   // The path is right, so the request was dropped on it, or the application gave the wrong response.
   return { kind: lane.reply?.wasDropped === true ? "policy" : "response", at: wanted[0]?.name ?? "" };
 }
@@ -69,12 +69,26 @@ function serviceFault(service: ServiceMark, podsFault: Fault | undefined): Fault
   return protocol === "https" ? { kind: "protocol", at } : undefined;
 }
 
-function shareFault({ router, wanted, shares }: Trace, services: readonly ServiceMark[]): Fault {
+function shareFault(
+  { router, wanted, shares }: Trace,
+  services: readonly ServiceMark[],
+  backends: readonly Backend[],
+): Fault {
   // If each Service has one backend, the router alone decides the shares.
   if (router !== undefined && services.every(({ links }) => links.length === 1))
     return { kind: Object.keys(wanted).length > 1 ? "weights" : "otherRule", at: router };
   const at = services[0]?.name ?? "";
-  if (Object.keys(shares).some((name) => !(name in wanted))) return { kind: "strays", at };
+  if (Object.keys(shares).some((name) => !(name in wanted))) {
+    // Pods must run the right image before they should get all requests.
+    const unfit = backends.find(runsWrongImage);
+    return unfit ? { kind: "image", at: unfit.name } : { kind: "strays", at };
+  }
   if (Object.keys(wanted).some((name) => !(name in shares))) return { kind: "selector", at };
   return { kind: "share", at };
+}
+
+/** Pods beyond the wanted number are unwanted whatever they run. */
+function runsWrongImage({ pods, wantedPods }: Backend): boolean {
+  const lasting = pods.filter(({ state }) => state !== "stopping");
+  return lasting.slice(0, wantedPods).some(({ isUnwanted }) => isUnwanted);
 }

@@ -50,7 +50,7 @@ export interface Lane {
 
 export type RouterFault = "noRouter" | "notTaken" | "certificate" | "host" | "path" | "otherRule" | "weights";
 export type ServiceFault = "noService" | "port" | "selector" | "strays" | "target" | "protocol" | "exposed" | "share";
-export type BackendFault = "pods" | "policy" | "response";
+export type BackendFault = "pods" | "image" | "policy" | "response";
 
 /** `at` is the router, the Service or the backend at which a request goes wrong. */
 export interface Fault {

@@ -17,8 +17,17 @@ export function selectorTags(service: ServiceMark, { data, layout }: SceneProps)
   if (service.cover) return hasRoom ? [{ text: `${pathsPictureText.selector()} ?`, tone: "quiet" }] : [];
   const wrong = wrongPairsOf(service, data.backends, layout);
   if (!hasRoom && wrong.length === 0) return [];
-  const shown = keep(service.selector, layout.tagsMax, (pair) => Number(wrong.includes(pair)));
-  return shown.map((pair) => ({ text: pair, tone: wrong.includes(pair) ? "alarm" : "dark" }));
+  const shown = keep(service.selector, layout.tagsMax, (pair) => (wrong.includes(pair) ? 2 : Number(narrows(pair))));
+  const omitted = service.selector.length - shown.length;
+  return shown.map((pair) => {
+    if (wrong.includes(pair)) return { text: pair, tone: "alarm" };
+    return { text: omitted > 0 && pair === shown.at(-1) ? `${pair} +${omitted}` : pair, tone: "dark" };
+  });
+}
+
+/** Whether a label tells an application's Pods apart. */
+function narrows(pair: string): boolean {
+  return keyOf(pair) !== "app";
 }
 
 /** The pairs that the wanted Pods lack, or all of a selector that is only too broad. */
@@ -45,7 +54,8 @@ export function labelTags(backend: Backend, { data, layout }: SceneProps): reado
   const selectedBy = data.services
     .filter(({ links, cover }) => !cover && links.some((link) => link.backend === name))
     .flatMap(({ selector }) => selector);
-  const shown = keep([...lacked, ...labels], layout.tagsMax, (pair) => Number(keys.includes(keyOf(pair))));
+  const rankOf = (pair: string): number => (keys.includes(keyOf(pair)) ? 1 + Number(!faulty && narrows(pair)) : 0);
+  const shown = keep([...lacked, ...labels], layout.tagsMax, rankOf);
   return shown.map((pair) => {
     if (lacked.includes(pair)) return { text: pathsPictureText.lacks({ label: pair }), tone: "bad", isDashed: true };
     if (!selectedBy.includes(pair)) return { text: pair, tone: "plain" };

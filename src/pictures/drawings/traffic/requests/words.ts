@@ -40,6 +40,7 @@ function faultText({ fault, mustFail, router }: Lane, { services }: RequestsCont
     protocol: pathsPictureText.protocol,
     exposed: pathsPictureText.exposed,
     share: pathsPictureText.share,
+    image: pathsPictureText.imageFault,
     pods: pathsPictureText.podsFault,
     policy: mustFail ? pathsPictureText.policyOpen : dropped,
     response: pathsPictureText.response,
