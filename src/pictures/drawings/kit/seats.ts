@@ -27,15 +27,15 @@ export interface Seat extends Point {
   readonly width: number;
 }
 
-const SEAT = { radiusMin: 5, widthMax: 130, sidePadding: 7, rowGapMin: 4, rowGapMax: 18 };
+const SEAT = { radiusMin: 5, legibleRadius: 10, widthMax: 130, sidePadding: 7, rowGapMin: 4, rowGapMax: 18 };
 
-/** Places Pods in the grid that makes them largest. Each needs `above` and `below` for its labels. */
+/** Places Pods in the grid that makes them largest. Each needs `above` and `below` for its labels, and shrinks to get `labelWidth`. */
 export function seatsIn(
   box: Box,
   count: number,
-  room: { readonly above: number; readonly below: number; readonly radiusMax: number },
+  room: { readonly above: number; readonly below: number; readonly radiusMax: number; readonly labelWidth?: number },
 ): readonly Seat[] {
-  const { above, below, radiusMax } = room;
+  const { above, below, radiusMax, labelWidth = 0 } = room;
   const grids = Array.from({ length: count }, (_, index) => {
     const columns = index + 1;
     const rows = Math.ceil(count / columns);
@@ -43,7 +43,12 @@ export function seatsIn(
     const byHeight = (box.height / rows - above - below - SEAT.rowGapMin) / 2;
     return { columns, rows, radius: Math.min(radiusMax, byWidth, byHeight) };
   });
-  const [grid] = grids.toSorted((a, b) => b.radius - a.radius || a.rows - b.rows || a.columns - b.columns);
+  const legible = grids.filter(
+    ({ columns, radius }) => box.width / columns >= labelWidth && radius >= SEAT.legibleRadius,
+  );
+  const [grid] = (legible.length > 0 ? legible : grids).toSorted(
+    (a, b) => b.radius - a.radius || a.rows - b.rows || a.columns - b.columns,
+  );
   if (grid === undefined) return [];
   const { columns, rows } = grid;
   const radius = Math.max(SEAT.radiusMin, grid.radius);

@@ -1,14 +1,14 @@
 // From top to bottom: a header, the nodes' trays with their Pods, and up to three strips.
 import { type Box, interpolate } from "../../../views/geometry.ts";
 import { arrange, inRows } from "../../kit/arrange.ts";
-import { LINE } from "../../kit/fit.ts";
+import { LINE, widthOf } from "../../kit/fit.ts";
 import { mix } from "../../kit/motion.ts";
 import { NAMEPLATE } from "../../kit/node-tray.tsx";
 import { columnsOf, type Seat, seatsIn } from "../../kit/seats.ts";
 import type { Frame } from "../../kit/stage.tsx";
 import { lacksTaint } from "./culprit.ts";
 import type { NodeMark, Placement, PodMark } from "./model.ts";
-import { holdLines, noteOf } from "./words.ts";
+import { holdLines, noteOf, shortenHold, signOf } from "./words.ts";
 
 export interface PlacedNode extends Box {
   readonly node: NodeMark;
@@ -45,6 +45,8 @@ const HEIGHTS = { owners: 66, spread: 46, disk: 74, service: 26, steps: 72, budg
 const FLAT_HEIGHTS = { owners: 24, spread: 22, disk: 30, service: 26, steps: 42, budget: 22, timeline: 16 };
 const TRAY_PADDING = { top: 3, belowCounter: 14, bottom: 2 };
 const POD = { radiusMax: 33, flatRadiusMax: 15, barrierRoom: 14, keyRoom: 8 };
+const LABEL_GAP = 4;
+const TRAY_WIDTH_MIN = 96;
 const LEVEL_FROM_HEIGHT = 210;
 
 /** The frame's last state divides the picture, so that only the Pods move from one state to the next. */
@@ -52,11 +54,17 @@ export function layOut(state: Placement, frame: Frame<Placement>): NodesLayout {
   const { last, width } = frame;
   const top = headerHeight(frame);
   const strips = stripsOf(frame);
-  const queued = last.pods.filter(({ node }) => node === undefined).length;
-  const hasQueue = queued > 0;
-  const queueWidth = Math.max(QUEUE.width, queued > QUEUE.columnPodsMax ? width * QUEUE.wideShare : 0);
+  const queued = last.pods.filter(({ node }) => node === undefined);
+  const hasQueue = queued.length > 0;
+  const nameWidths = queued.map(({ app }) => Math.min(TRAY_WIDTH_MIN, widthOf(app)));
+  const queueWidth = Math.max(
+    QUEUE.width,
+    ...nameWidths,
+    queued.length > QUEUE.columnPodsMax ? width * QUEUE.wideShare : 0,
+  );
   const floor = { x: 0, y: top, width: width - (hasQueue ? queueWidth + QUEUE.gap : 0), height: strips.steps.y - top };
-  const columns = columnsOf(floor, Math.max(state.nodes.length, last.nodes.length));
+  const columns =
+    state.nodes.length > last.nodes.length ? columnsOf(floor, state.nodes.length) : divideFloor(floor, frame);
   const trays = arrange(state.nodes, columns).map(({ item, place }) => ({ ...place, node: item }));
   const queue = hasQueue ? { ...floor, x: width - queueWidth, width: queueWidth } : undefined;
   const seatsOn = (node: string | undefined, area: Box): readonly PodSeat[] => {
@@ -72,6 +80,42 @@ export function layOut(state: Placement, frame: Frame<Placement>): NodesLayout {
   const placed = trays.flatMap((tray) => seatsOn(tray.node.name, podAreaOf(tray, frame)));
   const waiting = queue ? seatsOn(undefined, { ...queue, height: queue.height - NAMEPLATE }) : [];
   return { header: { ...floor, y: 0, height: top }, trays, queue, seats: [...placed, ...waiting], ...strips };
+}
+
+/** Trays are equally wide, unless one would cut its Pods' labels and another has room to spare. */
+function divideFloor(floor: Box, frame: Frame<Placement>): readonly Box[] {
+  const { nodes } = frame.last;
+  const columns = arrange(nodes, columnsOf(floor, nodes.length));
+  const lacks = columns.map(({ item, place }) => neededWidth({ ...place, node: item }, frame) - place.width);
+  const lacking = lacks.reduce((sum, lack) => sum + Math.max(0, lack), 0);
+  const spare = lacks.reduce((sum, lack) => sum + Math.max(0, -lack), 0);
+  const moved = Math.min(lacking, spare);
+  let shift = 0;
+  return columns.map(({ place }, index) => {
+    const lack = lacks[index] ?? 0;
+    const gain = moved === 0 ? 0 : (lack * moved) / (lack > 0 ? lacking : spare);
+    const x = place.x + shift;
+    shift += gain;
+    return { ...place, x, width: place.width + gain };
+  });
+}
+
+function neededWidth(tray: PlacedNode, frame: Frame<Placement>): number {
+  const { last } = frame;
+  const { node, width } = tray;
+  const pods = last.pods.filter((pod) => pod.node === node.name);
+  const seats = seatsIn(podAreaOf(tray, frame), pods.length, roomAround(pods, last, frame));
+  const row = seats.filter(({ y }) => y === seats[0]?.y).length * labelWidthOf(pods, last, frame.isFlat);
+  const own = hasLabel(node) || hasWall(node, last) ? width : widthOf(signOf(node, last).text, "bold");
+  return Math.max(row, Math.min(width, Math.max(TRAY_WIDTH_MIN, own)));
+}
+
+/** The width of a seat in which each text of these Pods has a wording that fits. */
+function labelWidthOf(pods: readonly PodMark[], state: Placement, isFlat: boolean): number {
+  const texts = pods.flatMap((pod) =>
+    isFlat ? pod.app : [pod.app, ...noteOf(pod, state).slice(-1), ...holdLines(pod).map(shortenHold)],
+  );
+  return Math.max(0, ...texts.map((text) => widthOf(text))) + LABEL_GAP;
 }
 
 function headerHeight({ last: { owners, spread, disk, service }, isFlat }: Frame<Placement>): number {
@@ -153,6 +197,7 @@ function roomAround(
     above: hasBarrier ? barrierRoom : keyRoom + keyLabelRoom,
     below: hasNote ? 2 * LINE : LINE,
     radiusMax: POD.radiusMax,
+    labelWidth: labelWidthOf(pods, state, isFlat),
   };
 }
 

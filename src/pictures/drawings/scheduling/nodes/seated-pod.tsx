@@ -13,7 +13,7 @@ import { INK, Wire } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
 import { isAloneOnNode, type PlacedNode, type PodSeat, ROW } from "./layout.ts";
 import type { Placement, PodMark } from "./model.ts";
-import { holdLines, noteOf } from "./words.ts";
+import { holdLines, noteOf, shortenHold } from "./words.ts";
 
 interface Props {
   readonly tray: PlacedNode | undefined;
@@ -69,7 +69,7 @@ export function SeatedPod(props: Props): ReactNode {
       {isFlat ? null : <Permits {...props} bottom={outline.y + outline.height} />}
       {isFaulty(pod) ? <Alert x={x} y={y} radius={radius} /> : null}
       {pod.isHeld ? <Hold seat={seat} lines={holds} /> : null}
-      <Text {...name} text={pod.app} />
+      <Text {...name} text={[pod.app, pod.app.replace(/^kube-([^-]+).*/, "$1")]} />
       <Text {...name} y={name.y + LINE} room={noteRoom} text={notes} ink={isAlarming ? INK.bad : INK.quiet} />
     </Tint>
   );
@@ -99,7 +99,7 @@ function Hold({
           key={line}
           x={x}
           y={barrierY - (lines.length - index) * LINE}
-          text={[line, line.replace(/^\S+ /, "")]}
+          text={[line, shortenHold(line)]}
           room={width}
           ink={INK.bad}
         />

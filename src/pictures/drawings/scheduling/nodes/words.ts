@@ -61,6 +61,11 @@ export function holdLines({ isHeld, budget }: PodMark): readonly string[] {
   return [labClusterText.budgetNeeds({ count: needed }), lack];
 }
 
+/** Drops the first word of a hold's line, unless that is its number. */
+export function shortenHold(line: string): string {
+  return line.replace(/^[^\s\d]+ /, "");
+}
+
 export function spreadText({ lacksRule, flaw, counted }: SpreadMark): string {
   if (lacksRule) return labClusterText.noSpread();
   return flaw ?? (counted === "" ? labClusterText.spread() : labClusterText.spreads({ labels: counted }));
