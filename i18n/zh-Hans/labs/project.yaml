@@ -2079,9 +2079,9 @@ sale/messages.drain/database.observed:
   linted: ng3wvb
   text: '{found}。数据库被从 {node} 上驱逐'
 sale/messages.drain/database.happened:
-  source: 20k040
-  linted: rdc1qr
-  text: 数据库从 `{node}` 上被驱逐，影响到了顾客：{found}。
+  source: xmnka4
+  linted: zid3vx
+  text: 从 `{node}` 上驱逐的 Pod 中有数据库，这次排空影响到了顾客：{found}。
 sale/messages.drain/database.next:
   source: x890vo
   linted: enn2f3

@@ -39,7 +39,7 @@ messages:
   drain/database:
     expected: the database keeps running during the drains
     observed: "{found}. The database was evicted from {node}"
-    happened: "Customers noticed when the database was evicted from `{node}`: {found}."
+    happened: "The database was among the Pods evicted from `{node}`, and customers noticed the drain: {found}."
     next: Keep it on `worker-1`, with a toleration and a node selector. Its volume cannot move, so start over in your own cluster.
   drain/stuck:
     expected: both drains end within four minutes

@@ -1,6 +1,6 @@
 // The database's Pods and the programs that change its data, on a day on which one of them starts.
 import type { Phrase } from "../../../text/sketch.ts";
-import type { Badge, Bar, Row } from "../../sketch/model.ts";
+import type { Badge, Bar, Note, Row } from "../../sketch/model.ts";
 import { faultIn, say } from "../../sketch/reading.ts";
 import type { Day } from "./day.ts";
 import { DATA_JOBS, inLanes, type Life, spanOf, versionOf } from "./lives.ts";
@@ -47,11 +47,12 @@ function scheduleRows({ from, to, backups }: Day): readonly Row[] {
     }));
 }
 
-/** Only if the database was replaced, or runs more than once. */
+/** Only if the database was evicted or replaced, or runs more than once. */
 function serverRows(day: Day, lives: readonly Life[]): readonly Row[] {
   const replacement = lives.find(({ from }) => from > day.from);
   const running = lives.filter(({ exit }) => exit === undefined).length;
-  if (replacement === undefined && running < 2) return [];
+  const evictions = evictionFaults(day, lives, replacement);
+  if (replacement === undefined && running < 2 && evictions.length === 0) return [];
   const { bars } = inLanes(lives, (life) => {
     const isNew = life.from > day.from;
     const text = day.concernsNodes ? life.podSpec.nodeName : say(isNew ? "newPod" : "oldPod");
@@ -59,8 +60,19 @@ function serverRows(day: Day, lives: readonly Life[]): readonly Row[] {
   });
   const cause = running > 1 ? say("separateDatabases", { count: running }) : replacement && whyEmpty(replacement);
   const span = replacement ? spanOf(replacement, day) : day;
-  const notes = day.harm.data && cause ? [faultIn(span, cause)] : [];
+  const notes = day.harm.data && cause ? [faultIn(span, cause)] : evictions;
   return [{ title: "PostgreSQL", glyph: "disk", color: "violet", bars, notes }];
+}
+
+/** The time for which a drain left the shop without its database. */
+function evictionFaults(
+  { to, harm, drainedAt }: Day,
+  lives: readonly Life[],
+  replacement: Life | undefined,
+): readonly Note[] {
+  if (drainedAt === undefined || !(harm.orders || harm.visits)) return [];
+  const from = lives.flatMap(({ exit }) => exit?.at ?? []).find((at) => at >= drainedAt);
+  return from === undefined ? [] : [faultIn({ from, to: replacement?.from ?? to }, say("podEvicted"))];
 }
 
 const DATA_DIRECTORY = "/var/lib/postgresql/data";
