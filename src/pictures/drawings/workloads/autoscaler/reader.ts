@@ -2,12 +2,12 @@
 import { milliValue, objectAt, type World } from "@workbook/engine";
 import type { PictureRun, Reader } from "../../contract.ts";
 import { findObject, listObjects } from "../../reading/lookup.ts";
-import { amountOf } from "../../reading/measures.ts";
+import { amountOf, countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
 import { tryLines, whileSame } from "../../sketch/commands.ts";
 import type { Sketch } from "../../sketch/model.ts";
 import { beginsWithName, isReady, lastingPodsOf, manifestsIn } from "../../sketch/pods.ts";
-import { continued, goodOf, type Reading, sketchReader } from "../../sketch/reading.ts";
+import { continued, type Reading, sketchReader } from "../../sketch/reading.ts";
 import { peakOf, seriesOf } from "../../sketch/series.ts";
 import { historyChart } from "./history.ts";
 import { loopDiagram } from "./layout.ts";
@@ -27,14 +27,13 @@ function read(given: PictureRun, options: Options): Reading {
   const drawn = history && historyChart(history, options);
   const loop = untilChanged(run, options, (current) => loopOf(current, options));
   const diagram = loopDiagram(loop, options, hasFailed ? drawn?.suspect : undefined);
-  const judged = diagram.parts.filter(({ tone }) => tone !== undefined);
   return {
     diagram,
     charts: drawn && [drawn.chart],
     measures: [
       ...(queue && history ? [amountOf("queue", peakOf(history.input))] : []),
       amountOf("replicas", lastingPodsOf(run.world, app).length),
-      goodOf("requirements", judged),
+      countWhere("requirements", diagram.parts, ({ tone }) => tone !== "bad" && tone !== "wait"),
     ],
   };
 }
