@@ -56,7 +56,7 @@ export function layOut(state: Placement, frame: Frame<Placement>): NodesLayout {
   const strips = stripsOf(frame);
   const queued = last.pods.filter(({ node }) => node === undefined);
   const hasQueue = queued.length > 0;
-  const nameWidths = queued.map(({ app }) => Math.min(TRAY_WIDTH_MIN, widthOf(app)));
+  const nameWidths = queued.map(({ app }) => Math.min(TRAY_WIDTH_MIN, widthOf(app) + LABEL_GAP));
   const queueWidth = Math.max(
     QUEUE.width,
     ...nameWidths,
