@@ -155,8 +155,8 @@ reconfigure:
 
     现在没有差异了。升级还会用 ConfigMap `kubelet-config` 覆盖每个节点的 `/var/lib/kubelet/config.yaml`。要修改 kubelet 的配置，先编辑这个 ConfigMap，再到每个节点上执行 `kubeadm upgrade node phase kubelet-config` 并重启 kubelet。
 upgrade:
-  source: q8rppp
-  linted: zzqqiz
+  source: qjvf4j
+  linted: q9uwe7
   text: |-
     ## 升级
 
@@ -164,7 +164,7 @@ upgrade:
 
     kubelet 最多可以比 API 服务器旧三个次版本，但绝不能比它新。因此要先升级控制平面，节点可以按你的节奏陆续跟上。控制平面本身不能跳过次版本：从 1.34 到 1.36 要升级两次。
 
-    动手之前，先[做好备份](./disaster-recovery.mdx#back-up)，检查清单中有没有[已移除的 API](#removed-apis)，并确认 `kubeadm upgrade diff` 在每个控制平面节点上都没有显示差异。然后在每个节点上把 apt 指向下一个版本的软件源，只升级 kubeadm：
+    动手之前，先[做好备份](./disaster-recovery.mdx#back-up)，检查清单中有没有[已移除的 API](./install.mdx#removed-apis)，并确认 `kubeadm upgrade diff` 在每个控制平面节点上都没有显示差异。然后在每个节点上把 apt 指向下一个版本的软件源，只升级 kubeadm：
 
     [[1]]
 
