@@ -106,8 +106,8 @@ why-the-source-address-has-to-change:
 
     为什么不只在网关上转换一次？因为网关只认识云平台自己那些机器的地址，看不到这个集群的 Pod 网络（003-123）。它没有与 Pod 对应的公网地址，所以发往互联网的数据包如果仍以 Pod 的地址为源地址，就会被它丢弃（003-128）。
 the-nodes-translation:
-  source: npxoxi
-  linted: 05trag
+  source: 7fk1g6
+  linted: sy01cn
   text: |-
     ## 节点上的地址转换
 
@@ -123,7 +123,9 @@ the-nodes-translation:
 
     第一个 `src` 是 Pod，第二个 `dst` 却是节点，也就是说，内核预期回包会发到节点的地址。网关先把公网地址还原为节点的地址，节点再把它还原为 Pod 的地址（003-131）。
 
-    **有状态防火墙**（stateful firewall）也是靠连接跟踪来区分回包和新连接的。它可以拦截所有从外部发起的连接，而对于从内部发起的连接，回包照样放行。
+    **有状态防火墙**（stateful firewall）也是靠连接跟踪，才能既拦截所有从外部发起的连接，又放行服务商的回包。
+
+    设置了 `hostNetwork: true` 的 Pod 本来就用节点的地址发包，所以不经过节点上的转换（002-08）。
 
     :::source
 
@@ -131,8 +133,8 @@ the-nodes-translation:
 
     :::
 which-address-does-the-server-see:
-  source: yuvjqr
-  linted: b4g1fp
+  source: vh8dwa
+  linted: 1w1698
   text: |-
     ## 服务器看到的是哪个地址？
 
@@ -147,8 +149,6 @@ which-address-does-the-server-see:
     现在可以回答支付服务商的问题了：凡是有公网地址的节点，都要把公网地址加入对方的**白名单**（allow list）；对于其余节点，再加上 NAT 网关的地址。相比之下，NAT 网关更省事，因为新增或替换节点时，它的地址不会变。
 
     无论哪种方式，服务商放行的都是这些节点上的所有 Pod。要缩小范围，可以用[出站 NetworkPolicy](./isolation.mdx) 限制其他 Pod，或者选用能给指定 Pod 分配专用地址的网络插件，这种功能称为 egress IP 或出口网关。
-
-    设置了 `hostNetwork: true` 的 Pod 本来就用节点的地址发包，所以不经过节点上的转换（002-08）。
 
     :::info[模拟说明]
 
@@ -212,90 +212,23 @@ which-address-does-the-server-see/figure1.boxes.one.note:
   linted: rh8s0g
   text: 看到一个地址
 choose-what-is-masqueraded:
-  source: xa6kc5
-  linted: rtael1
+  source: tco2rk
+  linted: kj372k
   text: |-
     ## 选择对哪些流量做地址伪装
 
     默认的豁免规则有一个前提：每个私有网络都有返回 Pod 的路由。实际上往往只有一部分网络如此。例如，另一个 VPC 中的数据库可能接受节点的地址，却对 Pod 一无所知。使用 ip-masq-agent 时，把要豁免的网段列在其 ConfigMap 的 `nonMasqueradeCIDRs` 下，它就会为每个网段写一条 `RETURN` 规则。这里没有运行这个程序，所以你可以直接修改这条链。
 
-    第二台服务器 `192.168.200.7` 通过专线连接，专线的路由器有通往 Pod 的路由，所以这台服务器看到的是 Pod 的地址。在豁免规则之前插入一条规则，再访问一次：
+    第二台服务器 `192.168.200.7` 通过专线连接，专线的路由器有通往 Pod 的路由，所以这台服务器看到的是 Pod 的地址。在豁免规则之前插入一条规则，前后各访问一次：
 
     [[1]]
 
-    结果由最先匹配的规则决定，所以范围小的规则要放在范围大的前面，不带条件的 `MASQUERADE` 放在最后。
-rule-2-no-translation-between-pods:
-  source: qsozw0
-  linted: cie54w
-  text: |-
-    ### Pod 网络要保持豁免
+    结果由最先匹配的规则决定，所以范围小的规则要放在范围大的前面，不带条件的 `MASQUERADE` 放在最后。Pod 网段必须保持豁免，否则集群内的服务端看到的就是节点地址，而不是客户端的地址。
 
-    规则的范围太大，就会连 Pod 之间的流量也做地址伪装，这违反了[网络模型](./pod-to-pod-same-node.mdx#the-three-rules)的规则 2。请求照样成功，所以不会有任何警告。因此改完之后，要从另一个节点上的 Pod 访问某个 Pod，再到服务端的日志里看客户端的地址。用这个方法检验三个网络：
-
-    [[1]]
-rule-2-no-translation-between-pods/explorable1.title:
-  source: szkfmp
-  linted: zy92da
-  text: 哪个网络是正确的？
-rule-2-no-translation-between-pods/explorable1.caption:
-  source: j887bc
-  linted: 28m203
-  text: 找出能让 `web` 看到 `far` 地址的网络。
-rule-2-no-translation-between-pods/explorable1.alt:
-  source: njzs1q
-  linted: 5xh632
-  text: 请求从另一个节点上的 Pod 或者从本节点发往 Pod web。它可能原样到达，可能到达时换了源地址，也可能丢失。
-rule-2-no-translation-between-pods/explorable1.controls.network.label:
-  source: 3iorsl
-  linted: 9rix78
-  text: 网络
-rule-2-no-translation-between-pods/explorable1.controls.from.label:
-  source: nu0gqt
-  linted: 9dr81b
-  text: 从哪里访问 web
-rule-2-no-translation-between-pods/explorable1.controls.from.options.0.label:
-  source: 225pmn
-  linted: 69jcln
-  text: Pod far
-rule-2-no-translation-between-pods/explorable1.controls.from.options.1.label:
-  source: zz5nz0
-  linted: ic4xcb
-  text: 所在节点
-rule-2-no-translation-between-pods/explorable1.pictures.0.map.2.label:
-  source: uvn5tg
-  linted: r0ygyf
-  text: 路由器
-rule-2-no-translation-between-pods/explorable1.pictures.0.tables.0.label:
-  source: labfx5
-  linted: mj9dzn
-  text: 到 web 的路由
-rule-2-no-translation-between-pods/explorable1.pictures.0.tables.0.note:
-  source: nk2pwm
-  linted: 02qzd7
-  text: 缺失
-rule-2-no-translation-between-pods/explorable1.pictures.0.tables.1.label:
-  source: 4f5zhh
-  linted: 7n3hn1
-  text: 应为 far，实为
-rule-2-no-translation-between-pods/explorable1.results.0.text:
-  source: 2jud5o
-  linted: k90jth
-  text: '**请求丢失了**。`worker-2` 没有通往 `worker-1` 上各 Pod 的路由，违反了规则 2。'
-rule-2-no-translation-between-pods/explorable1.results.1.text:
-  source: f89nw3
-  linted: sl80w7
-  text: '**节点能访问自己的 Pod**，符合规则 3。三个网络都能通过这项测试，所以靠探针区分不了它们。'
-rule-2-no-translation-between-pods/explorable1.results.2.text:
-  source: amqn8u
-  linted: frms7o
-  text: '**服务端看到的是客户端自己的地址** <<seen>>。这个网络符合模型。'
-rule-2-no-translation-between-pods/explorable1.results.3.text:
-  source: b3f1jo
-  linted: vkjxld
-  text: '**有响应，但服务端看到的是 <<seen>>**，也就是客户端所在的节点。规则 2 禁止这种转换。'
+    [[2]]
 nat-and-ports:
-  source: 9qv9qv
-  linted: nc4mn5
+  source: fsahnc
+  linted: rhvhgb
   text: |-
     ## 端口用完时
 
@@ -307,7 +240,7 @@ nat-and-ports:
 
     [[2]]
 
-    这就是 **SNAT 端口耗尽**。分不到端口的包会被节点丢弃，并计入 `insert_failed`。所以负载一高，访问支付服务商就超时，访问其他服务器却正常。较新的内核可以提前回收已关闭连接的端口，但可靠的办法还是复用连接。
+    这就是 **SNAT 端口耗尽**。分不到端口的包会被节点丢弃，并计入 `insert_failed`。所以负载一高，访问支付服务商就超时，访问其他服务器却正常。解决办法是复用连接。（与本模拟不同，Linux 6.18 等较新的内核会回收已关闭连接的端口。要在这类内核上看到超时，需要让前三条连接保持打开。）
 nat-and-ports/figure1.caption:
   source: 6tmecf
   linted: jdlrqa
@@ -364,15 +297,6 @@ nat-and-ports/figure1.rows.2.fields.2.note:
   source: z06kuo
   linted: 1ywbxo
   text: 目的地址
-more-practice:
-  source: q6hoi1
-  linted: ug1vby
-  text: |-
-    ## 更多练习
-
-    排查这个实验的四个故障节点，还会用到[路由和插件配置](./cni.mdx)的知识。
-
-    [[1]]
 troubleshooting:
   source: x2cvei
   linted: hmcwpo

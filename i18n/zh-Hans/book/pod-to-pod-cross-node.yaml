@@ -129,8 +129,8 @@ method-1-routes/View1.alt:
   linted: ew23vz
   text: ping 从 Pod left 出发，经过 worker-1 的 cni0 和 eth0，再经过 worker-2 的 eth0 和 cni0，到达 Pod right。
 when-routing-fails:
-  source: 4jc5vu
-  linted: wna9fp
+  source: 3ul6bc
+  linted: z3sdsf
   text: |-
     ### 路由不通的情况
 
@@ -142,7 +142,69 @@ when-routing-fails:
 
     在客户端看来，缺少路由和未开启转发都表现为超时。`ip route get ADDRESS` 可以显示节点会选用哪条路由。
 
+    有响应也不代表网络没问题，因为节点可能把客户端的地址换成了自己的。要检验[网络模型](./pod-to-pod-same-node.mdx#the-three-rules)，可以从另一个节点上的 Pod 发起访问，再到服务端日志里查看客户端地址。下面在另外三个集群上试一试，其中 `far` 是客户端，`web` 是服务端：
+
     [[2]]
+when-routing-fails/explorable1.title:
+  source: szkfmp
+  linted: zy92da
+  text: 哪个网络是正确的？
+when-routing-fails/explorable1.caption:
+  source: j887bc
+  linted: 28m203
+  text: 找出能让 `web` 看到 `far` 地址的网络。
+when-routing-fails/explorable1.alt:
+  source: njzs1q
+  linted: 5xh632
+  text: 请求从另一个节点上的 Pod 或者从本节点发往 Pod web。它可能原样到达，可能到达时换了源地址，也可能丢失。
+when-routing-fails/explorable1.controls.network.label:
+  source: 3iorsl
+  linted: 9rix78
+  text: 网络
+when-routing-fails/explorable1.controls.from.label:
+  source: nu0gqt
+  linted: 9dr81b
+  text: 从哪里访问 web
+when-routing-fails/explorable1.controls.from.options.0.label:
+  source: 225pmn
+  linted: 69jcln
+  text: Pod far
+when-routing-fails/explorable1.controls.from.options.1.label:
+  source: zz5nz0
+  linted: ic4xcb
+  text: 所在节点
+when-routing-fails/explorable1.pictures.0.map.2.label:
+  source: uvn5tg
+  linted: r0ygyf
+  text: 路由器
+when-routing-fails/explorable1.pictures.0.tables.0.label:
+  source: labfx5
+  linted: mj9dzn
+  text: 到 web 的路由
+when-routing-fails/explorable1.pictures.0.tables.0.note:
+  source: nk2pwm
+  linted: 02qzd7
+  text: 缺失
+when-routing-fails/explorable1.pictures.0.tables.1.label:
+  source: 4f5zhh
+  linted: 7n3hn1
+  text: 应为 far，实为
+when-routing-fails/explorable1.results.0.text:
+  source: 3dspx9
+  linted: w43jp8
+  text: '**请求丢失了**。`worker-2` 没有通往 `worker-1` 上各 Pod 的路由。'
+when-routing-fails/explorable1.results.1.text:
+  source: xh33qn
+  linted: e2g45r
+  text: '**节点能访问自己的 Pod**。三个网络都能通过这项测试，所以靠探针区分不了它们。'
+when-routing-fails/explorable1.results.2.text:
+  source: amqn8u
+  linted: frms7o
+  text: '**服务端看到的是客户端自己的地址** <<seen>>。这个网络符合模型。'
+when-routing-fails/explorable1.results.3.text:
+  source: risqi6
+  linted: eve9x7
+  text: '**有响应，但服务端看到的是 <<seen>>**，也就是客户端所在的节点。网络模型禁止这种转换。'
 method-2-an-overlay-network:
   source: 1osudz
   linted: 1rue6w
@@ -326,8 +388,8 @@ more-practice:
 
     [[1]]
 troubleshooting:
-  source: m3dtj1
-  linted: gash9g
+  source: yvhix6
+  linted: t6tkqh
   text: |-
     ## 故障排查
 
@@ -336,7 +398,7 @@ troubleshooting:
     | 某两个节点上的 Pod 互相连不上 | 其中一个节点缺少路由 | 在两个节点上执行 `ip route` |
     | 某个节点上的 Pod 访问不了其他任何节点 | IP 转发没有开启 | `sysctl net.ipv4.ip_forward` |
     | 使用覆盖网络时，只有同节点的流量能通 | 防火墙拦截了隧道的 UDP 端口 | 在两端执行 `tcpdump -ni eth0` |
-    | 使用 `host-gw` 时，某个子网的节点与其他节点不通 | 节点之间隔着路由器 | 用 `kubectl logs` 查看 flanneld |
+    | 使用 `host-gw` 时，某个子网的节点与其他节点不通 | 节点之间隔着路由器 | 用 `kubectl logs` 查看 Flannel |
     | 小请求正常，大请求卡住 | Pod 的 MTU 超过了隧道的上限 | `ping -M do -s SIZE` |
 summary:
   source: x3y612
