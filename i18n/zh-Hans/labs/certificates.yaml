@@ -169,16 +169,16 @@ a-year-passes/simplified.1:
   linted: 9ht8do
   text: 模拟的 API 服务器和 etcd 会自动重新加载证书。在真实集群中，应按照 kubeadm 的建议把它们也重启一遍。
 join-a-node/task:
-  source: ohks4w
-  linted: 3zjpcz
+  source: 7tp8ut
+  linted: y0fnsz
   text: |-
     # 用引导令牌加入节点
 
     机器 `worker-2` 正等着加入集群。执行 `cat ticket.txt` 可以看到同事几个月前加入节点的做法，不过其中的建议并非都靠谱。
 
-    先**预测**节点加入的步骤，以及 kubelet 此后使用的凭据。
+    **把 `worker-2` 加入集群**，但不能把控制平面的任何私钥交给它。可以用 `ssh control-plane` 和 `ssh worker-2` 登录机器。完成标准：`kubectl get nodes` 显示该节点为 `Ready`。
 
-    然后**把 `worker-2` 加入集群**，但不能把控制平面的任何私钥交给它。可以用 `ssh control-plane` 和 `ssh worker-2` 登录机器。完成标准：`kubectl get nodes` 显示该节点为 `Ready`。
+    附加题会问节点加入的步骤，以及 kubelet 此后使用的凭据。
 join-a-node/steps.joined:
   source: dj7rzs
   linted: 7eduoy

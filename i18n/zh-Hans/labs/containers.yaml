@@ -1,14 +1,14 @@
 build-a-container/task:
-  source: 8hfnse
-  linted: tejt46
+  source: 6d1l9v
+  linted: h9n0gc
   text: |-
     # 手动隔离进程
 
     亲手搭起容器的隔离边界，再与 Pod `box` 对比。这个 Pod 的内存限制是 64 MiB。
 
-    **预测**每种情形下，命令还能看到节点的哪些资源。可以用 `ssh worker-1 unshare --net ip addr` 这样的命令验证某一格。
+    用 `ssh worker-1` 登录，在 `unshare` 下运行 `sh -c "ps -e; ip link"`，让输出里既没有节点的进程，也没有节点的网络接口。
 
-    然后用 `ssh worker-1` 登录，在 `unshare` 下运行 `sh -c "ps -e; ip link"`，让输出里既没有节点的进程，也没有节点的网络接口。
+    附加题会问：每种情形下，命令还能看到节点的哪些资源。可以用 `ssh worker-1 unshare --net ip addr` 这样的命令验证。
 build-a-container/steps.built:
   source: 4l4eaw
   linted: 0zw4fu
@@ -274,16 +274,16 @@ build-a-container/simplified.0:
   linted: f7gyp6
   text: 真实的运行时还会切换根目录（pivot_root）、创建 cgroup 并去掉 capability。这里不用做这些步骤。
 limits-bite/task:
-  source: 5gbkhi
-  linted: jjl0si
+  source: gks518
+  linted: 5pc1od
   text: |-
     # 用资源请求和资源限制分配 CPU
 
     `worker-1` 只有一个核，而 `pods.yaml` 中的两个 Pod 都想把它用满。`a` 申请 600m，`b` 申请 300m，都没有设置限制。
 
-    **预测**它们会怎样分这个核，以及容器超过内存限制时会怎样。
+    编辑文件，让两者都繁忙时，`a` 得到约 75%，`b` 得到约 25%。点击“**提交配置**”，用 `ssh worker-1 crictl stats` 测量。每次重新尝试之前，先执行 `kubectl delete pod a b`。
 
-    然后编辑文件，让两者都繁忙时，`a` 得到约 75%，`b` 得到约 25%。点击“**提交配置**”，用 `ssh worker-1 crictl stats` 测量。每次重新尝试之前，先执行 `kubectl delete pod a b`。
+    附加题会问：原来的两个 Pod 怎样分这个核，以及容器超过内存限制时会怎样。
 limits-bite/steps.three-quarters:
   source: 6lwntc
   linted: 9tjpqi

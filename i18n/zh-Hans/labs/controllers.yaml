@@ -942,8 +942,8 @@ quarantine-a-pod/hints.2:
   linted: 245akv
   text: 两个选择器都要求 `app=shop`。用 `kubectl label pod POD KEY-` 可以删除标签。
 who-owns-this-field/task:
-  source: km1wo1
-  linted: k2mxqq
+  source: lkfr47
+  linted: fjklm9
   text: |-
     # 与其他工具共用一个 Deployment
 
@@ -954,11 +954,11 @@ who-owns-this-field/task:
     3. `release-bot` 把镜像改成了 2.0 版。
     4. `portal` 添加了注解 `owner`。
 
-    **预测**各个字段归谁所有，以及现在再提交原来的文件会产生几个冲突。
-
     你就是 `team`。修改 `web.yaml`，给 Pod 加上标签 `tier: front`。下面这条命令不仅现在要能成功，在自动伸缩器下一次调整之后也要能成功：
 
     `kubectl apply --server-side --field-manager=team -f web.yaml`
+
+    附加题会问：在你修改之前，各个字段归谁所有，以及原来的文件会产生几个冲突。
 who-owns-this-field/steps.applies-twice, labelled:
   source: 4cwlgb
   linted: syuthe

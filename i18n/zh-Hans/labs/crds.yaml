@@ -326,16 +326,18 @@ it-does-nothing/phrases.not-reported:
   linted: e7m4oo
   text: 状态中没有 `ready` 字段
 repair-the-yaml/task:
-  source: q5y9xm
-  linted: tr8pk1
+  source: 67novz
+  linted: qing3t
   text: |-
     # 修复有问题的 CRD
 
-    同事从一篇博客里粘贴了 `crd.yaml`，结果缩进全丢了，而且这份文件本来就不完整。**预测**恢复缩进之后还缺什么。
+    同事从一篇博客里粘贴了 `crd.yaml`，结果缩进全丢了，而且这份文件本来就不完整。
 
-    然后修复它，让 `kubectl get mcr` 能列出 `MyCustomResource` 类型的对象。这些对象的 `spec.size` 是整数：`good.yaml` 应该连同 size 一起存储，`bad.yaml` 则应该被拒绝。
+    修复它，让 `kubectl get mcr` 能列出 `MyCustomResource` 类型的对象。这些对象的 `spec.size` 是整数：`good.yaml` 应该连同 size 一起存储，`bad.yaml` 则应该被拒绝。
 
     `kubectl apply -f crd.yaml` 可以反复执行，顺着报错一步步改就行。
+
+    附加题会问：除了缩进，这份文件还缺什么。
 repair-the-yaml/steps.established, short-name, keeps, refuses:
   source: 30l4v8
   linted: 8otp7c

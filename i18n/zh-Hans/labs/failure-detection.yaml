@@ -622,16 +622,16 @@ node-dies/hints.2:
   linted: pajynb
   text: '在 Pod 模板的 spec 中添加：`tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 90 }]`'
 which-command/task:
-  source: vxj5h4
-  linted: gnlsbx
+  source: yp3jhe
+  linted: kziy8d
   text: |-
     # 诊断拒绝写入的集群
 
     节点都已就绪，应用也在运行，但任何变更都会失败，连 `kubectl create configmap try` 都被拒绝。
 
-    `note.txt` 里保存着一篇旧的 wiki 页面，其中推荐了三条诊断命令。先**预测**下面哪些命令真的存在。
+    找到一条能显示原因的命令，并**修复集群**，让它重新接受写入。`etcdctl` 已经配置好了。
 
-    然后找到一条能显示原因的命令，并**修复集群**，让它重新接受写入。`etcdctl` 已经配置好了。
+    附加题会问故障的原因，以及哪些诊断命令真的存在。其中三条命令出自一篇旧的 wiki 页面，保存在 `note.txt` 里。
 which-command/steps.found:
   source: 64xokf
   linted: j79ahn

@@ -1655,14 +1655,16 @@ score-table/simplified.0:
   linted: k1kg6k
   text: 模拟器也会为拓扑分布和资源均衡打分。它们在这里不影响哪个节点胜出，所以任务中没有提及。
 stuck-pending/task:
-  source: 50cesh
-  linted: k017qt
+  source: myc4bt
+  linted: 63pooh
   text: |-
     # 诊断六个 Pending 的 Pod
 
-    `pods.yaml` 中的六个 Pod 一直处于 `Pending` 状态，原因各不相同。点击“提交配置”，再用 `kubectl describe` 排查。为每个 Pod 选出原因，并回答关于重试的问题。
+    `pods.yaml` 中的六个 Pod 一直处于 `Pending` 状态，原因各不相同。点击“提交配置”，再用 `kubectl describe` 排查。
 
     然后修正文件，让六个 Pod 都能运行各自的程序，同时仍满足各自上方注释中的要求。可以用 `kubectl replace --force -f pods.yaml` 试验你的修改。
+
+    附加题会问：每个 Pod 为什么等待，以及调度器何时重试。
 stuck-pending/steps.big:
   source: earxu3
   linted: b2sjno
