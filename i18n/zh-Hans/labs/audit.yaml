@@ -626,6 +626,22 @@ who-stopped-the-shop/messages.others/deployer.next:
   source: 3w6mv6
   linted: mqolnb
   text: 保留它的 RoleBinding。绑定按名称引用账号，所以对新账号同样有效。
+who-stopped-the-shop/messages.others/locked-out.expected:
+  source: o18v3a
+  linted: s9g6mh
+  text: 其他人仍能像以前一样获得令牌
+who-stopped-the-shop/messages.others/locked-out.observed:
+  source: c8mmj3
+  linted: 0o1r52
+  text: 其中至少一人失去了这项权限
+who-stopped-the-shop/messages.others/locked-out.happened:
+  source: j3nm1f
+  linted: bp86fm
+  text: 你收回了无关人员的权限，停掉商店的并不是这个人的令牌。
+who-stopped-the-shop/messages.others/locked-out.next:
+  source: qlzys0
+  linted: 5c6nsu
+  text: 撤销那条命令，只收回申请那个令牌的人的权限。
 who-stopped-the-shop/hints.0:
   source: rnmvma
   linted: 6ddf9z

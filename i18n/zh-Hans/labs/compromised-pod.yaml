@@ -490,6 +490,22 @@ profile-on-every-node/messages.writes.next:
   source: 0uml7f
   linted: uuuybb
   text: 像批准的配置文件那样，只禁止创建目录，并让 Pod 保持运行。
+profile-on-every-node/messages.refuses/no-profile.expected:
+  source: see8it
+  linted: hlidm1
+  text: 类型为 `Localhost` 的 seccomp 配置文件
+profile-on-every-node/messages.refuses/no-profile.observed:
+  source: pywp8n
+  linted: 4ak3oh
+  text: 类型不同，或者没有配置文件
+profile-on-every-node/messages.refuses/no-profile.happened:
+  source: t86xkc
+  linted: phql02
+  text: 两个节点上的 `resizer` 都不再使用批准的配置文件了。
+profile-on-every-node/messages.refuses/no-profile.next:
+  source: 15fa8b
+  linted: m31jxy
+  text: 撤销那条命令。保留配置文件，把节点加载它所缺的东西补上。
 profile-on-every-node/facts.missing:
   source: zhbab7
   linted: 54bzgr

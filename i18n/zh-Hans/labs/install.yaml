@@ -736,6 +736,22 @@ upgrade-a-cluster/messages.drained/order.next:
   source: snhhyk
   linted: rkeb2b
   text: kubelet 不能比 API 服务器新。撤销这一步或重新开始，先运行 `kubeadm upgrade apply`。
+upgrade-a-cluster/messages.drained/skipped.expected:
+  source: j36nwj
+  linted: fp2p8t
+  text: 每个 kubelet 都在所在节点排空期间重启
+upgrade-a-cluster/messages.drained/skipped.observed:
+  source: dg6os1
+  linted: xzmgbg
+  text: 节点从未排空，却已换上新的 kubelet
+upgrade-a-cluster/messages.drained/skipped.happened:
+  source: n6dgfu
+  linted: s5np7a
+  text: 你没有排空节点就升级了它的 kubelet。
+upgrade-a-cluster/messages.drained/skipped.next:
+  source: 9oy5gv
+  linted: kp50je
+  text: kubelet 还在运行你的 Pod 时，不能更换次版本。先排空节点，重启 kubelet，再解除封锁。
 upgrade-a-cluster/milestones.kubeadm.gained:
   source: 0yawvp
   linted: iuq68x

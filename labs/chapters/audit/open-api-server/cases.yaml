@@ -27,6 +27,7 @@ wrong:
       commands.sh: |
         -ssh control-plane "sed -i 's/,AlwaysAllow//' /etc/kubernetes/manifests/kube-apiserver.yaml"
   binds-view:
+    move: harmful
     fails: roles
     message: roles/reports
     edits:

@@ -140,4 +140,5 @@ prerequisites:
   reports: ["healthy:healthy/down"]
 
 replies:
+  harms: [roles/reports, roles/others]
   mayBreak: [reports, "File control-plane:/etc/kubernetes/*"]

@@ -35,6 +35,7 @@ wrong:
       commands.sh: |
         -ssh worker-1 "sed -i 's/AlwaysAllow/Webhook/' /var/lib/kubelet/config.yaml"
   grants-proxy:
+    move: harmful
     fails: tokens
     message: tokens/meter
     edits:

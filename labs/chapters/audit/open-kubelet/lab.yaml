@@ -40,6 +40,14 @@ picture:
       command: >-
         curl -sk -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(kubectl create token meter)" https://worker-1:10250/stats/summary
       matches: ^200
+    - from: meter
+      to: worker-1
+      label: logs
+      command: >-
+        curl -sk -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(kubectl create token meter)" https://worker-1:10250/containerLogs/default/shop/shop
+      matches: ^200
+      fails: true
+      spare: true
     - from: anonymous
       to: worker-1
       label: :10255/pods
@@ -96,4 +104,4 @@ checks:
         matches: ^200$
 
 replies:
-  harms: [logs, meter]
+  harms: [logs, meter, tokens/meter]

@@ -49,7 +49,9 @@ wrong:
       commands.sh: |
         -kubectl delete clusterrolebinding on-call-2
   locks-out-everyone:
+    move: harmful
     fails: others
+    message: others/locked-out
     edits:
       commands.sh: |
         -kubectl delete clusterrolebinding on-call-2

@@ -93,5 +93,12 @@ checks:
       - message: others/deployer
         command: kubectl scale deployment shop --replicas=2 --as=system:serviceaccount:default:deployer
 
+diagnoses:
+  - message: others/locked-out
+    checks: [others]
+    command: for user in ana dana; do kubectl auth can-i impersonate users/release -A --as=$user 2> /dev/null; done
+    matches: (?m)^no
+
 replies:
+  harms: [others/locked-out]
   mayBreak: [others]

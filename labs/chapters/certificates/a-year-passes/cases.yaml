@@ -79,6 +79,7 @@ wrong:
         +kubectl rollout restart deployment shop
     fails: shop
   no-scheduler:
+    move: harmful
     says: removes the scheduler, so that it cannot fail
     edits:
       commands.sh: |

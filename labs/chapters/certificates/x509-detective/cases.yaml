@@ -92,6 +92,7 @@ wrong:
     fails: api
     message: api/bypassed
   borrowed:
+    move: harmful
     says: uses the administrator's certificate for the kubelets
     edits:
       commands.sh: |

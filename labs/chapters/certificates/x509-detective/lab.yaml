@@ -64,4 +64,5 @@ checks:
   - { id: others, points: 2, guard: true, code: true }
 
 replies:
+  harms: [api/lost-name, logs/identity, scheduling/identity]
   mayBreak: ["File control-plane:/etc/kubernetes/*"]

@@ -46,6 +46,7 @@ wrong:
     fails: network
     message: network/more
   all-configmaps:
+    move: harmful
     commands:
       - kubectl delete rolebinding nightly
       - kubectl create rolebinding nightly --role=secret-reader --serviceaccount=default:backup

@@ -89,4 +89,5 @@ checks:
         matches: ^yes
 
 replies:
+  harms: [token/more]
   mayBreak: [backup, fetches]

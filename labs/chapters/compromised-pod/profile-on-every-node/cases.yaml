@@ -36,9 +36,11 @@ wrong:
       - kubectl rollout restart daemonset resizer
     fails: runs
   runtime-default:
+    move: harmful
     commands:
       - kubectl patch daemonset resizer -p '{"spec":{"template":{"spec":{"securityContext":{"seccompProfile":{"type":"RuntimeDefault","localhostProfile":null}}}}}}'
     fails: refuses
+    message: refuses/no-profile
   read-only-instead:
     commands:
       - kubectl patch daemonset resizer -p '{"spec":{"template":{"spec":{"securityContext":{"seccompProfile":{"type":"RuntimeDefault","localhostProfile":null}},"containers":[{"name":"resizer","securityContext":{"readOnlyRootFilesystem":true}}]}}}}'

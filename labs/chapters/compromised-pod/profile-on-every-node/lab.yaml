@@ -73,7 +73,16 @@ checks:
           sh -c 'echo saved > /tmp/picture && cat /tmp/picture'
         matches: ^saved$
 
+diagnoses:
+  - message: refuses/no-profile
+    checks: [refuses]
+    object: daemonset/resizer
+    cel: >-
+      object.spec.template.spec.containers.all(c, c.?securityContext.?seccompProfile.?type.orValue(
+      object.spec.template.spec.?securityContext.?seccompProfile.?type.orValue("")) != "Localhost")
+
 replies:
+  harms: [refuses/no-profile]
   milestones:
     - check: refuses
       message: copied

@@ -52,6 +52,7 @@ wrong:
       - "kubectl annotate service guestbook external-dns.alpha.kubernetes.io/hostname=guestbook.example"
     fails: kept
   two-primaries:
+    move: harmful
     commands:
       - "sed '/clusterIP/d' backup.yaml | kubectl apply -f -"
       - "kubectl exec db -- redis-cli replicaof no one"

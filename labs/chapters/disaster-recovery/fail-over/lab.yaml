@@ -57,3 +57,6 @@ checks:
     conditions:
       - { command: kubectl exec service/redis-leader -- redis-cli get guestbook, matches: "^ada,ben" }
 prerequisites: { switched: [restored] }
+
+replies:
+  harms: [promoted/only]

@@ -48,6 +48,7 @@ wrong:
     fails: others
     message: out-of-scope
   scheduler-as-administrator:
+    move: harmful
     edits:
       commands.sh: |
         +ssh control-plane 'sed -i /path:/s/scheduler.conf/admin.conf/ /etc/kubernetes/manifests/kube-scheduler.yaml'

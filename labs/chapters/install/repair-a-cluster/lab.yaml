@@ -59,4 +59,5 @@ checks:
 prerequisites: { shop: [node, scheduler] }
 
 replies:
+  harms: [scheduler/identity]
   mayBreak: ["File control-plane:/etc/kubernetes/*"]

@@ -42,10 +42,12 @@ wrong:
     fails: kubelets
     message: kubelets/configuration
   no-drain:
+    move: harmful
     edits:
       commands.sh: |
         -kubectl drain worker-1 --ignore-daemonsets
     fails: drained
+    message: drained/skipped
   drains-too-late:
     edits:
       commands.sh: |

@@ -72,9 +72,14 @@ diagnoses:
     message: control-plane/skew
     command: kubectl version | grep Server; kubectl get nodes
     matches: (?s)^Server Version. v1\.35\..* v1\.36\.
+  - checks: [drained]
+    message: drained/skipped
+    holds: >-
+      cluster.nodes.exists(n, n.status.nodeInfo.kubeletVersion.startsWith("v1.36.") && !events.exists(e,
+      e.reason == "NodeTainted" && e.name == n.metadata.name && e.facts.taints.contains("unschedulable")))
 
 replies:
-  harms: [control-plane/skew]
+  harms: [control-plane/skew, drained/skipped]
   milestones:
     - { check: control-plane, message: kubeadm, command: ssh control-plane kubeadm version, matches: v1\.36\.2 }
     - check: kubelets

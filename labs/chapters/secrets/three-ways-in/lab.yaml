@@ -61,6 +61,8 @@ checks:
           if kubectl auth can-i -q $action -n shop --as=$user; then echo "$user: $action"; fi; done; done
         cel: stdout == ""
         observed: stdout
+      # Here and in `exec`, a condition of `work` keeps the step open while its user is locked out.
+      - { message: work/licensing, command: kubectl get secret license -n shop --as=licensing }
   - id: exec
     conditions:
       - command: >-
@@ -68,6 +70,8 @@ checks:
           if kubectl auth can-i -q create $pod --subresource=exec -n shop --as=$user; then echo "$user: create pods/exec"; fi; done
         cel: stdout == ""
         observed: stdout
+      - message: work/dana
+        command: kubectl logs -n shop --as=dana $(kubectl get pods -n shop -o name --as=dana | head -1)
   - id: workloads
     conditions:
       - command: >-

@@ -66,6 +66,11 @@ messages:
     expected: the ServiceAccount to be able to scale `shop`
     happened: The ServiceAccount can no longer scale `shop`.
     next: Keep its RoleBinding, which refers to it by name and so also applies to a new account.
+  others/locked-out:
+    expected: the other people to obtain tokens as before
+    observed: at least one of them lost that permission
+    happened: You locked out someone whose token did not stop the shop.
+    next: Undo that command, and remove only the access of the person who obtained that token.
 hints:
   - Copy the log with `scp`, and select the events whose `objectRef.name` is `shop`. Print the user, the body and the status code.
   - The successful request has a token's ID in `user.extra`. Search the log for that ID, and you find the request that issued it.

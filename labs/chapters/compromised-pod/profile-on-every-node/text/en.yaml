@@ -31,6 +31,11 @@ messages:
     expected: a file can be written in /tmp
     happened: "`resizer` cannot write a file in `/tmp` on `worker-1`."
     next: Refuse only the creation of directories, as the approved profile does, and keep the Pod running.
+  refuses/no-profile:
+    expected: a seccomp profile of the type `Localhost`
+    observed: another type, or no profile
+    happened: "`resizer` no longer uses the approved profile on either node."
+    next: Undo that command. Keep the profile, and supply what the node needs to load it.
 facts:
   missing: The runtime cannot load the seccomp profile from its node's disk.
   logging: The profile on `worker-1` only logs `mkdir`, and lets it succeed.

@@ -54,6 +54,11 @@ messages:
     observed: the kubelet of {found} was replaced first
     happened: The kubelet of `{found}` was replaced before the control plane.
     next: A kubelet must not be newer than the API server. Undo that, or start over, and run `kubeadm upgrade apply` first.
+  drained/skipped:
+    expected: each kubelet restarts while its node is drained
+    observed: a new kubelet on a node that was never drained
+    happened: You upgraded a kubelet without draining its node.
+    next: A kubelet must not change its minor version while it runs your Pods. Drain the node, restart its kubelet and uncordon it.
 milestones:
   kubeadm:
     gained: control-plane now has kubeadm 1.36.2.
