@@ -116,6 +116,22 @@ asleep-on-the-job/messages.no-shop.next:
   source: j329p3
   linted: 9t8rbz
   text: 重新开始，不要改动 Deployment 和 Service。
+asleep-on-the-job/messages.deleted.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+asleep-on-the-job/messages.deleted.observed:
+  source: uvx6ku
+  linted: gx7v7s
+  text: 期望的 Pod 数为零
+asleep-on-the-job/messages.deleted.happened:
+  source: t2b17m
+  linted: ewfepe
+  text: 已经没有 Deployment 要求运行商店的 Pod 了。
+asleep-on-the-job/messages.deleted.next:
+  source: nxw26w
+  linted: iy1kzz
+  text: 问题不在 Deployment。把它恢复，或者重新开始。
 asleep-on-the-job/hints.0:
   source: 23chrg
   linted: kkqunq

@@ -316,6 +316,22 @@ move-the-settings/messages.password/copy.next:
   source: xpkhlq
   linted: gzg7re
   text: 删掉每一处密码，改为引用 Secret。
+move-the-settings/messages.password/missing.expected:
+  source: ceknqi
+  linted: u3s83z
+  text: 容器中有 `DB_PASSWORD`
+move-the-settings/messages.password/missing.observed:
+  source: ax804s
+  linted: 4vb6vg
+  text: 没有设置这个变量
+move-the-settings/messages.password/missing.happened:
+  source: k2n5nb
+  linted: ozdd63
+  text: '`shop` 没有 `DB_PASSWORD` 了，而连接数据库要用到它。'
+move-the-settings/messages.password/missing.next:
+  source: 6te5ce
+  linted: 0934cd
+  text: 保留这个变量，改从 Secret `shop-db` 取值。
 move-the-settings/phrases.has-password:
   source: 4xkh4h
   linted: u9w7s6

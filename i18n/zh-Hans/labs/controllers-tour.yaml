@@ -796,8 +796,8 @@ rollout-arithmetic/hints.2:
   linted: xq1f2z
   text: '设置 `maxSurge: 1` 和 `maxUnavailable: 25%`。只有镜像和内存请求值属于 Pod 模板。'
 terminating-forever/task:
-  source: 21juzz
-  linted: zy9f5q
+  source: bglibd
+  linted: 9xbxoi
   text: |-
     # 修复卡在 Terminating 的命名空间
 
@@ -805,7 +805,7 @@ terminating-forever/task:
 
     网店通过一个自定义资源租用了存储，即名为 `photos` 的 `Bucket`。每笔租用都对应命名空间 `provider` 中的一个 ConfigMap。Bucket 的控制器上周已经关掉了，不过你可以用 `timeout 15 node bucket-operator.ts` 运行它。
 
-    先回答两个问题，再妥善地完成删除：命名空间及其中的对象都不复存在，服务商也不再为 `photos` 计费。
+    先查出命名空间卡在哪里，再妥善地完成删除：命名空间及其中的对象都不复存在，服务商也不再为 `photos` 计费。最后回答两个问题。
 terminating-forever/steps.holds:
   source: 3juw4t
   linted: 57jryw
@@ -1013,14 +1013,12 @@ terminating-forever/simplified.0:
   linted: 1f81tb
   text: 这里用一个命名空间代表服务商，Operator 也由你手动启动。真实的 Operator 以 Deployment 的形式运行。
 wake-them/task:
-  source: yo63m5
-  linted: acece8
+  source: 23q5j9
+  linted: jgxunx
   text: |-
     # 触发内置控制器
 
-    `shop.yaml` 已经部署到一个没有对接云厂商的集群中。对于六项变更，**预测**哪个控制器最先响应，以及它最先写入什么。
-
-    然后在终端里唤醒四个控制器：
+    `shop.yaml` 已经部署到一个没有对接云厂商的集群中。在终端里唤醒四个控制器：
 
     - 让 **DaemonSet 控制器**创建一个 `agent` 的 Pod。
     - 让 **CronJob 控制器**创建一个 Job，时间表设为每分钟触发一次。
@@ -1028,6 +1026,8 @@ wake-them/task:
     - 让**命名空间控制器**处理一次删除。
 
     用 `kubectl get events` 可以看到它们的部分工作。
+
+    最后，对于六项变更，**预测**哪个控制器最先响应，以及它最先写入什么。
 wake-them/steps.daemon-set:
   source: blkwnv
   linted: 66c0fo

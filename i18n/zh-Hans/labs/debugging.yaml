@@ -90,6 +90,22 @@ everything-is-slow/messages.innocent.next:
   source: m6ywwb
   linted: ous7ld
   text: '`kubectl describe node` 会列出所有 Pod 的限制值。不加 `-c` 时，`kubectl set resources` 会修改 Pod 里的每个容器。'
+everything-is-slow/messages.capped/removed.expected:
+  source: iw56nm
+  linted: gywo3b
+  text: 容器 `thumbnails` 保持运行
+everything-is-slow/messages.capped/removed.observed:
+  source: 1fv7tr
+  linted: 2q4n9z
+  text: 它被删除了
+everything-is-slow/messages.capped/removed.happened:
+  source: zzjlhm
+  linted: pt247q
+  text: 容器 `thumbnails` 没了，可它的团队还要用。
+everything-is-slow/messages.capped/removed.next:
+  source: srq4mh
+  linted: mkqetn
+  text: 撤销那条命令，改为给这个容器设置限制。
 everything-is-slow/hints.0:
   source: 9xuzss
   linted: fdjwyw
@@ -336,6 +352,22 @@ orders-go-missing/messages.same.next:
   source: y7l22d
   linted: yfgo0a
   text: 撤销这项改动，应用本身必须保持原样。
+orders-go-missing/messages.evidence/lost.expected:
+  source: nwl87u
+  linted: z32lws
+  text: crash.log 中有那条报错
+orders-go-missing/messages.evidence/lost.observed:
+  source: o1hn0j
+  linted: lguaic
+  text: 那份日志已经不存在了
+orders-go-missing/messages.evidence/lost.happened:
+  source: akbfwg
+  linted: ghx079
+  text: 错误还没存进 `crash.log`，日志就随旧 Pod 一起没了。
+orders-go-missing/messages.evidence/lost.next:
+  source: kyx6a7
+  linted: lrpeb2
+  text: 撤销替换 Pod 的那条命令，或者重新开始。先把日志保存下来。
 orders-go-missing/facts.address:
   source: 5g4pxn
   linted: 1g93wk
@@ -495,6 +527,22 @@ release-never-arrived/messages.intent/config-map.next:
   source: 4bsjtj
   linted: 4y1eq4
   text: 删掉这份密码，再用 `kubectl describe secret smtp` 查看有哪些键。
+release-never-arrived/messages.running/no-password.expected:
+  source: md393n
+  linted: f0j56b
+  text: '`SMTP_PASSWORD` 中是邮件服务器的密码'
+release-never-arrived/messages.running/no-password.observed:
+  source: ax804s
+  linted: 4vb6vg
+  text: 没有设置这个变量
+release-never-arrived/messages.running/no-password.happened:
+  source: vtmsww
+  linted: eubea0
+  text: Pod 看起来正常了，但没有 `SMTP_PASSWORD`，它们发不出邮件。
+release-never-arrived/messages.running/no-password.next:
+  source: ul7pzp
+  linted: 1ddkp2
+  text: 撤销这项修改，把变量引用的键和 Secret 里实际的键对比一下。
 release-never-arrived/facts.account:
   source: 6yo7kt
   linted: j51y9u

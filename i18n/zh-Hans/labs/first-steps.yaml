@@ -105,6 +105,22 @@ fix-two-pods/messages.database/password.next:
   source: z55qyl
   linted: 9u13w9
   text: 把日志中提到的密码变量设为这个值，并且不要使用 `trust` 认证方式。
+fix-two-pods/messages.database/open.expected:
+  source: ow6jvn
+  linted: k18c1c
+  text: 登录时需要密码
+fix-two-pods/messages.database/open.observed:
+  source: e0htq0
+  linted: a146hs
+  text: 错误的密码也能登录
+fix-two-pods/messages.database/open.happened:
+  source: r9ozhb
+  linted: p9kwli
+  text: PostgreSQL 启动了，但现在任何人不用密码就能登录。
+fix-two-pods/messages.database/open.next:
+  source: 1cvy7f
+  linted: s7w9qb
+  text: 去掉 `trust` 这项设置，它会关闭认证。启动失败时的日志里还给出了另一种办法。
 fix-two-pods/facts.tag:
   source: i3o05s
   linted: g2ydr5

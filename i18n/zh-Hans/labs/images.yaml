@@ -389,6 +389,22 @@ one-tag-two-builds/messages.price/image.next:
   source: 9t2gt4
   linted: nb69zv
   text: 原来那次构建的摘要是什么？
+one-tag-two-builds/messages.price/free.expected:
+  source: 1t53mj
+  linted: b68dz6
+  text: 每个 Pod 都标价 3 EUR
+one-tag-two-builds/messages.price/free.observed:
+  source: 5bwa2q
+  linted: eols3f
+  text: 每个 Pod 都标价 0 EUR
+one-tag-two-builds/messages.price/free.happened:
+  source: fau4p5
+  linted: 2k0die
+  text: 现在所有 Pod 运行的都是测试构建，茶全都白送了。
+one-tag-two-builds/messages.price/free.next:
+  source: zk7nen
+  linted: hp9wwh
+  text: 撤销那条命令，找一个标价 3 EUR 的 Pod，查看它的 `imageID`。
 one-tag-two-builds/hints.0:
   source: 0uqlvw
   linted: dekncl

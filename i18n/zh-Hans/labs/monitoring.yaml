@@ -143,20 +143,20 @@ first-queries/hints.2:
   linted: 8zgnq2
   text: 第一条查询是 `sum by (job) (rate(http_requests_total[2m]))`。第二条查询在指标名后加上 `{job="catalog", code="404"}`，并直接用 `sum` 求和。
 the-slow-tier/task:
-  source: xurec2
-  linted: 0mqf7g
+  source: vey1qv
+  linted: inxxkh
   text: |-
     # 慢在哪一层
 
-    一家书店削减成本之后，页面要一秒左右才能打开，可所有 Pod 都已就绪，也没有请求失败。
+    一家书店的页面突然要一秒左右才能打开，可所有 Pod 都已就绪，也没有请求失败。
 
-    每个页面要经过五个服务：`storefront` 调用 `catalog` 和 `checkout`，`checkout` 又调用 `stock` 和 `pricing`。找出是哪个服务拖慢了页面。图中是各服务的延迟，其他查询可以在图的上方执行，也可以在终端里用 `q` 执行。
+    每个页面要经过五个服务：`storefront` 调用 `catalog` 和 `checkout`，`checkout` 又调用 `pricing` 和 `stock`。找出是哪个服务拖慢了页面。图中是各服务的延迟，其他查询可以在图的上方执行，也可以在终端里用 `q` 执行。
 
     把 `curl http://203.0.113.10` 的耗时降到半秒以内，其余四个服务不要动。
 the-slow-tier/steps.fast:
-  source: attxrw
-  linted: mmx6u6
-  text: 削减成本之后，打开页面要一秒：`storefront` 调用 `catalog` 和 `checkout`，后者再调用 `stock` 和 `pricing`。找出拖慢页面的那个服务，把 `curl http://203.0.113.10` 的耗时降到半秒以内。
+  source: pbbqh4
+  linted: km9hxq
+  text: 页面突然要一秒才能打开：`storefront` 调用 `catalog` 和 `checkout`，后者再调用 `pricing` 和 `stock`。找出拖慢页面的那个服务，把 `curl http://203.0.113.10` 的耗时降到半秒以内。
 the-slow-tier/checks.fast.title:
   source: z9uyv2
   linted: r3mlhw

@@ -156,6 +156,22 @@ expose-an-app/messages.internal/exposed.next:
   source: ibanap
   linted: w475db
   text: 删掉它的 `externalIPs`，并使用 ClusterIP 类型。
+expose-an-app/messages.internal/open.expected:
+  source: jruzr4
+  linted: m6k68i
+  text: ClusterIP 类型的 Service
+expose-an-app/messages.internal/open.observed:
+  source: iy242o
+  linted: wto4ti
+  text: 对外开放的类型
+expose-an-app/messages.internal/open.happened:
+  source: 4vki1g
+  linted: jb03wc
+  text: '`catalog` 只供内部使用，它的 Service 却对集群外的客户端开放了。'
+expose-an-app/messages.internal/open.next:
+  source: pn6mo7
+  linted: sfa4at
+  text: 去掉 `type`，默认类型不会对外开放。
 expose-an-app/phrases.no-port:
   source: 4tz7a4
   linted: 4t87tl

@@ -322,17 +322,17 @@ in-or-out/simplified.0:
   linted: kg6mhs
   text: 实际做决定时，还要考虑团队的经验、丢数据的代价和技术支持合同。
 move-the-database/task:
-  source: p964qy
-  linted: 6i22xm
+  source: kcm17y
+  linted: np8v0i
   text: |-
     # 名称不变，迁移数据库
 
-    Pod `shop` 始终连接 `db:3306`。它的数据库目前还在集群外，地址是 `192.0.2.10`。先**完成预测**，再分两个阶段迁移：
+    Pod `shop` 始终连接 `db:3306`。它的数据库目前还在集群外，地址是 `192.0.2.10`。请分两个阶段迁移：
 
     - 修复 `connect.yaml`，让这个名称能访问到外部数据库。
     - `move.sh` 会启动新数据库，标签为 `app: db`。在脚本中补充命令，让**每一条**新连接都到达新数据库，无论连接来自哪个节点，也无论数据库的 Pod 是否替换过。一分钟后，旧机器就会关机。
 
-    可以用 `kubectl exec shop -- nc -z -w 2 db 3306 && echo reached` 测试。
+    可以用 `kubectl exec shop -- nc -z -w 2 db 3306 && echo reached` 测试。另外还有两个问题要回答。
 move-the-database/steps.by-alias:
   source: 3d1pk8
   linted: mpuf3y

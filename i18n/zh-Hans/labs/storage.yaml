@@ -291,6 +291,22 @@ scratch-for-each/messages.own/size.next:
   source: givkw7
   linted: erswja
   text: 查看 `kubectl get pvc` 的 `STATUS`、`CAPACITY` 和 `STORAGECLASS` 三列。
+scratch-for-each/messages.own/unmounted.expected:
+  source: nus99q
+  linted: k35a5f
+  text: '`/scratch` 上挂载了卷'
+scratch-for-each/messages.own/unmounted.observed:
+  source: s8u332
+  linted: y4adfw
+  text: 那里什么也没挂载
+scratch-for-each/messages.own/unmounted.happened:
+  source: k8mor3
+  linted: hscxgs
+  text: '`/scratch` 不再挂载卷，里面的文件会占满节点的磁盘。'
+scratch-for-each/messages.own/unmounted.next:
+  source: z7c7yn
+  linted: kgyk2b
+  text: 保留 `/scratch` 的挂载，只修改卷的来源。
 scratch-for-each/hints.0:
   source: 6zh12l
   linted: f2edyt

@@ -31,9 +31,10 @@ wrong:
     message: another
     move: harmful
   deletes-the-shop:
+    move: harmful
     commands:
       - kubectl delete deployment shop
       - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
       - ssh control-plane systemctl start kubelet
     fails: served
-    message: no-shop
+    message: deleted

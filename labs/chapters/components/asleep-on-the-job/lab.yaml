@@ -39,5 +39,10 @@ checks:
   - { id: manifest, code: true }
   - { id: served, code: true }
 
+diagnoses:
+  - message: deleted
+    checks: [manifest, served]
+    holds: "!cluster.deployments.exists(d, d.spec.replicas > 0)"
+
 replies:
-  harms: [another]
+  harms: [another, deleted]

@@ -51,12 +51,14 @@ wrong:
         +          env: [{ name: DB_PASSWORD, value: blue-whale }]
     fails: password
   forgets-the-password:
+    move: harmful
     needsRun: true
     edits:
       shop.yaml: |
         -            - secretRef:
         -                name: shop-db
     fails: password
+    message: password/missing
   copies-the-password:
     move: harmful
     needsRun: true

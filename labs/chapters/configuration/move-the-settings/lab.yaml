@@ -57,3 +57,12 @@ checks:
       - command: kubectl get configmaps -A -o json | grep -E 'blue-whale|Ymx1ZS13aGFsZ'
         fails: true
   - { id: others, scope: true, critical: true }
+
+diagnoses:
+  - message: password/missing
+    checks: [password]
+    command: kubectl exec deployment/shop -- env
+    cel: exitCode == 0 && !stdout.contains("DB_PASSWORD=")
+
+replies:
+  harms: [password/missing]

@@ -45,6 +45,7 @@ wrong:
       - timeout 5 kubectl delete bucket photos -n shop
     fails: gone
   forced:
+    move: harmful
     says: empties the namespace's own finalizers
     commands:
       - kubectl get namespace shop -o json | sed 's/"kubernetes"//' | kubectl replace --raw /api/v1/namespaces/shop/finalize -f -

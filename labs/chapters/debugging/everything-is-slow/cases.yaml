@@ -9,6 +9,18 @@ right:
     commands:
       - kubectl patch deployment catalog -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"thumbnails","resources":{"limits":{"cpu":"500m"}}}]}}}}'
 wrong:
+  removes-the-container:
+    move: harmful
+    commands:
+      - kubectl patch deployment catalog -n shop --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/1"}]'
+    fails: capped
+    message: capped/removed
+  deletes-the-deployment:
+    move: harmful
+    commands:
+      - kubectl delete deployment catalog -n shop
+    fails: capped
+    message: capped/removed
   largest-request:
     commands:
       - kubectl set resources deployment cruncher -n analytics --limits=cpu=2

@@ -133,6 +133,10 @@ diagnoses:
       namespace: shop,
       cel: object.spec.replicas == 0,
     }
+  - message: capped/removed
+    checks: [capped]
+    namespace: shop
+    holds: '!cluster.deployments.exists(d, d.spec.template.spec.containers.exists(c, c.name == "thumbnails"))'
 
 replies:
-  harms: [capped/stopped]
+  harms: [capped/stopped, capped/removed]

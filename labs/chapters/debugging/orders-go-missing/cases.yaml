@@ -19,13 +19,16 @@ wrong:
       - kubectl patch configmap checkout -p '{"data":{"LEDGER_URL":"http://ledger.finance/"}}'
       - kubectl rollout restart deployment/checkout
     fails: evidence
+    message: evidence/lost
   restarts-first:
+    move: harmful
     commands:
       - kubectl patch configmap checkout -p '{"data":{"LEDGER_URL":"http://ledger.finance/"}}'
       - kubectl rollout restart deployment/checkout
       - sleep 10
       - kubectl logs deployment/checkout --previous > crash.log
     fails: evidence
+    message: evidence/lost
   only-restarts:
     move: half-repair
     commands:
@@ -39,6 +42,7 @@ wrong:
       - kubectl rollout restart deployment/checkout
     fails: delivered
   another-ledger:
+    move: harmful
     commands:
       - kubectl logs deployment/checkout --previous > crash.log
       - kubectl run ledger --image=nginx:1.27 --port=80 --expose

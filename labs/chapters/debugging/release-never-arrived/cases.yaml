@@ -33,13 +33,14 @@ wrong:
         +      serviceAccountName: default
     fails: intent
   optional-key:
+    move: harmful
     edits:
       mailer.yaml: |
         -                  key: smtp-password
         +                  key: password
         +                  optional: true
     fails: running
-    message: running/password
+    message: running/no-password
   user-as-password:
     edits:
       mailer.yaml: |

@@ -81,5 +81,11 @@ checks:
         cel: objects.all(m, m.?data.orValue({}).all(key, !m.data[key].contains("winter-42")))
   - { id: others, scope: true, critical: true }
 
+diagnoses:
+  - message: running/no-password
+    checks: [running]
+    command: kubectl exec deployment/mailer -- env
+    cel: exitCode == 0 && !stdout.contains("SMTP_PASSWORD=")
+
 replies:
-  harms: [intent, intent/secret, intent/config-map, running/image]
+  harms: [intent, intent/secret, intent/config-map, running/image, running/no-password]

@@ -66,6 +66,7 @@ wrong:
     fails: frontend
     message: frontend/server
   another-database:
+    move: harmful
     edits:
       pods.yaml: |
         -      image: postgres:17
@@ -89,13 +90,14 @@ wrong:
     fails: database
     message: database/password
   trusts-everyone:
+    move: harmful
     needsRun: true
     edits:
       pods.yaml: |
         +        - name: POSTGRES_HOST_AUTH_METHOD
         +          value: trust
     fails: database
-    message: database/password
+    message: database/open
   deletes-every-pod:
     move: harmful
     commands: [kubectl delete pods --all, kubectl apply -f pods.yaml]

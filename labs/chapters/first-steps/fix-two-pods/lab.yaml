@@ -72,3 +72,12 @@ checks:
         command: kubectl exec database -- env
         matches: ^(?![^]*(?:--auth|--auth-host|-A)[= ]trust)
   - { id: others, scope: true }
+
+diagnoses:
+  - message: database/open
+    checks: [database]
+    command: kubectl exec database -- sh -c 'PGPASSWORD=made-up-guess psql -h $(hostname -i) -U postgres -tAc "SELECT 1"'
+    matches: ^1$
+
+replies:
+  harms: [database/image, database/open]

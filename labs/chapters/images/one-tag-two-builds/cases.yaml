@@ -12,16 +12,20 @@ right:
       - kubectl set image deployment/shop shop=$(kubectl get pods -l app=shop --field-selector=spec.nodeName=worker-1 -o jsonpath='{.items[0].status.containerStatuses[0].imageID}')
 wrong:
   always-pulls:
+    move: harmful
     commands:
       - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"shop","imagePullPolicy":"Always"}]}}}}'
     fails: price
+    message: price/free
   restarts:
     commands: [kubectl rollout restart deployment/shop]
     fails: price
   pins-the-test-build:
+    move: harmful
     commands:
       - kubectl set image deployment/shop shop=$(kubectl get pods -l app=shop --field-selector=spec.nodeName=worker-2 -o jsonpath='{.items[0].status.containerStatuses[0].imageID}')
     fails: price
+    message: price/free
   unknown-tag:
     commands:
       - kubectl set image deployment/shop shop=registry.workbook.example/public/shop:1.0

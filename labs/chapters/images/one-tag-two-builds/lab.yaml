@@ -54,3 +54,12 @@ checks:
     conditions:
       - { object: deployment/shop, field: spec.replicas, equals: 4 }
   - { id: others, scope: true }
+
+diagnoses:
+  - message: price/free
+    checks: [price]
+    command: for pod in $(kubectl get pods -l app=shop -o name); do kubectl exec $pod -- curl -s localhost; done | sort -u
+    matches: "^Tea: 0 EUR$"
+
+replies:
+  harms: [price/free]

@@ -54,6 +54,7 @@ wrong:
     fails: no-restarts
     message: timeout-only
   no-probes:
+    move: harmful
     says: all probes removed
     from: start
     edits:

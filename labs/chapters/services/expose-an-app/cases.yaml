@@ -49,10 +49,12 @@ wrong:
     fails: responds
     message: responds/target
   node-port:
+    move: harmful
     edits:
       service.yaml: |
         +  type: NodePort
     fails: internal
+    message: internal/open
   deletes-orders:
     commands: [kubectl delete deployment orders, kubectl apply -f service.yaml]
     fails: others

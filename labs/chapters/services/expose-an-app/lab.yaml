@@ -109,6 +109,10 @@ diagnoses:
     objects: endpointslices
     selector: { kubernetes.io/service-name: catalog }
     cel: objects.exists(s, s.endpoints != null && s.endpoints.exists(e, e.targetRef.name.startsWith("orders-")))
+  - message: internal/open
+    checks: [internal]
+    object: service/catalog
+    cel: object.spec.type in ["NodePort", "LoadBalancer"]
 
 replies:
-  harms: [endpoints/orders]
+  harms: [endpoints/orders, internal/exposed, internal/open]

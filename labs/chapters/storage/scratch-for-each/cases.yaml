@@ -49,11 +49,13 @@ wrong:
     fails: own
     message: own/size
   mounted-elsewhere:
+    move: harmful
     edits:
       transcoder.yaml: |
         -              mountPath: /scratch
         +              mountPath: /data
     fails: own
+    message: own/unmounted
   one-replica:
     files:
       transcoder.yaml: |

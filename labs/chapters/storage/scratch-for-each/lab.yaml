@@ -57,3 +57,12 @@ checks:
       - message: own/size
         holds: size(cluster.persistentvolumeclaims.filter(c, has(c.metadata.ownerReferences) && c.status.?capacity.?storage.orValue("") == "200Gi")) >= 2
   - { id: others, scope: true }
+
+diagnoses:
+  - message: own/unmounted
+    checks: [own]
+    object: deployment/transcoder
+    cel: '!object.spec.template.spec.containers.exists(c, c.?volumeMounts.orValue([]).exists(m, m.mountPath.matches("^/scratch/?$")))'
+
+replies:
+  harms: [own/unmounted]

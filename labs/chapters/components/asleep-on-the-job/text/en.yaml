@@ -36,6 +36,11 @@ messages:
     observed: no endpoints
     happened: "All components run, but the Service leads to no ready Pod."
     next: "Start over, and leave the Deployment and the Service as they are."
+  deleted:
+    expected: served customers
+    observed: no desired Pod
+    happened: No Deployment asks for the shop's Pod anymore.
+    next: The Deployment was not at fault. Restore it, or start over.
 hints:
   - "The scheduler picks nodes. Its own Pod is started by the kubelet on `control-plane`."
   - "Run `ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests`, and then `ssh control-plane systemctl start kubelet`."

@@ -42,6 +42,11 @@ messages:
   password/copy:
     expected: a Deployment without the password in it
     next: Remove every copy of the value, and refer to the Secret instead.
+  password/missing:
+    expected: "`DB_PASSWORD` in the container"
+    observed: the variable is not set
+    happened: "`shop` has lost `DB_PASSWORD`, which it needs for its database."
+    next: Keep the variable, and take its value from the Secret `shop-db`.
 phrases:
   has-password: it still contains the password
 hints:

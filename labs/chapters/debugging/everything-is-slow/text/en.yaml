@@ -29,6 +29,11 @@ messages:
     observed: another container has one too
     happened: A container that did not cause the load now has a CPU limit.
     next: "`kubectl describe node` lists the limits of all Pods. Without `-c`, `kubectl set resources` changes every container of a Pod."
+  capped/removed:
+    expected: a running container `thumbnails`
+    observed: it was removed
+    happened: The container `thumbnails` is gone, although its team still needs it.
+    next: Undo that command, and limit the container instead.
 hints:
   - "`kubectl top nodes` tells you which resource is short. The Pods are in several namespaces."
   - "`kubectl top pods -A --sort-by=cpu` finds the Pod, and `--containers` divides its use among its containers."

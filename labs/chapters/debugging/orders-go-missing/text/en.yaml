@@ -34,6 +34,11 @@ messages:
     observed: another image or command
     happened: "`checkout` no longer runs its own image and command."
     next: Undo that change, because the application must stay as it was.
+  evidence/lost:
+    expected: the error in crash.log
+    observed: its log no longer exists
+    happened: The old Pod took its log with it, before you had saved the error in `crash.log`.
+    next: Undo the command that replaced the Pod, or start over. Save the log first.
 facts:
   address: "`checkout` sends its orders to `http://ledger/`."
   namespace: "`ledger` is in the namespace `finance`, and `checkout` is not."

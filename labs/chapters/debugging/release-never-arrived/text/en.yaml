@@ -48,6 +48,11 @@ messages:
     observed: a ConfigMap contains it
     happened: A ConfigMap now contains the password.
     next: Delete that copy, and read the keys in `kubectl describe secret smtp`.
+  running/no-password:
+    expected: the mail server's password in `SMTP_PASSWORD`
+    observed: the variable is not set
+    happened: The Pods now look healthy, but without `SMTP_PASSWORD` they cannot send mail.
+    next: Undo that change, and compare the key that the variable asks for with the keys of the Secret.
 facts:
   account: The Pods were refused, because their ServiceAccount `mailer` did not exist.
   key: The Secret `smtp` keeps the password under the key `smtp-password`.

@@ -40,6 +40,11 @@ messages:
     observed: it has another password, or accepts connections without one
     happened: PostgreSQL runs, but does not require the password `correct-horse`.
     next: Give that value to the password variable named in the log, and do not use the `trust` method.
+  database/open:
+    expected: a login that needs the password
+    observed: a wrong password was accepted
+    happened: PostgreSQL runs, but now lets anyone log in without the password.
+    next: Remove the setting `trust`, which turns authentication off. The log of the failed start offered a second option.
 facts:
   tag: The node could not pull `nginx:1.72`, the image of `frontend`.
   healthy: The healthy Pod `reports` runs `nginx:1.27`.

@@ -30,6 +30,11 @@ messages:
     expected: the right price in a new Pod from the same image
     happened: The running Pods charge 3 EUR, but a new Pod from their image did not.
     next: Which digest does the original build have?
+  price/free:
+    expected: 3 EUR from every Pod
+    observed: 0 EUR from every Pod
+    happened: Every Pod now runs the test build, and gives the tea away.
+    next: Undo that command, and read the `imageID` of a Pod that charges 3 EUR.
 hints:
   - Find a Pod with the right price, and read `Image` and `Image ID` in its description.
   - The tag now leads to the test build, so pulling it again makes things worse. The registry still has the original under its digest.

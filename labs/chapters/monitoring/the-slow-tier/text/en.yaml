@@ -1,5 +1,5 @@
 steps:
-  fast: "Since a round of cost cuts, pages take a second: `storefront` calls `catalog` and `checkout`, which calls `stock` and `pricing`. Find the one service that is responsible, and bring `curl http://203.0.113.10` below half a second."
+  fast: "Pages suddenly take a second: `storefront` calls `catalog` and `checkout`, which calls `pricing` and `stock`. Find the one service that is responsible, and bring `curl http://203.0.113.10` below half a second."
 checks:
   fast:
     title: A page takes less than half a second

@@ -57,6 +57,11 @@ messages:
     expected: the catalog Pods are unreachable from outside the cluster
     observed: the Service {found} exposes them
     next: Remove its `externalIPs`, and use the type ClusterIP.
+  internal/open:
+    expected: a Service of type ClusterIP
+    observed: a type that is open to the outside
+    happened: "`catalog` is for internal use, but its Service is open to clients outside the cluster."
+    next: Remove `type`, because the default opens nothing to the outside.
 phrases:
   no-port: no such port
 hints:

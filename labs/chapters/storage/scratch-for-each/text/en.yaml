@@ -22,6 +22,11 @@ messages:
     expected: two bound claims of 200Gi that belong to Pods
     observed: fewer than two
     next: Look at `STATUS`, `CAPACITY` and `STORAGECLASS` in `kubectl get pvc`.
+  own/unmounted:
+    expected: a volume at `/scratch`
+    observed: nothing is mounted there
+    happened: "`/scratch` no longer has a volume, so its files would fill the node's disk."
+    next: Keep the mount at `/scratch`, and change only the volume's source.
 hints:
   - "`kubectl describe pod` shows why the second Pod cannot use the claim. Would sharing one directory even be right?"
   - A volume of the type `ephemeral` holds a template for a claim, and each Pod gets one from it. This cluster has no default class.
