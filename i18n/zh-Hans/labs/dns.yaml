@@ -273,9 +273,9 @@ dns-down/facts.loop:
   linted: yj10sf
   text: CoreDNS 把查询转发到一个回环地址，也就是转发给了自己。
 dns-down/facts.policy:
-  source: fjhvc3
-  linted: jktftr
-  text: 一个 NetworkPolicy 限制了 `web` 可以连接的目标，其中没有针对端口 53 的规则。
+  source: e0lo3x
+  linted: f57m7w
+  text: 有一条 NetworkPolicy 限制了 `web` 能连接的目标，其中没有放行 UDP 53 端口的规则。
 dns-down/facts.upstream:
   source: iuypgt
   linted: bi5eq6
@@ -487,14 +487,14 @@ how-many-queries/simplified.1:
   linted: ng2xbw
   text: 模拟的解析器只查询 A 记录，不查询 AAAA 记录。
 names-of-the-office/task:
-  source: lbi2ad
-  linted: ktihe2
+  source: ue84r1
+  linted: h0q1kw
   text: |-
     # 把公司的区域转发给公司的域名服务器
 
     办公网的域名服务器 **10.9.9.9** 能解析 `git.corp.local` 这类域名，Pod 却解析不了。
 
-    先回答两个关于 CoreDNS 的问题，然后**修改 Corefile**（在 `coredns.yaml` 中），把 `corp.local` 下的所有域名都转发给这台服务器。
+    **修改 Corefile**（在 `coredns.yaml` 中），把 `corp.local` 下的所有域名都转发给这台服务器。然后回答两个关于 CoreDNS 的问题。
 
     测试时，先点击“**提交配置**”，执行 `sleep 120` 等 CoreDNS 重新加载文件，再执行：
 

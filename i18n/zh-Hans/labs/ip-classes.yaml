@@ -809,6 +809,14 @@ dhcp-pool/facts.range:
   source: 5k8dh7
   linted: asxkw0
   text: '`dnsmasq` 的地址范围只有两个地址。'
+dhcp-pool/milestones.web.gained:
+  source: 1xksys
+  linted: iuci02
+  text: '`{name}` 又能访问 198.51.100.10 了。'
+dhcp-pool/milestones.web.lost:
+  source: dxylaa
+  linted: 2t2k30
+  text: '`{name}` 访问不了 198.51.100.10 了。'
 dhcp-pool/hints.0:
   source: q7pgcf
   linted: jxuzef

@@ -407,6 +407,22 @@ haproxy-checks/messages.health.next:
   source: n8o9tt
   linted: 0urmfv
   text: '`kubectl logs deployment/proxy` 里有没有把 `web-2` 标为 DOWN？它仍能接受连接，那么该检查什么？'
+haproxy-checks/messages.health/removed.expected:
+  source: 6tnbi4
+  linted: syfm6y
+  text: 配置里有两台 Web 服务器
+haproxy-checks/messages.health/removed.observed:
+  source: 0mhrom
+  linted: 46ldgi
+  text: 只有 `web-1`
+haproxy-checks/messages.health/removed.happened:
+  source: 298fko
+  linted: m70elf
+  text: 去掉 `web-2` 之后，`web-1` 一旦故障，就没有服务器能接替了。
+haproxy-checks/messages.health/removed.next:
+  source: qi2crq
+  linted: sw1uch
+  text: 把它的 `server` 行加回来。有了健康检查，HAProxy 只会在它故障期间跳过它。
 haproxy-checks/messages.health/swapped.expected:
   source: nuwbqz
   linted: w2c55p

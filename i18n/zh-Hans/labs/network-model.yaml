@@ -574,19 +574,19 @@ nine-proofs/task:
 
     作答之后，动手做一遍这些测试。用 `kubectl get pods,nodes -o wide` 可以查看地址。
 nine-proofs/steps.proofs/own-ip:
-  source: qxm1oe
-  linted: 1pci3i
+  source: 2koxot
+  linted: a4280n
   text: |-
     逐条检验网络模型的原则。`shop` 和 `cafe` 在 `worker-1` 上，`guest` 在 `worker-2` 上：Pod 用的是节点的地址吗？
 
-    `kubectl get pods,nodes -o wide; kubectl exec cafe -- hostname -i`
+    `kubectl get pods -o wide; kubectl exec cafe -- hostname -i`
 nine-proofs/steps.proofs/flat:
-  source: n57a0w
-  linted: b0ky9n
+  source: h3b3hk
+  linted: osrcj3
   text: |-
     都说 Pod 网络是扁平的。看看这是否意味着 `worker-2` 上的 `guest` 与 `worker-1` 直连。
 
-    `ssh worker-1 ip route`
+    `kubectl get nodes -o wide; ssh worker-1 ip route | grep via`
 nine-proofs/steps.proofs/shared:
   source: ml7fta
   linted: z8q41a

@@ -730,9 +730,9 @@ route-two-pods/messages.pods/address.expected:
   linted: 1xrmm2
   text: 有且只有任务指定的 /32 地址
 route-two-pods/messages.pods/address.happened:
-  source: e07ib5
-  linted: dno8lh
-  text: 有命名空间的地址不对，应当只有指定的那一个 /32。
+  source: mv4rs4
+  linted: q0y1c7
+  text: '{found}，但它应该恰好只有指定的那个 /32 地址。'
 route-two-pods/messages.pods/address.next:
   source: 0we4f4
   linted: an2rmy

@@ -28,6 +28,7 @@ wrong:
         +ssh worker-1 birdc -s lb-3.ctl disable uplink
     fails: withdrawn
   server-lost:
+    move: harmful
     edits:
       commands.sh: |
         +ssh worker-1 ip -n web addr del 203.0.113.80/32 dev lo

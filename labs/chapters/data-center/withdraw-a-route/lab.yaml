@@ -79,6 +79,7 @@ checks:
 prerequisites: { failover: [withdrawn] }
 
 replies:
+  harms: [withdrawn/connects]
   milestones:
     - check: withdrawn
       message: healthy

@@ -63,12 +63,11 @@ picture:
     - from: default/web
       to: new Service
       label: after 30 s
-      spare: true
       after:
         - kubectl exec deploy/web -- nslookup picture.default.svc.cluster.local
         - kubectl create service clusterip picture --tcp=80; sleep 31
-      command: kubectl exec deploy/web -- nslookup picture.default.svc.cluster.local | grep -oE '^Name|NXDOMAIN'
-      matches: ^Name
+      command: kubectl exec deploy/web -- nslookup picture.default.svc.cluster.local | grep -oE '^Name|NXDOMAIN|SERVFAIL|timed out|refused' | sed s,Name,resolves,
+      matches: ^resolves
   facts:
     replicas:
       source: [deployments, endpoints]
@@ -83,7 +82,7 @@ picture:
     policy:
       source: networkpolicies
       value: egress
-      lacks: port 53
+      lacks: 53/UDP
       look: kubectl describe networkpolicies
       hides: [trial 1]
     upstream:

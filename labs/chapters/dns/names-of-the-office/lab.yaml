@@ -49,6 +49,10 @@ picture:
           command: sleep 120; kubectl exec client -- nslookup git.corp.local | grep -oE '10\.9\.1\.20|NXDOMAIN|SERVFAIL|timed out' | head -1
           matches: ^10
         - kind: server
+          name: wiki.corp.local
+          command: sleep 120; kubectl exec client -- nslookup wiki.corp.local | grep -oE '10\.9\.1\.21|NXDOMAIN|SERVFAIL|timed out' | head -1
+          matches: ^10
+        - kind: server
           name: api.example.com
           command: sleep 120; kubectl exec client -- nslookup api.example.com | grep -oE '203\.0\.113\.80|NXDOMAIN|SERVFAIL|timed out' | head -1
           matches: ^203

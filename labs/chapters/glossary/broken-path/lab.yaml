@@ -70,7 +70,13 @@ picture:
       value: "8080"
       look: kubectl describe services,networkpolicies
       hides: [call 3, call 4]
-    bridge: { source: worker-2, value: bridge-nf-call-iptables = 0, look: ssh worker-2 sysctl -a, hides: [call 4] }
+    bridge:
+      {
+        source: worker-2,
+        value: bridge-nf-call-iptables = 0,
+        look: ssh worker-2 sysctl -a | grep -e ip_forward -e bridge,
+        hides: [call 4],
+      }
 
 checks:
   - { id: name, points: 2, code: true }

@@ -36,16 +36,16 @@ picture:
     - from: office
       to: default/admin
       label: 203.0.113.10
-      command: ssh worker-1 ip netns exec office curl -s -m 2 http://203.0.113.10/
+      command: ssh worker-1 ip netns exec office curl -is -m 2 http://203.0.113.10/
     - from: stranger
       to: default/admin
       label: 203.0.113.10
-      command: ssh worker-1 ip netns exec stranger curl -s -m 2 http://203.0.113.10/
+      command: ssh worker-1 ip netns exec stranger curl -is -m 2 http://203.0.113.10/
       fails: true
     - from: stranger
       to: default/admin
       label: node port
-      command: ssh worker-1 ip netns exec stranger curl -s -m 2 http://192.168.64.3:$(kubectl get service admin -o jsonpath='{..nodePort}')/
+      command: ssh worker-1 ip netns exec stranger curl -is -m 2 http://192.168.64.3:$(kubectl get service admin -o jsonpath='{..nodePort}')/
       fails: true
 
 checks:

@@ -31,7 +31,6 @@ picture:
       label: 224.0.0.1
       command: ssh worker-1 ip netns exec monitor ping -c 2 -W 1 224.0.0.1 | grep -o 'from 10.40.0.50'
       fails: true
-      spare: true
   facts:
     route:
       source: worker-1

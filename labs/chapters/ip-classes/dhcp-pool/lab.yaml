@@ -23,3 +23,11 @@ checks:
   - { id: guests, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { guests: [leased] }
+
+replies:
+  milestones:
+    - check: leased
+      message: web
+      each: [pc-1, pc-2]
+      command: ssh worker-1 ip netns exec <<id>> ping -c 1 -W 1 198.51.100.10
+      matches: bytes from

@@ -60,12 +60,13 @@ wrong:
     fails: health
     message: health/swapped
   removes-the-server:
+    move: harmful
     edits:
       proxy.yaml: |
         -      server web-2 web-2:8080 check
         +      
     fails: health
-    message: health/swapped
+    message: health/removed
   keeps-a-reserve:
     edits:
       proxy.yaml: |

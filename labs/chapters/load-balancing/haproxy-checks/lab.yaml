@@ -92,3 +92,12 @@ checks:
   - { id: routes, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { routes: [health:health/starts] }
+
+diagnoses:
+  - message: health/removed
+    checks: [health]
+    command: kubectl get configmap proxy -o jsonpath='{.data.*}' | grep -v '^ *#'
+    cel: stdout.contains("web-1") && !stdout.contains("web-2")
+
+replies:
+  harms: [health/removed]

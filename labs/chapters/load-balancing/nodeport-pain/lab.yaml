@@ -37,10 +37,10 @@ picture:
   view: requests
   apps: [{ name: tea }, { name: coffee }, { name: cake }, { name: bread }]
   requests:
-    - { to: tea, command: "curl -sS -m 2 -H 'Host: tea.example' http://203.0.113.10/", matches: tea }
-    - { to: coffee, command: "curl -sS -m 2 -H 'Host: coffee.example' http://203.0.113.10/", matches: coffee }
-    - { to: cake, command: "curl -sS -m 2 -H 'Host: cake.example' http://203.0.113.10/", matches: cake }
-    - { to: bread, command: "curl -sS -m 2 -H 'Host: bread.example' http://203.0.113.10/", matches: bread }
+    - { to: tea, command: "curl -isS -m 2 -H 'Host: tea.example' http://203.0.113.10/", matches: tea }
+    - { to: coffee, command: "curl -isS -m 2 -H 'Host: coffee.example' http://203.0.113.10/", matches: coffee }
+    - { to: cake, command: "curl -isS -m 2 -H 'Host: cake.example' http://203.0.113.10/", matches: cake }
+    - { to: bread, command: "curl -isS -m 2 -H 'Host: bread.example' http://203.0.113.10/", matches: bread }
 
 checks:
   - id: wishes

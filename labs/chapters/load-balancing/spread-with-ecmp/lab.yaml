@@ -37,7 +37,7 @@ picture:
   command: ssh worker-1 ip netns exec office nc -zv -w 1 203.0.113.80 443
   service: router
   among: directors
-  splits: [{ label: "203.0.113.80:443", count: 30, wanted: { lb-1: some, lb-2: some, lb-3: some } }]
+  splits: [{ label: "203.0.113.80:443", count: 40, wanted: { lb-1: some, lb-2: some, lb-3: some } }]
 
 checks:
   - { id: spread, points: 2, code: true }

@@ -93,7 +93,7 @@ story:
 facts:
   replicas: CoreDNS has no replicas.
   loop: CoreDNS forwards queries to a loopback address, and so to itself.
-  policy: A NetworkPolicy limits where `web` may connect, and has no rule for port 53.
+  policy: A NetworkPolicy limits where `web` may connect, and has no rule for UDP port 53.
   upstream: CoreDNS forwards `example.com` to 10.9.9.1.
   resolver: "`agent` asks its node's name server, which knows no Services."
   cache: CoreDNS remembers for an hour that a name does not exist.

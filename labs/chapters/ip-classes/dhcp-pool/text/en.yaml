@@ -46,6 +46,10 @@ phrases:
 facts:
   lease: "`pc-3` got no lease, so it gave itself a link-local address."
   range: The range of `dnsmasq` has only two addresses.
+milestones:
+  web:
+    gained: "`{name}` reaches 198.51.100.10 again."
+    lost: "`{name}` no longer reaches 198.51.100.10."
 hints:
   - Look at the address of `pc-3`, then compare the server's range with `/var/lib/misc/dnsmasq.leases`.
   - The range has two addresses, and both are leased. Stop the server with `pkill dnsmasq`, and start it on `dhcp` with a larger range and its other options unchanged.

@@ -20,6 +20,11 @@ messages:
     expected: four successful requests, all at web-1
     happened: Not every request reached the healthy `web-1`.
     next: Does `kubectl logs deployment/proxy` mark `web-2` as DOWN? It still accepts connections, so what must a check ask?
+  health/removed:
+    expected: both web servers in the configuration
+    observed: only `web-1`
+    happened: Without `web-2`, no server can take over when `web-1` fails.
+    next: Put its `server` line back. With a health check, HAProxy skips it only while it is broken.
   health/swapped:
     expected: only web-2 to get requests after it recovers and /ready fails on web-1
     happened: When `web-2` recovered and `web-1` failed only `/ready`, requests did not all move over.

@@ -5,11 +5,11 @@ steps:
   proofs/own-ip: |-
     Test the network model, one principle at a time. `shop` and `cafe` run on `worker-1`, and `guest` on `worker-2`: does a Pod use its node's address?
 
-    `kubectl get pods,nodes -o wide; kubectl exec cafe -- hostname -i`
+    `kubectl get pods -o wide; kubectl exec cafe -- hostname -i`
   proofs/flat: |-
     The Pod network is called flat. Find out whether that puts `guest`, on `worker-2`, on a link of `worker-1`.
 
-    `ssh worker-1 ip route`
+    `kubectl get nodes -o wide; ssh worker-1 ip route | grep via`
   proofs/shared: |-
     `side` is a second container in the Pod `shop`.
 

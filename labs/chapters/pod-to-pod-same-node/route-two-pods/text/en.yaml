@@ -24,7 +24,7 @@ checks:
 messages:
   pods/address:
     expected: exactly the /32 address from the task
-    happened: A namespace does not have exactly its one /32 address.
+    happened: "{found}, but needs exactly its one /32 address."
     next: Run `ip -n front addr` and `ip -n back addr`, and compare every address and prefix length with the task.
   pods/gateway:
     expected: a default route through 169.254.1.1
