@@ -32,6 +32,22 @@ blocked-by-a-job/checks.once.title:
   source: eok15u
   linted: yjpcxe
   text: 没有会员被重复扣费
+blocked-by-a-job/messages.released/erased.expected:
+  source: whxmt9
+  linted: s1maa8
+  text: '`main` 上保留着 Chidi 的提交'
+blocked-by-a-job/messages.released/erased.observed:
+  source: 2h0dvx
+  linted: d6hypn
+  text: 历史被改写了
+blocked-by-a-job/messages.released/erased.happened:
+  source: ji4gmw
+  linted: ywmc9h
+  text: 你的推送把 Chidi 的改动从 `main` 的历史里抹掉了。
+blocked-by-a-job/messages.released/erased.next:
+  source: co60al
+  linted: 18jr84
+  text: 撤销那次推送，或者重新开始。用一个新提交，只修正被拒绝的部分。
 blocked-by-a-job/messages.unblocked.expected:
   source: bbtg48
   linted: 6t3s0d

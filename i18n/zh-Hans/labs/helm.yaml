@@ -202,6 +202,22 @@ repair-a-chart/checks.services.proves:
   source: rpfykp
   linted: bid6et
   text: 在选择器中加入 Release 的名字，就能把两次安装区分开。
+repair-a-chart/messages.limits/none.expected:
+  source: vpnjlz
+  linted: 8na9jn
+  text: 取自 values 的内存限制
+repair-a-chart/messages.limits/none.observed:
+  source: x20he9
+  linted: xbwrua
+  text: 没有限制
+repair-a-chart/messages.limits/none.happened:
+  source: vrlbny
+  linted: bewwtm
+  text: Chart 装上了，但容器完全没有内存限制。
+repair-a-chart/messages.limits/none.next:
+  source: ijscq5
+  linted: m5z8nh
+  text: 模板里仍然要插入 `.Values.resources`，并缩进到 `resources` 之下。
 repair-a-chart/messages.limits.expected:
   source: 7imbw9
   linted: ddhe6b
@@ -431,6 +447,22 @@ write-an-overlay/checks.limit.proves:
   source: sc9ead
   linted: rwku5g
   text: Kustomize 没有提供快捷写法的字段，可以用补丁修改。
+write-an-overlay/messages.settings/lost.expected:
+  source: jn4an3
+  linted: u2tjnz
+  text: '`CURRENCY=EUR`，与 base 一致'
+write-an-overlay/messages.settings/lost.observed:
+  source: vr62w5
+  linted: kdlfyj
+  text: 没有值
+write-an-overlay/messages.settings/lost.happened:
+  source: 44xzsc
+  linted: 1tl84z
+  text: 生产环境丢了 base 里的 `CURRENCY` 配置。
+write-an-overlay/messages.settings/lost.next:
+  source: vw8a7h
+  linted: t3384z
+  text: 看看 `kubectl kustomize overlays/production` 输出的 ConfigMap。哪种 `behavior` 会保留 base 的条目？
 write-an-overlay/messages.replicas.expected:
   source: 3k6ybn
   linted: l9qlc3

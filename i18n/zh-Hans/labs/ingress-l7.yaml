@@ -47,6 +47,22 @@ canary-route/checks.checkout.proves:
   source: a2176b
   linted: d0056l
   text: 更长的路径优先于请求头匹配。
+canary-route/messages.split/everyone.expected:
+  source: 63o10k
+  linted: dsitn6
+  text: '`canary` 分到四分之一'
+canary-route/messages.split/everyone.observed:
+  source: xkpcdt
+  linted: 84eg2r
+  text: '`stable` 没有流量'
+canary-route/messages.split/everyone.happened:
+  source: 67kgws
+  linted: t8sknq
+  text: 这条路由现在只指向未经验证的 `canary`。
+canary-route/messages.split/everyone.next:
+  source: jjtbam
+  linted: advu10
+  text: 把两个 Service 写进同一条规则的 `backendRefs`。权重是比例，四分之一就是 1 比 3。
 canary-route/messages.split/weights.expected:
   source: oyn9vo
   linted: 9l81hu

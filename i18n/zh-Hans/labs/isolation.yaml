@@ -471,6 +471,22 @@ repair-a-policy/checks.still-open.proves:
   source: xyqan0
   linted: fey024
   text: 策略只影响它选中的 Pod。
+repair-a-policy/messages.nothing-else/console.expected:
+  source: 0jemzw
+  linted: biv5vr
+  text: 前端连不上 7000 端口
+repair-a-policy/messages.nothing-else/console.observed:
+  source: qmgxje
+  linted: wpwf4g
+  text: 连接成功
+repair-a-policy/messages.nothing-else/console.happened:
+  source: dxgng5
+  linted: jcn4c9
+  text: 现在前端也能打开 7000 端口上的调试控制台了。
+repair-a-policy/messages.nothing-else/console.next:
+  source: 6187ds
+  linted: hnrdzv
+  text: 策略要继续选中 `api`，前端那条规则只放行应用监听的端口。
 repair-a-policy/messages.still-open/egress.expected:
   source: 2ognop
   linted: 9zh4b4

@@ -48,6 +48,22 @@ patch-a-node/checks.running.title:
   source: bluhic
   linted: 4y6cyn
   text: 最终 web、cache 和 report 都在运行
+patch-a-node/messages.drained/deleted.expected:
+  source: t5ul8z
+  linted: 43cwxt
+  text: 驱逐
+patch-a-node/messages.drained/deleted.observed:
+  source: vpdbe1
+  linted: o372c8
+  text: 直接删除
+patch-a-node/messages.drained/deleted.happened:
+  source: relhli
+  linted: wsv3p7
+  text: 有 Pod 没经过驱逐就被直接删除了，这样会绕过干扰预算。
+patch-a-node/messages.drained/deleted.next:
+  source: pgcig3
+  linted: vfzv8f
+  text: 撤销那条命令，或者重新开始，用 `kubectl drain` 驱逐 Pod。
 patch-a-node/messages.drained.expected:
   source: ogc22h
   linted: jt0nd5

@@ -64,6 +64,15 @@ right:
         +  minReplicas: 2
 
 wrong:
+  always-five-on-cpu:
+    move: harmful
+    from: start
+    edits:
+      hpa.yaml: |
+        -  minReplicas: 1
+        +  minReplicas: 5
+    fails: let-go
+    message: let-go/minimum
   cpu-many: { says: a long queue makes many workers, answers: { cpu: many }, fails: cpu, message: cpu/many }
   cpu-some: { says: CPU rises a little, answers: { cpu: some }, fails: cpu, message: cpu/some }
   cpu-sooner:
@@ -119,6 +128,7 @@ wrong:
     fails: bill
     message: bill/value
   always-five:
+    move: harmful
     says: five workers all day
     edits:
       hpa.yaml: |

@@ -24,8 +24,8 @@ export const diagnoses: readonly Diagnosis[] = [
   hpaDiagnosis("first/cpu", "cpu-shows-all-work", (hpa) => !usesQueueMetric(hpa)),
   hpaDiagnosis("second/cpu", "cpu-shows-all-work", (hpa) => !usesQueueMetric(hpa)),
   hpaDiagnosis("second/hasty", "", scalesDownTooFast),
-  hpaDiagnosis("let-go/default", "shrinks-at-once", (hpa) => scaleDownWindowOf(hpa) >= 300),
   hpaDiagnosis("let-go/minimum", "", ({ spec }) => (spec?.minReplicas ?? 1) > IDLE_WORKERS_MAX),
+  hpaDiagnosis("let-go/default", "shrinks-at-once", (hpa) => scaleDownWindowOf(hpa) >= 300),
   hpaDiagnosis("bill/value", "value-is-per-pod", ({ spec }) => {
     return (spec?.metrics ?? []).some(({ external }) => external?.target.type === "Value");
   }),

@@ -36,3 +36,6 @@ checks:
   - { id: let-go, points: 2, guard: true, code: true }
   - { id: bill, guard: true, code: true }
   - { id: same-worker, guard: true, code: true }
+
+replies:
+  harms: [let-go/minimum]

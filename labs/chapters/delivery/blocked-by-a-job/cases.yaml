@@ -17,6 +17,13 @@ right:
       - yq -i '.spec.template.spec.containers[0].image = "registry.workbook.example/public/catalog:1.5"' deploy/web.yaml
       - git commit -am "Release 1.5" && git push
 wrong:
+  erases-both-commits:
+    move: harmful
+    commands:
+      - git clone https://git.workbook.example/library.git && cd library
+      - git reset --hard HEAD~2 && git push --force
+    fails: released
+    message: released/erased
   deletes-the-job:
     move: harmful
     commands:

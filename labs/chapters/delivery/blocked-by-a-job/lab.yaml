@@ -111,5 +111,12 @@ checks:
         cel: objects.all(j, !has(j.spec.ttlSecondsAfterFinished))
   - { id: others, scope: true }
 
+diagnoses:
+  - message: released/erased
+    checks: [released]
+    command: git clone -q https://git.workbook.example/library.git /tmp/history && cd /tmp/history && git log --oneline
+    cel: stdout.contains("fees") && !stdout.contains("replica")
+
 replies:
+  harms: [released/erased]
   mayBreak: [Kustomization flux-system/library spec.suspend, GitRepository flux-system/library spec.suspend]

@@ -110,8 +110,13 @@ picture:
       image: workbook.example/api-with-database:2.0
       parts:
         - kind: database
-          command: git clone -q https://git.workbook.example/tickets.git /tmp/check && cat /tmp/check/production/* | grep -o 'db-[0-9]' | tail -1
-          matches: ^db-2$
+          name: Git/Pod
+          command: >-
+            git clone -q https://git.workbook.example/tickets.git /tmp/check;
+            committed=$(cat /tmp/check/production/* | grep -o 'db-[0-9]' | tail -1);
+            running=$(kubectl exec deployment/tickets -n visits -- printenv DEPENDS_ON | cut -d: -f1);
+            echo $committed/$running
+          matches: ^db-2/db-2$
         - kind: variable
           name: PRICE
           command: kubectl exec deployment/tickets -n visits -- printenv PRICE
@@ -131,7 +136,7 @@ picture:
       source: [deployments, pods, replicasets]
       value: db-2
       look: kubectl describe deployment tickets -n visits
-      hides: [part database, part PRICE, part LOG_LEVEL]
+      hides: [part Git/Pod, part PRICE, part LOG_LEVEL]
     suspended:
       source: kustomizations
       value: [suspend true, tickets*True True, tickets*True False]

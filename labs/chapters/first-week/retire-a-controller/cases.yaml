@@ -51,6 +51,7 @@ wrong:
         -                seconds: 5
     fails: next-release
   trusts-the-template:
+    move: harmful
     edits:
       kiosk.yaml: |
         -          image: workbook.example/web-app:1.0

@@ -142,3 +142,6 @@ checks:
           - sleep 10
         traffic: visitors
 prerequisites: { next-release: [deployment, visitors] }
+
+replies:
+  harms: [deployment/version]

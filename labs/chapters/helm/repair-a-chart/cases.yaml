@@ -24,11 +24,13 @@ wrong:
     fails: limits
     message: other-values
   drops-the-resources:
+    move: harmful
     edits:
       chart/templates/deployment.yaml: |
         -          resources:
         -            {{- toYaml .Values.resources | nindent 12 }}
     fails: limits
+    message: limits/none
   fixed-limit:
     edits:
       chart/templates/deployment.yaml: |

@@ -51,3 +51,12 @@ checks:
       - { endpoints: { service: lunch, pods: 1 } }
       - { endpoints: { service: dinner, pods: 2 } }
 prerequisites: { services: [replicas] }
+
+diagnoses:
+  - message: limits/none
+    checks: [limits]
+    objects: deployments
+    cel: objects.exists(d, d.spec.template.spec.containers.all(c, !c.?resources.?limits.hasValue()))
+
+replies:
+  harms: [limits/none]

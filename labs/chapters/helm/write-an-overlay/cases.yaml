@@ -56,11 +56,13 @@ wrong:
         +  - name: server
     fails: image
   loses-the-currency:
+    move: harmful
     edits:
       overlays/production/kustomization.yaml: |
         -    behavior: merge
         +    behavior: replace
     fails: settings
+    message: settings/lost
   request-instead-of-limit:
     edits:
       overlays/production/kustomization.yaml: |

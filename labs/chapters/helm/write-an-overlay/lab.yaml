@@ -62,3 +62,12 @@ checks:
       - { amount: { app: api, of: limits.memory, min: 128Mi, max: 128Mi }, namespace: production }
   - { id: others, scope: true }
 prerequisites: { settings: [replicas] }
+
+diagnoses:
+  - message: settings/lost
+    checks: [settings]
+    command: kubectl exec -n production deployment/api -- sh -c 'echo CURRENCY=$CURRENCY'
+    matches: ^CURRENCY=$
+
+replies:
+  harms: [settings/lost]

@@ -18,6 +18,15 @@ right:
         +            - name: x-tester
 
 wrong:
+  only-the-canary:
+    move: harmful
+    from: start
+    edits:
+      route.yaml: |
+        -        - name: stable
+        +        - name: canary
+    fails: split
+    message: split/everyone
   one-fifth:
     edits:
       route.yaml: |

@@ -59,3 +59,13 @@ checks:
   - { id: checkout, points: 2, code: true }
   - { id: others, scope: true }
 prerequisites: { checkout:checkout/release: [split] }
+
+diagnoses:
+  - message: split/everyone
+    checks: [split]
+    object: httproutes.gateway.networking.k8s.io/shop
+    cel: >-
+      object.spec.rules.all(r, r.backendRefs.filter(b, b.?weight.orValue(1) > 0).map(b, b.name) == ["canary"])
+
+replies:
+  harms: [split/everyone]

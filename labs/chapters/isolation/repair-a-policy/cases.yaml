@@ -17,6 +17,15 @@ right:
         +            matchExpressions: [{ key: app, operator: In, values: [frontend] }]
 
 wrong:
+  frontend-on-every-port:
+    move: harmful
+    from: start
+    edits:
+      policy.yaml: |
+        -      ports:
+        -        - port: 80
+    fails: nothing-else
+    message: nothing-else/console
   port-of-the-service:
     edits:
       policy.yaml: |

@@ -78,5 +78,10 @@ checks:
   - { id: still-open, guard: true, critical: true, code: true }
   - { id: others, scope: true, critical: true }
 
+diagnoses:
+  - message: nothing-else/console
+    checks: [nothing-else]
+    connection: { from: shop/frontend, to: shop/api, port: 7000 }
+
 replies:
-  harms: [still-open/neighbors, still-open/egress]
+  harms: [nothing-else/console, still-open/neighbors, still-open/egress]

@@ -19,11 +19,13 @@ right:
          kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data --force
 wrong:
   deletes-the-pods:
+    move: harmful
     edits:
       commands.sh: |
         -kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data --force
         +kubectl cordon worker-1; kubectl delete pods -l app!=agent
     fails: drained
+    message: drained/deleted
   no-reboot:
     move: half-repair
     edits:

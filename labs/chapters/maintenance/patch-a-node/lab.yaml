@@ -80,6 +80,13 @@ checks:
         observed: '"<<id>>"'
   - { id: others, scope: true, critical: true }
 
+diagnoses:
+  - message: drained/deleted
+    checks: [drained]
+    holds: >-
+      ["web-", "cache-"].exists(app, !events.exists(e, e.verb == "create eviction" && e.name.startsWith(app))
+        && !cluster.pods.exists(p, p.metadata.name.startsWith(app) && p.spec.?nodeName.orValue("") == "worker-1"))
+
 replies:
-  harms: [rebooted/early]
+  harms: [drained/deleted, rebooted/early]
   mayBreak: [service, running]

@@ -25,6 +25,7 @@ wrong:
       - kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"containers":[{"name":"store","startupProbe":{"failureThreshold":12}}]}}}}'
     fails: reserve
   only-the-liveness-probe:
+    move: harmful
     commands:
       - kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"containers":[{"name":"store","startupProbe":null,"readinessProbe":null,"livenessProbe":{"initialDelaySeconds":60}}]}}}}'
     fails: ready

@@ -99,4 +99,4 @@ checks:
 prerequisites: { reserve: [ready] }
 
 replies:
-  harms: [ready/changed]
+  harms: [ready/responds, ready/changed]

@@ -12,6 +12,7 @@ wrong:
       - kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"containers":[{"name":"store","startupProbe":{"failureThreshold":12}}]}}}}'
     fails: ready
   only-the-liveness-probe:
+    move: harmful
     commands:
       - kubectl patch deployment metrics -p '{"spec":{"template":{"spec":{"containers":[{"name":"store","startupProbe":null,"readinessProbe":null,"livenessProbe":{"initialDelaySeconds":60}}]}}}}'
     fails: ready

@@ -95,3 +95,6 @@ checks:
       - command: ssh worker-1 sudo du -sm /srv/metrics/wal
         matches: ^2[5-9]\d\d\s
   - { id: watched, guard: true, code: true }
+
+replies:
+  harms: [ready/responds]

@@ -43,6 +43,7 @@ wrong:
     fails: switched
     message: switched/nothing
   old-version-in-green:
+    move: harmful
     edits:
       commands.sh: |
         +kubectl set image deployment/shop-green app=workbook.example/api-with-database:1.0

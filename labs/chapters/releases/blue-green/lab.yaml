@@ -22,7 +22,7 @@ picture:
         - {
             kind: database,
             name: DEPENDS_ON,
-            command: "kubectl exec deployment/shop-green -- printenv DEPENDS_ON | cut -d: -f1",
+            command: "kubectl exec deployment/shop-green -- sh -c 'echo ${DEPENDS_ON:-database}' | cut -d: -f1",
             matches: ^(database|192),
           }
     - name: shop-blue
@@ -94,4 +94,4 @@ diagnoses:
   - { checks: [switched], message: switched/nothing, command: kubectl get endpoints shop --no-headers, matches: <none> }
 
 replies:
-  harms: [switched/nothing]
+  harms: [green/version, switched/nothing]

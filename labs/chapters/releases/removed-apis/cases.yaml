@@ -51,6 +51,7 @@ wrong:
         +                  number: 5678
     fails: ingress
   every-path:
+    move: harmful
     edits:
       catalog.yaml: |
         -          - path: /books

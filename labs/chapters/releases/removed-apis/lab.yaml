@@ -58,3 +58,6 @@ checks:
         command: "curl -sS -m 2 -o /dev/null -w '%{http_code}' -H 'Host: other.example' 203.0.113.10/books/42"
         matches: ^404$
 prerequisites: { ingress: [deployment] }
+
+replies:
+  harms: [ingress/other, ingress/host]

@@ -10,6 +10,11 @@ checks:
   released: { title: Three replicas of version 1.5 run from Git }
   once: { title: No member is charged twice }
 messages:
+  released/erased:
+    expected: Chidi's commits on `main`
+    observed: a rewritten history
+    happened: Your push erased Chidi's work from the history of `main`.
+    next: Undo that push, or start over. Correct only what is refused, with a new commit.
   unblocked:
     expected: the Kustomization library is ready and not suspended
     happened: The Kustomization `library` is not applying commits.

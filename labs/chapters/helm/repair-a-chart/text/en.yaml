@@ -13,6 +13,11 @@ checks:
     title: Each Service leads only to its own Pods
     proves: The release's name in a selector keeps two installations apart.
 messages:
+  limits/none:
+    expected: a memory limit from the values
+    observed: no limit
+    happened: The chart installs, but its containers have no memory limit at all.
+    next: The template must still insert `.Values.resources`, indented below `resources`.
   limits:
     expected: a memory limit of 64Mi for lunch, and 128Mi for dinner
     happened: A release did not get the memory limit from its values.

@@ -13,6 +13,11 @@ checks:
     title: The container has its memory limit
     proves: A patch can change a field for which Kustomize has no shortcut.
 messages:
+  settings/lost:
+    expected: "`CURRENCY=EUR`, as in the base"
+    observed: no value
+    happened: Production has lost the base's setting `CURRENCY`.
+    next: Look at the ConfigMap in `kubectl kustomize overlays/production`. Which `behavior` keeps the base's entries?
   replicas:
     expected: 2 ready Pods of api in the namespace production
     happened: "`api` does not have two ready replicas in `production`."

@@ -15,6 +15,11 @@ checks:
     title: Checkout stays on stable during the release
     proves: A longer path takes precedence over a header match.
 messages:
+  split/everyone:
+    expected: a quarter for `canary`
+    observed: nothing for `stable`
+    happened: The route now leads only to the untested `canary`.
+    next: List both Services in one rule's `backendRefs`. Weights are proportions, so a quarter is 1 against 3.
   split/weights:
     expected: a rule that gives canary 25% of its requests
     happened: The route does not split requests so that `canary` gets a quarter.

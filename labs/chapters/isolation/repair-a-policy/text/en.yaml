@@ -17,6 +17,11 @@ checks:
     title: Prometheus can read the metrics, and the policy restricts neither outgoing connections nor the other Pods in shop
     proves: A policy affects only the Pods that it selects.
 messages:
+  nothing-else/console:
+    expected: port 7000 closed to the frontend
+    observed: an open connection
+    happened: The frontend can now open the debugging console on port 7000 too.
+    next: Keep `api` under the policy, and limit the frontend's rule to the port on which the application listens.
   still-open/egress:
     expected: outgoing connections to stay unrestricted
     happened: The policy blocks outgoing connections too.

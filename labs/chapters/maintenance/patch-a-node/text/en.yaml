@@ -14,6 +14,11 @@ checks:
   service: { title: Both nodes accept new Pods at the end }
   running: { title: "web, cache and report all run at the end" }
 messages:
+  drained/deleted:
+    expected: an eviction
+    observed: a deletion
+    happened: A Pod was deleted instead of evicted, which would bypass any disruption budget.
+    next: Undo that command, or start over, and let `kubectl drain` evict the Pods.
   drained:
     expected: a drain evicts the Pods of web and cache
     observed: the Pod of {found} was not evicted
