@@ -179,8 +179,8 @@ outcome.done:
   linted: mmrrcg
   text: 已完成
 outcome.deleted:
-  source: m810zv
-  linted: 3lapgl
+  source: lgkgo2
+  linted: 6v69b0
   text: 直接删除了 Pod
 outcome.early:
   source: d7rtsa

@@ -447,8 +447,8 @@ describeTrial:
   linted: gsruj5
   text: 从 {from} 到 {to}，{label}。{wanted}：{outcome}。
 mustBeCreated:
-  source: nsv6eq
-  linted: fv82zj
+  source: rjxxwp
+  linted: 6dfdbu
   text: 必须成功
 requestsOfPods:
   source: bwzv6g

@@ -924,8 +924,8 @@ imageNamed:
   linted: ifpdcu
   text: '{name} 的镜像层'
 contains:
-  source: prhhho
-  linted: zynb96
+  source: dmm8j2
+  linted: e7mt3y
   text: 含有 {names}
 private:
   source: uajk71

@@ -4,7 +4,7 @@ import { pathsPictureText } from "../../text/paths-picture.ts";
 import type { Point } from "../../views/geometry.ts";
 import type { PartMark } from "../reading/marks.ts";
 import { Covered } from "./covered.tsx";
-import { fit, LINE, widthOf, wrap } from "./fit.ts";
+import { fitTightly, LINE, widthOf, wrapTightly } from "./fit.ts";
 import { placeAt, ResultBadge } from "./shapes.tsx";
 import { INK } from "./strokes.tsx";
 import { Text } from "./text.tsx";
@@ -139,7 +139,7 @@ function asOneLine(lines: readonly Line[], width: number): readonly Line[] {
   const [caption, value] = lines;
   if (caption === undefined || value === undefined) return lines;
   const { text, short = text, font } = value;
-  return [{ ...value, text: fit([`${caption.text} ${text}`, text, short], width, font) }];
+  return [{ ...value, text: fitTightly([`${caption.text} ${text}`, text, short], width, font) }];
 }
 
 /** The first texts that are too long get the spare lines. */
@@ -148,7 +148,7 @@ function wrapLines(lines: readonly Line[], width: number, linesMax: number): rea
   for (const [index, { text, short = text, ...style }] of lines.entries()) {
     const following = lines.length - index - 1;
     const wording = widthOf(text, style.font) <= width ? text : short;
-    const pieces = wrap(wording, width, linesMax - wrapped.length - following, style.font);
+    const pieces = wrapTightly(wording, width, linesMax - wrapped.length - following, style.font);
     wrapped.push(...pieces.map((piece) => ({ ...style, text: piece })));
   }
   return wrapped;

@@ -1,7 +1,7 @@
 // Short texts with a shape of their own.
 import type { ReactNode } from "react";
 import type { Box, Point } from "../../views/geometry.ts";
-import { fit, LINE, widthOf, wrap } from "./fit.ts";
+import { fitTightly, LINE, widthOf, wrapTightly } from "./fit.ts";
 import { INK, Label } from "./strokes.tsx";
 
 export type Tone = "plain" | "quiet" | "dark" | "act" | "good" | "bad" | "alarm";
@@ -41,9 +41,9 @@ export function Chip(props: ChipProps): ReactNode {
   const { x, y, text, tone = "plain", anchor = "middle", widthMax = Infinity, isTag = false, isDashed = false } = props;
   const tip = isTag ? TIP : 0;
   const room = widthMax - tip - PADDING;
-  const lines = props.mayWrap === true ? wrap(text, room, 2) : [fit([text], room)];
+  const lines = props.mayWrap === true ? wrapTightly(text, room, 2) : [fitTightly([text], room)];
   if (lines.join("") === "") return null;
-  const width = Math.max(...lines.map(chipWidth)) + tip;
+  const width = Math.min(room + 2 * PADDING, Math.max(...lines.map(chipWidth))) + tip;
   const half = lines.length > 1 ? WRAPPED.half : HALF;
   const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
   const { fill, edge, ink } = TONES[tone];
@@ -64,6 +64,7 @@ export function Chip(props: ChipProps): ReactNode {
           x={left + (width + tip) / 2}
           y={y - 0.5 + (index - (lines.length - 1) / 2) * WRAPPED.line}
           ink={ink}
+          room={room}
         >
           {line}
         </Label>

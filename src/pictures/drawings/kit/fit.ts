@@ -43,12 +43,31 @@ export function fit(wordings: readonly string[], width: number, font?: Font, siz
   return "";
 }
 
+/** A text of up to this multiple of its room is still legible when condensed. */
+const CONDENSED_MAX = 1.2;
+
+/** Like `fit`, but keeps a last wording that nearly fits. Its `Label` needs the `room`, to condense it. */
+export function fitTightly(wordings: readonly string[], width: number, font?: Font): string {
+  const last = wordings.at(-1) ?? "";
+  if (widthOf(last, font) > width * CONDENSED_MAX) return fit(wordings, width, font);
+  return wordings.find((text) => widthOf(text, font) <= width) ?? last;
+}
+
 const WORD = /[\u3000-\uffff]\s*|[^\s\u3000-\uffff]+\s*/g;
 /** After the punctuation in a name, and before a capital as in `CrashLoopBackOff`. */
 const JOINT = /(?<=\w[_./:=-])(?=\w)|(?<=[a-z])(?=[A-Z])/;
 
 /** Breaks a text between words or Chinese characters, and a name that is too long at its joints. The last line is shortened if the rest does not fit. */
 export function wrap(text: string, width: number, linesMax: number, font?: Font): readonly string[] {
+  return breakLines(text, width, linesMax, font).map((line) => fit([line], width, font));
+}
+
+/** Like `wrap`, for lines whose `Label` has the `room`. */
+export function wrapTightly(text: string, width: number, linesMax: number, font?: Font): readonly string[] {
+  return breakLines(text, width, linesMax, font).map((line) => fitTightly([line], width, font));
+}
+
+function breakLines(text: string, width: number, linesMax: number, font?: Font): readonly string[] {
   const fits = (line: string): boolean => widthOf(line.trim(), font) <= width;
   const pieces = (text.match(WORD) ?? []).flatMap((word) => (fits(word) ? word : word.split(JOINT)));
   const lines: string[] = [];
@@ -57,5 +76,5 @@ export function wrap(text: string, width: number, linesMax: number, font?: Font)
     if (last === undefined || (lines.length < linesMax && !fits(last + piece))) lines.push(piece);
     else lines[lines.length - 1] = last + piece;
   }
-  return lines.map((line) => fit([line.trim()], width, font));
+  return lines.map((line) => line.trim());
 }

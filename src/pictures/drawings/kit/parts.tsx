@@ -5,7 +5,7 @@ import type { Box, Point } from "../../views/geometry.ts";
 import type { DrawnNode, DrawnPod, NodeState, PodState } from "../reading/objects.ts";
 import type { Cover } from "../reading/sight.ts";
 import { CoverBadge } from "./covered.tsx";
-import { fit, widthOf } from "./fit.ts";
+import { fit, fitTightly, widthOf } from "./fit.ts";
 import { HEXAGON_RADIUS } from "./hexagon.ts";
 import { Warning } from "./marks.tsx";
 import { NAMEPLATE, NodeTray } from "./node-tray.tsx";
@@ -28,7 +28,7 @@ export function Pill({
   isDashed = false,
   ...point
 }: TextProps & { readonly isDashed?: boolean }): ReactNode {
-  const shown = fit([text].flat(), room - PILL.padding, font);
+  const shown = fitTightly([text].flat(), room - PILL.padding, font);
   const width = Math.min(room, widthOf(shown, font) + 2 * PILL.padding);
   return shown === "" ? null : (
     <g color={ink}>
@@ -43,7 +43,7 @@ export function Pill({
         strokeWidth={1.25}
         strokeDasharray={isDashed ? "3 3" : undefined}
       />
-      <Text x={point.x} y={point.y - 0.5} text={shown} room={room} font={font} />
+      <Text x={point.x} y={point.y - 0.5} text={shown} room={room - PILL.padding} font={font} />
     </g>
   );
 }

@@ -1,10 +1,9 @@
 // Names the command that a check has tried on a copy of the cluster.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../text/lab-cluster.ts";
-import { widthOf } from "./fit.ts";
+import { fit, widthOf } from "./fit.ts";
 import { MARGIN } from "./phases.ts";
 import { INK, Label } from "./strokes.tsx";
-import { Text } from "./text.tsx";
 
 export const CAPTION_HEIGHT = 22;
 const GAP = 4;
@@ -13,12 +12,15 @@ export function RehearsalCaption({ command, width }: { readonly command: string;
   const lead = labClusterText.rehearsal();
   const indent = widthOf(lead, "bold") + GAP;
   const y = MARGIN + CAPTION_HEIGHT / 2 - GAP;
+  const wordings = [command, command.replace(/--image=\S+ /, "… ")];
   return (
     <>
       <Label x={MARGIN} y={y} anchor="start" font="bold" ink={INK.plain}>
         {lead}
       </Label>
-      <Text x={MARGIN + indent} y={y} anchor="start" font="code" ink={INK.act} text={command} room={width - indent} />
+      <Label x={MARGIN + indent} y={y} anchor="start" font="code" ink={INK.act}>
+        {fit(wordings, width - indent, "code", "large")}
+      </Label>
     </>
   );
 }

@@ -1,6 +1,7 @@
 // The text, lines and moving dots of a drawing.
 import type { ReactNode } from "react";
 import { type Box, interpolate, type Point } from "../../views/geometry.ts";
+import { widthOf } from "./fit.ts";
 import { progress } from "./motion.ts";
 import { Request } from "./shapes.tsx";
 
@@ -44,10 +45,14 @@ export interface LabelProps extends Point {
   readonly ink?: string | undefined;
   readonly opacity?: number;
   readonly isStruck?: boolean;
+  /** A wider text is condensed. */
+  readonly room?: number;
 }
 
 /** From the middle of a line of text down to its baseline. */
 export const BASELINE = 4.5;
+/** The share of its room that a condensed text fills. Other texts leave as much free, because `widthOf` is generous. */
+const CONDENSED_FILL = 0.93;
 
 /** `y` is the middle of the text. */
 export function Label({
@@ -59,7 +64,9 @@ export function Label({
   ink,
   opacity = 1,
   isStruck = false,
+  room = Infinity,
 }: LabelProps): ReactNode {
+  const isCondensed = typeof children === "string" && children !== "" && widthOf(children, font) > room;
   return opacity === 0 ? null : (
     <text
       x={x}
@@ -69,6 +76,7 @@ export function Label({
       color={ink}
       opacity={opacity}
       textDecoration={isStruck ? "line-through" : undefined}
+      {...(isCondensed && { textLength: room * CONDENSED_FILL, lengthAdjust: "spacingAndGlyphs" })}
     >
       {children}
     </text>

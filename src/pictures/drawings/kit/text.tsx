@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { fit, type Font } from "./fit.ts";
+import { fitTightly, type Font } from "./fit.ts";
 import { Label, type LabelProps } from "./strokes.tsx";
 
 export interface TextProps extends Omit<LabelProps, "children" | "font"> {
@@ -12,8 +12,8 @@ export interface TextProps extends Omit<LabelProps, "children" | "font"> {
 /** A label that fits its room. */
 export function Text({ text, room, font = "sans", ...label }: TextProps): ReactNode {
   return (
-    <Label {...label} {...(font !== "sans" && { font })}>
-      {fit([text].flat(), room, font)}
+    <Label {...label} room={room} {...(font !== "sans" && { font })}>
+      {fitTightly([text].flat(), room, font)}
     </Label>
   );
 }

@@ -1,7 +1,7 @@
 // Fits a part into its cell. Its caption is below its icon, beside it in a low cell, or inside a slab.
 import { phraseText } from "../../text/sketch.ts";
 import { type Box, centerOf, clamp, type Size } from "../../views/geometry.ts";
-import { fit, widthOf, wrap } from "../kit/fit.ts";
+import { fitTightly, widthOf, wrapTightly } from "../kit/fit.ts";
 import type { Part } from "./model.ts";
 
 /** What the parts of a column have in common. */
@@ -19,6 +19,8 @@ export interface Column {
 interface Caption {
   readonly names: readonly string[];
   readonly notes: readonly string[];
+  /** The width that its lines may take. */
+  readonly room: number;
 }
 
 export interface PlacedPart extends Caption {
@@ -85,7 +87,7 @@ function withCaptionBelow(part: Part, cell: Box): PlacedPart {
 /** An icon gives up the height of one more line, if that saves its note from being shortened. */
 function linesBelow(part: Part, cell: Box): number {
   const usual = cell.height >= BELOW_FROM.usual + LINE_HEIGHT ? CAPTION.linesMax : CAPTION.linesMax - 1;
-  const needed = 1 + wrap(phraseText(part.note), cell.width - 2 * CAPTION.margin, Infinity).length;
+  const needed = 1 + wrapTightly(phraseText(part.note), cell.width - 2 * CAPTION.margin, Infinity).length;
   const hasRoom = !isPage(part) && roomAbove(needed, cell) >= 2 * BESIDE.squeezedRadius;
   return needed === usual + 1 && hasRoom ? needed : usual;
 }
@@ -145,14 +147,15 @@ function captionOf(part: Part, width: number, lines: number): Caption {
   const name = phraseText(part.name);
   const note = phraseText(part.note);
   if (lines === 1 && note !== "" && part.tone === "bad")
-    return { names: [], notes: [fit([`${name} ${note}`, note], width)] };
-  const notes = lines > 1 ? wrap(note, width, lines - 1) : [];
-  return { names: wrap(name, width, lines - notes.length, "bold"), notes };
+    return { names: [], notes: [fitTightly([`${name} ${note}`, note], width)], room: width };
+  const notes = lines > 1 ? wrapTightly(note, width, lines - 1) : [];
+  return { names: wrapTightly(name, width, lines - notes.length, "bold"), notes, room: width };
 }
 
-function sizeOf({ names, notes }: Caption): Size {
+function sizeOf({ names, notes, room }: Caption): Size {
+  const widths = [...names.map((line) => widthOf(line, "bold")), ...notes.map((line) => widthOf(line))];
   return {
-    width: Math.max(0, ...names.map((line) => widthOf(line, "bold")), ...notes.map((line) => widthOf(line))),
+    width: Math.max(0, ...widths.map((width) => Math.min(width, room))),
     height: (notes.length + names.length) * LINE_HEIGHT,
   };
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { phraseText, sketchText } from "../../text/sketch.ts";
 import { type Box, centerOf, clamp } from "../../views/geometry.ts";
 import { CoverBadge, Covered } from "../kit/covered.tsx";
-import { wrap } from "../kit/fit.ts";
+import { wrapTightly } from "../kit/fit.ts";
 import { Pod, ResultBadge } from "../kit/shapes.tsx";
 import { INK, Label } from "../kit/strokes.tsx";
 import { Text } from "../kit/text.tsx";
@@ -49,7 +49,8 @@ function Body({ placed: { part, body, side } }: { readonly placed: PlacedPart })
   return <GlyphShape {...centerOf(body)} glyph={shape} radius={body.height / 2} look={look} />;
 }
 
-function Caption({ placed: { part, body, outer, side, names, notes } }: { readonly placed: PlacedPart }): ReactNode {
+function Caption({ placed }: { readonly placed: PlacedPart }): ReactNode {
+  const { part, body, outer, side, names, notes, room } = placed;
   const lines = [...names, ...notes];
   const middle = centerOf(body);
   const height = lines.length * LINE_HEIGHT;
@@ -63,7 +64,7 @@ function Caption({ placed: { part, body, outer, side, names, notes } }: { readon
   return lines.map((line, index) => {
     const style = index < names.length ? ({ font: "bold", ink: INK.plain } as const) : { ink: inkOf(part.tone) };
     return (
-      <Label key={index} {...places[side]} y={top + (index + 0.5) * LINE_HEIGHT} {...style}>
+      <Label key={index} {...places[side]} y={top + (index + 0.5) * LINE_HEIGHT} room={room} {...style}>
         {line}
       </Label>
     );
@@ -80,7 +81,7 @@ function Slab({ box, isAbsent }: { readonly box: Box; readonly isAbsent: boolean
 }
 
 const TITLE_BAR = 12;
-const PAGE = { textPadding: 5, graphPadding: 8, roomPerLine: 16 };
+const PAGE = { textPadding: 5, graphPadding: 8 };
 /** The heights of a dashboard's graph, which stands for any data. */
 const GRAPH = [0.3, 0.5, 0.4, 0.75, 0.55, 0.65, 0.35, 0.6, 0.85];
 
@@ -88,8 +89,9 @@ const GRAPH = [0.3, 0.5, 0.4, 0.75, 0.55, 0.65, 0.35, 0.6, 0.85];
 function Page({ part, box }: { readonly part: Part; readonly box: Box }): ReactNode {
   const { x, y, width, height } = box;
   const room = height - TITLE_BAR;
-  const linesMax = Math.max(1, Math.floor(room / PAGE.roomPerLine));
-  const lines = wrap(phraseText(part.text), width - 2 * PAGE.textPadding, linesMax);
+  const linesMax = Math.max(1, Math.floor(room / LINE_HEIGHT));
+  const textWidth = width - 2 * PAGE.textPadding;
+  const lines = wrapTightly(phraseText(part.text), textWidth, linesMax);
   const graph = GRAPH.map((value, index) => [
     x + PAGE.graphPadding + (index * (width - 2 * PAGE.graphPadding)) / (GRAPH.length - 1),
     y + height - value * room,
@@ -106,6 +108,7 @@ function Page({ part, box }: { readonly part: Part; readonly box: Box }): ReactN
         <Label
           key={index}
           x={x + width / 2}
+          room={textWidth}
           y={y + TITLE_BAR + room / 2 + (index - (lines.length - 1) / 2) * LINE_HEIGHT}
           ink={part.tone === "bad" ? INK.bad : INK.plain}
         >

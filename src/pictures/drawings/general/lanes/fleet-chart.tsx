@@ -23,8 +23,10 @@ const LEGEND = { states: 12, columns: 34 };
 const CROWD = { columns: 2, pitch: 21 };
 /** For the labels to the right of the columns. */
 const MARGIN = 84;
-const GUTTER = { plain: 14, knobs: 34, namedKnobs: 162 };
+const GUTTER = { plain: 14, knobs: 104, namedKnobs: 162 };
 const KNOB_OFFSET = 13;
+/** From a limit's line to its name: beyond the knob, or across the line where the axis is nearer than `room`. */
+const NAME_OFFSET = { beyond: 34, across: -10, room: 20 };
 const LOOKS: Readonly<Record<FleetState, { readonly color: string; readonly isReady: boolean }>> = {
   newPod: { color: "var(--good)", isReady: true },
   oldPod: { color: "var(--leave)", isReady: true },
@@ -92,8 +94,11 @@ interface LimitProps {
 }
 
 function Limit({ fleet, slider, name, sign }: LimitProps): ReactNode {
-  const { left } = useScale();
+  const { left, bottom } = useScale();
   const { pitch, y } = useHeights(fleet);
+  const level = y(fleet.replicas + sign * slider.value);
+  const isNarrow = left < GUTTER.namedKnobs;
+  const nameOffset = bottom - level < NAME_OFFSET.room ? NAME_OFFSET.across : NAME_OFFSET.beyond;
   const valueAt = (position: number): number => (sign * (y(fleet.replicas) - position)) / pitch;
   // The vertical arrows move the grip their own way, even where its value grows downward.
   const onKey = (event: KeyboardEvent): void => {
@@ -104,9 +109,14 @@ function Limit({ fleet, slider, name, sign }: LimitProps): ReactNode {
   };
   return (
     <g onKeyDownCapture={onKey}>
-      <Grip slider={slider} axis="y" x={2} y={y(fleet.replicas + sign * slider.value)} valueAt={valueAt}>
+      <Grip slider={slider} axis="y" x={2} y={level} valueAt={valueAt}>
         <path d={`M0 0H${left}`} stroke="var(--act)" strokeWidth={2} />
-        <Knob x={0} y={-sign * KNOB_OFFSET} axis="y" text={left < GUTTER.namedKnobs ? "" : name} />
+        <Knob x={0} y={-sign * KNOB_OFFSET} axis="y" text={isNarrow ? String(slider.value) : name} />
+        {isNarrow && (
+          <text className="lane-label" data-tone="act" y={-sign * nameOffset}>
+            {name}
+          </text>
+        )}
       </Grip>
     </g>
   );

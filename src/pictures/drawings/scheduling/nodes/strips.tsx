@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { centerOf } from "../../../views/geometry.ts";
 import { inColumns } from "../../kit/arrange.ts";
-import { LINE } from "../../kit/fit.ts";
+import { LINE, widthOf } from "../../kit/fit.ts";
 import { Ring, Road } from "../../kit/marks.tsx";
 import { inkOf } from "../../kit/parts.tsx";
 import { around } from "../../kit/seats.ts";
@@ -69,7 +69,9 @@ export function Budget({ frame: { state, isFlat }, layout: { budget: box }, ring
   const { budget } = state;
   if (budget === undefined || box.height === 0) return null;
   const y = centerOf(box).y + BUDGET.belowMiddle;
-  const left = isFlat ? STRIP.left : STRIP.nameRoom;
+  const nameRoom =
+    state.timelines.length > 0 ? STRIP.nameRoom : widthOf(labClusterText.budget(), "bold") + BUDGET.textGap;
+  const left = isFlat ? STRIP.left : nameRoom;
   const cells = Math.min(CELLS.max, budget.pods);
   const textX = left + cells * CELLS.width + BUDGET.textGap;
   return (

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { roadEndOf } from "./clients.tsx";
+import { resultText, roadEndOf } from "./clients.tsx";
 import type { Lane } from "./model.ts";
 import type { Layout } from "./scene-props.ts";
 
@@ -7,6 +7,14 @@ const layout = {
   columns: { lanes: { x: 0, width: 100 }, routers: { x: 120, width: 100 } },
   rules: [{ item: { id: "orders" }, y: 50 }],
 } as unknown as Layout;
+
+test.each([
+  ["200 OK", "200 coffee"],
+  ["fresh coffee", "coffee"],
+])("the good reply %s is shown as %s where a router has a choice", (text, shown) => {
+  const lane = { router: "shop", isGood: true, services: ["coffee"], reply: { text } } as unknown as Lane;
+  expect(resultText(lane, { ...layout, routers: [] })).toBe(shown);
+});
 
 test("a request that must fail leads into a rule only if that rule takes it", () => {
   const endOf = (isMatched: boolean) =>

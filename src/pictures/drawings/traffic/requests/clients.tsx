@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { Chip } from "../../kit/chip.tsx";
-import { fit, LINE, wrap } from "../../kit/fit.ts";
+import { fitTightly, LINE, wrapTightly } from "../../kit/fit.ts";
 import { curveOf, Flow, FlowHead, Person } from "../../kit/flow.tsx";
 import { Laptop, Pod, ResultBadge } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
@@ -14,7 +14,7 @@ import { replyText } from "./words.ts";
 
 const ICON = { x: 16, podRadius: 13, laptopScale: 0.6, personScale: 0.9 };
 /** `overhang` is how far a text may reach into the gap after its column. */
-const TEXT = { offset: 22, overhang: 12 };
+const TEXT = { offset: 22, overhang: 12, chipPadding: 4 };
 const NOTE = { x: 34, overhang: 16 };
 const BADGE = { room: 18, scale: 0.7 };
 const ARROW = { intoRouter: 4, beforeRouter: 2, scale: 0.8 };
@@ -25,21 +25,33 @@ interface Props extends SceneProps {
   readonly mayWrap: boolean;
 }
 
-export function Clients(props: Props): ReactNode {
-  const { layout, phases } = props;
-  const { x, width } = layout.columns.lanes;
+/** They are drawn before the clients, so that no road covers another client's text. */
+export function ClientRoads({ layout, phases }: SceneProps): ReactNode {
   return layout.lanes.map((placed, index) => {
-    const { item: lane, y } = placed;
-    const icon = { x: x + ICON.x, y };
+    const icon = { x: layout.columns.lanes.x + ICON.x, y: placed.y };
     const { bendX, ...end } = roadEndOf(placed, layout);
-    const request = fit(requestWordings(lane), width + TEXT.overhang);
-    const note = lane.header ?? (lane.mustFail ? pathsPictureText.mustFail() : lane.from);
     return (
       <g key={index}>
         <Flow points={curveOf(icon, end, bendX)} share={travelTo("router", phases)} />
         <FlowHead {...end} ink={INK.act} scale={phases.result * ARROW.scale} />
+      </g>
+    );
+  });
+}
+
+export function Clients(props: Props): ReactNode {
+  const { layout } = props;
+  const { x, width } = layout.columns.lanes;
+  const room = width + TEXT.overhang;
+  return layout.lanes.map((placed, index) => {
+    const { item: lane, y } = placed;
+    const icon = { x: x + ICON.x, y };
+    const request = fitTightly(requestWordings(lane), room);
+    const note = lane.header ?? (lane.mustFail ? pathsPictureText.mustFail() : lane.from);
+    return (
+      <g key={index}>
         <ClientIcon lane={lane} {...icon} />
-        <Chip x={x} y={y - TEXT.offset} text={request} tone="act" anchor="start" />
+        <Chip x={x} y={y - TEXT.offset} text={request} tone="act" anchor="start" widthMax={room + TEXT.chipPadding} />
         {note && <Chip x={x + NOTE.x} y={y} text={note} anchor="start" widthMax={width - NOTE.x + NOTE.overhang} />}
         {lane.reply && <Reply {...props} {...placed} />}
       </g>
@@ -82,14 +94,23 @@ function Reply({ layout, phases, mayWrap, item: lane, y }: Props & Placed<Lane>)
   const room = width + TEXT.overhang - BADGE.room;
   const text = resultText(lane, layout);
   const shortText = text.replace(/^Connection | certificate$/, "");
-  const lines = mayWrap && hasSecondLine(y, layout) ? wrap(text, room, 2) : [fit([text, shortText], room)];
+  const lines =
+    mayWrap && hasSecondLine(y, layout) ? wrapTightly(text, room, 2) : [fitTightly([text, shortText], room)];
   const top = y + TEXT.offset;
   const ink = lane.isGood ? INK.good : INK.bad;
   return (
     <>
       <ResultBadge x={x + BADGE.room / 2} y={top} isGood={lane.isGood} scale={BADGE.scale * phases.result} />
       {lines.map((line, row) => (
-        <Label key={row} x={x + BADGE.room} y={top + row * LINE} anchor="start" ink={ink} opacity={phases.result}>
+        <Label
+          key={row}
+          x={x + BADGE.room}
+          y={top + row * LINE}
+          anchor="start"
+          ink={ink}
+          room={room}
+          opacity={phases.result}
+        >
           {line}
         </Label>
       ))}
@@ -97,11 +118,11 @@ function Reply({ layout, phases, mayWrap, item: lane, y }: Props & Placed<Lane>)
   );
 }
 
-/** Where a router has a choice of rules, a good reply has the status code and the Service that was chosen. */
-function resultText(lane: Lane, { rules, routers }: Layout): string {
+/** Where a router has a choice of rules, a good reply has its status code, if any, and the Service that was chosen. */
+export function resultText(lane: Lane, { rules, routers }: Layout): string {
   const hasChoice = lane.router !== undefined && rules.length > routers.length;
-  if (hasChoice && lane.isGood && !lane.mustFail)
-    return `${lane.reply?.text.slice(0, "200".length)} ${lane.services.join(", ")}`;
+  const status = /^\d{3}\b/.exec(lane.reply?.text ?? "") ?? [];
+  if (hasChoice && lane.isGood && !lane.mustFail) return [...status, lane.services.join(", ")].join(" ");
   return replyText(lane)
     .replace(/^(\d{3}) Service /, "$1 ")
     .replace(/ to server$/, "");

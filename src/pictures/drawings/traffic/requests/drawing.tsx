@@ -10,7 +10,7 @@ import { describeRehearsal, RehearsalCaption } from "../../kit/rehearsal.tsx";
 import { Stream } from "../../kit/stream.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
 import { Backends } from "./backends.tsx";
-import { Clients } from "./clients.tsx";
+import { ClientRoads, Clients } from "./clients.tsx";
 import type { RequestsContent } from "./model.ts";
 import { PartsRow } from "./parts.tsx";
 import { Routers, Rules, Weights } from "./routers.tsx";
@@ -21,13 +21,19 @@ import { describe } from "./words.ts";
 export function Drawing({ data, share, size }: DrawingProps<RequestsContent>): ReactNode {
   const { stream, isFailed, rehearsal } = data;
   const { isRoomy, headingY, layout, cause, shift, partsRow, streamBox } = layOutSheet(data, size);
-  const { services, pods } = layout.columns;
+  const { lanes, services, pods } = layout.columns;
+  const hiddenCount = data.lanes.length - layout.lanes.length;
   const phases = phasesOf(share);
   const scene = { data, layout, phases };
   return (
     <LabSheet description={[...describeRehearsal(rehearsal), describe(data)].join(" ")} size={size}>
       {isRoomy && rehearsal && <RehearsalCaption command={rehearsal} width={size.width - 2 * MARGIN} />}
       <g color={INK.quiet} opacity={Number(isRoomy)}>
+        {hiddenCount > 0 && (
+          <Label x={lanes.x} y={headingY} anchor="start">
+            {pathsPictureText.more({ count: hiddenCount })}
+          </Label>
+        )}
         <Label x={services.x + services.width / 2} y={headingY}>
           Service
         </Label>
@@ -38,6 +44,7 @@ export function Drawing({ data, share, size }: DrawingProps<RequestsContent>): R
       <g transform={`translate(0 ${shift})`}>
         {cause && <Ring {...cause.ring} share={phases.ring} />}
         <Routers {...scene} />
+        <ClientRoads {...scene} />
         <Clients {...scene} mayWrap={isRoomy || stream === undefined} />
         <Rules {...scene} />
         <Links {...scene} />

@@ -102,7 +102,9 @@ export function Rules({ data, layout, phases }: SceneProps): ReactNode {
   const width = columns.routers.width - 2 * BOARD.padding;
   return layout.rules.map((placed) => {
     const { item: rule, y } = placed;
-    const cover = data.routers.find(({ rules }) => rules.some(({ id }) => id === rule.id))?.rulesCover;
+    const router = data.routers.find(({ rules }) => rules.some(({ id }) => id === rule.id));
+    const cover = router?.rulesCover;
+    const text = cover ? "?" : wordingsAmong(rule, router?.rules ?? []);
     // The rule that a failing request takes would give the diagnosis away.
     const lanes = data.lanes.filter((lane) => lane.rule === rule.id && lane.isMatched && (lane.isGood || !cover));
     const passesOn = lanes.some((lane) => reachOf(lane) !== "covered");
@@ -129,7 +131,7 @@ export function Rules({ data, layout, phases }: SceneProps): ReactNode {
           strokeWidth={1.5}
         />
         <Covered cover={cover}>
-          <Text x={x} y={y} ink={isWrong ? INK.bad : INK.plain} text={cover ? "?" : wordingsOf(rule)} room={width} />
+          <Text x={x} y={y} ink={isWrong ? INK.bad : INK.plain} text={text} room={width} />
         </Covered>
       </g>
     );
@@ -139,6 +141,16 @@ export function Rules({ data, layout, phases }: SceneProps): ReactNode {
 function wrongRuleOf({ culprit }: Layout): string | undefined {
   if (culprit === undefined || !["path", "otherRule", "weights"].includes(culprit.fault.kind)) return undefined;
   return culprit.fault.rule ?? culprit.rule;
+}
+
+/** Rules that would read the same are told apart by their hosts. */
+function wordingsAmong(rule: Rule, rules: readonly Rule[]): readonly string[] {
+  const wordings = wordingsOf(rule);
+  const [host] = rule.hosts;
+  const hasTwin = rules.some((other) => other.hosts[0] !== host && wordingsOf(other)[0] === wordings[0]);
+  if (host === undefined || !hasTwin) return wordings;
+  const names = wordings.includes("/") ? [host] : [host, host.replace(/\..*/, "…")];
+  return names.flatMap((name) => wordings.map((text) => (text === "/" ? name : `${name} ${text}`)));
 }
 
 function wordingsOf({ path, isExact, headers }: Rule): readonly string[] {
