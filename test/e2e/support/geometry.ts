@@ -26,9 +26,9 @@ export function problemsIn(figures: readonly Element[]): readonly string[] {
   /** A style sheet can hide a text from the eye as the class `visually-hidden` does. */
   const isClipped = (element: Element | null): boolean =>
     element !== null && (getComputedStyle(element).clipPath === "inset(50%)" || isClipped(element.parentElement));
-  /** The range of a text that ends in an ellipsis also covers the part that is not drawn. */
+  /** The range of a text that is condensed or ends in an ellipsis is wider than what is drawn. */
   const drawnPartOf = (element: Element, rect: DOMRect): DOMRect => {
-    if (getComputedStyle(element).textOverflow !== "ellipsis") return rect;
+    if (getComputedStyle(element).textOverflow !== "ellipsis" && !element.hasAttribute("textLength")) return rect;
     const right = Math.min(rect.right, element.getBoundingClientRect().right);
     return new DOMRect(rect.x, rect.y, right - rect.x, rect.height);
   };
