@@ -104,8 +104,8 @@ etcd:
     | etcdctl 卡住或报告 `context deadline exceeded`；`retrying of unary invoker failed`；`rejected connection` | 端点或 TLS 选项有误，或者可用成员没有过半。 | 检查 `--endpoints`、`--cacert`、`--cert` 和 `--key`。[etcd 与 Raft](../book/etcd.mdx#look-inside-etcd) |
     | `dial tcp 127.0.0.1:2379: connect: connection refused`；`addrConn.createTransport failed to connect` | 连接被拒绝，说明 etcd 没有在该地址监听。正常的 API 服务器也会记录第二条消息，并带有 `operation was canceled`。 | 用 `crictl ps -a` 找到 etcd，查看它的日志。[集群组件](../book/components.mdx#what-happens-when-a-component-stops) |
 kubeadm-and-local-clusters:
-  source: xopr8k
-  linted: 8ufgrc
+  source: b70yhp
+  linted: thfc9d
   text: |-
     ## kubeadm 与本地集群
 
@@ -126,7 +126,7 @@ kubeadm-and-local-clusters:
     | `your configuration file uses an old API spec` | 当前的 kubeadm 不再支持这种格式。 | 用消息中指出的版本运行 `kubeadm config migrate`。[集群的安装、升级与修复](../book/install.mdx#reconfigure) |
     | `The repository … does not have a Release file`；`NO_PUBKEY`；`EXPKEYSIG` | apt 还在使用已停用的软件源，或者密钥缺失、过期。 | 从 `pkgs.k8s.io` 添加对应次版本的软件源和密钥。[集群的安装、升级与修复](../book/install.mdx#prepare-the-machines) |
     | 控制平面的 IP 地址变化后集群无法访问；`bind: cannot assign requested address` | 清单、证书和 kubeconfig 中仍是旧地址。 | 尽量恢复原地址。否则先备份 etcd 和 `/etc/kubernetes`，再用原来的 CA 重新生成这些文件。证书续期不会改变其中的地址。[证书与 TLS](../book/certificates.mdx#when-the-names-are-wrong) |
-    | kind 或 minikube 无法创建或启动集群；`Cannot connect to the Docker daemon` | Docker 没有运行或内存不足，或者残留了旧集群。 | 先检查 `docker info`，再看 `minikube logs` 或 `kind export logs`。[入门](../book/first-steps.mdx#repeat-it-on-a-real-cluster) |
+    | kind 或 minikube 无法创建或启动集群；`Cannot connect to the Docker daemon` | Docker 没有运行或内存不足，或者残留了旧集群。 | 先检查 `docker info`，再看 `minikube logs` 或 `kind export logs`。如果没有加 retain 参数，kind 会删除创建失败的集群。[入门](../book/first-steps.mdx#repeat-it-on-a-real-cluster) |
     | 从本机访问不到 kind 或 minikube 的 NodePort 或 Ingress | 节点是容器或虚拟机，有独立的网络。 | 使用 `minikube service`、`minikube tunnel` 或 kind 的 `extraPortMappings`。[Service](../book/services.mdx#reach-a-service-from-outside) |
 the-kubelet:
   source: ouytst

@@ -141,8 +141,8 @@ change-a-lab-that-is-assigned:
 
     这条命令还会更新作业中该实验的拷贝，它位于 `week-1/.labs`。
 add-a-lab-to-the-book:
-  source: re3675
-  linted: 5yqjh2
+  source: ilm5sf
+  linted: p6rgll
   text: |-
     ## 向本书添加实验
 
@@ -152,7 +152,7 @@ add-a-lab-to-the-book:
        - 如果实验要用命令完成，就加上 `--example run-a-pod`，再删掉其中的 `version` 和 `seed`。
        - 如果具名条件或单个 CEL 表达式满足不了某个检查项的需要，就添加 [`checks.ts`](lab-reference.md#code)。
        - 可编辑的文件也可以放在 `start/chart/` 和 `start/overlays/` 下。
-    2. 在 `docs/book` 的某一章中，把 `<Lab id="CHAPTER/NAME" />` 单独写成一行，位置要在讲完实验所需知识的正文之后，这些知识包括解法中用到的每一种清单。每章的第一个实验必须是动手操作的。在主线章节中，第六个实验，或者要作答六处以上（不含六处）的实验，应放在“更多练习”下。如果只想在那里列出一行，就改为把 ID 加入 `docs/book.json` 中该页的 `practice`。
+    2. 在 `docs/book` 的某一章中，把 `<Lab id="CHAPTER/NAME" />` 单独写成一行，位置要在讲完实验所需知识的正文之后，这些知识包括解法中用到的每一种清单。每章的第一个实验必须是动手操作的。在主线章节中，第六个实验，或者要作答六处以上（不含六处）的实验，应放在“更多练习”下。如果只想在那里列出一行，就改为把 ID 加入 `docs/book.json` 中该页的 `practice`。还要更新两份 README 中的实验数量。
     3. 对每个预测，在 `cases.yaml` 中说明模拟器之外[有什么能证实它的答案](lab-reference.md#evidence)，写法见下文。
     4. 运行 `node src/cli/bin.mjs verify --mutants --lab CHAPTER/NAME`。除了你的用例，它还会为**变异体**（mutant）评分，也就是根据解法自动生成的错误答案。每有一个变异体通过，就要收紧检查项，或者在 [`survivors`](lab-reference.md#cases) 下解释它为什么是对的。`scope` 检查项可能还需要在 `redundant` 下说明理由。每次修改检查项，都要重做这一步。
     5. 你自己写的用例带有你的思维定式，所以要找一个只看过任务和 `start/` 中文件的人，请对方给出两份正确、三份错误的**盲测答案**（blind answer）。把这些答案加入 `cases.yaml`，运行 `npm run blind -- --why CHAPTER/NAME`，并阅读输出的消息。凡是判定有误的，都要修改检查项或任务。
@@ -162,8 +162,6 @@ add-a-lab-to-the-book:
     9. 在提交之前运行 `npm run format` 和 `npm run quick`，因为没有上游分支时，`quick` 只测试 `HEAD` 之后的改动。如果有 `checks.ts`，还要运行 `npm run check -- --static`。
 
     处理多个实验时，可以重复指定 `--lab`；传给 `blind` 和 `verdicts` 的多个 ID 用空格分隔。
-
-    要撤下一个实验，先把它从页面中移除，再连同替代它的实验或页面一起写入 `labs/catalog/retired.json`。它的链接和评分照常可用，测试则只在全量测试中运行。
 
     [[1]]
 
@@ -175,7 +173,9 @@ add-a-lab-to-the-book:
     - 至少有三个正确用例和六个错误用例。动手实验还需要盲测答案，但 `verify` 不检查这一项。
     - 带有可编辑文件的实验，要么有针对对象 `field` 的条件，以便[在真实集群上评分](lab-reference.md#grading-on-a-real-cluster)，要么在 `simulatedOnly` 中说明不能这样做的原因。真实集群不会执行 `setUp`，所以依赖它的实验应填 `whole-cluster`。
 
-    关卡只需要一个检查项、一条提示，以及两个消息不同的错误用例。任务不超过 30 个单词，并且要有 `section`；最终关之前的关卡还要有标出的起点、拖动或点击。闯关系列使用所在章的 ID，包含五到七关，用 `<Series id="CHAPTER" />` 放入正文。
+    关卡只需要一个检查项、一条提示，以及两个消息不同的错误用例。任务不超过 30 个单词，并且要有 `section`；最终关之前的关卡还要有标出的起点、拖动或点击。闯关系列使用所在章的 ID，包含五到七关，用 `<Series id="CHAPTER" />` 放入正文，位置在该章第一个代码块或图之前。为了让首页显示它，要把它加入 `src/ui/contents/subjects.ts`，按 `npm run types` 的报错补全其他位置，再构建站点并运行 `npm run previews`。
+
+    要撤下一个实验，先把它从页面中移除，再连同替代它的实验或页面一起写入 `labs/catalog/retired.json`。它的链接和评分照常可用，测试则只在全量测试中运行。`npm test -- test/book/offered-labs.test.ts` 会找出需要更新的页面和数量。
 change-a-lab-in-the-book:
   source: j2ggfp
   linted: yukrwd
