@@ -64,6 +64,15 @@ test("damage is new if its check was only blocked before", async () => {
   expect(await run(line)).toMatch(/^bad: That caused a new problem/);
 });
 
+test("locking a user out is no damage, but keeps their step open", async () => {
+  const { run, position } = await open("secrets/three-ways-in");
+  await run("kubectl delete rolebinding discovery -n shop");
+  expect(await run("kubectl delete role support -n shop")).toMatch(/^plain: [^✓]*`dana` can no longer/);
+  expect(position().current?.id).toBe("exec");
+  await run("kubectl create role support -n shop --verb=get,list --resource=pods,pods/log");
+  expect(position().current?.id).toBe("workloads, work");
+});
+
 test("a wrong gateway is named", async () => {
   const { run } = await open("ip-classes/wrong-mask");
   expect(await run("ssh worker-1 ip -n pc-2 route add default via 172.20.6.1")).toContain("default route of `pc-2`");
