@@ -774,9 +774,9 @@ readings-day-before/messages.undisturbed.happened:
   linted: 55lzs2
   text: 试点项目部署后，保持就绪的 recorder 不足四个。
 readings-day-before/messages.undisturbed.next:
-  source: 6apgiv
-  linted: oayny7
-  text: 对比运行中 recorder 的 `.spec.priority` 和新 Pod（比如测试中顶替它们的那些）得到的值。没有别的 Pod 可抢占时，干扰预算也挡不住抢占。
+  source: z7ebca
+  linted: qvdqsa
+  text: 对比运行中 recorder 的 `.spec.priority` 和测试中顶替它们的新 Pod 的值。没有别的 Pod 可抢占时，干扰预算也挡不住抢占。
 readings-day-before/messages.pilot.expected:
   source: 2zw7lt
   linted: 1kit25

@@ -13,7 +13,7 @@ messages:
   undisturbed:
     expected: 4 ready recorders at all times
     happened: When the pilot arrived, fewer than four recorders stayed ready.
-    next: Compare `.spec.priority` of the running recorders with what new Pods get, such as their replacements in the test run. A disruption budget does not stop a preemption that has no other victim.
+    next: Compare `.spec.priority` of the running recorders with that of their replacements in the test run. A disruption budget does not stop a preemption that has no other victim.
   pilot:
     expected: at least 2 ready Pods of the pilot
     happened: The pilot got fewer than two ready Pods.
