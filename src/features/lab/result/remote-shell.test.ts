@@ -18,7 +18,9 @@ test("a step's command for the laptop leaves a remote shell first", () => {
   session.command("ssh worker-1");
   session.pass(3000);
   expect(linesToRun(session, "ssh worker-1 reboot")).toBe("exit\nssh worker-1 reboot");
-  expect(linesToRun(session, "ip route")).toBe("ip route");
+  for (const line of ["sh etcd.sh get /", "cat ticket.txt", "helm history site", "sleep 60; kubectl top pods"])
+    expect.soft(linesToRun(session, line)).toBe(`exit\n${line}`);
+  for (const line of ["ip route", "cat /etc/hosts"]) expect.soft(linesToRun(session, line)).toBe(line);
 });
 
 test.each([

@@ -2,6 +2,8 @@
 import type { Session } from "../../../runtime/protocol/session.ts";
 
 const ON_ONE_HOST = /^ssh (\S+) (?:'([^']*)'|([^'";&|$]*))$/;
+/** The laptop's programs, and a file in its home directory. */
+const FOR_LAPTOP = [/(?:^|; |\bdo |\$\()(?:ssh|kubectl|helm|flux|git) /, /^(?:sh|cat) [\w.-]+(?:\s|$)/];
 
 /** What a "?" offers. The shell must be left first, unless it is on the node that the command is for. */
 export function lineToLook(session: Session, command: string): string {
@@ -15,5 +17,5 @@ export function lineToLook(session: Session, command: string): string {
 /** A step's commands, after `exit` if they are for the laptop and the learner is in another shell. */
 export function linesToRun(session: Session, commands: string): string {
   const isRemote = session.state().frame?.prompt !== undefined;
-  return isRemote && /^(?:ssh|kubectl) /.test(commands) ? `exit\n${commands}` : commands;
+  return isRemote && FOR_LAPTOP.some((pattern) => pattern.test(commands)) ? `exit\n${commands}` : commands;
 }
