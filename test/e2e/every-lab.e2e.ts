@@ -3,7 +3,7 @@ import type { Locator } from "@playwright/test";
 import { labs } from "@workbook/labs";
 import { listMissingThings, type Screen } from "../labs/named-things.ts";
 import { listClippedTexts } from "./support/clipped-text.ts";
-import { apply, embedPath, expect, openLab, test, waitForGrade, waitForLab, write } from "./support/page.ts";
+import { apply, embedPath, expect, openLab, test, type, waitForGrade, waitForLab, write } from "./support/page.ts";
 
 const LAPTOP = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 844 };
@@ -52,6 +52,16 @@ test("a button leads to the end of a long task", async ({ page }) => {
   await expect(bench.getByRole("checkbox").last()).toBeInViewport();
   // One of its options is "no address".
   await expect(bench.locator("[data-action=answer]")).toHaveText("Answer");
+});
+
+test("a phone leads to the rest of a shortened label", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  const bench = await openLab(page, embedPath, "first-week/find-the-owner");
+  await type(bench, "kubectl describe deployment map");
+  await bench.getByRole("button", { name: "Widen the picture" }).click();
+  await expect(bench.locator(".lab-picture")).toContainText("clusters/south");
+  await expect(bench.locator(".lab-picture")).not.toContainText("…");
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
 });
 
 test("a prediction folds the terminal, and a phone shows the step after a repair", async ({ page }) => {

@@ -214,6 +214,10 @@ cannotDraw:
   source: 61u5cr
   linted: vl4qut
   text: 无法绘制图示：{why}
+widen:
+  source: r2hdpx
+  linted: ytbh2o
+  text: 加宽图片，查看完整文字
 before:
   source: 7akor9
   linted: 9be6fs

@@ -1,5 +1,5 @@
 import { canStepInto } from "@workbook/labs";
-import { type ReactNode, useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { LabPicture } from "../../../pictures/drawings/picture.tsx";
 import { keepsRun } from "../../../runtime/protocol/card.ts";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
@@ -18,6 +18,7 @@ import { RunPicture } from "./run-picture.tsx";
 import { useKept } from "./use-kept.ts";
 import { useLiveDrawing } from "./use-live-drawing.ts";
 import { usePresentation } from "./use-presentation.ts";
+import { WidenButton } from "./widen-button.tsx";
 
 interface Props {
   readonly lab: RunningLab;
@@ -41,13 +42,15 @@ export function Outcome(props: Props): ReactNode {
   const { live, error } = useLiveDrawing({ session, hints, first, isNeeded: card.picture === "drawn" });
   const otherView = choice.view === "picture" ? undefined : "another view";
   const shown = usePresentation(lab, { hints, live, instead: hasPicture ? otherView : "nothing" });
+  const pane = useRef<HTMLDivElement>(null);
   const result = useDrawnResult(state, shown);
   const remark = shown.run === undefined && error !== undefined ? loopText.cannotDraw({ why: error }) : shown.remark;
   return (
-    <div className="wb-panel lab-outcome" data-drawn={hasPicture} data-drawing={shown.isDrawing}>
+    <div ref={pane} className="wb-panel lab-outcome" data-drawn={hasPicture} data-drawing={shown.isDrawing}>
       <Conditions card={card} result={result} />
       {card.level !== undefined && result?.isSolved === true ? <Sparks /> : null}
       {hasPicture ? (props.replacement ?? <Picture {...props} {...shown} live={live} />) : null}
+      <WidenButton pane={pane} />
       {remark === undefined || props.replacement ? null : <p className="lab-remark">{remark}</p>}
       <Caption
         card={card}

@@ -1,0 +1,34 @@
+import { type ReactNode, type RefObject, useEffect, useState } from "react";
+import { loopText } from "../text/loop.ts";
+
+interface Props {
+  /** The element around the picture. */
+  readonly pane: RefObject<HTMLElement | null>;
+}
+
+/**
+ * A phone's picture shortens its longer labels. Once it has, this button offers the picture at a laptop's width, to be
+ * scrolled sideways. The style sheet does that while the button is pressed.
+ */
+export function WidenButton({ pane }: Props): ReactNode {
+  const [isOffered, setIsOffered] = useState(false);
+  const [isWide, setIsWide] = useState(false);
+  useEffect(() => {
+    const element = pane.current;
+    if (element === null || isOffered) return undefined;
+    const check = (): void => setIsOffered(hasShortenedLabel(element));
+    const observer = new MutationObserver(check);
+    observer.observe(element, { subtree: true, childList: true, characterData: true });
+    check();
+    return () => observer.disconnect();
+  }, [pane, isOffered]);
+  return isOffered ? (
+    <button type="button" className="button-text lab-widen" aria-pressed={isWide} onClick={() => setIsWide(!isWide)}>
+      {loopText.widen()}
+    </button>
+  ) : null;
+}
+
+function hasShortenedLabel(pane: HTMLElement): boolean {
+  return [...pane.querySelectorAll(".lab-picture text")].some((label) => label.textContent.includes("…"));
+}
