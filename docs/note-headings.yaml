@@ -228,7 +228,7 @@
 
 - claim: 002-53
   isNested: true
-  english: Readiness
+  english: Readiness probes
   chinese: 就绪探针
   section: probes#readiness-should-this-pod-get-traffic
   lab: probes/step-aside
@@ -236,7 +236,7 @@
 
 - claim: 002-56
   isNested: true
-  english: Startup
+  english: Startup probes
   chinese: 启动探针
   section: probes#startup-has-it-finished-starting
   lab: probes/endless-start

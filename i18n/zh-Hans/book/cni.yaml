@@ -218,8 +218,8 @@ between-nodes-routes-or-tunnels/explorable1.results.2.text:
   linted: l3keux
   text: '**收到应答**。插件把 Pod 连到节点，你加的路由把节点连在一起。'
 install-a-network-add-on-flannel:
-  source: tls53m
-  linted: zalq0b
+  source: bnn5nh
+  linted: b5siyd
   text: |-
     ## 交给网络插件：Flannel
 
@@ -239,39 +239,9 @@ install-a-network-add-on-flannel:
 
     [[2]]
 
-    `api` 有响应了，而这次路由是 Agent 加的，走的是它的隧道接口 `flannel.1`。所以，手工修节点之前，先看看该节点上 Agent 的日志。
+    `api` 有响应了，而这次路由是 Agent 加的，走的是它的隧道接口 `flannel.1`。
 
     [[3]]
-calico-and-cilium:
-  source: rhj07i
-  linted: c2ljlo
-  text: |-
-    ### 你的集群可能用的是其他网络插件
-
-    托管集群就用云厂商自带的网络插件，并确认它已启用网络策略（003-58）。自建集群跑茶叶店，要选 **Calico** 或 **Cilium**，因为 Flannel 本身并不执行 [NetworkPolicy](./isolation.mdx)。
-
-    它们接入 Pod 的方式各不相同，但都有 conflist、CNI 插件和 Agent，定位故障也是同样三个问题：节点就绪了吗？Pod 拿到地址了吗？它能访问其他节点上的 Pod 吗？
-
-    :::source
-
-    课程笔记中的“容器网络接口”即 CNI，“网络插件”即 network plugin。笔记说用户必须自己开发插件（“用户需要……开发”，000-54），但这份规范其实是写给插件和运行时的作者的。笔记还说网络由 kubelet 配置（003-11）、地址由 `docker0` 分配（000-87），这充其量只符合 Docker 时代的集群。
-
-    :::
-six-plugins-that-provide-an-interface:
-  source: hffefd
-  linted: hk0a9u
-  text: |-
-    ## 该选哪个插件？
-
-    通常网络插件已经替你选好了。如果还要自己写 conflist，就从 Pod 需要接到哪里入手。本书选了六个常用插件，[选读附录](./cni-plugins.mdx)里有它们的对比（000-57）：
-
-    | 要把 Pod 接到 | 选择 |
-    | --- | --- |
-    | 节点上的网桥，就像刚才的 `web` | `bridge` |
-    | 节点本身，不用网桥 | `ptp` |
-    | 节点所在的物理网络，就像多了一台机器 | `macvlan` 或 `ipvlan` |
-    | 该网络中独立的一段 | `vlan` |
-    | 只接到自己，即 `localhost` | `loopback` |
 when-addresses-run-out:
   source: i6tkht
   linted: b0pdlw
@@ -311,15 +281,45 @@ when-addresses-run-out/explorable1.results.1.text:
   source: p70ky3
   linted: lr7d9s
   text: '**地址得到复用**。`DEL` 删除了它的文件，`ADD` 又写入了新文件。'
+calico-and-cilium:
+  source: n0jt0j
+  linted: 6g0v8l
+  text: |-
+    ## 你的集群可能用的是其他网络插件
+
+    托管集群就用云厂商自带的网络插件，并确认它已启用网络策略（003-58）。自建集群跑茶叶店，要选 **Calico** 或 **Cilium**，因为 Flannel 本身并不执行 [NetworkPolicy](./isolation.mdx)。
+
+    它们接入 Pod 的方式各不相同，但都有 conflist、CNI 插件和 Agent，定位故障也是同样三个问题：节点就绪了吗？Pod 拿到地址了吗？它能访问其他节点上的 Pod 吗？
+six-plugins-that-provide-an-interface:
+  source: mdzu1w
+  linted: 8rhtdq
+  text: |-
+    ### 找到 Pod 的另一端
+
+    陌生的节点上如果没有 `cni0`，就看 conflist 里的 `type`。Calico 和 Cilium 自带 CNI 插件。下面是本书从 CNI 项目中选出的[六个常用插件](./cni-plugins.mdx)（000-57）：
+
+    | `type` | 把 Pod 接到 |
+    | --- | --- |
+    | `bridge` | 节点上的网桥，就像刚才的 `web` |
+    | `ptp` | 节点本身，只用 veth pair，不用网桥 |
+    | `macvlan`、`ipvlan` | 节点所在的物理网络，就像多了一台机器 |
+    | `vlan` | 该网络中独立的一段 |
+    | `loopback` | 只接到自己，即 `localhost` |
+
+    :::source
+
+    课程笔记中的“容器网络接口”即 CNI，“网络插件”即 network plugin。笔记说用户必须自己开发插件（“用户需要……开发”，000-54），但这份规范其实是写给插件和运行时的作者的。笔记还说网络由 kubelet 配置（003-11）、地址由 `docker0` 分配（000-87），这充其量只符合 Docker 时代的集群。
+
+    :::
 troubleshooting:
-  source: xqbaei
-  linted: y9vzsd
+  source: f4rssg
+  linted: 1rucx7
   text: |-
     ## 故障排查
 
     | 现象 | 可能的原因 | 命令 |
     | --- | --- | --- |
-    | 节点 `NotReady`，原因是 `NetworkPluginNotReady`，消息以 `cni plugin not initialized` 结尾 | 没有 conflist，或第一个文件无效 | 在节点上执行 `crictl info`，查看 `lastCNILoadStatus` |
+    | 节点 `NotReady`，消息中有 `NetworkPluginNotReady` 和 `cni plugin not initialized` | 没有 conflist，或第一个文件无效 | 在节点上执行 `crictl info`，查看 `lastCNILoadStatus` |
     | 事件：`no IP addresses available` | 网段太小，或地址泄漏 | `ls /var/lib/cni/networks/NAME` |
     | 事件：`subnet.env: no such file or directory` | flanneld 已崩溃，或无法向节点写入文件 | 用 `kubectl logs` 查看 flanneld 的日志 |
     | 只有同一节点上的 Pod 能互通 | 缺少路由，或防火墙拦截了隧道 | 在节点上执行 `ip route` |

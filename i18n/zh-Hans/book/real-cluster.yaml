@@ -29,8 +29,8 @@ cluster:
 
     应该有四个 `Ready` 的节点，包括控制平面节点。
 open:
-  source: arg8kv
-  linted: c2lmqc
+  source: bp4d1z
+  linted: 6z6gep
   text: |-
     ## 亲手开张
 
@@ -50,7 +50,7 @@ open:
 
     [[4]]
 
-    什么都不用重启，kubelet 会不断重试挂载，间隔最长两分钟。第 1 章没买成的茶，现在可以下单了。这家早期的店没有就绪探针，无从知道 `api` 何时开始监听，所以用循环反复尝试：
+    什么都不用重启，kubelet 会不断重试挂载，间隔最长两分钟。第 1 章没买成的茶，现在可以下单了。这家早期的店没有就绪探针，无从知道 `api` 何时开始监听，头几次可能会失败，所以用循环反复尝试。`--noproxy` 让 curl 忽略电脑上配置的代理：
 
     [[5]]
 
@@ -138,8 +138,8 @@ whole-shop:
 
     `local/run.sh` 用新集群的 kubeconfig 执行命令。**不加它，kubectl 和 `provided/` 中的脚本就会使用当前上下文**。
 bad-day:
-  source: e3m0rx
-  linted: rzqbj4
+  source: xfbsxe
+  linted: nm8oub
   text: |-
     ## 制造一次故障
 
@@ -151,7 +151,7 @@ bad-day:
 
     [[2]]
 
-    正如模拟所料，新 Pod 就绪之前，顾客都进不了店。但两遍的时间点并不相同。模拟每次都分毫不差，真实的容器却要争抢 CPU，只成功一遍可能是运气。
+    正如模拟所料，新 Pod 就绪之前，顾客都进不了店。但同样的故障，一次从第 7 秒开始影响访问，另一次却是第 6 秒。模拟每次都分毫不差，真实的容器却要争抢 CPU，只成功一遍可能是运气。
 
     `local/bad-day.sh --help` 会列出其他场景。不妨试试 `dropped-table`，把你的备份恢复到真正的 PostgreSQL 里。
 bad-day/figure1.caption:
