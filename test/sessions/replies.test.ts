@@ -36,6 +36,20 @@ test.each([
   expect(live.loop.state().lastChange).toBe(line);
 });
 
+test("a step that damage has met stays open after later commands, and before the first grade", async () => {
+  const line = "ssh worker-1 iptables -t nat -A PREROUTING -p tcp --dport 8080 -j DNAT --to-destination 10.244.1.2:80";
+  const live = await open("pod-to-service/service-by-hand");
+  await live.run(line);
+  await live.run("kubectl create configmap note");
+  expect.soft(live.position().current?.id).toBe("pods");
+
+  const hasty = openLiveLab(labOf("pod-to-service/service-by-hand")!);
+  onTestFinished(hasty.close);
+  hasty.type(line);
+  await hasty.finish();
+  expect(hasty.position().current?.id).toBe("pods");
+});
+
 test("a webhook that fails open completes no step, nor does a refused file after it", async () => {
   const live = await open("api-server/webhook-trap");
   const harmful = live.sync.files()["guard.yaml"]!.replace("failurePolicy: Fail", "failurePolicy: Ignore");
@@ -132,14 +146,13 @@ test("every core lab that allows them has a half repair and a harmful move among
     labs.filter((lab) => !casesOf(lab).mistakes.some((one) => one.move === move)).map(({ id }) => id);
   // One indivisible change repairs each.
   expect(without("half-repair")).toEqual(["deployments/roll-back", "autoscaling/two-cooks"]);
-  // These answers only read, add objects or replace scratch space, and have no guard of their own.
+  // These answers only read or add objects, and have no guard of their own.
   expect(without("harmful")).toEqual([
     "components/modernise",
     "jobs/limited-job",
     "monitoring/first-queries",
     "monitoring/write-the-alert",
     "storage/write-a-class",
-    "storage/scratch-for-each",
     "ingress-l7/write-the-rules",
     "jobs/the-right-kind",
   ]);

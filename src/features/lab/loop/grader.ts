@@ -30,7 +30,7 @@ export function createGrader(card: BenchCard, session: Pick<Session, "check" | "
     // Files that could not be applied have shown nothing.
     const last = state.result;
     const before = refusalIn(last?.report) === undefined ? last?.report : last?.action.before;
-    action = { number: action.number + 1, kind, before };
+    action = { number: action.number + 1, kind, before, previous: kind === "opening" ? undefined : action };
   };
   const toResult = (submission: Submission, report: Report, final?: Report): Result => {
     const { isSolved = false, isTouched = false, observed = {} } = state.result ?? {};

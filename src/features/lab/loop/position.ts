@@ -5,7 +5,7 @@ import { findingsOf, firstFailureOf, isForfeited, refusalIn } from "../../../wor
 import { answerIn } from "../predictions/parts.ts";
 import { isSettled, judgeStep } from "../predictions/verdict.ts";
 import { listChanges } from "./progress.ts";
-import type { Result } from "./state.ts";
+import type { Action, Result } from "./state.ts";
 import { holdsIn, isOptional, isQuestion, listSteps, type Step } from "./steps.ts";
 
 /** How the learner has moved among the steps by hand. */
@@ -93,9 +93,14 @@ function withoutRefusal(result: Result): Result {
   return refusalIn(report) === undefined ? result : { ...result, report: action.before ?? report };
 }
 
-/** Undo takes back both effects of such a command, whereas a file can have a repair beside its mistake. */
-function isGainedByBreaking({ checks }: Step, rule: Finding, { action: { before } }: Result): boolean {
-  return before !== undefined && !breaksIn(before, rule) && !holdsIn(before, checks);
+/**
+ * Whether a step did not hold yet when a command broke the rule. Undo takes back both effects of such a command, whereas a
+ * file can have a repair beside its mistake.
+ */
+function isGainedByBreaking({ checks }: Step, rule: Finding, { action }: Result): boolean {
+  let breaking: Action | undefined = action;
+  while (breaking?.before !== undefined && breaksIn(breaking.before, rule)) breaking = breaking.previous;
+  return breaking !== undefined && breaking.kind !== "opening" && !holdsIn(breaking.before, checks);
 }
 
 /** Files that cannot be applied say nothing about the steps, so the learner keeps their place. */

@@ -8,6 +8,8 @@ export interface Action {
   readonly kind: "opening" | "change" | "undo" | "answer";
   /** What was shown until then. */
   readonly before: Report | undefined;
+  /** The action before it, unless it is an opening. */
+  readonly previous?: Action | undefined;
 }
 
 /** A grade, with the answer that produced it. */
