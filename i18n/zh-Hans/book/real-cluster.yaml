@@ -29,8 +29,8 @@ cluster:
 
     应该有四个 `Ready` 的节点，包括控制平面节点。
 open:
-  source: bp4d1z
-  linted: 6z6gep
+  source: ujl5qt
+  linted: 4iiidc
   text: |-
     ## 亲手开张
 
@@ -42,15 +42,15 @@ open:
 
     [[2]]
 
-    `web` 跑起来了，它就是你电脑上的进程。`api` 却卡住了，还没有日志可看，那就看事件：
+    `web` 跑起来了，它就是你电脑上的进程。`api` 却卡在 `Pending` 或 `ContainerCreating`，还没有日志可看，那就看事件：
 
     [[3]]
 
-    清单里只写了这个 Secret 的名字。以前它由数据库服务商创建，今天服务商就是你。启动 PostgreSQL，把同一个密码分别交给数据库和茶叶店：
+    清单里只写了这个 Secret 的名字。在模拟器里，它由数据库服务商创建，今天服务商就是你。启动 PostgreSQL，把同一个密码分别交给数据库和茶叶店：
 
     [[4]]
 
-    什么都不用重启，kubelet 会不断重试挂载，间隔最长两分钟。第 1 章没买成的茶，现在可以下单了。这家早期的店没有就绪探针，无从知道 `api` 何时开始监听，头几次可能会失败，所以用循环反复尝试。`--noproxy` 让 curl 忽略电脑上配置的代理：
+    什么都不用重启，kubelet 会不断重试挂载，间隔最长两分钟。第 1 章没买成的茶，现在可以下单了。端口转发和 `api` 都开始监听之前，请求可能失败，所以用循环反复尝试。`--noproxy` 用来绕过电脑上配置的代理：
 
     [[5]]
 
@@ -138,8 +138,8 @@ whole-shop:
 
     `local/run.sh` 用新集群的 kubeconfig 执行命令。**不加它，kubectl 和 `provided/` 中的脚本就会使用当前上下文**。
 bad-day:
-  source: xfbsxe
-  linted: nm8oub
+  source: 4vgn38
+  linted: 2nm1p5
   text: |-
     ## 制造一次故障
 
@@ -151,7 +151,7 @@ bad-day:
 
     [[2]]
 
-    正如模拟所料，新 Pod 就绪之前，顾客都进不了店。但同样的故障，一次从第 7 秒开始影响访问，另一次却是第 6 秒。模拟每次都分毫不差，真实的容器却要争抢 CPU，只成功一遍可能是运气。
+    正如模拟所料，新 Pod 就绪之前，顾客都进不了店。你得到的数字会有所不同。模拟每次都分毫不差，真实的容器却要争抢 CPU，所以测试要多做几遍才可信。
 
     `local/bad-day.sh --help` 会列出其他场景。不妨试试 `dropped-table`，把你的备份恢复到真正的 PostgreSQL 里。
 bad-day/figure1.caption:
