@@ -126,3 +126,12 @@ for (const [series, levels] of allSeries) {
     expect([...(await axe(page, ".studio")), ...(await axeInDark(page, ".studio"))]).toEqual([]);
   });
 }
+
+test("a phone leads from a typed level's task to its marked line", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const bench = await openLab(page, embedPath, "termination/not-ready-yet");
+  await expect(bench.locator(".wb-marked-line")).not.toBeInViewport();
+  await bench.getByRole("button", { name: "Go to the marked line" }).click();
+  await expect(bench.locator(".wb-marked-line")).toBeInViewport();
+  await expect(bench.locator(".wb-text")).toBeFocused();
+});

@@ -26,6 +26,10 @@ example:
   source: excku8
   linted: flhzjj
   text: 示例
+goToFile:
+  source: aie1dy
+  linted: z0ov7x
+  text: 跳到标记的那一行 ↓
 hint:
   source: whjneq
   linted: zefpjt

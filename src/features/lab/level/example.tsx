@@ -27,7 +27,16 @@ function drawLine(line: string, row: number): ReactNode {
   const indent = line.search(/[^ ]/) + 2;
   return (
     <span key={row} style={{ display: "block", paddingLeft: `${indent}ch`, textIndent: `-${indent}ch` }}>
-      {line}
+      {line.split(/(?<= )(--[\w-]+)/).map(drawPart)}
+    </span>
+  );
+}
+
+/** Every second part is an option's name, which must not break after a hyphen. */
+function drawPart(part: string, index: number): ReactNode {
+  return (
+    <span key={index} style={index % 2 === 1 ? { whiteSpace: "nowrap" } : undefined}>
+      {part}
     </span>
   );
 }

@@ -1,9 +1,10 @@
 import "../task/guide.lazy.css";
 import "./level.lazy.css";
-import type { ReactNode } from "react";
+import type { MouseEvent, ReactNode } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { TaskText } from "../task/brief.tsx";
+import { levelText } from "../text/level.ts";
 import { Example } from "./example.tsx";
 
 interface Props {
@@ -21,7 +22,23 @@ export function LevelTask({ card, onRun, children }: Props): ReactNode {
         <TaskText text={card.words.task} onRun={onRun} />
       </div>
       <Example card={card} />
+      {isTyped(card) ? (
+        <button type="button" className="button-text level-to-file" onClick={goToFile}>
+          {levelText.goToFile()}
+        </button>
+      ) : null}
       {children}
     </section>
   );
+}
+
+/** Whether the first move is in the file, which a phone has below its first screen. */
+function isTyped({ level, takesCommands }: BenchCard): boolean {
+  return !takesCommands && level?.begin !== undefined && Object.keys(level.controls ?? {}).length === 0;
+}
+
+function goToFile({ currentTarget }: MouseEvent): void {
+  const file = currentTarget.closest(".lab-grid")?.querySelector(".level-file");
+  file?.querySelector("textarea")?.focus({ preventScroll: true });
+  file?.scrollIntoView({ block: "end" });
 }
