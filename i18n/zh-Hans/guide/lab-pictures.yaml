@@ -153,8 +153,8 @@ the-figures-drawings:
 
     设置 `checksOnly: true` 后，实验打开时显示它的第一个视图，图示只用于检查。
 drawings-for-levels:
-  source: 4uhzuo
-  linted: ipmeia
+  source: 70oont
+  linted: lnld98
   text: |-
     ## 关卡所用的图
 
@@ -164,7 +164,7 @@ drawings-for-levels:
     | --- | --- | --- | --- |
     | `switchboard` | `components` | | `StaticPod`、`Kubelet`、`Proxy`、`Pod`、`Process` |
     | `raft` | `etcd` | | `Member`、`Cable`、`Question`、`Remove`、`Site`、`Client`、`Read`、`Force` |
-    | `bakery` | `pods` | 控件 `port` 和 `start` | `Name`、`Container`、`Wall` |
+    | `bakery` | `pods` | 控件 `port` 和 `start` | `Name`、`Container`、`Wall`、`Directory` |
     | `plugboard` | `cni` | | `Cable`、`Address`、`Gateway`、`Conflist`、`Plugin`、`File`、`Route`、`NewPod` |
     | `address-map` | `ip-classes` | `drag`（前缀长度） | `Bit` |
     | `loads` | `load-balancing` | 控件 `connections` 和 `replicas` | |

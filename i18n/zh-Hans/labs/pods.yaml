@@ -428,20 +428,120 @@ call-the-baker/hints.0:
   linted: 4dqsw1
   text: 同一台机器上的两个程序通过 `localhost` 互相访问。
 move-back-in/task:
-  source: q3avld
-  linted: 5kzoz8
+  source: nnmdgc
+  linted: lk5hp7
   text: |-
-    # 面包师搬走了
+    # 一条密道
 
-    `baker` 有了自己的 Pod，主机名和共享内存都不同了，所以面包送不到。**删掉第二个 Pod 开头的几行**，让两个容器位于同一个列表中。
+    面包师搬回来了，却没带卷。它把面包藏在三个目录里，各放在以自己主机名命名的子目录下。**点击那个目录**：`shop` 也能看到的那一个。
 move-back-in/level.learned:
-  source: 93ftiw
-  linted: lqjens
-  text: Pod 里的容器共用主机名和共享内存，其他 Pod 即使在同一个节点上，也各用各的。现在让整家面包房开张吧。
+  source: gf73cw
+  linted: vqt53g
+  text: Pod 里的容器都能在 `/dev/shm` 看到同一份共享内存，主机名也都是 Pod 的名字。其他 Pod 即使在同一个节点上，也各用各的。现在让整家面包房开张吧。
+move-back-in/checks.directory.title:
+  source: lqvtlx
+  linted: mpcloj
+  text: 两个容器都能看到该目录
 move-back-in/checks.bread.title:
   source: z4t2s4
   linted: fgs0or
   text: 顾客拿到面包
+move-back-in/messages.directory.expected:
+  source: hmn3or
+  linted: igp3lr
+  text: 两个容器都能看到的目录
+move-back-in/messages.directory.observed:
+  source: 4ar5hu
+  linted: 3h6pdo
+  text: 只有 `shop` 能看到
+move-back-in/messages.directory.happened:
+  source: 4akxfz
+  linted: rucj7r
+  text: 货架是空的，因为面包过不了墙。
+move-back-in/messages.directory.next:
+  source: 9n77kh
+  linted: q12rb9
+  text: 从面包师的目录里选一个试试。
+move-back-in/messages.directory/tmp.expected:
+  source: hmn3or
+  linted: igp3lr
+  text: 两个容器都能看到的目录
+move-back-in/messages.directory/tmp.observed:
+  source: 4ar5hu
+  linted: 3h6pdo
+  text: 只有 `shop` 能看到
+move-back-in/messages.directory/tmp.happened:
+  source: kt6dhg
+  linted: qhk22y
+  text: 路径相同，却没有面包，因为每个容器都有自己的 `/tmp`。
+move-back-in/messages.directory/tmp.next:
+  source: j23x2x
+  linted: 9eq5tc
+  text: 不过，Pod 里的容器确实共用一部分内存。
+move-back-in/messages.directory/run.expected:
+  source: hmn3or
+  linted: igp3lr
+  text: 两个容器都能看到的目录
+move-back-in/messages.directory/run.observed:
+  source: 4ar5hu
+  linted: 3h6pdo
+  text: 只有 `shop` 能看到
+move-back-in/messages.directory/run.happened:
+  source: mi3o5j
+  linted: c4rk4a
+  text: 同一台机器上的程序常在 `/run` 碰头，但每个容器都有自己的一份。
+move-back-in/messages.directory/run.next:
+  source: rpv9nj
+  linted: 0eb64z
+  text: 哪个名字像是共享内存（shared memory）的缩写？
+move-back-in/messages.directory/gone.expected:
+  source: hmn3or
+  linted: igp3lr
+  text: 两个容器都能看到的目录
+move-back-in/messages.directory/gone.observed:
+  source: 93jwik
+  linted: yafkiu
+  text: 它们不在同一个 Pod 里
+move-back-in/messages.directory/gone.happened:
+  source: j6zkod
+  linted: u6e2cn
+  text: 密道只连通同一个 Pod 里的容器。
+move-back-in/messages.directory/gone.next:
+  source: tqcigp
+  linted: kuhukl
+  text: 把 `shop` 和 `baker` 留在同一个 Pod 里。
+move-back-in/messages.directory/volume.expected:
+  source: 8rb39y
+  linted: fglxvy
+  text: 不需要卷的目录
+move-back-in/messages.directory/volume.observed:
+  source: 9cnw5m
+  linted: 6ijkp6
+  text: Pod 里有卷
+move-back-in/messages.directory/volume.happened:
+  source: de5zji
+  linted: qk2nea
+  text: 卷可以运面包，但有一个目录不用卷也是共享的。
+move-back-in/messages.directory/volume.next:
+  source: 696dob
+  linted: i7nf0f
+  text: 去掉卷，找出那个目录。
+move-back-in/messages.directory/node.expected:
+  source: 98ut1r
+  linted: 9iu3h2
+  text: Pod 私有的内存
+move-back-in/messages.directory/node.observed:
+  source: 7n86ah
+  linted: fulw3h
+  text: 用的是节点的内存
+move-back-in/messages.directory/node.happened:
+  source: i6e0ke
+  linted: 2izx9j
+  text: '`hostIPC` 用的是节点的共享内存，其他程序也能从那里拿走面包。'
+move-back-in/messages.directory/node.next:
+  source: nibq3e
+  linted: kehhwb
+  text: 同一个 Pod 里的容器不需要它。
 move-back-in/messages.bread.expected:
   source: ezlaok
   linted: 5yfp1a
@@ -451,49 +551,33 @@ move-back-in/messages.bread.observed:
   linted: h6q5hy
   text: 没有拿到
 move-back-in/messages.bread.happened:
-  source: qbujz5
-  linted: qedoxw
-  text: 每个 Pod 都有自己的共享内存，商店的那份是空的。
+  source: qnkrft
+  linted: fi5fcd
+  text: '`/dev/shm` 是共享的，但面包在以面包师的主机名命名的子目录里。'
 move-back-in/messages.bread.next:
-  source: 0waaog
-  linted: n60etw
-  text: 让 `baker` 成为第一个 Pod 的 `containers` 下的第二项。
-move-back-in/messages.bread/gone.expected:
+  source: xteuf4
+  linted: lm0tw9
+  text: 点击 `hostname` 会输出的那个名字。
+move-back-in/messages.bread/container.expected:
   source: ezlaok
   linted: 5yfp1a
   text: 顾客拿到新鲜面包
-move-back-in/messages.bread/gone.observed:
+move-back-in/messages.bread/container.observed:
   source: d4gjjx
   linted: h6q5hy
   text: 没有拿到
-move-back-in/messages.bread/gone.happened:
-  source: 4i4h65
-  linted: 5m0p3a
-  text: 目前两个容器只创建了一个。
-move-back-in/messages.bread/gone.next:
-  source: llju2o
-  linted: kdzts2
-  text: 重复的键会覆盖前一个，所以只留一个 `spec` 和一个 `containers`，并保留两项。
-move-back-in/messages.bread/node.expected:
-  source: 98ut1r
-  linted: 9iu3h2
-  text: Pod 私有的内存
-move-back-in/messages.bread/node.observed:
-  source: 7n86ah
-  linted: fulw3h
-  text: 用的是节点的内存
-move-back-in/messages.bread/node.happened:
-  source: i6e0ke
-  linted: 2izx9j
-  text: '`hostIPC` 用的是节点的共享内存，其他程序也能从那里拿走面包。'
-move-back-in/messages.bread/node.next:
-  source: nibq3e
-  linted: kehhwb
-  text: 同一个 Pod 里的容器不需要它。
+move-back-in/messages.bread/container.happened:
+  source: ulu246
+  linted: n0dcsw
+  text: '`/dev/shm` 能穿墙！但面包放在面包师的主机名下，而主机名并不是容器的名字。'
+move-back-in/messages.bread/container.next:
+  source: xteuf4
+  linted: lm0tw9
+  text: 点击 `hostname` 会输出的那个名字。
 move-back-in/hints.0:
-  source: c26ut3
-  linted: f5305f
-  text: 删除从 `---` 到第二个 `containers:` 的六行。
+  source: 7xk6vl
+  linted: r5ivc3
+  text: '`shm` 是共享内存（shared memory）的缩写，容器的主机名就是所在 Pod 的名字。'
 one-pod-or-two/task:
   source: svsx78
   linted: wxgkk4
@@ -704,28 +788,28 @@ one-pod-or-two/simplified.0:
   linted: 7uih92
   text: 两个容器运行的是同一个示例应用，只靠端口来区分哪个是数据库。
 opening-day/task:
-  source: 5o5pyl
-  linted: 1es1hd
+  source: rkikkn
+  linted: txjlis
   text: |-
     # 开张之日
 
-    三位顾客在 80 端口等着咖啡、蛋糕和面包，商店却不断崩溃。**修改文件并点击“应用”**，逐个满足他们。
+    商店自己煮咖啡，通过网络取蛋糕，通过卷拿面包，可它不断崩溃。**修改文件并点击“提交配置”**，逐个满足顾客。
 opening-day/level.learned:
   source: rf6t3n
   linted: hg7mto
   text: Pod 里的容器总是共用网络、主机名和共享内存。共享其他文件需要卷，共享进程需要 `shareProcessNamespace`。
 opening-day/steps.coffee:
   source: jbajfp
-  linted: ecofxw
-  text: 三位顾客在 80 端口等着，商店却不断崩溃。**修改文件并点击“应用”**，这会替换 Pod，因为它的 `env` 不可修改。
+  linted: 4ivrfx
+  text: 三位顾客在 80 端口等着，商店却不断崩溃。**修改文件并点击“提交配置”**，这会替换 Pod，因为它的 `env` 不可修改。
 opening-day/steps.cake:
-  source: 97iuwd
-  linted: 2xcqwv
-  text: 商店开门了，下一位顾客想要蛋糕。**让商店的请求到达 `baker`**。
+  source: t3dg2t
+  linted: ad7iei
+  text: 商店开门了，下一位顾客想要蛋糕，蛋糕走的是网络。**让商店的请求到达 `baker`**。
 opening-day/steps.bread:
-  source: moy6xq
-  linted: 8itge6
-  text: 还有一位顾客在等。**把面包送上货架**。
+  source: 5rpmw3
+  linted: n4o4c6
+  text: 最后一位顾客想要面包。面包是文件，要靠卷来传递。**把它送上货架**。
 opening-day/checks.coffee.title:
   source: hxayco
   linted: tll0q8
@@ -1577,12 +1661,12 @@ shared-or-private/simplified.0:
   linted: 4zaxab
   text: '设置 `hostUsers: false` 可以让 Pod 拥有自己的用户命名空间。本实验只涉及默认情况。'
 steal-the-port/task:
-  source: 72hy47
-  linted: 7ydsql
+  source: 8hk11i
+  linted: vp487j
   text: |-
     # 从隔壁搞垮商店
 
-    面包师想独占顾客。**把它的插头拖到商店的端口上**，并确保崩溃的是 `shop`。
+    面包师眼红商店，不管顾客怎么想，只想让它关门。**把它的插头拖到商店的端口上**，并确保崩溃的是 `shop`。
 steal-the-port/level.learned:
   source: 2vjgko
   linted: d9q1sz
@@ -2014,9 +2098,9 @@ wake-the-shop/task:
 
     nginx 收到 HUP 信号就会加载新菜单，可面包师的信号总被弹回来。**拆掉这堵墙**，再帮它瞄准。
 wake-the-shop/level.learned:
-  source: lz4d81
-  linted: ep6mlv
-  text: 开启 `shareProcessNamespace` 后，容器可以互发信号；PID 会变，所以最好按名称发送。面包师觉得没了隐私，搬了出去。
+  source: nngam0
+  linted: uqg7yg
+  text: 开启 `shareProcessNamespace` 后，容器可以互发信号；PID 会变，所以最好按名称发送。面包师觉得没了隐私，搬了出去，不过没过多久又想回来。
 wake-the-shop/checks.sees.title:
   source: brnzjr
   linted: rzcj7h

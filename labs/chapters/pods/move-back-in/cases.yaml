@@ -1,15 +1,73 @@
 right:
-  both-in-the-annex:
+  own-hostname:
+    edits:
+      bakery.yaml: |2
+         spec:
+        +  hostname: baker
+        @@
+        -      env: [{ name: SHELF, value: /dev/shm/bakery }]
+        +      env: [{ name: SHELF, value: /dev/shm/baker }]
+  renamed-pod:
     edits:
       bakery.yaml: |
         -metadata: { name: bakery }
         +metadata: { name: annex }
+        @@
+        -      env: [{ name: SHELF, value: /dev/shm/bakery }]
+        +      env: [{ name: SHELF, value: /dev/shm/annex }]
 
 wrong:
-  same-hostname:
+  tmp:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: SHELF, value: /dev/shm/bakery }]
+        +      env: [{ name: SHELF, value: /tmp/bakery }]
+    fails: directory
+    message: directory/tmp
+  run:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: SHELF, value: /dev/shm/bakery }]
+        +      env: [{ name: SHELF, value: /run/baker }]
+    fails: directory
+    message: directory/run
+  oven:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: SHELF, value: /dev/shm/bakery }]
+        +      env: [{ name: SHELF, value: /oven }]
+    fails: directory
+  container-name:
+    move: half-repair
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: SHELF, value: /dev/shm/bakery }]
+        +      env: [{ name: SHELF, value: /dev/shm/baker }]
+    fails: bread
+    message: bread/container
+  no-name:
+    edits:
+      bakery.yaml: |
+        -      env: [{ name: SHELF, value: /dev/shm/bakery }]
+        +      env: [{ name: SHELF, value: /dev/shm }]
+    fails: bread
+  volume:
     edits:
       bakery.yaml: |2
-               env: [{ name: SHELF, value: /dev/shm }]
+         spec:
+        +  volumes: [{ name: tray, emptyDir: {} }]
+        @@
+        -      env: [{ name: SHELF, value: /dev/shm/bakery }]
+        +      env: [{ name: SHELF, value: /tmp/bakery }]
+        +      volumeMounts: [{ name: tray, mountPath: /tmp }]
+        @@
+             - name: baker
+        +      volumeMounts: [{ name: tray, mountPath: /tmp }]
+    fails: directory
+    message: directory/volume
+  same-hostname:
+    edits:
+      bakery.yaml: |
         +---
         +apiVersion: v1
         +kind: Pod
@@ -18,37 +76,12 @@ wrong:
         +  hostname: bakery
         +  containers:
              - name: baker
-    fails: bread
+    fails: directory
+    message: directory/gone
   node-memory:
     edits:
       bakery.yaml: |2
          spec:
         +  hostIPC: true
-           containers:
-        @@
-               env: [{ name: SHELF, value: /dev/shm }]
-        +---
-        +apiVersion: v1
-        +kind: Pod
-        +metadata: { name: annex }
-        +spec:
-        +  hostIPC: true
-        +  containers:
-             - name: baker
-    fails: bread
-    message: bread/node
-  deletes-the-baker:
-    edits:
-      bakery.yaml: |
-        -    - name: baker
-        -      image: workbook.example/baker:1.0
-        -      env: [{ name: OVEN, value: /dev/shm }]
-    fails: bread
-    message: bread/gone
-  two-lists:
-    edits:
-      bakery.yaml: |
-        +  containers:
-             - name: baker
-    fails: bread
-    message: bread/gone
+    fails: directory
+    message: directory/node

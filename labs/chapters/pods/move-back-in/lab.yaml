@@ -8,8 +8,11 @@ claims: [000-37, 000-46, 000-47]
 level:
   series: pods
   number: 6
-  section: one-pod-or-two
-  begin: { line: 9 }
+  section: a-pod-is-a-small-host
+  begin: { field: spec.containers.0.env.0.value }
+  clicks:
+    Directory: [{ field: spec.containers.0.env.0.value, value: <<name>>/<<subdirectory>> }]
+    Name: [{ when: directory == '/dev/shm', field: spec.containers.0.env.0.value, value: /dev/shm/<<name>> }]
 mayUse: [hostIPC]
 mustKeep:
   - Pod default/bakery spec.containers.*.image spec.containers.*.command
@@ -18,16 +21,33 @@ settleSeconds: 5
 picture: { view: bakery, orders: [bread], show: [memory] }
 
 checks:
-  - id: bread
+  - id: directory
     conditions:
-      - message: bread/gone
+      - message: directory/gone
         objects: pods
-        cel: '["shop", "baker"].all(name, objects.exists(p, p.spec.containers.exists(c, c.name == name)))'
-      - message: bread/node
+        cel: objects.exists(p, ["shop", "baker"].all(name, p.spec.containers.exists(c, c.name == name)))
+      - message: directory/node
         objects: pods
         cel: objects.all(p, !p.spec.?hostIPC.orValue(false))
-      - command: for pod in $(kubectl get pods -o name); do kubectl exec $pod -c shop -- wget -qO- localhost/bread 2>/dev/null; done
+      - message: directory/volume
+        objects: pods
+        cel: objects.all(p, p.spec.?volumes.orValue([]).all(v, has(v.projected)))
+      - command: kubectl exec $(kubectl get pods -o name) -c shop -- sh -c 'cat "$SHELF"/*/bread "$(dirname "$SHELF")"/*/bread 2>/dev/null; true'
         matches: fresh
-
-replies:
-  mayBreak: [bread/gone]
+  - id: bread
+    conditions:
+      - { command: kubectl exec $(kubectl get pods -o name) -c shop -- wget -qO- localhost/bread, contains: fresh }
+prerequisites: { bread: [directory] }
+diagnoses:
+  - message: directory/tmp
+    checks: [directory]
+    command: kubectl exec bakery -c shop -- sh -c 'echo "$SHELF"; ls /tmp/*/bread 2>/dev/null; true'
+    matches: ^/tmp(/.*)?$
+  - message: directory/run
+    checks: [directory]
+    command: kubectl exec bakery -c shop -- sh -c 'echo "$SHELF"; ls /run/*/bread 2>/dev/null; true'
+    matches: ^/run(/.*)?$
+  - message: bread/container
+    checks: [bread]
+    command: kubectl exec bakery -c shop -- printenv SHELF
+    matches: ^/dev/shm/(shop|baker)/?$

@@ -4,8 +4,16 @@ metadata: { name: bakery }
 spec:
   containers:
     - name: shop
+      env: [{ name: SHELF, value: /dev/shm/bakery }]
       image: workbook.example/bakery-shop:1.0
-      env: [{ name: SHELF, value: /dev/shm }]
     - name: baker
       image: workbook.example/baker:1.0
-      env: [{ name: OVEN, value: /dev/shm }]
+      command:
+        - sh
+        - -c
+        - |
+          for dir in /tmp /dev/shm /run; do
+            mkdir -p $dir/$(hostname)
+            echo fresh > $dir/$(hostname)/bread
+          done
+          sleep 1d

@@ -2,8 +2,8 @@ level:
   learned: A Pod's containers always share their network, hostname and shared memory. Other files need a volume, and processes need `shareProcessNamespace`.
 steps:
   coffee: Three customers wait at port 80, but the shop keeps crashing. **Repair the file and press Apply,** which replaces the Pod, because its `env` cannot change.
-  cake: The shop is open, and the next customer wants cake. **Get the shop's call through to `baker`.**
-  bread: One customer is still waiting. **Get the bread onto the shelf.**
+  cake: The shop is open, and the next customer wants cake, which comes over the network. **Get the shop's call through to `baker`.**
+  bread: The last customer wants bread, which is a file and travels on the volume. **Get it onto the shelf.**
 checks:
   coffee:
     title: Coffee is served

@@ -1,5 +1,5 @@
 level:
-  learned: With `shareProcessNamespace`, containers can signal each other, best by name, because PIDs change. The baker misses its privacy, and moves out.
+  learned: With `shareProcessNamespace`, containers can signal each other, best by name, because PIDs change. The baker misses its privacy, and moves out, but not for long.
 checks:
   sees:
     title: The baker can see nginx

@@ -122,3 +122,15 @@ test("shared memory counts only within one Pod", () => {
   expect(apart(true)).toMatchObject({ isWon: false, orders: [{ quality: "fresh" }] });
   expect(drawn(podOf({ containers: [shop, baker] }))).toMatchObject({ isWon: true, baker: { hostname: "bakery" } });
 });
+
+test.each([
+  ["/tmp/bakery", "/tmp", "hostname: ?"],
+  ["/dev/shm", "/dev/shm", "hostname: ?"],
+  ["/dev/shm/baker/", "/dev/shm", "shared memory"],
+  ["/dev/shm/bakery", "/dev/shm", "hostname: bakery"],
+])("a shop that sells from %s has chosen %s, and the picture says %s", (shelf, directory, text) => {
+  const manifest = labOf("pods/move-back-in")!.solution.files["bakery.yaml"]!.replace("/dev/shm/bakery", shelf);
+  const { memory, markup } = draw([started(manifest)], MEMORY);
+  expect(memory).toMatchObject({ directory, directories: [false, true, false].map((isShared) => ({ isShared })) });
+  expect(markup).toContain(text);
+});

@@ -40,12 +40,13 @@ interface NameProps extends Point {
   readonly name: string;
   /** What it is the name of. */
   readonly noun?: string;
+  readonly kind?: "Name" | "Directory";
   readonly handles: Handles;
 }
 
-/** A name that a level may offer as an address to call. */
-export function NameTag({ name, noun = "", handles, x, y }: NameProps): ReactNode {
-  const target = { kind: "Name", name };
+/** A name that a level may offer for a click. */
+export function NameTag({ name, noun = "", kind = "Name", handles, x, y }: NameProps): ReactNode {
+  const target = { kind, name };
   if (handles.clickOf?.(target) === undefined) return <Label x={x} y={y} font="bold">{`${noun} ${name}`}</Label>;
   const buttonX = x + widthOf(noun) / 2;
   return (

@@ -6,12 +6,13 @@ import type { DrawingProps } from "../../contract.ts";
 import { Svg } from "../../kit/canvas.tsx";
 import { NamesContext } from "../../kit/names.ts";
 import { Customers } from "./customers.tsx";
+import { Directories } from "./directories.tsx";
 import { stageOf, STREET } from "./layout.ts";
 import type { Bakery } from "./model.ts";
 import { Ports } from "./ports.tsx";
 import { Race } from "./race.tsx";
 import { Rooms, Workers } from "./rooms.tsx";
-import { Memory, Shelves, Volume } from "./shelves.tsx";
+import { Shelves, Volume } from "./shelves.tsx";
 import { Signal } from "./signal.tsx";
 
 /** A smaller pane gets the same picture at a smaller scale. */
@@ -23,6 +24,7 @@ export function Drawing({ data, size, share, ...handles }: DrawingProps<Bakery, 
   const scale = Math.min(1, size.width / SIZE_MIN.width, size.height / SIZE_MIN.height);
   const stage = stageOf(data, { width: size.width / scale - STREET, height: size.height / scale });
   const props = { data, stage, share, handles };
+  const Stock = show.includes("memory") ? Directories : Shelves;
   const served = orders.map(({ good, quality }) => bakeryText[quality]({ good: bakeryText[good]() }));
   return (
     <div role="group" aria-label={[bakeryText.description(), ...served].join(" ")}>
@@ -32,8 +34,7 @@ export function Drawing({ data, size, share, ...handles }: DrawingProps<Bakery, 
             <Rooms {...props} />
             {show.includes("ports") ? <Ports {...props} /> : null}
             {show.includes("volume") ? <Volume {...props} /> : null}
-            {show.includes("memory") ? <Memory {...props} /> : null}
-            {show.includes("race") ? <Race {...props} /> : <Shelves {...props} />}
+            {show.includes("race") ? <Race {...props} /> : <Stock {...props} />}
             <Workers {...props} />
             <Signal {...props} />
             <Customers {...props} />

@@ -11,6 +11,7 @@ export const ROWS = { title: 21, top: 38, name: 55 };
 /** The share of the run at which the goods reach the shop. */
 export const DELIVERY = 0.55;
 const BELOW = { bare: 32, deck: 100 };
+const DIRECTORY_PITCH = 38;
 
 export interface Stage extends Size, Pick<Layout, "middle" | "isOnePod" | "pods" | "walls"> {
   readonly floor: number;
@@ -33,15 +34,21 @@ export interface PartProps {
   readonly handles: Handles;
 }
 
+/** The three directories are centered on the shelf. */
+export function directoryY({ shelfY }: Stage, index: number): number {
+  return shelfY + (index - 1) * DIRECTORY_PITCH;
+}
+
 export function stageOf({ shop, baker, show }: Bakery, { width, height }: Size): Stage {
   const sides = { from: { pod: shop.pod ?? baker.pod ?? "" }, to: { pod: baker.pod ?? shop.pod ?? "" } };
   const { middle, isOnePod, pods, walls, rooms } = layOut(sides, width);
-  const hasDeck = show.includes("ports") || show.includes("memory");
+  const hasDeck = show.includes("ports");
   const floor = height - (hasDeck ? BELOW.deck : BELOW.bare);
-  const shelfY = floor - (hasDeck ? 38 : 46);
+  const hasDirectories = show.includes("memory");
+  const shelfY = hasDirectories ? floor - 1.6 * DIRECTORY_PITCH : floor - (hasDeck ? 38 : 46);
   const room = rooms.from.width;
-  const y = mix(ROWS.name, shelfY, 0.42);
-  const headRadius = Math.min(28, (shelfY - ROWS.name) / 6);
+  const y = mix(ROWS.name, shelfY, hasDirectories ? 0.35 : 0.42);
+  const headRadius = Math.min(28, (shelfY - ROWS.name) / (hasDirectories ? 7.5 : 6));
   return {
     width,
     height,

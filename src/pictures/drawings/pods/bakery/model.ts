@@ -15,6 +15,7 @@ export interface Bakery extends Pair<Neighbor> {
   readonly call: Call | undefined;
   readonly bread: Bread | undefined;
   readonly signal: Signal | undefined;
+  readonly memory: Memory | undefined;
 }
 
 export interface Neighbor {
@@ -46,6 +47,21 @@ export interface Bread extends Pair<{ readonly directory: string; readonly quali
   readonly volume: string | undefined;
   /** Where the shop mounts that volume. */
   readonly mountPath: string | undefined;
+}
+
+export interface Memory {
+  readonly directories: readonly Directory[];
+  /** The two parts of the shop's `SHELF`. */
+  readonly directory: string;
+  readonly subdirectory: string;
+}
+
+export interface Directory {
+  readonly path: string;
+  /** Of the loaf that the baker has left there, under its hostname. */
+  readonly quality: Quality;
+  /** Whether the shop can read that loaf. */
+  readonly isShared: boolean;
 }
 
 export interface Signal {

@@ -5,12 +5,27 @@ import type { PictureRun, Reader } from "../../contract.ts";
 import { outputOf, replyTo } from "../../reading/commands.ts";
 import { untilChanged } from "../../reading/sampling.ts";
 import { findContainer, type Found, neighborOf, variableIn, within } from "./containers.ts";
-import { type Bakery, type Bread, type Call, type Pair, type Quality, SIDES, type Signal } from "./model.ts";
+import {
+  type Bakery,
+  type Bread,
+  type Call,
+  type Memory,
+  type Pair,
+  type Quality,
+  SIDES,
+  type Signal,
+} from "./model.ts";
 
 type Containers = Pair<Found | undefined>;
 
+const DIRECTORIES = ["/tmp", "/dev/shm", "/run"];
+
 export const bakeryReader: Reader<"bakery", Bakery> = {
-  read: (run, options) => ({ data: untilChanged(run, options, (latest) => readBakery(latest, options)) }),
+  read: (run, options) => {
+    const data = untilChanged(run, options, (latest) => readBakery(latest, options));
+    const { directory = "", subdirectory = "" } = data.memory ?? {};
+    return { data, facts: { directory, subdirectory } };
+  },
   showsTrouble: ({ show, shop, baker, orders }) => {
     if (show.includes("race")) return shop.state !== "refused";
     return shop.hasNodeMemory || baker.state === "refused" || orders.some(({ quality }) => quality !== "fresh");
@@ -32,6 +47,7 @@ function readBakery({ start, world }: PictureRun, { show, orders }: PictureOptio
     call: shop && readCall(world, shop),
     bread: orders.includes("bread") ? readBread(world, { shop, baker }) : undefined,
     signal: show.includes("processes") ? readSignal({ shop, baker }) : undefined,
+    memory: show.includes("memory") ? readMemory(world, { shop, baker }) : undefined,
   };
 }
 
@@ -62,6 +78,22 @@ function readBread(world: World, { shop, baker }: Containers): Bread {
     baker: oven,
     volume,
     mountPath: mount && normalize(mount.path),
+  };
+}
+
+function readMemory(world: World, { shop, baker }: Containers): Memory {
+  const loafIn = (found: Found | undefined, path: string): Quality =>
+    qualityIn(world, found && baker && within(found, `cat ${path}/${baker.hostname}/bread`));
+  const shelf = normalize(variableIn(shop, "SHELF") ?? "/shelf");
+  const cut = DIRECTORIES.includes(shelf) ? shelf.length : shelf.lastIndexOf("/");
+  return {
+    directories: DIRECTORIES.map((path) => ({
+      path,
+      quality: loafIn(baker, path),
+      isShared: loafIn(shop, path) !== "missing",
+    })),
+    directory: shelf.slice(0, cut),
+    subdirectory: shelf.slice(cut + 1),
   };
 }
 

@@ -11,7 +11,7 @@ import { Text } from "../../kit/text.tsx";
 import { POD } from "../../security/walls/layout.ts";
 import { MoveButton, NameTag } from "./buttons.tsx";
 import { DELIVERY, type PartProps, ROWS } from "./layout.ts";
-import { type Bakery, type Side, SIDES } from "./model.ts";
+import { type Bakery, type Memory, type Side, SIDES } from "./model.ts";
 
 /** The share of the wall that stays when processes are shared, because files remain private. */
 const FILES_SHARE = 0.3;
@@ -125,9 +125,16 @@ function problemOf(data: Bakery, side: Side): string | undefined {
 }
 
 function noteOf(data: Bakery, side: Side): string {
-  const { restarts, hostname, process } = data[side];
+  const { restarts, process } = data[side];
   if (data.show.includes("restarts")) return bakeryText.restarts({ count: restarts });
-  if (data.show.includes("memory")) return bakeryText.hostname({ name: hostname });
+  if (data.memory) return hostnameNoteOf(data, side, data.memory);
   if (data.show.includes("race") && side === "shop") return bakeryText.crashGoal();
   return data.signal && process ? `PID ${process.pid}: ${process.name}` : "";
+}
+
+/** The hostname is part of the answer, so until then the shop says where it looks. */
+function hostnameNoteOf(data: Bakery, side: Side, { directory, subdirectory }: Memory): string {
+  if (data.orders.every(({ quality }) => quality === "fresh"))
+    return bakeryText.hostname({ name: data[side].hostname });
+  return side === "shop" ? `${directory}/${subdirectory}` : bakeryText.hostname({ name: "?" });
 }

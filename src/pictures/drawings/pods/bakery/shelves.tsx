@@ -1,18 +1,16 @@
-// What each container has, and the two ways for a file: a volume through the wall, and shared memory under it.
+// What each container has, and the volume that takes a file through the wall.
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import { placesText } from "../../../text/places.ts";
-import type { Point } from "../../../views/geometry.ts";
 import { Icon, Named } from "../../kit/icons.tsx";
 import { during } from "../../kit/motion.ts";
-import { around } from "../../kit/seats.ts";
 import { Cable, INK, leadingPart, Wire } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
 import { Goods } from "./goods.tsx";
 import { DELIVERY, type PartProps } from "./layout.ts";
 import { type Bakery, type Order, type Side, SIDES } from "./model.ts";
 
-const BELT = "color-mix(in srgb, var(--sheet-teal) 30%, var(--surface))";
+export const BELT = "color-mix(in srgb, var(--sheet-teal) 30%, var(--surface))";
 const PITCH = 44;
 
 export function Shelves({ data, stage: { heads, shelfY, room }, share }: PartProps): ReactNode {
@@ -88,43 +86,5 @@ export function Volume({ data: { bread, show }, stage, share }: PartProps): Reac
         <Text x={middle - 16} y={stage.noteY} anchor="end" text={mountPath} font="code" ink={INK.bad} room={room - 8} />
       ) : null}
     </g>
-  );
-}
-
-export function Memory({ data, stage }: PartProps): ReactNode {
-  const { heads, middle, deckY, floor, isOnePod, room } = stage;
-  const isOne = isOnePod || SIDES.every((side) => data[side].hasNodeMemory);
-  const deckOf = (side: Side): Point => ({ x: isOne ? middle : heads[side].x, y: deckY - 6 });
-  return (
-    <>
-      {SIDES.filter((side) => data[side].pod !== undefined).map((side) => {
-        const { x } = heads[side];
-        return <Cable key={side} points={[{ x, y: floor + 8 }, { ...deckOf(side), x }, deckOf(side)]} ink={BELT} />;
-      })}
-      {SIDES.slice(isOne ? 1 : 0).map((side) => {
-        const { x, y } = deckOf(side);
-        const { hasNodeMemory } = data[side];
-        return (
-          <g key={side} color={hasNodeMemory ? INK.bad : INK.cable}>
-            <rect
-              className="sheet-tint"
-              {...around({ x, y }, 136, 58)}
-              rx={14}
-              stroke="currentColor"
-              strokeWidth={2.5}
-            />
-            <Icon kind="memory" x={x - 25} y={y - 9} scale={0.85} />
-            <Goods x={x + 32} y={y - 10} good="bread" quality={data.bread?.[side].quality ?? "missing"} scale={0.9} />
-            <Text
-              x={x}
-              y={y + 16}
-              text={bakeryText[hasNodeMemory ? "nodeMemory" : "memory"]()}
-              font="bold"
-              room={room}
-            />
-          </g>
-        );
-      })}
-    </>
   );
 }
