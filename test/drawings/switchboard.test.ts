@@ -7,6 +7,7 @@ import type { Target } from "../../src/pictures/drawings/contract.ts";
 import { Drawing } from "../../src/pictures/drawings/control-plane/switchboard/drawing.tsx";
 import type { Switchboard } from "../../src/pictures/drawings/control-plane/switchboard/reader.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
+import { sightingOf } from "../labs/drawn-after.ts";
 import { loadLab } from "../labs/load.ts";
 
 // Its controller manager and its worker's kubelet are stopped.
@@ -51,4 +52,15 @@ test("each wanted Pod has a target, and only a part with a command is a button",
     "start Kubelet kubelet",
   ]);
   expect(snapshot.values).toEqual({ awake: "kube-scheduler" });
+});
+
+test("each look in the finale gets its own reply, for as long as that is true", () => {
+  const finale = loadLab("components/asleep-on-the-job").lab;
+  const { world: first } = stageStarter(finale);
+  const copied = exec(first, "ssh control-plane cp /root/kube-scheduler.yaml /etc/kubernetes/manifests").world;
+  const looks = ["kubectl get pods -A", "ssh control-plane ls /root", "ssh worker-1 systemctl start kubelet"];
+  const foundIn = (world: typeof first) =>
+    looks.map((look) => liveDrawing(finale, [first, world], [sightingOf(world, look)])?.found);
+  expect(foundIn(first)).toEqual(["absent", "aside", "awake"]);
+  expect(foundIn(copied)).toEqual([undefined, undefined, "awake"]);
 });

@@ -1,18 +1,18 @@
 asleep-on-the-job/task:
-  source: 9m5r5d
-  linted: rjsq5z
+  source: g3yxss
+  linted: yztn4x
   text: |-
     # 谁在上班时睡觉？
 
-    昨晚维护之后，商店的 Pod 卡住了。找出它在等哪个组件，把它叫醒。该组件的清单在 `control-plane` 的 `/root` 下。
+    昨晚维护之后，商店的 Pod 卡住了。找出它在等哪个组件，把它叫醒。
 asleep-on-the-job/level.learned:
   source: 72o4oa
   linted: 46zwde
   text: 控制面以静态 Pod 运行，由所在节点的 kubelet 根据文件启动。变更卡住时，先找第一个没有执行的步骤。
 asleep-on-the-job/steps.manifest:
-  source: rz6bfc
-  linted: f4e418
-  text: 有个组件戴着墨镜在睡觉：它的清单被落在了 `control-plane` 的 `/root` 下。**按回车**给 Pod 点名，再**把文件移回去**。
+  source: kime9h
+  linted: pkfk76
+  text: 商店的 Pod 卡住了，因为有个组件戴着墨镜在睡觉。**按回车**点名，再**找出睡觉的组件，让它回来上班**。
 asleep-on-the-job/steps.served:
   source: qnwqcq
   linted: ef4dli
@@ -36,6 +36,18 @@ asleep-on-the-job/checks.served.proves:
   source: 3u8kg8
   linted: 1n7wan
   text: 静态 Pod 离不开所在节点的 kubelet。
+asleep-on-the-job/facts.absent:
+  source: mxk0v3
+  linted: 7hs35k
+  text: 有个组件没有 Pod。它的清单是不是被挪走了？试试 `ssh control-plane ls /root`。
+asleep-on-the-job/facts.aside:
+  source: rpprk9
+  linted: u825z2
+  text: 调度器的清单落在了 `/root` 下，而 kubelet 只启动 `/etc/kubernetes/manifests` 里的清单。
+asleep-on-the-job/facts.awake:
+  source: luy5wn
+  linted: a6e9h5
+  text: '`worker-1` 上的 kubelet 本来就醒着，但它只启动自己节点上的 Pod。'
 asleep-on-the-job/messages.manifest.expected:
   source: lbfsr4
   linted: 4icdvn
@@ -52,6 +64,22 @@ asleep-on-the-job/messages.manifest.next:
   source: mtrcr9
   linted: eloeb3
   text: 这一步归谁管？用 `ssh control-plane ls /root` 看看什么被移走了。
+asleep-on-the-job/messages.misplaced.expected:
+  source: lbfsr4
+  linted: 4icdvn
+  text: 顾客得到服务
+asleep-on-the-job/messages.misplaced.observed:
+  source: 8dolka
+  linted: cafhrv
+  text: 清单放错了位置
+asleep-on-the-job/messages.misplaced.happened:
+  source: fvcpl9
+  linted: tp686n
+  text: 调度器的清单仍然不在 `/etc/kubernetes/manifests` 里，而 kubelet 只监听这个目录。
+asleep-on-the-job/messages.misplaced.next:
+  source: 6u9znj
+  linted: 79ug59
+  text: 把它移到那里，或者重新开始。
 asleep-on-the-job/messages.another.expected:
   source: lbfsr4
   linted: 4icdvn
@@ -775,12 +803,12 @@ find-the-missing-step/hints.2:
   linted: u09kzy
   text: 先执行 `ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests`，再执行 `ssh worker-1 systemctl start kubelet`。
 lights-out/task:
-  source: 8ga3jo
-  linted: fy110o
+  source: ijsxd9
+  linted: ik012c
   text: |-
     # 关掉 Kubernetes
 
-    没有这些组件，商店还能营业吗？**把六个全部关掉**，先试试 kube-proxy 肯不肯停。
+    没有这些组件，商店还能营业吗？**把六个全部关掉**，先试试 kube-proxy 肯不肯停。控制平面组件的清单一离开 `/etc/kubernetes/manifests`，组件就会停止。
 lights-out/level.learned:
   source: ne8apy
   linted: sjpy9t
@@ -865,6 +893,22 @@ lights-out/messages.watched.next:
   source: pic5j0
   linted: odzdl6
   text: 别让控制器发现。
+lights-out/messages.frozen.expected:
+  source: 4oxakc
+  linted: qypmgp
+  text: 六个组件都已停止
+lights-out/messages.frozen.observed:
+  source: rjg638
+  linted: 1w3d8u
+  text: 还有组件在运行
+lights-out/messages.frozen.happened:
+  source: w58f4l
+  linted: sr1q7t
+  text: 没有 kube-proxy，节点上的规则就不会再变，所以无论控制器怎么决定，顾客都进得来。
+lights-out/messages.frozen.next:
+  source: j7eiar
+  linted: mwno0w
+  text: 再关一个试试。
 lights-out/messages.served.expected:
   source: lbfsr4
   linted: 4icdvn

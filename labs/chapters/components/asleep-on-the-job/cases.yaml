@@ -14,6 +14,11 @@ wrong:
     commands:
       - kubectl delete pod -l app=shop --wait=false
     fails: manifest
+  wrong-directory:
+    commands:
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/
+    fails: manifest
+    message: misplaced
   only-the-manifest:
     commands:
       - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests

@@ -1,12 +1,15 @@
+import type { World } from "@workbook/engine";
+import { exec } from "../../../checks/unrecorded.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { isServing, isUnknownUnit, shopCheck } from "../shop.ts";
 
 export const code: LabCode = {
   checks: {
-    manifest: shopCheck(({ stopped, due }, _, error) => {
+    manifest: shopCheck(({ stopped, due }, world, error) => {
       if (stopped.some((name) => name !== "kube-scheduler")) return "another";
       if (stopped.length === due.length) return undefined;
-      return isUnknownUnit(error) ? "no-unit" : "manifest";
+      if (isUnknownUnit(error)) return "no-unit";
+      return isAsFound(world) ? "manifest" : "misplaced";
     }),
     served: shopCheck((shop, _, error) => {
       if (shop.stopped.length > 0) return isUnknownUnit(error) ? "no-unit" : "served";
@@ -14,3 +17,9 @@ export const code: LabCode = {
     }),
   },
 };
+
+/** Whether the manifest has been neither moved nor copied. */
+function isAsFound(world: World): boolean {
+  const { stdout } = exec(world, "ssh control-plane find /root /etc/kubernetes -name 'kube-scheduler*'");
+  return stdout.trim() === "/root/kube-scheduler.yaml";
+}

@@ -10,7 +10,8 @@ level:
   replaces: components/find-the-missing-step
   begin: { prompt: kubectl get pods -n kube-system -o name }
   example: |-
-    ssh NODE mv /root/kube-NAME.yaml /etc/kubernetes/manifests
+    ssh NODE ls DIRECTORY
+    ssh NODE mv FILE /etc/kubernetes/manifests
     ssh NODE systemctl start COMPONENT
 cluster:
   workers: 1
@@ -33,7 +34,24 @@ setUp:
 mayChange: anything
 durationSeconds: 5
 
-picture: { view: switchboard, app: shop, node: worker-1, goal: served, show: sunglasses }
+picture:
+  view: switchboard
+  app: shop
+  node: worker-1
+  goal: served
+  show: sunglasses
+  facts:
+    aside:
+      source: control-plane
+      value: kube-scheduler.yaml
+      look: ssh control-plane 'test -e /etc/kubernetes/manifests/kube-scheduler.yaml || ls /root'
+    absent:
+      source: [pods, control-plane]
+      value: kube-controller-manager
+      lacks: kube-scheduler
+      look: ssh control-plane ls /etc/kubernetes/manifests
+    # Starting a unit that is active prints nothing, so any output counts.
+    awake: { source: worker-1, value: "*", lacks: inactive, look: ssh worker-1 systemctl is-active kubelet }
 
 checks:
   - { id: manifest, code: true }

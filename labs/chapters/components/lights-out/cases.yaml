@@ -27,6 +27,12 @@ wrong:
       - ssh worker-1 systemctl stop kubelet
     fails: dark
     message: watched
+  kubelet-then-proxy:
+    commands:
+      - ssh worker-1 systemctl stop kubelet
+      - ssh worker-1 pkill kube-proxy
+    fails: dark
+    message: frozen
   kubelet-is-missed:
     commands:
       - ssh worker-1 systemctl stop kubelet

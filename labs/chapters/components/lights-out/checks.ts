@@ -10,8 +10,10 @@ export const code: LabCode = {
     dark: shopCheck((shop, world) => {
       const { stopped } = shop;
       if (stopped.length === COMPONENT_COUNT) return undefined;
-      if (stopped.includes("kubelet"))
-        return isApiDown(shop) || stopped.includes("kube-controller-manager") ? "more" : "watched";
+      if (stopped.includes("kubelet")) {
+        if (isApiDown(shop) || stopped.includes("kube-controller-manager")) return "more";
+        return stopped.includes("kube-proxy") ? "frozen" : "watched";
+      }
       const wasKilled = trace(world).some(
         ({ reason, actor, at }) =>
           actor === "worker-1/kube-proxy" && ["ProcessStopped", "ProcessKilled"].includes(reason) && at > SET_UP_MILLIS,

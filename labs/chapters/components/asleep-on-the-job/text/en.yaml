@@ -1,7 +1,7 @@
 level:
   learned: "The control plane runs in static Pods, which its own node's kubelet starts from files. Whenever a change is stuck, find the first step that did not happen."
 steps:
-  manifest: "Behind those sunglasses, a component sleeps: its manifest was left in `/root` on `control-plane`. **Press Enter** for a roll call of Pods, then **move that file back**."
+  manifest: "The shop's Pod is stuck, because a component sleeps behind those sunglasses. **Press Enter** for a roll call, then **find the sleeper, and bring it back**."
   served: "The scheduler still sleeps, so it has an accomplice! It is itself a Pod, which a kubelet must start: **find the sleeping kubelet, and wake it**.\n\n`kubectl get nodes`"
 checks:
   manifest:
@@ -10,12 +10,21 @@ checks:
   served:
     title: Customers are served
     proves: A static Pod needs its node's kubelet.
+facts:
+  absent: "One component has no Pod. Was its manifest put aside? Try `ssh control-plane ls /root`."
+  aside: "The scheduler's manifest was left in `/root`, but a kubelet starts only those in `/etc/kubernetes/manifests`."
+  awake: "The kubelet on `worker-1` is already awake, but it starts only the Pods of its own node."
 messages:
   manifest:
     expected: served customers
     observed: a Pending Pod
     happened: "The Pod exists, but it has no node."
     next: "Whose job is that? `ssh control-plane ls /root` shows what was put aside."
+  misplaced:
+    expected: served customers
+    observed: a manifest in the wrong place
+    happened: "The scheduler's manifest is still not in `/etc/kubernetes/manifests`, the only directory that the kubelet watches."
+    next: "Move it there, or start over."
   another:
     expected: served customers
     observed: another stopped component

@@ -28,6 +28,11 @@ messages:
     observed: some are running
     happened: "Careful: if the controllers hear nothing from the kubelet for 50 seconds, they take its Pod out of the Service."
     next: "Do not let them notice."
+  frozen:
+    expected: six stopped components
+    observed: some are running
+    happened: "Without kube-proxy, the node's rules cannot change, so customers get through whatever the controllers decide."
+    next: "Dare another one."
   served:
     expected: served customers
     observed: failed requests
