@@ -101,6 +101,8 @@ const OWNERS: readonly (readonly [group: string, plural: string, kind: string])[
 ];
 
 const REVISION = "deployment.kubernetes.io/revision";
+/** On a mirror Pod, the UID by which the runtime knows its static Pod. */
+const MIRROR = "kubernetes.io/config.mirror";
 
 /** Shows one namespace, or by default all except the system namespaces. */
 export function clusterView(world: World, namespace?: string): ClusterView {
@@ -141,14 +143,14 @@ export function clusterView(world: World, namespace?: string): ClusterView {
     });
   const shownServices = services.filter((service) => isShown(service.namespace) && service.name !== "kubernetes");
   const unownedPods = summaries(undefined);
-  const { now, residents, trace: last } = world.simulation;
+  const { now, trace: last } = world.simulation;
   const lines = trace(world, (last?.line.id ?? 0) - LINES_MAX);
   return {
     now,
     nodes: nodes.map((node) => ({
       ...node,
       isUp: isNodeUp(world, node.name),
-      isKubeletUp: (get(residents, kubeletOf(node.name))?.condition ?? "running") === "running",
+      isKubeletUp: isKubeletUp(world, node.name),
     })),
     components: componentsOf(world),
     requests: [
@@ -200,6 +202,10 @@ function isNodeUp(world: World, node: string): boolean {
   return get(world.simulation.residents, runtimeOf(node))?.condition !== "stopped";
 }
 
+function isKubeletUp(world: World, node: string): boolean {
+  return (get(world.simulation.residents, kubeletOf(node))?.condition ?? "running") === "running";
+}
+
 function targetOf(world: World, client: string): string {
   for (let link = world.inputs; link !== null; link = link.before) {
     const { input } = link;
@@ -226,8 +232,11 @@ export function healthOf(pod: Pod): Health {
 }
 
 /** Returns why a Pod is not working, in cases that its status does not show yet. */
-function fatalProblemOf(world: World, pod: Pod, { stopping }: PodProblems): Text | undefined {
+function fatalProblemOf(world: World, pod: Pod, { stopping, lost }: PodProblems): Text | undefined {
   if (!isNodeUp(world, pod.spec.nodeName ?? "")) return message("nodeDown");
+  const isReportedRunning = pod.status.containerStatuses?.some(({ state }) => state?.running !== undefined) === true;
+  if (isReportedRunning && lost.has(pod.metadata.annotations?.[MIRROR] ?? pod.metadata.uid))
+    return message("notRunning");
   return !isTerminating(pod) && stopping.has(pod.metadata.uid) ? message("containerStopping") : undefined;
 }
 
@@ -268,6 +277,7 @@ interface PodProblems {
   /** The last failed probe of each Pod, by UID, unless it has succeeded since. */
   readonly probes: ReadonlyMap<string, { readonly text: Text; readonly isRecent: boolean } | undefined>;
   readonly stopping: ReadonlySet<string>;
+  readonly lost: ReadonlySet<string>;
 }
 
 /** A little more than the default period of a probe. */
@@ -292,7 +302,26 @@ function podProblemsIn(world: World): PodProblems {
     if (text !== undefined) probes.set(object.uid, { text, isRecent: now - at < RECENT_MILLIS });
   }
   const nodes = objectsIn(world, { plural: "nodes" }).map(({ metadata }) => metadata.name);
-  return { probes, stopping: new Set(nodes.flatMap((node) => stoppingOn(world, node))) };
+  const isApiUp = componentsOf(world).some(({ name, isUp }) => name === "kube-apiserver" && isUp);
+  return {
+    probes,
+    stopping: new Set(nodes.flatMap((node) => stoppingOn(world, node))),
+    lost: new Set(nodes.flatMap((node) => lostOn(world, node, isApiUp && isKubeletUp(world, node)))),
+  };
+}
+
+/**
+ * The UIDs of the Pods on a node whose containers have all ended, where the API may not know that for long: after a
+ * reboot, or while the kubelet cannot report.
+ */
+function lostOn(world: World, node: string, canReport: boolean): readonly string[] {
+  const state = get(world.simulation.residents, runtimeOf(node))?.state as RuntimeState | undefined;
+  if (state === undefined || (canReport && state.bootedAt === undefined)) return [];
+  const containers = values(state.containers).map((container) => container.view);
+  const running = new Set(containers.filter((container) => container.state === "running").map(({ uid }) => uid));
+  return containers
+    .filter(({ uid, finishedAt }) => !running.has(uid) && (!canReport || finishedAt === state.bootedAt))
+    .map(({ uid }) => uid);
 }
 
 /** The UIDs of the Pods on a node that have a container in its grace period. */

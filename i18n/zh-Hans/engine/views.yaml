@@ -46,6 +46,10 @@ nodeDown:
   source: xrns6i
   linted: ykul4p
   text: 所在节点已宕机
+notRunning:
+  source: 6wfy83
+  linted: 9sfh1c
+  text: 未运行
 containerStopping:
   source: e62ju6
   linted: 1hnfcb
