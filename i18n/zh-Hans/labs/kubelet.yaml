@@ -755,6 +755,10 @@ without-api-server/messages.reboot/plain.observed:
   source: w5c5f7
   linted: hxmwt0
   text: 你选了 plain
+without-api-server/messages.reboot/plain.happened:
+  source: 8wxy8y
+  linted: i9ndw7
+  text: '`plain` 没有再启动，只有 `legacy` 在运行。'
 without-api-server/messages.reboot/plain.next:
   source: ck7msv
   linted: kmimbh
@@ -767,6 +771,10 @@ without-api-server/messages.reboot/legacy.observed:
   source: ecd0ls
   linted: 0qsmhb
   text: 你漏选了 legacy
+without-api-server/messages.reboot/legacy.happened:
+  source: al78wj
+  linted: nioljl
+  text: 即使没有 API 服务器，`legacy` 也会再次启动。
 without-api-server/messages.reboot/legacy.next:
   source: p8eg52
   linted: brhmz1
@@ -895,6 +903,22 @@ without-api-server/messages.alone/other-pod.next:
   source: 4iuksy
   linted: je1xp6
   text: 把 `web.yaml` 原样复制到节点的清单目录。
+without-api-server/messages.legacy-gone/renamed.expected:
+  source: mmfmyf
+  linted: 7mrn5n
+  text: legacy 不再运行
+without-api-server/messages.legacy-gone/renamed.observed:
+  source: mw3gzt
+  linted: b8vmem
+  text: 仍在运行
+without-api-server/messages.legacy-gone/renamed.happened:
+  source: 1ry2ce
+  linted: b0rvmk
+  text: '`legacy` 仍在运行，因为不管扩展名是什么，kubelet 都会读取改名后的文件。'
+without-api-server/messages.legacy-gone/renamed.next:
+  source: bzz16q
+  linted: 31pqyt
+  text: 把这个文件移出 /etc/kubernetes/manifests，或者删除它。
 without-api-server/messages.legacy-gone/other.expected:
   source: 9h1mvs
   linted: p60dm5

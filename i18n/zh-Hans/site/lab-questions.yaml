@@ -47,13 +47,13 @@ missingOption:
   linted: qeehki
   text: 至少还漏选了一项。
 extraOption:
-  source: czigav
-  linted: 97bvvb
-  text: “{part}”不符合。
+  source: d7apsm
+  linted: h4dkao
+  text: 答案不包括“{part}”。
 missedOption:
-  source: e0808g
-  linted: lgbhez
-  text: “{part}”是符合的。
+  source: 09youd
+  linted: ddivt1
+  text: 答案包括“{part}”。
 openTerminal:
   source: 9ua5qj
   linted: hupj40

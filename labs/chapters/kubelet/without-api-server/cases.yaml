@@ -73,6 +73,13 @@ wrong:
       - kubectl delete pod legacy-worker-1
     fails: legacy-gone
     message: mirror-deleted
+  renamed:
+    says: renames legacy's file inside the directory
+    commands:
+      - ssh worker-1 tee /etc/kubernetes/manifests/web.yaml < web.yaml
+      - ssh worker-1 mv /etc/kubernetes/manifests/legacy.yaml /etc/kubernetes/manifests/legacy.yaml.bak
+    fails: legacy-gone
+    message: legacy-gone/renamed
   legacy-stays:
     says: does nothing about legacy
     commands:

@@ -11,6 +11,7 @@ import { phrase } from "../../../model/phrase.ts";
 import { hasWritten } from "../../../checks/learner-writes.ts";
 
 const NODE = "worker-1";
+const MANIFESTS = "/etc/kubernetes/manifests";
 const API_SERVER = "control-plane/kube-apiserver";
 
 /**
@@ -92,6 +93,7 @@ export const code: LabCode = {
       misconception: "kubelet/remembers-its-pods",
       fits: ({ before }) => podAt(before, "web").metadata !== undefined,
     },
+    { reason: "legacy-gone/renamed", checks: ["legacy-gone"], fits: ({ before }) => isLegacyRenamed(before) },
     {
       reason: "mirror-deleted",
       checks: ["legacy-gone"],
@@ -103,6 +105,11 @@ export const code: LabCode = {
 
 function outageStartMillis({ silenceSeconds = 1 }: Drawn): number {
   return silenceSeconds * 1000;
+}
+
+function isLegacyRenamed(world: World): boolean {
+  const files = outputOf(world, [`ssh ${NODE} 'grep -l "name: legacy" ${MANIFESTS}/*'`]);
+  return files.startsWith(MANIFESTS) && !files.split("\n").includes(`${MANIFESTS}/legacy.yaml`);
 }
 
 function checkContainerRuns(world: World, name: string, reason: string): Failure | undefined {

@@ -45,10 +45,12 @@ messages:
   reboot/plain:
     expected: only legacy
     observed: you chose plain
+    happened: "`plain` does not start again, and only `legacy` runs."
     next: The kubelet does not store ordinary Pod specs on disk. Work out where it would have to get this one.
   reboot/legacy:
     expected: only legacy
     observed: you left legacy out
+    happened: "`legacy` starts again, even without the API server."
     next: A static Pod's manifest is on the node's own disk. Consider whether the kubelet needs anything else to start it.
   mirror:
     expected: "{expected}"
@@ -92,6 +94,11 @@ messages:
     observed: "{images}"
     happened: A container `web` runs, but its Pod's name or image differs from `web.yaml`.
     next: Copy `web.yaml` to the node's manifest directory without changing it.
+  legacy-gone/renamed:
+    expected: legacy does not run
+    observed: it is still running
+    happened: "`legacy` still runs, because the kubelet reads the renamed file too, whatever its extension."
+    next: Move that file out of /etc/kubernetes/manifests, or remove it.
   legacy-gone/other:
     expected: web is the only static Pod on worker-1
     observed: "{pod} also runs"
