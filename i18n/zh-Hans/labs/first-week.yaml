@@ -116,6 +116,18 @@ find-the-owner/messages.cloakroom.next:
   source: 5bei25
   linted: g7mrvv
   text: 从 Deployment 的事件和 `kubectl get hpa` 可以看出是谁在伸缩它。那个对象是否也有属主？
+find-the-owner/messages.cloakroom/hpa.expected:
+  source: fzfnle
+  linted: eesbim
+  text: cloakroom 持续保持 3 个就绪副本
+find-the-owner/messages.cloakroom/hpa.happened:
+  source: 2guglz
+  linted: cgzni0
+  text: KEDA 很快会撤销你对 HPA 的修改，所以由此给 `cloakroom` 增加的副本留不住。
+find-the-owner/messages.cloakroom/hpa.next:
+  source: ikgf3s
+  linted: cf7lp8
+  text: 这个 HPA 是 KEDA 根据另一个对象生成的，它的 `ownerReferences` 写明了是哪个对象。
 find-the-owner/messages.cloakroom/source.expected:
   source: 75nwwm
   linted: nqrcs0
@@ -149,9 +161,9 @@ find-the-owner/messages.same/chart.happened:
   linted: 43o6n8
   text: '`helm list` 现在显示的是 {found}，而不是 `web-1.0.0`。'
 find-the-owner/messages.same/chart.next:
-  source: lkmo7u
-  linted: s6g3s7
-  text: 不加 `--version`，`helm upgrade` 会安装最新的 Chart。`helm history tours` 会列出之前的修订版本。
+  source: 4ouytg
+  linted: 7dp9nu
+  text: 不加 `--version`，`helm upgrade` 会安装最新的 Chart，而它读取的是 `replicas`，不是 `replicaCount`。`helm history tours` 会列出之前的修订版本。
 find-the-owner/messages.same/rush.expected:
   source: 11f4gz
   linted: dmw4pu

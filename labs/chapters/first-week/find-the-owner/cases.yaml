@@ -47,6 +47,13 @@ wrong:
         +helm upgrade tours workbook/web --reuse-values --set replicas=3
     fails: same
     message: same/chart
+  only-sets-the-count:
+    edits:
+      commands.sh: |
+        -helm upgrade tours workbook/web --version 1.0.0 --reuse-values --set replicaCount=3
+        +helm upgrade tours workbook/web --set replicaCount=3
+    fails: same
+    message: same/chart
   edits-the-hpa:
     move: half-repair
     edits:
@@ -54,6 +61,7 @@ wrong:
         -kubectl patch scaledobject morning-rush --type=merge -p '{"spec":{"minReplicaCount":3}}'
         +kubectl patch hpa keda-hpa-morning-rush -p '{"spec":{"minReplicas":3}}'
     fails: cloakroom
+    message: cloakroom/hpa
   no-morning-rush:
     edits:
       commands.sh: |

@@ -149,7 +149,7 @@ picture:
       replicas: 3
       parts:
         - kind: chart
-          name: replicaCount
+          name: manifest
           command: &helm helm get manifest tours -n visits | yq 'select(.kind == "Deployment") | .spec.replicas'
           wanted: "3"
         - { kind: page, wanted: Tours start at ten }
@@ -158,7 +158,7 @@ picture:
       replicas: 3
       parts:
         - kind: timer
-          name: ScaledObject
+          name: morning-rush
           command: kubectl get scaledobjects -n visits -o jsonpath='{.items[0].spec.minReplicaCount}'
           wanted: "3"
   facts:
@@ -171,12 +171,12 @@ picture:
       source: [deployments, secrets]
       value: [release-name tours, tours*deployed]
       look: kubectl describe deployment tours -n visits
-      hides: [owner tours, part replicaCount]
+      hides: [owner tours, part manifest]
     scaler:
       source: [horizontalpodautoscalers, scaledobjects]
       value: morning-rush
       look: kubectl get all -n visits
-      hides: [owner cloakroom, part ScaledObject]
+      hides: [owner cloakroom, part morning-rush]
 
 checks:
   - id: map
@@ -206,6 +206,7 @@ checks:
   - id: same
     guard: true
     conditions:
+      - { message: same/chart, command: "helm list -n visits -o json | jq -r '.[].chart'", matches: ^web-1\.0\.0$ }
       - {
           message: same/page,
           object: configmap/tours,
@@ -213,7 +214,6 @@ checks:
           cel: 'object.data["index.html"].trim() == "Tours start at ten"',
           observed: 'object.data["index.html"]',
         }
-      - { message: same/chart, command: "helm list -n visits -o json | jq -r '.[].chart'", matches: ^web-1\.0\.0$ }
       - message: same/rush
         object: scaledobjects.keda.sh/morning-rush
         namespace: visits
@@ -229,6 +229,13 @@ checks:
     conditions:
       - command: git clone -q https://git.workbook.example/museum.git /tmp/check && kubectl kustomize /tmp/check/clusters/north | yq 'select(.metadata.name == "map") | .spec.replicas'
         matches: ^1$
+
+diagnoses:
+  - message: cloakroom/hpa
+    checks: [cloakroom]
+    holds: >-
+      events.exists(e, e.kind == "HorizontalPodAutoscaler" && e.user == "sam" && e.reason.startsWith("Object"))
+      && !events.exists(e, e.kind == "ScaledObject" && e.user == "sam" && e.reason.startsWith("Object"))
 
 replies:
   mayBreak: [Kustomization visits/visits spec.suspend, GitRepository visits/museum spec.suspend]

@@ -38,6 +38,10 @@ messages:
     expected: 3 ready replicas of cloakroom
     happened: "`cloakroom` does not settle at three ready replicas."
     next: The events of the Deployment and `kubectl get hpa` show what scales it. Does that object have an owner too?
+  cloakroom/hpa:
+    expected: 3 ready replicas of cloakroom that last
+    happened: KEDA soon undoes your change to the HPA, so any replicas that it adds to `cloakroom` do not last.
+    next: KEDA derives that HPA from another object, which its `ownerReferences` name.
   cloakroom/source:
     expected: a ScaledObject for cloakroom with a minimum of 3
     happened: "`cloakroom` has three replicas now, but its owner does not guarantee them."
@@ -49,7 +53,7 @@ messages:
   same/chart:
     expected: one release, with the chart web-1.0.0
     happened: "`helm list` now shows {found} instead of `web-1.0.0`."
-    next: Without `--version`, `helm upgrade` installs the newest chart. `helm history tours` lists the earlier revisions.
+    next: Without `--version`, `helm upgrade` installs the newest chart, which reads `replicas` instead of `replicaCount`. `helm history tours` lists the earlier revisions.
   same/rush:
     expected: a fourth replica of cloakroom in the morning
     observed: the ScaledObject morning-rush no longer provides it

@@ -16,10 +16,11 @@ export function readOwner(world: World, app: GroupMark, sight: Sight): PartMark 
     : { kind: "account", value: "", state: "hidden", cover };
 }
 
-/** Empty if there is none. */
+/** Empty if there is none. An HPA that has an owner only carries out that object's settings. */
 function findOwner(world: World, { name, namespace }: GroupMark): string {
   const autoscalers = listObjects(world, "horizontalpodautoscalers", namespace);
-  if (autoscalers.some(({ spec }) => spec.scaleTargetRef.name === name)) return "HPA";
+  const autoscaler = autoscalers.find(({ spec }) => spec.scaleTargetRef.name === name);
+  if (autoscaler !== undefined) return autoscaler.metadata.ownerReferences?.[0]?.kind ?? "HPA";
   const metadata = workloadOf(world, { name, namespace })?.metadata;
   if (metadata?.labels?.[FLUX_LABEL] !== undefined) return "Flux";
   return metadata?.annotations?.[HELM_ANNOTATION] === undefined ? "" : "Helm";

@@ -47,7 +47,7 @@ test.each([
   ["kubectl get deployment map -o yaml | grep flux", ["Flux", "", ""]],
   ["kubectl describe deployment tours", ["", "Helm", ""]],
   ["helm list", ["", "Helm", ""]],
-  ["kubectl get hpa", ["", "", "HPA"]],
+  ["kubectl get hpa", ["", "", "ScaledObject"]],
 ])("%j uncovers the owners %j", (command, owners) => {
   expect(readAfter("first-week/find-the-owner", command).apps.map(({ owner }) => owner?.value)).toEqual(owners);
 });
