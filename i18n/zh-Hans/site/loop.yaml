@@ -210,6 +210,10 @@ notDrawn:
   source: gk3a7u
   linted: wkmyxw
   text: 测试中未通过的部分没有画在图里。
+leftOver:
+  source: a8kqq9
+  linted: i9rziq
+  text: 你的文件已在全新的集群中通过检查。这个集群可能还留有之前尝试的结果。
 cannotDraw:
   source: 61u5cr
   linted: vl4qut

@@ -23,6 +23,8 @@ export interface Sources extends Shown {
   readonly drawn?: Drawn | undefined;
   /** The latest result of `findOpening`. */
   readonly opening?: Finding | undefined;
+  /** By the last grade, or else on an earlier visit. */
+  readonly isSolved?: boolean;
   /** What the pane shows in place of the lab's picture. */
   readonly instead?: "nothing" | "another view" | undefined;
 }
@@ -39,7 +41,7 @@ export interface Presentation {
   readonly run: DrawnRun | undefined;
   /** Whether the request is still open. Until then, `run` is the previous one. */
   readonly isDrawing: boolean;
-  /** What the learner must know about the picture of that run. */
+  /** What the learner must know about the picture. */
   readonly remark: string | undefined;
   readonly reaction: Reaction;
 }
@@ -52,7 +54,8 @@ export function present(sources: Sources): Presentation {
   const isCovered = instead === undefined && drawingOf(run, sources.live)?.hasQuestionMark === true;
   const found = sources.live?.found;
   const scene = { card, state, position, found, isCovered, showsRun: run !== undefined || isDrawing };
-  const remark = request === undefined || isDrawing ? undefined : remarkOn(card, request, drawn);
+  const runRemark = request === undefined || isDrawing ? undefined : remarkOn(card, request, drawn);
+  const remark = request === undefined ? remarkOnCluster(sources) : runRemark;
   const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
   return { request, run, isDrawing, remark, reaction };
 }
@@ -67,6 +70,13 @@ function remarkOn(
   const drawing = drawingOf(run, undefined);
   const isBlank = drawing?.showsTrouble === false && drawing.hasQuestionMark !== true;
   return failure !== undefined && isBlank && !isAidedLevel(card) ? loopText.notDrawn() : undefined;
+}
+
+/** Files are graded in a fresh cluster, whereas the learner's Pods may still have the settings of an earlier attempt. */
+function remarkOnCluster({ card, state, live, instead, isSolved }: Sources): string | undefined {
+  const isShown = instead === undefined && mainActivityOf(card) === "files" && card.level === undefined;
+  const disagrees = isSolved === true && live?.showsTrouble === true && !state.hasOwnChanges;
+  return isShown && disagrees ? loopText.leftOver() : undefined;
 }
 
 export function drawingOf(run: DrawnRun | undefined, live: Sources["live"]): Sources["live"] {

@@ -24,7 +24,16 @@ export function usePresentation(
   const untouched = findOpening(lab);
   if (untouched !== undefined && !isSame(untouched, opening)) setOpening(untouched);
   const drawing = drawingOf(drawn?.run, live);
-  const presentation = present({ card, state, position, live, drawn, opening, instead });
+  const presentation = present({
+    card,
+    state,
+    position,
+    live,
+    drawn,
+    opening,
+    instead,
+    isSolved: lab.checked.isSolved,
+  });
   const { request, isDrawing } = presentation;
   if (request === undefined && drawn !== undefined) setDrawn(undefined);
   const looks = useSession(session, ({ frame }) => `${frame?.typed.length} ${frame?.lastCommand}`);

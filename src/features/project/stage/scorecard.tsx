@@ -17,25 +17,28 @@ export interface ScorecardProps {
   readonly rowsOf: (checks: readonly string[], met: readonly string[]) => ReactNode;
 }
 
-/** The checks of the stages so far. An earlier stage is folded unless it fails. */
+/** The checks of the stages so far. An earlier stage is folded unless it fails, and the open ones come first. */
 export function Scorecard({ stage, attempt, listed, rowsOf }: ScorecardProps): ReactNode {
   const { report, runs = [], isSolved } = attempt;
   const met = isSolved ? listed : passedSoFar(stage, runs);
   const passed = report?.findings.filter((finding) => finding.passed).map(({ id }) => id) ?? met;
   const isChecked = report !== undefined && refusalIn(report) === undefined;
   const page = useProjectPage(stage.scorecard[0]?.id ?? "");
+  const stages = stage.scorecard.slice(0, stage.number).map((entry, index) => {
+    const checks = entry.checks.map(({ id }) => id).filter((id) => listed.includes(id));
+    const count = checks.filter((id) => passed.includes(id)).length;
+    const hasFailed = isChecked && count < checks.length;
+    return { entry, number: index + 1, checks, count, hasFailed, isOpen: hasFailed || index + 1 === stage.number };
+  });
+  const ordered = stages.toSorted((a, b) => Number(b.isOpen) - Number(a.isOpen) || b.number - a.number);
   return (
     <>
       <ol className="project-scorecard">
-        {stage.scorecard.slice(0, stage.number).map((entry, index) => {
-          const number = index + 1;
-          const checks = entry.checks.map(({ id }) => id).filter((id) => listed.includes(id));
-          const count = checks.filter((id) => passed.includes(id)).length;
-          const hasFailed = isChecked && count < checks.length;
+        {ordered.map(({ entry, number, checks, count, hasFailed, isOpen }) => {
           const isCurrent = number === stage.number;
           return (
             <li key={entry.id} data-stage={number} aria-current={isCurrent ? "step" : undefined}>
-              <details open={isCurrent || hasFailed}>
+              <details open={isOpen}>
                 <summary>
                   <Inline text={projectText.stage({ number, title: entry.title })} />
                   <b data-result={hasFailed ? "failed" : count === checks.length ? "passed" : "open"}>
