@@ -416,13 +416,13 @@ haproxy-checks/messages.health/removed.observed:
   linted: 46ldgi
   text: 只有 `web-1`
 haproxy-checks/messages.health/removed.happened:
-  source: 298fko
-  linted: m70elf
-  text: 去掉 `web-2` 之后，`web-1` 一旦故障，就没有服务器能接替了。
+  source: zs6c21
+  linted: yc65d6
+  text: 没有了 `server` 行，当 `web-2` 已经恢复而 `web-1` 故障时，它也无法接替。
 haproxy-checks/messages.health/removed.next:
-  source: qi2crq
-  linted: sw1uch
-  text: 把它的 `server` 行加回来。有了健康检查，HAProxy 只会在它故障期间跳过它。
+  source: y854ca
+  linted: dyuyia
+  text: 把这一行加回来。有了健康检查，HAProxy 只会在 `web-2` 故障期间跳过它。
 haproxy-checks/messages.health/swapped.expected:
   source: nuwbqz
   linted: w2c55p
@@ -1603,13 +1603,13 @@ release-day/steps.released:
 
     `kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'`
 release-day/steps.served:
-  source: v7czax
-  linted: v9pkcn
-  text: 新 Pod 很健康，但 Deployment `nginx` 只在启动时解析地址。**让订单恢复**。
+  source: 83g7r3
+  linted: 8tq5jt
+  text: 新 Pod 很健康，但 nginx 只在启动时解析地址。用 `kubectl rollout restart deploy NAME` **让订单恢复**。
 release-day/steps.fits:
-  source: i48o4q
-  linted: hy3zxq
-  text: 商店恢复营业了。**现在让 18 个订单都装得下**。
+  source: 4fgkcu
+  linted: bg18c2
+  text: 网店恢复营业了。**让 18 个订单都装得下**，先从 `kubectl scale deploy NAME --replicas=N` 开始。
 release-day/checks.released.title:
   source: 06y68g
   linted: f1mk51
@@ -1650,6 +1650,22 @@ release-day/messages.served.next:
   source: l7mwk9
   linted: 85t3o2
   text: 新 Pod 有新地址。等它们就绪后，怎样让 nginx 重新解析？
+release-day/messages.restarted-shop.expected:
+  source: 6ghf88
+  linted: kj5c7u
+  text: 新 Pod 返回响应
+release-day/messages.restarted-shop.observed:
+  source: m9um0a
+  linted: 5gei4f
+  text: 订单失败
+release-day/messages.restarted-shop.happened:
+  source: u9ad25
+  linted: 65zbt8
+  text: 重启 `shop` 只是让它的 Pod 又换了一批地址，nginx 仍在访问旧地址。
+release-day/messages.restarted-shop.next:
+  source: ndzqxu
+  linted: arytpb
+  text: 等它们就绪后，重启还记着旧地址的那个 Deployment。
 release-day/messages.no-pods.expected:
   source: m3whim
   linted: zs1brk
@@ -1691,9 +1707,9 @@ release-day/messages.unknown-pod.happened:
   linted: vxlc1u
   text: 一个新 Pod 在睡觉，另一个却有 {most} 个订单。
 release-day/messages.unknown-pod.next:
-  source: ve36bl
-  linted: kj6s05
-  text: nginx 上次解析时，它还没有就绪。
+  source: fgcm9g
+  linted: cjy1p8
+  text: nginx 只知道它启动时已经就绪的 Pod。
 release-day/hints.0:
   source: 8bomu7
   linted: nqc5l3
@@ -2061,16 +2077,16 @@ repair-lvs-dr/simplified.1:
   linted: v5kity
   text: 这里总是 `web-1` 最先应答 ARP。在真实网络中，谁抢先并不固定，所以故障会时有时无。
 slow-pod/task:
-  source: kecy8f
-  linted: yumyek
+  source: gaslb3
+  linted: bbw9b0
   text: |-
     # 救救慢 Pod
 
-    平均分配压垮了慢的那个 Pod。`weight` 翻倍，订单也翻倍。**调整权重**，让每一堆都不超过红线。
+    有个 Pod 变慢了，轮流分配把它压垮了。明天变慢的可能是另一个。**添加一行**，让 nginx 自己发现哪个 Pod 跟不上。
 slow-pod/level.learned:
-  source: akc4wb
-  linted: z2hrkv
-  text: 权重与速度相称，各个 Pod 的工作量就相同。可要是每个 Pod 卖的东西不一样呢？
+  source: jsf45j
+  linted: p7mjrk
+  text: 慢 Pod 的连接保持得更久，所以 `least_conn` 分给它的订单更少。可要是每个 Pod 卖的东西不一样呢？
 slow-pod/checks.fits.title:
   source: hdi9xn
   linted: mlsp2w
@@ -2088,61 +2104,45 @@ slow-pod/messages.fits.observed:
   linted: m0lw8y
   text: 一个 Pod 有 {most} 秒的工作量
 slow-pod/messages.fits.happened:
-  source: myf809
-  linted: k1fsop
-  text: '`{busiest}` 有 {most} 秒的工作量。'
+  source: cksp75
+  linted: xp0ysp
+  text: '`{busiest}` 有 {most} 秒的工作量，因为它再忙也照样会轮到。'
 slow-pod/messages.fits.next:
-  source: e0xksy
-  linted: 6bgyg8
-  text: 提高其他 Pod 的权重。速度快一倍，就能多接一倍的订单。
-slow-pod/messages.backward.expected:
+  source: kv21cj
+  linted: cmx3mq
+  text: nginx 统计什么，才能知道谁在忙？
+slow-pod/messages.hashed.expected:
   source: 9wyasj
   linted: 9n24bg
   text: 没有 Pod 超过上限
-slow-pod/messages.backward.observed:
+slow-pod/messages.hashed.observed:
   source: 0zzk4t
   linted: m0lw8y
   text: 一个 Pod 有 {most} 秒的工作量
-slow-pod/messages.backward.happened:
-  source: hh52hu
-  linted: 31u3w0
-  text: 最慢的 Pod 反而订单最多，工作量达 {most} 秒。
-slow-pod/messages.backward.next:
-  source: 8ezfir
-  linted: slv18m
-  text: 权重越高，订单越多，所以高权重应该给快的 Pod。
-slow-pod/messages.left-out.expected:
+slow-pod/messages.hashed.happened:
+  source: j4qlmo
+  linted: 2fa16v
+  text: 所有订单都来自同一个地址，所以 `ip_hash` 把它们全发给了 `{busiest}`。
+slow-pod/messages.hashed.next:
+  source: kv21cj
+  linted: cmx3mq
+  text: nginx 统计什么，才能知道谁在忙？
+slow-pod/messages.weighted.expected:
   source: 9wyasj
   linted: 9n24bg
   text: 没有 Pod 超过上限
-slow-pod/messages.left-out.observed:
+slow-pod/messages.weighted.observed:
   source: 0zzk4t
   linted: m0lw8y
   text: 一个 Pod 有 {most} 秒的工作量
-slow-pod/messages.left-out.happened:
-  source: he7ouc
-  linted: c54z9f
-  text: 一个 Pod 闲着，而 `{busiest}` 有 {most} 秒的工作量。
-slow-pod/messages.left-out.next:
-  source: 9c23mg
-  linted: mtvyay
-  text: 慢的 Pod 也得接一两个订单。
-slow-pod/messages.least-connections.expected:
-  source: 9wyasj
-  linted: 9n24bg
-  text: 没有 Pod 超过上限
-slow-pod/messages.least-connections.observed:
-  source: 0zzk4t
-  linted: m0lw8y
-  text: 一个 Pod 有 {most} 秒的工作量
-slow-pod/messages.least-connections.happened:
-  source: 5l81ni
-  linted: sabwhl
-  text: '`least_conn` 没有用：`{busiest}` 有 {most} 秒的工作量。'
-slow-pod/messages.least-connections.next:
-  source: f5280t
-  linted: zv05he
-  text: 它统计的是正在处理的订单，而这个客户端一次只发一个。请改用权重。
+slow-pod/messages.weighted.happened:
+  source: uhule8
+  linted: zean3o
+  text: 这一行代表全部三个 Pod，所以它们的权重仍然相同，轮到的次数也相同。
+slow-pod/messages.weighted.next:
+  source: kv21cj
+  linted: cmx3mq
+  text: nginx 统计什么，才能知道谁在忙？
 slow-pod/messages.served.expected:
   source: f8e681
   linted: n4q35w
@@ -2156,17 +2156,17 @@ slow-pod/messages.served.happened:
   linted: igy0er
   text: 有 {failed} 个订单，nginx 没能交给任何 Pod。
 slow-pod/messages.served.next:
-  source: z9dk6r
-  linted: 22hekx
-  text: 不要改动后端的名称和 `proxy_pass` 这一行。
+  source: m6y8lw
+  linted: gli1b6
+  text: 保持 `server` 和 `proxy_pass` 这两行原样。
 slow-pod/hints.0:
-  source: 2wnyv9
-  linted: um9z8x
-  text: '`shop-2` 处理一个订单的时间里，`shop-3` 能处理两个。`shop-1` 能处理几个？'
+  source: rt8zbs
+  linted: m1nxti
+  text: 每个未完成的订单，都占着一条通往所在 Pod 的连接。
 slow-pod/simplified.0:
-  source: v1kyfg
-  linted: 8g9hk3
-  text: 权重适合速度已知的后端。如果速度会变，且请求是并发的，`least_conn` 能自动适应。
+  source: twei9v
+  linted: 4x0rgp
+  text: 这些订单是并发的。如果每个订单都等前一个完成，`least_conn` 也只会轮流分配。
 slow-pod/simplified.1:
   source: xypal2
   linted: 1p1r4w
@@ -2467,9 +2467,9 @@ tea-or-teapot/task:
 
     `/tea` 的订单送错了 Pod。Service 读不到 URL，但 nginx 可以。**为它们添加一个 `location`**，同时留意茶壶。
 tea-or-teapot/level.learned:
-  source: ztrkin
-  linted: zme6rc
-  text: 七层可以按 URL 路由，在 nginx 中最长的匹配前缀优先。可代理经得起一次发布吗？
+  source: 3xigzf
+  linted: 2jso6o
+  text: 七层可以按 URL 路由。在 nginx 中，精确匹配优先，其次是最长的前缀。可代理经得起一次发布吗？
 tea-or-teapot/checks.routes.title:
   source: ubpfhm
   linted: 8a7d1e

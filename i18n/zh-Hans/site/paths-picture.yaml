@@ -422,6 +422,18 @@ someFailed:
   source: v62h7h
   linted: v4n1vc
   text: '{count} 个失败：{error}'
+inThisTest:
+  source: b1xcqp
+  linted: 4nv5w0
+  text: 本次测试中，{changes}。
+server.failed:
+  source: 4qs07o
+  linted: r61w3g
+  text: '{name} 不健康'
+server.recovered:
+  source: 7wpe0r
+  linted: kee83g
+  text: '{name} 已恢复'
 idle:
   source: ygvbt8
   linted: y0d900
@@ -478,6 +490,10 @@ unselected:
   source: dk4c50
   linted: geogjf
   text: 没有策略限制 {name} 接受哪些连接。
+unconfined:
+  source: zpwdgk
+  linted: 9uohw7
+  text: 没有策略限制 {name} 能连接哪里。
 verbs:
   source: u6uq3n
   linted: 11ixju

@@ -65,6 +65,7 @@ picture:
   view: shares
   command: curl -fsS -m 3 http://worker-1:30080/
   proxy: proxy
+  health: /ready
   splits:
     - { label: GET /, count: 4, wanted: { web-1: 4, web-2: 0 } }
     - label: GET /

@@ -9,6 +9,7 @@ export interface SharesOptions {
   readonly proxy?: string;
   readonly thenAfter?: readonly string[];
   readonly splits?: readonly Split[];
+  readonly health?: string;
   readonly among?: "pods" | "directors" | "links";
 }
 
@@ -49,6 +50,7 @@ export const sharesFormat: PictureFormat<SharesOptions> = {
       "directors",
       "links",
     ]),
+    health: text("A path at which the Pods report their health. A split then says whose health its commands change."),
     splits: list("Tests to draw instead of one connection: the first that goes wrong, or else the last.", split, 1),
   },
   validate: ({ splits, service, app, proxy }) =>

@@ -23,8 +23,8 @@ messages:
   health/removed:
     expected: both web servers in the configuration
     observed: only `web-1`
-    happened: Without `web-2`, no server can take over when `web-1` fails.
-    next: Put its `server` line back. With a health check, HAProxy skips it only while it is broken.
+    happened: Without its `server` line, `web-2` cannot take over when it has recovered and `web-1` fails.
+    next: Put that line back. With a health check, HAProxy skips `web-2` only while it is broken.
   health/swapped:
     expected: only web-2 to get requests after it recovers and /ready fails on web-1
     happened: When `web-2` recovered and `web-1` failed only `/ready`, requests did not all move over.

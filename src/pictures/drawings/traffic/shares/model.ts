@@ -50,6 +50,8 @@ export interface Server {
   readonly requests: number;
   readonly wanted: number | "some";
   readonly isDown: boolean;
+  /** How the split's own commands have changed its health. */
+  readonly change?: "failed" | "recovered" | undefined;
   /** Whether every failed request is an HTTP error of its own. */
   readonly isFailing: boolean;
   readonly isGood: boolean;

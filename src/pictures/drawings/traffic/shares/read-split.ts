@@ -2,8 +2,8 @@
 import type { World } from "@workbook/engine";
 import { backendOf, type PictureOptions, sendTraffic } from "@workbook/labs";
 import type { PictureRun } from "../../contract.ts";
-import { linesOf, outputOf, worldAfter } from "../../reading/commands.ts";
-import { groupOf } from "../../reading/groups.ts";
+import { linesOf, outputOf, replyTo, worldAfter } from "../../reading/commands.ts";
+import { groupOf, socketsOf } from "../../reading/groups.ts";
 import { findObject } from "../../reading/lookup.ts";
 import type { Server, SplitContent } from "./model.ts";
 
@@ -13,12 +13,31 @@ type Sent = ReturnType<typeof sendTraffic>[number];
 
 /** The first split that goes wrong, or else the last. */
 export function splitIn({ world, sight }: PictureRun, options: Options): SplitContent | undefined {
-  const all = (options.splits ?? []).map((split) => trySplit(worldAfter(world, split.after), split, options));
+  const { splits = [], health } = options;
+  const worlds = splits.map(({ after }) => worldAfter(world, after));
+  const all = splits.map((split, index) => trySplit(worlds[index] ?? world, split, options));
   const shown = all.find(({ isGood }) => !isGood) ?? all.at(-1);
   if (shown === undefined) return undefined;
   const cover = shown === all[0] && shown.failed > 0 ? sight.coverOf("directors") : undefined;
-  const servers = shown.servers.map((server) => ({ ...server, cover }));
+  const later = worlds[all.indexOf(shown)] ?? world;
+  const isChanged = health !== undefined && splits[all.indexOf(shown)]?.after !== undefined;
+  const servers = shown.servers.map((server) => ({
+    ...server,
+    cover,
+    change: isChanged ? changeOf(world, later, server.name, health) : undefined,
+  }));
   return { ...shown, servers, results: all.map(({ isGood }) => isGood) };
+}
+
+function changeOf(before: World, after: World, name: string, path: string): Server["change"] {
+  const isHealthyNow = isHealthy(after, name, path);
+  if (isHealthyNow === isHealthy(before, name, path)) return undefined;
+  return isHealthyNow ? "recovered" : "failed";
+}
+
+function isHealthy(world: World, name: string, path: string): boolean {
+  const [port] = socketsOf(world, findObject(world, "pods", name, "default"));
+  return replyTo(world, `kubectl get --raw /api/v1/namespaces/default/pods/${name}:${port}/proxy${path}`).hasPassed;
 }
 
 /** The hosts are on the node from which the requests are sent. */

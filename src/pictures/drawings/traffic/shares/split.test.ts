@@ -56,3 +56,14 @@ test("an HTTP error belongs to the server that returns it", () => {
 test("a proxy's own error is not blamed on a server", () => {
   expect(splitWith("server large:80;")).toMatchObject({ servers: [{ isFailing: false }, { isFailing: false }] });
 });
+
+test("a split names the servers whose health the test has changed", () => {
+  const remove =
+    "kubectl get configmap proxy -o yaml | sed 's/server web-2 web-2:8080//' | kubectl replace -f -; kubectl delete pod -l app=proxy";
+  expect(drawnAfter("load-balancing/haproxy-checks", remove, "sleep 20")).toMatchObject({
+    servers: [
+      { name: "web-1", requests: 4, change: "failed" },
+      { name: "web-2", requests: 0, change: "recovered" },
+    ],
+  });
+});

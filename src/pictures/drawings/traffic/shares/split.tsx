@@ -1,5 +1,6 @@
 // Requests pass a load balancer, and fan out to named Pods. A road is as wide as its share.
 import type { ReactNode } from "react";
+import { separator } from "../../../../text/join.ts";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import type { Point } from "../../../views/geometry.ts";
@@ -33,7 +34,9 @@ export function Split({ data, share, size }: DrawingProps<SplitContent>): ReactN
   const { balancer, proxy, servers, count, failed, error, label } = data;
   const { travel } = phasesOf(share);
   const errorLines = size.height < ROOMY_HEIGHT ? 1 : 2;
-  const bottom = size.height - errorLines * LINE - MARGIN;
+  const changes = describeChanges(servers);
+  const errorTop = size.height - errorLines * LINE - MARGIN;
+  const bottom = changes === "" ? errorTop : errorTop - LINE;
   const pitch = bottom / servers.length;
   const radius = Math.min(POD.radiusMax, pitch / POD.pitchInRadii);
   const inColumn = (column: keyof typeof COLUMNS, y = bottom / 2): Point => ({ x: size.width * COLUMNS[column], y });
@@ -46,7 +49,7 @@ export function Split({ data, share, size }: DrawingProps<SplitContent>): ReactN
     sentence(server.name, resultOf(server, count), server.isFailing && error, goalOf(server)),
   );
   return (
-    <LabSheet description={[sentence(balancer, label, sent, failure), ...states].join(" ")} size={size}>
+    <LabSheet description={[changes, sentence(balancer, label, sent, failure), ...states].join(" ").trim()} size={size}>
       <Flow points={[client, middle]} share={legOf(travel, 0, LEGS)} width={FLOW.max} />
       {placed.map(({ server: { name, requests, cover }, at }) => {
         const points = curveOf(middle, at);
@@ -81,13 +84,28 @@ export function Split({ data, share, size }: DrawingProps<SplitContent>): ReactN
           right={size.width}
         />
       ))}
+      {changes === "" ? null : (
+        <Text
+          x={MARGIN}
+          y={bottom + LINE / 2}
+          anchor="start"
+          font="bold"
+          text={changes}
+          room={size.width - 2 * MARGIN}
+        />
+      )}
       {wrap(ownError === "" ? failure : "", size.width - 2 * MARGIN, errorLines).map((line, index) => (
-        <Label key={line} x={MARGIN} y={bottom + (index + 0.5) * LINE} anchor="start" ink={INK.bad}>
+        <Label key={line} x={MARGIN} y={errorTop + (index + 0.5) * LINE} anchor="start" ink={INK.bad}>
           {line}
         </Label>
       ))}
     </LabSheet>
   );
+}
+
+function describeChanges(servers: readonly Server[]): string {
+  const changes = servers.flatMap(({ name, change }) => (change ? pathsPictureText[`server.${change}`]({ name }) : []));
+  return changes.length === 0 ? "" : pathsPictureText.inThisTest({ changes: changes.join(separator("semicolon")) });
 }
 
 function resultOf({ isDown, requests, cover }: Server, total: number): string {
