@@ -59,15 +59,16 @@ function foldersOf({ volumeType, trial }: Replacement): Pair {
   };
 }
 
+/** A claim is written before it is mounted, so its own faults come first. */
 function judgedClaim({ claim, usesClaim, hasClass }: Replacement, mount: Mount): Unplaced {
   const part = { ...claimPart(mount.claim, claim), id: "claim" };
   if (claim === undefined) return part;
-  if (!usesClaim) return { ...part, note: say("notMounted"), tone: "bad" };
   const { resources, storageClassName = "" } = claim.spec;
   const found = resources?.requests?.["storage"] ?? "0";
   if (mount.size !== undefined && milliValue(found) !== milliValue(mount.size))
     return { ...part, note: say("insteadOf", { found, wanted: mount.size }), tone: "bad" };
-  return hasClass ? part : { ...part, note: say("noSuchClass", { name: storageClassName }), tone: "bad" };
+  if (!hasClass) return { ...part, note: say("noSuchClass", { name: storageClassName }), tone: "bad" };
+  return usesClaim ? part : { ...part, note: say("notMounted"), tone: "bad" };
 }
 
 function volumePart({ volume }: Replacement): Unplaced {
