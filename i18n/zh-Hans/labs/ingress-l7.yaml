@@ -507,9 +507,9 @@ repair-an-alb/checks.routes.title:
   linted: 3dix52
   text: 每个主机名和路径都到达对应的 Service
 repair-an-alb/checks.routes.proves:
-  source: rt309q
-  linted: sacxa5
-  text: ALB 按顺序尝试规则，所以同一个 Ingress 换了控制器，行为可能不同。
+  source: awf452
+  linted: pts07r
+  text: ALB 采用第一条匹配的规则。它的控制器保留你写的主机顺序，但会把每个主机下较长的 `Prefix` 路径排在前面。
 repair-an-alb/messages.targets/address.expected:
   source: v3wiho
   linted: aosmnk
@@ -547,9 +547,9 @@ repair-an-alb/messages.routes.happened:
   linted: n850in
   text: 有请求没到达对应的 Service（{found}）。
 repair-an-alb/messages.routes.next:
-  source: an7sk9
-  linted: yxfhzy
-  text: 像 ALB 那样从上往下读规则。最先匹配的是哪一条？
+  source: 4mssz2
+  linted: mxxiw4
+  text: 控制器保留你写的主机顺序，但会给每个主机的路径排序：先是 `Exact`，再是从长到短的 `Prefix`，最后是其余路径。最先匹配的是哪条规则？
 repair-an-alb/phrases.gave:
   source: fx7x3k
   linted: wfyhdz

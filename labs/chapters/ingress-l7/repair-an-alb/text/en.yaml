@@ -12,7 +12,7 @@ checks:
     proves: IP targets need no node port, so they work with ClusterIP Services.
   routes:
     title: Every host and path reaches its Service
-    proves: An ALB tries its rules in order, so the same Ingress can behave differently under another controller.
+    proves: An ALB takes the first rule that matches. Its controller keeps your order of hosts, but puts each host's longer `Prefix` paths first.
 messages:
   targets/address:
     expected: the Ingress to have an address of the ALB
@@ -26,7 +26,7 @@ messages:
   routes:
     expected: each request at the Service that the task names
     happened: A request missed its Service ({found}).
-    next: Read the rules from the top, as an ALB does. Which is the first to match?
+    next: "The controller keeps your order of hosts, but sorts each host's paths: `Exact`, `Prefix` from the longest, then the rest. Which rule matches first?"
 phrases:
   gave: "{host}{path} gave: {text}"
   no-connection: no connection to any Pod
