@@ -48,6 +48,10 @@ patch-a-node/checks.running.title:
   source: bluhic
   linted: 4y6cyn
   text: 最终 web、cache 和 report 都在运行
+patch-a-node/checks.running.proves:
+  source: v21lll
+  linted: q2k3mo
+  text: 像 `report` 这样没有控制器的 Pod 不会被替换，所以你得自己重新创建。
 patch-a-node/messages.drained/deleted.expected:
   source: t5ul8z
   linted: 43cwxt

@@ -8,7 +8,6 @@ import { listedChecksOf } from "../../../workbench/findings/listed-checks.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { LazyScorecard } from "../../project/stage/lazy-project.tsx";
 import { FinaleWin } from "../level/win.tsx";
-import { listGoals } from "../loop/is-solved.ts";
 import { isQuestion } from "../loop/steps.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { GoalForm } from "../predictions/goal-form.tsx";
@@ -19,6 +18,7 @@ import { loopText } from "../text/loop.ts";
 import { Brief } from "./brief.tsx";
 import { GuideFrame, StepText } from "./guide-frame.tsx";
 import { Help } from "./help.tsx";
+import { listLessons } from "./lessons.ts";
 import { NextStep } from "./next-step.tsx";
 import { SolvedHeading } from "./solved-heading.tsx";
 import { StepList } from "./step-list.tsx";
@@ -110,7 +110,7 @@ function Solved({ lab, score }: Omit<ScoreProps, "onRun">): ReactNode {
     </>
   );
   if (card.level !== undefined) return <FinaleWin lab={lab}>{points}</FinaleWin>;
-  const proofs = card.stage === undefined ? listGoals(card).flatMap((id) => card.words.checks[id]?.proves || []) : [];
+  const proofs = card.stage === undefined ? listLessons(card) : [];
   return (
     <div ref={reveal} className="lab-ending" data-outdated={state.isEdited}>
       <SolvedHeading />

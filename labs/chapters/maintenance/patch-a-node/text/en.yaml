@@ -12,7 +12,9 @@ checks:
     proves: A Deployment replaces an evicted Pod on another node.
   rebooted: { title: worker-1 was rebooted once it was empty }
   service: { title: Both nodes accept new Pods at the end }
-  running: { title: "web, cache and report all run at the end" }
+  running:
+    title: web, cache and report all run at the end
+    proves: A Pod without a controller, such as `report`, is not replaced, so you have to create it again.
 messages:
   drained/deleted:
     expected: an eviction
