@@ -3,7 +3,7 @@ import { resolveCall } from "./call-result.ts";
 import type { Resumable } from "./resumable.ts";
 import { globals, nativeOf } from "./builtins/globals.ts";
 import { executeIn, bindNames } from "./execute.ts";
-import { isDeclared, declare, initialize, lookUp, openScope } from "./scope.ts";
+import { isDeclared, isInProgram, declare, initialize, lookUp, openScope } from "./scope.ts";
 import { fromJson } from "./from-json.ts";
 import { evaluateImmediate } from "./immediate.ts";
 import { type Machine, spendStep } from "./machine.ts";
@@ -68,7 +68,7 @@ export function* run(program: Program, options: InterpreterOptions = {}): Resuma
   try {
     const globalScope = createGlobalScope(functions, machine);
     if (prelude !== undefined) yield* executeIn(prelude.body, globalScope, machine);
-    const scope = openScope(globalScope);
+    const scope: Scope = { ...openScope(globalScope), isProgram: true };
     for (const name of program.hoisted) initialize(scope, name, undefined);
     yield* executeIn(program.body, scope, machine);
     const value = call === undefined ? undefined : yield* callByName(call, scope, machine);
@@ -156,12 +156,23 @@ function callFunction(callee: Closure | Native, args: readonly Value[], machine:
   if (used.depth > limits.depth) throw rangeError("Maximum call stack size exceeded");
   const scope = openScope(callee.scope);
   const { parameters, result } = callee.code;
+  if (!isInProgram(scope)) return withoutPosition(runFunction(callee.code, args, { scope, machine }));
   if (result === undefined) return runFunction(callee.code, args, { scope, machine });
   for (const [index, name] of parameters.entries()) if (name.kind === "name") initialize(scope, name.name, args[index]);
   spendStep(machine);
   const value = evaluateImmediate(result, scope, machine);
   used.depth -= 1;
   return value;
+}
+
+/** An offset in the prelude means nothing in the program's source, so the error takes the position of the call. */
+function* withoutPosition(call: Resumable<Value>): Resumable<Value> {
+  try {
+    return yield* call;
+  } catch (error) {
+    if (isThrown(error)) error.at = undefined;
+    throw error;
+  }
 }
 
 /** Binds the parameters in the function's scope and runs its body. */

@@ -185,6 +185,16 @@ test("an error that nobody catches has its place", () => {
   });
 });
 
+test.each(["throw new Error('refused');", "null.name;"])(
+  "an error in the prelude has the place of the call: %s",
+  (body) => {
+    const prelude = compile(`function send() { ${body} }\nconst api = { get: () => send() };`, "node");
+    if (isProblem(prelude)) throw new Error(prelude.message);
+    const ended = runSource("function read() {\n\n  return api.get();\n}\nread();", { prelude });
+    expect(ended).toMatchObject({ kind: "threw", line: 3, column: 10 });
+  },
+);
+
 test.each([
   ["in a statement", "const one = get('a'); const two = get('b'); return one + two;"],
   ["in a function that a list calls back", "return ['a', 'b'].map((key) => get(key)).join('');"],

@@ -5,6 +5,10 @@ export function openScope(outer: Scope | undefined): Scope {
   return { names: new Map(), outer };
 }
 
+export function isInProgram(scope: Scope | undefined): boolean {
+  return scope !== undefined && (scope.isProgram === true || isInProgram(scope.outer));
+}
+
 /** Makes a name known; it may not be read before `initialize`. */
 export function declare(scope: Scope, name: string, isConstant: boolean): void {
   scope.names.set(name, { value: undefined, isConstant, isReady: false });

@@ -46,6 +46,8 @@ export interface Binding {
 export interface Scope {
   readonly names: Map<string, Binding>;
   readonly outer: Scope | undefined;
+  /** Marks the outermost scope of the main program, which the prelude's functions are not in. */
+  readonly isProgram?: true;
 }
 
 export interface Closure {
