@@ -3,7 +3,7 @@ import { type Api, openPorts, type PolicyPeer, type Stored, type World } from "@
 import { checkOf } from "../gates/connection.ts";
 import { pairsOf } from "../../reading/groups.ts";
 import { findObject, listObjects } from "../../reading/lookup.ts";
-import type { Decision, Term } from "./model.ts";
+import type { Decision, Sign, Term } from "./model.ts";
 import type { Party, TrialMark } from "./outcomes.ts";
 
 type Direction = "ingress" | "egress";
@@ -25,18 +25,15 @@ interface Rule {
 
 const ALLOWANCES_MAX = 3;
 
-export function policyDecision(world: World, mark: TrialMark): Decision {
+/** `marks` are all trials of the picture. */
+export function policyDecision(world: World, mark: TrialMark, marks: readonly TrialMark[]): Decision {
   const sides = (["ingress", "egress"] as const).flatMap((direction) => {
     const allowances = allowancesOf(world, mark, direction);
     return allowances === undefined ? [] : [{ direction, allowances }];
   });
   // The end that stops the connection, or else the first one that has a policy.
   const side = sides.find(({ allowances }) => !allowances.some(({ admits }) => admits)) ?? sides[0];
-  if (side === undefined)
-    return {
-      decider: "",
-      sign: { title: "NetworkPolicy · ingress", rules: [], text: mark.to.name, remark: "unselected" },
-    };
+  if (side === undefined) return { decider: "", sign: signWithoutPolicy(mark, marks) };
   const { direction, allowances } = side;
   const open = allowances.find(({ admits }) => admits);
   const nearest = open ?? allowances.find(({ admitsPeer }) => admitsPeer);
@@ -51,6 +48,16 @@ export function policyDecision(world: World, mark: TrialMark): Decision {
       remark: allowances.length === 0 ? "closed" : undefined,
     },
   };
+}
+
+/** Connections that fan out from one Pod are a matter of its egress. */
+function signWithoutPolicy({ from, to }: TrialMark, marks: readonly TrialMark[]): Sign {
+  const connections = marks.filter(({ kind }) => kind === "connection");
+  const fansOut =
+    connections.every((one) => one.from.name === from.name) && connections.some((one) => one.to.name !== to.name);
+  return fansOut
+    ? { title: "NetworkPolicy · egress", rules: [], text: from.name, remark: "unconfined" }
+    : { title: "NetworkPolicy · ingress", rules: [], text: to.name, remark: "unselected" };
 }
 
 /** If it refuses, its ports are at fault. If it admits, the terms that allow anything are, or else all of them. */

@@ -32,7 +32,7 @@ function read(run: PictureRun, options: PictureOptions["trials"]): TrialsContent
     const outcome = mark.kind === "command" && mark.outcome === "failed" ? "stopped" : mark.outcome;
     if (outcome === "hidden" || (cover && !mark.isGood))
       return { ...mark, outcome, decider: "", cover, reply: options.diagnosis ? undefined : mark.reply };
-    const { sign, ...decision } = decisionOf(one);
+    const { sign, ...decision } = decisionOf(one, tried);
     const decider = outcome === "stopped" ? (one.trial.gate ?? options.gate ?? decision.decider) : decision.decider;
     return { ...mark, outcome, decider, sign };
   });
@@ -61,11 +61,16 @@ function explain(
   return text === "" ? sign : { title: why.length > 0 ? (trial.gate ?? gate) : "", rules: [], text };
 }
 
-function decisionOf(tried: Tried): Decision {
+function decisionOf(tried: Tried, all: readonly Tried[]): Decision {
   const { world, mark } = tried;
   // A command can stand for a connection whose Pods' names are not known.
   const isConnection = mark.kind === "connection" || (mark.from.kind === "pod" && /^:\d+$/.test(mark.label));
-  if (isConnection || mark.kind === "ping") return policyDecision(world, mark);
+  if (isConnection || mark.kind === "ping")
+    return policyDecision(
+      world,
+      mark,
+      all.map((one) => one.mark),
+    );
   const question = questionOf(tried);
   return question === undefined ? replyDecision(tried) : roleDecision(world, question, mark.outcome === "passed");
 }

@@ -46,6 +46,12 @@ test.each([
   expect(signAfter(id, command)).toContain(text);
 });
 
+test("where no policy applies, the sign is about the end that all connections share", () => {
+  const narrow = labOf("compromised-pod/one-configmap")!.solution.commands.slice(0, 2).join("; ");
+  expect(signAfter("compromised-pod/one-configmap", narrow)).toMatch(/NetworkPolicy · egress.*"banner"/);
+  expect(signAfter("isolation/repair-a-policy", "kubectl delete netpol -A --all")).toMatch(/· ingress.*"api"/);
+});
+
 test("an API server that is down stops nothing", () => {
   const roads = roadsAfter("audit/open-api-server", `ssh control-plane mv ${MANIFEST} /root; sleep 25`);
   expect(new Set(roads.map(({ outcome }) => outcome))).toEqual(new Set(["unsent"]));
