@@ -17,10 +17,10 @@ it-does-nothing/steps.alone:
   source: 5tf5qe
   linted: cgz49g
   text: '集群中有 `Website` 的 CRD，还有一个名为 `blog` 的 Website，设置了 `replicas: 2`。'
-it-does-nothing/steps.creates, follows, repairs, runs-on:
-  source: 04laos
-  linted: zsy821
-  text: 没有 Operator，Website 就不起任何作用。补全 `operator.ts`：每个 Website 都要有同名的 Deployment，副本数始终跟随 `spec.replicas`，有人手动改了也要恢复。改好后点击“**提交配置**”。
+it-does-nothing/steps.creates, follows, runs-on, repairs:
+  source: lrpohp
+  linted: 11q5hd
+  text: 没有 Operator，Website 就不起任何作用。补全 `operator.ts`：每个 Website 都要有同名的 Deployment，副本数始终跟随 `spec.replicas`，有人手动改了也要恢复。改好后点击“**提交配置**”。Operator 必须持续运行，即使同时还有第二个实例。
 it-does-nothing/steps.reports:
   source: rvzj8p
   linted: z8mak2
@@ -94,9 +94,9 @@ it-does-nothing/checks.cleans-up.proves:
   linted: 8of496
   text: 垃圾回收器会根据属主引用清理对象。
 it-does-nothing/checks.runs-on.title:
-  source: p32tfr
-  linted: symub4
-  text: 两个实例能同时持续运行
+  source: 9hp6jd
+  linted: n2kvuf
+  text: Operator 能持续运行
 it-does-nothing/checks.runs-on.proves:
   source: tim2l0
   linted: bajeqt
@@ -125,6 +125,14 @@ it-does-nothing/messages.reports/zero.next:
   source: blgo3j
   linted: ammtd9
   text: 没有状态不等于 0。对每个 Website，都直接拿数量与 `site.status?.ready` 本身比较。
+it-does-nothing/messages.reports/none-ready.happened:
+  source: uc3wct
+  linted: 4jtha9
+  text: 没有 Pod 就绪，`status.ready` 却是 {said}。
+it-does-nothing/messages.reports/none-ready.next:
+  source: fri8zx
+  linted: sa42a4
+  text: 要用 Deployment 的 `status.readyReplicas`。没有 Pod 就绪时，这个字段的值是什么？
 it-does-nothing/messages.alone/deployment.expected:
   source: iqh9ii
   linted: 0rat0u

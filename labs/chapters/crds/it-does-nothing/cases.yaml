@@ -112,6 +112,14 @@ wrong:
         -  const ready = deployment.status?.readyReplicas ?? 0;
         +  const ready = 99;
     fails: reports
+  omits-zero:
+    says: expects readyReplicas even when no Pod is ready
+    edits:
+      operator.ts: |
+        -  const ready = deployment.status?.readyReplicas ?? 0;
+        +  const ready = deployment.status?.readyReplicas;
+    fails: reports
+    message: reports/none-ready
   busy:
     says: looks five times a second
     edits:

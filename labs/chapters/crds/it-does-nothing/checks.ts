@@ -85,6 +85,11 @@ export const code: LabCode = {
       misconception: "crds/reconcile-runs-once",
       fits: (evidence) => operatorExitIn(evidence) !== undefined,
     },
+    {
+      reason: "reports/none-ready",
+      checks: ["reports"],
+      fits: (_, { facts }) => facts["ready"] === 0 && typeof facts["said"] === "number",
+    },
   ],
 };
 

@@ -4,7 +4,7 @@ terms:
   - { term: owner reference, chinese: 属主引用 }
 steps:
   alone: "The cluster has a CRD for `Website`, and one Website, `blog`, with `replicas: 2`."
-  creates, follows, repairs, runs-on: A Website does nothing until an operator acts on it. Finish `operator.ts` so that each has a Deployment of the same name that follows its `spec.replicas`, even after someone scales it by hand, and press **Apply**.
+  creates, follows, runs-on, repairs: A Website does nothing until an operator acts on it. Finish `operator.ts` so that each has a Deployment of the same name that follows its `spec.replicas`, even after someone scales it by hand, and press **Apply**. The operator must keep running, even beside a second instance.
   reports: Users want to see the result on the Website itself. Keep its `status.ready` at the number of ready Pods, even when that is 0.
   cleans-up: A deleted Website should leave nothing behind. Make its Deployment go with it.
 predictions:
@@ -34,7 +34,7 @@ checks:
     title: Deleting the Website deletes its Deployment
     proves: The garbage collector follows the owner reference.
   runs-on:
-    title: Two instances keep running side by side
+    title: The operator keeps running
     proves: An idempotent reconcile function is safe to repeat.
   no-busy-loop:
     title: The operator pauses between passes, and does not flood the API server
@@ -45,6 +45,11 @@ messages:
     observed: it was not written
     happened: "A new Website without Pods did not get `status.ready: 0`."
     next: A missing status is not the same as 0. Compare the count with `site.status?.ready` itself, for every Website.
+  reports/none-ready:
+    expected: "status.ready: 0"
+    observed: "{said}"
+    happened: No Pod was ready, but `status.ready` said {said}.
+    next: Use the Deployment's `status.readyReplicas`. What does that field hold when no Pod is ready?
   alone/deployment:
     expected: nothing
     observed: you predicted a Deployment
