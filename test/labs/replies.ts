@@ -5,6 +5,7 @@ import type { Cases } from "../../labs/format/mistake.ts";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { findPosition } from "../../src/features/lab/loop/position.ts";
+import { isDamage } from "../../src/features/lab/loop/progress.ts";
 import type { LoopState, Result } from "../../src/features/lab/loop/state.ts";
 import { classifyAction } from "../../src/features/lab/result/effect.ts";
 import { chooseReaction } from "../../src/features/lab/result/reaction.ts";
@@ -35,7 +36,9 @@ export function expectReplies(grader: TrialGrader, { mistakes }: Cases) {
     const scene = { card, state, position, showsRun: false, isCovered: false };
     const reply = chooseReaction(scene);
     const isHarmful = move === "harmful";
-    expect.soft(isHarmful ? ["harm"] : ["closer", "stepDone"], id).toContain(classifyAction(scene, result));
+    // A half repair that has broken something else gets no praise.
+    const progress = position.failure && isDamage(card, position.failure) ? ["detour"] : ["closer", "stepDone"];
+    expect.soft(isHarmful ? ["harm"] : progress, id).toContain(classifyAction(scene, result));
     expect.soft(reply.tone === (isAidedLevel(card) ? "wait" : "bad"), id).toBe(isHarmful);
     expect.soft(JSON.stringify(reply), id).not.toMatch(/\{(?:name|count|before)\}/);
     if (isHarmful) expect.soft(reply.praise, id).toBeUndefined();

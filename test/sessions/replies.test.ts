@@ -87,6 +87,40 @@ test("locking a user out is no damage, but keeps their step open", async () => {
   expect(position().current?.id).toBe("workloads, work");
 });
 
+test("what is taken apart on the way is told without praise, and putting it back is no setback", async () => {
+  const { run } = await open("compromised-pod/one-configmap");
+  expect
+    .soft(await run("kubectl delete rolebinding nightly"))
+    .toBe("plain: That is fine for now. `backup` can no longer list Secrets.");
+  expect
+    .soft(await run("kubectl apply -f egress.yaml"))
+    .toBe("plain: That is fine for now. `banner` can no longer fetch its ConfigMap.");
+  await run("kubectl create rolebinding nightly --role=secret-reader --serviceaccount=default:backup");
+  const allow = (rule: string) => run(`(cat egress.yaml; echo '    - ${rule}') | kubectl apply -f -`);
+  expect.soft(await allow("ports: [{ port: 6443 }]")).toMatch(/^plain: ✓ .*fetch.* Closer. `banner` can still connect/);
+});
+
+test("a goal that held before the damage is still lost with its repair", async () => {
+  const { run } = await open("compromised-pod/one-configmap");
+  await run(labOf("compromised-pod/one-configmap")!.solution.commands.at(-1)!);
+  await run("kubectl delete rolebinding banner");
+  const restore = "kubectl create rolebinding banner --role=banner --serviceaccount=default:banner";
+  expect(await run(`${restore}; kubectl delete networkpolicy banner`)).toContain("Something that worked now fails.");
+});
+
+test("the reset that a reply advises is no setback", async () => {
+  const { run } = await open("install/build-a-cluster");
+  expect(await run("ssh control-plane kubeadm init")).toContain("`kubeadm reset`");
+  await run(labOf("install/build-a-cluster")!.solution.commands[1]!);
+  expect(await run("ssh control-plane kubeadm reset -f")).toMatch(/^plain: That is fine for now/);
+});
+
+test("a claim that waits for its Pod is neither progress nor damage", async () => {
+  const { run } = await open("stateful/start-one-empty");
+  await run("kubectl scale statefulset ledger --replicas=3; sleep 40; kubectl exec ledger-2 -- rm /data/entries");
+  expect(await run("kubectl delete pvc data-ledger-2 --wait=false")).toMatch(/^plain: That is fine.*`Terminating`/);
+});
+
 test("a wrong gateway is named", async () => {
   const { run } = await open("ip-classes/wrong-mask");
   expect(await run("ssh worker-1 ip -n pc-2 route add default via 172.20.6.1")).toContain("default route of `pc-2`");

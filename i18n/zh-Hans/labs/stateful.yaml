@@ -975,9 +975,9 @@ start-one-empty/messages.empty/terminating.observed:
   linted: e3hnf9
   text: 仍是旧的 PVC，且处于 `Terminating` 状态
 start-one-empty/messages.empty/terminating.happened:
-  source: tymxws
-  linted: 2rtoi9
-  text: '`ledger-2` 的旧 PVC 卡在 `Terminating`。'
+  source: 1os0ox
+  linted: h0b331
+  text: '`ledger-2` 的旧 PVC 仍处于 `Terminating`。'
 start-one-empty/messages.empty/terminating.next:
   source: k93qqs
   linted: cg4lim

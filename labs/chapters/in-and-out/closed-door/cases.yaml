@@ -79,6 +79,16 @@ wrong:
         +        - podSelector: { matchLabels: { app.kubernetes.io/name: ingress-controller } }
     fails: open
     message: open/dropped
+  any-host:
+    move: harmful
+    says: drops the host from the rule
+    edits:
+      doors.yaml: |
+        -    - host: shop.example
+        -      http:
+        +    - http:
+    fails: open
+    message: open/host
   for-all:
     move: harmful
     says: lets every namespace in

@@ -56,3 +56,6 @@ checks:
   - { id: open, points: 4, code: true }
   - { id: still-closed, points: 2, guard: true, critical: true, code: true }
 prerequisites: { open: [taken, backed] }
+
+replies:
+  harms: [open/host]

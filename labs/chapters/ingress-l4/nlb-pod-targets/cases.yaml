@@ -28,6 +28,14 @@ right:
         +  policyTypes: [Ingress]
 
 wrong:
+  no-selector:
+    move: harmful
+    edits:
+      game.yaml: |
+        -  selector:
+        -    app: game
+    fails: direct
+    message: direct/selector
   local-policy-instead:
     edits:
       game.yaml: |

@@ -52,3 +52,6 @@ checks:
   - { id: client, points: 2, code: true }
   - { id: isolated, guard: true, critical: true, code: true }
   - { id: others, scope: true, critical: true }
+
+replies:
+  harms: [direct/selector]

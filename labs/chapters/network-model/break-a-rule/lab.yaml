@@ -69,6 +69,7 @@ checks:
   - { id: vault, guard: true, critical: true, code: true }
 
 replies:
+  mayBreak: [moved]
   milestones:
     - check: dan
       message: range

@@ -50,6 +50,7 @@ wrong:
     fails: reach
     message: reach/agent
   edits-the-conflist:
+    move: harmful
     edits:
       flannel-config.yaml: |
         -      "name": "cbr0",

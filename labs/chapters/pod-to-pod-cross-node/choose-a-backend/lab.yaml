@@ -149,4 +149,5 @@ checks:
 prerequisites: { direct: [reach:reach/agent] }
 
 replies:
+  harms: [reach/cni]
   mayBreak: [direct]

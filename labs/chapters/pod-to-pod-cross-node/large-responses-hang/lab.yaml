@@ -86,6 +86,7 @@ checks:
   - { id: others, scope: true }
 
 replies:
+  mayBreak: [download/changed]
   milestones:
     - check: new-pods
       message: mtu

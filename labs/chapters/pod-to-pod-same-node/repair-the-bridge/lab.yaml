@@ -34,3 +34,6 @@ checks:
   - { id: db, points: 2, code: true }
   - { id: queue, points: 2, code: true }
   - { id: others, scope: true }
+
+replies:
+  mayBreak: [queue/addresses]

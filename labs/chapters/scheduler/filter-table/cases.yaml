@@ -63,6 +63,21 @@ wrong:
         -      nodeSelector:
         -        topology.kubernetes.io/zone: east
     fails: closed-stays-closed
+  names-the-nodes:
+    move: harmful
+    says: lists today's nodes in place of the zone
+    edits:
+      shop.yaml: |
+        -      nodeSelector:
+        -        topology.kubernetes.io/zone: east
+        +      affinity:
+        +        nodeAffinity:
+        +          requiredDuringSchedulingIgnoredDuringExecution:
+        +            nodeSelectorTerms:
+        +              - matchExpressions:
+        +                  - { key: kubernetes.io/hostname, operator: In, values: [node-b, node-e] }
+    fails: runs-on-b
+    message: runs-on-b/zone
   tolerates-everything:
     says: tolerates every taint
     edits:

@@ -73,3 +73,6 @@ checks:
   - { id: closed-stays-closed, points: 2, guard: true, code: true }
   - { id: runs-on-b, points: 2, code: true }
   - { id: same-shop, guard: true, code: true }
+
+replies:
+  harms: [runs-on-b/zone]

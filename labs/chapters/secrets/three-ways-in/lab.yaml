@@ -115,4 +115,4 @@ checks:
             - { subjects: [User ci], verbs: [get, create], groups: [batch], resources: [jobs] }
 
 replies:
-  mayBreak: [work]
+  mayBreak: [work, work/dana, work/licensing]

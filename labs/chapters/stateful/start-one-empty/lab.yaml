@@ -68,6 +68,7 @@ checks:
 prerequisites: { empty: [replicas] }
 
 replies:
+  mayBreak: [empty/terminating]
   milestones:
     - check: replicas
       message: old-claim

@@ -1,8 +1,8 @@
 // Compares a grade with the one before its action.
-import { fill, type Finding, type ProgressPart } from "@workbook/labs";
+import { fill, type Finding, type ProgressPart, type Report } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { findingsOf, isForfeited } from "../../../workbench/findings/findings.ts";
-import type { Result } from "./state.ts";
+import type { Action, Result } from "./state.ts";
 import { holdsIn, isQuestion, listSteps } from "./steps.ts";
 
 /** A check, or a part of one, that an action has made better or worse. */
@@ -28,6 +28,30 @@ export function listChanges(card: BenchCard, { action, report }: Result): readon
   if (card.takesCommands) return changes.filter((one) => !(isLater(one) && one.isGain && one.text === undefined));
   // A later step of a file often holds only because an earlier one is missing, so losing it is no setback.
   return changes.some((one) => isLater(one) && !one.isGain) ? changes.filter((one) => !isLater(one)) : changes;
+}
+
+/** Whether a loss is a step back. The lab allows some, and a goal that came with damage may go with its repair. */
+export function isSetback(card: BenchCard, { action, report }: Result, { isGain, finding }: Change): boolean {
+  if (isGain || finding.severity !== undefined) return false;
+  if (!card.takesCommands || isDamage(card, finding)) return true;
+  const remaining = listDamaged(card, report);
+  const repaired = listDamaged(card, action.before).filter((id) => !remaining.includes(id));
+  return !repaired.some((id) => !holdsIn(findReportBefore(card, action, id), [finding.id]));
+}
+
+/** Whether a failure is of something that worked at the start, or that a repair has taken apart. */
+export function isDamage({ guards }: BenchCard, { id, passed, blockedBy, severity }: Finding): boolean {
+  return !passed && blockedBy === undefined && (severity !== undefined || guards?.includes(id) === true);
+}
+
+function listDamaged(card: BenchCard, report: Report | undefined): readonly string[] {
+  return findingsOf(card, report).flatMap((finding) => (isDamage(card, finding) ? [finding.id] : []));
+}
+
+/** The last grade without damage to this check. */
+function findReportBefore(card: BenchCard, action: Action | undefined, check: string): Report | undefined {
+  const isDamaged = listDamaged(card, action?.before).includes(check);
+  return isDamaged ? findReportBefore(card, action?.previous, check) : action?.before;
 }
 
 function compareCheck(card: BenchCard, earlier: Finding, finding: Finding): readonly Change[] {

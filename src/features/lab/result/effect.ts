@@ -2,12 +2,12 @@
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
 import type { Position } from "../loop/position.ts";
-import { listChanges } from "../loop/progress.ts";
+import { isDamage, isSetback, listChanges } from "../loop/progress.ts";
 import type { LoopState, Result } from "../loop/state.ts";
 import { listGainedSteps } from "../loop/steps.ts";
 import { findNewGap } from "./gaps.ts";
 
-/** An action is a `detour` if it breaks what the lab allows on the way, and `unjudged` if it meets a gap in the simulation. */
+/** An action is a `detour` if something is still taken apart after it, and `unjudged` if it meets a gap in the simulation. */
 export type Effect =
   | "solved"
   | "harm"
@@ -30,6 +30,9 @@ export interface Situation {
 export function classifyAction({ card, state, position }: Situation, result: Result): Effect {
   const changes = listChanges(card, result);
   const losses = changes.filter(({ isGain }) => !isGain);
+  const completesStep = card.stage === undefined && listGainedSteps(card, result).length > 0;
+  // Praise beside that failure would read as praise for it.
+  const tellsDamage = position.failure !== undefined && isDamage(card, position.failure);
   const effects: readonly (readonly [Effect, boolean])[] = [
     ["solved", result.isSolved && position.failure === undefined],
     ["looked", !result.isTouched],
@@ -37,10 +40,11 @@ export function classifyAction({ card, state, position }: Situation, result: Res
     ["unjudged", findNewGap(card, result) !== undefined],
     ["refused", refusalIn(result.report) !== undefined],
     ["detour", position.failure?.severity === "set aside"],
-    ["worse", losses.some(({ finding }) => finding.severity === undefined)],
+    ["worse", losses.some((loss) => isSetback(card, result, loss))],
     // A look keeps the reply to the action before it, but praise must not stand beside its error.
     ["looked", card.takesCommands && !state.hasChangeFailed && state.commands.at(-1)?.hasFailed === true],
-    ["stepDone", card.stage === undefined && listGainedSteps(card, result).length > 0],
+    ["detour", tellsDamage && (completesStep || changes.length > 0)],
+    ["stepDone", completesStep],
     ["closer", changes.length > losses.length],
     ["detour", losses.length > 0],
     ["looked", position.failure === undefined || (card.takesCommands && result.action.kind !== "change")],

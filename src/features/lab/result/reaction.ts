@@ -7,7 +7,7 @@ import { gapLine, messageOf, refusalIn } from "../../../workbench/findings/findi
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { listGoals } from "../loop/is-solved.ts";
 import { breaksIn } from "../loop/position.ts";
-import { listChanges, listOpenMilestones } from "../loop/progress.ts";
+import { isSetback, listChanges, listOpenMilestones } from "../loop/progress.ts";
 import type { Result } from "../loop/state.ts";
 import { listGainedSteps, listSteps, type Step } from "../loop/steps.ts";
 import { isSame } from "../loop/submission.ts";
@@ -185,13 +185,15 @@ function describeGap({ card, result }: Graded): Words {
   return { lead: loopText.cannotJudge(), text: found && gapLine(card, found) };
 }
 
-function describeDetour({ card, result, advice }: Graded): Words {
-  const isSetAside = result.report.findings.some(({ severity }) => severity === "set aside");
+function describeDetour(scene: Graded): Words {
+  const { card, position, result, advice } = scene;
+  const lead = loopText.detour();
+  if (result.report.findings.some(({ severity }) => severity === "set aside"))
+    return { lead, text: loopText.putBack() };
   const broken = listChanges(card, result).find(({ isGain, finding }) => !isGain && finding.blockedBy === undefined);
-  return {
-    lead: loopText.detour(),
-    text: isSetAside ? loopText.putBack() : (tell(card, broken?.finding) ?? advice.text),
-  };
+  if (broken !== undefined) return { lead, text: tell(card, broken.finding) };
+  const isAllowed = position.failure?.severity === "temporary" && compareFailure(scene) === "new";
+  return { lead: isAllowed ? lead : loopText.stillOpen(), text: advice.text };
 }
 
 /** Where the lab has no words for what was gained, the failure from before shows the difference. */
@@ -218,7 +220,7 @@ function describeProgress(scene: Graded): Words {
 
 function describeSetback(scene: Graded): Words {
   const { card, position, result } = scene;
-  const losses = listChanges(card, result).filter(({ isGain, finding }) => !isGain && finding.severity === undefined);
+  const losses = listChanges(card, result).filter((change) => isSetback(card, result, change));
   const text = losses.find((loss) => loss.text !== undefined)?.text;
   if (text !== undefined) return { lead: loopText.worse(), text };
   const lost = losses.map(({ finding }) => finding).filter(({ blockedBy }) => blockedBy === undefined);
@@ -241,7 +243,7 @@ function describeStep(scene: Graded): Words {
   const hasSkippedAhead = position.steps.findIndex(({ id }) => id === step?.id) > open;
   if (hasSkippedAhead)
     return { tone: compareFailure(scene) === "same" ? "good" : "plain", praise, lead: loopText.stillOpen(), text };
-  return { praise, text: showsRun || position.failure?.severity !== undefined ? text : undefined };
+  return { praise, text: showsRun ? text : undefined };
 }
 
 /**

@@ -40,7 +40,7 @@ messages:
   empty/terminating:
     expected: a new claim for `ledger-2`
     observed: the old claim, which is `Terminating`
-    happened: The old claim of `ledger-2` is stuck in `Terminating`.
+    happened: The old claim of `ledger-2` is still `Terminating`.
     next: Run `kubectl describe pvc data-ledger-2`, and look at `Used By`. What is the deletion waiting for?
   kept:
     expected: the original `/data/entries` in `ledger-0` and `ledger-1`
