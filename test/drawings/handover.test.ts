@@ -48,6 +48,19 @@ test("the stacks of a rollout cross the limit that its grade names", () => {
 });
 
 test.each([
+  ["beat-the-clock", "two-waves"],
+  ["friday-release", "two-waves"],
+])("the column at the deadline of %s is all new after a win, but not after %s", (name, mistake) => {
+  const lab = labOf(`termination/${name}`)!;
+  const late = casesOf(lab).mistakes.find(({ id }) => id === mistake)!.submission;
+  const areNew = [lab.solution, late].map((answer) => {
+    const { columns, withinSeconds } = play(lab, answer).picture.fleet!;
+    return columns.find(({ at }) => at === withinSeconds! * 1000)?.pods.every(({ state }) => state === "newPod");
+  });
+  expect(areNew).toEqual([true, false]);
+});
+
+test.each([
   ["past-the-shell", "failing"],
   ["not-ready-yet", "noTraffic"],
 ])("a Pod of %s that gets no requests is not drawn as serving", (name, state) => {

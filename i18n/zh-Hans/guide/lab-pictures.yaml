@@ -153,8 +153,8 @@ the-figures-drawings:
 
     设置 `checksOnly: true` 后，实验打开时显示它的第一个视图，图示只用于检查。
 drawings-for-levels:
-  source: 70oont
-  linted: lnld98
+  source: wdeoiu
+  linted: seukma
   text: |-
     ## 关卡所用的图
 
@@ -169,7 +169,7 @@ drawings-for-levels:
     | `address-map` | `ip-classes` | `drag`（前缀长度） | `Bit` |
     | `loads` | `load-balancing` | 控件 `connections` 和 `replicas` | |
     | `vitals` | `probes` | `drag.kill`、`drag.period`（存活探针） | |
-    | `lanes` | `termination` | `drag`（SIGTERM）、`dragGrace`（SIGKILL）、`dragSurge`、`dragUnavailable` | |
+    | `lanes` | `termination` | `drag`（SIGTERM）、`dragGrace`（SIGKILL） | |
 
     以 `drag` 开头的选项用来指定你自己命名的控件。`lanes` 需要 `show: handover` 和实验的 `traffic`，`bakery` 需要所属系列的那些容器。
 more-fields-and-drawings:

@@ -1,22 +1,14 @@
 beat-the-clock/task:
-  source: l05kol
-  linted: 90m90i
+  source: 5natq7
+  linted: wb4coy
   text: |-
     # 限时替换四个 Pod
 
-    紧急修复必须在 6 秒内上线。`maxSurge` 决定能多出几个 Pod，`maxUnavailable` 决定能缺几个。**拖动它们，赶在时限前完成**。
+    紧急修复必须在 6 秒内上线，可每个 Pod 启动都要 3 秒多。`maxSurge` 决定能多出几个 Pod，`maxUnavailable` 决定能缺几个。**输入这两个数字**。
 beat-the-clock/level.learned:
   source: uglu1r
   linted: r5nxpp
   text: '`maxSurge` 加 `maxUnavailable` 就是能同时启动的 Pod 数。可要是赶着上线的版本本身就是坏的呢？'
-beat-the-clock/level.controls.surge:
-  source: uilvpe
-  linted: ddhxd9
-  text: maxSurge：可多出的 Pod 数
-beat-the-clock/level.controls.unavailable:
-  source: ba0slp
-  linted: 8vkm54
-  text: maxUnavailable：可缺少的 Pod 数
 beat-the-clock/checks.in-time.title:
   source: rpofbc
   linted: y7oh5u
@@ -26,9 +18,9 @@ beat-the-clock/checks.enough.title:
   linted: slrkby
   text: 始终有 3 个就绪
 beat-the-clock/checks.room.title:
-  source: vr49fv
-  linted: 47vcb4
-  text: 最多 7 个 Pod
+  source: oe1rwp
+  linted: 6qd8dm
+  text: 最多 7 个 Pod，已删除的不算
 beat-the-clock/messages.in-time.expected:
   source: hebyk1
   linted: epz50z
@@ -409,12 +401,12 @@ deaf-pid-one/simplified.0:
   linted: uuqhf4
   text: 模拟的 shell 以 BusyBox ash 为准。有些 shell 会用 `-c` 的最后一条命令取代自己，但这个脚本在应用之后还有一条命令，所以哪种 shell 都做不到。
 friday-release/task:
-  source: bq6eum
-  linted: i9ycdc
+  source: 848gq2
+  linted: vee545
   text: |-
     # 周五上线
 
-    `web` 的新版本一启动就卡住，修复版 9 秒后才发布。请接待好每位顾客，始终保持三个 Pod 就绪，并在 15 秒内让修复版上线。健康的 Pod 在 8080 端口提供 `/ready`。
+    新版本还没在 8080 端口提供 `/ready` 就卡住了，修复版 9 秒后才发布。请接待好每位顾客，始终保持三个 Pod 就绪，并在 15 秒内完成。
 friday-release/level.learned:
   source: 0unm54
   linted: zae00k
@@ -500,13 +492,13 @@ friday-release/messages.short-pause.observed:
   linted: q7sqh8
   text: 丢失了 {lost} 个请求
 friday-release/messages.short-pause.happened:
-  source: 0rj8oz
-  linted: f8os3c
-  text: 仍有顾客被转发到了没在监听的 Pod。
+  source: 2w0l80
+  linted: 7xsht3
+  text: 已删除的 Pod 退出时，仍有顾客被转发给它们。
 friday-release/messages.short-pause.next:
-  source: pflgaj
-  linted: una8mk
-  text: 红色的是已删除的 Pod 吗？流量要 2 秒多才能切走。
+  source: p87kxy
+  linted: db2hul
+  text: 恢复 `preStop` 的等待时间，它不会拖慢滚动更新。
 friday-release/messages.enough.expected:
   source: hxkyju
   linted: uy7ip6
@@ -540,9 +532,9 @@ friday-release/messages.in-time.next:
   linted: ckx7da
   text: 同时启动更多 Pod，并缩短探测间隔。
 friday-release/hints.0:
-  source: t907hj
-  linted: cq1m6z
-  text: 在空行处加上就绪探针，并延长退出前的等待。
+  source: mz9iy7
+  linted: 7prjlh
+  text: 在空行处加上就绪探针。
 friday-release/hints.1:
   source: bteaan
   linted: fe1vd5

@@ -458,10 +458,14 @@ ordersLost:
   source: qwqmn6
   linted: drixo7
   text: 丢失 {value} 个订单
-eachColumn:
-  source: 236bjm
-  linted: 1f4u2b
-  text: 每一列都是同一个 Deployment，依次相隔 {value} 秒。
+tooFew:
+  source: uhv7uz
+  linted: j1dxqu
+  text: 就绪的太少
+tooMany:
+  source: n7woa8
+  linted: 0dpqqc
+  text: Pod 太多
 losing:
   source: kxhbft
   linted: 64vi1l

@@ -7,9 +7,6 @@ level:
   number: 6
   section: rolling-out-without-losing-requests
   begin: { field: spec.strategy.rollingUpdate.maxSurge }
-  controls:
-    surge: { field: spec.strategy.rollingUpdate.maxSurge, min: 1, max: 4 }
-    unavailable: { field: spec.strategy.rollingUpdate.maxUnavailable, min: 0, max: 3 }
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 simulatedOnly: whole-cluster
@@ -24,14 +21,12 @@ mustKeep:
   - Deployment default/web spec.template.spec.containers.*.envFrom
   - Deployment default/web spec.template.spec.containers.*.readinessProbe
   - Deployment default/web spec.template.spec.containers.*.lifecycle
-traffic: [{ name: users, service: web, port: 8080, requestsPerSecond: 2 }]
 settleSeconds: 8
 durationSeconds: 24
 faults:
   - { atSeconds: 3, steps: [{ background: kubectl rollout restart deployment/web }] }
 
-picture:
-  { view: lanes, show: handover, dragSurge: surge, dragUnavailable: unavailable, axisSeconds: 20, checksOnly: true }
+picture: { view: lanes, show: handover, axisSeconds: 18, checksOnly: true }
 
 checks:
   - { id: in-time, code: true }

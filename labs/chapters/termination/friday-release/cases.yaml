@@ -1,10 +1,10 @@
 right:
   percentages:
-    says: a percentage and a longer pause
+    says: a percentage and a shorter pause
     edits:
       web.yaml: |
-        -          lifecycle: { preStop: { sleep: { seconds: 3 } } }
-        +          lifecycle: { preStop: { sleep: { seconds: 5 } } }
+        -          lifecycle: { preStop: { sleep: { seconds: 5 } } }
+        +          lifecycle: { preStop: { sleep: { seconds: 3 } } }
         @@
         -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
         +    rollingUpdate: { maxSurge: 100%, maxUnavailable: 0 }
@@ -24,15 +24,19 @@ wrong:
         +          readinessProbe: { httpGet: { path: /ready, port: 80 }, periodSeconds: 1 }
     fails: no-lost
     message: never-ready
-  probe-only:
-    says: keeps the short pause
+  always-ready:
+    says: a probe that always succeeds
     edits:
       web.yaml: |
-        -          lifecycle: { preStop: { sleep: { seconds: 3 } } }
+        -          readinessProbe: { httpGet: { path: /ready, port: 8080 }, periodSeconds: 1 }
+        +          readinessProbe: { exec: { command: ["true"] }, periodSeconds: 1 }
+    fails: no-lost
+  short-pause:
+    says: shortens the pause to save time
+    edits:
+      web.yaml: |
+        -          lifecycle: { preStop: { sleep: { seconds: 5 } } }
         +          lifecycle: { preStop: { sleep: { seconds: 1 } } }
-        @@
-        -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
-        +    rollingUpdate: { maxSurge: 1, maxUnavailable: 2 }
     fails: no-lost
     message: short-pause
   all-at-once:

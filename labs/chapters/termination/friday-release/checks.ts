@@ -5,6 +5,7 @@ import type { LabCode } from "../../../model/lab-code.ts";
 import { readyCounts } from "../level-checks.ts";
 
 const LIMITS = { withinSeconds: 15, endpoints: 3 };
+const PROXY_DELAY_SECONDS = 2;
 
 export const code: LabCode = {
   limits: LIMITS,
@@ -14,8 +15,9 @@ export const code: LabCode = {
       if (lost === 0) return undefined;
       if (readyIn(before) === 0) return ruleFailure("never-ready", { lost });
       if (Math.min(...readyCounts(lines)) === 0) return ruleFailure("none-left", { lost });
-      const isProbed = deploymentIn(world)?.spec.template.spec.containers[0]?.readinessProbe !== undefined;
-      return ruleFailure(isProbed ? "short-pause" : "no-lost", { lost });
+      const { readinessProbe, lifecycle } = deploymentIn(world)?.spec.template.spec.containers[0] ?? {};
+      const isHasty = (lifecycle?.preStop?.sleep?.seconds ?? 0) <= PROXY_DELAY_SECONDS;
+      return ruleFailure(readinessProbe !== undefined && isHasty ? "short-pause" : "no-lost", { lost });
     }),
     enough: atTheEnd(({ before, lines }) => {
       const ready = Math.min(readyIn(before), ...readyCounts(lines));

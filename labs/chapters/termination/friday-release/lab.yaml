@@ -31,7 +31,7 @@ faults:
   - { atSeconds: 3, steps: [{ background: kubectl set env deployment/web START_SECONDS=600 }] }
   - { atSeconds: 12, steps: [{ background: kubectl set env deployment/web START_SECONDS=2.5 }] }
 
-picture: { view: lanes, show: handover, axisSeconds: 21, checksOnly: true }
+picture: { view: lanes, show: handover, axisSeconds: 18, checksOnly: true }
 
 checks:
   - { id: no-lost, code: true }

@@ -8,8 +8,8 @@ level:
   section: when-the-signal-does-not-arrive
   begin: { field: spec.containers.0.command.2 }
   example: |
-    /program       # runs as a child of sh
-    exec /program  # takes the place of sh
+    /program      # child of sh
+    exec /program # replaces sh
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 simulatedOnly: whole-cluster
@@ -30,7 +30,7 @@ faults:
   - { atSeconds: 1, delay: { from: control-plane/kube-apiserver, to: worker-1/kube-proxy, millis: 3500 } }
   - { atSeconds: 2, steps: [{ background: kubectl delete pod web --wait=false }] }
 
-picture: { view: lanes, show: handover, orders: 8, axisSeconds: 17, checksOnly: true }
+picture: { view: lanes, show: handover, orders: 8, axisSeconds: 18, checksOnly: true }
 
 checks:
   - { id: finishes, code: true }

@@ -37,8 +37,6 @@ export interface LanesOptions {
   readonly orders?: number;
   readonly endpoints?: number;
   readonly podsMax?: number;
-  readonly dragSurge?: string;
-  readonly dragUnavailable?: string;
 }
 
 const row = mapping("A lane.", [], {
@@ -66,7 +64,5 @@ export const lanesFormat: PictureFormat<LanesOptions> = {
     orders: integer("In a handover, draws the shutdown's progress as this many orders to save.", 2, 12),
     endpoints: integer("Makes a handover draw a whole rollout, in which this many Pods must always be ready.", 1, 300),
     podsMax: integer("With endpoints, how many Pods may exist, apart from deleted ones.", 1, 300),
-    dragSurge: text("With endpoints, the control that sets maxSurge."),
-    dragUnavailable: text("With endpoints, the control that sets maxUnavailable."),
   },
 };

@@ -18,4 +18,4 @@ spec:
           readinessProbe:
             httpGet: { path: /ready, port: 8080 }
             periodSeconds: 1
-          lifecycle: { preStop: { sleep: { seconds: 1 } } }
+          lifecycle: { preStop: { sleep: { seconds: 5 } } }

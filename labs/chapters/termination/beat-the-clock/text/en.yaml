@@ -1,10 +1,9 @@
 level:
   learned: "`maxSurge` plus `maxUnavailable` is how many Pods start at once. But what if the release that you rush out is broken?"
-  controls: { surge: "maxSurge: extra Pods", unavailable: "maxUnavailable: missing Pods" }
 checks:
   in-time: { title: All new within 6 s }
   enough: { title: Always 3 ready }
-  room: { title: At most 7 Pods }
+  room: { title: "At most 7 Pods, not counting deleted ones" }
 messages:
   in-time:
     expected: four new Pods within 6 s

@@ -11,6 +11,6 @@ spec:
         - name: web
           image: workbook.example/web-app:1.0
           readinessProbe: { httpGet: { path: /ready, port: 8080 }, periodSeconds: 1 }
-          lifecycle: { preStop: { sleep: { seconds: 3 } } }
+          lifecycle: { preStop: { sleep: { seconds: 5 } } }
   strategy:
     rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }

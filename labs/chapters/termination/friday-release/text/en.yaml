@@ -27,8 +27,8 @@ messages:
   short-pause:
     expected: 0 lost requests
     observed: "{lost} lost"
-    happened: "Some customers still reached a Pod that was not listening."
-    next: "Are the red Pods deleted ones? Traffic takes over 2 seconds to leave them."
+    happened: "Deleted Pods exited while customers were still being sent to them."
+    next: "Restore the `preStop` pause, which does not slow the rollout."
   enough:
     expected: at least 3 ready Pods
     observed: "{ready} ready"
@@ -40,7 +40,7 @@ messages:
     happened: "The fix took too long to replace every Pod."
     next: "Start more Pods at once, and probe them often."
 hints:
-  - Add a readiness probe on the empty line, and lengthen the pause.
+  - Add a readiness probe on the empty line.
   - Allow no missing Pod, and enough extra ones for a single wave.
 simplified:
   - The two releases differ only in `START_SECONDS`, which sets how long the application takes to listen.

@@ -11,6 +11,6 @@ spec:
       envFrom: [configMapRef: { name: web }]
       command: [sh, -c, "/web-app; echo bye"]
       lifecycle:
-        preStop: # runs before SIGTERM
+        preStop:
           sleep:
             seconds: 5

@@ -28,6 +28,8 @@ interface Props {
   readonly gutter?: number;
   /** The space to its right. */
   readonly margin?: number;
+  /** By default, they are at round numbers of seconds. */
+  readonly ticks?: readonly number[];
   /** By default, ticks are labeled in seconds. */
   readonly formatTick?: (at: number) => string;
   /** The grips, which can use the scale too. */
@@ -61,7 +63,7 @@ export function Chart(props: Props): ReactNode {
       <ScaleContext value={{ window, now, width, left, right, bottom, isNarrow, x }}>
         <Svg className="lane-chart" width={width} height={height} controls={controls} aria-hidden>
           <path className="lane-axis" d={`M${left} ${bottom}H${right}`} />
-          {secondTicks(window.from, window.to, right - left).map((at) => (
+          {(props.ticks ?? secondTicks(window.from, window.to, right - left)).map((at) => (
             <g key={at}>
               <path className="lane-axis" d={`M${x(at)} ${bottom}v${TICK.length}`} />
               <text className="lane-tick" x={x(at)} y={bottom + TICK.labelDrop} textAnchor="middle">

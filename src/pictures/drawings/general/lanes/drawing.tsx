@@ -30,8 +30,6 @@ interface Options {
   readonly drag?: string;
   /** The slider that the end of the grace period sets. */
   readonly dragGrace?: string;
-  readonly dragSurge?: string;
-  readonly dragUnavailable?: string;
   /** Fixes the axis of a run whose length depends on a control. */
   readonly axisSeconds?: number;
   readonly rows?: readonly { readonly label: string }[];
@@ -52,11 +50,10 @@ const SHOP_HEIGHT = { min: 52, max: 136 };
 const POD = { radiusMax: 14, shareOfBar: 0.45 };
 
 export function Drawing(props: DrawingProps<LanesPicture, Options>): ReactNode {
-  const { data, options, share, size } = props;
+  const { data, share, size } = props;
   if (data.fleet === undefined) return <Lanes {...props} />;
   const now = mix(data.window.from, data.window.to, share);
-  const sliders = { surge: sliderOf(props, options.dragSurge), unavailable: sliderOf(props, options.dragUnavailable) };
-  return <FleetChart data={data} fleet={data.fleet} now={now} size={size} {...sliders} />;
+  return <FleetChart data={data} fleet={data.fleet} now={now} size={size} />;
 }
 
 /** Bars on a fixed time axis, with the harmful gap or overlap in red. */
@@ -153,7 +150,12 @@ function Content({ data, options, isDraggable, hasGraceGrip }: ContentProps): Re
       ))}
       {lanes.map(({ title, icon, bars }, lane) => (
         <g key={lane} pointerEvents="none">
-          <Title text={options.rows?.[lane]?.label ?? formatPhrase(title)} icon={icon} {...rowOf(lane)} />
+          <Title
+            text={options.rows?.[lane]?.label ?? formatPhrase(title)}
+            icon={icon}
+            isBacked={options.show === "handover"}
+            {...rowOf(lane)}
+          />
           {bars.map((bar, index) => (
             <BarSymbols
               key={index}

@@ -1,167 +1,91 @@
 // Stacks of Pods on a time axis, between the fewest that must be ready and the most that may exist.
-import type { KeyboardEvent, ReactNode } from "react";
+import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
-import type { Point } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { Expression, Face, type Mood } from "../../kit/face.tsx";
-import { Grip, Knob } from "../../kit/grip.tsx";
+import { Face } from "../../kit/face.tsx";
 import { during } from "../../kit/motion.ts";
-import { Pod } from "../../kit/shapes.tsx";
-import type { Slider } from "../../kit/slider.ts";
 import { Chart, useScale } from "./chart.tsx";
 import { Confetti } from "./confetti.tsx";
-import { type Fleet, FLEET_STATES, type FleetColumn, type FleetState, type LanesPicture } from "./model.ts";
+import { Breach, Legend, Member } from "./fleet-member.tsx";
+import type { Fleet, FleetColumn, LanesPicture } from "./model.ts";
 import { Label, LINE_PITCH } from "./parts.tsx";
 
-/** A low chart has no legend, and half of the crowd. */
-const ROWS = {
-  full: { result: 56, crowd: 68, crowdRows: 2, stacks: 114 },
-  low: { result: 10, crowd: 22, crowdRows: 1, stacks: 46 },
-};
+/** The top of the columns. A low chart has no legend above them. */
+const TOP = { full: 70, low: 22 };
 const LOW_BELOW = 230;
-const LEGEND = { states: 12, columns: 34 };
-const CROWD = { columns: 2, pitch: 21 };
+/** From the top of the columns to the middle of the labels above them. */
+const LABEL_LIFT = 12;
+const CROWD = { size: 2, pitch: 21, height: 28 };
 /** For the labels to the right of the columns. */
 const MARGIN = 84;
-const GUTTER = { plain: 14, knobs: 104, namedKnobs: 162 };
-const KNOB_OFFSET = 13;
-/** From a limit's line to its name: beyond the knob, or across the line where the axis is nearer than `room`. */
-const NAME_OFFSET = { beyond: 34, across: -10, room: 20 };
-const LOOKS: Readonly<Record<FleetState, { readonly color: string; readonly isReady: boolean }>> = {
-  newPod: { color: "var(--good)", isReady: true },
-  oldPod: { color: "var(--leave)", isReady: true },
-  notReady: { color: "var(--wait)", isReady: false },
-  deleted: { color: "var(--leave)", isReady: false },
-};
+const GUTTER = 2;
+const COLUMN_GAP = 4;
 
 interface Props {
   readonly data: LanesPicture;
   readonly fleet: Fleet;
   readonly now: number;
   readonly size: Readonly<Record<"width" | "height", number>>;
-  readonly surge: Slider | undefined;
-  readonly unavailable: Slider | undefined;
 }
 
+type ColumnProps = Props & { readonly column: FleetColumn };
+
 export function FleetChart(props: Props): ReactNode {
-  const { data, fleet, now, size, surge, unavailable } = props;
-  const knobs = size.width < NARROW ? GUTTER.knobs : GUTTER.namedKnobs;
-  const grips = (surge ?? unavailable) && (
-    <>
-      {surge && <Limit fleet={fleet} slider={surge} name="maxSurge" sign={1} />}
-      {unavailable && <Limit fleet={fleet} slider={unavailable} name="maxUnavailable" sign={-1} />}
-    </>
-  );
+  const { data, fleet, now, size } = props;
+  const ticks = fleet.columns.map(({ at }) => at);
   return (
-    <Chart
-      window={data.window}
-      now={now}
-      height={size.height}
-      gutter={grips ? knobs : GUTTER.plain}
-      margin={MARGIN}
-      controls={grips}
-    >
-      <Legend fleet={fleet} />
+    <Chart window={data.window} now={now} height={size.height} gutter={GUTTER} margin={MARGIN} ticks={ticks}>
+      <Key {...props} />
       {fleet.columns.map((column) => (
-        <g key={column.from}>
+        <g key={column.at}>
           <Moment {...props} column={column} />
           <Stack {...props} column={column} />
         </g>
       ))}
       <Bounds {...props} />
+      <Deadline {...props} />
       <Result {...props} />
     </Chart>
   );
 }
 
-function useRows(): typeof ROWS.full {
-  return useScale().bottom < LOW_BELOW ? ROWS.low : ROWS.full;
+interface Grid {
+  readonly top: number;
+  /** Of a column. */
+  readonly width: number;
+  readonly pitch: number;
+  readonly hasCrowd: boolean;
+  /** The top of a stack of so many Pods. */
+  readonly y: (count: number) => number;
 }
 
-/** `y` is the top of a stack of so many Pods. */
-function useHeights({ replicas, columns }: Fleet): { readonly pitch: number; readonly y: (count: number) => number } {
-  const { bottom } = useScale();
-  const pitch = (bottom - useRows().stacks) / Math.max(2, 2 * replicas, ...columns.map(({ pods }) => pods.length));
-  return { pitch, y: (count) => bottom - count * pitch };
+function useGrid({ replicas, columns, step }: Fleet): Grid {
+  const { x, bottom } = useScale();
+  const top = bottom < LOW_BELOW ? TOP.low : TOP.full;
+  const hasCrowd = columns.some(({ lostShare }) => lostShare !== undefined);
+  const rows = Math.max(2, 2 * replicas, ...columns.map(({ pods }) => pods.length));
+  const pitch = (bottom - top - (hasCrowd ? CROWD.height : 0)) / rows;
+  return { top, width: x(step) - x(0) - COLUMN_GAP, pitch, hasCrowd, y: (count) => bottom - count * pitch };
 }
 
-interface LimitProps {
-  readonly fleet: Fleet;
-  readonly slider: Slider;
-  readonly name: string;
-  /** Whether its value counts up or down from the replicas. */
-  readonly sign: 1 | -1;
-}
-
-function Limit({ fleet, slider, name, sign }: LimitProps): ReactNode {
-  const { left, bottom } = useScale();
-  const { pitch, y } = useHeights(fleet);
-  const level = y(fleet.replicas + sign * slider.value);
-  const isNarrow = left < GUTTER.namedKnobs;
-  const nameOffset = bottom - level < NAME_OFFSET.room ? NAME_OFFSET.across : NAME_OFFSET.beyond;
-  const valueAt = (position: number): number => (sign * (y(fleet.replicas) - position)) / pitch;
-  // The vertical arrows move the grip their own way, even where its value grows downward.
-  const onKey = (event: KeyboardEvent): void => {
-    if (event.key !== "ArrowUp" && event.key !== "ArrowDown") return;
-    event.preventDefault();
-    event.stopPropagation();
-    slider.set(slider.value + (event.key === "ArrowUp" ? sign : -sign));
-  };
-  return (
-    <g onKeyDownCapture={onKey}>
-      <Grip slider={slider} axis="y" x={2} y={level} valueAt={valueAt}>
-        <path d={`M0 0H${left}`} stroke="var(--act)" strokeWidth={2} />
-        <Knob x={0} y={-sign * KNOB_OFFSET} axis="y" text={isNarrow ? String(slider.value) : name} />
-        {isNarrow && (
-          <text className="lane-label" data-tone="act" y={-sign * nameOffset}>
-            {name}
-          </text>
-        )}
-      </Grip>
-    </g>
-  );
-}
-
-function Legend({ fleet }: Pick<Props, "fleet">): ReactNode {
-  const { width } = useScale();
-  if (useRows() === ROWS.low) return null;
-  return (
-    <>
-      {FLEET_STATES.map((state, index) => (
-        <g key={state} transform={`translate(${(index * width) / FLEET_STATES.length} ${LEGEND.states})`}>
-          <Member x={10} y={0} radius={10} state={state} mood="happy" />
-          <text x={22}>{timeLanesText[state]()}</text>
-        </g>
-      ))}
-      {fleet.lost === 0 ? null : (
-        <g transform={`translate(0 ${ROWS.full.result - 2})`}>
-          <Member x={10} y={0} radius={10} state="newPod" mood="dead" />
-          <text x={22}>{timeLanesText.losing()}</text>
-        </g>
-      )}
-      <text className="lane-tick" y={LEGEND.columns}>
-        {timeLanesText.eachColumn({ value: (fleet.columns[1]?.to ?? 0) / 1000 })}
-      </text>
-    </>
-  );
+function Key({ fleet }: Props): ReactNode {
+  return useGrid(fleet).top === TOP.full && <Legend fleet={fleet} />;
 }
 
 /** The frame of one column, and a few faces that stand for its customers. */
-function Moment({ data, now, column: { from, to, lostShare } }: Props & { readonly column: FleetColumn }): ReactNode {
+function Moment({ data, fleet, now, column: { at, lostShare } }: ColumnProps): ReactNode {
   const { x, bottom } = useScale();
-  const { crowd, crowdRows } = useRows();
-  const width = x(to) - x(from) - 4;
-  const pitch = Math.min(CROWD.pitch, width / CROWD.columns);
-  const count = lostShare === undefined || now <= from ? 0 : CROWD.columns * crowdRows;
+  const { top, width } = useGrid(fleet);
+  const pitch = Math.min(CROWD.pitch, width / CROWD.size);
+  const count = lostShare === undefined || now <= at - fleet.step / 2 ? 0 : CROWD.size;
   const served = data.isMet === true ? "delighted" : "happy";
   return (
-    <g transform={`translate(${x((from + to) / 2)} ${crowd})`}>
-      <rect x={-width / 2} width={width} height={bottom - crowd} rx={6} fill="var(--sunken)" />
+    <g transform={`translate(${x(at)} ${top})`}>
+      <rect x={-width / 2} width={width} height={bottom - top} rx={6} fill="var(--sunken)" />
       {Array.from({ length: count }, (_, index) => (
         <Face
           key={index}
-          x={((index % CROWD.columns) - 0.5) * pitch}
-          y={(Math.floor(index / CROWD.columns) + 0.6) * pitch}
+          x={(index - 0.5) * pitch}
+          y={CROWD.height / 2}
           radius={pitch * 0.44}
           mood={index < (lostShare ?? 0) * count ? "angry" : served}
         />
@@ -170,46 +94,23 @@ function Moment({ data, now, column: { from, to, lostShare } }: Props & { readon
   );
 }
 
-interface MemberProps extends Point {
-  readonly radius: number;
-  readonly state: FleetState;
-  readonly mood: Mood;
-}
-
-function Member({ state, mood, ...shape }: MemberProps): ReactNode {
-  const { isReady } = LOOKS[state];
-  const color = mood === "dead" ? "var(--bad)" : LOOKS[state].color;
-  return (
-    <>
-      <Pod {...shape} color={color} look={isReady ? "solid" : "outline"} isLabeled />
-      <Expression
-        {...shape}
-        radius={shape.radius * 0.8}
-        mood={state === "notReady" ? "asleep" : mood}
-        ink={isReady ? "var(--surface)" : color}
-      />
-    </>
-  );
-}
-
-function Stack({ data, fleet, now, column }: Props & { readonly column: FleetColumn }): ReactNode {
-  const { from, to, ready, pods } = column;
+function Stack({ data, fleet, now, column: { at, ready, total, pods } }: ColumnProps): ReactNode {
   const { x } = useScale();
-  const { pitch, y } = useHeights(fleet);
+  const { pitch, width, y } = useGrid(fleet);
+  const from = at - fleet.step / 2;
   if (now <= from) return null;
-  const radius = (Math.min(pitch, 0.85 * (x(to) - x(from))) / 2) * during(now, from, to);
-  const middle = x((from + to) / 2);
-  const total = pods.filter(({ state }) => state !== "deleted").length;
+  const radius = (Math.min(pitch, 0.9 * width) / 2) * during(now, from, at);
   const calm = data.isMet === true ? "delighted" : "happy";
-  const shade = (low: number, high: number): ReactNode =>
-    low < high && <path d={`M${x(from)} ${y(low)}H${x(to)}V${y(high)}H${x(from)}Z`} fill="var(--bad)" opacity={0.35} />;
+  const breach = (low: number, high: number): ReactNode => (
+    <Breach x={x(at) - width / 2} y={y(high)} width={width} height={(high - low) * pitch} />
+  );
   return (
     <>
-      {shade(ready, fleet.endpoints)}
-      {shade(fleet.podsMax ?? total, total)}
+      {breach(ready, fleet.endpoints)}
+      {breach(fleet.podsMax ?? total, total)}
       {pods.map(({ state, isLosing }, row) => (
-        <g key={row} transform={`translate(${middle} ${y(row + 0.5)})`}>
-          <Member x={0} y={0} radius={radius} state={state} mood={isLosing ? "dead" : calm} />
+        <g key={row} transform={`translate(${x(at)} ${y(row + 0.5)})`}>
+          <Member radius={radius} state={state} mood={isLosing ? "dead" : calm} />
         </g>
       ))}
     </>
@@ -217,49 +118,74 @@ function Stack({ data, fleet, now, column }: Props & { readonly column: FleetCol
 }
 
 function Bounds({ fleet }: Props): ReactNode {
-  const { endpoints, podsMax, withinSeconds } = fleet;
-  const { x, left, right, bottom } = useScale();
-  const { y } = useHeights(fleet);
-  const rows = useRows();
-  const line = (path: string): ReactNode => <path className="lane-line lane-strong" d={path} strokeDasharray="6 5" />;
-  const bound = (count: number, key: "readyMin" | "maximum"): ReactNode => {
+  const { endpoints, podsMax, columns } = fleet;
+  const { left, right } = useScale();
+  const { y } = useGrid(fleet);
+  const bound = (count: number, key: "readyMin" | "maximum", isBroken: boolean): ReactNode => {
     const lines = timeLanesText[key]({ value: count }).split(/(?<=\d) /);
     return (
-      <>
-        {line(`M${left} ${y(count)}H${right}`)}
+      <g data-tone={isBroken ? "bad" : "leave"}>
+        <path className="lane-line" d={`M${left} ${y(count)}H${right}`} />
         {lines.map((text, index) => (
           <Label key={text} x={right + 4} y={y(count) + index * LINE_PITCH} text={text} align={0} />
         ))}
-      </>
+      </g>
     );
   };
+  const isShort = columns.some(({ ready }) => ready < endpoints);
+  const isCrowded = columns.some(({ total }) => total > (podsMax ?? total));
   return (
     <>
-      {bound(endpoints, "readyMin")}
-      {podsMax === undefined ? null : bound(podsMax, "maximum")}
-      {withinSeconds === undefined ? null : (
-        <g data-tone="act">
-          {line(`M${x(withinSeconds * 1000)} ${rows.crowd}V${bottom}`)}
-          <Label x={x(withinSeconds * 1000)} y={rows.result} text={timeLanesText.goalReplaced()} />
-        </g>
-      )}
+      {bound(endpoints, "readyMin", isShort)}
+      {podsMax === undefined ? null : bound(podsMax, "maximum", isCrowded)}
     </>
+  );
+}
+
+/** A frame around the column that must be all new. It is dashed until the run has met it. */
+function Deadline({ fleet, now }: Props): ReactNode {
+  const { withinSeconds = Infinity, doneAt = Infinity, lost } = fleet;
+  const { x, bottom, window } = useScale();
+  const { top, width } = useGrid(fleet);
+  const at = withinSeconds * 1000;
+  if (at > window.to) return null;
+  const isMet = lost === 0 && doneAt <= at && now >= at;
+  return (
+    <g data-tone={isMet ? "good" : "act"}>
+      <rect
+        className="lane-line lane-strong"
+        x={x(at) - width / 2}
+        y={top}
+        width={width}
+        height={bottom - top}
+        rx={6}
+        strokeDasharray={isMet ? undefined : "6 5"}
+      />
+      <Label x={x(at) + width / 2} y={top - LABEL_LIFT} text={timeLanesText.goalReplaced()} align={1} />
+    </g>
   );
 }
 
 function Result({ data, fleet, now }: Props): ReactNode {
   const { lost, doneAt = Infinity, replicas } = fleet;
   const { right, width } = useScale();
-  const { result, crowd } = useRows();
-  const { pitch, y } = useHeights(fleet);
+  const { top, pitch, hasCrowd, y } = useGrid(fleet);
   const customers = lost > 0 ? timeLanesText.lost({ value: lost }) : timeLanesText.customers();
   const text = timeLanesText.replacedIn({ value: Math.ceil(doneAt / 100) / 10 });
   const isDone = lost === 0 && now >= doneAt;
   const isMet = isDone && data.isMet === true;
   return (
     <>
-      <Label x={right + 4} y={crowd + CROWD.pitch / 2} text={customers} tone={lost > 0 ? "bad" : undefined} align={0} />
-      {isDone ? <Label x={width} y={result} text={text} tone={isMet ? "good" : undefined} align={1} /> : null}
+      {hasCrowd ? (
+        <Label
+          x={right + 4}
+          y={top + CROWD.height / 2}
+          text={customers}
+          tone={lost > 0 ? "bad" : undefined}
+          align={0}
+        />
+      ) : null}
+      {isDone ? <Label x={width} y={top - LABEL_LIFT} text={text} tone={isMet ? "good" : undefined} align={1} /> : null}
       {isMet ? (
         <Confetti
           x={right - 2 * pitch}

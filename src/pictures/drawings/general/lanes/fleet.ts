@@ -4,11 +4,10 @@ import type { PictureOptions } from "@workbook/labs";
 import { hasCondition } from "../../reading/groups.ts";
 import { livesOf, type PodLife, requestsOf } from "../../reading/pod-life.ts";
 import { countFrom, type Sample, type SampledRun } from "../../reading/samples.ts";
-import type { Span } from "../../sketch/model.ts";
 import { FLEET_STATES, type FleetColumn, type FleetState, type LanesPicture } from "./model.ts";
 
-const COLUMNS = 7;
-const STEP_MILLIS = 500;
+/** After the column at 0 s. */
+const COLUMNS = 6;
 
 interface Census {
   readonly at: number;
@@ -34,20 +33,34 @@ export function fleetLanes(whole: SampledRun, options: PictureOptions["lanes"], 
       ready >= old.length &&
       final.every((state, index) => state !== "newPod" || states[index] === state),
   )?.at;
-  const needed = Math.max((axisSeconds * 1000) / COLUMNS, (changes.at(-1)?.at ?? 0) / (COLUMNS - 1));
-  const step = Math.ceil(needed / STEP_MILLIS) * STEP_MILLIS;
+  const deadline = (withinSeconds ?? Infinity) * 1000;
+  const settledAt = changes.findLast(({ ready, total }, index) => {
+    const before = changes[index - 1];
+    return ready !== before?.ready || total !== before.total;
+  })?.at;
+  const step = 1000 * stepSeconds(Math.max(axisSeconds, (settledAt ?? 0) / 1000), withinSeconds);
+  const isInBounds = ({ ready, total }: Census): boolean => ready >= endpoints && total <= (podsMax ?? Infinity);
   const requests = requestsOf(whole).map((request) => ({ ...request, at: request.at - zero }));
-  const columns = Array.from({ length: COLUMNS + 1 }, (_, index) =>
-    columnOf({ from: (index - 1) * step, to: index * step }, changes, lives, requests),
-  );
-  const isInTime = doneAt !== undefined && doneAt <= (withinSeconds ?? Infinity) * 1000;
-  const isInBounds = changes.every(({ ready, total }) => ready >= endpoints && total <= (podsMax ?? Infinity));
+  const columns = Array.from({ length: COLUMNS + 1 }, (_, index) => {
+    const at = index * step;
+    const census = index === 0 ? changes[0] : censusFor(changes, at - step, at, isInBounds);
+    const sent = requests.filter((request) => request.at > at - step && request.at <= at);
+    return columnOf(at, census, lives, sent);
+  });
   return {
-    window: { from: -step, to: COLUMNS * step },
+    window: { from: -step / 2, to: (COLUMNS + 0.5) * step },
     lanes: [],
-    isMet: lost === 0 && isInTime && isInBounds,
-    fleet: { columns, lost, doneAt, endpoints, podsMax, withinSeconds, replicas: old.length },
+    isMet: lost === 0 && doneAt !== undefined && doneAt <= deadline && changes.every(isInBounds),
+    fleet: { columns, step, lost, doneAt, endpoints, podsMax, withinSeconds, replicas: old.length },
   };
+}
+
+/** A deadline on the axis gets a column of its own. */
+function stepSeconds(length: number, deadline = Infinity): number {
+  const shortest = Math.ceil(length / COLUMNS);
+  if (deadline > shortest * COLUMNS) return shortest;
+  for (let step = shortest; step <= deadline; step++) if (deadline % step === 0) return step;
+  return shortest;
 }
 
 function changesOf({ samples }: SampledRun, lives: readonly PodLife[], old: readonly PodLife[]): readonly Census[] {
@@ -68,24 +81,31 @@ function stateOf(life: PodLife, sample: Sample, isOld: boolean): FleetState | un
   return isOld ? "oldPod" : "newPod";
 }
 
-/** A column shows its worst moment, so that a brief shortage is not missed. */
-function columnOf(
-  { from, to }: Span,
+/** The Pods at `to`, unless a limit was broken so briefly since `from` that neither column would show it. */
+function censusFor(
   changes: readonly Census[],
+  from: number,
+  to: number,
+  isInBounds: (census: Census) => boolean,
+): Census | undefined {
+  const [first, last] = [from, to].map((time) => changes.findLast(({ at }) => at <= time));
+  if ([first, last].some((census) => census !== undefined && !isInBounds(census))) return last;
+  return changes.find((census) => census.at > from && census.at <= to && !isInBounds(census)) ?? last;
+}
+
+function columnOf(
+  at: number,
+  census: Census | undefined,
   lives: readonly PodLife[],
-  requests: readonly RequestView[],
+  sent: readonly RequestView[],
 ): FleetColumn {
-  const sent = requests.filter(({ at }) => at >= from && at < to);
   const losses = sent.filter(({ outcome }) => outcome !== "served");
   const lostShare = sent.length === 0 ? undefined : losses.length / sent.length;
-  const within = changes.filter(({ at }, index) => at < to && (changes[index + 1]?.at ?? Infinity) > from);
-  const [worst] = within.toSorted((a, b) => a.ready - b.ready || b.total - a.total || b.at - a.at);
   const pods = lives.flatMap((life, index) => {
     const isLosing = losses.some(({ ip }) => ip !== undefined && ip === life.ip);
-    const absent = life.grace === undefined ? "notReady" : "deleted";
-    const state = worst?.states[index] ?? (isLosing ? absent : undefined);
-    return state === undefined ? [] : [{ state, isLosing }];
+    const state = census?.states[index] ?? "deleted";
+    return state === "deleted" && !isLosing ? [] : [{ state, isLosing }];
   });
   const stacked = FLEET_STATES.flatMap((state) => pods.filter((pod) => pod.state === state));
-  return { from, to, lostShare, ready: worst?.ready ?? 0, pods: stacked };
+  return { at, lostShare, ready: census?.ready ?? 0, total: census?.total ?? 0, pods: stacked };
 }

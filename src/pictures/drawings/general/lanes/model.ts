@@ -105,9 +105,12 @@ export interface Shop extends PodStory {
 export const FLEET_STATES = ["newPod", "oldPod", "notReady", "deleted"] as const;
 export type FleetState = (typeof FLEET_STATES)[number];
 
-export interface FleetColumn extends Span {
+export interface FleetColumn {
+  readonly at: number;
   readonly ready: number;
-  /** The share of its requests that failed, if it has any. */
+  /** As for `maxSurge`, deleted Pods do not count. */
+  readonly total: number;
+  /** The share of the requests since the previous column that failed, if there were any. */
   readonly lostShare: number | undefined;
   readonly pods: readonly { readonly state: FleetState; readonly isLosing: boolean }[];
 }
@@ -115,6 +118,8 @@ export interface FleetColumn extends Span {
 /** A rollout, with the limits that its task sets. */
 export interface Fleet {
   readonly columns: readonly FleetColumn[];
+  /** The time between two columns. */
+  readonly step: number;
   readonly replicas: number;
   readonly lost: number;
   readonly doneAt: number | undefined;

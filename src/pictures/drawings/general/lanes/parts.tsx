@@ -64,9 +64,30 @@ export function Label({ x, y, text, tone, align = 0.5 }: LabelProps): ReactNode 
   );
 }
 
-export function Title({ text, icon, y, height }: Row & { readonly text: string; readonly icon?: LaneIcon }): ReactNode {
+interface TitleProps extends Row {
+  readonly text: string;
+  readonly icon?: LaneIcon;
+  /** Above its lane, it then hides the lines that would run between its letters. */
+  readonly isBacked?: boolean;
+}
+
+export function Title({ text, icon, isBacked = false, y, height }: TitleProps): ReactNode {
   const { isNarrow, left } = useScale();
-  if (isNarrow) return <Label x={left + TITLE.narrowOffset} y={y - TITLE.narrowOffset} text={text} align={0} />;
+  if (isNarrow)
+    return (
+      <>
+        {isBacked && (
+          <rect
+            x={left}
+            y={y - TITLE.narrowOffset - LINE_PITCH / 2}
+            width={widthOf(text, "bold", "large") + TITLE.narrowOffset}
+            height={LINE_PITCH}
+            fill="var(--surface)"
+          />
+        )}
+        <Label x={left + TITLE.narrowOffset} y={y - TITLE.narrowOffset} text={text} align={0} />
+      </>
+    );
   const middle = y + height / 2;
   const wraps = icon !== undefined && widthOf(text, "sans", "large") > TITLE.width;
   const lines = wraps ? text.split(LAST_SPACE) : [text];
