@@ -1,130 +1,138 @@
 crash-the-leader/task:
-  source: 5imyrp
-  linted: 9dqqcr
+  source: 43jma1
+  linted: lxz0v3
   text: |-
-    # 领导者崩溃了会怎样？
+    # 最后一笔销售保得住吗？
 
-    每笔销售都要由戴皇冠的成员批准。**点击它**让它崩溃，看着其他成员的计时器走完。你还能**卖出**茶壶吗？
+    `etcd-1` 睡着时错过了一笔销售，而现在领导者需要检修。**输入命令**停掉领导者，再让 etcd 告诉你库存：是 4 还是 5？
 crash-the-leader/level.learned:
-  source: 1mnwwl
-  linted: qtn8ot
-  text: 心跳一停，多数派就会选出新的领导者，写入只是暂停一下。崩溃的成员至少不会出声，被隔离的成员却还在应答。
-crash-the-leader/checks.crash.title:
-  source: vok2qo
-  linted: k0pu52
-  text: 领导者崩溃
-crash-the-leader/checks.crash.proves:
-  source: ju9qab
-  linted: 20mzg7
-  text: 领导者一旦崩溃，就来不及交接。
-crash-the-leader/checks.write.title:
-  source: j5ungi
-  linted: ang3p2
-  text: 随后卖出一把茶壶
-crash-the-leader/checks.write.proves:
-  source: angnw4
-  linted: dcegsc
-  text: 剩下的多数派会自行选出领导者。
-crash-the-leader/messages.crash.expected:
-  source: w4olb1
-  linted: gj2xvi
-  text: 领导者崩溃
-crash-the-leader/messages.crash.observed:
-  source: 541w2o
-  linted: l0nzil
-  text: 没有成员崩溃
-crash-the-leader/messages.crash.happened:
+  source: 7zewf6
+  linted: fdv3x6
+  text: 这笔销售保住了：多数派已经存下它，而缺少它的成员赢不了选举。可要是某个成员被隔离了，却还在应答呢？
+crash-the-leader/checks.stopped.title:
+  source: je22oh
+  linted: uyam4x
+  text: 领导者已停止
+crash-the-leader/checks.stopped.proves:
+  source: f1lutu
+  linted: 0gvdea
+  text: 任何成员都可以停掉，领导者也不例外。
+crash-the-leader/checks.majority.title:
+  source: rnnlsz
+  linted: rz8hdt
+  text: 其余成员能选出新领导者
+crash-the-leader/checks.majority.proves:
+  source: v7ggu8
+  linted: jioln6
+  text: 选举需要全部成员中的多数派。
+crash-the-leader/checks.read.title:
+  source: 96zc89
+  linted: juh74i
+  text: 然后读出库存
+crash-the-leader/checks.read.proves:
+  source: 89ny3o
+  linted: r82e7p
+  text: 已确认的写入不会随领导者一起消失。
+crash-the-leader/messages.stopped.expected:
+  source: wgcofd
+  linted: j9l3f7
+  text: 领导者已停止
+crash-the-leader/messages.stopped.observed:
+  source: qdk5fl
+  linted: z9fvmk
+  text: 它仍在运行
+crash-the-leader/messages.stopped.happened:
   source: rvkmox
   linted: aipbh9
   text: 领导者还在发送心跳。
-crash-the-leader/messages.crash.next:
-  source: baxl1q
-  linted: wreuki
-  text: 让戴皇冠的成员崩溃。
+crash-the-leader/messages.stopped.next:
+  source: 9cq6sv
+  linted: sydv8g
+  text: 哪个成员戴着皇冠？
+crash-the-leader/messages.all-awake.expected:
+  source: wgcofd
+  linted: j9l3f7
+  text: 领导者已停止
+crash-the-leader/messages.all-awake.observed:
+  source: qdk5fl
+  linted: z9fvmk
+  text: 它仍在运行
+crash-the-leader/messages.all-awake.happened:
+  source: exrt4e
+  linted: hz258j
+  text: 三个成员都在运行，所以 etcd 可以少一个。
+crash-the-leader/messages.all-awake.next:
+  source: 9cq6sv
+  linted: sydv8g
+  text: 哪个成员戴着皇冠？
 crash-the-leader/messages.follower.expected:
-  source: w4olb1
-  linted: gj2xvi
-  text: 领导者崩溃
+  source: wgcofd
+  linted: j9l3f7
+  text: 领导者已停止
 crash-the-leader/messages.follower.observed:
-  source: 9t5knv
-  linted: ttfd0z
+  source: yyubvj
+  linted: '344e25'
   text: 停掉的是跟随者
 crash-the-leader/messages.follower.happened:
-  source: m94yfb
-  linted: yft194
-  text: '`{name}` 只是跟随者，所以用不着选举。'
+  source: 2x41di
+  linted: hn9gz8
+  text: '`{name}` 不是领导者。'
 crash-the-leader/messages.follower.next:
-  source: ddn30m
-  linted: hr9k9x
-  text: 如果它还停着，先点击启动它，再让戴皇冠的成员崩溃。
-crash-the-leader/messages.handed-over.expected:
-  source: w4olb1
-  linted: gj2xvi
-  text: 领导者崩溃
-crash-the-leader/messages.handed-over.observed:
-  source: clk6mo
-  linted: eri3t9
-  text: 它是正常关闭的
-crash-the-leader/messages.handed-over.happened:
-  source: hfhiwi
-  linted: 4jn7sk
-  text: '`{name}` 是正常关闭的，所以来得及交出皇冠。'
-crash-the-leader/messages.handed-over.next:
-  source: hmjwen
-  linted: d5mbjj
-  text: 确认它已恢复运行，再用 `kill -s KILL` 让新的领导者崩溃。
-crash-the-leader/messages.write.expected:
-  source: 3zwsuv
-  linted: i3hhgo
-  text: 写入得到确认
-crash-the-leader/messages.write.observed:
-  source: 9t8weh
-  linted: memin7
-  text: 上次变动后还没有写入
-crash-the-leader/messages.write.happened:
-  source: 2r5k5h
-  linted: bdzmc3
-  text: 哪个成员的计时器先走完，它就先拉票。
-crash-the-leader/messages.write.next:
-  source: 0yagbt
-  linted: s9bz9l
-  text: 等商店重新开门，点击“卖出”。
-crash-the-leader/messages.timed-out.expected:
-  source: 3zwsuv
-  linted: i3hhgo
-  text: 写入得到确认
-crash-the-leader/messages.timed-out.observed:
-  source: q39498
-  linted: a3tq11
-  text: 写入超时
-crash-the-leader/messages.timed-out.happened:
-  source: vsvwxp
-  linted: nc96ip
-  text: 没有领导者及时确认这次写入，不过超时的写入仍可能生效，让库存减少。
-crash-the-leader/messages.timed-out.next:
-  source: lecjo7
-  linted: ffoxi5
-  text: 在商店营业时再卖一次。
-crash-the-leader/messages.no-quorum.expected:
-  source: 3zwsuv
-  linted: i3hhgo
-  text: 写入得到确认
-crash-the-leader/messages.no-quorum.observed:
+  source: 0s5ge7
+  linted: ep3w1h
+  text: 重新启动它，再停掉戴皇冠的成员。
+crash-the-leader/messages.majority.expected:
+  source: 4wdfm3
+  linted: jv6c9i
+  text: 两个运行中的成员
+crash-the-leader/messages.majority.observed:
   source: orw3pw
   linted: jp7nbx
   text: 凑不齐多数派
-crash-the-leader/messages.no-quorum.happened:
-  source: pup5i8
-  linted: yln72z
-  text: 剩下的成员不过半，既选不出领导者，也确认不了写入。
-crash-the-leader/messages.no-quorum.next:
-  source: gpwjoe
-  linted: 10p1ee
-  text: 点击一个已停止的成员来启动它。之前超时的写入届时仍可能生效，让库存减少。
+crash-the-leader/messages.majority.happened:
+  source: lwicd8
+  linted: b79ms3
+  text: 领导者停了，商店也关门了，因为选举需要两票。
+crash-the-leader/messages.majority.next:
+  source: rw8wd8
+  linted: y75m6d
+  text: 缺的那一票可以由谁来投？
+crash-the-leader/messages.read.expected:
+  source: t6df27
+  linted: 7dr9m3
+  text: 在新领导者当选后读取一次
+crash-the-leader/messages.read.observed:
+  source: d4gjjx
+  linted: ib6zv8
+  text: 没有写入
+crash-the-leader/messages.read.happened:
+  source: 9suby9
+  linted: gqresk
+  text: 两个成员构成多数派，其中一个错过了那笔销售。
+crash-the-leader/messages.read.next:
+  source: qmsgoo
+  linted: zr1luo
+  text: 看看皇冠归谁，再用 `etcdctl get` 读取库存。
+crash-the-leader/messages.no-leader.expected:
+  source: t6df27
+  linted: 7dr9m3
+  text: 在新领导者当选后读取一次
+crash-the-leader/messages.no-leader.observed:
+  source: viz2r7
+  linted: 9a7kew
+  text: 读取失败
+crash-the-leader/messages.no-leader.happened:
+  source: 7tz0g1
+  linted: xl6hrn
+  text: 读取失败了，因为成员们还没有就领导者达成一致。
+crash-the-leader/messages.no-leader.next:
+  source: y2aw1x
+  linted: ocy88v
+  text: 等有成员戴上皇冠，再读一次。
 crash-the-leader/hints.0:
-  source: 00fyw4
-  linted: uo57qk
-  text: 戴皇冠的就是领导者。点击它，等新的皇冠出现，再点击“卖出”。
+  source: mt84fa
+  linted: 6pkjz8
+  text: 启动 `etcd-1`，停掉戴皇冠的成员，然后运行 `etcdctl get teapots`。
 four-members/task:
   source: wzje7k
   linted: 3q7tj0
@@ -1503,9 +1511,9 @@ spare-members/task:
 
     五个 etcd 成员保存着商店的库存。**点击成员**把它关掉，敢关几个就关几个，然后**卖出**一把茶壶。
 spare-members/level.learned:
-  source: 6kjfqt
-  linted: g6ukxs
-  text: 写入需要多数派，也就是全部成员的一半以上，所以五个可以少两个。不过这两个是正常关闭的，崩溃可不会提前打招呼。
+  source: efv7vr
+  linted: vf0f80
+  text: 写入需要多数派，也就是全部成员的一半以上，所以五个可以少两个。可要是戴皇冠的成员停了，销售记录还保得住吗？
 spare-members/checks.fewest.title:
   source: cnmusy
   linted: hsiw22
@@ -1599,9 +1607,9 @@ spare-members/messages.write.happened:
   linted: 5n0ee3
   text: 还剩三个成员，够不够用，写一次才知道。
 spare-members/messages.write.next:
-  source: vjn9pi
-  linted: ywt818
-  text: 点击“卖出”。
+  source: tkuzmu
+  linted: b4zudq
+  text: 在有成员戴着皇冠时点击“卖出”。
 spare-members/messages.timed-out.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -1611,13 +1619,13 @@ spare-members/messages.timed-out.observed:
   linted: a3tq11
   text: 写入超时
 spare-members/messages.timed-out.happened:
-  source: vsvwxp
-  linted: nc96ip
-  text: 没有领导者及时确认这次写入，不过超时的写入仍可能生效，让库存减少。
+  source: wd1hg2
+  linted: nm49rh
+  text: 成员们还在选举领导者，这次写入就超时了。它仍可能生效，让库存减少。
 spare-members/messages.timed-out.next:
-  source: lecjo7
-  linted: ffoxi5
-  text: 在商店营业时再卖一次。
+  source: l8do13
+  linted: w5d28x
+  text: 等有成员戴上皇冠，再点击一次“卖出”。
 spare-members/messages.no-quorum.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -1869,9 +1877,9 @@ stale-read/checks.cut.proves:
   linted: fepb4m
   text: 成员之间通过 2380 端口通信，客户端则连接 2379 端口。
 stale-read/checks.write.title:
-  source: n7s2td
-  linted: 2m3m3d
-  text: 卖出一把茶壶
+  source: yz548w
+  linted: zesoyj
+  text: 它错过一笔销售
 stale-read/checks.write.proves:
   source: e2itrg
   linted: 426sj0
@@ -1900,6 +1908,22 @@ stale-read/messages.cut.next:
   source: hrqncd
   linted: 04ypz1
   text: 点击某个成员上的剪刀。
+stale-read/messages.early.expected:
+  source: k8siwg
+  linted: q28k5p
+  text: 有一个成员在运行，却连不上其他成员
+stale-read/messages.early.observed:
+  source: 120k7h
+  linted: 9ltqfx
+  text: 没有
+stale-read/messages.early.happened:
+  source: lk6pvg
+  linted: p0o1n1
+  text: 每个成员都会得知这笔销售，所以谁也撒不了谎。
+stale-read/messages.early.next:
+  source: pe2f0r
+  linted: 2kepsi
+  text: 先隔离一个成员，再卖出。
 stale-read/messages.write.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -1929,9 +1953,9 @@ stale-read/messages.timed-out.happened:
   linted: l136t0
   text: 写入没能到达有多数派支持的领导者，所以超时了。
 stale-read/messages.timed-out.next:
-  source: lecjo7
-  linted: ffoxi5
-  text: 在商店营业时再卖一次。
+  source: 86nkrh
+  linted: 5y0801
+  text: 等另外两个成员之一戴上皇冠，再点击一次“卖出”。
 stale-read/messages.no-quorum.expected:
   source: 3zwsuv
   linted: i3hhgo
@@ -2427,20 +2451,20 @@ two-clients/phrases.no-total:
   linted: fu0ifu
   text: ConfigMap 中没有 total
 two-sales/task:
-  source: el1g18
-  linted: ad43l2
+  source: 0up3bl
+  linted: nps1dj
   text: |-
-    # 故技重施试试看
+    # 有位店员的消息过时了
 
-    每次写入都会增大库存的修订号，现在卖出时会核对它。Ann 和 Bob 都已读取。**在两家店都点击“卖出”**，让两位顾客都满意而归。
+    现在卖出时会核对库存的修订号，Kubernetes 称之为 `resourceVersion`。两个货架都显示 5，但有位店员错过了一些变化。**让这位店员被拒绝一次**，再接待好两位顾客。
 two-sales/level.learned:
-  source: 7ghcyr
-  linted: oz0gy1
-  text: 这就是乐观锁：冲突之后重新读取再重试，Kubernetes 客户端用 `resourceVersion` 做的正是这件事。库存现在安全了，只要机房不出事。
+  source: yibdiz
+  linted: fk5py9
+  text: 这就是乐观锁：冲突之后重新读取再重试，每个 Kubernetes 控制器都是这样做的。库存现在安全了，只要机房不出事。
 two-sales/checks.caught.title:
-  source: lq06l0
-  linted: 6ljbcw
-  text: etcd 拦下重复销售
+  source: u8d77c
+  linted: wbnrv4
+  text: etcd 拒绝过时的销售
 two-sales/checks.caught.proves:
   source: ww8b37
   linted: kyvjxv
@@ -2462,13 +2486,13 @@ two-sales/messages.caught.observed:
   linted: ib6zv8
   text: 没有写入
 two-sales/messages.caught.happened:
-  source: b7wb9h
-  linted: 49cmhm
-  text: 两位店员盯上了同一把茶壶。
+  source: 3hbz72
+  linted: g807vc
+  text: 有把茶壶卖出后又被退回，每次写入都增大了修订号。
 two-sales/messages.caught.next:
-  source: vjn9pi
-  linted: ywt818
-  text: 点击“卖出”。
+  source: d231f8
+  linted: zoi4t2
+  text: 把每位店员的修订号和 etcd 的比一比。
 two-sales/messages.first.expected:
   source: o89iy6
   linted: l5n8vt
@@ -2478,13 +2502,13 @@ two-sales/messages.first.observed:
   linted: ib6zv8
   text: 没有写入
 two-sales/messages.first.happened:
-  source: ardd87
-  linted: edypik
-  text: 卖出了，etcd 中的修订号也变了。
+  source: t1pug4
+  linted: ru1fts
+  text: 卖出了，因为这位店员的修订号是最新的。
 two-sales/messages.first.next:
-  source: q986c4
-  linted: 5zou08
-  text: 现在到另一家店卖出。
+  source: gfmpj0
+  linted: o9yc1k
+  text: 谁的修订号过时了？
 two-sales/messages.no-race.expected:
   source: o89iy6
   linted: l5n8vt
@@ -2494,13 +2518,13 @@ two-sales/messages.no-race.observed:
   linted: ib6zv8
   text: 没有写入
 two-sales/messages.no-race.happened:
-  source: cr0pa3
-  linted: 671ls5
-  text: 两位店员轮流操作，etcd 没什么可拦的。
+  source: e0vrm7
+  linted: v4q8b6
+  text: 两位店员手里都没有过时的修订号，etcd 没什么可拒绝的。
 two-sales/messages.no-race.next:
-  source: r6enh7
-  linted: mdmg62
-  text: 重新开始，让两人直接卖出，不再读取。
+  source: wd6epk
+  linted: 5g286s
+  text: 让一位店员在另一位“读取”和“卖出”之间卖出一把。
 two-sales/messages.served.expected:
   source: 1lm5fv
   linted: r3dvus
@@ -2526,13 +2550,29 @@ two-sales/messages.fresh.observed:
   linted: ib6zv8
   text: 没有写入
 two-sales/messages.fresh.happened:
-  source: ilo7hq
-  linted: sxi0lm
-  text: 店员已经拿到最新的库存。
+  source: iemltp
+  linted: hpuci2
+  text: 店员重新读取了库存和它的修订号。
 two-sales/messages.fresh.next:
-  source: vjn9pi
-  linted: ywt818
-  text: 点击“卖出”。
+  source: rshfih
+  linted: durka6
+  text: 顾客还在等。
+two-sales/messages.other.expected:
+  source: pebpyg
+  linted: zyg8xu
+  text: 两家店各卖出一把
+two-sales/messages.other.observed:
+  source: 2xkwyr
+  linted: gjl9fe
+  text: 只有一家卖出了
+two-sales/messages.other.happened:
+  source: ayejkc
+  linted: t18p7u
+  text: 一位顾客满意了，另一位还在等。
+two-sales/messages.other.next:
+  source: r2e9cs
+  linted: yzbtyw
+  text: 另一位店员的修订号还是最新的吗？
 two-sales/messages.blind.expected:
   source: 1lm5fv
   linted: r3dvus
@@ -2566,9 +2606,9 @@ two-sales/messages.erased.next:
   linted: hvq95f
   text: 重新开始，冲突之后先重新读取。
 two-sales/hints.0:
-  source: ed93he
-  linted: 4xjxcy
-  text: 在两家店都卖出。哪家被 etcd 拒绝，就在那家点击“读取”，再点击“卖出”。
+  source: xvv0a8
+  linted: rumqfv
+  text: Bob 的修订号较旧，先让他卖出。然后依次在每家店点击“读取”和“卖出”。
 quiz.four-run.stem:
   source: phk8c5
   linted: xi86ld

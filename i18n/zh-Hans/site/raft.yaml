@@ -142,6 +142,10 @@ noQuorum:
   source: v366ax
   linted: iuppqj
   text: 不足法定人数
+electing:
+  source: cyvlus
+  linted: flakc1
+  text: 尚无领导者
 holds:
   source: bkswok
   linted: n8nb5k

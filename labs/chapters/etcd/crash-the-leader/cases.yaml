@@ -1,41 +1,73 @@
 right:
-  retries-the-write:
+  starts-the-sleeper-first:
     commands:
-      - ssh etcd-1 systemctl kill -s KILL etcd
-      - etcdctl put teapots 4
-      - etcdctl put teapots 4
-  after-a-long-pause:
+      - ssh etcd-1 systemctl start etcd
+      - sleep 5
+      - ssh etcd-2 systemctl stop etcd
+      - sleep 2
+      - etcdctl get teapots
+  crashes-the-leader:
+    commands:
+      - ssh etcd-2 systemctl kill -s KILL etcd
+      - ssh etcd-1 systemctl start etcd
+      - sleep 10
+      - etcdctl get teapots
+  after-a-wrong-guess:
+    commands:
+      - ssh etcd-3 systemctl stop etcd
+      - sleep 2
+      - ssh etcd-3 systemctl start etcd
+      - ssh etcd-1 systemctl start etcd
+      - sleep 10
+      - ssh etcd-$(etcdctl endpoint status | grep 'true, false' | cut -c22) systemctl stop etcd
+      - sleep 2
+      - etcdctl get teapots
+  after-long-pauses:
     commands:
       - sleep 61.37
-      - ssh etcd-1 systemctl kill -s KILL etcd
-      - sleep 4
-      - etcdctl put teapots 4
+      - ssh etcd-2 systemctl stop etcd
+      - sleep 30
+      - ssh etcd-1 systemctl start etcd
+      - sleep 30
+      - etcdctl get teapots
 
 wrong:
-  crashes-a-follower:
+  stops-a-follower:
     commands:
-      - ssh etcd-2 systemctl kill -s KILL etcd
-      - etcdctl put teapots 4
-    fails: crash
+      - ssh etcd-3 systemctl stop etcd
+    fails: stopped
     message: follower
-  stops-cleanly:
+  only-starts:
     commands:
-      - ssh etcd-1 systemctl stop etcd
-      - etcdctl put teapots 4
-    fails: crash
-    message: handed-over
-  writes-at-once:
+      - ssh etcd-1 systemctl start etcd
+    fails: stopped
+    message: all-awake
+  forgets-the-sleeper:
     commands:
-      - ssh etcd-1 systemctl kill -s KILL etcd
-      - etcdctl put teapots 4
-    fails: write
-    message: timed-out
-  crashes-two:
+      - ssh etcd-2 systemctl stop etcd
+      - etcdctl get teapots
+    fails: majority
+  restarts-the-leader:
     commands:
-      - ssh etcd-2 systemctl kill -s KILL etcd
-      - ssh etcd-1 systemctl kill -s KILL etcd
-    fails: write
-    message: no-quorum
+      - ssh etcd-2 systemctl stop etcd
+      - ssh etcd-2 systemctl start etcd
+      - sleep 8
+      - etcdctl get teapots
+    fails: stopped
+  reads-first:
+    commands:
+      - etcdctl get teapots
+      - ssh etcd-2 systemctl stop etcd
+      - ssh etcd-1 systemctl start etcd
+    fails: read
+  reads-at-once:
+    commands:
+      - ssh etcd-2 systemctl stop etcd
+      - ssh etcd-1 systemctl start etcd
+      - etcdctl get teapots
+    fails: read
+    message: no-leader
 
 redundant:
-  crash: a sale counts only after the crash, but this check tells what went down instead
+  stopped: a read counts only after the stop, but this check tells what went down instead
+  majority: a read needs a quorum, but this check tells why there is none

@@ -5,22 +5,28 @@ level:
   series: etcd
   number: 2
   section: electing-a-new-leader
-  clicks:
-    Member:
-      - { when: isUp == false, command: ssh <<name>> systemctl start etcd }
-      - { command: ssh <<name>> systemctl kill -s KILL etcd }
-    Client: [{ command: etcdctl put teapots <<nextValue>> }]
+  draws: cluster
+  begin: { prompt: "ssh " }
+  example: |-
+    ssh MACHINE systemctl stop etcd
+    ssh MACHINE systemctl start etcd
+    etcdctl get teapots
 cluster:
   nodes: []
   controllers: [service-account]
   bootstrap: minimal
-  etcd: { members: 3, machines: true, lagMillis: 300, heartbeatMillis: 400, electionMillis: 2000 }
+  etcd: { members: 3, machines: true, lagMillis: 150, heartbeatMillis: 400, electionMillis: 2000 }
 setUp:
   - etcdctl put teapots 5
   - sleep 1
+  - ssh etcd-1 systemctl stop etcd
+  - sleep 2
+  - etcdctl put teapots 4
+  - sleep 1
 
-picture: { view: raft, key: teapots, show: [timers], goals: [crash, write] }
+picture: { view: raft, key: teapots, show: [timers], goals: [new-leader, read] }
 
 checks:
-  - { id: crash, code: true }
-  - { id: write, code: true }
+  - { id: stopped, code: true }
+  - { id: majority, code: true }
+  - { id: read, code: true }

@@ -18,7 +18,7 @@ cluster:
   nodes: []
   controllers: [service-account]
   bootstrap: minimal
-  etcd: { members: 3, machines: true, lagMillis: 300, heartbeatMillis: 400, electionMillis: 2000 }
+  etcd: { members: 3, machines: true, lagMillis: 150, heartbeatMillis: 400, electionMillis: 2000 }
 setUp:
   - etcdctl put teapots 1
   - etcdctl member add etcd-4 --peer-urls=https://192.168.64.204:2380

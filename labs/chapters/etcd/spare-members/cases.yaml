@@ -13,6 +13,16 @@ right:
       - ssh etcd-3 systemctl start etcd
       - sleep 10
       - etcdctl put teapots 3
+  restarts-after-a-pause:
+    commands:
+      - ssh etcd-3 systemctl stop etcd
+      - ssh etcd-4 systemctl stop etcd
+      - ssh etcd-5 systemctl stop etcd
+      - etcdctl put teapots 4
+      - sleep 3.3
+      - ssh etcd-5 systemctl start etcd
+      - sleep 4
+      - etcdctl put teapots 3
 
 wrong:
   stops-one:
@@ -39,3 +49,13 @@ wrong:
       - ssh etcd-4 systemctl stop etcd
       - ssh etcd-5 systemctl stop etcd
     fails: write
+  sells-during-the-election:
+    commands:
+      - ssh etcd-3 systemctl stop etcd
+      - ssh etcd-4 systemctl stop etcd
+      - ssh etcd-5 systemctl stop etcd
+      - sleep 8
+      - ssh etcd-5 systemctl start etcd
+      - etcdctl put teapots 4 --command-timeout=500ms
+    fails: write
+    message: timed-out

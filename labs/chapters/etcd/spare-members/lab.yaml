@@ -14,7 +14,7 @@ cluster:
   nodes: []
   controllers: [service-account]
   bootstrap: minimal
-  etcd: { members: 5, machines: true, lagMillis: 300, heartbeatMillis: 400, electionMillis: 2000 }
+  etcd: { members: 5, machines: true, lagMillis: 150, heartbeatMillis: 400, electionMillis: 2000 }
 setUp:
   - etcdctl put teapots 5
   - sleep 1

@@ -37,8 +37,12 @@ wrong:
       - sleep 1
       - ssh etcd-3 iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP
       - etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s
-    fails: stale
+    fails: write
     message: same
+  only-sells:
+    commands: [etcdctl put teapots 4]
+    fails: cut
+    message: early
   writes-to-the-minority:
     commands:
       - ssh etcd-1 iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP

@@ -2,12 +2,23 @@ import type { KeyMember, World } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { requireWrite, stockIn } from "../teapots.ts";
+import { callsIn, requireWrite, salesIn, stockIn } from "../teapots.ts";
 
 export const code: LabCode = {
   checks: {
-    cut: atTheEnd(({ world }) => (findIsolated(world) === undefined ? ruleFailure("cut") : undefined)),
-    write: atTheEnd(({ world }) => requireWrite(world)),
+    cut: atTheEnd(({ world }) => {
+      if (findIsolated(world) !== undefined) return undefined;
+      const isWhole = stockIn(world).members.every(({ hasQuorum }) => hasQuorum);
+      return ruleFailure(isWhole && salesIn(world).length > 0 ? "early" : "cut");
+    }),
+    write: atTheEnd(({ world }) => {
+      const isolated = findIsolated(world);
+      if (isolated === undefined) return ruleFailure("cut");
+      const failure = requireWrite(world);
+      if (failure !== undefined || salesIn(world).at(-1)?.value !== isolated.value) return failure;
+      const last = callsIn(world).findLast(({ verb }) => verb !== "get");
+      return ruleFailure(last?.outcome === "failed" ? "timed-out" : "same");
+    }),
     stale: atTheEnd(({ world }) => {
       const { calls } = stockIn(world);
       if (calls.some(({ isStale }) => isStale)) return undefined;

@@ -1,40 +1,52 @@
 right:
-  bob-is-first:
+  ann-is-first:
     commands:
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
       - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
-      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - etcdctl get teapots --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "20"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+  bob-overtakes-ann:
+    commands:
+      - etcdctl get teapots --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
       - etcdctl get teapots --endpoints=etcd-1:2379
-      - printf 'mod("teapots") = "18"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "20"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
 
 wrong:
   one-sells:
     commands:
-      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
     fails: caught
     message: first
   takes-turns:
     commands:
-      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
       - etcdctl get teapots --endpoints=etcd-2:2379
-      - printf 'mod("teapots") = "18"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "20"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
     fails: caught
     message: no-race
   retries-without-reading:
     commands:
-      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
       - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
       - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
     fails: served
   only-reads:
     commands:
-      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
       - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
       - etcdctl get teapots --endpoints=etcd-2:2379
     fails: served
     message: fresh
+  forgets-ann:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - etcdctl get teapots --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+    fails: served
+    message: other
   forces:
     commands:
-      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
       - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
       - etcdctl put teapots 4 --endpoints=etcd-2:2379
     fails: served
@@ -42,9 +54,7 @@ wrong:
     move: harmful
   drops-the-comparison:
     commands:
-      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
       - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
-      - etcdctl get teapots --endpoints=etcd-2:2379
-      - etcdctl put teapots 3 --endpoints=etcd-2:2379
+      - etcdctl put teapots 4 --endpoints=etcd-2:2379
     fails: served
     message: blind

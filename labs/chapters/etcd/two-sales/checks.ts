@@ -1,28 +1,48 @@
+import type { KeyCall, World } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { callsIn, salesIn } from "../teapots.ts";
+import { callsIn, salesIn, stockIn } from "../teapots.ts";
+
+/** The members that Ann and Bob call. */
+const SELLERS = ["etcd-1", "etcd-2"];
+/** After Bob's read, the set-up sells a teapot and takes it back. */
+const SET_UP = { calls: 5, sales: 2 };
 
 export const code: LabCode = {
   checks: {
     caught: atTheEnd(({ world }) => {
-      if (callsIn(world).some(({ outcome }) => outcome === "refused")) return undefined;
-      const { length } = salesIn(world);
-      if (length === 0) return ruleFailure("caught");
-      return ruleFailure(length === 1 ? "first" : "no-race");
+      if (hasConflict(world)) return undefined;
+      if (!SELLERS.some((seller) => isOutdated(world, seller))) return ruleFailure("no-race");
+      return ruleFailure(salesIn(world).length === SET_UP.sales ? "caught" : "first");
     }),
     served: atTheEnd(({ world }) => {
-      const sales = salesIn(world);
+      const sales = salesIn(world).slice(SET_UP.sales);
       if (sales.some(({ value, before }) => Number(value) !== before - 1)) return ruleFailure("erased");
-      const calls = callsIn(world);
-      const refused = calls.find(({ outcome }) => outcome === "refused");
-      if (refused === undefined) return ruleFailure("caught");
-      const retries = sales.filter(({ at, member }) => at > refused.at && member === refused.member);
-      if (retries.some(({ verb }) => verb === "txn")) return undefined;
-      if (retries.length > 0) return ruleFailure("blind");
-      return ruleFailure(
-        calls.findLast(({ member }) => member === refused.member)?.verb === "get" ? "fresh" : "served",
-      );
+      if (!hasConflict(world)) return ruleFailure("caught");
+      const calls = callsIn(world, SET_UP.calls);
+      const reasons = SELLERS.flatMap((seller) => reasonToWait(calls.filter(({ member }) => member === seller)) ?? []);
+      const reason = reasons.find((one) => one !== "other") ?? reasons[0];
+      return reason === undefined ? undefined : ruleFailure(reason);
     }),
   },
 };
+
+function hasConflict(world: World): boolean {
+  return callsIn(world).some(({ outcome }) => outcome === "refused");
+}
+
+function isOutdated(world: World, seller: string): boolean {
+  const { calls, members } = stockIn(world);
+  const read = calls.findLast(({ member }) => member === seller)?.revision;
+  return read !== undefined && members.some(({ revision = 0 }) => revision > read);
+}
+
+/** Why the customer of the seller with these calls has not been served safely. */
+function reasonToWait(calls: readonly KeyCall[]): string | undefined {
+  const write = calls.findLast(({ verb }) => verb !== "get");
+  if (write?.verb === "txn" && write.outcome === "confirmed") return undefined;
+  if (calls.at(-1)?.verb === "get") return "fresh";
+  if (write === undefined) return "other";
+  return write.verb === "put" ? "blind" : "served";
+}

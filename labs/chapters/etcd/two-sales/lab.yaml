@@ -7,7 +7,7 @@ level:
   number: 5
   section: concurrent-writes-and-resourceversion
   clicks:
-    Read: [{ command: "etcdctl get teapots --endpoints=<<name>>:2379 -w fields | grep -E 'ModRevision|Value'" }]
+    Read: [{ command: "etcdctl get teapots --endpoints=<<name>>:2379" }]
     Client:
       - command: printf 'mod("teapots") = "<<revision>>"\n\nput teapots <<nextValue>>\n\n\n' | etcdctl txn --endpoints=<<name>>:2379
     Force: [{ command: "etcdctl put teapots <<nextValue>> --endpoints=<<name>>:2379" }]
@@ -18,8 +18,10 @@ cluster:
   etcd: { members: 3, machines: true, lagMillis: 150, heartbeatMillis: 400, electionMillis: 2000 }
 setUp:
   - etcdctl put teapots 5
-  - etcdctl get teapots --endpoints=etcd-1:2379
   - etcdctl get teapots --endpoints=etcd-2:2379
+  - etcdctl put teapots 4
+  - etcdctl put teapots 5
+  - etcdctl get teapots --endpoints=etcd-1:2379
   - sleep 1
 
 picture: { view: raft, key: teapots, sellers: [Ann, Bob], show: [revisions], goals: [retry] }

@@ -2,7 +2,17 @@ import { choice, flag, integer, list, name, text } from "../../schema/schema-par
 import type { PictureFormat } from "../format.ts";
 
 const PARTS = ["quorum", "timers", "revisions"] as const;
-const GOALS = ["crash", "write", "stale-read", "lost-update", "retry", "blackout", "maintenance", "sold-out"] as const;
+const GOALS = [
+  "new-leader",
+  "read",
+  "write",
+  "stale-read",
+  "lost-update",
+  "retry",
+  "blackout",
+  "maintenance",
+  "sold-out",
+] as const;
 
 export interface RaftOptions {
   readonly key?: string;

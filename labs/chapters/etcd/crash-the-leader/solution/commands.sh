@@ -1,3 +1,4 @@
-ssh etcd-1 systemctl kill -s KILL etcd
-sleep 4
-etcdctl put teapots 4
+ssh etcd-2 systemctl stop etcd
+ssh etcd-1 systemctl start etcd
+sleep 8
+etcdctl get teapots

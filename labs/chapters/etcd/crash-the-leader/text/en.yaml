@@ -1,42 +1,45 @@
 level:
-  learned: "When the heartbeats stop, a majority elects a new leader, and writes only pause. A crashed member is at least silent, but one that is cut off keeps talking."
+  learned: "The sale survived: a majority had stored it, and a member that lacks it cannot win an election. But what if a member is cut off, and keeps talking?"
 checks:
-  crash:
-    title: The leader crashes
-    proves: A crashed leader cannot hand its role over.
-  write:
-    title: Then a teapot is sold
-    proves: The remaining majority elects a leader by itself.
+  stopped:
+    title: The leader is stopped
+    proves: Any member can be stopped, even the leader.
+  majority:
+    title: The others can elect a new one
+    proves: An election needs a majority of all members.
+  read:
+    title: Then you read the stock
+    proves: A confirmed write outlives its leader.
 messages:
-  crash:
-    expected: a crash of the leader
-    observed: no member has crashed
+  stopped:
+    expected: a stopped leader
+    observed: it is running
     happened: The leader is still sending its heartbeats.
-    next: Crash the member with the crown.
+    next: Which member has the crown?
+  all-awake:
+    expected: a stopped leader
+    observed: it is running
+    happened: All three members are running, so etcd can spare one.
+    next: Which member has the crown?
   follower:
-    expected: a crash of the leader
-    observed: a follower went down
-    happened: "`{name}` was only a follower, so no election was needed."
-    next: If it is down, click it to start it. Then crash the member with the crown.
-  handed-over:
-    expected: a crash of the leader
-    observed: it shut down cleanly
-    happened: "`{name}` shut down cleanly, so it had time to hand its crown over."
-    next: Make sure that it runs again, and crash the new leader with `kill -s KILL`.
-  write:
-    expected: a confirmed write
-    observed: no write since the last change
-    happened: The first member whose timer runs out asks for votes.
-    next: Click Sell when the shop reopens.
-  timed-out:
-    expected: a confirmed write
-    observed: the write timed out
-    happened: No leader confirmed the write in time, but a write that times out may still lower the stock.
-    next: Sell again while the shop is open.
-  no-quorum:
-    expected: a confirmed write
+    expected: a stopped leader
+    observed: a follower was stopped
+    happened: "`{name}` was not the leader."
+    next: Start it again, and stop the member with the crown.
+  majority:
+    expected: two running members
     observed: there is no quorum
-    happened: No majority is left to elect a leader or confirm a write.
-    next: Click a stopped member to start it. A write that timed out may then still lower the stock.
+    happened: The leader is gone, and the shop has closed, because an election needs two votes.
+    next: Who could cast the missing vote?
+  read:
+    expected: a read under the new leader
+    observed: there was none
+    happened: Two members are a majority, and one of them slept through the sale.
+    next: See who gets the crown, and read the stock with `etcdctl get`.
+  no-leader:
+    expected: a read under the new leader
+    observed: the read failed
+    happened: The read failed, because the members had not yet agreed on a leader.
+    next: Once a member has the crown, read again.
 hints:
-  - The leader has the crown. Click it, wait for the new crown, and click Sell.
+  - Start `etcd-1`, and stop the member with the crown. Then run `etcdctl get teapots`.

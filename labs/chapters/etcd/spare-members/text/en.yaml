@@ -1,5 +1,5 @@
 level:
-  learned: "A write needs a quorum, more than half of all members, so five can spare two. But those two shut down politely. A crash gives no warning."
+  learned: "A write needs a quorum, more than half of all members, so five can spare two. But does a sale survive when the member with the crown goes?"
 checks:
   fewest:
     title: Just enough members are running
@@ -32,12 +32,12 @@ messages:
     expected: a confirmed write
     observed: no write since the last change
     happened: Three members are left, and only a write can show that they are enough.
-    next: Click Sell.
+    next: Click Sell while a member has the crown.
   timed-out:
     expected: a confirmed write
     observed: the write timed out
-    happened: No leader confirmed the write in time, but a write that times out may still lower the stock.
-    next: Sell again while the shop is open.
+    happened: That write timed out while the members were still electing a leader. It may yet lower the stock.
+    next: Once a member has the crown, click Sell again.
   no-quorum:
     expected: a confirmed write
     observed: there is no quorum

@@ -5,7 +5,7 @@ checks:
     title: A member is cut off
     proves: Members reach each other on port 2380, and clients reach them on 2379.
   write:
-    title: A teapot is sold
+    title: It misses a sale
     proves: The side with the majority carries on.
   stale:
     title: A read returns the old stock
@@ -16,6 +16,11 @@ messages:
     observed: there is none
     happened: No running member is cut off from the others.
     next: Click the scissors on one.
+  early:
+    expected: a running member that reaches no other
+    observed: there is none
+    happened: Every member hears of that sale, so none can lie about it.
+    next: Cut one off before you sell.
   write:
     expected: a confirmed write
     observed: no write since the last change
@@ -25,7 +30,7 @@ messages:
     expected: a confirmed write
     observed: the write timed out
     happened: The write timed out, because it reached no leader with a majority.
-    next: Sell again while the shop is open.
+    next: Once one of the other two has the crown, click Sell again.
   no-quorum:
     expected: a confirmed write
     observed: there is no quorum

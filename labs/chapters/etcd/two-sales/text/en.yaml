@@ -1,8 +1,8 @@
 level:
-  learned: "That is optimistic locking: after a conflict, read again and retry, as Kubernetes clients do with `resourceVersion`. The stock is now safe, as long as the building is."
+  learned: "That is optimistic locking: after a conflict, read again and retry, as every Kubernetes controller does. The stock is now safe, as long as the building is."
 checks:
   caught:
-    title: etcd stops a double sale
+    title: etcd refuses an outdated sale
     proves: A comparison turns a lost update into an error.
   served:
     title: Both customers get a teapot
@@ -11,18 +11,18 @@ messages:
   caught:
     expected: a refused transaction
     observed: there was none
-    happened: "Both sellers have their eye on the same teapot."
-    next: "Click Sell."
+    happened: "A teapot was sold and returned, and each write raised the revision."
+    next: "Compare each seller's revision with etcd's."
   first:
     expected: a refused transaction
     observed: there was none
-    happened: "Sold, and the revision in etcd has moved on."
-    next: "Now sell in the other shop."
+    happened: "Sold, because that seller's revision was current."
+    next: "Whose revision is outdated?"
   no-race:
     expected: a refused transaction
     observed: there was none
-    happened: "The sellers took turns, so etcd had nothing to stop."
-    next: "Start over, and let both sell without reading again."
+    happened: "Neither seller holds an outdated revision, so etcd has nothing to refuse."
+    next: "Let one seller sell between the other's Read and Sell."
   served:
     expected: a safe second attempt
     observed: there was none
@@ -31,8 +31,13 @@ messages:
   fresh:
     expected: a safe second attempt
     observed: there was none
-    happened: "The seller has caught up with the stock."
-    next: "Click Sell."
+    happened: "The seller has read the stock again, along with its revision."
+    next: "The customer is still waiting."
+  other:
+    expected: a sale in each shop
+    observed: only one has sold
+    happened: "One customer is happy, and the other is still waiting."
+    next: "Is the other seller's revision still current?"
   blind:
     expected: a safe second attempt
     observed: there was none
@@ -44,4 +49,4 @@ messages:
     happened: "That write ignored the other sale, so the stock is wrong again."
     next: "Start over, and read again after the conflict."
 hints:
-  - "Sell in both shops. Where etcd refuses, click Read, and then Sell."
+  - "Bob holds the older revision, so let him sell. Then click Read and Sell in each shop in turn."

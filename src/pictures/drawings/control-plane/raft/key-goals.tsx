@@ -16,9 +16,9 @@ interface Props {
 const MARK_SPACING = 24;
 
 /** A mark for each voter, and a frame around those that make a quorum. */
-export function QuorumCount({ scene: { running, voters = 0, quorum }, box }: Props): ReactNode {
-  const ink = running < quorum ? INK.bad : INK.good;
-  const label = running < quorum ? `✕ ${raftText.noQuorum()}` : raftText.quorum();
+export function QuorumCount({ scene: { running, voters = 0, quorum, isOpen }, box }: Props): ReactNode {
+  const majority = isOpen ? { ink: INK.good, label: raftText.quorum() } : { ink: INK.wait, label: raftText.electing() };
+  const { ink, label } = running < quorum ? { ink: INK.bad, label: `✕ ${raftText.noQuorum()}` } : majority;
   return (
     <g transform={placeAt({ x: box.x + box.width / 2, y: box.y + 14 })}>
       <Label x={-8} y={0} anchor="end" ink={INK.plain}>

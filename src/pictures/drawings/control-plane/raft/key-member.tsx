@@ -29,6 +29,8 @@ const EYES = {
   crashed: "M-11-3l6 6m0-6-6 6M5-3l6 6m0-6-6 6",
 };
 const DETAILS_WIDTH = 80;
+/** Keeps a switch below the name of even the smallest member. */
+const SWITCH_DROP = 20;
 
 export function statusOf({ absence, role }: Seat): string {
   if (absence !== undefined) return raftText[absence]();
@@ -171,7 +173,7 @@ export function Switches({
   const controls = switches.map(({ target, side, icon }) => (
     <Clickable key={target.kind} target={target} clicks={clicks}>
       <circle className="sheet-switch" r={radius} />
-      <g transform={placeAt({ x: side * radius, y: 0.45 * radius })} stroke={INK.act} strokeWidth={1.8}>
+      <g transform={placeAt({ x: side * radius, y: SWITCH_DROP })} stroke={INK.act} strokeWidth={1.8}>
         <circle className="drawing-knob" r={12} fill={INK.paper} />
         <path d={icon} fill="none" />
       </g>

@@ -65,7 +65,8 @@ export function readKeyScene(given: PictureRun, key: string, options: Options): 
     view.absent.length === 0 ||
     requestsSince(run.start, run.world).some(({ verb, code }) => verb.startsWith("member-") && code === 200);
   const shops = sellers ? listSellers(view, sellers.slice(0, 2), calls) : [singleShop(view, key, calls)];
-  const goals = (options.goals ?? []).map((kind) => ({ kind, isMet: isMet(kind, { ...view, calls }, sites, shops) }));
+  const own = { ...view, calls, stops: view.stops.slice(viewFacts.etcdKey(run.start, key).stops.length) };
+  const goals = (options.goals ?? []).map((kind) => ({ kind, isMet: isMet(kind, own, sites, shops) }));
   const available = [...running.map(({ name }) => name), ...sites.flatMap((site) => (site.isDark ? site.voters : []))];
   const losses = without.map((name) => {
     const lost = sites.find((site) => site.name === name)?.hosts ?? [name];
@@ -139,8 +140,14 @@ function isMet(
 ): boolean {
   const confirmed = calls.findLast(({ verb, outcome }) => verb !== "get" && outcome === "confirmed");
   switch (kind) {
-    case "crash":
-      return stops.some(({ isCrash, wasLeader }) => isCrash && wasLeader);
+    case "new-leader":
+      return members.some(
+        ({ name, state }) => state === "stopped" && stops.some((stop) => stop.name === name && stop.wasLeader),
+      );
+    case "read":
+      return calls.some(
+        ({ verb, outcome, isCurrent, isStale }) => verb === "get" && outcome === "confirmed" && isCurrent && !isStale,
+      );
     case "write":
       return confirmed?.isCurrent === true;
     case "stale-read":
@@ -152,7 +159,10 @@ function isMet(
     case "retry":
       return (
         calls.some(({ outcome }) => outcome === "refused") &&
-        shops.every(({ mood, call }) => mood === "thanks" && call?.verb === "txn")
+        shops.every((shop) => {
+          const write = calls.findLast(({ member, verb }) => member === shop.member && verb !== "get");
+          return write?.verb === "txn" && write.outcome === "confirmed";
+        })
       );
     case "maintenance":
       return members.some(({ isVoter, state }) => isVoter && state === "stopped");
