@@ -121,3 +121,43 @@ test.each(["kill", "period"])("the handle `%s` follows its setting before the ru
   };
   expect(positionAt(2)).toBeLessThan(positionAt(3));
 });
+
+/** The picture of a level's starter after these replacements. */
+function drawLevel(id: string, ...edits: readonly (readonly [string, string])[]) {
+  const level = labOf(`probes/${id}`)!;
+  const starter = starterOf(level);
+  const manifest = edits.reduce((all, [old, next]) => all.replace(old, next), level.files[0]!.text);
+  const answer = { ...starter, files: { "shop.yaml": manifest } };
+  const drawn = drawReport(level, prepare(level), answer, grade(level, answer));
+  if (drawn?.kind !== "failed") throw new Error("the failure is not drawn");
+  const { snapshot } = drawn.drawing;
+  const data = snapshot.pictures[0] as VitalsPicture;
+  const size = { width: 540, height: 352 };
+  const props = { data, snapshot, options: { app: "shop" }, size, share: 1, speed: 0, onClick: () => undefined };
+  return { data, markup: renderToStaticMarkup(createElement(Drawing, props)) };
+}
+
+test("the worst day has no badges that overlap, and names its short bars", () => {
+  const { markup } = drawLevel("worst-day");
+  const badges = [...markup.matchAll(/lane-badge" transform="translate\(([\d.]+) ([\d.]+)/g)].map(([, x, y]) => ({
+    x: Number(x),
+    y: Number(y),
+  }));
+  expect(badges.length).toBeGreaterThan(0);
+  const overlapping = badges.filter((one) =>
+    badges.some((other) => other !== one && Math.hypot(one.x - other.x, one.y - other.y) < 20),
+  );
+  expect.soft(overlapping).toEqual([]);
+  expect.soft(markup).toContain("not ready");
+});
+
+test("a customer has one arrow, although two Pods share the requests", () => {
+  const { data, markup } = drawLevel("step-aside", ["liveness", "readiness"]);
+  expect(markup.match(/m-3[ -]4 3/g)).toHaveLength(data.customers.length);
+});
+
+test("a kill in the goal does not count after an earlier one", () => {
+  const { data, markup } = drawLevel("friendly-fire", ["periodSeconds: 10", "periodSeconds: 1"]);
+  expect(data.kills.some((at) => at > data.goals[0]!.from && at < data.goals[0]!.to)).toBe(true);
+  expect(markup).toContain("first kill");
+});

@@ -2338,12 +2338,12 @@ slow-starter/simplified.2:
   linted: dlqfum
   text: 卡死的应用收到退出通知也不退出，所以要到宽限期结束才被杀死。
 step-aside/task:
-  source: pxydis
-  linted: 3z813i
+  source: da3k1l
+  linted: ql2tc8
   text: |-
     # 杀了也没用
 
-    商店在报错，重启也治不好。`readinessProbe` 失败不会杀容器，Service 只是改用备用 Pod。**换成这种探针**，并让它反应更快。
+    商店在报错，重启也治不好。`readinessProbe` 失败不会杀容器，Service 只是改用备用 Pod。**换成这种探针**。
 step-aside/level.learned:
   source: iko1op
   linted: r8220h

@@ -46,6 +46,10 @@ down:
   source: 89zn9a
   linted: fa3axf
   text: '{name} 宕机'
+missing:
+  source: w0nlf4
+  linted: zwi775
+  text: 无 {name}
 customers:
   source: 9xeb58
   linted: ak0ydn
@@ -55,6 +59,6 @@ serve:
   linted: j2z2hc
   text: 目标：顾客满意
 kill:
-  source: cbaaqo
-  linted: 7oph8u
-  text: 目标：在此杀死
+  source: avs7d2
+  linted: pciqt5
+  text: 目标：首次杀死

@@ -16,7 +16,7 @@ export interface VitalsOptions {
 }
 
 const goal = mapping("A part of the run, and what the task wants in it.", ["kind", "fromSeconds", "toSeconds"], {
-  kind: choice("Every customer is served, or the container is killed.", GOAL_KINDS),
+  kind: choice("Every customer is served, or the container is killed for the first time.", GOAL_KINDS),
   fromSeconds: number("Its start."),
   toSeconds: number("Its end."),
 });

@@ -10,6 +10,7 @@ import { Pod } from "../../kit/shapes.tsx";
 import { levelOf, Slope, UnfinishedSlopes } from "../lifelines/ramp.tsx";
 import type { Phase } from "../lifelines/read-phases.ts";
 import { BAR_HEIGHT, type PartProps } from "./layout.ts";
+import { Outage } from "./outage.tsx";
 
 const LOOKS = {
   serving: { tone: "good", mood: "happy" },
@@ -27,7 +28,6 @@ const LABELED_RAMP_MIN = 80;
 export function Body({ data, layout }: PartProps): ReactNode {
   const { body } = layout;
   const { x, now } = useScale();
-  const { outage } = data;
   const start = data.phases.find(
     ({ state, startMillis }) => state === "starting" && x(startMillis) - x(0) > LABELED_RAMP_MIN,
   );
@@ -37,25 +37,25 @@ export function Body({ data, layout }: PartProps): ReactNode {
         <Block key={phase.from} phase={phase} {...body} />
       ))}
       <UnfinishedSlopes data={data} ramp={body} />
+      <Outage data={data} layout={layout} />
       <Bolts data={data} layout={layout} />
-      {start && start.from < now ? (
-        <Label
-          x={x(start.from + start.startMillis)}
-          y={body.y - LINE_PITCH / 2}
-          text={vitalsText.needs({ seconds: Math.round(start.startMillis / 1000) })}
-          tone="wait"
-          align={0}
-        />
-      ) : null}
-      {outage ? (
-        <GrowingBar
-          bar={{ ...outage, tone: "wait", text: vitalsText.down({ name: outage.name }) }}
-          y={body.y - BAR_HEIGHT}
-          height={BAR_HEIGHT - 2}
-        />
-      ) : null}
+      {start && start.from < now ? <StartTime phase={start} data={data} layout={layout} /> : null}
     </>
   );
+}
+
+/** It stands where the start would end, or else after the goal's label that is there. */
+function StartTime({ phase, data, layout }: PartProps & { readonly phase: Phase }): ReactNode {
+  const { x } = useScale();
+  const text = vitalsText.needs({ seconds: Math.round(phase.startMillis / 1000) });
+  const end = x(phase.from + phase.startMillis);
+  const reach = widthOf(vitalsText.kill(), "bold", "large") / 2 + 2 * PADDING;
+  const taken = data.goals
+    .filter(({ kind }) => kind === "kill")
+    .map(({ from, to }) => x((from + to) / 2))
+    .filter((middle) => middle - reach < end + widthOf(text, "bold", "large"));
+  const left = Math.max(end, ...taken.map((middle) => middle + reach));
+  return <Label x={left} y={layout.body.y - LINE_PITCH / 2} text={text} tone="wait" align={0} />;
 }
 
 function Block({ phase, ...row }: Row & { readonly phase: Phase }): ReactNode {

@@ -1,4 +1,4 @@
-// The customers, each with a line to the Pods that got its requests.
+// The customers, each with an arrow to the Pod that got its request.
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import { vitalsText } from "../../../text/vitals.ts";
@@ -6,7 +6,7 @@ import { useScale } from "../../general/lanes/chart.tsx";
 import { bottomOf, GrowingBar } from "../../general/lanes/parts.tsx";
 import { Face } from "../../kit/face.tsx";
 import { widthOf } from "../../kit/fit.ts";
-import type { PartProps } from "./layout.ts";
+import { listGates, type PartProps } from "./layout.ts";
 
 export function Customers({ data, layout }: PartProps): ReactNode {
   const { x, now } = useScale();
@@ -17,17 +17,18 @@ export function Customers({ data, layout }: PartProps): ReactNode {
   const past = data.customers.filter(({ at }) => at <= now);
   return (
     <>
-      {past.map(({ at, isServed, comesHere, goesElsewhere }) => (
+      {past.map(({ at, isServed, pod }) => (
         <g key={at} data-tone={isServed ? "good" : "bad"}>
-          {comesHere ? <path className="lane-line" d={`M${x(at)} ${y}V${bottomOf(body) + 2}m-3 4 3-4 3 4`} /> : null}
-          {spare && goesElsewhere ? (
-            <path className="lane-line" data-tone="good" d={`M${x(at)} ${y}V${layout.spare.y - 1}m-3-4 3 4 3-4`} />
+          {pod === "own" ? (
+            <path className="lane-line" d={`M${x(at)} ${y}V${bottomOf(body) + 2}m-3 4 3-4 3 4`} />
+          ) : null}
+          {spare && pod === "other" ? (
+            <path className="lane-line" d={`M${x(at)} ${y}V${layout.spare.y - 1}m-3-4 3 4 3-4`} />
           ) : null}
           <Face x={x(at)} y={y} radius={radius} mood={isServed ? "happy" : "angry"} />
         </g>
       ))}
-      {(isLow ? [] : data.unready).map(({ from, to }) => {
-        if (x(to) - x(from) < faces.height) return null;
+      {listGates(data, layout, x).map(({ from, to }) => {
         const isWide = x(to) - x(from) > widthOf(vitalsText.notReady(), "bold", "large");
         const text = isWide ? vitalsText.notReady() : timeLanesText.notReady();
         return <GrowingBar key={from} bar={{ from, to, tone: "act", text }} {...gate} />;

@@ -4,6 +4,7 @@ import type { DrawingProps } from "../../contract.ts";
 import { Chart, useScale } from "../../general/lanes/chart.tsx";
 import { sliderOf } from "../../kit/slider.ts";
 import { Body } from "./body.tsx";
+import { Caption } from "./caption.tsx";
 import { Customers } from "./customers.tsx";
 import { Goals } from "./goals.tsx";
 import { LivenessGrips } from "./grips.tsx";
@@ -37,6 +38,7 @@ function Content({ data }: { readonly data: VitalsPicture }): ReactNode {
       {parts.layout.isLow ? null : <Probes {...parts} />}
       <Body {...parts} />
       <Customers {...parts} />
+      <Caption {...parts} />
       <Goals {...parts} />
     </>
   );

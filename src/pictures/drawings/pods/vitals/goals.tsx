@@ -2,8 +2,7 @@
 import type { ReactNode } from "react";
 import { vitalsText } from "../../../text/vitals.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
-import { Label, LINE_PITCH } from "../../general/lanes/parts.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { LINE_PITCH } from "../../general/lanes/parts.tsx";
 import type { PartProps } from "./layout.ts";
 import { Plate } from "./plate.tsx";
 import type { Goal } from "./reader.ts";
@@ -13,28 +12,14 @@ const MARGIN = 4;
 const KILL_HEIGHT = 27;
 
 export function Goals({ data, layout }: PartProps): ReactNode {
-  const { x, left } = useScale();
-  const title = vitalsText.customers();
-  const titleEnd = left + widthOf(title, "bold", "large");
-  const hasRoom = data.goals.every(
-    ({ kind, from, to }) =>
-      kind !== "serve" || x((from + to) / 2) - widthOf(vitalsText.serve(), "bold", "large") / 2 > titleEnd,
-  );
-  return (
-    <>
-      {hasRoom && data.spare === undefined ? <Label x={left} y={layout.captionY} text={title} align={0} /> : null}
-      {data.goals.map((goal, index) => (
-        <Frame key={index} goal={goal} layout={layout} />
-      ))}
-    </>
-  );
+  return data.goals.map((goal, index) => <Frame key={index} goal={goal} layout={layout} />);
 }
 
 function Frame({ goal: { kind, from, to }, layout }: Pick<PartProps, "layout"> & { readonly goal: Goal }): ReactNode {
   const { x } = useScale();
-  const { faces, body, captionY } = layout;
+  const { street, body, captionY } = layout;
   const { labelY, ...row } = {
-    serve: { y: faces.y - MARGIN, height: faces.height + 2 * MARGIN, labelY: captionY },
+    serve: { y: street.y - MARGIN, height: street.height + 2 * MARGIN, labelY: captionY },
     kill: { y: body.y, height: KILL_HEIGHT, labelY: body.y - LINE_PITCH / 2 - 1 },
   }[kind];
   return (

@@ -1,6 +1,7 @@
 // From the top: the probes, the sky that a bolt crosses, the container, its customers, and a spare Pod.
 import type { Scale } from "../../general/lanes/chart.tsx";
 import type { Row } from "../../general/lanes/parts.tsx";
+import type { Span } from "../../sketch/model.ts";
 import type { VitalsPicture } from "./reader.ts";
 
 export const BAR_HEIGHT = 20;
@@ -8,7 +9,7 @@ const PROBE_PITCH = 44;
 const SKY = { full: 46, low: 20 };
 const BODY = { min: 40, max: 140 };
 /** The way from a customer to a Pod, which a bar closes while the Pod is not ready. */
-const WAY = { full: 28, low: 6, spare: 6 };
+const WAY = { full: 28, low: 6, spare: 12 };
 const FACE_SHARE = 1 / 45;
 const CAPTION = 26;
 
@@ -21,6 +22,8 @@ export interface Layout {
   readonly body: Row;
   readonly gate: Row;
   readonly faces: Row;
+  /** The customers, and the spare Pod to which their arrows may lead. */
+  readonly street: Row;
   readonly captionY: number;
   readonly spare: Row;
 }
@@ -43,9 +46,15 @@ export function layOut({ probes, spare }: VitalsPicture, { bottom, left, right }
     body: { y: floor - height, height },
     gate: { y: floor + 2, height: BAR_HEIGHT },
     faces: { y: facesY, height: faceHeight },
-    captionY: facesY + faceHeight + CAPTION / 2 + 2,
-    spare: { y: bottom - BAR_HEIGHT - 2, height: BAR_HEIGHT },
+    street: { y: facesY, height: bottom - CAPTION - facesY },
+    captionY: bottom - CAPTION / 2 + 2,
+    spare: { y: bottom - CAPTION - BAR_HEIGHT, height: BAR_HEIGHT },
   };
+}
+
+/** The times without readiness that are long enough to close a customer's way. */
+export function listGates({ unready }: VitalsPicture, { isLow, faces }: Layout, x: Scale["x"]): readonly Span[] {
+  return isLow ? [] : unready.filter(({ from, to }) => x(to) - x(from) >= faces.height);
 }
 
 export interface PartProps {

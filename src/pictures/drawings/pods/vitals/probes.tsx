@@ -5,13 +5,14 @@ import { vitalsText } from "../../../text/vitals.ts";
 import { type Scale, useScale } from "../../general/lanes/chart.tsx";
 import { GrowingBar, Label } from "../../general/lanes/parts.tsx";
 import { widthOf } from "../../kit/fit.ts";
-import { endsOfSeries, ProbeBadge } from "../lifelines/probe-lane.tsx";
+import { ProbeBadge } from "../lifelines/probe-lane.tsx";
 import type { ProbeRow } from "../lifelines/read-probes.ts";
 import { BAR_HEIGHT, type PartProps } from "./layout.ts";
+import { chooseMarks, MARK_RADIUS } from "./marks.ts";
 
 const TITLE_LIFT = 21;
-const BADGE_SPACING = 16;
-const DIGIT_WIDTH = 9;
+/** How far a reason may begin after its failure. */
+const NOTE_LAG_MAX = 16;
 const NOTE_GAP = 8;
 const HEART = "m0 7c-13-8-6-18 0-11c6-7 13 3 0 11";
 
@@ -32,13 +33,7 @@ function Probe({ probe, y, skyY }: ProbeProps): ReactNode {
   const scale = useScale();
   const { x, now, left, right } = scale;
   const past = { ...probe, results: probe.results.filter(({ at }) => at <= now) };
-  const spacing = x(probe.periodMillis) - left;
-  const size = Math.min(1, spacing / BADGE_SPACING);
-  const isCrowded = (at: number, previous?: number): boolean =>
-    previous !== undefined && x(at) - x(previous) < DIGIT_WIDTH;
-  const failed = (size < 1 ? endsOfSeries(past, x) : past.results).filter(
-    ({ at, failures }, index, all) => failures > 0 && failures <= probe.threshold && !isCrowded(at, all[index - 1]?.at),
-  );
+  const marks = chooseMarks(past, x);
   const title = timeLanesText[probe.type]();
   return (
     <>
@@ -47,18 +42,22 @@ function Probe({ probe, y, skyY }: ProbeProps): ReactNode {
       {probe.waits.map((bar) => (
         <GrowingBar key={bar.from} bar={bar} isBlank y={y - BAR_HEIGHT / 2} height={BAR_HEIGHT} />
       ))}
-      {past.results.toReversed().map(({ since, at, failures }, index) => (
+      {past.results.map(({ since, at, failures }, index) => (
         <g key={index} data-tone={failures > 0 ? "bad" : "good"}>
           <path className="lane-bar" d={`M${x(since)} ${y - 3}H${x(at)}v6H${x(since)}Z`} />
           {failures === probe.threshold && probe.type !== "readiness" ? (
             <path className="lane-line lane-strong" d={`M${x(at)} ${y}V${skyY}`} />
           ) : null}
-          <g className="lane-solid" transform={`translate(${x(at)} ${y}) scale(${size})`}>
-            {failures > 0 ? <circle r={7} /> : <path d={HEART} />}
+        </g>
+      ))}
+      {marks.plain.map(({ at, failures }) => (
+        <g key={at} data-tone={failures > 0 ? "bad" : "good"}>
+          <g className="lane-solid" transform={`translate(${x(at)} ${y}) scale(${marks.scale})`}>
+            {failures > 0 ? <circle r={MARK_RADIUS} /> : <path d={HEART} />}
           </g>
         </g>
       ))}
-      {failed.map(({ at, failures }) => (
+      {marks.badges.map(({ at, failures }) => (
         <ProbeBadge key={at} x={x(at)} y={y} failures={failures} />
       ))}
       {placeReasons(past, scale, left + widthOf(title, "bold", "large")).map((note) => (
@@ -84,7 +83,7 @@ function placeReasons({ results, timeoutMillis }: ProbeRow, scale: Scale, titleE
     if (text === undefined || notes.some((note) => note.text === text)) continue;
     const width = widthOf(text, "sans", "large");
     const x = Math.max(free, scale.x(at) - NOTE_GAP);
-    if (x > scale.x(at) + BADGE_SPACING || x + width > scale.width) continue;
+    if (x > scale.x(at) + NOTE_LAG_MAX || x + width > scale.width) continue;
     notes.push({ x, text });
     free = x + width + NOTE_GAP;
   }

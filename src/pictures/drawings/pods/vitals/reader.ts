@@ -63,7 +63,7 @@ function vitalsOf(recorded: RecordedRun, { app, goals: wanted = [] }: Options): 
   });
   const served = goals.filter(({ kind }) => kind === "serve");
   const customers = customersOf(run, life, served);
-  const hasOthers = customers.some(({ goesElsewhere }) => goesElsewhere);
+  const hasOthers = customers.some(({ pod }) => pod === "other");
   return {
     data: {
       length,
@@ -91,7 +91,7 @@ function isMet(goal: Goal, { kills, customers }: VitalsPicture): boolean {
     case "serve":
       return customers.every(({ at, isServed }) => isServed || !isDuring(goal, at));
     case "kill":
-      return kills.some((at) => isDuring(goal, at));
+      return kills.slice(0, 1).some((at) => isDuring(goal, at));
   }
 }
 

@@ -1,0 +1,31 @@
+// The outage of a server outside the cluster, as a strip on top of the container.
+import type { ReactNode } from "react";
+import { vitalsText } from "../../../text/vitals.ts";
+import { clamp } from "../../../views/geometry.ts";
+import { useScale } from "../../general/lanes/chart.tsx";
+import { GrowingBar, Label, LINE_PITCH } from "../../general/lanes/parts.tsx";
+import { widthOf } from "../../kit/fit.ts";
+import type { PartProps } from "./layout.ts";
+
+const STRIP_HEIGHT = 5;
+const BOLT_REACH = 9;
+
+/** Its label stands at its middle, or else after the last bolt that crosses it. */
+export function Outage({ data: { outage, kills }, layout: { body } }: PartProps): ReactNode {
+  const { x, now, width } = useScale();
+  if (outage === undefined || now <= outage.from) return null;
+  const { name, from, to } = outage;
+  const middle = x((from + to) / 2);
+  const start = Math.max(0, ...kills.filter((at) => at < to).map(x)) + BOLT_REACH;
+  const end = Math.min(width, ...kills.filter((at) => at >= to).map(x)) - BOLT_REACH;
+  const full = vitalsText.down({ name });
+  const text = widthOf(full, "bold", "large") <= end - start ? full : vitalsText.missing({ name });
+  const half = Math.min(widthOf(text, "bold", "large"), end - start) / 2;
+  const y = body.y - STRIP_HEIGHT - 1;
+  return (
+    <>
+      <Label x={clamp(middle, start + half, end - half)} text={text} y={y - LINE_PITCH / 2} tone="wait" />
+      <GrowingBar bar={{ from, to, tone: "wait" }} y={y} height={STRIP_HEIGHT} />
+    </>
+  );
+}
