@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { stageStarter } from "../../labs/grading/stage.ts";
 import { layOut, wayBetween } from "../../src/pictures/drawings/network/plugboard/layout.ts";
 import { isGoalReached, type Plugboard } from "../../src/pictures/drawings/network/plugboard/model.ts";
+import { statusLinesOf } from "../../src/pictures/drawings/network/plugboard/status.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { loadLab } from "../labs/load.ts";
 
@@ -36,11 +37,25 @@ test.each([
 test.each([
   ["replies", "true"],
   ["stuck", run("web-2")],
-  ["duplicate", `${FORGET}; ${run("web-2")}`],
 ])("only the goal %s is reached after %s", (reached, line) => {
   const board = boardAfter(line);
-  const goals = ["replies", "stuck", "duplicate"] as const;
+  const goals = ["replies", "stuck"] as const;
   expect(goals.filter((goal) => isGoalReached({ ...board, goal }))).toEqual([reached]);
+});
+
+test("a duplicate address is marked on both Pods, and reaches no goal", () => {
+  const board = boardAfter(`${FORGET}; ${run("web-2")}`);
+  expect(board.pods.map(({ isDuplicate }) => isDuplicate)).toEqual([true, true]);
+  expect([isGoalReached(board), isGoalReached({ ...board, goal: "stuck" })]).toEqual([false, false]);
+});
+
+test.each([
+  [["files"], { width: 300, height: 350 }, ["Container", "Creating"]],
+  [["files"], { width: 200, height: 350 }, ["no IP"]],
+  [["routes", "files"], { width: 320, height: 240 }, ["no IP"]],
+] as const)("with %j at %j, a stuck Pod's status is %j", (show, size, lines) => {
+  const layout = layOut({ ...boardAfter(run("web-2")), show }, size);
+  expect(statusLinesOf(layout, layout.seats[1]!)).toEqual(lines);
 });
 
 test("removed files keep their places", () => {

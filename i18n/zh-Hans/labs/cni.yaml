@@ -750,113 +750,101 @@ install-flannel/simplified.0:
   source: it032x
   linted: 2d2oke
   text: 与上游的清单相比，这份清单省略了一些内容，比如专用的命名空间、资源请求和 portmap 插件。flanneld 的日志只记录主要步骤。
-one-address-twice/task:
-  source: 4qtns0
-  linted: ph107m
+one-file-too-many/task:
+  source: 0ixrvk
+  linted: ihlqnu
   text: |-
-    # 让两个 Pod 用同一个地址
+    # 多出来的文件
 
-    这里只给 `host-local` 配置了四个地址。**添加一个 Pod**，看它如何记录。然后骗它把同一个地址分配两次。
-one-address-twice/level.learned:
-  source: ihj9o6
-  linted: 9ey13x
-  text: '`host-local` 只认这些文件，所以一个 Pod 收到了另一个 Pod 的流量。既然插件只看得到本节点，ping 又怎么找到另一个节点？'
-one-address-twice/checks.duplicate.title:
-  source: fhz00n
-  linted: s1u84w
-  text: 两个 Pod 的地址相同
-one-address-twice/checks.duplicate.proves:
+    `host-local` 用文件标记每个已占用的地址，现在没有地址能分给 `web-4` 了。**补全命令**，释放一个地址，但别影响正在运行的 Pod。
+one-file-too-many/level.learned:
+  source: 3ouuo0
+  linted: muro9p
+  text: '`host-local` 只认这些文件：多一个就浪费地址，少一个就重复分配。可 ping 是怎么找到另一个节点的？'
+one-file-too-many/checks.starts.title:
+  source: up4rsm
+  linted: jwjzbz
+  text: web-4 启动
+one-file-too-many/checks.starts.proves:
   source: 58l3if
   linted: b4tkzw
   text: host-local 把没有文件的地址视为空闲。
-one-address-twice/messages.duplicate.expected:
-  source: r3i1pk
-  linted: 13hall
-  text: 两个 Pod 使用同一个地址
-one-address-twice/messages.duplicate.observed:
-  source: caktfu
-  linted: avdmj8
-  text: 地址各不相同
-one-address-twice/messages.duplicate.happened:
-  source: iuwee1
-  linted: ibzyyj
-  text: 每个 Pod 都有自己的地址，每个地址都有一个文件。
-one-address-twice/messages.duplicate.next:
-  source: joad3y
-  linted: 5ga30n
-  text: 添加一个 Pod，观察这些文件。
-one-address-twice/messages.last-address.expected:
-  source: r3i1pk
-  linted: 13hall
-  text: 两个 Pod 使用同一个地址
-one-address-twice/messages.last-address.observed:
-  source: caktfu
-  linted: avdmj8
-  text: 地址各不相同
-one-address-twice/messages.last-address.happened:
-  source: dzsgmr
-  linted: 8kavgz
-  text: 新 Pod 拿到了最后一个地址，`host-local` 为它写了一个文件。
-one-address-twice/messages.last-address.next:
-  source: bzqvlt
-  linted: ovv8yd
-  text: 下一个 Pod 会拿到什么？
-one-address-twice/messages.exhausted.expected:
-  source: r3i1pk
-  linted: 13hall
-  text: 两个 Pod 使用同一个地址
-one-address-twice/messages.exhausted.observed:
-  source: caktfu
-  linted: avdmj8
-  text: 地址各不相同
-one-address-twice/messages.exhausted.happened:
-  source: jrv03p
-  linted: r3capt
-  text: 每个地址都有文件，所以新 Pod 卡在了 `no IP addresses available`。
-one-address-twice/messages.exhausted.next:
-  source: 5lu3w5
-  linted: 0vlq15
-  text: 你能让某个地址看起来空闲吗？
-one-address-twice/messages.forgotten.expected:
-  source: r3i1pk
-  linted: 13hall
-  text: 两个 Pod 使用同一个地址
-one-address-twice/messages.forgotten.observed:
-  source: caktfu
-  linted: avdmj8
-  text: 地址各不相同
-one-address-twice/messages.forgotten.happened:
-  source: slhegd
-  linted: wnjkx1
-  text: Pod 仍在使用它的地址，但 `host-local` 已认为该地址空闲。
-one-address-twice/messages.forgotten.next:
-  source: gqpm9v
-  linted: w83scp
-  text: 接下来谁会拿到它？
-one-address-twice/messages.in-turn.expected:
-  source: r3i1pk
-  linted: 13hall
-  text: 两个 Pod 使用同一个地址
-one-address-twice/messages.in-turn.observed:
-  source: caktfu
-  linted: avdmj8
-  text: 地址各不相同
-one-address-twice/messages.in-turn.happened:
-  source: tut0e5
-  linted: kiwx76
-  text: '`host-local` 按顺序分配地址，现在只剩被遗忘的地址了。'
-one-address-twice/messages.in-turn.next:
-  source: bzqvlt
-  linted: ovv8yd
-  text: 下一个 Pod 会拿到什么？
-one-address-twice/hints.0:
-  source: pieicn
-  linted: lfrv8o
-  text: 删除某个运行中 Pod 的地址文件，再添加两个 Pod。
-one-address-twice/simplified.0:
-  source: goy1od
-  linted: p9dush
-  text: 这里总是较早的 Pod 收到数据包。在真实节点上，两者都有可能。
+one-file-too-many/checks.unharmed.title:
+  source: 1dfatz
+  linted: m1vd62
+  text: 每个 Pod 仍独占自己的地址
+one-file-too-many/messages.starts.expected:
+  source: klk98p
+  linted: mbtmza
+  text: web-4 在运行
+one-file-too-many/messages.starts.observed:
+  source: upwd7a
+  linted: z411dq
+  text: 它没有运行
+one-file-too-many/messages.starts.happened:
+  source: mxkzvx
+  linted: om18yb
+  text: 四个地址都有文件，所以 `web-4` 分不到地址。
+one-file-too-many/messages.starts.next:
+  source: 7z4oh9
+  linted: kqv5y4
+  text: 对比这些文件和各个 Pod 的地址。
+one-file-too-many/messages.duplicate.expected:
+  source: oa7kii
+  linted: r8gwcp
+  text: 各个 Pod 的地址互不相同
+one-file-too-many/messages.duplicate.observed:
+  source: ohglyd
+  linted: a5vu3k
+  text: 两个 Pod 共用一个地址
+one-file-too-many/messages.duplicate.happened:
+  source: qvdrvy
+  linted: i86w38
+  text: 这个地址还在使用。现在两个 Pod 都用它，其中一个收到了另一个的流量。
+one-file-too-many/messages.duplicate.next:
+  source: ki8gfn
+  linted: 0vxr3j
+  text: 撤销这一步，找出不属于任何 Pod 的文件。
+one-file-too-many/messages.forgotten.expected:
+  source: e8ka5y
+  linted: 6px8jm
+  text: 每个运行中的 Pod 都有文件
+one-file-too-many/messages.forgotten.observed:
+  source: 7aob8w
+  linted: mqvew3
+  text: 少了一个
+one-file-too-many/messages.forgotten.happened:
+  source: smr17w
+  linted: cpmyq3
+  text: 一个运行中的 Pod 丢了文件，以后的 Pod 也会分到它的地址。
+one-file-too-many/messages.forgotten.next:
+  source: 9whppl
+  linted: 9mp4ox
+  text: 撤销这一步，只删除不属于任何 Pod 的文件。
+one-file-too-many/messages.deleted.expected:
+  source: x6h07m
+  linted: ip4s25
+  text: 三个运行中的 Pod 都在
+one-file-too-many/messages.deleted.observed:
+  source: jp79k3
+  linted: i4yhsg
+  text: 少了一个
+one-file-too-many/messages.deleted.happened:
+  source: dvdztt
+  linted: yupsle
+  text: 删除 Pod 确实能释放地址，但这个 Pod 还有用。
+one-file-too-many/messages.deleted.next:
+  source: ki8gfn
+  linted: 0vxr3j
+  text: 撤销这一步，找出不属于任何 Pod 的文件。
+one-file-too-many/hints.0:
+  source: d9agm0
+  linted: 7tyqvf
+  text: 运行中的 Pod 有三个，文件却有四个。完整输入没有 Pod 使用的那个地址。
+one-file-too-many/simplified.0:
+  source: etyn3g
+  linted: facd5w
+  text: 两个 Pod 共用地址时，数据包总是到达较早的那个。在真实节点上，两个都有可能收到。
 plug-it-in/task:
   source: ziuhll
   linted: nakier

@@ -14,10 +14,6 @@ goal.stuck:
   source: eq70lb
   linted: dtpigb
   text: 卡住
-goal.duplicate:
-  source: 9fxebc
-  linted: q86oj1
-  text: 地址重复
 configuration:
   source: p7phq8
   linted: 2qp5q7
@@ -35,9 +31,13 @@ unplugged:
   linted: wjus6z
   text: 未接线
 free:
-  source: frjh97
-  linted: 6qxbl5
-  text: 空闲
+  source: 6hyo5f
+  linted: 2suni1
+  text: '{address} 空闲'
+noAddress:
+  source: pacxkj
+  linted: 8uebnw
+  text: 无 IP
 part.veth:
   source: talowb
   linted: ydysk4

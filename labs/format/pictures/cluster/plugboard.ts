@@ -2,7 +2,7 @@ import { choice, list, name } from "../../schema/schema-parts.ts";
 import type { PictureFormat } from "../format.ts";
 
 const DETAILS = ["parts", "cidrs", "routes", "plugins", "files"] as const;
-const GOALS = ["replies", "stuck", "duplicate"] as const;
+const GOALS = ["replies", "stuck"] as const;
 
 export interface PlugboardOptions {
   readonly client: string;
@@ -19,9 +19,6 @@ export const plugboardFormat: PictureFormat<PlugboardOptions> = {
       "What is drawn too: the parts of a single Pod's network, the nodes' Pod CIDRs and routes, and either the plugins or the files of host-local.",
       choice("A detail.", DETAILS),
     ),
-    goal: choice(
-      "What the task wants: a reply from each Pod (the default), a Pod that cannot start, or a duplicate address.",
-      GOALS,
-    ),
+    goal: choice("What the task wants: a reply from each Pod (the default), or a Pod that cannot start.", GOALS),
   },
 };

@@ -35,6 +35,8 @@ export interface Scene {
   readonly layout: Layout;
 }
 
+export const BRIDGE_HEIGHT = 26;
+
 const FLAT_BELOW = 235;
 /** A finale's pane on a phone is flat, but just has room for the routes and the files. */
 const TIGHT = {
@@ -55,7 +57,7 @@ const SINGLE_POD_SHARE = 0.22;
 export function layOut(board: Plugboard, size: Size): Layout {
   const { pods, client, goal } = board;
   const isFlat = size.height < FLAT_BELOW;
-  const tight = size.height < TIGHT.heightMin || !board.show.includes("routes") ? [] : ["routes", "files"];
+  const tight = size.height < TIGHT.heightMin ? [] : ["routes", "files"];
   const show = board.show.filter((detail) => !isFlat || tight.includes(detail));
   const { rows, podHeight } = isFlat && show.length > 0 ? TIGHT : rowsOf(show, size.height);
   const hasVacancy = goal !== "replies" && pods.length < PODS_MAX;

@@ -71,6 +71,5 @@ export function replies({ ping }: BoardPod): boolean {
 export function isGoalReached({ goal, pods, nodes }: Plugboard): boolean {
   if (goal === "stuck")
     return nodes.home.isReady && pods.some(({ status, has }) => status === "ContainerCreating" && !has.veth);
-  if (goal === "duplicate") return pods.some(({ isDuplicate }) => isDuplicate);
   return pods.length > 0 && pods.every(replies);
 }

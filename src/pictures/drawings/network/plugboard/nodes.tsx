@@ -9,17 +9,17 @@ import { NodeTray } from "../../kit/node-tray.tsx";
 import { around } from "../../kit/seats.ts";
 import { Cable, INK, Label } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
-import type { Scene } from "./layout.ts";
+import { BRIDGE_HEIGHT, type Scene } from "./layout.ts";
 import type { Side } from "./model.ts";
 
 const SIDES: readonly Side[] = ["home", "away"];
-const BRIDGE = { height: 26, flatHeight: 16, inset: 6, labelDrop: 23 };
+const BRIDGE = { flatHeight: 16, inset: 6, labelDrop: 23 };
 const SIGN = { outline: "M-54-19H47L56 0 47 19H-54Z", room: 104, halfPitch: 8, addressDrop: 30 };
 
 export function Nodes({ board, layout }: Scene): ReactNode {
   const { rows, spines, trays, router, show, isFlat } = layout;
   const link = [...vertical(spines.home, rows.bridge, rows.link), ...vertical(spines.away, rows.link, rows.bridge)];
-  const height = isFlat ? BRIDGE.flatHeight : BRIDGE.height;
+  const height = isFlat ? BRIDGE.flatHeight : BRIDGE_HEIGHT;
   return (
     <>
       {SIDES.map((side) => (

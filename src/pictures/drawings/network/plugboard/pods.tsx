@@ -4,13 +4,14 @@ import { plugboardText } from "../../../text/plugboard.ts";
 import type { Point } from "../../../views/geometry.ts";
 import { Clickable, type Clicks } from "../../kit/clickable.tsx";
 import { Expression, type Mood } from "../../kit/face.tsx";
-import { LINE, wrap } from "../../kit/fit.ts";
+import { LINE } from "../../kit/fit.ts";
 import { around } from "../../kit/seats.ts";
 import { Pod, type PodLook } from "../../kit/shapes.tsx";
 import { INK, Label } from "../../kit/strokes.tsx";
 import { Text } from "../../kit/text.tsx";
 import type { Scene, Seat } from "./layout.ts";
 import { isGoalReached, type Plugboard, replies } from "./model.ts";
+import { STATUS_DROP, statusLinesOf } from "./status.ts";
 
 const LOOKS = {
   delighted: { look: "solid", color: INK.act, ink: INK.paper },
@@ -51,7 +52,7 @@ function SeatedPod({ board, layout, seat }: Scene & { readonly seat: Seat }): Re
   const { ink, ...look } = LOOKS[mood];
   const hasAddressLine = (!isFlat || show.length > 0) && !show.includes("parts");
   const above = y - radius - (isFlat ? 9 : 11);
-  const status = isFlat || pod.has.veth || pod.status === "Running" ? [] : wrap(pod.status, room, 2);
+  const status = statusLinesOf(layout, seat);
   return (
     <>
       {pod.has.veth && (
@@ -83,7 +84,7 @@ function SeatedPod({ board, layout, seat }: Scene & { readonly seat: Seat }): Re
       />
       {hasAddressLine && <Address {...seat} y={above} />}
       {status.map((line, index) => (
-        <Label key={line} x={x} y={y + radius + 9 + index * LINE} ink={INK.wait}>
+        <Label key={line} x={x} y={y + radius + STATUS_DROP + index * LINE} ink={INK.wait}>
           {line}
         </Label>
       ))}
@@ -100,18 +101,18 @@ function Address({ pod: { address = "", isDuplicate }, x, y, room }: Seat): Reac
   );
 }
 
-function Goal({ board: { goal }, layout: { radius, pitch, isFlat }, x, y }: Scene & Point): ReactNode {
+function Goal({ layout: { radius, pitch, isFlat }, x, y }: Scene & Point): ReactNode {
   const above = y - radius - 11;
   return (
     <g color={INK.good}>
       <Pod x={x} y={y} radius={radius} look="dashed" color={INK.good} />
       <g opacity={0.4}>
-        <Expression x={x} y={y} radius={radius * 0.8} mood={goal === "stuck" ? "asleep" : "angry"} ink={INK.good} />
+        <Expression x={x} y={y} radius={radius * 0.8} mood="asleep" ink={INK.good} />
       </g>
-      {isFlat || goal === "replies" ? null : (
+      {isFlat ? null : (
         <>
           <Text x={x} y={above - LINE} text={plugboardText.goal()} room={pitch} font="bold" />
-          <Text x={x} y={above} text={[plugboardText[`goal.${goal}`](), ""]} room={pitch} />
+          <Text x={x} y={above} text={[plugboardText["goal.stuck"](), ""]} room={pitch} />
         </>
       )}
     </g>

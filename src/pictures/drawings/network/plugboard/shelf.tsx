@@ -40,6 +40,11 @@ function roleOf({ kind, exists }: Item): string {
   return kind === "Plugin" ? plugboardText.plugin() : plugboardText.configuration();
 }
 
+function labelsOf({ kind, name, exists }: Item): readonly string[] {
+  const names = wordingsOf(name);
+  return kind === "File" && !exists ? names.map((address) => plugboardText.free({ address })) : names;
+}
+
 export function Shelf(scene: Scene): ReactNode {
   const { trays, rows, show, isFlat } = scene.layout;
   const above = rows.shelf - LABEL_OFFSET - 1;
@@ -68,19 +73,9 @@ export function Shelf(scene: Scene): ReactNode {
                 ink={exists ? INK.cable : INK.quiet}
               />
             </g>
-            <Text x={x} y={y + LABEL_OFFSET} text={wordingsOf(name)} room={room} />
+            <Text x={x} y={y + LABEL_OFFSET} text={labelsOf(item)} room={room} />
             {kind !== "File" && (
               <Text x={x} y={above} text={roleOf(item)} room={room} ink={exists ? INK.quiet : INK.bad} />
-            )}
-            {kind === "File" && !exists && (
-              <Text
-                x={x + LINE}
-                y={y}
-                anchor="start"
-                text={[plugboardText.free(), ""]}
-                room={room - 2 * LINE}
-                ink={INK.quiet}
-              />
             )}
           </g>
         );

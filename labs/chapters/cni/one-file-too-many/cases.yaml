@@ -1,0 +1,30 @@
+# Another Pod is no harmless detour here, because it may take the freed address.
+standard: [two-detours]
+
+right:
+  widens-the-range:
+    commands:
+      - ssh worker-1 sed -i s/10.244.0.5/10.244.0.6/ /etc/cni/net.d/pods.conflist
+
+wrong:
+  first-file:
+    commands:
+      - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.2
+    move: harmful
+    fails: unharmed
+    message: duplicate
+  two-files:
+    commands:
+      - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.3 /var/lib/cni/networks/pods/10.244.0.5
+    fails: unharmed
+    message: forgotten
+  deletes-a-neighbor:
+    commands:
+      - kubectl delete pod web-1
+    fails: unharmed
+    message: deleted
+  tries-again:
+    commands:
+      - kubectl delete pod web-4
+      - kubectl run web-4 --image=nginx:alpine
+    fails: starts

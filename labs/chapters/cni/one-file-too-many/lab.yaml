@@ -1,0 +1,48 @@
+schema: workbook.lab/v2
+answer: commands
+claims: [000-87]
+level:
+  series: cni
+  number: 4
+  section: when-addresses-run-out
+  draws: run
+  begin: { prompt: ssh worker-1 rm /var/lib/cni/networks/pods/ }
+cluster:
+  nodes:
+    - { name: worker-1, images: all }
+    - { name: worker-2, images: all, taints: [{ key: dedicated, value: api, effect: NoSchedule }] }
+setUp:
+  - kubectl run api --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
+  - |-
+    ssh worker-1 'rm /etc/cni/net.d/*; cat > /etc/cni/net.d/pods.conflist' <<'EOF'
+    {
+      "cniVersion": "1.0.0",
+      "name": "pods",
+      "plugins": [{
+        "type": "bridge",
+        "isDefaultGateway": true,
+        "ipam": { "type": "host-local", "subnet": "10.244.0.0/24", "rangeStart": "10.244.0.2", "rangeEnd": "10.244.0.5" }
+      }]
+    }
+    EOF
+  - ssh worker-1 'mkdir -p /var/lib/cni/networks/pods; printf "c81e7a300fb2946de6a1d85c03a7e18c5d0c4f1b79d3b60ea45fc2172b8e90fd\r\neth0" > /var/lib/cni/networks/pods/10.244.0.3'
+  - for n in 1 2 3 4; do kubectl run web-$n --image=nginx:alpine; sleep 1; done
+  - sleep 2
+mayChange: anything
+durationSeconds: 18
+
+picture: { view: plugboard, client: api, show: [files] }
+
+checks:
+  - id: starts
+    conditions:
+      - { object: pod/web-4, field: status.phase, equals: Running }
+  - id: unharmed
+    guard: true
+    conditions:
+      - { message: deleted, each: [web-1, web-2, web-3], object: pod/<<id>> }
+      - message: duplicate
+        holds: cluster.pods.all(a, !has(a.status.podIP) || cluster.pods.filter(b, b.status.?podIP.orValue("") == a.status.podIP).size() == 1)
+      - message: forgotten
+        each: [web-1, web-2, web-3]
+        command: ssh worker-1 'grep -r "$(crictl pods -q --name <<id>>)" /var/lib/cni/networks/pods'

@@ -1,0 +1,1 @@
+ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.3
