@@ -155,108 +155,124 @@ all-hosts/hints.2:
   linted: 3yzbfn
   text: 在 `monitor` 上执行 `ip route add 224.0.0.0/4 dev eth0`。把两个摄像头的 `net.ipv4.icmp_echo_ignore_broadcasts` 设为 0，`vault` 的设为 1。
 call-every-host/task:
-  source: 255lbu
-  linted: 9cr8lf
+  source: wptaat
+  linted: nvk4xc
   text: |-
-    # 不知道地址也能找到它
+    # 找回失踪的打印机
 
-    打印机选了一个未知的地址。不过，主机还会接收画在下方的共用地址。**ping 其中一个**，只叫醒手机；再换一个，找到打印机。
+    收据越积越多，打印机的新地址却没人知道。**ping 共用地址**，直到打印机回复。再给收银机添加一条通往它的路由。
 call-every-host/level.learned:
-  source: 7ikn5o
-  linted: shp4t0
-  text: 组播地址 224.0.0.1 能到达同一链路上的所有主机，不过很多主机会忽略这种 ping。与此同时，网店把顾客全挡在了门外。
-call-every-host/checks.phones.title:
-  source: r4hf5z
-  linted: paau1v
-  text: 一次 ping 只叫醒两部手机
+  source: abt8el
+  linted: uj3beh
+  text: 224.0.0.1 和 255.255.255.255 能到达同一链路上的所有主机，不论它们在哪个子网，不过很多主机会忽略这种 ping。与此同时，网店把顾客全挡在了门外。
 call-every-host/checks.found.title:
-  source: zybla4
-  linted: 43x1pm
-  text: 打印机有应答
+  source: ponsw0
+  linted: a0xc9n
+  text: 找到打印机
+call-every-host/checks.reachable.title:
+  source: 4od57h
+  linted: nybzni
+  text: 收据能送到打印机
 call-every-host/messages.found.expected:
-  source: ny06ln
-  linted: 62cb4i
-  text: 一次 ping 叫醒手机，另一次找到打印机
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
 call-every-host/messages.found.observed:
-  source: 7aob8w
-  linted: w4yr3l
-  text: 还没凑齐
+  source: pjqgcf
+  linted: dxdhe7
+  text: 没有
 call-every-host/messages.found.happened:
   source: wajo8s
   linted: soucav
   text: 打印机在 169.254 里另选了一个地址。
 call-every-host/messages.found.next:
-  source: 1h45bh
-  linted: hg0plz
-  text: 用示例中的命令，填上某条色带的地址。
+  source: xk6l4l
+  linted: kq7xwo
+  text: 主机还会接收画在下方的共用地址。
 call-every-host/messages.subnet.expected:
-  source: ny06ln
-  linted: 62cb4i
-  text: 一次 ping 叫醒手机，另一次找到打印机
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
 call-every-host/messages.subnet.observed:
-  source: 7aob8w
-  linted: w4yr3l
-  text: 还没凑齐
+  source: pjqgcf
+  linted: dxdhe7
+  text: 没有
 call-every-host/messages.subnet.happened:
-  source: 8a605r
-  linted: yb5f0a
-  text: 广播叫醒了手机，但打印机已经不在它们的网段里了。
+  source: ir89pe
+  linted: nf6544
+  text: 广播叫醒了手机，但打印机已经不在它们的子网里了。
 call-every-host/messages.subnet.next:
-  source: cef628
-  linted: 3ocjlx
-  text: 按 ↑，换一条色带试试。
-call-every-host/messages.everyone.expected:
-  source: ny06ln
-  linted: 62cb4i
-  text: 一次 ping 叫醒手机，另一次找到打印机
-call-every-host/messages.everyone.observed:
-  source: 7aob8w
-  linted: w4yr3l
-  text: 还没凑齐
-call-every-host/messages.everyone.happened:
-  source: mm3txq
-  linted: ubwhlc
-  text: 打印机在这儿！这次 ping 叫醒了所有设备。
-call-every-host/messages.everyone.next:
-  source: i2dx4i
-  linted: dkc10w
-  text: 按 ↑，试试不含打印机的色带。
+  source: hrnvqs
+  linted: dczlqc
+  text: 收银机和打印机还共用哪个地址？
 call-every-host/messages.foreign.expected:
-  source: ny06ln
-  linted: 62cb4i
-  text: 一次 ping 叫醒手机，另一次找到打印机
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
 call-every-host/messages.foreign.observed:
-  source: 7aob8w
-  linted: w4yr3l
-  text: 还没凑齐
+  source: pjqgcf
+  linted: dxdhe7
+  text: 没有
 call-every-host/messages.foreign.happened:
-  source: fpmadq
-  linted: 5bzioh
-  text: '{address} 不在收银机的网段里，所以 ping 去了路由器，被丢弃了。'
+  source: 8f4fy6
+  linted: 6hk1ff
+  text: '{address} 不在收银机的子网里，所以 ping 去了路由器，被丢弃了。'
 call-every-host/messages.foreign.next:
-  source: 18u5j3
-  linted: som2lm
-  text: 按 ↑，试试也包含收银机的色带。
+  source: hrnvqs
+  linted: dczlqc
+  text: 收银机和打印机还共用哪个地址？
 call-every-host/messages.unshared.expected:
-  source: ny06ln
-  linted: 62cb4i
-  text: 一次 ping 叫醒手机，另一次找到打印机
+  source: za2rvr
+  linted: 73cn5o
+  text: 打印机应答
 call-every-host/messages.unshared.observed:
-  source: 7aob8w
-  linted: w4yr3l
-  text: 还没凑齐
+  source: pjqgcf
+  linted: dxdhe7
+  text: 没有
 call-every-host/messages.unshared.happened:
-  source: kdc1fx
-  linted: 1t3k5d
-  text: '{address} 不是这些主机共用的地址。'
+  source: rrfyo1
+  linted: 1545s6
+  text: 打印机不接收发往 {address} 的数据包。
 call-every-host/messages.unshared.next:
-  source: cef628
-  linted: 3ocjlx
-  text: 按 ↑，换一条色带试试。
+  source: hrnvqs
+  linted: dczlqc
+  text: 收银机和打印机还共用哪个地址？
+call-every-host/messages.reachable.expected:
+  source: f6mqvc
+  linted: hrbtfm
+  text: 有通往打印机的路由
+call-every-host/messages.reachable.observed:
+  source: pjqgcf
+  linted: dxdhe7
+  text: 没有
+call-every-host/messages.reachable.happened:
+  source: doowb0
+  linted: 8f5mxk
+  text: 找到了，它在 {address}！可发往这个地址的收据都去了路由器，被丢弃了。
+call-every-host/messages.reachable.next:
+  source: 975fpg
+  linted: 3s5u3s
+  text: 添加一条路由，说明这个地址就在链路 `lan` 上。
+call-every-host/messages.astray.expected:
+  source: f6mqvc
+  linted: hrbtfm
+  text: 有通往打印机的路由
+call-every-host/messages.astray.observed:
+  source: mc6t8c
+  linted: 7yia04
+  text: 路由有误
+call-every-host/messages.astray.happened:
+  source: bt5xqt
+  linted: mb01uz
+  text: 发往 {address} 的收据仍然到不了打印机，而它和收银机就在同一条链路上。
+call-every-host/messages.astray.next:
+  source: 43s8lz
+  linted: 24xvsb
+  text: 撤销这一步，改用 `dev lan`，不经过路由器。
 call-every-host/hints.0:
-  source: emxovq
-  linted: kksf17
-  text: 色带要同时位于收银机和目标主机的下方才行。
+  source: i0vls9
+  linted: 0ss3uy
+  text: 先 ping 224.0.0.1，再把打印机下方出现的地址填进第二条命令。
 call-every-host/simplified.0:
   source: uzbfaz
   linted: i2x7gf
@@ -838,10 +854,10 @@ dhcp-pool/simplified.1:
   linted: hqnkqo
   text: dhcpcd 只运行一次，不会续租。
 five-classes/task:
-  source: nexxq9
-  linted: p59q1i
+  source: 9akgjr
+  linted: zhl64o
   text: |-
-    # Linux 会拒绝哪种地址？
+    # ifconfig 会拒绝哪种地址？
 
     收银机需要一个 IP 地址。老工具按开头几位给地址分类，并拒绝其中一类。**点击二进制位**，把五类都试一遍。
 five-classes/level.learned:
@@ -1560,6 +1576,38 @@ room-for-pods/messages.reach.next:
   source: 9rhdex
   linted: trl19h
   text: 凡是本子网的地址，Pod 都只在 Pod 之间找，所以要选没有其他主机的网段。
+room-for-pods/messages.hides-bank.expected:
+  source: fw9jej
+  linted: b0q0sf
+  text: 所有主机都应答
+room-for-pods/messages.hides-bank.observed:
+  source: d11vwp
+  linted: n7r61u
+  text: '{host} 没有应答'
+room-for-pods/messages.hides-bank.happened:
+  source: hub5ls
+  linted: 145cu5
+  text: 你的网段遮住了 `bank`，它的 {address} 是公网地址：私有地址块到 172.31 为止。
+room-for-pods/messages.hides-bank.next:
+  source: 9e4li2
+  linted: ftzltm
+  text: 不要超出放大的三个网段。
+room-for-pods/messages.hides-printer.expected:
+  source: fw9jej
+  linted: b0q0sf
+  text: 所有主机都应答
+room-for-pods/messages.hides-printer.observed:
+  source: d11vwp
+  linted: n7r61u
+  text: '{host} 没有应答'
+room-for-pods/messages.hides-printer.happened:
+  source: xceij8
+  linted: vnnslp
+  text: 你的网段遮住了位于 {address} 的 `printer`。
+room-for-pods/messages.hides-printer.next:
+  source: b7k0ec
+  linted: 1oyx83
+  text: 找找私有网段里空着的部分。
 room-for-pods/messages.free.expected:
   source: n3hga5
   linted: a8zjrf
@@ -1620,10 +1668,6 @@ room-for-pods/messages.host-bits.happened:
   source: fchbb3
   linted: qz8n8z
   text: Pod 没拿到地址，因为 /{prefixLength} 不能从那里开始，它的起点会是 {first}。
-room-for-pods/messages.host-bits.next:
-  source: 3gt0ii
-  linted: g2gwg4
-  text: 前缀越长，网段越小，可选的起点也越多。
 room-for-pods/messages.no-address.expected:
   source: y7p9ei
   linted: gkbwid

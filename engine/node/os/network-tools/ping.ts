@@ -260,7 +260,10 @@ function lossPercent(count: number, { length }: readonly number[]): number {
   return Math.floor((100 * (count - length)) / count);
 }
 
-/** Source: iputils 20221126 ping_common.c. Here mdev is the largest deviation from the mean. */
+/**
+ * Source: iputils 20221126 ping_common.c, which marks a group's duplicates with `(DUP!)` only under -v.
+ * Here mdev is the largest deviation from the mean.
+ */
 function formatIputils(
   { host, ip, count, dataBytes, from, isQuiet }: PingSettings,
   results: readonly EchoResult[],

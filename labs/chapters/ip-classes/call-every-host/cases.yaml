@@ -2,28 +2,36 @@ right:
   broadcasts-to-all:
     commands:
       - ssh checkout ping -b -c 2 255.255.255.255
-      - ssh checkout ping -b -c 2 192.168.3.255
+      - ssh checkout ip route add 169.254.0.0/16 dev lan
+  joins-its-subnet:
+    commands:
+      - ssh checkout ip addr add 169.254.0.1/16 dev lan
+      - ssh checkout ping -b -c 2 169.254.255.255
 
 wrong:
   only-the-subnet:
     commands:
       - ssh checkout ping -b -c 2 192.168.3.255
-    move: half-repair
     fails: found
     message: subnet
   only-the-group:
     commands:
       - ssh checkout ping -b -c 2 224.0.0.1
-    fails: phones
-    message: everyone
+    move: half-repair
+    fails: reachable
   foreign-broadcast:
     commands:
-      - ssh checkout ping -b -c 2 192.168.3.255
       - ssh checkout ping -b -c 2 169.254.255.255
     fails: found
     message: foreign
   one-phone:
     commands:
       - ssh checkout ping -b -c 2 192.168.0.3
-    fails: phones
+    fails: found
     message: unshared
+  through-the-router:
+    commands:
+      - ssh checkout ping -b -c 2 224.0.0.1
+      - ssh checkout ip route add 169.254.14.211 via 192.168.0.1
+    fails: reachable
+    message: astray

@@ -1,4 +1,5 @@
-import { trace } from "@workbook/engine";
+import { nodeNetwork, trace } from "@workbook/engine";
+import { fork } from "../../../checks/fork.ts";
 import { listPingTrials, type PingTrial } from "../../../checks/network/address-trials.ts";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
@@ -6,22 +7,30 @@ import type { LabCode } from "../../../model/lab-code.ts";
 
 export const code: LabCode = {
   checks: {
-    phones: anyPing(({ responders }) => responders.toSorted().join() === "phone-1,phone-2"),
-    found: anyPing(({ responders }) => responders.includes("printer")),
+    found: atTheEnd(({ world }) => {
+      const pings = listPingTrials(trace(world), "checkout");
+      if (pings.some(reachesPrinter)) return undefined;
+      const latest = pings.at(-1);
+      return latest === undefined
+        ? ruleFailure("found")
+        : ruleFailure(explain(latest), { address: latest.destination });
+    }),
+    reachable: atTheEnd(({ world }) => {
+      const printer = Object.values(nodeNetwork(world, "checkout").spaces).find(({ name }) => name === "printer");
+      const address = printer?.devices["eth0"]?.addresses[0]?.ip ?? "";
+      const { lines } = fork(world, [`ssh checkout ping -c 1 -W 1 ${address}`]);
+      const ping = listPingTrials(lines, "checkout").at(0);
+      if (ping !== undefined && reachesPrinter(ping)) return undefined;
+      return ruleFailure(ping?.route === "default" ? "reachable" : "astray", { address });
+    }),
   },
 };
 
-function anyPing(isWanted: (ping: PingTrial) => boolean): ReturnType<typeof atTheEnd> {
-  return atTheEnd(({ world }) => {
-    const pings = listPingTrials(trace(world), "checkout");
-    if (pings.some(isWanted)) return undefined;
-    const latest = pings.at(-1);
-    return latest === undefined ? ruleFailure("found") : ruleFailure(explain(latest), { address: latest.destination });
-  });
+function reachesPrinter({ responders }: PingTrial): boolean {
+  return responders.includes("printer");
 }
 
-function explain({ destination, responders }: PingTrial): string {
-  if (responders.includes("printer")) return "everyone";
+function explain({ destination, responders, route }: PingTrial): string {
   if (responders.length > 1) return "subnet";
-  return destination.startsWith("169.254.") ? "foreign" : "unshared";
+  return destination.startsWith("169.254.") && route === "default" ? "foreign" : "unshared";
 }

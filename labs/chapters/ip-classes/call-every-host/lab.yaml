@@ -5,8 +5,11 @@ level:
   series: ip-classes
   number: 4
   section: special-addresses
-  begin: { prompt: "ssh checkout ping -b -c 2 " }
-  example: "ssh checkout ping -b -c 2 ADDRESS  # -b allows broadcasts"
+  draws: run
+  begin: { prompt: ssh checkout ping -b -c 2 192.168.3.255 }
+  example: |-
+    ssh checkout ping -b -c 2 ADDRESS
+    ssh checkout ip route add ADDRESS dev lan
 cluster: { nodes: [{ name: checkout }], controllers: [service-account], bootstrap: minimal, heartbeats: once }
 setUp:
   - |-
@@ -40,5 +43,6 @@ picture:
     - { name: printer, icon: printer, unknown: true }
 
 checks:
-  - { id: phones, code: true }
   - { id: found, code: true }
+  - { id: reachable, code: true }
+prerequisites: { reachable: [found] }

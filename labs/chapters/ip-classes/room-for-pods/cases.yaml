@@ -22,18 +22,29 @@ wrong:
         -    "subnet": "192.168.128.0/17"
         +    "subnet": "10.245.0.0/16"
   past-the-private-block:
+    move: harmful
     fails: reach
+    message: hides-bank
     edits:
       pods.json: |
         -    "subnet": "192.168.128.0/17"
         +    "subnet": "172.32.0.0/16"
-  whole-block:
+  only-wider:
     fails: reach
+    edits:
+      pods.json: |
+        -    "subnet": "192.168.128.0/17"
+        +    "subnet": "10.244.0.0/16"
+  whole-block:
+    move: harmful
+    fails: reach
+    message: hides-printer
     edits:
       pods.json: |
         -    "subnet": "192.168.128.0/17"
         +    "subnet": "192.168.0.0/16"
   public:
+    move: harmful
     fails: free
     message: public
     edits:

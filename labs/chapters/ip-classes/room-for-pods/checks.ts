@@ -18,7 +18,10 @@ export const code: LabCode = {
   checks: {
     reach: withSubnet((_, world) => {
       const lost = Object.entries(HOSTS).find(([name, ip]) => getsReply(podPing(world, "shop", `outside/${name}`, ip)));
-      return lost && ruleFailure("reach", { host: lost[0], address: lost[1] });
+      if (lost === undefined) return undefined;
+      // Only the stock is hidden from the start, so losing another host is damage.
+      const [host, address] = lost;
+      return ruleFailure(host === "stock" ? "reach" : `hides-${host}`, { host, address });
     }),
     free: withSubnet((subnet, world) => {
       const taken = Object.entries(TAKEN).find(([, cidr]) => overlaps(subnet, parseCidr(cidr)));

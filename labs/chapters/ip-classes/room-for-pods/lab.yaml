@@ -47,4 +47,4 @@ checks:
 prerequisites: { free: [reach], size: ["reach:host-bits", "reach:no-address"] }
 
 replies:
-  harms: [host-bits]
+  harms: [host-bits, hides-bank, hides-printer, public]

@@ -1,2 +1,2 @@
-ssh checkout ping -b -c 2 192.168.3.255
 ssh checkout ping -b -c 2 224.0.0.1
+ssh checkout ip route add 169.254.14.211 dev lan

@@ -1,35 +1,40 @@
 level:
-  learned: "The multicast group 224.0.0.1 reaches every host on a cable, though many ignore such pings. Meanwhile, the web shop is turning every customer away."
+  learned: "224.0.0.1 and 255.255.255.255 reach every host on a cable, whatever its subnet, though many ignore such pings. Meanwhile, the web shop is turning every customer away."
 checks:
-  phones: { title: One ping wakes only the two phones }
-  found: { title: The printer replies }
+  found: { title: The printer is found }
+  reachable: { title: Receipts reach it }
 messages:
   found:
-    expected: one ping for the phones, and one that finds the printer
-    observed: one is missing
+    expected: a reply from the printer
+    observed: none
     happened: "The printer has picked a new address somewhere in 169.254."
-    next: Use the command in the example, with an address from a band.
+    next: Hosts also receive the shared addresses drawn below them.
   subnet:
-    expected: one ping for the phones, and one that finds the printer
-    observed: one is missing
-    happened: "That broadcast woke the phones, but the printer is no longer in their network."
-    next: Press ↑, and try another band.
-  everyone:
-    expected: one ping for the phones, and one that finds the printer
-    observed: one is missing
-    happened: "That ping woke every device, and there is the printer!"
-    next: Press ↑, and try a band that leaves the printer out.
+    expected: a reply from the printer
+    observed: none
+    happened: "That broadcast woke the phones, but the printer has left their subnet."
+    next: Which address do the checkout and the printer still share?
   foreign:
-    expected: one ping for the phones, and one that finds the printer
-    observed: one is missing
-    happened: "{address} is outside the checkout's network, so the ping went to the router, which dropped it."
-    next: Press ↑, and try a band that the checkout is in too.
+    expected: a reply from the printer
+    observed: none
+    happened: "{address} is outside the checkout's subnet, so the ping went to the router, which dropped it."
+    next: Which address do the checkout and the printer still share?
   unshared:
-    expected: one ping for the phones, and one that finds the printer
-    observed: one is missing
-    happened: "These hosts do not share {address}."
-    next: Press ↑, and try another band.
+    expected: a reply from the printer
+    observed: none
+    happened: "The printer does not receive {address}."
+    next: Which address do the checkout and the printer still share?
+  reachable:
+    expected: a route to the printer
+    observed: none
+    happened: "There it is, at {address}! But receipts for that address go to the router, which drops them."
+    next: Add a route that says this address is on the cable `lan`.
+  astray:
+    expected: a route to the printer
+    observed: a wrong one
+    happened: "The receipts for {address} still miss the printer, which is on the checkout's own cable."
+    next: Undo that, and use `dev lan` without a router.
 hints:
-  - A band works if it lies below both the checkout and the hosts that you want.
+  - Ping 224.0.0.1, and put the address that appears below the printer into the second command.
 simplified:
   - These devices reply to a group's ping. Linux, like this router, ignores it unless `net.ipv4.icmp_echo_ignore_broadcasts` is 0.

@@ -12,6 +12,16 @@ messages:
     observed: none from {host}
     happened: "The Pod gets no reply from `{host}`, at {address}."
     next: A Pod looks for every address of its subnet among the Pods, so choose a range without other hosts.
+  hides-bank:
+    expected: a reply from every host
+    observed: none from {host}
+    happened: "Your range hides `bank`, whose {address} is public: the private block ends with 172.31."
+    next: Stay within the three magnified blocks.
+  hides-printer:
+    expected: a reply from every host
+    observed: none from {host}
+    happened: "Your range hides `printer`, at {address}."
+    next: Look for the empty part of a private block.
   free:
     expected: a range that no other network uses
     observed: it overlaps {cidr}
@@ -31,7 +41,6 @@ messages:
     expected: a Pod with an address
     observed: the subnet has host bits set
     happened: "The Pod got no address, because a /{prefixLength} cannot start there: it would start at {first}."
-    next: A longer prefix makes a smaller block, which can start in more places.
   no-address:
     expected: a Pod with an address
     observed: it has none

@@ -8,6 +8,8 @@ import { ROUTER_WIDTH } from "./layout.ts";
 import type { Cable } from "./model.ts";
 
 const GAP = 5;
+/** A band below all hosts is wide enough for its two labels to share a line. */
+const WIDE_PITCH = 25;
 
 interface Props {
   readonly cable: Cable;
@@ -17,15 +19,19 @@ interface Props {
 
 export function GroupBands({ cable: { groups, hosts }, pinged, box }: Props): ReactNode {
   const pitch = (box.width - ROUTER_WIDTH) / hosts.length;
-  const height = box.height / 2 - GAP;
-  return groups.map(({ address, kind, from, to }) => {
+  const subnetPitch = box.height - 2 * WIDE_PITCH;
+  return groups.map(({ address, kind, row, from, to }) => {
+    const isWide = row > 0;
+    const height = (isWide ? WIDE_PITCH : subnetPitch) - GAP;
     const x = box.x + from * pitch - GAP;
-    const y = box.y + (kind === "multicast" ? box.height / 2 : 0);
+    const y = box.y + (isWide ? subnetPitch + (row - 1) * WIDE_PITCH : 0);
     const width = (to + 1 - from) * pitch + (to === hosts.length - 1 ? ROUTER_WIDTH + 2 * GAP : -GAP);
     const ink = address === pinged ? INK.paper : undefined;
-    const color = kind === "multicast" ? "orange" : from === 0 ? "violet" : "teal";
+    const color = isWide ? (kind === "multicast" ? "orange" : "pink") : from === 0 ? "violet" : "teal";
+    const middle = { x: x + width / 2, y: y + height / 2 };
+    const shift = isWide ? { x: GAP, y: 0 } : { x: 0, y: LINE / 2 };
     return (
-      <g key={`${kind} ${from}`} className="sheet-named" data-color={color}>
+      <g key={`${row} ${from}`} className="sheet-named" data-color={color}>
         <rect
           x={x}
           y={y}
@@ -36,10 +42,10 @@ export function GroupBands({ cable: { groups, hosts }, pinged, box }: Props): Re
           fillOpacity={ink ? 1 : 0.1}
           stroke="currentColor"
         />
-        <Label x={x + width / 2} y={y + (height - LINE) / 2} font="code" ink={ink}>
+        <Label x={middle.x - shift.x} y={middle.y - shift.y} anchor={isWide ? "end" : "middle"} font="code" ink={ink}>
           {address}
         </Label>
-        <Label x={x + width / 2} y={y + (height + LINE) / 2} ink={ink}>
+        <Label x={middle.x + shift.x} y={middle.y + shift.y} anchor={isWide ? "start" : "middle"} ink={ink}>
           {addressMapText[kind]()}
         </Label>
       </g>

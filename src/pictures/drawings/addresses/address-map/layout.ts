@@ -1,5 +1,6 @@
 // From the top: the scene, the magnified blocks, the classes and the bits. A low picture leaves out the middle.
 import { type Box, clamp, type Size } from "../../../views/geometry.ts";
+import { LINE } from "../../kit/fit.ts";
 import type { AddressMap, Block, Span } from "./model.ts";
 
 /** The share of the run at which the packets have arrived. */
@@ -45,7 +46,7 @@ const CROWDED_WEIGHT = 3.4;
 const BLOCK_GAP = 12;
 const SCENE_HEIGHT_MIN = 104;
 const TIERS = {
-  groups: { above: 4, height: 84, below: 0 },
+  groups: { above: 4, height: 92, below: 0 },
   zoom: { above: 20, height: 34, below: 34 },
   zoomAboveBits: { above: 12, height: 30, below: 24 },
   classes: { above: 24, height: 24, below: 20 },
@@ -61,8 +62,9 @@ export function layOut({ scene, zoom, ranges, bits }: AddressMap, size: Size): L
   const bitTier = bits === undefined ? undefined : TIERS.bits;
   const groupTier = scene.kind === "cable" && scene.groups.length > 0 ? TIERS.groups : undefined;
   let sceneHeight = size.height - heightOf(bitTier) - heightOf(groupTier);
+  // Bands lie directly below the addresses, which may take two lines.
   const ifItFits = (tier: Tier): Tier | undefined => {
-    if (sceneHeight - heightOf(tier) < SCENE_HEIGHT_MIN) return undefined;
+    if (sceneHeight - heightOf(tier) < SCENE_HEIGHT_MIN + (groupTier ? LINE : 0)) return undefined;
     sceneHeight -= heightOf(tier);
     return tier;
   };

@@ -50,6 +50,8 @@ export interface Cable {
 export interface Group {
   readonly address: string;
   readonly kind: "broadcast" | "multicast";
+  /** The subnets share row 0. */
+  readonly row: number;
   /** The indexes of its first and last host. */
   readonly from: number;
   readonly to: number;

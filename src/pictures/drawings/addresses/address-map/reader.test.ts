@@ -19,22 +19,30 @@ test("a low picture keeps the bits, which are its buttons", () => {
   expect(layOut(mapAfter("five-classes"), { width: 358, height: 220 }).bits).toBeDefined();
 });
 
-test("the lost printer shares only the multicast group with the others", () => {
+test("the lost printer shares only the addresses of all hosts with the others", () => {
   expect((mapAfter("call-every-host").scene as Cable).groups).toMatchObject([
     { address: "192.168.3.255", from: 0, to: 2 },
     { address: "169.254.255.255", from: 3, to: 3 },
     { address: "224.0.0.1", from: 0, to: 3 },
+    { address: "255.255.255.255", from: 0, to: 3 },
   ]);
 });
 
 test.each([
-  ["224.0.0.1", ["phone-1", "phone-2", "printer"], []],
+  ["224.0.0.1", ["phone-1", "phone-2", "printer"], ["router"]],
   ["-b 192.168.3.255", ["phone-1", "phone-2"], []],
   ["169.254.1.1", [], ["router"]],
   ["192.168.0.99", [], ["checkout"]],
-])("a ping to %s gets replies from %j, or ends at %j", (target, responders, ends) => {
+])("a ping to %s gets replies from %j, and packets are lost at %j", (target, responders, ends) => {
   const { hosts, losses } = mapAfter("call-every-host", `ssh checkout ping -c 2 ${target}`).scene as Cable;
   expect(hosts.filter(({ state }) => state === "replied").map(({ name }) => name)).toEqual(responders);
   expect(losses).toEqual(ends);
   expect(hosts.at(-1)?.address !== undefined).toBe(responders.length === 3);
+});
+
+test("with a route, a ping to the found printer replaces the one that was lost", () => {
+  const commands = ["ping -c 2 224.0.0.1", "ping -c 1 169.254.1.1", "ip route add 169.254.0.0/16 dev lan"];
+  const { hosts, losses } = mapAfter("call-every-host", ...commands.map((line) => `ssh checkout ${line}`))
+    .scene as Cable;
+  expect([hosts.map(({ state }) => state), losses]).toEqual([["idle", "idle", "idle", "replied"], []]);
 });

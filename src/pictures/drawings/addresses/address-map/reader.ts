@@ -22,6 +22,7 @@ export const addressMapReader: Reader<"address-map", AddressMap> = {
   read: (run, options) => untilChanged(run, options, ({ world }) => readMap(world, options)),
   showsTrouble: (map) =>
     listOutcomes(map).includes(false) ||
+    (map.scene.kind === "cable" && map.scene.losses.length > 0) ||
     isCramped(map.scene) ||
     map.ranges.some((range) => overlapsAnother(range, map.ranges)),
   measures: (map) => [countWhere(map.scene.kind === "cable" ? "arrived" : "trials", listOutcomes(map), Boolean)],
@@ -51,7 +52,7 @@ function listOutcomes({ scene }: AddressMap): readonly boolean[] {
   if (scene.kind === "classes") return CLASSES.map(({ letter }) => scene.trials.some((one) => one.letter === letter));
   return scene.hosts
     .slice(1)
-    .filter(({ icon }) => icon !== "node")
+    .filter(({ state }) => state !== "idle")
     .map(({ state }) => state === "replied");
 }
 
@@ -82,23 +83,24 @@ function readCable(world: World, options: Options): Reading {
   const sender = readSender(spaces, options);
   const isLatest = options.scene === "latest-ping";
   const earlier = isLatest ? listPingTrials(trace(world), sender.name) : [];
+  const shown = listShownPings(world, options, earlier);
   const readings = (options.hosts ?? []).map((host) => {
     const address = findAddress(world, all, host);
     const isPinged = !isLatest && host.icon !== "node";
-    const ping = isPinged ? sendPing(world, options, address) : earlier.at(-1);
-    const isKnown = host.unknown !== true || [...earlier, ping].some((one) => one?.responders.includes(host.name));
-    const isMissed = isPinged || !isKnown;
-    const state = ping?.responders.includes(host.name) === true ? "replied" : isMissed ? "silent" : "idle";
+    const own = isPinged ? [sendPing(world, options, address) ?? []].flat() : shown;
+    const isKnown = host.unknown !== true || hasReplied(host, [...earlier, ...own]);
+    const isMissed = isPinged || host.unknown === true;
+    const state = hasReplied(host, own) ? "replied" : isMissed ? "silent" : "idle";
     const { name, icon, far: isFar = false } = host;
-    return { ping, address, host: { name, icon, isFar, state, address: isKnown ? address : undefined } satisfies Host };
+    return { own, address, host: { name, icon, isFar, state, address: isKnown ? address : undefined } satisfies Host };
   });
-  const pings = readings.flatMap(({ ping }) => ping ?? []);
+  const pings = readings.flatMap(({ own }) => own);
   const hosts = [sender, ...readings.map(({ host }) => host)];
   const groups = isLatest ? listGroups([sender, ...readings].map(({ address }) => address)) : [];
   const losses = new Set(pings.filter(({ responders }) => responders.length === 0).map(({ routedBy }) => routedBy));
   return {
     scene: { kind: "cable", hosts, losses: [...losses], groups, capacity: capacityOf(sender, options) },
-    subject: isLatest ? toAddress(earlier.at(-1)?.destination) : sender.address,
+    subject: isLatest ? toAddress(shown[0]?.destination) : sender.address,
     ranges: [
       ...Object.entries(options.networks ?? {}).map(([name, cidr]): Range => ({
         kind: "taken",
@@ -111,7 +113,20 @@ function readCable(world: World, options: Options): Reading {
   };
 }
 
-/** A host receives its own subnet's last address, and 224.0.0.1. */
+/** The learner's latest ping, and one to an unknown host once it is found. If that one succeeds, it is shown alone. */
+function listShownPings(world: World, options: Options, earlier: readonly PingTrial[]): readonly PingTrial[] {
+  const found = options.hosts?.find((host) => host.unknown === true && hasReplied(host, earlier));
+  if (found === undefined) return earlier.slice(-1);
+  const spaces = Object.values(nodeNetwork(world, options.node).spaces);
+  const direct = [sendPing(world, options, findAddress(world, spaces, found)) ?? []].flat();
+  return hasReplied(found, direct) ? direct : [...earlier.slice(-1), ...direct];
+}
+
+function hasReplied({ name }: HostOptions, pings: readonly PingTrial[]): boolean {
+  return pings.some(({ responders }) => responders.includes(name));
+}
+
+/** A host receives its own subnet's last address, 224.0.0.1 and 255.255.255.255. */
 function listGroups(addresses: readonly (Address | undefined)[]): readonly Group[] {
   const broadcasts = addresses.map((address) => {
     if (address?.prefixLength === undefined) return "";
@@ -121,9 +136,14 @@ function listGroups(addresses: readonly (Address | undefined)[]): readonly Group
   const subnets = broadcasts.flatMap((address, from): readonly Group[] => {
     if (address === "" || address === broadcasts[from - 1]) return [];
     const end = [...broadcasts, ""].findIndex((other, index) => index > from && other !== address);
-    return [{ address, kind: "broadcast", from, to: end - 1 }];
+    return [{ address, kind: "broadcast", row: 0, from, to: end - 1 }];
   });
-  return [...subnets, { address: "224.0.0.1", kind: "multicast", from: 0, to: addresses.length - 1 }];
+  const everyone = { from: 0, to: addresses.length - 1 };
+  return [
+    ...subnets,
+    { address: "224.0.0.1", kind: "multicast", row: 1, ...everyone },
+    { address: "255.255.255.255", kind: "broadcast", row: 2, ...everyone },
+  ];
 }
 
 /** The first address, the last and the bridge's are not for Pods. */
