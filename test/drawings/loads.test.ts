@@ -4,6 +4,7 @@ import { stageStarter } from "../../labs/grading/stage.ts";
 import { HOME } from "../../labs/scenario/environment.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
 import type { Loads } from "../../src/pictures/drawings/traffic/loads/model.ts";
+import { loadsReader } from "../../src/pictures/drawings/traffic/loads/reader.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import { loadLab } from "../labs/load.ts";
 
@@ -25,6 +26,18 @@ test.each([
 ])("with %j, %i of the orders on one connection are marked", (options, marked, isTrouble) => {
   const { orders, showsTrouble } = draw(start, options);
   expect([orders.filter(({ isBad }) => isBad).length, showsTrouble]).toEqual([marked, isTrouble]);
+});
+
+test.each([
+  [{}, { kind: "busy", count: 1 }],
+  [{ limit: 9 }, { kind: "fitting", count: 9, total: 12 }],
+  [
+    { limit: 9, goal: "overload" },
+    { kind: "busy", count: 1 },
+  ],
+  [{ paths: { "/a": "prices", "/b": "price" } }, { kind: "requests", count: 6, total: 12 }],
+])("with %j, the measure is %j", (options, measure) => {
+  expect(loadsReader.measures?.(draw(start, options))).toMatchObject([measure]);
 });
 
 test("the client opens the connections that its ConfigMap asks for, and each stays with its Pod", () => {

@@ -46,3 +46,7 @@ busy:
   source: eas75v
   linted: ckiokn
   text: Pod 收到请求
+fitting:
+  source: ufh3fo
+  linted: i54l60
+  text: 个订单装得下

@@ -15,13 +15,12 @@ interface Outcome {
   /** The Pod with the most work, and that work. */
   readonly busiest: string;
   readonly most: number;
-  /** The Pod that served more orders than any other. */
-  readonly favorite: string | undefined;
   /** The label `app` that the Service selects. */
   readonly selected: unknown;
   /** The ports on which a proxy calls the Pods' own addresses. */
   readonly directPorts: readonly number[];
   readonly methods: readonly string[];
+  readonly weights: readonly number[];
 }
 
 type Goal = "served" | "overloads" | "fits" | "takes-turns" | "routes";
@@ -78,7 +77,6 @@ function limitOf({ limit, limitSeconds }: OrderTest): number {
 function outcomeIn(world: World, test: OrderTest): Outcome {
   const orders = sendOrders(world, test);
   const names = [...new Set(orders.map(({ pod }) => pod))];
-  const countOf = (name: string): number => orders.filter(({ pod }) => pod === name).length;
   const [busiest = ""] = names.toSorted((one, other) => workOf(orders, other) - workOf(orders, one));
   const pods = objectsIn(world, { plural: "pods", namespace: "default" }).filter(
     ({ metadata }) => metadata.labels?.["app"] === "shop",
@@ -93,9 +91,9 @@ function outcomeIn(world: World, test: OrderTest): Outcome {
     busy: names.length,
     busiest,
     most: workOf(orders, busiest),
-    favorite: names.find((name) => names.every((other) => other === name || countOf(other) < countOf(name))),
     selected: valuesAt(service, "spec.selector.app")[0],
     directPorts: pools.flatMap(({ peers }) => peers.filter(({ ip }) => addresses.has(ip)).map(({ port }) => port)),
     methods: pools.map(({ method }) => method),
+    weights: pools.flatMap(({ peers }) => peers.map(({ weight }) => weight)),
   };
 }

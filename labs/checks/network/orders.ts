@@ -12,7 +12,7 @@ export interface OrderTest {
   readonly paths?: Readonly<Record<string, string>>;
   /** The most requests that one Pod may get. */
   readonly limit?: number;
-  /** The most time that one Pod may spend on its requests. */
+  /** The most time that one Pod may spend on its requests, which then overlap and have a connection each. */
   readonly limitSeconds?: number;
 }
 
@@ -29,28 +29,39 @@ export interface SentOrder {
 
 const DEFAULT_COUNT = 12;
 const TIMEOUT_SECONDS = 5;
-const RESPONSE = /(?:Hostname: (\S+)\n)?=(\d{3}) (\d+)/g;
+const OVERLAP_INTERVAL_SECONDS = 0.6;
+const RESPONSE = /(?:Hostname: (\S+)\n)?=(\d+) (\d{3}) (\d+)/g;
 
 /** The servers must name their Pod as hello-app does. */
 export function sendOrders(world: World, test: OrderTest): readonly SentOrder[] {
   const { client, service, count = DEFAULT_COUNT, limitSeconds } = test;
-  const connections = Math.min(count, connectionsOf(world, client));
+  const overlaps = limitSeconds !== undefined;
+  const connections = overlaps ? count : Math.min(count, connectionsOf(world, client));
   if (connections === 0) return [];
   const paths = Object.keys(test.paths ?? {});
   const planned = Array.from({ length: count }, (_, index) => ({
     path: paths[index % paths.length] ?? "/",
     connection: Math.floor((index * connections) / count),
   }));
-  const work = limitSeconds === undefined ? "1" : "%{time_total}";
+  const work = overlaps ? "%{time_total}" : "1";
   const calls = Array.from({ length: connections }, (_, number) => {
     const urls = planned.filter(({ connection }) => connection === number).map(({ path }) => service + path);
-    return `kubectl exec ${client} -- curl -s -m ${TIMEOUT_SECONDS} -w '=%{http_code} ${work} ' ${urls.join(" ")}`;
+    return `kubectl exec ${client} -- curl -s -m ${TIMEOUT_SECONDS} -w '=${number} %{http_code} ${work} ' ${urls.join(" ")}`;
   });
-  const responses = [...exec(world, calls.join("; ")).stdout.matchAll(RESPONSE)];
+  const line = overlaps ? overlap(calls) : calls.join("; ");
+  // A slow response arrives after those of later connections.
+  const responses = [...exec(world, line).stdout.matchAll(RESPONSE)].toSorted(
+    (one, other) => Number(one[2]) - Number(other[2]),
+  );
   return planned.map((order, index) => {
-    const [, pod = "", status = 0, amount = 0] = responses[index] ?? [];
+    const [, pod = "", , status = 0, amount = 0] = responses[index] ?? [];
     return { ...order, pod, status: Number(status), work: Number(amount) };
   });
+}
+
+/** The pipe collects the output of the background jobs. */
+function overlap(calls: readonly string[]): string {
+  return `{ ${calls.join(` & sleep ${OVERLAP_INTERVAL_SECONDS}; `)}; wait; } | cat`;
 }
 
 function connectionsOf(world: World, name: string): number {

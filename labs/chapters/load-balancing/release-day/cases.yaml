@@ -23,6 +23,11 @@ wrong:
       - kubectl rollout status deploy shop
       - kubectl rollout restart deploy shop
     fails: served
+    message: restarted-shop
+  only-releases:
+    commands:
+      - kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'
+    fails: served
   two-pods:
     commands:
       - kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'

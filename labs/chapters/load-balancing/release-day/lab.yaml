@@ -7,9 +7,6 @@ level:
   finale: true
   replaces: load-balancing/one-busy-pod
   section: choose-the-pods-directly
-  example: |
-    kubectl rollout restart deploy NAME
-    kubectl scale deploy NAME --replicas=5
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 setUp:
@@ -49,5 +46,12 @@ checks:
       - { message: no-pods, holds: "ready.shop > 0 && ready.nginx > 0" }
       - { command: kubectl exec checkout -- curl -fsS -m 5 http://shop/, contains: "Version: 2.0" }
   - { id: fits, code: true }
-prerequisites: { "served:served": [released], fits: [served] }
+diagnoses:
+  - checks: [served]
+    message: restarted-shop
+    holds: >-
+      ready.shop > 0 && ready.nginx > 0 && cluster.deployments.exists(d,
+      d.metadata.name == "shop" && has(d.spec.template.metadata.annotations) &&
+      "kubectl.kubernetes.io/restartedAt" in d.spec.template.metadata.annotations)
+prerequisites: { "served:served": [released], "served:restarted-shop": [released], fits: [served] }
 replies: { harms: [no-pods] }

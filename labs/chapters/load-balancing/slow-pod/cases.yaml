@@ -1,70 +1,40 @@
 standard: []
 
 right:
-  by-orders:
-    from: start
+  after-the-server:
     edits:
-      default.conf: |2
-         upstream pods {
-        -  server shop-1 weight=1;
-        +  server shop-1 weight=9;
-           server shop-2 weight=1;
-        -  server shop-3 weight=1;
-        +  server shop-3 weight=4;
-         }
+      default.conf: |
+        -  least_conn;
+        -  server pods weight=1;
+        +  server pods:80;
+        +  least_conn;
 
 wrong:
-  backward:
-    from: start
+  by-address:
     edits:
-      default.conf: |2
-           server shop-1 weight=1;
-        -  server shop-2 weight=1;
-        -  server shop-3 weight=1;
-        +  server shop-2 weight=4;
-        +  server shop-3 weight=2;
-         }
+      default.conf: |
+        -  least_conn;
+        +  ip_hash;
     fails: fits
-    message: backward
-  by-rank:
-    from: start
+    message: hashed
+  more-weight:
     edits:
-      default.conf: |2
-         upstream pods {
-        -  server shop-1 weight=1;
-        +  server shop-1 weight=3;
-           server shop-2 weight=1;
-        -  server shop-3 weight=1;
-        +  server shop-3 weight=2;
-         }
+      default.conf: |
+        -  least_conn;
+        -  server pods weight=1;
+        +  server pods weight=4;
     fails: fits
-  left-out:
-    from: start
+    message: weighted
+  bypasses-the-upstream:
     edits:
-      default.conf: |2
-         upstream pods {
-        -  server shop-1 weight=1;
-        -  server shop-2 weight=1;
-        +  server shop-1 weight=2;
-           server shop-3 weight=1;
+      default.conf: |
+        -  location / { proxy_pass http://backend; }
+        +  location / { proxy_pass http://pods; }
     fails: fits
-    message: left-out
-  least-connections:
-    from: start
-    edits:
-      default.conf: |2
-         upstream pods {
-        +  least_conn;
-           server shop-1 weight=1;
-    fails: fits
-    message: least-connections
   wrong-port:
-    from: start
     edits:
-      default.conf: |2
-         server {
-        -  location / { proxy_pass http://pods; }
-        +  location / { proxy_pass http://shop-1:8080; }
-         }
+      default.conf: |
+        -  server pods weight=1;
+        +  server pods:8080;
     fails: served
     move: harmful

@@ -7,16 +7,19 @@ level:
   number: 5
   section: choose-the-pods-directly
   begin: { line: 3 }
+  example: |-
+    ip_hash;     # picks by the client's address
+    least_conn;  # picks by the open connections
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 simulatedOnly: whole-cluster
 editable: [default.conf]
 setUp:
   - kubectl run checkout --image=curlimages/curl:8.16.0 --command -- sleep 86400
-  - kubectl run shop-1 --image=gcr.io/google-samples/hello-app:1.0 --labels=app=shop,pod=shop-1 --env=PORT=80 --env=LATENCY_MS=1000
-  - kubectl run shop-2 --image=gcr.io/google-samples/hello-app:1.0 --labels=app=shop,pod=shop-2 --env=PORT=80 --env=LATENCY_MS=4000
-  - kubectl run shop-3 --image=gcr.io/google-samples/hello-app:1.0 --labels=app=shop,pod=shop-3 --env=PORT=80 --env=LATENCY_MS=2000
-  - for pod in shop-1 shop-2 shop-3; do kubectl expose pod $pod --port=80 --cluster-ip=None; done
+  - kubectl run shop-1 --image=gcr.io/google-samples/hello-app:1.0 --labels=app=shop --env=PORT=80 --env=LATENCY_MS=1000
+  - kubectl run shop-2 --image=gcr.io/google-samples/hello-app:1.0 --labels=app=shop --env=PORT=80 --env=LATENCY_MS=4000
+  - kubectl run shop-3 --image=gcr.io/google-samples/hello-app:1.0 --labels=app=shop --env=PORT=80 --env=LATENCY_MS=1000
+  - kubectl expose pod shop-1 --name=pods --port=80 --cluster-ip=None
   - kubectl run nginx --image=nginx:1.27 --labels=app=nginx
   - kubectl expose pod nginx --name=shop --port=80
   - sleep 5

@@ -21,7 +21,7 @@ export const loadsFormat: PictureFormat<LoadsOptions> = {
     count: integer("The number of requests. Defaults to 12.", 1, REQUESTS_MAX),
     paths: byName("The paths that the requests take in turn.", name("The app that must serve this path.")),
     limit: integer("The most requests that one Pod may get. Without a limit, each must get some.", 1, REQUESTS_MAX),
-    limitSeconds: integer("The most time that one Pod may spend on its requests.", 1, REQUESTS_MAX),
+    limitSeconds: integer("The most time that one Pod may spend on its requests, which then overlap.", 1, REQUESTS_MAX),
     goal: choice("The task asks for a Pod above the limit.", ["overload"]),
   },
 };

@@ -5,8 +5,8 @@ steps:
     nginx takes turns between two crowded Pods, and version 2.0 is due. **Release it,** and watch the orders.
 
     `kubectl set image deploy shop '*=gcr.io/google-samples/hello-app:2.0'`
-  served: The new Pods are healthy, but the Deployment `nginx` looks up addresses only when it starts. **Bring the orders back.**
-  fits: The shop is open again. **Now make room for all 18 orders.**
+  served: The new Pods are healthy, but nginx looks up addresses only when it starts. **Bring the orders back** with `kubectl rollout restart deploy NAME`.
+  fits: The shop is open again. **Make room for all 18 orders,** starting with `kubectl scale deploy NAME --replicas=N`.
 checks:
   released: { title: 2.0 is released }
   served: { title: It gets the orders }
@@ -21,6 +21,11 @@ messages:
     observed: failed orders
     happened: No Pod responds at the addresses that nginx knows.
     next: New Pods have new addresses. Once they are ready, what would make nginx look again?
+  restarted-shop:
+    expected: responses from the new Pods
+    observed: failed orders
+    happened: Restarting `shop` gave its Pods yet other addresses, and nginx still calls the old ones.
+    next: Once they are ready, restart the Deployment that holds the old addresses.
   no-pods:
     expected: ready Pods of the shop and of nginx
     happened: The orders fail, because `shop` or `nginx` has no ready Pod.
@@ -34,7 +39,7 @@ messages:
     expected: no Pod above the limit
     observed: a load of {most} on one Pod
     happened: A new Pod sleeps, while another has {most} orders.
-    next: It was not ready yet when nginx last looked.
+    next: nginx knows only the Pods that were ready when it started.
 hints:
   - The old Pods took their addresses with them. Restart whatever still holds those.
   - Scale `shop` to three replicas. When they are ready, run `kubectl rollout restart deploy nginx`.

@@ -1,5 +1,5 @@
 level:
-  learned: Weights that match the speeds give each Pod equal work. But what if each Pod sells something else?
+  learned: A slow Pod keeps its connections open longer, so `least_conn` sends it fewer orders. But what if each Pod sells something else?
 checks:
   fits: { title: No Pod has over 9 s of work }
   served: { title: Every order reaches a Pod }
@@ -7,30 +7,25 @@ messages:
   fits:
     expected: no Pod above the limit
     observed: "{most} s of work on one Pod"
-    happened: "`{busiest}` has {most} s of work."
-    next: Give the others more weight. A Pod that is twice as fast can take twice the orders.
-  backward:
+    happened: "`{busiest}` has {most} s of work, because it gets its turn even while it is busy."
+    next: What can nginx count that tells it who is busy?
+  hashed:
     expected: no Pod above the limit
     observed: "{most} s of work on one Pod"
-    happened: "The slowest Pod now gets the most orders: {most} s of work."
-    next: A higher weight attracts orders, so give it to the fast Pods.
-  left-out:
+    happened: All orders come from one address, so `ip_hash` sends them all to `{busiest}`.
+    next: What can nginx count that tells it who is busy?
+  weighted:
     expected: no Pod above the limit
     observed: "{most} s of work on one Pod"
-    happened: One Pod is idle, and `{busiest}` has {most} s of work.
-    next: Even the slow Pod must take an order or two.
-  least-connections:
-    expected: no Pod above the limit
-    observed: "{most} s of work on one Pod"
-    happened: "`least_conn` does not help: `{busiest}` has {most} s of work."
-    next: It counts orders in progress, and this client sends one at a time. Use weights.
+    happened: That line stands for all three Pods, so they still have equal weights and equal turns.
+    next: What can nginx count that tells it who is busy?
   served:
     expected: a response to every order
     observed: "{failed} failed"
     happened: nginx reached no Pod for {failed} orders.
-    next: Keep the names of the servers, and the `proxy_pass` line.
+    next: Keep the `server` and `proxy_pass` lines as they were.
 hints:
-  - While `shop-2` serves one order, `shop-3` serves two. How many does `shop-1` serve?
+  - Each unfinished order holds a connection to its Pod open.
 simplified:
-  - Weights suit servers whose speeds you know. If speeds change and requests overlap, `least_conn` adapts by itself.
+  - These orders overlap. If each waited for the one before it, `least_conn` would just take turns.
   - The limit stands for what one Pod can handle. A simulated Pod does not slow down above it.

@@ -1,5 +1,5 @@
 level:
-  learned: Layer 7 can route by URL, and in nginx the longest matching prefix wins. But will a proxy survive a release?
+  learned: Layer 7 can route by URL. In nginx an exact match wins, or else the longest prefix. But will a proxy survive a release?
 checks:
   routes: { title: Each order reaches the Pod that sells it }
   served: { title: No order is lost }

@@ -1,5 +1,6 @@
 import type { World } from "@workbook/engine";
 import { isMisrouted, type PictureOptions, sendOrders, workOf } from "@workbook/labs";
+import type { Measure } from "../../../../runtime/protocol/lab-picture.ts";
 import type { PictureRun, Reader } from "../../contract.ts";
 import { worldAfter } from "../../reading/commands.ts";
 import { isLasting } from "../../reading/groups.ts";
@@ -17,8 +18,14 @@ export const loadsReader: Reader<"loads", Loads> = {
   }),
   showsTrouble: ({ orders, wantsOverload }) =>
     orders.length === 0 || orders.some(({ pod }) => pod === "") || orders.some(({ isBad }) => isBad) !== wantsOverload,
-  measures: ({ pods }) => [countWhere("busy", pods, ({ work }) => work > 0)],
+  measures: (loads) => [measureOf(loads)],
 };
+
+function measureOf({ pods, orders, unit, limit, wantsOverload }: Loads): Measure {
+  if (wantsOverload || (limit === undefined && unit !== "paths"))
+    return countWhere("busy", pods, ({ work }) => work > 0);
+  return countWhere(unit === "paths" ? "requests" : "fitting", orders, ({ pod, isBad }) => pod !== "" && !isBad);
+}
 
 function readLoads(world: World, options: Options, { start }: PictureRun): Loads {
   const { client, service, apps, paths = {}, limitSeconds, limit = limitSeconds } = options;
