@@ -54,3 +54,7 @@ wrong:
       - ssh etcd-3 systemctl stop etcd
       - etcdctl put teapots 4
     fails: cut
+
+redundant:
+  cut: a stale read needs an isolated member, and this check shows that step
+  write: a stale read needs a missed sale, and this check tells why there was none

@@ -58,3 +58,6 @@ wrong:
       - etcdctl put teapots 4 --endpoints=etcd-2:2379
     fails: served
     message: blind
+
+redundant:
+  caught: a sale counts only after a conflict, but this check tells why there was none

@@ -36,3 +36,14 @@ wrong:
         +      maxSurge: 1
         +      maxUnavailable: 3
     fails: enough
+  five-replicas:
+    says: adds a replica, which is still old at the deadline
+    edits:
+      web.yaml: |
+        -  replicas: 4
+        +  replicas: 5
+    fails: in-time
+
+survivors:
+  delete:*.maxUnavailable: the default of 25% is one Pod
+  more:*.maxSurge: an old Pod is deleted before the fourth new one is created, so the run has only 7

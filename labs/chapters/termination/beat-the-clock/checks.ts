@@ -13,7 +13,9 @@ export const code: LabCode = {
     "in-time": atTheEnd(({ lines }) => {
       const deadline = (writes(lines, "create")[0]?.at ?? 0) + LIMITS.withinSeconds * 1000;
       const inTime = lines.filter(({ at }) => at <= deadline);
-      const isDone = countPods(inTime, "delete") >= REPLICAS && readyCounts(inTime).at(-1) === REPLICAS;
+      const isDone =
+        countPods(inTime, "delete") >= REPLICAS &&
+        [inTime, lines].every((part) => readyCounts(part).at(-1) === REPLICAS);
       return isDone ? undefined : ruleFailure("in-time", {});
     }),
     enough: atTheEnd(({ lines }) => {

@@ -70,3 +70,8 @@ wrong:
         -    rollingUpdate: { maxSurge: 3, maxUnavailable: 0 }
         +    rollingUpdate: { maxSurge: 2, maxUnavailable: 0 }
     fails: in-time
+
+survivors:
+  delete:*.readinessProbe.httpGet.path: the default / is what the users ask for themselves
+  delete:*.maxUnavailable: the default of 25% rounds down to no Pod
+  more:*.maxSurge: a rollout never starts more Pods than it has replicas
