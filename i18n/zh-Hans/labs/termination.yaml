@@ -413,8 +413,8 @@ friday-release/level.learned:
   text: '你发布了一个坏版本，顾客却毫无察觉。有了就绪探针和 `maxUnavailable: 0`，旧 Pod 要等新 Pod 能用了才会退出。'
 friday-release/steps.no-lost:
   source: hhgip8
-  linted: ytctrx
-  text: 这个版本会卡住，修复版 9 秒后才到。**让每位顾客都满意**，改好后点击“应用”。健康的 Pod 在 8080 端口提供 `/ready`。
+  linted: 5xh7tg
+  text: 这个版本会卡住，修复版 9 秒后才到。**让每位顾客都满意**，改好后点击“提交配置”。健康的 Pod 在 8080 端口提供 `/ready`。
 friday-release/steps.enough:
   source: ltsz9w
   linted: o7zwgu

@@ -54,7 +54,8 @@ export async function captureLevel(
 function movesOf(page: Page, { solution, takesCommands }: Lab): readonly (() => Promise<void>)[] {
   if (!takesCommands) return Object.values(solution.files).map((text) => () => page.locator(".wb-text").fill(text));
   return solution.commands.map((line) => async () => {
-    await page.locator(".xterm-helper-textarea").focus();
+    // A level may have left the beginning of a command at the prompt.
+    await page.locator(".xterm-helper-textarea").press("Control+u");
     await page.keyboard.insertText(line);
     await page.keyboard.press("Enter");
   });
