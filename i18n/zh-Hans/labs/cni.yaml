@@ -798,9 +798,9 @@ one-file-too-many/messages.duplicate.observed:
   linted: a5vu3k
   text: 两个 Pod 共用一个地址
 one-file-too-many/messages.duplicate.happened:
-  source: qvdrvy
-  linted: i86w38
-  text: 这个地址还在使用。现在两个 Pod 都用它，其中一个收到了另一个的流量。
+  source: livip1
+  linted: bojzxx
+  text: 这个地址还在使用，所以现在两个 Pod 都用它，其中一个收到了另一个的流量。
 one-file-too-many/messages.duplicate.next:
   source: ki8gfn
   linted: 0vxr3j

@@ -18,9 +18,9 @@ it-does-nothing/steps.alone:
   linted: cgz49g
   text: '集群中有 `Website` 的 CRD，还有一个名为 `blog` 的 Website，设置了 `replicas: 2`。'
 it-does-nothing/steps.creates, follows, runs-on, repairs:
-  source: lrpohp
-  linted: 11q5hd
-  text: 没有 Operator，Website 就不起任何作用。补全 `operator.ts`：每个 Website 都要有同名的 Deployment，副本数始终跟随 `spec.replicas`，有人手动改了也要恢复。改好后点击“**提交配置**”。Operator 必须持续运行，即使同时还有第二个实例。
+  source: v52zqj
+  linted: cgtnie
+  text: 补全 `operator.ts`：每个 Website 都要有同名的 Deployment，副本数始终跟随 `spec.replicas`，有人手动改了也要恢复。改好后点击“**提交配置**”。Operator 必须持续运行，即使同时还有第二个实例。
 it-does-nothing/steps.reports:
   source: rvzj8p
   linted: z8mak2

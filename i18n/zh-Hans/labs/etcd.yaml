@@ -1619,9 +1619,9 @@ spare-members/messages.timed-out.observed:
   linted: a3tq11
   text: 写入超时
 spare-members/messages.timed-out.happened:
-  source: wd1hg2
-  linted: nm49rh
-  text: 成员们还在选举领导者，这次写入就超时了。它仍可能生效，让库存减少。
+  source: dhesnm
+  linted: gafe14
+  text: 这次写入在选举期间超时了，但之后仍可能生效，让库存减少。
 spare-members/messages.timed-out.next:
   source: l8do13
   linted: w5d28x

@@ -246,9 +246,9 @@ call-every-host/messages.reachable.observed:
   linted: dxdhe7
   text: 没有
 call-every-host/messages.reachable.happened:
-  source: doowb0
-  linted: 8f5mxk
-  text: 找到了，它在 {address}！可发往这个地址的收据都去了路由器，被丢弃了。
+  source: q7o9lw
+  linted: qtw17a
+  text: 打印机在 {address}，可发往这个地址的收据都去了路由器，被丢弃了。
 call-every-host/messages.reachable.next:
   source: 975fpg
   linted: 3s5u3s

@@ -567,9 +567,9 @@ move-back-in/messages.bread/container.observed:
   linted: h6q5hy
   text: 没有拿到
 move-back-in/messages.bread/container.happened:
-  source: ulu246
-  linted: n0dcsw
-  text: '`/dev/shm` 能穿墙！但面包放在面包师的主机名下，而主机名并不是容器的名字。'
+  source: px3dip
+  linted: g867jq
+  text: '`/dev/shm` 能穿墙，但面包放在面包师的主机名下，而主机名并不是容器的名字。'
 move-back-in/messages.bread/container.next:
   source: xteuf4
   linted: lm0tw9

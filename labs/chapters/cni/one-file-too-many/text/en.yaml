@@ -14,7 +14,7 @@ messages:
   duplicate:
     expected: a different address for each Pod
     observed: two Pods share one
-    happened: That address was in use. Now two Pods have it, and one gets the other's traffic.
+    happened: That address was in use, so two Pods now have it, and one gets the other's traffic.
     next: Undo that, and find the file that belongs to no Pod.
   forgotten:
     expected: a file for each running Pod

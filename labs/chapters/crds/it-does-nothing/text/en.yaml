@@ -4,7 +4,7 @@ terms:
   - { term: owner reference, chinese: 属主引用 }
 steps:
   alone: "The cluster has a CRD for `Website`, and one Website, `blog`, with `replicas: 2`."
-  creates, follows, runs-on, repairs: A Website does nothing until an operator acts on it. Finish `operator.ts` so that each has a Deployment of the same name that follows its `spec.replicas`, even after someone scales it by hand, and press **Apply**. The operator must keep running, even beside a second instance.
+  creates, follows, runs-on, repairs: Finish `operator.ts` so that each Website has a Deployment of the same name that follows its `spec.replicas`, even after someone scales it by hand, and press **Apply**. The operator must keep running, even beside a second instance.
   reports: Users want to see the result on the Website itself. Keep its `status.ready` at the number of ready Pods, even when that is 0.
   cleans-up: A deleted Website should leave nothing behind. Make its Deployment go with it.
 predictions:

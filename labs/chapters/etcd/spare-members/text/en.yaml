@@ -36,7 +36,7 @@ messages:
   timed-out:
     expected: a confirmed write
     observed: the write timed out
-    happened: That write timed out while the members were still electing a leader. It may yet lower the stock.
+    happened: That write timed out during the election, but may yet lower the stock.
     next: Once a member has the crown, click Sell again.
   no-quorum:
     expected: a confirmed write

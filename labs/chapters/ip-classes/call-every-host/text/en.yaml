@@ -27,7 +27,7 @@ messages:
   reachable:
     expected: a route to the printer
     observed: none
-    happened: "There it is, at {address}! But receipts for that address go to the router, which drops them."
+    happened: "The printer is at {address}, but receipts for that address go to the router, which drops them."
     next: Add a route that says this address is on the cable `lan`.
   astray:
     expected: a route to the printer

@@ -44,7 +44,7 @@ messages:
   bread/container:
     expected: fresh bread for the customers
     observed: there was none
-    happened: "`/dev/shm` leads through the wall! But the bread is under the baker's hostname, which is not a container's name."
+    happened: "`/dev/shm` leads through the wall, but the bread is under the baker's hostname, which is not a container's name."
     next: Click the name that `hostname` prints.
 hints:
   - "`shm` is short for shared memory, and a container's hostname is the name of its Pod."
