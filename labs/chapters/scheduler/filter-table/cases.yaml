@@ -66,6 +66,7 @@ wrong:
   names-the-nodes:
     move: harmful
     says: lists today's nodes in place of the zone
+    needsRun: true
     edits:
       shop.yaml: |
         -      nodeSelector:
