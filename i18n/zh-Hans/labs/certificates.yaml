@@ -259,9 +259,9 @@ join-a-node/checks.joined.title:
   linted: pa03i4
   text: worker-2 处于 Ready 状态
 join-a-node/checks.joined.proves:
-  source: q4sgeg
-  linted: 1ek8gu
-  text: 有了有效的引导令牌，kubelet 就能申请证书。
+  source: 2m3p2d
+  linted: u01dhd
+  text: 有了有效的引导令牌，kubelet 就能申请证书。令牌要设有效期，还要提供 CA 的哈希值，否则节点可能加入冒充的集群。
 join-a-node/checks.key.title:
   source: fv5urv
   linted: wx6vbc

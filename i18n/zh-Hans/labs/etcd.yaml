@@ -1,10 +1,10 @@
 crash-the-leader/task:
-  source: 43jma1
-  linted: lxz0v3
+  source: u1m9yv
+  linted: 1abd0b
   text: |-
     # 最后一笔销售保得住吗？
 
-    `etcd-1` 睡着时错过了一笔销售，而现在领导者需要检修。**输入命令**停掉领导者，再让 etcd 告诉你库存：是 4 还是 5？
+    `etcd-1` 睡着时错过了一笔销售，而现在领导者需要检修。**补全命令**，停掉领导者，再让 etcd 告诉你库存：是 4 还是 5？
 crash-the-leader/level.learned:
   source: 7zewf6
   linted: fdv3x6

@@ -287,9 +287,9 @@ own-nodes/messages.trainer.observed:
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
 own-nodes/messages.trainer.happened:
-  source: 3q358b
-  linted: sc7x58
-  text: 只有 {open} 可调度时，`trainer` 应当有 GPU 节点就用、没有就等，但它没有做到。
+  source: yufsl5
+  linted: f4uwtw
+  text: 只有 {open} 接受 Pod 时，`trainer` 本该在可用的 GPU 节点上运行，没有这样的节点才等待，实际却不是这样。
 own-nodes/messages.trainer.next:
   source: ox90s3
   linted: mivyz3
@@ -351,9 +351,9 @@ own-nodes/messages.taint-only.observed:
   linted: eq8w59
   text: '{nodes}。可调度的节点：{open}'
 own-nodes/messages.taint-only.happened:
-  source: 3q358b
-  linted: sc7x58
-  text: 只有 {open} 可调度时，`trainer` 应当有 GPU 节点就用、没有就等，但它没有做到。
+  source: yufsl5
+  linted: f4uwtw
+  text: 只有 {open} 接受 Pod 时，`trainer` 本该在可用的 GPU 节点上运行，没有这样的节点才等待，实际却不是这样。
 own-nodes/messages.taint-only.next:
   source: 8l7u12
   linted: 5e7jo0

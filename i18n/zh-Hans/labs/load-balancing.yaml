@@ -1084,9 +1084,9 @@ nodeport-pain/messages.shops.happened:
   linted: rzhevm
   text: 发往 `{name}.example` 的请求没有到达对应的网店。
 nodeport-pain/messages.shops.next:
-  source: qm61vl
-  linted: umdwhz
-  text: “Not Found”表示没有规则匹配这个主机名和路径 `/`。“Service Unavailable”表示规则指定的 Service 或端口没有端点。对照 `shops.yaml` 检查你的规则。
+  source: gedwi2
+  linted: 6iftn4
+  text: “Not Found”表示没有控制器处理这个 Ingress 的类，或者没有规则匹配。其他情况下，对照 `shops.yaml` 检查规则中的 Service 和端口。
 nodeport-pain/messages.no-class.expected:
   source: s9shx7
   linted: imfxda

@@ -94,9 +94,9 @@ a-name-others-can-use/messages.predict-resolves/all-pods.observed:
   linted: kntf55
   text: 你的预测：所有 Pod
 a-name-others-can-use/messages.predict-resolves/all-pods.next:
-  source: u6wsnj
-  linted: 3yni5t
-  text: 集群 DNS 不发布 Pod 的名称。执行 `kubectl exec web-0 -- cat /etc/hosts`，看看这个名称是在哪里定义的。
+  source: v3xkmq
+  linted: bq00yu
+  text: 集群 DNS 不发布 Pod 的名称，这个名称只写在 Pod 自己的 /etc/hosts 里。
 a-name-others-can-use/messages.predict-resolves/same-node.expected:
   source: pixglm
   linted: rlntdw
@@ -106,9 +106,9 @@ a-name-others-can-use/messages.predict-resolves/same-node.observed:
   linted: 1kp7qv
   text: 你的预测：同一节点上的 Pod
 a-name-others-can-use/messages.predict-resolves/same-node.next:
-  source: 0irip2
-  linted: vz0m97
-  text: 每个 Pod 都有自己的 /etc/hosts，里面不会列出相邻的 Pod。执行 `kubectl exec web-0 -- cat /etc/hosts` 看看。
+  source: os5qdm
+  linted: wirhes
+  text: 每个 Pod 都有自己的 /etc/hosts，里面不会列出相邻的 Pod。
 a-name-others-can-use/messages.predict-service/pod-ip.expected:
   source: qwgz7t
   linted: f6qyqf
@@ -118,9 +118,9 @@ a-name-others-can-use/messages.predict-service/pod-ip.observed:
   linted: 5oa56h
   text: 你的预测：Pod 的 IP
 a-name-others-can-use/messages.predict-service/pod-ip.next:
-  source: mx6ndi
-  linted: 67avm3
-  text: 普通 Service 会分到一个虚拟地址。执行 `kubectl expose pod web-0 --port=8080`，再对比它的 CLUSTER-IP 和 Pod 的 IP 地址。
+  source: 6dvg8n
+  linted: 92pjbx
+  text: 普通 Service 得到的是虚拟地址，不属于任何 Pod。
 a-name-others-can-use/messages.predict-service/node-ip.expected:
   source: qwgz7t
   linted: f6qyqf

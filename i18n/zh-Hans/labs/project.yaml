@@ -1010,8 +1010,8 @@ https/simplified.1:
   linted: o38ox0
   text: 这里所有 Gateway 共用一个地址。大多数控制器会给每个 Gateway 单独分配地址。
 intruder/task:
-  source: psrvcm
-  linted: 2qs2ty
+  source: dyvrt6
+  linted: be67b9
   text: |-
     # web 里的入侵者
 
@@ -1023,7 +1023,7 @@ intruder/task:
     4. 入侵者在 `web` 中找不到任何凭据。
     5. `web` 必须达到 Pod 安全级别 `restricted`，并使用只读的根文件系统。
 
-    这个集群会执行 NetworkPolicy。可以用 `kubectl exec -it service/web -- sh`，以入侵者的眼光四处看看。容器里有 `nc`。
+    这个集群会执行 NetworkPolicy。点击“**提交配置**”把店开起来，再用 `kubectl exec -it service/web -- sh`，以入侵者的眼光四处看看。容器里有 `nc`。
 intruder/checks.intruder-network.title:
   source: mjupk5
   linted: gl2o55

@@ -33,7 +33,7 @@ checks:
     proves: Its certificate names the user system:node:worker-2, in the group system:nodes.
   joined:
     title: worker-2 is Ready
-    proves: A valid bootstrap token lets the kubelet request its certificate.
+    proves: A valid bootstrap token lets the kubelet request its certificate. Let the token expire, and give the CA's hash, or the node may join an impostor.
   key:
     title: No private key of the control plane, including the one in admin.conf, is ever copied to worker-2
     proves: A node needs only the CA's public certificate.

@@ -32,7 +32,7 @@ messages:
   trainer:
     expected: both trainer Pods on GPU nodes, or Pending if those are cordoned
     observed: "{nodes}. Schedulable nodes: {open}"
-    happened: With only {open} accepting Pods, `trainer` should use a GPU node or else wait, but it did not.
+    happened: With only {open} accepting Pods, `trainer` broke its rule to run on an open GPU node, and to wait only if there is none.
     next: Compare the GPU nodes' labels and taints with what `trainer` selects and tolerates.
   alone:
     expected: no shop Pod on gpu-1 or gpu-2
@@ -52,7 +52,7 @@ messages:
   taint-only:
     expected: both trainer Pods on GPU nodes, or Pending if those are cordoned
     observed: "{nodes}. Schedulable nodes: {open}"
-    happened: With only {open} accepting Pods, `trainer` should use a GPU node or else wait, but it did not.
+    happened: With only {open} accepting Pods, `trainer` broke its rule to run on an open GPU node, and to wait only if there is none.
     next: A toleration only allows a node. What would keep `trainer` off the ordinary ones?
   stays:
     expected: no shop Pod on a GPU node shortly after Apply

@@ -51,7 +51,7 @@ messages:
     expected: “{name}” at {name}.example
     observed: "{said} (shops not responding correctly: {count})"
     happened: A request for `{name}.example` did not reach its shop.
-    next: “Not Found” means that no rule matches the host and the path `/`. “Service Unavailable” means that the rule names a Service or port without endpoints. Compare your rules with `shops.yaml`.
+    next: “Not Found” means that no controller serves the Ingress's class, or no rule matches. Otherwise, compare the rule's Service and port with `shops.yaml`.
   no-class:
     expected: “{name}” at {name}.example
     observed: "{said} (shops not responding correctly: {count})"

@@ -36,15 +36,15 @@ messages:
   predict-resolves/all-pods:
     expected: only the Pod itself
     observed: "you predicted: every Pod"
-    next: Cluster DNS does not publish Pod names. Run `kubectl exec web-0 -- cat /etc/hosts` to see where the name is defined.
+    next: Cluster DNS does not publish Pod names. The name is defined only in the Pod's own /etc/hosts.
   predict-resolves/same-node:
     expected: only the Pod itself
     observed: "you predicted: the Pods on the same node"
-    next: Each Pod has its own /etc/hosts, which does not list its neighbors. Run `kubectl exec web-0 -- cat /etc/hosts`.
+    next: Each Pod has its own /etc/hosts, which does not list its neighbors.
   predict-service/pod-ip:
     expected: the Service's own IP address
     observed: "you predicted: the Pod's IP"
-    next: An ordinary Service gets a virtual address. Run `kubectl expose pod web-0 --port=8080`, then compare its CLUSTER-IP with the Pod's IP address.
+    next: An ordinary Service gets a virtual address, which is no Pod's own.
   predict-service/node-ip:
     expected: the Service's own IP address
     observed: "you predicted: the node's IP"
