@@ -22,3 +22,10 @@ export function signalNamed(text: string): string {
   const name = text.toUpperCase().replace(/^SIG/, "");
   return Object.entries(SIGNAL_NUMBERS).find(([, number]) => String(number) === name)?.[0] ?? name;
 }
+
+/** The signal in an option such as `-HUP`, `-sighup` or `-1`. Undefined for any other word. */
+export function signalOption(word = ""): string | undefined {
+  const name = signalNamed(word.slice(1));
+  const isSignal = /^-(?:\d+|[A-Z]{3,})$/.test(word) || (word.startsWith("-") && Object.hasOwn(SIGNAL_NUMBERS, name));
+  return isSignal ? name : undefined;
+}

@@ -128,7 +128,7 @@ function ifInstalled(
 }
 
 function procpsProgram(name: string, context: TaskContext | undefined): Program | undefined {
-  if (!["ps", "top", "pgrep"].includes(name) || !isDebian(context?.disk.layer)) return undefined;
+  if (!["ps", "top", "pgrep", "pkill"].includes(name) || !isDebian(context?.disk.layer)) return undefined;
   return ({ words }, callContext) => nodeTools.procps(name, words, callContext);
 }
 

@@ -1,15 +1,8 @@
 // The BusyBox 1.36 applets that list and signal a container's processes. Not modeled: some columns of ps.
 import { regexOf } from "../../../foundations/formats/regexp/posix.ts";
 import { type Options, optionsOf } from "../../../foundations/posix/options.ts";
-import { SIGNAL_NUMBERS, signalNamed, signalProblem } from "../../../foundations/posix/signals.ts";
-import {
-  fail,
-  failWith,
-  joinLines,
-  notSimulated,
-  type ToolResult,
-  stdoutResult,
-} from "../../../foundations/posix/tool.ts";
+import { SIGNAL_NUMBERS, signalNamed, signalOption, signalProblem } from "../../../foundations/posix/signals.ts";
+import { failWith, joinLines, notSimulated, type ToolResult, stdoutResult } from "../../../foundations/posix/tool.ts";
 import type { AppletCall } from "../processes/applet-call.ts";
 import { userName } from "../files/accounts.ts";
 import type { Disk } from "../files/file-system.ts";
@@ -72,39 +65,76 @@ function pidof({ words }: AppletCall, context: TaskContext): ToolResult {
     : stdoutResult(`${pids.slice(0, has("s") ? 1 : undefined).join(" ")}\n`);
 }
 
-/** `pgrep [-flx] PATTERN`, `pkill [-SIGNAL] [-fx] PATTERN`, `killall [-SIGNAL] NAME` */
-function findOrKillByName({ words }: AppletCall, context: TaskContext): ToolResult {
+/** `pgrep [-aflnovx] [-P PPID] PATTERN` and `pkill [-SIGNAL] [-efnovx] [-P PPID] PATTERN`. Source: procps/pgrep.c. */
+function findOrKillByPattern({ words }: AppletCall, context: TaskContext): ToolResult {
   const name = programOf(words[0] ?? "");
-  const signal = name === "pgrep" ? undefined : /^-([\dA-Z]+\d?)$/.exec(words[1] ?? "")?.[1];
+  const signal = name === "pgrep" ? undefined : signalOption(words[1]);
   const options = optionsOf(words.slice(signal === undefined ? 0 : 1), {
-    letters: name === "pgrep" ? "flx" : "fx",
+    letters: name === "pgrep" ? "aflnovxP:" : "efnovxP:",
     most: 1,
   });
   // A shell cannot be signaled in the step that starts it.
-  const candidates = name === "pgrep" ? withSessionShells(context) : context.processes();
-  const found = matchProcesses(options, name === "killall" || options.has("x"), candidates);
-  if (typeof found === "string") return failWith(`${name}: ${found}`, 2);
-  if (found.length === 0)
-    return name === "killall"
-      ? fail(`killall: ${options.operands.join(" ")}: no process killed`)
-      : { ...SUCCESS, code: 1 };
-  if (name !== "pgrep")
-    return kill({ words: ["kill", `-${signal ?? "TERM"}`, ...found.map(({ pid }) => String(pid))] }, context);
-  return stdoutResult(
-    joinLines(found.map(({ pid, command }) => (options.has("l") ? `${pid} ${programOf(command)}` : `${pid}`))),
-  );
+  const matches = matchProcesses(options, name === "pgrep" ? withSessionShells(context) : context.processes());
+  if (typeof matches === "string") return failWith(`${name}: ${matches}`, 2);
+  if (matches.length === 0) return { ...SUCCESS, code: 1 };
+  const { has } = options;
+  // BusyBox takes the order of the PIDs for that of age.
+  const found = has("n") ? matches.slice(-1) : matches.slice(0, has("o") ? 1 : undefined);
+  if (name === "pgrep")
+    return stdoutResult(
+      joinLines(found.map(({ pid, shown }) => (has("l") || has("a") ? `${pid} ${shown}` : `${pid}`))),
+    );
+  const stdout = joinLines(has("e") ? found.map(({ pid, shown }) => `${shown} killed (pid ${pid})`) : []);
+  return { ...killAll(found, signal, context), stdout };
 }
 
+/** The pattern is tried on the first argument, or on all with `-f`, and then on the name. A title is one argument. */
 function matchProcesses(
-  { has, unknown, operands }: Options,
-  isExact: boolean,
+  { has, value, unknown, operands: [pattern] }: Options,
   candidates: readonly ListedProcess[],
-): readonly ListedProcess[] | string {
-  const [pattern] = operands;
-  if (unknown !== undefined || pattern === undefined) return `not simulated: ${unknown ?? "no pattern"}`;
-  const regex = regexOf(isExact ? `^(${pattern})$` : pattern, { isExtended: true, isCaseIgnored: false });
+): readonly { readonly pid: number; readonly shown: string }[] | string {
+  if (unknown !== undefined || (pattern ?? value("P")) === undefined)
+    return `not simulated: ${unknown ?? "no pattern"}`;
+  const regex = regexOf(has("x") ? `^(${pattern ?? ".*"})$` : (pattern ?? "^"), {
+    isExtended: true,
+    isCaseIgnored: false,
+  });
   if ("problem" in regex) return regex.problem;
-  return candidates.filter(({ command }) => regex.find(has("f") ? command : programOf(command), 0) !== undefined);
+  return candidates
+    .toSorted((a, b) => a.pid - b.pid)
+    .flatMap(({ pid, parent = 0, command, title }) => {
+      const first = title ?? command.split(" ")[0];
+      const whole = onOneLine(title ?? command);
+      const match = [has("f") ? whole : first, programOf(command)].findIndex(
+        (text) => regex.find(text, 0) !== undefined,
+      );
+      const isSelected = match >= 0 && parent === Number(value("P") ?? parent);
+      const shown = has("a") && has("f") ? whole : first;
+      return isSelected === has("v") ? [] : [{ pid, shown: match === 0 ? shown : programOf(command) }];
+    });
+}
+
+/** `killall [-q] [-SIGNAL] NAME…` */
+function killall({ words }: AppletCall, context: TaskContext): ToolResult {
+  const signal = words.map(signalOption).find((name) => name !== undefined);
+  const { has, unknown, operands } = optionsOf(
+    words.filter((word) => signalOption(word) === undefined),
+    { letters: "q" },
+  );
+  if (unknown !== undefined || operands.length === 0) return notSimulated("killall", unknown ?? "no name");
+  const found = context.processes().filter(({ command }) => operands.includes(programOf(command)));
+  const missing = operands.filter((name) => !found.some(({ command }) => programOf(command) === name));
+  const { code, stderr } = found.length === 0 ? SUCCESS : killAll(found, signal, context);
+  const problems = has("q") ? [] : missing.map((name) => `killall: ${name}: no process killed`);
+  return { code: missing.length > 0 ? 1 : code, stdout: "", stderr: stderr + joinLines(problems) };
+}
+
+export function killAll(
+  processes: readonly { readonly pid: number }[],
+  signal: string | undefined,
+  context: TaskContext,
+): ToolResult {
+  return kill({ words: ["kill", `-${signal ?? "TERM"}`, ...processes.map(({ pid }) => String(pid))] }, context);
 }
 
 /** `kill [-SIGNAL] PID…`. Source of the texts: busybox procps/kill.c; test/parity/data/kubelet-kubectl/18. */
@@ -162,9 +192,9 @@ function sendSignal(word: string, signal: string, context: TaskContext): readonl
 
 export const PROCESS_APPLETS: Readonly<Record<string, Program>> = {
   kill,
-  pgrep: findOrKillByName,
-  pkill: findOrKillByName,
-  killall: findOrKillByName,
+  pgrep: findOrKillByPattern,
+  pkill: findOrKillByPattern,
+  killall,
   pidof,
   ps,
 };

@@ -1,9 +1,9 @@
 // bash's kill, and pkill and killall, on a node. Not modeled: signals to daemons, shims and pause.
 import { fail, failWith, type ToolResult, stdoutResult } from "../../../foundations/posix/tool.ts";
 import type { HostProcess } from "./processes.ts";
-import { pgrep } from "./pgrep.ts";
+import { pgrep, pkill } from "./pgrep.ts";
 import type { SignalMessage } from "../processes/process-table.ts";
-import { signalNamed } from "../../../foundations/posix/signals.ts";
+import { signalNamed, signalOption } from "../../../foundations/posix/signals.ts";
 
 interface KillContext {
   readonly processes: readonly HostProcess[];
@@ -12,18 +12,22 @@ interface KillContext {
   readonly stop: (pid: number) => boolean;
 }
 
-/** `pkill [-SIGNAL] [-f] PATTERN`, `killall [-SIGNAL | -s SIGNAL] NAME…`. */
+/** `killall [-SIGNAL | -s SIGNAL] NAME…`. */
 function killByName([name = "", ...args]: readonly string[], context: KillContext): ToolResult {
-  const rest = name.endsWith("killall") && args[0] === "-s" ? [`-${args[1]}`, ...args.slice(2)] : args;
-  const signals = rest.slice(0, 1).filter((word) => /^-(?:\d+|[A-Z]{3,})$/.test(word));
+  const rest = args[0] === "-s" ? [`-${args[1]}`, ...args.slice(2)] : args;
+  const signals = rest.slice(0, 1).filter((word) => signalOption(word) !== undefined);
   const found = pgrep([name, ...rest.slice(signals.length)], context.processes);
   if (found.code === 0) return killByPid([name, ...signals, ...found.stdout.trim().split(/\s/)], context);
-  const names = name.endsWith("killall") && found.stderr === "" ? rest.slice(signals.length) : [];
+  const names = found.stderr === "" ? rest.slice(signals.length) : [];
   return names.length === 0 ? found : fail(names.map((processName) => `${processName}: no process found`).join("\n"));
 }
 
 export function kill(words: readonly string[], context: KillContext): ToolResult {
-  return (/(?:pkill|killall)$/.test(words[0] ?? "") ? killByName : killByPid)(words, context);
+  const [program = ""] = words;
+  if (!program.endsWith("pkill")) return (program.endsWith("killall") ? killByName : killByPid)(words, context);
+  return pkill(words, context.processes, (found, signal) =>
+    killByPid([program, `-${signal}`, ...found.map(({ pid }) => String(pid))], context),
+  );
 }
 
 function splitSignalOption(args: readonly string[]): readonly [signal: string | undefined, pids: readonly string[]] {

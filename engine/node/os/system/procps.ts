@@ -1,8 +1,9 @@
-// ps, top and pgrep of procps in a container, where they see only its processes.
+// ps, top, pgrep and pkill of procps in a container, where they see only its processes.
 import { notSimulated, type ToolResult } from "../../../foundations/posix/tool.ts";
 import { userName } from "../files/accounts.ts";
 import type { TaskContext, ListedProcess } from "../processes/task.ts";
-import { pgrep } from "./pgrep.ts";
+import { killAll } from "../applets/process-applets.ts";
+import { pgrep, pkill } from "./pgrep.ts";
 import type { PsProcess } from "./ps-columns.ts";
 import { ps } from "./ps.ts";
 import { top } from "./top.ts";
@@ -33,6 +34,8 @@ export function procps(program: string, words: readonly string[], context: TaskC
     name: command.replace(/ [^]*/, "").replace(/^.*\//, "").slice(0, 15),
   });
   if (program === "pgrep") return pgrep(words, withSessionShells(context).map(toRow));
+  if (program === "pkill")
+    return pkill(words, context.processes().map(toRow), (found, signal) => killAll(found, signal, context));
   const others = withNewShells(context).map(toRow);
   const self = toRow({ pid: context.nextPid++, command: words.join(" "), uid: user?.uid ?? 0 });
   const snapshot = { now, epochMillis, memoryBytes: machine.memoryBytes, machine };
