@@ -8,6 +8,11 @@ export function isRetired(id: string): boolean {
   return replacements.has(id);
 }
 
+/** The directory of a built-in lab or chapter, relative to the repository. */
+export function directoryOf(id: string): string {
+  return `labs/${isRetired(id) ? "retired" : "chapters"}/${id}`;
+}
+
 /** The id of the offered lab that takes a retired lab's place, or else of the page that covers its subject. */
 export function replacementOf(id: string): string | undefined {
   return replacements.get(id);

@@ -12,6 +12,7 @@ import {
   CHAPTERS,
   chapterText,
   COMPILER,
+  RETIRED,
   ROOT,
   textIds,
 } from "./chapters.ts";
@@ -173,6 +174,6 @@ export function inputs(): readonly string[] {
   const below = (directory: string): readonly string[] =>
     readdirSync(directory, { recursive: true, encoding: "utf8" }).map((name) => join(directory, name));
   const translations = ["i18n", "src/translations", "static/class"].map((path) => join(ROOT, path));
-  const directories = [CHAPTERS, BOOK, ...COMPILER, ...DATA_DIRECTORIES.map(pathOfData).filter(existsSync)];
+  const directories = [CHAPTERS, RETIRED, BOOK, ...COMPILER, ...DATA_DIRECTORIES.map(pathOfData).filter(existsSync)];
   return [...directories, ...translations].flatMap((directory) => [directory, ...below(directory)]);
 }

@@ -4,7 +4,7 @@ import type { ChapterText, Translation } from "@workbook/labs";
 import { readYaml, writeYaml } from "../translations/data.ts";
 import { type Edition, openEdition } from "../translations/edition.ts";
 import { findSources, sourceAt } from "../translations/sources.ts";
-import { cached, chapterIds, chapterStamp, chapterTextFrom, readChapter, ROOT, stampOf } from "./chapters.ts";
+import { cached, chapterIds, chapterStamp, chapterTextFrom, pathOf, readChapter, ROOT, stampOf } from "./chapters.ts";
 
 /** Every catalog but those that only the site uses, and the exams' curricula. */
 const CATALOG_GROUPS = /^(?:grader\/|engine\/|cli\/|site\/(?:own-files|quiz-verdict|year-story)$|competencies$)/;
@@ -49,7 +49,7 @@ function chapterIn({ localize, notice }: Edition, id: string): ChapterText {
   const files = { ...english };
   const fallbacks: string[] = [];
   for (const file of Object.keys(files).filter((name) => sourceAt(`labs/chapters/${id}/${name}`) !== undefined)) {
-    const localized = localize(`labs/chapters/${id}/${file}`);
+    const localized = localize(pathOf(`${id}/${file}`));
     files[file] = localized.text.replace(`> ${notice}\n\n`, "");
     fallbacks.push(...localized.fallbacks);
   }

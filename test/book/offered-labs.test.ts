@@ -29,6 +29,13 @@ test("every retired lab exists, and is replaced by an offered lab or a current p
   expect(Object.entries(replacements).filter(([, replacement]) => !known.has(replacement))).toEqual([]);
 });
 
+test("labs/retired has the retired labs, and labs/chapters has none", () => {
+  const idsIn = (directory: string) =>
+    globSync("*/*/lab.yaml", { cwd: `${top}/labs/${directory}` }).map((file) => file.split(/[/\\]/, 2).join("/"));
+  expect(idsIn("retired").toSorted()).toEqual(retired.toSorted());
+  expect(idsIn("chapters").filter(isRetired)).toEqual([]);
+});
+
 test("every claim of a retired lab keeps an offered lab or a question", () => {
   const exercises = [...labs.filter(({ id }) => !isRetired(id)), ...quizzes.flatMap(({ items }) => items)];
   const kept = new Set(exercises.flatMap(({ claims }) => claims));

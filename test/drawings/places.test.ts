@@ -54,7 +54,7 @@ test("an init container that has run is never shown as waiting again", () => {
 });
 
 test("without options, the rooms show a lab's two containers reaching for one port", () => {
-  const text = readFileSync(join(top, "labs/chapters/pods/two-servers-one-port/start/office.yaml"), "utf8");
+  const text = readFileSync(join(top, "labs/retired/pods/two-servers-one-port/start/office.yaml"), "utf8");
   const start = boot(workers(1), { seed: 1 });
   const steps = [{ path: "office.yaml", text }, "kubectl apply -f office.yaml", "sleep 100"];
   const execution = runToEnd(startExecution(start, steps), DEFAULT_ENVIRONMENT);

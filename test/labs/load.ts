@@ -1,10 +1,11 @@
 // Loads one lab without the code of the other chapters.
 import { join } from "node:path";
 import type { Lab } from "@workbook/labs";
+import { directoryOf } from "../../labs/catalog/retired.ts";
 import { buildChapter, type ChapterSource } from "../../labs/format/build-chapter.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
 import type { Cases } from "../../labs/format/mistake.ts";
-import { chapterFiles, chapterIds, CHAPTERS, chapterSource } from "../../src/lab-files/chapters.ts";
+import { chapterFiles, chapterIds, chapterSource, ROOT } from "../../src/lab-files/chapters.ts";
 
 export function labIds(): readonly string[] {
   return chapterIds()
@@ -13,7 +14,7 @@ export function labIds(): readonly string[] {
 }
 
 export function verdictsFileOf(id: string): string {
-  return join(CHAPTERS, id, "verdicts.txt");
+  return join(ROOT, directoryOf(id), "verdicts.txt");
 }
 
 export function loadLab(id: string): { readonly lab: Lab; readonly cases: Cases } {

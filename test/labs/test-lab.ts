@@ -10,7 +10,7 @@ import { isDeepStrictEqual } from "node:util";
 import { digest, exec, trace } from "@workbook/engine";
 import type { Lab, Report, Trial } from "@workbook/labs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { isRetired } from "../../labs/catalog/retired.ts";
+import { directoryOf, isRetired } from "../../labs/catalog/retired.ts";
 import { ownDaysOf, withOnlyDays } from "../../labs/grading/bad-days.ts";
 import { grade as gradeFully } from "../../labs/grading/grade.ts";
 import { simulatedOnlyReason } from "../../labs/model/simulated-only.ts";
@@ -48,7 +48,7 @@ const timeout = 0;
 const replays = () => import("./replays.ts");
 
 export function testLab(id: string) {
-  const file = `labs/chapters/${id}/verdicts.txt`;
+  const file = `${directoryOf(id)}/verdicts.txt`;
   const { lab, cases } = loadLab(id);
   const { version, hash, events, verdicts = {} } = readRecorded(id) ?? {};
   const alternatives = lab.stage === undefined ? cases.alternatives : cases.alternatives.slice(0, 1);

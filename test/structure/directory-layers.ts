@@ -23,13 +23,15 @@ const ON_DISK = [
 
 export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   "labs/scenario": [],
+  "labs/catalog/retired.json": [],
+  "labs/catalog/retired.ts": ["labs/catalog/retired.json"],
   "labs/model": ["labs/scenario"],
   "labs/text": MODEL,
   "labs/checks": MODEL,
   "labs/grading": [...MODEL, "labs/text", "labs/checks"],
   "labs/authoring": GRADER,
   "labs/demonstrations": GRADER,
-  "labs/format": [...GRADER, "labs/authoring"],
+  "labs/format": [...GRADER, "labs/authoring", "labs/catalog/retired.ts"],
   "labs/templating": [...GRADER, "labs/format"],
   "labs/kinds/quiz": MACHINERY,
   "labs/kinds/year": MACHINERY,
@@ -38,6 +40,7 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   // An exam's troubleshooting tasks are incidents.
   "labs/kinds/exams": [...MACHINERY, "labs/kinds/incidents"],
   "labs/chapters": MACHINERY,
+  "labs/retired": [...MACHINERY, "labs/chapters"],
   "labs/catalog": [...MACHINERY, "labs/chapters", "labs/kinds/quiz", "labs/kinds/incidents", "labs/kinds/exams"],
   "labs/verify": [...MACHINERY, "labs/chapters", "labs/kinds/quiz"],
 

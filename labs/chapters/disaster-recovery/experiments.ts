@@ -36,9 +36,9 @@ import {
   pointDnsAt,
   PROMOTE,
   twoCities,
-} from "./city-down/drill.ts";
-import { runningReplicasIn, HEAL, partitionFor, withShop } from "./cut-in-two/stretched-cluster.ts";
-import { testElectionTimeout } from "./price-of-distance/continents.ts";
+} from "./drill.ts";
+import { runningReplicasIn, HEAL, partitionFor, withShop } from "./stretched-cluster.ts";
+import { testElectionTimeout } from "./continents.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
 

@@ -2,7 +2,7 @@ import { advance, exec, inject, majorityOf, objectAt, type World } from "@workbo
 import type { Experiments } from "../../model/experiment.ts";
 import type { Values } from "../../model/phrase.ts";
 import { printedBy, SECOND } from "../../authoring/small-world.ts";
-import { writeOutcome, electionWinner } from "./leader-lost/checks.ts";
+import { writeOutcome, electionWinner } from "./leader-crash.ts";
 import { leaderOf, memberNames, withMembers, writeConfigMap } from "./members.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */

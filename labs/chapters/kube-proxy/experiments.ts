@@ -1,7 +1,7 @@
 import { advance, boot, exec, inject, type Topology, type World } from "@workbook/engine";
 import type { Experiments } from "../../model/experiment.ts";
 import { afterCommands, printedBy, SECOND, worldOf } from "../../authoring/small-world.ts";
-import { setModeCommand } from "./choose-the-mode/configuration.ts";
+import { setModeCommand } from "./configuration.ts";
 
 /** Experiments that verify this chapter's quiz answers and misconceptions. */
 

@@ -10,7 +10,7 @@ import {
   applyAndWait,
   worldOf,
 } from "../../authoring/small-world.ts";
-import { eniCountFor } from "./cards-in-aws/vpc.ts";
+import { eniCountFor } from "./vpc.ts";
 
 import { TWO_PODS } from "./two-pods.ts";
 import type { Values } from "../../model/phrase.ts";

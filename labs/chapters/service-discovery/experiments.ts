@@ -1,8 +1,8 @@
 import { advance, boot, exec, inject, kubeadmCluster, trafficOf, type World } from "@workbook/engine";
 import type { Experiments } from "../../model/experiment.ts";
 import { afterCommands, withManifest, printedBy, SECOND, worldOf } from "../../authoring/small-world.ts";
-import { manyEndpoints } from "./cut-off-answer/endpoints.ts";
-import { getsResponse } from "./old-address/clients.ts";
+import { manyEndpoints } from "./endpoints.ts";
+import { getsResponse } from "./clients.ts";
 
 /** The experiments that verify the service discovery chapter's quiz answers and misconceptions. */
 

@@ -1,7 +1,7 @@
 // What `workbook new` can copy: the templates, and the built-in labs that have no code.
 import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { isRetired, labs } from "@workbook/labs";
+import { directoryOf, isRetired, labs } from "@workbook/labs";
 import { isOnlyInSeries } from "../input/series-named.ts";
 import { ROOT } from "../root.ts";
 
@@ -12,13 +12,13 @@ export const PACKED_EXAMPLES = "dist/examples";
 
 /** The directories of the built-in labs without code, by id. A custom lab cannot have subdirectories in `start/`. */
 export function builtInExamples(): readonly (readonly [id: string, directory: string])[] {
-  const root = join(ROOT, existsSync(join(ROOT, "labs/chapters")) ? "labs/chapters" : PACKED_EXAMPLES);
+  const isPacked = !existsSync(join(ROOT, "labs/chapters"));
   return (
     labs
       .filter(({ files, stage }) => stage === undefined && files.every(({ path }) => !path.includes("/")))
       // Of two labs with one name, the later is copied, which must not be a level.
       .toSorted((one, other) => Number(isOnlyInSeries(other)) - Number(isOnlyInSeries(one)))
-      .map(({ id }) => [id, join(root, id)] as const)
+      .map(({ id }) => [id, join(ROOT, isPacked ? join(PACKED_EXAMPLES, id) : directoryOf(id))] as const)
       .filter(([, directory]) => existsSync(directory) && !existsSync(join(directory, "checks.ts")))
   );
 }

@@ -75,7 +75,7 @@ show() { local what=$1; shift; kubectl get $what --no-headers -o custom-columns=
 count() { kubectl get "$@" -o name | wc -l; }
 ready() { await "[ \$(kubectl get pods $2 --no-headers | grep -c '1/1 *Running') = $1 ]"; }
 # Writes the starting files of a lab into the current directory.
-lab_files() { cp "$parity/../../labs/chapters/$1"/start/* .; }
+lab_files() { cp "$parity"/../../labs/*/"$1"/start/* .; }
 
 ## Linux networks
 

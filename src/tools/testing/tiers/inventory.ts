@@ -10,7 +10,7 @@ import { browserTier, contentTier, type Half, moduleTier, type Unit, unitId } fr
 export const MODULE_FILES = "{engine,labs,src,test}/**/*.test.{ts,tsx}";
 
 /** Each of these counts as a test file: see `vitest.config.mts`. */
-export const CONTENT_FILES: readonly string[] = ["labs/chapters/*/*/verdicts.txt", "docs/book/*.mdx"];
+export const CONTENT_FILES: readonly string[] = ["labs/{chapters,retired}/*/*/verdicts.txt", "docs/book/*.mdx"];
 
 export const BROWSER_DIRECTORY = "test/e2e/";
 
@@ -39,7 +39,7 @@ export function listVitestUnits(durations: Durations): readonly Unit[] {
 /** Reads the list itself, because importing the labs would build them all. */
 function listRetiredDirectories(): readonly string[] {
   const retired = JSON.parse(readFileSync(join(ROOT, "labs/catalog/retired.json"), "utf8")) as object;
-  return Object.keys(retired).map((id) => `labs/chapters/${id}`);
+  return Object.keys(retired).map((id) => `labs/retired/${id}`);
 }
 
 /** Needs the built site, because some tests are made from its pages. Without `files`, it lists all. */

@@ -22,7 +22,7 @@ const testInCheckout = test.skipIf(!isCheckout(ROOT));
 
 testInCheckout("every test file, lab, chapter and quiz in the repository belongs to a tier", () => {
   const expected = listFiles(ROOT).flatMap((file) => {
-    if (/^labs\/chapters\/.*\/lab\.yaml$/.test(file))
+    if (/^labs\/(?:chapters|retired)\/.*\/lab\.yaml$/.test(file))
       return ["basics", "answers"].map((half) => file.replace("lab.yaml", `verdicts.txt › ${half}`));
     if (/^docs\/book\/.*\.mdx?$/.test(file)) return [`${file} › basics`];
     return /\.(?:test|spec)\.[cm]?[jt]sx?$/.test(file) ? [file] : [];
@@ -76,7 +76,7 @@ describe("what CI adds", () => {
   test("a changed lab comes before a changed chapter, and a newer change before an older one", () => {
     const changes = [
       ["labs/chapters/probes/worst-case.ts", "labs/chapters/first-steps/run-a-pod/lab.yaml"],
-      ["labs/chapters/ip-classes/cidr-plan/lab.yaml"],
+      ["labs/retired/ip-classes/cidr-plan/lab.yaml"],
     ];
     expect(
       select("a", changes)
