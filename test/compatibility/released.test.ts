@@ -48,14 +48,16 @@ test("every released command and flag is in the help", async () => {
 interface Catalogue {
   readonly chapters: readonly { readonly id: string; readonly number: number }[];
   readonly labs: readonly { readonly id: string }[];
+  readonly series: readonly { readonly id: string }[];
   readonly quizzes: readonly { readonly chapter: string; readonly items: readonly { readonly id: string }[] }[];
 }
 
-test("every released chapter, lab and quiz question keeps its id", async () => {
+test("every released chapter, lab, series and quiz question keeps its id", async () => {
   const catalogue = JSON.parse((await workbook("list", "--json")).out) as Catalogue;
   const missing = new Set(listed("ids.txt"));
   for (const chapter of catalogue.chapters) missing.delete(`chapter ${chapter.id} ${chapter.number}`);
   for (const lab of catalogue.labs) missing.delete(`lab ${lab.id}`);
+  for (const series of catalogue.series) missing.delete(`series ${series.id}`);
   for (const quiz of catalogue.quizzes)
     for (const item of quiz.items) missing.delete(`item ${quiz.chapter}/${item.id}`);
   expect([...missing]).toEqual([]);

@@ -2,12 +2,11 @@
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { captionOf, expect, expectSolved, screenOf, test, type } from "./support/page.ts";
-import { benchAt, fill, importText, readReleased, restore } from "./support/stored-work.ts";
+import { benchAt, fill, labAt, loadWork, readReleased, restore, SOURCES } from "./support/stored-work.ts";
 import { testWithLabs } from "./support/teachers-labs.ts";
 
 const STORED = "stored-0.7.0";
 const read = (file: string): string => readReleased(`${STORED}/${file}`).trim();
-const labAt = (page: Page, id: string): Promise<Locator> => benchAt(page, `/embed/?lab=${id}`);
 
 async function expectSecondStep(bench: Locator): Promise<void> {
   const steps = bench.locator(".lab-steps button");
@@ -29,10 +28,9 @@ async function expectInterviewMarks(page: Page): Promise<void> {
   await expect(marked("again")).toHaveText([/components/]);
 }
 
-for (const source of ["storage", "export"])
+for (const source of SOURCES)
   test(`the ${source} of 0.7.0 opens whole`, async ({ page }) => {
-    if (source === "storage") await restore(page, STORED, "indexed-db");
-    else await importText(page, read("kube-workbook-progress.json"));
+    await loadWork(page, STORED, source);
     await expectInterviewMarks(page);
     await page.goto("/progress/");
     await expect(page.locator("main")).toContainText("solved, 8 of 9 points");

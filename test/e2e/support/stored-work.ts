@@ -54,6 +54,19 @@ export async function benchAt(page: Page, address: string): Promise<Locator> {
   return bench;
 }
 
+export function labAt(page: Page, id: string): Promise<Locator> {
+  return benchAt(page, `/embed/?lab=${id}`);
+}
+
+export const SOURCES = ["storage", "export"] as const;
+
+/** Gives the browser a release's work, as that release stored it or exported it. */
+export function loadWork(page: Page, directory: string, source: (typeof SOURCES)[number]): Promise<void> {
+  return source === "storage"
+    ? restore(page, directory, "indexed-db")
+    : importText(page, readReleased(`${directory}/kube-workbook-progress.json`));
+}
+
 export async function downloadText(page: Page, button: string): Promise<string> {
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: button, exact: true }).click();
