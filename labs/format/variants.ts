@@ -93,7 +93,7 @@ function equivalentManifestChanges(path: string): readonly Change[] {
       text.replace(/^apiVersion: (\S+)$/m, 'apiVersion: "$1"'),
     ),
     fileChange("annotation", "an annotation", (text) =>
-      text.replace(/^metadata:\n {2}name: (\S+)$/m, "metadata:\n  name: $1\n  annotations: { note: mine }"),
+      text.replace(/^metadata:\n {2}name: \S+$(?!(?:\n .*)*\n {2}annotations:)/m, "$&\n  annotations: { note: mine }"),
     ),
   ];
 }

@@ -42,42 +42,50 @@ export function makeEditorSchema(root: string): Schema {
     definitions[name] = convertDefinition(name, source, documentationOf(name));
     pending.push(...referencesIn(source));
   }
-  const oneOf = kinds
-    .filter((name) => definitions[name] !== undefined)
-    .map((name) => ({ $ref: `#/definitions/${name}` }));
-  return {
-    $schema: "http://json-schema.org/draft-07/schema#",
-    if: { anyOf: [otherKind(document), patch, prometheusRules, netplan] },
-    // Required here and not in the definitions, because a claim inside a StatefulSet has neither field.
-    else: { required: ["apiVersion", "kind"], oneOf },
-    definitions,
-  };
-}
-
-/** A file for `kubectl patch --patch-file`. */
-const patch: Schema = { required: ["spec"], maxProperties: 1 };
-
-/** A rule file of Prometheus, which is no manifest. */
-const prometheusRules: Schema = { required: ["groups"], maxProperties: 1 };
-
-/** A host's network configuration. */
-const netplan: Schema = { required: ["network"], maxProperties: 1 };
-
-/** Matches the other built-in kinds and custom resources. A misspelled kind is neither. */
-function otherKind(document: Readonly<Record<string, Schema>>): Schema {
+  // The language service judges `anyOf` and `oneOf` by the alternative that has the most fields of the text, even if
+  // another one is valid. So each rule has its own condition, and a document that meets none, such as a custom
+  // resource or a chart's values, is left alone.
+  const builtIn = Object.values(document).flatMap((source) => typeOf(source) ?? []);
   const checked = kinds.flatMap((name) => typeOf(document[name]) ?? []);
-  const builtIn = Object.values(document).flatMap((source) => typeOf(source)?.kind ?? []);
-  return {
-    required: ["apiVersion", "kind"],
-    not: { properties: { kind: { enum: checked.map(({ kind }) => kind) } } },
-    anyOf: [
-      { properties: { kind: { pattern: `^(${[...new Set(builtIn), "List", "Config"].join("|")})$` } } },
-      { not: { properties: { apiVersion: { enum: [...new Set(checked.map(({ apiVersion }) => apiVersion))] } } } },
-    ],
-  };
+  const allOf = [
+    ...kinds.flatMap((name) => kindRule(name, typeOf(document[name]), builtIn)),
+    ...[...new Set(checked.map(({ apiVersion }) => apiVersion))].map((version) => versionRule(version, builtIn)),
+    // Not in the definitions, because a claim inside a StatefulSet has neither field.
+    rule({ metadata: { type: "object", required: ["name"] } }, { required: ["apiVersion", "kind"] }),
+  ];
+  return { $schema: "http://json-schema.org/draft-07/schema#", properties: SUGGESTED, allOf, definitions };
 }
 
-function typeOf(source: Schema | undefined): Readonly<Record<"apiVersion" | "kind", string>> | undefined {
+/** The fields that an empty file offers. */
+const SUGGESTED = { apiVersion: {}, kind: {} };
+
+type TypeMeta = Readonly<Record<"apiVersion" | "kind", string>>;
+
+/** Applies `schema` to a document whose first field of `fields` is present, and whose fields match. */
+function rule(fields: Readonly<Record<string, Schema>>, schema: Schema): Schema {
+  // oxlint-disable-next-line unicorn/no-thenable -- JSON Schema has this keyword
+  return { if: { type: "object", required: Object.keys(fields).slice(0, 1), properties: fields }, then: schema };
+}
+
+/** A document of this kind must match its definition, unless it has another version of the kind. */
+function kindRule(name: string, type: TypeMeta | undefined, builtIn: readonly TypeMeta[]): readonly Schema[] {
+  if (type === undefined) return [];
+  const others = builtIn.filter(({ kind, apiVersion }) => kind === type.kind && apiVersion !== type.apiVersion);
+  const fields = { kind: { enum: [type.kind] }, apiVersion: { not: { enum: others.map((one) => one.apiVersion) } } };
+  return [rule(fields, { required: ["apiVersion"], allOf: [{ $ref: `#/definitions/${name}` }] })];
+}
+
+/** An unknown kind in a built-in API version is misspelled. */
+function versionRule(version: string, builtIn: readonly TypeMeta[]): Schema {
+  const known = `^(${[...new Set(builtIn.map(({ kind }) => kind)), "List", "Config"].join("|")})$`;
+  const own = builtIn.filter(({ apiVersion, kind }) => apiVersion === version && !/(?:List|Options)$/.test(kind));
+  return rule(
+    { apiVersion: { enum: [version] }, kind: { not: { pattern: known } } },
+    { properties: { kind: { enum: own.map(({ kind }) => kind) } } },
+  );
+}
+
+function typeOf(source: Schema | undefined): TypeMeta | undefined {
   const [groupVersionKind] = (source?.["x-kubernetes-group-version-kind"] ?? []) as readonly Readonly<
     Record<string, string>
   >[];
@@ -97,10 +105,12 @@ function convertDefinition(name: string, source: Schema, documentation: Document
   if (overlay !== undefined) return overlay;
   const properties = source["properties"];
   if (typeof properties !== "object" || properties === null) return convertProperty(source, documentation.type);
-  const fields = Object.entries(properties as Readonly<Record<string, Schema>>).filter(([field]) => field !== "status");
-  const parts = fields.map(([field, schema]) => [
+  const parts = Object.entries(properties as Readonly<Record<string, Schema>>).map(([field, schema]) => [
     field,
-    { ...convertProperty(schema, documentation.fields.get(field)), ...typeMetaConstraint(source, field) },
+    // A manifest that kubectl printed has a status, which nobody writes by hand.
+    field === "status"
+      ? { doNotSuggest: true }
+      : { ...convertProperty(schema, documentation.fields.get(field)), ...typeMetaConstraint(source, field) },
   ]);
   const required = Array.isArray(source["required"]) ? { required: source["required"] } : {};
   return {

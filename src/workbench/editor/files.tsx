@@ -79,6 +79,7 @@ export function Files(props: Props): ReactNode {
             <TextEditor
               path={path}
               text={files[path] ?? ""}
+              files={files}
               isEditable={isEditable}
               isEarly={isEarly}
               openingLine={card.openingLines?.[path]}

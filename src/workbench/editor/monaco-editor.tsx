@@ -5,6 +5,7 @@ import { loadMonaco } from "./load-monaco.ts";
 import type { Monaco } from "./monaco.ts";
 import { type Problem, Problems } from "./problems.tsx";
 import { isComposing } from "../../ui/input-method.ts";
+import { isFalseAlarm, isPatch, isTemplate } from "./yaml-settings.ts";
 
 /** The selection, scroll position and focus that Monaco takes over from the text area. */
 export interface Caret {
@@ -19,6 +20,8 @@ let editorsOpened = 0;
 interface Props {
   readonly path: string;
   readonly text: string;
+  /** All of the learner's files. */
+  readonly files: Readonly<Record<string, string>>;
   readonly caret: Caret | undefined;
   readonly slip?: Problem | undefined;
   readonly onEdit: (text: string) => void;
@@ -30,7 +33,8 @@ export async function loadMonacoEditor(): Promise<(props: Props) => ReactNode> {
   return (props) => <MonacoEditor {...props} monaco={monaco} />;
 }
 
-function MonacoEditor({ monaco, path, text, caret, slip, onEdit }: Props & { readonly monaco: Monaco }): ReactNode {
+function MonacoEditor(props: Props & { readonly monaco: Monaco }): ReactNode {
+  const { monaco, path, text, slip, onEdit } = props;
   const container = useRef<HTMLDivElement>(null);
   const handle = useRef<EditorHandle | undefined>(undefined);
   const isDark = useDark();
@@ -38,7 +42,7 @@ function MonacoEditor({ monaco, path, text, caret, slip, onEdit }: Props & { rea
   // Rendered at once: a `text` that lagged behind the keyboard would be written back over newer keystrokes.
   const edit = useEffectEvent((next: string) => flushSync(() => onEdit(next)));
   const open = useEffectEvent((element: HTMLElement) =>
-    openEditor(monaco, element, { path, text, caret, onEdit: (next) => edit(next), onProblems: setProblems }),
+    openEditor(monaco, element, { ...props, onEdit: (next) => edit(next), onProblems: setProblems }),
   );
   useLayoutEffect(() => {
     handle.current = container.current === null ? undefined : open(container.current);
@@ -97,12 +101,7 @@ function openEditor(
   // Both branches of a forked playground can show the same path, and Monaco allows one model for each URI.
   editorsOpened += 1;
   const uri = monaco.Uri.file(`/editor-${editorsOpened}/${options.path}`);
-  // A Helm template is not valid YAML, so the YAML checker would mark every expression.
-  const model = monaco.editor.createModel(
-    options.text,
-    options.path.includes("/templates/") ? "plaintext" : undefined,
-    uri,
-  );
+  const model = monaco.editor.createModel(options.text, isTemplate(options.path) ? "plaintext" : undefined, uri);
   model.updateOptions({ tabSize: 2, insertSpaces: true });
   model.setEOL(monaco.editor.EndOfLineSequence.LF);
   const editor = monaco.editor.create(container, { ...EDITOR_OPTIONS, model, ariaLabel: options.path });
@@ -115,9 +114,12 @@ function openEditor(
   shareTabKey(editor);
   let isSetting = false;
   model.onDidChangeContent(() => (isSetting ? undefined : options.onEdit(model.getValue())));
+  const inPatch = isPatch(options.path, options.files);
   const markers = monaco.editor.onDidChangeMarkers(() => {
     const found = monaco.editor.getModelMarkers({ resource: uri });
-    options.onProblems(found.map((marker) => ({ line: marker.startLineNumber, text: marker.message })));
+    const real = found.filter((marker) => !isFalseAlarm(marker.message, model.getValueInRange(marker), inPatch));
+    if (real.length < found.length) monaco.editor.setModelMarkers(model, "yaml", real);
+    options.onProblems(real.map((marker) => ({ line: marker.startLineNumber, text: marker.message })));
   });
   const slipMarks = editor.createDecorationsCollection();
   return {

@@ -20,6 +20,7 @@ import "monaco-editor/editor/contrib/unicodeHighlighter/browser/unicodeHighlight
 import "monaco-editor/editor/contrib/wordOperations/browser/wordOperations";
 import * as vim from "monaco-vim";
 import { configureMonacoYaml } from "monaco-yaml";
+import { yamlSettings } from "./yaml-settings.ts";
 
 export type Monaco = typeof monaco;
 
@@ -33,12 +34,7 @@ export async function prepareMonaco(): Promise<Monaco> {
   const withWorkers = { ...monaco, editor: { ...monaco.editor, createWebWorker } } as unknown as Parameters<
     typeof configureMonacoYaml
   >[0];
-  configureMonacoYaml(withWorkers, {
-    isKubernetes: true,
-    // kubectl reads YAML 1.1: `on` and `yes` are true.
-    yamlVersion: "1.1",
-    schemas: [{ uri: "workbook://kubernetes", fileMatch: ["**/*.yaml"], schema: schema as object }],
-  });
+  configureMonacoYaml(withWorkers, yamlSettings(schema as object));
   defineThemes();
   // Loads the grammar, so that the text keeps its colors when Monaco replaces the text area.
   await monaco.editor.colorize("", "yaml", {});

@@ -13,6 +13,7 @@ import { useSlip } from "./use-slip.ts";
 interface Props {
   readonly path: string;
   readonly text: string;
+  readonly files: Readonly<Record<string, string>>;
   readonly isEditable: boolean;
   /** Whether it is part of a first frame. Any other editor continues where the learner was in that one. */
   readonly isEarly?: boolean | undefined;
