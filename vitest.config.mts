@@ -2,15 +2,15 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
 import { countThreads } from "./src/cli/threads/thread-count.ts";
-import { CONTENT_FILES, findFiles, MODULE_FILES } from "./src/tools/testing/tiers/inventory.ts";
-import { readPlan } from "./src/tools/testing/tiers/plan.ts";
+import { findFiles } from "./src/tools/testing/repository.ts";
+import { CONTENT_FILES, MODULE_FILES } from "./src/tools/testing/tiers.ts";
 
 /** Tests that call `vi.mock` or replace the catalogs. In a shared worker, that would miss modules that are already loaded and leak into later files. */
 const MOCKING = [
   ...findFiles(["{src,test}/**/*.test.{ts,tsx}"]).filter((file) =>
     readFileSync(join(import.meta.dirname, file), "utf8").includes("vi.mock("),
   ),
-  "test/translations/pseudo-locale.test.tsx",
+  "test/translations/pseudo-locale.slow.test.tsx",
 ];
 
 const root = import.meta.dirname.replaceAll("\\", "/").replace(/[^\w/]/g, "\\$&");
@@ -36,11 +36,12 @@ const workerAddress: Plugin = {
     id === "\0worker-address" ? `export default { directory: "/", loader: "engine.js", chunks: {} };` : undefined,
 };
 
-const plan = readPlan();
-const plannedFiles = plan && [...new Set(plan.map(({ file }) => file))];
+/** A run of a tier names its files in this list. */
+const list = process.env["TEST_FILES"];
+const plannedFiles = list === undefined ? undefined : readFileSync(list, "utf8").split("\n");
 
 /** A run of a tier puts the labs and chapters in the background, beside the modules and the browser tests. */
-const isInBackground = plan?.every(({ kind }) => kind !== "module") ?? false;
+const isInBackground = plannedFiles?.every((file) => !file.includes(".test.")) ?? false;
 
 /** This only ends a test that hangs, so it is far above what the slowest test takes on a busy machine. */
 const HANG_MILLIS = 30 * 60_000;

@@ -80,7 +80,7 @@ const competencies = curricula.exams.flatMap(({ id, domains }) =>
   domains.flatMap((domain) => domain.competencies.map(({ title, labs }) => [id, title, labs] as const)),
 );
 
-// A CKS competency may have only exam tasks, which labs/kinds/exams/exams.test.ts requires.
+// A CKS competency may have only exam tasks, which labs/kinds/exams/exams.slow.test.ts requires.
 const withLabs = competencies.filter(([exam, , labs]) => exam !== "CKS" || labs.length > 0);
 
 test.each(withLabs)("%s: %s is practised in a lab", (_, title, labs) => {

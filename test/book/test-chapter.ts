@@ -3,29 +3,27 @@ import { quizTrialsOf, quizzes } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
 import { keyLinesOf } from "../../labs/verify/verify-quiz.ts";
 import { readPages } from "../../src/tools/site-data/book.ts";
-import { isPlanned } from "../../src/tools/testing/tiers/plan.ts";
+import { gradesKnownAnswers } from "../../src/tools/testing/tiers.ts";
 import { top } from "../structure/tree.ts";
 import { runChapter } from "./run-chapter.ts";
 
 const pages = readPages(top);
 
 export function testChapter(id: string) {
-  const file = `docs/book/${id}.mdx`;
   const hasQuiz = quizzes.some(({ chapter }) => chapter === id);
   // No time limit, because `npm test` gives these tests only the time that the others leave.
   describe(id, { timeout: 0 }, () => {
     // No experiment can contradict a key that comes from a source, or whose question is itself a pattern for the output.
-    if (hasQuiz && isPlanned(file, "basics"))
+    if (hasQuiz)
       test("the quiz's keys are the recorded ones (-u records a key that is meant to change)", async () => {
         const lines = quizzes.filter(({ chapter }) => chapter === id).map(keyLinesOf);
         await expect(lines.join("")).toMatchFileSnapshot(`${top}/labs/chapters/${id}/quiz-keys.txt`);
       });
-    if (isPlanned(file, "basics"))
-      test("every command runs and prints what the book says", () => {
-        const problems = pages.filter((page) => page.id === id).map(({ text }) => runChapter(id, text).problems);
-        expect(problems).toEqual([[]]);
-      });
-    if (hasQuiz && isPlanned(file, "answers"))
+    test("every command runs and prints what the book says", () => {
+      const problems = pages.filter((page) => page.id === id).map(({ text }) => runChapter(id, text).problems);
+      expect(problems).toEqual([[]]);
+    });
+    if (hasQuiz && gradesKnownAnswers())
       test("the quiz's keys are the engine's answers, and its texts give none away", () => {
         const trials = quizzes.filter(({ chapter }) => chapter === id).flatMap((quiz) => quizTrialsOf(quiz));
         const failed = trials.map((trial) => trial()).filter(({ isRight }) => !isRight);

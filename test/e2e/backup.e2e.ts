@@ -1,4 +1,4 @@
-// Unfinished work survives a reload, and the export is a backup. test/sessions/kinds-of-work.test.ts tries each kind of work without a browser.
+// Unfinished work survives a reload, and the export is a backup. test/compatibility/kinds-of-work.test.ts tries each kind of work without a browser.
 import type { Locator, Page } from "@playwright/test";
 import { type DataSource, drawIncident } from "@workbook/labs";
 import { dataFiles } from "../../src/lab-files/compiled.mjs";
@@ -95,7 +95,7 @@ test("an exam with full storage offers a download, from which it continues", asy
   await expectOutput(await benchAt(page, PAPER), "echo found $(k get cm mine -o name)", "found configmap/mine");
 });
 
-test("playground files come back from an export, but replace newer ones only on request", AXE, async ({ page }) => {
+test("playground files come back from an export, but replace newer ones only on request @ci", AXE, async ({ page }) => {
   const exportNote = async (text: string): Promise<string> => {
     await expectOutput(await benchAt(page, "/playground/"), `echo ${text} > note; wc -l note`, "1 note");
     await openProgress(page);

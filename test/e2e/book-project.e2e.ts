@@ -21,7 +21,7 @@ async function benchOf(page: Page, name: string): Promise<Locator> {
   return bench;
 }
 
-test("the reader's files go from stage 1 to stage 2, survive a reload, and serve the shop", AXE, async ({ page }) => {
+test("files go from stage 1 to stage 2, survive a reload, and serve the shop @ci", AXE, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto("/project/");
   await expect(page.frameLocator(".year-shop iframe").locator("h1")).toContainText("Tea");

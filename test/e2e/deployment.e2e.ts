@@ -154,7 +154,7 @@ test("a download that is cut off resumes, and its pages open while the connectio
   await run(await openFirstLab(page, host), "helm version", "BuildInfo");
 });
 
-test("a terminal outlives a failed fetch and a deployment", async ({ page, context, host }) => {
+test("a terminal outlives a failed fetch and a deployment @ci", async ({ page, context, host }) => {
   await showTools(page);
   await openProgress(page, host);
   const lab = await openFirstLab(page, host);

@@ -1,4 +1,4 @@
-// The explorables in their chapters, the gallery and the home page. test/book/explorables.test.ts checks the results themselves.
+// The explorables in their chapters, the gallery and the home page. test/book/explorables.slow.test.ts checks the results themselves.
 import type { Locator, Page } from "@playwright/test";
 import { geometryProblems } from "./support/geometry.ts";
 import { axe, AXE, axeInDark, chapter, expect, openLab, screenOf, test, type } from "./support/page.ts";

@@ -73,7 +73,7 @@ test("the switch keeps the page, the position and the color scheme", async ({ pa
   await expect(page.locator("html")).toHaveAttribute("data-theme-choice", "light");
 });
 
-test("a lab that is solved in Chinese is solved in English", async ({ page }) => {
+test("a lab that is solved in Chinese is solved in English @ci", async ({ page }) => {
   const id = "first-steps/run-a-pod";
   const path = "/foundations/first-steps/";
   const bench = await openLab(page, CHINESE + path, id);

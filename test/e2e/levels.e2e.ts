@@ -55,7 +55,7 @@ test("a drag edits the file, wins when it ends, and Enter opens the next level",
   await expect(next.locator('.level-list [data-done="true"]')).toHaveCount(1);
 });
 
-test("half-typed text keeps the picture, and a win outlasts a reload and starting over", async ({ page }) => {
+test("half-typed text keeps the picture, and a win outlasts a reload and starting over @ci", async ({ page }) => {
   const [first] = allSeries.get("termination")!;
   const bench = await openLab(page, embedPath, first!.id);
   await page.keyboard.type("[");

@@ -53,7 +53,7 @@ test.afterAll(() => {
   rmSync(home, { recursive: true, force: true });
 });
 
-test("the package is alone, and grades a right and a wrong answer", () => {
+test("the package is alone, and grades a right and a wrong answer @ci", () => {
   expect(readdirSync(join(home, "node_modules")).filter((name) => !name.startsWith("."))).toEqual(["kube-workbook"]);
   expect(typed(`kube-workbook start ${LAB} right --solution && workbook grade right`)).toMatchObject({ status: 0 });
   writeFileSync(join(home, "right/commands.sh"), "kubectl delete pod leftover\n");
@@ -62,19 +62,19 @@ test("the package is alone, and grades a right and a wrong answer", () => {
   expect(typed(`LANG=zh_CN.UTF-8 workbook start ${LAB} chinese`).stdout).toMatch(/^.*\p{sc=Han}[^]*然后运行/u);
 });
 
-test("the Chinese edition makes the package at most 1.5 times as large", () => {
+test("the Chinese edition makes the package at most 1.5 times as large @ci", () => {
   const { whole, english } = packageSize(join(home, "node_modules/kube-workbook"));
   expect(whole / english).toBeGreaterThan(1.1);
   expect(whole / english).toBeLessThanOrEqual(1.5);
 });
 
-test("the package and the guide name the oldest Node.js, on which CI runs these tests", () => {
+test("the package and the guide name the oldest Node.js, on which CI runs these tests @ci", () => {
   const { engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as { engines: { node: string } };
   if (existsSync(OLDEST)) expect(typed("node --version").stdout).toContain(`v${engines.node.slice(2)}.`);
   expect(readFileSync(join(ROOT, "docs/guide/install.md"), "utf8")).toContain(`Node.js ${engines.node.slice(2)} or`);
 });
 
-test("a zipped class is graded with a roster from Excel", () => {
+test("a zipped class is graded with a roster from Excel @ci", () => {
   const stored = join(ROOT, "test/released/stored-0.2.0/probes.slow-starter.zip");
   writeFileSync(join(home, "class.zip"), zipSync({ "oneilada_LATE_1_2_work.zip": readFileSync(stored) }));
   writeFileSync(join(home, "roster.csv"), "directory;name\r\n1;Ada O\x92Neil\r\n", "latin1");
@@ -83,7 +83,7 @@ test("a zipped class is graded with a roster from Excel", () => {
   );
 });
 
-test("a script can import the engine and the grader, with types", () => {
+test("a script can import the engine and the grader, with types @ci", () => {
   const script = `import { boot, exec, workers } from "kube-workbook/engine";
 import { grade, labOf } from "kube-workbook/labs";
 const lab = labOf("${LAB}");
@@ -122,7 +122,9 @@ async function downloadSolved(page: Page, bench: Locator): Promise<void> {
   }
 }
 
-test("a built-in and a custom lab are solved in the served book, and their downloads are graded", async ({ page }) => {
+test("a built-in and a custom lab are solved in the served book, and their downloads are graded @ci", async ({
+  page,
+}) => {
   expect(typed("workbook new labs/shop")).toMatchObject({ status: 0, stderr: "" });
   const book = await addressOfBook();
   expect(typed(`workbook kubectl get --raw /custom-labs.json --server ${book}`).stdout).toContain("custom/shop");

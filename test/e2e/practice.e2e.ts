@@ -128,7 +128,7 @@ test("an outage's page leads on to the next chapter and back to the list", async
   await expect(page.locator("#real-outages")).toBeInViewport();
 });
 
-test("an exam keeps its commands, editor, flags and time across a reload", AXE, async ({ page }) => {
+test("an exam keeps its commands, editor, flags and time across a reload @ci", AXE, async ({ page }) => {
   const materials = { exams: curricula.exams, source: dataFiles };
   const id = drawPaper({ exam: "cka", domain: "storage", seed: 1 }, materials);
   const [, second] = openPaper(id, materials).tasks;

@@ -70,7 +70,7 @@ async function expectPaper(page: Page): Promise<void> {
 // These tests read the clocks of labs.
 test.beforeEach(({ page }) => showTools(page));
 
-test("scores, labs and a dock open again", async ({ page }) => {
+test("scores, labs and a dock open again @ci", async ({ page }) => {
   await restore(page, STORED, "indexed-db");
   await openProgress(page);
   await expectScores(page);

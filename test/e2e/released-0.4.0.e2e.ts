@@ -59,7 +59,7 @@ async function expectUnfinishedIncident(page: Page): Promise<void> {
 // These tests read the clocks of labs.
 test.beforeEach(({ page }) => showTools(page));
 
-test("scores, labs, a dock, the playground and an outage open again", async ({ page }) => {
+test("scores, labs, a dock, the playground and an outage open again @ci", async ({ page }) => {
   await restore(page, STORED, "indexed-db");
   await openProgress(page);
   await expectScores(page);

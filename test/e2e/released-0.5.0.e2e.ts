@@ -29,7 +29,7 @@ async function expectRepository(page: Page, address: string): Promise<void> {
 }
 
 for (const source of ["storage", "export"])
-  test(`the ${source} of 0.5.0 opens whole`, async ({ page }) => {
+  test(`the ${source} of 0.5.0 opens whole`, { tag: source === "storage" ? "@ci" : [] }, async ({ page }) => {
     if (source === "storage") await restore(page, STORED, "indexed-db");
     else await importText(page, read("kube-workbook-progress.json"));
     await page.goto("/project/");

@@ -52,7 +52,7 @@ async function expectQuiz(page: Page): Promise<void> {
 }
 
 for (const source of ["storage", "export"])
-  test(`the ${source} of 0.6.0 opens whole`, async ({ page }) => {
+  test(`the ${source} of 0.6.0 opens whole`, { tag: source === "storage" ? "@ci" : [] }, async ({ page }) => {
     if (source === "storage") await restore(page, STORED, "indexed-db");
     else await importText(page, read("kube-workbook-progress.json"));
     await page.goto("/project/");

@@ -29,7 +29,7 @@ async function expectInterviewMarks(page: Page): Promise<void> {
 }
 
 for (const source of SOURCES)
-  test(`the ${source} of 0.7.0 opens whole`, async ({ page }) => {
+  test(`the ${source} of 0.7.0 opens whole`, { tag: source === "storage" ? "@ci" : [] }, async ({ page }) => {
     await loadWork(page, STORED, source);
     await expectInterviewMarks(page);
     await page.goto("/progress/");

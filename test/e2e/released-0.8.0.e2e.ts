@@ -25,7 +25,7 @@ async function expectHandleHalfway(bench: Locator): Promise<void> {
 }
 
 for (const source of SOURCES)
-  test(`the ${source} of 0.8.0 opens whole`, { tag: source === "storage" ? "@ci" : [] }, async ({ page }) => {
+  test(`the ${source} of 0.8.0 opens whole @ci`, async ({ page }) => {
     await loadWork(page, STORED, source);
 
     const battery = await labAt(page, "components/one-battery");

@@ -27,13 +27,13 @@ async function expectScores(page: Page): Promise<void> {
 // These tests read the clocks of labs.
 test.beforeEach(({ page }) => showTools(page));
 
-test("every released route is served", async ({ request }) => {
+test("every released route is served @ci", async ({ request }) => {
   const missing: string[] = [];
   for (const route of read("routes.txt").trim().split("\n")) if (!(await request.get(route)).ok()) missing.push(route);
   expect(missing).toEqual([]);
 });
 
-test("stored progress, files and clusters open again", async ({ page }) => {
+test("stored progress, files and clusters open again @ci", async ({ page }) => {
   await page.goto("/start/");
   await fill(page, "localStorage", "stored/local-storage.json");
   await fill(page, "sessionStorage", "stored/session-storage.json");
@@ -125,7 +125,7 @@ test.describe("stored by 0.2.0", () => {
 
   test.use({ timezoneId: "UTC" });
 
-  test("progress, preferences and clusters open again", async ({ page }) => {
+  test("progress, preferences and clusters open again @ci", async ({ page }) => {
     await restore(page, "stored-0.2.0", "indexed-db");
     await expectSlowStarter(page);
     const begun = await benchAt(page, "/embed/?lab=first-steps/run-a-pod");

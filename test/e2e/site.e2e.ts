@@ -192,7 +192,7 @@ for (const [path, budget] of [
   ["/", "home"],
   [chapter, "chapter"],
 ] as const) {
-  test(`${path} keeps its size budgets`, FIRST_VISIT, async ({ page }) => {
+  test(`${path} keeps its size budgets @ci`, FIRST_VISIT, async ({ page }) => {
     const { code, all } = await scriptBytes(page, async () => {
       await openFully(page, path);
       await expect(page.locator(".figure-panel .explore:not([data-status=ready])")).toHaveCount(0);
@@ -216,7 +216,7 @@ async function gzippedBytes(page: Page, urls: ReadonlySet<string>): Promise<numb
   return bodies.reduce((sum, body) => sum + gzipSync(body).length, 0);
 }
 
-test("a lab's engine, graders and terminal keep their size budget", FIRST_VISIT, async ({ page }) => {
+test("a lab's engine, graders and terminal keep their size budget @ci", FIRST_VISIT, async ({ page }) => {
   await openFully(page, chapter);
   const urls = collectRequests(page, /\/assets\/(?:js|data)\//);
   await startLab(labOf(page, "probes/slow-starter"));
@@ -225,7 +225,7 @@ test("a lab's engine, graders and terminal keep their size budget", FIRST_VISIT,
   assertWithinBudget("lab", bytes);
 });
 
-test("probes/slow-starter and its replay keep the engine's size budget", FIRST_VISIT, async ({ page }) => {
+test("probes/slow-starter and its replay keep the engine's size budget @ci", FIRST_VISIT, async ({ page }) => {
   const urls = collectRequests(page, /\/assets\/js\/engine-/);
   const { id, solution, handIn } = labs.find((one) => one.id === "probes/slow-starter")!;
   const lab = await openLab(page, embedPath, id, { answers: solution.answers });

@@ -21,7 +21,7 @@ import { downloadText, exhaustStorage, importText } from "./support/stored-work.
 const id = "first-steps/fix-two-pods";
 const commandLab = "controllers-tour/relabel-a-pod";
 
-test("typed commands outlive their tab, and travel with the export", async ({ page, context, browser }) => {
+test("typed commands outlive their tab, and travel with the export @ci", async ({ page, context, browser }) => {
   const expectWork = async (tab: Page): Promise<void> => {
     const bench = await openLab(tab, embedPath, commandLab);
     await type(bench, "kubectl get configmap mine -o jsonpath='{.metadata.name} is here'");
@@ -45,7 +45,10 @@ test("typed commands outlive their tab, and travel with the export", async ({ pa
   await other.close();
 });
 
-test("a second tab takes the lab over with its files and cluster, and can hand it back", async ({ page, context }) => {
+test("a second tab takes the lab over with its files and cluster, and can hand it back @ci", async ({
+  page,
+  context,
+}) => {
   const first = await openLab(page, embedPath, id);
   await write(first, "pods.yaml", "# first tab\n");
   await type(first, "kubectl create configmap shared");
@@ -60,7 +63,7 @@ test("a second tab takes the lab over with its files and cluster, and can hand i
   await expect(second.getByText("This lab is open in another tab")).toBeVisible();
 });
 
-test("full storage is reported in the lab, which offers the work as a file", async ({ page }) => {
+test("full storage is reported in the lab, which offers the work as a file @ci", async ({ page }) => {
   const bench = await openLab(page, firstChapter, id);
   await exhaustStorage(page);
   await write(bench, "pods.yaml", `# not stored\n${"#\n".repeat(100)}`);
@@ -83,7 +86,7 @@ test("a lab works without any storage, and says that nothing is saved", async ({
   await expect(bench.getByRole("alert").filter({ hasText: "blocks storage" })).toBeInViewport();
 });
 
-test("an updated lab keeps the earlier files and result", async ({ page }) => {
+test("an updated lab keeps the earlier files and result @ci", async ({ page }) => {
   const work = { version: 0, passed: true, points: 7, maxPoints: 7, attempts: 1, hints: 0, savedAt: 1, answers: {} };
   const labs = { [id]: { ...work, files: { "pods.yaml": "# earlier\n", "gone.yaml": "" } } };
   await page.goto("/start/");

@@ -10,7 +10,7 @@ import { isDeepStrictEqual } from "node:util";
 import { digest, exec, trace } from "@workbook/engine";
 import type { Lab, Report, Trial } from "@workbook/labs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { directoryOf, isRetired } from "../../labs/catalog/retired.ts";
+import { isRetired } from "../../labs/catalog/retired.ts";
 import { ownDaysOf, withOnlyDays } from "../../labs/grading/bad-days.ts";
 import { grade as gradeFully } from "../../labs/grading/grade.ts";
 import { simulatedOnlyReason } from "../../labs/model/simulated-only.ts";
@@ -24,7 +24,7 @@ import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
 import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
 import released from "../../src/tools/site-data/required-0.7.0.json" with { type: "json" };
-import { isPlanned } from "../../src/tools/testing/tiers/plan.ts";
+import { gradesKnownAnswers } from "../../src/tools/testing/tiers.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";
 import { failuresIn } from "./failures.ts";
@@ -48,7 +48,6 @@ const timeout = 0;
 const replays = () => import("./replays.ts");
 
 export function testLab(id: string) {
-  const file = `${directoryOf(id)}/verdicts.txt`;
   const { lab, cases } = loadLab(id);
   const { version, hash, events, verdicts = {} } = readRecorded(id) ?? {};
   const alternatives = lab.stage === undefined ? cases.alternatives : cases.alternatives.slice(0, 1);
@@ -61,10 +60,7 @@ export function testLab(id: string) {
   const harmless = () => combinedHarmless(lab, cases.harmless, (submission) => grader.grade(submission).passed);
   const others = () => otherAnswers(lab, { ...cases, alternatives, harmless: harmless() });
   const everyHarmless = [...cases.harmless, ...combinedVariants(lab).map(({ whole }) => whole)];
-  const known = [
-    ...first,
-    ...(isPlanned(file, "answers") ? otherAnswers(lab, { ...cases, harmless: everyHarmless }) : []),
-  ];
+  const known = [...first, ...(gradesKnownAnswers() ? otherAnswers(lab, { ...cases, harmless: everyHarmless }) : [])];
   beforeAll(
     () => void (grader = trialGrader(lab, untilRecorded(known, verdicts), daysToTest(lab, known, verdicts))),
     timeout,
@@ -73,22 +69,20 @@ export function testLab(id: string) {
   afterAll(() => void (grader = undefined as never), timeout);
 
   describe(id, { timeout }, () => {
-    if (isPlanned(file, "basics")) {
-      test("the reference passes and the starter fails, the same each time", () => {
-        expect(failedTrials(referenceTrials(grader))).toEqual([]);
-        expectMessages(grader.grade(starterOf(lab)));
-      });
-      test("the version, the reference and the starter are as recorded", () => {
-        expect({ version: lab.version, hash: labHash(lab) }, advice).toEqual({ version, hash });
-        expect(verdictsOn(first, grader), advice).toEqual({ reference, starter });
-        expect(referenceEvents(grader), advice).toEqual(events);
-      });
-      test("the learner's cluster comes up, the same each time", () => expectCluster(grader));
-      for (const handout of differingHandouts(lab))
-        test(`the released solution of version ${handout.version} passes, and its starter fails`, () =>
-          expectHandoutToHold(lab, handout));
-    }
-    if (isPlanned(file, "answers")) {
+    test("the reference passes and the starter fails, the same each time", () => {
+      expect(failedTrials(referenceTrials(grader))).toEqual([]);
+      expectMessages(grader.grade(starterOf(lab)));
+    });
+    test("the version, the reference and the starter are as recorded", () => {
+      expect({ version: lab.version, hash: labHash(lab) }, advice).toEqual({ version, hash });
+      expect(verdictsOn(first, grader), advice).toEqual({ reference, starter });
+      expect(referenceEvents(grader), advice).toEqual(events);
+    });
+    test("the learner's cluster comes up, the same each time", () => expectCluster(grader));
+    for (const handout of differingHandouts(lab))
+      test(`the released solution of version ${handout.version} passes, and its starter fails`, () =>
+        expectHandoutToHold(lab, handout));
+    if (gradesKnownAnswers()) {
       test("every case is judged as its author says", () => {
         expect(failedTrials(caseTrials(grader, cases, harmless(), alternatives))).toEqual([]);
       });

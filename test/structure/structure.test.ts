@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { isCheckout } from "../../src/tools/testing/tiers/repository.ts";
+import { isCheckout } from "../../src/tools/testing/repository.ts";
 import { DIRECTORY_LAYERS } from "./directory-layers.ts";
 import * as rules from "./rules.ts";
 import { codeOf, readTree, type SourceFile, top } from "./tree.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { hasGit } from "../../src/tools/testing/tiers/repository.ts";
+import { hasGit } from "../../src/tools/testing/repository.ts";
 
 const root = join(import.meta.dirname, "../..");
 const hasBash = spawnSync("bash", ["--version"]).status === 0;
@@ -43,9 +43,9 @@ test.skipIf(!hasBash || !hasGit())(
 );
 
 test.skipIf(!hasBash)("CI fails if a program that its tests need is missing, and names it", () => {
-  const check = () =>
-    spawnSync("bash", [join(root, ".ci/check-programs")], { env: { PATH: join(home, "bin") }, encoding: "utf8" });
-  const clients = ["helm", "python3", "stern", "k9s", "traefik", "flux"];
+  const options = { env: { PATH: join(home, "bin") }, encoding: "utf8" } as const;
+  const check = (...args: string[]) => spawnSync("bash", [join(root, ".ci/check-programs"), ...args], options);
+  const clients = ["python3", "stern", "k9s", "traefik", "flux"];
   const databases = ["postgres", "initdb", "psql", "pg_dump", "redis-server", "redis-cli"];
   for (const name of [...clients, ...databases, "script", "shellcheck", "openssl", "actionlint"])
     write(`bin/${name}`, "#!/bin/sh\n");
@@ -53,4 +53,7 @@ test.skipIf(!hasBash)("CI fails if a program that its tests need is missing, and
   expect(check()).toMatchObject({ status: 1, stderr: expect.stringMatching(/^[^\n]*kubectl[^\n]*\n$/) });
   write("bin/kubectl", "#!/bin/sh\n");
   expect(check()).toMatchObject({ status: 0, stderr: "" });
+  expect(check("--all", "--shard", "1/6")).toMatchObject({ status: 1, stderr: expect.stringContaining("helm") });
+  write("bin/helm", "#!/bin/sh\n");
+  expect(check("--all")).toMatchObject({ status: 0, stderr: "" });
 });

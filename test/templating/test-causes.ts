@@ -1,5 +1,5 @@
 // Every cause and distraction is tried once, with one application. Each application has a test file, which deploys it only once.
-// A past doubles the time of a set-up, so these use the first generation. partial-failures.test.ts has the later causes.
+// A past doubles the time of a set-up, so these use the first generation. partial-failures.slow.test.ts has the later causes.
 import { expect, test } from "vitest";
 import { numberedFiles } from "../../labs/templating/data-files.ts";
 import { readApplication } from "../../labs/kinds/incidents/application.ts";

@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { basename, join, posix } from "node:path";
 import { expect, test } from "vitest";
-import { findFiles } from "../../src/tools/testing/tiers/inventory.ts";
+import { findFiles } from "../../src/tools/testing/repository.ts";
 import { templatingTextIn } from "../../labs/templating/text/catalog.ts";
 import { translatedSource } from "../../labs/templating/data-files.ts";
 import { catalogIn } from "../../labs/text/translation.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
-import { hasGit } from "../../tools/testing/tiers/repository.ts";
+import { hasGit } from "../../tools/testing/repository.ts";
 import { originOfClone, originOfSpec } from "./origin.ts";
 
 const ADDRESS = "https://example.com/course/book.git";

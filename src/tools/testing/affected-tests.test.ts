@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findFiles } from "./tiers/inventory.ts";
+import { findFiles } from "./repository.ts";
 import { affectedGroups, affectedTests } from "./affected-tests.ts";
 
 const patterns = ["{engine,labs,src,test}/**/*.test.ts", "labs/chapters/*/*/verdicts.txt", "docs/book/*.mdx"];
@@ -25,22 +25,11 @@ test.each([
   ],
   ["test/parity/data/kube-proxy/new/input.yaml", ["test/parity/kube-proxy/kube-proxy.test.ts"]],
   ["docs/book/probes.mdx", ["docs/book/probes.mdx", "test/book/book.test.ts"]],
-  ["src/features/lab/loop/state.ts", ["test/sessions/lab-loop.test.ts", "test/sessions/undo.test.ts"]],
+  ["src/features/lab/loop/state.ts", ["test/sessions/lab-loop.test.ts", "test/sessions/undo.slow.test.ts"]],
   ["src/features/lab/result/reaction.ts", ["test/sessions/replies.test.ts", "test/sessions/levels.test.ts"]],
   ["src/cli/lock/lab-hash.ts", ["src/cli/lock/lock.test.ts"]],
 ])("%s selects at least %j", (path, expected) => {
   expect(affectedTests([path], tests)).toEqual(expect.arrayContaining(expected));
-});
-
-test.each([
-  ["src/features/drill/page.tsx", ["drill"]],
-  ["src/features/lab/bench.tsx", ["workspace"]],
-  ["src/pages/exam.tsx", ["practice"]],
-  ["test/e2e/drill.e2e.ts", ["drill"]],
-  ["src/cli/drill/drill.ts", []],
-])("%s selects the browser tests %j", (path, expected) => {
-  const toFile = (name) => `test/e2e/${name}.e2e.ts`;
-  expect(affectedTests([path], ["drill", "practice", "workspace"].map(toFile))).toEqual(expected.map(toFile));
 });
 
 test("a change selects the groups of its English and of its translations", () => {

@@ -24,7 +24,7 @@ const RECORDINGS: Readonly<Record<string, readonly string[]>> = {
 
 /** The first pattern that matches a changed file selects its tests. `$1` is what the pattern captured. */
 const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/^.+\.(?:test|e2e)\.tsx?$/, ["$&"]],
+  [/^.+\.test\.tsx?$/, ["$&"]],
   [
     /^labs\/chapters\/([^/]+)\/(?:quiz|experiments|misconception|chapter\.|text\/).*/,
     ["docs/book/$1.mdx", "test/book/book.test"],
@@ -48,7 +48,7 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   ],
   [
     /^src\/translations\/.+/,
-    ["src/tools/translate/", "test/translations/translations.test", "test/translations/editions.test"],
+    ["src/tools/translate/", "test/translations/translations.test", "test/translations/editions.slow.test"],
   ],
   [/^i18n\/[^/]+\/terms\.yaml$/, ["test/translations/translations.test"]],
   [/^test\/parity\/data\/([a-z]+).*/, ["test/parity/$1"]],
@@ -61,38 +61,10 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^(src\/(?:cli|features)\/[^/]+|(?:src|test)\/[^/]+)\/.*/, ["$1/"]],
 ];
 
-/** The browser tests whose subject has another name in `src`. Any other is close to the paths that contain its own name. */
-const BROWSER_SUBJECTS: Readonly<Record<string, RegExp>> = {
-  "book-project": /project/,
-  "lab-questions": /predict/,
-  "quiz-runs": /quiz/,
-  "quiz-window": /quiz/,
-  backup: /backup|export/,
-  course: /home|progress/,
-  deployment: /service-worker|offline/,
-  explore: /explore|explorable|figure/,
-  geometry: /drawings/,
-  guide: /lab\/task|hint/,
-  input: /editor|terminal/,
-  levels: /lab\/level/,
-  practice: /incident|exam/,
-  storage: /stor(?:e|age)/,
-  watch: /replay|watch/,
-  workspace: /workbench|features\/lab/,
-};
-
 /** The test files that are closest to the changed files. A change can break others too, which `npm run test:all` finds. */
 export function affectedTests(changed: readonly string[], tests: readonly string[]): readonly string[] {
   const prefixes = changed.flatMap(prefixesOf);
-  return tests.filter(
-    (test) => prefixes.some((prefix) => test.startsWith(prefix)) || changed.some((path) => isShownIn(test, path)),
-  );
-}
-
-function isShownIn(test: string, path: string): boolean {
-  const [, name] = /^test\/e2e\/(.+)\.e2e\.ts$/.exec(test) ?? [];
-  if (name === undefined || !/^src\/(?!cli\/)/.test(path) || path.includes(".test.")) return false;
-  return BROWSER_SUBJECTS[name]?.test(path) ?? path.includes(name);
+  return tests.filter((test) => prefixes.some((prefix) => test.startsWith(prefix)));
 }
 
 /** The groups of translations whose English or whose own file has changed. */

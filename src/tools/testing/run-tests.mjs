@@ -1,76 +1,86 @@
-// Runs a tier of the tests, and sums Vitest's and Playwright's results up in one last line. `tiers/options.ts` has the options.
-// Without the name of a tier, arguments go to Vitest: `npm test -- engine/node/kubelet`.
+// Runs a tier of the tests, and sums Vitest's and Playwright's results up in one last line. `options.ts` has the options.
+// After `--walk`, arguments go to Playwright. Without the name of a tier, they go to Vitest: `npm test -- engine/node/kubelet`.
+import { existsSync, mkdirSync, mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { removePath } from "../../disk/files.mjs";
 import { ensureChromium } from "../install/chromium.mjs";
-import { isBuilt } from "../site/build.mjs";
-import { main, PlainError } from "../run.mjs";
-import { buildSite, orFailure, runUnits, runVitest } from "./stages.mjs";
-import { summarize } from "./test-counts.mjs";
-import { chooseUnits } from "./tiers/choose.ts";
-import { readDurations, recordDurations } from "./tiers/durations.ts";
-import { describeEnvironment } from "./tiers/environment.ts";
-import { listBrowserUnits, listVitestUnits, MAIN_BROWSER_FILES } from "./tiers/inventory.ts";
-import { openMemory } from "./tiers/memory.ts";
-import { parseOptions } from "./tiers/options.ts";
-import { isCheckout, ROOT } from "./tiers/repository.ts";
-import { NEED_UNIX_SHELL, unitsUpTo } from "./tiers/tiers.ts";
+import { ensureBuilt, isBuilt } from "../site/build.mjs";
+import { main, PlainError, root, timed } from "../run.mjs";
+import { parseOptions } from "./options.ts";
+import { fingerprint, isCheckout } from "./repository.ts";
+import { describeTimes, failure, summarize } from "./results.ts";
+import { inPlaywright, inVitest } from "./stages.mjs";
+import { listTestFiles, NEED_UNIX_SHELL, TAGS } from "./tiers.ts";
 
-/** @typedef {import("./test-counts.mjs").Counts} Counts */
-/** @typedef {import("./tiers/options.ts").Options} Options */
+/** @typedef {import("./results.ts").Result} Result */
+/** @typedef {import("./options.ts").Options} Options */
+
+const temporary = mkdtempSync(join(tmpdir(), "workbook-test-"));
+process.on("exit", () => removePath(temporary));
 
 await main(async () => {
   const args = process.argv.slice(2);
-  if (args.length === 0) report(await orFailure(runMainTier));
-  else if (args.some((arg) => ["--ci", "--all", "--rest"].includes(arg))) await runLongerTier(readOptions(args));
-  else report(await runVitest("files", args));
+  if (args[0] === "--walk") return report(runWalk(args.slice(1)));
+  if (args.length > 0 && !args.some((arg) => ["--ci", "--all", "--list"].includes(arg)))
+    return report(inVitest({ name: "files", directory: temporary, args }));
+  const options = readOptions(args);
+  if (!options.isList) return report(runTier(options));
+  console.log(Object.values(listTestFiles(options.tier, options.shard)).flat().join("\n"));
 });
-
-/** @returns {Promise<Counts>} */
-async function runMainTier() {
-  console.log("Running the main tests, which takes a few minutes. npm run test:all runs all tests.");
-  await lookForBrowser();
-  // Its browser tests need no translation.
-  if (!isBuilt()) process.env["SITE_LANGUAGES"] ??= "en";
-  await buildSite();
-  const units = unitsUpTo("main", [...listVitestUnits(readDurations()), ...listBrowserUnits(MAIN_BROWSER_FILES)]);
-  const skipped = process.platform === "win32" ? NEED_UNIX_SHELL : [];
-  for (const file of skipped) console.log(`Skipped, because it needs a Unix shell: ${file}`);
-  return runUnits(
-    units.filter(({ file }) => !skipped.includes(file)),
-    { isQuiet: true },
-  );
-}
 
 /**
  * @param {Options} options
- * @returns {Promise<void>}
+ * @returns {Promise<readonly Result[]>}
  */
-async function runLongerTier(options) {
-  if (!isCheckout(ROOT)) throw new PlainError("These tests need Git and a clone that you own. npm test needs neither.");
-  if (options.action === "run") await lookForBrowser();
-  // Opened first, so that it notices an edit during the build.
-  const memory = openMemory(ROOT, describeEnvironment());
-  await buildSite();
-  const durations = readDurations();
-  const all = [...listVitestUnits(durations), ...listBrowserUnits([])];
-  if (options.action === "record-times") return recordDurations(unitsUpTo("exhaustive", all), memory.recall);
-  const { units, details, summary } = chooseUnits(all, options, durations);
-  const outstanding = options.trustsMemory ? units.filter((unit) => memory.recall(unit) === undefined) : units;
-  if (options.action === "list") return console.log(outstanding.map(({ id }) => id).join("\n"));
-  for (const line of details) console.log(line);
-  const counts = await runUnits(outstanding, { isQuiet: false, memory });
-  for (const line of summary) console.log(line);
-  const remembered = units.length - outstanding.length;
-  if (remembered > 0)
-    console.log(`${remembered} of ${units.length} units had already passed with these files. --fresh runs them again.`);
-  report(counts);
+async function runTier({ tier, shard, isFresh }) {
+  const isQuiet = tier === "main";
+  if (isQuiet) console.log("Running the main tests, which takes a few minutes. npm run test:all runs all tests.");
+  else if (!isCheckout(root))
+    throw new PlainError("These tests need Git and a clone that you own. npm test needs neither.");
+  const directory = tier === "all" ? openJournals(isFresh) : temporary;
+  // The browser tests come last, so the reader would otherwise learn of a problem only after minutes.
+  await ensureChromium().catch((error) => console.error(`${error.message}\nThe other tests run in the meantime.`));
+  // The main tier's browser tests need no translation.
+  if (tier === "main" && !isBuilt()) process.env["SITE_LANGUAGES"] ??= "en";
+  await timed("site", ensureBuilt);
+
+  process.env["TEST_TIER"] = tier;
+  const { content, modules, browser } = listTestFiles(tier, shard);
+  const skipped = process.platform === "win32" ? NEED_UNIX_SHELL : [];
+  for (const file of skipped) console.log(`Skipped, because it needs a Unix shell: ${file}`);
+  const runnable = modules.filter((file) => !skipped.includes(file));
+  // The labs and chapters do not depend on real time, so they get the time in which the other stages leave a core idle.
+  const background = inVitest({ name: "labs and chapters", directory, files: content, isQuiet: true });
+  const stages = {
+    modules: await inVitest({ name: "modules", directory, files: runnable, isQuiet }),
+    browser: await inPlaywright({ name: "browser", directory, files: browser, isQuiet, args: ["--grep", TAGS[tier]] }),
+    "labs and chapters": await background,
+  };
+  if (!isQuiet) for (const [name, results] of Object.entries(stages)) console.log(describeTimes(name, results));
+  return Object.values(stages).flat();
 }
 
 /**
- * The browser tests come last, so the reader would otherwise learn of a problem only after minutes.
- * @returns {Promise<void>}
+ * @param {boolean} isFresh
+ * @returns {string} the directory with the journals of the current sources
  */
-async function lookForBrowser() {
-  await ensureChromium().catch((error) => console.error(`${error.message}\nThe other tests run in the meantime.`));
+function openJournals(isFresh) {
+  const directory = join(root, ".cache/test-journals", fingerprint(root, process.env));
+  if (isFresh) removePath(directory);
+  if (existsSync(directory)) console.log("Continuing an earlier run. --fresh also repeats the files that have passed.");
+  mkdirSync(directory, { recursive: true });
+  return directory;
+}
+
+/**
+ * @param {readonly string[]} args
+ * @returns {Promise<readonly Result[]>}
+ */
+async function runWalk(args) {
+  await ensureBuilt();
+  process.env["WALK"] = "1";
+  return inPlaywright({ name: "browser", directory: temporary, args: ["--grep", "@walk", ...args] });
 }
 
 /**
@@ -79,14 +89,21 @@ async function lookForBrowser() {
  */
 function readOptions(args) {
   try {
-    return parseOptions(args, process.env);
+    return parseOptions(args);
   } catch (error) {
     throw new PlainError(/** @type {Error} */ (error).message);
   }
 }
 
-/** @param {Counts} counts */
-function report(counts) {
-  process.exitCode = counts.failed === 0 ? 0 : 1;
-  console.log(summarize(counts));
+/**
+ * A run that cannot start counts as one failed test.
+ * @param {Promise<readonly Result[]>} running
+ * @returns {Promise<void>}
+ */
+async function report(running) {
+  const results = await running.catch((error) => [
+    failure("The tests did not start.", error instanceof PlainError ? error.message : error.stack),
+  ]);
+  process.exitCode = results.some(({ failed }) => failed.length > 0) ? 1 : 0;
+  console.log(summarize(results));
 }

@@ -1,5 +1,5 @@
 // Generates network topologies as command lines: routers in a chain, each with a LAN, some faults and rules, and probes whose output shows reachability, source
-// addresses, TTLs and counters. record.sh runs them in namespaces of a real Linux, and packets.test.ts runs the recording in the engine:
+// addresses, TTLs and counters. record.sh runs them in namespaces of a real Linux, and packets.slow.test.ts runs the recording in the engine:
 //   node test/parity/packets/topologies.ts > /tmp/commands.txt && test/parity/packets/record.sh /tmp/commands.txt > test/parity/packets/topologies.txt
 
 const COUNT = 40;

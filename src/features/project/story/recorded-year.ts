@@ -1,4 +1,4 @@
-// The year of the book's reference. It takes a minute to play, so test/tea-shop/year.test.ts records it and keeps it current.
+// The year of the book's reference. It takes a minute to play, so test/tea-shop/year.slow.test.ts records it and keeps it current.
 import type { YearSample } from "@workbook/labs";
 import recording from "./recorded-year.json" with { type: "json" };
 import type { YearOrigin, YearSide } from "../../../runtime/protocol/year.ts";

@@ -1,4 +1,4 @@
-// Reports and delivery by Flux. shapes.test.ts tries the solution of each cause that needs a report.
+// Reports and delivery by Flux. shapes.slow.test.ts tries the solution of each cause that needs a report.
 import { exec, objectsIn, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { manifestsIn } from "../../labs/grading/export-manifests.ts";

@@ -26,7 +26,7 @@ const dayOf = (samples: readonly YearSample[], id: string): readonly YearSample[
     plan.days.findIndex((day) => day.id === id),
   );
 
-test("the recorded year is up to date (`npm test -- test/tea-shop/year.test.ts -u` records it)", async () => {
+test("the recorded year is up to date (`npm test -- test/tea-shop/year.slow.test.ts -u` records it)", async () => {
   const sides = [
     { source: "reference", stage: COMPLETE_STAGE, samples: first },
     { source: "reference", stage: stages.length, samples: last },

@@ -22,7 +22,7 @@ import { workArchive } from "../../src/workbench/files/work-archive.ts";
 import { serveExam } from "../../src/features/exam/worker/exams.ts";
 import { serveIncident } from "../../src/features/incident/worker/incidents.ts";
 import { findLab } from "../../src/runtime/simulation/labs/labs.ts";
-import { run, startQueued } from "./queued-session.ts";
+import { run, startQueued } from "../sessions/queued-session.ts";
 import { runWorkbook } from "../cli/run-workbook.ts";
 
 const database = vi.hoisted(() => new Map<string, string>());

@@ -1,0 +1,69 @@
+// Which test runs when. The path decides for a Vitest file, and the tag for a browser test.
+import { readFileSync } from "node:fs";
+import { join, matchesGlob } from "node:path";
+import { findFiles, ROOT } from "./repository.ts";
+
+/** `npm test`, `.ci/run` and `npm run test:all`. Each includes the tiers before it. */
+export const TIERS = ["main", "ci", "all"] as const;
+export type Tier = (typeof TIERS)[number];
+
+const CENTRAL_CHAPTERS = "{components,etcd,pods,cni,ip-classes,load-balancing,probes,termination}";
+
+/** The first glob that matches a file gives its tier. A file that matches none is in the main tier. */
+export const PATHS: readonly (readonly [string, Tier])[] = [
+  ["**/*.slow.test.{ts,tsx}", "all"],
+  ["labs/retired/**", "all"],
+  [`labs/chapters/${CENTRAL_CHAPTERS}/**`, "main"],
+  [`docs/book/${CENTRAL_CHAPTERS}.mdx`, "main"],
+  ["test/{book,labs,sessions,site,structure,translations}/**", "main"],
+  ["{docs/book,labs/chapters,src/cli/serve,test}/**", "ci"],
+];
+
+/** Playwright's `--grep`. Its configuration leaves out `@walk`, which runs weekly. */
+export const TAGS: Readonly<Record<Tier, string>> = { main: "@main", ci: "@main|@ci", all: "." };
+
+export const MODULE_FILES = "{engine,labs,src,test}/**/*.test.{ts,tsx}";
+
+/** Each lab and each chapter counts as a test file: see `vitest.config.mts`. */
+export const CONTENT_FILES: readonly string[] = ["labs/{chapters,retired}/*/*/verdicts.txt", "docs/book/*.mdx"];
+
+/** The files of `npm test` that are skipped on Windows. */
+export const NEED_UNIX_SHELL: readonly string[] = [
+  "src/cli/drill/repositories.test.ts",
+  "src/cli/kubectl/plugins.test.ts",
+  "src/cli/kubectl/standard-input.test.ts",
+  "test/structure/workflows.test.ts",
+];
+
+export interface TestFiles {
+  readonly content: readonly string[];
+  readonly modules: readonly string[];
+  readonly browser: readonly string[];
+}
+
+/** `--shard 2/6` has the number 2 and the count 6. */
+export interface Shard {
+  readonly number: number;
+  readonly count: number;
+}
+
+export function listTestFiles(tier: Tier, { number, count }: Shard = { number: 1, count: 1 }): TestFiles {
+  const isInTier = (file: string): boolean => TIERS.indexOf(tierOf(file)) <= TIERS.indexOf(tier);
+  // Playwright loads each file that it gets, and most need the site in both languages, which `npm test` does not build.
+  const hasTag = (file: string): boolean => new RegExp(TAGS[tier]).test(readFileSync(join(ROOT, file), "utf8"));
+  const isInShard = (_: string, index: number): boolean => index % count === number - 1;
+  return {
+    content: findFiles(CONTENT_FILES).filter(isInTier).filter(isInShard),
+    modules: findFiles([MODULE_FILES]).filter(isInTier).filter(isInShard),
+    browser: findFiles(["test/e2e/*.e2e.ts"]).filter(hasTag).filter(isInShard),
+  };
+}
+
+export function tierOf(file: string): Tier {
+  return PATHS.find(([glob]) => matchesGlob(file, glob))?.[1] ?? "main";
+}
+
+/** The shorter tiers grade only a lab's reference and starter, and no answer to a quiz. A run of chosen paths has no tier. */
+export function gradesKnownAnswers(): boolean {
+  return (process.env["TEST_TIER"] ?? "all") === "all";
+}
