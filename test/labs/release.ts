@@ -10,9 +10,8 @@ export function recordRelease() {
     labs.toSorted((one, other) => (one.id < other.id ? -1 : 1)).map(({ id, version }) => [id, version]),
   );
   writeFileSync(new URL("../released/lab-versions.json", import.meta.url), `${JSON.stringify(versions, null, 2)}\n`);
-  // The name of a project stands only for its last stage, but any stage can be assigned.
-  const stages = labs.filter(({ stage }) => stage !== undefined);
-  const exercises = [...chapters, ...stages].flatMap(({ id }) => exercisesNamed(id));
+  // A chapter's id leaves out short levels, retired labs and earlier stages, which can be assigned too.
+  const exercises = [...chapters, ...labs].flatMap(({ id }) => exercisesNamed(id));
   for (const exercise of new Map(exercises.map((one) => [one.id, one])).values()) {
     const { id, hash } = exercise;
     if ("exam" in exercise || handoutWithHash(id, hash) !== undefined) continue;
