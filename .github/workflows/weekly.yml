@@ -33,12 +33,12 @@ jobs:
       fail-fast: false
       matrix:
         command:
-          - npm run generated -- incidents --cause all --quiet
-          - npm run generated -- exams
+          - node test/templating/run.ts incidents --cause all --quiet
+          - node test/templating/run.ts exams
           - BASE_URL=/kubernetes/ npm run test:hosting
-          - npm run test:git-install -- --npm 11
-          - WORKBOOK_SITE=none npm run test:git-install -- --npm 12 --global
-          - npm run test:worker
+          - node src/tools/testing/git-install.mjs --npm 11
+          - WORKBOOK_SITE=none node src/tools/testing/git-install.mjs --npm 12 --global
+          - node test/labs/grade-bundled.ts
           - sudo apt-get update && sudo apt-get install -y fonts-wqy-microhei && npm run pictures
     runs-on: ubuntu-latest
     timeout-minutes: 120

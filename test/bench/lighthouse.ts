@@ -1,5 +1,5 @@
 /**
- * `npm run bench:lighthouse [-- BUILD_DIRECTORY]`: Lighthouse's performance score of a chapter, as the median of three runs. `npx` fetches Lighthouse,
+ * `node test/bench/lighthouse.ts [BUILD_DIRECTORY]`: Lighthouse's performance score of a chapter, as the median of three runs. `npx` fetches Lighthouse,
  * which is not a dependency. The score falls on a busy machine.
  */
 import { execFile } from "node:child_process";

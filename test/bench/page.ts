@@ -1,5 +1,5 @@
 /**
- * `npm run bench:page [-- BUILD [OTHER_BUILD] [--runs N]]`: measures a built site in Chromium, by default build/. With two builds, it compares how fast
+ * `node test/bench/page.ts [BUILD [OTHER_BUILD] [--runs N]]`: measures a built site in Chromium, by default build/. With two builds, it compares how fast
  * they open the first lab. Each figure is the median of several runs in new browser contexts.
  */
 import { join, resolve } from "node:path";
@@ -21,7 +21,7 @@ const { values, positionals } = parseArgs({
 });
 const RUNS = Number(values.runs);
 if (!Number.isInteger(RUNS) || RUNS < 1 || positionals.length > 2)
-  throw new Error("usage: npm run bench:page -- [BUILD [OTHER_BUILD]] [--runs N]");
+  throw new Error("usage: node test/bench/page.ts [BUILD [OTHER_BUILD]] [--runs N]");
 
 const serve = (directory: string) => serveStaticSite({ directory: resolve(directory), baseUrl: "/", port: 0 });
 const site = await serve(positionals[0] ?? join(top, "build"));

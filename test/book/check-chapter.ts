@@ -1,4 +1,4 @@
-// `npm run chapter -- ID… [--show] [--update]`: runs chapters and lists their problems. `--show` prints every command's output, `--update` writes it into the chapter.
+// `node test/book/check-chapter.ts ID… [--show] [--update]`: runs chapters and lists their problems. `--show` prints every command's output, `--update` writes it into the chapter.
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { fileOfChapter, readPages } from "../../src/tools/site-data/book.ts";

@@ -1,4 +1,4 @@
-// A small share of the campaign that `npm run fuzz` runs in full: every answer is one that an API server may give.
+// A small share of the campaign that `node test/fuzz/run.ts` runs in full: every answer is one that an API server may give.
 import { expect, test } from "vitest";
 import { runCampaign } from "./campaign.ts";
 import { gitLineProblems, fluxLineProblems, lineProblems } from "./lines.ts";

@@ -1,5 +1,5 @@
 /**
- * `npm run fuzz -- [--requests N] [--cluster N] [--settings N] [--lines N] [--seed N] [--show N]`
+ * `node test/fuzz/run.ts [--requests N] [--cluster N] [--settings N] [--lines N] [--seed N] [--show N]`
  * Fuzzes the API server, a whole cluster, the ConfigMaps that its components read, and the learner's shell. Exits with
  * 1 if a response is wrong or the cluster stops working.
  */

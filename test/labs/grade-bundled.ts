@@ -1,4 +1,4 @@
-// `npm run test:worker -- [CHAPTER…]` grades each lab's reference with the scripts that the browser runs.
+// `node test/labs/grade-bundled.ts [CHAPTER…]` grades each lab's reference with the scripts that the browser runs.
 import { chapters } from "@workbook/labs";
 import { bundleWorker } from "../../src/tools/worker/bundle.ts";
 import { startWorker } from "./bundled-worker.ts";

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Runs the encryption recipe of docs/book/secrets.mdx, and then its safe key rotation, on two real API servers that share an etcd.
-#   npm run real-nodes -- test/parity/encryption.sh [CHAPTER.mdx]
+#   bash test/parity/start-nodes.sh test/parity/encryption.sh [CHAPTER.mdx]
 # It takes nine minutes, and fails as soon as one server cannot read a Secret that the other has written.
 # kubeadm writes the manifests, but `ssh` and the kubelet are stand-ins, so the Pods' mounts are not tested.
 chapter=$(cd "$TOP" && realpath -e "${1:-docs/book/secrets.mdx}") || exit 2

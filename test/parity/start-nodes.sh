@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Starts a cluster with three real nodes in a sandbox, after installing the missing programs from Debian and conda-forge.
-#   npm run real-nodes                         opens a shell there, with the functions of keys/prelude.sh
-#   npm run real-nodes -- SCRIPT [ARGUMENT…]   runs a script in that shell instead, which starts the cluster itself
-#   npm run real-nodes -- --install            only installs
+#   bash test/parity/start-nodes.sh                      opens a shell there, with the functions of keys/prelude.sh
+#   bash test/parity/start-nodes.sh SCRIPT [ARGUMENT…]   runs a script in that shell instead, which starts the cluster itself
+#   bash test/parity/start-nodes.sh --install            only installs
 # It needs root, cgroup v1, apt-get and micromamba. The sandbox has no route to any other network, and ends with the shell.
 set -euo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)

@@ -5,7 +5,7 @@ import { fetchBuilt, indexAt } from "./built-index.ts";
 
 const [file, language = "en"] = process.argv.slice(2);
 if (file === undefined) {
-  console.error("Usage: npm run search -- FILE [LANGUAGE]");
+  console.error("Usage: node test/search/run.ts FILE [LANGUAGE]");
   process.exit(2);
 }
 Object.assign(globalThis, { fetch: fetchBuilt });

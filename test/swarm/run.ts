@@ -1,5 +1,5 @@
 /**
- * `npm run swarm [-- STORY] [--from N] [--count N]`: runs each story under seeded fault schedules, and prints each
+ * `node test/swarm/run.ts [STORY] [--from N] [--count N]`: runs each story under seeded fault schedules, and prints each
  * violated invariant with a minimal schedule that reproduces it. Exits with 0 if there is none.
  */
 import { argv, exit, stdout } from "node:process";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { planOf, play, prepare } from "./play.ts";
 import { stories } from "./stories/index.ts";
 
-/** CI plays a few schedules of each story; `npm run swarm -- --count 1000` plays many. */
+/** This plays a few schedules of each story; `node test/swarm/run.ts --count 1000` plays many. */
 const SCHEDULES = 2;
 
 test.each(stories.map((story) => [story.name, story] as const))(

@@ -1,4 +1,4 @@
-// `npm run protections -- [NAME]…` removes one protection at a time from the project's final reference, plays all bad
+// `node test/tea-shop/protections.ts [NAME]…` removes one protection at a time from the project's final reference, plays all bad
 // days, and requires that exactly the rows in protections.yaml turn red. It prints what the learner is told, and the
 // drawing that shows it. Each one takes as long as a whole check.
 import { sentenceOf, words } from "@workbook/labs";

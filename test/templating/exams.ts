@@ -1,13 +1,13 @@
-// `npm run generated -- exams …`: tries templates and whole papers with all their right and wrong answers.
+// `node test/templating/run.ts exams …`: tries templates and whole papers with all their right and wrong answers.
 import { parseArgs } from "node:util";
 import { exec, promptOf, type World } from "@workbook/engine";
 import type { Task } from "../../labs/kinds/exams/task.ts";
 import { drawPaper, openPaper } from "../../labs/index.ts";
 import { cpuMillis, materials, taskOfTemplate, templates, type TaskTrial, tryTask } from "./exam-trial.ts";
 
-const USAGE = `npm run generated -- exams TEMPLATE…      print these tasks, their solution's output and every verdict
-npm run generated -- exams               try every template
-npm run generated -- exams --papers 50   try CKA, CKAD and CKS papers in turn
+const USAGE = `node test/templating/run.ts exams TEMPLATE…      print these tasks, their solution's output and every verdict
+node test/templating/run.ts exams               try every template
+node test/templating/run.ts exams --papers 50   try CKA, CKAD and CKS papers in turn
   --from N    the first seed (default: 1)
   --seeds N   how many seeds to try for each template (default: 1)
   --quiet     print only the problems and the time of each task`;

@@ -1,4 +1,4 @@
-// `npm run generated -- incidents …`: see docs/contributing/incidents.md.
+// `node test/templating/run.ts incidents …`: see docs/contributing/incidents.md.
 import { parseArgs } from "node:util";
 import { trafficOf } from "@workbook/engine";
 import { numberedFiles } from "../../labs/templating/data-files.ts";
@@ -13,9 +13,9 @@ import { dataFiles } from "../../src/lab-files/generated.ts";
 import { type Recency, recencyOf } from "./incident-past.ts";
 import { deliveredIncident, incidentNamed, setUp, tryIncident } from "./incident-trial.ts";
 
-const USAGE = `Usage: npm run generated -- incidents --cause N[,N…]|SHAPE|all [--seed N] [--level N] [--application N] [--only NAME[,NAME…]] [--quiet]
-       npm run generated -- incidents --count N [--seed FIRST] [--level N] [--slice I/N] [--only NAME[,NAME…]]
-       npm run generated -- incidents --count N [--seed FIRST] --recency
+const USAGE = `Usage: node test/templating/run.ts incidents --cause N[,N…]|SHAPE|all [--seed N] [--level N] [--application N] [--only NAME[,NAME…]] [--quiet]
+       node test/templating/run.ts incidents --count N [--seed FIRST] [--level N] [--slice I/N] [--only NAME[,NAME…]]
+       node test/templating/run.ts incidents --count N [--seed FIRST] --recency
 Each form takes --generation N, which defaults to the latest. With --delivered, each incident has the next seed with which Flux delivers it.`;
 
 /** The share of incidents in which a cause may be among the five most recently changed objects. */

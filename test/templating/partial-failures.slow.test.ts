@@ -1,5 +1,5 @@
 // The causes that the second generation added. They share three installations and have no routine changes, which keeps
-// them cheap. `npm run generated` tries their other repairs, their wrong fixes and the check `lasting`.
+// them cheap. `node test/templating/run.ts` tries their other repairs, their wrong fixes and the check `lasting`.
 import { exec, viewFacts, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { readCause } from "../../labs/kinds/incidents/catalog.ts";

@@ -1,5 +1,5 @@
 // The shapes that the third generation added. Their causes share one installation for each shape and have no routine
-// changes, which keeps them cheap. `npm run generated` tries their other repairs, their wrong fixes and the check `lasting`.
+// changes, which keeps them cheap. `node test/templating/run.ts` tries their other repairs, their wrong fixes and the check `lasting`.
 import { exec, type World } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { metricsView } from "../../engine/cluster/views/metrics-view.ts";

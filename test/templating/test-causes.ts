@@ -53,7 +53,7 @@ export function testCauses(application: number): void {
   });
   test.each(plans)("$name fails untouched, shows its evidence, and passes with its solution", ({ plan }) => {
     const incident = incidentNamed(idOfPlan(files, plan));
-    // A fragile application fails only that check. `npm run generated` applies it to every cause.
+    // A fragile application fails only that check. `node test/templating/run.ts` applies it to every cause.
     const needsRestart = incident.symptom === "fragile" || plan === plans[0]?.plan;
     const { tried, problems } = tryIncident(
       incident,

@@ -141,8 +141,8 @@ change-a-lab-that-is-assigned:
 
     这条命令还会更新作业中该实验的拷贝，它位于 `week-1/.labs`。
 add-a-lab-to-the-book:
-  source: iopm5x
-  linted: fye6un
+  source: arjqda
+  linted: mafgb7
   text: |-
     ## 向本书添加实验
 
@@ -175,7 +175,7 @@ add-a-lab-to-the-book:
 
     关卡只需要一个检查项、一条提示，以及两个消息不同的错误用例。任务不超过 30 个单词，并且要有 `section`；最终关之前的关卡还要有标出的起点、拖动或点击。闯关系列使用所在章的 ID，包含五到七关，用 `<Series id="CHAPTER" />` 放入正文，位置在该章第一个代码块或图之前。为了让首页显示它，要把它加入 `src/ui/contents/subjects.ts`，按 `npm run types` 的报错补全其他位置，再构建站点并运行 `npm run previews`。
 
-    要撤下一个实验，先把它从页面中移除，将目录移到 `labs/retired/CHAPTER/NAME`，再连同替代它的实验或页面一起写入 `labs/catalog/retired.json`。它的链接和评分照常可用，测试则只在全量测试中运行。`npm test -- test/book/offered-labs.test.ts` 会找出需要更新的页面和数量。
+    要撤下一个实验，先把它从页面中移除，将目录移到 `labs/retired/CHAPTER/NAME`，再连同替代它的实验或页面一起写入 `labs/catalog/retired.json`。它的链接和评分照常可用，CI 不再运行它的测试，这些测试仍保留在 `npm run test:all` 中。`npm test -- test/book/offered-labs.test.ts` 会找出需要更新的页面和数量。
 change-a-lab-in-the-book:
   source: j2ggfp
   linted: yukrwd

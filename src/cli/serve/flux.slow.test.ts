@@ -1,4 +1,4 @@
-// The real flux against `workbook serve`, if it is on this machine. CI installs it, and fails without it (.ci/check-programs).
+// The real flux against `workbook serve`, if it is on this machine. `.ci/run --all` installs it, and fails without it.
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

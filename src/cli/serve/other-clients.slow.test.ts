@@ -1,4 +1,4 @@
-// Programs of others against `workbook serve`, each if it is on this machine. CI installs them, and fails without them (.ci/check-programs).
+// Programs of others against `workbook serve`, each if it is on this machine. `.ci/run --all` installs them, and fails without them.
 import { execFile, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// `npm run animation`: records a level of the built site for the README. It needs ffmpeg.
+// Records a level of the built site for the README. It needs ffmpeg.
 // Each frame waits for the page, so a slow machine records the same animation.
 import { chromium } from "@playwright/test";
 import { execFileSync } from "node:child_process";

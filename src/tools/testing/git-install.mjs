@@ -1,4 +1,4 @@
-// `npm run test:git-install`: installs the package from this repository's Git URL, at its last commit, as the manual says,
+// Installs the package from this repository's Git URL, at its last commit, as the manual says,
 // and grades the project's last stage with the action's step. Then it runs the package's browser test.
 //
 //   --npm VERSION   the npm to install with, in place of the current one

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Runs the commands of the last core chapter on the real nodes, with the project's reference, and records what they print.
-#   npm run real-nodes -- test/parity/shop/record-chapter.sh GATEWAY-API.yaml
+#   bash test/parity/start-nodes.sh test/parity/shop/record-chapter.sh GATEWAY-API.yaml
 # kind and Docker have stand-ins here, so their lines are recorded without output.
 . "$TOP/test/parity/shop/cluster.sh"
 . "$TOP/test/parity/shop/shops.sh"

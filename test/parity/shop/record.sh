@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Plays each bad day of pairs.txt on the real nodes, with the last reference and without that day's protection.
-#   npm run real-nodes -- test/parity/shop/record.sh GATEWAY-API.yaml OUTPUT.jsonl [RUNS] [PATTERN]
+#   bash test/parity/start-nodes.sh test/parity/shop/record.sh GATEWAY-API.yaml OUTPUT.jsonl [RUNS] [PATTERN]
 # Each run appends a line to OUTPUT, and runs that it already has are skipped, so an interrupted recording continues.
 # PATTERN selects pairs, such as 'large-order grace-period'. Three runs of all pairs take six hours, mostly of waiting.
 # Several copies of this script can share the work and OUTPUT. Each has its own cluster, and needs an idle core.

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Starts shops on the real nodes through the reader's own scripts. shops.sh lists them, and says what they must do.
-#   npm run real-shop -- GATEWAY-API.yaml [SHOP…]
+#   bash test/parity/start-nodes.sh test/parity/shop/trial.sh GATEWAY-API.yaml [SHOP…]
 . "$TOP/test/parity/shop/cluster.sh"
 . "$TOP/test/parity/shop/shops.sh"
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Plays each answer of pairs.yaml RUNS (3) times on the real nodes, and appends the runs to test/parity/data/verdicts.
-#   npm run real-nodes -- test/parity/verdicts/record.sh [PATTERN] [RUNS]
+#   bash test/parity/start-nodes.sh test/parity/verdicts/record.sh [PATTERN] [RUNS]
 # PATTERN selects pairs, such as 'drain hardened'. Recorded runs are skipped, so an interrupted recording continues.
 # shellcheck source=test/parity/verdicts/cluster.sh
 . "$TOP/test/parity/verdicts/cluster.sh"

@@ -37,7 +37,7 @@ test("every day has a name and a scene", () => {
   expect(ids.filter((id) => !(id in yearStoryText))).toEqual([]);
 });
 
-test("each named protection saves something, on a day that fails when `npm run protections` removes one", () => {
+test("each named protection saves something, on a day that fails when `node test/tea-shop/protections.ts` removes one", () => {
   const trials: Record<string, { red: string[] }> = parse(readFileSync("test/tea-shop/protections.yaml", "utf8"));
   const named = plan.days.filter(({ id }) => `protection.${id}` in yearStoryText || `kept.${id}` in yearStoryText);
   const told = tellDays(yearOf(last));
