@@ -1,6 +1,7 @@
 // The script that the page starts as a worker: a CommonJS `require` for the chunks that `src/tools/worker/bundle.ts` builds.
 // Loading blocks, so a world's history cannot depend on when a part arrived. A failed fetch is recorded, so that no
 // `catch` can hide it.
+import type { CallEvent } from "../runtime/protocol/calls.ts";
 import { PART_NOT_LOADED } from "../runtime/protocol/load-failure.ts";
 import { fileOf } from "../runtime/protocol/worker-chunks.ts";
 import type { Exports, Loader } from "../runtime/simulation/parts.ts";
@@ -27,6 +28,7 @@ function load(chunk: string): Exports {
 
 function fetchChunk(chunk: string): Factory {
   if (loader.failure !== undefined) throw loader.failure;
+  self.postMessage({ kind: "loading", isLoading: true } satisfies CallEvent);
   try {
     importScripts(fileOf(chunk, CHUNK_HASHES[chunk] ?? ""));
     const factory = defined.pop();
@@ -35,6 +37,8 @@ function fetchChunk(chunk: string): Factory {
   } catch (cause) {
     loader.failure = new Error(`${PART_NOT_LOADED}: ${chunk} (${String(cause)})`, { cause });
     throw loader.failure;
+  } finally {
+    self.postMessage({ kind: "loading", isLoading: false } satisfies CallEvent);
   }
 }
 

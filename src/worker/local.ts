@@ -2,7 +2,7 @@ import { noticesText } from "../text/notices.ts";
 import { createHost } from "../workbench/worker/host.ts";
 import { drawCheck } from "../pictures/worker/lab-picture/serve.ts";
 import { gradeLab, observedIn } from "../runtime/simulation/labs/labs.ts";
-import type { FromWorker, ToWorker } from "../runtime/protocol/protocol.ts";
+import type { ClusterEvent, ClusterInput } from "../runtime/protocol/protocol.ts";
 import type { Moment } from "../runtime/protocol/moment.ts";
 import { explanationOf } from "../runtime/client/narration.ts";
 import type { Completion, Session, ViewResult } from "../runtime/protocol/session.ts";
@@ -20,14 +20,14 @@ export function startLocal(
   commands?: readonly string[],
 ): LocalSession {
   const store = createStore();
-  let response: FromWorker | undefined;
+  let response: ClusterEvent | undefined;
   let expected: readonly string[] = [];
   const host = createHost((message) => {
     if (message.kind === "frame" || message.kind === "failed") store.dispatch(message);
     else response = message;
   });
   host.receive({ kind: "start", lab, files, moment, commands });
-  const look = (message: ToWorker): Promise<ViewResult> => {
+  const look = (message: ClusterInput): Promise<ViewResult> => {
     host.receive(message);
     return Promise.resolve(
       response?.kind === "looked" ? response.looked : { kind: "failed", message: noticesText.noAnswer() },

@@ -2,6 +2,8 @@
 import { constants, type Context, createContext, runInContext } from "node:vm";
 import { MessageChannel, moveMessagePortToContext, receiveMessageOnPort } from "node:worker_threads";
 import type { WorkerBundle } from "../../src/tools/worker/bundle.ts";
+import type { Methods } from "../../src/runtime/client/engine-worker.ts";
+import type { ArgsOf, ResultOf } from "../../src/runtime/protocol/calls.ts";
 import type { FromWorker, ToWorker } from "../../src/runtime/protocol/protocol.ts";
 
 export interface BundledWorker {
@@ -9,8 +11,14 @@ export interface BundledWorker {
   readonly fetched: string[];
   /** The chunks that cannot be fetched at present. */
   readonly unavailable: Set<string>;
+  /** Without the signs of life. */
   readonly posted: FromWorker[];
   readonly send: (message: ToWorker) => void;
+  /** Returns the result, or else the last message. */
+  readonly call: <Method extends keyof Methods>(
+    method: Method,
+    args: ArgsOf<Methods[Method]>,
+  ) => ResultOf<Methods[Method]>;
   /** Advances the worker's clock, which is otherwise stopped. */
   readonly wait: (seconds: number) => void;
   readonly load: (chunk: string) => unknown;
@@ -42,14 +50,21 @@ export function startWorker({ loader, scripts }: WorkerBundle, language = "en"):
     setInterval: (callback: typeof tick) => (tick = callback),
     setTimeout: (callback: (argument: unknown) => void, _: number, argument: unknown) => callback(argument),
     addEventListener: (_: string, listener: typeof receive) => (receive = listener),
-    postMessage: (message: FromWorker) => posted.push(structuredClone(message)),
+    postMessage: (message: FromWorker) =>
+      message.kind === "loading" || message.kind === "running" || posted.push(structuredClone(message)),
   });
   importScripts(loader);
+  const send = (message: ToWorker): void => receive({ data: copyInto(scope, message) });
   return {
     fetched,
     unavailable,
     posted,
-    send: (message) => receive({ data: copyInto(scope, message) }),
+    send,
+    call: (method, args) => {
+      send({ kind: "call", id: 0, method, args });
+      const last = posted.at(-1);
+      return (last?.kind === "reply" && last.reply.kind === "done" ? last.reply.value : last) as never;
+    },
     wait: (seconds) => {
       for (let step = 0; step < seconds * 10; step++) {
         now += 100;

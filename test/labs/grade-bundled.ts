@@ -10,11 +10,10 @@ if (unknown !== undefined) throw new Error(`there is no chapter ${unknown}`);
 const bundle = await bundleWorker();
 const counts = { passed: 0, failed: 0 };
 for (const chapter of chapters.filter(({ id }) => wanted.length === 0 || wanted.includes(id))) {
-  const { send, posted } = startWorker(bundle);
+  const { call } = startWorker(bundle);
   for (const { id, solution } of chapter.labs) {
-    send({ kind: "check", id: 0, lab: id, submission: solution });
-    const answer = posted.splice(0).at(-1);
-    const isPassed = answer?.kind === "checked" && answer.checked.kind === "report" && answer.checked.report.passed;
+    const answer = call("check", { lab: id, submission: solution });
+    const isPassed = answer.kind === "report" && answer.report.passed;
     counts[isPassed ? "passed" : "failed"] += 1;
     console.log(isPassed ? `passed ${id}` : `FAILED ${id}: ${JSON.stringify(answer)}`);
   }

@@ -49,11 +49,17 @@ export const followLayers: Rule = (files) =>
     const from = findLayer(file.path);
     if (from === undefined) return [`${file.path}: its directory is not in test/structure/directory-layers.ts`];
     return importsOf(file)
-      .filter(({ to }) => to.startsWith(home))
+      .filter(({ to }) => to.startsWith(home) && !isTableOfCalls(file, to))
       .map(({ to }) => findLayer(to) ?? to)
       .filter((to) => to !== from && !DIRECTORY_LAYERS[from]?.includes(to))
       .map((to) => `${file.path}: ${from} may not import ${to}`);
   });
+
+/** The types of the page's calls follow from the worker's handlers. That is the only import that goes up, and it loads no code. */
+function isTableOfCalls({ path, text }: SourceFile, to: string): boolean {
+  const isOnlyType = !/^import (?!type ).*\/handlers\.ts"/m.test(text);
+  return path === "src/runtime/client/engine-worker.ts" && to === "src/worker/handlers.ts" && isOnlyType;
+}
 
 /** The engine imports nothing but its wrapped packages, labs only the engine and their own files as data, src only the two packages' entry points. */
 export const stayInPackage: Rule = (files) =>

@@ -98,10 +98,10 @@ noAnswer:
   source: hhhcos
   linted: xr53js
   text: 集群没有响应。
-checkTooLong:
-  source: gf06g3
-  linted: yvutg1
-  text: 检查未能在 {seconds} 秒内结束
+noProgress:
+  source: ziaznu
+  linted: 1td5sp
+  text: 模拟已连续 {seconds} 秒没有进展，因此被停止
 exportIncomplete:
   source: p1898a
   linted: 68r3yu

@@ -1,7 +1,8 @@
 import { type DrillInput, type DrillResult, exportedFiles } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
-import type { Replayer } from "./drill-workers.ts";
-import { type DrillFailure, EXPORT_DIRECTORY, type Exported } from "../../runtime/protocol/drill.ts";
+import type { Replayer } from "./replayer.ts";
+import type { Failure } from "../../runtime/protocol/calls.ts";
+import { EXPORT_DIRECTORY, type Exported } from "../../runtime/protocol/drill.ts";
 import { drillText } from "./text/drill.ts";
 import { download } from "../../ui/download.ts";
 import { downloadPatch } from "./patch.tsx";
@@ -19,7 +20,7 @@ interface Props {
 
 /** The ways to take the applied patches along. */
 export function AppliedPatches({ input, replayer, text, results, onUndo }: Props): ReactNode {
-  const [latest, setLatest] = useState<{ readonly input: DrillInput; readonly answer?: Exported | DrillFailure }>();
+  const [latest, setLatest] = useState<{ readonly input: DrillInput; readonly answer?: Exported | Failure }>();
   const patches = results.flatMap(({ patch }) => patch ?? []);
   const downloadExport = async (): Promise<void> => {
     setLatest({ input });
@@ -59,7 +60,7 @@ export function AppliedPatches({ input, replayer, text, results, onUndo }: Props
   );
 }
 
-function Steps({ answer }: { readonly answer: Exported | DrillFailure | undefined }): ReactNode {
+function Steps({ answer }: { readonly answer: Exported | Failure | undefined }): ReactNode {
   if (answer === undefined) return drillText.exporting();
   if (answer.kind === "failed") return drillText.crashed({ cause: answer.message });
   return (

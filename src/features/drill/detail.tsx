@@ -1,6 +1,6 @@
 import { acceptanceOf, assumptionsOf, type DrillInput, type DrillResult, type DrillWorkload } from "@workbook/labs";
 import { type ReactNode, type Ref, useId, useRef } from "react";
-import type { Replayer } from "./drill-workers.ts";
+import type { Replayer } from "./replayer.ts";
 import { type DrillCell, isSameCell } from "../../runtime/protocol/drill.ts";
 import { drillText } from "./text/drill.ts";
 import { gap } from "../../text/join.ts";

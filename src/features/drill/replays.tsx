@@ -1,7 +1,8 @@
 import type { DrillInput, DrillOutcome, DrillReplay, DrillRun } from "@workbook/labs";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
-import type { Replayer } from "./drill-workers.ts";
-import type { DrillFailure, Replayed } from "../../runtime/protocol/drill.ts";
+import type { Replayer } from "./replayer.ts";
+import type { Failure } from "../../runtime/protocol/calls.ts";
+import type { Replayed } from "../../runtime/protocol/drill.ts";
 import { drillText } from "./text/drill.ts";
 import { RunCells } from "../../workbench/findings/run-cells.tsx";
 import { Player } from "../../ui/player/player.tsx";
@@ -61,7 +62,7 @@ interface Wanted extends Pick<Props, "replayer" | "input"> {
   readonly patch: string | undefined;
 }
 
-type Answers = readonly (Replayed | DrillFailure)[];
+type Answers = readonly (Replayed | Failure)[];
 
 /** Undefined while the worker computes them. */
 function useReplays({ replayer, input, replay, patch }: Wanted): Answers | undefined {

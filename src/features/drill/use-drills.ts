@@ -1,7 +1,8 @@
 import type { DrillInput, DrillOverview, DrillProblem, DrillResult } from "@workbook/labs";
 import { useEffect, useEffectEvent, useRef, useState } from "react";
-import { runDrills } from "./drill-workers.ts";
-import type { DrillCell, RunAnswer } from "../../runtime/protocol/drill.ts";
+import { callOnce } from "../../runtime/client/call-once.ts";
+import type { Failure } from "../../runtime/protocol/calls.ts";
+import type { DrillCell, RunOutcome, RunProgress } from "../../runtime/protocol/drill.ts";
 
 /** The drills of one input, as far as they have run. */
 export interface Drills {
@@ -25,11 +26,11 @@ export function useDrills(
 ): readonly [Drills, cancel: () => void] {
   const [drills, setDrills] = useState<Drills>({ input, state: "running", results: [] });
   const stop = useRef<() => void>(undefined);
-  const start = useEffectEvent((started: DrillInput) =>
-    runDrills({ kind: "run", input: started, patched, first }, (answer) =>
-      setDrills((before) => (before.input === started ? withAnswer(before, answer) : before)),
-    ),
-  );
+  const start = useEffectEvent((started: DrillInput) => {
+    const receive = (answer: RunAnswer): void =>
+      setDrills((before) => (before.input === started ? withAnswer(before, answer) : before));
+    return callOnce("runDrills", { input: started, patched, first }, { onProgress: receive, onResult: receive });
+  });
   useEffect(() => (stop.current = start(input)), [input]);
   const cancel = (): void => {
     stop.current?.();
@@ -41,6 +42,8 @@ export function useDrills(
   setDrills(fresh);
   return [fresh, cancel];
 }
+
+type RunAnswer = RunProgress | RunOutcome | Failure;
 
 function withAnswer(drills: Drills, answer: RunAnswer): Drills {
   switch (answer.kind) {

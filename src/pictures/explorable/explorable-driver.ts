@@ -266,6 +266,8 @@ export class Driver {
       this.receive(request, snapshot);
       this.isBusy = false;
     } catch (error) {
+      // Closing the engine cancels its request.
+      if (this.engine !== engine) return;
       this.close();
       this.queue = [];
       this.nextShare = undefined;

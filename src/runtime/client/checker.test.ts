@@ -1,49 +1,52 @@
-import { afterEach, expect, test, vi } from "vitest";
-import type { FromWorker, ToWorker } from "../protocol/protocol.ts";
+import { expect, test } from "vitest";
+import { after, fakeWorkers } from "../../../test/sessions/fake-workers.ts";
+import { noticesText } from "../../text/notices.ts";
+import { PART_NOT_LOADED } from "../protocol/load-failure.ts";
 import { createChecker } from "./checker.ts";
-import { readAlong } from "./experiment.ts";
-import { openJudge } from "../../features/quiz/quiz-judge.ts";
 import { newWorker } from "./new-worker.ts";
 
-/** A worker that answers what it is asked with one message. */
-function answering(answer: FromWorker): void {
-  class FakeWorker extends EventTarget {
-    postMessage({ kind }: ToWorker): void {
-      if (kind !== "prepare") queueMicrotask(() => this.dispatchEvent(new MessageEvent("message", { data: answer })));
-    }
+const REPORT = { kind: "report" };
+const answer = (...commands: string[]) => ({ files: {}, answers: {}, commands });
 
-    terminate(): void {}
-  }
-  vi.stubGlobal("Worker", FakeWorker);
+function setUp() {
+  const workers = fakeWorkers((self) => ({
+    check: ({ submission: { commands } }) => {
+      if (commands.includes("hang")) self.state = "stuck";
+      if (commands.includes("offline")) self.post({ kind: "broken", message: PART_NOT_LOADED });
+      return REPORT;
+    },
+  }));
+  return { workers, checker: createChecker("probes/slow-starter", false) };
 }
 
-afterEach(() => vi.unstubAllGlobals());
+test("a worker that cannot go on says so at once", async () => {
+  const failed = { kind: "failed", message: noticesText.checkNotLoaded() };
+  expect(await after(0.1, setUp().checker.check(answer("offline")))).toEqual(failed);
+});
 
-test("a worker that cannot go on says so at once", async ({ onTestFinished }) => {
-  // No timer fires, so the answer cannot come from a time limit.
-  vi.useFakeTimers({ toFake: ["setTimeout", "setInterval"] });
-  onTestFinished(() => void vi.useRealTimers());
-  const failed: FromWorker = { kind: "failed", message: "offline" };
-  answering(failed);
-  const checker = createChecker("probes/slow-starter");
-  expect(await checker.check({ files: {}, answers: {}, commands: [] })).toEqual(failed);
-  checker.close();
-  expect(await readAlong("any", [])).toEqual(failed);
-  expect(await openJudge({ run: {}, parts: [] }).judge("true")).toEqual(failed);
+test("a stuck check is stopped and says so, and the next one is graded", async () => {
+  const { checker } = setUp();
+  const failed = { kind: "failed", message: expect.stringContaining("no progress for 60 s") };
+  expect(await after(61, checker.check(answer("hang")))).toEqual(failed);
+  expect(await after(0.1, checker.check(answer()))).toEqual(REPORT);
+});
+
+test("a corrected answer does not wait for the limit of a stuck one", async () => {
+  const { checker } = setUp();
+  const stuck = checker.check(answer("hang"));
+  await after(1, stuck);
+  expect(await after(4, Promise.all([stuck, checker.check(answer())]))).toEqual([{ kind: "cancelled" }, REPORT]);
 });
 
 test("an idle checker lends its worker, and does not end it afterwards", async () => {
-  answering({ kind: "checked", id: 0, checked: { kind: "cancelled" } });
-  const posted = vi.spyOn(Worker.prototype, "postMessage");
-  const ended = vi.spyOn(Worker.prototype, "terminate");
-  const checker = createChecker("probes/slow-starter");
-  const checked = checker.check({ files: {}, answers: {}, commands: [] });
-  const [own] = posted.mock.contexts;
+  const { workers, checker } = setUp();
+  const checked = checker.check(answer());
   checker.lend();
-  expect(newWorker()).not.toBe(own);
-  await checked;
+  newWorker();
+  expect(workers).toHaveLength(2);
+  await after(0.1, checked);
   checker.lend();
   checker.close();
-  expect(newWorker()).toBe(own);
-  expect(ended).not.toHaveBeenCalled();
+  newWorker();
+  expect(workers.map(({ state }) => state)).toEqual(["working", "working"]);
 });

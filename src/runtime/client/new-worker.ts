@@ -1,6 +1,6 @@
 import address from "@generated/workbook/default/worker-address.json";
-import type { ToWorker } from "../protocol/protocol.ts";
 import { type Chunks, fileOf, filesOfParts } from "../protocol/worker-chunks.ts";
+import { createEngineWorker, type EngineWorker } from "./engine-worker.ts";
 
 const { directory, loader, chunks } = address as {
   readonly directory: string;
@@ -8,13 +8,13 @@ const { directory, loader, chunks } = address as {
   readonly chunks: Chunks;
 };
 
-let spare: Worker | undefined;
+let spare: EngineWorker | undefined;
 let isSpareBooted = false;
 /** It becomes the spare one when that is taken. */
-let waiting: Worker | undefined;
+let waiting: EngineWorker | undefined;
 
 /** Returns an engine worker: the prewarmed one if there is one, or else a new one. */
-export function newWorker(): Worker {
+export function newWorker(): EngineWorker {
   const worker = spare ?? makeWorker();
   spare = waiting;
   waiting = undefined;
@@ -23,26 +23,22 @@ export function newWorker(): Worker {
 }
 
 /** Takes back a worker that has started no cluster, so that its next user finds the engine loaded. A cluster that is already set up goes first. */
-export function returnWorker(worker: Worker): void {
-  (isSpareBooted ? waiting : spare)?.terminate();
+export function returnWorker(worker: EngineWorker): void {
+  (isSpareBooted ? waiting : spare)?.close();
   if (isSpareBooted) waiting = worker;
   else spare = worker;
 }
 
 /** Starts loading the engine in a spare worker, for example when the pointer nears a Start button. */
 export function warmWorker(): void {
-  if (spare !== undefined) return;
-  const worker = makeWorker();
-  // A worker whose script did not load never answers, and its error is not repeated for a later listener.
-  worker.addEventListener("error", () => (spare = spare === worker ? undefined : spare));
-  spare = worker;
+  spare ??= makeWorker();
 }
 
 /** Lets the next worker set up a lab's cluster before its session starts. */
 export function bootCluster(lab: string): void {
   warmWorker();
   isSpareBooted = true;
-  spare?.postMessage({ kind: "boot", lab } satisfies ToWorker);
+  void spare?.call("boot", lab);
 }
 
 const preloaded = new Set<string>();
@@ -69,6 +65,7 @@ function preload(files: readonly string[]): void {
 }
 
 /** A worker apart from the spare one. */
-export function makeWorker(): Worker {
-  return new Worker(directory + loader, { name: `engine ${globalThis.document?.documentElement.lang}` });
+export function makeWorker(): EngineWorker {
+  const name = `engine ${globalThis.document?.documentElement.lang}`;
+  return createEngineWorker(() => new Worker(directory + loader, { name }));
 }

@@ -1,9 +1,9 @@
 import type { FailureTarget } from "@workbook/labs";
 import { noticesText } from "../../text/notices.ts";
-import type { FromWorker, ToWorker } from "../protocol/protocol.ts";
+import type { ClusterEvent, ClusterInput } from "../protocol/protocol.ts";
 import { createChecker } from "./checker.ts";
 import type { TaskWork } from "../protocol/exam.ts";
-import { PART_NOT_LOADED, workerFailure } from "../protocol/load-failure.ts";
+import { PART_NOT_LOADED } from "../protocol/load-failure.ts";
 import type { Moment } from "../protocol/moment.ts";
 import { explanationOf } from "./narration.ts";
 import { newWorker } from "./new-worker.ts";
@@ -47,28 +47,26 @@ export interface RemoteSession extends Session {
 export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSession {
   const store = createStore(afterPaint);
   const worker = newWorker();
-  const pending = new Map<number, (message: FromWorker) => void>();
+  const pending = new Map<number, (message: ClusterEvent) => void>();
   let lastRequestId = 0;
   let expected: readonly string[] = [];
 
-  const writes = createWriteBuffer((path, text) =>
-    worker.postMessage({ kind: "write", path, text } satisfies ToWorker),
-  );
-  const send = (message: ToWorker): void => {
+  const post = worker.connect({
+    onEvent: (event) =>
+      event.kind === "frame" || event.kind === "failed" ? store.dispatch(event) : settle(pending, event),
+    onEnd: (reason) => reason.kind === "failed" && store.dispatch(reason),
+  });
+  const writes = createWriteBuffer((path, text) => post({ kind: "write", path, text }));
+  const send = (message: ClusterInput): void => {
     writes.flush();
-    worker.postMessage(message);
+    post(message);
   };
-  const call = (message: (id: number) => ToWorker): Promise<FromWorker> =>
+  const call = (message: (id: number) => ClusterInput): Promise<ClusterEvent> =>
     new Promise((resolve) => {
       lastRequestId += 1;
       pending.set(lastRequestId, resolve);
       send(message(lastRequestId));
     });
-  worker.addEventListener("message", ({ data }: MessageEvent<FromWorker>) => {
-    if (data.kind === "frame" || data.kind === "failed") store.dispatch(data);
-    else settle(pending, data);
-  });
-  worker.addEventListener("error", (event) => store.dispatch({ kind: "failed", message: workerFailure(event) }));
   send({
     kind: "start",
     ...options,
@@ -119,7 +117,7 @@ export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSess
     close: () => {
       writes.drop();
       checker.close();
-      worker.terminate();
+      worker.close();
     },
   };
 }
@@ -130,36 +128,36 @@ function afterPaint(notify: () => void): void {
 }
 
 function settle(
-  pending: Map<number, (message: FromWorker) => void>,
-  message: Exclude<FromWorker, { kind: "frame" | "failed" }>,
+  pending: Map<number, (message: ClusterEvent) => void>,
+  message: Exclude<ClusterEvent, { kind: "frame" | "failed" }>,
 ): void {
   if (!("id" in message)) return;
   pending.get(message.id)?.(message);
   pending.delete(message.id);
 }
 
-function viewResultIn(message: FromWorker): ViewResult {
+function viewResultIn(message: ClusterEvent): ViewResult {
   if (message.kind === "looked") return message.looked;
   return { kind: "failed", message: message.kind === "not-loaded" ? PART_NOT_LOADED : noticesText.noAnswer() };
 }
 
-function completionIn(message: FromWorker): Completion {
+function completionIn(message: ClusterEvent): Completion {
   return message.kind === "completed" ? message.completion : { insert: "", options: [] };
 }
 
-function linesIn(message: FromWorker): readonly string[] {
+function linesIn(message: ClusterEvent): readonly string[] {
   return message.kind === "typed" ? message.lines : [];
 }
 
-function recordingIn(message: FromWorker): string {
+function recordingIn(message: ClusterEvent): string {
   return message.kind === "recorded" ? message.recording : "";
 }
 
-function workIn(message: FromWorker): readonly (TaskWork | null)[] {
+function workIn(message: ClusterEvent): readonly (TaskWork | null)[] {
   return message.kind === "examined" && message.answer.kind === "work" ? message.answer.work : [];
 }
 
-function explanationIn(message: FromWorker): Explanation {
+function explanationIn(message: ClusterEvent): Explanation {
   return explanationOf(message.kind === "explained" ? message.explanation : { events: [] });
 }
 

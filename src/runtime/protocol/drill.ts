@@ -14,10 +14,7 @@ import type { ReplayDrawing } from "./session.ts";
 /** One drill of one workload. */
 export type DrillCell = Pick<DrillResult, "workload" | "id">;
 
-export type DrillRequest = RunRequest | ReplayRequest | ExportRequest;
-
 export interface RunRequest {
-  readonly kind: "run";
   readonly input: DrillInput;
   /** The results whose patches are in the input. */
   readonly patched: readonly DrillResult[];
@@ -25,29 +22,22 @@ export interface RunRequest {
   readonly first: DrillCell | undefined;
 }
 
-interface ReplayRequest {
-  readonly kind: "replay";
+export interface ReplayRequest {
   readonly input: DrillInput;
   /** Equal for equal inputs, so that the worker need not read them again. */
   readonly inputKey: number;
   readonly replay: DrillReplay;
 }
 
-/** Asks for the patches of the input in the form that its source accepts. */
-interface ExportRequest {
-  readonly kind: "export";
-  readonly input: DrillInput;
-}
-
-/** A run is answered with `refused`, or else with `planned`, each `result` and `done`, whose results lack the patches that do harm together. */
-export type RunAnswer =
-  | { readonly kind: "refused"; readonly problems: readonly DrillProblem[] }
+/** A run reports `planned`, and then each `result`. */
+export type RunProgress =
   | { readonly kind: "planned"; readonly overview: DrillOverview; readonly appliedPatch: string }
-  | { readonly kind: "result"; readonly result: DrillResult }
-  | { readonly kind: "done"; readonly combinedPatch: string; readonly results: readonly DrillResult[] }
-  | DrillFailure;
+  | { readonly kind: "result"; readonly result: DrillResult };
 
-export type DrillAnswer = RunAnswer | Replayed | Exported;
+/** The results of `done` lack the patches that do harm together. */
+export type RunOutcome =
+  | { readonly kind: "refused"; readonly problems: readonly DrillProblem[] }
+  | { readonly kind: "done"; readonly combinedPatch: string; readonly results: readonly DrillResult[] };
 
 export interface Exported extends ExportedPatch {
   readonly kind: "exported";
@@ -55,11 +45,6 @@ export interface Exported extends ExportedPatch {
 
 /** The directory in the downloaded zip file, which belongs beside the kustomization or where Helm is run. */
 export const EXPORT_DIRECTORY = "drill-patch";
-
-export interface DrillFailure {
-  readonly kind: "failed";
-  readonly message: string;
-}
 
 export interface Replayed {
   readonly kind: "replayed";

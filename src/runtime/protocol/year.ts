@@ -32,10 +32,4 @@ export interface YearRequest {
   readonly known?: readonly number[];
 }
 
-export type YearAnswer =
-  | (YearStep & { readonly side: number })
-  | { readonly kind: "done" }
-  | {
-      readonly kind: "failed";
-      readonly message: string;
-    };
+export type YearProgress = YearStep & { readonly side: number };

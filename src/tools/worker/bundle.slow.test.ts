@@ -39,8 +39,8 @@ function solve(id: string, more: readonly string[]) {
   const worker = startWorker(bundle);
   for (const message of sessionOf(id, more)) worker.send(message);
   const session = worker.posted.splice(0);
-  worker.send({ kind: "check", id: 4, lab: id, submission: labOf(id)!.solution });
-  return { session, checked: worker.posted.at(-1), fetched: worker.fetched };
+  const checked = worker.call("check", { lab: id, submission: labOf(id)!.solution });
+  return { session, checked, fetched: worker.fetched };
 }
 
 const untimed = (messages: readonly FromWorker[]): unknown =>
@@ -60,7 +60,7 @@ test.each([
   const host = createHost((message) => expected.push(message));
   for (const message of sessionOf(id, more)) host.receive(message);
   expect(untimed(session)).toEqual(untimed(expected));
-  expect(checked).toMatchObject({ checked: { report: { ...gradeLab(id, labOf(id)!.solution), passed: true } } });
+  expect(checked).toMatchObject({ report: { ...gradeLab(id, labOf(id)!.solution), passed: true } });
   expect(fetched).toEqual(expect.arrayContaining(parts.split(" ")));
   expect(fetched).toEqual([...new Set(fetched)]);
 });
@@ -68,7 +68,7 @@ test.each([
 test("probes/slow-starter is solved with the parts in its manifest, within its size budget", () => {
   const id = "probes/slow-starter";
   const { checked, fetched } = solve(id, ["kubectl get pods"]);
-  expect(checked).toMatchObject({ checked: { report: { passed: true } } });
+  expect(checked).toMatchObject({ report: { passed: true } });
   const preloaded = filesOfParts(manifestOf({ id }, readRegistry()), bundle.chunks);
   expect(preloaded).toEqual(expect.arrayContaining([...filesOfParts(fetched, bundle.chunks)]));
   const scripts = [...bundle.scripts].filter(
@@ -80,17 +80,14 @@ test("probes/slow-starter is solved with the parts in its manifest, within its s
 
 test("the same worker speaks the page's language, and loads its texts only when they are needed", () => {
   const [english, chinese] = ["en", "zh-Hans"].map((language) => {
-    const { send, posted, fetched } = startWorker(bundle, language);
+    const { send, call, posted, fetched } = startWorker(bundle, language);
     send({ kind: "start", lab: "probes/detection-time", files: {} });
     const early = [...fetched];
     for (const how of [0, "finish"]) send({ kind: "demonstrate", how });
     const { transcript } = posted.at(-1).frame.demonstration;
-    send({ kind: "incident", id: 1, ask: { kind: "draw", seed: 1, level: 1 } });
-    const { lab } = posted.at(-1).answer;
-    send({ kind: "incident", id: 2, ask: { kind: "card", lab } });
-    const { task } = posted.at(-1).answer.card.words;
-    send({ kind: "exam", id: 3, ask: { kind: "draw", exam: "ckad", seed: 1 } });
-    const { id, title } = posted.at(-1).answer.sheet;
+    const { lab } = call("incident", { kind: "draw", seed: 1, level: 1 });
+    const { task } = call("incident", { kind: "card", lab }).card.words;
+    const { id, title } = call("exam", { kind: "draw", exam: "ckad", seed: 1 }).sheet;
     send({ kind: "start", lab: id, files: {} });
     send({ kind: "command", line: "help" });
     const texts = [transcript.find(({ kind }) => kind === "remark").text, task, title, posted.at(-1).output];
@@ -157,8 +154,7 @@ test("a cluster that needs a missing part pauses, and continues once the part is
 
 test("an exam goes on after a login and a command that lacked a part, but is not restored without one", () => {
   const worker = startWorker(bundle);
-  worker.send({ kind: "exam", id: 1, ask: { kind: "draw", exam: "cka", seed: 1 } });
-  const { id, tasks } = worker.posted.at(-1).answer.sheet;
+  const { id, tasks } = worker.call("exam", { kind: "draw", exam: "cka", seed: 1 }).sheet;
   worker.send({ kind: "start", lab: id, files: {} });
   const { host, number } = tasks.find((task) => JSON.stringify(findLab(task.id).cluster).includes('"kubeadm"'));
   for (const line of [`ssh ${host}`, "yq -n 1"]) {
@@ -172,7 +168,7 @@ test("an exam goes on after a login and a command that lacked a part, but is not
   restored.unavailable.add("yq");
   restored.send({ kind: "start", lab: id, files: {}, work: worker.posted.at(-1).answer.work });
   for (const line of [`ssh ${host}`, "touch unsaved"]) restored.send({ kind: "command", line });
-  expect(restored.posted.map(({ kind }) => kind)).toEqual(["frame", "failed", "failed"]);
+  expect(restored.posted.map(({ kind }) => kind)).toEqual(["frame", "broken", "broken"]);
 });
 
 test("a catch cannot hide a part that failed to load", () => {
@@ -181,21 +177,16 @@ test("a catch cannot hide a part that failed to load", () => {
   // `lookAt` and the check catch every error, and answer with a value.
   worker.send({ kind: "look", id: 1, request: { name: "timeline", options: {} } });
   worker.unavailable.add("helm");
-  worker.send({
-    kind: "check",
-    id: 2,
-    lab: FIRST_LAB,
-    submission: { files: {}, answers: {}, commands: ["helm list"] },
-  });
-  expect(worker.posted.filter(({ kind }) => kind !== "share")).toEqual([
+  worker.call("check", { lab: FIRST_LAB, submission: { files: {}, answers: {}, commands: ["helm list"] } });
+  expect(worker.posted.filter(({ kind }) => kind !== "progress")).toEqual([
     { kind: "not-loaded", id: 1 },
-    { kind: "failed", message: expect.toSatisfy(isLoadFailure) },
+    { kind: "broken", message: expect.toSatisfy(isLoadFailure) },
   ]);
 });
 
 test("a lab that lacks a part at its start reports that", () => {
   const { posted } = startWithout("chapter-first-steps");
-  expect(posted).toEqual([{ kind: "failed", message: expect.toSatisfy(isLoadFailure) }]);
+  expect(posted).toEqual([{ kind: "broken", message: expect.toSatisfy(isLoadFailure) }]);
 });
 
 test("a manifest follows a lab's cluster, set-up and solution, and a dock's commands", () => {
@@ -230,13 +221,11 @@ test("no part has the name of a shared chunk", () => {
 test("a stage has the same report when another worker has played some of its days", () => {
   const answer = { lab: "project/orders", submission: starterOf(labOf("project/orders")!) };
   const [first, other] = [startWorker(bundle), startWorker(bundle)];
-  first.send({ kind: "check", id: 0, ...answer, cores: 2 });
-  expect(first.posted.splice(0)).toMatchObject([{ kind: "plan" }]);
-  other.send({ kind: "play", ...answer, schedules: [2, 0] });
-  const played = other.posted.flatMap((message) => (message.kind === "played" ? message.played : []));
+  expect(first.call("check", { ...answer, cores: 2 })).toMatchObject({ kind: "plan" });
+  const played = other.call("play", { ...answer, schedules: [2, 0] });
   expect(played).toHaveLength(2);
-  first.send({ kind: "check", id: 0, ...answer, played });
-  other.send({ kind: "check", id: 0, ...answer });
-  expect(first.posted.slice(-2)).toMatchObject([{ share: 1 }, { checked: { kind: "report" } }]);
+  expect(first.call("check", { ...answer, played })).toMatchObject({ kind: "report" });
+  other.call("check", answer);
+  expect(first.posted.at(-2)).toMatchObject({ progress: { share: 1 } });
   expect(untimed(first.posted.slice(-2))).toEqual(untimed(other.posted.slice(-2)));
 });

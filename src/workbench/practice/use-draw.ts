@@ -3,9 +3,10 @@ import useBaseUrl from "@docusaurus/useBaseUrl";
 import { useEffect, useRef, useState } from "react";
 import type { IncidentRequest } from "../../runtime/protocol/incident.ts";
 import { type PreparedIncident, prepareIncident } from "../../runtime/client/prepared-incident.ts";
-import { requestFromWorker, type PracticeRequest } from "../../runtime/client/worker-request.ts";
+import { callOnce } from "../../runtime/client/call-once.ts";
 import { whenIdle } from "../../ui/loading/when-idle.ts";
 import { incidentAddress, paperAddress } from "../../ui/addresses.ts";
+import type { PracticeRequest } from "./use-reply.ts";
 
 export interface RandomDraw {
   /** Draws an incident or a paper, and goes to its address. */
@@ -22,8 +23,8 @@ export function useDraw(likely?: IncidentRequest): RandomDraw {
   const [question, setRequest] = useState<PracticeRequest>();
   useEffect(() => {
     if (question === undefined) return undefined;
-    return requestFromWorker(question, {
-      onReply: (reply) => {
+    return callOnce(question.kind, question.ask, {
+      onResult: (reply) => {
         if (reply.kind === "failed") return setState({ failure: reply.message });
         if (reply.kind === "draw" && reply.lab === undefined) return setState("nothingFits");
         setState("idle");

@@ -1,5 +1,13 @@
 import { useEffect, useState } from "react";
-import { requestFromWorker, type PracticeRequest, type PracticeReply } from "../../runtime/client/worker-request.ts";
+import { callOnce } from "../../runtime/client/call-once.ts";
+import type { ExamRequest, ExamResponse } from "../../runtime/protocol/exam.ts";
+import type { IncidentRequest, IncidentResponse } from "../../runtime/protocol/incident.ts";
+
+export type PracticeRequest =
+  | { readonly kind: "exam"; readonly ask: ExamRequest }
+  | { readonly kind: "incident"; readonly ask: IncidentRequest };
+
+type PracticeReply = ExamResponse | IncidentResponse;
 
 /** A grade takes many seconds, so returning to a result must not repeat it. */
 const replies = new Map<string, PracticeReply>();
@@ -17,9 +25,10 @@ export function useReply(request: PracticeRequest | undefined): ReplyState {
   const [latest, setLatest] = useState<ReplyState & { readonly key: string }>();
   useEffect(() => {
     if (key === "" || replies.has(key)) return undefined;
-    return requestFromWorker(JSON.parse(key) as PracticeRequest, {
-      onShare: (share) => setLatest({ key, share }),
-      onReply: (reply) => {
+    const { kind, ask } = JSON.parse(key) as PracticeRequest;
+    return callOnce(kind, ask, {
+      onProgress: (share) => setLatest({ key, share }),
+      onResult: (reply) => {
         if (reply.kind !== "failed") replies.set(key, reply);
         setLatest({ key, reply, share: 1 });
       },

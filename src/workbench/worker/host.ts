@@ -25,7 +25,7 @@ import { serveView } from "../../pictures/worker/views/serve-view.ts";
 import { settle } from "../../runtime/simulation/settle.ts";
 import { momentOf, restoreFromCommands, restoreFromMoment, transcriptOf } from "../../runtime/simulation/moment.ts";
 import { hasLoadFailed } from "../../runtime/simulation/parts.ts";
-import type { FromWorker, ToWorker } from "../../runtime/protocol/protocol.ts";
+import type { ClusterEvent, ClusterInput } from "../../runtime/protocol/protocol.ts";
 import { recordingOf } from "../../runtime/simulation/recording.ts";
 import {
   addFiles,
@@ -53,7 +53,7 @@ import { vocabularyOf } from "../../runtime/console/vocabulary.ts";
 
 /** Runs one lab and serves the page's messages. It has no clock of its own: the caller advances it with `pass`. */
 export interface Host {
-  receive(message: ToWorker): void;
+  receive(message: ClusterInput): void;
   /** Advances by `millis` of real time, for as long as `budget` returns true. */
   pass(millis: number, budget: () => boolean): void;
 }
@@ -61,10 +61,10 @@ export interface Host {
 /** How far "next event" looks. */
 const NEXT_EVENT_MILLIS_MAX = 10 * 60_000;
 
-export function createHost(post: (message: FromWorker) => void, translation?: () => Translation | undefined): Host {
+export function createHost(post: (message: ClusterEvent) => void, translation?: () => Translation | undefined): Host {
   let state: LabState | undefined;
 
-  function receive(message: ToWorker): void {
+  function receive(message: ClusterInput): void {
     // A view request must not publish a frame, because each frame triggers another request.
     if (message.kind === "look" && state !== undefined)
       return post({ kind: "looked", id: message.id, looked: serveView(state, shownWorld(state), message.request) });
@@ -88,7 +88,7 @@ export function createHost(post: (message: FromWorker) => void, translation?: ()
   }
 
   /** Runs `body`, and rolls the lab back if an engine part fails to load. `message` is undefined while time passes. */
-  function withLoadRecovery(body: () => void, message?: ToWorker): void {
+  function withLoadRecovery(body: () => void, message?: ClusterInput): void {
     const before = state;
     if (before === undefined || message?.kind === "start") return body();
     const failure = undoOnLoadFailure(before, body);
@@ -115,7 +115,7 @@ export function createHost(post: (message: FromWorker) => void, translation?: ()
   };
 }
 
-function rejectMessage(message: ToWorker, failure: Error, state: LabState): void {
+function rejectMessage(message: ClusterInput, failure: Error, state: LabState): void {
   if (message.kind !== "command" || message.terminal === undefined) return printLoadNotice(state, "notRun", failure);
   const { ended = 0, output = "" } = state.sides[message.terminal] ?? {};
   const side = { ended: ended + 1, output: output + loadNotice("notRun", failure) };
@@ -144,7 +144,7 @@ function start({
   isEchoed,
   failure,
   unsavedFiles = {},
-}: Extract<ToWorker, { kind: "start" }>): LabState {
+}: Extract<ClusterInput, { kind: "start" }>): LabState {
   const lab = findLab(id, moment);
   if (failure !== undefined) return failedRunState(lab, failure);
   const world = bootedWorld(lab);
@@ -166,8 +166,8 @@ function restart({ lab, setUp, start: world }: LabState): LabState {
 
 function handle(
   state: LabState,
-  message: Exclude<ToWorker, { kind: "start" }>,
-  post: (message: FromWorker) => void,
+  message: Exclude<ClusterInput, { kind: "start" }>,
+  post: (message: ClusterEvent) => void,
 ): LabState {
   switch (message.kind) {
     case "command":
@@ -223,13 +223,13 @@ function handle(
   }
 }
 
-function takeBack(state: LabState, message: Extract<ToWorker, { kind: "undo" | "rewind" }>): void {
+function takeBack(state: LabState, message: Extract<ClusterInput, { kind: "undo" | "rewind" }>): void {
   if (typeof state.lab.picture === "object") state.seenBeforeUndo = listSightings(state);
   if (message.kind === "undo") undo(state, message.request);
   else rewind(state, message.line, message.note);
 }
 
-function enter(state: LabState, { line, edited, terminal }: Extract<ToWorker, { kind: "command" }>): void {
+function enter(state: LabState, { line, edited, terminal }: Extract<ClusterInput, { kind: "command" }>): void {
   fork(state);
   if (!state.isPaceSet) setPace(state, 1);
   if (terminal !== undefined) return startInSideTerminal(state, terminal, line);
@@ -238,7 +238,7 @@ function enter(state: LabState, { line, edited, terminal }: Extract<ToWorker, { 
   if (state.running === undefined && state.editing === undefined) startNext(state);
 }
 
-function respond(state: LabState, message: ToWorker, post: (message: FromWorker) => void): void {
+function respond(state: LabState, message: ClusterInput, post: (message: ClusterEvent) => void): void {
   switch (message.kind) {
     case "complete": {
       const completion = completionOf(message.text, message.cursor, vocabularyOf(shownWorld(state)));
@@ -318,7 +318,7 @@ function shownWorld(state: LabState): World {
   return state.past === undefined ? state.head : worldAt(state.timeline, state.past);
 }
 
-function publish(state: LabState, post: (message: FromWorker) => void): void {
+function publish(state: LabState, post: (message: ClusterEvent) => void): void {
   if (hasLoadFailed()) return;
   const shown = shownWorld(state);
   const logAdded = trace(state.head, state.lastSentLogId).map((line) => logLine(line, state.origin));

@@ -25,12 +25,13 @@ export function reuseWorkers(): void {
       this.create = () => new RealWorker(url, options);
     }
     postMessage(message: ToWorker): void {
-      if (message.kind === "boot") return;
-      if (message.kind === "check" && message.lab.startsWith("project/"))
-        return this.receive({ kind: "checked", id: this.firstId + message.id, checked: { kind: "cancelled" } });
+      const method = message.kind === "call" ? message.method : undefined;
+      const isStage = method === "check" && JSON.stringify(message).includes('"lab":"project/');
+      if (message.kind === "call" && (method === "boot" || isStage))
+        return this.receive({ kind: "reply", id: this.firstId + message.id, reply: { kind: "cancelled" } });
       const isExperiment = message.kind === "start" && message.lab === runningLab;
       if (message.kind === "start") runningLab = message.lab;
-      const job = (this.job ??= this.take(isExperiment ? "experiment" : message.kind));
+      const job = (this.job ??= this.take(isExperiment ? "experiment" : (method ?? message.kind)));
       if (job.owner === this)
         job.worker.postMessage("id" in message ? { ...message, id: this.firstId + message.id } : message);
     }

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from "react";
-import { readAlong } from "../../../runtime/client/experiment.ts";
+import { callOnce } from "../../../runtime/client/call-once.ts";
 import { isLoadFailure } from "../../../runtime/protocol/load-failure.ts";
 import type { ChapterCommandOutput, ReadAlong, ChapterStep } from "../../../runtime/protocol/session.ts";
 import { Cluster } from "../../../pictures/views/cluster/cluster.tsx";
@@ -13,9 +13,13 @@ import { LoadFailure } from "../../../ui/loading/load-boundary.tsx";
 export function InlineRun({ page, block }: { readonly page: string; readonly block: number }): ReactNode {
   const [run, setRun] = useState<ReadAlong>();
   useEffect(() => {
-    void fetchData(`steps-${page}`)
-      .then((steps) => readAlong(page, (steps as readonly ChapterStep[]).slice(0, block)))
-      .then(setRun, (error: unknown) => setRun({ kind: "failed", message: String(error) }));
+    void fetchData(`steps-${page}`).then(
+      (all) => {
+        const steps = (all as readonly ChapterStep[]).slice(0, block);
+        return callOnce("read", { chapter: page, steps }, { onResult: setRun });
+      },
+      (error: unknown) => setRun({ kind: "failed", message: String(error) }),
+    );
   }, [page, block]);
   if (run === undefined) return <p>{labText.runningIt()}</p>;
   if (run.kind === "failed" && isLoadFailure(run.message)) return <LoadFailure isRequested />;

@@ -1,7 +1,7 @@
 import {
   combinedPatch,
   DRILL_IDS,
-  type DrillPlan,
+  type DrillInput,
   exportPatch,
   planDrills,
   replayDrill,
@@ -9,10 +9,13 @@ import {
   settlePatches,
 } from "@workbook/labs";
 import {
-  type DrillAnswer,
-  type DrillRequest,
   EXPORT_DIRECTORY,
+  type Exported,
   isSameCell,
+  type Replayed,
+  type ReplayRequest,
+  type RunOutcome,
+  type RunProgress,
   type RunRequest,
 } from "../../../runtime/protocol/drill.ts";
 import { drawingOf } from "../../../pictures/worker/views/replayed-run.ts";
@@ -20,29 +23,31 @@ import { storyOf } from "./story.ts";
 
 let replayed: { readonly inputKey: number; readonly plan: ReturnType<typeof planDrills> } | undefined;
 
-export function serveDrill(ask: DrillRequest, answer: (answer: DrillAnswer) => void): void {
-  if (ask.kind === "run") {
-    const plan = planDrills(ask.input);
-    return plan.kind === "refused" ? answer(plan) : runAll(plan, ask, answer);
-  }
-  if (ask.kind === "export") {
-    const options = { directory: EXPORT_DIRECTORY, pathFrom: (): string => EXPORT_DIRECTORY };
-    return answer({ kind: "exported", ...exportPatch(ask.input, options) });
-  }
-  if (replayed?.inputKey !== ask.inputKey) replayed = { inputKey: ask.inputKey, plan: planDrills(ask.input) };
+export function replayOne({ input, inputKey, replay }: ReplayRequest): Replayed {
+  if (replayed?.inputKey !== inputKey) replayed = { inputKey, plan: planDrills(input) };
   const { plan } = replayed;
   if (plan.kind === "refused") throw new Error("the input of a replay was refused");
-  const run = replayDrill(plan, ask.replay);
+  const run = replayDrill(plan, replay);
   const { passed, observed } = run;
-  answer({ kind: "replayed", passed, observed, story: storyOf(run), closeUp: drawingOf(run.lab, run) });
+  return { kind: "replayed", passed, observed, story: storyOf(run), closeUp: drawingOf(run.lab, run) };
+}
+
+/** The patches of the input, in the form that its source accepts. */
+export function exportDrillPatch(input: DrillInput): Exported {
+  return { kind: "exported", ...exportPatch(input, { directory: EXPORT_DIRECTORY, pathFrom: () => EXPORT_DIRECTORY }) };
 }
 
 /** The drills of one workload stay together, because they share work. */
-function runAll(plan: DrillPlan, { patched, first }: RunRequest, answer: (answer: DrillAnswer) => void): void {
+export function runDrills(
+  { input, patched, first }: RunRequest,
+  onProgress: (progress: RunProgress) => void,
+): RunOutcome {
+  const plan = planDrills(input);
+  if (plan.kind === "refused") return plan;
   // The page offers only images that it has found, so an entry without one is left from other values or another overlay.
   const untried = plan.overview.untried.filter(({ message }) => message.id !== "unmatchedImage");
   const overview = { ...plan.overview, untried };
-  answer({ kind: "planned", overview, appliedPatch: combinedPatch(patched) });
+  onProgress({ kind: "planned", overview, appliedPatch: combinedPatch(patched) });
   const cells = overview.workloads.flatMap((workload) => DRILL_IDS.map((id) => ({ workload: workload.id, id })));
   const urgency = (cell: (typeof cells)[number]): number =>
     Number(cell.workload === first?.workload) + Number(isSameCell(first, cell));
@@ -50,9 +55,9 @@ function runAll(plan: DrillPlan, { patched, first }: RunRequest, answer: (answer
     .toSorted((a, b) => urgency(b) - urgency(a))
     .map(({ workload, id }) => {
       const result = runDrill(plan, workload, id);
-      answer({ kind: "result", result });
+      onProgress({ kind: "result", result });
       return result;
     });
   const settled = settlePatches(plan, results);
-  answer({ kind: "done", combinedPatch: combinedPatch(settled), results: settled });
+  return { kind: "done", combinedPatch: combinedPatch(settled), results: settled };
 }

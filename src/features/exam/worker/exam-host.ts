@@ -5,14 +5,14 @@ import type { Frame } from "../../../runtime/protocol/session.ts";
 import { createHost, type Host } from "../../../workbench/worker/host.ts";
 import { loadNotice } from "../../../runtime/simulation/load-recovery.ts";
 import { catchLoadFailure, hasLoadFailed } from "../../../runtime/simulation/parts.ts";
-import type { FromWorker, ToWorker } from "../../../runtime/protocol/protocol.ts";
+import type { ClusterEvent, ClusterInput } from "../../../runtime/protocol/protocol.ts";
 
 /** A task whose cluster has been booted. */
 interface BootedTask {
   readonly task: TaskSheet;
   readonly host: Host;
   /** Messages from its host that have not been relayed to the page yet. */
-  readonly outbox: FromWorker[];
+  readonly outbox: ClusterEvent[];
   frame: Frame;
   /** When it last ran a command, on the exam's clock. */
   activeAt: number;
@@ -24,7 +24,7 @@ interface ExamState {
   readonly sheet: PaperSheet;
   readonly stored: readonly (TaskWork | null)[];
   readonly booted: Map<number, BootedTask>;
-  readonly post: (message: FromWorker) => void;
+  readonly post: (message: ClusterEvent) => void;
   readonly translation: Translation | undefined;
   current: BootedTask | undefined;
   /** The number of command lines that were handled without a task's host. */
@@ -79,7 +79,7 @@ export function createExamHost(
 }
 
 /** Views, explanations, checks and travel in time would help the learner, so only a terminal's messages get through. */
-function receive(exam: ExamState, message: ToWorker): void {
+function receive(exam: ExamState, message: ClusterInput): void {
   const { current, post } = exam;
   if (message.kind === "command") return enter(exam, message);
   if (message.kind === "complete" && current === undefined)
@@ -89,7 +89,7 @@ function receive(exam: ExamState, message: ToWorker): void {
   relay(exam, current, "");
 }
 
-function enter(exam: ExamState, message: Extract<ToWorker, { kind: "command" }>): void {
+function enter(exam: ExamState, message: Extract<ClusterInput, { kind: "command" }>): void {
   const { sheet, current } = exam;
   const login = current && { task: current.task, prompt: current.frame.prompt };
   const routed =
@@ -171,7 +171,7 @@ function workOf(booted: BootedTask | undefined): TaskWork | undefined {
 
 function completionOnBase(
   { tasks }: PaperSheet,
-  { text, cursor }: Extract<ToWorker, { kind: "complete" }>,
+  { text, cursor }: Extract<ClusterInput, { kind: "complete" }>,
 ): { readonly insert: string; readonly options: readonly string[] } {
   const [, prefix] = /^\s*ssh\s+(\S*)$/.exec(text.slice(0, cursor)) ?? [];
   const matches = tasks.map(({ host }) => host).filter((host) => prefix !== undefined && host.startsWith(prefix));

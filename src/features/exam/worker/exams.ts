@@ -5,9 +5,9 @@ import curricula from "../../../../docs/exam.json" with { type: "json" };
 import type { ExamResponse, ExamRequest } from "../../../runtime/protocol/exam.ts";
 import { createExamHost, type ExamHost } from "./exam-host.ts";
 import { dataSourceIn } from "../../../runtime/simulation/labs/generated-labs.ts";
-import type { FromWorker, ToWorker } from "../../../runtime/protocol/protocol.ts";
+import type { ClusterEvent, ClusterInput } from "../../../runtime/protocol/protocol.ts";
 
-type Post = (message: FromWorker) => void;
+type Post = (message: ClusterEvent) => void;
 
 function materialsIn(translation: Translation | undefined): Materials {
   return { exams: catalogIn(translation, "docs/exam.json", curricula).exams, source: dataSourceIn(translation) };
@@ -15,7 +15,7 @@ function materialsIn(translation: Translation | undefined): Materials {
 
 /** Undefined, after a `failed` message, if the paper cannot be opened. */
 export function startExam(
-  { lab, work = [] }: Extract<ToWorker, { kind: "start" }>,
+  { lab, work = [] }: Extract<ClusterInput, { kind: "start" }>,
   post: Post,
   translation?: Translation,
 ): ExamHost | undefined {

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { requestFromWorker, type PracticeReply } from "../../../runtime/client/worker-request.ts";
+import { callOnce } from "../../../runtime/client/call-once.ts";
 import { incidentStore, newIncident } from "../../../runtime/storage/work/incident-attempt.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 
@@ -12,11 +12,16 @@ export function useImportedIncidents(): void {
       (lab) => lab.startsWith("incident/") && !tried.includes(lab) && incidentStore.find(lab) === undefined,
     );
     if (id === undefined) return undefined;
-    const onReply = (reply: PracticeReply): void => {
-      if (reply.kind === "card")
-        incidentStore.restore(newIncident({ id, title: reply.card.words.title, level: reply.level }, labs[id]));
-      setTried([...tried, id]);
-    };
-    return requestFromWorker({ kind: "incident", ask: { kind: "card", lab: id } }, { onReply });
+    return callOnce(
+      "incident",
+      { kind: "card", lab: id },
+      {
+        onResult: (reply) => {
+          if (reply.kind === "card")
+            incidentStore.restore(newIncident({ id, title: reply.card.words.title, level: reply.level }, labs[id]));
+          setTried([...tried, id]);
+        },
+      },
+    );
   }, [labs, tried]);
 }

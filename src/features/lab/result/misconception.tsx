@@ -4,7 +4,7 @@ import { formatEvent } from "@workbook/engine";
 import type { MisconceptionWords, Submission } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { Inline } from "../../../ui/prose.tsx";
-import { runBelief } from "../../../runtime/client/experiment.ts";
+import { callOnce } from "../../../runtime/client/call-once.ts";
 import type { MisconceptionOutcome } from "../../../runtime/protocol/session.ts";
 import { gap, separator } from "../../../text/join.ts";
 import { timeViewsText } from "../../../pictures/text/time-views.ts";
@@ -44,7 +44,7 @@ function MisconceptionRun({ lab, submission, belief }: Props): ReactNode {
         type="button"
         onClick={() => {
           setState("running");
-          void runBelief(lab, submission, belief).then(setState);
+          callOnce("believe", { lab, submission, belief }, { onResult: setState });
         }}
       >
         {workbenchText.runBelief()}

@@ -2,8 +2,9 @@ import { SAMPLES_PER_DAY, type YearPlan } from "@workbook/labs";
 import { useEffect, useRef, useState } from "react";
 import { recordedSamplesOf } from "../story/recorded-year.ts";
 import { unpackYear, YEAR_PREFIX } from "./year-link.ts";
-import { runYear } from "./year-worker.ts";
-import type { YearAnswer, YearRequest, YearSide } from "../../../runtime/protocol/year.ts";
+import { callOnce } from "../../../runtime/client/call-once.ts";
+import type { Failure } from "../../../runtime/protocol/calls.ts";
+import type { YearProgress, YearRequest, YearSide } from "../../../runtime/protocol/year.ts";
 import { yearText } from "../text/year.ts";
 import { sideTitle } from "./wording.ts";
 
@@ -50,7 +51,8 @@ export function useYear(plan: YearPlan): YearControl {
       }));
       const known = sides.flatMap(({ samples }, index) => (samples.length > 0 ? [index] : []));
       setRun({ state: "running", number: run.number + 1, sides, warnings: [] });
-      stop.current = runYear({ ...request, known }, (answer) => setRun((before) => withAnswer(before, answer)));
+      const receive = (answer: YearAnswer): void => setRun((before) => withAnswer(before, answer));
+      stop.current = callOnce("year", { ...request, known }, { onProgress: receive, onResult: receive });
     },
     cancel: () => {
       stop.current?.();
@@ -58,6 +60,8 @@ export function useYear(plan: YearPlan): YearControl {
     },
   };
 }
+
+type YearAnswer = YearProgress | { readonly kind: "done" } | Failure;
 
 function withAnswer(run: YearRun, answer: YearAnswer): YearRun {
   const warned = (warning: string): YearRun => ({ ...run, warnings: [...run.warnings, warning] });

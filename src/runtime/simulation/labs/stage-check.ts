@@ -16,9 +16,18 @@ export function planCheck(id: string, cores: number): SpreadPlan {
   return planSpread(lab, { count: lab.play.schedules, cores });
 }
 
-export function playBatch(id: string, submission: Submission, schedules: readonly number[]): readonly PlayedSchedule[] {
+export function* playBatch(
+  id: string,
+  submission: Submission,
+  schedules: readonly number[],
+): Generator<void, readonly PlayedSchedule[]> {
   const grading = beginCached(id, submission);
-  return isFinished(grading) ? [] : schedules.map((schedule) => playSchedule(grading, schedule));
+  const played: PlayedSchedule[] = [];
+  for (const schedule of isFinished(grading) ? [] : schedules) {
+    yield;
+    played.push(playSchedule(grading, schedule));
+  }
+  return played;
 }
 
 export function resumeCheck(id: string, submission: Submission, played: readonly PlayedSchedule[]): Grading {
