@@ -1,7 +1,7 @@
 // The parts of a drawing that set a control, and the links that hold the settings.
 import { expect, test } from "vitest";
 import { overridesIn, queryOf, settingsOf } from "../../src/pictures/explorable/explorable-rules.ts";
-import { sliderOf, valueAfterKey } from "../../src/pictures/drawings/kit/slider.ts";
+import { sliderOf, valueAfterKey } from "../../src/pictures/drawings/kit/controls/slider.ts";
 import { isFittedAfter } from "../../src/pictures/drawings/network/plugging/loose-part.tsx";
 import { specs } from "./play.ts";
 

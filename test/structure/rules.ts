@@ -145,13 +145,13 @@ export const drawingsStayHome: Rule = (files) => {
 /** The drawings, the incidents, the drill and the year take these shapes from the kit, which has each once. */
 export const oneKit: Rule = (files) => {
   const homes = {
-    Pod: "shapes.tsx",
-    Request: "shapes.tsx",
-    NodeTray: "node-tray.tsx",
-    Cable: "strokes.tsx",
-    Text: "text.tsx",
-    fit: "fit.ts",
-    wrap: "fit.ts",
+    Pod: "shapes/shapes.tsx",
+    Request: "shapes/shapes.tsx",
+    NodeTray: "cluster/node-tray.tsx",
+    Cable: "shapes/strokes.tsx",
+    Text: "shapes/text.tsx",
+    fit: "layout/fit.ts",
+    wrap: "layout/fit.ts",
   };
   return sources(files)
     .filter(({ path }) => /^src\/(?:pictures\/drawings|features\/(?:drill|incident|project\/year))\//.test(path))
@@ -159,6 +159,24 @@ export const oneKit: Rule = (files) => {
       Object.entries(homes)
         .filter(([name, home]) => path !== `src/pictures/drawings/kit/${home}` && text.includes(`function ${name}(`))
         .map(([name, home]) => `${path}: take ${name} from src/pictures/drawings/kit/${home}`),
+    );
+};
+
+/** From the bottom up. */
+const KIT_DIRECTORIES = ["layout", "shapes", "controls", "cluster", "canvas"];
+
+/** Each file of the kit is in one of its directories, and imports only from that and the ones below it. */
+export const kitImportsDown: Rule = (files) => {
+  const kit = "src/pictures/drawings/kit/";
+  const rankOf = (path: string): number => KIT_DIRECTORIES.findIndex((name) => path.startsWith(`${kit}${name}/`));
+  return sources(files)
+    .filter(({ path }) => path.startsWith(kit))
+    .flatMap((file) =>
+      rankOf(file.path) < 0
+        ? [`${file.path}: belongs in one of ${KIT_DIRECTORIES.join(", ")}`]
+        : importsOf(file)
+            .filter(({ to }) => rankOf(to) > rankOf(file.path))
+            .map(({ to }) => `${file.path}: may not import ${to}`),
     );
 };
 

@@ -122,7 +122,13 @@ const cases: readonly Case[] = [
     says: "there is one Pod",
     rule: rules.oneKit,
     bad: [file("src/features/drill/a.tsx", "function Pod() {}")],
-    complaint: "src/features/drill/a.tsx: take Pod from src/pictures/drawings/kit/shapes.tsx",
+    complaint: "src/features/drill/a.tsx: take Pod from src/pictures/drawings/kit/shapes/shapes.tsx",
+  },
+  {
+    says: "the kit's directories import down only",
+    rule: rules.kitImportsDown,
+    bad: [file("src/pictures/drawings/kit/layout/a.ts", `import { b } from "../shapes/b.tsx";`)],
+    complaint: "src/pictures/drawings/kit/layout/a.ts: may not import src/pictures/drawings/kit/shapes/b.tsx",
   },
   {
     says: "a controller never imports its neighbour",

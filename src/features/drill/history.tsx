@@ -1,11 +1,11 @@
 // The lower part of the drill's picture: the requests, and a lane for each Pod, on one time axis.
 import { displayWidth } from "@workbook/engine";
 import type { ReactNode } from "react";
-import { secondTicks } from "../../pictures/drawings/kit/ticks.ts";
+import { secondTicks } from "../../pictures/drawings/kit/layout/ticks.ts";
 import type { DrillStory, PodState, StoryPod } from "../../runtime/protocol/drill.ts";
 import { valueAt } from "../../runtime/protocol/series.ts";
 import { drillText } from "./text/drill.ts";
-import { Badge } from "../../pictures/drawings/kit/shapes.tsx";
+import { Badge } from "../../pictures/drawings/kit/shapes/shapes.tsx";
 import { clamp } from "../../pictures/views/geometry.ts";
 
 interface Props {

@@ -1,5 +1,5 @@
 import type { DrillStory } from "../../runtime/protocol/drill.ts";
-import { mix, progress } from "../../pictures/drawings/kit/motion.ts";
+import { mix, progress } from "../../pictures/drawings/kit/layout/motion.ts";
 
 /** A longer time without a change plays as quickly as this one. */
 const QUIET_MILLIS_MAX = 8000;

@@ -1,14 +1,14 @@
 // The upper part of the drill's picture: requests go through the Service to the Pods on their nodes.
 import type { ReactNode } from "react";
-import { ServiceCapsule } from "../../pictures/drawings/kit/capsule.tsx";
+import { ServiceCapsule } from "../../pictures/drawings/kit/shapes/capsule.tsx";
 import type { DrillStory, StoryNode, StoryPod } from "../../runtime/protocol/drill.ts";
 import { valueAt } from "../../runtime/protocol/series.ts";
 import { drillText } from "./text/drill.ts";
-import { mix } from "../../pictures/drawings/kit/motion.ts";
-import { Badge, Laptop, Pod, Request } from "../../pictures/drawings/kit/shapes.tsx";
+import { mix } from "../../pictures/drawings/kit/layout/motion.ts";
+import { Badge, Laptop, Pod, Request } from "../../pictures/drawings/kit/shapes/shapes.tsx";
 import { type Box, type Curve, pathOf, type Point, pointAlong } from "../../pictures/views/geometry.ts";
-import { NodeTray } from "../../pictures/drawings/kit/node-tray.tsx";
-import { fit, widthOf } from "../../pictures/drawings/kit/fit.ts";
+import { NodeTray } from "../../pictures/drawings/kit/cluster/node-tray.tsx";
+import { fit, widthOf } from "../../pictures/drawings/kit/layout/fit.ts";
 
 interface Props {
   readonly story: DrillStory;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LINE, widthOf } from "../../pictures/drawings/kit/fit.ts";
+import { LINE, widthOf } from "../../pictures/drawings/kit/layout/fit.ts";
 import { framesOf, heightOf, type Replay } from "./diagram-layout.ts";
 
 const diagram = {

@@ -1,7 +1,7 @@
 // The shape of an application gives each part a cell in a grid of four columns and two rows (labs/kinds/incidents/shapes).
 // Requests run from left to right along the upper row. A wire to the lower row follows a bus between the two.
 import type { Postmortem } from "@workbook/labs";
-import { LINE, widthOf } from "../../pictures/drawings/kit/fit.ts";
+import { LINE, widthOf } from "../../pictures/drawings/kit/layout/fit.ts";
 import { incidentReportText } from "./text/incident-report.ts";
 import { type Box, type Curve, type Point, roundedPath } from "../../pictures/views/geometry.ts";
 

@@ -1,6 +1,6 @@
 // The shapes of an application's parts, each around the origin.
 import type { ReactNode } from "react";
-import { placeAt, Pod } from "../../pictures/drawings/kit/shapes.tsx";
+import { placeAt, Pod } from "../../pictures/drawings/kit/shapes/shapes.tsx";
 import { clamp } from "../../pictures/views/geometry.ts";
 import { RADIUS, type Replay } from "./diagram-layout.ts";
 

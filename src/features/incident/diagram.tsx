@@ -1,10 +1,10 @@
 // The diagram of an application. It shows only the health that its `moment` has.
 import type { ReactNode } from "react";
 import { incidentReportText } from "./text/incident-report.ts";
-import { Svg, useWidth } from "../../pictures/drawings/kit/canvas.tsx";
-import { Badge, placeAt, Request } from "../../pictures/drawings/kit/shapes.tsx";
+import { Svg, useWidth } from "../../pictures/drawings/kit/canvas/canvas.tsx";
+import { Badge, placeAt, Request } from "../../pictures/drawings/kit/shapes/shapes.tsx";
 import { pathOf, pointAlong } from "../../pictures/views/geometry.ts";
-import { LINE, widthOf } from "../../pictures/drawings/kit/fit.ts";
+import { LINE, widthOf } from "../../pictures/drawings/kit/layout/fit.ts";
 import {
   centerOf,
   COLUMNS,
@@ -18,7 +18,7 @@ import {
 } from "./diagram-layout.ts";
 import { ApiServer, Customers, Entry, Pods, type PodState, type Tier } from "./diagram-shapes.tsx";
 import type { Fault, Moment } from "./replay-moment.ts";
-import "../../pictures/drawings/kit/sheet.css";
+import "../../pictures/drawings/kit/canvas/sheet.css";
 import "./diagram.lazy.css";
 
 interface Props {

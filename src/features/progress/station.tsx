@@ -2,7 +2,7 @@ import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
 import { isFinished } from "../../runtime/storage/work/finished-chapters.ts";
 import { bookText } from "../../text/book.ts";
-import { HEXAGON } from "../../pictures/drawings/kit/hexagon.ts";
+import { HEXAGON } from "../../pictures/drawings/kit/shapes/hexagon.ts";
 import { progressText } from "./text/progress.ts";
 import { type BookPage, chapterName } from "../../ui/contents/book.ts";
 import { quizScore, solvedLessons } from "../../ui/contents/course.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { widthOf as drawnWidthOf } from "../drawings/kit/fit.ts";
+import { widthOf as drawnWidthOf } from "../drawings/kit/layout/fit.ts";
 import { widthOf, wrap } from "./scene.ts";
 
 const linesOf = (text: string, width: number) => wrap(width, [text, "note"]).lines.map((line) => line.text);

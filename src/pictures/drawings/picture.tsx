@@ -5,7 +5,7 @@ import type { LabDrawing } from "../../runtime/protocol/lab-picture.ts";
 import { clamp, type Size } from "../views/geometry.ts";
 import { useSize } from "../views/use-size.ts";
 import type { Handles } from "./contract.ts";
-import { LookingContext } from "./kit/looking.ts";
+import { LookingContext } from "./kit/controls/looking.ts";
 import { loadComponent, pictureComponentOf } from "./load.ts";
 
 interface Props {

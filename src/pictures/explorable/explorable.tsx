@@ -5,7 +5,7 @@ import { displayOf, needsEngineToPlay } from "./explorable-display.ts";
 import { overridesIn, queryOf } from "./explorable-rules.ts";
 import type { Explorable, ExplorableCard, Values } from "../../runtime/protocol/explorable.ts";
 import { exploreText } from "../text/explore.ts";
-import { NamesContext, PointedNameContext, usePointedName } from "../drawings/kit/names.ts";
+import { NamesContext, PointedNameContext, usePointedName } from "../drawings/kit/shapes/names.ts";
 import { ControlField } from "./controls.tsx";
 import { Marked } from "./marked.tsx";
 import { Outcome } from "./outcome.tsx";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { useNames } from "../drawings/kit/names.ts";
+import { useNames } from "../drawings/kit/shapes/names.ts";
 
 /** A text with `code` and **bold** parts. */
 export function Marked({ text }: { readonly text: string }): ReactNode {

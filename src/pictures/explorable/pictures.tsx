@@ -7,7 +7,7 @@ import { carryOutClick, clickOn } from "./clicks.ts";
 import { pictureComponentOf } from "../drawings/load.ts";
 import type { Target } from "../drawings/contract.ts";
 import type { DriverProps } from "./use-driver.ts";
-import { boxOf, useWidth } from "../drawings/kit/canvas.tsx";
+import { boxOf, useWidth } from "../drawings/kit/canvas/canvas.tsx";
 
 const CLUSTER_HEIGHT = 300;
 

@@ -2,7 +2,7 @@ import "../../pictures/views/views.css";
 import { createElement, type ReactNode } from "react";
 import type { ReplayDrawing } from "../../runtime/protocol/session.ts";
 import { pictureComponentOf } from "../../pictures/drawings/load.ts";
-import { boxOf, useWidth } from "../../pictures/drawings/kit/canvas.tsx";
+import { boxOf, useWidth } from "../../pictures/drawings/kit/canvas/canvas.tsx";
 
 const ignore = (): void => undefined;
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { mix } from "../../../pictures/drawings/kit/motion.ts";
+import { mix } from "../../../pictures/drawings/kit/layout/motion.ts";
 import type { Journey, JourneyOptions } from "../../../pictures/drawings/network/journey/journey.ts";
 import { JourneyDrawing } from "../../../pictures/drawings/network/journey/map-drawing.tsx";
 import { usePlayback } from "../../../ui/player/use-playback.ts";

@@ -1,5 +1,5 @@
 // Holds the journey of `pod-to-service/there-and-back` at the points that its table asks about.
-import { mix } from "../../../pictures/drawings/kit/motion.ts";
+import { mix } from "../../../pictures/drawings/kit/layout/motion.ts";
 import type { Journey } from "../../../pictures/drawings/network/journey/journey.ts";
 import { timeTrips } from "../../../pictures/drawings/network/journey/timing.ts";
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { placeAt, ResultBadge } from "../../../pictures/drawings/kit/shapes.tsx";
+import { placeAt, ResultBadge } from "../../../pictures/drawings/kit/shapes/shapes.tsx";
 import type { Point } from "../../../pictures/views/geometry.ts";
 import type { CustomerKind } from "./shop-moments.ts";
 

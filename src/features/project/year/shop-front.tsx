@@ -2,7 +2,7 @@
 import "./shop-front.lazy.css";
 import { SAMPLES_PER_DAY } from "@workbook/labs";
 import type { ReactNode } from "react";
-import { Warning } from "../../../pictures/drawings/kit/marks.tsx";
+import { Warning } from "../../../pictures/drawings/kit/shapes/marks.tsx";
 import type { Size } from "../../../pictures/views/geometry.ts";
 import { yearText } from "../text/year.ts";
 import { Cup, Customer } from "./customer.tsx";

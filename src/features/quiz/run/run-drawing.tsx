@@ -1,5 +1,5 @@
 import { createElement, type ReactNode } from "react";
-import { boxOf, useWidth } from "../../../pictures/drawings/kit/canvas.tsx";
+import { boxOf, useWidth } from "../../../pictures/drawings/kit/canvas/canvas.tsx";
 import { pictureComponentOf } from "../../../pictures/drawings/load.ts";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 

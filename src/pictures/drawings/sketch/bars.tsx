@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
 import { type Box, clamp } from "../../views/geometry.ts";
-import { widthOf } from "../kit/fit.ts";
-import { INK, Label } from "../kit/strokes.tsx";
+import { widthOf } from "../kit/layout/fit.ts";
+import { INK, Label } from "../kit/shapes/strokes.tsx";
 import { Painted, tint } from "./glyphs.tsx";
 import type { Bar } from "./model.ts";
 

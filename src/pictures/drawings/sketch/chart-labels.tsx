@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
 import { clamp } from "../../views/geometry.ts";
-import { fit, widthOf } from "../kit/fit.ts";
-import { INK, Label } from "../kit/strokes.tsx";
+import { fit, widthOf } from "../kit/layout/fit.ts";
+import { INK, Label } from "../kit/shapes/strokes.tsx";
 import type { ChartLayout, PlacedRow } from "./chart-layout.ts";
 import { inkOf } from "./glyphs.tsx";
 import { LINE_HEIGHT } from "./part-layout.ts";

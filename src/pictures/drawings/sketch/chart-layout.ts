@@ -1,8 +1,8 @@
 // Shares a chart's height among its rows. A low chart leaves out the minor rows, and the notes that are no faults.
 import { phraseText, sketchText } from "../../text/sketch.ts";
 import { type Box, clamp, type Size } from "../../views/geometry.ts";
-import { widthOf } from "../kit/fit.ts";
-import { ticksBetween, tickStep } from "../kit/ticks.ts";
+import { widthOf } from "../kit/layout/fit.ts";
+import { ticksBetween, tickStep } from "../kit/layout/ticks.ts";
 import { sumOf } from "./diagram-layout.ts";
 import type { Chart, Note, Row } from "./model.ts";
 

@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
 import { type Box, centerOf, clamp, type Size } from "../../views/geometry.ts";
-import { fit, widthOf } from "../kit/fit.ts";
-import { Ring } from "../kit/marks.tsx";
-import { mix } from "../kit/motion.ts";
-import { Badge } from "../kit/shapes.tsx";
-import { INK, Label } from "../kit/strokes.tsx";
-import { Text } from "../kit/text.tsx";
+import { fit, widthOf } from "../kit/layout/fit.ts";
+import { Ring } from "../kit/shapes/marks.tsx";
+import { mix } from "../kit/layout/motion.ts";
+import { Badge } from "../kit/shapes/shapes.tsx";
+import { INK, Label } from "../kit/shapes/strokes.tsx";
+import { Text } from "../kit/shapes/text.tsx";
 import { BarFigure, type RowScale } from "./bars.tsx";
 import { Heading, Marks, Notes } from "./chart-labels.tsx";
 import { type ChartLayout, GLYPH_ROOM, layOutChart, type PlacedRow } from "./chart-layout.ts";

@@ -1,7 +1,7 @@
 // Shares a box among the columns and rows of a diagram, and places its parts and frames.
 import { phraseText } from "../../text/sketch.ts";
 import type { Box, Size } from "../../views/geometry.ts";
-import { widthOf } from "../kit/fit.ts";
+import { widthOf } from "../kit/layout/fit.ts";
 import type { Diagram, Frame, Link, Part } from "./model.ts";
 import { type Column, type PlacedPart, placePart, widthNeeded } from "./part-layout.ts";
 

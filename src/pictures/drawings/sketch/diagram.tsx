@@ -1,10 +1,10 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
 import type { Size } from "../../views/geometry.ts";
-import { Ring } from "../kit/marks.tsx";
-import { during, progress } from "../kit/motion.ts";
-import { INK } from "../kit/strokes.tsx";
-import { Text } from "../kit/text.tsx";
+import { Ring } from "../kit/shapes/marks.tsx";
+import { during, progress } from "../kit/layout/motion.ts";
+import { INK } from "../kit/shapes/strokes.tsx";
+import { Text } from "../kit/shapes/text.tsx";
 import { layOutDiagram, type PlacedFrame } from "./diagram-layout.ts";
 import { inkOf, Painted, tint } from "./glyphs.tsx";
 import { placeLink } from "./link-layout.ts";

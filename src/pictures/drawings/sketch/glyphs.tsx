@@ -1,9 +1,9 @@
 // The icons of a sketch, and the colors that it paints with.
 import type { ReactNode } from "react";
 import type { Point } from "../../views/geometry.ts";
-import { Icon } from "../kit/icons.tsx";
-import { cylinderPaths, Laptop, placeAt, Pod } from "../kit/shapes.tsx";
-import { INK } from "../kit/strokes.tsx";
+import { Icon } from "../kit/shapes/icons.tsx";
+import { cylinderPaths, Laptop, placeAt, Pod } from "../kit/shapes/shapes.tsx";
+import { INK } from "../kit/shapes/strokes.tsx";
 import type { Color, Glyph, Look, Tone } from "./model.ts";
 
 const CIRCLE = "M0-16a16 16 0 1 0 .01 0Z";

@@ -1,7 +1,7 @@
 // Finds the way of a link between two placed parts, and a place for its label.
 import { phraseText } from "../../text/sketch.ts";
 import { type Box, centerOf, interpolate, type Point, pointAlong } from "../../views/geometry.ts";
-import { widthOf } from "../kit/fit.ts";
+import { widthOf } from "../kit/layout/fit.ts";
 import type { Link } from "./model.ts";
 import type { PlacedPart } from "./part-layout.ts";
 

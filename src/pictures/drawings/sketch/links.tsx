@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
 import { clamp, interpolate, type Point } from "../../views/geometry.ts";
-import { Wall } from "../kit/icons.tsx";
-import { Barrier } from "../kit/marks.tsx";
-import { INK, Label, leadingPart, Wire } from "../kit/strokes.tsx";
-import { Arrowhead } from "../kit/trail.tsx";
+import { Wall } from "../kit/shapes/icons.tsx";
+import { Barrier } from "../kit/shapes/marks.tsx";
+import { INK, Label, leadingPart, Wire } from "../kit/shapes/strokes.tsx";
+import { Arrowhead } from "../kit/shapes/trail.tsx";
 import { Halo, Painted } from "./glyphs.tsx";
 import { HEAD_LENGTH, type PlacedLink } from "./link-layout.ts";
 import { colorOfPart } from "./parts.tsx";

@@ -1,7 +1,7 @@
 // Fits a part into its cell. Its caption is below its icon, beside it in a low cell, or inside a slab.
 import { phraseText } from "../../text/sketch.ts";
 import { type Box, centerOf, clamp, type Size } from "../../views/geometry.ts";
-import { fitTightly, widthOf, wrapTightly } from "../kit/fit.ts";
+import { fitTightly, widthOf, wrapTightly } from "../kit/layout/fit.ts";
 import type { Part } from "./model.ts";
 
 /** What the parts of a column have in common. */

@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { phraseText, sketchText } from "../../text/sketch.ts";
 import { type Box, centerOf, clamp } from "../../views/geometry.ts";
-import { CoverBadge, Covered } from "../kit/covered.tsx";
-import { wrapTightly } from "../kit/fit.ts";
-import { Pod, ResultBadge } from "../kit/shapes.tsx";
-import { INK, Label } from "../kit/strokes.tsx";
-import { Text } from "../kit/text.tsx";
+import { CoverBadge, Covered } from "../kit/controls/covered.tsx";
+import { wrapTightly } from "../kit/layout/fit.ts";
+import { Pod, ResultBadge } from "../kit/shapes/shapes.tsx";
+import { INK, Label } from "../kit/shapes/strokes.tsx";
+import { Text } from "../kit/shapes/text.tsx";
 import { GlyphShape, inkOf, Painted, tint } from "./glyphs.tsx";
 import type { Color, Part } from "./model.ts";
 import { LINE_HEIGHT, type PlacedPart } from "./part-layout.ts";

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { phraseText } from "../../text/sketch.ts";
 import { clamp } from "../../views/geometry.ts";
-import { widthOf } from "../kit/fit.ts";
-import { Pod } from "../kit/shapes.tsx";
-import { INK, Label } from "../kit/strokes.tsx";
+import { widthOf } from "../kit/layout/fit.ts";
+import { Pod } from "../kit/shapes/shapes.tsx";
+import { INK, Label } from "../kit/shapes/strokes.tsx";
 import type { RowScale } from "./bars.tsx";
 import { Halo, Painted, tint } from "./glyphs.tsx";
 import type { Plot, PlotLine } from "./model.ts";

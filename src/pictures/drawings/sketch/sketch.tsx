@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { type Phrase, phraseText, sketchText } from "../../text/sketch.ts";
 import type { DrawingProps } from "../contract.ts";
-import { LabSheet } from "../kit/lab-sheet.tsx";
-import { during, progress } from "../kit/motion.ts";
+import { LabSheet } from "../kit/canvas/lab-sheet.tsx";
+import { during, progress } from "../kit/layout/motion.ts";
 import { hasFault } from "./chart-layout.ts";
 import { ChartFigure } from "./chart.tsx";
 import { sumOf } from "./diagram-layout.ts";

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { clusterViewText } from "../../text/views.ts";
-import { useNames } from "../../drawings/kit/names.ts";
+import { useNames } from "../../drawings/kit/shapes/names.ts";
 import { type Box, translation } from "../geometry.ts";
-import { fit, widthOf } from "../../drawings/kit/fit.ts";
+import { fit, widthOf } from "../../drawings/kit/layout/fit.ts";
 import type { Owner } from "./owners.ts";
 import type { Part } from "./parts.ts";
 import { Glyph, type Handle, Target } from "./shapes.tsx";

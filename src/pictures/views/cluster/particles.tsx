@@ -4,7 +4,7 @@ import { useFrames } from "../../../ui/use-motion.ts";
 import type { Layout } from "./layout.ts";
 import { clockOf, flowOf, type Dot, MILLIS, type Player, type Pulse, type Relay, progressOf } from "./player.ts";
 import { actorKeyOf, linkOf, routeOf } from "./routes.ts";
-import { HEXAGON } from "../../drawings/kit/hexagon.ts";
+import { HEXAGON } from "../../drawings/kit/shapes/hexagon.ts";
 
 interface Props {
   readonly player: Player;

@@ -1,5 +1,5 @@
 import type { Size } from "../geometry.ts";
-import { widthOf } from "../../drawings/kit/fit.ts";
+import { widthOf } from "../../drawings/kit/layout/fit.ts";
 import { clusterViewText } from "../../text/views.ts";
 import { type Item, layOut, type Layout } from "./layout.ts";
 import {

@@ -1,9 +1,9 @@
 // The shapes of the cluster picture. A Pod is a hexagon that fills as it becomes ready, a node is a tray, a Service is a pill, and the API server is the bar that joins all components.
 import { memo, type NamedExoticComponent, type ReactNode, type SVGProps } from "react";
-import { HEXAGON } from "../../drawings/kit/hexagon.ts";
-import { useNames } from "../../drawings/kit/names.ts";
+import { HEXAGON } from "../../drawings/kit/shapes/hexagon.ts";
+import { useNames } from "../../drawings/kit/shapes/names.ts";
 import { type Box, translation } from "../geometry.ts";
-import { fit, widthOf } from "../../drawings/kit/fit.ts";
+import { fit, widthOf } from "../../drawings/kit/layout/fit.ts";
 import { nameStripHeightOf, LABEL_LINE_HEIGHT, type PodSlot } from "./layout-nodes.ts";
 import type { Icon, Part } from "./parts.ts";
 import type { Stage } from "./player.ts";

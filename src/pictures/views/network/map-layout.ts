@@ -3,7 +3,7 @@
 import { graphlib, layout } from "@dagrejs/dagre";
 import type { HostView, InterfaceView, NamespaceView } from "@workbook/engine";
 import type { Box, Point, Size } from "../geometry.ts";
-import { widthOf } from "../../drawings/kit/fit.ts";
+import { widthOf } from "../../drawings/kit/layout/fit.ts";
 import { locationIdOf } from "./steps.ts";
 
 export interface HostMap extends Size {

@@ -3,7 +3,7 @@ import { type ReactNode, useMemo } from "react";
 import { networkViewText } from "../../text/network-view.ts";
 import { type Point, translation } from "../geometry.ts";
 import { gap } from "../../../text/join.ts";
-import { widthOf } from "../../drawings/kit/fit.ts";
+import { widthOf } from "../../drawings/kit/layout/fit.ts";
 import { type HostMap, layOutHost, TEXT_ROW_HEIGHT } from "./map-layout.ts";
 import { highlightsOf, type PacketStep } from "./steps.ts";
 

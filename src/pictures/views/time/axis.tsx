@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { ticksBetween, tickStep } from "../../drawings/kit/ticks.ts";
+import { ticksBetween, tickStep } from "../../drawings/kit/layout/ticks.ts";
 import { timeViewsText } from "../../text/time-views.ts";
 import "./time.css";
 

@@ -1,7 +1,7 @@
 import { grade, labOf, starterOf, type Submission } from "@workbook/labs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
-import { groupText } from "../../drawings/kit/pod-group.tsx";
+import { groupText } from "../../drawings/kit/cluster/pod-group.tsx";
 import type { AppsContent } from "../../drawings/workloads/apps/model.ts";
 import { reachOf, type RequestsContent } from "../../drawings/traffic/requests/model.ts";
 import type { Sketch } from "../../drawings/sketch/model.ts";

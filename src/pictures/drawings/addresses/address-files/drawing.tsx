@@ -2,13 +2,13 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Icon, Named } from "../../kit/icons.tsx";
-import { LabeledPod } from "../../kit/labeled-pod.tsx";
-import { vertical } from "../../kit/lines.ts";
-import { during, mix } from "../../kit/motion.ts";
-import { Pod, ResultBadge } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
-import { INK, Label, sceneAt, Wire } from "../../kit/strokes.tsx";
+import { Icon, Named } from "../../kit/shapes/icons.tsx";
+import { LabeledPod } from "../../kit/cluster/labeled-pod.tsx";
+import { vertical } from "../../kit/layout/lines.ts";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { INK, Label, sceneAt, Wire } from "../../kit/shapes/strokes.tsx";
 import type { AddressScene } from "./reader.ts";
 
 const HEIGHT = 204;

@@ -3,11 +3,11 @@ import { type ReactNode, useState } from "react";
 import { addressMapText } from "../../../text/address-map.ts";
 import { type Box, clamp } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
-import { pressable } from "../../kit/pressable.ts";
-import { sliderOf } from "../../kit/slider.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Grip, Knob, knobWidth } from "../../kit/controls/grip.tsx";
+import { pressable } from "../../kit/controls/pressable.ts";
+import { sliderOf } from "../../kit/controls/slider.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { classAt, octetsOf } from "./layout.ts";
 import type { Address, AddressMap } from "./model.ts";
 

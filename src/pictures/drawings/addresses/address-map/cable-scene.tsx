@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { addressMapText } from "../../../text/address-map.ts";
 import { type Box, clamp, type Point } from "../../../views/geometry.ts";
-import type { Mood } from "../../kit/face.tsx";
-import { LINE, widthOf } from "../../kit/fit.ts";
-import { Icon } from "../../kit/icons.tsx";
-import { progress } from "../../kit/motion.ts";
-import { Cable, INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import type { Mood } from "../../kit/cluster/face.tsx";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { Cable, INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { HOST_RADIUS, HostShape, Packets } from "./host-shape.tsx";
 import { includes, isCramped, type PlacedBlock, REVEAL, ROUTER_WIDTH, xOf } from "./layout.ts";
 import type { Cable as CableFacts, Host } from "./model.ts";

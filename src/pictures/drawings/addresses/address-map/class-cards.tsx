@@ -3,9 +3,9 @@ import type { ClassTrial } from "@workbook/labs";
 import type { ReactNode } from "react";
 import { addressMapText } from "../../../text/address-map.ts";
 import type { Box } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { HOST_RADIUS, HostShape } from "./host-shape.tsx";
 import { type AddressClass, ALL_ADDRESSES, CLASSES, xOf } from "./layout.ts";
 

@@ -1,9 +1,9 @@
-import "../../kit/sheet.css";
+import "../../kit/canvas/sheet.css";
 import "./address-map.css";
 import { lazy, type ReactNode } from "react";
 import { addressMapText } from "../../../text/address-map.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Svg } from "../../kit/canvas.tsx";
+import { Svg } from "../../kit/canvas/canvas.tsx";
 import { CableScene } from "./cable-scene.tsx";
 import { layOut } from "./layout.ts";
 import type { AddressMap } from "./model.ts";

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { addressMapText } from "../../../text/address-map.ts";
 import type { Box } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { ROUTER_WIDTH } from "./layout.ts";
 import type { Cable } from "./model.ts";
 

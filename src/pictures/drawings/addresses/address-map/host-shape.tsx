@@ -1,9 +1,9 @@
 // A host with a face, and the packets that flow to it.
 import type { ReactNode } from "react";
 import type { Point } from "../../../views/geometry.ts";
-import { Expression, type Mood } from "../../kit/face.tsx";
-import { cylinderPaths, placeAt } from "../../kit/shapes.tsx";
-import { INK, leadingPart, Wire } from "../../kit/strokes.tsx";
+import { Expression, type Mood } from "../../kit/cluster/face.tsx";
+import { cylinderPaths, placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
 import type { Host } from "./model.ts";
 
 /** Half the height of a shape. */

@@ -1,6 +1,6 @@
 // From the top: the scene, the magnified blocks, the classes and the bits. A low picture leaves out the middle.
 import { type Box, clamp, type Size } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
+import { LINE } from "../../kit/layout/fit.ts";
 import type { AddressMap, Block, Span } from "./model.ts";
 
 /** The share of the run at which the packets have arrived. */

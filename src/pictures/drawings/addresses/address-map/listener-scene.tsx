@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { addressMapText } from "../../../text/address-map.ts";
 import { type Box, clamp } from "../../../views/geometry.ts";
-import { Face } from "../../kit/face.tsx";
-import { LINE } from "../../kit/fit.ts";
-import { Barrier } from "../../kit/marks.tsx";
-import { progress } from "../../kit/motion.ts";
-import { Cable, INK, Label } from "../../kit/strokes.tsx";
+import { Face } from "../../kit/cluster/face.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Barrier } from "../../kit/shapes/marks.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { Cable, INK, Label } from "../../kit/shapes/strokes.tsx";
 import { HOST_RADIUS, HostShape, Packets } from "./host-shape.tsx";
 import { REVEAL } from "./layout.ts";
 import type { Address, Listener } from "./model.ts";

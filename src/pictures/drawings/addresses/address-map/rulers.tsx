@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { addressMapText } from "../../../text/address-map.ts";
 import { type Box, clamp } from "../../../views/geometry.ts";
-import { widthOf } from "../../kit/fit.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import {
   ALL_ADDRESSES,
   classAt,

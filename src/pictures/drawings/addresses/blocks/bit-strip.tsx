@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
-import type { Slider } from "../../kit/slider.ts";
+import { Grip, Knob, knobWidth } from "../../kit/controls/grip.tsx";
+import type { Slider } from "../../kit/controls/slider.ts";
 import "./blocks.css";
 
 export const ADDRESS_BITS = 32;

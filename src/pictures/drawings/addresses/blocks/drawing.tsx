@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { blocksText } from "../../../text/blocks.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { progress } from "../../kit/motion.ts";
-import { Sheet } from "../../kit/sheet.tsx";
-import { sliderOf } from "../../kit/slider.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { sliderOf } from "../../kit/controls/slider.ts";
 import { ADDRESS_BITS, BitStrip, bitX, Divider, splitAddress } from "./bit-strip.tsx";
 import type { BlocksPicture } from "./blocks.ts";
 import { FIRST_POD_OFFSET, Pool, podsAt } from "./pool.tsx";

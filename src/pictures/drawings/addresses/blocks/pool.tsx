@@ -1,11 +1,11 @@
 // The cluster's addresses, one cell each, and a ribbon from each block to the node that has taken it.
 import type { ReactNode } from "react";
 import { blocksText } from "../../../text/blocks.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { during, mix, progress } from "../../kit/motion.ts";
-import { NodeTray } from "../../kit/node-tray.tsx";
-import { Pod, ResultBadge } from "../../kit/shapes.tsx";
-import { fit } from "../../kit/fit.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { during, mix, progress } from "../../kit/layout/motion.ts";
+import { NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { fit } from "../../kit/layout/fit.ts";
 import { ADDRESS_BITS } from "./bit-strip.tsx";
 import type { Block, BlocksPicture } from "./blocks.ts";
 

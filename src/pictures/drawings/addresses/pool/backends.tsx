@@ -1,14 +1,14 @@
 // The nodes to which the load balancers forward, with the applications' Pods. One horizontal line joins them all.
 import type { ReactNode } from "react";
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { vertical } from "../../kit/lines.ts";
-import { Barrier, Ring, Tint } from "../../kit/marks.tsx";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { Machine, Pill, PodInState } from "../../kit/parts.tsx";
-import { columnsOf, seatsIn } from "../../kit/seats.ts";
-import { INK, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
-import { Trail } from "../../kit/trail.tsx";
+import { vertical } from "../../kit/layout/lines.ts";
+import { Barrier, Ring, Tint } from "../../kit/shapes/marks.tsx";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { Machine, Pill, PodInState } from "../../kit/cluster/parts.tsx";
+import { columnsOf, seatsIn } from "../../kit/layout/seats.ts";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
+import { Trail } from "../../kit/shapes/trail.tsx";
 import type { PlacedHolder } from "./layout.ts";
 import type { Backend } from "./reader.ts";
 

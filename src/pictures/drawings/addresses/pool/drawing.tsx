@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Ring, Tint } from "../../kit/marks.tsx";
-import { Pill } from "../../kit/parts.tsx";
-import { grown } from "../../kit/seats.ts";
-import { type Frame, Stage } from "../../kit/stage.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Ring, Tint } from "../../kit/shapes/marks.tsx";
+import { Pill } from "../../kit/cluster/parts.tsx";
+import { grown } from "../../kit/layout/seats.ts";
+import { type Frame, Stage } from "../../kit/canvas/stage.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Film } from "../../reading/film.ts";
 import { Backends } from "./backends.tsx";
 import { HolderFigure } from "./holder.tsx";

@@ -1,8 +1,8 @@
 // From top to bottom: the pool's row of slots, the holders, and the nodes behind load balancers.
 import { type Box, clamp, type Point } from "../../../views/geometry.ts";
-import { LINE, widthOf } from "../../kit/fit.ts";
-import { columnsOf } from "../../kit/seats.ts";
-import type { Frame } from "../../kit/stage.tsx";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { columnsOf } from "../../kit/layout/seats.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { Holder, Pool, Slot } from "./reader.ts";
 
 const PADDING = 6;

@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { centerOf } from "../../../views/geometry.ts";
-import { Covered } from "../../kit/covered.tsx";
-import { LINE } from "../../kit/fit.ts";
-import { Icon } from "../../kit/icons.tsx";
-import { Pod } from "../../kit/shapes.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Covered } from "../../kit/controls/covered.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { Pod } from "../../kit/shapes/shapes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { boxOver, type PlacedSlot } from "./layout.ts";
 
 /** A lower slot has only its address. */

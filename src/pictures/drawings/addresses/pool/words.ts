@@ -1,6 +1,6 @@
 import { labClusterText } from "../../../text/lab-cluster.ts";
-import { nodeText } from "../../kit/parts.tsx";
-import { sentence } from "../../kit/stage.tsx";
+import { nodeText } from "../../kit/cluster/parts.tsx";
+import { sentence } from "../../kit/canvas/stage.tsx";
 import type { Holder, Pool, Slot } from "./reader.ts";
 
 export function slotText({ state }: Slot): string {

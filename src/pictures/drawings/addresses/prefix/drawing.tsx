@@ -3,9 +3,9 @@ import { blocksText } from "../../../text/blocks.ts";
 import { ADDRESS_BITS, BitStrip, bitX, Divider, splitAddress } from "../blocks/bit-strip.tsx";
 import type { BlocksPicture } from "../blocks/blocks.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { progress } from "../../kit/motion.ts";
-import { Sheet } from "../../kit/sheet.tsx";
-import { sliderOf } from "../../kit/slider.ts";
+import { progress } from "../../kit/layout/motion.ts";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { sliderOf } from "../../kit/controls/slider.ts";
 
 /** The shares of the run in which the addresses are counted. */
 const COUNTING = [0.05, 0.9] as const;

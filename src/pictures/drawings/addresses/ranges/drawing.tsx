@@ -2,12 +2,12 @@ import type { ReactNode } from "react";
 import { blocksText } from "../../../text/blocks.ts";
 import { interpolate, pathOf, type Point, sCurve } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { during, progress } from "../../kit/motion.ts";
-import { NodeTray } from "../../kit/node-tray.tsx";
-import { around } from "../../kit/seats.ts";
-import { placeAt, Pod } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { during, progress } from "../../kit/layout/motion.ts";
+import { NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { placeAt, Pod } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
 import type { RangesPicture } from "./reader.ts";
 import "../blocks/blocks.css";
 

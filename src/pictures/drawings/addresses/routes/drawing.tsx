@@ -2,9 +2,9 @@ import type { ReactNode } from "react";
 import { blocksText } from "../../../text/blocks.ts";
 import { clamp, type Point } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { during, mix, progress } from "../../kit/motion.ts";
-import { Laptop, placeAt, Pod, ResultBadge } from "../../kit/shapes.tsx";
-import { DiskShape, Sheet } from "../../kit/sheet.tsx";
+import { during, mix, progress } from "../../kit/layout/motion.ts";
+import { Laptop, placeAt, Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { DiskShape, Sheet } from "../../kit/canvas/sheet.tsx";
 import type { Route, RoutesPicture } from "./reader.ts";
 import "../blocks/blocks.css";
 

@@ -2,12 +2,12 @@
 import { type Cidr, formatIpv4, sizeOf } from "@workbook/engine";
 import type { ReactNode } from "react";
 import { blocksText } from "../../../text/blocks.ts";
-import { Tint } from "../../kit/marks.tsx";
-import { inkOf } from "../../kit/parts.tsx";
-import { columnsOf } from "../../kit/seats.ts";
-import { Sheet } from "../../kit/sheet.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Tint } from "../../kit/shapes/marks.tsx";
+import { inkOf } from "../../kit/cluster/parts.tsx";
+import { columnsOf } from "../../kit/layout/seats.ts";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { PlacedRange, PlanBlock } from "./plan.ts";
 import { Gauge, GAUGE_HEIGHT, Ruler } from "./ruler.tsx";
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { Box } from "../../../views/geometry.ts";
-import { Hatch } from "../../kit/parts.tsx";
-import { INK } from "../../kit/strokes.tsx";
+import { Hatch } from "../../kit/cluster/parts.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
 
 const RULER = { divisions: 16, shortTick: 5 };
 

@@ -1,5 +1,5 @@
 import { labClusterText } from "../../../text/lab-cluster.ts";
-import { sentence } from "../../kit/stage.tsx";
+import { sentence } from "../../kit/canvas/stage.tsx";
 import type { Link, Subnets } from "./reader.ts";
 
 export function sizeText({ subnet, needed, problem }: Link): string {

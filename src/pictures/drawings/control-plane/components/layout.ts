@@ -1,10 +1,10 @@
 // Two trays with a road across them. Each component stands above the road, and has a barrier on it.
 import { type Box, clamp } from "../../../views/geometry.ts";
-import { API_SERVER_HEIGHT } from "../../kit/api-server-bar.tsx";
-import { LINE, widthOf } from "../../kit/fit.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { around } from "../../kit/seats.ts";
-import type { Frame } from "../../kit/stage.tsx";
+import { API_SERVER_HEIGHT } from "../../kit/cluster/api-server-bar.tsx";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { Components } from "./reader.ts";
 
 export interface Layout {

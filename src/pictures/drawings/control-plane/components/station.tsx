@@ -1,16 +1,16 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { type Box, clamp, type Point } from "../../../views/geometry.ts";
-import { CoverBadge } from "../../kit/covered.tsx";
-import { LINE, widthOf } from "../../kit/fit.ts";
-import { Glyph } from "../../kit/glyph.tsx";
-import { Icon } from "../../kit/icons.tsx";
-import { vertical } from "../../kit/lines.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { inkOf } from "../../kit/parts.tsx";
-import { Badge } from "../../kit/shapes.tsx";
-import { INK, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { CoverBadge } from "../../kit/controls/covered.tsx";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { Glyph } from "../../kit/shapes/glyph.tsx";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { vertical } from "../../kit/layout/lines.ts";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { inkOf } from "../../kit/cluster/parts.tsx";
+import { Badge } from "../../kit/shapes/shapes.tsx";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Cause, ComponentMark } from "./reader.ts";
 
 /** In radii from the middle. */

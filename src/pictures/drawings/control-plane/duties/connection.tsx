@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { mix } from "../../kit/motion.ts";
-import { INK } from "../../kit/strokes.tsx";
+import { mix } from "../../kit/layout/motion.ts";
+import { INK } from "../../kit/shapes/strokes.tsx";
 
 interface Props {
   readonly x: number;

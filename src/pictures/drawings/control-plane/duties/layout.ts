@@ -1,6 +1,6 @@
 // The API server is above the node, which holds the kubelet and its Pods. Each duty has a vertical path between them.
 import type { Box, Point } from "../../../views/geometry.ts";
-import type { LabelProps } from "../../kit/strokes.tsx";
+import type { LabelProps } from "../../kit/shapes/strokes.tsx";
 import type { DutiesPicture } from "./reader.ts";
 
 export const HEIGHT = 346;

@@ -1,8 +1,8 @@
 import type { Box } from "../../../views/geometry.ts";
-import { API_SERVER_HEIGHT } from "../../kit/api-server-bar.tsx";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { columnsOf, grown, rowsOf } from "../../kit/seats.ts";
-import type { Frame } from "../../kit/stage.tsx";
+import { API_SERVER_HEIGHT } from "../../kit/cluster/api-server-bar.tsx";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { columnsOf, grown, rowsOf } from "../../kit/layout/seats.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { Setup } from "./reader.ts";
 
 export interface PlacedMachine {

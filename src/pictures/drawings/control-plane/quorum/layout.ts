@@ -1,7 +1,7 @@
 // The client is at the left. Each member has a column, and the seats for their votes are in a row below.
 import { type Box, centerOf, type Point } from "../../../views/geometry.ts";
-import { columnsOf } from "../../kit/seats.ts";
-import type { Frame } from "../../kit/stage.tsx";
+import { columnsOf } from "../../kit/layout/seats.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { Quorum } from "./reader.ts";
 
 export interface Layout extends Frame<Quorum> {

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
 import { styleAt } from "../../../views/etcd/ring.tsx";
 import { type Curve, type Point, pointAlong, straightCurve } from "../../../views/geometry.ts";
-import { Laptop } from "../../kit/shapes.tsx";
+import { Laptop } from "../../kit/shapes/shapes.tsx";
 import type { RaftFrame, RaftMember } from "./reader.ts";
 
 const TONES = { held: "wait", waiting: "wait", lost: "wait", confirmed: "good", failed: "bad" } as const;

@@ -1,7 +1,7 @@
 import { lazy, type ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { mix } from "../../kit/motion.ts";
+import { mix } from "../../kit/layout/motion.ts";
 import type { KeyScene } from "./key-reader.ts";
 import { Logs } from "./logs.tsx";
 import { Members } from "./members.tsx";

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { Target } from "../../contract.ts";
-import { Clickable, type Clicks } from "../../kit/clickable.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Clickable, type Clicks } from "../../kit/controls/clickable.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 
 interface Props {
   readonly target: Target;

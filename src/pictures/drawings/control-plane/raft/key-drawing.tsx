@@ -1,11 +1,11 @@
-import "../../kit/sheet.css";
+import "../../kit/canvas/sheet.css";
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
 import { interpolate, type Point } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Svg } from "../../kit/canvas.tsx";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Svg } from "../../kit/canvas/canvas.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Losses, QuorumCount, resultOf } from "./key-goals.tsx";
 import { type KeyLayout, layOutKey } from "./key-layout.ts";
 import { KeyHolder, shortValue, statusOf, Switches } from "./key-member.tsx";

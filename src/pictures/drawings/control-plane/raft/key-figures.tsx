@@ -1,7 +1,7 @@
 // The teapot and the customer. Each is drawn around the origin.
 import type { ReactNode } from "react";
-import { Face, type Mood } from "../../kit/face.tsx";
-import { INK } from "../../kit/strokes.tsx";
+import { Face, type Mood } from "../../kit/cluster/face.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
 import type { Shop } from "./key-shops.ts";
 
 const GLAZES = ["#e2683c", "#2a9d8f", "#d99a14", "#9b6bd3", "#e0609a"];

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
 import type { Box } from "../../../views/geometry.ts";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { columnOf } from "./key-layout.ts";
 import type { KeyScene, Loss } from "./key-reader.ts";
 

@@ -1,9 +1,9 @@
 // One member with its copy of the key. It is drawn around the origin.
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
-import { Clickable, type Clicks } from "../../kit/clickable.tsx";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Clickable, type Clicks } from "../../kit/controls/clickable.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { KeyButton } from "./key-button.tsx";
 import { Teapot } from "./key-figures.tsx";
 import { type KeyLayout, LINE_HEIGHT } from "./key-layout.ts";

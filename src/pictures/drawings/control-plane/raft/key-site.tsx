@@ -1,8 +1,8 @@
 // A site, and the switch for its power.
 import type { ReactNode } from "react";
-import { Clickable, type Clicks } from "../../kit/clickable.tsx";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Clickable, type Clicks } from "../../kit/controls/clickable.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import type { KeyLayout } from "./key-layout.ts";
 import { NIGHT, POWER } from "./key-member.tsx";
 

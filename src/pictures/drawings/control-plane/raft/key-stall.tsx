@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { raftText } from "../../../text/raft.ts";
 import type { Box, Point } from "../../../views/geometry.ts";
-import type { Clicks } from "../../kit/clickable.tsx";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import type { Clicks } from "../../kit/controls/clickable.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { KeyButton } from "./key-button.tsx";
 import { glazeOf, Shopper, Teapot } from "./key-figures.tsx";
 import { NIGHT, shortValue } from "./key-member.tsx";

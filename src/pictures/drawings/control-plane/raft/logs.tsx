@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { etcdViewText } from "../../../text/etcd-view.ts";
 import { raftText } from "../../../text/raft.ts";
-import { useNames } from "../../kit/names.ts";
+import { useNames } from "../../kit/shapes/names.ts";
 import type { LogEntry, RaftMember } from "./reader.ts";
 
 interface Props {

@@ -1,7 +1,7 @@
 // The API server is a bar. The deciding components are above it, and the nodes below.
 import { type Box, clamp, type Point } from "../../../views/geometry.ts";
 import { NARROW_WIDTH } from "../../security/gates/marks.tsx";
-import { columnsOf } from "../../kit/seats.ts";
+import { columnsOf } from "../../kit/layout/seats.ts";
 import type { Component } from "./components.ts";
 import type { RelayPicture } from "./reader.ts";
 

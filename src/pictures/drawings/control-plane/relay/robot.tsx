@@ -1,10 +1,10 @@
 // A component is a robot, which sleeps while it is stopped.
 import type { ReactNode } from "react";
 import type { Point } from "../../../views/geometry.ts";
-import { Expression } from "../../kit/face.tsx";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { ICONS } from "../../kit/symbols.ts";
+import { Expression } from "../../kit/cluster/face.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { ICONS } from "../../kit/shapes/symbols.ts";
 import type { Component } from "./components.ts";
 
 interface Props extends Point {

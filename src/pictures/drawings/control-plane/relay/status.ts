@@ -1,6 +1,6 @@
 // What a component has done with the change so far.
 import { gatesText } from "../../../text/gates.ts";
-import { during } from "../../kit/motion.ts";
+import { during } from "../../kit/layout/motion.ts";
 import { type Moment, visitAt, wasStopped } from "./change.tsx";
 import type { Station } from "./layout.ts";
 import type { Component } from "./components.ts";

@@ -3,12 +3,12 @@ import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { type Box, centerOf, pathOf, sCurve } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Building } from "../../kit/building.tsx";
-import { during } from "../../kit/motion.ts";
-import { around } from "../../kit/seats.ts";
-import { Laptop, ResultBadge } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
-import { Dot, INK, Label, Switch, Wire } from "../../kit/strokes.tsx";
+import { Building } from "../../kit/cluster/building.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { around } from "../../kit/layout/seats.ts";
+import { Laptop, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { Dot, INK, Label, Switch, Wire } from "../../kit/shapes/strokes.tsx";
 import { type City, layOut, type Place, type PlacedMember } from "./layout.ts";
 import type { SitesPicture } from "./reader.ts";
 

@@ -1,6 +1,6 @@
 // A row of buildings, grouped by city, with the members inside.
 import { type Box, centerOf, type Point } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
 import type { SitesPicture } from "./reader.ts";
 
 export interface Place {

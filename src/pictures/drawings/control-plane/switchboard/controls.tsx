@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { switchboardText } from "../../../text/switchboard.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { Clickable, type Clicks } from "../../kit/clickable.tsx";
-import { around } from "../../kit/seats.ts";
-import { Badge, placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Clickable, type Clicks } from "../../kit/controls/clickable.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { Badge, placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import type { Component } from "../relay/components.ts";
 import type { Scene } from "./layout.ts";
 

@@ -1,6 +1,6 @@
 // The control plane is above the API server's bar, and the workers below it. A flat picture has one row of components, and the shop below.
 import type { Box, Point, Size } from "../../../views/geometry.ts";
-import { columnsOf } from "../../kit/seats.ts";
+import { columnsOf } from "../../kit/layout/seats.ts";
 import { COMPONENTS } from "../relay/components.ts";
 import type { ComponentMark, Switchboard } from "./reader.ts";
 

@@ -1,10 +1,10 @@
 // The Pods, each where it waits or runs.
 import type { CSSProperties, ReactNode } from "react";
 import type { Point } from "../../../views/geometry.ts";
-import { Expression, type Mood } from "../../kit/face.tsx";
-import { Pod, type PodLook } from "../../kit/shapes.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Expression, type Mood } from "../../kit/cluster/face.tsx";
+import { Pod, type PodLook } from "../../kit/shapes/shapes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { BoardPod, Scene } from "./layout.ts";
 
 const LOOKS: Readonly<Record<BoardPod["stage"], readonly [PodLook, Mood, ink: string]>> = {

@@ -2,10 +2,10 @@
 import type { CSSProperties, ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
 import { switchboardText } from "../../../text/switchboard.ts";
-import { Face } from "../../kit/face.tsx";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Face } from "../../kit/cluster/face.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { glazeOf, Teapot } from "../raft/key-figures.tsx";
 import type { Scene, Seat } from "./layout.ts";
 

@@ -1,8 +1,8 @@
 import { createContext, type ReactNode, useContext } from "react";
 import { formatPhrase } from "../../../text/time-lanes.ts";
-import { NARROW, Svg, useWidth } from "../../kit/canvas.tsx";
-import { mix, progress } from "../../kit/motion.ts";
-import { secondTicks } from "../../kit/ticks.ts";
+import { NARROW, Svg, useWidth } from "../../kit/canvas/canvas.tsx";
+import { mix, progress } from "../../kit/layout/motion.ts";
+import { secondTicks } from "../../kit/layout/ticks.ts";
 import type { Span } from "../../sketch/model.ts";
 import "./lanes.css";
 

@@ -1,9 +1,9 @@
 // What moves from one lane to another: requests, and the arrows from a cause to its effect.
 import type { ReactNode } from "react";
 import { formatPhrase } from "../../../text/time-lanes.ts";
-import { widthOf } from "../../kit/fit.ts";
-import { ease, mix, progress } from "../../kit/motion.ts";
-import { Request, ResultBadge } from "../../kit/shapes.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { ease, mix, progress } from "../../kit/layout/motion.ts";
+import { Request, ResultBadge } from "../../kit/shapes/shapes.tsx";
 import type { Outcome } from "../../reading/pod-life.ts";
 import { type Scale, useScale } from "./chart.tsx";
 import type { RowOf } from "./layout.ts";

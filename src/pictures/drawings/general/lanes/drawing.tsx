@@ -1,10 +1,10 @@
 import { lazy, type ReactNode } from "react";
 import { formatPhrase, timeLanesText } from "../../../text/time-lanes.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { mix } from "../../kit/motion.ts";
-import { Pod, ResultBadge } from "../../kit/shapes.tsx";
-import { type Slider, sliderOf } from "../../kit/slider.ts";
-import { widthOf } from "../../kit/fit.ts";
+import { mix } from "../../kit/layout/motion.ts";
+import { Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { type Slider, sliderOf } from "../../kit/controls/slider.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
 import type { Span } from "../../sketch/model.ts";
 import { Chart, elapsed, useScale } from "./chart.tsx";
 import { FallingRequests, GrowingArrow } from "./crossings.tsx";

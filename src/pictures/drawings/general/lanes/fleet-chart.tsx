@@ -1,8 +1,8 @@
 // Stacks of Pods on a time axis, between the fewest that must be ready and the most that may exist.
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
-import { Face } from "../../kit/face.tsx";
-import { during } from "../../kit/motion.ts";
+import { Face } from "../../kit/cluster/face.tsx";
+import { during } from "../../kit/layout/motion.ts";
 import { Chart, useScale } from "./chart.tsx";
 import { Confetti } from "./confetti.tsx";
 import { Breach, Legend, Member } from "./fleet-member.tsx";

@@ -1,9 +1,9 @@
 // A Pod of a rollout, and the legend of those that a chart has.
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
-import { Expression, type Mood } from "../../kit/face.tsx";
-import { widthOf } from "../../kit/fit.ts";
-import { Pod } from "../../kit/shapes.tsx";
+import { Expression, type Mood } from "../../kit/cluster/face.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { Pod } from "../../kit/shapes/shapes.tsx";
 import { useScale } from "./chart.tsx";
 import { type Fleet, FLEET_STATES, type FleetState } from "./model.ts";
 

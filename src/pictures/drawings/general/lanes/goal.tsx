@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { formatPhrase } from "../../../text/time-lanes.ts";
 import { clamp } from "../../../views/geometry.ts";
-import { widthOf } from "../../kit/fit.ts";
-import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import type { Slider } from "../../kit/slider.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { Grip, Knob, knobWidth } from "../../kit/controls/grip.tsx";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import type { Slider } from "../../kit/controls/slider.ts";
 import { useScale } from "./chart.tsx";
 import { gripOn } from "./handle.tsx";
 import { layOutLanes } from "./layout.ts";

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
-import { Grip, type GripProps, Knob, knobWidth } from "../../kit/grip.tsx";
-import type { Slider } from "../../kit/slider.ts";
-import { widthOf } from "../../kit/fit.ts";
+import { Grip, type GripProps, Knob, knobWidth } from "../../kit/controls/grip.tsx";
+import type { Slider } from "../../kit/controls/slider.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
 import type { Span } from "../../sketch/model.ts";
 import { type Scale, timeAt, useScale } from "./chart.tsx";
 import { Label, type Row } from "./parts.tsx";

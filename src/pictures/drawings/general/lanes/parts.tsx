@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { formatPhrase } from "../../../text/time-lanes.ts";
 import { clamp, type Point } from "../../../views/geometry.ts";
-import { useNames } from "../../kit/names.ts";
-import { Pod } from "../../kit/shapes.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { Pod } from "../../kit/shapes/shapes.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
 import { useScale } from "./chart.tsx";
 import type { Bar, LaneIcon, Tone } from "./model.ts";
 

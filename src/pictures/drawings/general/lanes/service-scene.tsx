@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import { type Curve, pathOf, type Point, pointAlong, straightCurve } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { ServiceCapsule } from "../../kit/capsule.tsx";
-import { during, mix, progress } from "../../kit/motion.ts";
-import { Badge, Laptop, placeAt, Pod, Request } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { ServiceCapsule } from "../../kit/shapes/capsule.tsx";
+import { during, mix, progress } from "../../kit/layout/motion.ts";
+import { Badge, Laptop, placeAt, Pod, Request } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { FLIGHT_MILLIS, type ServicePicture } from "./model.ts";
 
 const HEIGHT = 158;

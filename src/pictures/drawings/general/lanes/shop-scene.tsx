@@ -1,11 +1,11 @@
 // A handover's Pod as a shop, between its customers and the orders that its shutdown saves.
 import type { ComponentProps, ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
-import { Expression, Face, type Mood } from "../../kit/face.tsx";
-import { during, mix } from "../../kit/motion.ts";
-import { placeAt, Pod } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Expression, Face, type Mood } from "../../kit/cluster/face.tsx";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { placeAt, Pod } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Confetti } from "./confetti.tsx";
 import type { PodState, Shop } from "./model.ts";
 

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { linkedText } from "../../../text/linked.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { NodeTray } from "../../kit/node-tray.tsx";
-import { fit } from "../../kit/fit.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { fit } from "../../kit/layout/fit.ts";
 import type { LinkedObject } from "./graph.ts";
 import { HEADINGS_WIDTH, HEIGHT, ROOMY, type Slot } from "./layout.ts";
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { pointAlong } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { placeAt } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
 import { Backdrop, Enclosures } from "./backdrop.tsx";
 import { dataColor, type Palette, paletteOf } from "./colors.ts";
 import type { LinkedOptions, LinkedPicture } from "./graph.ts";

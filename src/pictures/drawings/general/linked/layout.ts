@@ -1,6 +1,6 @@
 import { type Curve, type Point, sCurve } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { mix } from "../../kit/motion.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { mix } from "../../kit/layout/motion.ts";
 import type { Link, LinkedObject, Scene } from "./graph.ts";
 import { assignLanes, rowsOf } from "./lanes.ts";
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { linkedText } from "../../../text/linked.ts";
 import { type Curve, pathOf, pointAlong } from "../../../views/geometry.ts";
-import { placeAt } from "../../kit/shapes.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
 import type { Link, LinkedObject } from "./graph.ts";
 import type { PlacedLink } from "./layout.ts";
 import type { LinkedMoment } from "./moment.ts";

@@ -1,4 +1,4 @@
-import { during, progress } from "../../kit/motion.ts";
+import { during, progress } from "../../kit/layout/motion.ts";
 import type { LinkedObject, Scene } from "./graph.ts";
 
 /** The shares of the run in which scenes change. */

@@ -1,10 +1,10 @@
 // The shape of each kind of object, around the origin.
 import type { ReactNode } from "react";
 import { linkedText } from "../../../text/linked.ts";
-import { Pod } from "../../kit/shapes.tsx";
-import { DiskShape } from "../../kit/sheet.tsx";
-import { fit } from "../../kit/fit.ts";
-import { BASELINE } from "../../kit/strokes.tsx";
+import { Pod } from "../../kit/shapes/shapes.tsx";
+import { DiskShape } from "../../kit/canvas/sheet.tsx";
+import { fit } from "../../kit/layout/fit.ts";
+import { BASELINE } from "../../kit/shapes/strokes.tsx";
 import { dataColor, type Palette } from "./colors.ts";
 import type { LinkedObject } from "./graph.ts";
 import { isVolume, type Slot } from "./layout.ts";

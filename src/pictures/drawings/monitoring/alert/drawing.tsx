@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { alertDrawingText } from "../../../text/alert-drawing.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { widthOf } from "../../kit/fit.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
 import { Chart, elapsed, useScale } from "../../general/lanes/chart.tsx";
 import type { Tone } from "../../general/lanes/model.ts";
 import { GrowingBar, Label } from "../../general/lanes/parts.tsx";

@@ -1,16 +1,16 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
-import { LINE } from "../../kit/fit.ts";
-import { Icon } from "../../kit/icons.tsx";
-import { horizontal } from "../../kit/lines.ts";
-import { Ring, Tint } from "../../kit/marks.tsx";
-import { progress } from "../../kit/motion.ts";
-import { inkOf, Machine, PodInState, podTexts } from "../../kit/parts.tsx";
-import { around } from "../../kit/seats.ts";
-import { Pod } from "../../kit/shapes.tsx";
-import type { Frame } from "../../kit/stage.tsx";
-import { INK, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { horizontal } from "../../kit/layout/lines.ts";
+import { Ring, Tint } from "../../kit/shapes/marks.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { inkOf, Machine, PodInState, podTexts } from "../../kit/cluster/parts.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { Pod } from "../../kit/shapes/shapes.tsx";
+import type { Frame } from "../../kit/canvas/stage.tsx";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Place, PlacedNode } from "./layout.ts";
 import type { Flannel as State } from "./reader.ts";
 

@@ -1,8 +1,8 @@
 // Three bands: the address ranges, the nodes, and the tunnel. A flat picture has only a line of text above the nodes.
 import type { Box, Point } from "../../../views/geometry.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { columnsOf } from "../../kit/seats.ts";
-import type { Frame } from "../../kit/stage.tsx";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { columnsOf } from "../../kit/layout/seats.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { Flannel, FlannelNode } from "./reader.ts";
 
 export interface Place extends Point {

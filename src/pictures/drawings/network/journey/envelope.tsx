@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../../text/journey.ts";
 import { withoutHash } from "../../../views/view-props.ts";
-import { progress } from "../../kit/motion.ts";
-import { useNames } from "../../kit/names.ts";
+import { progress } from "../../kit/layout/motion.ts";
+import { useNames } from "../../kit/shapes/names.ts";
 import { ipOf, type Side } from "./journey.ts";
 import { type Layout, spotOf } from "./layout.ts";
 import { clashOf, COUNTS_FROM, type Lane, type Packet } from "./scene.ts";

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../../text/journey.ts";
 import { type Box, type Curve, pathOf, pointAlong } from "../../../views/geometry.ts";
-import { HEXAGON } from "../../kit/hexagon.ts";
-import { useNames } from "../../kit/names.ts";
-import { NodeTray } from "../../kit/node-tray.tsx";
-import { Badge } from "../../kit/shapes.tsx";
+import { HEXAGON } from "../../kit/shapes/hexagon.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { Badge } from "../../kit/shapes/shapes.tsx";
 import type { Wire } from "./journey.ts";
 import { boxAround, type Layout, type Spot, spotOf, wireBetween } from "./layout.ts";
 import type { AnnotatedJourney } from "./reader.ts";

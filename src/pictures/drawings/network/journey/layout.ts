@@ -1,6 +1,6 @@
 // The Journey has three bands: the request's envelope, the map, and the reply's envelope.
 import { type Box, clamp, type Curve, interpolate, type Point } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
 import type { Cell, JourneyOptions, Place, PlaceOptions, Trip } from "./journey.ts";
 
 /** A place with its position. */

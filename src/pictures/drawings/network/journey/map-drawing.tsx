@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../../text/journey.ts";
 import { pathOf } from "../../../views/geometry.ts";
-import { Svg, useWidth } from "../../kit/canvas.tsx";
-import { during } from "../../kit/motion.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
+import { Svg, useWidth } from "../../kit/canvas/canvas.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
 import { Carrier, Envelope } from "./envelope.tsx";
 import { Ground } from "./ground.tsx";
 import type { JourneyOptions, SignOptions } from "./journey.ts";

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../../text/journey.ts";
 import { pointAlong } from "../../../views/geometry.ts";
-import { mix } from "../../kit/motion.ts";
-import { placeAt, ResultBadge } from "../../kit/shapes.tsx";
+import { mix } from "../../kit/layout/motion.ts";
+import { placeAt, ResultBadge } from "../../kit/shapes/shapes.tsx";
 import type { WallOptions } from "./journey.ts";
 import { boxAround, type Layout, type Spot, spotOf, wireBetween } from "./layout.ts";
 import type { AnnotatedJourney } from "./reader.ts";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../../text/journey.ts";
 import { pathOf, pointAlong } from "../../../views/geometry.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
 import type { WallOptions, Wire } from "./journey.ts";
 import { BASELINE, curveUntil, doorOf, ICON_RADIUS, type Layout, spotOf, wireBetween } from "./layout.ts";
 import type { Packet } from "./scene.ts";

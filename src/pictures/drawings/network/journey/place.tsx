@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../../text/journey.ts";
 import { withoutHash } from "../../../views/view-props.ts";
-import { fit, widthOf } from "../../kit/fit.ts";
-import { useNames } from "../../kit/names.ts";
+import { fit, widthOf } from "../../kit/layout/fit.ts";
+import { useNames } from "../../kit/shapes/names.ts";
 import { type Layout, PROGRAM_OFFSET, type Spot, WIDE_TEXT_SCALE } from "./layout.ts";
 import { Icon, Pill } from "./shapes.tsx";
 

@@ -1,6 +1,6 @@
 // What each packet has done by the displayed time.
 import { type Curve, type Point, pointAlong } from "../../../views/geometry.ts";
-import { during } from "../../kit/motion.ts";
+import { during } from "../../kit/layout/motion.ts";
 import { type Beat, finalAddress, ipOf, type TableOptions, type Trip } from "./journey.ts";
 import { doorOf, laneBetween, type Layout, type Spot, spotOf } from "./layout.ts";
 import { timeTrips } from "./timing.ts";

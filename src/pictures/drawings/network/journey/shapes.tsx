@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { clamp, pathOf, type Point } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { Laptop, placeAt, Pod } from "../../kit/shapes.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { Laptop, placeAt, Pod } from "../../kit/shapes/shapes.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
 import type { PlaceIcon } from "./journey.ts";
 import { BASELINE, curveUntil, ICON_RADIUS } from "./layout.ts";
 import type { Leg } from "./scene.ts";

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { journeyText } from "../../../text/journey.ts";
 import { type Box, clamp } from "../../../views/geometry.ts";
-import { useNames } from "../../kit/names.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
 import type { TableOptions } from "./journey.ts";
 import { type Layout, spotOf, WIDE_TEXT_SCALE } from "./layout.ts";
 import type { Table } from "./read-tables.ts";

@@ -1,8 +1,8 @@
 // The Pod is on the left and the DNS server on the right. Between them, each name has a heading and a road for each query.
 import type { Box, Point, Size } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { LINE } from "../../kit/fit.ts";
-import { keep, MARGIN, ROOMY_HEIGHT } from "../../kit/phases.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { keep, MARGIN, ROOMY_HEIGHT } from "../../kit/layout/phases.ts";
 import type { Lookup } from "./model.ts";
 
 export const POD = { room: 78, radius: 26, tallY: 50 };

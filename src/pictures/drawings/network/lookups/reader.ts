@@ -1,7 +1,7 @@
 import { exec } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { PictureRun, Reader } from "../../contract.ts";
-import { TRAVEL_END } from "../../kit/phases.ts";
+import { TRAVEL_END } from "../../kit/layout/phases.ts";
 import { worldAfter } from "../../reading/commands.ts";
 import { findObject } from "../../reading/lookup.ts";
 import { amountOf } from "../../reading/measures.ts";

@@ -2,15 +2,15 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { Chip } from "../../kit/chip.tsx";
-import { fit, type Font, widthOf } from "../../kit/fit.ts";
-import { Flow } from "../../kit/flow.tsx";
-import { horizontal, vertical } from "../../kit/lines.ts";
-import { Road } from "../../kit/marks.tsx";
-import { during, mix } from "../../kit/motion.ts";
-import { legOf } from "../../kit/phases.ts";
-import { Request, ResultBadge } from "../../kit/shapes.tsx";
-import { Cable, INK, Label, Wire } from "../../kit/strokes.tsx";
+import { Chip } from "../../kit/shapes/chip.tsx";
+import { fit, type Font, widthOf } from "../../kit/layout/fit.ts";
+import { Flow } from "../../kit/shapes/flow.tsx";
+import { horizontal, vertical } from "../../kit/layout/lines.ts";
+import { Road } from "../../kit/shapes/marks.tsx";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { legOf } from "../../kit/layout/phases.ts";
+import { Request, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { Cable, INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
 import type { Layout, Section } from "./layout.ts";
 import type { Lookup, Query } from "./model.ts";
 

@@ -1,8 +1,8 @@
 // Three pipes on one floor: the server's on its node, the tunnel, and the client's on its node. Each is as high as its MTU.
 import { type Box, centerOf, clamp, type Point } from "../../../views/geometry.ts";
-import { mix } from "../../kit/motion.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import type { Frame } from "../../kit/stage.tsx";
+import { mix } from "../../kit/layout/motion.ts";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { Mtu } from "./reader.ts";
 
 export interface Layout {

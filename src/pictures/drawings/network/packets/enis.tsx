@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { centerOf } from "../../../views/geometry.ts";
-import { Tint } from "../../kit/marks.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Tint } from "../../kit/shapes/marks.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { PlacedEni } from "./layout.ts";
 
 interface Props {

@@ -1,9 +1,9 @@
 // A lane shows one packet. Its road runs from left to right past five stations: the sending Pod and its node, a router,
 // and the receiving node and its Pod. Each node and its Pod stand on a tray, and the result is written between the trays.
 import { type Box, centerOf, clamp, type Point, type Size } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
-import { horizontal } from "../../kit/lines.ts";
-import { around, grown, rowsOf } from "../../kit/seats.ts";
+import { LINE } from "../../kit/layout/fit.ts";
+import { horizontal } from "../../kit/layout/lines.ts";
+import { around, grown, rowsOf } from "../../kit/layout/seats.ts";
 import type { Eni, Fault, Lane, Station } from "./model.ts";
 
 export interface LaneLayout {

@@ -1,12 +1,12 @@
 // With the option `link`: each sender's subnet as a bar, over the addresses that the link really has.
 import type { ReactNode } from "react";
 import type { Box, Size } from "../../../views/geometry.ts";
-import { CoverBadge } from "../../kit/covered.tsx";
-import { LINE } from "../../kit/fit.ts";
-import { inkOf } from "../../kit/parts.tsx";
-import { rowsOf } from "../../kit/seats.ts";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { CoverBadge } from "../../kit/controls/covered.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { inkOf } from "../../kit/cluster/parts.tsx";
+import { rowsOf } from "../../kit/layout/seats.ts";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Lane, Ruler } from "./model.ts";
 import { resultLines } from "./words.ts";
 

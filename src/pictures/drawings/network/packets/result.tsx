@@ -1,13 +1,13 @@
 // What became of a lane's packet: a mark where it went wrong, a badge on its sender, and a few words.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
-import { widthOf, wrap } from "../../kit/fit.ts";
-import { Wall } from "../../kit/icons.tsx";
-import { Ring } from "../../kit/marks.tsx";
-import { inkOf, Pill } from "../../kit/parts.tsx";
-import { Badge, ResultBadge } from "../../kit/shapes.tsx";
-import { INK, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { widthOf, wrap } from "../../kit/layout/fit.ts";
+import { Wall } from "../../kit/shapes/icons.tsx";
+import { Ring } from "../../kit/shapes/marks.tsx";
+import { inkOf, Pill } from "../../kit/cluster/parts.tsx";
+import { Badge, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { type LaneLayout, layOutFault, RESULT } from "./layout.ts";
 import type { Fault, Lane } from "./model.ts";
 import { compactLines, resultLines } from "./words.ts";

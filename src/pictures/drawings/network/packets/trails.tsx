@@ -1,11 +1,11 @@
 // How far a lane's request and reply get.
 import type { ReactNode } from "react";
 import { centerOf, type Point } from "../../../views/geometry.ts";
-import { CoverBadge } from "../../kit/covered.tsx";
-import { mix, progress } from "../../kit/motion.ts";
-import { INK, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
-import { Trail } from "../../kit/trail.tsx";
+import { CoverBadge } from "../../kit/controls/covered.tsx";
+import { mix, progress } from "../../kit/layout/motion.ts";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
+import { Trail } from "../../kit/shapes/trail.tsx";
 import { type LaneLayout, stopOf, waysOf } from "./layout.ts";
 import type { Fault, Lane } from "./model.ts";
 

@@ -1,7 +1,7 @@
 // An address before and after NAT, each above the part of the road on which the packet has it.
 import type { ReactNode } from "react";
-import { Pill } from "../../kit/parts.tsx";
-import { INK } from "../../kit/strokes.tsx";
+import { Pill } from "../../kit/cluster/parts.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
 import type { LaneLayout } from "./layout.ts";
 import type { Lane } from "./model.ts";
 import { describeAddress, NAT_NAMES } from "./words.ts";

@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
-import { Ring } from "../../kit/marks.tsx";
-import { around, grown } from "../../kit/seats.ts";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Ring } from "../../kit/shapes/marks.tsx";
+import { around, grown } from "../../kit/layout/seats.ts";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { LaneLayout } from "./layout.ts";
 import type { Lane, Vtep } from "./model.ts";
 

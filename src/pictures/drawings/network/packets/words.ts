@@ -1,6 +1,6 @@
 import { journeyText } from "../../../text/journey.ts";
 import { labClusterText } from "../../../text/lab-cluster.ts";
-import { sentence } from "../../kit/stage.tsx";
+import { sentence } from "../../kit/canvas/stage.tsx";
 import type { Fault, Lane, Portion, Translation } from "./model.ts";
 
 export const NAT_NAMES = { source: "SNAT", destination: "DNAT" } as const;

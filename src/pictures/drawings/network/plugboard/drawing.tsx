@@ -1,10 +1,10 @@
-import "../../kit/sheet.css";
+import "../../kit/canvas/sheet.css";
 import "./plugboard.lazy.css";
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Svg } from "../../kit/canvas.tsx";
+import { Svg } from "../../kit/canvas/canvas.tsx";
 import { layOut } from "./layout.ts";
 import type { Plugboard } from "./model.ts";
 import { Nodes, RouteControls, Routes } from "./nodes.tsx";

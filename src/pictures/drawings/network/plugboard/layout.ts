@@ -1,7 +1,7 @@
 // Places two nodes side by side. Pods stand above their bridge, and the link between the nodes runs below the bridges.
 import type { Box, Point, Size } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
 import { type BoardPod, type Place, type Plugboard, PODS_MAX, type Side } from "./model.ts";
 
 type Row = "cidr" | "name" | "pod" | "cable" | "bridge" | "link" | "shelf";

@@ -2,13 +2,13 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import { plugboardText } from "../../../text/plugboard.ts";
-import { Clickable, type Clicks } from "../../kit/clickable.tsx";
-import { Icon } from "../../kit/icons.tsx";
-import { vertical } from "../../kit/lines.ts";
-import { NodeTray } from "../../kit/node-tray.tsx";
-import { around } from "../../kit/seats.ts";
-import { Cable, INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Clickable, type Clicks } from "../../kit/controls/clickable.tsx";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { vertical } from "../../kit/layout/lines.ts";
+import { NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { Cable, INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { BRIDGE_HEIGHT, type Scene } from "./layout.ts";
 import type { Side } from "./model.ts";
 

@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { plugboardText } from "../../../text/plugboard.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { progress } from "../../kit/motion.ts";
-import { Badge } from "../../kit/shapes.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
-import { Trail } from "../../kit/trail.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { Badge } from "../../kit/shapes/shapes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
+import { Trail } from "../../kit/shapes/trail.tsx";
 import { type Scene, wayBetween } from "./layout.ts";
 import type { Ping, Place } from "./model.ts";
 

@@ -1,6 +1,6 @@
 // The status of a Pod without a cable, which stands between the Pod and the bridge.
 import { plugboardText } from "../../../text/plugboard.ts";
-import { LINE, wrap } from "../../kit/fit.ts";
+import { LINE, wrap } from "../../kit/layout/fit.ts";
 import { BRIDGE_HEIGHT, type Layout, type Seat } from "./layout.ts";
 
 /** From the Pod's edge to the middle of the first line. */

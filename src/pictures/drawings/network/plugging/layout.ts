@@ -1,6 +1,6 @@
 // Places a node with the Pod that is being connected, the other node below it, and the shelf of loose parts.
 import type { Box, Point } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
 import type { Part, PluggingPicture } from "./reader.ts";
 
 export const HEIGHT = 408;

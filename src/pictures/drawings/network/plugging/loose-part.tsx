@@ -1,9 +1,9 @@
 // A part that the reader drags from a shelf into its place, or back. A tap or a key moves it too.
 import type { ReactNode } from "react";
 import type { Point } from "../../../views/geometry.ts";
-import { pressable } from "../../kit/pressable.ts";
-import { placeAt } from "../../kit/shapes.tsx";
-import { useDrag } from "../../kit/use-drag.ts";
+import { pressable } from "../../kit/controls/pressable.ts";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { useDrag } from "../../kit/controls/use-drag.ts";
 
 /** A pointer that moves less than this has tapped. */
 const TAP_DISTANCE = 6;

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { type Layout, PART_HEIGHT, PARTS, ROWS } from "./layout.ts";
 import { LoosePart } from "./loose-part.tsx";
 import type { Part, PluggingPicture } from "./reader.ts";

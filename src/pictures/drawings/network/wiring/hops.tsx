@@ -1,10 +1,10 @@
 // The request alone, one link at a time, with the names of the interfaces that it passes.
 import type { ReactNode } from "react";
-import { Icon } from "../../kit/icons.tsx";
-import { progress } from "../../kit/motion.ts";
-import { Sheet } from "../../kit/sheet.tsx";
-import { Cable, INK, Label, Wire } from "../../kit/strokes.tsx";
-import { Trail } from "../../kit/trail.tsx";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { Cable, INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
+import { Trail } from "../../kit/shapes/trail.tsx";
 import { FULL, layOut, splitIntoLinks } from "./layout.ts";
 import { AddressedPod, Devices, RoutingLabel } from "./node.tsx";
 import type { WiringPicture } from "./wiring.ts";

@@ -1,6 +1,6 @@
 // Places the devices of two nodes, from their Pods at the top to the link between them at the bottom.
 import type { Point } from "../../../views/geometry.ts";
-import { mix } from "../../kit/motion.ts";
+import { mix } from "../../kit/layout/motion.ts";
 import type { Stop, WiredNode, WiredPod, WiringPicture } from "./wiring.ts";
 
 export type Rows = Readonly<Record<"pod" | "cable" | "bridge" | "routing" | "uplink" | "link" | "height", number>>;

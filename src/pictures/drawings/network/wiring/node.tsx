@@ -1,12 +1,12 @@
 // The devices and Pods of one node. With a single Pod, their labels stand on the right.
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
-import { Named } from "../../kit/icons.tsx";
-import { LabeledPod } from "../../kit/labeled-pod.tsx";
-import { during } from "../../kit/motion.ts";
-import { NodeTray } from "../../kit/node-tray.tsx";
-import { around } from "../../kit/seats.ts";
-import { Cable, INK, Label, type LabelProps } from "../../kit/strokes.tsx";
+import { Named } from "../../kit/shapes/icons.tsx";
+import { LabeledPod } from "../../kit/cluster/labeled-pod.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { Cable, INK, Label, type LabelProps } from "../../kit/shapes/strokes.tsx";
 import type { PlacedNode, PlacedPod, Rows } from "./layout.ts";
 
 /** Shares of the time in which a Pod is plugged in. */

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { INK, Label, Wire } from "../../kit/strokes.tsx";
+import { INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
 import type { PlacedNode, Rows } from "./layout.ts";
 
 interface Props {

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import type { Point } from "../../../views/geometry.ts";
 import type { Handles, Target } from "../../contract.ts";
-import { widthOf } from "../../kit/fit.ts";
-import { pressable } from "../../kit/pressable.ts";
-import { around } from "../../kit/seats.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { pressable } from "../../kit/controls/pressable.ts";
+import { around } from "../../kit/layout/seats.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 
 const BUTTON = { height: 24, padding: 11, reach: 34 };
 

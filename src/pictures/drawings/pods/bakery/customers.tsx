@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import { interpolate } from "../../../views/geometry.ts";
-import { Face } from "../../kit/face.tsx";
-import { during } from "../../kit/motion.ts";
-import { Label } from "../../kit/strokes.tsx";
+import { Face } from "../../kit/cluster/face.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { Label } from "../../kit/shapes/strokes.tsx";
 import { Goods } from "./goods.tsx";
 import { DELIVERY, type PartProps, ROWS, STREET } from "./layout.ts";
 

@@ -1,11 +1,11 @@
 // The same paths in both containers. The one from which the shop sells either ends at the wall, or leads through it.
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
-import { Icon } from "../../kit/icons.tsx";
-import { during, mix } from "../../kit/motion.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { Cable, INK, Label, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { Cable, INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { NameTag } from "./buttons.tsx";
 import { Goods } from "./goods.tsx";
 import { DELIVERY, directoryY, type PartProps } from "./layout.ts";

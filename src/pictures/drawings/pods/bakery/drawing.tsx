@@ -1,10 +1,10 @@
 // A shop and a baker with a wall between them, and three customers who wait for what has to cross it.
-import "../../kit/sheet.css";
+import "../../kit/canvas/sheet.css";
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Svg } from "../../kit/canvas.tsx";
-import { NamesContext } from "../../kit/names.ts";
+import { Svg } from "../../kit/canvas/canvas.tsx";
+import { NamesContext } from "../../kit/shapes/names.ts";
 import { Customers } from "./customers.tsx";
 import { Directories } from "./directories.tsx";
 import { stageOf, STREET } from "./layout.ts";

@@ -1,8 +1,8 @@
 // What the bakery sells. A missing one is a dashed outline, and a burnt one smokes.
 import type { ReactNode } from "react";
 import type { Point } from "../../../views/geometry.ts";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK } from "../../kit/strokes.tsx";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
 import type { Order } from "./model.ts";
 
 const GOODS = {

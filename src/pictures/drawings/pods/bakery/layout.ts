@@ -1,7 +1,7 @@
 // The figure's two containers, with a street for the customers on their left. What a Pod gives both lies on a deck below.
 import type { Point, Size } from "../../../views/geometry.ts";
 import type { Handles } from "../../contract.ts";
-import { mix } from "../../kit/motion.ts";
+import { mix } from "../../kit/layout/motion.ts";
 import { type Layout, layOut } from "../../security/walls/layout.ts";
 import type { Bakery, Pair } from "./model.ts";
 

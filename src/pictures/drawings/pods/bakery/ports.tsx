@@ -1,14 +1,14 @@
 // The Pod's ports as a power strip. The second server to reach for a port bounces off, and the shop's call passes under the wall.
 import type { ReactNode } from "react";
 import { interpolate, type Point } from "../../../views/geometry.ts";
-import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
-import { Icon, Named } from "../../kit/icons.tsx";
-import { during } from "../../kit/motion.ts";
-import { around } from "../../kit/seats.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { sliderOf } from "../../kit/slider.ts";
-import { INK, Label, leadingPart, Wire } from "../../kit/strokes.tsx";
-import { Arrowhead } from "../../kit/trail.tsx";
+import { Grip, Knob, knobWidth } from "../../kit/controls/grip.tsx";
+import { Icon, Named } from "../../kit/shapes/icons.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { around } from "../../kit/layout/seats.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { sliderOf } from "../../kit/controls/slider.ts";
+import { INK, Label, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
+import { Arrowhead } from "../../kit/shapes/trail.tsx";
 import { NameTag } from "./buttons.tsx";
 import { Goods } from "./goods.tsx";
 import { DELIVERY, type PartProps, STREET } from "./layout.ts";

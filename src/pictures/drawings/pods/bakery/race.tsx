@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import { clamp } from "../../../views/geometry.ts";
-import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
-import { Named } from "../../kit/icons.tsx";
-import { sliderOf } from "../../kit/slider.ts";
-import { Cable, Label, Wire } from "../../kit/strokes.tsx";
+import { Grip, Knob, knobWidth } from "../../kit/controls/grip.tsx";
+import { Named } from "../../kit/shapes/icons.tsx";
+import { sliderOf } from "../../kit/controls/slider.ts";
+import { Cable, Label, Wire } from "../../kit/shapes/strokes.tsx";
 import type { PartProps } from "./layout.ts";
 import { SIDES } from "./model.ts";
 

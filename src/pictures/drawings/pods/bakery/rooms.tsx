@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import { placesText } from "../../../text/places.ts";
-import { Expression, Face, type Mood } from "../../kit/face.tsx";
-import { Named, PodOutline, Wall } from "../../kit/icons.tsx";
-import { during, mix } from "../../kit/motion.ts";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Expression, Face, type Mood } from "../../kit/cluster/face.tsx";
+import { Named, PodOutline, Wall } from "../../kit/shapes/icons.tsx";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { POD } from "../../security/walls/layout.ts";
 import { MoveButton, NameTag } from "./buttons.tsx";
 import { DELIVERY, type PartProps, ROWS } from "./layout.ts";

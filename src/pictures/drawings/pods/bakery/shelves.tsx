@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
 import { placesText } from "../../../text/places.ts";
-import { Icon, Named } from "../../kit/icons.tsx";
-import { during } from "../../kit/motion.ts";
-import { Cable, INK, leadingPart, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Icon, Named } from "../../kit/shapes/icons.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { Cable, INK, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { Goods } from "./goods.tsx";
 import { DELIVERY, type PartProps } from "./layout.ts";
 import { type Bakery, type Order, type Side, SIDES } from "./model.ts";

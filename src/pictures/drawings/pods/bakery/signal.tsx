@@ -1,10 +1,10 @@
 // A signal flies to the process that its sender names, among those that it can see.
 import type { ReactNode } from "react";
 import { bakeryText } from "../../../text/bakery.ts";
-import { Face } from "../../kit/face.tsx";
-import { during } from "../../kit/motion.ts";
-import { placeAt } from "../../kit/shapes.tsx";
-import { INK, Label, leadingPart, Wire } from "../../kit/strokes.tsx";
+import { Face } from "../../kit/cluster/face.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { placeAt } from "../../kit/shapes/shapes.tsx";
+import { INK, Label, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
 import { MoveButton } from "./buttons.tsx";
 import { DELIVERY, type PartProps } from "./layout.ts";
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { useNames } from "../../kit/names.ts";
-import { Request } from "../../kit/shapes.tsx";
-import { sliderOf } from "../../kit/slider.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { Request } from "../../kit/shapes/shapes.tsx";
+import { sliderOf } from "../../kit/controls/slider.ts";
 import { Chart, useScale } from "../../general/lanes/chart.tsx";
 import { GrowingBar, Label, type Row, Title } from "../../general/lanes/parts.tsx";
 import type { Outcome } from "../../reading/pod-life.ts";

@@ -1,5 +1,5 @@
 // A row for each probe at the top, the rows of requests at the bottom, and the ramp in the room between them.
-import type { Slider } from "../../kit/slider.ts";
+import type { Slider } from "../../kit/controls/slider.ts";
 import type { Scale } from "../../general/lanes/chart.tsx";
 import type { Row } from "../../general/lanes/parts.tsx";
 import type { LifelinesPicture } from "./reader.ts";

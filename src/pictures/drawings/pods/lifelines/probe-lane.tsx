@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { Badge, placeAt, Request } from "../../kit/shapes.tsx";
+import { Badge, placeAt, Request } from "../../kit/shapes/shapes.tsx";
 import { type Scale, useScale } from "../../general/lanes/chart.tsx";
 import { GrowingBar, type Row, Title } from "../../general/lanes/parts.tsx";
 import type { ProbeRow } from "./read-probes.ts";

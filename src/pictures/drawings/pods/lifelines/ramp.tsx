@@ -1,9 +1,9 @@
 // A container's phases. Its Pod rises on a ramp while it starts, and falls when it exits.
 import type { ReactNode } from "react";
 import { formatPhrase, timeLanesText } from "../../../text/time-lanes.ts";
-import { widthOf } from "../../kit/fit.ts";
-import { progress } from "../../kit/motion.ts";
-import { Pod, type PodLook } from "../../kit/shapes.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { progress } from "../../kit/layout/motion.ts";
+import { Pod, type PodLook } from "../../kit/shapes/shapes.tsx";
 import { elapsed, useScale } from "../../general/lanes/chart.tsx";
 import type { Tone } from "../../general/lanes/model.ts";
 import { bottomOf, GrowingBar, Label, LINE_PITCH, type Row } from "../../general/lanes/parts.tsx";

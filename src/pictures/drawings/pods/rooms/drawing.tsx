@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { fit } from "../../kit/fit.ts";
-import { Icon, Named, PodOutline } from "../../kit/icons.tsx";
-import { during } from "../../kit/motion.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
-import { INK, Label, sceneAt } from "../../kit/strokes.tsx";
+import { fit } from "../../kit/layout/fit.ts";
+import { Icon, Named, PodOutline } from "../../kit/shapes/icons.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { INK, Label, sceneAt } from "../../kit/shapes/strokes.tsx";
 import { Volumes, WatchedFiles } from "./files.tsx";
 import { HEIGHT, layOutRooms, type RoomsFrame, ROWS, STEP } from "./layout.ts";
 import { PodPorts } from "./ports.tsx";

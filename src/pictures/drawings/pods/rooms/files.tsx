@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { offsetInRow } from "../../kit/arrange.ts";
-import { Icon } from "../../kit/icons.tsx";
-import { horizontal } from "../../kit/lines.ts";
-import { during } from "../../kit/motion.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { INK, Label, leadingPart, Wire } from "../../kit/strokes.tsx";
+import { offsetInRow } from "../../kit/layout/arrange.ts";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { horizontal } from "../../kit/layout/lines.ts";
+import { during } from "../../kit/layout/motion.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK, Label, leadingPart, Wire } from "../../kit/shapes/strokes.tsx";
 import { type RoomsFrame, ROWS } from "./layout.ts";
 import type { Room, RoomFile, RoomsScene } from "./reader.ts";
 

@@ -1,8 +1,8 @@
 // The containers stand side by side in the Pod's outline, above its ports and its volume.
 import type { Box } from "../../../views/geometry.ts";
-import { offsetInRow } from "../../kit/arrange.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { around } from "../../kit/seats.ts";
+import { offsetInRow } from "../../kit/layout/arrange.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { around } from "../../kit/layout/seats.ts";
 import type { RoomsScene } from "./reader.ts";
 
 export const HEIGHT = 256;

@@ -1,12 +1,12 @@
 // The Pod's ports as sockets, each with a wire from the containers that try to listen on it.
 import { Fragment, type ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
-import { offsetInRow } from "../../kit/arrange.ts";
-import { Icon, Named } from "../../kit/icons.tsx";
-import { vertical } from "../../kit/lines.ts";
-import { during } from "../../kit/motion.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { INK, Label, Wire } from "../../kit/strokes.tsx";
+import { offsetInRow } from "../../kit/layout/arrange.ts";
+import { Icon, Named } from "../../kit/shapes/icons.tsx";
+import { vertical } from "../../kit/layout/lines.ts";
+import { during } from "../../kit/layout/motion.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
 import { type RoomsFrame, ROWS, STEP } from "./layout.ts";
 import type { RoomsScene } from "./reader.ts";
 

@@ -1,12 +1,12 @@
 // The kubelet's way through the containers, with a wall for what it waits for after each.
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
-import { Wall } from "../../kit/icons.tsx";
-import { horizontal } from "../../kit/lines.ts";
-import { during } from "../../kit/motion.ts";
-import { around } from "../../kit/seats.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { INK, Label, Wire } from "../../kit/strokes.tsx";
+import { Wall } from "../../kit/shapes/icons.tsx";
+import { horizontal } from "../../kit/layout/lines.ts";
+import { during } from "../../kit/layout/motion.ts";
+import { around } from "../../kit/layout/seats.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
 import { type RoomsFrame, ROWS, STEP } from "./layout.ts";
 
 const WAY = { y: ROWS.floor - 18, stopRadius: 12 };

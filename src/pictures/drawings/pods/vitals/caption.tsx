@@ -4,7 +4,7 @@ import { timeLanesText } from "../../../text/time-lanes.ts";
 import { vitalsText } from "../../../text/vitals.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
 import { Label } from "../../general/lanes/parts.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
 import { listGates, type PartProps } from "./layout.ts";
 
 const SWATCH = { size: 12, gap: 5 };

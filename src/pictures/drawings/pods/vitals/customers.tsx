@@ -4,8 +4,8 @@ import { timeLanesText } from "../../../text/time-lanes.ts";
 import { vitalsText } from "../../../text/vitals.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
 import { bottomOf, GrowingBar } from "../../general/lanes/parts.tsx";
-import { Face } from "../../kit/face.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { Face } from "../../kit/cluster/face.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
 import { listGates, type PartProps } from "./layout.ts";
 
 export function Customers({ data, layout }: PartProps): ReactNode {

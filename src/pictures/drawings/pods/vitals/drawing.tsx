@@ -2,7 +2,7 @@ import type { PictureOptions } from "@workbook/labs";
 import type { ReactNode } from "react";
 import type { DrawingProps } from "../../contract.ts";
 import { Chart, useScale } from "../../general/lanes/chart.tsx";
-import { sliderOf } from "../../kit/slider.ts";
+import { sliderOf } from "../../kit/controls/slider.ts";
 import { Body } from "./body.tsx";
 import { Caption } from "./caption.tsx";
 import { Customers } from "./customers.tsx";

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { clamp } from "../../../views/geometry.ts";
 import { timeAt, useScale } from "../../general/lanes/chart.tsx";
-import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
-import type { Slider } from "../../kit/slider.ts";
+import { Grip, Knob, knobWidth } from "../../kit/controls/grip.tsx";
+import type { Slider } from "../../kit/controls/slider.ts";
 import { layOut } from "./layout.ts";
 import type { VitalsPicture } from "./reader.ts";
 

@@ -4,7 +4,7 @@ import { vitalsText } from "../../../text/vitals.ts";
 import { clamp } from "../../../views/geometry.ts";
 import { useScale } from "../../general/lanes/chart.tsx";
 import { GrowingBar, Label, LINE_PITCH } from "../../general/lanes/parts.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
 import type { PartProps } from "./layout.ts";
 
 const STRIP_HEIGHT = 5;

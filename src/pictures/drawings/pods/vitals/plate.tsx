@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { Point } from "../../../views/geometry.ts";
 import { Label } from "../../general/lanes/parts.tsx";
-import { LINE, widthOf } from "../../kit/fit.ts";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
 
 /** A label that bolts and arrows pass behind. */
 export function Plate({ x, y, text }: Point & { readonly text: string }): ReactNode {

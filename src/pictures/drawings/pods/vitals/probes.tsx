@@ -4,7 +4,7 @@ import { timeLanesText } from "../../../text/time-lanes.ts";
 import { vitalsText } from "../../../text/vitals.ts";
 import { type Scale, useScale } from "../../general/lanes/chart.tsx";
 import { GrowingBar, Label } from "../../general/lanes/parts.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
 import { ProbeBadge } from "../lifelines/probe-lane.tsx";
 import type { ProbeRow } from "../lifelines/read-probes.ts";
 import { BAR_HEIGHT, type PartProps } from "./layout.ts";

@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { LINE, widthOf } from "../../kit/fit.ts";
-import { Pill, PodInState } from "../../kit/parts.tsx";
-import type { Frame } from "../../kit/stage.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { Pill, PodInState } from "../../kit/cluster/parts.tsx";
+import type { Frame } from "../../kit/canvas/stage.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Resource } from "../../reading/objects.ts";
 import type { Capacity, FittedPod } from "./reader.ts";
 import { amountText } from "./words.ts";

@@ -1,10 +1,10 @@
 // The nodes are on the left, the Pods that wait on the right, and the PriorityClasses below both.
 import type { Box } from "../../../views/geometry.ts";
-import { type Arranged, endToEnd, inRows } from "../../kit/arrange.ts";
-import { mix } from "../../kit/motion.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { grown } from "../../kit/seats.ts";
-import type { Frame } from "../../kit/stage.tsx";
+import { type Arranged, endToEnd, inRows } from "../../kit/layout/arrange.ts";
+import { mix } from "../../kit/layout/motion.ts";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { grown } from "../../kit/layout/seats.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { Resource } from "../../reading/objects.ts";
 import { podsOn, totalOf } from "./pods.ts";
 import type { Capacity, FittedPod, SizedNode } from "./reader.ts";

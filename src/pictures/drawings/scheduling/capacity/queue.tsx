@@ -2,15 +2,15 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { type Box, centerOf, clamp } from "../../../views/geometry.ts";
-import { inRows, offsetInRow } from "../../kit/arrange.ts";
-import { LINE } from "../../kit/fit.ts";
-import { Ring, Tint, Warning } from "../../kit/marks.tsx";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { inkOf, PodInState, podTexts } from "../../kit/parts.tsx";
-import { around } from "../../kit/seats.ts";
-import type { Frame } from "../../kit/stage.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { inRows, offsetInRow } from "../../kit/layout/arrange.ts";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Ring, Tint, Warning } from "../../kit/shapes/marks.tsx";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { inkOf, PodInState, podTexts } from "../../kit/cluster/parts.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Capacity, FittedPod } from "./reader.ts";
 
 interface Props {

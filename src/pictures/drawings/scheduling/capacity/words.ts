@@ -1,6 +1,6 @@
 import { labClusterText } from "../../../text/lab-cluster.ts";
-import { podTexts } from "../../kit/parts.tsx";
-import { sentence } from "../../kit/stage.tsx";
+import { podTexts } from "../../kit/cluster/parts.tsx";
+import { sentence } from "../../kit/canvas/stage.tsx";
 import type { Resource } from "../../reading/objects.ts";
 import { podsOn, totalOf } from "./pods.ts";
 import type { Capacity, PriorityStep, SizedNode } from "./reader.ts";

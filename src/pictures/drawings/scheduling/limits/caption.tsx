@@ -1,12 +1,12 @@
 // The Pod below its tank, and its QoS class beside it.
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
-import { LINE, widthOf } from "../../kit/fit.ts";
-import { Ring } from "../../kit/marks.tsx";
-import { inkOf, Pill, PodInState, podTexts } from "../../kit/parts.tsx";
-import { around } from "../../kit/seats.ts";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { Ring } from "../../kit/shapes/marks.tsx";
+import { inkOf, Pill, PodInState, podTexts } from "../../kit/cluster/parts.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { TankPartProps } from "./layout.ts";
 import type { Tank } from "./reader.ts";
 

@@ -1,9 +1,9 @@
 // Each Pod has a column for its tank, and the node's gauge is below them.
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { inColumns } from "../../kit/arrange.ts";
-import { LINE } from "../../kit/fit.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import type { Frame } from "../../kit/stage.tsx";
+import { inColumns } from "../../kit/layout/arrange.ts";
+import { LINE } from "../../kit/layout/fit.ts";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { Limits, Tank } from "./reader.ts";
 
 export interface TankLayout {

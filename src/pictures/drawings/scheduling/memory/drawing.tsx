@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { fit } from "../../kit/fit.ts";
-import { useNames } from "../../kit/names.ts";
-import { Pod } from "../../kit/shapes.tsx";
+import { fit } from "../../kit/layout/fit.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { Pod } from "../../kit/shapes/shapes.tsx";
 import { Chart, useScale } from "../../general/lanes/chart.tsx";
 import { Label } from "../../general/lanes/parts.tsx";
 import { COLUMN, layOutUsage, type MemoryScale, memoryScale } from "./layout.ts";

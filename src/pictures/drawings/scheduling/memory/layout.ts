@@ -1,6 +1,6 @@
 // The height is the node's memory. The neighbor takes its share from the top, and the Pod from the bottom.
 import type { Point } from "../../../views/geometry.ts";
-import { mix, progress } from "../../kit/motion.ts";
+import { mix, progress } from "../../kit/layout/motion.ts";
 import type { Scale } from "../../general/lanes/chart.tsx";
 import type { MemoryPicture, PodMemory } from "./reader.ts";
 

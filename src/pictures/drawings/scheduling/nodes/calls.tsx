@@ -1,12 +1,12 @@
 // An arrow from each caller to the Pod that has responded. Without a response, it ends halfway in a cross.
 import type { ReactNode } from "react";
 import { type Curve, type Point, pointAlong } from "../../../views/geometry.ts";
-import { Ring, Warning } from "../../kit/marks.tsx";
-import { inkOf } from "../../kit/parts.tsx";
-import { around, type Seat } from "../../kit/seats.ts";
-import { Badge } from "../../kit/shapes.tsx";
-import { Wire } from "../../kit/strokes.tsx";
-import { Arrowhead } from "../../kit/trail.tsx";
+import { Ring, Warning } from "../../kit/shapes/marks.tsx";
+import { inkOf } from "../../kit/cluster/parts.tsx";
+import { around, type Seat } from "../../kit/layout/seats.ts";
+import { Badge } from "../../kit/shapes/shapes.tsx";
+import { Wire } from "../../kit/shapes/strokes.tsx";
+import { Arrowhead } from "../../kit/shapes/trail.tsx";
 import type { PartProps, PodSeat } from "./layout.ts";
 
 /** The arrowhead has the direction of the curve from `headFrom` of its length on. */

@@ -2,13 +2,13 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { centerOf, type Point } from "../../../views/geometry.ts";
-import { CoverBadge } from "../../kit/covered.tsx";
-import { Icon } from "../../kit/icons.tsx";
-import { Ring } from "../../kit/marks.tsx";
-import { around } from "../../kit/seats.ts";
-import { Badge } from "../../kit/shapes.tsx";
-import { INK, Wire } from "../../kit/strokes.tsx";
-import { Text, type TextProps } from "../../kit/text.tsx";
+import { CoverBadge } from "../../kit/controls/covered.tsx";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { Ring } from "../../kit/shapes/marks.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { Badge } from "../../kit/shapes/shapes.tsx";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text, type TextProps } from "../../kit/shapes/text.tsx";
 import type { PartProps, PlacedNode } from "./layout.ts";
 import type { DiskMark } from "./model.ts";
 

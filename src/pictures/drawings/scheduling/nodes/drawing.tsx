@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { Pill } from "../../kit/parts.tsx";
-import { type Frame, Stage } from "../../kit/stage.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { Pill } from "../../kit/cluster/parts.tsx";
+import { type Frame, Stage } from "../../kit/canvas/stage.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Film } from "../../reading/film.ts";
 import { Calls } from "./calls.tsx";
 import { culpritOf, lacksTaint } from "./culprit.ts";

@@ -1,13 +1,13 @@
 // The workloads or the spread rule above the trays.
 import type { ReactNode } from "react";
 import { centerOf, type Curve, pathOf, type Point, roundedPath, sCurve } from "../../../views/geometry.ts";
-import { inColumns } from "../../kit/arrange.ts";
-import { widthOf } from "../../kit/fit.ts";
-import { horizontal } from "../../kit/lines.ts";
-import { Ring, Tint, Warning } from "../../kit/marks.tsx";
-import { inkOf, Pill } from "../../kit/parts.tsx";
-import { around, grown } from "../../kit/seats.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { inColumns } from "../../kit/layout/arrange.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { horizontal } from "../../kit/layout/lines.ts";
+import { Ring, Tint, Warning } from "../../kit/shapes/marks.tsx";
+import { inkOf, Pill } from "../../kit/cluster/parts.tsx";
+import { around, grown } from "../../kit/layout/seats.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import type { NodesLayout, PartProps, PodSeat } from "./layout.ts";
 import { spreadText } from "./words.ts";
 

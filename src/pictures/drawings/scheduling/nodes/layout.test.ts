@@ -1,7 +1,7 @@
 import { labOf } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { drawnAfter } from "../../../../../test/labs/drawn-after.ts";
-import { widthOf } from "../../kit/fit.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
 import type { Film } from "../../reading/film.ts";
 import { layOut } from "./layout.ts";
 import type { Placement } from "./model.ts";

@@ -1,11 +1,11 @@
 // From top to bottom: a header, the nodes' trays with their Pods, and up to three strips.
 import { type Box, interpolate } from "../../../views/geometry.ts";
-import { arrange, inRows } from "../../kit/arrange.ts";
-import { LINE, widthOf } from "../../kit/fit.ts";
-import { mix } from "../../kit/motion.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
-import { columnsOf, type Seat, seatsIn } from "../../kit/seats.ts";
-import type { Frame } from "../../kit/stage.tsx";
+import { arrange, inRows } from "../../kit/layout/arrange.ts";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { mix } from "../../kit/layout/motion.ts";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
+import { columnsOf, type Seat, seatsIn } from "../../kit/layout/seats.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import { lacksTaint } from "./culprit.ts";
 import type { NodeMark, Placement, PodMark } from "./model.ts";
 import { holdLines, noteOf, shortenHold, signOf } from "./words.ts";

@@ -2,14 +2,14 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { centerOf } from "../../../views/geometry.ts";
-import { inColumns } from "../../kit/arrange.ts";
-import { LINE, widthOf } from "../../kit/fit.ts";
-import { Ring, Road } from "../../kit/marks.tsx";
-import { inkOf } from "../../kit/parts.tsx";
-import { around } from "../../kit/seats.ts";
-import { Badge, Pod, ResultBadge } from "../../kit/shapes.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { inColumns } from "../../kit/layout/arrange.ts";
+import { LINE, widthOf } from "../../kit/layout/fit.ts";
+import { Ring, Road } from "../../kit/shapes/marks.tsx";
+import { inkOf } from "../../kit/cluster/parts.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { Badge, Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { PartProps } from "./layout.ts";
 import { budgetText } from "./words.ts";
 

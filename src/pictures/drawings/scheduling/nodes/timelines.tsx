@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { type Arranged, inRows } from "../../kit/arrange.ts";
-import { Ring, Tint } from "../../kit/marks.tsx";
-import { inkOf } from "../../kit/parts.tsx";
-import { grown } from "../../kit/seats.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { type Arranged, inRows } from "../../kit/layout/arrange.ts";
+import { Ring, Tint } from "../../kit/shapes/marks.tsx";
+import { inkOf } from "../../kit/cluster/parts.tsx";
+import { grown } from "../../kit/layout/seats.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { type PartProps, TIMELINES_GAP } from "./layout.ts";
 import type { Timeline } from "./model.ts";
 import { STRIP } from "./strips.tsx";

@@ -1,8 +1,8 @@
 // The words for the marks of the drawing `nodes`.
 import { labClusterText } from "../../../text/lab-cluster.ts";
-import { inkOf, nodeText, podTexts } from "../../kit/parts.tsx";
-import { sentence } from "../../kit/stage.tsx";
-import { INK } from "../../kit/strokes.tsx";
+import { inkOf, nodeText, podTexts } from "../../kit/cluster/parts.tsx";
+import { sentence } from "../../kit/canvas/stage.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
 import type { BudgetMark, NodeMark, Placement, PodMark, SpreadMark, Timeline } from "./model.ts";
 
 /** A Pod has room for one note, so trouble comes before its properties. The wordings go from long to short. */

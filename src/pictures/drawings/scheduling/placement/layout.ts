@@ -1,7 +1,7 @@
 // Each Pod flies from the wheel, or from its place in a row of waiting Pods, to its seat in a tray.
 import { type Curve, sCurve } from "../../../views/geometry.ts";
-import { offsetInRow } from "../../kit/arrange.ts";
-import { NAMEPLATE } from "../../kit/node-tray.tsx";
+import { offsetInRow } from "../../kit/layout/arrange.ts";
+import { NAMEPLATE } from "../../kit/cluster/node-tray.tsx";
 import type { Replica } from "../../workloads/replicas/pods.ts";
 import { type TrayLayout, traysOf } from "../../workloads/replicas/seats.ts";
 import type { ReplicaStory } from "../../workloads/replicas/story.ts";

@@ -3,8 +3,8 @@ import type { ReactNode } from "react";
 import { firstAt, valueAt } from "../../../../runtime/protocol/series.ts";
 import { replicasText } from "../../../text/replicas.ts";
 import { pathOf, pointAlong, sCurve } from "../../../views/geometry.ts";
-import { during } from "../../kit/motion.ts";
-import { Badge, Request } from "../../kit/shapes.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { Badge, Request } from "../../kit/shapes/shapes.tsx";
 import type { TrayLayout } from "../../workloads/replicas/seats.ts";
 import { ROWS } from "./layout.ts";
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { valueAt } from "../../../../runtime/protocol/series.ts";
 import { replicasText } from "../../../text/replicas.ts";
-import { during } from "../../kit/motion.ts";
+import { during } from "../../kit/layout/motion.ts";
 import type { ReplicaStory } from "../../workloads/replicas/story.ts";
 import { FLIGHT, ROWS } from "./layout.ts";
 

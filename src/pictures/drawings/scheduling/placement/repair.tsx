@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../../text/replicas.ts";
-import { during, mix, progress } from "../../kit/motion.ts";
-import { Badge, Pod } from "../../kit/shapes.tsx";
+import { during, mix, progress } from "../../kit/layout/motion.ts";
+import { Badge, Pod } from "../../kit/shapes/shapes.tsx";
 import type { Replica } from "../../workloads/replicas/pods.ts";
 import { POD } from "./layout.ts";
 

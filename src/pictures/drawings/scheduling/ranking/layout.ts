@@ -1,10 +1,10 @@
 // The trays stand at the bottom. Their scores grow on top of them, and the Pod then comes down to the chosen one.
 import { centerOf, interpolate, type Point } from "../../../views/geometry.ts";
-import { type Arranged, inColumns } from "../../kit/arrange.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { LINE } from "../../kit/fit.ts";
-import { during } from "../../kit/motion.ts";
-import type { Frame } from "../../kit/stage.tsx";
+import { type Arranged, inColumns } from "../../kit/layout/arrange.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { during } from "../../kit/layout/motion.ts";
+import type { Frame } from "../../kit/canvas/stage.tsx";
 import type { RankedNode, Ranking } from "./reader.ts";
 
 export interface RankingLayout {

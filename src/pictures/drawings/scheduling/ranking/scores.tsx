@@ -3,10 +3,10 @@ import type { ReactNode } from "react";
 import { labClusterText } from "../../../text/lab-cluster.ts";
 import { placesText } from "../../../text/places.ts";
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { endToEnd, inColumns } from "../../kit/arrange.ts";
-import { grown } from "../../kit/seats.ts";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { endToEnd, inColumns } from "../../kit/layout/arrange.ts";
+import { grown } from "../../kit/layout/seats.ts";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { type RankingLayout, shownPoints } from "./layout.ts";
 import type { RankedNode } from "./reader.ts";
 

@@ -1,7 +1,7 @@
 // Each zone is a building with its nodes' trays, and the Pods without a node wait above them.
 import { type Box, centerOf, type Point } from "../../../views/geometry.ts";
-import { type Arranged, inColumns, offsetInRow } from "../../kit/arrange.ts";
-import { around, grown } from "../../kit/seats.ts";
+import { type Arranged, inColumns, offsetInRow } from "../../kit/layout/arrange.ts";
+import { around, grown } from "../../kit/layout/seats.ts";
 import type { PlacedPod, ZoneNode, ZonesPicture } from "./reader.ts";
 
 export const ROWS = { rule: 54, roof: 80, tray: 126, floor: 256, count: 274, bottom: 284 } as const;

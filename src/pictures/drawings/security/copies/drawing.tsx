@@ -2,13 +2,13 @@
 import type { ReactNode } from "react";
 import { interpolate, type Point } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Icon, Wall } from "../../kit/icons.tsx";
-import { during } from "../../kit/motion.ts";
-import { NodeTray } from "../../kit/node-tray.tsx";
-import { around } from "../../kit/seats.ts";
-import { Badge, cylinderPaths, Laptop, placeAt, Pod } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
-import { Dot, INK, Label, Wire } from "../../kit/strokes.tsx";
+import { Icon, Wall } from "../../kit/shapes/icons.tsx";
+import { during } from "../../kit/layout/motion.ts";
+import { NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { Badge, cylinderPaths, Laptop, placeAt, Pod } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { Dot, INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
 import { type Layout, layOut, type Spot } from "./layout.ts";
 import type { CopiesOptions, Copy, Place } from "./reader.ts";
 

@@ -1,6 +1,6 @@
 // The API server stands between a user and a node. Below it, etcd stands between its two snapshots.
 import type { Point } from "../../../views/geometry.ts";
-import { horizontal, vertical } from "../../kit/lines.ts";
+import { horizontal, vertical } from "../../kit/layout/lines.ts";
 import type { Place } from "./reader.ts";
 
 /** The point is the middle of a place's icon, or of its value if it has none. */

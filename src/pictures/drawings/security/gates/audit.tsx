@@ -1,9 +1,9 @@
 // A road through each server that is asked, and the audit log, which only the API server writes to.
 import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
-import { fit } from "../../kit/fit.ts";
-import { during, mix } from "../../kit/motion.ts";
-import { Badge, placeAt, Pod } from "../../kit/shapes.tsx";
+import { fit } from "../../kit/layout/fit.ts";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { Badge, placeAt, Pod } from "../../kit/shapes/shapes.tsx";
 import { Lane, Pavement, type Scene } from "./lane.tsx";
 import { Icon } from "./marks.tsx";
 import { arrivalOf, gatesOn } from "./road.ts";

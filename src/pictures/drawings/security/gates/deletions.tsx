@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { Badge, Pod } from "../../kit/shapes.tsx";
+import { Badge, Pod } from "../../kit/shapes/shapes.tsx";
 import { Lane, Pavement, type Scene } from "./lane.tsx";
 import { GrowingPod } from "./marks.tsx";
 import { arrivalOf, gatesOn, verdictAt } from "./road.ts";

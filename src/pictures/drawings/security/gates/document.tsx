@@ -1,9 +1,9 @@
 // The document that hangs below a request. Each line is marked by the gate that reads it, and a pruned line falls into a bin there.
 import type { ReactNode } from "react";
 import { clamp, type Point, type Size } from "../../../views/geometry.ts";
-import { fit, widthOf } from "../../kit/fit.ts";
-import { during, mix } from "../../kit/motion.ts";
-import { Badge, placeAt, ResultBadge } from "../../kit/shapes.tsx";
+import { fit, widthOf } from "../../kit/layout/fit.ts";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { Badge, placeAt, ResultBadge } from "../../kit/shapes/shapes.tsx";
 import type { Scene } from "./lane.tsx";
 import { gatesOn, isSent, type PlacedGate, positionOf, refusingGate, type Road, verdictAt } from "./road.ts";
 import type { Gate, Trip } from "./trip.ts";

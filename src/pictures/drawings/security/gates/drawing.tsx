@@ -1,7 +1,7 @@
 import { lazy, type ReactNode } from "react";
 import { rangeOf } from "../../../explorable/explorable-rules.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Svg, useWidth } from "../../kit/canvas.tsx";
+import { Svg, useWidth } from "../../kit/canvas/canvas.tsx";
 import { ApiRequest } from "./api-request.tsx";
 import { AuditedRequests } from "./audit.tsx";
 import { Deletions } from "./deletions.tsx";

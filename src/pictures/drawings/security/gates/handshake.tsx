@@ -1,7 +1,7 @@
 // The server's certificate travels to kubectl, and then the client's travels to the server.
 import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
-import { useNames } from "../../kit/names.ts";
+import { useNames } from "../../kit/shapes/names.ts";
 import { Document } from "./document.tsx";
 import { Lane, Pavement, type Scene } from "./lane.tsx";
 import { arrivalOf, directionOf, gatesOn, isSent, type Road, spreadGates } from "./road.ts";

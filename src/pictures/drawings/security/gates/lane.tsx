@@ -1,7 +1,7 @@
 // A road with barriers, and the request that travels on it.
 import type { ReactNode } from "react";
-import { ease, progress } from "../../kit/motion.ts";
-import { placeAt, Request, ResultBadge } from "../../kit/shapes.tsx";
+import { ease, progress } from "../../kit/layout/motion.ts";
+import { placeAt, Request, ResultBadge } from "../../kit/shapes/shapes.tsx";
 import { type Ink, Tag, tagWidth } from "./marks.tsx";
 import { BEATS, directionOf, gatesOn, isSent, pathOn, positionOf, refusingGate, type Road, verdictAt } from "./road.ts";
 import type { Gate, Trip } from "./trip.ts";

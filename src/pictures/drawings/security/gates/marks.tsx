@@ -1,9 +1,9 @@
 // The small shapes of the Gates and Relay drawings. Each takes its color from the nearest `data-ink`.
 import type { ReactNode } from "react";
 import { clamp, type Point } from "../../../views/geometry.ts";
-import { Laptop, placeAt, Pod } from "../../kit/shapes.tsx";
-import { ICONS } from "../../kit/symbols.ts";
-import { widthOf } from "../../kit/fit.ts";
+import { Laptop, placeAt, Pod } from "../../kit/shapes/shapes.tsx";
+import { ICONS } from "../../kit/shapes/symbols.ts";
+import { widthOf } from "../../kit/layout/fit.ts";
 import "./gates.css";
 
 export type Ink = "good" | "bad" | "wait" | "act" | "quiet" | "plain";

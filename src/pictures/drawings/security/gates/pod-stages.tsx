@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
-import { Pod } from "../../kit/shapes.tsx";
+import { Pod } from "../../kit/shapes/shapes.tsx";
 import { Lane, Pavement, type Scene } from "./lane.tsx";
 import { Tag } from "./marks.tsx";
 import { gatesOn, positionOf, refusingGate, spreadGates } from "./road.ts";

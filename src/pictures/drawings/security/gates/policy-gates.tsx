@@ -1,9 +1,9 @@
 // NetworkPolicies are gates in the walls of two namespaces. A name lookup takes the upper road, and the connection the lower one.
 import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
-import { fit } from "../../kit/fit.ts";
-import { during } from "../../kit/motion.ts";
-import { Pod, ResultBadge } from "../../kit/shapes.tsx";
+import { fit } from "../../kit/layout/fit.ts";
+import { during } from "../../kit/layout/motion.ts";
+import { Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
 import { Lane, Pavement, type Scene } from "./lane.tsx";
 import { Icon } from "./marks.tsx";
 import { arrivalOf, gatesOn, type Road } from "./road.ts";

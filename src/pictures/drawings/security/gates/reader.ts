@@ -1,6 +1,6 @@
 import type { Picture } from "../../../../runtime/protocol/explorable.ts";
 import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
-import { TRAVEL_END } from "../../kit/phases.ts";
+import { TRAVEL_END } from "../../kit/layout/phases.ts";
 import type { LookupsContent } from "../../network/lookups/model.ts";
 import { lastLookupIn } from "../../network/lookups/resolver.ts";
 import { countWhere } from "../../reading/measures.ts";

@@ -1,6 +1,6 @@
 // Where a request is on its road at each beat, and what the gates have decided by then.
 import type { Point } from "../../../views/geometry.ts";
-import { during, ease, mix, progress } from "../../kit/motion.ts";
+import { during, ease, mix, progress } from "../../kit/layout/motion.ts";
 import type { Gate, Trip } from "./trip.ts";
 
 /** A road that begins at another height bends to that of its end. */

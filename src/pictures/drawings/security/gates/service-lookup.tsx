@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
 import { clamp } from "../../../views/geometry.ts";
-import { during, mix, progress } from "../../kit/motion.ts";
-import { around } from "../../kit/seats.ts";
-import { placeAt, Pod } from "../../kit/shapes.tsx";
+import { during, mix, progress } from "../../kit/layout/motion.ts";
+import { around } from "../../kit/layout/seats.ts";
+import { placeAt, Pod } from "../../kit/shapes/shapes.tsx";
 import { HINGE, Lane, Pavement, type Scene, VERDICT_INKS } from "./lane.tsx";
 import { BASELINE, Icon } from "./marks.tsx";
 import { BEATS, checksAt, gatesOn, type PlacedGate, pointOn, type Road, spreadGates, verdictAt } from "./road.ts";

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { gatesText } from "../../../text/gates.ts";
 import type { Box, Point } from "../../../views/geometry.ts";
-import { fit } from "../../kit/fit.ts";
-import { useNames } from "../../kit/names.ts";
-import { Badge } from "../../kit/shapes.tsx";
+import { fit } from "../../kit/layout/fit.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { Badge } from "../../kit/shapes/shapes.tsx";
 import { type Scene, VERDICT_INKS } from "./lane.tsx";
 import { Icon } from "./marks.tsx";
 import { type PlacedGate, verdictAt } from "./road.ts";

@@ -2,14 +2,14 @@
 import type { ReactNode } from "react";
 import { interpolate, type Point } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Icon, Named, Wall } from "../../kit/icons.tsx";
-import { LabeledPod } from "../../kit/labeled-pod.tsx";
-import { during, mix } from "../../kit/motion.ts";
-import { NodeTray } from "../../kit/node-tray.tsx";
-import { Laptop, Pod, ResultBadge } from "../../kit/shapes.tsx";
-import { Sheet } from "../../kit/sheet.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Trail } from "../../kit/trail.tsx";
+import { Icon, Named, Wall } from "../../kit/shapes/icons.tsx";
+import { LabeledPod } from "../../kit/cluster/labeled-pod.tsx";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { Laptop, Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Trail } from "../../kit/shapes/trail.tsx";
 import type { ReachOptions, ReachPicture, ReachTarget } from "./reader.ts";
 
 /** The shares of the run in which each thing happens. */

@@ -1,9 +1,9 @@
 // The roads are sorted by what the task wants, so a mistake stands out in either group.
 import { type Box, clamp, type Point } from "../../../views/geometry.ts";
-import { chipWidth } from "../../kit/chip.tsx";
-import { widthOf } from "../../kit/fit.ts";
-import { horizontal } from "../../kit/lines.ts";
-import { keep, ROOMY_HEIGHT } from "../../kit/phases.ts";
+import { chipWidth } from "../../kit/shapes/chip.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { horizontal } from "../../kit/layout/lines.ts";
+import { keep, ROOMY_HEIGHT } from "../../kit/layout/phases.ts";
 import type { Road, TrialsContent } from "./model.ts";
 import type { Party } from "./outcomes.ts";
 import { layOutSign, type SignLayout } from "./sign.tsx";

@@ -1,12 +1,12 @@
 import type { ReactNode } from "react";
 import { type Box, centerOf, type Point } from "../../../views/geometry.ts";
-import { PartIcon } from "../../kit/app-part.tsx";
-import { LINE } from "../../kit/fit.ts";
-import { Person } from "../../kit/flow.tsx";
-import { Icon } from "../../kit/icons.tsx";
-import { Laptop, Pod } from "../../kit/shapes.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { PartIcon } from "../../kit/cluster/app-part.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Person } from "../../kit/shapes/flow.tsx";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { Laptop, Pod } from "../../kit/shapes/shapes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { type Destination, type Layout, SENDER_ICON } from "./layout.ts";
 import type { Party } from "./outcomes.ts";
 

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import type { Box, Point, Size } from "../../../views/geometry.ts";
-import { Chip, chipWidth } from "../../kit/chip.tsx";
-import { LINE, wrap } from "../../kit/fit.ts";
-import { keep } from "../../kit/phases.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Chip, chipWidth } from "../../kit/shapes/chip.tsx";
+import { LINE, wrap } from "../../kit/layout/fit.ts";
+import { keep } from "../../kit/layout/phases.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import type { Sign, Term } from "./model.ts";
 import { remarkText, termText } from "./words.ts";
 

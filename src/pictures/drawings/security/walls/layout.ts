@@ -1,6 +1,6 @@
 // Two containers side by side. In one Pod they share a wall, and in two Pods each has its own.
 import type { Box, Point } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
 import type { Side, WallsPicture } from "./reader.ts";
 
 export const HEIGHT = 410;

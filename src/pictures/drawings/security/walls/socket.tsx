@@ -2,13 +2,13 @@
 import type { ReactNode } from "react";
 import { placesText } from "../../../text/places.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { Named } from "../../kit/icons.tsx";
-import { vertical } from "../../kit/lines.ts";
-import { during } from "../../kit/motion.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { Cable, INK, Label } from "../../kit/strokes.tsx";
-import { Trail } from "../../kit/trail.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { Named } from "../../kit/shapes/icons.tsx";
+import { vertical } from "../../kit/layout/lines.ts";
+import { during } from "../../kit/layout/motion.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { Cable, INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Trail } from "../../kit/shapes/trail.tsx";
 import { type Layout, ROWS, SOCKET } from "./layout.ts";
 import type { Side, WallsPicture } from "./reader.ts";
 

@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { CoverBadge } from "../../kit/covered.tsx";
-import { LabSheet } from "../../kit/lab-sheet.tsx";
-import { vertical } from "../../kit/lines.ts";
-import { colorOf, Ring, Tint } from "../../kit/marks.tsx";
-import { phasesOf } from "../../kit/phases.ts";
-import { INK, Wire } from "../../kit/strokes.tsx";
+import { CoverBadge } from "../../kit/controls/covered.tsx";
+import { LabSheet } from "../../kit/canvas/lab-sheet.tsx";
+import { vertical } from "../../kit/layout/lines.ts";
+import { colorOf, Ring, Tint } from "../../kit/shapes/marks.tsx";
+import { phasesOf } from "../../kit/layout/phases.ts";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
 import { FieldNames, Head, Loop } from "./head.tsx";
 import { blocks, Lane } from "./lane.tsx";
 import { gateBox, layOut, TARGET_HEIGHT } from "./layout.ts";

@@ -2,12 +2,12 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
-import { Icon } from "../../kit/icons.tsx";
-import { MARGIN } from "../../kit/phases.ts";
-import { Badge, Pod } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { MARGIN } from "../../kit/layout/phases.ts";
+import { Badge, Pod } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { HEAD } from "./layout.ts";
 import type { Crossing, WebhookMark } from "./model.ts";
 

@@ -2,14 +2,14 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import { type Box, centerOf, type Point } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
-import { Icon } from "../../kit/icons.tsx";
-import { horizontal } from "../../kit/lines.ts";
-import { Barrier, Ending, Road } from "../../kit/marks.tsx";
-import { MARGIN, type Phases } from "../../kit/phases.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { INK, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Icon } from "../../kit/shapes/icons.tsx";
+import { horizontal } from "../../kit/layout/lines.ts";
+import { Barrier, Ending, Road } from "../../kit/shapes/marks.tsx";
+import { MARGIN, type Phases } from "../../kit/layout/phases.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { type Layout, ROAD_WIDTH, TARGET_HEIGHT } from "./layout.ts";
 import type { Crossing, RequestMark, WebhookMark } from "./model.ts";
 

@@ -1,7 +1,7 @@
 // Each request has a road from the left to its target namespace on the right. Each webhook has a column, with its Pod
 // and settings in the head, and a gate on every road below.
 import type { Box, Size } from "../../../views/geometry.ts";
-import { keep, MARGIN, ROOMY_HEIGHT } from "../../kit/phases.ts";
+import { keep, MARGIN, ROOMY_HEIGHT } from "../../kit/layout/phases.ts";
 import type { RequestMark, WebhooksContent } from "./model.ts";
 
 export const HEAD = { roomy: 108, low: 34 };

@@ -1,8 +1,8 @@
 // The road to each rule's Pod, and how far the request and its response have come on theirs.
 import { type Box, type Curve, type Point, pointAlong } from "../../../views/geometry.ts";
 import { wireBetween } from "../../network/journey/layout.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { during, progress } from "../../kit/motion.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { during, progress } from "../../kit/layout/motion.ts";
 import type { IngressPicture } from "./reader.ts";
 
 const ROWS = { top: 98, height: 192 };

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { loadsText } from "../../../text/loads.ts";
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { LINE, wrap } from "../../kit/fit.ts";
-import { Laptop } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { LINE, wrap } from "../../kit/layout/fit.ts";
+import { Laptop } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Scene } from "./layout.ts";
 import type { ProxyMark } from "./model.ts";
 

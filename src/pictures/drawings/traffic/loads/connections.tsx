@@ -1,7 +1,7 @@
 // Each connection is a strand, as thick as the orders that it carries. A layer 7 proxy opens one for each order.
 import type { ReactNode } from "react";
 import { centerOf, type Curve, pathOf, sCurve, straightCurve } from "../../../views/geometry.ts";
-import { INK } from "../../kit/strokes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
 import { failureY, podX, type Scene } from "./layout.ts";
 import type { OrderMark } from "./model.ts";
 

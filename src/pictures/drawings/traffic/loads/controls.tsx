@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { loadsText } from "../../../text/loads.ts";
 import type { Handles } from "../../contract.ts";
-import { Grip, Knob, knobWidth } from "../../kit/grip.tsx";
-import { mix, progress } from "../../kit/motion.ts";
-import { sliderOf } from "../../kit/slider.ts";
-import { Label } from "../../kit/strokes.tsx";
+import { Grip, Knob, knobWidth } from "../../kit/controls/grip.tsx";
+import { mix, progress } from "../../kit/layout/motion.ts";
+import { sliderOf } from "../../kit/controls/slider.ts";
+import { Label } from "../../kit/shapes/strokes.tsx";
 import type { Scene } from "./layout.ts";
 
 const SLIDERS = ["connections", "replicas"] as const;

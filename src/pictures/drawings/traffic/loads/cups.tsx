@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { loadsText } from "../../../text/loads.ts";
 import { spreadText } from "../../../text/spread.ts";
-import { Expression, type Mood } from "../../kit/face.tsx";
-import { LINE } from "../../kit/fit.ts";
-import { Pod } from "../../kit/shapes.tsx";
-import { INK } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Expression, type Mood } from "../../kit/cluster/face.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Pod } from "../../kit/shapes/shapes.tsx";
+import { INK } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { podX, type Scene } from "./layout.ts";
 import type { Loads, OrderMark, PodMark } from "./model.ts";
 

@@ -1,13 +1,13 @@
-import "../../kit/sheet.css";
+import "../../kit/canvas/sheet.css";
 import "./loads.css";
 import type { ReactNode } from "react";
 import { loadsText } from "../../../text/loads.ts";
 import { spreadText } from "../../../text/spread.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Svg } from "../../kit/canvas.tsx";
-import { widthOf } from "../../kit/fit.ts";
-import { around } from "../../kit/seats.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Svg } from "../../kit/canvas/canvas.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
+import { around } from "../../kit/layout/seats.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Balancers } from "./balancers.tsx";
 import { Connections } from "./connections.tsx";
 import { LoadControls } from "./controls.tsx";

@@ -1,7 +1,7 @@
 // The client and its Service are in the first row, the proxies in the second, and each Pod carries a cup of orders.
 import { type Box, clamp, type Point, type Size } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
-import { around } from "../../kit/seats.ts";
+import { LINE } from "../../kit/layout/fit.ts";
+import { around } from "../../kit/layout/seats.ts";
 import type { Loads, OrderMark } from "./model.ts";
 
 export interface Scene {

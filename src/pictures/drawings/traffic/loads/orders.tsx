@@ -1,10 +1,10 @@
 // The orders, on their way and in the cups.
 import type { ReactNode } from "react";
 import { interpolate, type Point, pointAlong } from "../../../views/geometry.ts";
-import { Expression, Face, type Mood } from "../../kit/face.tsx";
-import { progress } from "../../kit/motion.ts";
-import { around } from "../../kit/seats.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Expression, Face, type Mood } from "../../kit/cluster/face.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { around } from "../../kit/layout/seats.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { legsOf } from "./connections.tsx";
 import { colorOf } from "./cups.tsx";
 import { type Scene, seatOf } from "./layout.ts";

@@ -1,8 +1,8 @@
 // Customers, the application and its server stand in one row. Its settings and the stream of requests are below.
 import type { Box, Point, Size } from "../../../views/geometry.ts";
-import { MARGIN, ROOMY_HEIGHT } from "../../kit/phases.ts";
-import { type Grid, gridOf } from "../../kit/pod-group.tsx";
-import { streamHeight } from "../../kit/stream.tsx";
+import { MARGIN, ROOMY_HEIGHT } from "../../kit/layout/phases.ts";
+import { type Grid, gridOf } from "../../kit/cluster/pod-group.tsx";
+import { streamHeight } from "../../kit/cluster/stream.tsx";
 import type { OverloadContent } from "./model.ts";
 
 /** The middles of the customers and the app, and the left edge of the server, as shares of the width. */

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { mix, progress } from "../../kit/motion.ts";
-import type { Phases } from "../../kit/phases.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { mix, progress } from "../../kit/layout/motion.ts";
+import type { Phases } from "../../kit/layout/phases.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { ServerMark, Tank } from "./model.ts";
 
 const NAME_Y = 13;

@@ -11,8 +11,8 @@ import {
   straightCurve,
 } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { progress } from "../../kit/motion.ts";
-import { Sheet } from "../../kit/sheet.tsx";
+import { progress } from "../../kit/layout/motion.ts";
+import { Sheet } from "../../kit/canvas/sheet.tsx";
 import { Balancer, BalancerNote, Client, needleAngle, Pipe } from "../spread/balancer.tsx";
 import type { SpreadOptions, SpreadRequest } from "../spread/spread.ts";
 import { countConnections, pinnedServerOf } from "../spread/traffic.ts";

@@ -1,8 +1,8 @@
 // One Pod of the `queues` picture: a stack of its open requests.
 import type { ReactNode } from "react";
 import { spreadText } from "../../../text/spread.ts";
-import { during, progress } from "../../kit/motion.ts";
-import { Pod } from "../../kit/shapes.tsx";
+import { during, progress } from "../../kit/layout/motion.ts";
+import { Pod } from "../../kit/shapes/shapes.tsx";
 import type { SpreadRequest } from "../spread/spread.ts";
 
 export const ROWS = { client: 21, proxy: 106, outlet: 122, mouth: 196, floor: 322, pod: 347, name: 388 } as const;

@@ -1,14 +1,14 @@
 // Pods have their sockets in front of them, their name above them, and their state and labels below them.
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
-import { Chip } from "../../kit/chip.tsx";
-import { Covered } from "../../kit/covered.tsx";
-import { horizontal } from "../../kit/lines.ts";
-import { colorOf, Tint } from "../../kit/marks.tsx";
-import { Pods } from "../../kit/pod-group.tsx";
-import { around } from "../../kit/seats.ts";
-import { INK, Label, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Chip } from "../../kit/shapes/chip.tsx";
+import { Covered } from "../../kit/controls/covered.tsx";
+import { horizontal } from "../../kit/layout/lines.ts";
+import { colorOf, Tint } from "../../kit/shapes/marks.tsx";
+import { Pods } from "../../kit/cluster/pod-group.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { type Backend, isDeleted } from "./model.ts";
 import { PartBeside } from "./parts.tsx";
 import { Policy } from "./policy.tsx";

@@ -1,9 +1,9 @@
 // Places a ring around the first thing that is wrong, and beside it a bubble that says what is.
 import { type Box, centerOf, clamp } from "../../../views/geometry.ts";
-import { bubbleHeight, chipWidth } from "../../kit/chip.tsx";
-import { widthOf, wrap } from "../../kit/fit.ts";
-import { MARGIN } from "../../kit/phases.ts";
-import { grown } from "../../kit/seats.ts";
+import { bubbleHeight, chipWidth } from "../../kit/shapes/chip.tsx";
+import { widthOf, wrap } from "../../kit/layout/fit.ts";
+import { MARGIN } from "../../kit/layout/phases.ts";
+import { grown } from "../../kit/layout/seats.ts";
 import type { RequestsContent, ServiceMark } from "./model.ts";
 import { CLOSED_PORT_RISE, HEIGHTS, type Layout, type PlacedBackend, SELECTOR_OVERHANG } from "./scene-props.ts";
 import { type Placed, sumOf } from "./stack.ts";

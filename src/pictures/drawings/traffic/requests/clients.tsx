@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { Chip } from "../../kit/chip.tsx";
-import { fitTightly, LINE, wrapTightly } from "../../kit/fit.ts";
-import { curveOf, Flow, FlowHead, Person } from "../../kit/flow.tsx";
-import { Laptop, Pod, ResultBadge } from "../../kit/shapes.tsx";
-import { INK, Label } from "../../kit/strokes.tsx";
+import { Chip } from "../../kit/shapes/chip.tsx";
+import { fitTightly, LINE, wrapTightly } from "../../kit/layout/fit.ts";
+import { curveOf, Flow, FlowHead, Person } from "../../kit/shapes/flow.tsx";
+import { Laptop, Pod, ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import type { Lane } from "./model.ts";
 import { type Layout, type SceneProps, travelTo } from "./scene-props.ts";
 import { heightsWhere, type Placed } from "./stack.ts";

@@ -1,7 +1,7 @@
 // Places routers, Services, backends and clients in turn, each as level as possible with what it is connected to.
 import { type Box, centerOf, clamp } from "../../../views/geometry.ts";
-import { keep, rankLane, MARGIN } from "../../kit/phases.ts";
-import { type Grid, gridOf } from "../../kit/pod-group.tsx";
+import { keep, rankLane, MARGIN } from "../../kit/layout/phases.ts";
+import { type Grid, gridOf } from "../../kit/cluster/pod-group.tsx";
 import type { Columns } from "./columns.ts";
 import {
   type Backend,

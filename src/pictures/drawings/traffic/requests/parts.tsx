@@ -1,11 +1,11 @@
 // The settings of the backends: one beside each, or all in a row below the paths.
 import type { ReactNode } from "react";
 import { type Box, centerOf } from "../../../views/geometry.ts";
-import { leastTextWidth, PartIcon, PartText } from "../../kit/app-part.tsx";
-import { LINE } from "../../kit/fit.ts";
-import { Ring, Tint } from "../../kit/marks.tsx";
-import { MARGIN, type Phases } from "../../kit/phases.ts";
-import { INK, Wire } from "../../kit/strokes.tsx";
+import { leastTextWidth, PartIcon, PartText } from "../../kit/cluster/app-part.tsx";
+import { LINE } from "../../kit/layout/fit.ts";
+import { Ring, Tint } from "../../kit/shapes/marks.tsx";
+import { MARGIN, type Phases } from "../../kit/layout/phases.ts";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
 import type { PartMark } from "../../reading/marks.ts";
 import type { PlacedBackend, SceneProps } from "./scene-props.ts";
 import { sumOf } from "./stack.ts";

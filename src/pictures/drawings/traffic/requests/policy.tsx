@@ -1,12 +1,12 @@
 // A NetworkPolicy is a wall in front of the Pods. The requests that it admits take its gate, and the others end at it.
 import type { ReactNode } from "react";
 import type { Point } from "../../../views/geometry.ts";
-import { CoverBadge } from "../../kit/covered.tsx";
-import { curveOf } from "../../kit/flow.tsx";
-import { Wall } from "../../kit/icons.tsx";
-import { Barrier } from "../../kit/marks.tsx";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { INK, Wire } from "../../kit/strokes.tsx";
+import { CoverBadge } from "../../kit/controls/covered.tsx";
+import { curveOf } from "../../kit/shapes/flow.tsx";
+import { Wall } from "../../kit/shapes/icons.tsx";
+import { Barrier } from "../../kit/shapes/marks.tsx";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK, Wire } from "../../kit/shapes/strokes.tsx";
 import { type Lane, reachOf } from "./model.ts";
 import { isFault, type Layout, type PlacedBackend, type SceneProps, travelTo } from "./scene-props.ts";
 

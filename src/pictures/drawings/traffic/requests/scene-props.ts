@@ -1,7 +1,7 @@
 // What the layout hands to the components, and the measures that both use.
 import type { Size } from "../../../views/geometry.ts";
-import { legOf, type Phases } from "../../kit/phases.ts";
-import type { Grid } from "../../kit/pod-group.tsx";
+import { legOf, type Phases } from "../../kit/layout/phases.ts";
+import type { Grid } from "../../kit/cluster/pod-group.tsx";
 import type { Columns } from "./columns.ts";
 import type { Backend, Fault, Lane, RequestsContent, Router, Rule, ServiceMark } from "./model.ts";
 import type { Placed } from "./stack.ts";

@@ -2,14 +2,14 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import { interpolate, type Point } from "../../../views/geometry.ts";
-import { Chip } from "../../kit/chip.tsx";
-import { Covered } from "../../kit/covered.tsx";
-import { fit } from "../../kit/fit.ts";
-import { curveOf, Flow } from "../../kit/flow.tsx";
-import { around } from "../../kit/seats.ts";
-import { ResultBadge } from "../../kit/shapes.tsx";
-import { INK, Label, Wire } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Chip } from "../../kit/shapes/chip.tsx";
+import { Covered } from "../../kit/controls/covered.tsx";
+import { fit } from "../../kit/layout/fit.ts";
+import { curveOf, Flow } from "../../kit/shapes/flow.tsx";
+import { around } from "../../kit/layout/seats.ts";
+import { ResultBadge } from "../../kit/shapes/shapes.tsx";
+import { INK, Label, Wire } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import { type Link, reachOf, type ServiceMark } from "./model.ts";
 import { DroppedRequests } from "./policy.tsx";
 import {

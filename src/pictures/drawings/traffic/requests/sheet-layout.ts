@@ -1,8 +1,8 @@
 // Divides the height among a caption, the headings, the paths, a row of parts and the stream of requests.
 import { type Box, centerOf, type Size } from "../../../views/geometry.ts";
-import { MARGIN, ROOMY_HEIGHT } from "../../kit/phases.ts";
-import { CAPTION_HEIGHT } from "../../kit/rehearsal.tsx";
-import { streamHeight } from "../../kit/stream.tsx";
+import { MARGIN, ROOMY_HEIGHT } from "../../kit/layout/phases.ts";
+import { CAPTION_HEIGHT } from "../../kit/canvas/rehearsal.tsx";
+import { streamHeight } from "../../kit/cluster/stream.tsx";
 import type { PartMark } from "../../reading/marks.ts";
 import { type Cause, placeCause } from "./cause.ts";
 import { type Columns, layOutColumns } from "./columns.ts";

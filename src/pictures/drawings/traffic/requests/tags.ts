@@ -1,7 +1,7 @@
 // Chooses the selectors and labels to show, and marks those that explain why a Service selects the wrong Pods.
 import { pathsPictureText } from "../../../text/paths-picture.ts";
-import type { Tone } from "../../kit/chip.tsx";
-import { keep } from "../../kit/phases.ts";
+import type { Tone } from "../../kit/shapes/chip.tsx";
+import { keep } from "../../kit/layout/phases.ts";
 import type { Backend, ServiceMark } from "./model.ts";
 import { isFault, type Layout, type SceneProps } from "./scene-props.ts";
 

@@ -1,7 +1,7 @@
 import { pathsPictureText } from "../../../text/paths-picture.ts";
-import { describePart } from "../../kit/app-part.tsx";
-import { groupText } from "../../kit/pod-group.tsx";
-import { streamText } from "../../kit/stream.tsx";
+import { describePart } from "../../kit/cluster/app-part.tsx";
+import { groupText } from "../../kit/cluster/pod-group.tsx";
+import { streamText } from "../../kit/cluster/stream.tsx";
 import { ruleText } from "../../security/trials/cause-text.ts";
 import { type Backend, isDeleted, type Lane, type RequestsContent } from "./model.ts";
 import type { FaultyLane } from "./scene-props.ts";

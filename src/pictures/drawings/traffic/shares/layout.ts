@@ -1,9 +1,9 @@
 // From left to right: the client, its Service, the proxy, the Service that the proxy calls, and the Pods.
 import type { Box, Point, Size } from "../../../views/geometry.ts";
-import { LINE } from "../../kit/fit.ts";
-import { curveOf } from "../../kit/flow.tsx";
-import { MARGIN, ROOMY_HEIGHT } from "../../kit/phases.ts";
-import { around } from "../../kit/seats.ts";
+import { LINE } from "../../kit/layout/fit.ts";
+import { curveOf } from "../../kit/shapes/flow.tsx";
+import { MARGIN, ROOMY_HEIGHT } from "../../kit/layout/phases.ts";
+import { around } from "../../kit/layout/seats.ts";
 import type { SharesContent } from "./model.ts";
 
 /** The middle of each column, as a share of the width. */

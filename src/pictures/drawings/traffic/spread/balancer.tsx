@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { spreadText } from "../../../text/spread.ts";
 import { type Box, type Curve, type Point, pointAlong } from "../../../views/geometry.ts";
-import { during, mix } from "../../kit/motion.ts";
-import { useNames } from "../../kit/names.ts";
-import { Laptop, placeAt } from "../../kit/shapes.tsx";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { Laptop, placeAt } from "../../kit/shapes/shapes.tsx";
 import type { SpreadOptions } from "./spread.ts";
 import "./spread.css";
 

@@ -1,9 +1,9 @@
 // A request travels to its Pod, and then appears on the pile below.
 import type { ReactNode } from "react";
 import { interpolate, type Point, pointAlong } from "../../../views/geometry.ts";
-import { during, progress } from "../../kit/motion.ts";
-import { useNames } from "../../kit/names.ts";
-import { Badge, placeAt } from "../../kit/shapes.tsx";
+import { during, progress } from "../../kit/layout/motion.ts";
+import { useNames } from "../../kit/shapes/names.ts";
+import { Badge, placeAt } from "../../kit/shapes/shapes.tsx";
 import type { Layout } from "./layout.ts";
 import type { SpreadPicture, SpreadRequest } from "./spread.ts";
 import {

@@ -1,10 +1,10 @@
 // Each app has a column. Its parts are beside its Pods if the column is wide, and below them otherwise.
 import { type Box, clamp, type Point } from "../../../views/geometry.ts";
-import { partTextWidth } from "../../kit/app-part.tsx";
-import { bubbleHeight } from "../../kit/chip.tsx";
-import { widthOf, wrap } from "../../kit/fit.ts";
-import { keep, ROOMY_HEIGHT } from "../../kit/phases.ts";
-import { type Grid, gridOf } from "../../kit/pod-group.tsx";
+import { partTextWidth } from "../../kit/cluster/app-part.tsx";
+import { bubbleHeight } from "../../kit/shapes/chip.tsx";
+import { widthOf, wrap } from "../../kit/layout/fit.ts";
+import { keep, ROOMY_HEIGHT } from "../../kit/layout/phases.ts";
+import { type Grid, gridOf } from "../../kit/cluster/pod-group.tsx";
 import type { PartMark } from "../../reading/marks.ts";
 import type { AppMark } from "./model.ts";
 

@@ -2,10 +2,10 @@
 import type { ReactNode } from "react";
 import { pathsPictureText } from "../../../text/paths-picture.ts";
 import type { Box } from "../../../views/geometry.ts";
-import { Covered } from "../../kit/covered.tsx";
-import { fit, widthOf } from "../../kit/fit.ts";
-import { INK, Label } from "../../kit/strokes.tsx";
-import { Text } from "../../kit/text.tsx";
+import { Covered } from "../../kit/controls/covered.tsx";
+import { fit, widthOf } from "../../kit/layout/fit.ts";
+import { INK, Label } from "../../kit/shapes/strokes.tsx";
+import { Text } from "../../kit/shapes/text.tsx";
 import type { Revision, UptimeMark } from "./model.ts";
 
 /** The circle of a revision, whose middle is `rise` above the bottom of the strip. */

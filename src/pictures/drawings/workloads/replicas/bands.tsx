@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { valueAt } from "../../../../runtime/protocol/series.ts";
 import { replicasText } from "../../../text/replicas.ts";
-import { Badge } from "../../kit/shapes.tsx";
+import { Badge } from "../../kit/shapes/shapes.tsx";
 import type { Span } from "../../sketch/model.ts";
 import { isFailingAt, requestsTo } from "./condition.ts";
 import type { SceneProps } from "./header.tsx";

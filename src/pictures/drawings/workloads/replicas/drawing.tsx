@@ -3,7 +3,7 @@ import { valueAt } from "../../../../runtime/protocol/series.ts";
 import { replicasText } from "../../../text/replicas.ts";
 import { type Curve, pathOf, sCurve, straightCurve } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Canvas } from "../../kit/canvas.tsx";
+import { Canvas } from "../../kit/canvas/canvas.tsx";
 import { conditionOf } from "./condition.ts";
 import { Budget, Customers, type SceneProps, Service, SERVICE, serviceWidth } from "./header.tsx";
 import { History, type Mark } from "./history.tsx";

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { valueAt } from "../../../../runtime/protocol/series.ts";
 import { replicasText } from "../../../text/replicas.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { ServiceCapsule } from "../../kit/capsule.tsx";
-import { Badge } from "../../kit/shapes.tsx";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { ServiceCapsule } from "../../kit/shapes/capsule.tsx";
+import { Badge } from "../../kit/shapes/shapes.tsx";
 import { receiverOf } from "./condition.ts";
 import { Tag, TAG_PITCH } from "./shapes.tsx";
 import type { ReplicaStory } from "./story.ts";

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { replicasText } from "../../../text/replicas.ts";
 import type { Point } from "../../../views/geometry.ts";
-import { NARROW } from "../../kit/canvas.tsx";
-import { mix } from "../../kit/motion.ts";
-import { ticksBetween } from "../../kit/ticks.ts";
+import { NARROW } from "../../kit/canvas/canvas.tsx";
+import { mix } from "../../kit/layout/motion.ts";
+import { ticksBetween } from "../../kit/layout/ticks.ts";
 import { BANDS, type ChartProps, Endpoints, Lanes } from "./bands.tsx";
 import { receiverOf } from "./condition.ts";
 import { colorOf } from "./shapes.tsx";

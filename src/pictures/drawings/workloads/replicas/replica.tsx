@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { valueAt } from "../../../../runtime/protocol/series.ts";
 import { replicasText } from "../../../text/replicas.ts";
-import { during, mix } from "../../kit/motion.ts";
-import { Badge } from "../../kit/shapes.tsx";
+import { during, mix } from "../../kit/layout/motion.ts";
+import { Badge } from "../../kit/shapes/shapes.tsx";
 import { type Condition, conditionOf, isFailingAt } from "./condition.ts";
 import type { SceneProps } from "./header.tsx";
 import type { Replica } from "./pods.ts";

@@ -1,6 +1,6 @@
 // Gives each Pod a fixed place on its node.
 import { firstAt } from "../../../../runtime/protocol/series.ts";
-import { during } from "../../kit/motion.ts";
+import { during } from "../../kit/layout/motion.ts";
 import type { Replica } from "./pods.ts";
 import type { ReplicaStory } from "./story.ts";
 

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import { valueAt } from "../../../../runtime/protocol/series.ts";
 import { replicasText } from "../../../text/replicas.ts";
-import { HEXAGON } from "../../kit/hexagon.ts";
-import { NAMEPLATE, NodeTray } from "../../kit/node-tray.tsx";
-import { Badge, Pod, type PodLook } from "../../kit/shapes.tsx";
+import { HEXAGON } from "../../kit/shapes/hexagon.ts";
+import { NAMEPLATE, NodeTray } from "../../kit/cluster/node-tray.tsx";
+import { Badge, Pod, type PodLook } from "../../kit/shapes/shapes.tsx";
 import type { PodState } from "./pods.ts";
 import type { TrayLayout } from "./seats.ts";
 import "./replicas.css";

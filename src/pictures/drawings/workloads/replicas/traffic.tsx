@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { valueAt } from "../../../../runtime/protocol/series.ts";
 import { type Curve, type Point, pointAlong } from "../../../views/geometry.ts";
-import { Request } from "../../kit/shapes.tsx";
+import { Request } from "../../kit/shapes/shapes.tsx";
 import { receiverOf } from "./condition.ts";
 import type { Replica } from "./pods.ts";
 import type { ReplicaStory } from "./story.ts";

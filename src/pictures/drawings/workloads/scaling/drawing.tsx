@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { timeLanesText } from "../../../text/time-lanes.ts";
 import type { DrawingProps } from "../../contract.ts";
-import { Pod } from "../../kit/shapes.tsx";
-import { widthOf } from "../../kit/fit.ts";
+import { Pod } from "../../kit/shapes/shapes.tsx";
+import { widthOf } from "../../kit/layout/fit.ts";
 import { Chart, elapsed, useScale } from "../../general/lanes/chart.tsx";
 import type { Bar } from "../../general/lanes/model.ts";
 import { GrowingBar, Label } from "../../general/lanes/parts.tsx";

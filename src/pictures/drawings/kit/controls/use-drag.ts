@@ -1,0 +1,62 @@
+import { type DOMAttributes, type RefCallback, useState } from "react";
+import type { Point } from "../../../views/geometry.ts";
+
+/** Each callback gets the distance from where the pointer went down. */
+interface Callbacks {
+  readonly onStart?: () => void;
+  readonly onMove?: (shift: Point) => void;
+  readonly onDrop?: (shift: Point) => void;
+}
+
+interface Dragging {
+  /** Undefined while the element is not held. */
+  readonly shift: Point | undefined;
+  readonly handlers: DOMAttributes<SVGGElement> & { readonly ref: RefCallback<SVGGElement> };
+}
+
+interface Held {
+  readonly origin: Point;
+  readonly shift: Point;
+  /** A lab's pane may magnify the drawing. */
+  readonly zoom: number;
+}
+
+function shiftOf({ origin, zoom }: Held, x: number, y: number): Point {
+  return { x: (x - origin.x) / zoom, y: (y - origin.y) / zoom };
+}
+
+/** Lets a mouse, a pen or a finger drag a part of a drawing. */
+export function useDrag({ onStart, onMove, onDrop }: Callbacks): Dragging {
+  const [held, setHeld] = useState<Held>();
+  return {
+    shift: held?.shift,
+    handlers: {
+      ref: preventScrolling,
+      onPointerDown: ({ currentTarget, pointerId, button, clientX, clientY }) => {
+        if (button !== 0) return;
+        currentTarget.setPointerCapture(pointerId);
+        const zoom = currentTarget.ownerSVGElement?.getScreenCTM()?.a ?? 1;
+        setHeld({ origin: { x: clientX, y: clientY }, shift: { x: 0, y: 0 }, zoom });
+        onStart?.();
+      },
+      onPointerMove: ({ clientX, clientY }) => {
+        if (held === undefined) return;
+        const shift = shiftOf(held, clientX, clientY);
+        setHeld({ ...held, shift });
+        onMove?.(shift);
+      },
+      onPointerUp: ({ clientX, clientY }) => {
+        if (held !== undefined) onDrop?.(shiftOf(held, clientX, clientY));
+        setHeld(undefined);
+      },
+      onLostPointerCapture: () => setHeld(undefined),
+    },
+  };
+}
+
+/** Browsers apply `touch-action` only to a whole SVG, and React's touch listeners are passive. */
+function preventScrolling(element: SVGGElement | null): () => void {
+  const prevent = (event: Event): void => event.preventDefault();
+  element?.addEventListener("touchmove", prevent, { passive: false });
+  return () => element?.removeEventListener("touchmove", prevent);
+}
