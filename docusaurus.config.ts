@@ -16,6 +16,7 @@ import { defineTerms } from "./src/cards/glossary.ts";
 import { joinQuizzes } from "./src/tools/site/join-quizzes.ts";
 import { linkClaims, markSourceNotes } from "./src/tools/site/link-claims.ts";
 import { magicComments } from "./src/tools/site/code-lines.ts";
+import { PREVENT_FOCUS_ZOOM } from "./src/tools/site/focus-zoom.ts";
 import { oldBrowserScript } from "./src/tools/site/old-browser.ts";
 import { markOutputTables } from "./src/tools/site/output-tables.ts";
 import { makeRunnable } from "./src/tools/site/runnable-commands.ts";
@@ -129,7 +130,7 @@ const config: Config = {
   ],
   headTags: [
     { tagName: "script", attributes: {}, innerHTML: oldBrowserScript(frameText.oldBrowser()) },
-    { tagName: "script", attributes: {}, innerHTML: RESTORE_SOURCE_NOTES + RESTORE_DOCK },
+    { tagName: "script", attributes: {}, innerHTML: RESTORE_SOURCE_NOTES + PREVENT_FOCUS_ZOOM + RESTORE_DOCK },
   ],
   clientModules: [
     "./src/theme/site/empty-page.ts",

@@ -3,6 +3,7 @@ import { existsSync, globSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { labOf } from "@workbook/labs";
 import { type Browser, withFirefox, withWebKit } from "./support/other-browsers.ts";
+import { embedPath } from "./support/page.ts";
 
 const ENTER = "\uE007";
 
@@ -52,8 +53,51 @@ test("a lab is solved in Firefox without console errors", { tag: "@walk" }, asyn
   await withFirefox(String(baseURL), info.outputPath("profile"), solveLab);
 });
 
-test("a lab is solved in WebKit without console errors", { tag: "@walk" }, async ({ baseURL }) => {
+function findWebKit(): string {
   const [binary = ""] = globSync("/usr/lib/*/webkit2gtk-*/MiniBrowser");
   expect(binary, "install webkit2gtk-driver").not.toBe("");
-  await withWebKit(String(baseURL), binary, solveLab);
+  return binary;
+}
+
+test("a lab is solved in WebKit without console errors", { tag: "@walk" }, async ({ baseURL }) => {
+  await withWebKit(String(baseURL), findWebKit(), solveLab);
 });
+
+test("in WebKit, a part of a magnified drawing moves as far as the pointer", { tag: "@walk" }, async ({ baseURL }) => {
+  await withWebKit(String(baseURL), findWebKit(), async ({ goto, evaluate, perform }) => {
+    const knob = `document.querySelector("[data-bench] .lab-picture [role=slider] .drawing-knob")`;
+    const centerOfKnob = async () => {
+      const box = JSON.parse(String(await evaluate(`JSON.stringify(${knob}.getBoundingClientRect())`)));
+      return { x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) };
+    };
+    await goto(`${embedPath}?lab=termination/save-the-requests`);
+    await expect.poll(() => evaluate(`${knob} !== null`)).toBe(true);
+    const zoom = await evaluate(`getComputedStyle(${knob}).getPropertyValue("--zoom")`);
+    expect(Number(zoom)).toBeGreaterThan(1.3);
+    const from = await centerOfKnob();
+    const to = { x: from.x + 200, y: from.y };
+    const actions = [
+      { type: "pointerMove", ...from },
+      { type: "pointerDown", button: 0 },
+      { type: "pointerMove", ...to },
+      { type: "pointerUp", button: 0 },
+    ];
+    await perform({ type: "pointer", id: "mouse", actions });
+    // The knob snaps to whole seconds.
+    await expect.poll(async () => Math.abs((await centerOfKnob()).x - to.x), { timeout: 20_000 }).toBeLessThan(30);
+  });
+});
+
+for (const isIos of [true, false])
+  test(`the zoom on a focused field is ${isIos ? "limited on iOS" : "left alone elsewhere"}`, async ({ page }) => {
+    if (isIos)
+      await page.addInitScript(() => {
+        const { supports } = CSS;
+        CSS.supports = (...query) => query[0] === "-webkit-touch-callout" || supports(...query);
+      });
+    await page.goto("/glossary/");
+    await page.locator('html[data-has-hydrated="true"] .navbar__brand').click();
+    await expect(page.locator(".demo-terminal")).toBeVisible();
+    const content = await page.locator('meta[name="viewport"]').last().getAttribute("content");
+    expect(content?.includes("maximum-scale=1")).toBe(isIos);
+  });

@@ -35,7 +35,7 @@ export function useDrag({ onStart, onMove, onDrop }: Callbacks): Dragging {
       onPointerDown: ({ currentTarget, pointerId, button, clientX, clientY }) => {
         if (button !== 0) return;
         currentTarget.setPointerCapture(pointerId);
-        const zoom = currentTarget.ownerSVGElement?.getScreenCTM()?.a ?? 1;
+        const zoom = zoomOf(currentTarget.ownerSVGElement);
         setHeld({ origin: { x: clientX, y: clientY }, shift: { x: 0, y: 0 }, zoom });
         onStart?.();
       },
@@ -52,6 +52,13 @@ export function useDrag({ onStart, onMove, onDrop }: Callbacks): Dragging {
       onLostPointerCapture: () => setHeld(undefined),
     },
   };
+}
+
+/** Safari leaves an HTML ancestor's `scale` out of `getScreenCTM` (WebKit bug 209220). A limited height can leave margins, so the smaller ratio counts. */
+function zoomOf(svg: SVGSVGElement | null): number {
+  if (svg === null) return 1;
+  const { width, height } = svg.getBoundingClientRect();
+  return Math.min(width / svg.viewBox.baseVal.width, height / svg.viewBox.baseVal.height);
 }
 
 /** Browsers apply `touch-action` only to a whole SVG, and React's touch listeners are passive. */

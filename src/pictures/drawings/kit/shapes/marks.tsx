@@ -1,7 +1,6 @@
 // The shapes that the labs' drawings share.
 import type { ReactNode } from "react";
 import type { Box, Point } from "../../../views/geometry.ts";
-import type { Outcome } from "../../security/trials/outcomes.ts";
 import { placeAt } from "./shapes.tsx";
 import { INK } from "./strokes.tsx";
 
@@ -44,6 +43,8 @@ export function colorOf(name: string, names: readonly string[]): TintColor {
   const assigned = free.length === 0 ? undefined : free[turn % free.length];
   return colorNamedIn(name) ?? assigned?.color ?? "blue";
 }
+
+type Outcome = "passed" | "stopped" | "failed" | "unsent" | "hidden";
 
 const ENDINGS: Readonly<Record<Outcome, { readonly path: string; readonly isHollow?: boolean }>> = {
   passed: { path: "M-13-7 0 0-13 7Z" },
