@@ -116,27 +116,36 @@ type Allocation = { readonly pool: Pool; readonly ip: string } | { readonly prob
  */
 function pickAddress({ reservations }: CniHost, call: CniCall, { pools, index }: RangeSet): Allocation {
   const directory = `${call.config.name ?? ""}/`;
-  const all = pools.flatMap((pool) =>
-    Array.from({ length: pool.last - pool.first + 1 }, (_, at) => pool.first + at)
-      .filter((number) => number !== pool.gateway)
-      .map((number) => ({ pool, ip: formatIpv4(number) })),
-  );
   const isFree = (ip: string): boolean => reservations[directory + ip] === undefined;
+  const poolWith = (ip: string): Pool | undefined => {
+    const number = parseIpv4(ip) ?? -1;
+    return pools.find(({ first, last, gateway }) => number >= first && number <= last && number !== gateway);
+  };
   const text = pools.map(({ first, last }) => `${formatIpv4(first)}-${formatIpv4(last)}`).join(",");
   if (call.ip !== undefined) {
-    const requested = all.find(({ ip }) => ip === call.ip);
-    if (requested !== undefined && isFree(requested.ip)) return requested;
+    const pool = poolWith(call.ip);
+    if (pool !== undefined && isFree(call.ip)) return { pool, ip: call.ip };
     return { problem: `requested IP address ${call.ip} is not available in range set ${text}` };
   }
-  const existing = all.find(({ ip }) => reservations[directory + ip] === reservationOwner(call));
+  const existing = Object.entries(reservations)
+    .filter(([path, owner]) => path.startsWith(directory) && owner === reservationOwner(call))
+    .map(([path]) => path.slice(directory.length))
+    .find((ip) => poolWith(ip) !== undefined);
   if (existing !== undefined)
-    return { problem: `${existing.ip} has been allocated to ${call.container}, duplicate allocation is not allowed` };
-  const start = all.findIndex(({ ip }) => ip === reservations[`${directory}last_reserved_ip.${index}`]) + 1;
-  return (
-    [...all.slice(start), ...all.slice(0, start)].find(({ ip }) => isFree(ip)) ?? {
-      problem: `no IP addresses available in range set: ${text}`,
-    }
-  );
+    return { problem: `${existing} has been allocated to ${call.container}, duplicate allocation is not allowed` };
+  const latest = reservations[`${directory}last_reserved_ip.${index}`] ?? "";
+  // The search passes only gateways and reserved addresses, so the size of a range does not matter.
+  for (const pool of poolsAfter(pools, poolWith(latest), parseIpv4(latest) ?? 0))
+    for (let number = pool.first; number <= pool.last; number++)
+      if (number !== pool.gateway && isFree(formatIpv4(number))) return { pool, ip: formatIpv4(number) };
+  return { problem: `no IP addresses available in range set: ${text}` };
+}
+
+/** The pools in the order of a search that starts after an address of `current`, and wraps around. */
+function poolsAfter(pools: readonly Pool[], current: Pool | undefined, address: number): readonly Pool[] {
+  if (current === undefined) return pools;
+  const at = pools.indexOf(current);
+  return [{ ...current, first: address + 1 }, ...pools.slice(at + 1), ...pools.slice(0, at + 1)];
 }
 
 /** Deletes the container's reservations. */
