@@ -194,3 +194,12 @@ test("a limit that stops a grade is named in plain words", () => {
     "stopped by the limit of 256 MiB of memory",
   );
 });
+
+test.each([
+  ["MemoryBytesMax 1", /^This does not show that the answer is wrong/],
+  ["EngineFailed an invariant", /^The answer was not judged, because the simulation failed/],
+  ["RunsDiffer: schedule 0", /^The answer was not judged, because the simulation failed/],
+])("the advice after %s does not blame the answer", (limit, advice) => {
+  const { id, findings } = reportOfStopped(labOf("services/fix-a-service") as Lab, { seed: 1, count: 1 }, limit);
+  expect(sentenceOf(id, findings[0]!).message).toMatch(advice);
+});

@@ -104,6 +104,8 @@ function reasonOf({ id, reason, facts, blockedBy }: Finding, lab: LabWords | und
   if (reason.startsWith("forfeited")) return reason;
   if (blockedBy !== undefined) return reason === "hand-in-failed" ? "not-applied" : "blocked";
   if (reason === "hand-in-failed" && facts["slip"] !== undefined) return "yaml-slip";
+  if (reason === "limit-reached" && /^(?:EngineFailed|RunsDiffer)/.test(formatFact(facts["limit"] ?? "")))
+    return "simulation-failed";
   if (facts["question"] === undefined) return reason;
   const common = facts["first"] === undefined ? "wrong-answer" : "wrong-order";
   return [reason, id].find((key) => Object.hasOwn(lab?.messages ?? {}, key)) ?? common;

@@ -1,15 +1,12 @@
 // `node test/bench/class-size.ts light|full SIZE… [--bin FILE]`: the CPU time and peak memory of grading a class of each size.
 // light: one lab, and every learner's answer is different. full: every lab, untouched except for that one.
-import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { runMeasured } from "./usage.ts";
 
 const LAB = "first-steps/run-a-pod";
-
-/** Loaded into the grading process. Its resource usage includes its threads. */
-const REPORT_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.resourceUsage())))`;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -19,11 +16,10 @@ const [kind, ...sizes] = positionals;
 const bin = resolve(values.bin);
 const home = mkdtempSync(join(tmpdir(), "workbook-bench-"));
 
-function workbook(line: string): string {
-  const args = ["--import", REPORT_USAGE, bin, ...line.split(" ")];
-  const { status, stderr } = spawnSync(process.execPath, args, { cwd: home, encoding: "utf8" });
+function workbook(line: string): { readonly cpuSeconds: number; readonly mebibytes: number } {
+  const { status, stderr, ...usage } = runMeasured([bin, ...line.split(" ")], { cwd: home });
   if (status !== 0 && status !== 1) throw new Error(`workbook ${line}: exit code ${status}\n${stderr}`);
-  return stderr.trim().split("\n").at(-1) ?? "";
+  return usage;
 }
 
 try {
@@ -36,13 +32,12 @@ try {
       writeFileSync(join(learnerDirectory, LAB, "commands.sh"), commands);
     }
     const options = "--class --locked template/workbook.lock.json --threads 2 --reporter csv=gradebook.csv";
-    const usage = JSON.parse(workbook(`grade class-${size} ${options}`)) as NodeJS.ResourceUsage;
+    const { cpuSeconds, mebibytes } = workbook(`grade class-${size} ${options}`);
     const [head = "", ...rows] = readFileSync(join(home, "gradebook.csv"), "utf8").trim().split("\r\n");
-    const seconds = (usage.userCPUTime + usage.systemCPUTime) / 1e6;
     const labs = head.split(",").filter((column) => column.includes("/")).length;
     const complete = rows.filter((row) => row.endsWith(",")).length;
     console.log(
-      `${complete} of ${size} learners, ${labs} labs: ${seconds.toFixed(1)} s CPU, ${Math.round(usage.maxRSS / 1024)} MiB`,
+      `${complete} of ${size} learners, ${labs} labs: ${cpuSeconds.toFixed(1)} s CPU, ${Math.round(mebibytes)} MiB`,
     );
   }
 } finally {

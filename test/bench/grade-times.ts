@@ -3,11 +3,11 @@
  * `OTHER_CHECKOUT=DIR npm run bench -- "grade times"` also measures another checkout, which needs its dependencies.
  * The two take turns, so a change in the machine's speed affects both.
  */
-import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { median, runsOr } from "./measure.ts";
+import { runMeasured } from "./usage.ts";
 
 /** The arguments that write each solution, before the directory. */
 const WORK = {
@@ -57,12 +57,10 @@ function medianUsage(checkouts: readonly string[], start: readonly string[]): re
   }));
 }
 
-const PRINT_PEAK = 'data:text/javascript,process.on("exit", () => console.log("peak", process.resourceUsage().maxRSS))';
-
 /** Throws unless the command succeeds. */
 function workbook(checkout: string, args: readonly string[]): Usage {
-  const command = ["--import", PRINT_PEAK, join(checkout, "src/cli/bin.mjs"), ...args];
   const before = performance.now();
-  const output = execFileSync(process.execPath, command, { encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] });
-  return { seconds: (performance.now() - before) / 1000, mebibytes: Number(/peak (\d+)\n$/.exec(output)?.[1]) / 1024 };
+  const { status, stderr, mebibytes } = runMeasured([join(checkout, "src/cli/bin.mjs"), ...args]);
+  if (status !== 0) throw new Error(`workbook ${args.join(" ")}: exit code ${status}\n${stderr}`);
+  return { seconds: (performance.now() - before) / 1000, mebibytes };
 }

@@ -339,9 +339,9 @@ finishedGrade:
   linted: zzzcwh
   text: 评分能够完成
 labStopped:
-  source: bmuqk4
-  linted: y9ikkg
-  text: 已中止：{id}（{limit}）
+  source: m923qs
+  linted: tvr34u
+  text: 已中止：{id}（{limit}），位于 {files}
 pointsAndMore:
   source: ui32vu
   linted: 1t3wyv

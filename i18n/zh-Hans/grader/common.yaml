@@ -215,9 +215,25 @@ messages.limit-reached.happened:
   linted: 6xn4j9
   text: 这轮测试中止了，原因：{limit}。
 messages.limit-reached.next:
-  source: fgksyw
-  linted: vggnz3
-  text: 找找哪项配置会产生海量事件，例如大量 Pod 每秒都探测一次。
+  source: j364fi
+  linted: htcp9i
+  text: 这并不说明答案有错。请找找是什么让模拟的开销过大，例如非常大的数字或范围、死循环，或者大量 Pod 上的频繁探测。
+messages.simulation-failed.expected:
+  source: '7730e0'
+  linted: 616itr
+  text: 模拟正常运行
+messages.simulation-failed.observed:
+  source: z2jvw9
+  linted: uhj1kk
+  text: 因达到上限而中止：{limit}
+messages.simulation-failed.happened:
+  source: 8xr8cu
+  linted: 6xn4j9
+  text: 这轮测试中止了，原因：{limit}。
+messages.simulation-failed.next:
+  source: k1gdwm
+  linted: 0prqug
+  text: 模拟出了故障，所以答案没有得到评判。如果再次出现，请附上你的文件报告这个问题。
 messages.probe-errored.expected:
   source: na7vmu
   linted: vwmd82

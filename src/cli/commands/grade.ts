@@ -43,7 +43,8 @@ export async function grade(args: readonly string[], terminal: Terminal): Promis
       : document;
   for (const { write, isForPrograms } of options.reports) write(isForPrograms ? forPrograms : document, repeat);
   for (const postmortem of postmortems) terminal.out(`\n${postmortemText(postmortem)}`);
-  printYear(document);
+  // The year runs in this process, without limits.
+  if (document.labs.every(({ limit }) => limit === undefined)) printYear(document);
   for (const lab of document.labs)
     for (const notice of noticesOf(lab)) terminal.error(`workbook: ${printable(lab.learner ?? "")}: ${notice}\n`);
   for (const { message, ...location } of document.invalid)

@@ -55,7 +55,9 @@ export function resultOf(
       ...(placeOfSlip(graded?.report, check) ?? namedFile(work, check) ?? work.locations.get(check.id)),
       ...whyUnreadable(work, check),
     }));
-    return withUngradedFiles({ ...lab, checks, learner, attempted: work.isAttempted }, entry.ungradedFiles);
+    const changed =
+      lab.limit === undefined ? {} : { changedFiles: (work.changed ?? []).map((file) => printable(file)) };
+    return withUngradedFiles({ ...lab, ...changed, checks, learner, attempted: work.isAttempted }, entry.ungradedFiles);
   };
   if ("paper" in work) return [];
   if (!("quiz" in work)) return graded === undefined ? [] : [withLocations(gradedLab(graded, hideAnswers))];

@@ -81,6 +81,8 @@ export interface GradedLab {
   readonly notSimulated?: readonly GradedGap[];
   readonly warnings: readonly string[];
   readonly limit?: string;
+  /** With a limit: the files that differ from the starter, one of which may be the cause. */
+  readonly changedFiles?: readonly string[];
   /** For a practice paper, whose checks are its domains: the tasks and their sub-tasks. */
   readonly paper?: PaperResult;
   /** Set for an incident or a paper that differs between learners. */

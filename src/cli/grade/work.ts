@@ -38,6 +38,8 @@ export type SubmittedWork = {
   readonly isAttempted: boolean;
   /** The names of the files that may hold another answer. */
   readonly ungraded: readonly string[];
+  /** The names of the changed files that are run in the simulation. */
+  readonly changed?: readonly string[];
   /** Where to report each check, by id. */
   readonly locations: ReadonlyMap<string, Location>;
   readonly unreadableAnswers?: readonly UnreadableAnswer[] | undefined;
@@ -115,6 +117,7 @@ function parseWork(
       answers,
       isAttempted,
       ungraded,
+      changed: [file],
       locations,
       unreadableAnswers,
     };
@@ -141,7 +144,8 @@ function parseStageWork(
   // Any of the files may cause a failure, so checks are reported at the task. A download has only the marker.
   const location = { file: Object.hasOwn(directory.files, TASK) ? TASK : MARKER, line: 1 };
   const locations = new Map(lab.checks.map((check) => [check.id, location]));
-  return { exercise, lab, handout, submission, warnings, isAttempted: edited.length > 0, ungraded: [], locations };
+  const isAttempted = edited.length > 0;
+  return { exercise, lab, handout, submission, warnings, isAttempted, ungraded: [], changed: edited, locations };
 }
 
 function labWork(
@@ -175,6 +179,7 @@ function labWork(
     unreadableAnswers,
     isAttempted,
     ungraded: ungradedNames(directory, exercise, isAttempted),
+    changed: edits.map(({ file }) => file),
     locations: new Map(locations),
   };
 }

@@ -2,7 +2,7 @@ import { sumOfPoints } from "../assignment/weights.ts";
 import { noticesOf, type GradedLab, type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import { formatLocation } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
-import { joinClauses, reportText } from "../text.ts";
+import { joinClauses, joinList, reportText } from "../text.ts";
 import { plainLimit, isTooSlow } from "../grade/too-slow.ts";
 import { isUntouchedWork } from "../grade/untouched-work.ts";
 
@@ -50,11 +50,20 @@ export function csvText(rows: readonly (readonly (string | number)[])[]): string
 
 function noteOn(lab: GradedLab): readonly string[] {
   const { id, notGraded, limit } = lab;
-  if (limit !== undefined) return isTooSlow({ limit }) ? [] : [reportText.labStopped({ id, limit: plainLimit(limit) })];
+  if (limit !== undefined)
+    return isTooSlow(lab) ? [] : [reportText.labStopped({ id, limit: plainLimit(limit), files: suspectsOf(lab) })];
   if (isUntouchedWork(lab)) return [reportText.labeled({ label: reportText.untouched(), value: id })];
   return notGraded === undefined
     ? []
     : [reportText.labeled({ label: reportText[`notGraded.${notGraded}`](), value: id })];
+}
+
+const FILES_SHOWN = 3;
+
+/** The files that may have caused a stop. Their directory stands for many. */
+function suspectsOf({ path, changedFiles = [] }: GradedLab): string {
+  if (changedFiles.length === 0 || changedFiles.length > FILES_SHOWN) return path;
+  return joinList(changedFiles.map((file) => (path === "." ? file : `${path}/${file}`)));
 }
 
 /** A gradebook would import any number as a score. */

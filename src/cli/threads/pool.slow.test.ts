@@ -59,8 +59,7 @@ test("silence is blamed on an answer only if it has used up its processor time",
 });
 
 test("a task that needs more memory than there is is stopped, with the limit's name", async () => {
-  // With half of this and an empty compile cache, Node.js aborts the whole process while the thread starts.
-  const memoryBytesMax = 16 * 1024 * 1024;
+  const memoryBytesMax = 8 * 1024 * 1024;
   const [outcome] = await performAll([right], { silenceMillisMax: patient, memoryBytesMax });
-  expect(outcome).toEqual({ kind: "stopped", limit: "MemoryBytesMax 16777216" });
+  expect(outcome).toEqual({ kind: "stopped", limit: "MemoryBytesMax 8388608" });
 });

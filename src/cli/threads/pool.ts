@@ -21,7 +21,7 @@ interface Options {
 }
 
 /**
- * Runs tasks on a pool of threads and returns their outcomes in task order. A task that runs out of memory or hangs is
+ * Runs tasks on a pool of threads and returns their outcomes in task order. A task that runs out of memory, crashes or hangs is
  * stopped, and its thread is replaced.
  */
 export async function performAll(tasks: readonly ThreadTask[], options: Options): Promise<readonly TaskOutcome[]> {
@@ -43,27 +43,30 @@ export async function performAll(tasks: readonly ThreadTask[], options: Options)
     return spreadGrade(task, plan, { first, others }, monitor);
   };
   const drainQueue = async (): Promise<void> => {
-    let thread: Thread | undefined;
-    let mayBeDead = false;
+    let thread = nextThread(memoryBytesMax);
+    const performOnce = (task: ThreadTask, index: number): Promise<TaskOutcome> => {
+      if (thread.state() === "ended") thread = nextThread(memoryBytesMax);
+      const onShare = (fraction: number): void => reportProgress(index, fraction);
+      return perform(thread, task, { silenceMillisMax: options.silenceMillisMax(task), onShare });
+    };
     for (let index = next++; index < tasks.length; index = next++) {
       const task = tasks[index];
       if (task === undefined) break;
-      thread ??= nextThread(memoryBytesMax);
-      const outcome = await perform(thread, task, {
-        silenceMillisMax: options.silenceMillisMax(task),
-        onShare: (fraction) => reportProgress(index, fraction),
-      });
+      const wasUsed = thread.state() === "used";
+      let outcome = await performOnce(task, index);
+      // Earlier tasks may have left the memory full, so only a fresh thread shows that this one is the cause.
+      if (wasUsed && thread.state() === "ended" && !isTimeout(outcome)) outcome = await performOnce(task, index);
       outcomes[index] = outcome;
-      mayBeDead = outcome.kind === "broken";
       reportProgress(index, 1);
       options.onDone?.(index, outcome);
-      if (outcome.kind !== "stopped") continue;
-      await thread.stop();
-      thread = undefined;
     }
-    await (thread === undefined || mayBeDead ? thread?.stop() : release(thread, memoryBytesMax));
+    release(thread, memoryBytesMax);
   };
   const threadCount = Math.min(threads, tasks.length);
   await Promise.all(Array.from({ length: threadCount }, drainQueue));
   return outcomes.map((outcome) => outcome ?? { kind: "stopped", limit: "NotRun" });
+}
+
+function isTimeout(outcome: TaskOutcome): boolean {
+  return outcome.kind === "stopped" && /^(?:CpuSeconds|SilenceMillis)Max/.test(outcome.limit);
 }

@@ -23,7 +23,7 @@ function localThread(alter = (outcome: TaskOutcome): TaskOutcome | Promise<never
   const thread = {
     played: [] as number[],
     isStopped: false,
-    stop: async () => Number((thread.isStopped = true)),
+    stop: () => void (thread.isStopped = true),
     perform: async (task: ThreadTask) => {
       await setImmediate();
       if (task.kind === "play") thread.played.push(...task.schedules);

@@ -40,6 +40,6 @@ export async function spreadGrade(
       .then(({ kind }) => kind === "played" && joined.push(drainQueue(thread)));
   const failure = await drainQueue(first);
   if (failure === undefined) await Promise.all(joined);
-  for (const thread of others) void thread.stop();
+  for (const thread of others) thread.stop();
   return failure ?? first.perform({ kind: "complete", grade, played, usedSeconds }, monitor);
 }

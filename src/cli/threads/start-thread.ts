@@ -1,13 +1,21 @@
+// Each thread has a process of its own. A worker thread's heap limit alone does not contain every exhaustion: after one
+// large allocation, V8 aborts the whole process.
+import { type ChildProcess, fork } from "node:child_process";
+import type { Socket } from "node:net";
 import { extname } from "node:path";
-import { Worker } from "node:worker_threads";
 import { MEMORY_BYTES_MAX } from "../limits.ts";
 import type { ThreadMessage, TaskOutcome, ThreadTask } from "./task.ts";
 
 /** A thread that does one task after another. */
 export interface Thread {
   readonly perform: (task: ThreadTask, monitor: TaskMonitor) => Promise<TaskOutcome>;
-  /** Terminates the thread. A running task gets the outcome `stopped`. */
-  readonly stop: () => Promise<number>;
+  /** Ends the thread. A running task gets the outcome `stopped`. */
+  readonly stop: () => void;
+}
+
+/** A limit ends a thread, and so does a crash. */
+export interface PooledThread extends Thread {
+  readonly state: () => "fresh" | "used" | "ended";
 }
 
 export interface TaskMonitor {
@@ -17,10 +25,7 @@ export interface TaskMonitor {
 }
 
 /** A thread that was started ahead of time, or is left from earlier tasks. */
-let idleThread: Thread | undefined;
-
-/** The threads that have a task. Node.js 20 reports processor time only for the whole process. */
-const busyWorkers = new Set<Worker>();
+let idleThread: PooledThread | undefined;
 
 /**
  * Starts a thread that loads the engine in parallel with this one. It does not keep the process alive if it stays
@@ -31,69 +36,98 @@ export function startEarly(): void {
 }
 
 /** A thread with that much memory: the one that was started early, or a new one. */
-export function nextThread(memoryBytesMax: number): Thread {
+export function nextThread(memoryBytesMax: number): PooledThread {
   const reused = memoryBytesMax === MEMORY_BYTES_MAX ? idleThread : undefined;
   if (reused !== undefined) idleThread = undefined;
-  return reused ?? startThread(memoryBytesMax);
+  return reused === undefined || reused.state() === "ended" ? startThread(memoryBytesMax) : reused;
 }
 
 /** Keeps one idle thread for the next tasks, because loading the engine takes longer than most grades. */
-export async function release(thread: Thread, memoryBytesMax: number): Promise<void> {
-  if (idleThread === undefined && memoryBytesMax === MEMORY_BYTES_MAX) idleThread = thread;
-  else await thread.stop();
+export function release(thread: PooledThread, memoryBytesMax: number): void {
+  if (idleThread === undefined && thread.state() !== "ended" && memoryBytesMax === MEMORY_BYTES_MAX)
+    idleThread = thread;
+  else thread.stop();
 }
 
-function startThread(memoryBytesMax: number): Thread {
-  const resourceLimits = { maxOldGenerationSizeMb: memoryBytesMax / 1024 / 1024 };
-  const program = `./thread${extname(import.meta.url)}`; // In the bundled program, too.
-  const worker = new Worker(new URL(program, import.meta.url), { resourceLimits });
-  // The running task's handler. It does nothing between tasks, because an error at that point was already reported.
-  let onMessage: (message: ThreadMessage) => void = () => {};
-  worker.on("message", (message: ThreadMessage) => onMessage(message));
-  worker.on("error", (error: NodeJS.ErrnoException) =>
-    onMessage({ kind: "done", outcome: outcomeOfError(error, memoryBytesMax) }),
-  );
-  // This must follow the listeners, because adding a listener refs the worker again.
-  worker.unref();
+function startThread(memoryBytesMax: number): PooledThread {
+  let state: ReturnType<PooledThread["state"]> = "fresh";
+  let cpuSeconds = 0;
+  // The running task's handler.
+  let onMessage: ((message: Exclude<ThreadMessage, { kind: "usage" }>) => void) | undefined;
+  const end = (outcome: TaskOutcome): void => {
+    state = "ended";
+    child.kill("SIGKILL");
+    onMessage?.({ kind: "done", outcome });
+  };
+  const child = startProcess(memoryBytesMax, end);
+  child.on("message", (message: ThreadMessage) => {
+    if (message.kind !== "usage") return onMessage?.(message);
+    cpuSeconds = message.cpuSeconds;
+    // The limit of the heap does not count buffers.
+    if (message.memoryBytes > 2 * memoryBytesMax + OVERHEAD.bytes) end(outOfMemory(memoryBytesMax));
+  });
+  // While a task runs, its timer keeps this process alive.
+  child.unref();
+  child.channel?.unref();
   return {
-    stop: () => {
-      onMessage({ kind: "done", outcome: { kind: "stopped", limit: "ThreadEnded" } });
-      return worker.terminate();
-    },
+    state: () => state,
+    stop: () => end({ kind: "stopped", limit: "ThreadEnded" }),
     perform: (task, { silenceMillisMax, onShare }) =>
       new Promise((resolve) => {
-        let timer: NodeJS.Timeout | undefined;
-        const finish = (outcome: TaskOutcome): void => {
-          clearTimeout(timer);
-          onMessage = () => {};
-          busyWorkers.delete(worker);
-          worker.unref();
-          resolve(outcome);
-        };
-        const restartTimer = (): void => {
-          clearTimeout(timer);
-          const before = process.cpuUsage();
-          timer = setTimeout(() => {
-            const { user, system } = process.cpuUsage(before);
-            const limit = limitForTimeout(task, silenceMillisMax, (user + system) / 1e6 / busyWorkers.size);
-            finish({ kind: "stopped", limit });
-          }, silenceMillisMax);
-        };
+        let before = cpuSeconds;
+        const timer = setTimeout(
+          () => end({ kind: "stopped", limit: limitForTimeout(task, silenceMillisMax, cpuSeconds - before) }),
+          Math.min(silenceMillisMax, TIMER_MILLIS_MAX),
+        );
         onMessage = (message) => {
-          restartTimer();
-          if (message.kind === "done") finish(message.outcome);
-          else onShare(message.share);
+          before = cpuSeconds;
+          timer.refresh();
+          if (message.kind === "share") return onShare(message.share);
+          clearTimeout(timer);
+          onMessage = undefined;
+          if (state === "fresh") state = "used";
+          resolve(message.outcome);
         };
-        restartTimer();
-        busyWorkers.add(worker);
-        worker.ref();
-        worker.postMessage(task);
+        if (state === "ended") end({ kind: "stopped", limit: "ThreadEnded" });
+        // If this fails, the process has ended, and its exit says why.
+        else child.send?.(task, () => {});
       }),
   };
 }
 
-/** The thread's share of the process's time is an estimate, and includes loading the engine and collecting garbage. */
-const OVERHEAD = { factor: 2, seconds: 10 };
+/** Node.js fires a longer timer at once. */
+const TIMER_MILLIS_MAX = 2 ** 31 - 1;
+
+/** How much of a process's error output is kept. V8 names its cause before a long native stack. */
+const ERROR_LENGTH_MAX = 20_000;
+
+/** The words of V8 and Node.js for a full heap, and for an array or a table that cannot grow. */
+const OUT_OF_MEMORY = /out of memory|OUT_OF_MEMORY|invalid (?:size|table size|array length)/;
+
+function startProcess(memoryBytesMax: number, onEnd: (outcome: TaskOutcome) => void): ChildProcess {
+  const program = new URL(`./thread${extname(import.meta.url)}`, import.meta.url); // In the bundled program, too.
+  const child = fork(program, [String(memoryBytesMax)], {
+    execArgv: [],
+    serialization: "advanced",
+    stdio: ["ignore", "ignore", "pipe", "ipc"],
+  });
+  let stack = "";
+  const errors = child.stderr as Socket | null;
+  errors?.on("data", (text) => (stack = (stack + String(text)).slice(0, ERROR_LENGTH_MAX))).unref();
+  child.on("error", ({ message }) => onEnd({ kind: "broken", message, stack }));
+  child.on("close", (code, signal) => {
+    const cause = /^\w*Error\b.*/m.exec(stack)?.[0] ?? `the grading process ended with ${signal ?? code}`;
+    onEnd(OUT_OF_MEMORY.test(stack) ? outOfMemory(memoryBytesMax) : { kind: "broken", message: cause, stack });
+  });
+  return child;
+}
+
+function outOfMemory(memoryBytesMax: number): TaskOutcome {
+  return { kind: "stopped", limit: `MemoryBytesMax ${memoryBytesMax}` };
+}
+
+/** What a process uses beyond its task, such as loading the engine and collecting garbage. */
+const OVERHEAD = { factor: 2, seconds: 10, bytes: 512 * 1024 * 1024 };
 
 /** A silent grade has exceeded its own limit only if it has clearly had that much processor time. Otherwise the machine was too slow. */
 export function limitForTimeout(task: ThreadTask, millis: number, usedSeconds: number): string {
@@ -102,11 +136,4 @@ export function limitForTimeout(task: ThreadTask, millis: number, usedSeconds: n
     usedSeconds > task.cpuSeconds * OVERHEAD.factor + OVERHEAD.seconds
     ? `CpuSecondsMax ${task.cpuSeconds}`
     : `SilenceMillisMax ${millis}`;
-}
-
-function outcomeOfError(error: NodeJS.ErrnoException, memoryBytesMax: number): TaskOutcome {
-  if (error.code === "ERR_WORKER_OUT_OF_MEMORY") {
-    return { kind: "stopped", limit: `MemoryBytesMax ${memoryBytesMax}` };
-  }
-  return { kind: "broken", message: error.message, stack: error.stack ?? "" };
 }

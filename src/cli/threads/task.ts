@@ -96,10 +96,11 @@ export type TaskOutcome =
   | DrillTaskOutcome
   /** The engine threw an exception, so there is no verdict. */
   | { readonly kind: "broken"; readonly message: string; readonly stack: string }
-  /** The parent thread stopped the task for exceeding a limit. */
+  /** The task was stopped for exceeding a limit. */
   | { readonly kind: "stopped"; readonly limit: string };
 
-/** A thread reports the completed fraction of its task (`share`), and finally the outcome. */
+/** A thread reports the completed fraction of its task (`share`), and finally the outcome. Its process reports its `usage` regularly. */
 export type ThreadMessage =
+  | { readonly kind: "usage"; readonly cpuSeconds: number; readonly memoryBytes: number }
   | { readonly kind: "share"; readonly share: number }
   | { readonly kind: "done"; readonly outcome: TaskOutcome };

@@ -4,7 +4,6 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
 import { join } from "node:path";
 import { Script } from "node:vm";
-import { threadId } from "node:worker_threads";
 
 /** Loads the core for later imports. Returns a function that stores its bytecode, unless that is cached already or cannot be. */
 export function loadWarmCore(): (() => void) | undefined {
@@ -25,7 +24,7 @@ export function loadWarmCore(): (() => void) | undefined {
 }
 
 function store(file: string, bytecode: Uint8Array): void {
-  const draft = `${file}.${process.pid}.${threadId}`;
+  const draft = `${file}.${process.pid}`;
   try {
     writeFileSync(draft, bytecode);
     renameSync(draft, file);
