@@ -178,6 +178,7 @@ export { albRules, matchesAlbRule } from "./addons/aws-load-balancer/rules.ts";
 export { openPorts, type PolicyPeer } from "./addons/network-policy/open-ports.ts";
 export { type Route, routeFor } from "./network/stack/route.ts";
 export { isAlwaysIndented } from "./api/indented-paths.ts";
+export { jsonErrorOffset } from "./api/json-problem.ts";
 export { findYamlSlip, type YamlSlip } from "./api/yaml/slips/slips.ts";
 export { printYaml } from "./api/yaml/print.ts";
 export { applyMergePatch, createMergePatch } from "./api/patches/merge-patch.ts";

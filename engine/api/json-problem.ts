@@ -30,6 +30,15 @@ export function streamProblem(text: string): string {
   return reader.at >= text.length ? "unexpected EOF" : `json: offset ${reader.at + 1}: ${problem}`;
 }
 
+/** Returns where a stream of JSON values has its first syntax error. Text that is nested too deep has none. */
+export function jsonErrorOffset(text: string): number | undefined {
+  if (isNestedTooDeep(text)) return undefined;
+  const reader: Reader = { text, at: 0 };
+  for (skipSpace(reader); reader.at < text.length; skipSpace(reader))
+    if (readValue(reader, "") !== undefined) return reader.at;
+  return undefined;
+}
+
 /** Each `read` function advances `at`, and returns an error message or undefined. */
 interface Reader {
   readonly text: string;

@@ -13,7 +13,7 @@ import type { Check, Lab, Submission } from "../model/lab.ts";
 import type { Truth } from "../model/run.ts";
 import type { Finding, Report, SeedRange } from "../model/report.ts";
 import { normalizedAnswers } from "../model/typed-answer.ts";
-import { applyFailureOf, withApplyErrors, withSingleApplyError } from "./findings/apply-errors.ts";
+import { applyFailureOf, withApplyErrors, withJsonSlip, withSingleApplyError } from "./findings/apply-errors.ts";
 import { findingsOf } from "./findings/findings.ts";
 import { gapsOf } from "./findings/gaps.ts";
 import { dangersOf, notesOn, slipNotes } from "./findings/notes.ts";
@@ -245,7 +245,7 @@ function isShrinkable(check: Check | undefined): boolean {
 /** Builds the report from the schedules that have run so far. */
 export function reportOf(grading: Grading): Report {
   const { lab, seeds, staged, failingSchedule, limit } = grading;
-  const graded = withBrokenRules(lab, withBlocked(lab, findingsOf(grading)));
+  const graded = withJsonSlip(lab, grading.submission, withBrokenRules(lab, withBlocked(lab, findingsOf(grading))));
   const findings = grading.reportsProgress === true ? withSeverity(grading, graded) : graded;
   const isComplete = grading.run >= seeds.count && limit === undefined;
   const passed = isComplete && findings.every((finding) => finding.passed);

@@ -3,7 +3,7 @@ import { type Facts, phrase } from "../model/phrase.ts";
 import { formatFact, type LabWords } from "./words.ts";
 
 /**
- * The first slip in a YAML file, and how to repair it.
+ * The first slip in a YAML or JSON file, and how to repair it.
  * @param escape prepares the quoted parts of the file, for a caller that shows the sentence as Markdown
  */
 export function explainSlip(

@@ -1,7 +1,8 @@
-// Puts a slip in a YAML file into words, which the editor, the check and the command line share.
+// Puts a slip in a YAML or JSON file into words, which the editor, the check and the command line share.
 import { findYamlSlip, type YamlSlip } from "@workbook/engine";
 import type { Lab, Submission } from "../model/lab.ts";
 import { type Phrase, phrase } from "../model/phrase.ts";
+import { findJsonSlip } from "./json-slip.ts";
 
 export interface Slip {
   readonly file: string;
@@ -23,11 +24,24 @@ export function slipsOf(lab: Lab, { files }: Submission): readonly Slip[] {
   return slips;
 }
 
+export function isJsonFile(file: string): boolean {
+  return /\.(?:json|conflist)$/.test(file);
+}
+
 export function slipIn(file: string, text: string): Slip | undefined {
-  // A Helm template is not YAML until it is rendered.
-  const isYaml = /\.ya?ml$/.test(file) && !/(?:^|\/)templates\//.test(file);
-  const found = isYaml ? findYamlSlip(text) : undefined;
+  // A Helm template is neither YAML nor JSON until it is rendered.
+  if (/(?:^|\/)templates\//.test(file)) return undefined;
+  if (isJsonFile(file)) return jsonSlipIn(file, text);
+  const found = /\.ya?ml$/.test(file) ? findYamlSlip(text) : undefined;
   return found && { file, fileLine: found.line, ...describe(found) };
+}
+
+function jsonSlipIn(file: string, text: string): Slip | undefined {
+  const found = findJsonSlip(text);
+  if (found === undefined) return undefined;
+  const { kind, ...facts } = found;
+  const repair = phrase(kind === "character" ? "repair-syntax" : `repair-json-${kind}`);
+  return { file, fileLine: facts.line, slip: phrase(`slip-json-${kind}`, facts), repair };
 }
 
 type Description = Pick<Slip, "slip" | "repair">;

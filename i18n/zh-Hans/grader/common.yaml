@@ -430,6 +430,58 @@ phrases.slip-syntax:
   source: enq2sh
   linted: ibi5gm
   text: 第 {line} 行有语法错误：{message}
+phrases.slip-json-trailing-comma:
+  source: hq0nwn
+  linted: jv2mbz
+  text: 第 {line} 行的最后一项后面有逗号，JSON 不允许这样写
+phrases.slip-json-missing-comma:
+  source: wqofa3
+  linted: ydh5r8
+  text: 第 {line} 行少了一个逗号
+phrases.slip-json-comment:
+  source: j9o2m1
+  linted: fpbece
+  text: 第 {line} 行有注释，而 JSON 不支持注释
+phrases.slip-json-quotes:
+  source: a157cz
+  linted: lpkzrw
+  text: 第 {line} 行有文本没加双引号
+phrases.slip-json-string:
+  source: 2ls7ne
+  linted: xleoro
+  text: 第 {line} 行的字符串缺少结尾的引号
+phrases.slip-json-end:
+  source: ff1lge
+  linted: gjjmch
+  text: 文件在第 {line} 行结束，但还有括号没有闭合
+phrases.slip-json-character:
+  source: jr45m0
+  linted: wk8si1
+  text: 第 {line} 行出现了不该有的 `{character}`
+phrases.repair-json-trailing-comma:
+  source: 77x4lb
+  linted: 3kiz7r
+  text: 请删掉这个逗号。
+phrases.repair-json-missing-comma:
+  source: t3v1xk
+  linted: b6xezs
+  text: 请在两项之间加上逗号。
+phrases.repair-json-comment:
+  source: ilb91j
+  linted: nq6er3
+  text: 请删掉注释。
+phrases.repair-json-quotes:
+  source: yeeflj
+  linted: zk0lua
+  text: 每个键和字符串都要用半角双引号括起来。
+phrases.repair-json-string:
+  source: 7nhsfb
+  linted: 0x8r6u
+  text: 请在同一行用双引号结束它。
+phrases.repair-json-end:
+  source: 20bhks
+  linted: 6btr4a
+  text: 请补上缺少的右括号。
 phrases.repair-less:
   source: zosei5
   linted: nfcrdl

@@ -3,7 +3,8 @@ import { truncateMiddle } from "../../checks/truncate.ts";
 import type { Lab, ExecutedCommand, Failure, Submission } from "../../model/lab.ts";
 import { phrase } from "../../model/phrase.ts";
 import type { Finding } from "../../model/report.ts";
-import { slipsOf } from "../../text/slips.ts";
+import { isJsonFile, slipsOf } from "../../text/slips.ts";
+import { isPrediction } from "../grading-state.ts";
 
 const ERROR_LENGTH_MAX = 600;
 
@@ -28,6 +29,25 @@ export function withSingleApplyError(findings: readonly Finding[], id: string | 
   if (id === undefined) return findings;
   return findings.map((finding) =>
     finding.reason === "hand-in-failed" && finding.id !== id ? { ...finding, blockedBy: id } : finding,
+  );
+}
+
+/**
+ * A JSON file is often copied to a node without being parsed, so its slip fails no command. The first failure then
+ * reports the slip as a refusal, in place of its symptom.
+ */
+export function withJsonSlip(lab: Lab, submission: Submission, findings: readonly Finding[]): readonly Finding[] {
+  const paths = lab.files.filter(({ path, isEditable }) => isEditable && isJsonFile(path)).map(({ path }) => path);
+  const first = findings.find(
+    ({ passed, blockedBy }, index) => !passed && blockedBy === undefined && !isPrediction(lab.checks[index]),
+  );
+  if (paths.length === 0 || lab.takesCommands === true) return findings;
+  if (first === undefined || first.reason === "hand-in-failed" || first.reason === "limit-reached") return findings;
+  const slip = slipsOf(lab, submission).find(({ file }) => paths.includes(file));
+  if (slip === undefined) return findings;
+  const { misconception: _, ...rest } = first;
+  return findings.map((finding) =>
+    finding === first ? { ...rest, reason: "hand-in-failed", facts: { ...slip } } : finding,
   );
 }
 

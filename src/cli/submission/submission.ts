@@ -141,8 +141,8 @@ function editedFile(folder: SubmissionDirectory, name: string): SubmittedFile {
 
 /** Refuses YAML that does not parse. In a download it only returns the cause, because the page has graded that file. */
 function checkManifest(folder: SubmissionDirectory, name: string): readonly InvalidInput[] {
-  // A program or a Helm template is not YAML, so its errors are reported where it runs.
-  if (!/\.(?:ya?ml|json)$/.test(name) || name.includes("/templates/")) return [];
+  // A program, a JSON file or a Helm template is not YAML, so the grade reports its errors.
+  if (!/\.ya?ml$/.test(name) || name.includes("/templates/")) return [];
   const { file, text } = editedFile(folder, name);
   refuseManyDocuments(file, text);
   try {

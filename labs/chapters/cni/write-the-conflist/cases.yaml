@@ -127,6 +127,7 @@ wrong:
         -    { "type": "bandwidth", "ingressRate": 10000000, "ingressBurst": 10000000 }
         +    { "type": "bandwidth", "ingressRate": 10000000, "ingressBurst": 10000000 },
     fails: ready
+    message: hand-in-failed
 
 standard: []
 
