@@ -2,7 +2,7 @@
 import { type CurrentLab, earlierWork, withWork, workOn } from "./lab-versions.ts";
 import { type BestWork, isSameWork, type Progress, scoreOf } from "./progress.ts";
 
-/** The most characters that are kept for one version of a lab. All labs share about five million. */
+/** The most characters that are kept for one version of a lab. All labs share about five million, or half as many in Safari once they include Chinese text. */
 export const BEST_LENGTH_MAX = 500_000;
 
 export function canKeep(work: BestWork): boolean {

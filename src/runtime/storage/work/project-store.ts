@@ -4,7 +4,10 @@ import { isProject, type Project, PROJECT_PREFIX, PROJECT_SCHEMA, type StoredVer
 import { mergeProjects, newProject, withKept } from "./project-history.ts";
 import { storeMakingRoom } from "../storage-room.ts";
 
-/** In characters. A browser stores about five million, and every keystroke writes the whole project. */
+/**
+ * In characters. Every keystroke writes the whole project, and a browser stores about five million. Safari counts
+ * bytes, and takes two for each character of a value that has any outside Latin-1, such as a Chinese one.
+ */
 const AUTOMATIC_SIZE_MAX = 2_000_000;
 
 /** The projects that were last stored without some of their milestones. */
