@@ -8,17 +8,18 @@
  * compared. One of the tried interleavings must match the recording.
  * A count of 2 or more may differ by one, because the recorded cluster's timers had a different phase.
  */
-import { existsSync, readdirSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import type { KubernetesObject } from "../../../engine/api/object.ts";
 import { project } from "./project.ts";
 import { type Recording, readRecording, type ObjectChange } from "./recording.ts";
 import { binderPhases, type Disturbance, INTERLEAVINGS, type Interleaving, hasGeneratedName, play } from "./replay.ts";
 import { statusText, desiredStateText } from "./canonical-text.ts";
 import { type Cases, type ParityCase, difference } from "../parity-case.ts";
+import { isRecorded } from "../recorded-file.ts";
 
 export const cases: Cases = (directory) =>
   readdirSync(directory)
-    .filter((name) => existsSync(`${directory}/${name}/writes.jsonl`))
+    .filter((name) => isRecorded(`${directory}/${name}/writes.jsonl`))
     .toSorted()
     .map((name): ParityCase => ({ name, compare: () => compare(readRecording(directory, name)) }));
 

@@ -12,6 +12,7 @@ import { project } from "./project.ts";
 import { WATCHED } from "./recording.ts";
 import { RealCluster } from "../real-cluster.ts";
 import { shellOf } from "../real-shell.ts";
+import { writeJsonLines } from "../recorded-file.ts";
 
 const REST_MILLIS = 1000;
 const SETTLE_TIMEOUT_MILLIS = 60_000;
@@ -114,8 +115,8 @@ async function record(name: string, steps: readonly string[]): Promise<void> {
   mkdirSync(directory, { recursive: true });
   const timeline = [...stepEntries, ...lines].toSorted((one, other) => one.at - other.at).map(({ text }) => text);
   writeFileSync(`${directory}/timeline.txt`, `${timeline.join("\n")}\n`);
-  writeFileSync(`${directory}/watch.jsonl`, seen.map((change) => `${JSON.stringify(change)}\n`).join(""));
-  writeFileSync(`${directory}/writes.jsonl`, writes.map((write) => `${JSON.stringify(write)}\n`).join(""));
+  writeJsonLines(`${directory}/watch.jsonl`, seen);
+  writeJsonLines(`${directory}/writes.jsonl`, writes);
   console.log(`${name}  ${seen.length} changes, ${writes.length} writes`);
   void run("kubectl delete ns $NS --wait=false", namespace);
 }

@@ -1,6 +1,7 @@
 /** A scenario of test/parity/data/controllers as data: what users and kubelets did, and what all others wrote. */
 import { readFileSync } from "node:fs";
 import type { KubernetesObject } from "../../../engine/api/object.ts";
+import { readJsonLines } from "../recorded-file.ts";
 
 /** The collections that are watched for a recording, and again when it is played. */
 export const WATCHED: readonly string[] = [
@@ -56,8 +57,8 @@ export interface Recording {
 
 export function readRecording(directory: string, name: string): Recording {
   const scenarioDirectory = `${directory}/${name}`;
-  const writes = linesOf(`${scenarioDirectory}/writes.jsonl`) as readonly RecordedWrite[];
-  const raw = linesOf(`${scenarioDirectory}/watch.jsonl`) as readonly RawChange[];
+  const writes = readJsonLines(`${scenarioDirectory}/writes.jsonl`) as readonly RecordedWrite[];
+  const raw = readJsonLines(`${scenarioDirectory}/watch.jsonl`) as readonly RawChange[];
   const seen = withEstimatedTimes(raw).map(({ t, rv, type, actor = "", object }): ObjectChange => {
     const [user = "", ...verb] = actor.replace("(part of) ", "").split(" ");
     return { at: t, revision: rv, type, user, verb: verb.join(" "), object };
@@ -114,13 +115,6 @@ interface RawChange {
   readonly type: string;
   readonly actor?: string;
   readonly object: KubernetesObject;
-}
-
-function linesOf(file: string): readonly unknown[] {
-  return readFileSync(file, "utf8")
-    .split("\n")
-    .filter((line) => line !== "")
-    .map((line) => JSON.parse(line) as unknown);
 }
 
 function timeNear(lines: readonly string[], index: number, step: number): number {

@@ -1,5 +1,5 @@
 // Each chapter's quiz-evidence.json, and `evidence` in each lab's cases.yaml, say what confirms each key, apart from the engine.
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { directoryOf, labOf, labs, quizzes, variantsOf } from "@workbook/labs";
 import { expect, test } from "vitest";
@@ -8,9 +8,10 @@ import { cellsAt } from "./cells.ts";
 import { sessionsIn } from "./recordings.ts";
 import { readingsOf } from "./session.ts";
 import { agrees } from "./transcripts.ts";
+import { readRecorded } from "../recorded-file.ts";
 
 const pathOf = (path: string): string => join(import.meta.dirname, "../../..", path);
-const read = (path: string): string => readFileSync(pathOf(path), "utf8");
+const read = (path: string): string => readRecorded(pathOf(path));
 const sessions = new Map(
   [...sessionsIn("keys")].map(([name, session]) => [`test/parity/data/keys/${name}.txt`, session]),
 );

@@ -2,13 +2,14 @@
  * Compares the writes of the simulated kubelet with those of a real one (test/parity/data/README.md): states, Events,
  * and each status patch.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Pod } from "../../../engine/api/generated/types.ts";
 import { difference, type ParityCase } from "../parity-case.ts";
 import type { FakeServerState } from "./fake-api-server.ts";
 import type { OtherEvent, PodEvent, Recording, SeenEvent } from "./recording.ts";
 import { compareRun, compareReplays } from "./kubelet.ts";
+import { isRecorded, readJsonLines } from "../recorded-file.ts";
 
 interface WatchLine {
   readonly t: number;
@@ -36,15 +37,8 @@ interface Write {
 
 export function* cases(directory: string): Generator<ParityCase> {
   for (const name of readdirSync(directory).toSorted()) {
-    if (existsSync(join(directory, name, "watch.jsonl"))) yield { name, compare: () => compareWrites(directory, name) };
+    if (isRecorded(join(directory, name, "watch.jsonl"))) yield { name, compare: () => compareWrites(directory, name) };
   }
-}
-
-function readJsonLines(path: string): readonly unknown[] {
-  return readFileSync(path, "utf8")
-    .split("\n")
-    .filter((line) => line !== "")
-    .map((line): unknown => JSON.parse(line));
 }
 
 function compareWrites(directory: string, name: string): string | undefined {

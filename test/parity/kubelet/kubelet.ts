@@ -2,7 +2,7 @@
  * Compares the simulated kubelet with recordings of a real one: the order of states and Events, and their times within
  * 1.5 s (2 s after the tenth restart).
  */
-import { existsSync, readdirSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Pod } from "../../../engine/api/generated/types.ts";
 import type { ParityCase } from "../parity-case.ts";
@@ -12,6 +12,7 @@ import { replay } from "./replay.ts";
 import { isMirror, SCENARIO_START, UNSEEN_RELISTS } from "./machine.ts";
 import type { FakeServerState } from "./fake-api-server.ts";
 import { differenceOfStatus } from "./compare-status.ts";
+import { isRecorded } from "../recorded-file.ts";
 
 const TOLERANCE_MILLIS = 1500;
 const LATE_TOLERANCE_MILLIS = 2000;
@@ -19,7 +20,7 @@ const LATE_RESTARTS = 10;
 
 export function* cases(directory: string): Generator<ParityCase> {
   for (const name of readdirSync(directory).toSorted()) {
-    if (!existsSync(join(directory, name, "watch.jsonl"))) continue;
+    if (!isRecorded(join(directory, name, "watch.jsonl"))) continue;
     yield { name, compare: () => compareRecording(readRecording(directory, name)) };
   }
 }

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Pod } from "../../../engine/api/generated/types.ts";
 import type { KubernetesObject } from "../../../engine/api/object.ts";
+import { isRecorded, readJsonLines } from "../recorded-file.ts";
 
 export interface PodEvent {
   readonly pod: string;
@@ -72,14 +73,6 @@ interface RawEvent {
   readonly reportingComponent?: string;
 }
 
-function readJsonLines(path: string): readonly unknown[] {
-  if (!existsSync(path)) return [];
-  return readFileSync(path, "utf8")
-    .split("\n")
-    .filter((line) => line !== "")
-    .map((line): unknown => JSON.parse(line));
-}
-
 /** Times of each pod are since it appeared; the Scheduled event has a time of day, which puts the pods on one clock. */
 function offsets(
   pods: readonly RawPod[],
@@ -108,8 +101,10 @@ function firstBinding(pods: readonly RawPod[], name: string): number {
 
 export function readRecording(directory: string, name: string): Recording {
   const recordingDirectory = join(directory, name);
-  const rawPods = readJsonLines(join(recordingDirectory, "watch.jsonl")) as readonly RawPod[];
-  const rawEvents = readJsonLines(join(recordingDirectory, "events.jsonl")) as readonly RawEvent[];
+  const linesOf = (file: string): readonly unknown[] =>
+    isRecorded(join(recordingDirectory, file)) ? readJsonLines(join(recordingDirectory, file)) : [];
+  const rawPods = linesOf("watch.jsonl") as readonly RawPod[];
+  const rawEvents = linesOf("events.jsonl") as readonly RawEvent[];
   const { start, epochMillis } = offsets(rawPods, rawEvents);
   const pods: PodEvent[] = [];
   const bases = new Map<string, number>();
