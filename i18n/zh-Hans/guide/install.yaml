@@ -32,20 +32,21 @@ from-a-git-url:
 
     构建时间大多花在本书网站上，设置 `WORKBOOK_SITE=none` 可以跳过这部分，此时除 `workbook read` 外的命令都照常可用。
 nodejs-for-the-build:
-  source: sj9yf1
-  linted: 5o1t2b
+  source: kkt0eh
+  linted: x31n9z
   text: |-
     ## 构建所需的 Node.js
 
     构建需要能运行 TypeScript 的 Node.js。官方版本从 22.18 起就支持，但有些 Linux 发行版去掉了这项功能。如果你的 Node.js 不支持，`npm start`、`npm test` 和 `npm pack` 会给出提示，并把 Node.js 24 装到仓库的 `.cache/node` 中，原有的 Node.js 不受影响。
 
-    如果装有 `micromamba`，这些命令就用它来安装；否则从 `https://nodejs.org/dist` 下载官方版本，并用该版本的 `SHASUMS256.txt` 校验。下载功能只用本地的替身服务器测试过。如果下载失败，就自行安装 Node.js 24。
+    如果装有 `micromamba`，这些命令就用它来安装；否则从 `https://nodejs.org/dist` 下载官方版本，并用该版本的 `SHASUMS256.txt` 校验。下载功能只用本地的替身服务器测试过。如果下载失败，就自行安装 Node.js 24。项目改用更新的版本后，这些命令会更新 `.cache/node`；更新失败则继续使用旧版本。
 
     | 情况 | 做法 |
     | - | - |
     | 需要使用镜像站 | 把 `NODEJS_ORG_MIRROR` 设为镜像站的 URL，已经为 nvm 或 fnm 设置过就不必再设。校验和也来自镜像站，所以要选你信任的。 |
     | 需要通过代理上网 | 设置 `HTTPS_PROXY` 或 npm 的 `https-proxy`。这时下载需要 `curl`。 |
-    | 系统使用 musl，例如 Alpine | 用系统自带的软件包安装 Node.js 24，因为常规的 Linux 版本依赖 glibc。 |
+    | 公司有自己的证书颁发机构 | 设置 npm 的 `cafile` 或 `NODE_EXTRA_CA_CERTS`。这时下载可能需要 `curl`。 |
+    | 系统使用 musl，例如 Alpine | 如果不是 x64，就用系统自带的软件包安装 Node.js 24，因为官方没有对应的版本。 |
     | 安装中断过，或者缺少二进制文件 | 再运行一次命令，就会补上缺少的部分。 |
 use-it-from-a-script:
   source: t7rog2

@@ -3,18 +3,33 @@
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
+import { createServer as createSecureServer } from "node:https";
+import { type AddressInfo, connect } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { pipeline } from "node:stream";
 import { text } from "node:stream/consumers";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { VERSION } from "./official-node.mjs";
 
 const NODE = `echo v${VERSION}`;
 const CHECKSUMS = `/dist/v${VERSION}/SHASUMS256.txt`;
 const MUSL = "process.report.getReport = () => ({ header: {} });";
+const WITHOUT_PAUSES = `(await import("node:timers/promises")).default.setTimeout = async () => {};
+  (await import("node:module")).syncBuiltinESMExports();`;
 
 let home = "";
 let origin = "";
@@ -31,12 +46,7 @@ beforeEach(async () => {
   for (const name of ["tar", "gzip", "cp"]) symlinkSync(locate(name), join(home, "bin", name));
   files = {};
   requests = [];
-  const server = createServer((request, response) => {
-    requests.push(request);
-    const file = files[new URL(request.url!, origin).pathname];
-    if (typeof file === "function") file(response);
-    else response.writeHead(file === undefined ? 404 : 200).end(file);
-  });
+  const server = createServer(serve);
   await once(server.listen(0, "127.0.0.1"), "listening");
   origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   return () => {
@@ -44,6 +54,13 @@ beforeEach(async () => {
     rmSync(home, { recursive: true });
   };
 });
+
+function serve(request: IncomingMessage, response: ServerResponse): void {
+  requests.push(request);
+  const file = files[new URL(request.url!, origin).pathname];
+  if (typeof file === "function") file(response);
+  else response.writeHead(file === undefined ? 404 : 200).end(file);
+}
 
 function locate(program: string): string {
   return spawnSync("sh", ["-c", `command -v ${program}`], { encoding: "utf8" }).stdout.trim();
@@ -74,6 +91,7 @@ const ENSURE_INSTALLED = '(await import("./src/tools/install/install.mjs")).ensu
 
 async function install({ platform = "linux", arch = "x64", before = "", env = {}, body = ENSURE_INSTALLED } = {}) {
   const script = `import { main } from "./src/tools/run.mjs";
+    ${WITHOUT_PAUSES}
     Object.defineProperties(process, { platform: { value: "${platform}" }, arch: { value: "${arch}" } });
     process.report.getReport = () => ({ header: { glibcVersionRuntime: "2.36" } });
     ${before}
@@ -86,6 +104,9 @@ async function install({ platform = "linux", arch = "x64", before = "", env = {}
   return { status, stdout, stderr };
 }
 
+const hangUp = (response: ServerResponse) => response.write("half", () => response.destroy());
+const refuse = (status: number) => (response: ServerResponse) => response.writeHead(status).end("sorry");
+const lacksCurl = locate("curl") === "";
 const cached = () => (existsSync(join(home, ".cache")) ? readdirSync(join(home, ".cache")) : []);
 const INSTALLED = { status: 0, stdout: expect.stringContaining(`npm ci ran under v${VERSION}`) };
 
@@ -108,7 +129,6 @@ describe("without micromamba", () => {
     expect(existsSync(join(home, ".cache/node", program))).toBe(true);
   });
 
-  const hangUp = (response: ServerResponse) => response.write("half", () => response.destroy());
   test.each([
     ["status 404", () => {}, {}],
     ["does not match its checksum", () => (files[publish()] = "altered"), {}],
@@ -144,13 +164,123 @@ describe("without micromamba", () => {
     expect(stderr).not.toContain("secret");
   });
 
-  test.skipIf(locate("curl") === "").each(["HTTP_PROXY", "npm_config_proxy"])("%s is used", async (name) => {
+  test.skipIf(lacksCurl).each(["HTTP_PROXY", "npm_config_proxy"])("%s is used", async (name) => {
     const archive = publish();
     expect((await install({ env: { [name]: origin } })).stderr).toContain("a proxy needs curl");
     symlinkSync(locate("curl"), join(home, "bin/curl"));
     expect(await install({ env: { [name]: origin } })).toMatchObject(INSTALLED);
     // Only a proxy is asked for a whole URL.
     expect(requests.map(({ url }) => url)).toEqual([origin + CHECKSUMS, origin + archive]);
+  });
+});
+
+describe.for(["directly", "through a proxy"])("a download %s", (route) => {
+  const isProxied = route !== "directly";
+  beforeEach(({ skip }) => {
+    skip(lacksCurl);
+    symlinkSync(locate("curl"), join(home, "bin/curl"));
+  });
+
+  test.each([
+    ["survives two passing faults", [refuse(503), hangUp], 0, 3],
+    ["waits for a busy server", [refuse(429)], 0, 2],
+    ["ends after three faults", [refuse(500), refuse(502), refuse(503)], 1, 3],
+    ["does not repeat a refused request", [refuse(403)], 1, 1],
+  ])("%s", async (_, faults, status, attempts) => {
+    const path = publish();
+    const responses = [
+      ...faults,
+      (
+        (archive) => (response: ServerResponse) =>
+          response.end(archive)
+      )(files[path]),
+    ];
+    files[path] = (response) => responses.shift()!(response);
+    expect(await install({ env: isProxied ? { HTTP_PROXY: origin } : {} })).toMatchObject({ status });
+    expect(requests.filter(({ url }) => url!.endsWith(path))).toHaveLength(attempts);
+  });
+
+  /** Starts a mirror whose certificate only ca.pem vouches for, and a proxy that leads to it. */
+  async function startSecureMirror(): Promise<Record<string, string>> {
+    const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out ca.pem";
+    const subject = "-subj /CN=company -addext subjectAltName=IP:127.0.0.1";
+    execFileSync("openssl", `${request} ${subject}`.split(" "), { cwd: home, stdio: "ignore" });
+    const [key, cert] = ["key.pem", "ca.pem"].map((name) => readFileSync(join(home, name)));
+    const mirror = createSecureServer({ key, cert }, serve);
+    const portOf = (server: typeof mirror | typeof proxy) => (server.address() as AddressInfo).port;
+    const proxy = createServer().on("connect", (_, client) => {
+      client.write("HTTP/1.1 200 OK\r\n\r\n");
+      pipeline(client, connect(portOf(mirror), "127.0.0.1"), client, () => {});
+    });
+    for (const server of [mirror, proxy]) {
+      await once(server.listen(0, "127.0.0.1"), "listening");
+      onTestFinished(() => void server.close());
+    }
+    const proxied = isProxied ? { HTTPS_PROXY: `http://127.0.0.1:${portOf(proxy)}` } : {};
+    return { NODEJS_ORG_MIRROR: `https://127.0.0.1:${portOf(mirror)}/dist`, ...proxied };
+  }
+
+  test.skipIf(locate("openssl") === "").each(["npm_config_cafile", "npm_config_ca", "NODE_EXTRA_CA_CERTS"])(
+    "trusts the certificate authority in %s, and no unknown one",
+    async (name) => {
+      publish();
+      const env = await startSecureMirror();
+      const refused = await install({ env: { ...env, npm_config_cafile: join(home, "missing.pem") } });
+      expect(refused).toMatchObject({ status: 1, stderr: expect.stringMatching(/certificate.*cafile/) });
+      expect(requests).toEqual([]);
+      const file = join(home, "ca.pem");
+      const value = name === "npm_config_ca" ? readFileSync(file, "utf8") : file;
+      expect(await install({ env: { ...env, [name]: value } })).toMatchObject(INSTALLED);
+    },
+  );
+});
+
+describe("a cached Node.js", () => {
+  const OLD = "echo v24.9.0";
+  const KEPT = { status: 0, stdout: expect.stringContaining("npm ci ran under v24.9.0") };
+
+  test("is replaced if it is older than the pinned one", async () => {
+    publish();
+    writeProgram(".cache/node/bin/node", OLD);
+    expect(await install()).toMatchObject(INSTALLED);
+    expect(cached()).toEqual(["node"]);
+  });
+
+  test.each([
+    ["the download fails", () => {}],
+    ["the new one does not start", () => publish({ script: "exit 1" })],
+  ])("stays in use if %s, and the next attempt waits for a week", async (_, prepare) => {
+    prepare();
+    writeProgram(".cache/node/bin/node", OLD);
+    expect(await install()).toMatchObject({ ...KEPT, stderr: expect.stringContaining("24.9.0 stays in use") });
+    publish();
+    expect(await install()).toMatchObject({ ...KEPT, stderr: expect.not.stringContaining("Node.js") });
+    const lastWeek = new Date(Date.now() - 8 * 24 * 3_600_000);
+    utimesSync(join(home, `.cache/node/tried-${VERSION}`), lastWeek, lastWeek);
+    expect(await install()).toMatchObject(INSTALLED);
+  });
+
+  test("is left alone if it is newer, or a link to another installation", async () => {
+    writeProgram(".cache/node/bin/node", "echo v24.100.0");
+    expect((await install()).stdout).toContain("under v24.100.0");
+    rmSync(join(home, ".cache/node"), { recursive: true });
+    writeProgram("own/bin/node", OLD);
+    symlinkSync(join(home, "own"), join(home, ".cache/node"));
+    expect(await install()).toMatchObject(KEPT);
+    expect([requests, readdirSync(join(home, "own"))]).toEqual([[], ["bin"]]);
+  });
+
+  test.each([
+    ["has the pinned version", "cp -R conda/. .cache", INSTALLED],
+    ["lacks it", "exit 1", KEPT],
+  ])("is updated by the micromamba that installed it, which %s", async (_, script, outcome) => {
+    writeProgram(".cache/node/bin/node", OLD);
+    write(".cache/node/conda-meta/history", "");
+    writeProgram("conda/node/bin/node", NODE);
+    writeProgram("bin/micromamba", `test "$1" = --version || { echo "$@" >>calls; ${script}; }`);
+    expect([await install(), await install()]).toMatchObject([outcome, outcome]);
+    expect(readFileSync(join(home, "calls"), "utf8")).toMatch(new RegExp(`^install .* nodejs>=${VERSION},<25\n$`));
+    expect(requests).toEqual([]);
   });
 });
 
@@ -180,6 +310,13 @@ describe("with micromamba", () => {
     writeProgram("bin/micromamba", 'test "$1" = --version || { echo "$@"; cp -R conda/. .cache; }');
     expect(await install()).toMatchObject({ ...INSTALLED, stderr: expect.stringContaining("nodejs=24") });
     expect(requests).toEqual([]);
+  });
+
+  test("an older Node.js than the pinned one is not updated by the next command", async () => {
+    writeProgram("conda/node/bin/node", "echo v24.9.0");
+    writeProgram("bin/micromamba", 'test "$1" = --version || cp -R conda/. .cache');
+    await install({ body: ENSURE_NODE });
+    expect(await install({ body: ENSURE_NODE })).toEqual({ status: 0, stdout: "", stderr: "" });
   });
 
   test("its failure leaves nothing, and leads to the download", async () => {

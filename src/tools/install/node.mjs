@@ -1,7 +1,7 @@
 // Finds a Node.js that runs TypeScript by itself, or installs one in .cache/node.
 // `node src/tools/install/node.mjs PROGRAM ARGS` runs a program with it. Plain JavaScript: it starts on Node.js 20.
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, lstatSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -9,13 +9,17 @@ import { removePath } from "../../disk/files.mjs";
 import { main, PlainError, root, run } from "../run.mjs";
 import { withoutPassword } from "./download.mjs";
 import { findLibc } from "./libc.mjs";
-import { hasNode, installRelease, nodeIn, releaseUrl, VERSION } from "./official-node.mjs";
+import { installRelease, isCurrent, nodeIn, releaseUrl, VERSION, versionIn } from "./official-node.mjs";
 
 /** The root package.json cannot have a `type`, so Node.js would warn about every module below it. */
 export const NODE_FLAGS = ["--disable-warning=MODULE_TYPELESS_PACKAGE_JSON"];
 
 const localNodeDirectory = join(root, ".cache/node");
 const [MAJOR] = VERSION.split(".");
+
+/** This file's age says when the pinned version was last asked for, so that a failed update does not delay every command. */
+const attemptFile = join(localNodeDirectory, `tried-${VERSION}`);
+const UPDATE_PAUSE_MILLIS = 7 * 24 * 60 * 60 * 1000;
 
 /** @returns {string} this Node.js if it runs TypeScript, or else the one that `ensureNode` has installed */
 export function findNode() {
@@ -33,16 +37,49 @@ export async function ensureNode() {
   if (option !== undefined)
     throw new PlainError(`This project runs TypeScript, so remove ${option} from NODE_OPTIONS.`);
   const exists = existsSync(localNodeDirectory);
-  if (exists && hasNode(localNodeDirectory)) return;
+  const version = exists ? versionIn(localNodeDirectory) : undefined;
+  if (version !== undefined) return updateNode(version);
   try {
     if (exists) removePath(localNodeDirectory);
-    if (spawnSync("micromamba", ["--version"]).status === 0) await installWithMicromamba();
+    if (hasMicromamba()) await installWithMicromamba();
     else await installByDownload(describeProblem());
   } catch (error) {
-    const [cause] = /** @type {Error} */ (error).message.split(/\.?\r?\n/);
     const source = findLibc() === "musl" ? "your system's packages" : "https://nodejs.org";
-    throw new PlainError(`Could not fetch Node.js: ${cause}. Install Node.js ${MAJOR} from ${source}, and try again.`);
+    throw new PlainError(
+      `Could not fetch Node.js: ${causeOf(error)}. Install Node.js ${MAJOR} from ${source}, and try again.`,
+    );
   }
+}
+
+/**
+ * Replaces a cached Node.js that is older than the pinned one, or else keeps it. A link leads to an installation that is not ours.
+ * @param {string} version
+ * @returns {Promise<void>}
+ */
+async function updateNode(version) {
+  if (isCurrent(version) || lstatSync(localNodeDirectory).isSymbolicLink()) return;
+  const triedAt = statSync(attemptFile, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  if (Date.now() - triedAt < UPDATE_PAUSE_MILLIS) return;
+  const reason = `Node.js ${version} in .cache/node is outdated.`;
+  try {
+    writeFileSync(attemptFile, "");
+    if (!existsSync(join(localNodeDirectory, "conda-meta")) || !hasMicromamba()) return await installByDownload(reason);
+    console.error(`${reason} Updating it with micromamba …`);
+    if (!(await runMicromamba("install", `nodejs>=${VERSION},<${Number(MAJOR) + 1}`)))
+      throw new Error("micromamba failed");
+  } catch (error) {
+    console.error(
+      `Could not fetch Node.js: ${causeOf(error)}. ${version} stays in use. The next attempt is in a week.`,
+    );
+  }
+}
+
+/**
+ * @param {unknown} error
+ * @returns {string}
+ */
+function causeOf(error) {
+  return /** @type {Error} */ (error).message.split(/\.?\r?\n/)[0];
 }
 
 /** @returns {string} why this Node.js does not run TypeScript */
@@ -60,10 +97,25 @@ function describeProblem() {
 /** @returns {Promise<void>} */
 async function installWithMicromamba() {
   console.error(`${describeProblem()} Installing Node.js ${MAJOR} in .cache/node with micromamba …`);
-  const args = ["create", "-y", "-q", "-p", localNodeDirectory, "-c", "conda-forge", `nodejs=${MAJOR}`];
-  if ((await run("micromamba", args, {}, process.stderr.fd)) === 0 && hasNode(localNodeDirectory)) return;
+  // conda-forge's newest may be older than the pinned version.
+  if (await runMicromamba("create", `nodejs=${MAJOR}`)) return writeFileSync(attemptFile, "");
   removePath(localNodeDirectory);
   await installByDownload("micromamba failed.");
+}
+
+/** @returns {boolean} */
+function hasMicromamba() {
+  return spawnSync("micromamba", ["--version"]).status === 0;
+}
+
+/**
+ * @param {"create" | "install"} command
+ * @param {string} wanted
+ * @returns {Promise<boolean>} whether it succeeded, and left a Node.js that starts
+ */
+async function runMicromamba(command, wanted) {
+  const args = [command, "-y", "-q", "-p", localNodeDirectory, "-c", "conda-forge", wanted];
+  return (await run("micromamba", args, {}, process.stderr.fd)) === 0 && versionIn(localNodeDirectory) !== undefined;
 }
 
 /**

@@ -1,14 +1,14 @@
 // Downloads an official release of Node.js, checks it against the release's checksums, and unpacks it.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { removePath } from "../../disk/files.mjs";
 import { download } from "./download.mjs";
 import { findLibc } from "./libc.mjs";
 
-export const VERSION = "24.16.0";
+export const VERSION = "24.22.3";
 
 /** The settings of node-gyp, nvm and fnm, which a reader who needs a mirror may have already. */
 const MIRROR_SETTINGS = ["NODEJS_ORG_MIRROR", "NVM_NODEJS_ORG_MIRROR", "FNM_NODE_DIST_MIRROR"];
@@ -31,7 +31,7 @@ export function releaseUrl() {
 }
 
 /**
- * Leaves a Node.js that starts in the directory, or throws and adds nothing.
+ * Leaves a Node.js that starts in the directory, in place of an older one, or throws and changes nothing.
  * @param {URL} release
  * @param {string} directory
  * @returns {Promise<void>}
@@ -44,7 +44,7 @@ export async function installRelease(release, directory) {
   try {
     writeFileSync(join(draft, file), archive);
     unpack(file, draft);
-    if (!hasNode(join(draft, build))) throw new Error(`${build} does not start on this system`);
+    if (versionIn(join(draft, build)) === undefined) throw new Error(`${build} does not start on this system`);
     await moveIntoPlace(join(draft, build), directory);
   } finally {
     removePath(draft);
@@ -62,13 +62,22 @@ export function nodeIn(directory) {
 
 /**
  * @param {string} directory
- * @returns {boolean} whether it has a Node.js that starts
+ * @returns {string | undefined} the version of its Node.js, if that starts
  */
-export function hasNode(directory) {
-  return spawnSync(nodeIn(directory), ["--version"], { stdio: "ignore" }).status === 0;
+export function versionIn(directory) {
+  const { status, stdout } = spawnSync(nodeIn(directory), ["--version"], { encoding: "utf8" });
+  return status === 0 ? stdout.trim().replace(/^v/, "") : undefined;
 }
 
-/** @returns {string} such as node-v24.16.0-darwin-arm64 */
+/**
+ * @param {string | undefined} version
+ * @returns {boolean} whether it is the pinned version or a later one
+ */
+export function isCurrent(version) {
+  return version !== undefined && version.localeCompare(VERSION, "en", { numeric: true }) >= 0;
+}
+
+/** @returns {string} such as node-v24.22.3-darwin-arm64 */
 function buildName() {
   const system = `${isWindows ? "win" : process.platform}-${process.arch}`;
   return `node-v${VERSION}-${system}${findLibc() === "musl" ? "-musl" : ""}`;
@@ -133,10 +142,13 @@ function unpack(file, cwd) {
  * @returns {Promise<void>}
  */
 async function moveIntoPlace(unpacked, directory) {
-  for (let attempt = 1; !hasNode(directory); attempt++) {
+  const replaced = `${unpacked}-replaced`;
+  for (let attempt = 1; !isCurrent(versionIn(directory)); attempt++) {
     try {
+      if (existsSync(directory)) renameSync(directory, replaced);
       return renameSync(unpacked, directory);
     } catch (error) {
+      if (existsSync(replaced) && !existsSync(directory)) renameSync(replaced, directory);
       if (attempt === RENAME_ATTEMPTS) throw error;
       await setTimeout(RENAME_PAUSE_MILLIS);
     }
