@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { DESCRIPTIONS_PATH, HELP_PATH, type Manuals, manualsFor } from "@workbook/engine/manuals";
-import { allDescriptions } from "./all-descriptions.ts";
+import { allDescriptions } from "../field-descriptions.ts";
 
 const readers: Readonly<Record<string, (root: string) => string>> = {
   [DESCRIPTIONS_PATH]: allDescriptions,

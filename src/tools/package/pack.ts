@@ -6,8 +6,6 @@ import { dirname, join, posix } from "node:path";
 import { copyPath, removePath } from "../../disk/files.mjs";
 import { originToPack } from "../../cli/assignment/origin.ts";
 import { builtInExamples, PACKED_EXAMPLES } from "../../cli/custom-labs/examples.ts";
-import { PACKED_DESCRIPTIONS } from "../../cli/field-descriptions.ts";
-import { allDescriptions } from "../../cli/kubectl/all-descriptions.ts";
 import { ROOT } from "../../cli/root.ts";
 import { bundleCommand } from "../parts/command-bundle.ts";
 
@@ -82,5 +80,4 @@ removePath(join(ROOT, "dist"));
 write("dist/THIRD-PARTY-LICENSES.txt", collectLicenses(await bundle()));
 copyTypes();
 for (const [id, directory] of builtInExamples()) copyPath(directory, join(ROOT, PACKED_EXAMPLES, id));
-write(PACKED_DESCRIPTIONS, allDescriptions(ROOT));
 write("dist/package.json", `${JSON.stringify({ type: "module", origin: originToPack(ROOT) })}\n`);

@@ -9,7 +9,7 @@ import { dirname, join, resolve } from "node:path";
 import { advance, boot, cluster, exec, request, type Topology, type World, writeFile } from "../../../engine/index.ts";
 import { mask } from "../transcript/mask.ts";
 import { reasonFor } from "../transcript/reasons.ts";
-import { allDescriptions } from "../../../src/cli/kubectl/all-descriptions.ts";
+import { allDescriptions } from "../../../src/cli/field-descriptions.ts";
 import { PRIVATE_KEY } from "../../../engine/node/kubeadm/files.ts";
 import { caCertificatePem, issueCertificate } from "../../../engine/node/kubeadm/certificate-specs.ts";
 

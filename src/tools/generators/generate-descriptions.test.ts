@@ -1,5 +1,13 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
-import { documentationOf } from "./field-descriptions.ts";
+import { DESCRIPTIONS_FILE, documentationOf } from "../../cli/field-descriptions.ts";
+import { ROOT } from "../../cli/root.ts";
+import { generateDescriptions } from "./generate-descriptions.ts";
+
+test("the committed descriptions are what the generator makes from the pinned packages", () => {
+  expect(readFileSync(join(ROOT, DESCRIPTIONS_FILE), "utf8") === generateDescriptions()).toBe(true);
+});
 
 /** Source: /openapi/v3 of a real API server, recorded from Kubernetes v1.36.2. */
 test.each([
