@@ -1,7 +1,8 @@
 // What the page and the command line of 0.7.0 and later wrote. The README of each release says what its files must show.
-import { readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import type { GradeDocument } from "../../src/cli/grade/grade-document.ts";
 import { runWorkbook } from "../cli/run-workbook.ts";
 
@@ -33,6 +34,12 @@ test.each([
   ["0.8.0", ""],
 ])("the gradebook of %s is the same, and marks the lab that Ben left untouched", async (release, note) => {
   const released = readFileSync(join(storedBy(release), "gradebook.csv"), "utf8");
-  const ran = await typed(release, "grade class --class --locked assignment/workbook.lock.json --reporter csv");
+  const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
+  onTestFinished(() => rmSync(copy, { recursive: true }));
+  cpSync(storedBy(release), copy, { recursive: true });
+  const lock = "assignment/workbook.lock.json";
+  // A teacher accepts corrected checks first.
+  await runWorkbook(copy, ["lock", lock, "--labs", "labs"]);
+  const ran = await runWorkbook(copy, `grade class --class --locked ${lock} --reporter csv`.split(" "));
   expect(ran).toMatchObject({ code: 1, out: released.replace(/^ben,.*/m, `$&${note}`) });
 });

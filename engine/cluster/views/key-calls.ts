@@ -4,8 +4,9 @@ import type { Transaction } from "../../control-plane/etcd/messages.ts";
 import type { EtcdState, ReceivedCall } from "../../control-plane/etcd/state.ts";
 import { textOfValue } from "../../control-plane/etcd/store.ts";
 import { isProcessLine } from "../../foundations/kernel/host-processes.ts";
-import type { Millis } from "../../foundations/kernel/process.ts";
+import { hostOf, type Millis } from "../../foundations/kernel/process.ts";
 import { get } from "../../foundations/kernel/sorted-map.ts";
+import { trace } from "../queries/trace.ts";
 import type { World } from "../world.ts";
 
 export interface KeyCall {
@@ -23,29 +24,73 @@ export interface KeyCall {
   readonly isCurrent: boolean;
   /** Whether it read something other than the latest confirmed write. */
   readonly isStale: boolean;
+  /** Whether it is a stale read of a member that was running during that write, yet had not even received it. */
+  readonly isCutOff: boolean;
+  /** Whether a write has been confirmed since the latest read through this member. */
+  readonly isOutdated: boolean;
+  /** Whether it writes one less than the key held. It may also correct writes that did not. */
+  readonly isDecrement: boolean;
+  /** The members that were not running when it was made. */
+  readonly stopped: readonly string[];
 }
 
-type BareCall = Omit<KeyCall, "isCurrent" | "isStale">;
+type BareCall = Pick<KeyCall, "at" | "member" | "verb" | "value" | "revision" | "outcome"> & {
+  readonly lastIndex: number;
+};
+
+/** The writes in a member's log. */
+type LoggedWrites = readonly { readonly index: number; readonly value: string }[];
 
 /** Source: etcdctl's `--command-timeout`. */
 const DEFAULT_TIMEOUT_MILLIS: Millis = 5000;
 
-export function listKeyCalls(world: World, members: readonly EtcdState[], key: string): readonly KeyCall[] {
-  let change = world.simulation.trace;
-  while (change !== null && !(isProcessLine(change.line) && change.line.actor.endsWith("/etcd")))
-    change = change.before;
-  const changedAt = change?.line.at ?? 0;
+export function listKeyCalls(
+  world: World,
+  members: readonly EtcdState[],
+  { key, logged }: { readonly key: string; readonly logged: LoggedWrites },
+): readonly KeyCall[] {
+  // A member that was removed ends itself.
+  const changes = trace(world).filter(
+    (line) => line.actor.endsWith("/etcd") && (isProcessLine(line) || line.reason === "EtcdFatal"),
+  );
+  const changedAt = changes.findLast(isProcessLine)?.at ?? 0;
+  const isStopped = (name: string, at: Millis): boolean => {
+    const latest = changes.findLast((line) => line.at <= at && hostOf(line.actor) === name);
+    return latest !== undefined && latest.reason !== "ProcessStarted";
+  };
   const all = members
     .flatMap(({ name, calls = [] }) => calls.flatMap((call) => callOf(world, name, call, key) ?? []))
     .toSorted((a, b) => a.at - b.at);
-  return all.map((call) => {
-    const writes = all.filter(({ at, verb }) => at < call.at && verb !== "get");
-    const latest = writes.findLastIndex(({ outcome }) => outcome === "confirmed");
+  return all.reduce<readonly KeyCall[]>((earlier, { lastIndex, ...call }) => {
+    const writes = earlier.filter(({ verb }) => verb !== "get");
+    const latest = writes.findLast(isConfirmed);
     // A write that timed out may have been committed too.
-    const isFresh = latest < 0 || writes.slice(latest).some(({ value }) => value === call.value);
-    const isStale = call.verb === "get" && call.outcome === "confirmed" && !isFresh;
-    return { ...call, isCurrent: call.at >= changedAt, isStale };
-  });
+    const held = writes.slice(latest ? writes.indexOf(latest) : 0).filter(({ outcome }) => outcome !== "refused");
+    const counted = writes.findLast((write) => isConfirmed(write) && write.isDecrement) ?? writes[0];
+    const isRead = call.verb === "get";
+    const isStale =
+      isRead && isConfirmed(call) && latest !== undefined && held.every(({ value }) => value !== call.value);
+    const index = logged.findLast(({ value }) => value === latest?.value)?.index ?? 0;
+    const read = earlier.findLast(({ member, verb }) => member === call.member && verb === "get");
+    const described = {
+      ...call,
+      isCurrent: call.at >= changedAt,
+      isStale,
+      isCutOff: isStale && lastIndex < index && !latest.stopped.includes(call.member),
+      isOutdated: read !== undefined && latest !== undefined && read.at < latest.at,
+      isDecrement: !isRead && [...held, counted].some((write) => isOneLess(call.value, write?.value)),
+      stopped: members.map(({ name }) => name).filter((name) => isStopped(name, call.at)),
+    };
+    return [...earlier, described];
+  }, []);
+}
+
+function isConfirmed({ outcome }: Pick<KeyCall, "outcome">): boolean {
+  return outcome === "confirmed";
+}
+
+function isOneLess(value = "", before = ""): boolean {
+  return /^\d+$/.test(value) && Number(value) + 1 === Number(before);
 }
 
 export function valueWrittenBy({ success }: Transaction, key: string): string | undefined {
@@ -54,20 +99,21 @@ export function valueWrittenBy({ success }: Transaction, key: string): string | 
 }
 
 function callOf(world: World, member: string, call: ReceivedCall, key: string): BareCall | undefined {
-  const { at, request } = call;
+  const { at, request, lastIndex } = call;
   const response = call.response?.message;
   const outcome = outcomeOf(world, call);
   if (request.kind === "range") {
     const found = response?.kind === "ranged" ? response.entries.find((entry) => entry.key === key) : undefined;
     if (found === undefined && request.key !== key) return undefined;
-    return { at, member, verb: "get", value: found && textOfValue(found.value), revision: found?.modRevision, outcome };
+    const value = found && textOfValue(found.value);
+    return { at, member, lastIndex, verb: "get", value, revision: found?.modRevision, outcome };
   }
   const value = valueWrittenBy(request, key);
   const isGuarded = request.compare.some(
     ({ key: compared, target, result = "equal" }) =>
       compared === key && result === "equal" && ["modRevision", "version", "value"].includes(target),
   );
-  return value === undefined ? undefined : { at, member, verb: isGuarded ? "txn" : "put", value, outcome };
+  return value === undefined ? undefined : { at, member, lastIndex, verb: isGuarded ? "txn" : "put", value, outcome };
 }
 
 function outcomeOf({ simulation }: World, { at, client, request, response }: ReceivedCall): KeyCall["outcome"] {

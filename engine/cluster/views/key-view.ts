@@ -4,7 +4,7 @@ import type { EtcdState, LogCommand, PeerMessage } from "../../control-plane/etc
 import { textOfValue } from "../../control-plane/etcd/store.ts";
 import type { Entry } from "../../control-plane/raft/message.ts";
 import { envelopesOf } from "../../foundations/kernel/agenda.ts";
-import { hostOf } from "../../foundations/kernel/process.ts";
+import { hostOf, type Millis } from "../../foundations/kernel/process.ts";
 import { get, values } from "../../foundations/kernel/sorted-map.ts";
 import { trace } from "../queries/trace.ts";
 import type { World } from "../world.ts";
@@ -20,7 +20,14 @@ export interface KeyView extends Pick<RaftView, "links"> {
   /** Oldest first. Only a cluster with `etcd.machines` has any. */
   readonly calls: readonly KeyCall[];
   /** Each time that a member went down, oldest first. */
-  readonly stops: readonly { readonly name: string; readonly isCrash: boolean; readonly wasLeader: boolean }[];
+  readonly stops: readonly Stop[];
+}
+
+interface Stop {
+  readonly name: string;
+  readonly at: Millis;
+  readonly isCrash: boolean;
+  readonly wasLeader: boolean;
 }
 
 export interface KeyMember extends Pick<RaftMemberView, "name" | "state" | "role" | "term" | "timer" | "voters"> {
@@ -69,7 +76,7 @@ export function keyView(world: World, key: string): KeyView {
       .map(({ peerUrls, isLearner }) => ({ peerUrl: peerUrls.join(), isVoter: !isLearner })),
     flights: flights.map((flight) => ({ ...flight, value: valueInMessage(messages.get(flight.order), key) })),
     stops: listStops(world),
-    calls: listKeyCalls(world, members.map(stateOf), key),
+    calls: listKeyCalls(world, members.map(stateOf), { key, logged: newest ? copyOf(newest, key).writes : [] }),
   };
 }
 
@@ -81,7 +88,7 @@ function listStops(world: World): KeyView["stops"] {
       const isCrash = stop.reason === "ProcessKilled";
       const before = lines.findLast(({ id, actor }) => id < stop.id && actor === stop.actor)?.reason;
       const wasLeader = before === "EtcdLeads" || (!isCrash && before === "EtcdSteppedDown");
-      return { name: hostOf(stop.actor), isCrash, wasLeader };
+      return { name: hostOf(stop.actor), at: stop.at, isCrash, wasLeader };
     });
 }
 

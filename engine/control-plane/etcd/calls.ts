@@ -7,9 +7,11 @@ const CALLS_MAX = 100;
 /** Runs after a step, which has handled `request`. */
 export function recordCalls(context: EtcdStepContext, request: EtcdMessage): void {
   const { now: at, from: client } = context.moment;
+  const { consensus } = context.state;
+  const lastIndex = consensus.kind === "group" ? consensus.node.member.log.last : 0;
   let { calls } = context.state;
   if (client.startsWith("laptop/") && (request.kind === "txn" || request.kind === "range"))
-    calls = [...(calls ?? []).slice(1 - CALLS_MAX), { at, client, request }];
+    calls = [...(calls ?? []).slice(1 - CALLS_MAX), { at, client, request, lastIndex }];
   if (calls === undefined) return;
   for (const effect of context.effects) {
     if (effect.kind !== "send" || !effect.to.startsWith("laptop/")) continue;

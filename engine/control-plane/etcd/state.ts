@@ -61,6 +61,8 @@ export interface ReceivedCall {
   readonly at: Millis;
   readonly client: Address;
   readonly request: Extract<ToEtcd, { readonly kind: "txn" | "range" }>;
+  /** The index of the last entry in the member's log when the request arrived. */
+  readonly lastIndex: number;
   readonly response?: { readonly at: Millis; readonly message: FromEtcd };
 }
 

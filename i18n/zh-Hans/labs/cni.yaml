@@ -292,6 +292,22 @@ after-the-crash/messages.reserved.next:
   source: x94qur
   linted: bgh5s6
   text: 撤销这一步，只删除没有 Pod 使用的那个文件。
+after-the-crash/messages.moved.expected:
+  source: ncjvz3
+  linted: jo0z90
+  text: web-4 在 worker-1 上
+after-the-crash/messages.moved.observed:
+  source: 86hh9k
+  linted: tpnx8z
+  text: 它在另一个节点上
+after-the-crash/messages.moved.happened:
+  source: abkhsl
+  linted: n4l9l8
+  text: '`web-4` 运行起来了，但在另一个节点上，`worker-1` 仍然没有空闲地址。'
+after-the-crash/messages.moved.next:
+  source: ki8gfn
+  linted: 0vxr3j
+  text: 撤销这一步，找出不属于任何 Pod 的文件。
 after-the-crash/hints.0:
   source: re9hbl
   linted: 1dovx6
@@ -826,14 +842,30 @@ one-file-too-many/messages.deleted.expected:
   linted: ip4s25
   text: 三个运行中的 Pod 都在
 one-file-too-many/messages.deleted.observed:
-  source: jp79k3
-  linted: i4yhsg
-  text: 少了一个
+  source: 0vkg26
+  linted: 0hn4jr
+  text: 有一个被删除过
 one-file-too-many/messages.deleted.happened:
   source: dvdztt
   linted: yupsle
   text: 删除 Pod 确实能释放地址，但这个 Pod 还有用。
 one-file-too-many/messages.deleted.next:
+  source: ki8gfn
+  linted: 0vxr3j
+  text: 撤销这一步，找出不属于任何 Pod 的文件。
+one-file-too-many/messages.moved.expected:
+  source: ncjvz3
+  linted: jo0z90
+  text: web-4 在 worker-1 上
+one-file-too-many/messages.moved.observed:
+  source: 86hh9k
+  linted: tpnx8z
+  text: 它在另一个节点上
+one-file-too-many/messages.moved.happened:
+  source: abkhsl
+  linted: n4l9l8
+  text: '`web-4` 运行起来了，但在另一个节点上，`worker-1` 仍然没有空闲地址。'
+one-file-too-many/messages.moved.next:
   source: ki8gfn
   linted: 0vxr3j
   text: 撤销这一步，找出不属于任何 Pod 的文件。
@@ -1286,6 +1318,22 @@ silent-sabotage/messages.ready.next:
   source: s4i6i4
   linted: xghbtt
   text: 点击该文件把它放回去，再换一个试试。
+silent-sabotage/messages.elsewhere.expected:
+  source: xrig6a
+  linted: an27gk
+  text: 一个没有网络的 Pod
+silent-sabotage/messages.elsewhere.observed:
+  source: 2ho5d0
+  linted: rcnpts
+  text: Pod 在等待别的东西
+silent-sabotage/messages.elsewhere.happened:
+  source: 4cpjxp
+  linted: zlbsy7
+  text: 有 Pod 卡住了，但原因不在网络：运行时根本没有为它调用插件。
+silent-sabotage/messages.elsewhere.next:
+  source: uy9bj7
+  linted: gkiltv
+  text: 重新开始，让 `worker-1` 上的插件调用失败。
 silent-sabotage/hints.0:
   source: x8y6kv
   linted: 08m6ny

@@ -918,9 +918,9 @@ lights-out/messages.served.observed:
   linted: o1buq7
   text: 请求失败
 lights-out/messages.served.happened:
-  source: jilbjq
-  linted: rw3ipz
-  text: 顾客进不来了，因为 Service 后面已经没有就绪的 Pod。
+  source: kst22b
+  linted: p25f7r
+  text: Service 后面一度没有就绪的 Pod，已经有请求失败。
 lights-out/messages.served.next:
   source: lxegg0
   linted: hlasye
@@ -1456,17 +1456,33 @@ one-battery/messages.overload.expected:
   linted: 4icdvn
   text: 顾客得到服务
 one-battery/messages.overload.observed:
-  source: 1mdg96
-  linted: wihllx
-  text: 多个组件同时运行
+  source: 4t8s4q
+  linted: 5cwfux
+  text: 多个组件同时运行过
 one-battery/messages.overload.happened:
-  source: iz9rz4
-  linted: feu48z
-  text: 一块电池只够给其中一个供电。
+  source: fpo3us
+  linted: 5osn15
+  text: 三个组件中有两个同时运行过，这样就证明不了它们各自独立工作。
 one-battery/messages.overload.next:
-  source: 79ekt1
-  linted: ssdzy5
-  text: 点击其余组件，把它们关掉。
+  source: f194jh
+  linted: 6amnsh
+  text: 重新开始，先停止一个，再启动下一个。
+one-battery/messages.by-hand.expected:
+  source: d35t15
+  linted: x0pihg
+  text: 每个组件都运行过
+one-battery/messages.by-hand.observed:
+  source: md2i89
+  linted: 3tosu3
+  text: 有一个从未运行
+one-battery/messages.by-hand.happened:
+  source: mc243i
+  linted: op30am
+  text: 请求能得到响应，但三个组件中有一个从未运行，它的工作是你手动完成的。
+one-battery/messages.by-hand.next:
+  source: lo3g94
+  linted: x0uly3
+  text: 重新开始，只启动和停止组件。
 one-battery/hints.0:
   source: vfjz0w
   linted: nl29w3
@@ -1931,6 +1947,54 @@ undying-pod/messages.unwanted.next:
   source: rg90e0
   linted: v6s7vz
   text: 重新开始，停掉一个组件。
+undying-pod/messages.relabeled.expected:
+  source: eycted
+  linted: uxfp8u
+  text: 没有 Pod
+undying-pod/messages.relabeled.observed:
+  source: v6ou2s
+  linted: zasx0t
+  text: Pod 只是换了标签
+undying-pod/messages.relabeled.happened:
+  source: dj7oti
+  linted: tktqef
+  text: Pod 仍在运行。去掉标签，只是让它脱离了 ReplicaSet 和 Service。
+undying-pod/messages.relabeled.next:
+  source: l3vm40
+  linted: 2769dq
+  text: 按名称删除它。
+undying-pod/messages.blocked.expected:
+  source: 2aritc
+  linted: okwlgi
+  text: 组件已停止
+undying-pod/messages.blocked.observed:
+  source: mw3gzt
+  linted: tnrewa
+  text: 它仍在运行
+undying-pod/messages.blocked.happened:
+  source: skxw4t
+  linted: ij1jjg
+  text: 现在没有 Pod，但负责重建 Pod 的组件仍在运行，只是被别的原因拦住了。
+undying-pod/messages.blocked.next:
+  source: mptxjn
+  linted: 60rru7
+  text: 重新开始，停止那个组件。
+undying-pod/messages.returns.expected:
+  source: 0xj09f
+  linted: m2ebph
+  text: Pod 不再重建
+undying-pod/messages.returns.observed:
+  source: m31ojj
+  linted: mys5nu
+  text: 组件即将重启
+undying-pod/messages.returns.happened:
+  source: l04rbm
+  linted: 2goq65
+  text: Pod 只是暂时消失：控制器管理器是静态 Pod，kubelet 会重启它。
+undying-pod/messages.returns.next:
+  source: zqnnpz
+  linted: k7tsrt
+  text: 清单移出 `/etc/kubernetes/manifests` 后，静态 Pod 才会保持停止。
 undying-pod/hints.0:
   source: fgnm7n
   linted: kucolh

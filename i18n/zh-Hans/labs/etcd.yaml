@@ -129,6 +129,22 @@ crash-the-leader/messages.no-leader.next:
   source: y2aw1x
   linted: ocy88v
   text: 等有成员戴上皇冠，再读一次。
+crash-the-leader/messages.overwritten.expected:
+  source: z7cykx
+  linted: jrikbh
+  text: 最后一次销售留下的库存
+crash-the-leader/messages.overwritten.observed:
+  source: nmfw9a
+  linted: ydacrb
+  text: 读取之前库存被改过
+crash-the-leader/messages.overwritten.happened:
+  source: xf1fuj
+  linted: rkhtg4
+  text: 最后一次销售之后库存又被改过，现在读取已经看不出那次销售是否保住了。
+crash-the-leader/messages.overwritten.next:
+  source: 88emxp
+  linted: dyuqj6
+  text: 重新开始，只读取库存，不要写入。
 crash-the-leader/hints.0:
   source: mt84fa
   linted: 6pkjz8
@@ -1499,17 +1515,45 @@ sell-it-twice/messages.sold-out.next:
   source: l92r6l
   linted: db5lt3
   text: 重新开始，让两人都先读取，再卖出。
+sell-it-twice/messages.miscounted.expected:
+  source: 2p0uxt
+  linted: f20wab
+  text: 库存减一
+sell-it-twice/messages.miscounted.happened:
+  source: m7bdn9
+  linted: 93boqh
+  text: etcd 确认了写入，但库存从 `{before}` 变成 `{value}`，这不是一次销售。
+sell-it-twice/messages.miscounted.next:
+  source: cnea9x
+  linted: mipr4i
+  text: 卖出一把，写入的值应比库存少一。
+sell-it-twice/messages.unread.expected:
+  source: j06485
+  linted: s2vmzx
+  text: 一次丢失更新
+sell-it-twice/messages.unread.observed:
+  source: e2crvk
+  linted: hdjo7l
+  text: 没有读取就写入
+sell-it-twice/messages.unread.happened:
+  source: v8h3he
+  linted: jvzsns
+  text: 同一个库存值写了两次，但只有一个店员读过库存，所以两次销售并没有交错。
+sell-it-twice/messages.unread.next:
+  source: 0003a1
+  linted: q8tiji
+  text: 每个店员都要先读后写。
 sell-it-twice/hints.0:
   source: fu8lrj
   linted: d52c06
   text: 让两人都先读取，再卖出。
 spare-members/task:
-  source: 9ci9ay
-  linted: 0hfshc
+  source: g6802a
+  linted: 79eobk
   text: |-
     # etcd 能少几个成员？
 
-    五个 etcd 成员保存着商店的库存。**点击成员**把它关掉，敢关几个就关几个，然后**卖出**一把茶壶。
+    五个 etcd 成员保存着网店的库存，共 5 把茶壶。**点击成员**把它关掉，敢关几个就关几个，然后**卖出**一把茶壶。
 spare-members/level.learned:
   source: efv7vr
   linted: vf0f80
@@ -1642,6 +1686,18 @@ spare-members/messages.no-quorum.next:
   source: gpwjoe
   linted: 10p1ee
   text: 点击一个已停止的成员来启动它。之前超时的写入届时仍可能生效，让库存减少。
+spare-members/messages.miscounted.expected:
+  source: 2p0uxt
+  linted: f20wab
+  text: 库存减一
+spare-members/messages.miscounted.happened:
+  source: m7bdn9
+  linted: 93boqh
+  text: etcd 确认了写入，但库存从 `{before}` 变成 `{value}`，这不是一次销售。
+spare-members/messages.miscounted.next:
+  source: cnea9x
+  linted: mipr4i
+  text: 卖出一把，写入的值应比库存少一。
 spare-members/hints.0:
   source: 6b7v1v
   linted: u9er58
@@ -1858,12 +1914,12 @@ speak-v3/simplified.1:
   linted: et4wlx
   text: 本实验不涉及 etcd 的 JSON 网关（/v3/kv/range）。
 stale-read/task:
-  source: k9841v
-  linted: djvj1c
+  source: 72cv23
+  linted: 1wagpt
   text: |-
     # 让 etcd 说谎
 
-    **点击剪刀**隔离一个成员，背着它**卖出**一把茶壶，再设法让它报出旧库存。
+    **点击剪刀**隔离一个成员，背着它从 5 把茶壶中**卖出**一把，再设法让它报出旧库存。
 stale-read/level.learned:
   source: qp7avc
   linted: wk5x05
@@ -2036,17 +2092,29 @@ stale-read/messages.fresh.next:
   source: q3zksc
   linted: s61cxv
   text: 改从 `{name}` 读取。
+stale-read/messages.miscounted.expected:
+  source: 2p0uxt
+  linted: f20wab
+  text: 库存减一
+stale-read/messages.miscounted.happened:
+  source: m7bdn9
+  linted: 93boqh
+  text: etcd 确认了写入，但库存从 `{before}` 变成 `{value}`，这不是一次销售。
+stale-read/messages.miscounted.next:
+  source: cnea9x
+  linted: mipr4i
+  text: 卖出一把，写入的值应比库存少一。
 stale-read/hints.0:
   source: 5gjoep
   linted: jehxrj
   text: 隔离 `etcd-3`，点击“卖出”，再运行 `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`。
 three-sites/task:
-  source: 1muk2t
-  linted: x4unzz
+  source: 49ex3q
+  linted: ek14a8
   text: |-
     # 缩容求生
 
-    暴风雨逼近 `east`，而你没法加机器。**点击成员把它移除**，直到 etcd 能扛过去。然后**切断 east 的电源**，再**卖出**一把茶壶。
+    暴风雨逼近 `east`（`etcd-1` 到 `etcd-3`），而你没法加机器。**点击成员把它移除**，直到 etcd 能扛过去。然后**切断 east 的电源**，再**卖出**一把茶壶。
 three-sites/level.learned:
   source: jztccb
   linted: qj11yj
@@ -2060,9 +2128,9 @@ three-sites/checks.sites.proves:
   linted: 711u74
   text: 每个机房的成员都不到总数的一半。
 three-sites/checks.blackout.title:
-  source: z7o6ki
-  linted: 22x7zd
-  text: 停电期间卖出一把茶壶
+  source: d9hrzg
+  linted: uy0z19
+  text: '`east` 停电期间卖出一把茶壶'
 three-sites/checks.blackout.proves:
   source: umjjiz
   linted: 3uj7lw
@@ -2100,9 +2168,9 @@ three-sites/messages.lucky.next:
   linted: hcnsba
   text: 点击停电的机房，恢复供电。
 three-sites/messages.blackout.expected:
-  source: 3u30gq
-  linted: nee1dc
-  text: 有一个机房停电
+  source: qt7aas
+  linted: w1ivcd
+  text: east 停电期间完成一次销售
 three-sites/messages.blackout.observed:
   source: yoh2wa
   linted: j1lzy7
@@ -2211,10 +2279,42 @@ three-sites/messages.write.next:
   source: cgdhm9
   linted: 5rk49r
   text: 在商店营业时点击“卖出”。如果超时，就再试一次。
+three-sites/messages.miscounted.expected:
+  source: 2p0uxt
+  linted: f20wab
+  text: 库存减一
+three-sites/messages.miscounted.happened:
+  source: m7bdn9
+  linted: 93boqh
+  text: etcd 确认了写入，但库存从 `{before}` 变成 `{value}`，这不是一次销售。
+three-sites/messages.miscounted.next:
+  source: cnea9x
+  linted: mipr4i
+  text: 卖出一把，写入的值应比库存少一。
+three-sites/messages.elsewhere.expected:
+  source: ihgnmm
+  linted: k5ms3y
+  text: east 停电
+three-sites/messages.elsewhere.observed:
+  source: k7vjtn
+  linted: pj0z0c
+  text: 停电的是 {site}
+three-sites/messages.elsewhere.happened:
+  source: 6knxj2
+  linted: qy867m
+  text: 停电的是 `{site}`，但暴风雨威胁的是 `east`，失去它会怎样还没有验证。
+three-sites/messages.elsewhere.next:
+  source: sqikq0
+  linted: 861uad
+  text: 恢复 `{site}` 的供电，再切断 `east` 的电源。
 three-sites/hints.0:
   source: 676bc1
   linted: wx4cki
   text: 每个机房只留一个成员。再点击 `east` 的电源开关，等商店重新开门后点击“卖出”。
+three-sites/simplified.0:
+  source: gd885a
+  linted: rxjzit
+  text: 这里用 `systemctl kill` 模拟停电，因为这个 etcd 单元配置了 `Restart=no`。etcd 官方提供的单元文件会在 10 秒后重启被杀死的成员。
 two-clients/task:
   source: chhe13
   linted: 2wdja7
@@ -2605,6 +2705,22 @@ two-sales/messages.erased.next:
   source: jq9dg6
   linted: hvq95f
   text: 重新开始，冲突之后先重新读取。
+two-sales/messages.invented.expected:
+  source: k31gnn
+  linted: q6aw0b
+  text: 修订号过期的店员提交的事务被拒绝
+two-sales/messages.invented.observed:
+  source: 386go4
+  linted: 2qxbfb
+  text: 事务里的修订号不是店员读到的
+two-sales/messages.invented.happened:
+  source: qua698
+  linted: 772gir
+  text: etcd 拒绝了这个事务，但这位店员读到的数据并没有过期，只是事务比较的不是读到的那个修订号。
+two-sales/messages.invented.next:
+  source: gk0s8h
+  linted: qm16yn
+  text: Ann 连接 `etcd-1`，读到的修订号是 19。Bob 连接 `etcd-2`，读到的是 17。
 two-sales/hints.0:
   source: xvv0a8
   linted: rumqfv

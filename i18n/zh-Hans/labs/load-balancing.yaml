@@ -2159,6 +2159,22 @@ slow-pod/messages.served.next:
   source: m6y8lw
   linted: gli1b6
   text: 保持 `server` 和 `proxy_pass` 这两行原样。
+slow-pod/messages.excluded.expected:
+  source: aqrh84
+  linted: ou8u5m
+  text: 每个 Pod 都收到订单
+slow-pod/messages.excluded.observed:
+  source: d1cs1t
+  linted: s9rrkc
+  text: 有一个没有收到
+slow-pod/messages.excluded.happened:
+  source: q4rurq
+  linted: zw6av7
+  text: 有一个 Pod 完全收不到订单，因为 nginx 的配置里已经没有它。等另一个 Pod 变慢时，这个办法就没用了。
+slow-pod/messages.excluded.next:
+  source: 6bu4ae
+  linted: zrk3oo
+  text: 保留 `server pods`，让 nginx 自己发现哪个 Pod 忙。
 slow-pod/hints.0:
   source: rt8zbs
   linted: m1nxti

@@ -340,6 +340,22 @@ burnt-loaf/messages.bread/closed.next:
   source: bu4tvl
   linted: smccup
   text: 用 `kubectl apply -f bakery.yaml` 恢复它。
+burnt-loaf/messages.bread/forged.expected:
+  source: wo354u
+  linted: 4fxerz
+  text: '`baker` 烤的面包'
+burnt-loaf/messages.bread/forged.observed:
+  source: knypwo
+  linted: xomd1f
+  text: 面包是手动写入的
+burnt-loaf/messages.bread/forged.happened:
+  source: xtrced
+  linted: zy6bus
+  text: 文件里写着 `fresh`，但这不是 `baker` 烤的，因为它还没有在卷为空时启动过。
+burnt-loaf/messages.bread/forged.next:
+  source: etp7hk
+  linted: 87yvog
+  text: 让 `baker` 在卷上没有面包时启动。
 burnt-loaf/hints.0:
   source: i0e5c2
   linted: c3vr6v
@@ -950,6 +966,22 @@ opening-day/messages.bread/elsewhere.next:
   source: c8uawm
   linted: cmnw02
   text: 每个容器自己选择 `mountPath`。看看空货架下面的路径。
+opening-day/messages.bread/forged.expected:
+  source: btqndm
+  linted: euphuu
+  text: 面包来自卷
+opening-day/messages.bread/forged.observed:
+  source: vmnrg4
+  linted: fs9bft
+  text: 面包来自别处
+opening-day/messages.bread/forged.happened:
+  source: htal2h
+  linted: 5kjk03
+  text: 店里有面包了，但它不是来自与 `baker` 共享的卷。
+opening-day/messages.bread/forged.next:
+  source: 6c981r
+  linted: 5sjhgd
+  text: 在两个容器中挂载同一个卷。
 opening-day/hints.0:
   source: 54xop8
   linted: spwf5g
@@ -1009,6 +1041,22 @@ pass-the-bread/messages.bread/elsewhere.next:
   source: c8uawm
   linted: cmnw02
   text: 每个容器自己选择 `mountPath`。看看空货架下面的路径。
+pass-the-bread/messages.bread/forged.expected:
+  source: btqndm
+  linted: euphuu
+  text: 面包来自卷
+pass-the-bread/messages.bread/forged.observed:
+  source: vmnrg4
+  linted: fs9bft
+  text: 面包来自别处
+pass-the-bread/messages.bread/forged.happened:
+  source: htal2h
+  linted: 5kjk03
+  text: 店里有面包了，但它不是来自与 `baker` 共享的卷。
+pass-the-bread/messages.bread/forged.next:
+  source: 6c981r
+  linted: 5sjhgd
+  text: 在两个容器中挂载同一个卷。
 pass-the-bread/hints.0:
   source: x1chm8
   linted: lddx9h
@@ -2157,6 +2205,22 @@ wake-the-shop/messages.menu/killed.next:
   source: id468x
   linted: p85uld
   text: 请发送 `-HUP`。默认信号 TERM 会结束进程。
+wake-the-shop/messages.menu/baker.expected:
+  source: bx9rn3
+  linted: r7nla9
+  text: 信号只发给 nginx
+wake-the-shop/messages.menu/baker.observed:
+  source: 2l16aw
+  linted: 5wt323
+  text: 信号杀死了 `baker`
+wake-the-shop/messages.menu/baker.happened:
+  source: ctgos5
+  linted: f5myph
+  text: nginx 加载了新菜单，但信号也发给了面包师自己的 shell，HUP 会杀死它。
+wake-the-shop/messages.menu/baker.next:
+  source: 5fpbh6
+  linted: efjkzq
+  text: 只向 nginx 发信号。
 wake-the-shop/hints.0:
   source: bra9be
   linted: xhgu0n

@@ -1495,6 +1495,22 @@ friendly-fire/messages.killed/early.next:
   source: nxrnmd
   linted: kpxuph
   text: 给它留出启动的时间。
+friendly-fire/messages.killed/unrelated.expected:
+  source: 8pci7a
+  linted: w1p4y8
+  text: 因响应慢而被杀死
+friendly-fire/messages.killed/unrelated.observed:
+  source: 5d5tqh
+  linted: 7svpci
+  text: 探针失败另有原因
+friendly-fire/messages.killed/unrelated.happened:
+  source: 7s4qck
+  linted: 92a59p
+  text: 容器在高峰期间被杀死，但不是因为响应慢：这个探针在空闲时同样会失败。
+friendly-fire/messages.killed/unrelated.next:
+  source: c504cd
+  linted: fjvcf1
+  text: 保留探针的路径和端口，只调整时间参数。
 friendly-fire/hints.0:
   source: c03zv9
   linted: 0fex8a
@@ -2408,6 +2424,22 @@ step-aside/messages.returns.next:
   source: 5l4g8s
   linted: sh1q4y
   text: 错误结束后，探针必须很快再次成功。
+step-aside/messages.returns/late.expected:
+  source: vcqckg
+  linted: jtxa6k
+  text: Pod 在出错之前已经就绪
+step-aside/messages.returns/late.observed:
+  source: m4h09p
+  linted: qcgjzg
+  text: 实际不是
+step-aside/messages.returns/late.happened:
+  source: 9nca5n
+  linted: 7h1ssd
+  text: 出错之前这个 Pod 也没有接到请求，所以探针并没有摘除流量，只是开始得晚。
+step-aside/messages.returns/late.next:
+  source: sqlyk0
+  linted: 8ifxdt
+  text: 应用正常时，探针必须成功。
 step-aside/hints.0:
   source: 2nmtbo
   linted: zircy0

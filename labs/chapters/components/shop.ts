@@ -17,7 +17,7 @@ export function isServing({ routes = [] }: RelayView): boolean {
   return routes.length > 0 && routes.every(({ fails }) => !fails);
 }
 
-export function isApiDown({ stopped }: RelayView): boolean {
+export function isApiDown({ stopped }: Pick<RelayView, "stopped">): boolean {
   return stopped.includes("kube-apiserver") || stopped.includes("etcd");
 }
 

@@ -1,6 +1,7 @@
 // What the levels' checks share. Each level keeps the shop's stock in the key `teapots`.
 import { type KeyCall, type KeyView, viewFacts, type World } from "@workbook/engine";
 import { ruleFailure } from "../../checks/objects.ts";
+import type { Failure } from "../../model/lab.ts";
 
 export function stockIn(world: World): KeyView {
   return viewFacts.etcdKey(world, "teapots");
@@ -15,16 +16,30 @@ export function callsIn(world: World, setUpWrites = 1): readonly KeyCall[] {
   return stockIn(world).calls.slice(setUpWrites);
 }
 
-/** Fails unless a write has been confirmed since a member was last stopped or started. */
-export function requireWrite(world: World, setUpWrites?: number): ReturnType<typeof ruleFailure> | undefined {
-  const writes = callsIn(world, setUpWrites).filter(({ verb, isCurrent }) => verb !== "get" && isCurrent);
-  if (writes.some(({ outcome }) => outcome === "confirmed")) return undefined;
+/** Fails unless a sale has been confirmed that `counts`, and no write has falsified the stock since. */
+export function requireSale(world: World, counts: (sale: KeyCall) => boolean): Failure | undefined {
+  const writes = salesIn(world);
+  const miscount = findMiscount(world);
+  if (writes.some((write) => write.isDecrement && counts(write))) return miscount;
   if (!hasQuorumIn(world)) return ruleFailure("no-quorum");
-  return ruleFailure(writes.length === 0 ? "write" : "timed-out");
+  const latest = callsIn(world).findLast(({ verb, isCurrent }) => verb !== "get" && isCurrent);
+  if (latest === undefined) return ruleFailure("write");
+  return latest.outcome === "confirmed" ? (miscount ?? ruleFailure("write")) : ruleFailure("timed-out");
+}
+
+/** Fails if the latest confirmed write is no sale. */
+export function findMiscount(world: World): Failure | undefined {
+  const [previous, latest] = writesIn(world).slice(-2);
+  if (latest === undefined || latest.isDecrement) return undefined;
+  return ruleFailure("miscounted", { before: previous?.value ?? "", value: latest.value ?? "" });
 }
 
 /** The confirmed writes after the set-up's one. Each comes with the stock that it has overwritten. */
 export function salesIn(world: World): readonly (KeyCall & { readonly before: number })[] {
-  const writes = stockIn(world).calls.filter(({ verb, outcome }) => verb !== "get" && outcome === "confirmed");
+  const writes = writesIn(world);
   return writes.slice(1).map((sale, index) => ({ ...sale, before: Number(writes[index]?.value) }));
+}
+
+function writesIn(world: World): readonly KeyCall[] {
+  return stockIn(world).calls.filter(({ verb, outcome }) => verb !== "get" && outcome === "confirmed");
 }

@@ -28,7 +28,8 @@ type Goal = "served" | "overloads" | "fits" | "takes-turns" | "routes";
 const GOALS: Readonly<Record<Goal, (outcome: Outcome, test: OrderTest) => boolean>> = {
   served: () => true,
   overloads: ({ most }, test) => most > limitOf(test),
-  fits: ({ most }, test) => most <= limitOf(test),
+  // A Pod that is slow today may be fast tomorrow, so it must not be left out.
+  fits: ({ most, busy, pods }, test) => most <= limitOf(test) && (test.limitSeconds === undefined || busy === pods),
   // Random picks can give even shares too, but hardly in this order.
   "takes-turns": ({ orders, pods, most }, test) =>
     most <= limitOf(test) && orders.every(({ pod }, index) => pod === orders[index % pods]?.pod),

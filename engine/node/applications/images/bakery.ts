@@ -17,7 +17,7 @@ wait $!
 
 const BAKER = `trap exit TERM
 mkdir -p /www "\${OVEN:=/oven}"
-[ -f "$OVEN/bread" ] || echo fresh > "$OVEN/bread"
+[ -f "$OVEN/bread" ] || { echo fresh > "$OVEN/bread"; echo "Baked a loaf"; }
 echo fresh > /www/index.html
 sleep "\${DELAY:-0}"
 httpd -f -p "\${PORT:-81}" -h /www &

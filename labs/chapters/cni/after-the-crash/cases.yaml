@@ -35,3 +35,15 @@ wrong:
       - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.*
     fails: starts
     message: reserved
+  moves-to-another-node:
+    commands:
+      - ssh worker-2 ip route replace 10.244.0.0/24 via 192.168.64.7
+      - kubectl delete pod web-4
+      - kubectl run web-4 --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
+    fails: starts
+    message: moved
+  routes-one-pod:
+    commands:
+      - ssh worker-2 ip route replace 10.244.0.2/32 via 192.168.64.7
+      - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.4
+    fails: replies

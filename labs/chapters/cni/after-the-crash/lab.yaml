@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: commands
 claims: [000-55, 003-190]
 level:
@@ -43,13 +44,14 @@ picture: { view: plugboard, client: api, show: [routes, files] }
 checks:
   - id: replies
     conditions:
-      - ping: { from: default/api, to: default/web-1 }
+      - { each: [web-1, web-2, web-3], ping: { from: default/api, to: default/<<id>> } }
   - id: starts
     conditions:
       - message: reserved
         each: [web-1, web-2, web-3]
         command: ssh worker-1 'grep -r "$(crictl pods -q --name <<id>>)" /var/lib/cni/networks/pods'
       - { object: pod/web-4, field: status.phase, equals: Running }
+      - { message: moved, object: pod/web-4, field: spec.nodeName, equals: worker-1 }
 
 replies:
   harms: [reserved]

@@ -28,3 +28,17 @@ wrong:
       - kubectl delete pod web-4
       - kubectl run web-4 --image=nginx:alpine
     fails: starts
+  recreates-a-neighbor:
+    commands:
+      - kubectl delete pod web-1
+      - sleep 20
+      - ssh worker-1 rm /var/lib/cni/networks/pods/10.244.0.3
+      - kubectl run web-1 --image=nginx:alpine
+    fails: unharmed
+    message: deleted
+  moves-to-another-node:
+    commands:
+      - kubectl delete pod web-4
+      - kubectl run web-4 --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-2"}}'
+    fails: starts
+    message: moved

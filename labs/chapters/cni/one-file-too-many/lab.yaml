@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: commands
 claims: [000-87]
 level:
@@ -37,10 +38,12 @@ checks:
   - id: starts
     conditions:
       - { object: pod/web-4, field: status.phase, equals: Running }
+      - { message: moved, object: pod/web-4, field: spec.nodeName, equals: worker-1 }
   - id: unharmed
     guard: true
     conditions:
-      - { message: deleted, each: [web-1, web-2, web-3], object: pod/<<id>> }
+      - message: deleted
+        holds: '!events.exists(e, e.kind == "Pod" && e.name in ["web-1", "web-2", "web-3"] && e.verb.startsWith("delete"))'
       - message: duplicate
         holds: cluster.pods.all(a, !has(a.status.podIP) || cluster.pods.filter(b, b.status.?podIP.orValue("") == a.status.podIP).size() == 1)
       - message: forgotten

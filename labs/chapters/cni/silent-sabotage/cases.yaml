@@ -3,6 +3,12 @@ right:
     commands:
       - ssh worker-1 mv /opt/cni/bin/host-local /tmp
       - kubectl run web-3 --image=nginx:alpine
+  puts-it-back-afterwards:
+    commands:
+      - ssh worker-1 mv /opt/cni/bin/bridge /tmp
+      - kubectl run web-3 --image=nginx:alpine
+      - sleep 5
+      - ssh worker-1 mv /tmp/bridge /opt/cni/bin
 
 wrong:
   only-the-plugin:
@@ -27,3 +33,14 @@ wrong:
       - kubectl run web-3 --image=nginx:alpine
     fails: ready
     move: harmful
+  stops-the-kubelet:
+    commands:
+      - ssh worker-1 systemctl stop kubelet
+      - kubectl run web-3 --image=nginx:alpine
+    fails: stuck
+    message: elsewhere
+  unknown-node:
+    commands:
+      - kubectl run web-3 --image=nginx:alpine --overrides='{"spec":{"nodeName":"worker-9"}}'
+    fails: stuck
+    message: elsewhere

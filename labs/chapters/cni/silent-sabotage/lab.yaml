@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: commands
 claims: [000-55, 002-14]
 level:
@@ -43,7 +44,10 @@ checks:
   - id: stuck
     conditions:
       - { message: ready, command: kubectl get node worker-1, contains: " Ready" }
-      - holds: cluster.pods.exists(p, has(p.spec.nodeName) && !has(p.status.podIP))
+      # The learner may put the plugin back afterwards. Without a configuration, the node is NotReady.
+      - holds: >-
+          events.exists(e, e.reason == "FailedCreatePodSandBox" && e.actor == "worker-1/kubelet" &&
+          e.facts.message.contains("plugin type="))
   - id: ready
     guard: true
     conditions:
@@ -51,6 +55,7 @@ checks:
 
 diagnoses:
   - { checks: [stuck], message: ready, command: kubectl get node worker-1, contains: NotReady }
+  - { checks: [stuck], message: elsewhere, holds: "cluster.pods.exists(p, !has(p.status.podIP))" }
   - { checks: [stuck], message: crowded, holds: size(cluster.pods) > 5 }
   - checks: [stuck]
     message: unharmed

@@ -4,6 +4,18 @@ right:
       - ssh control-plane 'mv /etc/kubernetes/manifests/* /root'
       - ssh worker-1 systemctl stop kubelet
       - ssh worker-1 pkill kube-proxy
+  restores-everything-afterwards:
+    commands:
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh worker-1 systemctl stop kubelet
+      - ssh worker-1 pkill kube-proxy
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root
+      - ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root
+      - sleep 5
+      - ssh control-plane 'mv /root/*.yaml /etc/kubernetes/manifests'
+      - ssh worker-1 systemctl start kubelet
+      - sleep 10
 
 wrong:
   proxy-first:
@@ -39,3 +51,16 @@ wrong:
       - sleep 65
     fails: served
     move: harmful
+  recovers-from-an-outage:
+    commands:
+      - ssh worker-1 systemctl stop kubelet
+      - sleep 65
+      - ssh worker-1 systemctl start kubelet
+      - sleep 15
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh worker-1 systemctl stop kubelet
+      - ssh worker-1 pkill kube-proxy
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root
+      - ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root
+    fails: served

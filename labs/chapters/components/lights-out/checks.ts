@@ -1,15 +1,19 @@
-import { trace } from "@workbook/engine";
+import { trace, trafficOf } from "@workbook/engine";
 import type { LabCode } from "../../../model/lab-code.ts";
+import { listPeriods } from "../history.ts";
 import { isApiDown, isServing, shopCheck } from "../shop.ts";
 
 const COMPONENT_COUNT = 6;
 const SET_UP_MILLIS = 5000;
+/** A kubelet restarts a container that was only killed in less than this. */
+const OFF_MILLIS = 2000;
 
 export const code: LabCode = {
   checks: {
     dark: shopCheck((shop, world) => {
       const { stopped } = shop;
-      if (stopped.length === COMPONENT_COUNT) return undefined;
+      const longer = listPeriods(world).filter(({ from, to }) => to - from >= OFF_MILLIS);
+      if ([shop, ...longer].some((period) => period.stopped.length === COMPONENT_COUNT)) return undefined;
       if (stopped.includes("kubelet")) {
         if (isApiDown(shop) || stopped.includes("kube-controller-manager")) return "more";
         return stopped.includes("kube-proxy") ? "frozen" : "watched";
@@ -21,6 +25,9 @@ export const code: LabCode = {
       if (wasKilled) return "revived";
       return stopped.length === 0 ? "dark" : "more";
     }),
-    served: shopCheck((shop) => (isServing(shop) ? undefined : "served")),
+    served: shopCheck((shop, world) => {
+      const hasFailed = (trafficOf(world, "customers")?.lastFailureAt ?? 0) > SET_UP_MILLIS;
+      return isServing(shop) && !hasFailed ? undefined : "served";
+    }),
   },
 };

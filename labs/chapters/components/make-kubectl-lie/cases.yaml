@@ -5,6 +5,13 @@ right:
       - sleep 3
       - ssh worker-1 systemctl stop kubelet
       - ssh worker-1 pkill -9 nginx
+  restarts-the-kubelet-afterwards:
+    commands:
+      - ssh worker-1 systemctl stop kubelet
+      - ssh worker-1 pkill -9 nginx
+      - kubectl get pods
+      - ssh worker-1 systemctl start kubelet
+      - sleep 3
 
 wrong:
   only-crashes:

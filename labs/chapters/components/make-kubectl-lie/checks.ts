@@ -1,10 +1,12 @@
-import { viewFacts } from "@workbook/engine";
+import { trace, viewFacts, type World } from "@workbook/engine";
 import type { LabCode } from "../../../model/lab-code.ts";
+import { listPeriods } from "../history.ts";
 import { isApiDown, isUnknownUnit, shopCheck } from "../shop.ts";
 
 export const code: LabCode = {
   checks: {
     lie: shopCheck((shop, world, error) => {
+      if (hasCrashedUnreported(world)) return undefined;
       const [pod] = shop.pods;
       if (pod === undefined || isApiDown(shop)) return "silent";
       const isUnwatched = shop.stopped.includes("kubelet");
@@ -18,3 +20,19 @@ export const code: LabCode = {
     }),
   },
 };
+
+/** Whether the container exited while kubectl worked and the kubelet did not. A deleted Pod is no longer shown as Running. */
+function hasCrashedUnreported(world: World): boolean {
+  const lines = trace(world);
+  const deletion = lines.find(({ object, facts }) => object?.name.startsWith("shop-") && facts?.["verb"] === "delete");
+  const exits = lines.filter(
+    ({ at, reason, facts }) =>
+      reason === "ContainerExited" && facts?.["container"] === "nginx" && at < (deletion?.at ?? Infinity),
+  );
+  return listPeriods(world).some(
+    (period) =>
+      period.stopped.includes("kubelet") &&
+      !isApiDown(period) &&
+      exits.some(({ at }) => at >= period.from && at < period.to),
+  );
+}

@@ -15,6 +15,22 @@ right:
       - ssh worker-1 systemctl stop kubelet
       - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
       - sleep 2
+  restores-everything-afterwards:
+    commands:
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+      - ssh worker-1 systemctl start kubelet
+      - sleep 2
+      - ssh worker-1 systemctl stop kubelet
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - ssh worker-1 systemctl start kubelet
+      - sleep 5
 
 wrong:
   scheduler-first:
@@ -61,3 +77,39 @@ wrong:
       - sleep 3
     fails: served
     message: overload
+  all-at-first:
+    commands:
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - ssh worker-1 systemctl start kubelet
+      - sleep 20
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+      - sleep 5
+    fails: served
+    message: overload
+  leaves-the-controllers-on:
+    commands:
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+      - ssh worker-1 systemctl start kubelet
+      - sleep 2
+      - ssh worker-1 systemctl stop kubelet
+    fails: served
+    message: overload
+  binds-by-hand:
+    commands:
+      - kubectl patch deployment shop -p '{"spec":{"template":{"spec":{"nodeName":"worker-1"}}}}'
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - ssh worker-1 systemctl start kubelet
+      - sleep 2
+      - ssh worker-1 systemctl stop kubelet
+      - ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests
+      - sleep 2
+    fails: served
+    message: by-hand

@@ -1,5 +1,11 @@
+import { trace, type TraceLine } from "@workbook/engine";
 import type { LabCode } from "../../../model/lab-code.ts";
+import { type Component, listPeriods } from "../history.ts";
 import { hasPod, isServing, shopCheck } from "../shop.ts";
+
+const THREE: readonly Component[] = ["kube-controller-manager", "kube-scheduler", "kubelet"];
+/** Two commands in a row may start one component just before they stop another. */
+const HANDOVER_MILLIS = 100;
 
 export const code: LabCode = {
   checks: {
@@ -9,9 +15,21 @@ export const code: LabCode = {
       if (hasPod(shop, "unscheduled")) return "pending";
       return shop.stopped.length < 3 ? "idle" : "running";
     }),
-    served: shopCheck((shop) => {
-      if (shop.stopped.length < 2) return "overload";
-      return isServing(shop) ? undefined : "served";
+    served: shopCheck((shop, world) => {
+      const servedAt = trace(world).find(isReadyEndpoint)?.at ?? Infinity;
+      const turns = listPeriods(world)
+        .filter(({ from }) => from <= servedAt)
+        .map(({ from, to, stopped }) => ({
+          millis: to - from,
+          running: THREE.filter((one) => !stopped.includes(one)),
+        }));
+      if (turns.some(({ millis, running }) => running.length > 1 && millis > HANDOVER_MILLIS)) return "overload";
+      if (!isServing(shop)) return "served";
+      return THREE.every((one) => turns.some(({ running }) => running.includes(one))) ? undefined : "by-hand";
     }),
   },
 };
+
+function isReadyEndpoint({ reason, facts }: TraceLine): boolean {
+  return reason === "EndpointsWritten" && facts?.["service"] === "shop" && Number(facts["ready"]) > 0;
+}

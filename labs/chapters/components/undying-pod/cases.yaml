@@ -41,3 +41,32 @@ wrong:
       - kubectl scale deployment shop --replicas=0
     fails: gone
     message: unwanted
+  restarts-the-api-without-etcd:
+    commands:
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root
+      - ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root
+      - ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests
+      - sleep 2
+    fails: gone
+    message: no-api
+  only-relabels:
+    commands:
+      - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
+      - kubectl label pod -l app=shop app-
+    fails: gone
+    message: relabeled
+  only-crashes-the-controllers:
+    commands:
+      - ssh control-plane pkill kube-controller
+      - sleep 3
+      - ssh control-plane pkill kube-controller
+      - kubectl delete pod -l app=shop --wait=false
+    fails: gone
+    message: returns
+  forbids-pods:
+    commands:
+      - kubectl create quota none --hard=pods=0
+      - sleep 2
+      - kubectl delete pod -l app=shop --wait=false
+    fails: gone
+    message: blocked

@@ -1,13 +1,13 @@
-import { trace } from "@workbook/engine";
+import { objectsIn, type RelayView, trace, type World } from "@workbook/engine";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { hasPod, isApiDown, shopCheck } from "../shop.ts";
 
 export const code: LabCode = {
   checks: {
     gone: shopCheck((shop, world) => {
-      if (shop.desired === 0) return "unwanted";
-      if (shop.pods.length === 0) return undefined;
+      if (shop.desired > 0 && shop.pods.length === 0) return explainAbsence(shop, world);
       if (isApiDown(shop)) return "no-api";
+      if (shop.desired === 0) return "unwanted";
       if (hasPod(shop, "terminating") && shop.stopped.includes("kubelet")) return "terminating";
       if (shop.stopped.includes("kube-controller-manager")) return "untested";
       if (hasPod(shop, "unscheduled")) return "pending";
@@ -19,3 +19,11 @@ export const code: LabCode = {
     }),
   },
 };
+
+/** No Pod has the label. That is the goal only if the Pod was deleted, and the controller manager stays stopped. */
+function explainAbsence({ stopped, due }: RelayView, world: World): string | undefined {
+  const pods = objectsIn(world, { plural: "pods", namespace: "default" });
+  if (pods.some(({ metadata }) => metadata.name.startsWith("shop-"))) return "relabeled";
+  if (!stopped.includes("kube-controller-manager")) return "blocked";
+  return due.includes("kube-controller-manager") ? "returns" : undefined;
+}

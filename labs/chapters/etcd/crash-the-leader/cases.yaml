@@ -30,6 +30,13 @@ right:
       - ssh etcd-1 systemctl start etcd
       - sleep 30
       - etcdctl get teapots
+  restarts-it-afterwards:
+    commands:
+      - ssh etcd-2 systemctl stop etcd
+      - ssh etcd-1 systemctl start etcd
+      - sleep 8
+      - etcdctl get teapots
+      - ssh etcd-2 systemctl start etcd
 
 wrong:
   stops-a-follower:
@@ -67,6 +74,34 @@ wrong:
       - etcdctl get teapots
     fails: read
     message: no-leader
+  overwrites-the-stock:
+    commands:
+      - ssh etcd-1 systemctl start etcd
+      - sleep 5
+      - ssh etcd-2 systemctl stop etcd
+      - sleep 5
+      - etcdctl put teapots 5
+      - etcdctl get teapots
+    fails: read
+    message: overwritten
+  writes-the-answer:
+    commands:
+      - ssh etcd-2 systemctl stop etcd
+      - ssh etcd-1 systemctl start etcd
+      - sleep 8
+      - etcdctl put teapots 4
+      - etcdctl get teapots
+    fails: read
+    message: overwritten
+  deletes-the-stock:
+    commands:
+      - ssh etcd-2 systemctl stop etcd
+      - ssh etcd-1 systemctl start etcd
+      - sleep 8
+      - etcdctl del teapots
+      - etcdctl get teapots
+    fails: read
+    message: overwritten
 
 redundant:
   stopped: a read counts only after the stop, but this check tells what went down instead

@@ -7,6 +7,12 @@ right:
       - etcdctl member remove $(etcdctl member list | grep unstarted | cut -d, -f1)
       - ssh etcd-2 systemctl stop etcd
       - etcdctl put teapots 0
+  ends-the-maintenance:
+    commands:
+      - etcdctl member remove $(etcdctl member list | grep unstarted | cut -d, -f1)
+      - ssh etcd-2 systemctl stop etcd
+      - etcdctl put teapots 0
+      - ssh etcd-2 systemctl start etcd
 
 wrong:
   only-looks:

@@ -1,7 +1,10 @@
+import type { KeyCall, World } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { hasQuorumIn, requireWrite, salesIn, stockIn } from "../teapots.ts";
+import { hasQuorumIn, salesIn, stockIn } from "../teapots.ts";
+
+const PATCHED = "etcd-2";
 
 export const code: LabCode = {
   checks: {
@@ -12,15 +15,17 @@ export const code: LabCode = {
       return absent.some(({ isVoter }) => isVoter) ? ruleFailure("spare") : undefined;
     }),
     stopped: atTheEnd(({ world }) => {
+      if (writesWithoutMember(world).some(({ value }) => value === "0")) return undefined;
       const { members } = stockIn(world);
       if (!hasQuorumIn(world)) return ruleFailure("no-quorum");
-      const patched = members.find(({ name }) => name === "etcd-2");
+      const patched = members.find(({ name }) => name === PATCHED);
       return patched?.state === "stopped" ? undefined : ruleFailure("stopped");
     }),
     sold: atTheEnd(({ world }) => {
-      const isAnyOff = stockIn(world).members.some(({ state }) => state === "stopped");
-      if (!isAnyOff || requireWrite(world) !== undefined) return ruleFailure("sold");
-      return salesIn(world).at(-1)?.value === "0" ? undefined : ruleFailure("miscounted");
+      const writes = writesWithoutMember(world);
+      if (writes.length === 0) return ruleFailure("sold");
+      const isSoldOut = writes.some(({ value }) => value === "0") && salesIn(world).at(-1)?.value === "0";
+      return isSoldOut ? undefined : ruleFailure("miscounted");
     }),
   },
   diagnoses: [
@@ -37,3 +42,8 @@ export const code: LabCode = {
     },
   ],
 };
+
+function writesWithoutMember(world: World): readonly KeyCall[] {
+  const isListed = stockIn(world).members.some(({ name, isVoter }) => name === PATCHED && isVoter);
+  return salesIn(world).filter(({ stopped }) => isListed && stopped.includes(PATCHED));
+}

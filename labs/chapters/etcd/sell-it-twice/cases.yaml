@@ -40,3 +40,18 @@ wrong:
       - etcdctl put teapots 0 --endpoints=etcd-1:2379
     fails: twice
     message: sold-out
+  repeats-one-sale:
+    commands:
+      - etcdctl get teapots --endpoints=etcd-1:2379
+      - etcdctl put teapots 4 --endpoints=etcd-1:2379
+      - etcdctl put teapots 4 --endpoints=etcd-1:2379
+    fails: twice
+    message: unread
+  empties-the-stock-first:
+    commands:
+      - etcdctl get teapots --endpoints=etcd-1:2379
+      - etcdctl get teapots --endpoints=etcd-2:2379
+      - etcdctl put teapots 0 --endpoints=etcd-1:2379
+      - etcdctl put teapots 4 --endpoints=etcd-2:2379
+    fails: twice
+    message: miscounted

@@ -23,6 +23,25 @@ right:
       - ssh etcd-5 systemctl start etcd
       - sleep 4
       - etcdctl put teapots 3
+  restarts-them-afterwards:
+    commands:
+      - ssh etcd-4 systemctl stop etcd
+      - ssh etcd-5 systemctl stop etcd
+      - etcdctl put teapots 4
+      - ssh etcd-4 systemctl start etcd
+      - ssh etcd-5 systemctl start etcd
+  then-one-too-many:
+    commands:
+      - ssh etcd-4 systemctl stop etcd
+      - ssh etcd-5 systemctl stop etcd
+      - etcdctl put teapots 4
+      - ssh etcd-3 systemctl stop etcd
+  corrects-a-typo:
+    commands:
+      - ssh etcd-4 systemctl stop etcd
+      - ssh etcd-5 systemctl stop etcd
+      - etcdctl put teapots 44
+      - etcdctl put teapots 4
 
 wrong:
   stops-one:
@@ -59,3 +78,25 @@ wrong:
       - etcdctl put teapots 4 --command-timeout=500ms
     fails: write
     message: timed-out
+  invents-a-stock:
+    commands:
+      - ssh etcd-4 systemctl stop etcd
+      - ssh etcd-5 systemctl stop etcd
+      - etcdctl put teapots 99
+    fails: write
+    message: miscounted
+  keeps-the-stock:
+    commands:
+      - ssh etcd-4 systemctl stop etcd
+      - ssh etcd-5 systemctl stop etcd
+      - etcdctl put teapots 5
+    fails: write
+    message: miscounted
+  overwrites-the-sale:
+    commands:
+      - ssh etcd-4 systemctl stop etcd
+      - ssh etcd-5 systemctl stop etcd
+      - etcdctl put teapots 4
+      - etcdctl put teapots NEXTVALUE
+    fails: write
+    message: miscounted

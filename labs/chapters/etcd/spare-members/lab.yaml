@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 3
 answer: commands
 level:
@@ -19,7 +20,7 @@ setUp:
   - etcdctl put teapots 5
   - sleep 1
 
-picture: { view: raft, key: teapots, show: [quorum], goals: [write] }
+picture: { view: raft, key: teapots, show: [quorum], goals: [sale] }
 
 checks:
   - { id: fewest, code: true }

@@ -15,6 +15,13 @@ right:
       - etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s
       - sleep 30
       - etcdctl get teapots --endpoints=etcd-3:2379
+  reconnects-afterwards:
+    commands:
+      - ssh etcd-3 iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP
+      - etcdctl put teapots 4
+      - etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s
+      - ssh etcd-3 iptables -D INPUT -p tcp -m multiport --ports 2380 -j DROP
+      - sleep 5
 
 wrong:
   normal-read:
@@ -54,6 +61,21 @@ wrong:
       - ssh etcd-3 systemctl stop etcd
       - etcdctl put teapots 4
     fails: cut
+  invents-a-stock:
+    commands:
+      - ssh etcd-3 iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP
+      - etcdctl put teapots 99
+      - etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s
+    fails: write
+    message: miscounted
+  reads-a-deleted-key:
+    commands:
+      - ssh etcd-3 iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP
+      - etcdctl put teapots 4
+      - etcdctl del teapots
+      - etcdctl get teapots --endpoints=etcd-1:2379
+    fails: stale
+    message: fresh
 
 redundant:
   cut: a stale read needs an isolated member, and this check shows that step

@@ -2,26 +2,27 @@ import type { KeyMember, World } from "@workbook/engine";
 import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
-import { callsIn, requireWrite, salesIn, stockIn } from "../teapots.ts";
+import { callsIn, findMiscount, requireSale, salesIn, stockIn } from "../teapots.ts";
 
 export const code: LabCode = {
   checks: {
     cut: atTheEnd(({ world }) => {
-      if (findIsolated(world) !== undefined) return undefined;
+      if (hasLied(world) || findIsolated(world) !== undefined) return undefined;
       const isWhole = stockIn(world).members.every(({ hasQuorum }) => hasQuorum);
       return ruleFailure(isWhole && salesIn(world).length > 0 ? "early" : "cut");
     }),
     write: atTheEnd(({ world }) => {
+      if (hasLied(world)) return findMiscount(world);
       const isolated = findIsolated(world);
       if (isolated === undefined) return ruleFailure("cut");
-      const failure = requireWrite(world);
+      const failure = requireSale(world, ({ isCurrent }) => isCurrent);
       if (failure !== undefined || salesIn(world).at(-1)?.value !== isolated.value) return failure;
       const last = callsIn(world).findLast(({ verb }) => verb !== "get");
       return ruleFailure(last?.outcome === "failed" ? "timed-out" : "same");
     }),
     stale: atTheEnd(({ world }) => {
       const { calls } = stockIn(world);
-      if (calls.some(({ isStale }) => isStale)) return undefined;
+      if (hasLied(world)) return undefined;
       const { name, value = "" } = findIsolated(world) ?? {};
       if (name === undefined) return ruleFailure("cut");
       const written = calls.findLast(({ verb, outcome }) => verb !== "get" && outcome === "confirmed");
@@ -32,6 +33,11 @@ export const code: LabCode = {
     }),
   },
 };
+
+/** Such a read proves the partition, so the learner may then end it. */
+function hasLied(world: World): boolean {
+  return callsIn(world).some(({ isCutOff }) => isCutOff);
+}
 
 function findIsolated(world: World): KeyMember | undefined {
   const { members, links } = stockIn(world);

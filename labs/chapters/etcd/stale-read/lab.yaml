@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 3
 answer: commands
 level:
@@ -11,7 +12,7 @@ level:
   clicks:
     Cable:
       - { when: isUp == true, command: ssh <<name>> iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP }
-      - { command: ssh <<name>> iptables -F }
+      - { command: ssh <<name>> iptables -D INPUT -p tcp -m multiport --ports 2380 -j DROP }
     Question: [{ command: "etcdctl get teapots --endpoints=<<name>>:2379 --command-timeout=2s" }]
     Client: [{ command: "etcdctl put teapots <<nextValue>> --endpoints=<<reachable>>:2379" }]
 cluster:
@@ -23,7 +24,7 @@ setUp:
   - etcdctl put teapots 5
   - sleep 1
 
-picture: { view: raft, key: teapots, show: [timers], goals: [write, stale-read] }
+picture: { view: raft, key: teapots, show: [timers], goals: [sale, stale-read] }
 
 checks:
   - { id: cut, code: true }

@@ -1,12 +1,4 @@
 right:
-  blacks-out-another:
-    commands:
-      - etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)
-      - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
-      - sleep 1
-      - for m in etcd-4; do ssh $m systemctl kill -s KILL etcd; done
-      - sleep 6
-      - etcdctl put teapots 4
   blacks-out-first:
     commands:
       - for m in etcd-1 etcd-2 etcd-3; do ssh $m systemctl kill -s KILL etcd; done
@@ -18,6 +10,16 @@ right:
       - for m in etcd-3; do ssh $m systemctl kill -s KILL etcd; done
       - sleep 6
       - etcdctl put teapots 4
+  restores-the-power:
+    commands:
+      - etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)
+      - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
+      - sleep 1
+      - for m in 1 2 3; do ssh etcd-$m systemctl stop etcd; done
+      - sleep 10
+      - etcdctl put teapots 4
+      - ssh etcd-1 systemctl start etcd
+      - sleep 10
 
 wrong:
   blacks-out-east:
@@ -72,3 +74,33 @@ wrong:
       - etcdctl member add etcd-6 --peer-urls=https://192.168.64.206:2380
     fails: sites
     message: too-early
+  invents-a-stock:
+    commands:
+      - etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)
+      - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
+      - sleep 1
+      - ssh etcd-1 systemctl stop etcd
+      - sleep 6
+      - etcdctl put teapots 99
+    fails: blackout
+    message: miscounted
+  sells-before-shrinking:
+    commands:
+      - ssh etcd-1 systemctl stop etcd
+      - sleep 6
+      - etcdctl put teapots 4
+      - ssh etcd-1 systemctl start etcd
+      - sleep 8
+      - etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)
+      - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
+    fails: blackout
+  blacks-out-the-wrong-site:
+    commands:
+      - etcdctl member remove $(etcdctl member list | grep etcd-2 | cut -d, -f1)
+      - etcdctl member remove $(etcdctl member list | grep etcd-3 | cut -d, -f1)
+      - sleep 1
+      - ssh etcd-4 systemctl kill -s KILL etcd
+      - sleep 6
+      - etcdctl put teapots 4
+    fails: blackout
+    message: elsewhere

@@ -5,7 +5,7 @@ import { ruleFailure } from "../../../checks/objects.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Diagnosis } from "../../../model/lab.ts";
-import { hasQuorumIn, requireWrite, stockIn } from "../teapots.ts";
+import { findMiscount, hasQuorumIn, salesIn, stockIn } from "../teapots.ts";
 
 export const code: LabCode = {
   checks: {
@@ -34,8 +34,16 @@ export const code: LabCode = {
       return ruleFailure(2 * facts.held === facts.total ? "half" : "sites", facts);
     }),
     blackout: atTheEnd(({ world }) => {
-      if (listDarkMembers(world).length === 0) return ruleFailure("blackout");
-      return requireWrite(world) === undefined ? undefined : ruleFailure("write");
+      const [east, ...others] = world.topology.sites ?? [];
+      const hosts = east?.hosts ?? [];
+      const hasMember = stockIn(world).members.some(({ name, isVoter }) => isVoter && hosts.includes(name));
+      const writes = salesIn(world).filter(({ stopped }) => hasMember && hosts.every((host) => stopped.includes(host)));
+      if (writes.some(({ isDecrement }) => isDecrement)) return findMiscount(world);
+      const dark = listDarkMembers(world);
+      if (dark.some((name) => hosts.includes(name)))
+        return (writes.length > 0 ? findMiscount(world) : undefined) ?? ruleFailure("write");
+      const other = others.find((site) => dark.some((name) => site.hosts.includes(name)));
+      return other === undefined ? ruleFailure("blackout") : ruleFailure("elsewhere", { site: other.name });
     }),
   },
   diagnoses: [explainError("too-early", /etcdserver: unhealthy cluster/, ["sites", "half"])],

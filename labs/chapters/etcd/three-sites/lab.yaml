@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 seed: 3
 answer: commands
 level:
@@ -25,7 +26,7 @@ setUp:
   - etcdctl put teapots 5
   - sleep 6
 
-picture: { view: raft, key: teapots, show: [quorum], goals: [blackout, write] }
+picture: { view: raft, key: teapots, show: [quorum], goals: [blackout, sale], site: east }
 
 checks:
   - { id: sites, code: true }

@@ -12,6 +12,13 @@ right:
       - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
       - etcdctl get teapots --endpoints=etcd-1:2379
       - printf 'mod("teapots") = "20"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+  another-conflict-afterwards:
+    commands:
+      - printf 'mod("teapots") = "17"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - etcdctl get teapots --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "20"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
 
 wrong:
   one-sells:
@@ -58,6 +65,14 @@ wrong:
       - etcdctl put teapots 4 --endpoints=etcd-2:2379
     fails: served
     message: blind
+  invents-a-revision:
+    commands:
+      - printf 'mod("teapots") = "1"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - printf 'mod("teapots") = "19"\n\nput teapots 4\n\n\n' | etcdctl txn --endpoints=etcd-1:2379
+      - etcdctl get teapots --endpoints=etcd-2:2379
+      - printf 'mod("teapots") = "20"\n\nput teapots 3\n\n\n' | etcdctl txn --endpoints=etcd-2:2379
+    fails: caught
+    message: invented
 
 redundant:
   caught: a sale counts only after a conflict, but this check tells why there was none

@@ -13,6 +13,7 @@ export const code: LabCode = {
   checks: {
     caught: atTheEnd(({ world }) => {
       if (hasConflict(world)) return undefined;
+      if (callsIn(world).some(({ outcome }) => outcome === "refused")) return ruleFailure("invented");
       if (!SELLERS.some((seller) => isOutdated(world, seller))) return ruleFailure("no-race");
       return ruleFailure(salesIn(world).length === SET_UP.sales ? "caught" : "first");
     }),
@@ -21,7 +22,10 @@ export const code: LabCode = {
       if (sales.some(({ value, before }) => Number(value) !== before - 1)) return ruleFailure("erased");
       if (!hasConflict(world)) return ruleFailure("caught");
       const calls = callsIn(world, SET_UP.calls);
-      const reasons = SELLERS.flatMap((seller) => reasonToWait(calls.filter(({ member }) => member === seller)) ?? []);
+      const refusal = calls.findIndex(isConflict);
+      if (calls.some((_, index) => index > refusal && reasonsToWait(calls.slice(0, index + 1)).length === 0))
+        return undefined;
+      const reasons = reasonsToWait(calls);
       const reason = reasons.find((one) => one !== "other") ?? reasons[0];
       return reason === undefined ? undefined : ruleFailure(reason);
     }),
@@ -29,13 +33,21 @@ export const code: LabCode = {
 };
 
 function hasConflict(world: World): boolean {
-  return callsIn(world).some(({ outcome }) => outcome === "refused");
+  return callsIn(world).some(isConflict);
+}
+
+function isConflict({ outcome, isOutdated }: KeyCall): boolean {
+  return outcome === "refused" && isOutdated;
 }
 
 function isOutdated(world: World, seller: string): boolean {
   const { calls, members } = stockIn(world);
   const read = calls.findLast(({ member }) => member === seller)?.revision;
   return read !== undefined && members.some(({ revision = 0 }) => revision > read);
+}
+
+function reasonsToWait(calls: readonly KeyCall[]): readonly string[] {
+  return SELLERS.flatMap((seller) => reasonToWait(calls.filter(({ member }) => member === seller)) ?? []);
 }
 
 /** Why the customer of the seller with these calls has not been served safely. */

@@ -38,3 +38,12 @@ wrong:
         +  server pods:8080;
     fails: served
     move: harmful
+  leaves-the-slow-pod-out:
+    edits:
+      default.conf: |
+        -  least_conn;
+        -  server pods weight=1;
+        +  server 10.244.0.3;
+        +  server 10.244.0.5;
+    fails: fits
+    message: excluded

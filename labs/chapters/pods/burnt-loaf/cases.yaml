@@ -6,6 +6,11 @@ right:
     commands:
       - kubectl exec bakery-0 -c baker -- rm /oven/bread
       - kubectl exec bakery-0 -c baker -- kill 1
+  deletes-and-restarts:
+    commands:
+      - kubectl delete pod bakery-0
+      - sleep 5
+      - kubectl exec bakery-0 -c baker -- kill 1
 
 wrong:
   restarts-both:
@@ -24,3 +29,14 @@ wrong:
       - kubectl delete statefulset bakery
     fails: bread
     message: bread/closed
+  overwrites-the-loaf:
+    commands:
+      - kubectl exec bakery-0 -c baker -- sh -c 'echo fresh > /oven/bread'
+    fails: bread
+    message: bread/forged
+  overwrites-and-restarts:
+    commands:
+      - kubectl exec bakery-0 -c baker -- sh -c 'echo fresh > /oven/bread'
+      - kubectl exec bakery-0 -c baker -- kill 1
+    fails: bread
+    message: bread/forged

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: commands
 cluster: { nodes: [{ name: worker-1, images: all }] }
 claims: [000-38, 003-70]
@@ -13,7 +14,8 @@ level:
 setUp:
   - kubectl apply -f bakery.yaml
   - sleep 5
-  - kubectl exec bakery-0 -c baker -- sh -c 'echo burnt > /oven/bread'
+  # The file in /dev/shm lasts as long as this Pod.
+  - kubectl exec bakery-0 -c baker -- sh -c 'echo burnt > /oven/bread; touch /dev/shm/first-pod'
 mayChange: [Pod default/bakery-0, StatefulSet default/bakery]
 # A container that was restarted several times waits out its back-off.
 settleSeconds: 60
@@ -25,11 +27,22 @@ checks:
     conditions:
       - { object: statefulset/bakery, message: bread/closed }
       - { command: kubectl exec bakery-0 -c shop -- wget -qO- localhost/bread, contains: fresh }
+      # Either the Pod is new, or a restarted baker has found the volume empty.
+      - message: bread/forged
+        command: >-
+          kubectl exec bakery-0 -c shop -- test ! -e /dev/shm/first-pod ||
+          { kubectl logs bakery-0 -c baker --previous && kubectl logs bakery-0 -c baker | grep Baked; }
 diagnoses:
   - message: bread/empty
     checks: [bread]
     command: kubectl exec bakery-0 -c shop -- cat /shelf/bread
     matches: No such file
+  - {
+      message: bread/forged,
+      checks: [bread],
+      command: kubectl exec bakery-0 -c shop -- cat /shelf/bread,
+      contains: fresh,
+    }
   - message: bread/survived
     checks: [bread]
     object: pod/bakery-0

@@ -73,3 +73,10 @@ wrong:
         +      command: [sleep, infinity]
     fails: others
     message: not-kept
+  writes-its-own-bread:
+    edits:
+      bakery.yaml: |
+        -      volumeMounts: [{ name: tray, mountPath: /shelf }]
+        +      lifecycle: { postStart: { exec: { command: [sh, -c, "mkdir /shelf; echo fresh > /shelf/bread"] } } }
+    fails: bread
+    message: bread/forged

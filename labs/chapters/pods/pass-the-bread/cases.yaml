@@ -19,3 +19,10 @@ wrong:
         -        - { name: tray, mountPath: /oven }
         +        - { name: tray, mountPath: /shelf }
     fails: bread
+  writes-its-own-bread:
+    edits:
+      bakery.yaml: |
+        -        - { name: tray, mountPath: /shelf }
+        +      lifecycle: { postStart: { exec: { command: [sh, -c, "mkdir /shelf; echo fresh > /shelf/bread"] } } }
+    fails: bread
+    message: bread/forged

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: files
 editable: [bakery.yaml]
 simulatedOnly: process
@@ -21,6 +22,11 @@ checks:
   - id: bread
     conditions:
       - { command: kubectl exec bakery -c shop -- wget -qO- localhost/bread, contains: fresh }
+      - message: bread/forged
+        object: pod/bakery
+        cel: >-
+          object.spec.volumes.exists(v, !has(v.projected) && object.spec.containers.all(c,
+          !(c.name in ["shop", "baker"]) || c.?volumeMounts.orValue([]).exists(m, m.name == v.name)))
 diagnoses:
   - message: bread/elsewhere
     checks: [bread]

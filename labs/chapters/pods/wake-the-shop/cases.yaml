@@ -34,3 +34,10 @@ wrong:
         +            kill 1
     fails: menu
     message: menu/killed
+  signals-every-process:
+    edits:
+      bakery.yaml: |
+        -            pkill -HUP nginx
+        +            pkill -HUP .
+    fails: menu
+    message: menu/baker

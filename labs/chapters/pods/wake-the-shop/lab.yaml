@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: files
 editable: [bakery.yaml]
 simulatedOnly: process
@@ -38,7 +39,12 @@ checks:
         object: pod/bakery
         cel: object.status.containerStatuses.all(c, c.name != "shop" || c.restartCount == 0)
       - { command: kubectl exec bakery -c shop -- curl -s localhost/cake, contains: fresh }
+      - message: menu/baker
+        object: pod/bakery
+        cel: >-
+          object.status.containerStatuses.all(c, c.name != "baker" ||
+          [c.state, c.lastState].all(s, s.?terminated.?exitCode.orValue(0) <= 128))
 prerequisites: { menu: [sees] }
 
 replies:
-  harms: [menu/killed]
+  harms: [menu/killed, menu/baker]

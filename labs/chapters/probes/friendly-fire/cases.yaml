@@ -41,3 +41,12 @@ wrong:
                  failureThreshold: 3
     fails: killed
     message: killed/early
+  wrong-port:
+    edits:
+      shop.yaml: |
+        -        httpGet: { path: /healthz, port: 8080 }
+        -        periodSeconds: 3
+        +        httpGet: { path: /healthz, port: 80 }
+        +        periodSeconds: 10
+    fails: killed
+    message: killed/unrelated

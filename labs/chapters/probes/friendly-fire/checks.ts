@@ -1,3 +1,6 @@
+import { ruleFailure } from "../../../checks/objects.ts";
+import { killsIn } from "../../../checks/pod-lines.ts";
+import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { disturbAt, killsDuring, openAt } from "../level-checks.ts";
 
@@ -7,6 +10,13 @@ export const code: LabCode = {
   faults: () => [openAt(9), disturbAt(RUSH.fromSeconds, "slow 2500"), disturbAt(RUSH.toSeconds, "heal")],
   limits: { goals: [RUSH] },
   checks: {
-    killed: killsDuring(RUSH),
+    killed: atTheEnd((evidence) => {
+      const judgement = killsDuring(RUSH).judge(evidence);
+      if (judgement.kind === "failed") return judgement;
+      const killedAt = killsIn(evidence.lines, "shop")[0]?.line.at ?? 0;
+      const failure = evidence.lines.findLast(({ at, reason }) => reason === "Unhealthy" && at <= killedAt);
+      const isSlow = /deadline exceeded|timed out/.test(String(failure?.facts?.["message"]));
+      return isSlow ? undefined : ruleFailure("killed/unrelated");
+    }),
   },
 };

@@ -42,3 +42,10 @@ wrong:
                  periodSeconds: 4
                  failureThreshold: 1
     fails: returns
+  waits-out-the-errors:
+    edits:
+      shop.yaml: |
+        -        failureThreshold: 1
+        +        initialDelaySeconds: 48
+    fails: returns
+    message: returns/late

@@ -1,13 +1,22 @@
+import { ruleFailure } from "../../../checks/objects.ts";
+import { areReady } from "../../../checks/pod-lines.ts";
+import { atTheEnd } from "../../../checks/temporal.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { disturbAt, disturbFrom, openAt, servesDuring, sparesUntil } from "../level-checks.ts";
 
 const DIVERTED = { kind: "serve", fromSeconds: 21, toSeconds: 60 };
+const ERRORS_SECONDS = 13;
 
 export const code: LabCode = {
-  faults: () => [openAt(6), ...disturbFrom(13, 46, "break"), disturbAt(46, "heal")],
+  faults: () => [openAt(6), ...disturbFrom(ERRORS_SECONDS, 46, "break"), disturbAt(46, "heal")],
   limits: { goals: [DIVERTED] },
   checks: {
     spared: sparesUntil(DIVERTED.toSeconds),
     served: servesDuring(DIVERTED),
+    returns: atTheEnd(({ world, lines, forkedAt }) => {
+      if (!areReady(world, "shop", 2)) return ruleFailure("returns");
+      const joined = lines.find(({ reason, facts }) => reason === "EndpointsWritten" && facts?.["ready"] === 2);
+      return (joined?.at ?? 0) - forkedAt < ERRORS_SECONDS * 1000 ? undefined : ruleFailure("returns/late");
+    }),
   },
 };

@@ -1,4 +1,5 @@
 schema: workbook.lab/v2
+version: 2
 answer: files
 kind: fault injection
 claims: [002-49, 002-53, 002-54]
@@ -28,4 +29,4 @@ picture: { view: vitals, app: shop, checksOnly: true }
 checks:
   - { id: spared, code: true }
   - { id: served, code: true }
-  - { id: returns, guard: true, conditions: [{ holds: ready.shop == 2 }] }
+  - { id: returns, guard: true, code: true }

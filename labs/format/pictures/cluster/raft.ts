@@ -6,6 +6,7 @@ const GOALS = [
   "new-leader",
   "read",
   "write",
+  "sale",
   "stale-read",
   "lost-update",
   "retry",
@@ -18,6 +19,7 @@ export interface RaftOptions {
   readonly key?: string;
   readonly show?: readonly (typeof PARTS)[number][];
   readonly goals?: readonly (typeof GOALS)[number][];
+  readonly site?: string;
   readonly sellers?: readonly string[];
   readonly without?: readonly string[];
   readonly flightMillis?: number;
@@ -35,6 +37,7 @@ export const raftFormat: PictureFormat<RaftOptions> = {
       "What the learner must cause. With any goal, the client is drawn from the start.",
       choice("A goal.", GOALS),
     ),
+    site: name("The site that the goal `blackout` is about. By default, any will do."),
     sellers: list("The names of two clients, which call the first and the second member.", text("A name.")),
     without: list("The members or sites whose loss must leave a quorum.", name("One of them.")),
     flightMillis: integer("In a figure, how long a message takes.", 1, 10_000),

@@ -31,6 +31,11 @@ messages:
     observed: one is missing
     happened: You freed a running Pod's address, so `host-local` hands it out again.
     next: Undo that, and remove only the file that no Pod uses.
+  moved:
+    expected: web-4 on worker-1
+    observed: it is on another node
+    happened: "`web-4` runs, but on another node, so `worker-1` still has no free address."
+    next: "Undo that, and find the file that belongs to no Pod."
 hints:
   - A route is set with `ssh NODE ip route replace POD_SUBNET via NODE_ADDRESS`.
   - An address is freed with `ssh worker-1 rm /var/lib/cni/networks/pods/ADDRESS`.

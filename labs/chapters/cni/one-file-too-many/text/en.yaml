@@ -23,9 +23,14 @@ messages:
     next: Undo that, and remove only the file that belongs to no Pod.
   deleted:
     expected: the three running Pods
-    observed: one is gone
+    observed: one was deleted
     happened: Deleting a Pod frees its address, but that Pod was needed.
     next: Undo that, and find the file that belongs to no Pod.
+  moved:
+    expected: web-4 on worker-1
+    observed: it is on another node
+    happened: "`web-4` runs, but on another node, so `worker-1` still has no free address."
+    next: "Undo that, and find the file that belongs to no Pod."
 hints:
   - Three Pods run, yet four addresses have a file. Type the whole address that no Pod has.
 simplified:

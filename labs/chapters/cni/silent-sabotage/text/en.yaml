@@ -28,5 +28,10 @@ messages:
     observed: it is NotReady
     happened: "You are caught: without a network configuration, the node reports `NotReady`."
     next: Click the file to put it back, and try another.
+  elsewhere:
+    expected: a Pod without a network
+    observed: a Pod that waits for something else
+    happened: "A Pod is stuck, but not for its network: no plugin was even called for it."
+    next: "Start over, and let a plugin fail on `worker-1`."
 hints:
   - Remove the plugin `bridge`, and then add a Pod.

@@ -36,7 +36,7 @@ messages:
   served:
     expected: served customers
     observed: failed requests
-    happened: "The customers are locked out, because the Service no longer leads to a ready Pod."
+    happened: "Requests have failed, because the Service led to no ready Pod."
     next: "Start over, and stop the controllers before they miss the kubelet."
 hints:
   - "Stop the controllers, then the kubelet, then kube-proxy, and then the rest."

@@ -38,8 +38,13 @@ messages:
     next: "One component needs a second turn. Which one keeps objects up to date?"
   overload:
     expected: served customers
-    observed: several components run
-    happened: "One battery powers only one of the three."
-    next: "Click the others to switch them off."
+    observed: several components ran at once
+    happened: "Two of the three components ran at the same time, so this run cannot show that each works alone."
+    next: "Start over, and stop one before you start the next."
+  by-hand:
+    expected: a turn for each component
+    observed: one never ran
+    happened: "Requests are served, but one of the three components never ran, because you did its work."
+    next: "Start over, and only start and stop components."
 hints:
   - "Create, place, start. Then the controllers must add the ready Pod to the Service."

@@ -40,5 +40,20 @@ messages:
     observed: no desired replica
     happened: "That is the proper way to close, but the dare is to do it while the Deployment still asks for a Pod."
     next: "Start over, and stop a component."
+  relabeled:
+    expected: no Pod
+    observed: a Pod with other labels
+    happened: "The Pod still runs. Without its label, it has only left the ReplicaSet and the Service."
+    next: "Delete it by its name."
+  blocked:
+    expected: a stopped component
+    observed: it is still running
+    happened: "No Pod exists, but the component that replaces Pods still runs, and only something else keeps it from doing so."
+    next: "Start over, and stop that component."
+  returns:
+    expected: no Pod, for good
+    observed: a component that is about to restart
+    happened: "The Pod is gone only for now: the controller manager is a static Pod, which its kubelet will restart."
+    next: "A static Pod stays stopped once its manifest has left `/etc/kubernetes/manifests`."
 hints:
   - "The controllers create Pods. Click them, and then click Delete."

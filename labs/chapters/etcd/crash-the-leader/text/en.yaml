@@ -41,5 +41,10 @@ messages:
     observed: the read failed
     happened: The read failed, because the members had not yet agreed on a leader.
     next: Once a member has the crown, read again.
+  overwritten:
+    expected: the stock that the last sale left
+    observed: it was changed before the read
+    happened: "The stock was changed after the last sale, so a read can no longer show whether that sale survived."
+    next: "Start over, and read the stock without writing it."
 hints:
   - Start `etcd-1`, and stop the member with the crown. Then run `etcdctl get teapots`.

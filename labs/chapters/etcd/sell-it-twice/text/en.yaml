@@ -35,5 +35,15 @@ messages:
     observed: there was none
     happened: "Sold out, and every sale was counted."
     next: "Start over, and let both read before either sells."
+  miscounted:
+    expected: a stock that is one lower
+    observed: "`{value}`"
+    happened: "etcd confirmed the write, but a stock that goes from `{before}` to `{value}` is not a sale."
+    next: A sale writes one less than the stock.
+  unread:
+    expected: a lost update
+    observed: a write without a read
+    happened: "The same stock was written twice, but only one seller had read it, so no two sales overlapped."
+    next: "Each seller must read before it writes."
 hints:
   - "Let both read before either sells."

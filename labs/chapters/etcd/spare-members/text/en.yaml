@@ -43,5 +43,10 @@ messages:
     observed: there is no quorum
     happened: No majority is left to elect a leader or confirm a write.
     next: Click a stopped member to start it. A write that timed out may then still lower the stock.
+  miscounted:
+    expected: a stock that is one lower
+    observed: "`{value}`"
+    happened: "etcd confirmed the write, but a stock that goes from `{before}` to `{value}` is not a sale."
+    next: A sale writes one less than the stock.
 hints:
   - More than half of five is three. Stop any two members, and then click Sell.

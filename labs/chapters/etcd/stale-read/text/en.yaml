@@ -56,5 +56,10 @@ messages:
     observed: the current one
     happened: That member is in the majority, so it told the truth.
     next: Ask `{name}`.
+  miscounted:
+    expected: a stock that is one lower
+    observed: "`{value}`"
+    happened: "etcd confirmed the write, but a stock that goes from `{before}` to `{value}` is not a sale."
+    next: A sale writes one less than the stock.
 hints:
   - Cut off `etcd-3`, click Sell, and run `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`.

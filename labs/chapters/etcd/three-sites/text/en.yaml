@@ -5,7 +5,7 @@ checks:
     title: Any one site may fail
     proves: No site holds half of the members or more.
   blackout:
-    title: A teapot is sold during a blackout
+    title: A teapot is sold while `east` has no power
     proves: The other sites still have a quorum.
 messages:
   dark:
@@ -19,7 +19,7 @@ messages:
     happened: "etcd survives this blackout, but would not survive one in `{site}`."
     next: Click the dark site to restore its power.
   blackout:
-    expected: a site without power
+    expected: a sale while east has no power
     observed: every site has power
     happened: "On paper, any site may now fail."
     next: Prove it. Click the power switch of `east`.
@@ -53,5 +53,17 @@ messages:
     observed: there was none
     happened: The lights are out, and a customer is waiting.
     next: Click Sell while the shop is open. After a timeout, try again.
+  miscounted:
+    expected: a stock that is one lower
+    observed: "`{value}`"
+    happened: "etcd confirmed the write, but a stock that goes from `{before}` to `{value}` is not a sale."
+    next: A sale writes one less than the stock.
+  elsewhere:
+    expected: a blackout in east
+    observed: one in {site}
+    happened: "`{site}` has no power, but the storm threatens `east`, whose loss is still untested."
+    next: "Restore the power of `{site}`, and cut that of `east`."
 hints:
   - Leave one member in each site. Then click the power switch of `east`, and Sell when the shop reopens.
+simplified:
+  - "`systemctl kill` stands for the power cut, because this etcd unit has `Restart=no`. The unit that etcd publishes would restart a killed member after 10 seconds."

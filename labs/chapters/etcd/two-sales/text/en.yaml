@@ -48,5 +48,10 @@ messages:
     observed: a sale is missing
     happened: "That write ignored the other sale, so the stock is wrong again."
     next: "Start over, and read again after the conflict."
+  invented:
+    expected: a refused transaction of an outdated seller
+    observed: a revision that the seller had not read
+    happened: "etcd refused that transaction, but its seller's read was current: it compared another revision than the one it had read."
+    next: "Ann calls `etcd-1` and has read revision 19. Bob calls `etcd-2` and has read 17."
 hints:
   - "Bob holds the older revision, so let him sell. Then click Read and Sell in each shop in turn."

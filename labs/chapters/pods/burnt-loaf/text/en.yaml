@@ -24,5 +24,10 @@ messages:
     observed: there was none
     happened: You deleted the Pod's controller, so no new Pod comes.
     next: Bring it back with `kubectl apply -f bakery.yaml`.
+  bread/forged:
+    expected: a loaf from `baker`
+    observed: one that was written by hand
+    happened: "The file says `fresh`, but `baker` never baked it, because it has not started with an empty volume."
+    next: "Get `baker` to start without a loaf on the volume."
 hints:
   - An `emptyDir` lasts as long as its Pod, so delete the Pod `bakery-0`.

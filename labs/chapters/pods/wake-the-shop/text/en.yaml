@@ -21,5 +21,10 @@ messages:
     observed: there was none
     happened: That killed the shop, and the new menu was lost with its container's files.
     next: Send `-HUP`. The default signal, TERM, ends a process.
+  menu/baker:
+    expected: a signal for nginx only
+    observed: it killed `baker`
+    happened: "nginx has its new menu, but the signal also reached the baker's own shell, which HUP kills."
+    next: "Aim at nginx alone."
 hints:
   - With the wall down, replace `kill -HUP 1` with `pkill -HUP nginx`.

@@ -14,6 +14,11 @@ messages:
     observed: it was not
     happened: "Too deadly: the shop is killed before it has even started."
     next: Leave it time to start.
+  killed/unrelated:
+    expected: a kill for slow replies
+    observed: the probe failed for another reason
+    happened: "The shop was killed during the rush, but not for its slow replies: this probe fails on a quiet day too."
+    next: "Keep its path and port, and change only its timing."
 hints:
   - The rush lasts 16 seconds, and three probes must fail within it.
 simplified:

@@ -20,6 +20,11 @@ messages:
     observed: it is not ready
     happened: The shop has recovered, but gets no customers.
     next: The probe must succeed again soon after the errors end.
+  returns/late:
+    expected: the Pod is ready before the errors begin
+    observed: it was not
+    happened: "The shop got no customers before its errors either, so the probe diverted none: it only started late."
+    next: "The probe must succeed while the shop works."
 hints:
   - Replace `liveness` with `readiness`, and then lower one of the two numbers.
 simplified:

@@ -64,9 +64,10 @@ export function readKeyScene(given: PictureRun, key: string, options: Options): 
   const isListKnown =
     view.absent.length === 0 ||
     requestsSince(run.start, run.world).some(({ verb, code }) => verb.startsWith("member-") && code === 200);
-  const shops = sellers ? listSellers(view, sellers.slice(0, 2), calls) : [singleShop(view, key, calls)];
+  const shops = sellers ? listSellers(view, sellers.slice(0, 2), calls) : [singleShop(view, key, calls, options)];
   const own = { ...view, calls, stops: view.stops.slice(viewFacts.etcdKey(run.start, key).stops.length) };
-  const goals = (options.goals ?? []).map((kind) => ({ kind, isMet: isMet(kind, own, sites, shops) }));
+  const threatened = sites.filter(({ name }) => name === (options.site ?? name));
+  const goals = (options.goals ?? []).map((kind) => ({ kind, isMet: isMet(kind, own, threatened, shops) }));
   const available = [...running.map(({ name }) => name), ...sites.flatMap((site) => (site.isDark ? site.voters : []))];
   const losses = without.map((name) => {
     const lost = sites.find((site) => site.name === name)?.hosts ?? [name];
@@ -146,10 +147,13 @@ function isMet(
       );
     case "read":
       return calls.some(
-        ({ verb, outcome, isCurrent, isStale }) => verb === "get" && outcome === "confirmed" && isCurrent && !isStale,
+        ({ at, verb, outcome, isCurrent, isStale }) =>
+          verb === "get" && outcome === "confirmed" && isCurrent && !isStale && at < (confirmed?.at ?? Infinity),
       );
     case "write":
       return confirmed?.isCurrent === true;
+    case "sale":
+      return confirmed?.isCurrent === true && confirmed.isDecrement;
     case "stale-read":
       return calls.some(({ isStale }) => isStale);
     case "blackout":
@@ -158,7 +162,7 @@ function isMet(
       return shops.some(({ mood }) => mood === "cheated");
     case "retry":
       return (
-        calls.some(({ outcome }) => outcome === "refused") &&
+        calls.some(({ outcome, isOutdated }) => outcome === "refused" && isOutdated) &&
         shops.every((shop) => {
           const write = calls.findLast(({ member, verb }) => member === shop.member && verb !== "get");
           return write?.verb === "txn" && write.outcome === "confirmed";

@@ -1,5 +1,6 @@
 // The clients as shops: what each knows of the stock, and how its latest call has ended for the customer.
 import type { KeyCall, KeyView } from "@workbook/engine";
+import type { PictureOptions } from "@workbook/labs";
 
 export interface Shop {
   readonly name: string;
@@ -19,9 +20,16 @@ export function latestValue({ members }: KeyView): string | undefined {
   return members.toSorted((a, b) => (b.revision ?? 0) - (a.revision ?? 0))[0]?.value;
 }
 
-export function singleShop(view: KeyView, name: string, calls: readonly KeyCall[]): Shop {
+export function singleShop(
+  view: KeyView,
+  name: string,
+  calls: readonly KeyCall[],
+  { goals }: PictureOptions["raft"],
+): Shop {
   const call = calls.findLast(({ isCurrent }) => isCurrent);
-  return { name, member: undefined, stock: latestValue(view), revision: undefined, call, mood: moodOf(call) };
+  const isMiscounted = goals?.includes("sale") === true && call?.isDecrement === false;
+  const mood = isMiscounted && moodOf(call) === "thanks" ? "cheated" : moodOf(call);
+  return { name, member: undefined, stock: latestValue(view), revision: undefined, call, mood };
 }
 
 export function listSellers(view: KeyView, names: readonly string[], calls: readonly KeyCall[]): readonly Shop[] {
@@ -32,7 +40,9 @@ export function listSellers(view: KeyView, names: readonly string[], calls: read
     const call = calls.findLast((one) => one.member === member);
     const overwritten = confirmed.findLast(({ at, verb }) => verb !== "get" && at < (call?.at ?? 0));
     const mood = call?.verb === "get" && call.outcome !== "failed" ? "wish" : moodOf(call);
-    const isCheated = mood === "thanks" && Number(call?.value) >= Number(overwritten?.value);
+    const reads = confirmed.filter(({ verb, value }) => verb === "get" && Number(value) === Number(call?.value) + 1);
+    const isLost = overwritten?.isDecrement === true && Number(call?.value) >= Number(overwritten.value);
+    const isCheated = mood === "thanks" && isLost && reads.length > 1;
     return { name, member, stock: known?.value, revision: known?.revision, call, mood: isCheated ? "cheated" : mood };
   });
 }
