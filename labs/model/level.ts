@@ -55,6 +55,8 @@ export interface LevelClick {
 export interface LevelWords {
   /** What the win has shown, in one sentence. A second one may pose the next problem. */
   readonly learned: string;
+  /** How to make the move in the page, such as what to drag. The task says only what must hold, because a terminal shows it too. */
+  readonly cue?: string;
   /** By control, its name for a screen reader. */
   readonly controls?: Readonly<Record<string, string>>;
 }

@@ -9,6 +9,8 @@ import { readPages } from "../../src/tools/site-data/book.ts";
 import { top } from "../structure/tree.ts";
 
 const WORDS_MAX = 30;
+/** The series whose tasks use the trade's terms, and leave the gesture to `cue`. */
+const LITERAL_SERIES = ["components", "termination"];
 const pages = readPages(top);
 const levels = labs.filter(({ level }) => level !== undefined);
 
@@ -37,6 +39,15 @@ describe.each(levels.map((lab) => [lab.id, lab] as const))("%s", (id, lab) => {
     const headings = pages.find((page) => page.id === series)?.text.match(/(?<=\{\/\* #)\S+(?= \*\/\})/g);
     expect(headings).toContain(section);
   });
+
+  if (LITERAL_SERIES.includes(series))
+    test("has one wording for the page and the terminal, and a win that begins with its term", () => {
+      const { checks, messages, terms, level } = words.labs[id]!;
+      expect(JSON.stringify([task, hints, checks, messages])).not.toMatch(/\b(click|drag|picture)/i);
+      expect(level?.learned).toMatch(/^\*\*[^*]+\*\* /);
+      expect(terms).not.toEqual([]);
+      if (controls ?? clicks) expect(level?.cue).toBeDefined();
+    });
 
   if (finale) return;
 

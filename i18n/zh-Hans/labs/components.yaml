@@ -1,292 +1,308 @@
 asleep-on-the-job/task:
-  source: g3yxss
-  linted: yztn4x
+  source: fzb9ud
+  linted: kck1hr
   text: |-
-    # 谁在上班时睡觉？
+    # Pod 卡在 Pending
 
-    昨晚维护之后，商店的 Pod 卡住了。找出它在等哪个组件，把它叫醒。
+    维护 `control-plane` 之后，Deployment `shop` 的 Pod 一直处于 `Pending`。找出它在等哪个已停止的组件，并让该组件恢复运行。
 asleep-on-the-job/level.learned:
-  source: 83hag0
-  linted: t43ibo
-  text: 用 kubeadm 安装时，控制面以静态 Pod 运行，由所在节点的 kubelet 根据文件启动。变更卡住时，先找第一个没有执行的步骤。
+  source: e21mue
+  linted: sp1lhj
+  text: '**静态 Pod**（static Pod）：在 kubeadm 集群中，控制平面由 kubelet 根据 `/etc/kubernetes/manifests` 里的文件启动。变更卡住时，要找出第一个没有完成的步骤。'
 asleep-on-the-job/steps.manifest:
-  source: kime9h
-  linted: pkfk76
-  text: 商店的 Pod 卡住了，因为有个组件戴着墨镜在睡觉。**按回车**点名，再**找出睡觉的组件，让它回来上班**。
+  source: iklwcd
+  linted: 83dlks
+  text: 维护之后，Deployment 的 Pod 一直处于 `Pending`。**按回车键**列出各组件的 Pod，然后**恢复缺失组件的清单**。
 asleep-on-the-job/steps.served:
-  source: qnwqcq
-  linted: ef4dli
+  source: 3i4lkp
+  linted: ajgx4l
   text: |-
-    调度器还在睡，看来有同伙！它本身也是 Pod，要靠 kubelet 启动：**找出睡着的 kubelet，把它叫醒**。
+    清单已恢复，但调度器没有启动，因为静态 Pod 要由 kubelet 启动。**找到已停止的 kubelet 并启动它**。
 
     `kubectl get nodes`
 asleep-on-the-job/checks.manifest.title:
   source: me7pzq
-  linted: szoqxp
-  text: 缺失的清单已放回
+  linted: ogg5l0
+  text: 缺失的清单已恢复
 asleep-on-the-job/checks.manifest.proves:
   source: xcvb8g
-  linted: 3k8d4u
-  text: 光有清单还不够，还要靠所在节点的 kubelet 来启动。
+  linted: fljrlk
+  text: 只有清单还不够，要由所在节点的 kubelet 来启动。
 asleep-on-the-job/checks.served.title:
-  source: 1rl07p
-  linted: csf6lr
-  text: 顾客得到服务
+  source: nvm1v6
+  linted: nspxku
+  text: 请求得到响应
 asleep-on-the-job/checks.served.proves:
   source: 3u8kg8
-  linted: 1n7wan
-  text: 静态 Pod 离不开所在节点的 kubelet。
+  linted: qdoo6h
+  text: 静态 Pod 依赖所在节点的 kubelet。
 asleep-on-the-job/facts.absent:
-  source: mxk0v3
-  linted: 7hs35k
-  text: 有个组件没有 Pod。它的清单是不是被挪走了？试试 `ssh control-plane ls /root`。
+  source: id58u6
+  linted: qz7qor
+  text: 有一个组件没有 Pod，它的清单可能被移走了。试试 `ssh control-plane ls /root`。
 asleep-on-the-job/facts.aside:
-  source: rpprk9
-  linted: u825z2
-  text: 调度器的清单落在了 `/root` 下，而 kubelet 只启动 `/etc/kubernetes/manifests` 里的清单。
+  source: 9ljjcp
+  linted: sb90k2
+  text: 调度器的清单在 `/root` 里，而 kubelet 只启动 `/etc/kubernetes/manifests` 里的清单。
 asleep-on-the-job/facts.awake:
-  source: luy5wn
-  linted: a6e9h5
-  text: '`worker-1` 上的 kubelet 本来就醒着，但它只启动自己节点上的 Pod。'
+  source: qi6j6o
+  linted: c0slfk
+  text: '`worker-1` 上的 kubelet 在运行，但它只启动本节点的 Pod。'
 asleep-on-the-job/messages.manifest.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 asleep-on-the-job/messages.manifest.observed:
-  source: kktv7j
-  linted: ku5doj
-  text: Pod 处于 Pending
+  source: m1wmt3
+  linted: lj8dum
+  text: Pod 处于 Pending 状态，没有节点
 asleep-on-the-job/messages.manifest.happened:
-  source: qvacbb
-  linted: w79h8q
-  text: Pod 已创建，但还没有节点。
+  source: 40qzza
+  linted: 3q7dt0
+  text: Pod 已创建，说明控制器管理器正常，但它还没有绑定到节点。
 asleep-on-the-job/messages.manifest.next:
-  source: mtrcr9
-  linted: eloeb3
-  text: 这一步归谁管？用 `ssh control-plane ls /root` 看看什么被移走了。
+  source: d02pdd
+  linted: zceh43
+  text: 这一步由哪个组件完成？它的清单还在 `/etc/kubernetes/manifests` 里吗？
 asleep-on-the-job/messages.misplaced.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 asleep-on-the-job/messages.misplaced.observed:
   source: 8dolka
-  linted: cafhrv
-  text: 清单放错了位置
+  linted: i5c7sz
+  text: 清单位置不对
 asleep-on-the-job/messages.misplaced.happened:
   source: fvcpl9
-  linted: tp686n
-  text: 调度器的清单仍然不在 `/etc/kubernetes/manifests` 里，而 kubelet 只监听这个目录。
+  linted: 3y86iv
+  text: 调度器的清单仍不在 `/etc/kubernetes/manifests` 里，kubelet 只监听这个目录。
 asleep-on-the-job/messages.misplaced.next:
   source: 6u9znj
-  linted: 79ug59
-  text: 把它移到那里，或者重新开始。
+  linted: 183hp4
+  text: 把它移过去，或者重新开始。
 asleep-on-the-job/messages.another.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 asleep-on-the-job/messages.another.observed:
   source: e4u6hm
-  linted: luic9t
-  text: 又停了一个组件
+  linted: 9b2cl8
+  text: 又有一个组件停止
 asleep-on-the-job/messages.another.happened:
-  source: oh2mxt
-  linted: 2e917g
-  text: 一个原本正常的组件也睡着了。
+  source: 2665vo
+  linted: 1xnkdw
+  text: 原本正常的一个组件现在也停止了。
 asleep-on-the-job/messages.another.next:
   source: 6o6z95
-  linted: cstdkt
-  text: 再次启动它，或者重新开始。
+  linted: 8sofp7
+  text: 重新启动它，或者重新开始。
 asleep-on-the-job/messages.served.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 asleep-on-the-job/messages.served.observed:
-  source: kktv7j
-  linted: ku5doj
-  text: Pod 处于 Pending
+  source: m1wmt3
+  linted: lj8dum
+  text: Pod 处于 Pending 状态，没有节点
 asleep-on-the-job/messages.served.happened:
-  source: c36anq
-  linted: yvvikd
-  text: 清单已就位，但 `control-plane` 上没有组件来启动它的 Pod。
+  source: xbgvvk
+  linted: 6qqhp6
+  text: 清单已经就位，但调度器的静态 Pod 没有启动。
 asleep-on-the-job/messages.served.next:
-  source: 2422oz
-  linted: 1ll24m
-  text: 运行 `kubectl get nodes`。节点上的 Pod 由哪个组件运行？
+  source: k2dt2w
+  linted: t5i1ms
+  text: 运行 `kubectl get nodes`。节点上的 Pod 由哪个组件启动？
 asleep-on-the-job/messages.no-unit.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 asleep-on-the-job/messages.no-unit.observed:
   source: 91l4mk
-  linted: 6puc62
-  text: 未知的单元
+  linted: zyh8bd
+  text: systemd 单元不存在
 asleep-on-the-job/messages.no-unit.happened:
-  source: 75nqka
-  linted: kgu2wt
-  text: systemd 不认识这个名字：控制面运行在 Pod 里。
+  source: mes1qc
+  linted: 7pnnqp
+  text: systemd 没有这个单元，因为控制平面运行在静态 Pod 里。
 asleep-on-the-job/messages.no-unit.next:
-  source: rhnv43
-  linted: kc8x93
-  text: 这种 Pod 需要清单，也需要所在节点的 kubelet。
+  source: jo0mtn
+  linted: uxv2tj
+  text: 静态 Pod 需要清单，也需要所在节点的 kubelet。
 asleep-on-the-job/messages.no-shop.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 asleep-on-the-job/messages.no-shop.observed:
-  source: 2lox40
-  linted: w7j11e
-  text: 没有端点
+  source: d080gv
+  linted: ist6z6
+  text: 没有就绪的端点
 asleep-on-the-job/messages.no-shop.happened:
-  source: t5nm76
-  linted: ovxi8m
-  text: 组件都在运行，但 Service 后面没有就绪的 Pod。
+  source: 2lzobd
+  linted: 88fdj3
+  text: 所有组件都在运行，但 Service 没有就绪的端点。
 asleep-on-the-job/messages.no-shop.next:
   source: j329p3
   linted: 9t8rbz
   text: 重新开始，不要改动 Deployment 和 Service。
 asleep-on-the-job/messages.deleted.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 asleep-on-the-job/messages.deleted.observed:
-  source: uvx6ku
-  linted: gx7v7s
-  text: 期望的 Pod 数为零
+  source: 34lt5f
+  linted: svffyj
+  text: 期望副本数为零
 asleep-on-the-job/messages.deleted.happened:
-  source: t2b17m
-  linted: ewfepe
-  text: 已经没有 Deployment 要求运行商店的 Pod 了。
+  source: cmu5he
+  linted: gu2wlx
+  text: 已经没有 Deployment 期望这个 Pod 存在了。
 asleep-on-the-job/messages.deleted.next:
   source: nxw26w
-  linted: iy1kzz
-  text: 问题不在 Deployment。把它恢复，或者重新开始。
+  linted: wensjv
+  text: 问题不在 Deployment。恢复它，或者重新开始。
 asleep-on-the-job/hints.0:
-  source: 23chrg
-  linted: kkqunq
-  text: 调度器负责选节点，它自己的 Pod 则由 `control-plane` 上的 kubelet 启动。
+  source: ajf5sk
+  linted: 7rkmv6
+  text: 把 Pod 绑定到节点的是调度器，而调度器自己的静态 Pod 由 `control-plane` 上的 kubelet 启动。
 asleep-on-the-job/hints.1:
   source: i506cd
   linted: 96nv6t
   text: 先运行 `ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests`，再运行 `ssh control-plane systemctl start kubelet`。
+asleep-on-the-job/simplified.0:
+  source: 90v3mb
+  linted: 9s17vn
+  text: Pod 处于 Pending，更常见的原因是没有合适的节点。这时 `kubectl describe pod` 会显示 `FailedScheduling` 事件，而调度器停止时不会有这个事件。
 be-the-scheduler/task:
-  source: 9i8x5b
-  linted: ll5x5l
+  source: awiqwa
+  linted: t6msl5
   text: |-
-    # 你来当调度器
+    # 手动完成调度
 
-    调度器睡着了，你来顶班：在 `nodeName` 后面**输入工作节点的名称**。Pod 需要两个 CPU，每个空方格代表一个空闲 CPU。
+    调度器已停止。这个 Pod 请求两个 CPU，**把 `nodeName` 设为**能启动它的工作节点。空闲 CPU：`worker-1` 1 个，`worker-2` 4 个（kubelet 已停止），`worker-3` 3 个。
+be-the-scheduler/level.cue:
+  source: 40pl8z
+  linted: 55xl0u
+  text: 每个空方格代表一个还没有被 Pod 请求的 CPU。
 be-the-scheduler/level.learned:
-  source: laml6t
-  linted: hvraw5
-  text: 调度器只是找到合适的节点，再写入 `nodeName`。剩下的由 kubelet 完成并上报，可它最后上报的状态可信吗？
+  source: khm7gp
+  linted: khr0oa
+  text: '**绑定**（binding）：调度器先过滤掉不合适的节点，再给其余节点打分，把最优的写入 `nodeName`。启动 Pod 的是该节点的 kubelet。可它上报的状态一定可信吗？'
 be-the-scheduler/checks.served.title:
-  source: ox5kld
-  linted: remru5
-  text: 商店在工作节点上开张，分到两个 CPU
+  source: 4hjdk5
+  linted: wx0yym
+  text: Pod 在工作节点上提供服务，请求两个 CPU
 be-the-scheduler/checks.served.proves:
   source: 7lc2r5
-  linted: j0zek9
-  text: 无论节点是不是调度器选的，kubelet 都会运行 Pod。
+  linted: ihyxot
+  text: 不管节点是不是调度器选的，kubelet 都会运行 Pod。
 be-the-scheduler/messages.served.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 be-the-scheduler/messages.served.observed:
-  source: kktv7j
-  linted: ku5doj
-  text: Pod 处于 Pending
+  source: m1wmt3
+  linted: lj8dum
+  text: Pod 处于 Pending 状态，没有节点
 be-the-scheduler/messages.served.happened:
-  source: r76uog
-  linted: pjmhoq
-  text: Pod 没有节点，所以没有 kubelet 启动它。
+  source: 3f0qtu
+  linted: u10k04
+  text: Pod 停在 Pending，因为 kubelet 只启动绑定到本节点的 Pod。
 be-the-scheduler/messages.served.next:
-  source: p6ib3c
-  linted: rngqtf
-  text: 在 `nodeName` 后面输入工作节点的名称。
+  source: 2cu2bu
+  linted: rztg9v
+  text: '`nodeName` 需要填节点的名称。'
 be-the-scheduler/messages.no-such-node.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 be-the-scheduler/messages.no-such-node.observed:
-  source: kktv7j
-  linted: ku5doj
-  text: Pod 处于 Pending
+  source: y972f1
+  linted: onumc1
+  text: Pod 处于 Pending 状态，节点不存在
 be-the-scheduler/messages.no-such-node.happened:
-  source: 5n15d0
-  linted: 6cj5xf
-  text: 没有叫这个名字的节点，所以没有 kubelet 接手这个 Pod。
+  source: pjqg9f
+  linted: clkvrj
+  text: 没有叫这个名字的节点，所以没有 kubelet 会启动这个 Pod。
 be-the-scheduler/messages.no-such-node.next:
-  source: 6330ns
-  linted: 0ov0iz
-  text: 名称写在三个工作节点的底部。
+  source: 4rqoc5
+  linted: ea8dt6
+  text: 工作节点是 `worker-1`、`worker-2` 和 `worker-3`。
 be-the-scheduler/messages.full.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 be-the-scheduler/messages.full.observed:
-  source: vuz18b
-  linted: wtbvn7
-  text: Pod 被拒绝
+  source: vl2lvd
+  linted: fmksnt
+  text: Pod 因 OutOfcpu 失败
 be-the-scheduler/messages.full.happened:
-  source: u8d20d
-  linted: vyk0kx
-  text: OutOfcpu：该节点的空闲 CPU 不够，kubelet 拒绝了这个 Pod。
+  source: szilwr
+  linted: m6f0jy
+  text: Pod 请求的 CPU 超过了节点的空闲量，kubelet 以 `OutOfcpu` 拒绝了它。
 be-the-scheduler/messages.full.next:
-  source: gcayve
-  linted: hafd0t
-  text: 数一数空方格。
+  source: jikrga
+  linted: zom2w6
+  text: 换成调度器，这个节点会被过滤掉。
 be-the-scheduler/messages.no-kubelet.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 be-the-scheduler/messages.no-kubelet.observed:
-  source: kktv7j
-  linted: ku5doj
-  text: Pod 处于 Pending
+  source: y4ylg4
+  linted: hiv0pr
+  text: Pod 在 worker-2 上，处于 Pending 状态
 be-the-scheduler/messages.no-kubelet.happened:
-  source: tx3tmm
-  linted: vqurab
-  text: 资源很充足，但 `worker-2` 的 kubelet 睡着了，Pod 只能一直 Pending。
+  source: 8adl1a
+  linted: dsqh1h
+  text: '`worker-2` 资源充足，但它的 kubelet 已停止，所以 Pod 停在 Pending。'
 be-the-scheduler/messages.no-kubelet.next:
-  source: pwuqoo
-  linted: dcd7kf
-  text: 找一个能启动它的节点。
+  source: ee5gzx
+  linted: kb1kmf
+  text: 把 Pod 绑定到节点，并不等于启动它。
 be-the-scheduler/messages.control-plane.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: q0vwng
+  linted: 27ptpx
+  text: Pod 在工作节点上
 be-the-scheduler/messages.control-plane.observed:
   source: akd280
-  linted: 7c6z8k
-  text: Pod 在控制面上
+  linted: o5hrky
+  text: Pod 在控制平面节点上
 be-the-scheduler/messages.control-plane.happened:
-  source: ogl1bj
-  linted: v5z5j9
-  text: 跑是跑起来了，却在和 etcd 抢 CPU，调度器可不会这样安排。
+  source: d17743
+  linted: gzozwe
+  text: Pod 运行了，却在和 etcd 争抢 CPU，因为 `nodeName` 绕过了这个节点上阻止调度的污点。
 be-the-scheduler/messages.control-plane.next:
   source: 56bsm0
-  linted: xg6eek
-  text: 选一个工作节点。
+  linted: y43m58
+  text: 选择一个工作节点。
 be-the-scheduler/messages.changed.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 be-the-scheduler/messages.changed.observed:
   source: ucf8pb
   linted: zfjopu
   text: Pod 被改动了
 be-the-scheduler/messages.changed.happened:
-  source: gdnr50
-  linted: 3o9s4b
-  text: Pod 有了节点，但已经不是顾客需要的那个商店了。
+  source: ba21h1
+  linted: hubdmr
+  text: Pod 有了节点，但已经不是 Service 需要的那个 Pod。
 be-the-scheduler/messages.changed.next:
   source: fvahyw
-  linted: sff0x7
-  text: 保留它的标签、镜像和两个 CPU。
+  linted: dumek4
+  text: 保留它的标签、镜像和两个 CPU 的请求。
 be-the-scheduler/hints.0:
-  source: mgaeib
-  linted: go1dud
-  text: 找一个醒着的 kubelet，它下面至少要有两个空方格。
+  source: 5zmkih
+  linted: 176iin
+  text: 节点至少要有两个空闲 CPU，kubelet 也要在运行，符合条件的只有 `worker-3`。
+be-the-scheduler/simplified.0:
+  source: is75th
+  linted: 9693nc
+  text: '`nodeName` 会绕过调度器，`NoSchedule` 污点也就不起作用。实际工作中应改用 `nodeSelector` 或节点亲和性。'
+be-the-scheduler/simplified.1:
+  source: pb2pht
+  linted: v0s77l
+  text: 空闲是指还没有被 Pod 请求。调度器和 kubelet 计算的是资源请求，不是实际的 CPU 用量。
 connection-matrix/task:
   source: 4rqtga
   linted: 5b0s7g
@@ -803,283 +819,303 @@ find-the-missing-step/hints.2:
   linted: u09kzy
   text: 先执行 `ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests`，再执行 `ssh worker-1 systemctl start kubelet`。
 lights-out/task:
-  source: ijsxd9
-  linted: ik012c
+  source: rnw564
+  linted: sq9xjj
   text: |-
-    # 关掉 Kubernetes
+    # 停止全部六个组件
 
-    没有这些组件，商店还能营业吗？**把六个全部关掉**，先试试 kube-proxy 肯不肯停。控制平面组件的清单一离开 `/etc/kubernetes/manifests`，组件就会停止。
+    **停止全部六个组件，同时不能有请求失败**：API 服务器、etcd、控制器管理器、调度器，以及 `worker-1` 上的 kubelet 和 kube-proxy。先试试 kube-proxy。
+lights-out/level.cue:
+  source: weiayj
+  linted: 1ql59n
+  text: 点击组件可以停止或启动它。
 lights-out/level.learned:
-  source: ne8apy
-  linted: sjpy9t
-  text: 请求不经过这六个组件：它们停了，容器和内核的转发规则还在。但现在什么都改不了，除非你亲自替组件干活。
+  source: y1zmud
+  linted: hu5scz
+  text: '**控制平面**（control plane）：业务请求不经过它，只依赖容器和 kube-proxy 写入内核的转发规则。但没有它，集群就无法变更。你能手动完成某个组件的工作吗？'
 lights-out/checks.dark.title:
-  source: p182d6
-  linted: a66c1z
-  text: 六个组件全部关闭
+  source: c09gfi
+  linted: iw7fnq
+  text: 六个组件全部停止
 lights-out/checks.dark.proves:
   source: 4kkdrx
-  linted: i235vc
-  text: 没有 kubelet，kube-proxy 就不会被重启。
+  linted: wyhuc7
+  text: 没有 kubelet，kube-proxy 就不会重启。
 lights-out/checks.served.title:
-  source: wr0wf7
-  linted: 7u9vvz
-  text: 顾客仍能得到服务
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 lights-out/checks.served.proves:
-  source: l3ukcw
-  linted: w2wegr
-  text: 请求不经过任何组件。
+  source: gbu7cp
+  linted: 9bd4it
+  text: 请求不经过这六个组件中的任何一个。
 lights-out/messages.dark.expected:
   source: 4oxakc
-  linted: qypmgp
-  text: 六个组件都已停止
+  linted: 8sjnfp
+  text: 六个组件全部停止
 lights-out/messages.dark.observed:
   source: rjg638
   linted: 1w3d8u
   text: 还有组件在运行
 lights-out/messages.dark.happened:
-  source: sgwnm9
-  linted: ok2da4
-  text: 六个组件都在运行，顾客很满意。
+  source: 5820um
+  linted: yirxtk
+  text: 六个组件都在运行，Service 把请求转发给 Pod。
 lights-out/messages.dark.next:
-  source: l5ovd7
-  linted: yxdjxz
-  text: 点击一个组件。
+  source: zmg71l
+  linted: fw5inm
+  text: 停止一个组件，看请求会不会失败。
 lights-out/messages.more.expected:
   source: 4oxakc
-  linted: qypmgp
-  text: 六个组件都已停止
+  linted: 8sjnfp
+  text: 六个组件全部停止
 lights-out/messages.more.observed:
   source: rjg638
   linted: 1w3d8u
   text: 还有组件在运行
 lights-out/messages.more.happened:
-  source: 2ej74q
-  linted: g15o5x
-  text: 顾客毫无察觉。
+  source: q9nwkz
+  linted: w9mphu
+  text: 请求仍然得到响应，因为节点的内核直接把它们转发给容器。
 lights-out/messages.more.next:
-  source: j7eiar
-  linted: mwno0w
-  text: 再关一个试试。
+  source: fzf0uw
+  linted: qoiyg6
+  text: 还在运行的组件里，有请求必须依赖的吗？
 lights-out/messages.revived.expected:
   source: 4oxakc
-  linted: qypmgp
-  text: 六个组件都已停止
+  linted: 8sjnfp
+  text: 六个组件全部停止
 lights-out/messages.revived.observed:
-  source: rjg638
-  linted: 1w3d8u
-  text: 还有组件在运行
+  source: kok8yw
+  linted: rbwin7
+  text: kube-proxy 被重启
 lights-out/messages.revived.happened:
-  source: 94mact
-  linted: 9dehfm
-  text: kube-proxy 运行在 Pod 里，所以会被重启，只是每次等得更久。
+  source: sbbq45
+  linted: e6w9mz
+  text: kube-proxy 运行在 Pod 里，容器被杀死后会重启，而且退避时间一次比一次长。
 lights-out/messages.revived.next:
-  source: 5sey6c
-  linted: 9e7qno
-  text: 哪个组件负责运行 Pod？
+  source: vcut8c
+  linted: iosk6d
+  text: 哪个组件负责重启容器？
 lights-out/messages.watched.expected:
   source: 4oxakc
-  linted: qypmgp
-  text: 六个组件都已停止
+  linted: 8sjnfp
+  text: 六个组件全部停止
 lights-out/messages.watched.observed:
   source: rjg638
   linted: 1w3d8u
   text: 还有组件在运行
 lights-out/messages.watched.happened:
-  source: u6rf9o
-  linted: lnnsoj
-  text: 小心：控制器如果 50 秒收不到 kubelet 的心跳，就会把它的 Pod 从 Service 中摘除。
+  source: e829kg
+  linted: 1xv9b5
+  text: kubelet 的心跳停了，50 秒后控制器管理器会把这个 Pod 的端点标记为未就绪。
 lights-out/messages.watched.next:
-  source: pic5j0
-  linted: odzdl6
-  text: 别让控制器发现。
+  source: h4gj07
+  linted: e2gd5p
+  text: 这个变化要写入节点的转发规则，需要哪些组件在运行？
 lights-out/messages.frozen.expected:
   source: 4oxakc
-  linted: qypmgp
-  text: 六个组件都已停止
+  linted: 8sjnfp
+  text: 六个组件全部停止
 lights-out/messages.frozen.observed:
   source: rjg638
   linted: 1w3d8u
   text: 还有组件在运行
 lights-out/messages.frozen.happened:
-  source: w58f4l
-  linted: sr1q7t
-  text: 没有 kube-proxy，节点上的规则就不会再变，所以无论控制器怎么决定，顾客都进得来。
+  source: ed20al
+  linted: kt29yi
+  text: 没有 kube-proxy，节点的转发规则就不再更新，所以不管 EndpointSlice 怎么变，请求都能得到响应。
 lights-out/messages.frozen.next:
-  source: j7eiar
-  linted: mwno0w
-  text: 再关一个试试。
+  source: fzf0uw
+  linted: qoiyg6
+  text: 还在运行的组件里，有请求必须依赖的吗？
 lights-out/messages.served.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 lights-out/messages.served.observed:
   source: uotnnv
-  linted: o1buq7
-  text: 请求失败
+  linted: s0yrpn
+  text: 有请求失败
 lights-out/messages.served.happened:
-  source: kst22b
-  linted: p25f7r
-  text: Service 后面一度没有就绪的 Pod，已经有请求失败。
+  source: e24qwm
+  linted: 156f6o
+  text: Service 一度没有就绪的端点，已经有请求失败。
 lights-out/messages.served.next:
-  source: lxegg0
-  linted: hlasye
-  text: 重新开始，赶在控制器发现 kubelet 失联之前停掉控制器。
+  source: 5n0h8a
+  linted: rr6r4w
+  text: 重新开始。kubelet 的心跳停止后，哪个组件会处理？
 lights-out/hints.0:
-  source: sns160
-  linted: 9magft
-  text: 依次停掉控制器、kubelet、kube-proxy，再停其余组件。
+  source: l5ld32
+  linted: hnr038
+  text: 依次停止控制器管理器、kubelet 和 kube-proxy，再停止其余组件。
+lights-out/hints.1:
+  source: ircsku
+  linted: smx45u
+  text: 要停止控制平面，就把 `control-plane` 上 `/etc/kubernetes/manifests` 里的文件移走。在 `worker-1` 上运行 `systemctl stop kubelet` 和 `pkill kube-proxy`。
+lights-out/simplified.0:
+  source: p66gq1
+  linted: d8r62p
+  text: 这种状态只在不出其他故障时才能维持。没有 kubelet，崩溃的容器不会重启；没有 kube-proxy，节点的转发规则会过时。
 make-kubectl-lie/task:
-  source: yco8hm
-  linted: u2lvjs
+  source: dqs4lu
+  linted: ddt1m4
   text: |-
-    # 让 kubectl 说谎
+    # 让 kubectl 显示过时的状态
 
-    来一次完美犯罪：让商店**崩溃**，而 kubectl 仍显示 `Running`。现场有个目击者，这次没有开关：**输入**命令让它闭嘴。
+    **杀死 `worker-1` 上的 nginx，同时让 kubectl 仍把它的 Pod 显示为 `Running`**。为此，要停止会上报这次崩溃的组件。
+make-kubectl-lie/level.cue:
+  source: 2il1a3
+  linted: uf9m6l
+  text: 点击“使其崩溃”杀死 nginx。组件要在终端里停止。
 make-kubectl-lie/level.learned:
-  source: xu6hjc
-  linted: z0xvk9
-  text: kubectl 显示的是 kubelet 最后上报的状态，所以 `Running` 可能早已过时。接下来，轮到你当侦探。
+  source: vz8uod
+  linted: 4ikysg
+  text: '**kubelet**：它通过容器运行时运行本节点的容器，并向 API 服务器上报状态。kubectl 显示的只是它最后一次上报的内容。接下来，排查一个卡住的 Pod。'
 make-kubectl-lie/checks.lie.title:
-  source: b4f3hb
-  linted: k8ix3c
-  text: 商店已崩溃，kubectl 却显示 Running
+  source: yu4yu1
+  linted: g02axq
+  text: nginx 已退出，kubectl 仍显示 Running
 make-kubectl-lie/checks.lie.proves:
   source: 6l1gap
-  linted: z2pgjz
-  text: Pod 的状态来自 kubelet 的最后一次上报。
+  linted: jp53um
+  text: Pod 的状态是 kubelet 最后一次上报的内容。
 make-kubectl-lie/messages.lie.expected:
-  source: 1ukeoh
-  linted: 7x74gr
-  text: Pod 已崩溃，却显示为 Running
+  source: 1f159f
+  linted: 1thwsn
+  text: 容器已退出，Pod 仍显示 Running
 make-kubectl-lie/messages.lie.observed:
   source: qgaauc
   linted: 22h4bv
   text: Pod 在运行
 make-kubectl-lie/messages.lie.happened:
-  source: roid56
-  linted: hpc5kz
-  text: kubectl 显示 Running，目前这是实话。
+  source: lvws31
+  linted: r0paoo
+  text: kubectl 显示 `Running`，目前确实如此。
 make-kubectl-lie/messages.lie.next:
-  source: xwtgkv
-  linted: rtc1ao
-  text: 点击“使其崩溃”，看看 `worker-1` 上哪个组件有反应。
+  source: bgyd17
+  linted: lnxzvi
+  text: 杀死 nginx，看 `worker-1` 上哪个组件会处理。
 make-kubectl-lie/messages.restarted.expected:
-  source: 1ukeoh
-  linted: 7x74gr
-  text: Pod 已崩溃，却显示为 Running
+  source: 1f159f
+  linted: 1thwsn
+  text: 容器已退出，Pod 仍显示 Running
 make-kubectl-lie/messages.restarted.observed:
-  source: qgaauc
-  linted: 22h4bv
-  text: Pod 在运行
+  source: 5iyqp9
+  linted: 8pqhz5
+  text: 容器已被重启
 make-kubectl-lie/messages.restarted.happened:
-  source: 6pu9py
-  linted: zbrdlq
-  text: 被发现了：`worker-1` 上有个组件上报了崩溃，还重启了容器。
+  source: 1joz9e
+  linted: m83cp7
+  text: '`worker-1` 上的一个组件发现容器退出，上报给 API 服务器，并让容器运行时启动了新容器。'
 make-kubectl-lie/messages.restarted.next:
-  source: ii8e56
-  linted: okx9mg
-  text: 先用任务下方的命令停掉那个组件。
+  source: bt45gn
+  linted: u24tlx
+  text: 哪个组件管理节点上的 Pod？
 make-kubectl-lie/messages.back-off.expected:
-  source: 1ukeoh
-  linted: 7x74gr
-  text: Pod 已崩溃，却显示为 Running
+  source: 1f159f
+  linted: 1thwsn
+  text: 容器已退出，Pod 仍显示 Running
 make-kubectl-lie/messages.back-off.observed:
   source: 1owa0b
   linted: vceekg
   text: 崩溃已被上报
 make-kubectl-lie/messages.back-off.happened:
-  source: bd32kv
-  linted: 27h6v8
-  text: 又被发现了：反复崩溃后，kubelet 每次重启前会等得更久。
+  source: bx4io2
+  linted: 92ypqa
+  text: 崩溃又被上报了，而且反复崩溃后，每次重启前的退避时间会更长。
 make-kubectl-lie/messages.back-off.next:
-  source: mr8e37
-  linted: 7f2tj6
-  text: 等它回到 Running，或者重新开始。然后先让目击者闭嘴。
+  source: l6xw1v
+  linted: puuwek
+  text: 等状态恢复为 `Running`，或者重新开始。每次崩溃是哪个组件上报的？
 make-kubectl-lie/messages.unwatched.expected:
-  source: 1ukeoh
-  linted: 7x74gr
-  text: Pod 已崩溃，却显示为 Running
+  source: 1f159f
+  linted: 1thwsn
+  text: 容器已退出，Pod 仍显示 Running
 make-kubectl-lie/messages.unwatched.observed:
   source: qgaauc
   linted: 22h4bv
   text: Pod 在运行
 make-kubectl-lie/messages.unwatched.happened:
-  source: 8jsg14
-  linted: qeaa43
-  text: 目击者睡着了，容器照常运行。
+  source: 3a52io
+  linted: d614b9
+  text: kubelet 已停止，容器运行时仍在运行 nginx。
 make-kubectl-lie/messages.unwatched.next:
-  source: v5oxjj
-  linted: i4l2si
-  text: 机会来了。
+  source: t1qrks
+  linted: qt8sil
+  text: 现在发生崩溃，还有组件会上报吗？
 make-kubectl-lie/messages.too-late.expected:
-  source: 1ukeoh
-  linted: 7x74gr
-  text: Pod 已崩溃，却显示为 Running
+  source: 1f159f
+  linted: 1thwsn
+  text: 容器已退出，Pod 仍显示 Running
 make-kubectl-lie/messages.too-late.observed:
   source: 1owa0b
   linted: vceekg
   text: 崩溃已被上报
 make-kubectl-lie/messages.too-late.happened:
-  source: rab6ll
-  linted: suo2qj
-  text: 晚了一步：kubelet 已经上报了崩溃。
+  source: 55uweu
+  linted: 49kwte
+  text: kubelet 停止前已经上报了崩溃，所以留下的是崩溃的状态。
 make-kubectl-lie/messages.too-late.next:
-  source: l1wz6x
-  linted: ruy35d
-  text: 重新开始，趁 Pod 还是 Running 时停掉 kubelet。
+  source: ux11eo
+  linted: 79okm5
+  text: 重新开始。它最后上报的状态必须是 `Running`。
 make-kubectl-lie/messages.wrong-node.expected:
-  source: 1ukeoh
-  linted: 7x74gr
-  text: Pod 已崩溃，却显示为 Running
+  source: 1f159f
+  linted: 1thwsn
+  text: 容器已退出，Pod 仍显示 Running
 make-kubectl-lie/messages.wrong-node.observed:
   source: qgaauc
   linted: 22h4bv
   text: Pod 在运行
 make-kubectl-lie/messages.wrong-node.happened:
   source: glhss2
-  linted: db29u7
-  text: 每个节点都有自己的 kubelet，你停的是 `control-plane` 上的那个。
+  linted: drold3
+  text: 每个节点都有自己的 kubelet，你停止的是 `control-plane` 上的。
 make-kubectl-lie/messages.wrong-node.next:
-  source: s4w38j
-  linted: ti07ij
-  text: 商店在哪个节点上？
+  source: ev1yac
+  linted: tdsecl
+  text: 这个 Pod 在哪个节点上？
 make-kubectl-lie/messages.no-unit.expected:
-  source: 1ukeoh
-  linted: 7x74gr
-  text: Pod 已崩溃，却显示为 Running
+  source: 1f159f
+  linted: 1thwsn
+  text: 容器已退出，Pod 仍显示 Running
 make-kubectl-lie/messages.no-unit.observed:
   source: 91l4mk
-  linted: 6puc62
-  text: 未知的单元
+  linted: zyh8bd
+  text: systemd 单元不存在
 make-kubectl-lie/messages.no-unit.happened:
-  source: b4yvuw
-  linted: 9drrex
-  text: systemd 不认识这个名字：六个组件中有五个运行在 Pod 里。
+  source: kagia9
+  linted: sq7uid
+  text: systemd 没有这个单元，因为六个组件中有五个运行在 Pod 里。
 make-kubectl-lie/messages.no-unit.next:
-  source: 5sey6c
-  linted: 9e7qno
-  text: 哪个组件负责运行 Pod？
+  source: cwawnd
+  linted: myu66j
+  text: 哪个组件负责启动 Pod，所以自己不能运行在 Pod 里？
 make-kubectl-lie/messages.silent.expected:
-  source: 1ukeoh
-  linted: 7x74gr
-  text: Pod 已崩溃，却显示为 Running
+  source: 1f159f
+  linted: 1thwsn
+  text: 容器已退出，Pod 仍显示 Running
 make-kubectl-lie/messages.silent.observed:
-  source: eycted
-  linted: uxfp8u
-  text: 没有 Pod
+  source: 2sriwx
+  linted: hqpcuk
+  text: kubectl 查不到 Pod
 make-kubectl-lie/messages.silent.happened:
-  source: loy2da
-  linted: if8xpg
-  text: 现在 kubectl 根本查不到这个 Pod，这不算说谎。
+  source: vq9ucs
+  linted: hdhivi
+  text: kubectl 现在根本查不到 Pod，这不算过时的状态。
 make-kubectl-lie/messages.silent.next:
-  source: wtx8l9
-  linted: hczfkk
-  text: 重新开始，到 `worker-1` 上找目击者。
+  source: 88cbnf
+  linted: 0x5r8h
+  text: 重新开始。状态来自 `worker-1` 上的一个组件。
 make-kubectl-lie/hints.0:
-  source: knsoa4
-  linted: hjnryi
-  text: 运行 `ssh worker-1 systemctl stop kubelet`，再点击“使其崩溃”。
+  source: we2aza
+  linted: kqe7dq
+  text: 先运行 `ssh worker-1 systemctl stop kubelet`，再运行 `ssh worker-1 pkill -9 nginx`。
+make-kubectl-lie/simplified.0:
+  source: lz57on
+  linted: i2z1kr
+  text: 过时的状态不会一直保留。50 秒没有心跳，节点就变为 `NotReady`，再过五分钟，上面的 Pod 会被驱逐。
 modernise/task:
   source: tr930z
   linted: 9lm8l2
@@ -1337,127 +1373,123 @@ modernise/simplified.0:
   linted: whe1gr
   text: 这个集群里没有可供查看的 DNS 或 Dashboard Pod。CoreDNS 已取代 kube-dns，Dashboard 也已归档。
 one-battery/task:
-  source: x886ez
-  linted: v4kvz4
+  source: nuyikr
+  linted: tush7u
   text: |-
-    # 三个组件，一块电池
+    # 一次只运行一个组件
 
-    停电了！三个睡着的组件只能共用一块电池。**点击组件**来传递电池，找出能让顾客得到服务的顺序。
+    控制器管理器、调度器和 kubelet 都已停止，一个 Deployment 还没有处理。**每次只运行其中一个**，排好顺序，让 Service 的请求得到响应。
+one-battery/level.cue:
+  source: bgsy3e
+  linted: na7a4a
+  text: 点击组件来运行它，上一个组件会随之停止。
 one-battery/level.learned:
-  source: x8mwjh
-  linted: raaywe
-  text: 这三个组件从不互相调用，而是各自从 API 服务器获取工作，晚一些也没关系。两个睡着了，商店照样营业，那它到底需要几个？
-one-battery/simplified.0:
-  source: 5v12g9
-  linted: sqnjwc
-  text: 这里的调度器和控制器管理器重启后立即工作。真实环境中，它们要先等约 15 秒才能拿到 Lease。
-one-battery/simplified.1:
-  source: e587vb
-  linted: eioio5
-  text: 这里没有控制器检查节点。真实集群中，kubelet 失联 50 秒，节点就会被判定为故障。
+  source: vqnrsw
+  linted: 42ddgx
+  text: '**监听**（watch）：这些组件互不调用，而是各自监听 API 服务器，再把结果写回去。最后写入的是 EndpointSlice，kube-proxy 据此生成转发规则。一个请求需要哪些组件？'
 one-battery/checks.running.title:
   source: h4yxnn
-  linted: scdpz2
-  text: 有 Pod 在运行
+  linted: tilgus
+  text: Pod 在运行
 one-battery/checks.running.proves:
-  source: k4fa9q
-  linted: tfdffh
-  text: 每个组件启动后都找到了自己的工作。
+  source: wa3e68
+  linted: dqgl09
+  text: 每个组件启动后，都从 API 服务器找到了自己的工作。
 one-battery/checks.served.title:
-  source: k3kqd1
-  linted: ecf283
-  text: 只用一块电池，顾客就能访问它
+  source: 8kax4l
+  linted: paexbd
+  text: 每次只运行一个组件，请求得到响应
 one-battery/checks.served.proves:
-  source: 5prle6
-  linted: audp8t
-  text: Service 的就绪 Pod 列表由控制器维护。
+  source: br8hg0
+  linted: ns1qac
+  text: EndpointSlice 控制器负责列出 Service 的就绪 Pod。
 one-battery/messages.running.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: hphc5t
+  linted: z70esm
+  text: 运行中的 Pod
 one-battery/messages.running.observed:
   source: eycted
   linted: uxfp8u
   text: 没有 Pod
 one-battery/messages.running.happened:
-  source: un5ft8
-  linted: fwjvdx
-  text: Deployment 需要一个 Pod，但现在还没有。
+  source: 9gu1tn
+  linted: ejko88
+  text: Deployment 已存入 etcd，但还没有 ReplicaSet，也没有 Pod。
 one-battery/messages.running.next:
-  source: 7tqydv
-  linted: 9n0vrt
-  text: 点击一个电池槽空着的组件。
+  source: s2fbwt
+  linted: ziels9
+  text: 哪个组件必须先运行？
 one-battery/messages.idle.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: hphc5t
+  linted: z70esm
+  text: 运行中的 Pod
 one-battery/messages.idle.observed:
   source: eycted
   linted: uxfp8u
   text: 没有 Pod
 one-battery/messages.idle.happened:
-  source: q63hnd
-  linted: zye8xo
-  text: 它醒来后发现无事可做，因为还没有 Pod。
+  source: m6i38n
+  linted: 4znkuf
+  text: 这个组件监听的是 Pod，而现在还没有 Pod，所以它无事可做。
 one-battery/messages.idle.next:
   source: s2fbwt
-  linted: euuwic
-  text: 哪个组件得先上场？
+  linted: ziels9
+  text: 哪个组件必须先运行？
 one-battery/messages.pending.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: hphc5t
+  linted: z70esm
+  text: 运行中的 Pod
 one-battery/messages.pending.observed:
-  source: kktv7j
-  linted: ku5doj
-  text: Pod 处于 Pending
+  source: m1wmt3
+  linted: lj8dum
+  text: Pod 处于 Pending 状态，没有节点
 one-battery/messages.pending.happened:
-  source: 0qmnhb
-  linted: yccv19
-  text: Pod 创建出来了，但还没有节点，所以处于 Pending。
+  source: w3kpxs
+  linted: 981fvf
+  text: 控制器管理器创建了 ReplicaSet 和它的 Pod，但 Pod 还没有节点，所以处于 Pending。
 one-battery/messages.pending.next:
-  source: ns2f9m
-  linted: dl92lm
-  text: 把电池传下去。
+  source: 0a8kv0
+  linted: zppg3t
+  text: 下一步由哪个组件完成？
 one-battery/messages.bound.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: hphc5t
+  linted: z70esm
+  text: 运行中的 Pod
 one-battery/messages.bound.observed:
-  source: kktv7j
-  linted: ku5doj
-  text: Pod 处于 Pending
+  source: ta3yvi
+  linted: oe9z2d
+  text: Pod 在 worker-1 上，处于 Pending 状态
 one-battery/messages.bound.happened:
-  source: hf22ev
-  linted: x81byv
-  text: Pod 有了节点，但容器还没启动。
+  source: 5f3yz5
+  linted: jrtu8g
+  text: 调度器已把 Pod 绑定到 `worker-1`，但容器还没有启动。
 one-battery/messages.bound.next:
-  source: ns2f9m
-  linted: dl92lm
-  text: 把电池传下去。
+  source: 0a8kv0
+  linted: zppg3t
+  text: 下一步由哪个组件完成？
 one-battery/messages.served.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: sfrnse
+  linted: kjx9u4
+  text: 请求得到响应
 one-battery/messages.served.observed:
-  source: 2lox40
-  linted: w7j11e
-  text: 没有端点
+  source: d080gv
+  linted: ist6z6
+  text: 没有就绪的端点
 one-battery/messages.served.happened:
-  source: 248rrq
-  linted: ozkpn1
-  text: Pod 在运行，顾客却找不到它：它还不在 Service 的就绪 Pod 列表里。
+  source: inolsk
+  linted: 39f7i7
+  text: Pod 已经运行，但还不在 Service 的 EndpointSlice 里，所以 kube-proxy 没有指向它的转发规则。
 one-battery/messages.served.next:
-  source: l1djyl
-  linted: f9syr7
-  text: 有个组件得再上场一次。谁负责持续更新对象？
+  source: h05qmh
+  linted: ic2pfu
+  text: 哪个组件负责更新这类对象？
 one-battery/messages.overload.expected:
-  source: lbfsr4
-  linted: 4icdvn
-  text: 顾客得到服务
+  source: 7rgjmb
+  linted: 7vb1cr
+  text: 每次只运行一个组件
 one-battery/messages.overload.observed:
-  source: 4t8s4q
-  linted: 5cwfux
+  source: 01cs5r
+  linted: c0xgwb
   text: 多个组件同时运行过
 one-battery/messages.overload.happened:
   source: fpo3us
@@ -1484,9 +1516,21 @@ one-battery/messages.by-hand.next:
   linted: x0uly3
   text: 重新开始，只启动和停止组件。
 one-battery/hints.0:
-  source: vfjz0w
-  linted: nl29w3
-  text: 创建、调度、启动。最后还要由控制器把就绪的 Pod 加入 Service。
+  source: et3jsg
+  linted: wo5pz2
+  text: Pod 要依次经过创建、绑定节点、启动、写入 EndpointSlice 四步，其中两步由同一个组件完成。
+one-battery/hints.1:
+  source: xjioai
+  linted: 0e0qne
+  text: 依次运行 `kube-controller-manager`、`kube-scheduler`、`worker-1` 上的 kubelet，再运行一次 `kube-controller-manager`，每个运行 2 秒。
+one-battery/simplified.0:
+  source: pi2pip
+  linted: pxl1zs
+  text: 这里的控制器管理器重启后立即工作。真实的控制器管理器要先等旧的 Lease 过期，大约 15 秒。
+one-battery/simplified.1:
+  source: kg2f7g
+  linted: y3jrpj
+  text: 这里没有控制器监控节点。在真实集群中，kubelet 50 秒没有心跳，节点就会被标记为 `NotReady`。
 stop-one-thing/task:
   source: lgnney
   linted: 7gkkng
@@ -1817,24 +1861,28 @@ stop-one-thing/simplified.1:
   linted: rami76
   text: 这里的每个控制器都是独立的进程。在真实集群中，它们都运行在 kube-controller-manager 里。
 undying-pod/task:
-  source: qd0qss
-  linted: ddgjq2
+  source: frlaos
+  linted: d5i3kq
   text: |-
-    # 删不掉的 Pod
+    # 删了又重建的 Pod
 
-    敢不敢让商店关门？**删除**它的 Pod。如果它又回来了，就**关掉**让它复活的组件，再试一次。
+    Deployment `shop` 期望有一个 Pod。**删除这个 Pod**，然后**停止重建它的组件**，再删除一次。不要修改 Deployment。
+undying-pod/level.cue:
+  source: 18lpae
+  linted: g5n248
+  text: 点击“删除”。点击组件可以停止或启动它。
 undying-pod/level.learned:
-  source: 9umpwb
-  linted: 3zwjze
-  text: 控制器会补上缺少的 Pod，所以平时关店应该用 `kubectl scale --replicas=0`。现在，试试在停电时重新开张。
+  source: lz8taz
+  linted: pj6l56
+  text: '**调谐**（reconciliation）：控制器管理器不断对照期望状态补齐缺少的对象，先为 Deployment 创建 ReplicaSet，再为 ReplicaSet 创建 Pod。新 Pod 还需要哪些组件？'
 undying-pod/checks.gone.title:
-  source: p1f3ma
-  linted: 472cew
-  text: Pod 已删除，且不再出现
+  source: gsa0r6
+  linted: j6ura2
+  text: Pod 已删除，且不再重建
 undying-pod/checks.gone.proves:
   source: 1fxs2q
-  linted: ob54qp
-  text: 只有控制器会创建替代的 Pod。
+  linted: w76eda
+  text: 只有控制器会重建 Pod。
 undying-pod/messages.gone.expected:
   source: eycted
   linted: uxfp8u
@@ -1844,77 +1892,77 @@ undying-pod/messages.gone.observed:
   linted: 22h4bv
   text: Pod 在运行
 undying-pod/messages.gone.happened:
-  source: g73knu
-  linted: s28ikb
-  text: 商店是 Deployment 的一个 Pod，背后有六个组件。
+  source: fv7r06
+  linted: asvoa6
+  text: Deployment 管理一个 ReplicaSet，ReplicaSet 管理这个 Pod。
 undying-pod/messages.gone.next:
-  source: tqpj1l
-  linted: s8keos
-  text: 点击“删除”。
+  source: ph0mqc
+  linted: fb6fle
+  text: 删除这个 Pod，看看会发生什么。
 undying-pod/messages.replaced.expected:
   source: eycted
   linted: uxfp8u
   text: 没有 Pod
 undying-pod/messages.replaced.observed:
   source: ug1o6i
-  linted: q6gpmn
-  text: 出现了新 Pod
+  linted: 1ap0cd
+  text: 出现了新的 Pod
 undying-pod/messages.replaced.happened:
-  source: 1m43e0
-  linted: anu83o
-  text: 它又回来了：Deployment 仍然需要一个 Pod，所以有组件新建了一个。
+  source: 8j1lev
+  linted: vimow9
+  text: ReplicaSet 仍然期望有一个 Pod，所以又出现了一个新的。
 undying-pod/messages.replaced.next:
-  source: 18pd1h
-  linted: xb5b0x
-  text: 看看新 Pod 从哪里冒出来，关掉那个组件。
+  source: j5dqt3
+  linted: bzvm8a
+  text: 哪个组件负责对比期望副本数和实际的 Pod？
 undying-pod/messages.untested.expected:
   source: eycted
   linted: uxfp8u
   text: 没有 Pod
 undying-pod/messages.untested.observed:
   source: 4cmyrn
-  linted: czbpk9
-  text: Pod 还在
+  linted: 7q71gr
+  text: Pod 仍然存在
 undying-pod/messages.untested.happened:
-  source: xfn1ue
-  linted: cc576f
-  text: 关掉组件并不会删除 Pod。
+  source: 7ukq5p
+  linted: q2dqbl
+  text: 停止组件不会删除 Pod，容器运行时仍在运行它的容器。
 undying-pod/messages.untested.next:
-  source: coudxi
-  linted: zaz4ds
-  text: 点击“删除”。它还会回来吗？
+  source: 5fg1si
+  linted: p6hk3l
+  text: 删除这个 Pod，看它还会不会重建。
 undying-pod/messages.pending.expected:
   source: eycted
   linted: uxfp8u
   text: 没有 Pod
 undying-pod/messages.pending.observed:
   source: kktv7j
-  linted: ku5doj
-  text: Pod 处于 Pending
+  linted: 60g4h9
+  text: Pod 处于 Pending 状态
 undying-pod/messages.pending.happened:
   source: nf0f0x
-  linted: 3rfkil
-  text: 新 Pod 还是创建了，但没有调度器，它分不到节点，只能一直 Pending。
+  linted: ihwsfm
+  text: 新 Pod 还是创建了，只是没有调度器为它分配节点，所以停在 Pending。
 undying-pod/messages.pending.next:
-  source: mivta0
-  linted: a3arxp
-  text: 停掉创建它的组件，再删一次。
+  source: dxnqzy
+  linted: z7u0f6
+  text: 调度器只负责分配节点。这个 Pod 是哪个组件创建的？
 undying-pod/messages.terminating.expected:
   source: eycted
   linted: uxfp8u
   text: 没有 Pod
 undying-pod/messages.terminating.observed:
   source: yodezm
-  linted: x2orww
-  text: Pod 处于 Terminating
+  linted: z4vwfk
+  text: Pod 处于 Terminating 状态
 undying-pod/messages.terminating.happened:
-  source: jliekl
-  linted: voh900
-  text: Pod 卡在 Terminating，因为容器要由 kubelet 来停止。
+  source: 49g2a4
+  linted: wnuw7m
+  text: Pod 卡在 Terminating，因为要由 kubelet 停止容器并确认删除。
 undying-pod/messages.terminating.next:
-  source: uqowwi
-  linted: rtvuiv
-  text: 重新打开 kubelet。
+  source: fryz4l
+  linted: 98jk3y
+  text: kubelet 在运行，删除才能完成。
 undying-pod/messages.no-api.expected:
   source: eycted
   linted: uxfp8u
@@ -1924,13 +1972,13 @@ undying-pod/messages.no-api.observed:
   linted: r2ntgx
   text: kubectl 报错
 undying-pod/messages.no-api.happened:
-  source: elraru
-  linted: uemorh
-  text: 现在什么都删不了：所有变更都要经 API 服务器写入 etcd。
+  source: i04s3o
+  linted: 3k8gd3
+  text: kubectl 现在既不能查询也不能删除，因为所有请求都要经过 API 服务器到达 etcd。
 undying-pod/messages.no-api.next:
-  source: aamflq
-  linted: t21dd8
-  text: 让这两个保持运行，换个组件试试。
+  source: 07n81n
+  linted: 717da9
+  text: 删除 Pod 需要这两个组件都在运行。
 undying-pod/messages.unwanted.expected:
   source: eycted
   linted: uxfp8u
@@ -1940,13 +1988,13 @@ undying-pod/messages.unwanted.observed:
   linted: svffyj
   text: 期望副本数为零
 undying-pod/messages.unwanted.happened:
-  source: 0et6n5
-  linted: fsj41w
-  text: 这才是正规的关店方法，不过本关要求 Deployment 仍然需要一个 Pod。
+  source: 35hoy5
+  linted: q1020e
+  text: 修改期望状态是移除 Pod 的常规做法，但这一关要求 Deployment 仍然期望有一个 Pod。
 undying-pod/messages.unwanted.next:
-  source: rg90e0
-  linted: v6s7vz
-  text: 重新开始，停掉一个组件。
+  source: 96iqb3
+  linted: qk9jou
+  text: 重新开始，不要修改 Deployment。
 undying-pod/messages.relabeled.expected:
   source: eycted
   linted: uxfp8u
@@ -1956,9 +2004,9 @@ undying-pod/messages.relabeled.observed:
   linted: zasx0t
   text: Pod 只是换了标签
 undying-pod/messages.relabeled.happened:
-  source: dj7oti
-  linted: tktqef
-  text: Pod 仍在运行。去掉标签，只是让它脱离了 ReplicaSet 和 Service。
+  source: n9oo3f
+  linted: rccnl6
+  text: Pod 仍在运行，去掉标签只是让它脱离了 ReplicaSet 和 Service。
 undying-pod/messages.relabeled.next:
   source: l3vm40
   linted: 2769dq
@@ -1996,9 +2044,17 @@ undying-pod/messages.returns.next:
   linted: k7tsrt
   text: 清单移出 `/etc/kubernetes/manifests` 后，静态 Pod 才会保持停止。
 undying-pod/hints.0:
-  source: fgnm7n
-  linted: kucolh
-  text: Pod 由控制器创建。点击控制器，再点击“删除”。
+  source: 0fa924
+  linted: 3kdz46
+  text: 创建 Pod 的是 ReplicaSet 控制器，它运行在控制器管理器中。
+undying-pod/hints.1:
+  source: cr5vu4
+  linted: qtjqui
+  text: 先运行 `ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root`，再运行 `kubectl delete pod -l app=shop`。
+undying-pod/simplified.0:
+  source: 3thrp2
+  linted: gs0ac5
+  text: 实际工作中，要移除 Deployment 的 Pod，应该修改期望状态：`kubectl scale deployment shop --replicas=0`。
 without-kubectl/task:
   source: ap61uk
   linted: h1wds9

@@ -2707,19 +2707,19 @@ two-sales/messages.erased.next:
   text: 重新开始，冲突之后先重新读取。
 two-sales/messages.invented.expected:
   source: k31gnn
-  linted: q6aw0b
+  linted: wqt6iy
   text: 修订号过期的店员提交的事务被拒绝
 two-sales/messages.invented.observed:
   source: 386go4
-  linted: 2qxbfb
+  linted: utob7x
   text: 事务里的修订号不是店员读到的
 two-sales/messages.invented.happened:
   source: qua698
-  linted: 772gir
+  linted: qm0u34
   text: etcd 拒绝了这个事务，但这位店员读到的数据并没有过期，只是事务比较的不是读到的那个修订号。
 two-sales/messages.invented.next:
   source: gk0s8h
-  linted: qm16yn
+  linted: srm5w8
   text: Ann 连接 `etcd-1`，读到的修订号是 19。Bob 连接 `etcd-2`，读到的是 17。
 two-sales/hints.0:
   source: xvv0a8

@@ -1,42 +1,42 @@
 beat-the-clock/task:
-  source: 5natq7
-  linted: wb4coy
+  source: q165t4
+  linted: yblrgd
   text: |-
-    # 限时替换四个 Pod
+    # 6 秒内更新四个 Pod
 
-    紧急修复必须在 6 秒内上线，可每个 Pod 启动都要 3 秒多。`maxSurge` 决定能多出几个 Pod，`maxUnavailable` 决定能缺几个。**输入这两个数字**。
+    新 Pod 要 3 秒多才能就绪。**设置 `maxSurge` 和 `maxUnavailable`**，在 6 秒内替换全部四个 Pod，期间至少 3 个就绪，总数不超过 7 个。
 beat-the-clock/level.learned:
-  source: rjnfrk
-  linted: kwuibi
-  text: '`maxSurge` 加 `maxUnavailable` 就是能同时启动的 Pod 数。可要是赶着上线的版本本身就是坏的呢？'
+  source: thpzbv
+  linted: il4bqk
+  text: '**滚动更新**（rolling update）：`maxSurge` 是允许多出的 Pod 数，`maxUnavailable` 是允许不可用的数量。两者之和就是能同时启动的数量，默认都是 25%。可如果新版本有问题呢？'
 beat-the-clock/checks.in-time.title:
-  source: rpofbc
-  linted: y7oh5u
-  text: 6 秒内全部换新
+  source: ocpflv
+  linted: 6b9g83
+  text: 6 秒内全部替换
 beat-the-clock/checks.enough.title:
   source: bnzl5f
   linted: slrkby
   text: 始终有 3 个就绪
 beat-the-clock/checks.room.title:
   source: oe1rwp
-  linted: 6qd8dm
-  text: 最多 7 个 Pod，已删除的不算
+  linted: kw6ubs
+  text: 最多 7 个 Pod，不计已删除的
 beat-the-clock/messages.in-time.expected:
   source: hebyk1
-  linted: epz50z
-  text: 6 秒内换上四个新 Pod
+  linted: 9e1ize
+  text: 6 秒内有四个新 Pod
 beat-the-clock/messages.in-time.observed:
   source: aqyg5x
   linted: 2kmuj6
   text: 用时更长
 beat-the-clock/messages.in-time.happened:
-  source: 3akolx
-  linted: x1n01p
-  text: 太慢了。有些新 Pod 得等其他 Pod 就绪后才能启动。
+  source: bsrm58
+  linted: oa1eec
+  text: 更新太慢：受 `maxSurge`（多出的 Pod）和 `maxUnavailable`（不可用的 Pod）限制，一些新 Pod 要等别的先就绪。
 beat-the-clock/messages.in-time.next:
-  source: yib5et
-  linted: ox1x99
-  text: 时间只够启动一批。怎样才能让四个一起启动？
+  source: 4y2kxo
+  linted: p90a9c
+  text: 6 秒内来得及启动几批新 Pod？
 beat-the-clock/messages.enough.expected:
   source: hxkyju
   linted: uy7ip6
@@ -46,9 +46,9 @@ beat-the-clock/messages.enough.observed:
   linted: hn73ma
   text: '{ready} 个就绪'
 beat-the-clock/messages.enough.happened:
-  source: tcyuwk
-  linted: ycufbh
-  text: 新 Pod 还没就绪，旧 Pod 就退出了，Service 只剩 {ready} 个可用。
+  source: 3kgrac
+  linted: shg21a
+  text: 新 Pod 还没就绪，旧 ReplicaSet 就缩容了，就绪的端点降到了 {ready} 个。
 beat-the-clock/messages.enough.next:
   source: zaq5nb
   linted: qro2wl
@@ -62,37 +62,37 @@ beat-the-clock/messages.room.observed:
   linted: x4d4wg
   text: '{pods} 个 Pod'
 beat-the-clock/messages.room.happened:
-  source: 4t1qhw
-  linted: ct012r
-  text: 发布期间同时有 {pods} 个 Pod，超出了预算。
+  source: bcvtco
+  linted: dlh8vl
+  text: 新旧两个 ReplicaSet 一共有 {pods} 个 Pod，上限是 7 个。
 beat-the-clock/messages.room.next:
-  source: q7rlq9
-  linted: ldcead
-  text: 能不能让一个旧 Pod 提前让出位置？
+  source: ki5aih
+  linted: 615gfh
+  text: '`maxSurge` 是用资源换速度。'
 beat-the-clock/messages.allowed.expected:
   source: pqnuy0
   linted: s8gn3q
   text: 最多 7 个 Pod
 beat-the-clock/messages.allowed.observed:
   source: mkvxvc
-  linted: 251htt
-  text: 最多允许 {pods} 个 Pod
+  linted: 8d58mg
+  text: 配置允许 {pods} 个 Pod
 beat-the-clock/messages.allowed.happened:
   source: nbgdip
-  linted: 5kndtx
-  text: 这次旧 Pod 碰巧及时退出了，但这样的设置允许同时存在 {pods} 个 Pod。
+  linted: k34znr
+  text: 这次有个旧 Pod 碰巧及时退出，但这组配置允许同时存在 {pods} 个 Pod。
 beat-the-clock/messages.allowed.next:
-  source: e44830
-  linted: l7l8ol
-  text: 把 `maxSurge` 和四个副本加起来算一算。
+  source: 7zsyoz
+  linted: h9iukw
+  text: 滚动更新期间，Pod 数最多是 `replicas` 加 `maxSurge`。
 beat-the-clock/hints.0:
-  source: ahcqcr
-  linted: v9fmm0
-  text: 只靠一个设置不够。两者加起来，要给四个新 Pod 腾出位置。
+  source: melhz4
+  linted: dq4zqa
+  text: 四个 Pod 必须同时启动，所以两个数之和要等于 4。按限制，最多多出三个，最多一个不可用。
 beat-the-clock/simplified.0:
   source: 1suq1v
-  linted: f79ve8
-  text: 和 `maxSurge` 的算法一样，已删除的 Pod 不计入总数，但它们退出前仍占用资源。
+  linted: hoxe99
+  text: 与 `maxSurge` 的算法一样，已删除的 Pod 不计入总数，但它们退出前仍占用资源。
 deaf-pid-one/task:
   source: ijibob
   linted: ban6q6
@@ -417,104 +417,104 @@ deaf-pid-one/simplified.0:
   linted: uuqhf4
   text: 模拟的 shell 以 BusyBox ash 为准。有些 shell 会用 `-c` 的最后一条命令取代自己，但这个脚本在应用之后还有一条命令，所以哪种 shell 都做不到。
 friday-release/task:
-  source: 848gq2
-  linted: vee545
+  source: cwddom
+  linted: w9zee5
   text: |-
-    # 周五上线
+    # 扛住一次有问题的发布
 
-    新版本还没在 8080 端口提供 `/ready` 就卡住了，修复版 9 秒后才发布。请接待好每位顾客，始终保持三个 Pod 就绪，并在 15 秒内完成。
+    新版本启动时卡住，无法在 8080 端口响应 `/ready`，修复版本 9 秒后发布。要求没有请求失败、始终有三个 Pod 就绪，并在 15 秒内完成滚动更新。
 friday-release/level.learned:
-  source: ozdw2i
-  linted: uf0ake
-  text: '你发布了一个坏版本，顾客却毫无察觉。有了就绪探针和 `maxUnavailable: 0`，正常的旧 Pod 要等新 Pod 就绪后才会退出。'
+  source: jdh9hr
+  linted: x4qb2f
+  text: '**零停机发布**（zero-downtime rollout）：就绪探针加上 `maxUnavailable: 0`，保证新 Pod 就绪后才删除旧 Pod，preStop 钩子再保证它平稳退出。这样，有问题的版本只会卡住。'
 friday-release/steps.no-lost:
-  source: hhgip8
-  linted: 5xh7tg
-  text: 这个版本会卡住，修复版 9 秒后才到。**让每位顾客都满意**，改好后点击“提交配置”。健康的 Pod 在 8080 端口提供 `/ready`。
+  source: cne3ku
+  linted: 8867kz
+  text: 新版本启动时卡住，无法在 8080 端口响应 `/ready`，修复版本 9 秒后发布。**修改 Deployment，做到没有请求失败**，然后提交。
 friday-release/steps.enough:
-  source: ltsz9w
-  linted: o7zwgu
-  text: 顾客没有察觉，但正常的 Pod 被删掉，换成了坏的。**始终保持三个就绪**。
+  source: syrx6m
+  linted: 373h5s
+  text: 没有请求失败，但新 Pod 还没就绪，旧 Pod 就被删除了。**让三个 Pod 始终保持就绪**。
 friday-release/steps.in-time:
-  source: mz4a58
-  linted: 6vssc9
-  text: 商店安全了，就等着过周末。**在 15 秒内让修复版上线**。
+  source: jdfjq8
+  linted: k3mmm2
+  text: 始终有三个 Pod 就绪，但更新太慢。**在 15 秒内替换所有 Pod**。
 friday-release/checks.no-lost.title:
-  source: me6r4s
-  linted: s1ggm2
-  text: 每位顾客都得到服务
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 friday-release/checks.enough.title:
   source: bnzl5f
   linted: slrkby
   text: 始终有 3 个就绪
 friday-release/checks.in-time.title:
-  source: j8zhwq
-  linted: th51uk
-  text: 15 秒内全部换新
+  source: tbq0a6
+  linted: l5kugs
+  text: 15 秒内全部替换
 friday-release/messages.no-lost.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 friday-release/messages.no-lost.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 friday-release/messages.no-lost.happened:
-  source: 9cotga
-  linted: rloz7a
-  text: 卡住的 Pod 也被算作就绪，于是顶替了正常的 Pod。
+  source: z2y31x
+  linted: fmhym1
+  text: 卡住的 Pod 被当成已就绪，于是收到了流量，还替换掉了正常的 Pod。
 friday-release/messages.no-lost.next:
-  source: h6xqct
-  linted: u3osc3
-  text: Kubernetes 怎样才能知道新 Pod 不能用？
+  source: 9x6j5e
+  linted: 6ldg9s
+  text: kubelet 怎样才能知道新 Pod 不能工作？
 friday-release/messages.never-ready.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 friday-release/messages.never-ready.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 friday-release/messages.never-ready.happened:
-  source: 9rqfya
-  linted: fpzqud
-  text: 连健康的 Pod 都没能就绪。
+  source: gp89ts
+  linted: etxxle
+  text: 连正常的 Pod 也没有就绪，所以 Service 没有就绪的端点。
 friday-release/messages.never-ready.next:
-  source: ugjvjn
-  linted: wgehxl
-  text: 检查探针的路径和端口。
+  source: ynekum
+  linted: lxy2ai
+  text: 对比探针和应用的路径与端口。
 friday-release/messages.none-left.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 friday-release/messages.none-left.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 friday-release/messages.none-left.happened:
-  source: mk5grg
-  linted: aqyypw
-  text: 新 Pod 还没就绪，正常的 Pod 就全被删除了。
+  source: cf4k0a
+  linted: xdvfmp
+  text: 新 Pod 还没就绪，正常的 Pod 就全被删除了，所以 Service 没有就绪的端点。
 friday-release/messages.none-left.next:
-  source: fec21l
-  linted: 1r5e4e
-  text: 减少允许不可用的 Pod 数。
+  source: siopuz
+  linted: 6obyn7
+  text: 哪个配置允许旧 Pod 在新 Pod 就绪之前退出？
 friday-release/messages.short-pause.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 friday-release/messages.short-pause.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 friday-release/messages.short-pause.happened:
-  source: 2w0l80
-  linted: 7xsht3
-  text: 已删除的 Pod 退出时，仍有顾客被转发给它们。
+  source: 9z077x
+  linted: wfdj1r
+  text: 被删除的 Pod 已经退出，kube-proxy 却还在向它们转发。
 friday-release/messages.short-pause.next:
-  source: p87kxy
-  linted: db2hul
-  text: 恢复 `preStop` 的等待时间，它不会拖慢滚动更新。
+  source: zc0ps9
+  linted: lhgumk
+  text: 滚动更新不等待已删除的 Pod，所以它们的 `preStop` 钩子不会拖慢更新。
 friday-release/messages.enough.expected:
   source: hxkyju
   linted: uy7ip6
@@ -524,13 +524,13 @@ friday-release/messages.enough.observed:
   linted: hn73ma
   text: '{ready} 个就绪'
 friday-release/messages.enough.happened:
-  source: 7kyj2p
-  linted: bddvbh
-  text: Service 的 3 个 Pod 一度只剩 {ready} 个。
+  source: uqnngj
+  linted: 1qdvvx
+  text: 新 Pod 还没就绪，旧 Pod 就退出了，就绪的端点降到了 {ready} 个。
 friday-release/messages.enough.next:
-  source: siopuz
-  linted: oq0dzg
-  text: 哪个设置允许旧 Pod 在新 Pod 就绪前退出？
+  source: 9b11d6
+  linted: 2aa02w
+  text: 是哪个配置允许这样做的？
 friday-release/messages.in-time.expected:
   source: t5xrvp
   linted: qop5qr
@@ -540,100 +540,108 @@ friday-release/messages.in-time.observed:
   linted: 2kmuj6
   text: 用时更长
 friday-release/messages.in-time.happened:
-  source: 3it15j
-  linted: 4c22ri
-  text: 修复版替换全部 Pod 花的时间太长。
+  source: y7y50g
+  linted: 2p0na9
+  text: 修复版本替换全部 Pod 用时太长，因为每批新 Pod 都要等上一批就绪。
 friday-release/messages.in-time.next:
-  source: h9sv1n
-  linted: ckx7da
-  text: 同时启动更多 Pod，并缩短探测间隔。
+  source: 0n454q
+  linted: v75dso
+  text: 一共分了几批？探针多久才能发现 Pod 已经可用？
 friday-release/hints.0:
-  source: mz9iy7
-  linted: 7prjlh
-  text: 在空行处加上就绪探针。
+  source: bnn55c
+  linted: a512xn
+  text: '添加就绪探针，探测 8080 端口的 `/ready`，并设置 `periodSeconds: 1`。'
 friday-release/hints.1:
-  source: bteaan
-  linted: fe1vd5
-  text: 一个 Pod 都不许少，额外的 Pod 要够一批换完。
+  source: i42hge
+  linted: ylusru
+  text: 把 `maxUnavailable` 设为 0，再把 `maxSurge` 调大到一批就能完成。
 friday-release/simplified.0:
+  source: aadfo6
+  linted: basjcu
+  text: Kubernetes 不会自动回滚卡住的发布。超过 `progressDeadlineSeconds`（默认 600 秒）后，Deployment 只会在状态中报告。
+friday-release/simplified.1:
   source: qy085f
   linted: bl58bj
   text: 两个版本只有 `START_SECONDS` 不同，它决定应用多久之后开始监听。
 get-it-killed/task:
-  source: 3yp8va
-  linted: m8wzi3
+  source: vg6o3r
+  linted: fi7piu
   text: |-
-    # 烧掉订单
+    # 耗尽宽限期
 
-    收到 SIGTERM 后，商店需要 4 秒保存订单，而 Kubernetes 等 10 秒才发 SIGKILL。万无一失？**拖动 SIGTERM，毁掉订单**，但别惹恼顾客。
+    应用收到 SIGTERM 后要用 4 秒保存订单，宽限期是 10 秒。**调整 `preStop` 的等待时间**，让 SIGKILL 打断这段收尾，同时不能有请求失败。
+get-it-killed/level.cue:
+  source: w849ct
+  linted: j0awns
+  text: 在时间轴上拖动 SIGTERM。
 get-it-killed/level.learned:
-  source: 38sf00
-  linted: pcuzqp
-  text: 等待也消耗宽限期，所以 SIGKILL 毁掉了订单，顾客却没看到任何报错。可要是高峰期就得等这么久呢？
+  source: 4zqk9b
+  linted: 241eyk
+  text: '**宽限期**（grace period）：从删除时开始计时，包含 preStop 钩子，默认 30 秒。到期就发送 SIGKILL，退出码为 137。如果摘除流量确实需要这么久呢？'
 get-it-killed/level.controls.pause:
   source: ipfaiq
-  linted: 1gtt58
-  text: 距 SIGTERM 的秒数
+  linted: nw7n1g
+  text: 发送 SIGTERM 前的秒数
 get-it-killed/checks.killed.title:
-  source: v7pv3l
-  linted: nf1kii
-  text: 有订单丢失
+  source: igydtm
+  linted: zm5lxl
+  text: SIGKILL 打断收尾
 get-it-killed/checks.no-lost.title:
-  source: me6r4s
-  linted: s1ggm2
-  text: 每位顾客都得到服务
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 get-it-killed/checks.same-grace.title:
-  source: ivio3v
-  linted: b9yu1q
-  text: SIGKILL 保持在第 10 秒
+  source: wmhobs
+  linted: ofvlbh
+  text: 宽限期保持 10 秒
 get-it-killed/messages.killed.expected:
   source: 4g7e1z
   linted: m3vn5v
   text: 退出码 137
 get-it-killed/messages.killed.observed:
-  source: 43lc4b
-  linted: wmg89h
-  text: 它没有被强制终止
+  source: p73r9s
+  linted: 0i5dxk
+  text: 应用自行退出
 get-it-killed/messages.killed.happened:
-  source: xwoly1
-  linted: on6vs2
-  text: 商店赶在 SIGKILL 之前保存了全部订单。
+  source: 8zn0g8
+  linted: 5hvmkj
+  text: 应用在宽限期内完成了收尾，kubelet 不需要发送 SIGKILL。
 get-it-killed/messages.killed.next:
   source: ptgmhp
   linted: gmotue
   text: 宽限期从什么时候开始计时？
 get-it-killed/messages.no-lost.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 get-it-killed/messages.no-lost.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 get-it-killed/messages.no-lost.happened:
-  source: qivl5x
-  linted: 46cpne
-  text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
+  source: umfyf9
+  linted: faxwbg
+  text: 应用收到 SIGTERM 就停止监听，而 kube-proxy 仍在向它转发，所以有 {lost} 个请求失败。
 get-it-killed/messages.no-lost.next:
-  source: yq9hkm
-  linted: rhcdes
-  text: 这是上一关的问题。试试反方向。
+  source: tdeb9n
+  linted: lwis3g
+  text: 提前发送 SIGTERM 会让请求失败，留给收尾的时间反而更多。
 get-it-killed/messages.no-lost/unused.expected:
   source: daiioq
-  linted: 3i33a8
-  text: Pod 在被删除前一直提供服务
+  linted: 9fr629
+  text: Pod 在删除前一直处理请求
 get-it-killed/messages.no-lost/unused.observed:
   source: w7toa4
   linted: 166l0w
   text: 它没有收到请求
 get-it-killed/messages.no-lost/unused.happened:
-  source: g7hckg
-  linted: i7662h
-  text: Service 没有向 `web` 发送任何请求。
+  source: 0e4c7b
+  linted: q8rybi
+  text: '`web` 不是 Service 的就绪端点，所以没有收到任何请求。'
 get-it-killed/messages.no-lost/unused.next:
   source: opp85f
-  linted: iltx4q
-  text: Pod 必须正在运行且已就绪，并保留原来的名称和标签。
+  linted: evg6fn
+  text: Pod 必须正常运行且就绪，名称和标签保持不变。
 get-it-killed/messages.same-grace.expected:
   source: 6sd5iw
   linted: vw3f66
@@ -643,25 +651,29 @@ get-it-killed/messages.same-grace.observed:
   linted: y9so63
   text: '{seconds} 秒'
 get-it-killed/messages.same-grace.happened:
-  source: x27ko2
-  linted: qtwrpt
-  text: 你把 SIGKILL 本身移到了第 {seconds} 秒。
+  source: kkqxk0
+  linted: 8v19kx
+  text: '`terminationGracePeriodSeconds` 现在是 {seconds}，SIGKILL 的时间也跟着变了。'
 get-it-killed/messages.same-grace.next:
-  source: e1yb2c
-  linted: 4ciyav
-  text: 把它改回 10，再让关闭过程撞上它。
+  source: dmn3g4
+  linted: e1djy7
+  text: 让它保持为 10，只修改钩子。
 get-it-killed/hints.0:
-  source: 0hk0t6
-  linted: awc3lq
-  text: 移动 SIGTERM 时，SIGKILL 留在原处。让两者相隔不到 4 秒。
+  source: bhq3lf
+  linted: 6v1aja
+  text: 不管 SIGTERM 多晚，SIGKILL 都在删除后第 10 秒到来。让两者的间隔小于 4 秒。
 get-it-killed/simplified.0:
-  source: yh5vjz
-  linted: b9nugw
-  text: ConfigMap 代表应用的信号处理函数：先停止监听，再工作 3.8 秒。
+  source: ol7qsg
+  linted: vo3hrw
+  text: 如果钩子耗尽了整个宽限期，kubelet 仍会发送 SIGTERM，再等 2 秒才发送 SIGKILL。
 get-it-killed/simplified.1:
+  source: yh5vjz
+  linted: 6tvy0h
+  text: ConfigMap 代表应用的信号处理逻辑：先停止监听，再用 3.8 秒完成收尾。
+get-it-killed/simplified.2:
   source: bkw0k7
-  linted: 2nrg8t
-  text: 订单用来示意关闭流程的进度，每个订单代表八分之一的工作。
+  linted: th31og
+  text: 图中的订单表示收尾进度，每张代表八分之一。
 kept-connections/task:
   source: nop6dh
   linted: uc5vld
@@ -854,100 +866,104 @@ kept-connections/simplified.1:
   linted: los3t5
   text: '`billing` 的连接始终繁忙，而且从不重试。访客的请求只要被接受，就算处理成功。'
 not-ready-yet/task:
-  source: 5xjfpe
-  linted: 3inahe
+  source: w0mhem
+  linted: zqlauc
   text: |-
-    # 新 Pod 还没睡醒
+    # 新 Pod 尚未就绪
 
-    它还没启动完，顾客就来了。醒来后，它会在 8080 端口响应 `/ready`。**在标记的行写一个探针**，让顾客及时进门。
+    新 Pod 要过 4 秒才能在 8080 端口响应 `/ready`，请求却已经发来了。**添加就绪探针**，做到没有请求失败，并在 8 秒内开始接收流量。
+not-ready-yet/level.cue:
+  source: dbzhot
+  linted: gisq5d
+  text: 在标出的那一行输入。
 not-ready-yet/level.learned:
-  source: 6mwby3
-  linted: zndwj6
-  text: 探针保护 Pod 的最初几秒，等待保护最后几秒。不过发布现在要等每个探针通过，替换四个 Pod 最快要多久？
+  source: zxi7ma
+  linted: 57c7my
+  text: '**就绪探针**（readiness probe）：kubelet 探测成功之前，Pod 的端点未就绪，不会收到流量。没有探针时，容器一运行就算就绪。替换四个这样的 Pod 最快要多久？'
 not-ready-yet/checks.no-lost.title:
-  source: me6r4s
-  linted: s1ggm2
-  text: 每位顾客都得到服务
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 not-ready-yet/checks.in-time.title:
-  source: is8a2b
-  linted: w17ojh
-  text: 8 秒内收到流量
+  source: i6kayk
+  linted: ltxjq2
+  text: 8 秒内开始接收流量
 not-ready-yet/messages.no-lost.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 not-ready-yet/messages.no-lost.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 not-ready-yet/messages.no-lost.happened:
-  source: te1bq1
-  linted: mvt1nn
-  text: Pod 还没开始监听，请求就到了。
+  source: 2r9owi
+  linted: 2xhkbz
+  text: 应用还没开始监听，端点就被标记为就绪，所以有 {lost} 个请求失败。
 not-ready-yet/messages.no-lost.next:
   source: q3qbd9
-  linted: htg1uo
-  text: 如果没有探针询问应用，容器一启动，Pod 就算就绪。
+  linted: m0roaa
+  text: 如果没有探针去探测应用，容器一启动，Pod 就算就绪。
 not-ready-yet/messages.no-lost/liveness.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 not-ready-yet/messages.no-lost/liveness.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 not-ready-yet/messages.no-lost/liveness.happened:
-  source: cda2yr
-  linted: vpd9ut
-  text: 存活探针没有挡住任何流量。
+  source: 8x2lff
+  linted: 5olc7i
+  text: 存活探针只能重启容器，所以没有挡住流量。
 not-ready-yet/messages.no-lost/liveness.next:
-  source: ho7efa
-  linted: zqe2xx
-  text: 它只能重启容器。请使用就绪探针。
+  source: c84e58
+  linted: bw441g
+  text: 哪种探针决定 Pod 的端点是否就绪？
 not-ready-yet/messages.in-time.expected:
   source: oalpof
-  linted: o0vjj3
-  text: 8 秒内有流量
+  linted: vp54to
+  text: 8 秒内收到流量
 not-ready-yet/messages.in-time.observed:
   source: ut48cl
-  linted: l7lode
-  text: 流量来晚了
+  linted: zduswk
+  text: 流量来得更晚
 not-ready-yet/messages.in-time.happened:
-  source: ddcuh6
-  linted: a278y5
-  text: Pod 已能提供服务，却一直空等到下一次探测。
+  source: a9nt08
+  linted: mu3c23
+  text: 应用已经在监听，但端点要等到下一次探测才会就绪。
 not-ready-yet/messages.in-time.next:
-  source: gs9m1u
-  linted: 0samhh
-  text: 早一点探测。`periodSeconds` 默认为 10。
+  source: ihwxh9
+  linted: ihcvy8
+  text: kubelet 默认每 10 秒探测一次。
 not-ready-yet/messages.in-time/never.expected:
   source: oalpof
-  linted: o0vjj3
-  text: 8 秒内有流量
+  linted: vp54to
+  text: 8 秒内收到流量
 not-ready-yet/messages.in-time/never.observed:
   source: 5twe6l
-  linted: gyqzog
-  text: 没有流量
+  linted: 408rzr
+  text: 没有收到流量
 not-ready-yet/messages.in-time/never.happened:
-  source: 8vkl1v
-  linted: qnui5v
-  text: Pod 完全没有收到流量，这会让发布停滞。
+  source: qq2ihu
+  linted: 612f0f
+  text: Pod 一直没有就绪，所以收不到流量，滚动更新也会因此卡住。
 not-ready-yet/messages.in-time/never.next:
-  source: rzyb5k
-  linted: 6j6wyf
-  text: 探针必须及时成功。它请求的是 8080 端口的 `/ready` 吗？
+  source: ynekum
+  linted: lxy2ai
+  text: 对比探针和应用的路径与端口。
 not-ready-yet/milestones.fewer.gained:
-  source: afcxd1
-  linted: fqzbzp
-  text: 更接近了：进门的顾客多了，但还不是全部。
+  source: svojus
+  linted: uyzwpz
+  text: 有进展：失败的请求变少了。
 not-ready-yet/hints.0:
-  source: 84ge7z
-  linted: vbkbrq
-  text: 把示例写在空行上，缩进与 `lifecycle` 对齐，再修改路径、端口和周期。
+  source: h0dvsw
+  linted: a2o78p
+  text: '把示例写在空行处，缩进与 `lifecycle` 相同。探测 8080 端口的 `/ready`，并设置 `periodSeconds: 1`。'
 not-ready-yet/simplified.0:
-  source: f6hh40
-  linted: vburx8
-  text: ConfigMap 让应用花 4 秒启动。
+  source: n4ilvg
+  linted: b8wh60
+  text: ConfigMap 让应用固定用 4 秒启动。真实的启动时间会波动，所以要探测应用，不要只等一个固定的时间。
 order-it/task:
   source: au2gdn
   linted: 0gqk38
@@ -1224,235 +1240,275 @@ order-it/simplified.0:
   linted: bbkowv
   text: 这个集群只有一个 kube-proxy。在真实集群中，每个节点都有一个，延迟各不相同。
 past-the-shell/task:
-  source: fcvql9
-  linted: v7x8gf
+  source: t109r0
+  linted: gqsnk5
   text: |-
-    # 谁吞掉了信号？
+    # 应用收不到 SIGTERM
 
-    时间分毫不差，订单却全烧光了！只有容器的第一个进程会收到 SIGTERM。**修改选中的命令**，让信号到达 `/web-app`。
+    SIGTERM 只发给容器的 1 号进程，而这里的 1 号进程是 `sh`。**修改 `command`**，让 `/web-app` 收到信号、完成收尾，并在 11 秒内退出。
 past-the-shell/level.learned:
-  source: 4u4o69
-  linted: y362rm
-  text: 用了 `exec`，应用就是 PID 1，能收到 SIGTERM。旧 Pod 终于安全了，可接班的 Pod 醒了吗？
+  source: 7nihob
+  linted: jai9wa
+  text: '**1 号进程**（PID 1）：SIGTERM 只发给容器的第一个进程，shell 不会转发它。`exec` 用应用替换掉 shell。旧 Pod 没问题了，新 Pod 就绪了吗？'
 past-the-shell/checks.finishes.title:
-  source: gwweoa
-  linted: nli45k
-  text: 每个订单都已保存
+  source: 20v35s
+  linted: rnt5wd
+  text: 应用完成收尾
 past-the-shell/checks.in-time.title:
-  source: i3w1ys
-  linted: 3yd61d
-  text: 11 秒内退出
+  source: 7dqhs4
+  linted: bgyz18
+  text: Pod 在 11 秒内退出
 past-the-shell/checks.no-lost.title:
-  source: me6r4s
-  linted: s1ggm2
-  text: 每位顾客都得到服务
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 past-the-shell/messages.finishes/no-signal.expected:
   source: sljzet
-  linted: yimvsg
-  text: 完整的关闭过程
+  linted: 5jyhfa
+  text: 完整的收尾
 past-the-shell/messages.finishes/no-signal.observed:
   source: qiekc3
-  linted: wyjwoq
-  text: 它从未开始
+  linted: sqagod
+  text: 收尾没有开始
 past-the-shell/messages.finishes/no-signal.happened:
-  source: 35210a
-  linted: m532um
-  text: SIGTERM 没有到达 `/web-app`，所以它根本没开始保存订单。
+  source: h20ws0
+  linted: cccd59
+  text: SIGTERM 发给了 `sh`，而它不会转发，所以 `/web-app` 根本没有开始收尾。
 past-the-shell/messages.finishes/no-signal.next:
-  source: 0wroch
-  linted: gv2ghn
-  text: 再多时间也没用。`/web-app` 必须取代 shell。
+  source: 6s2nom
+  linted: njqw0f
+  text: 延长时间没有用。1 号进程应该是哪个进程？
 past-the-shell/messages.finishes.expected:
   source: sljzet
-  linted: yimvsg
-  text: 完整的关闭过程
+  linted: 5jyhfa
+  text: 完整的收尾
 past-the-shell/messages.finishes.observed:
   source: 9cyfq9
-  linted: 6uwf4t
-  text: 它被打断了
+  linted: de20o7
+  text: 收尾被中断
 past-the-shell/messages.finishes.happened:
-  source: o2o68q
-  linted: 1ry6zp
-  text: 应用收到了 SIGTERM，但容器结束得太早。
+  source: 7k6ajz
+  linted: ycvxq9
+  text: 应用收到了 SIGTERM，但收尾还没完成，容器就结束了。
 past-the-shell/messages.finishes.next:
-  source: 4ldg10
-  linted: zxzod2
-  text: 第一个进程和宽限期都必须持续到关闭完成。
+  source: uum3js
+  linted: ixfm9c
+  text: 1 号进程退出或宽限期到期，容器都会结束。
 past-the-shell/messages.in-time.expected:
   source: twer9k
-  linted: to1vkl
-  text: 在 11 秒内退出
+  linted: 0mtlhw
+  text: 11 秒内退出
 past-the-shell/messages.in-time.observed:
+  source: mc1i9c
+  linted: bx8rz3
+  text: '{seconds} 秒后才退出'
+past-the-shell/messages.in-time.happened:
+  source: 98h03f
+  linted: twuze0
+  text: Pod 用了 {seconds} 秒才退出，目标是 11 秒。
+past-the-shell/messages.in-time.next:
+  source: denuvu
+  linted: d2waz7
+  text: 它只需要钩子的时间，加上 SIGTERM 之后的 4 秒。
+past-the-shell/messages.in-time/running.expected:
+  source: twer9k
+  linted: 0mtlhw
+  text: 11 秒内退出
+past-the-shell/messages.in-time/running.observed:
   source: ach4tl
   linted: rvge71
   text: 它仍在运行
-past-the-shell/messages.in-time.happened:
-  source: ns9564
-  linted: 62y6rj
-  text: 11 秒后 Pod 仍在运行，而最后一个请求早已结束。
-past-the-shell/messages.in-time.next:
-  source: sbusw2
-  linted: 5k3mm5
-  text: 它只需要短暂的休眠，以及 SIGTERM 之后的 4 秒。
+past-the-shell/messages.in-time/running.happened:
+  source: 3nybn6
+  linted: byf1ex
+  text: 测试结束时 Pod 仍在运行，目标是 11 秒内退出。
+past-the-shell/messages.in-time/running.next:
+  source: denuvu
+  linted: d2waz7
+  text: 它只需要钩子的时间，加上 SIGTERM 之后的 4 秒。
 past-the-shell/messages.no-lost.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 past-the-shell/messages.no-lost.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 past-the-shell/messages.no-lost.happened:
-  source: qivl5x
-  linted: 46cpne
-  text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
+  source: umfyf9
+  linted: faxwbg
+  text: 应用收到 SIGTERM 就停止监听，而 kube-proxy 仍在向它转发，所以有 {lost} 个请求失败。
 past-the-shell/messages.no-lost.next:
-  source: ad2fuu
-  linted: lgyd78
-  text: Pod 仍然需要休眠。
+  source: b0ez3f
+  linted: zg06r7
+  text: Pod 仍然需要 `preStop` 钩子。
 past-the-shell/messages.no-lost/unused.expected:
   source: daiioq
-  linted: 3i33a8
-  text: Pod 在被删除前一直提供服务
+  linted: 9fr629
+  text: Pod 在删除前一直处理请求
 past-the-shell/messages.no-lost/unused.observed:
   source: w7toa4
   linted: 166l0w
   text: 它没有收到请求
 past-the-shell/messages.no-lost/unused.happened:
-  source: g7hckg
-  linted: i7662h
-  text: Service 没有向 `web` 发送任何请求。
+  source: 0e4c7b
+  linted: q8rybi
+  text: '`web` 不是 Service 的就绪端点，所以没有收到任何请求。'
 past-the-shell/messages.no-lost/unused.next:
   source: adgibj
-  linted: 2kjroh
-  text: 命令仍须启动 `/web-app`，Pod 也要保留名称和标签。
+  linted: 8wlj9e
+  text: 命令仍须启动 `/web-app`，Pod 的名称和标签也要保持不变。
 past-the-shell/messages.not-found.expected:
   source: daiioq
-  linted: 3i33a8
-  text: Pod 在被删除前一直提供服务
+  linted: 9fr629
+  text: Pod 在删除前一直处理请求
 past-the-shell/messages.not-found.observed:
   source: iowzma
-  linted: cszuni
-  text: 它已退出，退出码为 127
+  linted: o7lp6r
+  text: 它以退出码 127 结束
 past-the-shell/messages.not-found.happened:
   source: t7wr1s
-  linted: rmsqbo
-  text: 找不到这个程序，`sh` 以退出码 127 退出，Pod 始终没能提供服务。
+  linted: xpmdhc
+  text: 找不到这个程序，`sh` 以退出码 127 结束，Pod 从未处理过请求。
 past-the-shell/messages.not-found.next:
   source: 9gr190
   linted: qtchzd
   text: 这个镜像里的程序是 `/web-app`。
 past-the-shell/hints.0:
   source: jxmsrd
-  linted: 54cit5
-  text: 在 `/web-app` 前面加上 `exec`。shell 已被取代，所以后面的命令不会运行。
+  linted: shxjth
+  text: 在 `/web-app` 前面加上 `exec`。shell 已被替换，所以后面的命令不会再执行。
 past-the-shell/simplified.0:
-  source: yh5vjz
-  linted: b9nugw
-  text: ConfigMap 代表应用的信号处理函数：先停止监听，再工作 3.8 秒。
+  source: hbd2ka
+  linted: oilwn1
+  text: '`sh -c` 后面只有一条命令时，包括这个在内的许多 shell 会直接用它替换自己，所以只写 `/web-app` 也可以。在脚本里则要写 `exec`。'
 past-the-shell/simplified.1:
+  source: yh5vjz
+  linted: 6tvy0h
+  text: ConfigMap 代表应用的信号处理逻辑：先停止监听，再用 3.8 秒完成收尾。
+past-the-shell/simplified.2:
   source: bkw0k7
-  linted: 2nrg8t
-  text: 订单用来示意关闭流程的进度，每个订单代表八分之一的工作。
+  linted: th31og
+  text: 图中的订单表示收尾进度，每张代表八分之一。
 save-the-requests/task:
-  source: z8cxtx
-  linted: 6zpzpt
+  source: u2irm9
+  linted: c8mqul
   text: |-
-    # 商店关门太早
+    # 删除 Pod 时请求失败
 
-    这个已删除的 Pod 收到 SIGTERM 信号就退出，可顾客还在路上。**拖动 SIGTERM，让每个人都露出笑脸**。
+    Pod 被删除后，收到 SIGTERM 就退出，而 kube-proxy 还会向它转发 3.5 秒。**延长 `preStop` 的等待时间**，直到没有请求失败，同时要在 7.5 秒内退出。
+save-the-requests/level.cue:
+  source: w849ct
+  linted: j0awns
+  text: 在时间轴上拖动 SIGTERM。
 save-the-requests/level.learned:
-  source: g5naej
-  linted: g70yxc
-  text: preStop 休眠让 Pod 继续服务，直到流量移走。那么，休眠越久就越安全吗？
+  source: g5vwkm
+  linted: grohvz
+  text: '**preStop 钩子**：删除 Pod 时，更新 EndpointSlice 和终止容器是并行的，所以要用钩子推迟 SIGTERM，等流量摘除后再退出。钩子越长越安全吗？'
 save-the-requests/level.controls.pause:
   source: ipfaiq
-  linted: 1gtt58
-  text: 距 SIGTERM 的秒数
+  linted: nw7n1g
+  text: 发送 SIGTERM 前的秒数
 save-the-requests/checks.no-lost.title:
-  source: me6r4s
-  linted: s1ggm2
-  text: 每位顾客都得到服务
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 save-the-requests/checks.in-time.title:
-  source: na2fo4
-  linted: 6ddlm6
-  text: 7.5 秒内退出
+  source: xy1iy2
+  linted: tidsue
+  text: Pod 在 7.5 秒内退出
 save-the-requests/messages.no-lost.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 save-the-requests/messages.no-lost.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 save-the-requests/messages.no-lost.happened:
-  source: qivl5x
-  linted: 46cpne
-  text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
+  source: umfyf9
+  linted: faxwbg
+  text: 应用收到 SIGTERM 就停止监听，而 kube-proxy 仍在向它转发，所以有 {lost} 个请求失败。
 save-the-requests/messages.no-lost.next:
-  source: it75ij
-  linted: a4gd7v
-  text: 把 SIGTERM 推迟到黄色条结束之后。
+  source: c0sphf
+  linted: kovoks
+  text: '`preStop` 钩子结束后，kubelet 才发送 SIGTERM。'
 save-the-requests/messages.no-lost/unused.expected:
   source: daiioq
-  linted: 3i33a8
-  text: Pod 在被删除前一直提供服务
+  linted: 9fr629
+  text: Pod 在删除前一直处理请求
 save-the-requests/messages.no-lost/unused.observed:
   source: w7toa4
   linted: 166l0w
   text: 它没有收到请求
 save-the-requests/messages.no-lost/unused.happened:
-  source: g7hckg
-  linted: i7662h
-  text: Service 没有向 `web` 发送任何请求。
+  source: 0e4c7b
+  linted: q8rybi
+  text: '`web` 不是 Service 的就绪端点，所以没有收到任何请求。'
 save-the-requests/messages.no-lost/unused.next:
   source: opp85f
-  linted: iltx4q
-  text: Pod 必须正在运行且已就绪，并保留原来的名称和标签。
+  linted: evg6fn
+  text: Pod 必须正常运行且就绪，名称和标签保持不变。
 save-the-requests/messages.longer-grace.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 save-the-requests/messages.longer-grace.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 save-the-requests/messages.longer-grace.happened:
-  source: 4aiysh
-  linted: g8l83s
-  text: Pod 直接退出了，没有用到更长的宽限期。
+  source: 8ts6k4
+  linted: tpuvks
+  text: Pod 仍然一收到 SIGTERM 就退出，没有用到更长的宽限期。
 save-the-requests/messages.longer-grace.next:
-  source: 0kgpp3
-  linted: kqrgq7
-  text: 宽限期只是上限。要推迟的是 SIGTERM 本身。
+  source: n3rklk
+  linted: 4cmpkb
+  text: 宽限期只是终止过程的上限，不会推迟 SIGTERM。
 save-the-requests/messages.in-time.expected:
   source: moqzlx
-  linted: i6ttkj
-  text: 在 7.5 秒内退出
+  linted: hmaejc
+  text: 7.5 秒内退出
 save-the-requests/messages.in-time.observed:
+  source: mc1i9c
+  linted: bx8rz3
+  text: '{seconds} 秒后才退出'
+save-the-requests/messages.in-time.happened:
+  source: 0oio0y
+  linted: jzngnu
+  text: Pod 用了 {seconds} 秒才退出，目标是 7.5 秒。
+save-the-requests/messages.in-time.next:
+  source: sv5e6c
+  linted: 1ddqfc
+  text: 最后一个请求之后还停在 `preStop` 里，只会拖慢节点排空。
+save-the-requests/messages.in-time/running.expected:
+  source: moqzlx
+  linted: hmaejc
+  text: 7.5 秒内退出
+save-the-requests/messages.in-time/running.observed:
   source: ach4tl
   linted: rvge71
   text: 它仍在运行
-save-the-requests/messages.in-time.happened:
-  source: glfpkr
-  linted: 2svkur
-  text: 7.5 秒后 Pod 仍在运行，而最后一个请求早已结束。
-save-the-requests/messages.in-time.next:
-  source: lt93ii
-  linted: 13zvat
-  text: 空闲的 Pod 会拖慢节点排空，请缩短休眠。
+save-the-requests/messages.in-time/running.happened:
+  source: tpy32k
+  linted: k8smzp
+  text: 测试结束时 Pod 仍在运行，目标是 7.5 秒内退出。
+save-the-requests/messages.in-time/running.next:
+  source: sv5e6c
+  linted: 1ddqfc
+  text: 最后一个请求之后还停在 `preStop` 里，只会拖慢节点排空。
 save-the-requests/milestones.fewer.gained:
-  source: afcxd1
-  linted: fqzbzp
-  text: 更接近了：进门的顾客多了，但还不是全部。
+  source: svojus
+  linted: uyzwpz
+  text: 有进展：失败的请求变少了。
 save-the-requests/hints.0:
-  source: h5qxkt
-  linted: tpzf4z
-  text: 删除之后流量还会持续 3.5 秒，所以 `seconds` 要比这稍大一些。
+  source: 81api0
+  linted: 7rbl3h
+  text: 删除之后的 3.5 秒内仍有请求到达，所以 `seconds` 要比它略大。
 save-the-requests/simplified.0:
   source: cyns7l
-  linted: cldeek
-  text: 这里故意延迟了 kube-proxy。空闲的集群用时更短，外部负载均衡器往往更长，所以请实测并留出余量。
+  linted: 7u6lcu
+  text: 这里特意让 kube-proxy 延迟。空闲的集群用时更短，外部负载均衡器往往更长，所以要实测自己的集群，再留出余量。
 sidecar-last/task:
   source: irbjej
   linted: f186co
@@ -1677,132 +1733,152 @@ sidecar-last/simplified.0:
   linted: zf41le
   text: 模拟的 kubelet 在 20 毫秒内就能察觉容器退出，真实的 kubelet 可能需要更久。
 slow-proxy/task:
-  source: 9y1lv9
-  linted: 96mxf0
+  source: 3qd2jv
+  linted: 3os4yd
   text: |-
-    # 扛得住高峰期吗？
+    # 给钩子和收尾留足时间
 
-    高峰期，顾客持续涌来的时间长了一倍。**拖动信号，服务好每位顾客，保存好每个订单**。
+    现在 kube-proxy 滞后 7.5 秒，应用收尾需要 4 秒。**设置 `preStop` 和 `terminationGracePeriodSeconds`**，做到没有请求失败、收尾完整，并且 Pod 在 13 秒内退出。
+slow-proxy/level.cue:
+  source: iy9r8p
+  linted: 3i9b0q
+  text: 在时间轴上拖动 SIGTERM 和 SIGKILL。
 slow-proxy/level.learned:
-  source: wj0wl4
-  linted: s9694e
-  text: 宽限期必须覆盖休眠和关闭过程。时间安排好了，可要是 SIGTERM 根本送不到呢？
+  source: 3lgq09
+  linted: 1ymooc
+  text: '**优雅终止**（graceful shutdown）：宽限期必须覆盖 preStop 钩子加上应用收尾的时间。它是上限，不是固定的等待。可如果应用根本收不到 SIGTERM 呢？'
 slow-proxy/level.controls.pause:
   source: ipfaiq
-  linted: 1gtt58
-  text: 距 SIGTERM 的秒数
+  linted: nw7n1g
+  text: 发送 SIGTERM 前的秒数
 slow-proxy/level.controls.grace:
   source: dutfwa
-  linted: raey55
-  text: 距 SIGKILL 的秒数
+  linted: 6lbm02
+  text: 发送 SIGKILL 前的秒数
 slow-proxy/checks.no-lost.title:
-  source: me6r4s
-  linted: s1ggm2
-  text: 每位顾客都得到服务
+  source: 7hinrv
+  linted: f7mht3
+  text: 没有请求失败
 slow-proxy/checks.finishes.title:
-  source: gwweoa
-  linted: nli45k
-  text: 每个订单都已保存
+  source: 20v35s
+  linted: rnt5wd
+  text: 应用完成收尾
 slow-proxy/checks.in-time.title:
-  source: rcm9qn
-  linted: 1orkq5
-  text: 13 秒内退出
+  source: xxe2v9
+  linted: bh4ckt
+  text: Pod 在 13 秒内退出
 slow-proxy/messages.no-lost.expected:
-  source: 0ti1uj
-  linted: 8j5jus
-  text: 没有请求丢失
+  source: apdbp8
+  linted: fobpko
+  text: 没有失败的请求
 slow-proxy/messages.no-lost.observed:
-  source: im5546
-  linted: q7sqh8
-  text: 丢失了 {lost} 个请求
+  source: 4p38rl
+  linted: ifgzn9
+  text: '{lost} 个请求失败'
 slow-proxy/messages.no-lost.happened:
-  source: qivl5x
-  linted: 46cpne
-  text: 商店收到 SIGTERM 就关门了，可顾客还在被转发过来。
+  source: umfyf9
+  linted: faxwbg
+  text: 应用收到 SIGTERM 就停止监听，而 kube-proxy 仍在向它转发，所以有 {lost} 个请求失败。
 slow-proxy/messages.no-lost.next:
-  source: 5keyej
-  linted: kc93o6
-  text: 无论宽限期多长，应用一收到 SIGTERM 就停止监听。
+  source: rjnlni
+  linted: wdq3b0
+  text: 宽限期决定 SIGKILL 的时间，钩子决定 SIGTERM 的时间。
 slow-proxy/messages.no-lost/unused.expected:
   source: daiioq
-  linted: 3i33a8
-  text: Pod 在被删除前一直提供服务
+  linted: 9fr629
+  text: Pod 在删除前一直处理请求
 slow-proxy/messages.no-lost/unused.observed:
   source: w7toa4
   linted: 166l0w
   text: 它没有收到请求
 slow-proxy/messages.no-lost/unused.happened:
-  source: g7hckg
-  linted: i7662h
-  text: Service 没有向 `web` 发送任何请求。
+  source: 0e4c7b
+  linted: q8rybi
+  text: '`web` 不是 Service 的就绪端点，所以没有收到任何请求。'
 slow-proxy/messages.no-lost/unused.next:
   source: opp85f
-  linted: iltx4q
-  text: Pod 必须正在运行且已就绪，并保留原来的名称和标签。
+  linted: evg6fn
+  text: Pod 必须正常运行且就绪，名称和标签保持不变。
 slow-proxy/messages.finishes.expected:
   source: sljzet
-  linted: yimvsg
-  text: 完整的关闭过程
+  linted: 5jyhfa
+  text: 完整的收尾
 slow-proxy/messages.finishes.observed:
-  source: 9cyfq9
-  linted: 6uwf4t
-  text: 它被打断了
+  source: eev22w
+  linted: rs9st7
+  text: 收尾被 SIGKILL 打断
 slow-proxy/messages.finishes.happened:
-  source: 5i309g
-  linted: tkkc3b
-  text: 商店还在保存订单，SIGKILL 就来了。
+  source: yh1ki5
+  linted: buru9r
+  text: 应用还在保存订单，宽限期就到了，收尾被 SIGKILL 打断。
 slow-proxy/messages.finishes.next:
-  source: n9v42i
-  linted: nwvrz9
-  text: 宽限期必须容纳休眠和 4 秒的关闭过程。否则，SIGTERM 之后可能只过 2 秒就是 SIGKILL。
+  source: bytpj6
+  linted: 2r8m4b
+  text: 收尾只能使用钩子剩下的时间。
 slow-proxy/messages.finishes/no-signal.expected:
   source: sljzet
-  linted: yimvsg
-  text: 完整的关闭过程
+  linted: 5jyhfa
+  text: 完整的收尾
 slow-proxy/messages.finishes/no-signal.observed:
   source: qiekc3
-  linted: wyjwoq
-  text: 它从未开始
+  linted: sqagod
+  text: 收尾没有开始
 slow-proxy/messages.finishes/no-signal.happened:
-  source: n7drl8
-  linted: txr07o
-  text: 测试期间，应用没有收到 SIGTERM。
+  source: klxarh
+  linted: l1wmo1
+  text: 测试结束时钩子还在运行，所以应用没有收到 SIGTERM。
 slow-proxy/messages.finishes/no-signal.next:
-  source: g3r0u2
-  linted: 741n92
-  text: 休眠只需持续到流量移走。
+  source: 5ck2or
+  linted: ug9grj
+  text: 钩子只需要等到流量摘除。
 slow-proxy/messages.in-time.expected:
   source: dwvvi4
-  linted: 51n6f5
-  text: 在 13 秒内退出
+  linted: vpupio
+  text: 13 秒内退出
 slow-proxy/messages.in-time.observed:
+  source: mc1i9c
+  linted: bx8rz3
+  text: '{seconds} 秒后才退出'
+slow-proxy/messages.in-time.happened:
+  source: 5bfl5c
+  linted: ukcky3
+  text: Pod 用了 {seconds} 秒才退出，目标是 13 秒。
+slow-proxy/messages.in-time.next:
+  source: 1xlusy
+  linted: c5jium
+  text: 没用完的宽限期不会推迟退出，钩子却每一秒都会。
+slow-proxy/messages.in-time/running.expected:
+  source: dwvvi4
+  linted: vpupio
+  text: 13 秒内退出
+slow-proxy/messages.in-time/running.observed:
   source: ach4tl
   linted: rvge71
   text: 它仍在运行
-slow-proxy/messages.in-time.happened:
-  source: wr3ur2
-  linted: bslqlv
-  text: 13 秒后 Pod 仍在运行，而最后一个请求早已结束。
-slow-proxy/messages.in-time.next:
-  source: ezx20r
-  linted: n46064
-  text: 缩短休眠。没用完的宽限期不会造成延迟。
+slow-proxy/messages.in-time/running.happened:
+  source: mfx6uj
+  linted: ibnjc3
+  text: 测试结束时 Pod 仍在运行，目标是 13 秒内退出。
+slow-proxy/messages.in-time/running.next:
+  source: 1xlusy
+  linted: c5jium
+  text: 没用完的宽限期不会推迟退出，钩子却每一秒都会。
 slow-proxy/milestones.fewer.gained:
-  source: afcxd1
-  linted: fqzbzp
-  text: 更接近了：进门的顾客多了，但还不是全部。
+  source: svojus
+  linted: uyzwpz
+  text: 有进展：失败的请求变少了。
 slow-proxy/hints.0:
-  source: mt2eec
-  linted: fnqpvy
-  text: 把 SIGTERM 移到刚过黄色条的位置，再把 SIGKILL 移到 SIGTERM 之后至少 4 秒。
+  source: i9kme7
+  linted: cz94o4
+  text: 等待时间要略大于 7.5 秒，宽限期要比它至少再多 4 秒。
 slow-proxy/simplified.0:
   source: cyns7l
-  linted: cldeek
-  text: 这里故意延迟了 kube-proxy。空闲的集群用时更短，外部负载均衡器往往更长，所以请实测并留出余量。
+  linted: 7u6lcu
+  text: 这里特意让 kube-proxy 延迟。空闲的集群用时更短，外部负载均衡器往往更长，所以要实测自己的集群，再留出余量。
 slow-proxy/simplified.1:
   source: bkw0k7
-  linted: 2nrg8t
-  text: 订单用来示意关闭流程的进度，每个订单代表八分之一的工作。
+  linted: th31og
+  text: 图中的订单表示收尾进度，每张代表八分之一。
 when-does-it-die/task:
   source: jk94w9
   linted: 1sc7qt

@@ -164,7 +164,7 @@ editedForCommand:
   text: 你修改了文件，修改从下一条命令起生效。
 applyFirst:
   source: pxd2ji
-  linted: 8tybjr
+  linted: 70dqwe
   text: 如果这个对象是在你的文件里定义的，请先点击“**提交配置**”来创建它。
 ownCluster:
   source: gsgm0o

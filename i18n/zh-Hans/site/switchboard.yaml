@@ -2,14 +2,18 @@ stores:
   source: 71dyk0
   linted: bfb3vi
   text: 存储对象
-creates:
-  source: 55f098
-  linted: e26bca
-  text: 创建 Pod
+controllerManager:
+  source: lii2g7
+  linted: iy3glu
+  text: 控制器管理器
+reconciles:
+  source: 1e3t5e
+  linted: 4ccx6a
+  text: 调谐
 schedules:
-  source: bwbp4a
-  linted: 72x8fn
-  text: 选择节点
+  source: tponxv
+  linted: wm9vhc
+  text: 绑定 Pod
 runs:
   source: ojezgz
   linted: j0ytd9
@@ -55,14 +59,14 @@ served:
   linted: dnaeaa
   text: 正常服务
 allOff:
-  source: u4r1ax
-  linted: l3c0vf
-  text: 全部关闭
+  source: 41fk2g
+  linted: xcq2pu
+  text: 全部停止
 noRoute:
-  source: yz3j9w
-  linted: 9zundn
-  text: Service 没有 Pod
+  source: d080gv
+  linted: 04czth
+  text: 没有就绪的端点
 failing:
-  source: pj1itc
-  linted: dkhuau
-  text: 没有响应！
+  source: retrar
+  linted: htac3x
+  text: 请求失败

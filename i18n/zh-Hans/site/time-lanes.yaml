@@ -59,9 +59,9 @@ unfinished:
   linted: hw05wu
   text: '{value} 秒的工作未完成'
 hook:
-  source: b47pzx
-  linted: aq86yf
-  text: preStop 休眠
+  source: agn8dm
+  linted: 4nj7ny
+  text: preStop 钩子
 starting:
   source: nhhg6o
   linted: 6wptx0
@@ -412,8 +412,8 @@ longPause:
   text: 测试结束时仍在执行 preStop
 shutdown:
   source: nd0451
-  linted: 5nfexk
-  text: 关闭
+  linted: y21bbq
+  text: 收尾
 lostAtExit:
   source: 8p7v1s
   linted: mxnlpo
@@ -430,22 +430,18 @@ lostInAll:
   source: du51cu
   linted: jiukwu
   text: 共丢失 {value} 个
-customers:
-  source: 9xeb58
-  linted: ak0ydn
-  text: 顾客
-noCustomers:
-  source: of1bn1
-  linted: 4pi05y
-  text: 没有顾客
-turnedAway:
-  source: h6b45b
-  linted: uvejmp
-  text: '{value} 人被拒'
-savesOrders:
-  source: g5i2ct
-  linted: dnxyqv
-  text: 保存订单
+noRequests:
+  source: 3z5in5
+  linted: gbw4q0
+  text: 没有请求
+failed:
+  source: l7q9wp
+  linted: 3cn1s0
+  text: '{value} 个失败'
+proxyRules:
+  source: 8xpfaw
+  linted: 0dz8zr
+  text: kube-proxy 规则
 ordersSaved:
   source: 6cgzp7
   linted: snua4j

@@ -26,9 +26,11 @@ export const losesNothing: Evaluator = atTheEnd(({ before, world }) => {
 });
 
 export function exitsWithin(seconds: number): Evaluator {
-  return atTheEnd((evidence) =>
-    (exitOf(evidence)?.afterMillis ?? Infinity) <= seconds * 1000 ? undefined : ruleFailure("in-time", {}),
-  );
+  return atTheEnd((evidence) => {
+    const millis = exitOf(evidence)?.afterMillis;
+    if (millis === undefined) return ruleFailure("in-time/running");
+    return millis <= seconds * 1000 ? undefined : ruleFailure("in-time", { seconds: Math.ceil(millis / 100) / 10 });
+  });
 }
 
 /** A script can imitate a clean exit, so this watches the application's own process during a deletion. */

@@ -43,5 +43,6 @@ export const level: Schema = mapping("The lab's place in a series. It changes no
 
 export const levelWords: Schema = mapping("The texts of a level.", ["learned"], {
   learned: text("What the win has shown, in one sentence."),
+  cue: text("How to make the move in the page, such as what to drag. The terminal does not show it."),
   controls: byName("By control.", text("Its name for a screen reader.")),
 });

@@ -8,8 +8,8 @@ level:
   section: when-the-signal-does-not-arrive
   begin: { field: spec.containers.0.command.2 }
   example: |
-    /program      # child of sh
-    exec /program # replaces sh
+    /program; echo bye # child of sh
+    exec /program      # replaces sh
 cluster: { nodes: [{ name: worker-1, images: all }] }
 reducedCluster: true
 simulatedOnly: whole-cluster

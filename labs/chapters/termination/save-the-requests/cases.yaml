@@ -50,3 +50,10 @@ wrong:
         +  labels: { app: old }
     fails: no-lost
     message: no-lost/unused
+  endless-pause:
+    edits:
+      web.yaml: |
+        -            seconds: 5
+        +            seconds: 20
+    fails: in-time
+    message: in-time/running

@@ -21,6 +21,7 @@ export function LevelTask({ card, onRun, children }: Props): ReactNode {
       <div className="lab-step-text">
         <TaskText text={card.words.task} onRun={onRun} />
       </div>
+      {card.words.level?.cue === undefined ? null : <p className="level-cue">{card.words.level.cue}</p>}
       <Example card={card} />
       {isTyped(card) ? (
         <button type="button" className="button-text level-to-file" onClick={goToFile}>

@@ -1,55 +1,62 @@
 level:
-  learned: "With kubeadm, the control plane runs in static Pods, which its own node's kubelet starts from files. Whenever a change is stuck, find the first step that did not happen."
+  learned: "**Static Pods.** With kubeadm, a kubelet starts the control plane from the files in `/etc/kubernetes/manifests`. When a change is stuck, find the first step that did not happen."
+terms:
+  - { term: static Pod, chinese: 静态 Pod }
+  - { term: control plane, chinese: 控制面 }
+  - { term: kubelet, chinese: 节点代理 }
+  - { term: scheduler, chinese: 调度器 }
 steps:
-  manifest: "The shop's Pod is stuck, because a component sleeps behind those sunglasses. **Press Enter** for a roll call, then **find the sleeper, and bring it back**."
-  served: "The scheduler still sleeps, so it has an accomplice! It is itself a Pod, which a kubelet must start: **find the sleeping kubelet, and wake it**.\n\n`kubectl get nodes`"
+  manifest: After maintenance, the Deployment's Pod stays `Pending`. **Press Enter** to list the components' Pods, then **restore the manifest of the missing one**.
+  served: "The manifest is back, but the scheduler has not started, because a static Pod needs a kubelet. **Find the stopped kubelet, and start it**.\n\n`kubectl get nodes`"
 checks:
   manifest:
     title: The missing manifest is back
     proves: A manifest alone starts nothing, because it needs the kubelet of its own node.
   served:
-    title: Customers are served
+    title: Requests are served
     proves: A static Pod needs its node's kubelet.
 facts:
-  absent: "One component has no Pod. Was its manifest put aside? Try `ssh control-plane ls /root`."
-  aside: "The scheduler's manifest was left in `/root`, but a kubelet starts only those in `/etc/kubernetes/manifests`."
-  awake: "The kubelet on `worker-1` is already awake, but it starts only the Pods of its own node."
+  absent: One component has no Pod, so its manifest may have been moved. Try `ssh control-plane ls /root`.
+  aside: The scheduler's manifest is in `/root`, but a kubelet starts only those in `/etc/kubernetes/manifests`.
+  awake: The kubelet on `worker-1` is running, but it starts only the Pods of its own node.
 messages:
   manifest:
-    expected: served customers
-    observed: a Pending Pod
-    happened: "The Pod exists, but it has no node."
-    next: "Whose job is that? `ssh control-plane ls /root` shows what was put aside."
+    expected: served requests
+    observed: a Pending Pod without a node
+    happened: The Pod exists, so the controller manager works, but it has not been bound to a node.
+    next: Which component does that, and is its manifest in `/etc/kubernetes/manifests`?
   misplaced:
-    expected: served customers
+    expected: served requests
     observed: a manifest in the wrong place
-    happened: "The scheduler's manifest is still not in `/etc/kubernetes/manifests`, the only directory that the kubelet watches."
-    next: "Move it there, or start over."
+    happened: The scheduler's manifest is still not in `/etc/kubernetes/manifests`, the only directory that the kubelet watches.
+    next: Move it there, or start over.
   another:
-    expected: served customers
+    expected: served requests
     observed: another stopped component
-    happened: "A component that was working is now asleep too."
-    next: "Start it again, or start over."
+    happened: A component that was working is now stopped too.
+    next: Start it again, or start over.
   served:
-    expected: served customers
-    observed: a Pending Pod
-    happened: "The manifest is in place, but nothing on `control-plane` starts its Pod."
-    next: "Run `kubectl get nodes`. Which component runs the Pods of a node?"
+    expected: served requests
+    observed: a Pending Pod without a node
+    happened: The manifest is in place, but the scheduler's static Pod has not been started.
+    next: Run `kubectl get nodes`. Which component starts the Pods of a node?
   no-unit:
-    expected: served customers
+    expected: served requests
     observed: an unknown unit
-    happened: "systemd does not know that name: the control plane runs in Pods."
-    next: "Such a Pod needs its manifest, and the kubelet of its node."
+    happened: systemd has no unit of that name, because the control plane runs in static Pods.
+    next: A static Pod needs its manifest, and the kubelet of its node.
   no-shop:
-    expected: served customers
-    observed: no endpoints
-    happened: "All components run, but the Service leads to no ready Pod."
-    next: "Start over, and leave the Deployment and the Service as they are."
+    expected: served requests
+    observed: no ready endpoint
+    happened: All components run, but the Service has no ready endpoint.
+    next: Start over, and leave the Deployment and the Service as they are.
   deleted:
-    expected: served customers
-    observed: no desired Pod
-    happened: No Deployment asks for the shop's Pod anymore.
+    expected: served requests
+    observed: no desired replica
+    happened: No Deployment asks for the Pod anymore.
     next: The Deployment was not at fault. Restore it, or start over.
 hints:
-  - "The scheduler picks nodes. Its own Pod is started by the kubelet on `control-plane`."
-  - "Run `ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests`, and then `ssh control-plane systemctl start kubelet`."
+  - The scheduler binds Pods to nodes. Its own static Pod is started by the kubelet on `control-plane`.
+  - Run `ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests`, and then `ssh control-plane systemctl start kubelet`.
+simplified:
+  - A Pod is far more often Pending because no node fits it. `kubectl describe pod` then shows a `FailedScheduling` event, which a stopped scheduler cannot write.

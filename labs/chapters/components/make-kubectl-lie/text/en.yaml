@@ -1,49 +1,56 @@
 level:
-  learned: "kubectl shows the kubelet's last report, so `Running` can be old news. Next, you are the detective."
+  cue: Click Crash to kill nginx. Stop the component in the terminal.
+  learned: "**kubelet.** It has the container runtime run its node's containers, and reports their status to the API server. kubectl shows only its last report. Next, diagnose a stuck Pod."
+terms:
+  - { term: kubelet, chinese: 节点代理 }
+  - { term: container runtime, chinese: 容器运行时 }
+  - { term: heartbeat, chinese: 心跳 }
 checks:
   lie:
-    title: The shop is dead, but kubectl says Running
+    title: nginx is dead, but kubectl shows Running
     proves: A Pod's status is its kubelet's last report.
 messages:
   lie:
-    expected: a dead Pod that is reported as Running
+    expected: a dead container in a Pod that is shown as Running
     observed: the Pod runs
-    happened: "kubectl says Running, and so far that is true."
-    next: "Click Crash, and watch which component on `worker-1` reacts."
+    happened: kubectl shows `Running`, and so far that is true.
+    next: Kill nginx, and see which component on `worker-1` reacts.
   restarted:
-    expected: a dead Pod that is reported as Running
-    observed: the Pod runs
-    happened: "Caught: a component on `worker-1` reported the crash, and restarted the container."
-    next: "Stop that component first, with the command below the task."
+    expected: a dead container in a Pod that is shown as Running
+    observed: a restarted container
+    happened: A component on `worker-1` saw the container exit, reported it to the API server, and had the container runtime start another.
+    next: Which component manages a node's Pods?
   back-off:
-    expected: a dead Pod that is reported as Running
+    expected: a dead container in a Pod that is shown as Running
     observed: a reported crash
-    happened: "Caught again: after repeated crashes, the kubelet waits longer before each restart."
-    next: "Wait for Running, or start over. Then silence the witness first."
+    happened: The crash was reported again, and after repeated crashes each restart waits for a longer back-off.
+    next: Wait for `Running`, or start over. Which component reports each crash?
   unwatched:
-    expected: a dead Pod that is reported as Running
+    expected: a dead container in a Pod that is shown as Running
     observed: the Pod runs
-    happened: "The witness is asleep, and the container runs on without it."
-    next: "Now is your chance."
+    happened: The kubelet is stopped, and the container runtime keeps nginx running without it.
+    next: What would report a crash now?
   too-late:
-    expected: a dead Pod that is reported as Running
+    expected: a dead container in a Pod that is shown as Running
     observed: a reported crash
-    happened: "Too late: the kubelet had already reported the crash."
-    next: "Start over, and stop it while the Pod is Running."
+    happened: The kubelet had already reported the crash when it stopped, so that is the status that stays.
+    next: Start over. Its last report must be `Running`.
   wrong-node:
-    expected: a dead Pod that is reported as Running
+    expected: a dead container in a Pod that is shown as Running
     observed: the Pod runs
-    happened: "Every node has its own kubelet, and you stopped the one on `control-plane`."
-    next: "Which node is the shop on?"
+    happened: Every node has its own kubelet, and you stopped the one on `control-plane`.
+    next: Which node is the Pod on?
   no-unit:
-    expected: a dead Pod that is reported as Running
+    expected: a dead container in a Pod that is shown as Running
     observed: an unknown unit
-    happened: "systemd does not know that name: five of the six components run in Pods."
-    next: "Which component runs Pods?"
+    happened: systemd has no unit of that name, because five of the six components run in Pods.
+    next: Which component cannot run in a Pod, because it starts them?
   silent:
-    expected: a dead Pod that is reported as Running
-    observed: no Pod
-    happened: "Now kubectl cannot show the Pod at all, which is not a lie."
-    next: "Start over, and look for the witness on `worker-1`."
+    expected: a dead container in a Pod that is shown as Running
+    observed: kubectl shows no Pod
+    happened: kubectl now shows no Pod at all, which is not a stale status.
+    next: Start over. The status comes from a component on `worker-1`.
 hints:
-  - "Run `ssh worker-1 systemctl stop kubelet`, and then click Crash."
+  - Run `ssh worker-1 systemctl stop kubelet`, and then `ssh worker-1 pkill -9 nginx`.
+simplified:
+  - A stale status does not last. After 50 seconds without a heartbeat, the node is `NotReady`, and five minutes later its Pods are evicted.

@@ -1,50 +1,57 @@
 level:
-  learned: "These three never call each other: each finds its work in the API server, even much later. Two are asleep and the shop sells, so how many does it need?"
-simplified:
-  - A restarted scheduler or controller manager works at once. A real one first waits about 15 seconds for its Lease.
-  - No controller watches the nodes here. A real cluster gives up on a node whose kubelet is silent for 50 seconds.
+  cue: Click a component to run it. The battery leaves the previous one.
+  learned: "**Watch.** These components never call each other: each watches the API server, and writes its result there. The last was the EndpointSlice, which kube-proxy turns into rules. Which components does a request need?"
+terms:
+  - { term: watch, chinese: 监听 }
+  - { term: API server, chinese: API 服务器 }
+  - { term: EndpointSlice, chinese: 端点切片 }
+  - { term: ReplicaSet, chinese: 副本集 }
 checks:
   running:
     title: A Pod runs
-    proves: Each component found its work when it started.
+    proves: Each component found its work in the API server when it started.
   served:
-    title: Customers reach it, on one battery
-    proves: A controller lists the ready Pods of a Service.
+    title: Requests are served, with one component at a time
+    proves: The EndpointSlice controller lists a Service's ready Pods.
 messages:
   running:
-    expected: served customers
+    expected: a running Pod
     observed: no Pod
-    happened: "The Deployment asks for a Pod, but none exists yet."
-    next: "Click a component with an empty battery slot."
+    happened: The Deployment is stored in etcd, but it has neither a ReplicaSet nor a Pod yet.
+    next: Which component has to go first?
   idle:
-    expected: served customers
+    expected: a running Pod
     observed: no Pod
-    happened: "It wakes up and finds nothing to do, because no Pod exists yet."
-    next: "Which component has to go first?"
+    happened: That component watches for Pods, and none exists yet, so it has nothing to do.
+    next: Which component has to go first?
   pending:
-    expected: served customers
-    observed: a Pending Pod
-    happened: "A Pod exists, but is Pending because it has no node."
-    next: "Pass the battery on."
+    expected: a running Pod
+    observed: a Pending Pod without a node
+    happened: The controller manager has created a ReplicaSet and its Pod, which is Pending because it has no node.
+    next: Which component takes the next step?
   bound:
-    expected: served customers
-    observed: a Pending Pod
-    happened: "The Pod has a node, but nothing has started its container."
-    next: "Pass the battery on."
+    expected: a running Pod
+    observed: a Pending Pod on worker-1
+    happened: The scheduler has bound the Pod to `worker-1`, but its container has not been started.
+    next: Which component takes the next step?
   served:
-    expected: served customers
-    observed: no endpoints
-    happened: "The Pod runs, yet no customer finds it: it is not on the Service's list of ready Pods."
-    next: "One component needs a second turn. Which one keeps objects up to date?"
+    expected: served requests
+    observed: no ready endpoint
+    happened: The Pod runs, but the Service's EndpointSlice does not list it, so kube-proxy has no rule that leads to it.
+    next: Which component keeps such objects up to date?
   overload:
-    expected: served customers
-    observed: several components ran at once
-    happened: "Two of the three components ran at the same time, so this run cannot show that each works alone."
-    next: "Start over, and stop one before you start the next."
+    expected: one component at a time
+    observed: several ran at once
+    happened: Two of the three components ran at the same time, so this run cannot show that each works alone.
+    next: Start over, and stop one before you start the next.
   by-hand:
     expected: a turn for each component
     observed: one never ran
-    happened: "Requests are served, but one of the three components never ran, because you did its work."
-    next: "Start over, and only start and stop components."
+    happened: Requests are served, but one of the three components never ran, because you did its work.
+    next: Start over, and only start and stop components.
 hints:
-  - "Create, place, start. Then the controllers must add the ready Pod to the Service."
+  - A Pod is created, then bound to a node, then started, and then listed in the EndpointSlice. One component does two of these.
+  - Run `kube-controller-manager`, `kube-scheduler`, the kubelet on `worker-1`, and `kube-controller-manager` again, for 2 s each.
+simplified:
+  - A restarted controller manager works at once here. A real one first waits about 15 seconds for its old Lease to expire.
+  - No controller watches the nodes here. A real cluster marks a node `NotReady` after 50 seconds without a heartbeat from its kubelet.

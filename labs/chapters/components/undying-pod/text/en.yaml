@@ -1,59 +1,68 @@
 level:
-  learned: "The controllers replace missing Pods, so the everyday way to close is `kubectl scale --replicas=0`. Now reopen the shop, in a power cut."
+  cue: Click Delete. Click a component to stop or start it.
+  learned: "**Reconciliation.** The controller manager keeps creating what the desired state lacks: a Deployment's ReplicaSet, and that ReplicaSet's Pods. Which other components does a new Pod need?"
+terms:
+  - { term: reconciliation, chinese: 调谐过程 }
+  - { term: controller manager, chinese: 控制器管理器 }
+  - { term: ReplicaSet, chinese: 副本集 }
+  - { term: desired state, chinese: 期望状态 }
 checks:
   gone:
-    title: The Pod is gone, and stays gone
+    title: The Pod is deleted, and not replaced
     proves: Only a controller creates a replacement.
 messages:
   gone:
     expected: no Pod
     observed: the Pod runs
-    happened: "The shop is one Pod of a Deployment, and six components look after it."
-    next: "Click Delete."
+    happened: The Deployment owns a ReplicaSet, which owns this Pod.
+    next: Delete the Pod, and see what happens.
   replaced:
     expected: no Pod
     observed: a replacement
-    happened: "It's back: the Deployment still asks for one Pod, so a component made a new one."
-    next: "Watch where the new Pod appears, and switch that component off."
+    happened: A new Pod took its place, because the ReplicaSet still asks for one.
+    next: Which component compares that number with the Pods that exist?
   untested:
     expected: no Pod
     observed: the Pod exists
-    happened: "Switching a component off does not remove the Pod."
-    next: "Click Delete. Does it still come back?"
+    happened: Stopping a component removes no Pod, because the container runtime keeps running its container.
+    next: Delete the Pod. Does it still come back?
   pending:
     expected: no Pod
     observed: a Pending Pod
-    happened: "A new Pod was still created, but without the scheduler it gets no node and stays Pending."
-    next: "Stop the component that created it, and delete again."
+    happened: A new Pod was still created, but without the scheduler it gets no node and stays Pending.
+    next: The scheduler only places Pods. Which component created this one?
   terminating:
     expected: no Pod
     observed: a Terminating Pod
-    happened: "The Pod is stuck in Terminating, because the kubelet is what stops its container."
-    next: "Switch the kubelet back on."
+    happened: The Pod is stuck in Terminating, because only its kubelet stops the container and confirms the deletion.
+    next: The kubelet has to run for a deletion to finish.
   no-api:
     expected: no Pod
     observed: kubectl fails
-    happened: "Now you cannot delete anything: every change goes through the API server into etcd."
-    next: "Keep those two on, and try another component."
+    happened: kubectl can no longer read or delete anything, because every request goes through the API server to etcd.
+    next: You need both to delete a Pod.
   unwanted:
     expected: no Pod
     observed: no desired replica
-    happened: "That is the proper way to close, but the dare is to do it while the Deployment still asks for a Pod."
-    next: "Start over, and stop a component."
+    happened: Changing the desired state is the usual way to remove Pods, but here the Deployment must still ask for one.
+    next: Start over, and leave the Deployment unchanged.
   relabeled:
     expected: no Pod
     observed: a Pod with other labels
-    happened: "The Pod still runs. Without its label, it has only left the ReplicaSet and the Service."
-    next: "Delete it by its name."
+    happened: The Pod still runs, and without its label it has only left the ReplicaSet and the Service.
+    next: Delete it by its name.
   blocked:
     expected: a stopped component
     observed: it is still running
-    happened: "No Pod exists, but the component that replaces Pods still runs, and only something else keeps it from doing so."
-    next: "Start over, and stop that component."
+    happened: No Pod exists, but the component that replaces Pods still runs, and only something else keeps it from doing so.
+    next: Start over, and stop that component.
   returns:
     expected: no Pod, for good
     observed: a component that is about to restart
     happened: "The Pod is gone only for now: the controller manager is a static Pod, which its kubelet will restart."
-    next: "A static Pod stays stopped once its manifest has left `/etc/kubernetes/manifests`."
+    next: A static Pod stays stopped once its manifest has left `/etc/kubernetes/manifests`.
 hints:
-  - "The controllers create Pods. Click them, and then click Delete."
+  - The ReplicaSet controller, which is part of the controller manager, creates the Pods.
+  - Run `ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root`, and then `kubectl delete pod -l app=shop`.
+simplified:
+  - "At work, remove a Deployment's Pods by changing its desired state: `kubectl scale deployment shop --replicas=0`."

@@ -1,31 +1,38 @@
 level:
-  learned: "`maxSurge` plus `maxUnavailable` is how many Pods can start at once. But what if the release that you rush out is broken?"
+  learned: "**Rolling update.** `maxSurge` allows extra Pods, and `maxUnavailable` missing ones. Their sum is how many can start at once, and both default to 25%. But what if the release is broken?"
+terms:
+  - { term: rolling update, chinese: 滚动更新 }
+  - { term: surge, chinese: 超出数 }
+  - { term: ReplicaSet, chinese: 副本集 }
 checks:
-  in-time: { title: All new within 6 s }
-  enough: { title: Always 3 ready }
-  room: { title: "At most 7 Pods, not counting deleted ones" }
+  in-time:
+    title: All replaced within 6 s
+  enough:
+    title: Always 3 ready
+  room:
+    title: At most 7 Pods, not counting deleted ones
 messages:
   in-time:
     expected: four new Pods within 6 s
     observed: it took longer
-    happened: That was too slow, because some new Pods had to wait for others to become ready.
-    next: There is time for only one wave. What would let all four start together?
+    happened: The rollout took too long, because `maxSurge` (extra Pods) and `maxUnavailable` (missing Pods) made some new Pods wait for others.
+    next: How many waves of new Pods fit into 6 s?
   enough:
     expected: at least 3 ready Pods
     observed: "{ready} ready"
-    happened: Old Pods left before new ones were ready, so the Service was down to {ready}.
+    happened: The old ReplicaSet shrank before the new Pods were ready, so the number of ready endpoints fell to {ready}.
     next: "`maxUnavailable` gains speed by giving up capacity."
   room:
     expected: at most 7 Pods
     observed: "{pods} Pods"
-    happened: The rollout had {pods} Pods at once, which is over the budget.
-    next: Could an old Pod give up its place early?
+    happened: The old and the new ReplicaSet together had {pods} Pods, and the limit is 7.
+    next: "`maxSurge` gains speed by using more resources."
   allowed:
     expected: at most 7 Pods
     observed: "{pods} Pods allowed"
     happened: An old Pod happened to leave in time, but these settings allow {pods} Pods at once.
-    next: Add `maxSurge` to the four replicas.
+    next: A rollout may have `replicas` plus `maxSurge` Pods.
 hints:
-  - Neither setting is enough alone. Together, they must make room for four new Pods.
+  - All four must start at once, so the two numbers must add up to 4. The limits allow three extra Pods, and one missing.
 simplified:
   - As for `maxSurge`, deleted Pods do not count, although they use resources until they exit.

@@ -1,33 +1,43 @@
 level:
-  learned: The pause uses up the grace period, so SIGKILL destroyed orders, and no customer saw an error. But what if rush hour needs a pause that long?
-  controls: { pause: Seconds until SIGTERM }
+  cue: Drag SIGTERM along the timeline.
+  learned: "**Grace period.** It starts at the deletion, includes the preStop hook, and is 30 s by default. Then comes SIGKILL, with exit code 137. What if traffic needs so long a hook?"
+  controls:
+    pause: Seconds until SIGTERM
+terms:
+  - { term: grace period, chinese: 宽限期 }
+  - { term: SIGKILL, chinese: 强制终止信号 }
+  - { term: preStop hook, chinese: 终止前钩子 }
 checks:
-  killed: { title: Orders are lost }
-  no-lost: { title: Every customer is served }
-  same-grace: { title: SIGKILL stays at 10 s }
+  killed:
+    title: SIGKILL interrupts the shutdown
+  no-lost:
+    title: No request fails
+  same-grace:
+    title: The grace period stays 10 s
 messages:
   killed:
     expected: exit code 137
-    observed: it was not killed
-    happened: The shop saved every order before SIGKILL was due.
+    observed: it exited by itself
+    happened: The application finished its shutdown within the grace period, so the kubelet needed no SIGKILL.
     next: When does the grace period start counting?
   no-lost:
-    expected: 0 lost requests
-    observed: "{lost} lost"
-    happened: "The shop closed at SIGTERM, while customers were still being sent to it."
-    next: That is the damage of the previous level. Go the other way.
+    expected: no failed request
+    observed: "{lost} failed"
+    happened: The application stopped listening at SIGTERM while kube-proxy still routed to it, so {lost} of its requests failed.
+    next: An earlier SIGTERM costs requests, and leaves the shutdown even more time.
   no-lost/unused:
     expected: the Pod serves until its deletion
     observed: it got no requests
-    happened: The Service sent `web` no requests at all.
+    happened: "`web` was not a ready endpoint of the Service, so it got no requests at all."
     next: The Pod must be running and ready, with its original name and label.
   same-grace:
     expected: a grace period of 10 s
     observed: "{seconds} s"
-    happened: You moved SIGKILL itself, to {seconds} s.
-    next: Put it back to 10, and make the shutdown run into it.
+    happened: "`terminationGracePeriodSeconds` is now {seconds}, which moves SIGKILL itself."
+    next: Keep it at 10, and change only the hook.
 hints:
-  - SIGKILL stays where it is when SIGTERM moves. Leave less than 4 seconds between them.
+  - SIGKILL comes 10 s after the deletion, however late SIGTERM is. Leave less than 4 s between them.
 simplified:
+  - If the hook uses up the whole grace period, the kubelet still sends SIGTERM, and waits 2 seconds before SIGKILL.
   - The ConfigMap stands for the application's signal handler, which stops listening and then works for 3.8 seconds.
   - The orders illustrate how far the shutdown got. Each stands for an eighth of its work.

@@ -1,34 +1,45 @@
 level:
-  learned: With `exec`, the application is PID 1 and gets SIGTERM. The old Pod is safe at last, but is its replacement awake?
+  learned: "**PID 1.** Only a container's first process gets SIGTERM, and a shell does not forward it. `exec` replaces the shell with the application. The old Pod is safe, but is its replacement ready?"
+terms:
+  - { term: SIGTERM, chinese: 终止信号 }
+  - { term: graceful shutdown, chinese: 优雅关闭 }
 checks:
-  finishes: { title: Every order is saved }
-  in-time: { title: Exits within 11 s }
-  no-lost: { title: Every customer is served }
+  finishes:
+    title: The shutdown finishes
+  in-time:
+    title: The Pod exits within 11 s
+  no-lost:
+    title: No request fails
 messages:
   finishes/no-signal:
     expected: a complete shutdown
     observed: it never began
-    happened: SIGTERM never reached `/web-app`, so it never began to save its orders.
-    next: More time would not help. `/web-app` must take the place of the shell.
+    happened: SIGTERM went to `sh`, which does not forward it, so `/web-app` never began its shutdown.
+    next: More time would not help. Which process has to be PID 1?
   finishes:
     expected: a complete shutdown
     observed: it was cut off
-    happened: The application got SIGTERM, but its container ended too soon.
-    next: Both the first process and the grace period must last until the shutdown is over.
+    happened: The application got SIGTERM, but its container ended before the shutdown did.
+    next: A container ends when its PID 1 exits, or when the grace period does.
   in-time:
     expected: an exit within 11 s
+    observed: an exit after {seconds} s
+    happened: The Pod took {seconds} s to exit, and the goal is 11 s.
+    next: It needs only the hook, and 4 s after SIGTERM.
+  in-time/running:
+    expected: an exit within 11 s
     observed: it was still running
-    happened: The Pod was still running after 11 s, long after its last request.
-    next: It needs only a short pause, and 4 seconds after SIGTERM.
+    happened: The Pod was still running when the test ended, and the goal is an exit within 11 s.
+    next: It needs only the hook, and 4 s after SIGTERM.
   no-lost:
-    expected: 0 lost requests
-    observed: "{lost} lost"
-    happened: "The shop closed at SIGTERM, while customers were still being sent to it."
-    next: The Pod still needs its pause.
+    expected: no failed request
+    observed: "{lost} failed"
+    happened: The application stopped listening at SIGTERM while kube-proxy still routed to it, so {lost} of its requests failed.
+    next: The Pod still needs its `preStop` hook.
   no-lost/unused:
     expected: the Pod serves until its deletion
     observed: it got no requests
-    happened: The Service sent `web` no requests at all.
+    happened: "`web` was not a ready endpoint of the Service, so it got no requests at all."
     next: The command must still start `/web-app`, and the Pod must keep its name and label.
   not-found:
     expected: the Pod serves until its deletion
@@ -38,5 +49,6 @@ messages:
 hints:
   - Put `exec` in front of `/web-app`. Nothing after it runs, because the shell is gone.
 simplified:
+  - Many shells, including this one, replace themselves with a lone command after `sh -c`, so `/web-app` alone works too. In a script, write `exec`.
   - The ConfigMap stands for the application's signal handler, which stops listening and then works for 3.8 seconds.
   - The orders illustrate how far the shutdown got. Each stands for an eighth of its work.

@@ -1,33 +1,48 @@
 level:
-  learned: A preStop pause keeps the Pod serving until the traffic has moved away. So is a longer pause always safer?
-  controls: { pause: Seconds until SIGTERM }
+  cue: Drag SIGTERM along the timeline.
+  learned: "**preStop hook.** Deleting a Pod updates its EndpointSlice and starts its shutdown in parallel, so the hook delays SIGTERM until traffic has moved away. Is a longer hook always safer?"
+  controls:
+    pause: Seconds until SIGTERM
+terms:
+  - { term: preStop hook, chinese: 终止前钩子 }
+  - { term: SIGTERM, chinese: 终止信号 }
+  - { term: EndpointSlice, chinese: 端点切片 }
+  - { term: kube-proxy, chinese: kube-proxy 代理 }
 checks:
-  no-lost: { title: Every customer is served }
-  in-time: { title: Exits within 7.5 s }
+  no-lost:
+    title: No request fails
+  in-time:
+    title: The Pod exits within 7.5 s
 messages:
   no-lost:
-    expected: 0 lost requests
-    observed: "{lost} lost"
-    happened: "The shop closed at SIGTERM, while customers were still being sent to it."
-    next: Delay SIGTERM until the yellow bar has ended.
+    expected: no failed request
+    observed: "{lost} failed"
+    happened: The application stopped listening at SIGTERM while kube-proxy still routed to it, so {lost} of its requests failed.
+    next: The kubelet sends SIGTERM only when the `preStop` hook has ended.
   no-lost/unused:
     expected: the Pod serves until its deletion
     observed: it got no requests
-    happened: The Service sent `web` no requests at all.
+    happened: "`web` was not a ready endpoint of the Service, so it got no requests at all."
     next: The Pod must be running and ready, with its original name and label.
   longer-grace:
-    expected: 0 lost requests
-    observed: "{lost} lost"
-    happened: "The Pod exited without using its longer grace period."
-    next: A grace period is only a limit. Delay SIGTERM itself.
+    expected: no failed request
+    observed: "{lost} failed"
+    happened: The Pod still exited at SIGTERM, so it never used the longer grace period.
+    next: The grace period limits a shutdown, and does not delay SIGTERM.
   in-time:
     expected: an exit within 7.5 s
+    observed: an exit after {seconds} s
+    happened: The Pod took {seconds} s to exit, and the goal is 7.5 s.
+    next: Time in `preStop` after the last request only holds up a node drain.
+  in-time/running:
+    expected: an exit within 7.5 s
     observed: it was still running
-    happened: The Pod was still running after 7.5 s, long after its last request.
-    next: An idle Pod holds up a node drain, so shorten the pause.
+    happened: The Pod was still running when the test ended, and the goal is an exit within 7.5 s.
+    next: Time in `preStop` after the last request only holds up a node drain.
 milestones:
-  fewer: { gained: "Closer: more customers got in, but not all." }
+  fewer:
+    gained: "Closer: fewer requests fail."
 hints:
-  - Traffic arrives for 3.5 seconds after the deletion, so `seconds` must be a little more than that.
+  - Requests arrive for 3.5 s after the deletion, so `seconds` must be a little more than that.
 simplified:
   - kube-proxy is delayed on purpose. A quiet cluster needs less time, and an external load balancer often more, so measure yours and add a margin.

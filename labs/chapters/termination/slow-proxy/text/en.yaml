@@ -1,40 +1,56 @@
 level:
-  learned: The grace period must cover the pause plus the shutdown. The timing is right now, but what if SIGTERM never arrives?
-  controls: { pause: Seconds until SIGTERM, grace: Seconds until SIGKILL }
+  cue: Drag SIGTERM and SIGKILL along the timeline.
+  learned: "**Graceful shutdown.** The grace period must cover the preStop hook plus the application's shutdown. It is a limit, not a delay. But what if SIGTERM never arrives?"
+  controls:
+    pause: Seconds until SIGTERM
+    grace: Seconds until SIGKILL
+terms:
+  - { term: graceful shutdown, chinese: 优雅关闭 }
+  - { term: grace period, chinese: 宽限期 }
+  - { term: preStop hook, chinese: 终止前钩子 }
 checks:
-  no-lost: { title: Every customer is served }
-  finishes: { title: Every order is saved }
-  in-time: { title: Exits within 13 s }
+  no-lost:
+    title: No request fails
+  finishes:
+    title: The shutdown finishes
+  in-time:
+    title: The Pod exits within 13 s
 messages:
   no-lost:
-    expected: 0 lost requests
-    observed: "{lost} lost"
-    happened: "The shop closed at SIGTERM, while customers were still being sent to it."
-    next: The application stops listening at SIGTERM, however long the grace period is.
+    expected: no failed request
+    observed: "{lost} failed"
+    happened: The application stopped listening at SIGTERM while kube-proxy still routed to it, so {lost} of its requests failed.
+    next: The grace period moves only SIGKILL, and the hook only SIGTERM.
   no-lost/unused:
     expected: the Pod serves until its deletion
     observed: it got no requests
-    happened: The Service sent `web` no requests at all.
+    happened: "`web` was not a ready endpoint of the Service, so it got no requests at all."
     next: The Pod must be running and ready, with its original name and label.
   finishes:
     expected: a complete shutdown
-    observed: it was cut off
-    happened: SIGKILL struck while the shop was still saving orders.
-    next: The pause and the 4-second shutdown must both fit into the grace period. Otherwise, SIGKILL can follow SIGTERM after only 2 seconds.
+    observed: SIGKILL interrupted it
+    happened: The grace period ended while the application was still saving orders, so SIGKILL interrupted it.
+    next: The shutdown gets only the time that the hook leaves.
   finishes/no-signal:
     expected: a complete shutdown
     observed: it never began
-    happened: The application got no SIGTERM during the test.
-    next: The pause needs to outlast only the traffic.
+    happened: The hook was still running when the test ended, so the application got no SIGTERM.
+    next: The hook needs to outlast only the traffic.
   in-time:
     expected: an exit within 13 s
+    observed: an exit after {seconds} s
+    happened: The Pod took {seconds} s to exit, and the goal is 13 s.
+    next: Unused grace time delays nothing, but every second of the hook does.
+  in-time/running:
+    expected: an exit within 13 s
     observed: it was still running
-    happened: The Pod was still running after 13 s, long after its last request.
-    next: Shorten the pause. Grace time that is left over delays nothing.
+    happened: The Pod was still running when the test ended, and the goal is an exit within 13 s.
+    next: Unused grace time delays nothing, but every second of the hook does.
 milestones:
-  fewer: { gained: "Closer: more customers got in, but not all." }
+  fewer:
+    gained: "Closer: fewer requests fail."
 hints:
-  - Move SIGTERM just past the yellow bar, and then SIGKILL at least 4 seconds past SIGTERM.
+  - Sleep a little longer than 7.5 s, and make the grace period at least 4 s longer than that.
 simplified:
   - kube-proxy is delayed on purpose. A quiet cluster needs less time, and an external load balancer often more, so measure yours and add a margin.
   - The orders illustrate how far the shutdown got. Each stands for an eighth of its work.

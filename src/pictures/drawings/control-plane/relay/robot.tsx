@@ -36,10 +36,11 @@ export function Robot({ name, radius, mood, ...point }: Props): ReactNode {
         <rect x={-15} y={-15.5} width={30} height={21} rx={6} fill={isAsleep ? FACE.off : FACE.screen} />
         {mood === "disguised" ? (
           <path
-            d="M-15-11H15M-12-11c-1 11 10 11 10 0M12-11c1 11-10 11-10 0M-3 2H3"
-            fill={FACE.ink}
+            d="M-4-9c0-5 8-5 8 0c0 3-4 2.5-4 6M0 1v1"
+            fill="none"
             stroke={FACE.ink}
-            strokeWidth={1.6}
+            strokeWidth={2.2}
+            strokeLinecap="round"
           />
         ) : (
           <Expression x={0} y={-6} radius={14} mood={mood} ink={isAsleep ? FACE.screen : FACE.ink} />

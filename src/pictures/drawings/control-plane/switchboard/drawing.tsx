@@ -1,6 +1,7 @@
 import "../../kit/canvas/sheet.css";
 import "./switchboard.css";
 import type { ReactNode } from "react";
+import { gatesText } from "../../../text/gates.ts";
 import { switchboardText } from "../../../text/switchboard.ts";
 import { clamp } from "../../../views/geometry.ts";
 import type { DrawingProps } from "../../contract.ts";
@@ -135,7 +136,7 @@ function Program({
         <Robot {...robot} radius={radius} />
       </g>
       <Label x={x} y={nameY} font="bold">
-        {name}
+        {isFlat && station.name === "kube-controller-manager" ? gatesText.controllers() : name}
       </Label>
       <Label x={x} y={nameY + LINE} ink={ink} opacity={hasNote ? 1 : 0}>
         {note}

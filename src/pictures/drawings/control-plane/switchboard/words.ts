@@ -6,7 +6,7 @@ import type { ComponentMark, Switchboard } from "./reader.ts";
 const WORDS: Readonly<Record<Component, () => readonly [name: string, job: string]>> = {
   "kube-apiserver": () => [gatesText.apiServer(), ""],
   etcd: () => ["etcd", switchboardText.stores()],
-  "kube-controller-manager": () => [gatesText.controllers(), switchboardText.creates()],
+  "kube-controller-manager": () => [switchboardText.controllerManager(), switchboardText.reconciles()],
   "kube-scheduler": () => [gatesText.scheduler(), switchboardText.schedules()],
   kubelet: () => ["kubelet", switchboardText.runs()],
   "kube-proxy": () => ["kube-proxy", switchboardText.routes()],

@@ -170,7 +170,7 @@ function Result({ data, fleet, now }: Props): ReactNode {
   const { lost, doneAt = Infinity, replicas } = fleet;
   const { right, width } = useScale();
   const { top, pitch, hasCrowd, y } = useGrid(fleet);
-  const customers = lost > 0 ? timeLanesText.lost({ value: lost }) : timeLanesText.customers();
+  const customers = lost > 0 ? timeLanesText.lost({ value: lost }) : timeLanesText.requests();
   const text = timeLanesText.replacedIn({ value: Math.ceil(doneAt / 100) / 10 });
   const isDone = lost === 0 && now >= doneAt;
   const isMet = isDone && data.isMet === true;

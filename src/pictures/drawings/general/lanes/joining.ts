@@ -31,7 +31,7 @@ export function joiningLanes(handover: Handover): HandoverLanes {
     isMet,
     goal: options.withinSeconds === undefined ? undefined : goal,
     lanes: [
-      { title: { key: "trafficArrives" }, icon: "service", bars: traffic },
+      { title: { key: "proxyRules" }, icon: "service", bars: traffic },
       { title: { key: "newPod" }, icon: "pod", bars: stages.map(barOf) },
     ],
     marks: [{ at: 0, text: { key: "podCreated" } }],

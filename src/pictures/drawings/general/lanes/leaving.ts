@@ -19,14 +19,7 @@ export function leavingLanes(handover: Handover, grace: Span): HandoverLanes {
   const isRunning = run.samples.some((sample) => sample.at === 0 && life.activityAt(sample)?.container !== undefined);
   const kill = isRunning ? killOf(shutdown, window) : undefined;
   const idle: Bar = { ...window, tone: "bad", isHollow: true, text: { key: "failing" } };
-  const bars = isRunning
-    ? processBars(
-        shutdown,
-        window,
-        goal === undefined && isMet,
-        options.orders === undefined ? "shutdown" : "savesOrders",
-      )
-    : [idle];
+  const bars = isRunning ? processBars(shutdown, window, goal === undefined && isMet) : [idle];
   return {
     window,
     goal,
@@ -35,7 +28,7 @@ export function leavingLanes(handover: Handover, grace: Span): HandoverLanes {
     lanes: [
       // The line of SIGKILL would cross the words of the hollow bar.
       {
-        title: { key: "trafficArrives" },
+        title: { key: "proxyRules" },
         icon: "service",
         bars: trafficBars(run, life, routing).filter(({ isHollow }) => kill === undefined || isHollow !== true),
       },
@@ -90,12 +83,7 @@ function killOf({ grace, end, endsWell }: Shutdown, window: Span): HandoverLanes
   return grace.to <= window.to ? { at: grace.to, isSent: false } : undefined;
 }
 
-function processBars(
-  shutdown: Shutdown,
-  window: Span,
-  hasTick: boolean,
-  key: "shutdown" | "savesOrders",
-): readonly Bar[] {
+function processBars(shutdown: Shutdown, window: Span, hasTick: boolean): readonly Bar[] {
   const verdict = hasTick ? true : undefined;
   const { sigtermAt, end, endsWell, finishesAt } = shutdown;
   const bars: readonly Bar[] = [
@@ -103,7 +91,7 @@ function processBars(
     { from: 0, to: sigtermAt, tone: "good", text: { key: sigtermAt > window.to ? "longPause" : "pauseOf" } },
     finishesAt === undefined
       ? { from: sigtermAt, to: end, tone: "wait", text: { key: "notSignaled" }, endsWell: verdict }
-      : { from: sigtermAt, to: end, tone: "leave", text: { key }, endsWell: verdict },
+      : { from: sigtermAt, to: end, tone: "leave", text: { key: "shutdown" }, endsWell: verdict },
   ];
   if (endsWell === undefined || finishesAt === undefined) return bars;
   return [...bars, { from: end, to: finishesAt, tone: "bad", isHollow: true, text: { key: "cutOff" } }];

@@ -82,7 +82,7 @@ function Crowd({ shop: { customers, lost }, now, isMet, scale, left, right }: Pa
   const middle = (left + right) / 2;
   const lostSoFar = lost - customers.filter(({ at, isOk }) => !isOk && at > now).length;
   const served = isMet ? "delighted" : "happy";
-  const calm = customers.length === 0 ? timeLanesText.noCustomers() : timeLanesText.customers();
+  const calm = customers.length === 0 ? timeLanesText.noRequests() : timeLanesText.requests();
   return (
     <>
       {customers.map(({ at, isOk }, index) => {
@@ -93,7 +93,7 @@ function Crowd({ shop: { customers, lost }, now, isMet, scale, left, right }: Pa
         return <Face key={index} x={x} y={y} radius={pitch * 0.44} mood={now < at ? "waiting" : outcome} />;
       })}
       <Caption x={middle} y={ROWS.floor} scale={scale} font="bold" ink={lostSoFar > 0 ? INK.bad : INK.plain}>
-        {lostSoFar > 0 ? timeLanesText.turnedAway({ value: lostSoFar }) : calm}
+        {lostSoFar > 0 ? timeLanesText.failed({ value: lostSoFar }) : calm}
       </Caption>
     </>
   );
