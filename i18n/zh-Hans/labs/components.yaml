@@ -232,9 +232,9 @@ be-the-scheduler/messages.full.expected:
   linted: kjx9u4
   text: 请求得到响应
 be-the-scheduler/messages.full.observed:
-  source: vl2lvd
-  linted: fmksnt
-  text: Pod 因 OutOfcpu 失败
+  source: 3uril5
+  linted: l867pb
+  text: Pod 因 `OutOfcpu` 失败
 be-the-scheduler/messages.full.happened:
   source: szilwr
   linted: m6f0jy

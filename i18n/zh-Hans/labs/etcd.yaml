@@ -2104,6 +2104,22 @@ stale-read/messages.miscounted.next:
   source: cnea9x
   linted: mipr4i
   text: 卖出一把，写入的值应比库存少一。
+stale-read/messages.received.expected:
+  source: ow24aj
+  linted: 9yx9qm
+  text: 该成员错过一次销售
+stale-read/messages.received.observed:
+  source: uj5dl8
+  linted: lk8prz
+  text: 它已经收到了这次销售
+stale-read/messages.received.happened:
+  source: b1peeo
+  linted: 9ryys6
+  text: '`{name}` 被隔离时已经收到了这次销售，只是错过了提交通知。'
+stale-read/messages.received.next:
+  source: zmqiqw
+  linted: vrs4jc
+  text: 趁它被隔离再卖出一把，然后读取。
 stale-read/hints.0:
   source: 5gjoep
   linted: jehxrj

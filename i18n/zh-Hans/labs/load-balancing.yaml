@@ -2168,9 +2168,9 @@ slow-pod/messages.excluded.observed:
   linted: s9rrkc
   text: 有一个没有收到
 slow-pod/messages.excluded.happened:
-  source: q4rurq
-  linted: zw6av7
-  text: 有一个 Pod 完全收不到订单，因为 nginx 的配置里已经没有它。等另一个 Pod 变慢时，这个办法就没用了。
+  source: nsq1m2
+  linted: v8kg9e
+  text: 有一个 Pod 完全收不到订单，因为 nginx 的配置里已经没有它，等另一个 Pod 变慢时，这个办法就没用了。
 slow-pod/messages.excluded.next:
   source: 6bu4ae
   linted: zrk3oo

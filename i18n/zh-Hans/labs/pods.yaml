@@ -2214,9 +2214,9 @@ wake-the-shop/messages.menu/baker.observed:
   linted: 5wt323
   text: 信号杀死了 `baker`
 wake-the-shop/messages.menu/baker.happened:
-  source: ctgos5
-  linted: f5myph
-  text: nginx 加载了新菜单，但信号也发给了面包师自己的 shell，HUP 会杀死它。
+  source: 5egua8
+  linted: e552gh
+  text: 信号也发给了面包师自己的 shell，把它杀死了。
 wake-the-shop/messages.menu/baker.next:
   source: 5fpbh6
   linted: efjkzq

@@ -6,6 +6,11 @@ right:
       - sleep 2
       - ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.yaml /root
       - kubectl delete pod -l app=shop --wait=false
+  kills-it-without-its-kubelet:
+    commands:
+      - ssh control-plane systemctl stop kubelet
+      - ssh control-plane pkill kube-controller
+      - kubectl delete pod -l app=shop --wait=false
 
 wrong:
   only-deletes:

@@ -1,4 +1,4 @@
-import { objectsIn, type RelayView, trace, type World } from "@workbook/engine";
+import { objectsIn, type RelayView, trace, viewFacts, type World } from "@workbook/engine";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { hasPod, isApiDown, shopCheck } from "../shop.ts";
 
@@ -25,5 +25,6 @@ function explainAbsence({ stopped, due }: RelayView, world: World): string | und
   const pods = objectsIn(world, { plural: "pods", namespace: "default" });
   if (pods.some(({ metadata }) => metadata.name.startsWith("shop-"))) return "relabeled";
   if (!stopped.includes("kube-controller-manager")) return "blocked";
-  return due.includes("kube-controller-manager") ? "returns" : undefined;
+  const hasKubelet = !viewFacts.relay(world, { app: "shop", node: "control-plane" }).stopped.includes("kubelet");
+  return hasKubelet && due.includes("kube-controller-manager") ? "returns" : undefined;
 }

@@ -76,6 +76,13 @@ wrong:
       - etcdctl get teapots --endpoints=etcd-1:2379
     fails: stale
     message: fresh
+  cuts-just-after-the-sale:
+    commands:
+      - etcdctl put teapots 4
+      - ssh etcd-3 iptables -A INPUT -p tcp -m multiport --ports 2380 -j DROP
+      - etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s
+    fails: stale
+    message: received
 
 redundant:
   cut: a stale read needs an isolated member, and this check shows that step

@@ -29,7 +29,8 @@ export const code: LabCode = {
       if (written?.value === value) return ruleFailure("same");
       const last = calls.at(-1);
       if (last?.verb !== "get") return ruleFailure("stale", { name, value });
-      return ruleFailure(last.member === name ? "refused" : "fresh", { name });
+      if (last.member !== name) return ruleFailure("fresh", { name });
+      return ruleFailure(last.isStale ? "received" : "refused", { name });
     }),
   },
 };

@@ -38,12 +38,12 @@ checks:
       - message: menu/killed
         object: pod/bakery
         cel: object.status.containerStatuses.all(c, c.name != "shop" || c.restartCount == 0)
-      - { command: kubectl exec bakery -c shop -- curl -s localhost/cake, contains: fresh }
       - message: menu/baker
         object: pod/bakery
         cel: >-
           object.status.containerStatuses.all(c, c.name != "baker" ||
           [c.state, c.lastState].all(s, s.?terminated.?exitCode.orValue(0) <= 128))
+      - { command: kubectl exec bakery -c shop -- curl -s localhost/cake, contains: fresh }
 prerequisites: { menu: [sees] }
 
 replies:

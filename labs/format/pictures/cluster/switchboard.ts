@@ -22,7 +22,7 @@ export const switchboardFormat: PictureFormat<SwitchboardOptions> = {
       GOALS,
     ),
     show: choice(
-      "Batteries in place of switches, up to three workers with their CPUs, or sunglasses that hide which components are stopped.",
+      "Batteries in place of switches, up to three workers with their CPUs, or question marks that hide which components are stopped.",
       EXTRAS,
     ),
   },

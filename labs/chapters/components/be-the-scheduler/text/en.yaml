@@ -22,7 +22,7 @@ messages:
     next: The workers are `worker-1`, `worker-2` and `worker-3`.
   full:
     expected: served requests
-    observed: a Pod that failed with OutOfcpu
+    observed: a Pod that failed with `OutOfcpu`
     happened: The kubelet rejected the Pod with `OutOfcpu`, because its request exceeds the node's free CPUs.
     next: The scheduler would have filtered that node out.
   no-kubelet:

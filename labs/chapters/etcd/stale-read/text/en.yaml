@@ -61,5 +61,10 @@ messages:
     observed: "`{value}`"
     happened: "etcd confirmed the write, but a stock that goes from `{before}` to `{value}` is not a sale."
     next: A sale writes one less than the stock.
+  received:
+    expected: a sale that the member has missed
+    observed: it had received the sale
+    happened: "`{name}` had already received that sale when it was cut off, and missed only its confirmation."
+    next: Sell again now that it is cut off, and then read.
 hints:
   - Cut off `etcd-3`, click Sell, and run `etcdctl get teapots --endpoints=etcd-3:2379 --consistency=s`.

@@ -27,7 +27,7 @@ messages:
   excluded:
     expected: orders for every Pod
     observed: one got none
-    happened: "One Pod gets no orders at all, because nginx no longer knows it. That will not help when another Pod turns slow."
+    happened: "One Pod gets no orders at all, because nginx no longer knows it, which will not help when another Pod turns slow."
     next: "Keep `server pods`, and let nginx notice which Pod is busy."
 hints:
   - Each unfinished order holds a connection to its Pod open.

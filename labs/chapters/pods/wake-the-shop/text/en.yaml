@@ -24,7 +24,7 @@ messages:
   menu/baker:
     expected: a signal for nginx only
     observed: it killed `baker`
-    happened: "nginx has its new menu, but the signal also reached the baker's own shell, which HUP kills."
+    happened: "The signal also reached the baker's own shell, which it killed."
     next: "Aim at nginx alone."
 hints:
   - With the wall down, replace `kill -HUP 1` with `pkill -HUP nginx`.
