@@ -43,6 +43,7 @@ export type { Note } from "./model/report.ts";
 
 // Grading a lab.
 export { SCOPE_REASONS } from "./grading/findings/blocked.ts";
+export { observe } from "./checks/fork.ts";
 export { withLog } from "./checks/step-log.ts";
 export { runSchedule } from "./grading/schedule.ts";
 export {

@@ -66,6 +66,9 @@ const CACHING_ENVIRONMENT: Environment = {
   advance: memoize(DEFAULT_ENVIRONMENT.advance),
 };
 
+/** Runs a command in a copy of the world, and logs nothing. A drawing gets from it what a check has already observed there. */
+export const observe: Environment["exec"] = CACHING_ENVIRONMENT.exec;
+
 function memoize<Input, Result>(operation: (world: World, input: Input) => Result): typeof operation {
   const results = new WeakMap<World, Map<string, Result>>();
   return (world, input) => {

@@ -186,7 +186,7 @@ function runNextSchedule(grading: Grading): Grading {
 export function playSchedule(grading: Grading, schedule: number): PlayedSchedule {
   const context = { ...givenBy(grading), reportsProgress: grading.reportsProgress };
   const drawn = drawParameters(grading.lab, grading.seeds.seed, schedule);
-  const outcome = outcomeOf(context, drawn, grading.outcomes);
+  const outcome = outcomeOf(context, drawn, grading.outcomes, grading.runs);
   // The first schedule runs twice to detect nondeterminism. Copying the world bypasses the caches that are keyed by it.
   const copy = { ...context, before: { ...context.before } };
   const differs =
@@ -217,8 +217,9 @@ function shrinkFirstFailure(grading: Grading): Grading {
   const check = lab.checks[index];
   if (first === undefined || check === undefined) return { ...grading, isShrunk: true };
   const drawn = drawParameters(lab, seeds.seed, first.schedule);
-  const smallest = shrink(givenBy(grading), { check: index, drawn });
+  const smallest = shrink(givenBy(grading), { check: index, drawn }, grading.runs);
   const run = grading.prefersClearFailure === true ? clarify(givenBy(grading), smallest, index) : smallest;
+  grading.runs?.set(JSON.stringify(run.drawn), run);
   const failingSchedule = {
     check: check.id,
     schedule: first.schedule,

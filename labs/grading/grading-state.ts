@@ -5,6 +5,7 @@ import type { FailingSchedule, Note, SeedRange } from "../model/report.ts";
 import type { Truth } from "../model/run.ts";
 import type { DecisionSummary } from "./decision.ts";
 import type { OutcomeCache, PlayedSchedule } from "./outcome.ts";
+import type { KeptRuns } from "./schedule.ts";
 import type { Staged } from "./stage.ts";
 
 /**
@@ -28,6 +29,8 @@ export interface Grading {
   readonly fingerprint: Fingerprint;
   /** A cache that is filled in place as schedules run. */
   readonly outcomes: OutcomeCache;
+  /** @internal Set by a caller that draws a run afterwards. It is filled in place too. */
+  readonly runs?: KeptRuns;
   /** The schedules that were played in advance: see `spread.ts`. */
   readonly played?: ReadonlyMap<number, PlayedSchedule>;
   /** The first failure of each check. */

@@ -2,7 +2,7 @@ import { hasIngressForwarded, type NotSimulated, notSimulatedSince, omissionsSin
 import type { Drawn, Judgement } from "../model/lab.ts";
 import { decisionOf, type DecisionSummary, summarizeDecision } from "./decision.ts";
 import { indirectOmissions } from "./questions.ts";
-import { type ScheduleContext, type ScheduleRun, runSchedule } from "./schedule.ts";
+import { type KeptRuns, recallRun, type ScheduleContext, type ScheduleRun } from "./schedule.ts";
 
 /** The result of one schedule. */
 export interface ScheduleOutcome {
@@ -34,9 +34,14 @@ export interface PlayedSchedule {
 export type OutcomeCache = Map<string, ScheduleOutcome>;
 
 /** Runs the schedule, unless its outcome is cached. */
-export function outcomeOf(context: ScheduleContext, drawn: Drawn, cache: OutcomeCache): ScheduleOutcome {
+export function outcomeOf(
+  context: ScheduleContext,
+  drawn: Drawn,
+  cache: OutcomeCache,
+  kept?: KeptRuns,
+): ScheduleOutcome {
   const key = JSON.stringify(drawn);
-  const outcome = cache.get(key) ?? summarizeRun(runSchedule(context, drawn));
+  const outcome = cache.get(key) ?? summarizeRun(recallRun(context, drawn, kept));
   cache.set(key, outcome);
   return outcome;
 }

@@ -59,6 +59,21 @@ export interface ScheduleContext {
   readonly reportsProgress?: boolean | undefined;
 }
 
+/** Runs of all of a lab's checks, by their serialized parameters. */
+export type KeptRuns = Map<string, ScheduleRun>;
+
+/** A run holds all of its worlds. */
+const KEPT_RUNS_MAX = 8;
+
+/** Runs a schedule, unless its run was kept. The first run and the first failing ones are kept. */
+export function recallRun(context: ScheduleContext, drawn: Drawn, kept: KeptRuns | undefined): ScheduleRun {
+  const key = JSON.stringify(drawn);
+  const run = kept?.get(key) ?? runSchedule(context, drawn);
+  const limit = run.judgements.some(({ kind }) => kind === "failed") ? KEPT_RUNS_MAX : 1;
+  if (kept !== undefined && kept.size < limit) kept.set(key, run);
+  return run;
+}
+
 /** Runs one schedule to its end, ignoring the lab's checks. */
 export function runFullSchedule(context: ScheduleContext, drawn: Drawn): Evidence {
   const neverDecided: Check = { id: "open", kind: "at the end", points: 0, judge: () => ({ kind: "undecided" }) };

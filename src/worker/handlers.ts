@@ -15,9 +15,9 @@ import { findLab, runBelief } from "../runtime/simulation/labs/labs.ts";
 import { translationFor } from "../runtime/simulation/page-language.ts";
 import { catchLoadFailure } from "../runtime/simulation/parts.ts";
 import { bootedWorld } from "../workbench/worker/boot.ts";
-import { check, draw, play, prepare } from "./check-handlers.ts";
+import { evaluateOrPlan, play, prepare, redraw } from "./check-handlers.ts";
 
-export { check, draw, play, prepare };
+export { evaluateOrPlan as evaluate, play, prepare, redraw };
 export { exportDrillPatch, replayOne as replayDrill, runDrills };
 export { serve as explore, serveYear as year };
 

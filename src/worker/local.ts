@@ -1,7 +1,7 @@
 import { noticesText } from "../text/notices.ts";
 import { createHost } from "../workbench/worker/host.ts";
 import { drawCheck } from "../pictures/worker/lab-picture/serve.ts";
-import { gradeLab, observedIn } from "../runtime/simulation/labs/labs.ts";
+import { evaluateNow } from "../workbench/worker/evaluate.ts";
 import type { ClusterEvent, ClusterInput } from "../runtime/protocol/protocol.ts";
 import type { Moment } from "../runtime/protocol/moment.ts";
 import { explanationOf } from "../runtime/client/narration.ts";
@@ -66,15 +66,9 @@ export function startLocal(
     catchUp: (at) => host.receive({ kind: "catch-up", at }),
     act: (fault) => host.receive({ kind: "act", fault }),
     demonstrate: (how) => host.receive({ kind: "demonstrate", how }),
-    check: (submission, onProgress) =>
-      Promise.resolve({
-        kind: "report",
-        report: gradeLab(lab, submission, onProgress),
-        observed: observedIn(lab),
-        millis: 0,
-      }),
-    drawCheck: (request, seen) => Promise.resolve(drawCheck(lab, request, seen)),
-    cancelCheck: () => {},
+    evaluate: (request, onProgress) => Promise.resolve(evaluateNow(lab, request, onProgress)),
+    redraw: (request, seen) => Promise.resolve(drawCheck(lab, request, seen)),
+    cancelEvaluation: () => {},
     lendChecker: () => {},
     reset: () => host.receive({ kind: "reset" }),
     recording: () => {

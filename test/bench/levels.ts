@@ -1,74 +1,168 @@
 /**
- * `npm run bench:levels [-- URL]`: plays the levels before each finale in Chromium, by default in build/. A move is an
- * arrow key on a grip, an edit or a command, and takes until its grade is drawn. That includes the command's own time.
+ * `npm run bench:levels [-- BASELINE]`: plays the levels before each finale in Chromium, in build/ and in the baseline,
+ * series by series. BASELINE is a commit, which is built once in .cache, or the directory of a built site. By default
+ * it is 0.8.0. `ONLY=TEXT` selects the series whose names contain TEXT.
+ *
+ * A move is an arrow key on a grip, an edit or a command. Each gives an answer that was not tried before, and takes until
+ * its result is drawn, including the command's own time. A drag moves a grip across its range without a pause.
  */
-import { join } from "node:path";
-import { chromium } from "@playwright/test";
-import { type Lab, labs } from "@workbook/labs";
-import { isAidedLevel } from "../../src/runtime/protocol/card.ts";
+import { execFileSync } from "node:child_process";
+import { existsSync, globSync, mkdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { chromium, type Locator, type Page } from "@playwright/test";
+import { type BenchCard, isAidedLevel } from "../../src/runtime/protocol/card.ts";
 import { serveStaticSite } from "../../src/server/static-site.mjs";
 import { findChromium } from "../../src/tools/install/chromium.mjs";
 import { top } from "../structure/tree.ts";
 import { median } from "./measure.ts";
 
 /** A learner reads the task, and later what they have learned. */
-const READING_MILLIS = 3000;
+const READING_MILLIS = 2000;
+const DRAG = { steps: 40, stepMillis: 30 };
 
-const site = await serveStaticSite({ directory: join(top, "build"), baseUrl: "/", port: 0 });
-const browser = await chromium.launch({ executablePath: findChromium() ?? "", args: ["--disable-gpu"] });
-const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
-const times: Record<"drag" | "edit" | "command" | "next level", number[]> = {
-  drag: [],
-  edit: [],
-  command: [],
-  "next level": [],
-};
+const KINDS = ["arrow key", "edit", "command", "next level"] as const;
 
-async function time(kind: keyof typeof times, act: () => Promise<void>, until: string): Promise<void> {
-  const before = performance.now();
+interface Site {
+  readonly url: string;
+  readonly page: Page;
+  readonly levels: readonly BenchCard[];
+  readonly millis: Record<(typeof KINDS)[number], number[]>;
+  /** For each drag, its level and the pictures that it showed in a second. */
+  readonly drags: (readonly [id: string, rate: number])[];
+}
+
+declare global {
+  var timings: { inputAt: number; drawnAt: number[] };
+}
+
+/** Runs in the page, so that the times lack those of the commands to the browser. */
+function recordTimings(): void {
+  globalThis.timings = { inputAt: 0, drawnAt: [] };
+  for (const type of ["keydown", "input"]) addEventListener(type, () => (timings.inputAt = performance.now()), true);
+  let shown: string | undefined;
+  const observer = new MutationObserver(() => {
+    const graded = document.querySelector<HTMLElement>('.level-outcome[data-drawing="false"]')?.dataset["graded"];
+    if (graded === undefined || graded === shown) return;
+    shown = graded;
+    requestAnimationFrame(() => timings.drawnAt.push(performance.now()));
+  });
+  observer.observe(document, { subtree: true, attributeFilter: ["data-graded", "data-drawing"] });
+}
+
+async function timeMove({ page }: Site, act: () => Promise<void>): Promise<number> {
+  await page.evaluate(() => void (timings.drawnAt = []));
   await act();
-  await page.waitForFunction((selector) => document.querySelector(selector) !== null, until);
-  times[kind].push(Math.round(performance.now() - before));
+  await page.waitForFunction(() => timings.drawnAt.length > 0, undefined, { polling: 50 });
+  return page.evaluate(() => Math.round(timings.drawnAt[0]! - timings.inputAt));
 }
 
-async function timeMove(kind: keyof typeof times, act: () => Promise<void>): Promise<void> {
-  const graded = await page.locator(".level-outcome").getAttribute("data-graded");
-  await time(kind, act, `.level-outcome[data-drawing="false"]:not([data-graded="${graded}"])`);
+async function stepGrip(site: Site, grip: Locator): Promise<void> {
+  const read = async (name: string): Promise<number> => Number(await grip.getAttribute(`aria-value${name}`));
+  const isLow = (await read("now")) - (await read("min")) < (await read("max")) - (await read("now"));
+  for (let step = 0; step < 2 && (await read("now")) !== (await read(isLow ? "max" : "min")); step++)
+    site.millis["arrow key"].push(await timeMove(site, () => grip.press(isLow ? "ArrowRight" : "ArrowLeft")));
 }
 
-async function play({ solution, takesCommands }: Lab): Promise<void> {
+async function dragGrip({ page }: Site, grip: Locator): Promise<number> {
+  const [knob, stage] = [await grip.boundingBox(), await page.locator(".level-stage").boundingBox()];
+  const [x, y] = [knob!.x + knob!.width / 2, knob!.y + knob!.height - 12];
+  const end = x < stage!.x + stage!.width / 2 ? stage!.x + stage!.width : stage!.x;
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  const from = await page.evaluate(() => ((timings.drawnAt = []), performance.now()));
+  for (let step = 1; step <= DRAG.steps; step++)
+    await Promise.all([page.mouse.move(x + ((end - x) * step) / DRAG.steps, y), page.waitForTimeout(DRAG.stepMillis)]);
+  const rate = await page.evaluate((start) => (1000 * timings.drawnAt.length) / (performance.now() - start), from);
+  await page.mouse.up();
+  return rate;
+}
+
+async function play(site: Site, { id, reference, takesCommands }: BenchCard): Promise<void> {
+  const { page, millis } = site;
   await page.waitForTimeout(READING_MILLIS);
   for (const grip of await page.locator('.lab-picture [role="slider"]').all()) {
-    const keys = ["ArrowRight", "ArrowLeft"];
-    if ((await grip.getAttribute("aria-valuenow")) === (await grip.getAttribute("aria-valuemax"))) keys.reverse();
-    for (const key of keys) await timeMove("drag", () => grip.press(key));
+    await stepGrip(site, grip);
+    site.drags.push([id, await dragGrip(site, grip)]);
+    await page.waitForTimeout(READING_MILLIS);
   }
-  for (const text of Object.values(solution.files)) {
-    const edit = () => page.locator(".wb-text").fill(text);
-    await (takesCommands ? edit() : timeMove("edit", edit));
+  for (const text of Object.values(reference!.files)) {
+    // A drag may have passed the reference itself.
+    const edit = () => page.locator(".wb-text").fill(`${text}\n`);
+    if (takesCommands) await edit();
+    else millis.edit.push(await timeMove(site, edit));
   }
-  for (const line of takesCommands ? solution.commands : []) {
+  for (const line of takesCommands ? reference!.commands : []) {
     await page.locator(".xterm-helper-textarea").press("Control+u");
     await page.keyboard.insertText(line);
-    await timeMove("command", () => page.keyboard.press("Enter"));
+    millis.command.push(await timeMove(site, () => page.keyboard.press("Enter")));
   }
   await page.locator(".level-next").waitFor();
   await page.waitForTimeout(READING_MILLIS);
+  const before = performance.now();
+  await page.locator(".level-next").press("Enter");
+  await page.locator(`[data-bench]:not([data-bench="${id}"]) [data-ready]`).waitFor();
+  millis["next level"].push(Math.round(performance.now() - before));
 }
 
-const aided = labs.filter(isAidedLevel).toSorted((one, other) => one.level!.number - other.level!.number);
-for (const levels of Map.groupBy(aided, ({ level }) => level!.series).values()) {
-  await page.goto(`${process.argv[2] ?? site.url}embed/?lab=${levels[0]!.id}`);
-  await page.locator(".lab-caption[data-digest]").waitFor();
-  for (const lab of levels) {
-    await play(lab);
-    const next = `[data-bench]:not([data-bench="${lab.id}"]) [data-ready]`;
-    await time("next level", () => page.locator(".level-next").press("Enter"), next);
+async function playSeries(site: Site, series: string): Promise<void> {
+  const levels = site.levels.filter(({ level }) => level!.series === series);
+  if (levels.length === 0) return;
+  await site.page.goto(`${site.url}embed/?lab=${levels[0]!.id}`);
+  await site.page.locator(".lab-caption[data-digest]").waitFor();
+  for (const card of levels) await play(site, card);
+  await site.page.goto("about:blank");
+}
+
+/** Each language has a card. */
+function readLevels(directory: string): readonly BenchCard[] {
+  const cards = globSync("assets/data/bench-*.json", { cwd: directory })
+    .map((file) => JSON.parse(readFileSync(join(directory, file), "utf8")) as BenchCard)
+    .filter((card) => isAidedLevel(card) && card.level!.levels.some(({ id }) => id === card.id));
+  const levels = [...new Map(cards.map((card) => [card.id, card])).values()];
+  return levels.toSorted((one, other) => one.level!.number - other.level!.number);
+}
+
+function buildCommit(commit: string): string {
+  const directory = join(top, ".cache/baselines", commit);
+  if (!existsSync(join(directory, "build/.stamp"))) {
+    mkdirSync(directory, { recursive: true });
+    execFileSync("git", ["archive", "--output", join(directory, "source.tar"), commit], { cwd: top });
+    execFileSync("tar", ["-xf", "source.tar"], { cwd: directory });
+    const env = { ...process.env, SITE_LANGUAGES: "en" };
+    execFileSync(process.execPath, ["src/tools/site/build.mjs"], { cwd: directory, env, stdio: "inherit" });
   }
+  return join(directory, "build");
 }
-for (const [kind, millis] of Object.entries(times)) {
-  const ninth = millis.toSorted((one, other) => one - other)[Math.ceil(0.9 * millis.length) - 1];
-  console.log(`${kind}: median ${median(millis)} ms, nine in ten of ${millis.length} within ${ninth} ms`);
+
+function ninthOf(values: readonly number[]): number {
+  return values.toSorted((one, other) => one - other)[Math.ceil(0.9 * values.length) - 1] ?? Number.NaN;
 }
-await browser.close();
-site.close();
+
+const [, , baseline = "3cad3e17"] = process.argv;
+const browser = await chromium.launch({ executablePath: findChromium() ?? "", args: ["--disable-gpu"] });
+const sites: Site[] = [];
+const closers = [() => browser.close()];
+for (const directory of [existsSync(baseline) ? resolve(baseline) : buildCommit(baseline), join(top, "build")]) {
+  const server = await serveStaticSite({ directory, baseUrl: "/", port: 0 });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: "block" });
+  await page.addInitScript(recordTimings);
+  const millis = { "arrow key": [], edit: [], command: [], "next level": [] };
+  sites.push({ url: server.url, page, levels: readLevels(directory), millis, drags: [] });
+  closers.push(async () => void server.close());
+}
+const [before, now] = sites as [Site, Site];
+for (const series of new Set(now.levels.map(({ level }) => level!.series)))
+  if (series.includes(process.env["ONLY"] ?? "")) for (const site of sites) await playSeries(site, series);
+for (const kind of KINDS.filter((one) => now.millis[one].length > 0)) {
+  const compare = (read: (values: readonly number[]) => number): string => {
+    const [old, own] = [read(before.millis[kind]), read(now.millis[kind])];
+    return `${own} ms against ${old} (${(old / own).toFixed(2)} times as fast)`;
+  };
+  console.log(`${kind}: median ${compare(median)}, nine in ten of ${now.millis[kind].length} ${compare(ninthOf)}`);
+}
+for (const [id, rate] of now.drags) {
+  const [[, old] = []] = before.drags.splice(before.drags.findIndex(([other]) => other === id) >>> 0, 1);
+  console.log(`drag in ${id}: ${rate.toFixed(1)} pictures a second against ${old?.toFixed(1) ?? "no such level"}`);
+}
+for (const close of closers) await close();
+if (now.drags.some(([, rate]) => rate === 0)) throw new Error("A picture did not change during a drag.");

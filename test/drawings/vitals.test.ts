@@ -65,17 +65,14 @@ function draw(manifest: string) {
   return { ...drawn.after, data: drawn.after.snapshot.pictures[0] as VitalsPicture };
 }
 
-test.each([
-  ["timeoutSeconds: 3", [], READINESS],
-  ["timeoutSeconds: 1", ["serve"], undefined],
-  ["failureThreshold: 9", ["kill"], READINESS],
-])("a liveness probe with %s misses the goals %j", (liveness, missed, readiness) => {
-  const { data, showsTrouble } = draw(manifestWith(liveness, readiness));
-  const unmet = data.goals.filter((goal) =>
-    vitalsReader.showsTrouble!({ ...data, goals: [goal], kills: goal.kind === "kill" ? data.kills.slice(-1) : [] }),
-  );
-  expect(unmet.map(({ kind }) => kind)).toEqual(missed);
-  expect(showsTrouble).toBe(missed.length > 0);
+test("the verdict is the report's, whatever the frames of the goals contain", () => {
+  const { data, showsTrouble } = draw(manifestWith("failureThreshold: 9", READINESS));
+  expect([data.kills, data.goals.map(({ kind }) => kind), showsTrouble]).toEqual([
+    [],
+    expect.arrayContaining(["kill"]),
+    false,
+  ]);
+  expect(vitalsReader.showsTrouble!({ ...data, isSolved: false })).toBe(true);
 });
 
 test("an outage, a slowdown and a hang are told apart", () => {

@@ -12,8 +12,8 @@ const counts = { passed: 0, failed: 0 };
 for (const chapter of chapters.filter(({ id }) => wanted.length === 0 || wanted.includes(id))) {
   const { call } = startWorker(bundle);
   for (const { id, solution } of chapter.labs) {
-    const answer = call("check", { lab: id, submission: solution });
-    const isPassed = answer.kind === "report" && answer.report.passed;
+    const answer = call("evaluate", { lab: id, submission: solution });
+    const isPassed = answer.kind === "evaluated" && answer.final.passed;
     counts[isPassed ? "passed" : "failed"] += 1;
     console.log(isPassed ? `passed ${id}` : `FAILED ${id}: ${JSON.stringify(answer)}`);
   }

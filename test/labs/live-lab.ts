@@ -2,7 +2,6 @@
 import { type Lab, labs, pointsOf, type Report, type Submission, words } from "@workbook/labs";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { Loop } from "../../src/features/lab/loop/loop.ts";
-import { findPosition } from "../../src/features/lab/loop/position.ts";
 import { selectSubmission } from "../../src/features/lab/loop/submission.ts";
 import { chooseReaction, type Scene } from "../../src/features/lab/result/reaction.ts";
 import type { BenchCard } from "../../src/runtime/protocol/card.ts";
@@ -38,7 +37,7 @@ export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {},
     undo: (...args) => void messages.push(() => local.undo(...args)),
     rewind: (...args) => void messages.push(() => local.rewind(...args)),
     settle: (...args) => void messages.push(() => local.settle(...args)),
-    check: (...args) => new Promise((resolve) => void grades.push(() => resolve(local.check(...args)))),
+    evaluate: (...args) => new Promise((resolve) => void grades.push(() => resolve(local.evaluate(...args)))),
   };
   const type = (line: string) => void messages.push(() => local.command(line));
   const given = givenFilesOf(card);
@@ -68,7 +67,7 @@ export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {},
     }
     await new Promise(setImmediate);
   };
-  const position = () => findPosition(card, loop.state().result, { chosen: undefined, skipped: [] });
+  const position = () => loop.state().position;
   return {
     card,
     loop,
@@ -84,8 +83,9 @@ export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {},
     answer: (answers: Submission["answers"]) => loop.answer((stored.answers = answers)),
     reaction: (scene: Partial<Scene> = {}) =>
       chooseReaction({ card, state: loop.state(), position: position(), showsRun: false, isCovered: false, ...scene }),
-    /** Delivers every message, and the newest grade. */
+    /** Delivers every message, and each grade that the loop still waits for. */
     finish: async () => {
+      await new Promise(setImmediate);
       while (messages.length + grades.length > 0) {
         await deliver();
         grades.splice(0).at(-1)?.();

@@ -1,3 +1,4 @@
+import { advance } from "@workbook/engine";
 import { isPrediction } from "@workbook/labs";
 import { expect } from "vitest";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
@@ -9,5 +10,6 @@ export function expectLiveVerdict(grader: TrialGrader, { name, submission }: Pic
   const { lab, prepared, begin, grade } = grader;
   const goals = new Set(lab.checks.filter((check) => !isPrediction(check)).map(({ id }) => id));
   const hasFailed = grade(submission).findings.some(({ id, passed }) => goals.has(id) && !passed);
-  expect.soft(liveDrawing(lab, [prepared.start, begin(submission).staged.world])?.showsTrouble, name).toBe(hasFailed);
+  const judged = advance(begin(submission).staged.world, { for: lab.play.lengthMillis({}) });
+  expect.soft(liveDrawing(lab, [prepared.start, judged])?.showsTrouble, name).toBe(hasFailed);
 }

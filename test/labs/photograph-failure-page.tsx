@@ -56,9 +56,8 @@ function stateAfter(submission: Submission, report: Report): LoopState {
     hasOwnChanges: false,
     commands: [],
     lastChange: submission.commands.at(-1),
-    hasChangeFailed: false,
     error: undefined,
-  };
+  } as LoopState;
 }
 
 /** Whether nothing clips or covers the element's top and bottom. */

@@ -7,8 +7,8 @@ import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { findPosition } from "../../src/features/lab/loop/position.ts";
 import type { LoopState } from "../../src/features/lab/loop/state.ts";
-import { toDrawnRun } from "../../src/features/lab/result/clips.ts";
-import { drawingOf, findOpening, present } from "../../src/features/lab/result/presentation.ts";
+import { findOpening, toPicture } from "../../src/features/lab/loop/run-request.ts";
+import { drawingOf, present } from "../../src/features/lab/result/presentation.ts";
 import { findNewGap } from "../../src/features/lab/result/gaps.ts";
 import { READERS } from "../../src/pictures/drawings/readers.ts";
 import { checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
@@ -25,17 +25,19 @@ const { describeFailure, drawParameters, givenBy, labs, SCOPE_REASONS, starterOf
 export function expectPictures(grader: TrialGrader) {
   const { lab, begin, wholeStart } = grader;
   const advice = `Look at it with: npm run pictures -- ${lab.id}`;
-  const opening = findOpening(sceneAfter(grader, starterOf(lab), false));
+  const { card, state, position } = sceneAfter(grader, starterOf(lab), false);
+  const opening = findOpening(card, state.result!, position);
   const repair = checkedDrawing(lab, begin, { submission: lab.solution, opening });
   if (lab.level !== undefined && lab.level.finale !== true) {
-    assert(repair?.kind === "passed", advice);
-    expect(repair.after, "The win must change the picture.").not.toEqual(repair.before);
+    const start = checkedDrawing(lab, begin, { submission: starterOf(lab), failure: opening });
+    assert(repair?.kind === "passed" && start?.kind === "failed", advice);
+    expect(repair.after.snapshot, "The win must change the picture.").not.toEqual(start.drawing.snapshot);
     expect(looksIn(liveDrawing(lab, [wholeStart()])), "A level covers nothing.").toEqual([]);
     return;
   }
   expect(repair, advice).toMatchObject({ before: { showsTrouble: true }, after: { showsTrouble: false } });
   if (repair?.kind === "passed" && repair.after.measure !== undefined)
-    expect(repair.after.measure.count, "The repair must change the number.").not.toBe(repair.before.measure?.count);
+    expect(repair.after.measure.count, "The repair must change the number.").not.toBe(repair.before?.measure?.count);
   const hasFacts = typeof lab.picture === "object" && lab.picture.facts !== undefined;
   const failed = hasFacts
     ? checkedDrawing(lab, begin, { submission: starterOf(lab), failure: opening }, [])
@@ -62,10 +64,10 @@ export function expectOneJudge(grader: TrialGrader, { name, submission }: Pick<K
   }
 
   const read = vi.spyOn(READERS[(lab.picture as workbook.LabPicture).view], "read");
-  const drawn = { key: request.key, run: toDrawnRun(checkedDrawing(lab, begin, request)) };
+  const picture = toPicture(request.key, checkedDrawing(lab, begin, request), 0);
   const worlds = read.mock.calls.map(([{ world }]) => world);
   read.mockRestore();
-  const { run, reaction } = present({ ...scene, drawn });
+  const { run, reaction } = present({ ...scene, state: { ...state, picture } });
   const sentence = describeFailure(card.words, failure, card.phrases);
   expect.soft(`${reaction.text} ${reaction.advice?.text}`, name).toContain(sentence);
   const { failedSchedules: _failed, schedules: _run, ...facts } = failure.facts;

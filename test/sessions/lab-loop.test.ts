@@ -61,8 +61,10 @@ test("a command that is still watching does not keep the lab from being solved",
   for (const line of labOf("first-steps/run-a-pod")!.solution.commands) live.type(line);
   await live.deliver();
   live.session.command("kubectl get pods -w");
-  live.grades.at(-1)!();
-  await new Promise(setImmediate);
+  for (let grade = live.grades.pop(); grade !== undefined; grade = live.grades.pop()) {
+    grade();
+    await new Promise(setImmediate);
+  }
   expect(live.stored.grades.at(-1)?.report.passed).toBe(true);
 });
 

@@ -72,8 +72,10 @@ test.each(Object.entries(LABS))(
       if (lab.takesCommands) live.type(LOOK);
       else live.loop.apply();
       await live.finish();
-      late.at(-1)?.();
-      await live.deliver();
+      for (const reply of late.toReversed()) {
+        reply();
+        await live.finish();
+      }
       const { points, digest } = grade(lab, live.work(), { prepared });
       expect(live.loop.state()).toMatchObject({ isOutdated: false, result: { final: { points, digest } } });
       for (const { graded, present } of live.stored.grades) expect(graded).toEqual(present);

@@ -1,5 +1,5 @@
 import { labOf } from "@workbook/labs";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { present } from "../../src/features/lab/result/presentation.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 
@@ -23,18 +23,58 @@ async function open() {
 test("a drag counts where it ends, and not where it passes", async () => {
   const { loop, edit, stored } = await open();
   for (const texts of [[solution, starter], [solution]]) {
-    loop.hold(true);
-    for (const text of texts) await edit(text);
-    loop.hold(false);
+    loop.setGesture("dragging");
+    for (const text of texts) {
+      await edit(text);
+      expect([loop.state().isWon, loop.state().scored?.isSolved]).toEqual([false, false]);
+    }
+    loop.setGesture(undefined);
   }
   expect(stored.grades.map(({ report }) => report.passed)).toEqual([false, true]);
+  expect([loop.state().isWon, loop.state().scored?.isSolved]).toEqual([true, true]);
+});
+
+test("a running evaluation is shown, only the newest edit waits, and a known value needs no worker", async () => {
+  const { loop, sync, grades, deliver } = await open();
+  const drag = async (seconds: number) => {
+    sync.write(path, starter.replace("seconds: 0", `seconds: ${seconds}`));
+    loop.tryFiles();
+    await deliver();
+  };
+  const shown = () => /seconds: (\d+)/.exec(loop.state().result!.submission.files[path])![1];
+  loop.setGesture("dragging");
+  for (const seconds of [1, 2, 3]) await drag(seconds);
+  for (const seconds of ["1", "3"]) {
+    expect(grades).toHaveLength(1);
+    grades.pop()!();
+    await deliver();
+    expect(shown()).toBe(seconds);
+  }
+  await drag(1);
+  expect([grades, shown()]).toEqual([[], "1"]);
+});
+
+test("typed text does not wait for ever behind an evaluation that is stuck", async () => {
+  const { loop, sync, grades, deliver } = await open();
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  for (const text of [`${starter}\n`, solution]) {
+    sync.write(path, text);
+    loop.tryFiles();
+  }
+  vi.runAllTimers();
+  grades[1]();
+  await deliver();
+  expect(loop.state().isWon).toBe(true);
 });
 
 test("half-typed text is not scolded, and a wrong value gets its run and advice", async () => {
   const { edit } = await open();
   for (const rest of ["  termin", "  termin: 3"])
-    expect(await edit(starter + rest)).toMatchObject({ request: undefined, reaction: { tone: "plain" } });
+    expect(await edit(starter + rest)).toMatchObject({ isUnknown: true, isOld: true, reaction: { tone: "plain" } });
   expect(await edit(starter.replace("seconds: 0", "seconds: 1"))).toMatchObject({
+    isUnknown: false,
+    isOld: false,
     request: { failure: { passed: false } },
     reaction: { next: expect.stringContaining("SIGTERM") },
   });

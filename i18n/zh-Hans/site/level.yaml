@@ -18,6 +18,10 @@ broken:
   source: s4be5w
   linted: 255o64
   text: 不再满足
+unknown:
+  source: s37rnb
+  linted: awdea9
+  text: 未知
 showSyntax:
   source: uihakv
   linted: 8tenl1

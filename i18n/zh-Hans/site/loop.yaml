@@ -198,6 +198,10 @@ reapplied:
   source: cmwxlh
   linted: smxx4f
   text: 这些内容无法在你之前的修改之上提交，所以实验会撤销那些修改，然后再次提交。
+oldPicture:
+  source: fekgtz
+  linted: ujo41q
+  text: 旧图：当前答案未能运行
 testRun:
   source: psvjg3
   linted: bbgiql

@@ -1,7 +1,8 @@
 // A client's requests to a Service, and the Pod that served each. Checks and the drawing `loads` read the same test.
 import { objectAt, type World } from "@workbook/engine";
+import { observe } from "../fork.ts";
 import { valuesAt } from "../goals.ts";
-import { exec } from "../unrecorded.ts";
+import { logUnrecorded } from "../step-log.ts";
 
 export interface OrderTest {
   /** A Pod with curl. It opens one connection, or as many as `connections` in the ConfigMap of its name. */
@@ -49,10 +50,10 @@ export function sendOrders(world: World, test: OrderTest): readonly SentOrder[] 
     return `kubectl exec ${client} -- curl -s -m ${TIMEOUT_SECONDS} -w '=${number} %{http_code} ${work} ' ${urls.join(" ")}`;
   });
   const line = overlaps ? overlap(calls) : calls.join("; ");
+  const { stdout, world: later } = observe(world, line);
+  logUnrecorded(world, later);
   // A slow response arrives after those of later connections.
-  const responses = [...exec(world, line).stdout.matchAll(RESPONSE)].toSorted(
-    (one, other) => Number(one[2]) - Number(other[2]),
-  );
+  const responses = [...stdout.matchAll(RESPONSE)].toSorted((one, other) => Number(one[2]) - Number(other[2]));
   return planned.map((order, index) => {
     const [, pod = "", , status = 0, amount = 0] = responses[index] ?? [];
     return { ...order, pod, status: Number(status), work: Number(amount) };

@@ -7,7 +7,7 @@ import { decisionOf } from "../decision.ts";
 import { shrinkCandidates } from "../draw.ts";
 import type { Drawn, Failure, Lab } from "../../model/lab.ts";
 import type { FailingSchedule, StoryEvent } from "../../model/report.ts";
-import { type ScheduleContext, type ScheduleRun, runSchedule } from "../schedule.ts";
+import { type KeptRuns, recallRun, type ScheduleContext, type ScheduleRun, runSchedule } from "../schedule.ts";
 
 /** How many schedules a search for a smaller one may run. */
 const ATTEMPTS_MAX = 60;
@@ -19,8 +19,9 @@ export const STORY_EVENTS_MAX = 4;
 export function shrink(
   context: ScheduleContext,
   failing: { readonly check: number; readonly drawn: Drawn },
+  kept?: KeptRuns,
 ): ScheduleRun {
-  let best = runSchedule(context, failing.drawn);
+  let best = recallRun(context, failing.drawn, kept);
   const reason = failureIn(best, failing.check)?.reason;
   let attempts = 0;
   for (let isSmaller = true; isSmaller;) {

@@ -62,7 +62,8 @@ describe.each([
   async function expectReported({ moment, commands }: LabStartState): Promise<void> {
     const session = startLocal(lab, {}, moment, commands);
     expect(session.state().frame?.isReplayDifferent).not.toBe(true);
-    const verdict = async () => session.check({ files: {}, answers: {}, commands: await session.typed() });
+    const verdict = async () =>
+      session.evaluate({ submission: { files: {}, answers: {}, commands: await session.typed() } });
     expect(await verdict()).toMatchObject({ report: { passed: true } });
     type(session, "report pod/nothing 50%");
     expect(await verdict()).toMatchObject({ report: { passed: false } });

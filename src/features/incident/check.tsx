@@ -3,7 +3,8 @@ import { describeFailure, type Report } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { warmWorker } from "../../runtime/client/new-worker.ts";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
-import type { CheckOutcome, Session } from "../../runtime/protocol/session.ts";
+import type { Evaluated, EvaluationOutcome } from "../../runtime/protocol/evaluation.ts";
+import type { Session } from "../../runtime/protocol/session.ts";
 import { Inline } from "../../ui/prose.tsx";
 import { CheckRows } from "../../workbench/findings/check-rows.tsx";
 import {
@@ -20,7 +21,7 @@ import { workbenchText } from "../../workbench/text/workbench.ts";
 import { listNotes } from "../lab/result/reaction.ts";
 import type { Attempt } from "../lab/use-attempt.ts";
 
-type Outcome = Exclude<CheckOutcome, { kind: "report" }> | { readonly kind: "report"; readonly report: Report };
+type Outcome = Exclude<EvaluationOutcome, Evaluated> | { readonly kind: "report"; readonly report: Report };
 
 export interface Check {
   readonly outcome: Outcome | { readonly kind: "running" } | undefined;
@@ -36,9 +37,10 @@ export function useCheck(session: Session, { work, record, lastFailure }: Attemp
     onStart();
     setOutcome({ kind: "running" });
     const submission = await work();
-    const checked = await session.check(submission);
-    if (checked.kind === "report") record(submission, checked.report, JSON.stringify(submission));
-    setOutcome(checked);
+    const checked = await session.evaluate({ submission });
+    if (checked.kind !== "evaluated") return setOutcome(checked);
+    record(submission, checked.final, JSON.stringify(submission));
+    setOutcome({ kind: "report", report: checked.final });
   };
   return { outcome, report: outcome?.kind === "report" ? outcome.report : undefined, start: () => void start() };
 }
@@ -104,7 +106,7 @@ export function CheckBar({ card, session, check: { outcome, report, start }, chi
   return (
     <footer className={`wb-check-bar ${report?.passed === false ? failed : "is-open"}`}>
       {outcome?.kind === "running" ? (
-        <button type="button" onClick={() => session.cancelCheck()}>
+        <button type="button" onClick={() => session.cancelEvaluation()}>
           {workbenchText.cancel()}
         </button>
       ) : (

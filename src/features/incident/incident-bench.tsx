@@ -50,7 +50,7 @@ export function IncidentBench(props: Props): ReactNode {
   useEffect(() => (isPostmortemShown ? undefined : runWhileUsed(session)), [session, isPostmortemShown, round]);
   const showTerminal = (): void => updateAttempt(stored, { isPostmortemShown: false });
   const startRound = (text: string): void => {
-    session.cancelCheck();
+    session.cancelEvaluation();
     setRound({ round: round + 1, notice: text });
     showTerminal();
   };

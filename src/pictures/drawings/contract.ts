@@ -39,6 +39,8 @@ export interface PictureRun {
   readonly worlds: readonly World[];
   /** `live` is the learner's cluster, `failed` a run until a check failed, whose picture has a ring, and `passed` any other run. */
   readonly moment: "live" | "failed" | "passed";
+  /** The report's verdict on a test run. A drawing takes its goal's marks from this, and never judges such a run itself. */
+  readonly isSolved?: boolean | undefined;
   /** Set in a failed run of a lab. */
   readonly told?: Told | undefined;
   /** Whether the cluster also has faults that have nothing to do with what is told. */

@@ -15,6 +15,7 @@ export function drawRecording(
   recording: Recording,
   picture: LabPicture,
   moment: PictureRun["moment"] = "passed",
+  isSolved?: boolean,
 ): (LabDrawing & Omit<Replay, "isEmpty">) | undefined {
   const reader = findReader(picture);
   const { start, frames } = recording;
@@ -22,7 +23,7 @@ export function drawRecording(
   const execution = runToEnd(withSteps(executionOf(recording), waitMillis > 0 ? [{ waitMillis }] : []));
   // A quiz shows its situation as a live picture, which must not answer the question.
   const sight = moment === "live" ? createSight(listFacts(execution.world, picture), []) : SEES_ALL;
-  const { data, facts } = reader.read({ ...runOf({ start, execution }, moment), sight }, picture);
+  const { data, facts } = reader.read({ ...runOf({ start, execution }, moment), sight, isSolved }, picture);
   const { isEmpty, ...replay } = reader.replay?.(data, moment) ?? { isEmpty: false };
   const drawing = drawingOf(picture, data, execution.world.simulation.now - start.simulation.now, facts);
   // A failed check is never drawn by a picture in which all is well.

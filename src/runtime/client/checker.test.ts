@@ -5,14 +5,15 @@ import { PART_NOT_LOADED } from "../protocol/load-failure.ts";
 import { createChecker } from "./checker.ts";
 import { newWorker } from "./new-worker.ts";
 
-const REPORT = { kind: "report" };
-const answer = (...commands: string[]) => ({ files: {}, answers: {}, commands });
+const REPORT = { kind: "evaluated" };
+const answer = (...commands: string[]) => ({ submission: { files: {}, answers: {}, commands } });
 
 function setUp() {
   const workers = fakeWorkers((self) => ({
-    check: ({ submission: { commands } }) => {
+    evaluate: ({ submission: { commands }, picture }) => {
       if (commands.includes("hang")) self.state = "stuck";
-      if (commands.includes("offline")) self.post({ kind: "broken", message: PART_NOT_LOADED });
+      if (commands.includes("offline") || picture !== undefined)
+        self.post({ kind: "broken", message: PART_NOT_LOADED });
       return REPORT;
     },
   }));
@@ -21,26 +22,30 @@ function setUp() {
 
 test("a worker that cannot go on says so at once", async () => {
   const failed = { kind: "failed", message: noticesText.checkNotLoaded() };
-  expect(await after(0.1, setUp().checker.check(answer("offline")))).toEqual(failed);
+  expect(await after(0.1, setUp().checker.evaluate(answer("offline")))).toEqual(failed);
+});
+
+test("a drawing that cannot be downloaded does not cost the grade", async () => {
+  expect(await after(0.1, setUp().checker.evaluate({ ...answer(), picture: {} }))).toEqual(REPORT);
 });
 
 test("a stuck check is stopped and says so, and the next one is graded", async () => {
   const { checker } = setUp();
   const failed = { kind: "failed", message: expect.stringContaining("no progress for 60 s") };
-  expect(await after(61, checker.check(answer("hang")))).toEqual(failed);
-  expect(await after(0.1, checker.check(answer()))).toEqual(REPORT);
+  expect(await after(61, checker.evaluate(answer("hang")))).toEqual(failed);
+  expect(await after(0.1, checker.evaluate(answer()))).toEqual(REPORT);
 });
 
 test("a corrected answer does not wait for the limit of a stuck one", async () => {
   const { checker } = setUp();
-  const stuck = checker.check(answer("hang"));
+  const stuck = checker.evaluate(answer("hang"));
   await after(1, stuck);
-  expect(await after(4, Promise.all([stuck, checker.check(answer())]))).toEqual([{ kind: "cancelled" }, REPORT]);
+  expect(await after(4, Promise.all([stuck, checker.evaluate(answer())]))).toEqual([{ kind: "cancelled" }, REPORT]);
 });
 
 test("an idle checker lends its worker, and does not end it afterwards", async () => {
   const { workers, checker } = setUp();
-  const checked = checker.check(answer());
+  const checked = checker.evaluate(answer());
   checker.lend();
   newWorker();
   expect(workers).toHaveLength(2);

@@ -1,14 +1,13 @@
-import type { PlayedSchedule, Submission } from "@workbook/labs";
+import type { PlayedSchedule } from "@workbook/labs";
 import { noticesText } from "../../text/notices.ts";
 import type { Reply } from "../protocol/calls.ts";
 import { isLoadFailure } from "../protocol/load-failure.ts";
-import type { CheckOutcome, CheckProgress, RunResults, Session } from "../protocol/session.ts";
+import type { EvaluationOutcome, EvaluationRequest, OnProgress, RunResults } from "../protocol/evaluation.ts";
+import type { Session } from "../protocol/session.ts";
 import type { EngineWorker } from "./engine-worker.ts";
 import { newWorker, returnWorker } from "./new-worker.ts";
 
-export interface Checker {
-  readonly check: Session["check"];
-  readonly draw: Session["drawCheck"];
+export interface Checker extends Pick<Session, "evaluate" | "redraw"> {
   readonly cancel: () => void;
   readonly lend: () => void;
   readonly close: () => void;
@@ -34,23 +33,26 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
   };
   const warmUpTimer = shouldWarmUp ? setTimeout(warmUp, WARM_UP_DELAY_MILLIS) : undefined;
 
-  const check = async (submission: Submission, onProgress?: CheckProgress): Promise<CheckOutcome> => {
+  const evaluate: Checker["evaluate"] = async (request, listener) => {
     running?.abort();
     const controller = (running = new AbortController());
-    const report: CheckProgress = (share, runs, interim) => {
-      lastRuns = runs;
-      onProgress?.(share, runs, interim);
+    const onProgress: OnProgress = (progress) => {
+      lastRuns = progress.runs;
+      listener?.(progress);
     };
-    const { signal } = controller;
-    const reply = await grade(ownWorker(), { lab, submission }, { signal, previous: lastRuns, onProgress: report });
+    const options = { signal: controller.signal, previous: lastRuns, onProgress };
+    let reply = await grade(ownWorker(), { lab, ...request }, options);
+    // A drawing that cannot be downloaded must not cost the grade.
+    if (reply.kind === "failed" && isLoadFailure(reply.message) && request.picture !== undefined)
+      reply = await grade(ownWorker(), { lab, submission: request.submission }, options);
     if (running === controller) running = undefined;
     return outcomeOf(reply);
   };
 
   return {
-    check,
-    draw: async (request, seen) => {
-      const reply = await ownWorker().call("draw", { lab, request, seen }, { secondsMax: CHECK_SECONDS_MAX });
+    evaluate,
+    redraw: async (request, seen) => {
+      const reply = await ownWorker().call("redraw", { lab, request, seen }, { secondsMax: CHECK_SECONDS_MAX });
       return reply.kind === "done" ? reply.value : undefined;
     },
     cancel: () => running?.abort(),
@@ -70,18 +72,14 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
 /** The worker answers for a stage of a project with a plan, whose days several workers then play. */
 async function grade(
   first: EngineWorker,
-  answer: { readonly lab: string; readonly submission: Submission },
-  { signal, previous, onProgress }: { signal: AbortSignal; previous: RunResults; onProgress: CheckProgress },
-): Promise<Reply<CheckOutcome>> {
+  answer: EvaluationRequest & { readonly lab: string },
+  { signal, previous, onProgress }: { signal: AbortSignal; previous: RunResults; onProgress: OnProgress },
+): Promise<Reply<EvaluationOutcome>> {
   const limits = { signal, secondsMax: CHECK_SECONDS_MAX };
   const checkWith = async (
     more: { cores: number } | { played: readonly PlayedSchedule[] },
-  ): Promise<Reply<CheckOutcome>> => {
-    const reply = await first.call(
-      "check",
-      { ...answer, ...more },
-      { ...limits, onProgress: ({ share, runs, interim }) => onProgress(share, runs, interim) },
-    );
+  ): Promise<Reply<EvaluationOutcome>> => {
+    const reply = await first.call("evaluate", { ...answer, ...more }, { ...limits, onProgress });
     if (reply.kind !== "done") return reply;
     const { value } = reply;
     if (value.kind !== "plan") return { kind: "done", value };
@@ -93,7 +91,7 @@ async function grade(
   return checkWith({ cores: usableCores() });
 }
 
-function outcomeOf(reply: Reply<CheckOutcome>): CheckOutcome {
+function outcomeOf(reply: Reply<EvaluationOutcome>): EvaluationOutcome {
   if (reply.kind === "done") return reply.value;
   if (reply.kind === "stopped") return { kind: "failed", message: noticesText.noProgress(reply) };
   if (reply.kind === "failed" && isLoadFailure(reply.message))

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { after, fakeWorkers } from "../../../test/sessions/fake-workers.ts";
 import { createChecker } from "./checker.ts";
-import type { CheckProgress, RunResults } from "../protocol/session.ts";
+import type { OnProgress, RunResults } from "../protocol/evaluation.ts";
 
 const ANSWER = { files: {}, answers: {}, commands: [] };
 const DAYS = [0, 1, 2, 3, 4];
@@ -14,7 +14,7 @@ function setUp(secondWorker: "works" | "fails" | "never starts") {
     const behavior = index === 0 ? "works" : secondWorker;
     if (behavior === "never starts") self.state = "stuck";
     return {
-      check: ({ played }) =>
+      evaluate: ({ played }) =>
         played?.map(({ schedule }) => schedule).toSorted((a, b) => a - b) ?? {
           kind: "plan",
           plan: { threads: 2, batches: DAYS.map((day) => [day]) },
@@ -26,9 +26,9 @@ function setUp(secondWorker: "works" | "fails" | "never starts") {
       },
     };
   });
-  const { check, cancel } = createChecker("project/any", false);
-  const checkOnce = async (onProgress?: CheckProgress) => {
-    const checked = check(ANSWER, onProgress);
+  const { evaluate, cancel } = createChecker("project/any", false);
+  const checkOnce = async (onProgress?: OnProgress) => {
+    const checked = evaluate({ submission: ANSWER }, onProgress);
     await after(0.1, checked);
     await vi.dynamicImportSettled();
     return after(1, checked);
@@ -42,7 +42,7 @@ test("two workers share the days, and the next check begins with the day that fa
   expect(days).toEqual([[0, 2, 4], [1, 3], []]);
   expect(states()).toEqual(["working", "ended"]);
   const progress: [number, RunResults][] = [];
-  await check((share, runs) => progress.push([share, runs]));
+  await check(({ share, runs }) => progress.push([share, runs]));
   expect(progress[0]).toEqual([0.2, [undefined, undefined, undefined, false, undefined]]);
   expect(progress.at(-1)).toEqual([1, [true, true, true, false, true]]);
 });

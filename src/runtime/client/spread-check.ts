@@ -1,6 +1,6 @@
 import type { PlayedSchedule, SpreadPlan, Submission } from "@workbook/labs";
 import type { Reply } from "../protocol/calls.ts";
-import type { CheckProgress, RunResults } from "../protocol/session.ts";
+import type { OnProgress, RunResults } from "../protocol/evaluation.ts";
 import type { EngineWorker, Unanswered } from "./engine-worker.ts";
 import { makeWorker } from "./new-worker.ts";
 
@@ -9,7 +9,7 @@ interface SpreadOptions {
   readonly first: EngineWorker;
   /** The runs that failed in this earlier check are played first. */
   readonly previous: RunResults;
-  readonly onProgress: CheckProgress;
+  readonly onProgress: OnProgress;
   readonly signal: AbortSignal;
   readonly secondsMax: number;
 }
@@ -33,7 +33,7 @@ export async function spreadCheck(
       if (batch.value.length === 0) break;
       played.push(...batch.value);
       for (const { schedule, passed } of batch.value) runs[schedule] = passed;
-      onProgress(played.length / runs.length, [...runs]);
+      onProgress({ share: played.length / runs.length, runs: [...runs] });
     }
     return undefined;
   };

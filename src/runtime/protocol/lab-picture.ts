@@ -54,8 +54,8 @@ export interface RunRequest {
 export type CheckedDrawing =
   /** The test run of a failure, with a ring on its subject. */
   | { readonly kind: "failed"; readonly drawing: LabDrawing }
-  /** The untouched lab and the repaired one, with the same layout and the same kind of measure. */
-  | { readonly kind: "passed"; readonly before: LabDrawing; readonly after: LabDrawing }
+  /** The untouched lab and the repaired one, with the same layout and the same kind of measure. A level before the finale has only the second. */
+  | { readonly kind: "passed"; readonly before: LabDrawing | undefined; readonly after: LabDrawing }
   /** The reader has thrown an exception. */
   | { readonly kind: "error"; readonly message: string };
 

@@ -1,11 +1,9 @@
 import type { CommandSummary, UndoRequest } from "./command-summary.ts";
 import type { ClusterView, Fault, Message, ObjectReference, Outages, SchedulingDecision } from "@workbook/engine";
 import type {
-  Answer,
   Drawn,
   Finding,
   Mark,
-  Report,
   Gauge,
   LiveMap,
   RequestSpan,
@@ -14,6 +12,7 @@ import type {
   Submission,
   TranscriptLine,
 } from "@workbook/labs";
+import type { EvaluationOutcome, EvaluationRequest, OnProgress } from "./evaluation.ts";
 import type { Picture, Snapshot } from "./explorable.ts";
 import type { CheckedDrawing, RunRequest, Sighting } from "./lab-picture.ts";
 import type { Moment } from "./moment.ts";
@@ -60,11 +59,11 @@ export interface Session {
   catchUp(at: number): void;
   /** Plays one of the lab's demonstrations. It replaces the cluster, so it needs a session of its own. */
   demonstrate(how: DemonstrationCommand): void;
-  /** Grades a submission, and cancels the check before it. */
-  check(submission: Submission, onProgress?: CheckProgress): Promise<CheckOutcome>;
-  /** Draws a test run. Undefined if the lab has no picture for it. */
-  drawCheck(request: RunRequest, seen: readonly Sighting[]): Promise<CheckedDrawing | undefined>;
-  cancelCheck(): void;
+  /** Grades a submission and draws its run. It cancels the evaluation before it. */
+  evaluate(request: EvaluationRequest, onProgress?: OnProgress): Promise<EvaluationOutcome>;
+  /** Draws a test run again, for another failure or after a look. Undefined if the lab has no picture for it. */
+  redraw(request: RunRequest, seen: readonly Sighting[]): Promise<CheckedDrawing | undefined>;
+  cancelEvaluation(): void;
   /** Lets the next request for a worker have the idle checker's, which has already simulated the lab's set-up. */
   lendChecker(): void;
   /** Back to the start of the lab. */
@@ -81,12 +80,6 @@ export interface Session {
   recording(): Promise<string>;
   close(): void;
 }
-
-/** Receives the completed fraction, from 0 to 1, whether each test run so far has passed, and their report if that has changed. */
-export type CheckProgress = (share: number, runs: RunResults, interim?: Report) => void;
-
-/** By the run's number. Undefined for one that has not been judged yet. */
-export type RunResults = readonly (boolean | undefined)[];
 
 /** Simulated seconds per real second. 0 pauses the clock. */
 export type Pace = 0 | 1 | 20;
@@ -281,17 +274,6 @@ export interface Completion {
   readonly insert: string;
   readonly options: readonly string[];
 }
-
-export type CheckOutcome =
-  | {
-      readonly kind: "report";
-      readonly report: Report;
-      /** What the lab's experiment showed, for each question that it measures. */
-      readonly observed: Readonly<Record<string, Answer>>;
-      readonly millis: number;
-    }
-  | { readonly kind: "cancelled" }
-  | { readonly kind: "failed"; readonly message: string };
 
 /** Compares a real run with one in which a misconception is true. */
 export type MisconceptionOutcome =

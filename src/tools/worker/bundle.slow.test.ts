@@ -39,7 +39,7 @@ function solve(id: string, more: readonly string[]) {
   const worker = startWorker(bundle);
   for (const message of sessionOf(id, more)) worker.send(message);
   const session = worker.posted.splice(0);
-  const checked = worker.call("check", { lab: id, submission: labOf(id)!.solution });
+  const checked = worker.call("evaluate", { lab: id, submission: labOf(id)!.solution });
   return { session, checked, fetched: worker.fetched };
 }
 
@@ -60,7 +60,7 @@ test.each([
   const host = createHost((message) => expected.push(message));
   for (const message of sessionOf(id, more)) host.receive(message);
   expect(untimed(session)).toEqual(untimed(expected));
-  expect(checked).toMatchObject({ report: { ...gradeLab(id, labOf(id)!.solution), passed: true } });
+  expect(checked).toMatchObject({ final: { ...gradeLab(id, labOf(id)!.solution), passed: true } });
   expect(fetched).toEqual(expect.arrayContaining(parts.split(" ")));
   expect(fetched).toEqual([...new Set(fetched)]);
 });
@@ -177,7 +177,7 @@ test("a catch cannot hide a part that failed to load", () => {
   // `lookAt` and the check catch every error, and answer with a value.
   worker.send({ kind: "look", id: 1, request: { name: "timeline", options: {} } });
   worker.unavailable.add("helm");
-  worker.call("check", { lab: FIRST_LAB, submission: { files: {}, answers: {}, commands: ["helm list"] } });
+  worker.call("evaluate", { lab: FIRST_LAB, submission: { files: {}, answers: {}, commands: ["helm list"] } });
   expect(worker.posted.filter(({ kind }) => kind !== "progress")).toEqual([
     { kind: "not-loaded", id: 1 },
     { kind: "broken", message: expect.toSatisfy(isLoadFailure) },
@@ -221,11 +221,11 @@ test("no part has the name of a shared chunk", () => {
 test("a stage has the same report when another worker has played some of its days", () => {
   const answer = { lab: "project/orders", submission: starterOf(labOf("project/orders")!) };
   const [first, other] = [startWorker(bundle), startWorker(bundle)];
-  expect(first.call("check", { ...answer, cores: 2 })).toMatchObject({ kind: "plan" });
+  expect(first.call("evaluate", { ...answer, cores: 2 })).toMatchObject({ kind: "plan" });
   const played = other.call("play", { ...answer, schedules: [2, 0] });
   expect(played).toHaveLength(2);
-  expect(first.call("check", { ...answer, played })).toMatchObject({ kind: "report" });
-  other.call("check", answer);
+  expect(first.call("evaluate", { ...answer, played })).toMatchObject({ kind: "evaluated" });
+  other.call("evaluate", answer);
   expect(first.posted.at(-2)).toMatchObject({ progress: { share: 1 } });
   expect(untimed(first.posted.slice(-2))).toEqual(untimed(other.posted.slice(-2)));
 });

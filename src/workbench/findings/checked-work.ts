@@ -1,5 +1,5 @@
 import type { Report, Submission } from "@workbook/labs";
-import type { RunResults } from "../../runtime/protocol/session.ts";
+import type { RunResults } from "../../runtime/protocol/evaluation.ts";
 
 /** A learner's files, and what the checks say about them. */
 export interface CheckedWork {

@@ -1,6 +1,6 @@
 import "./result.lazy.css";
 import { type KeyboardEvent, memo, type MouseEvent, type ReactNode, useId } from "react";
-import type { RunResults } from "../../runtime/protocol/session.ts";
+import type { RunResults } from "../../runtime/protocol/evaluation.ts";
 import { watchText } from "../text/watch.ts";
 
 /** With more cells than this, they are too small for check marks. */

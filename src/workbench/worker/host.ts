@@ -22,7 +22,7 @@ import { findLab } from "../../runtime/simulation/labs/labs.ts";
 import { loadNotice, printLoadNotice, undoOnLoadFailure } from "../../runtime/simulation/load-recovery.ts";
 import { logLine } from "../../pictures/worker/views/log-line.ts";
 import { serveView } from "../../pictures/worker/views/serve-view.ts";
-import { settle } from "../../runtime/simulation/settle.ts";
+import { keepUpWithGrade, settle } from "../../runtime/simulation/settle.ts";
 import { momentOf, restoreFromCommands, restoreFromMoment, transcriptOf } from "../../runtime/simulation/moment.ts";
 import { hasLoadFailed } from "../../runtime/simulation/parts.ts";
 import type { ClusterEvent, ClusterInput } from "../../runtime/protocol/protocol.ts";
@@ -76,7 +76,9 @@ export function createHost(post: (message: ClusterEvent) => void, translation?: 
     else if (state !== undefined && message.kind === "demonstrate")
       state = controlDemonstration(state, message.how, translation?.());
     else if (state !== undefined) state = handle(state, message, post);
-    if (state !== undefined) publish(state, post);
+    if (state === undefined) return;
+    keepUpWithGrade(state);
+    publish(state, post);
   }
 
   function pass(millis: number, budget: () => boolean): void {
@@ -84,6 +86,7 @@ export function createHost(post: (message: ClusterEvent) => void, translation?: 
     if (state.scriptDelay > 0) awaitScript(state, millis);
     else if (state.past === undefined) advanceClock(state, millis, budget);
     else advanceThroughPast(state, millis);
+    keepUpWithGrade(state);
     if (state.isChanged) publish(state, post);
   }
 

@@ -26,7 +26,7 @@ export function reuseWorkers(): void {
     }
     postMessage(message: ToWorker): void {
       const method = message.kind === "call" ? message.method : undefined;
-      const isStage = method === "check" && JSON.stringify(message).includes('"lab":"project/');
+      const isStage = method === "evaluate" && JSON.stringify(message).includes('"lab":"project/');
       if (message.kind === "call" && (method === "boot" || isStage))
         return this.receive({ kind: "reply", id: this.firstId + message.id, reply: { kind: "cancelled" } });
       const isExperiment = message.kind === "start" && message.lab === runningLab;

@@ -6,7 +6,7 @@ level:
   series: cni
   number: 4
   section: when-addresses-run-out
-  draws: run
+  draws: cluster
   begin: { prompt: ssh worker-1 rm /var/lib/cni/networks/pods/ }
 cluster:
   nodes:

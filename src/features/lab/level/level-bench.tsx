@@ -48,7 +48,7 @@ export function LevelBench(props: BenchProps): ReactNode {
         guide={task}
         files={path === "" ? null : file}
         terminal={card.takesCommands ? <div className="wb-stack">{terminal}</div> : null}
-        outcome={<LevelOutcome lab={lab} moves={moves} place={place} />}
+        outcome={<LevelOutcome lab={lab} place={place} onPointerDown={moves.onPointerDown} />}
         hasPicture
       />
     </BenchFrame>

@@ -1,62 +1,43 @@
-import { useEffect, useEffectEvent, useRef, useState } from "react";
+import { useEffect, useRef } from "react";
+import type { Gesture } from "../loop/state.ts";
 import type { RunningLab } from "../loop/use-loop.ts";
 
-/** Typed text is tried after the first pause, and gets its reply after the second. */
-const TRY_MILLIS = 150;
-const REPLY_MILLIS = 900;
+/** Typing has ended after this pause, and then gets its reply. */
+const PAUSE_MILLIS = 900;
 
-export interface Moves {
-  /** What the learner is in the middle of. Until it ends, a grade moves the picture but wins nothing. */
-  readonly unfinished: "typing" | "dragging" | undefined;
-  /** Whether the learner has made any. A test run then shows its outcome at once, beside its verdict. */
-  readonly hasMoved: boolean;
+interface Moves {
   readonly onType: (path: string, text: string) => void;
-  /** An edit by the picture, which is tried at once. */
+  /** An edit by the picture. */
   readonly onWrite: (path: string, text: string) => void;
   readonly onPointerDown: () => void;
 }
 
-/** Tries a level's file as it is edited. */
-export function useMoves({ card, attempt, loop, state }: RunningLab): Moves {
-  const [unfinished, setUnfinished] = useState<Moves["unfinished"]>();
-  const [hasMoved, setMoved] = useState(false);
+/** Tries a level's file at each edit, and tells the loop when a gesture ends. */
+export function useMoves({ card, attempt, loop }: RunningLab): Moves {
   const isPointerDown = useRef(false);
-  const setMove = (move: Moves["unfinished"]): void => {
-    loop.hold(move !== undefined);
-    setUnfinished(move);
-    setMoved(true);
-  };
-  const finish = useEffectEvent((move: Moves["unfinished"]) => (move === unfinished ? setMove(undefined) : undefined));
-  const isDue = state.isEdited && !card.takesCommands;
-  useEffect(() => {
-    const timer = isDue ? setTimeout(loop.tryFiles, TRY_MILLIS) : undefined;
-    return () => clearTimeout(timer);
-  }, [loop, isDue, attempt.files]);
-  useEffect(() => {
-    const timer = setTimeout(() => finish("typing"), REPLY_MILLIS);
-    return () => clearTimeout(timer);
-  }, [attempt.files]);
+  const pause = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => {
     const listeners = new AbortController();
     const release = (): void => {
       isPointerDown.current = false;
-      finish("dragging");
+      if (loop.state().gesture?.kind === "dragging") loop.setGesture(undefined);
     };
     for (const event of ["pointerup", "pointercancel"]) addEventListener(event, release, listeners);
-    return () => listeners.abort();
-  }, []);
+    return () => {
+      listeners.abort();
+      clearTimeout(pause.current);
+    };
+  }, [loop]);
+  const edit = (path: string, text: string, gesture: Gesture["kind"] | undefined): void => {
+    clearTimeout(pause.current);
+    if (gesture === "typing") pause.current = setTimeout(loop.setGesture, PAUSE_MILLIS, undefined);
+    loop.setGesture(gesture);
+    attempt.edit(path, text);
+    if (!card.takesCommands) loop.tryFiles();
+  };
   return {
-    unfinished,
-    hasMoved,
-    onType: (path, text) => {
-      setMove("typing");
-      attempt.edit(path, text);
-    },
-    onWrite: (path, text) => {
-      setMove(isPointerDown.current ? "dragging" : undefined);
-      attempt.edit(path, text);
-      if (!card.takesCommands) loop.tryFiles();
-    },
+    onType: (path, text) => edit(path, text, "typing"),
+    onWrite: (path, text) => edit(path, text, isPointerDown.current ? "dragging" : undefined),
     onPointerDown: () => (isPointerDown.current = true),
   };
 }

@@ -1,14 +1,15 @@
 // Decides which of the learner's actions are graded, and whether a result still belongs to their work.
 import { handInFor, type Report, type Submission } from "@workbook/labs";
 import type { FileSync } from "../../../runtime/client/file-sync.ts";
-import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { type BenchCard, isAidedLevel } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { loopText } from "../text/loop.ts";
 import { undoText } from "../text/undo.ts";
 import { type CommandSummary, isLook } from "../../../runtime/protocol/command-summary.ts";
-import { createGrader, type Grader } from "./grader.ts";
-import type { Action, LoopState, Result } from "./state.ts";
+import { Evaluator, type EvaluatorOptions, type Move } from "./evaluator.ts";
+import { type Choices, findPosition, type Position } from "./position.ts";
+import type { Gesture, LoopState, Result } from "./state.ts";
 import { listGainedSteps } from "./steps.ts";
 import { isSame, selectSubmission } from "./submission.ts";
 import { createUndoTarget, type FindUndoTarget } from "./undo-target.ts";
@@ -16,7 +17,7 @@ import { type EndedCommands, watchCommands } from "./watch-commands.ts";
 
 export interface LoopOptions {
   readonly card: BenchCard;
-  readonly session: Pick<Session, "state" | "subscribe" | "check" | "settle" | "undo" | "rewind">;
+  readonly session: EvaluatorOptions["session"] & Pick<Session, "subscribe" | "settle" | "undo" | "rewind">;
   readonly sync: Pick<FileSync, "files" | "subscribe">;
   readonly answers: Submission["answers"];
   /** Enters a line in the terminal. */
@@ -26,14 +27,19 @@ export interface LoopOptions {
 /** Gets each whole grade once, and only while it is that of the learner's present work. */
 export type OnGraded = (result: Result, final: Report) => void;
 
+export interface PositionedState extends LoopState {
+  readonly choices: Choices;
+  readonly position: Position;
+}
+
 const NO_COMMANDS: readonly CommandSummary[] = [];
 
 export class Loop {
   readonly #options: LoopOptions;
-  readonly #grader: Grader;
+  readonly #evaluator: Evaluator;
   readonly #findUndoTarget: FindUndoTarget;
   readonly #listeners = new Set<() => void>();
-  #state: LoopState;
+  #state: PositionedState;
   /** What was last sent to be graded. */
   #sent: Submission;
   /** The lines that Apply has typed, and that have not ended yet. */
@@ -42,23 +48,25 @@ export class Loop {
   #refusedSince: number | undefined;
   #hasOwnChanges = false;
   #hasChangeFailed = false;
-  #isHeld = false;
+  #gesture: Gesture | undefined;
+  #choices: Choices = { chosen: undefined, skipped: [] };
   #followed: Result | undefined;
   #onGraded: OnGraded | undefined;
 
   constructor(options: LoopOptions) {
     this.#options = options;
-    this.#grader = createGrader(options.card, options.session, this.#publish);
-    this.#findUndoTarget = createUndoTarget(options.card, options.session.check, this.#publish);
+    const positionOf = (result: Result): Position => findPosition(options.card, result, this.#choicesFor(result));
+    this.#evaluator = new Evaluator({ ...options, positionOf, onChange: this.#publish });
+    this.#findUndoTarget = createUndoTarget(options.card, options.session.evaluate, this.#publish);
     this.#sent = selectSubmission(options.card, {
       files: options.sync.files(),
       answers: options.answers,
       commands: [],
     });
-    this.#state = this.#read();
+    this.#state = this.#read(undefined);
   }
 
-  readonly state = (): LoopState => this.#state;
+  readonly state = (): PositionedState => this.#state;
 
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener);
@@ -77,11 +85,11 @@ export class Loop {
     if (card.stage === undefined) this.#send("opening", { files: sync.files(), commands: this.#lines() });
     else {
       this.#sent = known?.submission ?? this.#present();
-      this.#grader.restore(known);
+      this.#evaluator.restore(known);
     }
     return () => {
       for (const stop of stops) stop();
-      this.#grader.restore();
+      this.#evaluator.restore();
     };
   }
 
@@ -98,11 +106,22 @@ export class Loop {
     this.#send("change", { files: this.#options.sync.files() });
   };
 
-  /** While it is held, no grade is stored, so that a drag does not solve a level by passing over the right value. */
-  readonly hold = (isHeld: boolean): void => {
-    this.#isHeld = isHeld;
+  /** Begins or ends a gesture. Until it ends, no grade is stored, so that a drag does not solve a level by passing over the right value. */
+  readonly setGesture = (kind: Gesture["kind"] | undefined): void => {
+    if (kind === this.#gesture?.kind) return;
+    this.#gesture = kind && { kind };
     this.#publish();
   };
+
+  /** Moves among the steps. A chosen step is shown until the learner next changes something. */
+  readonly choose = (choices: Partial<Choices>): void => {
+    this.#choices = { ...this.#choices, ...choices };
+    this.#publish();
+    void this.#evaluator.redraw();
+  };
+
+  /** The hints that are open, which may uncover a part of the picture. */
+  readonly setHints = (hints: readonly string[]): void => this.#evaluator.uncover(hints);
 
   /** Grades these answers with the files that were applied last. */
   readonly answer = (answers: Submission["answers"]): void => this.#send("answer", { answers });
@@ -126,7 +145,8 @@ export class Loop {
     this.#applying = [];
     this.#refusedSince = undefined;
     this.#hasOwnChanges = false;
-    this.#grader.restore();
+    this.#hasChangeFailed = false;
+    this.#evaluator.restore();
     this.#send("opening", { files: this.#options.sync.files(), answers, commands: [] });
   };
 
@@ -146,9 +166,12 @@ export class Loop {
     return selectSubmission(this.#options.card, work);
   }
 
-  #send(kind: Action["kind"] | "look", change: Partial<Submission>): void {
+  #send(kind: Move["kind"], change: Partial<Submission>): void {
     this.#sent = selectSubmission(this.#options.card, { ...this.#sent, ...change });
-    this.#grader.grade(this.#sent, kind);
+    const hasFailed = this.#options.card.takesCommands && this.#commands().at(-1)?.hasFailed === true;
+    const failedCommand = this.#hasChangeFailed ? "change" : hasFailed ? "look" : undefined;
+    this.#evaluator.evaluate({ submission: this.#sent, kind, failedCommand, gesture: this.#gesture });
+    this.#publish();
   }
 
   #handIn(): void {
@@ -169,6 +192,7 @@ export class Loop {
   #onEndedBesideFiles({ lines, added }: EndedCommands): void {
     const { card, sync } = this.#options;
     const command = added.at(-1);
+    this.#evaluator.uncover();
     if (command === undefined || Object.keys(this.#present().files).length === 0) return;
     const { index, hasFailed, appliesFiles, changesCluster } = command;
     const line = lines[index] ?? command.line;
@@ -181,16 +205,34 @@ export class Loop {
     if (isHandIn && hasFailed) this.#refusedSince = findEarlierChange(this.#commands(), handIn);
   }
 
-  #read(): LoopState {
-    const grades = this.#grader.state();
+  /** A new change ends the choice of a step. */
+  #choicesFor(result: Result | undefined): Choices {
+    const isKept = this.#choices.chosen === undefined || result?.action === this.#state.result?.action;
+    const isChange = result === undefined || result.action.kind === "change";
+    return isKept || !isChange ? this.#choices : { ...this.#choices, chosen: undefined };
+  }
+
+  #read(last: PositionedState | undefined): PositionedState {
+    const { card } = this.#options;
+    const evaluations = this.#evaluator.state;
+    const { result } = evaluations;
     const present = this.#present();
-    const target = this.#findUndoTarget(grades, this.#commands());
+    const target = this.#findUndoTarget(evaluations, this.#commands());
+    const choices = (this.#choices = this.#choicesFor(result));
+    const isUnmoved = last !== undefined && last.result === result && last.choices === choices;
+    const isOutdated = result !== undefined && !isSame(result.submission, present);
+    const isAtRest = !isOutdated && this.#gesture === undefined;
+    const counts = result === undefined || (result.final !== undefined && (isAtRest || !isAidedLevel(card)));
     return {
-      ...grades,
-      isOutdated: grades.result !== undefined && !isSame(grades.result.submission, present),
+      ...evaluations,
+      choices,
+      position: isUnmoved ? last.position : findPosition(card, result, choices),
+      scored: counts ? result : last?.scored,
+      gesture: this.#gesture,
+      isWon: result?.isSolved === true && (isAtRest || last?.isWon === true),
+      isOutdated,
       isEdited: !isSame(this.#sent.files, present.files),
       hasOwnChanges: this.#hasOwnChanges,
-      hasChangeFailed: this.#hasChangeFailed,
       commands: this.#commands(),
       lastChange: target && this.#lines()[target.index],
     };
@@ -198,12 +240,12 @@ export class Loop {
 
   readonly #publish = (): void => {
     const before: Readonly<Record<string, unknown>> = { ...this.#state };
-    const state = this.#read();
+    const state = this.#read(this.#state);
     if (Object.entries(state).some(([key, value]) => value !== before[key])) {
       this.#state = state;
       for (const listener of this.#listeners) listener();
     }
-    if (state.result !== undefined && !state.isOutdated && !this.#isHeld) this.#follow(state.result);
+    if (state.result !== undefined && !state.isOutdated && state.gesture === undefined) this.#follow(state.result);
   };
 
   /** Stores a current result, and makes the learner's cluster agree with it. */

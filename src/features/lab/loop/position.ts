@@ -1,6 +1,7 @@
 // Where the learner is among the steps, and which failure they hear about.
 import type { Finding, Report } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { findFailure } from "../../../runtime/protocol/evaluation.ts";
 import { findingsOf, firstFailureOf, isForfeited, refusalIn } from "../../../workbench/findings/findings.ts";
 import { answerIn } from "../predictions/parts.ts";
 import { isSettled, judgeStep } from "../predictions/verdict.ts";
@@ -57,7 +58,9 @@ export function findPosition(card: BenchCard, result: Result | undefined, { chos
   const current = steps.find(({ id }) => id === chosen) ?? open;
   const rule = result && findBrokenRule(card, result, steps);
   const ordered = [chosen, ...(current?.checks ?? []), ...steps.flatMap(({ checks }) => checks)];
-  const failure = result && (refusalIn(result.report) ?? rule ?? findFailure(card, result, ordered));
+  const report = result?.report;
+  const failure =
+    refusalIn(report) ?? rule ?? findFailure(findingsOf(card, report), ordered) ?? firstFailureOf(card, report);
   return { steps, current, followUp, failure, isChosen: chosen !== undefined, isRuleBroken: rule !== undefined };
 }
 
@@ -137,17 +140,4 @@ export function breaksIn({ findings }: Report, rule: Finding): boolean {
   if (rule.severity === "harm" || rule.includesScope === true)
     return failed.some(({ reason, severity }) => reason === rule.reason && severity === rule.severity);
   return failed.some(({ id, severity }) => id === rule.id && severity === undefined);
-}
-
-/** The first of these checks that fails, or the failure that causes it. */
-function findFailure(
-  card: BenchCard,
-  { report }: Result,
-  checks: readonly (string | undefined)[],
-): Finding | undefined {
-  const failed = findingsOf(card, report).filter(({ passed }) => !passed);
-  const find = (check: string | undefined): Finding | undefined => failed.find(({ id }) => id === check);
-  let failure = checks.map(find).find((finding) => finding !== undefined);
-  while (failure?.blockedBy !== undefined) failure = find(failure.blockedBy);
-  return failure ?? firstFailureOf(card, report);
 }

@@ -1,6 +1,8 @@
+import type { ClusterView } from "@workbook/engine";
 import type { Answer, Report, Submission } from "@workbook/labs";
 import type { CommandSummary } from "../../../runtime/protocol/command-summary.ts";
-import type { RunResults } from "../../../runtime/protocol/session.ts";
+import type { RunResults } from "../../../runtime/protocol/evaluation.ts";
+import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 
 /** What a result responds to. A command that only looks is graded too, but continues the action before it. */
 export interface Action {
@@ -10,13 +12,21 @@ export interface Action {
   readonly before: Report | undefined;
   /** The action before it, unless it is an opening. */
   readonly previous?: Action | undefined;
+  readonly gesture?: Gesture | undefined;
+}
+
+/** One drag, or one burst of typing, in a level. Its steps move the picture, but only its end can win. */
+export interface Gesture {
+  readonly kind: "typing" | "dragging";
 }
 
 /** A grade, with the answer that produced it. */
 export interface Result {
   readonly action: Action;
   readonly submission: Submission;
-  /** What is shown. Each failure keeps the numbers of the run that found it, so that it is told only once. */
+  /** Set if its last command ended with an error: whether that tried to change something. */
+  readonly failedCommand?: "change" | "look" | undefined;
+  /** What is shown. */
   readonly report: Report;
   /** The whole grade, as on the command line. Undefined while runs are outstanding. */
   readonly final: Report | undefined;
@@ -27,8 +37,40 @@ export interface Result {
   readonly observed: Readonly<Record<string, Answer>>;
 }
 
+/** A few seconds of a graded run, as data that the page can draw at any share of its length. */
+export type Clip =
+  /** The lab's own picture, or one of its `replayPictures`. */
+  | { readonly kind: "picture"; readonly drawing: LabDrawing }
+  /** The Cluster view, oldest first. */
+  | { readonly kind: "cluster"; readonly frames: readonly ClusterView[] };
+
+export interface DrawnRun {
+  readonly clip: Clip;
+  /** For a run that passed: the same run of the untouched lab. */
+  readonly before?: LabDrawing | undefined;
+}
+
+/** The worker's answer to the request with this key. It has no run if the lab cannot draw one. */
+export interface Picture {
+  readonly key: string;
+  /** How many looks and hints had come before it. */
+  readonly looks?: number;
+  readonly run?: DrawnRun | undefined;
+  readonly error?: string | undefined;
+}
+
 export interface LoopState {
   readonly result: Result | undefined;
+  /** That of the result, with which it changes. */
+  readonly picture: Picture | undefined;
+  /** The latest run that was drawn, which may be that of an earlier answer. */
+  readonly lastRun: DrawnRun | undefined;
+  /** The latest whole grade that counts as the learner's work. In a level, a value that a gesture only passes does not. */
+  readonly scored: Result | undefined;
+  /** Set until the learner has released the pointer, or stopped typing. */
+  readonly gesture: Gesture | undefined;
+  /** A win begins once the move has ended and is drawn. It outlasts a look, which must not lose the focus to it again. */
+  readonly isWon: boolean;
   /** Set while a grade is under way. */
   readonly grading: { readonly action: Action; readonly share: number; readonly runs: RunResults } | undefined;
   /** Whether the learner's work is no longer the result's. */
@@ -41,8 +83,6 @@ export interface LoopState {
   readonly commands: readonly CommandSummary[];
   /** The command that Undo takes back. While a rule is broken, it is the one that broke it. */
   readonly lastChange: string | undefined;
-  /** Whether the latest command tried to change something, and ended with an error. */
-  readonly hasChangeFailed: boolean;
   /** Why the last grade could not run. */
   readonly error: string | undefined;
 }

@@ -3,11 +3,11 @@ import type { Finding, Report } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { type CommandSummary, isUndoable } from "../../../runtime/protocol/command-summary.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
-import type { Grades } from "./grader.ts";
+import type { Evaluations } from "./evaluator.ts";
 import { breaksIn, findPosition } from "./position.ts";
 import type { Result } from "./state.ts";
 
-export type FindUndoTarget = (grades: Grades, commands: readonly CommandSummary[]) => CommandSummary | undefined;
+export type FindUndoTarget = (state: Evaluations, commands: readonly CommandSummary[]) => CommandSummary | undefined;
 
 interface GradedHistory {
   readonly lines: readonly string[];
@@ -18,7 +18,7 @@ interface GradedHistory {
  * Each command is graded, so the grades so far usually tell which one broke a rule. After a reload they do not. The history is
  * then bisected with further grades, and `onChange` is called after each.
  */
-export function createUndoTarget(card: BenchCard, check: Session["check"], onChange: () => void): FindUndoTarget {
+export function createUndoTarget(card: BenchCard, evaluate: Session["evaluate"], onChange: () => void): FindUndoTarget {
   /** The grades of beginnings of the present history. */
   let graded: readonly GradedHistory[] = [];
   let followed: Result | undefined;
@@ -39,9 +39,9 @@ export function createUndoTarget(card: BenchCard, check: Session["check"], onCha
     if (askedLength === length) return;
     askedLength = length;
     const lines = result.submission.commands.slice(0, length);
-    const checked = await check({ ...result.submission, commands: lines });
-    if (checked.kind !== "report" || followed !== result) return;
-    graded = [...graded, { lines, report: checked.report }];
+    const outcome = await evaluate({ submission: { ...result.submission, commands: lines } });
+    if (outcome.kind !== "evaluated" || followed !== result) return;
+    graded = [...graded, { lines, report: outcome.final }];
     onChange();
   };
   return ({ result, grading }, commands) => {

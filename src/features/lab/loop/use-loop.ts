@@ -5,7 +5,7 @@ import type { Session } from "../../../runtime/protocol/session.ts";
 import type { CheckedWork } from "../../../workbench/findings/checked-work.ts";
 import type { Attempt } from "../use-attempt.ts";
 import { Loop, type OnGraded } from "./loop.ts";
-import { type Choices, findPosition, type Position } from "./position.ts";
+import type { Position } from "./position.ts";
 import type { LoopState } from "./state.ts";
 
 interface Options {
@@ -23,6 +23,8 @@ export interface RunningLab extends Pick<Options, "card" | "session" | "attempt"
   readonly loop: Loop;
   readonly state: LoopState;
   readonly position: Position;
+  /** Those that are open. */
+  readonly hints: readonly string[];
   /** Whether the position is not known yet, because the work of an earlier visit is still being graded. */
   readonly isResuming: boolean;
   /** What a stage's scorecard and notices show. */
@@ -48,19 +50,14 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
       action.kind === "change" || action.kind === "answer" ? String(action.number) : undefined,
     ),
   );
+  const hints = useMemo(() => card.words.hints.slice(0, attempt.hints), [card, attempt.hints]);
+  useEffect(() => loop.setHints(hints), [loop, hints]);
   useEffect(() => loop.connect((result, final) => record(result, final), lastFailure), [loop, lastFailure]);
   const restart = useEffectEvent(() => loop.restart(answers));
   useEffect(() => (resetCount > 0 ? restart() : undefined), [resetCount]);
   const state = useSyncExternalStore(loop.subscribe, loop.state);
-  const { result, grading } = state;
-  const [choices, setChoices] = useState<Choices>({ chosen: undefined, skipped: [] });
+  const { result, grading, position, choices } = state;
   const [drafts, setDrafts] = useState<Attempt["answers"]>({});
-  const [followed, setFollowed] = useState(result?.action);
-  if (followed !== result?.action) {
-    setFollowed(result?.action);
-    if (result?.action.kind === "change" || result === undefined) setChoices({ ...choices, chosen: undefined });
-  }
-  const position = useMemo(() => findPosition(card, result, choices), [card, result, choices]);
   const current = position.current?.id;
   return {
     card,
@@ -69,6 +66,7 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
     loop,
     state,
     position,
+    hints,
     isResuming: isResuming({ attempt, resetCount }, state),
     checked: {
       files: attempt.files,
@@ -77,16 +75,16 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
       report: grading === undefined ? result?.final : undefined,
       isSolved: grading === undefined && (result?.isSolved ?? attempt.wasSolved),
     },
-    choose: (chosen) => setChoices({ ...choices, chosen }),
+    choose: (chosen) => loop.choose({ chosen }),
     drafts,
     draft: (step, value) => setDrafts({ ...drafts, [step]: value }),
     answer: (changed) => {
-      setChoices({ ...choices, chosen: current });
+      loop.choose({ chosen: current });
       loop.answer(attempt.answer(changed));
     },
     goOn: () => {
       const chosen = result?.isSolved === true ? findNextRow(position) : undefined;
-      setChoices({ chosen, skipped: choices.skipped.concat(current ?? []) });
+      loop.choose({ chosen, skipped: choices.skipped.concat(current ?? []) });
     },
   };
 }

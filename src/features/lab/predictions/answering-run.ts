@@ -1,27 +1,18 @@
 // Which run answers the current question in the lab's picture.
-import { areRelated, type Finding } from "@workbook/labs";
+import { areRelated } from "@workbook/labs";
 import {
   isOnlyAbout,
   listObserved,
   type ReplayRequest,
   replayRequestFor,
 } from "../../../workbench/watch/replay-request.ts";
+import { STARTER_RUNS } from "../loop/run-request.ts";
 import { isQuestion } from "../loop/steps.ts";
 import type { Scene } from "../result/reaction.ts";
 import { answerIn, rowsOf } from "./parts.ts";
 import { judgeStep } from "./verdict.ts";
 
 type Shown = Pick<Scene, "card" | "state" | "position">;
-
-/**
- * The labs whose questions are answered by their own picture of the starter's test run. That run ends at its first
- * failure, unless a step names a later check here.
- */
-const STARTER_RUNS = new Map<string, Readonly<Record<string, string>>>([
-  ["autoscaling/write-the-hpa", {}],
-  ["probes/database-down", { recovery: "errors-end", "no-restarts": "errors-end" }],
-  ["probes/slow-starter", {}],
-]);
 
 /** The experiment to play. Undefined before the answer, and where the lab's own picture shows it. */
 export function findExperiment(scene: Shown): ReplayRequest | undefined {
@@ -48,15 +39,4 @@ function doesLaterCalculation({ card, position: { steps, current } }: Shown, req
     card.kind === "calculation" &&
     listObserved(card, request).some((path) => open.some(({ id }) => areRelated(path, id)))
   );
-}
-
-/** The failure whose test run the lab's own picture plays. */
-export function findDrawnFailure({ card, state: { result }, position }: Shown): Finding | undefined {
-  const { current, failure } = position;
-  const check = current && STARTER_RUNS.get(card.id)?.[current.id];
-  const findings = result?.isTouched === false ? result.report.findings : [];
-  const later = findings.find(({ id, passed }) => id === check && !passed);
-  if (later === undefined) return failure;
-  // A goal's run goes on until the later check, but its ring stays on the failure that is told.
-  return isQuestion(current) ? later : failure && { ...failure, id: later.id };
 }

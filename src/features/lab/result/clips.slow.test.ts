@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { benchCard } from "../../../cards/lab-cards.ts";
 import { firstFailureOf } from "../../../workbench/findings/findings.ts";
 import { startLocal } from "../../../worker/local.ts";
-import { failureClip, toDrawnRun } from "./clips.ts";
+import { failureClip } from "./clips.ts";
 import { showsTrouble } from "./cluster-facts.ts";
 
 function recordStarter(id: string) {
@@ -15,8 +15,8 @@ function recordStarter(id: string) {
 
 async function drawReference(id: string) {
   const lab = labOf(id)!;
-  const run = toDrawnRun(await startLocal(id).drawCheck({ submission: lab.solution }, []));
-  return [run?.before, run?.clip.kind === "picture" ? run.clip.drawing : undefined];
+  const run = await startLocal(id).redraw({ submission: lab.solution }, []);
+  return run?.kind === "passed" ? [run.before, run.after] : [undefined, undefined];
 }
 
 test("a failure that the Cluster view shows is held", async () => {

@@ -1,38 +1,15 @@
-// A clip is a few seconds of a graded run, as data that the page can draw at any share of its length.
+// Records a failure for a lab that has no drawing, in a cluster of its own.
 import type { ClusterView } from "@workbook/engine";
 import type { Finding, Submission } from "@workbook/labs";
-import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { CheckedDrawing, LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
+import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import type { DemonstrationTarget, Session } from "../../../runtime/protocol/session.ts";
+import type { Clip } from "../loop/state.ts";
 import { failedRequestsIn, showsTrouble } from "./cluster-facts.ts";
-
-export type Clip =
-  /** The lab's own picture, or one of its `replayPictures`. */
-  | { readonly kind: "picture"; readonly drawing: LabDrawing }
-  /** The Cluster view, oldest first. */
-  | { readonly kind: "cluster"; readonly frames: readonly ClusterView[] };
 
 /** A cluster that plays runs, and the signal that it is needed for something else. */
 export interface Recorder {
   readonly session: Session;
   readonly signal: AbortSignal;
-}
-
-export interface DrawnRun {
-  readonly clip: Clip;
-  /** For a run that passed: the same run of the untouched lab. */
-  readonly before?: LabDrawing;
-}
-
-export function toDrawnRun(drawn: CheckedDrawing | undefined): DrawnRun | undefined {
-  if (drawn === undefined || drawn.kind === "error") return undefined;
-  if (drawn.kind === "failed") return { clip: { kind: "picture", drawing: drawn.drawing } };
-  return { clip: { kind: "picture", drawing: drawn.after }, before: drawn.before };
-}
-
-/** Whether a lab has faults that only the Cluster view can show. One about graphs or addresses has no subject there. */
-export function isWorthRecording({ picture, view, hasStory }: BenchCard): boolean {
-  return hasStory && picture === undefined && view !== "metrics" && view !== "address";
 }
 
 const BEFORE_FAILURE_MILLIS = 4_000;

@@ -27,7 +27,7 @@ export interface Situation {
 }
 
 /** The first effect that applies counts, so damage outranks whatever else the action has achieved. */
-export function classifyAction({ card, state, position }: Situation, result: Result): Effect {
+export function classifyAction({ card, position }: Situation, result: Result): Effect {
   const changes = listChanges(card, result);
   const losses = changes.filter(({ isGain }) => !isGain);
   const completesStep = card.stage === undefined && listGainedSteps(card, result).length > 0;
@@ -42,13 +42,13 @@ export function classifyAction({ card, state, position }: Situation, result: Res
     ["detour", position.failure?.severity === "set aside"],
     ["worse", losses.some((loss) => isSetback(card, result, loss))],
     // A look keeps the reply to the action before it, but praise must not stand beside its error.
-    ["looked", card.takesCommands && !state.hasChangeFailed && state.commands.at(-1)?.hasFailed === true],
+    ["looked", result.failedCommand === "look"],
     ["detour", tellsDamage && (completesStep || changes.length > 0)],
     ["stepDone", completesStep],
     ["closer", changes.length > losses.length],
     ["detour", losses.length > 0],
     ["looked", position.failure === undefined || (card.takesCommands && result.action.kind !== "change")],
-    ["refused", state.hasChangeFailed],
+    ["refused", result.failedCommand === "change"],
   ];
   return effects.find(([, applies]) => applies)?.[0] ?? "unchanged";
 }

@@ -1,23 +1,21 @@
 import { canStepInto } from "@workbook/labs";
-import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { LabPicture } from "../../../pictures/drawings/picture.tsx";
 import { keepsRun } from "../../../runtime/protocol/card.ts";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Stage } from "../../../workbench/cluster/stage.tsx";
 import { type ViewChoice, ViewSelect } from "../../../workbench/cluster/view-choice.tsx";
 import { useSession } from "../../../workbench/session/use-session.ts";
-import { Conditions, useDrawnResult } from "../level/conditions.tsx";
+import { Conditions } from "../level/conditions.tsx";
 import { Sparks } from "../level/sparks.tsx";
 import type { RunningLab } from "../loop/use-loop.ts";
 import { HintButton } from "../hint-button.tsx";
 import { loopText } from "../text/loop.ts";
 import { Caption } from "./caption.tsx";
-import { toDrawnRun } from "./clips.ts";
-import type { Presentation, Sources } from "./presentation.ts";
+import { present, type Presentation, type Sources } from "./presentation.ts";
 import { RunPicture } from "./run-picture.tsx";
-import { useKept } from "./use-kept.ts";
+import { useClip } from "./use-clip.ts";
 import { useLiveDrawing } from "./use-live-drawing.ts";
-import { usePresentation } from "./use-presentation.ts";
 import { WidenButton } from "./widen-button.tsx";
 
 interface Props {
@@ -36,20 +34,21 @@ interface Props {
 /** The one picture, which is the learner's cluster or a test run of their answer, and the sentence about it. */
 export function Outcome(props: Props): ReactNode {
   const { lab, choice, hasPicture, hasFirstFrame } = props;
-  const { card, session, attempt, loop, state, position } = lab;
-  const hints = useMemo(() => card.words.hints.slice(0, attempt.hints), [card, attempt.hints]);
+  const { card, session, loop, state, position, hints, checked } = lab;
   const first = hasFirstFrame ? card.firstPicture : undefined;
   const { live, error } = useLiveDrawing({ session, hints, first, isNeeded: card.picture === "drawn" });
   const otherView = choice.view === "picture" ? undefined : "another view";
-  const shown = usePresentation(lab, { hints, live, instead: hasPicture ? otherView : "nothing" });
+  const [clip, setClip] = useState<Sources["clip"]>();
+  const instead = hasPicture ? otherView : "nothing";
+  const shown = present({ card, state, position, live, clip, instead, isSolved: checked.isSolved });
+  useClip(card.id, shown.clipRequest, setClip);
   const pane = useRef<HTMLDivElement>(null);
-  const result = useDrawnResult(state, shown);
   const remark = shown.run === undefined && error !== undefined ? loopText.cannotDraw({ why: error }) : shown.remark;
   return (
     <div ref={pane} className="wb-panel lab-outcome" data-drawn={hasPicture} data-drawing={shown.isDrawing}>
-      <Conditions card={card} result={result} />
-      {card.level !== undefined && result?.isSolved === true ? <Sparks /> : null}
-      {hasPicture ? (props.replacement ?? <Picture {...props} {...shown} live={live} />) : null}
+      <Conditions card={card} report={state.result?.report} isUnknown={shown.isUnknown} />
+      {card.level !== undefined && state.result?.isSolved === true ? <Sparks /> : null}
+      {hasPicture ? (props.replacement ?? <Picture {...props} shown={shown} live={live} />) : null}
       <WidenButton pane={pane} />
       {remark === undefined || props.replacement ? null : <p className="lab-remark">{remark}</p>}
       <Caption
@@ -92,12 +91,6 @@ function offersViews({ card }: RunningLab, { view }: ViewChoice, showsRun: boole
   return view !== "picture" && !(showsRun && keepsRun(card));
 }
 
-/** A finale without a live picture shows its last run while it has none: at first, and while a file is refused. */
-function useKeptRun({ card, state }: RunningLab, latest: Presentation["run"]): Presentation["run"] {
-  const kept = useKept(latest, () => card.firstPicture && toDrawnRun({ kind: "failed", drawing: card.firstPicture }));
-  return keepsRun(card) && !state.hasOwnChanges ? kept : latest;
-}
-
 /** A finale's first picture is the starter's run, so it is up to date before the first grade. */
 function isRunOutdated({ card, state }: RunningLab, isAwaited: boolean): boolean {
   const isOpening = !state.isEdited && state.result?.isTouched !== true && state.grading?.action.kind !== "change";
@@ -110,21 +103,19 @@ function Picture({
   hasTools,
   hasFirstFrame,
   live,
-  run: latest,
-  drawn,
-  isDrawing,
+  shown: { key, run, isDrawing, isOld },
   onLook,
   onOpenTerminal,
-}: Props & Presentation & Pick<Sources, "live" | "drawn">): ReactNode {
+}: Props & Pick<Sources, "live"> & { readonly shown: Presentation }): ReactNode {
   const { card, session, state } = lab;
   const isWatching = useIsWatching(lab);
-  const run = useKeptRun(lab, latest);
   const showsRun = run !== undefined && !isWatching && isOwnView(lab, choice);
   const picture = showsRun ? (
     <RunPicture
-      key={drawn?.key}
+      key={key}
       run={run}
-      isOutdated={isRunOutdated(lab, isDrawing || run !== latest)}
+      isOutdated={isRunOutdated(lab, isDrawing || isOld)}
+      isOld={isOld}
       startsAtEnd={keepsRun(card)}
       isSolved={state.result?.isSolved === true}
       onLook={onLook}

@@ -62,7 +62,7 @@ const REPLIES: Readonly<Record<Effect, readonly [Reaction["tone"], Reaction["ton
   worse: ["wait", "bad", describeSetback],
   stepDone: ["good", "good", describeStep],
   harm: ["bad", "bad", (scene) => ({ lead: introduceHarm(scene), ...scene.advice })],
-  solved: ["good", "good", ({ card }) => ({ lead: loopText.solvedLead(), ...describeSuccess(card) })],
+  solved: ["good", "good", (scene) => ({ lead: loopText.solvedLead(), ...describeSuccess(scene) })],
 };
 
 /** A level has nothing to diagnose, and tries text that may be half typed. So it advises at once, and never scolds. */
@@ -85,7 +85,9 @@ export function chooseReaction(scene: Scene): Reaction {
   const { card, state, position } = scene;
   const { result, grading, error } = state;
   if (error !== undefined) return { tone: "wait", text: loopText.couldNotRun({ why: error }) };
-  if (grading !== undefined && grading.action !== result?.action && grading.action.kind !== "opening")
+  // A level's grade takes only a moment, so its reply changes with the picture. Half-typed text gets none.
+  if (state.gesture?.kind === "typing") return { tone: "plain" };
+  if (!isAidedLevel(card) && grading && grading.action !== result?.action && grading.action.kind !== "opening")
     return {
       tone: "plain",
       text: card.stage === undefined ? loopText.trying() : loopText.tryingDays(),
@@ -263,12 +265,13 @@ function praiseStep(card: BenchCard, step: Step): string | undefined {
   return (card.takesCommands && step.text !== undefined && words?.proves) || words?.title;
 }
 
-function describeSuccess(card: BenchCard): Pick<Reaction, "praise" | "text"> {
+/** It ticks the step that the last action has completed. */
+function describeSuccess({ card, result }: Graded): Pick<Reaction, "praise" | "text"> {
   const { schedules: count, stage, words } = card;
   const goals = listGoals(card);
-  const goal = listSteps(card)
-    .flatMap(({ checks }) => checks)
-    .findLast((id) => goals.includes(id));
+  const gained = listGainedSteps(card, result).flatMap(({ checks }) => checks);
+  const checks = gained.length > 0 ? gained : listSteps(card).flatMap((step) => step.checks);
+  const goal = checks.findLast((id) => goals.includes(id)) ?? gained.at(-1);
   if (stage !== undefined || goal === undefined) return {};
   return count > 1 ? { text: loopText.heldAlways({ count }) } : { praise: words.checks[goal]?.title };
 }
@@ -295,11 +298,11 @@ function introduceFailure({ card, position }: Graded): string | undefined {
  * Elsewhere, a command may be one of several that a step needs, so it gets advice only if something new went wrong.
  */
 function tellFailure(scene: Graded): Advice {
-  const { card, state, result, advice, isCovered } = scene;
+  const { card, result, advice, isCovered } = scene;
   const hidesCause = card.stage === undefined && (isCovered || card.firstPicture?.hasQuestionMark === true);
   const advises = hidesCause
     ? !card.takesCommands && result.action.kind === "change" && compareFailure(scene) === "new"
-    : !card.takesCommands || state.hasChangeFailed || compareFailure(scene) !== "same";
+    : !card.takesCommands || result.failedCommand === "change" || compareFailure(scene) !== "same";
   return advises ? advice : { text: advice.text };
 }
 

@@ -3,13 +3,15 @@ import { measureText } from "../../../pictures/drawings/measure.ts";
 import { PLAY_MILLIS } from "../../../runtime/protocol/lab-picture.ts";
 import { Player } from "../../../ui/player/player.tsx";
 import { usePlayback } from "../../../ui/player/use-playback.ts";
+import type { Clip, DrawnRun } from "../loop/state.ts";
 import { loopText } from "../text/loop.ts";
 import { ClipView } from "./clip-view.tsx";
-import type { Clip, DrawnRun } from "./clips.ts";
 
 interface Props {
   readonly run: DrawnRun;
   readonly isOutdated: boolean;
+  /** Whether it is the run of an earlier answer. */
+  readonly isOld: boolean;
   readonly isSolved: boolean;
   readonly startsAtEnd: boolean;
   readonly onLook: (command: string) => void;
@@ -21,6 +23,7 @@ interface Props {
 export function RunPicture({
   run: { clip, before },
   isOutdated,
+  isOld,
   isSolved,
   startsAtEnd,
   onLook,
@@ -37,6 +40,7 @@ export function RunPicture({
       ) : (
         <ClipView clip={clip} share={playback.share} onLook={onLook} />
       )}
+      {isOld ? <p className="lab-old">{loopText.oldPicture()}</p> : null}
       <Player playback={playback}>
         <span className="lab-run-label">
           <b>{loopText.testRun()}</b> <span>{loopText.notYourCluster()}</span>

@@ -1,9 +1,8 @@
-import { useCallback, useMemo } from "react";
+import { useCallback, useMemo, useState } from "react";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { isLoadFailure } from "../../../runtime/protocol/load-failure.ts";
 import type { Session, ViewResult } from "../../../runtime/protocol/session.ts";
 import { useViewData } from "../../../workbench/cluster/use-view-data.ts";
-import { useKept } from "./use-kept.ts";
 
 interface Options {
   readonly session: Session;
@@ -30,8 +29,9 @@ export function useLiveDrawing({ session, hints, first, isNeeded }: Options): Li
     () => (result?.kind === "data" ? (JSON.parse(result.json) as LabDrawing | null) : null),
     [result],
   );
-  const drawing = useKept(latest) ?? null;
+  const [kept, keep] = useState(latest);
+  if (latest !== null && latest !== kept) keep(latest);
   // A failed download is tried again.
   const error = result?.kind === "failed" && !isLoadFailure(result.message) ? result.message : undefined;
-  return { live: result === undefined ? undefined : drawing, error };
+  return { live: result === undefined ? undefined : (latest ?? kept), error };
 }

@@ -1,5 +1,5 @@
 import { handInFor, type Submission } from "@workbook/labs";
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useMemo } from "react";
 import {
   BEST_LENGTH_MAX,
   canKeep,
@@ -38,23 +38,21 @@ export interface Offer extends VersionedWork {
 /** Follows a lab's points, and keeps its best work. */
 export function useScore(lab: RunningLab, managed: ManagedSession): Score {
   const { card, state, attempt } = lab;
-  const { result } = state;
+  const { scored } = state;
   const { progress } = useProgress();
   const isStage = card.stage !== undefined;
   const isKept = !managed.isGuest && !isStage;
-  const [finished, setFinished] = useState(result);
-  if (finished !== result && (result === undefined || result.final !== undefined)) setFinished(result);
   useEffect(() => {
-    const work = isKept ? workToKeep(finished) : undefined;
+    const work = isKept ? workToKeep(scored) : undefined;
     const stored = progressStore().state().progress;
     if (work !== undefined && withBest(stored, card, work) !== stored)
       updateProgress((latest) => withBest(latest, card, work));
-  }, [card, finished, isKept]);
+  }, [card, scored, isKept]);
   // A stage's grade applies its own limits.
-  const warning = useMemo(() => (isStage ? undefined : findWarning(gradedWorkOf(finished))), [finished, isStage]);
+  const warning = useMemo(() => (isStage ? undefined : findWarning(gradedWorkOf(scored))), [scored, isStage]);
   const present = presentWorkOf(state);
   return {
-    latest: gradedWorkOf(finished),
+    latest: gradedWorkOf(scored),
     present,
     best: isKept ? offerBest(lab, managed, progress) : offerSolvedVersion(lab, progress),
     warning,

@@ -2,7 +2,7 @@ import "./project.lazy.css";
 import type { ReactNode } from "react";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
-import type { RunResults } from "../../../runtime/protocol/session.ts";
+import type { RunResults } from "../../../runtime/protocol/evaluation.ts";
 import { projectText } from "../text/project.ts";
 import { refusalIn } from "../../../workbench/findings/findings.ts";
 import type { CheckedWork } from "../../../workbench/findings/checked-work.ts";

@@ -1,13 +1,15 @@
 // Runs a picture's commands. Each gets its own copy of the world, so none affects another, or the learner's cluster.
 import { exec, trace, type World } from "@workbook/engine";
-import { patternOf } from "@workbook/labs";
+import { observe, patternOf } from "@workbook/labs";
 import type { Reply } from "./marks.ts";
 
 const TEXT_LENGTH_MAX = 200;
 
 /** Leaves the learner's shell, which may be inside a container or in another directory. */
-export function worldAfter({ shell: _shell, ...world }: World, commands: readonly string[] = []): World {
-  return commands.reduce<World>((before, command) => exec(before, command).world, world);
+export function worldAfter(world: World, commands: readonly string[] = []): World {
+  // What the checks have observed is kept by world, so it is copied only if necessary.
+  const { shell, ...outside } = world;
+  return commands.reduce<World>((before, command) => exec(before, command).world, shell ? outside : world);
 }
 
 /** Like `worldAfter`, for one world and many lists of commands, of which several may be equal. */
@@ -26,7 +28,7 @@ export function linesOf(text: string): readonly string[] {
 }
 
 export function outputOf(world: World, command: string): string {
-  return exec(worldAfter(world), command).stdout.trim();
+  return observe(worldAfter(world), command).stdout.trim();
 }
 
 export function outputLinesOf(world: World, command: string): readonly string[] {
@@ -38,7 +40,7 @@ const OWN_ERROR = /^(?:error|Error from server|command terminated|Defaulted cont
 const STATUS = /HTTP\/[\d.]+ (\d{3}.*)/;
 
 export function replyTo(world: World, command: string, matches?: string): Reply {
-  const { world: later, exitCode, stdout, stderr } = exec(worldAfter(world), command);
+  const { world: later, exitCode, stdout, stderr } = observe(worldAfter(world), command);
   const errors = linesOf(stderr).filter((line) => !OWN_ERROR.test(line));
   const status = STATUS.exec(stdout + stderr)?.[1]?.trim();
   const [body] = linesOf(stdout.replace(/<[^>]*>/g, ""));

@@ -25,6 +25,7 @@ const ROUTINE_KINDS: ReadonlySet<string | undefined> = new Set(["Lease", "Event"
 interface Remembered {
   readonly change: TraceLine | undefined;
   readonly doublings: number;
+  readonly commandCount: number;
   readonly unseenCount: number;
   readonly value: unknown;
 }
@@ -35,7 +36,7 @@ const remembered = new WeakMap<object, Remembered>();
  * For what is too slow for every frame, such as running commands. A live picture repeats `compute` only after
  * something other than a heartbeat has happened, and each time the quiet since then has doubled, because a slow
  * application starts to listen without a line in the trace. `key` is an object of the lab's options, and has one value.
- * It is also repeated once the learner has seen another fact.
+ * It is also repeated after a command, and once the learner has seen another fact.
  */
 export function untilChanged<Value>(run: PictureRun, key: object, compute: (run: PictureRun) => Value): Value {
   const { world, moment } = run;
@@ -48,8 +49,9 @@ export function untilChanged<Value>(run: PictureRun, key: object, compute: (run:
   const known = remembered.get(key);
   const isUnchanged = known !== undefined && known.change === change && known.doublings === doublings;
   const unseenCount = run.sight.unseen.length;
-  if (isUnchanged && known.unseenCount === unseenCount) return known.value as Value;
+  if (isUnchanged && known.unseenCount === unseenCount && known.commandCount === world.visitors)
+    return known.value as Value;
   const value = compute(run);
-  remembered.set(key, { change, doublings, unseenCount, value });
+  remembered.set(key, { change, doublings, commandCount: world.visitors, unseenCount, value });
   return value;
 }

@@ -2,14 +2,12 @@
 import { advance } from "@workbook/engine";
 import {
   areRelated,
-  begin,
   type Finding,
   givenBy,
   type Grading,
   isPrediction,
   type Lab,
   type LabPicture,
-  type Prepared,
   recordFailure,
   type Recording,
   recordTestRun,
@@ -17,6 +15,7 @@ import {
   starterOf,
   type Submission,
 } from "@workbook/labs";
+import { isAidedLevel } from "../../../runtime/protocol/card.ts";
 import type {
   CheckedDrawing,
   LabDrawing,
@@ -24,26 +23,15 @@ import type {
   RunRequest,
   Sighting,
 } from "../../../runtime/protocol/lab-picture.ts";
-import type { PictureRun } from "../../drawings/contract.ts";
 import { drawRun, type LabReader, readerOf } from "../../drawings/read.ts";
 import { withRehearsal } from "../../drawings/reading/deprecated-options.ts";
 import { listFacts } from "../../drawings/reading/facts.ts";
 import { createSight, SEES_ALL } from "../../drawings/reading/sight.ts";
 import { figureDrawing } from "./figure-drawing.ts";
-import { recordSchedule, replayFailure, replaySchedule } from "./judged-run.ts";
+import { recordSchedule, runOfFailure, runOfSchedule } from "./judged-run.ts";
 
 /** Applies an answer to the lab's cluster, as a grade does. */
 export type Begin = (submission: Submission) => Grading;
-
-/** It keeps the last answer, which is drawn again after each look. */
-export function beginForPicture(lab: Lab, prepared: Prepared): Begin {
-  let last: { readonly key: string; readonly grading: Grading } | undefined;
-  return (submission) => {
-    const key = JSON.stringify(submission);
-    if (last?.key !== key) last = { key, grading: begin(lab, submission, { seed: lab.seed, count: 1 }, prepared) };
-    return last.grading;
-  };
-}
 
 /** Undefined if the lab has no drawing for this run. Without `seen`, nothing is hidden. */
 export function checkedDrawing(
@@ -56,9 +44,14 @@ export function checkedDrawing(
   if (lab.picture === "none") return undefined;
   const picture = findStagePicture(lab, failure) ?? lab.picture;
   const reader = picture && readerOf(picture, lab.testDays);
-  if (picture === undefined || reader === undefined) return checkedFigure(lab, apply, request);
+  if (picture !== undefined && (reader === undefined ? lab.level !== undefined : isAidedLevel(lab)))
+    return levelDrawing(lab, picture, apply, request);
+  if (picture === undefined || reader === undefined)
+    return failure === undefined
+      ? repairedFigure(lab, apply, submission)
+      : failedFigure(lab, apply, submission, failure);
   if (failure === undefined) return repairedRun(reader, apply, request);
-  const run = withRehearsal(recallFailure(apply(submission), failure), picture, (one) =>
+  const run = withRehearsal(runOfFailure(apply(submission), failure), picture, (one) =>
     reader.showsTrouble(reader.read(one)),
   );
   // A project's stage has nothing to diagnose, because all of its files are the learner's own.
@@ -66,21 +59,31 @@ export function checkedDrawing(
   return { kind: "failed", drawing: drawRun(reader, { ...run, sight, hasOtherFaults }) };
 }
 
+/** A level's drawing has the report's verdict. One with a time axis gets the whole run, so that it keeps its scale from one edit to the next. */
+function levelDrawing(lab: Lab, picture: LabPicture, apply: Begin, request: RunRequest): CheckedDrawing | undefined {
+  const { submission, failure, opening, hasOtherFaults } = request;
+  const reader = readerOf(picture, lab.testDays);
+  // With several schedules, a pass plays the one that the learner was shown first.
+  const drawn = (failure ?? opening)?.drawn ?? simplestOf(lab);
+  const draw = (answer: Submission, isSolved: boolean): LabDrawing | undefined => {
+    const grading = apply(answer);
+    const run = reader && (failure ? runOfFailure(grading, failure) : runOfSchedule(grading, drawn));
+    const drawing =
+      reader && run
+        ? drawRun(reader, { ...run, isSolved, hasOtherFaults })
+        : figureDrawing(recordSchedule(grading, drawn), picture, isSolved, failure && "failed");
+    return drawing && { ...drawing, showsTrouble: !isSolved };
+  };
+  const drawing = draw(submission, failure === undefined);
+  if (drawing === undefined || failure !== undefined) return drawing && { kind: "failed", drawing };
+  return { kind: "passed", before: isAidedLevel(lab) ? undefined : draw(starterOf(lab), false), after: drawing };
+}
+
 function findStagePicture({ projectPictures = [] }: Lab, failure: Finding | undefined): LabPicture | undefined {
   return failure && (projectPictures.find((one) => one.for?.includes(failure.id)) ?? projectPictures[0]);
 }
 
-const replayed = new WeakMap<Grading, { readonly key: string; readonly run: PictureRun }>();
-
-function recallFailure(grading: Grading, failure: Finding): PictureRun {
-  const key = JSON.stringify(failure);
-  const known = replayed.get(grading);
-  const run = known?.key === key ? known.run : replayFailure(grading, failure);
-  replayed.set(grading, { key, run });
-  return run;
-}
-
-/** How much longer a passing run may go on until it is at rest. */
+/** How much longer a passing run may go on until it is at rest. A level's ends with its test. */
 const EXTRA_MILLIS = [5000, 25_000, 90_000];
 
 /** The answer plays the simplest schedule, because in a harder one even a right answer may leave Pods pending. */
@@ -89,12 +92,10 @@ function repairedRun(reader: LabReader, apply: Begin, { submission, opening }: R
   const { lab } = grading;
   const drawn = simplestOf(lab);
   const starter = apply(starterOf(lab));
-  const untouched = reader.read(
-    opening === undefined ? replaySchedule(starter, drawn) : replayFailure(starter, opening),
-  );
-  let run = replaySchedule(grading, drawn);
+  const untouched = reader.read(opening === undefined ? runOfSchedule(starter, drawn) : runOfFailure(starter, opening));
+  let run = runOfSchedule(grading, drawn);
   let solved = reader.read(run);
-  for (const millis of EXTRA_MILLIS) {
+  for (const millis of lab.level === undefined ? EXTRA_MILLIS : []) {
     // A check may accept a repair before it has taken effect. A lab that asks for an outage has none to wait for.
     const isPending = reader.showsTrouble(untouched) && reader.showsTrouble(solved);
     if (!isPending && reader.isAtRest?.(solved) !== false) break;
@@ -120,32 +121,10 @@ function changedMeasure(before: readonly Measure[], after: readonly Measure[]): 
   return pairs.find(([earlier, later]) => earlier.count !== later.count) ?? [];
 }
 
-function checkedFigure(lab: Lab, apply: Begin, request: RunRequest): CheckedDrawing | undefined {
-  const { submission, failure } = request;
-  if (lab.level !== undefined && typeof lab.picture === "object") return levelFigure(lab, lab.picture, apply, request);
-  if (failure === undefined) return repairedFigure(lab, apply, submission);
-  const drawing = failedFigure(lab, () => apply(submission), failure);
-  return drawing && { kind: "failed", drawing };
-}
-
-const starterFigures = new WeakMap<Lab, LabDrawing | undefined>();
-
-/** A level always plays its whole run, so that the picture keeps its scale from one edit to the next. */
-function levelFigure(lab: Lab, picture: LabPicture, apply: Begin, request: RunRequest): CheckedDrawing | undefined {
-  const { submission, failure, opening } = request;
-  const draw = (answer: Submission, finding: Finding | undefined, moment?: "failed"): LabDrawing | undefined =>
-    figureDrawing(recordSchedule(apply(answer), finding?.drawn ?? simplestOf(lab)), picture, moment);
-  const drawing = draw(submission, failure ?? opening, failure && "failed");
-  if (drawing === undefined) return undefined;
-  if (failure !== undefined) return { kind: "failed", drawing };
-  // With several schedules, the starter plays the one that the learner was shown.
-  if (lab.play.schedules > 1 || !starterFigures.has(lab)) starterFigures.set(lab, draw(starterOf(lab), opening));
-  return { kind: "passed", before: starterFigures.get(lab) ?? drawing, after: drawing };
-}
-
-function failedFigure(lab: Lab, applied: () => Grading, { id, drawn }: Finding): LabDrawing | undefined {
+function failedFigure(lab: Lab, apply: Begin, answer: Submission, { id, drawn }: Finding): CheckedDrawing | undefined {
   const picture = figureFor(lab, id);
-  return picture && drawn && figureDrawing(recordFailure(givenBy(applied()), id, drawn), picture);
+  const drawing = picture && drawn && figureDrawing(recordFailure(givenBy(apply(answer)), id, drawn), picture, false);
+  return drawing && { kind: "failed", drawing };
 }
 
 function figureFor({ replayPictures = [], picture }: Lab, check: string): LabPicture | undefined {
@@ -159,7 +138,7 @@ function repairedFigure(lab: Lab, apply: Begin, submission: Submission): Checked
   const gradings = [starterOf(lab), submission].map((answer) => apply(answer));
   // A test run may end in a fault that the lab injects. The answer is then drawn as it is applied.
   for (const record of [testRunOf, applicationOf]) {
-    const [before, after] = gradings.map((grading) => figureDrawing(record(grading), picture));
+    const [before, after] = gradings.map((grading, index) => figureDrawing(record(grading), picture, index === 1));
     const showsRepair = before?.showsTrouble === true && after?.showsTrouble === false;
     // One of the `replayPictures` is about a single check, and may have nothing to say about the repair.
     if (before && after && (showsRepair || lab.picture !== undefined)) return { kind: "passed", before, after };

@@ -8,10 +8,11 @@ import { hasLoadFailed } from "../../../runtime/simulation/parts.ts";
 export function figureDrawing(
   recording: Recording,
   options: LabPicture,
+  isSolved?: boolean,
   moment?: PictureRun["moment"],
 ): LabDrawing | undefined {
   try {
-    return drawRecording(recording, options, moment);
+    return drawRecording(recording, options, moment, isSolved);
   } catch (error) {
     // A reader throws a plain Error if the cluster lacks an object that the picture names. Any other is a bug.
     if (hasLoadFailed() || !(error instanceof Error) || error.name !== "Error") throw error;

@@ -1,4 +1,4 @@
-// Repeats the test run that a finding comes from, and collects what its check has looked at.
+// The test run that a finding comes from, with what its check has looked at. It is played only if the grade has not kept it.
 import {
   drawParameters,
   type Drawn,
@@ -16,14 +16,19 @@ import type { Experiment, PictureRun } from "../../drawings/contract.ts";
 import { SEES_ALL } from "../../drawings/reading/sight.ts";
 
 /** From the untouched lab until the finding's check has decided. */
-export function replayFailure(grading: Grading, finding: Finding): PictureRun {
+export function runOfFailure(grading: Grading, finding: Finding): PictureRun {
   const { lab, seeds, staged } = grading;
   const { id, at, drawn, unreplayed, schedule = 0 } = finding;
   const checks = lab.checks.filter((check) => check.id === id);
   const parameters = drawn ?? unreplayed ?? drawParameters(lab, seeds.seed, schedule);
-  const { frames, checkSteps, evidence } = runSchedule({ ...givenBy(grading), lab: { ...lab, checks } }, parameters);
-  const run = runOf(grading, frames);
-  const [steps] = checkSteps;
+  const played =
+    grading.runs?.get(JSON.stringify(parameters)) ??
+    runSchedule({ ...givenBy(grading), lab: { ...lab, checks } }, parameters);
+  const index = played.evidence.lab.checks.findIndex((check) => check.id === id);
+  const evidence = played.decidedIn[index] ?? played.evidence;
+  const end = played.frames.findLastIndex(({ world }) => world === evidence.world);
+  const run = runOf(grading, played.frames.slice(0, end + 1));
+  const steps = played.checkSteps[index];
   // Steps that branch have no replay, but the last of them still names the subject.
   const tried = steps ?? withLog(() => checks[0]?.judge(evidence)).log.flatMap(({ frame }) => frame ?? []);
   const conditions: readonly Condition[] = checks[0]?.conditions ?? [];
@@ -32,15 +37,17 @@ export function replayFailure(grading: Grading, finding: Finding): PictureRun {
     subject: [...namesInFinding(finding), ...namesInConditions(conditions, finding), ...linesOf(tried).slice(-1)],
     experiment: steps && experimentIn(run.world, steps),
   };
-  return { ...run, moment: "failed", told };
+  return { ...run, moment: "failed", isSolved: false, told };
 }
 
 /** A whole schedule, whatever its checks say. */
-export function replaySchedule(grading: Grading, drawn: Drawn): PictureRun {
+export function runOfSchedule(grading: Grading, drawn: Drawn): PictureRun {
   return runOf(grading, recordSchedule(grading, drawn).frames);
 }
 
 export function recordSchedule(grading: Grading, drawn: Drawn): Recording {
+  const kept = grading.runs?.get(JSON.stringify(drawn));
+  if (kept?.evidence.isOver === true) return { start: grading.staged.world, frames: kept.frames };
   const open = { id: "", kind: "at the end", points: 0, judge: () => ({ kind: "undecided" }) as const } as const;
   const lab = { ...grading.lab, checks: [open], diagnoses: [] };
   return { start: grading.staged.world, frames: runSchedule({ ...givenBy(grading), lab }, drawn).frames };

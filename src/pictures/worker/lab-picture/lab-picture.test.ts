@@ -3,8 +3,8 @@ import { compileLab, grade, type Lab, labOf, prepare, starterOf, type Submission
 import { describe, expect, test } from "vitest";
 import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
 import { startLocal } from "../../../worker/local.ts";
-import { beginForPicture, checkedDrawing } from "./checked.ts";
-import { requestFor } from "../../../../test/labs/drawn-report.ts";
+import { checkedDrawing } from "./checked.ts";
+import { beginIn, requestFor } from "../../../../test/labs/drawn-report.ts";
 import { liveDrawing } from "./live.ts";
 import type { RequestsContent } from "../../drawings/traffic/requests/model.ts";
 import type { TrialsContent } from "../../drawings/security/trials/model.ts";
@@ -17,7 +17,7 @@ function checked(lab: Lab, submission: Submission) {
   const request = (answer: Submission) => requestFor(lab, answer, grade(lab, answer, { prepared }));
   const own = request(submission);
   const opening = own.failure === undefined ? request(starterOf(lab)).failure : undefined;
-  return checkedDrawing(lab, beginForPicture(lab, prepared), { ...own, opening });
+  return checkedDrawing(lab, beginIn(lab, prepared), { ...own, opening });
 }
 
 function compiled(conditions: string, more = "") {

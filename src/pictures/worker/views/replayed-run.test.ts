@@ -1,7 +1,7 @@
 import { viewFacts } from "@workbook/engine";
 import { grade, labOf, type Report, starterOf } from "@workbook/labs";
 import { expect, test } from "vitest";
-import type { RunResults } from "../../../runtime/protocol/session.ts";
+import type { RunResults } from "../../../runtime/protocol/evaluation.ts";
 import { gradeLab, prepareLab } from "../../../runtime/simulation/labs/labs.ts";
 import { replayedRun } from "./replayed-run.ts";
 

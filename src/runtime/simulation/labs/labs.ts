@@ -22,7 +22,8 @@ import {
   step,
   type Submission,
 } from "@workbook/labs";
-import type { CheckProgress, MisconceptionOutcome, LogEvent } from "../../protocol/session.ts";
+import type { RunResults } from "../../protocol/evaluation.ts";
+import type { MisconceptionOutcome, LogEvent } from "../../protocol/session.ts";
 import type { Moment } from "../../protocol/moment.ts";
 import { isPlayground } from "../../protocol/playground.ts";
 import { customLabOf } from "./custom-lab.ts";
@@ -48,6 +49,9 @@ export function prepareLab(id: string): Prepared {
 
 /** While runs pass, progress is reported at most this many times. */
 const PROGRESS_REPORTS_MAX = 50;
+
+/** Receives the completed share, the results of the runs so far, and their report if that has changed. */
+type CheckProgress = (share: number, runs: RunResults, interim?: Report) => void;
 
 export function gradeLab(id: string, submission: Submission, onProgress?: CheckProgress): Report {
   const check = runCheck(beginCheck(id, submission), onProgress);

@@ -1,5 +1,4 @@
 import {
-  exec,
   formatIpv4,
   type NodeNetwork,
   nodeNetwork,
@@ -9,7 +8,7 @@ import {
   trace,
   type World,
 } from "@workbook/engine";
-import { listClassTrials, listPingTrials, type PingTrial } from "@workbook/labs";
+import { listClassTrials, listPingTrials, observe, type PingTrial } from "@workbook/labs";
 import type { PictureResult, Reader } from "../../contract.ts";
 import { outputOf, replyTo, worldAfter } from "../../reading/commands.ts";
 import { listObjects } from "../../reading/lookup.ts";
@@ -172,7 +171,7 @@ function findAddress(
 function sendPing(world: World, { node, pod }: Options, to: Address | undefined): PingTrial | undefined {
   if (to === undefined) return undefined;
   const shell = pod === undefined ? `ssh ${node}` : `kubectl exec ${pod} --`;
-  const after = exec(worldAfter(world), `${shell} ping -c 1 -W 1 ${to.text}`).world;
+  const after = observe(worldAfter(world), `${shell} ping -c 1 -W 1 ${to.text}`).world;
   return listPingTrials(trace(after, world.simulation.trace?.line.id), pod ?? node)[0];
 }
 

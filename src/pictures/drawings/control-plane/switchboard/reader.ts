@@ -1,5 +1,5 @@
 // Which components run, where each Pod has got to, and whether customers are served.
-import { type RelayView, viewFacts } from "@workbook/engine";
+import { objectsIn, type RelayView, viewFacts } from "@workbook/engine";
 import type { PictureOptions } from "@workbook/labs";
 import type { Reader } from "../../contract.ts";
 import { type Component, COMPONENTS } from "../relay/components.ts";
@@ -36,8 +36,11 @@ const GOALS: Readonly<Record<Switchboard["goal"], (view: RelayView) => boolean>>
 };
 
 export const switchboardReader: Reader<"switchboard", Switchboard> = {
-  read: ({ start, world }, { app, node, show, goal = "running" }) => {
-    const view = viewFacts.relay(world, { app, node });
+  read: ({ start, world, worlds }, { app, node, show, goal = "running" }) => {
+    // An API server that has started without etcd knows no objects, although the Pods still run.
+    const known = worlds.findLast((one) => objectsIn(one, { plural: "nodes" }).length > 0) ?? world;
+    const { stopped, due, routes } = viewFacts.relay(world, { app, node });
+    const view = { ...viewFacts.relay(known, { app, node }), stopped, due, routes };
     const first = viewFacts.relay(start, { app, node });
     const others = world.topology.nodes
       .filter(({ name }) => show === "workers" && name !== node && name !== "control-plane")

@@ -33,7 +33,6 @@ export function fleetLanes(whole: SampledRun, options: PictureOptions["lanes"], 
       ready >= old.length &&
       final.every((state, index) => state !== "newPod" || states[index] === state),
   )?.at;
-  const deadline = (withinSeconds ?? Infinity) * 1000;
   const settledAt = changes.findLast(({ ready, total }, index) => {
     const before = changes[index - 1];
     return ready !== before?.ready || total !== before.total;
@@ -50,7 +49,6 @@ export function fleetLanes(whole: SampledRun, options: PictureOptions["lanes"], 
   return {
     window: { from: -step / 2, to: (COLUMNS + 0.5) * step },
     lanes: [],
-    isMet: lost === 0 && doneAt !== undefined && doneAt <= deadline && changes.every(isInBounds),
     fleet: { columns, step, lost, doneAt, endpoints, podsMax, withinSeconds, replicas: old.length },
   };
 }

@@ -11,6 +11,8 @@ export interface Handover {
   readonly life: PodLife;
   readonly routing: Routing;
   readonly options: PictureOptions["lanes"];
+  /** Whether the report has passed the run. */
+  readonly isMet: boolean;
   /** By all Pods. */
   readonly lost: number;
   /** By this Pod. */

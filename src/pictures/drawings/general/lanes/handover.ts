@@ -25,14 +25,14 @@ const SCORES = {
   started: 0.2,
 };
 
-export function handoverLanes(whole: SampledRun, options: PictureOptions["lanes"]): LanesResult {
+export function handoverLanes(whole: SampledRun, options: PictureOptions["lanes"], isMet?: boolean): LanesResult {
   const allSent = requestsOf(whole);
   const worst = mostAffected(livesOf(whole), (life) => scoreOf(whole, life, allSent));
   const end = whole.samples.at(-1);
   if (worst === undefined || end === undefined) return noLanes(whole);
   // The requests may be a sample, so the count is the one that the checks see.
   const lost = view(end.world).traffic.reduce((sum, { failed }) => sum + failed, 0);
-  if (options.endpoints !== undefined) return { data: fleetLanes(whole, options, lost) };
+  if (options.endpoints !== undefined) return { data: { ...fleetLanes(whole, options, lost), isMet } };
 
   const zero = worst.grace?.from ?? whole.samples.find(worst.activityAt)?.at ?? 0;
   const run = countFrom(whole, zero);
@@ -40,13 +40,22 @@ export function handoverLanes(whole: SampledRun, options: PictureOptions["lanes"
   const sent = allSent.map((request) => ({ ...request, at: request.at - zero }));
   const routing = routingOf(run, life);
   const own = sent.filter(({ ip }) => ip !== undefined && ip === life.ip).map(outcomeOfRequest);
-  const handover = { run, life, routing, options, lost, losses: own.filter(({ isOk }) => !isOk) };
+  const handover = {
+    run,
+    life,
+    routing,
+    options,
+    isMet: isMet === true,
+    lost,
+    losses: own.filter(({ isOk }) => !isOk),
+  };
   const { story, harmed, ...picture } = life.grace ? leavingLanes(handover, life.grace) : joiningLanes(handover);
   const isShown = ({ at }: { readonly at: number }): boolean => at >= picture.window.from && at <= picture.window.to;
   const count = lost === handover.losses.length ? "lost" : "lostInAll";
   return {
     data: {
       ...picture,
+      isMet,
       shop: { ...story, customers: own.filter((request) => isShown(request) && (request.at >= 0 || !request.isOk)) },
       requests: own.filter(isShown),
       harm: { spans: harmed, text: { key: routing.isKept ? "lostAtExit" : count, value: lost } },

@@ -9,12 +9,11 @@ interface Stage extends Span {
 }
 
 export function joiningLanes(handover: Handover): HandoverLanes {
-  const { run, routing, options, lost, losses } = handover;
+  const { run, routing, options, isMet, lost, losses } = handover;
   const stages = stagesOf(handover);
   const routedAt = routing.routed[0]?.from;
   const window = axisOf(options, routedAt ?? 0);
   const deadline = (options.withinSeconds ?? Infinity) * 1000;
-  const isMet = lost === 0 && routedAt !== undefined && routedAt <= deadline;
   const goal: Goal = {
     from: stages[0]?.to ?? 0,
     to: deadline,
@@ -28,7 +27,6 @@ export function joiningLanes(handover: Handover): HandoverLanes {
   ];
   return {
     window,
-    isMet,
     goal: options.withinSeconds === undefined ? undefined : goal,
     lanes: [
       { title: { key: "proxyRules" }, icon: "service", bars: traffic },

@@ -9,12 +9,11 @@ import { trafficBars } from "./traffic.ts";
 const KILL_GOAL_MILLIS = 2500;
 
 export function leavingLanes(handover: Handover, grace: Span): HandoverLanes {
-  const { run, life, routing, options, lost, losses } = handover;
+  const { run, life, routing, options, isMet, lost, losses } = handover;
   const shutdown = shutdownOf(run, life, grace);
   const { sigtermAt, end, finishesAt } = shutdown;
   const window = axisOf(options, [end, sigtermAt].find((at) => at < run.length) ?? 0);
-  const isMet = lost === 0 && routing.routed.length > 0 && endsAsWanted(shutdown, options);
-  const goal = goalOf(handover, isMet);
+  const goal = goalOf(handover);
   const [first, child] = programsOf(run, life, grace.from);
   const isRunning = run.samples.some((sample) => sample.at === 0 && life.activityAt(sample)?.container !== undefined);
   const kill = isRunning ? killOf(shutdown, window) : undefined;
@@ -23,7 +22,6 @@ export function leavingLanes(handover: Handover, grace: Span): HandoverLanes {
   return {
     window,
     goal,
-    isMet,
     kill,
     lanes: [
       // The line of SIGKILL would cross the words of the hollow bar.
@@ -57,16 +55,7 @@ function ordersOf({ sigtermAt, end, finishesAt = Infinity }: Shutdown, count: nu
   });
 }
 
-function endsAsWanted(
-  { grace, end, endsWell, finishesAt = Infinity }: Shutdown,
-  options: Handover["options"],
-): boolean {
-  const { killSeconds, withinSeconds = Infinity, shutdownSeconds } = options;
-  if (killSeconds !== undefined) return endsWell === false && grace.to === killSeconds * 1000;
-  return endsWell === true && end <= withinSeconds * 1000 && (shutdownSeconds === undefined || finishesAt <= end);
-}
-
-function goalOf({ options, routing }: Handover, isMet: boolean): Goal | undefined {
+function goalOf({ options, routing, isMet }: Handover): Goal | undefined {
   const { killSeconds, withinSeconds, shutdownSeconds = 0 } = options;
   if (killSeconds !== undefined) {
     const from = killSeconds * 1000;

@@ -157,7 +157,7 @@ export interface LanesPicture {
   readonly kill?: { readonly at: number; readonly isSent: boolean } | undefined;
   readonly goal?: Goal | undefined;
   /** Whether a lab's run is as its task wants it, which may include harm. */
-  readonly isMet?: boolean;
+  readonly isMet?: boolean | undefined;
   /** The span whose end can be dragged. The control that `drag` names sets its length in seconds. */
   readonly handle?: (Span & { readonly lane: number; readonly text?: Phrase }) | undefined;
 }

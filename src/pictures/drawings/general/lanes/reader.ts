@@ -1,5 +1,5 @@
 import type { PictureOptions } from "@workbook/labs";
-import type { Reader, RecordedRun, Run } from "../../contract.ts";
+import type { Reader, Run } from "../../contract.ts";
 import { countWhere, totalSeconds } from "../../reading/measures.ts";
 import { type SampledRun, sampleRun } from "../../reading/samples.ts";
 import { containerLanes } from "./containers.ts";
@@ -31,8 +31,8 @@ export const lanesReader: Reader<"lanes", LanesPicture> = {
   read,
   showsTrouble: (picture) => (picture.isMet === undefined ? showsHarm(picture) : !picture.isMet),
   // A handover draws its own count.
-  measures: ({ requests, harm, isMet }) =>
-    isMet !== undefined
+  measures: ({ requests, harm, shop, fleet }) =>
+    (shop ?? fleet) !== undefined
       ? []
       : [
           requests === undefined
@@ -46,29 +46,26 @@ export const lanesReader: Reader<"lanes", LanesPicture> = {
   }),
 };
 
-function showsHarm({ lanes, harm }: LanesPicture): boolean {
+function showsHarm({ lanes, harm, fleet }: LanesPicture): boolean {
+  if (fleet !== undefined) return fleet.lost > 0;
   return lanes.some(({ bars }) => bars.some(({ endsWell }) => endsWell === false)) || (harm?.spans.length ?? 0) > 0;
 }
 
 /** Bars on a time axis, for the subject that `show` names. */
-function lanesOf(run: RecordedRun, picture: PictureOptions["lanes"]): LanesResult {
+function lanesOf(run: Run, picture: PictureOptions["lanes"]): LanesResult {
   const show = picture.show ?? "traffic";
   const subject = SUBJECTS[show];
   if (subject === undefined)
     throw new Error(`lanes cannot show "${show}"; they show ${Object.keys(SUBJECTS).join(", ")}`);
   // A handover follows every edit, and takes its times from the trace, so it needs few samples.
-  return subject(sampleRun(run, show === "handover" ? 1 : undefined), picture);
+  return show === "handover"
+    ? handoverLanes(sampleRun(run, 1), picture, run.isSolved)
+    : subject(sampleRun(run), picture);
 }
 
 /** Outside a figure, a handle stays only if it has a label. */
 function read(run: Run, picture: PictureOptions["lanes"]): LanesResult {
-  const result = withVerdict(lanesOf(run, picture), run);
+  const result = lanesOf(run, picture);
   const keepsHandle = run.figure !== undefined || result.data.handle?.text !== undefined;
   return keepsHandle ? result : { ...result, data: { ...result.data, handle: undefined } };
-}
-
-/** A rollout can stay within its limits, and still fail a check of its settings. */
-function withVerdict(result: LanesResult, { moment }: Run): LanesResult {
-  const hasFailed = moment === "failed" && result.data.fleet !== undefined;
-  return hasFailed ? { ...result, data: { ...result.data, isMet: false } } : result;
 }

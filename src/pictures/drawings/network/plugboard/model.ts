@@ -11,6 +11,7 @@ export interface Plugboard extends Required<Omit<PictureOptions["plugboard"], "c
   readonly client: BoardPod | undefined;
   readonly pods: readonly BoardPod[];
   readonly installation: Installation;
+  readonly isReached: boolean;
 }
 
 export interface BoardNode {
@@ -68,7 +69,8 @@ export function replies({ ping }: BoardPod): boolean {
   return ping?.ending === "replied";
 }
 
-export function isGoalReached({ goal, pods, nodes }: Plugboard): boolean {
+/** For a cluster that no report has judged. */
+export function isGoalReached({ goal, pods, nodes }: Omit<Plugboard, "isReached">): boolean {
   if (goal === "stuck")
     return nodes.home.isReady && pods.some(({ status, has }) => status === "ContainerCreating" && !has.veth);
   return pods.length > 0 && pods.every(replies);

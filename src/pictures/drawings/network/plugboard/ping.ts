@@ -1,11 +1,12 @@
 // Sends a ping in a copy of the cluster, and finds where it and its reply end.
-import { exec, type HopView, type HostView, viewFacts, type World } from "@workbook/engine";
+import { type HopView, type HostView, viewFacts, type World } from "@workbook/engine";
+import { commandAt, observe } from "@workbook/labs";
 import { worldAfter } from "../../reading/commands.ts";
 import type { BoardPod, Ping, Place } from "./model.ts";
 
 export function sendPing(world: World, client: string, pod: BoardPod): Ping | undefined {
   if (pod.address === undefined) return undefined;
-  const later = exec(worldAfter(world), `kubectl exec ${client} -- ping -c 1 -W 1 ${pod.address}`).world;
+  const later = observe(worldAfter(world), commandAt(`default/${client}`, `ping -c 1 -W 4 ${pod.address}`)).world;
   const { hosts, exchanges } = viewFacts.network(later, world.simulation.trace?.line.id);
   const hops = exchanges.flatMap((exchange) => exchange.hops);
   const [request, reply] = ["echo request", "echo reply"].map((kind) => {

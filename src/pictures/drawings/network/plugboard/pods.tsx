@@ -10,7 +10,7 @@ import { Pod, type PodLook } from "../../kit/shapes/shapes.tsx";
 import { INK, Label } from "../../kit/shapes/strokes.tsx";
 import { Text } from "../../kit/shapes/text.tsx";
 import type { Scene, Seat } from "./layout.ts";
-import { isGoalReached, type Plugboard, replies } from "./model.ts";
+import { type Plugboard, replies } from "./model.ts";
 import { STATUS_DROP, statusLinesOf } from "./status.ts";
 
 const LOOKS = {
@@ -33,7 +33,7 @@ export function Pods(scene: Scene): ReactNode {
       {seats.map((seat) => (
         <SeatedPod key={seat.pod.name} {...scene} seat={seat} />
       ))}
-      {vacancy && !isGoalReached(scene.board) && <Goal {...scene} {...vacancy} />}
+      {vacancy && !scene.board.isReached && <Goal {...scene} {...vacancy} />}
     </>
   );
 }

@@ -13,7 +13,7 @@ import { sendPing } from "./ping.ts";
 
 export const plugboardReader: Reader<"plugboard", Plugboard> = {
   read: (run, options) => ({ data: untilChanged(run, options, () => boardOf(run, options)) }),
-  showsTrouble: (board) => !isGoalReached(board),
+  showsTrouble: ({ isReached }) => !isReached,
   measures: ({ goal, pods }) => (goal === "replies" ? [countWhere("connections", pods, replies)] : []),
 };
 
@@ -28,7 +28,7 @@ function boardOf(run: PictureRun, { client, show = [], goal = "replies" }: Pictu
     .slice(-PODS_MAX)
     .map((pod) => podOf(pod, home, all));
   const showsFiles = show.includes("plugins") || show.includes("files");
-  return {
+  const board = {
     show,
     goal,
     nodes: { home: nodeOf(world, home, away.name), away: nodeOf(world, away, home.name) },
@@ -36,6 +36,7 @@ function boardOf(run: PictureRun, { client, show = [], goal = "replies" }: Pictu
     pods: pods.map((pod) => ({ ...pod, ping: sendPing(world, client, pod) })),
     installation: showsFiles ? readInstallation(run, home.name) : { chain: [], directory: "", reservations: [] },
   };
+  return { ...board, isReached: run.isSolved ?? isGoalReached(board) };
 }
 
 function podOf({ pod: { name, status }, object }: FoundPod, host: HostView, all: readonly FoundPod[]): BoardPod {

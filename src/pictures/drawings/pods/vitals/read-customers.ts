@@ -3,31 +3,43 @@ import { type PodLife, requestsOf } from "../../reading/pod-life.ts";
 import type { SampledRun } from "../../reading/samples.ts";
 import type { Span } from "../../sketch/model.ts";
 
-/** Stands for the requests around its time, and is served only if all of them are. */
+/** Stands for the requests that one Pod got around its time, and is served only if all of them are. */
 export interface Customer {
   readonly at: number;
   readonly isServed: boolean;
-  /** The Pod that got one of them, which is a failed one if there is any. */
   readonly pod: "own" | "other" | undefined;
 }
 
 const CUSTOMERS = 20;
-const PODS = ["own", "other"] as const;
+const PODS = ["own", "other", undefined] as const;
 
 /** No customer's requests cross the edge of a goal, so the faces in its frame agree with the check. */
 export function customersOf(run: SampledRun, life: PodLife, goals: readonly Span[]): readonly Customer[] {
   const requests = requestsOf(run);
   const edges = [...new Set([0, ...goals.flatMap(({ from, to }) => [from, to]), run.length])].toSorted((a, b) => a - b);
-  const turns = edges.flatMap((from, index) => divide({ from, to: edges[index + 1] ?? from }, run.length / CUSTOMERS));
-  return turns.flatMap(({ from, to }, index): Customer | readonly [] => {
-    const own = requests.filter(({ at }) => from <= at && at < to);
-    if (own.length === 0) return [];
-    const failed = own.filter(({ outcome }) => outcome !== "served");
-    const addresses = (failed.length > 0 ? failed : own).flatMap(({ ip }) => ip ?? []);
-    const pods = PODS.filter((pod) => addresses.some((ip) => (ip === life.ip) === (pod === "own")));
-    // Customers take turns between Pods that share the requests.
-    return { at: (from + to) / 2, isServed: failed.length === 0, pod: pods[index % pods.length] };
-  });
+  const customers: Customer[] = [];
+  for (const [index, edge] of edges.entries())
+    for (const { from, to } of divide({ from: edge, to: edges[index + 1] ?? edge }, run.length / CUSTOMERS)) {
+      const own = requests.filter(({ at }) => from <= at && at < to);
+      const last = customers.at(-1);
+      const candidates = PODS.flatMap((pod) => {
+        const sent = own.filter(({ ip }) => podOf(ip, life) === pod);
+        const isServed = sent.every(({ outcome }) => outcome === "served");
+        return sent.length === 0 ? [] : [{ at: (from + to) / 2, isServed, pod }];
+      });
+      // Customers take turns between the Pods, but each run of failures begins with a failed one.
+      const failed = candidates.find(({ isServed }) => !isServed);
+      const isFailureShown = from > edge && last?.isServed === false;
+      const next = candidates.find(({ pod, isServed }) => isServed && pod !== last?.pod) ?? failed ?? candidates[0];
+      if (next !== undefined) customers.push(isFailureShown ? next : (failed ?? next));
+    }
+  return customers;
+}
+
+/** A request that no Pod got has none. */
+function podOf(ip: string | undefined, life: PodLife): Customer["pod"] {
+  if (ip === undefined) return undefined;
+  return ip === life.ip ? "own" : "other";
 }
 
 function divide({ from, to }: Span, stepMillis: number): readonly Span[] {

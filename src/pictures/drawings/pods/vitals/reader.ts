@@ -1,6 +1,6 @@
 // One container's health during a test run, with its probes, its customers and the task's goals.
 import type { PictureOptions } from "@workbook/labs";
-import type { PictureResult, Reader, RecordedRun } from "../../contract.ts";
+import type { PictureResult, Reader, Run } from "../../contract.ts";
 import { livesOf } from "../../reading/pod-life.ts";
 import { type SampledRun, sampleRun, spansOf } from "../../reading/samples.ts";
 import type { Span } from "../../sketch/model.ts";
@@ -24,6 +24,7 @@ export interface VitalsPicture {
   /** When a probe kept a container that had started out of its Services. */
   readonly unready: readonly Span[];
   readonly goals: readonly Goal[];
+  readonly isSolved?: boolean | undefined;
   readonly hangAt?: number | undefined;
   /** Of a server outside the cluster. */
   readonly outage?: (Span & { readonly name: string }) | undefined;
@@ -35,12 +36,12 @@ const NO_POD = { phases: [], kills: [], probes: [], customers: [], unready: [], 
 
 export const vitalsReader: Reader<"vitals", VitalsPicture> = {
   read: vitalsOf,
-  showsTrouble: (data) => data.goals.some((goal) => !isMet(goal, data)) || hasNeedlessKill(data),
+  showsTrouble: ({ customers, isSolved = customers.every(({ isServed }) => isServed) }) => !isSolved,
   measures: () => [],
   replay: ({ phases, length }) => ({ isEmpty: phases.length === 0, window: { from: 0, to: length } }),
 };
 
-function vitalsOf(recorded: RecordedRun, { app, goals: wanted = [] }: Options): PictureResult<VitalsPicture> {
+function vitalsOf(recorded: Run, { app, goals: wanted = [] }: Options): PictureResult<VitalsPicture> {
   const run = sampleRun(recorded);
   const { length } = run;
   const lives = livesOf(run);
@@ -74,6 +75,7 @@ function vitalsOf(recorded: RecordedRun, { app, goals: wanted = [] }: Options): 
       customers,
       unready,
       goals,
+      isSolved: recorded.isSolved,
       hangAt: hang?.at,
       outage,
       spare: lives.find((other) => hasOthers && !replicas.includes(other))?.name,
@@ -84,22 +86,4 @@ function vitalsOf(recorded: RecordedRun, { app, goals: wanted = [] }: Options): 
 function outageOf({ lines, length }: SampledRun): VitalsPicture["outage"] {
   const [down, up] = lines.filter(({ reason }) => reason === "OutsideHostChanged");
   return down && { name: down.actor.replace("outside/", ""), from: down.at, to: up?.at ?? length };
-}
-
-function isMet(goal: Goal, { kills, customers }: VitalsPicture): boolean {
-  switch (goal.kind) {
-    case "serve":
-      return customers.every(({ at, isServed }) => isServed || !isDuring(goal, at));
-    case "kill":
-      return kills.slice(0, 1).some((at) => isDuring(goal, at));
-  }
-}
-
-function hasNeedlessKill({ kills, goals, phases }: VitalsPicture): boolean {
-  const wanted = [...goals.filter(({ kind }) => kind === "kill"), ...phases.filter(({ state }) => state === "hung")];
-  return kills.some((at) => !wanted.some((span) => isDuring(span, at)));
-}
-
-function isDuring({ from, to }: Span, at: number): boolean {
-  return from <= at && at <= to;
 }

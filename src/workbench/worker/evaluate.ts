@@ -1,0 +1,44 @@
+import type { Grading, Report } from "@workbook/labs";
+import { drawCheck } from "../../pictures/worker/lab-picture/serve.ts";
+import {
+  type Evaluated,
+  type Evaluation,
+  type EvaluationRequest,
+  failsAlike,
+  findFailure,
+  type OnProgress,
+} from "../../runtime/protocol/evaluation.ts";
+import { beginCheck, observedIn, runCheck } from "../../runtime/simulation/labs/labs.ts";
+
+/** Grades a submission, and draws the run that the grade has played. It pauses after each run, so that it can be cancelled. */
+export function* evaluate(
+  lab: string,
+  { submission, picture }: EvaluationRequest,
+  onProgress?: OnProgress,
+  begun: Grading = beginCheck(lab, submission),
+): Generator<void, Evaluated> {
+  const grading: Grading = { ...begun, runs: new Map() };
+  const withPicture = (report: Report): Evaluation => {
+    if (picture === undefined || (grading.staged.refusal ?? report.limit) !== undefined) return { report };
+    const { order, opening, seen } = picture;
+    const harms = report.findings.filter(({ severity }) => severity === "harm").map(({ id }) => id);
+    const finding = findFailure(report.findings, [...harms, ...order]);
+    return { report, finding, drawing: drawCheck(lab, { submission, failure: finding, opening }, seen, grading) };
+  };
+  let shown: Evaluation | undefined;
+  const final = yield* runCheck(grading, (share, runs, report) => {
+    const interim = report && withPicture(report);
+    shown = interim ?? shown;
+    onProgress?.({ share, runs, interim });
+  });
+  const evaluation = shown !== undefined && failsAlike(shown.report, final) ? shown : withPicture(final);
+  return { kind: "evaluated", ...evaluation, final, observed: observedIn(lab) };
+}
+
+/** For a caller that has nothing else to do meanwhile. */
+export function evaluateNow(...args: Parameters<typeof evaluate>): Evaluated {
+  const steps = evaluate(...args);
+  let next = steps.next();
+  while (next.done !== true) next = steps.next();
+  return next.value;
+}
