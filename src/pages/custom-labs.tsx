@@ -2,7 +2,7 @@ import Head from "@docusaurus/Head";
 import Layout from "@theme/Layout";
 import { type ReactNode, Suspense } from "react";
 import { Lab } from "../features/lab/lab.tsx";
-import { Series } from "../features/lab/series/series.tsx";
+import { Series } from "../features/lab/series.tsx";
 import { offerLevels, seriesOf } from "../ui/contents/series.ts";
 import { LoadBoundary } from "../ui/loading/load-boundary.tsx";
 import { Prose } from "../ui/prose.tsx";

@@ -3,7 +3,7 @@ import index from "@generated/workbook/default/labs.json";
 import LayoutProvider from "@theme/Layout/Provider";
 import { type ReactNode, Suspense, useState } from "react";
 import { Lab } from "../features/lab/lab.tsx";
-import { Series } from "../features/lab/series/series.tsx";
+import { Series } from "../features/lab/series.tsx";
 import type { Course, ListedLab } from "../ui/contents/book.ts";
 import { offerLevels, seriesOf } from "../ui/contents/series.ts";
 import { LoadBoundary } from "../ui/loading/load-boundary.tsx";

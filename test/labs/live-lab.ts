@@ -1,9 +1,9 @@
 // A lab's loop with the worker's real host, in the test's thread. Messages and grades arrive only when the test delivers them.
 import { type Lab, labs, pointsOf, type Report, type Submission, words } from "@workbook/labs";
 import { benchCard } from "../../src/cards/lab-cards.ts";
-import { Loop } from "../../src/features/lab/loop/loop.ts";
-import { selectSubmission } from "../../src/features/lab/loop/submission.ts";
-import { chooseReaction, type Scene } from "../../src/features/lab/result/reaction.ts";
+import { Loop } from "../../src/features/lab/model/loop.ts";
+import { selectSubmission } from "../../src/features/lab/model/submission.ts";
+import { chooseReaction, type Scene } from "../../src/features/lab/reply/reaction.ts";
 import type { BenchCard } from "../../src/runtime/protocol/card.ts";
 import type { Session } from "../../src/runtime/protocol/session.ts";
 import { startAutosave } from "../../src/runtime/storage/autosave.ts";

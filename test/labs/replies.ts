@@ -4,11 +4,11 @@ import { expect } from "vitest";
 import type { Cases } from "../../labs/format/mistake.ts";
 import type { TrialGrader } from "../../labs/verify/trial-grader.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
-import { findPosition } from "../../src/features/lab/loop/position.ts";
-import { isDamage } from "../../src/features/lab/loop/progress.ts";
-import type { LoopState, Result } from "../../src/features/lab/loop/state.ts";
-import { classifyAction } from "../../src/features/lab/result/effect.ts";
-import { chooseReaction } from "../../src/features/lab/result/reaction.ts";
+import { findPosition } from "../../src/features/lab/model/position.ts";
+import { isDamage } from "../../src/features/lab/model/progress.ts";
+import type { LoopState, Result } from "../../src/features/lab/model/state.ts";
+import { classifyAction } from "../../src/features/lab/reply/effect.ts";
+import { chooseReaction } from "../../src/features/lab/reply/reaction.ts";
 import { isAidedLevel } from "../../src/runtime/protocol/card.ts";
 import type { LiveLab } from "./live-lab.ts";
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { casesOf } from "../../labs/verify/cases.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
-import { isQuestion, listSteps } from "../../src/features/lab/loop/steps.ts";
+import { isQuestion, listSteps } from "../../src/features/lab/model/steps.ts";
 import { readPages } from "../../src/tools/site-data/book.ts";
 import { top } from "../structure/tree.ts";
 

@@ -1,7 +1,7 @@
 // A level's picture, goals, reply and terminal must agree.
 import { labOf } from "@workbook/labs";
 import { expect, onTestFinished, test } from "vitest";
-import { drawingOf, present } from "../../src/features/lab/result/presentation.ts";
+import { drawingOf, present } from "../../src/features/lab/reply/presentation.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 
 async function open(id: string) {

@@ -1,6 +1,6 @@
 import { labOf } from "@workbook/labs";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { present } from "../../src/features/lab/result/presentation.ts";
+import { present } from "../../src/features/lab/reply/presentation.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 
 const lab = labOf("termination/save-the-requests")!;

@@ -1,8 +1,8 @@
 import { describeFailure, labOf, starterOf, type Submission } from "@workbook/labs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { bindPicture } from "../../src/features/lab/level/bindings.ts";
-import { drawingOf, present } from "../../src/features/lab/result/presentation.ts";
+import { bindPicture } from "../../src/features/lab/model/bindings.ts";
+import { drawingOf, present } from "../../src/features/lab/reply/presentation.ts";
 import { drawCheck } from "../../src/pictures/worker/lab-picture/serve.ts";
 import { gradeLab } from "../../src/runtime/simulation/labs/labs.ts";
 import { type LiveLab, openLiveLab } from "../labs/live-lab.ts";

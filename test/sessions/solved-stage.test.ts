@@ -1,6 +1,6 @@
 import { labOf } from "@workbook/labs";
 import { expect, onTestFinished, test } from "vitest";
-import { present } from "../../src/features/lab/result/presentation.ts";
+import { present } from "../../src/features/lab/reply/presentation.ts";
 import type { LabDrawing } from "../../src/runtime/protocol/lab-picture.ts";
 import { openLiveLab } from "../labs/live-lab.ts";
 

@@ -8,9 +8,30 @@ const FORMATS = ["src/text", "src/runtime/protocol"];
 const WITHOUT_PAGE = [...FORMATS, "src/runtime/console", "src/runtime/own-files", "src/runtime/storage"];
 const RUNTIME = [...WITHOUT_PAGE, "src/runtime/simulation", "src/runtime/client"];
 const SHARED = [...RUNTIME, "src/ui", "src/pictures", "src/workbench"];
-const FEATURES = ["playground", "project", "lab", "quiz", "incident", "exam", "drill", "progress", "book"].map(
-  (name) => `src/features/${name}`,
-);
+/** Each may import those before it. The files directly in `src/features/lab` come last. */
+const LAB = [
+  ...[
+    "text",
+    "model",
+    "reply",
+    "state",
+    "widgets",
+    "series",
+    "questions",
+    "result",
+    "task",
+    "level",
+    "chapter-cluster",
+    "screens",
+  ].map((name) => `src/features/lab/${name}`),
+  "src/features/lab",
+];
+const FEATURES = [
+  ...["playground", "project", "quiz", "incident", "exam", "drill", "progress", "book"].map(
+    (name) => `src/features/${name}`,
+  ),
+  ...LAB,
+];
 const ON_DISK = [
   "src/disk",
   "src/translations",
@@ -63,11 +84,13 @@ export const DIRECTORY_LAYERS: Readonly<Record<string, readonly string[]>> = {
   "src/features/project": SHARED,
   "src/features/exam": SHARED,
   "src/features/drill": SHARED,
-  "src/features/lab": [...SHARED, "src/features/project"],
+  ...Object.fromEntries(
+    LAB.map((layer, index) => [layer, [...SHARED, "src/features/project", ...LAB.slice(0, index)]]),
+  ),
   "src/features/quiz": [...SHARED, "src/features/playground"],
-  "src/features/incident": [...SHARED, "src/features/lab"],
+  "src/features/incident": [...SHARED, ...LAB],
   "src/features/progress": [...SHARED, "src/features/quiz"],
-  "src/features/book": [...SHARED, "src/features/lab", "src/features/quiz"],
+  "src/features/book": [...SHARED, ...LAB, "src/features/quiz"],
 
   "src/worker": [...SHARED, ...FEATURES],
   "src/pages": [...SHARED, ...FEATURES],

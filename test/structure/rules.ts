@@ -61,6 +61,13 @@ function isTableOfCalls({ path, text }: SourceFile, to: string): boolean {
   return path === "src/runtime/client/engine-worker.ts" && to === "src/worker/handlers.ts" && isOnlyType;
 }
 
+/** The logic of a move must run without a page, as it does in the tests. */
+export const noReactInModel: Rule = (files) =>
+  sources(files)
+    .filter(({ path }) => /^src\/features\/lab\/(?:model|reply)\//.test(path))
+    .filter((file) => importsOf(file).some(({ to }) => /^(?:react|@docusaurus)|\.tsx$|\/use-[\w-]+\.ts$/.test(to)))
+    .map(({ path }) => `${path}: hooks and components belong in the later directories of src/features/lab`);
+
 /** The engine imports nothing but its wrapped packages, labs only the engine and their own files as data, src only the two packages' entry points. */
 export const stayInPackage: Rule = (files) =>
   sources(files).flatMap((file) => {

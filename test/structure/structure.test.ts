@@ -47,6 +47,18 @@ const cases: readonly Case[] = [
     complaint: "src/workbench/a.ts: src/workbench may not import src/features/lab",
   },
   {
+    says: "the directories of the lab feature import down only",
+    rule: rules.followLayers,
+    bad: [file("src/features/lab/model/a.ts", `import { b } from "../reply/b.ts";`)],
+    complaint: "src/features/lab/model/a.ts: src/features/lab/model may not import src/features/lab/reply",
+  },
+  {
+    says: "the logic of a move is free of React",
+    rule: rules.noReactInModel,
+    bad: [file("src/features/lab/model/a.ts", `import { useState } from "react";`)],
+    complaint: "src/features/lab/model/a.ts: hooks and components belong in the later directories of src/features/lab",
+  },
+  {
     says: "the grader knows no kind of exercise",
     rule: rules.followLayers,
     bad: [file("labs/grading/a.ts", `import type { B } from "../kinds/quiz/b.ts";`)],

@@ -18,8 +18,8 @@ import {
 } from "../../workbench/findings/findings.ts";
 import { listedChecksOf } from "../../workbench/findings/listed-checks.ts";
 import { workbenchText } from "../../workbench/text/workbench.ts";
-import { listNotes } from "../lab/result/reaction.ts";
-import type { Attempt } from "../lab/use-attempt.ts";
+import { listNotes } from "../lab/reply/reaction.ts";
+import type { Attempt } from "../lab/state/use-attempt.ts";
 
 type Outcome = Exclude<EvaluationOutcome, Evaluated> | { readonly kind: "report"; readonly report: Report };
 

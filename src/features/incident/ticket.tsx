@@ -1,14 +1,14 @@
 import type { IncidentTicket, LiveMap, Report } from "@workbook/labs";
 import { type ReactNode, useEffect, useEffectEvent, useRef } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
-import { LabNotes } from "../lab/lab-head.tsx";
+import { LabNotes } from "../lab/widgets/lab-head.tsx";
 import { Prose } from "../../ui/prose.tsx";
 import type { IncidentAttempt } from "../../runtime/storage/work/incident-attempt.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { incidentsText } from "./text/incidents.ts";
 import { CheckBar, CheckResult, useCheck } from "./check.tsx";
 import type { Pane } from "../../workbench/panes/panes.tsx";
-import { type Attempt, useAttempt } from "../lab/use-attempt.ts";
+import { type Attempt, useAttempt } from "../lab/state/use-attempt.ts";
 import { useSavedWork } from "../../workbench/session/use-saved-work.ts";
 import { useSession } from "../../workbench/session/use-session.ts";
 import { confirmThen } from "../../ui/confirm.ts";

@@ -4,18 +4,17 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { resultOf, workOn } from "../../runtime/storage/lab-versions.ts";
 import { labText } from "../../text/lab.ts";
 import { anchorOf } from "../../runtime/protocol/card.ts";
-import { LabHead } from "./lab-head.tsx";
-import { warmLab } from "./lazy-studio.tsx";
+import { LabHead } from "./widgets/lab-head.tsx";
+import { loadFirstFrame, StartedLab, warmLab } from "./launcher.tsx";
 import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
 import { Island } from "../../ui/loading/island.tsx";
 import { useIsHydrated } from "../../ui/loading/use-is-hydrated.ts";
 import { Prose } from "../../ui/prose.tsx";
-import { loadFirstFrame, StartedLab } from "./started-lab.tsx";
 import { useLabCard } from "../../ui/loading/use-card.ts";
 import { useOpenLab } from "../../ui/use-open-lab.ts";
 import { useProgress } from "../../ui/use-progress.ts";
 import { whenNear } from "../../ui/loading/when-near.ts";
-import { usePlaceInText, useStartLevel } from "./use-place-in-text.ts";
+import { usePlaceInText, useStartLevel } from "./state/use-place-in-text.ts";
 
 interface Props {
   readonly id: string;

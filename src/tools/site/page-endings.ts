@@ -92,7 +92,7 @@ export function endOutages({ siteDir }: { readonly siteDir: string }): Transform
     const page = pages.find(({ id }) => id === outage?.id);
     const next = chapters.find((_, index) => chapters[index - 1]?.id === outage?.after);
     if (page === undefined || next === undefined) return;
-    // The last lab offers the link that names it, once it is solved (src/features/lab/task/next-step.tsx).
+    // The last lab offers the link that names it, once it is solved (src/features/lab/widgets/next-step.tsx).
     const onward = { "data-after-lab": labsIn(page).at(-1)?.id };
     const links = [
       link(list, "prev"),

@@ -2,9 +2,9 @@
 import type { ReactNode } from "react";
 import { seriesText } from "../../../text/series.ts";
 import type { OfferedLevel } from "../../../ui/contents/book.ts";
-import { warmStudio } from "../../lab/lazy-studio.tsx";
-import { LevelButton } from "../../lab/series/level-button.tsx";
-import { Series } from "../../lab/series/series.tsx";
+import { warmStudio } from "../../lab/launcher.tsx";
+import { LevelButton } from "../../lab/level-button.tsx";
+import { Series } from "../../lab/series.tsx";
 
 interface Props {
   /** As JSON. */

@@ -2,7 +2,7 @@ import { lazy, type MouseEvent, type ReactNode, Suspense, useState } from "react
 import { bookText } from "../../../text/book.ts";
 import { labText } from "../../../text/lab.ts";
 import { changeDock, isPlainLayout, showDock, useDock } from "../../../workbench/dock/dock-state.ts";
-import { warmStudio } from "../../lab/lazy-studio.tsx";
+import { warmStudio } from "../../lab/launcher.tsx";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 

@@ -1,7 +1,6 @@
 import { preloadEngine, preloadParts } from "../../../runtime/client/new-worker.ts";
 import { loadView } from "../../../pictures/views/load.ts";
-import { loadStudio } from "../../lab/lazy-studio.tsx";
-import { loadFirstFrame } from "../../lab/started-lab.tsx";
+import { loadFirstFrame, loadStudio } from "../../lab/launcher.tsx";
 import { loadBenchCard } from "../../../ui/loading/use-card.ts";
 
 /** Downloads what the chapter's cluster and its labs need for their first output. It starts no worker. */

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useState } from "react";
 import { playgroundOf } from "../../../runtime/protocol/playground.ts";
 import { labText } from "../../../text/lab.ts";
 import { book } from "../../../ui/contents/contents.ts";
-import { LazyStudio, warmStudio } from "../../lab/lazy-studio.tsx";
+import { LazyStudio, warmStudio } from "../../lab/launcher.tsx";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Island } from "../../../ui/loading/island.tsx";
 import { prefetchChapter } from "../chapter/prefetch-chapter.ts";

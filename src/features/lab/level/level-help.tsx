@@ -4,9 +4,9 @@ import { Prose } from "../../../ui/prose.tsx";
 import { Diff } from "../../../workbench/editor/diff.tsx";
 import { givenFilesOf } from "../../../workbench/files/lab-files.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { HintButton } from "../hint-button.tsx";
-import { LabNotes } from "../lab-head.tsx";
-import type { RunningLab } from "../loop/use-loop.ts";
+import { HintButton } from "../widgets/hint-button.tsx";
+import { LabNotes } from "../widgets/lab-head.tsx";
+import type { RunningLab } from "../state/use-loop.ts";
 import { levelText } from "../text/level.ts";
 
 interface Props {

@@ -1,18 +1,18 @@
 import type { ReactNode } from "react";
 import { drawsRun } from "../../../runtime/protocol/card.ts";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
-import type { RunningLab } from "../loop/use-loop.ts";
+import type { RunningLab } from "../state/use-loop.ts";
 import { Caption } from "../result/caption.tsx";
-import { drawingOf, present } from "../result/presentation.ts";
-import { useLiveDrawing } from "../result/use-live-drawing.ts";
+import { drawingOf, present } from "../reply/presentation.ts";
+import { useLiveDrawing } from "../state/use-live-drawing.ts";
 import { levelText } from "../text/level.ts";
 import { loopText } from "../text/loop.ts";
-import { bindPicture, type Workplace } from "./bindings.ts";
-import { Conditions } from "./conditions.tsx";
+import { bindPicture, type Workplace } from "../model/bindings.ts";
+import { Conditions } from "../series/conditions.tsx";
 import { LevelPicture } from "./level-picture.tsx";
-import { Sparks } from "./sparks.tsx";
-import { useOnward } from "./use-onward.ts";
-import { Win } from "./win.tsx";
+import { Sparks } from "../series/sparks.tsx";
+import { useOnward } from "../state/use-onward.ts";
+import { Win } from "../series/win.tsx";
 
 interface Props {
   readonly lab: RunningLab;

@@ -3,9 +3,9 @@ import "./level.lazy.css";
 import type { MouseEvent, ReactNode } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { TaskText } from "../task/brief.tsx";
+import { TaskText } from "../widgets/brief.tsx";
 import { levelText } from "../text/level.ts";
-import { Example } from "./example.tsx";
+import { Example } from "../series/example.tsx";
 
 interface Props {
   readonly card: BenchCard;

@@ -2,11 +2,11 @@ import { type ReactNode, type RefObject, useEffect, useRef, useState } from "rea
 import { type BenchCard, followsEdits } from "../../../runtime/protocol/card.ts";
 import { gap } from "../../../text/join.ts";
 import { Inline } from "../../../ui/prose.tsx";
-import type { Loop } from "../loop/loop.ts";
-import type { LoopState } from "../loop/state.ts";
-import { reveal } from "../reveal.ts";
+import type { Loop } from "../model/loop.ts";
+import type { LoopState } from "../model/state.ts";
+import { reveal } from "../widgets/reveal.ts";
 import { loopText } from "../text/loop.ts";
-import type { Reaction } from "./reaction.ts";
+import type { Reaction } from "../reply/reaction.ts";
 import { UndoButton } from "./undo-button.tsx";
 
 interface Props {

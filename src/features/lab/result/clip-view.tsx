@@ -2,7 +2,7 @@ import { createElement, type ReactNode, Suspense } from "react";
 import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { LabPicture } from "../../../pictures/drawings/picture.tsx";
 import { componentOf } from "../../../pictures/views/load.ts";
-import type { Clip } from "../loop/state.ts";
+import type { Clip } from "../model/state.ts";
 
 interface Props {
   readonly clip: Clip;

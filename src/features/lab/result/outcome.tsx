@@ -6,16 +6,16 @@ import { LoadBoundary } from "../../../ui/loading/load-boundary.tsx";
 import { Stage } from "../../../workbench/cluster/stage.tsx";
 import { type ViewChoice, ViewSelect } from "../../../workbench/cluster/view-choice.tsx";
 import { useSession } from "../../../workbench/session/use-session.ts";
-import { Conditions } from "../level/conditions.tsx";
-import { Sparks } from "../level/sparks.tsx";
-import type { RunningLab } from "../loop/use-loop.ts";
-import { HintButton } from "../hint-button.tsx";
+import { Conditions } from "../series/conditions.tsx";
+import { Sparks } from "../series/sparks.tsx";
+import type { RunningLab } from "../state/use-loop.ts";
+import { HintButton } from "../widgets/hint-button.tsx";
 import { loopText } from "../text/loop.ts";
 import { Caption } from "./caption.tsx";
-import { present, type Presentation, type Sources } from "./presentation.ts";
+import { present, type Presentation, type Sources } from "../reply/presentation.ts";
 import { RunPicture } from "./run-picture.tsx";
-import { useClip } from "./use-clip.ts";
-import { useLiveDrawing } from "./use-live-drawing.ts";
+import { useClip } from "../state/use-clip.ts";
+import { useLiveDrawing } from "../state/use-live-drawing.ts";
 import { WidenButton } from "./widen-button.tsx";
 
 interface Props {

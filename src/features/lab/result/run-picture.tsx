@@ -3,7 +3,7 @@ import { measureText } from "../../../pictures/drawings/measure.ts";
 import { PLAY_MILLIS } from "../../../runtime/protocol/lab-picture.ts";
 import { Player } from "../../../ui/player/player.tsx";
 import { usePlayback } from "../../../ui/player/use-playback.ts";
-import type { Clip, DrawnRun } from "../loop/state.ts";
+import type { Clip, DrawnRun } from "../model/state.ts";
 import { loopText } from "../text/loop.ts";
 import { ClipView } from "./clip-view.tsx";
 

@@ -1,8 +1,8 @@
 import { BOOK_PROJECT } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { LazyReward } from "../../project/stage/lazy-project.tsx";
-import type { Action } from "../loop/state.ts";
-import type { RunningLab } from "../loop/use-loop.ts";
+import type { Action } from "../model/state.ts";
+import type { RunningLab } from "../state/use-loop.ts";
 
 /** The learner's shop, from the grade that solves its stage until they go back to work. Otherwise it is null. */
 export function useReward({ card, session, state, checked }: RunningLab): readonly [ReactNode, close: () => void] {

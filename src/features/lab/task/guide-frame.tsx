@@ -4,11 +4,11 @@ import { type ReactNode, useState } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { FoldedExample } from "../level/example.tsx";
-import type { Step } from "../loop/steps.ts";
-import { RetiredNotice } from "../retired-notice.tsx";
+import { FoldedExample } from "../series/example.tsx";
+import type { Step } from "../model/steps.ts";
+import { RetiredNotice } from "../widgets/retired-notice.tsx";
 import { loopText } from "../text/loop.ts";
-import { Brief, TaskText } from "./brief.tsx";
+import { Brief, TaskText } from "../widgets/brief.tsx";
 import { Scroller } from "./scroller.tsx";
 
 interface Props {

@@ -1,26 +1,26 @@
 import { type ReactNode, type RefObject, useEffect, useRef } from "react";
 import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { Inline } from "../../../ui/prose.tsx";
-import { reveal } from "../reveal.ts";
+import { reveal } from "../widgets/reveal.ts";
 import { CheckRows } from "../../../workbench/findings/check-rows.tsx";
 import { findingsOf } from "../../../workbench/findings/findings.ts";
 import { listedChecksOf } from "../../../workbench/findings/listed-checks.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { LazyScorecard } from "../../project/stage/lazy-project.tsx";
-import { FinaleWin } from "../level/win.tsx";
-import { isQuestion } from "../loop/steps.ts";
-import type { RunningLab } from "../loop/use-loop.ts";
-import { GoalForm } from "../predictions/goal-form.tsx";
-import { QuestionForm } from "../predictions/question-form.tsx";
-import { EndingPoints, GuideNotes } from "../score/score-notes.tsx";
-import type { Score } from "../score/use-score.ts";
+import { FinaleWin } from "../series/win.tsx";
+import { isQuestion } from "../model/steps.ts";
+import type { RunningLab } from "../state/use-loop.ts";
+import { GoalForm } from "../questions/goal-form.tsx";
+import { QuestionForm } from "../questions/question-form.tsx";
+import { EndingPoints, GuideNotes } from "./score-notes.tsx";
+import type { Score } from "../state/use-score.ts";
 import { loopText } from "../text/loop.ts";
-import { Brief } from "./brief.tsx";
+import { Brief } from "../widgets/brief.tsx";
 import { GuideFrame, StepText } from "./guide-frame.tsx";
 import { Help } from "./help.tsx";
-import { listLessons } from "./lessons.ts";
-import { NextStep } from "./next-step.tsx";
-import { SolvedHeading } from "./solved-heading.tsx";
+import { listLessons } from "../model/lessons.ts";
+import { NextStep } from "../widgets/next-step.tsx";
+import { SolvedHeading } from "../widgets/solved-heading.tsx";
 import { StepList } from "./step-list.tsx";
 
 interface Props {

@@ -4,13 +4,13 @@ import { Prose } from "../../../ui/prose.tsx";
 import { filesInTask } from "../../../workbench/files/lab-files.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { FailureStory } from "../../../workbench/watch/test-run.tsx";
-import { FoldedList, LabNotes } from "../lab-head.tsx";
-import type { RunningLab } from "../loop/use-loop.ts";
+import { FoldedList, LabNotes } from "../widgets/lab-head.tsx";
+import type { RunningLab } from "../state/use-loop.ts";
 import { FailureGraphs } from "../result/failure-graphs.tsx";
 import { Misconception } from "../result/misconception.tsx";
-import { reveal } from "../reveal.ts";
+import { reveal } from "../widgets/reveal.ts";
 import { loopText } from "../text/loop.ts";
-import { HintButton } from "../hint-button.tsx";
+import { HintButton } from "../widgets/hint-button.tsx";
 import { ReferenceAnswer } from "./reference.tsx";
 
 interface Props {

@@ -2,8 +2,8 @@ import type { ReactNode } from "react";
 import { labelsOf, stripMarkdown } from "../../../ui/answers/answer.ts";
 import type { BenchCard, Reference } from "../../../runtime/protocol/card.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
-import { entriesOf } from "../predictions/entries.ts";
-import type { Attempt } from "../use-attempt.ts";
+import { entriesOf } from "../model/entries.ts";
+import type { Attempt } from "../state/use-attempt.ts";
 import { Diff } from "../../../workbench/editor/diff.tsx";
 
 interface Props {

@@ -1,5 +1,5 @@
 import type { KeyboardEvent, ReactNode } from "react";
-import type { Position } from "../loop/position.ts";
+import type { Position } from "../model/position.ts";
 import { loopText } from "../text/loop.ts";
 
 interface Props extends Pick<Position, "steps" | "current"> {

@@ -1,0 +1,87 @@
+// Loads a lab's screens when they are needed, so that a chapter's page does not include them.
+import { type ComponentProps, type ReactNode, Suspense, useState } from "react";
+import { bootCluster, preloadParts, warmWorker } from "../../runtime/client/new-worker.ts";
+import { loadView } from "../../pictures/views/load.ts";
+import type { Studio } from "./screens/studio.tsx";
+import { labText } from "../../text/lab.ts";
+import type { OpenLab } from "../../ui/use-open-lab.ts";
+import type { FirstFrame } from "./screens/first-frame.tsx";
+import { type BenchCard, isAidedLevel, type LabCard } from "../../runtime/protocol/card.ts";
+import { loadBenchCard } from "../../ui/loading/use-card.ts";
+import { useLoaded } from "../../ui/loading/use-loaded.ts";
+
+/** A started lab. Shows its precomputed first frame until the workbench is ready. */
+export function StartedLab({ card, open }: { readonly card: LabCard; readonly open: OpenLab }): ReactNode {
+  const [isReady, setReady] = useState(false);
+  const first = useLoaded(() => loadFirstFrame(card), loaded.get(card.id));
+  if (first === undefined) return open.isShown ? <p className="studio-wait">{labText.starting()}</p> : null;
+  return (
+    <>
+      <LazyStudio id={card.id} open={open} onReady={setReady} />
+      {isReady || !open.isShown ? null : <first.FirstFrame card={first.card} open={open} />}
+    </>
+  );
+}
+
+interface Loaded {
+  readonly FirstFrame: typeof FirstFrame;
+  readonly card: BenchCard;
+}
+
+const loaded = new Map<string, Loaded>();
+
+export async function loadFirstFrame({ id, view }: Pick<LabCard, "id" | "view">): Promise<Loaded> {
+  const [code, card] = await Promise.all([
+    import("./screens/first-frame.tsx"),
+    loadBenchCard(id),
+    view === undefined ? undefined : loadView(view),
+  ]);
+  const level = isAidedLevel(card) ? await import("./screens/level-first-frame.tsx") : undefined;
+  const first = { FirstFrame: level?.LevelFirstFrame ?? code.FirstFrame, card };
+  loaded.set(id, first);
+  return first;
+}
+
+export function loadStudio(): Promise<{ readonly Studio: typeof Studio }> {
+  return import(/* webpackChunkName: "studio" */ "./screens/studio.tsx");
+}
+
+type LabParts = Pick<ComponentProps<typeof Studio>, "card" | "LevelScreen">;
+
+type Props = Omit<ComponentProps<typeof Studio>, keyof LabParts> & {
+  /** The id of a lab, or of a chapter's cluster. */
+  readonly id: string;
+};
+
+/** The workbench. Its cluster boots while its code loads. */
+export function LazyStudio({ id, ...props }: Props): ReactNode {
+  const loadLab = async (): Promise<LabParts> => {
+    const card = await loadBenchCard(id);
+    preloadParts(card.parts);
+    if (isAidedLevel(card)) return { card, LevelScreen: (await import("./screens/level-screen.tsx")).LevelScreen };
+    await loadView(card.view ?? "cluster");
+    return { card, LevelScreen: undefined };
+  };
+  const [studio, lab] =
+    useLoaded(() => {
+      bootCluster(id);
+      return Promise.all([loadStudio(), loadLab()]);
+    }) ?? [];
+  return studio === undefined || lab === undefined ? null : (
+    <Suspense>
+      <studio.Studio {...lab} {...props} />
+    </Suspense>
+  );
+}
+
+/** Loads the workbench and the engine while the pointer is on its way to a button that needs them. */
+export function warmStudio(): void {
+  // A failure is reported when the workbench is opened.
+  void loadStudio().catch(() => undefined);
+  warmWorker();
+}
+
+export function warmLab({ parts }: LabCard): void {
+  warmStudio();
+  preloadParts(parts);
+}

@@ -1,0 +1,43 @@
+import "../../../pictures/views/views.css";
+import { countPlan, hostsIn } from "@workbook/engine";
+import { CIDR_PLAN } from "@workbook/labs";
+import type { ReactNode } from "react";
+import { parseTyped, placeRanges } from "../../../pictures/drawings/addresses/subnets/plan.ts";
+import { type Need, PlanRulers } from "../../../pictures/drawings/addresses/subnets/plan-rulers.tsx";
+import { blocksText } from "../../../pictures/text/blocks.ts";
+import { textIn } from "../../../ui/answers/answer.ts";
+import type { RunningLab } from "../state/use-loop.ts";
+
+/** The private blocks of RFC 1918, and the shared one of RFC 6598. */
+const BLOCKS = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10"];
+
+/** The picture of `ip-classes/cidr-plan`, which follows each key. */
+export function AddressPlan({ lab: { drafts, attempt } }: { readonly lab: RunningLab }): ReactNode {
+  const typed = (id: string): string => textIn(drafts[id] ?? attempt.answers[id]).trim();
+  const ranges = [
+    ...(["nodes", "pods", "services"] as const).map((id) => ({ name: blocksText[id](), text: typed(id) })),
+    ...(["office", "vpn"] as const).map((id) => ({ name: blocksText[id](), text: CIDR_PLAN.networks[id] })),
+  ];
+  return (
+    <div className="view lab-answer-picture">
+      <PlanRulers blocks={placeRanges(BLOCKS, ranges)} needs={listNeeds(typed)} />
+    </div>
+  );
+}
+
+/** Each has the color of its range. */
+function listNeeds(typed: (id: string) => string): readonly Need[] {
+  const hostsOf = (id: string): number | undefined => {
+    const cidr = parseTyped(typed(id));
+    return cidr && hostsIn(cidr);
+  };
+  const pods = typed("pods");
+  // The Pods' counts do not depend on the other two ranges, which may still be missing.
+  const counts = countPlan({ pods, nodes: pods, services: pods, nodeMask: Number.parseFloat(typed("mask")) });
+  return [
+    { name: blocksText.nodes(), needed: CIDR_PLAN.nodes, room: hostsOf("nodes"), color: 0 },
+    { name: blocksText.podCidrs(), needed: CIDR_PLAN.nodes, room: counts?.nodeBlocks, color: 1 },
+    { name: blocksText.podsPerNode(), needed: CIDR_PLAN.pods, room: counts?.podsPerNode, color: 1 },
+    { name: blocksText.services(), needed: CIDR_PLAN.services, room: hostsOf("services"), color: 2 },
+  ];
+}

@@ -1,0 +1,118 @@
+import { type Column, givenIn, isMatrix, type Prediction } from "@workbook/labs";
+import { type ReactNode, useId } from "react";
+import { type AnswerProps, partIn } from "../../../ui/answers/answer.ts";
+import { ManyOptions } from "../../../ui/answers/option-list.tsx";
+import { OrderList } from "../../../ui/answers/order-list.tsx";
+import { TextField } from "../../../ui/answers/text-field.tsx";
+import { Inline } from "../../../ui/prose.tsx";
+import { labQuestionsText } from "../text/lab-questions.ts";
+import { openColumnsOf, type Part, rowsOf, withPart } from "../model/parts.ts";
+
+interface Props extends AnswerProps, Part {
+  /** The ids of the cells that the grade has found wrong. */
+  readonly wrong?: readonly string[];
+}
+
+/** The controls for a question, or for one of its rows. `value` is the answer to that part. */
+export function Fields({ question, row, wrong = [], ...props }: Props): ReactNode {
+  if (question.kind !== "table" && question.kind !== "classes") return <Field {...props} field={question} />;
+  if (row === undefined)
+    return rowsOf(question).map((id) => (
+      <Labeled key={id} {...props} id={id}>
+        {(inner) => <Fields {...inner} question={question} row={id} />}
+      </Labeled>
+    ));
+  if (question.kind === "classes") return <Choices {...props} options={question.classes} />;
+  if (isMatrix(question)) return <Marks {...props} options={openColumnsOf(question, row).map(({ id }) => id)} />;
+  return question.columns.map((column) => {
+    const given = givenIn(question, row, column.id);
+    return (
+      <Labeled key={column.id} {...props} id={column.id} isWrong={wrong.includes(`${row}/${column.id}`)}>
+        {(inner) => (given === undefined ? <Field {...inner} field={column} /> : <Inline text={given} />)}
+      </Labeled>
+    );
+  });
+}
+
+interface LabeledProps extends AnswerProps {
+  readonly id: string;
+  readonly isWrong?: boolean;
+  readonly children: (props: AnswerProps) => ReactNode;
+}
+
+/** The part of an answer under one key, with its label. */
+function Labeled({ id, isWrong = false, children, ...props }: LabeledProps): ReactNode {
+  const { name, value, labelOf, onAnswer } = props;
+  const label = useId();
+  return (
+    <div className="lab-field" role="group" aria-labelledby={label} data-field={id} data-wrong={isWrong}>
+      <span id={label}>
+        <Inline text={labelOf(id)} />
+      </span>
+      <div>
+        {children({
+          ...props,
+          name: `${name}-${id}`,
+          labelledBy: label,
+          value: partIn(value, id),
+          onAnswer: (part) => onAnswer(withPart(value, id, part)),
+        })}
+      </div>
+    </div>
+  );
+}
+
+interface FieldProps extends AnswerProps {
+  readonly field: Column | Exclude<Prediction, { readonly kind: "table" | "classes" }>;
+}
+
+function Field({ field, ...props }: FieldProps): ReactNode {
+  switch (field.kind) {
+    case "number":
+      return <TextField {...props} unit={field.unit} />;
+    case "text":
+      return <TextField {...props} />;
+    case "mark":
+      return <Choices {...props} options={["yes", "no"]} />;
+    case "choice":
+      return <Choices {...props} options={field.options} />;
+    case "many":
+      return <Marks {...props} options={field.options} />;
+    case "order":
+      return <OrderList {...props} />;
+  }
+}
+
+interface OptionsProps extends AnswerProps {
+  readonly options: readonly string[];
+}
+
+/** Buttons, because an arrow key among radio buttons would already give an answer. */
+function Choices({ options, value, labelOf, onAnswer }: OptionsProps): ReactNode {
+  return (
+    <div className="lab-options" data-long={hasLongLabel(options.map(labelOf))}>
+      {options.map((id) => (
+        <button key={id} type="button" value={id} aria-pressed={value === id} onClick={() => onAnswer(id)}>
+          <Inline text={labelOf(id)} />
+        </button>
+      ))}
+    </div>
+  );
+}
+
+function Marks(props: OptionsProps): ReactNode {
+  return (
+    <>
+      <small>{labQuestionsText.selectAll()}</small>
+      <div className="lab-options" data-long={hasLongLabel(props.options.map(props.labelOf))}>
+        <ManyOptions {...props} />
+      </div>
+    </>
+  );
+}
+
+const SHORT_LENGTH_MAX = 28;
+
+function hasLongLabel(labels: readonly string[]): boolean {
+  return labels.some(({ length }) => length > SHORT_LENGTH_MAX);
+}

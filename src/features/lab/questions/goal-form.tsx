@@ -1,0 +1,43 @@
+import type { ReactNode, SubmitEvent } from "react";
+import { listInputs, type Step } from "../model/steps.ts";
+import type { RunningLab } from "../state/use-loop.ts";
+import { loopText } from "../text/loop.ts";
+import { draftIn, isComplete } from "../model/parts.ts";
+import { keepFocus } from "./keep-focus.ts";
+import { Question } from "./question.tsx";
+
+interface Props {
+  readonly lab: RunningLab;
+  readonly step: Step;
+}
+
+/** The answers that a goal judges together, so that any of them can be changed. */
+export function GoalForm({ lab, step }: Props): ReactNode {
+  const inputs = listInputs(lab.card, step).map((question) => ({
+    question,
+    value: lab.drafts[question.id] ?? draftIn(lab.attempt.answers, { question }),
+  }));
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    lab.answer(Object.fromEntries(inputs.map(({ question, value }) => [question.id, value])));
+    lab.goOn();
+  };
+  return inputs.length === 0 ? null : (
+    <form ref={keepFocus} className="lab-question" data-goal={step.id} onSubmit={submit}>
+      {inputs.map(({ question, value }) => (
+        <Question
+          key={question.id}
+          card={lab.card}
+          step={{ question }}
+          value={value}
+          onAnswer={(draft) => lab.draft(question.id, draft)}
+        />
+      ))}
+      <div className="lab-question-buttons">
+        <button type="submit" className="button-main" disabled={!inputs.every((one) => isComplete(one, one.value))}>
+          {loopText.answer()}
+        </button>
+      </div>
+    </form>
+  );
+}

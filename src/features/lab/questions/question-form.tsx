@@ -1,0 +1,83 @@
+import type { Answer } from "@workbook/labs";
+import type { ReactNode, SubmitEvent } from "react";
+import { isEmptyAnswer } from "../../../ui/answers/answer.ts";
+import { isOptional, type QuestionStep } from "../model/steps.ts";
+import { isSame } from "../model/submission.ts";
+import type { RunningLab } from "../state/use-loop.ts";
+import { loopText } from "../text/loop.ts";
+import { labQuestionsText } from "../text/lab-questions.ts";
+import { answerIn, draftIn, hasOptionForNone, isComplete, isOneChoice, withPart } from "../model/parts.ts";
+import { keepFocus } from "./keep-focus.ts";
+import { Question } from "./question.tsx";
+import { canJudge } from "../reply/react-to-answer.ts";
+import { isSettled, judgeStep, type Verdict } from "../model/verdict.ts";
+
+interface Props {
+  readonly lab: RunningLab;
+  readonly step: QuestionStep;
+}
+
+/** The current step's question. Its main button answers, and then continues, so that it keeps the focus. */
+export function QuestionForm({ lab, step }: Props): ReactNode {
+  const { card, attempt, goOn } = lab;
+  const { question, row } = step;
+  const draft = lab.drafts[step.id] ?? draftIn(attempt.answers, step);
+  const verdict = judgeDraft(lab, step, draft);
+  const canSkip = isOptional(card, step);
+  const canGoOn = isSettled(verdict) || (canSkip && verdict.kind === "wrong");
+  const send = (value: Answer): void =>
+    lab.answer({ [question.id]: row === undefined ? value : withPart(attempt.answers[question.id], row, value) });
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (canGoOn) return goOn();
+    if (!isComplete(step, draft)) return;
+    send(draft);
+    if (step.checks.length === 0) goOn();
+  };
+  const edit = isOneChoice(step) ? send : (value: Answer): void => lab.draft(step.id, value);
+  return (
+    <form
+      ref={keepFocus}
+      className="lab-question"
+      data-question={step.id}
+      data-verdict={verdict.kind}
+      onSubmit={submit}
+    >
+      <Question card={card} step={step} value={draft} wrong={listWrongCells(verdict)} onAnswer={edit} />
+      <div className="lab-question-buttons">
+        {isOneChoice(step) && !canGoOn ? null : (
+          <button
+            type="submit"
+            className="button-main"
+            data-action={canGoOn ? "continue" : "answer"}
+            disabled={!isComplete(step, draft)}
+          >
+            {canGoOn ? loopText.continue() : labelAnswer(step, draft)}
+          </button>
+        )}
+        {canSkip && !canGoOn ? (
+          <button type="button" className="button-text" onClick={goOn}>
+            {loopText.skip()}
+          </button>
+        ) : null}
+      </div>
+    </form>
+  );
+}
+
+function labelAnswer(step: QuestionStep, draft: Answer): string {
+  const meansNone = isComplete(step, draft) && isEmptyAnswer(draft) && !hasOptionForNone(step);
+  return meansNone ? labQuestionsText.noneOfThese() : loopText.answer();
+}
+
+/** A verdict belongs to the answer that produced it. */
+function judgeDraft({ card, state }: RunningLab, step: QuestionStep, draft: Answer): Verdict {
+  const { result } = state;
+  const isGraded = result !== undefined && canJudge(state) && isSame(answerIn(result.submission.answers, step), draft);
+  return isGraded ? judgeStep(card, step, result) : { kind: "open" };
+}
+
+function listWrongCells(verdict: Verdict): readonly string[] {
+  const cells = verdict.kind === "wrong" ? verdict.findings.flatMap((finding) => finding.cells ?? []) : [];
+  return cells.filter(({ isRight }) => !isRight).map(({ id }) => id);
+}

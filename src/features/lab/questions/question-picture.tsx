@@ -1,0 +1,30 @@
+import type { ReactNode } from "react";
+import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
+import type { RunningLab } from "../state/use-loop.ts";
+import { findExperiment } from "../reply/answering-run.ts";
+import { ANSWER_PICTURES, findSubjectFile, SubjectFile } from "./subject.tsx";
+
+const LazyExperiment = lazyComponent(async () => (await import("../../../workbench/watch/experiment.tsx")).Experiment);
+
+/** What takes the place of the cluster's picture because of a question. Null if nothing does. */
+export function findQuestionPicture(lab: RunningLab, { hasTools }: { readonly hasTools: boolean }): ReactNode {
+  const picture = hasTools ? findRun(lab) : (findAnswerPicture(lab) ?? findRun(lab) ?? findFile(lab));
+  return picture && <div className="lab-question-picture">{picture}</div>;
+}
+
+function findAnswerPicture(lab: RunningLab): ReactNode {
+  const Picture = ANSWER_PICTURES.get(lab.card.id);
+  return Picture === undefined ? null : <Picture lab={lab} />;
+}
+
+function findRun(lab: RunningLab): ReactNode {
+  const { card, checked, attempt } = lab;
+  const request = findExperiment(lab);
+  const knowsSolution = checked.isSolved || attempt.hints >= card.words.hints.length;
+  return request === undefined ? null : <LazyExperiment card={card} request={request} knowsSolution={knowsSolution} />;
+}
+
+function findFile({ card, position }: RunningLab): ReactNode {
+  const path = findSubjectFile(card, position.current);
+  return path === undefined ? null : <SubjectFile key={path} card={card} path={path} />;
+}

@@ -1,0 +1,23 @@
+import type { ReactNode } from "react";
+import { mix } from "../../../pictures/drawings/kit/layout/motion.ts";
+import type { Journey, JourneyOptions } from "../../../pictures/drawings/network/journey/journey.ts";
+import { JourneyDrawing } from "../../../pictures/drawings/network/journey/map-drawing.tsx";
+import { usePlayback } from "../../../ui/player/use-playback.ts";
+import type { RunningLab } from "../state/use-loop.ts";
+import { type HopProps, HopTable } from "./hop-table.tsx";
+import { legAfter } from "./service-stops.ts";
+
+/** Long enough to follow a rewrite. */
+const HOP_MILLIS = 2000;
+const OPTIONS: JourneyOptions = { aliases: [{ address: "10.96.0.50", label: "Service" }] };
+
+/** The picture of `pod-to-service/there-and-back`. */
+export function ServiceHops({ lab }: { readonly lab: RunningLab }): ReactNode {
+  return <HopTable lab={lab} Hop={LastHop} namesRows />;
+}
+
+function LastHop({ data, crossed, marked }: HopProps): ReactNode {
+  const { share } = usePlayback(HOP_MILLIS);
+  const { journey, from, to, stops } = legAfter(data as Journey, crossed);
+  return <JourneyDrawing journey={journey} options={OPTIONS} share={mix(from, to, share)} marked={stops[marked]} />;
+}

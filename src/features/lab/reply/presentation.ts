@@ -1,0 +1,118 @@
+// Turns a result into the picture and the sentence. Both are about the one finding that the position has chosen.
+import { drawsRun, isAidedLevel, keepsRun, mainActivityOf } from "../../../runtime/protocol/card.ts";
+import type { LabDrawing } from "../../../runtime/protocol/lab-picture.ts";
+import { hasNotRun, type KeyedRequest, requestRun } from "../model/run-request.ts";
+import type { DrawnRun, Picture, Result } from "../model/state.ts";
+import { isQuestion, type QuestionStep } from "../model/steps.ts";
+import { answerIn } from "../model/parts.ts";
+import { reactToAnswer } from "./react-to-answer.ts";
+import { loopText } from "../text/loop.ts";
+import { chooseReaction, type Reaction, type Scene } from "./reaction.ts";
+
+type Shown = Pick<Scene, "card" | "state" | "position">;
+
+export interface Sources extends Shown {
+  /** The picture of the learner's cluster. */
+  readonly live: LabDrawing | null | undefined;
+  /** The latest answer to a `clipRequest`. */
+  readonly clip?: Picture | undefined;
+  /** By the last grade, or else on an earlier visit. */
+  readonly isSolved?: boolean;
+  /** What the pane shows in place of the lab's picture. */
+  readonly instead?: "nothing" | "another view" | undefined;
+}
+
+export interface Presentation {
+  /** The test run that the sentence is about, unless that is about the learner's cluster. */
+  readonly request: KeyedRequest | undefined;
+  /** The same, if only the Cluster view can show that run. */
+  readonly clipRequest: KeyedRequest | undefined;
+  /** A run plays again when this changes. */
+  readonly key: string | undefined;
+  readonly run: DrawnRun | undefined;
+  /** Whether the request is still open. Until then, `run` is the previous one. */
+  readonly isDrawing: boolean;
+  /** Whether the answer could not run, so that nothing is known about its goals. */
+  readonly isUnknown: boolean;
+  /** Whether `run` is that of an earlier answer, because this one has none. */
+  readonly isOld: boolean;
+  /** What the learner must know about the picture. */
+  readonly remark: string | undefined;
+  readonly reaction: Reaction;
+}
+
+export function present(sources: Sources): Presentation {
+  const { card, state, position, instead, live } = sources;
+  const { result, error } = state;
+  const request = result && needsRun(sources, result) ? requestRun(card, result, position) : undefined;
+  const clipRequest = needsClip(sources, request) ? request : undefined;
+  const picture = request && (clipRequest === undefined ? state.picture : sources.clip);
+  const isDrawing = request !== undefined && request.key !== picture?.key;
+  const isCovered = instead === undefined && drawingOf(picture?.run, live)?.hasQuestionMark === true;
+  const showsRun = picture?.run !== undefined || isDrawing;
+  const scene = { card, state, position, found: live?.found, isCovered, showsRun };
+  const run = picture?.run ?? (showsOnlyRuns(sources) ? state.lastRun : undefined);
+  const runRemark = request === undefined || isDrawing ? undefined : remarkOn(request, picture);
+  return {
+    request,
+    clipRequest,
+    key: picture?.key,
+    run,
+    isDrawing,
+    isUnknown:
+      error !== undefined || (result !== undefined && !card.takesCommands && hasNotRun(card, result, position)),
+    isOld: run !== undefined && (error !== undefined || (result?.isTouched === true && !showsRun)),
+    remark: request === undefined ? remarkOnCluster(sources) : runRemark,
+    reaction: reactToAnswer(scene) ?? chooseReaction(scene),
+  };
+}
+
+/** A level without a live picture shows its last run while it has none: at first, and while its file is refused. */
+function showsOnlyRuns({ card, state }: Sources): boolean {
+  return isAidedLevel(card) ? drawsRun(card) : keepsRun(card) && !state.hasOwnChanges;
+}
+
+/** A lab without a picture of its own plays its faults in the Cluster view. One about graphs or addresses has no subject there. */
+function needsClip({ card, state: { picture } }: Sources, request: KeyedRequest | undefined): boolean {
+  const hasSubject = card.hasStory && card.picture === undefined && card.view !== "metrics" && card.view !== "address";
+  return hasSubject && request?.failure?.drawn !== undefined && picture?.key === request.key && !picture.run;
+}
+
+/** A check may also judge what no drawing has, such as a setting that would fail with other timings. */
+function remarkOn({ failure }: KeyedRequest, picture: Picture | undefined): string | undefined {
+  if (picture?.error !== undefined) return loopText.cannotDraw({ why: picture.error });
+  const drawing = drawingOf(picture?.run, undefined);
+  const isBlank = drawing?.showsTrouble === false && drawing.hasQuestionMark !== true;
+  return failure !== undefined && isBlank ? loopText.notDrawn() : undefined;
+}
+
+/** Files are graded in a fresh cluster, whereas the learner's Pods may still have the settings of an earlier attempt. */
+function remarkOnCluster({ card, state, live, instead, isSolved }: Sources): string | undefined {
+  const isShown = instead === undefined && mainActivityOf(card) === "files" && card.level === undefined;
+  const disagrees = isSolved === true && live?.showsTrouble === true && !state.hasOwnChanges;
+  return isShown && disagrees ? loopText.leftOver() : undefined;
+}
+
+export function drawingOf(run: DrawnRun | undefined, live: Sources["live"]): Sources["live"] {
+  return run?.clip.kind === "picture" ? run.clip.drawing : live;
+}
+
+/**
+ * A run that only repeats the learner's commands and waits is their own cluster, once that has caught up with it. Any
+ * other has its own Pods and numbers: it applies files to a fresh cluster, injects faults, or sends requests.
+ */
+function needsRun({ card, state, position: { current, failure }, live, instead }: Sources, result: Result): boolean {
+  if (instead === "nothing" || state.hasOwnChanges) return false;
+  if (isAidedLevel(card) || card.level?.draws !== undefined) return true;
+  if (failure === undefined) return result.isTouched;
+  if (isQuestion(current) && isSpoiledByRun(card, current, result)) return false;
+  const isOwnRun = card.takesCommands
+    ? result.isTouched && (failure.drawn ?? failure.unreplayed) !== undefined && card.picture === "drawn"
+    : result.isTouched || card.hasStory;
+  return isOwnRun || live?.showsTrouble === false;
+}
+
+/** The test run would answer a prediction, and its numbers would be taken for those of a calculation. */
+function isSpoiledByRun(card: Shown["card"], step: QuestionStep, { submission, action }: Result): boolean {
+  return answerIn(submission.answers, step) === undefined || (card.kind === "calculation" && action.kind !== "change");
+}

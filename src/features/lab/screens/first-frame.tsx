@@ -1,0 +1,67 @@
+import "../../../workbench/studio.lazy.css";
+import "./first-frame.lazy.css";
+import type { ReactNode } from "react";
+import { type BenchCard, mainActivityOf } from "../../../runtime/protocol/card.ts";
+import { saveLab } from "../../../workbench/session/save-lab.ts";
+import type { OpenLab } from "../../../ui/use-open-lab.ts";
+import { Files } from "../../../workbench/editor/files.tsx";
+import { editedFiles, filesInTask, givenFilesOf, isStageBench } from "../../../workbench/files/lab-files.ts";
+import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
+import { type LabPanes, Layout, needsCluster } from "../widgets/layout.tsx";
+import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
+import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
+import { EarlyGuide, EarlyOutcome, EarlyStage, EarlyTerminal, findEarlySubject } from "./early-panes.tsx";
+import { LevelList } from "../series/level-list.tsx";
+
+const StageFiles = lazyComponent(async () => (await import("../../project/stage/early-files.tsx")).EarlyFiles);
+
+interface Props {
+  readonly card: BenchCard;
+  readonly open: OpenLab;
+}
+
+/** A lab before its engine and terminal have loaded. It has the layout of `LabScreen`, which replaces it. */
+export function FirstFrame({ card, open }: Props): ReactNode {
+  return <EarlyFrame card={card} open={open} panes={usePanes({ card, open })} />;
+}
+
+export function EarlyFrame({ card, open, panes }: Props & { readonly panes: LabPanes }): ReactNode {
+  return (
+    <StudioFrame id={card.id} open={open} isFirst>
+      <header className="studio-bar">
+        <Title card={card} onBack={open.hide} />
+        <LevelList card={card} />
+      </header>
+      <Layout card={card} {...panes} />
+    </StudioFrame>
+  );
+}
+
+function usePanes({ card, open }: Props): LabPanes {
+  const isGuest = open.link !== undefined;
+  const saved = useSavedWork(card);
+  const files = { ...givenFilesOf(card), ...saved?.files };
+  const edit = (path: string, text: string): void =>
+    saveLab(card, { files: { ...editedFiles(card, files), [path]: text } });
+  const hasCluster = isGuest || needsCluster(card);
+  const subject = findEarlySubject(card);
+  const hasPicture = subject !== null || (hasCluster && card.picture !== "none");
+  // Only the engine knows the files of a cluster that came with a link.
+  const hasFiles = (card.files.length > filesInTask(card).length && !isGuest) || card.clonesFiles === true;
+  const editor = isStageBench(card) ? (
+    <StageFiles card={card} />
+  ) : (
+    <Files card={card} files={files} onEdit={edit} onApply={undefined} isEarly />
+  );
+  return {
+    hasPicture,
+    guide: <EarlyGuide card={card} wasTried={!isGuest && saved !== undefined && saved.attempts > 0} />,
+    files: hasFiles ? editor : null,
+    terminal: hasCluster && mainActivityOf(card) !== "answers" ? <EarlyTerminal card={card} /> : null,
+    outcome: (
+      <EarlyOutcome card={card}>
+        {hasPicture ? (subject ?? <EarlyStage card={card} link={open.link} />) : null}
+      </EarlyOutcome>
+    ),
+  };
+}

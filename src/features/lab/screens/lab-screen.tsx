@@ -1,0 +1,156 @@
+import { type ReactNode, useState } from "react";
+import { mainActivityOf } from "../../../runtime/protocol/card.ts";
+import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
+import { usePreference } from "../../../ui/use-preference.ts";
+import { Clock, Stepper } from "../../../workbench/cluster/time-control.tsx";
+import { useLabViewChoice } from "../../../workbench/cluster/view-choice.tsx";
+import { Files } from "../../../workbench/editor/files.tsx";
+import { filesInTask } from "../../../workbench/files/lab-files.ts";
+import { handoverOf } from "../../../workbench/terminal/handover.ts";
+import { LazyManageFiles, LazyStageNotice } from "../../project/stage/lazy-project.tsx";
+import { ScreenFrame } from "./screen-frame.tsx";
+import { Layout, needsCluster, type TerminalUse } from "../widgets/layout.tsx";
+import type { Action } from "../model/state.ts";
+import type { RunningLab } from "../state/use-loop.ts";
+import { findQuestionPicture } from "../questions/question-picture.tsx";
+import { linesToRun, lineToLook } from "../model/remote-shell.ts";
+import { Outcome } from "../result/outcome.tsx";
+import { useReward } from "../result/use-reward.tsx";
+import { reveal } from "../widgets/reveal.ts";
+import { Guide } from "../task/guide.tsx";
+import { loopText } from "../text/loop.ts";
+import { needsTerminal, opensInTerminal, TerminalStack } from "../widgets/terminal-stack.tsx";
+import { type ScreenProps, useScreen } from "../state/use-screen.ts";
+
+const LazyRunTerminal = lazyComponent(async () => (await import("../result/run-terminal.tsx")).RunTerminal);
+
+/** A lab whose cluster is ready. */
+export function LabScreen(props: ScreenProps): ReactNode {
+  const { card, managed, session } = props;
+  const [handover] = useState(() => handoverOf(card.id));
+  const [tools, setTools] = usePreference("lab.tools");
+  const hasTools = tools === "shown";
+  const hasCluster = hasTools || managed.isGuest || needsCluster(card);
+  const [terminalUse, setTerminalUse] = useState<TerminalUse>("unused");
+  const { lab, score, terminal, type, offer, startOver } = useScreen(props, {
+    canSplit: hasTools,
+    takesFocus: !handover.isEditing && opensInTerminal(card),
+    onFocus: () => setTerminalUse("active"),
+  });
+  const questionPicture = findQuestionPicture(lab, { hasTools });
+  const [reward, closeReward] = useReward(lab);
+  const hasPicture = hasTools || questionPicture !== null || (hasCluster && card.picture !== "none");
+  const choice = useLabViewChoice(card, session);
+  const [enteredRun, enterRun] = useState<Action>();
+  const runTerminal = findRunTerminal(lab, enteredRun, () => enterRun(undefined));
+  const inOwnTerminal = (enter: (line: string) => void) => (commands: string) => {
+    enterRun(undefined);
+    closeReward();
+    setTerminalUse("active");
+    reveal(document.querySelector(`[data-bench="${card.id}"] .wb-terminal`));
+    for (const line of commands.split("\n")) enter(line);
+  };
+  const runStep = (commands: string): void => inOwnTerminal(type)(linesToRun(session, commands));
+  const leaveTerminal = (): void => setTerminalUse((use) => (use === "active" ? "left" : use));
+  const terminals = (
+    <TerminalStack cover={runTerminal} isIdle={terminalUse === "unused" && !hasTools && isTerminalIdle(lab)}>
+      {terminal}
+    </TerminalStack>
+  );
+  const outcome = (
+    <Outcome
+      lab={lab}
+      choice={choice}
+      replacement={reward ?? questionPicture}
+      hasPicture={hasPicture}
+      hasTools={hasTools}
+      hasFirstFrame={!managed.isRestored}
+      onLook={inOwnTerminal((command) => offer(lineToLook(session, command)))}
+      onOpenTerminal={() => enterRun(lab.state.result?.action)}
+    />
+  );
+  const clock = (
+    <>
+      <Stepper session={session} />
+      <Clock session={session} />
+    </>
+  );
+  const toggle = (
+    <button type="button" onClick={() => setTools(hasTools ? "hidden" : "shown")}>
+      {hasTools ? loopText.hideTools() : loopText.showTools()}
+    </button>
+  );
+  return (
+    <ScreenFrame
+      {...props}
+      lab={lab}
+      score={score}
+      view={choice.view}
+      onReset={startOver}
+      tools={hasTools ? clock : null}
+      menuItem={toggle}
+    >
+      <ProjectNotice lab={lab} />
+      <Layout
+        card={card}
+        guide={<Guide lab={lab} score={score} onRun={hasCluster ? runStep : undefined} />}
+        files={hasEditor(lab) ? <LabFiles lab={lab} first={handover.path} onFocus={leaveTerminal} /> : null}
+        terminal={hasCluster ? terminals : null}
+        outcome={outcome}
+        hasPicture={hasPicture}
+        hasTools={hasTools}
+        terminalUse={runTerminal === null ? terminalUse : "active"}
+      />
+    </ScreenFrame>
+  );
+}
+
+function isTerminalIdle({ card, state, position }: RunningLab): boolean {
+  return state.commands.length === 0 && !needsTerminal(card, position.current);
+}
+
+/** A terminal in a failed run lasts until the learner's next action. */
+function findRunTerminal(
+  { card, state, position }: RunningLab,
+  entered: Action | undefined,
+  onClose: () => void,
+): ReactNode {
+  const { result, grading } = state;
+  if (result === undefined || position.failure === undefined || (grading ?? result).action !== entered) return null;
+  return <LazyRunTerminal card={card} submission={result.submission} finding={position.failure} onClose={onClose} />;
+}
+
+interface PartProps {
+  readonly lab: RunningLab;
+}
+
+function ProjectNotice({ lab: { attempt, checked } }: PartProps): ReactNode {
+  return attempt.stageWork?.isGuest === false ? <LazyStageNotice work={attempt.stageWork} attempt={checked} /> : null;
+}
+
+function hasEditor({ card, attempt: { files } }: RunningLab): boolean {
+  return Object.keys(files).length > filesInTask(card).length || card.stage !== undefined || card.clonesFiles === true;
+}
+
+interface FilesProps extends PartProps {
+  readonly first: string | undefined;
+  readonly onFocus: () => void;
+}
+
+function LabFiles({ lab, first, onFocus }: FilesProps): ReactNode {
+  const { card, attempt, checked, loop } = lab;
+  const apply = mainActivityOf(card) === "files" || card.handIn.length > 0 ? loop.apply : undefined;
+  const tools = (open: (path: string) => void): ReactNode =>
+    attempt.stageWork && <LazyManageFiles work={attempt.stageWork} attempt={checked} onOpen={open} />;
+  return (
+    <Files
+      card={card}
+      first={first}
+      files={attempt.files}
+      onEdit={attempt.edit}
+      onApply={apply}
+      onFocus={onFocus}
+      tools={tools}
+    />
+  );
+}

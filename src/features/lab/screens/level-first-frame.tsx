@@ -1,0 +1,42 @@
+import type { ComponentProps, ReactNode } from "react";
+import { drawsRun } from "../../../runtime/protocol/card.ts";
+import { givenFilesOf } from "../../../workbench/files/lab-files.ts";
+import { saveLab } from "../../../workbench/session/save-lab.ts";
+import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
+import { EarlyCaption, EarlyTerminal } from "./early-panes.tsx";
+import { EarlyFrame, type FirstFrame } from "./first-frame.tsx";
+import { Conditions } from "../series/conditions.tsx";
+import { LevelFile, pathOfLevel } from "../level/level-file.tsx";
+import { LevelPicture } from "../level/level-picture.tsx";
+import { LevelTask } from "../level/level-task.tsx";
+
+/** A level before its engine has loaded. It has the layout of `LevelScreen`, which replaces it. */
+export function LevelFirstFrame({ card, open }: ComponentProps<typeof FirstFrame>): ReactNode {
+  const files = { ...givenFilesOf(card), ...useSavedWork(card)?.files };
+  // Only the engine knows the file of a cluster that came with a link.
+  const path = open.link === undefined ? pathOfLevel(card) : undefined;
+  const guide = (
+    <LevelTask card={card}>
+      <div className="level-help" />
+    </LevelTask>
+  );
+  const file = path && (
+    <LevelFile
+      card={card}
+      path={path}
+      text={files[path] ?? ""}
+      onEdit={(text) => saveLab(card, { files: { [path]: text } })}
+    />
+  );
+  const outcome = (
+    <div className="wb-panel lab-outcome level-outcome">
+      <Conditions card={card} />
+      <div className="level-stage" inert>
+        {card.firstPicture && <LevelPicture drawing={card.firstPicture} isRun={drawsRun(card)} isStill />}
+      </div>
+      <EarlyCaption />
+    </div>
+  );
+  const terminal = card.takesCommands ? <EarlyTerminal card={card} /> : null;
+  return <EarlyFrame card={card} open={open} panes={{ guide, files: file, terminal, outcome, hasPicture: true }} />;
+}

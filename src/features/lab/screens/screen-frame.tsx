@@ -1,0 +1,40 @@
+import type { ComponentProps, ReactNode } from "react";
+import { isAidedLevel } from "../../../runtime/protocol/card.ts";
+import { EditDialog } from "../../../workbench/editor/edit-dialog.tsx";
+import { Menu } from "../../../workbench/menu.tsx";
+import { Notices } from "../../../workbench/notices.tsx";
+import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
+import { LevelList } from "../series/level-list.tsx";
+import type { RunningLab } from "../state/use-loop.ts";
+import { DownloadNotes } from "../task/score-notes.tsx";
+import type { Score } from "../state/use-score.ts";
+import type { ScreenProps } from "../state/use-screen.ts";
+
+interface Props extends ScreenProps, Pick<ComponentProps<typeof Menu>, "view" | "onReset"> {
+  readonly lab: RunningLab;
+  readonly score: Score;
+  readonly tools?: ReactNode;
+  readonly menuItem?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The bar, the notices and the dialog around the panes of a lab or a level. */
+export function ScreenFrame(props: Props): ReactNode {
+  const { card, open, managed, session, lab, score, view, onReset, tools, menuItem, children } = props;
+  return (
+    <StudioFrame id={card.id} open={open}>
+      <header className="studio-bar lab-bar" data-ready>
+        <Title card={card} onBack={open.hide} />
+        {tools}
+        <LevelList card={card} onLeave={() => (isAidedLevel(card) ? session.lendChecker() : undefined)} />
+        <Menu card={card} session={session} work={score.work} view={view} onReset={onReset} isFolded>
+          <DownloadNotes lab={lab} score={score} />
+          {menuItem}
+        </Menu>
+      </header>
+      <Notices card={card} managed={managed} session={session} />
+      {children}
+      {open.isShown ? <EditDialog session={session} drafts={managed.drafts} /> : null}
+    </StudioFrame>
+  );
+}

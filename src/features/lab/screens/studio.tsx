@@ -1,0 +1,81 @@
+import "../../../workbench/studio.lazy.css";
+import { type ReactNode, useEffect, useLayoutEffect } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import type { OpenLab } from "../../../ui/use-open-lab.ts";
+import { LabScreen } from "./lab-screen.tsx";
+import { ChapterScreen } from "../chapter-cluster/chapter-screen.tsx";
+import { OpenInAnotherTab } from "../../../workbench/notices.tsx";
+import { Starting, useIsSlow, useStatus } from "../../../workbench/starting.tsx";
+import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
+import { type ManagedSession, useManagedSession } from "../../../workbench/session/use-managed-session.ts";
+import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
+
+interface Props {
+  /** A lab, or a chapter's cluster. */
+  readonly card: BenchCard;
+  readonly open: OpenLab;
+  /** Replaces `LabScreen`. Only a level loads it. */
+  readonly LevelScreen: typeof LabScreen | undefined;
+  /** Tells the page when the first frame is no longer needed. */
+  readonly onReady: (isReady: boolean) => void;
+}
+
+/** Starts a lab's session, and shows the workbench once the cluster is ready. */
+export function Studio({ card, open, LevelScreen, onReady }: Props): ReactNode {
+  const managed = useManagedSession(card, open.link, useSavedWork(card)?.files ?? {});
+  const saved = useSavedWork(managed.card);
+  const { session, isRestored } = managed;
+  const status = useStatus(session);
+  const isReady = status === "ready" && !managed.isElsewhere;
+  const isLab = card.steps === undefined;
+  const isSlow = useIsSlow(isRestored && status === "starting");
+  const hasMessage = managed.isElsewhere || status === "failed" || isSlow;
+  const isSettled = isReady || (isLab && hasMessage);
+  // After the terminal's effect, which takes over what was typed into the first frame.
+  useEffect(() => onReady(isSettled), [onReady, isSettled]);
+  // A hidden cluster waits, and goes on at the same speed when it is shown again.
+  useLayoutEffect(() => {
+    const pace = session?.state().frame?.pace ?? 0;
+    if (open.isShown || pace === 0) return undefined;
+    session?.setPace(0);
+    return () => session?.setPace(pace);
+  }, [open.isShown, session]);
+  const Screen = isLab ? (LevelScreen ?? LabScreen) : ChapterScreen;
+  if (session !== undefined && isReady)
+    return (
+      <Screen
+        key={managed.card.startedIn}
+        card={managed.card}
+        open={open}
+        saved={saved}
+        managed={managed}
+        session={session}
+      />
+    );
+  return isLab && !hasMessage ? null : <NotReady card={card} open={open} managed={managed} isSlow={isSlow} />;
+}
+
+function NotReady({
+  card,
+  open,
+  managed,
+  isSlow,
+}: Pick<Props, "card" | "open"> & { readonly managed: ManagedSession; readonly isSlow: boolean }): ReactNode {
+  const { session, isRestored, startOver } = managed;
+  const fillsWindow = open.isDocked !== true;
+  const message = managed.isElsewhere ? (
+    <OpenInAnotherTab onContinue={managed.openSavedWork} isStage={card.stage !== undefined} />
+  ) : (
+    <Starting session={session} isRestored={isRestored} isSlow={isSlow} onStartOver={() => void startOver()} />
+  );
+  return (
+    <StudioFrame id={card.id} open={open}>
+      {fillsWindow ? (
+        <header className="studio-bar">
+          <Title card={card} onBack={open.hide} />
+        </header>
+      ) : null}
+      <div className={fillsWindow ? "studio-wait" : "dock-status"}>{message}</div>
+    </StudioFrame>
+  );
+}

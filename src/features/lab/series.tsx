@@ -1,0 +1,122 @@
+import useBrokenLinks from "@docusaurus/useBrokenLinks";
+import { type ReactNode, type RefObject, useEffect, useRef } from "react";
+import { anchorOf, type LabCard } from "../../runtime/protocol/card.ts";
+import { labText } from "../../text/lab.ts";
+import { seriesText } from "../../text/series.ts";
+import type { OfferedLevel } from "../../ui/contents/book.ts";
+import { hasSolved } from "../../ui/contents/series.ts";
+import { Island } from "../../ui/loading/island.tsx";
+import { LoadBoundary } from "../../ui/loading/load-boundary.tsx";
+import { useLabCards } from "../../ui/loading/use-card.ts";
+import { whenIdle } from "../../ui/loading/when-idle.ts";
+import { useOpenLab } from "../../ui/use-open-lab.ts";
+import { useProgress } from "../../ui/use-progress.ts";
+import { loadFirstFrame, StartedLab, warmLab } from "./launcher.tsx";
+import { usePlaceInText } from "./state/use-place-in-text.ts";
+import { LevelButton } from "./level-button.tsx";
+
+interface Props {
+  readonly levels: readonly OfferedLevel[];
+}
+
+interface LoadedLevel extends OfferedLevel {
+  readonly card: LabCard;
+  readonly isSolved: boolean;
+}
+
+/** The box of a series. It runs all of its levels, so that the page never shows between two of them. */
+export function Series({ levels }: Props): ReactNode {
+  const waiting = <p className="lab-frame series">{labText.loading()}</p>;
+  return (
+    <Island name={`series-${levels[0]?.id}`} hydrates="now" waiting={waiting}>
+      <SeriesBox levels={levels} />
+    </Island>
+  );
+}
+
+function SeriesBox({ levels: offered }: Props): ReactNode {
+  const cards = useLabCards(offered.map(({ id }) => id));
+  const { progress } = useProgress();
+  const levels = offered.map((level, index) => ({
+    ...level,
+    card: cards[index]!,
+    isSolved: hasSolved(progress, level.id),
+  }));
+  const { card, number, isSolved } = levels.find((level) => !level.isSolved) ?? levels[0]!;
+  const frame = useRef<HTMLDivElement>(null);
+  // The box is on the first screen, where loading at once would delay the chapter's own figure.
+  useEffect(() => whenIdle(() => preload(card)), [card]);
+  const warm = (): void => {
+    preload(card);
+    warmLab(card);
+  };
+  const heading = seriesText.heading({ count: levels.length });
+  return (
+    <div
+      ref={frame}
+      className="lab-frame series"
+      role="group"
+      aria-label={heading}
+      data-solved={isSolved ? "" : undefined}
+      data-pagefind-ignore=""
+    >
+      <div className="series-offer" onPointerEnter={warm}>
+        <div>
+          <p className="lab-kind">{heading}</p>
+          <ol>
+            {levels.map((level) => (
+              <Stop key={level.id} level={level} isNext={!isSolved && level.card === card} />
+            ))}
+          </ol>
+        </div>
+        <LevelButton level={card.id} className="button-main lab-open series-play">
+          {isSolved ? seriesText.playAgain() : seriesText.level({ number, title: card.words.title })}
+        </LevelButton>
+      </div>
+      {levels.map((level) => (
+        <RunningLevel key={level.id} level={level} cards={cards} frame={frame} />
+      ))}
+    </div>
+  );
+}
+
+function Stop({ level, isNext }: { readonly level: LoadedLevel; readonly isNext: boolean }): ReactNode {
+  const { id, number, card, isFinale, isSolved, hasBox } = level;
+  useBrokenLinks().collectAnchor(anchorOf(id));
+  const label = seriesText[isSolved ? "solvedLevel" : "level"]({ number, title: card.words.title });
+  const mark = isFinale ? "★" : number;
+  return (
+    <li id={hasBox ? undefined : anchorOf(id)} data-level={id} data-done={isSolved ? "" : undefined}>
+      <LevelButton level={id} title={label} aria-label={label} aria-current={isNext ? "step" : undefined}>
+        {isSolved ? "✓" : mark}
+      </LevelButton>
+    </li>
+  );
+}
+
+interface RunningProps {
+  readonly level: LoadedLevel;
+  /** Those of the whole series. */
+  readonly cards: readonly LabCard[];
+  readonly frame: RefObject<HTMLElement | null>;
+}
+
+function RunningLevel({ level: { card, hasBox }, cards, frame }: RunningProps): ReactNode {
+  const open = useOpenLab(card.id);
+  usePlaceInText(frame, open.isShown && !hasBox);
+  useEffect(() => {
+    if (open.isShown) for (const other of cards) preload(other);
+  }, [cards, open.isShown]);
+  if (!open.isStarted) return null;
+  return (
+    <LoadBoundary isRequested>
+      <StartedLab card={card} open={open} />
+      {hasBox ? null : <div id={`${anchorOf(card.id)}-end`} className="lab-end" />}
+    </LoadBoundary>
+  );
+}
+
+/** A failure is reported when the level is started. */
+function preload(card: LabCard): void {
+  loadFirstFrame(card).catch(() => undefined);
+}

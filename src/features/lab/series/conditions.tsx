@@ -1,0 +1,46 @@
+import type { Report } from "@workbook/labs";
+import type { ReactNode } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { Inline } from "../../../ui/prose.tsx";
+import { holdsIn } from "../model/steps.ts";
+import { levelText } from "../text/level.ts";
+
+interface Props {
+  readonly card: BenchCard;
+  readonly report?: Report | undefined;
+  /** Whether the answer could not run. */
+  readonly isUnknown?: boolean;
+}
+
+const MARKS = { met: "✓", open: "", broken: "✕", unknown: "?" };
+
+/** A level's goal, with a mark for each of its conditions. */
+export function Conditions({ card, report, isUnknown = false }: Props): ReactNode {
+  const { level, checks, guards = [], scopeChecks = [], questionOf = {}, words } = card;
+  if (level === undefined) return null;
+  const stateOf = (id: string): keyof typeof MARKS => {
+    if (isUnknown) return "unknown";
+    if (!guards.includes(id)) return holdsIn(report, [id]) ? "met" : "open";
+    if (report === undefined || holdsIn(report, [id])) return "met";
+    return report.findings.some((one) => one.id === id && one.blockedBy !== undefined) ? "open" : "broken";
+  };
+  return (
+    <div className="level-goal">
+      <b>{levelText.goal()}</b>
+      <ul>
+        {checks
+          .filter((id) => !scopeChecks.includes(id) && questionOf[id] === undefined)
+          .map((id) => (
+            <li key={id} data-check={id} data-state={stateOf(id)}>
+              <span role="img" aria-label={levelText[stateOf(id)]()}>
+                {MARKS[stateOf(id)]}
+              </span>
+              <span>
+                <Inline text={words.checks[id]?.title ?? id} />
+              </span>
+            </li>
+          ))}
+      </ul>
+    </div>
+  );
+}

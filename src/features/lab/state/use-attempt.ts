@@ -1,0 +1,146 @@
+import type { Answer, Report, Submission } from "@workbook/labs";
+import { useEffect, useEffectEvent, useRef, useState } from "react";
+import type { FileSync } from "../../../runtime/client/file-sync.ts";
+import { type BenchCard, isAidedLevel, mainActivityOf } from "../../../runtime/protocol/card.ts";
+import type { Moment } from "../../../runtime/protocol/moment.ts";
+import type { Session } from "../../../runtime/protocol/session.ts";
+import { type LastFailure, readLastFailure, storeLastFailure } from "../../../runtime/storage/last-failure.ts";
+import type { LabProgress } from "../../../runtime/storage/progress.ts";
+import { askToConfirm } from "../../../ui/confirm.ts";
+import { editedFiles, givenFilesOf, isStageBench } from "../../../workbench/files/lab-files.ts";
+import { saveLab } from "../../../workbench/session/save-lab.ts";
+import { syncLabFiles, useFiles } from "../../../workbench/session/use-files.ts";
+import { hasSavedCommands } from "../../../workbench/session/use-managed-session.ts";
+import { workbenchText } from "../../../workbench/text/workbench.ts";
+import { downloadedFiles } from "../../project/stage/downloaded-files.ts";
+import { openStageWork, type StageWork } from "../../project/stage/stage-work.ts";
+import { isSolvedBy } from "../model/is-solved.ts";
+import { hasStarterFiles, selectSubmission } from "../model/submission.ts";
+import { loopText } from "../text/loop.ts";
+
+type Answers = Readonly<Record<string, Answer>>;
+
+interface AttemptOptions {
+  readonly card: BenchCard;
+  readonly saved: LabProgress | undefined;
+  readonly session: Session;
+  /** Whether the cluster came from a shared link, in which case nothing is saved. */
+  readonly isGuest: boolean;
+  /** What the cluster was restored from. */
+  readonly moment?: Moment | undefined;
+}
+
+/** The learner's work on a lab: files, answers, hints and score. Every change is saved. */
+export interface Attempt {
+  readonly sync: FileSync;
+  readonly files: Submission["files"];
+  readonly answers: Answers;
+  readonly hints: number;
+  /** Only a stage of a project has it. */
+  readonly stageWork: StageWork | undefined;
+  readonly wasSolved: boolean;
+  /** Whether any work on it has been graded. */
+  readonly wasTried: boolean;
+  /** The grade that this tab showed before it was reloaded. */
+  readonly lastFailure: LastFailure | undefined;
+  readonly edit: (path: string, text: string) => void;
+  /** Returns all answers. */
+  readonly answer: (changed: Answers) => Answers;
+  readonly openHint: () => void;
+  /** What the learner would hand in now. */
+  readonly work: () => Promise<Submission>;
+  /** Stores a grade's score. Each `action` counts as one attempt, however often it is graded. */
+  readonly record: (submission: Submission, report: Report, action: string | undefined) => void;
+  /** Restores the starter files and the cluster. Returns false if the learner cancels. */
+  readonly reset: () => Promise<boolean>;
+}
+
+export function useAttempt(options: AttemptOptions): Attempt {
+  const { card, saved, session, isGuest } = options;
+  const [localAnswers, setLocalAnswers] = useState(saved?.answers ?? {});
+  const answers = isGuest ? localAnswers : (saved?.answers ?? localAnswers);
+  const starterFiles = givenFilesOf(card);
+  const initialFiles = { ...starterFiles, ...(isGuest ? {} : saved?.files) };
+  const keptPaths = Object.keys(starterFiles);
+  const [stageWork] = useState(() => (isStageBench(card) ? openStageWork(card, session, options) : undefined));
+  const [sync] = useState(() => stageWork?.sync ?? syncLabFiles({ session, isGuest, initialFiles, keptPaths }));
+  const files = useFiles(sync);
+  const attemptsBefore = saved?.attempts ?? 0;
+  const [lastFailure] = useState(() => (isGuest ? undefined : readLastFailure(attemptKey(card, attemptsBefore))));
+  const [hints, setHints] = useState(saved?.hints ?? 0);
+  const counted = useRef(new Set<string>());
+
+  /** Saves only the changed fields, so that a slow grade cannot overwrite later edits. */
+  const save = (change: Partial<LabProgress>): void =>
+    isGuest ? undefined : saveLab(card, { ...(saved === undefined ? { answers } : {}), ...change });
+  useSavedFiles(stageWork === undefined ? editedFiles(card, files) : {}, (edited) => save({ files: edited }));
+  return {
+    sync,
+    files,
+    answers,
+    hints,
+    stageWork,
+    lastFailure,
+    wasSolved: !isGuest && saved?.passed === true,
+    wasTried: !isGuest && attemptsBefore > 0,
+    edit: sync.write,
+    answer: (changed) => {
+      const next = { ...answers, ...changed };
+      setLocalAnswers(next);
+      save({ answers: next });
+      return next;
+    },
+    openHint: () => {
+      setHints(hints + 1);
+      save({ hints: hints + 1 });
+    },
+    work: async () => ({
+      // Asks the session, because the latest frame may not include the newest commands yet.
+      ...selectSubmission(card, { files, answers, commands: await session.typed() }),
+      ...(stageWork && { files: downloadedFiles(stageWork) }),
+    }),
+    record: (submission, report, action) => {
+      const { points, maxPoints } = report;
+      const passed = isSolvedBy(card, report);
+      const isNew = action !== undefined && !counted.current.has(action);
+      if (isNew) counted.current.add(action);
+      const attempts = attemptsBefore + Number(isNew);
+      const isBetter = points > (saved?.points ?? 0) || (passed && saved?.passed !== true);
+      if (isNew || isBetter) save({ passed, points, maxPoints, attempts });
+      if (passed) stageWork?.keepSolved(sync.files());
+      if (!isGuest) storeLastFailure(passed ? undefined : { key: attemptKey(card, attempts), submission, report });
+    },
+    reset: async () => {
+      const hasWork = !hasStarterFiles(card, { files }) || hasSavedCommands(card);
+      // A level is a minute's work, and its best result is kept.
+      if (hasWork && !isAidedLevel(card) && !(await askToConfirm(workbenchText.resetSure(), workbenchText.reset())))
+        return false;
+      // A repair keeps its predictions, whose results the learner has seen.
+      if (mainActivityOf(card) === "answers" && Object.keys(answers).length > 0) {
+        if (!(await askToConfirm(loopText.discardAnswers(), workbenchText.reset()))) return false;
+        setLocalAnswers({});
+        save({ answers: {} });
+      }
+      session.reset();
+      sync.restore(starterFiles);
+      return true;
+    },
+  };
+}
+
+/** A failure is outdated after another attempt, as in a second tab, and after the lab has changed. */
+function attemptKey({ id, version, checks }: BenchCard, attempts: number): string {
+  return [id, version, ...checks, attempts].join();
+}
+
+/** Saves each new text once, whether it was typed in the editor or written by a command. */
+function useSavedFiles(files: Submission["files"], onSave: (files: Submission["files"]) => void): void {
+  const written = JSON.stringify(files);
+  const stored = useRef(written);
+  const save = useEffectEvent(() => onSave(files));
+  useEffect(() => {
+    if (stored.current === written) return;
+    stored.current = written;
+    save();
+  }, [written]);
+}

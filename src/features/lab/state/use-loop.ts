@@ -1,0 +1,101 @@
+import type { Answer } from "@workbook/labs";
+import { useEffect, useEffectEvent, useMemo, useState, useSyncExternalStore } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import type { Session } from "../../../runtime/protocol/session.ts";
+import type { CheckedWork } from "../../../workbench/findings/checked-work.ts";
+import type { Attempt } from "./use-attempt.ts";
+import { Loop, type OnGraded } from "../model/loop.ts";
+import type { Position } from "../model/position.ts";
+import type { LoopState } from "../model/state.ts";
+
+interface Options {
+  readonly card: BenchCard;
+  readonly session: Session;
+  readonly attempt: Attempt;
+  /** Enters a line in the terminal. */
+  readonly type: (line: string) => void;
+  /** Counts the times that the lab was started over. */
+  readonly resetCount: number;
+}
+
+/** What the parts of a lab's bench share. */
+export interface RunningLab extends Pick<Options, "card" | "session" | "attempt"> {
+  readonly loop: Loop;
+  readonly state: LoopState;
+  readonly position: Position;
+  /** Those that are open. */
+  readonly hints: readonly string[];
+  /** Whether the position is not known yet, because the work of an earlier visit is still being graded. */
+  readonly isResuming: boolean;
+  /** What a stage's scorecard and notices show. */
+  readonly checked: CheckedWork;
+  /** Shows this step until the learner next changes something. */
+  readonly choose: (step: string) => void;
+  /** By step, what the learner has entered, whether or not it was sent. */
+  readonly drafts: Attempt["answers"];
+  readonly draft: (step: string, value: Answer) => void;
+  /** Stores and grades these answers. The step stays in view. */
+  readonly answer: (answers: Attempt["answers"]) => void;
+  /** Leaves the current step for the first open one. */
+  readonly goOn: () => void;
+}
+
+export function useLoop({ card, session, attempt, type, resetCount }: Options): RunningLab {
+  const { sync, answers, lastFailure } = attempt;
+  const [loop] = useState(() => new Loop({ card, session, type, sync, answers }));
+  const record = useEffectEvent<OnGraded>(({ action, submission }, final) =>
+    attempt.record(
+      submission,
+      final,
+      action.kind === "change" || action.kind === "answer" ? String(action.number) : undefined,
+    ),
+  );
+  const hints = useMemo(() => card.words.hints.slice(0, attempt.hints), [card, attempt.hints]);
+  useEffect(() => loop.setHints(hints), [loop, hints]);
+  useEffect(() => loop.connect((result, final) => record(result, final), lastFailure), [loop, lastFailure]);
+  const restart = useEffectEvent(() => loop.restart(answers));
+  useEffect(() => (resetCount > 0 ? restart() : undefined), [resetCount]);
+  const state = useSyncExternalStore(loop.subscribe, loop.state);
+  const { result, grading, position, choices } = state;
+  const [drafts, setDrafts] = useState<Attempt["answers"]>({});
+  const current = position.current?.id;
+  return {
+    card,
+    session,
+    attempt,
+    loop,
+    state,
+    position,
+    hints,
+    isResuming: isResuming({ attempt, resetCount }, state),
+    checked: {
+      files: attempt.files,
+      work: attempt.work,
+      runs: grading?.runs,
+      report: grading === undefined ? result?.final : undefined,
+      isSolved: grading === undefined && (result?.isSolved ?? attempt.wasSolved),
+    },
+    choose: (chosen) => loop.choose({ chosen }),
+    drafts,
+    draft: (step, value) => setDrafts({ ...drafts, [step]: value }),
+    answer: (changed) => {
+      loop.choose({ chosen: current });
+      loop.answer(attempt.answer(changed));
+    },
+    goOn: () => {
+      const chosen = result?.isSolved === true ? findNextRow(position) : undefined;
+      loop.choose({ chosen, skipped: choices.skipped.concat(current ?? []) });
+    },
+  };
+}
+
+/** A learner who returns to a table after solving the lab goes through its open rows, unless they skip one. */
+function findNextRow({ steps, current }: Position): string | undefined {
+  const [left, ...later] = steps.slice(steps.findIndex(({ id }) => id === current?.id));
+  if (left?.isAnswered !== true) return undefined;
+  return later.find(({ question, isDone }) => question === left.question && !isDone)?.id;
+}
+
+function isResuming({ attempt, resetCount }: Pick<Options, "attempt" | "resetCount">, state: LoopState): boolean {
+  return attempt.wasTried && resetCount === 0 && state.result === undefined && state.error === undefined;
+}

@@ -1,0 +1,12 @@
+import { useState } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import { hasSolved } from "../../../ui/contents/series.ts";
+import { useProgress } from "../../../ui/use-progress.ts";
+import { findOnward, type Onward } from "../model/onward.ts";
+
+/** A level that is already solved when the caller mounts counts as a replay. */
+export function useOnward({ id, level }: BenchCard): Onward {
+  const { progress } = useProgress();
+  const [isReplay] = useState(() => hasSolved(progress, id));
+  return findOnward(level, { won: id, isReplay, hasSolved: (other) => hasSolved(progress, other) });
+}

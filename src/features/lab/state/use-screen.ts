@@ -1,0 +1,48 @@
+import { type ReactNode, useEffect, useEffectEvent } from "react";
+import type { BenchCard } from "../../../runtime/protocol/card.ts";
+import type { Session } from "../../../runtime/protocol/session.ts";
+import type { LabWork } from "../../../runtime/storage/progress.ts";
+import type { OpenLab } from "../../../ui/use-open-lab.ts";
+import type { ManagedSession } from "../../../workbench/session/use-managed-session.ts";
+import { useTerminal } from "../../../workbench/terminal/use-terminal.tsx";
+import { type RunningLab, useLoop } from "./use-loop.ts";
+import { type Score, useScore } from "./use-score.ts";
+import { useAttempt } from "./use-attempt.ts";
+import { useStartOver } from "./use-start-over.ts";
+
+export interface ScreenProps {
+  readonly card: BenchCard;
+  readonly open: OpenLab;
+  readonly saved: LabWork | undefined;
+  readonly managed: ManagedSession;
+  readonly session: Session;
+}
+
+type TerminalOptions = Pick<Parameters<typeof useTerminal>[0], "canSplit" | "takesFocus" | "onFocus">;
+
+interface ScreenParts {
+  readonly lab: RunningLab;
+  readonly score: Score;
+  readonly terminal: ReactNode;
+  /** Enters a line in the terminal. */
+  readonly type: (line: string) => void;
+  /** Leaves a line at its prompt. */
+  readonly offer: (line: string) => void;
+  readonly resetCount: number;
+  readonly startOver: () => void;
+}
+
+/** Connects the learner's work, the terminal, the loop and the score. */
+export function useScreen({ card, saved, managed, session }: ScreenProps, options: TerminalOptions): ScreenParts {
+  const { transcript, startState } = managed;
+  const attempt = useAttempt({ card, saved, session, isGuest: startState.isGuest, moment: startState.moment });
+  const [resetCount, startOver] = useStartOver(managed, attempt);
+  const [terminal, type, offer] = useTerminal({ ...options, id: card.id, resetCount, session, transcript });
+  const lab = useLoop({ card, session, attempt, type, resetCount });
+  const begin = useEffectEvent(() => {
+    const line = card.level?.begin?.prompt;
+    if (line !== undefined && (resetCount > 0 || !attempt.wasTried)) offer(line);
+  });
+  useEffect(() => begin(), [resetCount]);
+  return { lab, score: useScore(lab, managed), terminal, type, offer, resetCount, startOver };
+}

@@ -1,0 +1,13 @@
+import type { ReactNode } from "react";
+import type { RunningLab } from "../state/use-loop.ts";
+import { loopText } from "../text/loop.ts";
+
+/** Opens the next hint, if there is one. */
+export function HintButton({ lab: { card, attempt } }: { readonly lab: RunningLab }): ReactNode {
+  const all = card.words.hints.length;
+  return attempt.hints >= all ? null : (
+    <button type="button" onClick={attempt.openHint}>
+      {loopText.showHint({ number: attempt.hints + 1, all })}
+    </button>
+  );
+}

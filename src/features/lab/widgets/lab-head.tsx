@@ -1,0 +1,96 @@
+import type { ReactNode } from "react";
+import type { LabResult } from "../../../runtime/storage/lab-versions.ts";
+import { separator } from "../../../text/join.ts";
+import { labText } from "../../../text/lab.ts";
+import { storageText } from "../../../text/storage.ts";
+import type { BenchCard, LabCard } from "../../../runtime/protocol/card.ts";
+import { Inline } from "../../../ui/prose.tsx";
+import { Term } from "../../../ui/term.tsx";
+
+interface HeadProps {
+  readonly card: LabCard;
+  readonly heading: string;
+  readonly result: LabResult | undefined;
+}
+
+/** What kind of lab it is, its name, and how far the learner has come. */
+export function LabHead({ card, heading, result }: HeadProps): ReactNode {
+  return (
+    <header className="lab-head">
+      <p className="lab-kind">
+        {labText[`kind.${card.kind}`]()}
+        {card.minutes === undefined ? null : ` · ${labText.minutes({ count: card.minutes })}`}
+      </p>
+      <h3 id={heading}>{card.words.title}</h3>
+      {result?.passed === true ? (
+        <p className="lab-result">
+          <span className="lab-solved">✓ {labText.solved()}</span>
+          {result.points < result.maxPoints
+            ? ` · ${labText.points({ points: result.points, maxPoints: result.maxPoints })}`
+            : null}
+          {result.isEarlier ? ` ${storageText.earlierResult()}` : null}
+        </p>
+      ) : null}
+    </header>
+  );
+}
+
+/** The terms that the lab teaches. */
+function LabTerms({ card }: { readonly card: BenchCard }): ReactNode {
+  if (card.words.terms.length === 0) return null;
+  return (
+    <p className="lab-terms">
+      <span className="visually-hidden">{labText.terms() + separator("colon")}</span>
+      {card.words.terms.map(({ term, chinese }, index) => {
+        const meaning = card.definitions?.[term];
+        const name = card.termNames?.[term];
+        return (
+          <span key={term}>
+            <span className="visually-hidden">{index === 0 ? "" : separator("listComma")}</span>
+            {meaning === undefined ? term : <Term meaning={meaning}>{name ?? term}</Term>}{" "}
+            {name === chinese ? null : (
+              <span lang="zh-Hans" data-source-notes="">
+                {chinese}
+              </span>
+            )}
+          </span>
+        );
+      })}
+    </p>
+  );
+}
+
+interface NotesProps {
+  readonly card: BenchCard;
+  /** Further folded notes. */
+  readonly children?: ReactNode;
+}
+
+/** The lab's terms, and what it simplifies. */
+export function LabNotes({ card, children }: NotesProps): ReactNode {
+  return (
+    <>
+      <LabTerms card={card} />
+      <div className="lab-notes">
+        {children}
+        <FoldedList title={labText.simplified()} lines={card.words.simplified} />
+      </div>
+    </>
+  );
+}
+
+export function FoldedList({ title, lines }: { readonly title: string; readonly lines: readonly string[] }): ReactNode {
+  if (lines.length === 0) return null;
+  return (
+    <details>
+      <summary>{title}</summary>
+      <ul>
+        {lines.map((line) => (
+          <li key={line}>
+            <Inline text={line} />
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
