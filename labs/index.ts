@@ -71,6 +71,7 @@ export { observedAnswers } from "./grading/observed.ts";
 export { PINNED_SCHEDULES, pinnedDigestOf } from "./grading/pinned-digest.ts";
 export { drawParameters, simplestOf } from "./grading/draw.ts";
 export {
+  advanceCached,
   moved, // The world after the faults and commands of a `Move`.
 } from "./grading/timeline.ts";
 export { stage, type Staged, stageStarter, starterOf } from "./grading/stage.ts";

@@ -60,12 +60,13 @@ test("a Pod that serves stays in the picture when the API server starts without 
   const { run } = await open("components/undying-pod");
   const [manifests, aside] = ["/etc/kubernetes/manifests", "/root"];
   const move = (name: string, from: string, to: string) => `ssh control-plane mv ${from}/${name}.yaml ${to}; sleep 25`;
-  const { data } = await run(
+  const { data, reaction } = await run(
     move("kube-apiserver", manifests, aside),
     move("etcd", manifests, aside),
     move("kube-apiserver", aside, manifests),
   );
   expect(data).toMatchObject({ service: "served", desired: 1, pods: [{ stage: "running" }] });
+  expect(reaction.text).toContain("API server");
 });
 
 test("an answer that removes what must stay has unknown goals and an old picture", async () => {

@@ -1,9 +1,9 @@
 // A recording keeps only keyframes. These functions compute the worlds between them.
 import { advance, type World } from "@workbook/engine";
-import { keyframesOf } from "@workbook/labs";
+import { advanceCached, keyframesOf } from "@workbook/labs";
 import { worldAt } from "../../../runtime/simulation/timeline.ts";
 import { historyOf } from "../../worker/views/history.ts";
-import type { RecordedRun } from "../contract.ts";
+import type { PictureRun, RecordedRun } from "../contract.ts";
 
 /** A state that lasts less than this is too short to see. */
 const VISIBLE_MILLIS = 40;
@@ -49,7 +49,7 @@ export function lastingWorlds(run: RecordedRun): readonly World[] {
 
 /** The world at each of the ascending times, which count from the start of the run. */
 export function worldsAt(
-  { start, execution }: RecordedRun,
+  { start, execution, isSolved }: RecordedRun & Pick<PictureRun, "isSolved">,
   times: readonly number[],
 ): readonly { readonly at: number; readonly world: World }[] {
   const keyframes = keyframesOf(execution);
@@ -58,7 +58,9 @@ export function worldsAt(
     const until = start.simulation.now + at;
     const keyframe = keyframes.findLast(({ simulation }) => simulation.now <= until) ?? start;
     if (keyframe.simulation.now >= world.simulation.now) world = keyframe;
-    if (world.simulation.now < until) world = advance(world, { until });
+    // A grade has cached the steps of its run.
+    if (world.simulation.now < until)
+      world = isSolved === undefined ? advance(world, { until }) : advanceCached(world, until);
     return { at, world };
   });
 }
