@@ -24,11 +24,12 @@ export function settle(state: LabState, ids: readonly string[]): void {
   step(state, state.head.simulation.now + PICTURE_MILLIS);
 }
 
-/** A level is judged some time after its last change. That time passes in the learner's cluster too, so both show the same moment. */
+/** A level is judged some time after its last command. That time passes in the learner's cluster too, so both show the same moment. */
 export function keepUpWithGrade(state: LabState): void {
   const { level, takesCommands, play } = state.lab;
   if (level === undefined || takesCommands !== true || state.running !== undefined || state.past !== undefined) return;
-  const last = summarizeCommands(state).findLastIndex((command) => !isLook(command));
+  // A test run is drawn again after a look too.
+  const last = summarizeCommands(state).findLastIndex((command) => level.draws === "run" || !isLook(command));
   const endedAt = state.typed.filter(({ command }) => command > 0)[last]?.to ?? -Infinity;
   const judgedAt = endedAt + play.warmUpMillis + play.lengthMillis(simplestOf(state.lab));
   if (state.head.simulation.now < judgedAt) step(state, judgedAt);

@@ -12,7 +12,7 @@ level:
   example: |-
     ssh NODE ip route replace POD_SUBNET via NODE_ADDRESS
     ssh NODE rm /var/lib/cni/networks/pods/ADDRESS
-  draws: cluster
+  draws: run
 cluster:
   nodes:
     - { name: worker-1, ip: 192.168.64.7, images: all }

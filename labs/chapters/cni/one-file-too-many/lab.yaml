@@ -6,7 +6,7 @@ level:
   series: cni
   number: 4
   section: when-addresses-run-out
-  draws: cluster
+  draws: run
   begin: { prompt: ssh worker-1 rm /var/lib/cni/networks/pods/ }
 cluster:
   nodes:

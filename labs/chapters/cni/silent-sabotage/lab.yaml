@@ -6,7 +6,7 @@ level:
   series: cni
   number: 3
   section: who-calls-whom
-  draws: cluster
+  draws: run
   clicks:
     Conflist:
       - { when: isUp == false, command: ssh worker-1 mv /tmp/<<name>> /etc/cni/net.d }

@@ -10,7 +10,7 @@ level:
   clicks:
     Container: [{ command: kubectl exec bakery-0 -c <<name>> -- kill 1 }]
   example: kubectl delete KIND NAME
-  draws: cluster
+  draws: run
 setUp:
   - kubectl apply -f bakery.yaml
   - sleep 5
