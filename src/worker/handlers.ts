@@ -1,4 +1,5 @@
-// The table of what the page can call: each export is a method. The types of a call's arguments, progress and result follow from its handler.
+// The table of what the page can call: each export is a method, as is each of a cluster's `ClusterQueries`.
+// The types of a call's arguments, progress and result follow from its handler.
 import type { QuestionRun, Submission } from "@workbook/labs";
 import { readAlong } from "../features/book/worker/read-along.ts";
 import { exportDrillPatch, replayOne, runDrills } from "../features/drill/worker/serve.ts";
@@ -47,5 +48,5 @@ export function incident(request: IncidentRequest): IncidentResponse {
 }
 
 export function exam(request: ExamRequest, onProgress: (share: number) => void): ExamResponse {
-  return serveExam(request, undefined, onProgress, translationFor("generated"));
+  return serveExam(request, onProgress, translationFor("generated"));
 }

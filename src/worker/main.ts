@@ -17,7 +17,11 @@ const host = withExams(
   () => translationFor("generated"),
 );
 
-const serveCall = serveCalls({ handlers, post, later: (action) => setTimeout(attempt, 0, action) });
+const serveCall = serveCalls({
+  handlers: { ...handlers, ...host.queries },
+  post,
+  later: (action) => setTimeout(attempt, 0, action),
+});
 
 /**
  * Drops messages after a part has failed to load, because a `catch` may have turned that failure into a wrong result.

@@ -14,7 +14,7 @@ export function* warmUp(id: string): Generator<void> {
     host.receive({ kind: "command", line });
     yield;
     host.pass(1000, () => true);
-    host.receive({ kind: "keep", id: 0, isShared: false });
+    host.queries.moment();
     yield;
   }
 }

@@ -112,7 +112,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
   },
   paper: {
     ...KEPT,
-    draw: () => serveExam({ kind: "draw", exam: "cka", domain: "storage", seed: 1 }, undefined, () => {}).sheet.id,
+    draw: () => serveExam({ kind: "draw", exam: "cka", domain: "storage", seed: 1 }, () => {}).sheet.id,
     open: openPaper,
     link: opensWithoutWork,
     recording: "its page offers none, because each task has a cluster of its own",
@@ -456,7 +456,7 @@ function stageCardOf(id: string) {
 }
 
 function sheetOf(paper: string) {
-  return serveExam({ kind: "open", paper }, undefined, () => {}).sheet;
+  return serveExam({ kind: "open", paper }, () => {}).sheet;
 }
 
 /** Loads a page with this paper, logged in to the host of its first task. */

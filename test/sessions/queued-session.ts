@@ -4,7 +4,7 @@ import type { Moment } from "../../src/runtime/protocol/moment.ts";
 import type { MomentOptions } from "../../src/runtime/protocol/session.ts";
 import { createStore } from "../../src/runtime/client/store.ts";
 import { createHost } from "../../src/workbench/worker/host.ts";
-import type { FromWorker, ToWorker } from "../../src/runtime/protocol/protocol.ts";
+import type { ClusterStart } from "../../src/runtime/protocol/protocol.ts";
 import { withExams } from "../../src/features/exam/worker/with-exams.ts";
 
 export interface QueuedSession extends ReturnType<typeof createStore> {
@@ -18,39 +18,25 @@ export interface QueuedSession extends ReturnType<typeof createStore> {
   readonly close: () => void;
 }
 
-export function startQueued(start: Omit<Extract<ToWorker, { kind: "start" }>, "kind">): QueuedSession {
+export function startQueued(start: Omit<ClusterStart, "kind">): QueuedSession {
   const store = createStore();
-  const queue: ToWorker[] = [{ kind: "start", ...start }];
-  const waiting: ((message: FromWorker) => void)[] = [];
-  const post = (message: FromWorker): void =>
-    message.kind === "frame" || message.kind === "failed" ? store.dispatch(message) : waiting.shift()?.(message);
-  const host = withExams(createHost(post), post);
-  const ask = (message: ToWorker): Promise<FromWorker> => {
-    queue.push(message);
-    return new Promise((resolve) => void waiting.push(resolve));
-  };
+  const host = withExams(createHost(store.dispatch), store.dispatch);
+  const queue = [() => host.receive({ kind: "start", ...start })];
+  const ask = <Result>(query: () => Result): Promise<Result> =>
+    new Promise((resolve) => void queue.push(() => resolve(query())));
   return {
     ...store,
     deliver: async () => {
-      for (let message = queue.shift(); message !== undefined; message = queue.shift()) {
-        host.receive(message);
+      for (let handle = queue.shift(); handle !== undefined; handle = queue.shift()) {
+        handle();
         await new Promise((resolve) => void setImmediate(resolve));
       }
     },
     pass: (millis) => host.pass(millis, () => true),
-    command: (line, edited) => void queue.push({ kind: "command", line, edited }),
-    moment: async (options) => {
-      const response = await ask({ kind: "keep", id: 0, ...options });
-      return response.kind === "kept" ? response.moment : undefined;
-    },
-    recording: async () => {
-      const response = await ask({ kind: "record", id: 0 });
-      return response.kind === "recorded" ? response.recording : "";
-    },
-    work: async () => {
-      const response = await ask({ kind: "exam", id: 0, ask: { kind: "work" } });
-      return response.kind === "examined" && response.answer.kind === "work" ? response.answer.work : [];
-    },
+    command: (line, edited) => void queue.push(() => host.receive({ kind: "command", line, edited })),
+    moment: (options) => ask(() => host.queries.moment(options)),
+    recording: () => ask(host.queries.recording),
+    work: () => ask(host.queries.work),
     close: () => {},
   };
 }

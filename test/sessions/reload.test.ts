@@ -50,7 +50,7 @@ describe("a lab", () => {
 });
 
 describe("an exam", () => {
-  const { sheet } = serveExam({ kind: "draw", exam: "cka", domain: "storage", seed: 1 }, undefined, () => {});
+  const { sheet } = serveExam({ kind: "draw", exam: "cka", domain: "storage", seed: 1 }, () => {});
 
   async function open() {
     const sitting = startSitting(sheet, JSON.parse(JSON.stringify(examStore.find(sheet.id))), startQueued);

@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { digest, ENGINE_VERSION, HELP_PATH, type Recording, replay } from "@workbook/engine";
 import { expect, test } from "vitest";
 import { createHost } from "../../src/workbench/worker/host.ts";
-import type { FromWorker } from "../../src/runtime/protocol/protocol.ts";
 import { type LocalSession, startLocal } from "../../src/worker/local.ts";
 import { type Moment, readMoment, unpackMoment } from "../../src/runtime/protocol/moment.ts";
 
@@ -84,14 +83,11 @@ test("commands that were saved without a cluster rebuild it", async () => {
 });
 
 test.each([undefined, { [HELP_PATH]: "{}" }])("a recording holds the digest of its replay (help: %j)", (manuals) => {
-  const messages: FromWorker[] = [];
-  const host = createHost((message) => messages.push(message));
+  const host = createHost(() => {});
   host.receive({ kind: "start", lab: LAB, files: {} });
   if (manuals !== undefined) host.receive({ kind: "manuals", manuals });
   host.receive({ kind: "command", line: "kubectl apply -f app.yaml" });
-  host.receive({ kind: "record", id: 0 });
-  const text = messages.find((message) => message.kind === "recorded")?.recording ?? "";
-  const recording = JSON.parse(text) as Recording & { readonly digest: string };
+  const recording = JSON.parse(host.queries.recording()) as Recording & { readonly digest: string };
   expect(digest(replay(recording))).toBe(recording.digest);
 });
 

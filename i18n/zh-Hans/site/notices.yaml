@@ -98,6 +98,14 @@ noAnswer:
   source: hhhcos
   linted: xr53js
   text: 集群没有响应。
+restarted:
+  source: ugro5k
+  linted: icubug
+  text: 模拟已连续 {seconds} 秒没有进展，因此集群已重新启动，你的上一个操作已被撤回。你对文件的修改都还在。
+takenBack:
+  source: 6wc913
+  linted: 9crte9
+  text: 已撤回：{line}
 noProgress:
   source: ziaznu
   linted: 1td5sp

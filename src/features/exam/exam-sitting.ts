@@ -114,6 +114,7 @@ function createSaver(id: string, { session, drafts, transcript, isRunning }: Sav
     // The worker answers in order, so its answer includes exactly the commands that were sent before.
     const included = pending;
     const work = await session.work();
+    if (work === undefined) return;
     pending = pending.filter((command) => !included.includes(command));
     store(work);
   };

@@ -1,6 +1,6 @@
 import { noticesText } from "../../text/notices.ts";
 import type { ArgsOf, Failure, ProgressOf, Reply, ResultOf } from "../protocol/calls.ts";
-import type { Methods } from "./engine-worker.ts";
+import type { Methods, Unanswered } from "./engine-worker.ts";
 import { newWorker, returnWorker } from "./new-worker.ts";
 
 interface CallListener<Result, Progress> {
@@ -31,7 +31,10 @@ export function callOnce<Method extends keyof Methods>(
 
 /** The value of a reply, or the reason why it has none. */
 export function resultOf<Result>(reply: Reply<Result>): Result | Failure {
-  if (reply.kind === "done") return reply.value;
+  return reply.kind === "done" ? reply.value : failureIn(reply);
+}
+
+export function failureIn(reply: Unanswered): Failure {
   if (reply.kind === "failed") return reply;
   return { kind: "failed", message: reply.kind === "stopped" ? noticesText.noProgress(reply) : noticesText.noAnswer() };
 }

@@ -1,7 +1,7 @@
 import type * as handlers from "../../worker/handlers.ts";
 import type { ArgsOf, CallMessage, Failure, ProgressOf, Reply, ResultOf } from "../protocol/calls.ts";
 import { PART_NOT_LOADED, workerFailure } from "../protocol/load-failure.ts";
-import type { ClusterEvent, ClusterInput, FromWorker } from "../protocol/protocol.ts";
+import type { ClusterEvent, ClusterInput, ClusterQueries, FromWorker } from "../protocol/protocol.ts";
 
 /** The page's end of a Web Worker. A worker that has failed, was stuck or was closed is replaced at the next call. */
 export interface EngineWorker {
@@ -18,7 +18,7 @@ export interface EngineWorker {
   readonly close: () => void;
 }
 
-export type Methods = typeof handlers;
+export type Methods = typeof handlers & ClusterQueries;
 
 interface CallOptions<Progress> {
   readonly signal?: AbortSignal | undefined;

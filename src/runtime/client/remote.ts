@@ -1,14 +1,10 @@
-import type { FailureTarget } from "@workbook/labs";
-import { noticesText } from "../../text/notices.ts";
-import type { ClusterEvent, ClusterInput } from "../protocol/protocol.ts";
-import { createChecker } from "./checker.ts";
 import type { TaskWork } from "../protocol/exam.ts";
-import { PART_NOT_LOADED } from "../protocol/load-failure.ts";
-import type { Moment } from "../protocol/moment.ts";
-import { explanationOf } from "./narration.ts";
-import { newWorker } from "./new-worker.ts";
 import { isPlayground } from "../protocol/playground.ts";
-import type { Completion, OpenEditor, Explanation, ViewResult, Session } from "../protocol/session.ts";
+import type { ClusterStart } from "../protocol/protocol.ts";
+import type { Session } from "../protocol/session.ts";
+import { createChecker } from "./checker.ts";
+import { type Cluster, clusterSession, valueOf } from "./cluster-session.ts";
+import { startCluster } from "./remote-cluster.ts";
 import { createStore } from "./store.ts";
 
 /** Debounces edits, so that a file is not written on every keystroke. */
@@ -17,107 +13,44 @@ const WRITE_DEBOUNCE_MILLIS = 300;
 /** The longest wait for a paint, which never comes in a hidden tab. */
 const PAINT_MILLIS_MAX = 50;
 
-interface RemoteOptions {
-  readonly lab: string;
-  readonly files: Readonly<Record<string, string>>;
-  /** The moment to resume from. */
-  readonly moment?: Moment | undefined;
-  /** The files of a complete moment that later moments leave out again. */
-  readonly unsavedFiles?: Readonly<Record<string, string>> | undefined;
-  /** The editor that was open at that moment. */
-  readonly editing?: OpenEditor | undefined;
-  /** Commands to run first, when they were saved without a moment. */
-  readonly commands?: readonly string[] | undefined;
-  /** Whether the first output is what the terminal showed for the moment's commands. */
-  readonly isEchoed?: boolean;
-  /** Starts in the test run of this check, at its failure. */
-  readonly failure?: FailureTarget;
+interface RemoteOptions extends Omit<ClusterStart, "kind" | "loadNotices" | "recovery"> {
   /** Whether to prepare for a check in the background. */
   readonly isGraded?: boolean;
-  /** If `lab` is the id of a paper, the work to resume in each task. */
-  readonly work?: readonly (TaskWork | null)[];
 }
 
 export interface RemoteSession extends Session {
-  /** In a mock exam: what was done in each task. */
-  work(): Promise<readonly (TaskWork | null)[]>;
+  /** In a mock exam: what was done in each task. Undefined if the worker has failed. */
+  work(): Promise<readonly (TaskWork | null)[] | undefined>;
 }
 
 /** A session in a Web Worker. A check gets a worker of its own, so that the cluster goes on and a check can be stopped. */
 export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSession {
   const store = createStore(afterPaint);
-  const worker = newWorker();
-  const pending = new Map<number, (message: ClusterEvent) => void>();
-  let lastRequestId = 0;
-  let expected: readonly string[] = [];
-
-  const post = worker.connect({
-    onEvent: (event) =>
-      event.kind === "frame" || event.kind === "failed" ? store.dispatch(event) : settle(pending, event),
-    onEnd: (reason) => reason.kind === "failed" && store.dispatch(reason),
-  });
-  const writes = createWriteBuffer((path, text) => post({ kind: "write", path, text }));
-  const send = (message: ClusterInput): void => {
-    writes.flush();
-    post(message);
+  const cluster = startCluster({ kind: "start", ...options }, store);
+  const writes = createWriteBuffer((path, text) => cluster.send({ kind: "write", path, text }));
+  const afterWrites: Cluster = {
+    send: (input) => {
+      writes.flush();
+      cluster.send(input);
+    },
+    ask: (name, args) => {
+      writes.flush();
+      return cluster.ask(name, args);
+    },
   };
-  const call = (message: (id: number) => ClusterInput): Promise<ClusterEvent> =>
-    new Promise((resolve) => {
-      lastRequestId += 1;
-      pending.set(lastRequestId, resolve);
-      send(message(lastRequestId));
-    });
-  send({
-    kind: "start",
-    ...options,
-    loadNotices: { notRun: noticesText.notRun(), paused: noticesText.pausedForLoad() },
-  });
-
   const checker = createChecker(options.lab, isGraded ?? !isPlayground(options.lab));
   return {
-    state: store.state,
-    subscribe: store.subscribe,
-    listen: store.listen,
-    command: (line, edited, terminal) => send({ kind: "command", line, edited, terminal }),
-    interrupt: (terminal) => send({ kind: "interrupt", terminal }),
-    follow: (steps, block) => send({ kind: "follow", steps, block }),
-    settle: (checks) => send({ kind: "settle", checks }),
-    undo: (request) => send({ kind: "undo", request }),
-    rewind: (line, note) => send({ kind: "rewind", line, note }),
-    seen: () => call((id) => ({ kind: "seen", id })).then((message) => (message.kind === "seen" ? message.seen : [])),
-    expect: (lines) => (expected = lines),
-    typed: () => {
-      // Read before the request, because a buffered line that is sent before the response would be in neither list.
-      const ahead = expected;
-      return call((id) => ({ kind: "typed", id })).then((message) => [...linesIn(message), ...ahead]);
-    },
-    complete: (text, cursor) => call((id) => ({ kind: "complete", id, text, cursor })).then(completionIn),
+    ...clusterSession(store, afterWrites),
     write: writes.add,
-    addFiles: (files, { isSaved }) => send({ kind: "add-files", files, isSaved }),
-    setPace: (pace) => send({ kind: "pace", pace }),
-    skip: (how) => send({ kind: "skip", how }),
-    seek: (at, how) => send({ kind: "seek", at, ...how }),
-    catchUp: (at) => send({ kind: "catch-up", at }),
-    act: (fault) => send({ kind: "act", fault }),
-    demonstrate: (how) => send({ kind: "demonstrate", how }),
     evaluate: checker.evaluate,
     redraw: checker.redraw,
     cancelEvaluation: checker.cancel,
     lendChecker: checker.lend,
-    reset: () => send({ kind: "reset" }),
-    recording: () => call((id) => ({ kind: "record", id })).then(recordingIn),
-    look: (request) => call((id) => ({ kind: "look", id, request })).then(viewResultIn),
-    picture: (hints) => call((id) => ({ kind: "picture", id, hints })).then(viewResultIn),
-    explain: (about) => call((id) => ({ kind: "explain", id, about })).then(explanationIn),
-    moment: (how) =>
-      call((id) => ({ kind: "keep", id, ...how })).then((message) =>
-        message.kind === "kept" ? message.moment : undefined,
-      ),
-    work: () => call((id) => ({ kind: "exam", id, ask: { kind: "work" } })).then(workIn),
+    work: () => afterWrites.ask("work", undefined).then(valueOf),
     close: () => {
       writes.drop();
       checker.close();
-      worker.close();
+      cluster.close();
     },
   };
 }
@@ -125,40 +58,6 @@ export function startRemote({ isGraded, ...options }: RemoteOptions): RemoteSess
 function afterPaint(notify: () => void): void {
   requestAnimationFrame(() => setTimeout(notify));
   setTimeout(notify, PAINT_MILLIS_MAX);
-}
-
-function settle(
-  pending: Map<number, (message: ClusterEvent) => void>,
-  message: Exclude<ClusterEvent, { kind: "frame" | "failed" }>,
-): void {
-  if (!("id" in message)) return;
-  pending.get(message.id)?.(message);
-  pending.delete(message.id);
-}
-
-function viewResultIn(message: ClusterEvent): ViewResult {
-  if (message.kind === "looked") return message.looked;
-  return { kind: "failed", message: message.kind === "not-loaded" ? PART_NOT_LOADED : noticesText.noAnswer() };
-}
-
-function completionIn(message: ClusterEvent): Completion {
-  return message.kind === "completed" ? message.completion : { insert: "", options: [] };
-}
-
-function linesIn(message: ClusterEvent): readonly string[] {
-  return message.kind === "typed" ? message.lines : [];
-}
-
-function recordingIn(message: ClusterEvent): string {
-  return message.kind === "recorded" ? message.recording : "";
-}
-
-function workIn(message: ClusterEvent): readonly (TaskWork | null)[] {
-  return message.kind === "examined" && message.answer.kind === "work" ? message.answer.work : [];
-}
-
-function explanationIn(message: ClusterEvent): Explanation {
-  return explanationOf(message.kind === "explained" ? message.explanation : { events: [] });
 }
 
 interface WriteBuffer {

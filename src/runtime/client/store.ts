@@ -10,7 +10,7 @@ export interface Store {
   readonly state: () => SessionState;
   readonly subscribe: (listener: () => void) => () => void;
   readonly listen: Session["listen"];
-  readonly dispatch: (message: Extract<ClusterEvent, { kind: "frame" | "failed" }>) => void;
+  readonly dispatch: (message: ClusterEvent) => void;
 }
 
 /**
@@ -51,7 +51,7 @@ function subscribe<Item>(set: Set<Item>, item: Item): () => void {
   return () => set.delete(item);
 }
 
-function reduce(state: SessionState, message: Extract<ClusterEvent, { kind: "frame" | "failed" }>): SessionState {
+function reduce(state: SessionState, message: ClusterEvent): SessionState {
   if (message.kind === "failed") return { ...state, status: "failed", error: message.message };
   const { logKept, logAdded } = message;
   const frame = reuseUnchanged(state.frame, message.frame);

@@ -15,8 +15,6 @@ export interface TaskWork {
 export type ExamRequest =
   | ({ readonly kind: "draw" } & WantedPaper)
   | { readonly kind: "open"; readonly paper: string }
-  /** Requests the work on the paper that this worker has started. */
-  | { readonly kind: "work" }
   | {
       readonly kind: "grade";
       readonly paper: string;
@@ -25,6 +23,5 @@ export type ExamRequest =
 
 export type ExamResponse =
   | { readonly kind: "sheet"; readonly sheet: PaperSheet }
-  | { readonly kind: "work"; readonly work: readonly (TaskWork | null)[] }
   | { readonly kind: "result"; readonly result: PaperResult }
   | { readonly kind: "failed"; readonly message: string };

@@ -20,6 +20,6 @@ test.each([
   const host = createHost((message) => posted.push(message));
   host.receive({ kind: "start", lab: id, files: {} });
   expect([...warmUp(id)]).not.toEqual([]);
-  host.receive({ kind: "look", id: 1, request: { name: view, options: initialOptionsOf(view, id) } });
-  expect(posted).toMatchObject([{ kind: "frame" }, { looked: { json: JSON.stringify(data) } }]);
+  const looked = host.queries.look({ name: view, options: initialOptionsOf(view, id) });
+  expect([...posted, looked]).toMatchObject([{ kind: "frame" }, { json: JSON.stringify(data) }]);
 });

@@ -19,7 +19,9 @@ const FIRST_LAB = "first-steps/run-a-pod";
 let bundle: WorkerBundle;
 beforeAll(async () => void (bundle = await bundleWorker()), 300_000);
 
-/** What a learner's page sends: the reference's files and commands, and a look at the result. */
+const VIEW = { name: "cluster", options: {} } as const;
+
+/** What a learner's page sends: the reference's files and commands. */
 function sessionOf(id: string, more: readonly string[]): readonly ToWorker[] {
   const { solution, handIn } = labOf(id)!;
   const lines = [...handIn, ...solution.commands, ...more];
@@ -29,21 +31,18 @@ function sessionOf(id: string, more: readonly string[]): readonly ToWorker[] {
       { kind: "command", line },
       { kind: "catch-up", at: (at + 1) * 5000 },
     ]),
-    { kind: "look", id: 1, request: { name: "cluster", options: {} } },
-    { kind: "met", id: 2 },
-    { kind: "record", id: 3 },
   ];
 }
 
 function solve(id: string, more: readonly string[]) {
   const worker = startWorker(bundle);
   for (const message of sessionOf(id, more)) worker.send(message);
-  const session = worker.posted.splice(0);
+  const session = [...worker.posted, worker.call("look", VIEW), worker.call("recording", undefined)];
   const checked = worker.call("evaluate", { lab: id, submission: labOf(id)!.solution });
   return { session, checked, fetched: worker.fetched };
 }
 
-const untimed = (messages: readonly FromWorker[]): unknown =>
+const untimed = (messages: readonly unknown[]): unknown =>
   JSON.parse(JSON.stringify(messages, (key, value) => (key === "millis" ? undefined : value)));
 
 test.each([
@@ -59,7 +58,7 @@ test.each([
   const expected: FromWorker[] = [];
   const host = createHost((message) => expected.push(message));
   for (const message of sessionOf(id, more)) host.receive(message);
-  expect(untimed(session)).toEqual(untimed(expected));
+  expect(untimed(session)).toEqual(untimed([...expected, host.queries.look(VIEW), host.queries.recording()]));
   expect(checked).toMatchObject({ final: { ...gradeLab(id, labOf(id)!.solution), passed: true } });
   expect(fetched).toEqual(expect.arrayContaining(parts.split(" ")));
   expect(fetched).toEqual([...new Set(fetched)]);
@@ -126,8 +125,8 @@ test.each([
   expect(enter(worker, [line]).output).toContain(output);
   const undisturbed = startWithout("");
   enter(undisturbed, [line]);
-  for (const { send } of [worker, undisturbed]) send({ kind: "keep", id: 1, isShared: true });
-  expect(worker.posted.at(-2)).toMatchObject({ kind: "kept", moment: undisturbed.posted.at(-2).moment });
+  const [moment, expected] = [worker, undisturbed].map(({ call }) => call("moment", { isShared: true }));
+  expect(moment).toEqual({ ...expected, lab: FIRST_LAB });
 });
 
 test("a missing part fails only its own line in a queue, in a second terminal, and after a wait", () => {
@@ -163,10 +162,10 @@ test("an exam goes on after a login and a command that lacked a part, but is not
     worker.unavailable.clear();
     expect(enter(worker, [line])).toMatchObject({ output: expect.not.toSatisfy(isLoadFailure), task: number });
   }
-  worker.send({ kind: "exam", id: 2, ask: { kind: "work" } });
+  expect(worker.call("look", VIEW)).toMatchObject({ reply: { kind: "failed" } });
   const restored = startWorker(bundle);
   restored.unavailable.add("yq");
-  restored.send({ kind: "start", lab: id, files: {}, work: worker.posted.at(-1).answer.work });
+  restored.send({ kind: "start", lab: id, files: {}, work: worker.call("work", undefined) });
   for (const line of [`ssh ${host}`, "touch unsaved"]) restored.send({ kind: "command", line });
   expect(restored.posted.map(({ kind }) => kind)).toEqual(["frame", "broken", "broken"]);
 });
@@ -175,11 +174,11 @@ test("a catch cannot hide a part that failed to load", () => {
   const worker = startWithout("views");
   worker.posted.length = 0;
   // `lookAt` and the check catch every error, and answer with a value.
-  worker.send({ kind: "look", id: 1, request: { name: "timeline", options: {} } });
+  worker.call("look", { name: "timeline", options: {} });
   worker.unavailable.add("helm");
   worker.call("evaluate", { lab: FIRST_LAB, submission: { files: {}, answers: {}, commands: ["helm list"] } });
   expect(worker.posted.filter(({ kind }) => kind !== "progress")).toEqual([
-    { kind: "not-loaded", id: 1 },
+    { kind: "reply", id: 0, reply: { kind: "failed", message: expect.toSatisfy(isLoadFailure) } },
     { kind: "broken", message: expect.toSatisfy(isLoadFailure) },
   ]);
 });

@@ -1,4 +1,5 @@
 import { inject, outagesOf, promptOf, record, trace, type World } from "@workbook/engine";
+import { failureOf } from "../../runtime/protocol/calls.ts";
 import { isFreeCluster } from "../../runtime/protocol/free-cluster.ts";
 import type { Frame, Pace, Skip } from "../../runtime/protocol/session.ts";
 import type { Translation } from "@workbook/labs";
@@ -25,7 +26,7 @@ import { serveView } from "../../pictures/worker/views/serve-view.ts";
 import { keepUpWithGrade, settle } from "../../runtime/simulation/settle.ts";
 import { momentOf, restoreFromCommands, restoreFromMoment, transcriptOf } from "../../runtime/simulation/moment.ts";
 import { hasLoadFailed } from "../../runtime/simulation/parts.ts";
-import type { ClusterEvent, ClusterInput } from "../../runtime/protocol/protocol.ts";
+import type { ClusterEvent, ClusterInput, ClusterQueries, ClusterStart } from "../../runtime/protocol/protocol.ts";
 import { recordingOf } from "../../runtime/simulation/recording.ts";
 import {
   addFiles,
@@ -54,6 +55,7 @@ import { vocabularyOf } from "../../runtime/console/vocabulary.ts";
 /** Runs one lab and serves the page's messages. It has no clock of its own: the caller advances it with `pass`. */
 export interface Host {
   receive(message: ClusterInput): void;
+  readonly queries: ClusterQueries;
   /** Advances by `millis` of real time, for as long as `budget` returns true. */
   pass(millis: number, budget: () => boolean): void;
 }
@@ -65,17 +67,10 @@ export function createHost(post: (message: ClusterEvent) => void, translation?: 
   let state: LabState | undefined;
 
   function receive(message: ClusterInput): void {
-    // A view request must not publish a frame, because each frame triggers another request.
-    if (message.kind === "look" && state !== undefined)
-      return post({ kind: "looked", id: message.id, looked: serveView(state, shownWorld(state), message.request) });
-    if (message.kind === "picture" && state !== undefined)
-      return post({ kind: "looked", id: message.id, looked: servePicture(state, shownWorld(state), message.hints) });
-    if (message.kind === "seen" && state !== undefined)
-      return post({ kind: "seen", id: message.id, seen: listSightings(state) });
-    if (message.kind === "start") state = start(message);
+    if (message.kind === "start") state = recover(start(message), message);
     else if (state !== undefined && message.kind === "demonstrate")
       state = controlDemonstration(state, message.how, translation?.());
-    else if (state !== undefined) state = handle(state, message, post);
+    else if (state !== undefined) state = handle(state, message);
     if (state === undefined) return;
     keepUpWithGrade(state);
     publish(state, post);
@@ -97,7 +92,6 @@ export function createHost(post: (message: ClusterEvent) => void, translation?: 
     const failure = undoOnLoadFailure(before, body);
     if (failure === undefined) return;
     state = before;
-    if (message !== undefined && "id" in message) return post({ kind: "not-loaded", id: message.id });
     if (message === undefined) pauseAfter(failure, state);
     else rejectMessage(message, failure, state);
     publish(state, post);
@@ -108,13 +102,37 @@ export function createHost(post: (message: ClusterEvent) => void, translation?: 
     try {
       body();
     } catch (error) {
-      post({ kind: "failed", message: error instanceof Error ? error.message : String(error) });
+      post(failureOf(error));
     }
   }
 
   return {
+    queries: queriesOf(() => state),
     receive: (message) => reportErrors(() => withLoadRecovery(() => receive(message), message)),
     pass: (millis, budget) => reportErrors(() => withLoadRecovery(() => pass(millis, budget))),
+  };
+}
+
+/** A query publishes no frame, because each frame makes the page ask for its view again. */
+function queriesOf(current: () => LabState | undefined): ClusterQueries {
+  const read = <Result>(answer: (state: LabState) => Result): Result => {
+    const state = current();
+    if (state === undefined) throw new Error("no cluster is running");
+    let result!: Result;
+    const failure = undoOnLoadFailure(state, () => (result = answer(state)));
+    if (failure !== undefined) throw failure;
+    return result;
+  };
+  return {
+    look: (request) => read((state) => serveView(state, shownWorld(state), request)),
+    picture: (hints) => read((state) => servePicture(state, shownWorld(state), hints)),
+    seen: () => read(listSightings),
+    typed: () => read((state) => [...commandLines(state.typed, state.origin), ...state.waiting]),
+    complete: ({ text, cursor }) => read((state) => completionOf(text, cursor, vocabularyOf(shownWorld(state)))),
+    explain: (about) => read((state) => explanationOf(shownWorld(state), about, state.origin)),
+    moment: (options) => read((state) => momentOf(state, options)),
+    recording: () => read(recordingOf),
+    work: () => [],
   };
 }
 
@@ -147,7 +165,7 @@ function start({
   isEchoed,
   failure,
   unsavedFiles = {},
-}: Extract<ClusterInput, { kind: "start" }>): LabState {
+}: ClusterStart): LabState {
   const lab = findLab(id, moment);
   if (failure !== undefined) return failedRunState(lab, failure);
   const world = bootedWorld(lab);
@@ -167,11 +185,19 @@ function restart({ lab, setUp, start: world }: LabState): LabState {
   return isCurrent ? createLabState(lab, setUp, world) : start({ kind: "start", lab: lab.id, files: {} });
 }
 
-function handle(
-  state: LabState,
-  message: Exclude<ClusterInput, { kind: "start" }>,
-  post: (message: ClusterEvent) => void,
-): LabState {
+function recover(started: LabState, { recovery }: ClusterStart): LabState {
+  if (recovery === undefined) return started;
+  const { notice, ended, inputs } = recovery;
+  const sides = Object.entries(recovery.sides).map(([side, count]) => [side, { ended: count, output: "" }] as const);
+  return inputs.reduce(handle, {
+    ...started,
+    ended,
+    sides: Object.fromEntries(sides),
+    output: `workbook: ${notice}\n`,
+  });
+}
+
+function handle(state: LabState, message: ClusterInput): LabState {
   switch (message.kind) {
     case "command":
       enter(state, message);
@@ -220,8 +246,8 @@ function handle(
     case "reset":
       dropCommands(state);
       return { ...restart(state), ended: state.ended, sides: state.sides };
-    default:
-      respond(state, message, post);
+    case "start":
+    case "demonstrate":
       return state;
   }
 }
@@ -239,29 +265,6 @@ function enter(state: LabState, { line, edited, terminal }: Extract<ClusterInput
   if (edited !== undefined) return saveEdited(state, line, edited);
   state.waiting.push(line);
   if (state.running === undefined && state.editing === undefined) startNext(state);
-}
-
-function respond(state: LabState, message: ClusterInput, post: (message: ClusterEvent) => void): void {
-  switch (message.kind) {
-    case "complete": {
-      const completion = completionOf(message.text, message.cursor, vocabularyOf(shownWorld(state)));
-      return post({ kind: "completed", id: message.id, completion });
-    }
-    case "record":
-      return post({ kind: "recorded", id: message.id, recording: recordingOf(state) });
-    case "typed": {
-      const lines = [...commandLines(state.typed, state.origin), ...state.waiting];
-      return post({ kind: "typed", id: message.id, lines });
-    }
-    case "explain": {
-      const explanation = explanationOf(shownWorld(state), message.about, state.origin);
-      return post({ kind: "explained", id: message.id, explanation });
-    }
-    case "keep":
-      return post({ kind: "kept", id: message.id, moment: momentOf(state, message) });
-    default:
-      return undefined;
-  }
 }
 
 function awaitScript(state: LabState, millis: number): void {

@@ -44,10 +44,11 @@ export function reuseWorkers(): void {
       if (kind === "start") globalThis.labWorker = this as unknown as Worker;
       // Until it has replied to this, the worker's messages are about the previous lab.
       job.isStale = ["start", "experiment"].includes(kind) && jobs.has(kind);
-      if (job.isStale) job.worker.postMessage({ kind: "typed", id: -1 } satisfies ToWorker);
+      if (job.isStale)
+        job.worker.postMessage({ kind: "call", id: -1, method: "typed", args: undefined } satisfies ToWorker);
       if (!jobs.has(kind))
         job.worker.addEventListener("message", ({ data }: MessageEvent<FromWorker>) => {
-          if (job.isStale) job.isStale = data.kind !== "typed" || data.id !== -1;
+          if (job.isStale) job.isStale = data.kind !== "reply" || data.id !== -1;
           else job.owner.receive(data);
         });
       job.owner = this;
@@ -95,7 +96,7 @@ function runAtOnce(messages: readonly ToWorker[]): Promise<void> {
   return new Promise((resolve, reject) => {
     worker.addEventListener("message", ({ data }: MessageEvent<FromWorker>) => {
       if (data.kind === "failed") reject(new Error(data.message));
-      if (data.kind === "looked" && hasEnded) resolve();
+      if (data.kind === "reply" && JSON.stringify(data.reply).includes('"kind":"data"') && hasEnded) resolve();
       if (data.kind !== "frame") return;
       const { isBusy, now, editing, typed } = data.frame;
       if (editing !== undefined) reject(new Error(`${editing.line} opens an editor`));

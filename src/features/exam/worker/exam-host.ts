@@ -1,11 +1,11 @@
 // The terminal of a mock exam. It begins on the base host, and passes each line to the host of the task that the learner has logged in to.
 import { BASE_PROMPT, type PaperSheet, route, type TaskSheet, type Translation } from "@workbook/labs";
 import type { TaskWork } from "../../../runtime/protocol/exam.ts";
-import type { Frame } from "../../../runtime/protocol/session.ts";
+import type { Completion, Frame } from "../../../runtime/protocol/session.ts";
 import { createHost, type Host } from "../../../workbench/worker/host.ts";
 import { loadNotice } from "../../../runtime/simulation/load-recovery.ts";
 import { catchLoadFailure, hasLoadFailed } from "../../../runtime/simulation/parts.ts";
-import type { ClusterEvent, ClusterInput } from "../../../runtime/protocol/protocol.ts";
+import type { ClusterEvent, ClusterInput, ClusterQueries } from "../../../runtime/protocol/protocol.ts";
 
 /** A task whose cluster has been booted. */
 interface BootedTask {
@@ -32,10 +32,7 @@ interface ExamState {
   now: number;
 }
 
-export interface ExamHost extends Host {
-  /** In the order of the tasks. */
-  work(): readonly (TaskWork | null)[];
-}
+export type ExamHost = Omit<Host, "queries"> & Pick<ClusterQueries, "complete" | "work">;
 
 /** A grade repeats every pause, so a cluster stops this long after its last command. */
 const IDLE_MILLIS_MAX = 300_000;
@@ -74,17 +71,16 @@ export function createExamHost(
   return {
     receive: (message) => receive(exam, message),
     pass: (millis, budget) => pass(exam, millis, budget),
+    complete: (line) => exam.current?.host.queries.complete(line) ?? completionOnBase(sheet, line),
     work: () => sheet.tasks.map(({ number }) => workOf(exam.booted.get(number)) ?? stored[number - 1] ?? null),
   };
 }
 
-/** Views, explanations, checks and travel in time would help the learner, so only a terminal's messages get through. */
+/** Travel in time and faults would help the learner, so only a terminal's messages get through. */
 function receive(exam: ExamState, message: ClusterInput): void {
-  const { current, post } = exam;
+  const { current } = exam;
   if (message.kind === "command") return enter(exam, message);
-  if (message.kind === "complete" && current === undefined)
-    return post({ kind: "completed", id: message.id, completion: completionOnBase(exam.sheet, message) });
-  if (!["complete", "interrupt", "manuals", "write"].includes(message.kind)) return;
+  if (!["interrupt", "manuals", "write"].includes(message.kind)) return;
   current?.host.receive(message);
   relay(exam, current, "");
 }
@@ -163,16 +159,10 @@ function publish({ current, booted, ended: endedOnBase, post }: ExamState, outpu
 }
 
 function workOf(booted: BootedTask | undefined): TaskWork | undefined {
-  if (booted === undefined) return undefined;
-  booted.host.receive({ kind: "keep", id: 0, isShared: false });
-  const response = booted.outbox.splice(0).find((message) => message.kind === "kept");
-  return response && { moment: response.moment, commands: booted.frame.typed };
+  return booted && { moment: booted.host.queries.moment(), commands: booted.frame.typed };
 }
 
-function completionOnBase(
-  { tasks }: PaperSheet,
-  { text, cursor }: Extract<ClusterInput, { kind: "complete" }>,
-): { readonly insert: string; readonly options: readonly string[] } {
+function completionOnBase({ tasks }: PaperSheet, { text, cursor }: { text: string; cursor: number }): Completion {
   const [, prefix] = /^\s*ssh\s+(\S*)$/.exec(text.slice(0, cursor)) ?? [];
   const matches = tasks.map(({ host }) => host).filter((host) => prefix !== undefined && host.startsWith(prefix));
   const [only = ""] = matches;

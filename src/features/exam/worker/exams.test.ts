@@ -5,7 +5,7 @@ import type { FromWorker } from "../../../runtime/protocol/protocol.ts";
 
 // In the page, the bundler provides the data.
 
-const ask = (question: ExamRequest, host?) => serveExam(question, host, () => {}) as never;
+const ask = (question: ExamRequest) => serveExam(question, () => {}) as never;
 
 function terminal(lab: string, work?) {
   const posted: FromWorker[] = [];
@@ -39,16 +39,16 @@ test("a paper is sat through one terminal, continued in another worker, and grad
   first.type(`ssh ${one}`);
   expect(first.type("k get configmap mine")).toMatch(/ 2\ds\n/);
   const heard = first.posted.length;
-  first.host.receive({ kind: "met", id: 1 });
-  first.host.receive({ kind: "explain", id: 2, about: { kind: "line", id: 1 } });
+  first.host.receive({ kind: "seek", at: 0 });
+  first.host.receive({ kind: "skip", how: "second" });
   expect(first.posted).toHaveLength(heard);
 
-  const second = terminal(sheet.id, JSON.parse(JSON.stringify(ask({ kind: "work" }, first.host).work)));
+  const second = terminal(sheet.id, JSON.parse(JSON.stringify(first.host.work())));
   second.type(`ssh ${one}`);
   expect(second.type("k get configmap mine -o name")).toContain("configmap/mine");
   const grade = (attempts) => ask({ kind: "grade", paper: sheet.id, attempts }).result;
   for (const line of grade([]).tasks[0].solution) second.type(line);
-  const { work } = ask({ kind: "work" }, second.host);
+  const work = second.host.work();
   expect(work[1].commands).toContain("k get configmap mine");
   expect(grade(work.map(({ commands }) => ({ commands, seconds: 30 })))).toMatchObject({ percent: 50, seconds: 60 });
 });

@@ -5,7 +5,7 @@ import curricula from "../../../../docs/exam.json" with { type: "json" };
 import type { ExamResponse, ExamRequest } from "../../../runtime/protocol/exam.ts";
 import { createExamHost, type ExamHost } from "./exam-host.ts";
 import { dataSourceIn } from "../../../runtime/simulation/labs/generated-labs.ts";
-import type { ClusterEvent, ClusterInput } from "../../../runtime/protocol/protocol.ts";
+import type { ClusterEvent, ClusterStart } from "../../../runtime/protocol/protocol.ts";
 
 type Post = (message: ClusterEvent) => void;
 
@@ -15,7 +15,7 @@ function materialsIn(translation: Translation | undefined): Materials {
 
 /** Undefined, after a `failed` message, if the paper cannot be opened. */
 export function startExam(
-  { lab, work = [] }: Extract<ClusterInput, { kind: "start" }>,
+  { lab, work = [] }: ClusterStart,
   post: Post,
   translation?: Translation,
 ): ExamHost | undefined {
@@ -27,11 +27,9 @@ export function startExam(
 
 export function serveExam(
   request: ExamRequest,
-  host: ExamHost | undefined,
   onProgress: (share: number) => void,
   translation?: Translation,
 ): ExamResponse {
-  if (request.kind === "work") return { kind: "work", work: host?.work() ?? [] };
   const id = request.kind === "draw" ? drawPaper(request, materialsIn(translation)) : request.paper;
   const paper = typeof id === "string" ? openPaper(id, materialsIn(translation)) : id;
   if ("problem" in paper) return { kind: "failed", message: paper.problem };

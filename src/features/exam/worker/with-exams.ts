@@ -4,7 +4,7 @@ import * as exams from "./exams.ts";
 import type { Host } from "../../../workbench/worker/host.ts";
 import type { ClusterEvent } from "../../../runtime/protocol/protocol.ts";
 
-/** A host that also answers questions about mock exams, and that can start a paper in place of a lab. */
+/** A host that can start the paper of a mock exam in place of a lab. */
 export function withExams(
   lab: Host,
   post: (message: ClusterEvent) => void,
@@ -12,10 +12,14 @@ export function withExams(
 ): Host {
   let exam: ExamHost | undefined;
   return {
+    // The lab's host has no cluster during an exam, so it refuses the queries that would help the learner.
+    queries: {
+      ...lab.queries,
+      complete: (line) => (exam ?? lab.queries).complete(line),
+      work: () => (exam ?? lab.queries).work(),
+    },
     receive: (message) => {
-      if (message.kind === "exam") {
-        post({ kind: "examined", id: message.id, answer: exams.serveExam(message.ask, exam, () => {}) });
-      } else if (message.kind === "start" && message.lab.startsWith("paper/"))
+      if (message.kind === "start" && message.lab.startsWith("paper/"))
         exam = exams.startExam(message, post, translation());
       else (exam ?? lab).receive(message);
     },
