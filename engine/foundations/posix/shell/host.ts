@@ -40,6 +40,8 @@ export interface Host {
   readonly skip?: (loop: Loop, shell: MutableShell) => Process | undefined;
   /** How many steps the shell may take without waiting, and what happens then. */
   readonly stepsMax: (shell: MutableShell) => number;
+  /** The longest wait that does not count as one, so that `sleep 0` leaves a loop busy. */
+  readonly negligibleMillis?: number;
   readonly exhausted: (shell: MutableShell) => HostSteps<void>;
   /** Called when the shell has nothing left to do. The host may add frames; true means that the shell waits for more. */
   readonly drained: (shell: MutableShell) => HostSteps<boolean>;

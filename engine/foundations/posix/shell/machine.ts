@@ -42,7 +42,7 @@ function* advance(process: Process, machine: Machine): HostSteps<Process> {
 
 function* run(shell: MutableShell, machine: Machine): HostSteps<Process> {
   const { host, session } = machine;
-  if (shell.spentAt !== host.moment()) shell.spent = 0;
+  if (Math.abs(host.moment() - shell.spentAt) > (host.negligibleMillis ?? 0)) shell.spent = 0;
   shell.spentAt = host.moment();
   let counted = session.steps;
   if (shell.background.length > 0) yield* advanceBackground(shell, machine);

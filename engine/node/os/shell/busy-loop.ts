@@ -21,8 +21,14 @@ export function stepsMax({ busyRounds, frames, spent }: MutableShell): number {
 function isInEndlessLoop(frames: MutableShell["frames"]): boolean {
   const frame = frames.findLast(({ kind }) => kind === "loop" || kind === "for");
   if (frame?.kind !== "loop" || !isAlwaysTrue(frame.node)) return false;
-  return !/"text":"(?:break|exit|return|exec|kill|sleep)"/.test(JSON.stringify(frame.node.body));
+  const words = Array.from(JSON.stringify(frame.node.body).matchAll(/"text":"([^"]*)"/g), ([, word = ""]) => word);
+  return !words.some((word, at) =>
+    word === "sleep" ? !NO_WAIT.test(words[at + 1] ?? "") : /^(?:break|exit|return|exec|kill)$/.test(word),
+  );
 }
+
+/** An interval that is negative, or shorter than two milliseconds. */
+const NO_WAIT = /^(?:-.*|0+(?:\.0*|\.00[01]\d*)?s?)$/;
 
 /** Lets time pass for a shell that has used up its steps. */
 export function pause(shell: MutableShell, context: TaskContext): void {

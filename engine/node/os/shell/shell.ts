@@ -145,6 +145,7 @@ function hostOf(context: TaskContext, session: Session): Host {
     signal: (process, name) => signalTask(process as Task, name, context),
     skip: (loop, shell) => collapseIdleLoop(loop, shell, context),
     stepsMax,
+    negligibleMillis: 1,
     exhausted: (shell) => completedSteps(pause(shell, context)),
     print: (target, text) => completedSteps(deliver(context, target, text)),
     reportGap: (gap) => completedSteps(recordGap(context, gap)),
