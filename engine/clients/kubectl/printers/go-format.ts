@@ -2,6 +2,7 @@
 import { utf8 } from "../../../foundations/formats/encoding/utf8.ts";
 import { floatText } from "../../../api/go/number.ts";
 import { goQuote } from "../../../api/go/quote.ts";
+import { commandError } from "../../library/failure.ts";
 import { isFields, sortedKeys } from "../../library/json.ts";
 import { withGoType, type TypedGoValue } from "./go-compare.ts";
 import { goSyntax, goValue } from "./go-value.ts";
@@ -15,6 +16,11 @@ interface Directive {
 
 const DIRECTIVES = /%([-+# 0]*)(\*|\d*)(?:\.(\*|\d*))?(?:\[(\d+)\])?(.|$)/gsu;
 
+const SIZE_MAX = 1_000_000;
+
+/** JavaScript formats no more digits of a number. */
+const DIGITS_MAX = 100;
+
 export function goFormat(format: string, operands: readonly TypedGoValue[]): string {
   let next = 0;
   let isReordered = false;
@@ -25,6 +31,8 @@ export function goFormat(format: string, operands: readonly TypedGoValue[]): str
       if (verb === undefined || verb === "") return "%!(NOVERB)";
       if (verb === "%") return "%";
       const sizes = { width: sizeOf(width), precision: precision === undefined ? undefined : sizeOf(precision) };
+      if (sizes.width > SIZE_MAX || (sizes.precision ?? 0) > ("eg".includes(verb) ? DIGITS_MAX : SIZE_MAX))
+        throw commandError("not simulated: so large a width or precision");
       if (index !== undefined) {
         isReordered = true;
         if (operands[Number(index) - 1] === undefined) return `%!${verb}(BADINDEX)`;

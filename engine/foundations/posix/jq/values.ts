@@ -3,6 +3,9 @@ import type { Json, JsonObject } from "./syntax.ts";
 
 const TYPES: readonly string[] = ["null", "boolean", "number", "string", "array", "object"];
 
+/** The longest text or array that one number can make. */
+const LENGTH_MAX = 4_000_000;
+
 export function typeOf(value: Json): string {
   if (value === null) return "null";
   return isArray(value) ? "array" : typeof value;
@@ -112,8 +115,10 @@ function subtract(left: Json, right: Json): Json | undefined {
 
 function multiply(left: Json, right: Json): Json | undefined {
   const [text, times] = typeof left === "string" ? [left, right] : [right, left];
-  if (typeof text === "string" && typeof times === "number")
+  if (typeof text === "string" && typeof times === "number") {
+    if (text.length * times > LENGTH_MAX) throw notSimulatedError(`text of more than ${LENGTH_MAX} characters`);
     return times < 0 ? null : text.repeat(times < 1 && times > 0 ? 1 : Math.trunc(times));
+  }
   return isObject(left) && isObject(right) ? deepMerge(left, right) : product(left, right);
 }
 
@@ -243,6 +248,7 @@ function withSlice(value: readonly Json[], step: Slice, part: Json): Json {
 function withItem(list: readonly Json[], index: number, item: Json): Json {
   const at = index < 0 ? list.length + index : index;
   if (at < 0) throw jqError("Out of bounds negative array index");
+  if (at > Math.max(list.length, LENGTH_MAX)) throw notSimulatedError(`an array of more than ${LENGTH_MAX} items`);
   return Array.from({ length: Math.max(list.length, at + 1) }, (_, position) =>
     position === at ? item : (list[position] ?? null),
   );

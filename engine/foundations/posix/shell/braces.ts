@@ -31,7 +31,8 @@ function expandPieces(pieces: readonly Piece[]): readonly (readonly Piece[])[] {
     if (found === undefined) continue;
     const before = pieces.slice(0, at);
     const suffixes = expandPieces(pieces.slice(found.end + 1));
-    return found.choices.flatMap((choice) => suffixes.map((rest) => [...before, ...choice, ...rest]));
+    const choices = found.choices.slice(0, Math.ceil(WORDS_MAX / suffixes.length));
+    return choices.flatMap((choice) => suffixes.map((rest) => [...before, ...choice, ...rest]));
   }
   return [pieces];
 }
@@ -66,8 +67,8 @@ function parseGroup(pieces: readonly Piece[], start: number): BraceGroup | undef
 const NUMBERS = /^(-?\d+)\.\.(-?\d+)(?:\.\.-?(\d+))?$/;
 const LETTERS = /^([A-Za-z])\.\.([A-Za-z])(?:\.\.-?(\d+))?$/;
 
-/** One more than a command's word limit, so that a longer range still triggers that limit's error. */
-const RANGE_MAX = 100_001;
+/** One more than a command's word limit, so that a longer expansion still triggers that limit's error. */
+const WORDS_MAX = 100_001;
 
 function expandRange(pieces: readonly Piece[]): readonly string[] | undefined {
   const text = pieces.map((piece) => (typeof piece === "string" ? piece : "?")).join("");
@@ -84,6 +85,6 @@ function expandRange(pieces: readonly Piece[]): readonly string[] | undefined {
   const from = bound(first);
   const to = bound(last);
   const stride = Math.max(1, Number(step ?? 1));
-  const length = Math.min(RANGE_MAX, Math.floor(Math.abs(to - from) / stride) + 1);
+  const length = Math.min(WORDS_MAX, Math.floor(Math.abs(to - from) / stride) + 1);
   return Array.from({ length }, (_, index) => format(from + index * stride * (to < from ? -1 : 1)));
 }

@@ -31,7 +31,7 @@ function* seq(call: TextCall): FileReadSteps<ToolResult> {
   if (options.unknown !== undefined) return notSimulated(call, options.unknown);
   if (options.operands.length === 0) return fail("seq: missing operand");
   const operands = options.operands.map((word) => word.trim());
-  const invalid = operands.find((word) => !/^-?\d+$/.test(word));
+  const invalid = operands.find((word) => !/^-?\d+$/.test(word) || !Number.isSafeInteger(Number(word)));
   if (invalid !== undefined) return notSimulated(call, `the number ${invalid}`);
   const numbers = operands.map(Number);
   const [from = 1, step = 1, to = 0] =

@@ -15,6 +15,7 @@ import { fabricOf, type Site, siteOf } from "./tables.ts";
 /** Source of these defaults and limits: traceroute(8). */
 const FIRST_PORT = 33_434;
 const HOPS_MAX = 30;
+const TTL_MAX = 255;
 const PROBES_PER_HOP = 3;
 const PROBES_MAX = 10;
 const WAIT_SECONDS = "5";
@@ -42,6 +43,9 @@ export function traceroute({ words }: AppletCall, context: TaskContext): ToolRes
   const wait = value("w") ?? WAIT_SECONDS;
   if (!/^\d*\.?\d+$/.test(wait))
     return notSimulated("traceroute", `-w ${wait}`, { instead: "give one number of seconds" });
+  const invalid = ["f", "m"].find((letter) => !/^\d+$/.test(value(letter) ?? "1") || Number(value(letter)) > TTL_MAX);
+  if (invalid !== undefined)
+    return notSimulated("traceroute", `-${invalid} ${value(invalid)}`, { instead: `give a TTL from 1 to ${TTL_MAX}` });
   const found = resolve(host, context);
   if (found.kind !== "address") return fail(`${host}: Name or service not known`, 2);
   const ip = shownIp(host, found.ip);
