@@ -91,8 +91,15 @@ function kindsIn(texts: readonly string[]): readonly string[] {
   );
 }
 
+/** One schedule with this many Pods takes seconds, and a level also draws it after every edit. */
+const WORKLOAD_PODS_MAX = { level: 100, lab: 300 };
+
 export function bootLab(lab: Lab, seed: number = lab.seed, cluster: Topology = lab.cluster): World {
-  return boot(lab.omitsProbeLogs === true ? { ...cluster, omitsProbeLogs: true } : cluster, { seed });
+  // A teacher's lab, a drill and a playground may be meant to be large.
+  const isSmall = lab.checks.length > 0 && lab.simulatedOnly !== "custom" && !lab.id.startsWith("drill/");
+  const workloadPodsMax = WORKLOAD_PODS_MAX[lab.level === undefined ? "lab" : "level"];
+  const limited = isSmall ? { workloadPodsMax, ...cluster } : cluster;
+  return boot(lab.omitsProbeLogs === true ? { ...limited, omitsProbeLogs: true } : limited, { seed });
 }
 
 /** Builds the world in which the learner starts: the cluster, the lab's files and its setup. */

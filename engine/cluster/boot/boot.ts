@@ -160,6 +160,7 @@ function controlPlaneSpecs(cluster: Cluster): readonly ProcessSpec[] {
         ...(server === API_SERVER ? {} : { advertiseAddress: controlPlaneIp }),
         ...(topology.version === undefined ? {} : { version: topology.version }),
         bootstrap: topology.bootstrap ?? "full",
+        ...(topology.workloadPodsMax === undefined ? {} : { workloadPodsMax: topology.workloadPodsMax }),
         ...(topology.unknownImages === undefined ? {} : { simulatedImages: images.flatMap(({ names }) => names) }),
         ...(topology.imageAnnotations === undefined ? {} : { imageAnnotations: topology.imageAnnotations }),
       },

@@ -92,6 +92,8 @@ export interface Topology {
   readonly heartbeats?: "every" | "when-noticed" | "once";
   /** Keeps probes out of access logs. */
   readonly omitsProbeLogs?: true;
+  /** Lowers the limit on the Pods of one workload, so that a run stays short. */
+  readonly workloadPodsMax?: number;
   /**
    * Whether kubelets write their Events to the API, or only to the trace, which is cheaper for schedules that do not
    * read them.

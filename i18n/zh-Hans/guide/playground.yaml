@@ -101,8 +101,8 @@ embed:
 
     把 `workbook.example` 换成你的网站地址。该网站的服务器不能用 `X-Frame-Options` 或 `frame-ancestors` 禁止嵌入。大多数浏览器会为嵌在其他网站中的框架单独分配存储，所以在框架里的作答不会出现在本书的学习进度页面上。如果浏览器禁用了这种存储（例如在无痕窗口中），实验仍能运行，但不会保存任何内容。如果设置了 `sandbox` 属性，其中要包含 `allow-scripts allow-same-origin allow-modals allow-forms allow-downloads`。
 limits:
-  source: 1tmzpg
-  linted: vbql1u
+  source: dk8fzx
+  linted: d8fcow
   text: |-
     ## 上限
 
@@ -110,7 +110,7 @@ limits:
 
     | 项目 | 上限 | 超出后 |
     | --- | --- | --- |
-    | 每个工作负载的 Pod 数（`replicas`、`maxReplicas`、Job 的 `parallelism`） | 20,000 | API 服务器返回 403，提示 `simulation limit` |
+    | 每个工作负载的 Pod 数（`replicas`、`maxReplicas`、Job 的 `parallelism`） | 20,000；实验中为 300，关卡中为 100 | API 服务器返回 403，提示 `simulation limit` |
     | 每个集群的 Pod 数 | 40,000 | API 服务器返回 403，提示 `simulation limit` |
     | 你自己的文件（解压后） | 20,000 个文件和目录，64 MiB | 不复制任何文件 |
     | 你自己的单个文件 | 16 MiB | 不复制任何文件 |

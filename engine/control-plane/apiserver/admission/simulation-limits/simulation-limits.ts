@@ -60,11 +60,13 @@ export const simulationLimits: AdmissionPlugin = {
     }
     const { group, plural } = call.served.strategy.resource;
     const demand = demands[`${group}/${plural}`];
-    if (demand === undefined || podsOf(demand, object) <= WORKLOAD_PODS_MAX) return undefined;
+    // An autoscaler's maximum costs nothing until it is reached, and then the workload's own limit applies.
+    const max = (group === "autoscaling" ? undefined : turn.state.settings.workloadPodsMax) ?? WORKLOAD_PODS_MAX;
+    if (demand === undefined || podsOf(demand, object) <= max) return undefined;
     const requested = `${demand.field} allows ${podsOf(demand, object)} Pods`;
-    const limit = `a simulated workload runs at most ${WORKLOAD_PODS_MAX} (a real cluster has no such limit)`;
+    const limit = `a simulated workload runs at most ${max} (a real cluster has no such limit)`;
     const command = `${call.served.strategy.resource.kind} ${object.metadata.name ?? ""}`;
-    turn.effects.push(gapNote({ command, what: `more than ${WORKLOAD_PODS_MAX} Pods in one workload` }));
+    turn.effects.push(gapNote({ command, what: `more than ${max} Pods in one workload` }));
     return refuse(admission, `simulation limit: ${requested}, but ${limit}`);
   },
 };
