@@ -1,0 +1,83 @@
+// `node --max-old-space-size=MIB test/fuzz/try-extremes.ts SEED LAB…`: grades, reads and draws the labs' extreme answers, as the
+// page does. It prints each answer before it starts, so that the last line names the cause of an abort.
+import { readFileSync, writeSync } from "node:fs";
+import { registerHooks } from "node:module";
+import { fileURLToPath } from "node:url";
+import { runInNewContext } from "node:vm";
+import { isFinished, type Lab, prepare, type Prepared, reportOf, step, type Submission } from "@workbook/labs";
+import { createElement } from "react";
+import { prerender } from "react-dom/static";
+import { transformSync } from "rolldown/utils";
+import { loadComponent } from "../../src/pictures/drawings/load.ts";
+import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
+import type { LabDrawing } from "../../src/runtime/protocol/lab-picture.ts";
+import { requestFor } from "../labs/drawn-report.ts";
+import { loadLab } from "../labs/load.ts";
+import { extremeAnswers } from "./extreme-answers.ts";
+
+/** For one answer. The cap on the clock only ends a hang, so it allows for a busy machine. */
+const CAP = { cpuSeconds: 20, millis: 120_000, markupLength: 2_000_000 };
+
+registerHooks({
+  load(url, context, next) {
+    if (url.endsWith(".css")) return { format: "module", source: "", shortCircuit: true };
+    if (!url.endsWith(".tsx")) return next(url, context);
+    const path = fileURLToPath(url);
+    const { code } = transformSync(path, readFileSync(path, "utf8"), {
+      jsx: { runtime: "automatic" },
+      tsconfig: false,
+    });
+    return { format: "module", source: code, shortCircuit: true };
+  },
+});
+
+const [seed, ...ids] = process.argv.slice(2);
+for (const id of ids) {
+  const { lab } = loadLab(id);
+  let prepared: Prepared | undefined;
+  for (const { name, submission } of extremeAnswers(lab, Number(seed))) {
+    writeSync(1, `${id} ${name} → `);
+    const result = await attempt(lab, (prepared ??= prepare(lab)), submission).catch(
+      (error: Error) => `FAULT ${error.stack?.split("\n").slice(0, 6).join("")}`,
+    );
+    writeSync(1, `${result}\n`);
+  }
+}
+
+async function attempt(lab: Lab, prepared: Prepared, submission: Submission): Promise<string> {
+  const before = process.cpuUsage();
+  const run = () => evaluate(lab, prepared, submission);
+  const { report, drawings } = runInNewContext("run()", { run }, { timeout: CAP.millis }) as ReturnType<typeof run>;
+  for (const { options, snapshot, hold } of drawings) {
+    const Drawing = await loadComponent(options.view);
+    const props = { options, snapshot, data: snapshot.pictures[0], size: { width: 680, height: 440 }, speed: 0 };
+    for (const share of [0.5, hold]) {
+      const errors: unknown[] = [];
+      const element = createElement(Drawing, { ...props, share, onClick() {} });
+      const { prelude } = await prerender(element, { onError: (error) => void errors.push(error) });
+      if (errors.length > 0) throw errors[0];
+      const { length } = await new Response(prelude).text();
+      if (length > CAP.markupLength) return `FAULT a drawing of ${length} characters`;
+    }
+  }
+  const seconds = process.cpuUsage(before).user / 1e6;
+  const fault = report.limit ?? (seconds > CAP.cpuSeconds ? "too slow" : undefined);
+  return `${fault === undefined ? `${report.points}/${report.maxPoints}` : `FAULT ${fault}`} in ${seconds.toFixed(1)} s`;
+}
+
+function evaluate(lab: Lab, prepared: Prepared, submission: Submission) {
+  const apply = beginForPicture(lab, prepared);
+  let grading = apply(submission);
+  while (!isFinished(grading)) grading = step(grading, 1);
+  const report = reportOf(grading);
+  // The page draws no run of files that were refused.
+  const isRefused = grading.staged.refusal !== undefined;
+  const checked = isRefused ? undefined : checkedDrawing(lab, apply, requestFor(lab, submission, report));
+  const drawings: readonly (LabDrawing | undefined)[] = [
+    liveDrawing(lab, [grading.start, grading.staged.world]),
+    checked?.kind === "failed" ? checked.drawing : undefined,
+    checked?.kind === "passed" ? checked.after : undefined,
+  ];
+  return { report, drawings: drawings.filter((drawing) => drawing !== undefined) };
+}
