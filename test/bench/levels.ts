@@ -148,7 +148,7 @@ for (const directory of [existsSync(baseline) ? resolve(baseline) : buildCommit(
   await page.addInitScript(recordTimings);
   const millis = { "arrow key": [], edit: [], command: [], "next level": [] };
   sites.push({ url: server.url, page, levels: readLevels(directory), millis, drags: [] });
-  closers.push(async () => void server.close());
+  closers.push(async () => server.close());
 }
 const [before, now] = sites as [Site, Site];
 for (const series of new Set(now.levels.map(({ level }) => level!.series)))

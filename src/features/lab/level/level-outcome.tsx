@@ -22,6 +22,10 @@ interface Props {
 
 const NO_HINTS: readonly string[] = [];
 
+function hasMoved({ gesture, result }: RunningLab["state"]): boolean {
+  return gesture !== undefined || result?.isTouched === true;
+}
+
 /** A level's goal, its picture, and the reply or the win. */
 export function LevelOutcome({ lab, place, onPointerDown }: Props): ReactNode {
   const { card, session, loop, state, position } = lab;
@@ -31,6 +35,7 @@ export function LevelOutcome({ lab, place, onPointerDown }: Props): ReactNode {
   const shown = present({ card, state, position, live });
   const drawing = drawingOf(shown.run, live) ?? card.firstPicture;
   const remark = error === undefined ? shown.remark : loopText.cannotDraw({ why: error });
+  const isOld = isRun && shown.isOld;
   const onward = useOnward(card);
   return (
     <div
@@ -40,23 +45,23 @@ export function LevelOutcome({ lab, place, onPointerDown }: Props): ReactNode {
       data-graded={result?.final?.digest}
     >
       <Conditions card={card} report={result?.report} isUnknown={shown.isUnknown} />
-      <div className="level-stage" data-outdated={shown.isOld} onPointerDownCapture={onPointerDown}>
+      <div className="level-stage" data-outdated={isOld} onPointerDownCapture={onPointerDown}>
         <LoadBoundary>
           {drawing && (
             <LevelPicture
               drawing={drawing}
               handles={bindPicture(card, drawing.snapshot.values, place)}
               isRun={isRun}
-              isStill={state.gesture !== undefined || result?.isTouched === true}
+              isStill={hasMoved(state)}
             />
           )}
         </LoadBoundary>
-        {shown.isOld ? <p className="lab-old">{loopText.oldPicture()}</p> : null}
-        {grading && result ? (
+        {isOld ? <p className="lab-old">{loopText.oldPicture()}</p> : null}
+        {grading && result && (
           <span key={result.action.number} className="level-pending">
             {levelText.checking()}
           </span>
-        ) : null}
+        )}
       </div>
       {remark === undefined ? null : <p className="lab-remark">{remark}</p>}
       {isWon ? <Sparks /> : null}

@@ -58,10 +58,16 @@ export function findPosition(card: BenchCard, result: Result | undefined, { chos
   const current = steps.find(({ id }) => id === chosen) ?? open;
   const rule = result && findBrokenRule(card, result, steps);
   const ordered = [chosen, ...(current?.checks ?? []), ...steps.flatMap(({ checks }) => checks)];
-  const report = result?.report;
-  const failure =
-    refusalIn(report) ?? rule ?? findFailure(findingsOf(card, report), ordered) ?? firstFailureOf(card, report);
+  const failure = result && (refusalIn(result.report) ?? rule ?? findFirstFailure(card, result.report, ordered));
   return { steps, current, followUp, failure, isChosen: chosen !== undefined, isRuleBroken: rule !== undefined };
+}
+
+function findFirstFailure(
+  card: BenchCard,
+  report: Report,
+  order: readonly (string | undefined)[],
+): Finding | undefined {
+  return findFailure(findingsOf(card, report), order) ?? firstFailureOf(card, report);
 }
 
 /** Goals add up: one is done only with those before it, and the last one only when the rules hold too. */

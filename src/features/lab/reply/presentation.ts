@@ -34,7 +34,7 @@ export interface Presentation {
   readonly isDrawing: boolean;
   /** Whether the answer could not run, so that nothing is known about its goals. */
   readonly isUnknown: boolean;
-  /** Whether `run` is that of an earlier answer, because this one has none. */
+  /** Whether a `run` is that of an earlier answer, because this one has none. */
   readonly isOld: boolean;
   /** What the learner must know about the picture. */
   readonly remark: string | undefined;
@@ -43,27 +43,39 @@ export interface Presentation {
 
 export function present(sources: Sources): Presentation {
   const { card, state, position, instead, live } = sources;
-  const { result, error } = state;
-  const request = result && needsRun(sources, result) ? requestRun(card, result, position) : undefined;
-  const clipRequest = needsClip(sources, request) ? request : undefined;
-  const picture = request && (clipRequest === undefined ? state.picture : sources.clip);
-  const isDrawing = request !== undefined && request.key !== picture?.key;
-  const isCovered = instead === undefined && drawingOf(picture?.run, live)?.hasQuestionMark === true;
-  const showsRun = picture?.run !== undefined || isDrawing;
-  const scene = { card, state, position, found: live?.found, isCovered, showsRun };
-  const run = picture?.run ?? (showsOnlyRuns(sources) ? state.lastRun : undefined);
+  const { request, clipRequest, picture } = findPicture(sources);
+  const { key, run: own } = picture ?? {};
+  const isDrawing = request !== undefined && request.key !== key;
+  const isCovered = instead === undefined && drawingOf(own, live)?.hasQuestionMark === true;
+  const scene = { card, state, position, found: live?.found, isCovered, showsRun: own !== undefined || isDrawing };
+  const run = own ?? (showsOnlyRuns(sources) ? state.lastRun : undefined);
   const runRemark = request === undefined || isDrawing ? undefined : remarkOn(request, picture);
+  const remark = request === undefined ? remarkOnCluster(sources) : runRemark;
+  const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
+  return { request, clipRequest, key, run, isDrawing, ...judgeAge(scene), remark, reaction };
+}
+
+function findPicture(
+  sources: Sources,
+): Pick<Presentation, "request" | "clipRequest"> & { picture?: Picture | undefined } {
+  const { card, state, position, clip } = sources;
+  const request =
+    state.result && needsRun(sources, state.result) ? requestRun(card, state.result, position) : undefined;
+  const clipRequest = needsClip(sources, request) ? request : undefined;
+  return { request, clipRequest, picture: request && (clipRequest === undefined ? state.picture : clip) };
+}
+
+function judgeAge({
+  card,
+  state: { result, error },
+  position,
+  showsRun,
+}: Scene): Pick<Presentation, "isUnknown" | "isOld"> {
+  if (error !== undefined || result === undefined)
+    return { isUnknown: error !== undefined, isOld: error !== undefined };
   return {
-    request,
-    clipRequest,
-    key: picture?.key,
-    run,
-    isDrawing,
-    isUnknown:
-      error !== undefined || (result !== undefined && !card.takesCommands && hasNotRun(card, result, position)),
-    isOld: run !== undefined && (error !== undefined || (result?.isTouched === true && !showsRun)),
-    remark: request === undefined ? remarkOnCluster(sources) : runRemark,
-    reaction: reactToAnswer(scene) ?? chooseReaction(scene),
+    isUnknown: !card.takesCommands && hasNotRun(card, result, position),
+    isOld: result.isTouched && !showsRun,
   };
 }
 

@@ -83,11 +83,11 @@ const LEVEL_REPLIES: Readonly<Record<Effect, readonly [Reaction["tone"], (scene:
 
 export function chooseReaction(scene: Scene): Reaction {
   const { card, state, position } = scene;
-  const { result, grading, error } = state;
+  const { result, error } = state;
   if (error !== undefined) return { tone: "wait", text: loopText.couldNotRun({ why: error }) };
-  // A level's grade takes only a moment, so its reply changes with the picture. Half-typed text gets none.
+  // Half-typed text gets no reply.
   if (state.gesture?.kind === "typing") return { tone: "plain" };
-  if (!isAidedLevel(card) && grading && grading.action !== result?.action && grading.action.kind !== "opening")
+  if (isAwaited(scene))
     return {
       tone: "plain",
       text: card.stage === undefined ? loopText.trying() : loopText.tryingDays(),
@@ -103,6 +103,12 @@ export function chooseReaction(scene: Scene): Reaction {
     ? [...noteEarlierGap(card, result, state.commands), ...listNotes(card, result.report)]
     : [];
   return { notes, ...reply(scene, result) };
+}
+
+/** A level's grade takes only a moment, so its reply stays until the picture changes. */
+function isAwaited({ card, state: { result, grading } }: Scene): boolean {
+  const action = grading?.action;
+  return !isAidedLevel(card) && action !== undefined && action !== result?.action && action.kind !== "opening";
 }
 
 /** The opening is graded in a separate cluster, so its advice may name an object that the learner's does not have yet. */
