@@ -135,3 +135,22 @@ export const GROUPS: Readonly<Record<string, Grammar>> = {
 export const OTHER_COMMANDS: Grammar = `attach auto-update bake checkpoint commit completion compose config context cp create diff events exec export farm generate healthcheck import
   info init kill kube logs machine manifest mount network node pause play plugin pod port ps rename restart rm scout search secret service stack start stats stop swarm system top
   trust unmount unpause unshare untag update version volume wait`;
+
+/** For a subcommand or a flag of `run` that concerns running containers, the nearest kubectl command. */
+const KUBECTL_COMMANDS: readonly (readonly [RegExp, string])[] = [
+  [/^(?:ps|ls|list)$/, "kubectl get pods"],
+  [/^logs$/, "kubectl logs POD"],
+  [/^exec$/, "kubectl exec -it POD -- COMMAND"],
+  [/^(?:stop|kill|rm)$/, "kubectl delete pod POD"],
+  [/^(?:create|start|-d\w*|--detach|--restart)\b/, "kubectl run NAME --image=IMAGE"],
+  [/^(?:port|-p|--publish)\b/, "kubectl port-forward POD 8080:PORT"],
+  [/^inspect$/, "kubectl describe pod POD"],
+  [/^stats$/, "kubectl top pods"],
+  [/^cp$/, "kubectl cp POD:PATH FILE"],
+  [/^compose$/, "kubectl apply -f FILE, with a Kubernetes manifest"],
+];
+
+export function inCluster(word: string): string | undefined {
+  const [, command] = KUBECTL_COMMANDS.find(([pattern]) => pattern.test(word)) ?? [];
+  return command && `containers run in the cluster's Pods, so use ${command}`;
+}

@@ -4,7 +4,7 @@ import { printProblem, refuseUnsimulated } from "../library/not-simulated.ts";
 import { entriesOf, entryFor, type Line, parseLine, type OptionError } from "../../foundations/formats/grammar.ts";
 import { exitError, failureOf, messageOf } from "../library/failure.ts";
 import { dockerError, type Gap, notSimulatedError, printLines, type DockerSteps } from "./context.ts";
-import { COMMANDS, GROUPS, OTHER_COMMANDS, type Subcommand } from "./commands.ts";
+import { COMMANDS, GROUPS, inCluster, OTHER_COMMANDS, type Subcommand } from "./commands.ts";
 import { withHelpAsFlag } from "../../foundations/formats/cobra.ts";
 
 /** A separate entry point, so that the page loads it only when a learner runs docker or podman. */
@@ -49,6 +49,8 @@ function* dispatch(invocation: Invocation): DockerSteps<void> {
   );
   if (line.has("help")) return yield* printLines(helpOf(usage, command));
   const footer = `\n\nUsage:  ${usage}\n\nRun 'docker ${name} --help' for more information`;
+  const serverFlag = name === "run" && line.refusal !== undefined ? inCluster(line.refusal.word) : undefined;
+  if (serverFlag !== undefined) throw notSimulatedError(`the flag ${line.refusal?.word}`, serverFlag);
   if (line.refusal !== undefined) throw flagFailure(line.refusal, isPodman || !command.flags.includes("!"), footer);
   checkOperandCount(line.operands.length, { name, command, isPodman, footer });
   yield* warnOfIgnored(name, line);
@@ -70,13 +72,20 @@ function resolveSubcommand(
   if (Object.hasOwn(GROUPS, first)) {
     const [second = "", ...words] = rest;
     const name = entryFor(GROUPS[first] ?? "", second)?.name;
-    if (name === undefined) throw notSimulatedError(`${program} ${first} ${second}`.trim());
+    if (name === undefined)
+      throw notSimulatedError(
+        `${program} ${first} ${second}`.trim(),
+        first === "container" ? inCluster(second) : undefined,
+      );
     return { name, words };
   }
   const isTopLevel = Object.hasOwn(COMMANDS, first) && first !== "prune";
   if (isTopLevel) return { name: first, words: rest };
   if (first.startsWith("-") || entryFor(OTHER_COMMANDS, first) !== undefined)
-    throw notSimulatedError(`${program} ${first}`, `see ${program} --help, and use kubectl to run a server`);
+    throw notSimulatedError(
+      `${program} ${first}`,
+      inCluster(first) ?? `see ${program} --help, and use kubectl to run a server`,
+    );
   throw dockerError(
     { isPodman: program === "podman" },
     `docker: unknown command: docker ${first}\n\nRun 'docker --help' for more information`,

@@ -97,7 +97,7 @@ export function execute(
     if (at === undefined || waits === WAITS_MAX)
       throw notSimulatedError(
         `a container on the laptop that keeps running (${argv.join(" ")})`,
-        "run the image in a Pod",
+        "run the image in a Pod, with kubectl run NAME --image=IMAGE",
       );
     context = { ...context, now: at };
     task = TOOLS.advance(task, context);

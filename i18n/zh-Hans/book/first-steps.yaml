@@ -3,8 +3,8 @@ meta.description:
   linted: cl0ywn
   text: 用 kubectl 运行第一个 Pod，用 YAML 清单描述它，再借助事件和日志查明 Pod 无法启动的原因。
 (top):
-  source: vl2y2v
-  linted: 8mbjj6
+  source: imsf5b
+  linted: 2az0vs
   text: |-
     你只管说要运行什么，**Kubernetes** 负责让它一直运行。它从一组机器，也就是**集群**（cluster）中挑出一个**节点**（node），在上面启动应用，应用崩溃了就重启。
 
@@ -15,6 +15,16 @@ meta.description:
     [[2]]
 
     这就是 **Pod**：应用的一个运行实例。它从**镜像**（image）启动，镜像里打包了应用的文件，这里是 1.27 版的 nginx。`kubectl get pods` 列出 Pod，`kubectl delete pod hello` 则会删除这个 Pod。做第一个实验，知道这些就够了。
+
+    如果你用过 Docker，镜像是通用的，命令也很接近：
+
+    | Docker | Kubernetes |
+    | --- | --- |
+    | `docker run -d --name web nginx` | `kubectl run web --image=nginx` |
+    | `docker ps` | `kubectl get pods` |
+    | `docker logs web` | `kubectl logs web` |
+    | `docker exec -it web sh` | `kubectl exec -it web -- sh` |
+    | `docker rm -f web` | `kubectl delete pod web` |
 
     [[3]]
 (top)/explorable1.title:

@@ -193,9 +193,9 @@ run-a-pod/messages.running/image.happened:
   linted: r8im2w
   text: 没有名为 `greeter` 且使用镜像 `httpd:2.4` 的 Pod。
 run-a-pod/messages.running/image.next:
-  source: o0kwkq
-  linted: jz5s9t
-  text: 核对 `kubectl run` 命令里的名称和镜像。只要有一项不对，就删掉那个 Pod 重新运行。
+  source: 6iyky3
+  linted: zfmvsm
+  text: 核对 `kubectl run` 命令里的名称和 `--image`。只要有一项不对，就删掉那个 Pod 重新运行。
 run-a-pod/messages.running/server.expected:
   source: 4mwnm4
   linted: rj15du
