@@ -252,9 +252,9 @@ least-privilege/messages.minimal.next:
   linted: e6s7yh
   text: 删除这个绑定，或者缩小其角色的权限。再加一个更严格的角色，并不能收回权限。
 least-privilege/milestones.role.gained:
-  source: tzsx28
-  linted: m5k0be
-  text: '`shop` 中现在有一个允许列出 Deployment 的 Role 了。'
+  source: ecl81s
+  linted: xb6lj7
+  text: '`shop` 中的一个 Role 现在有了列出 Deployment 的规则。'
 least-privilege/hints.0:
   source: syy3p4
   linted: hk94fi

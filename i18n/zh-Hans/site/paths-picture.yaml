@@ -314,6 +314,10 @@ closed:
   source: z7g13e
   linted: uc6ig3
   text: 没有规则允许任何访问。
+unbound:
+  source: ga5et2
+  linted: z2sgb4
+  text: 这个身份没有绑定任何角色。
 noPod:
   source: eycted
   linted: a45lcg

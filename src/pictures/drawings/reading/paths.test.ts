@@ -7,6 +7,7 @@ import type { PictureRun } from "../contract.ts";
 import { readerOf } from "../read.ts";
 import type { RequestsContent } from "../traffic/requests/model.ts";
 import type { TrialsContent } from "../security/trials/model.ts";
+import { remarkText } from "../security/trials/words.ts";
 import type { WebhooksContent } from "../security/webhooks/model.ts";
 import { worldAfter } from "./commands.ts";
 import { SEES_ALL } from "./sight.ts";
@@ -89,6 +90,12 @@ describe("trials", () => {
     const role = "kubectl create role reader -n shop --verb='*' --resource=deployments";
     const binding = "kubectl create rolebinding reader -n shop --role=reader --serviceaccount=shop:reporter";
     expect(faultsOf(read<"trials">("access/least-privilege", "failed", role, binding))).toEqual(["verbs *"]);
+  });
+
+  test("says that a role without a binding is not bound", () => {
+    const role = "kubectl create role reader -n shop --verb=get,list --resource=deployments";
+    const { trials, culprit = -1 } = read<"trials">("access/least-privilege", "failed", role);
+    expect(remarkText(trials[culprit]!.sign!)).toBe("No role is bound to this identity.");
   });
 });
 

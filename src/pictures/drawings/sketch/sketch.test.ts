@@ -43,6 +43,17 @@ test.each([
   expect(faultsIn(result?.kind === "failed" ? result.drawing : undefined)[0]).toContain(fault);
 });
 
+test("a rollout marks SIGTERM at the end of the preStop pause", () => {
+  const lab = labOf("termination/kept-connections")!;
+  const { start } = prepare(lab);
+  const applied = exec(start, "kubectl apply -f quotes.yaml; sleep 20").world;
+  const restarted = exec(applied, "kubectl rollout restart deployment/quotes; sleep 20").world;
+  const { charts } = liveDrawing(lab, [start, applied, restarted])!.snapshot.pictures[0] as Sketch;
+  const [sigterm, deletion] = charts![0]!.marks!;
+  expect(phraseText(sigterm!.text)).toBe("SIGTERM");
+  expect(sigterm!.at - deletion!.at).toBeCloseTo(5000, -3);
+});
+
 test("the picture of a Pod that is not applied yet does not say which ports it wants", () => {
   const lab = labOf("pods/two-servers-one-port")!;
   const { diagram } = liveDrawing(lab, [prepare(lab).start])!.snapshot.pictures[0] as Sketch;

@@ -39,7 +39,7 @@ messages:
     next: Delete that binding or narrow its role. Adding a stricter role does not take permissions away.
 milestones:
   role:
-    gained: A Role in `shop` now allows listing Deployments.
+    gained: A Role in `shop` now has a rule for listing Deployments.
 hints:
   - "You need three objects, all in the namespace `shop`: a ServiceAccount, a Role and a RoleBinding."
   - "`kubectl create role` takes `--verb` and `--resource`. `kubectl create rolebinding` takes `--role` and `--serviceaccount=NAMESPACE:NAME`."

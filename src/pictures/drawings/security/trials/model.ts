@@ -20,12 +20,12 @@ export interface Decision extends Pick<Road, "decider"> {
   readonly sign: Sign;
 }
 
-/** `open` says that no rule applies, `unselected` that no policy selects the destination, `unconfined` that none selects the source, and `closed` that no rule allows anything. */
+/** `open` says that no rule applies, `unselected` that no policy selects the destination, `unconfined` that none selects the source, `closed` that no rule allows anything, and `unbound` that no binding names the caller. */
 export interface Sign {
   readonly title: string;
   readonly rules: readonly (readonly Term[])[];
   readonly text?: string | undefined;
-  readonly remark?: "open" | "closed" | "unselected" | "unconfined" | undefined;
+  readonly remark?: "open" | "closed" | "unbound" | "unselected" | "unconfined" | undefined;
 }
 
 /** One condition of a rule. Without a text, it allows anything of its kind. */

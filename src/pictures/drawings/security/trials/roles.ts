@@ -30,7 +30,7 @@ export function roleDecision(world: World, question: Question, isAllowed: boolea
   if (first === undefined)
     return {
       decider: isAllowed ? "" : "RBAC",
-      sign: { title: "RBAC", rules: [], remark: isAllowed ? "open" : "closed" },
+      sign: { title: "RBAC", rules: [], remark: isAllowed ? "open" : "unbound" },
     };
   const { binding } = first;
   const role = `${binding.roleRef.kind} ${binding.roleRef.name}`;

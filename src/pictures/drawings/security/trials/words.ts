@@ -32,7 +32,7 @@ export function remarkText({ text = "", remark }: Sign): string {
   if (remark === undefined) return text;
   if (remark === "unselected") return pathsPictureText.unselected({ name: text });
   if (remark === "unconfined") return pathsPictureText.unconfined({ name: text });
-  return remark === "open" ? pathsPictureText.open() : pathsPictureText.closed();
+  return pathsPictureText[remark]();
 }
 
 export function describe({ trials }: TrialsContent): string {

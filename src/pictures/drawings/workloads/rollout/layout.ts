@@ -51,7 +51,12 @@ export function replacementChart(replacement: Replacement, { endpoints }: Option
     requests && requestRow(requests, seen),
     showsEndpoints ? endpointsRow(readyEndpoints, endpoints, seen) : undefined,
   ].filter((row) => row !== undefined);
-  return { unit: "time", ...window, origin: beganAt, rows, marks: [{ at: oldPod.deletedAt, text: say("oldDeleted") }] };
+  // Of two labels that would overlap, the first stays.
+  const marks = [
+    ...(oldPod.sigtermAt === undefined ? [] : [{ at: oldPod.sigtermAt, text: "SIGTERM" }]),
+    { at: oldPod.deletedAt, text: say("oldDeleted") },
+  ];
+  return { unit: "time", ...window, origin: beganAt, rows, marks };
 }
 
 function oldRow({ runsUntil, hasPreStop, routed, connectedUntil }: OldPod, seen: Span): Row {

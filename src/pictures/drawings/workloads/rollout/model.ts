@@ -15,6 +15,7 @@ export interface Replacement {
 
 export interface OldPod {
   readonly deletedAt: number;
+  readonly sigtermAt: number | undefined;
   readonly runsUntil: number;
   readonly hasPreStop: boolean;
   /** When the rules of any kube-proxy lead to it. */

@@ -74,8 +74,11 @@ function windowOf({ world, moment }: PictureRun, beganAt: number, replacedAt: nu
 
 function oldPodOf(life: ContainerRun, deletedAt: number, { run, lines, rules, seen }: Context): OldPod {
   const ip = ipOf(life, lines);
+  // A signal's line does not name its container, but the kubelet's call that caused it does.
+  const calls = new Set(lines.filter(({ facts }) => facts?.["id"] === life.id).map(({ id }) => id));
   return {
     deletedAt,
+    sigtermAt: lines.find(({ reason, cause }) => reason === "SignalSent" && calls.has(cause))?.at,
     runsUntil: life.exit?.at ?? seen.to,
     hasPreStop: containerOf(run, life)?.lifecycle?.preStop !== undefined,
     routed: routedSpan(rules, ip, seen),
