@@ -25,6 +25,15 @@ test("the editor keeps its place in the labs whose files come from a clone", () 
   expect(ids.map(clones)).toEqual([true, true, undefined]);
 });
 
+test("a stage that adds a directory opens on a file there", () => {
+  expect(cards.flatMap(({ stage }) => stage?.openingPath ?? []).toSorted()).toEqual([
+    "flux/shop.yaml",
+    "monitoring/alerts.yaml",
+    "restore/job.yaml",
+    "staging/kustomization.yaml",
+  ]);
+});
+
 test("every check of a prediction is shown with its question", () => {
   const lost = labs.flatMap(({ id, checks }) => {
     const known = cards.find((card) => card.id === id)?.questionOf ?? {};

@@ -1,4 +1,4 @@
-import { type Answer, type Check, type Lab, type Quiz, type Words, wordsFrom } from "@workbook/labs";
+import { type Answer, type Check, isBelow, type Lab, type Quiz, type Words, wordsFrom } from "@workbook/labs";
 import { allowedChangesOf, hasSituation, isPrediction, requirementsOf, scorecardOf, turnsOf } from "@workbook/labs";
 import { type BenchCard, cardNameOf, type LabCard, type LabLinks, type QuizCard } from "../runtime/protocol/card.ts";
 import { exampleFor } from "./lab-example.ts";
@@ -187,7 +187,10 @@ function stageCardOf(lab: Lab, others: readonly Lab[], words: Words): Pick<Bench
   const allDirectories = [...new Set(stages.flatMap((other) => other.stage?.directories ?? []))];
   const readOnly = stages.flatMap(({ files }) => files.filter(({ isEditable }) => !isEditable));
   const allReadOnly = [...new Set(readOnly.map(({ path }) => path))];
-  return { stage: { ...stage, turns, scorecard, allDirectories, allReadOnly, ...(hasYear ? { year } : {}) } };
+  const earlier = stages.find((other) => other.stage?.number === stage.number - 1)?.stage?.directories;
+  const openingPath = earlier && Object.keys(lab.solution.files).find((path) => !isBelow(earlier, path));
+  const paths = { allDirectories, allReadOnly, ...(openingPath !== undefined && { openingPath }) };
+  return { stage: { ...stage, turns, scorecard, ...paths, ...(hasYear ? { year } : {}) } };
 }
 
 function pictureKindOf({ picture }: Lab): BenchCard["picture"] {

@@ -300,10 +300,10 @@ real-teams:
 
     很多团队还用终端里的仪表盘 [k9s](../guide/real-clients.md#a-dashboard-k9s) 浏览集群，你可以用模拟集群试一试。
 your-shop:
-  source: 356kxh
-  linted: xpzplg
+  source: tsv658
+  linted: qeqn59
   text: |-
-    ## 你的茶叶店：通过 Git 发布
+    ## 你的茶叶店：让 Flux 来部署
 
     总有一天，你的茶叶店也会由别人接手。把生产环境和预发布环境都[交给 Flux](./delivery.mdx)，接手的人只看一个地方就够了。动手之前，从 Flux 的角度读一遍清单：哪个字段还有别的写入方？哪个对象即使文件删了也必须保留？
 

@@ -551,12 +551,14 @@ database/simplified.1:
   linted: ma77z4
   text: 备份留在同一个集群里，而且恢复时，备份之后的订单会丢失。
 git/task:
-  source: o72vra
-  linted: 8i5axb
+  source: v1waio
+  linted: sgxq4x
   text: |-
-    # 通过 Git 发布
+    # 让 Flux 部署茶叶店
 
     > 谁改了什么，我从来都搞不清。从现在起，店里一切以 Git 为准。
+
+    茶叶店搬到了装有 Flux 的新集群。在 `flux/` 中写好所需的对象，让它部署两家店：
 
     - Git 提交在两分钟内对两家店生效。
     - 生产环境里的手动修改，同样在两分钟内改回来。
@@ -564,9 +566,9 @@ git/task:
     - Git 里删掉的对象，集群里也要删掉，两家店都一样。
     - 不管 Git 提交错成什么样，订单和备份都不能丢。
 
-    茶叶店搬到了装有 Flux 的新集群。现在“**提交配置**”按钮相当于你的流水线：先渲染清单，再推送到 `https://git.workbook.example/shop.git` 的 `main` 分支，分别放进 `production` 和 `staging` 目录。
+    现在“**提交配置**”按钮相当于你的流水线：先渲染清单，再推送到 `https://git.workbook.example/shop.git` 的 `main` 分支，分别放进 `production` 和 `staging` 目录。
 
-    流水线自己只部署 `monitoring/` 和 `flux/`。在 `flux/` 中写好所需的对象，让 Flux 部署两家店，再用 `flux get kustomizations` 检查。在此之前集群里没有茶叶店，所以之前的检查项也都不会通过。
+    流水线自己只部署 `monitoring/` 和 `flux/`。用 `flux get kustomizations` 检查结果。Flux 部署好茶叶店之前，先前的检查项也都不会通过。
 git/checks.git.title:
   source: jijxca
   linted: 9h7hxf

@@ -159,6 +159,8 @@ export interface StageCard extends Pick<
   /** The learner's directories and the read-only paths of all stages, because a project's files may come from any. */
   readonly allDirectories: readonly string[];
   readonly allReadOnly: readonly string[];
+  /** If the stage adds a directory, the file there at which the editor opens. It need not exist yet. */
+  readonly openingPath?: string | undefined;
   /** For each test run of a check, the checks that it decides. */
   readonly turns: readonly (readonly string[])[];
 }

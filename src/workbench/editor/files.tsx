@@ -29,7 +29,7 @@ interface Props {
 export function Files(props: Props): ReactNode {
   const { card, first, files, onEdit, onApply, isCollapsed = false, onOpen, isEarly, tools } = props;
   const paths = pathsIn(card, files);
-  const [chosen, setChosen] = useState<string | undefined>(first ?? card.files.find((file) => file.isEditable)?.path);
+  const [chosen, setChosen] = useState<string | undefined>(first ?? openingPathIn(card, files));
   const path = paths.find((name) => name === chosen) ?? paths[0] ?? "";
   // The editor loads when it is first shown, and then keeps its undo history.
   const [wasOpen, setWasOpen] = useState(false);
@@ -127,10 +127,22 @@ function FileState({ card, files, onEdit, path }: Props & { readonly path: strin
   );
 }
 
+/** A stage that adds a directory opens there, on the learner's file or else on an empty one that the first edit creates. */
+function openingPathIn({ stage, files: given }: BenchCard, files: Props["files"]): string | undefined {
+  const path = stage?.openingPath;
+  if (path === undefined) return given.find((file) => file.isEditable)?.path;
+  const directory = path.slice(0, path.indexOf("/") + 1);
+  return path in files ? path : (Object.keys(files).find((name) => name.startsWith(directory)) ?? path);
+}
+
 /** A stage lists the learner's own files first, and leaves out Git's data. */
-function pathsIn({ stage }: BenchCard, files: Props["files"]): readonly string[] {
+function pathsIn(card: BenchCard, files: Props["files"]): readonly string[] {
+  const { stage } = card;
   if (stage === undefined) return Object.keys(files);
-  const paths = Object.keys(files).filter((path) => !`/${path}`.includes("/.git/"));
+  const opening = stage.openingPath && openingPathIn(card, files);
+  const paths = Object.keys({ ...files, ...(opening && { [opening]: "" }) }).filter(
+    (path) => !`/${path}`.includes("/.git/"),
+  );
   const own = paths.filter((path) => isBelow(stage.directories, path)).toSorted();
   return [...own, ...paths.filter((path) => !isBelow(stage.directories, path))];
 }
