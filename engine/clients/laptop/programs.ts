@@ -86,9 +86,8 @@ function* handleImmediate(
 
 function* handleBlocking(program: Program, programs: Programs, request: CommandAsk): Steps<CommandAnswer> {
   programs.waits += 1;
-  const answer = yield request.kind === "next"
-    ? { ...request, stream: program.streams[request.stream] ?? -1 }
-    : request;
+  const signed = { by: program.launch.words, ...request };
+  const answer = yield signed.kind === "next" ? { ...signed, stream: program.streams[signed.stream] ?? -1 } : signed;
   if (opensStream(request, answer)) program.streams.push(programs.streams++);
   return answer;
 }

@@ -1,7 +1,7 @@
 import type { Millis } from "../../foundations/kernel/process.ts";
 import type { JobState } from "./command-jobs.ts";
 import type { Stream } from "./command-streams.ts";
-import type { CommandAnswer, ShellMemory } from "./command.ts";
+import type { CommandAnswer, CommandAsk, ShellMemory } from "./command.ts";
 import type { RequestLog } from "./sent-requests.ts";
 
 /** The state of a running or finished command: what it was asked, what it was answered, what it printed. */
@@ -12,7 +12,7 @@ export interface CommandState extends JobState, RequestLog {
   readonly printed: readonly Printed[];
   /** The text that an editor was opened on for which the learner has saved nothing yet. */
   readonly opened?: OpenedText;
-  readonly waitingFor: Waiting | undefined;
+  readonly waitingFor: (Waiting & Pick<CommandAsk, "by">) | undefined;
   readonly streams: readonly Stream[];
   /** The number of the next exchange. */
   readonly exchanges: number;

@@ -53,7 +53,10 @@ export interface ServerAccess {
 /** The requests that `kubectl proxy` passes on. Each member is a comma-separated list of regular expressions. */
 export type ProxyFilter = Readonly<Record<"acceptHosts" | "acceptPaths" | "rejectPaths" | "rejectMethods", string>>;
 
-export type CommandAsk =
+/** The shell adds `by` to what takes time: the words of the program that asks. */
+export type CommandAsk = Ask & { readonly by?: readonly string[] };
+
+type Ask =
   /**
    * Sends a request; answered by `response`. `to` is the server that the command means, for a host that can reach several. With `trustsAll` it does not matter what
    * the server shows.

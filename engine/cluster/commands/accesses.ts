@@ -13,6 +13,7 @@ export interface CommandAccesses {
   readonly reads: readonly Access[];
   /** Without what it has created and deleted again, such as the Pod of `kubectl run --rm`. */
   readonly writes: readonly Access[];
+  readonly tries: readonly Access[];
   /** Whether it set out to write, but was refused or found nothing to change. */
   readonly hasOnlyTried: boolean;
   /** The shell in which it began. */
@@ -20,6 +21,8 @@ export interface CommandAccesses {
   /** Whether later lines find another shell, directory, variable or job. */
   readonly changesShell: boolean;
   readonly isJob: boolean;
+  /** The words of the line's program that waits now. */
+  readonly waitingProgram: readonly string[] | undefined;
   /** Whether it and its jobs have ended. */
   readonly isComplete: boolean;
 }
@@ -36,12 +39,15 @@ export function accessesOf(world: World, command: number): CommandAccesses {
     ...listFileWrites(stateOf(world, pid)),
   ]);
   const writes = all.filter(({ how, name }) => how !== "read" && how !== "tried" && !DISCOVERY_CACHE.test(name));
+  const tries = all.filter(({ how }) => how === "tried");
   const isJob = settings?.job !== undefined;
   return {
     reads: all.filter(({ how }) => how === "read"),
     writes: withoutTemporary(writes),
-    hasOnlyTried: writes.length === 0 && all.some(({ how }) => how === "tried"),
+    tries,
+    hasOnlyTried: writes.length === 0 && tries.length > 0,
     isJob,
+    waitingProgram: state?.waitingFor?.by,
     isComplete: [command, ...jobs].every((pid) => stateOf(world, pid)?.exitCode !== undefined),
     shell: settings?.memory,
     changesShell: jobs.length > 0 || (!isJob && !isEqual(lastingPartOf(settings?.memory), lastingPartOf(memory))),

@@ -3,14 +3,16 @@ meta.description:
   linted: f0h3ia
   text: 在模拟集群中自由尝试，对比两个分支，或把实验嵌入你自己的页面。
 (top):
-  source: kb30ql
-  linted: x8m333
+  source: oymj3v
+  linted: fk47l1
   text: |-
     # 练习场与嵌入
 
     [练习场](/playground/)是一个模拟的 kubeadm 集群，有一个控制平面节点和两个工作节点。NetworkPolicy 在其中会实际生效；集群还配有 Ingress 控制器，能为 LoadBalancer 类型的 Service 分配地址，支持动态制备卷，并提供指标。打开时 `web.yaml` 已经部署好，可以直接执行 `curl 203.0.113.11`。“**试一试**”后面的按钮会替你输入几组示例命令。“**分屏**”可以打开第二个终端，这样就能一边修改，一边运行 `kubectl get pods -w`。
 
     通过“**⋯**”菜单可以切换到另一个集群“**3 个 etcd 成员**”。在它的 etcd 视图中，你可以让某个成员宕机，或切断两个成员之间的链路。这个集群的控制平面不以静态 Pod 的形式运行，所以能停止的组件只有 kubelet。两个集群各自保存状态和文件。
+
+    命令运行超过 3 秒时，终端下方会说明它在等什么。按 Ctrl+C 可以中止命令，但已经发出的删除请求不会撤回。
 files:
   source: heg2aa
   linted: zhqadx

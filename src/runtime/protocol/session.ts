@@ -17,6 +17,7 @@ import type { Picture, Snapshot } from "./explorable.ts";
 import type { CheckedDrawing, RunRequest, Sighting } from "./lab-picture.ts";
 import type { Moment } from "./moment.ts";
 import type { ViewRequest } from "./view-request.ts";
+import type { Wait } from "./wait.ts";
 
 /** A running lab, in a Web Worker or in the same thread. The page accesses the engine only through this interface. */
 export interface Session {
@@ -144,6 +145,7 @@ export interface Frame {
   readonly isBusy?: boolean;
   /** The same for each further terminal. */
   readonly sides?: Readonly<Record<number, Pick<Frame, "ended" | "isBusy">>>;
+  readonly wait?: Wait | undefined;
   /** Whether a block of the chapter is about to start. */
   readonly isBlockPending?: boolean;
   /** Whether etcd has several members, so that its view has something to show. */

@@ -52,7 +52,7 @@ const RAMP_MILLIS = 600;
 const SPEED_MAX = { sleep: 600, command: 30, settling: 15 };
 
 /** Commands that run until they are interrupted, and whose output the learner reads meanwhile. */
-const OPEN_ENDED =
+export const OPEN_ENDED =
   /(?:^|[\s;&|(])(?:watch|ping|tcpdump|port-forward|attach|while|sleep inf\w*|kubectl proxy|--watch(?:-only)?(?:=true)?|--follow(?:=true)?|(?:get|events)\s[^;&|]*(?<=\s)-[A-Za-z]?w|(?:logs|tail|journalctl)\s(?:[^;&|]*\s)?-[a-z]*f[a-z]*|nc\s(?:[^;&|]*\s)?-\w*l\w*)(?=$|[\s;&|)])/;
 
 function commandSpeed({ lab, pace, running, typed, head, testRun }: LabState): number {
@@ -68,7 +68,7 @@ function commandSpeed({ lab, pace, running, typed, head, testRun }: LabState): n
 }
 
 /** In an incident and an exam, time is part of the exercise. */
-function isTimed(lab: string): boolean {
+export function isTimed(lab: string): boolean {
   return /^(?:incident|exam)\//.test(lab);
 }
 

@@ -14,6 +14,7 @@ import { useRegionLabel } from "../../ui/region-label.ts";
 import { useSession } from "../session/use-session.ts";
 import { keepFitted } from "./fit.ts";
 import { acceptTextInput, isProcessKey } from "./text-input.ts";
+import { WaitNote } from "./wait-note.tsx";
 
 interface Props {
   readonly session: Session;
@@ -74,6 +75,7 @@ export function Terminal(props: Props): ReactNode {
           </div>
         ))}
       </div>
+      <WaitNote session={session} says="reason" />
     </section>
   );
 }

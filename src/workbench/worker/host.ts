@@ -46,6 +46,7 @@ import {
 import { summarizeCommands } from "../../runtime/simulation/summarize-commands.ts";
 import { undo } from "../../runtime/simulation/undo.ts";
 import { advanceClock, fastForwardOf } from "../../runtime/simulation/speed.ts";
+import { waitOf } from "../../runtime/simulation/wait.ts";
 import { isOver, nextMoveAt } from "../../runtime/protocol/story.ts";
 import { worldAt } from "../../runtime/simulation/timeline.ts";
 import { savedFilesOf } from "../../runtime/simulation/unsaved-files.ts";
@@ -350,6 +351,7 @@ function frameOf(state: LabState, shown: World): Frame {
     fastForward: fastForwardOf(state),
     ended: state.ended,
     isBusy: state.running !== undefined || state.editing !== undefined,
+    wait: waitOf(state),
     isBlockPending: state.scriptDelay > 0,
     sides: mapSides(state, ({ ended, running }) => ({ ended, isBusy: running !== undefined })),
     editing: state.editing,

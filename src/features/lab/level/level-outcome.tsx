@@ -68,7 +68,14 @@ export function LevelOutcome({ lab, place, onPointerDown }: Props): ReactNode {
       {isWon ? (
         <Win lab={lab} onward={onward} />
       ) : (
-        <Caption card={card} loop={loop} state={state} reaction={shown.reaction} failure={position.failure?.id} />
+        <Caption
+          card={card}
+          session={session}
+          loop={loop}
+          state={state}
+          reaction={shown.reaction}
+          failure={position.failure?.id}
+        />
       )}
     </div>
   );

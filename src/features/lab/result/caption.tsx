@@ -1,7 +1,9 @@
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import { type BenchCard, followsEdits } from "../../../runtime/protocol/card.ts";
+import type { Session } from "../../../runtime/protocol/session.ts";
 import { gap } from "../../../text/join.ts";
 import { Inline } from "../../../ui/prose.tsx";
+import { WaitNote } from "../../../workbench/terminal/wait-note.tsx";
 import type { Loop } from "../model/loop.ts";
 import type { LoopState } from "../model/state.ts";
 import { reveal } from "../widgets/reveal.ts";
@@ -11,6 +13,7 @@ import { UndoButton } from "./undo-button.tsx";
 
 interface Props {
   readonly card: BenchCard;
+  readonly session: Session;
   readonly loop: Loop;
   readonly state: LoopState;
   readonly reaction: Reaction;
@@ -21,7 +24,7 @@ interface Props {
 }
 
 /** The sentence below the picture, which is the lab's only live region for results. */
-export function Caption({ card, loop, state, reaction, failure, hint }: Props): ReactNode {
+export function Caption({ card, session, loop, state, reaction, failure, hint }: Props): ReactNode {
   const { result, grading, isOutdated } = state;
   const frame = useRef<HTMLDivElement>(null);
   const [askedAbout, setAskedAbout] = useState<string>();
@@ -53,6 +56,7 @@ export function Caption({ card, loop, state, reaction, failure, hint }: Props): 
         <div role="status">{isInterim ? null : <Sentences reaction={shown} />}</div>
         {isInterim ? <Sentences reaction={shown} /> : null}
         <EditedNote card={card} state={state} />
+        <WaitNote session={session} says="busy" />
       </div>
       <div className="lab-caption-side">
         {isAsked && hint}

@@ -53,6 +53,7 @@ export function Outcome(props: Props): ReactNode {
       {remark === undefined || props.replacement ? null : <p className="lab-remark">{remark}</p>}
       <Caption
         card={card}
+        session={session}
         loop={loop}
         state={state}
         reaction={shown.reaction}
