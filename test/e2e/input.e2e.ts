@@ -1,4 +1,5 @@
 // Typing: Monaco, which the other tests turn off to save time, and the terminal with input methods and phone keyboards.
+import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { addInitScript } from "./support/init-script.ts";
 import {
@@ -15,6 +16,7 @@ import {
   captionOf,
 } from "./support/page.ts";
 import { scriptsWith } from "./support/scripts.ts";
+import { labAt } from "./support/stored-work.ts";
 
 const id = "first-steps/fix-two-pods";
 
@@ -162,4 +164,16 @@ test("both editors and the result name the line that is indented wrongly", async
   await page.evaluate(() => localStorage.setItem("workbook.preference.editor", "plain"));
   await page.reload();
   await expect(lab.locator(".wb-code + .wb-problems")).toContainText(sentence);
+});
+
+test("Monaco marks a mistake, but no custom resource or null value", async ({ page }) => {
+  const bench = await labAt(page, "project/git");
+  const answer = readFileSync("labs/chapters/project/git/solution/flux/shop.yaml", "utf8");
+  const service = "apiVersion: v1\nkind: Service\nmetadata: { name: web }\nspec: { clusterIP: null, replicas: 2 }\n";
+  await bench.getByLabel("flux/shop.yaml", { exact: true }).fill(`${answer}---\n${service}`);
+  await expect(bench.locator(".monaco-editor")).toBeVisible();
+  await bench.locator(".view-lines").click();
+  await page.keyboard.press("Control+End");
+  await expect(bench.locator(".squiggly-warning, .squiggly-error")).toHaveCount(1);
+  await expect(bench.locator(".wb-problems li")).toHaveText([/replicas/]);
 });

@@ -1,6 +1,7 @@
 import type { Locator } from "@playwright/test";
 import {
   embedPath,
+  captionOf,
   confirmQuestion,
   expect,
   openLab,
@@ -234,4 +235,15 @@ test("whoever leaves the page right after a command finds it again", async ({ pa
   await expect(bench.locator("[data-ready]")).toBeVisible();
   await type(bench, "kubectl get configmap last -o jsonpath='{.metadata.name} is here'");
   await expect(screenOf(bench)).toContainText("last is here");
+});
+
+test("a blocked command says what it waits for, until Ctrl+C", async ({ page }) => {
+  const bench = await openLab(page, embedPath, "stateful/start-one-empty");
+  await type(bench, "kubectl scale sts ledger --replicas=3; kubectl rollout status sts/ledger");
+  await type(bench, "kubectl delete pvc data-ledger-2");
+  await expect(bench.locator(".wb-wait")).toContainText("while the Pod ledger-2 uses it");
+  await expect(captionOf(bench)).toContainText("Press Ctrl+C");
+  await page.keyboard.press("Control+c");
+  await expect(bench.locator(".wb-wait")).toBeEmpty();
+  await expect(captionOf(bench)).not.toContainText("Press Ctrl+C");
 });
