@@ -1,5 +1,6 @@
-import { labs } from "@workbook/labs";
+import { type Lab, labs } from "@workbook/labs";
 import { expect, test } from "vitest";
+import { starterOf } from "../../labs/grading/stage.ts";
 import { slipIn } from "../../labs/text/slips.ts";
 import { casesOf } from "../../labs/verify/cases.ts";
 import { marksIn, suggestionsAfter } from "./language-service.ts";
@@ -10,32 +11,28 @@ const pod = (fields: string) => manifest("v1", "Pod", `spec:\n  containers: [{ n
 const CUSTOM = manifest("kustomize.toolkit.fluxcd.io/v1", "Kustomization", "spec: { prune: true }");
 const PARTIAL = manifest("apps/v1", "Deployment", "spec: { replicas: 2 }");
 
+function rightAnswersOf(lab: Lab) {
+  const { alternatives, harmless, blind } = casesOf(lab);
+  const others = [...alternatives, ...harmless, ...blind.filter(({ isRight }) => isRight)];
+  // A stage's answer has all of its files, so a missing one was deleted.
+  const starter = lab.stage === undefined ? starterOf(lab).files : {};
+  return [{ id: "solution", submission: lab.solution }, ...others].map(({ id, submission }) => ({
+    place: `${lab.id}, ${id}`,
+    files: { ...starter, ...submission.files },
+  }));
+}
+
 test("no file of a right answer gets a mark", async () => {
   const seen = new Set<string>();
   const marks: string[] = [];
-  for (const lab of labs) {
-    const { alternatives, harmless, blind } = casesOf(lab);
-    const starter = Object.fromEntries(
-      lab.files.flatMap(({ path, text, isEditable }) => (isEditable ? [[path, text]] : [])),
-    );
-    const answers = [
-      { id: "solution", submission: lab.solution },
-      ...alternatives,
-      ...harmless,
-      ...blind.filter(({ isRight }) => isRight),
-    ];
-    for (const { id, submission } of answers) {
-      // A stage's answer has all of its files, so a missing one was deleted.
-      const files: Record<string, string> = { ...(lab.stage === undefined && starter), ...submission.files };
-      for (const [path, text] of Object.entries(files)) {
-        if (seen.has(path + text)) continue;
-        seen.add(path + text);
-        const slip = slipIn(path, text);
-        const found = [...(await marksIn(path, files)), ...(slip ? [`${slip.fileLine}: a slip`] : [])];
-        marks.push(...found.map((mark) => `${lab.id}, ${id}: ${path}:${mark}`));
-      }
+  for (const { place, files } of labs.flatMap(rightAnswersOf))
+    for (const [path, text] of Object.entries(files)) {
+      if (seen.has(path + text)) continue;
+      seen.add(path + text);
+      const slip = slipIn(path, text);
+      const found = [...(await marksIn(path, files)), ...(slip ? [`${slip.fileLine}: a slip`] : [])];
+      marks.push(...found.map((mark) => `${place}: ${path}:${mark}`));
     }
-  }
   expect(seen.size).toBeGreaterThan(1000);
   expect(marks).toEqual([]);
 });

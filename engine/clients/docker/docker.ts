@@ -49,9 +49,7 @@ function* dispatch(invocation: Invocation): DockerSteps<void> {
   );
   if (line.has("help")) return yield* printLines(helpOf(usage, command));
   const footer = `\n\nUsage:  ${usage}\n\nRun 'docker ${name} --help' for more information`;
-  const serverFlag = name === "run" && line.refusal !== undefined ? inCluster(line.refusal.word) : undefined;
-  if (serverFlag !== undefined) throw notSimulatedError(`the flag ${line.refusal?.word}`, serverFlag);
-  if (line.refusal !== undefined) throw flagFailure(line.refusal, isPodman || !command.flags.includes("!"), footer);
+  if (line.refusal !== undefined) throw flagFailure(line.refusal, { name, command, isPodman, footer });
   checkOperandCount(line.operands.length, { name, command, isPodman, footer });
   yield* warnOfIgnored(name, line);
   const clock = yield { kind: "now" };
@@ -93,19 +91,25 @@ function resolveSubcommand(
   );
 }
 
+interface Call {
+  readonly name: string;
+  readonly command: Subcommand;
+  readonly isPodman: boolean;
+  readonly footer: string;
+}
+
 /** Only a grammar with a `!` lists all of Docker's flags, so only then is an unknown one a mistake. */
-function flagFailure({ kind, word }: OptionError, isPartial: boolean, footer: string): Error {
-  if (isPartial || (kind !== "unknown" && kind !== "no-value")) return notSimulatedError(`the flag ${word}`);
+function flagFailure({ kind, word }: OptionError, { name, command, isPodman, footer }: Call): Error {
+  const isPartial = isPodman || !command.flags.includes("!");
+  if (isPartial || (kind !== "unknown" && kind !== "no-value"))
+    return notSimulatedError(`the flag ${word}`, name === "run" ? inCluster(word) : undefined);
   const isLong = word.startsWith("--");
   const flag = isLong ? word.replace(/=.*/, "") : `'${word.slice(1)}' in ${word}`;
   const problem = kind === "no-value" ? "flag needs an argument" : `unknown ${isLong ? "" : "shorthand "}flag`;
   return exitError(`${problem}: ${flag}${footer}`, 125);
 }
 
-function checkOperandCount(
-  count: number,
-  context: { readonly name: string; readonly command: Subcommand; readonly isPodman: boolean; readonly footer: string },
-): void {
+function checkOperandCount(count: number, context: Call): void {
   const [min, max] = (context.isPodman ? context.command.podmanOperands : undefined) ?? context.command.operands;
   if (count >= min && count <= max) return;
   const bound = count < min ? min : max;

@@ -86,7 +86,7 @@ function* handleImmediate(
 
 function* handleBlocking(program: Program, programs: Programs, request: CommandAsk): Steps<CommandAnswer> {
   programs.waits += 1;
-  const signed = { by: program.launch.words, ...request };
+  const signed = { asker: program.launch.words, ...request };
   const answer = yield signed.kind === "next" ? { ...signed, stream: program.streams[signed.stream] ?? -1 } : signed;
   if (opensStream(request, answer)) program.streams.push(programs.streams++);
   return answer;

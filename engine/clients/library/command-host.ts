@@ -135,8 +135,8 @@ function go(host: Host, { state: begun, script, at: first }: Running, clock: Clo
     effects.push(...asked.effects);
     if (asked.answer === undefined) {
       host.waiting.set(state.answers, { script, at });
-      const { by } = at.value;
-      const waitingFor = state.waitingFor && { ...state.waitingFor, ...(by && { by }) };
+      const { asker } = at.value;
+      const waitingFor = state.waitingFor && { ...state.waitingFor, ...(asker && { asker }) };
       return {
         state: { ...state, pendingRequest: requestIn(at.value), waitingFor },
         effects: [...effects, ...beginVisit(at.value)],

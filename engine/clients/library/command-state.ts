@@ -12,7 +12,7 @@ export interface CommandState extends JobState, RequestLog {
   readonly printed: readonly Printed[];
   /** The text that an editor was opened on for which the learner has saved nothing yet. */
   readonly opened?: OpenedText;
-  readonly waitingFor: (Waiting & Pick<CommandAsk, "by">) | undefined;
+  readonly waitingFor: (Waiting & Pick<CommandAsk, "asker">) | undefined;
   readonly streams: readonly Stream[];
   /** The number of the next exchange. */
   readonly exchanges: number;

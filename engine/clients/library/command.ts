@@ -53,8 +53,8 @@ export interface ServerAccess {
 /** The requests that `kubectl proxy` passes on. Each member is a comma-separated list of regular expressions. */
 export type ProxyFilter = Readonly<Record<"acceptHosts" | "acceptPaths" | "rejectPaths" | "rejectMethods", string>>;
 
-/** The shell adds `by` to what takes time: the words of the program that asks. */
-export type CommandAsk = Ask & { readonly by?: readonly string[] };
+/** The shell adds `asker` to what takes time: the words of the program that asks. */
+export type CommandAsk = Ask & { readonly asker?: readonly string[] };
 
 type Ask =
   /**

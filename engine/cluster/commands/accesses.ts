@@ -47,7 +47,7 @@ export function accessesOf(world: World, command: number): CommandAccesses {
     tries,
     hasOnlyTried: writes.length === 0 && tries.length > 0,
     isJob,
-    waitingProgram: state?.waitingFor?.by,
+    waitingProgram: state?.waitingFor?.asker,
     isComplete: [command, ...jobs].every((pid) => stateOf(world, pid)?.exitCode !== undefined),
     shell: settings?.memory,
     changesShell: jobs.length > 0 || (!isJob && !isEqual(lastingPartOf(settings?.memory), lastingPartOf(memory))),

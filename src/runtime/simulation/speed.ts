@@ -52,7 +52,7 @@ const RAMP_MILLIS = 600;
 const SPEED_MAX = { sleep: 600, command: 30, settling: 15 };
 
 /** Commands that run until they are interrupted, and whose output the learner reads meanwhile. */
-export const OPEN_ENDED =
+export const OPEN_ENDED: RegExp =
   /(?:^|[\s;&|(])(?:watch|ping|tcpdump|port-forward|attach|while|sleep inf\w*|kubectl proxy|--watch(?:-only)?(?:=true)?|--follow(?:=true)?|(?:get|events)\s[^;&|]*(?<=\s)-[A-Za-z]?w|(?:logs|tail|journalctl)\s(?:[^;&|]*\s)?-[a-z]*f[a-z]*|nc\s(?:[^;&|]*\s)?-\w*l\w*)(?=$|[\s;&|)])/;
 
 function commandSpeed({ lab, pace, running, typed, head, testRun }: LabState): number {

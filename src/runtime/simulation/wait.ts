@@ -1,4 +1,12 @@
-import { accessesOf, type CommandAccesses, objectAt, objectsIn, type Stored, type World } from "@workbook/engine";
+import {
+  accessesOf,
+  type Api,
+  type CommandAccesses,
+  objectAt,
+  objectsIn,
+  type Stored,
+  type World,
+} from "@workbook/engine";
 import type { Obstacle, Wait } from "../protocol/wait.ts";
 import type { LabState } from "./lab-state.ts";
 import { isTimed, OPEN_ENDED } from "./speed.ts";
@@ -22,21 +30,23 @@ const OBJECT_PATH = /^\/(?:api|apis\/([^/]+))\/[^/]+(?:\/namespaces\/([^/]+))?\/
 
 function firstObstacle(world: World, accesses: CommandAccesses["writes"]): Obstacle | undefined {
   for (const { how, name: path } of accesses) {
-    const [, group = "", namespace, plural = "", name = "", eviction] = OBJECT_PATH.exec(path) ?? [];
-    const place = { group, plural, ...(namespace !== undefined && { namespace }) };
-    const metadata = plural === "" ? undefined : objectAt(world, { ...place, name })?.metadata;
-    if (metadata === undefined) continue;
-    if (metadata.deletionTimestamp === undefined) {
-      if (how === "tried" && eviction !== undefined) return { kind: "budget", name, holder: "" };
-      continue;
-    }
-    const pods = plural === "persistentvolumeclaims" ? objectsIn(world, { ...place, plural: "pods" }) : [];
-    const user = (pods as readonly Stored.Pod[]).find(({ spec }) =>
-      spec?.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name),
-    );
-    if (user !== undefined) return { kind: "claim", name, holder: user.metadata.name };
-    const holder = metadata.finalizers?.join(", ") ?? "";
-    return { kind: holder === "" ? (plural === "pods" ? "pod" : "object") : "finalizers", name, holder };
+    const [, group = "", namespace, plural, name = "", eviction] = OBJECT_PATH.exec(path) ?? [];
+    if (plural === undefined) continue;
+    const metadata = objectAt(world, { group, plural, name, ...(namespace !== undefined && { namespace }) })?.metadata;
+    if (metadata?.deletionTimestamp !== undefined) return whyNotGone(world, plural, metadata);
+    if (metadata !== undefined && how === "tried" && eviction !== undefined)
+      return { kind: "budget", name, holder: "" };
   }
   return undefined;
+}
+
+function whyNotGone(world: World, plural: string, metadata: Api.ObjectMeta): Obstacle {
+  const { name = "", namespace = "", finalizers = [] } = metadata;
+  const pods = plural === "persistentvolumeclaims" ? objectsIn(world, { plural: "pods", namespace }) : [];
+  const user = (pods as readonly Stored.Pod[]).find(({ spec }) =>
+    spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name),
+  );
+  if (user !== undefined) return { kind: "claim", name, holder: user.metadata.name };
+  if (finalizers.length > 0) return { kind: "finalizers", name, holder: finalizers.join(", ") };
+  return { kind: plural === "pods" ? "pod" : "object", name, holder: "" };
 }
