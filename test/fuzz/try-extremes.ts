@@ -9,10 +9,10 @@ import { createElement } from "react";
 import { prerender } from "react-dom/static";
 import { transformSync } from "rolldown/utils";
 import { loadComponent } from "../../src/pictures/drawings/load.ts";
-import { beginForPicture, checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
+import { checkedDrawing } from "../../src/pictures/worker/lab-picture/checked.ts";
 import { liveDrawing } from "../../src/pictures/worker/lab-picture/live.ts";
 import type { LabDrawing } from "../../src/runtime/protocol/lab-picture.ts";
-import { requestFor } from "../labs/drawn-report.ts";
+import { beginIn, requestFor } from "../labs/drawn-report.ts";
 import { loadLab } from "../labs/load.ts";
 import { extremeAnswers } from "./extreme-answers.ts";
 
@@ -67,8 +67,10 @@ async function attempt(lab: Lab, prepared: Prepared, submission: Submission): Pr
 }
 
 function evaluate(lab: Lab, prepared: Prepared, submission: Submission) {
-  const apply = beginForPicture(lab, prepared);
-  let grading = apply(submission);
+  const begin = beginIn(lab, prepared);
+  const begun = begin(submission);
+  const apply: typeof begin = (answer) => (answer === submission ? begun : begin(answer));
+  let grading = begun;
   while (!isFinished(grading)) grading = step(grading, 1);
   const report = reportOf(grading);
   // The page draws no run of files that were refused.
