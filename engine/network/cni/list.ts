@@ -73,6 +73,32 @@ function typeProblem(config: Config): string | undefined {
   return name && `json: cannot unmarshal string into Go struct field NetConf.${name} of type ${TYPES[name] ?? ""}`;
 }
 
+type Shape = "string" | readonly [Shape] | { readonly [field: string]: Shape };
+
+const RANGE = { subnet: "string", rangeStart: "string", rangeEnd: "string", gateway: "string" } as const;
+
+/** The strings that the plugins read, and what contains them. */
+const SHAPE: Shape = {
+  name: "string",
+  bridge: "string",
+  master: "string",
+  mode: "string",
+  ipam: { type: "string", ...RANGE, ranges: [[RANGE]], routes: [{ dst: "string", gw: "string" }] },
+};
+
+/** The paths of the values that have another type. host-local has its own error for a list that is none. */
+function misfitsIn(value: unknown, shape: Shape, path: string): readonly string[] {
+  if (value === undefined) return [];
+  if (shape === "string") return typeof value === "string" ? [] : [path];
+  if (Array.isArray(shape))
+    return Array.isArray(value)
+      ? value.flatMap((item, at) => misfitsIn(item, shape[0] as Shape, `${path}[${at}]`))
+      : [];
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return [path];
+  const fields = value as Readonly<Record<string, unknown>>;
+  return Object.entries(shape).flatMap(([field, inner]) => misfitsIn(fields[field], inner, `${path}.${field}`));
+}
+
 /** Standard plugins that exist in the plugin directory but are not simulated. */
 const UNSIMULATED_PLUGINS = ["dhcp", "dummy", "firewall", "host-device", "sbr", "static", "tap", "tuning", "vrf"];
 
@@ -92,6 +118,8 @@ export function callPlugin(host: CniHost, call: CniCall, caller: string): CniOut
       host,
       refusal: UNSIMULATED_PLUGINS.includes(type) ? `not simulated: the plugin ${type}` : pluginNotFoundError(type),
     };
+  const [misfit] = misfitsIn(call.config, SHAPE, "");
+  if (misfit !== undefined) return { host, refusal: `not simulated: a value of the wrong type at ${misfit}` };
   const record = { plugin: type, verb: call.verb, caller, hasPrevious: prevResult !== undefined };
   return plugin({ ...host, calls: [...host.calls, record] }, call);
 }
