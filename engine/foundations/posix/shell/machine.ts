@@ -42,7 +42,7 @@ function* advance(process: Process, machine: Machine): HostSteps<Process> {
 
 function* run(shell: MutableShell, machine: Machine): HostSteps<Process> {
   const { host, session } = machine;
-  if (Math.abs(host.moment() - shell.spentAt) > (host.negligibleMillis ?? 0)) shell.spent = 0;
+  if (hasWaited(shell, machine)) shell.spent = 0;
   shell.spentAt = host.moment();
   let counted = session.steps;
   if (shell.background.length > 0) yield* advanceBackground(shell, machine);
@@ -62,6 +62,10 @@ function* run(shell: MutableShell, machine: Machine): HostSteps<Process> {
     if (result !== undefined) return result;
     if (isRepeating(shell, frame) && shell.spent > host.stepsMax(shell)) yield* host.exhausted(shell);
   }
+}
+
+function hasWaited({ spentAt }: MutableShell, { host }: Machine): boolean {
+  return Math.abs(host.moment() - spentAt) > (host.negligibleMillis ?? 0);
 }
 
 /** Every endless script passes through a loop or a function, so the step limit is checked there. */
