@@ -32,7 +32,8 @@ export function remarkText({ text = "", remark }: Sign): string {
   if (remark === undefined) return text;
   if (remark === "unselected") return pathsPictureText.unselected({ name: text });
   if (remark === "unconfined") return pathsPictureText.unconfined({ name: text });
-  return pathsPictureText[remark]();
+  if (remark === "unbound") return pathsPictureText.unbound();
+  return remark === "open" ? pathsPictureText.open() : pathsPictureText.closed();
 }
 
 export function describe({ trials }: TrialsContent): string {
