@@ -5,7 +5,7 @@ inputs:
     description: The directory that contains the submissions.
     default: "."
   labs:
-    description: Grade only these labs, quizzes or chapters, as comma-separated ids.
+    description: Grade only these labs, quizzes, series or chapters, as comma-separated ids.
     default: ""
   custom-labs:
     description: The directory that contains your own labs. Defaults to `.labs` beside the lock file.

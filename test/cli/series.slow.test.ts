@@ -50,6 +50,12 @@ test("a teacher's series is assigned, weighted and verified by its id", async ()
   expect((await typed("verify --labs labs --lab custom/goodbye/series")).out).toContain("reference    2 of 2");
 });
 
+test("an assignment's README says how to hand in levels, and whether untouched work earns nothing", async () => {
+  await typed("start custom/goodbye/series strict --labs labs --zero-untouched");
+  expect(read("strict/README.md")).toMatch(/Download all levels[^]*unchanged earns no points/);
+  expect(read("week-2/README.md")).not.toContain("unchanged");
+});
+
 test("a level's task file names its goal, and the field that the page lets one drag", () => {
   expect(read(`week-2/${OWN[0]}/task.md`)).toMatch(/preStop\.sleep\.seconds`\n\n## Goal\n\n- No request is lost/);
 });

@@ -2,6 +2,17 @@ work:
   source: 96hq1n
   linted: gga0xw
   text: '## 作业内容'
+zeroUntouched:
+  source: 2tmf9x
+  linted: y7swt3
+  text: 原样交回的作业不得分，即使它通过了部分检查项。
+optionalWork:
+  source: bq5qh2
+  linted: a33jva
+  text: |-
+    ## 选做实验
+
+    这些实验已从书中撤下，可以不做。如果你改动了其中某个实验，它就会和上面的作业一样评分并计入总分。
 workColumns:
   source: e3tckb
   linted: g9cifs

@@ -79,9 +79,9 @@ commands.start.options.--assignment DIR:
   linted: vugjiz
   text: 在 DIR 中生成作业，此时每个位置参数都是章、闯关系列、实验或测验的 ID
 commands.start.options.--all:
-  source: key76q
-  linted: pxaajz
-  text: 生成包含全部实验（已撤下的除外）的作业，不接受 ID
+  source: lds0d9
+  linted: 9x2akx
+  text: 生成包含全部实验的作业，不接受 ID
 commands.start.options.--hide-answers:
   source: kxayta
   linted: 8bp977

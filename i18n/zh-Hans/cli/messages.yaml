@@ -165,6 +165,10 @@ unknownHandout:
   source: k6rfzv
   linted: xrbdxx
   text: 当前发行版无法识别 `handedOut` 中记录的 {id} 版本。请使用生成此文件的发行版或更新的发行版
+notOptionalIds:
+  source: kngfa2
+  linted: lz6rgr
+  text: '`optional` 必须是 ID 列表，且这些 ID 都已在 `labs` 中锁定'
 notHandouts:
   source: 6ie4ih
   linted: bs94ej
@@ -516,6 +520,10 @@ startUsage:
   linted: dy13nt
   exempt: true
   text: 用法：workbook start ID [DIR]、workbook start ID… --assignment DIR 或 workbook start --all [DIR]
+wroteOptional:
+  source: x8e5lw
+  linted: jw0n9q
+  text: 其中还有 {count} 个已撤下的实验，均为选做：学员改动了哪个，哪个才计入其成绩。
 wroteAssignment:
   source: c1yqbe
   linted: 4abggg
@@ -721,9 +729,17 @@ thisDirectory:
   linted: yewmad
   text: 当前目录
 labNotPinned:
-  source: aq1mpk
-  linted: xkv7lg
-  text: 实验 {id} 未锁定
+  source: 6t8un4
+  linted: 2y9a2s
+  text: 没有布置 {id}：它未在这个锁文件中锁定
+notHandedOut:
+  source: 2j6m2u
+  linted: oa6h8a
+  text: 没有布置 {ids}，或者没有人提交：{where} 中只有其他作业{causes}
+onlyOptional:
+  source: njcq12
+  linted: xnnha2
+  text: workbook：没有需要评分的内容，因为这些作业都是选做的，且未经改动。如果仍要评分，请用 --lab 指定实验。
 noSubmission:
   source: ed4zy7
   linted: lhblay

@@ -64,8 +64,8 @@ new:
     | --- | --- |
     | `--example NAME` | 要复制的示例（默认：recover-from-a-hang） |
 start:
-  source: 8e23nv
-  linted: y6flpj
+  source: ly55bj
+  linted: 15gije
   text: |-
     ## start
 
@@ -76,7 +76,7 @@ start:
     | 参数 | 作用 |
     | --- | --- |
     | `--assignment DIR` | 在 DIR 中生成作业，此时每个位置参数都是章、闯关系列、实验或测验的 ID |
-    | `--all` | 生成包含全部实验（已撤下的除外）的作业，不接受 ID |
+    | `--all` | 生成包含全部实验的作业，不接受 ID |
     | `--hide-answers` | 作业的反馈中不显示正确答案 |
     | `--zero-untouched` | 发下去之后未经改动的作业不得分 |
     | `--seed N` | 决定抽到哪些故障演练和试卷（默认由目录名得出） |

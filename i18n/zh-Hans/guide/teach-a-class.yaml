@@ -8,12 +8,14 @@
 
     **内置实验和测验的解法是公开的**。它们就在本仓库中，用 `workbook start --solution` 即可生成。因此，成绩适合用于练习和跟踪进度，无法证明学员是独立完成的。[你自己编写的实验](write-a-lab.md)，解法则不会公开。
 write-an-assignment:
-  source: sfcwqj
-  linted: p62h43
+  source: qkbz6n
+  linted: xlzmo9
   text: |-
     ## 生成作业
 
-    `workbook list` 会列出所有 ID。章（`probes`）、闯关系列（`etcd/series`）、实验（`probes/slow-starter`）和测验（`probes/quiz`）可以任意组合；指定一章，就包含该章的实验和测验，但不含小关卡和已撤下的实验。已撤下的实验仍可单独指定，`list --json` 会把它标为 `retired`。不带 `--locked` 时，`grade --class --lab CHAPTER` 要求提交该章在 0.7.0 版中的实验，包括已撤下的。
+    `workbook list` 会列出所有 ID。章（`probes`）、闯关系列（`etcd/series`）、实验（`probes/slow-starter`）和测验（`probes/quiz`）可以任意组合；指定一章，就包含该章的实验和测验，但不含小关卡。带 `--locked` 时，`grade --lab` 接受同样的 ID，并为其中已在锁文件里锁定的内容评分。
+
+    指定一章、该章的闯关系列或 `--all` 时，还会生成已撤下的实验，作为**选做**内容列在最后。学员改动了这样的实验，它才计入该学员的成绩，满分也随之提高。要把它改为必做，请在命令行参数、`--weight` 或 `--lab` 中指定它。在早期版本生成的作业中，这些实验仍是必做的。
 
     作业中的测验包含该章的全部题目，可能比该章页面上显示的多。下面这份作业还有一个你自己的实验 `custom/greeter`，由第一条命令从示例复制而来。
 
@@ -141,7 +143,7 @@ grade:
 
     如果答案可能是因为[未模拟的功能](not-simulated.md)才没有通过，它在真实集群上也许是正确的。这样的答案会保留已得的分数，全班汇总表和成绩册中会标注 `not simulated: LAB (COMMAND: FEATURE)`，方便你复核。详情见 JSON 报告中该实验的 `notSimulated`。
 
-    `gradebook.csv` 中每位学员占一行，各列依次是 `learner`、名单中的各列、各个实验和测验（每个一列，按字母顺序排列）、`points`、`max points` 和 `notes`。以 `=`、`+`、`-` 或 `@` 开头的文本前面会加一个单引号，以免电子表格把它当作公式执行。
+    `gradebook.csv` 中每位学员占一行，各列依次是 `learner`、名单中的各列、各个实验和测验（每个一列，按字母顺序排列）、有学员改动过的选做实验（每个一列）、`points`、`max points` 和 `notes`。以 `=`、`+`、`-` 或 `@` 开头的文本前面会加一个单引号，以免电子表格把它当作公式执行。
 return-feedback:
   source: oyclpc
   linted: cfkxy8

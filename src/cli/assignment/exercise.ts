@@ -11,6 +11,7 @@ import {
   paperTitleOf,
   pointsOf,
   type Quiz,
+  replacementOf,
   titleOf,
 } from "@workbook/labs";
 import { allWords, customLabOf, customLabs, customQuizOf, customQuizzes } from "../custom-labs/loaded-labs.ts";
@@ -22,8 +23,8 @@ import { levelsNamed } from "../input/series-named.ts";
 import { translation } from "../language.ts";
 import type { LabHandout } from "../lock/handout.ts";
 import { isPinnedBy, labHash } from "../lock/lab-hash.ts";
-import { stagesOf, withoutEarlierStages } from "../project/stages.ts";
-import { assignmentText } from "../text.ts";
+import { stageOf, stagesOf, withoutEarlierStages } from "../project/stages.ts";
+import { assignmentText, cliText } from "../text.ts";
 
 /** One graded part of an assignment: a lab, the quiz of a chapter, whose id is `<chapter>/quiz`, or a paper such as `paper/cka`. */
 export type Exercise = {
@@ -63,9 +64,23 @@ export function exercisesNamed(id: string, isInChapter: (lab: Lab) => boolean = 
   return [...members, `${id}/quiz`].flatMap((exerciseId) => exerciseOf(exerciseId) ?? []);
 }
 
-/** A new assignment of a chapter has its offered labs, without the short levels of its series. */
+/** A new assignment of a chapter requires its offered labs, without the short levels of its series. */
 function isAssigned({ id, level }: Lab): boolean {
   return !isRetired(id) && (level === undefined || level.finale === true);
+}
+
+/** A project names its stage. A chapter, a series, `incident` and `paper` name all of their exercises. An assigned paper's id has a code after its exam. */
+export function isNamedBy(id: string, name: string): boolean {
+  if (stageOf(id)?.stage.project === name || levelsNamed(name).some((level) => level.id === id)) return true;
+  return id === name || id.startsWith(`${name}/`) || (name.startsWith("paper/") && id.startsWith(`${name}-`));
+}
+
+/** A sentence for each retired lab among these ids, which names its replacement. */
+export function retirementNotes(ids: readonly string[]): readonly string[] {
+  return ids.flatMap((id) => {
+    const replacement = replacementOf(id);
+    return replacement === undefined ? [] : [cliText.retiredLab({ id, replacement })];
+  });
 }
 
 /** Whether a hash from a lock file names the exercise as it is graded today. */

@@ -1,9 +1,8 @@
 // `--weight ID=POINTS`: how many points a lab, quiz, incident or paper is worth in an assignment.
-import { levelsNamed } from "../input/series-named.ts";
 import { InvalidInput } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
-import { stageOf } from "../project/stages.ts";
 import { cliText, joinList } from "../text.ts";
+import { isNamedBy } from "./exercise.ts";
 
 /** By the id of an exercise. One that is not listed is worth its own points. */
 export type Weights = Readonly<Record<string, number>>;
@@ -41,10 +40,4 @@ export function weightsFrom(
     return named.map((id) => [id, weight] as const);
   });
   return Object.fromEntries(entries);
-}
-
-/** A project names its stage. A chapter, a series, `incident` and `paper` name all of their exercises. An assigned paper's id has a code after its exam. */
-function isNamedBy(id: string, name: string): boolean {
-  if (stageOf(id)?.stage.project === name || levelsNamed(name).some((level) => level.id === id)) return true;
-  return id === name || id.startsWith(`${name}/`) || (name.startsWith("paper/") && id.startsWith(`${name}-`));
 }

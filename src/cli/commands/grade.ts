@@ -1,31 +1,28 @@
 import { dirname, relative, resolve } from "node:path";
 import { ENGINE_VERSION } from "@workbook/engine";
 import type { Postmortem } from "@workbook/labs";
-import { exerciseNamed, exerciseOf } from "../assignment/exercise.ts";
 import { weightsFrom } from "../assignment/weights.ts";
 import { learnersOf } from "../grade/class-result.ts";
-import { collect, type Entry, type CollectionRules, unplacedFiles } from "../grade/collect.ts";
+import { collect, type Entry } from "../grade/collect.ts";
 import { drawsOf, scheduleName } from "../grade/draws.ts";
 import { exitCodeOf } from "../grade/exit-code.ts";
 import { documentOf, noticesOf, type GradedLab, type GradeDocument, withWeight } from "../grade/grade-document.ts";
 import { gradeAs, gradeEntries } from "../grade/grade-entries.ts";
 import { type GradeOptions, gradeOptionsOf } from "../grade/grade-options.ts";
-import { idsMarkedBy } from "../grade/grade-targets.ts";
-import { cohortOf, type Learner, withLooseFiles } from "../grade/learners.ts";
-import { warnOfNestedWork, withNestedWork } from "../grade/nested-work.ts";
+import { cohortOf, type Learner } from "../grade/learners.ts";
+import { warnOfNestedWork } from "../grade/nested-work.ts";
+import { resolveAssignment } from "../grade/resolve-assignment.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
 import { withZeroIfUntouched } from "../grade/untouched-work.ts";
 import { postmortemText } from "../incident/postmortem-text.ts";
-import { formatInvalidInput, InvalidInput, withRelativePath } from "../invalid.ts";
+import { formatInvalidInput, InvalidInput } from "../invalid.ts";
 import { setTranslation, translation, translationForPrograms } from "../language.ts";
-import { assignedExercise } from "../lock/assigned-exercise.ts";
 import { enclosingPolicy } from "../lock/enclosing-policy.ts";
-import { type Lock, type Policy, readLock, refuseChangedLabs } from "../lock/lock-file.ts";
+import type { Lock, Policy } from "../lock/lock-file.ts";
 import { printable, shellWord } from "../output/printable.ts";
-import { withAssignedStages, withScorecard } from "../project/assigned-stage.ts";
+import { withScorecard } from "../project/assigned-stage.ts";
 import { prepareYear } from "../project/year.ts";
-import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
-import { joinList, cliText } from "../text.ts";
+import { EXIT, type Terminal } from "../terminal.ts";
 
 /** `workbook grade`: finds the learners and their work, grades it, and writes the reports. */
 export async function grade(args: readonly string[], terminal: Terminal): Promise<number> {
@@ -109,9 +106,10 @@ async function gradeAll(options: GradeOptions, terminal: Terminal): Promise<Grad
     const draw = draws.get(entry);
     return draw === undefined ? lab : { ...lab, draw };
   });
-  const totals = isClass ? { learners: learnersOf(learners, labs) } : {};
+  const optional = rules.optional.map(({ id }) => id);
+  const totals = isClass ? { learners: learnersOf(learners, labs, optional) } : {};
   return {
-    document: documentOf(ENGINE_VERSION, { startedAt, labs, invalid, ...totals }),
+    document: documentOf(ENGINE_VERSION, { startedAt, labs, invalid, optional, ...totals }),
     repeat: repeatOptions(learners[0], labs, options),
     postmortems: [...verdicts.graded.values()].flatMap(({ postmortem }) => postmortem ?? []),
     exitCode: verdicts.exitCode ?? exitCodeOf([...verdicts.graded.values(), ...stoppedWork(labs)], invalid),
@@ -154,87 +152,9 @@ function stoppedWork(labs: readonly GradedLab[]): readonly { readonly report: Gr
   return labs.filter(({ limit }) => limit !== undefined).map((report) => ({ report }));
 }
 
-/** The rules, and every learner with the work that they apply to. */
-function resolveAssignment(
-  learners: readonly Learner[],
-  options: GradeOptions,
-  terminal: Terminal,
-): ReturnType<typeof rulesOf> & { readonly everyone: readonly Learner[] } {
-  const staged = withAssignedStages(learners, wantedIds(learners, options, terminal));
-  const chosen = staged.map((learner) => withChosenLabs(learner, options));
-  const rules = rulesOf(chosen, options, terminal);
-  const { lock, required } = rules;
-  const named = [...new Set([...options.labIds, ...idsIn(chosen, options)])];
-  const exercises = required.length > 0 ? required : named.map((id) => exerciseNamed(id));
-  const everyone = chosen.map((learner) =>
-    withLooseFiles(withNestedWork(learner, required, options.labIds), exercises, terminal),
-  );
-  if (lock !== undefined) {
-    const submitted = new Set(everyone.flatMap(({ targets }) => targets.map(({ id }) => id)));
-    const labs = required.filter(({ id }) => submitted.has(id));
-    refuseChangedLabs(resolve(terminal.workingDirectory, options.locked ?? ""), lock, labs, terminal);
-  }
-  const hasWork = everyone.some(({ targets, problem }) => targets.length > 0 || problem !== undefined);
-  if (everyone.length === 0 || (!hasWork && required.length === 0)) throw nothingFound(everyone, options, terminal);
-  return { ...rules, everyone };
-}
-
-/** The ids that decide which stage of a project counts. A class without an assignment gets the furthest one. */
-function wantedIds(learners: readonly Learner[], options: GradeOptions, terminal: Terminal): readonly string[] {
-  const { locked, labIds, isClass } = options;
-  if (locked !== undefined) return Object.keys(readLock(resolve(terminal.workingDirectory, locked)).labs);
-  return labIds.length > 0 || !(isClass || learners.length > 1) ? labIds : idsIn(learners, options);
-}
-
-/** A submission for an unknown lab is kept, so that its error is reported. */
-function withChosenLabs(learner: Learner, { labIds }: GradeOptions): Learner {
-  if (labIds.length === 0) return learner;
-  const targets = learner.targets.filter(({ id }) => id === undefined || labIds.includes(id));
-  return { ...learner, targets, skipped: learner.targets.filter((target) => !targets.includes(target)) };
-}
-
-/** An assignment requires its pinned labs. A class without one requires every lab that any of its learners handed in. */
-function rulesOf(
-  learners: readonly Learner[],
-  options: GradeOptions,
-  terminal: Terminal,
-): Pick<CollectionRules, "required" | "isPinned"> & { readonly lock?: Lock } {
-  const { locked, labIds, isClass } = options;
-  if (locked === undefined) {
-    const ids = isClass ? new Set([...labIds, ...idsIn(learners, options)]) : [];
-    return { required: [...ids].map((id) => exerciseNamed(id)), isPinned: false };
-  }
-  const file = resolve(terminal.workingDirectory, locked);
-  const lock = readLock(file);
-  const unpinned = labIds.find((id) => !Object.hasOwn(lock.labs, id));
-  if (unpinned !== undefined) throw new InvalidInput(cliText.labNotPinned({ id: unpinned }), { file });
-  const ids = Object.keys(lock.labs).filter((id) => labIds.length === 0 || labIds.includes(id));
-  return { lock, required: ids.map((id) => assignedExercise(id, lock, file)), isPinned: true };
-}
-
 /** `--lab` and `--shard` leave out some of these, and the same weights must work with them. */
 function weighableIds(everyone: readonly Learner[], lock: Lock | undefined, options: GradeOptions): readonly string[] {
   if (lock !== undefined) return Object.keys(lock.labs);
   const targets = everyone.flatMap((learner) => [...learner.targets, ...(learner.skipped ?? [])]);
   return [...new Set([...options.labIds, ...targets.flatMap(({ id }) => id ?? [])])];
-}
-
-/** The chosen exercises that any learner's directories or markers name. */
-function idsIn(learners: readonly Learner[], { labIds }: GradeOptions): readonly string[] {
-  const ids = learners.flatMap(({ targets, loose }) => [
-    ...targets.flatMap(({ id }) => id ?? []),
-    ...loose.flatMap(({ files }) => idsMarkedBy(files)),
-  ]);
-  const isChosen = (id: string): boolean =>
-    exerciseOf(id) !== undefined && (labIds.length === 0 || labIds.includes(id));
-  return [...new Set(ids)].filter(isChosen).toSorted();
-}
-
-function nothingFound([first]: readonly Learner[], { paths }: GradeOptions, terminal: Terminal): InvalidInput {
-  const where = paths.length === 0 ? cliText.thisDirectory() : joinList(paths);
-  const found = first === undefined ? [] : [...first.unread.slice(0, 1), ...unplacedFiles(first, terminal)];
-  const causes = found
-    .map((error) => `. ${formatInvalidInput(withRelativePath(terminal.workingDirectory, error))}`)
-    .join("");
-  return new InvalidInput(cliText.noSubmission({ where, program: programInvocation(terminal), causes }));
 }

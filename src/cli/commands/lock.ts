@@ -37,7 +37,10 @@ export function lock(args: readonly string[], terminal: Terminal): number {
   const customPoints = pointsOfAssignedLabs(file, previous, terminal);
   loadCustomLabs(values.labs, terminal, file);
   const labs = ids.map((id) => exerciseNamed(id, { file }));
-  const points = sumOfPoints(ids.map((id) => previous.weights?.[id] ?? assignedExercise(id, previous, file).points));
+  const required = ids.filter((id) => previous.optional?.includes(id) !== true);
+  const points = sumOfPoints(
+    required.map((id) => previous.weights?.[id] ?? assignedExercise(id, previous, file).points),
+  );
   const changed = labs.filter((lab) => !matchesPin(lab, previous.labs[lab.id]));
   const next = withHandouts(previous, changed);
   if (changed.length > 0) outputFile(name, terminal)(lockText(labs, next));

@@ -1,8 +1,8 @@
 import { basename, relative, sep } from "node:path";
 import { parseArgs } from "node:util";
-import { chapterIdOf, chapterOf, CUSTOM, isRetired, labs, replacementOf, taskOf } from "@workbook/labs";
+import { chapterIdOf, chapterOf, CUSTOM, isRetired, labs, taskOf } from "@workbook/labs";
 import { entriesFor, seedOfName } from "../assignment/generated-entries.ts";
-import { type Exercise, exerciseNamed, exercisesNamed } from "../assignment/exercise.ts";
+import { type Exercise, exerciseNamed, exercisesNamed, retirementNotes } from "../assignment/exercise.ts";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { hintsWithoutAnswers } from "../assignment/hints-file.ts";
 import { sumOfPoints, type Weights, weightsFrom } from "../assignment/weights.ts";
@@ -24,7 +24,7 @@ import { markdownTitle } from "../output/markdown-text.ts";
 import { shellWord } from "../output/printable.ts";
 import { stageNumbered, stageOf, stagesOf, withoutEarlierStages } from "../project/stages.ts";
 import { startProject } from "../project/start-project.ts";
-import { resolveDirectory } from "../submission/submission-directory.ts";
+import { MARKER, resolveDirectory } from "../submission/submission-directory.ts";
 import { programInvocation, EXIT, type Terminal } from "../terminal.ts";
 import { assignmentText, joinList, cliText, projectText } from "../text.ts";
 import { integerOption, SEED_MAX } from "../input/whole-number.ts";
@@ -57,15 +57,20 @@ export function start(args: readonly string[], terminal: Terminal): number {
   const ids = named.flatMap(entriesOf);
   if (values.seed !== undefined && ids.every((id) => named.includes(id)))
     throw new InvalidInput(cliText.seedNeedsDraw());
-  const members = [...ids, ...retiredWithWeight(ids, values)].flatMap((name) => exercisesNamed(name));
-  const exercises = withoutEarlierStages([...new Set(members)], (exercise) => exercise.id);
+  const retired = retiredLabsOf(ids, values.all).filter((id) => !ids.includes(id));
+  // A retired lab is required if an argument or `--weight` names it.
+  const weighted = retired.filter((id) => values.weight.some((option) => option.startsWith(`${id}=`)));
+  const optional = retired.filter((id) => !weighted.includes(id));
+  const members = [...ids, ...weighted].flatMap((name) => exercisesNamed(name));
+  const required = withoutEarlierStages([...new Set(members)], (exercise) => exercise.id);
+  const exercises = [...required, ...optional.map((id) => exerciseNamed(id))];
   for (const exercise of exercises) refuseBrokenSetUp(exercise.id);
   const weights = weightsFrom(
     values.weight,
     exercises.map((exercise) => exercise.id),
     entriesOf,
   );
-  const policy = policyOf(values, weights);
+  const policy = policyOf(values, weights, optional);
   const [id = ""] = ids;
   const grade = `${programInvocation(terminal)} grade ${shellWord(directory)}`;
   const isAssignment =
@@ -77,9 +82,13 @@ export function start(args: readonly string[], terminal: Terminal): number {
     chapterOf(id) !== undefined;
   if (isAssignment) {
     const notices = writeAssignment(path, exercises, policy, values.solution);
-    const points = sumOfPoints(exercises.map((exercise) => weights[exercise.id] ?? exercise.points));
+    const points = sumOfPoints(required.map((exercise) => weights[exercise.id] ?? exercise.points));
+    const notes = [
+      ...retirementNotes(required.map((exercise) => exercise.id)),
+      ...(optional.length === 0 ? [] : [cliText.wroteOptional({ count: optional.length })]),
+    ];
     terminal.out(
-      `${cliText.wroteAssignment({ points, directory })}\n${quizNotes(exercises)}${retirementNotes(exercises)}${notices}`,
+      `${cliText.wroteAssignment({ points, directory })}\n${quizNotes(exercises)}${linesOf([...notes, ...notices])}`,
     );
     terminal.out(`${cliText.thenRun({ command: `${grade} --locked ${shellWord(`${directory}/${LOCK}`)}` })}\n`);
     return EXIT.passed;
@@ -92,7 +101,7 @@ export function start(args: readonly string[], terminal: Terminal): number {
   const files = exerciseFiles(exercise, values.solution, labsPath);
   writeNewFiles(path, files);
   terminal.out(
-    `${exercise.title}\n${retirementNotes([exercise])}\n${"lab" in exercise ? `${taskOf(id, allWords(id))}\n\n` : ""}`,
+    `${exercise.title}\n${linesOf(retirementNotes([id]))}\n${"lab" in exercise ? `${taskOf(id, allWords(id))}\n\n` : ""}`,
   );
   terminal.out(
     `${cliText.wroteExercise({ directory, files: joinList(Object.keys(files)), command: grade + labsOptionFor(id) })}\n`,
@@ -100,21 +109,14 @@ export function start(args: readonly string[], terminal: Terminal): number {
   return EXIT.passed;
 }
 
-/** A chapter and `--all` leave out a retired lab, unless `--weight` names it. */
-function retiredWithWeight(
-  ids: readonly string[],
-  { all, weight }: { readonly all: boolean; readonly weight: readonly string[] },
-): readonly string[] {
-  const names = weight.map((option) => option.replace(/=.*/, ""));
-  return names.filter((id) => isRetired(id) && (all || ids.includes(chapterIdOf(id))));
+/** The retired labs of all chapters, or of those whose id or series is named. */
+function retiredLabsOf(ids: readonly string[], all: boolean): readonly string[] {
+  const named = ids.map((id) => id.replace(/\/series$/, ""));
+  return labs.map(({ id }) => id).filter((id) => isRetired(id) && (all || named.includes(chapterIdOf(id))));
 }
 
-function retirementNotes(exercises: readonly Exercise[]): string {
-  const notes = exercises.map(({ id }) => {
-    const replacement = replacementOf(id);
-    return replacement === undefined ? "" : `${cliText.retiredLab({ id, replacement })}\n`;
-  });
-  return notes.join("");
+function linesOf(lines: readonly string[]): string {
+  return lines.map((line) => `${line}\n`).join("");
 }
 
 interface StageOptions {
@@ -138,12 +140,14 @@ function withStagesOfProjects(
 function policyOf(
   flags: Readonly<Record<"hide-answers" | "seed-per-learner" | "zero-untouched", boolean>>,
   weights: Weights,
+  optional: readonly string[],
 ): Policy {
   return {
     ...(flags["hide-answers"] ? { hideAnswers: true } : {}),
     ...(flags["seed-per-learner"] ? { seedPerLearner: true } : {}),
     ...(flags["zero-untouched"] ? { zeroUntouched: true } : {}),
     ...(Object.keys(weights).length === 0 ? {} : { weights }),
+    ...(optional.length === 0 ? {} : { optional }),
   };
 }
 
@@ -168,26 +172,52 @@ function parseSelection(
 }
 
 /** Returns the notices to print. */
-function writeAssignment(path: string, exercises: readonly Exercise[], policy: Policy, isSolution: boolean): string {
-  const directoryOf = (id: string): string => stageOf(id)?.stage.project ?? id;
-  const rows = exercises.map(
-    ({ id, title, points }) =>
-      `| [${id}](${directoryOf(id)}/) | ${markdownTitle(title)} | ${policy.weights?.[id] ?? points} |\n`,
-  );
-  const filesOf = (exercise: Exercise): Files => ({
-    ...exerciseFiles(exercise, isSolution, `${directoryOf(exercise.id).replaceAll(/[^/]+/g, "..")}/${ASSIGNED_LABS}`),
-    ...(policy.hideAnswers === true ? hintsWithoutAnswers(exercise) : {}),
-  });
+function writeAssignment(
+  path: string,
+  exercises: readonly Exercise[],
+  policy: Policy,
+  isSolution: boolean,
+): readonly string[] {
+  const filesOf = (exercise: Exercise): Files => {
+    const labsPath = `${directoryOf(exercise.id).replaceAll(/[^/]+/g, "..")}/${ASSIGNED_LABS}`;
+    const files = exerciseFiles(exercise, isSolution, labsPath);
+    return {
+      ...files,
+      ...(policy.hideAnswers === true ? hintsWithoutAnswers(exercise) : {}),
+      // The marker says so too, because the work may be graded without the lock file.
+      ...(policy.optional?.includes(exercise.id) === true ? { [MARKER]: `${files[MARKER]}optional: true\n` } : {}),
+    };
+  };
   const work = exercises.flatMap((exercise) =>
     Object.entries(filesOf(exercise)).map(([name, text]) => [`${directoryOf(exercise.id)}/${name}`, text] as const),
   );
   const workflows = workflowsFor(path);
   writeNewFiles(path, {
     [LOCK]: lockText(exercises, policy),
-    "README.md": `${classTemplate("README.md")}\n${workflows.readme}\n${assignmentText.work()}\n\n${assignmentText.workColumns()}\n| --- | --- | --- |\n${rows.join("")}`,
+    "README.md": `${classTemplate("README.md")}\n${workflows.readme}\n${listWork(exercises, policy)}`,
     ...workflows.files,
     ...assignedLabFiles(exercises.map(({ id }) => id)),
     ...Object.fromEntries(work),
   });
-  return workflows.notices.map((line) => `${line}\n`).join("");
+  return workflows.notices;
+}
+
+/** The sections of the README that list the work. */
+function listWork(exercises: readonly Exercise[], { weights, optional = [], zeroUntouched }: Policy): string {
+  const rowOf = ({ id, title, points }: Exercise): string =>
+    `| [${id}](${directoryOf(id)}/) | ${markdownTitle(title)} | ${weights?.[id] ?? points} |`;
+  const tableOf = (listed: readonly Exercise[]): string =>
+    [assignmentText.workColumns(), "| --- | --- | --- |", ...listed.map(rowOf)].join("\n");
+  const extra = exercises.filter(({ id }) => optional.includes(id));
+  const blocks = [
+    assignmentText.work(),
+    ...(zeroUntouched === true ? [assignmentText.zeroUntouched()] : []),
+    tableOf(exercises.filter((exercise) => !extra.includes(exercise))),
+    ...(extra.length === 0 ? [] : [assignmentText.optionalWork(), tableOf(extra)]),
+  ];
+  return `${blocks.join("\n\n")}\n`;
+}
+
+function directoryOf(id: string): string {
+  return stageOf(id)?.stage.project ?? id;
 }

@@ -22,6 +22,8 @@ export type Entry = { readonly learner: string; readonly path: string } & (
 export interface CollectionRules {
   /** The exercises that every learner must hand in. */
   readonly required: readonly Exercise[];
+  /** The exercises that count only for those who hand them in. */
+  readonly optional: readonly Exercise[];
   /** Whether anything else is an error. */
   readonly isPinned: boolean;
   readonly refusesDuplicates: boolean;
@@ -36,7 +38,7 @@ export interface CollectedEntries {
 
 /** Reads every learner's work. A submission that cannot be read is recorded and does not stop the others. */
 export function collect(learners: readonly Learner[], rules: CollectionRules, terminal: Terminal): CollectedEntries {
-  const context = { ...rules, read: workReader(rules.required), terminal };
+  const context = { ...rules, read: workReader([...rules.required, ...rules.optional]), terminal };
   const progress = progressOn(terminal, "read", learners.length);
   const parts = learners.flatMap((learner, index) => {
     progress.show(index / learners.length);
@@ -161,8 +163,8 @@ function collectSubmission(
   context: Context,
 ): CollectedEntries {
   const { shown: path, id = "" } = target;
-  const exercise = context.required.find((candidate) => candidate.id === id) ?? exerciseOf(id);
-  const isRequired = exercise !== undefined && context.required.includes(exercise);
+  const assigned = [...context.required, ...context.optional].find((candidate) => candidate.id === id);
+  const exercise = assigned ?? exerciseOf(id);
   const sameExercise = context.refusesDuplicates ? all.filter((candidate) => candidate.target.id === id) : [];
   const first = sameExercise[0]?.target ?? target;
   const zero = (notGraded: NotGraded): readonly Entry[] =>
@@ -171,11 +173,11 @@ function collectSubmission(
     entries,
     invalid: [{ ...invalidOf(error, path, context.terminal), learner }],
   });
-  if (exercise !== undefined && context.isPinned && !isRequired)
+  if (exercise !== undefined && context.isPinned && assigned === undefined)
     return reject(new InvalidInput(cliText.notInAssignment({ id })));
   if (first !== target) return reject(duplicateError(id, first));
   if (sameExercise.length > 1) return { entries: zero("duplicate"), invalid: [] };
-  if (work instanceof InvalidInput) return reject(work, isRequired ? zero("invalid") : []);
+  if (work instanceof InvalidInput) return reject(work, assigned === undefined ? [] : zero("invalid"));
   const invalid = (work.unreadableAnswers ?? []).flatMap(({ file, line, column, message }) => {
     const place = { file: posix.join(path, file), line, column };
     return reject(new InvalidInput(cliText.restIsGraded({ cause: message }), place)).invalid;

@@ -39,6 +39,8 @@ export interface GradeDocument {
   readonly maxPoints: number;
   /** The totals of each learner, if a class was graded. */
   readonly learners?: readonly GradedLearner[];
+  /** The optional labs that any learner has worked on, also in another shard. Each counts only for those learners. */
+  readonly optional?: readonly string[];
   readonly labs: readonly GradedLab[];
   readonly invalid: readonly InvalidSubmission[];
 }
@@ -184,9 +186,12 @@ export interface GradedSubmission {
   readonly postmortem?: Postmortem | undefined;
 }
 
-type Results = Pick<GradeDocument, "labs" | "invalid" | "learners"> & { readonly startedAt: Date };
+type Results = Pick<GradeDocument, "labs" | "invalid" | "learners" | "optional"> & { readonly startedAt: Date };
 
-export function documentOf(engine: string, { startedAt, labs, invalid, learners }: Results): GradeDocument {
+export function documentOf(
+  engine: string,
+  { startedAt, labs, invalid, learners, optional = [] }: Results,
+): GradeDocument {
   return {
     schema: "workbook.grade/v1",
     engine,
@@ -195,6 +200,7 @@ export function documentOf(engine: string, { startedAt, labs, invalid, learners 
     points: sumOfPoints(labs.map((lab) => lab.points)),
     maxPoints: sumOfPoints(labs.map((lab) => lab.maxPoints)),
     ...(learners === undefined ? {} : { learners }),
+    ...(optional.length === 0 ? {} : { optional }),
     labs,
     invalid,
   };

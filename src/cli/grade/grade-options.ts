@@ -16,6 +16,8 @@ import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 /** The parsed options of `workbook grade`. */
 export interface GradeOptions {
   readonly paths: readonly string[];
+  /** The values of `--lab`, and the exercises that they stand for. */
+  readonly labNames: readonly string[];
   readonly labIds: readonly string[];
   readonly seed: number | undefined;
   readonly seeds: number | undefined;
@@ -89,10 +91,10 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
     },
   });
   loadCustomLabs(values.labs, terminal, values.locked);
-  const named = (values.lab ?? []).flatMap((ids) => ids.split(",")).map((id) => id.trim());
+  const labNames = (values.lab ?? []).flatMap((ids) => ids.split(",").map((id) => id.trim())).filter((id) => id !== "");
   const isClass = values.class || values.roster !== undefined || values.shard !== undefined;
   const lockFile = values.locked && resolve(terminal.workingDirectory, values.locked);
-  const labIds = named.flatMap((id) => (id === "" ? [] : idsChosenBy(id, { lockFile, isClass })));
+  const labIds = labNames.flatMap((name) => idsChosenBy(name, lockFile));
   if (isClass && values.learner !== undefined) throw new InvalidInput(cliText.learnerAlone());
   if (values["roster-encoding"] !== undefined && values.roster === undefined)
     throw new InvalidInput(cliText.encodingNeedsRoster());
@@ -105,6 +107,7 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
     throw new InvalidInput(cliText.needsMoodleColumn({ option: "--moodle-lateness", column: "Status" }));
   return {
     paths: positionals,
+    labNames,
     labIds,
     seed: integerOption("--seed", values.seed, { from: 0, to: SEED_MAX }),
     seeds: integerOption("--seeds", values.seeds, { from: 1, to: 1_000_000 }),

@@ -1,3 +1,4 @@
+import { isRetired } from "@workbook/labs";
 import { isPersonal } from "../assignment/generated-entries.ts";
 import { exerciseOf } from "../assignment/exercise.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
@@ -22,6 +23,8 @@ export interface Target {
   readonly isInferred?: boolean;
   /** Whether it is inside a submission. */
   readonly isNested?: boolean;
+  /** Whether its marker says that it was handed out as optional work. */
+  readonly isOptional?: boolean;
   readonly record?: DrawRecord | undefined;
 }
 
@@ -57,13 +60,18 @@ export function contentsBelow(root: TreeDirectory, { workingDirectory }: Termina
     const marked = entries instanceof InvalidInput ? [] : idsMarkedBy(entries);
     const id = [...marked, labIdFromPath(directory.path)].find(isLab);
     const record = entries instanceof InvalidInput || !isPersonal(id ?? "") ? undefined : drawRecordIn(entries, id);
-    return { directory, shown: shownPath(directory.path, workingDirectory), labId: undefined, id, record };
+    const isOptional = !(entries instanceof InvalidInput) && isRetired(id ?? "") && entries.some(marksOptional);
+    return { directory, shown: shownPath(directory.path, workingDirectory), labId: undefined, id, record, isOptional };
   };
   return {
     ...rest,
     targets: submissions.map(targetOf),
     nested: nested.map((directory) => ({ ...targetOf(directory), isNested: true })),
   };
+}
+
+function marksOptional(entry: TreeEntry): boolean {
+  return entry.kind === "file" && isVariantOf(entry.name, MARKER) && /^optional: true\s*$/m.test(textIn(entry) ?? "");
 }
 
 export function isMarked(directory: TreeDirectory): boolean {

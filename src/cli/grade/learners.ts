@@ -39,7 +39,7 @@ export interface Learner extends Contents {
   readonly names: readonly string[];
   /** The group whose members share this work. */
   readonly group?: string | undefined;
-  /** The submissions that `--lab` leaves out. */
+  /** The submissions that `--lab` leaves out, and untouched optional ones. */
   readonly skipped?: Contents["targets"];
   /** The learner's directory, as reports show it. */
   readonly path: string;

@@ -22,6 +22,8 @@ export interface Policy {
   /** Work that equals its starter earns nothing, not even the points for keeping the rules. */
   readonly zeroUntouched?: boolean;
   readonly weights?: Weights;
+  /** The ids of the pinned labs that count only for a learner who has changed them. */
+  readonly optional?: readonly string[];
 }
 
 /** The contents of a lock file: the hash of each pinned lab and quiz, by id. */
@@ -63,6 +65,9 @@ export function readLock(path: string): Lock {
   }
   if (typeof (lock.handedOut ?? {}) !== "object" || Array.isArray(lock.handedOut))
     throw new InvalidInput(cliText.notHandouts(), { file: path });
+  const { optional = [] } = value as { readonly optional?: unknown };
+  if (!Array.isArray(optional) || !optional.every((id) => typeof id === "string" && Object.hasOwn(labs, id)))
+    throw new InvalidInput(cliText.notOptionalIds(), { file: path });
   refuseBadWeights(lock, path);
   return lock;
 }

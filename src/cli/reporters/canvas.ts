@@ -7,7 +7,7 @@ import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { csvText } from "./csv.ts";
-import { type LmsOptions, maximumIn, scoresOf } from "./lms-scores.ts";
+import { type LmsOptions, maximumIn, requiredPoints, scoresOf } from "./lms-scores.ts";
 
 /** Canvas takes every column after `Section` as an assignment. Only some accounts accept `LastName,FirstName` in place of `Student`. */
 const COPIED = ["SIS User ID", "SIS Login ID", "Section"];
@@ -33,7 +33,7 @@ export function canvas(options: LmsOptions, terminal: Terminal): (document: Grad
     if (!leavesBlank && scores.some(({ hasWork }) => !hasWork)) terminal.error(`${cliText.canvasGroups()}\n`);
     return csvText([
       ["Student", "ID", ...COPIED, heading],
-      ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? document.learners?.[0]?.maxPoints ?? ""],
+      ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? requiredPoints(document) ?? ""],
       ...scores.map(({ row, score }) => [
         row.person,
         row.directory,

@@ -7,8 +7,9 @@ import { plainLimit, isTooSlow } from "../grade/too-slow.ts";
 import { isUntouchedWork } from "../grade/untouched-work.ts";
 
 /** A gradebook (RFC 4180): a row for each learner and a column for each lab. */
-export function csv({ labs, invalid, learners }: GradeDocument): string {
-  const ids = [...new Set(labs.map(({ id }) => id))].toSorted();
+export function csv({ labs, invalid, learners, optional = [] }: GradeDocument): string {
+  const required = new Set(labs.map(({ id }) => id).filter((id) => !optional.includes(id)));
+  const ids = [...[...required].toSorted(), ...optional.toSorted()];
   const people = learners ?? [{ name: labs[0]?.learner ?? invalid[0]?.learner, details: {}, maxPoints: undefined }];
   const headings = Object.keys(people[0]?.details ?? {});
   const byLearner = Map.groupBy(labs, ({ learner }) => learner);
@@ -25,7 +26,7 @@ export function csv({ labs, invalid, learners }: GradeDocument): string {
     return [
       name ?? "",
       ...Object.values<string>(details),
-      ...ids.map((id) => pointsOf(byId.get(id) ?? [])),
+      ...ids.map((id) => (required.has(id) || byId.has(id) ? pointsOf(byId.get(id) ?? []) : "")),
       pointsOf(results),
       maxPoints ?? sum(results, "maxPoints"),
       joinClauses(notes),

@@ -1,5 +1,5 @@
 // What the gradebooks for Canvas and Moodle share: one score for each row of the roster.
-import { roundedPoints } from "../assignment/weights.ts";
+import { roundedPoints, sumOfPoints } from "../assignment/weights.ts";
 import { type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
 import type { Roster, RosterEntry } from "../grade/roster.ts";
 import { isTooSlow } from "../grade/too-slow.ts";
@@ -38,18 +38,21 @@ interface Score {
  * score. These files have no column for notes, so what needs a review goes to standard error.
  */
 export function scoresOf(
-  { learners = [], labs, invalid }: GradeDocument,
+  document: GradeDocument,
   roster: Roster,
   { heading, maximum, leavesBlank }: GradeColumn,
   { error }: Terminal,
 ): readonly Score[] {
+  const { learners = [], labs, invalid } = document;
   for (const lab of labs)
     for (const value of reviewFlags(lab))
       error(`workbook: ${printable(reportText.labeled({ label: lab.learner ?? "", value }))}\n`);
-  const from = learners[0]?.maxPoints ?? 0;
-  const factor = maximum === undefined || from === 0 ? 1 : maximum / from;
-  if (factor !== 1) error(`${cliText.scaledPoints({ from, to: maximum ?? from })}\n`);
-  const totals = new Map(learners.map(({ name, points }) => [name, points]));
+  // Optional work raises a learner's own maximum, but a column has one for all.
+  const to = maximum ?? requiredPoints(document) ?? 0;
+  const factorOf = (from: number): number => (from === 0 || to === 0 ? 1 : to / from);
+  for (const from of new Set(learners.map(({ maxPoints }) => maxPoints)))
+    if (factorOf(from) !== 1) error(`${cliText.scaledPoints({ from, to })}\n`);
+  const totals = new Map(learners.map(({ name, points, maxPoints }) => [name, points * factorOf(maxPoints)]));
   for (const { learner } of labs.filter(isTooSlow)) totals.delete(learner);
   const withWork = new Set(labs.filter(({ notGraded }) => notGraded !== "missing").map(({ learner }) => learner));
   return roster.rows.flatMap((row) => {
@@ -64,8 +67,14 @@ export function scoresOf(
     }
     // Files that fit no lab are still something that was handed in.
     const isBlank = leavesBlank && !hasWork && !invalid.some(({ learner }) => learner === row.name);
-    return isBlank ? [] : [{ row, score: roundedPoints(points * factor), hasWork }];
+    return isBlank ? [] : [{ row, score: roundedPoints(points), hasWork }];
   });
+}
+
+/** What the work is worth without the optional labs. */
+export function requiredPoints({ learners: [first] = [], labs, optional = [] }: GradeDocument): number | undefined {
+  const extra = labs.filter(({ id, learner }) => learner === first?.name && optional.includes(id));
+  return first && sumOfPoints([first.maxPoints, ...extra.map(({ maxPoints }) => -maxPoints)]);
 }
 
 /** Reads `100`, `100.00`, `100,00` or `1,000.00`. An assignment without points has no maximum. */

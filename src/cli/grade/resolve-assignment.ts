@@ -1,0 +1,115 @@
+// Decides which work is asked of the learners, from the lock file, `--lab` and what they have handed in.
+import { resolve } from "node:path";
+import { type Exercise, exerciseNamed, exerciseOf, isNamedBy } from "../assignment/exercise.ts";
+import { formatInvalidInput, InvalidInput, withRelativePath } from "../invalid.ts";
+import { assignedExercise } from "../lock/assigned-exercise.ts";
+import { type Lock, readLock, refuseChangedLabs } from "../lock/lock-file.ts";
+import { withAssignedStages } from "../project/assigned-stage.ts";
+import { programInvocation, type Terminal } from "../terminal.ts";
+import { cliText, joinList } from "../text.ts";
+import { idsExpectedBy, withRetirement } from "./chosen-labs.ts";
+import { type CollectionRules, unplacedFiles } from "./collect.ts";
+import type { GradeOptions } from "./grade-options.ts";
+import { idsMarkedBy } from "./grade-targets.ts";
+import { type Learner, withLooseFiles } from "./learners.ts";
+import { withNestedWork } from "./nested-work.ts";
+import { optionalIds, withoutUntouched } from "./optional-work.ts";
+
+interface Assignment extends Pick<CollectionRules, "required" | "optional" | "isPinned"> {
+  readonly lock: Lock | undefined;
+  /** Every learner, with the work that the rules apply to. */
+  readonly everyone: readonly Learner[];
+}
+
+/** An assignment requires its pinned labs. A class without one requires every lab that any of its learners handed in. */
+export function resolveAssignment(learners: readonly Learner[], options: GradeOptions, terminal: Terminal): Assignment {
+  const { locked, labIds } = options;
+  const file = resolve(terminal.workingDirectory, locked ?? "");
+  const lock = locked === undefined ? undefined : readLock(file);
+  const assigned = (id: string): Exercise =>
+    lock === undefined ? exerciseNamed(id) : assignedExercise(id, lock, file);
+  const staged = withAssignedStages(learners, wantedIds(learners, lock, options));
+  const chosen = staged.map((learner) => withChosenLabs(learner, options));
+  const optional = optionalIds(chosen, lock, options, terminal).map(assigned);
+  const isRequired = (id: string): boolean => !optional.some((exercise) => exercise.id === id);
+  const found = idsIn(chosen, options).filter(isRequired);
+  const required = requiredIds(found, lock, options).filter(isRequired).map(assigned);
+  const asked =
+    lock !== undefined || required.length > 0
+      ? required
+      : [...new Set([...labIds, ...found])].filter(isRequired).map(assigned);
+  const placed = chosen.map((learner) => {
+    // Without its marker, a file must not fit a required and an optional lab alike.
+    const marked = looseIdsOf(learner);
+    const exercises = [...asked, ...optional.filter(({ id }) => marked.includes(id))];
+    return withLooseFiles(withNestedWork(learner, [...required, ...optional], labIds), exercises, terminal);
+  });
+  const everyone = withoutUntouched(placed, optional);
+  const submitted = new Set(everyone.flatMap(({ targets }) => targets.map(({ id }) => id)));
+  const isSubmitted = ({ id }: Exercise): boolean => submitted.has(id);
+  if (lock !== undefined) refuseChangedLabs(file, lock, [...required, ...optional].filter(isSubmitted), terminal);
+  const hasWork = everyone.some(({ targets, problem }) => targets.length > 0 || problem !== undefined);
+  const isEmpty = !hasWork && required.length === 0;
+  if (everyone.length === 0 || (isEmpty && optional.length === 0)) throw nothingFound(everyone, options, terminal);
+  if (isEmpty) terminal.error(`${cliText.onlyOptional()}\n`);
+  const absent = lock === undefined ? absentNames(placed, options) : [];
+  if (absent.length > 0) terminal.error(`workbook: ${notHandedOut(absent, options)}\n`);
+  return { lock, everyone, required, optional: optional.filter(isSubmitted), isPinned: lock !== undefined };
+}
+
+/** The ids that decide which stage of a project counts. A class without an assignment gets the furthest one. */
+function wantedIds(learners: readonly Learner[], lock: Lock | undefined, options: GradeOptions): readonly string[] {
+  const { labIds, isClass } = options;
+  if (lock !== undefined) return Object.keys(lock.labs);
+  return labIds.length > 0 || !(isClass || learners.length > 1) ? labIds : idsIn(learners, options);
+}
+
+/** A submission for an unknown lab is kept, so that its error is reported. */
+function withChosenLabs(learner: Learner, { labIds }: GradeOptions): Learner {
+  if (labIds.length === 0) return learner;
+  const targets = learner.targets.filter(({ id }) => id === undefined || labIds.includes(id));
+  return { ...learner, targets, skipped: learner.targets.filter((target) => !targets.includes(target)) };
+}
+
+function requiredIds(found: readonly string[], lock: Lock | undefined, options: GradeOptions): readonly string[] {
+  const { labIds, labNames, isClass } = options;
+  if (lock !== undefined) return Object.keys(lock.labs).filter((id) => labIds.length === 0 || labIds.includes(id));
+  return isClass ? [...new Set([...labNames.flatMap((name) => idsExpectedBy(name, found)), ...found])] : [];
+}
+
+/** The chosen exercises that any learner's directories or markers name. */
+function idsIn(learners: readonly Learner[], { labIds }: GradeOptions): readonly string[] {
+  const ids = learners.flatMap((learner) => [...learner.targets.flatMap(({ id }) => id ?? []), ...looseIdsOf(learner)]);
+  const isChosen = (id: string): boolean =>
+    exerciseOf(id) !== undefined && (labIds.length === 0 || labIds.includes(id));
+  return [...new Set(ids)].filter(isChosen).toSorted();
+}
+
+function looseIdsOf({ loose }: Learner): readonly string[] {
+  return loose.flatMap(({ files }) => idsMarkedBy(files));
+}
+
+/** The values of `--lab` for which no learner has a submission, although there is other work. */
+function absentNames(learners: readonly Learner[], { labNames }: GradeOptions): readonly string[] {
+  if (learners.every(({ targets, skipped = [] }) => targets.length + skipped.length === 0)) return [];
+  const ids = [...new Set(learners.flatMap(({ targets }) => targets.flatMap(({ id }) => id ?? [])))];
+  return labNames.filter((name) => !ids.some((id) => isNamedBy(id, name)));
+}
+
+function notHandedOut(names: readonly string[], options: GradeOptions, causes: string = ""): string {
+  return withRetirement(cliText.notHandedOut({ ids: joinList(names), where: placeOf(options), causes }), names);
+}
+
+function placeOf({ paths }: GradeOptions): string {
+  return paths.length === 0 ? cliText.thisDirectory() : joinList(paths);
+}
+
+function nothingFound(learners: readonly Learner[], options: GradeOptions, terminal: Terminal): InvalidInput {
+  const [first] = learners;
+  const found = first === undefined ? [] : [...first.unread.slice(0, 1), ...unplacedFiles(first, terminal)];
+  const absent = absentNames(learners, options);
+  const causes = found.map((error) => `. ${formatInvalidInput(withRelativePath(terminal.workingDirectory, error))}`);
+  if (absent.length > 0) return new InvalidInput(notHandedOut(absent, options, causes.join("")));
+  const program = programInvocation(terminal);
+  return new InvalidInput(cliText.noSubmission({ where: placeOf(options), program, causes: causes.join("") }));
+}
