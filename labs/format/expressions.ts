@@ -40,11 +40,13 @@ export function observeObject(condition: ConditionSpec, stored: unknown): Condit
 function evaluate(condition: ConditionSpec, subject: Subject): ConditionResult {
   const { isRight, found, variables } = subject;
   if (subject.isError === true) return observation("error", found);
-  if (variables === undefined || !isRight) return observation(isRight ? "holds" : "fails", found);
+  // Without an expression to test, `observed` describes the subject's own failure.
+  const showsFailure = condition.observed !== undefined && condition.cel === undefined;
+  if (variables === undefined || (!isRight && !showsFailure)) return observation(isRight ? "holds" : "fails", found);
   const verdict = evaluateCel(condition.holds ?? condition.cel ?? "true", variables);
   if (verdict.kind === "failed") return observation("error", errorOf(verdict.message, subject));
   if (typeof verdict.value !== "boolean") return observation("error", phrase("not-boolean"));
-  const result = verdict.value ? "holds" : "fails";
+  const result = isRight && verdict.value ? "holds" : "fails";
   const observed = condition.observed === undefined ? undefined : evaluateCel(condition.observed, variables);
   if (observed?.kind === "failed") return observation(result, errorOf(observed.message, subject));
   const plain = observation(result, observed === undefined ? found : factOf(observed.value, subject));

@@ -112,8 +112,8 @@ add-a-roster:
 
     不在名单上的目录不参与评分，只在警告中列出。如果没有名单，就改用 `--class`，此时每个目录都算一位学员，空目录也不例外。
 grade:
-  source: 40s080
-  linted: f8py3a
+  source: cb7zut
+  linted: bhywce
   text: |-
     ## 评分
 

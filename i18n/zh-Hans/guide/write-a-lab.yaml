@@ -115,8 +115,8 @@ try-it-and-assign-it:
 
     实验还可以接续另一个实验，沿用学员自己的文件，见[项目](projects.md)。
 write-a-series:
-  source: oj9vnj
-  linted: 2xj92h
+  source: 6nvp1y
+  linted: eyscmg
   text: |-
     ## 编写闯关系列
 
@@ -128,7 +128,7 @@ write-a-series:
 
     [[2]]
 
-    要添加关卡，复制一个目录，再给各关重新编号。标题应该点出问题，因为上一关通过后，会用它来预告下一关。
+    要添加关卡，复制一个目录，再给各关重新编号。要写第二个系列，再运行一次 `workbook new` 即可，已被占用的名称会自动更换。标题应该点出问题，因为上一关通过后，会用它来预告下一关。
 change-a-lab-that-is-assigned:
   source: kaab37
   linted: wiovol

@@ -4,6 +4,7 @@ import { parseArgs } from "node:util";
 import { CUSTOM } from "@workbook/labs";
 import { type Files, writeNewFiles } from "../assignment/write-files.ts";
 import { examples, offeredExamples } from "../custom-labs/examples.ts";
+import { withFreeNames } from "../custom-labs/free-names.ts";
 import { readLabs, refuseLabName } from "../custom-labs/lab-directory.ts";
 import { seriesIdOf } from "../input/series-named.ts";
 import { InvalidInput } from "../invalid.ts";
@@ -29,7 +30,7 @@ export function newLab(args: readonly string[], terminal: Terminal): number {
   const files = readdirSync(example, { recursive: true, encoding: "utf8" })
     .filter((name) => name !== "verdicts.txt" && statSync(join(example, name)).isFile())
     .map((name) => [name, readFileSync(join(example, name), "utf8")] as const);
-  const texts = withoutFinalePlace(Object.fromEntries(files));
+  const texts = withFreeNames(path, withoutFinalePlace(Object.fromEntries(files)));
   writeNewFiles(path, texts);
   const wrote =
     "lab.yaml" in texts

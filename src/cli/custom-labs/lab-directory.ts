@@ -85,7 +85,7 @@ function refuseRepeatedLevel(labs: readonly LabDirectory[]): void {
   }
 }
 
-function labDirectoriesIn(path: string): readonly string[] {
+export function labDirectoriesIn(path: string): readonly string[] {
   const isLab = (directory: string): boolean => existsSync(join(directory, DEFINITION));
   const below = (parent: string): readonly string[] => subdirectoriesOf(parent).map((name) => join(parent, name));
   const isPart = (definition: string): boolean => isStage(definition) || /^level:/m.test(definition);
