@@ -5,7 +5,7 @@ import { exercisesNamed, isNamedBy, retirementNotes } from "../assignment/exerci
 import { isOnlyInSeries } from "../input/series-named.ts";
 import { InvalidInput } from "../invalid.ts";
 import { readLock } from "../lock/lock-file.ts";
-import { cliText } from "../text.ts";
+import { cliText, joinClauses } from "../text.ts";
 
 /** The exercises that may be graded for this name. With a lock file, they are the pinned ones. */
 export function idsChosenBy(name: string, lockFile: string | undefined): readonly string[] {
@@ -25,9 +25,9 @@ export function idsExpectedBy(name: string, found: readonly string[]): readonly 
   return hasRetired && !hasFinale ? older : older.filter((id) => newer.includes(id));
 }
 
-/** Adds a line for each of the names that is a retired lab. */
+/** Adds a note for each of the names that is a retired lab. */
 export function withRetirement(message: string, names: readonly string[]): string {
-  return [message, ...retirementNotes(names)].join("\n");
+  return joinClauses([message, ...retirementNotes(names)]);
 }
 
 function olderIds(name: string): readonly string[] {
