@@ -169,8 +169,3 @@ export function outputOf(world: World, commands: readonly string[]): string {
 export function libraryImage(name: string, version: string): RegExp {
   return new RegExp(`^(?:docker\\.io/)?(?:library/)?${name}:${version.replaceAll(".", "\\.")}(?:[.@-].+)?$`);
 }
-
-/** Every replica of the Deployment runs its current template and is available. */
-export function rolledOut(reason: string, deployment: string): Condition {
-  return prints(reason, [`kubectl rollout status deployment/${deployment} --watch=false`], /successfully rolled out/);
-}

@@ -70,12 +70,6 @@ export function isStored(world: World, name: string): boolean {
   return objectAt(world, { plural: "configmaps", namespace: "default", name }) !== undefined;
 }
 
-/** Whether a cluster of `members` still accepts writes after `dead` of them fail. */
-export function toleratesFailures(members: number, dead: number): boolean {
-  const world = withMembers(members);
-  return writeConfigMap(killMembers(world, followersFirst(world, members).slice(0, dead)), "after").isWritten;
-}
-
 export function crash(...members: readonly string[]): Step {
   return stop(...members.map((member) => `${member}/etcd`));
 }

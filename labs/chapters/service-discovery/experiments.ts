@@ -2,7 +2,7 @@ import { advance, boot, exec, inject, kubeadmCluster, trafficOf, type World } fr
 import type { Experiments } from "../../model/experiment.ts";
 import { afterCommands, withManifest, printedBy, SECOND, worldOf } from "../../authoring/small-world.ts";
 import { manyEndpoints } from "./endpoints.ts";
-import { getsResponse } from "./clients.ts";
+import { getsResponse } from "./response.ts";
 
 /** The experiments that verify the service discovery chapter's quiz answers and misconceptions. */
 

@@ -1,6 +1,6 @@
 // Conditions that distinguish a real repair from a workaround that covers only the Pods and addresses that the learner
 // could see.
-import { trace, type World } from "@workbook/engine";
+import type { World } from "@workbook/engine";
 import { farPod } from "./network-pods.ts";
 import { fork } from "../fork.ts";
 import type { Condition } from "../goals.ts";
@@ -33,12 +33,4 @@ export function routedBetween(reason: string, from: string, to: string): Conditi
       : undefined;
   };
   return { reason, inWorld };
-}
-
-/** A Pod of this name was created more than once. */
-export function wasReplaced(world: World, pod: string): boolean {
-  const created = trace(world).filter(
-    ({ reason, object }) => reason === "ObjectCreated" && object?.kind === "Pod" && object.name === pod,
-  );
-  return created.length > 1;
 }

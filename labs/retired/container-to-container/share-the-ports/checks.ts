@@ -1,4 +1,4 @@
-import { type Condition, goal, prints, rolledOut, valuesAt } from "../../../checks/goals.ts";
+import { type Condition, goal, prints, valuesAt } from "../../../checks/goals.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import { phrase } from "../../../model/phrase.ts";
 
@@ -52,3 +52,8 @@ export const code: LabCode = {
     ),
   },
 };
+
+/** Every replica of the Deployment runs its current template and is available. */
+function rolledOut(reason: string, deployment: string): Condition {
+  return prints(reason, [`kubectl rollout status deployment/${deployment} --watch=false`], /successfully rolled out/);
+}

@@ -7,7 +7,7 @@ import type { Evidence, Judgement } from "../../../model/lab.ts";
 import type { LabCode } from "../../../model/lab-code.ts";
 import type { Run, Truth } from "../../../model/run.ts";
 import type { Step } from "../../../scenario/step.ts";
-import { crash, followersFirst, toleratesFailures, withMembers } from "../../../chapters/etcd/members.ts";
+import { crash, followersFirst, killMembers, withMembers, writeConfigMap } from "../../../chapters/etcd/members.ts";
 
 const SIZES = ["1", "2", "3", "4", "5", "6", "7", "8", "9"] as const;
 
@@ -71,4 +71,10 @@ function calculated({ table }: Truth): Truth {
     size: SIZES.map(Number).find((size) => tolerated(size) >= FAILURES) ?? Number.NaN,
     fourth: tolerated(4) === tolerated(3) ? "only-the-quorum" : "two-may-die",
   };
+}
+
+/** Whether a cluster of `members` still accepts writes after `dead` of them fail. */
+function toleratesFailures(members: number, dead: number): boolean {
+  const world = withMembers(members);
+  return writeConfigMap(killMembers(world, followersFirst(world, members).slice(0, dead)), "after").isWritten;
 }

@@ -1,6 +1,5 @@
-import { objectAt, objectsIn, type World } from "@workbook/engine";
+import { objectAt, objectsIn, trace, type World } from "@workbook/engine";
 import { observe, rows, succeeded } from "../../../authoring/steps.ts";
-import { wasReplaced } from "../../../checks/network/repairs.ts";
 import { fork } from "../../../checks/fork.ts";
 import { atTheEnd } from "../../../checks/temporal.ts";
 import { type Condition, firstUnmet, valuesAt } from "../../../checks/goals.ts";
@@ -8,7 +7,8 @@ import { backendOf, times, trafficOf, backendName } from "../../../checks/networ
 import type { LabCode } from "../../../model/lab-code.ts";
 import { podAt, SECOND } from "../../../authoring/small-world.ts";
 import type { Run } from "../../../model/run.ts";
-import { CLIENTS, getsResponse } from "../../../chapters/service-discovery/clients.ts";
+import { getsResponse } from "../../../chapters/service-discovery/response.ts";
+import { CLIENTS } from "./clients.ts";
 import { phrase } from "../../../model/phrase.ts";
 import type { Failure } from "../../../model/lab.ts";
 
@@ -84,4 +84,12 @@ function isUntouched(world: World): boolean {
   const till = podAt(world, "till");
   const isOlder = (till.metadata?.creationTimestamp ?? "9") < (serviceIn(world)?.metadata?.creationTimestamp ?? "9");
   return isOlder && !wasReplaced(world, "till") && till.status?.containerStatuses?.[0]?.restartCount === 0;
+}
+
+/** A Pod of this name was created more than once. */
+function wasReplaced(world: World, pod: string): boolean {
+  const created = trace(world).filter(
+    ({ reason, object }) => reason === "ObjectCreated" && object?.kind === "Pod" && object.name === pod,
+  );
+  return created.length > 1;
 }

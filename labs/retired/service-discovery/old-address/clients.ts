@@ -1,7 +1,6 @@
-import { type Fault, trafficOf, type World } from "@workbook/engine";
-import { exec } from "../../checks/fork.ts";
-import { observe, show, succeeded } from "../../authoring/steps.ts";
-import type { Step } from "../../scenario/step.ts";
+import { type Fault, trafficOf } from "@workbook/engine";
+import { observe, show, succeeded } from "../../../authoring/steps.ts";
+import type { Step } from "../../../scenario/step.ts";
 
 /** Tests which of four kinds of client still reach a Service after it is deleted and recreated. */
 
@@ -43,11 +42,6 @@ export const CLIENTS: Readonly<Record<string, readonly Step[]>> = {
     observe("works", ({ world }) => trafficOf(world, "open")?.failed === 0),
   ],
 };
-
-/** Whether an HTTP request from the Pod to the address gets a response. */
-export function getsResponse(world: World, pod: string, address: string): boolean {
-  return exec(world, `kubectl exec ${pod} -- sh -c 'curl -s -m 2 http://${address}'`).exitCode === 0;
-}
 
 function callAfterRecreation(pod: string, address: string): readonly Step[] {
   return [
