@@ -15,7 +15,6 @@ import type { PsProcess } from "./ps-columns.ts";
 const SELECTORS = "f|full x|exact i|ignore-case n|newest o|oldest P|parent= u|euid= U|uid= c|count";
 const OPTIONS: Readonly<Record<string, string>> = {
   pidof: "s",
-  pkill: `${SELECTORS} e|echo signal=`,
   pgrep: `${SELECTORS} v|inverse l|list-name a|list-full d|delimiter=`,
 };
 
@@ -42,7 +41,7 @@ export function pkill(
 ): ToolResult {
   const option = words.find((word) => signalOption(word) !== undefined);
   const args = words.slice(1).filter((word) => word !== option);
-  const line = parseLine(OPTIONS["pkill"], args, { syntax: "getopt" });
+  const line = parseLine(`${SELECTORS} e|echo signal=`, args, { syntax: "getopt" });
   if (line.refusal !== undefined) return notSimulated("pkill", line.refusal.word);
   const found = findByPattern("pkill", line, processes);
   if ("code" in found) return found;
