@@ -88,3 +88,9 @@ export interface EncryptionReloaded {
   readonly kind: "encryption-reloaded";
   readonly rules: readonly EncryptionRule[];
 }
+
+/** Whether components listen on their usual health ports, for those whose process's state does not tell. */
+export interface HealthPorts {
+  readonly kind: "health-ports";
+  readonly listens: Readonly<Record<string, boolean>>;
+}

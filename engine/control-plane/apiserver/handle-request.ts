@@ -7,6 +7,8 @@ import { unreadableProblem } from "./encryption/unreadable.ts";
 import { impersonationOf } from "./authentication/impersonation.ts";
 import { authorize, denialOf, forbiddenMessage } from "./authorization/authorize.ts";
 import { checkCacheFreshness, needsFreshnessCheck, probeEtcd } from "./storage/consistent-read.ts";
+import { serveWithComponents } from "./components/serve.ts";
+import { asksAboutComponents, inspectComponents } from "./components/survey.ts";
 import { createObject } from "./writing/create.ts";
 import { deleteObject } from "./writing/delete.ts";
 import { deleteCollection } from "./writing/delete-collection.ts";
@@ -102,8 +104,15 @@ function runRequest(turn: ServerTurn, incoming: ClientExchange): void {
     extraTransaction: { compare: [], success: [] },
     rounds: newRounds(),
   };
-  if (needsFreshnessCheck(turn, exchange, info)) return checkCacheFreshness(turn, exchange, info);
-  serveResource(turn, call);
+  if (served.prefix !== "componentstatuses" && needsFreshnessCheck(turn, exchange, info))
+    return checkCacheFreshness(turn, exchange, info);
+  serveCall(turn, call);
+}
+
+function serveCall(turn: ServerTurn, call: ServerCall): void {
+  if (!asksAboutComponents(call)) serveResource(turn, call);
+  else if (call.exchange.processes === undefined) inspectComponents(turn, call);
+  else serveWithComponents(turn, call, serveResource);
 }
 
 function serveResource(turn: ServerTurn, call: ServerCall): void {

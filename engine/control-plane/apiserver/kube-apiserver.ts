@@ -1,11 +1,21 @@
 // Follows kubernetes v1.36 staging/src/k8s.io/apiserver/pkg/server/config.go (the chain of handlers) and endpoints/installer.go; not modeled: priority and fairness.
-import type { EncryptionReloaded } from "../../api/server-files.ts";
+import type { EncryptionReloaded, HealthPorts } from "../../api/server-files.ts";
 import type { FromServer, ToServer } from "../../api/wire.ts";
 import type { FromEtcd } from "../etcd/messages.ts";
-import type { Birth, Disturbed, Moment, Outcome, Process, Refused, Wake } from "../../foundations/kernel/process.ts";
+import type {
+  Birth,
+  Disturbed,
+  Moment,
+  Outcome,
+  Process,
+  Refused,
+  Surveyed,
+  Wake,
+} from "../../foundations/kernel/process.ts";
 import { hostOf } from "../../foundations/kernel/process.ts";
 import type { FromHost } from "../../network/stack/exchange.ts";
 import { auditResponses } from "./audit/audit.ts";
+import { announceLeases } from "./components/serve.ts";
 import { decryptMessage, encryptWrites, reloadEncryption } from "./encryption/encryption.ts";
 import { breakConnections } from "./watching/closing.ts";
 import { failOverToNextMember, reconnect, RETRY_WAKE } from "./storage/etcd-connection.ts";
@@ -46,7 +56,9 @@ interface CertificateReloaded {
 
 export type ServerMessage =
   | CertificateReloaded
+  | HealthPorts
   | EncryptionReloaded
+  | Surveyed
   | ToServer
   | FromEtcd
   | FromServer
@@ -97,6 +109,11 @@ function handle(turn: ServerTurn, message: ServerMessage): void {
     case "certified":
       turn.state = { ...turn.state, shownUntil: message.until };
       return;
+    case "health-ports":
+      turn.state = { ...turn.state, healthPorts: message.listens };
+      return;
+    case "surveyed":
+      return handleSurvey(turn, message);
     case "hang-up":
       return hangUp(turn, message.id);
     case "stream":
@@ -119,6 +136,14 @@ function handle(turn: ServerTurn, message: ServerMessage): void {
     default:
       return handleStorage(turn, message);
   }
+}
+
+function handleSurvey(turn: ServerTurn, { neighbours }: Surveyed): void {
+  const { surveying = [], ...state } = turn.state;
+  const processes = neighbours.map(({ name, isRunning, history }) => ({ name, isRunning, history }));
+  turn.state = state;
+  if (state.announcedLeases !== undefined) announceLeases(turn, processes);
+  for (const exchange of surveying) handleRequest(turn, { ...exchange, processes });
 }
 
 function handleStorage(turn: ServerTurn, message: FromEtcd | EncryptionReloaded): void {

@@ -1,7 +1,6 @@
 import type { ResourceKind, Subresource } from "../../api/resource-kind.ts";
 import { apiVersionOf, builtInKinds } from "../../api/resource-kind.ts";
 import type { Strategy } from "./registry/strategy.ts";
-import { withComponentCells } from "./component-statuses.ts";
 import { strategyOf } from "./registry/index.ts";
 
 /** A collection as the API serves it: its names, its strategy, and where its objects are kept. */
@@ -71,7 +70,7 @@ export function storageKey(prefix: string, name: string): string {
 
 const builtIn: ReadonlyMap<string, ServedResource> = new Map(
   builtInKinds.map((kind) => {
-    const strategy = kind.kind === "ComponentStatus" ? withComponentCells(strategyOf(kind)) : strategyOf(kind);
+    const strategy = strategyOf(kind);
     const stored = strategy.stored ?? kind;
     const served: ServedResource = {
       strategy,

@@ -1,11 +1,11 @@
 // The API server's state, and the basic operations for responding to clients and calling etcd.
 import type { KubernetesObject } from "../../api/object.ts";
 import type { ServerAccess } from "../../api/server-access.ts";
-import type { ServerFiles } from "../../api/server-files.ts";
+import type { HealthPorts, ServerFiles } from "../../api/server-files.ts";
 import type { ApiRequest, ApiResponse, Identity } from "../../api/wire.ts";
 import type { AuditedRequest } from "./audit/event.ts";
 import type { Compare, KeyValue, Operation, Transaction } from "../etcd/messages.ts";
-import type { Address, Effect, Millis, Moment } from "../../foundations/kernel/process.ts";
+import type { Address, Effect, Millis, Moment, Neighbour } from "../../foundations/kernel/process.ts";
 import type { Prng } from "../../foundations/kernel/prng.ts";
 import { forEach, get, set, type SortedMap } from "../../foundations/kernel/sorted-map.ts";
 import { type Collection, emptyCollection } from "./watching/cache.ts";
@@ -81,6 +81,11 @@ export interface ServerState {
   readonly audited?: SortedMap<string, AuditedRequest>;
   /** Set if encryption is configured, or etcd has an encrypted value. */
   readonly encrypted?: EncryptedStore;
+  /** The requests that wait for a survey of the host: see components/survey.ts. */
+  readonly surveying?: readonly ClientExchange[];
+  /** The specs of the derived Leases as their watchers know them, while there are any. */
+  readonly announcedLeases?: readonly string[];
+  readonly healthPorts?: HealthPorts["listens"];
 }
 
 export interface EncryptedStore {
@@ -115,6 +120,8 @@ export interface ClientExchange {
   readonly isConfirmed?: boolean;
   /** The result of a health check's etcd probe, once there is one. */
   readonly probed?: EtcdProbe;
+  /** The processes of the server's host, for a request that depends on them. */
+  readonly processes?: readonly Neighbour[];
   /** The progress of a request that needs several consecutive writes. */
   readonly stage?: number;
   /** The webhook responses received in this attempt. */
@@ -323,12 +330,24 @@ export function sendToEtcd(turn: ServerTurn, request: object, pending: PendingEt
   if (isTimed) turn.effects.push(deadlineWake(turn));
 }
 
+export function surveyHost(turn: ServerTurn, exchange: ClientExchange): void {
+  turn.state = { ...turn.state, surveying: [...(turn.state.surveying ?? []), exchange] };
+  turn.effects.push({ kind: "survey", id: 0 });
+}
+
 /** How long a request may take. Source: kube-apiserver, handlers/create.go requestTimeoutUpperBound 34 s; reads have the 60 s of --request-timeout. */
 export const WRITE_MILLIS_MAX: Millis = 34_000;
 export const READ_MILLIS_MAX: Millis = 60_000;
 
 /** How long a health check waits for etcd. Source: apiserver/pkg/storage/storagebackend/config.go: both of its default limits are 2 s. */
 export const PROBE_MILLIS_MAX: Millis = 2000;
+
+/** Source: kubernetes pkg/registry/core/componentstatus/validator.go, probeTimeOut. */
+const STATUS_PROBE_MILLIS_MAX: Millis = 20_000;
+
+export function isStatusRequest({ request }: ClientExchange): boolean {
+  return request.path.includes("/componentstatuses");
+}
 
 export const DEADLINE_WAKE = "deadline";
 
@@ -343,6 +362,7 @@ export function deadlineWake(turn: ServerTurn): Effect {
 }
 
 export function etcdTimeoutOf(pending: PendingEtcdRequest): Millis {
-  if (pending.answer.kind === "probed") return PROBE_MILLIS_MAX;
+  if (pending.answer.kind === "probed")
+    return isStatusRequest(pending.exchange) ? STATUS_PROBE_MILLIS_MAX : PROBE_MILLIS_MAX;
   return pending.answer.kind === "confirmed" ? READ_MILLIS_MAX : WRITE_MILLIS_MAX;
 }

@@ -17,6 +17,7 @@ export function handleWake(turn: ServerTurn, key: string): void {
   if (key === DEADLINE_WAKE) return failOverdueRequests(turn);
   if (key === OWN_SERVICE_WAKE) return bootstrapService(turn);
   if (key === "encryption") return requestReload(turn);
+  if (key === "leases") return void turn.effects.push({ kind: "survey", id: 0 });
   if (key === REPAIR_WAKE) return repairAddresses(turn);
   if (key.startsWith(BOOKMARK_WAKE)) return sendBookmark(turn, key.slice(BOOKMARK_WAKE.length));
   if (key.startsWith(HOOK_WAKE)) return handleWebhookTimer(turn, Number(key.slice(HOOK_WAKE.length)));

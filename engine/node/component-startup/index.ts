@@ -2,6 +2,7 @@
 import type { HostNames } from "../../api/x509/host-names.ts";
 import { startComponent } from "./component-start.ts";
 import { withEtcdData } from "./etcd-data.ts";
+import { healthPortEffects } from "./health-ports.ts";
 import { manifestNotices } from "./manifest-notices.ts";
 import { kubeletLaunch } from "./kubelet-launch.ts";
 import { type Certificate, readCertificate } from "../../api/x509/read-certificate.ts";
@@ -108,6 +109,7 @@ export const pki: {
   readonly expiryOf: typeof expiryOf;
   readonly verifyServerCertificate: typeof verifyServerCertificate;
   readonly startComponent: typeof startComponent;
+  readonly healthPortEffects: typeof healthPortEffects;
   readonly manifestNotices: typeof manifestNotices;
   readonly kubeletLaunch: typeof kubeletLaunch;
   readonly initializeCertificates: typeof initializeCertificates;
@@ -119,6 +121,7 @@ export const pki: {
   expiryOf,
   verifyServerCertificate,
   startComponent,
+  healthPortEffects,
   manifestNotices,
   kubeletLaunch,
   initializeCertificates,

@@ -1,6 +1,5 @@
 import type { KubernetesObject } from "../../../api/object.ts";
 import { firstInRange, get } from "../../../foundations/kernel/sorted-map.ts";
-import { componentStatuses } from "../component-statuses.ts";
 import type { ServedResource } from "../served.ts";
 import { type ServerCall, collectionAt, type ServerState } from "../state.ts";
 import { selects, type Selection } from "../watching/watcher.ts";
@@ -13,8 +12,6 @@ export function collectionKey(served: ServedResource, namespace: string, name: s
 /** The object that the request names, as it is stored. */
 export function findObject(state: ServerState, call: ServerCall): KubernetesObject | undefined {
   const { served, info } = call;
-  if (served.prefix === "componentstatuses")
-    return componentStatuses.find((status) => status.metadata.name === info.name);
   return get(collectionAt(state, served.prefix).objects, collectionKey(served, info.namespace, info.name));
 }
 
@@ -34,8 +31,6 @@ export function selectObjects(
   selection: Selection,
   { start, most }: SelectionRange = ALL,
 ): readonly KubernetesObject[] {
-  if (served.prefix === "componentstatuses")
-    return componentStatuses.filter((status) => selects(selection, status, served));
   const { objects } = collectionAt(state, served.prefix);
   const { namespace, labels, fields } = selection;
   const keyPrefix = namespace === "" ? "" : `${namespace}/`;

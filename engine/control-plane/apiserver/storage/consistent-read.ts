@@ -11,6 +11,8 @@ import {
   deadlineWake,
   type ClientExchange,
   etcdTimeoutOf,
+  isStatusRequest,
+  surveyHost,
   type PendingEtcdRequest,
   respond,
   type ServerTurn,
@@ -55,7 +57,7 @@ export function failOverdueRequests(turn: ServerTurn): void {
   });
   for (const [id, pending] of overdue) {
     turn.state = { ...turn.state, pending: remove(turn.state.pending, id) };
-    if (pending.answer.kind === "probed") respond(turn, pending.exchange, failedProbeResponse(pending.exchange));
+    if (pending.answer.kind === "probed") failProbe(turn, pending.exchange);
     else if (pending.answer.kind !== "none") respond(turn, pending.exchange, timeoutResponse());
   }
   if (turn.state.pending !== null) turn.effects.push(deadlineWake(turn));
@@ -68,10 +70,12 @@ export function probeEtcd(turn: ServerTurn, exchange: ClientExchange): void {
   sendToEtcd(turn, { kind: "range", key: `${REGISTRY}health` }, pending);
 }
 
-/** The response to a health check when etcd does not respond in time. */
-function failedProbeResponse({ request }: ClientExchange): ApiResponse {
-  const problem = "error getting data from etcd: context deadline exceeded";
-  return health(request, { problem }) ?? timeoutResponse();
+/** etcd has not responded to a health check in time. */
+function failProbe(turn: ServerTurn, exchange: ClientExchange): void {
+  const reason = "context deadline exceeded";
+  if (isStatusRequest(exchange)) return surveyHost(turn, { ...exchange, probed: { problem: reason } });
+  const problem = `error getting data from etcd: ${reason}`;
+  respond(turn, exchange, health(exchange.request, { problem }) ?? timeoutResponse());
 }
 
 /** Source: apiserver/pkg/endpoints/handlers/finisher/finisher.go. */

@@ -3,6 +3,7 @@ import { get } from "../../../foundations/kernel/sorted-map.ts";
 import { parseImageName } from "../../../api/image-name.ts";
 import { pki } from "../../component-startup/index.ts";
 import type { Container, RuntimeState } from "../../state.ts";
+import { hasKubeadmFiles } from "../files/host-paths.ts";
 import { apiServerDaemon, runningByImage } from "./running-daemons.ts";
 
 /**
@@ -14,7 +15,7 @@ export function daemonEffects(before: RuntimeState, state: RuntimeState): readon
   if (daemons === undefined || before.containers === state.containers) return [];
   const runningBefore = runningByImage(before);
   const runningNow = runningByImage(state);
-  return Object.entries(daemons).flatMap(([image, names]) => {
+  const changes = Object.entries(daemons).flatMap(([image, names]) => {
     const container = runningNow.get(image);
     const isOperational = container !== undefined && !isLockedOut(container);
     const to = isOperational ? "running" : "stopped";
@@ -37,6 +38,10 @@ export function daemonEffects(before: RuntimeState, state: RuntimeState): readon
     if (image === "kube-apiserver") return [...effects, ...clientCertificateEffects(state)];
     return image === "kube-proxy" ? [...effects, ...proxyConfigEffects(state, container)] : effects;
   });
+  const { network } = state.settings;
+  // No flag or kubeconfig can have changed before the node has its files.
+  if (changes.length === 0 || network === undefined || !hasKubeadmFiles(state)) return changes;
+  return [...changes, ...pki.healthPortEffects(network.server, runningBefore, runningNow)];
 }
 
 /** Remembers when etcd has started from a snapshot, because older data directories are out of date from then on. */
