@@ -44,7 +44,9 @@ export interface Config extends Rates {
   readonly name?: string;
   readonly type?: string;
   readonly capabilities?: Readonly<Record<string, boolean>>;
-  readonly runtimeConfig?: { readonly bandwidth?: Rates };
+  readonly runtimeConfig?: { readonly bandwidth?: Rates; readonly portMappings?: readonly PortMapping[] };
+  /** Whether `portmap` masquerades the clients that need it. */
+  readonly snat?: boolean;
   readonly prevResult?: Result;
   readonly ipam?: Ipam;
   readonly bridge?: string;
@@ -61,6 +63,14 @@ export interface Config extends Rates {
   readonly delegate?: Config;
   /** ipamd's assignment for `aws-cni`: the Pod's address, and the device number of its ENI. */
   readonly assignment?: { readonly ip: string; readonly eni: number };
+}
+
+export interface PortMapping {
+  readonly hostPort: number;
+  readonly containerPort: number;
+  /** In lower case. */
+  readonly protocol: string;
+  readonly hostIP?: string | undefined;
 }
 
 /** Rates in bits per second, and bursts in bits. */
@@ -124,6 +134,8 @@ export interface CniFailure {
 }
 
 export type Plugin = (host: CniHost, call: CniCall) => CniOutcome;
+
+export const NOT_CHAINED_ERROR = "must be called as chained plugin";
 
 export function isRefused(outcome: CniOutcome): outcome is CniFailure {
   return "refusal" in outcome;

@@ -13,10 +13,11 @@ import {
   type CniOutcome,
   type Plugin,
 } from "./call.ts";
-import { bandwidth, portmap } from "./chained.ts";
+import { bandwidth } from "./bandwidth.ts";
 import { hostLocal } from "./host-local.ts";
 import { pluginNotFoundError } from "./ipam.ts";
 import { pointToPoint } from "./point-to-point.ts";
+import { portmap } from "./portmap.ts";
 import { subinterfacePlugin } from "./subinterface.ts";
 
 export interface ConfigList {

@@ -66,6 +66,8 @@ export interface Tcp {
   readonly flags: string;
   /** How tcpdump decodes the payload: `HTTP: GET / HTTP/1.1`. */
   readonly summary?: string;
+  /** The payload, if it is plain text and the packet may be captured. */
+  readonly text?: string;
 }
 
 export interface Udp {
@@ -74,6 +76,7 @@ export interface Udp {
   readonly destinationPort: number;
   /** How tcpdump decodes the payload: `4242+ A? web. (21)`. */
   readonly summary?: string;
+  readonly text?: string;
   /** The listener replies at once, with a payload of this size. */
   readonly replyBytes?: number;
   readonly dhcp?: DhcpMessage;

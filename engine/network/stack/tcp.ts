@@ -17,15 +17,16 @@ export interface Payload {
   readonly bytes: number;
   /** How tcpdump decodes it. */
   readonly summary?: string;
+  readonly text?: string;
 }
 
 /** The most segments that are simulated for one payload. */
 const SEGMENTS_MAX = 16;
 
 /** The packet that a socket sends. */
-export function segmentFrom({ tuple }: Socket, flags: string, { bytes, summary }: Payload = { bytes: 0 }): Packet {
+export function segmentFrom({ tuple }: Socket, flags: string, { bytes, ...content }: Payload = { bytes: 0 }): Packet {
   const { protocol, source, destination, sourcePort, destinationPort } = tuple;
-  const ports = { sourcePort, destinationPort, ...(summary === undefined ? {} : { summary }) };
+  const ports = { sourcePort, destinationPort, ...content };
   return protocol === "tcp"
     ? packetOf({ source, destination, isWhole: true }, { protocol, flags, ...ports }, bytes)
     : packetOf({ source, destination }, { protocol: "udp", ...ports }, bytes);
@@ -60,7 +61,9 @@ export function stream(traversal: PacketTraversal, [from, to]: readonly [Socket,
   let remaining = payload.bytes;
   for (let count = 0; remaining > 0 && count < SEGMENTS_MAX; count++) {
     const bytes = Math.min(remaining, mtu - overhead);
-    const part = remaining === payload.bytes ? { ...payload, bytes } : { bytes };
+    const sent = payload.bytes - remaining;
+    const text = payload.text?.slice(sent, sent + bytes);
+    const part = { ...(sent === 0 && payload), bytes, ...(text !== undefined && { text }) };
     const result = transmit(traversal, [from, to], segmentFrom(from, bytes === remaining ? "P." : ".", part));
     if (typeof result === "number" && result < mtu) mtu = result;
     else if (result === true && transmit(traversal, [to, from], segmentFrom(to, ".")) === true) remaining -= bytes;
@@ -69,9 +72,9 @@ export function stream(traversal: PacketTraversal, [from, to]: readonly [Socket,
   return true;
 }
 
-/** The client closes, and the server follows. */
-export function close(traversal: PacketTraversal, [client, server]: readonly [Socket, Socket]): void {
-  if (transmit(traversal, [client, server], segmentFrom(client, "F.")) !== true) return;
-  if (transmit(traversal, [server, client], segmentFrom(server, "F.")) !== true) return;
-  transmit(traversal, [client, server], segmentFrom(client, "."));
+/** The first socket closes, and the second follows. */
+export function close(traversal: PacketTraversal, [first, second]: readonly [Socket, Socket]): void {
+  if (transmit(traversal, [first, second], segmentFrom(first, "F.")) !== true) return;
+  if (transmit(traversal, [second, first], segmentFrom(second, "F.")) !== true) return;
+  transmit(traversal, [first, second], segmentFrom(first, "."));
 }

@@ -52,6 +52,8 @@ import {
   RETEST_PATHS_KEY,
 } from "../os/connections/network-access.ts";
 import { advanceContainer, receiveSignal, receiveTyped } from "./lifecycle.ts";
+import { sendProbePackets } from "./captured-probes.ts";
+import type { ProbeSent } from "../os/connections/network-state.ts";
 import { startMainProcess } from "./main-process.ts";
 import type { SignalMessage } from "../os/processes/process-table.ts";
 import { nextKernelArguments } from "../os/system/machine-boot.ts";
@@ -124,6 +126,7 @@ type Message =
   | OutsideRequest
   | RequestMessage
   | NetworkMessage
+  | ProbeSent
   | LeftRules
   | PacketFilter
   | NameReply
@@ -254,6 +257,7 @@ function step(state: RuntimeState, message: Message, moment: Moment): Outcome<Ru
 
 function handle(state: RuntimeState, message: Message, moment: Moment): Outcome<RuntimeState> {
   if (isNetworkMessage(message)) return handleNetworkMessage(state, message, moment);
+  if (message.kind === "probe-sent") return sendProbePackets(state, message, moment.now);
   if (message.kind === "name-forward") return forwardQuery(state, message, moment);
   if (message.kind === "api-server") return finishStep(state, serveApiServer(state, message, moment), moment);
   if (isRequest(message)) return finishStep(state, handleRequest(state, message, moment), moment);

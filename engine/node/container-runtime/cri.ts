@@ -1,6 +1,7 @@
 // The messages between the kubelet and the container runtime.
 // Follows k8s.io/cri-api runtime/v1 api.proto. Not modeled: attach and port-forward by the runtime, checkpoints, image
 // filesystems.
+import type { PortMapping } from "../../network/cni/call.ts";
 import type { ImageProfile } from "../../api/image-profile.ts";
 import type { CapabilityChanges } from "../os/processes/capabilities.ts";
 import type { BuiltImage } from "./registry/image-format.ts";
@@ -96,6 +97,7 @@ export interface SandboxConfig {
   readonly domain?: string;
   /** The bandwidth limits from the Pod's annotations, in bits per second. */
   readonly bandwidth?: Readonly<Record<string, number>>;
+  readonly portMappings?: readonly PortMapping[];
   /** The handler of the pod's RuntimeClass; absent for the default, runc. */
   readonly runtimeHandler?: string;
   /** The limit for all containers together. Absent if any of them is unlimited. */
@@ -234,6 +236,8 @@ export type FromRuntime =
   | { readonly kind: "images-changed"; readonly images: readonly ImageView[] }
   /** The network of the node came or went. */
   | { readonly kind: "network-changed"; readonly problem: string | undefined }
+  /** A packet capture runs on the node. */
+  | { readonly kind: "capturing"; readonly until: Millis }
   | { readonly kind: "removed"; readonly id: string; readonly uid: string }
   /** containerd was stopped or started. */
   | { readonly kind: "runtime-changed"; readonly isRunning: boolean }

@@ -29,7 +29,7 @@ import { beginShutdown } from "./node/shutdown.ts";
 import { forwardToPod } from "./server/port-forward.ts";
 import { receivePods } from "./pods.ts";
 import { relist, recordContainer, recordSandbox } from "./pleg.ts";
-import { scheduleProbes, receiveCheck } from "./probes/manager.ts";
+import { scheduleProbes, receiveCheck, showProbes } from "./probes/manager.ts";
 import { sendLogLines, sendExecOutput, serve } from "./server/server.ts";
 import { callRuntime, expireRequestsSoon } from "./send.ts";
 import type { KubeletSettings } from "./settings.ts";
@@ -220,6 +220,8 @@ function handle(turn: KubeletTurn, message: Message, moment: Moment): void {
     case "printed":
       sendExecOutput(turn, message);
       return;
+    case "capturing":
+      return showProbes(turn, message.until);
     case "images-changed":
       return receiveImages(turn, message.images);
     case "network-changed":

@@ -72,6 +72,8 @@ export interface KubeletState {
   readonly visitors: SortedMap<number, ContainerStream>;
   /** By Pod UID: see probes/access-lines.ts. */
   readonly probeSeries?: SortedMap<string, readonly ProbeSeries[]>;
+  /** When the last packet capture on the node ends. */
+  readonly capturedUntil?: Millis;
   /** Open port-forward streams. */
   readonly forwards: SortedMap<number, PortForwardStream>;
   /** True while a restarted kubelet waits for the runtime's container list. */

@@ -28,6 +28,7 @@ export function sandboxConfigOf(
     ...(runtimeHandler === undefined ? {} : { runtimeHandler }),
     ...memoryLimitOf(pod),
     ...bandwidthOf(pod),
+    ...portMappingsOf(pod),
     isHostNetwork: pod.spec.hostNetwork === true,
     isProcessNamespaceShared: pod.spec.shareProcessNamespace === true || pod.spec.hostPID === true,
     ...(pod.spec.hostPID === true ? { isHostPid: true } : {}),
@@ -38,6 +39,16 @@ export function sandboxConfigOf(
     resolvConf: resolvConfOf(pod, settings.fromFile ?? {}),
     hostAliases: (pod.spec.hostAliases ?? []).map((alias) => `${alias.ip}\t${(alias.hostnames ?? []).join("\t")}`),
   };
+}
+
+/** Source: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go, which leaves out the ports of init containers. */
+function portMappingsOf({ spec }: Pod): Pick<SandboxConfig, "portMappings"> {
+  const portMappings = (spec.hostNetwork === true ? [] : spec.containers)
+    .flatMap(({ ports = [] }) => ports)
+    .flatMap(({ hostPort = 0, containerPort, protocol = "TCP", hostIP }) =>
+      hostPort === 0 ? [] : [{ hostPort, containerPort, protocol: protocol.toLowerCase(), hostIP }],
+    );
+  return portMappings.length === 0 ? {} : { portMappings };
 }
 
 /** Source: kubernetes pkg/util/bandwidth/utils.go; the runtime allows any burst, containerd internal/cri/server/sandbox_run.go toCNIBandWidth. */

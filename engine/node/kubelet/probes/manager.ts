@@ -4,12 +4,13 @@ import type { Container, Probe } from "../../../api/generated/stored.ts";
 import type { Pod } from "../pod-type.ts";
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get, remove, set, values, valuesWithPrefix } from "../../../foundations/kernel/sorted-map.ts";
-import type { ProbeActionResult } from "../../container-runtime/cri.ts";
+import type { ProbeAction, ProbeActionResult } from "../../container-runtime/cri.ts";
+import type { ProbeSent } from "../../os/connections/network-state.ts";
 import { PROBE_DEFAULTS, PROBE_LAG_MILLIS } from "../constants.ts";
 import { initContainersOf, isSidecar, mayRestart } from "../pod-spec.ts";
 import { kubeletVersionOf } from "../node/node.ts";
 import { logTicks } from "./access-lines.ts";
-import { checkOf, hostOf, evaluateProbe, periodOf, type ProbeOutcome } from "./check.ts";
+import { checkOf, hostOf, evaluateProbe, periodOf, type ProbeOutcome, timeoutOf } from "./check.ts";
 import { execProblem, reportResult } from "./results.ts";
 import { delayEnd, tickFrom, ticksBetween } from "./ticks.ts";
 import { recordContainerEvent } from "../record-event.ts";
@@ -158,10 +159,39 @@ function nextTick(turn: KubeletTurn, probe: ProbeWorker, from: Millis): Millis |
   const { observed } = probe;
   if (probe.isOnHold || !isDue(probe, status) || observed === undefined) return undefined;
   const outcome = evaluateProbe(target.spec, target.container, target.ip, observed);
-  const isMomentary = "isMomentary" in observed && observed.isMomentary;
-  if (!isMomentary && isSteady(turn, probe, outcome)) return undefined;
+  const isNeeded = ("isMomentary" in observed && observed.isMomentary) || isCaptured(turn, probe);
+  if (!isNeeded && isSteady(turn, probe, outcome)) return undefined;
   const next = tickFrom(probe, Math.max(from, delayEnd(target.spec, status, turn.state.epochMillis)), period);
-  return isMomentary ? next : next + period * skippableTicks(turn, probe, { outcome, spec: target.spec });
+  return isNeeded ? next : next + period * skippableTicks(turn, probe, { outcome, spec: target.spec });
+}
+
+/** Until then, every probe that uses the network takes its step, so that a packet capture sees it. */
+export function showProbes(turn: KubeletTurn, until: Millis): void {
+  turn.state = { ...turn.state, capturedUntil: Math.max(until, turn.state.capturedUntil ?? 0) };
+  for (const probe of values(turn.state.probes))
+    if (isCaptured(turn, probe)) scheduleTick(turn, probe, Math.max(turn.now, probe.countedUntil));
+}
+
+function isCaptured({ state: { capturedUntil = 0 }, now }: KubeletTurn, { observed }: ProbeWorker): boolean {
+  return now < capturedUntil && observed?.kind === "answered";
+}
+
+function reportProbe(turn: KubeletTurn, { observed, watch = 0 }: ProbeWorker, target: ProbeTarget): void {
+  const check = checkFor(turn, target);
+  if (check.kind !== "exchange" || observed?.kind !== "answered") return;
+  const message: ProbeSent = {
+    kind: "probe-sent",
+    ip: hostOf(target.spec, target.ip),
+    number: watch,
+    timeLimitMillis: timeoutOf(target.spec),
+    exchange: check.exchange,
+    answer: observed.answer,
+  };
+  turn.effects.push({ kind: "send", to: turn.state.settings.runtime, message });
+}
+
+function checkFor({ state }: KubeletTurn, { spec, container, ip }: ProbeTarget): ProbeAction {
+  return checkOf(spec, container, { podIp: ip, kubeletVersion: kubeletVersionOf(state) });
 }
 
 function idOf(status: ContainerState | undefined): string {
@@ -324,6 +354,7 @@ function probeRunningContainer(
     watchCheck(turn, { ...probe, isArmed: true }, target);
     return;
   }
+  if (isCaptured(turn, probe)) reportProbe(turn, probe, target);
   logTicks(turn, probe, { first: at, until: at + 1, period: periodOf(target.spec) });
   execute(turn, probe, { outcome: evaluateProbe(target.spec, target.container, target.ip, observed), since: at });
 }
@@ -387,10 +418,7 @@ function watchCheck(turn: KubeletTurn, probe: ProbeWorker, target: ProbeTarget):
   turn.state = { ...turn.state, nextId: id + 1 };
   const next: ProbeWorker = { ...probe, watch: id, observed: undefined };
   storeProbe(turn, next);
-  const check = checkOf(target.spec, target.container, {
-    podIp: target.ip,
-    kubeletVersion: kubeletVersionOf(turn.state),
-  });
+  const check = checkFor(turn, target);
   const isRun =
     check.kind === "exec" && probe.isArmed && (probe.observed !== undefined || !target.spec.initialDelaySeconds);
   const message = {

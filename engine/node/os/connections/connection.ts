@@ -41,6 +41,8 @@ export interface Sockets {
   readonly machine: string;
   /** The machines on the path that keep no state, as the first packets left them. */
   readonly along: Fabric;
+  /** A packet capture runs on the path. */
+  readonly isCaptured?: boolean;
 }
 
 export type ConnectResult =
@@ -62,6 +64,8 @@ export interface DataTransfer {
   readonly sockets: Sockets;
   readonly request: Payload;
   readonly response: Payload;
+  /** By default, the client closes first. */
+  readonly isClosedByServer?: boolean;
   readonly isTraced: boolean;
 }
 

@@ -2,8 +2,6 @@
 // Data and FIN are sent as packets too if a capture, an edit or an unusual MTU could tell the difference.
 import { hostOf, type Millis } from "../../../foundations/kernel/process.ts";
 import type { Answer, Exchange } from "../../../network/stack/exchange.ts";
-import { HTTP_REASON_PHRASES } from "../../../network/stack/http-messages.ts";
-import type { Payload } from "../../../network/stack/tcp.ts";
 import { TCP_CONNECT_TIMEOUT_MILLIS, type FetchResponse } from "../../../foundations/posix/web/request.ts";
 import type { LoggedRequest } from "../processes/task.ts";
 import { awaitReply } from "../../queries.ts";
@@ -12,6 +10,7 @@ import { respondToRequest } from "./response-at.ts";
 import { isBoundElsewhere } from "./bound-addresses.ts";
 import { requestApiServer } from "./api-server.ts";
 import { type ConnectResult, ON_NODE, type OpenConnection, type ConnectOptions } from "./connection.ts";
+import { payloadsOf } from "./payloads.ts";
 import { transferData, open, waitForTimeout } from "./sockets.ts";
 import { acceptsDefaultCertificate, keyMismatch, requestAfterHandshake } from "./served-tls.ts";
 import { API_PORT, ETCD_PORTS, KUBELET_PORT } from "./well-known.ts";
@@ -77,17 +76,18 @@ function sendRequest(
   if (connection.kind === "dropped" && connection.hasWaited !== true && nodeNetwork !== undefined)
     waitForTimeout(state, opening);
   if (connection.kind !== "opened") return { kind: connection.kind };
-  const answer = respond(state, connection, { ...request, exchange: { ...exchange, port: connection.port } });
-  const { sockets } = connection;
+  const { sockets, port } = connection;
+  const head = sockets?.isCaptured === true && exchange.kind === "http" ? ({ showsHead: true } as const) : {};
+  const answer = respond(state, connection, { ...request, exchange: { ...exchange, port, ...head } });
   if (sockets?.client.tuple.protocol !== "tcp" || (answer.kind !== "http" && answer.kind !== "accepted")) return answer;
-  if (transferData(state, nodeNetwork, { sockets, ...payloadsOf(exchange, answer), isTraced })) return answer;
+  if (transferData(state, nodeNetwork, { sockets, ...payloadsOf(exchange, answer, sockets), isTraced })) return answer;
   if (nodeNetwork !== undefined) waitForTimeout(state, opening);
   return { kind: "silent" };
 }
 
 function datagramOf(exchange: Exchange): Pick<ConnectOptions, "datagram" | "sourcePort"> {
   if (exchange.kind !== "tcp" || exchange.udp === undefined) return {};
-  return { ...exchange.udp, datagram: { bytes: exchange.body?.length ?? 0 } };
+  return { ...exchange.udp, datagram: { bytes: exchange.body?.length ?? 0, text: exchange.body ?? "" } };
 }
 
 /** The components whose TLS is modeled in a handshake of its own. */
@@ -157,29 +157,4 @@ function requestFromHost(state: RuntimeState, to: string, message: object, reque
 
 function fixedResponse({ kind }: Exchange, answer: Answer): Answer {
   return kind === "tcp" ? { kind: "accepted", latencyMillis: 0 } : answer;
-}
-
-/** The assumed size of response headers that were not generated: about what nginx sends. */
-const HEAD_BYTES = 238;
-
-/** tcpdump decodes HTTP on these ports. Source: tcpdump 4.99, print-tcp.c. */
-const HTTP_PORTS: readonly number[] = [80, 8080];
-
-function payloadsOf(exchange: Exchange, answer: Answer): { readonly request: Payload; readonly response: Payload } {
-  const bodyBytes = exchange.kind === "grpc" ? 0 : (exchange.body?.length ?? 0);
-  if (exchange.kind !== "http" || answer.kind !== "http")
-    return { request: { bytes: bodyBytes }, response: { bytes: 0 } };
-  const { method = "GET", path, host = "", headers = {}, body = "", isTls, port } = exchange;
-  const lines = [
-    `${method} ${path} HTTP/1.1`,
-    `Host: ${host}`,
-    ...Object.entries(headers).map((header) => header.join(": ")),
-  ];
-  const payload = (first: string, bytes: number): Payload =>
-    isTls !== true && HTTP_PORTS.includes(port) ? { bytes, summary: `HTTP: ${first}` } : { bytes };
-  const status = `HTTP/1.1 ${answer.status} ${HTTP_REASON_PHRASES[answer.status] ?? ""}`;
-  return {
-    request: payload(lines[0] ?? "", `${lines.join("\r\n")}\r\n\r\n${body}`.length),
-    response: payload(status, HEAD_BYTES + (answer.bodyBytes ?? (answer.body ?? "").length)),
-  };
 }

@@ -38,7 +38,7 @@ interface Network {
   readonly isPlain: boolean;
 }
 
-const DEFAULT_NETWORK: Network = { type: "bridge", name: "containerd-net", isPlain: true };
+export const DEFAULT_NETWORK: Network = { type: "bridge", name: "containerd-net", isPlain: true };
 
 interface Configuration {
   readonly path: string;

@@ -1,8 +1,9 @@
 import type { Address, Effect, Millis } from "../../../foundations/kernel/process.ts";
 import type { FabricChanges } from "../../../network/stack/changes.ts";
+import type { Answer, Exchange } from "../../../network/stack/exchange.ts";
 import type { Fabric } from "../../../network/stack/fabric.ts";
 import type { Hop } from "../../../network/stack/traversal.ts";
-import type { ConnectResult } from "./connection.ts";
+import type { ConnectOptions, ConnectResult } from "./connection.ts";
 
 /** A node's network tables during one step, which may change them. */
 export interface Networks {
@@ -105,6 +106,13 @@ export interface PacketWatch {
   readonly turn: number;
   /** The capture runs concurrently with other commands of its line. */
   readonly isBeside: boolean;
+}
+
+/** The kubelet reports a probe that it has made while a capture runs. */
+export interface ProbeSent extends Pick<ConnectOptions, "ip" | "number" | "timeLimitMillis"> {
+  readonly kind: "probe-sent";
+  readonly exchange: Exchange;
+  readonly answer: Answer;
 }
 
 export interface LongCapture {

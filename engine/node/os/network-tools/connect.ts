@@ -84,7 +84,8 @@ function resultOf(
   if (!isVisibleNow && !(isTcp && hasNonDefaultMtu(travel))) return opened;
   const server = { space: arrived.space, tuple: reverseTuple(tupleOf(arrived.packet)) };
   const at = opened.responder?.ip ?? opened.ip;
-  return { ...opened, sockets: { client, server, machine: at, along: statelessSpacesOf(networks, explored) } };
+  const sockets = { client, server, machine: at, along: statelessSpacesOf(networks, explored) };
+  return { ...opened, sockets: isCaptured(networks, others) ? { ...sockets, isCaptured: true } : sockets };
 }
 
 /** The client's tuple, with the port that it has bound, or an ephemeral one that none of the node's tracked connections has. */
@@ -103,13 +104,12 @@ function withFreePort(
 }
 
 /** Whether anything after the handshake could be captured, or dropped by a rule that was added by hand. */
-function isVisible(
-  { isEdited, wasEdited, captures, isCapturing }: Networks,
-  others: readonly RemoteMachine[],
-): boolean {
-  return (
-    isEdited || wasEdited || isCapturing || captures.length > 0 || others.some((host) => host.isCapturing === true)
-  );
+function isVisible(networks: Networks, others: readonly RemoteMachine[]): boolean {
+  return networks.isEdited || networks.wasEdited || isCaptured(networks, others);
+}
+
+function isCaptured({ captures, isCapturing }: Networks, others: readonly RemoteMachine[]): boolean {
+  return isCapturing || captures.length > 0 || others.some((host) => host.isCapturing === true);
 }
 
 function hasNonDefaultMtu(travel: PacketTraversal): boolean {
@@ -231,7 +231,8 @@ function pruneConntrack(travel: PacketTraversal, { sourcePort }: Tuple): void {
 }
 
 /** Sends the request, the response and the close; false if the client does not get the whole response. The hops are traced only in that case. */
-export function transferData(networks: Networks, { sockets, request, response, isTraced }: DataTransfer): boolean {
+export function transferData(networks: Networks, transfer: DataTransfer): boolean {
+  const { sockets, request, response, isTraced, isClosedByServer = false } = transfer;
   const { client, server, machine: peerIp, along: extraFabric } = sockets;
   let isComplete = true;
   const plan = { now: networks.now, seed: `converse ${client.tuple.sourcePort}`, extraFabric, peerIp };
@@ -243,7 +244,7 @@ export function transferData(networks: Networks, { sockets, request, response, i
       return;
     }
     isComplete = sendStream(travel, [client, server], request) && sendStream(travel, [server, client], response);
-    if (isComplete) close(travel, [client, server]);
+    if (isComplete) close(travel, isClosedByServer ? [server, client] : [client, server]);
   });
   if (!isTraced) pruneConntrack(explored.travel, client.tuple);
   commitJourney(networks, explored, isTraced && (!isComplete || client.tuple.protocol === "udp"));

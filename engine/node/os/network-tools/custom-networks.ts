@@ -3,14 +3,16 @@
 import type { Fabric, NetNamespace } from "../../../network/stack/fabric.ts";
 import type { CniHost } from "../../../network/cni/call.ts";
 import { addNetwork, type ConfigList, type ListCall, withLoopback } from "../../../network/cni/list.ts";
+import { portmap } from "../../../network/cni/portmap.ts";
+import { DEFAULT_NETWORK } from "../connections/network-configuration.ts";
 import type { SandboxConfig } from "../../container-runtime/cri.ts";
 import { netnsName } from "../system/namespaces.ts";
 import type { Sandbox } from "../../state.ts";
 import { withUniqueIndexes } from "../../../network/stack/indexes.ts";
 
 /** How containerd calls the plugins for a sandbox. */
-export function cniCallFor(space: string, id: string, { bandwidth }: Pick<SandboxConfig, "bandwidth">): ListCall {
-  const capabilities = bandwidth === undefined ? {} : { bandwidth };
+export function cniCallFor(space: string, id: string, { bandwidth, portMappings }: SandboxConfig): ListCall {
+  const capabilities = { ...(bandwidth && { bandwidth }), ...(portMappings && { portMappings }) };
   return { container: id, netns: `/var/run/netns/${netnsName(id)}`, space, interface: "eth0", capabilities };
 }
 
@@ -18,6 +20,20 @@ export function cniCallFor(space: string, id: string, { bandwidth }: Pick<Sandbo
 export function parseConfigList(text: string): ConfigList {
   const value = JSON.parse(text) as Partial<ConfigList>;
   return { ...value, plugins: value.plugins ?? [value] };
+}
+
+/** Of the default configuration, only `portmap` has to run, and only for a Pod with a hostPort. */
+export function withHostPorts(fabric: Fabric, machine: string, pods: readonly Sandbox[], prefixLength: number): Fabric {
+  return pods
+    .filter(({ config }) => config.portMappings !== undefined)
+    .toSorted((a, b) => a.view.createdAt - b.view.createdAt)
+    .reduce((current, { view, config }) => {
+      const { capabilities, ...call } = cniCallFor("", view.id, config);
+      const prevResult = { ips: [{ address: `${view.ip}/${prefixLength}` }] };
+      const settings = { name: DEFAULT_NETWORK.name, runtimeConfig: capabilities, prevResult };
+      const host = { fabric: current, machine, reservations: {}, calls: [] };
+      return portmap(host, { ...call, verb: "ADD", config: settings }).host.fabric;
+    }, fabric);
 }
 
 export interface CustomNetworkPod {

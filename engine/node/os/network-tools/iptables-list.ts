@@ -154,7 +154,7 @@ const DETAILS: Readonly<Record<string, (option: RuleOption, isNumeric: boolean) 
     isNumeric || ICMP_NAMES[value] === undefined
       ? ` icmp${not === "" ? "" : " !"}type ${value.replace("any", "255").replace("/", " code ")}`
       : ` icmp ${not}${ICMP_NAMES[value]}`,
-  "--comment": ({ value }) => ` /* ${value} */`,
+  "--comment": ({ value }) => ` /* ${value.replaceAll(/\\(.)/g, "$1")} */`,
   "--mark": ({ not, value }) => ` mark match ${negationPrefix(not)}${value}`,
   "--src-type": ({ not, value }) => ` src-type ${not}${value}`,
   "--dst-type": ({ not, value }) => ` dst-type ${not}${value}`,

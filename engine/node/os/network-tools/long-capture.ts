@@ -1,7 +1,7 @@
 // Packet captures that last for some time, such as `timeout 5 tcpdump -ni eth0`. The program sends a query
 // (queries.ts), the node collects packets until the time is up, and the suspended step is replayed with them.
 // Limitation: commands that precede the capture on the same line take effect only when it ends.
-import type { Address, Millis, Outcome } from "../../../foundations/kernel/process.ts";
+import type { Address, Effect, Millis, Outcome } from "../../../foundations/kernel/process.ts";
 import { awaitReply, type RuntimeQuery } from "../../queries.ts";
 import type { RecordedReply, RuntimeState } from "../../state.ts";
 import type { LongCapture, CapturedHops, PacketWatch } from "../connections/network-state.ts";
@@ -32,10 +32,11 @@ export function beginCapture(
   { now, from }: { readonly now: Millis; readonly from: Address },
 ): Outcome<RuntimeState> {
   const capture: LongCapture = { to: from, id, seen: [] };
-  return {
-    state: { ...state, captures: [...(state.captures ?? []), capture] },
-    effects: [{ kind: "wake", key: `capture ${id}`, at: now + millis }],
-  };
+  const until = now + millis;
+  const effects: Effect[] = [{ kind: "wake", key: `capture ${id}`, at: until }];
+  if (state.settings.etcdPeers === undefined)
+    effects.push({ kind: "send", to: state.settings.kubelet, message: { kind: "capturing", until } });
+  return { state: { ...state, captures: [...(state.captures ?? []), capture] }, effects };
 }
 
 export function endCapture(state: RuntimeState, key: string): Outcome<RuntimeState> {

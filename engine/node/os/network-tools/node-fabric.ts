@@ -29,7 +29,7 @@ import { podCidrOf, defaultVethOf } from "../connections/pod-network.ts";
 import { API_PORT, CLUSTER_DNS, ETCD_PORTS, KUBELET_HEALTH_PORT, KUBELET_PORT } from "../connections/well-known.ts";
 import { listensOn } from "../processes/server.ts";
 import { serversOf } from "../connections/servers-in.ts";
-import { type CustomNetworkPod, withCustomNetworks } from "./custom-networks.ts";
+import { type CustomNetworkPod, withCustomNetworks, withHostPorts } from "./custom-networks.ts";
 import { withPolicies } from "./policy-chains.ts";
 import { containersIn, type RuntimeState, type Sandbox } from "../../state.ts";
 import { holdsNetwork } from "../../container-runtime/cri.ts";
@@ -101,7 +101,11 @@ function wiredFabric(state: RuntimeState, proxy: ProxyTables): Fabric {
   const customPods = all.flatMap((pod): readonly CustomNetworkPod[] =>
     pod.conflist === undefined ? [] : [{ pod, id: podSpace(name, pod.view.id), space: emptySpaceOf(pod) }],
   );
-  const fabric = withCustomNetworks(plain, name, customPods);
+  const fabric = withCustomNetworks(
+    withHostPorts(plain, name, pods, podCidrOf(settings).prefixLength),
+    name,
+    customPods,
+  );
   fabricCache.set(proxy, { inputs, fabric });
   return fabric;
 }

@@ -1,4 +1,4 @@
-// Formats a frame as `tcpdump -n` 4.99 does. Not modeled: payloads, and TCP's sequence numbers, windows and options.
+// Formats a frame as `tcpdump -n` 4.99 does. Not modeled: TCP's sequence numbers, windows and options.
 import { formatIpv4 } from "../../../network/stack/address.ts";
 import type { Arp, Frame, Icmp, Packet } from "../../../network/stack/frame.ts";
 import { headerBytes, lengthOf } from "../../../network/stack/frame.ts";

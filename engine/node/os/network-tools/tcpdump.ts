@@ -11,10 +11,11 @@ import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import type { TaskContext } from "../processes/task.ts";
 import type { Capture } from "../connections/network-state.ts";
 import { dhcpLines, frameText } from "./packet-text.ts";
+import { asciiOf, hasUnknownPayload } from "./payload-text.ts";
 import { fabricOf, type Site, siteOf } from "./tables.ts";
 
 export function tcpdump({ words }: AppletCall, context: TaskContext): AppletResult {
-  const options = optionsOf(words, { letters: "i:c:nelqptUv" });
+  const options = optionsOf(words, { letters: "Ai:c:nelqps:tUv" });
   const site = siteOf(context);
   if (options.unknown !== undefined || site === undefined) return notSimulated("tcpdump", options.unknown ?? "here");
   // Capturing needs NET_RAW, which root has in a container by default.
@@ -41,13 +42,30 @@ function parseCaptureOptions(
   const filter = parseFilter(operands.flatMap((word) => word.split(/\s+/)));
   if (typeof filter === "string") return `not simulated: the filter ${filter}`;
   const limit = Number(value("c") ?? Number.POSITIVE_INFINITY);
-  return { device, filter, limit, isTimed: !has("t"), hasLink: has("e"), isVerbose: has("v") };
+  const snapshotBytes = parseSnapshotLength(value("s") ?? "0");
+  if (typeof snapshotBytes === "string") return snapshotBytes;
+  const format = { isTimed: !has("t"), hasLink: has("e"), isVerbose: has("v"), hasAscii: has("A") };
+  return { device, filter, limit, snapshotBytes, ...format };
+}
+
+const SNAPSHOT_BYTES_MAX = 262_144;
+
+/** The headers of a SYN on the device `any`. */
+const SNAPSHOT_BYTES_MIN = 80;
+
+function parseSnapshotLength(text: string): number | string {
+  const bytes = Number(text) || SNAPSHOT_BYTES_MAX;
+  if (!/^\d+$/.test(text) || bytes > SNAPSHOT_BYTES_MAX)
+    return `invalid snaplen ${text} (must be >= 0 and <= ${SNAPSHOT_BYTES_MAX})`;
+  return bytes < SNAPSHOT_BYTES_MIN
+    ? `not simulated: a snapshot length that cuts headers; use -s ${SNAPSHOT_BYTES_MIN} or more`
+    : bytes;
 }
 
 function startCapture(captureContext: CaptureContext, captureOptions: CaptureOptions): AppletResult {
   const { site, context } = captureContext;
   const type = captureOptions.device === "any" ? "LINUX_SLL2 (Linux cooked v2)" : "EN10MB (Ethernet)";
-  const stderr = `tcpdump: verbose output suppressed, use -v[v]... for full protocol decode\nlistening on ${captureOptions.device}, link-type ${type}, snapshot length 262144 bytes\n`;
+  const stderr = `tcpdump: verbose output suppressed, use -v[v]... for full protocol decode\nlistening on ${captureOptions.device}, link-type ${type}, snapshot length ${captureOptions.snapshotBytes} bytes\n`;
   const continueInBackground: AppletResult["continueInBackground"] = (print) =>
     void site.networks.captures.push(captureOf(captureContext, captureOptions, print));
   if (context.isBehind === true) return { code: 0, stdout: "", stderr, continueInBackground };
@@ -75,7 +93,7 @@ function captureUntilTimeout({ networks }: Site, { stderr, continueInBackground,
   return { ...printed, code: reachedLimit ? 0 : end.code };
 }
 
-interface CaptureOptions extends Pick<LineFormat, "device" | "isTimed" | "hasLink" | "isVerbose"> {
+interface CaptureOptions extends Omit<LineFormat, "startedAt" | "mac"> {
   readonly filter: Filter;
   /** The packet limit, from -c. */
   readonly limit: number;
@@ -93,6 +111,7 @@ function captureOf(
   print: Parameters<NonNullable<AppletResult["continueInBackground"]>>[0],
 ): Capture {
   let count = 0;
+  let hasWarned = !format.hasAscii;
   // The journeys of one moment each count their time from zero, so a later one continues where the last has ended.
   let last = { at: Number.NaN, micros: 0 };
   const offsetOf = (hops: readonly Hop[], at: number): number => {
@@ -114,6 +133,13 @@ function captureOf(
       const isVisible = !hasLeft && isVisibleOn(hop, device, devices[hop.device]?.kind);
       if (frame === undefined || !isVisible || !filter(frame) || count === limit) continue;
       count += 1;
+      if (!hasWarned && hasUnknownPayload(frame)) {
+        print(
+          "tcpdump: not simulated: payloads other than plain HTTP and the text of nc; -A shows them as dots\n",
+          "stderr",
+        );
+        hasWarned = true;
+      }
       const { mac } = devices[hop.device] ?? {};
       print(
         formatLine({ ...hop, micros: offset + hop.micros }, frame, {
@@ -136,6 +162,8 @@ interface LineFormat {
   readonly isTimed: boolean;
   readonly hasLink: boolean;
   readonly isVerbose: boolean;
+  readonly hasAscii: boolean;
+  readonly snapshotBytes: number;
   /** The MAC address of the device that the packet passes. */
   readonly mac: string | undefined;
 }
@@ -158,9 +186,10 @@ function directionOf(step: Hop["step"], { destination }: Frame, mac: string | un
 function formatLine({ micros, step, ...hop }: Hop, frame: Frame, format: LineFormat): string {
   const { device, startedAt, isTimed, hasLink, mac } = format;
   const where = device === "any" ? `${hop.device.padEnd(5)} ${directionOf(step, frame, mac).padEnd(3)} ` : "";
-  const second = dateText("%T", startedAt + 1000 * Math.floor(micros / 1_000_000));
-  const time = isTimed ? `${second}.${String(micros % 1_000_000).padStart(6, "0")} ` : "";
-  return `${time}${where}${frameText(frame, hasLink && device !== "any")}\n${format.isVerbose ? dhcpLines(frame) : ""}`;
+  const fraction = String(((startedAt % 1000) * 1000 + micros) % 1_000_000).padStart(6, "0");
+  const time = isTimed ? `${dateText("%T", startedAt + Math.floor(micros / 1000))}.${fraction} ` : "";
+  const ascii = format.hasAscii ? `${asciiOf(frame, format.snapshotBytes - (device === "any" ? 20 : 14))}\n` : "";
+  return `${time}${where}${frameText(frame, hasLink && device !== "any")}\n${format.isVerbose ? dhcpLines(frame) : ""}${ascii}`;
 }
 
 /** A loopback device shows each packet once. A bridge also shows the frames that it forwards. */

@@ -1,15 +1,8 @@
-// The chained CNI plugins `portmap` and `bandwidth`, which adjust the result of an earlier plugin.
-// Follows containernetworking/plugins plugins/meta. Not modelled: portmap's rules, bandwidth's unshaped subnets.
+// The chained CNI plugin `bandwidth`, which adjusts the result of an earlier plugin.
+// Follows containernetworking/plugins plugins/meta/bandwidth. Not modelled: unshaped subnets.
 import { changeDevice } from "../stack/netlink.ts";
 import { hostVethName } from "./veth.ts";
-import { applyChanges, type Config, type Plugin, type Rates } from "./call.ts";
-
-const NOT_CHAINED_ERROR = "must be called as chained plugin";
-
-export const portmap: Plugin = (host, { verb, config: { prevResult } }) => {
-  if (verb === "DEL") return { host, result: {} };
-  return prevResult === undefined ? { host, refusal: NOT_CHAINED_ERROR } : { host, result: prevResult };
-};
+import { applyChanges, type Config, NOT_CHAINED_ERROR, type Plugin, type Rates } from "./call.ts";
 
 function rateProblem(rate: number, burst: number): string | undefined {
   if (rate !== 0 && burst === 0) return "if rate is set, burst must also be set";
