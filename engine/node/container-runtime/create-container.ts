@@ -21,7 +21,8 @@ import { registry } from "./registry/index.ts";
 import { withSeccompProfile } from "./seccomp-profile.ts";
 import { reply } from "./lifecycle.ts";
 import { filesOf, systemFiles, snapshotSubPathMounts, withSubPathDirectories } from "../os/files/sandbox-files.ts";
-import { type Container, type RuntimeState, type Sandbox, withContainer } from "../state.ts";
+import { withNewContainer } from "../os/files/shared-files.ts";
+import type { Container, RuntimeState, Sandbox } from "../state.ts";
 import type { ServerProgram } from "../os/processes/task.ts";
 
 export function createContainer(
@@ -101,7 +102,10 @@ function createConfigured(
   };
   const message = { kind: "cri-reply", id, reply: { kind: "container", container: view } };
   const delayMillis = durationOf(state, "CreateContainer", view);
-  return { state: withContainer(state, container), effects: [{ kind: "send", to: moment.from, message, delayMillis }] };
+  return {
+    state: withNewContainer(state, container),
+    effects: [{ kind: "send", to: moment.from, message, delayMillis }],
+  };
 }
 
 /** With hostPID and added capabilities, it may see them below /proc/1/root. */

@@ -49,6 +49,8 @@ export interface Files {
   /** Returns an error message from strerror(3), or undefined on success. */
   readonly change: (path: string, change: FileMutation) => HostSteps<string | undefined>;
   readonly isWritable: (path: string) => boolean;
+  /** Such a file can be written, but not replaced by another. */
+  readonly isMountedFile?: (path: string) => boolean;
   /** Why a file cannot be read, unless it is simply missing. */
   readonly readProblem?: (path: string) => string | undefined;
   /** Milliseconds since 1970. */

@@ -74,11 +74,24 @@ export function* runOnFiles(tool: TextTool, call: FileCall): HostSteps<ToolResul
     const stream = /^\/dev\/(stdout|stderr)$/.exec(word)?.[1] as "stdout" | "stderr" | undefined;
     if (stream !== undefined) result[stream] += content.text;
     if (stream !== undefined || word === "/dev/null") continue;
+    if (name === "sed" && call.files.isMountedFile?.(pathOf(call, word)) === true)
+      return { ...result, ...renameFailure(call, word) };
     const problem = yield* call.files.change(pathOf(call, word), { kind: "file", ...content });
     if (problem !== undefined)
       Object.assign(result, { code: 1, stderr: `${result.stderr}${name}: ${word}: ${problem}\n` });
   }
   return result;
+}
+
+/** `sed -i` renames a temporary file, whose name is random in the real programs. */
+function renameFailure({ dialect }: FileCall, path: string): Pick<ToolResult, "code" | "stderr"> {
+  const suffix = "k3TqWz";
+  return dialect === "gnu"
+    ? {
+        code: 4,
+        stderr: `sed: cannot rename ${/^.*\//.exec(path)?.[0] ?? "./"}sed${suffix}: Device or resource busy\n`,
+      }
+    : { code: 1, stderr: `sed: can't move '${path}${suffix}' to '${path}': Device or resource busy\n` };
 }
 
 /** A file can be unreadable only because it is not simulated, as many below /proc are. */

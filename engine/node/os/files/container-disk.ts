@@ -10,6 +10,7 @@ import { hostVolumesOf } from "./node-disk.ts";
 import { nodeViewOf, withNodeView } from "./node-view.ts";
 import { withInstalled } from "./packages.ts";
 import { IPC_VOLUMES, withHostIpc } from "./sandbox-files.ts";
+import { withSharedFiles } from "./shared-files.ts";
 import { type Container, type RuntimeState, type Sandbox, sandboxOf } from "../../state.ts";
 
 function ipcMounts({ isHost }: { readonly isHost: boolean }): readonly Mount[] {
@@ -122,11 +123,11 @@ function toHostMount(mount: Mount, { directory, below }: HostLocation): Mount {
   return { ...mount, volume: directory, subPath: parts.join("/") };
 }
 
-/** Keeps what a container has written to its volumes. */
+/** Keeps what a container has written to its volumes, and to the files that its Pod shares. */
 export function withDisk(before: RuntimeState, container: Container, disk: Disk): RuntimeState {
   const { node } = disk;
   const isNodeChanged = node !== undefined && hostVolumesOf(node.disk) !== node.original;
-  const state = isNodeChanged ? withNodeView(before, node, before) : before;
+  const state = withSharedFiles(isNodeChanged ? withNodeView(before, node, before) : before, container, disk.root);
   const original = sandboxOf(before, container)?.volumes ?? null;
   const sandbox = sandboxOf(state, container);
   if (sandbox === undefined) return state;

@@ -47,6 +47,7 @@ import { completedSteps } from "../../../foundations/posix/tool.ts";
 import type { TaskContext } from "../processes/task.ts";
 import { groupName, userName } from "./accounts.ts";
 import { allNamesIn, entryAt, resolvedEntryAt } from "./entries.ts";
+import { isSharedFile } from "./shared-files.ts";
 
 export function filesIn(context: TaskContext): Files {
   const real = (path: string): string => realPath(context.disk, path);
@@ -58,6 +59,7 @@ export function filesIn(context: TaskContext): Files {
     read: (path) => completedSteps(textAt(context, followed(path))),
     change: (path, change) =>
       completedSteps(applyChange(context, real(path), change)?.replace("nonexistent directory", MISSING)),
+    isMountedFile: (path) => isSharedFile(context.disk, path),
     isWritable: (path) => !isReadOnlyAt(context.disk, real(path)) && canAccess(context.disk, real(path), "write"),
     readProblem: (path) => readProblem(context.disk, followed(path)),
     now: () => {
@@ -300,11 +302,12 @@ export function appendFile(context: TaskContext, path: string, text: string, zer
   return writeFile(context, path, "", { text: storedText, sizeBytes: size + text.length + zeros, holeBytes });
 }
 
-function unremovableProblem({ layer, mounts, isPlainDirectory }: Disk, path: string): string | undefined {
+function unremovableProblem(disk: Disk, path: string): string | undefined {
+  const { layer, mounts, isPlainDirectory } = disk;
   const holdsMount = mounts.some(
     (mount) => (mount.path === path && isPlainDirectory?.(path) !== true) || mount.path.startsWith(`${path}/`),
   );
-  if (holdsMount)
+  if (holdsMount || isSharedFile(disk, path))
     return isPlainDirectory === undefined || /^\/(?:dev|proc|sys)(?:\/|$)/.test(path)
       ? "Device or resource busy"
       : "not simulated: removing this directory of the node; it can only be emptied";
