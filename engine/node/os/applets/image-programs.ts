@@ -1,4 +1,5 @@
 // Programs that particular images add to BusyBox or replace in it.
+import { repositoryOf } from "../../../api/image-name.ts";
 import { notSimulated } from "../../../foundations/posix/tool.ts";
 import type { AppletCall, AppletResult } from "../processes/applet-call.ts";
 import { ss } from "../system/sockets.ts";
@@ -23,9 +24,14 @@ const NETSHOOT: Readonly<Record<string, Program>> = {
 export function programsOfImage(image: string): Readonly<Record<string, Program>> | undefined {
   if (image.includes("netshoot")) return NETSHOOT;
   if (/agnhost|dnsutils|dnstools/.test(image)) return BIND;
+  if (!image.includes("busybox")) return undefined;
   const [, minor] = /\bbusybox:1\.(\d+)/.exec(image) ?? [];
-  return minor !== undefined && Number(minor) < 29 ? OLD_BUSYBOX : undefined;
+  const isOld = minor === undefined ? ABANDONED_BUSYBOX.includes(repositoryOf(image)) : Number(minor) < 29;
+  return isOld ? OLD_BUSYBOX : undefined;
 }
+
+/** Every tag of these is older than BusyBox 1.29. Source: kubernetes.io, Debug Services, and Connecting Applications with Services. */
+const ABANDONED_BUSYBOX: readonly string[] = ["registry.k8s.io/busybox", "radial/busyboxplus"];
 
 /**
  * Follows busybox 1.28 networking/nslookup.c. It uses the C library, which applies the search list even to names with a
@@ -34,8 +40,8 @@ export function programsOfImage(image: string): Readonly<Record<string, Program>
 function nslookup({ words }: AppletCall, context: TaskContext): AppletResult {
   const [, name, serverArg] = words;
   if (name === undefined) return { code: 1, stdout: "", stderr: "Usage: nslookup HOST [DNS_SERVER]\n" };
-  if (serverArg !== undefined) return notSimulated("nslookup", "another server");
   const [server = "127.0.0.1"] = resolvConfOf(context).servers;
+  if ((serverArg ?? server) !== server) return notSimulated("nslookup", "another server");
   const lineOf = (ip: string, index: number): string =>
     `Address ${index + 1}: ${ip}${reverseNameSuffix(ip, server, context)}\n`;
   const head = `Server:    ${server}\n${lineOf(server, 0)}\n`;
