@@ -37,6 +37,9 @@ access:
     - engine/control-plane/apiserver/authorization/node-reads.ts
     - engine/node/os/processes/image-review.ts
   preloadFor: kube-apiserver
+component-health:
+  modules: [engine/control-plane/apiserver/components/serve.ts]
+  preloadFor: componentstatuses cs lease leases
 audit-and-encryption:
   modules:
     - engine/control-plane/apiserver/audit/audit.ts
@@ -97,6 +100,7 @@ shell:
     - engine/foundations/posix/text/dump.ts
     - engine/foundations/posix/usage/usage.ts
     - engine/foundations/posix/web/curl.ts
+    - engine/node/applications/nginx/workers.ts
     - engine/node/os/applets/name-applets.ts
     - engine/node/os/system/shell.ts
     - engine/node/os/shell/shell.ts
@@ -112,6 +116,8 @@ network:
   modules:
     - engine/node/os/network-tools/tools.ts
     - engine/cluster/queries/node-network.ts
+    - engine/node/container-runtime/captured-probes.ts
+    - engine/node/os/connections/payloads.ts
     - engine/node/os/processes/bind-address.ts
   preloadFor: iptables iptables-save ipvsadm conntrack ping tcpdump traceroute ifconfig sysctl bridge netns veth cni enforced
 kubeadm:

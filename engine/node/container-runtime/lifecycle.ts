@@ -195,7 +195,7 @@ export function receiveSignal(state: RuntimeState, request: SignalMessage, momen
   if (container?.main === undefined) return { state, effects: [] };
   const { main } = container;
   const result = inContainer(state, container, moment.now, (context) => {
-    context.sent.push({ pid: request.pid, signal: request.signal });
+    context.sent.push({ pid: request.pid, signal: request.signal, delivery: request.delivery });
     return applySignals(main, context, request.isFromNode === true && isInit(state, container));
   });
   return settleContainer(result.state, withLog({ ...result.container, main: result.task }, result.context.log), moment);

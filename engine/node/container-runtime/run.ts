@@ -18,10 +18,10 @@ import { containerNetworkAt, type NetworkStepContext } from "../os/connections/c
 import { type Disk, fileAt } from "../os/files/file-system.ts";
 import { machineFile, withNodeKernel } from "../os/files/machine-files.ts";
 import { machineView, withFreeSpace } from "../os/processes/node-load.ts";
-import { nginxProcesses } from "../applications/nginx/processes.ts";
+import { nginxProcesses, workersOf } from "../applications/nginx/processes.ts";
 import { isBoundElsewhere } from "../os/connections/bound-addresses.ts";
 import { hostMainPid, hostProcesses } from "../os/processes/host-processes.ts";
-import { socketsSeenInHostNetwork } from "../os/system/sockets.ts";
+import { socketsSeenBy } from "../os/system/sockets.ts";
 import { mainPidOf, processesIn, seesHostProcesses, type VisibleProcess } from "../os/processes/process-table.ts";
 import {
   type Container,
@@ -101,10 +101,7 @@ export function contextFor(
     chance: container.chance,
     takenPorts: () => takenPorts(state, container, now),
     pooledPorts: () => pooledPorts(state, sandbox?.view.ip),
-    listeners: () => [
-      ...listenersIn(state, container, now),
-      ...(sandbox?.config.isHostNetwork === true ? socketsSeenInHostNetwork(state, container, now) : []),
-    ],
+    listeners: () => socketsSeenBy(state, container, now),
     socketPorts: (server, path) => socketPorts(state, container, { server, path }),
     seccomp: container.config.seccomp,
     servers: container.servers,
@@ -143,9 +140,10 @@ function listProcess(seen: VisibleProcess, cpus: () => number): readonly ListedP
   const cpuMilli = Math.min(demandMilli, container?.view.cpuLimitMilli ?? demandMilli, cpus() * 1000);
   const process = { ...seen, cpuMilli, uid: container?.config.user?.uid ?? 0 };
   if (seen.command !== "nginx") return [process];
-  const { reloads = 0, condition } = serversIn(seen.container?.main).find(({ pid }) => pid === seen.ownPid) ?? {};
+  const { workers = workersOf(cpus()), condition } =
+    serversIn(seen.container?.main).find(({ pid }) => pid === seen.ownPid) ?? {};
   const hasNoWorkers = condition === "hung" && refusedSwitch(seen.container?.config ?? {}) !== undefined;
-  return nginxProcesses(process, { cpus: hasNoWorkers ? 0 : cpus(), reloads });
+  return nginxProcesses(process, hasNoWorkers ? [] : workers);
 }
 
 /** Includes the current command's disk writes, so that the Pod's servers can serve them within the same step. */
@@ -171,27 +169,6 @@ export function insideOf(
     { ip: view.ip, gateway: formatIpv4(first + 1), prefixLength, isHostNetwork, space },
     surroundings,
   );
-}
-
-/** Servers of the pod's containers that listen. */
-function listenersIn(
-  state: RuntimeState,
-  container: Container,
-  now: Millis,
-): ReturnType<NonNullable<TaskContext["listeners"]>> {
-  const found: { port: number; pid: number; name: string; isUdp: boolean; address?: string }[] = [];
-  for (const other of containersIn(state, sandboxOf(state, container)))
-    for (const { program, pid, listensAt } of serversOf(other))
-      for (const { port, protocol, isLoopback, address } of listensAt <= now ? program.ports : [])
-        found.push({
-          port,
-          pid,
-          name: program.name.split(" ")[0],
-          isUdp: protocol === "udp",
-          ...(address !== undefined && { address }),
-          ...(isLoopback && { address: "127.0.0.1" }),
-        });
-  return found.toSorted((a, b) => a.port - b.port);
 }
 
 /** Ports that servers of other containers in the same network namespace listen on. */
@@ -325,13 +302,15 @@ function applyConnections(
 /** Delivers the signals in `context.sent` to PID 1 and its descendants. */
 export function applySignals(task: Task, context: TaskContext, isInit: boolean): Task {
   let next = task;
-  for (const { pid, signal: name } of context.sent) {
+  for (const { pid, signal: name, delivery: details } of context.sent) {
+    context.delivery = details;
     const delivery = { pid, name: name.toUpperCase().replace(/^SIG/, "") };
     next =
       pid === 1
         ? signal(next, delivery.name, context, isInit)
         : withPipes(next, context, (root) => deliverSignal(root, delivery, { context, isInit }));
   }
+  context.delivery = undefined;
   return next;
 }
 

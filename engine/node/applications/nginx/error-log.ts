@@ -1,5 +1,35 @@
 import { dateText } from "../../../foundations/formats/date-text.ts";
-import type { TaskContext } from "../../os/processes/task.ts";
+import { fileAt } from "../../os/files/file-system.ts";
+import type { ServerProgram, TaskContext } from "../../os/processes/task.ts";
+import { logsToFiles, withLogLines } from "./image-files.ts";
+
+/** A notice, unless it names another level. */
+export type ErrorLogEntry = readonly [pid: number, message: string, level?: "emerg" | "alert"];
+
+export function writeErrorLog(
+  { version }: ServerProgram,
+  context: TaskContext,
+  entries: readonly ErrorLogEntry[],
+): void {
+  const { disk, now } = context;
+  const hasNotices = logsNotices(version, context);
+  const lines = entries.flatMap(([pid, message, level]) =>
+    level === undefined && !hasNotices ? [] : [nginxLine(level ?? "notice", message, pid, context)],
+  );
+  if (logsToFiles(disk)) context.disk = withLogLines(disk, "error", lines, now);
+  else for (const text of lines) context.log.push({ at: now, stream: "stderr", text });
+}
+
+/** nginx logs only errors by default. The image's configuration has asked for notices since 1.20. */
+export function logsNotices(version: string | undefined, { disk }: TaskContext): boolean {
+  const configuration = fileAt(disk, "/etc/nginx/nginx.conf")?.text ?? "";
+  return minorOf(version) >= 20 && /^[^#\n]*\berror_log\s+\S+\s+(?:notice|info|debug)\b/m.test(configuration);
+}
+
+/** `1.27.5` is 27. */
+export function minorOf(version = ""): number {
+  return Number(version.split(".")[1] ?? "0");
+}
 
 /** Formats a line of nginx's error log. */
 export function nginxLine(

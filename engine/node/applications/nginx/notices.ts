@@ -1,8 +1,8 @@
-// What nginx writes into its error log when it starts. Source: logs of docker.io/library/nginx 1.20 to 1.31. Not modeled: another level of error_log.
+// What nginx writes into its error log when it starts. Source: logs of docker.io/library/nginx 1.20 to 1.31.
 import { uname } from "../../os/applets/uname.ts";
 import type { TaskContext } from "../../os/processes/task.ts";
-import { FIRST_WORKER_PID } from "./processes.ts";
-import { nginxLine } from "./error-log.ts";
+import { workersOf } from "./processes.ts";
+import { logsNotices, minorOf, nginxLine } from "./error-log.ts";
 
 /** The compiler of the image, by the first minor version that used it. Before 1.20, the image logged only warnings. */
 const COMPILERS: readonly (readonly [minor: number, compiler: string])[] = [
@@ -16,21 +16,16 @@ export function hasEntrypointScripts(version: string | undefined): boolean {
   return minorOf(version) >= 19;
 }
 
-/** `1.27.5` is 27. */
-function minorOf(version = ""): number {
-  return Number(version.split(".")[1] ?? "0");
-}
-
 /** @param version `1.27.5` */
 export function startNotices(version: string | undefined, pid: number, context: TaskContext): readonly string[] {
   const compiler = COMPILERS.find(([from]) => minorOf(version) >= from)?.[1];
-  if (version === undefined || compiler === undefined) return [];
+  if (compiler === undefined || !logsNotices(version, context)) return [];
   const { workingDirectory } = context;
   const kernel = uname(
     { words: ["uname", "-sr"], stdin: "", workingDirectory, environment: [] },
     context,
   ).stdout.trim();
-  const workers = Array.from({ length: context.machine?.().cpus ?? 1 }, (_, index) => FIRST_WORKER_PID + index);
+  const workers = workersOf(context.machine?.().cpus ?? 1);
   return [
     'using the "epoll" event method',
     `nginx/${version}`,

@@ -7,13 +7,15 @@ export const FIRST_WORKER_PID = 29;
 /** The `nginx` user of the image. */
 const WORKER_UID = 101;
 
-/** Each reload replaces the workers. */
-export function nginxProcesses(
-  master: ListedProcess,
-  { cpus, reloads }: Readonly<Record<"cpus" | "reloads", number>>,
-): readonly ListedProcess[] {
-  const workers = Array.from({ length: cpus }, (_, index) => ({
-    pid: FIRST_WORKER_PID + reloads * cpus + index,
+/** The PIDs of the workers that nginx starts with. */
+export function workersOf(cpus: number): readonly number[] {
+  return Array.from({ length: cpus }, (_, index) => FIRST_WORKER_PID + index);
+}
+
+export function nginxProcesses(master: ListedProcess, pids: readonly number[]): readonly ListedProcess[] {
+  const workers = pids.map((pid) => ({
+    pid,
+    isWorker: true,
     command: "nginx",
     title: "nginx: worker process",
     uid: master.uid || WORKER_UID,

@@ -180,13 +180,15 @@ function sendSignal(word: string, signal: string, context: TaskContext): readonl
   if (pids.length === 0) return [`can't kill pid ${word}: No such process`];
   const permitted = pids.filter((pid) => maySignal(pid, context));
   if (permitted.length === 0) return [`can't kill pid ${word}: Operation not permitted`];
-  const hostOf = (pid: number): ListedProcess["host"] =>
-    context.processes().find((process) => process.pid === pid)?.host;
-  if (signal !== "0" && permitted.some((pid) => hostOf(pid)?.ownPid === 0))
+  const targets = context.processes().filter(({ pid }) => signal !== "0" && permitted.includes(pid));
+  if (targets.some(({ host }) => host?.ownPid === 0))
     return ["not simulated: a signal to a daemon of the node, although the kernel would deliver it"];
-  // The first process of a namespace cannot be killed from within: pid_namespaces(7).
-  for (const pid of permitted)
-    if (signal !== "0" && !(pid === 1 && signal === "KILL")) context.sent.push({ pid, signal, host: hostOf(pid) });
+  const sender = context.nextPid - 1;
+  for (const { pid, parent = 0, host, isWorker } of targets) {
+    if (isWorker === true) context.sent.push({ pid: parent, signal, delivery: { sender, worker: pid } });
+    // The first process of a namespace cannot be killed from within: pid_namespaces(7).
+    else if (pid !== 1 || signal !== "KILL") context.sent.push({ pid, signal, host, delivery: { sender } });
+  }
   return [];
 }
 

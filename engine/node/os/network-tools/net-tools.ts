@@ -250,7 +250,9 @@ export const netstat: NetTool = netTool(
     const rows = sockets
       .toSorted((a, b) => Number(a.isUdp === true) - Number(b.isUdp === true))
       .map(({ address, port, process: { pid, name }, isUdp = false }) => {
-        const owner = name === "" ? "-" : `${pid}/${name}`;
+        // netstat reads the command line, which nginx overwrites.
+        const title = name === "nginx" ? "nginx: master process" : name;
+        const owner = name === "" ? "-" : `${pid}/${title}`.slice(0, 19);
         const ends = `${`${address.replace("*", "0.0.0.0")}:${port}`.padEnd(23)} ${"0.0.0.0:*".padEnd(23)}`;
         return `${isUdp ? "udp" : "tcp"}        0      0 ${ends} ${(isUdp ? "" : "LISTEN").padEnd(12)}${has("p") ? owner : ""}`;
       });

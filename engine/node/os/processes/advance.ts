@@ -1,14 +1,15 @@
 import type { Millis } from "../../../foundations/kernel/process.ts";
 import { get } from "../../../foundations/kernel/sorted-map.ts";
 import { launch } from "./launch.ts";
-import { reloadNginx } from "../../applications/nginx/reload.ts";
+import { logShutdown, logSignal } from "../../applications/nginx/signals.ts";
+import { reload, signalWorker } from "../../applications/nginx/workers.ts";
 import { stopShop } from "../../applications/tea-shop/start.ts";
 import { applications } from "../../applications/web/index.ts";
-import { advanceServer, serverNextAt, signalServer } from "./server.ts";
+import { advanceServer, conditionAt, serverNextAt, signalServer } from "./server.ts";
 import { advanceRemote } from "../shell/remote.ts";
 import { advanceShell, shellNextAt } from "../shell/shell.ts";
 import { codeOfSignal } from "../../../foundations/posix/signals.ts";
-import { type TaskContext, exited, type ShellTask, type Task, type TaskOperations } from "./task.ts";
+import { type TaskContext, exited, type ServerTask, type ShellTask, type Task, type TaskOperations } from "./task.ts";
 
 /** The task operations that a context provides to the shell. */
 export const TOOLS: TaskOperations = { advance, signal, launch, nextAt };
@@ -36,6 +37,13 @@ export function advance(task: Task, context: TaskContext): Task {
       return advanceShell(task, context);
     case "server": {
       const next = advanceServer(task, context);
+      if (
+        task.program.software === "nginx" &&
+        task.drainsUntil !== undefined &&
+        next.kind === "exited" &&
+        next.code === 0
+      )
+        logShutdown(task, context);
       const isRoundDue = next.kind === "server" && next.round !== undefined && next.round.dueAt <= context.now;
       return isRoundDue ? applications.runStorefrontRound(next, context) : next;
     }
@@ -54,9 +62,9 @@ export function advance(task: Task, context: TaskContext): Task {
 
 /** Sends a signal to a task. PID 1 of a namespace gets only what it has a handler for, and KILL from outside. Source: pid_namespaces(7). */
 export function signal(task: Task, name: string, context: TaskContext, isInit: boolean): Task {
-  if (task.kind === "exited" || isIgnored(task, name)) return task;
+  if (task.kind === "server" && task.program.software === "nginx") return signalNginx(task, name, context, isInit);
+  if (task.kind === "exited" || isIgnored(task, name) || context.delivery?.worker !== undefined) return task;
   if (name === "KILL") return exited(task.pid, 137);
-  if (task.kind === "server" && name === "HUP" && task.program.software === "nginx") return reloadNginx(task, context);
   if (task.kind === "server" && task.shop !== undefined && ["TERM", "INT"].includes(name))
     return stopShop(task, name, context);
   if (task.kind === "server") return signalServer(task, name, { isInit, now: context.now });
@@ -64,6 +72,17 @@ export function signal(task: Task, name: string, context: TaskContext, isInit: b
   if (name === "HUP" && readsTerminal(task)) return exited(task.pid, 0);
   if (task.kind === "shell") return signalShell(task, name, context, isInit);
   return isInit ? task : exited(task.pid, codeOfSignal(name));
+}
+
+function signalNginx(server: ServerTask, name: string, context: TaskContext, isInit: boolean): Task {
+  const { now, delivery: { worker } = {} } = context;
+  if (worker !== undefined) return signalWorker(server, name, worker, context);
+  if (isIgnored(server, name)) return server;
+  if (name === "HUP" || conditionAt(server, now) !== "hung") logSignal(server, name, context);
+  if (name === "HUP" && server.drainsUntil === undefined) return reload(server, context);
+  const next = signalServer(server, name, { isInit, now });
+  if (next.kind === "exited" && next.code === 0) logShutdown(server, context);
+  return next;
 }
 
 /** The default action for these signals is to ignore them, but WINCH is Apache's stop signal. */

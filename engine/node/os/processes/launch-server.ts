@@ -227,7 +227,8 @@ function signalRunningServer(
 ): Task {
   if (software === "nginx") emit(context, "stderr", `${nginxLine("notice", "signal process started", pid, context)}\n`);
   const running = context.processes().find(({ command }) => command.split(" ")[0] === name);
-  if (running !== undefined) context.sent.push({ pid: running.pid, signal, host: running.host });
+  if (running !== undefined)
+    context.sent.push({ pid: running.pid, signal, host: running.host, delivery: { sender: pid } });
   else emit(context, "stderr", `${name}: [error] open() "/run/${name}.pid" failed (2: No such file or directory)\n`);
   return exited(pid, running === undefined ? 1 : 0);
 }

@@ -2,7 +2,7 @@
 // (shareProcessNamespace).
 import type { Effect, Millis } from "../../../foundations/kernel/process.ts";
 import { type Container, containersIn, type RuntimeState, type Sandbox, sandboxOf } from "../../state.ts";
-import type { ListedProcess, Task } from "./task.ts";
+import type { SentSignal, Task } from "./task.ts";
 
 /** A process, with its PID in the observer's namespace. */
 export interface VisibleProcess {
@@ -141,12 +141,6 @@ function startOf(task: Task, { view }: Container): Millis {
   return "since" in task ? task.since : (view.startedAt ?? 0);
 }
 
-interface SentSignal {
-  readonly pid: number;
-  readonly signal: string;
-  readonly host?: ListedProcess["host"];
-}
-
 /** A signal that goes to another container of a shared process namespace, or comes from the node. */
 export interface SignalMessage extends SentSignal {
   readonly kind: "signal";
@@ -173,14 +167,20 @@ export function routeSignals(
   const visible = processesIn(state, container);
   const own: SentSignal[] = [];
   const foreign: SignalMessage[] = [];
-  for (const { pid, signal } of sent) {
+  for (const { pid, signal, delivery } of sent) {
     const target = visible.find((entry) => entry.pid === pid);
     if (target === undefined) continue;
     if (target.container === undefined)
       foreign.push({ kind: "signal", container: container.view.id, pid, signal, isForPause: true });
-    else if (target.container.view.id === container.view.id) own.push({ pid: target.ownPid, signal });
+    else if (target.container.view.id === container.view.id) own.push({ pid: target.ownPid, signal, delivery });
     else {
-      const message = { kind: "signal", container: target.container.view.id, pid: target.ownPid, signal } as const;
+      const message = {
+        kind: "signal",
+        container: target.container.view.id,
+        pid: target.ownPid,
+        signal,
+        delivery,
+      } as const;
       // The first process of the target is the first of the namespace too.
       foreign.push(hasJoined ? { ...message, isFromNode: true } : message);
     }

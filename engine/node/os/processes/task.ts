@@ -66,8 +66,8 @@ export interface ServerTask {
     /** The API server's settings for encryption at rest and auditing. */
     readonly files?: ServerFiles;
   };
-  /** How often it has read its configuration again. */
-  readonly reloads?: number;
+  /** The PIDs of nginx's workers, once it has replaced one. */
+  readonly workers?: readonly number[];
   /** Set by a fault. */
   readonly condition: ServerCondition;
   /** Extra latency for each response, from a fault or the CPU limit. */
@@ -332,9 +332,19 @@ export interface TaskContext extends Notices {
   /** Set when the kernel OOM-kills a process. */
   hadOomKill: boolean;
   /** Signals that processes sent to others, by pid. */
-  readonly sent: { readonly pid: number; readonly signal: string; readonly host?: ListedProcess["host"] }[];
+  readonly sent: SentSignal[];
+  /** Set while one of those is delivered. */
+  delivery?: SentSignal["delivery"];
   /** Passed in because the shell cannot import these functions without a cycle. */
   readonly tools: TaskOperations;
+}
+
+export interface SentSignal {
+  readonly pid: number;
+  readonly signal: string;
+  readonly host?: ListedProcess["host"];
+  /** The sender's PID, and the worker of the receiving server that the signal is for. */
+  readonly delivery?: { readonly sender: number; readonly worker?: number } | undefined;
 }
 
 /** Without a code, the program is still running. */
@@ -362,6 +372,8 @@ export interface ListedProcess {
   readonly command: string;
   readonly parent?: number;
   readonly startedAt?: Millis;
+  /** It is part of its parent's task. */
+  readonly isWorker?: boolean;
   /** What `ps` shows instead of the command. */
   readonly title?: string;
   /** With hostPID: its name on the node, and its container with its PID there. A daemon has no container. */

@@ -8,13 +8,14 @@ import { joinLines, notSimulated, type ToolResult, stdoutResult } from "../../..
 import { type HostProcess, processesOf } from "./processes.ts";
 import type { Millis, Surveyed } from "../../../foundations/kernel/process.ts";
 import { mayInspect } from "../files/foreign-processes.ts";
-import { seesHostProcesses } from "../processes/process-table.ts";
+import { hostProcesses } from "../processes/host-processes.ts";
+import { processesIn, seesHostProcesses } from "../processes/process-table.ts";
 import { awaitReply } from "../../queries.ts";
 import { packetTools } from "../network-tools/tools.ts";
 import type { TaskContext } from "../processes/task.ts";
 import { componentSockets, kubeletSockets } from "../connections/bound-addresses.ts";
-import type { Container, RuntimeState } from "../../state.ts";
-import { serversIn } from "../connections/servers-in.ts";
+import { type Container, containersIn, type RuntimeState, sandboxOf } from "../../state.ts";
+import { serversIn, serversOf } from "../connections/servers-in.ts";
 
 const ANY_IPV4 = "0.0.0.0";
 const ANY_ADDRESS = "*";
@@ -52,19 +53,40 @@ export function socketsOfNode(state: RuntimeState, processes: readonly HostProce
   });
 }
 
+type SeenSockets = ReturnType<NonNullable<TaskContext["listeners"]>>;
+
+const UNKNOWN_OWNER = { pid: 0, name: "" };
+
+/** The listeners of a container's network namespace. Tools find a socket's owner in /proc/PID/fd, so they must see and may inspect the process. */
+export function socketsSeenBy(state: RuntimeState, container: Container, now: Millis): SeenSockets {
+  const sandbox = sandboxOf(state, container);
+  const visible = seesHostProcesses(state, container) ? hostProcesses(state, now) : processesIn(state, container);
+  const own = containersIn(state, sandbox).flatMap((other) =>
+    serversOf(other).flatMap(({ program, pid, listensAt }) => {
+      const process = visible.find((seen) => seen.container?.view.id === other.view.id && seen.ownPid === pid);
+      const isKnown = process !== undefined && mayInspect(container.config, other.config);
+      const owner = isKnown ? { pid: process.pid, name: program.name.split(" ")[0] } : UNKNOWN_OWNER;
+      return (listensAt <= now ? program.ports : []).map(({ port, protocol, isLoopback, address = ANY_IPV4 }) => ({
+        ...owner,
+        port,
+        isUdp: protocol === "udp",
+        address: isLoopback === true ? LOOPBACK : address,
+      }));
+    }),
+  );
+  const others = sandbox?.config.isHostNetwork === true ? socketsSeenInHostNetwork(state, container, now) : [];
+  return [...own.toSorted((a, b) => a.port - b.port), ...others];
+}
+
 /** What a container in the node's network sees. It learns the sockets' owners only with hostPID and SYS_PTRACE. */
-export function socketsSeenInHostNetwork(
-  state: RuntimeState,
-  container: Container,
-  now: Millis,
-): ReturnType<NonNullable<TaskContext["listeners"]>> {
+function socketsSeenInHostNetwork(state: RuntimeState, container: Container, now: Millis): SeenSockets {
   const { neighbours = [] } = awaitReply(state, { kind: "survey" }).message as Partial<Surveyed>;
   const others = processesOf(state, neighbours, now).filter(
     ({ sandbox }) => sandbox?.view.id !== container.view.sandbox,
   );
   const seesOwners = seesHostProcesses(state, container) && mayInspect(container.config);
   return socketsOfNode(state, others).map(({ address, port, isUdp = false, process }) => {
-    const { pid, name } = seesOwners ? process : { pid: 0, name: "" };
+    const { pid, name } = seesOwners ? process : UNKNOWN_OWNER;
     return { address, port, isUdp, pid, name };
   });
 }
