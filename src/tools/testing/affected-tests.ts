@@ -44,7 +44,7 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^docs\/(book|claims|glossary)\.json$/, ["test/book/$1.test"]],
   [
     /^docs\/guide\/.+/,
-    ["src/cli/help.test", "test/cli/teach-a-class.test", "src/cli/custom-labs/", "test/book/not-simulated.test"],
+    ["src/cli/help.test", "test/cli/teach-a-class.", "src/cli/custom-labs/", "test/book/not-simulated.test"],
   ],
   [
     /^src\/translations\/.+/,

@@ -16,7 +16,7 @@ export const PATHS: readonly (readonly [string, Tier])[] = [
   [`labs/chapters/${CENTRAL_CHAPTERS}/**`, "main"],
   [`docs/book/${CENTRAL_CHAPTERS}.mdx`, "main"],
   ["test/{book,labs,sessions,site,structure,translations}/**", "main"],
-  ["{docs/book,labs/chapters,src/cli/serve,test}/**", "ci"],
+  ["{docs/book,labs/chapters,src/cli/serve,src/cli/threads,test}/**", "ci"],
 ];
 
 /** Playwright's `--grep`. Its configuration leaves out `@walk`, which runs weekly. */
