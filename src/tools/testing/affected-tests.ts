@@ -57,7 +57,7 @@ const RULES: readonly (readonly [RegExp, readonly string[]])[] = [
   [ENGINE_MODULE, ["$1/"]],
   [/^src\/cli\/(?:(?:commands|input|output)\/)?[^/]+$/, ["src/cli/", "test/cli/"]],
   [/^(src\/runtime\/[^/]+|src\/worker)\/.*/, ["$1/", "test/sessions/"]],
-  [/^(src\/features\/lab)\/(?:loop|result|score)\/.*\.ts$/, ["$1/", "test/sessions/"]],
+  [/^(src\/features\/lab)\/(?:model|reply|state)\/.*\.ts$/, ["$1/", "test/sessions/"]],
   [/^(src\/(?:cli|features)\/[^/]+|(?:src|test)\/[^/]+)\/.*/, ["$1/"]],
 ];
 
