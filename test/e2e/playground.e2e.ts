@@ -86,6 +86,27 @@ test("the playground offers a cluster with three etcd members", async ({ page })
   await expect(page.locator('.raft-member[data-tone="act"]')).toContainText("leader");
 });
 
+test("a cluster whose worker is stuck goes on in another, without the last command", async ({ page }) => {
+  await page.clock.install();
+  await page.goto("/playground/");
+  const lab = page.locator(".pg-branch").first();
+  await type(lab, "kubectl create configmap kept");
+  await expect(screenOf(lab)).toContainText("configmap/kept created");
+  const engine = page.workers().find((worker) => worker.url().includes("engine-loader"))!;
+  await engine.evaluate(() =>
+    addEventListener("message", ({ data }) => {
+      if (data.line?.includes("stuck")) for (;;);
+    }),
+  );
+  await type(lab, "kubectl create configmap stuck");
+  await expect(async () => {
+    await page.clock.runFor(10_000);
+    await expect(screenOf(lab)).toContainText("made no progress", { timeout: 500 });
+  }).toPass();
+  await type(lab, "echo left: $(kubectl get configmaps -o name)");
+  await expect(screenOf(lab)).toContainText(/left: configmap\/kept configmap\/kube-root-ca.crt\s*\$/);
+});
+
 const frameOf = (site: string | undefined, more = ""): string =>
   `<iframe title="Lab" width="1200" height="720" ${more} src="${site}/embed/?lab=first-steps/run-a-pod"></iframe>`;
 
