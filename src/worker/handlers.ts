@@ -3,23 +3,21 @@
 import type { QuestionRun, Submission } from "@workbook/labs";
 import { readAlong } from "../features/book/worker/read-along.ts";
 import { exportDrillPatch, replayOne, runDrills } from "../features/drill/worker/serve.ts";
-import { serveExam } from "../features/exam/worker/exams.ts";
-import { serveIncident } from "../features/incident/worker/incidents.ts";
+import { choosePaper, gradePaper, openSheet } from "../features/exam/worker/exams.ts";
+import { chooseIncident, openIncident, writePostmortem } from "../features/incident/worker/incidents.ts";
 import { serveYear } from "../features/project/worker/year.ts";
 import { completeAnswer, serveJudge } from "../features/quiz/worker/serve.ts";
 import { serve } from "../pictures/worker/explorable/serve.ts";
-import type { ExamRequest, ExamResponse } from "../runtime/protocol/exam.ts";
-import type { IncidentRequest, IncidentResponse } from "../runtime/protocol/incident.ts";
 import type { JudgedAnswer } from "../runtime/protocol/quiz-run.ts";
 import type { ChapterStep, Completion, MisconceptionOutcome, ReadAlong } from "../runtime/protocol/session.ts";
 import { findLab, runBelief } from "../runtime/simulation/labs/labs.ts";
-import { translationFor } from "../runtime/simulation/page-language.ts";
 import { catchLoadFailure } from "../runtime/simulation/parts.ts";
 import { bootedWorld } from "../workbench/worker/boot.ts";
 import { evaluateOrPlan, play, prepare, redraw } from "./check-handlers.ts";
 
 export { evaluateOrPlan as evaluate, play, prepare, redraw };
 export { exportDrillPatch, replayOne as replayDrill, runDrills };
+export { chooseIncident, choosePaper, gradePaper, openIncident, openSheet, writePostmortem };
 export { serve as explore, serveYear as year };
 
 /** Sets a lab's cluster up in advance. The `start` that follows tries again, and reports a failure. */
@@ -41,12 +39,4 @@ export function judge(args: { run: QuestionRun; answer: string }): JudgedAnswer 
 
 export function completeInQuiz(args: { run: QuestionRun; text: string }): Completion {
   return completeAnswer(args.run, args.text);
-}
-
-export function incident(request: IncidentRequest): IncidentResponse {
-  return serveIncident(request, translationFor("generated"));
-}
-
-export function exam(request: ExamRequest, onProgress: (share: number) => void): ExamResponse {
-  return serveExam(request, onProgress, translationFor("generated"));
 }

@@ -19,8 +19,8 @@ import { markOf, storedAnswers, withAnswer } from "../../src/runtime/storage/wor
 import { serveJudge } from "../../src/features/quiz/worker/serve.ts";
 import { benchCard } from "../../src/cards/lab-cards.ts";
 import { workArchive } from "../../src/workbench/files/work-archive.ts";
-import { serveExam } from "../../src/features/exam/worker/exams.ts";
-import { serveIncident } from "../../src/features/incident/worker/incidents.ts";
+import { choosePaper, openSheet } from "../../src/features/exam/worker/exams.ts";
+import { chooseIncident } from "../../src/features/incident/worker/incidents.ts";
 import { findLab } from "../../src/runtime/simulation/labs/labs.ts";
 import { run, startQueued } from "../sessions/queued-session.ts";
 import { runWorkbook } from "../cli/run-workbook.ts";
@@ -104,7 +104,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
   },
   incident: {
     ...KEPT,
-    draw: () => serveIncident({ kind: "draw", seed: 1, level: 1 }).lab,
+    draw: () => chooseIncident({ kind: "draw", seed: 1, level: 1 }),
     open: openLab,
     link: opensWithoutWork,
     recording: "its page offers none, because a recording would show the set-up, and so the cause",
@@ -112,7 +112,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
   },
   paper: {
     ...KEPT,
-    draw: () => serveExam({ kind: "draw", exam: "cka", domain: "storage", seed: 1 }, () => {}).sheet.id,
+    draw: () => choosePaper({ exam: "cka", domain: "storage", seed: 1 }),
     open: openPaper,
     link: opensWithoutWork,
     recording: "its page offers none, because each task has a cluster of its own",
@@ -456,7 +456,7 @@ function stageCardOf(id: string) {
 }
 
 function sheetOf(paper: string) {
-  return serveExam({ kind: "open", paper }, () => {}).sheet;
+  return openSheet(paper).sheet;
 }
 
 /** Loads a page with this paper, logged in to the host of its first task. */

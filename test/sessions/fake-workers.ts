@@ -1,3 +1,4 @@
+// cspell:ignore unstub
 import { onTestFinished, vi } from "vitest";
 import type { FromWorker, ToWorker } from "../../src/runtime/protocol/protocol.ts";
 import { serveCalls } from "../../src/worker/serve-calls.ts";

@@ -1,7 +1,7 @@
 // What was open or just entered when the page was reloaded.
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { run, startQueued } from "./queued-session.ts";
-import { serveExam } from "../../src/features/exam/worker/exams.ts";
+import { choosePaper, openSheet } from "../../src/features/exam/worker/exams.ts";
 import { chooseStartState } from "../../src/runtime/storage/start-state.ts";
 import { trackDraft } from "../../src/runtime/protocol/draft.ts";
 import { examStore, newAttempt } from "../../src/runtime/storage/work/exam-attempt.ts";
@@ -50,7 +50,7 @@ describe("a lab", () => {
 });
 
 describe("an exam", () => {
-  const { sheet } = serveExam({ kind: "draw", exam: "cka", domain: "storage", seed: 1 }, () => {});
+  const { sheet } = openSheet(choosePaper({ exam: "cka", domain: "storage", seed: 1 }));
 
   async function open() {
     const sitting = startSitting(sheet, JSON.parse(JSON.stringify(examStore.find(sheet.id))), startQueued);

@@ -22,7 +22,7 @@ const RULES = ["hosts", "tools", "order", "help", "saved"] as const;
 
 /** A paper's cover, the attempt at it, or its result. */
 export function Paper({ id }: { readonly id: string }): ReactNode {
-  const { reply } = useReply({ kind: "exam", ask: { kind: "open", paper: id } });
+  const { reply } = useReply("openSheet", id);
   const stored = useStored(examStore, id);
   const attempt = ifReadable(stored);
   if (reply?.kind === "failed") {

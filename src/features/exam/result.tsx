@@ -14,7 +14,7 @@ import { confirmThen } from "../../ui/confirm.ts";
 /** Grades a finished attempt. Only its score is stored, so the result always has today's checks and texts. */
 export function Result({ attempt: { id, tasks, percent: stored } }: { readonly attempt: ExamAttempt }): ReactNode {
   const attempts = tasks.map(({ commands, millis }) => ({ commands, seconds: Math.round(millis / 1000) }));
-  const { reply, share } = useReply({ kind: "exam", ask: { kind: "grade", paper: id, attempts } });
+  const { reply, share } = useReply("gradePaper", { id, attempts });
   const percent = reply?.kind === "result" ? reply.result.percent : stored;
   useEffect(
     () => (percent === stored ? undefined : examStore.change(id, (attempt) => ({ ...attempt, percent }))),

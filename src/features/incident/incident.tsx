@@ -20,7 +20,7 @@ import "./incident.lazy.css";
 
 /** An incident over the whole window, from its ticket to its postmortem. */
 export function Incident({ id }: { readonly id: string }): ReactNode {
-  const { reply } = useReply({ kind: "incident", ask: { kind: "card", lab: id } });
+  const { reply } = useReply("openIncident", id);
   return (
     <FullWindow id={id}>
       {reply?.kind === "card" && reply.ticket !== undefined ? (

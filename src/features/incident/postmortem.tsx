@@ -26,11 +26,8 @@ export function Postmortem({ stored, session, onRewind }: Props): ReactNode {
     void session.typed().then(setCommands);
   }, [session]);
   const submission = commands && { files: {}, answers: {}, commands };
-  const { reply } = useReply(
-    submission && { kind: "incident", ask: { kind: "postmortem", lab: stored.id, submission } },
-  );
-  if (reply?.kind === "postmortem")
-    return <PostmortemReport findings={reply.postmortem} stored={stored} onRewind={onRewind} />;
+  const { reply } = useReply("writePostmortem", submission && { lab: stored.id, submission });
+  if (reply?.kind === "postmortem") return <PostmortemReport findings={reply} stored={stored} onRewind={onRewind} />;
   return (
     <div className="studio-wait">
       {reply?.kind === "failed" ? <Failure why={reply.message} /> : <p role="status">{incidentsText.writing()}</p>}

@@ -4,7 +4,7 @@ import { newWorker } from "./new-worker.ts";
 import { prepareIncident } from "./prepared-incident.ts";
 
 function prepare() {
-  const workers = fakeWorkers(() => ({ incident: () => ({ kind: "draw", lab: "incident/a" }), boot: () => {} }));
+  const workers = fakeWorkers(() => ({ chooseIncident: () => "incident/a", boot: () => {} }));
   return { workers, prepared: prepareIncident({ kind: "daily", date: "2026-04-22", level: 2 }) };
 }
 

@@ -16,10 +16,9 @@ export function prepareIncident(request: IncidentRequest): PreparedIncident {
     if (!isOver) action();
     isOver = true;
   };
-  void worker.call("incident", request).then((reply) => {
-    const lab = reply.kind === "done" && reply.value.kind === "draw" ? reply.value.lab : undefined;
-    if (lab === undefined) end(worker.close);
-    else void worker.call("boot", lab);
+  void worker.call("chooseIncident", request).then((reply) => {
+    if (reply.kind !== "done" || reply.value === undefined) end(worker.close);
+    else void worker.call("boot", reply.value);
   });
   return { take: () => end(() => returnWorker(worker)), discard: () => end(worker.close) };
 }

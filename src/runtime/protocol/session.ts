@@ -1,3 +1,4 @@
+import type { Failure } from "./calls.ts";
 import type { CommandSummary, UndoRequest } from "./command-summary.ts";
 import type { ClusterView, Fault, Message, ObjectReference, Outages, SchedulingDecision } from "@workbook/engine";
 import type {
@@ -267,9 +268,7 @@ export interface Outage {
 }
 
 /** The data of a view is JSON, so that the page can tell cheaply that nothing has changed. */
-export type ViewResult =
-  | { readonly kind: "data"; readonly json: string; readonly millis: number }
-  | { readonly kind: "failed"; readonly message: string };
+export type ViewResult = { readonly kind: "data"; readonly json: string; readonly millis: number } | Failure;
 
 /** A Tab completion: the text to insert, and the candidates if there are several. */
 export interface Completion {
@@ -289,7 +288,7 @@ export type MisconceptionOutcome =
       readonly real: readonly Pick<LogEvent, "at" | "message">[];
       readonly believed: readonly Pick<LogEvent, "at" | "message">[];
     }
-  | { readonly kind: "failed"; readonly message: string };
+  | Failure;
 
 /** A step of a chapter's walkthrough: writing a file, or running commands. */
 export type ChapterStep =
@@ -337,4 +336,4 @@ export type ReadAlong =
       readonly story: readonly LaneRow[];
       readonly view: ClusterView;
     }
-  | { readonly kind: "failed"; readonly message: string };
+  | Failure;

@@ -2,8 +2,8 @@
 import type { Translation } from "@workbook/labs";
 import { loadPart } from "./parts.ts";
 
-/** Undefined on an English page. */
+/** Undefined on an English page, and in Node.js. */
 export function translationFor(use: "replays" | "generated"): Translation | undefined {
-  const [, language = "en"] = self.name.split(" ");
+  const [, language = "en"] = globalThis.self?.name.split(" ") ?? [];
   return language === "en" ? undefined : (loadPart(`text-${language}-${use}`)?.["default"] as Translation);
 }

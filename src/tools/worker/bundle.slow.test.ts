@@ -84,9 +84,9 @@ test("the same worker speaks the page's language, and loads its texts only when 
     const early = [...fetched];
     for (const how of [0, "finish"]) send({ kind: "demonstrate", how });
     const { transcript } = posted.at(-1).frame.demonstration;
-    const { lab } = call("incident", { kind: "draw", seed: 1, level: 1 });
-    const { task } = call("incident", { kind: "card", lab }).card.words;
-    const { id, title } = call("exam", { kind: "draw", exam: "ckad", seed: 1 }).sheet;
+    const lab = call("chooseIncident", { kind: "draw", seed: 1, level: 1 });
+    const { task } = call("openIncident", lab).card.words;
+    const { id, title } = call("openSheet", call("choosePaper", { exam: "ckad", seed: 1 })).sheet;
     send({ kind: "start", lab: id, files: {} });
     send({ kind: "command", line: "help" });
     const texts = [transcript.find(({ kind }) => kind === "remark").text, task, title, posted.at(-1).output];
@@ -153,7 +153,7 @@ test("a cluster that needs a missing part pauses, and continues once the part is
 
 test("an exam goes on after a login and a command that lacked a part, but is not restored without one", () => {
   const worker = startWorker(bundle);
-  const { id, tasks } = worker.call("exam", { kind: "draw", exam: "cka", seed: 1 }).sheet;
+  const { id, tasks } = worker.call("openSheet", worker.call("choosePaper", { exam: "cka", seed: 1 })).sheet;
   worker.send({ kind: "start", lab: id, files: {} });
   const { host, number } = tasks.find((task) => JSON.stringify(findLab(task.id).cluster).includes('"kubeadm"'));
   for (const line of [`ssh ${host}`, "yq -n 1"]) {

@@ -1,12 +1,14 @@
 import { useHistory } from "@docusaurus/router";
 import useBaseUrl from "@docusaurus/useBaseUrl";
+import type { WantedPaper } from "@workbook/labs";
 import { useEffect, useRef, useState } from "react";
 import type { IncidentRequest } from "../../runtime/protocol/incident.ts";
 import { type PreparedIncident, prepareIncident } from "../../runtime/client/prepared-incident.ts";
 import { callOnce } from "../../runtime/client/call-once.ts";
 import { whenIdle } from "../../ui/loading/when-idle.ts";
 import { incidentAddress, paperAddress } from "../../ui/addresses.ts";
-import type { PracticeRequest } from "./use-reply.ts";
+
+type PracticeRequest = { kind: "exam"; ask: WantedPaper } | { kind: "incident"; ask: IncidentRequest };
 
 export interface RandomDraw {
   /** Draws an incident or a paper, and goes to its address. */
@@ -23,13 +25,12 @@ export function useDraw(likely?: IncidentRequest): RandomDraw {
   const [question, setRequest] = useState<PracticeRequest>();
   useEffect(() => {
     if (question === undefined) return undefined;
-    return callOnce(question.kind, question.ask, {
-      onResult: (reply) => {
-        if (reply.kind === "failed") return setState({ failure: reply.message });
-        if (reply.kind === "draw" && reply.lab === undefined) return setState("nothingFits");
+    const isExam = question.kind === "exam";
+    return callOnce(isExam ? "choosePaper" : "chooseIncident", question.ask, {
+      onResult: (id) => {
+        if (typeof id !== "string") return setState(id === undefined ? "nothingFits" : { failure: id.message });
         setState("idle");
-        if (reply.kind === "sheet") history.push(base + paperAddress(reply.sheet.id));
-        if (reply.kind === "draw") history.push(base + incidentAddress(reply.lab ?? ""));
+        history.push(base + (isExam ? paperAddress(id) : incidentAddress(id)));
       },
     });
   }, [question, history, base]);

@@ -1,32 +1,30 @@
 import { useEffect, useState } from "react";
 import { callOnce } from "../../runtime/client/call-once.ts";
-import type { ExamRequest, ExamResponse } from "../../runtime/protocol/exam.ts";
-import type { IncidentRequest, IncidentResponse } from "../../runtime/protocol/incident.ts";
+import type { Methods } from "../../runtime/client/engine-worker.ts";
+import type { ArgsOf, Failure, ResultOf } from "../../runtime/protocol/calls.ts";
 
-export type PracticeRequest =
-  | { readonly kind: "exam"; readonly ask: ExamRequest }
-  | { readonly kind: "incident"; readonly ask: IncidentRequest };
+type PracticeMethod = "openIncident" | "writePostmortem" | "openSheet" | "gradePaper";
 
-type PracticeReply = ExamResponse | IncidentResponse;
-
-/** A grade takes many seconds, so returning to a result must not repeat it. */
-const replies = new Map<string, PracticeReply>();
-
-interface ReplyState {
+interface ReplyState<Method extends PracticeMethod> {
   /** Undefined until the worker has answered. */
-  readonly reply?: PracticeReply | undefined;
+  readonly reply?: ResultOf<Methods[Method]> | Failure | undefined;
   /** How much is done, 0 to 1. */
   readonly share: number;
 }
 
-/** Sends a request to a worker, unless it is undefined, and returns the progress and then the reply. */
-export function useReply(request: PracticeRequest | undefined): ReplyState {
-  const key = request === undefined ? "" : JSON.stringify(request);
-  const [latest, setLatest] = useState<ReplyState & { readonly key: string }>();
+/** A grade takes many seconds, so returning to a result must not repeat it. */
+const replies = new Map<string, ReplyState<PracticeMethod>["reply"]>();
+
+/** Calls a worker, unless `args` is undefined, and returns the progress and then the reply. */
+export function useReply<Method extends PracticeMethod>(
+  method: Method,
+  args: ArgsOf<Methods[Method]> | undefined,
+): ReplyState<Method> {
+  const key = args === undefined ? "" : JSON.stringify([method, args]);
+  const [latest, setLatest] = useState<ReplyState<PracticeMethod> & { readonly key: string }>();
   useEffect(() => {
     if (key === "" || replies.has(key)) return undefined;
-    const { kind, ask } = JSON.parse(key) as PracticeRequest;
-    return callOnce(kind, ask, {
+    return callOnce(...(JSON.parse(key) as [PracticeMethod, never]), {
       onProgress: (share) => setLatest({ key, share }),
       onResult: (reply) => {
         if (reply.kind !== "failed") replies.set(key, reply);
@@ -34,5 +32,5 @@ export function useReply(request: PracticeRequest | undefined): ReplyState {
       },
     });
   }, [key]);
-  return latest?.key === key ? latest : { reply: replies.get(key), share: 0 };
+  return (latest?.key === key ? latest : { reply: replies.get(key), share: 0 }) as ReplyState<Method>;
 }

@@ -29,7 +29,7 @@ export function ExamChoice(): ReactNode {
   const start = (wanted: string): void => {
     const [exam, domain] = wanted.split("/");
     const recent = examStore.list().map(({ id }) => id);
-    draw({ kind: "exam", ask: { kind: "draw", exam, domain, seed: randomSeed(), recent } });
+    draw({ kind: "exam", ask: { exam, domain, seed: randomSeed(), recent } });
   };
   return (
     <div className="practice-choices">

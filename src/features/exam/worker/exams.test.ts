@@ -1,11 +1,6 @@
 import { expect, test } from "vitest";
-import type { ExamRequest } from "../../../runtime/protocol/exam.ts";
-import { serveExam, startExam } from "./exams.ts";
+import { choosePaper, gradePaper, openSheet, startExam } from "./exams.ts";
 import type { FromWorker } from "../../../runtime/protocol/protocol.ts";
-
-// In the page, the bundler provides the data.
-
-const ask = (question: ExamRequest) => serveExam(question, () => {}) as never;
 
 function terminal(lab: string, work?) {
   const posted: FromWorker[] = [];
@@ -23,7 +18,7 @@ function terminal(lab: string, work?) {
 }
 
 test("a paper is sat through one terminal, continued in another worker, and graded", () => {
-  const { sheet } = ask({ kind: "draw", exam: "cka", domain: "storage", seed: 1 });
+  const { sheet } = openSheet(choosePaper({ exam: "cka", domain: "storage", seed: 1 }));
   const [one, two] = sheet.tasks.map(({ host }) => host);
   const first = terminal(sheet.id);
   expect(first.type(`ssh ${one}`)).toBe(`learner@${one}$ `);
@@ -46,7 +41,7 @@ test("a paper is sat through one terminal, continued in another worker, and grad
   const second = terminal(sheet.id, JSON.parse(JSON.stringify(first.host.work())));
   second.type(`ssh ${one}`);
   expect(second.type("k get configmap mine -o name")).toContain("configmap/mine");
-  const grade = (attempts) => ask({ kind: "grade", paper: sheet.id, attempts }).result;
+  const grade = (attempts) => gradePaper({ id: sheet.id, attempts }, () => {}).result;
   for (const line of grade([]).tasks[0].solution) second.type(line);
   const work = second.host.work();
   expect(work[1].commands).toContain("k get configmap mine");
@@ -55,8 +50,5 @@ test("a paper is sat through one terminal, continued in another worker, and grad
 
 test("a damaged paper and an unknown exam fail with a sentence", () => {
   expect(terminal("paper/cka.x.y").posted).toEqual([{ kind: "failed", message: expect.stringContaining("mistyped") }]);
-  expect(ask({ kind: "draw", exam: "x", seed: 1 })).toEqual({
-    kind: "failed",
-    message: expect.stringContaining("no exam"),
-  });
+  expect(() => choosePaper({ exam: "x", seed: 1 })).toThrow("no exam");
 });

@@ -12,16 +12,12 @@ export function useImportedIncidents(): void {
       (lab) => lab.startsWith("incident/") && !tried.includes(lab) && incidentStore.find(lab) === undefined,
     );
     if (id === undefined) return undefined;
-    return callOnce(
-      "incident",
-      { kind: "card", lab: id },
-      {
-        onResult: (reply) => {
-          if (reply.kind === "card")
-            incidentStore.restore(newIncident({ id, title: reply.card.words.title, level: reply.level }, labs[id]));
-          setTried([...tried, id]);
-        },
+    return callOnce("openIncident", id, {
+      onResult: (reply) => {
+        if (reply.kind === "card")
+          incidentStore.restore(newIncident({ id, title: reply.card.words.title, level: reply.level }, labs[id]));
+        setTried([...tried, id]);
       },
-    );
+    });
   }, [labs, tried]);
 }

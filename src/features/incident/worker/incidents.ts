@@ -2,52 +2,56 @@
 import {
   drawIncident,
   freshSeed,
+  type IncidentTicket,
   isIncident,
-  listCauses,
   pointsOf,
+  type Postmortem,
   postmortemOf,
   seedOfDate,
   stage,
+  type Submission,
   ticketOf,
   type Translation,
   wordsFrom,
   wordsWith,
 } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import type { IncidentResponse, IncidentRequest } from "../../../runtime/protocol/incident.ts";
+import type { IncidentRequest } from "../../../runtime/protocol/incident.ts";
 import { dataSourceIn, generatedLab } from "../../../runtime/simulation/labs/generated-labs.ts";
 import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
+import { translationFor } from "../../../runtime/simulation/page-language.ts";
 
-export function serveIncident(request: IncidentRequest, translation?: Translation): IncidentResponse {
-  const dataSource = dataSourceIn(translation);
-  switch (request.kind) {
-    case "draw": {
-      const seed = freshSeed(dataSource, request, request.recent ?? []);
-      return { kind: "draw", lab: drawIncident(dataSource, { ...request, seed }) };
-    }
-    case "daily":
-      return { kind: "draw", lab: drawIncident(dataSource, { seed: seedOfDate(request.date), level: request.level }) };
-    case "causes":
-      return { kind: "causes", causes: listCauses(dataSource) };
-    case "card": {
-      const generated = generatedLab(request.lab, translation);
-      const { level, causes } = isIncident(generated) ? generated.plan : { level: 0, causes: [] };
-      return {
-        kind: "card",
-        card: cardOf(request.lab, translation),
-        level,
-        causes: causes.map(({ number }) => number),
-        ticket: isIncident(generated) ? ticketOf(generated, dataSource("incidents")) : undefined,
-      };
-    }
-    case "postmortem": {
-      const incident = generatedLab(request.lab, translation);
-      if (!isIncident(incident)) throw new Error(`${request.lab} is no incident`);
-      const { start } = prepareLab(request.lab);
-      const end = stage(incident.lab, request.submission, start).world;
-      return { kind: "postmortem", postmortem: postmortemOf(incident, start, end, translation) };
-    }
-  }
+/** Returns the incident's id, or undefined if none matches. */
+export function chooseIncident(request: IncidentRequest): string | undefined {
+  const source = dataSourceIn(translationFor("generated"));
+  if (request.kind === "daily") return drawIncident(source, { seed: seedOfDate(request.date), level: request.level });
+  return drawIncident(source, { ...request, seed: freshSeed(source, request, request.recent ?? []) });
+}
+
+interface OpenedIncident {
+  readonly kind: "card";
+  readonly card: BenchCard;
+  readonly level: number;
+  readonly causes: readonly number[];
+  /** Undefined for an assignment's entry, which stands for a different incident for each learner. */
+  readonly ticket: IncidentTicket | undefined;
+}
+
+export function openIncident(id: string): OpenedIncident {
+  const translation = translationFor("generated");
+  const generated = generatedLab(id, translation);
+  const { level, causes } = isIncident(generated) ? generated.plan : { level: 0, causes: [] };
+  const ticket = isIncident(generated) ? ticketOf(generated, dataSourceIn(translation)("incidents")) : undefined;
+  return { kind: "card", card: cardOf(id, translation), level, causes: causes.map(({ number }) => number), ticket };
+}
+
+export function writePostmortem(args: { lab: string; submission: Submission }): Postmortem & { kind: "postmortem" } {
+  const translation = translationFor("generated");
+  const incident = generatedLab(args.lab, translation);
+  if (!isIncident(incident)) throw new Error(`${args.lab} is no incident`);
+  const { start } = prepareLab(args.lab);
+  const end = stage(incident.lab, args.submission, start).world;
+  return { ...postmortemOf(incident, start, end, translation), kind: "postmortem" };
 }
 
 /** The parts of parts.yaml that nearly every incident needs before its first frame. */
