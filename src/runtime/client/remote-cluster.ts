@@ -97,7 +97,7 @@ function recoveryOf(frame: Frame, later: readonly ClusterInput[], seconds: numbe
       ...edits,
       ...(cause === undefined
         ? []
-        : [{ kind: "rewind", line: cause.index, note: noticesText.takenBack(cause) } as const]),
+        : [{ kind: "rewind", line: cause.index, note: noticesText.takenBack({ line: cause.line }) } as const]),
       { kind: "pace", pace: 1 },
     ],
   };
