@@ -1,4 +1,4 @@
-// The table of what the page can call: each export is a method, as is each of a cluster's `ClusterQueries`.
+// The table of what the page can call, beside a cluster's `ClusterQueries`.
 // The types of a call's arguments, progress and result follow from its handler.
 import type { QuestionRun, Submission } from "@workbook/labs";
 import { readAlong } from "../features/book/worker/read-along.ts";
@@ -15,28 +15,50 @@ import { catchLoadFailure } from "../runtime/simulation/parts.ts";
 import { bootedWorld } from "../workbench/worker/boot.ts";
 import { evaluateOrPlan, play, prepare, redraw } from "./check-handlers.ts";
 
-export { evaluateOrPlan as evaluate, play, prepare, redraw };
-export { exportDrillPatch, replayOne as replayDrill, runDrills };
-export { chooseIncident, choosePaper, gradePaper, openIncident, openSheet, writePostmortem };
-export { serve as explore, serveYear as year };
-
-/** Sets a lab's cluster up in advance. The `start` that follows tries again, and reports a failure. */
-export function boot(lab: string): void {
-  catchLoadFailure(() => bootedWorld(findLab(lab)));
+export interface Handlers {
+  readonly prepare: typeof prepare;
+  readonly evaluate: typeof evaluateOrPlan;
+  readonly play: typeof play;
+  readonly redraw: typeof redraw;
+  readonly runDrills: typeof runDrills;
+  readonly replayDrill: typeof replayOne;
+  readonly exportDrillPatch: typeof exportDrillPatch;
+  readonly chooseIncident: typeof chooseIncident;
+  readonly openIncident: typeof openIncident;
+  readonly writePostmortem: typeof writePostmortem;
+  readonly choosePaper: typeof choosePaper;
+  readonly openSheet: typeof openSheet;
+  readonly gradePaper: typeof gradePaper;
+  readonly explore: typeof serve;
+  readonly year: typeof serveYear;
+  /** Sets a lab's cluster up in advance. The `start` that follows tries again, and reports a failure. */
+  readonly boot: (lab: string) => void;
+  readonly believe: (args: { lab: string; submission: Submission; belief: string }) => MisconceptionOutcome;
+  readonly read: (args: { chapter: string; steps: readonly ChapterStep[] }) => ReadAlong;
+  readonly judge: (args: { run: QuestionRun; answer: string }) => JudgedAnswer;
+  readonly completeInQuiz: (args: { run: QuestionRun; text: string }) => Completion;
 }
 
-export function believe(args: { lab: string; submission: Submission; belief: string }): MisconceptionOutcome {
-  return runBelief(args.lab, args.submission, args.belief);
-}
-
-export function read(args: { chapter: string; steps: readonly ChapterStep[] }): ReadAlong {
-  return readAlong(args.chapter, args.steps);
-}
-
-export function judge(args: { run: QuestionRun; answer: string }): JudgedAnswer {
-  return serveJudge(args.run, args.answer);
-}
-
-export function completeInQuiz(args: { run: QuestionRun; text: string }): Completion {
-  return completeAnswer(args.run, args.text);
-}
+// A module's namespace would spare the list above, but makes the bundler add a script that every worker has to fetch.
+export const HANDLERS: Handlers = {
+  prepare,
+  evaluate: evaluateOrPlan,
+  play,
+  redraw,
+  runDrills,
+  replayDrill: replayOne,
+  exportDrillPatch,
+  chooseIncident,
+  openIncident,
+  writePostmortem,
+  choosePaper,
+  openSheet,
+  gradePaper,
+  explore: serve,
+  year: serveYear,
+  boot: (lab) => void catchLoadFailure(() => bootedWorld(findLab(lab))),
+  believe: ({ lab, submission, belief }) => runBelief(lab, submission, belief),
+  read: ({ chapter, steps }) => readAlong(chapter, steps),
+  judge: ({ run, answer }) => serveJudge(run, answer),
+  completeInQuiz: ({ run, text }) => completeAnswer(run, text),
+};

@@ -6,7 +6,7 @@ import { setLoadNotices } from "../runtime/simulation/load-recovery.ts";
 import { translationFor } from "../runtime/simulation/page-language.ts";
 import { catchLoadFailure, hasLoadFailed } from "../runtime/simulation/parts.ts";
 import { createHost } from "../workbench/worker/host.ts";
-import * as handlers from "./handlers.ts";
+import { HANDLERS } from "./handlers.ts";
 import { startClock } from "./pace.ts";
 import { serveCalls } from "./serve-calls.ts";
 import { warmUp } from "./warm-up.ts";
@@ -18,7 +18,7 @@ const host = withExams(
 );
 
 const serveCall = serveCalls({
-  handlers: { ...handlers, ...host.queries },
+  handlers: { ...HANDLERS, ...host.queries },
   post,
   later: (action) => setTimeout(attempt, 0, action),
 });

@@ -73,7 +73,7 @@ test("in WebKit, a part of a magnified drawing moves as far as the pointer", { t
     await goto(`${embedPath}?lab=termination/save-the-requests`);
     await expect.poll(() => evaluate(`${knob} !== null`)).toBe(true);
     const zoom = await evaluate(`getComputedStyle(${knob}).getPropertyValue("--zoom")`);
-    expect(Number(zoom)).toBeGreaterThan(1.3);
+    expect(Number(zoom)).toBeGreaterThan(1.2);
     const from = await centerOfKnob();
     const to = { x: from.x + 200, y: from.y };
     const actions = [

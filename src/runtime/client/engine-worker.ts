@@ -1,4 +1,4 @@
-import type * as handlers from "../../worker/handlers.ts";
+import type { Handlers } from "../../worker/handlers.ts";
 import type { ArgsOf, CallMessage, Failure, ProgressOf, Reply, ResultOf } from "../protocol/calls.ts";
 import { PART_NOT_LOADED, workerFailure } from "../protocol/load-failure.ts";
 import type { ClusterEvent, ClusterInput, ClusterQueries, FromWorker } from "../protocol/protocol.ts";
@@ -18,7 +18,7 @@ export interface EngineWorker {
   readonly close: () => void;
 }
 
-export type Methods = typeof handlers & ClusterQueries;
+export type Methods = Handlers & ClusterQueries;
 
 interface CallOptions<Progress> {
   readonly signal?: AbortSignal | undefined;
