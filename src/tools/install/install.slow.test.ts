@@ -350,6 +350,37 @@ describe("an existing installation", () => {
     expect(stderr.includes("npm left out any")).toBe(isRepaired);
   });
 
+  const tool = { dev: true };
+  test.each([
+    ["reader", {}, "--omit=dev"],
+    ["reader", { book: {} }, undefined],
+    ["reader", { tool }, "--include=dev"],
+    ["contributor", { book: {} }, "--include=dev"],
+  ])("of a %s that has %j is completed with %s", async (audience, present, scope) => {
+    const listOf = (packages: object) =>
+      JSON.stringify({
+        packages: Object.fromEntries(Object.entries(packages).map(([name, entry]) => [`node_modules/${name}`, entry])),
+      });
+    writeProgram(".cache/node/bin/node", NODE);
+    writeProgram("bin/npm", 'echo "$@"');
+    write("package-lock.json", listOf({ book: {}, tool }));
+    write("node_modules/.package-lock.json", listOf(present));
+    for (const name of Object.keys(present)) write(`node_modules/${name}/package.json`, "{}");
+    const { stdout } = await install({ body: `${ENSURE_INSTALLED}.bind(null, "${audience}")` });
+    expect(/--\w+=dev/.exec(stdout)?.[0]).toBe(scope);
+  });
+
+  test("gets the contributors' tools before one of their scripts runs", async () => {
+    writeProgram("bin/node", 'echo "$@"');
+    const before = `process.execPath = "node";
+      process.argv = ["node", process.cwd() + "/src/tools/install/node.mjs", "script.ts"];`;
+    const runScript = () => install({ before, body: '() => import("./src/tools/install/node.mjs")' });
+    writeProgram(".cache/node/bin/node", `test "$1" = --version && ${NODE} || echo "$2"`);
+    expect(await runScript()).toEqual({ status: 0, stdout: "script.ts\n", stderr: "src/tools/install/install.mjs\n" });
+    write("node_modules/vitest/package.json", "{}");
+    expect(await runScript()).toEqual({ status: 0, stdout: "script.ts\n", stderr: "" });
+  });
+
   test("is left alone if it is whole, and repaired if npm's list is cut off", async () => {
     writeProgram(".cache/node/bin/node", NODE);
     write("node_modules/any/package.json", "{}");

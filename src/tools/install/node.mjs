@@ -160,4 +160,10 @@ export async function becomeNode(program) {
 }
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href)
-  await main(() => becomeNode(process.argv.slice(2)));
+  await main(async () => {
+    // `npm start` leaves out the contributors' tools, of which Vitest is one.
+    if (!existsSync(join(root, "node_modules/vitest")))
+      if ((await run(process.execPath, ["src/tools/install/install.mjs"], {}, process.stderr.fd)) !== 0)
+        throw new PlainError("The installation failed.");
+    await becomeNode(process.argv.slice(2));
+  });

@@ -81,7 +81,7 @@ function listDirectory(path) {
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {
   await main(async () => {
-    await ensureInstalled();
+    await ensureInstalled("reader");
     await ensureBuilt();
   });
 }

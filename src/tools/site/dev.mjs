@@ -6,7 +6,7 @@ import { main, root, run } from "../run.mjs";
 import { chosenHost, chosenPort } from "./serve-site.mjs";
 
 await main(async () => {
-  await ensureInstalled();
+  await ensureInstalled("reader");
   const node = findNode();
   const docusaurus = join(root, "node_modules/@docusaurus/core/bin/docusaurus.mjs");
   const env = { ...nodeEnv(node), SITE_LANGUAGES: process.env["SITE_LANGUAGES"]?.split(",")[0] || "en" };

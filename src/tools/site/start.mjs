@@ -7,6 +7,9 @@ import { ensureBuilt } from "./build.mjs";
 import { chosenHost, chosenPort, serveSite } from "./serve-site.mjs";
 import { unfinishedSite } from "./unfinished-site.mjs";
 
+// The bundler's cache takes 500 MB, and helps only those who build again.
+process.env["DOCUSAURUS_NO_PERSISTENT_CACHE"] ??= "true";
+
 /** The process of the build, once it has started. */
 let build;
 // Sending fails when the build has just ended, and its end answers the request.
@@ -36,7 +39,7 @@ await main(async () => {
 /** @param {string} url */
 async function installAndBuild(url) {
   // In a process of its own, so that npm's output reaches the page too.
-  const code = await runWithLines(process.execPath, ["src/tools/install/install.mjs"], { onLine: print });
+  const code = await runWithLines(process.execPath, ["src/tools/install/install.mjs", "--reader"], { onLine: print });
   if (code !== 0) throw new PlainError("The installation failed.");
   /** @param {import("./unfinished-site.d.mts").BuildMessage} message */
   const onMessage = (message) => {
