@@ -50,7 +50,7 @@ export function withoutPassword({ origin, pathname }) {
 /**
  * The usual certificate authorities come first, because npm's may be meant only for a private registry.
  * @param {URL} url
- * @returns {Promise<Buffer | Failure>}
+ * @returns {Promise<Uint8Array | Failure>}
  */
 async function attempt(url) {
   const result = await (proxyFor(url) === undefined ? downloadWithFetch(url) : downloadWithCurl(url, []));
@@ -86,7 +86,7 @@ function readOwnAuthorities() {
 
 /**
  * @param {URL} url
- * @returns {Promise<Buffer | Failure>}
+ * @returns {Promise<Uint8Array | Failure>}
  */
 async function downloadWithFetch(url) {
   net.setDefaultAutoSelectFamilyAttemptTimeout?.(CONNECT_MILLIS);
@@ -106,7 +106,7 @@ async function downloadWithFetch(url) {
 /**
  * @param {URL} url
  * @param {readonly string[]} options
- * @returns {Promise<Buffer | Failure>}
+ * @returns {Promise<Uint8Array | Failure>}
  */
 function downloadWithCurl(url, options) {
   const proxy = proxyFor(url);
