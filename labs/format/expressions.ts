@@ -46,7 +46,15 @@ function evaluate(condition: ConditionSpec, subject: Subject): ConditionResult {
   const verdict = evaluateCel(condition.holds ?? condition.cel ?? "true", variables);
   if (verdict.kind === "failed") return observation("error", errorOf(verdict.message, subject));
   if (typeof verdict.value !== "boolean") return observation("error", phrase("not-boolean"));
-  const result = isRight && verdict.value ? "holds" : "fails";
+  return withObserved(isRight && verdict.value ? "holds" : "fails", condition, { ...subject, variables });
+}
+
+function withObserved(
+  result: ConditionResult["result"],
+  condition: ConditionSpec,
+  subject: Subject & Required<Pick<Subject, "variables">>,
+): ConditionResult {
+  const { found, variables } = subject;
   const observed = condition.observed === undefined ? undefined : evaluateCel(condition.observed, variables);
   if (observed?.kind === "failed") return observation(result, errorOf(observed.message, subject));
   const plain = observation(result, observed === undefined ? found : factOf(observed.value, subject));

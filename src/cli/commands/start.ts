@@ -83,10 +83,7 @@ export function start(args: readonly string[], terminal: Terminal): number {
   if (isAssignment) {
     const notices = writeAssignment(path, exercises, policy, values.solution);
     const points = sumOfPoints(required.map((exercise) => weights[exercise.id] ?? exercise.points));
-    const notes = [
-      ...retirementNotes(required.map((exercise) => exercise.id)),
-      ...(optional.length === 0 ? [] : [cliText.wroteOptional({ count: optional.length })]),
-    ];
+    const notes = notesOnRetired(required, optional.length);
     terminal.out(
       `${cliText.wroteAssignment({ points, directory })}\n${quizNotes(exercises)}${linesOf([...notes, ...notices])}`,
     );
@@ -113,6 +110,11 @@ export function start(args: readonly string[], terminal: Terminal): number {
 function retiredLabsOf(ids: readonly string[], all: boolean): readonly string[] {
   const named = ids.map((id) => id.replace(/\/series$/, ""));
   return labs.map(({ id }) => id).filter((id) => isRetired(id) && (all || named.includes(chapterIdOf(id))));
+}
+
+function notesOnRetired(required: readonly Exercise[], optionalCount: number): readonly string[] {
+  const notes = retirementNotes(required.map(({ id }) => id));
+  return optionalCount === 0 ? notes : [...notes, cliText.wroteOptional({ count: optionalCount })];
 }
 
 function linesOf(lines: readonly string[]): string {

@@ -65,11 +65,14 @@ export function readLock(path: string): Lock {
   }
   if (typeof (lock.handedOut ?? {}) !== "object" || Array.isArray(lock.handedOut))
     throw new InvalidInput(cliText.notHandouts(), { file: path });
-  const { optional = [] } = value as { readonly optional?: unknown };
-  if (!Array.isArray(optional) || !optional.every((id) => typeof id === "string" && Object.hasOwn(labs, id)))
-    throw new InvalidInput(cliText.notOptionalIds(), { file: path });
+  refuseBadOptional(lock.optional ?? [], lock, path);
   refuseBadWeights(lock, path);
   return lock;
+}
+
+function refuseBadOptional(ids: unknown, { labs }: Lock, file: string): void {
+  if (Array.isArray(ids) && ids.every((id) => typeof id === "string" && Object.hasOwn(labs, id))) return;
+  throw new InvalidInput(cliText.notOptionalIds(), { file });
 }
 
 function refuseBadWeights({ weights = {}, labs }: Lock, file: string): void {
