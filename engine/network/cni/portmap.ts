@@ -19,7 +19,7 @@ export const portmap: Plugin = (host, call) => {
   const refusal = mappingProblem(portMappings, call.config);
   if (refusal !== undefined) return { host, refusal };
   const address = prevResult.ips?.[0]?.address;
-  const isForwarded = address !== undefined && portMappings.length > 0;
+  const isForwarded = typeof address === "string" && portMappings.length > 0;
   return { host: isForwarded ? withForwarding(host, call, address) : host, result: prevResult };
 };
 
@@ -29,7 +29,8 @@ function mappingProblem(mappings: readonly PortMapping[], config: Config): strin
   const isPort = (port: number): boolean => Number.isInteger(port) && port > 0 && port < 65_536;
   if (!Array.isArray(mappings)) return "not simulated: portMappings that are not a list";
   for (const mapping of mappings as readonly (Partial<PortMapping> | null)[]) {
-    const { containerPort = 0, hostPort = 0, protocol = "" } = mapping ?? {};
+    const { containerPort = 0, hostPort = 0, protocol = "", hostIP = "" } = mapping ?? {};
+    if (typeof hostIP !== "string") return "not simulated: a hostIP that is not a string";
     if (!isPort(containerPort)) return `failed to parse config: Invalid container port number: ${containerPort}`;
     if (!isPort(hostPort)) return `failed to parse config: Invalid host port number: ${hostPort}`;
     if (!["tcp", "udp", "sctp"].includes(protocol)) return `not simulated: the protocol "${protocol}"`;
@@ -78,7 +79,7 @@ function withForwarding(host: CniHost, call: CniCall, address: string): CniHost 
 
 function rulesFor(mapping: PortMapping, ip: string, masqueraded: readonly string[]): readonly string[] {
   const { hostPort, containerPort, protocol } = mapping;
-  const hostIp = String(mapping.hostIP || "0.0.0.0");
+  const hostIp = mapping.hostIP || "0.0.0.0";
   if (parseIpv4(hostIp) === undefined) return [];
   const match = `${hostIp === "0.0.0.0" ? "" : `-d ${hostIp}/32 `}-p ${protocol} -m ${protocol} --dport ${hostPort}`;
   return [
