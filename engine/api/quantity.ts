@@ -24,6 +24,9 @@ const INT64_MAX = 9_223_372_036_854_775_807n;
 /** Finer than a nano is rounded up. Source: quantity.go, Nano. */
 const SCALE_MIN = -9;
 
+/** Arithmetic writes out every digit of a quantity. */
+const EXPONENT_MAX = 10_000;
+
 /** How many digits an int64 surely holds. Source: quantity.go, maxInt64Factors. */
 const INT64_DIGITS = 18;
 
@@ -54,6 +57,7 @@ export function parseQuantity(text: string): Quantity | string {
   const [, sign = "", zeros = "", digits = "", point, fraction = "", suffix = ""] = match;
   const unit = parseSuffix(suffix);
   if (unit === undefined) return QUANTITY_SUFFIX_PROBLEM;
+  if (Math.abs(unit.exponent) > EXPONENT_MAX) return `not simulated: an exponent beyond ${EXPONENT_MAX}`;
   const whole = digits === "" ? "0" : digits;
   const parts: Parts = { isNegative: sign === "-", digits: whole, fraction, ...unit };
   const hasNoDigits = zeros === "" && digits === "" && (fraction === "" || point === undefined);

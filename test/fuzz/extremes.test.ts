@@ -27,6 +27,8 @@ test.each([
   ["jq -n '.[99999999] = 1'", "not simulated"],
   [`kubectl get ns -o go-template='{{printf "%2147483647d" 1}}'`, "not simulated"],
   [`kubectl get ns -o go-template='{{printf "%.999g" 1.5}}'`, "not simulated"],
+  ["yq -n '.[99999999] = 1'", "not simulated"],
+  ["kubectl create quota a --hard=cpu=1e-99999999", "not simulated"],
   ["ssh worker-1 traceroute -m 99999999 192.0.2.77", "give a TTL from 1 to 255"],
 ])("%s is refused", (line, refusal) => {
   const { exitCode, stderr } = exec(start, line);

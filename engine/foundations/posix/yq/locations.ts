@@ -6,6 +6,7 @@ import {
   itemsOf,
   mapping,
   mergedEntries,
+  notSimulatedError,
   type YqNode,
   pairsOf,
   inheritStyle,
@@ -83,6 +84,7 @@ function attach({ node, parent, key }: NodeLocation): void {
     else pair.value = node;
     return;
   }
+  if (Number(textOf(key)) > Math.max(items.length, INDEX_MAX)) throw notSimulatedError(`an index over ${INDEX_MAX}`);
   while (items.length < Number(textOf(key))) items.push(scalar(null));
   items[Number(textOf(key))] = node;
 }
