@@ -59,6 +59,7 @@ test.each([
   ["a missing API version", "kind: Pod", /Missing property "apiVersion"/],
   ["a missing field", manifest("v1", "Pod", "spec: {}"), /^4: Missing property "containers"/],
   ["another kind's field", pod("  replicas: 2"), /^6: Property replicas is not allowed/],
+  ["a wrong value", pod("  restartPolicy: Often"), /^6: .*Valid values: "Always", "Never", "OnFailure"\./],
   ["a wrong type", pod("  hostNetwork: maybe"), /^6: .*boolean/],
   ["a repeated key", pod("spec: { containers: [] }"), /^6: Map keys must be unique/],
   ["a mistake among several kinds", [CUSTOM, pod("  replicas: 2"), CUSTOM].join("---\n"), /^11: Property replicas/],

@@ -611,6 +611,10 @@ noCpuLimit:
   source: skm2ly
   linted: 6x7cfw
   text: 没有 CPU 限制
+afterSigterm:
+  source: ys7moo
+  linted: 3tilyd
+  text: SIGTERM 之后
 noSignal:
   source: 7gr0mz
   linted: 13t9v5

@@ -42,9 +42,8 @@ export function makeEditorSchema(root: string): Schema {
     definitions[name] = convertDefinition(name, source, documentationOf(name));
     pending.push(...referencesIn(source));
   }
-  // The language service judges `anyOf` and `oneOf` by the alternative that has the most fields of the text, even if
-  // another one is valid. So each rule has its own condition, and a document that meets none, such as a custom
-  // resource or a chart's values, is left alone.
+  // With `oneOf`, a mistake would get the errors of whichever kind is most similar. A document that meets no rule's
+  // condition, such as a custom resource or a chart's values, is left alone.
   const builtIn = Object.values(document).flatMap((source) => typeOf(source) ?? []);
   const checked = kinds.flatMap((name) => typeOf(document[name]) ?? []);
   const allOf = [

@@ -5,7 +5,8 @@ export function yamlSettings(schema: object): MonacoYamlOptions {
   return {
     validate: true,
     completion: true,
-    isKubernetes: true,
+    // That mode misjudges `anyOf`, and garbles the list of a field's valid values.
+    isKubernetes: false,
     // kubectl reads YAML 1.1: `on` and `yes` are true.
     yamlVersion: "1.1",
     schemas: [{ uri: "workbook://kubernetes", fileMatch: ["**/*.yaml"], schema }],

@@ -49,9 +49,9 @@ test("a rollout marks SIGTERM at the end of the preStop pause", () => {
   const applied = exec(start, "kubectl apply -f quotes.yaml; sleep 20").world;
   const restarted = exec(applied, "kubectl rollout restart deployment/quotes; sleep 20").world;
   const { charts } = liveDrawing(lab, [start, applied, restarted])!.snapshot.pictures[0] as Sketch;
-  const [sigterm, deletion] = charts![0]!.marks!;
-  expect(phraseText(sigterm!.text)).toBe("SIGTERM");
-  expect(sigterm!.at - deletion!.at).toBeCloseTo(5000, -3);
+  const { rows, marks } = charts![0]!;
+  const note = rows[0]!.notes!.find(({ text }) => phraseText(text) === "after SIGTERM");
+  expect(note!.from - marks![0]!.at).toBeCloseTo(5000, -3);
 });
 
 test("the picture of a Pod that is not applied yet does not say which ports it wants", () => {

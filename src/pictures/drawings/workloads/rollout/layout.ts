@@ -51,15 +51,10 @@ export function replacementChart(replacement: Replacement, { endpoints }: Option
     requests && requestRow(requests, seen),
     showsEndpoints ? endpointsRow(readyEndpoints, endpoints, seen) : undefined,
   ].filter((row) => row !== undefined);
-  // Of two labels that would overlap, the first stays.
-  const marks = [
-    ...(oldPod.sigtermAt === undefined ? [] : [{ at: oldPod.sigtermAt, text: "SIGTERM" }]),
-    { at: oldPod.deletedAt, text: say("oldDeleted") },
-  ];
-  return { unit: "time", ...window, origin: beganAt, rows, marks };
+  return { unit: "time", ...window, origin: beganAt, rows, marks: [{ at: oldPod.deletedAt, text: say("oldDeleted") }] };
 }
 
-function oldRow({ runsUntil, hasPreStop, routed, connectedUntil }: OldPod, seen: Span): Row {
+function oldRow({ sigtermAt, runsUntil, hasPreStop, routed, connectedUntil }: OldPod, seen: Span): Row {
   const isKept = routed !== undefined && connectedUntil - routed.to > BLIP_MILLIS;
   // A Pod with kept connections may have stopped listening long before its exit.
   const text = say(isKept ? "running" : "listens");
@@ -76,7 +71,11 @@ function oldRow({ runsUntil, hasPreStop, routed, connectedUntil }: OldPod, seen:
     color: "gray",
     weight: WEIGHTS.pod,
     bars,
-    notes: routed ? gapNotes({ from: runsUntil, to: routed.to }, "routedAfterExit") : [],
+    notes: [
+      ...(routed ? gapNotes({ from: runsUntil, to: routed.to }, "routedAfterExit") : []),
+      // A line across the chart would displace the text of the kept connections.
+      ...(sigtermAt === undefined ? [] : [{ from: sigtermAt, to: runsUntil, text: say("afterSigterm") }]),
+    ],
   };
 }
 
