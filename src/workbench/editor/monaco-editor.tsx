@@ -118,7 +118,8 @@ function openEditor(
   const markers = monaco.editor.onDidChangeMarkers(() => {
     const found = monaco.editor.getModelMarkers({ resource: uri });
     const real = found.filter((marker) => !isFalseAlarm(marker.message, model.getValueInRange(marker), inPatch));
-    if (real.length < found.length) monaco.editor.setModelMarkers(model, "yaml", real);
+    // Monaco would not redraw after a change that is made within this event.
+    if (real.length < found.length) queueMicrotask(() => monaco.editor.setModelMarkers(model, "yaml", real));
     options.onProblems(real.map((marker) => ({ line: marker.startLineNumber, text: marker.message })));
   });
   const slipMarks = editor.createDecorationsCollection();
