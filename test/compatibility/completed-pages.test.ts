@@ -38,6 +38,15 @@ function completionAfter(page: string, { labs, questions }: Record<"labs" | "que
   return completionOf(mergeProgress(noProgress, read.progress), page, listed);
 }
 
+test("each won level fills its chapter a little more", () => {
+  const levels = labItems.find(({ level }) => level?.series === "cni")!.levels!.map(({ id }) => id);
+  const shares = [0, 1, 2].map((count) =>
+    completionAfter("cni", { labs: levels.slice(0, count).join(" "), questions: "" }),
+  );
+  expect(shares[1]).toBeGreaterThan(shares[0]);
+  expect(shares[2]).toBeGreaterThan(shares[1]);
+});
+
 // A page that was merged into another has left the map.
 describe.each(Object.entries(required).filter(([page]) => currentPageOf(page)?.id === page))("%s", (page, work) => {
   test("is complete after what release 0.7.0 required", () => {

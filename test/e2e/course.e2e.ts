@@ -4,7 +4,19 @@ import { PROGRESS_SCHEMA } from "../../src/runtime/storage/progress.ts";
 import { readChapters, readPages } from "../../src/tools/site-data/book.ts";
 import { labsIn, makeForwards, pageOfLab } from "../../src/tools/site-data/placement.ts";
 import { top } from "../structure/tree.ts";
-import { axe, AXE, chapter, expect, hydrateAll, labOf, startLab, test, captionOf, openHelp } from "./support/page.ts";
+import {
+  axe,
+  AXE,
+  chapter,
+  expect,
+  hydrateAll,
+  labOf,
+  startLab,
+  test,
+  captionOf,
+  openHelp,
+  waitForLab,
+} from "./support/page.ts";
 import { questionsOn } from "./support/quiz.ts";
 
 const pages = readPages(top);
@@ -18,6 +30,9 @@ test("the home page resumes where the reader stopped, and the map shows what is 
       .evaluate((heading) => scrollBy(0, heading.getBoundingClientRect().top - innerHeight * 0.45));
     expect(await page.evaluate(() => localStorage.getItem("kube-workbook-place"))).toBe("probes#summary");
   }).toPass();
+  // Trying a level of another chapter keeps the place.
+  await page.goto(`${pages.find(({ id }) => id === "components")!.path}?lab=components/undying-pod`);
+  await waitForLab(page, "components/undying-pod");
   await page.goto("/");
   await expect(page.getByRole("link", { name: "Continue: Probes" })).toHaveAttribute("href", `${chapter}#summary`);
 

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { bookText } from "../../text/book.ts";
 import { progressText } from "./text/progress.ts";
 import { coreLabs, solvedLessons } from "../../ui/contents/course.ts";
-import { countSolved } from "../../ui/contents/series.ts";
+import { countSolved, describeSolvedLevels } from "../../ui/contents/series.ts";
 import { Resume } from "./resume.tsx";
 import { useProgress } from "../../ui/use-progress.ts";
 import { BookMap } from "./book-map.tsx";
@@ -32,6 +32,12 @@ export function ProgressScreen({ route }: { readonly route: "start" | "map" | "p
           <h1>{progressText.heading()}</h1>
           <p>
             <span>{progressText.solvedOf(onPath)}</span>
+            <span>
+              {describeSolvedLevels(
+                state.progress,
+                labs.flatMap(({ levels = [] }) => levels),
+              )}
+            </span>
             {elsewhere === 0 ? null : <span>{progressText.solvedElsewhere({ count: elsewhere })}</span>}
             <Link to="/labs/">{bookText.allLabs()}</Link>
             <Link to="/glossary/">{bookText.glossaryTitle()}</Link>

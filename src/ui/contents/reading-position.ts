@@ -13,12 +13,18 @@ export function loadReadingPosition(): readonly [chapter?: string, heading?: str
   }
 }
 
-/** Remembers the section that the reader has reached. */
+/** Remembers the section that the reader has reached. A link to a lab or level keeps the old place, until they read on there. */
 export function useSaveReadingPosition(chapter: string): void {
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
+    let isVisiting = isLabOpen();
     const remember = (): void => {
       timer = undefined;
+      if (isVisiting) {
+        // Closing the lab scrolls once, to its box.
+        isVisiting = isLabOpen();
+        return;
+      }
       const headings = Array.from(document.querySelectorAll("article h2[id]"));
       const heading = headings.findLast((element) => element.getBoundingClientRect().top < innerHeight / 2);
       try {
@@ -35,4 +41,8 @@ export function useSaveReadingPosition(chapter: string): void {
       clearTimeout(timer);
     };
   }, [chapter]);
+}
+
+function isLabOpen(): boolean {
+  return new URLSearchParams(location.search).has("lab");
 }
