@@ -80,11 +80,11 @@ test("half-typed text is not scolded, and a wrong value gets its run and advice"
   });
 });
 
-test("a worse move does not sound like no change", async () => {
+test("a worse move is told what happened, without a reproach", async () => {
   const { edit } = await open();
   await edit(solution);
-  expect((await edit(starter)).reaction).toMatchObject({ tone: "wait", lead: "That is a step back." });
-  expect((await edit(`${starter}\n`)).reaction.lead).toBeUndefined();
+  const { lead, text } = (await edit(starter)).reaction;
+  expect([lead, text]).toEqual([undefined, expect.stringContaining("SIGTERM")]);
 });
 
 test("a partial repair gets no tick, and is called closer once", async () => {

@@ -146,8 +146,8 @@ replies:
 
     在本书的实验中，给一个错误[用例](#cases)标上 `move: half-repair`，再给另一个标上 `move: harmful`。测试会要求页面分别按“修好了一部分”和“造成了损害”来回应。
 levels:
-  source: w4agab
-  linted: ci64rr
+  source: 25g3q0
+  linted: 9cinep
   text: |-
     ## 关卡
 
@@ -167,7 +167,7 @@ levels:
 
     字段和行号都针对第一个可编辑文件。点击条目可以用 `<<name>>` 表示被点击的部件，也可以带条件，例如 `when: isUp == true`。
 
-    在 `text/en.yaml` 中，`level.learned` 是过关后显示的一句话，`level.cue` 在任务下方说明操作方式，只在页面中显示，`level.controls` 为屏幕阅读器提供各控件的名称。检查项的标题会显示为目标。
+    在 `text/en.yaml` 中，过关时会显示 `level.learned`、`terms` 和 `simplified` 的第一条。`level.cue` 在任务下方说明操作方式，只在页面中显示，`level.controls` 为屏幕阅读器提供各控件的名称。检查项的标题会显示为目标。
 traffic-and-faults:
   source: oix0xy
   linted: 9n7pga

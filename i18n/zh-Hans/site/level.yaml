@@ -42,6 +42,15 @@ solution:
   source: ofbtji
   linted: 9p27cf
   text: 答案
+notes:
+  source: 269vu7
+  linted: c7xy3o
+  text: 注意事项
+caveat:
+  source: k00axc
+  linted: zwvl9t
+  exempt: true
+  text: 注意：
 read:
   source: nxx33n
   linted: 2bblf7

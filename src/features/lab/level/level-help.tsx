@@ -1,11 +1,10 @@
 import Link from "@docusaurus/Link";
-import { type ReactNode, useState } from "react";
+import { createElement, type ReactNode, useState } from "react";
 import { Prose } from "../../../ui/prose.tsx";
 import { Diff } from "../../../workbench/editor/diff.tsx";
 import { givenFilesOf } from "../../../workbench/files/lab-files.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { HintButton } from "../widgets/hint-button.tsx";
-import { LabNotes } from "../widgets/lab-head.tsx";
 import type { RunningLab } from "../state/use-loop.ts";
 import { levelText } from "../text/level.ts";
 
@@ -13,9 +12,11 @@ interface Props {
   readonly lab: RunningLab;
 }
 
-type Drawer = "hint" | "solution";
+const DRAWERS = { hint: Hints, solution: Solution, notes: Notes };
 
-/** The hint, the solution, a fresh start and the text, each one click away. */
+type Drawer = keyof typeof DRAWERS;
+
+/** The hint, the solution, the caveats, a fresh start and the text, each one click away. */
 export function LevelHelp({ lab, onStartOver }: Props & { readonly onStartOver: () => void }): ReactNode {
   const { card, attempt } = lab;
   const [drawer, setDrawer] = useState<Drawer>();
@@ -24,9 +25,10 @@ export function LevelHelp({ lab, onStartOver }: Props & { readonly onStartOver: 
     ...(card.words.hints.length > 0 ? (["hint"] as const) : []),
     // A teacher's level reaches learners without its solution.
     ...(Object.keys(files).length + commands.length > 0 ? (["solution"] as const) : []),
+    ...(card.words.simplified.length > 0 ? (["notes"] as const) : []),
   ];
   const toggle = (name: Drawer): void => {
-    if (attempt.hints === 0) attempt.openHint();
+    if (attempt.hints === 0 && name !== "notes") attempt.openHint();
     setDrawer(drawer === name ? undefined : name);
   };
   return (
@@ -44,7 +46,7 @@ export function LevelHelp({ lab, onStartOver }: Props & { readonly onStartOver: 
       </div>
       {drawer === undefined ? null : (
         <div className="level-drawer" tabIndex={0} role="group" aria-label={levelText[drawer]()}>
-          {drawer === "hint" ? <Hints lab={lab} /> : <Solution lab={lab} />}
+          {createElement(DRAWERS[drawer], { lab })}
         </div>
       )}
     </>
@@ -58,9 +60,12 @@ function Hints({ lab }: Props): ReactNode {
         <Prose key={hint} text={hint} />
       ))}
       <HintButton lab={lab} />
-      <LabNotes card={lab.card} />
     </>
   );
+}
+
+function Notes({ lab }: Props): ReactNode {
+  return lab.card.words.simplified.map((note) => <Prose key={note} text={note} />);
 }
 
 /** It is compared with the starter, so that it stands still while the learner copies it. */

@@ -149,11 +149,10 @@ function describeLevelProgress(scene: Graded): Words {
   return { ...advice, text: [praise, advice.text].join(between) };
 }
 
-/** Damage from an earlier move is no new loss. */
+/** A loss is part of exploring, so it gets no reproach. */
 function introduceLoss({ card, result }: Graded): string | undefined {
-  const changes = listChanges(card, result);
-  if (changes.every(({ isGain }) => isGain)) return undefined;
-  return changes.some(({ isGain }) => isGain) ? levelText.tradeOff() : loopText.worse();
+  const gains = listChanges(card, result).map(({ isGain }) => isGain);
+  return gains.includes(true) && gains.includes(false) ? levelText.tradeOff() : undefined;
 }
 
 function hasLooked({ state }: Scene): boolean {
@@ -237,7 +236,7 @@ function describeSetback(scene: Graded): Words {
   const { card, position, result } = scene;
   const losses = listChanges(card, result).filter((change) => isSetback(card, result, change));
   const text = losses.find((loss) => loss.text !== undefined)?.text;
-  if (text !== undefined) return { lead: loopText.worse(), text };
+  if (text !== undefined) return { lead: card.level === undefined ? loopText.worse() : undefined, text };
   const lost = losses.map(({ finding }) => finding).filter(({ blockedBy }) => blockedBy === undefined);
   if (lost.length === 0 || lost.some((finding) => finding === position.failure))
     return { lead: loopText.nowFails(), ...tellFailure(scene) };

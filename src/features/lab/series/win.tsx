@@ -5,6 +5,7 @@ import type { SeriesChapter } from "../../../runtime/protocol/card.ts";
 import { seriesText } from "../../../text/series.ts";
 import { Inline } from "../../../ui/prose.tsx";
 import type { RunningLab } from "../state/use-loop.ts";
+import { LabTerms } from "../widgets/lab-head.tsx";
 import { reveal } from "../widgets/reveal.ts";
 import { SolvedHeading } from "../widgets/solved-heading.tsx";
 import { levelText } from "../text/level.ts";
@@ -76,9 +77,15 @@ function Achievement({ lab: { card }, onward: { levels, isEnding } }: Props): Re
       <span className="level-count">
         {isComplete ? levelText.allSolved({ count: solved }) : seriesText.solvedOf({ solved, of: levels.length })}
       </span>
+      <LabTerms card={card} />
       <p role="alert" className="lab-step-text">
         <Inline text={isEnding && !isFinale ? withoutNextProblem(learned) : learned} />
       </p>
+      {card.words.simplified.slice(0, 1).map((caveat) => (
+        <p key={caveat} className="level-caveat">
+          <b>{levelText.caveat()}</b> <Inline text={caveat} />
+        </p>
+      ))}
       {isEnding && chapter && !isFinale ? <QuizLink chapter={chapter} /> : null}
     </div>
   );

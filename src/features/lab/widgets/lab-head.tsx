@@ -36,7 +36,7 @@ export function LabHead({ card, heading, result }: HeadProps): ReactNode {
 }
 
 /** The terms that the lab teaches. */
-function LabTerms({ card }: { readonly card: BenchCard }): ReactNode {
+export function LabTerms({ card }: { readonly card: BenchCard }): ReactNode {
   if (card.words.terms.length === 0) return null;
   return (
     <p className="lab-terms">
