@@ -56,8 +56,7 @@ export function parseQuantity(text: string): Quantity | string {
   if (match === null) return QUANTITY_FORMAT_PROBLEM;
   const [, sign = "", zeros = "", digits = "", point, fraction = "", suffix = ""] = match;
   const unit = parseSuffix(suffix);
-  if (unit === undefined) return QUANTITY_SUFFIX_PROBLEM;
-  if (Math.abs(unit.exponent) > EXPONENT_MAX) return `not simulated: an exponent beyond ${EXPONENT_MAX}`;
+  if (typeof unit === "string") return unit;
   const whole = digits === "" ? "0" : digits;
   const parts: Parts = { isNegative: sign === "-", digits: whole, fraction, ...unit };
   const hasNoDigits = zeros === "" && digits === "" && (fraction === "" || point === undefined);
@@ -73,13 +72,15 @@ interface Parts {
   readonly format: Quantity["format"];
 }
 
-function parseSuffix(suffix: string): Pick<Parts, "exponent" | "format"> | undefined {
+function parseSuffix(suffix: string): Pick<Parts, "exponent" | "format"> | string {
   const decimal = DECIMAL_SUFFIXES.find(([name]) => name === suffix);
   if (decimal !== undefined) return { exponent: decimal[1], format: "DecimalSI" };
   const binary = BINARY_SUFFIXES.indexOf(suffix);
   if (binary > 0) return { exponent: binary * 10, format: "BinarySI" };
-  if (!/^[eE][-+]?[0-9]+$/.test(suffix)) return undefined;
-  return { exponent: Number(suffix.slice(1)), format: "DecimalExponent" };
+  if (!/^[eE][-+]?[0-9]+$/.test(suffix)) return QUANTITY_SUFFIX_PROBLEM;
+  const exponent = Number(suffix.slice(1));
+  if (Math.abs(exponent) > EXPONENT_MAX) return `not simulated: an exponent beyond ${EXPONENT_MAX}`;
+  return { exponent, format: "DecimalExponent" };
 }
 
 /** The fast path, for values that fit in an int64. It keeps the text if upstream considers it canonical. */
