@@ -16,8 +16,8 @@ import { beginIn, requestFor } from "../labs/drawn-report.ts";
 import { loadLab } from "../labs/load.ts";
 import { extremeAnswers } from "./extreme-answers.ts";
 
-/** For one answer. The cap on the clock only ends a hang, so it allows for a busy machine. */
-const CAP = { cpuSeconds: 20, millis: 120_000, markupLength: 2_000_000 };
+/** For one answer. A rollout of the most Pods takes about 20 s, and the caps allow for a slower or busy machine. */
+const CAP = { cpuSeconds: 60, millis: 300_000, markupLength: 2_000_000 };
 
 registerHooks({
   load(url, context, next) {
