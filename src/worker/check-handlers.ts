@@ -9,13 +9,15 @@ import { evaluate } from "../workbench/worker/evaluate.ts";
 
 const WARM_UP_MILLIS_MAX = 2000;
 
-let hasChecked = false;
+let evaluations = 0;
 
-/** Warms up the grader, until a real check arrives. */
+/** Warms up the grader, until a real evaluation arrives. After one, it is worth that only in a level, whose moves must be quick. */
 export function* prepare(lab: string): Generator<void, void> {
+  const before = evaluations;
+  if (before > 0 && findLab(lab).level === undefined) return;
   const steps = warmUpGrader(lab);
   const until = performance.now() + WARM_UP_MILLIS_MAX;
-  const isWanted = (): boolean => !hasChecked && performance.now() <= until;
+  const isWanted = (): boolean => evaluations === before && performance.now() <= until;
   while (isWanted() && steps.next().done !== true) yield;
 }
 
@@ -30,7 +32,7 @@ export function* evaluateOrPlan(
   { lab, cores, played, ...request }: Request,
   onProgress: OnProgress,
 ): Generator<void, Evaluated | { kind: "plan"; plan: SpreadPlan }> {
-  hasChecked = true;
+  evaluations += 1;
   if (cores !== undefined && findLab(lab).stage !== undefined) return { kind: "plan", plan: planCheck(lab, cores) };
   return yield* evaluate(lab, request, onProgress, played && resumeCheck(lab, request.submission, played));
 }

@@ -50,7 +50,7 @@ self.addEventListener("message", ({ data }: MessageEvent<ToWorker>) =>
 /** What remains of the warm-up. It takes one step in each frame, until the learner uses the cluster. */
 let warming: Generator<void> | undefined;
 
-const USER_ACTIONS: ReadonlySet<ClusterInput["kind"]> = new Set(["command", "follow", "demonstrate", "pace"]);
+const USER_ACTIONS: ReadonlySet<ClusterInput["kind"]> = new Set(["command", "follow", "demonstrate"]);
 
 function forwardToHost(message: ClusterInput): void {
   if (USER_ACTIONS.has(message.kind)) warming = undefined;

@@ -27,9 +27,11 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
   let worker: EngineWorker | undefined;
   let running: AbortController | undefined;
   let lastRuns: RunResults = [];
+  let isWarm = !shouldWarmUp;
   const ownWorker = (): EngineWorker => (worker ??= newWorker());
   const warmUp = (): void => {
-    if (worker === undefined) void ownWorker().call("prepare", lab);
+    if (!isWarm && running === undefined) void ownWorker().call("prepare", lab);
+    isWarm = true;
   };
   const warmUpTimer = shouldWarmUp ? setTimeout(warmUp, WARM_UP_DELAY_MILLIS) : undefined;
 
@@ -46,6 +48,8 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
     if (reply.kind === "failed" && isLoadFailure(reply.message) && request.picture !== undefined)
       reply = await grade(ownWorker(), { lab, submission: request.submission }, options);
     if (running === controller) running = undefined;
+    // The first evaluation is that of the opening, after which the learner reads the task.
+    if (reply.kind === "done") warmUp();
     return outcomeOf(reply);
   };
 
