@@ -14,6 +14,9 @@ verbs:
     - engine/control-plane/apiserver/openapi/openapi.ts
     - engine/node/kubelet/server/port-forward.ts
   preloadFor: auth cordon uncordon drain taint top debug port-forward set-context use-context clusterip explain edit cp
+go-template:
+  modules: [engine/clients/kubectl/printers/go-template.ts]
+  preloadFor: go-template helm docker podman
 kustomize:
   modules: [engine/clients/kubectl/kustomize/build.ts]
   preloadFor: kustomization
@@ -174,6 +177,12 @@ query-load:
 
 usage-pages:
   modules: [engine/clients/laptop/help.ts, engine/foundations/posix/usage/help.ts]
+sed:
+  modules: [engine/foundations/posix/text/sed-script.ts, engine/foundations/posix/text/sed-run.ts]
+  preloadFor: sed
+files:
+  modules: [engine/foundations/posix/files/find.ts, engine/clients/laptop/scp.ts]
+  preloadFor: find scp
 etcdctl:
   modules: [engine/clients/etcdctl/etcd-tools.ts]
   preloadFor: etcdctl etcdutl
