@@ -193,3 +193,9 @@ test("with a lock file, a chapter, a series and a project mean the work that is 
   expect(await chosen("probes")).toEqual(pinned);
   expect(await chosen("probes/series")).toEqual(["probes/frozen-shop", "project/orders"]);
 });
+
+test("with a lock file, a series includes the optional lab that a learner has solved", async () => {
+  await assign("probes/series", "levels");
+  await typed(`start ${RETIRED} solved/ada --solution`);
+  expect(await idsIn("solved/ada --locked levels/workbook.lock.json --lab probes/series")).toContain(RETIRED);
+});

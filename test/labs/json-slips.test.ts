@@ -39,10 +39,18 @@ const files = labs.flatMap((lab) =>
 test.each(files)("%s names the line of a slip in %s", (id, path) => {
   const lab = labOf(id)!;
   const text = lab.solution.files[path]!.replace("\n", "\n  // mine\n");
-  const { submission } = parseSubmission({ path: "a", files: { [path]: text }, unreadable: new Map() }, id);
-  const [failure] = grade(lab, submission, { count: 1 }).findings.filter(({ passed }) => !passed);
+  const [failure] = grade(lab, { ...lab.solution, files: { [path]: text } }, { count: 1 }).findings.filter(
+    ({ passed }) => !passed,
+  );
   expect(sentenceOf(id, failure!).observed).toBe(`${path}: Line 2 has a comment, which JSON does not allow`);
   expect(failure!.facts).toMatchObject({ file: path, fileLine: 2 });
+});
+
+test("the command line refuses a missing comma in JSON's words, and grades a trailing one", () => {
+  const read = (text: string) =>
+    parseSubmission({ path: "a", files: { "pods.json": text }, unreadable: new Map() }, "ip-classes/room-for-pods");
+  expect(() => read('{\n"a": "b"\n"c": 1}')).toThrow("JSON does not parse: A comma is missing on line 2");
+  expect(read('{"a": 1,}').submission.files).toEqual({ "pods.json": '{"a": 1,}' });
 });
 
 test("an emoji in JSON escapes is read, although YAML would refuse it", () => {

@@ -10,8 +10,11 @@ import { cliText, joinClauses } from "../text.ts";
 /** The exercises that may be graded for this name. With a lock file, they are the pinned ones. */
 export function idsChosenBy(name: string, lockFile: string | undefined): readonly string[] {
   if (lockFile === undefined) return [...new Set([...olderIds(name), ...newerIds(name)])];
-  const pinned = Object.keys(readLock(lockFile).labs).filter((id) => isNamedBy(id, name));
-  if (pinned.length > 0) return pinned;
+  const { labs, optional = [] } = readLock(lockFile);
+  const pinned = Object.keys(labs).filter((id) => isNamedBy(id, name));
+  // A series is handed out with its chapter's retired labs.
+  const retired = optional.filter((id) => name === `${id.replace(/\/.*/, "")}/series`);
+  if (pinned.length > 0) return [...pinned, ...retired];
   // This throws if the name is unknown, and suggests another.
   exercisesNamed(name);
   throw new InvalidInput(withRetirement(cliText.labNotPinned({ id: name }), [name]), { file: lockFile });

@@ -22,7 +22,7 @@ import {
   conflictingVariantsOf,
   TASK,
 } from "./submission-directory.ts";
-import { parseYamlMapping, parseYamlValues, refuseManyDocuments } from "./yaml-text.ts";
+import { parseYamlMapping, parseYamlValues, refuseBrokenJson, refuseManyDocuments } from "./yaml-text.ts";
 
 /** A submission that is parsed but not yet graded. */
 export interface ParsedSubmission {
@@ -139,14 +139,15 @@ function editedFile(folder: SubmissionDirectory, name: string): SubmittedFile {
   return found;
 }
 
-/** Refuses YAML that does not parse. In a download it only returns the cause, because the page has graded that file. */
+/** Refuses a file that does not parse. In a download it only returns the cause, because the page has graded that file. */
 function checkManifest(folder: SubmissionDirectory, name: string): readonly InvalidInput[] {
-  // A program, a JSON file or a Helm template is not YAML, so the grade reports its errors.
-  if (!/\.ya?ml$/.test(name) || name.includes("/templates/")) return [];
+  // A program or a Helm template is not YAML, so its errors are reported where it runs.
+  if (!/\.(?:ya?ml|json)$/.test(name) || name.includes("/templates/")) return [];
   const { file, text } = editedFile(folder, name);
   refuseManyDocuments(file, text);
   try {
-    parseYamlValues(file, text);
+    if (name.endsWith(".json")) refuseBrokenJson(file, text);
+    else parseYamlValues(file, text);
     return [];
   } catch (error) {
     if (error instanceof InvalidInput && isDownload(folder)) return [error];

@@ -31,6 +31,16 @@ export function parseYamlValues(file: string, text: string, scalars?: "text"): r
   });
 }
 
+/** A slip that YAML allows, such as a trailing comma, is left to the grade, because kubectl reads such a manifest. */
+export function refuseBrokenJson(file: string, text: string): void {
+  const slip = explainSlip(file, text, wordsFrom(translation()).common.phrases);
+  if (slip === undefined) return;
+  refuseFence(file, text);
+  rejectUnicodeSpaceInYaml(file, text);
+  if (parseYaml(text).kind === "documents") return;
+  throw new InvalidInput(cliText.invalidJson({ cause: slip.text }), { file, line: slip.line, column: 1 });
+}
+
 /** The one value of a file that is a mapping, such as `answers.yaml`; an empty file is an empty mapping. */
 export function parseYamlMapping(file: string, text: string, scalars?: "text"): Readonly<Record<string, unknown>> {
   const [value = {}, ...more] = parseYamlValues(file, text, scalars);
