@@ -15,7 +15,7 @@ const KINDS: readonly (readonly [pattern: string, values: readonly string[]])[] 
   [`${ADDRESS}(?:[-,])${ADDRESS}`, ["0.0.0.1~255.255.255.254", "10.0.0.1~10.255.255.254", "255.255.255.255~0.0.0.0"]],
   [ADDRESS, ["255.255.255.255", "0.0.0.0"]],
   // The first two are the most Pods that a level and a lab accept.
-  [String.raw`(?<=(?:[rR]eplicas|parallelism)(?:=|: ))\d+`, ["100", "300", "9999", "2147483647"]],
+  [String.raw`(?<=(?:[rR]eplica(?:s|Count)|parallelism)(?:=|: ))\d+`, ["100", "300", "9999", "2147483647"]],
   // A number may have a unit, but is no part of a name or a version.
   [
     String.raw`(?<![\w.])(?<!\w-)\d+(?![\d.])`,

@@ -8,7 +8,7 @@ import { listTestFiles, NEED_UNIX_SHELL, PATHS, tierOf } from "./tiers.ts";
 
 function filesOf(line: string): readonly string[] {
   const { tier, shard } = parseOptions(line.split(" ").filter(Boolean));
-  return Object.values(listTestFiles(tier, shard)).flat().toSorted();
+  return Object.values(listTestFiles(tier, shard)).flat().map(String).toSorted();
 }
 
 test.each([
