@@ -73,6 +73,8 @@ export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {},
     loop,
     sync,
     session: local,
+    /** What the loop calls. */
+    remote: session,
     stored,
     grades,
     transcript,

@@ -199,9 +199,9 @@ reapplied:
   linted: smxx4f
   text: 这些内容无法在你之前的修改之上提交，所以实验会撤销那些修改，然后再次提交。
 oldPicture:
-  source: fekgtz
-  linted: ujo41q
-  text: 旧图：当前答案未能运行
+  source: 3fqm8g
+  linted: 3srtcf
+  text: 旧图：来自之前的答案
 testRun:
   source: psvjg3
   linted: bbgiql

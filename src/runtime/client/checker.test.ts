@@ -26,7 +26,10 @@ test("a worker that cannot go on says so at once", async () => {
 });
 
 test("a drawing that cannot be downloaded does not cost the grade", async () => {
-  expect(await after(0.1, setUp().checker.evaluate({ ...answer(), picture: {} }))).toEqual(REPORT);
+  expect(await after(0.1, setUp().checker.evaluate({ ...answer(), picture: {} }))).toEqual({
+    ...REPORT,
+    drawing: { kind: "error", message: noticesText.checkNotLoaded() },
+  });
 });
 
 test("a stuck check is stopped and says so, and the next one is graded", async () => {

@@ -45,8 +45,12 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
     const options = { signal: controller.signal, previous: lastRuns, onProgress };
     let reply = await grade(ownWorker(), { lab, ...request }, options);
     // A drawing that cannot be downloaded must not cost the grade.
-    if (reply.kind === "failed" && isLoadFailure(reply.message) && request.picture !== undefined)
+    if (reply.kind === "failed" && isLoadFailure(reply.message) && request.picture !== undefined) {
       reply = await grade(ownWorker(), { lab, submission: request.submission }, options);
+      const drawing = { kind: "error", message: noticesText.checkNotLoaded() } as const;
+      if (reply.kind === "done" && reply.value.kind === "evaluated")
+        reply = { kind: "done", value: { ...reply.value, drawing } };
+    }
     if (running === controller) running = undefined;
     // The first evaluation is that of the opening, after which the learner reads the task.
     if (reply.kind === "done") warmUp();

@@ -18,7 +18,8 @@ import {
   lastTraceId,
   mapSides,
 } from "../../runtime/simulation/lab-state.ts";
-import { listSightings, servePicture } from "../../pictures/worker/lab-picture/serve.ts";
+import { servePicture } from "../../pictures/worker/lab-picture/serve.ts";
+import { listSightings } from "../../pictures/worker/lab-picture/sightings.ts";
 import { findLab } from "../../runtime/simulation/labs/labs.ts";
 import { loadNotice, printLoadNotice, undoOnLoadFailure } from "../../runtime/simulation/load-recovery.ts";
 import { logLine } from "../../pictures/worker/views/log-line.ts";

@@ -35,7 +35,7 @@ export function LevelOutcome({ lab, place, onPointerDown }: Props): ReactNode {
   const shown = present({ card, state, position, live });
   const drawing = drawingOf(shown.run, live) ?? card.firstPicture;
   const remark = error === undefined ? shown.remark : loopText.cannotDraw({ why: error });
-  const isOld = isRun && shown.isOld;
+  const isOld = isRun && shown.isOld && drawing !== undefined;
   const onward = useOnward(card);
   return (
     <div

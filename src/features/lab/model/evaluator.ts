@@ -75,6 +75,11 @@ export class Evaluator {
     if (move.gesture?.kind !== "dragging") this.#timer ??= setTimeout(this.#runWaiting, WAIT_MILLIS_MAX);
   }
 
+  /** The last value of a drag no longer waits without a limit. */
+  endGesture(): void {
+    if (this.#waiting !== undefined) this.#timer ??= setTimeout(this.#runWaiting, WAIT_MILLIS_MAX);
+  }
+
   /** Shows the grade of an earlier visit, or none. */
   restore(known?: Pick<Result, "submission" | "report">): void {
     this.#setRunning(undefined);
@@ -93,9 +98,11 @@ export class Evaluator {
 
   /** Draws the result's run again if another failure is told, or more of it may be seen. */
   async redraw(): Promise<void> {
+    const { card, positionOf } = this.#options;
     const { result, picture: known } = this.#state;
     const picture = result && (await this.#draw(result, known));
-    if (picture !== known && picture !== undefined && result === this.#state.result) this.#update({ picture });
+    if (picture === undefined || picture === known || result === undefined || result !== this.#state.result) return;
+    if (picture.key === requestRun(card, result, positionOf(result))?.key) this.#update({ picture });
   }
 
   readonly #runWaiting = (): void => void (this.#waiting && this.#run(this.#waiting));
@@ -107,9 +114,10 @@ export class Evaluator {
     this.#running = move;
   }
 
-  async #run(move: Move): Promise<void> {
+  /** Of commands that are pasted together, the last one is told what all of them have gained. */
+  async #run(move: Move, isChained = false): Promise<void> {
     this.#setRunning(move);
-    if (move.kind !== "look") this.#begin(move.kind, move.gesture);
+    if (move.kind !== "look") this.#begin(move.kind, move.gesture, isChained);
     const action = this.#action;
     const looks = this.#looks;
     // A look seldom changes the outcome, so a finished result stays until that is known.
@@ -135,13 +143,12 @@ export class Evaluator {
     const key = JSON.stringify(submission);
     const known = this.#tried.get(key);
     if (known !== undefined) return known;
-    // A level covers nothing, so its request does not wait for the learner's cluster.
-    const seen = isAidedLevel(card) ? [] : await this.#listSeen();
+    const seen = coversParts(card) ? await this.#listSeen() : [];
     if (this.#running !== move) return { kind: "cancelled" };
     const picture = drawsTestRuns(card) ? { order: orderChecks(card), opening: this.#opening, seen } : undefined;
     const outcome = await session.evaluate({ submission, picture }, card.schedules > 1 ? onProgress : undefined);
-    if (outcome.kind === "evaluated" && followsEdits(card) && this.#tried.size < TRIED_MAX)
-      this.#tried.set(key, outcome);
+    const isWhole = outcome.kind === "evaluated" && outcome.drawing?.kind !== "error";
+    if (isWhole && followsEdits(card) && this.#tried.size < TRIED_MAX) this.#tried.set(key, outcome);
     return outcome;
   }
 
@@ -169,7 +176,7 @@ export class Evaluator {
     this.#state = { ...this.#state, ...change, grading: undefined };
     this.#setRunning(undefined);
     if (waiting === undefined) this.#options.onChange();
-    else void this.#run(waiting);
+    else void this.#run(waiting, this.#options.card.takesCommands && areChanges(this.#action, waiting));
   }
 
   /** The picture of the failure that is told. That is nearly always the `known` one. */
@@ -180,7 +187,8 @@ export class Evaluator {
     const looks = this.#looks;
     const isCovered = known?.run?.clip.kind === "picture" && known.run.clip.drawing.isCovered === true;
     if (known?.key === request.key && (known.looks === looks || !isCovered)) return known;
-    const drawing = await session.redraw({ ...request, opening: this.#opening }, await this.#listSeen());
+    const seen = coversParts(card) ? await this.#listSeen() : [];
+    const drawing = await session.redraw({ ...request, opening: this.#opening }, seen);
     return toPicture(request.key, drawing, looks);
   }
 
@@ -189,12 +197,13 @@ export class Evaluator {
   }
 
   /** The steps of a gesture are all compared with what was shown before it. */
-  #begin(kind: Action["kind"], gesture?: Action["gesture"]): void {
+  #begin(kind: Action["kind"], gesture?: Action["gesture"], isChained = false): void {
     const action = this.#action;
     const number = action.number + 1;
     // Files that could not be applied have shown nothing.
     const last = this.#state.result;
-    const before = refusalIn(last?.report) === undefined ? last?.report : last?.action.before;
+    const isPassedOver = refusalIn(last?.report) !== undefined || isChained;
+    const before = isPassedOver ? last?.action.before : last?.report;
     this.#action =
       gesture !== undefined && gesture === action.gesture
         ? { ...action, number }
@@ -229,4 +238,13 @@ export class Evaluator {
     this.#state = { ...this.#state, ...change };
     this.#options.onChange();
   }
+}
+
+function areChanges(...moves: readonly Pick<Move, "kind">[]): boolean {
+  return moves.every(({ kind }) => kind === "change");
+}
+
+/** Only then does a drawing wait for what the learner's cluster has printed. */
+function coversParts(card: BenchCard): boolean {
+  return drawsTestRuns(card) && !isAidedLevel(card) && card.stage === undefined;
 }

@@ -7,7 +7,7 @@ import { refusalIn } from "../../../workbench/findings/findings.ts";
 import { loopText } from "../text/loop.ts";
 import { undoText } from "../text/undo.ts";
 import { type CommandSummary, isLook } from "../../../runtime/protocol/command-summary.ts";
-import { Evaluator, type EvaluatorOptions, type Move } from "./evaluator.ts";
+import { type Evaluations, Evaluator, type EvaluatorOptions, type Move } from "./evaluator.ts";
 import { type Choices, findPosition, type Position } from "./position.ts";
 import type { Gesture, LoopState, Result } from "./state.ts";
 import { listGainedSteps } from "./steps.ts";
@@ -48,6 +48,7 @@ export class Loop {
   #refusedSince: number | undefined;
   #hasOwnChanges = false;
   #hasChangeFailed = false;
+  #hasAnsweredLast = false;
   #gesture: Gesture | undefined;
   #choices: Choices = { chosen: undefined, skipped: [] };
   #followed: Result | undefined;
@@ -110,6 +111,7 @@ export class Loop {
   readonly setGesture = (kind: Gesture["kind"] | undefined): void => {
     if (kind === this.#gesture?.kind) return;
     this.#gesture = kind && { kind };
+    if (kind === undefined) this.#evaluator.endGesture();
     this.#publish();
   };
 
@@ -168,6 +170,7 @@ export class Loop {
 
   #send(kind: Move["kind"], change: Partial<Submission>): void {
     this.#sent = selectSubmission(this.#options.card, { ...this.#sent, ...change });
+    this.#hasAnsweredLast = kind === "answer";
     const hasFailed = this.#options.card.takesCommands && this.#commands().at(-1)?.hasFailed === true;
     const failedCommand = this.#hasChangeFailed ? "change" : hasFailed ? "look" : undefined;
     this.#evaluator.evaluate({ submission: this.#sent, kind, failedCommand, gesture: this.#gesture });
@@ -205,10 +208,10 @@ export class Loop {
     if (isHandIn && hasFailed) this.#refusedSince = findEarlierChange(this.#commands(), handIn);
   }
 
-  /** A new change ends the choice of a step. */
+  /** A new change ends the choice of a step, unless the learner has answered a question since. */
   #choicesFor(result: Result | undefined): Choices {
     const isKept = this.#choices.chosen === undefined || result?.action === this.#state.result?.action;
-    const isChange = result === undefined || result.action.kind === "change";
+    const isChange = result === undefined || (result.action.kind === "change" && !this.#hasAnsweredLast);
     return isKept || !isChange ? this.#choices : { ...this.#choices, chosen: undefined };
   }
 
@@ -229,7 +232,7 @@ export class Loop {
       position: isUnmoved ? last.position : findPosition(card, result, choices),
       scored: counts ? result : last?.scored,
       gesture: this.#gesture,
-      isWon: result?.isSolved === true && (isAtRest || last?.isWon === true),
+      isWon: isSolvedWithoutError(evaluations) && (isAtRest || last?.isWon === true),
       isOutdated,
       isEdited: !isSame(this.#sent.files, present.files),
       hasOwnChanges: this.#hasOwnChanges,
@@ -268,6 +271,10 @@ export class Loop {
     const gained = isNewAction && card.takesCommands ? listGainedSteps(card, result) : [];
     if (gained.length > 0) session.settle(gained.flatMap(({ checks }) => checks));
   }
+}
+
+function isSolvedWithoutError({ result, error }: Evaluations): boolean {
+  return result?.isSolved === true && error === undefined;
 }
 
 /** The first line that changed the cluster, if that was before the last hand-in. */

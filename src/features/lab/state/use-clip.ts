@@ -5,9 +5,9 @@ import type { Picture } from "../model/state.ts";
 import { failureClip } from "../model/clips.ts";
 
 /** Records the requested failure in another cluster, which takes too long for the sentence to wait. */
-export function useClip(lab: string, request: KeyedRequest | undefined, onRecorded: (clip: Picture) => void): void {
+export function useClip(lab: string, request: KeyedRequest | undefined, onRecorded: (clip?: Picture) => void): void {
   const record = useEffectEvent(async (signal: AbortSignal): Promise<void> => {
-    if (request?.failure === undefined) return;
+    if (request?.failure === undefined) return onRecorded();
     const session = startRemote({ lab, files: {}, isGraded: false });
     signal.addEventListener("abort", session.close);
     // Without its picture, a result still has its sentence.

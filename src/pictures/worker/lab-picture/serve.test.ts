@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { createLabState } from "../../../runtime/simulation/lab-state.ts";
 import { prepareLab } from "../../../runtime/simulation/labs/labs.ts";
 import { restoreFromCommands } from "../../../runtime/simulation/moment.ts";
-import { drawCheck, listSightings, servePicture } from "./serve.ts";
+import { drawCheck, servePicture } from "./serve.ts";
+import { listSightings } from "./sightings.ts";
 import { requestFor } from "../../../../test/labs/drawn-report.ts";
 
 function stateAfter(id: string, ...lines: string[]) {

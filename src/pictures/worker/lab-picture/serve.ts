@@ -10,8 +10,6 @@ import { type Begin, checkedDrawing } from "./checked.ts";
 import { liveDrawing } from "./live.ts";
 import { listSightings } from "./sightings.ts";
 
-export { listSightings };
-
 export function servePicture(state: LabState, shown: World, hints: readonly string[] = []): ViewResult {
   const { lab, timeline } = state;
   const before = performance.now();
