@@ -196,7 +196,7 @@ test("a limit that stops a grade is named in plain words", () => {
 });
 
 test.each([
-  ["MemoryBytesMax 1", /^This does not show that the answer is wrong/],
+  ["MemoryBytesMax 1", /^The answer may still be right/],
   ["EngineFailed an invariant", /^The answer was not judged, because the simulation failed/],
   ["RunsDiffer: schedule 0", /^The answer was not judged, because the simulation failed/],
 ])("the advice after %s does not blame the answer", (limit, advice) => {

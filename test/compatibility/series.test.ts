@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { words } from "@workbook/labs";
 import { describe, expect, test } from "vitest";
-import { idsChosenBy } from "../../src/cli/grade/chosen-labs.ts";
+import { idsExpectedBy } from "../../src/cli/grade/chosen-labs.ts";
 import { levelsNamed } from "../../src/cli/input/series-named.ts";
 import { mergeProgress, noProgress, type Progress, readProgress } from "../../src/runtime/storage/progress.ts";
 import { readPages } from "../../src/tools/site-data/book.ts";
@@ -38,7 +38,7 @@ describe.each(Object.entries(chapters))("%s", (chapter, lessons) => {
   });
 
   test("requires its released finales of a class without a lock file, and no new level", () => {
-    const named = idsChosenBy(chapter, { lockFile: undefined, isClass: true });
+    const named = idsExpectedBy(chapter, []);
     for (const { id } of levelsNamed(`${chapter}/series`)) expect(named.includes(id), id).toBe(lessons.includes(id));
   });
 });

@@ -215,9 +215,9 @@ messages.limit-reached.happened:
   linted: 6xn4j9
   text: 这轮测试中止了，原因：{limit}。
 messages.limit-reached.next:
-  source: j364fi
-  linted: htcp9i
-  text: 这并不说明答案有错。请找找是什么让模拟的开销过大，例如非常大的数字或范围、死循环，或者大量 Pod 上的频繁探测。
+  source: qo766q
+  linted: wjmh6s
+  text: 答案仍可能是对的。请找找是什么让模拟的开销过大，例如非常大的数字或范围、死循环，或者大量 Pod 上的频繁探测。
 messages.simulation-failed.expected:
   source: '7730e0'
   linted: 616itr
