@@ -33,7 +33,9 @@ export function startAutosave({
 }: AutosaveOptions): Autosave {
   let savedFingerprint = "";
   let activityFingerprint = "";
-  let generation = 0;
+  /** Saves are numbered, so that a slow one cannot replace a later one. */
+  let started = 0;
+  let outdated = 0;
   let files: unknown;
   let fileChanges = 0;
   let latest: Pick<SavedMoment, "moment" | "commands"> | undefined;
@@ -52,9 +54,10 @@ export function startAutosave({
     const fingerprint = `${frame?.latest} ${frame?.ended} ${transcript.text.length} ${fileChanges}`;
     if (frame === undefined || (fingerprint === savedFingerprint && known === undefined)) return;
     savedFingerprint = fingerprint;
-    const requestGeneration = generation;
+    const number = ++started;
     const current = await (known ?? moment());
-    if (requestGeneration !== generation || current === undefined) return;
+    if (number <= outdated || current === undefined) return;
+    outdated = number;
     latest = { moment: current, commands: session.state().frame?.typed ?? [] };
     storeLatest();
   };
@@ -70,12 +73,12 @@ export function startAutosave({
   const timer = setInterval(() => void save(), SAVE_INTERVAL_MILLIS);
   return {
     forget: () => {
-      generation += 1;
+      outdated = started;
       latest = undefined;
       hasHistory = false;
     },
     stop: () => {
-      generation += 1;
+      outdated = started;
       unsubscribe();
       stopDrafts?.();
       clearInterval(timer);

@@ -23,7 +23,9 @@ export interface Sources extends Shown {
 }
 
 export interface Presentation {
-  /** The test run that the sentence is about, if only the Cluster view can show that run. */
+  /** The test run that the sentence is about, unless that is about the learner's cluster. */
+  readonly request: KeyedRequest | undefined;
+  /** The same, if only the Cluster view can show that run. */
   readonly clipRequest: KeyedRequest | undefined;
   /** A run plays again when this changes. */
   readonly key: string | undefined;
@@ -50,12 +52,12 @@ export function present(sources: Sources): Presentation {
   const runRemark = request === undefined || isDrawing ? undefined : remarkOn(request, picture);
   const remark = request === undefined ? remarkOnCluster(sources) : runRemark;
   const reaction = reactToAnswer(scene) ?? chooseReaction(scene);
-  return { clipRequest, key, run, isDrawing, ...judgeAge(scene), remark, reaction };
+  return { request, clipRequest, key, run, isDrawing, ...judgeAge(scene), remark, reaction };
 }
 
 function findPicture(
   sources: Sources,
-): Pick<Presentation, "clipRequest"> & { request: KeyedRequest | undefined; picture?: Picture | undefined } {
+): Pick<Presentation, "request" | "clipRequest"> & { picture?: Picture | undefined } {
   const { card, state, position, clip } = sources;
   const request =
     state.result && needsRun(sources, state.result) ? requestRun(card, state.result, position) : undefined;
