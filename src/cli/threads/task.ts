@@ -101,6 +101,10 @@ export type TaskOutcome =
 
 /** A thread reports the completed fraction of its task (`share`), and finally the outcome. Its process reports its `usage` regularly. */
 export type ThreadMessage =
-  | { readonly kind: "usage"; readonly cpuSeconds: number; readonly memoryBytes: number }
+  | {
+      readonly kind: "usage";
+      readonly cpuSeconds: number;
+      readonly memoryBytes: number;
+    }
   | { readonly kind: "share"; readonly share: number }
   | { readonly kind: "done"; readonly outcome: TaskOutcome };

@@ -81,7 +81,15 @@ export function createChecker(lab: string, shouldWarmUp = true): Checker {
 async function grade(
   first: EngineWorker,
   answer: EvaluationRequest & { readonly lab: string },
-  { signal, previous, onProgress }: { signal: AbortSignal; previous: RunResults; onProgress: OnProgress },
+  {
+    signal,
+    previous,
+    onProgress,
+  }: {
+    signal: AbortSignal;
+    previous: RunResults;
+    onProgress: OnProgress;
+  },
 ): Promise<Reply<EvaluationOutcome>> {
   const limits = { signal, secondsMax: CHECK_SECONDS_MAX };
   const checkWith = async (

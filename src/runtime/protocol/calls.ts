@@ -25,15 +25,28 @@ export type Reply<Result> =
   | Failure;
 
 export type CallMessage =
-  | { readonly kind: "call"; readonly id: number; readonly method: string; readonly args: unknown }
+  | {
+      readonly kind: "call";
+      readonly id: number;
+      readonly method: string;
+      readonly args: unknown;
+    }
   | { readonly kind: "cancel"; readonly id: number };
 
 export type CallEvent =
   /** Precedes each uninterrupted piece of a call's work, so that the page knows which call is stuck. */
   | { readonly kind: "running"; readonly id: number }
-  | { readonly kind: "progress"; readonly id: number; readonly progress: unknown }
+  | {
+      readonly kind: "progress";
+      readonly id: number;
+      readonly progress: unknown;
+    }
   /** Every call gets one, also after it was cancelled. */
-  | { readonly kind: "reply"; readonly id: number; readonly reply: Reply<unknown> }
+  | {
+      readonly kind: "reply";
+      readonly id: number;
+      readonly reply: Reply<unknown>;
+    }
   /** The worker waits for a script, which is not the fault of a call. */
   | { readonly kind: "loading"; readonly isLoading: boolean }
   /** The worker cannot be used any more. */

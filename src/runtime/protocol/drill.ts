@@ -37,7 +37,11 @@ export type RunProgress =
 /** The results of `done` lack the patches that do harm together. */
 export type RunOutcome =
   | { readonly kind: "refused"; readonly problems: readonly DrillProblem[] }
-  | { readonly kind: "done"; readonly combinedPatch: string; readonly results: readonly DrillResult[] };
+  | {
+      readonly kind: "done";
+      readonly combinedPatch: string;
+      readonly results: readonly DrillResult[];
+    };
 
 export interface Exported extends ExportedPatch {
   readonly kind: "exported";

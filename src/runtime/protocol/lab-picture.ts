@@ -55,7 +55,11 @@ export type CheckedDrawing =
   /** The test run of a failure, with a ring on its subject. */
   | { readonly kind: "failed"; readonly drawing: LabDrawing }
   /** The untouched lab and the repaired one, with the same layout and the same kind of measure. A level before the finale has only the second. */
-  | { readonly kind: "passed"; readonly before: LabDrawing | undefined; readonly after: LabDrawing }
+  | {
+      readonly kind: "passed";
+      readonly before: LabDrawing | undefined;
+      readonly after: LabDrawing;
+    }
   /** The reader has thrown an exception. */
   | { readonly kind: "error"; readonly message: string };
 

@@ -268,7 +268,13 @@ export interface Outage {
 }
 
 /** The data of a view is JSON, so that the page can tell cheaply that nothing has changed. */
-export type ViewResult = { readonly kind: "data"; readonly json: string; readonly millis: number } | Failure;
+export type ViewResult =
+  | {
+      readonly kind: "data";
+      readonly json: string;
+      readonly millis: number;
+    }
+  | Failure;
 
 /** A Tab completion: the text to insert, and the candidates if there are several. */
 export interface Completion {

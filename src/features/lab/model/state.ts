@@ -72,7 +72,13 @@ export interface LoopState {
   /** A win begins once the move has ended and is drawn. It outlasts a look, which must not lose the focus to it again. */
   readonly isWon: boolean;
   /** Set while a grade is under way. */
-  readonly grading: { readonly action: Action; readonly share: number; readonly runs: RunResults } | undefined;
+  readonly grading:
+    | {
+        readonly action: Action;
+        readonly share: number;
+        readonly runs: RunResults;
+      }
+    | undefined;
   /** Whether the learner's work is no longer the result's. */
   readonly isOutdated: boolean;
   /** Whether the files have changed since they were last sent to be graded. */
