@@ -65,6 +65,15 @@ test("an answer is graded while the learner's cluster is busy", async () => {
   expect(loop.state().result?.isSolved).toBe(true);
 });
 
+test("a command is graded with what it has printed, without another call to the learner's cluster", async () => {
+  const { remote, type, finish } = await open("components/find-the-missing-step");
+  const [seen, evaluate] = [vi.spyOn(remote, "seen"), vi.spyOn(remote, "evaluate")];
+  type("kubectl get replicasets");
+  await finish();
+  expect(evaluate.mock.calls[0]?.[0].picture?.seen).toMatchObject([{ command: "kubectl get replicasets" }]);
+  expect(seen).not.toHaveBeenCalled();
+});
+
 test("a step counts as gained although a second command followed at once", async () => {
   const { card, lab, remote, type, deliver, grades, finish } = await open("controllers/quarantine-a-pod");
   const settle = vi.spyOn(remote, "settle");

@@ -152,6 +152,8 @@ export interface Frame {
   readonly lastCommand?: "running" | "ended" | "failed" | undefined;
   /** Only in the frame in which a command has ended, so that it is stored before the prompt is back. */
   readonly moment?: Moment;
+  /** In the same frame of a lab with a picture, so that the command's evaluation need not ask for it. */
+  readonly seen?: readonly Sighting[] | undefined;
   /** Whether the cluster was restored from a moment and differs from the one that was recorded. */
   readonly isReplayDifferent?: boolean | undefined;
   /** The prompt of a nested session, such as `kubectl exec -it` or `ssh`. */

@@ -333,7 +333,7 @@ function publish(state: LabState, post: (message: ClusterEvent) => void): void {
   const { logKept, output } = state;
   const sideOutput = mapSides(state, (side) => side.output);
   const ends = Object.values(state.sides).reduce((sum, side) => sum + side.ended, state.ended);
-  const checkpoint = ends > (state.publishedEnds ?? ends) ? { moment: momentOf(state) } : {};
+  const checkpoint = ends > (state.publishedEnds ?? ends) ? checkpointOf(state) : {};
   post({ kind: "frame", frame: { ...frameOf(state, shown), ...checkpoint }, logKept, logAdded, output, sideOutput });
   state.publishedEnds = ends;
   state.publishedUnsavedFiles = state.unsavedFiles;
@@ -342,6 +342,10 @@ function publish(state: LabState, post: (message: ClusterEvent) => void): void {
   state.logKept = state.lastSentLogId;
   state.output = "";
   state.isChanged = false;
+}
+
+function checkpointOf(state: LabState): Pick<Frame, "moment" | "seen"> {
+  return { moment: momentOf(state), seen: typeof state.lab.picture === "object" ? listSightings(state) : undefined };
 }
 
 function frameOf(state: LabState, shown: World): Frame {

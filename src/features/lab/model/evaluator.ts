@@ -22,7 +22,7 @@ export type Evaluations = Pick<LoopState, "result" | "picture" | "lastRun" | "gr
 export interface EvaluatorOptions {
   readonly card: BenchCard;
   readonly session: Pick<Session, "evaluate" | "redraw" | "seen"> & {
-    state(): { readonly frame: Pick<Frame, "commands"> | undefined };
+    state(): { readonly frame: Pick<Frame, "commands" | "seen"> | undefined };
   };
   /** Where the learner would be with this result, which decides the failure that is told. */
   readonly positionOf: (result: Result) => Position;
@@ -145,7 +145,8 @@ export class Evaluator {
     const key = JSON.stringify(submission);
     const known = this.#tried.get(key);
     if (known !== undefined) return known;
-    const seen = coversParts(card) ? await this.#listSeen() : [];
+    // Without an `await`, the worker gets a command's move before the page renders its frame.
+    const seen = coversParts(card) ? this.#withHints(session.state().frame?.seen ?? (await session.seen())) : [];
     if (this.#running !== move) return { kind: "cancelled" };
     const picture = drawsTestRuns(card) ? { order: orderChecks(card), opening: this.#opening, seen } : undefined;
     const outcome = await session.evaluate({ submission, picture }, card.schedules > 1 ? onProgress : undefined);
@@ -189,13 +190,13 @@ export class Evaluator {
     const looks = this.#looks;
     const isCovered = known?.run?.clip.kind === "picture" && known.run.clip.drawing.isCovered === true;
     if (known?.key === request.key && (known.looks === looks || !isCovered)) return known;
-    const seen = coversParts(card) ? await this.#listSeen() : [];
+    const seen = coversParts(card) ? this.#withHints(await session.seen()) : [];
     const drawing = await session.redraw({ ...request, opening: this.#opening }, seen);
     return toPicture(request.key, drawing, looks);
   }
 
-  async #listSeen(): Promise<readonly Sighting[]> {
-    return [...(await this.#options.session.seen()), ...this.#hints.map((output) => ({ command: "", output }))];
+  #withHints(printed: readonly Sighting[]): readonly Sighting[] {
+    return [...printed, ...this.#hints.map((output) => ({ command: "", output }))];
   }
 
   /** The steps of a gesture are all compared with what was shown before it. A look that alters the grade is a change. */
