@@ -86,6 +86,15 @@ test("a dropped directory leads to a failure, its replay, the patch and a pass",
   await expect(cell("passed")).toBeVisible();
 });
 
+test("an arrow key chooses the neighboring test run", async ({ page }) => {
+  await page.goto("/drill/");
+  const runs = page.getByRole("radiogroup", { name: "Test runs" }).getByRole("radio");
+  await runs.first().check();
+  await page.keyboard.press("ArrowDown");
+  await expect(runs.nth(1)).toBeChecked();
+  await expect(page.locator(".drill-verdict")).toHaveAttribute("data-status", "failed");
+});
+
 test("the top bar leads to the page, which shows accepted failures and withheld patches", async ({ page }) => {
   await page.goto("/glossary/");
   await page.getByRole("navigation").getByRole("link", { name: "Practice", exact: true }).click();

@@ -4,11 +4,11 @@ import type { Replayer } from "./replayer.ts";
 import type { Failure } from "../../runtime/protocol/calls.ts";
 import type { Replayed } from "../../runtime/protocol/drill.ts";
 import { drillText } from "./text/drill.ts";
-import { RunCells } from "../../workbench/findings/run-cells.tsx";
 import { Player } from "../../ui/player/player.tsx";
 import { usePlayback } from "../../ui/player/use-playback.ts";
 import { CloseUp } from "./close-up.tsx";
 import { Legend, Picture } from "./picture.tsx";
+import { RunCells } from "./run-cells.tsx";
 import { Sentence } from "./sentence.tsx";
 
 interface Props {
@@ -19,7 +19,7 @@ interface Props {
   readonly after?: { readonly patch: string; readonly runs: readonly DrillRun[] };
 }
 
-/** A test run in its picture, and the grid from which the reader can choose another. */
+/** A test run in its picture, and the cells with which the reader can choose another. */
 export function Replays({ replayer, input, outcome, after }: Props): ReactNode {
   const [index, setIndex] = useState<number>();
   const replay = outcome.runs[index ?? -1]?.replay ?? outcome.replay;
