@@ -84,7 +84,8 @@ export function Files(props: Props): ReactNode {
               isEarly={isEarly}
               openingLine={card.openingLines?.[path]}
               markedLine={markedLineIn(card, path)}
-              phrases={slipWordsOf(props, path)}
+              isStarter={card.files.some((file) => file.path === path && file.text === files[path])}
+              phrases={card.words.phrases}
               onEdit={edit}
             />
           )}
@@ -96,11 +97,6 @@ export function Files(props: Props): ReactNode {
 
 function markedLineIn({ files, level }: BenchCard, path: string): number | undefined {
   return files.find((file) => file.isEditable)?.path === path ? level?.begin?.line : undefined;
-}
-
-/** A slip in an untouched starter may be what the task asks the learner to find. */
-function slipWordsOf({ card, files }: Props, path: string): BenchCard["words"]["phrases"] {
-  return card.files.some((file) => file.path === path && file.text === files[path]) ? undefined : card.words.phrases;
 }
 
 function awaitsClone({ clonesFiles }: BenchCard, paths: readonly string[]): boolean {

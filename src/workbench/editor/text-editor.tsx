@@ -20,6 +20,8 @@ interface Props {
   readonly openingLine?: number | undefined;
   /** Where a level begins. It keeps the plain editor of the levels before it. */
   readonly markedLine?: number | undefined;
+  /** Whether the text is the starter's. Only that is marked, and a slip in it may be what the learner must find. */
+  readonly isStarter: boolean;
   /** The words in which to explain a slip. Without them, none is pointed out. */
   readonly phrases?: LabWords["phrases"] | undefined;
   readonly onEdit: (text: string) => void;
@@ -31,7 +33,14 @@ type MonacoEditor = Awaited<ReturnType<typeof loadMonacoEditor>>;
 let loaded: MonacoEditor | undefined;
 
 /** A plain text area that is usable at once. On a desktop, Monaco loads when it gets the focus and then replaces it, unless the learner turned it off. */
-export function TextEditor({ isEarly = false, phrases, openingLine, markedLine, ...props }: Props): ReactNode {
+export function TextEditor({
+  isEarly = false,
+  isStarter,
+  phrases,
+  openingLine,
+  markedLine,
+  ...props
+}: Props): ReactNode {
   const [choice, choose] = usePreference("editor");
   const isOffered = props.isEditable && markedLine === undefined && supportsMonaco();
   const isWanted = isOffered && choice !== "plain";
@@ -43,8 +52,7 @@ export function TextEditor({ isEarly = false, phrases, openingLine, markedLine, 
   useLayoutEffect(() => (early === undefined ? undefined : restoreCaret(frame.current, early)), [early]);
   const monaco = useMonaco(isWanted && !isEarly, frame, early);
   const showsMonaco = isWanted && !isEarly && monaco !== undefined;
-  const slip = useSlip(props.path, props.text, phrases);
-  const marks = useMarks(props.text, markedLine, slip, phrases);
+  const [slip, marks] = useMarks(props.path, props.text, { isStarter, markedLine, phrases });
   useLayoutEffect(() => showLine(frame.current, slip?.line), [slip]);
   useEffect(() => (markedLine === undefined ? undefined : keepCaretInView(frame.current)), [markedLine]);
   return (
@@ -92,17 +100,14 @@ function keepCaretInView(container: HTMLElement | null): (() => void) | undefine
   return () => observer.disconnect();
 }
 
-/** The mark goes with the first edit, because a later step has another place. */
 function useMarks(
+  path: string,
   text: string,
-  line: number | undefined,
-  slip: Problem | undefined,
-  phrases: Props["phrases"],
-): readonly number[] | undefined {
-  const [first] = useState(text);
-  if (slip !== undefined) return [slip.line];
-  // Only an edited file has phrases, and its mark must not return when the editor opens again.
-  return line === undefined || text !== first || phrases !== undefined ? undefined : [line];
+  { isStarter, markedLine, phrases }: Pick<Props, "isStarter" | "markedLine" | "phrases">,
+): readonly [slip: Problem | undefined, lines: readonly number[]] {
+  const slip = useSlip(path, text, isStarter ? undefined : phrases);
+  const line = isStarter ? markedLine : slip?.line;
+  return [slip, line === undefined ? [] : [line]];
 }
 
 interface LoadedEditor {
