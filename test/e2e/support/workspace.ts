@@ -1,6 +1,6 @@
 // What a started lab must show together, measured in the page.
 import { expect, type Locator } from "@playwright/test";
-import type { LabActivity } from "../../../src/runtime/protocol/card.ts";
+import type { mainActivityOf } from "../../../src/runtime/protocol/card.ts";
 
 /** The pane that a lab is about gets the room. */
 const LINES_MIN = {
@@ -13,7 +13,7 @@ const EDITOR_LINE_HEIGHT = 18;
 export interface Expected {
   readonly hasFiles: boolean;
   readonly hasPicture: boolean;
-  readonly activity: LabActivity;
+  readonly activity: ReturnType<typeof mainActivityOf>;
 }
 
 /** What is missing from the workspace of a lab with a cluster, on a laptop. */
