@@ -12,6 +12,9 @@ import { levelText } from "../text/level.ts";
 import { LevelLink } from "./level-link.tsx";
 import type { Offer, Onward } from "../model/onward.ts";
 
+/** The next level is prepared by two workers, which must not slow the first paint of the win. */
+const PAINT_MILLIS = 100;
+
 interface Props {
   readonly lab: RunningLab;
   readonly onward: Onward;
@@ -22,7 +25,10 @@ export function NextLevel({ lab: { card, session }, onward: { next, isEnding } }
   const ref = useRef<HTMLAnchorElement>(null);
   useLayoutEffect(() => ref.current?.focus(), []);
   const nextId = isEnding ? undefined : next?.id;
-  useEffect(() => (nextId === undefined ? undefined : session.prepareNext(nextId)), [session, nextId]);
+  useEffect(() => {
+    const timer = nextId === undefined ? undefined : setTimeout(() => session.prepareNext(nextId), PAINT_MILLIS);
+    return () => clearTimeout(timer);
+  }, [session, nextId]);
   const link = { ref, className: "level-next" };
   const answer = useAnswerPath(card.id);
   return isEnding || next === undefined ? (

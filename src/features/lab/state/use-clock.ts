@@ -11,7 +11,7 @@ export function useClock({ card, session }: RunningLab, isShown: boolean): void 
   const isLive = isShown && card.takesCommands;
   useEffect(() => {
     if (!isLive) return undefined;
-    session.setPace(1);
+    if (session.state().frame?.pace !== 1) session.setPace(1);
     const timer = isBusy ? undefined : setTimeout(() => session.setPace(0), IDLE_MILLIS);
     return () => clearTimeout(timer);
   }, [session, isLive, isBusy, ended]);
