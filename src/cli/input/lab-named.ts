@@ -1,4 +1,4 @@
-import { CUSTOM, type Lab, labOf, quizzes, words } from "@workbook/labs";
+import { chapterOf, CUSTOM, type Lab, labOf, words } from "@workbook/labs";
 import { customLabOf, customLabs, customQuizOf, customQuizzes } from "../custom-labs/loaded-labs.ts";
 import { generatedLabOf, problemWithCode } from "./generated-labs.ts";
 import { InvalidInput, type InputLocation } from "../invalid.ts";
@@ -10,10 +10,7 @@ import { cliText, joinList } from "../text.ts";
 export function labNamed(id: string, location?: InputLocation): Lab {
   const lab = labOf(id) ?? customLabOf(id)?.lab ?? generatedLabOf(id)?.lab;
   if (lab !== undefined) return lab;
-  if (
-    customQuizOf(id) !== undefined ||
-    quizzes.some(({ chapter, items }) => id === `${chapter}/quiz` && items.length > 0)
-  )
+  if (customQuizOf(id) !== undefined || isChapterQuiz(id))
     throw new InvalidInput(cliText.quizOnlyInFile({ id }), location);
   const levels = levelsNamed(id).map((level) => level.id);
   if (levels.length > 0) throw new InvalidInput(cliText.needsOneLevel({ id, levels: joinList(levels) }), location);
@@ -32,6 +29,11 @@ export function labNamed(id: string, location?: InputLocation): Lab {
     meant === undefined ? cliText.unknownLab({ id }) : cliText.misspeltLab({ id, meant }),
     location,
   );
+}
+
+function isChapterQuiz(id: string): boolean {
+  const [, chapter = ""] = /^(.+)\/quiz$/.exec(id) ?? [];
+  return (chapterOf(chapter)?.quiz.items.length ?? 0) > 0;
 }
 
 /** Resolves `--lab`, which may be repeated and may list several ids with commas. A series stands for its levels. */
