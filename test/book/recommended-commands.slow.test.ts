@@ -14,14 +14,17 @@ const TEXTS = [
 
 /** Code that only names a command or a flag, or needs its lab's cluster to be complete. */
 const NOT_TO_BE_TYPED: ReadonlySet<string> = new Set([
+  "crictl stop",
   "docker build --secret",
   "docker export",
   "ip addr add",
   "ip addr del",
+  "ip route del",
   "ip route replace",
   "kubeadm certs renew",
   "kubeadm upgrade",
   "ssh worker-1 'crictl stopp $(crictl pods -q --name shop)'",
+  "ssh worker-1 crictl stopp",
   "sum by",
   "sysctl -w",
   "traceroute -T",
