@@ -24,12 +24,14 @@ export function RunCells({ runs, count, chosen, onChoose }: Props): ReactNode {
       {Array.from({ length: count }, (_, index) => {
         const passed = runs[index];
         const judged = passed === true ? watchText.runPassed : watchText.runFailed;
+        const label = (passed === undefined ? watchText.runWaiting : judged)({ number: index + 1 });
         return (
           <input
             key={index}
             type="radio"
             name={name}
-            title={(passed === undefined ? watchText.runWaiting : judged)({ number: index + 1 })}
+            title={label}
+            aria-label={label}
             data-status={passed === undefined ? undefined : passed ? "passed" : "failed"}
             checked={index === chosen}
             disabled={passed === undefined}
