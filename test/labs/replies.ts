@@ -9,6 +9,7 @@ import { isDamage } from "../../src/features/lab/model/progress.ts";
 import type { LoopState, Result } from "../../src/features/lab/model/state.ts";
 import { classifyAction } from "../../src/features/lab/reply/effect.ts";
 import { chooseReaction } from "../../src/features/lab/reply/reaction.ts";
+import { isAidedLevel } from "../../src/runtime/protocol/card.ts";
 import type { LiveLab } from "./live-lab.ts";
 
 export function effectIn({ card, loop, position }: LiveLab) {
@@ -38,7 +39,8 @@ export function expectReplies(grader: TrialGrader, { mistakes }: Cases) {
     // A half repair that has broken something else gets no praise.
     const progress = position.failure && isDamage(card, position.failure) ? ["detour"] : ["closer", "stepDone"];
     expect.soft(isHarmful ? ["harm"] : progress, id).toContain(classifyAction(scene, result));
-    expect.soft(reply.tone === (card.level === undefined ? "bad" : "wait"), id).toBe(isHarmful);
+    if (isHarmful) expect.soft(reply.tone, id).toBe(card.level === undefined ? "bad" : "wait");
+    else expect.soft(isAidedLevel(card) ? ["bad", "wait"] : ["bad"], id).not.toContain(reply.tone);
     expect.soft(JSON.stringify(reply), id).not.toMatch(/\{(?:name|count|before)\}/);
     if (isHarmful) expect.soft(reply.praise, id).toBeUndefined();
   }
