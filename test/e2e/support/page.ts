@@ -29,13 +29,14 @@ function saveData(): void {
 
 /** Fails a test on a console error, a blocked file or a request to another host. */
 export const test = base.extend<{ page: Page }>({
-  page: async ({ page, baseURL }, use, { retry }) => {
+  page: async ({ page, baseURL }, use) => {
     const errors: string[] = [];
     page.on("pageerror", (error) => errors.push(error.message));
     page.on("console", (message) => {
-      // A second try is traced, and the Browser view's sandboxed frame blocks the script that records the trace.
-      const isFromTrace = retry > 0 && message.text().startsWith("Blocked script execution in 'about:srcdoc'");
-      if (message.type() === "error" && !isFromTrace) errors.push(message.text());
+      // Playwright's own scripts enter the Browser view's sandboxed frame (microsoft/playwright#33343).
+      // browser-view.e2e.ts checks that the frame's content runs none.
+      const isFromFrame = message.text().startsWith("Blocked script execution in 'about:srcdoc'");
+      if (message.type() === "error" && !isFromFrame) errors.push(message.text());
     });
     page.on("request", (request) => {
       const url = request.url();
