@@ -67,7 +67,8 @@ test("an answer is graded while the learner's cluster is busy", async () => {
 
 test("a command is graded with what it has printed, without another call to the learner's cluster", async () => {
   const { remote, type, finish } = await open("components/find-the-missing-step");
-  const [seen, evaluate] = [vi.spyOn(remote, "seen"), vi.spyOn(remote, "evaluate")];
+  const seen = vi.spyOn(remote, "seen");
+  const evaluate = vi.spyOn(remote, "evaluate");
   type("kubectl get replicasets");
   await finish();
   expect(evaluate.mock.calls[0]?.[0].picture?.seen).toMatchObject([{ command: "kubectl get replicasets" }]);
