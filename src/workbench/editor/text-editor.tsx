@@ -52,7 +52,7 @@ export function TextEditor({
   useLayoutEffect(() => (early === undefined ? undefined : restoreCaret(frame.current, early)), [early]);
   const monaco = useMonaco(isWanted && !isEarly, frame, early);
   const showsMonaco = isWanted && !isEarly && monaco !== undefined;
-  const [slip, marks] = useMarks(props.path, props.text, { isStarter, markedLine, phrases });
+  const [slip, marks] = useSlipAndMarks(props.path, props.text, { isStarter, markedLine, phrases });
   useLayoutEffect(() => showLine(frame.current, slip?.line), [slip]);
   useEffect(() => (markedLine === undefined ? undefined : keepCaretInView(frame.current)), [markedLine]);
   return (
@@ -100,7 +100,7 @@ function keepCaretInView(container: HTMLElement | null): (() => void) | undefine
   return () => observer.disconnect();
 }
 
-function useMarks(
+function useSlipAndMarks(
   path: string,
   text: string,
   { isStarter, markedLine, phrases }: Pick<Props, "isStarter" | "markedLine" | "phrases">,
