@@ -106,33 +106,43 @@ function Crowd({ data, rollout, now, column: { at, lostShare } }: ColumnProps): 
   );
 }
 
-function Stack({ data, rollout, now, column: { at, ready, total, pods } }: ColumnProps): ReactNode {
+function Stack(props: ColumnProps): ReactNode {
+  const { rollout, now, column } = props;
+  const { at, ready, total, pods } = column;
   const { x } = useScale();
   const { pitch, width, y } = useGrid(rollout);
-  const from = at - rollout.step / 2;
-  if (now <= from) return null;
-  const radius = (Math.min(pitch, 0.9 * width) / 2) * during(now, from, at);
-  const calm = data.isMet === true ? "delighted" : "happy";
+  if (now <= at - rollout.step / 2) return null;
   const breach = (low: number, high: number): ReactNode => (
     <Breach x={x(at) - width / 2} y={y(high)} width={width} height={(high - low) * pitch} />
   );
-  const hasRoomForShapes = pitch >= ROW_PITCH_MIN;
   return (
     <>
       {breach(ready, rollout.endpoints)}
       {breach(rollout.podsMax ?? total, total)}
-      {hasRoomForShapes ? null : <Bands pods={pods} x={x(at) - width / 4} width={width / 2} y={y} />}
-      {(hasRoomForShapes ? pods : []).map(({ state, isLosing, isKilled }, row) => (
-        <g key={row} transform={`translate(${x(at)} ${y(row + 0.5)})`}>
-          {isKilled && !isLosing ? (
-            <Killed radius={radius} />
-          ) : (
-            <Member radius={radius} state={state} mood={isLosing ? "dead" : calm} />
-          )}
-        </g>
-      ))}
+      {pitch >= ROW_PITCH_MIN ? (
+        <Shapes {...props} />
+      ) : (
+        <Bands pods={pods} x={x(at) - width / 4} width={width / 2} y={y} />
+      )}
     </>
   );
+}
+
+/** Each Pod of a stack, which grows to its size as the column's moment nears. */
+function Shapes({ data, rollout, now, column: { at, pods } }: ColumnProps): ReactNode {
+  const { x } = useScale();
+  const { pitch, width, y } = useGrid(rollout);
+  const radius = (Math.min(pitch, 0.9 * width) / 2) * during(now, at - rollout.step / 2, at);
+  const calm = data.isMet === true ? "delighted" : "happy";
+  return pods.map(({ state, isLosing, isKilled }, row) => (
+    <g key={row} transform={`translate(${x(at)} ${y(row + 0.5)})`}>
+      {isKilled && !isLosing ? (
+        <Killed radius={radius} />
+      ) : (
+        <Member radius={radius} state={state} mood={isLosing ? "dead" : calm} />
+      )}
+    </g>
+  ));
 }
 
 function Bounds({ rollout }: Props): ReactNode {
