@@ -28,8 +28,7 @@ const REQUEST_STEP_MILLIS = 2000;
 export function livesOf({ samples, lines }: SampledRun): readonly PodLife[] {
   const latest = new Map(samples.flatMap(({ pods }) => pods.map(({ pod }) => [pod.metadata.uid, pod] as const)));
   return [...latest].map(([uid, pod]) => {
-    const activityAt = ({ pods }: Sample): PodActivity | undefined =>
-      pods.find((other) => other.pod.metadata.uid === uid);
+    const activityAt = (sample: Sample): PodActivity | undefined => activitiesByUid(sample).get(uid);
     const activities = samples.map(activityAt);
     const containers = new Set<unknown>(activities.flatMap((activity) => activity?.container?.id ?? []));
     // A signal's line does not name its container, but the kubelet's call that caused it does.
@@ -56,9 +55,19 @@ export function livesOf({ samples, lines }: SampledRun): readonly PodLife[] {
   });
 }
 
+const indexes = new WeakMap<Sample["pods"], ReadonlyMap<string, PodActivity>>();
+
+/** Every Pod is looked up in every sample, and a run may have hundreds of Pods, so each sample is indexed once. */
+function activitiesByUid({ pods }: Sample): ReadonlyMap<string, PodActivity> {
+  const index = indexes.get(pods) ?? new Map(pods.map((activity) => [activity.pod.metadata.uid, activity]));
+  indexes.set(pods, index);
+  return index;
+}
+
 /** The first Pod with the highest score. */
 export function mostAffected(lives: readonly PodLife[], scoreOf: (life: PodLife) => number): PodLife | undefined {
-  return lives.toSorted((a, b) => scoreOf(b) - scoreOf(a))[0];
+  const scored = lives.map((life) => ({ life, score: scoreOf(life) }));
+  return scored.toSorted((a, b) => b.score - a.score)[0]?.life;
 }
 
 /** A client that sends more than 14 requests a second is sampled. */
