@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { answerQuestions, answerStep, formOf } from "./support/lab-questions.ts";
-import { AXE, axe, embedPath, expect, overflowOf, test } from "./support/page.ts";
+import { AXE, axe, confirmQuestion, embedPath, expect, openMenu, overflowOf, test } from "./support/page.ts";
 
 async function open(page: Page, id: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -74,4 +74,16 @@ test("a plan is drawn as it is typed, and solved by keyboard on a phone", async 
   await page.keyboard.press("Enter");
   await expect(page.locator(".lab-guide")).toHaveAttribute("data-solved", "true");
   await expect(page.locator(".lab-step")).toBeFocused();
+});
+
+test("starting over empties the forms of a lab of questions", async ({ page }) => {
+  await open(page, "ip-classes/cidr-plan");
+  const bench = page.locator("[data-bench]");
+  await formOf(page, "nodes").getByRole("textbox").fill("10.0.4.0/24");
+  await page.keyboard.press("Enter");
+  await expect(formOf(page, "pods")).toBeVisible();
+  await openMenu(bench);
+  await bench.getByRole("button", { name: "Start over", exact: true }).click();
+  await confirmQuestion(page);
+  await expect(formOf(page, "nodes").getByRole("textbox")).toHaveValue("");
 });

@@ -68,7 +68,7 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
   useEffect(() => (resetCount > 0 ? restart() : undefined), [resetCount]);
   const state = useSyncExternalStore(loop.subscribe, loop.state);
   const { position } = state;
-  const [drafts, setDrafts] = useState<LabAttempt["answers"]>({});
+  const formEntries = useDrafts(resetCount);
   const currentStepId = position.current?.id;
   return {
     card,
@@ -81,14 +81,20 @@ export function useLoop({ card, session, attempt, type, resetCount }: Options): 
     isResuming: isResuming({ attempt, resetCount }, state),
     checked: toCheckedWork(attempt, state),
     choose: (step) => loop.choose({ chosen: step }),
-    drafts,
-    draft: (step, value) => setDrafts({ ...drafts, [step]: value }),
+    ...formEntries,
     answer: (changed) => {
       loop.choose({ chosen: currentStepId });
       loop.answer(attempt.answer(changed));
     },
     goOn: () => leaveCurrentStep(loop, state),
   };
+}
+
+/** Keeps what is entered in the forms until the lab is started over. */
+function useDrafts(resetCount: number): Pick<RunningLab, "drafts" | "draft"> {
+  const [stored, setStored] = useState<Pick<RunningLab, "drafts"> & Pick<Options, "resetCount">>();
+  const drafts = stored?.resetCount === resetCount ? stored.drafts : {};
+  return { drafts, draft: (step, value) => setStored({ resetCount, drafts: { ...drafts, [step]: value } }) };
 }
 
 function toCheckedWork({ files, work, wasSolved }: LabAttempt, { result, grading }: LoopState): CheckedWork {
