@@ -6,8 +6,10 @@ import { execCommand, type FoundContainer, type FoundContainers, variableIn } fr
 import { type BakerCall, CONTAINER_NAMES, type ContainerName, type Signal } from "./model.ts";
 
 const HTTP_PORT = 80;
-/** Finds the 7 in `kill -HUP 7` or `kill -1 7`. */
-const PID_IN_SCRIPT = /\bkill [^\n;]*?(?<= )(?<pid>\d+)/;
+/** The option that names the signal: `-s HUP`, `-n 1`, or else one word, such as `-HUP` or `-1`. */
+const SIGNAL_OPTION = String.raw`-[sn] +\w+|-(?![sn] )\w+`;
+/** Finds the 7 in `kill 7`, `kill -HUP 7` or `kill -s 1 -- 7`. */
+const PID_IN_SCRIPT = new RegExp(String.raw`\bkill +(?:(?:${SIGNAL_OPTION}) +)?(?:-- +)?(?<pid>\d+)`);
 /** Finds the nginx in `pkill -HUP nginx` or `pidof nginx`. */
 const NAME_IN_SCRIPT = /\b(?:pkill|killall|pidof|pgrep)(?: -\w+)* (?<name>\w+)/;
 /** The PID of the Pod's pause process, if its containers share a PID namespace. */
