@@ -3,6 +3,7 @@
 // combines the two, and `saveDraft` writes the result. `Work` is a learner's whole answer to the level.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { starterOf } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { systemErrorMessage } from "../output/system-error.ts";
@@ -18,12 +19,19 @@ import { keepCommands } from "./undo.ts";
 export interface ShellDraft {
   /** Whether the learner has started over, so that the commands on disk no longer count. */
   readonly startsOver: boolean;
-  /** The commands on disk that remain after an undo. Undefined as long as all of them remain. */
-  readonly keptCommands?: readonly string[];
+  /** Undefined as long as no command on disk has been undone. */
+  readonly undo?: Undo;
   /** The commands that were typed since the last save. */
   readonly newCommands: readonly string[];
   /** The files that were edited in the shell, by path. */
   readonly edits: Readonly<Record<string, FileEdit>>;
+}
+
+interface Undo {
+  /** The commands on disk that remain. */
+  readonly keptCommands: readonly string[];
+  /** What the script on disk had at the time. If that changes, the script on disk wins, and the undo is dropped. */
+  readonly commandsOnDisk: readonly string[];
 }
 
 interface FileEdit {
@@ -65,12 +73,13 @@ export function withoutCommands(draft: ShellDraft, indexes: readonly number[], o
   const keptCommands = earlier.filter((_, index) => !indexes.includes(index));
   const newCommands = draft.newCommands.filter((_, index) => !indexes.includes(earlier.length + index));
   const removesCommandOnDisk = keptCommands.length < earlier.length;
-  return removesCommandOnDisk ? { ...draft, keptCommands, newCommands } : { ...draft, newCommands };
+  const undo = removesCommandOnDisk ? { keptCommands, commandsOnDisk: onDisk.submission.commands } : draft.undo;
+  return { ...draft, undo, newCommands };
 }
 
 /** The commands on disk that still count. */
 function earlierCommands(draft: ShellDraft, onDisk: Work): readonly string[] {
-  return draft.startsOver ? [] : (draft.keptCommands ?? onDisk.submission.commands);
+  return draft.startsOver ? [] : (validUndo(onDisk, draft)?.keptCommands ?? onDisk.submission.commands);
 }
 
 /** The work as it would be after saving the draft. */
@@ -95,7 +104,8 @@ export function saveDraft(
   const notice = draft.startsOver ? reset(course, level, terminal) : undefined;
   // A reset has just overwritten every file, so all are written again, and not only the edited ones.
   const files = draft.startsOver ? withDraft(onDisk, draft).submission.files : validEdits(onDisk, draft);
-  if (draft.keptCommands !== undefined) keepCommands(course, level, draft.keptCommands);
+  const undo = validUndo(onDisk, draft);
+  if (undo !== undefined) keepCommands(course, level, undo.keptCommands);
   if (draft.newCommands.length > 0) appendLines(join(level.path, COMMANDS), draft.newCommands);
   for (const { path, isEditable } of level.lab.files) {
     const text = files[path];
@@ -108,6 +118,11 @@ export function saveDraft(
 function validEdits({ submission }: Work, { edits }: ShellDraft): Readonly<Record<string, string>> {
   const valid = Object.entries(edits).filter(([path, { textOnDisk }]) => submission.files[path] === textOnDisk);
   return Object.fromEntries(valid.map(([path, { text }]) => [path, text]));
+}
+
+/** The draft's undo, unless the script has since changed on disk. */
+function validUndo({ submission }: Work, { undo }: ShellDraft): Undo | undefined {
+  return isDeepStrictEqual(undo?.commandsOnDisk, submission.commands) ? undo : undefined;
 }
 
 function writeAnswerFile(file: string, text: string): void {

@@ -325,6 +325,17 @@ test.each([false, true])("undo takes a command out of the answer (only visited: 
   expect(read(`s/.workbook/resets/${MIXED.id}/1/commands.sh`)).toContain("create configmap second");
 });
 
+test("an undo that is not saved yet gives way to a script that has changed on disk", async () => {
+  const script = `s/${MIXED.id}/commands.sh`;
+  write(script, "kubectl create configmap first\n");
+  const run = await openShell(MIXED.id, { mustStayUnchanged: true });
+  expect(await run("undo")).toContain("Undone: kubectl create configmap first");
+  const edited = `${read(script)}kubectl create configmap from-the-editor\n`;
+  write(script, edited);
+  run.recorder.save();
+  expect(read(script)).toBe(edited);
+});
+
 test.each(["en", "zh-Hans"])("a task asks for a save in place of the page's button, in %s", async (language) => {
   const { out } = await typed(`start maintenance/write-a-budget budget --lang ${language}`);
   const [task] = read("budget/task.md").split("\n## ");
