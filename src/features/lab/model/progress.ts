@@ -1,6 +1,8 @@
 // Finds what the learner's last action has made better or worse, by comparing its grade with the one before it. A
 // finding is the result of one check. A check that still fails can report progress in parts, such as "one of two hosts
 // is repaired". A part for which the lab's author has written sentences is a milestone.
+// Whatever gets worse is a loss. Only some losses are setbacks, which the page calls a step back. Damage is a failure
+// that the learner has caused, as opposed to one that the task began with.
 import { fill, type Finding, type ProgressPart, type Report } from "@workbook/labs";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import { findingsOf, isForfeited } from "../../../workbench/findings/findings.ts";
@@ -87,14 +89,24 @@ function comparePart(card: BenchCard, earlier: Finding, finding: Finding, part: 
 /** Whether a change is a loss that the page calls a step back. */
 export function isSetback(card: BenchCard, { action, report }: Result, { isGain, finding }: CheckChange): boolean {
   if (isGain) return false;
-  // The lab gives a severity to damage for which the page has other words: harm, or what a repair may do on its way.
+  // If the lab's author has classified this failure, as harmful or as temporary, the reply says that instead.
   if (finding.severity !== undefined) return false;
   if (!card.takesCommands || isDamage(card, finding)) return true;
-  // A command can reach a goal by doing damage. Repairing the damage then loses that goal again, which is no step back.
-  // So the loss counts only if the goal held before each damage that this action has repaired.
+  return !wasReachedByDamage(card, { action, report }, finding);
+}
+
+/**
+ * A command can reach a goal by doing damage, as when an error stops because the whole application was deleted.
+ * Repairing the damage then loses that goal again. Returns whether this action is such a repair.
+ */
+function wasReachedByDamage(
+  card: BenchCard,
+  { action, report }: Pick<Result, "action" | "report">,
+  goal: Finding,
+): boolean {
   const stillDamaged = listDamaged(card, report);
   const repaired = listDamaged(card, action.reportBefore).filter((id) => !stillDamaged.includes(id));
-  return repaired.every((id) => holdsIn(findReportBeforeDamage(card, action, id), [finding.id]));
+  return repaired.some((id) => !holdsIn(findReportBeforeDamage(card, action, id), [goal.id]));
 }
 
 /** Whether a failure is of something that worked at the start, or is one that the lab declares as damage. */
