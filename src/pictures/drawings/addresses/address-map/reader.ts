@@ -2,6 +2,7 @@
 // `cable`, hosts on one network that are pinged; `classes`, the address classes A to E that the learner has tried; or
 // `listener`, the address on which a server listens.
 import { parseCidr, type World } from "@workbook/engine";
+import type { Measure } from "../../../../runtime/protocol/lab-picture.ts";
 import type { PictureResult, Reader } from "../../contract.ts";
 import { countWhere } from "../../reading/measures.ts";
 import { untilChanged } from "../../reading/sampling.ts";
@@ -24,11 +25,13 @@ export const addressMapReader: Reader<"address-map", AddressMap> = {
   // Reading runs commands, which is slow, so the result is reused until the cluster changes.
   read: (run, options) => untilChanged(run, options, ({ world, sight }) => readMap(world, options, sight)),
   showsTrouble,
-  // "arrived" and "trials" choose the sentence around the count.
-  measures: (map) => [countWhere(map.scene.kind === "cable" ? "arrived" : "trials", listOutcomes(map), Boolean)],
+  measures: (map) => [countSuccesses(map)],
 };
 
-/** The reader for each value of the option `scene`. A `Sight` knows what the learner has yet to look up. */
+/**
+ * A lab chooses its scene with the option `scene`, in which `pings` and `latest-ping` are two variants of `cable`.
+ * A `Sight` knows what the learner has yet to look up.
+ */
 const SCENE_READERS: Readonly<
   Record<AddressMapOptions["scene"], (world: World, options: AddressMapOptions, sight: Sight) => SceneReading>
 > = {
@@ -48,7 +51,7 @@ function readMap(world: World, options: AddressMapOptions, sight: Sight): Pictur
   return { data: { ...reading, zoom, bits, drag, goals, hidesPrefixes }, facts, reveal: REVEAL };
 }
 
-/** Each CIDR block in the option `zoom` gets a ruler of its own, on which the task may want one of the hosts. */
+/** Each CIDR block in the option `zoom` gets a ruler. If the task is to move a host into the block, it names that host. */
 function listMagnifiedBlocks({ zoom = [], hosts }: AddressMapOptions): readonly AddressBlock[] {
   return zoom.map((cidr) => {
     const wantedHost = hosts?.find(({ wanted: wantedBlock }) => wantedBlock === cidr);
@@ -72,9 +75,18 @@ function hasUnwantedLoss({ scene }: AddressMap): boolean {
   return scene.kind === "cable" && scene.losses.length > 0 && !scene.hosts.some(({ isCutOff }) => isCutOff);
 }
 
-/** One task asks for a Service whose cluster IP is a host's address. Taking it as an external IP is a mistake. */
+/**
+ * `ip-classes/steal-an-address` asks for a Service whose cluster IP is a host's address. A Service that takes the
+ * address as an external IP instead is a mistake. The scene lists it among the hosts.
+ */
 function hasExternalService({ scene }: AddressMap): boolean {
   return scene.kind === "cable" && scene.hosts.some(({ isExternal }) => isExternal);
+}
+
+/** The score beside the picture: how many pings have arrived, or how many other trials have succeeded. */
+function countSuccesses(map: AddressMap): Measure {
+  const kind = map.scene.kind === "cable" ? "arrived" : "trials";
+  return countWhere(kind, listOutcomes(map), (isSuccess) => isSuccess);
 }
 
 /** For each thing that the scene tests, whether it is as the task wants. */

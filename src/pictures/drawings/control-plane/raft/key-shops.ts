@@ -49,7 +49,7 @@ function readSingleShop(
   };
 }
 
-/** The learner acts for both sellers, so a call belongs to the first if it goes to the first member, and so on. */
+/** The learner acts for both sellers. Each seller is therefore identified by the etcd member that its calls go to. */
 function readSellers(
   cluster: KeyView,
   learnerCalls: readonly KeyCall[],
@@ -72,20 +72,20 @@ function readSellers(
 }
 
 /**
- * Returns the member of each seller that has lost an update, which is a read with the sale that follows it. A write
- * erases another client's update if that came between the write and its own read.
+ * Returns the member of each seller whose sale was overwritten. For example, both sellers read 5, and both write 4.
+ * The second write then erases the first seller's sale.
  */
 function membersWithLostUpdate(
   sellers: readonly Pick<RaftShop, "member" | "call">[],
   confirmed: readonly KeyCall[],
 ): readonly RaftShop["member"][] {
   const updates = listUpdates(confirmed);
-  return sellers.flatMap(({ member, call }) => {
-    const erased = call && findErased(call, updates);
-    if (erased === undefined) return [];
-    // A write through a third member belongs to neither seller, so its loss is shown at the one that erased it.
-    const isBySeller = sellers.some((seller) => seller.member === erased.member);
-    return [isBySeller ? erased.member : member];
+  return sellers.flatMap((writer) => {
+    const erasedSale = writer.call && findErased(writer.call, updates);
+    if (erasedSale === undefined) return [];
+    const victim = sellers.find(({ member }) => member === erasedSale.member);
+    // A sale through a third member belongs to neither seller, so the loss is shown at the writer.
+    return [(victim ?? writer).member];
   });
 }
 
