@@ -11,8 +11,8 @@ import { playText } from "../text.ts";
 const LEVEL = "components/follow-a-deployment";
 const RUNAWAYS = {
   time: "while true; do kubectl create deployment d$RANDOM --image=nginx:1.27 --replicas=100; sleep 1; done",
-  memory:
-    "x=a; for i in $(seq 19); do x=$x$x; done; for i in $(seq 900); do kubectl create configmap c$i --from-literal=a=$x$i; done",
+  // This fills the memory at little cost in time, so that the limit of time cannot come first.
+  memory: 'x=a; for i in $(seq 19); do x=$x$x; done; for i in $(seq 900); do copies[i]="$x$i"; done',
 };
 /** A typed loop runs in step with the clock, like `watch`. This one is too costly to keep up with it. */
 const COSTLY_LOOP =
