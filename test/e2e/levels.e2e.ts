@@ -24,6 +24,7 @@ import {
 } from "./support/page.ts";
 import { pages } from "./support/quiz.ts";
 import { failLab, solveLab } from "./support/solve-lab.ts";
+import { OWN_CLOCK } from "./support/warm-profile.ts";
 
 const allLevels = labs
   .filter(({ id, level }) => level && !isRetired(id))
@@ -197,24 +198,28 @@ test("the cue for a ready command leaves once a command has run", async ({ page 
   await expect(bench.locator(".level-cue")).toHaveCount(0);
 });
 
-test("a win is stored at once, follows its picture, and outlasts an early Enter", EVERY_FRAME, async ({ page }) => {
-  await page.clock.install();
-  const lab = labs.find(({ id }) => id === "probes/endless-start")!;
-  const bench = await openLab(page, embedPath, lab.id);
-  await waitForGrade(bench);
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
-  await bench.locator(".wb-text").fill(Object.values(lab.solution.files)[0]!);
-  await expect(captionOf(bench)).toContainText("Watch the picture.");
-  await page.clock.runFor(1000);
-  await expect(bench.locator('.level-list [data-done="true"]')).toHaveCount(1);
-  await expect(bench.locator(".level-win, .level-sparks")).toHaveCount(0);
-  await page.clock.runFor(900);
-  await expect(bench.locator(".level-win")).toBeFocused();
-  await page.keyboard.press("Enter");
-  await expect(bench.locator(".level-rule")).toBeInViewport();
-  await page.clock.resume();
-  await expect(bench.locator(".level-next")).toBeFocused();
-});
+test(
+  "a win is stored at once, follows its picture, and outlasts an early Enter",
+  { tag: [EVERY_FRAME.tag, OWN_CLOCK.tag] },
+  async ({ page }) => {
+    await page.clock.install();
+    const lab = labs.find(({ id }) => id === "probes/endless-start")!;
+    const bench = await openLab(page, embedPath, lab.id);
+    await waitForGrade(bench);
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
+    await bench.locator(".wb-text").fill(Object.values(lab.solution.files)[0]!);
+    await expect(captionOf(bench)).toContainText("Watch the picture.");
+    await page.clock.runFor(1000);
+    await expect(bench.locator('.level-list [data-done="true"]')).toHaveCount(1);
+    await expect(bench.locator(".level-win, .level-sparks")).toHaveCount(0);
+    await page.clock.runFor(900);
+    await expect(bench.locator(".level-win")).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(bench.locator(".level-rule")).toBeInViewport();
+    await page.clock.resume();
+    await expect(bench.locator(".level-next")).toBeFocused();
+  },
+);
 
 test("an example is inserted by a click or pasted, with the indentation of its place", async ({ page }) => {
   const lab = labs.find(({ id }) => id === "probes/endless-start")!;

@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import { type Page, test as plainTest } from "@playwright/test";
 import { strToU8, zipSync } from "fflate";
 import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./support/page.ts";
+import { OWN_CLOCK } from "./support/warm-profile.ts";
 
 const NOTE = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: note\n";
 
@@ -86,7 +87,7 @@ test("the playground offers a cluster with three etcd members", async ({ page })
   await expect(page.locator('.raft-member[data-tone="act"]')).toContainText("leader");
 });
 
-test("a cluster whose worker is stuck goes on in another, without the last command", async ({ page }) => {
+test("a cluster whose worker is stuck goes on in another, without the last command", OWN_CLOCK, async ({ page }) => {
   await page.clock.install();
   await page.goto("/playground/");
   const lab = page.locator(".pg-branch").first();

@@ -3,7 +3,7 @@ import { quizzes, variantFor } from "@workbook/labs";
 import { VARIANT_SEED } from "../../src/features/quiz/variant-seed.ts";
 import { axe, AXE, axeInDark, expect, screenOf, test, type } from "./support/page.ts";
 import { answer, openQuestion, pages, questionsOn, solutionOf, storedProgress } from "./support/quiz.ts";
-import { FIRST_VISIT } from "./support/warm-profile.ts";
+import { OWN_CLOCK } from "./support/warm-profile.ts";
 
 const CHAPTER = "termination";
 const { path } = pages.find(({ id }) => id === CHAPTER)!;
@@ -104,8 +104,7 @@ test("a manifest is repaired on a phone, and its lines are reached by keyboard",
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
 });
 
-// The clock belongs to the browser context, so this test needs its own.
-test("a look-alike character and a loop are explained, and cost no attempt", FIRST_VISIT, async ({ page }) => {
+test("a look-alike character and a loop are explained, and cost no attempt", OWN_CLOCK, async ({ page }) => {
   const item = items.find(({ kind }) => kind === "command")!;
   await page.clock.install();
   const form = await openQuestion(page, path, item);

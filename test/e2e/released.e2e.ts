@@ -14,6 +14,7 @@ import {
   enlargeTerminal,
 } from "./support/page.ts";
 import { benchAt, expectClock, fill, readReleased as read, restore } from "./support/stored-work.ts";
+import { OWN_CLOCK } from "./support/warm-profile.ts";
 
 const released = join(import.meta.dirname, "../released");
 
@@ -87,7 +88,7 @@ test("a share link replays", async ({ page }) => {
 });
 
 // stored-0.2.0/README.md says what these files must show.
-test.describe("stored by 0.2.0", () => {
+test.describe("stored by 0.2.0", OWN_CLOCK, () => {
   const SLOW = "probes/slow-starter";
   const APP_POD = "app-787c6dc6db-b654r";
   // cspell:disable-next-line

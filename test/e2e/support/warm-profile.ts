@@ -4,6 +4,9 @@ import { type BrowserContext, type BrowserContextOptions, test as base } from "@
 /** For a test that needs the empty caches of a first visit. */
 export const FIRST_VISIT = { tag: "@first-visit" };
 
+/** For a test that uses `page.clock`. That belongs to the context and cannot be reset, so it would affect later tests. */
+export const OWN_CLOCK = { tag: "@own-clock" };
+
 /** A test's context keeps nothing from earlier tests but the caches of files and compiled code. */
 export const test = base.extend<object, { profile: BrowserContext }>({
   profile: [
@@ -29,7 +32,8 @@ export const test = base.extend<object, { profile: BrowserContext }>({
   ],
   context: async ({ browser, profile, hasTouch, timezoneId, serviceWorkers, storageState }, use, { tags }) => {
     // Only a new context can have these options.
-    if (tags.includes(FIRST_VISIT.tag) || hasTouch || timezoneId !== undefined || serviceWorkers === "allow") {
+    const asksForOwn = tags.includes(FIRST_VISIT.tag) || tags.includes(OWN_CLOCK.tag);
+    if (asksForOwn || hasTouch || timezoneId !== undefined || serviceWorkers === "allow") {
       const context = await browser.newContext();
       await use(context);
       return context.close();
@@ -40,13 +44,18 @@ export const test = base.extend<object, { profile: BrowserContext }>({
     await profile.unrouteAll({ behavior: "ignoreErrors" });
     await profile.setOffline(false);
   },
-  page: async ({ context, viewport, reducedMotion }, use) => {
+  page: async ({ context, profile, viewport, reducedMotion }, use) => {
     const page = await context.newPage();
+    if (context === profile) Object.defineProperty(page, "clock", { enumerable: false, get: refuseClock });
     if (viewport !== null) await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion });
     await use(page);
   },
 });
+
+function refuseClock(): never {
+  throw new Error("A test that uses `page.clock` needs the tag OWN_CLOCK.");
+}
 
 /** Playwright's `setStorageState` would empty the caches too. Other origins need no reset, because each test's own server has a new port. */
 async function resetStorage(profile: BrowserContext, state: BrowserContextOptions["storageState"]): Promise<void> {
