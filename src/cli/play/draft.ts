@@ -20,7 +20,7 @@ export interface ShellDraft {
   /** Whether the learner has started over, so that the commands on disk no longer count. */
   readonly startsOver: boolean;
   /** Undefined as long as no command on disk has been undone. */
-  readonly undo?: Undo;
+  readonly undo?: Undo | undefined;
   /** The commands that were typed since the last save. */
   readonly newCommands: readonly string[];
   /** The files that were edited in the shell, by path. */
