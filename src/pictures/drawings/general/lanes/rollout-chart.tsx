@@ -21,7 +21,7 @@ const CROWD = { size: 2, pitch: 21, height: 28 };
 const MARGIN = 84;
 const GUTTER = 2;
 const COLUMN_GAP = 4;
-/** A lower row has no room for a Pod's shape. */
+/** The least height of a row that has room for a Pod's shape. */
 const ROW_PITCH_MIN = 4;
 
 interface Props {
