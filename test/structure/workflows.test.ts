@@ -16,15 +16,17 @@ function write(name: string, text: string): void {
 }
 
 test.skipIf(!hasBash)("CI fails if a program that its tests need is missing, and names it", () => {
-  const options = { env: { PATH: join(home, "bin") }, encoding: "utf8" } as const;
+  const options = { cwd: home, env: { PATH: join(home, "bin") }, encoding: "utf8" } as const;
   const check = (...args: string[]) => spawnSync("bash", [join(root, ".ci/check-programs"), ...args], options);
   const clients = ["python3", "stern", "k9s", "traefik", "flux"];
   const databases = ["postgres", "initdb", "psql", "pg_dump", "redis-server", "redis-cli"];
   for (const name of [...clients, ...databases, "script", "shellcheck", "openssl", "actionlint"])
     write(`bin/${name}`, "#!/bin/sh\n");
   symlinkSync(spawnSync("sh", ["-c", "command -v bash"], { encoding: "utf8" }).stdout.trim(), join(home, "bin/bash"));
-  expect(check()).toMatchObject({ status: 1, stderr: expect.stringMatching(/^[^\n]*kubectl[^\n]*\n$/) });
+  expect(check()).toMatchObject({ status: 1, stderr: expect.stringContaining("kubectl") });
   write("bin/kubectl", "#!/bin/sh\n");
+  expect(check()).toMatchObject({ status: 0, stderr: expect.stringMatching(/^[^\n]*oldest Node.js[^\n]*\n$/) });
+  write(".cache/oldest-node/bin/node", "#!/bin/sh\n");
   expect(check()).toMatchObject({ status: 0, stderr: "" });
   expect(check("--all", "--shard", "1/6")).toMatchObject({ status: 1, stderr: expect.stringContaining("helm") });
   write("bin/helm", "#!/bin/sh\n");
