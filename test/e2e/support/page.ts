@@ -27,6 +27,12 @@ function saveData(): void {
   Object.defineProperty(navigator, "connection", { value: { saveData: true, effectiveType: "4g" } });
 }
 
+/** `CPU_SLOWDOWN=4` makes the page four times slower, which brings out races. */
+async function slowProcessor(page: Page): Promise<void> {
+  const rate = Number(process.env["CPU_SLOWDOWN"] ?? 1);
+  if (rate > 1) await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate });
+}
+
 /** Fails a test on a console error, a blocked file or a request to another host. */
 export const test = base.extend<{ page: Page }>({
   page: async ({ page, baseURL }, use) => {
@@ -44,6 +50,7 @@ export const test = base.extend<{ page: Page }>({
     });
     if (!base.info().tags.includes(EVERY_FRAME.tag)) await addInitScript(page, slowFrames);
     if (!base.info().tags.includes(PREFETCH.tag)) await addInitScript(page, saveData);
+    await slowProcessor(page);
     await use(page);
     expect(errors).toEqual([]);
   },
