@@ -1,5 +1,6 @@
 import type { Submission } from "@workbook/labs";
 import { type ReactNode, useId, useRef, useState } from "react";
+import { isAnswers } from "../runtime/protocol/answers.ts";
 import type { BenchCard } from "../runtime/protocol/card.ts";
 import { linkTo } from "../ui/use-open-lab.ts";
 import { packMoment, unpackMoment } from "../runtime/protocol/moment.ts";
@@ -32,7 +33,9 @@ export function Menu({ card, session, onReset, view, work, help, children }: Pro
   const share = async (): Promise<void> => {
     const moment = await momentIn(session, card, { isShared: true });
     if (moment === undefined) return;
-    const text = await packMoment(moment);
+    const answers = (await work?.())?.answers;
+    const hasAnswers = isAnswers(answers) && Object.keys(answers).length > 0;
+    const text = await packMoment(hasAnswers ? { ...moment, answers } : moment);
     if ((await unpackMoment(text)) === undefined) return setStatus(noticesText.linkTooLong());
     const link = linkTo(card.id, text, view);
     const isCopied = await copyToClipboard(link);

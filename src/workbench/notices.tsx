@@ -20,8 +20,8 @@ interface Props {
 export function Notices({ card, managed, session }: Props): ReactNode {
   const { progress, storageError } = useProgress();
   const isDifferent = useSession(session, (state) => state.frame?.isReplayDifferent === true);
-  const { isGuest, isLinkUnreadable, linkExcess, isClusterUnreadable } = managed.startState;
-  if (isGuest) {
+  const { isFromLink, isLinkUnreadable, linkExcess, isClusterUnreadable } = managed.startState;
+  if (isFromLink) {
     return (
       <>
         <Notice text={noticesText.guest()} action={noticesText.ownWork()} onAct={managed.openSavedWork} />

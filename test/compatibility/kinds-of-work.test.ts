@@ -420,13 +420,13 @@ async function openLab(id: string, link?: string, files = {}) {
   leavePage();
   const { loadStartState } = await import("../../src/workbench/session/load-start-state.ts");
   const { momentStore } = await import("../../src/runtime/storage/moment-store.ts");
-  const { moment, draft, isGuest, ...state } = await loadStartState({ id }, link);
+  const { moment, draft, isFromLink, ...state } = await loadStartState({ id }, link);
   expect([state.isClusterUnreadable, state.isLinkUnreadable]).not.toContain(true);
-  const session = startQueued({ lab: id, files, moment, editing: draft?.editing, isEchoed: isGuest });
+  const session = startQueued({ lab: id, files, moment, editing: draft?.editing, isEchoed: isFromLink });
   const transcript = { text: state.transcript };
   const drafts = trackDraft(session, draft);
   const store = (saved) => void momentStore().keep(saved);
-  if (!isGuest) stops.push(startAutosave({ session, moment: session.moment, transcript, drafts, store }).stop);
+  if (!isFromLink) stops.push(startAutosave({ session, moment: session.moment, transcript, drafts, store }).stop);
   const stopRecording = session.listen((text) => (transcript.text += text));
   await session.deliver();
   stopRecording();

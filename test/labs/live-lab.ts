@@ -42,8 +42,7 @@ export function openLiveLab(lab: Lab, stored: Stored = { files: {}, answers: {},
   };
   const type = (line: string) => void messages.push(() => local.command(line));
   const given = givenFilesOf(card);
-  const initialFiles = { ...given, ...stored.files };
-  const sync = syncLabFiles({ session, isGuest: false, initialFiles, keptPaths: Object.keys(given) });
+  const sync = syncLabFiles(session, { given, saved: stored.files });
   const work = () =>
     selectSubmission(card, { files: sync.files(), answers: stored.answers, commands: local.state().frame!.typed });
   const loop = new LabLoop({ card, session, sync, type, answers: stored.answers });

@@ -106,7 +106,7 @@ function switchTo(next: typeof browser): void {
 /** Opens a stage as src/workbench/session/use-managed-session.ts and use-attempt.ts do. */
 async function open(card, link?: string) {
   const start = await loadStartState(card, link);
-  const session = startLocal(card.id, start.isGuest ? {} : filesAt(card, readProject(card).current), start.moment);
+  const session = startLocal(card.id, filesAt(card, start.store.readProject(card).current), start.moment);
   const work = openStageWork(card, session, start);
   work.sync.connect();
   const run = (line: string): string => {
@@ -132,7 +132,11 @@ const currentFiles = (card = ONE) => readProject(card).current.files;
 const keptFiles = (card = ONE) => versionsIn(readProject(card)).map(({ files }) => files);
 const storedFiles = () => JSON.parse(browser.local.get(KEY)).current.files;
 const saveOtherLab = (length: number) =>
-  saveLab({ id: "probes/other", version: 1, points: 1 }, { files: { "app.yaml": "x".repeat(length) } });
+  saveLab(
+    progressStore(),
+    { id: "probes/other", version: 1, points: 1 },
+    { files: { "app.yaml": "x".repeat(length) } },
+  );
 
 /** Writing one of these over another keeps a version. */
 const dumpOf = (name: number | string, length: number): string => `${name}\n`.repeat(3).padEnd(length, "x");
@@ -394,7 +398,7 @@ test("a friend's link changes nothing in the browser", async () => {
 });
 
 test("full storage keeps the stored files, and an export has the newer ones", async () => {
-  saveLab(ONE, { files: { [FILE]: "stored" } });
+  saveLab(progressStore(), ONE, { files: { [FILE]: "stored" } });
   browser.isFull = true;
   (await open(ONE)).write(FILE, "unsaved");
   expect(projectStore.isUnsaved("custom/cafe")).toBe(true);
@@ -532,7 +536,7 @@ describe("the stages' copies of 0.5.0", () => {
     const copies = [];
     for (const text of ["old", "new"]) {
       switchTo(newBrowser());
-      saveLab(ONE, { files: { [FILE]: text, [`saved/1-stage-1/${FILE}`]: `${text} set` } });
+      saveLab(progressStore(), ONE, { files: { [FILE]: text, [`saved/1-stage-1/${FILE}`]: `${text} set` } });
       copies.push({ storage: browser, text: await exported() });
     }
     switchTo(copies[into].storage);
@@ -542,9 +546,9 @@ describe("the stages' copies of 0.5.0", () => {
   });
 
   test("continue from the furthest solved stage, although an earlier one was edited later", () => {
-    saveLab(THREE, { files: { [FILE]: "keystroke" } });
-    saveLab(TWO, { files: { [FILE]: "solved" }, passed: true });
-    saveLab(ONE, { files: { [FILE]: "revisited" } });
+    saveLab(progressStore(), THREE, { files: { [FILE]: "keystroke" } });
+    saveLab(progressStore(), TWO, { files: { [FILE]: "solved" }, passed: true });
+    saveLab(progressStore(), ONE, { files: { [FILE]: "revisited" } });
     expect([currentFiles(), keptFiles().length]).toEqual([{ [FILE]: "solved" }, 3]);
   });
 
@@ -553,7 +557,7 @@ describe("the stages' copies of 0.5.0", () => {
     old.run("echo mine > notes.md; git init -q -b trunk .");
     const moment = { ...(await old.session.moment()), project: undefined };
     switchTo(newBrowser());
-    saveLab(ONE, { files: { [FILE]: "answer\n" } });
+    saveLab(progressStore(), ONE, { files: { [FILE]: "answer\n" } });
     await momentStore().keep({ moment, transcript: "", commands: [] });
     await open(ONE);
     expect((await startOver(ONE)).run(`cat ${FILE} notes.md; git branch --show-current`)).toBe("answer\nmine\ntrunk\n");

@@ -139,13 +139,13 @@ describe("a lab starts from", () => {
 
   test("a link of any version", async () => {
     const link = await packMoment({ ...moment, version: 99 });
-    expect(await chooseStartState({ ...sources, link })).toMatchObject({ isGuest: true, moment: { version: 99 } });
+    expect(await chooseStartState({ ...sources, link })).toMatchObject({ isFromLink: true, moment: { version: 99 } });
   });
 
   test("the learner's own cluster, with a notice, when the link is damaged or for another lab", async () => {
     for (const link of ["damaged", await packMoment({ ...moment, lab: "a/b" })])
       expect(await chooseStartState({ ...sources, link })).toMatchObject({
-        isGuest: false,
+        isFromLink: false,
         isLinkUnreadable: true,
         moment,
       });

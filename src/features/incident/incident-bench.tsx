@@ -23,7 +23,8 @@ import { stopwatch } from "../../workbench/practice/stopwatch.ts";
 import { Stage } from "../../workbench/cluster/stage.tsx";
 import { Terminal } from "../../workbench/terminal/terminal.tsx";
 import { Clock, Stepper } from "../../workbench/cluster/time-control.tsx";
-import { hasSavedCommands, type ManagedSession } from "../../workbench/session/use-managed-session.ts";
+import { hasSavedCommands } from "../../workbench/session/load-start-state.ts";
+import type { ManagedSession } from "../../workbench/session/use-managed-session.ts";
 import { useSession } from "../../workbench/session/use-session.ts";
 import { useViewChoice, ViewSelect } from "../../workbench/cluster/view-choice.tsx";
 import { Dashboard } from "./dashboard.tsx";
@@ -84,7 +85,7 @@ export function IncidentBench(props: Props): ReactNode {
           <button
             type="button"
             onClick={() =>
-              hasSavedCommands(card)
+              hasSavedCommands(managed.store, card)
                 ? confirmThen(workbenchText.resetSure(), workbenchText.reset(), startOver)
                 : startOver()
             }
@@ -153,6 +154,7 @@ function Workspace(props: Props & { readonly notice: string }): ReactNode {
         onFront={setFront}
         task={
           <Ticket
+            managed={managed}
             card={card}
             ticket={ticket}
             stored={stored}

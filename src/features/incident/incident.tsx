@@ -51,7 +51,7 @@ interface RunningIncidentProps {
 function RunningIncident({ card, level, causes, ticket }: RunningIncidentProps): ReactNode {
   const { id } = card;
   const { title } = card.words;
-  const managed = useManagedSession(card, undefined, {});
+  const managed = useManagedSession(card, undefined);
   const { session } = managed;
   const status = useStatus(session);
   const isReady = status === "ready" && !managed.isElsewhere;
@@ -62,7 +62,15 @@ function RunningIncident({ card, level, causes, ticket }: RunningIncidentProps):
   }, [isNew, id, title, level]);
   if (session !== undefined && isReady && !isNew)
     return (
-      <IncidentBench card={card} causes={causes} ticket={ticket} stored={stored} managed={managed} session={session} />
+      <IncidentBench
+        key={managed.sessionKey}
+        card={card}
+        causes={causes}
+        ticket={ticket}
+        stored={stored}
+        managed={managed}
+        session={session}
+      />
     );
   if (status !== "failed" && !managed.isElsewhere && !managed.isRestored)
     return <Opening title={title} ticket={ticket} />;

@@ -9,7 +9,7 @@ import { incidentsText } from "./text/incidents.ts";
 import { CheckBar, CheckResult, useCheck } from "./check.tsx";
 import type { Pane } from "../../workbench/panes/panes.tsx";
 import { type LabAttempt, useAttempt } from "../lab/state/use-attempt.ts";
-import { useSavedWork } from "../../workbench/session/use-saved-work.ts";
+import type { ManagedSession } from "../../workbench/session/use-managed-session.ts";
 import { useSession } from "../../workbench/session/use-session.ts";
 import { confirmThen } from "../../ui/confirm.ts";
 import { shownPartOf } from "./shown-report.ts";
@@ -19,6 +19,7 @@ interface Props {
   readonly card: BenchCard;
   readonly ticket: IncidentTicket;
   readonly stored: IncidentAttempt;
+  readonly managed: ManagedSession;
   readonly session: Session;
   readonly onShow: (pane: Pane) => void;
   readonly onViews: () => void;
@@ -27,8 +28,8 @@ interface Props {
 }
 
 /** The ticket, its checks and the hints. */
-export function Ticket({ card, ticket, stored, session, onShow, onViews, onEnd }: Props): ReactNode {
-  const attempt = useAttempt({ card, saved: useSavedWork(card), session, isGuest: false });
+export function Ticket({ card, ticket, stored, managed, session, onShow, onViews, onEnd }: Props): ReactNode {
+  const attempt = useAttempt(managed, session);
   const check = useCheck(session, attempt, () => onShow("task"));
   const { report } = check;
   const list = useRef<HTMLDivElement>(null);

@@ -32,13 +32,13 @@ export function FreePlay(): ReactNode {
 
 function Playground({ id }: { readonly id: string }): ReactNode {
   const card = useBenchCard(id);
-  const managed = useManagedSession(card, useOpenLab(id).link, {});
+  const managed = useManagedSession(card, useOpenLab(id).link);
   const { session } = managed;
   const isReady = useStatus(session) === "ready";
   return (
     <div className="studio pg" data-bench={card.id}>
       {session !== undefined && isReady && !managed.isElsewhere ? (
-        <Running card={card} managed={managed} session={session} />
+        <Running key={managed.sessionKey} card={card} managed={managed} session={session} />
       ) : (
         <div className="studio-wait">
           <h1>{playgroundText.title()}</h1>
@@ -98,7 +98,7 @@ function Running({ card, managed, session }: Props): ReactNode {
     setForking(false);
   };
   const reset = (): void =>
-    managed.isGuest
+    managed.startState.isFromLink
       ? void managed.startOver()
       : confirmThen(playgroundText.resetSure(), workbenchText.reset(), () => void managed.startOver());
   const renderFork = (branch: Fork): ReactNode =>

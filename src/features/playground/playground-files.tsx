@@ -24,7 +24,7 @@ const TABS_MAX = 8;
 
 /** The editor, with ways to add files. The files are part of the cluster, so they are stored, shared and forked with it. */
 export function PlaygroundFiles({ card, session, onApply }: Props): ReactNode {
-  const sync = useMemo(() => syncLabFiles({ session, initialFiles: {}, isGuest: true, keptPaths: [] }), [session]);
+  const sync = useMemo(() => syncLabFiles(session), [session]);
   const saved = useFiles(sync);
   const { write } = sync;
   const unsaved = useSession(session, (state) => state.frame?.unsavedFiles);

@@ -20,8 +20,6 @@ export interface FileSyncOptions {
   readonly initialFiles: FileTexts;
   /** Gets the files of the first frame, and returns those to start with. */
   readonly start: (clusterFiles: FileTexts) => FileTexts;
-  /** Whether the cluster came from a shared link, in which case starting does not change it. */
-  readonly isGuest: boolean;
   /** The lab's own files. They are graded from the editor, so they stay there when a command deletes them. */
   readonly keptPaths: readonly string[];
   /** Called for each change after the start. */
@@ -32,7 +30,7 @@ export interface FileSyncOptions {
 type Sent = Map<string, readonly (string | null)[]>;
 
 export function createFileSync(options: FileSyncOptions): FileSync {
-  const { session, initialFiles, start, isGuest, keptPaths, onChange } = options;
+  const { session, initialFiles, start, keptPaths, onChange } = options;
   let files = initialFiles;
   let clusterFiles: FileTexts | undefined;
   const sent: Sent = new Map();
@@ -57,7 +55,7 @@ export function createFileSync(options: FileSyncOptions): FileSync {
     if (clusterFiles === undefined || clusterFiles === before) return;
     if (before === undefined) {
       show(start(clusterFiles));
-      if (!isGuest) send(changesBetween(clusterFiles, files));
+      send(changesBetween(clusterFiles, files));
       return;
     }
     const changes = changesBetween(before, clusterFiles).filter(

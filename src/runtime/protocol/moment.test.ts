@@ -84,7 +84,7 @@ test.each([
   { kind: "fault", fault: { kind: "partition", id: "a", between: 1 } },
   { kind: "fault", fault: { kind: "command", line: 7 } },
 ])("a link with the input %j is unreadable", async (input) => {
-  expect(await openedWith(input)).toMatchObject({ isGuest: false, isLinkUnreadable: true });
+  expect(await openedWith(input)).toMatchObject({ isFromLink: false, isLinkUnreadable: true });
 });
 
 test.each([
@@ -92,5 +92,5 @@ test.each([
   { kind: "file", path: "a.yaml", text: "spec:\n  replicas: 20000\n" },
   { kind: "request", request: { method: "PATCH", path: "/", body: { spec: { replicas: 20_000 } } }, as: null },
 ])("a link with the input %j is refused with its position", async (input) => {
-  expect(await openedWith(input)).toMatchObject({ isGuest: false, linkExcess: { step: 1, replicas: 20_000 } });
+  expect(await openedWith(input)).toMatchObject({ isFromLink: false, linkExcess: { step: 1, replicas: 20_000 } });
 });

@@ -1,4 +1,5 @@
 import type { Input, Recording } from "@workbook/engine";
+import { type Answers, isAnswers } from "./answers.ts";
 import type { SavedStory } from "./story.ts";
 import type { CommandLog } from "./command-log.ts";
 import { isFault, isRequest } from "./input-shape.ts";
@@ -26,6 +27,8 @@ export interface Moment extends Pick<Recording, "inputs" | "steps" | "now"> {
   readonly story?: SavedStory;
   /** The cluster's digest in a shared moment, which the recipient's replay must reproduce. */
   readonly digest?: string;
+  /** In a shared moment: the answers to the lab's questions, if there are any. */
+  readonly answers?: Answers;
 }
 
 export const MOMENT_SCHEMA = "workbook.moment/v1";
@@ -61,7 +64,7 @@ export function isMoment(value: unknown): value is Moment {
   if (!isRecord(value) || value["schema"] !== MOMENT_SCHEMA || typeof value["lab"] !== "string") return false;
   const { version, steps, now, inputs, typed } = value;
   if (![version, steps, now].every((number) => Number.isSafeInteger(number) && Number(number) >= 0)) return false;
-  if (!isStory(value["story"], Number(now))) return false;
+  if (!isStory(value["story"], Number(now)) || !isAnswers(value["answers"] ?? {})) return false;
   if (!Array.isArray(inputs) || inputs.length > INPUTS_MAX) return false;
   if (![value["engineVersion"], value["startedIn"], value["project"], value["digest"]].every(isOptionalText))
     return false;

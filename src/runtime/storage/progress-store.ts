@@ -5,8 +5,8 @@ import { storeMakingRoom, type WorkStorage } from "./storage-room.ts";
 
 /** The progress in this browser. Without storage it is kept in memory, and its state reports the error. */
 export interface ProgressStore {
-  state(): ProgressState;
-  subscribe(listener: () => void): () => void;
+  readonly state: () => ProgressState;
+  readonly subscribe: (listener: () => void) => () => void;
   update(change: (progress: Progress) => Progress): void;
   clear(): void;
   /** Stored text that could not be read, kept for export. */
@@ -32,6 +32,23 @@ let store: ProgressStore | undefined;
 export function progressStore(): ProgressStore {
   store ??= syncAcrossTabs(createProgressStore(browserStorage()));
   return store;
+}
+
+/** A store that starts empty, and lasts as long as the page. */
+export function createMemoryStore(): Pick<ProgressStore, "state" | "subscribe" | "update"> {
+  let state: ProgressState = { progress: noProgress, storageError: undefined };
+  const listeners = new Set<() => void>();
+  return {
+    state: () => state,
+    subscribe: (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    update: (edit) => {
+      state = { ...state, progress: edit(state.progress) };
+      for (const listener of listeners) listener();
+    },
+  };
 }
 
 function syncAcrossTabs(target: ProgressStore): ProgressStore {

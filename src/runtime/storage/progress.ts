@@ -1,6 +1,7 @@
 import type { Answer } from "@workbook/labs";
 import { storageText } from "../../text/storage.ts";
-import { isRecord } from "../protocol/record.ts";
+import { isAnswers } from "../protocol/answers.ts";
+import { isLines, isRecord } from "../protocol/record.ts";
 
 /**
  * A learner's progress, as plain data. Each entry is parsed separately, so a damaged one does not affect the others.
@@ -183,10 +184,6 @@ function readBest(value: unknown): BestWork | undefined {
   return files && answers && { passed, points, maxPoints, files, answers, commands };
 }
 
-export function isLines(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((line) => typeof line === "string");
-}
-
 function readItem(value: unknown): ItemProgress | undefined {
   if (!isRecord(value)) return undefined;
   const { isRight, wasRightFirst, attempts, savedAt, wasSure, hash } = value;
@@ -221,19 +218,7 @@ function readTexts(value: unknown): Readonly<Record<string, string>> | undefined
 }
 
 function readAnswers(value: unknown): Readonly<Record<string, Answer>> | undefined {
-  return isRecord(value) && Object.values(value).every((answer) => isAnswer(answer, ANSWER_DEPTH_MAX))
-    ? (value as Readonly<Record<string, Answer>>)
-    : undefined;
-}
-
-/** A text, a list of texts, or a record of such: rows of columns are the deepest. */
-const ANSWER_DEPTH_MAX = 3;
-
-function isAnswer(value: unknown, depth: number): value is Answer {
-  if (typeof value === "string") return true;
-  if (depth === 0) return false;
-  if (Array.isArray(value)) return isLines(value);
-  return isRecord(value) && Object.values(value).every((part) => isAnswer(part, depth - 1));
+  return isAnswers(value) ? value : undefined;
 }
 
 function isCount(value: unknown): value is number {

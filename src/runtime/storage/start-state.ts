@@ -9,14 +9,13 @@ export interface LabStartState {
   /** Saved commands that rebuild the cluster where no moment matches them, as after an import. */
   readonly commands?: readonly string[];
   readonly transcript: string;
-  /** Whether the cluster came from a link. The learner's own work is then left alone. */
-  readonly isGuest: boolean;
+  readonly isFromLink: boolean;
   readonly isLinkUnreadable?: boolean;
   readonly linkExcess?: ReplicaExcess;
   readonly isClusterUnreadable?: boolean;
 }
 
-export const FRESH_START: LabStartState = { transcript: "", isGuest: false };
+export const FRESH_START: LabStartState = { transcript: "", isFromLink: false };
 
 interface Sources {
   readonly lab: string;
@@ -30,7 +29,7 @@ interface Sources {
 export async function chooseStartState({ lab, link, kept, commands }: Sources): Promise<LabStartState> {
   const linked = link === undefined ? undefined : await unpackMoment(link);
   const linkExcess = linked === undefined ? undefined : findReplicaExcess(linked);
-  if (linked?.lab === lab && linkExcess === undefined) return { moment: linked, transcript: "", isGuest: true };
+  if (linked?.lab === lab && linkExcess === undefined) return { moment: linked, transcript: "", isFromLink: true };
   const linkStatus = linkExcess === undefined ? { isLinkUnreadable: link !== undefined } : { linkExcess };
   const local = { ...FRESH_START, ...linkStatus, isClusterUnreadable: kept === "unreadable" };
   const isCurrent = (stored: SavedMoment): boolean =>

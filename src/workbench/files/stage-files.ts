@@ -30,7 +30,7 @@ export function writeProject(card: StageBench, project: Project): void {
   projectStore.put(project);
   if (!projectStore.isUnsaved(project.id)) dropCopies(stagesOf(card));
   const isBegun = isEdited(project) && project.current.stage === card.stage.number;
-  if (isBegun && progressStore().state().progress.labs[card.id] === undefined) saveLab(card, {});
+  if (isBegun && progressStore().state().progress.labs[card.id] === undefined) saveLab(progressStore(), card, {});
 }
 
 function stagesOf({ stage }: StageBench): readonly string[] {

@@ -7,13 +7,13 @@ import type { Progress } from "../../runtime/storage/progress.ts";
 import type { LabStartState } from "../../runtime/storage/start-state.ts";
 
 /** The card that a session runs with. An outdated cluster keeps its version, and gets none of today's files. */
-export function cardForStart(card: BenchCard, { moment, isGuest }: LabStartState, progress: Progress): BenchCard {
+export function cardForStart(card: BenchCard, { moment }: LabStartState, progress: Progress): BenchCard {
   if (moment === undefined || card.steps === undefined || isFreeCluster(card.id)) return card;
   const { version } = moment;
   const startedIn = releaseOf(moment);
   if (version === card.version && card.formerReleases?.includes(startedIn) !== true) return card;
   // The progress can hold later edits than the moment.
-  const saved = isGuest ? undefined : workOn(progress, { ...card, version });
+  const saved = workOn(progress, { ...card, version });
   const files = Object.entries(saved?.files ?? {}).map(([path, text]) => ({ path, text, isEditable: true }));
   return { ...card, version, files, startedIn };
 }

@@ -8,11 +8,18 @@ export function useFiles(sync: FileSync): FileTexts {
   return useSyncExternalStore(sync.subscribe, sync.files);
 }
 
-/** The saved files can be newer than the saved cluster, so they take precedence, unless the cluster came from a link. */
-export function syncLabFiles(options: Omit<FileSyncOptions, "start">): FileSync {
-  const { initialFiles, isGuest } = options;
+/** The `saved` files can be newer than the saved cluster, so they take precedence over its files. */
+export function syncLabFiles(session: FileSyncOptions["session"], { given = {}, saved = {} }: LabFiles = {}): FileSync {
   return createFileSync({
-    ...options,
-    start: (clusterFiles) => ({ ...initialFiles, ...clusterFiles, ...(isGuest ? {} : initialFiles) }),
+    session,
+    initialFiles: { ...given, ...saved },
+    keptPaths: Object.keys(given),
+    start: (clusterFiles) => ({ ...given, ...clusterFiles, ...saved }),
   });
+}
+
+interface LabFiles {
+  /** The files that the lab starts with. */
+  readonly given?: FileTexts;
+  readonly saved?: FileTexts | undefined;
 }

@@ -4,27 +4,31 @@ import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { saveLab } from "./save-lab.ts";
 import type { Transcript } from "../../runtime/console/console.ts";
 import { type LabStartState, FRESH_START, startFromCommands } from "../../runtime/storage/start-state.ts";
-import { claimLab } from "../../runtime/storage/claim-lab.ts";
 import { type Drafts, trackDraft } from "../../runtime/protocol/draft.ts";
 import { isFreeCluster } from "../../runtime/protocol/free-cluster.ts";
 import { type Autosave, startAutosave } from "../../runtime/storage/autosave.ts";
-import { type SavedMoment, momentStore } from "../../runtime/storage/moment-store.ts";
+import type { SavedMoment } from "../../runtime/storage/moment-store.ts";
 import type { Moment } from "../../runtime/protocol/moment.ts";
 import { preloadParts } from "../../runtime/client/new-worker.ts";
-import { progressStore } from "../../runtime/storage/progress-store.ts";
 import type { BestWork } from "../../runtime/storage/progress.ts";
 import { startRemote } from "../../runtime/client/remote.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { noticesText } from "../../text/notices.ts";
 import { cardForStart, isOutdated } from "./outdated-cluster.ts";
 import { isStageBench } from "../files/lab-files.ts";
-import { loadStartState, savedCommands } from "./load-start-state.ts";
-import { filesAt, readProject } from "../files/stage-files.ts";
+import { hasSavedCommands, loadStartState, savedCommands, type SessionStart } from "./load-start-state.ts";
+import { savedWorkIn } from "./use-saved-work.ts";
+import { browserWorkStore, type WorkStore } from "./work-store.ts";
+import { filesAt } from "../files/stage-files.ts";
 import { askToConfirm } from "../../ui/confirm.ts";
 
 /** A session together with its persistence: it is restored from storage or from a shared link, and saved as it runs. */
 export interface ManagedSession {
   readonly session: Session | undefined;
+  /** The `key` of the session's screen, so that nothing that a screen holds outlives its session. */
+  readonly sessionKey: number;
+  /** The only place in which that screen may keep work. */
+  readonly store: WorkStore;
   /** The card that the session runs with. */
   readonly card: BenchCard;
   readonly transcript: Transcript;
@@ -32,8 +36,6 @@ export interface ManagedSession {
   readonly startState: LabStartState;
   /** Whether an earlier cluster is being restored. */
   readonly isRestored: boolean;
-  /** Whether the cluster came from a link. The learner's own work is then left alone. */
-  readonly isGuest: boolean;
   /** Whether another tab has taken the lab over. */
   readonly isElsewhere: boolean;
   readonly isClusterUnsaved: boolean;
@@ -47,56 +49,63 @@ export interface ManagedSession {
   readonly replaceWork: (work: Pick<BestWork, "files" | "answers" | "commands">) => void;
 }
 
-type Running = Pick<ManagedSession, "session" | "transcript" | "drafts"> & { readonly card?: BenchCard };
+/** What belongs to one session, and changes only with it. */
+type Running = Pick<ManagedSession, "session" | "sessionKey" | "transcript" | "drafts"> & {
+  readonly card?: BenchCard;
+  readonly from?: SessionStart;
+};
 
-const notRunning = { session: undefined, drafts: undefined, transcript: { text: "" } };
+const notRunning: Running = { session: undefined, sessionKey: 0, drafts: undefined, transcript: { text: "" } };
 
 function clearTranscript(transcript: Transcript): void {
   transcript.text = "";
 }
 
-export function useManagedSession(
-  card: BenchCard,
-  link: string | undefined,
-  files: Readonly<Record<string, string>>,
-): ManagedSession {
-  const [startState, setStartState] = useState<LabStartState | "elsewhere" | undefined>();
-  const [running, setRunning] = useState<Running>(notRunning);
+export function useManagedSession(card: BenchCard, link: string | undefined): ManagedSession {
+  const [nextStart, setNextStart] = useState<SessionStart | "elsewhere" | undefined>();
+  const [{ from: currentStart, ...running }, setRunning] = useState<Running>(notRunning);
   const [isClusterUnsaved, setClusterUnsaved] = useState(false);
   const history = useHistory();
   const autosave = useRef<Autosave | undefined>(undefined);
+  const sessionCount = useRef(0);
   useEffect(() => {
     let isCurrent = true;
     preloadParts(card.parts);
-    void loadStartState(card, link).then((found) => (isCurrent ? setStartState(found) : undefined));
+    void loadStartState(card, link).then((found) => (isCurrent ? setNextStart(found) : undefined));
     return () => {
       isCurrent = false;
     };
   }, [card, link]);
-  const start = useEffectEvent((from: LabStartState): (() => void) => {
-    const { moment, draft, commands, isGuest, transcript: text } = from;
-    const sessionCard = cardForStart(card, from, progressStore().state().progress);
+  const start = useEffectEvent((from: SessionStart): (() => void) => {
+    const { moment, draft, commands, isFromLink, store, transcript: text } = from;
+    const { progress } = store.progress.state();
+    const sessionCard = cardForStart(card, from, progress);
     const transcript = { text };
-    const restored = { moment, editing: draft?.editing, commands, isEchoed: isGuest };
+    const restored = { moment, editing: draft?.editing, commands, isEchoed: isFromLink };
     const isLevel = card.level !== undefined;
-    const own = isStageBench(card) ? filesAt(card, readProject(card).current) : files;
-    const session = startRemote({ lab: card.id, files: isGuest ? {} : own, isLevel, ...restored });
+    const files = isStageBench(card)
+      ? filesAt(card, store.readProject(card).current)
+      : savedWorkIn(progress, card)?.files;
+    const session = startRemote({ lab: card.id, files: files ?? {}, isLevel, ...restored });
     const drafts = trackDraft(session, draft);
     recordFirstOutput(session, transcript);
-    setRunning({ session, transcript, drafts, card: sessionCard });
-    const store = (saved: SavedMoment): void => {
-      saveCommands(card, saved.commands);
-      void momentStore()
+    sessionCount.current += 1;
+    setRunning({ session, sessionKey: sessionCount.current, transcript, drafts, card: sessionCard, from });
+    setClusterUnsaved(false);
+    const keep = (saved: SavedMoment): void => {
+      saveCommands(store, card, saved.commands);
+      void store.moments
         .keep({ ...saved, moment: withVersion(saved.moment, sessionCard) })
         .then((isSaved) => setClusterUnsaved(!isSaved));
     };
-    const autosaveOptions = { session, moment: () => session.moment(), transcript, drafts, store };
-    autosave.current = isGuest
-      ? undefined
-      : startAutosave({ ...autosaveOptions, holdsFiles: isFreeCluster(card.id) || isOutdated(sessionCard) });
+    const autosaveOptions = { session, moment: () => session.moment(), transcript, drafts, store: keep };
+    autosave.current = startAutosave({
+      ...autosaveOptions,
+      holdsFiles: isFreeCluster(card.id) || isOutdated(sessionCard),
+    });
     // The stages of a project share their files, so only one tab works on any of them.
-    const claimed = isGuest ? [] : [...new Set([card.id, card.stage?.project ?? card.id])];
-    const releases = claimed.map((id) => claimLab(id, () => setStartState("elsewhere")));
+    const claimed = [...new Set([card.id, card.stage?.project ?? card.id])];
+    const releases = claimed.map((id) => store.claimLab(id, () => setNextStart("elsewhere")));
     return () => {
       for (const release of releases) release();
       autosave.current?.stop();
@@ -106,42 +115,43 @@ export function useManagedSession(
   });
   // The session is an external system that this effect starts.
   // oxlint-disable-next-line react/set-state-in-effect
-  useEffect(() => (typeof startState === "object" ? start(startState) : undefined), [startState]);
+  useEffect(() => (typeof nextStart === "object" ? start(nextStart) : undefined), [nextStart]);
+  const startState = currentStart ?? FRESH_START;
+  const store = currentStart?.store ?? browserWorkStore();
   const forget = (): void => {
     clearTranscript(running.transcript);
     autosave.current?.forget();
-    momentStore().forget(card.id);
-    saveCommands(card, []);
+    store.moments.forget(card.id);
+    saveCommands(store, card, []);
   };
-  const currentStart = typeof startState === "object" ? startState : FRESH_START;
   const openSavedWork = (): void => {
     // Removing the link from the address opens the saved work, also after a reload.
-    if (link === undefined) void loadStartState(card, undefined).then(setStartState);
+    if (link === undefined) void loadStartState(card, undefined).then(setNextStart);
     else history.replace({ ...history.location, hash: "" });
   };
   return {
     card,
     ...running,
-    startState: currentStart,
+    store,
+    startState,
     isClusterUnsaved,
     openSavedWork,
     forget,
     replaceWork: ({ commands, ...work }) => {
       // The running cluster would store its own commands again.
       autosave.current?.stop();
-      momentStore().forget(card.id);
-      saveLab(card, card.takesCommands ? { ...work, commands } : work);
-      setStartState(startFromCommands(commands));
+      store.moments.forget(card.id);
+      saveLab(store.progress, card, card.takesCommands ? { ...work, commands } : work);
+      setNextStart({ ...startFromCommands(commands), isFromLink: startState.isFromLink, store });
     },
-    isRestored: currentStart.moment !== undefined || currentStart.commands !== undefined,
-    isGuest: currentStart.isGuest,
-    isElsewhere: startState === "elsewhere",
+    isRestored: startState.moment !== undefined || startState.commands !== undefined,
+    isElsewhere: nextStart === "elsewhere",
     startOver: async () => {
-      if (currentStart.isGuest) {
+      if (startState.isFromLink) {
         openSavedWork();
         return true;
       }
-      if (hasSavedCommands(card) && !(await askToConfirm(noticesText.discardSure(), noticesText.newCluster())))
+      if (hasSavedCommands(store, card) && !(await askToConfirm(noticesText.discardSure(), noticesText.newCluster())))
         return false;
       if (
         isOutdated(running.card ?? card) &&
@@ -149,7 +159,7 @@ export function useManagedSession(
       )
         return false;
       forget();
-      setStartState({ ...FRESH_START });
+      setNextStart({ ...FRESH_START, store });
       return true;
     },
   };
@@ -163,14 +173,9 @@ function recordFirstOutput(session: Session, transcript: Transcript): void {
   ];
 }
 
-/** Whether starting over would discard commands that are the learner's answer. */
-export function hasSavedCommands(card: BenchCard): boolean {
-  return (savedCommands(card)?.length ?? 0) > 0;
-}
-
-function saveCommands(card: BenchCard, commands: readonly string[]): void {
-  if (card.takesCommands && JSON.stringify(savedCommands(card) ?? []) !== JSON.stringify(commands))
-    saveLab(card, { commands });
+function saveCommands(store: WorkStore, card: BenchCard, commands: readonly string[]): void {
+  if (card.takesCommands && JSON.stringify(savedCommands(store, card) ?? []) !== JSON.stringify(commands))
+    saveLab(store.progress, card, { commands });
 }
 
 export async function momentIn(

@@ -23,12 +23,12 @@ import { viewOfCommands } from "./view-of-commands.ts";
  * The screen of the cluster in which a chapter's commands run: docked beside the text, or over the whole window. Its
  * state is kept here, so that it survives a switch between the two.
  */
-export function ChapterScreen({ card, open, saved, managed, session }: ScreenProps): ReactNode {
+export function ChapterScreen({ card, open, managed, session }: ScreenProps): ReactNode {
   const isDocked = open.isDocked === true;
   // The pane in use. A small screen shows only this one, and the docked editor is collapsed unless it is this one.
   const [front, setFront] = useState<Pane>("task");
-  // The reader's files. A guest has opened someone's shared link.
-  const attempt = useAttempt({ card, saved, session, isGuest: managed.isGuest });
+  // The reader's files.
+  const attempt = useAttempt(managed, session);
   const hasEtcdMembers = session.state().frame?.hasEtcdMembers === true;
   const views = viewsOfCard(card, hasEtcdMembers);
   // Given no commands, `viewOfCommands` returns the view that the dock opens with.

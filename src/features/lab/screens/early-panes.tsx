@@ -19,6 +19,7 @@ import { createDraft } from "../model/parts.ts";
 import { Question } from "../questions/question.tsx";
 import { ANSWER_PICTURES, findSubjectFile, SubjectFile } from "../questions/subject.tsx";
 import { loadStartState } from "../../../workbench/session/load-start-state.ts";
+import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 import { needsTerminal, opensInTerminal, TerminalStack } from "../widgets/terminal-stack.tsx";
 import { Conditions } from "../series/conditions.tsx";
@@ -156,7 +157,7 @@ function UntouchedPicture({ card: { id, view, firstFrame: data, firstPicture } }
 
 /** A prompt that takes typing before the real terminal has loaded. */
 export function EarlyTerminal({ card }: Props): ReactNode {
-  const wasTried = (useSavedWork(card)?.attempts ?? 0) > 0;
+  const wasTried = (useSavedWork(progressStore(), card)?.attempts ?? 0) > 0;
   const isLevel = card.level !== undefined;
   // A level may open with a command ready at the prompt.
   const firstCommand = card.level?.begin?.prompt;

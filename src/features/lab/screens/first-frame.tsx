@@ -9,6 +9,7 @@ import { editedFiles, filesInTask, givenFilesOf, isStageBench } from "../../../w
 import { lazyComponent } from "../../../ui/loading/lazy-component.tsx";
 import { type LabPanes, Layout, needsCluster } from "../widgets/layout.tsx";
 import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
+import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 import { EarlyGuide, EarlyOutcome, EarlyCluster, EarlyTerminal, findEarlySubject } from "./early-panes.tsx";
 import { LevelList } from "../series/level-list.tsx";
@@ -43,10 +44,10 @@ export function EarlyFrame({ card, open, panes }: Props & { readonly panes: LabP
 function usePanes({ card, open }: Props): LabPanes {
   // A shared link brings someone else's cluster, which is shown instead of the learner's own.
   const isFromLink = open.link !== undefined;
-  const saved = useSavedWork(card);
+  const saved = useSavedWork(progressStore(), card);
   const files = { ...givenFilesOf(card), ...saved?.files };
   const edit = (path: string, text: string): void =>
-    saveLab(card, { files: { ...editedFiles(card, files), [path]: text } });
+    saveLab(progressStore(), card, { files: { ...editedFiles(card, files), [path]: text } });
   const hasCluster = isFromLink || needsCluster(card);
   // A lab of questions may show something else in place of its cluster, such as the file that they are about.
   const insteadOfCluster = findEarlySubject(card);

@@ -39,8 +39,7 @@ export function LabScreen(props: ScreenProps): ReactNode {
   // The tools are the cluster's clock, its other views and a second terminal. The menu switches them on.
   const [toolsSetting, setToolsSetting] = usePreference("lab.tools");
   const hasTools = toolsSetting === "shown";
-  // A guest has opened a shared link to a cluster.
-  const hasCluster = hasTools || managed.isGuest || needsCluster(card);
+  const hasCluster = hasTools || managed.startState.isFromLink || needsCluster(card);
   const [terminalUse, setTerminalUse] = useState<TerminalUse>("unused");
   // `type` enters a line in the terminal, and `offer` only leaves it at the prompt.
   const { lab, score, terminal, type, offer, startOver } = useScreen(props, {
@@ -179,7 +178,7 @@ interface PartProps {
 /** The notice about the project's files, in a stage that did not come from a shared link. */
 function ProjectNotice({ lab: { attempt, checked } }: PartProps): ReactNode {
   const { stageWork } = attempt;
-  if (stageWork === undefined || stageWork.isGuest) return null;
+  if (stageWork === undefined || stageWork.isFromLink) return null;
   return <LazyStageNotice work={stageWork} attempt={checked} />;
 }
 

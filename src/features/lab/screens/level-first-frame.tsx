@@ -2,6 +2,7 @@ import type { ComponentProps, ReactNode } from "react";
 import { drawsRun } from "../../../runtime/protocol/card.ts";
 import { givenFilesOf } from "../../../workbench/files/lab-files.ts";
 import { saveLab } from "../../../workbench/session/save-lab.ts";
+import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 import { EarlyCaption, EarlyTerminal } from "./early-panes.tsx";
 import { EarlyFrame, type FirstFrame } from "./first-frame.tsx";
@@ -12,7 +13,7 @@ import { LevelTask } from "../level/level-task.tsx";
 
 /** A level before its engine has loaded. It has the layout of `LevelScreen`, which replaces it. */
 export function LevelFirstFrame({ card, open }: ComponentProps<typeof FirstFrame>): ReactNode {
-  const files = { ...givenFilesOf(card), ...useSavedWork(card)?.files };
+  const files = { ...givenFilesOf(card), ...useSavedWork(progressStore(), card)?.files };
   // A shared link brings its own version of the file, which only the engine can read, so the editor waits for that.
   const path = open.link === undefined ? pathOfLevel(card) : undefined;
   const guide = <LevelTask card={card} />;
@@ -21,7 +22,7 @@ export function LevelFirstFrame({ card, open }: ComponentProps<typeof FirstFrame
       card={card}
       path={path}
       text={files[path] ?? ""}
-      onEdit={(text) => saveLab(card, { files: { [path]: text } })}
+      onEdit={(text) => saveLab(progressStore(), card, { files: { [path]: text } })}
     />
   );
   // The picture may be an animation, which the running level will play from its start. With `hasMoved`, it stands

@@ -9,7 +9,6 @@ import { OpenInAnotherTab } from "../../../workbench/notices.tsx";
 import { Starting, useIsSlow, useStatus } from "../../../workbench/starting.tsx";
 import { StudioFrame, Title } from "../../../workbench/studio-frame.tsx";
 import { type ManagedSession, useManagedSession } from "../../../workbench/session/use-managed-session.ts";
-import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
 
 interface Props {
   /** A lab, or a chapter's cluster. */
@@ -23,12 +22,8 @@ interface Props {
 
 /** Starts the simulated cluster for a lab, a level or a chapter, and shows the matching screen once it is ready. */
 export function Studio({ card, open, LevelScreen, onReady }: Props): ReactNode {
-  const savedFiles = useSavedWork(card)?.files ?? {};
   // The connection to the cluster, which is restored from the browser's storage or from a shared link.
-  const managed = useManagedSession(card, open.link, savedFiles);
-  // `managed.card` is `card`, unless the stored cluster is from an earlier release of its chapter. It then keeps that
-  // release's card and work, and `startedIn` names the release.
-  const saved = useSavedWork(managed.card);
+  const managed = useManagedSession(card, open.link);
   const { session, isRestored, isElsewhere: isInAnotherTab } = managed;
   const status = useStatus(session);
   const isReady = status === "ready" && !isInAnotherTab;
@@ -44,16 +39,7 @@ export function Studio({ card, open, LevelScreen, onReady }: Props): ReactNode {
   usePauseWhileHidden(session, open.isShown);
   const Screen = isLab ? (LevelScreen ?? LabScreen) : ChapterScreen;
   if (session !== undefined && isReady)
-    return (
-      <Screen
-        key={managed.card.startedIn}
-        card={managed.card}
-        open={open}
-        saved={saved}
-        managed={managed}
-        session={session}
-      />
-    );
+    return <Screen key={managed.sessionKey} card={managed.card} open={open} managed={managed} session={session} />;
   // A lab's first frame is still in view.
   if (isLab && !hasMessage) return null;
   return <NotReady card={card} open={open} managed={managed} isSlow={isSlow} />;

@@ -41,8 +41,7 @@ export function offerSolvedStage(
   { card, attempt: { stageWork }, state, loop }: RunningLab,
   progress: Progress,
 ): BestWorkOffer | undefined {
-  // A guest has opened someone's shared link, whose files form a separate, temporary project.
-  if (stageWork === undefined || stageWork.isGuest) return undefined;
+  if (stageWork === undefined) return undefined;
   const saved = workOn(progress, card);
   const isSolvedNow = presentWorkOf(state)?.passed === true;
   if (saved?.passed !== true || isSolvedNow) return undefined;

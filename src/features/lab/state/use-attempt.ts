@@ -1,22 +1,21 @@
-// Holds the learner's work on one lab, and saves each change of it in the browser. Nothing is saved for a guest, who
-// has opened someone's shared link.
-import type { Answer, Submission } from "@workbook/labs";
-import { useState } from "react";
+// Holds the learner's work on one lab, and saves each change of it in the session's store.
+import type { Submission } from "@workbook/labs";
+import type { Answers } from "../../../runtime/protocol/answers.ts";
 import { type BenchCard, isAidedLevel, mainActivityOf } from "../../../runtime/protocol/card.ts";
-import type { LabProgress } from "../../../runtime/storage/progress.ts";
+import type { Session } from "../../../runtime/protocol/session.ts";
+import type { LabWork } from "../../../runtime/storage/progress.ts";
 import { askToConfirm } from "../../../ui/confirm.ts";
 import { givenFilesOf } from "../../../workbench/files/lab-files.ts";
 import { saveLab } from "../../../workbench/session/save-lab.ts";
-import { hasSavedCommands } from "../../../workbench/session/use-managed-session.ts";
+import { hasSavedCommands } from "../../../workbench/session/load-start-state.ts";
+import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
+import type { WorkStore } from "../../../workbench/session/work-store.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { downloadedFiles } from "../../project/stage/downloaded-files.ts";
 import { hasStarterFiles, selectSubmission } from "../model/submission.ts";
 import { loopText } from "../text/loop.ts";
 import { type StoredGrades, useStoredGrades } from "./use-stored-grades.ts";
 import { useWorkFiles, type WorkFiles, type WorkSources } from "./use-work-files.ts";
-
-/** The answers to a lab's questions, by the id of the question. */
-type Answers = Readonly<Record<string, Answer>>;
 
 /** The learner's work on a lab: files, answers, hints and grades. */
 export interface LabAttempt extends WorkFiles, StoredGrades {
@@ -33,30 +32,25 @@ export interface LabAttempt extends WorkFiles, StoredGrades {
   readonly reset: () => Promise<boolean>;
 }
 
+const NO_ANSWERS: Answers = {};
+
 /** Loads the learner's saved work on a lab, and returns it with the functions that change and save it. */
-export function useAttempt(sources: WorkSources): LabAttempt {
-  const { card, saved, session, isGuest } = sources;
-  const [localAnswers, setLocalAnswers] = useState(saved?.answers ?? {});
-  // A guest's answers exist only in this state. Anyone else's come from storage as soon as it has some.
-  const answers = isGuest ? localAnswers : (saved?.answers ?? localAnswers);
-  const [hints, setHints] = useState(saved?.hints ?? 0);
+export function useAttempt(sources: WorkSources, session: Session): LabAttempt {
+  const { card, store } = sources;
+  const saved = useSavedWork(store.progress, card);
+  const { answers = NO_ANSWERS, hints = 0 } = saved ?? {};
 
   /** Saves only the changed fields, so that a slow grade cannot overwrite later edits. */
-  const save = (change: Partial<LabProgress>): void => {
-    if (isGuest) return;
-    const isFirstSave = saved === undefined;
-    saveLab(card, isFirstSave ? { answers, ...change } : change);
-  };
+  const save = (change: Partial<LabWork>): void => saveLab(store.progress, card, change);
   const setAnswers = (next: Answers): Answers => {
-    setLocalAnswers(next);
     save({ answers: next });
     return next;
   };
 
   // `stageWork` is set if the lab is one stage of a project, which keeps its own files and their history.
-  const { files, sync, stageWork } = useWorkFiles(sources, (edited) => save({ files: edited }));
+  const { files, sync, stageWork } = useWorkFiles(sources, session, saved);
   const onSolved = (): void => stageWork?.keepSolved(sync.files());
-  const grades = useStoredGrades({ card, saved, isGuest, save, onSolved });
+  const grades = useStoredGrades({ card, store, saved, onSolved });
 
   const work = async (): Promise<Submission> => {
     // The page may not have seen the newest commands yet, so it asks the worker.
@@ -65,7 +59,7 @@ export function useAttempt(sources: WorkSources): LabAttempt {
   };
   const reset = async (): Promise<boolean> => {
     const confirm = (question: string): Promise<boolean> => askToConfirm(question, workbenchText.reset());
-    if (hasWorkToLose(card, files) && !(await confirm(workbenchText.resetSure()))) return false;
+    if (hasWorkToLose(store, card, files) && !(await confirm(workbenchText.resetSure()))) return false;
     if (discardsAnswers(card, answers)) {
       if (!(await confirm(loopText.discardAnswers()))) return false;
       setAnswers({});
@@ -83,19 +77,16 @@ export function useAttempt(sources: WorkSources): LabAttempt {
     hints,
     edit: sync.write,
     answer: (changed) => setAnswers({ ...answers, ...changed }),
-    openHint: () => {
-      setHints(hints + 1);
-      save({ hints: hints + 1 });
-    },
+    openHint: () => save({ hints: hints + 1 }),
     work,
     reset,
   };
 }
 
-function hasWorkToLose(card: BenchCard, files: Submission["files"]): boolean {
+function hasWorkToLose(store: WorkStore, card: BenchCard, files: Submission["files"]): boolean {
   // An aided level, any in a series but the last, is a minute's work, and its best result is kept.
   if (isAidedLevel(card)) return false;
-  return !hasStarterFiles(card, { files }) || hasSavedCommands(card);
+  return !hasStarterFiles(card, { files }) || hasSavedCommands(store, card);
 }
 
 /** Only a lab of questions discards its answers on a reset. Any other keeps them, because their results were shown. */

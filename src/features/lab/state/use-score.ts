@@ -2,9 +2,9 @@
 import type { Submission } from "@workbook/labs";
 import { useEffect, useMemo } from "react";
 import { BEST_LENGTH_MAX, canKeep, withBest } from "../../../runtime/storage/best-work.ts";
-import { progressStore } from "../../../runtime/storage/progress-store.ts";
 import type { BestWork } from "../../../runtime/storage/progress.ts";
-import { updateProgress, useProgress } from "../../../ui/use-progress.ts";
+import type { LabStore } from "../../../workbench/session/save-lab.ts";
+import { useStoredProgress } from "../../../workbench/session/use-saved-work.ts";
 import type { ManagedSession } from "../../../workbench/session/use-managed-session.ts";
 import { findLimitWarning } from "../model/limit-warning.ts";
 import { gradedWorkOf, presentWorkOf, workToKeep } from "../model/points.ts";
@@ -30,15 +30,14 @@ export interface LabScore {
 export function useScore(lab: RunningLab, managed: ManagedSession): LabScore {
   const { card, state, attempt } = lab;
   const { scored: latestResult } = state;
-  const { progress } = useProgress();
+  const store = managed.store.progress;
+  const progress = useStoredProgress(store);
   // A stage is one lab of a project. The project keeps its own history, and applies its own limits.
   const isStage = card.stage !== undefined;
-  // Nothing is saved for a guest, who has opened a shared link.
-  const keepsBestWork = !managed.isGuest && !isStage;
   useEffect(() => {
-    const work = keepsBestWork ? workToKeep(latestResult) : undefined;
-    if (work !== undefined) storeIfBest(card, work);
-  }, [card, latestResult, keepsBestWork]);
+    const work = isStage ? undefined : workToKeep(latestResult);
+    if (work !== undefined) storeIfBest(store, card, work);
+  }, [store, card, latestResult, isStage]);
   const warning = useMemo(
     () => (isStage ? undefined : findWarning(gradedWorkOf(latestResult))),
     [latestResult, isStage],
@@ -48,17 +47,17 @@ export function useScore(lab: RunningLab, managed: ManagedSession): LabScore {
   return {
     latest: gradedWorkOf(latestResult),
     present,
-    best: keepsBestWork ? offerBest(lab, managed, progress) : offerSolvedStage(lab, progress),
+    best: isStage ? offerSolvedStage(lab, progress) : offerBest(lab, managed, progress),
     warning,
     work: downloadsGradedWork ? () => Promise.resolve(present) : attempt.work,
   };
 }
 
-function storeIfBest(card: RunningLab["card"], work: BestWork): void {
-  const stored = progressStore().state().progress;
+function storeIfBest(store: LabStore, card: RunningLab["card"], work: BestWork): void {
+  const stored = store.state().progress;
   // `withBest` returns the same object unless the work replaces the best so far.
   const isNewBest = withBest(stored, card, work) !== stored;
-  if (isNewBest) updateProgress((progress) => withBest(progress, card, work));
+  if (isNewBest) store.update((progress) => withBest(progress, card, work));
 }
 
 function findWarning(work: BestWork | undefined): string | undefined {

@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
-import type { LabWork } from "../../../runtime/storage/progress.ts";
 import type { OpenLab } from "../../../ui/use-open-lab.ts";
 import type { ManagedSession } from "../../../workbench/session/use-managed-session.ts";
 import { hasEarlyKeys } from "../../../workbench/terminal/early-prompt.tsx";
@@ -17,8 +16,6 @@ export interface ScreenProps {
   readonly card: BenchCard;
   /** Whether the lab is shown, and the means to show and close it. */
   readonly open: OpenLab;
-  /** The work that the browser has stored for this lab. */
-  readonly saved: LabWork | undefined;
   /** Restores the session from storage or from a link, and saves it. */
   readonly managed: ManagedSession;
   /** The connection to the worker that runs the cluster. */
@@ -44,12 +41,10 @@ interface ScreenParts {
  * Sets up the state that the screens of a lab and of a level both need: the learner's saved work, the terminal, the
  * grading loop and the score.
  */
-export function useScreen({ card, saved, managed, session }: ScreenProps, options: TerminalOptions): ScreenParts {
+export function useScreen({ card, managed, session }: ScreenProps, options: TerminalOptions): ScreenParts {
   // `transcript` is the terminal's earlier output.
-  const { transcript, startState } = managed;
-  // A guest has opened someone's shared link. `moment` is the saved state that the cluster was restored from.
-  const { isGuest, moment } = startState;
-  const attempt = useAttempt({ card, saved, session, isGuest, moment });
+  const { transcript } = managed;
+  const attempt = useAttempt(managed, session);
   const [resetCount, startOver] = useStartOver(managed, attempt);
   const [terminal, type, offer] = useTerminal({
     ...options,

@@ -21,10 +21,10 @@ export function useStartOver(managed: ManagedSession, attempt: LabAttempt): read
 }
 
 /** Whether the session has to be replaced, because resetting it in place would not do. */
-function needsNewSession({ isGuest, card }: ManagedSession): boolean {
+function needsNewSession({ startState, card }: ManagedSession): boolean {
   // A guest has opened someone's shared link, and returns to their own work.
-  if (isGuest) return true;
-  // A cluster that an earlier release has stored gives way to the current version.
+  if (startState.isFromLink) return true;
+  // A cluster from another version of its chapter gives way to the current one.
   if (isOutdated(card)) return true;
   // A lab that is one stage of a project keeps its files, which a reset would replace.
   return card.stage !== undefined;

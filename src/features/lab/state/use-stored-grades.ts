@@ -1,18 +1,18 @@
-// Stores the outcome of each grade in the browser: the points, the number of attempts, and the last failure.
+// Stores the outcome of each grade: the points, the number of attempts, and the last failure.
 import type { Report, Submission } from "@workbook/labs";
 import { useRef, useState } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import { type LastFailure, readLastFailure, storeLastFailure } from "../../../runtime/storage/last-failure.ts";
-import type { LabProgress } from "../../../runtime/storage/progress.ts";
+import type { LastFailure } from "../../../runtime/storage/last-failure.ts";
+import type { LabWork } from "../../../runtime/storage/progress.ts";
+import { saveLab } from "../../../workbench/session/save-lab.ts";
+import type { WorkStore } from "../../../workbench/session/work-store.ts";
 import { isSolvedBy } from "../model/is-solved.ts";
 
 interface Options {
   readonly card: BenchCard;
-  /** What the browser has stored about this lab. */
-  readonly saved: LabProgress | undefined;
-  /** Whether the lab was opened from a shared link, in which case nothing is read or stored. */
-  readonly isGuest: boolean;
-  readonly save: (change: Partial<LabProgress>) => void;
+  readonly store: WorkStore;
+  /** What the store has about this lab. */
+  readonly saved: LabWork | undefined;
   readonly onSolved: () => void;
 }
 
@@ -29,9 +29,9 @@ export interface StoredGrades {
   readonly record: (submission: Submission, report: Report, actionId: string | undefined) => void;
 }
 
-export function useStoredGrades({ card, saved, isGuest, save, onSolved }: Options): StoredGrades {
+export function useStoredGrades({ card, store, saved, onSolved }: Options): StoredGrades {
   const attemptsBefore = saved?.attempts ?? 0;
-  const [lastFailure] = useState(() => (isGuest ? undefined : readLastFailure(failureKey(card, attemptsBefore))));
+  const [lastFailure] = useState(() => store.readLastFailure(failureKey(card, attemptsBefore)));
   const countedActionIds = useRef(new Set<string>());
   const record: StoredGrades["record"] = (submission, report, actionId) => {
     const isNewAttempt = actionId !== undefined && !countedActionIds.current.has(actionId);
@@ -41,14 +41,14 @@ export function useStoredGrades({ card, saved, isGuest, save, onSolved }: Option
     const { points, maxPoints } = report;
     const passed = isSolvedBy(card, report);
     const isBetter = points > (saved?.points ?? 0) || (passed && saved?.passed !== true);
-    if (isNewAttempt || isBetter) save({ passed, points, maxPoints, attempts });
+    if (isNewAttempt || isBetter) saveLab(store.progress, card, { passed, points, maxPoints, attempts });
 
     if (passed) onSolved();
-    if (!isGuest) storeLastFailure(passed ? undefined : { key: failureKey(card, attempts), submission, report });
+    store.storeLastFailure(passed ? undefined : { key: failureKey(card, attempts), submission, report });
   };
   return {
-    wasSolved: !isGuest && saved?.passed === true,
-    wasTried: !isGuest && attemptsBefore > 0,
+    wasSolved: saved?.passed === true,
+    wasTried: attemptsBefore > 0,
     lastFailure,
     record,
   };

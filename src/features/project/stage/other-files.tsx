@@ -47,7 +47,7 @@ export function OtherFiles({ work, first }: Props): ReactNode {
       <h4>{projectText.history()}</h4>
       <History work={work} offer={offer} onChoose={choose} />
       <p className="wb-help">{projectText.historyHelp()}</p>
-      {work.isGuest ? (
+      {work.isFromLink ? (
         <button type="button" onClick={() => choose(keepLinked(work))}>
           {projectText.keepLinked()}
         </button>

@@ -1,7 +1,6 @@
 // Connects a stage's session to the project's files. The cluster only has a working copy of them.
 import { type FileTexts, isBelow } from "@workbook/labs";
 import { createFileSync, type FileSync, type FileSyncOptions } from "../../../runtime/client/file-sync.ts";
-import type { Moment } from "../../../runtime/protocol/moment.ts";
 import {
   filesWhere,
   isEdited,
@@ -14,23 +13,14 @@ import {
 import type { Project, FileSet } from "../../../runtime/storage/work/project-format.ts";
 import { setAt, splitSavedSets } from "../../../runtime/storage/work/stage-copies.ts";
 import { givenFilesOf, type StageBench } from "../../../workbench/files/lab-files.ts";
-import {
-  editOf,
-  filesAt,
-  ownFilesIn,
-  readProject,
-  startOf,
-  topOf,
-  withEdit,
-  withOffer,
-  writeProject,
-} from "../../../workbench/files/stage-files.ts";
+import { editOf, filesAt, ownFilesIn, topOf, withEdit, withOffer } from "../../../workbench/files/stage-files.ts";
+import type { SessionStart } from "../../../workbench/session/load-start-state.ts";
 
 export interface StageWork {
   readonly card: StageBench;
   readonly sync: FileSync;
   /** The files of a link form a project of their own, which lasts as long as the page. */
-  readonly isGuest: boolean;
+  readonly isFromLink: boolean;
   readonly project: () => Project;
   readonly store: (project: Project) => void;
   /** Keeps a version, and continues with the offered files. */
@@ -44,21 +34,17 @@ export interface StageWork {
 export function openStageWork(
   card: StageBench,
   session: FileSyncOptions["session"],
-  { isGuest, moment }: { readonly isGuest: boolean; readonly moment?: Moment | undefined },
+  { isFromLink, moment, store: workStore }: SessionStart,
 ): StageWork {
   const { number, project: id } = card.stage;
   const given = givenFilesOf(card);
-  let linked = newProject(id, startOf(card));
-  const project = (): Project => (isGuest ? linked : readProject(card));
-  const store = (next: Project): void => {
-    if (isGuest) linked = next;
-    else writeProject(card, next);
-  };
+  const project = (): Project => workStore.readProject(card);
+  const store = (next: Project): void => workStore.writeProject(card, next);
   const shownFiles = (): FileTexts => ({ ...given, ...filesAt(card, project().current) });
   const start = (clusterFiles: FileTexts): FileTexts => {
     const { files, saved } = splitSavedSets(ownFilesIn(card, clusterFiles), Date.now());
     const inCluster = setAt(number, files, Date.now());
-    if (isGuest) store(withKept(newProject(id, inCluster), saved));
+    if (isFromLink) store(withKept(newProject(id, inCluster), saved));
     else if (moment !== undefined && moment.project === undefined) store(withNotesOf(card, project(), inCluster));
     // Storing ends the migration of any copies.
     else store(project());
@@ -74,11 +60,11 @@ export function openStageWork(
     store(withReplaced(stored, editOf(card, stored.current, files), "merged"));
   };
   const keptPaths = Object.keys(given);
-  const sync = createFileSync({ session, isGuest, initialFiles: shownFiles(), keptPaths, start, onChange });
+  const sync = createFileSync({ session, initialFiles: shownFiles(), keptPaths, start, onChange });
   return {
     card,
     sync,
-    isGuest,
+    isFromLink,
     project,
     store,
     take: (offer) => {

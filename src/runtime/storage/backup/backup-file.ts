@@ -6,10 +6,10 @@ import { type ExamAttempt, examStore } from "../work/exam-attempt.ts";
 import { type IncidentAttempt, incidentStore } from "../work/incident-attempt.ts";
 import type { DatedMoment } from "../moment-store.ts";
 import { isMoment } from "../../protocol/moment.ts";
-import { isLines, type Progress, readProgress } from "../progress.ts";
+import { type Progress, readProgress } from "../progress.ts";
 import type { Project } from "../work/project-format.ts";
 import { projectStore } from "../work/project-store.ts";
-import { isRecord } from "../../protocol/record.ts";
+import { isLines, isRecord } from "../../protocol/record.ts";
 
 export interface Backup extends Progress {
   readonly incidents: readonly IncidentAttempt[];

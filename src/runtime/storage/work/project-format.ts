@@ -1,7 +1,7 @@
 // A project as it is stored and exported.
 import type { FileTexts } from "@workbook/labs";
-import { isLines, isTime } from "../progress.ts";
-import { isRecord } from "../../protocol/record.ts";
+import { isTime } from "../progress.ts";
+import { isLines, isRecord } from "../../protocol/record.ts";
 
 export const PROJECT_PREFIX = "workbook.project.";
 export const PROJECT_SCHEMA = "workbook.project/v1";

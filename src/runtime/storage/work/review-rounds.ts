@@ -1,5 +1,5 @@
 // A tab keeps its place in each deck of the review, so that a reload returns to it. The answers are in the progress.
-import { isLines } from "../progress.ts";
+import { isLines } from "../../protocol/record.ts";
 import { readTabList, writeTabList } from "../tab-list.ts";
 import { currentIdOf } from "./interview-marks.ts";
 

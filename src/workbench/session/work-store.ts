@@ -1,0 +1,55 @@
+// Where a screen keeps the work on its lab. A screen gets its store with its session, and has no other for as long as it
+// is mounted. A guest, who has opened someone's link, gets one in memory, and so cannot change their own work.
+import type { BenchCard } from "../../runtime/protocol/card.ts";
+import type { Moment } from "../../runtime/protocol/moment.ts";
+import { claimLab } from "../../runtime/storage/claim-lab.ts";
+import { readLastFailure, storeLastFailure } from "../../runtime/storage/last-failure.ts";
+import { type MomentStore, momentStore } from "../../runtime/storage/moment-store.ts";
+import { createMemoryStore, type ProgressStore, progressStore } from "../../runtime/storage/progress-store.ts";
+import type { Project } from "../../runtime/storage/work/project-format.ts";
+import { newProject } from "../../runtime/storage/work/project-history.ts";
+import { readProject, startOf, writeProject } from "../files/stage-files.ts";
+import { type LabStore, saveLab } from "./save-lab.ts";
+
+export interface WorkStore {
+  readonly progress: LabStore & Pick<ProgressStore, "subscribe">;
+  readonly moments: Pick<MomentStore, "keep" | "forget">;
+  readonly readProject: typeof readProject;
+  readonly writeProject: typeof writeProject;
+  readonly readLastFailure: typeof readLastFailure;
+  readonly storeLastFailure: typeof storeLastFailure;
+  readonly claimLab: typeof claimLab;
+}
+
+/** The learner's own work, in this browser. */
+export function browserWorkStore(): WorkStore {
+  return {
+    progress: progressStore(),
+    moments: momentStore(),
+    readProject,
+    writeProject,
+    readLastFailure,
+    storeLastFailure,
+    claimLab,
+  };
+}
+
+/** It starts with the link's answers. The cluster brings the files and the commands. */
+export function guestWorkStore(card: BenchCard, { answers }: Moment): WorkStore {
+  const progress = createMemoryStore();
+  if (answers !== undefined) saveLab(progress, card, { answers });
+  let project: Project | undefined;
+  return {
+    progress,
+    moments: { keep: () => Promise.resolve(true), forget: doNothing },
+    readProject: (stage) => project ?? newProject(stage.stage.project, startOf(stage)),
+    writeProject: (_stage, next) => {
+      project = next;
+    },
+    readLastFailure: () => undefined,
+    storeLastFailure: doNothing,
+    claimLab: () => doNothing,
+  };
+}
+
+function doNothing(): void {}
