@@ -1,8 +1,10 @@
-import { existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { execFile, execFileSync } from "node:child_process";
+import { chmodSync, existsSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { directoryWith } from "../../test/drill/directory.ts";
-import { copyPath, removeFile, removePath } from "./files.mjs";
+import { copyPath, removeFile, removePath, writeAtomically } from "./files.mjs";
 
 test.each([
   ["replace", "new"],
@@ -20,4 +22,21 @@ test("a removal follows no link, and accepts a missing path", () => {
   expect(() => removeFile(join(home, "陈伟"))).toThrow("unlink");
   for (const remove of [removePath, removePath, removeFile]) remove(join(home, "陈伟"));
   expect([readdirSync(home), existsSync(join(home, "outside/kept"))]).toEqual([["outside"], true]);
+});
+
+test.skipIf(process.platform === "win32")("a write keeps a file's mode, a link to it, and a pipe", async () => {
+  const home = directoryWith({ "real/secret": "old" });
+  const [file, link, pipe] = [join(home, "real/secret"), join(home, "link"), join(home, "pipe")];
+  chmodSync(file, 0o660);
+  symlinkSync("real/secret", link);
+  writeAtomically(link, "new");
+  expect([readFileSync(file, "utf8"), statSync(file).mode & 0o777]).toEqual(["new", 0o660]);
+  execFileSync("mkfifo", [pipe]);
+  const reader = promisify(execFile)("cat", [pipe]);
+  writeAtomically(pipe, "piped");
+  expect([(await reader).stdout, lstatSync(pipe).isFIFO(), lstatSync(link).isSymbolicLink()]).toEqual([
+    "piped",
+    true,
+    true,
+  ]);
 });

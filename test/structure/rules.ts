@@ -371,6 +371,13 @@ const COMMAND_TEXT_IN_CEL = /\w\.\??line\b|\[["']line["']\]/;
 const COMMAND_TEXT_IN_CODE =
   /\bRanLine\b|\binputsOf\b|submission(?:\.|: \{[^}]*)commands\b|\bcommands\b[^{}]*\} = (?:\w+\.)?submission\b/;
 
+/** A command that writes a file directly would leave half of it on a full disk. */
+export const writeWholeFiles: Rule = (files) =>
+  sources(files)
+    .filter(({ path }) => path.startsWith("src/cli/"))
+    .filter(({ text }) => /\b(?:(?:write|append)File|createWriteStream)\w*[^;]*from "node:fs/.test(text))
+    .map(({ path }) => `${path}: write files with src/cli/output/write-whole.ts`);
+
 /** Teachers' labs may still read a command's `line` in CEL, so the grader cannot withhold it. */
 export const noCommandText: Rule = (files) =>
   files

@@ -29,6 +29,12 @@ const cases: readonly Case[] = [
     complaint: "labs/chapters/a/b/checks.ts: continue a world with fork.ts or unrecorded.ts",
   },
   {
+    says: "the command line writes files whole",
+    rule: rules.writeWholeFiles,
+    bad: [file("src/cli/a.ts", `import { writeFileSync } from "node:fs";`)],
+    complaint: "src/cli/a.ts: write files with src/cli/output/write-whole.ts",
+  },
+  {
     says: "no check reads the text of a command",
     rule: rules.noCommandText,
     bad: [file("labs/chapters/a/b/lab.yaml", 'holds: commands.exists(c, c.line.contains("scp"))')],

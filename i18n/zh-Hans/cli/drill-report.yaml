@@ -14,14 +14,6 @@ stdinTwice:
   source: 3847y7
   linted: 4y93eu
   text: 标准输入只能读取一次，因此只能有一个参数是 -
-overwritesInput:
-  source: g0phmw
-  linted: igb8wq
-  text: 这个文件是输入的一部分，演练不会覆盖它；请换一个文件名
-writtenTwice:
-  source: z4r6np
-  linted: 9ylwde
-  text: 有两项输出要写入这个文件；请为它们分别指定文件
 noPatchSaved:
   source: kq17dr
   linted: xkj0h7
@@ -34,6 +26,10 @@ reasonAlone:
   source: u1nrdi
   linted: y0gyvu
   text: '--reason 是 --save-baseline FILE 中新条目的理由，必须与该选项一起使用'
+patchExists:
+  source: 983fjo
+  linted: h1dwzs
+  text: 此文件可能含有你自己的修改；请同时把它传给 --patch 以保留这些修改，或换一个文件名
 baselineExists:
   source: k68tok
   linted: tkp5r6

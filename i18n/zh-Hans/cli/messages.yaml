@@ -85,6 +85,18 @@ cannotBeWritten:
   source: 38cvs0
   linted: k01nr4
   text: 无法写入：{cause}
+overwritesInput:
+  source: bi2es8
+  linted: ci5u6j
+  text: 此文件是输入的一部分，所以不会覆盖它；请换一个文件名
+notEarlierOutput:
+  source: mu3wvz
+  linted: u07shg
+  text: 此文件不是之前生成的同类输出，所以不会覆盖它；请换一个文件名，或删除它
+writtenTwice:
+  source: z4r6np
+  linted: ephnvr
+  text: 有两项输出要写入此文件；请为每项输出单独指定文件
 noStandardOutput:
   source: vfs58n
   linted: mpcy2q
@@ -564,10 +576,6 @@ existsAlready:
   source: 91s6at
   linted: 89dmuf
   text: 已存在，未写入任何内容
-cannotWrite:
-  source: idxs8r
-  linted: v4kzkd
-  text: 无法写入：{cause}
 unknownQuizQuestion:
   source: sjzxgg
   linted: edd71f

@@ -67,8 +67,8 @@ kept-connections:
 
     要为这个选项单独保存一份[基线](#accept-a-known-failure)，因为不带它保存基线时，只有它才用到的条目会被删掉。
 patches:
-  source: 0sc24n
-  linted: azogqt
+  source: d5s30o
+  linted: 4gir45
   text: |-
     ## 补丁
 
@@ -78,7 +78,7 @@ patches:
 
     补丁中，每个有修改的对象对应一份策略性合并补丁，新增的 PodDisruptionBudget 则完整给出。补丁的注释列出各项修改及其假设。测试同样基于这些假设，所以请逐一核实。
 
-    演练从不修改你的文件。如果 `--patch` 和 `--save-patch` 指定同一个文件，新的修改会追加到其中。
+    演练从不修改你的文件。如果 `--patch` 和 `--save-patch` 指定同一个文件，新的修改会追加到其中。否则，`--save-patch` 只会替换之前保存且你没有编辑过的补丁。
 when-a-patch-is-withheld:
   source: gt7ley
   linted: 4fza4r

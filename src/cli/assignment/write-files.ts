@@ -1,27 +1,41 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { lstatSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { utf8 } from "@workbook/engine";
+import { removePath } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
-import { systemErrorMessage } from "../output/system-error.ts";
+import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { cliText } from "../text.ts";
 
 export type Files = Readonly<Record<string, string>>;
 
-/** Writes files below a directory. If one of them exists already, none is written. */
+/** Writes all these files below a directory, or none. It refuses if one exists, unless an interrupted run has left it. */
 export function writeNewFiles(path: string, files: Files): void {
-  const file = Object.keys(files)
-    .map((name) => join(path, name))
-    .find((target) => existsSync(target));
-  if (file !== undefined) throw new InvalidInput(cliText.existsAlready(), { file });
+  const existing = Object.keys(files).filter((name) => exists(join(path, name)));
+  const obstacle = existing.find((name) => !isUnchanged(path, name, files));
+  const refused = obstacle ?? (existing.length === Object.keys(files).length ? existing[0] : undefined);
+  if (refused !== undefined) throw new InvalidInput(cliText.existsAlready(), { file: join(path, refused) });
+  const created: string[] = [];
   try {
     for (const [name, text] of Object.entries(files)) {
-      mkdirSync(dirname(join(path, name)), { recursive: true });
-      writeFileSync(join(path, name), Uint8Array.from(utf8(text)), {
-        flag: "wx",
-        mode: name.endsWith(".sh") ? 0o755 : 0o644,
-      });
+      if (existing.includes(name)) continue;
+      const file = join(path, name);
+      created.push(withWriteError(file, () => mkdirSync(dirname(file), { recursive: true })) ?? file);
+      writeWhole(file, Uint8Array.from(utf8(text)), { mode: name.endsWith(".sh") ? 0o755 : 0o644 });
     }
   } catch (error) {
-    throw new InvalidInput(cliText.cannotWrite({ cause: systemErrorMessage(error) }), { file: path });
+    for (const made of created) removePath(made);
+    throw error;
   }
+}
+
+/** A link that leads nowhere exists too. */
+function exists(file: string): boolean {
+  return withWriteError(file, () => lstatSync(file, { throwIfNoEntry: false })) !== undefined;
+}
+
+/** Whether the file of this name below the directory has exactly the text that it has among `files`. */
+export function isUnchanged(path: string, name: string, files: Files): boolean {
+  const file = join(path, name);
+  const text = files[name];
+  return text !== undefined && lstatSync(file).isFile() && readFileSync(file).equals(Uint8Array.from(utf8(text)));
 }

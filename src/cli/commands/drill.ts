@@ -18,14 +18,14 @@ import {
 } from "@workbook/labs";
 import { exitCodeOf, sayDrill } from "../drill/drill-document.ts";
 import { choiceOf, DRILL_OPTIONS, type DrillOptions, readDrillInput } from "../drill/drill-input.ts";
-import { refuseOutputsIn, refuseOverwriting } from "../drill/drill-outputs.ts";
+import { isReplay, patchFile, refuseOutputsIn } from "../drill/drill-outputs.ts";
 import { drillReporters } from "../drill/drill-reporters.ts";
 import { earlierExport, writeExport } from "../drill/export-directory.ts";
 import { runDrills } from "../drill/run-drills.ts";
 import { baselineOf } from "../drill/save-baseline.ts";
 import { formatLocation, InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
-import { outputFile } from "../output/output-file.ts";
+import { outputFile, type OutputKind, refuseOverwriting } from "../output/output-file.ts";
 import { printable } from "../output/printable.ts";
 import { namedReporters } from "../reporters/named-reporters.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
@@ -55,9 +55,10 @@ export async function drill(args: readonly string[], terminal: Terminal): Promis
   if (replays !== undefined) {
     const files = workloads.flatMap((workload) => drills.map((id) => replayFile(replays, workload, id)));
     refuseOverwriting([...outputs, ...files], sources, terminal);
+    for (const file of files) outputFile(file, terminal, REPLAY);
   }
   const saveReplay = (workload: string, id: DrillId, text: string): void =>
-    outputFile(replayFile(replays ?? "", workload, id), terminal)(text);
+    outputFile(replayFile(replays ?? "", workload, id), terminal, REPLAY)(text);
   const onReplay = replays === undefined ? undefined : saveReplay;
   const report = drillReportOf({ overview }, await runDrills(plan, { workloads, drills, threads, onReplay }, terminal));
   writeReports(report);
@@ -69,6 +70,11 @@ export async function drill(args: readonly string[], terminal: Terminal): Promis
     say(sayDrill({ id: report.untried.length > 0 ? "nothingTried" : "nothingToTry" }), terminal);
   return code;
 }
+
+const REPLAY: OutputKind = { isOwn: isReplay };
+
+/** `readDrillInput` has refused a baseline that exists, unless the new one is made from it. */
+const BASELINE: OutputKind = { isOwn: () => true };
 
 function say(text: string, terminal: Terminal): void {
   terminal.error(`workbook: ${printable(text)}\n`);
@@ -88,12 +94,14 @@ function checkedOutputs(
   terminal: Terminal,
 ): readonly string[] {
   const { reporter = ["pretty"], output, "export-patch": directory } = options;
-  const saved = [options["save-patch"], options["save-baseline"]].filter((file) => file !== undefined);
+  const { "save-patch": patch, "save-baseline": baseline } = options;
+  const saved = [patch, baseline].filter((file) => file !== undefined);
   const reports = namedReporters(reporter, output).flatMap(({ file }) => file ?? []);
   const outputs = [...reports, ...saved, ...(directory === undefined ? [] : earlierExport(directory, terminal))];
   refuseOverwriting(outputs, sources, terminal);
   if (directory !== undefined) refuseOutputsIn(directory, [...reports, ...saved, options["save-replays"]], terminal);
-  for (const file of saved) outputFile(file, terminal);
+  if (patch !== undefined) patchFile(patch, options.patch ?? [], terminal);
+  if (baseline !== undefined) outputFile(baseline, terminal, BASELINE);
   return outputs;
 }
 
@@ -101,7 +109,7 @@ function checkedOutputs(
 function savePatches(
   input: DrillInput,
   results: readonly DrillResult[],
-  { "save-patch": file, "export-patch": directory }: DrillOptions,
+  { patch: given = [], "save-patch": file, "export-patch": directory }: DrillOptions,
   terminal: Terminal,
 ): void {
   const found = results.flatMap(({ patch }) => patch ?? []);
@@ -113,7 +121,7 @@ function savePatches(
       if (name !== undefined) say(drillReportText.noPatchSaved({ file: name }), terminal);
     return;
   }
-  if (file !== undefined) outputFile(file, terminal)(texts.map((text) => `${text.trimEnd()}\n`).join("---\n"));
+  if (file !== undefined) patchFile(file, given, terminal)(texts.map((text) => `${text.trimEnd()}\n`).join("---\n"));
   if (directory !== undefined) writeExport(directory, patched, found, terminal);
 }
 
@@ -125,7 +133,7 @@ function saveBaseline(
   const { "save-baseline": file, reason = "" } = options;
   if (file === undefined) return;
   const { text, added: count } = baselineOf(report, { ...options, reason });
-  outputFile(file, terminal)(text);
+  outputFile(file, terminal, BASELINE)(text);
   say(drillReportText.baselineSaved({ file, count }), terminal);
   if (count > 0 && reason.trim() === "") say(drillReportText.baselineNeedsReasons({ file }), terminal);
 }

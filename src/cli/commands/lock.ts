@@ -19,7 +19,7 @@ import { assignedExercise } from "../lock/assigned-exercise.ts";
 import { type Lock, LOCK, lockText, readLock } from "../lock/lock-file.ts";
 import { handoutWithHash } from "../lock/released-handouts.ts";
 import { describeUpdate } from "../lock/report.ts";
-import { outputFile } from "../output/output-file.ts";
+import { writeWhole } from "../output/write-whole.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 
@@ -44,7 +44,7 @@ export function lock(args: readonly string[], terminal: Terminal): number {
   );
   const changed = labs.filter((lab) => !matchesPin(lab, previous.labs[lab.id]));
   const next = withHandouts(previous, changed);
-  if (changed.length > 0) outputFile(name, terminal)(lockText(labs, next));
+  if (changed.length > 0) writeWhole(file, lockText(labs, next));
   const reworded = ids.filter((id) => !changed.some((lab) => lab.id === id) && hasOutdatedCopy(dirname(file), id));
   replaceAssignedLabs(dirname(file), ids);
   const lines = changed.flatMap((installed) => {

@@ -12,13 +12,14 @@ import {
   START_SECONDS_MAX,
 } from "@workbook/labs";
 import { InvalidInput, shownPath } from "../invalid.ts";
+import { identityOf } from "../output/output-file.ts";
 import { attempt, readOwnFiles } from "../read-own-files.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText, drillReportText, joinList } from "../text.ts";
 import { integerOption } from "../input/whole-number.ts";
 import { sayDrill } from "./drill-document.ts";
 import { readPaths } from "./drill-files.ts";
-import { identityOf, isOwnReport } from "./drill-outputs.ts";
+import { isEarlierOutput, isUneditedPatch } from "./drill-outputs.ts";
 import { isPipe, readPipe, readPiped, STDIN } from "./piped-input.ts";
 
 export const DRILL_OPTIONS = {
@@ -70,8 +71,8 @@ export function readDrillInput(names: readonly string[], options: DrillOptions, 
   const isSaved = (path: string): boolean => saved !== undefined && identityOf(path) === saved;
   const isUsed = (path: string): boolean => named.has(path) || isTemplate(path, files);
   for (const [path, text] of files) {
-    const isEarlierOutput = isOwnReport(text) || (isSavedPatch(text) && isSaved(path));
-    if (!isUsed(path) && (isEarlierOutput || patches.includes(path))) files.delete(path);
+    const isOutput = isEarlierOutput(text) || (isSaved(path) && (isSavedPatch(text) || isUneditedPatch(text)));
+    if (!isUsed(path) && (isOutput || patches.includes(path))) files.delete(path);
   }
   for (const path of images) files.delete(path);
   const unread = found.unread.filter((path) => !files.has(path));

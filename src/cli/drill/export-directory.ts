@@ -12,8 +12,8 @@ import {
 import { removeFile } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { translation } from "../language.ts";
-import { outputFile } from "../output/output-file.ts";
 import { printable } from "../output/printable.ts";
+import { writeWhole } from "../output/write-whole.ts";
 import { readOrThrow } from "../submission/file-tree.ts";
 import type { Terminal } from "../terminal.ts";
 import { drillReportText } from "../text.ts";
@@ -47,8 +47,10 @@ export function writeExport(
     directory: directory.replaceAll("\\", "/"),
     pathFrom: (from) => relative(absolute(from), absolute(directory)).replaceAll("\\", "/"),
   });
-  for (const file of earlierExport(directory, terminal)) removeFile(file);
-  for (const [path, text] of Object.entries(exportedFiles(exported, found, drillTextIn(translation()))))
-    outputFile(join(directory, path), terminal)(text);
+  const earlier = earlierExport(directory, terminal);
+  const files = Object.entries(exportedFiles(exported, found, drillTextIn(translation())));
+  const written = new Map(files.map(([path, text]) => [absolute(join(directory, path)), text]));
+  for (const [file, text] of written) writeWhole(file, text);
+  for (const file of earlier) if (!written.has(file)) removeFile(file);
   for (const step of exported.steps) terminal.error(`workbook: ${printable(sayDrill(step))}\n`);
 }

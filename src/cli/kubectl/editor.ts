@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import type { CommandAnswer } from "@workbook/engine";
-import { removePath } from "../../disk/files.mjs";
+import { removePath, writeAtomically } from "../../disk/files.mjs";
 import { defaultEditor, editorLaunch, thisHost } from "../../platform/platform.mjs";
 import type { Terminal } from "../terminal.ts";
 
@@ -14,7 +14,7 @@ export function edit(path: string, text: string, { environment }: Terminal): Com
   const directory = mkdtempSync(join(tmpdir(), "workbook-edit-"));
   try {
     const file = join(directory, basename(path));
-    writeFileSync(file, text);
+    writeAtomically(file, text);
     const editor = environment["KUBE_EDITOR"] || environment["EDITOR"] || EDITOR;
     const result = launch(editor, file);
     if (result.error !== undefined) return { kind: "unreachable", message: `unable to launch the editor "${editor}"` };

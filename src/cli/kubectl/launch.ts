@@ -1,8 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { CommandAnswer, CommandAsk } from "@workbook/engine";
-import { removePath } from "../../disk/files.mjs";
+import { removePath, writeAtomically } from "../../disk/files.mjs";
 import { programLaunch, thisHost } from "../../platform/platform.mjs";
 import type { Terminal } from "../terminal.ts";
 
@@ -13,8 +12,7 @@ export function launch(
 ): CommandAnswer {
   const directories = new Set(files.map(([path]) => dirname(path)));
   try {
-    for (const directory of directories) mkdirSync(directory, { recursive: true });
-    for (const [path, text] of files) writeFileSync(path, text);
+    for (const [path, text] of files) writeAtomically(path, text);
     const { file, args, options } = programLaunch(words, thisHost(environment));
     const stdio = ["inherit", "pipe", "pipe"] as const;
     const result = spawnSync(file, args, { ...options, cwd, env: environment, encoding: "utf8", stdio: [...stdio] });

@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { CommandAnswer, CommandAsk } from "@workbook/engine";
+import { writeAtomically } from "../../disk/files.mjs";
 import { edit } from "./editor.ts";
 import { launch } from "./launch.ts";
 import { manualAt } from "./manuals.ts";
@@ -117,8 +118,7 @@ export class LocalCommandHost {
     const fullPath = resolve(this.terminal.workingDirectory, path);
     const missing = firstMissing(dirname(fullPath));
     try {
-      if (missing !== undefined) mkdirSync(dirname(fullPath), { recursive: true });
-      writeFileSync(fullPath, bytesOf(text));
+      writeAtomically(fullPath, bytesOf(text));
       return { kind: "done" };
     } catch (error) {
       const operation = missing === undefined ? `open ${fullPath}` : `mkdir ${missing}`;

@@ -1,16 +1,13 @@
 // The changes that a level's shell has made to the answer and has not saved yet: new commands, edited files, an undo or
 // a reset. They are kept apart from the files on disk, which the learner's editor may change meanwhile. `withDraft`
 // combines the two, and `saveDraft` writes the result. `Work` is a learner's whole answer to the level.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { starterOf } from "@workbook/labs";
-import { InvalidInput } from "../invalid.ts";
-import { systemErrorMessage } from "../output/system-error.ts";
+import { writeWhole } from "../output/write-whole.ts";
 import { appendLines } from "../shell/recorded-shell.ts";
 import { COMMANDS } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
-import { cliText } from "../text.ts";
 import type { Addition } from "../threads/level/level-cluster.ts";
 import type { Course, CourseLevel, Work } from "./course.ts";
 import { reset } from "./reset.ts";
@@ -109,7 +106,7 @@ export function saveDraft(
   if (draft.newCommands.length > 0) appendLines(join(level.path, COMMANDS), draft.newCommands);
   for (const { path, isEditable } of level.lab.files) {
     const text = files[path];
-    if (isEditable && text !== undefined) writeAnswerFile(join(level.path, path), text);
+    if (isEditable && text !== undefined) writeWhole(join(level.path, path), text);
   }
   return notice;
 }
@@ -123,12 +120,4 @@ function validEdits({ submission }: Work, { edits }: ShellDraft): Readonly<Recor
 /** The draft's undo, unless the script has since changed on disk. */
 function validUndo({ submission }: Work, { undo }: ShellDraft): Undo | undefined {
   return isDeepStrictEqual(undo?.commandsOnDisk, submission.commands) ? undo : undefined;
-}
-
-function writeAnswerFile(file: string, text: string): void {
-  try {
-    writeFileSync(file, text);
-  } catch (error) {
-    throw new InvalidInput(cliText.cannotWrite({ cause: systemErrorMessage(error) }), { file });
-  }
 }

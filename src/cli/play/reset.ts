@@ -1,15 +1,15 @@
 // Puts a level's files back as they were handed out. The learner's version is copied first, so no work is lost.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, resolve, sep } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join, relative, resolve, sep } from "node:path";
 import { exerciseFiles } from "../assignment/exercise-files.ts";
 import { hintsWithoutAnswers } from "../assignment/hints-file.ts";
 import { markAsOptional } from "../assignment/scoring-notes.ts";
 import type { Files } from "../assignment/write-files.ts";
-import { InvalidInput, shownPath } from "../invalid.ts";
-import { systemErrorMessage } from "../output/system-error.ts";
+import { shownPath } from "../invalid.ts";
+import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { HINTS, TASK } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
-import { cliText, playText } from "../text.ts";
+import { playText } from "../text.ts";
 import type { Course, CourseLevel, CoursePart } from "./course.ts";
 import { HIDDEN_DIRECTORY, writeHiddenFile } from "./hidden-directory.ts";
 
@@ -31,20 +31,15 @@ export function reset(course: Course, level: CourseLevel, { workingDirectory }: 
  */
 export function replaceFiles(course: Course, { exercise, path }: CoursePart, files: Files): string | undefined {
   const backupName = unusedBackupName(course, exercise.id);
-  try {
+  return withWriteError(path, () => {
     const changed = Object.entries(files)
       .map(([name, text]) => ({ name, text, file: join(path, name) }))
       .filter(({ file, text }) => !existsSync(file) || readFileSync(file, "utf8") !== text);
     const overwritten = changed.filter(({ file }) => existsSync(file));
     for (const { name, file } of overwritten) writeHiddenFile(course, `${backupName}/${name}`, readFileSync(file));
-    for (const { file, text } of changed) {
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, text);
-    }
+    for (const { file, text } of changed) writeWhole(file, text);
     return overwritten.length === 0 ? undefined : join(course.root, HIDDEN_DIRECTORY, backupName);
-  } catch (error) {
-    throw new InvalidInput(cliText.cannotWrite({ cause: systemErrorMessage(error) }), { file: path });
-  }
+  });
 }
 
 /** The first of `resets/ID/1`, `resets/ID/2` and so on that does not exist yet. */

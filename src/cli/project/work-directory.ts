@@ -1,6 +1,6 @@
 // Changes a learner's directory for a project. Nothing that the learner wrote is ever overwritten or deleted.
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, sep } from "node:path";
+import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { join, relative, sep } from "node:path";
 import { answerAmong, type FileTexts, SAVED } from "@workbook/labs";
 import { copyPath, renamePath } from "../../disk/files.mjs";
 import {
@@ -17,12 +17,12 @@ import { InvalidInput } from "../invalid.ts";
 import { labNamed } from "../input/lab-named.ts";
 import { LOCK, lockText, readLock } from "../lock/lock-file.ts";
 import { shellWord } from "../output/printable.ts";
+import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { diskDirectory, type TreeDirectory } from "../submission/file-tree.ts";
 import { MARKER, resolveDirectory } from "../submission/submission-directory.ts";
 import { markedId } from "../submission/submission.ts";
-import { systemErrorMessage } from "../output/system-error.ts";
 import type { Terminal } from "../terminal.ts";
-import { cliText, projectText } from "../text.ts";
+import { projectText } from "../text.ts";
 import { providedFiles } from "./repository.ts";
 import { type OwnTexts, readMarkerAndTask, readOwnTexts } from "./stage-files.ts";
 import { isStageLab, type StageLab } from "./stages.ts";
@@ -62,7 +62,7 @@ export function savedSetsOf(root: TreeDirectory): readonly SavedSet[] {
 export function setAside({ path, lab, files }: WorkDirectory, target: StageLab): SavedSet {
   const set = { number: nextSetNumber(path), stage: lab.stage.number, files };
   const directories = [...new Set([...lab.stage.directories, ...target.stage.directories])];
-  writing(path, () => {
+  withWriteError(path, () => {
     mkdirSync(join(path, directoryOfSet(set)), { recursive: true });
     for (const name of directories.filter((directory) => existsSync(join(path, directory))))
       renamePath(join(path, name), join(path, directoryOfSet(set), name));
@@ -92,7 +92,7 @@ export function addSet(path: string, offered: SavedSet): string {
 
 /** Copies a saved set whole, after `setAside` has made room for it. */
 export function copyBack({ path }: WorkDirectory, set: SavedSet): void {
-  writing(path, () => copyPath(join(path, directoryOfSet(set)), path, { existing: "keep" }));
+  withWriteError(path, () => copyPath(join(path, directoryOfSet(set)), path, { existing: "keep" }));
 }
 
 /** Writes the stage's task and provided files, and those of `files` that do not exist. Returns the notices for the learner. */
@@ -103,10 +103,11 @@ export function moveTo(work: WorkDirectory, target: StageLab, files: FileTexts):
   const { [MARKER]: marker = "", ...provided } = providedFiles(target, labs);
   const added = Object.entries(files).filter(([name]) => !existsSync(join(path, name)));
   writeNewFiles(path, Object.fromEntries(added));
-  return writing(path, () => {
+  return withWriteError(path, () => {
     const notices = Object.entries(provided).flatMap(([name, text]) => provide(path, name, [before[name], text]));
-    writeFileSync(join(path, MARKER), marker);
     pin(work, target);
+    // The marker comes last, so that an interrupted move can be repeated.
+    writeWhole(join(path, MARKER), marker);
     return notices;
   });
 }
@@ -120,8 +121,7 @@ function provide(root: string, name: string, [old, text]: readonly [string | und
   let copy = `${name}.orig`;
   while (existsSync(join(root, copy))) copy += ".orig";
   if (isChanged) renamePath(file, join(root, copy));
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text);
+  writeWhole(file, text);
   return isChanged ? [projectText.renamed({ name, copy })] : [];
 }
 
@@ -129,16 +129,7 @@ function provide(root: string, name: string, [old, text]: readonly [string | und
 function pin({ path, lab }: WorkDirectory, target: StageLab): void {
   const file = join(path, LOCK);
   if (existsSync(file) && Object.keys(readLock(file).labs).join() === lab.id)
-    writeFileSync(file, lockText([exerciseNamed(target.id)], {}));
-}
-
-function writing<Result>(path: string, write: () => Result): Result {
-  try {
-    return write();
-  } catch (error) {
-    if (error instanceof InvalidInput) throw error;
-    throw new InvalidInput(cliText.cannotWrite({ cause: systemErrorMessage(error) }), { file: path });
-  }
+    writeWhole(file, lockText([exerciseNamed(target.id)], {}));
 }
 
 /** The arguments that name the same directory and labs in a suggested command. */

@@ -1,12 +1,14 @@
 // The feedback for each learner of a class. It has only that learner's results, and none of the notes for the teacher.
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { sumOfPoints } from "../assignment/weights.ts";
 import { type GradeDocument, type InvalidSubmission, noteOptionalWork } from "../grade/grade-document.ts";
 import { inPlayingOrder } from "../grade/playing-order.ts";
 import { knownPoints } from "../grade/too-slow.ts";
 import { formatLocation, InvalidInput } from "../invalid.ts";
-import { outputFile } from "../output/output-file.ts";
+import { checkDirectory, outputFile } from "../output/output-file.ts";
+import { isFeedback } from "../output/own-reports.ts";
 import { printable } from "../output/printable.ts";
+import { withWriteError } from "../output/write-whole.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText, reportText } from "../text.ts";
 import { prettyLab } from "./pretty.ts";
@@ -14,14 +16,18 @@ import { prettyLab } from "./pretty.ts";
 /** Checks the directory before any work is graded, and returns a function that writes a text file for each learner into it. */
 export function feedbackFiles(directory: string | undefined, terminal: Terminal): (document: GradeDocument) => void {
   if (directory === undefined || directory === "") throw new InvalidInput(cliText.feedbackNeedsDirectory());
-  outputFile(join(directory, "feedback.txt"), terminal);
+  const path = resolve(terminal.workingDirectory, directory);
+  withWriteError(path, () => checkDirectory(path));
   return (document) => {
     const taken = new Set<string>();
-    for (const [name, text] of feedbackByLearner(document)) {
+    // Every file is checked before the first is written.
+    const writes = Array.from(feedbackByLearner(document), ([name, text]) => {
       const file = unusedFileName(name, taken);
       taken.add(file.toLowerCase());
-      outputFile(join(directory, file), terminal)(`${printable(name)}\n${text}`);
-    }
+      const write = outputFile(join(path, file), terminal, { isOwn: isFeedback });
+      return () => write(`${printable(name)}\n${text}`);
+    });
+    for (const write of writes) write();
   };
 }
 

@@ -2,20 +2,20 @@ import type { GradeDocument } from "../grade/grade-document.ts";
 import { resultsBySeries, subtotalOf } from "../grade/subtotals.ts";
 import { InvalidInput } from "../invalid.ts";
 import { forPrograms } from "../language.ts";
-import { outputFile } from "../output/output-file.ts";
+import { outputFile, refuseOverwriting } from "../output/output-file.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { canvas } from "./canvas.ts";
 import { csv, csvWithSubtotals } from "./csv.ts";
 import { feedbackFiles } from "./feedback.ts";
-import { githubOutput } from "./github-output.ts";
+import { GITHUB_OUTPUT, githubOutput } from "./github-output.ts";
 import { markdown } from "./markdown.ts";
 import { github } from "./github.ts";
 import { json } from "./json.ts";
 import { junit } from "./junit.ts";
 import type { LmsOptions } from "./lms-scores.ts";
 import { moodle } from "./moodle.ts";
-import { namedReporters } from "./named-reporters.ts";
+import { type NamedReporter, namedReporters } from "./named-reporters.ts";
 import { pretty } from "./pretty.ts";
 import { sarif } from "./sarif.ts";
 
@@ -72,6 +72,9 @@ export function reportsOf(
   if (lms.hasComments && !has("moodle")) throw new InvalidInput(cliText.needsMoodleReporter());
   if (lms.leavesBlank && !has("canvas") && !has("moodle")) throw new InvalidInput(cliText.needsLmsReporter());
   if (hasSubtotals && !has("csv") && !has("json")) throw new InvalidInput(cliText.needsCsvOrJson());
+  const files = named.flatMap(({ name, file }) => (name === FEEDBACK ? [] : (file ?? [])));
+  // Of the inputs, only a roster can also be an earlier report.
+  refuseOverwriting(files, lms.roster === undefined ? [] : [lms.roster.file], terminal);
   return named.map(({ name, file }) => {
     if (name === FEEDBACK) return { isForPrograms: false, write: feedbackFiles(file, terminal) };
     const reporter: Reporter | undefined = Object.hasOwn(reporters, name)
@@ -83,7 +86,7 @@ export function reportsOf(
     const render: Reporter = isForPrograms
       ? (document, ...rest) => forPrograms(terminal, () => reporter(withoutLessons(document), ...rest))
       : reporter;
-    const write = writerOf(render, file, terminal);
+    const write = writerOf(render, { name, file }, terminal);
     return { isForPrograms, showsPictures: name === "markdown", isImported: gradebooks.has(name), write };
   });
 }
@@ -102,10 +105,10 @@ function listSubtotals({ labs }: GradeDocument): readonly object[] {
   );
 }
 
-function writerOf(reporter: Reporter, file: string | undefined, terminal: Terminal): Report["write"] {
+function writerOf(reporter: Reporter, { name, file }: NamedReporter, terminal: Terminal): Report["write"] {
   const program = programInvocation(terminal);
   if (file === undefined) return (document, options) => terminal.out(reporter(document, program, options));
-  const write = outputFile(file, terminal);
+  const write = outputFile(file, terminal, name === "github-output" ? GITHUB_OUTPUT : undefined);
   return (document, options) => {
     const text = reporter(document, program, options);
     try {

@@ -1,21 +1,10 @@
-import { randomUUID } from "node:crypto";
-import {
-  chmodSync,
-  lstatSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readlinkSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { closeSync, lstatSync, mkdirSync, mkdtempSync, openSync, readFileSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { removeFile, removePath, renamePath } from "../../disk/files.mjs";
+import { removeFile, removePath } from "../../disk/files.mjs";
 import { InvalidInput } from "../invalid.ts";
 import { shellWord } from "../output/printable.ts";
-import { systemErrorMessage } from "../output/system-error.ts";
+import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 import { kubeconfigFor, type UpdatedKubeconfig, withServer } from "./kubeconfig-entries.ts";
@@ -54,21 +43,16 @@ export function openKubeconfig(name: string | undefined, terminal: Terminal): Ku
 /** Replaces the file in one step while holding kubectl's lock file, so that no reader sees half of it and no other writer's change is lost. */
 function update(path: string, server: string): UpdatedKubeconfig {
   mkdirSync(dirname(path), { recursive: true });
-  const file = followLinks(path);
   const lock = `${path}.lock`;
-  const draft = `${file}.${randomUUID()}`;
   if (lstatSync(lock, { throwIfNoEntry: false }) !== undefined)
     throw new InvalidInput(cliText.kubeconfigLocked(), { file: lock });
-  writeFileSync(lock, "", { flag: "wx" });
+  closeSync(openSync(lock, "wx"));
   try {
     const next = updatedContents(path, server);
-    writeFileSync(draft, next.text, { mode: 0o600, flag: "wx", flush: true });
-    const existing = statSync(file, { throwIfNoEntry: false });
-    if (existing !== undefined && existing.size > 0) chmodSync(draft, existing.mode);
-    renamePath(draft, file);
+    writeWhole(path, next.text, { mode: 0o600 });
     return next;
   } finally {
-    for (const temporary of [draft, lock]) removeFile(temporary);
+    removeFile(lock);
   }
 }
 
@@ -82,20 +66,4 @@ function updatedContents(path: string, server: string): UpdatedKubeconfig {
   throw new InvalidInput(cliText.kubeconfigForeign(), {
     file: path,
   });
-}
-
-/** The file that a symbolic link leads to, whether or not it exists. `updatedContents` has already refused a loop of links. */
-function followLinks(path: string): string {
-  if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return path;
-  return followLinks(resolve(realpathSync(dirname(path)), readlinkSync(path)));
-}
-
-function withWriteError<Result>(file: string, work: () => Result): Result {
-  try {
-    return work();
-  } catch (error) {
-    throw error instanceof InvalidInput
-      ? error
-      : new InvalidInput(cliText.cannotBeWritten({ cause: systemErrorMessage(error) }), { file });
-  }
 }

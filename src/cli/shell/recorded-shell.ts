@@ -1,14 +1,12 @@
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
 import { isComplete } from "@workbook/labs";
 import { filesOf } from "../../runtime/console/files.ts";
 import { commandLines } from "../../runtime/protocol/command-log.ts";
 import { rebaseEdit, withoutEditor } from "../../runtime/console/without-editor.ts";
 import { writeFileCommand } from "../../runtime/console/write-commands.ts";
-import { InvalidInput } from "../invalid.ts";
+import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { encodingOf } from "../submission/submission-directory.ts";
-import { systemErrorMessage } from "../output/system-error.ts";
-import { cliText } from "../text.ts";
 import { RealTimeShell, type SavedEdit, type ShellOptions } from "./real-time-shell.ts";
 
 /** Grading replays every pause, so the cluster's clock stops once the learner has been idle for this long. */
@@ -48,11 +46,7 @@ export class RecordedShell extends RealTimeShell {
 
 /** The first line break ends a last line that was written by hand without one. */
 export function appendLines(file: string, lines: readonly string[]): void {
-  try {
-    const encoding = existsSync(file) ? encodingOf(readFileSync(file)) : "utf-8";
-    const bytes = Buffer.from(`\n${lines.join("\n")}\n`, encoding === "utf-8" ? "utf8" : "utf16le");
-    appendFileSync(file, encoding === "utf-16be" ? bytes.swap16() : bytes);
-  } catch (error) {
-    throw new InvalidInput(cliText.cannotWrite({ cause: systemErrorMessage(error) }), { file });
-  }
+  const encoding = withWriteError(file, () => (existsSync(file) ? encodingOf(readFileSync(file)) : "utf-8"));
+  const bytes = Buffer.from(`\n${lines.join("\n")}\n`, encoding === "utf-8" ? "utf8" : "utf16le");
+  writeWhole(file, encoding === "utf-16be" ? bytes.swap16() : bytes, { append: true });
 }

@@ -1,8 +1,6 @@
 // The fields of `workbook.yaml` that say whose incident or paper a directory holds.
-import { writeFileSync } from "node:fs";
 import { InvalidInput } from "../invalid.ts";
-import { systemErrorMessage } from "../output/system-error.ts";
-import { cliText } from "../text.ts";
+import { writeWhole } from "../output/write-whole.ts";
 import type { TreeEntry } from "./file-tree.ts";
 import { type SubmittedFile, isVariantOf, MARKER, textIn } from "./submission-directory.ts";
 import { parseYamlMapping } from "./yaml-text.ts";
@@ -31,9 +29,5 @@ export function drawRecordIn(entries: readonly TreeEntry[], id: string | undefin
 
 export function writeDrawRecord({ file, text }: SubmittedFile, { learner, drawn }: Required<DrawRecord>): void {
   const rest = text.replaceAll(/^(?:learner|drawn):.*\n?/gm, "").trimEnd();
-  try {
-    writeFileSync(file, `${rest}\nlearner: ${JSON.stringify(learner)}\ndrawn: ${drawn}\n`);
-  } catch (error) {
-    throw new InvalidInput(cliText.cannotWrite({ cause: systemErrorMessage(error) }), { file });
-  }
+  writeWhole(file, `${rest}\nlearner: ${JSON.stringify(learner)}\ndrawn: ${drawn}\n`);
 }

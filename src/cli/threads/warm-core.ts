@@ -1,9 +1,10 @@
 // Node.js caches a module's bytecode before it runs, so every function is still compiled on its first call, which is a quarter of a
 // short grade. This caches the bundle's core after a task instead. Source: Node.js 24, vm.Script#createCachedData.
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import Module, { createRequire } from "node:module";
 import { join } from "node:path";
 import { Script } from "node:vm";
+import { writeAtomically } from "../../disk/files.mjs";
 
 /** Loads the core for later imports. Returns a function that stores its bytecode, unless that is cached already or cannot be. */
 export function loadWarmCore(): (() => void) | undefined {
@@ -24,10 +25,8 @@ export function loadWarmCore(): (() => void) | undefined {
 }
 
 function store(file: string, bytecode: Uint8Array): void {
-  const draft = `${file}.${process.pid}`;
   try {
-    writeFileSync(draft, bytecode);
-    renameSync(draft, file);
+    writeAtomically(file, bytecode);
   } catch {
     // On a full or read-only disk, the next start is only slower.
   }

@@ -23,7 +23,8 @@ interface RepeatOptions {
  * updated, because an engine change may alter them.
  */
 export async function repeatAll({ labs, times, file, threads }: RepeatOptions, terminal: Terminal): Promise<number> {
-  const write = file === undefined ? undefined : outputFile(file, terminal);
+  const isOwn = (text: string): boolean => text.startsWith("# lab, seed, digest ");
+  const write = file === undefined ? undefined : outputFile(file, terminal, { isOwn });
   const progress = progressOn(terminal, "repeated", labs.length);
   const tasks = labs.map((lab): ThreadTask => ({ kind: "repeat", lab: lab.id, times }));
   const outcomes = await performAll(tasks, {

@@ -2,14 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { halfWidth, isNotSure, isProduced, type Item } from "@workbook/labs";
-import { writeAtomically } from "../../../disk/files.mjs";
 import { answerField, optionsByLetter } from "../../assignment/quiz-file.ts";
 import { readQuizForm } from "../../assignment/quiz-form.ts";
 import { InvalidInput } from "../../invalid.ts";
-import { systemErrorMessage } from "../../output/system-error.ts";
+import { withWriteError, writeWhole } from "../../output/write-whole.ts";
 import { fieldsIn, formLinesOf } from "../../submission/form-fields.ts";
 import { ANSWERS, readText } from "../../submission/submission-directory.ts";
-import { cliText } from "../../text.ts";
 import type { Course, CourseQuiz, QuizWork } from "../course.ts";
 import { replaceFiles } from "../reset.ts";
 
@@ -44,19 +42,13 @@ export function saveAnswer({ course, quiz, work, item }: AskedQuestion, answer: 
   const lines = before.split("\n");
   const { from, to } = linesOfAnswer(before, work, item);
   const text = lines.toSpliced(from, to - from, field).join("\n");
-  try {
-    const isSolution = false;
-    const unansweredField = answerField(work.quiz, item, isSolution);
-    const wasUnanswered = lines.slice(from, to).join("\n") === unansweredField;
-    // `readText` has decoded the file, whatever its encoding.
-    const isPlainUtf8 = readFileSync(file, "utf8") === before;
-    // `replaceFiles` keeps a copy, which is needed if an earlier answer or the file's encoding would be lost.
-    if (wasUnanswered && isPlainUtf8) writeAtomically(file, text);
-    else replaceFiles(course, quiz, { [name]: text });
-  } catch (error) {
-    if (error instanceof InvalidInput) throw error;
-    throw new InvalidInput(cliText.cannotBeWritten({ cause: systemErrorMessage(error) }), { file });
-  }
+  const isSolution = false;
+  const wasUnanswered = lines.slice(from, to).join("\n") === answerField(work.quiz, item, isSolution);
+  // `readText` has decoded the file, whatever its encoding.
+  const isPlainUtf8 = withWriteError(file, () => readFileSync(file, "utf8")) === before;
+  // `replaceFiles` keeps a copy, which is needed if an earlier answer or the file's encoding would be lost.
+  if (wasUnanswered && isPlainUtf8) writeWhole(file, text);
+  else replaceFiles(course, quiz, { [name]: text });
 }
 
 /** Writes a typed answer as the question's YAML field. */

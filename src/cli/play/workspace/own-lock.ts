@@ -5,7 +5,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { titleOf } from "@workbook/labs";
-import { writeAtomically } from "../../../disk/files.mjs";
 import { type Exercise, exerciseOf, exercisesNamed } from "../../assignment/exercise.ts";
 import { lock as updatePins } from "../../commands/lock.ts";
 import { allWords } from "../../custom-labs/loaded-labs.ts";
@@ -13,9 +12,9 @@ import { isLevelOf } from "../../input/series-named.ts";
 import { InvalidInput, shownPath } from "../../invalid.ts";
 import { LOCK, type Lock, lockText, readLock } from "../../lock/lock-file.ts";
 import { printable } from "../../output/printable.ts";
-import { systemErrorMessage } from "../../output/system-error.ts";
+import { writeWhole } from "../../output/write-whole.ts";
 import type { Terminal } from "../../terminal.ts";
-import { cliText, joinList, playText } from "../../text.ts";
+import { joinList, playText } from "../../text.ts";
 import type { Course } from "../course.ts";
 import { agrees, canReadKeys } from "../keys.ts";
 import { isLabDirectory } from "../open-course.ts";
@@ -113,9 +112,5 @@ const NEW_LOCK_SETTINGS = { zeroUntilGoal: true } as const;
 
 function writeLock(file: string, lock: Lock | undefined, { subjects, newExercises }: LockChange): void {
   const settings = { ...(lock ?? NEW_LOCK_SETTINGS), subjects: [...new Set(subjects)] };
-  try {
-    writeAtomically(file, lockText(newExercises, settings, lock?.labs));
-  } catch (error) {
-    throw new InvalidInput(cliText.cannotBeWritten({ cause: systemErrorMessage(error) }), { file });
-  }
+  writeWhole(file, lockText(newExercises, settings, lock?.labs));
 }

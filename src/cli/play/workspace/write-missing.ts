@@ -1,10 +1,11 @@
 // Writes the starter files of the labs and quizzes that a lock file requires and the directory lacks. This fills a new
 // directory, and repairs an old one.
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { join, relative, sep } from "node:path";
 import { isRetired } from "@workbook/labs";
+import { DRAFT_PREFIX } from "../../../disk/files.mjs";
 import { exerciseFiles } from "../../assignment/exercise-files.ts";
-import { type Files, writeNewFiles } from "../../assignment/write-files.ts";
+import { type Files, isUnchanged, writeNewFiles } from "../../assignment/write-files.ts";
 import { InvalidInput, shownPath } from "../../invalid.ts";
 import { printable } from "../../output/printable.ts";
 import { ANSWERS } from "../../submission/submission-directory.ts";
@@ -15,23 +16,32 @@ import { handedOutFiles } from "../reset.ts";
 
 /** It changes no existing file. */
 export function writeMissingExercises(course: Course, terminal: Terminal): void {
-  const levels = course.levels.filter(needsStarterFiles);
+  const levels = course.levels.filter((level) => needsStarterFiles(course, level, terminal));
   const quizzes = course.quizzes.filter(lacksAnswersFile);
   const count = levels.length + quizzes.length;
   if (count === 0) return;
   const directory = shownPath(course.root, terminal.workingDirectory);
   terminal.out(`${printable(playText.writing({ count, directory }))}\n`);
-  for (const level of levels) writeNewFiles(level.path, handedOutFiles(course, level, terminal.workingDirectory));
+  for (const level of levels)
+    writeNewFiles(level.path, withoutExisting(level.path, handedOutFiles(course, level, terminal.workingDirectory)));
   for (const quiz of quizzes) {
     const isSolution = false;
     writeNewFiles(quiz.path, withoutExisting(quiz.path, exerciseFiles(quiz.exercise, isSolution)));
   }
 }
 
-function needsStarterFiles({ lab, path }: CourseLevel): boolean {
+/** Whether the level's directory is missing, or has only some of its starter files, as an interrupted run leaves it. */
+function needsStarterFiles(course: Course, level: CourseLevel, { workingDirectory }: Terminal): boolean {
+  const { lab, path } = level;
   const wasRemovedFromBook = isRetired(lab.id);
   if (wasRemovedFromBook) return false;
-  return !existsSync(path) || (statSync(path).isDirectory() && readdirSync(path).length === 0);
+  if (!existsSync(path)) return true;
+  if (!statSync(path).isDirectory()) return false;
+  const found = readdirSync(path, { recursive: true, withFileTypes: true })
+    .filter((entry) => !entry.isDirectory() && !entry.name.startsWith(DRAFT_PREFIX))
+    .map(({ parentPath, name }) => relative(path, join(parentPath, name)).replaceAll(sep, "/"));
+  const files = handedOutFiles(course, level, workingDirectory);
+  return found.length < Object.keys(files).length && found.every((name) => isUnchanged(path, name, files));
 }
 
 function lacksAnswersFile({ path, read }: CourseQuiz): boolean {
