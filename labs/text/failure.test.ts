@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { translationOf } from "../../src/lab-files/translation.ts";
 import { phrase } from "../model/phrase.ts";
@@ -73,4 +74,13 @@ test("a translation has the same steps in the same order", () => {
   const keysIn = ({ labs }: typeof english) => Object.keys(labs["probes/database-down"]?.steps ?? {});
   expect(keysIn(english)).toContain("withheld, errors-end, deadlock-seen");
   expect(keysIn(chinese)).toEqual(keysIn(english));
+});
+
+test("every expectation of an incident reads as part of the sentence", () => {
+  const expectations = ["text/en.yaml", "team/text/en/tickets.yaml", "shapes/text/en/*.yaml"]
+    .flatMap((pattern) => globSync(`labs/kinds/incidents/${pattern}`))
+    .flatMap((path) => readFileSync(path, "utf8").match(/(?<=^ +expected: ).*/gm) ?? []);
+  const sentences = expectations.map((expected) => sentence({ expected }, { facts: { found: "none" } }));
+  expect(sentences).toContainEqual(expect.stringContaining("The task requires a report that names"));
+  expect(sentences.filter((text) => /^The task requires (?:[A-Z]|that (?!Flux))/.test(text))).toEqual([]);
 });

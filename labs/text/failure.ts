@@ -23,13 +23,13 @@ function describeWrongAnswer(words: LabWords, finding: Finding, phrases: Phrases
 /** The goal comes first, because `observed` often refers to it, as in "it responds" or "there are none". */
 function contrast({ expected, observed }: Message, { checks, phrases }: LabWords, { id }: Finding): string {
   if (expected === "") return formatFact(phrase("check-failed", { title: checks[id]?.title ?? id }), phrases);
-  const goal = phrase(isClause(expected) ? "requires-that" : "requires", { expected: expected.replace(/[.。]$/, "") });
+  const goal = phrase(isClause(expected) ? "requires-that" : "requires", { expected: asFragment(expected) });
   const found = observed.trim() === "" ? phrase("nothing") : observed;
   return formatFact(phrase(isClause(observed) ? "goal-but" : "goal-but-found", { goal, found }), phrases);
 }
 
 const SUBORDINATE = /(?:[,;:(]| (?:that|which|whose|who|where|when|while|after|before|until|because|if|as) )[^]*/;
-const VERBS = `is are was were has have had does did can cannot could may exists responds reaches succeeds fails gets got
+const VERBS = `is are was were has have had does did can cannot could may exists responds reaches succeeds fails gets got goes
   keeps kept stays uses contains runs returns receives selects connects includes survives counts ends went fell`;
 const FINITE_VERB = new RegExp(`(?<!\\b(?:to|an?|the|no)) (?:${VERBS.split(/\s+/).join("|")})(?: |$)`);
 const PAST_TENSE = /\w (?!named|labeled)[a-z]{3,}ed (?:an?|the|to|one|no|nothing|port|code|\d+)\b/;
@@ -43,7 +43,13 @@ function isClause(text: string): boolean {
 }
 
 /** Any other first word may be a name, such as `web`, whose case matters. */
-const ORDINARY_OPENING = /^(?:an?|the|no|none|nothing|one|it|there|in|on|after|only|traffic|everyone) /;
+const ORDINARY_OPENING =
+  /^(?:an?|the|no|none|nothing|one|two|every|each|all|complete|it|there|in|on|after|only|traffic|everyone) /i;
+
+/** An expectation may be written as a sentence of its own. */
+function asFragment(text: string): string {
+  return text.replace(ORDINARY_OPENING, (word) => word.charAt(0).toLowerCase() + word.slice(1)).replace(/[.。]$/, "");
+}
 
 function asSentence(text: string, { phrases }: LabWords): string {
   const capitalized = text.trim().replace(ORDINARY_OPENING, (word) => word.charAt(0).toUpperCase() + word.slice(1));
