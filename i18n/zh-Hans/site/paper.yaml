@@ -179,9 +179,9 @@ failed:
   linted: b00spy
   text: 你没有达到 {passPercent}% 的及格线。
 summary:
-  source: 0kftd8
-  linted: 1f06qo
-  text: 得分：{points}/{maxPoints}，按考查领域加权。用时 {time}，限时 {minutes} 分钟。
+  source: oca61b
+  linted: dmclo1
+  text: 得分：{points}/{maxPoints}，百分比按每道题的权重计算。用时 {time}，限时 {minutes} 分钟。
 again:
   source: 1jaeti
   linted: 4m5prk

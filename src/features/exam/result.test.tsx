@@ -27,3 +27,8 @@ test("the result of a partial paper lists what it leaves out instead of a verdic
   expect(partial).not.toMatch(verdict);
   expect(partial).toMatch(/CKS papers here are partial.*<li>Sandboxes<\/li>/);
 });
+
+test("the summary does not call the plain sum of the points weighted", () => {
+  const shown = renderToStaticMarkup(<ScoreReport result={{ ...RESULT, points: 6, maxPoints: 7, percent: 83 }} />);
+  expect(shown).toMatch(/83%.*6 of 7 points, and the percentage counts each task by its weight/);
+});
