@@ -1,3 +1,4 @@
+import { enteredLines } from "./command-log.ts";
 import type { ChapterStep } from "./session.ts";
 
 /** How far a chapter's cluster has followed the text. */
@@ -8,18 +9,11 @@ export interface Position {
   readonly hasOwnCommands: boolean;
 }
 
-/** How `commands.sh` records a pause between commands, and Ctrl+C. */
-const PAUSE = /^sleep \d+\.\d+$/;
-const INTERRUPTED = /^timeout \d+\.\d+ /;
-
 /** Derived from the commands, so that it also holds after a reload, a rewind, or typing the text's commands by hand. */
 export function positionIn(steps: readonly ChapterStep[], typed: readonly string[]): Position {
   const chapterLines = linesIn(steps);
-  const entered = typed.filter((line) => !PAUSE.test(line) || chapterLines.includes(line));
-  const lines = entered.reduce(
-    (count, line) => count + Number(line.replace(INTERRUPTED, "") === chapterLines[count]),
-    0,
-  );
+  const entered = enteredLines(typed, (pause) => chapterLines.includes(pause));
+  const lines = entered.reduce((count, line) => count + Number(line === chapterLines[count]), 0);
   return { lines, hasOwnCommands: entered.length > lines };
 }
 

@@ -45,6 +45,13 @@ export function commandLines(log: CommandLog, origin: number): readonly string[]
   return groupLines(log, origin).flat();
 }
 
+/** `commandLines` as they were entered, without the pauses and Ctrl+C. `isEntered` tells a typed `sleep` from a pause. */
+export function enteredLines(lines: readonly string[], isEntered?: (pause: string) => boolean): readonly string[] {
+  return lines
+    .filter((line) => !/^sleep \d+\.\d+$/.test(line) || isEntered?.(line))
+    .map((line) => line.replace(/^timeout \d+\.\d+ /, ""));
+}
+
 /** Where each command is among `commandLines`, counted from 0. */
 export function commandIndexes(log: CommandLog, origin: number): readonly number[] {
   let index = -1;

@@ -27,6 +27,11 @@ export function isLook({ effect }: CommandSummary): boolean {
   return effect === "looked" || effect === "saved";
 }
 
+/** Whether starting over would discard anything that the commands have written. */
+export function hasWritten(commands: readonly CommandSummary[]): boolean {
+  return commands.some(({ effect }) => effect !== "looked" && effect !== "tried");
+}
+
 export function isUndoable({ effect }: CommandSummary): boolean {
   return effect === "changed" || effect === "saved";
 }

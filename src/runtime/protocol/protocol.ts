@@ -94,7 +94,7 @@ export type ClusterInput =
   | { readonly kind: "rewind"; readonly line: number; readonly note: string }
   | { readonly kind: "interrupt"; readonly terminal?: number | undefined }
   | { readonly kind: "write"; readonly path: string; readonly text: string | null }
-  | { readonly kind: "add-files"; readonly files: Readonly<Record<string, string>>; readonly isSaved: boolean }
+  | { readonly kind: "add-files"; readonly files: Readonly<Record<string, string | null>>; readonly isSaved: boolean }
   | { readonly kind: "pace"; readonly pace: Pace }
   | { readonly kind: "skip"; readonly how: Skip }
   | { readonly kind: "act"; readonly fault: Fault }

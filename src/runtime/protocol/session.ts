@@ -37,14 +37,14 @@ export interface Session {
   complete(text: string, cursor: number): Promise<Completion>;
   /** Null deletes the file. */
   write(path: string, text: string | null): void;
-  /** Writes many files at once. Unless `isSaved`, they become the frame's `unsavedFiles`. */
-  addFiles(files: Readonly<Record<string, string>>, options: { readonly isSaved: boolean }): void;
+  /** The same for many files at once. Unless `isSaved`, they become the frame's `unsavedFiles`. */
+  addFiles(files: Readonly<Record<string, string | null>>, options: { readonly isSaved: boolean }): void;
   setPace(pace: Pace): void;
   /** Injects a fault, such as dropping or delaying a message. */
   act(fault: Fault): void;
   /** Advances by one second, to the next moment with any activity, or to the next log line. */
   skip(how: Skip): void;
-  /** Shows an earlier moment. Later history is kept until the learner acts there, unless `discardsLater` is set. */
+  /** Shows an earlier moment. Later history is kept until the learner changes the cluster there, unless `discardsLater` is set. */
   seek(at: number, how?: { readonly discardsLater: boolean }): void;
   /** Moves forward to this time, unless the moment shown is already later. */
   catchUp(at: number): void;
@@ -167,7 +167,7 @@ export interface SessionFrame {
 }
 
 export interface MomentOptions {
-  /** Adds the digest that the recipient's replay must reach. */
+  /** Ends at the moment shown, and adds the digest that the recipient's replay must reach. */
   readonly isShared?: boolean;
   /** Includes the frame's `unsavedFiles`, for a fork. */
   readonly isComplete?: boolean;

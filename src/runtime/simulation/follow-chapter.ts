@@ -1,10 +1,11 @@
-import { record } from "@workbook/engine";
+import { type Input, record } from "@workbook/engine";
+import { HOME } from "@workbook/labs";
 import { CLEAR_SCREEN } from "../console/draw.ts";
 import { homeFilesOf, withHomeFiles } from "../console/files.ts";
 import { firstFilesIn, linesIn, positionIn } from "../protocol/chapter-position.ts";
 import type { ChapterStep } from "../protocol/session.ts";
 import { type LabState, createLabState } from "./lab-state.ts";
-import { dropCommands, fork, interruptCommand, runWhileBusy, setHead, startNext } from "./run.ts";
+import { dropCommands, fork, interruptCommand, runWhileBusy, startNext, write } from "./run.ts";
 import { commandLines } from "../protocol/command-log.ts";
 
 /** A block that still runs after this much simulated time is interrupted. */
@@ -15,23 +16,46 @@ const REWOUND_MILLIS = 300;
 
 /**
  * Runs a block of a chapter, given as the number of steps up to and including it. Blocks that were skipped run first, at once.
- * For a block that has already run, the cluster starts again, so that the output is that of the text.
- * Without a block, the cluster returns to the state that the text has at the last line that ran.
+ * For a block that has already run, the cluster starts again, so that the output is that of the text. But a cluster
+ * with work of the reader's own is never replaced, and the block runs in it again.
+ * Without a block, the cluster returns to the state that the text has at the last line that ran, which discards that work.
  */
 export function followChapter(current: LabState, steps: readonly ChapterStep[], block: number | undefined): LabState {
-  fork(current);
+  // The text's position is that of the newest moment.
+  current.past = undefined;
   const { lines: done, hasOwnCommands } = positionIn(steps, commandLines(current.typed, current.origin));
   const [from, to] = block === undefined ? [done, done] : [countLines(steps, block - 1), countLines(steps, block)];
-  // A reader who is experimenting repeats the latest block in their own cluster.
-  const isRepeated = hasOwnCommands && done <= to;
-  const isRestarted = block === undefined || (done > from && !isRepeated);
+  const hasOwnWork = hasOwnCommands || hasOwnInputs(current, steps);
+  const isRestarted = block === undefined || (done > from && !hasOwnWork);
   const editedFiles = block !== undefined && done > from ? editedFilesOf(current, steps) : {};
   const state = isRestarted ? restart(current, steps, editedFiles) : current;
   const isRewound = isRestarted || (!hasOwnCommands && dropIdleTime(state));
   freeTerminal(state, hasOwnCommands);
-  catchUp(state, steps, { done: isRestarted ? 0 : Math.min(done, from), until: from, editedFiles });
+  const lines = { done: isRestarted ? 0 : Math.min(done, from), until: from };
+  catchUp(state, steps, { ...lines, editedFiles, hasOwnCommands: hasOwnCommands && !isRestarted });
+  if (block !== undefined) useVersionsAt(state, steps, block);
   startScript(state, linesIn(steps).slice(from, to), isRewound ? REWOUND_MILLIS : 0);
   return state;
+}
+
+/** Whether the reader has injected a fault, or has written a file that a restart would lose. */
+function hasOwnInputs({ head, setUp }: LabState, steps: readonly ChapterStep[]): boolean {
+  const isOwn = (input: Input): boolean =>
+    input.kind === "fault" || (input.kind === "file" && versionsOf(steps, input.path.slice(HOME.length)).length === 0);
+  return record(head).inputs.slice(setUp).some(isOwn);
+}
+
+/** The texts that the steps give a file, in order. */
+function versionsOf(steps: readonly ChapterStep[], path: string): readonly string[] {
+  return steps.flatMap((step) => (step.kind === "file" && step.name === path ? [step.text] : []));
+}
+
+/** Blocks may run in any order, so each file that the reader has not edited gets the version that the text has here. */
+function useVersionsAt(state: LabState, steps: readonly ChapterStep[], block: number): void {
+  for (const [path, text] of Object.entries(homeFilesOf(state.head))) {
+    const version = versionsOf(steps.slice(0, block), path).at(-1) ?? text;
+    if (version !== text && versionsOf(steps, path).includes(text)) write(state, path, version);
+  }
 }
 
 /** Without lines to run, the clock stops. */
@@ -83,7 +107,7 @@ function restart(
 /** The chapter's files that the reader has edited. */
 function editedFilesOf({ head }: LabState, steps: readonly ChapterStep[]): Readonly<Record<string, string>> {
   const isEdited = ([path, text]: readonly [string, string]): boolean => {
-    const versions = steps.flatMap((step) => (step.kind === "file" && step.name === path ? [step.text] : []));
+    const versions = versionsOf(steps, path);
     return versions.length > 0 && !versions.includes(text);
   };
   return Object.fromEntries(Object.entries(homeFilesOf(head)).filter(isEdited));
@@ -94,10 +118,12 @@ interface LineRange {
   readonly until: number;
   /** Files that stay as they are. */
   readonly editedFiles: Readonly<Record<string, string>>;
+  readonly hasOwnCommands: boolean;
 }
 
 /** Runs the lines from `done` up to `until`, and writes the files that the text shows among and after them. */
-function catchUp(state: LabState, steps: readonly ChapterStep[], { done, until, editedFiles }: LineRange): void {
+function catchUp(state: LabState, steps: readonly ChapterStep[], range: LineRange): void {
+  const { done, until, editedFiles } = range;
   let count = 0;
   for (const [index, step] of steps.entries()) {
     if (step.kind === "commands") {
@@ -106,10 +132,26 @@ function catchUp(state: LabState, steps: readonly ChapterStep[], { done, until, 
       finish(state);
     } else if (count >= done && count <= until && !Object.hasOwn(editedFiles, step.name)) {
       const isFirst = steps.findIndex((other) => other.kind === "file" && other.name === step.name) === index;
-      if (!isFirst || !Object.hasOwn(homeFilesOf(state.head), step.name))
-        setHead(state, withHomeFiles(state.head, { [step.name]: step.text }));
+      if (isFirst && Object.hasOwn(homeFilesOf(state.head), step.name)) continue;
+      const edited = editedFilesOf(state, steps)[step.name];
+      // A command of the text may have changed the file too.
+      if (edited !== undefined && (range.hasOwnCommands || isFromEditor(state, edited)))
+        backUp(state, step.name, edited);
+      write(state, step.name, step.text);
     }
   }
+}
+
+function isFromEditor({ head }: LabState, text: string): boolean {
+  return record(head).inputs.some((input) => input.kind === "file" && input.text === text);
+}
+
+/** Keeps the reader's version of a file as `NAME.bak`, which kubectl does not read from a directory. */
+function backUp(state: LabState, path: string, text: string): void {
+  const files = homeFilesOf(state.head);
+  let copy = `${path}.bak`;
+  for (let number = 2; (files[copy] ?? text) !== text; number++) copy = `${path}.${number}.bak`;
+  write(state, copy, text);
 }
 
 function finish(state: LabState): void {

@@ -40,6 +40,8 @@ export interface LabState {
   timeline: Timeline;
   /** The time that is shown after a rewind. Undefined while the newest world is shown. */
   past: number | undefined;
+  /** The copy of the lab in which commands run at that time (`visit.ts`), and how many commands it began with. */
+  visit?: { readonly lab: LabState; readonly firstCommand: number } | undefined;
   pace: Pace;
   /** Whether the pace has been set. Until then, a command starts the clock. */
   isPaceSet: boolean;
@@ -74,9 +76,9 @@ export interface LabState {
   typed: CommandLog;
   /** What was seen before the latest Undo, which takes back commands but not what they have shown. */
   seenBeforeUndo?: readonly Sighting[];
-  /** The added files that moments leave out, and those of them that the page knows. */
-  unsavedFiles: Readonly<Record<string, string>>;
-  publishedUnsavedFiles?: LabState["unsavedFiles"];
+  /** Each set of added files that moments leave out, and those of the files that the page knows. */
+  unsavedFiles: readonly Readonly<Record<string, string | null>>[];
+  publishedUnsavedFiles?: Readonly<Record<string, string>>;
   /** Set when the lab was restored from a moment and did not reach the recorded state. */
   readonly isReplayDifferent?: boolean;
   /** The id of the last log line sent to the page. */
@@ -113,7 +115,7 @@ export function createLabState(lab: Lab, setUp: number, world: World): LabState 
     ended: 0,
     story: undefined,
     typed: [],
-    unsavedFiles: {},
+    unsavedFiles: [],
     lastSentLogId: lastTraceId(world),
     logKept: lastTraceId(world),
     output: "",

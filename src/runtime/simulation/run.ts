@@ -1,5 +1,15 @@
 // Runs terminal commands and advances time in a lab. The functions here mutate its `LabState`.
-import { accessesOf, advance, collected, interrupt, open, outcomeOf, type World, writeFile } from "@workbook/engine";
+import {
+  accessesOf,
+  advance,
+  collected,
+  interrupt,
+  open,
+  outcomeOf,
+  record,
+  type World,
+  writeFile,
+} from "@workbook/engine";
 import { HOME } from "@workbook/labs";
 import { editingOf } from "../console/editing.ts";
 import { homeFilesOf, withHomeFiles } from "../console/files.ts";
@@ -25,7 +35,7 @@ import { pendingWriteCommands } from "../console/write-commands.ts";
 /** How much virtual time a command may use at once, before it goes on at the pace of the cluster. */
 const COMMAND_AT_ONCE_MILLIS = 1_000;
 
-/** If an earlier moment is shown, discards the history after it. Must precede any change to the world. */
+/** If an earlier moment is shown, discards the history after it. Must precede any change to the cluster. */
 export function fork(state: LabState): void {
   if (state.past === undefined) return;
   const { past } = state;
@@ -48,11 +58,20 @@ export function rewind(state: LabState, line: number, note: string): void {
 /** `earlier` is the end of the timeline. */
 function continueFrom(state: LabState, earlier: World): void {
   // An incident has no editor, so its files, such as a report or a clone, are the work of the discarded commands.
-  const kept = state.lab.id.startsWith("incident/") ? {} : homeFilesOf(state.head);
+  const kept = state.lab.id.startsWith("incident/") ? {} : { ...deletionsIn(state.head), ...homeFilesOf(state.head) };
   const earlierFiles = homeFilesOf(earlier);
-  const files = Object.fromEntries(Object.entries(kept).filter(([path, text]) => earlierFiles[path] !== text));
+  const changed = Object.entries(kept).filter(([path, text]) => (earlierFiles[path] ?? null) !== text);
+  const files = Object.fromEntries(changed);
   // The cluster goes back in time; what the learner has written does not.
   returnTo(state, withHomeFiles(earlier, state.lab.stage === undefined ? files : writesAfterRewind(state, earlier)));
+}
+
+/** The files that were ever deleted outside the terminal. A file that a command has deleted returns with a rewind. */
+function deletionsIn(world: World): Readonly<Record<string, null>> {
+  const paths = record(world).inputs.flatMap((input) =>
+    input.kind === "file" && input.text === null ? input.path : [],
+  );
+  return Object.fromEntries(paths.map((path) => [path.slice(HOME.length), null]));
 }
 
 /** Makes a world the head, after the timeline has been cut there. */
@@ -248,10 +267,10 @@ export function write(state: LabState, path: string, text: string | null): void 
     state.running = { ...state.running, saved: { ...state.running.saved, [path]: text } };
 }
 
-/** The learner adds many files at once. */
-export function addFiles(state: LabState, files: Readonly<Record<string, string>>, isSaved: boolean): void {
+/** The learner adds many files at once. Null deletes one. */
+export function addFiles(state: LabState, files: Readonly<Record<string, string | null>>, isSaved: boolean): void {
   setHead(state, withHomeFiles(state.head, files));
-  if (!isSaved) state.unsavedFiles = { ...state.unsavedFiles, ...files };
+  if (!isSaved) state.unsavedFiles = [...state.unsavedFiles, files];
   if (state.running !== undefined) state.running = { ...state.running, saved: { ...state.running.saved, ...files } };
 }
 

@@ -20,36 +20,37 @@ import {
 } from "../../runtime/simulation/run.ts";
 import { settle } from "../../runtime/simulation/settle.ts";
 import { undo } from "../../runtime/simulation/undo.ts";
+import { atTerminals, endVisit } from "../../runtime/simulation/visit.ts";
 import { restartLab } from "./start-lab.ts";
 import { catchUp, seek, setPace, skip } from "./time-controls.ts";
 
 /** One simulated second for each real one. */
 const REAL_TIME = 1;
 
+const CHANGE_HISTORY: ReadonlySet<ClusterInput["kind"]> = new Set(["follow", "act", "undo", "rewind", "reset"]);
+
 /**
- * Applies one message to the lab. Most messages change `state` in place, and a few replace it. `fork` comes before a
- * change to the cluster, and discards the later history if the learner has rewound.
+ * Applies one message to the lab. Most messages change `state` in place, and a few replace it. If the learner has
+ * rewound, only a change to the cluster discards the later history: a fault with `fork`, a command with `atTerminals`.
  */
 export function handleMessage(state: LabState, message: ClusterInput): LabState {
+  if (CHANGE_HISTORY.has(message.kind)) endVisit(state);
   switch (message.kind) {
     case "command":
-      enter(state, message);
+      atTerminals(state, (lab) => enter(lab, message));
       return state;
     case "follow":
       // Runs a chapter's commands up to the block whose Run button was clicked.
       return followChapter(state, message.steps, message.block);
     case "interrupt":
-      // Only the terminals beside the first have a number.
-      if (message.terminal === undefined) interruptCommand(state);
-      else interruptSideTerminal(state, message.terminal);
+      if (state.visit === undefined) interrupt(state, message.terminal);
+      else atTerminals(state, (lab) => interrupt(lab, message.terminal));
       return state;
     case "write":
-      fork(state);
-      write(state, message.path, message.text);
+      changeFiles(state, (lab) => write(lab, message.path, message.text));
       return state;
     case "add-files":
-      fork(state);
-      addFiles(state, message.files, message.isSaved);
+      changeFiles(state, (lab) => addFiles(lab, message.files, message.isSaved));
       return state;
     case "pace":
       setPace(state, message.pace);
@@ -90,6 +91,21 @@ export function handleMessage(state: LabState, message: ClusterInput): LabState 
   }
 }
 
+/** Only the terminals beside the first have a number. */
+function interrupt(state: LabState, terminal: number | undefined): void {
+  if (terminal === undefined) interruptCommand(state);
+  else interruptSideTerminal(state, terminal);
+}
+
+/** The learner's files do not go back in time, so they change in the present, and in a visit to an earlier moment. */
+function changeFiles(state: LabState, change: (lab: LabState) => void): void {
+  change(state);
+  if (state.visit === undefined) return;
+  const lab = { ...state.visit.lab };
+  change(lab);
+  state.visit = { ...state.visit, lab };
+}
+
 /** Undoes a command, or rewinds to one. */
 function takeBack(state: LabState, message: Extract<ClusterInput, { kind: "undo" | "rewind" }>): void {
   // A lab's drawing can hide a part until the learner has seen it in a command's output. Such sightings must outlast
@@ -102,7 +118,6 @@ function takeBack(state: LabState, message: Extract<ClusterInput, { kind: "undo"
 
 /** Runs a command line, or queues it behind the one that is running. */
 function enter(state: LabState, { line, edited, terminal }: Extract<ClusterInput, { kind: "command" }>): void {
-  fork(state);
   // The first command starts the clock, unless the learner has chosen a pace.
   if (!state.isPaceSet) setPace(state, REAL_TIME);
   if (terminal !== undefined) return startInSideTerminal(state, terminal, line);

@@ -18,6 +18,7 @@ import { momentOf } from "../../runtime/simulation/moment.ts";
 import { recordingOf } from "../../runtime/simulation/recording.ts";
 import { dropCommands, interruptSideTerminal, interruptCommand } from "../../runtime/simulation/run.ts";
 import { keepUpWithGrade } from "../../runtime/simulation/settle.ts";
+import { endVisit, shownState } from "../../runtime/simulation/visit.ts";
 import { handleMessage } from "./handle-message.ts";
 import { publish } from "./publish.ts";
 import { startLab } from "./start-lab.ts";
@@ -115,10 +116,11 @@ function queriesOf(current: () => LabState | undefined): ClusterQueries {
     // What the learner's commands have printed, which may uncover a hidden part of the picture.
     seen: () => read(listSightings),
     typed: () => read((state) => [...commandLines(state.typed, state.origin), ...state.waiting]),
-    complete: ({ text, cursor }) => read((state) => completionOf(text, cursor, vocabularyOf(shownWorld(state)))),
+    complete: ({ text, cursor }) =>
+      read((state) => completionOf(text, cursor, vocabularyOf(state.visit?.lab.head ?? shownWorld(state)))),
     explain: (about) => read((state) => explanationOf(shownWorld(state), about, state.origin)),
-    // What the page saves, to restore the lab later.
-    moment: (options) => read((state) => momentOf(state, options)),
+    // What the page saves, to restore the lab later. A link leads to the moment shown instead.
+    moment: (options) => read((state) => momentOf(options?.isShared === true ? shownState(state) : state, options)),
     recording: () => read(recordingOf),
     // Only the host of a practice exam has work on tasks to report.
     work: () => [],
@@ -141,6 +143,7 @@ function rejectMessage(message: ClusterInput, failure: Error, state: LabState): 
  * keep the clock going, so it is interrupted. The next command starts the clock again.
  */
 function pauseAfter(failure: Error, state: LabState): void {
+  endVisit(state);
   const secondFailure = undoOnLoadFailure(state, () => {
     if (state.running !== undefined) interruptCommand(state);
     for (const terminal of Object.keys(state.sides)) interruptSideTerminal(state, Number(terminal));

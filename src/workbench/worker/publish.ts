@@ -16,7 +16,7 @@ import { hasLoadFailed } from "../../runtime/simulation/parts.ts";
 import { readLastCommand } from "../../runtime/simulation/run.ts";
 import { fastForwardOf } from "../../runtime/simulation/speed.ts";
 import { summarizeCommands } from "../../runtime/simulation/summarize-commands.ts";
-import { savedFilesOf } from "../../runtime/simulation/unsaved-files.ts";
+import { splitFilesOf } from "../../runtime/simulation/unsaved-files.ts";
 import { waitOf } from "../../runtime/simulation/wait.ts";
 import { shownWorld } from "./time-controls.ts";
 
@@ -40,7 +40,7 @@ export function publish(state: LabState, post: (message: ClusterEvent) => void):
 /** Notes what the page has received, so that the next frame has only what is new. */
 function markAsPublished(state: LabState, endedCommands: number): void {
   state.publishedEnds = endedCommands;
-  state.publishedUnsavedFiles = state.unsavedFiles;
+  state.publishedUnsavedFiles = splitFilesOf(state).unsaved;
   state.sides = mapSides(state, (side) => ({ ...side, output: "" }));
   state.lastSentLogId = lastTraceId(state.head);
   state.logKept = state.lastSentLogId;
@@ -60,32 +60,34 @@ function checkpointOf(state: LabState): Pick<SessionFrame, "moment" | "seen"> {
 
 /** `shown` is the world that the learner sees, which is an earlier one than `head` after a rewind. */
 function frameOf(state: LabState, shown: World): SessionFrame {
+  const terminals = state.visit?.lab ?? state;
+  const { saved, unsaved } = splitFilesOf(state);
   return {
     now: shown.simulation.now - state.origin,
     latest: state.head.simulation.now - state.origin,
     pace: state.pace,
     fastForward: fastForwardOf(state),
     ended: state.ended,
-    isBusy: state.running !== undefined || state.editing !== undefined,
-    wait: waitOf(state),
+    isBusy: terminals.running !== undefined || terminals.editing !== undefined,
+    wait: waitOf(terminals),
     // A block of a chapter's commands starts after a short delay.
     isBlockPending: state.scriptDelay > 0,
     sides: mapSides(state, ({ ended, running }) => ({ ended, isBusy: running !== undefined })),
-    editing: state.editing,
+    editing: terminals.editing,
     hasEtcdMembers: hasEtcdMembers(shown),
     isMonitored: shown.topology.addOns?.includes("prometheus") === true,
     testRun: state.testRun,
     demonstration: demonstrationFrame(state),
     // Only a playground, which has no task, lists what is down.
     outages: isFreeCluster(state.lab.id) ? outagesOf(shown) : undefined,
-    files: savedFilesOf(state),
+    files: saved,
     // The files that are left out when the lab is saved. They are sent only when they have changed.
-    unsavedFiles: state.unsavedFiles === state.publishedUnsavedFiles ? undefined : state.unsavedFiles,
+    unsavedFiles: unsaved === state.publishedUnsavedFiles ? undefined : unsaved,
     typed: commandLines(state.typed, state.origin),
     commands: summarizeCommands(state),
     lastCommand: readLastCommand(state),
     isReplayDifferent: state.isReplayDifferent,
-    prompt: promptOf(state.head),
+    prompt: promptOf(terminals.head),
     customers: customersOf(state, shown),
     liveMap: state.lab.liveMap?.(state.start, shown),
   };

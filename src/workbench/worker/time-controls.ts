@@ -8,6 +8,7 @@ import { type LabState, lastTraceId } from "../../runtime/simulation/lab-state.t
 import { startNext, step } from "../../runtime/simulation/run.ts";
 import { advanceClock } from "../../runtime/simulation/speed.ts";
 import { worldAt } from "../../runtime/simulation/timeline.ts";
+import { atTerminals, endVisit, isBusy } from "../../runtime/simulation/visit.ts";
 
 /** How far a skip to the next event looks. */
 const NEXT_EVENT_MILLIS_MAX = 10 * 60_000;
@@ -24,6 +25,7 @@ export const PAUSED: Pace = 0;
 export function passTime(state: LabState, millis: number, budget: () => boolean): void {
   if (state.scriptDelay > 0) countDownToScript(state, millis);
   else if (state.past === undefined) advanceClock(state, millis, budget);
+  else if (state.visit && isBusy(state.visit.lab)) atTerminals(state, (visit) => advanceClock(visit, millis, budget));
   else replayHistory(state, state.past, millis);
 }
 
@@ -37,6 +39,7 @@ function countDownToScript(state: LabState, millis: number): void {
 /** Plays the recorded history forward after a rewind, until it reaches the present. */
 function replayHistory(state: LabState, from: number, millis: number): void {
   if (state.pace === PAUSED) return;
+  endVisit(state);
   const next = from + Math.trunc(millis * state.pace);
   state.past = next >= state.head.simulation.now ? undefined : next;
   state.isChanged = true;
@@ -45,6 +48,7 @@ function replayHistory(state: LabState, from: number, millis: number): void {
 export function setPace(state: LabState, pace: Pace): void {
   state.pace = pace;
   state.isPaceSet = true;
+  if (state.visit !== undefined) state.visit = { ...state.visit, lab: { ...state.visit.lab, pace } };
 }
 
 /**
@@ -86,6 +90,7 @@ function nextScheduledAt({ simulation }: World): number | undefined {
 
 /** Pauses the clock, and shows the cluster as it was at this time, but not before the lab began (`origin`). */
 export function seek(state: LabState, at: number): void {
+  endVisit(state);
   setPace(state, PAUSED);
   state.past = at >= state.head.simulation.now ? undefined : Math.max(state.origin, at);
 }

@@ -1,0 +1,165 @@
+// Looking at the past and running a chapter's blocks must not cost the learner any work.
+import { describe, expect, test } from "vitest";
+import { CLEAR_SCREEN } from "../../src/runtime/console/draw.ts";
+import type { ChapterStep, SessionFrame } from "../../src/runtime/protocol/session.ts";
+import { type LocalSession, startLocal } from "../../src/worker/local.ts";
+
+const LAB = "play/first-steps";
+
+interface Terminal {
+  readonly session: LocalSession;
+  readonly frame: () => SessionFrame;
+  /** Returns what the action prints. */
+  readonly printed: (act: () => void) => string;
+  readonly enter: (line: string) => string;
+}
+
+function terminalOf(session: LocalSession): Terminal {
+  let screen = "";
+  session.listen((output) => (screen = `${screen}${output}`.split(CLEAR_SCREEN).at(-1) ?? ""));
+  const printed = (act: () => void): string => {
+    screen = "";
+    act();
+    session.pass(1000);
+    return screen;
+  };
+  return {
+    session,
+    frame: () => session.state().frame!,
+    printed,
+    enter: (line) => printed(() => session.command(line)),
+  };
+}
+
+/** The ConfigMap `early` exists at the moment shown, and `late` only afterwards. */
+function rewound(): Terminal {
+  const terminal = terminalOf(startLocal(LAB));
+  terminal.enter("kubectl create configmap early");
+  const { now } = terminal.frame();
+  terminal.session.pass(5000);
+  terminal.enter("kubectl create configmap late");
+  terminal.session.act({ kind: "crash-host", host: "worker-2" });
+  terminal.session.pass(60_000);
+  terminal.session.seek(now);
+  return terminal;
+}
+
+describe("at an earlier moment", () => {
+  test.each([
+    [["ls", "kubectl get configmaps -o name"], /^configmap\/early\nconfigmap\/kube-root-ca.crt\n$/],
+    [["kubectl delete pod typo"], /NotFound/],
+    [["cd /tmp", "pwd"], /^\/tmp\n$/],
+    [["ssh worker-2", "hostname"], /^worker-2\n$/],
+  ])("%j answers for that moment, and leaves the history as it is", async (lines, output) => {
+    const { session, frame, enter } = rewound();
+    const before = { moment: await session.moment(), frame: frame() };
+    expect(lines.map(enter).at(-1)).toMatch(output);
+    const { now, latest, typed, ended } = before.frame;
+    expect(frame()).toMatchObject({ now, latest, typed, ended: ended + lines.length, isBusy: false });
+    expect(await session.moment()).toEqual(before.moment);
+    session.seek(latest);
+    expect(frame().prompt).toBeUndefined();
+    expect(enter("kubectl get configmap late -o name")).toBe("configmap/late\n");
+  });
+
+  test("a watch runs until Ctrl+C, or until another moment is shown", () => {
+    const { session, frame, enter } = rewound();
+    const { latest, ended } = frame();
+    for (const stop of [() => session.interrupt(), () => session.seek(latest)]) {
+      expect(enter("kubectl get nodes -w")).toContain("worker-2");
+      expect(frame().isBusy).toBe(true);
+      stop();
+      expect(frame()).toMatchObject({ isBusy: false, latest });
+    }
+    expect(frame().ended).toBe(ended + 2);
+  });
+
+  test("files that are saved belong to the present too", () => {
+    const { session, frame, enter } = rewound();
+    const { now, latest } = frame();
+    session.write("edited", "text\n");
+    session.addFiles({ opened: "" }, { isSaved: true });
+    expect(enter("cat edited")).toBe("text\n");
+    enter("kubectl get configmaps -o name > names");
+    expect(frame()).toMatchObject({ now, latest });
+    expect(Object.keys(frame().files)).toEqual(["edited", "names", "opened"]);
+  });
+
+  test.each([
+    [["kubectl create configmap other"]],
+    [["cd /tmp", "sleep 0.5; sleep 1; kubectl create configmap other"]],
+  ])("%j continues from there, without the files that were deleted since", async (lines) => {
+    const { session, frame, enter } = terminalOf(startLocal(LAB, { deleted: "" }));
+    session.catchUp(10_000);
+    session.write("deleted", null);
+    enter("kubectl create configmap late");
+    session.seek(5000);
+    lines.forEach(enter);
+    expect(frame().now).toBe(frame().latest);
+    expect(frame().files).toEqual({});
+    const restored = terminalOf(startLocal(LAB, {}, await session.moment()));
+    expect(restored.enter("kubectl get configmaps -o name")).toBe("configmap/kube-root-ca.crt\nconfigmap/other\n");
+  });
+
+  test("a link leads to that moment", async () => {
+    const { session, frame } = rewound();
+    const { now, latest } = frame();
+    const linked = terminalOf(startLocal(LAB, {}, await session.moment({ isShared: true })));
+    expect(linked.frame()).toMatchObject({ latest: now, isReplayDifferent: false });
+    expect(linked.enter("kubectl get configmap late")).toContain("NotFound");
+    expect(frame()).toMatchObject({ now, latest });
+  });
+});
+
+describe("a chapter's Run button", () => {
+  const steps: readonly ChapterStep[] = [
+    { kind: "file", name: "note", text: "first\n" },
+    { kind: "commands", lines: ["cat note"] },
+    { kind: "commands", lines: ["kubectl create configmap text"] },
+    { kind: "file", name: "note", text: "second\n" },
+    { kind: "commands", lines: ["cat ./note"] },
+    { kind: "commands", lines: ["head note"] },
+  ];
+  const start = (): Terminal & { readonly run: (block: number) => string } => {
+    const terminal = terminalOf(startLocal(LAB));
+    return { ...terminal, run: (block) => terminal.printed(() => terminal.session.follow(steps, block)) };
+  };
+
+  test("repeats an earlier block beside the reader's own work, with the text's files", () => {
+    const { frame, enter, run } = start();
+    run(5);
+    enter("echo mine > mine.yaml; kubectl create configmap mine");
+    for (const block of [2, 2]) expect(run(block)).toBe("$ cat note\nfirst\n");
+    expect(run(6)).toBe("$ head note\nsecond\n");
+    expect(frame().files["mine.yaml"]).toBe("mine\n");
+    expect(enter("kubectl get configmap mine -o name")).toBe("configmap/mine\n");
+  });
+
+  test("keeps a fault, and the history after the moment shown", async () => {
+    const { session, run } = start();
+    run(3);
+    session.act({ kind: "crash-host", host: "worker-2" });
+    session.pass(5000);
+    session.seek(0);
+    run(2);
+    expect((await session.moment())?.inputs.map(({ kind }) => kind)).toContain("fault");
+  });
+
+  test("keeps the reader's version of a file that the text replaces", () => {
+    const { session, frame, run } = start();
+    run(2);
+    session.write("note", "mine\n");
+    expect(run(5)).toMatch(/second\n$/);
+    session.write("note", "mine too\n");
+    expect(run(2)).toMatch(/mine too\n$/);
+    expect(frame().files).toEqual({ note: "mine too\n", "note.bak": "mine\n" });
+  });
+});
+
+test("a file that is too large to save can be replaced and deleted, and stays out of the moment", async () => {
+  const { session, frame, enter } = terminalOf(startLocal(LAB));
+  for (const text of ["first large", "second large"]) session.addFiles({ a: text, b: text }, { isSaved: false });
+  enter("rm a");
+  expect(frame().unsavedFiles).toEqual({ b: "second large" });
+  expect(JSON.stringify(await session.moment())).not.toContain("large");
+});
