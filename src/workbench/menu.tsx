@@ -1,5 +1,5 @@
 import type { Submission } from "@workbook/labs";
-import { type ReactNode, useId, useRef, useState } from "react";
+import { type ReactNode, useId, useRef } from "react";
 import { isAnswers } from "../runtime/protocol/answers.ts";
 import type { BenchCard } from "../runtime/protocol/card.ts";
 import { linkTo } from "../ui/use-open-lab.ts";
@@ -9,6 +9,7 @@ import { noticesText } from "../text/notices.ts";
 import { workbenchText } from "./text/workbench.ts";
 import { copyToClipboard } from "../ui/clipboard.ts";
 import { download } from "../ui/download.ts";
+import { useNotice } from "../ui/use-notice.ts";
 import { DownloadWork } from "./files/download-work.tsx";
 import { momentIn } from "./session/use-managed-session.ts";
 
@@ -28,7 +29,7 @@ interface Props {
 
 /** The lab's actions: start over, copy a link to this moment, and download a recording or the learner's work. */
 export function Menu({ card, session, onReset, view, work, help, children }: Props): ReactNode {
-  const [status, setStatus] = useState("");
+  const [status, setStatus] = useNotice();
   const menu = useRef<HTMLDivElement>(null);
   const share = async (): Promise<void> => {
     const moment = await momentIn(session, card, { isShared: true });

@@ -1,7 +1,7 @@
 // Reading and doing in one place: the dock beside a chapter, and the sheet below it on a phone.
 import type { Locator, Page } from "@playwright/test";
 import { addInitScript } from "./support/init-script.ts";
-import { axe, AXE, expect, hydrateAll, screenOf, test, type } from "./support/page.ts";
+import { axe, AXE, confirmQuestion, expect, hydrateAll, screenOf, test, type } from "./support/page.ts";
 
 const chapter = "/foundations/first-steps/";
 
@@ -28,6 +28,7 @@ for (const viewport of [
       await expect(dock.locator(".map-pod")).toHaveCount(2);
       expect(await axe(page, ".dock")).toEqual([]);
       await dock.getByRole("button", { name: "Return to the text's state" }).click();
+      await confirmQuestion(page);
       await expect(dock.locator(".map-pod")).toHaveCount(1);
       await expect(screenOf(dock)).not.toContainText("mine");
       await dock.getByRole("button", { name: "Hide the cluster" }).click();

@@ -95,6 +95,7 @@ test(
     await dialog.getByRole("button", { name: "Close" }).click();
     await openMenu(second);
     await second.getByRole("button", { name: "Start over", exact: true }).click();
+    await confirmQuestion(page);
     await benchOf(page, "cafe-hang");
     await expect(filesOf(second)).toHaveText(own);
 

@@ -357,7 +357,7 @@ way-in/figure1.boxes.api.label:
   text: api
 whole-trip:
   source: 62os1u
-  linted: aab5f7
+  linted: 74x346
   text: |-
     ## 用 tcpdump 跟踪全程
 

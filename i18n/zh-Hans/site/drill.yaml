@@ -158,6 +158,14 @@ patched:
   source: t2a5he
   linted: k7oczl
   text: 补丁只在本页面中生效，你的文件没有改动。
+discard:
+  source: ne1zwx
+  linted: axa9xy
+  text: 丢弃补丁
+discardSure:
+  source: ntr331
+  linted: qgfvja
+  text: 这项更改会丢弃你已经打上的补丁。如需保留，请先下载。
 undo:
   source: msql51
   linted: lqi6p6

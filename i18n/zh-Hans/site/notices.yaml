@@ -78,6 +78,10 @@ discardSure:
   source: 8bdwxr
   linted: r1mlne
   text: 要重新开始，并丢弃你在本实验中输入的命令吗？
+playgroundSure:
+  source: 3xagc6
+  linted: 2j2u66
+  text: 要用新集群重新开始吗？你的文件会被删除。
 tooLarge:
   source: 6onppq
   linted: 09fyz6

@@ -42,10 +42,6 @@ closeSure:
   source: jt5xdj
   linted: ucstoh
   text: 要丢弃分支 B 及其文件吗？
-resetSure:
-  source: 3xagc6
-  linted: x44z33
-  text: 要换一个新集群从头再来吗？你的文件会被删除。
 branchA:
   source: 4a5b7o
   linted: pbjuam
@@ -94,6 +90,39 @@ fileName:
   source: izxwp7
   linted: xxe4su
   text: 输入新文件的名称，之后可以把内容粘贴到编辑器中。
+rename:
+  source: 6owz18
+  linted: ixcvlu
+  text: 重命名
+newName:
+  source: 4w2fuz
+  linted: fxoftl
+  text: '{name} 的新名称'
+taken:
+  source: 209ss2
+  linted: mn2l2x
+  text: '{name} 已存在，请换一个名称。'
+delete:
+  source: 8f22ne
+  linted: m13kdj
+  text: 删除
+deleteSure:
+  source: nk6q4l
+  linted: 6021gu
+  text: 要删除 {name} 吗？用它创建的对象仍会留在集群中。
+replace:
+  source: s800gb
+  linted: m25twv
+  text: 替换
+replaceSure:
+  source: atmloi
+  linted: 81qu2a
+  text: 练习场里已有另一个版本的 {names}。要用你刚打开的版本替换它吗？
+notApplied:
+  source: fkp2at
+  linted: 3l0a8j
+  exempt: true
+  text: “提交配置”只读取顶层的 .yaml、.yml 和 .json 文件，所以会跳过 {names}。
 upload:
   source: r9wakd
   linted: w6pito

@@ -42,6 +42,10 @@ returnToText:
   source: 6cql1y
   linted: tbcrqe
   text: 恢复到正文的状态
+returnSure:
+  source: 51tdiq
+  linted: 92pj48
+  text: 要丢弃你自己的命令、文件和修改，回到正文中的状态吗？
 focus:
   source: 651cwo
   linted: xaiel5
@@ -166,6 +170,10 @@ undoFile:
   source: 0yfnxo
   linted: x5tvca
   text: 重置文件
+undoFileSure:
+  source: 014z50
+  linted: 8p4o4q
+  text: 要丢弃你对 {path} 的修改吗？
 bigEditor:
   source: yta8v5
   linted: 6ywhue
@@ -304,9 +312,9 @@ toNow:
   linted: h61lbl
   text: 回到当前
 lookingBack:
-  source: 93464g
-  linted: sqq8oc
-  text: 你正在查看 {time} 时的集群。如果在这里做任何修改，之后的事件都会被丢弃。
+  source: uvp8nu
+  linted: 36qw0q
+  text: 你正在查看 {time} 时的集群。如果在这里修改集群，之后的事件都会被丢弃。
 check:
   source: pfyft7
   linted: zeestc
@@ -319,6 +327,10 @@ checking:
   source: c5r81y
   linted: jf6pwi
   text: 正在检查答案，共 {count} 轮测试……
+checkOutdated:
+  source: sraek0
+  linted: v4n67e
+  text: 这次检查之后，你又做了修改。
 cancel:
   source: dm1ftz
   linted: 549i6v

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { createReplayer } from "./replayer.ts";
 import { type DrillCell, isSameCell } from "../../runtime/protocol/drill.ts";
 import { preloadParts } from "../../runtime/client/new-worker.ts";
+import { askToConfirm } from "../../ui/confirm.ts";
 import { type Application, baselinesIn, EXAMPLE } from "./application.ts";
 import { AppliedPatches } from "./applied-patches.tsx";
 import { AssumptionControls } from "./assumption-controls.tsx";
@@ -11,6 +12,7 @@ import { Detail } from "./detail.tsx";
 import { Notes } from "./notes.tsx";
 import { Overview } from "./overview.tsx";
 import { SourceBar } from "./source-bar.tsx";
+import { drillText } from "./text/drill.ts";
 import { useDrills } from "./use-drills.ts";
 
 /** A patch that the reader has applied, with the input and the failures that it was found for. */
@@ -39,6 +41,7 @@ export function Drill(): ReactNode {
   useEffect(() => {
     kept = { application, assumptions, steps, chosen };
   }, [application, assumptions, steps, chosen]);
+  useQuestionBeforeUnload(steps.length > 0);
   const detail = useRef<HTMLElement>(null);
   const [replayer] = useState(createReplayer);
   useEffect(() => {
@@ -66,11 +69,13 @@ export function Drill(): ReactNode {
     results.find(({ status }) => status === "failed") ?? (drills.state === "running" ? undefined : results[0]);
   const cell = chosen ?? opening;
   const workload = overview?.workloads.find(({ id }) => id === cell?.workload);
-  const open = (next: Application): void => {
+  const open = async (next: Application): Promise<boolean> => {
+    if (steps.length > 0 && !(await askToConfirm(drillText.discardSure(), drillText.discard()))) return false;
     setApplication(next);
     setSteps([]);
     setChosen(undefined);
     if (next.files !== application.files) setAssumptions({ ...assumptions, images: [] });
+    return true;
   };
   const apply = (text: string, fixed: readonly DrillResult[]): void => {
     setChosen(cell);
@@ -125,6 +130,15 @@ export function Drill(): ReactNode {
       <Notes overview={overview} unread={application.skipped} />
     </div>
   );
+}
+
+/** Nothing is stored, so the browser asks before a reload discards the patches. */
+function useQuestionBeforeUnload(hasPatches: boolean): void {
+  useEffect(() => {
+    const ask = (event: Event): void => event.preventDefault();
+    if (hasPatches) addEventListener("beforeunload", ask);
+    return () => removeEventListener("beforeunload", ask);
+  }, [hasPatches]);
 }
 
 /** The failure that the latest patch was applied for, unless the assumptions have changed since. */

@@ -1,8 +1,9 @@
 import { type DrillPatch, savedPatch } from "@workbook/labs";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { drillText } from "./text/drill.ts";
 import { copyToClipboard } from "../../ui/clipboard.ts";
 import { download } from "../../ui/download.ts";
+import { useNotice } from "../../ui/use-notice.ts";
 import { resultText, Sentence } from "./sentence.tsx";
 
 export function downloadPatch(text: string, patches: readonly DrillPatch[]): void {
@@ -11,7 +12,7 @@ export function downloadPatch(text: string, patches: readonly DrillPatch[]): voi
 
 /** What a patch changes, in words and as YAML. Without `onApply`, it has been applied. */
 export function Patch({ patch, onApply }: { readonly patch: DrillPatch; readonly onApply?: () => void }): ReactNode {
-  const [status, setStatus] = useState("");
+  const [status, setStatus] = useNotice();
   const copy = async (): Promise<void> =>
     setStatus(
       (await copyToClipboard(savedPatch(patch.text, [patch], resultText))) ? drillText.copied() : drillText.notCopied(),

@@ -9,7 +9,8 @@ import { type Application, chartsIn, scopesOf, valuesFilesOf, withFiles } from "
 
 interface Props {
   readonly application: Application;
-  readonly onOpen: (application: Application) => void;
+  /** Resolves to false if the reader keeps the present application. */
+  readonly onOpen: (application: Application) => Promise<boolean>;
 }
 
 const PASTED = "pasted.yaml";
@@ -18,6 +19,8 @@ const PASTED = "pasted.yaml";
 export function SourceBar({ application, onOpen }: Props): ReactNode {
   const [notice, setNotice] = useState<{ readonly text: string; readonly isRefusal?: true }>();
   const [isPasting, setPasting] = useState(false);
+  // What was typed into the editor stays there until the drills have run with it.
+  const [draft, setDraft] = useState<string>();
   const pasteButton = useRef<HTMLButtonElement>(null);
   const read = async (sources: readonly Source[]): Promise<void> => {
     setNotice({ text: drillText.reading() });
@@ -25,7 +28,8 @@ export function SourceBar({ application, onOpen }: Props): ReactNode {
     if (result.kind === "refused") return setNotice({ text: result.message, isRefusal: true });
     setNotice(undefined);
     setPasting(false);
-    onOpen(withFiles(application, result.files, result.skipped, result.unread));
+    const isOpened = await onOpen(withFiles(application, result.files, result.skipped, result.unread));
+    if (isOpened && PASTED in result.files) setDraft(undefined);
   };
   const receive = (sources: readonly Source[]): void => void read(sources);
   const isOver = useWindowTransfers(receive);
@@ -56,7 +60,7 @@ export function SourceBar({ application, onOpen }: Props): ReactNode {
           {notice.text}
         </p>
       )}
-      {isPasting ? <Editor files={application.files} onClose={closeEditor} /> : null}
+      {isPasting ? <Editor files={application.files} draft={draft} onEdit={setDraft} onClose={closeEditor} /> : null}
       <Choices application={application} onOpen={onOpen} onAdd={receive} />
     </section>
   );
@@ -95,14 +99,17 @@ function useWindowTransfers(onReceive: (sources: readonly Source[]) => void): bo
 
 const SHOWN_LENGTH_MAX = 100_000;
 
+interface EditorProps extends Pick<Application, "files"> {
+  readonly draft: string | undefined;
+  readonly onEdit: (text: string) => void;
+  readonly onClose: (text?: string) => void;
+}
+
 /** It opens with the current manifest selected, so that the reader can change it or paste over it. */
-function Editor({
-  files,
-  onClose,
-}: Pick<Application, "files"> & { readonly onClose: (text?: string) => void }): ReactNode {
+function Editor({ files, draft, onEdit, onClose }: EditorProps): ReactNode {
   const [[path, only] = ["", ""], ...others] = Object.entries(files);
   const isShown = others.length === 0 && /\.ya?ml$/i.test(path) && only.length <= SHOWN_LENGTH_MAX;
-  const [text, setText] = useState(isShown ? only : "");
+  const text = draft ?? (isShown ? only : "");
   const area = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {
     area.current?.focus();
@@ -111,7 +118,7 @@ function Editor({
   }, []);
   return (
     <div className="drill-wide">
-      <SizeLimit onEdit={setText}>
+      <SizeLimit onEdit={onEdit}>
         {(edit) => (
           <textarea
             ref={area}
@@ -147,7 +154,7 @@ function Choices({
   const scopes = scopesOf(application);
   const hasChart = chartsIn(application.files).some((chart) => scope === "" || scope === chart);
   const toggle = (path: string): void =>
-    onOpen({
+    void onOpen({
       ...application,
       values: values.includes(path) ? values.filter((other) => other !== path) : [...values, path],
     });
@@ -159,7 +166,7 @@ function Choices({
           <select
             value={scope}
             onChange={({ target }) =>
-              onOpen({ ...application, values: [], release: undefined, scope: target.value || undefined })
+              void onOpen({ ...application, values: [], release: undefined, scope: target.value || undefined })
             }
           >
             <option value="">{drillText.everything()}</option>
@@ -192,9 +199,12 @@ function Choices({
 
 /** The name takes effect when the reader leaves the field, because it starts the drills again. */
 function Release({ application, onOpen }: Props): ReactNode {
-  const commit = ({ value }: HTMLInputElement): void => {
-    const release = value.trim() || undefined;
-    if (release !== application.release) onOpen({ ...application, release });
+  const commit = async (field: HTMLInputElement): Promise<void> => {
+    const release = field.value.trim() || undefined;
+    if (release === application.release) return;
+    // The field shows the name in use, also while a question takes the focus from it.
+    field.value = application.release ?? "";
+    if (await onOpen({ ...application, release })) field.value = release ?? "";
   };
   return (
     <label className="drill-wide drill-scope">
@@ -205,8 +215,8 @@ function Release({ application, onOpen }: Props): ReactNode {
         placeholder="release-name"
         spellCheck={false}
         autoCapitalize="off"
-        onBlur={({ currentTarget }) => commit(currentTarget)}
-        onKeyDown={({ key, currentTarget }) => key === "Enter" && commit(currentTarget)}
+        onBlur={({ currentTarget }) => void commit(currentTarget)}
+        onKeyDown={({ key, currentTarget }) => key === "Enter" && void commit(currentTarget)}
       />
     </label>
   );

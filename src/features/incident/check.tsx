@@ -1,5 +1,5 @@
 // An incident is graded only on request, because a response to each command would help with the diagnosis.
-import { describeFailure, type Report } from "@workbook/labs";
+import { describeFailure, type Report, type Submission } from "@workbook/labs";
 import { type ReactNode, useState } from "react";
 import { warmWorker } from "../../runtime/client/new-worker.ts";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
@@ -17,22 +17,37 @@ import {
   messageOf,
 } from "../../workbench/findings/findings.ts";
 import { listedChecksOf } from "../../workbench/findings/listed-checks.ts";
+import { useSession } from "../../workbench/session/use-session.ts";
 import { workbenchText } from "../../workbench/text/workbench.ts";
 import { listNotes } from "../lab/reply/notes.ts";
 import type { LabAttempt } from "../lab/state/use-attempt.ts";
+import { verdictStateOf } from "./verdict-state.ts";
 
-type Outcome = Exclude<EvaluationOutcome, Evaluated> | { readonly kind: "report"; readonly report: Report };
+type Outcome =
+  | Exclude<EvaluationOutcome, Evaluated>
+  | { readonly kind: "report"; readonly report: Report; readonly submission: Submission };
 
 export interface Check {
   readonly outcome: Outcome | { readonly kind: "running" } | undefined;
   readonly report: Report | undefined;
+  /** Whether the learner has changed anything since that report. Its advice then stays, but not its verdict. */
+  readonly isOutdated: boolean;
   readonly start: () => void;
 }
 
-export function useCheck(session: Session, { work, record, lastFailure }: LabAttempt, onStart: () => void): Check {
-  const [outcome, setOutcome] = useState<Check["outcome"]>(
-    lastFailure && { kind: "report", report: lastFailure.report },
+interface CheckEvents {
+  readonly onStart: () => void;
+  readonly onPassed: () => void;
+}
+
+/** A report is shown only while the history has the commands that it judged. */
+export function useCheck(session: Session, attempt: LabAttempt, { onStart, onPassed }: CheckEvents): Check {
+  const { work, record, lastFailure } = attempt;
+  const [latest, setOutcome] = useState<Check["outcome"]>(lastFailure && { kind: "report", ...lastFailure });
+  const state = useSession(session, ({ frame }) =>
+    latest?.kind === "report" && frame !== undefined ? verdictStateOf(latest.submission.commands, frame) : undefined,
   );
+  const outcome = state === "discarded" ? undefined : latest;
   const start = async (): Promise<void> => {
     onStart();
     setOutcome({ kind: "running" });
@@ -40,9 +55,11 @@ export function useCheck(session: Session, { work, record, lastFailure }: LabAtt
     const checked = await session.evaluate({ submission });
     if (checked.kind !== "evaluated") return setOutcome(checked);
     record(submission, checked.final, JSON.stringify(submission));
-    setOutcome({ kind: "report", report: checked.final });
+    setOutcome({ kind: "report", report: checked.final, submission });
+    if (checked.final.passed) onPassed();
   };
-  return { outcome, report: outcome?.kind === "report" ? outcome.report : undefined, start: () => void start() };
+  const report = outcome?.kind === "report" ? outcome.report : undefined;
+  return { outcome, report, isOutdated: state === "outdated", start: () => void start() };
 }
 
 interface ResultProps {
@@ -101,10 +118,11 @@ interface BarProps {
 }
 
 /** The check button and its verdict. */
-export function CheckBar({ card, session, check: { outcome, report, start }, children }: BarProps): ReactNode {
+export function CheckBar({ card, session, check, children }: BarProps): ReactNode {
+  const { outcome, report, isOutdated, start } = check;
   const failed = gapsIn(card, report).length > 0 ? "is-close" : "is-failed";
   return (
-    <footer className={`wb-check-bar ${report?.passed === false ? failed : "is-open"}`}>
+    <footer className={`wb-check-bar ${report?.passed === false && !isOutdated ? failed : "is-open"}`}>
       {outcome?.kind === "running" ? (
         <button type="button" onClick={() => session.cancelEvaluation()}>
           {workbenchText.cancel()}
@@ -120,7 +138,7 @@ export function CheckBar({ card, session, check: { outcome, report, start }, chi
         </button>
       )}
       <p role="status" className="wb-verdict" data-digest={report?.digest}>
-        {outcome && describeOutcome(card, outcome)}
+        {isOutdated ? workbenchText.checkOutdated() : outcome && describeOutcome(card, outcome)}
       </p>
       {children}
     </footer>

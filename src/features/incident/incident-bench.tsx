@@ -53,7 +53,7 @@ export function IncidentBench(props: Props): ReactNode {
   const startRound = (text: string): void => {
     session.cancelEvaluation();
     setRound({ round: round + 1, notice: text });
-    showTerminal();
+    updateAttempt(stored, { isPostmortemShown: false, isReopened: true });
   };
   const startOver = (): void => {
     session.reset();
@@ -126,7 +126,7 @@ function Workspace(props: Props & { readonly notice: string }): ReactNode {
     const isSolved = outcome === "solved";
     const answer = { at: Date.now(), isRight: isSolved };
     if (!stored.hasEnded) updateProgress((progress) => withCauses(progress, causes, answer));
-    const solved = isSolved ? { isSolved, solvedAt: solvedTime(stored) ?? answer.at } : {};
+    const solved = isSolved ? { isSolved, isReopened: false, solvedAt: solvedTime(stored) ?? answer.at } : {};
     updateAttempt(stored, { hasEnded: true, isPostmortemShown: true, ...solved });
   };
   const showViews = (): void => {

@@ -20,7 +20,7 @@ interface Props {
 
 const STRIP_CELLS = 48;
 
-export function ResultCard({ findings, stored: { isSolved, level } }: Props): ReactNode {
+export function ResultCard({ findings, stored: { isSolved, isReopened, level } }: Props): ReactNode {
   const { repairedAt, isReported, commands, shortest } = findings.result;
   const heading = useFirstFocus();
   const [next] = useState<IncidentRequest>(() => ({
@@ -30,13 +30,13 @@ export function ResultCard({ findings, stored: { isSolved, level } }: Props): Re
     recent: recentIncidents(),
   }));
   const { draw, state } = useDraw(next);
-  // A solved incident may have been rewound since.
-  const isRepaired = isSolved && repairedAt !== undefined;
+  // The whole card is about the present history, in which a solved incident may be broken again.
+  const isRepaired = isSolved && isReopened !== true && repairedAt !== undefined;
   const drawNext = (): void => draw({ kind: "incident", ask: next });
   return (
     <div className="result" data-repaired={isRepaired}>
       <h3 ref={heading} className="practice-heading" tabIndex={-1}>
-        {isSolved ? incidentReportText.solved() : incidentReportText.notSolved()}
+        {isRepaired ? incidentReportText.solved() : incidentReportText.notSolved()}
       </h3>
       <dl>
         <div className="result-time">

@@ -1,5 +1,5 @@
-import type { IncidentTicket, LiveMap, Report } from "@workbook/labs";
-import { type ReactNode, useEffect, useEffectEvent, useRef } from "react";
+import type { IncidentTicket, LiveMap } from "@workbook/labs";
+import { type ReactNode, useEffect, useRef } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { LabNotes } from "../lab/widgets/lab-head.tsx";
 import { Prose } from "../../ui/prose.tsx";
@@ -30,14 +30,12 @@ interface Props {
 /** The ticket, its checks and the hints. */
 export function Ticket({ card, ticket, stored, managed, session, onShow, onViews, onEnd }: Props): ReactNode {
   const attempt = useAttempt(managed, session);
-  const check = useCheck(session, attempt, () => onShow("task"));
+  const check = useCheck(session, attempt, { onStart: () => onShow("task"), onPassed: () => onEnd("solved") });
   const { report } = check;
   const list = useRef<HTMLDivElement>(null);
-  const onReport = useEffectEvent(({ passed }: Report) => {
-    if (passed) onEnd("solved");
-    else list.current?.querySelector(".wb-failure")?.scrollIntoView({ block: "nearest" });
-  });
-  useEffect(() => (report === undefined ? undefined : onReport(report)), [report]);
+  useEffect(() => {
+    if (report?.passed === false) list.current?.querySelector(".wb-failure")?.scrollIntoView({ block: "nearest" });
+  }, [report]);
   return (
     <section className="wb-panel wb-guide" aria-label={incidentsText.ticket()}>
       <div ref={list} className="wb-scroll" tabIndex={0} role="group" aria-label={incidentsText.ticket()}>

@@ -22,7 +22,6 @@ import { useSession } from "../../workbench/session/use-session.ts";
 import { useViewChoice } from "../../workbench/cluster/view-choice.tsx";
 import { Branch } from "./branch.tsx";
 import { confirmThen } from "../../ui/confirm.ts";
-import { workbenchText } from "../../workbench/text/workbench.ts";
 
 /** The playground: a cluster without a task. */
 export function FreePlay(): ReactNode {
@@ -97,10 +96,6 @@ function Running({ card, managed, session }: Props): ReactNode {
     });
     setForking(false);
   };
-  const reset = (): void =>
-    managed.startState.isFromLink
-      ? void managed.startOver()
-      : confirmThen(playgroundText.resetSure(), workbenchText.reset(), () => void managed.startOver());
   const renderFork = (branch: Fork): ReactNode =>
     isForkReady ? (
       <Branch card={card} clock={clock} {...branch} name={playgroundText.branchB()} remark={playgroundText.unsaved()} />
@@ -117,7 +112,7 @@ function Running({ card, managed, session }: Props): ReactNode {
         <button type="button" onClick={() => (isForking ? undefined : void toggleFork())}>
           {fork === undefined ? playgroundText.fork() : playgroundText.closeFork()}
         </button>
-        <Menu card={card} session={session} view={choice.view} onReset={reset}>
+        <Menu card={card} session={session} view={choice.view} onReset={() => void managed.startOver()}>
           {unsavedCount === 0 ? null : <p>{playgroundText.notSaved({ count: unsavedCount })}</p>}
           <div className="pg-steps">
             <StepButtons session={clock} />

@@ -13,9 +13,11 @@ interface DockState {
   readonly requestedBlock: number | undefined;
   /** The last block that has run. */
   readonly lastRunBlock: number;
+  /** The blocks that Run was pressed on. Others may have run too, on the way to one of these. */
+  readonly pressedBlocks: readonly number[];
 }
 
-const NEW_CHAPTER = { isOpen: false, isAwake: false, requestedBlock: undefined, lastRunBlock: 0 };
+const NEW_CHAPTER = { isOpen: false, isAwake: false, requestedBlock: undefined, lastRunBlock: 0, pressedBlocks: [] };
 const onServer: DockState = { ...NEW_CHAPTER, isCovered: false };
 const listeners = new Set<() => void>();
 let state = onServer;
@@ -23,6 +25,17 @@ let state = onServer;
 export function changeDock(change: Partial<DockState>): void {
   state = { ...state, ...change };
   for (const listener of listeners) listener();
+}
+
+/** `use-run-buttons.ts` picks the request up, and runs the block. */
+export function requestBlock(block: number): void {
+  changeDock({ requestedBlock: block, pressedBlocks: [...state.pressedBlocks, block] });
+}
+
+/** Whether a block's button says "Run again". */
+export function hasReaderRun({ requestedBlock, lastRunBlock, pressedBlocks }: DockState, block: number): boolean {
+  const current = requestedBlock ?? lastRunBlock;
+  return block === current || (block < current && pressedBlocks.includes(block));
 }
 
 function subscribe(listener: () => void): () => void {

@@ -2,6 +2,7 @@ import { handInFor, isBelow } from "@workbook/labs";
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { workbenchText } from "../text/workbench.ts";
+import { confirmThen } from "../../ui/confirm.ts";
 import { useRegionLabel } from "../../ui/region-label.ts";
 import { SizeLimit } from "./size-limit.tsx";
 import { TextEditor } from "./text-editor.tsx";
@@ -10,13 +11,15 @@ interface Props {
   readonly card: BenchCard;
   /** The file that is shown first, where that is not the lab's first editable one. */
   readonly first?: string | undefined;
+  /** The file that is shown, if the caller chooses it. */
+  readonly path?: string | undefined;
   readonly files: Readonly<Record<string, string>>;
   readonly onEdit: (path: string, text: string) => void;
   /** Types the commands that hand the files in. */
   readonly onApply: (() => void) | undefined;
   /** Whether only the names are shown. Choosing one calls `onOpen`. */
   readonly isCollapsed?: boolean;
-  readonly onOpen?: () => void;
+  readonly onOpen?: (path: string) => void;
   /** It may resize the pane, so it is not called for the button below the editor, which would move away from the click. */
   readonly onFocus?: () => void;
   /** Whether it is part of a first frame, which never loads Monaco. */
@@ -30,13 +33,13 @@ export function Files(props: Props): ReactNode {
   const { card, first, files, onEdit, onApply, isCollapsed = false, onOpen, isEarly, tools } = props;
   const paths = pathsIn(card, files);
   const [chosen, setChosen] = useState<string | undefined>(first ?? openingPathIn(card, files));
-  const path = paths.find((name) => name === chosen) ?? paths[0] ?? "";
+  const path = paths.find((name) => name === (props.path ?? chosen)) ?? paths[0] ?? "";
   // The editor loads when it is first shown, and then keeps its undo history.
   const [wasOpen, setWasOpen] = useState(false);
   if (!isCollapsed && !wasOpen) setWasOpen(true);
   const choose = (name: string): void => {
     setChosen(name);
-    onOpen?.();
+    onOpen?.(name);
   };
   const applyByKey = (event: KeyboardEvent): void => {
     if (onApply === undefined || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
@@ -116,8 +119,10 @@ function FileState({ card, files, onEdit, path }: Props & { readonly path: strin
   const starter = card.files.find((file) => file.path === path);
   if (starter?.isEditable === false) return <span className="wb-help">{workbenchText.readOnly()}</span>;
   if (starter === undefined || starter.text === files[path] || card.stage !== undefined) return null;
+  const reset = (): void =>
+    confirmThen(workbenchText.undoFileSure({ path }), workbenchText.undoFile(), () => onEdit(path, starter.text));
   return (
-    <button type="button" className="button-text" onClick={() => onEdit(path, starter.text)}>
+    <button type="button" className="button-text" onClick={reset}>
       {workbenchText.undoFile()}
     </button>
   );

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { canBeSaved, uniqueFileName, withUniqueNames } from "./incoming-files.ts";
+import { canBeSaved, replacedBy, skippedByApply, uniqueFileName, withPlainNames } from "./incoming-files.ts";
 
 test("a new file gets a plain name and replaces no other", () => {
-  const wanted = ["web.yaml", "my app.yaml", "../../etc/passwd", "--help", " ", "notes"];
+  const wanted = ["web.yaml", "my app.yaml", "../../etc/passwd", "--help", " ", "notes", "应用.yaml", "?.yml"];
   expect(wanted.map((name) => uniqueFileName(name, ["web.yaml", "web-2.yaml", "notes"]))).toEqual([
     "web-3.yaml",
     "my-app.yaml",
@@ -10,16 +10,23 @@ test("a new file gets a plain name and replaces no other", () => {
     "help",
     "file.yaml",
     "notes-2",
+    "应用.yaml",
+    "file.yml",
   ]);
 });
 
-test("a directory whose name is taken is renamed as a whole", () => {
-  const added = { "shop/a.yaml": "a", "shop/b/c.yaml": "c", "web.yaml": "w" };
-  expect(withUniqueNames(added, { "shop/z.yaml": "" })).toEqual({
-    "shop-2/a.yaml": "a",
-    "shop-2/b/c.yaml": "c",
-    "web.yaml": "w",
-  });
+test("opened files keep their names, and replace a directory as a whole", () => {
+  const added = withPlainNames({ "my shop/a.yaml": "a", "my shop/b.yaml": "new", "my?shop": "", "web.yaml": "w" });
+  expect(Object.keys(added)).toEqual(["my-shop/a.yaml", "my-shop/b.yaml", "my-shop-2", "web.yaml"]);
+  const replaced = { "my-shop/b.yaml": "old", "my-shop/z.yaml": "" };
+  expect(replacedBy(added, { ...replaced, "my-shop/a.yaml": "a", "other.yaml": "" })).toEqual(replaced);
+});
+
+test("Apply is known to skip the open file and manifests without an extension, but not notes", () => {
+  const manifest = "apiVersion: v1\nkind: Pod\n";
+  const files = { "a.yml": manifest, myapp: manifest, notes: "", "shop/b.yaml": manifest };
+  expect(skippedByApply(files, "a.yml")).toEqual(["myapp"]);
+  expect(skippedByApply(files, "shop/b.yaml")).toEqual(["myapp", "shop/b.yaml"]);
 });
 
 test("files are saved only while they all fit into a link", () => {

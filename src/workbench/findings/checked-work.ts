@@ -9,6 +9,8 @@ export interface CheckedWork {
   readonly report: Report | undefined;
   /** By the last grade, or else on an earlier visit. */
   readonly isSolved: boolean;
+  /** Whether these files are known to pass, which those of a stage that was solved earlier may not. */
+  readonly passes: boolean;
   /** What the learner would hand in now. */
   readonly work: () => Promise<Submission>;
 }

@@ -4,6 +4,7 @@ import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { saveLab } from "./save-lab.ts";
 import type { Transcript } from "../../runtime/console/console.ts";
 import { type LabStartState, FRESH_START, startFromCommands } from "../../runtime/storage/start-state.ts";
+import { hasWritten } from "../../runtime/protocol/command-summary.ts";
 import { type Drafts, trackDraft } from "../../runtime/protocol/draft.ts";
 import { isFreeCluster } from "../../runtime/protocol/free-cluster.ts";
 import { type Autosave, startAutosave } from "../../runtime/storage/autosave.ts";
@@ -43,7 +44,7 @@ export interface ManagedSession {
   readonly openSavedWork: () => void;
   /** Gives up the cluster for a new one. A guest returns to their own work instead. Returns false if the learner declines. */
   readonly startOver: () => Promise<boolean>;
-  /** Deletes the stored cluster and commands, after the session was reset. */
+  /** Deletes the stored cluster, commands and verdict, after the session was reset. */
   readonly forget: () => void;
   /** Stores this work in place of the present one, and builds a new cluster from it. */
   readonly replaceWork: (work: Pick<BestWork, "files" | "answers" | "commands">) => void;
@@ -122,6 +123,7 @@ export function useManagedSession(card: BenchCard, link: string | undefined): Ma
     clearTranscript(running.transcript);
     autosave.current?.forget();
     store.moments.forget(card.id);
+    store.storeLastFailure(undefined);
     saveCommands(store, card, []);
   };
   const openSavedWork = (): void => {
@@ -151,18 +153,22 @@ export function useManagedSession(card: BenchCard, link: string | undefined): Ma
         openSavedWork();
         return true;
       }
-      if (hasSavedCommands(store, card) && !(await askToConfirm(noticesText.discardSure(), noticesText.newCluster())))
-        return false;
-      if (
-        isOutdated(running.card ?? card) &&
-        !(await askToConfirm(noticesText.replaceSure(), noticesText.newCluster()))
-      )
-        return false;
+      const question = questionBeforeNewCluster(running.card ?? card, store, running.session);
+      if (question !== undefined && !(await askToConfirm(question, noticesText.newCluster()))) return false;
       forget();
       setNextStart({ ...FRESH_START, store });
       return true;
     },
   };
+}
+
+/** Undefined only if the cluster is known to have no work in it. One that is still being restored may have some. */
+function questionBeforeNewCluster(card: BenchCard, store: WorkStore, session: Session | undefined): string | undefined {
+  if (isOutdated(card)) return noticesText.replaceSure();
+  if (isFreeCluster(card.id)) return noticesText.playgroundSure();
+  const commands = session?.state().frame?.commands;
+  const hasWork = commands === undefined || hasWritten(commands) || hasSavedCommands(store, card);
+  return hasWork ? noticesText.discardSure() : undefined;
 }
 
 /** The first frame comes before the terminal exists. */

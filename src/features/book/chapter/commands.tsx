@@ -1,7 +1,7 @@
 import { type MouseEvent, type ReactNode, useState } from "react";
 import { bookText } from "../../../text/book.ts";
 import { labText } from "../../../text/lab.ts";
-import { changeDock, showDock, useDock } from "../../../workbench/dock/dock-state.ts";
+import { hasReaderRun, requestBlock, showDock, useDock } from "../../../workbench/dock/dock-state.ts";
 import { warmStudio } from "../../lab/launcher.tsx";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 
@@ -19,19 +19,20 @@ export function Commands({ steps, waits, children }: Props): ReactNode {
   const [showsWaits, setShowsWaits] = useState(false);
   const isLive = useIsHydrated();
   const isAwake = useDock((state) => state.isAwake);
-  const order = useDock(({ requestedBlock, lastRunBlock }) => Math.sign(block - (requestedBlock ?? lastRunBlock)));
+  const isCurrent = useDock(({ requestedBlock, lastRunBlock }) => block === (requestedBlock ?? lastRunBlock));
+  const hasRun = useDock((state) => hasReaderRun(state, block));
   const run = ({ currentTarget }: MouseEvent): void => {
     showDock(true, currentTarget);
-    changeDock({ requestedBlock: block });
+    requestBlock(block);
     // On a phone the sheet may now cover the block.
     requestAnimationFrame(() => currentTarget.scrollIntoView({ block: "nearest" }));
   };
   return (
-    <div className="commands" data-current={order === 0 ? "" : undefined} data-waits={showsWaits ? "" : undefined}>
+    <div className="commands" data-current={isCurrent ? "" : undefined} data-waits={showsWaits ? "" : undefined}>
       {children}
       <p className="commands-bar" onPointerEnter={isAwake ? undefined : warmStudio}>
         <button type="button" className="button-quiet commands-run" disabled={!isLive} onClick={run}>
-          {order <= 0 ? labText.runAgain() : labText.runCommands()}
+          {hasRun ? labText.runAgain() : labText.runCommands()}
         </button>
         {waits === undefined ? null : (
           <button

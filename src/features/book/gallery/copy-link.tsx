@@ -1,20 +1,16 @@
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { exploreText } from "../../../pictures/text/explore.ts";
+import { copyToClipboard } from "../../../ui/clipboard.ts";
+import { useNotice } from "../../../ui/use-notice.ts";
 
 /** Copies the page's address, which holds the figure's settings. */
 export function CopyLink(): ReactNode {
-  const [label, setLabel] = useState<"copyLink" | "copied" | "notCopied">("copyLink");
-  const copy = async (): Promise<void> => {
-    try {
-      await navigator.clipboard.writeText(location.href);
-      setLabel("copied");
-    } catch {
-      setLabel("notCopied");
-    }
-  };
+  const [notice, setNotice] = useNotice();
+  const copy = async (): Promise<void> =>
+    setNotice((await copyToClipboard(location.href)) ? exploreText.copied() : exploreText.notCopied());
   return (
-    <button type="button" aria-live="polite" onClick={() => void copy()} onBlur={() => setLabel("copyLink")}>
-      {exploreText[label]()}
+    <button type="button" aria-live="polite" onClick={() => void copy()}>
+      {notice ?? exploreText.copyLink()}
     </button>
   );
 }

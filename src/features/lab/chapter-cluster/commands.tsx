@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { BenchCard } from "../../../runtime/protocol/card.ts";
-import { changeDock, useDock } from "../../../workbench/dock/dock-state.ts";
+import { hasReaderRun, requestBlock, useDock } from "../../../workbench/dock/dock-state.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { ReturnToText } from "../../../workbench/dock/return-to-text.tsx";
@@ -16,19 +16,16 @@ interface Props {
  */
 export function Commands({ card, session }: Props): ReactNode {
   // The Run buttons in the text use the same store.
-  const lastRunBlock = useDock((state) => state.lastRunBlock);
+  const dock = useDock((state) => state);
   const blocks = card.steps?.map((step, index) => {
     if (step.kind === "file") return null;
     // Blocks count from 1, including the files.
     const block = index + 1;
-    const hasRun = block <= lastRunBlock;
-    // `use-run-buttons.ts` picks the request up, and runs the block.
-    const requestRun = (): void => changeDock({ requestedBlock: block });
     return (
-      <li key={index} className={hasRun ? "is-done" : undefined}>
+      <li key={index} className={block <= dock.lastRunBlock ? "is-done" : undefined}>
         <pre>{step.lines.join("\n")}</pre>
-        <button type="button" onClick={requestRun}>
-          {hasRun ? workbenchText.runAgain() : workbenchText.run()}
+        <button type="button" onClick={() => requestBlock(block)}>
+          {hasReaderRun(dock, block) ? workbenchText.runAgain() : workbenchText.run()}
         </button>
       </li>
     );

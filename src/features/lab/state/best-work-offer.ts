@@ -2,12 +2,12 @@
 import { handInFor } from "@workbook/labs";
 import { findBest, type VersionedWork } from "../../../runtime/storage/best-work.ts";
 import { workOn } from "../../../runtime/storage/lab-versions.ts";
-import type { Progress } from "../../../runtime/storage/progress.ts";
+import type { BestWork, Progress } from "../../../runtime/storage/progress.ts";
 import { versionsIn } from "../../../runtime/storage/work/project-history.ts";
 import { confirmThen } from "../../../ui/confirm.ts";
 import { filesAt } from "../../../workbench/files/stage-files.ts";
 import type { ManagedSession } from "../../../workbench/session/use-managed-session.ts";
-import { presentWorkOf, restoredAnswers } from "../model/points.ts";
+import { restoredAnswers } from "../model/points.ts";
 import { scoreText } from "../text/score.ts";
 import type { RunningLab } from "./use-loop.ts";
 
@@ -33,18 +33,26 @@ export function offerBest(
   return { ...best, restore: () => confirmThen(scoreText.restoreSure(), scoreText.restore(), replace) };
 }
 
+/** A stage is not graded when it opens. Files that have solved it have their stored points until it is. */
+export function solvedStageWork({ card, state, checked }: RunningLab, progress: Progress): BestWork | undefined {
+  const saved = workOn(progress, card);
+  if (state.result !== undefined || !checked.passes || saved === undefined) return undefined;
+  const { passed, points, maxPoints } = saved;
+  return { passed, points, maxPoints, files: checked.files, answers: {}, commands: [] };
+}
+
 /**
  * Offers the files that once solved a stage, which is one lab of a project, if the present ones do not. Restoring them
  * needs no confirmation, because the project's history keeps the files that they replace.
  */
 export function offerSolvedStage(
-  { card, attempt: { stageWork }, state, loop }: RunningLab,
+  { card, attempt: { stageWork }, loop }: RunningLab,
   progress: Progress,
+  present: BestWork | undefined,
 ): BestWorkOffer | undefined {
   if (stageWork === undefined) return undefined;
   const saved = workOn(progress, card);
-  const isSolvedNow = presentWorkOf(state)?.passed === true;
-  if (saved?.passed !== true || isSolvedNow) return undefined;
+  if (saved?.passed !== true || present?.passed === true) return undefined;
   const history = versionsIn(stageWork.project());
   const solution = history.findLast(
     ({ reason, stage }) => reason === "solved" && stage === stageWork.card.stage.number,

@@ -2,17 +2,18 @@
 import type { Submission } from "@workbook/labs";
 import type { Answers } from "../../../runtime/protocol/answers.ts";
 import { type BenchCard, isAidedLevel, mainActivityOf } from "../../../runtime/protocol/card.ts";
+import { hasWritten } from "../../../runtime/protocol/command-summary.ts";
 import type { Session } from "../../../runtime/protocol/session.ts";
+import { findBest } from "../../../runtime/storage/best-work.ts";
 import type { LabWork } from "../../../runtime/storage/progress.ts";
 import { askToConfirm } from "../../../ui/confirm.ts";
 import { givenFilesOf } from "../../../workbench/files/lab-files.ts";
 import { saveLab } from "../../../workbench/session/save-lab.ts";
 import { hasSavedCommands } from "../../../workbench/session/load-start-state.ts";
 import { useSavedWork } from "../../../workbench/session/use-saved-work.ts";
-import type { WorkStore } from "../../../workbench/session/work-store.ts";
 import { workbenchText } from "../../../workbench/text/workbench.ts";
 import { downloadedFiles } from "../../project/stage/downloaded-files.ts";
-import { hasStarterFiles, selectSubmission } from "../model/submission.ts";
+import { hasStarterFiles, isSame, selectSubmission } from "../model/submission.ts";
 import { loopText } from "../text/loop.ts";
 import { type StoredGrades, useStoredGrades } from "./use-stored-grades.ts";
 import { useWorkFiles, type WorkFiles, type WorkSources } from "./use-work-files.ts";
@@ -59,7 +60,8 @@ export function useAttempt(sources: WorkSources, session: Session): LabAttempt {
   };
   const reset = async (): Promise<boolean> => {
     const confirm = (question: string): Promise<boolean> => askToConfirm(question, workbenchText.reset());
-    if (hasWorkToLose(store, card, files) && !(await confirm(workbenchText.resetSure()))) return false;
+    if (hasWorkToLose(sources, session, { files, answers }) && !(await confirm(workbenchText.resetSure())))
+      return false;
     if (discardsAnswers(card, answers)) {
       if (!(await confirm(loopText.discardAnswers()))) return false;
       setAnswers({});
@@ -83,10 +85,14 @@ export function useAttempt(sources: WorkSources, session: Session): LabAttempt {
   };
 }
 
-function hasWorkToLose(store: WorkStore, card: BenchCard, files: Submission["files"]): boolean {
-  // An aided level, any in a series but the last, is a minute's work, and its best result is kept.
-  if (isAidedLevel(card)) return false;
-  return !hasStarterFiles(card, { files }) || hasSavedCommands(store, card);
+function hasWorkToLose({ store, card }: WorkSources, session: Session, work: Omit<Submission, "commands">): boolean {
+  const { typed = [], commands = [] } = session.state().frame ?? {};
+  const best = findBest(store.progress.state().progress, card);
+  const isBest =
+    best !== undefined && isSame(selectSubmission(card, best), selectSubmission(card, { ...work, commands: typed }));
+  // An aided level, any in a series but the last, is often played again, and the menu restores its best work.
+  if (isAidedLevel(card) && isBest) return false;
+  return !hasStarterFiles(card, work) || hasWritten(commands) || hasSavedCommands(store, card);
 }
 
 /** Only a lab of questions discards its answers on a reset. Any other keeps them, because their results were shown. */

@@ -97,10 +97,12 @@ function useDrafts(resetCount: number): Pick<RunningLab, "drafts" | "draft"> {
   return { drafts, draft: (step, value) => setStored({ resetCount, drafts: { ...drafts, [step]: value } }) };
 }
 
-function toCheckedWork({ files, work, wasSolved }: LabAttempt, { result, grading }: LoopState): CheckedWork {
+function toCheckedWork({ files, work, wasSolved, stageWork }: LabAttempt, { result, grading }: LoopState): CheckedWork {
   // While a grade is under way, its test runs so far take the place of the earlier report.
-  if (grading !== undefined) return { files, work, runs: grading.runs, report: undefined, isSolved: false };
-  return { files, work, runs: undefined, report: result?.final, isSolved: result?.isSolved ?? wasSolved };
+  if (grading !== undefined)
+    return { files, work, runs: grading.runs, report: undefined, isSolved: false, passes: false };
+  const passes = result?.isSolved ?? (wasSolved && stageWork?.hasSolvedFiles() === true);
+  return { files, work, runs: undefined, report: result?.final, isSolved: result?.isSolved ?? wasSolved, passes };
 }
 
 /** Marks the current step as skipped. Without a `chosen` step, the loop then shows the first open one. */

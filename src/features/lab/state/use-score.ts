@@ -9,7 +9,7 @@ import type { ManagedSession } from "../../../workbench/session/use-managed-sess
 import { findLimitWarning } from "../model/limit-warning.ts";
 import { gradedWorkOf, presentWorkOf, workToKeep } from "../model/points.ts";
 import { scoreText } from "../text/score.ts";
-import { type BestWorkOffer, offerBest, offerSolvedStage } from "./best-work-offer.ts";
+import { type BestWorkOffer, offerBest, offerSolvedStage, solvedStageWork } from "./best-work-offer.ts";
 import type { RunningLab } from "./use-loop.ts";
 
 /** The points that a lab shows, each with the work that earned them. A `BestWork` is any such pair. */
@@ -42,12 +42,12 @@ export function useScore(lab: RunningLab, managed: ManagedSession): LabScore {
     () => (isStage ? undefined : findWarning(gradedWorkOf(latestResult))),
     [latestResult, isStage],
   );
-  const present = presentWorkOf(state);
+  const present = presentWorkOf(state) ?? solvedStageWork(lab, progress);
   const downloadsGradedWork = present !== undefined && !isStage;
   return {
     latest: gradedWorkOf(latestResult),
     present,
-    best: isStage ? offerSolvedStage(lab, progress) : offerBest(lab, managed, progress),
+    best: isStage ? offerSolvedStage(lab, progress, present) : offerBest(lab, managed, progress),
     warning,
     work: downloadsGradedWork ? () => Promise.resolve(present) : attempt.work,
   };

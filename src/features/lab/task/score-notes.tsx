@@ -22,9 +22,12 @@ interface Props {
 
 /** The lines below the menu's Download: what that work earns, the best work if it earns more, and the whole series. */
 export function DownloadNotes({ lab, score: { present, best } }: Props): ReactNode {
+  const { result, grading, isEdited } = lab.state;
+  // A stage is not graded when it opens, so its files may have had a grade that this visit does not know.
+  const isUnknown = present === undefined && result === undefined && grading === undefined && !isEdited;
   return (
     <>
-      <Points lab={lab} work={present} />
+      {isUnknown ? null : <Points lab={lab} work={present} />}
       {best !== undefined && isWorthOffering(best, present) ? (
         <BestOffer lab={lab} best={best} present={present} />
       ) : null}

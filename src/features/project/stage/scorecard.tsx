@@ -19,8 +19,8 @@ export interface ScorecardProps {
 
 /** The checks of the stages so far. An earlier stage is folded unless it fails, and the open ones come first. */
 export function Scorecard({ stage, attempt, listed, rowsOf }: ScorecardProps): ReactNode {
-  const { report, runs = [], isSolved } = attempt;
-  const met = isSolved ? listed : passedSoFar(stage, runs);
+  const { report, runs = [], passes } = attempt;
+  const met = passes ? listed : passedSoFar(stage, runs);
   const passed = report?.findings.filter((finding) => finding.passed).map(({ id }) => id) ?? met;
   const isChecked = report !== undefined && refusalIn(report) === undefined;
   const page = useProjectPage(stage.scorecard[0]?.id ?? "");

@@ -6,13 +6,14 @@ import {
   isEdited,
   isSameFiles,
   newProject,
+  versionsIn,
   withKept,
   withoutGitData,
   withReplaced,
 } from "../../../runtime/storage/work/project-history.ts";
 import type { Project, FileSet } from "../../../runtime/storage/work/project-format.ts";
 import { setAt, splitSavedSets } from "../../../runtime/storage/work/stage-copies.ts";
-import { givenFilesOf, type StageBench } from "../../../workbench/files/lab-files.ts";
+import { editedFiles, givenFilesOf, type StageBench } from "../../../workbench/files/lab-files.ts";
 import { editOf, filesAt, ownFilesIn, topOf, withEdit, withOffer } from "../../../workbench/files/stage-files.ts";
 import type { SessionStart } from "../../../workbench/session/load-start-state.ts";
 
@@ -29,6 +30,8 @@ export interface StageWork {
   readonly takeFile: (path: string, text: string) => void;
   /** Keeps the files that have passed the stage's checks. */
   readonly keepSolved: (files: FileTexts) => void;
+  /** Whether the present files are among those, which tells their grade without running it again. */
+  readonly hasSolvedFiles: () => boolean;
 }
 
 export function openStageWork(
@@ -76,6 +79,10 @@ export function openStageWork(
       store(withTaken(card, project(), { ...current, files: { ...current.files, [path]: text } }));
       sync.replace(shownFiles());
     },
+    hasSolvedFiles: () =>
+      versionsIn(project())
+        .filter(({ reason, stage }) => reason === "solved" && stage === number)
+        .some((version) => isSameFiles(editedFiles(card, filesAt(card, version)), editedFiles(card, sync.files()))),
     keepSolved: (files) => store(withSolved(card, project(), withoutGitData(ownFilesIn(card, files)))),
   };
 }

@@ -11,6 +11,8 @@ export interface IncidentAttempt extends StoredAttempt {
   readonly hasEnded: boolean;
   readonly isSolved: boolean;
   readonly isPostmortemShown: boolean;
+  /** Whether it was rewound or started over since a check last passed. */
+  readonly isReopened?: boolean;
   /** When it was first solved. Releases up to 0.4.0 did not record this. */
   readonly solvedAt?: number;
 }
