@@ -81,12 +81,12 @@ test("an earlier moment can be looked at, and nothing is lost by looking", () =>
   expect(frameOf(session).view).toEqual(newest.view);
 });
 
-test("what is done in the past starts a new future", () => {
+test("a change in the past starts a new future", () => {
   const session = startLocal(lab);
   session.setPace(20);
   session.pass(3000);
   session.seek(10_000);
-  session.command("echo again");
+  session.command("kubectl create configmap again");
   expect(frameOf(session).latest).toBeLessThan(12_000);
   expect(session.state().log.every((line) => line.at <= frameOf(session).latest)).toBe(true);
 });
@@ -127,7 +127,7 @@ test("the cluster goes back in time, the learner's files do not", () => {
   session.pass(1000);
   session.write("app.yaml", "# the newest\n");
   session.seek(5_000);
-  session.command("cat app.yaml");
+  session.command("kubectl create configmap again");
   expect(frameOf(session).latest).toBeLessThan(7_000);
   expect(frameOf(session).files["app.yaml"]).toBe("# the newest\n");
 });

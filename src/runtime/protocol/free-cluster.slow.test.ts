@@ -47,7 +47,7 @@ describe("the playground's cluster", () => {
     session.write("large/c", "edited");
     const { files = {}, unsavedFiles = {} } = session.state().frame ?? {};
     expect(Object.keys(files)).toEqual(["large/c", "small/a", "web.yaml"]);
-    expect(Object.keys(unsavedFiles)).toEqual(["large/b", "large/c"]);
+    expect(Object.keys(unsavedFiles)).toEqual(["large/b"]);
     expect(await textsIn(false)).toEqual(["saved", "edited"]);
     expect(await textsIn(true)).toEqual(["saved", "first", "second", "edited"]);
     session.reset();
