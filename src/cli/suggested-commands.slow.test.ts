@@ -102,7 +102,7 @@ test.each([
 test("a learner's own paper is opened, and then needs no name", async () => {
   await typed("start paper/ckad --assignment week --seed-per-learner");
   const directory = `week/paper/${readdirSync(join(home, "week/paper"))[0]}`;
-  const task = read(`${directory}/task.md`).replace("--learner NAME", "--learner 'Ada L'");
+  const task = read(`${directory}/task.md`).replace("--learner NAME", "--learner 'Ada L' --save");
   expect(await follow(task, "shell --learner", 0, directory)).toContain("opened");
   expect(await typed("shell", directory)).toMatchObject({ code: 0, out: expect.stringContaining("opened") });
   await follow(read("week/README.md"), "grade", 1, "week");

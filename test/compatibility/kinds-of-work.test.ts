@@ -330,7 +330,7 @@ async function isGradedFromShell({ id }: Work, command: readonly string[]): Prom
   const logIn = task === undefined ? [] : [`ssh ${task.host}`];
   const shell = async (lines: readonly string[]): Promise<string> => {
     const input = vi.spyOn(process, "stdin", "get").mockReturnValue(Readable.from([[...logIn, ...lines].join("\n")]));
-    return (await runWorkbook(home, ["shell", directory]).finally(() => input.mockRestore())).out;
+    return (await runWorkbook(home, ["shell", directory, "--save"]).finally(() => input.mockRestore())).out;
   };
   await shell([CREATE]);
   expect(await shell([LIST, ...findLab(task?.id ?? id).solution.commands])).toContain("configmap/mine\n");

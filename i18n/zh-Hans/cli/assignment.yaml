@@ -114,9 +114,9 @@ play:
   linted: pwjx33
   text: 在此目录中运行 `workbook play{options}`，每次保存或输入命令都会得到反馈。`workbook grade{options}` 会输出你的得分。
 repair:
-  source: pcox85
-  linted: d269w5
-  text: 在这个目录中运行 `workbook shell`，它会把你的命令追加到 `commands.sh`。要检查结果，运行 `workbook grade`。
+  source: m8ygup
+  linted: hvuw14
+  text: 在这个目录中运行 `workbook shell`，退出时把命令保存到 `commands.sh`。要检查结果，运行 `workbook grade`。
 hints:
   source: w8tv71
   linted: 6vfw4b

@@ -39,9 +39,9 @@ found:
   linted: dk959g
   text: 实际：{found}
 howTo:
-  source: n3wegr
-  linted: 9arkm5
-  text: 在本目录运行 `workbook shell`，答题顺序不限。在某道题的主机上输入的命令会保存到该题的脚本中，所以可以中途停下，以后再继续。要重做某道题，清空它的脚本即可。`workbook grade` 会给出成绩和解法。
+  source: 9mal95
+  linted: 4ei6th
+  text: 在本目录运行 `workbook shell`，答题顺序不限。退出时，它会询问是否把你在各题主机上输入的命令保存到该题的脚本中，所以可以中途停下，以后再继续。要重做某道题，清空它的脚本即可。`workbook grade` 会给出成绩和解法。
 noPaper:
   source: zmpxkg
   linted: 977lxa
@@ -59,9 +59,9 @@ ownCluster:
   linted: bs3eov
   text: 试卷的每道题都有独立的集群，所以 --cluster、--lab 和 --seed 不适用
 ownPaper:
-  source: 6tcnej
-  linted: ctfh71
-  text: 每位学员的试卷都不同。在这个目录中运行 `workbook shell --learner NAME`，就能查看题目并答题，名字用你在班级名单上的姓名或登录名。shell 会把名字记入 `workbook.yaml`，所以这个参数只需指定一次。交作业时要带上这个文件。
+  source: yhem6d
+  linted: 772b0z
+  text: 每位学员的试卷都不同。在这个目录中运行 `workbook shell --learner NAME`，就能查看题目并答题，名字用你在班级名单上的姓名或登录名。shell 会把名字随答案一起保存到 `workbook.yaml`，所以这个参数只需指定一次。交作业时要带上这个文件。
 partial:
   source: smp349
   linted: ocfrze
@@ -83,9 +83,9 @@ readNext:
   linted: rsk9el
   text: 接下来阅读：
 scriptHead:
-  source: 30btyu
-  linted: g2grl5
-  text: '{host} 上的命令。`workbook shell` 会把你在该主机上输入的命令追加到这里。'
+  source: 7i0g31
+  linted: 9fd6ak
+  text: '{host} 上的命令。`workbook shell` 会把你在该主机上输入的命令保存到此文件。'
 solution:
   source: jmrs7v
   linted: dkhn3u

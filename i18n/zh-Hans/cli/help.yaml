@@ -588,9 +588,9 @@ commands.shell.options.--learner NAME:
   linted: 04yv3n
   text: 打开作业中分配给这位学员的故障演练或试卷（默认用已记录的名字）
 commands.shell.options.--save:
-  source: rayp5b
-  linted: 62axtt
-  text: 在命令类关卡中，把每条命令追加到 DIR 中的答案（默认：在终端中退出时询问，从管道读取时不保存）
+  source: kdldjb
+  linted: r1qy8d
+  text: 每条命令结束后都把答案保存到 DIR（默认：在终端中退出时询问，从管道读取时不保存）
 commands.shell.options.--seed N:
   source: fzbnul
   linted: hsq4xb

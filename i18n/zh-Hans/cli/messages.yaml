@@ -45,9 +45,9 @@ needsLearner:
   linted: d90q1z
   text: '{id} 因学员而异，但还没有记录名字，请加上 --learner NAME'
 recordedLearner:
-  source: v8k0x5
-  linted: xak2tb
-  text: 'workbook: 已把名字“{name}”记入 {file}，交作业时要带上这个文件。如果名字有误，现在就退出，并删除其中的 `learner` 和 `drawn` 字段'
+  source: vm4mif
+  linted: syryu6
+  text: 'workbook: 名字“{name}”会随答案一起保存到 {file}，交作业时也要带上这个文件'
 otherLearner:
   source: syesmp
   linted: uw1ydr
@@ -511,9 +511,9 @@ stepHelp:
   linted: 03uqhe
   text: 时间只在命令运行时流逝：用 `sleep 10` 继续，用选项 `--at SECONDS` 从更早的时刻开始。
 shellRecords:
-  source: jbn56m
-  linted: jp3apr
-  text: 'workbook: 每条命令都会追加到 {file}，`grade` 运行的就是这个文件。要撤销命令，先退出，再删除对应的行'
+  source: i8g5l0
+  linted: dqavkg
+  text: 'workbook: `grade` 运行的是保存在 {file} 中的命令。要撤销已保存的命令，先退出，再删除对应的行'
 filesNeedOwnCluster:
   source: mdhy9i
   linted: s7v2mp
@@ -523,6 +523,26 @@ shellHasCopy:
   linted: 4bz4ud
   exempt: true
   text: 'workbook: shell 中有一份“{directory}”内文件的拷贝。在 shell 中所做的修改不会存回该目录'
+shellAsks:
+  source: o6n49e
+  linted: geaech
+  text: 'workbook: 退出时可以把答案保存到“{directory}”'
+shellSaves:
+  source: w1hgyh
+  linted: 96w281
+  text: 'workbook: 每条命令结束后，答案都会保存到“{directory}”'
+pipeNeedsSave:
+  source: xc4x39
+  linted: 0x5ggj
+  text: 'workbook: 通过管道所做的修改不会保存。要保存，请加上 --save'
+noUnsavedCopy:
+  source: 9ll9qx
+  linted: o42ck8
+  text: 'workbook: 无法保留副本，关闭此终端会丢失你的修改：{cause}'
+replacedFiles:
+  source: 975wl9
+  linted: oz8100
+  text: 'workbook: 被替换文件的副本在“{directory}”中'
 excludesLab:
   source: 3qn7r1
   linted: 3fmx1g

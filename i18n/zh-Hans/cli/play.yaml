@@ -207,21 +207,33 @@ wasResetInShell:
   linted: eorgra
   text: 在这个 shell 中，本关已回到初始状态。你的文件没有改动。
 offerToKeep:
-  source: 47ahnr
-  linted: ivc20w
-  text: 把这次输入的命令和所做的修改保留为答案吗？按 `y` 追加到 `{file}`，按 `n` 放弃。
+  source: j98t4h
+  linted: n8ixu6
+  text: 把这次输入的命令和所做的修改保留为答案吗？按 `y` 保存到 {files}，按 `n` 放弃。
 wasKept:
-  source: k0bh9z
-  linted: niknqx
-  text: 你的命令已保存到 `{file}`。
+  source: 0plzgn
+  linted: 6zcru5
+  text: 你的答案已保存到 {files}。
 wasNotKept:
   source: 826cu7
   linted: uzr1yf
   text: 没有保存任何内容。
+wasSetAside:
+  source: 9790ap
+  linted: mvalk6
+  text: 答案没有改动。下次对它运行 `workbook shell` 时，会再次询问是否保存这些修改。
+offerUnsaved:
+  source: 798lmo
+  linted: qd0jg4
+  text: 之前关闭的终端在 `{directory}` 中留下了未保存的修改。按 `y` 保存到 {files}，按 `n` 放弃。
+hasUnsavedWork:
+  source: g871z1
+  linted: xz8f95
+  text: 之前关闭的终端留下了尚未写入答案的修改；要保存或放弃，请在终端中运行：{command}
 nothingToSave:
-  source: kf5nfq
-  linted: 3b4l82
-  text: '--save 用于记录在 shell 中作答的关卡的命令。它需要该关卡的目录，并且只能与 --labs 一起使用'
+  source: ih1th9
+  linted: p2mq1m
+  text: '--save 需要实验、项目、故障演练或试卷的目录。它不能与 --check 一起使用；对于用命令作答的实验，只能与 --labs 一起使用'
 stopped:
   source: jcy1di
   linted: c4nvte

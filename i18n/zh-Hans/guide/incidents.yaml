@@ -63,13 +63,13 @@ in-the-browser:
 
     在[故障演练页面](/incidents/)即可开始，那里还有六起根据公开复盘改编的真实故障。架构一共只有四种，所以每种都会换个名字再次出现。最后一条命令执行三分钟后，集群时钟会暂停，执行下一条命令时再继续。
 on-the-command-line:
-  source: dc3rlk
-  linted: 3iiee5
+  source: 9k2o09
+  linted: x9zdkz
   text: |-
     ## 在命令行中演练
 
     [[1]]
 
-    在 shell 中排查并修复。每条命令都会追加到用于评分的 `commands.sh`，下次打开时从那里继续。删除该文件中的行，就能撤销对应的命令。
+    在 shell 中排查并修复。退出时，shell 会[询问是否保存](learn.md#saving-in-a-shell)你的命令，保存到用于评分的 `commands.sh`，下次打开时从那里继续。删除该文件中的行，就能撤销对应的命令。
 
     要分享演练，把 ID 告诉对方即可：`workbook start incident/CODE DIR` 会生成同一个演练。

@@ -22,8 +22,8 @@ in-the-browser:
 
     你的作答只保存在这个浏览器中，所以请定期[导出](progress.md)。
 in-a-terminal:
-  source: odu7x6
-  linted: ltgfga
+  source: 4if700
+  linted: twny5r
   text: |-
     ## 在终端中
 
@@ -33,7 +33,7 @@ in-a-terminal:
 
     这会把该主题的关卡和测验写入 `my-answer`。屏幕上会显示任务，并指出要改的文件和行号。每保存一次这个文件，关卡就重新评分，并告诉你发生了什么。最后一行列出了可用的按键，例如按 `h` 看提示。撤销和重置都会把你的答案留在 `.workbook/resets` 中。
 
-    有些关卡会打开模拟的 shell，把你的命令记录为答案。`undo` 可以撤销一条命令。`workbook shell DIR` 可以单独打开这个 shell。
+    有些关卡会打开模拟的 shell，把你的命令记录为答案。`undo` 可以撤销一条命令。
 
     如果答案需要的时间或内存超过 `workbook grade` 的限制，模拟就会终止。你可以修改答案，或按 `c` 重新检查。
 
@@ -48,3 +48,12 @@ in-a-terminal:
     关卡之后是面试题和测验。等 `play` 告诉你已全部完成，你就得到了满分。
 
     教师请从[用于教学](teach-a-class.md)读起，实验作者请从[你的第一个实验](first-lab.md)读起。
+saving-in-a-shell:
+  source: 26xk4c
+  linted: myecxs
+  text: |-
+    ## 在 shell 中保存
+
+    `workbook shell DIR` 会打开实验、项目、故障演练或试卷的集群，并提交你已有的答案。退出时，它会询问是否保存你的命令或你编辑过的文件。从管道读取时不保存任何内容，加上 `--save` 则每条命令结束后都会保存。
+
+    如果终端提前关闭，答案保持原样，下次运行 `workbook shell DIR` 或 `workbook play` 时会询问是否保存这些修改。

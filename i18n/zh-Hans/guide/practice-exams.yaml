@@ -17,8 +17,8 @@ in-the-browser:
 
     在[考试页面](/exam/)选择一份试卷，或针对一个领域练习十分钟。最近几份试卷中出现过的题目会排在最后抽取。
 on-the-command-line:
-  source: p1wcxr
-  linted: wshdb9
+  source: s5p7zb
+  linted: jg6bf1
   text: |-
     ## 在命令行中演练
 
@@ -26,7 +26,7 @@ on-the-command-line:
 
     [[1]]
 
-    给自己留两个小时；命令行会记录用时，但不会到点就让你停下。shell 启动时位于 `base`，这台主机上没有 Kubernetes 工具。`tasks.md` 中的每道题都有自己的主机和集群，所以答题顺序不限。
+    给自己留两个小时；命令行会记录用时，但不会到点就让你停下。shell 启动时位于 `base`，这台主机上没有 Kubernetes 工具。`tasks.md` 中的每道题都有自己的主机和集群，所以答题顺序不限。退出时，shell 会[询问是否保存](learn.md#saving-in-a-shell)你的答案。
 read-the-result:
   source: p0y8ga
   linted: yp0nxa

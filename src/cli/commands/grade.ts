@@ -25,6 +25,7 @@ import { warnOfUngradedWork } from "../lock/ungraded-work.ts";
 import { printable, shellWord } from "../output/printable.ts";
 import { withScorecard } from "../project/assigned-stage.ts";
 import { prepareYear } from "../project/year.ts";
+import { warnOfUnsavedWork } from "../shell/unsaved-work.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 
 /** `workbook grade`: finds the learners and their work, grades it, and writes the reports. */
@@ -47,6 +48,7 @@ export async function grade(args: readonly string[], terminal: Terminal): Promis
   if (document.labs.every(({ limit }) => limit === undefined)) printYear(document);
   for (const lab of document.labs)
     for (const notice of noticesOf(lab)) terminal.error(`workbook: ${printable(lab.learner ?? "")}: ${notice}\n`);
+  for (const { path } of document.labs) warnOfUnsavedWork(resolve(terminal.workingDirectory, path), terminal);
   for (const { message, ...location } of document.invalid)
     terminal.error(`workbook: ${formatInvalidInput(new InvalidInput(message, location))}\n`);
   warnOfUngradedWork(document, options, terminal);

@@ -13,6 +13,7 @@ import { DEFAULT_DIRECTORY } from "../play/workspace/directory.ts";
 import { addSubjects, offerUpdate } from "../play/workspace/own-lock.ts";
 import { offerSubjects, subjectsNamed, unknownSubject } from "../play/workspace/subject-choice.ts";
 import { writeMissingExercises } from "../play/workspace/write-missing.ts";
+import { offerUnsavedWork } from "../shell/session.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { playText } from "../text.ts";
@@ -45,6 +46,7 @@ export async function play(args: readonly string[], terminal: Terminal): Promise
     await offerUpdate(found, { isAgreed: values.update, canAsk: canReadKeys(terminal) }, terminal);
     const course = open() ?? found;
     writeMissingExercises(course, terminal);
+    for (const level of [...course.levels, ...course.optional]) await offerUnsavedWork(level.path, terminal);
     return await playCourse(course, terminal, subjects);
   });
 }

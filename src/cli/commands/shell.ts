@@ -1,12 +1,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import type { World } from "@workbook/engine";
-import { chapterIdOf, CUSTOM, isComplete, labOf, lookalikeHint, type Paper } from "@workbook/labs";
+import { chapterIdOf, CUSTOM, labOf, type Paper } from "@workbook/labs";
 import { withHomeFiles } from "../../runtime/console/files.ts";
 import { describeSkipped } from "../../runtime/own-files/own-files.ts";
-import { allWords, loadCustomLabs, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";
+import { loadCustomLabs, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";
 import { examOf, paperIn, paperNamed } from "../exam/paper-files.ts";
 import { PaperShell } from "../exam/paper-shell.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";
@@ -14,12 +13,14 @@ import { incidentAt, incidentShell, labToOpen } from "../incident/open-incident.
 import { InvalidInput } from "../invalid.ts";
 import { clusterNamed, worldFor } from "../input/lab-world.ts";
 import { printable } from "../output/printable.ts";
-import { type Course, type CourseLevel, isPlayedInShell } from "../play/course.ts";
+import { type Course, type CourseLevel } from "../play/course.ts";
 import { findCourse } from "../play/open-course.ts";
 import { gradeUntilUnsolved } from "../play/progress.ts";
 import { waitFor, withSimulators } from "../play/waiting.ts";
 import { readOwnFiles } from "../read-own-files.ts";
-import { runInteractive, parseExit, type OpenShell } from "../shell/interactive.ts";
+import { ScriptDraft } from "../shell/draft.ts";
+import type { OpenShell } from "../shell/interactive.ts";
+import { isTerminal, offerUnsavedWork, runSession } from "../shell/session.ts";
 import { RealTimeShell } from "../shell/real-time-shell.ts";
 import { openDraw } from "../shell/learner-draw.ts";
 import { withLearnerFiles } from "../shell/learner-files.ts";
@@ -69,16 +70,23 @@ export async function shell(args: readonly string[], terminal: Terminal): Promis
   const [name] = positionals;
   return await withSimulators(terminal, async () => {
     const due = await findLevel(name, options, { save, terminal });
+    await offerUnsavedWork(due?.level.path ?? resolveDirectory(name ?? ".", terminal.workingDirectory), terminal);
     if (due !== undefined && (save || isTerminal())) {
       const { visitLevel } = await import("../play/visit.ts");
-      return await visitLevel(due.course, due.level, terminal, (open) => runSession(open, terminal));
+      return await visitLevel(due.course, due.level, terminal, (open) => runSession(open, terminal, { save }));
     }
+    if (due !== undefined) terminal.error(`${cliText.pipeNeedsSave()}\n`);
     const open = await chooseShell(
       due?.level.path ?? name,
       { ...options, labs: due?.course.customLabsDirectory ?? options.labs },
       { save, speed, terminal },
     );
-    return await runSession((output) => open({ speed, ...output }), terminal);
+    const openChecked: OpenShell = (output) => {
+      const opened = open({ speed, ...output });
+      if (save && opened.draft === undefined) throw new InvalidInput(playText.nothingToSave());
+      return opened;
+    };
+    return await runSession(openChecked, terminal, { save });
   });
 }
 
@@ -92,7 +100,7 @@ interface Invocation {
   readonly terminal: Terminal;
 }
 
-/** The level of commands that a directory has, or that is due in it. Undefined if an option asks for another cluster or pace. */
+/** The lab of commands that a directory has, or that is due in it. Undefined if an option asks for another cluster or pace. */
 async function findLevel(
   name: string | undefined,
   values: Options,
@@ -102,12 +110,12 @@ async function findLevel(
   if (directory === undefined || Object.keys(values).some((option) => option !== "labs")) return undefined;
   const path = resolveDirectory(directory, terminal.workingDirectory);
   const [id] = existsSync(join(path, MARKER)) ? idsMarkedBy(diskDirectory(path).list()) : [];
-  const mayBeLevel = id === undefined || chapterIdOf(id) === CUSTOM || labOf(id)?.level !== undefined;
+  const mayBeLevel = id === undefined || chapterIdOf(id) === CUSTOM || labOf(id)?.takesCommands === true;
   const found = mayBeLevel ? findCourse(directory, values, terminal) : undefined;
   if (found === undefined) return undefined;
   const course = { ...found, mustStayUnchanged: !save };
   const level = course.namedLevel ?? (await waitFor(gradeUntilUnsolved(course), terminal));
-  return level !== undefined && isPlayedInShell(level) ? { course, level } : undefined;
+  return level !== undefined && level.lab.takesCommands === true ? { course, level } : undefined;
 }
 
 async function chooseShell(
@@ -118,8 +126,7 @@ async function chooseShell(
   const directory = resolveDirectory(name ?? ".", terminal.workingDirectory);
   const recorded = values.check === undefined ? incidentOrPaper(name, values, terminal) : undefined;
   if (recorded !== undefined) return recorded;
-  if (save) throw new InvalidInput(playText.nothingToSave());
-  if ((name ?? values.check) !== undefined) {
+  if (save || (name ?? values.check) !== undefined) {
     if ((values.cluster ?? values.files ?? values.learner) !== undefined)
       throw new InvalidInput(cliText.shellAnswerOptions());
     return await waitFor(openAnswer(directory, values, terminal, speed), terminal);
@@ -134,8 +141,8 @@ function incidentOrPaper(name: string | undefined, values: Options, terminal: Te
   const directory = resolveDirectory(name ?? ".", terminal.workingDirectory);
   const incident = hasCluster ? undefined : incidentAt(directory);
   if (incident !== undefined) {
-    const labId = labToOpen(incident, values.learner, directory, terminal);
-    return (options) => incidentShell(labId, directory, options);
+    const { id, record } = labToOpen(incident, values.learner, directory, terminal);
+    return (options) => incidentShell(id, new ScriptDraft(directory, record), options);
   }
   const paper = name === undefined && hasCluster ? undefined : paperAt(directory, values.learner, terminal);
   if (paper === undefined) return undefined;
@@ -163,7 +170,7 @@ function worldOf(
   refuseBrokenSetUp(lab ?? "");
   const seed = integerOption("--seed", seedOption, { from: 0, to: SEED_MAX });
   if (lab === undefined) return cluster === undefined ? worldFor(undefined, seed) : clusterNamed(cluster, seed);
-  const start = worldFor(labToOpen(lab, learner, directory, terminal), seed);
+  const start = worldFor(labToOpen(lab, learner, directory, terminal).id, seed);
   return withLearnerFiles(start, lab, { ...terminal, workingDirectory: directory });
 }
 
@@ -171,39 +178,11 @@ function paperAt(
   path: string,
   learner: string | undefined,
   terminal: Terminal,
-): readonly [Paper, SubmissionDirectory] | undefined {
+): readonly [Paper, SubmissionDirectory, ScriptDraft] | undefined {
   const ids = existsSync(join(path, MARKER)) ? idsMarkedBy(diskDirectory(path).list()) : [];
   const id = ids.find((candidate) => examOf(candidate) !== undefined);
   if (id === undefined) return undefined;
   const folder = readSubmissionDirectory(diskDirectory(path));
-  return [paperNamed(openDraw(paperIn(folder, id), learner, path, terminal)), folder];
-}
-
-function isTerminal(): boolean {
-  return process.stdin.isTTY && process.stdout.isTTY;
-}
-
-async function runSession(openShell: OpenShell, terminal: Terminal): Promise<number> {
-  if (isTerminal()) return await runInteractive(openShell, terminal);
-  const session = openShell({ out: terminal.out, error: terminal.error });
-  terminal.error(session.greeting ?? "");
-  for await (const line of completeCommands()) {
-    const exit = session.isOutermost ? parseExit(line) : undefined;
-    if (exit !== undefined) return exit.code ?? session.exitCode;
-    terminal.error(lookalikeHint(line, allWords().common));
-    await session.run(line);
-  }
-  session.close?.();
-  return session.exitCode;
-}
-
-/** Joins input lines until they form a complete command. */
-async function* completeCommands(): AsyncGenerator<string> {
-  let pending = "";
-  for await (const typed of createInterface({ input: process.stdin })) {
-    const line = pending + typed;
-    pending = isComplete(line) ? "" : `${line}\n`;
-    if (pending === "") yield line;
-  }
-  if (pending !== "") yield pending;
+  const draw = openDraw(paperIn(folder, id), learner, path, terminal);
+  return [paperNamed(draw.id), folder, new ScriptDraft(path, draw.record)];
 }

@@ -6,6 +6,7 @@ import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { editingOf } from "../../runtime/console/editing.ts";
 import { idForLearner } from "../assignment/generated-entries.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
+import { ScriptDraft } from "../shell/draft.ts";
 import { diskDirectory } from "../submission/file-tree.ts";
 import { readSubmissionDirectory } from "../submission/submission-directory.ts";
 import { paperIn, paperNamed } from "./paper-files.ts";
@@ -21,10 +22,11 @@ function shellIn(directory: string) {
   const paper = paperNamed(paperIn(folder, "paper/cka"));
   let printed = "";
   const hear = (text: string) => void (printed += text);
-  const shell = new PaperShell(paper, folder, { speed: 1000, out: hear, error: hear });
+  const shell = new PaperShell(paper, folder, new ScriptDraft(folder.path), { speed: 1000, out: hear, error: hear });
   const type = async (...lines: readonly string[]) => {
     printed = "";
     for (const line of lines) await shell.run(line);
+    shell.draft.save();
     return printed + shell.prompt;
   };
   return { paper, shell, type };

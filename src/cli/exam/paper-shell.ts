@@ -1,10 +1,10 @@
-import { join } from "node:path";
 import type { World } from "@workbook/engine";
 import { BASE_PROMPT, baseHelp, type Paper, type PaperSheet, route, sheetOf, stageStarter } from "@workbook/labs";
 import { taskList, type TaskSheet } from "@workbook/labs";
 import { type ClusterQuestions, questionsAbout } from "../shell/cluster-questions.ts";
+import type { ScriptDraft } from "../shell/draft.ts";
 import type { SavedEdit, Shell, ShellOptions } from "../shell/real-time-shell.ts";
-import { appendLines, RecordedShell } from "../shell/recorded-shell.ts";
+import { RecordedShell } from "../shell/recorded-shell.ts";
 import type { SubmissionDirectory } from "../submission/submission-directory.ts";
 import { examText } from "../text.ts";
 import { conditionsText } from "./conditions.ts";
@@ -18,22 +18,24 @@ interface Login {
 
 /**
  * The terminal of an exam paper. It starts on the host `base`, boots a task's cluster at the first login, and appends
- * each command to that task's script.
+ * each command to the draft of that task's script.
  */
 export class PaperShell implements Shell {
   private readonly paper: Paper;
   private readonly sheet: PaperSheet;
   private readonly folder: SubmissionDirectory;
+  readonly draft: ScriptDraft;
   private readonly options: ShellOptions;
   private readonly shells = new Map<number, RecordedShell>();
   private login: Login | undefined;
   readonly questions: ClusterQuestions = questionsAbout(() => this.now());
   exitCode = 0;
 
-  constructor(paper: Paper, folder: SubmissionDirectory, options: ShellOptions) {
+  constructor(paper: Paper, folder: SubmissionDirectory, draft: ScriptDraft, options: ShellOptions) {
     this.paper = paper;
     this.sheet = sheetOf(paper);
     this.folder = folder;
+    this.draft = draft;
     this.options = options;
   }
 
@@ -89,6 +91,6 @@ export class PaperShell implements Shell {
   }
 
   private append({ number }: TaskSheet, lines: readonly string[]): void {
-    appendLines(join(this.folder.path, scriptName(number)), lines);
+    this.draft.append(scriptName(number), lines);
   }
 }

@@ -6,9 +6,10 @@ import { allWords } from "../custom-labs/loaded-labs.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";
 import { labNamed } from "../input/lab-named.ts";
 import { worldFor } from "../input/lab-world.ts";
+import type { ScriptDraft } from "../shell/draft.ts";
 import type { Shell, ShellOptions } from "../shell/real-time-shell.ts";
-import { openDraw } from "../shell/learner-draw.ts";
-import { appendLines, RecordedShell } from "../shell/recorded-shell.ts";
+import { type Draw, openDraw } from "../shell/learner-draw.ts";
+import { RecordedShell } from "../shell/recorded-shell.ts";
 import { diskDirectory } from "../submission/file-tree.ts";
 import { COMMANDS, fileIn, MARKER, readSubmissionDirectory } from "../submission/submission-directory.ts";
 import { extraFiles } from "../submission/submission.ts";
@@ -23,24 +24,23 @@ export function incidentAt(path: string): string | undefined {
 }
 
 /** The lab that `workbook shell` opens for an id. A learner's own incident is not in `task.md`, so its ticket is printed. */
-export function labToOpen(id: string, learner: string | undefined, path: string, terminal: Terminal): string {
-  const variantId = openDraw(labNamed(id).id, learner, path, terminal);
-  if (variantId !== id)
-    terminal.error(`${titleOf(variantId, allWords(variantId))}\n\n${taskOf(variantId, allWords(variantId))}\n\n`);
-  return variantId;
+export function labToOpen(id: string, learner: string | undefined, path: string, terminal: Terminal): Draw {
+  const draw = openDraw(labNamed(id).id, learner, path, terminal);
+  const words = allWords(draw.id);
+  if (draw.id !== id) terminal.error(`${titleOf(draw.id, words)}\n\n${taskOf(draw.id, words)}\n\n`);
+  return draw;
 }
 
-/** The shell of an incident's directory. It continues `commands.sh` and adds each command to it, so the grade repeats the session. */
-export function incidentShell(id: string, path: string, options: ShellOptions): Shell {
+/** The shell of an incident's directory. It continues `commands.sh`, and adds each command to the draft, so the grade repeats the session. */
+export function incidentShell(id: string, draft: ScriptDraft, options: ShellOptions): Shell {
   const lab = labNamed(id);
-  const directory = readSubmissionDirectory(diskDirectory(path));
+  const directory = readSubmissionDirectory(diskDirectory(draft.directory));
   const script = fileIn(directory, COMMANDS);
   const commands = script === undefined ? [] : parseRecordedCommands(script);
   const start = Object.entries(extraFiles(directory, lab)).reduce(
     (world, [name, text]) => writeFile(world, HOME + name, text),
     worldFor(id, undefined),
   );
-  const file = join(path, COMMANDS);
-  const shell = new RecordedShell(start, commands, { ...options, append: (lines) => appendLines(file, lines) });
-  return Object.assign(shell, { greeting: `${cliText.shellRecords({ file: COMMANDS })}\n` });
+  const shell = new RecordedShell(start, commands, { ...options, append: (lines) => draft.append(COMMANDS, lines) });
+  return Object.assign(shell, { draft, greeting: `${cliText.shellRecords({ file: COMMANDS })}\n` });
 }

@@ -16,6 +16,7 @@ import { workArchive } from "../../workbench/files/work-archive.ts";
 import { idForLearner } from "../assignment/generated-entries.ts";
 import { dataSource, generatedLabOf } from "../input/generated-labs.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
+import { ScriptDraft } from "../shell/draft.ts";
 import { incidentShell } from "./open-incident.ts";
 
 const home = mkdtempSync(join(tmpdir(), "reports-"));
@@ -101,7 +102,11 @@ describe.each([
   test("is recorded by `workbook shell`, and passes `workbook grade`", async () => {
     await workbook(`start ${lab} ${cause}`);
     const options = { speed: 1, out: () => {}, error: () => {} };
-    for (const line of lines) await incidentShell(lab, join(home, String(cause)), options).run(line);
+    const draft = new ScriptDraft(join(home, String(cause)));
+    for (const line of lines) {
+      await incidentShell(lab, draft, options).run(line);
+      draft.save();
+    }
     const { code, out } = await workbook(`grade ${cause}`);
     expect(out).toMatch(/Time to report: [^]*was right to name[^]*within\s+the\s+tolerance/);
     expect(code).toBe(0);
@@ -118,11 +123,12 @@ test("in an assignment, a learner whose own incident needs a report passes with 
       solutionOf(name)[0]?.startsWith("report "),
     ) ?? "";
   const grade = () => workbook(`grade week --locked week/workbook.lock.json --learner ${learner}`);
-  const shell = incidentShell(idForLearner(id, seedOfLearner(learner)), join(home, "week", id), {
+  const shell = incidentShell(idForLearner(id, seedOfLearner(learner)), new ScriptDraft(join(home, "week", id)), {
     speed: 1,
     out: () => {},
     error: () => {},
   });
   await shell.run(solutionOf(learner)[0] ?? "");
+  shell.draft?.save();
   expect(await grade()).toMatchObject({ code: 0, out: expect.stringContaining("Time to report") });
 });

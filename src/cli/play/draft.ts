@@ -5,12 +5,14 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { starterOf } from "@workbook/labs";
 import { writeWhole } from "../output/write-whole.ts";
+import { withLines } from "../shell/draft.ts";
 import { appendLines } from "../shell/recorded-shell.ts";
 import { COMMANDS } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import type { Addition } from "../threads/level/level-cluster.ts";
 import type { Course, CourseLevel, Work } from "./course.ts";
-import { reset } from "./reset.ts";
+import type { Changes } from "./hidden-directory.ts";
+import { restoreStarter } from "./reset.ts";
 import { keepCommands } from "./undo.ts";
 
 export interface ShellDraft {
@@ -92,13 +94,13 @@ export function withDraft(onDisk: Work, draft: ShellDraft): Work {
   return { ...onDisk, submission, isAttempted: true };
 }
 
-/** Writes the draft into the level's directory. If it includes a reset, returns the message about that. */
+/** Writes the draft into the level's directory. If it includes a reset, returns the directory with a copy of the old answer. */
 export function saveDraft(
   draft: ShellDraft,
   onDisk: Work,
   { course, level, terminal }: DraftDestination,
 ): string | undefined {
-  const notice = draft.startsOver ? reset(course, level, terminal) : undefined;
+  const backup = draft.startsOver ? restoreStarter(course, level, terminal).backup : undefined;
   // A reset has just overwritten every file, so all are written again, and not only the edited ones.
   const files = draft.startsOver ? withDraft(onDisk, draft).submission.files : validEdits(onDisk, draft);
   const undo = validUndo(onDisk, draft);
@@ -108,7 +110,16 @@ export function saveDraft(
     const text = files[path];
     if (isEditable && text !== undefined) writeWhole(join(level.path, path), text);
   }
-  return notice;
+  return backup;
+}
+
+/** The files of the answer in this directory that saving the draft would change. */
+export function changesOf(draft: ShellDraft, onDisk: Work, directory: string): Changes {
+  const keepsScript = !draft.startsOver && validUndo(onDisk, draft) === undefined;
+  const script = keepsScript
+    ? withLines(join(directory, COMMANDS), draft.newCommands)
+    : `${withDraft(onDisk, draft).submission.commands.join("\n")}\n`;
+  return { [COMMANDS]: script, ...validEdits(onDisk, draft) };
 }
 
 /** The draft's edits, without those of a file that has since changed on disk. */

@@ -29,7 +29,7 @@ export async function readKey(text: string, terminal: Terminal): Promise<string>
  * Like `readKey`, but it never quits, and may resolve to `END_OF_INPUT`. The rest of what was typed at once
  * is dropped, such as an Enter after the key.
  */
-export function readAnyKey(text: string, terminal: Terminal): Promise<string> {
+function readAnyKey(text: string, terminal: Terminal): Promise<string> {
   const { stdin } = process;
   return new Promise((resolve) => {
     const onKeys = (keys: string = END_OF_INPUT): void => {
@@ -44,6 +44,13 @@ export function readAnyKey(text: string, terminal: Terminal): Promise<string> {
 /** Asks a yes-or-no question. Any key but `y` means no. */
 export async function agrees(question: string, terminal: Terminal): Promise<boolean> {
   return (await readKey(textOf(render(question, styleOf(terminal))), terminal)) === "y";
+}
+
+/** Waits for `y` or `n`, so that a stray key decides nothing. Undefined after Ctrl+C, Ctrl+D or a closed terminal. */
+export async function readYesOrNo(text: string, terminal: Terminal): Promise<boolean | undefined> {
+  const key = await readAnyKey(text, terminal);
+  if ([CTRL_C, CTRL_D, END_OF_INPUT].includes(key)) return undefined;
+  return key === "y" || key === "n" ? key === "y" : await readYesOrNo("", terminal);
 }
 
 /** Prints the lines, and waits for any key. `q` quits. */

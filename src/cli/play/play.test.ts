@@ -111,7 +111,6 @@ test("optional labs and quizzes are skipped, and neither a hint nor a reset give
 
 test.each([
   ["hint nowhere", "has no level or lab to play"],
-  [`shell s/${FIRST} --save`, "--save records the commands of a level"],
   [`shell s/${MIXED.id} --save --speed 2`, "no option other than --labs"],
   ["list s --json", "--json lists the book"],
   ["grade --watch s --class", "--watch takes one directory"],

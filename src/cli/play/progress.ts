@@ -104,7 +104,11 @@ export function cacheVerdict(course: Course, level: CourseLevel, work: Work, ver
   verdictsInMemory.set(work, verdict);
   if (!work.isAttempted || !belongsOnDisk(course, verdict)) return;
   try {
-    writeHiddenFile(course, cacheFileOf(level, work, verdict.kind), verdict.kind === "stopped" ? verdict.limit : "");
+    writeHiddenFile(
+      course.root,
+      cacheFileOf(level, work, verdict.kind),
+      verdict.kind === "stopped" ? verdict.limit : "",
+    );
   } catch {
     // A read-only directory is graded each time.
   }

@@ -3,11 +3,13 @@
 // But `workbook shell DIR` must leave the files as they are, because a teacher looks into an answer that way. There the
 // commands are collected in memory, in a draft, which may be saved at the end.
 import { InvalidInput } from "../invalid.ts";
+import type { Draft } from "../shell/draft.ts";
 import type { Terminal } from "../terminal.ts";
 import { playText } from "../text.ts";
 import type { Addition } from "../threads/level/level-cluster.ts";
 import type { Course, CourseLevel, Work } from "./course.ts";
 import {
+  changesOf,
   type DraftDestination,
   EMPTY_DRAFT,
   saveDraft,
@@ -17,14 +19,16 @@ import {
   withDraft,
   withoutCommands,
 } from "./draft.ts";
+import type { Changes } from "./hidden-directory.ts";
 import { reset } from "./reset.ts";
 
 /**
  * An `Addition` is what one command adds to the answer: its lines, and the files that it has edited. The shell grades
  * its `preview`, and then calls `add`, unless that grade exceeded a limit of time or memory. When the shell has ended,
- * its owner checks `hasUnsavedWork`, and may call `save`.
+ * its owner may call `save`.
  */
-export class Recorder {
+export class Recorder implements Draft {
+  readonly isExplained = true;
   readonly savesAtOnce: boolean;
   /** The course and the level as the shell sees them. Reading this level includes the draft. */
   readonly course: Course;
@@ -46,8 +50,12 @@ export class Recorder {
     this.course = { ...course, levels: course.levels.map((other) => (other === level ? this.level : other)) };
   }
 
-  get hasUnsavedWork(): boolean {
-    return this.draft !== EMPTY_DRAFT;
+  get directory(): string {
+    return this.level.path;
+  }
+
+  changes(): Changes {
+    return this.draft === EMPTY_DRAFT ? {} : changesOf(this.draft, this.readFromDisk(), this.directory);
   }
 
   /** The answer as it would be with one more command. */
@@ -73,11 +81,11 @@ export class Recorder {
     return playText.wasResetInShell();
   }
 
-  /** Writes the draft to the files. If it includes a reset, returns the message about that. */
+  /** Writes the draft to the files. If it includes a reset, returns the directory with a copy of the old answer. */
   save(): string | undefined {
-    const notice = saveDraft(this.draft, this.readFromDisk(), this.destination);
+    const backup = saveDraft(this.draft, this.readFromDisk(), this.destination);
     this.draft = EMPTY_DRAFT;
-    return notice;
+    return backup;
   }
 
   /** Saves a changed draft at once, or else keeps it for later. */

@@ -5,6 +5,7 @@ import type { Key } from "node:readline";
 import { formatInvalidInput, InvalidInput, shownPath, withRelativePath } from "../invalid.ts";
 import { runInteractive } from "../shell/interactive.ts";
 import { openAnswer } from "../shell/open-answer.ts";
+import { runSession } from "../shell/session.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { playText } from "../text.ts";
 import { closeSimulators, SimulationCancelled, SimulationStopped } from "../threads/simulator.ts";
@@ -282,7 +283,7 @@ export class WatchScreen {
       openAnswer(level.path, { lab: level.lab.id, labs: course.customLabsDirectory }, terminal),
       terminal,
     );
-    await runInteractive((output) => startShell({ speed: REAL_TIME, ...output }), terminal);
+    await runSession((output) => startShell({ speed: REAL_TIME, ...output }), terminal);
   }
 
   /** For a level that is answered with commands: a shell that adds each command to the answer. */

@@ -1,4 +1,5 @@
 // A shell on a copy of an answer. Its cluster is in a child process, so a runaway answer or command can be stopped.
+import type { FileTexts } from "@workbook/labs";
 import type { ParsedSubmission } from "../submission/submission.ts";
 import type { CommandProgress } from "../threads/level/hosted-cluster.ts";
 import { type Budget, Simulator } from "../threads/simulator.ts";
@@ -11,6 +12,7 @@ interface AppliedAnswer {
   /** The commands that have applied it, with what they printed. */
   readonly transcript: string;
   readonly prompt: string | undefined;
+  readonly answerFiles: FileTexts;
 }
 
 export async function applyInChild(
@@ -30,16 +32,19 @@ export class ChildShell implements Shell {
   private isInterrupted = false;
   prompt: string | undefined;
   exitCode = 0;
+  /** As they were after the latest command. */
+  answerFiles: FileTexts;
 
   readonly questions: ClusterQuestions = {
     complete: (text, cursor) => this.simulator.call("complete", { text, cursor }, this.budget()),
     editRequest: (line) => this.simulator.call("editRequest", line, this.budget()),
   };
 
-  constructor({ simulator, prompt }: AppliedAnswer, options: ShellOptions) {
+  constructor({ simulator, prompt, answerFiles }: AppliedAnswer, options: ShellOptions) {
     this.simulator = simulator;
     this.options = options;
     this.prompt = prompt;
+    this.answerFiles = answerFiles;
   }
 
   get isOutermost(): boolean {
@@ -69,6 +74,7 @@ export class ChildShell implements Shell {
         takeInterrupt,
         onProgress,
       });
+      this.answerFiles = await this.simulator.call("answerFiles", undefined, this.budget());
     } finally {
       this.isInterrupted = false;
     }

@@ -9,20 +9,24 @@ import type { SavedEdit, Shell, ShellOptions } from "./real-time-shell.ts";
 export type OpenShell = (output: Pick<ShellOptions, "out" | "error">) => Shell;
 
 /** Runs the site's console on this process's terminal. Resolves to the exit code when the learner exits. */
-export async function runInteractive(openShell: OpenShell, terminal: Terminal): Promise<number> {
+export async function runInteractive(
+  openShell: OpenShell,
+  terminal: Terminal,
+  afterCommand?: () => void,
+): Promise<number> {
   const { stdin } = process;
   stdin.setEncoding("utf8");
   stdin.setRawMode(true);
   stdin.resume();
   try {
-    return await runConsole(openShell, terminal);
+    return await runConsole(openShell, terminal, afterCommand);
   } finally {
     stdin.setRawMode(false);
     stdin.pause();
   }
 }
 
-function runConsole(openShell: OpenShell, terminal: Terminal): Promise<number> {
+function runConsole(openShell: OpenShell, terminal: Terminal, afterCommand?: () => void): Promise<number> {
   return new Promise((resolve, reject) => {
     const outputListeners = new Set<(output: string) => void>();
     const stateListeners = new Set<() => void>();
@@ -44,6 +48,7 @@ function runConsole(openShell: OpenShell, terminal: Terminal): Promise<number> {
       if (exit !== undefined) return leave(exit.code ?? shell.exitCode);
       const request = await shell.questions.editRequest(line);
       await shell.run(line, request && runEditor(request, terminal));
+      afterCommand?.();
       if (shell.isFinished === true) return leave(shell.exitCode);
       ended += 1;
       for (const callback of stateListeners) callback();

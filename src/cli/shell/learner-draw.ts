@@ -1,30 +1,40 @@
+import { basename } from "node:path";
+import type { FileTexts } from "@workbook/labs";
 import { idForLearner, isPersonal } from "../assignment/generated-entries.ts";
 import { seedOfLearner } from "../grade/simulate.ts";
 import { InvalidInput } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
-import { drawRecordIn, writeDrawRecord } from "../submission/draw-record.ts";
+import { drawRecordIn, withDrawRecord } from "../submission/draw-record.ts";
 import { fileIn, MARKER, readSubmissionDirectory } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 import { findWorkDirectory } from "./learner-files.ts";
 
-/** The incident or paper to open for an id. The first session records the learner's name in the work's directory, and later ones reuse it. */
-export function openDraw(id: string, learnerFlag: string | undefined, path: string, terminal: Terminal): string {
-  if (!isPersonal(id)) return idForLearner(id, undefined);
+export interface Draw {
+  /** The id of the incident or paper. */
+  readonly id: string;
+  /** The marker with the learner's name, if it has none yet. It is saved with the work, and later sessions reuse the name. */
+  readonly record?: FileTexts;
+}
+
+/** The incident or paper to open for an id. */
+export function openDraw(id: string, learnerFlag: string | undefined, path: string, terminal: Terminal): Draw {
+  if (!isPersonal(id)) return { id: idForLearner(id, undefined) };
   const directory = findWorkDirectory(id, path);
   const record = drawRecordIn(directory?.list() ?? [], id);
   const learner = record?.learner ?? learnerFlag ?? "";
   if (learner.trim() === "") throw new InvalidInput(cliText.needsLearner({ id }));
   const drawn = idForLearner(id, seedOfLearner(learner));
   const marker = directory && fileIn(readSubmissionDirectory(directory), MARKER);
-  if (marker === undefined) return drawn;
+  if (marker === undefined) return { id: drawn };
   const name = printable(learner);
   const location = { file: marker.file };
   if (learnerFlag !== undefined && seedOfLearner(learnerFlag) !== seedOfLearner(learner))
     throw new InvalidInput(cliText.otherLearner({ name, given: printable(learnerFlag) }), location);
   if (record === undefined) {
-    writeDrawRecord(marker, { learner, drawn });
     terminal.error(`${cliText.recordedLearner({ name, file: MARKER })}\n`);
-  } else if ((record.drawn ?? drawn) !== drawn) throw new InvalidInput(cliText.editedRecord({ name }), location);
-  return drawn;
+    return { id: drawn, record: { [basename(marker.file)]: withDrawRecord(marker.text, { learner, drawn }) } };
+  }
+  if ((record.drawn ?? drawn) !== drawn) throw new InvalidInput(cliText.editedRecord({ name }), location);
+  return { id: drawn };
 }

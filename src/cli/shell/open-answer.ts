@@ -1,5 +1,5 @@
 // `workbook shell DIR` for a lab or a project: a copy of the answer, applied, or in the test run of one check.
-import { type Drawn, familyOf, isPrediction, type Lab, stage, stepInto } from "@workbook/labs";
+import { type Drawn, familyOf, type FileTexts, isPrediction, type Lab, stage, stepInto } from "@workbook/labs";
 import { loadCustomLabs, refuseBrokenSetUp } from "../custom-labs/loaded-labs.ts";
 import { examOf } from "../exam/paper-files.ts";
 import { idsMarkedBy, readSubmissionAt } from "../grade/grade-targets.ts";
@@ -15,6 +15,7 @@ import { cliText, joinList } from "../text.ts";
 import { transcriptOf } from "../threads/level/copy-cluster.ts";
 import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 import { applyInChild, ChildShell } from "./child-shell.ts";
+import { answerFilesIn, FileDraft } from "./draft.ts";
 import { FailedRunShell } from "./failed-run-shell.ts";
 import { RealTimeShell, type Shell, type ShellOptions } from "./real-time-shell.ts";
 
@@ -28,9 +29,12 @@ export async function openAnswer(path: string, options: Options, terminal: Termi
   const { lab, submission } = answer;
   const seed = integerOption("--seed", options.seed, { from: 0, to: SEED_MAX });
   const { check } = options;
-  const notice = folded(
-    `${cliText.shellHasCopy({ directory: printable(shownPath(path, terminal.workingDirectory)) })}\n`,
-  );
+  // A copy of a lab of commands lacks the script, which is the answer.
+  const hasDraft = check === undefined && (lab.takesCommands !== true || lab.stage !== undefined);
+  const directory = printable(shownPath(path, terminal.workingDirectory));
+  const notice = hasDraft ? "" : folded(`${cliText.shellHasCopy({ directory })}\n`);
+  const withDraft = (shell: Shell, files: () => FileTexts): Shell =>
+    hasDraft ? Object.assign(shell, { draft: new FileDraft(path, files) }) : shell;
   // The text waits until the shell opens, because the terminal may still show that the answer is being checked.
   const announcing =
     (text: string, open: ShellFactory): ShellFactory =>
@@ -40,12 +44,18 @@ export async function openAnswer(path: string, options: Options, terminal: Termi
     };
   if (check === undefined && lab.stage === undefined) {
     const applied = await applyInChild(answer, { seed, speed });
-    return announcing(notice + applied.transcript, (shellOptions) => new ChildShell(applied, shellOptions));
+    return announcing(notice + applied.transcript, (shellOptions) => {
+      const shell = new ChildShell(applied, shellOptions);
+      return withDraft(shell, () => shell.answerFiles);
+    });
   }
   if (check === undefined) {
     // A project's shell is a place to work for hours, which the limits of one grade would end.
     const { world, ran } = stage(lab, submission, worldFor(lab.id, seed));
-    return announcing(notice + transcriptOf(ran), (shellOptions) => new RealTimeShell(world, shellOptions));
+    return announcing(notice + transcriptOf(ran), (shellOptions) => {
+      const shell = new RealTimeShell(world, shellOptions);
+      return withDraft(shell, () => answerFilesIn(shell.now(), lab));
+    });
   }
   const checks = lab.checks.filter((candidate) => !isPrediction(candidate)).map(({ id }) => id);
   if (checks.length === 0) throw new InvalidInput(cliText.stepNoRuns({ id: lab.id }));

@@ -5,6 +5,7 @@ import type { OpenEditor } from "../../runtime/protocol/session.ts";
 import { manualsOf } from "../kubectl/manuals.ts";
 import { ROOT } from "../root.ts";
 import { type ClusterQuestions, questionsAbout } from "./cluster-questions.ts";
+import type { Draft } from "./draft.ts";
 
 /** The virtual time that a command gets without waiting for the wall clock. Every quick command finishes within it. */
 const UNPACED_MILLIS = 500;
@@ -33,6 +34,8 @@ export interface Shell {
   /** The lines for the arrow keys, oldest first. */
   readonly history?: readonly string[];
   readonly questions: ClusterQuestions;
+  /** What the session has changed in graded work. */
+  readonly draft?: Draft;
   run(line: string, saved?: SavedEdit): Promise<void>;
   interrupt(): void;
   /** The input has ended. */

@@ -1,8 +1,7 @@
 // The fields of `workbook.yaml` that say whose incident or paper a directory holds.
 import { InvalidInput } from "../invalid.ts";
-import { writeWhole } from "../output/write-whole.ts";
 import type { TreeEntry } from "./file-tree.ts";
-import { type SubmittedFile, isVariantOf, MARKER, textIn } from "./submission-directory.ts";
+import { isVariantOf, MARKER, textIn } from "./submission-directory.ts";
 import { parseYamlMapping } from "./yaml-text.ts";
 
 export interface DrawRecord {
@@ -27,7 +26,8 @@ export function drawRecordIn(entries: readonly TreeEntry[], id: string | undefin
   return undefined;
 }
 
-export function writeDrawRecord({ file, text }: SubmittedFile, { learner, drawn }: Required<DrawRecord>): void {
-  const rest = text.replaceAll(/^(?:learner|drawn):.*\n?/gm, "").trimEnd();
-  writeWhole(file, `${rest}\nlearner: ${JSON.stringify(learner)}\ndrawn: ${drawn}\n`);
+/** The text of a marker with this record. */
+export function withDrawRecord(marker: string, { learner, drawn }: Required<DrawRecord>): string {
+  const rest = marker.replaceAll(/^(?:learner|drawn):.*\n?/gm, "").trimEnd();
+  return `${rest}\nlearner: ${JSON.stringify(learner)}\ndrawn: ${drawn}\n`;
 }

@@ -43,7 +43,7 @@ export async function gradeQuiz(course: Course, { path }: CourseQuiz, work: Quiz
 function cacheResult(course: Course, work: QuizWork, { isSolved }: { readonly isSolved: boolean }): void {
   solvedByWork.set(work, isSolved);
   try {
-    if (isSolved) writeHiddenFile(course, cacheFileOf(work), "");
+    if (isSolved) writeHiddenFile(course.root, cacheFileOf(work), "");
   } catch {
     // A read-only directory is graded each time.
   }

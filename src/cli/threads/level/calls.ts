@@ -6,6 +6,7 @@ import { drawCheck } from "../../../pictures/worker/lab-picture/serve.ts";
 import type { EvaluationProgress } from "../../../runtime/protocol/evaluation.ts";
 import { beginCheck, prepareLab, provideLab } from "../../../runtime/simulation/labs/labs.ts";
 import { evaluate } from "../../../workbench/worker/evaluate.ts";
+import { answerFilesIn } from "../../shell/draft.ts";
 import { startCpuClock } from "../cpu-clock.ts";
 import { brokenBy, type LevelTask, type OnClockStart, type TaskOutcome } from "../task.ts";
 import { labToGrade } from "../task-lab.ts";
@@ -48,7 +49,11 @@ const handlers: Handlers = {
   apply: ({ submission, seed, speed }, lab) => {
     const { world, ran } = stage(lab, submission, startOfCopy(lab, seed));
     cluster = new CopyCluster(world, speed);
-    return { transcript: transcriptOf(ran), prompt: promptOf(world) };
+    return { transcript: transcriptOf(ran), prompt: promptOf(world), answerFiles: answerFilesIn(world, lab) };
+  },
+  answerFiles: (_, lab) => {
+    if (!(cluster instanceof CopyCluster)) throw new Error("no copy of an answer is open");
+    return answerFilesIn(cluster.now(), lab);
   },
   startCommand: ({ line, saved }) => openCluster().start(line, saved),
   advanceCommand: ({ isInterrupted }) => openCluster().advance(isInterrupted),

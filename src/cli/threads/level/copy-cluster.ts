@@ -25,6 +25,10 @@ export class CopyCluster implements HostedCluster {
     this.questions = this.shell.questions;
   }
 
+  now(): World {
+    return this.shell.now();
+  }
+
   start(line: string, saved: SavedEdit | undefined): Promise<CommandProgress> {
     this.ended = this.shell.run(line, saved);
     return this.untilPaused();

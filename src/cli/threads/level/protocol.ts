@@ -29,7 +29,10 @@ export interface LevelCalls {
   apply(args: { submission: Submission; seed: number | undefined; speed: number }): {
     transcript: string;
     prompt: string | undefined;
+    answerFiles: Submission["files"];
   };
+  /** Comes after each command there. */
+  answerFiles(nothing: undefined): Submission["files"];
 
   /** This and the following calls go to whichever cluster is open. */
   startCommand(args: { line: string; saved: SavedEdit | undefined }): CommandProgress;
