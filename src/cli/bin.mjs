@@ -11,7 +11,7 @@ try {
   else if (existsSync(PACKAGED)) await (await import(PACKAGED.href)).finished;
   else
     throw new Error(
-      'workbook: this package has no build; install the tarball that "npm pack" makes of a clone or a Git URL',
+      'workbook: this package has no build; install a clone with "npm install --global --install-links=false", or the tarball that "npm pack" makes of a clone or a Git URL',
     );
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

@@ -1,6 +1,6 @@
 // Bundles the command line's sources into a few files, which start much faster. Rebuilds them when a source has
 // changed, and first installs the packages that they need.
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { isUnwritable, removeFile, writeAtomically } from "../disk/files.mjs";
@@ -34,7 +34,9 @@ export async function bundled(name) {
     }
   } catch (error) {
     // If the directory is read-only, as in a container, the program starts more slowly from its sources.
-    if (!process.features.typescript || !isUnwritable(error)) throw error;
+    if (!isUnwritable(error)) throw error;
+    if (!process.features.typescript || !existsSync(join(root, "node_modules/@workbook/engine")))
+      throw (await import("../tools/run.mjs")).readOnlyCloneError();
     return pathToFileURL(join(root, programs[name].source)).href;
   }
   return pathToFileURL(join(cacheDirectoryOf(name), programs[name].main)).href;

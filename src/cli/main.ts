@@ -7,7 +7,7 @@ import { startEarly } from "./threads/start-thread.ts";
 import { type CliCommand, EXIT, type Terminal } from "./terminal.ts";
 
 /** Each command is loaded when it is called, so that `workbook list` does not wait for what `serve` needs. */
-const commands: Readonly<Record<string, (args: readonly string[]) => Promise<CliCommand>>> = {
+const commands: Readonly<Record<string, () => Promise<CliCommand>>> = {
   play: async () => {
     startEarly();
     return (await import("./commands/play.ts")).play;
@@ -20,9 +20,8 @@ const commands: Readonly<Record<string, (args: readonly string[]) => Promise<Cli
   hint: async () => (await import("./commands/hint.ts")).hint,
   checkpoint: async () => (await import("./commands/checkpoint.ts")).checkpoint,
   exam: async () => (await import("./commands/exam.ts")).exam,
-  grade: async (args) => {
+  grade: async () => {
     startEarly();
-    if (args.includes("--watch")) return (await import("./play/watch.ts")).watch;
     return (await import("./commands/grade.ts")).grade;
   },
   incident: async () => (await import("./commands/incident.ts")).incident,
@@ -70,7 +69,7 @@ async function runCommand([first = "", ...args]: readonly string[], terminal: Te
     terminal.out(usage);
     return EXIT.passed;
   }
-  const command = await load(args);
+  const command = await load();
   return await command(args, terminal);
 }
 

@@ -98,3 +98,10 @@ export async function main(body) {
     process.exitCode = 1;
   }
 }
+
+/** @returns {PlainError} the error for a clone that lacks something, which this user cannot install */
+export function readOnlyCloneError() {
+  return new PlainError(
+    `The clone in ${root} is not ready, and you may not write to it. Its owner must run "workbook version" once, which installs what it needs.`,
+  );
+}

@@ -50,7 +50,9 @@ function directoryWith(files: Files): string {
 
 async function shell(directory: string, args: string, lines: readonly string[] = []) {
   const input = vi.spyOn(process, "stdin", "get").mockReturnValue(Readable.from([lines.join("\n")]));
-  return await workbook(`shell ${args} --save`, directory).finally(() => input.mockRestore());
+  return await workbook(`shell ${args}${args.startsWith("--lab") ? "" : " --save"}`, directory).finally(() =>
+    input.mockRestore(),
+  );
 }
 
 async function graded(files: Files, args: string) {

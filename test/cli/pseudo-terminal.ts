@@ -45,7 +45,7 @@ export function launch(program: string, args: readonly string[], cwd: string) {
 }
 
 /** `stty` afterwards shows whether the terminal was restored. The trap lets the shell outlive a Ctrl+C. */
-export function openTerminal(cwd: string, words = "grade --watch") {
+export function openTerminal(cwd: string, words = "play") {
   const command = `trap : INT; tty; stty cols 80 rows 24; node "${PROGRAM}" ${words}; echo "code $?"; stty -a`;
   return launch("script", ["-qfec", command, "/dev/null"], cwd);
 }

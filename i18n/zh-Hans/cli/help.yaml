@@ -66,6 +66,10 @@ commands.play.options.--update:
   source: fbdelb
   linted: pcli73
   text: 更新过时的锁文件（默认：在终端中先询问，通过管道运行时不做改动）
+commands.play.options.--learner NAME:
+  source: jq79j0
+  linted: lmopf7
+  text: 你的名字，用于故障因学员而异的作业；输入后会记住（默认：在终端中询问）
 commands.play.options.--labs DIR:
   source: 9ncn0s
   linted: zn8qx6
@@ -243,10 +247,6 @@ commands.grade.summary:
   source: 8eq71t
   linted: 695je3
   text: 为这些目录或 zip 文件中提交的作业评分
-commands.grade.options.--watch:
-  source: p1mc6n
-  linted: e8bwtf
-  text: 像 `play` 一样逐个完成 PATH 中的实验，但不生成新的实验文件；只接受 `--labs` 和 `--locked`
 commands.grade.options.--lab ID:
   source: yshnjx
   linted: a0jk10

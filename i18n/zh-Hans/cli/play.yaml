@@ -10,10 +10,6 @@ nothingToPlay:
   source: 2bt1zf
   linted: ug3068
   text: 里没有可做的关卡或实验。"workbook play" 会列出可选的主题
-watchOptions:
-  source: 2nnzh7
-  linted: hz5ldh
-  text: '--watch 只接受一个目录，除 --labs 和 --locked 外不接受其他选项'
 listWithoutJson:
   source: 5yluij
   linted: 443vs1
@@ -47,9 +43,9 @@ pressForShell:
   linted: knrivw
   text: 按 `s` 输入命令，或按 `e` 编辑已记录的命令。
 checkWith:
-  source: y2ka1j
-  linted: p1q623
-  text: 然后用 `{command}` 评分；加上 `--watch`，则每次保存都会评分。
+  source: ws7d9s
+  linted: sqvgd6
+  text: 然后用 `{command}` 检查。
 recall:
   source: 6nr96w
   linted: z7sf0a
@@ -102,10 +98,10 @@ levelsSolved:
   source: 1pqsve
   linted: vfbxyc
   text: '**这里的关卡和实验都已完成**。`{command}` 还会为其他作业评分。'
-ownSchedules:
-  source: es8eea
-  linted: 9gicim
-  text: 这份作业评分时使用你专属的故障时序，而 play 使用通用时序。请再评一次分，确认结果。
+askForName:
+  source: gb6mwv
+  linted: bprm8d
+  text: 这份作业中故障发生的时机取决于你的名字。请输入你在班级名单上的姓名或登录名：
 alsoCounted:
   source: vikfx1
   linted: j3o3nq

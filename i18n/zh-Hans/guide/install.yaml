@@ -6,8 +6,8 @@
 
     这个命令需要 Node.js 20.12 或更高版本，有 `workbook` 和 `kube-workbook` 两个名字。它没有发布到 npm 仓库，那里名为 `workbook` 的包与本项目无关，所以不要运行 `npx workbook`。
 from-a-clone:
-  source: g35547
-  linted: a9tsvq
+  source: i3le7a
+  linted: ro1i9w
   text: |-
     ## 从克隆的仓库安装
 
@@ -17,7 +17,7 @@ from-a-clone:
 
     装好的命令只是指向这个仓库的链接，所以不要删除仓库，更新时运行 `git pull` 即可。首次运行会下载约 30 个包，大约需要 15 秒。要阅读本书，就在仓库中运行 `npm start`。
 
-    如果 npm 无权写入全局目录，可以跳过安装这一步，用 `node kube-workbook/src/cli/bin.mjs` 代替 `workbook`。
+    如果仓库属于其他用户，首次运行必须由其所有者完成。如果 npm 无权写入全局目录，可以跳过安装这一步，用 `node kube-workbook/src/cli/bin.mjs` 代替 `workbook`。
 from-a-tarball:
   source: 3patg1
   linted: nx1rni

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { SUBJECTS } from "../../ui/contents/subjects.ts";
+import { seedOfLearner } from "../grade/simulate.ts";
 import { levelsNamed } from "../input/series-named.ts";
 import { readLock } from "../lock/lock-file.ts";
 import type { Course } from "../play/course.ts";
@@ -31,6 +32,16 @@ test("a new directory has the subject's levels and quiz, which are what is playe
   expect(pinsOf("my-answer")).toEqual(IDS);
   expect(readdirSync(join(home, "my-answer/termination")).map((name) => `termination/${name}`)).toEqual(IDS.toSorted());
   expect([...opened[0]!.levels, ...opened[0]!.quizzes].map(({ exercise }) => exercise.id)).toEqual(IDS);
+});
+
+test("the learner's name selects the faults as in a grade, and is remembered", async () => {
+  await typed("start probes/slow-starter --assignment own --seed-per-learner");
+  const seeds = [];
+  for (const line of ["play own", "play own --learner Ada", "play own"]) {
+    await typed(line);
+    seeds.push(opened.at(-1)?.learner?.scheduleSeed);
+  }
+  expect(seeds).toEqual(["own", "ada", "ada"].map(seedOfLearner));
 });
 
 test("it resumes from outside and inside, keeps the learner's files, and restores deleted work", async () => {

@@ -6,6 +6,7 @@ import { lockNear } from "../lock/enclosing-policy.ts";
 import { LOCK } from "../lock/lock-file.ts";
 import type { Course } from "../play/course.ts";
 import { canReadKeys } from "../play/keys.ts";
+import { chooseLearner } from "../play/learner.ts";
 import { findCourse, isLabDirectory } from "../play/open-course.ts";
 import { withSimulators } from "../play/waiting.ts";
 import { playCourse } from "../play/watch.ts";
@@ -29,7 +30,7 @@ export async function play(args: readonly string[], terminal: Terminal): Promise
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { update: { type: "boolean", default: false }, labs: { type: "string" } },
+    options: { update: { type: "boolean", default: false }, labs: { type: "string" }, learner: { type: "string" } },
   });
   const wish = parseWish(positionals, terminal);
   const path = resolveDirectory(wish.directory ?? defaultDirectory(wish, terminal), terminal.workingDirectory);
@@ -44,6 +45,7 @@ export async function play(args: readonly string[], terminal: Terminal): Promise
     const found = open();
     if (found === undefined) throw nothingIn(path);
     await offerUpdate(found, { isAgreed: values.update, canAsk: canReadKeys(terminal) }, terminal);
+    await chooseLearner(found, values.learner, terminal);
     const course = open() ?? found;
     writeMissingExercises(course, terminal);
     for (const level of [...course.levels, ...course.optional]) await offerUnsavedWork(level.path, terminal);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { directoryWith } from "../../../test/drill/directory.ts";
-import { appendLines } from "../shell/recorded-shell.ts";
+import { appendLines } from "../shell/draft.ts";
 
 const disk = vi.hoisted(() => ({ writesLeft: Infinity }));
 

@@ -58,14 +58,21 @@ export interface Course {
   readonly subjects: readonly string[];
   /** Whether the teacher has turned off the solutions, and the messages that would give an answer away. */
   readonly hidesAnswers: boolean;
-  /** Set if a grade injects different faults for each learner. Playing always injects the default ones. */
-  readonly hasFaultsPerLearner?: boolean;
+  /** Set if a grade injects different faults for each learner. */
+  readonly learner?: CourseLearner | undefined;
   /** The directory with the labs that are not from the book, such as a teacher's own. */
   readonly customLabsDirectory: string | undefined;
   /** Whether the learner named that directory with `--labs`, in which case later commands need the option too. */
   readonly wasLabsOptionGiven: boolean;
   /** Set if the learner's files are to be left as they are, as when a teacher looks into an answer. */
   readonly mustStayUnchanged?: boolean;
+}
+
+export interface CourseLearner {
+  readonly name: string;
+  readonly scheduleSeed: number;
+  /** The record of an incident or a paper, an earlier `workbook play`, or else the name of the directory. */
+  readonly source: "record" | "play" | "directory";
 }
 
 export function isLevel(part: CoursePart): part is CourseLevel {

@@ -16,12 +16,11 @@ import type { Terminal } from "../terminal.ts";
 import { playText, projectText } from "../text.ts";
 import { findParts, pinnedIds, playableLab } from "./course-parts.ts";
 import type { Course } from "./course.ts";
+import { learnerOf } from "./learner.ts";
 
 interface Options {
   /** The value of `--labs`: the directory of custom labs, which are those that are not from the book. */
   readonly labs?: string | undefined;
-  /** The value of `--locked`: the path of a lock file. */
-  readonly locked?: string | undefined;
   readonly playsQuizzes?: boolean;
 }
 
@@ -37,12 +36,12 @@ export function openCourse(paths: readonly string[], options: Options, terminal:
 /** Like `openCourse`, but returns undefined if there is nothing to play. */
 export function findCourse(name: string, options: Options, terminal: Terminal): Course | undefined {
   const namedPath = resolveDirectory(name, terminal.workingDirectory);
-  const lockFile = chooseLockFile(namedPath, options, terminal);
+  const lockFile = findHereOrAbove(namedPath, LOCK);
   // The custom labs in the learner's own directory can be trusted here, because playing gives no points.
   const customLabsDirectory = options.labs ?? findHereOrAbove(namedPath, ASSIGNED_LABS);
   loadCustomLabs(customLabsDirectory, terminal, lockFile);
 
-  const location = locateCourse(namedPath, options);
+  const location = locateCourse(namedPath);
   if (location === undefined) return undefined;
   const lock = lockFile === undefined ? undefined : readLock(lockFile);
   const playsQuizzes = options.playsQuizzes === true;
@@ -53,13 +52,10 @@ export function findCourse(name: string, options: Options, terminal: Terminal): 
     ...parts,
     lockFile,
     ...settingsOf(lock),
+    learner: lockFile === undefined || lock === undefined ? undefined : learnerOf(lockFile, lock),
     customLabsDirectory,
     wasLabsOptionGiven: options.labs !== undefined,
   };
-}
-
-function chooseLockFile(path: string, { locked }: Options, { workingDirectory }: Terminal): string | undefined {
-  return locked === undefined ? findHereOrAbove(path, LOCK) : resolve(workingDirectory, locked);
 }
 
 /** Looks for a file in a directory and in the two above it, because a lab's directory is `ROOT/chapter/lab`. */
@@ -74,11 +70,11 @@ interface CourseLocation {
 }
 
 /** Finds the root of the course that `path` belongs to. Undefined if the path is missing or cannot be played. */
-function locateCourse(path: string, options: Options): CourseLocation | undefined {
+function locateCourse(path: string): CourseLocation | undefined {
   if (!existsSync(path)) return undefined;
   const id = exerciseIdIn(path);
   const hasOwnLockFile = existsSync(join(path, LOCK));
-  if (id === undefined) return { root: path, isWholeAssignment: hasOwnLockFile || options.locked !== undefined };
+  if (id === undefined) return { root: path, isWholeAssignment: hasOwnLockFile };
   if (playableLab(id) === undefined) return undefined;
   // A single lab is played as a part of the assignment around it, if there is one.
   const assignment = findAssignmentAround(path, id);
@@ -104,9 +100,7 @@ export function isLabDirectory(path: string): boolean {
   return existsSync(path) && statSync(path).isDirectory() && exerciseIdIn(path) !== undefined;
 }
 
-function settingsOf(
-  lock: Lock | undefined,
-): Pick<Course, "outdatedPins" | "subjects" | "hidesAnswers" | "hasFaultsPerLearner"> {
+function settingsOf(lock: Lock | undefined): Pick<Course, "outdatedPins" | "subjects" | "hidesAnswers"> {
   const requiredIds = pinnedIds(lock).filter((id) => lock?.optional?.includes(id) !== true);
   const outdatedPins = requiredIds.filter((id) => {
     const exercise = exerciseOf(id);
@@ -116,6 +110,5 @@ function settingsOf(
     outdatedPins,
     subjects: lock?.subjects ?? [],
     hidesAnswers: lock?.hideAnswers === true,
-    hasFaultsPerLearner: lock?.seedPerLearner === true,
   };
 }

@@ -5,6 +5,7 @@ import { Readable } from "node:stream";
 import { labOf } from "@workbook/labs";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
+import { Simulator } from "../threads/simulator.ts";
 
 vi.mock(import("../threads/start-thread.ts"), () => import("../../../test/cli/without-processes.ts"));
 vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
@@ -53,4 +54,14 @@ test("with --save, a script's commands become the answer", async () => {
   expect((await shell(`${LEVEL} --save`, REPAIR)).error).toContain("Solved.");
   expect(script()).toContain(REPAIR[0]);
   expect(await grade()).toBe(0);
+});
+
+test("a level is simulated with the learner's own fault schedules", async () => {
+  const lab = labOf("termination/kept-connections")!;
+  const simulator = new Simulator({ lab }, 77);
+  const budget = simulator.budgetFor(lab.solution);
+  let slice = await simulator.call("beginEvaluation", { submission: lab.solution }, budget);
+  while (slice.evaluated === undefined) slice = await simulator.call("continueEvaluation", undefined, budget);
+  simulator.close();
+  expect(slice.evaluated.final.seeds.seed).toBe(77);
 });

@@ -113,7 +113,6 @@ test.each([
   ["hint nowhere", "has no level or lab to play"],
   [`shell s/${MIXED.id} --save --speed 2`, "no option other than --labs"],
   ["list s --json", "--json lists the book"],
-  ["grade --watch s --class", "--watch takes one directory"],
   ["next s --stage 2", "names a stage of a project"],
 ])("%s is refused", async (line, message) => {
   expect(await typed(line)).toMatchObject({ code: 2, error: expect.stringContaining(message) });

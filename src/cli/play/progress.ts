@@ -58,13 +58,13 @@ export async function gradeLevels(course: Course, levels: readonly CourseLevel[]
   for (const level of levels) {
     const work = level.read();
     if (work instanceof InvalidInput || statusOf(course, level) !== "unknown") continue;
-    cacheVerdict(course, level, work, await gradeWork(work));
+    cacheVerdict(course, level, work, await gradeWork(course, work));
   }
 }
 
-async function gradeWork(work: Work): Promise<LevelVerdict> {
+async function gradeWork({ learner }: Course, work: Work): Promise<LevelVerdict> {
   const { submission } = work;
-  const simulator = new Simulator(work);
+  const simulator = new Simulator(work, learner?.scheduleSeed);
   try {
     // If earlier work has left the child's memory full, this is tried again in a fresh process.
     const passes = () => simulator.call("passes", submission, simulator.budgetFor(submission));
@@ -92,7 +92,7 @@ export function cachedVerdict(course: Course, level: CourseLevel, work: Work): L
 
 function readVerdict(course: Course, level: CourseLevel, work: Work): LevelVerdict | undefined {
   const fileOf = (kind: LevelVerdict["kind"]): string =>
-    join(course.root, HIDDEN_DIRECTORY, cacheFileOf(level, work, kind));
+    join(course.root, HIDDEN_DIRECTORY, cacheFileOf(course, level, work, kind));
   if (existsSync(fileOf("solved"))) return { kind: "solved" };
   if (existsSync(fileOf("tried"))) return { kind: "tried" };
   if (existsSync(fileOf("stopped"))) return { kind: "stopped", limit: readFileSync(fileOf("stopped"), "utf8") };
@@ -106,7 +106,7 @@ export function cacheVerdict(course: Course, level: CourseLevel, work: Work, ver
   try {
     writeHiddenFile(
       course.root,
-      cacheFileOf(level, work, verdict.kind),
+      cacheFileOf(course, level, work, verdict.kind),
       verdict.kind === "stopped" ? verdict.limit : "",
     );
   } catch {
@@ -124,7 +124,7 @@ function belongsOnDisk(course: Course, verdict: LevelVerdict): boolean {
 export function forgetStoppedVerdict(course: Course, level: CourseLevel, work: Work): void {
   verdictsInMemory.delete(work);
   try {
-    removeFile(join(course.root, HIDDEN_DIRECTORY, cacheFileOf(level, work, "stopped")));
+    removeFile(join(course.root, HIDDEN_DIRECTORY, cacheFileOf(course, level, work, "stopped")));
   } catch {
     // In a read-only directory, the verdict stands.
   }
@@ -136,9 +136,15 @@ export function isCausedByAnswer(limit: string): boolean {
 }
 
 /**
- * The name of a verdict's cache file, which changes with the engine, the lab and the answer. Its extension is the
+ * The name of a verdict's cache file, which changes with the engine, the lab, the answer and the learner's faults. Its extension is the
  * verdict. The file is empty, except that a `.stopped` one names the limit.
  */
-function cacheFileOf({ exercise }: CourseLevel, { submission }: Work, kind: LevelVerdict["kind"]): string {
-  return `verdicts/${digestOf([ENGINE_VERSION, exercise.hash, submission]).slice(0, 32)}.${kind}`;
+function cacheFileOf(
+  { learner }: Course,
+  { exercise }: CourseLevel,
+  { submission }: Work,
+  kind: LevelVerdict["kind"],
+): string {
+  const seeds = learner === undefined ? [] : [learner.scheduleSeed];
+  return `verdicts/${digestOf([ENGINE_VERSION, exercise.hash, submission, ...seeds]).slice(0, 32)}.${kind}`;
 }

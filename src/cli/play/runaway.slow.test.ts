@@ -57,8 +57,8 @@ describe.skipIf(!hasTerminals).each(Object.entries(RUNAWAYS))("a runaway by %s",
     expect(withoutBreaks(await openTerminal(home, words).after("", ENDED))).toContain("777 s");
   });
 
-  test("is stopped by `grade --watch`, which goes on to other levels and back to a repaired one", async () => {
-    const session = openTerminal(home, `grade --watch ${LEVEL}`);
+  test("is stopped by `play`, which goes on to other levels and back to a repaired one", async () => {
+    const session = openTerminal(home, `play ${LEVEL}`);
     expect(withoutBreaks(await session.after("", /was\s+stopped[^]*c:check/))).toMatch(stopBy(limit));
     await session.after(() => writeFileSync(script(), "kubectl get pods\n"), /○ ReplicaSet[^]*h:hint/);
     await session.after(() => writeFileSync(script(), `${line}\n`), /was\s+stopped[^]*c:check/);
@@ -71,7 +71,7 @@ describe.skipIf(!hasTerminals).each(Object.entries(RUNAWAYS))("a runaway by %s",
 });
 
 describe.skipIf(!hasTerminals)("while a runaway is simulated", () => {
-  const commands = ["list .", `next ${LEVEL}`, "hint .", `shell ${LEVEL}`, `grade --watch ${LEVEL}`];
+  const commands = ["list .", `next ${LEVEL}`, "hint .", `shell ${LEVEL}`, `play ${LEVEL}`];
 
   test.each(commands)("q and Ctrl+C end `%s`", async (words) => {
     writeFileSync(script(), `${RUNAWAYS.time}\n`);
@@ -87,7 +87,7 @@ describe.skipIf(!hasTerminals)("while a runaway is simulated", () => {
   });
 
   test("the watch screen takes keys, and a repaired file replaces the runaway", async () => {
-    const session = openTerminal(home, `grade --watch ${LEVEL}`);
+    const session = openTerminal(home, `play ${LEVEL}`);
     await session.after("", PROMPT);
     await session.after("exit\r", /q:quit\s*$/);
     await session.after(() => writeFileSync(script(), `${RUNAWAYS.time}\n`), CHECKING);

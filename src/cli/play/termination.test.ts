@@ -86,10 +86,10 @@ test("no hint asks for the Apply button, and only a level of commands asks to ap
   expect(savingInstead(step, levelNamed("silent-hook").lab)).toBe(step);
 });
 
-test("with schedules for each learner, the ending says that only a grade uses them", () => {
+test("with schedules for each learner, the grade that the ending suggests has the same name", () => {
   const ending = () => endingLines(open(), terminal, { ...style, width: Infinity }).join(" ");
-  expect(ending()).not.toContain("your own fault schedules");
+  expect(ending()).not.toContain("--learner");
   const file = join(home, "mine/workbook.lock.json");
   writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, "utf8")), seedPerLearner: true }));
-  expect(ending()).toContain("your own fault schedules");
+  expect(ending()).toContain("--learner mine");
 });

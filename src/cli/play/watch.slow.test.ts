@@ -108,7 +108,7 @@ test("without a terminal, a teacher's series is played in plain lines, and ends 
   const setUp = ["new labs --example small-series", "start custom/goodbye/series own --labs labs"];
   for (const line of [...setUp, "start custom/goodbye/series key --labs labs --solution"])
     expect(bash(`node "${PROGRAM}" ${line}`, home).status).toBe(0);
-  const { after, exited, all } = launch(process.execPath, [PROGRAM, "grade", "--watch", "own"], home);
+  const { after, exited, all } = launch(process.execPath, [PROGRAM, "play", "own"], home);
   await after("", /1 of 2[^]*○ /);
   await after(() => void bash("cp key/custom/drag-the-pause/* own/custom/drag-the-pause", home), /Solved[^]*2 of 2/);
   await after(() => void bash("cp key/custom/write-the-hook/* own/custom/write-the-hook", home), /solved everything/);

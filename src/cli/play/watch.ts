@@ -1,38 +1,23 @@
-// The main loop of `workbook play` and `workbook grade --watch`, which leads the learner through a course. In a
+// The main loop of `workbook play`, which leads the learner through a course. In a
 // terminal it shows one interactive screen after another. Without one, it prints a reply after each save.
 //
 // A part of a course is a level or a quiz. A subject is one of the book's nine series of levels, and ends with a job
 // interview question.
-import { parseArgs } from "node:util";
-import { InvalidInput } from "../invalid.ts";
 import { EXIT, type Terminal } from "../terminal.ts";
 import { playText } from "../text.ts";
 import { type Course, type CourseLevel, type CoursePart, type CourseQuiz, groupOf, seriesGroupOf } from "./course.ts";
 import { askInterviewQuestion } from "./interview.ts";
 import { canReadKeys, pause } from "./keys.ts";
 import { render } from "./markdown.ts";
-import { openCourse } from "./open-course.ts";
 import { gradeFilledQuiz } from "./quiz/quiz-grade.ts";
 import { QuizScreen } from "./quiz/quiz-screen.ts";
 import { type CourseScreen, findUnsolvedPart, gradeUntilUnsolvedPart, partsOf } from "./route.ts";
 import { commandFor } from "./screen/command-lines.ts";
 import { endingLines } from "./screen/ending.ts";
 import { CLEAR, styleOf, textOf } from "./style.ts";
-import { waitFor, withSimulators } from "./waiting.ts";
+import { waitFor } from "./waiting.ts";
 import { WatchScreen } from "./watch-screen.ts";
 import { playWithoutScreen } from "./without-screen.ts";
-
-/** `workbook grade --watch`: plays the levels of a directory one at a time, and replies to each save. */
-export async function watch(args: readonly string[], terminal: Terminal): Promise<number> {
-  const options = { watch: { type: "boolean" }, labs: { type: "string" }, locked: { type: "string" } } as const;
-  // Other options of `grade` get a message of their own, so the first pass accepts any option.
-  const givenOptions = Object.keys(parseArgs({ args: [...args], options, strict: false }).values);
-  if (givenOptions.some((name) => !Object.hasOwn(options, name))) throw new InvalidInput(playText.watchOptions());
-  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
-  // Without a keyboard, the caller may be a script that waits for the last win, and a quiz must not hold that up.
-  const course = openCourse(positionals, { ...values, playsQuizzes: canReadKeys(terminal) }, terminal);
-  return await withSimulators(terminal, () => playCourse(course, terminal));
-}
 
 /** Plays from the level that was named, or else from the first unsolved part of these subjects or of the course. */
 export async function playCourse(

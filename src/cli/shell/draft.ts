@@ -1,14 +1,13 @@
 // A shell on graded work changes no file by itself, because a teacher looks into an answer that way. It collects the
 // changes in a draft, and `session.ts` decides whether that is saved.
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { World } from "@workbook/engine";
 import { type FileTexts, filesBelow, type Lab } from "@workbook/labs";
 import { homeFilesOf } from "../../runtime/console/files.ts";
-import { writeWhole } from "../output/write-whole.ts";
+import { withWriteError, writeWhole } from "../output/write-whole.ts";
 import { type Changes, replaceFilesIn } from "../play/hidden-directory.ts";
-import { readText } from "../submission/submission-directory.ts";
-import { appendLines } from "./recorded-shell.ts";
+import { encodingOf, readText } from "../submission/submission-directory.ts";
 
 export interface Draft {
   /** The directory of the answer. */
@@ -50,6 +49,13 @@ export class ScriptDraft implements Draft {
       this.lines.delete(name);
     }
   }
+}
+
+/** The first line break ends a last line that was written by hand without one. */
+export function appendLines(file: string, lines: readonly string[]): void {
+  const encoding = withWriteError(file, () => (existsSync(file) ? encodingOf(readFileSync(file)) : "utf-8"));
+  const bytes = Buffer.from(`\n${lines.join("\n")}\n`, encoding === "utf-8" ? "utf8" : "utf16le");
+  writeWhole(file, encoding === "utf-16be" ? bytes.swap16() : bytes, { append: true });
 }
 
 /** The text of a script after `appendLines`. */

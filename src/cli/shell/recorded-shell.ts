@@ -1,12 +1,9 @@
-import { existsSync, readFileSync } from "node:fs";
 import { exec, type World } from "@workbook/engine";
 import { isComplete } from "@workbook/labs";
 import { filesOf } from "../../runtime/console/files.ts";
 import { commandLines } from "../../runtime/protocol/command-log.ts";
 import { rebaseEdit, withoutEditor } from "../../runtime/console/without-editor.ts";
 import { writeFileCommand } from "../../runtime/console/write-commands.ts";
-import { withWriteError, writeWhole } from "../output/write-whole.ts";
-import { encodingOf } from "../submission/submission-directory.ts";
 import { RealTimeShell, type SavedEdit, type ShellOptions } from "./real-time-shell.ts";
 
 /** Grading replays every pause, so the cluster's clock stops once the learner has been idle for this long. */
@@ -42,11 +39,4 @@ export class RecordedShell extends RealTimeShell {
     const written = Object.entries(filesOf(this.now())).filter(([path, contents]) => old[path] !== contents);
     return written.map(([path, contents]) => writeFileCommand(path, contents)).join("\n") || "false";
   }
-}
-
-/** The first line break ends a last line that was written by hand without one. */
-export function appendLines(file: string, lines: readonly string[]): void {
-  const encoding = withWriteError(file, () => (existsSync(file) ? encodingOf(readFileSync(file)) : "utf-8"));
-  const bytes = Buffer.from(`\n${lines.join("\n")}\n`, encoding === "utf-8" ? "utf8" : "utf16le");
-  writeWhole(file, encoding === "utf-16be" ? bytes.swap16() : bytes, { append: true });
 }

@@ -6,7 +6,7 @@ import { MEMORY_BYTES_MAX, silenceMillisFor } from "../limits.ts";
 import { cpuSecondsForAnswer } from "./answer-limit.ts";
 import type { ArgsOf, LevelCalls, ReturnedBy } from "./level/protocol.ts";
 import { nextThread, type PooledThread, release } from "./start-thread.ts";
-import type { LabReference } from "./task.ts";
+import type { LabReference, LevelTask } from "./task.ts";
 
 /** How long a call that is no longer wanted may go on. Most end sooner, and ending the process means loading the engine again. */
 const ABANDONED_MILLIS_MAX = 1000;
@@ -45,7 +45,7 @@ export function closeSimulators(): void {
 
 export class Simulator {
   private readonly lab: Lab;
-  private readonly reference: LabReference;
+  private readonly reference: LabReference & Pick<LevelTask, "scheduleSeed">;
   private thread: PooledThread | undefined;
   /** Settles when the calls so far have ended. A process takes one at a time. */
   private queue: Promise<unknown> = Promise.resolve();
@@ -54,9 +54,9 @@ export class Simulator {
   /** A process that is replaced takes its cluster and its evaluation with it, which callers notice by this number. */
   processCount = 0;
 
-  constructor({ lab, handout }: { readonly lab: Lab } & Pick<LabReference, "handout">) {
+  constructor({ lab, handout }: { readonly lab: Lab } & Pick<LabReference, "handout">, scheduleSeed?: number) {
     this.lab = lab;
-    this.reference = { lab: lab.id, source: customLabOf(lab.id)?.source, handout };
+    this.reference = { lab: lab.id, source: customLabOf(lab.id)?.source, handout, scheduleSeed };
     openSimulators.add(this);
   }
 

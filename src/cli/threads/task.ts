@@ -69,6 +69,8 @@ export interface GradeTask extends LabReference {
 /** One call of `level/calls.ts`, for a lab that is played in a terminal. */
 export interface LevelTask extends LabReference, CpuAllowance {
   readonly kind: "level";
+  /** Selects the learner's own fault schedules. */
+  readonly scheduleSeed?: number | undefined;
   readonly name: string;
   readonly args: unknown;
 }

@@ -1,12 +1,12 @@
 // Finds a Node.js that runs TypeScript by itself, or installs one in .cache/node.
 // `node src/tools/install/node.mjs PROGRAM ARGS` runs a program with it. Plain JavaScript: it starts on Node.js 20.
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, lstatSync, statSync, writeFileSync } from "node:fs";
+import { accessSync, constants, existsSync, lstatSync, mkdirSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { removePath } from "../../disk/files.mjs";
-import { main, PlainError, root, run } from "../run.mjs";
+import { isUnwritable, removePath } from "../../disk/files.mjs";
+import { main, PlainError, readOnlyCloneError, root, run } from "../run.mjs";
 import { withoutPassword } from "./download.mjs";
 import { findLibc } from "./libc.mjs";
 import { installRelease, isCurrent, nodeIn, releaseUrl, VERSION, versionIn } from "./official-node.mjs";
@@ -40,10 +40,14 @@ export async function ensureNode() {
   const version = exists ? versionIn(localNodeDirectory) : undefined;
   if (version !== undefined) return updateNode(version);
   try {
+    // This fails before anything is downloaded.
+    mkdirSync(dirname(localNodeDirectory), { recursive: true });
+    accessSync(dirname(localNodeDirectory), constants.W_OK);
     if (exists) removePath(localNodeDirectory);
     if (hasMicromamba()) await installWithMicromamba();
     else await installByDownload(describeProblem());
   } catch (error) {
+    if (isUnwritable(error)) throw readOnlyCloneError();
     const source = findLibc() === "musl" ? "your system's packages" : "https://nodejs.org";
     throw new PlainError(
       `Could not fetch Node.js: ${causeOf(error)}. Install Node.js ${MAJOR} from ${source}, and try again.`,

@@ -54,6 +54,7 @@ export function plainName(preferred: string): string {
 
 /** The files that `kubectl apply -f .` skips although the reader may expect them: the open one, and manifests beside it. */
 export function skippedByApply(files: Texts, open: string): readonly string[] {
-  const isExpected = (path: string): boolean => path === open || (!path.includes("/") && /^kind:/m.test(files[path] ?? ""));
+  const isExpected = (path: string): boolean =>
+    path === open || (!path.includes("/") && /^kind:/m.test(files[path] ?? ""));
   return Object.keys(files).filter((path) => !/^[^/]*\.(?:ya?ml|json)$/.test(path) && isExpected(path));
 }

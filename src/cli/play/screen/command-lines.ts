@@ -13,15 +13,19 @@ export function commandFor(name: string, course: Course, terminal: Terminal, pat
 
 /** The command line that grades the whole course, by its lock file if it has one. */
 export function commandToGradeCourse(course: Course, terminal: Terminal): string {
-  const command = commandFor("grade", course, terminal);
+  const command = commandFor("grade", course, terminal) + learnerOption(course);
   if (course.lockFile === undefined) return command;
   return `${command} --locked ${shellWord(shownPath(course.lockFile, terminal.workingDirectory))}`;
 }
 
 /** The command line that grades one level. */
 export function commandToGradeLevel(course: Course, level: CourseLevel, terminal: Terminal): string {
-  const command = commandFor("grade", course, terminal, level.path);
+  const command = commandFor("grade", course, terminal, level.path) + learnerOption(course);
   if (course.wasLabsOptionGiven) return command;
   // Playing finds a teacher's own lab by itself, but a grade needs `--labs`. For a lab of the book, nothing is added.
   return command + labsOptionFor(level.lab.id);
+}
+
+function learnerOption({ learner }: Course): string {
+  return learner === undefined ? "" : ` --learner ${shellWord(learner.name)}`;
 }

@@ -31,7 +31,6 @@ function explainGrading(course: Course, terminal: Terminal): readonly string[] {
   const command = commandToGradeCourse(course, terminal);
 
   const paragraphs = [isComplete ? playText.allSolved({ command }) : playText.levelsSolved({ command })];
-  if (course.hasFaultsPerLearner === true) paragraphs.push(playText.ownSchedules());
   if (duplicateId !== undefined) paragraphs.push(playText.foundTwice({ id: duplicateId }));
   if (course.outdatedPins.length > 0) paragraphs.push(playText.updateFirst({ command: `${playCommand} --update` }));
   if (hasUnsolvedQuiz || hasUnplayedQuiz) paragraphs.push(playText.playQuizzes({ command: playCommand }));

@@ -25,7 +25,7 @@ export function describeWin(session: LevelSession): readonly (string | undefined
     ...lessons,
     simplification && `**${levelText.caveat()}** ${simplification}`,
     // If nothing comes next, the course's ending follows instead.
-    ...(next === undefined ? [] : describeNext(session, next)),
+    ...(next === undefined ? [] : [describeNext(next)]),
   ];
 }
 
@@ -49,12 +49,7 @@ function lessonWithoutLeadIn(lab: Lab): string {
   return cutOffLeadIn(benchCard(lab, allWords(lab.id), pointsOf(lab), levelsOfSeries));
 }
 
-/** Names what comes next, after a warning if the learner's grade will test this level with other faults. */
-function describeNext({ course, level }: LevelSession, next: CourseScreen): readonly string[] {
-  // A schedule is one timing of the faults that a test injects.
-  const hasVaryingFaults = level.lab.play.schedules > 1;
-  const mayBeGradedDifferently = course.hasFaultsPerLearner === true && hasVaryingFaults;
+function describeNext(next: CourseScreen): string {
   const isLevelOrQuiz = "exercise" in next;
-  const title = isLevelOrQuiz ? playText.nextLevel({ title: next.exercise.title }) : playText.nextInterview();
-  return [...(mayBeGradedDifferently ? [playText.ownSchedules()] : []), `**${title}**`];
+  return `**${isLevelOrQuiz ? playText.nextLevel({ title: next.exercise.title }) : playText.nextInterview()}**`;
 }

@@ -24,18 +24,23 @@ let cluster: HostedCluster | undefined;
 let copyStart: { readonly lab: Lab; readonly seed: number; readonly world: World } | undefined;
 
 type Handlers = {
-  readonly [Name in keyof LevelCalls]: (args: ArgsOf<Name>, lab: Lab) => ReturnedBy<Name> | Promise<ReturnedBy<Name>>;
+  readonly [Name in keyof LevelCalls]: (
+    args: ArgsOf<Name>,
+    lab: Lab,
+    scheduleSeed: number | undefined,
+  ) => ReturnedBy<Name> | Promise<ReturnedBy<Name>>;
 };
 
 const handlers: Handlers = {
-  passes: (submission, lab) => {
-    let grading = beginCheck(lab.id, submission);
+  passes: (submission, lab, scheduleSeed) => {
+    let grading = beginCheck(lab.id, submission, scheduleSeed);
     while (!isFinished(grading) && grading.passed === grading.run) grading = step(grading, 1);
     return grading.passed === grading.run && reportOf(grading).passed;
   },
-  beginEvaluation: (request, lab) => {
+  beginEvaluation: (request, lab, scheduleSeed) => {
     const reported: EvaluationProgress[] = [];
-    evaluation = { steps: evaluate(lab.id, request, (progress) => reported.push(progress)), reported };
+    const begun = beginCheck(lab.id, request.submission, scheduleSeed);
+    evaluation = { steps: evaluate(lab.id, request, (progress) => reported.push(progress), begun), reported };
     return evaluateSlice();
   },
   continueEvaluation: () => evaluateSlice(),
@@ -69,8 +74,8 @@ export async function performCall(task: LevelTask, onClockStart: OnClockStart): 
     setUpFor(task, lab);
     const elapsed = startCpuClock();
     onClockStart({ cpuSeconds: task.cpuSeconds, usedSeconds: task.usedSeconds });
-    const handle = handlers[task.name as keyof LevelCalls] as (args: unknown, lab: Lab) => unknown;
-    const value = await handle(task.args, lab);
+    const handle = handlers[task.name as keyof LevelCalls] as (args: unknown, lab: Lab, seed?: number) => unknown;
+    const value = await handle(task.args, lab, task.scheduleSeed);
     return { kind: "returned", value, usedSeconds: elapsed() };
   } catch (error) {
     return brokenBy(error);

@@ -55,9 +55,9 @@ export function prepareLab(id: string): Prepared {
   return lab;
 }
 
-export function beginCheck(id: string, submission: Submission): Grading {
+export function beginCheck(id: string, submission: Submission, scheduleSeed?: number): Grading {
   const lab = findLab(id);
-  return begin(lab, submission, { seed: lab.seed, count: lab.play.schedules }, prepareLab(id));
+  return begin(lab, submission, { seed: scheduleSeed ?? lab.seed, count: lab.play.schedules }, prepareLab(id));
 }
 
 /** What the lab's runs showed. A truth that is only calculated was not observed, so it is left out. */

@@ -1,0 +1,28 @@
+// A clone that has never run, and that belongs to another user.
+import { afterEach, expect, test, vi } from "vitest";
+import { ensureNode } from "../tools/install/node.mjs";
+import { bundled } from "./bundle.mjs";
+
+vi.mock(import("node:fs"), async (original) => {
+  const fs = await original();
+  const deny = (): never => {
+    throw Object.assign(new Error("EACCES: permission denied"), { code: "EACCES" });
+  };
+  const isInstalled = (path: unknown): boolean => /node_modules|\.cache/.test(String(path));
+  const readFileSync = (path: string, encoding: "utf8") =>
+    isInstalled(path) ? deny() : fs.readFileSync(path, encoding);
+  return {
+    ...fs,
+    mkdirSync: deny,
+    existsSync: (path) => !isInstalled(path) && fs.existsSync(path),
+    readFileSync: readFileSync as typeof fs.readFileSync,
+  };
+});
+
+afterEach(() => vi.unstubAllGlobals());
+
+test("it says that its owner must run it once, with any Node.js", async () => {
+  await expect(bundled("workbook")).rejects.toThrow('owner must run "workbook version" once');
+  vi.stubGlobal("process", Object.create(process, { features: { value: { typescript: false } } }));
+  await expect(ensureNode()).rejects.toThrow('owner must run "workbook version" once');
+});
