@@ -6,9 +6,11 @@ import { earlierWork, workOn } from "../runtime/storage/lab-versions.ts";
 import { isPlayground } from "../runtime/protocol/playground.ts";
 import type { Session } from "../runtime/protocol/session.ts";
 import { noticesText } from "../text/notices.ts";
+import { formatClock } from "./cluster/clock.ts";
 import { isOutdated } from "./session/outdated-cluster.ts";
 import type { ManagedSession } from "./session/use-managed-session.ts";
 import { useSession } from "./session/use-session.ts";
+import { workbenchText } from "./text/workbench.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -26,6 +28,7 @@ export function Notices({ card, managed, session }: Props): ReactNode {
       <>
         <Notice text={noticesText.guest()} action={noticesText.ownWork()} onAct={managed.openSavedWork} />
         {isDifferent ? <DismissibleNotice text={noticesText.linkDiffers()} /> : null}
+        <ReplacedHistory session={session} />
       </>
     );
   }
@@ -52,7 +55,23 @@ export function Notices({ card, managed, session }: Props): ReactNode {
       ) : null}
       {isUpdated ? <DismissibleNotice text={updateText(card)} /> : null}
       {isDifferent ? <DismissibleNotice text={noticesText.clusterDiffers()} /> : null}
+      <ReplacedHistory session={session} />
     </>
+  );
+}
+
+/** The way back after a change at an earlier moment. */
+function ReplacedHistory({ session }: Pick<Props, "session">): ReactNode {
+  const text = useSession(session, ({ frame }) => {
+    const span = frame?.replaced;
+    return span && workbenchText.replaced({ from: formatClock(span.from), to: formatClock(span.to) });
+  });
+  return text === undefined ? null : (
+    <DismissibleNotice key={text} text={text}>
+      <button type="button" className="button-text" onClick={() => session.restoreReplaced()}>
+        {workbenchText.restoreReplaced()}
+      </button>
+    </DismissibleNotice>
   );
 }
 
@@ -81,7 +100,7 @@ export function Notice({ text, action, onAct, isWarning = false, children }: Not
 }
 
 /** A notice that needs to be read only once. */
-export function DismissibleNotice(props: Pick<NoticeProps, "text" | "isWarning">): ReactNode {
+export function DismissibleNotice(props: Pick<NoticeProps, "text" | "isWarning" | "children">): ReactNode {
   const [isDismissed, setDismissed] = useState(false);
   return isDismissed ? null : <Notice {...props} action={noticesText.dismiss()} onAct={() => setDismissed(true)} />;
 }

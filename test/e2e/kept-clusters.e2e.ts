@@ -67,6 +67,11 @@ test("a look at the playground's past keeps the later history, and a link leads 
   await banner.getByRole("button", { name: "Return to the present" }).click();
   await expect(page.getByText("Copied.")).toHaveCount(0);
 
+  await page.getByRole("slider", { name: "Simulated time" }).fill("0");
+  await expect(banner).toBeVisible();
+  await enter(branch, "kubectl create configmap other", "configmap/other created");
+  await page.getByRole("button", { name: "Bring it back" }).click();
+  await enter(branch, list("back"), "back: configmap/kube-root-ca.crt configmap/late.");
   await page.reload();
   await enter(branch, list("present"), "present: configmap/kube-root-ca.crt configmap/late.");
   await page.goto(link.replace("/playground/", "/embed/"));

@@ -101,6 +101,24 @@ describe("at an earlier moment", () => {
     expect(restored.enter("kubectl get configmaps -o name")).toBe("configmap/kube-root-ca.crt\nconfigmap/other\n");
   });
 
+  test.each<[string, (session: LocalSession) => void]>([
+    ["command", (session) => session.command("kubectl create configmap other")],
+    ["fault", (session) => session.act({ kind: "crash-host", host: "worker-1" })],
+  ])("the history that a %s has replaced can be brought back, and so can the new one", async (_, change) => {
+    const { session, frame, printed, enter } = rewound();
+    const { now, latest } = frame();
+    const read = async (): Promise<unknown> => [await session.moment(), session.state().log];
+    const first = await read();
+    printed(() => change(session));
+    expect(frame().replaced).toEqual({ from: now, to: latest });
+    const second = await read();
+    for (const expected of [first, second, first]) {
+      session.restoreReplaced();
+      expect(await read()).toEqual(expected);
+    }
+    expect(enter("kubectl get configmap late -o name")).toBe("configmap/late\n");
+  });
+
   test("a link leads to that moment", async () => {
     const { session, frame } = rewound();
     const { now, latest } = frame();

@@ -315,6 +315,14 @@ lookingBack:
   source: uvp8nu
   linted: 36qw0q
   text: 你正在查看 {time} 时的集群。如果在这里修改集群，之后的事件都会被丢弃。
+replaced:
+  source: onqz1k
+  linted: t2avx3
+  text: 从 {from} 到 {to} 的历史已被替换。
+restoreReplaced:
+  source: cd5k46
+  linted: ysszcy
+  text: 恢复这段历史
 check:
   source: pfyft7
   linted: zeestc

@@ -32,6 +32,7 @@ import { LiveHealth } from "./live-health.tsx";
 import { Postmortem } from "./postmortem.tsx";
 import { Ticket } from "./ticket.tsx";
 import { confirmThen } from "../../ui/confirm.ts";
+import { useNotice } from "../../ui/use-notice.ts";
 
 interface Props {
   readonly card: BenchCard;
@@ -46,13 +47,15 @@ interface Props {
 export function IncidentBench(props: Props): ReactNode {
   const { card, stored, managed, session } = props;
   // Each round has a new terminal and no verdict.
-  const [{ round, notice }, setRound] = useState({ round: 0, notice: "" });
+  const [round, setRound] = useState(0);
+  const [notice = "", setNotice] = useNotice();
   const { isPostmortemShown } = stored;
   useEffect(() => (isPostmortemShown ? undefined : runWhileUsed(session)), [session, isPostmortemShown, round]);
   const showTerminal = (): void => updateAttempt(stored, { isPostmortemShown: false });
   const startRound = (text: string): void => {
     session.cancelEvaluation();
-    setRound({ round: round + 1, notice: text });
+    setRound(round + 1);
+    setNotice(text);
     updateAttempt(stored, { isPostmortemShown: false, isReopened: true });
   };
   const startOver = (): void => {

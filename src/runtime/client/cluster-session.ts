@@ -36,6 +36,7 @@ export function clusterSession({ state, subscribe, listen }: Store, { send, ask 
     setPace: (pace) => send({ kind: "pace", pace }),
     skip: (how) => send({ kind: "skip", how }),
     seek: (at, how) => send({ kind: "seek", at, ...how }),
+    restoreReplaced: () => send({ kind: "restore-replaced" }),
     catchUp: (at) => send({ kind: "catch-up", at }),
     act: (fault) => send({ kind: "act", fault }),
     demonstrate: (how) => send({ kind: "demonstrate", how }),

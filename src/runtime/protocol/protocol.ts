@@ -98,6 +98,7 @@ export type ClusterInput =
   | { readonly kind: "pace"; readonly pace: Pace }
   | { readonly kind: "skip"; readonly how: Skip }
   | { readonly kind: "act"; readonly fault: Fault }
+  | { readonly kind: "restore-replaced" }
   | { readonly kind: "seek"; readonly at: number; readonly discardsLater?: boolean }
   | { readonly kind: "catch-up"; readonly at: number }
   | { readonly kind: "demonstrate"; readonly how: DemonstrationCommand }

@@ -46,6 +46,8 @@ export interface Session {
   skip(how: Skip): void;
   /** Shows an earlier moment. Later history is kept until the learner changes the cluster there, unless `discardsLater` is set. */
   seek(at: number, how?: { readonly discardsLater: boolean }): void;
+  /** Swaps the history for the one that the frame calls `replaced`. */
+  restoreReplaced(): void;
   /** Moves forward to this time, unless the moment shown is already later. */
   catchUp(at: number): void;
   /** Plays one of the lab's demonstrations. It replaces the cluster, so it needs a session of its own. */
@@ -118,6 +120,8 @@ export interface SessionFrame {
   readonly now: number;
   /** The latest time simulated so far. It exceeds `now` after a rewind. */
   readonly latest: number;
+  /** The part of an earlier history that a change in the past has replaced. */
+  readonly replaced?: Readonly<Record<"from" | "to", number>> | undefined;
   readonly pace: Pace;
   /** Why the clock runs faster than its pace, if it does. */
   readonly fastForward?: "command" | "settling" | undefined;

@@ -25,6 +25,11 @@ interface SideTerminal {
   readonly output: string;
 }
 
+/** A whole history, and the time after which another one has replaced it. */
+export interface ReplacedHistory extends Readonly<Pick<LabState, "head" | "timeline" | "typed" | "story">> {
+  readonly from: number;
+}
+
 /** The worker's mutable state of a running lab: its newest world, its history, and the terminals. */
 export interface LabState {
   readonly lab: Lab;
@@ -42,6 +47,7 @@ export interface LabState {
   past: number | undefined;
   /** The copy of the lab in which commands run at that time (`visit.ts`), and how many commands it began with. */
   visit?: { readonly lab: LabState; readonly firstCommand: number } | undefined;
+  replaced?: ReplacedHistory | undefined;
   pace: Pace;
   /** Whether the pace has been set. Until then, a command starts the clock. */
   isPaceSet: boolean;

@@ -56,7 +56,7 @@ export function rewind(state: LabState, line: number, note: string): void {
 }
 
 /** `earlier` is the end of the timeline. */
-function continueFrom(state: LabState, earlier: World): void {
+export function continueFrom(state: LabState, earlier: World): void {
   // An incident has no editor, so its files, such as a report or a clone, are the work of the discarded commands.
   const kept = state.lab.id.startsWith("incident/") ? {} : { ...deletionsIn(state.head), ...homeFilesOf(state.head) };
   const earlierFiles = homeFilesOf(earlier);

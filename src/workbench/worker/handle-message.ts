@@ -5,6 +5,7 @@ import { listSightings } from "../../pictures/worker/lab-picture/sightings.ts";
 import type { ClusterInput } from "../../runtime/protocol/protocol.ts";
 import { followChapter } from "../../runtime/simulation/follow-chapter.ts";
 import type { LabState } from "../../runtime/simulation/lab-state.ts";
+import { historyToKeep, restoreReplaced } from "../../runtime/simulation/replaced-history.ts";
 import {
   addFiles,
   dropCommands,
@@ -27,7 +28,14 @@ import { catchUp, seek, setPace, skip } from "./time-controls.ts";
 /** One simulated second for each real one. */
 const REAL_TIME = 1;
 
-const CHANGE_HISTORY: ReadonlySet<ClusterInput["kind"]> = new Set(["follow", "act", "undo", "rewind", "reset"]);
+const CHANGE_HISTORY: ReadonlySet<ClusterInput["kind"]> = new Set([
+  "follow",
+  "act",
+  "undo",
+  "rewind",
+  "restore-replaced",
+  "reset",
+]);
 
 /**
  * Applies one message to the lab. Most messages change `state` in place, and a few replace it. If the learner has
@@ -60,6 +68,7 @@ export function handleMessage(state: LabState, message: ClusterInput): LabState 
       return state;
     case "act":
       // The learner causes a fault, such as stopping a node.
+      state.replaced = historyToKeep(state);
       fork(state);
       setHead(state, inject(state.head, message.fault));
       return state;
@@ -67,6 +76,9 @@ export function handleMessage(state: LabState, message: ClusterInput): LabState 
       // Shows an earlier moment. The page counts time from `origin`, at which the lab's set-up ended.
       seek(state, state.origin + message.at);
       if (message.discardsLater === true) fork(state);
+      return state;
+    case "restore-replaced":
+      restoreReplaced(state);
       return state;
     case "catch-up":
       // Like `seek`, but only forward, and also beyond the newest moment.

@@ -60,11 +60,13 @@ function checkpointOf(state: LabState): Pick<SessionFrame, "moment" | "seen"> {
 
 /** `shown` is the world that the learner sees, which is an earlier one than `head` after a rewind. */
 function frameOf(state: LabState, shown: World): SessionFrame {
+  const { replaced } = state;
   const terminals = state.visit?.lab ?? state;
   const { saved, unsaved } = splitFilesOf(state);
   return {
     now: shown.simulation.now - state.origin,
     latest: state.head.simulation.now - state.origin,
+    replaced: replaced && { from: replaced.from - state.origin, to: replaced.head.simulation.now - state.origin },
     pace: state.pace,
     fastForward: fastForwardOf(state),
     ended: state.ended,
