@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { appendLines } from "../shell/recorded-shell.ts";
+import { appendLines } from "../shell/draft.ts";
 import { readText } from "./submission-directory.ts";
 
 const home = mkdtempSync(join(tmpdir(), "workbook-encoding-"));
