@@ -319,7 +319,7 @@ export { checkPatches, combinedPatch, type PatchCheck, settlePatches } from "./k
 export { DRILL_EXAMPLE } from "./kinds/drill/example.ts";
 export { exportPatch } from "./kinds/drill/export/export-patch.ts";
 export { exportedFiles, type ExportedPatch, isExportedFile } from "./kinds/drill/export/exported-files.ts";
-export { acceptanceOf, isBaseline, shortfallOf, unmatchedIn } from "./kinds/drill/gate.ts";
+export { acceptanceOf, assumedIn, isBaseline, shortfallOf, unmatchedIn } from "./kinds/drill/gate.ts";
 export { isSavedPatch, savedPatch } from "./kinds/drill/patches/saved-patch.ts";
 export {
   type Acceptance,

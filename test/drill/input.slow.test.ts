@@ -102,7 +102,6 @@ test("an application that needs much from its cluster runs unedited, and each st
   ]);
   expect(untried).toEqual([]);
   expect(listed(standIns)).toEqual([
-    "shop/secret/db standInKey",
     "shop/configmap/settings standInMissing",
     "shop/secret/registry standInMissing",
     "shop/serviceaccount/db standInMissing",

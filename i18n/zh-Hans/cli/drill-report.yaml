@@ -159,6 +159,14 @@ invalidRule:
   source: 102ar8
   linted: cvcey9
   text: 输入可以读取
+contradictionRule:
+  source: id0wwa
+  linted: akn9co
+  text: 各对象相互一致
+warningRule:
+  source: 9zazwr
+  linted: pf5hmt
+  text: 没有疑似错误之处
 untriedRule:
   source: 5woywj
   linted: hprrpr

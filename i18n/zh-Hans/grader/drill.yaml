@@ -82,6 +82,50 @@ untriedHeading:
   source: trhlg9
   linted: sefmq7
   text: 未演练
+contradictionsHeading:
+  source: 0qi90u
+  linted: 4l092r
+  text: 相互矛盾之处
+warningsHeading:
+  source: zshh9r
+  linted: y8342h
+  text: 警告
+assumedToExist:
+  source: sxjxrt
+  linted: hc7x9i
+  text: 以下对象不在输入中，假设它们存在：{names}。
+missingKey:
+  source: vcvaab
+  linted: ivyi6m
+  text: 它需要键 `{key}`，但 `{source}` 中没有这个键，所以它的 Pod 无法启动。
+missingProbePort:
+  source: 9bwyvm
+  linted: mxmmds
+  text: '`{container}` 的探针检测端口 `{port}`，但该容器没有这个名称的端口。'
+missingPortName:
+  source: ym3e8f
+  linted: ukusga
+  text: 它指向端口 `{port}`，但它后端的容器都没有这个名称的端口。
+missingPortNumber:
+  source: nmp6eh
+  linted: 4pij3p
+  text: 它指向端口 {port}，但它后端的容器只声明了 {ports}。请更正 `targetPort`；如果程序确实监听该端口，就声明它。
+missingServicePort:
+  source: dl08iw
+  linted: e9rllk
+  text: 它把请求发往 `{service}` 的端口 `{port}`，但该 Service 没有这个端口。
+missingRequest:
+  source: yktuyq
+  linted: 74sv83
+  text: 它按 `{resource}` 的利用率扩缩容，而利用率是相对于资源请求的比例。`{workload}` 的容器 `{container}` 没有设置该资源请求，输入中也没有 LimitRange 为它提供默认值。
+missingContainer:
+  source: 7pagl5
+  linted: fxa6fm
+  text: 它测量容器 `{container}`，但 `{workload}` 没有这个容器。
+replicasBesideAutoscaler:
+  source: aoqbhk
+  linted: gbndid
+  text: '它在使用 `{autoscaler}` 的同时设置了 `replicas: {replicas}`，所以每次提交都会覆盖自动扩缩器选定的副本数。请删除该字段。'
 disclaimer:
   source: s25ele
   linted: kromyi
@@ -747,9 +791,9 @@ standInMissing:
   linted: qpvwrt
   text: 不在输入中，假设它存在。
 standInKey:
-  source: odr7wq
-  linted: zgy9ip
-  text: 缺少键 `{key}`，假设有这个键。
+  source: txhio2
+  linted: xo69cm
+  text: 假设会有控制器添加键 `{key}`。
 standInLabel:
   source: bnj51z
   linted: dpflo0

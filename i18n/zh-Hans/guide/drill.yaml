@@ -21,6 +21,20 @@ meta.description:
     | `drain` | 依次排空每个节点 | 排空能够完成，且不丢失任何请求 |
     | `node-loss` | 一个节点断电 | 始终有副本提供服务，其余副本也能恢复 |
     | `slow-start` | 启动耗时变为三倍 | 不陷入重启循环 |
+contradictions:
+  source: unmda7
+  linted: 5zlrto
+  text: |-
+    ## 相互矛盾的对象
+
+    如果你提供的对象相互矛盾，演练同样会失败：
+
+    - Pod 需要某个键，而它的 ConfigMap 或 Secret 中没有，且该引用不是可选的。
+    - Ingress 或 Gateway API 的路由指定了 Service 没有的端口。
+    - Service 或探针指定了任何容器都没有的端口。对于端口号，只有当容器声明了其他端口、Service 不指向其中任何一个，而且探针、变量和参数都没有提到它时，才算失败。
+    - HorizontalPodAutoscaler 按利用率扩缩容，但某个容器没有资源请求，LimitRange 也没有为它提供。
+
+    输入中缺少的对象，例如 Secret 或 Ingress 指向的 Service，会假设存在，并列在结论旁边。如果在使用自动扩缩器的同时设置了 `replicas`，会得到警告，因为每次提交都会重置副本数。
 your-files:
   source: j6npa2
   linted: m0ct09
@@ -116,8 +130,8 @@ what-is-left-out:
 
     每个工作负载最多运行 12 个副本，`maxUnavailable` 等绝对数量会按比例缩小。环境变量、命令和卷不会进入模拟集群，所以报告和回放中都不含 Secret 的值。
 in-ci:
-  source: 2nwek4
-  linted: 4j5iqn
+  source: imlyuc
+  linted: lypev5
   text: |-
     ## 在 CI 中使用
 
@@ -125,10 +139,10 @@ in-ci:
 
     [[1]]
 
-    只要有工作负载没通过某种事件，或有内容无法测试，任务就会失败，除非你已接受该结果。其他参数和报告格式见 `workbook drill --help`。
+    只要有工作负载没通过某种事件，对象相互矛盾，或有内容无法测试，任务就会失败，除非你已接受该结果。其他参数和报告格式见 `workbook drill --help`。
 accept-a-known-failure:
-  source: u61cqr
-  linted: qfu2sj
+  source: 3i7iih
+  linted: bxnn2o
   text: |-
     ### 接受已知的失败
 
@@ -141,14 +155,14 @@ accept-a-known-failure:
     [[2]]
 
     - `causes` 是可选的。如果条目有这个字段，由其他原因造成的失败就算新的失败，会让任务失败。
-    - `drill: not-tried` 用于接受无法测试的内容，例如 `service/legacy`。
+    - `drill: not-tried` 用于接受无法测试的内容，例如 `service/legacy`；`drill: contradiction` 用于接受某个对象的矛盾。
     - 要更新基线，请把它同时传给这两个选项。仍然匹配的条目会保留原来的理由。
 
     GitHub 的代码扫描会忽略 SARIF 的抑制标记，所以这些告警需要你在那里手动关闭。
 the-json-report:
-  source: q980wz
-  linted: 64r20u
+  source: cyc5l2
+  linted: 8nu4n0
   text: |-
     ### JSON 报告
 
-    它的 schema 名称是 `workbook.drill/v1`。`drills` 的每一项都有 `id`、`workload`、`passed`、`status`、`observed`、`assumptions` 和 `causes`，还可能有 `lostSeconds`、`patch`、`noPatch` 和 `accepted`。[未纳入演练的内容](#what-is-left-out)在 `standIns`、`skipped` 和 `untried` 中，`unmatched` 则是没有匹配到任何失败的条目。已接受的失败仍会让 `passed` 为假，所以判断是否放行时请使用 `exitCode`。
+    它的 schema 名称是 `workbook.drill/v1`。`drills` 的每一项都有 `id`、`workload`、`passed`、`status`、`observed`、`assumptions` 和 `causes`，还可能有 `lostSeconds`、`patch`、`noPatch` 和 `accepted`。列表 `contradictions`、`warnings` 和 `assumed` 给出从对象本身就能看出的情况。[未纳入演练的内容](#what-is-left-out)在 `standIns`、`skipped` 和 `untried` 中，`unmatched` 则是没有匹配到任何失败的条目。已接受的失败仍会让 `passed` 为假，所以判断是否放行时请使用 `exitCode`。

@@ -122,6 +122,10 @@ someFailed:
   source: zypi4x
   linted: ry7z9g
   text: '{total} 项演练中有 {count} 项未通过。'
+contradicted:
+  source: 87fug4
+  linted: w1w9m0
+  text: 未通过：对象之间有 {count} 处相互矛盾。
 allPassed:
   source: t0zh57
   linted: d3ydga

@@ -6,7 +6,7 @@ import { type Acceptance, DRILL_IDS, type DrillInput, type DrillProblem, type Or
 import { sentence } from "./text/catalog.ts";
 
 const PREFIX = "workbook.example/accept";
-const DRILLS: readonly string[] = [...DRILL_IDS, "not-tried"];
+const DRILLS: readonly string[] = [...DRILL_IDS, "not-tried", "contradiction"];
 
 export function readAcceptances(
   { files, baselines = [] }: DrillInput,

@@ -8,6 +8,7 @@ import type { Recording } from "../../scenario/recording.ts";
 import type { Translation } from "../../text/translation.ts";
 import type { LabWords } from "../../text/words.ts";
 import { readAcceptances } from "./accepted.ts";
+import { contradictionsIn, warningsOn } from "./contradictions.ts";
 import { findSubjects } from "./find.ts";
 import { explainKeptConnections } from "./kept-connections.ts";
 import { idOf, type Manifest } from "./manifest.ts";
@@ -33,7 +34,7 @@ import {
   START_SECONDS_MAX,
 } from "./report.ts";
 import { redact } from "./secrets.ts";
-import { missingClasses, standInsFor } from "./stand-ins.ts";
+import { missingClasses, missingTargets, standInsFor } from "./stand-ins.ts";
 import type { Subject } from "./subject.ts";
 import { containersOf, surroundingsOf } from "./surroundings.ts";
 import { type DrillSentence, drillTextIn, sentence } from "./text/catalog.ts";
@@ -98,7 +99,13 @@ export function planDrills(input: DrillInput): DrillPlan | DrillRefusal {
   const overview = {
     assumptions,
     workloads: subjects.map(workloadOf),
-    standIns: distinct([...subjects.flatMap(standInsFor), ...missingClasses(manifests)]),
+    contradictions: distinct(contradictionsIn(manifests, surroundings)),
+    warnings: warningsOn(manifests, surroundings),
+    standIns: distinct([
+      ...subjects.flatMap(standInsFor),
+      ...missingTargets(manifests, surroundings),
+      ...missingClasses(manifests),
+    ]),
     skipped: [...distinct(skipped), ...reading.skipped],
     untried: [...reading.untried, ...untried, ...unmatchedImages(assumptions, manifests)],
     acceptances,
@@ -122,7 +129,7 @@ function withPatches(manifests: readonly Manifest[], texts: readonly string[]): 
   }, manifests);
 }
 
-function distinct(notes: readonly DrillNote[]): readonly DrillNote[] {
+function distinct<Note extends DrillNote>(notes: readonly Note[]): readonly Note[] {
   return [...new Map(notes.map((note) => [JSON.stringify(note), note])).values()];
 }
 
@@ -177,7 +184,10 @@ function subjectIn(plan: DrillPlan, workload: string): { readonly subject: Subje
 
 export function drillReportOf({ overview }: Pick<DrillPlan, "overview">, drills: readonly DrillResult[]): DrillReport {
   const hasContent = drills.length > 0 || overview.skipped.some(({ message }) => message.id === "skippedOnlyMetrics");
-  const passed = hasContent && overview.untried.length === 0 && drills.every((drill) => drill.passed);
+  const passed =
+    hasContent &&
+    overview.untried.length + overview.contradictions.length === 0 &&
+    drills.every((drill) => drill.passed);
   return { passed, ...overview, drills };
 }
 

@@ -51,6 +51,12 @@ export function fieldAt(value: unknown, ...path: readonly string[]): unknown {
   return path.reduce((parent, name) => (isFields(parent) ? parent[name] : undefined), value);
 }
 
+/** The objects in a nested list of a value of any shape. */
+export function listAt(value: unknown, ...path: readonly string[]): readonly Fields[] {
+  const list = fieldAt(value, ...path);
+  return Array.isArray(list) ? list.filter(isFields) : [];
+}
+
 export function without<Value extends object>(value: Value, names: readonly string[]): Value {
   return Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name))) as Value;
 }

@@ -103,10 +103,19 @@ export interface DrillNote {
   readonly origin?: Origin;
 }
 
+/** A place where the supplied objects contradict each other. It counts as a failure. */
+export interface DrillContradiction extends DrillNote {
+  /** The ids of the workloads that it harms. */
+  readonly workloads: readonly string[];
+}
+
 /** What is known before any drill runs. */
 export interface DrillOverview {
   readonly assumptions: Assumptions;
   readonly workloads: readonly DrillWorkload[];
+  readonly contradictions: readonly DrillContradiction[];
+  /** What fails nothing, but is probably a mistake. */
+  readonly warnings: readonly DrillNote[];
   /** What the drill supplied or simplified. */
   readonly standIns: readonly DrillNote[];
   /** Objects and files that play no part. */
@@ -120,7 +129,7 @@ export interface DrillOverview {
 export interface Acceptance {
   /** The id of a workload, or the subject of a note. */
   readonly subject: string;
-  readonly drill: DrillId | "not-tried";
+  readonly drill: DrillId | "not-tried" | "contradiction";
   /** If present, a failure with any other cause is not accepted. */
   readonly causes?: readonly string[];
   readonly reason: string;
@@ -190,7 +199,7 @@ export interface DrillPatch {
 }
 
 export interface DrillReport extends DrillOverview {
-  /** Whether there was something to try or a Service for metrics, everything was tried, and every drill passed. */
+  /** Whether there was something to try or a Service for metrics, nothing contradicts, everything was tried, and every drill passed. */
   readonly passed: boolean;
   readonly drills: readonly DrillResult[];
 }

@@ -72,6 +72,11 @@ function isMetrics({ names, port }: Route): boolean {
   return METRICS_PORT.test(names) && (!isGeneral || names.endsWith("exporter"));
 }
 
+/** Whether these names are those of a port for metrics, administration or the like. */
+export function isSidePortName(names: string): boolean {
+  return [METRICS_PORT, DIAGNOSTIC_PORT, SIDE_PORT].some((pattern) => pattern.test(names));
+}
+
 function isSide(route: Route): boolean {
   return isMetrics(route) || DIAGNOSTIC_PORT.test(route.names) || SIDE_PORT.test(route.names);
 }

@@ -4,19 +4,23 @@ import { shutdownDelayOf } from "./annotations.ts";
 import { hookOf } from "./hooks.ts";
 import { fieldAt, idIn, idOf, isFields, type Manifest, namespaceOf, noteOn } from "./manifest.ts";
 import { assumedNodeLabels, customTopologyKeys, needsOtherPods } from "./placement.ts";
+import { backendsOf, dataReferencesOf, isFilledLater, lacksKey, scaleTargetOf } from "./references.ts";
 import type { DrillNote } from "./report.ts";
 import { PROBES, runningContainers, servicesOf, type Subject } from "./subject.ts";
+import type { Surroundings } from "./surroundings.ts";
 import { type DrillSentence, sentence } from "./text/catalog.ts";
 import { removalOf } from "./input/versions.ts";
 
 export function standInsFor(subject: Subject): readonly DrillNote[] {
   const { pod, workload, desired, replicas } = subject;
   const autoscaler = subject.scaler ?? subject.autoscaler;
-  const missing = referencesOf(subject).flatMap(({ id, key }): readonly DrillNote[] => {
-    const found = subject.surroundings.byId.get(id)?.object;
-    if (found === undefined) return [{ subject: id, message: sentence("standInMissing") }];
-    const hasKey = key === undefined || DATA_FIELDS.some((field) => fieldAt(found, field, key) !== undefined);
-    return hasKey ? [] : [{ subject: id, message: sentence("standInKey", { key }) }];
+  const { byId } = subject.surroundings;
+  const data = dataReferencesOf(workload);
+  const missing = [...data.map(({ id }) => id), ...referencesOf(subject)].filter((id) => !byId.has(id)).map(assumed);
+  const laterKeys = data.flatMap((reference): readonly DrillNote[] => {
+    const source = byId.get(reference.id);
+    if (source === undefined || !lacksKey(source, reference) || !isFilledLater(source)) return [];
+    return [{ subject: reference.id, message: sentence("standInKey", { key: reference.key ?? "" }) }];
   });
   const labels = [...assumedNodeLabels(pod), ...customTopologyKeys(pod)];
   const services = servicesOf(subject);
@@ -25,6 +29,7 @@ export function standInsFor(subject: Subject): readonly DrillNote[] {
       .filter(({ writtenVersion }) => writtenVersion !== undefined)
       .map((manifest) => noteOn(manifest, sentence("standInVersion", removalOf(manifest)?.facts))),
     ...missing,
+    ...laterKeys,
     ...labels.map((label) => ({ subject: label, message: sentence("standInLabel") })),
     ...claimsOf(subject).map((id) => ({ subject: id, message: sentence("standInVolume") })),
     ...services.flatMap((service) => serviceNotes(service.object.spec).map((message) => noteOn(service, message))),
@@ -34,57 +39,37 @@ export function standInsFor(subject: Subject): readonly DrillNote[] {
   ];
 }
 
-const DATA_FIELDS = ["data", "stringData", "binaryData"];
-
-interface Reference {
-  readonly id: string;
-  readonly key?: string | undefined;
+function assumed(id: string): DrillNote {
+  return { subject: id, message: sentence("standInMissing") };
 }
 
-/** How a Pod names an object. It starts without one that is optional. */
-interface Source {
-  readonly name?: string | undefined;
-  readonly key?: string;
-  readonly items?: readonly Api.KeyToPath[];
-  readonly optional?: boolean;
-}
-
-function referencesOf({ pod, workload, related }: Subject): readonly Reference[] {
-  const namespace = namespaceOf(workload.object);
-  const local = (kind: string, { name, key, optional }: Source = {}): readonly Reference[] =>
-    name && optional !== true ? [{ id: idIn(namespace, kind, name), key }] : [];
-  const global = (kind: string, name: unknown): readonly Reference[] =>
-    typeof name === "string" && name !== "" && !name.startsWith("system-") ? [{ id: idIn("default", kind, name) }] : [];
-  const mounted = (kind: string, source: Source = {}): readonly Reference[] => [
-    ...local(kind, source),
-    ...(source.items ?? []).flatMap(({ key }) => local(kind, { ...source, key })),
-  ];
-  const containers = [...pod.containers, ...(pod.initContainers ?? [])];
-  const variables = containers.flatMap(({ env = [] }) => env.flatMap(({ valueFrom }) => valueFrom ?? []));
+/** The ids of the objects that the Pods need, besides their ConfigMaps and Secrets. */
+function referencesOf({ pod, workload, related }: Subject): readonly string[] {
+  const local = (kind: string, name: string | undefined): readonly string[] =>
+    name ? [idIn(namespaceOf(workload.object), kind, name)] : [];
+  const global = (kind: string, name: unknown): readonly string[] =>
+    typeof name === "string" && name !== "" && !name.startsWith("system-") ? [idIn("default", kind, name)] : [];
   const account = pod.serviceAccountName ?? pod.serviceAccount;
   const claims = [...related.map(({ object }) => object), ...(workload.object.spec.volumeClaimTemplates ?? [])];
   return [
-    ...variables.flatMap(({ secretKeyRef: secret, configMapKeyRef: settings }) => [
-      ...local("Secret", secret),
-      ...local("ConfigMap", settings),
-    ]),
-    ...containers
-      .flatMap(({ envFrom = [] }) => envFrom)
-      .flatMap(({ secretRef, configMapRef }) => [...local("Secret", secretRef), ...local("ConfigMap", configMapRef)]),
-    ...(pod.volumes ?? []).flatMap(({ secret, configMap, projected }) => [
-      ...mounted("Secret", { ...secret, name: secret?.secretName }),
-      ...mounted("ConfigMap", configMap),
-      ...(projected?.sources ?? []).flatMap((source) => [
-        ...mounted("Secret", source.secret),
-        ...mounted("ConfigMap", source.configMap),
-      ]),
-    ]),
-    ...(pod.imagePullSecrets ?? []).flatMap(({ name }) => local("Secret", { name })),
-    ...local("ServiceAccount", { name: account === "default" ? undefined : account }),
+    ...(pod.imagePullSecrets ?? []).flatMap(({ name }) => local("Secret", name)),
+    ...local("ServiceAccount", account === "default" ? undefined : account),
     ...global("PriorityClass", pod.priorityClassName),
     ...global("RuntimeClass", pod.runtimeClassName),
     ...claims.flatMap(({ spec }) => global("StorageClass", fieldAt(spec, "storageClassName"))),
   ];
+}
+
+/** The Services that Ingresses and routes name, and the workloads that autoscalers name, if the input lacks them. */
+export function missingTargets(manifests: readonly Manifest[], { byId }: Surroundings): readonly DrillNote[] {
+  return manifests
+    .flatMap((manifest) =>
+      backendsOf(manifest)
+        .map(({ id }) => id)
+        .concat(scaleTargetOf(manifest) ?? []),
+    )
+    .filter((id) => !byId.has(id))
+    .map(assumed);
 }
 
 /** The classes that skipped Ingresses and Gateways name. */

@@ -38,10 +38,13 @@ export function isOwned({ object: { kind, metadata } }: Manifest): boolean {
 }
 
 /** The object need not be valid. */
-export function containersOf({ object }: Manifest): readonly Api.Container[] {
+export function podSpecOf({ object }: Manifest): unknown {
   const spec = object.kind === "CronJob" ? fieldAt(object.spec, "jobTemplate", "spec") : object.spec;
-  const pod = object.kind === "Pod" ? spec : fieldAt(spec, "template", "spec");
-  const lists = [fieldAt(pod, "containers"), fieldAt(pod, "initContainers")];
+  return object.kind === "Pod" ? spec : fieldAt(spec, "template", "spec");
+}
+
+export function containersOf(manifest: Manifest): readonly Api.Container[] {
+  const lists = ["containers", "initContainers"].map((name) => fieldAt(podSpecOf(manifest), name));
   return lists.flat().filter((item): item is Api.Container => isFields(item));
 }
 

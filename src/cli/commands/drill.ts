@@ -151,12 +151,18 @@ function narrowed(
   for (const name of names ?? []) if (!known.some((id) => isNamed(id, name))) choiceOf("--workload", name, known);
   const images = untried.flatMap(({ subject, message }) => (message.id === "unmatchedImage" ? subject : []));
   const isWanted = (id: string): boolean => images.includes(id) || (names?.some((name) => isNamed(id, name)) ?? true);
+  const isLeftOut = (id: string): boolean => DRILL_IDS.some((other) => other === id && !drills.includes(other));
+  const contradictions = overview.contradictions.filter((note) => [note.subject, ...note.workloads].some(isWanted));
+  const isAboutContradiction = ({ subject, drill: id }: Acceptance): boolean =>
+    id === "contradiction" && contradictions.some((note) => note.subject === subject);
   return {
     ...overview,
+    contradictions,
+    warnings: overview.warnings.filter(({ subject }) => isWanted(subject)),
     workloads: workloads.filter(({ id }) => isWanted(id)),
     untried: untried.filter(({ subject }) => isWanted(subject)),
     acceptances: acceptances.filter(
-      (entry) => isWanted(entry.subject) && (entry.drill === "not-tried" || drills.includes(entry.drill)),
+      (entry) => isAboutContradiction(entry) || (isWanted(entry.subject) && !isLeftOut(entry.drill)),
     ),
   };
 }

@@ -2,6 +2,7 @@ import { ENGINE_VERSION } from "@workbook/engine";
 import {
   type Acceptance,
   acceptanceOf,
+  assumedIn,
   type Assumptions,
   assumptionsOf,
   combinedPatch,
@@ -33,6 +34,10 @@ export interface DrillDocument {
   readonly notices: readonly string[];
   readonly workloads: readonly ReportedWorkload[];
   readonly drills: readonly ReportedDrill[];
+  readonly contradictions: readonly ReportedNote[];
+  readonly warnings: readonly ReportedNote[];
+  /** The ids of the objects that are assumed to exist. */
+  readonly assumed: readonly string[];
   readonly standIns: readonly ReportedNote[];
   readonly skipped: readonly ReportedNote[];
   readonly untried: readonly ReportedNote[];
@@ -101,6 +106,9 @@ export function drillDocumentOf(report: DrillReport | DrillRefusal): DrillDocume
       notices: [],
       workloads: [],
       drills: [],
+      contradictions: [],
+      warnings: [],
+      assumed: [],
       standIns: [],
       skipped: [],
       untried: [],
@@ -131,6 +139,9 @@ export function drillDocumentOf(report: DrillReport | DrillRefusal): DrillDocume
     drills: report.workloads.flatMap((workload) =>
       resultsOf(workload).map((result) => ({ ...reportedDrill(result, workload), ...acceptedFor(result) })),
     ),
+    contradictions: report.contradictions.map((note) => ({ ...reportedNote(note), ...acceptedFor(note) })),
+    warnings: report.warnings.map(reportedNote),
+    assumed: assumedIn(report),
     standIns: report.standIns.map(reportedNote),
     skipped: report.skipped.map(reportedNote),
     untried: report.untried.map((note) => ({ ...reportedNote(note), ...acceptedFor(note) })),
@@ -139,8 +150,9 @@ export function drillDocumentOf(report: DrillReport | DrillRefusal): DrillDocume
   };
 }
 
-export function exitCodeOf({ drills, untried, skipped, acceptances }: DrillReport): number {
+export function exitCodeOf({ drills, contradictions, untried, skipped, acceptances }: DrillReport): number {
   if (drills.some(({ observed }) => observed.id === "limitReached")) return EXIT.engineFailed;
+  if (contradictions.some((item) => acceptanceOf(acceptances, item) === undefined)) return EXIT.answerFails;
   const shortfalls = [...untried, ...drills.filter(({ passed }) => !passed)];
   const isAccepted = shortfalls.every((item) => acceptanceOf(acceptances, item) !== undefined);
   if (drills.some(({ status }) => status !== "untried")) return isAccepted ? EXIT.passed : EXIT.answerFails;

@@ -22,6 +22,7 @@ import type { DrillOptions } from "./drill-input.ts";
 import { type Layout, markdownDrills, prettyDrills } from "./pretty-drills.ts";
 import {
   acceptedLine,
+  assumedLines,
   explanationLines,
   noteSections,
   PLAIN,
@@ -56,11 +57,11 @@ export function drillReporters(
   };
 }
 
-/** A drill, something that could not be read or tried, or an entry that accepts nothing. */
+/** A drill, a contradiction, a warning, something that could not be read or tried, or an entry that accepts nothing. */
 interface Finding {
   readonly rule: string;
   readonly subject: string;
-  readonly status: "passed" | "failed" | "untried" | "accepted" | "unmatched";
+  readonly status: "passed" | "failed" | "untried" | "accepted" | "unmatched" | "warning";
   readonly file: string;
   readonly line: number;
   /** The first is the summary. */
@@ -68,14 +69,27 @@ interface Finding {
   readonly accepted?: ReportedAcceptance | undefined;
 }
 
-function findingsOf({ drills, untried, unmatched, invalid }: DrillDocument): readonly Finding[] {
-  const problem = (rule: string, note: (typeof invalid)[number] & Partial<ReportedNote>): Finding => {
+function findingsOf({
+  drills,
+  contradictions,
+  warnings,
+  untried,
+  unmatched,
+  invalid,
+}: DrillDocument): readonly Finding[] {
+  const problem = (
+    rule: string,
+    note: (typeof invalid)[number] & Partial<ReportedNote>,
+    status: Finding["status"] = "untried",
+  ): Finding => {
     const { file = "", subject = file, line = 1, message, accepted } = note;
     const lines = accepted === undefined ? [message] : [message, acceptedLine(accepted)];
-    return { rule, subject, status: accepted === undefined ? "untried" : "accepted", file, line, lines, accepted };
+    return { rule, subject, status: accepted === undefined ? status : "accepted", file, line, lines, accepted };
   };
   return [
     ...invalid.map((note) => problem("invalid-input", note)),
+    ...contradictions.map((note) => problem("contradiction", note, "failed")),
+    ...warnings.map((note) => problem("warning", note, "warning")),
     ...untried.map((note) => problem("not-tried", note)),
     ...drills.map((drill): Finding => {
       const { id: rule, workload: subject, file, line = 1, assumptions, patch, accepted } = drill;
@@ -148,6 +162,8 @@ function sarif(document: DrillDocument): string {
   });
   const rules = [
     ...DRILL_IDS.map((id) => rule(id, sayDrill({ id: `passes ${id}` }), sayDrill({ id: `event ${id}` }))),
+    rule("contradiction", drillReportText.contradictionRule()),
+    rule("warning", drillReportText.warningRule()),
     rule("not-tried", drillReportText.untriedRule()),
     rule("invalid-input", drillReportText.invalidRule()),
     rule("unmatched", drillReportText.unmatchedRule()),
@@ -177,6 +193,7 @@ function github(document: DrillDocument): string {
     });
   const summary = [
     summaryOf(document),
+    ...assumedLines(document, PLAIN).map(printable),
     ...others.map((finding) => `${titleOf(finding)}: ${printable(remarkOf(finding))}`),
     ...document.notices,
   ];

@@ -6,6 +6,7 @@ import { drillReportText, reportText } from "../text.ts";
 import type { DrillDocument, ReportedDrill } from "./drill-document.ts";
 import { findingSections, groupedNoteSections } from "./grouped-sections.ts";
 import {
+  assumedLines,
   gateSections,
   MARKS,
   noteSections,
@@ -40,7 +41,7 @@ export function prettyDrills(document: DrillDocument, layout: Layout): string {
       ...items.flatMap(({ text, details = [] }) => [`  ${text}`, ...details.map((line) => `      ${line}`)]),
       ...(patch === undefined ? [] : [`  ${drillReportText.patchHeading()}`, ...indented(patch)]),
     ]),
-    [...closingLines(document, layout), summaryOf(document)],
+    [...closingLines(document, layout), ...assumedLines(document, PLAIN), summaryOf(document)],
   ];
   return blocks.map((lines) => `${lines.map(printable).join("\n")}\n`).join("\n");
 }
@@ -60,6 +61,7 @@ export function markdownDrills(document: DrillDocument, layout: Layout): string 
   );
   return [
     `## kube-workbook drill: ${summaryOf(document)}\n`,
+    ...assumedLines(document, MARKDOWN).map((line) => `${inline(line)}\n`),
     ...problems.map((text) => `- ${inline(text)}\n`),
     ...(table === undefined ? [] : [table, `${inline(drillReportText.legend())}\n`]),
     ...sectionsOf(document, layout, MARKDOWN).flatMap(({ heading, items, patch }) => [

@@ -99,19 +99,25 @@ function joinSentences(sentences: readonly string[]): string {
   return sentences.join(" ").replaceAll("\u3002 ", "\u3002");
 }
 
-/** What was not tried, and the entries that accept nothing. */
-export function gateSections({ untried, unmatched }: DrillDocument, { name }: ReportStyle): readonly Section[] {
-  const untriedItem = (note: ReportedNote): Item => {
+/** The warnings, the contradictions, what was not tried, and the entries that accept nothing. */
+export function gateSections(document: DrillDocument, { name }: ReportStyle): readonly Section[] {
+  const { warnings, contradictions, untried, unmatched } = document;
+  const itemOf = (note: ReportedNote, mark: string): Item => {
     const { subject, file = subject, message, accepted } = note;
     const label =
       file === subject
         ? name(placeOf({ ...note, file }))
         : reportText.withDetail({ text: name(subject), detail: placeOf(note) });
-    const text = `${accepted === undefined ? MARKS.untried : MARKS.accepted} ${reportText.labeled({ label, value: message })}`;
+    const text = `${accepted === undefined ? mark : MARKS.accepted} ${reportText.labeled({ label, value: message })}`;
     return { text, details: accepted === undefined ? [] : [acceptedLine(accepted)] };
   };
   return [
-    { heading: sayDrill({ id: "untriedHeading" }), items: untried.map(untriedItem) },
+    { heading: sayDrill({ id: "warningsHeading" }), items: warnings.map((note) => itemOf(note, "!")) },
+    {
+      heading: sayDrill({ id: "contradictionsHeading" }),
+      items: contradictions.map((note) => itemOf(note, MARKS.failed)),
+    },
+    { heading: sayDrill({ id: "untriedHeading" }), items: untried.map((note) => itemOf(note, MARKS.untried)) },
     {
       heading: sayDrill({ id: "unmatchedHeading" }),
       items: unmatched.map((entry) => ({
@@ -146,8 +152,18 @@ export function namesOf(subjects: readonly string[], { name }: ReportStyle, max:
   return count > 0 ? drillReportText.more({ names, count }) : names;
 }
 
-export function summaryOf({ drills, untried }: DrillDocument): string {
-  const standings = [...drills.map(standingOf), ...untried.map(({ accepted }) => (accepted ? "accepted" : "untried"))];
+/** The line that goes beside the summary, if anything is assumed to exist. */
+export function assumedLines({ assumed }: DrillDocument, style: ReportStyle): readonly string[] {
+  if (assumed.length === 0) return [];
+  return [sayDrill({ id: "assumedToExist", facts: { names: namesOf(assumed, style, Infinity) } })];
+}
+
+export function summaryOf({ drills, contradictions, untried }: DrillDocument): string {
+  const standings = [
+    ...drills.map(standingOf),
+    ...contradictions.map(({ accepted }) => (accepted ? "accepted" : "failed")),
+    ...untried.map(({ accepted }) => (accepted ? "accepted" : "untried")),
+  ];
   const count = (wanted: keyof typeof MARKS): number => standings.filter((standing) => standing === wanted).length;
   const summary = drillReportText.summary({
     passed: count("passed"),

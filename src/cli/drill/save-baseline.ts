@@ -14,11 +14,15 @@ export interface BaselineOptions {
 
 /** Entries that still match keep their reasons, and the others are dropped. */
 export function baselineOf(
-  { acceptances, untried, drills }: DrillReport,
+  { acceptances, contradictions, untried, drills }: DrillReport,
   { baselines, outside, reason }: BaselineOptions,
 ): { readonly text: string; readonly added: number } {
   const isListed = ({ origin }: Acceptance): boolean => baselines.includes(origin.file);
-  const items = [...untried, ...drills.filter(({ passed, observed }) => !passed && observed.id !== "limitReached")];
+  const items = [
+    ...contradictions,
+    ...untried,
+    ...drills.filter(({ passed, observed }) => !passed && observed.id !== "limitReached"),
+  ];
   const kept = new Set(
     [...outside, ...items.flatMap((item) => acceptanceOf(acceptances, item) ?? [])].filter(isListed),
   );

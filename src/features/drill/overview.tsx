@@ -1,4 +1,11 @@
-import { acceptanceOf, DRILL_IDS, type DrillOverview, type DrillProblem, type DrillResult } from "@workbook/labs";
+import {
+  acceptanceOf,
+  assumedIn,
+  DRILL_IDS,
+  type DrillOverview,
+  type DrillProblem,
+  type DrillResult,
+} from "@workbook/labs";
 import { type ReactNode, useId } from "react";
 import { type DrillCell, isSameCell } from "../../runtime/protocol/drill.ts";
 import { drillText } from "./text/drill.ts";
@@ -6,7 +13,7 @@ import { gap } from "../../text/join.ts";
 import { topNamesOf } from "../../workbench/files/incoming-files.ts";
 import { type Application, EXAMPLE } from "./application.ts";
 import { resultText, Sentence } from "./sentence.tsx";
-import { Shortfalls } from "./shortfalls.tsx";
+import { Shortfalls, Warning } from "./shortfalls.tsx";
 import type { Drills } from "./use-drills.ts";
 
 interface Props {
@@ -24,7 +31,8 @@ interface Props {
 export function Overview(props: Props): ReactNode {
   const { application, drills, children } = props;
   const { state, overview, results, problems = [] } = drills;
-  const { workloads = [] } = overview ?? {};
+  const { workloads = [], contradictions = [] } = overview ?? {};
+  const assumed = overview === undefined ? [] : assumedIn(overview);
   const id = useId();
   return (
     <section className="drill-overview" aria-labelledby={id} data-state={state}>
@@ -38,6 +46,12 @@ export function Overview(props: Props): ReactNode {
         max={Math.max(1, workloads.length * DRILL_IDS.length)}
         value={overview === undefined ? undefined : results.length}
       />
+      <Warning heading={resultText.contradictionsHeading()} notes={contradictions} />
+      {assumed.length === 0 ? null : (
+        <p>
+          <Sentence of={{ id: "assumedToExist", facts: { names: assumed.map((name) => `\`${name}\``).join(", ") } }} />
+        </p>
+      )}
       {workloads.length === 0 ? null : <Table {...props} />}
       {results.some(({ lostSeconds }) => lostSeconds !== undefined) ? <small>{drillText.times()}</small> : null}
       {problems.map((problem, index) => (
@@ -70,15 +84,21 @@ function summaryOf({ state, overview, results, failure = "" }: Drills): string {
   return conclusionOf(overview, results);
 }
 
-function conclusionOf({ untried, skipped, acceptances }: DrillOverview, results: readonly DrillResult[]): string {
-  if (results.length + untried.length === 0)
+function conclusionOf(overview: DrillOverview, results: readonly DrillResult[]): string {
+  const { contradictions, untried, skipped, acceptances } = overview;
+  const items = [...contradictions, ...untried, ...results];
+  if (items.length === 0)
     return skipped.some(({ message }) => message.id === "skippedOnlyMetrics")
       ? drillText.onlyMetrics()
       : resultText.nothingToTry();
   const count = untried.length;
-  const accepted = [...untried, ...results].filter((item) => acceptanceOf(acceptances, item) !== undefined).length;
+  const accepted = items.filter((item) => acceptanceOf(acceptances, item) !== undefined).length;
   return [
-    results.length === 0 ? [] : tallyOf(results),
+    contradictions.length === 0 ? [] : drillText.contradicted({ count: contradictions.length }),
+    // A pass says little about objects that cannot work together.
+    results.length === 0 || (contradictions.length > 0 && results.every(({ passed }) => passed))
+      ? []
+      : tallyOf(results),
     count === 0 ? [] : drillText.someUntried({ count }),
     accepted === 0 ? [] : drillText.someAccepted({ count: accepted }),
   ]

@@ -20,8 +20,8 @@ interface Props {
 
 /** What the table does not show: what was not tried, has no patch, is accepted, or was skipped because it serves only metrics. */
 export function Shortfalls({ overview, results, isDone }: Props): ReactNode {
-  const { untried, skipped, acceptances } = overview;
-  const accepted = [...untried, ...results].flatMap((item) => {
+  const { contradictions, warnings, untried, skipped, acceptances } = overview;
+  const accepted = [...contradictions, ...untried, ...results].flatMap((item) => {
     const entry = acceptanceOf(acceptances, item);
     return entry === undefined ? [] : { subject: `${entry.subject} ${entry.drill}`, message: acceptedSentence(entry) };
   });
@@ -36,6 +36,7 @@ export function Shortfalls({ overview, results, isDone }: Props): ReactNode {
   return (
     <>
       <Warning heading={resultText.untriedHeading()} notes={untried} />
+      <Warning heading={resultText.warningsHeading()} notes={warnings} />
       <Warning heading={resultText.unmatchedHeading()} notes={unmatched} />
       <Folded heading={drillText.withoutPatch()} notes={withoutPatch} />
       <Folded heading={resultText.acceptedHeading()} notes={accepted} />
@@ -57,7 +58,7 @@ interface ListProps {
   readonly notes: readonly DrillNote[];
 }
 
-function Warning({ heading, notes }: ListProps): ReactNode {
+export function Warning({ heading, notes }: ListProps): ReactNode {
   return notes.length === 0 ? null : (
     <div className="warning">
       <h3>{heading}</h3>
