@@ -33,6 +33,11 @@ const LANGUAGE = `## Language
 Points, ids, hashes and seeds are the same in every language, so work that was started in one can be graded in another. Simulated output stays in English, as do errors in a custom lab's definition and the trials of \`verify\`.
 `;
 
+const OUTPUTS = `## Output files
+
+A report replaces only an empty file or an earlier report, and never an input. A report for \`$GITHUB_STEP_SUMMARY\` or \`$GITHUB_OUTPUT\` is appended. Each file is written whole or not at all, so you can run an interrupted command again.
+`;
+
 /** Aligned as the formatter aligns it. */
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = head.map((_, column) => Math.max(...[head, ...rows].map((row) => row[column]?.length ?? 0)));
@@ -51,7 +56,7 @@ test("the command reference is current", async () => {
     ["Code", "Meaning"],
     help.exitMeanings.map((meaning, code) => [String(code), meaning]),
   );
-  const page = [INTRODUCTION, COMMANDS, commands, LANGUAGE, "## Exit codes\n", codes].join("\n");
+  const page = [INTRODUCTION, COMMANDS, commands, LANGUAGE, OUTPUTS, "## Exit codes\n", codes].join("\n");
   await expect(page).toMatchFileSnapshot(join(ROOT, "docs/guide/commands.md"));
 });
 
@@ -74,7 +79,7 @@ test.each(["en", "zh-Hans"])("all help fits in 100 columns in %s", async (langua
 test.each([
   ["play", ["commands/play.ts"]],
   ["start", ["commands/start.ts"]],
-  ["grade", ["grade/grade-options.ts", "play/watch.ts"]],
+  ["grade", ["grade/grade-options.ts"]],
 ])("the help for %s lists exactly the options that it parses", (name, files) => {
   const source = files.map((file) => readFileSync(join(ROOT, "src/cli", file), "utf8")).join();
   const parsed = [...new Set(source.match(/[\w-]+(?="?: \{ type: ")/g))];

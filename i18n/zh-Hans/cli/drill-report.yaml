@@ -22,6 +22,10 @@ notExportDirectory:
   source: j4rnnj
   linted: by3j7o
   text: '--export-patch 需要单独的目录，而这个文件不属于导出的内容；请换一个目录'
+exportEdited:
+  source: eh20gy
+  linted: we1h7l
+  text: 这个导出的文件已被编辑过，所以不会覆盖它；请换一个目录，或删除它
 reasonAlone:
   source: u1nrdi
   linted: y0gyvu

@@ -49,6 +49,13 @@ language:
     `--lang` 用于选择 `en` 或 `zh-Hans`，默认取 `WORKBOOK_LANG`，未设置时取系统的区域设置。所有命令都接受这个选项；用于 `kubectl` 时，它必须是第一个参数。区域设置取 `LC_ALL`、`LC_MESSAGES` 和 `LANG` 中第一个有值的变量，值为 `zh_CN.UTF-8` 就使用中文。区域设置不影响 `--json`，也不影响 `pretty` 和 `markdown` 之外的报告。
 
     得分、ID、哈希值和随机种子在各语言中都相同，所以用一种语言开始的作业可以用另一种语言评分。模拟的输出仍是英文，自定义实验定义中的错误和 `verify` 的各项测试也是英文。
+output-files:
+  source: 6e3r6r
+  linted: be1vsc
+  text: |-
+    ## 输出文件
+
+    报告只会替换空文件或之前的报告，不会替换输入文件。写往 `$GITHUB_STEP_SUMMARY` 或 `$GITHUB_OUTPUT` 的报告会追加到文件末尾。每个文件要么完整写入，要么保持原样，所以命令中断后可以重新运行。
 exit-codes:
   source: 6mqgpq
   linted: vzy76p

@@ -70,16 +70,14 @@ assumptions:
     - 工作负载如果需要在两个节点上同时使用一个 ReadWriteOnce 卷，就无法通过。输入中没有的 PVC，在只有一个副本时视为 ReadWriteOnce，有多个副本时视为可共享。
     - 断电的是副本最多的节点。在 Kubernetes 发现之前，发往该节点的请求都会失败，任何清单都无法避免。对于 StatefulSet 或 DaemonSet，节点会在两分钟后恢复。
 kept-connections:
-  source: jugrrx
-  linted: kxaw2y
+  source: gdpulq
+  linted: j78isp
   text: |-
     ### 长连接
 
     默认情况下，每个请求都新建连接。加上 `--keep-alive`，或在页面上勾选“**客户端使用长连接**”，客户端就会与每个 Pod 保持繁忙的连接。如果其他服务通过 Service 调用你的应用，或者前面是四层负载均衡器，就应开启。如果所有请求都经过自己跟踪端点的 Gateway 或 Ingress 控制器，则不必开启。
 
     [等待多久都保护不了这些连接](/life-of-a-pod/termination/#kept-connections)，所以除非程序自己关闭连接，否则 `rollout` 和 `drain` 都会失败。如果程序会像收到 SIGQUIT 的 nginx 那样在响应中带上 `Connection: close`，请传入 `--on-sigterm close`。像 Node.js 的 `server.close()` 那样只停止监听是不够的。
-
-    要为这个选项单独保存一份[基线](#accept-a-known-failure)，因为不带它保存基线时，只有它才用到的条目会被删掉。
 patches:
   source: d5s30o
   linted: 4gir45
@@ -110,14 +108,14 @@ when-a-patch-is-withheld:
 
     新增的暂停使用 `sleep` 动作，它需要 Kubernetes 1.30，但不需要 shell。
 apply-a-patch-to-your-source:
-  source: qkwnh5
-  linted: prllfl
+  source: tb5id9
+  linted: bajpor
   text: |-
     ### 把补丁应用到源文件
 
     [[1]]
 
-    `--export-patch` 会用补丁的每种形式重新渲染你的源文件，并写出恰好能得到已验证对象的那一种。它会输出剩余的步骤，并保存到 README 中。
+    `--export-patch` 会用补丁的每种形式重新渲染你的源文件，并写出恰好能得到已验证对象的那一种。它会输出剩余的步骤，并保存到 README 中。它会替换之前的导出，除非你编辑过其中的文件。
 
     请传入 `--release`，因为 chart 生成的名称和标签通常包含 Release 名称。无法通过 chart 的值实现的修改会放进后置渲染器；它要修改的对象不存在时会报错。演练不运行后置渲染器，所以此后请用同样的选项运行 `helm template`，再通过管道传给 `workbook drill -`。
 what-is-left-out:

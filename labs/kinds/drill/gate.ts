@@ -42,13 +42,17 @@ function isAboutPort(cause: string): boolean {
   return ["noPort", "noServicePort", "deadPorts"].includes(cause);
 }
 
-/** The entries whose drill did not fail, or whose subject is not in the input. */
+/** The entries whose drill did not fail, or whose subject is not in the input. A run with new connections cannot tell that of kept ones. */
 export function unmatchedIn(
-  { acceptances, contradictions, untried }: Pick<DrillOverview, "acceptances" | "contradictions" | "untried">,
+  { acceptances, assumptions, contradictions, untried }: DrillOverview,
   results: readonly DrillResult[],
 ): readonly Acceptance[] {
   const items = [...contradictions, ...untried, ...results];
-  return acceptances.filter((entry) => !items.some((item) => acceptanceOf([entry], item) !== undefined));
+  const isTested = ({ causes = [] }: Acceptance): boolean =>
+    assumptions.keepAlive === true || !causes.includes("kept-connections");
+  return acceptances.filter(
+    (entry) => isTested(entry) && !items.some((item) => acceptanceOf([entry], item) !== undefined),
+  );
 }
 
 /** The ids of the objects that are not in the input, and on whose existence the verdict rests. */

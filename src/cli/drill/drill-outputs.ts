@@ -32,9 +32,14 @@ export function patchFile(name: string, given: readonly string[], terminal: Term
 
 const CHECKSUM = /^# workbook\.drill\/checksum \w+\n/gm;
 
-function withChecksum(text: string): string {
+/** Ends a patch or an exported file with a comment that shows whether it has been edited. */
+export function withChecksum(text: string): string {
   const patch = text.replaceAll(CHECKSUM, "");
   return `${patch}# workbook.drill/checksum ${createHash("sha256").update(patch).digest("hex").slice(0, 12)}\n`;
+}
+
+export function isEdited(text: string): boolean {
+  return text.includes("# workbook.drill/checksum ") && !isUneditedPatch(text);
 }
 
 export function isUneditedPatch(text: string): boolean {

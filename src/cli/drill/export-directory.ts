@@ -18,6 +18,7 @@ import { readOrThrow } from "../submission/file-tree.ts";
 import type { Terminal } from "../terminal.ts";
 import { drillReportText } from "../text.ts";
 import { sayDrill } from "./drill-document.ts";
+import { isEdited, withChecksum } from "./drill-outputs.ts";
 
 /** The files of an earlier export. Throws if the directory has any other. */
 export function earlierExport(directory: string, terminal: Terminal): readonly string[] {
@@ -26,8 +27,10 @@ export function earlierExport(directory: string, terminal: Terminal): readonly s
       const file = join(path, name);
       const stats = lstatSync(file);
       if (stats.isDirectory()) return below(file);
-      if (stats.isFile() && stats.size <= EXPORTED_BYTES_MAX && isExportedFile(readFileSync(file, "utf8"))) return file;
-      throw new InvalidInput(drillReportText.notExportDirectory(), { file });
+      const text = stats.isFile() && stats.size <= EXPORTED_BYTES_MAX ? readFileSync(file, "utf8") : "";
+      if (!isExportedFile(text)) throw new InvalidInput(drillReportText.notExportDirectory(), { file });
+      if (isEdited(text)) throw new InvalidInput(drillReportText.exportEdited(), { file });
+      return file;
     });
   const root = resolve(terminal.workingDirectory, directory);
   return existsSync(root) ? below(root) : [];
@@ -50,7 +53,7 @@ export function writeExport(
   const earlier = earlierExport(directory, terminal);
   const files = Object.entries(exportedFiles(exported, found, drillTextIn(translation())));
   const written = new Map(files.map(([path, text]) => [absolute(join(directory, path)), text]));
-  for (const [file, text] of written) writeWhole(file, text);
+  for (const [file, text] of written) writeWhole(file, withChecksum(text));
   for (const file of earlier) if (!written.has(file)) removeFile(file);
   for (const step of exported.steps) terminal.error(`workbook: ${printable(sayDrill(step))}\n`);
 }

@@ -1,6 +1,6 @@
 // Writes the failures of a run as a baseline, so that only new ones fail later runs.
 import { printYaml } from "@workbook/engine";
-import { type Acceptance, acceptanceOf, type DrillReport, shortfallOf } from "@workbook/labs";
+import { type Acceptance, acceptanceOf, type DrillReport, shortfallOf, unmatchedIn } from "@workbook/labs";
 import { drillReportText } from "../text.ts";
 
 export interface BaselineOptions {
@@ -12,23 +12,23 @@ export interface BaselineOptions {
   readonly reason: string;
 }
 
-/** Entries that still match keep their reasons, and the others are dropped. */
+/** The entries that accept nothing are dropped, and the others keep their reasons. */
 export function baselineOf(
-  { acceptances, contradictions, untried, drills }: DrillReport,
+  report: DrillReport,
   { baselines, outside, reason }: BaselineOptions,
 ): { readonly text: string; readonly added: number } {
+  const { acceptances, contradictions, untried, drills } = report;
   const isListed = ({ origin }: Acceptance): boolean => baselines.includes(origin.file);
   const items = [
     ...contradictions,
     ...untried,
     ...drills.filter(({ passed, observed }) => !passed && observed.id !== "limitReached"),
   ];
-  const kept = new Set(
-    [...outside, ...items.flatMap((item) => acceptanceOf(acceptances, item) ?? [])].filter(isListed),
-  );
+  const unmatched = unmatchedIn(report, drills);
+  const kept = [...outside, ...acceptances.filter((entry) => !unmatched.includes(entry))].filter(isListed);
   const fresh = items.filter((item) => acceptanceOf(acceptances, item) === undefined).map(shortfallOf);
   const added = [...new Map(fresh.map((entry) => [JSON.stringify(entry), { ...entry, reason }])).values()];
-  const entries = [...kept, ...added].map(entryOf).toSorted();
+  const entries = [...new Set([...kept, ...added].map(entryOf))].toSorted();
   const list = entries.length === 0 ? "accepted: []\n" : `accepted:\n${entries.join("")}`;
   return { text: `# ${drillReportText.baselineComment()}\n${list}`, added: added.length };
 }

@@ -5,7 +5,8 @@ import { expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { HARDENED } from "../../../test/drill/applications.ts";
 import { directoryWith } from "../../../test/drill/directory.ts";
-import { patchFile } from "../drill/drill-outputs.ts";
+import { patchFile, withChecksum } from "../drill/drill-outputs.ts";
+import { earlierExport } from "../drill/export-directory.ts";
 
 vi.mock(import("../threads/start-thread.ts"), async (original) => ({ ...(await original()), startEarly: () => {} }));
 
@@ -103,4 +104,22 @@ test("a saved patch is replaced until someone edits it, and then only by its upd
   expect(() => patchFile("fixes.yaml", [], terminal)).toThrow("--patch");
   patchFile("fixes.yaml", ["./fixes.yaml"], terminal)(`${edited}---\nmore: 1\n`);
   expect(readFileSync(file, "utf8")).toBe("replicas: 5\n---\nmore: 1\n");
+});
+
+test("an export that someone has edited is not replaced", () => {
+  const exported = withChecksum("# workbook.drill/export\nreplicas: 2\n");
+  const home = directoryWith({ "kept/patch.yaml": exported, "edited/patch.yaml": exported.replace(": 2", ": 3") });
+  const terminal = { out: () => {}, error: () => {}, environment: {}, workingDirectory: home };
+  expect(earlierExport("kept", terminal)).toHaveLength(1);
+  expect(() => earlierExport("edited", terminal)).toThrow("has been edited");
+});
+
+test("a baseline that is saved without --keep-alive keeps the entries that need it", async () => {
+  const entry = (cause: string) => `  - { subject: deployment/web, drill: rollout, causes: [${cause}], reason: old }\n`;
+  const home = directoryWith({
+    "web.yaml": HARDENED,
+    known: `accepted:\n${entry("kept-connections")}${entry("gone")}`,
+  });
+  await runWorkbook(home, "drill web.yaml --drill rollout --baseline known --save-baseline known".split(" "));
+  expect(readFileSync(join(home, "known"), "utf8").match(/kept-connections|gone/g)).toEqual(["kept-connections"]);
 });
