@@ -124,3 +124,18 @@ test("a run can be cancelled, and bad YAML gets its line", async ({ page }) => {
   await page.getByRole("button", { name: "Run the drills" }).click();
   await expect(page.locator(".drill-overview .warning")).toContainText(/pasted\.yaml:4.*not valid YAML/);
 });
+
+test("objects that contradict each other fail, beside what is assumed to exist", async ({ page }) => {
+  await page.goto("/drill/");
+  await page.getByRole("button", { name: "Paste YAML" }).click();
+  const backend = (name: string) => `{ backend: { service: { name: ${name}, port: { number: 81 } } } }`;
+  const rules = `[{ http: { paths: [${backend("store")}, ${backend("gone")}] } }]`;
+  await page.keyboard.insertText(
+    `${MANIFESTS}---\n{ apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: store }, spec: { rules: ${rules} } }\n`,
+  );
+  await page.getByRole("button", { name: "Run the drills" }).click();
+  const overview = page.locator(".drill-overview");
+  await expect(overview.getByRole("status")).toContainText("contradict each other in 1 place");
+  await expect(overview.locator(".warning")).toContainText(/ingress\/store.*81.*service\/store/);
+  await expect(overview.getByText(/^Assumed to exist/)).toContainText("service/gone");
+});
