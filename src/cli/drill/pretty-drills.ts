@@ -61,9 +61,9 @@ export function markdownDrills(document: DrillDocument, layout: Layout): string 
   );
   return [
     `## kube-workbook drill: ${summaryOf(document)}\n`,
-    ...assumedLines(document, MARKDOWN).map((line) => `${inline(line)}\n`),
     ...problems.map((text) => `- ${inline(text)}\n`),
     ...(table === undefined ? [] : [table, `${inline(drillReportText.legend())}\n`]),
+    ...assumedLines(document, MARKDOWN).map((line) => `${inline(line)}\n`),
     ...sectionsOf(document, layout, MARKDOWN).flatMap(({ heading, items, patch }) => [
       `### ${inline(heading)}\n`,
       items
