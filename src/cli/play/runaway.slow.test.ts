@@ -129,7 +129,7 @@ describe.skipIf(!hasTerminals)("in a level's shell", () => {
     await enter(session, "kubectl create namespace mine");
     await session.after("exit\r", /discard\s+them/);
     expect(readFileSync(script(), "utf8")).toBe(before);
-    expect(await quit(session, key, 0)).toContain(isKept ? "are saved" : playText.wasNotKept());
+    expect(await quit(session, key, 0)).toContain(isKept ? "is saved" : playText.wasNotKept());
     expect(readFileSync(script(), "utf8")).toBe(isKept ? `${before}\nkubectl create namespace mine\n` : before);
   });
 });
