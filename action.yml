@@ -11,7 +11,7 @@ inputs:
     description: The directory that contains your own labs. Defaults to `.labs` beside the lock file.
     default: ""
   lock:
-    description: The assignment's lock file, as `workbook start` writes it. Missing work scores zero and fails.
+    description: The lock file to grade by. Defaults to those in `path` or below it, but never a learner's copy in a class.
     default: ""
   roster:
     description: A CSV file that lists the learners of the class in `path`.

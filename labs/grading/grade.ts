@@ -3,6 +3,7 @@ import { answerAmong } from "./answer-files.ts";
 import { countDays } from "./bad-days.ts";
 import { withBlocked } from "./findings/blocked.ts";
 import { withBrokenRules } from "./findings/broken-rules.ts";
+import { scoreFindings } from "./findings/score.ts";
 import { withSeverity } from "./findings/severity.ts";
 import { unappliedFiles } from "./findings/unapplied.ts";
 import { digest, ENGINE_VERSION, type World } from "@workbook/engine";
@@ -270,9 +271,7 @@ export function reportOf(grading: Grading): Report {
     seeds,
     digest: hexOf(grading.fingerprint),
     passed,
-    points: findings.reduce((sum, finding) => sum + finding.points, 0),
-    maxPoints: findings.reduce((sum, finding) => sum + finding.maxPoints, 0),
-    findings: withApplyErrors(lab, staged.ran, withSingleApplyError(findings, firstPractical?.id)),
+    ...scoreFindings(lab, withApplyErrors(lab, staged.ran, withSingleApplyError(findings, firstPractical?.id))),
     schedules: { run: grading.run, passed: grading.passed },
     events: grading.events,
     notSimulated: gaps.notSimulated,

@@ -16,6 +16,8 @@ export interface Report {
   readonly passed: boolean;
   readonly points: number;
   readonly maxPoints: number;
+  /** What the rules that the answer keeps would earn. Set while it meets no goal, so that they earn nothing. */
+  readonly withheldPoints?: number;
   readonly findings: readonly Finding[];
   readonly schedules: { readonly run: number; readonly passed: number };
   /** How many simulation events the grade took. */

@@ -1,6 +1,6 @@
 # Grades the assignment on every push. The results appear in the job summary and as annotations.
 # The variable WORKBOOK_REPOSITORY names a public repository of kube-workbook that you trust, as OWNER/NAME.
-# WORKBOOK_VERSION names a tag or commit of it. Each replaces its default below.
+# WORKBOOK_VERSION names a tag of it, or a commit by all 40 characters of its id. Each replaces its default below.
 name: grade
 on: [push, pull_request]
 permissions:

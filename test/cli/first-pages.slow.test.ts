@@ -1,5 +1,5 @@
 // Follows the manual's first page for a learner, for a teacher and for an author, with the commands that each prints.
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { labOf } from "@workbook/labs";
@@ -41,16 +41,20 @@ test("a learner who wins the first level sees the list that the page shows", asy
   expect((await run(others.at(-1)!)).out).toContain(result);
 });
 
-test("a teacher's last two commands give a gradebook", async () => {
-  const { commands, run, copy, read } = follow("teach-a-class");
+test("a teacher hands out a series and a quiz, and gets a file for Canvas", async () => {
+  const { page, home, commands, run, copy, read, write } = follow("teach-a-class");
   const [start, grade] = commands;
-  await run(start!);
-  copy("week-1", "class/ada");
-  await run("start probes/series class/ben --solution --no-optional");
-  expect(await run(grade!)).toMatchObject({ code: 1 });
-  expect(read("gradebook.csv")).toMatch(
-    /^learner,.*,points,max points,notes\s+ada,[0,]+\d+,"untouched: .*\s+ben,.*,(\d+),\1,\s*$/,
-  );
+  mkdirSync(join(home, "labs/basics/text"), { recursive: true });
+  for (const [, path, text] of page.matchAll(/```yaml title="(.+)"\n([^]*?)```/g)) write(path!, text!);
+  expect(await run(start!)).toMatchObject({ code: 0 });
+  for (const name of ["Ada Lo", "Cy Wu"]) copy("week-1", `class/${name}`);
+  await run("start probes/series custom/basics --labs labs --assignment class/2 --solution --no-optional");
+  const learners = ['"Lo, Ada",1,,', '"Ng, Ben",2,,4', '"Wu, Cy",3,,7', '"Yi, Di",4,,'];
+  write("export.csv", ["Student,ID,Section,Week 1 (7)", "Points Possible,,,10", ...learners].join("\n"));
+  const { code, error } = await run(grade!);
+  expect([code, error.match(/(?<=no row for )\w+/g)]).toEqual([1, ["Wu", "Yi"]]);
+  expect(read("import.csv").split("\r\n").slice(2, -1)).toEqual(['"Lo, Ada",1,,,,0', '"Ng, Ben",2,,,,10']);
+  expect(read("gradebook.csv")).toMatch(/Ben.*,(\d+),\1,\r/);
 });
 
 test("an author changes a lab, and adds a level to a series", async () => {

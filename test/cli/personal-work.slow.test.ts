@@ -99,7 +99,6 @@ test("work from the shell reaches the gradebooks of Canvas and Moodle with its p
     "Student,ID,SIS User ID,SIS Login ID,Section,Week 6 (55)",
     "Points Possible,,,,,110",
     `"Lovelace, Ada",101,s1,ada,A,${points}`,
-    '"Okri, Ben",102,s2,ben,A,0',
     "",
   ]);
   const moodle = await graded(
@@ -113,7 +112,7 @@ test("work from the shell reaches the gradebooks of Canvas and Moodle with its p
   expect(moodle.read("import.csv")).toBe(
     `Identifier,Full name,Grade,Last modified (grade)\r\nParticipant 72,Ada Lovelace,${points},\r\n`,
   );
-  expect([canvas.error, moodle.error]).toEqual([expect.stringMatching(/^[^\n]*pass --leave-blank[^\n]*\n$/), ""]);
+  expect([canvas.error, moodle.error]).toEqual([expect.stringMatching(/^[^\n]*no row for Okri[^\n]*\n$/), ""]);
 });
 
 describe("the shell", () => {

@@ -52,10 +52,8 @@ test("a teacher's series is assigned, weighted and verified by its id", async ()
   expect((await typed("verify --labs labs --lab custom/goodbye/series")).out).toContain("reference    2 of 2");
 });
 
-test("an assignment's README says how to hand in levels, and whether untouched work earns nothing", async () => {
-  await typed("start custom/goodbye/series strict --labs labs --zero-untouched");
-  expect(read("strict/README.md")).toMatch(/Download all levels[^]*unchanged earns no points/);
-  expect(read("week-2/README.md")).not.toContain("unchanged");
+test("an assignment's README says how to hand in levels, and when they earn points", () => {
+  expect(read("week-2/README.md")).toMatch(/Download all levels[^]*earns no points until one of its goals/);
 });
 
 test("a level's task file names its goal, and the field to edit", () => {

@@ -72,7 +72,7 @@ test("the gradebook has every learner's points, and identical work runs once", a
     `ada,1001,5,${QUESTIONS},9,${all},${all},`,
     `ben,1002,0,${QUESTIONS},0,${QUESTIONS},${all},"missing: ${LAB}; missing: ${OWN}"`,
     `wrong,1003,3,0,8,11,${all},`,
-    `untouched,1004,1,0,1,2,${all},"untouched: ${OWN}; untouched: ${QUIZ}; untouched: ${LAB}"`,
+    `untouched,1004,0,0,0,0,${all},"untouched: ${OWN}; untouched: ${QUIZ}; untouched: ${LAB}"`,
     `empty,1005,${nothing}`,
     `absent,1006,${nothing}`,
     expect.stringContaining(
@@ -114,6 +114,7 @@ test("--hide-answers removes the correct answers from the feedback", async () =>
     (await report(`${args} --lab ${LAB},${QUIZ} --labs labs`)).labs.map(
       ({ checks }) => checks.find(({ id }) => /^(?:prediction|readiness-for)/.test(id))?.expected,
     );
+  rmSync(join(home, "class/wrong/workbook.lock.json"));
   expect(await expected("class/wrong")).toEqual(["0", expect.not.stringContaining("the correct answer")]);
   expect(await expected(`class/wrong ${LOCKED}`)).toEqual(["the correct answer", "the correct answer"]);
 });

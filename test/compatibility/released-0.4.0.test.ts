@@ -56,16 +56,16 @@ describe("after an update of the lock file", () => {
     expect(read("new.csv")).toBe(read("gradebook.csv"));
   });
 
-  test("Canvas gets the same files, and the gradebook marks untouched work", async () => {
-    const reporters = "--canvas-assignment 7006 --reporter canvas --reporter csv=new.csv";
+  test("with zeros for missing work, Canvas gets the same files, and the gradebook marks untouched work", async () => {
+    const reporters = "--canvas-assignment 7006 --zero-missing --reporter canvas --reporter csv=new.csv";
     const ran = await typed(`grade lms/canvas-submissions.zip --roster lms/canvas-export.csv ${LOCKED} ${reporters}`);
     expect(ran).toMatchObject({ code: 1, out: read("lms/canvas-import.csv") });
     const untouched = "untouched: paper/ckad-qb1qa92mec6bm6; untouched: probes/quiz; ";
     expect(read("new.csv")).toBe(read("lms/canvas-gradebook.csv").replace(/(?<=jgarcia.*,146,")/, untouched));
   });
 
-  test("Moodle gets the same file", async () => {
-    const line = `grade lms/moodle-submissions.zip --roster lms/moodle-worksheet.csv ${LOCKED} --reporter moodle`;
+  test("with zeros for missing work, Moodle gets the same file", async () => {
+    const line = `grade lms/moodle-submissions.zip --roster lms/moodle-worksheet.csv ${LOCKED} --reporter moodle --zero-missing`;
     expect(await typed(line)).toMatchObject({ code: 1, out: read("lms/moodle-import.csv") });
   });
 });

@@ -41,10 +41,9 @@ test("the project goes on to its next stage, and a saved set can be taken", asyn
   expect(filesIn("later/saved/3-stage-5/deploy")).toMatchObject(filesIn("project/deploy"));
 });
 
-test("the teacher's lock file names the quiz that was corrected since, and can be updated", async () => {
-  const refused = await typed(`grade class --class ${LOCKED}`);
-  expect(refused.code).toBe(2);
-  expect(JSON.stringify(refused)).toContain("pod-security/quiz");
+test("the teacher's lock file is graded although a quiz was corrected since, and can be updated", async () => {
+  const error = expect.stringContaining("pins an earlier version of 1 lab or quiz");
+  expect(await typed(`grade class --class ${LOCKED}`)).toMatchObject({ code: 1, error });
   expect(await typed("lock assignment/workbook.lock.json")).toMatchObject({ code: 0 });
 });
 

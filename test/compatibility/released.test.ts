@@ -110,19 +110,14 @@ describe("files stored by 0.2.0", () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/5 of 5 points[^]*9 of 9 points/)]);
   });
 
-  test("the class gets the stored report and gradebook, after a lab that changed was named and accepted", async () => {
+  test("the class gets the stored report and gradebook, although two pins are of earlier versions", async () => {
     const copy = mkdtempSync(join(tmpdir(), "workbook-released-"));
     onTestFinished(() => rmSync(copy, { recursive: true }));
     cpSync(stored, copy, { recursive: true });
     const lock = "assignment/workbook.lock.json";
     const line = `grade class --roster roster.csv --locked ${lock} --threads 1 --reporter json --reporter csv=new.csv`;
-    const first = await typed(line, copy);
-    expect(`${first.code} ${first.error}`).toMatch(
-      /^1 $|^2 .*(?:probes|first-steps|custom)\/.* is not the pinned one/s,
-    );
-    if (first.code === 2) await typed(`lock ${lock}`, copy);
-    const { code, out } = first.code === 2 ? await typed(line, copy) : first;
-    expect(code).toBe(1);
+    const { code, out, error } = await typed(line, copy);
+    expect([code, error]).toEqual([1, expect.stringContaining("pins earlier versions")]);
     expect(readFileSync(join(copy, "new.csv"), "utf8")).toBe(read("gradebook.csv"));
 
     const schema = readFileSync(join(released, "../../static/schema/workbook.grade.v1.json"), "utf8");

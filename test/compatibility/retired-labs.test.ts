@@ -65,7 +65,7 @@ test.each([
 test("no retired lab counts as it is handed out", async () => {
   await assign("--all", "everything");
   for (const { id } of labs) if (!isRetired(id)) rmSync(join(home, "everything", id), { recursive: true, force: true });
-  rmSync(join(home, "everything/project"), { recursive: true });
+  for (const name of ["project", "workbook.lock.json"]) rmSync(join(home, "everything", name), { recursive: true });
   expect(await report("everything")).toMatchObject({ passed: true, maxPoints: 0, labs: [], invalid: [] });
   expect(await typed("grade everything")).toMatchObject({ code: 0, error: expect.stringContaining("optional") });
 });
@@ -84,7 +84,7 @@ describe("a class in which Ada has solved an optional lab, Ben has left it, and 
     total = (await report(`class/ben ${LOCKED}`)).maxPoints;
   });
 
-  test.each(["", LOCKED, "--lab probes", `${LOCKED} --lab probes`, "--zero-untouched", "--weight probes=2"])(
+  test.each(["", LOCKED, "--lab probes", `${LOCKED} --lab probes`, "--weight probes=2"])(
     "it counts only for Ada: grade %s",
     async (options) => {
       const grade = (args: string) => `${args} ${options}`.trim();
@@ -173,7 +173,7 @@ describe("a class in which Ada has solved an optional lab, Ben has left it, and 
   test.each([
     ["class --lab etcd/quorum-table", 2, /etcd\/quorum-table .*handed out[^]*retired.*etcd\/spare-members/],
     ["class --class --lab etcd/quorum-table", 1, /etcd\/quorum-table .*handed out/],
-    ["class/ben --lab probes,etcd", 1, /etcd .*handed out/],
+    ["class/ben --lab probes,etcd", 2, /etcd .*handed out/],
     [`class ${LOCKED} --lab etcd/quorum-table`, 2, /etcd\/quorum-table was not handed out[^]*etcd\/spare-members/],
     [`class ${LOCKED} --lab etcd/series`, 2, /etcd\/series was not handed out/],
     [`class ${LOCKED} --lab probes/slow-startr`, 2, /probes\/slow-starter/],

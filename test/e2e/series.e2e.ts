@@ -130,6 +130,7 @@ test("the progress page has one item for a series, whose box offers the first op
   await page.locator(`.level-box[data-lab="${second.id}"] .lab-open`).click();
   const bench = await benchOf(page, second.id);
   await openMenu(bench);
+  await expect(bench.getByText(/^It lacks levels .*3, 4/)).toBeVisible();
   const download = page.waitForEvent("download");
   await bench.getByRole("button", { name: "Download all levels" }).click();
   expect((await download).suggestedFilename()).toBe("etcd.series.zip");

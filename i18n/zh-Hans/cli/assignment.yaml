@@ -6,14 +6,14 @@ work:
   source: 96hq1n
   linted: gga0xw
   text: '## 作业内容'
-zeroUntouched:
-  source: 2tmf9x
-  linted: y7swt3
-  text: 原样交回的作业不得分，即使它通过了部分检查项。
-zeroUntilGoal:
-  source: v4zkag
-  linted: hlaw8z
-  text: 关卡要至少达成一个目标才能得分。
+goalRule:
+  source: jdz7ip
+  linted: pwqjyw
+  text: 至少达成一个目标之后，遵守实验规则才能得分。
+withoutKey:
+  source: 5spfbz
+  linted: bdmgp1
+  text: '`{id}` 的标准答案只有老师才有，所以 `workbook grade` 只检查答案的格式，不给分。'
 optionalWork:
   source: 4ztkf0
   linted: eshl3v
@@ -50,9 +50,9 @@ set.WORKBOOK_URL:
   linted: qy3ei7
   text: 在 GitLab 上，需要把变量 `WORKBOOK_URL` 设为 kube-workbook 的 HTTPS Git URL，否则任务会失败。添加位置是 Settings → CI/CD → Variables。
 set.WORKBOOK_VERSION:
-  source: ci6rat
-  linted: rb2fnu
-  text: 由于无法确定已公开的提交，工作流使用默认分支。如果该分支的实验与你的不同，任务就会失败，这时把变量 `WORKBOOK_VERSION` 设为你所用版本的标签或提交。
+  source: lgm0bi
+  linted: jf9pyx
+  text: 由于无法确定已公开的提交，工作流使用默认分支。如果该分支的实验与你的不同，任务就会失败，这时把变量 `WORKBOOK_VERSION` 设为你所用版本的标签，或完整的 40 位提交 ID。
 beforePush:
   source: d6v5wr
   linted: 3p739f

@@ -128,10 +128,10 @@ commands.start.options.--hide-answers:
   source: kxayta
   linted: 8bp977
   text: 作业的反馈中不显示正确答案
-commands.start.options.--zero-untouched:
-  source: ulyrdb
-  linted: 61iwqc
-  text: 发下去之后未经改动的作业不得分
+commands.start.options.--with-keys:
+  source: 9mycue
+  linted: hutiyk
+  text: 连同你自己测验的标准答案一起下发，让学员可以自行评分
 commands.start.options.--no-optional:
   source: 8yg6xx
   linted: aqr0n3
@@ -252,9 +252,9 @@ commands.grade.options.--lab ID:
   linted: a0jk10
   text: 只为这个实验、测验、闯关系列或这一章评分（可重复指定）；只指定一个实验时，也适用于没有 workbook.yaml 的 PATH
 commands.grade.options.--locked FILE:
-  source: f7tklu
-  linted: 9thldn
-  text: 按这份作业的锁文件评分，缺交的部分记零分并判为未通过
+  source: 7bf3x1
+  linted: y54q85
+  text: 按这个锁文件评分（默认：PATH 中及其下的锁文件，但为全班评分时绝不使用学员的副本）
 commands.grade.options.--labs DIR:
   source: na895m
   linted: xbdryx
@@ -283,10 +283,6 @@ commands.grade.options.--newest:
   source: obkqe4
   linted: 234j39
   text: 同一个实验有两份不同的答案时，为较新的一份评分
-commands.grade.options.--zero-untouched:
-  source: ulyrdb
-  linted: 61iwqc
-  text: 发下去之后未经改动的作业不得分
 commands.grade.options.--weight ID=POINTS:
   source: yed5dj
   linted: s0nisn
@@ -303,10 +299,14 @@ commands.grade.options.--canvas-assignment NAME:
   source: f824w5
   linted: 0z0ux2
   text: '`canvas` 要填写的作业的标题或 ID（默认为锁文件所在目录的名称）'
-commands.grade.options.--leave-blank:
-  source: igtobb
-  linted: j9p8oq
-  text: 在 `canvas` 和 `moodle` 中，没交作业的学员不记成绩，而不是记 0 分；Canvas 的小组作业必须使用
+commands.grade.options.--zero-missing:
+  source: kpc5qt
+  linted: bri0yy
+  text: 在 `canvas` 和 `moodle` 中给没交作业的学员记 0 分
+commands.grade.options.--lower-grades:
+  source: b42onr
+  linted: 8oog35
+  text: 允许 `canvas` 和 `moodle` 覆盖导出文件中更高的成绩
 commands.grade.options.--moodle-comments:
   source: yyuiuc
   linted: 2i3ede

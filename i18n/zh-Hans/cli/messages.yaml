@@ -201,27 +201,74 @@ copyUpdated:
   source: 86izch
   linted: m8dcdz
   text: '{id}：已更新 {directory} 中的拷贝，评分不变。'
-notPinnedVersion:
-  source: uvkx0u
-  linted: nh8up3
-  text: '{labs} 已安装的版本与锁定的版本不同。请用生成此文件的版本评分，或用以下命令锁定已安装的实验：{command}'
+pinsAccepted:
+  source: 11slhg
+  linted: iydcmx
+  text: '{file} 锁定了 {count} 个实验或测验的旧版本。它们的分值没变，所以已按当前安装的检查项评分。'
+unknownPin:
+  source: 0cmf6h
+  linted: svub3u
+  text: 当前发行版不认识 {labs} 被锁定的版本。请用生成这个文件的发行版评分，在工作流中就是改用 kube-workbook 更新的标签或提交。也可以锁定已安装的版本：{command}
+pinnedPointsChanged:
+  source: x8gjpp
+  linted: qx9y3o
+  text: 更新改变了 {labs} 的分值。请用生成这个文件的发行版评分，或者接受新的分值：{command}
+ownPinChanged:
+  source: kxt96o
+  linted: 5b0alc
+  text: '{labs} 的定义在下发之后有改动。请撤销改动，或者接受改动：{command}'
+scoreLowered:
+  source: malz2p
+  linted: zanttq
+  text: '{learner}：{id} 得 {count} 分，而不是 {before} 分。这份作业生成之后，计分规则有变：至少达成一个目标，遵守规则才能得分'
+classWithoutLock:
+  source: vvrt6r
+  linted: jquhrd
+  text: 学员可以修改自己的锁文件，所以这次只按已提交的作答为全班评分。请用 --locked 指定作业的锁文件
+downloadLacks:
+  source: iyf5bu
+  linted: rwg012
+  text: '{series} 的下载文件缺少 {count} 个关卡，总分不包含它们：{ids}'
+formChecked:
+  source: nmc2dv
+  linted: y43do8
+  text: '{id} 下发时不带标准答案，所以只检查了答案的格式。它的 {count} 分由老师评定'
+needsKey:
+  source: gahrds
+  linted: kwwoxk
+  text: '{id} 的标准答案没有下发，也没有找到。请用 --labs DIR 指定老师的测验所在的目录'
+keyKeptBack:
+  source: seqb3f
+  linted: r6wqsz
+  text: '{id} 下发时不带标准答案。请把测验留在原处，为全班评分时要从那里读取标准答案。'
+keyInHandout:
+  source: 959jsp
+  linted: juko3s
+  text: 位于作业目录之内，学员会拿到它的标准答案。请把它移出去，或者给作业换一个目录
+damagedForm:
+  source: xv9vbb
+  linted: 4czen2
+  text: 已损坏。请从下发的作业中恢复这个文件
+notKeyPaths:
+  source: 9uu2nr
+  linted: gukorc
+  text: '`keys` 必须是从测验 ID 到路径的映射'
 notALockFile:
-  source: 76h96i
-  linted: iozk5s
-  exempt: true
-  text: '应为 { "schema": "{schema}", "labs": { … } }'
+  source: qsnrro
+  linted: a4dmrv
+  text: '应为 { "schema": "{schema}", "labs": { … } }。请从下发的作业中恢复这个文件'
 wrongLockSchema:
-  source: 1zbd1u
-  linted: hgseat
-  text: Schema 应为“{schema}”，实际：{found}
+  source: w5xx4m
+  linted: 6o8mmj
+  text: Schema 应为“{schema}”，实际：{found}。请使用生成这个文件的发行版或更新的版本
 notABoolean:
   source: qovl5d
   linted: 9zmq90
   text: '{name}：应为 true 或 false'
 notJson:
-  source: 48em1z
-  linted: 7aqnhm
-  text: 不是 JSON
+  source: 4bykoj
+  linted: 9xhq0m
+  text: 不是 JSON。请从下发的作业中恢复这个文件
 compareUsage:
   source: tevcz9
   linted: oraw1s
@@ -589,9 +636,9 @@ wholeQuiz:
   linted: 4bun7o
   text: '{id} 包含该章的全部 {questions} 道题，本书中该章页面显示的题目可能较少。'
 needsAssignment:
-  source: 1lmwky
-  linted: o77l5y
-  text: '--hide-answers、--seed-per-learner、--zero-untouched 和 --weight 需要与 --assignment 一起使用'
+  source: y1uqe2
+  linted: fjv9qx
+  text: '--hide-answers、--with-keys、--seed-per-learner 和 --weight 需要与 --assignment 一起使用'
 existsAlready:
   source: 91s6at
   linted: 89dmuf
@@ -1034,25 +1081,17 @@ needsMoodleReporter:
   linted: 3ss5dt
   text: '--moodle-comments 需要与 --reporter moodle 一起使用'
 needsLmsReporter:
-  source: l2nayg
-  linted: akg8m6
-  text: '--leave-blank 需要与 --reporter canvas 或 --reporter moodle 一起使用'
+  source: kv3402
+  linted: gel5lt
+  text: '--zero-missing 和 --lower-grades 需要与 --reporter canvas 或 --reporter moodle 一起使用'
 needsCsvOrJson:
   source: h5bvo6
   linted: xktypg
   text: '--subtotals 需要配合 --reporter csv 或 --reporter json 使用。全班汇总表和任务摘要总是带有小计'
-lockListsMore:
-  source: uqxrk6
-  linted: zbodsi
-  text: '{file} 还列有 {count} 个实验或测验，这次评分没有计入：{ids}。要计入它们，请加上：--locked {word}'
 needsMoodleColumn:
   source: dup01h
   linted: yqlpve
   text: '{option} 需要用 --roster 指定带有“{column}”列的 Moodle 评分表'
-canvasGroups:
-  source: 5muufp
-  linted: mcccrl
-  text: workbook：没交作业的学员记 0 分。在小组作业中，Canvas 可能把这个 0 分记给整个小组，所以小组作业要加上 --leave-blank
 feedbackNeedsDirectory:
   source: x93byb
   linted: on7ptp
@@ -1089,10 +1128,38 @@ invalidMaximum:
   source: gwkkoe
   linted: fuyotp
   text: 应为满分值，实际是“{text}”
-gradeKept:
-  source: 2zbg9j
-  linted: xkkisy
-  text: 'workbook: 这里没有 {name} 的作业，但该学员已有成绩 {grade}，导入时将保持不变'
+importNeedsLock:
+  source: y0qg95
+  linted: 13gz3u
+  text: 生成 Canvas 或 Moodle 的文件，需要你自己保留的那份作业锁文件，请用 --locked FILE 指定
+noRow:
+  source: wt56f0
+  linted: bxzdm5
+  text: workbook：导入文件中没有写入 {name}：{reason}
+noRow.excused:
+  source: cz51km
+  linted: weu1d6
+  text: 该学员已获准免交
+noRow.unread:
+  source: q8anay
+  linted: mnt7qr
+  text: 部分作答未能读取：{file}。其余部分得 {score} 分
+noRow.stopped:
+  source: f998jw
+  linted: 5telxc
+  text: '{id} 的评分没有完成'
+noRow.missing:
+  source: 577lt8
+  linted: 4wnm6f
+  text: 没有找到这份作业的作答。加上 --zero-missing 可记 0 分
+noRow.lower:
+  source: i9rl1l
+  linted: pvm99p
+  text: 作答得 {score} 分，但导出文件中的成绩是 {grade}。加上 --lower-grades 可覆盖它
+noRow.notANumber:
+  source: 9q5bk6
+  linted: t5dpev
+  text: 作答得 {score} 分，但导出文件中的成绩是“{grade}”，不是数字。加上 --lower-grades 可覆盖它
 scaledPoints:
   source: avjxg2
   linted: pjkluk

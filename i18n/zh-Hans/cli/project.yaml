@@ -138,9 +138,9 @@ someFail:
   linted: ozrf41
   text: 其中至少有一项未通过
 gradeOwnStage:
-  source: unr8de
-  linted: ja1503
-  text: 不带作业的锁文件给这个目录评分，就能看到这些检查项。
+  source: 5tfy6y
+  linted: 179nf9
+  text: 在项目自己的目录中运行 `workbook grade`，就能看到这些检查项。
 wroteStages:
   source: wdjezd
   linted: vc7na7

@@ -426,14 +426,22 @@ optionalCounts:
   source: gmhun0
   linted: gveo3d
   text: 选做：{id}（已完成，因此满分增加 {points} 分）
-untouchedEarnsNothing:
-  source: gb5kmw
-  linted: kybdo5
-  text: 这份作业发下来之后没有改动过，因此不得分。
 noGoalEarnsNothing:
-  source: lx28fm
-  linted: cnwy5q
-  text: 在这份作业中，关卡要至少达成一个目标才能得分。
+  source: raihnb
+  linted: 2qyqpl
+  text: 至少达成一个目标之后，遵守规则才能得分。
+formOnly:
+  source: 5dkmz2
+  linted: x84yed
+  text: 已检查格式，未评分
+keyWithTeacher:
+  source: 20yaw0
+  linted: jlin24
+  text: 标准答案只有老师才有，所以这里只检查答案的格式，不给分。
+nothingGraded:
+  source: f94kya
+  linted: 912bi6
+  text: 没有评分
 levelHeading:
   source: moa6jt
   linted: sbsjde

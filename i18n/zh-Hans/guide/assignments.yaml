@@ -3,19 +3,16 @@ meta.description:
   linted: 4tq5pe
   text: 挑选作业内容并设置分值，给每位学员不同的题目，以及为每次推送评分。
 (top):
-  source: 9ozwtr
-  linted: kptg3l
-  text: |-
-    # 布置作业
-
-    [用于教学](teach-a-class.md)只布置了一个闯关系列。本页介绍其他类型的作业，以及改变评分方式的参数。
+  source: dx5jns
+  linted: 6asdg5
+  text: '# 布置作业'
 write-an-assignment:
-  source: qgecq6
-  linted: 7ytz4x
+  source: sgm87l
+  linted: 9ntfwx
   text: |-
     ## 生成作业
 
-    `workbook list` 会列出所有 ID。章（`probes`）、闯关系列（`etcd/series`）、实验（`probes/slow-starter`）和测验（`probes/quiz`）可以任意组合。指定一章，就包含该章的实验和测验，但不含小关卡。
+    `workbook list` 会列出所有 ID。章（`probes`）、闯关系列（`etcd/series`）、实验（`probes/slow-starter`）和测验（`probes/quiz`）可以任意组合。指定一章，就包含该章的实验和测验，但不含小关卡。`interview` 是一整门课程：全部闯关系列，每个系列后面是它的测验。
 
     指定一章、该章的闯关系列或 `--all` 时，还会生成书中已撤下的实验，作为选做内容。学员完成了这样的实验，它才计入该学员的成绩，满分也随之提高。加上 `--no-optional` 就不生成这些实验。要把某个实验改为必做，请在命令行参数、`--weight` 或 `--lab` 中指定它。
 
@@ -25,7 +22,7 @@ write-an-assignment:
 
     `--hide-answers`：题目答错时，反馈只说明答案有误，不给出正确答案和解析。带题目的实验不再附上最后一条提示，因为它会给出解法。书中仍会显示答案。
 
-    默认情况下，原样交回的作业也能得到遵守实验规则的那部分分数，加上 `--zero-untouched` 就不给分。在闯关系列的作业中，关卡要至少达成一个目标才能得分。如果仍想为遵守规则给分，请把锁文件中的 `zeroUntilGoal` 设为 `false`。
+    你自己的测验在下发时[不带标准答案](write-a-quiz.md#a-quiz-for-your-class)，除非加上 `--with-keys`。
 weight-the-work:
   source: 0vrng9
   linted: 67oqtc
@@ -56,18 +53,18 @@ give-each-learner-different-work:
 
     其他实验的任务和正确答案不变，只有故障发生的时机不同。时机取决于所记录的名字，没有记录时取决于成绩册的 `learner` 列，用 `workbook grade --learner NAME` 可以复现。
 grade-in-ci:
-  source: 50jf9g
-  linted: n3vspb
+  source: k9m6lu
+  linted: qouc39
   text: |-
     ## 在 CI 中评分
 
-    作业中的工作流会在每次推送时给学员反馈。它们在首次运行时从公开仓库构建 kube-workbook，并缓存起来。来源由以下变量决定：
+    作业中的工作流会在每次推送时给学员反馈。它们从公开仓库构建 kube-workbook：GitHub 上每次运行都构建，GitLab 上只构建一次。来源由以下变量决定：
 
     | 变量 | 值 | 默认值 |
     | --- | --- | --- |
     | `WORKBOOK_REPOSITORY` | 用于 GitHub：你信任的仓库，格式为 `OWNER/NAME` | 你这份软件的来源仓库，前提是它在 GitHub 上 |
     | `WORKBOOK_URL` | 用于 GitLab：仓库的 HTTPS Git URL | 你这份软件的来源仓库 |
-    | `WORKBOOK_VERSION` | 标签或提交 | 你这份软件对应的提交；尚未推送则用默认分支 |
+    | `WORKBOOK_VERSION` | 标签，或完整的 40 位提交 ID | 你这份软件对应的提交；尚未推送则用默认分支 |
 
     这个 Action 会生成任务摘要，在学员已作答的内容中最多标注十处错误，并提供 `points`、`max-points` 和 `passed` 三个输出。GitLab 工作流会发布 JUnit 报告。
 

@@ -1,41 +1,43 @@
 meta.description:
-  source: boacyh
-  linted: fn70g5
-  text: 布置一个闯关系列，再把全班的作答变成成绩册。
+  source: a9fl34
+  linted: ajj7xm
+  text: 布置关卡和测验，再把全班的成绩导入 Canvas。
 (top):
-  source: uww7va
-  linted: ko24n9
+  source: apeu8h
+  linted: ljwhye
   text: |-
     # 用于教学
 
-    下面六条命令依次安装评分器、生成作业并为全班评分，需要 Git 和 Node.js 20.12 或更高版本。请把 `URL` 换成本仓库的地址。
+    安装评分器需要 Git 和 Node.js 20.12 或更高版本。`URL` 是本仓库的地址。
 
     [[1]]
-
-    前四条需要几分钟，只用执行一次。学员在最后两条命令之间完成作业。
 hand-out-the-work:
-  source: dlpxbi
-  linted: 5im8xw
+  source: kncbo7
+  linted: 4y4wbx
   text: |-
     ## 发放作业
 
-    第五条命令生成作业 `week-1`，内容是关于探针的几个小关卡，不含[选做实验](assignments.md#write-an-assignment)。其他 ID 可以用 `workbook list` 查看。`workbook start interview --assignment course` 则会生成一整门课程：全部闯关系列，每个系列后面是该章的测验。
-
-    给每位学员发一份 `week-1` 和 `.tgz` 文件，安装后者无需联网。学员可以[在终端或浏览器中完成作业](learn.md)，作业的 README 中有说明。
-
-    你自己也要留一份。其中的锁文件 `workbook.lock.json` 记录了计分的内容，而学员可以修改自己那一份。
-collect-and-grade-it:
-  source: 8lwqt0
-  linted: s5ogsy
-  text: |-
-    ## 收取作业并评分
-
-    创建目录 `class`，每位学员在其中占一个目录或一个 zip 文件，例如 `class/ada` 和 `class/ben.zip`，内部结构不限。想先试一下，可以把 `week-1` 复制为 `class/ada`。
-
-    然后运行最后一条命令。除非所有人都全部做对，否则退出码为 1。它会生成 `gradebook.csv`，每位学员一行，每个关卡一列。省略各关卡的列之后，内容如下：
+    在一个空目录中编写[你自己的测验](write-a-quiz.md)：
 
     [[1]]
 
-    **内置实验和测验的解法是公开的**。因此，成绩适合用于练习和跟踪进度，无法证明学员是独立完成的。[你自己编写的实验](first-lab.md)，解法不会公开。
+    把它和探针的闯关系列一起布置。其他 ID 可以用 `workbook list` 查看。
 
-    [布置作业](assignments.md)介绍分值、给每位学员不同的题目和 CI。[批改作业](grading.md)介绍名单、反馈、Canvas 和 Moodle。
+    [[2]]
+
+    给每位学员发一份 `.tgz` 文件和 `week-1`，其中的 README 说明了怎么做作业。`week-1` 和 `labs` 要留在原处：只有 `labs` 里有测验的标准答案。**内置的解法是公开的**，所以成绩无法证明学员是独立完成的。
+collect-and-grade-it:
+  source: y6arnz
+  linted: vy3dfg
+  text: |-
+    ## 收取作业并评分
+
+    把每位学员的目录或 zip 文件放进 `class`，以学员的全名或 Canvas ID 命名。从 Canvas 批量下载的作业也可以直接用作 `class`。再从 Canvas 导出英文版成绩册，保存为 `export.csv`。
+
+    [[1]]
+
+    `gradebook.csv` 列出每个人在各关卡的得分，并附有备注。未改动的作答和缺交的关卡得 0 分。所有人都全部做对，退出码才是 0。
+
+    把 `import.csv` 导入 Canvas。它会填入作业“Week 1”或 `--canvas-assignment` 指定的作业，并按该作业的满分折算。什么都没交的学员、作答未能全部读取的学员，以及已有更高成绩的学员，都不会写入。命令会逐一列出他们，并说明原因。
+
+    [布置作业](assignments.md)介绍分值和 CI。[批改作业](grading.md)介绍反馈、Moodle，以及不用 Canvas 的班级。

@@ -46,6 +46,10 @@ download:
   source: tj71t8
   linted: z3uc49
   text: 下载所有关卡的作答
+downloadLacks:
+  source: lfnrsj
+  linted: 6o6kvl
+  text: 文件中没有第 {numbers} 关，因为你还没有开始做。
 downloadFailed:
   source: h56561
   linted: 2yitwa

@@ -1,10 +1,7 @@
-import { createHash } from "node:crypto";
 import {
   chapterIdOf,
   chapterOf,
   CUSTOM,
-  hashOf,
-  isProduced,
   isRetired,
   type Lab,
   labOf,
@@ -24,6 +21,7 @@ import { isLevelOf, levelsNamed } from "../input/series-named.ts";
 import { translation } from "../language.ts";
 import type { LabHandout } from "../lock/handout.ts";
 import { isPinnedBy, labHash } from "../lock/lab-hash.ts";
+import { quizHash, shortHash } from "../lock/quiz-hash.ts";
 import { stageOf, stagesOf, withoutEarlierStages } from "../project/stages.ts";
 import { assignmentText, cliText } from "../text.ts";
 
@@ -105,7 +103,7 @@ function describe(id: string): Exercise | undefined {
     return { id, title: paperTitleOf(exam, translation()), points: 100, hash: shortHash(weights), exam: exam.id };
   }
   const custom = customQuizOf(id);
-  if (custom !== undefined) return quizExercise({ id, title: custom.title }, custom.quiz);
+  if (custom !== undefined) return quizExercise({ id, title: custom.title }, custom.quiz, custom.hashOfKey);
   const chapter = chapterOf(chapterIdOf(id));
   if (chapter === undefined || id !== `${chapter.id}/quiz` || chapter.quiz.items.length === 0) return undefined;
   return quizExercise(
@@ -114,22 +112,8 @@ function describe(id: string): Exercise | undefined {
   );
 }
 
-function quizExercise(names: Pick<Exercise, "id" | "title">, quiz: Quiz): Exercise {
-  // The key of a typed question is its run, without the parts that affect no verdict.
-  const runs = quiz.items.filter(isProduced).map(({ id }) => {
-    const run = quiz.runs?.[id];
-    return JSON.stringify({
-      ...run,
-      picture: undefined,
-      givenPicture: undefined,
-      task: { ...run?.task, right: undefined, wrong: undefined, diagnoses: undefined },
-    });
-  });
-  return { ...names, points: quiz.items.length, hash: shortHash([...quiz.items.map(hashOf), ...runs]), quiz };
-}
-
-function shortHash(parts: readonly (string | number)[]): string {
-  return createHash("sha256").update(parts.join()).digest("hex").slice(0, 16);
+function quizExercise(names: Pick<Exercise, "id" | "title">, quiz: Quiz, hash = quizHash(quiz)): Exercise {
+  return { ...names, points: quiz.items.length, hash, quiz };
 }
 
 function labExercise(lab: Lab): Exercise {

@@ -1,10 +1,11 @@
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { parseArgs } from "node:util";
+import { isDeepStrictEqual, parseArgs } from "node:util";
 import { removeFile, removePath } from "../../disk/files.mjs";
 import { type Exercise, exerciseNamed, matchesPin } from "../assignment/exercise.ts";
 import { sumOfPoints } from "../assignment/weights.ts";
 import { writeNewFiles } from "../assignment/write-files.ts";
+import { keyPathsOf } from "../custom-labs/key-paths.ts";
 import { publicFiles } from "../custom-labs/lab-directory.ts";
 import {
   ASSIGNED_LABS,
@@ -16,7 +17,7 @@ import {
 } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
 import { assignedExercise } from "../lock/assigned-exercise.ts";
-import { type Lock, LOCK, lockText, readLock } from "../lock/lock-file.ts";
+import { type Lock, LOCK, lockText, type Policy, readLock } from "../lock/lock-file.ts";
 import { handoutWithHash } from "../lock/released-handouts.ts";
 import { describeUpdate } from "../lock/report.ts";
 import { writeWhole } from "../output/write-whole.ts";
@@ -43,10 +44,12 @@ export function lock(args: readonly string[], terminal: Terminal): number {
     required.map((id) => previous.weights?.[id] ?? assignedExercise(id, previous, file).points),
   );
   const changed = labs.filter((lab) => !matchesPin(lab, previous.labs[lab.id]));
-  const next = withHandouts(previous, changed);
-  if (changed.length > 0) writeWhole(file, lockText(labs, next));
-  const reworded = ids.filter((id) => !changed.some((lab) => lab.id === id) && hasOutdatedCopy(dirname(file), id));
-  replaceAssignedLabs(dirname(file), ids);
+  const next = withKeyPaths(withHandouts(previous, changed), dirname(file));
+  if (changed.length > 0 || !isDeepStrictEqual(next.keys, previous.keys)) writeWhole(file, lockText(labs, next));
+  const reworded = ids.filter(
+    (id) => !changed.some((lab) => lab.id === id) && hasOutdatedCopy(dirname(file), id, next),
+  );
+  replaceAssignedLabs(dirname(file), ids, next);
   const lines = changed.flatMap((installed) => {
     const handout = handoutWithHash(installed.id, next.handedOut?.[installed.id]);
     return describeUpdate({ installed, handout, customPoints: customPoints.get(installed.id) });
@@ -70,6 +73,14 @@ function withHandouts(previous: Lock, changed: readonly Exercise[]): Lock {
   return { ...previous, handedOut: { ...Object.fromEntries(replaced), ...previous.handedOut } };
 }
 
+/** The teacher's quizzes may have moved. */
+function withKeyPaths(previous: Lock, assignment: string): Lock {
+  const { keys } = previous;
+  return keys === undefined
+    ? previous
+    : { ...previous, keys: { ...keys, ...keyPathsOf(Object.keys(keys), assignment) } };
+}
+
 /** The points of the pinned custom labs, from the assignment's copies. A copy that was edited or damaged gives none. */
 function pointsOfAssignedLabs(file: string, { labs }: Lock, terminal: Terminal): ReadonlyMap<string, number> {
   try {
@@ -85,15 +96,15 @@ function pointsOfAssignedLabs(file: string, { labs }: Lock, terminal: Terminal):
 }
 
 /** Texts and pictures can change without a new hash. */
-function hasOutdatedCopy(assignment: string, id: string): boolean {
-  return Object.entries(assignedLabFiles([id])).some(([name, text]) => {
+function hasOutdatedCopy(assignment: string, id: string, policy: Policy): boolean {
+  return Object.entries(assignedLabFiles([id], policy)).some(([name, text]) => {
     const copy = join(assignment, name);
     return statSync(copy, { throwIfNoEntry: false })?.isFile() !== true || readFileSync(copy, "utf8") !== text;
   });
 }
 
 /** Updates the assignment's copy of each custom lab that was loaded from elsewhere. */
-function replaceAssignedLabs(assignment: string, ids: readonly string[]): void {
+function replaceAssignedLabs(assignment: string, ids: readonly string[], policy: Policy): void {
   const copies = join(assignment, ASSIGNED_LABS);
   // A project's repository also has the stages after the pinned one.
   const later = customLabs().filter(({ lab, source }) => lab.stage && existsSync(join(copies, source.name)));
@@ -103,10 +114,11 @@ function replaceAssignedLabs(assignment: string, ids: readonly string[]): void {
     for (const name of ["lab.yaml", "task.md", "text", "start", "checkpoint"]) removePath(join(copy, name));
     writeNewFiles(copies, publicFiles(custom));
   }
-  for (const { path, files } of customQuizzes().filter(({ quiz }) => ids.includes(quiz.chapter))) {
+  for (const { path, quiz } of customQuizzes().filter(({ quiz }) => ids.includes(quiz.chapter))) {
     const copy = join(copies, basename(path));
     if (existsSync(copy) && realpathSync(copy) === realpathSync(path)) continue;
-    for (const name of Object.keys(files)) removeFile(join(copy, name));
-    writeNewFiles(copy, files);
+    const files = assignedLabFiles([quiz.chapter], policy);
+    for (const name of Object.keys(files)) removeFile(join(assignment, name));
+    writeNewFiles(assignment, files);
   }
 }

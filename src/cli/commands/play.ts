@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { InvalidInput } from "../invalid.ts";
-import { lockNear } from "../lock/enclosing-policy.ts";
+import { lockNear } from "../lock/lock-near.ts";
 import { LOCK } from "../lock/lock-file.ts";
 import type { Course } from "../play/course.ts";
 import { canReadKeys } from "../play/keys.ts";

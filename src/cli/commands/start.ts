@@ -19,7 +19,9 @@ import {
   labsOptionFor,
   loadCustomLabs,
   refuseBrokenSetUp,
+  refuseWithoutKey,
 } from "../custom-labs/loaded-labs.ts";
+import { keyPathsOf } from "../custom-labs/key-paths.ts";
 import { levelsNamed } from "../input/series-named.ts";
 import { InvalidInput } from "../invalid.ts";
 import { LOCK, lockText, type Policy } from "../lock/lock-file.ts";
@@ -46,7 +48,7 @@ export function start(args: readonly string[], terminal: Terminal): number {
       stage: { type: "string" },
       "hide-answers": { type: "boolean", default: false },
       "seed-per-learner": { type: "boolean", default: false },
-      "zero-untouched": { type: "boolean", default: false },
+      "with-keys": { type: "boolean", default: false },
       "no-optional": { type: "boolean", default: false },
       weight: { type: "string", multiple: true, default: [] },
     },
@@ -68,27 +70,30 @@ export function start(args: readonly string[], terminal: Terminal): number {
   const members = [...ids, ...weighted].flatMap((name) => exercisesNamed(name));
   const required = withoutEarlierStages([...new Set(members)], (exercise) => exercise.id);
   const exercises = [...required, ...optional.map((id) => exerciseNamed(id))];
-  for (const exercise of exercises) refuseBrokenSetUp(exercise.id);
-  const weights = weightsFrom(
-    values.weight,
-    exercises.map((exercise) => exercise.id),
-    entriesOf,
-  );
+  const exerciseIds = exercises.map((exercise) => exercise.id);
+  exerciseIds.forEach(refuseWithoutKey);
+  exerciseIds.forEach(refuseBrokenSetUp);
+  const weights = weightsFrom(values.weight, exerciseIds, entriesOf);
   const policy = policyOf(values, weights, optional);
   const [id = ""] = ids;
   const grade = `${programInvocation(terminal)} grade ${shellWord(directory)}`;
   if (values.all || values.assignment !== undefined || ids.length > named.length || namesGroup(id)) {
-    const notices = writeAssignment(path, exercises, withGoalRule(policy, ids, values.all), values.solution);
+    const notices = writeAssignment(
+      path,
+      exercises,
+      { ...policy, ...keyPolicyOf(values, exerciseIds, path) },
+      values.solution,
+    );
     if (isForLearner(id, values)) return inviteToPlay({ required, optional }, directory, terminal);
     const points = sumOfPoints(required.map((exercise) => weights[exercise.id] ?? exercise.points));
     const notes = notesOnRetired(required, optional.length);
     terminal.out(
       `${cliText.wroteAssignment({ count: points, directory })}\n${quizNotes(exercises)}${linesOf([...notes, ...notices])}`,
     );
-    terminal.out(`${cliText.thenRun({ command: `${grade} --locked ${shellWord(`${directory}/${LOCK}`)}` })}\n`);
+    terminal.out(`${cliText.thenRun({ command: grade })}\n`);
     return EXIT.passed;
   }
-  if (Object.keys(policy).length > 0) throw new InvalidInput(cliText.needsAssignment());
+  refuseAssignmentOptions(policy, values);
   const stage = stageOf(id);
   if (stage !== undefined) return startProject(stage, { directory, isSolution: values.solution }, terminal);
   const exercise = exerciseNamed(id);
@@ -102,6 +107,10 @@ export function start(args: readonly string[], terminal: Terminal): number {
     `${cliText.wroteExercise({ directory, files: joinList(Object.keys(files)), command: grade + labsOptionFor(id) })}\n`,
   );
   return EXIT.passed;
+}
+
+function refuseAssignmentOptions(policy: Policy, flags: Readonly<Record<"with-keys", boolean>>): void {
+  if (Object.keys(policy).length > 0 || flags["with-keys"]) throw new InvalidInput(cliText.needsAssignment());
 }
 
 function namesGroup(id: string): boolean {
@@ -133,10 +142,6 @@ function inviteToPlay({ required, optional }: Written, directory: string, termin
     ]),
   );
   return EXIT.passed;
-}
-
-function withGoalRule(policy: Policy, ids: readonly string[], all: boolean): Policy {
-  return all || ids.some(namesSeries) ? { ...policy, zeroUntilGoal: true } : policy;
 }
 
 /** The retired labs of all chapters, or of those whose id or series is named. Of its levels, a chapter has only the finales. */
@@ -175,17 +180,26 @@ function withStagesOfProjects(
 }
 
 function policyOf(
-  flags: Readonly<Record<"hide-answers" | "seed-per-learner" | "zero-untouched", boolean>>,
+  flags: Readonly<Record<"hide-answers" | "seed-per-learner", boolean>>,
   weights: Weights,
   optional: readonly string[],
 ): Policy {
   return {
     ...(flags["hide-answers"] ? { hideAnswers: true } : {}),
     ...(flags["seed-per-learner"] ? { seedPerLearner: true } : {}),
-    ...(flags["zero-untouched"] ? { zeroUntouched: true } : {}),
     ...(Object.keys(weights).length === 0 ? {} : { weights }),
     ...(optional.length === 0 ? {} : { optional }),
   };
+}
+
+/** A solution gives the keys away in any case. */
+function keyPolicyOf(
+  flags: Readonly<Record<"with-keys" | "solution", boolean>>,
+  ids: readonly string[],
+  path: string,
+): Policy {
+  const keys = flags["with-keys"] || flags.solution ? {} : keyPathsOf(ids, path);
+  return Object.keys(keys).length === 0 ? {} : { keys };
 }
 
 /** A chapter's page shows a selection of its questions, so a teacher may expect a shorter quiz. */
@@ -233,10 +247,13 @@ function writeAssignment(
     [LOCK]: lockText(exercises, policy),
     "README.md": `${introduce(exercises)}\n${workflows.readme}\n${listWork(exercises, policy)}`,
     ...workflows.files,
-    ...assignedLabFiles(exercises.map(({ id }) => id)),
+    ...assignedLabFiles(
+      exercises.map(({ id }) => id),
+      policy,
+    ),
     ...Object.fromEntries(work),
   });
-  return workflows.notices;
+  return [...Object.keys(policy.keys ?? {}).map((id) => cliText.keyKeptBack({ id })), ...workflows.notices];
 }
 
 /** How to play levels comes right after the README's title. */
@@ -247,7 +264,7 @@ function introduce(exercises: readonly Exercise[]): string {
 }
 
 /** The sections of the README that list the work. */
-function listWork(exercises: readonly Exercise[], { weights, optional = [], ...scoring }: Policy): string {
+function listWork(exercises: readonly Exercise[], { weights, optional = [], keys = {} }: Policy): string {
   const rowOf = ({ id, title, points }: Exercise): string =>
     `| [${id}](${directoryOf(id)}/) | ${markdownTitle(title)} | ${weights?.[id] ?? points} |`;
   const tableOf = (listed: readonly Exercise[]): string =>
@@ -255,9 +272,8 @@ function listWork(exercises: readonly Exercise[], { weights, optional = [], ...s
   const extra = exercises.filter(({ id }) => optional.includes(id));
   const blocks = [
     assignmentText.work(),
-    ...(["zeroUntouched", "zeroUntilGoal"] as const)
-      .filter((key) => scoring[key] === true)
-      .map((key) => assignmentText[key]()),
+    ...(exercises.some((exercise) => "lab" in exercise) ? [assignmentText.goalRule()] : []),
+    ...Object.keys(keys).map((id) => assignmentText.withoutKey({ id })),
     tableOf(exercises.filter((exercise) => !extra.includes(exercise))),
     ...(extra.length === 0 ? [] : [assignmentText.optionalWork(), tableOf(extra)]),
   ];

@@ -11,6 +11,7 @@ import {
   customQuizOf,
   customQuizzes,
   loadCustomLabs,
+  refuseWithoutKey,
   refuseBrokenSetUp,
 } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
@@ -95,6 +96,7 @@ function selectionOf(ids: readonly string[] | undefined): Selection {
       ? customLabs().map(({ lab }) => lab)
       : labsNamed(ids.filter((id) => customQuizOf(id) === undefined));
   const own = customQuizzes().filter(({ quiz }) => ids?.includes(quiz.chapter) ?? true);
+  for (const { quiz } of own) refuseWithoutKey(quiz.chapter);
   if (selected.length + own.length > 0)
     return { selected, quizTasks: own.map(({ quiz }) => ({ kind: "verify-custom-quiz", quiz })) };
   return { selected: labs, quizTasks: quizzes.map(({ chapter }) => ({ kind: "verify-quiz", chapter })) };

@@ -212,7 +212,7 @@ test("an assignment pins a lab's rules, and contains no solution", async () => {
   // The learner's copy of the lab is not the one that grades.
   edit("ada/.labs/pod/lab.yaml", "absent: true", "absent: false");
   expect(await typed(GRADE)).toMatchObject({ code: 1, out: expect.stringContaining("no Pod named leftover") });
-  expect(await typed("grade ada")).toMatchObject(refusal("--labs DIR"));
+  expect(await typed("grade ada")).toMatchObject(refusal("has changed since it was handed out"));
 
   edit("labs/pod/lab.yaml", "no Pod named leftover", "it is gone");
   expect(await typed(`${GRADE} --labs labs`)).toMatchObject({ code: 1, out: expect.stringContaining("it is gone") });

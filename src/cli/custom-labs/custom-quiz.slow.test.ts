@@ -13,7 +13,7 @@ vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-on
 const QUIZ = "labs/basics/quiz.yaml";
 const TEXTS = "labs/basics/text/en.yaml";
 const ANSWERS = "work/custom/basics/answers.yaml";
-const START = "start custom/basics --labs labs --assignment work";
+const START = "start custom/basics --labs labs --assignment work --with-keys";
 const GRADE = "grade work --locked work/workbook.lock.json";
 const GREET = `greet:
   kind: command
@@ -133,4 +133,15 @@ test("a quiz with too many questions is told the limit", async () => {
   const more = Array.from({ length: 198 }, (_, index) => `q${index}: { options: [a, b], right: a }\n`);
   edit(QUIZ, "deleted-pod:", `${more.join("")}deleted-pod:`);
   expect((await run(START)).error).toContain("at most 200 questions, and this one has 201");
+});
+
+test("without the key, an unchanged file is no answer, and a typed answer is neither run nor revealed", async () => {
+  const { run, read, edit, grade } = teacher();
+  await run(START.replace(" --with-keys", ""));
+  expect(read("work/.labs/basics/form.json")).not.toMatch(/teal|describe|app: web|replaced/);
+  expect(await grade()).toMatchObject({ attempted: false, passed: false });
+  edit(ANSWERS, "app: shop", "app: wrong");
+  edit(ANSWERS, "read-a-setting:", "read-a-setting: kubectl get cm");
+  edit(ANSWERS, "deleted-pod:", "deleted-pod: b");
+  expect(await grade()).toMatchObject({ formOnly: true, passed: true, points: 0 });
 });

@@ -6,6 +6,7 @@ import { InvalidInput } from "../invalid.ts";
 import { CUSTOM_LABS_MAX } from "../limits.ts";
 import { readText, subdirectoriesOf } from "../submission/submission-directory.ts";
 import { cliText } from "../text.ts";
+import { FORM, formText, parseForm } from "./answer-form.ts";
 import { errorOf, refuseLabName, refuseLinks, refuseRepeatedKey } from "./lab-directory.ts";
 
 const DEFINITION = "quiz.yaml";
@@ -15,6 +16,8 @@ export interface QuizDirectory extends CustomQuiz {
   readonly path: string;
   /** By their path in the directory. */
   readonly files: Readonly<Record<string, string>>;
+  /** Set if the directory has only the quiz's answer form: the hash of the quiz with its key. */
+  readonly hashOfKey?: string;
 }
 
 /** Reads the quiz in a directory, or else the quizzes in its subdirectories. A lab, or a chapter of the book, is not one. */
@@ -28,18 +31,27 @@ export function readQuizzes(path: string): readonly QuizDirectory[] {
 
 function isQuiz(path: string): boolean {
   const has = (name: string): boolean => existsSync(join(path, name));
-  return has(DEFINITION) && !has("lab.yaml") && !has("chapter.yaml");
+  return (has(DEFINITION) || has(FORM)) && !has("lab.yaml") && !has("chapter.yaml");
 }
 
 function readQuiz(path: string): QuizDirectory {
   refuseLabName(path);
   refuseLinks(path);
+  if (!existsSync(join(path, DEFINITION))) {
+    const text = readText(join(path, FORM));
+    return { ...parseForm(`${CUSTOM}/${basename(path)}`, text, join(path, FORM)), path, files: { [FORM]: text } };
+  }
   const source = { definition: readText(join(path, DEFINITION)), text: readText(join(path, TEXT_FILE)) };
   const parsed = parseQuiz(`${CUSTOM}/${basename(path)}`, source);
   if ("problem" in parsed) throw errorOf(path, parsed.problem);
   const files = { [DEFINITION]: source.definition, [TEXT_FILE]: source.text };
   for (const [file, text] of Object.entries(files)) refuseRepeatedKey(path, file, text);
   return { ...parsed, path, files };
+}
+
+/** What an assignment has of a quiz that it hands out without the key. */
+export function filesWithoutKey(custom: QuizDirectory): QuizDirectory["files"] {
+  return custom.hashOfKey === undefined ? { [FORM]: formText(custom) } : custom.files;
 }
 
 export function errorInQuestion({ path, files }: QuizDirectory, id: string, message: string): InvalidInput {

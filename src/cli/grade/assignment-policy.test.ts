@@ -27,24 +27,18 @@ describe("untouched work", () => {
     write(`class/tried/${LAB}/commands.sh`, "kubectl run other --image=nginx\n");
   });
 
-  test("is marked, and keeps the points of the rules", async () => {
-    expect(await rowsOf(GRADE)).toEqual([`idle,1,1,5,untouched: ${LAB}`, "tried,1,1,5,"]);
+  test("is marked, and earns nothing, like an attempt that meets no goal, also when it is weighted", async () => {
+    expect(await rowsOf(GRADE)).toEqual([`idle,0,0,5,untouched: ${LAB}`, "tried,0,0,5,"]);
+    expect(await rowsOf(`${GRADE} --weight ${LAB}=10`)).toEqual([`idle,0,0,10,untouched: ${LAB}`, "tried,0,0,10,"]);
     expect((await typed(GRADE)).out).toContain(`${LAB} (untouched)`);
   });
 
-  test("earns nothing with --zero-untouched, also when it is weighted", async () => {
-    const rows = await rowsOf(`${GRADE} --zero-untouched --weight ${LAB}=10`);
-    expect(rows).toEqual([`idle,0,0,10,untouched: ${LAB}`, "tried,2,2,10,"]);
-    expect((await typed(`${GRADE} --zero-untouched`)).out).toMatch(/ grade class\/idle .*--zero-untouched/);
-  });
-
-  test("earns nothing in an assignment that says so, whose feedback gives the reason", async () => {
-    await typed(`start ${LAB} --assignment strict --zero-untouched`);
-    const { out } = await typed("grade strict --locked strict/workbook.lock.json --reporter json");
+  test("gets the reason in its feedback", async () => {
+    const { out } = await typed("grade week --reporter json");
     const [lab] = (JSON.parse(out) as GradeDocument).labs;
     expect(lab).toMatchObject({ points: 0, warnings: [expect.stringContaining("earns no points")] });
     expect(lab?.checks.filter(({ points }) => points > 0)).toEqual([]);
-    expect((await typed("grade", `strict/${LAB}`)).out).toContain("0 of 5 points");
+    expect((await typed("grade", `week/${LAB}`)).out).toContain("0 of 5 points");
   });
 });
 

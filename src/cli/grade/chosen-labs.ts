@@ -3,20 +3,20 @@
 import { isRetired, type Lab, releasedLevelsOf } from "@workbook/labs";
 import { exercisesNamed, isNamedBy, retirementNotes } from "../assignment/exercise.ts";
 import { InvalidInput } from "../invalid.ts";
-import { readLock } from "../lock/lock-file.ts";
+import type { LockFile } from "../lock/lock-file.ts";
 import { cliText, joinClauses } from "../text.ts";
 
 /** The exercises that may be graded for this name. With a lock file, they are the pinned ones. */
-export function idsChosenBy(name: string, lockFile: string | undefined): readonly string[] {
+export function idsChosenBy(name: string, lockFile: LockFile | undefined): readonly string[] {
   if (lockFile === undefined) return [...new Set(idsByRelease(name).flat())];
-  const { labs, optional = [] } = readLock(lockFile);
+  const { labs, optional = [] } = lockFile.lock;
   const pinned = Object.keys(labs).filter((id) => isNamedBy(id, name));
   // A series is handed out with its chapter's retired labs.
   const retired = optional.filter((id) => name === `${id.replace(/\/.*/, "")}/series`);
   if (pinned.length > 0) return [...new Set([...pinned, ...retired])];
   // This throws if the name is unknown, and suggests another.
   exercisesNamed(name);
-  throw new InvalidInput(withRetirement(cliText.labNotPinned({ id: name }), [name]), { file: lockFile });
+  throw new InvalidInput(withRetirement(cliText.labNotPinned({ id: name }), [name]), { file: lockFile.path });
 }
 
 /** What a class without a lock file must hand in for this name, even if no learner has. `found` is the required work that some learner has. */

@@ -173,8 +173,10 @@ function collectSubmission(
     entries,
     invalid: [{ ...invalidOf(error, path, context.terminal), learner }],
   });
-  if (exercise !== undefined && context.isPinned && assigned === undefined)
-    return reject(new InvalidInput(cliText.notInAssignment({ id })));
+  if (exercise !== undefined && context.isPinned && assigned === undefined) {
+    const { invalid } = reject(new InvalidInput(cliText.notInAssignment({ id })));
+    return { entries: [], invalid: invalid.map((error) => ({ ...error, unassigned: true })) };
+  }
   if (first !== target) return reject(duplicateError(id, first));
   if (sameExercise.length > 1) return { entries: zero("duplicate"), invalid: [] };
   if (work instanceof InvalidInput) return reject(work, assigned === undefined ? [] : zero("invalid"));

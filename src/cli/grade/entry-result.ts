@@ -8,17 +8,18 @@ import {
   runOf,
   NOT_SURE,
   type PaperResult,
+  quantityOf,
   type Quiz,
   type Report,
 } from "@workbook/labs";
 import type { Exercise } from "../assignment/exercise.ts";
 import { correctAnswer, installedItems, itemWords, type QuizAnswer } from "../assignment/quiz-file.ts";
-import { allWords, customQuizOf } from "../custom-labs/loaded-labs.ts";
+import { allWords, customQuizOf, lacksKey } from "../custom-labs/loaded-labs.ts";
 import { domainChecks, withoutSolutions } from "../exam/grade-paper.ts";
 import { formatLocation } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
 import { ANSWERS, MARKER } from "../submission/submission-directory.ts";
-import { quizVerdictText, reportText } from "../text.ts";
+import { assignmentText, quizVerdictText, reportText } from "../text.ts";
 import type { TaskOutcome } from "../threads/task.ts";
 import type { Entry } from "./collect.ts";
 import {
@@ -62,6 +63,11 @@ export function resultOf(
   };
   if ("paper" in work) return [];
   if (!("quiz" in work)) return graded === undefined ? [] : [withLocations(gradedLab(graded, hideAnswers))];
+  if (lacksKey(work.exercise.id)) {
+    const forms = work.quiz.items.map((item) => formCheck(work.quiz, item, work.answers.get(item.id)));
+    const warnings = [reportText.keyWithTeacher()];
+    return [withLocations({ ...withoutSimulation(work.exercise, path, forms), formOnly: true, warnings })];
+  }
   const checks = work.quiz.items.map((item) =>
     quizCheck(work.quiz, item, work.answers.get(item.id), outcomes.get(item.id)),
   );
@@ -180,6 +186,16 @@ function zeroCheck({ id, points }: Exercise, reason: NotGraded): GradedCheck {
     observed: reportText[`found.${reason}`](),
     message: reportText[`advice.${reason}`](),
   };
+}
+
+/** The result of a question without its key, which is that of a blank one until it has an answer that can be read. */
+function formCheck(quiz: Quiz, item: Item, answer: QuizAnswer | undefined): GradedCheck {
+  const blank = quizCheck(quiz, item, undefined, undefined);
+  if (answer === undefined) return blank;
+  const { value, written } = answer;
+  if (item.kind === "number" && value !== NOT_SURE && quantityOf(value, item.unit) === undefined)
+    return { ...blank, observed: printable(written), message: assignmentText["write.number"]() };
+  return { ...blank, ...BLANK, passed: true };
 }
 
 function quizCheck(

@@ -42,6 +42,8 @@ export interface GradeDocument {
   readonly learners?: readonly GradedLearner[];
   /** The optional labs that any learner has solved. A shard lists all that the class has worked on. Each counts only for those who solved it. */
   readonly optional?: readonly string[];
+  /** What a reader should know about the grade as a whole. */
+  readonly notices?: readonly string[];
   readonly labs: readonly GradedLab[];
   readonly invalid: readonly InvalidSubmission[];
 }
@@ -55,6 +57,8 @@ export interface GradedLab {
   /** Whether the submission differs from the starter. */
   readonly attempted?: boolean;
   readonly notGraded?: NotGraded;
+  /** Set for a quiz without its key. It earns no points, and passes if every answer has the right form. */
+  readonly formOnly?: true;
   readonly id: string;
   readonly title: string;
   /** The directory that was graded, and the default file for its findings. */
@@ -72,6 +76,8 @@ export interface GradedLab {
   readonly passed: boolean;
   readonly points: number;
   readonly maxPoints: number;
+  /** What the kept rules would earn, before any weight. Set while no goal is met, so that they earn nothing. */
+  readonly withheldPoints?: number | undefined;
   /** If a weight has scaled the points: those before, to which the checks add up. */
   readonly unweighted?: { readonly points: number; readonly maxPoints: number };
   readonly durationMs: number;
@@ -181,6 +187,8 @@ export interface InvalidSubmission {
   readonly file: string;
   readonly line?: number;
   readonly column?: number;
+  /** Set for work that the assignment does not have, which costs no points. */
+  readonly unassigned?: true;
   readonly message: string;
 }
 
@@ -201,11 +209,14 @@ export interface GradedSubmission {
   readonly postmortem?: Postmortem | undefined;
 }
 
-type Results = Pick<GradeDocument, "labs" | "invalid" | "learners" | "optional"> & { readonly startedAt: Date };
+interface Results extends Pick<GradeDocument, "labs" | "invalid" | "optional" | "notices"> {
+  readonly startedAt: Date;
+  readonly learners?: GradeDocument["learners"] | undefined;
+}
 
 export function documentOf(
   engine: string,
-  { startedAt, labs, invalid, learners, optional = [] }: Results,
+  { startedAt, labs, invalid, learners, optional = [], notices = [] }: Results,
 ): GradeDocument {
   return {
     schema: "workbook.grade/v1",
@@ -216,6 +227,7 @@ export function documentOf(
     maxPoints: sumOfPoints(labs.map((lab) => lab.maxPoints)),
     ...(learners === undefined ? {} : { learners }),
     ...(optional.length === 0 ? {} : { optional }),
+    ...(notices.length === 0 ? {} : { notices }),
     labs,
     invalid,
   };
@@ -250,6 +262,7 @@ export function gradedLab(graded: GradedSubmission, hideAnswers: boolean): Grade
     passed,
     points,
     maxPoints,
+    withheldPoints: report.withheldPoints,
     durationMs,
     events,
     checks: report.findings.map((finding) => {
@@ -271,6 +284,7 @@ export function gradedLab(graded: GradedSubmission, hideAnswers: boolean): Grade
     ...(passed && isProperty ? { failureRateBound: 3 / schedules.run } : {}),
     notSimulated: report.notSimulated.map(gradedGap),
     warnings: [
+      ...(report.withheldPoints === undefined ? [] : [reportText.noGoalEarnsNothing()]),
       ...warnings,
       ...(report.notes ?? []).map(({ kind, facts }) =>
         fill(allWords().phrases.notes[kind], facts, allWords(report.id).labs[report.id]?.phrases),

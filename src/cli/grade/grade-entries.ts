@@ -16,24 +16,31 @@ interface Verdicts {
   readonly exitCode?: number | undefined;
 }
 
+interface Secrecy {
+  readonly hideAnswers: boolean;
+  /** The quizzes whose answers are hidden in any case. */
+  readonly secretIds?: readonly string[];
+}
+
 type Results = ReadonlyMap<Entry, GradedLab>;
 
 /** Grades labs, quizzes and papers. The results are in the order of the entries. */
 export async function gradeEntries(
   entries: readonly Entry[],
-  options: LearnerOptions & { readonly hideAnswers: boolean },
+  options: LearnerOptions & Secrecy,
   terminal: Terminal,
 ): Promise<Verdicts & { readonly results: Results }> {
-  const { kubeconfig, hideAnswers } = options;
+  const { kubeconfig, hideAnswers, secretIds = [] } = options;
   const verdicts =
     kubeconfig === undefined
       ? await gradeInSimulation(entries, options, terminal)
       : await gradeEntriesOnCluster(entries, kubeconfig, terminal);
   const papers = await gradePapers(entries, options, terminal);
   const quizzes = await judgeQuizzes(entries, options);
+  const isSecret = (entry: Entry): boolean => "work" in entry && secretIds.includes(entry.work.exercise.id);
   const results = entries.flatMap((entry) =>
     [
-      ...resultOf(entry, verdicts.graded.get(entry), hideAnswers, quizzes.get(entry)),
+      ...resultOf(entry, verdicts.graded.get(entry), hideAnswers || isSecret(entry), quizzes.get(entry)),
       ...resultOfPaper(entry, papers.get(entry), hideAnswers),
     ].map((lab) => [entry, lab] as const),
   );

@@ -3,9 +3,8 @@ import { parseArgs } from "node:util";
 import { cliText } from "../text.ts";
 import { heldOutSeeds } from "./held-out.ts";
 import { hasMoodleColumn, readRoster, type Roster } from "./roster.ts";
-import { idsChosenBy } from "./chosen-labs.ts";
-import { loadCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { InvalidInput } from "../invalid.ts";
+import type { LockFile } from "../lock/lock-file.ts";
 import { shellWord } from "../output/printable.ts";
 import type { LmsOptions } from "../reporters/lms-scores.ts";
 import { type Report, reportsOf } from "../reporters/reports.ts";
@@ -13,12 +12,26 @@ import type { Terminal } from "../terminal.ts";
 import type { PostmortemRequest, TaskOutcome } from "../threads/task.ts";
 import { integerOption, SEED_MAX } from "../input/whole-number.ts";
 
-/** The parsed options of `workbook grade`. */
-export interface GradeOptions {
-  readonly paths: readonly string[];
-  /** The values of `--lab`, and the exercises that they stand for. */
-  readonly labNames: readonly string[];
+/** What one assignment is graded with. */
+export interface GradeOptions extends GradeRequest {
+  /** The exercises that `labNames` stand for. */
   readonly labIds: readonly string[];
+  readonly lockFile?: LockFile | undefined;
+  /** Set for work that no lock file pins, if it is in an assignment that hides the answers. */
+  readonly hidesAnswers?: boolean;
+  /** Set if the paths are a part of one learner's work: the learner's name, and the directories of the other assignments. */
+  readonly share?: { readonly learner: string; readonly excluded: readonly string[] };
+  /** Set if an incident that passes ends with its postmortem. */
+  readonly postmortem?: PostmortemRequest | undefined;
+}
+
+/** The checked options of `workbook grade`. */
+export interface GradeRequest {
+  readonly paths: readonly string[];
+  /** The values of `--lab`. */
+  readonly labNames: readonly string[];
+  /** The directory of the custom labs. */
+  readonly labs: string | undefined;
   readonly seed: number | undefined;
   readonly seeds: number | undefined;
   /** Seeds that the learner does not know; never printed. */
@@ -29,7 +42,7 @@ export interface GradeOptions {
   readonly cpuSeconds: number | undefined;
   readonly threads: number | undefined;
   readonly kubeconfig: string | undefined;
-  /** The file that pins the labs. */
+  /** The lock file that takes the place of any that the work has. */
   readonly locked: string | undefined;
   readonly scheduleSeed: number | undefined;
   /** Whether an option says that the path is a class. */
@@ -38,7 +51,6 @@ export interface GradeOptions {
   /** Whether the gradebook gets the lateness in Moodle's worksheet. */
   readonly hasMoodleLateness: boolean;
   readonly takesNewest: boolean;
-  readonly zeroUntouched: boolean;
   /** Whether a project's year follows the scorecard. */
   readonly playsYear: boolean;
   /** Each as `ID=POINTS`. */
@@ -51,65 +63,58 @@ export interface GradeOptions {
   readonly repeated: string;
   /** The simulations that this command has run, by the digest of their task. */
   readonly outcomes: Map<string, TaskOutcome>;
-  /** Set if an incident that passes ends with its postmortem. */
-  readonly postmortem?: PostmortemRequest | undefined;
 }
 
 const REPEATED = ["locked", "labs", "lab", "seed", "seeds", "schedule-seed", "held-out", "timeout", "weight"] as const;
-const REPEATED_SWITCHES = ["newest", "zero-untouched"] as const;
 
-export function gradeOptionsOf(args: readonly string[], terminal: Terminal): GradeOptions {
-  const { values, positionals } = parseArgs({
-    args: [...args],
-    allowPositionals: true,
-    options: {
-      lab: { type: "string", multiple: true },
-      labs: { type: "string" },
-      seed: { type: "string" },
-      seeds: { type: "string" },
-      "held-out": { type: "string" },
-      reporter: { type: "string", multiple: true, default: ["pretty"] },
-      output: { type: "string" },
-      timeout: { type: "string" },
-      threads: { type: "string" },
-      kubeconfig: { type: "string" },
-      locked: { type: "string" },
-      "schedule-seed": { type: "string" },
-      class: { type: "boolean", default: false },
-      roster: { type: "string" },
-      "roster-encoding": { type: "string" },
-      "canvas-assignment": { type: "string" },
-      "leave-blank": { type: "boolean", default: false },
-      "moodle-comments": { type: "boolean", default: false },
-      "moodle-lateness": { type: "boolean", default: false },
-      subtotals: { type: "boolean", default: false },
-      newest: { type: "boolean", default: false },
-      "zero-untouched": { type: "boolean", default: false },
-      weight: { type: "string", multiple: true, default: [] },
-      learner: { type: "string" },
-      shard: { type: "string" },
-      year: { type: "boolean", default: false },
-    },
-  });
-  loadCustomLabs(values.labs, terminal, values.locked);
+const OPTIONS = {
+  lab: { type: "string", multiple: true },
+  labs: { type: "string" },
+  seed: { type: "string" },
+  seeds: { type: "string" },
+  "held-out": { type: "string" },
+  reporter: { type: "string", multiple: true, default: ["pretty"] as string[] },
+  output: { type: "string" },
+  timeout: { type: "string" },
+  threads: { type: "string" },
+  kubeconfig: { type: "string" },
+  locked: { type: "string" },
+  "schedule-seed": { type: "string" },
+  class: { type: "boolean", default: false },
+  roster: { type: "string" },
+  "roster-encoding": { type: "string" },
+  "canvas-assignment": { type: "string" },
+  "zero-missing": { type: "boolean", default: false },
+  "lower-grades": { type: "boolean", default: false },
+  "moodle-comments": { type: "boolean", default: false },
+  "moodle-lateness": { type: "boolean", default: false },
+  subtotals: { type: "boolean", default: false },
+  newest: { type: "boolean", default: false },
+  weight: { type: "string", multiple: true, default: [] as string[] },
+  learner: { type: "string" },
+  shard: { type: "string" },
+  year: { type: "boolean", default: false },
+} as const;
+
+export type GradeArguments = ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>>;
+
+export function parseGradeArguments(args: readonly string[]): GradeArguments {
+  return parseArgs({ args: [...args], allowPositionals: true, options: OPTIONS });
+}
+
+export function gradeRequestOf({ values, positionals }: GradeArguments, terminal: Terminal): GradeRequest {
   const labNames = (values.lab ?? []).flatMap((ids) => ids.split(",").map((id) => id.trim())).filter((id) => id !== "");
   const isClass = values.class || values.roster !== undefined || values.shard !== undefined;
-  const lockFile = values.locked && resolve(terminal.workingDirectory, values.locked);
-  const labIds = labNames.flatMap((name) => idsChosenBy(name, lockFile));
   if (isClass && values.learner !== undefined) throw new InvalidInput(cliText.learnerAlone());
   if (values["roster-encoding"] !== undefined && values.roster === undefined)
     throw new InvalidInput(cliText.encodingNeedsRoster());
-  const lms = {
-    ...lmsOptionsOf(values, terminal),
-    leavesBlank: values["leave-blank"],
-    hasComments: values["moodle-comments"],
-  };
+  const lms = lmsOptionsOf(values, terminal);
   if (values["moodle-lateness"] && !hasMoodleColumn(lms.roster, "status"))
     throw new InvalidInput(cliText.needsMoodleColumn({ option: "--moodle-lateness", column: "Status" }));
   return {
     paths: positionals,
     labNames,
-    labIds,
+    labs: values.labs,
     seed: integerOption("--seed", values.seed, { from: 0, to: SEED_MAX }),
     seeds: integerOption("--seeds", values.seeds, { from: 1, to: 1_000_000 }),
     heldOut: heldOutSeeds(values["held-out"], terminal),
@@ -125,7 +130,6 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
     roster: lms.roster,
     hasMoodleLateness: values["moodle-lateness"],
     takesNewest: values.newest,
-    zeroUntouched: values["zero-untouched"],
     playsYear: values.year,
     weights: values.weight,
     outcomes: new Map(),
@@ -134,24 +138,24 @@ export function gradeOptionsOf(args: readonly string[], terminal: Terminal): Gra
     repeated:
       REPEATED.flatMap((name) => [values[name] ?? []].flat().map((value) => ` --${name} ${shellWord(value)}`)).join(
         "",
-      ) + REPEATED_SWITCHES.map((name) => (values[name] ? ` --${name}` : "")).join(""),
+      ) + (values.newest ? " --newest" : ""),
   };
 }
 
-function lmsOptionsOf(
-  values: Readonly<Partial<Record<"roster" | "roster-encoding" | "locked" | "canvas-assignment", string | undefined>>>,
-  terminal: Terminal,
-): Omit<LmsOptions, "leavesBlank" | "hasComments"> {
+function lmsOptionsOf(values: GradeArguments["values"], terminal: Terminal): LmsOptions {
   const { roster, locked } = values;
   const pathOf = (name: string): string => resolve(terminal.workingDirectory, name);
   return {
     roster: roster === undefined ? undefined : readRoster(pathOf(roster), values["roster-encoding"], terminal),
-    assignment: locked === undefined ? "kube-workbook" : basename(dirname(pathOf(locked))),
+    assignment: locked === undefined ? undefined : basename(dirname(pathOf(locked))),
     canvasAssignment: values["canvas-assignment"],
+    zeroesMissing: values["zero-missing"],
+    lowersGrades: values["lower-grades"],
+    hasComments: values["moodle-comments"],
   };
 }
 
-function shardOf(text: string): GradeOptions["shard"] {
+function shardOf(text: string): GradeRequest["shard"] {
   const [index = 0, count = 0] = /^(\d{1,6})\/(\d{1,6})$/.exec(text)?.slice(1).map(Number) ?? [];
   if (index >= 1 && index <= count) return { index, count };
   throw new InvalidInput(cliText.invalidShard({ text }));

@@ -18,8 +18,6 @@ type Files = Record<string, string | Uint8Array>;
 const LAB = "probes/slow-starter";
 const QUIZ = "probes/quiz";
 const ALL = exerciseNamed(LAB).points + exerciseNamed(QUIZ).points;
-/** What the untouched lab earns. */
-const GUARD = 1;
 const home = mkdtempSync(join(tmpdir(), "workbook-handed-in-"));
 const LOCK = join(home, "week-1/workbook.lock.json");
 beforeAll(() => runWorkbook(home, ["start", LAB, QUIZ, "--assignment", "week-1"]));
@@ -237,12 +235,12 @@ describe("the learners of a class", () => {
   const ofMoodle = { "Ada Lovelace": ALL, "Ben Okri": ALL, 陈伟: ALL };
 
   test.each<[string, Files, string, object]>([
-    ["__MACOSX is none", under("class/", { ...pair, ...appleDouble(pair) }), "class --class", { ada: ALL, ben: GUARD }],
+    ["__MACOSX is none", under("class/", { ...pair, ...appleDouble(pair) }), "class --class", { ada: ALL, ben: 0 }],
     ["a zip each", { "c/ada.zip": zip(solved), "c/ben.rar": "" }, "c --class", { ada: ALL, ben: 0 }],
-    ["a zipped class", { "class.zip": zip(under("class/", pair)) }, "class.zip --class", { ada: ALL, ben: GUARD }],
-    ["a zipped class of another name", { "all.zip": zip(zips) }, "all.zip --class", { ada: ALL, ben: GUARD }],
-    ["a zipped class, without --class", { "all.zip": zip(zips) }, "all.zip", { ada: ALL, ben: GUARD }],
-    ["a zipped class in directories", { "c/all.zip": zip(under("a/", zips)) }, "c --class", { ada: ALL, ben: GUARD }],
+    ["a zipped class", { "class.zip": zip(under("class/", pair)) }, "class.zip --class", { ada: ALL, ben: 0 }],
+    ["a zipped class of another name", { "all.zip": zip(zips) }, "all.zip --class", { ada: ALL, ben: 0 }],
+    ["a zipped class, without --class", { "all.zip": zip(zips) }, "all.zip", { ada: ALL, ben: 0 }],
+    ["a zipped class in directories", { "c/all.zip": zip(under("a/", zips)) }, "c --class", { ada: ALL, ben: 0 }],
     [
       "a zipped class with loose files",
       { "all.zip": zip({ ...under("c/ada/", loose), ...under("c/ben/", loose) }) },
@@ -258,13 +256,13 @@ describe("the learners of a class", () => {
       "Canvas, with one name twice",
       { "c/liwei_1_7_w.zip": zip(solved), "c/liwei_2_8_w.zip": zip(untouched) },
       "c --class",
-      { liwei_1: ALL, liwei_2: GUARD },
+      { liwei_1: ALL, liwei_2: 0 },
     ],
     [
       "directories that only resemble Canvas's names",
       { ...under("c/cs_1_1_ada/", solved), ...under("c/cs_1_2_ben/", untouched) },
       "c --class",
-      { cs_1_1_ada: ALL, cs_1_2_ben: GUARD },
+      { cs_1_1_ada: ALL, cs_1_2_ben: 0 },
     ],
     ["Moodle", { "K8S-Week 1-5.zip": zip(moodle), "m.zip": zip(moodle) }, "m.zip --class", ofMoodle],
     ["Moodle, unpacked into a directory", under("class/week/", moodle), "class --class", ofMoodle],
@@ -273,17 +271,12 @@ describe("the learners of a class", () => {
   });
 
   test.each<[string, Files, string, number[]]>([
-    ["letter case", pair, "directory\nADA\nBen\n", [ALL, GUARD]],
+    ["letter case", pair, "directory\nADA\nBen\n", [ALL, 0]],
     ["case and normalization", under("E\u0301mile/", solved), "directory\némile\n", [ALL]],
-    [
-      "an exact name first",
-      { ...pair, ...under("Ada/", untouched) },
-      "directory\nAda\nada\nben\n",
-      [GUARD, ALL, GUARD],
-    ],
+    ["an exact name first", { ...pair, ...under("Ada/", untouched) }, "directory\nAda\nada\nben\n", [0, ALL, 0]],
     ["zeros that a spreadsheet dropped", under("00123/", solved), "directory\n123\n", [ALL]],
     ["a number with a point", under("1001/", solved), "directory\n1001.0\n", [ALL]],
-    ["a wrapping directory", under("week-1/", pair), "directory\nada\nben\n", [ALL, GUARD]],
+    ["a wrapping directory", under("week-1/", pair), "directory\nada\nben\n", [ALL, 0]],
     ["Canvas's names and ids", canvas, 'directory\n"Lovelace, Ada"\n102\nweichen\n', [ALL, ALL, 0]],
     [
       "Moodle's directories",

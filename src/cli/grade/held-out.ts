@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { type Finding, isPrediction, type Lab, type Report } from "@workbook/labs";
+import { type Finding, isPrediction, type Lab, type Report, scoreFindings } from "@workbook/labs";
 import { InvalidInput } from "../invalid.ts";
 import { HELD_OUT_SEEDS_MAX } from "../limits.ts";
 import { readText } from "../submission/submission-directory.ts";
@@ -49,9 +49,8 @@ export function withHeldOut(lab: Lab, report: Report, others: readonly Report[])
   const passed = others.reduce((sum, { schedules }) => sum + schedules.passed, 0);
   return {
     ...report,
-    findings,
+    ...scoreFindings(lab, findings),
     passed: limit === undefined && findings.every((finding) => finding.passed),
-    points: findings.reduce((sum, finding) => sum + finding.points, 0),
     heldOut: { run, passed },
     ...(limit === undefined ? {} : { limit }),
   };

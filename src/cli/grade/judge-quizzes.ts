@@ -1,5 +1,6 @@
 // Runs the commands and files in the answers to quizzes, in threads with the limits of any other answer.
 import { isProduced, NOT_SURE, runOf } from "@workbook/labs";
+import { lacksKey } from "../custom-labs/loaded-labs.ts";
 import { cpuSecondsFor } from "../limits.ts";
 import { performAll } from "../threads/pool.ts";
 import type { JudgeTask, TaskOutcome } from "../threads/task.ts";
@@ -31,7 +32,7 @@ export async function judgeQuizzes(
 }
 
 function tasksOf(entry: Entry, cpuSeconds: number): readonly (readonly [question: string, JudgeTask])[] {
-  if (!("work" in entry) || !("quiz" in entry.work)) return [];
+  if (!("work" in entry) || !("quiz" in entry.work) || lacksKey(entry.work.exercise.id)) return [];
   const { quiz, answers } = entry.work;
   return quiz.items.filter(isProduced).flatMap((item) => {
     const run = runOf(quiz, item);

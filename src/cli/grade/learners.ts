@@ -17,16 +17,17 @@ import type { Exercise } from "../assignment/exercise.ts";
 import { isLevelOf } from "../input/series-named.ts";
 import { InvalidInput, shownPath } from "../invalid.ts";
 import { DEPTH_MAX, DIRECTORIES_MAX } from "../limits.ts";
+import { areCopies, idsPinnedBy } from "../lock/found-locks.ts";
 import { printable } from "../output/printable.ts";
 import { drawRecordIn } from "../submission/draw-record.ts";
 import { diskDirectory, type TreeDirectory, type TreeFile } from "../submission/file-tree.ts";
 import { contentsOrProblem } from "../submission/search.ts";
-import { resolveDirectory, withoutCopySuffix } from "../submission/submission-directory.ts";
+import { isWithin, resolveDirectory, withoutCopySuffix } from "../submission/submission-directory.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { type ClassDirectory, classDirectory, type Member, membersIn } from "./class-members.ts";
 import { directoryAt } from "./directory-at.ts";
-import type { GradeOptions } from "./grade-options.ts";
+import type { GradeOptions, GradeRequest } from "./grade-options.ts";
 import { type Contents, contentsBelow, isMarked, type Target } from "./grade-targets.ts";
 import { distinctNames, foldedName, reducedName, spellingsOf } from "./learner-names.ts";
 import { assignLooseFiles } from "./loose-files.ts";
@@ -53,42 +54,47 @@ export interface Cohort {
   readonly learners: readonly Learner[];
 }
 
-const NO_CONTENTS: Contents = { targets: [], nested: [], loose: [], unread: [] };
+const NO_CONTENTS: Contents = { targets: [], nested: [], loose: [], unread: [], locks: [] };
+
+type CohortOptions = GradeRequest & Pick<GradeOptions, "labIds" | "share">;
 
 /**
  * Who is graded. The learners of a class are the rows of the roster, or else the members of the class directory. Without an option that says
  * so, the work is a class only if it is a bulk download, or if the same lab appears for two of those members.
  */
-export function cohortOf(options: GradeOptions, terminal: Terminal): Cohort {
+export function cohortOf(options: CohortOptions, terminal: Terminal): Cohort {
   const { workingDirectory } = terminal;
-  const paths = (options.paths.length === 0 ? ["."] : options.paths).map((path) =>
-    resolveDirectory(path, workingDirectory),
-  );
-  const [root = diskDirectory(workingDirectory), ...others] = [...new Set(paths)].map(directoryAt);
+  const [root = diskDirectory(workingDirectory), ...others] = rootsOf(options, terminal).map(directoryAt);
   if (options.isClass) {
     if (others.length > 0) throw new InvalidInput(cliText.oneClass());
     return { isClass: true, learners: classIn(root, options, terminal) };
   }
-  const mayBeClass = options.learner === undefined;
+  const mayBeClass = options.learner === undefined && options.share === undefined;
   if (others.length > 0) {
     const candidates = candidatesAt([root, ...others], options, terminal);
-    if (mayBeClass && looksLikeClass(candidates)) return { isClass: true, learners: candidates };
+    if (mayBeClass && looksLikeClass(candidates, options)) return { isClass: true, learners: candidates };
     return oneLearner(diskDirectory(workingDirectory), candidates, options, terminal);
   }
   const members = membersOf(root, options, terminal);
   const candidates = mayBeClass ? members.map((member) => learnerOf(member, terminal)) : [];
   const isDownload = candidates.length > 1 && members.every(({ isFromLms }) => isFromLms);
-  if (isDownload || looksLikeClass(candidates)) return { isClass: true, learners: withLateness(candidates, members) };
+  if (isDownload || looksLikeClass(candidates, options))
+    return { isClass: true, learners: withLateness(candidates, members) };
   const contents = contentsAt(root, options, terminal, DIRECTORIES_MAX * (members.length + 1));
   return oneLearner(root, [contents], options, terminal);
 }
 
+/** The absolute paths that the command line names. */
+export function rootsOf({ paths }: GradeRequest, { workingDirectory }: Terminal): readonly string[] {
+  return [...new Set((paths.length === 0 ? ["."] : paths).map((path) => resolveDirectory(path, workingDirectory)))];
+}
+
 /** A submission has no members, even if it is wrapped in a zip file. */
-function membersOf(root: TreeDirectory, { learner }: GradeOptions, terminal: Terminal): readonly Member[] {
+function membersOf(root: TreeDirectory, { learner, share }: CohortOptions, terminal: Terminal): readonly Member[] {
   if (isMarked(root)) return [];
   const found = classDirectory(root);
   if (isMarked(found.root) && !found.members.some(({ isFromLms }) => isFromLms)) return [];
-  return (learner === undefined ? unwrapClass(found, false, terminal) : found).members;
+  return (learner === undefined && share === undefined ? unwrapClass(found, false, terminal) : found).members;
 }
 
 /**
@@ -130,37 +136,49 @@ function isDownloadOf(lab: string, name: string): boolean {
 function oneLearner(
   home: TreeDirectory,
   contents: readonly Contents[],
-  options: GradeOptions,
+  options: CohortOptions,
   terminal: Terminal,
 ): Cohort {
+  const isOwn = (path: string): boolean => !(options.share?.excluded ?? []).some((other) => isWithin(path, other));
+  const isInOwnDirectory = ({ directory }: { readonly directory: TreeDirectory }): boolean => isOwn(directory.path);
   const learner = {
     name: options.learner ?? home.name,
     names: [options.learner ?? home.name],
     path: shownPath(home.path, terminal.workingDirectory),
-    targets: contents.flatMap(({ targets }) => targets),
-    nested: contents.flatMap(({ nested }) => nested),
-    loose: contents.flatMap(({ loose }) => loose),
-    unread: contents.flatMap(({ unread }) => unread),
+    targets: contents.flatMap(({ targets }) => targets).filter(isInOwnDirectory),
+    nested: contents.flatMap(({ nested }) => nested).filter(isInOwnDirectory),
+    loose: contents.flatMap(({ loose }) => loose).filter(isInOwnDirectory),
+    unread: contents.flatMap(({ unread }) => unread).filter(({ place }) => isOwn(place?.file ?? "")),
+    locks: contents.flatMap(({ locks }) => locks),
   };
   return { isClass: false, learners: [learner] };
 }
 
-/** Whether two candidates answer the same lab, and are not just copies such as `work` and `work (1)`. */
-function looksLikeClass(candidates: readonly Learner[]): boolean {
-  const people = Map.groupBy(candidates, ({ name }) => withoutCopySuffix(name)).values();
+/**
+ * Whether two candidates answer the same lab or have copies of one lock file, and are not just copies such as `work` and `work (1)`.
+ * Different assignments may share a lab.
+ */
+function looksLikeClass(candidates: readonly Learner[], { locked }: Partial<GradeRequest> = {}): boolean {
+  const people = [...Map.groupBy(candidates, ({ name }) => withoutCopySuffix(name)).values()];
   const idsOf = ({ targets }: Learner): readonly string[] => targets.flatMap(({ id }) => id ?? []);
-  const ids = [...people].flatMap((copies) => [...new Set(copies.flatMap(idsOf))]);
+  const ids = people.flatMap((copies) => [...new Set(copies.flatMap(idsOf))]);
   // Chapter directories, and the book's downloads such as `probes.slow-starter.zip`, are the layout of one learner's work.
   const isAssignment = candidates.some((candidate) =>
     idsOf(candidate).some(
       (id) => chapterIdOf(id) === withoutCopySuffix(candidate.name) || isDownloadOf(id, candidate.name),
     ),
   );
-  return !isAssignment && new Set(ids).size < ids.length;
+  if (isAssignment) return false;
+  const pins = people
+    .filter((copies) => copies.some(({ targets, locks }) => targets.length + locks.length > 0))
+    .map((copies) => copies.flatMap(({ locks }) => locks).flatMap(idsPinnedBy));
+  if (pins.some((one, index) => pins.slice(0, index).some((other) => areCopies(one, other)))) return true;
+  const areAssignments = locked === undefined && pins.every(({ length }) => length > 0);
+  return !areAssignments && new Set(ids).size < ids.length;
 }
 
 /** With several paths on the command line, each may be a learner. */
-function candidatesAt(roots: readonly TreeDirectory[], options: GradeOptions, terminal: Terminal): readonly Learner[] {
+function candidatesAt(roots: readonly TreeDirectory[], options: CohortOptions, terminal: Terminal): readonly Learner[] {
   const isDistinct = new Set(roots.map(({ name }) => name)).size === roots.length;
   return roots.map((root) => {
     const path = shownPath(root.path, terminal.workingDirectory);
@@ -170,7 +188,7 @@ function candidatesAt(roots: readonly TreeDirectory[], options: GradeOptions, te
 }
 
 /** With exactly one `--lab`, a path from the command line is that lab's submission, unless it contains others. */
-function contentsAt(root: TreeDirectory, { labIds }: GradeOptions, terminal: Terminal, limit?: number): Contents {
+function contentsAt(root: TreeDirectory, { labIds }: CohortOptions, terminal: Terminal, limit?: number): Contents {
   const contents = contentsBelow(root, terminal, limit);
   const [id, ...others] = labIds;
   const hasOthers =
@@ -184,11 +202,11 @@ function contentsAt(root: TreeDirectory, { labIds }: GradeOptions, terminal: Ter
   if (id === undefined || others.length > 0 || hasOthers || isWrapper) return contents;
   const shown = shownPath(root.path, terminal.workingDirectory);
   const record = contents.targets.find((target) => target.id === id)?.record;
-  return { ...NO_CONTENTS, targets: [{ directory: root, shown, labId: id, id, record }] };
+  return { ...NO_CONTENTS, locks: contents.locks, targets: [{ directory: root, shown, labId: id, id, record }] };
 }
 
 /** The learners of a root that an option has declared to be a class. */
-function classIn(classRoot: TreeDirectory, options: GradeOptions, terminal: Terminal): readonly Learner[] {
+function classIn(classRoot: TreeDirectory, options: CohortOptions, terminal: Terminal): readonly Learner[] {
   const { roster, hasMoodleLateness } = options;
   const { workingDirectory } = terminal;
   const rows = roster?.rows;

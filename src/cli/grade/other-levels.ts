@@ -1,12 +1,11 @@
 // "Download all levels" has a learner's work on every level that a series has had, and an assignment pins only some.
-import { exerciseOf } from "../assignment/exercise.ts";
-import { seriesIdOf } from "../input/series-named.ts";
 import type { Lock } from "../lock/lock-file.ts";
 import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 import type { Target } from "./grade-targets.ts";
 import { type Learner, skipTargets } from "./learners.ts";
+import { seriesOf } from "./uncounted-work.ts";
 
 /** Skips each level that is not pinned although another of its series is, and says so. Other work that is not pinned is an error. */
 export function withoutOtherLevels(learners: readonly Learner[], lock: Lock, terminal: Terminal): readonly Learner[] {
@@ -15,9 +14,4 @@ export function withoutOtherLevels(learners: readonly Learner[], lock: Lock, ter
   for (const { shown } of learners.flatMap(({ targets }) => targets.filter(isOther)))
     terminal.error(`${cliText.otherLevel({ path: printable(shown) })}\n`);
   return learners.map((learner) => skipTargets(learner, isOther));
-}
-
-function seriesOf(id: string): string | undefined {
-  const exercise = exerciseOf(id);
-  return exercise !== undefined && "lab" in exercise ? seriesIdOf(exercise.lab) : undefined;
 }

@@ -9,6 +9,7 @@ import {
   type Report,
   reportOfStopped,
   simulatedOnlyIn,
+  scoreFindings,
   withBrokenRules,
 } from "@workbook/labs";
 import { ClusterClient } from "../cluster-client/client.ts";
@@ -252,10 +253,8 @@ function reportOf(lab: Lab, judge: (check: Check) => Failure | undefined): Repor
     schedules,
     events,
     notSimulated,
-    findings,
     passed: findings.every((finding) => finding.passed),
-    points: findings.reduce((sum, finding) => sum + finding.points, 0),
-    maxPoints: findings.reduce((sum, finding) => sum + finding.maxPoints, 0),
+    ...scoreFindings(lab, findings),
   };
 }
 

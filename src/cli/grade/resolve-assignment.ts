@@ -1,9 +1,10 @@
 // Decides which work is asked of the learners, from the lock file, `--lab` and what they have handed in.
-import { resolve } from "node:path";
 import { type Exercise, exerciseNamed, exerciseOf, isNamedBy } from "../assignment/exercise.ts";
+import { refuseWithoutKey } from "../custom-labs/loaded-labs.ts";
 import { formatInvalidInput, InvalidInput, withRelativePath } from "../invalid.ts";
 import { assignedExercise } from "../lock/assigned-exercise.ts";
-import { type Lock, readLock, refuseChangedLabs } from "../lock/lock-file.ts";
+import { acceptPins } from "../lock/changed-pins.ts";
+import type { Lock } from "../lock/lock-file.ts";
 import { withAssignedStages } from "../project/assigned-stage.ts";
 import { programInvocation, type Terminal } from "../terminal.ts";
 import { cliText, joinList } from "../text.ts";
@@ -11,24 +12,23 @@ import { idsExpectedBy, withRetirement } from "./chosen-labs.ts";
 import { type CollectionRules, unplacedFiles } from "./collect.ts";
 import type { GradeOptions } from "./grade-options.ts";
 import { idsMarkedBy } from "./grade-targets.ts";
-import { type Learner, skipTargets, withLooseFiles } from "./learners.ts";
+import { type Cohort, type Learner, skipTargets, withLooseFiles } from "./learners.ts";
 import { withNestedWork } from "./nested-work.ts";
 import { optionalIds, withoutUntouched } from "./optional-work.ts";
 import { withoutOtherLevels } from "./other-levels.ts";
 
-interface Assignment extends Pick<CollectionRules, "required" | "optional" | "isPinned"> {
-  readonly lock: Lock | undefined;
+interface Demands extends Pick<CollectionRules, "required" | "optional" | "isPinned"> {
+  readonly notices: readonly string[];
   /** Every learner, with the work that the rules apply to. */
   readonly everyone: readonly Learner[];
 }
 
 /** An assignment requires its pinned labs. A class without one requires every lab that any of its learners handed in. */
-export function resolveAssignment(learners: readonly Learner[], options: GradeOptions, terminal: Terminal): Assignment {
-  const { locked, labIds } = options;
-  const file = resolve(terminal.workingDirectory, locked ?? "");
-  const lock = locked === undefined ? undefined : readLock(file);
+export function resolveAssignment({ learners, isClass }: Cohort, options: GradeOptions, terminal: Terminal): Demands {
+  const { lockFile, labIds } = options;
+  const lock = lockFile?.lock;
   const assigned = (id: string): Exercise =>
-    lock === undefined ? exerciseNamed(id) : assignedExercise(id, lock, file);
+    lockFile === undefined ? exerciseNamed(id) : assignedExercise(id, lockFile.lock, lockFile.path);
   const staged = withAssignedStages(learners, wantedIds(learners, lock, options));
   const chosen = staged.map((learner) => withChosenLabs(learner, options));
   const optional = optionalIds(chosen, lock, options, terminal).map(assigned);
@@ -39,6 +39,7 @@ export function resolveAssignment(learners: readonly Learner[], options: GradeOp
     lock !== undefined || required.length > 0
       ? required
       : [...new Set([...labIds, ...found])].filter(isRequired).map(assigned);
+  if (isClass) for (const { id } of asked) refuseWithoutKey(id);
   const placed = chosen.map((learner) => {
     // Without its marker, a file must not fit a required and an optional lab alike.
     const marked = looseIdsOf(learner);
@@ -49,14 +50,15 @@ export function resolveAssignment(learners: readonly Learner[], options: GradeOp
   const everyone = lock === undefined ? touched : withoutOtherLevels(touched, lock, terminal);
   const submitted = new Set(everyone.flatMap(({ targets }) => targets.map(({ id }) => id)));
   const isSubmitted = ({ id }: Exercise): boolean => submitted.has(id);
-  if (lock !== undefined) refuseChangedLabs(file, lock, [...required, ...optional].filter(isSubmitted), terminal);
+  const notices =
+    lockFile === undefined ? [] : acceptPins(lockFile, [...required, ...optional].filter(isSubmitted), terminal);
   const hasWork = everyone.some(({ targets, problem }) => targets.length > 0 || problem !== undefined);
   const isEmpty = !hasWork && required.length === 0;
   if (everyone.length === 0 || (isEmpty && optional.length === 0)) throw nothingFound(everyone, options, terminal);
   if (isEmpty) terminal.error(`${cliText.onlyOptional()}\n`);
   const absent = lock === undefined ? absentNames(placed, options) : [];
   if (absent.length > 0) terminal.error(`workbook: ${notHandedOut(absent, options)}\n`);
-  return { lock, everyone, required, optional: optional.filter(isSubmitted), isPinned: lock !== undefined };
+  return { notices, everyone, required, optional: optional.filter(isSubmitted), isPinned: lock !== undefined };
 }
 
 /** The ids that decide which stage of a project counts. A class without an assignment gets the furthest one. */

@@ -2,7 +2,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { chapterOf, grade, pointsOf, starterOf, titleOf, words } from "@workbook/labs";
+import { chapterOf, pointsOf, titleOf, words } from "@workbook/labs";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { runWorkbook } from "../../../test/cli/run-workbook.ts";
 import { SUBJECTS } from "../../ui/contents/subjects.ts";
@@ -34,19 +34,14 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(home, { recursive: true }));
 
-test("a level earns nothing until a goal is met, unless the lock file says otherwise or is absent", async () => {
-  const released = grade(first!, starterOf(first!)).points;
-  expect(released).toBeGreaterThan(0);
+test("a level earns nothing until a goal is met, with or without a lock file", async () => {
   const pointsWith = async (args: string) => (await documentOf(`${args} --lab ${first!.id}`)).points;
   expect(await pointsWith(`class/idle ${LOCKED}`)).toBe(0);
-  expect(await pointsWith("class/idle")).toBe(0);
   expect(await pointsWith(`class/begun ${LOCKED}`)).toBe(pointsOf(first!));
   cpSync(join(home, "week", first!.id), join(home, "a/b/c/loose"), { recursive: true });
-  expect(await pointsWith("a/b/c/loose")).toBe(released);
-  write("off.json", read("week/workbook.lock.json").replace('"zeroUntilGoal": true', '"zeroUntilGoal": false'));
-  expect(await pointsWith("class/idle --locked off.json")).toBe(released);
-  write("bad.json", read("week/workbook.lock.json").replace('"zeroUntilGoal": true', '"zeroUntilGoal": "no"'));
-  expect(await typed("grade class/idle --locked bad.json")).toMatchObject({ code: 2, error: /zeroUntilGoal/ });
+  expect(await pointsWith("a/b/c/loose")).toBe(0);
+  write("off.json", JSON.stringify({ ...JSON.parse(read("week/workbook.lock.json")), zeroUntilGoal: false }));
+  expect(await pointsWith("class/idle --locked off.json")).toBe(0);
 });
 
 test("reports for people follow the playing order, and those for programs keep theirs", async () => {
@@ -81,7 +76,7 @@ test("the ready course has every series, each followed by its chapter's quiz", a
       .map((level) => level.id)
       .concat(`${id}/quiz`),
   );
-  expect([Object.keys(lock.labs), Object.keys(lock.weights), lock.zeroUntilGoal]).toEqual([parts, parts, true]);
+  expect([Object.keys(lock.labs), Object.keys(lock.weights)]).toEqual([parts, parts]);
 });
 
 test("a new assignment of the packet has its quiz, and a lock file from before the quiz keeps its total", async () => {
@@ -126,14 +121,4 @@ test("errors come first, and a blank question gets no annotation and is not what
   expect((await graded("github")).match(/(?<=Question \d+ \()[\w-]+/g)).toEqual([wrong!.id, unreadable!.id]);
   expect(await graded("pretty")).toMatch(/^learner +error\nada +.*answers.yaml:\d+[^]*0 of 1 +Question \d+ \(1\)/);
   expect(await graded("markdown")).toMatch(/^## .*\n\n\| Learner \| File \| Error \|/);
-});
-
-test("a grade without the lock file passes with levels missing, and says that the lock file lists them", async () => {
-  cpSync(join(home, "class/begun"), join(home, "few/mine"), { recursive: true });
-  for (const id of ids.slice(1)) rmSync(join(home, "few/mine", id), { recursive: true });
-  const notice = `few/mine/workbook.lock.json lists ${ids.length - 1} more`;
-  for (const path of ["few", "few/mine", "few/mine/termination"])
-    expect(await typed(`grade ${path}`), path).toMatchObject({ code: 0, error: expect.stringContaining(notice) });
-  for (const args of [`few/mine/${first!.id}`, `few/mine --lab ${first!.id}`, "week", `few/mine ${LOCKED}`])
-    expect((await typed(`grade ${args}`)).error, args).not.toContain("lists");
 });

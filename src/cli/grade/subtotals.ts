@@ -4,7 +4,7 @@ import { COURSE_PARTS } from "../../cards/course.ts";
 import { sumOfPoints } from "../assignment/weights.ts";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
 import type { GradedLab } from "./grade-document.ts";
-import { isTooSlow } from "./too-slow.ts";
+import { lacksScore } from "./too-slow.ts";
 
 export interface SeriesResults {
   /** Such as `termination/series`. */
@@ -35,7 +35,7 @@ export function resultsBySeries(labs: readonly GradedLab[]): readonly SeriesResu
 
 export function subtotalOf(results: readonly GradedLab[] = []): Subtotal {
   return {
-    points: results.some(isTooSlow) ? undefined : sumOfPoints(results.map(({ points }) => points)),
+    points: results.some(lacksScore) ? undefined : sumOfPoints(results.map(({ points }) => points)),
     maxPoints: sumOfPoints(results.map(({ maxPoints }) => maxPoints)),
   };
 }

@@ -11,6 +11,11 @@ export function isTooSlow({ limit }: Stopped): boolean {
   return limit?.startsWith("SilenceMillisMax") === true;
 }
 
+/** A real cluster that has failed says nothing about the answer either. */
+export function lacksScore({ limit }: Stopped): boolean {
+  return isTooSlow({ limit }) || limit?.startsWith("ClusterFailed") === true;
+}
+
 /** Why a grade was stopped, in a few words. */
 export function stopText(limit: string): string {
   return isTooSlow({ limit }) ? reportText.tooSlow() : reportText.stopped({ limit: plainLimit(limit) });
@@ -22,5 +27,5 @@ export function plainLimit(limit: string): string {
 
 /** A sum of points, which is unknown if one of its labs was not graded. */
 export function knownPoints(points: number, labs: readonly Stopped[]): number | "?" {
-  return labs.some(isTooSlow) ? "?" : points;
+  return labs.some(lacksScore) ? "?" : points;
 }

@@ -96,9 +96,12 @@ test("a class's reports have each learner's own line, also for a loose file and 
   const reporters = "--reporter pretty --reporter csv=g.csv --reporter moodle=m.csv --moodle-comments";
   const { code, out, error } = await run(`grade c --roster r.csv --locked week/workbook.lock.json ${reporters}`);
   expect([code, out], error).toEqual([2, expect.stringContaining(`answers.yaml:${LINE}`)]);
-  for (const name of ["Ada", "Ben", "Cy"])
-    for (const file of ["g.csv", "m.csv"])
-      expect(read(file)).toMatch(new RegExp(`${name}.*,${ALL - 1}\\b.*c/${name}\\S*/answers.yaml:${LINE}:1: .*indent`));
+  for (const name of ["Ada", "Ben", "Cy"]) {
+    const place = `c/${name}\\S*/answers.yaml:${LINE}:1`;
+    expect(read("g.csv")).toMatch(new RegExp(`${name}.*,${ALL - 1}\\b.*${place}: .*indent`));
+    expect(error).toMatch(new RegExp(`no row for ${name}.*${place}.*earns ${ALL - 1}`));
+    expect(read("m.csv")).not.toContain(name);
+  }
 });
 
 test.each(["restarts: perhaps", "restarts: [for-ever", "- 1"])(

@@ -90,7 +90,9 @@ describe("a lab whose starter file has changed", () => {
   });
 
   test("names both versions when no lock file says which counts", async () => {
-    const { warnings } = await assignment().grade(LAB, "");
+    const { home, grade } = assignment();
+    rmSync(join(home, LOCK));
+    const { warnings } = await grade(LAB, "");
     expect(warnings).toEqual([expect.stringMatching(/written for version 1 .* version \d/)]);
   });
 });

@@ -5,6 +5,7 @@
 import { join } from "node:path";
 import { familyOf, isRetired } from "@workbook/labs";
 import { type Exercise, exerciseOf } from "../assignment/exercise.ts";
+import { lacksKey } from "../custom-labs/loaded-labs.ts";
 import { contentsBelow, type Target } from "../grade/grade-targets.ts";
 import { type SubmittedWork, workReader } from "../grade/work.ts";
 import { InvalidInput } from "../invalid.ts";
@@ -110,7 +111,7 @@ function toLevel(target: Target, search: Search): CourseLevel | undefined {
 
 function toQuiz(target: Target, search: Search): CourseQuiz | undefined {
   const exercise = asAssigned(exerciseOf(target.id ?? ""), search);
-  if (exercise === undefined || !("quiz" in exercise)) return undefined;
+  if (exercise === undefined || !("quiz" in exercise) || lacksKey(exercise.id)) return undefined;
   const read = readerOf(target, exercise) as CourseQuiz["read"];
   return { exercise, quiz: exercise.quiz, path: target.directory.path, read };
 }

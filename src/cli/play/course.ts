@@ -52,7 +52,7 @@ export interface Course {
   /** The level whose own directory the command line names, if any. Playing begins there. */
   readonly namedLevel: CourseLevel | undefined;
   readonly lockFile: string | undefined;
-  /** The ids of the required exercises that have changed since they were pinned. A grade refuses such a lock file. */
+  /** The ids of the required exercises whose pins a grade refuses. */
   readonly outdatedPins: readonly string[];
   /** The subjects that the learner has chosen for this directory. Empty in a teacher's assignment. */
   readonly subjects: readonly string[];

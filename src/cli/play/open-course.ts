@@ -5,10 +5,11 @@
 // assignment: that file says which exercises are required, and pins the version of each.
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { exerciseOf, matchesPin } from "../assignment/exercise.ts";
+import { exerciseOf } from "../assignment/exercise.ts";
 import { ASSIGNED_LABS, loadCustomLabs } from "../custom-labs/loaded-labs.ts";
 import { idsMarkedBy } from "../grade/grade-targets.ts";
 import { InvalidInput } from "../invalid.ts";
+import { isPinRefused } from "../lock/changed-pins.ts";
 import { LOCK, type Lock, readLock } from "../lock/lock-file.ts";
 import { diskDirectory } from "../submission/file-tree.ts";
 import { resolveDirectory } from "../submission/submission-directory.ts";
@@ -104,7 +105,7 @@ function settingsOf(lock: Lock | undefined): Pick<Course, "outdatedPins" | "subj
   const requiredIds = pinnedIds(lock).filter((id) => lock?.optional?.includes(id) !== true);
   const outdatedPins = requiredIds.filter((id) => {
     const exercise = exerciseOf(id);
-    return exercise !== undefined && !matchesPin(exercise, lock?.labs[id]);
+    return exercise !== undefined && lock !== undefined && isPinRefused(exercise, lock);
   });
   return {
     outdatedPins,

@@ -1,6 +1,6 @@
 // A project is assigned up to a stage, but a learner's directory may be at any stage. Its files are graded at their
 // own stage, whose cluster they were written for, and the result counts toward the assigned one.
-import { scorecardOf } from "@workbook/labs";
+import { scorecardOf, scoreFindings } from "@workbook/labs";
 import { exerciseNamed } from "../assignment/exercise.ts";
 import { allWords } from "../custom-labs/loaded-labs.ts";
 import type { GradedCheck, GradedLab } from "../grade/grade-document.ts";
@@ -39,7 +39,7 @@ export function withScorecard(result: GradedLab, assignedId: string | undefined)
 }
 
 function countedToward(result: GradedLab, own: StageLab, assigned: StageLab): GradedLab {
-  const { id, title, hash, points: maxPoints } = exerciseNamed(assigned.id);
+  const { id, title, hash } = exerciseNamed(assigned.id);
   const checks = assigned.checks.map((check): GradedCheck => {
     const graded = result.checks.find((candidate) => candidate.id === check.id) ?? untested(check.id, result, own);
     const checkTitle = allWords(id).labs[id]?.checks[check.id]?.title ?? check.id;
@@ -47,6 +47,7 @@ function countedToward(result: GradedLab, own: StageLab, assigned: StageLab): Gr
   });
   const facts = { own: own.stage.number, assigned: assigned.stage.number };
   const { failingSchedule, ...rest } = result;
+  const { findings, points, maxPoints, withheldPoints } = scoreFindings(assigned, checks);
   const isRelevant = failingSchedule !== undefined && checks.some((check) => check.id === failingSchedule.check);
   return {
     ...rest,
@@ -54,9 +55,10 @@ function countedToward(result: GradedLab, own: StageLab, assigned: StageLab): Gr
     id,
     title,
     labHash: hash,
-    checks,
+    checks: findings,
     maxPoints,
-    points: checks.reduce((sum, { points }) => sum + points, 0),
+    points,
+    withheldPoints,
     passed: result.limit === undefined && checks.every(({ passed }) => passed),
     warnings: [projectText.otherStage(facts), ...result.warnings],
   };

@@ -9,7 +9,7 @@ import { tellDays, tellEnding, type ToldDay, type ToldYear } from "../../feature
 import { COMPLETE_STAGE, type YearOrigin } from "../../runtime/protocol/year.ts";
 import { allWords, customLabOf } from "../custom-labs/loaded-labs.ts";
 import { directoryAt } from "../grade/directory-at.ts";
-import type { GradeOptions } from "../grade/grade-options.ts";
+import type { GradeRequest } from "../grade/grade-options.ts";
 import { contentsBelow, isMarked } from "../grade/grade-targets.ts";
 import { InvalidInput } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
@@ -35,7 +35,7 @@ const MARKS: Readonly<Record<ToldDay["tone"], string>> = {
 };
 
 /** Refuses unsuitable options before anything is graded. The result plays the year and prints it, if `--year` asks for that. */
-export function prepareYear(options: GradeOptions, terminal: Terminal): PrintYear {
+export function prepareYear(options: GradeRequest, terminal: Terminal): PrintYear {
   if (!options.playsYear) return () => {};
   const { paths, isClass, isForTerminal, kubeconfig } = options;
   if (paths.length > 1 || isClass || !isForTerminal || kubeconfig !== undefined)

@@ -7,7 +7,7 @@ import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
 import { joinList, cliText } from "../text.ts";
 import { csvText } from "./csv.ts";
-import { type LmsOptions, maximumIn, requiredPoints, scoresOf } from "./lms-scores.ts";
+import { type ImportOptions, maximumIn, requiredPoints, scoresOf } from "./lms-scores.ts";
 
 /** Canvas takes every column after `Section` as an assignment. Only some accounts accept `LastName,FirstName` in place of `Student`. */
 const COPIED = ["SIS User ID", "SIS Login ID", "Section"];
@@ -15,11 +15,9 @@ const COPIED = ["SIS User ID", "SIS Login ID", "Section"];
 /** The heading of an assignment in an export: its title and its id. */
 const ASSIGNMENT = /^(.*) \((\d+)\)$/;
 
-const EXCUSED = "EX";
-
 /** Checks the roster before any work is graded, and returns the reporter. */
-export function canvas(options: LmsOptions, terminal: Terminal): (document: GradeDocument) => string {
-  const { roster, assignment, leavesBlank } = options;
+export function canvas(options: ImportOptions, terminal: Terminal): (document: GradeDocument) => string {
+  const { roster, assignment } = options;
   if (roster?.system !== "canvas") throw new InvalidInput(cliText.needsCanvasRoster());
   const existing = assignmentColumn(roster, options);
   if (existing === undefined) terminal.error(`${cliText.newCanvasAssignment({ name: printable(assignment) })}\n`);
@@ -28,9 +26,7 @@ export function canvas(options: LmsOptions, terminal: Terminal): (document: Grad
   const { file, pointsPossible } = roster;
   const maximum = maximumIn(pointsPossible?.cells.get(column), { file, line: pointsPossible?.line });
   return (document) => {
-    const scores = scoresOf(document, roster, { heading: column, maximum, leavesBlank }, terminal);
-    // In a group assignment, each row grades the whole group. Source: Canvas, Submission.process_bulk_update.
-    if (!leavesBlank && scores.some(({ hasWork }) => !hasWork)) terminal.error(`${cliText.canvasGroups()}\n`);
+    const scores = scoresOf(document, roster, { ...options, heading: column, maximum }, terminal);
     return csvText([
       ["Student", "ID", ...COPIED, heading],
       ["Points Possible", "", ...COPIED.map(() => ""), maximum ?? requiredPoints(document) ?? ""],
@@ -38,7 +34,7 @@ export function canvas(options: LmsOptions, terminal: Terminal): (document: Grad
         row.person,
         row.directory,
         ...COPIED.map((name) => row.cells.get(name.toLowerCase()) ?? ""),
-        row.cells.get(column)?.toUpperCase() === EXCUSED ? EXCUSED : score,
+        score,
       ]),
     ]);
   };
@@ -46,7 +42,7 @@ export function canvas(options: LmsOptions, terminal: Terminal): (document: Grad
 
 function assignmentColumn(
   { file, headings }: Roster,
-  { assignment, canvasAssignment }: LmsOptions,
+  { assignment, canvasAssignment }: ImportOptions,
 ): string | undefined {
   const name = canvasAssignment ?? assignment;
   const all = headings.filter((heading) => ASSIGNMENT.test(heading));

@@ -10,7 +10,7 @@ import { formatLocation } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
 import { joinClauses, joinList, reportText } from "../text.ts";
 import { resultsBySeries, type SeriesResults, subtotalOf } from "../grade/subtotals.ts";
-import { plainLimit, isTooSlow } from "../grade/too-slow.ts";
+import { isTooSlow, lacksScore, plainLimit } from "../grade/too-slow.ts";
 import { isUntouchedWork } from "../grade/untouched-work.ts";
 
 /** A gradebook (RFC 4180): a row for each learner and a column for each lab. */
@@ -91,7 +91,7 @@ function suspectsOf({ path, changedFiles = [] }: GradedLab): string {
 
 /** A gradebook would import any number as a score. */
 function pointsOf(labs: readonly GradedLab[]): number | "" {
-  return labs.some(isTooSlow) ? "" : sum(labs, "points");
+  return labs.some(lacksScore) ? "" : sum(labs, "points");
 }
 
 function sum(labs: readonly GradedLab[], field: "points" | "maxPoints"): number {

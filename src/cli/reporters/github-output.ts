@@ -1,10 +1,10 @@
 import type { GradeDocument } from "../grade/grade-document.ts";
-import { isTooSlow } from "../grade/too-slow.ts";
+import { lacksScore } from "../grade/too-slow.ts";
 import type { OutputKind } from "../output/output-file.ts";
 
 /** The outputs of a GitHub Actions step, in the format of the file that `GITHUB_OUTPUT` names. */
 export function githubOutput({ labs, points, maxPoints, passed }: GradeDocument): string {
-  return `points=${labs.some(isTooSlow) ? "" : points}\nmax-points=${maxPoints}\npassed=${passed}\n`;
+  return `points=${labs.some(lacksScore) ? "" : points}\nmax-points=${maxPoints}\npassed=${passed}\n`;
 }
 
 /** That file keeps the outputs of other commands, each of which begins as `name=value` or `name<<DELIMITER`. */

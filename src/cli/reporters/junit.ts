@@ -1,4 +1,5 @@
 import {
+  fileOf,
   gapLines,
   type GradedCheck,
   type GradedLab,
@@ -10,7 +11,7 @@ import { printable } from "../output/printable.ts";
 import { reportText } from "../text.ts";
 import { stopText } from "../grade/too-slow.ts";
 
-/** JUnit XML as Apache Ant writes it: a suite for each lab, a case for each check. Valid under `test/schemas/junit.xsd`. */
+/** JUnit XML as Apache Ant writes it: a suite for each lab, a case for each check. Apart from a case's `file`, it is valid under `test/schemas/junit.xsd`. */
 export function junit(document: GradeDocument): string {
   const suites = [
     ...document.labs.map((lab, index) => suite(lab, index, document)),
@@ -75,10 +76,22 @@ function outputs(out: readonly string[], error: readonly string[]): readonly str
   ];
 }
 
-function testCase(lab: GradedLab, check: GradedCheck, { learners }: GradeDocument): string {
-  // GitLab merges test cases that have the same class and name.
-  const className = learners === undefined ? lab.id : `${printable(lab.learner ?? lab.path)}/${lab.id}`;
-  const open = `    <testcase classname="${xml(token(className))}" name="${xml(token(check.title))}" time="0.000"`;
+/** GitLab shows only the first of the test cases that have the same suite, class and name. */
+function classNameOf(lab: GradedLab, { learners, labs }: GradeDocument): string {
+  if (learners !== undefined) return `${printable(lab.learner ?? lab.path)}/${lab.id}`;
+  const isRepeated = labs.some((other) => other !== lab && other.id === lab.id);
+  return isRepeated ? reportText.withDetail({ text: lab.id, detail: printable(lab.path) }) : lab.id;
+}
+
+function testCase(lab: GradedLab, check: GradedCheck, document: GradeDocument): string {
+  // One run decides all of a lab's checks, so they share its time.
+  const seconds = lab.durationMs / 1000 / lab.checks.length;
+  const open = caseStart({
+    className: classNameOf(lab, document),
+    name: check.title,
+    file: fileOf(lab, check),
+    seconds,
+  });
   if (check.passed) return `${open}/>`;
   const story = lab.failingSchedule?.check === check.id ? lab.failingSchedule.story : [];
   const cells = (check.cells ?? []).filter((cell) => !cell.passed).map(wrongCellLine);
@@ -105,12 +118,25 @@ function invalidSuite(invalid: InvalidSubmission, id: number, document: GradeDoc
       learner: invalid.learner ?? invalid.path,
     }),
     "    <properties/>",
-    `    <testcase classname="${xml(token(invalid.path))}" name="${xml(reportText.readableCase())}" time="0.000">`,
+    `${caseStart({ className: invalid.path, name: reportText.readableCase(), file: invalid.file, seconds: 0 })}>`,
     `      <error message="${xml(invalid.message)}" type="invalid">${xml(`${location}: ${invalid.message}`)}</error>`,
     "    </testcase>",
     ...outputs([], []),
     "  </testsuite>",
   ].join("\n");
+}
+
+interface Case {
+  readonly className: string;
+  readonly name: string;
+  readonly file: string;
+  readonly seconds: number;
+}
+
+/** The start tag without its end. GitLab reads `file`, which Ant does not write. */
+function caseStart({ className, name, file, seconds }: Case): string {
+  const names = `classname="${xml(token(className))}" name="${xml(token(name))}"`;
+  return `    <testcase ${names} file="${xml(printable(file))}" time="${seconds.toFixed(3)}"`;
 }
 
 /** An `xs:token` must be non-empty here, with no leading, trailing or repeated spaces. */

@@ -1,46 +1,54 @@
-// What the gradebooks for Canvas and Moodle share: one score for each row of the roster.
+// What the gradebooks for Canvas and Moodle share: a score for each learner whose work was read and graded.
 import { roundedPoints, sumOfPoints } from "../assignment/weights.ts";
-import { type GradeDocument, reviewFlags } from "../grade/grade-document.ts";
+import { type GradedLab, type GradeDocument, type InvalidSubmission, reviewFlags } from "../grade/grade-document.ts";
 import type { Roster, RosterEntry } from "../grade/roster.ts";
-import { isTooSlow } from "../grade/too-slow.ts";
-import { InvalidInput, type InputLocation } from "../invalid.ts";
+import { isUntouchedWork } from "../grade/untouched-work.ts";
+import { formatLocation, InvalidInput, type InputLocation } from "../invalid.ts";
 import { printable } from "../output/printable.ts";
 import type { Terminal } from "../terminal.ts";
-import { cliText, reportText } from "../text.ts";
+import { cliText, joinList, reportText } from "../text.ts";
 
 export interface LmsOptions {
   readonly roster: Roster | undefined;
-  /** The name of the directory that has the lock file. */
-  readonly assignment: string;
+  /** The name of the directory that has the lock file of `--locked`. */
+  readonly assignment: string | undefined;
   readonly canvasAssignment: string | undefined;
-  /** Whether learners without any work are left out, so that an import gives them no grade. */
-  readonly leavesBlank: boolean;
+  /** Whether learners who handed in nothing get 0. */
+  readonly zeroesMissing: boolean;
+  /** Whether a score may replace a grade that is higher, or that is no number. */
+  readonly lowersGrades: boolean;
   /** Whether Moodle's column for feedback is filled. */
   readonly hasComments: boolean;
 }
 
+/** The options of a file that replaces grades, which are therefore made by the teacher's lock file. */
+export interface ImportOptions extends LmsOptions {
+  readonly assignment: string;
+}
+
 /** The roster's column for this assignment. */
-interface GradeColumn {
+interface GradeColumn extends Pick<LmsOptions, "zeroesMissing" | "lowersGrades"> {
   /** In lower case. */
   readonly heading: string;
   readonly maximum: number | undefined;
-  readonly leavesBlank: boolean;
 }
 
 interface Score {
   readonly row: RosterEntry;
   readonly score: number;
-  readonly hasWork: boolean;
 }
 
+/** Canvas's mark for a learner who need not do the assignment. */
+const EXCUSED = "EX";
+
 /**
- * The totals, scaled to the assignment's maximum in the LMS. A learner whose grade did not finish is left out, so an import keeps the earlier
- * score. These files have no column for notes, so what needs a review goes to standard error.
+ * The totals, scaled to the assignment's maximum in the LMS. An import keeps the grade of a learner who is left out. These files have no
+ * column for notes, so each row that is left out or needs a review is named on standard error.
  */
 export function scoresOf(
   document: GradeDocument,
   roster: Roster,
-  { heading, maximum, leavesBlank }: GradeColumn,
+  column: GradeColumn,
   { error }: Terminal,
 ): readonly Score[] {
   const { learners = [], labs, invalid } = document;
@@ -48,27 +56,52 @@ export function scoresOf(
     for (const value of reviewFlags(lab))
       error(`workbook: ${printable(reportText.labeled({ label: lab.learner ?? "", value }))}\n`);
   // Optional work raises a learner's own maximum, but a column has one for all.
-  const to = maximum ?? requiredPoints(document) ?? 0;
+  const to = column.maximum ?? requiredPoints(document) ?? 0;
   const factorOf = (from: number): number => (from === 0 || to === 0 ? 1 : to / from);
   for (const from of new Set(learners.map(({ maxPoints }) => maxPoints)))
     if (factorOf(from) !== 1) error(`${cliText.scaledPoints({ count: from, to })}\n`);
   const totals = new Map(learners.map(({ name, points, maxPoints }) => [name, points * factorOf(maxPoints)]));
-  for (const { learner } of labs.filter(isTooSlow)) totals.delete(learner);
-  const withWork = new Set(labs.filter(({ notGraded }) => notGraded !== "missing").map(({ learner }) => learner));
+  const results = Map.groupBy(labs, ({ learner }) => learner);
+  const errors = Map.groupBy(invalid, ({ learner }) => learner);
   return roster.rows.flatMap((row) => {
     const points = totals.get(row.name);
+    // The learner is in another shard.
     if (points === undefined) return [];
-    // The teacher may have entered this grade, for work that was handed in another way.
-    const grade = row.cells.get(heading) ?? "";
-    const hasWork = withWork.has(row.name);
-    if (!hasWork && /[1-9]/.test(grade)) {
-      error(`${printable(cliText.gradeKept({ name: row.name, grade }))}\n`);
-      return [];
-    }
-    // Files that fit no lab are still something that was handed in.
-    const isBlank = leavesBlank && !hasWork && !invalid.some(({ learner }) => learner === row.name);
-    return isBlank ? [] : [{ row, score: roundedPoints(points), hasWork }];
+    const score = roundedPoints(points);
+    const grade = (row.cells.get(column.heading) ?? "").trim();
+    const reason =
+      grade.toUpperCase() === EXCUSED
+        ? cliText["noRow.excused"]()
+        : (flawInWork(results.get(row.name) ?? [], errors.get(row.name) ?? [], { ...column, score }) ??
+          conflictWith(grade, score, column));
+    if (reason === undefined) return [{ row, score }];
+    error(`${printable(cliText.noRow({ name: row.name, reason }))}\n`);
+    return [];
   });
+}
+
+/** Why a learner's total may not be what their work deserves. */
+function flawInWork(
+  labs: readonly GradedLab[],
+  errors: readonly InvalidSubmission[],
+  { zeroesMissing, score }: GradeColumn & Pick<Score, "score">,
+): string | undefined {
+  const unread = errors.find(({ unassigned }) => unassigned !== true);
+  if (unread !== undefined) return cliText["noRow.unread"]({ file: formatLocation(unread), score });
+  const unused = labs.find((lab) => isUntouchedWork(lab) && lab.ungradedFiles !== undefined)?.ungradedFiles;
+  if (unused !== undefined) return cliText["noRow.unread"]({ file: joinList(unused), score });
+  const stopped = labs.find(({ limit }) => limit !== undefined);
+  if (stopped !== undefined) return cliText["noRow.stopped"]({ id: stopped.id });
+  const isMissing = labs.every(({ notGraded }) => notGraded === "missing");
+  return isMissing && !zeroesMissing ? cliText["noRow.missing"]() : undefined;
+}
+
+/** Why a score may not replace the grade in the export, which the teacher may have entered. A dash is no grade. */
+function conflictWith(grade: string, score: number, { lowersGrades }: GradeColumn): string | undefined {
+  if (lowersGrades || /^'?-?$/.test(grade)) return undefined;
+  const number = numberIn(grade);
+  if (number === undefined) return cliText["noRow.notANumber"]({ grade, score });
+  return score < number ? cliText["noRow.lower"]({ grade, score }) : undefined;
 }
 
 /** What the work is worth without the optional labs. */
@@ -77,11 +110,16 @@ export function requiredPoints({ learners: [first] = [], labs, optional = [] }: 
   return first && sumOfPoints([first.maxPoints, ...extra.map(({ maxPoints }) => -maxPoints)]);
 }
 
-/** Reads `100`, `100.00`, `100,00` or `1,000.00`. An assignment without points has no maximum. */
+/** An assignment without points has no maximum. */
 export function maximumIn(text: string | undefined, location: InputLocation): number | undefined {
   if (text === undefined || text === "") return undefined;
+  const maximum = numberIn(text);
+  if (maximum === undefined) throw new InvalidInput(cliText.invalidMaximum({ text: printable(text) }), location);
+  return maximum || undefined;
+}
+
+/** Reads `100`, `100.00`, `100,00` or `1,000.00`. */
+function numberIn(text: string): number | undefined {
   const plain = text.replaceAll(/[.,\s](?=\d{3}[.,])/g, "").replace(/,(?!\d{3}$)/, ".");
-  if (!/^\d+(?:\.\d+)?$/.test(plain))
-    throw new InvalidInput(cliText.invalidMaximum({ text: printable(text) }), location);
-  return Number(plain) || undefined;
+  return /^\d+(?:\.\d+)?$/.test(plain) ? Number(plain) : undefined;
 }

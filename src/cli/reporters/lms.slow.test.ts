@@ -40,7 +40,7 @@ test("Canvas gets the header that every account accepts, in any language", async
 test.each(["probes", "8"])("--canvas-assignment %s scales the points, and keeps a learner excused", async (name) => {
   const roster = "Student;ID;Section;Week 1 (7);Probes (8)\nPoints Possible;;;5,00;2,50\nA;101;;;\nB;102;;;EX\n";
   const { rows, error } = await graded(["ada_101_1_"], roster, `canvas --canvas-assignment ${name}`);
-  expect(rows).toEqual([`${CANVAS},Probes (8)`, "Points Possible,,,,,2.5", "A,101,,,,2.5", "B,102,,,,EX"]);
+  expect(rows).toEqual([`${CANVAS},Probes (8)`, "Points Possible,,,,,2.5", "A,101,,,,2.5"]);
   expect(error).toContain("scaled");
 });
 
@@ -62,7 +62,7 @@ test.each([
   const people = ["1,Ada O'Brien,Team_A", "2,Ben,Team_A", "5,Cy,Default group"];
   const roster = [MOODLE, ...people.map((one) => `Participant ${one},,100.00,-`)].join("\n");
   const prefixes = names.map((name) => `${name}_assignsubmission_file/`);
-  const { rows } = await graded(prefixes, roster, "moodle");
+  const { rows } = await graded(prefixes, roster, "moodle --zero-missing");
   expect(rows.slice(1).map((row) => Number(row.split(",")[2]))).toEqual(grades);
 });
 
@@ -85,7 +85,7 @@ test.each([
   ["canvas --canvas-assignment x", `${CANVAS},Quiz (3)\nA,1,,,,\n`, "Quiz (3)"],
   ["canvas", `${CANVAS},Week 1 (3),Week 1 (4)\nA,1,,,,,\n`, "Week 1 (3), Week 1 (4)"],
   ["csv --canvas-assignment x", `${CANVAS}\nA,1,,,\n`, "needs --reporter canvas"],
-  ["csv --leave-blank", `${CANVAS}\nA,1,,,\n`, "needs --reporter canvas or"],
+  ["csv --zero-missing", `${CANVAS}\nA,1,,,\n`, "need --reporter canvas or"],
   ["csv --moodle-comments", `${MOODLE}\nParticipant 1,A,,,,-\n`, "needs --reporter moodle"],
   ["moodle --moodle-comments", `${MOODLE}\nParticipant 1,A,,,,-\n`, 'the column "Feedback comments"'],
   ["csv --moodle-lateness", `${CANVAS}\nA,1,,,\n`, 'the column "Status"'],
@@ -98,29 +98,10 @@ test.each([
   });
 });
 
-test.each([
-  ["canvas", "a_1_1_", "Student,ID,Section,Week 1 (7)\nPoints Possible,,,100\nA,1,,50\nB,2,,95\nC,3,,\n"],
-  [
-    "moodle",
-    "A_1_assignsubmission_file/",
-    `${MOODLE}\nParticipant 1,A,,50,100,-\nParticipant 2,B,,95,100,-\nParticipant 3,C,,,100,-\n`,
-  ],
-])("%s keeps the existing grade of a learner who handed in no files", async (reporter, prefix, roster) => {
-  const { rows, error } = await graded([prefix], roster, reporter);
-  expect(rows.slice(-2)).toEqual([expect.stringMatching(/A,.*100/), expect.stringMatching(/C,.*0/)]);
-  expect(error).toMatch(/B \(2\).*95/);
-});
-
 const TEAM = "Student,ID,Section,Week 1 (7)\nPoints Possible,,,10\nA,1,,\nB,2,,\n";
 
-test("a teammate without files gets 0 in Canvas with a warning, and no row with --leave-blank", async () => {
-  const zero = await graded(["team_1_1_"], TEAM, "canvas");
-  expect([zero.rows.slice(2), zero.error]).toEqual([
-    ["A,1,,,,10", "B,2,,,,0"],
-    expect.stringContaining("--leave-blank"),
-  ]);
-  const blank = await graded(["team_1_1_"], TEAM, "canvas --leave-blank");
-  expect([blank.rows.slice(2), blank.error]).toEqual([["A,1,,,,10"], expect.not.stringContaining("--leave-blank")]);
+test("a teammate without files gets no row, which Canvas would apply to the whole group", async () => {
+  expect((await graded(["team_1_1_"], TEAM, "canvas")).rows.slice(2)).toEqual(["A,1,,,,10"]);
 });
 
 test("an id that was saved as a decimal number still finds its work", async () => {
@@ -135,12 +116,8 @@ const WORKSHEET = [
 ].join("\n");
 const FROM_A = ["A_1_assignsubmission_file/"];
 
-test("--leave-blank leaves a learner without work out of Moodle's file", async () => {
-  expect((await graded(FROM_A, WORKSHEET, "moodle --leave-blank")).rows.slice(1)).toEqual(["Participant 1,A,10,"]);
-});
-
 test("--moodle-comments keeps the teacher's comment, and replaces earlier feedback", async () => {
-  const { rows } = await graded(FROM_A, WORKSHEET, "moodle --moodle-comments");
+  const { rows } = await graded(FROM_A, WORKSHEET, "moodle --moodle-comments --zero-missing");
   expect(rows).toEqual([
     "\ufeffIdentifier,Full name,Grade,Last modified (grade),Feedback comments",
     expect.stringMatching(`^Participant 1,A,10,,"?See me.<pre>kube-workbook: ${ALL} of ${ALL} points<br>.*Question 1 `),
@@ -203,7 +180,7 @@ test.each([
   ["moodle", ["ada-lo/", "2/", "Ben Ng/"], [MOODLE, ...NAMESAKES].join("\n"), ["100", "100", "0"]],
   ["canvas", ["Ada Lo/"], 'Student,ID,Section,Week 1 (7)\nPoints Possible,,,100\n"Lo, Ada",1,,\n', ["100", "100"]],
 ])("%s finds the directories %j by a full name that only one learner has", async (reporter, names, roster, grades) => {
-  const { rows, error } = await graded(names, roster, reporter);
+  const { rows, error } = await graded(names, roster, `${reporter} --zero-missing`);
   expect(rows.slice(1).map((row) => /(\d+),?$/.exec(row)?.[1])).toEqual(grades);
   expect(error).not.toMatch(/ada.lo is not/i);
 });

@@ -13,8 +13,8 @@ export function cellsOf(lab: GradedLab): readonly string[] {
   return [lab.id, reportText.share({ count: knownPoints(lab.points, [lab]), total: lab.maxPoints }), verdict(lab)];
 }
 
-function verdict({ passed, notGraded, attempted, limit, checks }: GradedLab): string {
-  if (passed) return reportText.passed();
+function verdict({ passed, notGraded, attempted, limit, checks, formOnly }: GradedLab): string {
+  if (passed) return formOnly === true ? reportText.formOnly() : reportText.passed();
   if (notGraded !== undefined) return reportText[`notGraded.${notGraded}`]();
   if (limit !== undefined) return stopText(limit);
   const failed = checks.filter((check) => !check.passed).map(({ title }) => title);
@@ -26,6 +26,12 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
   const lines = [head, head.map(() => "---"), ...rows.slice(0, ROWS_MAX).map((row) => row.map(escapeCell))];
   const more = rows.length > ROWS_MAX ? `\n${reportText.moreRows({ count: rows.length - ROWS_MAX })}\n` : "";
   return [lines.map((cells) => `| ${cells.join(" | ")} |\n`).join("") + more];
+}
+
+/** For sentences that must stay whole, unlike a table's cells. */
+export function paragraphs(texts: readonly string[]): readonly string[] {
+  const more = texts.length > ROWS_MAX ? [reportText.moreRows({ count: texts.length - ROWS_MAX })] : [];
+  return [...texts.slice(0, ROWS_MAX), ...more].map((text) => `${escapeMarkdown(printable(text))}\n`);
 }
 
 function escapeCell(text: string): string {

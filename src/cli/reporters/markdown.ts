@@ -5,14 +5,14 @@ import { projectText, reportText } from "../text.ts";
 import { seriesIn } from "../grade/playing-order.ts";
 import { resultsBySeries, type SeriesResults } from "../grade/subtotals.ts";
 import { knownPoints } from "../grade/too-slow.ts";
-import { cellsOf, table } from "./markdown-table.ts";
+import { cellsOf, paragraphs, table } from "./markdown-table.ts";
 import { seriesSections } from "./series-summary.ts";
 import { subtotalCell } from "./subtotal-cell.ts";
 import { doubtRows, errorRows } from "./teacher-tasks.ts";
 
 /** A summary for the page of a CI job: a row for each lab, or for each learner of a class. */
 export function markdown(document: GradeDocument): string {
-  const { points, maxPoints, labs, learners, invalid } = document;
+  const { points, maxPoints, labs, learners, invalid, notices = [] } = document;
   const series = resultsBySeries(labs);
   const byLearner = Map.groupBy(labs, ({ learner }) => learner);
   const levels = new Set([...seriesIn(labs).values()].flat());
@@ -45,6 +45,7 @@ export function markdown(document: GradeDocument): string {
       : table([reportText.learnerHeading(), reportText.fileHeading(), reportText.errorHeading()], errorRows(document));
   return [
     `## kube-workbook: ${reportText.points({ points: knownPoints(points, labs), maxPoints })}\n`,
+    ...paragraphs(notices),
     ...errors,
     ...table([reportText.submissionHeading(), reportText.gapHeading()], doubtRows(document)),
     ...(learners === undefined && series.length > 1 ? subtotalTable(series) : []),

@@ -6,7 +6,7 @@ import type { Terminal } from "../terminal.ts";
 import { cliText } from "../text.ts";
 import { csvText } from "./csv.ts";
 import { feedbackByLearner } from "./feedback.ts";
-import { type LmsOptions, maximumIn, scoresOf } from "./lms-scores.ts";
+import { type ImportOptions, maximumIn, scoresOf } from "./lms-scores.ts";
 import { withFeedback } from "./moodle-comment.ts";
 
 /** Moodle requires all but the name. Without a column for feedback, it keeps the teacher's comments. */
@@ -16,8 +16,8 @@ const HEADINGS = ["Identifier", "Full name", "Grade", "Last modified (grade)"];
 const COMMENTS = "Feedback comments";
 
 /** Checks the roster before any work is graded, and returns the reporter. */
-export function moodle(options: LmsOptions, terminal: Terminal): (document: GradeDocument) => string {
-  const { roster, leavesBlank, hasComments } = options;
+export function moodle(options: ImportOptions, terminal: Terminal): (document: GradeDocument) => string {
+  const { roster, hasComments } = options;
   if (roster?.system !== "moodle") throw new InvalidInput(cliText.needsMoodleRoster());
   if (hasComments && !hasMoodleColumn(roster, COMMENTS.toLowerCase()))
     throw new InvalidInput(cliText.needsMoodleColumn({ option: "--moodle-comments", column: COMMENTS }));
@@ -30,7 +30,7 @@ export function moodle(options: LmsOptions, terminal: Terminal): (document: Grad
     const feedback = hasComments ? feedbackByLearner(document) : undefined;
     return csvText([
       hasComments ? [...HEADINGS, COMMENTS] : HEADINGS,
-      ...scoresOf(document, roster, { heading: "grade", maximum, leavesBlank }, terminal).map(({ row, score }) => [
+      ...scoresOf(document, roster, { ...options, heading: "grade", maximum }, terminal).map(({ row, score }) => [
         row.cells.get("identifier") ?? "",
         row.person,
         score,

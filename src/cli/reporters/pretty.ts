@@ -14,7 +14,7 @@ import {
 import { printable, shellWord } from "../output/printable.ts";
 import { inPlayingOrder, openLevelsIn } from "../grade/playing-order.ts";
 import { isUntouchedWork } from "../grade/untouched-work.ts";
-import { isTooSlow, knownPoints, stopText } from "../grade/too-slow.ts";
+import { isTooSlow, knownPoints, lacksScore, stopText } from "../grade/too-slow.ts";
 
 /**
  * The report for a terminal. `program` is how suggested commands call the workbook. Unreadable submissions are reported
@@ -41,7 +41,9 @@ function isNotAttempted(lab: GradedLab): boolean {
 /** As in the job summary, work that has not been begun is no failure. */
 function headingOf(lab: GradedLab): string {
   const named = `${lab.id}  ${lab.title}  (${printable(lab.path)})`;
-  return isNotAttempted(lab) ? `○ ${named}  ${reportText.notAttempted()}` : `${lab.passed ? "✓" : "✗"} ${named}`;
+  if (isNotAttempted(lab)) return `○ ${named}  ${reportText.notAttempted()}`;
+  if (!lab.passed) return `✗ ${named}`;
+  return lab.formOnly === true ? `? ${named}  ${reportText.formOnly()}` : `✓ ${named}`;
 }
 
 /** The advice for a level that the learner has not reached would bury that for the next one. */
@@ -56,7 +58,7 @@ export function prettyLab(lab: GradedLab, program = "workbook"): string {
 
 function weightLine(lab: GradedLab): string {
   const { unweighted, points, maxPoints } = lab;
-  return unweighted === undefined || isTooSlow(lab) ? "" : `  ${reportText.weighted({ points, maxPoints })}\n`;
+  return unweighted === undefined || lacksScore(lab) ? "" : `  ${reportText.weighted({ points, maxPoints })}\n`;
 }
 
 function drawLine({ draw }: GradedLab): string {
@@ -67,16 +69,18 @@ function checkLines(lab: GradedLab, program: string): string {
   if (lab.paper !== undefined) return prettyPaper(lab.paper);
   if (isTooSlow(lab))
     return `? ${lab.id}  ${lab.title}  (${printable(lab.path)})\n  ${reportText.tooSlow()}\n  ${reportText.tooSlowAdvice()}\n`;
-  const points = reportText.points({ points: lab.points, maxPoints: lab.maxPoints });
+  const points = reportText.points({ points: knownPoints(lab.points, [lab]), maxPoints: lab.maxPoints });
   if (lab.notGraded !== undefined)
     return `✗ ${lab.id}  ${lab.title}  ${reportText.labeled({ label: reportText[`notGraded.${lab.notGraded}`](), value: points })}\n`;
   // The shell opens only directories.
   const shell = /\.zip(?:$|\W)/i.test(lab.path) ? undefined : `${program} shell ${shellWord(lab.path)}`;
+  // A tick would say that an answer is right.
+  const checks = lab.formOnly === true ? lab.checks.filter(({ passed }) => !passed) : lab.checks;
   const lines = [
     headingOf(lab),
     ...gapLines(lab).map((line, index) => `  ${index === 0 ? "!" : " "} ${line}`),
     ...(scorecardLines(lab, shell) ??
-      lab.checks.flatMap((check, index) => prettyCheck(withReply(check, lab), lab.checks.slice(0, index), shell))),
+      checks.flatMap((check, index) => prettyCheck(withReply(check, lab), checks.slice(0, index), shell))),
     ...(lab.passed && lab.lesson !== undefined ? [`  ${lab.lesson.text.replaceAll("**", "")}`] : []),
     ...lab.warnings.map((warning) => `    ! ${warning}`),
     ...startOverLines(lab),

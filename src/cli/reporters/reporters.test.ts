@@ -47,7 +47,9 @@ const sarifSchema = addFormats(new Ajv04({ allErrors: true, strict: false, unico
 const junitSchema = read("test/schemas/junit.xsd");
 
 async function xmlErrors(text: string): Promise<readonly string[]> {
-  const { errors } = await validateXML({ xml: [{ fileName: "report.xml", contents: text }], schema: [junitSchema] });
+  // GitLab's addition to Ant's format.
+  const contents = text.replaceAll(/(?<=<testcase [^>]*) file="[^"]*"/g, "");
+  const { errors } = await validateXML({ xml: [{ fileName: "report.xml", contents }], schema: [junitSchema] });
   return errors.map((error) => error.message);
 }
 
@@ -221,7 +223,22 @@ describe("SARIF", () => {
   });
 });
 
+test("work that a real cluster failed to grade has no score", () => {
+  const document = { ...documentWith({ ...lab, points: 0, limit: "ClusterFailed https://a: 502" }), invalid: [] };
+  expect(csv(document)).toMatch(/\n,,,4,/);
+  for (const reporter of [pretty, markdown]) expect(reporter(document)).toContain("? of 4 points");
+});
+
 describe("JUnit", () => {
+  test("tells two directories of one lab apart", () => {
+    const text = junit({ ...documentWith(lab), labs: [lab, { ...lab, path: "again" }], invalid: [] });
+    expect(new Set(text.match(/classname=".*?" name=".*?"/g)).size).toBe(4);
+  });
+
+  test("gives each case its file and its share of the time", () => {
+    expect(junit(documentWith(lab))).toContain('name="Serves" file="class/ada/answers.yaml" time="0.006"');
+  });
+
   test("results of every kind are valid under the schema of Ant", async () => {
     expect(await xmlErrors(junit(documentWith(lab)))).toEqual([]);
     expect(await xmlErrors(junit(classOfTwo))).toEqual([]);

@@ -13,7 +13,7 @@ import { markdown } from "./markdown.ts";
 import { github } from "./github.ts";
 import { json } from "./json.ts";
 import { junit } from "./junit.ts";
-import type { LmsOptions } from "./lms-scores.ts";
+import type { ImportOptions, LmsOptions } from "./lms-scores.ts";
 import { moodle } from "./moodle.ts";
 import { type NamedReporter, namedReporters } from "./named-reporters.ts";
 import { pretty } from "./pretty.ts";
@@ -70,7 +70,8 @@ export function reportsOf(
   const has = (reporter: string): boolean => named.some(({ name }) => name === reporter);
   if (lms.canvasAssignment !== undefined && !has("canvas")) throw new InvalidInput(cliText.needsCanvasReporter());
   if (lms.hasComments && !has("moodle")) throw new InvalidInput(cliText.needsMoodleReporter());
-  if (lms.leavesBlank && !has("canvas") && !has("moodle")) throw new InvalidInput(cliText.needsLmsReporter());
+  const isImported = has("canvas") || has("moodle");
+  if ((lms.zeroesMissing || lms.lowersGrades) && !isImported) throw new InvalidInput(cliText.needsLmsReporter());
   if (hasSubtotals && !has("csv") && !has("json")) throw new InvalidInput(cliText.needsCsvOrJson());
   const files = named.flatMap(({ name, file }) => (name === FEEDBACK ? [] : (file ?? [])));
   // Of the inputs, only a roster can also be an earlier report.
@@ -79,7 +80,7 @@ export function reportsOf(
     if (name === FEEDBACK) return { isForPrograms: false, write: feedbackFiles(file, terminal) };
     const reporter: Reporter | undefined = Object.hasOwn(reporters, name)
       ? ((hasSubtotals ? withSubtotals.get(name) : undefined) ?? reporters[name])
-      : gradebooks.get(name)?.(lms, terminal);
+      : gradebooks.get(name)?.(importOptionsOf(lms), terminal);
     const known = joinList([...Object.keys(reporters), ...gradebooks.keys(), FEEDBACK]);
     if (reporter === undefined) throw new InvalidInput(cliText.unknownReporter({ name, known }));
     const isForPrograms = !FOR_PEOPLE.has(name) && !gradebooks.has(name);
@@ -89,6 +90,11 @@ export function reportsOf(
     const write = writerOf(render, { name, file }, terminal);
     return { isForPrograms, showsPictures: name === "markdown", isImported: gradebooks.has(name), write };
   });
+}
+
+function importOptionsOf({ assignment, ...options }: LmsOptions): ImportOptions {
+  if (assignment === undefined) throw new InvalidInput(cliText.importNeedsLock());
+  return { ...options, assignment };
 }
 
 function withoutLessons(document: GradeDocument): GradeDocument {

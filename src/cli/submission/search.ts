@@ -6,7 +6,7 @@ import { DEPTH_MAX, DIRECTORIES_MAX, UNPACKED_MIB_MAX } from "../limits.ts";
 import { cliText } from "../text.ts";
 import { archiveDirectory, isArchive } from "./archive.ts";
 import { contentsOf, linkError, type TreeDirectory, type TreeEntry, type TreeFile } from "./file-tree.ts";
-import { COMMANDS, isVariantOf, MARKER, labIdFromPath } from "./submission-directory.ts";
+import { COMMANDS, isVariantOf, LOCK, MARKER, labIdFromPath } from "./submission-directory.ts";
 
 /** What a learner's directory contains. */
 export interface SearchResult {
@@ -18,6 +18,13 @@ export interface SearchResult {
   readonly loose: readonly LooseFiles[];
   /** Archives and links that may hide work. */
   readonly unread: readonly InvalidInput[];
+  /** The lock files, except those inside a submission. */
+  readonly locks: readonly FoundFile[];
+}
+
+export interface FoundFile {
+  readonly directory: TreeDirectory;
+  readonly file: TreeFile;
 }
 
 export interface LooseFiles {
@@ -70,7 +77,13 @@ export function search(root: TreeDirectory, options: SearchOptions): SearchResul
       loose.push({ directory, files: files.filter(({ name, isLink }) => !isLink && !NO_ANSWER.test(name)) });
     }
   }
-  return { submissions, nested, unread, loose: loose.filter(({ files }) => files.length > 0) };
+  const locks = visits.filter(({ ancestors }) => !ancestors.some(isSubmission)).flatMap(locksIn);
+  return { submissions, nested, unread, locks, loose: loose.filter(({ files }) => files.length > 0) };
+}
+
+function locksIn({ directory, entries }: Visit): readonly FoundFile[] {
+  if (entries instanceof InvalidInput) return [];
+  return entries.flatMap((file) => (file.kind === "file" && file.name === LOCK ? [{ directory, file }] : []));
 }
 
 function walk(root: TreeDirectory, options: SearchOptions): readonly Visit[] {

@@ -1,4 +1,4 @@
-import { basename, dirname, resolve } from "node:path";
+import { basename, dirname, join, resolve, sep } from "node:path";
 import { textOfBytes } from "@workbook/engine";
 import { FILE_BYTES_MAX } from "@workbook/labs";
 import { SCRIPT_BYTES_MAX } from "../../runtime/protocol/submission-limits.ts";
@@ -15,6 +15,8 @@ export const ANSWERS = "answers.yaml";
 export const COMMANDS = "commands.sh";
 export const TASK = "task.md";
 export const HINTS = "hints.md";
+/** The file that defines an assignment. */
+export const LOCK = "workbook.lock.json";
 
 /** The subdirectories in which a lab of the book may have editable files. */
 const LAB_DIRECTORIES: readonly string[] = ["chart", "overlays"];
@@ -204,4 +206,9 @@ export function subdirectoriesOf(path: string): readonly string[] {
 /** Returns the last two path segments, such as `probes/slow-starter`. */
 export function labIdFromPath(path: string): string {
   return `${basename(dirname(path))}/${basename(path)}`;
+}
+
+/** Whether an absolute path is this directory, or is below it. */
+export function isWithin(path: string, directory: string): boolean {
+  return join(path, sep).startsWith(join(directory, sep));
 }

@@ -24,11 +24,15 @@ export function DownloadSeries({ level: { series, levels, retired = [] }, isGrad
       download(`${cardNameOf(series)}.series.zip`, seriesArchive(cards, progress), "application/zip");
   };
   if (begun.length === 0) return null;
+  const lacking = levels.flatMap(({ id }, index) => (begun.includes(id) ? [] : [index + 1]));
   return (
     <>
       <button type="button" disabled={isGrading} onClick={() => void save()}>
         {seriesText.download()}
       </button>
+      {lacking.length === 0 ? null : (
+        <p>{seriesText.downloadLacks({ count: lacking.length, numbers: lacking.join(", ") })}</p>
+      )}
       {hasFailed ? <p role="alert">{seriesText.downloadFailed()}</p> : null}
     </>
   );

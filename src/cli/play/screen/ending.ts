@@ -3,7 +3,7 @@
 import { titleOf } from "@workbook/labs";
 import { SUBJECTS } from "../../../ui/contents/subjects.ts";
 import { exerciseOf } from "../../assignment/exercise.ts";
-import { allWords } from "../../custom-labs/loaded-labs.ts";
+import { allWords, lacksKey } from "../../custom-labs/loaded-labs.ts";
 import type { Terminal } from "../../terminal.ts";
 import { playText } from "../../text.ts";
 import type { Course } from "../course.ts";
@@ -26,7 +26,7 @@ function explainGrading(course: Course, terminal: Terminal): readonly string[] {
   const duplicateId = findDuplicateId(course);
   const hasUnsolvedQuiz = course.quizzes.some((quiz) => statusOfPart(course, quiz) !== "solved");
   // `unplayedIds` is what a grade requires but the running command does not play, such as a project or a quiz.
-  const hasUnplayedQuiz = course.unplayedIds.some(isQuiz);
+  const hasUnplayedQuiz = course.unplayedIds.some(isPlayableQuiz);
   const isComplete = course.unplayedIds.length === 0 && duplicateId === undefined && !hasUnsolvedQuiz;
   const command = commandToGradeCourse(course, terminal);
 
@@ -50,9 +50,9 @@ function findDuplicateId(course: Course): string | undefined {
   return ids.find((id, index) => ids.indexOf(id) !== index);
 }
 
-function isQuiz(id: string): boolean {
+function isPlayableQuiz(id: string): boolean {
   const exercise = exerciseOf(id);
-  return exercise !== undefined && "quiz" in exercise;
+  return exercise !== undefined && "quiz" in exercise && !lacksKey(id);
 }
 
 /**

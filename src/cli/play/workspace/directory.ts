@@ -1,7 +1,7 @@
 // Chooses the directory in which `workbook play` keeps a learner's work.
 import { dirname, join } from "node:path";
 import { shownPath } from "../../invalid.ts";
-import { lockNear } from "../../lock/enclosing-policy.ts";
+import { lockNear } from "../../lock/lock-near.ts";
 import { shellWord } from "../../output/printable.ts";
 import { programInvocation, type Terminal } from "../../terminal.ts";
 import type { Course } from "../course.ts";

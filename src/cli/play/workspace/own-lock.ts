@@ -107,10 +107,7 @@ interface LockChange {
   readonly newExercises: readonly Exercise[];
 }
 
-/** In a learner's own directory, a level earns nothing until one of its goals is met. */
-const NEW_LOCK_SETTINGS = { zeroUntilGoal: true } as const;
-
 function writeLock(file: string, lock: Lock | undefined, { subjects, newExercises }: LockChange): void {
-  const settings = { ...(lock ?? NEW_LOCK_SETTINGS), subjects: [...new Set(subjects)] };
+  const settings = { ...lock, subjects: [...new Set(subjects)] };
   writeWhole(file, lockText(newExercises, settings, lock?.labs));
 }

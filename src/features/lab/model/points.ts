@@ -28,7 +28,7 @@ export function workToKeep(result: Result | undefined): BestWork | undefined {
   if (work === undefined) return undefined;
   const hasChangedFilesOrCluster = result?.isTouched === true;
   const hasAnswered = Object.keys(work.answers).length > 0;
-  // A lab in which the learner has done nothing can earn points too, but is not worth keeping.
+  // An untouched stage of a project has the points of the stages before it, but is not worth keeping.
   return hasChangedFilesOrCluster || hasAnswered || work.passed ? work : undefined;
 }
 

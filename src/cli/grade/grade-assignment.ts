@@ -1,0 +1,176 @@
+// Grades one assignment: finds its learners and their work, and applies its lock file.
+import { dirname, resolve } from "node:path";
+import type { Postmortem } from "@workbook/labs";
+import { weightsFrom } from "../assignment/weights.ts";
+import { loadKeys, useCustomLabs } from "../custom-labs/loaded-labs.ts";
+import { translation } from "../language.ts";
+import { describeLoweredScores } from "../lock/lowered-scores.ts";
+import { shellWord } from "../output/printable.ts";
+import { withScorecard } from "../project/assigned-stage.ts";
+import { isWithin } from "../submission/submission-directory.ts";
+import type { Terminal } from "../terminal.ts";
+import { cliText } from "../text.ts";
+import type { Assignment } from "./assignments.ts";
+import { type GradedLearner, learnersOf } from "./class-result.ts";
+import { collect, type Entry } from "./collect.ts";
+import { drawsOf, scheduleName } from "./draws.ts";
+import { exitCodeOf } from "./exit-code.ts";
+import { type GradedDraw, type GradedLab, type InvalidSubmission, withWeight } from "./grade-document.ts";
+import { gradeAs, gradeEntries } from "./grade-entries.ts";
+import type { GradeOptions } from "./grade-options.ts";
+import { type Cohort, cohortOf, type Learner } from "./learners.ts";
+import { withLessons } from "./lessons.ts";
+import { warnOfNestedWork } from "./nested-work.ts";
+import { withoutUnsolved } from "./optional-work.ts";
+import { resolveAssignment } from "./resolve-assignment.ts";
+import { seedOfLearner } from "./simulate.ts";
+import { describeUncountedWork } from "./uncounted-work.ts";
+
+export interface AssignmentResult {
+  readonly labs: readonly GradedLab[];
+  readonly invalid: readonly InvalidSubmission[];
+  readonly optional: readonly string[];
+  /** Set for a class. */
+  readonly learners: readonly GradedLearner[] | undefined;
+  readonly notices: readonly string[];
+  /** The options that repeat the first learner's grade. */
+  readonly repeat: string;
+  readonly postmortems: readonly Postmortem[];
+  readonly exitCode: number;
+}
+
+export async function gradeAssignment(options: Assignment, terminal: Terminal): Promise<AssignmentResult> {
+  const { lockFile, shard } = options;
+  useCustomLabs([options.customLabs]);
+  const cohort = cohortOf(options, terminal);
+  const { isClass } = cohort;
+  const isOutside = isOutsideOfAssignment(options, terminal);
+  // A hand-out is graded as its learner would see it, even on the teacher's machine.
+  if (lockFile !== undefined && (isClass || isOutside)) loadKeys(lockFile.path, lockFile.lock, terminal);
+  const { everyone, notices, ...rules } = resolveAssignment(cohort, options, terminal);
+  const learners = everyone.filter((_, index) => index % shard.count === shard.index - 1);
+  const refusesDuplicates = isClass || rules.isPinned;
+  const collected = collect(learners, { ...rules, refusesDuplicates, takesNewest: options.takesNewest }, terminal);
+  const weights = { ...lockFile?.lock.weights, ...weightsFrom(options.weights, weighableIds(everyone, options)) };
+  const { entries } = collected;
+  warnOfNestedWork(learners, entries, terminal);
+  const { draws, ...verdicts } = await gradeWithSeeds(entries, { everyone, isClass, isOutside }, options, terminal);
+  const attempted = rules.optional.map(({ id }) => id);
+  const errors = [...collected.invalid, ...(verdicts.invalid ?? [])];
+  const { results: kept, invalid } = withoutUnsolved(
+    { results: verdicts.results, invalid: errors },
+    attempted,
+    terminal,
+  );
+  const graded = new Map([...verdicts.graded].filter(([entry]) => kept.has(entry)));
+  const showsPictures = !isClass && options.reports.some((report) => report.showsPictures === true);
+  const results = await withLessons(kept, graded, { hideAnswers: hidesAnswers(options), showsPictures });
+  const labs = [...results].map(([entry, result]) => {
+    const counted = withScorecard(result, "work" in entry ? entry.work.exercise.id : undefined);
+    const lab = withWeight(counted, weights[counted.id]);
+    const draw = draws.get(entry);
+    return draw === undefined ? lab : { ...lab, draw };
+  });
+  // All shards need the same columns, and none knows what the learners of another have solved.
+  const optional = attempted.filter((id) => shard.count > 1 || labs.some((lab) => lab.id === id));
+  return {
+    labs,
+    invalid,
+    optional,
+    learners: isClass ? learnersOf(learners, labs, optional) : undefined,
+    notices: [...notices, ...noticesOn(labs, cohort, options)],
+    repeat: repeatOptions(learners[0], labs, options),
+    postmortems: [...graded.values()].flatMap(({ postmortem }) => postmortem ?? []),
+    exitCode: verdicts.exitCode ?? exitCodeOf([...graded.values(), ...stoppedWork(labs)], invalid),
+  };
+}
+
+interface People {
+  readonly everyone: readonly Learner[];
+  readonly isClass: boolean;
+  readonly isOutside: boolean;
+}
+
+type Verdicts = Awaited<ReturnType<typeof gradeEntries>> & { readonly draws: ReadonlyMap<Entry, GradedDraw> };
+
+/** Grades each entry with its learner's draw and schedules. */
+async function gradeWithSeeds(
+  entries: readonly Entry[],
+  { everyone, isClass, isOutside }: People,
+  options: GradeOptions,
+  terminal: Terminal,
+): Promise<Verdicts> {
+  const { seedPerLearner = false, keys = {} } = options.lockFile?.lock ?? {};
+  const hideAnswers = hidesAnswers(options);
+  const isNamed = isClass || options.learner !== undefined;
+  const grading = isClass || hideAnswers ? options : withPostmortems(options);
+  const draws = await drawsOf(entries, {
+    everyone,
+    isNamed: isNamed || isOutside,
+    mayGuess: isNamed || (seedPerLearner && options.scheduleSeed === undefined),
+    gradeAs: (names) => gradeAs(names, grading, terminal),
+  });
+  const schedules = new Map(
+    seedPerLearner ? everyone.map((learner) => [learner.name, seedOfLearner(scheduleName(learner))]) : [],
+  );
+  const seedOf = (entry: Entry): number | undefined => {
+    const draw = draws.get(entry);
+    return draw === undefined ? (options.scheduleSeed ?? schedules.get(entry.learner)) : seedOfLearner(draw.learner);
+  };
+  const secretIds = Object.keys(keys);
+  return { ...(await gradeEntries(entries, { ...grading, seedOf, hideAnswers, secretIds }, terminal)), draws };
+}
+
+function hidesAnswers(options: GradeOptions): boolean {
+  return (options.lockFile?.lock.hideAnswers ?? options.hidesAnswers) === true;
+}
+
+function noticesOn(labs: readonly GradedLab[], cohort: Cohort, { lockFile, labIds }: GradeOptions): readonly string[] {
+  if (lockFile !== undefined) return [...describeForms(labs), ...describeLoweredScores(labs, lockFile.lock)];
+  return [...describeForms(labs), ...(labIds.length === 0 ? describeUncountedWork(cohort, labs) : [])];
+}
+
+function describeForms(labs: readonly GradedLab[]): readonly string[] {
+  return labs
+    .filter(({ formOnly }) => formOnly)
+    .map(({ id, maxPoints }) => cliText.formChecked({ id, count: maxPoints }));
+}
+
+/** Only a terminal shows them. */
+function withPostmortems(options: GradeOptions): GradeOptions {
+  return options.isForTerminal ? { ...options, postmortem: { translation: translation() } } : options;
+}
+
+/**
+ * Whether the submission is outside the lock file's directory. Its own directory is then named after the learner, and
+ * not after the assignment.
+ */
+function isOutsideOfAssignment({ paths, lockFile }: GradeOptions, { workingDirectory }: Terminal): boolean {
+  return lockFile !== undefined && !isWithin(resolve(workingDirectory, paths[0] ?? "."), dirname(lockFile.path));
+}
+
+/** Without the roster, a command must be given the names that the draws and the schedules came from. */
+function repeatOptions(learner: Learner | undefined, labs: readonly GradedLab[], options: GradeOptions): string {
+  const { lockFile, locked } = options;
+  // Without it, the learner's own copy would be found.
+  const lockOption = lockFile === undefined || locked !== undefined ? "" : ` --locked ${shellWord(lockFile.path)}`;
+  const repeated = lockOption + options.repeated;
+  if (learner === undefined) return repeated;
+  const drawn = labs.find((lab) => lab.learner === learner.name && lab.draw !== undefined && lab.points > 0);
+  const name = drawn?.draw?.learner ?? scheduleName(learner);
+  const seed = seedOfLearner(scheduleName(learner));
+  const schedules =
+    options.scheduleSeed !== undefined || seed === seedOfLearner(name) ? "" : ` --schedule-seed ${seed}`;
+  return `${repeated} --learner ${shellWord(name)}${schedules}`;
+}
+
+function stoppedWork(labs: readonly GradedLab[]): readonly { readonly report: GradedLab }[] {
+  return labs.filter(({ limit }) => limit !== undefined).map((report) => ({ report }));
+}
+
+/** `--lab` and `--shard` leave out some of these, and the same weights must work with them. */
+function weighableIds(everyone: readonly Learner[], { lockFile, labIds }: GradeOptions): readonly string[] {
+  if (lockFile !== undefined) return Object.keys(lockFile.lock.labs);
+  const targets = everyone.flatMap((learner) => [...learner.targets, ...(learner.skipped ?? [])]);
+  return [...new Set([...labIds, ...targets.flatMap(({ id }) => id ?? [])])];
+}

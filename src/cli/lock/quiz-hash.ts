@@ -1,0 +1,21 @@
+import { createHash } from "node:crypto";
+import { hashOf, isProduced, type Quiz } from "@workbook/labs";
+
+/** A fingerprint of a quiz's questions and keys. */
+export function quizHash(quiz: Quiz): string {
+  // The key of a typed question is its run, without the parts that affect no verdict.
+  const runs = quiz.items.filter(isProduced).map(({ id }) => {
+    const run = quiz.runs?.[id];
+    return JSON.stringify({
+      ...run,
+      picture: undefined,
+      givenPicture: undefined,
+      task: { ...run?.task, right: undefined, wrong: undefined, diagnoses: undefined },
+    });
+  });
+  return shortHash([...quiz.items.map(hashOf), ...runs]);
+}
+
+export function shortHash(parts: readonly (string | number)[]): string {
+  return createHash("sha256").update(parts.join()).digest("hex").slice(0, 16);
+}

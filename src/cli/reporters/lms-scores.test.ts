@@ -1,0 +1,98 @@
+// Which learners get a row in the files for Canvas and Moodle.
+import { expect, test, vi } from "vitest";
+import { desk } from "../../../test/cli/desk.ts";
+
+vi.mock(import("../threads/start-thread.ts"), () => ({ startEarly: () => {} }));
+vi.mock(import("../threads/pool.ts"), () => import("../../../test/cli/perform-once.ts"));
+
+const FIRST = "termination/save-the-requests";
+const SECOND = "termination/not-ready-yet";
+
+/** Each learner's grade in the export, which has a maximum of 10. */
+const EXPORT = {
+  solved: "9",
+  same: "10.00",
+  half: "",
+  raised: "9",
+  idle: "",
+  extra: "",
+  typo: "10",
+  packed: "",
+  twice: "",
+  absent: "",
+  elsewhere: "7",
+  letter: "A-",
+  excused: "EX",
+};
+
+const ROSTERS = {
+  canvas: [
+    "Student,ID,Section,Week (7)\nPoints Possible,,,10",
+    ...Object.entries(EXPORT).map(([name, grade], id) => `${name},${id},,${grade}`),
+  ],
+  moodle: [
+    "Identifier,Full name,Grade,Maximum Grade,Last modified (grade)",
+    ...Object.entries(EXPORT).map(([name, grade], id) => `Participant ${id},${name},${grade},10,-`),
+  ],
+};
+
+async function classOf(system: keyof typeof ROSTERS) {
+  const { run, copy, remove, write, edit } = desk();
+  const work = `${FIRST} ${SECOND} --weight ${FIRST}=5 --weight ${SECOND}=5`;
+  await run(`start ${work} --assignment week`);
+  await run(`start ${work} --assignment key --solution`);
+  for (const name of ["solved", "same", "half", "raised", "extra", "typo", "twice", "letter", "excused"])
+    copy("key", `class/${name}`);
+  for (const name of ["half", "raised"]) remove(`class/${name}/${SECOND}`);
+  copy("week", "class/idle");
+  await run("start first-steps/run-a-pod class/extra/more");
+  edit(`class/typo/${FIRST}/workbook.yaml`, /version: .*/, "version: [");
+  write("class/packed/work.tar.gz", "packed");
+  copy(`key/${FIRST}`, "class/twice/again");
+  edit("class/twice/again/web.yaml", /^spec:/m, "spec:\n  terminationGracePeriodSeconds: 31");
+  write("export.csv", ROSTERS[system].join("\n"));
+  return async (options: string) => {
+    const { out, ...rest } = await run(`grade class --roster export.csv --reporter ${system} ${options}`.trim());
+    const rows = [...out.matchAll(/^(?:Participant \d+,)?([a-z]+),(?:.*,)?(\d+),?\r/gm)];
+    return { ...rest, grades: Object.fromEntries(rows.map(([, name, grade]) => [name, Number(grade)])) };
+  };
+}
+
+const LOCKED = "--locked week/workbook.lock.json";
+const GRADED = { solved: 10, same: 10, half: 5, idle: 0, extra: 10 };
+
+test.each(["canvas", "moodle"] as const)("%s gets only graded work, and loses no grade", async (system) => {
+  const { grades, error } = await (await classOf(system))(LOCKED);
+  expect(grades).toEqual(GRADED);
+  const reasons = [...error.matchAll(/no row for (\w+).*?: (.*)/g)].map(([, name, reason]) => [name, reason]);
+  expect(Object.fromEntries(reasons)).toEqual({
+    raised: expect.stringMatching(/earns 5.*grade 9.*--lower-grades/),
+    typo: expect.stringMatching(/not read.*workbook.yaml/),
+    packed: expect.stringMatching(/not read.*work.tar.gz/),
+    twice: expect.stringContaining("not read"),
+    absent: expect.stringContaining("--zero-missing"),
+    elsewhere: expect.stringContaining("no work"),
+    letter: expect.stringContaining("no number"),
+    excused: expect.stringContaining("excused"),
+  });
+});
+
+test("zeros and lower grades each need their option, and unread work gets neither", async () => {
+  const grade = await classOf("canvas");
+  const lowered = { ...GRADED, raised: 5, letter: 10 };
+  expect((await grade(`${LOCKED} --zero-missing`)).grades).toEqual({ ...GRADED, absent: 0 });
+  expect((await grade(`${LOCKED} --lower-grades`)).grades).toEqual(lowered);
+  expect((await grade(`${LOCKED} --zero-missing --lower-grades`)).grades).toEqual({
+    ...lowered,
+    absent: 0,
+    elsewhere: 0,
+  });
+});
+
+test.each(["canvas", "moodle"] as const)("%s requires --locked", async (system) => {
+  expect(await (await classOf(system))("")).toEqual({
+    code: 2,
+    grades: {},
+    error: expect.stringContaining("--locked"),
+  });
+});
