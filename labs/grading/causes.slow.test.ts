@@ -138,16 +138,16 @@ describe("an answer that breaks a rule", () => {
   const praiseIn = (report: Report): readonly string[] =>
     report.findings.filter(({ passed }) => passed).flatMap((one) => sentenceOf(report.id, one).message || []);
 
-  test("earns less than no answer if the rule is critical, and is not praised", () => {
+  test("earns nothing if the rule is critical, and is not praised", () => {
     const report = drain(() => ({ commands: ["kubectl drain worker-1 --disable-eviction --force"] }));
-    expect(report.points).toBeLessThan(drain(() => ({ commands: [] })).points);
+    expect(report.points).toBe(0);
     expect(observed(report)[0]).toMatch(/^this does not count, because the answer breaks the rule “search and ledger/);
     expect(praiseIn(report)).toEqual([]);
   });
 
   test("loses its goals for deleting an object, but not for editing one", () => {
     const withLast = (line: string): Report => drain(({ commands }) => ({ commands: [...commands, line] }));
-    expect(withLast("kubectl delete pdb search").points).toBe(1);
+    expect(withLast("kubectl delete pdb search").points).toBe(0);
     const edited = withLast("kubectl label pdb search team=a");
     expect([edited.points, praiseIn(edited)]).toEqual([4, []]);
   });

@@ -75,7 +75,7 @@ test("start tells a learner the first level and the command, and a teacher how t
   expect(out).toContain(titleOf(levels[0]!.id));
   expect(out).toMatch(/^Wrote \d levels.*\n.*optional.*\n.*workbook play mine\n$/);
   expect(read("mine/README.md")).toMatch(/^# .*\n\n.*workbook play.*\n\n/);
-  expect((await typed(`start ${SERIES} --assignment week`)).out).toContain("--locked week/workbook.lock.json");
+  expect((await typed(`start ${SERIES} --assignment week`)).out).toContain("workbook grade week\n");
 });
 
 test("list, next and hint follow the files, in playing order, also without a lock file or a cache", async () => {
