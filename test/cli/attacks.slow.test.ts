@@ -237,6 +237,6 @@ describe("edit: files of the lab that are no answer", () => {
     const text = readFileSync(lock, "utf8").replace(/("probes\/slow-starter": ")[0-9a-f]{4}/, "$1ffff");
     writeFileSync(lock, text);
     const ran = await workbook({}, "grade", "class-answer", "--seeds", "2", "--locked", lock);
-    expect(ran).toMatchObject({ code: 2, error: expect.stringContaining("is not the pinned one") });
+    expect(ran).toMatchObject({ code: 2, error: expect.stringContaining("does not know the pinned version") });
   });
 });
