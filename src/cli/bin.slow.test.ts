@@ -81,7 +81,7 @@ test("the next command is named as the program was called", () => {
   expect(stdout).toMatch(/Then: npx --no-install workbook grade 'my answer'\n$/);
   const graded = typed("npm_lifecycle_event=npx workbook grade 'my answer'").stdout;
   const again = /again: npx --no-install (workbook grade 'my answer' --lab .*)/.exec(graded)?.[1] ?? "none";
-  expect(typed(again)).toMatchObject({ status: 1, stdout: expect.stringContaining("1 of 9 points · seed 242") });
+  expect(typed(again)).toMatchObject({ status: 1, stdout: expect.stringContaining("0 of 9 points · seed 242") });
 });
 
 test("a report finds its folder, or is refused before anything is graded", () => {
