@@ -48,7 +48,7 @@ function missingProbePorts(owner: Manifest): readonly DrillSentence[] {
   return containersOf(owner).flatMap((container) =>
     probedPortsOf(container)
       .filter((port) => typeof port === "string" && !listAt(container, "ports").some(({ name }) => name === port))
-      .map((port) => sentence("missingProbePort", { container: String(container.name), port: String(port) })),
+      .map((port) => sentence("missingProbePort", { container: container.name, port: String(port) })),
   );
 }
 
@@ -148,7 +148,7 @@ function missingRequests(
     if (defaults.some((limit) => hasAny(limit, "defaultRequest", "default", "max", "min"))) return [];
     return counted
       .filter((container) => !hasRequest(container))
-      .map(({ name }) => sentence("missingRequest", { resource, container: String(name), workload }));
+      .map(({ name }) => sentence("missingRequest", { resource, container: name, workload }));
   });
 }
 

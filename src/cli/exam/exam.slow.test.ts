@@ -91,6 +91,7 @@ test("what is typed and edited on a host is saved, continued by the next shell, 
   await first.type(`ssh ${host}`, "kubectl apply -f /opt/missing.yaml", "for x in", "sudo -i");
   const editing = editingOf(first.shell.now()!, "vi /opt/solve.sh")!;
   await first.shell.run(editing.line, { editing, text: `${lab.solution.commands.join("\n")}\n` });
+  first.shell.draft.save();
 
   const second = shellIn("own");
   expect(await second.type(`ssh ${host}`)).toBe(`root@${host}# `);
