@@ -6,7 +6,7 @@ export { chapterOf, quizOfChapter } from "./chapters/index.ts";
 export { CIDR_PLAN } from "./retired/ip-classes/cidr-plan/requirements.ts";
 export type { Chapter } from "./model/chapter.ts";
 export { chapterIdOf, demonstrationsOf, labOf, pointsOf } from "./catalog/lab-of.ts";
-export { predecessorsOf, releasedLevelsOf } from "./catalog/released-series.ts";
+export { releasedLevelsOf } from "./catalog/released-series.ts";
 export { directoryOf, isRetired, replacementOf } from "./catalog/retired.ts";
 
 // Labs, answers and reports.

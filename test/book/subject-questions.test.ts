@@ -1,7 +1,8 @@
 import { labs, words } from "@workbook/labs";
 import { expect, test } from "vitest";
 import { answeredOf, markdownOf } from "../../src/features/quiz/interview/markdown.ts";
-import { noProgress, type Progress, readProgress } from "../../src/runtime/storage/progress.ts";
+import { noProgress, type Progress } from "../../src/runtime/storage/progress.ts";
+import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import {
   type InterviewMark,
   interviewMarkOf,
@@ -27,7 +28,7 @@ const schedule = await createSchedule();
 /** The review after an export and an import. */
 function reviewOf(progress: Progress) {
   const imported = readProgress(JSON.stringify(progress));
-  return reviewOrder(imported.kind === "read" ? imported.progress.items : {}, hashes, schedule);
+  return reviewOrder(imported.kind === "read" ? imported.progress : noProgress, hashes, schedule);
 }
 
 /** One mark a day. */
@@ -72,18 +73,30 @@ test("only the missed points enter the review, and they stay in it once they are
   expect(interviewMarkOf(learned, termination.id)).toBe("knew");
 });
 
+/** What release 0.9.0 stored for these cards, each with one mark a day. */
+function upgraded(cards: Record<string, readonly boolean[]>): Progress {
+  const items = Object.entries(cards).map(([id, marks]) => {
+    const history = marks.map((isRight, day) => ({ at: (day + 1) * DAY, isRight }));
+    return [
+      `interview/${id}`,
+      { isRight: marks.at(-1), wasRightFirst: marks[0], savedAt: marks.length * DAY, history },
+    ];
+  });
+  return readProgress(JSON.stringify({ schema: "workbook.progress/v1", items: Object.fromEntries(items) })).progress;
+}
+
 test.for(subjects)("the card of $chapter's series keeps its schedule, as does its question's", ({ id, chapter }) => {
+  const expected = reviewOf(marked(noProgress, id, "again", "knew", "knew"));
+  expect(expected[0].dueAt).toBeGreaterThan(3 * DAY);
   for (const stored of [`series-${chapter}`, id]) {
-    const progress = marked(noProgress, stored, "again", "knew", "knew");
-    const dueAt = schedule(progress.items[`interview/${stored}`]!.history!);
-    expect(dueAt).toBeGreaterThan(3 * DAY);
-    expect(reviewOf(progress)).toMatchObject([{ id: `interview/${id}`, dueAt }]);
+    const progress = upgraded({ [stored]: [false, true, true] });
+    expect(reviewOf(progress)).toEqual(expected);
     expect(interviewMarkOf(progress, id)).toBe("knew");
   }
 });
 
-test("a question with both cards is asked once, on the earlier date, until its points are ticked", () => {
-  const both = marked(marked(noProgress, termination.id, "knew"), "series-termination", "again");
+test("a question with both cards is asked once, by the marks of both, until its points are ticked", () => {
+  const both = upgraded({ [termination.id]: [true], "series-termination": [true, false] });
   expect(reviewOf(both)).toMatchObject([{ id: "interview/pod-termination", dueAt: 0 }]);
   expect(reviewOf(ticked(both, ["race"])).map(({ id }) => id)).toEqual(["interview/pod-termination.race"]);
 });

@@ -13,7 +13,6 @@ import { trackDraft } from "../../src/runtime/protocol/draft.ts";
 import { ETCD_CLUSTER, FREE_CLUSTER } from "../../src/runtime/protocol/free-cluster.ts";
 import { packMoment } from "../../src/runtime/protocol/moment.ts";
 import { playgroundOf } from "../../src/runtime/protocol/playground.ts";
-import { isFinished, withFinished } from "../../src/runtime/storage/work/finished-chapters.ts";
 import { interviewMarkOf, withInterviewMark } from "../../src/runtime/storage/work/interview-marks.ts";
 import { markOf, storedAnswers, withAnswer } from "../../src/runtime/storage/work/quiz-progress.ts";
 import { serveJudge } from "../../src/features/quiz/worker/serve.ts";
@@ -242,12 +241,12 @@ async function survivesReload({ open }: Work): Promise<void> {
 
 async function finishChapter({ id }: Pick<Work, "id">): Promise<void> {
   const { progressStore } = await import("../../src/runtime/storage/progress-store.ts");
-  progressStore().update((progress) => withFinished(progress, id, 1));
+  progressStore().update((progress) => ({ ...progress, completed: [id] }));
 }
 
 async function staysFinished({ id }: Work): Promise<void> {
   const { progress } = (await import("../../src/runtime/storage/progress-store.ts")).progressStore().state();
-  expect([isFinished(progress, id), isFinished(progress, "probes")]).toEqual([true, false]);
+  expect(progress.completed).toEqual([id]);
 }
 
 async function knowAndForget({ id }: Pick<Work, "id">): Promise<void> {
@@ -265,7 +264,8 @@ function afterImport(check: (work: Work) => Promise<void>): Cell {
 }
 
 async function exportAndImport(): Promise<void> {
-  const { readBackup, writeBackup } = await import("../../src/runtime/storage/backup/backup-file.ts");
+  const { readBackup } = await import("../../src/runtime/storage/backup/read-backup.ts");
+  const { writeBackup } = await import("../../src/runtime/storage/backup/backup-file.ts");
   const collected = await (await import("../../src/runtime/storage/backup/backup.ts")).collectBackup();
   const { text, omitted } = writeBackup(collected.backup);
   expect({ ...collected, omitted }).toMatchObject({ isComplete: true, unreadable: [], omitted: [] });
@@ -371,9 +371,7 @@ async function answerQuestion({ id }: Pick<Work, "id">): Promise<void> {
   const { version, scenario } = questionOf(id);
   const isRight = serveJudge(scenario, referenceAnswerOf(scenario)).kind === "right";
   const { progressStore } = await import("../../src/runtime/storage/progress-store.ts");
-  progressStore().update((progress) =>
-    withAnswer(progress, version, { isRight, wasSure: false, at: Date.now() }, "quiz"),
-  );
+  progressStore().update((progress) => withAnswer(progress, version, { isRight, at: Date.now() }, "quiz"));
 }
 
 async function keepsItsMark({ id }: Work): Promise<void> {
@@ -419,14 +417,13 @@ function clearBrowser(): void {
 async function openLab(id: string, link?: string, files = {}) {
   leavePage();
   const { loadStartState } = await import("../../src/workbench/session/load-start-state.ts");
-  const { momentStore } = await import("../../src/runtime/storage/moment-store.ts");
   const { moment, draft, isFromLink, ...state } = await loadStartState({ id }, link);
   expect([state.isClusterUnreadable, state.isLinkUnreadable]).not.toContain(true);
   const session = startQueued({ lab: id, files, moment, editing: draft?.editing, isEchoed: isFromLink });
   const transcript = { text: state.transcript };
   const drafts = trackDraft(session, draft);
-  const store = (saved) => void momentStore().keep(saved);
-  if (!isFromLink) stops.push(startAutosave({ session, moment: session.moment, transcript, drafts, store }).stop);
+  const store = (saved) => void state.store.moments.keep(saved);
+  stops.push(startAutosave({ session, moment: session.moment, transcript, drafts, store }).stop);
   const stopRecording = session.listen((text) => (transcript.text += text));
   await session.deliver();
   stopRecording();

@@ -72,7 +72,7 @@ async function solve(page: Page, lab: (typeof labs)[number]): Promise<void> {
   const bench = await startLab(labOf(page, lab.id));
   await solveLab(bench, lab);
   const storedPoints = (id: string): unknown =>
-    JSON.parse(String(localStorage.getItem("workbook.progress"))).labs[id].points;
+    JSON.parse(String(localStorage.getItem("workbook.record"))).labs[id].points;
   await expect.poll(() => page.evaluate(storedPoints, lab.id)).toBe(pointsOf(lab));
   // The last stage leads on to the year instead, and a finale to an open level.
   if ((lab.stage ?? lab.level) !== undefined) await closeLab(bench);

@@ -25,14 +25,13 @@ import { questionsOn } from "./support/quiz.ts";
 
 const pages = readPages(top);
 
+const storedPlace = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("workbook.place") ?? "{}"));
+
 test("the home page resumes where the reader stopped, and the contents show what is solved", async ({ page }) => {
   await page.goto(chapter);
   await expect(async () => {
-    // The place is the last heading in the upper half of the window, and the next one follows closely.
-    await page
-      .locator("h2#summary")
-      .evaluate((heading) => scrollBy(0, heading.getBoundingClientRect().top - innerHeight * 0.45));
-    expect(await page.evaluate(() => localStorage.getItem("kube-workbook-place"))).toBe("probes#summary");
+    await page.locator("h2#summary").evaluate((heading) => heading.scrollIntoView({ behavior: "instant" }));
+    expect(await storedPlace(page)).toMatchObject({ page: "probes", heading: "summary" });
   }).toPass();
   await page.goto("/");
   await expect(page.getByRole("link", { name: "Continue: Probes" })).toHaveAttribute("href", `${chapter}#summary`);
@@ -43,12 +42,12 @@ test("the home page resumes where the reader stopped, and the contents show what
     .slice(0, 2)
     .flatMap(labsIn)
     .map(({ id }) => [id, { ...solved, savedAt: 1 }]);
-  const right = { isRight: true, wasRightFirst: true, attempts: 1, savedAt: 1 };
+  const right = [{ at: 1, isRight: true, isFirst: true, hash: null }];
   const items = Object.fromEntries(
     questionsOn(pages[0]!.id).map(({ chapter: quiz, item }) => [`${quiz}/${item.id}`, right]),
   );
   const progress = JSON.stringify({ schema: PROGRESS_SCHEMA, labs: Object.fromEntries(done), items });
-  await page.evaluate((text) => localStorage.setItem("workbook.progress", text), progress);
+  await page.evaluate((text) => localStorage.setItem("workbook.record", text), progress);
   await page.reload();
   await page.locator(".navbar").getByRole("link", { name: "Book", exact: true }).click();
   await expect(page.locator("h1")).toHaveText("Contents");
@@ -75,7 +74,7 @@ test("Continue returns to a level, and to the text once the learner has read on"
   await closeLab(await waitForLab(page, id));
   await expect(async () => {
     await page.mouse.wheel(0, 400);
-    expect(await page.evaluate(() => localStorage.getItem("kube-workbook-place"))).toMatch(/^components#[\w-]+$/);
+    expect(await storedPlace(page)).toMatchObject({ page: "components", heading: expect.any(String) });
   }).toPass();
   await page.goto("/");
   await expect(page.getByRole("link", { name: "Continue: Cluster components", exact: true })).toHaveAttribute(
@@ -88,7 +87,7 @@ test("Progress leads back to a level after a look at another chapter", async ({ 
   const [first, second] = readLevels("components").map(({ id }) => labs.find((lab) => lab.id === id));
   await solveLab(await openLab(page, pages.find(({ id }) => id === "components")!.path, first!.id), first!);
   await page.goto(pages.find(({ id }) => id === "etcd")!.path);
-  await expect.poll(() => page.evaluate(() => localStorage.getItem("kube-workbook-place"))).toMatch(/^etcd/);
+  await expect.poll(() => storedPlace(page)).toMatchObject({ page: "etcd" });
   await page.locator(".progress-ring").click();
   await expect(page.getByRole("link", { name: "Continue: etcd" })).toBeVisible();
   await page.getByRole("link", { name: "Back to Cluster components, level 2" }).click();

@@ -10,8 +10,8 @@ import { solveLab } from "./support/solve-lab.ts";
 async function markSolved(page: Page, levels: readonly { readonly id: string }[]): Promise<void> {
   const work = { version: 1, passed: true, points: 1, maxPoints: 1, attempts: 1, hints: 0, files: {}, answers: {} };
   const labs = Object.fromEntries(levels.map(({ id }) => [id, { ...work, savedAt: 1 }]));
-  const progress = JSON.stringify({ schema: "workbook.progress/v1", labs, items: {} });
-  await addInitScript(page, (text) => localStorage.setItem("workbook.progress", text), progress);
+  const progress = JSON.stringify({ schema: "workbook.progress/v2", labs, items: {} });
+  await addInitScript(page, (text) => localStorage.setItem("workbook.record", text), progress);
 }
 
 test("a subject offers its first open level, and its end offers the quiz and the next subject", async ({ page }) => {

@@ -26,7 +26,7 @@ function labWith(id: string): Lab {
 }
 
 async function storedAnswers(page: Page, id: string): Promise<Record<string, unknown>> {
-  const text = await page.evaluate(() => localStorage.getItem("workbook.progress") ?? "");
+  const text = await page.evaluate(() => localStorage.getItem("workbook.record") ?? "");
   return (JSON.parse(text) as { labs: Record<string, { answers: Record<string, unknown> }> }).labs[id]?.answers ?? {};
 }
 

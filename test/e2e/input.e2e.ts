@@ -23,7 +23,7 @@ const id = "first-steps/fix-two-pods";
 test.use({ storageState: { cookies: [], origins: [] }, viewport: { width: 1280, height: 800 } });
 
 async function savedText(page: Page): Promise<string | undefined> {
-  const text = await page.evaluate(() => localStorage.getItem("workbook.progress") ?? "");
+  const text = await page.evaluate(() => localStorage.getItem("workbook.record") ?? "");
   return (JSON.parse(text) as { labs: Record<string, { files: Record<string, string> }> }).labs[id]?.files["pods.yaml"];
 }
 

@@ -101,7 +101,7 @@ for (const [series, levels] of allSeries) {
     await download.saveAs(archive);
     const command = ["src/cli/bin.mjs", "grade", archive, "--reporter", "json"];
     const graded = JSON.parse(spawnSync(process.execPath, command, { cwd: top, encoding: "utf8" }).stdout);
-    const stored = JSON.parse((await page.evaluate(() => localStorage.getItem("workbook.progress")))!);
+    const stored = JSON.parse((await page.evaluate(() => localStorage.getItem("workbook.record")))!);
     expect(levels.map(({ id }) => stored.labs[id].points)).toEqual(levels.map(pointsOf));
     expect(graded.points).toBe(levels.reduce((sum, lab) => sum + pointsOf(lab), 0));
   });

@@ -116,7 +116,7 @@ test("an outage's page leads on to the next chapter and back to the list", async
   const labs = { [lab.id]: { ...work, ...lab.solution, attempts: 1, hints: 0, savedAt: 1 } };
   await addInitScript(
     page,
-    (text) => localStorage.setItem("workbook.progress", text),
+    (text) => localStorage.setItem("workbook.record", text),
     JSON.stringify({ schema: PROGRESS_SCHEMA, items: {}, labs }),
   );
   await page.goto(`/outages/sign-in/?lab=${lab.id}`);

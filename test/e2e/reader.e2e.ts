@@ -69,7 +69,7 @@ test("a link shows somebody else the same cluster, and leaves their own answer a
   await expect(seen.getByLabel("View", { exact: true })).toHaveValue("events");
   await type(seen, "kubectl get configmap seen -o jsonpath={.data.by}");
   await expect(screenOf(seen)).toContainText("you$");
-  expect(await there.evaluate(() => localStorage.getItem("workbook.progress"))).toBeNull();
+  expect(await there.evaluate(() => localStorage.getItem("workbook.record"))).toBeNull();
   await other.close();
 });
 
@@ -89,7 +89,7 @@ test("what one tab deletes, another does not bring back", async ({ page, context
   await other.getByRole("button", { name: "Delete all" }).click();
   await confirmQuestion(other);
   await expect(line).toContainText("not started");
-  const stored = (): Promise<string | null> => page.evaluate(() => localStorage.getItem("workbook.progress"));
+  const stored = (): Promise<string | null> => page.evaluate(() => localStorage.getItem("workbook.record"));
   await expect.poll(stored).toBeNull();
   await openHelp(page.locator("[data-bench]"));
   await page.getByRole("button", { name: "Show hint 1 of 3" }).click();

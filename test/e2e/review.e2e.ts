@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { quizzes } from "@workbook/labs";
-import { noProgress, readProgress } from "../../src/runtime/storage/progress.ts";
+import { noProgress } from "../../src/runtime/storage/progress.ts";
+import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import { makeQuestionIndex } from "../../src/tools/site-data/question-index.ts";
 import { addInitScript } from "./support/init-script.ts";
 import { axe, AXE, axeInDark, expect, test } from "./support/page.ts";
@@ -18,15 +19,11 @@ const [old, sure, recent] = quizzes.flatMap(({ chapter, items }) =>
 
 test("the review asks what is due, mistakes first, keeps its round, and exports the answers", AXE, async ({ page }) => {
   if (old === undefined || sure === undefined || recent === undefined) throw new Error("too few questions");
-  const right = { isRight: true, wasRightFirst: true, attempts: 1, savedAt: Date.now() };
-  const items = {
-    [old.key]: { ...right, savedAt: 1 },
-    [sure.key]: { ...right, isRight: false, wasSure: true },
-    [recent.key]: right,
-  };
+  const right = { at: Date.now(), isRight: true, isFirst: true, hash: null };
+  const items = { [old.key]: [{ ...right, at: 1 }], [sure.key]: [{ ...right, isRight: false }], [recent.key]: [right] };
   await addInitScript(
     page,
-    (text) => localStorage.getItem("workbook.progress") ?? localStorage.setItem("workbook.progress", text),
+    (text) => localStorage.getItem("workbook.record") ?? localStorage.setItem("workbook.record", text),
     JSON.stringify({ ...noProgress, items }),
   );
   await page.goto("/practice/");
@@ -61,7 +58,7 @@ test("the review asks what is due, mistakes first, keeps its round, and exports 
     page.getByRole("button", { name: "Export" }).click(),
   ]);
   const read = readProgress(readFileSync(await download.path(), "utf8"));
-  const history = read.kind === "read" ? read.progress.items[sure.key]?.history : undefined;
+  const history = read.kind === "read" ? read.progress.items[sure.key] : undefined;
   expect(history?.map(({ isRight }) => isRight)).toEqual([false, false, true]);
 });
 

@@ -120,8 +120,8 @@ for (const path of [embedPath, chapter])
 test("the progress page has one item for a series, whose box offers the first open level", async ({ page }) => {
   const work = { version: 1, passed: true, points: 1, maxPoints: 1, attempts: 1, hints: 0, files: {}, answers: {} };
   const labs = Object.fromEntries([first, finale].map(({ id }) => [id, { ...work, savedAt: 1 }]));
-  const progress = JSON.stringify({ schema: "workbook.progress/v1", labs, items: {} });
-  await addInitScript(page, (text) => localStorage.setItem("workbook.progress", text), progress);
+  const progress = JSON.stringify({ schema: "workbook.progress/v2", labs, items: {} });
+  await addInitScript(page, (text) => localStorage.setItem("workbook.record", text), progress);
   await page.goto("/progress/");
   await page.getByRole("button", { name: `etcd and Raft 2 of ${levels.length + 1} done` }).click();
   const item = page.locator(`#details-etcd [data-lab="${first.id}"]`);

@@ -246,7 +246,7 @@ test("probes/slow-starter and its replay keep the engine's size budget @ci", FIR
 
 test("damaged progress is said, kept and can be dropped", async ({ page }) => {
   await page.goto("/progress/");
-  await page.evaluate(() => localStorage.setItem("workbook.progress", "{broken"));
+  await page.evaluate(() => localStorage.setItem("workbook.record", "{broken"));
   await page.reload();
   await expect(page.getByRole("alert")).toContainText("could not be read");
   const download = page.waitForEvent("download");

@@ -23,7 +23,7 @@ import { sentenceOf } from "../../labs/text/lookup.ts";
 import { labHash } from "../../src/cli/lock/lab-hash.ts";
 import type { FirstFrame } from "../../src/tools/site-data/first-frames.ts";
 import { readResult, simulationOfLab } from "../../src/tools/site-data/simulation-cache.ts";
-import released from "../../src/tools/site-data/required-0.7.0.json" with { type: "json" };
+import released from "../released/required-0.7.0.json" with { type: "json" };
 import { gradesKnownAnswers } from "../../src/tools/testing/tiers.ts";
 import { differingHandouts, expectHandoutToHold } from "./earlier-versions.ts";
 import { referenceEvents } from "./events.ts";

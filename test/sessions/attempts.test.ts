@@ -11,7 +11,8 @@ import {
 } from "../../src/runtime/storage/work/exam-attempt.ts";
 import { startSitting } from "../../src/features/exam/exam-sitting.ts";
 import { dueCauses, withCauses } from "../../src/runtime/storage/work/incident-attempt.ts";
-import { noProgress, readProgress } from "../../src/runtime/storage/progress.ts";
+import { noProgress } from "../../src/runtime/storage/progress.ts";
+import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import { createSchedule } from "../../src/runtime/storage/work/review-queue.ts";
 import { runWhileUsed } from "../../src/features/incident/run-while-used.ts";
 import { createStore } from "../../src/runtime/client/store.ts";
@@ -91,7 +92,7 @@ describe("the store of attempts", () => {
       percent: null,
     };
     texts.set(KEY, JSON.stringify(stored)).set("workbook.progress", "{}");
-    expect(examStore.list()).toEqual([stored]);
+    expect(examStore.list()).toEqual([{ ...stored, pending: [{ line: "vi a" }] }]);
     examStore.clear();
     expect([...texts.keys()]).toEqual(["workbook.progress"]);
   });

@@ -19,7 +19,8 @@ import {
 } from "../../src/features/lab/model/points.ts";
 import { mainActivityOf } from "../../src/runtime/protocol/card.ts";
 import { findBest, withBest } from "../../src/runtime/storage/best-work.ts";
-import { type BestWork, noProgress, readProgress } from "../../src/runtime/storage/progress.ts";
+import { type BestWork, noProgress } from "../../src/runtime/storage/progress.ts";
+import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 import { workArchive } from "../../src/workbench/files/work-archive.ts";
 import { startLocal } from "../../src/worker/local.ts";
 import { runWorkbook } from "../cli/run-workbook.ts";

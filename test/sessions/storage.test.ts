@@ -7,7 +7,8 @@ import { createMomentStore, type SavedMoment } from "../../src/runtime/storage/m
 import { earlierWork, resultOf, withWork, workOn } from "../../src/runtime/storage/lab-versions.ts";
 import { type Moment, MOMENT_SCHEMA, packMoment } from "../../src/runtime/protocol/moment.ts";
 import { createProgressStore } from "../../src/runtime/storage/progress-store.ts";
-import { mergeProgress, noProgress, readProgress } from "../../src/runtime/storage/progress.ts";
+import { mergeProgress, noProgress } from "../../src/runtime/storage/progress.ts";
+import { readProgress } from "../../src/runtime/storage/read-progress.ts";
 
 const id = "probes/slow-starter";
 const moment: Moment = { schema: MOMENT_SCHEMA, lab: id, version: 1, inputs: [], steps: 1, now: 1, typed: [] };

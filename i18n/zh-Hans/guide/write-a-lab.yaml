@@ -123,8 +123,8 @@ change-a-lab-that-is-assigned:
 
     修改措辞后也要运行这条命令，因为它会更新 `week-1/.labs` 中该实验的拷贝。学员的 `task.md` 和 `hints.md` 仍保持发放时的内容。
 add-a-lab-to-the-book:
-  source: et2ygi
-  linted: pz2f8c
+  source: regx3k
+  linted: xuw7vh
   text: |-
     ## 向本书添加实验
 
@@ -157,7 +157,7 @@ add-a-lab-to-the-book:
 
     要撤下一个实验，先把它从页面中移除，将目录移到 `labs/retired/CHAPTER/NAME`，再连同替代它的实验或页面一起写入 `labs/catalog/retired.json`。它的链接和评分照常可用，CI 不再运行它的测试，这些测试仍保留在 `npm run test:all` 中。`npm test -- test/book/offered-labs.test.ts` 会找出需要更新的页面和数量。
 
-    撤下关卡的方法相同：除了导入路径，不要修改它的文件，再在后继关卡的 `level.replaces` 中写上它的 ID。它会退出所在系列，打开时会显示指向后继关卡的链接。其他关卡可以重新编号。通过了系列原来的最后一关（或它所取代的实验）的学员，仍算完成了该系列，新关卡则显示为未通过。
+    撤下关卡的方法相同：除了导入路径，不要修改它的文件，再在后继关卡的 `level.replaces` 中写上它的 ID。它会退出所在系列，打开时会显示指向后继关卡的链接。其他关卡可以重新编号。
 change-a-lab-in-the-book:
   source: 9crl33
   linted: vqz0m5

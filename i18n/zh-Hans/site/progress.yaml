@@ -42,6 +42,14 @@ right:
   source: w135n1
   linted: 11m0yk
   text: 测验：答对 {right}/{of} 题
+quizOpen:
+  source: 97uugz
+  linted: tqigoc
+  text: 测验还剩 {count} 题
+quizMissed:
+  source: h9bw7d
+  linted: fj5ict
+  text: 复习 {count} 道错题
 exportAll:
   source: 8g4fzk
   linted: ogzedr

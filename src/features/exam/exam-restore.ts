@@ -14,16 +14,14 @@ interface RestoredExam {
 
 /** Logs in again, reopens the editor, and enters the commands that the stored clusters lack. */
 export function restoreExam(sheet: PaperSheet, stored: ExamAttempt, start: typeof startRemote): RestoredExam {
-  const { login, draft, pending = [] } = stored;
+  const { login, draft, pending } = stored;
   const work = stored.tasks.map(
     ({ moment, commands }, index) =>
       moment && { moment, commands, editing: index + 1 === login ? draft?.editing : undefined },
   );
   const session = start({ lab: sheet.id, files: {}, work, isGraded: false });
   const host = sheet.tasks.find(({ number }) => number === login)?.host;
-  // A draft of version 0.3.0 has only the line that opens its editor.
-  const reopening = draft !== null && draft.editing === undefined ? [draft.line] : [];
-  const lines = host === undefined ? [] : [`ssh ${host}`, ...reopening];
+  const lines = host === undefined ? [] : [`ssh ${host}`];
   for (const line of lines) session.command(line);
   for (const { line, edited } of pending) session.command(line, edited);
   const count = lines.length + pending.filter(({ edited }) => edited === undefined).length;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { incidentStore, mergeIncidents, newIncident, solvedTime } from "../../runtime/storage/work/incident-attempt.ts";
+import { incidentStore, mergeIncidents, newIncident } from "../../runtime/storage/work/incident-attempt.ts";
 import { streakOf } from "./choice/incident-streak.ts";
 import type { Replay } from "./diagram-layout.ts";
 import { ageOf, harmsSinceTicket } from "./gauge-graph.tsx";
@@ -73,9 +73,9 @@ test.each([
 
 test("an attempt of an earlier release stays readable, and a merge keeps the first solution's time", () => {
   const old = { ...newIncident({ id: "incident/a", title: "", level: 1 }, undefined), isSolved: true, savedAt: 9 };
-  expect([old, { ...old, solvedAt: "today" }].map(incidentStore.isAttempt)).toEqual([true, false]);
-  expect(solvedTime(old)).toBe(9);
-  expect(solvedTime(mergeIncidents(old, { ...old, savedAt: 5, solvedAt: 4 }))).toBe(4);
+  const read = incidentStore.parse(old)!;
+  expect([read.solvedAt, incidentStore.parse({ ...old, solvedAt: "today" })]).toEqual([9, undefined]);
+  expect(mergeIncidents(read, { ...old, savedAt: 5, solvedAt: 4 }).solvedAt).toBe(4);
 });
 
 test("the result counts only the harm since the ticket", () => {

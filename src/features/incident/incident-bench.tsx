@@ -3,12 +3,7 @@ import { type ReactNode, useEffect, useState } from "react";
 import type { BenchCard } from "../../runtime/protocol/card.ts";
 import { Inline } from "../../ui/prose.tsx";
 import { updateProgress } from "../../ui/use-progress.ts";
-import {
-  type IncidentAttempt,
-  incidentStore,
-  solvedTime,
-  withCauses,
-} from "../../runtime/storage/work/incident-attempt.ts";
+import { type IncidentAttempt, incidentStore, withCauses } from "../../runtime/storage/work/incident-attempt.ts";
 import { runWhileUsed } from "./run-while-used.ts";
 import type { Session } from "../../runtime/protocol/session.ts";
 import { incidentReportText } from "./text/incident-report.ts";
@@ -129,7 +124,7 @@ function Workspace(props: Props & { readonly notice: string }): ReactNode {
     const isSolved = outcome === "solved";
     const answer = { at: Date.now(), isRight: isSolved };
     if (!stored.hasEnded) updateProgress((progress) => withCauses(progress, causes, answer));
-    const solved = isSolved ? { isSolved, isReopened: false, solvedAt: solvedTime(stored) ?? answer.at } : {};
+    const solved = isSolved ? { isSolved, isReopened: false, solvedAt: stored.solvedAt ?? answer.at } : {};
     updateAttempt(stored, { hasEnded: true, isPostmortemShown: true, ...solved });
   };
   const showViews = (): void => {

@@ -1,5 +1,6 @@
 import { type ChangeEvent, type ReactNode, useState } from "react";
-import { BACKUP_BYTES_MAX, BACKUP_MEBIBYTES_MAX, readBackup } from "../../runtime/storage/backup/backup-file.ts";
+import { BACKUP_BYTES_MAX, BACKUP_MEBIBYTES_MAX } from "../../runtime/storage/backup/backup-file.ts";
+import { readBackup } from "../../runtime/storage/backup/read-backup.ts";
 import type { MergeChoice } from "../../runtime/storage/backup/backup-merge.ts";
 import { deleteAllWork, importBackup, resolveConflict } from "../../runtime/storage/backup/backup.ts";
 import { gap } from "../../text/join.ts";

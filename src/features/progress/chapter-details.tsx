@@ -7,23 +7,23 @@ import { separator } from "../../text/join.ts";
 import { amountsOf } from "../../ui/contents/amounts.ts";
 import { type BookPage, chapterName } from "../../ui/contents/book.ts";
 import { chapters } from "../../ui/contents/contents.ts";
-import { pathOfLab, quizScore } from "../../ui/contents/course.ts";
+import { pathOfLab } from "../../ui/contents/course.ts";
 import { Prerequisites } from "../../ui/contents/prerequisites.tsx";
 import { describeSolvedLevels, hasSolved, isItemSolved } from "../../ui/contents/series.ts";
 import { useProgress } from "../../ui/use-progress.ts";
+import type { PageResult } from "./page-result.ts";
 import type { ReportedLab } from "./use-all-labs.ts";
 
 interface Props {
   readonly id: string;
   readonly page: BookPage;
   readonly labs: readonly ReportedLab[];
+  readonly result: PageResult;
 }
 
 /** A popover with a chapter's length, its prerequisites, and the results of its labs and its quiz. */
-export function ChapterDetails({ id, page, labs }: Props): ReactNode {
-  const { progress } = useProgress();
+export function ChapterDetails({ id, page, labs, result: { quiz } }: Props): ReactNode {
   const chapter = chapters.find((candidate) => candidate.id === page.id);
-  const quiz = quizScore(progress, page.id);
   return (
     <div id={id} popover="auto" className="progress-details" role="dialog" aria-label={page.title}>
       <button type="button" popoverTarget={id} popoverTargetAction="hide" aria-label={progressText.close()}>
@@ -51,7 +51,9 @@ export function ChapterDetails({ id, page, labs }: Props): ReactNode {
         <Link className="button-main" to={page.path}>
           {progressText.open()}
         </Link>
-        {quiz.of === 0 ? null : <span data-quiz={page.id}>{progressText.right(quiz)}</span>}
+        {quiz.of === 0 ? null : (
+          <span data-quiz={page.id}>{progressText.right({ right: quiz.right, of: quiz.of })}</span>
+        )}
       </p>
     </div>
   );

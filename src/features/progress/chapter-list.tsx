@@ -8,8 +8,8 @@ import { book } from "../../ui/contents/contents.ts";
 import { shortTitle } from "../../ui/contents/short-title.ts";
 import { useProgress } from "../../ui/use-progress.ts";
 import { ChapterDetails } from "./chapter-details.tsx";
-import { completionOf } from "./completion.ts";
-import { type Count, countPage } from "./counts.ts";
+import { type PageResult, resultOfPage } from "./page-result.ts";
+import { QuizRemainder } from "./quiz-remainder.tsx";
 import { useResumePoint } from "./resume.tsx";
 import { progressText } from "./text/progress.ts";
 import type { ReportedLab } from "./use-all-labs.ts";
@@ -67,10 +67,10 @@ interface RowProps extends Required<Pick<Props, "labs" | "hasDetails">> {
 
 function Row({ page, labs, isCurrent, hasDetails }: RowProps): ReactNode {
   const { progress } = useProgress();
-  const count = countPage(progress, page.id, labs);
-  const isComplete = completionOf(progress, page.id, labs) === 1;
-  const mark = isComplete ? homeText.complete() : describeCount(count);
-  const share = isComplete ? 1 : count.done / Math.max(1, count.of);
+  const result = resultOfPage(progress, page.id, labs);
+  const { isComplete } = result;
+  const mark = isComplete ? homeText.complete() : describeCount(result);
+  const share = isComplete ? 1 : result.done / Math.max(1, result.of);
   const name = shortTitle(page.title);
   const detailsId = `details-${page.id}`;
   return (
@@ -82,14 +82,16 @@ function Row({ page, labs, isCurrent, hasDetails }: RowProps): ReactNode {
         <b>{name}</b>
         {page.title.slice(name.length)}
       </Link>
-      <small>{page.minutes === undefined ? null : homeText.minutes({ minutes: page.minutes })}</small>
+      <small>
+        <Remark page={page} result={result} />
+      </small>
       {hasDetails && labs.length > 0 ? (
         <>
           <button type="button" className="chapter-list-mark" popoverTarget={detailsId}>
             <span className="visually-hidden">{name} </span>
             {mark}
           </button>
-          <ChapterDetails id={detailsId} page={page} labs={labs} />
+          <ChapterDetails id={detailsId} page={page} labs={labs} result={result} />
         </>
       ) : (
         <span className="chapter-list-mark">{mark}</span>
@@ -98,7 +100,17 @@ function Row({ page, labs, isCurrent, hasDetails }: RowProps): ReactNode {
   );
 }
 
-function describeCount({ done, of }: Count): string {
+/** What the mark does not say: the count of a complete page that has exercises left, the rest of a begun quiz, or else the time. */
+function Remark({ page, result }: { readonly page: ListedPage; readonly result: PageResult }): ReactNode {
+  const { isComplete, done, of, quiz } = result;
+  if (isComplete && done < of) return progressText.doneOf({ done, of });
+  if (quiz.right < quiz.of && quiz.open.length < quiz.of) return <QuizRemainder page={page} quiz={quiz} />;
+  return page.minutes === undefined ? null : homeText.minutes({ minutes: page.minutes });
+}
+
+function describeCount({ done, of, quiz }: PageResult): string {
   if (of === 0) return "";
-  return done === 0 ? bookText.exercises({ count: of }) : progressText.doneOf({ done, of });
+  return done === 0 && quiz.open.length === quiz.of
+    ? bookText.exercises({ count: of })
+    : progressText.doneOf({ done, of });
 }

@@ -2,25 +2,29 @@ import { describe, expect, test, vi } from "vitest";
 import { noProgress, type Progress } from "../../runtime/storage/progress.ts";
 import { book, chapters } from "../../ui/contents/contents.ts";
 import { course, labItems } from "../../ui/contents/course.ts";
-import { countPage, countPart, partAt, shareOfPartAt } from "./counts.ts";
+import { countPart, partAt, shareOfPartAt } from "./counts.ts";
+import { resultOfPage } from "./page-result.ts";
 import { findLevelLeftBehind, findResumePoint } from "./resume-point.ts";
 
-vi.mock("@generated/workbook/default/book.json", async () => {
-  const { makeBook } = await import("../../tools/site-data/book.ts");
-  return { default: makeBook(process.cwd(), await import("@workbook/labs")) };
-});
-vi.mock("@generated/workbook/default/labs.json", async () => {
-  const { readPages } = await import("../../tools/site-data/book.ts");
-  const { makeCourse } = await import("../../tools/site-data/course-index.ts");
-  return { default: makeCourse(readPages(process.cwd()), (await import("@workbook/labs")).words) };
-});
-vi.mock("@generated/workbook/default/subjects.json", async () => {
-  const { makeSubjects } = await import("../../tools/site-data/entrances.ts");
-  return { default: makeSubjects((await import("../../ui/contents/course.ts")).course) };
-});
+vi.mock(
+  "@generated/workbook/default/book.json",
+  async () => (await import("../../../test/site/generated-data.ts")).book,
+);
+vi.mock(
+  "@generated/workbook/default/labs.json",
+  async () => (await import("../../../test/site/generated-data.ts")).course,
+);
+vi.mock(
+  "@generated/workbook/default/questions.json",
+  async () => (await import("../../../test/site/generated-data.ts")).questions,
+);
+vi.mock(
+  "@generated/workbook/default/subjects.json",
+  async () => (await import("../../../test/site/generated-data.ts")).subjects,
+);
 
 const SOLVED = { version: 1, passed: true, points: 1, maxPoints: 1, attempts: 1, hints: 0, files: {}, answers: {} };
-const RIGHT = { isRight: true, wasRightFirst: true, attempts: 1, savedAt: 1 };
+const RIGHT = [{ at: 1, isRight: true, isFirst: true, hash: null }];
 const etcd = chapters.find(({ id }) => id === "etcd")!;
 const levels = course.labs.filter(({ level }) => level?.series === "etcd").map(({ id }) => id);
 const subjects = book.parts[1];
@@ -35,7 +39,7 @@ function after(labs: readonly string[], questions: readonly string[] = []): Prog
 }
 
 function countOf(progress: Progress, chapter: string) {
-  return countPage(
+  return resultOfPage(
     progress,
     chapter,
     labItems.filter(({ page }) => page === chapter),
@@ -44,7 +48,7 @@ function countOf(progress: Progress, chapter: string) {
 
 describe("the count of exercises", () => {
   test("is the one that each chapter states", () => {
-    expect(chapters.map(({ id }) => countOf(noProgress, id))).toEqual(
+    expect(chapters.map(({ id }) => countOf(noProgress, id))).toMatchObject(
       chapters.map(({ exercises }) => ({ done: 0, of: exercises })),
     );
   });
@@ -55,8 +59,23 @@ describe("the count of exercises", () => {
     expect(countOf(after(levels.slice(0, 3), quiz), "etcd").done).toBe(4);
   });
 
-  test("is full for a chapter that its finale and its quiz have completed", () => {
-    expect(countOf(after(levels.slice(-1), course.questions["etcd"]), "etcd").done).toBe(etcd.exercises);
+  test("leaves out skipped levels, although the finale and the quiz complete the chapter", () => {
+    expect(countOf(after(levels.slice(-1), course.questions["etcd"]), "etcd")).toMatchObject({
+      done: 2,
+      isComplete: true,
+    });
+    expect(countOf(after(["packet/whole-trip"]), "packet")).toMatchObject({ done: 1, isComplete: false });
+  });
+
+  test("tells a quiz's open questions from those that wait in the review", () => {
+    const [right, missed, reworded, ...others] = course.questions["etcd"];
+    const wrong = { ...RIGHT[0], isRight: false };
+    const items = { [right]: RIGHT, [missed]: [wrong], [reworded]: [{ ...wrong, hash: "old" }] };
+    expect(countOf({ ...noProgress, items }, "etcd").quiz).toMatchObject({
+      right: 1,
+      missed: 1,
+      open: [reworded, ...others],
+    });
   });
 
   test("of a part leaves out further practice and other parts", () => {
@@ -117,7 +136,7 @@ describe("Continue", () => {
     expect(leftBehind(["first-steps/run-a-pod"], "pods")).toBeUndefined();
   });
 
-  test("follows the latest lab of imported work", () => {
+  test("follows the latest lab without a place", () => {
     expect(findResumePoint(after(["first-steps/run-a-pod", levels[0], "custom/shop"]), undefined)?.level).toBe(2);
   });
 });

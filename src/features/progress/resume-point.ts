@@ -1,10 +1,10 @@
 // Where "Continue" leads. The home page loads this, so it does without the list of all labs.
 import generated from "@generated/workbook/default/subjects.json";
 import { anchorOf } from "../../runtime/protocol/card.ts";
+import type { ReadingPosition } from "../../runtime/storage/place.ts";
 import type { Progress } from "../../runtime/storage/progress.ts";
 import type { BookPage } from "../../ui/contents/book.ts";
 import { currentPageOf, pages } from "../../ui/contents/contents.ts";
-import type { ReadingPosition } from "../../ui/contents/reading-position.ts";
 import { hasSolved } from "../../ui/contents/series.ts";
 import type { Subject } from "../../ui/contents/subjects.ts";
 
@@ -21,6 +21,7 @@ export function findResumePoint(progress: Progress, stored: ReadingPosition | un
   const page = currentPageOf(position?.page ?? "");
   if (position === undefined || page === undefined) return undefined;
   if (position.lab !== undefined) return resumeLab(progress, page, position.lab);
+  if (position.question !== undefined) return { page, path: `${page.path}#quiz-from-${position.question}` };
   if (position.heading === undefined) return { page, path: page.path };
   // The page of a merged chapter forwards its headings.
   const { path } = pages.find(({ id }) => id === position.page) ?? page;
@@ -33,7 +34,7 @@ export function findLevelLeftBehind(progress: Progress, resumed: ResumePoint | u
   return latest?.level !== undefined && latest.page.id !== resumed?.page.id ? latest : undefined;
 }
 
-/** Imported work has no position. A lab's id names the chapter that shows it, or that forwards to the one that does. */
+/** For work without a place. A lab's id names the chapter that shows it, or that forwards to the one that does. */
 export function positionOfLatestLab({ labs }: Progress): ReadingPosition | undefined {
   return Object.entries(labs)
     .toSorted(([, one], [, other]) => other.savedAt - one.savedAt)

@@ -1,8 +1,8 @@
 import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
+import { loadPlace } from "../../runtime/storage/place.ts";
 import { homeText } from "../../text/home.ts";
 import { chapters } from "../../ui/contents/contents.ts";
-import { loadReadingPosition } from "../../ui/contents/reading-position.ts";
 import { shortTitle } from "../../ui/contents/short-title.ts";
 import { useIsHydrated } from "../../ui/loading/use-is-hydrated.ts";
 import { useProgress } from "../../ui/use-progress.ts";
@@ -21,7 +21,7 @@ export function Resume({ hidesStart = false }: { readonly hidesStart?: boolean }
 
 export function useResumePoint(): ResumePoint | undefined {
   const { progress } = useProgress();
-  return useIsHydrated() ? findResumePoint(progress, loadReadingPosition()) : undefined;
+  return useIsHydrated() ? findResumePoint(progress, loadPlace()) : undefined;
 }
 
 function labelOf({ page, level }: ResumePoint): string {

@@ -9,7 +9,7 @@ import { useIsHydrated } from "../../ui/loading/use-is-hydrated.ts";
 
 /** Says where the reader's work is stored, and offers backups and offline use. */
 export function Backups(): ReactNode {
-  // Opening the store moves commands that an older version left in this tab into the progress, and so into the export.
+  // Opening the store upgrades the moments in this tab, whose commands the export needs.
   useEffect(() => void momentStore().migrated, []);
   return (
     <section id="backups" className="progress-backups">

@@ -7,13 +7,15 @@ import { useProgress } from "../../ui/use-progress.ts";
 
 /** How many questions and incidents are due for review. */
 export function useDueCount(): number {
-  const { items } = useProgress().progress;
+  const { items, sittings } = useProgress().progress;
   const [count, setCount] = useState(0);
-  const hasAnswers = Object.keys(items).length > 0;
+  const hasAnswers = Object.keys({ ...items, ...sittings }).length > 0;
   useEffect(() => {
     if (!hasAnswers) return;
-    import("../quiz/review/count-due.ts").then(({ countDue }) => countDue(items)).then(setCount, () => undefined);
-  }, [hasAnswers, items]);
+    import("../quiz/review/count-due.ts")
+      .then(({ countDue }) => countDue({ items, sittings }))
+      .then(setCount, () => undefined);
+  }, [hasAnswers, items, sittings]);
   return hasAnswers ? count : 0;
 }
 

@@ -62,6 +62,12 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
     history[isOpen ? "replace" : "push"]({ search, hash: entry === undefined ? "#quiz" : `#quiz-${entry.id}` });
   };
   const close = (): void => goTo(RESULT);
+  // "Continue" names the question at which the reader stopped, and the quiz goes on with its first open one.
+  const isResumed = entries.some(({ id, item }) => hash === `#quiz-from-${item.id}` || hash === `#quiz-from-${id}`);
+  const currentId = entries[current]?.id;
+  useEffect(() => {
+    if (isResumed) history.replace({ search, hash: currentId === undefined ? "#quiz" : `#quiz-${currentId}` });
+  }, [isResumed, currentId, history, search]);
   useWindow(box, isOpen, close);
   const entered = useRef(-1);
   useEffect(() => {
@@ -79,6 +85,7 @@ export function QuizBox({ selections, notes }: Props): ReactNode {
       role={isOpen ? "dialog" : "group"}
       aria-label={notes ? labText.notesQuiz() : quizText.quiz()}
       data-quiz={selections[0]?.chapter}
+      data-open-question={marks.some((mark) => mark !== undefined) ? entries[unanswered]?.id : undefined}
     >
       <Steps marks={marks} current={current} onChoose={goTo}>
         {isOpen ? (

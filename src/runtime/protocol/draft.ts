@@ -3,7 +3,6 @@
 import { isRecord } from "./record.ts";
 import type { OpenEditor, Session } from "./session.ts";
 
-/** Version 0.3.0 stored only `line` and `text`. */
 export interface EditorDraft {
   readonly line: string;
   readonly text: string;

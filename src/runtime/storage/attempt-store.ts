@@ -25,7 +25,8 @@ export interface AttemptStore<Attempt extends StoredAttempt> {
   readonly put: (attempt: Attempt) => void;
   /** Like `put`, but keeps the attempt's `savedAt`. */
   readonly restore: (attempt: Attempt) => void;
-  readonly isAttempt: (value: unknown) => value is Attempt;
+  /** The attempt in parsed JSON of any release, unless it is damaged. */
+  readonly parse: (value: unknown) => Attempt | undefined;
   /** Does nothing unless there is a readable attempt. */
   readonly change: (id: string, edit: (attempt: Attempt) => Attempt) => void;
   readonly remove: (id: string) => void;
@@ -38,6 +39,8 @@ export interface AttemptStore<Attempt extends StoredAttempt> {
 interface Format {
   readonly prefix: string;
   readonly schema: string;
+  /** Converts an older form, before `isValid` sees it. */
+  readonly upgrade?: (value: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
   readonly isValid: (value: Readonly<Record<string, unknown>>) => boolean;
 }
 
@@ -97,7 +100,7 @@ export function createAttemptStore<Attempt extends StoredAttempt>(
     put,
     restore,
     remove,
-    isAttempt: (value): value is Attempt => hasFormat(value, format),
+    parse: (value) => parse(value, format),
     list: () =>
       ids()
         .flatMap((id) => ifReadable(find(id)) ?? [])
@@ -131,14 +134,22 @@ export function isAmount(value: unknown): value is number {
   return typeof value === "number" && value >= 0 && value < 8e15;
 }
 
-function read<Attempt>(text: string, id: string, format: Format): Attempt | DamagedAttempt {
-  const value = ignoreErrors((): unknown => JSON.parse(text));
-  return hasFormat(value, format) && value.id === id ? (value as Attempt) : { damaged: text };
+function read<Attempt extends StoredAttempt>(text: string, id: string, format: Format): Attempt | DamagedAttempt {
+  const attempt = parse<Attempt>(
+    ignoreErrors((): unknown => JSON.parse(text)),
+    format,
+  );
+  return attempt?.id === id ? attempt : { damaged: text };
 }
 
-function hasFormat(value: unknown, { schema, isValid }: Format): value is StoredAttempt {
-  if (!isRecord(value) || value["schema"] !== schema) return false;
-  return typeof value["id"] === "string" && isAmount(value["savedAt"]) && isValid(value);
+function parse<Attempt extends StoredAttempt>(
+  stored: unknown,
+  { schema, upgrade, isValid }: Format,
+): Attempt | undefined {
+  if (!isRecord(stored) || stored["schema"] !== schema) return undefined;
+  const value: unknown = upgrade?.(stored) ?? stored;
+  const isAttempt = isRecord(value) && typeof value["id"] === "string" && isAmount(value["savedAt"]) && isValid(value);
+  return isAttempt ? (value as unknown as Attempt) : undefined;
 }
 
 function storedIds(prefix: string): readonly string[] {

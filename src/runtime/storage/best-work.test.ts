@@ -3,7 +3,8 @@ import { chooseCopies, withAnswerOf } from "./backup/backup-merge.ts";
 import { BEST_LENGTH_MAX, findBest, withBest } from "./best-work.ts";
 import { withWork } from "./lab-versions.ts";
 import { createProgressStore } from "./progress-store.ts";
-import { type BestWork, mergeProgress, noProgress, type Progress, readProgress } from "./progress.ts";
+import { type BestWork, mergeProgress, noProgress, type Progress } from "./progress.ts";
+import { readProgress } from "./read-progress.ts";
 import type { WorkStorage } from "./storage-room.ts";
 
 const LAB = { id: "a/b", version: 1, points: 5 };

@@ -31,7 +31,7 @@ export function withWork(progress: Progress, lab: CurrentLab, change: Partial<La
   const before = workOn(progress, lab) ?? { ...empty, version: lab.version, maxPoints: lab.points };
   const passed = before.passed || change.passed === true;
   const points = Math.max(before.points, change.points ?? 0);
-  const savedAt = change.savedAt === undefined ? before.savedAt : dateAfter(before, change.savedAt);
+  const savedAt = change.savedAt === undefined ? before.savedAt : dateAfter(before.savedAt, change.savedAt);
   const saved: LabProgress = withVersions(
     { ...before, ...change, passed, points, savedAt },
     earlierWork(progress, lab),

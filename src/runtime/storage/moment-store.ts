@@ -1,12 +1,11 @@
-import { commandLines } from "../protocol/command-log.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
 import { type Database, openDatabase } from "./database.ts";
 import { type EditorDraft, isDraft } from "../protocol/draft.ts";
-import { withWork } from "./lab-versions.ts";
 import { isMoment, type Moment } from "../protocol/moment.ts";
 import { requestPersistence } from "./persistence.ts";
 import { type ProgressStore, progressStore } from "./progress-store.ts";
 import { isRecord } from "../protocol/record.ts";
+import { commandsOfFirstFormat, upgradeTabMoment } from "./upgrade/tab-moments.ts";
 
 /** A lab as it was when the page was left: the cluster's history and the terminal's text. */
 export interface SavedMoment {
@@ -33,7 +32,7 @@ export interface MomentStore {
   readonly restore: (cluster: DatedMoment) => Promise<boolean>;
   readonly forget: (lab: string) => void;
   readonly clear: () => void;
-  /** Resolves when the moments that version 0.1.0 left in this tab have been copied. */
+  /** Resolves when the moments in this tab have been upgraded. */
   readonly migrated: Promise<void>;
 }
 
@@ -125,18 +124,13 @@ export function createMomentStore(stores: Stores): MomentStore {
   };
 }
 
-/** Version 0.1.0 kept moments in the tab only, without `savedAt`. Newer work on the same lab takes precedence. */
+/** A moment without a date exists only in this tab. */
 async function migrate({ tab, database, progress }: Stores): Promise<void> {
   for (const id of labsIn(tab)) {
-    const { kept: saved, savedAt } = parseEntry(ignoreErrors(() => tab?.getItem(PREFIX + id)) ?? "");
-    if (saved === undefined || savedAt !== undefined) continue;
-    const { commands, moment } = saved;
-    const lab = { id, version: moment.version, points: 0 };
-    if (commands.length > 0)
-      progress.update((all) => (all.labs[id]?.commands === undefined ? withWork(all, lab, { commands }) : all));
-    const text = JSON.stringify({ ...saved, savedAt: 0 });
-    const isKnown = (await database.get(id).catch(() => undefined)) !== undefined;
-    if (isKnown || (await succeeds(database.put(id, text)))) ignoreErrors(() => tab?.setItem(PREFIX + id, text));
+    const { kept, savedAt } = parseEntry(ignoreErrors(() => tab?.getItem(PREFIX + id)) ?? "");
+    const text =
+      kept === undefined || savedAt !== undefined ? undefined : await upgradeTabMoment(kept, database, progress);
+    if (text !== undefined) ignoreErrors(() => tab?.setItem(PREFIX + id, text));
   }
 }
 
@@ -171,7 +165,7 @@ function parseSavedMoment({
   return {
     moment,
     transcript: typeof transcript === "string" ? transcript : "",
-    commands: Array.isArray(commands) ? commands.map(String) : commandLines(moment.typed, moment.typed[0]?.from ?? 0),
+    commands: Array.isArray(commands) ? commands.map(String) : commandsOfFirstFormat(moment),
     draft: isDraft(draft) ? draft : undefined,
   };
 }

@@ -1,6 +1,8 @@
 import { requestPersistence } from "./persistence.ts";
 import { ignoreErrors } from "./ignore-errors.ts";
-import { isSameWork, mergeProgress, noProgress, type Progress, readProgress } from "./progress.ts";
+import { isSameWork, mergeProgress, noProgress, type Progress } from "./progress.ts";
+import { readProgress } from "./read-progress.ts";
+import { markUpgraded, OLD_KEY, pendingOldText, storeOverOld } from "./upgrade/old-progress.ts";
 import { storeMakingRoom, type WorkStorage } from "./storage-room.ts";
 
 /** The progress in this browser. Without storage it is kept in memory, and its state reports the error. */
@@ -14,6 +16,8 @@ export interface ProgressStore {
   dropDamaged(): void;
   /** Takes over what another tab has stored or deleted. */
   reread(): void;
+  /** Stores the work that an earlier release has left, which `state` shows from the start. It loads code only if there is any. */
+  upgrade(): Promise<void>;
 }
 
 export interface ProgressState {
@@ -23,7 +27,7 @@ export interface ProgressState {
 
 export type StorageError = "denied" | "full" | "damaged";
 
-const KEY = "workbook.progress";
+export const PROGRESS_KEY = "workbook.record";
 const DAMAGED_KEY = "workbook.progress.damaged";
 
 let store: ProgressStore | undefined;
@@ -52,7 +56,14 @@ export function createMemoryStore(): Pick<ProgressStore, "state" | "subscribe" |
 }
 
 function syncAcrossTabs(target: ProgressStore): ProgressStore {
-  globalThis.addEventListener("storage", ({ key }) => (key === KEY || key === null ? target.reread() : undefined));
+  // If its code cannot be loaded, the next page tries again.
+  const upgrade = (): void => void target.upgrade().catch(() => undefined);
+  globalThis.addEventListener("storage", ({ key }) => {
+    if (key !== PROGRESS_KEY && key !== OLD_KEY && key !== null) return;
+    target.reread();
+    upgrade();
+  });
+  upgrade();
   return target;
 }
 
@@ -66,6 +77,7 @@ function browserStorage(): WorkStorage | undefined {
 
 export function createProgressStore(storage: WorkStorage | undefined): ProgressStore {
   let state = load(storage);
+  let deletions = 0;
   const listeners = new Set<() => void>();
   const change = (next: ProgressState): void => {
     state = next;
@@ -86,21 +98,39 @@ export function createProgressStore(storage: WorkStorage | undefined): ProgressS
     },
     update,
     clear: () => {
-      ignoreErrors(() => storage?.removeItem(KEY));
+      for (const key of [OLD_KEY, PROGRESS_KEY, DAMAGED_KEY]) ignoreErrors(() => storage?.removeItem(key));
+      deletions += 1;
       change({ progress: noProgress, storageError: storage === undefined ? "denied" : undefined });
     },
     reread: () => {
       const stored = load(storage);
       // Changes that could not be stored exist only here, so another tab's write must not replace them.
-      const isUnsaved = state.storageError === "full" || state.storageError === "denied";
-      change(isUnsaved ? { ...state, progress: mergeProgress(stored.progress, state.progress) } : stored);
+      change(isUnsaved(state) ? { ...state, progress: mergeProgress(stored.progress, state.progress) } : stored);
     },
-    damaged: () => ignoreErrors(() => storage?.getItem(DAMAGED_KEY) ?? storage?.getItem(KEY)) ?? undefined,
+    upgrade: async () => {
+      const text = storage && ignoreErrors(() => pendingOldText(storage));
+      const read = text === undefined ? undefined : readProgress(text);
+      if (storage === undefined || text === undefined || read?.kind !== "read") return;
+      const deletionsBefore = deletions;
+      const { withCompletedPages } = await import("./upgrade/completed-pages.ts");
+      if (deletions !== deletionsBefore) return;
+      update((progress) => mergeProgress(progress, withCompletedPages(read)));
+      if (!isUnsaved(state)) markUpgraded(storage, text);
+    },
+    damaged: () =>
+      ignoreErrors(
+        () => storage?.getItem(DAMAGED_KEY) ?? storage?.getItem(PROGRESS_KEY) ?? storage?.getItem(OLD_KEY),
+      ) ?? undefined,
     dropDamaged: () => {
       ignoreErrors(() => storage?.removeItem(DAMAGED_KEY));
       change({ ...state, storageError: state.storageError === "damaged" ? undefined : state.storageError });
     },
   };
+}
+
+/** Whether the progress lasts only as long as the page. */
+export function isUnsaved({ storageError }: ProgressState): boolean {
+  return storageError === "full" || storageError === "denied";
 }
 
 /** "damaged" survives a successful save, until the learner dismisses it. */
@@ -109,34 +139,45 @@ function stickyError(error: StorageError | undefined): StorageError | undefined 
 }
 
 function load(storage: WorkStorage | undefined): ProgressState {
-  if (storage === undefined) return { progress: noProgress, storageError: "denied" };
-  let text: string | null;
-  try {
-    text = storage.getItem(KEY);
-  } catch {
-    return { progress: noProgress, storageError: "denied" };
-  }
-  const isDamaged = (ignoreErrors(() => storage.getItem(DAMAGED_KEY)) ?? null) !== null;
-  if (text === null) return { progress: noProgress, storageError: isDamaged ? "damaged" : undefined };
+  const texts = ignoreErrors(() => storage && [storage.getItem(PROGRESS_KEY) ?? undefined, pendingOldText(storage)]);
+  if (storage === undefined || texts === undefined) return { progress: noProgress, storageError: "denied" };
+  const current = readKey(storage, PROGRESS_KEY, texts[0]);
+  const old = readKey(storage, OLD_KEY, texts[1]);
+  const isDamaged = current.isDamaged || old.isDamaged || storage.getItem(DAMAGED_KEY) !== null;
+  return {
+    progress: old.progress === noProgress ? current.progress : mergeProgress(current.progress, old.progress),
+    storageError: isDamaged ? "damaged" : undefined,
+  };
+}
+
+function readKey(
+  storage: WorkStorage,
+  key: string,
+  text: string | undefined,
+): { readonly progress: Progress; readonly isDamaged: boolean } {
+  if (text === undefined) return { progress: noProgress, isDamaged: false };
   const read = readProgress(text);
-  if (read.kind === "read" && read.lost.length === 0)
-    return { progress: read.progress, storageError: isDamaged ? "damaged" : undefined };
+  if (read.kind === "read" && read.lost.length === 0) return { progress: read.progress, isDamaged: false };
   // The damaged text is replaced only once a copy of it is safe.
   if (save(storage, DAMAGED_KEY, text) === undefined) {
-    if (read.kind === "damaged") ignoreErrors(() => storage.removeItem(KEY));
-    else save(storage, KEY, JSON.stringify(read.progress));
+    if (read.kind === "damaged") ignoreErrors(() => storage.removeItem(key));
+    else if (key === PROGRESS_KEY) save(storage, key, JSON.stringify(read.progress));
   }
-  return { progress: read.kind === "read" ? read.progress : noProgress, storageError: "damaged" };
+  return { progress: read.kind === "read" ? read.progress : noProgress, isDamaged: true };
 }
 
 /** In full storage, a best work that equals the present work gives up its room. Opening the lab copies it again. */
 function saveProgress(storage: WorkStorage | undefined, progress: Progress): StorageError | undefined {
-  const error = save(storage, KEY, JSON.stringify(progress));
+  const store = (text: string): StorageError | undefined =>
+    ignoreErrors(() => storage && storeOverOld(storage, PROGRESS_KEY, text)) === true
+      ? undefined
+      : save(storage, PROGRESS_KEY, text);
+  const error = store(JSON.stringify(progress));
   const repeated =
     error === "full" ? Object.entries(progress.labs).filter(([, lab]) => lab.best && isSameWork(lab.best, lab)) : [];
   if (repeated.length === 0) return error;
   const thinned = Object.fromEntries(repeated.map(([id, lab]) => [id, { ...lab, best: undefined }]));
-  return save(storage, KEY, JSON.stringify({ ...progress, labs: { ...progress.labs, ...thinned } }));
+  return store(JSON.stringify({ ...progress, labs: { ...progress.labs, ...thinned } }));
 }
 
 function save(storage: WorkStorage | undefined, key: string, text: string): StorageError | undefined {

@@ -1,19 +1,24 @@
-import type { Answer } from "@workbook/labs";
-import { storageText } from "../../text/storage.ts";
-import { isAnswers } from "../protocol/answers.ts";
-import { isLines, isRecord } from "../protocol/record.ts";
+// A learner's record holds what happened: the work on each lab, each answer, and each tick. Scores, marks and the review
+// are derived from it. Two copies therefore merge by a union, which loses nothing that was earned.
+import type { Answers } from "../protocol/answers.ts";
 
-/**
- * A learner's progress, as plain data. Each entry is parsed separately, so a damaged one does not affect the others.
- */
 export interface Progress {
   readonly schema: typeof PROGRESS_SCHEMA;
   readonly labs: Readonly<Record<string, LabProgress>>;
-  /** By chapter and item: `probes/how-often`. */
-  readonly items: Readonly<Record<string, ItemProgress>>;
+  /** The answers to each question, oldest first, by an id such as `probes/how-often`. */
+  readonly items: Readonly<Record<string, readonly AnswerRecord[]>>;
+  /** By interview question, oldest first. */
+  readonly sittings: Readonly<Record<string, readonly Sitting[]>>;
+  /**
+   * What is complete whatever today's exercises say: a chapter that has none and that the reader has finished, or a chapter or
+   * a series, such as `etcd/series`, that the upgrade found complete. Sorted.
+   */
+  readonly completed: readonly string[];
 }
 
-export const PROGRESS_SCHEMA = "workbook.progress/v1";
+export const PROGRESS_SCHEMA = "workbook.progress/v2";
+
+export const noProgress: Progress = { schema: PROGRESS_SCHEMA, labs: {}, items: {}, sittings: {}, completed: [] };
 
 /** The work on the highest version of a lab, with the work on lower versions. */
 export interface LabProgress extends LabWork {
@@ -32,7 +37,7 @@ export interface LabWork {
   /** How many hints were opened. */
   readonly hints: number;
   readonly files: Readonly<Record<string, string>>;
-  readonly answers: Readonly<Record<string, Answer>>;
+  readonly answers: Answers;
   /** The lines of `commands.sh`, where typed commands are the answer. */
   readonly commands?: readonly string[];
   readonly best?: BestWork | undefined;
@@ -59,178 +64,39 @@ function contentsOf({ files, answers, commands = [] }: Work): string {
   return JSON.stringify([sortedEntries(files), sortedEntries(answers), commands]);
 }
 
-export interface ItemProgress {
-  readonly isRight: boolean;
-  readonly attempts: number;
-  /** Whether the first answer was right. */
-  readonly wasRightFirst: boolean;
-  readonly savedAt: number;
-  /** Whether the learner was sure of the last answer, which releases up to 0.6.0 asked. */
-  readonly wasSure?: boolean;
-  /** The hash of the question as it was answered, to detect a rewritten question. Absent in older data. */
-  readonly hash?: string;
-  /** The latest answers, oldest first, from which reviews are scheduled. Absent in older copies. */
-  readonly history?: readonly AnswerRecord[];
-}
-
 export interface AnswerRecord {
-  readonly at: number;
+  /** Null if only the result is known. The review ignores such an answer. */
+  readonly at: number | null;
   readonly isRight: boolean;
-  readonly wasSure: boolean;
+  /** Whether the browser in which it was given had no other answer to the question. */
+  readonly isFirst: boolean;
+  /** Identifies the question's wording. Null matches any. */
+  readonly hash: string | null;
 }
 
-const HISTORY_MAX = 40;
-
-/** Older copies know only one answer. */
-export function historyOf({ history, savedAt, isRight, wasSure = false }: ItemProgress): readonly AnswerRecord[] {
-  return history ?? [{ at: savedAt, isRight, wasSure }];
+/** One go at an interview question. The learner can correct its ticks, so the later copy of a sitting replaces the other. */
+export interface Sitting {
+  /** Identifies it. */
+  readonly begunAt: number;
+  readonly at: number;
+  /** For each point that was asked, whether it is ticked. */
+  readonly points: Readonly<Record<string, boolean>>;
+  readonly isSaved: boolean;
 }
 
-/** The latest of these answers in order of time, each once. */
-export function latestAnswers(answers: readonly AnswerRecord[]): readonly AnswerRecord[] {
-  const keyed = new Map(
-    answers.map((answer) => [`${String(answer.at).padStart(16, "0")} ${answer.isRight} ${answer.wasSure}`, answer]),
-  );
-  return sortedEntries(Object.fromEntries(keyed))
-    .map(([, answer]) => answer)
-    .slice(-HISTORY_MAX);
+/** Changes are ordered by their dates, so each is dated after the last one even if the clock was set back. */
+export function dateAfter(last: number | null | undefined, now: number): number {
+  return Math.max(now, (last ?? -1) + 1);
 }
 
-/** Copies and answers are ordered by their dates, so a change is dated after the last one even if the clock was set back. */
-export function dateAfter(before: { readonly savedAt: number } | undefined, now: number): number {
-  return before === undefined ? now : Math.max(now, before.savedAt + 1);
-}
-
-export const noProgress: Progress = { schema: PROGRESS_SCHEMA, labs: {}, items: {} };
-
-export type ProgressReadResult =
-  | { readonly kind: "read"; readonly progress: Progress; readonly lost: readonly string[] }
-  | { readonly kind: "damaged"; readonly why: string };
-
-/** Parses stored or imported text. Unreadable entries are skipped and listed in `lost`. */
-export function readProgress(text: string): ProgressReadResult {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return { kind: "damaged", why: storageText.notJson() };
-  }
-  if (!isRecord(value)) return { kind: "damaged", why: storageText.notAnObject() };
-  if (value["schema"] !== PROGRESS_SCHEMA) {
-    return {
-      kind: "damaged",
-      why: storageText.wrongSchema({
-        found: JSON.stringify(value["schema"]) ?? storageText.noSchema(),
-        expected: PROGRESS_SCHEMA,
-      }),
-    };
-  }
-  const lost: string[] = [];
-  const labs = readEach(value["labs"], readLab, lost);
-  const items = readEach(value["items"], readItem, lost);
-  return { kind: "read", progress: { schema: PROGRESS_SCHEMA, labs, items }, lost };
-}
-
-function readEach<Part>(
-  value: unknown,
-  read: (part: unknown) => Part | undefined,
-  lost: string[],
-): Record<string, Part> {
-  const entries: Record<string, Part> = {};
-  for (const [id, part] of Object.entries(isRecord(value) ? value : {})) {
-    const entry = read(part);
-    if (entry === undefined || id in Object.prototype) lost.push(id);
-    else entries[id] = entry;
-  }
-  return entries;
-}
-
-function readLab(value: unknown): LabProgress | undefined {
-  const work = readWork(value);
-  const stored = isRecord(value) ? (value["earlier"] ?? []) : undefined;
-  if (work === undefined || !Array.isArray(stored)) return undefined;
-  const earlier = stored.map(readWork);
-  return earlier.every((entry) => entry !== undefined) ? withVersions(work, earlier) : undefined;
-}
-
-function readWork(value: unknown): LabWork | undefined {
-  if (!isRecord(value) || typeof value["passed"] !== "boolean") return undefined;
-  const { version, points, maxPoints, attempts, hints, savedAt } = value;
-  if (![version, points, maxPoints, attempts, hints, savedAt].every(isCount)) return undefined;
-  const files = readTexts(value["files"]);
-  const answers = readAnswers(value["answers"]);
-  if (files === undefined || answers === undefined) return undefined;
-  const { commands } = value;
-  if (commands !== undefined && !isLines(commands)) return undefined;
-  const best = readBest(value["best"]);
-  const numbers = { version, points, maxPoints, attempts, hints, savedAt } as Readonly<Record<string, number>>;
-  return {
-    ...(numbers as unknown as Omit<LabWork, "passed" | "files" | "answers">),
-    passed: value["passed"],
-    files,
-    answers,
-    ...(commands === undefined ? {} : { commands }),
-    ...(best === undefined ? {} : { best }),
-  };
-}
-
-/** A damaged copy must not cost the present work beside it. */
-function readBest(value: unknown): BestWork | undefined {
-  if (!isRecord(value)) return undefined;
-  const { passed, points, maxPoints, commands } = value;
-  const files = readTexts(value["files"]);
-  const answers = readAnswers(value["answers"]);
-  if (typeof passed !== "boolean" || !isCount(points) || !isCount(maxPoints) || !isLines(commands)) return undefined;
-  return files && answers && { passed, points, maxPoints, files, answers, commands };
-}
-
-function readItem(value: unknown): ItemProgress | undefined {
-  if (!isRecord(value)) return undefined;
-  const { isRight, wasRightFirst, attempts, savedAt, wasSure, hash } = value;
-  if (typeof isRight !== "boolean" || typeof wasRightFirst !== "boolean") return undefined;
-  if (!isCount(attempts) || !isTime(savedAt)) return undefined;
-  const history = Array.isArray(value["history"]) ? latestAnswers(value["history"].flatMap(readAnswerRecord)) : [];
-  return {
-    isRight,
-    wasRightFirst,
-    attempts,
-    savedAt,
-    ...(typeof wasSure === "boolean" ? { wasSure } : {}),
-    ...(typeof hash === "string" ? { hash } : {}),
-    ...(history.length === 0 ? {} : { history }),
-  };
-}
-
-function readAnswerRecord(value: unknown): readonly AnswerRecord[] {
-  const { at, isRight, wasSure } = isRecord(value) ? value : {};
-  return isTime(at) && typeof isRight === "boolean" && typeof wasSure === "boolean" ? [{ at, isRight, wasSure }] : [];
-}
-
-/** Far enough below the limit of `Date` that a review can still be scheduled after it. */
-export function isTime(value: unknown): value is number {
-  return isCount(value) && value < 8e15;
-}
-
-function readTexts(value: unknown): Readonly<Record<string, string>> | undefined {
-  if (!isRecord(value)) return undefined;
-  const entries = Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === "string");
-  return entries.length === Object.keys(value).length ? Object.fromEntries(entries) : undefined;
-}
-
-function readAnswers(value: unknown): Readonly<Record<string, Answer>> | undefined {
-  return isAnswers(value) ? value : undefined;
-}
-
-function isCount(value: unknown): value is number {
-  return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
-}
-
-/** Merges two copies, keeping the better answer, or else the later one. The merge is commutative and idempotent. */
+/** The order of the copies does not matter, and merging one again changes nothing. */
 export function mergeProgress(a: Progress, b: Progress): Progress {
   return {
     schema: PROGRESS_SCHEMA,
     labs: mergeEach(a.labs, b.labs, mergeLabs),
-    items: mergeEach(a.items, b.items, mergeItems),
+    items: mergeEach(a.items, b.items, mergeAnswers),
+    sittings: mergeEach(a.sittings, b.sittings, mergeSittings),
+    completed: [...new Set([...a.completed, ...b.completed])].toSorted(),
   };
 }
 
@@ -269,11 +135,20 @@ function mergeLabs({ earlier = [], ...work }: LabProgress, otherLab: LabProgress
   return withVersions(work, [...earlier, ...versionsOf(otherLab)]);
 }
 
+/** The files, answers and commands are those of the later copy, and each score is the higher one. */
 function mergeWork(a: LabWork, b: LabWork): LabWork {
-  const chosen = rankOfLab(a) >= rankOfLab(b) ? a : b;
+  const lead = a.savedAt - b.savedAt;
+  const later = a === b || lead > 0 || (lead === 0 && contentsOf(a) >= contentsOf(b)) ? a : b;
   const best = a.best && b.best ? betterOf(a.best, b.best) : (a.best ?? b.best);
-  const counts = { attempts: Math.max(a.attempts, b.attempts), hints: Math.max(a.hints, b.hints) };
-  return { ...chosen, ...counts, ...(best === undefined ? {} : { best }) };
+  return {
+    ...later,
+    passed: a.passed || b.passed,
+    points: Math.max(a.points, b.points),
+    maxPoints: Math.max(a.maxPoints, b.maxPoints),
+    attempts: Math.max(a.attempts, b.attempts),
+    hints: Math.max(a.hints, b.hints),
+    ...(best === undefined ? {} : { best }),
+  };
 }
 
 function betterOf(a: BestWork, b: BestWork): BestWork {
@@ -281,44 +156,29 @@ function betterOf(a: BestWork, b: BestWork): BestWork {
   return a === b || lead > 0 || (lead === 0 && contentsOf(a) >= contentsOf(b)) ? a : b;
 }
 
-/** A sort key: passed, then points, then time. The contents break ties, so that the merge order does not matter. */
-function rankOfLab(lab: LabWork): string {
-  const numbers = [lab.passed ? 1 : 0, lab.points, lab.savedAt].map((number) => String(number).padStart(16, "0"));
-  return [
-    ...numbers,
-    JSON.stringify([lab.maxPoints, sortedEntries(lab.files), sortedEntries(lab.answers), lab.commands]),
-  ].join(" ");
-}
-
 function sortedEntries<Part>(texts: Readonly<Record<string, Part>>): readonly (readonly [string, Part])[] {
   return Object.entries(texts).toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** Combines answers to the same question. If the question was rewritten in between, only the later answer is kept. */
-function mergeItems(a: ItemProgress, b: ItemProgress): ItemProgress {
-  const later = rankOfItem(a) >= rankOfItem(b) ? a : b;
-  if (a.hash !== b.hash) return later;
-  const first = stricterOf(a, b);
-  const history = latestAnswers([...(a.history ?? []), ...(b.history ?? [])]);
-  return {
-    ...later,
-    isRight: a.isRight || b.isRight,
-    wasRightFirst: first.wasRightFirst,
-    attempts: Math.max(a.attempts, b.attempts),
-    savedAt: Math.max(a.savedAt, b.savedAt),
-    ...(history.length === 0 ? {} : { history }),
-  };
+export function mergeAnswers(a: readonly AnswerRecord[], b: readonly AnswerRecord[]): readonly AnswerRecord[] {
+  const keyOf = ({ at, isRight, hash }: AnswerRecord): string => `${sortable(at)} ${isRight} ${hash}`;
+  const answers: Record<string, AnswerRecord> = {};
+  for (const answer of [...a, ...b]) if (answers[keyOf(answer)]?.isFirst !== true) answers[keyOf(answer)] = answer;
+  return sortedEntries(answers).map(([, answer]) => answer);
 }
 
-function rankOfItem(item: ItemProgress): string {
-  const numbers = [item.savedAt, item.attempts].map((number) => String(number).padStart(16, "0"));
-  const { hash = "", wasSure = false } = item;
-  return [...numbers, hash, String(wasSure), "wasSure" in item, String(item.isRight), String(item.wasRightFirst)].join(
-    " ",
-  );
+export function mergeSittings(a: readonly Sitting[], b: readonly Sitting[]): readonly Sitting[] {
+  const rankOf = ({ at, isSaved, points }: Sitting): string =>
+    JSON.stringify([sortable(at), isSaved, sortedEntries(points)]);
+  const sittings: Record<string, Sitting> = {};
+  for (const sitting of [...a, ...b]) {
+    const key = `${sortable(sitting.begunAt)} `;
+    if (rankOf(sitting) >= rankOf(sittings[key] ?? sitting)) sittings[key] = sitting;
+  }
+  return sortedEntries(sittings).map(([, sitting]) => sitting);
 }
 
-/** Prefers the copy whose first answer was wrong. */
-function stricterOf(a: ItemProgress, b: ItemProgress): ItemProgress {
-  return a.wasRightFirst ? b : a;
+/** Times as texts that sort alike, after the empty text for none. */
+function sortable(time: number | null): string {
+  return time === null ? "" : String(time).padStart(16, "0");
 }

@@ -15,7 +15,7 @@ export default function DocItemFooter(): ReactNode {
 
 function OpenChapter({ id }: { readonly id: string }): ReactNode {
   useForwarding(id);
-  useSaveReadingPosition(id, new URLSearchParams(useLocation().search));
+  useSaveReadingPosition(id, useLocation());
   return (
     <>
       <footer className="margin-top--lg">

@@ -1,19 +1,8 @@
 // The list of all labs and questions with their pages, which `src/ui/contents/course.ts` reads.
-import {
-  chapterIdOf,
-  isRetired,
-  type Lab,
-  labs,
-  pointsOf,
-  predecessorsOf,
-  quizzes,
-  titleOf,
-  type Words,
-} from "@workbook/labs";
+import { chapterIdOf, isRetired, type Lab, labs, pointsOf, quizzes, titleOf, type Words } from "@workbook/labs";
 import type { CourseExercises, ListedLab } from "../../ui/contents/book.ts";
 import type { Page } from "./book.ts";
 import { difficultyOf, minutesForLab } from "../../cards/estimates.ts";
-import { findEarlierRequirements } from "./earlier-requirements.ts";
 import { labsIn, levelsIn, pageOfLab, questionsIn, unplacedQuestions } from "./placement.ts";
 
 /** The chapters whose tasks say where to look. */
@@ -62,19 +51,17 @@ export function makeCourse(pages: readonly Page[], words: Words): CourseExercise
     const shown = questionsIn(page, pages, quizzes).filter(({ isNotes }) => !isNotes);
     return shown.length === 0 ? [] : [[page.id, shown.map(({ chapter, item }) => `${chapter}/${item.id}`)] as const];
   });
-  const course = {
+  return {
     labs: listed.filter(({ id }) => !isRetired(id)),
     retired: listed.filter(({ id }) => isRetired(id)),
     questions: Object.fromEntries(questions),
     furtherQuestions: unplacedQuestions(pages, quizzes).map(({ chapter, item }) => `${chapter}/${item.id}`),
   };
-  return { ...course, earlierRequirements: findEarlierRequirements(pages, course) };
 }
 
 /** Leaves out the aids, which only a running level needs. */
 function listedPlaceOf(lab: Lab): ListedLab["level"] {
   if (lab.level === undefined) return undefined;
   const { series, number, finale } = lab.level;
-  const predecessors = isRetired(lab.id) ? [] : predecessorsOf(lab, labs);
-  return { series, number, finale, predecessors: predecessors.length > 0 ? predecessors : undefined };
+  return { series, number, finale };
 }

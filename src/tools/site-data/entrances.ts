@@ -28,7 +28,7 @@ export function makeSubjects(course: CourseExercises): readonly Subject[] {
     return {
       id,
       levels: levels.map((level) => level.id),
-      finales: levels.filter(({ level }) => level?.finale === true).map((lab) => ({ id: lab.id, level: lab.level })),
+      finales: levels.filter(({ level }) => level?.finale === true).map((lab) => lab.id),
     };
   });
 }

@@ -75,8 +75,6 @@ export interface ListedLab {
 /** A lab's place in a series. */
 interface ListedPlace extends Pick<Level, "series" | "number"> {
   readonly finale?: boolean | undefined;
-  /** The labs that count in its place. */
-  readonly predecessors?: readonly string[] | undefined;
 }
 
 /** A level as the box of its series needs it. */
@@ -97,16 +95,11 @@ export interface ListedQuestion {
   readonly needsOptions?: boolean | undefined;
 }
 
-/** The ids of what completes a page. */
-export type Requirements = Readonly<Record<"labs" | "questions", readonly string[]>>;
-
 /** What the build knows of all labs and quizzes. */
 export interface CourseExercises {
   /** Those that are offered, in reading order. */
   readonly labs: readonly ListedLab[];
   readonly retired: readonly ListedLab[];
-  /** By page, what completed it in an earlier release, and still does. */
-  readonly earlierRequirements: Readonly<Record<string, Requirements>>;
   /** The ids of the questions that each page shows. */
   readonly questions: Readonly<Record<string, readonly string[]>>;
   /** The ids of the questions that only the index of labs shows. */

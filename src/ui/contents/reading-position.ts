@@ -1,51 +1,35 @@
 import { useEffect, useRef } from "react";
 import { isPlayground } from "../../runtime/protocol/playground.ts";
+import { savePlace } from "../../runtime/storage/place.ts";
 
-/** Where the learner stopped: in the text of a page, or in one of its labs or levels. */
-export interface ReadingPosition {
-  readonly page: string;
-  readonly heading?: string | undefined;
-  readonly lab?: string | undefined;
-}
-
-/** The key in `localStorage`. Its value is `PAGE`, `PAGE#HEADING` or `PAGE##LAB`. */
-const KEY = "kube-workbook-place";
 const SAVE_DELAY_MILLIS = 300;
 
-export function loadReadingPosition(): ReadingPosition | undefined {
-  try {
-    const [page, heading, lab] = localStorage.getItem(KEY)?.split("#") ?? [];
-    return page === undefined ? undefined : { page, heading: heading === "" ? undefined : heading, lab };
-  } catch {
-    return undefined;
-  }
-}
-
-/** Remembers the lab or level that is open, or else the section that the reader has reached. */
-export function useSaveReadingPosition(page: string, query: URLSearchParams): void {
-  const named = query.get("lab");
+/** Remembers the lab, level or quiz question that is open, or else the section that the reader has reached. */
+export function useSaveReadingPosition(page: string, { search, hash }: Pick<Location, "search" | "hash">): void {
+  const named = new URLSearchParams(search).get("lab");
   const lab = named === null || isPlayground(named) ? undefined : named;
-  const hasOpenedLab = useRef(false);
+  const question = /^#quiz-(?:from-)?(.+)$/.exec(hash)?.[1];
+  const hasOpened = useRef(false);
   useEffect(() => {
-    if (lab === undefined) return followReader(page, { isBackFromLab: hasOpenedLab.current });
-    hasOpenedLab.current = true;
-    save(`${page}##${lab}`);
+    if (lab === undefined && question === undefined) return followReader(page, { isBack: hasOpened.current });
+    hasOpened.current = true;
+    savePlace(lab === undefined ? { page, question } : { page, lab });
     return undefined;
-  }, [page, lab]);
+  }, [page, lab, question]);
 }
 
-/** Saves the section after each scroll, until the returned function is called. A closed lab stays the place until the reader goes on. */
-function followReader(page: string, { isBackFromLab }: { readonly isBackFromLab: boolean }): () => void {
+/** Saves the section after each scroll, until the returned function is called. What was closed stays the place until the reader goes on. */
+function followReader(page: string, { isBack }: { readonly isBack: boolean }): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  // Closing a lab scrolls once, to its box.
-  let skipsNext = isBackFromLab;
+  // Closing a lab or a quiz scrolls once, to its box.
+  let skipsNext = isBack;
   const remember = (): void => {
     if (!skipsNext) saveSection(page);
     skipsNext = false;
     timer = undefined;
   };
   const onScroll = (): void => void (timer ??= setTimeout(remember, SAVE_DELAY_MILLIS));
-  if (isBackFromLab) onScroll();
+  if (isBack) onScroll();
   else remember();
   addEventListener("scroll", onScroll, { passive: true });
   return () => {
@@ -54,16 +38,16 @@ function followReader(page: string, { isBackFromLab }: { readonly isBackFromLab:
   };
 }
 
+/** An unfinished quiz in the window comes first. A section begins near the top, so that a link to it does not lead on to the next. */
 function saveSection(page: string): void {
+  const quiz = Array.from(document.querySelectorAll<HTMLElement>("[data-open-question]")).find((element) => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return bottom > 0 && top < innerHeight;
+  });
+  if (quiz !== undefined) return savePlace({ page, question: quiz.dataset["openQuestion"] });
   const headings = Array.from(document.querySelectorAll("article h2[id]"));
-  const heading = headings.findLast((element) => element.getBoundingClientRect().top < innerHeight / 2);
-  save(heading === undefined ? page : `${page}#${heading.id}`);
-}
-
-function save(position: string): void {
-  try {
-    localStorage.setItem(KEY, position);
-  } catch {
-    // Without storage, the first chapter is offered.
-  }
+  savePlace({
+    page,
+    heading: headings.findLast((element) => element.getBoundingClientRect().top < innerHeight / 4)?.id,
+  });
 }

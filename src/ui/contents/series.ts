@@ -39,26 +39,19 @@ export function offerLevels(levels: readonly Placed[], boxed?: string): readonly
   }));
 }
 
-export function isItemSolved(progress: Progress, item: LabItem<Placed>): boolean {
-  const { solved, of } = countSolved(progress, [item]);
-  return solved === of;
+export function isItemSolved(progress: Progress, { id, level, levels }: LabItem<Placed>): boolean {
+  if (levels === undefined || level === undefined) return hasSolved(progress, id);
+  const finales = levels.filter((one) => one.level?.finale === true);
+  return isSeriesComplete(
+    progress,
+    level.series,
+    (finales.length > 0 ? finales : levels).map((one) => one.id),
+  );
 }
 
-/** A series counts as its finales, because the other levels only lead to them. New levels thus take no progress away. */
-export function countSolved(
-  progress: Progress,
-  items: readonly LabItem<Placed>[],
-): Readonly<Record<"solved" | "of", number>> {
-  const counted = items.flatMap((item) => {
-    const { levels = [item] } = item;
-    const finales = levels.filter(({ level }) => level?.finale === true);
-    return finales.length > 0 ? finales : levels;
-  });
-  return { solved: counted.filter((lab) => countsAsSolved(progress, lab)).length, of: counted.length };
-}
-
-export function countsAsSolved(progress: Progress, { id, level }: Placed): boolean {
-  return [id, ...(level?.predecessors ?? [])].some((lab) => hasSolved(progress, lab));
+/** A series needs only its finales, because the other levels lead to them. New levels thus take no progress away. */
+export function isSeriesComplete(progress: Progress, series: string, finales: readonly string[]): boolean {
+  return progress.completed.includes(`${series}/series`) || finales.every((id) => hasSolved(progress, id));
 }
 
 /** Such as "2 of 6 levels". */

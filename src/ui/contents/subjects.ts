@@ -1,5 +1,3 @@
-import type { ListedLab } from "./book.ts";
-
 /** The chapters that have a series of levels, in the order of the book, in which one series leads to the next. */
 export const SUBJECTS = [
   "components",
@@ -20,5 +18,5 @@ export interface Subject {
   readonly id: SubjectId;
   readonly levels: readonly string[];
   /** The levels that complete it. */
-  readonly finales: readonly Pick<ListedLab, "id" | "level">[];
+  readonly finales: readonly string[];
 }

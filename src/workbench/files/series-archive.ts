@@ -13,7 +13,7 @@ export function seriesArchive(levels: readonly BenchCard[], progress: Progress):
 function storedWorkOn(card: BenchCard, progress: Progress): ArchivedWork | undefined {
   const best = findBest(progress, card);
   if (best !== undefined) return [{ id: card.id, version: best.version }, best];
-  // Work without points has no best copy, and neither has that of releases up to 0.7.0.
+  // Not all work has a best copy, such as work without points.
   const saved = workOn(progress, card);
   if (saved === undefined) return undefined;
   const asked = Object.entries(saved.answers).filter(([id]) => card.predictions.some((question) => question.id === id));

@@ -123,7 +123,7 @@ export async function openLab(
   await addInitScript(
     page,
     (text) => {
-      if (localStorage.getItem("workbook.progress") === null) localStorage.setItem("workbook.progress", text);
+      if (localStorage.getItem("workbook.record") === null) localStorage.setItem("workbook.record", text);
     },
     JSON.stringify(progress),
   );

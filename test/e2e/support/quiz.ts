@@ -22,7 +22,7 @@ export async function openQuestion(page: Page, path: string, { id }: Item): Prom
 }
 
 export function storedProgress(page: Page): Promise<string | null> {
-  return page.evaluate(() => localStorage.getItem("workbook.progress"));
+  return page.evaluate(() => localStorage.getItem("workbook.record"));
 }
 
 export function solutionOf(chapter: string, variant: Item): string {

@@ -79,7 +79,7 @@ export async function showSolvedStage(page: Page, lab: Lab): Promise<void> {
   // The page takes this for the work of another tab.
   await page.evaluate(
     (text) => {
-      localStorage.setItem("workbook.progress", text);
+      localStorage.setItem("workbook.record", text);
       dispatchEvent(new StorageEvent("storage"));
     },
     JSON.stringify({ schema: PROGRESS_SCHEMA, items: {}, labs }),

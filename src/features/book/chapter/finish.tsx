@@ -1,15 +1,16 @@
 import Link from "@docusaurus/Link";
 import type { ReactNode } from "react";
-import { isFinished, withFinished } from "../../../runtime/storage/work/finished-chapters.ts";
+import { mergeProgress, noProgress } from "../../../runtime/storage/progress.ts";
 import { bookText } from "../../../text/book.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import { updateProgress, useProgress } from "../../../ui/use-progress.ts";
 
 /** Lets the reader complete a chapter that has nothing to grade. */
 export function Finish({ chapter }: { readonly chapter: string }): ReactNode {
-  const isDone = isFinished(useProgress().progress, chapter);
+  const isDone = useProgress().progress.completed.includes(chapter);
   const isLive = useIsHydrated();
-  const finish = (): void => updateProgress((progress) => withFinished(progress, chapter, Date.now()));
+  const finish = (): void =>
+    updateProgress((progress) => mergeProgress(progress, { ...noProgress, completed: [chapter] }));
   return (
     <p role="status" data-pagefind-ignore="">
       {isDone ? (

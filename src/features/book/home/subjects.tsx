@@ -6,7 +6,7 @@ import { homeText } from "../../../text/home.ts";
 import { seriesText } from "../../../text/series.ts";
 import type { BookChapter } from "../../../ui/contents/book.ts";
 import { chapters } from "../../../ui/contents/contents.ts";
-import { countsAsSolved, hasSolved } from "../../../ui/contents/series.ts";
+import { hasSolved, isSeriesComplete } from "../../../ui/contents/series.ts";
 import { shortTitle } from "../../../ui/contents/short-title.ts";
 import type { Subject } from "../../../ui/contents/subjects.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
@@ -39,7 +39,7 @@ function SubjectCard({ subject, isMoving }: CardProps): ReactNode {
   const chapter = chapters.find((one) => one.id === id)!;
   const name = shortTitle(chapter.title);
   const solved = levels.filter((level) => hasSolved(progress, level));
-  const isComplete = finales.every((finale) => countsAsSolved(progress, finale));
+  const isComplete = isSeriesComplete(progress, id, finales);
   const offer = chooseOffer(progress, subject, chapter);
   return (
     <li>

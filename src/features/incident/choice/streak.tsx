@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { incidentStore, solvedTime } from "../../../runtime/storage/work/incident-attempt.ts";
+import { incidentStore } from "../../../runtime/storage/work/incident-attempt.ts";
 import { streakOf } from "./incident-streak.ts";
 import { incidentsText } from "../text/incidents.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
@@ -8,7 +8,7 @@ import "./streak.css";
 
 /** The last seven days, with a mark on each on which the learner solved an incident. */
 export function Streak(): ReactNode {
-  const times = useAttempts(incidentStore).flatMap((attempt) => solvedTime(attempt) ?? []);
+  const times = useAttempts(incidentStore).flatMap(({ solvedAt }) => solvedAt ?? []);
   const [today] = useState(() => new Date());
   // The server does not know the learner's date, so it only reserves the space.
   if (!useIsHydrated()) return <div className="streak" />;

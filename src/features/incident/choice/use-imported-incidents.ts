@@ -3,7 +3,7 @@ import { callOnce } from "../../../runtime/client/call-once.ts";
 import { incidentStore, newIncident } from "../../../runtime/storage/work/incident-attempt.ts";
 import { useProgress } from "../../../ui/use-progress.ts";
 
-/** Adds the attempts that an export of version 0.3.0 lacks, one at a time. Only the worker knows an incident's title and level. */
+/** Adds the attempts that imported work on incidents lacks, one at a time. Only the worker knows an incident's title and level. */
 export function useImportedIncidents(): void {
   const { labs } = useProgress().progress;
   const [tried, setTried] = useState<readonly string[]>([]);

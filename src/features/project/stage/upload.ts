@@ -4,7 +4,7 @@ import type { StageCard } from "../../../runtime/protocol/card.ts";
 import { isBinary } from "../../../runtime/own-files/binary.ts";
 import { filesWhere } from "../../../runtime/storage/work/project-history.ts";
 import type { Version, FileSet } from "../../../runtime/storage/work/project-format.ts";
-import { setAt, splitSavedSets } from "../../../runtime/storage/work/stage-copies.ts";
+import { setAt, splitSavedSets } from "../../../runtime/storage/upgrade/stage-copies.ts";
 import { projectText } from "../text/project.ts";
 
 /** The files and their history must fit in the browser's storage. */

@@ -1,9 +1,10 @@
 import Link from "@docusaurus/Link";
-import { type ReactNode, useEffect, useRef, useState } from "react";
-import { type InterviewMark, pointIdOf, withInterviewMark } from "../../../runtime/storage/work/interview-marks.ts";
+import { type ReactNode, useState } from "react";
+import { isUnsaved } from "../../../runtime/storage/progress-store.ts";
+import { type InterviewMark, type Ticks, ticksOf, withTicks } from "../../../runtime/storage/work/interview-marks.ts";
 import { useIsHydrated } from "../../../ui/loading/use-is-hydrated.ts";
 import { Inline } from "../../../ui/prose.tsx";
-import { updateProgress } from "../../../ui/use-progress.ts";
+import { updateProgress, useProgress } from "../../../ui/use-progress.ts";
 import { questionsText } from "../text/questions.ts";
 import type { LinkedPoint } from "./interview-question.ts";
 import "./answer-points.css";
@@ -14,28 +15,29 @@ interface Props {
   readonly points: readonly LinkedPoint[];
   /** On a flashcard, a point's number ticks it, and Enter saves. */
   readonly hasShortcuts?: boolean;
+  /** In a round, the ticks of a saved sitting are not shown. */
+  readonly asksAgain?: boolean;
   readonly onSaved?: (mark: InterviewMark) => void;
 }
 
 /** The answer to a subject's question. The learner ticks the points that they said, and the others enter the review. */
-export function AnswerPoints({ question, points, hasShortcuts = false, onSaved }: Props): ReactNode {
+export function AnswerPoints({ question, points, hasShortcuts = false, asksAgain = false, onSaved }: Props): ReactNode {
   const isLive = useIsHydrated();
-  const [said, setSaid] = useState<readonly string[]>([]);
-  const [isSaved, setSaved] = useState(false);
-  // Following a link saves the ticks too. Someone who only reads has none, and gets nothing to review.
-  const saveOnLeaving = useRef<() => void>(undefined);
-  useEffect(() => () => saveOnLeaving.current?.(), []);
-  const missed = points.length - said.length;
-  const toggle = (point: string): void => {
-    const ticked = said.includes(point) ? said.filter((other) => other !== point) : [...said, point];
-    saveOnLeaving.current = ticked.length === 0 ? undefined : () => storeTicks(question, points, ticked);
-    setSaid(ticked);
-    setSaved(false);
+  const state = useProgress();
+  const ids = points.map(({ id }) => id);
+  const stored = ticksOf(state.progress, question, ids);
+  const [isBlank, setBlank] = useState(asksAgain && stored.isSaved);
+  const ticks = isBlank ? noTicks(ids) : stored;
+  const isSaved = ticks.isSaved && !isUnsaved(state);
+  const missed = ids.filter((id) => ticks.points[id] !== true).length;
+  const store = (change: Partial<Ticks>): void => {
+    updateProgress((progress) => withTicks(progress, question, { ...ticks, ...change }, Date.now()));
+    setBlank(false);
   };
+  const toggle = (id: string): void =>
+    store({ points: { ...ticks.points, [id]: ticks.points[id] !== true }, isSaved: false });
   const save = (): void => {
-    saveOnLeaving.current = undefined;
-    storeTicks(question, points, said);
-    setSaved(true);
+    store({ isSaved: true });
     onSaved?.(missed === 0 ? "knew" : "again");
   };
   const saveLabel = missed === 0 ? questionsText.saidAll() : questionsText.addMissed({ count: missed });
@@ -49,7 +51,7 @@ export function AnswerPoints({ question, points, hasShortcuts = false, onSaved }
             <label>
               <input
                 type="checkbox"
-                checked={said.includes(id)}
+                checked={ticks.points[id] === true}
                 disabled={!isLive}
                 aria-keyshortcuts={hasShortcuts ? String(index + 1) : undefined}
                 onChange={() => toggle(id)}
@@ -85,13 +87,6 @@ export function AnswerPoints({ question, points, hasShortcuts = false, onSaved }
   );
 }
 
-function storeTicks(question: string, points: readonly LinkedPoint[], said: readonly string[]): void {
-  const now = Date.now();
-  updateProgress((before) =>
-    points.reduce(
-      (progress, { id }) =>
-        withInterviewMark(progress, pointIdOf(question, id), said.includes(id) ? "knew" : "again", now),
-      before,
-    ),
-  );
+function noTicks(points: readonly string[]): Ticks {
+  return { points: Object.fromEntries(points.map((id) => [id, false])), isSaved: false, begunAt: undefined };
 }

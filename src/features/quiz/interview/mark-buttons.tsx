@@ -1,11 +1,6 @@
 import { type ReactNode, useState } from "react";
-import { dateAfter, historyOf } from "../../../runtime/storage/progress.ts";
-import {
-  type InterviewMark,
-  interviewVersionOf,
-  withInterviewMark,
-} from "../../../runtime/storage/work/interview-marks.ts";
-import { storedAnswers } from "../../../runtime/storage/work/quiz-progress.ts";
+import { dateAfter } from "../../../runtime/storage/progress.ts";
+import { type InterviewMark, marksOn, withInterviewMark } from "../../../runtime/storage/work/interview-marks.ts";
 import { daysBetween } from "../../../runtime/storage/work/review-queue.ts";
 import { updateProgress, useProgress } from "../../../ui/use-progress.ts";
 import { useSchedule } from "../review/use-schedule.ts";
@@ -54,8 +49,7 @@ export function MarkButtons({ question, repeatsInRound = false, hasShortcuts = f
 function useDaysIfKnown(question: string): number {
   const schedule = useSchedule();
   const [now] = useState(() => Date.now());
-  const stored = storedAnswers(useProgress().progress, interviewVersionOf(question));
-  const at = dateAfter(stored, now);
-  const history = stored === undefined ? [] : historyOf(stored);
-  return daysBetween(at, schedule([...history, { at, isRight: true, wasSure: false }]));
+  const marks = marksOn(useProgress().progress, question);
+  const at = dateAfter(marks.at(-1)?.at, now);
+  return daysBetween(at, schedule([...marks, { at, isRight: true }]));
 }

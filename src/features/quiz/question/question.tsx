@@ -41,7 +41,7 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
   const element = useRef<HTMLDivElement>(null);
   const version = { id: `${card.chapter}/${item.id}`, hash: hashOf(item) };
   const stored = storedAnswers(useProgress().progress, version);
-  const nextTurn = (): number => (stored?.attempts ?? 0) + (practiced.get(version.id) ?? 0);
+  const nextTurn = (): number => stored.length + (practiced.get(version.id) ?? 0);
   const [draft] = useState(() => latestQuizDraft([version], occasion));
   // A round asks a missed question afresh, whereas a quiz returns to the unfinished attempt.
   const [turn, setTurn] = useState(() => (occasion === "quiz" ? draft?.turn : undefined) ?? nextTurn());
@@ -58,10 +58,7 @@ export function Question({ item, occasion, onSolved, onAnswered, ...props }: Pro
     if (isRight) onSolved?.();
     if (wasCounted !== undefined) return;
     setWasCounted(counts);
-    if (counts)
-      updateProgress((progress) =>
-        withAnswer(progress, version, { isRight, wasSure: false, at: Date.now() }, occasion),
-      );
+    if (counts) updateProgress((progress) => withAnswer(progress, version, { isRight, at: Date.now() }, occasion));
     else practiced.set(version.id, (practiced.get(version.id) ?? 0) + 1);
     onAnswered?.(isRight);
   };

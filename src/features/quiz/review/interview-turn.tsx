@@ -57,6 +57,7 @@ function SubjectTurn({ question, onMarked, ...place }: Turn & { readonly questio
         question={question.id}
         points={isNarrowed ? missed : question.points}
         hasShortcuts
+        asksAgain
         onSaved={onMarked}
       />
     </Flashcard>

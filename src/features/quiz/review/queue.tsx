@@ -19,10 +19,12 @@ import "./review.lazy.css";
 export function Queue(): ReactNode {
   const schedule = useSchedule();
   const { progress } = useProgress();
-  const { items } = progress;
   const { search, key } = useLocation();
   const [now] = useState(() => Date.now());
-  const scheduled = useMemo(() => reviewOrder(items, hashes as Record<string, string>, schedule), [items, schedule]);
+  const scheduled = useMemo(
+    () => reviewOrder(progress, hashes as Record<string, string>, schedule),
+    [progress, schedule],
+  );
   const query = new URLSearchParams(search);
   const named = query.get("chapters")?.match(/[^,\s]+/g) ?? [];
   const unknown = named.filter((name) => quizPageOf(name) === undefined);
@@ -30,7 +32,7 @@ export function Queue(): ReactNode {
   const selection = query.get("interview");
   const interview = selection === null ? undefined : interviewDeck(selection, progress);
   const deck = interview ?? (crammed.length > 0 ? cramDeck(crammed) : dueDeck(scheduled, now));
-  const causes = deck.isChosen ? [] : dueCauses(items, schedule, now);
+  const causes = deck.isChosen ? [] : dueCauses(progress.items, schedule, now);
   const problems = [
     ...(unknown.length > 0 ? [reviewText.unknownChapters({ names: unknown.join(", ") })] : []),
     ...(selection !== null && interview === undefined ? [reviewText.unknownSelection({ selection })] : []),

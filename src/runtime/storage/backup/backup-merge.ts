@@ -38,7 +38,7 @@ export function chooseCopies(local: Backup, imported: Backup): readonly MergeCho
   });
 }
 
-/** Releases up to 0.7.0 kept no best work, so the further commands of one copy may have broken what the other one solves. */
+/** Without a copy of the best work, the further commands of one copy may have broken what the other one solves. */
 function mayLoseSolution(one: LabWork | undefined, other: LabWork | undefined): boolean {
   const isSolved = one?.passed === true && other?.passed === true && one.version === other.version;
   if (!isSolved || one.best?.passed === true || other.best?.passed === true) return false;

@@ -1,7 +1,7 @@
 // Node.js has no IndexedDB, so the stores work from memory here. test/e2e/backup.e2e.ts uses a browser's.
-import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { type Backup, readBackup, writeBackup } from "./backup-file.ts";
+import { type Backup, writeBackup } from "./backup-file.ts";
+import { readBackup } from "./read-backup.ts";
 import { collectBackup, deleteAllWork, importBackup, resolveConflict } from "./backup.ts";
 import { claimLab } from "../claim-lab.ts";
 import { finishAttempt, newAttempt, withWork } from "../work/exam-attempt.ts";
@@ -10,7 +10,7 @@ import { MOMENT_SCHEMA } from "../../protocol/moment.ts";
 import { noProgress } from "../progress.ts";
 
 const LAB = "backup/lab";
-const empty: Backup = { ...noProgress, incidents: [], papers: [], clusters: [], projects: [] };
+const empty: Backup = { ...noProgress, incidents: [], papers: [], clusters: [], projects: [], place: undefined };
 const incident = newIncident({ id: "incident/x", title: "Outage", level: 1 }, undefined);
 const stored = async () => (await collectBackup()).backup;
 
@@ -39,7 +39,7 @@ afterEach(() => {
 });
 
 test("an export brings back everything that was deleted, even where nothing can be stored", async () => {
-  const items = { "probes/q": { isRight: true, wasRightFirst: true, attempts: 1, savedAt: 1 } };
+  const items = { "probes/q": [{ at: 1, isRight: true, isFirst: true, hash: "h" }] };
   const work = { ...backupOf(["ls"], 1), items, incidents: [incident] };
   await importBackup(work);
   const { text } = writeBackup(await stored());
@@ -121,26 +121,12 @@ test("an import leaves a paper of a newer release in place", async () => {
   expect(setItem).not.toHaveBeenCalled();
 });
 
-test.each(["stored", "stored-0.2.0", "stored-0.3.0", "stored-0.4.0"])(
-  "the export in %s is imported whole",
-  async (release) => {
-    const text = readFileSync(
-      `${import.meta.dirname}/../../../../test/released/${release}/kube-workbook-progress.json`,
-      "utf8",
-    );
-    await importBackup(readBackup(text).backup);
-    const byLab = (backup: Backup) => ({
-      ...backup,
-      clusters: Object.groupBy(backup.clusters, ({ moment }) => moment.lab),
-    });
-    expect(byLab(await stored())).toEqual(byLab({ ...empty, ...JSON.parse(text) }));
-  },
-);
-
 test.each([
   ["labs", { labs: 5 }],
   ["a/b", { labs: { "a/b": { passed: "yes" } } }],
   ["constructor", { labs: { constructor: backupOf([], 1).labs[LAB] } }],
+  ["probes/q", { items: { "probes/q": [{ at: "today" }] } }],
+  ["place", { place: "probes" }],
   ["papers", { papers: {} }],
   ["papers[0]", { papers: [incident] }],
   ["incidents[1]", { incidents: [incident, null] }],

@@ -7,14 +7,15 @@ import { examStore } from "../work/exam-attempt.ts";
 import { incidentStore, mergeIncidents } from "../work/incident-attempt.ts";
 import { storeLastFailure } from "../last-failure.ts";
 import { momentStore } from "../moment-store.ts";
-import { progressStore } from "../progress-store.ts";
+import { clearPlace, loadPlace, mergePlace } from "../place.ts";
+import { isUnsaved, progressStore } from "../progress-store.ts";
 import { mergeProgress, noProgress } from "../progress.ts";
 import { isSameSet, mergeProjects, versionsIn } from "../work/project-history.ts";
 import type { Project } from "../work/project-format.ts";
 import { projectStore, storedProject } from "../work/project-store.ts";
 import { clearQuizDrafts } from "../work/quiz-drafts.ts";
 import { clearRounds } from "../work/review-rounds.ts";
-import { stageCopiesIn } from "../work/stage-copies.ts";
+import { stageCopiesIn } from "../upgrade/stage-copies.ts";
 
 interface CollectedBackup {
   /** Includes what the browser has refused to store. */
@@ -32,7 +33,14 @@ export async function collectBackup(): Promise<CollectedBackup> {
   const { progress, storageError } = progressStore().state();
   const papers = examStore.list();
   return {
-    backup: { ...progress, incidents: incidentStore.list(), papers, clusters, projects: projectStore.list() },
+    backup: {
+      ...progress,
+      incidents: incidentStore.list(),
+      papers,
+      clusters,
+      projects: projectStore.list(),
+      place: loadPlace(),
+    },
     unreadable: [
       ...new Set([...unreadable, ...[incidentStore, examStore, projectStore].flatMap((store) => store.unreadable())]),
     ],
@@ -42,6 +50,7 @@ export async function collectBackup(): Promise<CollectedBackup> {
 }
 
 export function deleteAllWork(): void {
+  clearPlace();
   progressStore().clear();
   momentStore().clear();
   storeLastFailure(undefined);
@@ -76,7 +85,9 @@ export async function importBackup(file: Backup): Promise<ImportResult> {
     localCopies.some(({ id }) => id.startsWith(`${lab}@`) && projectStore.isUnsaved(id));
   const papers = file.papers.filter((paper) => !skipped.includes(paper));
   const choices = chooseCopies(local, { ...file, papers }).filter(({ id }) => !isPinned(id));
-  progressStore().update((progress) => mergeProgress(progress, { ...noProgress, items: file.items }));
+  if (file.place !== undefined) mergePlace(file.place);
+  // The work on labs follows below, because it is chosen together with its cluster.
+  progressStore().update((progress) => mergeProgress(progress, { ...file, labs: {} }));
   for (const incident of file.incidents)
     incidentStore.restore(mergeIncidents(ifReadable(incidentStore.find(incident.id)) ?? incident, incident));
   const changed = choices.filter(({ chosen }) => chosen === "file");
@@ -121,8 +132,7 @@ function storeAnswers(choices: readonly MergeChoice[]): boolean {
     const labs = merged.map(([id, lab]) => [id, chosen.has(id) ? withAnswerOf(lab, chosen.get(id)) : lab] as const);
     return { ...progress, labs: Object.fromEntries(labs) };
   });
-  const { storageError } = progressStore().state();
-  return storageError !== "full" && storageError !== "denied";
+  return !isUnsaved(progressStore().state());
 }
 
 async function storeSession(choice: MergeChoice): Promise<boolean> {

@@ -5,6 +5,7 @@ import { type EditorDraft, isDraft } from "../../protocol/draft.ts";
 import type { TaskWork } from "../../protocol/exam.ts";
 import { type Moment, readMoment } from "../../protocol/moment.ts";
 import { isRecord } from "../../protocol/record.ts";
+import { upgradeExam } from "../upgrade/upgrade.ts";
 
 /** Its id is the paper's. Tasks are numbered from 1. */
 export interface ExamAttempt extends StoredAttempt {
@@ -18,8 +19,8 @@ export interface ExamAttempt extends StoredAttempt {
   readonly tasks: readonly AttemptedTask[];
   readonly transcript: string;
   readonly draft: EditorDraft | null;
-  /** What was entered after the tasks and the draft were stored. Absent in version 0.3.0. */
-  readonly pending?: readonly PendingCommand[];
+  /** What was entered after the tasks and the draft were stored. */
+  readonly pending: readonly PendingCommand[];
   readonly isFinished: boolean;
   /** The score, once it is known. */
   readonly percent: number | null;
@@ -45,6 +46,7 @@ const MINUTE_MILLIS = 60_000;
 export const examStore: AttemptStore<ExamAttempt> = createAttemptStore({
   prefix: "workbook.exam.",
   schema: SCHEMA,
+  upgrade: upgradeExam,
   isValid,
 });
 
@@ -59,6 +61,7 @@ export function newAttempt({ id, title, minutes, tasks }: PaperSheet, transcript
     shown: 1,
     login: null,
     draft: null,
+    pending: [],
     isFinished: false,
     percent: null,
     tasks: tasks.map(() => ({ millis: 0, isFlagged: false, commands: [], moment: null })),
@@ -113,7 +116,7 @@ function withShownTask(attempt: ExamAttempt, edit: (task: AttemptedTask) => Atte
 }
 
 function isValid(value: Readonly<Record<string, unknown>>): boolean {
-  const { title, limitMillis, shown, login, tasks, transcript, draft, pending = [], isFinished, percent } = value;
+  const { title, limitMillis, shown, login, tasks, transcript, draft, pending, isFinished, percent } = value;
   if (!Array.isArray(tasks) || !tasks.every(isTask) || typeof isFinished !== "boolean") return false;
   if (!Array.isArray(pending) || !pending.every(isPendingCommand)) return false;
   return (

@@ -1,6 +1,8 @@
 // How far the learner has come in an incident. Its commands and its cluster are stored like those of any lab.
 import { type AttemptStore, createAttemptStore, isAmount, type StoredAttempt } from "../attempt-store.ts";
-import { dateAfter, historyOf, type LabProgress, latestAnswers, type Progress } from "../progress.ts";
+import type { LabProgress, Progress } from "../progress.ts";
+import { upgradeIncident } from "../upgrade/upgrade.ts";
+import { withAnswer } from "./quiz-progress.ts";
 import type { Schedule } from "./review-queue.ts";
 
 export interface IncidentAttempt extends StoredAttempt {
@@ -13,7 +15,7 @@ export interface IncidentAttempt extends StoredAttempt {
   readonly isPostmortemShown: boolean;
   /** Whether it was rewound or started over since a check last passed. */
   readonly isReopened?: boolean;
-  /** When it was first solved. Releases up to 0.4.0 did not record this. */
+  /** When it was first solved, if it has been. */
   readonly solvedAt?: number;
 }
 
@@ -22,13 +24,14 @@ const SCHEMA = "workbook.incident/v1";
 export const incidentStore: AttemptStore<IncidentAttempt> = createAttemptStore({
   prefix: "workbook.incident.",
   schema: SCHEMA,
+  upgrade: upgradeIncident,
   isValid: ({ title, level, hasViews, hasEnded, isSolved, isPostmortemShown, solvedAt = 0 }) =>
     typeof title === "string" &&
     [level, solvedAt].every(isAmount) &&
     [hasViews, hasEnded, isSolved, isPostmortemShown].every((flag) => typeof flag === "boolean"),
 });
 
-/** An export of version 0.3.0 has the `work` on an incident, but no attempt. */
+/** There can be `work` on an incident without an attempt, as after an import. */
 export function newIncident(
   facts: Pick<IncidentAttempt, "id" | "title" | "level">,
   work: LabProgress | undefined,
@@ -41,13 +44,9 @@ export function newIncident(
     hasViews: false,
     hasEnded: isSolved,
     isSolved,
+    ...(isSolved ? { solvedAt: work.savedAt } : {}),
     isPostmortemShown: false,
   };
-}
-
-/** For an attempt of an earlier release, this is when it was last opened. */
-export function solvedTime({ isSolved, solvedAt, savedAt }: IncidentAttempt): number | undefined {
-  return isSolved ? (solvedAt ?? savedAt) : undefined;
 }
 
 /** The incidents that a new one should differ from, latest first. */
@@ -76,23 +75,14 @@ export function withCauses(
   causes: readonly number[],
   answer: { readonly at: number; readonly isRight: boolean },
 ): Progress {
-  const { isRight } = answer;
-  const entries = causes.flatMap((cause) => {
-    const before = progress.items[CAUSE_ID_PREFIX + cause];
-    if (before === undefined && isRight) return [];
-    const at = dateAfter(before, answer.at);
-    const history = latestAnswers([
-      ...(before === undefined ? [] : historyOf(before)),
-      { at, isRight, wasSure: false },
-    ]);
-    const attempts = (before?.attempts ?? 0) + 1;
-    return [[CAUSE_ID_PREFIX + cause, { isRight, wasRightFirst: false, attempts, savedAt: at, history }] as const];
-  });
-  return { ...progress, items: { ...progress.items, ...Object.fromEntries(entries) } };
+  return causes
+    .map((cause) => CAUSE_ID_PREFIX + cause)
+    .filter((id) => !answer.isRight || id in progress.items)
+    .reduce((before, id) => withAnswer(before, { id, hash: null }, answer, "review"), progress);
 }
 
 export function dueCauses(items: Progress["items"], schedule: Schedule, now: number): readonly number[] {
   return Object.entries(items)
-    .filter(([id, item]) => id.startsWith(CAUSE_ID_PREFIX) && schedule(historyOf(item)) <= now)
+    .filter(([id, answers]) => id.startsWith(CAUSE_ID_PREFIX) && schedule(answers) <= now)
     .map(([id]) => Number(id.slice(CAUSE_ID_PREFIX.length)));
 }

@@ -1,8 +1,15 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { deleteAllWork } from "../backup/backup.ts";
 import { createProgressStore, progressStore } from "../progress-store.ts";
 import { mergeProgress, noProgress } from "../progress.ts";
-import { interviewMarkOf, withInterviewMark } from "./interview-marks.ts";
+import {
+  interviewMarkOf,
+  missedItemsOf,
+  reviewedItems,
+  ticksOf,
+  withInterviewMark,
+  withTicks,
+} from "./interview-marks.ts";
 import { storedRound, storeRound } from "./review-rounds.ts";
 
 vi.mock("../database.ts", () => ({ openDatabase: () => ({ clear: async () => {} }) }));
@@ -24,6 +31,38 @@ test("importing an older export does not undo a miss", () => {
   const exported = withInterviewMark(noProgress, "etcd", "knew", 1);
   const today = withInterviewMark(exported, "etcd", "again", 2);
   expect(interviewMarkOf(mergeProgress(today, exported), "etcd")).toBe("again");
+});
+
+describe("the ticks of a question", () => {
+  const POINTS = ["a", "b", "c"];
+  const shown = (progress) => ticksOf(progress, "q", POINTS);
+  const tick = (progress, said: string, isSaved = false) =>
+    withTicks(
+      progress,
+      "q",
+      { ...shown(progress), points: Object.fromEntries(POINTS.map((id) => [id, said.includes(id)])), isSaved },
+      1,
+    );
+  const returning = (progress) => Object.keys(reviewedItems(progress));
+
+  test("can be corrected, also after they were saved and exported", () => {
+    const saved = tick(tick(noProgress, "a"), "a", true);
+    const corrected = tick(saved, "ab", true);
+    expect(returning(saved)).toEqual(["interview/q.b", "interview/q.c"]);
+    for (const progress of [corrected, mergeProgress(corrected, saved)])
+      expect(returning(progress)).toEqual(["interview/q.c"]);
+  });
+
+  test("add nothing to the review once they are all taken back", () => {
+    expect(returning(tick(tick(noProgress, "a"), ""))).toEqual([]);
+  });
+
+  test("follow the review, whose answers a later change does not undo", () => {
+    const reviewed = withInterviewMark(tick(noProgress, "a", true), "q.b", "knew", 1);
+    expect(shown(reviewed)).toMatchObject({ points: { a: true, b: true, c: false }, isSaved: true });
+    const again = tick(reviewed, "abc", true);
+    expect([missedItemsOf(again), returning(again)]).toEqual([[], ["interview/q.b", "interview/q.c"]]);
+  });
 });
 
 test("two tabs keep each other's marks, and the later one counts", () => {

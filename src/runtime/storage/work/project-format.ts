@@ -1,7 +1,6 @@
 // A project as it is stored and exported.
 import type { FileTexts } from "@workbook/labs";
-import { isTime } from "../progress.ts";
-import { isLines, isRecord } from "../../protocol/record.ts";
+import { isLines, isRecord, isTime } from "../../protocol/record.ts";
 
 export const PROJECT_PREFIX = "workbook.project.";
 export const PROJECT_SCHEMA = "workbook.project/v1";

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { mergeProgress, noProgress, type Progress, readProgress } from "../progress.ts";
+import { mergeProgress, noProgress, type Progress } from "../progress.ts";
 import { createProgressStore } from "../progress-store.ts";
 import { markOf, type Occasion, storedAnswers, withAnswer } from "./quiz-progress.ts";
 
 const question = { id: "cni/q", hash: "h" };
 
 const answer = (progress: Progress, at: number, isRight: boolean, occasion: Occasion = "quiz"): Progress =>
-  withAnswer(progress, question, { at, isRight, wasSure: false }, occasion);
+  withAnswer(progress, question, { at, isRight }, occasion);
 
 const markIn = (progress: Progress): string | undefined => markOf(storedAnswers(progress, question));
 
@@ -32,20 +32,25 @@ test("a tab that has not heard of the first attempt cannot replace it", () => {
   expect(createProgressStore(storage).state().progress).toEqual(missed);
 });
 
-test.each([
-  ["today's", missed.items[question.id]],
-  ["the first release's", { isRight: false, wasRightFirst: false, attempts: 1, savedAt: 1, hash: "h" }],
-])("a mistake in %s format survives an export and a merge with a later right answer", (_, item) => {
-  const read = readProgress(JSON.stringify({ ...noProgress, items: { [question.id]: item } }));
-  const imported = read.kind === "read" ? read.progress : noProgress;
-  const elsewhere = answer(noProgress, 2, true);
-  expect(markIn(imported)).toBe("wrong");
-  expect(markIn(mergeProgress(imported, elsewhere))).toBe("corrected");
-  expect(markIn(mergeProgress(elsewhere, imported))).toBe("corrected");
+test("of the first attempts in two browsers, the better one counts, whichever came first", () => {
+  for (const at of [0, 2]) {
+    const elsewhere = answer(noProgress, at, true);
+    expect([markIn(mergeProgress(missed, elsewhere)), markIn(mergeProgress(elsewhere, missed))]).toEqual([
+      "right",
+      "right",
+    ]);
+  }
+});
+
+test("a later miss in the review lowers no mark", () => {
+  const marks = [answer(noProgress, 1, true), answer(missed, 2, true, "review")].map((before) =>
+    markIn(answer(before, 3, false, "review")),
+  );
+  expect(marks).toEqual(["right", "corrected"]);
 });
 
 test("a rewritten question has a new first attempt", () => {
   const rewritten = { ...question, hash: "new" };
-  const progress = withAnswer(missed, rewritten, { at: 2, isRight: true, wasSure: false }, "quiz");
+  const progress = withAnswer(missed, rewritten, { at: 2, isRight: true }, "quiz");
   expect(markOf(storedAnswers(progress, rewritten))).toBe("right");
 });

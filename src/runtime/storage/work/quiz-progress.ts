@@ -1,19 +1,11 @@
-// Which answers to a quiz question are stored. The first one counts, and only a review can correct it.
-import {
-  type AnswerRecord,
-  dateAfter,
-  historyOf,
-  type ItemProgress,
-  latestAnswers,
-  type Progress,
-} from "../progress.ts";
+// Which answers to a quiz question are stored, and what follows from them. The first one counts, and only a review can correct it.
+import { type AnswerRecord, dateAfter, type Progress } from "../progress.ts";
 
 export type Occasion = "quiz" | "review" | "practice";
 
-export interface QuestionVersion {
+export interface QuestionVersion extends Pick<AnswerRecord, "hash"> {
   /** `chapter/item` */
   readonly id: string;
-  readonly hash: string;
 }
 
 /** How the first attempt went. A question is `corrected` if that was wrong and a later answer that counts was right. */
@@ -22,36 +14,33 @@ export type Mark = "right" | "corrected" | "wrong";
 export function withAnswer(
   progress: Progress,
   question: QuestionVersion,
-  answer: AnswerRecord,
+  { at, isRight }: { readonly at: number; readonly isRight: boolean },
   occasion: Occasion,
 ): Progress {
   const before = storedAnswers(progress, question);
   if (!isCounted(before, occasion)) return progress;
-  const at = dateAfter(progress.items[question.id], answer.at);
-  const next: ItemProgress = {
-    hash: question.hash,
-    isRight: answer.isRight,
-    wasSure: answer.wasSure,
-    wasRightFirst: before?.wasRightFirst ?? answer.isRight,
-    attempts: (before?.attempts ?? 0) + 1,
-    savedAt: at,
-    history: latestAnswers([...(before === undefined ? [] : historyOf(before)), { ...answer, at }]),
-  };
-  return { ...progress, items: { ...progress.items, [question.id]: next } };
+  const { id, hash } = question;
+  const all = progress.items[id] ?? [];
+  const answer: AnswerRecord = { at: dateAfter(all.at(-1)?.at, at), isRight, isFirst: before.length === 0, hash };
+  return { ...progress, items: { ...progress.items, [id]: [...all, answer] } };
 }
 
-/** Undefined if the question has changed since it was answered. */
-export function storedAnswers({ items }: Progress, { id, hash }: QuestionVersion): ItemProgress | undefined {
-  const stored = items[id];
-  return stored?.hash === undefined || stored.hash === hash ? stored : undefined;
+/** The answers to this wording of the question. */
+export function storedAnswers(
+  { items }: Pick<Progress, "items">,
+  { id, hash }: QuestionVersion,
+): readonly AnswerRecord[] {
+  return (items[id] ?? []).filter((answer) => answer.hash === null || answer.hash === hash);
 }
 
-export function isCounted(before: ItemProgress | undefined, occasion: Occasion): boolean {
-  return occasion === "review" || (occasion === "quiz" && before === undefined);
+export function isCounted(before: readonly AnswerRecord[], occasion: Occasion): boolean {
+  return occasion === "review" || (occasion === "quiz" && before.length === 0);
 }
 
-export function markOf(stored: ItemProgress | undefined): Mark | undefined {
-  if (stored === undefined) return undefined;
-  if (stored.wasRightFirst) return "right";
-  return stored.isRight ? "corrected" : "wrong";
+/** No further answer lowers a mark. Of the first attempts in two browsers, the better one counts. */
+export function markOf(answers: readonly AnswerRecord[] = []): Mark | undefined {
+  if (answers.length === 0) return undefined;
+  const right = answers.filter(({ isRight }) => isRight);
+  if (right.length === 0) return "wrong";
+  return right.some(({ isFirst }) => isFirst) ? "right" : "corrected";
 }

@@ -1,39 +1,26 @@
 import { expect, test } from "vitest";
 import { dueCauses, withCauses } from "./incident-attempt.ts";
 import { withWork } from "../lab-versions.ts";
-import {
-  type AnswerRecord,
-  type ItemProgress,
-  mergeProgress,
-  noProgress,
-  type Progress,
-  readProgress,
-} from "../progress.ts";
+import { type AnswerRecord, mergeProgress, noProgress } from "../progress.ts";
 import { withAnswer } from "./quiz-progress.ts";
 import { createSchedule, reviewOrder } from "./review-queue.ts";
 
 const DAY = 86_400_000;
 const schedule = await createSchedule();
 
-const on = (day: number, isRight: boolean, wasSure = false): AnswerRecord => ({ at: day * DAY, isRight, wasSure });
+const on = (day: number, isRight: boolean): AnswerRecord => ({ at: day * DAY, isRight, isFirst: false, hash: "h" });
 
-function answered(...history: readonly AnswerRecord[]): ItemProgress {
-  const { at = 0, isRight = false } = history.at(-1) ?? {};
-  return { isRight, wasRightFirst: false, attempts: history.length, savedAt: at, hash: "h", history };
-}
-
-test("mistakes come first, sure or not, then what is due soonest; changed and removed questions are left out", () => {
+test("mistakes come first, then what is due soonest; changed and removed questions are left out", () => {
   const items = {
-    late: answered(on(9, true)),
-    early: answered(on(1, true)),
-    wrong: answered(on(1, false)),
-    sure: answered(on(1, true), on(8, false, true)),
-    withoutHistory: { isRight: false, wasRightFirst: false, attempts: 1, savedAt: DAY, wasSure: true },
-    changed: { ...answered(on(1, false)), hash: "old" },
+    late: [on(9, true)],
+    early: [on(1, true)],
+    wrong: [on(1, false)],
+    forgotten: [on(1, true), on(8, false)],
+    changed: [{ ...on(1, false), hash: "old" }],
   };
   const hashes = Object.fromEntries(Object.keys(items).map((id) => [id, "h"]));
-  const order = reviewOrder({ ...items, removed: answered(on(1, false)) }, hashes, schedule);
-  expect(order.map(({ id }) => id)).toEqual(["wrong", "sure", "withoutHistory", "early", "late"]);
+  const order = reviewOrder({ ...noProgress, items: { ...items, removed: [on(1, false)] } }, hashes, schedule);
+  expect(order.map(({ id }) => id)).toEqual(["wrong", "forgotten", "early", "late"]);
 });
 
 test("intervals grow with correct answers, and shrink after a wrong one, but not below a day", () => {
@@ -47,25 +34,15 @@ test("intervals grow with correct answers, and shrink after a wrong one, but not
   expect(daysAfter(on(1, false), { ...on(1, true), at: DAY + 5000 })).toBe(1);
 });
 
-test("the history survives an export, merges across devices, and loses only its damaged entries", () => {
-  const progressOf = (item: unknown): Progress => {
-    const read = readProgress(JSON.stringify({ ...noProgress, items: { q: item } }));
-    return read.kind === "read" ? read.progress : noProgress;
-  };
-  const laptop = progressOf(answered(on(1, false), on(5, true)));
-  const phone = progressOf({
-    ...answered(on(3, true)),
-    history: [on(1, false), null, { ...on(2, true), at: 9e15 }, on(3, true)],
-  });
-  expect(mergeProgress(laptop, phone).items["q"]?.history).toEqual([on(1, false), on(3, true), on(5, true)]);
-  expect(mergeProgress(phone, laptop)).toEqual(mergeProgress(laptop, phone));
+test("a result without a date moves no review", () => {
+  expect(schedule([{ at: null, isRight: false }, on(5, true)])).toBe(schedule([on(5, true)]));
 });
 
 test.each([true, false])("after the clock is set back, the answer that was given last still decides: %s", (isRight) => {
   const question = { id: "q", hash: "h" };
   const before = withAnswer(noProgress, question, on(5, !isRight), "quiz");
-  const { items } = mergeProgress(before, withAnswer(before, question, on(4, isRight), "review"));
-  expect(reviewOrder(items, { q: "h" }, schedule).map(({ dueAt }) => dueAt > 5 * DAY)).toEqual([isRight]);
+  const merged = mergeProgress(before, withAnswer(before, question, on(4, isRight), "review"));
+  expect(reviewOrder(merged, { q: "h" }, schedule).map(({ dueAt }) => dueAt > 5 * DAY)).toEqual([isRight]);
 });
 
 test("the same holds for an incident's cause, and for a lab's files", () => {

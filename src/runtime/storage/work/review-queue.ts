@@ -1,6 +1,7 @@
 import { DefaultScheduler, Rating } from "ts-fsrs";
-import { type AnswerRecord, historyOf, type Progress } from "../progress.ts";
-import { reviewedEntries } from "./interview-marks.ts";
+import type { AnswerRecord } from "../progress.ts";
+import { type Answered, reviewedItems } from "./interview-marks.ts";
+import { storedAnswers } from "./quiz-progress.ts";
 
 export interface ScheduledReview {
   /** `chapter/item` */
@@ -12,7 +13,7 @@ export interface ScheduledReview {
 }
 
 /** When a question with this history of answers is due. */
-export type Schedule = (history: readonly AnswerRecord[]) => number;
+export type Schedule = (answers: readonly Pick<AnswerRecord, "at" | "isRight">[]) => number;
 
 const DAY_MILLIS = 86_400_000;
 
@@ -20,7 +21,8 @@ const DAY_MILLIS = 86_400_000;
 export async function createSchedule(): Promise<Schedule> {
   // Due dates are computed and not stored, so another model would move all of them.
   const scheduler = await DefaultScheduler({ version: "FSRS-7", enableShortTerm: false, enableFuzz: false });
-  return (history) => {
+  return (answers) => {
+    const history = answers.flatMap(({ at, isRight }) => (at === null ? [] : [{ at, isRight }]));
     const first = history[0];
     const last = history.at(-1);
     if (first === undefined || last?.isRight !== true) return 0;
@@ -39,26 +41,23 @@ export function daysBetween(answeredAt: number, dueAt: number): number {
 
 /**
  * Every answered question by its due date, which puts mistakes first. `hashes` lists today's questions, so that answers to a removed or
- * rewritten one are left out. A question that is stored under two ids keeps the earlier date.
+ * rewritten one are left out.
  */
 export function reviewOrder(
-  items: Progress["items"],
+  progress: Answered,
   hashes: Readonly<Record<string, string>>,
   schedule: Schedule,
 ): readonly ScheduledReview[] {
-  const scheduled = reviewedEntries(items)
-    .filter(([id, { hash }]) => Object.hasOwn(hashes, id) && (hash === undefined || hash === hashes[id]))
-    .map(([id, item]): ScheduledReview => {
-      const history = historyOf(item);
-      const { isRight } = history.at(-1) ?? item;
-      const dueAt = schedule(history);
-      return {
-        id,
-        dueAt,
-        intervalDays: daysBetween(item.savedAt, dueAt),
-        last: isRight ? "right" : "wrong",
-      };
+  const items = reviewedItems(progress);
+  return Object.keys(items)
+    .flatMap((id): readonly ScheduledReview[] => {
+      const answers = Object.hasOwn(hashes, id) ? storedAnswers({ items }, { id, hash: hashes[id] ?? null }) : [];
+      const last = answers.at(-1);
+      if (last === undefined) return [];
+      const dueAt = schedule(answers);
+      return [
+        { id, dueAt, intervalDays: daysBetween(last.at ?? dueAt, dueAt), last: last.isRight ? "right" : "wrong" },
+      ];
     })
     .toSorted((a, b) => a.dueAt - b.dueAt);
-  return [...Map.groupBy(scheduled, ({ id }) => id).values()].flatMap((same) => same.slice(0, 1));
 }

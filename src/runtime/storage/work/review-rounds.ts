@@ -1,7 +1,7 @@
 // A tab keeps its place in each deck of the review, so that a reload returns to it. The answers are in the progress.
 import { isLines } from "../../protocol/record.ts";
 import { readTabList, writeTabList } from "../tab-list.ts";
-import { currentIdOf } from "./interview-marks.ts";
+import { upgradeItemId } from "../upgrade/upgrade.ts";
 
 const KEY = "workbook.review-rounds";
 
@@ -23,7 +23,7 @@ export interface StoredRound extends RoundState {
 
 export function storedRound(deck: string): StoredRound | undefined {
   const round = readRounds().find((stored) => stored.deck === deck);
-  return round && { ...round, ids: round.ids.map(currentIdOf), earlier: round.earlier.map(currentIdOf) };
+  return round && { ...round, ids: round.ids.map(upgradeItemId), earlier: round.earlier.map(upgradeItemId) };
 }
 
 export function storeRound(round: StoredRound): void {

@@ -4,10 +4,10 @@
 import type { FileTexts } from "@workbook/labs";
 import { progressStore } from "../progress-store.ts";
 import { type Progress, versionsOf, withVersions } from "../progress.ts";
-import { filesWhere, isSameSet, mergeProjects, newProject, versionsIn, withKept } from "./project-history.ts";
-import type { Version, Project, FileSet } from "./project-format.ts";
-import { projectStore, storedProject } from "./project-store.ts";
-import { directoryOfSet, savedSetsIn } from "./saved-files.ts";
+import { filesWhere, isSameSet, mergeProjects, newProject, versionsIn, withKept } from "../work/project-history.ts";
+import type { Version, Project, FileSet } from "../work/project-format.ts";
+import { projectStore, storedProject } from "../work/project-store.ts";
+import { directoryOfSet, savedSetsIn } from "../work/saved-files.ts";
 
 /** The work that can be a stage's, whose files are all in directories. Each id is `LAB@VERSION@TIME`. */
 export function stageCopiesIn({ labs }: Progress): readonly Project[] {

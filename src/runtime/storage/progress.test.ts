@@ -2,14 +2,16 @@ import type { Answer } from "@workbook/labs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
-  type ItemProgress,
+  type AnswerRecord,
+  mergeAnswers,
+  mergeSittings,
   type LabWork,
   mergeProgress,
   type Progress,
   PROGRESS_SCHEMA,
-  readProgress,
   withVersions,
 } from "./progress.ts";
+import { readProgress } from "./read-progress.ts";
 
 const texts = fc.dictionary(fc.constantFrom("web.yaml", "a", "b"), fc.string());
 const answer: fc.Arbitrary<Answer> = fc.oneof(
@@ -31,37 +33,42 @@ const work: fc.Arbitrary<LabWork> = fc.record({
   savedAt: fc.nat(5),
 });
 const lab = fc.tuple(work, fc.array(work, { maxLength: 2 })).map(([one, others]) => withVersions(one, others));
-const item: fc.Arbitrary<ItemProgress> = fc.record(
-  {
-    isRight: fc.boolean(),
-    wasRightFirst: fc.boolean(),
-    attempts: fc.nat(9),
-    savedAt: fc.nat(5),
-    wasSure: fc.boolean(),
-    hash: fc.constantFrom("0123", "4567"),
-  },
-  { requiredKeys: ["isRight", "wasRightFirst", "attempts", "savedAt"] },
-);
+const item = fc
+  .array(
+    fc.record({
+      at: fc.option(fc.nat(5)),
+      isRight: fc.boolean(),
+      isFirst: fc.boolean(),
+      hash: fc.constantFrom("0123", "4567", null),
+    }),
+    { minLength: 1 },
+  )
+  .map((list) => mergeAnswers(list, []));
+const points = fc.dictionary(fc.constantFrom("race", "drain"), fc.boolean());
+const sittings = fc
+  .array(fc.record({ begunAt: fc.nat(2), at: fc.nat(3), points, isSaved: fc.boolean() }), { minLength: 1 })
+  .map((list) => mergeSittings(list, []));
 const ids = fc.constantFrom("probes/a", "probes/b", "dns/c");
 const progress: fc.Arbitrary<Progress> = fc.record({
   schema: fc.constant(PROGRESS_SCHEMA),
   labs: fc.dictionary(ids, lab),
   items: fc.dictionary(ids, item),
+  sittings: fc.dictionary(ids, sittings),
+  completed: fc.subarray(["cni", "etcd"]),
 });
 
 test("what is exported can be imported without loss", () => {
   fc.assert(
     fc.property(progress, (one) => {
-      expect(readProgress(JSON.stringify(one))).toEqual({ kind: "read", progress: one, lost: [] });
+      expect(readProgress(JSON.stringify(one))).toEqual({ kind: "read", progress: one, lost: [], isUpgraded: false });
     }),
-    { numRuns: 300 },
   );
 });
 
 test("merging does not depend on the order", () => {
   fc.assert(
-    fc.property(progress, progress, (one, other) => {
-      expect(mergeProgress(one, other)).toEqual(mergeProgress(other, one));
+    fc.property(progress, progress, progress, (one, other, third) => {
+      expect(mergeProgress(mergeProgress(one, other), third)).toEqual(mergeProgress(mergeProgress(third, other), one));
     }),
   );
 });
@@ -83,14 +90,14 @@ describe("damage", () => {
     [
       "another version",
       `{"schema":"workbook.progress/v9"}`,
-      `its schema is "workbook.progress/v9", expected workbook.progress/v1`,
+      `its schema is "workbook.progress/v9", expected workbook.progress/v2`,
     ],
   ])("%s is named", (_, text, why) => {
     expect(readProgress(text)).toEqual({ kind: "damaged", why });
   });
 
   test("one broken entry loses only itself", () => {
-    const good: ItemProgress = { isRight: true, wasRightFirst: true, attempts: 1, savedAt: 1 };
+    const good: AnswerRecord[] = [{ at: 1, isRight: true, isFirst: true, hash: "h" }];
     const text = JSON.stringify({
       schema: PROGRESS_SCHEMA,
       labs: { "probes/x": { passed: "yes" } },

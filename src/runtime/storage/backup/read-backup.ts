@@ -1,0 +1,57 @@
+import { storageText } from "../../../text/storage.ts";
+import { isDraft } from "../../protocol/draft.ts";
+import { isMoment } from "../../protocol/moment.ts";
+import { isLines, isRecord } from "../../protocol/record.ts";
+import { isAmount } from "../attempt-store.ts";
+import type { DatedMoment } from "../moment-store.ts";
+import { isPlace } from "../place.ts";
+import { readProgress } from "../read-progress.ts";
+import { withCompletedPages } from "../upgrade/completed-pages.ts";
+import { examStore } from "../work/exam-attempt.ts";
+import { incidentStore } from "../work/incident-attempt.ts";
+import { projectStore } from "../work/project-store.ts";
+import type { Backup } from "./backup-file.ts";
+
+/** How many damaged entries an error names. */
+const NAMED_MAX = 5;
+
+type ReadBackup =
+  | { readonly kind: "read"; readonly backup: Backup }
+  | { readonly kind: "damaged"; readonly why: string };
+
+/** Reads an export of any release. One damaged entry makes the whole file unreadable. */
+export function readBackup(text: string): ReadBackup {
+  const read = readProgress(text);
+  if (read.kind === "damaged") return read;
+  const fields = JSON.parse(text) as Readonly<Record<string, unknown>>;
+  const damaged = [...read.lost];
+  const listOf = <Entry>(name: string, parse: (value: unknown) => Entry | undefined): readonly Entry[] => {
+    const list = fields[name] ?? [];
+    if (!Array.isArray(list)) {
+      damaged.push(name);
+      return [];
+    }
+    const entries = list.map((value) => parse(value));
+    for (const [index, entry] of entries.entries()) if (entry === undefined) damaged.push(`${name}[${index}]`);
+    return entries.filter((entry) => entry !== undefined);
+  };
+  const { place } = fields;
+  if (place !== undefined && !isPlace(place)) damaged.push("place");
+  const backup: Backup = {
+    ...withCompletedPages(read),
+    incidents: listOf("incidents", incidentStore.parse),
+    papers: listOf("papers", examStore.parse),
+    clusters: listOf("clusters", (value) => (isCluster(value) ? value : undefined)),
+    projects: listOf("projects", projectStore.parse),
+    place: isPlace(place) ? place : undefined,
+  };
+  if (damaged.length === 0) return { kind: "read", backup };
+  const entries = damaged.slice(0, NAMED_MAX).join(", ") + (damaged.length > NAMED_MAX ? ", …" : "");
+  return { kind: "damaged", why: storageText.damagedEntries({ entries }) };
+}
+
+function isCluster(value: unknown): value is DatedMoment {
+  const { moment, transcript, commands, draft, usedAt } = isRecord(value) ? value : {};
+  if (draft !== undefined && !isDraft(draft)) return false;
+  return isMoment(moment) && typeof transcript === "string" && isLines(commands) && isAmount(usedAt);
+}

@@ -1,0 +1,45 @@
+// Where the reader stopped. It changes with every scroll, so it has a key of its own beside the record.
+import { isRecord, isTime } from "../protocol/record.ts";
+import { ignoreErrors } from "./ignore-errors.ts";
+import { dateAfter } from "./progress.ts";
+import { OLD_PLACE_KEY, upgradePlace } from "./upgrade/upgrade.ts";
+
+/** A page's beginning, or one of its sections, labs or quiz questions. */
+export interface ReadingPosition {
+  readonly page: string;
+  readonly heading?: string | undefined;
+  readonly lab?: string | undefined;
+  readonly question?: string | undefined;
+}
+
+export interface Place extends ReadingPosition {
+  readonly at: number;
+}
+
+const KEY = "workbook.place";
+
+export function loadPlace(): Place | undefined {
+  const stored = ignoreErrors((): unknown => {
+    const old = localStorage.getItem(OLD_PLACE_KEY);
+    return JSON.parse(localStorage.getItem(KEY) ?? "null") ?? (old === null ? undefined : upgradePlace(old));
+  });
+  return isPlace(stored) ? stored : undefined;
+}
+
+export function savePlace(position: ReadingPosition): void {
+  mergePlace({ ...position, at: dateAfter(loadPlace()?.at, Date.now()) });
+}
+
+/** The later place stays. Without storage, the first chapter is offered. */
+export function mergePlace(place: Place): void {
+  if (place.at > (loadPlace()?.at ?? -1)) ignoreErrors(() => localStorage.setItem(KEY, JSON.stringify(place)));
+}
+
+export function clearPlace(): void {
+  for (const key of [KEY, OLD_PLACE_KEY]) ignoreErrors(() => localStorage.removeItem(key));
+}
+
+export function isPlace(value: unknown): value is Place {
+  const { page, heading = "", lab = "", question = "", at } = isRecord(value) ? value : {};
+  return isTime(at) && [page, heading, lab, question].every((text) => typeof text === "string");
+}
