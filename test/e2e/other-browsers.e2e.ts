@@ -4,10 +4,13 @@ import { expect, test } from "@playwright/test";
 import { labOf } from "@workbook/labs";
 import { type Browser, withFirefox, withWebKit } from "./support/other-browsers.ts";
 import { embedPath } from "./support/page.ts";
+import { pages, questionsOn } from "./support/quiz.ts";
+import { readReleased } from "./support/stored-work.ts";
 
 const ENTER = "\uE007";
+const ARROW_RIGHT = "\uE014";
 
-async function solveLab(browser: Browser): Promise<void> {
+function controlsOf(browser: Browser) {
   const find = (selector: string): string => `document.querySelector(${JSON.stringify(selector)})`;
   const waitFor = (selector: string) =>
     expect.poll(() => browser.evaluate(`${find(selector)} !== null`), { message: selector }).toBe(true);
@@ -25,7 +28,11 @@ async function solveLab(browser: Browser): Promise<void> {
     const actions = text.split("").flatMap((value) => ["keyDown", "keyUp"].map((kind) => ({ type: kind, value })));
     return browser.perform({ type: "key", id: "keyboard", actions });
   };
+  return { find, waitFor, click, type };
+}
 
+async function solveLab(browser: Browser): Promise<void> {
+  const { find, waitFor, click, type } = controlsOf(browser);
   await browser.goto("/foundations/first-steps/#lab-first-steps-run-a-pod");
   await click('[data-lab="first-steps/run-a-pod"] .lab-open:enabled');
   await click('[data-bench="first-steps/run-a-pod"] .xterm-screen');
@@ -47,6 +54,57 @@ async function solveLab(browser: Browser): Promise<void> {
   await browser.evaluate(`void document.head.append(Object.assign(document.createElement("script"), { text: "1" }))`);
   await expect.poll(async () => (await browser.errors()).join()).toMatch(/Content.Security.Policy/);
 }
+
+/** Follows a link, wins that level, answers a quiz's choices, and imports an export of 0.10.0. */
+async function keepWork(browser: Browser): Promise<void> {
+  const { find, waitFor, click, type } = controlsOf(browser);
+  const expectText = (selector: string, text: string) =>
+    expect.poll(() => browser.evaluate(`${find(selector)}?.textContent ?? ""`)).toContain(text);
+  const row = 'li[data-chapter="termination"]';
+
+  await browser.goto(readReleased("stored-0.10.0/links.txt").split("\n")[0]);
+  await waitFor(".level-win");
+  await click(".studio-notice button");
+  await waitFor('[data-won="false"]');
+  await waitFor('.lab-caption[data-grading="false"]');
+  expect(await browser.evaluate(`${find('.level-list [data-done="true"]')} === null`)).toBe(true);
+  await browser.evaluate(`${find(".lab-outcome [role=slider]")}.focus()`);
+  await type(ARROW_RIGHT.repeat(4));
+  await waitFor(".level-win");
+
+  const { path } = pages.find(({ id }) => id === "termination")!;
+  const choices = questionsOn("termination").filter(({ item }) => "options" in item && item.kind !== "multiple");
+  for (const { item } of choices) {
+    const form = `[role=dialog] [data-current] [data-item="${item.id}"]:not(.quiz-served)`;
+    await browser.goto(`${path}#quiz-${item.id}`);
+    await click(`${form} label:has(input[value="${item.options.find(({ isRight }) => isRight).id}"])`);
+    await click(`${form} .quiz-bar .button-main`);
+    await waitFor(`${form} .quiz-bar[data-verdict="good"]`);
+  }
+  await browser.goto("/progress/");
+  await expectText(row, "1 of 10 done");
+  await expectText(row, `quiz: ${choices.length} of`);
+
+  const file = `new File([${JSON.stringify(readReleased("stored-0.10.0/kube-workbook-progress.json"))}], "work.json")`;
+  await browser.evaluate(`((input, transfer) => {
+    transfer.items.add(${file});
+    input.files = transfer.files;
+    return input.dispatchEvent(new Event("change", { bubbles: true }));
+  })(${find("input[type=file]")}, new DataTransfer())`);
+  await expectText("#backups", "Imported.");
+  await browser.goto("/progress/");
+  await expectText(row, "2 of 10 done");
+  await expectText(row, `quiz: ${choices.length} of`);
+  expect(await browser.errors()).toEqual([]);
+}
+
+test("work is kept in Firefox", { tag: "@walk" }, async ({ baseURL }, info) => {
+  await withFirefox(String(baseURL), info.outputPath("profile"), keepWork);
+});
+
+test("work is kept in WebKit", { tag: "@walk" }, async ({ baseURL }) => {
+  await withWebKit(String(baseURL), findWebKit(), keepWork);
+});
 
 test("a lab is solved in Firefox without console errors", { tag: "@walk" }, async ({ baseURL }, info) => {
   expect(existsSync("/usr/bin/firefox-esr"), "install firefox-esr").toBe(true);
