@@ -64,14 +64,17 @@ export function isMoment(value: unknown): value is Moment {
   if (!isRecord(value) || value["schema"] !== MOMENT_SCHEMA || typeof value["lab"] !== "string") return false;
   const { version, steps, now, inputs, typed } = value;
   if (![version, steps, now].every((number) => Number.isSafeInteger(number) && Number(number) >= 0)) return false;
-  if (!isStory(value["story"], Number(now)) || !isAnswers(value["answers"] ?? {})) return false;
+  if (!hasValidOptions(value, Number(now))) return false;
   if (!Array.isArray(inputs) || inputs.length > INPUTS_MAX) return false;
-  if (![value["engineVersion"], value["startedIn"], value["project"], value["digest"]].every(isOptionalText))
-    return false;
   if (!Array.isArray(typed) || !typed.every(isTypedCommand)) return false;
   if (!inputs.every((input): input is Input => isInput(input, Number(now)))) return false;
   const start = value["lab"].startsWith("incident/") ? Math.min(inputs[0]?.at ?? Number(now), PAST_MILLIS_MAX) : 0;
   return Number(now) - start <= HISTORY_MILLIS_MAX;
+}
+
+function hasValidOptions(moment: Readonly<Record<string, unknown>>, now: number): boolean {
+  const { engineVersion, startedIn, project, digest, story, answers = {} } = moment;
+  return [engineVersion, startedIn, project, digest].every(isOptionalText) && isStory(story, now) && isAnswers(answers);
 }
 
 function isStory(value: unknown, now: number): boolean {

@@ -38,6 +38,7 @@ test.each([
   ["a look", [SOLVED, graded(5, "repair", "look")], SOLVED],
   ["starting over", [SOLVED, graded(0)], SOLVED],
   ["answering questions in a broken lab", [{ ...BROKEN, passed: true }, graded(3)], { ...BROKEN, passed: true }],
+  ["another attempt with equal points", [BROKEN, graded(2, "other")], graded(2, "other")],
   ["better work", [BROKEN, SOLVED], SOLVED],
   ["better work that is too large", [BROKEN, graded(5, "a".repeat(BEST_LENGTH_MAX))], BROKEN],
   ["a corrected grade", [SOLVED, graded(3, "repair")], graded(3, "repair")],

@@ -9,13 +9,19 @@ export function canKeep(work: BestWork): boolean {
   return JSON.stringify(work).length <= BEST_LENGTH_MAX;
 }
 
-/** Returns the same progress unless this work takes the place of the best. Of two with equal points, the first stays. */
+/** Returns the same progress unless this work takes the place of the best. */
 export function withBest(progress: Progress, lab: CurrentLab, graded: BestWork): Progress {
-  const best = workOn(progress, lab)?.best;
-  // A corrected simulation can grade the same work differently.
-  const isCorrection = best !== undefined && isSameWork(best, graded) && scoreOf(best) !== scoreOf(graded);
-  const isBetter = scoreOf(graded) > (best === undefined ? 0 : scoreOf(best));
-  return (isBetter || isCorrection) && canKeep(graded) ? withWork(progress, lab, { best: graded }) : progress;
+  const isKept = replaces(graded, workOn(progress, lab)?.best) && canKeep(graded);
+  return isKept ? withWork(progress, lab, { best: graded }) : progress;
+}
+
+function replaces(graded: BestWork, best: BestWork | undefined): boolean {
+  if (best === undefined) return scoreOf(graded) > 0;
+  const lead = scoreOf(graded) - scoreOf(best);
+  // A corrected grader can judge the same work differently.
+  if (isSameWork(best, graded)) return lead !== 0;
+  // Of two solutions, the first stays. Of two attempts, the later one does, whose points are those of today's grader.
+  return lead > 0 || (lead === 0 && !best.passed);
 }
 
 export interface VersionedWork extends BestWork {
